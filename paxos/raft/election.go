@@ -15,13 +15,14 @@ func (s server) onElectionTimeout(fx *engine.Effects) server {
 	if !allowed {
 		return s
 	}
+	s.explainLostLastTerm(fx)
 	if !s.preVote {
 		return s.startElection(false, fx)
 	}
-	fx.Why("ask-first", itoa(s.term+1), s.log.lastEntryID().describeLogEnd())
+	fx.Why("ask-first", itoa(s.term+1), s.lastLogID().describeLogEnd())
 	s.role, s.voteTally = preCandidate, voteTally{votes: s.servers.Bit(s.id)}
-	fx.Broadcast(s.peers(), requestVote{term: s.term + 1, lastLog: s.log.lastEntryID(), preVote: true})
-	return s.maybeWinElection(fx)
+	fx.Broadcast(s.peers(), requestVote{term: s.term + 1, lastLog: s.lastLogID(), preVote: true})
+	return s.countOwnVote(fx)
 }
 
 // mayCampaign reports whether the server may start an election and, unless it is an ordinary voter,
@@ -33,6 +34,8 @@ func (s server) mayCampaign() (allowed bool, rule string) {
 		return false, "witness-waits"
 	case s.isVoter(s.id):
 		return true, ""
+	case s.isLearner(s.id) && !s.onlyVotersStand:
+		return true, "only-voters-stand"
 	case s.isLearner(s.id) && !s.isBeingDemoted():
 		return false, "learner-waits"
 	case s.configEffective == configOnCommit:
@@ -57,149 +60,21 @@ func (s server) startElection(transfer bool, fx *engine.Effects) server {
 	if transfer {
 		rule = "told-to-stand"
 	}
-	fx.Why(rule, itoa(s.term), s.log.lastEntryID().describeLogEnd())
-	fx.Broadcast(s.peers(), requestVote{term: s.term, lastLog: s.log.lastEntryID(), transfer: transfer})
+	fx.Why(rule, itoa(s.term), s.lastLogID().describeLogEnd())
+	if !s.selfVote {
+		fx.Why("self-vote", itoa(s.term))
+		s.votedFor = ""
+	}
+	fx.Broadcast(s.peers(), requestVote{term: s.term, lastLog: s.lastLogID(), transfer: transfer})
+	return s.countOwnVote(fx)
+}
+
+// countOwnVote wins the election or pre-vote at once if the server is the only voter.
+func (s server) countOwnVote(fx *engine.Effects) server {
+	if s.waitsInVain(fx) {
+		return s
+	}
 	return s.maybeWinElection(fx)
-}
-
-// onRequestVote grants at most one vote per term, and only to a candidate whose log is at least as
-// up-to-date as this server's.
-func (s server) onRequestVote(from engine.NodeID, m requestVote, fx *engine.Effects) server {
-	if !s.answersCandidates(from, fx) {
-		return s
-	}
-	if m.preVote {
-		return s.onPreVote(from, m, fx)
-	}
-	if s.checkQuorum && !m.transfer && m.term > s.term && s.isLoyalToLeader(from, fx) {
-		fx.Why("leader-heard", string(from), itoa(m.term), s.leaderEvidence())
-		return s
-	}
-	s = s.observeTerm(m.term, fx)
-	granted := m.term == s.term && s.mayVoteFor(from, fx) && s.isCandidateUpToDate(from, m.lastLog, fx)
-	switch {
-	case granted && s.votedFor == from:
-		fx.Why("grant-again", string(from), itoa(m.term))
-	case granted:
-		fx.Why("grant", string(from), itoa(m.term), m.lastLog.describeLogEnd(), s.log.lastEntryID().describeLogEnd())
-		s.votedFor = from
-	case m.term < s.term:
-		fx.Why("old-candidate", string(from), itoa(m.term), itoa(s.term))
-	}
-	if granted {
-		fx.Rearm(timerElection)
-	}
-	fx.Send(from, requestVoteReply{term: m.term, voterTerm: s.term, granted: granted})
-	return s
-}
-
-// answersCandidates reports whether the server takes part in elections. A learner does if it is
-// asked, because it may have been promoted without knowing. Likewise, a candidate may have been
-// added by an entry that this server lacks.
-func (s server) answersCandidates(candidate engine.NodeID, fx *engine.Effects) bool {
-	switch {
-	case !s.answerNonMembers && !s.isVoter(candidate):
-		fx.Why("answer-non-members", string(candidate))
-		return false
-	case !s.isLearner(s.id):
-	case s.learnerVotes:
-		fx.Why("learner-votes", string(candidate))
-	default:
-		fx.Why("learner-abstains", string(candidate))
-		return false
-	}
-	return true
-}
-
-// isLoyalToLeader reports whether the server turns a candidate down because it believes that there
-// is a leader (§4.2.3 of the thesis). Read leases rely on this.
-func (s server) isLoyalToLeader(candidate engine.NodeID, fx *engine.Effects) bool {
-	if !s.heardLeader && s.role != leader {
-		return false
-	}
-	if !s.leaderHeard {
-		fx.Why("vote-despite-leader", string(candidate), s.leaderEvidence())
-	}
-	return s.leaderHeard
-}
-
-// mayVoteFor reports whether the one-vote-per-term rule allows a vote for the candidate.
-func (s server) mayVoteFor(from engine.NodeID, fx *engine.Effects) bool {
-	switch {
-	case s.votedFor == "" || s.votedFor == from:
-		return true
-	case !s.oneVote:
-		fx.Why("vote-again", string(from), itoa(s.term), string(s.votedFor))
-		return true
-	}
-	fx.Why("one-vote", string(from), itoa(s.term), string(s.votedFor))
-	return false
-}
-
-// isCandidateUpToDate applies the election restriction (§5.4.1) to a candidate's last log entry.
-func (s server) isCandidateUpToDate(from engine.NodeID, last entryID, fx *engine.Effects) bool {
-	switch {
-	case !s.compareTerms && s.upToDate:
-		fx.Why("compare-terms", string(from), itoa(last.index), itoa(len(s.log)))
-		return s.acceptsLog(last)
-	case s.acceptsLog(last):
-		return true
-	case !s.upToDate:
-		fx.Why("worse-log", string(from), last.describeLogEnd(), s.log.lastEntryID().describeLogEnd())
-		return true
-	}
-	fx.Why("up-to-date", string(from), last.describeLogEnd(), s.log.lastEntryID().describeLogEnd())
-	return false
-}
-
-// acceptsLog reports whether the server finds a log that ends at last as up-to-date as its own.
-func (s server) acceptsLog(last entryID) bool {
-	if !s.compareTerms {
-		return last.index >= len(s.log)
-	}
-	return last.isUpToDate(s.log.lastEntryID())
-}
-
-// onPreVote tells a pre-candidate whether it would get this server's vote. It promises nothing and
-// does not change the term.
-func (s server) onPreVote(from engine.NodeID, m requestVote, fx *engine.Effects) server {
-	granted := m.term > s.term && (s.acceptsLog(m.lastLog) || !s.preVoteLog) && !s.isLoyalToLeader(from, fx)
-	reply := requestVoteReply{term: m.term, voterTerm: s.term, granted: granted, preVote: true}
-	switch {
-	case granted && !s.acceptsLog(m.lastLog):
-		fx.Why("pre-vote-log", string(from), itoa(m.term), m.lastLog.describeLogEnd(), s.log.lastEntryID().describeLogEnd())
-	case granted:
-		fx.Why("would-vote", string(from), itoa(m.term))
-	default:
-		fx.Why("would-not-vote", string(from), itoa(m.term), s.preVoteRefusal(m))
-	}
-	if !granted && !s.preVoteTerm {
-		fx.Why("refuse-without-term", string(from), itoa(s.term))
-		reply.voterTerm, reply.omitsTerm = 0, true
-	}
-	fx.Send(from, reply)
-	return s
-}
-
-// preVoteRefusal explains why a pre-vote is refused.
-func (s server) preVoteRefusal(m requestVote) string {
-	switch {
-	case m.term <= s.term:
-		return "is already in term " + itoa(s.term)
-	case s.leaderHeard && (s.heardLeader || s.role == leader):
-		return s.leaderEvidence()
-	case !s.compareTerms:
-		return "has a longer log"
-	}
-	return "has a more up-to-date log: the candidate's " + m.lastLog.describeLogEnd() + ", and its own " + s.log.lastEntryID().describeLogEnd()
-}
-
-// leaderEvidence explains why the server believes that there is a leader.
-func (s server) leaderEvidence() string {
-	if s.role == leader {
-		return "leads term " + itoa(s.term)
-	}
-	return "has recently heard from a leader"
 }
 
 // pick returns the first text for a vote and the second for a pre-vote.
@@ -243,7 +118,7 @@ func (s server) addVote(from engine.NodeID, fx *engine.Effects) server {
 // maybeWinElection does nothing until a quorum has voted. Then a pre-candidate starts the real
 // election, and a candidate becomes leader.
 func (s server) maybeWinElection(fx *engine.Effects) server {
-	if 2*((s.votes&s.config).Size()+s.repeatedVotes) <= s.config.Size() {
+	if !s.hasEnoughVotes(fx) {
 		return s
 	}
 	if s.role == preCandidate {
@@ -264,7 +139,9 @@ func (s server) maybeWinElection(fx *engine.Effects) server {
 	if s.noop {
 		s = s.storeEntries(len(s.log), entries{{s.term, noopValue}}, fx)
 	}
-	s.matchIndex[s.servers.Index(s.id)] = len(s.log)
+	if s = s.initMatchIndex(); !s.resetMatch {
+		fx.Why("reset-match", itoa(len(s.log)))
+	}
 	s.armAllExpiries(fx)
 	return s.maybeCommit(fx).broadcastAppend(fx)
 }
@@ -276,6 +153,16 @@ func (c *cluster) newLeaderState(lastIndex int) leaderState {
 		l.nextIndex[i] = lastIndex + 1
 	}
 	return l
+}
+
+// initMatchIndex sets the new leader's own matchIndex. Those of the followers start at 0.
+func (s server) initMatchIndex() server {
+	for i, id := range s.servers {
+		if id == s.id || !s.resetMatch {
+			s.matchIndex[i] = len(s.log)
+		}
+	}
+	return s
 }
 
 // markActive records that the leader has heard from the given servers. Only check-quorum and

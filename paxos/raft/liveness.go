@@ -19,13 +19,25 @@ func isEarly(w *engine.World, id engine.NodeID, timer string) bool {
 	switch timer {
 	case timerElection:
 		return slices.ContainsFunc(s.servers.List(linked), func(other engine.NodeID) bool {
-			l := w.Node(other).(server)
-			return l.role == leader && l.term >= s.term && slices.Contains(l.followers(), id)
+			return other != id && s.isPostponedBy(w.Node(other).(server))
 		})
 	case timerCheckQuorum:
 		return s.hasQuorum(linked) && !s.hasQuorum(s.recentlyActive|s.servers.Bit(id))
 	}
 	return suspendsExpiry(w, id, timer)
+}
+
+// isPostponedBy reports whether the messages that other keeps sending restart the election timer of
+// s. With every rule on, only those of a current leader do.
+func (s server) isPostponedBy(other server) bool {
+	switch other.role {
+	case leader:
+		return (other.term >= s.term || !s.timerOnLeader) && slices.Contains(other.followers(), s.id)
+	case candidate, preCandidate:
+		getsVote := other.role == candidate && s.acceptsLog(other.lastLogID())
+		return !s.timerOnGrant && !getsVote && s.role == follower && other.isVoter(s.id)
+	}
+	return false
 }
 
 // numbering declares where terms are kept. It returns nil if servers store clock readings.

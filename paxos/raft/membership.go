@@ -38,10 +38,7 @@ const (
 
 // reloadConfig sets the configuration from the log.
 func (s server) reloadConfig() server {
-	n := len(s.log)
-	if s.configEffective == configOnCommit {
-		n = s.commitIndex
-	}
+	n := s.configHorizon()
 	if s.lastConfigIndex(n) >= s.discarded.index {
 		s.discarded = discardedConfig{}
 	}
@@ -53,8 +50,40 @@ func (s server) reloadConfig() server {
 	return s
 }
 
-// discardedConfig is a configuration that stays in use although its entry has left the log. An entry
-// at the same or a higher index replaces it.
+// configHorizon returns the index up to which configuration entries have taken effect.
+func (s server) configHorizon() int {
+	if s.configEffective == configOnCommit {
+		return s.commitIndex
+	}
+	return len(s.log)
+}
+
+func (s server) currentConfig() configuration { return configuration{s.config, s.learners} }
+
+// recoverConfig is called at a restart. The server keeps the configuration of its log or snapshot,
+// unless a rule that is switched off takes it back to the initial one.
+func (s server) recoverConfig(fx *engine.Effects) server {
+	switch {
+	case s.currentConfig() == s.initialConfig:
+		return s
+	case !s.restoreConfig:
+		fx.Why("restore-config", s.servers.Names(s.initialConfig.voters))
+	case !s.snapshotConfig && s.lastConfigIndex(s.configHorizon()) <= s.snapshot.index:
+		fx.Why("snapshot-config", s.servers.Names(s.initialConfig.voters))
+	default:
+		return s
+	}
+	return s.overrideConfig(s.initialConfig)
+}
+
+// overrideConfig makes the server use stale until it gets another configuration entry.
+func (s server) overrideConfig(stale configuration) server {
+	s.discarded = discardedConfig{stale, s.lastConfigIndex(s.configHorizon()) + 1}
+	return s.reloadConfig()
+}
+
+// discardedConfig is a configuration that stays in use although the log has replaced or lost it. An
+// entry at index or later replaces it.
 type discardedConfig struct {
 	configuration
 	index int
@@ -64,11 +93,12 @@ type discardedConfig struct {
 // switched off, it retains the current configuration if the truncation removes its entry.
 func (s server) noteDiscardedConfig(keep int, fx *engine.Effects) server {
 	if s.revertConfig || s.configEffective != configOnAppend {
+		s.discarded.index = min(s.discarded.index, keep+1)
 		return s
 	}
 	if index := s.lastConfigIndex(len(s.log)); index > keep && s.discarded.index == 0 {
 		fx.Why("revert-config", s.servers.Names(s.config), itoa(index))
-		s.discarded = discardedConfig{configuration{s.config, s.learners}, index}
+		s.discarded = discardedConfig{s.currentConfig(), index}
 	}
 	return s
 }
@@ -145,11 +175,6 @@ func (s server) hasCommittedConfig() bool {
 	return index > 0 && index <= s.commitIndex
 }
 
-// hasQuorum reports whether set contains a majority of the current members.
-func (s server) hasQuorum(set sets.Set) bool { return isMajority(set, s.config) }
-
-func isMajority(set, of sets.Set) bool { return 2*(set&of).Size() > of.Size() }
-
 // quorumProgressText formats the members in set against the quorum size, such as "1 of 2".
 func (s server) quorumProgressText(set sets.Set) string {
 	return strconv.Itoa((set & s.config).Size()) + " of " + strconv.Itoa(s.config.Size()/2+1)
@@ -205,7 +230,22 @@ func (s server) changeMembership(from engine.NodeID, m clientRequest, fx *engine
 		fx.Why("change", voters, strings.Join(heard, ", "))
 	}
 	fx.Fact(factChange, itoa(len(s.log)+1), names+heardSeparator+strings.Join(heard, "+"))
+	if !s.matchRises {
+		s = s.forgetMatchIndexes(fx)
+	}
 	return s.propose(entryMembers+names, m.id, fx)
+}
+
+// forgetMatchIndexes sets each follower's matchIndex to 0.
+func (s server) forgetMatchIndexes(fx *engine.Effects) server {
+	s.matchIndex = slices.Clone(s.matchIndex)
+	for i, id := range s.servers {
+		if id != s.id && s.matchIndex[i] > 0 {
+			fx.Why("match-rises", string(id), itoa(s.matchIndex[i]), "0")
+			s.matchIndex[i] = 0
+		}
+	}
+	return s
 }
 
 // checkPromotion returns the reason to refuse a promotion, or "" if m is none or may proceed.
@@ -233,6 +273,8 @@ func (s server) checkMembershipChange(m clientRequest, after sets.Set, fx *engin
 		return "another change may be under way"
 	case s.hasPendingConfig():
 		fx.Why("change-meanwhile", m.op, m.args)
+	case !s.hasCommittedInTerm():
+		fx.Why("commit-before-change", m.op, m.args, itoa(s.term))
 	}
 	heard := s.recentlyActive | s.servers.Bit(s.id)
 	silent := s.servers.Names(s.config &^ heard)
@@ -254,12 +296,16 @@ func (s server) checkMembershipChange(m clientRequest, after sets.Set, fx *engin
 // uncommitted configuration entry, or the leader has not yet committed an entry of its own term and
 // so cannot rule one out.
 func (s server) hasPendingConfig() bool {
-	return s.log.termAt(s.commitIndex) != s.term || s.lastConfigIndex(len(s.log)) > s.commitIndex
+	return !s.hasCommittedInTerm() && s.commitBeforeChange || s.lastConfigIndex(len(s.log)) > s.commitIndex
 }
 
 // stepDownIfRemoved makes a leader step down once its own removal or demotion is committed.
 func (s server) stepDownIfRemoved(fx *engine.Effects) server {
 	if s.role != leader || s.latestConfig(s.commitIndex).voters&s.servers.Bit(s.id) != 0 {
+		return s
+	}
+	if !s.leaveWhenRemoved {
+		fx.Why("leave-when-removed", itoa(s.term))
 		return s
 	}
 	fx.Why("leave", itoa(s.term))

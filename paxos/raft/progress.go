@@ -77,7 +77,7 @@ func (c *cluster) reachableVoters(w *engine.World, s server) (reachable, voters 
 	for _, id := range c.servers.List(reachable) {
 		voter := w.Node(id).(server)
 		answers := (c.learnerVotes || !voter.isLearner(id)) && (c.answerNonMembers || id == s.id || voter.isVoter(s.id))
-		if answers && voter.acceptsLog(s.log.lastEntryID()) {
+		if answers && voter.acceptsLog(s.lastLogID()) {
 			voters |= c.servers.Bit(id)
 		}
 	}

@@ -70,20 +70,3 @@ func (s server) giveUpLease(fx *engine.Effects) server {
 	}
 	return s
 }
-
-// onRestart restarts a crashed server. It has forgotten which leader it confirmed, so with lease
-// reads it does not vote for an election timeout.
-func (s server) onRestart(fx *engine.Effects) server {
-	fx.Why("back", itoa(s.term), s.logText())
-	s.scheduleCompaction(fx)
-	switch {
-	case !s.leaseReads:
-	case s.quietRestart:
-		fx.Why("quiet-restart", itoa(int(s.now+s.electionTimeout)))
-		return s.noteLeaderContact(fx)
-	default:
-		fx.Why("vote-at-once")
-	}
-	fx.Arm(timerElection)
-	return s
-}

@@ -12,8 +12,11 @@ import (
 func (s server) onClientRequest(_ engine.NodeID, m clientRequest, fx *engine.Effects) server {
 	s, fresh := s.admitRequest(m.id)
 	from := clientOf(m.id) // another server may have forwarded it
+	if !fresh && !s.requestOnce {
+		fx.Why("request-once", m.id)
+	}
 	switch {
-	case !fresh:
+	case !fresh && s.requestOnce:
 		fx.Why("once", m.id)
 		return s
 	case m.op == opPeek && !s.isWitness(s.id):
@@ -28,7 +31,11 @@ func (s server) onClientRequest(_ engine.NodeID, m clientRequest, fx *engine.Eff
 		fx.Send(from, clientReply{m.id, "not the leader", true})
 		return s
 	}
-	if s.transferee != "" && m.isWrite() {
+	switch {
+	case s.transferee == "" || !m.isWrite():
+	case !s.pauseWrites && m.op != opTransfer:
+		fx.Why("pause-writes", m.id, string(s.transferee))
+	default:
 		fx.Why("handing-over", m.id, string(s.transferee))
 		fx.Send(from, clientReply{m.id, "handing over", true})
 		return s
@@ -60,7 +67,10 @@ func (s server) propose(value, id string, fx *engine.Effects) server {
 	default:
 		s.replyBeforeCommit(id, value, fx)
 	}
-	return s.maybeCommit(fx).broadcastAppend(fx)
+	if !s.waitsInVain(fx) {
+		s = s.maybeCommit(fx)
+	}
+	return s.broadcastAppend(fx)
 }
 
 // replyBeforeCommit answers a write with wait-for-commit switched off. The result is what the entry
@@ -85,9 +95,9 @@ func (s server) startRead(from engine.NodeID, m clientRequest, fx *engine.Effect
 		fx.Why("read-at-once", m.id, result)
 		fx.Send(from, clientReply{m.id, result, false})
 		return s
-	case s.log.termAt(s.commitIndex) != s.term && !s.commitBeforeRead:
+	case !s.hasCommittedInTerm() && !s.commitBeforeRead:
 		fx.Why("commit-before-read", m.id, itoa(s.term), itoa(s.commitIndex))
-	case s.log.termAt(s.commitIndex) != s.term:
+	case !s.hasCommittedInTerm():
 		fx.Why("read-too-early", m.id, itoa(s.term))
 		fx.Send(from, clientReply{m.id, "too early", true})
 		return s
@@ -97,6 +107,9 @@ func (s server) startRead(from engine.NodeID, m clientRequest, fx *engine.Effect
 	fx.Why("read-index", m.id, itoa(s.commitIndex))
 	s.pending = append(s.pending[:len(s.pending):len(s.pending)], pendingRequest{m.id, s.commitIndex, true, s.servers.Bit(s.id), m.op, m.args, s.now})
 	fx.Broadcast(s.peers(), confirmLeader{s.term, m.id})
+	if s.waitsInVain(fx) {
+		return s
+	}
 	return s.answerReads(fx)
 }
 
@@ -123,6 +136,11 @@ func (s server) onConfirmLeader(from engine.NodeID, m confirmLeader, fx *engine.
 func (s server) onConfirmLeaderReply(from engine.NodeID, m confirmLeaderReply, fx *engine.Effects) server {
 	s = s.observeTerm(m.term, fx)
 	i := slices.IndexFunc(s.pending, func(w pendingRequest) bool { return w.id == m.id })
+	if i < 0 && !s.readRound {
+		if i = slices.IndexFunc(s.pending, pendingRequest.awaitsConfirmation); i >= 0 {
+			fx.Why("read-round", string(from), m.id, s.pending[i].id)
+		}
+	}
 	if s.role != leader || i < 0 {
 		fx.Why("late-ack", string(from), itoa(m.term))
 		return s
@@ -135,8 +153,10 @@ func (s server) onConfirmLeaderReply(from engine.NodeID, m confirmLeaderReply, f
 }
 
 func (s server) answerReads(fx *engine.Effects) server {
-	return s.answerPending(fx, func(w pendingRequest) bool { return w.isRead && w.op != opWatch && s.hasQuorum(w.acks) })
+	return s.answerPending(fx, func(w pendingRequest) bool { return w.awaitsConfirmation() && s.hasReadQuorum(w.acks, fx) })
 }
+
+func (w pendingRequest) awaitsConfirmation() bool { return w.isRead && w.op != opWatch }
 
 // answerPending answers and removes the pending reads and watches for which ready returns true.
 func (s server) answerPending(fx *engine.Effects, ready func(pendingRequest) bool) server {
@@ -221,6 +241,17 @@ func (s server) answerWrite(index int, result string, fx *engine.Effects) server
 		return mine
 	})
 	return s
+}
+
+// refusePendingWrites tells clients that their writes have failed, which a leader that steps down
+// cannot know. It is called only with unknown-outcome switched off.
+func (s server) refusePendingWrites(fx *engine.Effects) {
+	for _, w := range s.pending {
+		if !w.isRead {
+			fx.Why("unknown-outcome", w.id, itoa(w.index))
+			fx.Send(clientOf(w.id), clientReply{w.id, "not the leader", true})
+		}
+	}
 }
 
 // acknowledgeWrite sends a write's result and records that the client may now rely on the entry.

@@ -27,7 +27,7 @@ type server struct {
 	role          role
 	heardLeader   bool            // volatile: a leader has made contact since the last election timeout
 	leaderID      engine.NodeID   // volatile: the last known leader; set only if requests are forwarded
-	discarded     discardedConfig // volatile: set only with revert-config switched off
+	discarded     discardedConfig // volatile: set only with a rule switched off
 	voteTally
 	leaderState
 }
@@ -129,9 +129,7 @@ func (s server) onTimer(timer string, fx *engine.Effects) server {
 	case expired:
 		return s.onClientExpired(engine.NodeID(client), fx)
 	case timer == timerHeartbeat:
-		fx.Why("beat", itoa(s.term))
-		fx.Arm(timerHeartbeat)
-		return s.broadcastAppend(fx)
+		return s.onHeartbeatTimeout(fx)
 	case timer == timerCheckQuorum:
 		return s.onCheckQuorum(fx)
 	case timer == timerTransfer:
@@ -140,83 +138,6 @@ func (s server) onTimer(timer string, fx *engine.Effects) server {
 		return s.onCompact(fx)
 	}
 	return s.onElectionTimeout(fx)
-}
-
-// observeTerm adopts a higher term and becomes a follower that has not voted in it.
-func (s server) observeTerm(term int, fx *engine.Effects) server {
-	if term <= s.term {
-		return s
-	}
-	fx.Why("later-term", itoa(term), itoa(s.term))
-	s.term, s.votedFor, s.leaderID = term, "", ""
-	return s.becomeFollower(fx)
-}
-
-// observeReplyTerm is observeTerm for a reply to RequestVote or AppendEntries.
-func (s server) observeReplyTerm(from engine.NodeID, term int, fx *engine.Effects) server {
-	if term > s.term && !s.replyTerm {
-		fx.Why("reply-term", string(from), itoa(term), itoa(s.term))
-		return s
-	}
-	return s.observeTerm(term, fx)
-}
-
-// stepDown makes the server a follower in its current term, in which its vote still counts.
-func (s server) stepDown(fx *engine.Effects) server {
-	if !s.keepVote && s.votedFor != "" {
-		fx.Why("keep-vote", string(s.votedFor), itoa(s.term))
-		s.votedFor = ""
-	}
-	return s.becomeFollower(fx)
-}
-
-func (s server) becomeFollower(fx *engine.Effects) server {
-	wasLeader := s.role == leader
-	s.role, s.voteTally, s.leaderState = follower, voteTally{}, leaderState{}
-	fx.Disarm(timerHeartbeat)
-	fx.Disarm(timerCheckQuorum)
-	fx.Disarm(timerTransfer)
-	s.stopLeaseTimers(wasLeader, fx)
-	if !s.leaseReads || !s.heardLeader {
-		fx.Arm(timerElection)
-	}
-	return s
-}
-
-// onCrash keeps only the durable state. With "change-counts: committed" that includes the commit
-// index and the state machine, as in etcd; otherwise they fall back to the snapshot.
-func (s server) onCrash(fx *engine.Effects) server {
-	durable := server{cluster: s.cluster, id: s.id, term: s.term, votedFor: s.votedFor, log: s.log, cache: s.cache, lastRequests: s.lastRequests, flushed: s.flushed, startVoteTerm: s.startVoteTerm, snapshot: s.snapshot}.restoreSnapshot()
-	if s.configEffective == configOnCommit {
-		durable.commitIndex, durable.state = s.commitIndex, s.state
-	}
-	durable, lost := durable.loseUnpersisted(fx)
-	switch {
-	case lost:
-	case s.configEffective == configOnCommit:
-		fx.Why("down-with-index", itoa(s.term), s.logText(), itoa(s.commitIndex))
-	default:
-		fx.Why("down", itoa(s.term), s.logText())
-	}
-	return durable.reloadConfig()
-}
-
-// loseUnpersisted drops what a crash loses with a persist rule switched off. Entries and votes of
-// the start state survive, but a vote is lost with its term.
-func (s server) loseUnpersisted(fx *engine.Effects) (durable server, lost bool) {
-	if !s.persistLog && s.flushed < len(s.log) {
-		fx.Why("persist-log", entries(s.log[s.flushed:]).String())
-		s, lost = s.truncateLog(s.flushed), true
-	}
-	if !s.persistTerm && s.term > 0 {
-		fx.Why("persist-term", itoa(s.term))
-		s.term, s.votedFor, lost = 0, "", true
-	}
-	if !s.persistVote && s.votedFor != "" && s.startVoteTerm != s.term {
-		fx.Why("persist-vote", string(s.votedFor), itoa(s.term))
-		s.votedFor, lost = "", true
-	}
-	return s, lost
 }
 
 // storeEntries replaces the entries after the first keep, and records a fact for each one that is

@@ -82,6 +82,10 @@ func (s server) restoreSnapshot() server {
 
 // sendSnapshot sends the snapshot to a follower that needs a compacted entry.
 func (s server) sendSnapshot(to engine.NodeID, fx *engine.Effects) {
+	if !s.snapshotFallback {
+		fx.Why("snapshot-fallback", string(to), itoa(s.snapshot.index))
+		return
+	}
 	fx.Why("send-snapshot", string(to), itoa(s.snapshot.index), itoa(s.nextIndex[s.servers.Index(to)]))
 	s.snapshot.hidesConflict = false
 	fx.Send(to, installSnapshot{s.term, s.snapshot, s.log[:s.snapshot.index]})
@@ -97,6 +101,10 @@ func (s server) onInstallSnapshot(from engine.NodeID, m installSnapshot, fx *eng
 	last := m.covers.lastEntryID()
 	hasTail := s.log.termAt(last.index) == last.term && last.index < len(s.log)
 	switch {
+	case last.index < len(s.committedLog()) && !s.newerSnapshot:
+		fx.Why("newer-snapshot", string(from), itoa(last.index), itoa(s.commitIndex))
+		s.snapshot = m.snapshot
+		s = s.restoreSnapshot().reloadConfig()
 	case last.index <= s.snapshot.index:
 		fx.Why("old-snapshot", string(from), itoa(last.index), itoa(s.snapshot.index))
 	case hasTail && s.keepTail:
@@ -114,6 +122,10 @@ func (s server) onInstallSnapshot(from engine.NodeID, m installSnapshot, fx *eng
 		s = s.replaceLog(m, nil, fx)
 	}
 	s.scheduleCompaction(fx)
+	if !s.ackSnapshot {
+		fx.Why("ack-snapshot", string(from))
+		return s
+	}
 	fx.Send(from, appendEntriesReply{term: m.term, index: last.index})
 	return s
 }
@@ -121,11 +133,48 @@ func (s server) onInstallSnapshot(from engine.NodeID, m installSnapshot, fx *eng
 // replaceLog discards the log and the state machine in favour of the snapshot, followed by tail. It
 // applies the covered entries first, so that the invariants see them.
 func (s server) replaceLog(m installSnapshot, tail entries, fx *engine.Effects) server {
-	known := persistent.CommonPrefix(s.log, m.covers)
+	known, before := persistent.CommonPrefix(s.log, m.covers), s.currentConfig()
 	s.commitIndex = min(s.commitIndex, known)
 	s = s.storeEntries(known, slices.Concat(m.covers[known:], tail), fx).commitTo(m.snapshot.index, fx)
 	s.snapshot = m.snapshot
+	if !s.snapshotConfig && s.currentConfig() != before {
+		fx.Why("snapshot-config", s.servers.Names(before.voters))
+		s = s.overrideConfig(before)
+	}
 	return s.restoreSnapshot()
+}
+
+// lastLogID returns the term and index that elections compare. If the whole log is compacted, they
+// come from the snapshot.
+func (s server) lastLogID() entryID {
+	if s.lacksLastTerm() {
+		return entryID{0, len(s.log)}
+	}
+	return s.log.lastEntryID()
+}
+
+func (s server) lacksLastTerm() bool {
+	return !s.snapshotTerm && s.snapshot.index > 0 && s.snapshot.index == len(s.log)
+}
+
+func (s server) explainLostLastTerm(fx *engine.Effects) {
+	if s.lacksLastTerm() {
+		fx.Why("snapshot-term", itoa(s.snapshot.index))
+	}
+}
+
+// rejectsAtSnapshot reports whether the snapshot fails the consistency check at prevIndex, which
+// happens only with a rule switched off.
+func (s server) rejectsAtSnapshot(from engine.NodeID, prevIndex int, fx *engine.Effects) bool {
+	switch {
+	case s.snapshot.hidesConflict && prevIndex == s.snapshot.index:
+		fx.Why("conflict-after-snapshot", string(from), itoa(prevIndex))
+	case !s.matchCompacted && s.snapshot.index > 0 && prevIndex <= s.snapshot.index:
+		fx.Why("match-compacted", string(from), itoa(prevIndex), itoa(s.snapshot.index))
+	default:
+		return false
+	}
+	return true
 }
 
 // skipCompacted removes from m the entries that the snapshot covers. They are committed, so they

@@ -118,8 +118,7 @@ func (s server) leaderTimers() []string {
 // asInitialLeader returns the server as leader of its current term.
 func (s server) asInitialLeader() server {
 	s.role, s.votedFor, s.startVoteTerm, s.leaderState = leader, s.id, s.term, s.cluster.newLeaderState(len(s.log))
-	s.matchIndex[s.servers.Index(s.id)] = len(s.log)
-	return s.markActive(s.peers()...)
+	return s.initMatchIndex().markActive(s.peers()...)
 }
 
 // startFacts returns the facts implied by the start lines.

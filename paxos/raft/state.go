@@ -35,7 +35,7 @@ func (s server) AppendTo(b []byte) []byte {
 	if !s.discardLog {
 		b = engine.AppendBool(b, s.snapshot.hidesConflict)
 	}
-	if !s.revertConfig {
+	if !s.revertConfig || !s.restoreConfig || !s.snapshotConfig {
 		b = engine.AppendInt(b, int64(s.discarded.index))
 		b = engine.AppendInt(engine.AppendInt(b, int64(s.discarded.voters)), int64(s.discarded.learners))
 	}

@@ -125,6 +125,21 @@ func checkRandomRuns(t *testing.T) enginetest.Said {
 	return rules
 }
 
+// Whichever rule is off, servers do not panic and their explanations stay true.
+func TestRandomRunsWithEachRuleOff(t *testing.T) {
+	testenv.NeedLong(t, "it plays random runs for each switch")
+	for seed, rule := range Protocol().Switches() {
+		for _, s := range []enginetest.Setup{
+			{Settings: "compact-every=1 batch=1 fast-backup=true", Calls: appendCalls},
+			{Settings: "servers=5 members=3 learners=1 pre-vote=true compact-every=2", Calls: learnerCalls},
+			{Settings: "machine=keys clients=3 resource=true compact-every=2", Calls: lockCalls},
+		} {
+			s.Off, s.Menu = rule, engine.Menu{Crashes: 3, Drops: 10, Dups: 10}
+			enginetest.Random{Runs: 4, Steps: 300, Again: 12, Look: 50}.Play(t, s.World(t, Protocol()), uint64(seed), enginetest.Said{})
+		}
+	}
+}
+
 func FuzzStart(f *testing.F) {
 	enginetest.FuzzStart(f, Protocol(), enginetest.Setup{},
 		"S1 term 2", "S1 log x@1 y@2\nS2 term 4", "S1 term 1\nS1 leads", "S1 leads", "S1 log x", "S9 term 1", "S1 term -1", "", "S1 log x@1 y@2\nS1 snapshot 2", "S1 snapshot 1")

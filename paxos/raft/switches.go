@@ -1,0 +1,163 @@
+package raft
+
+import "synod/engine"
+
+// switches records which rules are on. Each field is named after the rule's ID in rules.txt, which
+// cites its source and describes the behaviour without it.
+type switches struct {
+	electionSwitches
+	logSwitches
+	membershipSwitches
+	clientSwitches
+}
+
+func newSwitches(cfg engine.Config) switches {
+	return switches{newElectionSwitches(cfg), newLogSwitches(cfg), newMembershipSwitches(cfg), newClientSwitches(cfg)}
+}
+
+// electionSwitches are the rules of terms, votes and election timers.
+type electionSwitches struct {
+	requestTerm, replyTerm, leaderYields, candidateYields, termRises       bool // terms
+	oneVote, keepVote, selfVote, resetVote, repeatVote, refuseOldCandidate bool // one vote per term
+	upToDate, compareTerms, acceptShorterLog, leaderHeard                  bool // which candidate gets it
+	voteMajority, currentVotes, distinctVotes, countAtOnce                 bool // counting votes
+	preVoteTerm, preVoteLog                                                bool // pre-votes
+	timerOnGrant, timerOnLeader, restartTimer                              bool // the election timer
+}
+
+func newElectionSwitches(cfg engine.Config) electionSwitches {
+	return electionSwitches{
+		requestTerm:        cfg.On("request-term"),
+		replyTerm:          cfg.On("reply-term"),
+		leaderYields:       cfg.On("leader-yields"),
+		candidateYields:    cfg.On("candidate-yields"),
+		termRises:          cfg.On("term-rises"),
+		oneVote:            cfg.On("one-vote"),
+		keepVote:           cfg.On("keep-vote"),
+		selfVote:           cfg.On("self-vote"),
+		resetVote:          cfg.On("reset-vote"),
+		repeatVote:         cfg.On("repeat-vote"),
+		refuseOldCandidate: cfg.On("refuse-old-candidate"),
+		upToDate:           cfg.On("up-to-date"),
+		compareTerms:       cfg.On("compare-terms"),
+		acceptShorterLog:   cfg.On("accept-shorter-log"),
+		leaderHeard:        cfg.On("leader-heard"),
+		voteMajority:       cfg.On("vote-majority"),
+		currentVotes:       cfg.On("current-votes"),
+		distinctVotes:      cfg.On("distinct-votes"),
+		countAtOnce:        cfg.On("count-at-once"),
+		preVoteTerm:        cfg.On("pre-vote-term"),
+		preVoteLog:         cfg.On("pre-vote-log"),
+		timerOnGrant:       cfg.On("timer-on-grant"),
+		timerOnLeader:      cfg.On("timer-on-leader"),
+		restartTimer:       cfg.On("restart-timer"),
+	}
+}
+
+// logSwitches are the rules of replication, compaction and crash recovery.
+type logSwitches struct {
+	refuseOldTerm, checkPrevious, checkHeartbeat, ackMatched         bool // accepting AppendEntries
+	compareEntries, dropSuffix, keepEntries, skipDuplicates          bool // storing its entries
+	capCommit, commitRises, commitOnHeartbeat                        bool // a follower's commit index
+	currentAcks, matchFromReply, resetMatch, matchRises              bool // matchIndex
+	lowerNextIndex, resendEntries                                    bool // repairing a log
+	commitMajority, commitOwnTerm                                    bool // the leader's commit index
+	keepTail, discardLog, newerSnapshot, ackSnapshot                 bool // installing a snapshot
+	snapshotTerm, snapshotFallback, matchCompacted                   bool // a compacted log
+	persistTerm, persistVote, persistLog, replayCommitted, applyOnce bool // crashes
+}
+
+func newLogSwitches(cfg engine.Config) logSwitches {
+	return logSwitches{
+		refuseOldTerm:     cfg.On("refuse-old-term"),
+		checkPrevious:     cfg.On("check-previous"),
+		checkHeartbeat:    cfg.On("check-heartbeat"),
+		ackMatched:        cfg.On("ack-matched"),
+		compareEntries:    cfg.On("compare-entries"),
+		dropSuffix:        cfg.On("drop-suffix"),
+		keepEntries:       cfg.On("keep-entries"),
+		skipDuplicates:    cfg.On("skip-duplicates"),
+		capCommit:         cfg.On("cap-commit"),
+		commitRises:       cfg.On("commit-rises"),
+		commitOnHeartbeat: cfg.On("commit-on-heartbeat"),
+		currentAcks:       cfg.On("current-acks"),
+		matchFromReply:    cfg.On("match-from-reply"),
+		resetMatch:        cfg.On("reset-match"),
+		matchRises:        cfg.On("match-rises"),
+		lowerNextIndex:    cfg.On("lower-next-index"),
+		resendEntries:     cfg.On("resend-entries"),
+		commitMajority:    cfg.On("commit-majority"),
+		commitOwnTerm:     cfg.On("commit-own-term"),
+		keepTail:          cfg.On("keep-tail"),
+		discardLog:        cfg.On("discard-log"),
+		newerSnapshot:     cfg.On("newer-snapshot"),
+		ackSnapshot:       cfg.On("ack-snapshot"),
+		snapshotTerm:      cfg.On("snapshot-term"),
+		snapshotFallback:  cfg.On("snapshot-fallback"),
+		matchCompacted:    cfg.On("match-compacted"),
+		persistTerm:       cfg.On("persist-term"),
+		persistVote:       cfg.On("persist-vote"),
+		persistLog:        cfg.On("persist-log"),
+		replayCommitted:   cfg.On("replay-committed"),
+		applyOnce:         cfg.On("apply-once"),
+	}
+}
+
+// membershipSwitches are the rules of membership changes and leadership transfer.
+type membershipSwitches struct {
+	oneChange, commitBeforeChange, strictReconfig              bool // starting a change
+	revertConfig, restoreConfig, snapshotConfig                bool // which configuration applies
+	countMembers, leaveWhenRemoved, stopWhenRemoved            bool // a removed leader
+	standAsNoMember, answerNonMembers                          bool // servers outside the configuration
+	learnerVotes, countVoters, quorumOfVoters, onlyVotersStand bool // learners
+	catchUpFirst, transferToVoter, pauseWrites                 bool // leadership transfer
+}
+
+func newMembershipSwitches(cfg engine.Config) membershipSwitches {
+	return membershipSwitches{
+		oneChange:          cfg.On("one-change"),
+		commitBeforeChange: cfg.On("commit-before-change"),
+		strictReconfig:     cfg.On("strict-reconfig"),
+		revertConfig:       cfg.On("revert-config"),
+		restoreConfig:      cfg.On("restore-config"),
+		snapshotConfig:     cfg.On("snapshot-config"),
+		countMembers:       cfg.On("count-members"),
+		leaveWhenRemoved:   cfg.On("leave-when-removed"),
+		stopWhenRemoved:    cfg.On("stop-when-removed"),
+		standAsNoMember:    cfg.On("stand-as-no-member"),
+		answerNonMembers:   cfg.On("answer-non-members"),
+		learnerVotes:       cfg.On("learner-votes"),
+		countVoters:        cfg.On("count-voters"),
+		quorumOfVoters:     cfg.On("quorum-of-voters"),
+		onlyVotersStand:    cfg.On("only-voters-stand"),
+		catchUpFirst:       cfg.On("catch-up-first"),
+		transferToVoter:    cfg.On("transfer-to-voter"),
+		pauseWrites:        cfg.On("pause-writes"),
+	}
+}
+
+// clientSwitches are the rules of client requests and state machines.
+type clientSwitches struct {
+	waitForCommit, requestOnce, unknownOutcome           bool // writes
+	readIndex, commitBeforeRead, readMajority, readRound bool // ReadIndex
+	dropLease, quietRestart                              bool // read leases
+	stopLeaseClock, rereadOwnKey, checkToken, manualAck  bool // state machines
+}
+
+func newClientSwitches(cfg engine.Config) clientSwitches {
+	return clientSwitches{
+		waitForCommit:    cfg.On("wait-for-commit"),
+		requestOnce:      cfg.On("request-once"),
+		unknownOutcome:   cfg.On("unknown-outcome"),
+		readIndex:        cfg.On("read-index"),
+		commitBeforeRead: cfg.On("commit-before-read"),
+		readMajority:     cfg.On("read-majority"),
+		readRound:        cfg.On("read-round"),
+		dropLease:        cfg.On("drop-lease"),
+		quietRestart:     cfg.On("quiet-restart"),
+		stopLeaseClock:   cfg.On("stop-lease-clock"),
+		rereadOwnKey:     cfg.On("reread-own-key"),
+		checkToken:       cfg.On("check-token"),
+		manualAck:        cfg.On("manual-ack"),
+	}
+}
