@@ -9,7 +9,7 @@ import (
 	"testing"
 )
 
-var updateAPI = flag.Bool("update", false, "regenerate testdata/api.txt and source.go")
+var updateAPI = flag.Bool("update", false, "regenerate source.go and the files in testdata")
 
 const apiFile = "testdata/api.txt"
 

@@ -1,0 +1,122 @@
+package main_test
+
+import (
+	"bytes"
+	"fmt"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"synod/internal/testenv"
+	"synod/paxos/raft"
+	"synod/ui/cli"
+)
+
+// raftRecipe is a row of the manual's table of Raft switches.
+type raftRecipe struct {
+	off    []string // the row is about the first
+	header []string // lines of a header, or the name of a scenario
+	flags  []string
+}
+
+var (
+	codeSpan  = regexp.MustCompile("`([^`]*)`")
+	shellWord = regexp.MustCompile(`'([^']*)'|(\S+)`)
+
+	// foundRun matches a verdict that comes with a run, with its length unless random runs may find it.
+	foundRun = regexp.MustCompile(`(?m)^(YES, in \d+ steps|YES, counterexample|NO, counterexample: [^(]*a cycle of \d+ steps?)`)
+)
+
+// submatches returns the captured text of each match.
+func submatches(pattern *regexp.Regexp, text string) (out []string) {
+	for _, m := range pattern.FindAllStringSubmatch(text, -1) {
+		out = append(out, strings.Join(m[1:], ""))
+	}
+	return out
+}
+
+func readRaftRecipes(t *testing.T) (recipes []raftRecipe) {
+	page, err := os.ReadFile("docs/protocols.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	_, table, _ := strings.Cut(string(page), "| switch | the mistake |")
+	for line := range strings.Lines(table) {
+		if cells := strings.Split(line, "|"); strings.HasPrefix(line, "| `") {
+			flags := submatches(shellWord, strings.Trim(cells[4], " `"))
+			recipes = append(recipes, raftRecipe{submatches(codeSpan, cells[1]), submatches(codeSpan, cells[3]), flags})
+		}
+	}
+	return recipes
+}
+
+// check runs synod check as the row says, and returns its output.
+func (r raftRecipe) check(t *testing.T, moreFlags ...string) string {
+	file := filepath.Join(t.TempDir(), "bug.synod")
+	text := fmt.Sprintf("synod: 1\nprotocol: raft\noff: [%s]\n%s\n---\n", strings.Join(r.off, ", "), strings.Join(r.header, "\n"))
+	if len(r.header) == 1 && !strings.Contains(r.header[0], ":") {
+		file = r.header[0]
+	} else if err := os.WriteFile(file, []byte(text), 0o644); err != nil {
+		t.Fatal(err)
+	}
+	var out, errs bytes.Buffer
+	cli.Main(slices.Concat([]string{"check", file, "--first"}, r.flags, moreFlags), nil, &out, &errs)
+	if out.Len() == 0 {
+		t.Fatalf("no verdict: %s", &errs)
+	}
+	return out.String()
+}
+
+func TestManualListsEveryRaftSwitch(t *testing.T) {
+	var got []string
+	for _, r := range readRaftRecipes(t) {
+		got = append(got, r.off[0])
+	}
+	slices.Sort(got)
+	if want := slices.Sorted(slices.Values(raft.Protocol().Switches())); !slices.Equal(got, want) {
+		t.Errorf("the table has rows for %v, want %v", got, want)
+	}
+}
+
+// Each row finds a run, and finds none with its rule on. The golden file pins the lengths for goals
+// and liveness; paxos/raft and presets pin those for invariants.
+func TestManualsRaftRecipesFindTheirBugs(t *testing.T) {
+	testenv.NeedLong(t, "it runs two searches for each switch")
+	const golden = "testdata/raft-switches.txt"
+	var got strings.Builder
+	for _, r := range readRaftRecipes(t) {
+		out := r.check(t, "--timeout", "2m")
+		if !foundRun.MatchString(out) {
+			t.Errorf("without %s, got no run:\n%s", r.off[0], out)
+		}
+		fmt.Fprintf(&got, "%s: %s\n", r.off[0], foundRun.FindString(out))
+
+		out = r.check(t, "--with", "+"+r.off[0], "--max-states", r.statesWithRuleOn())
+		if foundRun.MatchString(out) || r.isLiveness() && !strings.Contains(out, "\nYes") {
+			t.Errorf("with %s, got:\n%s", r.off[0], out)
+		}
+	}
+	if *updateAPI {
+		if err := os.WriteFile(golden, []byte(got.String()), 0o644); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if want, _ := os.ReadFile(golden); got.String() != string(want) {
+		t.Errorf("the verdicts differ from %s; run with -update and review the diff. Got:\n%s", golden, &got)
+	}
+}
+
+func (r raftRecipe) isLiveness() bool {
+	return slices.ContainsFunc(r.flags, func(f string) bool { return strings.HasPrefix(f, "--eventually") })
+}
+
+// statesWithRuleOn bounds the search that should find nothing. Only a liveness check has to end.
+func (r raftRecipe) statesWithRuleOn() string {
+	if r.isLiveness() {
+		return "500000"
+	}
+	return "20000"
+}
