@@ -36,7 +36,7 @@ func (c *cluster) hasOneLeader() bool {
 func (c *cluster) hasOneLog() bool {
 	safeElections := c.upToDate && c.compareTerms && c.snapshotTerm
 	safeCounts := c.commitMajority && c.currentAcks && c.countVoters && c.countMembers
-	safeCommits := c.commitOwnTerm && c.capCommit && c.replayCommitted
+	safeCommits := c.commitOwnTerm && c.capCommit && c.replayCommitted && c.keepUncommitted
 	safeLogs := c.persistLog && c.checkPrevious && c.refuseOldTerm && c.keepEntries && c.dropSuffix && c.keepTail
 	return c.hasOneLeader() && c.hasTrueAcks() && safeElections && safeCounts && safeCommits && safeLogs
 }

@@ -130,6 +130,8 @@ func TestMistakesInExtensionsAreFound(t *testing.T) {
 		{Off: "count-members", Settings: "servers=4 members=4", Start: "S1 log members:S2+S3+S4@1 a@1, S2 log members:S2+S3+S4@1 a@1, S3 log members:S2+S3+S4@1, S1 leads", Menu: budget(0, 2), Property: "LEADER-COMPLETE", Depth: 4, Length: 4, Right: 200},
 		{Off: "request-once", Settings: "servers=1", Start: emptyLeader, Calls: "c1 append a, c1 append b, c1 read", Menu: budget(0, 1), Property: "LIN", Length: 10, Right: 321},
 		{Off: "unknown-outcome", Start: emptyLeader, Calls: "c1 append a, c1 read via S2", Menu: budget(0, 2), Property: "LIN", Depth: 13, Length: 13, Right: 101_962},
+		{Off: "keep-uncommitted", Start: emptyLeader, Settings: "noop=false", Calls: "c1 append a", Menu: budget(0, 3), Property: "LEADER-COMPLETE", Depth: 7, Length: 7, Right: 4_031},
+		{Off: "own-entry", Start: emptyLeader, Calls: "c1 append a, c1 read via S2", Menu: budget(0, 2), Property: "LIN", Depth: 12, Length: 12, Right: 66_236},
 		{Off: "read-majority", Start: settledLeader, Calls: "c1 append a via S2, c1 read", Menu: budget(0, 2), Property: "LIN", Depth: 10, Length: 10, Right: 46_028},
 		{Off: "read-round", Settings: "clients=2", Start: settledLeader, Before: confirmedLate, OnBag: true, Calls: "c2 append a via S2, c2 read", Menu: budget(0, 2), Property: "LIN", Depth: 11, Length: 11, Right: 65_322},
 	})

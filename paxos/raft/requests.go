@@ -243,20 +243,28 @@ func (s server) answerWrite(index int, result string, fx *engine.Effects) server
 	return s
 }
 
-// refusePendingWrites tells clients that their writes have failed, which a leader that steps down
-// cannot know. It is called only with unknown-outcome switched off.
-func (s server) refusePendingWrites(fx *engine.Effects) {
+// abandonRequests is called when the server becomes a follower, and returns the requests that stay
+// pending. With every rule on it answers and keeps none: their outcome is unknown.
+func (s server) abandonRequests(fx *engine.Effects) (kept []pendingRequest) {
 	for _, w := range s.pending {
-		if !w.isRead {
+		switch {
+		case w.isRead:
+		case !s.unknownOutcome:
 			fx.Why("unknown-outcome", w.id, itoa(w.index))
 			fx.Send(clientOf(w.id), clientReply{w.id, "not the leader", true})
+		case !s.ownEntry:
+			fx.Why("own-entry", w.id, itoa(w.index))
+			kept = append(kept, w)
 		}
 	}
+	return kept
 }
 
 // acknowledgeWrite sends a write's result and records that the client may now rely on the entry.
 func (s server) acknowledgeWrite(index int, id, result string, fx *engine.Effects) {
-	fx.Fact(factAcked, itoa(index), s.log[index-1].String())
+	if s.role == leader { // otherwise own-entry is switched off, and the entry may not be the client's
+		fx.Fact(factAcked, itoa(index), s.log[index-1].String())
+	}
 	s.sendResult(id, result, fx)
 }
 

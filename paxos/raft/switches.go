@@ -61,7 +61,7 @@ type logSwitches struct {
 	capCommit, commitRises, commitOnHeartbeat                        bool // a follower's commit index
 	currentAcks, matchFromReply, resetMatch, matchRises              bool // matchIndex
 	lowerNextIndex, resendEntries                                    bool // repairing a log
-	commitMajority, commitOwnTerm                                    bool // the leader's commit index
+	commitMajority, commitOwnTerm, keepUncommitted                   bool // the leader's commit index
 	keepTail, discardLog, newerSnapshot, ackSnapshot                 bool // installing a snapshot
 	snapshotTerm, snapshotFallback, matchCompacted                   bool // a compacted log
 	persistTerm, persistVote, persistLog, replayCommitted, applyOnce bool // crashes
@@ -88,6 +88,7 @@ func newLogSwitches(cfg engine.Config) logSwitches {
 		resendEntries:     cfg.On("resend-entries"),
 		commitMajority:    cfg.On("commit-majority"),
 		commitOwnTerm:     cfg.On("commit-own-term"),
+		keepUncommitted:   cfg.On("keep-uncommitted"),
 		keepTail:          cfg.On("keep-tail"),
 		discardLog:        cfg.On("discard-log"),
 		newerSnapshot:     cfg.On("newer-snapshot"),
@@ -138,7 +139,7 @@ func newMembershipSwitches(cfg engine.Config) membershipSwitches {
 
 // clientSwitches are the rules of client requests and state machines.
 type clientSwitches struct {
-	waitForCommit, requestOnce, unknownOutcome           bool // writes
+	waitForCommit, requestOnce, unknownOutcome, ownEntry bool // writes
 	readIndex, commitBeforeRead, readMajority, readRound bool // ReadIndex
 	dropLease, quietRestart                              bool // read leases
 	stopLeaseClock, rereadOwnKey, checkToken, manualAck  bool // state machines
@@ -149,6 +150,7 @@ func newClientSwitches(cfg engine.Config) clientSwitches {
 		waitForCommit:    cfg.On("wait-for-commit"),
 		requestOnce:      cfg.On("request-once"),
 		unknownOutcome:   cfg.On("unknown-outcome"),
+		ownEntry:         cfg.On("own-entry"),
 		readIndex:        cfg.On("read-index"),
 		commitBeforeRead: cfg.On("commit-before-read"),
 		readMajority:     cfg.On("read-majority"),

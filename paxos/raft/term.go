@@ -58,10 +58,11 @@ func (s server) stepDown(fx *engine.Effects) server {
 
 func (s server) becomeFollower(fx *engine.Effects) server {
 	wasLeader := s.role == leader
-	if !s.unknownOutcome {
-		s.refusePendingWrites(fx)
+	s.role, s.voteTally, s.leaderState = follower, voteTally{}, leaderState{pending: s.abandonRequests(fx)}
+	if wasLeader && !s.keepUncommitted && s.commitIndex < len(s.log) {
+		fx.Why("keep-uncommitted", s.log[s.commitIndex:].String())
+		s = s.storeEntries(s.commitIndex, nil, fx)
 	}
-	s.role, s.voteTally, s.leaderState = follower, voteTally{}, leaderState{}
 	fx.Disarm(timerHeartbeat)
 	fx.Disarm(timerCheckQuorum)
 	fx.Disarm(timerTransfer)
