@@ -2,6 +2,7 @@ package explore
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -26,6 +27,19 @@ func TestFoundRunOverrulesUnsoundReduction(t *testing.T) {
 	o.Early, o.Reduce.Advisory = nil, false
 	if r, err = Search(context.Background(), w, o); err != nil || r.Length != 4 || r.Misfits != nil {
 		t.Errorf("without the reduction: got %+v, %v; want 4 steps and no misfits", r, err)
+	}
+}
+
+func TestCancellationBetweenStagesIsReported(t *testing.T) {
+	w := enginetest.Setup{Network: engine.SentSet, Calls: "c1 lock, c2 lock"}.World(t, enginetest.Lock())
+	ctx, cancel := context.WithCancelCause(context.Background())
+	defer cancel(nil)
+	r, err := Search(ctx, w, Options{
+		Workers: 1, Early: func(Early) {}, limits: stageLimits{direct: 1, randomOnly: 1, perStage: 1},
+		Progress: func(Progress) { cancel(errors.New("the user")) }, // at the end of the first stage's only level
+	})
+	if err != nil || r.Stopped != "the user" {
+		t.Errorf("got stopped by %q, error %v; want stopped by the user", r.Stopped, err)
 	}
 }
 

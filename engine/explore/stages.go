@@ -55,8 +55,11 @@ func searchInStages(ctx context.Context, w *engine.World, o Options) (*Report, e
 	}
 	var early []Early
 	r, err := runStages(ctx, w, o, func(e Early) { early = append(early, e); onEarly(e) })
-	if r != nil {
-		r.Early = early
+	if r == nil {
+		return nil, err
+	}
+	if r.Early = early; r.Stopped != "" && ctx.Err() != nil {
+		r.Stopped = context.Cause(ctx).Error() // not the limit of the last stage that ran
 	}
 	return r, err
 }

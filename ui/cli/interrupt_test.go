@@ -21,8 +21,7 @@ func TestInterruptedSearchPrintsPartialResult(t *testing.T) {
 	} {
 		var out, errs bytes.Buffer
 		status := runInterrupted(t, args, &out, &errs)
-		// An interrupt between two stages of a search reports the limit that ended the earlier stage.
-		if status != exitInterrupted || !strings.Contains(out.String(), "stopped by ") || strings.Contains(out.String(), "No:") {
+		if status != exitInterrupted || !strings.Contains(out.String(), "stopped by an interrupt") || strings.Contains(out.String(), "No:") {
 			t.Errorf("%v: got status %d, want 130 and a partial result\n%s%s", args, status, &out, &errs)
 		}
 	}
