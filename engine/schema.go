@@ -12,7 +12,8 @@ import (
 // not declared is not checked.
 type Schema struct {
 	// Fields lists, by role ID, every field that the role's nodes can have. For a role that is
-	// listed here, Role.Timers must be complete too.
+	// listed here, Role.Timers must be complete too, and only the user's calls may start operations:
+	// leave out a role that uses Effects.Call.
 	Fields map[string]FieldForms
 	// FactKeys gives the form of the keys of each kind of fact.
 	FactKeys map[string]Form

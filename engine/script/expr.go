@@ -26,6 +26,7 @@ type Expr struct {
 	calls       []string // the calls with only literal arguments; see Compared
 	reads       *engine.Reads
 	keys        []keyReference
+	operations  []operationReference
 	needsRun    bool // uses held or broken, which a single state cannot answer
 	countsSteps bool // uses steps, which depends on the path to a state
 }
@@ -67,7 +68,7 @@ func compileExpr(expression string, sys *engine.System, strict bool, more ...exp
 		needsRun: usesVerdicts(tree), countsSteps: usesIdentifier(tree, "steps"),
 	}
 	if strict {
-		if x.keys, err = checkReferences(tree, sys); err != nil {
+		if x.keys, x.operations, err = checkReferences(tree, sys); err != nil {
 			return nil, err
 		}
 	}

@@ -16,23 +16,16 @@ import (
 
 // referenceChecker checks the literals of an expression against what a system can contain.
 type referenceChecker struct {
-	sys      *engine.System
-	elements map[*ast.PointerNode]ast.Node // the list that each # ranges over
-	keys     []keyReference
-	err      *Error
-}
-
-// keyReference is a word that can only be a key chosen by a client. Whether it exists depends on
-// the calls of a scenario or a search; see Expr.checkKeys.
-type keyReference struct {
-	key    string
-	col    int
-	others []string // the other names that are valid in its place
+	sys        *engine.System
+	elements   map[*ast.PointerNode]ast.Node // the list that each # ranges over
+	keys       []keyReference
+	operations []operationReference
+	err        *Error
 }
 
 // checkReferences returns the first literal in an expression that refers to nothing in sys, as an
-// error, and the client keys that the expression mentions.
-func checkReferences(root ast.Node, sys *engine.System) ([]keyReference, error) {
+// error, and the client keys and operations that the expression mentions.
+func checkReferences(root ast.Node, sys *engine.System) ([]keyReference, []operationReference, error) {
 	c := &referenceChecker{sys: sys, elements: elementSources(root)}
 	for _, call := range collectNodes[*ast.CallNode](root) {
 		c.checkCall(call)
@@ -40,7 +33,7 @@ func checkReferences(root ast.Node, sys *engine.System) ([]keyReference, error) 
 	for _, n := range collectNodes[*ast.BinaryNode](root) {
 		c.checkComparison(n)
 	}
-	return c.keys, asError(c.err)
+	return c.keys, c.operations, asError(c.err)
 }
 
 // elementSources maps each # to the list of its innermost predicate.
@@ -151,9 +144,12 @@ func (c *referenceChecker) describeNodes(nodes []engine.NodeSpec) string {
 const operationForm engine.Form = "{op}"
 
 func (c *referenceChecker) checkOperation(s *ast.StringNode) {
-	if !operationForm.Matches(c.sys, resolveName(c.sys, argAny, s.Value)) {
+	id := resolveName(c.sys, argAny, s.Value)
+	if !operationForm.Matches(c.sys, id) {
 		c.failAt(s, "there is no operation '%s'; expected %s", abbreviate(s.Value), nearestOfForm(c.sys, s.Value, operationForm))
+		return
 	}
+	c.operations = append(c.operations, operationReference{id, s.Location().From + 1})
 }
 
 func (c *referenceChecker) checkLearner(s *ast.StringNode) {
@@ -344,85 +340,4 @@ func (c *referenceChecker) checkResult(call, other ast.Node) {
 			c.failAt(s, "%s is never '%s'; expected %s", what, abbreviate(text), nearestOfForm(c.sys, text, form))
 		}
 	}
-}
-
-// checkKeys returns an error if the expression mentions a client key that is not among the known
-// words.
-func (x *Expr) checkKeys(known func() []string) error {
-	for _, ref := range x.keys {
-		words := known()
-		if slices.Contains(words, ref.key) {
-			continue
-		}
-		problem := fmt.Sprintf("no operation uses the key '%s'", abbreviate(ref.key))
-		if ref.others != nil {
-			problem = fmt.Sprintf("there is no field '%s', and no operation uses it as a key", abbreviate(ref.key))
-		}
-		if names := slices.Concat(ref.others, words); len(names) > 0 {
-			problem += "; expected " + engine.Nearest(abbreviate(ref.key), names)
-		}
-		return &Error{Col: ref.col, Problem: problem}
-	}
-	return nil
-}
-
-// CheckKeys returns an *Error if the expression reads a key that neither the run up to w nor a call
-// of w's fault model uses, so that a search from w cannot affect it.
-func (x *Expr) CheckKeys(w *engine.World) error {
-	return x.checkKeys(func() []string {
-		cfg := w.System().Config()
-		lines := slices.Concat(cfg.Start, argumentsOf(cfg.Menu.Calls))
-		for _, op := range w.History().Ops() {
-			lines = append(lines, op.Args...)
-		}
-		for _, n := range w.System().Nodes() {
-			for _, f := range w.Node(n.ID).Fields() {
-				lines = append(lines, f.ID) // an assumption may have stored the key
-			}
-		}
-		return distinctWords(lines)
-	})
-}
-
-// usedWords returns a function that lists the words of the file's calls, assumptions and start
-// lines, which include every key that its run can have. It collects them when it is first called.
-func (s *Script) usedWords() func() []string {
-	var words []string
-	return func() []string {
-		if words == nil {
-			words = distinctWords(slices.Concat(s.Head.Config.Start, argumentsOf(s.allChoices())))
-		}
-		return words
-	}
-}
-
-func (s *Script) allChoices() []engine.Choice {
-	choices := slices.Concat(s.Head.Config.Menu.Calls, s.Head.Lesson.Solution)
-	if s.Head.Check != nil {
-		choices = append(choices, s.Head.Check.Calls...)
-	}
-	for i := range s.Entries {
-		choices = append(choices, s.Entries[i].Choice)
-		for _, c := range s.Entries[i].Claimed() {
-			if c != nil {
-				choices = append(choices, c.After...)
-			}
-		}
-	}
-	return choices
-}
-
-func argumentsOf(choices []engine.Choice) (lines []string) {
-	for _, c := range choices {
-		if c.Verb == engine.CallOp || c.Verb == engine.Assume {
-			lines = append(lines, c.Key)
-		}
-	}
-	return lines
-}
-
-func distinctWords(lines []string) []string {
-	words := strings.Fields(strings.Join(lines, " "))
-	slices.Sort(words)
-	return slices.Compact(words)
 }
