@@ -37,8 +37,18 @@ type exportFlags struct {
 
 func (a *app) exportCommand() *cobra.Command {
 	var e exportFlags
-	cmd := newCommand("export NAME|FILE|- --format FORMAT [--steps A..B] [--beside WHAT] [-o OUT]", cobra.ExactArgs(1), func(args []string) error {
-		return a.runExport(args[0], &e)
+	var cmd *cobra.Command
+	cmd = newCommand("export NAME|FILE|- --format FORMAT [--steps A..B] [--beside WHAT] [-o OUT]", cobra.ExactArgs(1), func(args []string) error {
+		source, point := cutPoint(args[0])
+		if point != "" {
+			if e.given("steps") {
+				return usageErrorf("%s and --steps both select steps; use one of them", args[0])
+			}
+			if err := cmd.Flags().Set("steps", point); err != nil {
+				return err
+			}
+		}
+		return a.runExport(source, &e)
 	})
 	f := cmd.Flags()
 	f.StringVarP(&e.format, "format", "f", "", strings.Join(append(formatNames(), linkFormat), ", ")+"; by default, from the extension of OUT")

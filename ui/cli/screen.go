@@ -197,15 +197,20 @@ func (a *app) loadBeside(what string) error {
 	return err
 }
 
-// splitStartPoint returns FILE for an argument FILE@14, and stores 14 as the point to open at. It
-// leaves the name of an existing file alone.
+// splitStartPoint returns FILE for an argument FILE@14, and stores 14 as the point to open at.
 func (a *app) splitStartPoint(arg string) string {
+	source, point := cutPoint(arg)
+	a.screen.at = cmp.Or(point, a.screen.at)
+	return source
+}
+
+// cutPoint splits an argument FILE@14 into FILE and 14. It leaves the name of an existing file alone.
+func cutPoint(arg string) (source, point string) {
 	i := strings.LastIndexByte(arg, '@')
 	if _, err := os.Stat(arg); err == nil || i < 1 || i == len(arg)-1 {
-		return arg
+		return arg, ""
 	}
-	a.screen.at = arg[i+1:]
-	return arg[:i]
+	return arg[:i], arg[i+1:]
 }
 
 // addGoOnFlag adds --go-on to a command that plays recordings.
