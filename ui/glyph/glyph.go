@@ -1,10 +1,13 @@
 package glyph
 
-import "slices"
+import (
+	"slices"
+	"sync"
+)
 
 // Of returns the outline of a one-cell character, or nil if the character should be drawn with a
 // font.
-func Of(text string) Path { return shapes[text] }
+func Of(text string) Path { return shapes()[text] }
 
 // Joins reports whether text is a box-drawing character, which connects to adjacent cells.
 func Joins(text string) bool {
@@ -15,14 +18,15 @@ func Joins(text string) bool {
 // Has returns the sorted list of characters that have an outline.
 func Has() []string {
 	var all []string
-	for text := range shapes {
+	for text := range shapes() {
 		all = append(all, text)
 	}
 	slices.Sort(all)
 	return all
 }
 
-var shapes = buildShapes()
+// shapes is built on first use, because most commands draw no pixels.
+var shapes = sync.OnceValue(buildShapes)
 
 func buildShapes() map[string]Path {
 	m := map[string]Path{}
