@@ -43,8 +43,7 @@ func (v *View) maxHeights(w int, s *scene.Scene) *heights {
 // StripLines returns the number of lines that the run's pictures can use at width w, and the
 // minimum for the current one.
 func StripLines(v *View, w int) (want, least int) {
-	s := v.currentScene()
-	return v.maxHeights(w, s)[0], s.Tall(cells.Ruler, w, scene.Least)
+	return v.maxHeights(w, v.currentScene())[0], LeastLines(v, w)
 }
 
 // Takes returns the number of lines, at most limit, that the run's pictures use at width w.
@@ -57,13 +56,9 @@ func Takes(v *View, w, limit int) int {
 	return limit
 }
 
-// LeastLines returns the minimum height of the picture at width w.
-//
-// Deprecated: Use the second result of StripLines.
-func LeastLines(v *View, w int) int {
-	_, least := StripLines(v, w)
-	return least
-}
+// LeastLines returns the minimum height of the current picture at width w. Unlike StripLines, it does
+// not lay out the whole run.
+func LeastLines(v *View, w int) int { return v.currentScene().Tall(cells.Ruler, w, scene.Least) }
 
 // LinesBelow returns the height of the picture from the footer of decided values down.
 //

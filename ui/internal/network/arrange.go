@@ -64,7 +64,8 @@ func (n *Network) planFor(key planKey) *plan {
 // arranger compares arrangements for one size.
 type arranger struct {
 	*Network
-	w, h int
+	w, h  int
+	wraps wrapCache // of the groups' samples; may be nil
 }
 
 // lossKey is a group with the inner size of its cards.
@@ -79,8 +80,23 @@ func (a *arranger) chooseBest() arrangement {
 	if a.ring != nil {
 		candidates = a.ringCandidates()
 	}
-	candidates = append(candidates, a.gridCandidates()...)
-	best, least := candidates[len(candidates)-1], math.Inf(1)
+	best, least := a.cheapestOf(candidates, arrangement{}, math.Inf(1))
+	if least > gridPenalty {
+		grids := a.gridCandidates()
+		if math.IsInf(least, 1) {
+			best = grids[len(grids)-1]
+		}
+		best, _ = a.cheapestOf(grids, best, least)
+	}
+	if a.ring != nil {
+		a.turnRing(best.slots)
+	}
+	return best
+}
+
+// cheapestOf returns the first valid candidate with the lowest cost, and that cost. If none costs less
+// than least, it returns best and least.
+func (a *arranger) cheapestOf(candidates []arrangement, best arrangement, least float64) (arrangement, float64) {
 	for _, c := range candidates {
 		if c.penalty >= least || !a.isValid(c) {
 			continue
@@ -89,10 +105,7 @@ func (a *arranger) chooseBest() arrangement {
 			best, least = c, cost
 		}
 	}
-	if a.ring != nil {
-		a.turnRing(best.slots)
-	}
-	return best
+	return best, least
 }
 
 // isValid reports whether all cards are inside the picture and apart from each other.
@@ -123,6 +136,7 @@ const (
 	costFrameless = 1.5
 	costNoTimers  = 6.0 // the peers of a running cluster have no frames for their timers and states
 	costShortName = 3.0
+	gridPenalty   = 35.0
 )
 
 // costOf returns the cost of an arrangement. It adds the terms that are slow to compute last, and stops
@@ -161,20 +175,22 @@ func (a *arranger) contentLoss(c arrangement, g *group) float64 {
 	inner := g.innerOf(c.slots[g.hosts[0].index])
 	key := lossKey{g, inner.W, inner.H}
 	if _, known := a.losses[key]; !known {
-		a.losses[key] = g.lossAt(inner.W, inner.H)
+		a.losses[key] = g.lossAt(inner.W, inner.H, a.wraps)
 	}
 	return a.losses[key]
 }
 
 // lossAt returns the cost of fitting the group's samples into an inner size.
-func (g *group) lossAt(width, height int) (cost float64) {
+func (g *group) lossAt(width, height int, wraps wrapCache) (cost float64) {
 	if width < minInnerWidth {
 		return costCut + costHidden + 2*costHiddenAll
 	}
 	var cut, hidden float64
 	for _, c := range g.samples {
 		cards := []*content{c}
-		fit := g.newFitter(cards, width, height, false, false).fitGroup(cards)[0]
+		ft := g.newFitter(cards, width, height, false, false)
+		ft.wraps = wraps
+		fit := ft.fitGroup(cards)[0]
 		cost += float64(fit.form)*costForm + float64(fit.hidden)*costHiddenAll
 		if fit.wrapped {
 			cost += costWrapped
@@ -258,7 +274,6 @@ func (a *arranger) linesAt(g *group, width int) (usual, most, reserved int) {
 // gridCandidates returns plain grids of equal cards, for clusters that fit in no other way. The last
 // one has the smallest cards.
 func (a *arranger) gridCandidates() (candidates []arrangement) {
-	const penalty = 35
 	var hosts []*host
 	widest := 0
 	for _, g := range a.groups {
@@ -270,7 +285,7 @@ func (a *arranger) gridCandidates() (candidates []arrangement) {
 			columns := (len(hosts) + rows - 1) / rows
 			rows = (len(hosts) + columns - 1) / columns
 			width := min(widest, max(a.w/columns-1, 0), max(a.w/columns-4, 8))
-			c := arrangement{slots: make([]slot, len(hosts)), penalty: penalty}
+			c := arrangement{slots: make([]slot, len(hosts)), penalty: gridPenalty}
 			for i, h := range hosts {
 				x, y := spread(i/rows, columns, a.w-width), spread(i%rows, rows, a.h-height)
 				c.slots[h.index] = slot{Rect{x, y, width, min(height, a.h)}, height >= 3}

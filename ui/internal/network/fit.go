@@ -20,6 +20,16 @@ type fitter struct {
 	width, height int
 	labelWidth    int // labels are padded to this width in the full form
 	window        logWindow
+	wraps         wrapCache // nil if rows are not cached
+}
+
+// wrapCache holds the lines of rows that do not change, for fitting the same cards into many sizes.
+type wrapCache map[wrapKey][]Line
+
+type wrapKey struct {
+	row        *row
+	form       form
+	pad, width int
 }
 
 // bareWidth is the width below which labels are left out before rows are.
@@ -126,9 +136,22 @@ func (ft *fitter) pack(out *fitted, joinAll bool) {
 		case out.form == fullForm && !startsLine && !r.inline:
 			pad = ft.labelWidth
 		}
-		lines := ft.formatRow(r, out.form, pad).wrap(ft.width)
+		lines := ft.wrapRow(r, out.form, pad)
 		out.lines, out.wrapped = append(out.lines, lines...), out.wrapped || len(lines) > 1
 	}
+}
+
+// wrapRow returns the lines of a row that starts a line. The caller must not modify them.
+func (ft *fitter) wrapRow(r *row, f form, pad int) []Line {
+	key := wrapKey{r, f, pad, ft.width}
+	if lines, known := ft.wraps[key]; known {
+		return lines
+	}
+	lines := ft.formatRow(r, f, pad).wrap(ft.width)
+	if ft.wraps != nil && len(lines) > 1 { // a single line costs less to format than to cache
+		ft.wraps[key] = lines
+	}
+	return lines
 }
 
 // formatRow is row.format, but keeps the label in the bare form if there is room for it.

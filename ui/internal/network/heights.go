@@ -21,7 +21,7 @@ func (n *Network) Heights(w int) (least, ideal int) {
 	if known, ok := n.heights[w]; ok {
 		return known[0], known[1]
 	}
-	a := &arranger{Network: n, w: max(w, 0)}
+	a := &arranger{Network: n, w: max(w, 0), wraps: wrapCache{}}
 	var costs [maxHeight + 1]float64
 	best := math.Inf(1)
 	for a.h = minHeight; a.h <= maxHeight; a.h++ {

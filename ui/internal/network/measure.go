@@ -225,7 +225,7 @@ func (g *group) noteLabels(c *content) {
 }
 
 func (g *group) newFitter(cards []*content, width, height int, timed, ascii bool) *fitter {
-	return &fitter{width, height, g.labelWidth, newLogWindow(cards, width, timed, ascii)}
+	return &fitter{width: width, height: height, labelWidth: g.labelWidth, window: newLogWindow(cards, width, timed, ascii)}
 }
 
 // linesAt returns how many lines the group's cards usually have at an inner width, how many the

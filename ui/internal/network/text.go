@@ -126,12 +126,13 @@ func (l Line) wrap(width int) []Line {
 	if l.Width() <= width || width < 4 {
 		return []Line{l}
 	}
-	lines, used := []Line{nil}, 0
+	const spansPerLine = 8 // usually enough, which saves growing each line
+	lines, used := []Line{make(Line, 0, spansPerLine)}, 0
 	add := func(s Span) {
 		last := &lines[len(lines)-1]
 		*last, used = append(*last, s), used+Width(s.Text)
 	}
-	startLine := func() { lines, used = append(lines, Line{{" ", Plain}}), 1 }
+	startLine := func() { lines, used = append(lines, append(make(Line, 0, spansPerLine), Span{" ", Plain})), 1 }
 	for _, word := range l.words() {
 		switch w := word.Width(); {
 		case used > 1 && used+1+w > width:

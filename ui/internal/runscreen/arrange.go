@@ -107,15 +107,18 @@ func (s *Screen) measurePanes(w, h int) layout.Request {
 		textW = w - 4
 		pictureW = textW - layout.SideColumnWidth(w)
 	}
-	pictureRows, minPictureRows := pane.StripLines(v, pictureW)
+	var pictureRows int
 	takes := func(limit int) int { return pane.Takes(v, pictureW, limit) }
-	if least, ideal := s.run.Network().Heights(pictureW); !s.prefersGrid() && (layout.FitsBoxes(w, h) || s.zoomed) {
+	if !s.prefersGrid() && (layout.FitsBoxes(w, h) || s.zoomed) {
+		least, ideal := s.run.Network().Heights(pictureW)
 		pictureRows, takes = least, func(limit int) int { return min(limit, ideal) }
+	} else {
+		pictureRows, _ = pane.StripLines(v, pictureW)
 	}
 	narrationRows, requiredRows := pane.WhatHeight(v, textW)
 	return layout.Request{
 		PictureRows:     pictureRows,
-		MinPictureRows:  minPictureRows,
+		MinPictureRows:  pane.LeastLines(v, pictureW),
 		PictureTakes:    takes,
 		NarrationRows:   narrationRows,
 		RequiredRows:    requiredRows,

@@ -43,8 +43,7 @@ const bigNarrationRows = 2 + canvas.LettersHigh
 func (s *Screen) drawPresenterView(f *runview.Frame, rows int) {
 	v, captionRows := &s.run.View, s.reserveCaption(captionWidth(f.W), rows)
 	rows -= captionRows
-	_, minPicture := pane.StripLines(v, f.W-2)
-	idealPicture := rows
+	minPicture, idealPicture := pane.LeastLines(v, f.W-2), rows
 	if !s.prefersGrid() && s.mainView == pictureView {
 		minPicture, idealPicture = s.run.Network().Heights(f.W - 2)
 	}
