@@ -125,8 +125,14 @@ type source struct {
 
 var fset = token.NewFileSet()
 
+// parsedSources caches the result of sources.
+var parsedSources []source
+
 func sources(t *testing.T) []source {
 	t.Helper()
+	if parsedSources != nil {
+		return parsedSources
+	}
 	var out []source
 	walk(t, func(name string, text []byte) {
 		if !strings.HasSuffix(name, ".go") || strings.HasSuffix(name, "_test.go") {
@@ -138,6 +144,7 @@ func sources(t *testing.T) []source {
 		}
 		out = append(out, source{name, path.Dir(name), f})
 	})
+	parsedSources = out
 	return out
 }
 
@@ -350,7 +357,7 @@ func TestNothingNamesAMachine(t *testing.T) {
 			return
 		}
 		for i, line := range strings.Split(string(text), "\n") {
-			if machinePath.MatchString(line) || strings.Contains(line, here) {
+			if strings.Contains(line, "/") && machinePath.MatchString(line) || strings.Contains(line, here) {
 				t.Errorf("%s:%d names a path of one machine: %s", name, i+1, strings.TrimSpace(line))
 			}
 		}

@@ -43,7 +43,7 @@ func TestSearchTakesNoBannedStep(t *testing.T) {
 		`deliver *>A2 while field("A1", "promised") != "1.P1"; crash A2`, `cut * * while flight() > 3`, "restart; heal",
 		`call P2 while chosen() == ""`, `crash A2 while flight() < 3; fire P1 while outcome("P1.1") == ""`,
 	}
-	for _, c := range testenv.Sample(t, smallCases, 3) {
+	for _, c := range testenv.Sample(t, smallCases, 6) {
 		free := c.setup.World(t, findProtocol(c.protocol))
 		if c.protocol != "paxos" || free.System().HostOf("A1") != "A1" {
 			continue

@@ -221,7 +221,7 @@ func TestSearchResultOfEachPreset(t *testing.T) {
 			pinned = append(pinned, p)
 		}
 	}
-	for _, p := range append(unknown, testenv.Sample(t, pinned, 5)...) {
+	for _, p := range append(unknown, testenv.Sample(t, pinned, 15)...) {
 		w := searchStart(t, p)
 		reduce := explore.Reductions{Advisory: true, Sinks: true, Symmetry: true, RPC: want[p.Name].rpc}
 		r := exploretest.Search(t, w, explore.Options{Reduce: reduce, MaxStates: 1_500_000})
@@ -252,7 +252,7 @@ func TestSearchResultOfEachPreset(t *testing.T) {
 // What a scenario's text says about switching a rule off or on must match the search under its
 // fault model. A length of 0 means that the search ends without a violation.
 func TestRuleTogglesMatchScenarioText(t *testing.T) {
-	for _, c := range []struct {
+	for _, c := range testenv.Sample(t, []struct {
 		preset, property string
 		off              []string
 		length           int
@@ -263,7 +263,7 @@ func TestRuleTogglesMatchScenarioText(t *testing.T) {
 		{"same-epoch-race", "ONE-LEADER-PER-EPOCH", []string{"strict-epoch"}, 18},
 		{"longest-log-wins", "AGREE", nil, 0},
 		{"lock-herd", "NO-HERD", nil, 0},
-	} {
+	}, 3) {
 		p, ok := presets.Find(c.preset)
 		if !ok {
 			t.Fatalf("there is no %s", c.preset)

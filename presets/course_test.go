@@ -77,7 +77,7 @@ func TestLessonsAreComplete(t *testing.T) {
 // An exercise is solved neither at its start nor by the narrated run. Its solution reaches the goal
 // in par steps, and no shorter run does.
 func TestParIsTheShortestSolution(t *testing.T) {
-	for _, l := range testenv.Sample(t, presets.Course(), 3) {
+	for _, l := range testenv.Sample(t, presets.Course(), 8) {
 		t.Run(l.ID, func(t *testing.T) {
 			s := l.Exercise()
 			x, err := s.Exercise(presets.Protocols())

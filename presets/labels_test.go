@@ -14,7 +14,7 @@ import (
 // Every label must refer to an existing role, rule or message kind, or to a field that some
 // scenario displays.
 func TestLabelsReferToExistingNames(t *testing.T) {
-	for _, p := range testenv.Sample(t, presets.Protocols(), 4) {
+	for _, p := range testenv.Sample(t, presets.Protocols(), 8) {
 		fields := fieldsShown(t, p.Name)
 		for _, set := range p.Labels {
 			for _, l := range set.Labels {
@@ -152,7 +152,7 @@ func TestEveryDisplayedTermIsInGlossary(t *testing.T) {
 			t.Errorf("%s: terms.txt does not say what %s %s is", protocol, what, id)
 		}
 	}
-	for _, p := range testenv.Sample(t, allScenarioFiles(), 6) {
+	for _, p := range testenv.Sample(t, allScenarioFiles(), 18) {
 		w, err := p.Script.World(presets.Protocols())
 		if err != nil {
 			t.Fatal(err)

@@ -302,7 +302,7 @@ func TestRandomRunsRefuteLivenessInLargeSpace(t *testing.T) {
 // A positive liveness result must agree with random runs. A counterexample must be replayable,
 // close its loop and be fair.
 func TestLivenessAgreesWithRandomRuns(t *testing.T) {
-	questions, maxStates, runs, seed := 80, 700, 3, uint64(1)
+	questions, maxStates, runs, seed := 40, 700, 3, uint64(1)
 	if testenv.Long() {
 		questions, maxStates, runs = 600, 2_000, 5
 	}

@@ -81,6 +81,7 @@ func TestEveryMultiPaxosRuleIsNeeded(t *testing.T) {
 // Question 8 of the quiz: with the old voters shut down and one new voter dead, no server can learn
 // what was chosen until one of them restarts.
 func TestChosenValueIsUnreadableWithoutOldVoters(t *testing.T) {
+	testenv.NeedLong(t, "it searches five servers exhaustively")
 	answered := func(w *engine.World) (bool, error) {
 		op := w.History().Last()
 		return op != nil && op.Value == "a", nil

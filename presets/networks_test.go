@@ -17,7 +17,7 @@ import (
 func TestEverySetRunReplaysOnABag(t *testing.T) {
 	rng := rand.New(rand.NewPCG(3, 4))
 	copies, each := 0, testenv.Pick(1, 8)
-	for _, p := range testenv.Sample(t, allPresets(), 8) {
+	for _, p := range testenv.Sample(t, allPresets(), 16) {
 		for range each {
 			start := searchStart(t, p)
 			run, set := takeRandomSteps(start, rng, 40)

@@ -7,6 +7,7 @@ import (
 
 	"synod/engine/script"
 	"synod/engine/timeline"
+	"synod/internal/testenv"
 	"synod/presets"
 )
 
@@ -16,7 +17,7 @@ var readsScreen = regexp.MustCompile(`\b(field|says|inflight)\(|fact\("(free|bou
 // A question about the effect of a step comes before that step, with a claim that starts with "next".
 // After the step, its sentence and the picture would give the answer away.
 func TestNoQuestionFollowsItsAnswer(t *testing.T) {
-	for _, p := range allScenarioFiles() {
+	for _, p := range testenv.Sample(t, allScenarioFiles(), 8) {
 		w, err := p.Script.World(presets.Protocols())
 		if err != nil {
 			t.Fatal(err)

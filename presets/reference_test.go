@@ -97,7 +97,7 @@ const (
 // scenario, and first violate or reach the scenario's main property at the same depth.
 func TestScenariosMatchReferenceSearch(t *testing.T) {
 	whole := 0
-	for _, p := range testenv.Sample(t, allPresets(), 10) {
+	for _, p := range testenv.Sample(t, allPresets(), 30) {
 		if compareWithReference(t, p.Name, searchStart(t, p), smallStates*testenv.Pick(1, 4)) {
 			whole++
 		}
@@ -110,7 +110,7 @@ func TestScenariosMatchReferenceSearch(t *testing.T) {
 // The same holds for a search that starts from a random reachable state.
 func TestSearchFromRandomStateMatchesReference(t *testing.T) {
 	rng := rand.New(rand.NewPCG(5, 6))
-	for _, p := range testenv.Sample(t, allPresets(), 16) {
+	for _, p := range testenv.Sample(t, allPresets(), 48) {
 		_, w := takeRandomSteps(searchStart(t, p), rng, 5+rng.IntN(15))
 		compareWithReference(t, p.Name+" from further on", w, prefixStates)
 	}
@@ -173,7 +173,7 @@ func trackingStep(w *engine.World, ended *int) func(*engine.World, engine.Choice
 // The result does not depend on the number of workers, with or without reductions and limits.
 func TestSearchIsIndependentOfWorkers(t *testing.T) {
 	names := []string{"promise-not-checked", "quorums-that-miss", "stale-read", "duelling-proposers", "learners-three-ways", "read-repair"}
-	for _, name := range testenv.Sample(t, names, 3) {
+	for _, name := range testenv.Sample(t, names, 6) {
 		p, _ := presets.Find(name)
 		for _, o := range []explore.Options{
 			{Reduce: explore.Reductions{Advisory: true, Sinks: true, Symmetry: true}},

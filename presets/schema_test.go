@@ -15,7 +15,7 @@ import (
 // A schema that lacks a field or a key would reject valid expressions.
 func TestStatesConformToTheSchema(t *testing.T) {
 	random := rand.New(rand.NewPCG(1, 1))
-	for _, p := range testenv.Sample(t, allPresets(), 4) {
+	for _, p := range testenv.Sample(t, allPresets(), 12) {
 		start, err := p.Script.World(presets.Protocols())
 		if err != nil {
 			t.Fatal(err)

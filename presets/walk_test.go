@@ -35,7 +35,7 @@ func TestRandomWalksOverAllPresets(t *testing.T) {
 		t.Fatal("there are no presets")
 	}
 	steps := (*walkSteps/len(all) + 1) * testenv.Pick(1, 16)
-	for _, p := range testenv.Sample(t, all, 16) {
+	for _, p := range testenv.Sample(t, all, 40) {
 		t.Run(p.Name, func(t *testing.T) {
 			t.Parallel()
 			newWalker(t, p.Script).walk(steps)

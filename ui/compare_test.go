@@ -110,7 +110,7 @@ func TestCompareFromOptions(t *testing.T) {
 }
 
 func TestScenarioDoesNotDifferFromItself(t *testing.T) {
-	for _, preset := range testenv.Sample(t, presets.All(), 10) {
+	for _, preset := range samplePresets(t, 10) {
 		w, err := preset.Script.World(presets.Protocols())
 		if err != nil {
 			t.Fatal(err)
@@ -128,7 +128,7 @@ func TestScenarioDoesNotDifferFromItself(t *testing.T) {
 }
 
 func TestEveryTwinCanBeCompared(t *testing.T) {
-	for _, p := range testenv.Sample(t, presets.All(), 8) {
+	for _, p := range samplePresets(t, 8) {
 		twin := p.Script.Head.Twin
 		if twin == "" {
 			continue

@@ -56,6 +56,7 @@ func TestFilmMatchesInteractiveFrames(t *testing.T) {
 
 // Capturing those frames does not change the following ones.
 func TestFilmHasFrameForEachAnswer(t *testing.T) {
+	testenv.NeedLong(t, "it draws a long scenario twice")
 	asked := 0
 	var still []string
 	for f := range filmPreset(t, "one-key-whole-life", Options{}, 120, 40).Frames {

@@ -45,7 +45,7 @@ func TestEveryKeyCopesWithEvictedStates(t *testing.T) {
 	t.Chdir(t.TempDir()) // some keys write files
 	recording, rng := recordLongRun(t), rand.New(rand.NewPCG(1, 2))
 	keys := slices.DeleteFunc(allBoundKeys(), func(k string) bool { return k == "ctrl+p" || k == "i" || k == "q" || k == "ctrl+c" || k == "esc" })
-	for _, key := range testenv.Sample(t, keys, 25) {
+	for _, key := range testenv.Sample(t, keys, 50) {
 		p := start(t, 200, 60, Options{Open: recording, NoRecord: true, Layout: Layouts[rng.IntN(2)]})
 		s := p.session()
 		s.PlayTo(run.AtEnd)

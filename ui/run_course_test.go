@@ -243,7 +243,7 @@ func TestFoundRunReturnsToLessonFromEveryMode(t *testing.T) {
 
 // The reason is shown in full both on a card that asks a missed question and in the presenter layout.
 func TestRightAnswerShowsItsWholeReason(t *testing.T) {
-	for _, l := range testenv.Sample(t, presets.Course(), 10) {
+	for _, l := range testenv.Sample(t, presets.Course(), 20) {
 		for _, scene := range l.Scenes {
 			for i := range scene.Script.Entries {
 				e := &scene.Script.Entries[i]

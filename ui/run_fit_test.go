@@ -62,7 +62,7 @@ var (
 )
 
 func TestCrowdedRunsFit(t *testing.T) {
-	for _, name := range testenv.Sample(t, slices.Sorted(maps.Keys(crowdedScripts)), 6) {
+	for _, name := range testenv.Sample(t, slices.Sorted(maps.Keys(crowdedScripts)), 12) {
 		for _, layout := range Layouts {
 			sizes := sweepSizes
 			if layout == "presenter" {
@@ -267,7 +267,7 @@ func TestEveryScenarioFits(t *testing.T) {
 			cases = append(cases, testCase{preset, size, Layouts[(i+j)%len(Layouts)]})
 		}
 	}
-	for _, c := range testenv.Sample(t, cases, 151) {
+	for _, c := range testenv.Sample(t, cases, 307) {
 		p := start(t, c.size[0], c.size[1], Options{Open: c.preset.Script, Name: c.preset.Name, NoRecord: true, Layout: c.layout})
 		for round := range 2 {
 			p.expectAllViewsFit(fmt.Sprintf("%s, %s at %v, round %d", c.preset.Name, c.layout, c.size, round))

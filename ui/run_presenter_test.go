@@ -11,7 +11,6 @@ import (
 
 	"synod/engine/script"
 	"synod/internal/testenv"
-	"synod/presets"
 	"synod/ui/canvas"
 	"synod/ui/internal/layout"
 	"synod/ui/show"
@@ -37,7 +36,7 @@ func TestPresenterShowsOnlyNarrationAndPicture(t *testing.T) {
 }
 
 func TestPresenterShowsWholeNarrationWithoutFaintText(t *testing.T) {
-	for _, preset := range testenv.Sample(t, presets.All(), 40) {
+	for _, preset := range samplePresets(t, 40) {
 		p := start(t, 64, 20, Options{Open: preset.Script, Name: preset.Name, NoRecord: true, Layout: "presenter"})
 		for range 12 {
 			p.press("right")
@@ -268,7 +267,7 @@ func (p *program) expectNoSpoilers(where string, q *script.Entry, spoilers []str
 
 func TestOpenQuestionIsNotSpoiled(t *testing.T) {
 	asked := 0
-	for _, preset := range testenv.Sample(t, presets.All(), 24) {
+	for _, preset := range samplePresets(t, 48) {
 		p := start(t, 120, 40, Options{Open: preset.Script, Name: preset.Name, NoRecord: true})
 		for q := p.nextQuestion(); q != nil; q = p.nextQuestion() {
 			spoilers := p.spoilersFor(q)

@@ -12,7 +12,6 @@ import (
 	"synod/engine"
 	"synod/engine/enginetest"
 	"synod/engine/script"
-	"synod/internal/testenv"
 	"synod/presets"
 )
 
@@ -128,7 +127,7 @@ func TestWaitingForATimerIsAChoice(t *testing.T) {
 func TestViolationIsNamedPositively(t *testing.T) {
 	p := openPresetWith(t, 120, 40, "stale-read", Options{}).repeat(12, "right").press("right")
 	p.expect("✗ a stale read since step", "✗ a stale read: ").expectNot("no stale read")
-	for _, preset := range testenv.Sample(t, presets.All(), 8) {
+	for _, preset := range samplePresets(t, 8) {
 		w, err := preset.Script.World(presets.Protocols())
 		if err != nil {
 			t.Fatal(err)

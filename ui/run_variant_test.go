@@ -114,7 +114,7 @@ func TestHomeReturnsFromVariant(t *testing.T) {
 
 func TestEveryRuleToggleGivesReplayableRun(t *testing.T) {
 	for i, preset := range presets.All() {
-		if i%testenv.Pick(48, 24) != 0 {
+		if i%testenv.Pick(96, 24) != 0 {
 			continue
 		}
 		opened := func() *program {

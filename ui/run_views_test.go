@@ -4,7 +4,6 @@ import (
 	"slices"
 	"testing"
 
-	"synod/internal/testenv"
 	"synod/presets"
 	"synod/ui/run"
 )
@@ -58,7 +57,7 @@ func TestFogForgetsMessagesAfterCrash(t *testing.T) {
 
 func TestFogWorksForEveryProtocol(t *testing.T) {
 	seen := map[string]bool{}
-	for _, set := range testenv.Sample(t, presets.All(), 40) {
+	for _, set := range samplePresets(t, 40) {
 		if seen[set.Script.Head.Protocol] {
 			continue
 		}

@@ -55,7 +55,7 @@ func TestWrongVariantsAreFound(t *testing.T) {
 	raceTable(
 		// Fast Paxos with plain majorities: two calls, three votes for pear, the start of Phase 1,
 		// one vote for apple, three promises, three votes for apple.
-		exploretest.Row{Settings: "acceptors=5 fast=3 learners=0", Off: "fast-quorums-rule", Property: "AGREE", Length: 13},
+		exploretest.Row{Settings: "acceptors=5 fast=3 learners=0", Off: "fast-quorums-rule", Property: "AGREE", Length: 13, Worlds: 27_701},
 		exploretest.Row{Settings: "acceptors=5 fast=3 learners=0", Off: "fast-quorums-rule", Property: "P2b", Length: 10},
 		exploretest.Row{Settings: "acceptors=3 learners=0", Off: "vote-once", Property: "AGREE", Length: 8}, // two calls, three votes each
 		exploretest.Row{Settings: "acceptors=3 learners=0", Off: "vote-once", Property: "ONE-VOTE", Length: 4},

@@ -71,7 +71,7 @@ func TestWrongVariantsAreFound(t *testing.T) {
 		// proposed before it.
 		exploretest.Row{Off: "empty-proposal", Property: "SETTLED", Calls: readTwice, Length: 16},
 		exploretest.Row{Off: "empty-proposal", Settings: v2, Property: "SETTLED", Calls: readTwice, Length: 12},
-		exploretest.Row{Off: "empty-scrubs", Property: "SETTLED", Calls: readTwice, Length: 18},
+		exploretest.Row{Off: "empty-scrubs", Property: "SETTLED", Calls: readTwice, Length: 18, Worlds: 80_039},
 		exploretest.Row{Off: "incomplete-promises", Settings: v2, Property: "SETTLED", Calls: readTwice, Length: 12},
 		// An empty proposal accepted by one replica hides an update that can still be finished from
 		// another.

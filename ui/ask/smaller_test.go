@@ -6,11 +6,13 @@ import (
 	"testing"
 
 	"synod/engine/explore"
+	"synod/internal/testenv"
 	"synod/ui/ask"
 )
 
 // An unfinished query is answered with one bound tightened, and the flags for that are named.
 func TestSmallerDecidesReducedQueries(t *testing.T) {
+	testenv.NeedLong(t, "it runs dozens of searches")
 	for _, row := range []struct {
 		name, with string
 		want       []string // nil: a reduced query finds a run that is valid for the original

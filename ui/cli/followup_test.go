@@ -5,6 +5,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"synod/internal/testenv"
 )
 
 // nearestReadsScript is a quorum store whose reads ask only the nearest replicas, so they never see
@@ -39,6 +41,7 @@ mark failed
 // A "no" is followed by the one change that makes it "yes", and by a command that reproduces the
 // counterexample.
 func TestCheckReportsTheAssumptionItDependsOn(t *testing.T) {
+	testenv.NeedLong(t, "it waits for all follow-up searches")
 	defer func(before time.Duration) { followUpTimeout = before }(followUpTimeout)
 	followUpTimeout = time.Hour
 	synod := func(args ...string) (string, int) {

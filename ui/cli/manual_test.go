@@ -201,12 +201,13 @@ func firstMissingLine(answer, shown string) string {
 
 // The shell commands on each page work in order and print what the page says.
 func TestTheManualsCommandsWork(t *testing.T) {
+	testenv.NeedLong(t, "it runs the commands of every page")
 	sh, err := exec.LookPath("sh")
 	if err != nil || runtime.GOOS == "windows" {
 		t.Skip("the manual's commands need a Unix shell")
 	}
 	env := append(goCacheEnv(), childEnv()...)
-	for _, p := range testenv.Sample(t, manualPages(t), 7) {
+	for _, p := range manualPages(t) {
 		t.Run(filepath.Base(p.file), func(t *testing.T) {
 			t.Parallel()
 			home, here := t.TempDir(), t.TempDir()

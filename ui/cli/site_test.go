@@ -12,6 +12,7 @@ import (
 
 	"golang.org/x/net/html"
 
+	"synod/internal/testenv"
 	"synod/ui/site"
 )
 
@@ -149,7 +150,7 @@ func TestSitePagesAreValidAndSelfContained(t *testing.T) {
 		t.Fatal(err)
 	}
 	a := &app{}
-	for _, args := range [][]string{{"L2", file}, {"lecture"}, {file}} {
+	for _, args := range [][]string{{"lecture"}, {"L2", file}, {file}}[:testenv.Pick(2, 3)] {
 		s := site.Settings{Theme: "auto", Layout: "study"}
 		var more []site.File
 		if args[0] == "lecture" {

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"testing"
 
+	"synod/internal/testenv"
 	"synod/ui"
 )
 
@@ -51,7 +52,7 @@ var standardTerms = []struct{ query, entry, scenario string }{
 // These are the searches behind synod glossary and synod list.
 func TestStandardTermsAreFound(t *testing.T) {
 	glossary, index := ui.Glossary(), buildScenarioIndex()
-	for _, c := range standardTerms {
+	for _, c := range testenv.Sample(t, standardTerms, 4) {
 		if got, _ := ui.Meant(glossary, c.query); len(got) == 0 || got[0].Word != c.entry {
 			t.Errorf("glossary %s: got %v, want %q first", c.query, got, c.entry)
 		}

@@ -200,7 +200,7 @@ func TestFigureAsPNGHasTwiceTheSizeOfItsSVG(t *testing.T) {
 }
 
 func TestEveryScenarioHasTimeDiagram(t *testing.T) {
-	for _, p := range testenv.Sample(t, presets.All(), 10) {
+	for _, p := range testenv.Sample(t, presets.All(), 20) {
 		r, err := plain.Play(p.Script, presets.Protocols())
 		if err != nil {
 			t.Fatal(err)

@@ -56,7 +56,7 @@ func findOverlaps(picture string) (all []string) {
 
 // No label overlaps an arrow or another label, whether time runs down or to the right.
 func TestDiagramLabelsDoNotOverlap(t *testing.T) {
-	for _, p := range testenv.Sample(t, presets.All(), 20) {
+	for _, p := range testenv.Sample(t, presets.All(), 40) {
 		r, err := plain.Play(p.Script, presets.Protocols())
 		if err != nil {
 			t.Fatal(err)

@@ -9,6 +9,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"synod/internal/testenv"
 )
 
 var update = flag.Bool("update", false, "regenerate licenses.txt")
@@ -60,6 +62,7 @@ func readNotices(t *testing.T, dir string) (out []string) {
 
 // Text contains the notices of all linked modules, each distinct text once.
 func TestNoticesMatchLinkedModules(t *testing.T) {
+	testenv.NeedLong(t, "it lists the dependencies of every build")
 	own, err := os.ReadFile("../../LICENSE")
 	if err != nil {
 		t.Fatal(err)

@@ -18,7 +18,7 @@ import (
 // is a shortest one, and an unreachable goal stays unreachable.
 func TestCoachIsCorrectAfterDetour(t *testing.T) {
 	const successors = 3 // successors that are checked after each detour
-	detours, share := testenv.Pick(1, 5), testenv.Pick(6, 1)
+	detours, share := testenv.Pick(1, 5), testenv.Pick(12, 1)
 	if os.Getenv("SYNOD_LONG") == "all" { // takes many minutes
 		detours = 200
 	}

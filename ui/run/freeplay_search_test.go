@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"synod/engine/timeline"
+	"synod/internal/testenv"
 )
 
 // walkToAnswer answers a query, and steps through the run that it finds.
@@ -24,6 +25,7 @@ func (c cluster) walkToAnswer(search func() Answered, err error) (lastMsg string
 }
 
 func TestSearchFromFreePlayUsesTheClientsRequests(t *testing.T) {
+	testenv.NeedLong(t, "the search is large")
 	c := play(t, "paxos -adopt-highest-vote", 1)
 	if msg := c.walkToAnswer(c.CanBreak()); !strings.HasPrefix(msg, "✗") {
 		t.Errorf("the counterexample ends with %q, want a violation", msg)

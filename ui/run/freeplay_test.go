@@ -450,7 +450,7 @@ func TestAutoplayKeepsFaultsAndIssuesNoRequests(t *testing.T) {
 }
 
 func TestEveryScenarioRunsOn(t *testing.T) {
-	for _, p := range testenv.Sample(t, presets.All(), 12) {
+	for _, p := range samplePresets(t, 24) {
 		c := openScript(t, p.Script)
 		c.PlayTo(AtEnd)
 		c.Seek(c.Time.Cursor().Step / 2)

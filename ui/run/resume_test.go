@@ -44,7 +44,7 @@ func resumeSession(t *testing.T, old *Session, name string) *Session {
 }
 
 func TestResumeKeepsRemainingScript(t *testing.T) {
-	for _, p := range testenv.Sample(t, presets.All(), 12) {
+	for _, p := range samplePresets(t, 36) {
 		s := beginRecorded(t, p.Script, p.Name)
 		for step := 1; s.Coming() != nil; step++ {
 			goesBack := s.Coming().Kind == script.Back

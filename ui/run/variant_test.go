@@ -6,13 +6,12 @@ import (
 	"testing"
 
 	"synod/engine/script"
-	"synod/internal/testenv"
 	"synod/presets"
 )
 
 // Replaying a run under its own configuration reproduces it exactly.
 func TestUnchangedVariantIsTheSameRun(t *testing.T) {
-	for _, preset := range testenv.Sample(t, presets.All(), 3) {
+	for _, preset := range samplePresets(t, 12) {
 		s := beginSession(t, preset.Script)
 		for range 15 {
 			s.Forward()

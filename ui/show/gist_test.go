@@ -10,6 +10,7 @@ import (
 	"synod/engine"
 	"synod/engine/script"
 	"synod/engine/timeline"
+	"synod/internal/testenv"
 	"synod/presets"
 	"synod/ui/show"
 )
@@ -33,6 +34,7 @@ func playScript(t *testing.T, s *script.Script) []*timeline.Point {
 
 // Every step of every scenario has a gist, unless it only advances clocks.
 func TestEveryStepHasAGist(t *testing.T) {
+	testenv.NeedLong(t, "it plays every scenario")
 	names := [show.GistKinds]string{"only clocks", "breaks a promise", "settles a value", "takes a value away", "answers a client", "refuses a request", "a crash, a cut, a loss", "a milestone", "moves a wall", "writes", "counts", "a call", "anything else"}
 	var count [show.GistKinds]int
 	for _, p := range presets.All() {

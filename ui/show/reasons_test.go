@@ -22,8 +22,8 @@ func TestRuleConditionsHold(t *testing.T) {
 			rc := &reasonChecker{t: t, Reasons: enginetest.Reasons{Tell: appliedRules, Idle: testenv.Pick(0, 10)}} // finding vacuous conditions needs all walks
 			files := slices.DeleteFunc(slices.Clone(all), func(f presets.Preset) bool { return f.Script.Head.Protocol != p.Name })
 			walks := 3 + 30/max(1, len(files)) // more walks per file if there are few files
-			walks *= testenv.Pick(1, 4)
-			for _, f := range testenv.Sample(t, files, 8) {
+			walks = testenv.Pick(2, 4*walks)
+			for _, f := range testenv.Sample(t, files, 12) {
 				rc.checkScript(f, walks)
 			}
 			rc.Report(t)

@@ -73,7 +73,7 @@ func TestPageMatchesTerminal(t *testing.T) {
 	for _, l := range presets.CourseCards() {
 		names = append(names, l.ID)
 	}
-	names = testenv.Sample(t, append(names, presets.Names()...), 8)
+	names = testenv.Sample(t, append(names, presets.Names()...), 32)
 	screen := fakePage{make([][]cell, h)}
 	page, err := NewPage(ui.Options{NoRecord: true, Shell: &ui.Shell{}}, screen.draw)
 	if err != nil {

@@ -34,7 +34,7 @@ func allScenarios() []presets.Preset {
 
 func TestEveryStepOfEveryScenarioIsDrawnInFull(t *testing.T) {
 	var pictures, hidden [4]int
-	for _, scenario := range testenv.Sample(t, allScenarios(), 14) {
+	for _, scenario := range testenv.Sample(t, allScenarios(), 42) {
 		r := playScript(t, scenario.Script)
 		for i, size := range append(pictureSizes[:3:3], smallestSize) {
 			first := r.net.Layout(r.view(), size[0], size[1])
@@ -94,7 +94,7 @@ func TestScenariosInASCIIAndInMotion(t *testing.T) {
 
 // Each protocol runs through a crash, a partition and losses, and no card moves or changes its size.
 func TestRunningClustersAreDrawnInFull(t *testing.T) {
-	for _, p := range testenv.Sample(t, presets.Protocols(), 4) {
+	for _, p := range testenv.Sample(t, presets.Protocols(), 8) {
 		if !p.Outside {
 			t.Run(p.Name, func(t *testing.T) { runThroughFaults(t, p) })
 		}
@@ -218,7 +218,7 @@ func runCluster(t testing.TB, protocol string, steps int) *cluster {
 
 // The work for a frame does not depend on the length of the run.
 func TestFrameCostDoesNotGrow(t *testing.T) {
-	for _, name := range []string{"raft", "multi-paxos", "quorum"} {
+	for _, name := range testenv.Sample(t, []string{"raft", "multi-paxos", "quorum"}, 3) {
 		t.Run(name, func(t *testing.T) {
 			var allocations []float64
 			c := runCluster(t, name, 0)
