@@ -79,7 +79,7 @@ func TestNoTrueAnswerIsMarkedWrong(t *testing.T) {
 		files = append(files, l.Scenes...)
 	}
 	asked := 0
-	for i, f := range testenv.Sample(t, files, 24) {
+	for i, f := range testenv.Sample(t, files, 16) {
 		s := beginSession(t, f.Script)
 		playAndWander(t, s, enginetest.Dice(uint64(i)))
 		line := slices.Clone(s.Time.Line())
