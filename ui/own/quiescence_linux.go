@@ -19,6 +19,7 @@ const (
 	stallTimeout    = time.Minute            // ends the step of a process that is stopped or stuck in the kernel
 	minPause        = 30 * time.Microsecond  // the first pause between two inspections
 	maxPause        = 2 * time.Millisecond
+	napTimeout      = 5 * time.Millisecond   // how long a thread in nanosleep keeps a careful step open
 	quietPeriod     = 100 * time.Microsecond // the time between the two inspections of a careful step
 )
 
@@ -41,7 +42,7 @@ func (p *process) awaitQuiescence() {
 			if asleepSince.IsZero() {
 				asleepSince = time.Now()
 			}
-			if !p.wakeIfPending(time.Since(asleepSince), horizon) && p.staysAsleep() {
+			if asleepFor := time.Since(asleepSince); !p.wakeIfPending(asleepFor, horizon) && p.staysAsleep(asleepFor) {
 				p.idle = true
 				return
 			}
@@ -81,9 +82,14 @@ func (p *process) wakeIfPending(asleepFor, horizon time.Duration) bool {
 
 // staysAsleep confirms that a process is idle. That is needed where a runtime hands work over
 // through short real sleeps, and to notice child processes.
-func (p *process) staysAsleep() bool {
+func (p *process) staysAsleep(asleepFor time.Duration) bool {
 	if p.fast && p.started && p.realClockAdvice == "" && !p.page.hasOldGoShim() {
 		return true
+	}
+	// In Go, a goroutine that is ready may wait for the monitor thread to take the processor from one
+	// that blocks in a read. That thread naps in between, and a busy machine wakes it late.
+	if asleepFor < napTimeout && p.threads.isNapping() {
+		return false
 	}
 	before := p.threads.cpuTime()
 	time.Sleep(quietPeriod)

@@ -154,6 +154,21 @@ func (w *threadWatcher) areAsleep() bool {
 	return w.cpuTime() == before
 }
 
+// isNapping reports whether a thread is in the system call nanosleep. Go's runtime makes that call;
+// the C library's sleep functions use clock_nanosleep.
+func (w *threadWatcher) isNapping() bool {
+	prefix := fmt.Append(nil, syscall.SYS_NANOSLEEP, " ")
+	for _, p := range w.processes {
+		for _, tid := range p.tids {
+			call, _ := os.ReadFile(fmt.Sprintf("/proc/%d/task/%d/syscall", p.pid, tid)) // empty if it has just exited
+			if bytes.HasPrefix(call, prefix) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
 // threadCount returns num_threads, given the fields of a stat file from the state on; see proc(5).
 func threadCount(fields []byte) int {
 	for range 17 {
