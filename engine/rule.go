@@ -19,6 +19,7 @@ type Rule struct {
 	ID     string
 	Switch bool   // the rule can be switched off; see Config.On
 	Name   string // a few words
+	Topic  string // the heading under which the catalogue lists it; may be empty
 	Phase  string // the name of the step in the paper: "Phase 1(b)"
 	Source string // a citation: "Paxos Made Simple §2.2"
 	Did    string // what the node did
@@ -110,9 +111,10 @@ func (y Why) lookupPlaceholder(name string) (value string, known bool) {
 // it can be switched off, followed by lines "field: text". The fields are name, phase, source, did,
 // why, off, breaks, holds, stays and corrected; see [Rule]. "field without a b: text" is a variant
 // for when a or b is switched off. An indented line continues the previous one, and # starts a
-// comment line.
+// comment line. A line "== topic" sets the topic of the rules that follow.
 func ParseRules(catalogue string) ([]Rule, error) {
 	var rules []Rule
+	var topic string
 	var field *string
 	var lines []string // the lines of the current field
 	flushField := func() {
@@ -124,10 +126,13 @@ func ParseRules(catalogue string) ([]Rule, error) {
 	for i, line := range strings.Split(catalogue, "\n") {
 		switch trimmed := strings.TrimSpace(line); {
 		case trimmed == "" || strings.HasPrefix(line, "#"):
+		case strings.HasPrefix(line, "== "):
+			flushField()
+			topic = strings.TrimSpace(line[2:])
 		case strings.HasPrefix(line, "["):
 			flushField()
 			header := strings.Fields(strings.Trim(trimmed, "[]"))
-			rules = append(rules, Rule{ID: header[0], Switch: len(header) > 1 && header[1] == "switch"})
+			rules = append(rules, Rule{ID: header[0], Topic: topic, Switch: len(header) > 1 && header[1] == "switch"})
 		case line[0] == ' ' && field != nil:
 			lines = append(lines, trimmed)
 		case len(rules) > 0 && strings.HasPrefix(line, "corrected:"):

@@ -51,3 +51,14 @@ func TestDuplicateRuleFieldIsRejected(t *testing.T) {
 		t.Errorf("got error %v, want one about a second 'holds'", err)
 	}
 }
+
+func TestTopicAppliesToTheRulesThatFollow(t *testing.T) {
+	rules, err := engine.ParseRules("[a]\nname: first\n== votes\n[b]\n[c]\nname: third\n== logs\n[d]\n")
+	var got []string
+	for _, r := range rules {
+		got = append(got, r.ID+":"+r.Topic+":"+r.Name)
+	}
+	if want := "a::first b:votes: c:votes:third d:logs:"; err != nil || strings.Join(got, " ") != want {
+		t.Errorf("got %v, error %v; want %s", got, err, want)
+	}
+}

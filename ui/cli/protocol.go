@@ -104,6 +104,22 @@ func (rw *referenceWriter) writeParagraph(lead, text string, w int) {
 	}
 }
 
+// writeSwitches writes the rules that can be switched off, under their topics.
+func (rw *referenceWriter) writeSwitches(p *engine.Protocol) {
+	topic := ""
+	for _, r := range p.Rules {
+		if !r.Switch {
+			continue
+		}
+		if r.Topic != topic {
+			topic = r.Topic
+			rw.writeParagraph("", "", 1)
+			rw.writeParagraph(" ", topic+":", nameColumn+textColumn)
+		}
+		rw.writeEntry(r.ID, strings.TrimSpace(r.Off+" "+describeBreakage(r.Breaks)))
+	}
+}
+
 func (a *app) printProtocol(p *engine.Protocol) error {
 	w, err := engine.New(p, engine.Config{Labels: a.labels})
 	if err != nil {
@@ -120,11 +136,7 @@ func (a *app) printProtocol(p *engine.Protocol) error {
 		s.writeEntry(p.Params[i].Name, describeParam(&p.Params[i]))
 	}
 	s.startSection("rules that can be switched off (off: [RULE]), and what happens without them:")
-	for _, r := range p.Rules {
-		if r.Switch {
-			s.writeEntry(r.ID, strings.TrimSpace(r.Off+" "+describeBreakage(r.Breaks)))
-		}
-	}
+	s.writeSwitches(p)
 	s.startSection("operations that clients can call:")
 	s.writeCalls(p)
 	s.startSection("timers:")
