@@ -102,6 +102,17 @@ func (g *stateGraph) depthOf(n uint32) (steps int) {
 	return steps
 }
 
+// largestLevel returns the greatest number of states at one depth.
+func (g *stateGraph) largestLevel() int {
+	depths, sizes, largest := make([]int, len(g.flags)), map[int]int{}, 1
+	for n := 1; n < len(depths); n++ { // a parent precedes its children
+		depths[n] = depths[g.parent[n]] + 1
+		sizes[depths[n]]++
+		largest = max(largest, sizes[depths[n]])
+	}
+	return largest
+}
+
 // countInto stores the size of the graph in r.
 func (g *stateGraph) countInto(r *Report) {
 	r.States, r.Steps, r.Depth = max(1, len(g.flags)-g.numGoals), len(g.edgeTargets), g.depthOf(uint32(len(g.flags)-1))

@@ -91,6 +91,7 @@ func searchAbstractly(ctx context.Context, w *engine.World, o *Options, fairness
 		return nil, err
 	}
 	s.countInto(r)
+	r.Largest = s.largestLevel()
 	if scc := s.findFairComponent(); scc != nil {
 		short, err := a.concretize(w, s.lassoThrough(scc))
 		if short != nil && (found == nil || short.length() <= found.length()) {

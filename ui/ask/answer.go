@@ -299,6 +299,10 @@ func goalBlockers(r *explore.Report, w *engine.World, a About) []string {
 // minStatesForBytes is the number of states from which bytes per state are meaningful.
 const minStatesForBytes = 10_000
 
+// minBytesPerState is the size of a fingerprint and its parent's. A lower figure only shows that the
+// states were collected before the heap was measured.
+const minBytesPerState = 16
+
 func (a About) describeCost(r *explore.Report) string {
 	parts := []string{
 		phrase("cost", formatStateCount(r.States), show.Count(r.Steps), strconv.Itoa(r.Depth), show.Count(r.Largest)),
@@ -306,7 +310,7 @@ func (a About) describeCost(r *explore.Report) string {
 	if s := a.Took.Seconds(); s > 0 {
 		parts = append(parts, phrase("speed", fmt.Sprintf("%.2f", s), show.Count(int(float64(r.States)/s)), show.Count(int(float64(r.Steps)/s))))
 	}
-	if a.Bytes > 0 && r.States >= minStatesForBytes {
+	if r.States >= minStatesForBytes && a.Bytes/uint64(r.States) >= minBytesPerState {
 		parts = append(parts, phrase("memory", show.Count(int(a.Bytes)/r.States)))
 	}
 	return strings.Join(append(parts, phrase("odds", fmt.Sprintf("%.1g", r.Collision()))), "; ")

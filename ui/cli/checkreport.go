@@ -144,6 +144,9 @@ func (p *searchPlan) changesOf(run []engine.Choice) [][]string {
 // formatRun returns the numbered steps of a run that the search found, each followed by what it
 // changes.
 func (p *searchPlan) formatRun(r *explore.Report, run []engine.Choice) (lines []string) {
+	if dups := len(run) - len(r.Trace); dups > 0 {
+		lines = append(lines, fmt.Sprintf("The run below adds %s, because it delivers a message more than once.", pluralize(dups, "dup step")))
+	}
 	changes := p.changesOf(run)
 	for n, c := range run {
 		if r.Course != nil && n == len(run)-r.Course.Loop {
