@@ -27,7 +27,7 @@ var (
 	shellWord = regexp.MustCompile(`'([^']*)'|(\S+)`)
 
 	// foundRun matches a verdict that comes with a run, with its length unless random runs may find it.
-	foundRun = regexp.MustCompile(`(?m)^(YES, in \d+ steps|YES, counterexample|NO, counterexample: [^(]*a cycle of \d+ steps?)`)
+	foundRun = regexp.MustCompile(`(?m)^(YES, in \d+ steps|YES, counterexample|NO, counterexample: [^(]*(?:a cycle of \d+ steps?|the run ends))`)
 )
 
 // submatches returns the captured text of each match.

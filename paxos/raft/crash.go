@@ -13,6 +13,10 @@ func (s server) onCrash(fx *engine.Effects) server {
 		durable.state = s.state
 	}
 	durable, lost := durable.loseUnpersisted(fx)
+	if !s.replayLog && s.applyOnce && s.state != nil && s.commitIndex > durable.commitIndex {
+		fx.Why("replay-log", itoa(s.commitIndex))
+		durable.commitIndex, lost = s.commitIndex, true
+	}
 	switch {
 	case lost:
 	case s.configEffective == configOnCommit:

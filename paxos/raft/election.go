@@ -16,11 +16,20 @@ func (s server) onElectionTimeout(fx *engine.Effects) server {
 		return s
 	}
 	s.explainLostLastTerm(fx)
-	if !s.preVote {
-		return s.startElection(false, fx)
+	switch {
+	case !s.preVote:
+	case s.role == candidate && !s.preVoteAgain:
+		fx.Why("pre-vote-again", itoa(s.term))
+	default:
+		return s.startPreVote(fx)
 	}
+	return s.startElection(false, fx)
+}
+
+// startPreVote asks whether the others would vote for this server in the next term.
+func (s server) startPreVote(fx *engine.Effects) server {
 	fx.Why("ask-first", itoa(s.term+1), s.lastLogID().describeLogEnd())
-	s.role, s.voteTally = preCandidate, voteTally{votes: s.servers.Bit(s.id)}
+	s.role, s.voteTally = preCandidate, s.newTally(preCandidate, fx)
 	fx.Broadcast(s.peers(), requestVote{term: s.term + 1, lastLog: s.lastLogID(), preVote: true})
 	return s.countOwnVote(fx)
 }
@@ -55,7 +64,7 @@ func (s server) mayCampaign() (allowed bool, rule string) {
 func (s server) startElection(transfer bool, fx *engine.Effects) server {
 	s.term++
 	fx.Rearm(timerElection)
-	s.role, s.votedFor, s.voteTally = candidate, s.id, voteTally{votes: s.servers.Bit(s.id)}
+	s.role, s.votedFor, s.voteTally = candidate, s.id, s.newTally(candidate, fx)
 	rule := "stand"
 	if transfer {
 		rule = "told-to-stand"
@@ -65,8 +74,22 @@ func (s server) startElection(transfer bool, fx *engine.Effects) server {
 		fx.Why("self-vote", itoa(s.term))
 		s.votedFor = ""
 	}
+	if !s.retryElection {
+		fx.Why("retry-election", itoa(s.term))
+		fx.Disarm(timerElection)
+	}
 	fx.Broadcast(s.peers(), requestVote{term: s.term, lastLog: s.lastLogID(), transfer: transfer})
 	return s.countOwnVote(fx)
+}
+
+// newTally returns the tally with which a candidate or pre-candidate starts: its own vote.
+func (s server) newTally(next role, fx *engine.Effects) voteTally {
+	own, isRetry := s.servers.Bit(s.id), s.role == candidate || s.role == next
+	if replied := (s.votes | s.refusals) &^ own; !s.clearTally && isRetry && replied != 0 {
+		fx.Why("clear-tally", s.servers.Names(replied))
+		return s.voteTally
+	}
+	return voteTally{votes: own}
 }
 
 // countOwnVote wins the election or pre-vote at once if the server is the only voter.
@@ -88,8 +111,7 @@ func (m requestVoteReply) pick(forVote, forPreVote string) string {
 // onRequestVoteReply counts a vote or pre-vote.
 func (s server) onRequestVoteReply(from engine.NodeID, m requestVoteReply, fx *engine.Effects) server {
 	s = s.observeReplyTerm(from, m.voterTerm, fx)
-	counts := s.role == candidate && !m.preVote && m.term == s.term || s.role == preCandidate && m.preVote && m.term == s.term+1
-	switch {
+	switch counts := s.isCounting(m); {
 	case !counts && !s.currentVotes && s.role == candidate && m.granted:
 		fx.Why("current-votes", string(from), itoa(s.term), m.pick("vote", "pre-vote"), itoa(m.term))
 		return s.addVote(from, fx).maybeWinElection(fx)
@@ -98,11 +120,33 @@ func (s server) onRequestVoteReply(from engine.NodeID, m requestVoteReply, fx *e
 		return s
 	case !m.granted:
 		fx.Why(m.pick("no-vote", "no-would"), string(from), itoa(m.term))
+		return s.addRefusal(from)
+	case s.refusals&s.servers.Bit(from) != 0:
+		fx.Why("earlier-refusal", string(from))
 		return s
 	}
 	s = s.addVote(from, fx)
 	fx.Why(m.pick("count-vote", "count-would"), string(from), itoa(m.term), s.memberCountText(s.votes))
 	return s.maybeWinElection(fx)
+}
+
+// isCounting reports whether m answers the election or pre-vote that the server is holding.
+func (s server) isCounting(m requestVoteReply) bool {
+	switch {
+	case !m.preVote:
+		return s.role == candidate && m.term == s.term
+	case m.granted && !s.preVoteEcho: // m.term is the voter's
+		return s.role == preCandidate && m.term == s.term
+	}
+	return s.role == preCandidate && m.term == s.term+1
+}
+
+// addRefusal records a candidate's refused vote, if clear-tally is switched off.
+func (s server) addRefusal(from engine.NodeID) server {
+	if !s.clearTally && s.role == candidate {
+		s.refusals |= s.servers.Bit(from)
+	}
+	return s
 }
 
 // addVote records a granted vote or pre-vote.

@@ -28,7 +28,7 @@ func (m requestVote) Text() string {
 
 // requestVoteReply grants or refuses a vote or pre-vote.
 type requestVoteReply struct {
-	term, voterTerm  int // term is that of the request
+	term, voterTerm  int // term is that of the request, unless pre-vote-echo is switched off
 	granted, preVote bool
 	omitsTerm        bool // voterTerm is not set, because pre-vote-term is switched off
 }

@@ -123,6 +123,7 @@ func TestMistakesInFigure2AreFound(t *testing.T) {
 func TestMistakesInExtensionsAreFound(t *testing.T) {
 	testenv.NeedLong(t, "the searches are deep")
 	runMistakes(t, explore.Reductions{RPC: true}, []exploretest.Row{
+		{Off: "clear-tally", Settings: "servers=5 noop=false", Menu: budget(0, 2), Property: "ONE-LEADER-PER-EPOCH", Depth: 7, Length: 7, Right: 67_847},
 		{Off: "snapshot-term", Settings: "compact-every=1", Start: "S1 log a@1, S2 log a@1, S3 log a@1", Menu: budget(0, 3), Property: "LEADER-COMPLETE", Depth: 6, Length: 6, Right: 1_836},
 		{Off: "snapshot-config", Settings: "members=1", Start: addedTwo + ", S1 snapshot 1", Menu: budget(1, 2), Property: "ONE-LEADER-PER-EPOCH", Depth: 4, Length: 4, Right: 188},
 		{Off: "restore-config", Settings: "members=1", Start: addedTwo, Menu: budget(1, 2), Property: "ONE-LEADER-PER-EPOCH", Depth: 4, Length: 4, Right: 190},

@@ -35,7 +35,8 @@ type server struct {
 // voteTally is the volatile state of a candidate or pre-candidate.
 type voteTally struct {
 	votes         sets.Set
-	repeatedVotes int // counted only with distinct-votes switched off
+	repeatedVotes int      // counted only with distinct-votes switched off
+	refusals      sets.Set // recorded only with clear-tally switched off
 }
 
 type role uint8

@@ -21,8 +21,8 @@ type snapshot struct {
 	state    stateMachine // nil with "machine: last"
 	checksum uint32       // of the entries; identifies the contents in a message's text
 
-	// hidesConflict is set only with discard-log switched off: the server still has an entry of
-	// another term at index.
+	// hidesConflict is set only with discard-log or reset-log switched off: the server's old log has
+	// an entry of another term at index, or ends before it.
 	hidesConflict bool
 }
 
@@ -117,6 +117,10 @@ func (s server) onInstallSnapshot(from engine.NodeID, m installSnapshot, fx *eng
 		fx.Why("discard-log", string(from), itoa(last.index), s.log[last.index-1:].String())
 		s = s.replaceLog(m, s.log[last.index:], fx)
 		s.snapshot.hidesConflict = true
+	case !s.resetLog && last.index > len(s.log):
+		fx.Why("reset-log", string(from), itoa(last.index), itoa(len(s.log)))
+		s = s.replaceLog(m, nil, fx)
+		s.snapshot.hidesConflict = true
 	default:
 		fx.Why("install-snapshot", string(from), itoa(last.index))
 		s = s.replaceLog(m, nil, fx)
@@ -133,7 +137,7 @@ func (s server) onInstallSnapshot(from engine.NodeID, m installSnapshot, fx *eng
 // replaceLog discards the log and the state machine in favour of the snapshot, followed by tail. It
 // applies the covered entries first, so that the invariants see them.
 func (s server) replaceLog(m installSnapshot, tail entries, fx *engine.Effects) server {
-	known, before := persistent.CommonPrefix(s.log, m.covers), s.currentConfig()
+	known, before, oldState := persistent.CommonPrefix(s.log, m.covers), s.currentConfig(), s.state
 	s.commitIndex = min(s.commitIndex, known)
 	s = s.storeEntries(known, slices.Concat(m.covers[known:], tail), fx).commitTo(m.snapshot.index, fx)
 	s.snapshot = m.snapshot
@@ -141,7 +145,11 @@ func (s server) replaceLog(m installSnapshot, tail entries, fx *engine.Effects) 
 		fx.Why("snapshot-config", s.servers.Names(before.voters))
 		s = s.overrideConfig(before)
 	}
-	return s.restoreSnapshot()
+	if s = s.restoreSnapshot(); !s.loadSnapshot && oldState != nil {
+		fx.Why("load-snapshot", itoa(m.snapshot.index))
+		s.state = oldState
+	}
+	return s
 }
 
 // lastLogID returns the term and index that elections compare. If the whole log is compacted, they

@@ -32,7 +32,10 @@ func (s server) AppendTo(b []byte) []byte {
 	if !s.distinctVotes {
 		b = engine.AppendInt(b, int64(s.repeatedVotes))
 	}
-	if !s.discardLog {
+	if !s.clearTally {
+		b = engine.AppendInt(b, int64(s.refusals))
+	}
+	if !s.discardLog || !s.resetLog {
 		b = engine.AppendBool(b, s.snapshot.hidesConflict)
 	}
 	if !s.revertConfig || !s.restoreConfig || !s.snapshotConfig {

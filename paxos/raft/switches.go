@@ -20,9 +20,9 @@ type electionSwitches struct {
 	requestTerm, replyTerm, leaderYields, candidateYields, termRises       bool // terms
 	oneVote, keepVote, selfVote, resetVote, repeatVote, refuseOldCandidate bool // one vote per term
 	upToDate, compareTerms, acceptShorterLog, leaderHeard                  bool // which candidate gets it
-	voteMajority, currentVotes, distinctVotes, countAtOnce                 bool // counting votes
-	preVoteTerm, preVoteLog                                                bool // pre-votes
-	timerOnGrant, timerOnLeader, restartTimer                              bool // the election timer
+	voteMajority, currentVotes, distinctVotes, countAtOnce, clearTally     bool // counting votes
+	preVoteTerm, preVoteEcho, preVoteLog, preVoteAgain                     bool // pre-votes
+	timerOnGrant, timerOnLeader, restartTimer, retryElection               bool // the election timer
 }
 
 func newElectionSwitches(cfg engine.Config) electionSwitches {
@@ -46,25 +46,30 @@ func newElectionSwitches(cfg engine.Config) electionSwitches {
 		currentVotes:       cfg.On("current-votes"),
 		distinctVotes:      cfg.On("distinct-votes"),
 		countAtOnce:        cfg.On("count-at-once"),
+		clearTally:         cfg.On("clear-tally"),
 		preVoteTerm:        cfg.On("pre-vote-term"),
+		preVoteEcho:        cfg.On("pre-vote-echo"),
 		preVoteLog:         cfg.On("pre-vote-log"),
+		preVoteAgain:       cfg.On("pre-vote-again"),
 		timerOnGrant:       cfg.On("timer-on-grant"),
 		timerOnLeader:      cfg.On("timer-on-leader"),
 		restartTimer:       cfg.On("restart-timer"),
+		retryElection:      cfg.On("retry-election"),
 	}
 }
 
 // logSwitches are the rules of replication, compaction and crash recovery.
 type logSwitches struct {
-	refuseOldTerm, checkPrevious, checkHeartbeat, ackMatched         bool // accepting AppendEntries
-	compareEntries, dropSuffix, keepEntries, skipDuplicates          bool // storing its entries
-	capCommit, commitRises, commitOnHeartbeat                        bool // a follower's commit index
-	currentAcks, matchFromReply, resetMatch, matchRises              bool // matchIndex
-	lowerNextIndex, resendEntries                                    bool // repairing a log
-	commitMajority, commitOwnTerm, keepUncommitted                   bool // the leader's commit index
-	keepTail, discardLog, newerSnapshot, ackSnapshot                 bool // installing a snapshot
-	snapshotTerm, snapshotFallback, matchCompacted                   bool // a compacted log
-	persistTerm, persistVote, persistLog, replayCommitted, applyOnce bool // crashes
+	refuseOldTerm, checkPrevious, checkHeartbeat, ackMatched                 bool // accepting AppendEntries
+	compareEntries, dropSuffix, keepEntries, skipDuplicates                  bool // storing its entries
+	capCommit, commitRises, commitOnHeartbeat                                bool // a follower's commit index
+	currentAcks, matchFromReply, resetMatch, matchRises                      bool // matchIndex
+	lowerNextIndex, resendEntries                                            bool // repairing a log
+	commitMajority, commitOwnTerm, keepUncommitted                           bool // the leader's commit index
+	keepTail, discardLog, resetLog, newerSnapshot, loadSnapshot, ackSnapshot bool // installing a snapshot
+	snapshotTerm, snapshotFallback, matchCompacted                           bool // a compacted log
+	persistTerm, persistVote, persistLog                                     bool // crashes
+	replayCommitted, replayLog, applyOnce                                    bool // restarts
 }
 
 func newLogSwitches(cfg engine.Config) logSwitches {
@@ -91,7 +96,9 @@ func newLogSwitches(cfg engine.Config) logSwitches {
 		keepUncommitted:   cfg.On("keep-uncommitted"),
 		keepTail:          cfg.On("keep-tail"),
 		discardLog:        cfg.On("discard-log"),
+		resetLog:          cfg.On("reset-log"),
 		newerSnapshot:     cfg.On("newer-snapshot"),
+		loadSnapshot:      cfg.On("load-snapshot"),
 		ackSnapshot:       cfg.On("ack-snapshot"),
 		snapshotTerm:      cfg.On("snapshot-term"),
 		snapshotFallback:  cfg.On("snapshot-fallback"),
@@ -100,6 +107,7 @@ func newLogSwitches(cfg engine.Config) logSwitches {
 		persistVote:       cfg.On("persist-vote"),
 		persistLog:        cfg.On("persist-log"),
 		replayCommitted:   cfg.On("replay-committed"),
+		replayLog:         cfg.On("replay-log"),
 		applyOnce:         cfg.On("apply-once"),
 	}
 }
@@ -111,7 +119,8 @@ type membershipSwitches struct {
 	countMembers, leaveWhenRemoved, stopWhenRemoved            bool // a removed leader
 	standAsNoMember, answerNonMembers                          bool // servers outside the configuration
 	learnerVotes, countVoters, quorumOfVoters, onlyVotersStand bool // learners
-	catchUpFirst, transferToVoter, pauseWrites                 bool // leadership transfer
+	catchUpFirst, transferToVoter, pauseWrites, resumeWrites   bool // the leader in a transfer
+	skipPreVote, transferVote                                  bool // the election in a transfer
 }
 
 func newMembershipSwitches(cfg engine.Config) membershipSwitches {
@@ -134,6 +143,9 @@ func newMembershipSwitches(cfg engine.Config) membershipSwitches {
 		catchUpFirst:       cfg.On("catch-up-first"),
 		transferToVoter:    cfg.On("transfer-to-voter"),
 		pauseWrites:        cfg.On("pause-writes"),
+		resumeWrites:       cfg.On("resume-writes"),
+		skipPreVote:        cfg.On("skip-pre-vote"),
+		transferVote:       cfg.On("transfer-vote"),
 	}
 }
 

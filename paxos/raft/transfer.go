@@ -51,6 +51,11 @@ func (s server) maybeSendTimeoutNow(fx *engine.Effects) server {
 
 // abortTransfer resumes normal operation after a transfer has timed out.
 func (s server) abortTransfer(fx *engine.Effects) server {
+	if !s.resumeWrites {
+		fx.Why("resume-writes", string(s.transferee))
+		fx.Arm(timerTransfer)
+		return s
+	}
 	fx.Why("resume", string(s.transferee))
 	s.transferee, s.sentTimeoutNow = "", false
 	return s
@@ -65,5 +70,9 @@ func (s server) onTimeoutNow(from engine.NodeID, m timeoutNow, fx *engine.Effect
 	}
 	s.heardLeader, s.leaderID = false, ""
 	fx.Arm(timerElection)
+	if s.preVote && !s.skipPreVote {
+		fx.Why("skip-pre-vote", string(from))
+		return s.startPreVote(fx)
+	}
 	return s.startElection(true, fx)
 }

@@ -14,8 +14,12 @@ func (s server) onRequestVote(from engine.NodeID, m requestVote, fx *engine.Effe
 	if m.preVote {
 		return s.onPreVote(from, m, fx)
 	}
-	if s.checkQuorum && !m.transfer && m.term > s.term && s.isLoyalToLeader(from, fx) {
-		fx.Why("leader-heard", string(from), itoa(m.term), s.leaderEvidence())
+	if s.checkQuorum && !(m.transfer && s.transferVote) && m.term > s.term && s.isLoyalToLeader(from, fx) {
+		rule := "leader-heard"
+		if m.transfer {
+			rule = "transfer-vote"
+		}
+		fx.Why(rule, string(from), itoa(m.term), s.leaderEvidence())
 		return s
 	}
 	s = s.observeRequestTerm(from, m.term, fx)
@@ -140,6 +144,10 @@ func (s server) onPreVote(from engine.NodeID, m requestVote, fx *engine.Effects)
 	if !granted && !s.preVoteTerm {
 		fx.Why("refuse-without-term", string(from), itoa(s.term))
 		reply.voterTerm, reply.omitsTerm = 0, true
+	}
+	if granted && !s.preVoteEcho {
+		fx.Why("pre-vote-echo", string(from), itoa(s.term), itoa(m.term))
+		reply.term = s.term
 	}
 	s.postponeElection(from, fx)
 	fx.Send(from, reply)
