@@ -46,7 +46,7 @@ func TestPredictionMatchesStep(t *testing.T) {
 				t.Errorf("%s: fewer than two answers to %s", preset.Name, q.entry.Text)
 			}
 			for _, o := range s.stepsWithRuleToggled(q.choice) {
-				if step, _ := q.at.World.Explain(q.choice); !isSameStep(o, step) {
+				if step, _ := q.at.World.Explain(q.choice); outlineOf(o) != outlineOf(step) {
 					rules++
 					break
 				}

@@ -57,7 +57,8 @@ type Session struct {
 	exercise      exercise
 	stager        stager
 	debug         debugger
-	origin        *script.Script // the script before its rules were changed, or nil
+	origin        *script.Script             // the script before its rules were changed, or nil
+	outlines      map[*timeline.Point]string // a cache of outlineOf, for Flip
 }
 
 // Open returns a session for script s, at its initial state. Call Begin to start it. Open fails if

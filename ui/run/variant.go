@@ -226,7 +226,7 @@ func (s *Session) Flip(rule string, to *timeline.Point) Otherwise {
 		return Otherwise{}
 	}
 	for _, p := range to.Line()[1:] {
-		step, same := replayStep(w, p)
+		step, same := s.replayStep(w, p)
 		if !same {
 			return Otherwise{p.Step, step}
 		}
@@ -236,8 +236,8 @@ func (s *Session) Flip(rule string, to *timeline.Point) Otherwise {
 }
 
 // replayStep takes the choice that led to p in state w, and reports whether the step has the same
-// description and sends the same messages.
-func replayStep(w *engine.World, p *timeline.Point) (step *engine.Step, same bool) {
+// outline as before.
+func (s *Session) replayStep(w *engine.World, p *timeline.Point) (step *engine.Step, same bool) {
 	c, err := w.Match(p.Parent.State(), p.Choice)
 	if err != nil {
 		return nil, false
@@ -245,17 +245,23 @@ func replayStep(w *engine.World, p *timeline.Point) (step *engine.Step, same boo
 	if step, err = w.Explain(c); err != nil {
 		return nil, false
 	}
-	return step, c == p.Choice && isSameStep(step, p.Explain())
+	if _, known := s.outlines[p]; !known {
+		if s.outlines == nil || len(s.outlines) > maxReplaySteps {
+			s.outlines = map[*timeline.Point]string{}
+		}
+		s.outlines[p] = outlineOf(p.Explain())
+	}
+	return step, c == p.Choice && outlineOf(step) == s.outlines[p]
 }
 
-func isSameStep(a, b *engine.Step) bool {
-	if b == nil || len(a.Sent) != len(b.Sent) || show.Step(a).Did != show.Step(b).Did {
-		return false
+// outlineOf returns a step's narration and the messages that it sends, or "" for nil.
+func outlineOf(step *engine.Step) string {
+	if step == nil {
+		return ""
 	}
-	for i := range a.Sent {
-		if x, y := a.Sent[i], b.Sent[i]; x.Line() != y.Line() {
-			return false
-		}
+	lines := []string{"did " + show.Step(step).Did}
+	for _, m := range step.Sent {
+		lines = append(lines, m.Line())
 	}
-	return true
+	return strings.Join(lines, "\n")
 }
