@@ -38,17 +38,18 @@ func worldWithBans(t *testing.T, setup enginetest.Setup, protocolName, lines str
 
 // On every network, a search takes exactly the steps that are not banned.
 func TestSearchTakesNoBannedStep(t *testing.T) {
+	testenv.NeedLong(t, "it searches under every ban")
 	bans := []string{
 		"crash A1", "deliver P1>*", "fire * retry", "call P2", `deliver *>* accept while up("A1")`,
 		`deliver *>A2 while field("A1", "promised") != "1.P1"; crash A2`, `cut * * while flight() > 3`, "restart; heal",
 		`call P2 while chosen() == ""`, `crash A2 while flight() < 3; fire P1 while outcome("P1.1") == ""`,
 	}
-	for _, c := range testenv.Sample(t, smallCases, 6) {
+	for _, c := range smallCases {
 		free := c.setup.World(t, findProtocol(c.protocol))
 		if c.protocol != "paxos" || free.System().HostOf("A1") != "A1" {
 			continue
 		}
-		for _, line := range testenv.Sample(t, bans, 9) {
+		for _, line := range bans {
 			w := worldWithBans(t, c.setup, c.protocol, line)
 			depth := min(c.depth, 8)
 			worlds, steps := countStates(w, depth)

@@ -221,7 +221,7 @@ func TestSearchResultOfEachPreset(t *testing.T) {
 			pinned = append(pinned, p)
 		}
 	}
-	for _, p := range append(unknown, testenv.Sample(t, pinned, 15)...) {
+	for _, p := range append(unknown, testenv.Sample(t, pinned, 30)...) {
 		w := searchStart(t, p)
 		reduce := explore.Reductions{Advisory: true, Sinks: true, Symmetry: true, RPC: want[p.Name].rpc}
 		r := exploretest.Search(t, w, explore.Options{Reduce: reduce, MaxStates: 1_500_000})

@@ -207,8 +207,9 @@ var (
 // Whatever an error suggests for a garbled line of a preset is itself accepted, and what --fix
 // writes has no number that the user did not type.
 func TestSuggestedCorrectionsAreValid(t *testing.T) {
+	testenv.NeedLong(t, "it sweeps over all scenarios")
 	random, suggested := rand.New(rand.NewPCG(1, 2)), 0
-	for _, p := range testenv.Sample(t, allPresets(), 3) {
+	for _, p := range allPresets() {
 		header := (&script.Script{Head: p.Script.Head}).Print()
 		w, _ := p.Script.World(presets.Protocols())
 		var lines, offered []string

@@ -67,6 +67,7 @@ func fieldsShown(t *testing.T, protocolName string) (out []string) {
 // A rule shared by several systems has a source for each. Under one system's labels, the rules,
 // terms and properties must cite only that system's sources.
 func TestEachSystemCitesItsOwnSources(t *testing.T) {
+	testenv.NeedLong(t, "it sweeps over all scenarios")
 	for _, p := range presets.Protocols() {
 		for _, set := range p.Labels {
 			if len(set.Cites) == 0 {
@@ -88,7 +89,7 @@ func TestEachSystemCitesItsOwnSources(t *testing.T) {
 			}
 		}
 	}
-	for _, p := range testenv.Sample(t, allScenarioFiles(), 8) {
+	for _, p := range allScenarioFiles() {
 		checkSources(t, p)
 	}
 }

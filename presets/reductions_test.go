@@ -164,8 +164,9 @@ func TestRPCReductionMatchesReferenceSearch(t *testing.T) {
 // Whatever can happen with cut links and crashed hosts can also happen if they are merely slow, so
 // the Slow reduction, which omits such faults, gives the same verdicts.
 func TestSlowReductionKeepsVerdicts(t *testing.T) {
+	testenv.NeedLong(t, "it sweeps over all scenarios")
 	compared := 0
-	for _, p := range testenv.Sample(t, allPresets(), 10) {
+	for _, p := range allPresets() {
 		m := searchStart(t, p).System().Config().Menu
 		m.Crashes, m.Cuts = 1, 1
 		w, err := searchStart(t, p).Under(m)
@@ -174,7 +175,7 @@ func TestSlowReductionKeepsVerdicts(t *testing.T) {
 		}
 		var verdicts [2]string
 		for slow := range verdicts {
-			r, err := explore.Search(context.Background(), w, explore.Options{MaxStates: testenv.Pick(8_000, 40_000), Reduce: explore.Reductions{Slow: slow == 1}})
+			r, err := explore.Search(context.Background(), w, explore.Options{MaxStates: 40_000, Reduce: explore.Reductions{Slow: slow == 1}})
 			if err != nil {
 				t.Fatal(p.Name, err)
 			}
@@ -192,7 +193,7 @@ func TestSlowReductionKeepsVerdicts(t *testing.T) {
 			t.Errorf("%s: %s with faults, %s with slowness", p.Name, verdicts[0], verdicts[1])
 		}
 	}
-	if want := testenv.Pick(1, 5); compared < want {
+	if want := 5; compared < want {
 		t.Errorf("compared %d scenarios, want at least %d", compared, want)
 	}
 }

@@ -100,8 +100,9 @@ func TestDefaultLimitsCountFromTheStartState(t *testing.T) {
 // A step must commute with a renumbering. Otherwise a protocol's Numbering misses a field, or a node
 // computes with a number, and liveness verdicts would be unsound.
 func TestStepsCommuteWithRenumbering(t *testing.T) {
+	testenv.NeedLong(t, "it sweeps over all scenarios")
 	rng, checked := rand.New(rand.NewPCG(1, 2)), map[string]int{}
-	for _, p := range testenv.Sample(t, allPresets(), 3) {
+	for _, p := range allPresets() {
 		start, err := p.Script.World(presets.Protocols())
 		if err != nil {
 			t.Fatal(err)
@@ -112,7 +113,7 @@ func TestStepsCommuteWithRenumbering(t *testing.T) {
 		}
 		menu := sys.Config().Menu
 		menu.NoFire, menu.Bounds, menu.Ticks = false, nil, 0
-		for range testenv.Pick(80, 300) {
+		for range 300 {
 			choices := w.Enabled(&menu, nil)
 			if len(choices) == 0 {
 				break

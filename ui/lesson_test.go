@@ -50,8 +50,9 @@ func TestEveryLessonCanBeCompletedCardByCard(t *testing.T) {
 }
 
 func TestLessonResumesAtSameCardFromEveryEntry(t *testing.T) {
+	testenv.NeedLong(t, "it plays every lesson")
 	rng := rand.New(rand.NewPCG(3, 9))
-	for _, l := range testenv.Sample(t, presets.Course(), 10) {
+	for _, l := range presets.Course() {
 		t.Run(l.ID, func(t *testing.T) {
 			useTempDataFolder(t)
 			p := openLesson(t, 80, 24, l.ID, Options{})

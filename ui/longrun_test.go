@@ -42,10 +42,11 @@ func recordLongRun(t *testing.T) *script.Script {
 
 // No key or view reads the World of a point that is far from the cursor.
 func TestEveryKeyCopesWithEvictedStates(t *testing.T) {
+	testenv.NeedLong(t, "it records a long run")
 	t.Chdir(t.TempDir()) // some keys write files
 	recording, rng := recordLongRun(t), rand.New(rand.NewPCG(1, 2))
 	keys := slices.DeleteFunc(allBoundKeys(), func(k string) bool { return k == "ctrl+p" || k == "i" || k == "q" || k == "ctrl+c" || k == "esc" })
-	for _, key := range testenv.Sample(t, keys, 50) {
+	for _, key := range keys {
 		p := start(t, 200, 60, Options{Open: recording, NoRecord: true, Layout: Layouts[rng.IntN(2)]})
 		s := p.session()
 		s.PlayTo(run.AtEnd)

@@ -113,15 +113,16 @@ func TestHomeReturnsFromVariant(t *testing.T) {
 }
 
 func TestEveryRuleToggleGivesReplayableRun(t *testing.T) {
+	testenv.NeedLong(t, "it replays scenarios under every switch")
 	for i, preset := range presets.All() {
-		if i%testenv.Pick(96, 24) != 0 {
+		if i%24 != 0 {
 			continue
 		}
 		opened := func() *program {
 			return start(t, 64, 20, Options{Open: preset.Script, Name: preset.Name, NoRecord: true, Layout: "presenter"}).repeat(60, "right")
 		}
 		switches := slices.DeleteFunc(slices.Clone(opened().session().Time.Cursor().World.System().Protocol().Rules), func(r engine.Rule) bool { return !r.Switch })
-		for _, rule := range testenv.Sample(t, switches, 16) {
+		for _, rule := range switches {
 			n := slices.IndexFunc(switches, func(r engine.Rule) bool { return r.ID == rule.ID })
 			p := opened().press("y").repeat(n, "down").expect("With it off").press("enter")
 			p.repeat(40, "right").screenText()

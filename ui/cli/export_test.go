@@ -18,6 +18,7 @@ import (
 
 // An export that would take minutes is refused up front, and the error suggests a range that fits.
 func TestOversizedExportIsRefused(t *testing.T) {
+	testenv.NeedLong(t, "it plays very long runs")
 	var src strings.Builder
 	src.WriteString("synod: 1\ntitle: A flood\nprotocol: paxos\nnetwork: set\nparams: {proposers: 1, acceptors: 9, learners: 1}\n---\ncall P1 propose a\n")
 	for range 3200 {

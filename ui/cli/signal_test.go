@@ -59,6 +59,7 @@ func waitForFiles(t *testing.T, pattern string) []string {
 
 // An export that a signal ends leaves no partial file. After SIGKILL, the next export cleans up.
 func TestSignalLeavesNoPartialFile(t *testing.T) {
+	testenv.NeedLong(t, "it starts a long export")
 	resetSignalsInChildren(t)
 	cmd := synodProcess(t)
 	dir := cmd.Dir

@@ -70,35 +70,30 @@ func TestPredictionMatchesStep(t *testing.T) {
 // Checks predictions against the actual steps, along the scenarios and lessons and random walks
 // from their ends.
 func TestNoTrueAnswerIsMarkedWrong(t *testing.T) {
-	each := 12 // ask about every nth step
-	if testenv.Long() {
-		each = 1
-	}
+	testenv.NeedLong(t, "it sweeps over all scenarios")
 	files := presets.All()
 	for _, l := range presets.Course() {
 		files = append(files, l.Scenes...)
 	}
 	asked := 0
-	for i, f := range testenv.Sample(t, files, 16) {
+	for i, f := range files {
 		s := beginSession(t, f.Script)
 		playAndWander(t, s, enginetest.Dice(uint64(i)))
 		line := slices.Clone(s.Time.Line())
 		var known []string
 		for k, p := range line[1:] {
 			step := p.Explain()
-			if k%each == i%each {
-				s.Time.Seek(k)
-				if e := s.makePrediction(p.Choice); e != nil {
-					asked++
-					checkAnswers(t, f.Name, s, step, e, known)
-				}
+			s.Time.Seek(k)
+			if e := s.makePrediction(p.Choice); e != nil {
+				asked++
+				checkAnswers(t, f.Name, s, step, e, known)
 			}
 			for _, m := range show.Milestones(step) {
 				known = append(known, m.String())
 			}
 		}
 	}
-	if want := testenv.Pick(20, 200); asked < want {
+	if want := 200; asked < want {
 		t.Errorf("got %d questions, want at least %d", asked, want)
 	}
 }

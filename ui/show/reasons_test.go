@@ -16,7 +16,7 @@ import (
 // random walks with all faults that branch off those runs.
 func TestRuleConditionsHold(t *testing.T) {
 	all := allScripts()
-	for _, p := range presets.Protocols() {
+	for _, p := range testenv.Sample(t, presets.Protocols(), 3) {
 		t.Run(p.Name, func(t *testing.T) {
 			t.Parallel()
 			rc := &reasonChecker{t: t, Reasons: enginetest.Reasons{Tell: appliedRules, Idle: testenv.Pick(0, 10)}} // finding vacuous conditions needs all walks
