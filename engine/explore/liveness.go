@@ -112,7 +112,7 @@ type livenessSearch struct {
 	*search
 	stateGraph
 	rules          fairRules
-	excluded       map[string][]engine.Choice // see excludedIn
+	withheld       map[string]withheld // see withheldIn
 	worker         *worker
 	queue          rowQueue
 	edges          []pendingEdge // edges out of the row being expanded
@@ -126,7 +126,7 @@ type livenessSearch struct {
 }
 
 func newLivenessSearch(w *engine.World, o Options, fairness Fairness) *livenessSearch {
-	ls := &livenessSearch{excluded: map[string][]engine.Choice{}, blocked: map[uint32][]blockedChoice{}, waits: map[uint32]*Wait{}, nextCycleCheck: firstCycleCheck}
+	ls := &livenessSearch{withheld: map[string]withheld{}, blocked: map[uint32][]blockedChoice{}, waits: map[uint32]*Wait{}, nextCycleCheck: firstCycleCheck}
 	ls.search = newSearchFor(w, o, nil, 0, 0)
 	ls.report.Course = &Course{Fairness: fairness}
 	ls.rules = fairRules{ls.pool.menu, ls.report.Course}

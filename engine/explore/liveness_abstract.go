@@ -214,6 +214,6 @@ func (s *abstractSearch) expandAbstract(n uint32) error {
 			unserved = append(unserved, s.labelID(addressObligation(c)))
 		}
 	}
-	s.finishNode(n, unserved, !s.fairness.Hasty && slices.ContainsFunc(enabled, isDelivery))
+	s.finishNode(n, unserved, !s.fairness.Hasty && (len(unserved) > 0 || slices.ContainsFunc(enabled, isDelivery)))
 	return nil
 }

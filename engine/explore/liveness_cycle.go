@@ -26,7 +26,7 @@ type sccFinder struct {
 	stack        []uint32
 	dfsStack     []dfsFrame
 	needNonGoal  bool // a component counts only if it has a non-goal state
-	ignoreTimers bool // the obligations of timers do not count
+	ignoreTimers bool // a timer is an obligation only where it can fire, and then a strong one
 	scratch      []uint32
 	owedIn       []uint32 // by label: how many states of the component have this obligation
 	discharged   []bool   // by label: an edge inside the component discharges it
@@ -165,7 +165,10 @@ func (f *sccFinder) popComponent(root uint32) []uint32 {
 func (f *sccFinder) obligationsOf(n uint32) []uint32 {
 	f.scratch = f.g.appendObligations(n, f.scratch[:0])
 	if f.ignoreTimers {
-		f.scratch = slices.DeleteFunc(f.scratch, func(t uint32) bool { return !f.g.labels[t].strong })
+		_, edgeLabels := f.g.edgesFrom(n)
+		f.scratch = slices.DeleteFunc(f.scratch, func(t uint32) bool {
+			return !f.g.labels[t].strong && !slices.ContainsFunc(edgeLabels, func(l uint32) bool { return f.g.labels[l].obligation == t })
+		})
 	}
 	return f.scratch
 }
@@ -194,7 +197,7 @@ func (f *sccFinder) fairSubset(scc []uint32) []uint32 {
 	for _, t := range labels {
 		switch {
 		case f.discharged[t]:
-		case f.g.labels[t].strong:
+		case f.g.labels[t].strong || f.ignoreTimers:
 			undischarged = append(undischarged, t)
 		case int(f.owedIn[t]) == len(scc):
 			mustLeave = true

@@ -18,11 +18,12 @@ type fairRules struct {
 // moves returns the choices that a fair run can take in w, and the obligations: the choices that it
 // must take at some point if they stay possible, even those that a bound blocks.
 func (f *fairRules) moves(w *engine.World) (enabled, owed []engine.Choice) {
-	enabled = f.offered(w, &f.menu)
-	if owed = slices.Clone(enabled); len(f.menu.Bounds) > 0 {
+	enabled, deferred := f.offered(w, &f.menu)
+	if owed = slices.Concat(enabled, deferred); len(f.menu.Bounds) > 0 {
 		unbounded := f.menu
 		unbounded.Bounds = nil
-		owed = f.offered(w, &unbounded)
+		owed, deferred = f.offered(w, &unbounded)
+		owed = append(owed, deferred...)
 	}
 	owed = slices.DeleteFunc(owed, isFault)
 	if !f.course.Hasty && slices.ContainsFunc(enabled, isDelivery) && slices.ContainsFunc(enabled, needsQuiet) {
@@ -32,8 +33,8 @@ func (f *fairRules) moves(w *engine.World) (enabled, owed []engine.Choice) {
 }
 
 // offered returns the choices of m in w that the assumptions do not exclude, and the wait until the
-// next deadline.
-func (f *fairRules) offered(w *engine.World, m *engine.Menu) []engine.Choice {
+// next deadline. It returns the deferred timers separately; see withheld.
+func (f *fairRules) offered(w *engine.World, m *engine.Menu) (allowed, deferred []engine.Choice) {
 	all := w.Enabled(m, nil)
 	for _, c := range all {
 		if c.Verb == engine.CallOp && !slices.Contains(f.course.calls, c) {
@@ -45,20 +46,30 @@ func (f *fairRules) offered(w *engine.World, m *engine.Menu) []engine.Choice {
 			all = append(all, c)
 		}
 	}
-	excluded := f.excludedAmong(w, all)
+	held := f.withheldAmong(w, all)
+	excluded := slices.Concat(held.excluded, held.deferred)
 	for c := range w.Twins() { // a third copy can as well be made after a delivery
 		c.Verb = engine.DupMsg
 		excluded = append(excluded, c)
 	}
-	return slices.DeleteFunc(all, func(c engine.Choice) bool { return slices.Contains(excluded, c) })
+	return slices.DeleteFunc(all, func(c engine.Choice) bool { return slices.Contains(excluded, c) }), held.deferred
 }
 
-// excludedAmong returns those of the choices in w that a fair run never takes: timeouts that would
-// be early, and requests to a node that would turn them away while another node would not.
-func (f *fairRules) excludedAmong(w *engine.World, choices []engine.Choice) (excluded []engine.Choice) {
+// withheld lists the choices that a fair run does not take in some state.
+type withheld struct {
+	// excluded has the timeouts that would wrongly suspect a node, and the requests to a node that
+	// would turn them away while another node would not.
+	excluded []engine.Choice
+	// deferred has the timers that wait because a periodic timer can still make progress. They stay
+	// obligations, or a cycle in which that is so only now and then could starve them.
+	deferred []engine.Choice
+}
+
+// withheldAmong returns those of the choices in w that a fair run does not take there.
+func (f *fairRules) withheldAmong(w *engine.World, choices []engine.Choice) (held withheld) {
 	if !f.course.Hasty {
-		excluded = f.earlyTimeouts(w, choices)
-		f.course.HeldTimers = f.course.HeldTimers || len(excluded) > 0
+		held = f.earlyTimeouts(w, choices)
+		f.course.HeldTimers = f.course.HeldTimers || len(held.excluded)+len(held.deferred) > 0
 	}
 	for _, call := range f.menu.Calls {
 		routes := slices.DeleteFunc(w.System().OfferedAs(&f.menu, call), func(c engine.Choice) bool {
@@ -66,15 +77,15 @@ func (f *fairRules) excludedAmong(w *engine.World, choices []engine.Choice) (exc
 		})
 		refused := slices.DeleteFunc(slices.Clone(routes), func(c engine.Choice) bool { return !isTurnedAway(w, c) })
 		if len(refused) > 0 && len(refused) < len(routes) {
-			excluded, f.course.Steered = append(excluded, refused...), true
+			held.excluded, f.course.Steered = append(held.excluded, refused...), true
 		}
 	}
-	return excluded
+	return held
 }
 
 // earlyTimeouts returns those of the choices in w that fire a timer although the node that it
 // watches is alive, or although a periodic timer can still make progress.
-func (f *fairRules) earlyTimeouts(w *engine.World, choices []engine.Choice) (early []engine.Choice) {
+func (f *fairRules) earlyTimeouts(w *engine.World, choices []engine.Choice) (early withheld) {
 	isPeriodic := func(c engine.Choice) bool {
 		return c.Verb == engine.FireTimer && w.System().Role(c.From).Timer(c.Kind).Periodic
 	}
@@ -83,8 +94,12 @@ func (f *fairRules) earlyTimeouts(w *engine.World, choices []engine.Choice) (ear
 		return !slices.ContainsFunc(all, isDelivery) && slices.ContainsFunc(all, func(c engine.Choice) bool { return isPeriodic(c) && f.makesProgress(w, c) })
 	})
 	for _, c := range choices {
-		if c.Verb == engine.FireTimer && !isPeriodic(c) && (w.IsEarly(c) || advancing()) {
-			early = append(early, c)
+		switch {
+		case c.Verb != engine.FireTimer || isPeriodic(c):
+		case w.IsEarly(c):
+			early.excluded = append(early.excluded, c)
+		case advancing():
+			early.deferred = append(early.deferred, c)
 		}
 	}
 	return early

@@ -36,7 +36,7 @@ type stateGraph struct {
 
 const (
 	flagGoal = 1 << iota // the goal holds
-	flagBusy             // timers wait, because a message can be delivered
+	flagBusy             // timers wait for a message or a periodic timer
 )
 
 // edgeLabel is an interned choice with its fairness requirement.
@@ -262,12 +262,12 @@ func (ls *livenessSearch) expandState(r row) error {
 	busy := slices.ContainsFunc(ls.edges, func(s pendingEdge) bool { return s.verb == engine.DeliverMsg })
 	timersWait := busy && !ls.fairness.Hasty
 	unserved = ls.appendBlocked(r, timersWait, unserved)
-	excluded := ls.excludedIn(r, timersWait)
+	held := ls.withheldIn(r, timersWait)
 	for i := range ls.edges {
 		s := &ls.edges[i]
 		switch label := &ls.labels[s.label]; {
-		case slices.Contains(excluded, label.choice):
-		case timersWait && needsQuiet(label.choice):
+		case slices.Contains(held.excluded, label.choice):
+		case timersWait && needsQuiet(label.choice), slices.Contains(held.deferred, label.choice):
 			unserved, ls.report.Course.HeldTimers = append(unserved, label.obligation), true
 		default:
 			ls.edgeTargets = append(ls.edgeTargets, ls.edgeTarget(r, s))
@@ -277,13 +277,13 @@ func (ls *livenessSearch) expandState(r row) error {
 			return wk.err
 		}
 	}
-	ls.finishNode(r[rowStateID], unserved, timersWait)
+	ls.finishNode(r[rowStateID], unserved, timersWait || len(held.deferred) > 0)
 	return wk.err
 }
 
-// excludedIn returns the choices among the pending edges of r that a fair run never takes. They do
+// withheldIn returns the choices among the pending edges of r that a fair run does not take. They do
 // not depend on the messages in flight, so results are cached by the rest of the state.
-func (ls *livenessSearch) excludedIn(r row, timersWait bool) []engine.Choice {
+func (ls *livenessSearch) withheldIn(r row, timersWait bool) withheld {
 	var candidates []engine.Choice
 	key := binary.LittleEndian.AppendUint32(r.appendNetworkFreeKey(ls.pool, nil), r[rowEnv])
 	for _, e := range ls.edges {
@@ -291,12 +291,12 @@ func (ls *livenessSearch) excludedIn(r row, timersWait bool) []engine.Choice {
 			candidates, key = append(candidates, ls.labels[e.label].choice), binary.LittleEndian.AppendUint32(key, e.label)
 		}
 	}
-	excluded, known := ls.excluded[string(key)]
+	held, known := ls.withheld[string(key)]
 	if len(candidates) > 0 && (!known || ls.worker.conditionalBans) {
-		excluded = ls.rules.excludedAmong(ls.pool.unpackState(r), candidates)
-		ls.excluded[string(key)] = excluded
+		held = ls.rules.withheldAmong(ls.pool.unpackState(r), candidates)
+		ls.withheld[string(key)] = held
 	}
-	return excluded
+	return held
 }
 
 func (ls *livenessSearch) enqueueStart() {
@@ -381,7 +381,7 @@ func (ls *livenessSearch) appendBlocked(r row, timersWait bool, unserved []uint3
 			switch {
 			case held.from >= 0 && wk.cuts != 0 && p.envs.at(r[rowEnv]).value.Cut(held.from, h), wk.isBanned(r, c):
 				continue
-			case c.Verb == engine.FireTimer && !timersWait && len(ls.rules.excludedAmong(p.unpackState(r), []engine.Choice{c})) > 0:
+			case c.Verb == engine.FireTimer && !timersWait && len(ls.rules.withheldAmong(p.unpackState(r), []engine.Choice{c}).excluded) > 0:
 				continue
 			case c.Verb == engine.CallOp && (wk.chargeBudget(r[rowEnv], &c).exhausted || p.histories.at(r[rowHistory]).history.Pending(c.From) != nil):
 				continue
