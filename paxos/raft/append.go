@@ -46,6 +46,10 @@ func (s server) onAppendEntries(from engine.NodeID, m appendEntries, fx *engine.
 		fx.Send(from, appendEntriesReply{term: m.term, index: m.prevLog.index, rejected: true})
 		return s
 	}
+	if len(m.entries) > 0 && m.prevLog.index < s.snapshot.index && !s.skipCovered {
+		fx.Why("skip-covered", string(from), itoa(m.prevLog.index+1), itoa(s.snapshot.index))
+		return s.storeEntries(len(s.log), m.entries, fx).acknowledgeAppend(from, m, fx)
+	}
 	m = s.skipCompacted(m)
 	switch {
 	case s.log.termAt(m.prevLog.index) == m.prevLog.term && m.prevLog.index <= len(s.log):
@@ -66,6 +70,10 @@ func (s server) onAppendEntries(from engine.NodeID, m appendEntries, fx *engine.
 		fx.Why("hear-leader", string(from), itoa(m.term))
 	} else if fx.Explaining() {
 		fx.Why("append", string(from), m.entries.String(), match, s.logText())
+	}
+	if len(added) == 0 && len(m.entries) > 0 && !s.ackDuplicates {
+		fx.Why("ack-duplicates", string(from), itoa(m.prevLog.index), m.entries.String())
+		m.entries = nil
 	}
 	return s.acknowledgeAppend(from, m, fx)
 }

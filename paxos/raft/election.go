@@ -62,6 +62,8 @@ func (s server) mayCampaign() (allowed bool, rule string) {
 // startElection increments the term, votes for itself and requests votes. transfer is set if the
 // leader asked for the election with TimeoutNow.
 func (s server) startElection(transfer bool, fx *engine.Effects) server {
+	preVotes := s.votes &^ s.servers.Bit(s.id)
+	keepsPreVotes := !s.preVoteTally && s.role == preCandidate && preVotes != 0
 	s.term++
 	fx.Rearm(timerElection)
 	s.role, s.votedFor, s.voteTally = candidate, s.id, s.newTally(candidate, fx)
@@ -79,6 +81,11 @@ func (s server) startElection(transfer bool, fx *engine.Effects) server {
 		fx.Disarm(timerElection)
 	}
 	fx.Broadcast(s.peers(), requestVote{term: s.term, lastLog: s.lastLogID(), transfer: transfer})
+	if keepsPreVotes {
+		fx.Why("pre-vote-tally", s.servers.Names(preVotes), itoa(s.term))
+		s.votes |= preVotes
+		return s
+	}
 	return s.countOwnVote(fx)
 }
 

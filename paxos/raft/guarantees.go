@@ -28,7 +28,7 @@ func (c *cluster) lostGuarantees() (lost []string) {
 func (c *cluster) hasOneLeader() bool {
 	safeTerms := c.persistTerm && c.requestTerm && c.leaderYields && c.termRises
 	safeVotes := c.oneVote && c.persistVote && c.keepVote && c.selfVote && c.refuseOldCandidate
-	safeCounts := c.voteMajority && c.currentVotes && c.distinctVotes && c.clearTally
+	safeCounts := c.voteMajority && c.currentVotes && c.distinctVotes && c.clearTally && c.preVoteTally
 	safeConfigs := c.oneChange && c.commitBeforeChange && c.revertConfig && c.restoreConfig && c.snapshotConfig
 	return safeTerms && safeVotes && safeCounts && safeConfigs
 }
@@ -43,5 +43,5 @@ func (c *cluster) hasOneLog() bool {
 
 func (c *cluster) hasTrueAcks() bool {
 	return c.checkHeartbeat && c.compareEntries && c.skipDuplicates && c.ackMatched && c.discardLog && c.resetLog &&
-		c.matchFromReply && c.resetMatch
+		c.matchFromReply && c.resetMatch && c.skipCovered
 }

@@ -124,6 +124,7 @@ func TestMistakesInExtensionsAreFound(t *testing.T) {
 	testenv.NeedLong(t, "the searches are deep")
 	runMistakes(t, explore.Reductions{RPC: true}, []exploretest.Row{
 		{Off: "clear-tally", Settings: "servers=5 noop=false", Menu: budget(0, 2), Property: "ONE-LEADER-PER-EPOCH", Depth: 7, Length: 7, Right: 67_847},
+		{Off: "pre-vote-tally", Settings: "servers=4 pre-vote=true noop=false", Menu: budget(0, 1), Property: "ONE-LEADER-PER-EPOCH", Depth: 8, Length: 8, Right: 2_905},
 		{Off: "snapshot-term", Settings: "compact-every=1", Start: "S1 log a@1, S2 log a@1, S3 log a@1", Menu: budget(0, 3), Property: "LEADER-COMPLETE", Depth: 6, Length: 6, Right: 1_836},
 		{Off: "snapshot-config", Settings: "members=1", Start: addedTwo + ", S1 snapshot 1", Menu: budget(1, 2), Property: "ONE-LEADER-PER-EPOCH", Depth: 4, Length: 4, Right: 188},
 		{Off: "restore-config", Settings: "members=1", Start: addedTwo, Menu: budget(1, 2), Property: "ONE-LEADER-PER-EPOCH", Depth: 4, Length: 4, Right: 190},
@@ -137,6 +138,8 @@ func TestMistakesInExtensionsAreFound(t *testing.T) {
 		{Off: "read-round", Settings: "clients=2", Start: settledLeader, Before: confirmedLate, OnBag: true, Calls: "c2 append a via S2, c2 read", Menu: budget(0, 2), Property: "LIN", Depth: 11, Length: 11, Right: 65_322},
 	})
 	runMistakes(t, explore.Reductions{}, []exploretest.Row{
+		{Off: "skip-covered", Settings: "servers=2 compact-every=1", Start: emptyLeader, Calls: "c1 append a, c1 append b", Menu: budget(0, 1), Property: "LOG-MATCH", Depth: 11, Length: 11, Right: 1_315},
+		{Off: "fresh-read-id", Settings: "noop=false", Start: "S1 log -@1, S2 log -@1, S3 log -@1, S1 snapshot 1, S1 leads", Calls: "c1 transfer S2, c1 read, c1 append a via S2, c1 read", Menu: &engine.Menu{NoFire: true}, Property: "LIN", Depth: 23, Length: 23, Right: 220_192},
 		{Off: "term-rises", Start: "S1 log a@1, S2 log a@1, S3 log a@1, S1 leads", Settings: "noop=false", Menu: budget(0, 2), Property: "ONE-LEADER-PER-EPOCH", Depth: 9, Length: 9, Right: 3_741},
 	})
 }

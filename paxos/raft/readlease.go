@@ -20,6 +20,9 @@ func (s server) holdsLease() bool { return s.leaseReads && s.now < s.leaseExpiry
 // reads the server then neither campaigns nor votes for a full election timeout by its clock.
 func (s server) noteLeaderContact(fx *engine.Effects) server {
 	s.heardLeader = true
+	if !s.timerAfterSnapshot && s.term > 0 && s.untimedTerm == s.term {
+		return s
+	}
 	fx.Rearm(timerElection)
 	if s.leaseReads {
 		fx.ArmAt(timerElection, s.now+s.electionTimeout)

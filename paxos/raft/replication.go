@@ -19,10 +19,15 @@ func (s server) onHeartbeatTimeout(fx *engine.Effects) server {
 	}
 	fx.Why("resend-entries", itoa(s.term))
 	for _, id := range s.followers() {
-		match := s.matchIndex[s.servers.Index(id)]
-		fx.Send(id, appendEntries{s.term, entryID{s.log.termAt(match), match}, nil, s.commitIndex})
+		s.sendEmptyAppend(id, fx)
 	}
 	return s
+}
+
+// sendEmptyAppend sends a heartbeat that follows the last entry known to match.
+func (s server) sendEmptyAppend(to engine.NodeID, fx *engine.Effects) {
+	match := s.matchIndex[s.servers.Index(to)]
+	fx.Send(to, appendEntries{s.term, entryID{s.log.termAt(match), match}, nil, s.commitIndex})
 }
 
 // broadcastAppend sends AppendEntries to every follower, if this server leads.
@@ -31,23 +36,23 @@ func (s server) broadcastAppend(fx *engine.Effects) server {
 		return s
 	}
 	for _, id := range s.followers() {
-		s.sendAppend(id, fx)
+		s = s.sendAppend(id, fx)
 	}
 	return s
 }
 
 // sendAppend sends a follower the entries from its nextIndex on, up to the batch size. If
 // the first of them has been compacted, it sends the snapshot.
-func (s server) sendAppend(to engine.NodeID, fx *engine.Effects) {
+func (s server) sendAppend(to engine.NodeID, fx *engine.Effects) server {
 	prevIndex, lastIndex := s.nextIndex[s.servers.Index(to)]-1, len(s.log)
 	if prevIndex < s.snapshot.index {
-		s.sendSnapshot(to, fx)
-		return
+		return s.sendSnapshot(to, fx)
 	}
 	if s.batch > 0 {
 		lastIndex = min(lastIndex, prevIndex+s.batch)
 	}
 	fx.Send(to, appendEntries{s.term, entryID{s.log.termAt(prevIndex), prevIndex}, s.log[prevIndex:lastIndex], s.commitIndex})
+	return s
 }
 
 // onAppendEntriesReply advances the follower's matchIndex or, after a rejection, lowers its
@@ -86,7 +91,7 @@ func (s server) onAppendRejected(from engine.NodeID, m appendEntriesReply, fx *e
 	default:
 		s.nextIndex[i] = max(s.matchIndex[i]+1, min(s.nextIndex[i], cmp.Or(m.retryFrom, m.index)))
 		fx.Why("go-back", string(from), itoa(m.index), itoa(s.nextIndex[i]))
-		s.sendAppend(from, fx)
+		s = s.sendAppend(from, fx)
 	}
 	return s
 }
@@ -102,6 +107,9 @@ func (s server) onAppendAccepted(from engine.NodeID, m appendEntriesReply, fx *e
 		fx.Why("match-rises", string(from), itoa(s.matchIndex[i]), itoa(m.index))
 		s.matchIndex[i], s.nextIndex[i] = m.index, m.index+1
 	}
+	if m.index >= s.nextIndex[i] {
+		s.paused &^= sets.Of(i)
+	}
 	sentPartOfLog := s.batch > 0 || s.nextIndex[i] <= s.snapshot.index
 	needsNextBatch := sentPartOfLog && s.nextIndex[i] <= m.index && m.index < len(s.log)
 	s.matchIndex[i] = max(s.matchIndex[i], m.index)
@@ -115,7 +123,7 @@ func (s server) onAppendAccepted(from engine.NodeID, m appendEntriesReply, fx *e
 		fx.Why("count-voters", string(from))
 	}
 	if needsNextBatch {
-		s.sendAppend(from, fx)
+		s = s.sendAppend(from, fx)
 	}
 	return s.maybeCommit(fx).maybeSendTimeoutNow(fx)
 }

@@ -16,6 +16,8 @@ func (s server) onClientRequest(_ engine.NodeID, m clientRequest, fx *engine.Eff
 		fx.Why("request-once", m.id)
 	}
 	switch {
+	case !fresh && !s.freshReadID && s.role == leader && (m.op == opRead || m.op == opGet) && s.findPending(m.id) < 0:
+		fx.Why("fresh-read-id", m.id)
 	case !fresh && s.requestOnce:
 		fx.Why("once", m.id)
 		return s
@@ -135,7 +137,7 @@ func (s server) onConfirmLeader(from engine.NodeID, m confirmLeader, fx *engine.
 
 func (s server) onConfirmLeaderReply(from engine.NodeID, m confirmLeaderReply, fx *engine.Effects) server {
 	s = s.observeTerm(m.term, fx)
-	i := slices.IndexFunc(s.pending, func(w pendingRequest) bool { return w.id == m.id })
+	i := s.findPending(m.id)
 	if i < 0 && !s.readRound {
 		if i = slices.IndexFunc(s.pending, pendingRequest.awaitsConfirmation); i >= 0 {
 			fx.Why("read-round", string(from), m.id, s.pending[i].id)
@@ -149,7 +151,26 @@ func (s server) onConfirmLeaderReply(from engine.NodeID, m confirmLeaderReply, f
 	s.pending = slices.Clone(s.pending)
 	s.pending[i].acks |= s.servers.Bit(from)
 	fx.Why("count-confirmed", string(from), s.memberCountText(s.pending[i].acks))
+	if !s.freshReadID && s.hasQuorum(s.pending[i].acks) {
+		s.confirmEarlierReads(i, fx)
+	}
 	return s.extendLease(s.pending[i], fx).answerReads(fx)
+}
+
+// findPending returns the position of a request in s.pending, or -1.
+func (s server) findPending(id string) int {
+	return slices.IndexFunc(s.pending, func(w pendingRequest) bool { return w.id == id })
+}
+
+// confirmEarlierReads lets the confirmations of the i-th pending request count for the reads queued
+// before it, as etcd does. That is safe if no ID is queued twice. It modifies s.pending in place.
+func (s server) confirmEarlierReads(i int, fx *engine.Effects) {
+	for j, w := range s.pending[:i] {
+		if w.awaitsConfirmation() {
+			fx.Why("confirm-earlier-read", w.id, s.pending[i].id)
+			s.pending[j].acks |= s.pending[i].acks
+		}
+	}
 }
 
 func (s server) answerReads(fx *engine.Effects) server {

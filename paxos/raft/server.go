@@ -28,6 +28,7 @@ type server struct {
 	heardLeader   bool            // volatile: a leader has made contact since the last election timeout
 	leaderID      engine.NodeID   // volatile: the last known leader; set only if requests are forwarded
 	discarded     discardedConfig // volatile: set only with a rule switched off
+	untimedTerm   int             // volatile: the term without an election timer, with timer-after-snapshot off
 	voteTally
 	leaderState
 }
@@ -58,6 +59,7 @@ var (
 type leaderState struct {
 	nextIndex, matchIndex []int    // by server: the next index to send, and the highest known to match
 	recentlyActive        sets.Set // servers heard from since the last quorum check
+	paused                sets.Set // followers that owe a reply to a snapshot, with resend-snapshot off
 	pending               []pendingRequest
 	transferee            engine.NodeID // the target of a leadership transfer; empty if none
 	sentTimeoutNow        bool          // TimeoutNow was sent to the transferee

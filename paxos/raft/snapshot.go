@@ -81,14 +81,23 @@ func (s server) restoreSnapshot() server {
 }
 
 // sendSnapshot sends the snapshot to a follower that needs a compacted entry.
-func (s server) sendSnapshot(to engine.NodeID, fx *engine.Effects) {
-	if !s.snapshotFallback {
+func (s server) sendSnapshot(to engine.NodeID, fx *engine.Effects) server {
+	switch {
+	case !s.snapshotFallback:
 		fx.Why("snapshot-fallback", string(to), itoa(s.snapshot.index))
-		return
+		return s
+	case s.paused&s.servers.Bit(to) != 0:
+		fx.Why("resend-snapshot", string(to))
+		s.sendEmptyAppend(to, fx)
+		return s
+	case !s.resendSnapshot:
+		s.paused |= s.servers.Bit(to)
 	}
 	fx.Why("send-snapshot", string(to), itoa(s.snapshot.index), itoa(s.nextIndex[s.servers.Index(to)]))
-	s.snapshot.hidesConflict = false
-	fx.Send(to, installSnapshot{s.term, s.snapshot, s.log[:s.snapshot.index]})
+	sent := s.snapshot
+	sent.hidesConflict = false
+	fx.Send(to, installSnapshot{s.term, sent, s.log[:sent.index]})
+	return s
 }
 
 // onInstallSnapshot installs the leader's snapshot (figure 13). If the log contains the snapshot's
@@ -98,6 +107,11 @@ func (s server) onInstallSnapshot(from engine.NodeID, m installSnapshot, fx *eng
 	if !accepted {
 		return s
 	}
+	if !s.timerAfterSnapshot {
+		fx.Why("timer-after-snapshot", string(from), itoa(s.term))
+		fx.Disarm(timerElection)
+		s.untimedTerm = s.term
+	}
 	last := m.covers.lastEntryID()
 	hasTail := s.log.termAt(last.index) == last.term && last.index < len(s.log)
 	switch {
@@ -105,6 +119,9 @@ func (s server) onInstallSnapshot(from engine.NodeID, m installSnapshot, fx *eng
 		fx.Why("newer-snapshot", string(from), itoa(last.index), itoa(s.commitIndex))
 		s.snapshot = m.snapshot
 		s = s.restoreSnapshot().reloadConfig()
+	case last.index < len(s.committedLog()) && !s.keepApplied && s.state != nil:
+		fx.Why("keep-applied", string(from), itoa(last.index), itoa(s.commitIndex))
+		s.state = m.snapshot.state
 	case last.index <= s.snapshot.index:
 		fx.Why("old-snapshot", string(from), itoa(last.index), itoa(s.snapshot.index))
 	case hasTail && s.keepTail:

@@ -26,22 +26,7 @@ func (s server) AppendTo(b []byte) []byte {
 		b = engine.AppendString(engine.AppendString(b, w.op), w.args)
 	}
 	b = engine.AppendInt(b, int64(s.recentlyActive))
-	if !s.persistLog {
-		b = engine.AppendInt(b, int64(s.flushed))
-	}
-	if !s.distinctVotes {
-		b = engine.AppendInt(b, int64(s.repeatedVotes))
-	}
-	if !s.clearTally {
-		b = engine.AppendInt(b, int64(s.refusals))
-	}
-	if !s.discardLog || !s.resetLog {
-		b = engine.AppendBool(b, s.snapshot.hidesConflict)
-	}
-	if !s.revertConfig || !s.restoreConfig || !s.snapshotConfig {
-		b = engine.AppendInt(b, int64(s.discarded.index))
-		b = engine.AppendInt(engine.AppendInt(b, int64(s.discarded.voters)), int64(s.discarded.learners))
-	}
+	b = s.appendSwitchState(b)
 	if s.state != nil {
 		b = s.state.appendTo(b)
 	}
@@ -59,6 +44,33 @@ func (s server) AppendTo(b []byte) []byte {
 	}
 	if s.transferee != "" {
 		b = engine.AppendBool(engine.AppendString(b, string(s.transferee)), s.sentTimeoutNow)
+	}
+	return b
+}
+
+// appendSwitchState encodes the state that exists only with a rule switched off.
+func (s server) appendSwitchState(b []byte) []byte {
+	if !s.persistLog {
+		b = engine.AppendInt(b, int64(s.flushed))
+	}
+	if !s.distinctVotes {
+		b = engine.AppendInt(b, int64(s.repeatedVotes))
+	}
+	if !s.clearTally {
+		b = engine.AppendInt(b, int64(s.refusals))
+	}
+	if !s.resendSnapshot {
+		b = engine.AppendInt(b, int64(s.paused))
+	}
+	if !s.timerAfterSnapshot {
+		b = engine.AppendBool(b, s.term > 0 && s.untimedTerm == s.term)
+	}
+	if !s.discardLog || !s.resetLog {
+		b = engine.AppendBool(b, s.snapshot.hidesConflict)
+	}
+	if !s.revertConfig || !s.restoreConfig || !s.snapshotConfig {
+		b = engine.AppendInt(b, int64(s.discarded.index))
+		b = engine.AppendInt(engine.AppendInt(b, int64(s.discarded.voters)), int64(s.discarded.learners))
 	}
 	return b
 }

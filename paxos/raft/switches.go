@@ -22,6 +22,7 @@ type electionSwitches struct {
 	upToDate, compareTerms, acceptShorterLog, leaderHeard                  bool // which candidate gets it
 	voteMajority, currentVotes, distinctVotes, countAtOnce, clearTally     bool // counting votes
 	preVoteTerm, preVoteEcho, preVoteLog, preVoteAgain                     bool // pre-votes
+	preVoteFree, preVoteTally                                              bool // pre-votes and votes
 	timerOnGrant, timerOnLeader, restartTimer, retryElection               bool // the election timer
 }
 
@@ -51,6 +52,8 @@ func newElectionSwitches(cfg engine.Config) electionSwitches {
 		preVoteEcho:        cfg.On("pre-vote-echo"),
 		preVoteLog:         cfg.On("pre-vote-log"),
 		preVoteAgain:       cfg.On("pre-vote-again"),
+		preVoteFree:        cfg.On("pre-vote-free"),
+		preVoteTally:       cfg.On("pre-vote-tally"),
 		timerOnGrant:       cfg.On("timer-on-grant"),
 		timerOnLeader:      cfg.On("timer-on-leader"),
 		restartTimer:       cfg.On("restart-timer"),
@@ -62,11 +65,13 @@ func newElectionSwitches(cfg engine.Config) electionSwitches {
 type logSwitches struct {
 	refuseOldTerm, checkPrevious, checkHeartbeat, ackMatched                 bool // accepting AppendEntries
 	compareEntries, dropSuffix, keepEntries, skipDuplicates                  bool // storing its entries
+	ackDuplicates, skipCovered                                               bool // entries that it already has
 	capCommit, commitRises, commitOnHeartbeat                                bool // a follower's commit index
 	currentAcks, matchFromReply, resetMatch, matchRises                      bool // matchIndex
 	lowerNextIndex, resendEntries                                            bool // repairing a log
 	commitMajority, commitOwnTerm, keepUncommitted                           bool // the leader's commit index
 	keepTail, discardLog, resetLog, newerSnapshot, loadSnapshot, ackSnapshot bool // installing a snapshot
+	keepApplied, resendSnapshot, timerAfterSnapshot                          bool // late and lost messages around a snapshot
 	snapshotTerm, snapshotFallback, matchCompacted                           bool // a compacted log
 	persistTerm, persistVote, persistLog                                     bool // crashes
 	replayCommitted, replayLog, applyOnce                                    bool // restarts
@@ -74,41 +79,46 @@ type logSwitches struct {
 
 func newLogSwitches(cfg engine.Config) logSwitches {
 	return logSwitches{
-		refuseOldTerm:     cfg.On("refuse-old-term"),
-		checkPrevious:     cfg.On("check-previous"),
-		checkHeartbeat:    cfg.On("check-heartbeat"),
-		ackMatched:        cfg.On("ack-matched"),
-		compareEntries:    cfg.On("compare-entries"),
-		dropSuffix:        cfg.On("drop-suffix"),
-		keepEntries:       cfg.On("keep-entries"),
-		skipDuplicates:    cfg.On("skip-duplicates"),
-		capCommit:         cfg.On("cap-commit"),
-		commitRises:       cfg.On("commit-rises"),
-		commitOnHeartbeat: cfg.On("commit-on-heartbeat"),
-		currentAcks:       cfg.On("current-acks"),
-		matchFromReply:    cfg.On("match-from-reply"),
-		resetMatch:        cfg.On("reset-match"),
-		matchRises:        cfg.On("match-rises"),
-		lowerNextIndex:    cfg.On("lower-next-index"),
-		resendEntries:     cfg.On("resend-entries"),
-		commitMajority:    cfg.On("commit-majority"),
-		commitOwnTerm:     cfg.On("commit-own-term"),
-		keepUncommitted:   cfg.On("keep-uncommitted"),
-		keepTail:          cfg.On("keep-tail"),
-		discardLog:        cfg.On("discard-log"),
-		resetLog:          cfg.On("reset-log"),
-		newerSnapshot:     cfg.On("newer-snapshot"),
-		loadSnapshot:      cfg.On("load-snapshot"),
-		ackSnapshot:       cfg.On("ack-snapshot"),
-		snapshotTerm:      cfg.On("snapshot-term"),
-		snapshotFallback:  cfg.On("snapshot-fallback"),
-		matchCompacted:    cfg.On("match-compacted"),
-		persistTerm:       cfg.On("persist-term"),
-		persistVote:       cfg.On("persist-vote"),
-		persistLog:        cfg.On("persist-log"),
-		replayCommitted:   cfg.On("replay-committed"),
-		replayLog:         cfg.On("replay-log"),
-		applyOnce:         cfg.On("apply-once"),
+		refuseOldTerm:      cfg.On("refuse-old-term"),
+		checkPrevious:      cfg.On("check-previous"),
+		checkHeartbeat:     cfg.On("check-heartbeat"),
+		ackMatched:         cfg.On("ack-matched"),
+		compareEntries:     cfg.On("compare-entries"),
+		dropSuffix:         cfg.On("drop-suffix"),
+		keepEntries:        cfg.On("keep-entries"),
+		skipDuplicates:     cfg.On("skip-duplicates"),
+		ackDuplicates:      cfg.On("ack-duplicates"),
+		skipCovered:        cfg.On("skip-covered"),
+		capCommit:          cfg.On("cap-commit"),
+		commitRises:        cfg.On("commit-rises"),
+		commitOnHeartbeat:  cfg.On("commit-on-heartbeat"),
+		currentAcks:        cfg.On("current-acks"),
+		matchFromReply:     cfg.On("match-from-reply"),
+		resetMatch:         cfg.On("reset-match"),
+		matchRises:         cfg.On("match-rises"),
+		lowerNextIndex:     cfg.On("lower-next-index"),
+		resendEntries:      cfg.On("resend-entries"),
+		commitMajority:     cfg.On("commit-majority"),
+		commitOwnTerm:      cfg.On("commit-own-term"),
+		keepUncommitted:    cfg.On("keep-uncommitted"),
+		keepTail:           cfg.On("keep-tail"),
+		discardLog:         cfg.On("discard-log"),
+		resetLog:           cfg.On("reset-log"),
+		newerSnapshot:      cfg.On("newer-snapshot"),
+		loadSnapshot:       cfg.On("load-snapshot"),
+		ackSnapshot:        cfg.On("ack-snapshot"),
+		keepApplied:        cfg.On("keep-applied"),
+		resendSnapshot:     cfg.On("resend-snapshot"),
+		timerAfterSnapshot: cfg.On("timer-after-snapshot"),
+		snapshotTerm:       cfg.On("snapshot-term"),
+		snapshotFallback:   cfg.On("snapshot-fallback"),
+		matchCompacted:     cfg.On("match-compacted"),
+		persistTerm:        cfg.On("persist-term"),
+		persistVote:        cfg.On("persist-vote"),
+		persistLog:         cfg.On("persist-log"),
+		replayCommitted:    cfg.On("replay-committed"),
+		replayLog:          cfg.On("replay-log"),
+		applyOnce:          cfg.On("apply-once"),
 	}
 }
 
@@ -153,6 +163,7 @@ func newMembershipSwitches(cfg engine.Config) membershipSwitches {
 type clientSwitches struct {
 	waitForCommit, requestOnce, unknownOutcome, ownEntry bool // writes
 	readIndex, commitBeforeRead, readMajority, readRound bool // ReadIndex
+	freshReadID                                          bool // retried reads
 	dropLease, quietRestart                              bool // read leases
 	stopLeaseClock, rereadOwnKey, checkToken, manualAck  bool // state machines
 }
@@ -167,6 +178,7 @@ func newClientSwitches(cfg engine.Config) clientSwitches {
 		commitBeforeRead: cfg.On("commit-before-read"),
 		readMajority:     cfg.On("read-majority"),
 		readRound:        cfg.On("read-round"),
+		freshReadID:      cfg.On("fresh-read-id"),
 		dropLease:        cfg.On("drop-lease"),
 		quietRestart:     cfg.On("quiet-restart"),
 		stopLeaseClock:   cfg.On("stop-lease-clock"),

@@ -21,7 +21,7 @@ func (s server) startTransfer(from engine.NodeID, m clientRequest, fx *engine.Ef
 	s.transferee = to
 	fx.Arm(timerTransfer)
 	s.sendResult(m.id, "hands over to "+string(to), fx)
-	s.sendAppend(to, fx)
+	s = s.sendAppend(to, fx)
 	return s.maybeSendTimeoutNow(fx)
 }
 

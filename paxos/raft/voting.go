@@ -132,8 +132,10 @@ func (s server) acceptsLog(last entryID) bool {
 // does not change the term.
 func (s server) onPreVote(from engine.NodeID, m requestVote, fx *engine.Effects) server {
 	granted := m.term > s.term && (s.acceptsLog(m.lastLog) || !s.preVoteLog) && !s.isLoyalToLeader(from, fx)
-	reply := requestVoteReply{term: m.term, voterTerm: s.term, granted: granted, preVote: true}
 	switch {
+	case granted && !s.preVoteFree && s.votedFor != "" && s.votedFor != from:
+		fx.Why("pre-vote-free", string(from), itoa(m.term), string(s.votedFor), itoa(s.term))
+		granted = false
 	case granted && !s.acceptsLog(m.lastLog):
 		fx.Why("pre-vote-log", string(from), itoa(m.term), m.lastLog.describeLogEnd(), s.lastLogID().describeLogEnd())
 	case granted:
@@ -141,6 +143,7 @@ func (s server) onPreVote(from engine.NodeID, m requestVote, fx *engine.Effects)
 	default:
 		fx.Why("would-not-vote", string(from), itoa(m.term), s.preVoteRefusal(m))
 	}
+	reply := requestVoteReply{term: m.term, voterTerm: s.term, granted: granted, preVote: true}
 	if !granted && !s.preVoteTerm {
 		fx.Why("refuse-without-term", string(from), itoa(s.term))
 		reply.voterTerm, reply.omitsTerm = 0, true
