@@ -301,7 +301,7 @@ type Report struct {
 
 	// Unjudged names an invariant that could not be judged on some step, and says why.
 	Unjudged string
-	// Blocking lists the menu's bounds that excluded some step of an exhaustive search. The other
+	// Blocking lists the menu's bounds that excluded some step of a search that found no run. The other
 	// bounds had no effect on the result.
 	Blocking []engine.Bound
 
@@ -361,7 +361,7 @@ func (s *search) finishReport() error {
 			r.Never = append(r.Never, p.ID)
 		}
 	}
-	if r.Exhausted {
+	if r.hit == nil {
 		r.Blocking = s.blockingBounds()
 	}
 	for _, wk := range s.workers {

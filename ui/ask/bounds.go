@@ -58,7 +58,7 @@ func describeLimits(w *engine.World, r *explore.Report) (parts []string) {
 			parts = append(parts, phrase("limit-default", words))
 		case blocks && b.N > 0 && b.N <= reachedValue(w, b.Limit):
 			parts = append(parts, phrase("limit-spent", words))
-		case !b.Default || !r.Exhausted:
+		case !b.Default || r.Broken != nil || r.Found:
 			parts = append(parts, words)
 		}
 	}

@@ -84,6 +84,8 @@ func suggestLowerBounds(cfg engine.Config, slow bool) (less []string) {
 	for _, words := range faultWords(cfg.Menu, cfg.Network) {
 		if one, single := strings.CutPrefix(words, "1 "); single {
 			less = append(less, "no "+one)
+		} else if strings.HasPrefix(words, "any ") {
+			less = append(less, "a limited number instead of "+words)
 		} else {
 			less = append(less, "fewer than "+words)
 		}

@@ -120,6 +120,9 @@ func (a *app) printAnswer(ctx context.Context, r *explore.Report, plan *searchPl
 			lines = append(lines, "To see it: "+command)
 		}
 	}
+	if rpcMayHelp(r, plan, sf) {
+		lines = append(lines, "--rpc makes the search much smaller, but omits runs in which a reply is late.")
+	}
 	if plan.skippedSteps > 0 {
 		lines = append(lines, fmt.Sprintf("The search started before the file's %s. To start after them, add --at end.", pluralize(plan.skippedSteps, "step")))
 	}
@@ -131,6 +134,13 @@ func (a *app) printAnswer(ctx context.Context, r *explore.Report, plan *searchPl
 		lines = append(lines, "The run is saved in "+sf.trace.path+".")
 	}
 	return a.printLines(append(lines, answer.Cost)...)
+}
+
+// rpcMayHelp reports whether an undecided search could be repeated under the RPC reduction.
+func rpcMayHelp(r *explore.Report, plan *searchPlan, sf *searchFlags) bool {
+	undecided := r.Stopped != "" && r.Broken == nil && !r.Found
+	hasReplies := slices.ContainsFunc(plan.world.System().Protocol().Kinds, func(k engine.Kind) bool { return k.Reply })
+	return undecided && hasReplies && !sf.rpc && sf.unknown == "" && r.Course == nil
 }
 
 // changesOf returns what each step of a run that the search found changes.
