@@ -10,6 +10,7 @@ import (
 	"synod/engine/enginetest"
 	"synod/engine/explore"
 	"synod/engine/script"
+	"synod/presets"
 	"synod/ui/ask"
 )
 
@@ -80,6 +81,18 @@ func TestDefaultFaultModel(t *testing.T) {
 }
 
 // If a goal compares with a value that never occurs, the answer lists the values that do.
+// Elections keep random runs from committing the entry, but a short run does.
+func TestUnmetOmitsAReachableComparison(t *testing.T) {
+	w := enginetest.Setup{
+		Start: "S1 term 1, S1 leads", Network: engine.SentSet, Calls: "c1 append a via S2",
+		Menu: engine.Menu{Bounds: []engine.Bound{{Limit: "terms", N: 2}}},
+	}.World(t, presets.Protocols().Find("raft"))
+	got := ask.Unmet(w, `outcome("c1.1") == "ok" and field("S1", "term") == 7`)
+	if strings.Contains(got, "outcome") || !strings.Contains(got, `field("S1", "term") == 7 was never true`) {
+		t.Errorf("got %q, want a note about the term only", got)
+	}
+}
+
 func TestUnmetListsObservedValues(t *testing.T) {
 	w := enginetest.Setup{Network: engine.SentSet, Calls: "c1 lock, c2 lock"}.World(t, enginetest.Lock())
 	for goal, want := range map[string]string{

@@ -99,16 +99,18 @@ func refusedCalls(w *engine.World, r *explore.Report) (refused []*engine.Refusal
 	return refused
 }
 
-// Limits of the random walks that Unmet takes.
+// Limits of the random walks and searches that Unmet takes.
 const (
-	unmetRuns  = 40
-	unmetSteps = 60
-	unmetTime  = time.Second // in case steps are slow
-	maxValues  = 4           // values listed per comparison
+	unmetRuns   = 40
+	unmetSteps  = 60
+	unmetTime   = time.Second // in case steps are slow
+	unmetStates = 50_000      // of the search for each comparison that the walks did not meet
+	maxValues   = 4           // values listed per comparison
 )
 
 // Unmet lists the comparisons in goal that never held during random walks from w, with the values
-// seen instead, to reveal misspelt values. It takes up to a second.
+// seen instead, to reveal misspelt values. It leaves out those that a small search reaches. It takes
+// up to two seconds.
 func Unmet(w *engine.World, goal string) string {
 	var out []string
 	parts := script.Comparisons(goal, w.System())
@@ -133,8 +135,10 @@ func Unmet(w *engine.World, goal string) string {
 	if _, err := explore.Walk(ctx, w.On(engine.Bag), explore.WalkOptions{Goal: look, Runs: unmetRuns, Steps: unmetSteps}); err != nil {
 		return ""
 	}
+	ctx, stop = context.WithTimeout(context.Background(), unmetTime)
+	defer stop()
 	for i, part := range parts {
-		if met[i] || len(values[i]) == 0 {
+		if met[i] || len(values[i]) == 0 || len(parts) > 1 && isReachable(ctx, w, part.Test) {
 			continue
 		}
 		was := values[i]
@@ -144,4 +148,10 @@ func Unmet(w *engine.World, goal string) string {
 		out = append(out, phrase("unmet", part.Source, strings.Join(was, ", ")))
 	}
 	return strings.Join(out, " ")
+}
+
+// isReachable reports whether a small search from w finds a state in which x holds.
+func isReachable(ctx context.Context, w *engine.World, x *script.Expr) bool {
+	r, err := explore.Search(ctx, w, explore.Options{Goal: x.Holds, Reads: x.Reads(), MaxStates: unmetStates, Reduce: explore.Reductions{RPC: true}})
+	return err == nil && r.Found
 }
