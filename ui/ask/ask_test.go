@@ -84,7 +84,7 @@ func TestDefaultFaultModel(t *testing.T) {
 // Elections keep random runs from committing the entry, but a short run does.
 func TestUnmetOmitsAReachableComparison(t *testing.T) {
 	w := enginetest.Setup{
-		Start: "S1 term 1, S1 leads", Network: engine.SentSet, Calls: "c1 append a via S2",
+		Start: "S1 term 1, S1 leads", Network: engine.SentSet, Calls: "c1 append a via S2, c1 read via S1",
 		Menu: engine.Menu{Bounds: []engine.Bound{{Limit: "terms", N: 2}}},
 	}.World(t, presets.Protocols().Find("raft"))
 	got := ask.Unmet(w, `outcome("c1.1") == "ok" and field("S1", "term") == 7`)
