@@ -302,10 +302,8 @@ func TestRandomRunsRefuteLivenessInLargeSpace(t *testing.T) {
 // A positive liveness result must agree with random runs. A counterexample must be replayable,
 // close its loop and be fair.
 func TestLivenessAgreesWithRandomRuns(t *testing.T) {
-	questions, maxStates, runs, seed := 40, 700, 3, uint64(1)
-	if testenv.Long() {
-		questions, maxStates, runs = 600, 2_000, 5
-	}
+	testenv.NeedLong(t, "it asks hundreds of questions")
+	questions, maxStates, runs, seed := 600, 2_000, 5, uint64(1)
 	if n, err := strconv.ParseUint(os.Getenv("SEED"), 10, 64); err == nil {
 		seed = n
 	}

@@ -230,11 +230,12 @@ func TestCoveredStepIsNotShared(t *testing.T) {
 }
 
 func TestAttendeesStayInSyncUnderRandomKeys(t *testing.T) {
+	testenv.NeedLong(t, "it presses hundreds of keys")
 	t.Chdir(t.TempDir())                                                               // some keys write files
 	keys := slices.DeleteFunc(allBoundKeys(), func(k string) bool { return k == "C" }) // a covered step is not shared
 	keys = append(keys, "enter", "enter", "right", "right", "right", "down", "down", "left", "left", "x", "d", "s", "esc", "esc")
 	all := presets.All()
-	presses, step := testenv.Pick(40, 200), testenv.Pick(75, 3)
+	presses, step := 200, 3
 	for i := 0; i < len(all); i += step {
 		rng := rand.New(rand.NewPCG(uint64(i), 8))
 		p := startLecture(t, Options{Open: all[i].Script, Name: all[i].Name, Playlist: []Scene{{Name: all[i].Name, Script: all[i].Script}, {Name: all[0].Name, Script: all[0].Script}}})

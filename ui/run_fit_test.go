@@ -62,7 +62,8 @@ var (
 )
 
 func TestCrowdedRunsFit(t *testing.T) {
-	for _, name := range testenv.Sample(t, slices.Sorted(maps.Keys(crowdedScripts)), 12) {
+	testenv.NeedLong(t, "it draws large clusters at every size")
+	for _, name := range slices.Sorted(maps.Keys(crowdedScripts)) {
 		for _, layout := range Layouts {
 			sizes := sweepSizes
 			if layout == "presenter" {

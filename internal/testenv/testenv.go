@@ -46,4 +46,12 @@ func Sample[T any](t testing.TB, items []T, n int) []T {
 }
 
 // Tests allocate much and retain little, so collecting garbage less often saves much of their time.
-var _ = debug.SetGCPercent(400)
+// The long searches retain more.
+func init() {
+	if Long() {
+		debug.SetGCPercent(400)
+		return
+	}
+	debug.SetGCPercent(1500)
+	debug.SetMemoryLimit(400 << 20)
+}

@@ -53,8 +53,9 @@ func TestExportReplacesOnlyUneditedOutput(t *testing.T) {
 
 // An export that was redirected to a file has no marker, but is still recognized.
 func TestExportReplacesPipedOutput(t *testing.T) {
+	testenv.NeedLong(t, "it exports every format")
 	t.Chdir(t.TempDir())
-	for _, name := range testenv.Sample(t, []string{"stale-read", "chosen-but-unknown", "ring-tour", "first-steps"}, 4) {
+	for _, name := range []string{"stale-read", "chosen-but-unknown", "ring-tour", "first-steps"} {
 		for _, fm := range []string{"md", "svg", "mermaid", "shiviz", "itf", "json"} {
 			args := []string{"export", name, "-f", fm}
 			if err := os.WriteFile("run."+fm, []byte(mustRun(t, args...)), 0o644); err != nil {
@@ -65,7 +66,7 @@ func TestExportReplacesPipedOutput(t *testing.T) {
 			}
 		}
 	}
-	for _, fm := range testenv.Sample(t, []string{"html", "txt", "cast", "cast3", "png", "gif"}, 3) {
+	for _, fm := range []string{"html", "txt", "cast", "cast3", "png", "gif"} {
 		args := []string{"export", "stale-read", "-f", fm, "--steps", "2", "--size", "80x24"}
 		if err := os.WriteFile("run."+fm, []byte(mustRun(t, args...)), 0o644); err != nil {
 			t.Fatal(err)

@@ -144,13 +144,14 @@ var cssURL = regexp.MustCompile(`url\(([^)]*)\)`)
 // Every page of a site is valid HTML, loads nothing from other servers, has no broken links, and
 // omits the speaker's notes.
 func TestSitePagesAreValidAndSelfContained(t *testing.T) {
+	testenv.NeedLong(t, "it builds three sites")
 	file := filepath.Join(t.TempDir(), "mine.synod")
 	mine := "# Not for them either.\nsynod: 1\ntitle: Mine\nprotocol: paxos\n---\n> Look.\n! Ask the third row.\ncall P1 propose pear\n"
 	if err := os.WriteFile(file, []byte(mine), 0o600); err != nil {
 		t.Fatal(err)
 	}
 	a := &app{}
-	for _, args := range [][]string{{"lecture"}, {"L2", file}, {file}}[:testenv.Pick(2, 3)] {
+	for _, args := range [][]string{{"L2", file}, {"lecture"}, {file}} {
 		s := site.Settings{Theme: "auto", Layout: "study"}
 		var more []site.File
 		if args[0] == "lecture" {

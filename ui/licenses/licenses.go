@@ -4,7 +4,8 @@ package licenses
 
 import _ "embed" // for go:embed
 
-// Text is the full text of all notices. Regenerate it with go test ./ui/licenses -update.
+// Text is the full text of all notices. Regenerate it with
+// SYNOD_LONG=1 go test ./ui/licenses -update.
 //
 //go:embed licenses.txt
 var Text string

@@ -104,6 +104,6 @@ func TestNoticesMatchLinkedModules(t *testing.T) {
 			t.Error(err)
 		}
 	default:
-		t.Error("licenses.txt is out of date: run go test ./ui/licenses -update")
+		t.Error("licenses.txt is out of date: run SYNOD_LONG=1 go test ./ui/licenses -update")
 	}
 }

@@ -28,8 +28,9 @@ func describeReader(r *run.Reader) string {
 // Resuming a lesson restores the card, an open question with its wrong answer, and the steps of the
 // exercise.
 func TestReturnRestoresPlace(t *testing.T) {
+	testenv.NeedLong(t, "it sweeps over the course")
 	rng := rand.New(rand.NewPCG(7, 7))
-	for _, l := range testenv.Sample(t, presets.Course(), 5) {
+	for _, l := range presets.Course() {
 		t.Run(l.ID, func(t *testing.T) {
 			dir := t.TempDir()
 			recorded := func(p presets.Preset) (*run.Session, error) {
