@@ -61,7 +61,7 @@ type withheld struct {
 	// would turn them away while another node would not.
 	excluded []engine.Choice
 	// deferred has the timers that wait because a periodic timer can still make progress. They stay
-	// obligations, or a cycle in which that is so only now and then could starve them.
+	// obligations, or a cycle with only occasional progress could starve them.
 	deferred []engine.Choice
 }
 
