@@ -18,11 +18,11 @@ type fairRules struct {
 // moves returns the choices that a fair run can take in w, and the obligations: the choices that it
 // must take at some point if they stay possible, even those that a bound blocks.
 func (f *fairRules) moves(w *engine.World) (enabled, owed []engine.Choice) {
-	enabled, deferred := f.offered(w, &f.menu)
+	enabled, deferred := f.offeredChoices(w, &f.menu)
 	if owed = slices.Concat(enabled, deferred); len(f.menu.Bounds) > 0 {
 		unbounded := f.menu
 		unbounded.Bounds = nil
-		owed, deferred = f.offered(w, &unbounded)
+		owed, deferred = f.offeredChoices(w, &unbounded)
 		owed = append(owed, deferred...)
 	}
 	owed = slices.DeleteFunc(owed, isFault)
@@ -32,9 +32,9 @@ func (f *fairRules) moves(w *engine.World) (enabled, owed []engine.Choice) {
 	return enabled, owed
 }
 
-// offered returns the choices of m in w that the assumptions do not exclude, and the wait until the
+// offeredChoices returns the choices of m in w that the assumptions allow, and the wait until the
 // next deadline. It returns the deferred timers separately; see withheld.
-func (f *fairRules) offered(w *engine.World, m *engine.Menu) (allowed, deferred []engine.Choice) {
+func (f *fairRules) offeredChoices(w *engine.World, m *engine.Menu) (allowed, deferred []engine.Choice) {
 	all := w.Enabled(m, nil)
 	for _, c := range all {
 		if c.Verb == engine.CallOp && !slices.Contains(f.course.calls, c) {
