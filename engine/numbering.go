@@ -1,6 +1,9 @@
 package engine
 
-import "slices"
+import (
+	"slices"
+	"strings"
+)
 
 // Numbering declares where a protocol keeps its ballots or terms, so that a liveness check can
 // compare states up to an order-preserving renumbering. Without it, a run in which these numbers
@@ -30,6 +33,9 @@ func (sys *System) Numbering() *Numbering { return sys.setup.Numbering }
 type Invariance struct {
 	Facts []string // the kinds of facts that it reads
 	Fixed int
+	// Latest, if set, is a kind in Facts of which it reads only the facts of the highest ballot or
+	// term, which is the number at the start of their key.
+	Latest string
 }
 
 // HighestGiven returns the highest ballot or term that the initial state or a call of the fault
@@ -54,6 +60,19 @@ func (sys *System) HighestGiven() (highest int) {
 // checker.
 func (p Parts) Only(kinds []string) Parts {
 	return p.mapFacts(func(f Fact) (Fact, bool) { return f, slices.Contains(kinds, f.Kind) })
+}
+
+// OnlyLatest returns the parts without those facts of a kind whose key starts with a lower number
+// than another's. It is exported for the model checker.
+func (p Parts) OnlyLatest(kind string) Parts {
+	number := func(f Fact) string { return f.Key[:len(f.Key)-len(strings.TrimLeft(f.Key, "0123456789"))] }
+	highest := ""
+	for f := range p.Facts.Of(kind) {
+		if compareNumerically(number(f), highest) > 0 {
+			highest = number(f)
+		}
+	}
+	return p.mapFacts(func(f Fact) (Fact, bool) { return f, f.Kind != kind || number(f) == highest })
 }
 
 // mapFacts returns the parts with each fact replaced or left out, keeping the order of each kind.

@@ -30,6 +30,7 @@ type abstraction struct {
 	sys       *engine.System
 	goal      func(*engine.World) (bool, error)
 	facts     []string // the kinds of facts that are kept
+	latest    string   // the kind of which only the facts of the highest number are kept, or ""
 	scheduled int      // states that periodic schedules have passed
 	fixed     int      // numbers up to this one are kept as they are
 }
@@ -41,6 +42,9 @@ func newAbstraction(w *engine.World, o *Options, course *Course) *abstraction {
 	case len(o.Invariance.Facts) == 0:
 	case nb != nil:
 		a.facts = slices.Concat(o.Invariance.Facts, nb.Premises)
+		if !slices.Contains(nb.Premises, o.Invariance.Latest) {
+			a.latest = o.Invariance.Latest
+		}
 	default: // any fact may be a premise
 		for _, kind := range sys.Protocol().Facts {
 			a.facts = append(a.facts, kind.ID)
@@ -57,6 +61,9 @@ type view struct {
 
 func (a *abstraction) viewOf(w *engine.World) view {
 	p := w.Apart().Only(a.facts)
+	if a.latest != "" {
+		p = p.OnlyLatest(a.latest)
+	}
 	p.Flight = slices.DeleteFunc(p.Flight, func(m *engine.Message) bool { return a.isUndeliverable(w, m) })
 	above := slices.DeleteFunc(a.sys.Numbers(p), func(n int) bool { return n <= a.fixed })
 	return view{p, append([]int{a.fixed}, above...)}

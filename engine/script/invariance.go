@@ -36,14 +36,18 @@ func Invariance(expression string, sys *engine.System) (*engine.Invariance, erro
 			return nil, fmt.Errorf("%s", c.offending)
 		}
 	}
+	if c.readsLeader && !slices.Contains(c.Facts, c.elected) {
+		c.Facts, c.Latest = append(c.Facts, c.elected), c.elected
+	}
 	return &c.Invariance, nil
 }
 
 // invarianceChecker collects the facts and numbers that an expression mentions.
 type invarianceChecker struct {
 	engine.Invariance
-	elected   string   // the kind of fact that leader() reads
-	offending ast.Node // the first part that may depend on absolute numbers, clocks or messages
+	elected     string // the kind of fact that leader() reads
+	readsLeader bool
+	offending   ast.Node // the first part that may depend on absolute numbers, clocks or messages
 }
 
 // numberInText matches a number that is not part of a name such as S3.
@@ -101,7 +105,7 @@ func (c *invarianceChecker) visitCall(n *ast.CallNode) bool {
 		c.Facts = append(c.Facts, args[0])
 		c.fixNumbersIn(strings.Join(args[1:], " "))
 	case "leader":
-		c.Facts = append(c.Facts, c.elected)
+		c.readsLeader = true
 	case "field", "leaders", "armed", "up", "crashed", "cut", "outcome", "result":
 	default:
 		return false
