@@ -30,6 +30,7 @@ var packages = map[string]struct{ inside, outside []string }{
 	"internal/testenv":           {outside: []string{"pgregory.net/rapid"}},
 	"internal/persistent":        {},
 	"internal/tracks":            {},
+	"internal/formula":           {[]string{"engine"}, []string{"github.com/expr-lang/expr/"}},
 	"internal/foundations":       {inside: []string{"engine", "engine/history", "internal/textbook/consistency", "internal/textbook/verdict"}},
 	"internal/textbook":          {inside: []string{"quorum/sets", "internal/textbook/sat", "internal/textbook/verdict"}},
 	"internal/textbook/notation": {inside: []string{"engine", "engine/text", "internal/textbook/"}},
@@ -46,7 +47,7 @@ var packages = map[string]struct{ inside, outside []string }{
 	"engine/history":                 {[]string{"engine", "internal/persistent"}, []string{"github.com/anishathalye/porcupine"}},
 	"engine/maelstrom":               {inside: []string{"engine", "engine/history", "internal/persistent"}},
 	"engine/maelstrom/maelstromtest": {inside: []string{"engine/maelstrom"}},
-	"paxos":                          {inside: []string{"engine", "quorum/sets", "quorum/arithmetic", "paxos/", "internal/persistent"}},
+	"paxos":                          {inside: []string{"engine", "quorum/sets", "quorum/arithmetic", "paxos/", "internal/persistent", "internal/formula"}},
 	"quorum":                         {inside: []string{"engine", "quorum/", "internal/persistent"}},
 	"quorum/ring":                    {inside: []string{"engine"}, outside: []string{"github.com/cespare/xxhash"}},
 	"quorum/merkle":                  {inside: []string{"quorum/version"}},
@@ -106,7 +107,7 @@ var forTests = []string{"internal/testenv", "engine/enginetest", "engine/explore
 // pure lists the pure package trees, nondeterministic the exceptions that use random sources or
 // goroutines, and impureImports what pure packages may not import.
 var (
-	pure = []string{"engine", "paxos", "quorum", "presets", "internal/foundations/clocks", "internal/foundations/replicas",
+	pure = []string{"engine", "paxos", "quorum", "presets", "internal/formula", "internal/foundations/clocks", "internal/foundations/replicas",
 		"internal/textbook/sat", "internal/textbook/raftlog", "internal/textbook/acceptors", "internal/textbook/consistency", "internal/textbook/clocks"}
 	nondeterministic = []string{"engine/explore", "quorum/staleness", "engine/maelstrom/maelstromtest"}
 	impureImports    = []string{

@@ -15,11 +15,13 @@ import (
 	"synod/ui/cli"
 )
 
-// raftRecipe is a row of the manual's table of Raft switches.
+// raftRecipe is a row of the manual's table of Raft switches, or of the table of mutations.
 type raftRecipe struct {
-	off    []string // the row is about the first
-	header []string // lines of a header, or the name of a scenario
-	flags  []string
+	name    string
+	control string   // the override that makes Raft correct again
+	off     []string // the row is about the first
+	header  []string // lines of a header, or the name of a scenario
+	flags   []string
 }
 
 var (
@@ -38,20 +40,39 @@ func submatches(pattern *regexp.Regexp, text string) (out []string) {
 	return out
 }
 
-func readRaftRecipes(t *testing.T) (recipes []raftRecipe) {
+// readTable returns the cells of the rows of a table in the manual, without its subheadings.
+func readTable(t *testing.T, heading string) (rows [][]string) {
 	page, err := os.ReadFile("docs/protocols.md")
 	if err != nil {
 		t.Fatal(err)
 	}
-	_, table, _ := strings.Cut(string(page), "| switch | the mistake |")
-	for line := range strings.Lines(table) {
-		if cells := strings.Split(line, "|"); strings.HasPrefix(line, "| `") {
-			flags := submatches(shellWord, strings.Trim(cells[4], " `"))
-			recipes = append(recipes, raftRecipe{submatches(codeSpan, cells[1]), submatches(codeSpan, cells[3]), flags})
+	_, table, _ := strings.Cut(string(page), heading)
+	table, _, _ = strings.Cut(table, "\n\n")
+	for _, line := range strings.Split(strings.TrimSpace(table), "\n")[2:] {
+		if !strings.HasPrefix(line, "| **") {
+			rows = append(rows, strings.Split(line, "|"))
 		}
+	}
+	return rows
+}
+
+func readRaftRecipes(t *testing.T) (recipes []raftRecipe) {
+	for _, cells := range readTable(t, "| switch | the mistake |") {
+		off := submatches(codeSpan, cells[1])
+		recipes = append(recipes, raftRecipe{off[0], "+" + off[0], off, submatches(codeSpan, cells[3]), readFlags(cells[4])})
 	}
 	return recipes
 }
+
+func readMutationRecipes(t *testing.T) (recipes []raftRecipe) {
+	for _, cells := range readTable(t, "| the mistake | mutations |") {
+		header := append(submatches(codeSpan, cells[3]), "mutate:\n  "+strings.Join(submatches(codeSpan, cells[2]), "\n  "))
+		recipes = append(recipes, raftRecipe{strings.TrimSpace(cells[1]), "mutate=none", nil, header, readFlags(cells[4])})
+	}
+	return recipes
+}
+
+func readFlags(cell string) []string { return submatches(shellWord, strings.Trim(cell, " `")) }
 
 // check runs synod check as the row says, and returns its output.
 func (r raftRecipe) check(t *testing.T, moreFlags ...string) string {
@@ -81,22 +102,29 @@ func TestManualListsEveryRaftSwitch(t *testing.T) {
 	}
 }
 
-// Each row finds a run, and finds none with its rule on. The golden file pins the lengths for goals
-// and liveness; paxos/raft and presets pin those for invariants.
 func TestManualsRaftRecipesFindTheirBugs(t *testing.T) {
-	testenv.NeedLong(t, "it runs two searches for each switch")
-	const golden = "testdata/raft-switches.txt"
+	checkRecipes(t, readRaftRecipes(t), "testdata/raft-switches.txt")
+}
+
+func TestManualsMutationsFindTheirBugs(t *testing.T) {
+	checkRecipes(t, readMutationRecipes(t), "testdata/raft-mutations.txt")
+}
+
+// checkRecipes checks that each row finds a run, and finds none in correct Raft. The golden file pins
+// the lengths for goals and liveness; paxos/raft and presets pin those for invariants.
+func checkRecipes(t *testing.T, recipes []raftRecipe, golden string) {
+	testenv.NeedLong(t, "it runs two searches for each row")
 	var got strings.Builder
-	for _, r := range readRaftRecipes(t) {
+	for _, r := range recipes {
 		out := r.check(t, "--timeout", "2m")
 		if !foundRun.MatchString(out) {
-			t.Errorf("without %s, got no run:\n%s", r.off[0], out)
+			t.Errorf("%s: got no run:\n%s", r.name, out)
 		}
-		fmt.Fprintf(&got, "%s: %s\n", r.off[0], foundRun.FindString(out))
+		fmt.Fprintf(&got, "%s: %s\n", r.name, foundRun.FindString(out))
 
-		out = r.check(t, "--with", "+"+r.off[0], "--max-states", r.statesWithRuleOn())
+		out = r.check(t, "--with", r.control, "--max-states", r.statesWithRuleOn())
 		if foundRun.MatchString(out) || r.isLiveness() && !strings.Contains(out, "\nYes") {
-			t.Errorf("with %s, got:\n%s", r.off[0], out)
+			t.Errorf("%s: with %s, got:\n%s", r.name, r.control, out)
 		}
 	}
 	if *updateAPI {

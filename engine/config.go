@@ -89,8 +89,10 @@ type Config struct {
 	Labels   string   // name of the label set to display; "" means Plain
 	Names    []Name   // display names of nodes and hosts
 	Heard    []string // recorded answers of external programs; see Keeper
-	params   []Param
-	lookups  *lookupChecker // validates the lookups of Build; may be nil
+	// Mutations replace values that the protocol computes; see Protocol.Mutable.
+	Mutations []Mutation
+	params    []Param
+	lookups   *lookupChecker // validates the lookups of Build; may be nil
 }
 
 // Int returns the value of an Int parameter.
@@ -152,7 +154,7 @@ func (c Config) On(rule string) bool {
 
 // ConfigError is an invalid configuration. Key and Item locate the problem in the header of a file.
 type ConfigError struct {
-	Key  string // the header key, such as params, off, menu.calls, properties, about, start or labels
+	Key  string // the header key, such as params, off, mutate, menu.calls, properties, about, start or labels
 	Item string // the parameter, rule, property or line; "" means the key as a whole
 	Err  error
 }
@@ -220,6 +222,9 @@ func (c Config) validate(p *Protocol) error {
 		if r := p.Rule(id); r == nil || !r.Switch {
 			return configErrorf("off", id, "protocol %s has no rule '%s' that can be switched off; expected %s", p.Name, id, Nearest(id, p.Switches()))
 		}
+	}
+	if len(c.Mutations) > 0 && len(p.Mutable) == 0 {
+		return configErrorf("mutate", "", "protocol %s has no values that can be mutated; switch one of its rules off with 'off:' instead", p.Name)
 	}
 	return nil
 }

@@ -18,6 +18,8 @@ type Protocol struct {
 	Labels []LabelSet // alternative vocabularies
 	Terms  []Term     // glossary
 	Tools  []Tool
+	// Mutable documents the names in Config.Mutations. If it is empty, there may be no mutations.
+	Mutable []MutationHelp
 	// Outside declares that the nodes are proxies for external programs; see Keeper. Such nodes
 	// remember every input, so the model checker keeps the file's network and checks its limits
 	// after every state.

@@ -11,6 +11,7 @@ import (
 type Setup struct {
 	Settings string         // space-separated name=value pairs; commas separate the values of a list
 	Off      string         // space-separated IDs of the rules to switch off
+	Mutate   string         // mutations as "NAME: EXPRESSION", separated by newlines or "; "
 	Start    string         // start lines, separated by newlines or ", "
 	Network  engine.Network // the network of the resulting state
 	Before   string         // choices to take first, one per line
@@ -35,6 +36,7 @@ func (s Setup) World(t testing.TB, p *engine.Protocol) *engine.World {
 func (s Setup) buildConfig(t testing.TB) engine.Config {
 	t.Helper()
 	cfg := engine.Config{Settings: Settings(s.Settings), Off: strings.Fields(s.Off), Start: splitItems(s.Start), Network: s.Network, Menu: s.Menu, About: s.About}
+	cfg.Mutations = parseMutations(s.Mutate)
 	if s.Promised != "" {
 		cfg.Promised = strings.Fields(s.Promised)
 	}
@@ -66,6 +68,14 @@ func Settings(words string) (out []engine.Setting) {
 	for word := range strings.FieldsSeq(words) {
 		name, values, _ := strings.Cut(word, "=")
 		out = append(out, engine.Setting{Name: name, Values: strings.Split(values, ",")})
+	}
+	return out
+}
+
+func parseMutations(text string) (out []engine.Mutation) {
+	for line := range strings.Lines(strings.ReplaceAll(text, "; ", "\n")) {
+		name, expression, _ := strings.Cut(strings.TrimSpace(line), ": ")
+		out = append(out, engine.Mutation{Name: name, Expression: expression})
 	}
 	return out
 }

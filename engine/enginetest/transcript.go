@@ -18,7 +18,7 @@ import (
 // folder. For each step, the output shows the applied rules, changed fields, sent messages, new
 // facts and responses. The commands are:
 //
-//	world name=value off=rule network=fifo   build a state; start lines follow
+//	world name=value off=rule network=fifo   build a state; lines "mutate NAME: EXPRESSION", then start lines, follow
 //	do                                       take choices, one per line
 //	why                                      explain a choice without taking it
 //	properties, stuck                        show the properties' status, or unmet needs
@@ -92,6 +92,10 @@ func (tr *transcript) runWorld(t *testing.T, d *datadriven.TestData) string {
 	var cfg engine.Config
 	if d.Input != "" {
 		cfg.Start = strings.Split(d.Input, "\n")
+	}
+	for len(cfg.Start) > 0 && strings.HasPrefix(cfg.Start[0], "mutate ") {
+		cfg.Mutations = append(cfg.Mutations, parseMutations(strings.TrimPrefix(cfg.Start[0], "mutate "))...)
+		cfg.Start = cfg.Start[1:]
 	}
 	for _, arg := range d.CmdArgs {
 		switch arg.Key {

@@ -31,6 +31,7 @@ func headerKeys() []headerKey {
 		textKey("protocol", func(h *Head) *string { return &h.Protocol }),
 		{"params", (*headerReader).readParams, printParams},
 		{"off", listReader("off", "an item", func(h *Head) *[]string { return &h.Config.Off }), func(h *Head) string { return flowUnlessEmpty(h.Config.Off) }},
+		{"mutate", (*headerReader).readMutations, printMutations},
 		{"network", (*headerReader).readNetwork, printNetwork},
 		menuKey("menu", userMenu),
 		{"check", menuKey("check", checkerMenu).read, printCheck},
@@ -177,6 +178,7 @@ func (r *headerReader) readKey(v *ast.MappingValueNode) error {
 var keySynonyms = map[string]string{
 	"parameters": "params", "settings": "params", "config": "params", "options": "params", "algorithm": "protocol",
 	"version": "synod", "faults": "menu", "invariants": "properties", "property": "properties", "initial": "start",
+	"mutations": "mutate", "mutation": "mutate",
 }
 
 func unknownKeyAdvice(name string) string {

@@ -1,6 +1,7 @@
 package script
 
 import (
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -82,6 +83,21 @@ func (r *headerReader) readParams(n ast.Node) error {
 		return err
 	})
 }
+
+func (r *headerReader) readMutations(n ast.Node) error {
+	return r.forEachPair(n, "mutate", "mutate", func(name string, v *ast.MappingValueNode) error {
+		if !mutationName.MatchString(name) {
+			return r.errorAt(v.Key, "'%s' is not a valid name for a mutation; expected SITE.VALUE, such as commit.index", abbreviate(name))
+		}
+		expression, err := r.readScalar(v.Value, name)
+		if err == nil {
+			r.h.Config.Mutations = append(r.h.Config.Mutations, engine.Mutation{Name: name, Expression: expression})
+		}
+		return err
+	})
+}
+
+var mutationName = regexp.MustCompile(`^[A-Za-z]\w{0,30}\.\$?\w{1,30}$`)
 
 func (r *headerReader) readNetwork(n ast.Node) error {
 	text, err := r.readScalar(n, "network")

@@ -52,6 +52,7 @@ func keyExample(key string) string {
 		"start": "indented lines below it, such as '  - A1 promised 2.P2'", "hints": "three lines below it that start with '  - '",
 		"needs":    "indented lines below it, such as '  - {say: pear is chosen, when: chosen() == \"pear\"}'",
 		"lost":     "indented lines below it, such as '  - {when: crashed(\"N1\"), because: N1 is down}'",
+		"mutate":   "indented lines below it, such as '  commit.index: lastLogIndex'",
 		"never":    "a list, such as never: [crash A1]",
 		"solution": "indented lines below it, such as '  - deliver P1>A1'", "sources": "lines below it that start with '  - '",
 	}[key]
@@ -114,7 +115,7 @@ func (h *headerNormalizer) normalizeLine(i int) (next int) {
 		h.key = name
 	}
 	switch kind := kindOf(name); {
-	case margin == "" && kind == kindText, kind == kindList && h.key == name && value != "" && !strings.ContainsRune("[{#", rune(value[0])):
+	case margin == "" && kind == kindText, margin != "" && h.top == "mutate", kind == kindList && h.key == name && value != "" && !strings.ContainsRune("[{#", rune(value[0])):
 		return h.normalizeText(i, margin+key, value, len(margin))
 	}
 	h.lines[i] = margin + key + withYAMLComment(text.Plain(value))

@@ -46,6 +46,14 @@ func printParams(h *Head) string {
 	return s
 }
 
+func printMutations(h *Head) string {
+	s := ""
+	for _, m := range h.Config.Mutations {
+		s += "\n  " + m.Name + ": " + quoteYAML(m.Expression)
+	}
+	return s
+}
+
 func printNetwork(h *Head) string {
 	if h.Config.Network == engine.Bag {
 		return ""

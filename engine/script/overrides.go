@@ -14,8 +14,8 @@ import (
 
 // Changed returns the configuration of sys with overrides applied. The overrides are separated by
 // spaces: NAME=VALUE or NAME=VALUE,VALUE sets a parameter, -RULE and +RULE switch a rule off and
-// on, and network=WORD selects the network. Calls that involve a node that no longer exists are
-// removed from the menu.
+// on, network=WORD selects the network, and mutate=none removes the mutations. Calls that involve a
+// node that no longer exists are removed from the menu.
 func Changed(sys *engine.System, overrides string) (engine.Config, error) {
 	cfg, p := sys.Config(), sys.Protocol()
 	for _, word := range splitOverrides(overrides) {
@@ -24,6 +24,8 @@ func Changed(sys *engine.System, overrides string) (engine.Config, error) {
 		switch {
 		case name == "network" && isParam:
 			cfg.Network, err = engine.ParseNetwork(value)
+		case name == "mutate" && isParam:
+			cfg.Mutations, err = nil, checkMutateOverride(cfg, value)
 		case isParam && value != "":
 			cfg.Settings = withSetting(cfg.Settings, name, strings.Split(value, ","))
 		case word[0] == '-' && cfg.On(word[1:]) || word[0] == '+' && !cfg.On(word[1:]):
@@ -39,6 +41,17 @@ func Changed(sys *engine.System, overrides string) (engine.Config, error) {
 	}
 	cfg.Menu = withoutInvalidCalls(p, cfg, cfg.Menu)
 	return cfg, nil
+}
+
+// checkMutateOverride returns an error unless mutate=value removes mutations from cfg.
+func checkMutateOverride(cfg engine.Config, value string) error {
+	switch {
+	case value != "none":
+		return fmt.Errorf("'mutate=%s' is not a change; expected mutate=none, or lines below 'mutate:' in the file's header", abbreviate(value))
+	case len(cfg.Mutations) == 0:
+		return errors.New("there are no mutations for mutate=none to remove")
+	}
+	return nil
 }
 
 // withoutInvalidCalls returns m without the calls that are not valid under cfg.

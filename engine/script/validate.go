@@ -337,6 +337,8 @@ func withoutOffendingItem(cfg engine.Config, p *engine.Protocol, err error) (eng
 		cfg.Settings, removed = withoutParam(cfg.Settings, e.Item, p)
 	case "off":
 		cfg.Off, removed = removeMatching(cfg.Off, matches)
+	case "mutate":
+		cfg.Mutations, removed = removeMatching(cfg.Mutations, func(m engine.Mutation) bool { return e.Item == "" || matches(m.Name) })
 	case "names":
 		cfg.Names, removed = removeMatching(cfg.Names, func(n engine.Name) bool { return matches(n.ID) })
 	case "properties":

@@ -14,13 +14,13 @@ import (
 // unless the sender's term is out of date.
 func (s server) acceptLeader(from engine.NodeID, term int, fx *engine.Effects) (_ server, accepted bool) {
 	s = s.observeRequestTerm(from, term, fx)
-	if term < s.term && s.refuseOldTerm {
+	if !s.decide("current", term >= s.term || !s.refuseOldTerm) {
 		fx.Why("refuse-old-term", string(from), itoa(term), itoa(s.term))
 		if !s.timerOnLeader && s.role != leader {
 			fx.Why("timer-on-leader", string(from), itoa(term))
-			fx.Rearm(timerElection)
+			s.resetElectionTimer(fx)
 		}
-		fx.Send(from, appendEntriesReply{term: s.term, rejected: true})
+		s.send(from, appendEntriesReply{term: s.term, rejected: true}, fx)
 		return s, false
 	}
 	if term < s.term {
@@ -29,7 +29,7 @@ func (s server) acceptLeader(from engine.NodeID, term int, fx *engine.Effects) (
 	switch {
 	case s.role == candidate && !s.candidateYields:
 		fx.Why("candidate-yields", string(from), itoa(s.term))
-	case s.role != follower || !s.keepVote:
+	case s.decide("stepsDown", s.role != follower || !s.keepVote):
 		s = s.stepDown(fx)
 	}
 	return s.noteLeaderContact(fx).noteLeader(from), true
@@ -43,7 +43,7 @@ func (s server) onAppendEntries(from engine.NodeID, m appendEntries, fx *engine.
 		return s
 	}
 	if s.rejectsAtSnapshot(from, m.prevLog.index, fx) {
-		fx.Send(from, appendEntriesReply{term: m.term, index: m.prevLog.index, rejected: true})
+		s.send(from, appendEntriesReply{term: m.term, index: m.prevLog.index, rejected: true}, fx)
 		return s
 	}
 	if len(m.entries) > 0 && m.prevLog.index < s.snapshot.index && !s.skipCovered {
@@ -52,19 +52,20 @@ func (s server) onAppendEntries(from engine.NodeID, m appendEntries, fx *engine.
 	}
 	m = s.skipCompacted(m)
 	switch {
-	case s.log.termAt(m.prevLog.index) == m.prevLog.term && m.prevLog.index <= len(s.log):
+	case s.decide("consistent", s.log.termAt(m.prevLog.index) == m.prevLog.term && m.prevLog.index <= len(s.log)):
 	case len(m.entries) == 0 && !s.checkHeartbeat:
 		fx.Why("check-heartbeat", string(from), itoa(m.prevLog.index), itoa(m.prevLog.term), s.logText())
 		return s.acknowledgeAppend(from, m, fx)
 	case s.checkPrevious || m.prevLog.index > len(s.log):
 		fx.Why("check-previous", string(from), itoa(m.prevLog.index), itoa(m.prevLog.term), s.logText())
-		fx.Send(from, appendEntriesReply{m.term, m.prevLog.index, true, s.suggestRetry(m.prevLog.index)})
-		return s.followCommit(m.leaderCommit, 0, fx)
+		s.send(from, appendEntriesReply{m.term, m.prevLog.index, true, s.suggestRetry(m.prevLog.index)}, fx)
+		return s.commitTo(s.followerCommitIndex(m.leaderCommit, 0, fx), fx)
 	default:
 		fx.Why("append-anyway", string(from), itoa(m.prevLog.index), itoa(m.prevLog.term), s.logText())
 	}
 	match := s.describeLogMatch(m.prevLog)
 	keep, added := s.mergeEntries(from, m, fx)
+	keep, added = s.mutateMerge(m, keep, added)
 	s = s.storeEntries(keep, added, fx)
 	if len(m.entries) == 0 {
 		fx.Why("hear-leader", string(from), itoa(m.term))
@@ -101,6 +102,23 @@ func (s server) mergeEntries(from engine.NodeID, m appendEntries, fx *engine.Eff
 	return keep, added
 }
 
+// mutateMerge applies the mutations of keep and skip to the result of mergeEntries. If the log is
+// truncated elsewhere, the entries of m from there on are appended.
+func (s server) mutateMerge(m appendEntries, keep int, added entries) (int, entries) {
+	if s.step == nil {
+		return keep, added
+	}
+	skip := max(0, len(m.entries)-len(added))
+	if other := s.compute("keep", keep, s.snapshot.index, len(s.log), subject{}); other != keep {
+		keep, skip = other, min(max(0, other-m.prevLog.index), len(m.entries))
+		added = m.entries[skip:]
+	}
+	if other := s.compute("skip", skip, 0, maxMutatedValue, subject{}); other != skip {
+		added = m.entries[min(other, len(m.entries)):]
+	}
+	return keep, added
+}
+
 // acknowledgeAppend follows the leader's commit index, and reports how far m shows the logs to
 // match.
 func (s server) acknowledgeAppend(from engine.NodeID, m appendEntries, fx *engine.Effects) server {
@@ -112,13 +130,13 @@ func (s server) acknowledgeAppend(from engine.NodeID, m appendEntries, fx *engin
 		fx.Why("commit-rises", itoa(s.commitIndex), itoa(to))
 		s = s.restoreSnapshot().commitTo(to, fx)
 	default:
-		s = s.followCommit(m.leaderCommit, matched, fx)
+		s = s.followCommit(max(s.commitIndex, s.followerCommitIndex(m.leaderCommit, matched, fx)), fx)
 	}
 	if matched < len(s.log) && !s.ackMatched {
 		fx.Why("ack-matched", string(from), itoa(len(s.log)), itoa(matched))
 		matched = len(s.log)
 	}
-	fx.Send(from, appendEntriesReply{term: m.term, index: matched})
+	s.send(from, appendEntriesReply{term: m.term, index: matched}, fx)
 	return s
 }
 
@@ -136,9 +154,17 @@ func (s server) suggestRetry(index int) int {
 	return min(index, max(earlier, s.commitIndex)+1)
 }
 
-// followCommit adopts the leader's commit index, but only as far as the log is known to match the
-// leader's. Later entries may be left over from an earlier term.
-func (s server) followCommit(leaderCommit, matched int, fx *engine.Effects) server {
+// followCommit commits up to index after entries were accepted.
+func (s server) followCommit(index int, fx *engine.Effects) server {
+	if index = s.compute("commitTo", index, s.snapshot.index, len(s.log), subject{}); index < s.commitIndex {
+		return s.undoEntriesAfter(index)
+	}
+	return s.commitTo(index, fx)
+}
+
+// followerCommitIndex returns the leader's commit index, but only as far as the log is known to match
+// the leader's. Later entries may be left over from an earlier term.
+func (s server) followerCommitIndex(leaderCommit, matched int, fx *engine.Effects) int {
 	switch to := min(leaderCommit, len(s.log)); {
 	case to <= max(matched, s.commitIndex):
 	case s.capCommit:
@@ -147,7 +173,7 @@ func (s server) followCommit(leaderCommit, matched int, fx *engine.Effects) serv
 		fx.Why("commit-unmatched", itoa(to), s.log[to-1].String())
 		matched = to
 	}
-	return s.commitTo(min(leaderCommit, matched), fx)
+	return min(leaderCommit, matched)
 }
 
 // describeLogMatch explains the result of the consistency check on the previous entry.
@@ -164,9 +190,10 @@ func (s server) describeLogMatch(previous entryID) string {
 // findNewEntries returns the entries of m that the log lacks, and how many entries of the log
 // remain. The log is truncated only at a conflict, so that a delayed message removes nothing.
 func (s server) findNewEntries(m appendEntries) (keep int, added entries) {
-	known := persistent.CommonPrefix(s.log[m.prevLog.index:], m.entries)
+	prevIndex := min(m.prevLog.index, len(s.log)) // it is higher only with a mutation
+	known := persistent.CommonPrefix(s.log[prevIndex:], m.entries)
 	if known == len(m.entries) {
 		return len(s.log), nil
 	}
-	return m.prevLog.index + known, m.entries[known:]
+	return prevIndex + known, m.entries[known:]
 }

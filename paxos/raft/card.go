@@ -9,9 +9,11 @@ import (
 
 var roleWords = [...]string{follower: "follower", preCandidate: "pre-candidate", candidate: "candidate", leader: "leader"}
 
-// roleWord names the server's role. A follower may be a learner or a witness.
+// roleWord names the server's role. A follower may be a learner or a witness, or have panicked.
 func (s server) roleWord() string {
 	switch {
+	case s.isHalted():
+		return "halted"
 	case s.role == follower && s.isLearner(s.id):
 		return "learner"
 	case s.role == follower && s.isWitness(s.id):

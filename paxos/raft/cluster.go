@@ -29,17 +29,23 @@ type cluster struct {
 	initialState     stateMachine // the empty state machine; nil with "machine: last"
 	ttl              int          // lease duration in ticks; 0 means that a lease may expire at any time
 	resource         bool
-	leaseReads       bool  // a confirmed leader answers reads locally for an election timeout
-	electionTimeout  int64 // in ticks; used only with leaseReads
-	forward          bool  // followers forward requests to the leader
+	leaseReads       bool         // a confirmed leader answers reads locally for an election timeout
+	electionTimeout  int64        // in ticks; used only with leaseReads
+	forward          bool         // followers forward requests to the leader
+	mutations        *mutationSet // nil if there are none
 }
 
-// notes warns about settings that are unsafe together.
-func (c *cluster) notes() []string {
+// notes warns about settings that are unsafe together, and lists the mutations.
+func (c *cluster) notes() (notes []string) {
 	if c.leaseReads && !c.checkQuorum {
-		return []string{"reads: lease without check-quorum: followers still vote during the lease, so a read may be stale"}
+		notes = append(notes, "reads: lease without check-quorum: followers still vote during the lease, so a read may be stale")
 	}
-	return nil
+	if c.mutations != nil {
+		for _, m := range c.mutations.all {
+			notes = append(notes, "mutation "+m.String())
+		}
+	}
+	return notes
 }
 
 func newCluster(cfg engine.Config) (*cluster, error) {
@@ -68,6 +74,10 @@ func newCluster(cfg engine.Config) (*cluster, error) {
 		c.initialState = newKVStore(c.clients)
 	case machineQueue:
 		c.initialState = queue{manualAck: c.manualAck, deliveryLimit: cfg.Int("delivery-limit")}
+	}
+	var err error
+	if c.mutations, err = c.compileMutations(cfg.Mutations); err != nil {
+		return nil, err
 	}
 	return c, c.assignServers(cfg.Int("members"), cfg.Int("learners"), cfg.Int("witnesses"))
 }

@@ -5,7 +5,7 @@ import "synod/engine"
 // onCrash keeps only the durable state. With "change-counts: committed" that includes the commit
 // index and the state machine, as in etcd; otherwise they fall back to the snapshot.
 func (s server) onCrash(fx *engine.Effects) server {
-	durable := server{cluster: s.cluster, id: s.id, term: s.term, votedFor: s.votedFor, log: s.log, cache: s.cache, lastRequests: s.lastRequests, flushed: s.flushed, startVoteTerm: s.startVoteTerm, snapshot: s.snapshot}.restoreSnapshot()
+	durable := server{cluster: s.cluster, id: s.id, step: s.step, term: s.term, votedFor: s.votedFor, log: s.log, cache: s.cache, lastRequests: s.lastRequests, flushed: s.flushed, startVoteTerm: s.startVoteTerm, snapshot: s.snapshot}.restoreSnapshot()
 	if s.configEffective == configOnCommit {
 		durable.commitIndex, durable.state = s.commitIndex, s.state
 	} else if !s.applyOnce && s.state != nil && s.commitIndex > durable.commitIndex {

@@ -12,15 +12,16 @@ func (s server) onElectionTimeout(fx *engine.Effects) server {
 	if rule != "" {
 		fx.Why(rule)
 	}
-	if !allowed {
+	if !s.decide("campaigns", allowed) {
 		return s
 	}
 	s.explainLostLastTerm(fx)
-	switch {
-	case !s.preVote:
-	case s.role == candidate && !s.preVoteAgain:
+	preVotes := s.preVote
+	if preVotes && s.role == candidate && !s.preVoteAgain {
 		fx.Why("pre-vote-again", itoa(s.term))
-	default:
+		preVotes = false
+	}
+	if s.decide("preVotes", preVotes) {
 		return s.startPreVote(fx)
 	}
 	return s.startElection(false, fx)
@@ -30,7 +31,7 @@ func (s server) onElectionTimeout(fx *engine.Effects) server {
 func (s server) startPreVote(fx *engine.Effects) server {
 	fx.Why("ask-first", itoa(s.term+1), s.lastLogID().describeLogEnd())
 	s.role, s.voteTally = preCandidate, s.newTally(preCandidate, fx)
-	fx.Broadcast(s.peers(), requestVote{term: s.term + 1, lastLog: s.lastLogID(), preVote: true})
+	s.broadcast(requestVote{term: s.term + 1, lastLog: s.lastLogID(), preVote: true}, fx)
 	return s.countOwnVote(fx)
 }
 
@@ -65,7 +66,7 @@ func (s server) startElection(transfer bool, fx *engine.Effects) server {
 	preVotes := s.votes &^ s.servers.Bit(s.id)
 	keepsPreVotes := !s.preVoteTally && s.role == preCandidate && preVotes != 0
 	s.term++
-	fx.Rearm(timerElection)
+	s.resetElectionTimer(fx)
 	s.role, s.votedFor, s.voteTally = candidate, s.id, s.newTally(candidate, fx)
 	rule := "stand"
 	if transfer {
@@ -80,7 +81,8 @@ func (s server) startElection(transfer bool, fx *engine.Effects) server {
 		fx.Why("retry-election", itoa(s.term))
 		fx.Disarm(timerElection)
 	}
-	fx.Broadcast(s.peers(), requestVote{term: s.term, lastLog: s.lastLogID(), transfer: transfer})
+	s = s.after("becomeCandidate", subject{})
+	s.broadcast(requestVote{term: s.term, lastLog: s.lastLogID(), transfer: transfer}, fx)
 	if keepsPreVotes {
 		fx.Why("pre-vote-tally", s.servers.Names(preVotes), itoa(s.term))
 		s.votes |= preVotes
@@ -117,8 +119,16 @@ func (m requestVoteReply) pick(forVote, forPreVote string) string {
 
 // onRequestVoteReply counts a vote or pre-vote.
 func (s server) onRequestVoteReply(from engine.NodeID, m requestVoteReply, fx *engine.Effects) server {
-	s = s.observeReplyTerm(from, m.voterTerm, fx)
-	switch counts := s.isCounting(m); {
+	if m.preVote && m.granted {
+		s = s.observePreVoteTerm(m.term, fx)
+	} else {
+		s = s.observeReplyTerm(from, m.voterTerm, fx)
+	}
+	counts := s.isCounting(m)
+	if counted := s.decide("counted", counts && m.granted); counted != (counts && m.granted) {
+		counts, m.granted = counted, counted
+	}
+	switch {
 	case !counts && !s.currentVotes && s.role == candidate && m.granted:
 		fx.Why("current-votes", string(from), itoa(s.term), m.pick("vote", "pre-vote"), itoa(m.term))
 		return s.addVote(from, fx).maybeWinElection(fx)
@@ -169,7 +179,7 @@ func (s server) addVote(from engine.NodeID, fx *engine.Effects) server {
 // maybeWinElection does nothing until a quorum has voted. Then a pre-candidate starts the real
 // election, and a candidate becomes leader.
 func (s server) maybeWinElection(fx *engine.Effects) server {
-	if !s.hasEnoughVotes(fx) {
+	if !s.decideQuorum("quorum.election", s.hasEnoughVotes(fx), subject{servers: s.votes}) {
 		return s
 	}
 	if s.role == preCandidate {
@@ -177,6 +187,11 @@ func (s server) maybeWinElection(fx *engine.Effects) server {
 	}
 	fx.Why("won", itoa(s.term), s.servers.Names(s.votes), s.logText())
 	s.servers.Formed(s.votes&s.config, fx)
+	return s.becomeLeader(fx)
+}
+
+// becomeLeader initializes the leader's state, appends a no-op and sends AppendEntries.
+func (s server) becomeLeader(fx *engine.Effects) server {
 	fx.Fact(factLeads, itoa(s.term), s.historyText())
 	fx.Disarm(timerElection)
 	fx.Arm(timerHeartbeat)
@@ -186,15 +201,18 @@ func (s server) maybeWinElection(fx *engine.Effects) server {
 	heard := s.votes
 	s.role, s.voteTally = leader, voteTally{}
 	s.leaderState = s.cluster.newLeaderState(len(s.log))
-	s = s.markActive(s.servers.List(heard)...)
-	if s.noop {
+	s = s.markActive(s.servers.List(heard)...).after("becomeLeader", subject{})
+	if s.decide("becomeLeader.noop", s.noop) {
 		s = s.storeEntries(len(s.log), entries{{s.term, noopValue}}, fx)
 	}
 	if s = s.initMatchIndex(); !s.resetMatch {
 		fx.Why("reset-match", itoa(len(s.log)))
 	}
 	s.armAllExpiries(fx)
-	return s.maybeCommit(fx).broadcastAppend(fx)
+	if s = s.maybeCommit(fx); s.decide("becomeLeader.replicates", true) {
+		s = s.broadcastAppend(fx)
+	}
+	return s
 }
 
 // newLeaderState returns the state of a new leader, which assumes that every follower has its log.
@@ -230,7 +248,7 @@ func (s server) markActive(from ...engine.NodeID) server {
 // onCheckQuorum steps down unless a majority has been active since the last check.
 func (s server) onCheckQuorum(fx *engine.Effects) server {
 	heard := s.recentlyActive | s.servers.Bit(s.id)
-	if !s.hasQuorum(heard) {
+	if !s.decideQuorum("quorum.check", s.hasQuorum(heard), subject{servers: heard}) {
 		fx.Why("check-quorum", s.memberNames(heard), itoa(s.term))
 		return s.stepDown(fx)
 	}

@@ -10,6 +10,9 @@ const (
 
 // lostGuarantees returns the guarantees that this configuration does not provide.
 func (c *cluster) lostGuarantees() (lost []string) {
+	if c.mutations != nil {
+		return []string{guaranteeOneLeader, guaranteeOneLog, guaranteeTrueAcks, guaranteeSafeLease}
+	}
 	if !c.hasOneLeader() {
 		lost = append(lost, guaranteeOneLeader)
 	}

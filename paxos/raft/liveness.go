@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/quorum/sets"
 )
 
 // This file declares what a liveness check needs: which timeouts are early, and where terms are
@@ -22,7 +23,7 @@ func isEarly(w *engine.World, id engine.NodeID, timer string) bool {
 			return other != id && s.isPostponedBy(w.Node(other).(server))
 		})
 	case timerCheckQuorum:
-		return s.hasQuorum(linked) && !s.hasQuorum(s.recentlyActive|s.servers.Bit(id))
+		return s.hasQuorum(s.respondingServers(w, linked)) && !s.hasQuorum(s.recentlyActive|s.servers.Bit(id))
 	}
 	return suspendsExpiry(w, id, timer)
 }
@@ -30,6 +31,10 @@ func isEarly(w *engine.World, id engine.NodeID, timer string) bool {
 // isPostponedBy reports whether the messages that other keeps sending restart the election timer of
 // s. With every rule on, only those of a current leader do.
 func (s server) isPostponedBy(other server) bool {
+	if s.mutations != nil && other.role != follower {
+		voted, resetsTimer, _ := other.probe(s)
+		return resetsTimer && (other.role == leader || s.role == follower && voted.votedFor != other.id)
+	}
 	switch other.role {
 	case leader:
 		return (other.term >= s.term || !s.timerOnLeader) && slices.Contains(other.followers(), s.id)
@@ -40,9 +45,46 @@ func (s server) isPostponedBy(other server) bool {
 	return false
 }
 
-// numbering declares where terms are kept. It returns nil if servers store clock readings.
+// respondingServers returns the linked servers whose replies to a heartbeat the leader s would notice.
+func (s server) respondingServers(w *engine.World, linked sets.Set) sets.Set {
+	if s.mutations == nil {
+		return linked
+	}
+	s.recentlyActive = 0
+	responding := s.servers.Bit(s.id)
+	for _, id := range s.servers.List(linked &^ responding) {
+		_, _, replies := s.probe(w.Node(id).(server))
+		for _, m := range replies {
+			after, _ := s.stepMutated(engine.Input{Kind: engine.Deliver, From: id, Body: m.Body}, &engine.Effects{})
+			if after.role != leader || after.recentlyActive&s.servers.Bit(id) != 0 {
+				responding |= s.servers.Bit(id)
+			}
+		}
+	}
+	return responding
+}
+
+// probe tries out what the next heartbeat or election of s does to another server. With mutations,
+// the roles and terms alone do not tell.
+func (s server) probe(to server) (after server, resetsTimer bool, replies []engine.Message) {
+	timer := timerElection
+	if s.role == leader {
+		timer = timerHeartbeat
+	}
+	var requests, answers engine.Effects
+	s.stepMutated(engine.Input{Kind: engine.Fire, Timer: timer}, &requests)
+	for _, m := range requests.Sent() {
+		if m.To == to.id {
+			to, resetsTimer = to.stepMutated(engine.Input{Kind: engine.Deliver, From: s.id, Body: m.Body}, &answers)
+		}
+	}
+	return to, resetsTimer, answers.Sent()
+}
+
+// numbering declares where terms are kept. It returns nil if servers store clock readings, or if a
+// mutation computes with terms.
 func (c *cluster) numbering() *engine.Numbering {
-	if c.leaseReads || c.ttl > 0 {
+	if c.leaseReads || c.ttl > 0 || c.mutations.mixesTerms() {
 		return nil
 	}
 	return &engine.Numbering{Name: "terms", Node: renumberNode, Body: renumberBody, Fact: renumberFact}
@@ -52,6 +94,9 @@ func renumberNode(n engine.Node, to func(int) int) engine.Node {
 	s, ok := n.(server)
 	if !ok {
 		return n
+	}
+	if s.mutations != nil {
+		s = s.renumberExtras(to)
 	}
 	log := s.log.renumber(to)
 	if s.term = to(s.term); !slices.Equal(log, s.log) {
@@ -78,10 +123,10 @@ func renumberBody(b engine.Body, to func(int) int) engine.Body {
 		m.term, m.lastLog.term = to(m.term), to(m.lastLog.term)
 		return m
 	case requestVoteReply:
-		if m.term = to(m.term); m.granted {
-			m.voterTerm = 0 // it is not part of the message's text, and is never above the candidate's term
+		if m.granted {
+			m.voterTerm = m.term // it is not part of the message's text, and that of a pre-vote is never read
 		}
-		m.voterTerm = to(m.voterTerm)
+		m.term, m.voterTerm = to(m.term), to(m.voterTerm)
 		return m
 	case appendEntries:
 		m.term, m.prevLog.term, m.entries = to(m.term), to(m.prevLog.term), m.entries.renumber(to)

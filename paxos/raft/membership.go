@@ -218,8 +218,8 @@ func (s server) changeMembership(from engine.NodeID, m clientRequest, fx *engine
 	if reason == "" {
 		reason = s.checkMembershipChange(m, after.voters, fx)
 	}
-	if reason != "" {
-		fx.Send(from, clientReply{m.id, reason, true})
+	if !s.decide("changeConfig.allowed", reason == "") {
+		fx.Send(from, clientReply{m.id, cmp.Or(reason, "not allowed"), true})
 		return s
 	}
 	names := s.formatConfig(after)
@@ -267,11 +267,11 @@ func (s server) checkPromotion(m clientRequest, fx *engine.Effects) string {
 // refused if another may be pending, or if too few servers are active to be sure of a quorum
 // afterwards.
 func (s server) checkMembershipChange(m clientRequest, after sets.Set, fx *engine.Effects) string {
-	switch {
-	case s.hasPendingConfig() && s.oneChange:
+	switch pending := s.decide("changeConfig.pending", s.hasPendingConfig()); {
+	case pending && s.oneChange:
 		fx.Why("one-change", m.id)
 		return "another change may be under way"
-	case s.hasPendingConfig():
+	case pending:
 		fx.Why("change-meanwhile", m.op, m.args)
 	case !s.hasCommittedInTerm():
 		fx.Why("commit-before-change", m.op, m.args, itoa(s.term))
@@ -301,7 +301,8 @@ func (s server) hasPendingConfig() bool {
 
 // stepDownIfRemoved makes a leader step down once its own removal or demotion is committed.
 func (s server) stepDownIfRemoved(fx *engine.Effects) server {
-	if s.role != leader || s.latestConfig(s.commitIndex).voters&s.servers.Bit(s.id) != 0 {
+	isRemoved := s.latestConfig(s.commitIndex).voters&s.servers.Bit(s.id) == 0
+	if s.role != leader || !s.decideAbout("commit.stepsDown", isRemoved, subject{index: s.commitIndex}) {
 		return s
 	}
 	if !s.leaveWhenRemoved {

@@ -41,9 +41,10 @@ func Protocol() *engine.Protocol {
 			{Name: "keep-alives", Help: "0: clients do not renew their leases", Default: 1, Over: exceedsKeepAlives},
 			{Name: "quorum-checks", Help: "0: leaders do not check whether they still hear from a majority", Default: 1, Over: exceedsQuorumChecks},
 		},
-		Layout: engine.Columns,
-		Play:   engine.Config{Settings: playSettings(), About: "SMS"},
-		Build:  buildSetup,
+		Mutable: mutationHelp(),
+		Layout:  engine.Columns,
+		Play:    engine.Config{Settings: playSettings(), About: "SMS"},
+		Build:   buildSetup,
 	}
 }
 

@@ -20,6 +20,14 @@ func quorumSize(n int, strict bool) int {
 	return max(1, n/2)
 }
 
+// decideQuorum returns the outcome of the named count, with any mutations of it.
+func (s server) decideQuorum(name string, enough bool, about subject) bool {
+	if s.step == nil {
+		return enough
+	}
+	return s.decideAbout(name, s.decideAbout("quorum.any", enough, about), about)
+}
+
 // hasEnoughVotes reports whether a candidate or pre-candidate has won.
 func (s server) hasEnoughVotes(fx *engine.Effects) bool {
 	votes, voters := (s.votes&s.config).Size()+s.repeatedVotes, s.config.Size()
@@ -35,16 +43,17 @@ func (s server) hasEnoughVotes(fx *engine.Effects) bool {
 	return true
 }
 
-// hasCommitQuorum reports whether enough servers store an entry to commit it.
-func (s server) hasCommitQuorum(replicas sets.Set) bool {
-	counted := s.config
+// hasCommitQuorum reports whether enough servers store the entry at index to commit it.
+func (s server) hasCommitQuorum(index int) bool {
+	replicas, counted := s.replicasOf(index), s.config
 	if !s.countVoters {
 		counted |= s.learners
 	}
 	if !s.countMembers {
 		counted |= s.servers.Bit(s.id)
 	}
-	return (replicas & counted).Size() >= quorumSize(s.config.Size(), s.commitMajority)
+	enough := (replicas & counted).Size() >= quorumSize(s.config.Size(), s.commitMajority)
+	return s.decideQuorum("quorum.commit", enough, subject{index: index, servers: replicas})
 }
 
 // explainCommitQuorum names the rule that lets replicas commit an entry if they are no majority.
@@ -64,7 +73,7 @@ func (s server) hasReadQuorum(acks sets.Set, fx *engine.Effects) bool {
 	if enough && !s.hasQuorum(acks) {
 		fx.Why("read-majority", s.memberCountText(acks))
 	}
-	return enough
+	return s.decideQuorum("quorum.read", enough, subject{servers: acks})
 }
 
 // waitsInVain reports whether the server is a majority by itself but, with count-at-once switched

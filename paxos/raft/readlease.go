@@ -23,7 +23,7 @@ func (s server) noteLeaderContact(fx *engine.Effects) server {
 	if !s.timerAfterSnapshot && s.term > 0 && s.untimedTerm == s.term {
 		return s
 	}
-	fx.Rearm(timerElection)
+	s.resetElectionTimer(fx)
 	if s.leaseReads {
 		fx.ArmAt(timerElection, s.now+s.electionTimeout)
 	}

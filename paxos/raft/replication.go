@@ -27,7 +27,7 @@ func (s server) onHeartbeatTimeout(fx *engine.Effects) server {
 // sendEmptyAppend sends a heartbeat that follows the last entry known to match.
 func (s server) sendEmptyAppend(to engine.NodeID, fx *engine.Effects) {
 	match := s.matchIndex[s.servers.Index(to)]
-	fx.Send(to, appendEntries{s.term, entryID{s.log.termAt(match), match}, nil, s.commitIndex})
+	s.send(to, appendEntries{s.term, entryID{s.log.termAt(match), match}, nil, s.commitIndex}, fx)
 }
 
 // broadcastAppend sends AppendEntries to every follower, if this server leads.
@@ -44,15 +44,21 @@ func (s server) broadcastAppend(fx *engine.Effects) server {
 // sendAppend sends a follower the entries from its nextIndex on, up to the batch size. If
 // the first of them has been compacted, it sends the snapshot.
 func (s server) sendAppend(to engine.NodeID, fx *engine.Effects) server {
-	prevIndex, lastIndex := s.nextIndex[s.servers.Index(to)]-1, len(s.log)
-	if prevIndex < s.snapshot.index {
-		return s.sendSnapshot(to, fx)
+	about, next, lastIndex := subject{peer: to}, s.nextIndex[s.servers.Index(to)], len(s.log)
+	if s.decideAbout("replicate.snapshot", next <= s.snapshot.index, about) {
+		return s.sendSnapshot(to, fx).after("replicate", subject{peer: to, index: s.snapshot.index})
 	}
+	prevIndex := s.compute("replicate.firstIndex", next, 1, maxMutatedValue, about) - 1
 	if s.batch > 0 {
 		lastIndex = min(lastIndex, prevIndex+s.batch)
 	}
-	fx.Send(to, appendEntries{s.term, entryID{s.log.termAt(prevIndex), prevIndex}, s.log[prevIndex:lastIndex], s.commitIndex})
-	return s
+	about.index = s.compute("replicate.lastIndex", lastIndex, 0, len(s.log), about)
+	sent := s.log[min(prevIndex, about.index):about.index]
+	if s.step != nil && len(sent) > 0 {
+		s.requireRange("replicate.firstIndex", prevIndex+1, s.snapshot.index+1, len(s.log))
+	}
+	s.send(to, appendEntries{s.term, entryID{s.log.termAt(prevIndex), prevIndex}, sent, s.commitIndex}, fx)
+	return s.after("replicate", about)
 }
 
 // onAppendEntriesReply advances the follower's matchIndex or, after a rejection, lowers its
@@ -60,6 +66,7 @@ func (s server) sendAppend(to engine.NodeID, fx *engine.Effects) server {
 func (s server) onAppendEntriesReply(from engine.NodeID, m appendEntriesReply, fx *engine.Effects) server {
 	s = s.observeReplyTerm(from, m.term, fx)
 	switch {
+	case s.role == leader && s.decide("current", m.term == s.term):
 	case m.term > s.term: // with reply-term switched off
 		return s
 	case m.term < s.term && !s.termRises:
@@ -67,7 +74,7 @@ func (s server) onAppendEntriesReply(from engine.NodeID, m appendEntriesReply, f
 		return s.enterTerm(m.term, fx)
 	case s.role == leader && m.term < s.term && !s.currentAcks:
 		fx.Why("current-acks", string(from), itoa(m.term), itoa(s.term))
-	case s.role != leader || m.term < s.term:
+	default:
 		fx.Why("late-ack", string(from), itoa(m.term))
 		return s
 	}
@@ -83,6 +90,7 @@ func (s server) onAppendEntriesReply(from engine.NodeID, m appendEntriesReply, f
 // onAppendRejected lowers the follower's nextIndex and retries. Where a rule that is switched off
 // would make it resend the same message without end, it leaves that to the next heartbeat.
 func (s server) onAppendRejected(from engine.NodeID, m appendEntriesReply, fx *engine.Effects) server {
+	retries := false
 	switch i := s.servers.Index(from); {
 	case !s.lowerNextIndex:
 		fx.Why("lower-next-index", string(from), itoa(m.index))
@@ -91,6 +99,9 @@ func (s server) onAppendRejected(from engine.NodeID, m appendEntriesReply, fx *e
 	default:
 		s.nextIndex[i] = max(s.matchIndex[i]+1, min(s.nextIndex[i], cmp.Or(m.retryFrom, m.index)))
 		fx.Why("go-back", string(from), itoa(m.index), itoa(s.nextIndex[i]))
+		retries = true
+	}
+	if s = s.after("appendRejected", subject{peer: from}); s.decide("appendRejected.retries", retries) {
 		s = s.sendAppend(from, fx)
 	}
 	return s
@@ -122,28 +133,37 @@ func (s server) onAppendAccepted(from engine.NodeID, m appendEntriesReply, fx *e
 	default:
 		fx.Why("count-voters", string(from))
 	}
-	if needsNextBatch {
+	if s = s.after("appendAccepted", subject{peer: from}); s.decide("appendAccepted.continues", needsNextBatch) {
 		s = s.sendAppend(from, fx)
 	}
-	return s.maybeCommit(fx).maybeSendTimeoutNow(fx)
+	if s.decide("appendAccepted.commits", true) {
+		s = s.maybeCommit(fx)
+	}
+	return s.maybeSendTimeoutNow(fx)
 }
 
 // maybeCommit commits the highest entry that a majority stores, if it is of the current term.
 // Earlier entries are committed with it (§5.4.2).
 func (s server) maybeCommit(fx *engine.Effects) server {
 	to := len(s.log)
-	for to > s.commitIndex && !s.hasCommitQuorum(s.replicasOf(to)) {
+	for to > s.commitIndex && !s.hasCommitQuorum(to) {
 		to--
 	}
-	if to <= s.commitIndex || !s.mayCommit(to, fx) {
+	to = s.compute("commit.index", to, 0, len(s.log), subject{index: to})
+	if to <= s.commitIndex || !s.decideAbout("commit.allowed", s.mayCommit(to, fx), subject{index: to}) {
 		return s
 	}
 	s.explainCommitQuorum(s.replicasOf(to), fx)
 	s.servers.Formed(s.replicasOf(to)&s.config, fx)
+	s.recordCommits(to, fx)
+	return s.commitTo(to, fx).answerWatches(fx).stepDownIfRemoved(fx)
+}
+
+// recordCommits records that the leader commits the entries up to the given index.
+func (s server) recordCommits(to int, fx *engine.Effects) {
 	for index := s.commitIndex + 1; index <= to; index++ {
 		fx.Fact(factCommitted, itoa(index), s.log[index-1].String())
 	}
-	return s.commitTo(to, fx).answerWatches(fx).stepDownIfRemoved(fx)
 }
 
 // mayCommit reports whether the leader may commit the entry at index, which a majority stores.

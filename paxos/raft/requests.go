@@ -15,6 +15,7 @@ func (s server) onClientRequest(_ engine.NodeID, m clientRequest, fx *engine.Eff
 	if !fresh && !s.requestOnce {
 		fx.Why("request-once", m.id)
 	}
+	served := s.decide("served", s.role == leader)
 	switch {
 	case !fresh && !s.freshReadID && s.role == leader && (m.op == opRead || m.op == opGet) && s.findPending(m.id) < 0:
 		fx.Why("fresh-read-id", m.id)
@@ -26,9 +27,11 @@ func (s server) onClientRequest(_ engine.NodeID, m clientRequest, fx *engine.Eff
 		fx.Why("read-here", m.id, result, itoa(s.commitIndex))
 		fx.Send(from, clientReply{m.id, result, false})
 		return s
-	case s.role != leader && s.forwardToLeader(m.id, m, fx):
+	case served && s.role != leader:
+		return s.serveWithoutLeading(from, m, fx)
+	case !served && s.forwardToLeader(m.id, m, fx):
 		return s
-	case s.role != leader:
+	case !served:
 		fx.Why("not-the-leader", m.id, rolePhrases[s.role])
 		fx.Send(from, clientReply{m.id, "not the leader", true})
 		return s
@@ -55,10 +58,26 @@ func (s server) onClientRequest(_ engine.NodeID, m clientRequest, fx *engine.Eff
 	return s.propose(s.encodeCommand(m), m.id, fx)
 }
 
+// serveWithoutLeading handles a request on a server that, with a mutation, does not check that it
+// leads. It answers a read from its own state, and appends a write to its own log.
+func (s server) serveWithoutLeading(from engine.NodeID, m clientRequest, fx *engine.Effects) server {
+	switch m.op {
+	case opRead, opGet, opOwn:
+		fx.Send(from, clientReply{m.id, s.readLocal(m.op, m.args), false})
+	case opTransfer, opWatch, opAdd, opRemove, opAddLearner, opPromote:
+		fx.Send(from, clientReply{m.id, "not the leader", true})
+	default:
+		s = s.storeEntries(len(s.log), entries{{s.term, s.encodeCommand(m)}}, fx)
+		s.pending = append(slices.Clip(s.pending), pendingRequest{id: m.id, index: len(s.log)})
+	}
+	return s
+}
+
 // propose appends an entry and replicates it. id is the client request to answer, or "" for an
 // entry of the leader's own.
 func (s server) propose(value, id string, fx *engine.Effects) server {
-	s = s.storeEntries(len(s.log), entries{{s.term, value}}, fx)
+	term := s.compute("propose.term", s.term, 0, maxMutatedValue, subject{})
+	s = s.storeEntries(len(s.log), entries{{term, value}}, fx)
 	s.matchIndex = slices.Clone(s.matchIndex)
 	s.matchIndex[s.servers.Index(s.id)] = len(s.log)
 	fx.Why("take", value, itoa(len(s.log)), itoa(s.term))
@@ -69,10 +88,13 @@ func (s server) propose(value, id string, fx *engine.Effects) server {
 	default:
 		s.replyBeforeCommit(id, value, fx)
 	}
-	if !s.waitsInVain(fx) {
+	if s = s.after("propose", subject{}); s.decide("propose.commits", !s.waitsInVain(fx)) {
 		s = s.maybeCommit(fx)
 	}
-	return s.broadcastAppend(fx)
+	if s.decide("propose.replicates", true) {
+		s = s.broadcastAppend(fx)
+	}
+	return s
 }
 
 // replyBeforeCommit answers a write with wait-for-commit switched off. The result is what the entry
@@ -91,24 +113,24 @@ func (s server) replyBeforeCommit(id, value string, fx *engine.Effects) {
 // answers. Until it has committed an entry of its own term it refuses, because its commit index may
 // be stale.
 func (s server) startRead(from engine.NodeID, m clientRequest, fx *engine.Effects) server {
-	switch {
+	switch ready := s.decide("read.ready", s.hasCommittedInTerm()); {
 	case !s.readIndex:
 		result := s.readLocal(m.op, m.args)
 		fx.Why("read-at-once", m.id, result)
 		fx.Send(from, clientReply{m.id, result, false})
 		return s
-	case !s.hasCommittedInTerm() && !s.commitBeforeRead:
+	case !ready && !s.commitBeforeRead:
 		fx.Why("commit-before-read", m.id, itoa(s.term), itoa(s.commitIndex))
-	case !s.hasCommittedInTerm():
+	case !ready:
 		fx.Why("read-too-early", m.id, itoa(s.term))
 		fx.Send(from, clientReply{m.id, "too early", true})
 		return s
-	case s.holdsLease():
+	case s.decide("read.local", s.holdsLease()):
 		return s.readByLease(from, m, fx)
 	}
 	fx.Why("read-index", m.id, itoa(s.commitIndex))
 	s.pending = append(s.pending[:len(s.pending):len(s.pending)], pendingRequest{m.id, s.commitIndex, true, s.servers.Bit(s.id), m.op, m.args, s.now})
-	fx.Broadcast(s.peers(), confirmLeader{s.term, m.id})
+	s.broadcast(confirmLeader{s.term, m.id}, fx)
 	if s.waitsInVain(fx) {
 		return s
 	}
@@ -131,7 +153,7 @@ func (s server) onConfirmLeader(from engine.NodeID, m confirmLeader, fx *engine.
 		fx.Why("confirm", string(from), itoa(m.term))
 		s = s.grantReadLease(fx)
 	}
-	fx.Send(from, confirmLeaderReply{s.term, m.id})
+	s.send(from, confirmLeaderReply{s.term, m.id}, fx)
 	return s
 }
 

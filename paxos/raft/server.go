@@ -29,6 +29,8 @@ type server struct {
 	leaderID      engine.NodeID   // volatile: the last known leader; set only if requests are forwarded
 	discarded     discardedConfig // volatile: set only with a rule switched off
 	untimedTerm   int             // volatile: the term without an election timer, with timer-after-snapshot off
+	mutant        *mutant         // volatile: set only with mutations
+	step          *mutatedStep    // set only during a step with mutations
 	voteTally
 	leaderState
 }
@@ -92,6 +94,15 @@ const (
 
 func (s server) Step(in engine.Input, fx *engine.Effects) engine.Node {
 	s.now = in.Now
+	if s.mutations != nil {
+		s, _ = s.stepMutated(in, fx)
+		return s
+	}
+	return s.handle(in, fx)
+}
+
+// handle passes an input to its handler.
+func (s server) handle(in engine.Input, fx *engine.Effects) server {
 	switch in.Kind {
 	case engine.Fire:
 		return s.onTimer(in.Timer, fx)
@@ -163,10 +174,16 @@ func (s server) storeEntries(keep int, added entries, fx *engine.Effects) server
 func (s server) commitTo(to int, fx *engine.Effects) server {
 	before := s.state
 	for ; s.commitIndex < min(to, len(s.log)); s.commitIndex++ {
-		index, result := s.commitIndex+1, ""
+		index, result := s.commitIndex+1, s.log[s.commitIndex].value
+		about := s.describeEntry(index)
+		s = s.after("apply", about)
 		fx.Fact(factApplied, itoa(index), s.log[s.commitIndex].String())
-		s, result = s.applyEntry(index, fx)
-		s = s.answerWrite(index, result, fx)
+		if s.decideAbout("apply.applied", true, about) {
+			s, result = s.applyEntry(index, fx)
+		}
+		if s.decideAbout("apply.answered", true, about) {
+			s = s.answerWrite(index, result, fx)
+		}
 	}
 	if !s.persistLog {
 		s.flushed = max(s.flushed, s.commitIndex)

@@ -42,7 +42,7 @@ func (s server) compactableIndex() int { return len(s.committedLog()) - s.compac
 
 // onCompact replaces the applied entries with a snapshot, apart from the last compactKeep.
 func (s server) onCompact(fx *engine.Effects) server {
-	s = s.takeSnapshot(s.compactableIndex())
+	s = s.takeSnapshot(s.compute("index", s.compactableIndex(), 0, len(s.log), subject{}))
 	fx.Why("compact", itoa(s.snapshot.index))
 	return s
 }
@@ -96,7 +96,7 @@ func (s server) sendSnapshot(to engine.NodeID, fx *engine.Effects) server {
 	fx.Why("send-snapshot", string(to), itoa(s.snapshot.index), itoa(s.nextIndex[s.servers.Index(to)]))
 	sent := s.snapshot
 	sent.hidesConflict = false
-	fx.Send(to, installSnapshot{s.term, sent, s.log[:sent.index]})
+	s.send(to, installSnapshot{s.term, sent, s.log[:sent.index]}, fx)
 	return s
 }
 
@@ -114,6 +114,7 @@ func (s server) onInstallSnapshot(from engine.NodeID, m installSnapshot, fx *eng
 	}
 	last := m.covers.lastEntryID()
 	hasTail := s.log.termAt(last.index) == last.term && last.index < len(s.log)
+	keepsTail := s.decide("keepsTail", hasTail && s.keepTail)
 	switch {
 	case last.index < len(s.committedLog()) && !s.newerSnapshot:
 		fx.Why("newer-snapshot", string(from), itoa(last.index), itoa(s.commitIndex))
@@ -122,9 +123,11 @@ func (s server) onInstallSnapshot(from engine.NodeID, m installSnapshot, fx *eng
 	case last.index < len(s.committedLog()) && !s.keepApplied && s.state != nil:
 		fx.Why("keep-applied", string(from), itoa(last.index), itoa(s.commitIndex))
 		s.state = m.snapshot.state
-	case last.index <= s.snapshot.index:
+	case !s.decide("installed", last.index > s.snapshot.index):
 		fx.Why("old-snapshot", string(from), itoa(last.index), itoa(s.snapshot.index))
-	case hasTail && s.keepTail:
+	case keepsTail != (hasTail && s.keepTail), last.index <= s.snapshot.index: // with a mutation
+		s = s.replaceLog(m, s.tailAfter(last.index, keepsTail), fx)
+	case keepsTail:
 		fx.Why("keep-tail", string(from), itoa(last.index), s.log[last.index:].String())
 		s = s.commitTo(last.index, fx).takeSnapshot(last.index)
 	case hasTail:
@@ -147,8 +150,16 @@ func (s server) onInstallSnapshot(from engine.NodeID, m installSnapshot, fx *eng
 		fx.Why("ack-snapshot", string(from))
 		return s
 	}
-	fx.Send(from, appendEntriesReply{term: m.term, index: last.index})
+	s.send(from, appendEntriesReply{term: m.term, index: last.index}, fx)
 	return s
+}
+
+// tailAfter returns the entries after index if they are kept, and otherwise none.
+func (s server) tailAfter(index int, kept bool) entries {
+	if !kept {
+		return nil
+	}
+	return s.log[min(index, len(s.log)):]
 }
 
 // replaceLog discards the log and the state machine in favour of the snapshot, followed by tail. It

@@ -27,6 +27,9 @@ func (s server) AppendTo(b []byte) []byte {
 	}
 	b = engine.AppendInt(b, int64(s.recentlyActive))
 	b = s.appendSwitchState(b)
+	if s.mutations != nil {
+		b = s.appendMutantState(b)
+	}
 	if s.state != nil {
 		b = s.state.appendTo(b)
 	}
@@ -48,7 +51,7 @@ func (s server) AppendTo(b []byte) []byte {
 	return b
 }
 
-// appendSwitchState encodes the state that exists only with a rule switched off.
+// appendSwitchState encodes the state that exists only with a rule switched off, or with mutations.
 func (s server) appendSwitchState(b []byte) []byte {
 	if !s.persistLog {
 		b = engine.AppendInt(b, int64(s.flushed))
@@ -68,7 +71,7 @@ func (s server) appendSwitchState(b []byte) []byte {
 	if !s.discardLog || !s.resetLog {
 		b = engine.AppendBool(b, s.snapshot.hidesConflict)
 	}
-	if !s.revertConfig || !s.restoreConfig || !s.snapshotConfig {
+	if !s.revertConfig || !s.restoreConfig || !s.snapshotConfig || s.mutations != nil {
 		b = engine.AppendInt(b, int64(s.discarded.index))
 		b = engine.AppendInt(engine.AppendInt(b, int64(s.discarded.voters)), int64(s.discarded.learners))
 	}
@@ -104,6 +107,9 @@ func (s server) Fields() []engine.Field {
 	}
 	if s.role == leader && s.leaseReads {
 		fields = append(fields, engine.Field{ID: "alone", Text: s.readLeaseText()})
+	}
+	if s.mutations != nil {
+		fields = append(fields, s.mutantFields()...)
 	}
 	return fields
 }

@@ -6,7 +6,7 @@ import "synod/engine"
 
 // observeTerm adopts a higher term and becomes a follower that has not voted in it.
 func (s server) observeTerm(term int, fx *engine.Effects) server {
-	if term <= s.term {
+	if !s.decide("adoptsTerm", term > s.term) {
 		return s
 	}
 	if s.role == leader && !s.leaderYields {
@@ -16,6 +16,14 @@ func (s server) observeTerm(term int, fx *engine.Effects) server {
 	}
 	fx.Why("later-term", itoa(term), itoa(s.term))
 	return s.enterTerm(term, fx)
+}
+
+// observePreVoteTerm ignores the term of a pre-vote or of its grant, which no server has reached.
+func (s server) observePreVoteTerm(term int, fx *engine.Effects) server {
+	if s.decide("adoptsTerm", false) {
+		return s.enterTerm(term, fx)
+	}
+	return s
 }
 
 // enterTerm makes the server a follower in another term.
@@ -73,5 +81,5 @@ func (s server) becomeFollower(fx *engine.Effects) server {
 	case s.restartTimer && (!s.leaseReads || !s.heardLeader):
 		fx.Arm(timerElection)
 	}
-	return s
+	return s.after("becomeFollower", subject{})
 }

@@ -36,7 +36,7 @@ func (s server) maybeSendTimeoutNow(fx *engine.Effects) server {
 		return s
 	}
 	switch match := s.matchIndex[s.servers.Index(s.transferee)]; {
-	case match >= len(s.log):
+	case s.decideAbout("transfer.caughtUp", match >= len(s.log), subject{peer: s.transferee}):
 		fx.Why("timeout-now", string(s.transferee), itoa(len(s.log)))
 	case s.catchUpFirst:
 		fx.Why("catch-up-first", string(s.transferee), itoa(match), itoa(len(s.log)))
@@ -44,7 +44,7 @@ func (s server) maybeSendTimeoutNow(fx *engine.Effects) server {
 	default:
 		fx.Why("timeout-now-early", string(s.transferee), itoa(match), itoa(len(s.log)))
 	}
-	fx.Send(s.transferee, timeoutNow{s.term})
+	s.send(s.transferee, timeoutNow{s.term}, fx)
 	s.sentTimeoutNow = true
 	return s.giveUpLease(fx)
 }
@@ -64,9 +64,12 @@ func (s server) abortTransfer(fx *engine.Effects) server {
 // onTimeoutNow starts an election at once, skipping the pre-vote.
 func (s server) onTimeoutNow(from engine.NodeID, m timeoutNow, fx *engine.Effects) server {
 	s = s.observeTerm(m.term, fx)
-	if m.term < s.term || s.role != follower || !s.canLead(s.id) {
+	if !s.decide("campaigns", m.term >= s.term && s.role == follower && s.canLead(s.id)) {
 		fx.Why("late-timeout-now", string(from), itoa(m.term))
 		return s
+	}
+	if s.role == leader { // with a mutation
+		s = s.becomeFollower(fx)
 	}
 	s.heardLeader, s.leaderID = false, ""
 	fx.Arm(timerElection)

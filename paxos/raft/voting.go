@@ -14,7 +14,7 @@ func (s server) onRequestVote(from engine.NodeID, m requestVote, fx *engine.Effe
 	if m.preVote {
 		return s.onPreVote(from, m, fx)
 	}
-	if s.checkQuorum && !(m.transfer && s.transferVote) && m.term > s.term && s.isLoyalToLeader(from, fx) {
+	if s.decide("leaderActive", s.checkQuorum && !(m.transfer && s.transferVote) && m.term > s.term && s.isLoyalToLeader(from, fx)) {
 		rule := "leader-heard"
 		if m.transfer {
 			rule = "transfer-vote"
@@ -24,7 +24,8 @@ func (s server) onRequestVote(from engine.NodeID, m requestVote, fx *engine.Effe
 	}
 	s = s.observeRequestTerm(from, m.term, fx)
 	isStale := m.term < s.term
-	granted := (!isStale || !s.refuseOldCandidate) && s.mayVoteFor(from, fx) && s.isCandidateUpToDate(from, m.lastLog, fx)
+	mayVote := (!isStale || !s.refuseOldCandidate) && s.mayVoteFor(from, fx)
+	granted := s.decide("granted", mayVote && s.decide("upToDate", s.isCandidateUpToDate(from, m.lastLog, fx)))
 	switch {
 	case granted && isStale:
 		fx.Why("refuse-old-candidate", string(from), itoa(m.term), itoa(s.term))
@@ -39,11 +40,11 @@ func (s server) onRequestVote(from engine.NodeID, m requestVote, fx *engine.Effe
 	}
 	if !granted {
 		s.postponeElection(from, fx)
-		fx.Send(from, requestVoteReply{term: m.term, voterTerm: s.term})
+		s.send(from, requestVoteReply{term: m.term, voterTerm: s.term}, fx)
 		return s
 	}
-	fx.Rearm(timerElection)
-	fx.Send(from, requestVoteReply{term: m.term, voterTerm: m.term, granted: true})
+	s.resetElectionTimer(fx)
+	s.send(from, requestVoteReply{term: m.term, voterTerm: m.term, granted: true}, fx)
 	return s
 }
 
@@ -51,7 +52,7 @@ func (s server) onRequestVote(from engine.NodeID, m requestVote, fx *engine.Effe
 func (s server) postponeElection(candidate engine.NodeID, fx *engine.Effects) {
 	if !s.timerOnGrant && s.role != leader {
 		fx.Why("timer-on-grant", string(candidate))
-		fx.Rearm(timerElection)
+		s.resetElectionTimer(fx)
 	}
 }
 
@@ -131,7 +132,9 @@ func (s server) acceptsLog(last entryID) bool {
 // onPreVote tells a pre-candidate whether it would get this server's vote. It promises nothing and
 // does not change the term.
 func (s server) onPreVote(from engine.NodeID, m requestVote, fx *engine.Effects) server {
-	granted := m.term > s.term && (s.acceptsLog(m.lastLog) || !s.preVoteLog) && !s.isLoyalToLeader(from, fx)
+	granted := m.term > s.term && s.decide("upToDate", s.acceptsLog(m.lastLog) || !s.preVoteLog) && !s.decide("leaderActive", s.isLoyalToLeader(from, fx))
+	granted = s.decide("granted", granted)
+	s = s.observePreVoteTerm(m.term, fx)
 	switch {
 	case granted && !s.preVoteFree && s.votedFor != "" && s.votedFor != from:
 		fx.Why("pre-vote-free", string(from), itoa(m.term), string(s.votedFor), itoa(s.term))
@@ -153,7 +156,7 @@ func (s server) onPreVote(from engine.NodeID, m requestVote, fx *engine.Effects)
 		reply.term = s.term
 	}
 	s.postponeElection(from, fx)
-	fx.Send(from, reply)
+	s.send(from, reply, fx)
 	return s
 }
 

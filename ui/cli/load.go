@@ -217,7 +217,7 @@ func (a *app) loadLabelled(arg string) (*script.Script, string, error) {
 
 // addWithFlag adds --with, which overrides a script's settings.
 func (a *app) addWithFlag(cmd *cobra.Command) {
-	cmd.Flags().StringArrayVar(&a.with, "with", nil, "override the file's settings, such as 'nodes=5 w=3'; synod protocol NAME lists them.\n-RULE switches a rule off, +RULE on")
+	cmd.Flags().StringArrayVar(&a.with, "with", nil, "override the file's settings, such as 'nodes=5 w=3'; synod protocol NAME lists them.\n-RULE switches a rule off, +RULE on; mutate=none removes the mutations")
 }
 
 // applyWith returns s with the settings of --with, and those words of --with that are search

@@ -113,11 +113,25 @@ func (rw *referenceWriter) writeSwitches(p *engine.Protocol) {
 		}
 		if r.Topic != topic {
 			topic = r.Topic
-			rw.writeParagraph("", "", 1)
-			rw.writeParagraph(" ", topic+":", nameColumn+textColumn)
+			rw.writeTopic(topic)
 		}
 		rw.writeEntry(r.ID, strings.TrimSpace(r.Off+" "+describeBreakage(r.Breaks)))
 	}
+}
+
+// writeMutable writes the names that mutations may use, under their topics.
+func (rw *referenceWriter) writeMutable(p *engine.Protocol) {
+	for i, m := range p.Mutable {
+		if i == 0 || m.Topic != p.Mutable[i-1].Topic {
+			rw.writeTopic(m.Topic)
+		}
+		rw.writeEntry(m.Name, m.Help)
+	}
+}
+
+func (rw *referenceWriter) writeTopic(topic string) {
+	rw.writeParagraph("", "", 1)
+	rw.writeParagraph(" ", topic+":", nameColumn+textColumn)
 }
 
 func (a *app) printProtocol(p *engine.Protocol) error {
@@ -137,6 +151,8 @@ func (a *app) printProtocol(p *engine.Protocol) error {
 	}
 	s.startSection("rules that can be switched off (off: [RULE]), and what happens without them:")
 	s.writeSwitches(p)
+	s.startSection("values that can be replaced (mutate: {SITE.VALUE: EXPRESSION}):")
+	s.writeMutable(p)
 	s.startSection("operations that clients can call:")
 	s.writeCalls(p)
 	s.startSection("timers:")

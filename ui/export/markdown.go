@@ -86,11 +86,7 @@ func (m *markdownWriter) writeHeader() {
 	if head.Summary != "" {
 		m.printf("%s\n\n", m.escapeText(head.Summary))
 	}
-	rules := show.Say("all-rules")
-	if off := sys.Config().Off; len(off) > 0 {
-		rules = show.Say("rules-off", strings.Join(off, " "))
-	}
-	m.printf("*%s: %s; %s*\n\n", m.escapeText(sys.Protocol().Name), m.escapeText(show.Cast(sys)), m.escapeText(rules))
+	m.printf("*%s: %s; %s*\n\n", m.escapeText(sys.Protocol().Name), m.escapeText(show.Cast(sys)), m.escapeText(show.RulesInForce(sys)))
 	for _, note := range sys.Notes() {
 		m.printf("*%s*\n\n", m.escapeText(note))
 	}

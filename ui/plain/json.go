@@ -31,12 +31,19 @@ type Document struct {
 	Protocol   string         `json:"protocol"`
 	Params     map[string]any `json:"params"`
 	Off        []string       `json:"off"`
+	Mutate     []MutationInfo `json:"mutate,omitempty"`
 	Network    string         `json:"network"`
 	Nodes      []NodeInfo     `json:"nodes"`
 	Events     []EventInfo    `json:"events"`
 	Properties []PropertyInfo `json:"properties"`
 	Assumed    []int          `json:"assumed,omitempty"` // the numbers of the assumed steps, on which the verdicts depend
 	End        EndInfo        `json:"end"`
+}
+
+// MutationInfo is a line of the header key mutate.
+type MutationInfo struct {
+	Name       string `json:"name"`
+	Expression string `json:"expression"`
 }
 
 // NodeInfo describes a node and its host.
@@ -201,6 +208,9 @@ func (r *Run) Document() Document {
 	}
 	if r.Err != nil {
 		d.Problem = r.Err.Error()
+	}
+	for _, m := range sys.Config().Mutations {
+		d.Mutate = append(d.Mutate, MutationInfo(m))
 	}
 	for _, n := range sys.Nodes() {
 		info := NodeInfo{ID: string(n.ID), Role: n.Role, Host: string(n.Host)}

@@ -87,11 +87,7 @@ func (t *textPrinter) printHeader() {
 	if s.Head.Title != "" {
 		t.printLine("%s", s.Head.Title)
 	}
-	rules := show.Say("all-rules")
-	if off := sys.Config().Off; len(off) > 0 {
-		rules = show.Say("rules-off", strings.Join(off, " "))
-	}
-	t.printLine("%s · %s · %s · %s", sys.Protocol().Name, show.Cast(sys), sys.Config().Network, rules)
+	t.printLine("%s · %s · %s · %s", sys.Protocol().Name, show.Cast(sys), sys.Config().Network, show.RulesInForce(sys))
 	if set := sys.Protocol().LabelSet(sys.Labels()); len(set.Differs) > 0 {
 		t.printWrapped("", show.Say("names-of", set.Title, sys.Protocol().Name, set.Name))
 	}

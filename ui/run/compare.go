@@ -245,7 +245,8 @@ func (s *Session) Twin() (two *Second, node engine.NodeID, found string, err err
 }
 
 // Guess suggests an argument for Beside. In order of preference, that is the last one used, the
-// script's twin, another branch, switching on a rule that is off, or switching off the first rule.
+// script's twin, another branch, removing the mutations, switching on a rule that is off, or
+// switching off the first rule.
 func (s *Session) Guess(last string) string {
 	sys, branches := s.Time.Cursor().World.System(), s.Time.Branches()
 	if last = cmp.Or(last, show.Clean(s.Script.Head.Twin)); last != "" {
@@ -256,6 +257,9 @@ func (s *Session) Guess(last string) string {
 			return other.Name
 		}
 		return branches[n-2].Name
+	}
+	if len(sys.Config().Mutations) > 0 {
+		return "mutate=none"
 	}
 	if off := sys.Config().Off; len(off) > 0 {
 		return "+" + off[0]

@@ -107,7 +107,7 @@ func countCommonSteps(a, b *script.Script) (n int) {
 func haveSameSystem(a, b *script.Head) bool {
 	x, y := &a.Config, &b.Config
 	return a.Protocol == b.Protocol && x.Network == y.Network && reflect.DeepEqual(x.Settings, y.Settings) && slices.Equal(x.Off, y.Off) &&
-		slices.Equal(x.Names, y.Names) && slices.Equal(x.Start, y.Start) && slices.Equal(x.Heard, y.Heard)
+		slices.Equal(x.Mutations, y.Mutations) && slices.Equal(x.Names, y.Names) && slices.Equal(x.Start, y.Start) && slices.Equal(x.Heard, y.Heard)
 }
 
 // Continue restores a recorded run in a session of its SourceOf, which has just begun. The branches,

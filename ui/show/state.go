@@ -57,6 +57,25 @@ func Cast(sys *engine.System) string {
 	return strings.Join(parts, ", ")
 }
 
+// RulesInForce says how a system departs from its protocol: "all rules on", or the rules that are
+// switched off and the values that are mutated.
+func RulesInForce(sys *engine.System) string {
+	var parts, mutated []string
+	if off := sys.Config().Off; len(off) > 0 {
+		parts = append(parts, Say("rules-off", strings.Join(off, " ")))
+	}
+	for _, m := range sys.Config().Mutations {
+		mutated = append(mutated, m.Name)
+	}
+	if len(mutated) > 0 {
+		parts = append(parts, Say("mutated", strings.Join(mutated, " ")))
+	}
+	if len(parts) == 0 {
+		return Say("all-rules")
+	}
+	return strings.Join(parts, "; ")
+}
+
 func pluralLabel(r engine.Role) string {
 	if r.Plural != "" {
 		return r.Plural

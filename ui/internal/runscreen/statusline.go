@@ -125,6 +125,9 @@ func (s *Screen) statusItems() (items []statusItem) {
 		item.short, item.action = network.Line{{Text: "rules OFF: " + strconv.Itoa(len(off)), Style: network.Danger}}, "rule"
 		items = append(items, item)
 	}
+	if mutations := v.World.System().Config().Mutations; len(mutations) > 0 {
+		items = append(items, mutationsItem(mutations))
+	}
 	if s.showsNetworkLayout() { // the other layouts have panes for this
 		items = append(items, s.clusterItems()...)
 	}
@@ -135,6 +138,17 @@ func (s *Screen) statusItems() (items []statusItem) {
 		items = append(items, item)
 	}
 	return append(items, s.positionItems()...)
+}
+
+// mutationsItem warns that the servers do not run the protocol as it is published.
+func mutationsItem(mutations []engine.Mutation) statusItem {
+	var names []string
+	for _, m := range mutations {
+		names = append(names, m.Name)
+	}
+	item := textItem("MUTATED: "+strings.Join(names, ", "), network.Danger, rankCluster)
+	item.short = network.Line{{Text: "MUTATED", Style: network.Danger}}
+	return item
 }
 
 // clusterItems returns the protocol's summary of the cluster, and one invariant.

@@ -168,6 +168,9 @@ func describeScript(s *script.Script, protocols engine.Registry) []string {
 	if len(head.Config.Off) > 0 {
 		parts = append(parts, "Switched off: "+strings.Join(head.Config.Off, ", ")+".")
 	}
+	for _, m := range head.Config.Mutations {
+		parts = append(parts, "Mutated: "+m.Name+".")
+	}
 	for i := range parts {
 		parts[i] = show.Clean(parts[i])
 	}

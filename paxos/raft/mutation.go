@@ -1,0 +1,246 @@
+package raft
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+
+	"synod/engine"
+	"synod/internal/formula"
+)
+
+// Mutations. A line "SITE.VALUE: EXPRESSION" under the header key mutate replaces one value that a
+// server computes, so that the faulty line of a real implementation can be copied into the model.
+// This file compiles the lines, mutation_sites.go and mutation_variables.go declare the names, and
+// mutation_step.go applies them.
+
+// Limits on the mutations of a file.
+const (
+	maxMutations = 16
+	maxExtras    = 4
+)
+
+// mutationSet is the compiled mutations of a cluster, in the order of the file.
+type mutationSet struct {
+	all    []mutation
+	extras []extraVariable
+}
+
+// mutation is one compiled line.
+type mutation struct {
+	engine.Mutation
+	formula.Formula[*frame]
+	site, value string
+	kind        formula.Kind
+	variable    *stateVariable // the variable that it assigns, or nil
+	extra       int            // the position of the extra variable that it assigns, or -1
+}
+
+func (m *mutation) String() string { return m.Name + ": " + m.Expression }
+
+// extraVariable is a volatile variable that the mutations add to every server, such as $cachedTerm.
+type extraVariable struct {
+	name string
+	kind formula.Kind
+}
+
+var extraName = regexp.MustCompile(`^\$[A-Za-z][A-Za-z0-9]*$`)
+
+// compileMutations returns nil if there are no lines.
+func (c *cluster) compileMutations(lines []engine.Mutation) (*mutationSet, error) {
+	if len(lines) == 0 {
+		return nil, nil
+	}
+	if len(lines) > maxMutations {
+		return nil, &engine.ConfigError{Key: "mutate", Err: fmt.Errorf("there are %d mutations; expected at most %d", len(lines), maxMutations)}
+	}
+	set := &mutationSet{}
+	if err := set.declareExtras(c, lines); err != nil {
+		return nil, err
+	}
+	for _, line := range lines {
+		m, err := set.compile(c, line)
+		if err != nil {
+			return nil, mutationError(line, err)
+		}
+		set.all = append(set.all, m)
+	}
+	return set, nil
+}
+
+func mutationError(line engine.Mutation, err error) error {
+	return &engine.ConfigError{Key: "mutate", Item: line.Name, Err: fmt.Errorf("%s: %w", line.Name, err)}
+}
+
+// declareExtras infers the kind of each extra variable from the first line that assigns it. A line
+// may read the extra variables of the lines above it.
+func (set *mutationSet) declareExtras(c *cluster, lines []engine.Mutation) error {
+	for _, line := range lines {
+		_, name, _ := strings.Cut(line.Name, ".")
+		if !extraName.MatchString(name) || set.findExtra(name) >= 0 {
+			continue
+		}
+		if len(set.extras) == maxExtras {
+			return mutationError(line, fmt.Errorf("%s is one extra variable too many; expected at most %d", name, maxExtras))
+		}
+		set.extras = append(set.extras, extraVariable{name: name})
+		set.inferKind(c, line)
+	}
+	return nil
+}
+
+// inferKind gives the last extra variable a kind with which the line compiles, if possible without
+// mixing terms and numbers.
+func (set *mutationSet) inferKind(c *cluster, line engine.Mutation) {
+	kind := &set.extras[len(set.extras)-1].kind
+	for _, *kind = range []formula.Kind{formula.Bool, formula.Set, kindRole, formula.Number, formula.Term} {
+		if m, err := set.compile(c, line); err == nil && !m.MixesTerms {
+			return
+		}
+	}
+	*kind = formula.Number
+}
+
+func (set *mutationSet) findExtra(name string) int {
+	return slices.IndexFunc(set.extras, func(v extraVariable) bool { return v.name == name })
+}
+
+func (set *mutationSet) compile(c *cluster, line engine.Mutation) (m mutation, err error) {
+	m = mutation{Mutation: line, extra: -1}
+	m.site, m.value, _ = strings.Cut(line.Name, ".")
+	at := findSite(m.site)
+	if at == nil {
+		return m, fmt.Errorf("there is no site '%s'; expected %s (synod protocol raft lists them)", m.site, engine.Nearest(m.site, siteNames()))
+	}
+	if err := set.resolveValue(&m, at); err != nil {
+		return m, err
+	}
+	m.Formula, err = formula.Compile(line.Expression, m.kind, set.scope(c, at, m))
+	return m, err
+}
+
+// resolveValue looks up what m replaces: a value of the site, a state variable or an extra variable.
+func (set *mutationSet) resolveValue(m *mutation, at *site) error {
+	var names []string
+	for _, v := range at.allValues() {
+		if v.name == m.value {
+			m.kind = v.kind
+			return nil
+		}
+		names = append(names, v.name)
+	}
+	for _, v := range stateVariables() {
+		switch {
+		case v.assign == nil:
+		case v.name == m.value && at.assigns >= v.needs:
+			m.kind, m.variable = v.kind, &v
+			return nil
+		case v.name == m.value:
+			return fmt.Errorf("%s cannot be set in the middle of a step; expected step.%s, or a handler such as onAppendEntries.%s", v.name, v.name, v.name)
+		case at.assigns >= v.needs:
+			names = append(names, v.name)
+		}
+	}
+	if m.extra = set.findExtra(m.value); m.extra >= 0 && at.assigns >= assignsExtras {
+		m.kind = set.extras[m.extra].kind
+		return nil
+	}
+	return fmt.Errorf("%s has no value '%s'; expected %s", at.name, m.value, engine.Nearest(m.value, names))
+}
+
+// scope returns the names that the expression of m may use at its site.
+func (set *mutationSet) scope(c *cluster, at *site, m mutation) formula.Scope[*frame] {
+	variables := slices.Concat(
+		[]variable{{Name: "correct", Kind: m.kind, Read: func(f *frame) int { return f.correct }}},
+		localVariables(at), readableState(), set.readableExtras(), readableFields(at), c.constants())
+	return formula.Scope[*frame]{Variables: variables, Functions: mutationFunctions()}
+}
+
+func (set *mutationSet) readableExtras() (all []variable) {
+	for i, v := range set.extras {
+		all = append(all,
+			variable{Name: v.name, Kind: v.kind, Read: func(f *frame) int { return f.s.step.extras[i] }},
+			variable{Name: "old." + v.name, Kind: v.kind, Read: func(f *frame) int { return f.s.step.old.mutantState().extras[i] }})
+	}
+	return all
+}
+
+// mixesTerms reports whether a mutation rules out the renumbering of terms in a liveness check.
+func (set *mutationSet) mixesTerms() bool {
+	return set != nil && slices.ContainsFunc(set.all, func(m mutation) bool { return m.MixesTerms })
+}
+
+// lineThatSetsRole returns the last mutation of the role, as it is written.
+func (set *mutationSet) lineThatSetsRole() (line string) {
+	for _, m := range set.all {
+		if m.value == "role" {
+			line = m.String()
+		}
+	}
+	return line
+}
+
+// mutant is the state that a server has only in a cluster with mutations. A crash resets it.
+type mutant struct {
+	extras [maxExtras]int
+	panic  string // why the server has halted; empty if it runs
+}
+
+func (s server) mutantState() mutant {
+	if s.mutant == nil {
+		return mutant{}
+	}
+	return *s.mutant
+}
+
+func (s server) isHalted() bool { return s.mutant != nil && s.mutant.panic != "" }
+
+// appendMutantState encodes the extra variables and the panic.
+func (s server) appendMutantState(b []byte) []byte {
+	state := s.mutantState()
+	for i := range s.mutations.extras {
+		b = engine.AppendInt(b, int64(state.extras[i]))
+	}
+	return engine.AppendString(b, state.panic)
+}
+
+// mutantFields returns the fields extra and panic, if they are in use.
+func (s server) mutantFields() (fields []engine.Field) {
+	state := s.mutantState()
+	var words []string
+	for i, v := range s.mutations.extras {
+		words = append(words, v.name+"="+s.formatValue(v.kind, state.extras[i]))
+	}
+	if len(words) > 0 {
+		fields = append(fields, engine.Field{ID: "extra", Text: strings.Join(words, " ")})
+	}
+	if state.panic != "" {
+		fields = append(fields, engine.Field{ID: "panic", Text: state.panic})
+	}
+	return fields
+}
+
+// renumberExtras renumbers the extra variables that hold terms.
+func (s server) renumberExtras(to func(int) int) server {
+	state := s.mutantState()
+	for i, v := range s.mutations.extras {
+		if v.kind == formula.Term {
+			state.extras[i] = to(state.extras[i])
+		}
+	}
+	s.mutant = &state
+	return s
+}
+
+// noPanicProperty returns the invariant that only a cluster with mutations has.
+func noPanicProperty() engine.Property {
+	return engine.Property{ID: "NO-PANIC", Name: "no server panics", Short: "no panic", Breach: "a server panics", Source: "the mutations in the file's header",
+		Statement: "No mutation makes a server panic, or gives it an index or a term that is out of range.",
+		OnNode: func(id engine.NodeID, before, after engine.Node) engine.Verdict {
+			if now, ok := after.(server); ok && now.isHalted() && !before.(server).isHalted() {
+				return engine.Breaks(string(id) + " panics: " + now.mutant.panic)
+			}
+			return engine.Holds()
+		}}
+}
