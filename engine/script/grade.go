@@ -124,6 +124,9 @@ func describeMismatch(want, got *engine.System) string {
 			return fmt.Sprintf("the rule %s is %s and not %s", r.ID, onOff(b.On(r.ID)), onOff(a.On(r.ID)))
 		}
 	}
+	if !slices.Equal(a.Mutations, b.Mutations) {
+		return "its mutations differ"
+	}
 	if a.Network != b.Network {
 		return fmt.Sprintf("the network is %s and not %s", b.Network, a.Network)
 	}

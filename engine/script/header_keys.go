@@ -86,6 +86,9 @@ func (r *headerReader) readParams(n ast.Node) error {
 
 func (r *headerReader) readMutations(n ast.Node) error {
 	return r.forEachPair(n, "mutate", "mutate", func(name string, v *ast.MappingValueNode) error {
+		if strings.Count(name, ")") > strings.Count(name, "(") {
+			return r.errorAt(v.Key, "a comma ends the mutation before '%s'; put its expression in quotes, or on a line of its own", abbreviate(name))
+		}
 		if !mutationName.MatchString(name) {
 			return r.errorAt(v.Key, "'%s' is not a valid name for a mutation; expected SITE.VALUE, such as commit.index", abbreviate(name))
 		}

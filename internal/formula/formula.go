@@ -60,13 +60,16 @@ type Scope[E any] struct {
 // Formula is a compiled expression.
 type Formula[E any] struct {
 	Eval func(E) int
-	// MixesTerms is set if it does more with terms than [engine.Numbering] allows: copy them, compare
-	// them with each other or with 0, and add 1.
+	// MixesTerms is set if it does more with terms than copy them, and compare them with each other
+	// or with 0. That rules out an [engine.Numbering], whose one increment the protocol itself uses.
 	MixesTerms bool
 }
 
 // Compile compiles an expression whose result must be of the kind want.
 func Compile[E any](text string, want Kind, scope Scope[E]) (Formula[E], error) {
+	if strings.Contains(text, "//") || strings.Contains(text, "/*") { // the parser would skip the rest
+		return Formula[E]{}, errors.New("'//' and '/*' are not supported here; expected / to divide whole numbers, or # before a comment")
+	}
 	config := conf.CreateNew()
 	config.MaxNodes = maxNodes
 	tree, err := parser.ParseWithConfig(text, config)
@@ -105,7 +108,6 @@ type operand[E any] struct {
 	eval      func(E) int
 	isLiteral bool
 	literal   int
-	successor bool // a term plus 1
 }
 
 func (o operand[E]) is(literal int) bool { return o.isLiteral && o.literal == literal }

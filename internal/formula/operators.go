@@ -35,7 +35,7 @@ var (
 
 func combine[E any](kind Kind, op func(a, b int) int, a, b operand[E]) operand[E] {
 	left, right := a.eval, b.eval
-	return operand[E]{kind: kind, eval: func(e E) int { return op(left(e), right(e)) }, successor: kind == Term && (a.successor || b.successor)}
+	return operand[E]{kind: kind, eval: func(e E) int { return op(left(e), right(e)) }}
 }
 
 func (c *compiler[E]) compileUnary(op string, a operand[E]) operand[E] {
@@ -65,9 +65,6 @@ func (c *compiler[E]) compileBinary(op string, a, b operand[E]) operand[E] {
 		return combine(Bool, func(a, b int) int { return FromBool(a != 0 && a&^b == 0) }, c.convert(a, Set, left), c.convert(b, Set, right))
 	case setOperators[op] != nil && a.kind == Set:
 		return combine(Set, setOperators[op], a, c.convert(b, Set, right))
-	case op == "+" && a.kind == Term && !a.successor && b.is(1):
-		b.successor = true
-		return combine(Term, arithmetic[op], a, b)
 	case (op == "/" || op == "%") && (!b.isLiteral || b.is(0)):
 		return c.errorf("%s may be 0; expected a positive number, such as 2", right)
 	case arithmetic[op] != nil:
@@ -86,7 +83,7 @@ func (c *compiler[E]) requireNumeric(a operand[E], what string) operand[E] {
 func (c *compiler[E]) compileConditional(n *ast.ConditionalNode) operand[E] {
 	condition := c.convert(c.compile(n.Cond), Bool, "what precedes '?'").eval
 	a, b := c.unify(c.compile(n.Exp1), c.compile(n.Exp2), "what follows ':'")
-	return operand[E]{kind: a.kind, successor: a.successor || b.successor, eval: func(e E) int {
+	return operand[E]{kind: a.kind, eval: func(e E) int {
 		if condition(e) != 0 {
 			return a.eval(e)
 		}

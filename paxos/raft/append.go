@@ -14,7 +14,7 @@ import (
 // unless the sender's term is out of date.
 func (s server) acceptLeader(from engine.NodeID, term int, fx *engine.Effects) (_ server, accepted bool) {
 	s = s.observeRequestTerm(from, term, fx)
-	if !s.decide("current", term >= s.term || !s.refuseOldTerm) {
+	if !s.decideIf("current", term >= s.term || !s.refuseOldTerm) {
 		fx.Why("refuse-old-term", string(from), itoa(term), itoa(s.term))
 		if !s.timerOnLeader && s.role != leader {
 			fx.Why("timer-on-leader", string(from), itoa(term))
@@ -29,7 +29,7 @@ func (s server) acceptLeader(from engine.NodeID, term int, fx *engine.Effects) (
 	switch {
 	case s.role == candidate && !s.candidateYields:
 		fx.Why("candidate-yields", string(from), itoa(s.term))
-	case s.decide("stepsDown", s.role != follower || !s.keepVote):
+	case s.decideIf("stepsDown", s.role != follower || !s.keepVote):
 		s = s.stepDown(fx)
 	}
 	return s.noteLeaderContact(fx).noteLeader(from), true
@@ -52,7 +52,7 @@ func (s server) onAppendEntries(from engine.NodeID, m appendEntries, fx *engine.
 	}
 	m = s.skipCompacted(m)
 	switch {
-	case s.decide("consistent", s.log.termAt(m.prevLog.index) == m.prevLog.term && m.prevLog.index <= len(s.log)):
+	case s.decideIf("consistent", s.log.termAt(m.prevLog.index) == m.prevLog.term && m.prevLog.index <= len(s.log)):
 	case len(m.entries) == 0 && !s.checkHeartbeat:
 		fx.Why("check-heartbeat", string(from), itoa(m.prevLog.index), itoa(m.prevLog.term), s.logText())
 		return s.acknowledgeAppend(from, m, fx)
@@ -104,16 +104,16 @@ func (s server) mergeEntries(from engine.NodeID, m appendEntries, fx *engine.Eff
 
 // mutateMerge applies the mutations of keep and skip to the result of mergeEntries. If the log is
 // truncated elsewhere, the entries of m from there on are appended.
-func (s server) mutateMerge(m appendEntries, keep int, added entries) (int, entries) {
+func (s *server) mutateMerge(m appendEntries, keep int, added entries) (int, entries) {
 	if s.step == nil {
 		return keep, added
 	}
 	skip := max(0, len(m.entries)-len(added))
-	if other := s.compute("keep", keep, s.snapshot.index, len(s.log), subject{}); other != keep {
+	if other := s.decideNumber("keep", keep, s.snapshot.index, len(s.log), subject{}); other != keep {
 		keep, skip = other, min(max(0, other-m.prevLog.index), len(m.entries))
 		added = m.entries[skip:]
 	}
-	if other := s.compute("skip", skip, 0, maxMutatedValue, subject{}); other != skip {
+	if other := s.decideNumber("skip", skip, 0, maxMutatedValue, subject{}); other != skip {
 		added = m.entries[min(other, len(m.entries)):]
 	}
 	return keep, added
@@ -156,7 +156,7 @@ func (s server) suggestRetry(index int) int {
 
 // followCommit commits up to index after entries were accepted.
 func (s server) followCommit(index int, fx *engine.Effects) server {
-	if index = s.compute("commitTo", index, s.snapshot.index, len(s.log), subject{}); index < s.commitIndex {
+	if index = s.decideNumber("commitTo", index, s.snapshot.index, len(s.log), subject{}); index < s.commitIndex {
 		return s.undoEntriesAfter(index)
 	}
 	return s.commitTo(index, fx)

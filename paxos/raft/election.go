@@ -5,14 +5,14 @@ import "synod/engine"
 // onElectionTimeout starts an election, or a pre-vote if that is enabled.
 func (s server) onElectionTimeout(fx *engine.Effects) server {
 	fx.Arm(timerElection)
-	if s.isMember(s.id) || s.configEffective == configOnAppend {
+	if s.role != leader && (s.isMember(s.id) || s.configEffective == configOnAppend) {
 		s.heardLeader, s.leaderID, s.leaderState = false, "", leaderState{}
 	}
 	allowed, rule := s.mayCampaign()
 	if rule != "" {
 		fx.Why(rule)
 	}
-	if !s.decide("campaigns", allowed) {
+	if !s.decideIf("campaigns", allowed) {
 		return s
 	}
 	s.explainLostLastTerm(fx)
@@ -21,7 +21,7 @@ func (s server) onElectionTimeout(fx *engine.Effects) server {
 		fx.Why("pre-vote-again", itoa(s.term))
 		preVotes = false
 	}
-	if s.decide("preVotes", preVotes) {
+	if s.decideIf("preVotes", preVotes) {
 		return s.startPreVote(fx)
 	}
 	return s.startElection(false, fx)
@@ -81,7 +81,7 @@ func (s server) startElection(transfer bool, fx *engine.Effects) server {
 		fx.Why("retry-election", itoa(s.term))
 		fx.Disarm(timerElection)
 	}
-	s = s.after("becomeCandidate", subject{})
+	s.finishSite("becomeCandidate", subject{})
 	s.broadcast(requestVote{term: s.term, lastLog: s.lastLogID(), transfer: transfer}, fx)
 	if keepsPreVotes {
 		fx.Why("pre-vote-tally", s.servers.Names(preVotes), itoa(s.term))
@@ -119,13 +119,13 @@ func (m requestVoteReply) pick(forVote, forPreVote string) string {
 
 // onRequestVoteReply counts a vote or pre-vote.
 func (s server) onRequestVoteReply(from engine.NodeID, m requestVoteReply, fx *engine.Effects) server {
-	if m.preVote && m.granted {
+	if m.preVote && m.granted && s.step != nil { // a mutation sees one term in the reply
 		s = s.observePreVoteTerm(m.term, fx)
 	} else {
 		s = s.observeReplyTerm(from, m.voterTerm, fx)
 	}
 	counts := s.isCounting(m)
-	if counted := s.decide("counted", counts && m.granted); counted != (counts && m.granted) {
+	if counted := s.decideIf("counted", counts && m.granted); counted != (counts && m.granted) {
 		counts, m.granted = counted, counted
 	}
 	switch {
@@ -201,15 +201,16 @@ func (s server) becomeLeader(fx *engine.Effects) server {
 	heard := s.votes
 	s.role, s.voteTally = leader, voteTally{}
 	s.leaderState = s.cluster.newLeaderState(len(s.log))
-	s = s.markActive(s.servers.List(heard)...).after("becomeLeader", subject{})
-	if s.decide("becomeLeader.noop", s.noop) {
+	s = s.markActive(s.servers.List(heard)...)
+	s.finishSite("becomeLeader", subject{})
+	if s.decideIf("becomeLeader.noop", s.noop) {
 		s = s.storeEntries(len(s.log), entries{{s.term, noopValue}}, fx)
 	}
 	if s = s.initMatchIndex(); !s.resetMatch {
 		fx.Why("reset-match", itoa(len(s.log)))
 	}
 	s.armAllExpiries(fx)
-	if s = s.maybeCommit(fx); s.decide("becomeLeader.replicates", true) {
+	if s = s.maybeCommit(fx); s.decideIf("becomeLeader.replicates", true) {
 		s = s.broadcastAppend(fx)
 	}
 	return s

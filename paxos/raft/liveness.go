@@ -32,7 +32,7 @@ func isEarly(w *engine.World, id engine.NodeID, timer string) bool {
 // s. With every rule on, only those of a current leader do.
 func (s server) isPostponedBy(other server) bool {
 	if s.mutations != nil && other.role != follower {
-		voted, resetsTimer, _ := other.probe(s)
+		voted, resetsTimer, _ := other.simulateTimeout(s)
 		return resetsTimer && (other.role == leader || s.role == follower && voted.votedFor != other.id)
 	}
 	switch other.role {
@@ -53,7 +53,7 @@ func (s server) respondingServers(w *engine.World, linked sets.Set) sets.Set {
 	s.recentlyActive = 0
 	responding := s.servers.Bit(s.id)
 	for _, id := range s.servers.List(linked &^ responding) {
-		_, _, replies := s.probe(w.Node(id).(server))
+		_, _, replies := s.simulateTimeout(w.Node(id).(server))
 		for _, m := range replies {
 			after, _ := s.stepMutated(engine.Input{Kind: engine.Deliver, From: id, Body: m.Body}, &engine.Effects{})
 			if after.role != leader || after.recentlyActive&s.servers.Bit(id) != 0 {
@@ -64,9 +64,9 @@ func (s server) respondingServers(w *engine.World, linked sets.Set) sets.Set {
 	return responding
 }
 
-// probe tries out what the next heartbeat or election of s does to another server. With mutations,
+// simulateTimeout tries out what the next heartbeat or election of s does to another server. With mutations,
 // the roles and terms alone do not tell.
-func (s server) probe(to server) (after server, resetsTimer bool, replies []engine.Message) {
+func (s server) simulateTimeout(to server) (after server, resetsTimer bool, replies []engine.Message) {
 	timer := timerElection
 	if s.role == leader {
 		timer = timerHeartbeat
@@ -123,8 +123,8 @@ func renumberBody(b engine.Body, to func(int) int) engine.Body {
 		m.term, m.lastLog.term = to(m.term), to(m.lastLog.term)
 		return m
 	case requestVoteReply:
-		if m.granted {
-			m.voterTerm = m.term // it is not part of the message's text, and that of a pre-vote is never read
+		if m.granted && m.preVote {
+			m.voterTerm = 0 // it is not part of the message's text, and is never above the candidate's term
 		}
 		m.term, m.voterTerm = to(m.term), to(m.voterTerm)
 		return m

@@ -218,7 +218,7 @@ func (s server) changeMembership(from engine.NodeID, m clientRequest, fx *engine
 	if reason == "" {
 		reason = s.checkMembershipChange(m, after.voters, fx)
 	}
-	if !s.decide("changeConfig.allowed", reason == "") {
+	if !s.decideIf("changeConfig.allowed", reason == "") {
 		fx.Send(from, clientReply{m.id, cmp.Or(reason, "not allowed"), true})
 		return s
 	}
@@ -267,7 +267,7 @@ func (s server) checkPromotion(m clientRequest, fx *engine.Effects) string {
 // refused if another may be pending, or if too few servers are active to be sure of a quorum
 // afterwards.
 func (s server) checkMembershipChange(m clientRequest, after sets.Set, fx *engine.Effects) string {
-	switch pending := s.decide("changeConfig.pending", s.hasPendingConfig()); {
+	switch pending := s.decideIf("changeConfig.pending", s.hasPendingConfig()); {
 	case pending && s.oneChange:
 		fx.Why("one-change", m.id)
 		return "another change may be under way"

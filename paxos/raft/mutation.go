@@ -146,6 +146,9 @@ func (set *mutationSet) resolveValue(m *mutation, at *site) error {
 		m.kind = set.extras[m.extra].kind
 		return nil
 	}
+	if strings.HasPrefix(m.value, "$") && !extraName.MatchString(m.value) {
+		return fmt.Errorf("'%s' is not a valid name for a variable; expected $, a letter, and then letters and digits", m.value)
+	}
 	return fmt.Errorf("%s has no value '%s'; expected %s", at.name, m.value, engine.Nearest(m.value, names))
 }
 
@@ -233,13 +236,23 @@ func (s server) renumberExtras(to func(int) int) server {
 	return s
 }
 
-// noPanicProperty returns the invariant that only a cluster with mutations has.
+// propertyNoPanic is moot without mutations. It is declared all the same, so that the control run of
+// a counterexample can refer to it.
+const propertyNoPanic = "NO-PANIC"
+
+func (c *cluster) mootProperties() []string {
+	if c.mutations != nil {
+		return nil
+	}
+	return []string{propertyNoPanic}
+}
+
 func noPanicProperty() engine.Property {
-	return engine.Property{ID: "NO-PANIC", Name: "no server panics", Short: "no panic", Breach: "a server panics", Source: "the mutations in the file's header",
+	return engine.Property{ID: propertyNoPanic, Name: "no server panics", Short: "no panic", Breach: "a server panics", Source: "the mutations in the file's header",
 		Statement: "No mutation makes a server panic, or gives it an index or a term that is out of range.",
 		OnNode: func(id engine.NodeID, before, after engine.Node) engine.Verdict {
 			if now, ok := after.(server); ok && now.isHalted() && !before.(server).isHalted() {
-				return engine.Breaks(string(id) + " panics: " + now.mutant.panic)
+				return engine.Breaks("on " + string(id) + ", " + now.mutant.panic)
 			}
 			return engine.Holds()
 		}}

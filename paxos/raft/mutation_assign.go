@@ -30,7 +30,9 @@ func (s server) assignRole(_, value int) server {
 		if s.role == leader || to == follower {
 			s = s.becomeFollower(fx)
 		}
-		s.role = to
+		if s.role = to; to != follower {
+			s.votes |= s.servers.Bit(s.id)
+		}
 	case s.step.handler() == "onCrash":
 		s.role, s.leaderState = leader, s.newLeaderState(len(s.log))
 		s = s.initMatchIndex()
@@ -65,6 +67,7 @@ func (s server) assignCommitIndex(_, index int) server {
 // undoEntriesAfter lowers the commit index, and rebuilds the state machine up to it.
 func (s server) undoEntriesAfter(index int) server {
 	s.commitIndex, s.state = index, s.takeSnapshot(index).snapshot.state
+	s.scheduleCompaction(s.step.fx)
 	return s.reloadConfig()
 }
 

@@ -115,7 +115,7 @@ func procedureSites() []site {
 		{name: "commit", help: "a leader tries to commit up to index", locals: []string{"index"},
 			values: []siteValue{number("index", "the highest index that a majority stores"), decision("allowed", "that entry is of the current term"), decision("stepsDown", "it steps down, because its removal is committed")}},
 		{name: "apply", help: "a server is about to apply the entry at index; config is the members that the entry names, if any", assigns: assignsExtras, locals: []string{"index", "config"},
-			values: []siteValue{decision("applied", "it reaches the state machine of machine: keys or queue"), decision("answered", "a waiting client gets its reply")}},
+			values: []siteValue{decision("applied", "it reaches the state machine of machine: keys or queue; a snapshot includes it in any case"), decision("answered", "a waiting client gets its reply")}},
 		{name: "quorum", help: "a server asks whether acks, the servers that have agreed, are enough", locals: []string{"acks", "index"},
 			values: []siteValue{decision("any", "for any of the following"), decision("election", "to win an election or a pre-vote"), decision("commit", "to commit index"),
 				decision("read", "to answer a read"), decision("check", "to pass the check of check-quorum")}},

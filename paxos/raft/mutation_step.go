@@ -7,10 +7,10 @@ import (
 	"synod/internal/formula"
 )
 
-// The handlers pass each value that can be mutated through decide or compute, send messages with
-// send, and call after at the end of a procedure. Without mutations, server.step is nil and these
+// The handlers pass each value that can be mutated through decideIf or decideNumber, send messages with
+// send, and call finishSite at the end of a procedure. Without mutations, server.step is nil and these
 // change nothing. A value's name has its site, as in "commit.index", unless that is the running
-// handler.
+// handler. These methods have pointer receivers only to avoid copying the server.
 
 // maxMutatedValue is the highest index or term that a mutation may assign.
 const maxMutatedValue = 1 << 20
@@ -23,16 +23,17 @@ type mutatedStep struct {
 	body        engine.Body
 	old         server // the state before the step
 	extras      [maxExtras]int
-	resetsTimer bool
-	changes     []change // recorded only if the step is being explained
+	resetsTimer bool           // the handler has restarted the election timer
+	heardLeader bool           // it has done so for a leader
+	changes     []mutatedValue // recorded only if the step is being explained
 }
 
-// change is a value that a mutation has changed.
-type change struct{ name, value, correct, expression string }
+// mutatedValue is a value that a mutation has changed.
+type mutatedValue struct{ name, value, correct, expression string }
 
 func (st *mutatedStep) handler() string { return sites[st.event].name }
 
-// serverPanic unwinds a step, as a failed assertion would. What the server has sent so far stands.
+// serverPanic unwinds a step, as a failed assertion would. The effects up to there remain.
 type serverPanic struct {
 	state  server
 	reason string
@@ -72,20 +73,26 @@ func (s server) runHandler(in engine.Input) (next server, reason string) {
 	}()
 	st := s.step
 	s.checkAssertion(st.handler(), subject{})
-	if s.decide("handled", true) {
+	if s.decideIf("handled", true) {
 		s = s.handle(in, st.fx)
 	} else if in.Kind == engine.Fire {
 		st.fx.Arm(in.Timer)
 	}
-	if st.resetsTimer = s.decide("resetsTimer", st.resetsTimer); st.resetsTimer {
+	if st.resetsTimer = s.decideIf("resetsTimer", st.resetsTimer); st.resetsTimer {
 		st.fx.Rearm(timerElection)
 	}
-	s = s.assignVariables(st.handler(), subject{}).after("step", subject{})
+	if st.resetsTimer && st.heardLeader {
+		s.holdElectionTimer(st.fx)
+	}
+	s = s.assignVariables(st.handler(), subject{})
+	s.finishSite("step", subject{})
+	if in.Kind == engine.Restart && st.old.role != follower {
+		st.changes = append(st.changes, mutatedValue{"its role", roleConstants[st.old.role], "follower", s.mutations.lineThatSetsRole()})
+	}
 	switch {
 	case s.role != leader:
 	case in.Kind == engine.Restart:
 		s.resumeLeading(st.fx)
-		st.changes = append(st.changes, change{"its role", "leader", "follower", s.mutations.lineThatSetsRole()})
 	case st.old.role == leader && st.old.term != s.term:
 		st.fx.Fact(factLeads, itoa(s.term), s.historyText())
 	}
@@ -141,21 +148,21 @@ func (st *mutatedStep) explain(reason string) {
 	}
 }
 
-// decide returns the outcome of a decision.
-func (s server) decide(name string, correct bool) bool {
+// decideIf returns the outcome of a decision.
+func (s *server) decideIf(name string, correct bool) bool {
 	return s.decideAbout(name, correct, subject{})
 }
 
-// decideAbout is decide for a site that has a subject.
-func (s server) decideAbout(name string, correct bool, about subject) bool {
+// decideAbout is decideIf for a site that has a subject.
+func (s *server) decideAbout(name string, correct bool, about subject) bool {
 	if s.step == nil {
 		return correct
 	}
 	return s.evaluateNamed(name, formula.FromBool(correct), about) != 0
 }
 
-// compute returns a number. The server panics if a mutation takes it outside the range from lo to hi.
-func (s server) compute(name string, correct, lo, hi int, about subject) int {
+// decideNumber returns a number. The server panics if a mutation takes it outside the range from lo to hi.
+func (s *server) decideNumber(name string, correct, lo, hi int, about subject) int {
 	if s.step == nil {
 		return correct
 	}
@@ -178,7 +185,7 @@ func (s server) evaluateNamed(name string, correct int, about subject) int {
 func (s server) evaluate(m *mutation, correct int, about subject) int {
 	value := m.Eval(&frame{&s, about, correct})
 	if st := s.step; value != correct && st.fx.Explaining() && m.value != valuePanics.name && m.extra < 0 {
-		c := change{m.Name, s.formatValue(m.kind, value), s.formatValue(m.kind, correct), m.String()}
+		c := mutatedValue{m.Name, s.formatValue(m.kind, value), s.formatValue(m.kind, correct), m.String()}
 		if about.peer != "" {
 			c.name += " for " + string(about.peer)
 		}
@@ -204,19 +211,17 @@ func (s server) requireRange(name string, value, lo, hi int) int {
 func (s server) checkAssertion(at string, about subject) {
 	for i := range s.mutations.all {
 		if m := &s.mutations.all[i]; m.site == at && m.value == valuePanics.name && s.evaluate(m, 0, about) != 0 {
-			panic(serverPanic{s, "at " + at + ", " + m.Expression})
+			panic(serverPanic{s, m.Name + " is true (" + m.Expression + ")"})
 		}
 	}
 }
 
-// after applies the assignments and the assertion of a site that has ended.
-func (s server) after(at string, about subject) server {
-	if s.step == nil {
-		return s
+// finishSite applies the assignments and the assertion of a site that has ended.
+func (s *server) finishSite(at string, about subject) {
+	if s.step != nil {
+		*s = s.assignVariables(at, about)
+		s.checkAssertion(at, about)
 	}
-	s = s.assignVariables(at, about)
-	s.checkAssertion(at, about)
-	return s
 }
 
 // assignVariables applies a site's mutations of state variables and extra variables, in the order of
@@ -260,7 +265,7 @@ func (s server) assignVariable(m *mutation, about subject) server {
 }
 
 // send sends a message to another server.
-func (s server) send(to engine.NodeID, body engine.Body, fx *engine.Effects) {
+func (s *server) send(to engine.NodeID, body engine.Body, fx *engine.Effects) {
 	if s.step == nil {
 		fx.Send(to, body)
 	} else {
@@ -269,7 +274,7 @@ func (s server) send(to engine.NodeID, body engine.Body, fx *engine.Effects) {
 }
 
 // broadcast sends a message to the other voters.
-func (s server) broadcast(body engine.Body, fx *engine.Effects) {
+func (s *server) broadcast(body engine.Body, fx *engine.Effects) {
 	for _, id := range s.peers() {
 		s.send(id, body, fx)
 	}
@@ -284,14 +289,14 @@ func (s server) sendMutated(to engine.NodeID, body engine.Body, fx *engine.Effec
 		}
 		if field := findField(at, m.value); field != nil {
 			correct := field.read(&s, about.out)
-			if value := s.compute(m.Name, correct, 0, maxMutatedValue, about); value != correct {
+			if value := s.decideNumber(m.Name, correct, 0, maxMutatedValue, about); value != correct {
 				about.out = field.write(&s, about.out, value)
 			}
 		}
 	}
 	later := len(s.step.changes)
 	sent := s.decideAbout(at+".sent", true, about)
-	if s.after(at, about); sent {
+	if s.finishSite(at, about); sent {
 		fx.Send(to, about.out)
 	} else { // the fields of a withheld message need no explanation
 		s.step.changes = slices.Delete(s.step.changes, earlier, later)
@@ -299,7 +304,7 @@ func (s server) sendMutated(to engine.NodeID, body engine.Body, fx *engine.Effec
 }
 
 // resetElectionTimer restarts the countdown of the election timer.
-func (s server) resetElectionTimer(fx *engine.Effects) {
+func (s *server) resetElectionTimer(fx *engine.Effects) {
 	if s.step == nil {
 		fx.Rearm(timerElection)
 	} else {
@@ -308,7 +313,7 @@ func (s server) resetElectionTimer(fx *engine.Effects) {
 }
 
 // describeEntry returns the subject of the site apply.
-func (s server) describeEntry(index int) subject {
+func (s *server) describeEntry(index int) subject {
 	about := subject{index: index}
 	if s.step != nil && s.lastConfigIndex(index) == index {
 		config := s.latestConfig(index)

@@ -213,6 +213,7 @@ func TestTermsAreRenumberedUnlessAMutationComputesWithThem(t *testing.T) {
 		"onRequestVote.adoptsTerm: msg.term >= currentTerm":                    true,
 		"becomeLeader.$led: currentTerm; AppendEntries.term: max($led, 0)":     true,
 		"becomeLeader.$led: 0; step.$led: currentTerm":                         false,
+		"becomeCandidate.currentTerm: currentTerm + 1":                         false,
 		"AppendEntries.prevLogTerm: out.prevLogIndex":                          false,
 		"onRequestVote.granted: correct or msg.lastLogTerm == lastLogTerm - 1": false,
 	} {

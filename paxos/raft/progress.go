@@ -16,6 +16,11 @@ func (c *cluster) progressNeeds() []engine.Need {
 	}
 }
 
+// isRunning reports whether a server has neither crashed nor panicked.
+func isRunning(w *engine.World, id engine.NodeID) bool {
+	return w.Up(id) && !w.Node(id).(server).isHalted()
+}
+
 // missingMajority reports the servers that are down if the rest are no majority. It uses the
 // configuration of the server with the highest term.
 func (c *cluster) missingMajority(w *engine.World) []string {
@@ -25,7 +30,7 @@ func (c *cluster) missingMajority(w *engine.World) []string {
 		if s := w.Node(id).(server); s.term > latest.term || s.term == latest.term && len(s.log) > len(latest.log) {
 			latest = s
 		}
-		if w.Up(id) {
+		if isRunning(w, id) {
 			up |= c.servers.Bit(id)
 		}
 	}
@@ -42,7 +47,7 @@ func (c *cluster) missingLeader(w *engine.World) []string {
 	leaders := 0
 	for _, id := range c.servers {
 		s := w.Node(id).(server)
-		if !w.Up(id) {
+		if !isRunning(w, id) {
 			continue
 		}
 		reach, voters := c.reachableVoters(w, s)
@@ -76,6 +81,10 @@ func (c *cluster) reachableVoters(w *engine.World, s server) (reachable, voters 
 	reachable = c.servers.Linked(w, s.id)
 	for _, id := range c.servers.List(reachable) {
 		voter := w.Node(id).(server)
+		if voter.isHalted() {
+			reachable &^= c.servers.Bit(id)
+			continue
+		}
 		answers := (c.learnerVotes || !voter.isLearner(id)) && (c.answerNonMembers || id == s.id || voter.isVoter(s.id))
 		if answers && voter.acceptsLog(s.lastLogID()) {
 			voters |= c.servers.Bit(id)

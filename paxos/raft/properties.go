@@ -58,9 +58,7 @@ func (c *cluster) properties() []engine.Property {
 			Statement: "A leader changes the configuration only if the servers that it has heard from are a majority of the new one.",
 			Reads:     []string{factChange}, OnFact: c.checkQuorumKept})
 	}
-	if c.mutations != nil {
-		all = append(all, noPanicProperty())
-	}
+	all = append(all, noPanicProperty())
 	if c.resource {
 		all = append(all, guarded.Properties()...)
 	}

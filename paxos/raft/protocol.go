@@ -164,6 +164,7 @@ func buildSetup(cfg engine.Config) (engine.Setup, error) {
 		Needs:      c.progressNeeds(),
 		Lacks:      c.lostGuarantees(),
 		Notes:      c.notes(),
+		Moot:       c.mootProperties(),
 		ClockTick:  c.clockTick(),
 		Numbering:  c.numbering(),
 		Clockless:  !c.leaseReads && c.ttl == 0,

@@ -21,7 +21,7 @@ func quorumSize(n int, strict bool) int {
 }
 
 // decideQuorum returns the outcome of the named count, with any mutations of it.
-func (s server) decideQuorum(name string, enough bool, about subject) bool {
+func (s *server) decideQuorum(name string, enough bool, about subject) bool {
 	if s.step == nil {
 		return enough
 	}

@@ -24,10 +24,19 @@ func (s server) noteLeaderContact(fx *engine.Effects) server {
 		return s
 	}
 	s.resetElectionTimer(fx)
-	if s.leaseReads {
-		fx.ArmAt(timerElection, s.now+s.electionTimeout)
+	if s.step != nil {
+		s.step.heardLeader = true
+	} else {
+		s.holdElectionTimer(fx)
 	}
 	return s
+}
+
+// holdElectionTimer keeps the election timer from firing while a leader may hold a read lease.
+func (s server) holdElectionTimer(fx *engine.Effects) {
+	if s.leaseReads && s.role != leader {
+		fx.ArmAt(timerElection, s.now+s.electionTimeout)
+	}
 }
 
 // grantReadLease commits a server that confirms a leader to honouring that leader's read lease.
@@ -44,7 +53,8 @@ func (s server) grantReadLease(fx *engine.Effects) server {
 // extendLease extends the read lease once a majority has confirmed the read w, counting from when
 // the leader asked.
 func (s server) extendLease(w pendingRequest, fx *engine.Effects) server {
-	if until := w.askedAt + s.electionTimeout; s.leaseReads && !s.leaseGivenUp && s.hasQuorum(w.acks) && until > s.leaseExpiry {
+	confirmed := s.leaseReads && s.decideQuorum("quorum.read", s.hasQuorum(w.acks), subject{servers: w.acks})
+	if until := w.askedAt + s.electionTimeout; confirmed && !s.leaseGivenUp && until > s.leaseExpiry {
 		s.leaseExpiry = until
 		fx.Why("lease", itoa(int(until)))
 	}

@@ -46,19 +46,22 @@ func (s server) broadcastAppend(fx *engine.Effects) server {
 func (s server) sendAppend(to engine.NodeID, fx *engine.Effects) server {
 	about, next, lastIndex := subject{peer: to}, s.nextIndex[s.servers.Index(to)], len(s.log)
 	if s.decideAbout("replicate.snapshot", next <= s.snapshot.index, about) {
-		return s.sendSnapshot(to, fx).after("replicate", subject{peer: to, index: s.snapshot.index})
+		s = s.sendSnapshot(to, fx)
+		s.finishSite("replicate", subject{peer: to, index: s.snapshot.index})
+		return s
 	}
-	prevIndex := s.compute("replicate.firstIndex", next, 1, maxMutatedValue, about) - 1
+	prevIndex := s.decideNumber("replicate.firstIndex", next, 1, maxMutatedValue, about) - 1
 	if s.batch > 0 {
 		lastIndex = min(lastIndex, prevIndex+s.batch)
 	}
-	about.index = s.compute("replicate.lastIndex", lastIndex, 0, len(s.log), about)
+	about.index = s.decideNumber("replicate.lastIndex", lastIndex, 0, len(s.log), about)
 	sent := s.log[min(prevIndex, about.index):about.index]
 	if s.step != nil && len(sent) > 0 {
 		s.requireRange("replicate.firstIndex", prevIndex+1, s.snapshot.index+1, len(s.log))
 	}
 	s.send(to, appendEntries{s.term, entryID{s.log.termAt(prevIndex), prevIndex}, sent, s.commitIndex}, fx)
-	return s.after("replicate", about)
+	s.finishSite("replicate", about)
+	return s
 }
 
 // onAppendEntriesReply advances the follower's matchIndex or, after a rejection, lowers its
@@ -66,7 +69,7 @@ func (s server) sendAppend(to engine.NodeID, fx *engine.Effects) server {
 func (s server) onAppendEntriesReply(from engine.NodeID, m appendEntriesReply, fx *engine.Effects) server {
 	s = s.observeReplyTerm(from, m.term, fx)
 	switch {
-	case s.role == leader && s.decide("current", m.term == s.term):
+	case s.role == leader && s.decideIf("current", m.term == s.term):
 	case m.term > s.term: // with reply-term switched off
 		return s
 	case m.term < s.term && !s.termRises:
@@ -80,7 +83,7 @@ func (s server) onAppendEntriesReply(from engine.NodeID, m appendEntriesReply, f
 	}
 	s = s.markActive(from)
 	s.nextIndex, s.matchIndex = slices.Clone(s.nextIndex), slices.Clone(s.matchIndex)
-	m.index = min(m.index, len(s.log)) // it is higher only with a rule switched off
+	m.index = min(m.index, len(s.log)) // it is higher only with a rule switched off, or a mutation
 	if m.rejected {
 		return s.onAppendRejected(from, m, fx)
 	}
@@ -101,7 +104,7 @@ func (s server) onAppendRejected(from engine.NodeID, m appendEntriesReply, fx *e
 		fx.Why("go-back", string(from), itoa(m.index), itoa(s.nextIndex[i]))
 		retries = true
 	}
-	if s = s.after("appendRejected", subject{peer: from}); s.decide("appendRejected.retries", retries) {
+	if s.finishSite("appendRejected", subject{peer: from}); s.decideIf("appendRejected.retries", retries) {
 		s = s.sendAppend(from, fx)
 	}
 	return s
@@ -133,10 +136,10 @@ func (s server) onAppendAccepted(from engine.NodeID, m appendEntriesReply, fx *e
 	default:
 		fx.Why("count-voters", string(from))
 	}
-	if s = s.after("appendAccepted", subject{peer: from}); s.decide("appendAccepted.continues", needsNextBatch) {
+	if s.finishSite("appendAccepted", subject{peer: from}); s.decideIf("appendAccepted.continues", needsNextBatch) {
 		s = s.sendAppend(from, fx)
 	}
-	if s.decide("appendAccepted.commits", true) {
+	if s.decideIf("appendAccepted.commits", true) {
 		s = s.maybeCommit(fx)
 	}
 	return s.maybeSendTimeoutNow(fx)
@@ -149,7 +152,7 @@ func (s server) maybeCommit(fx *engine.Effects) server {
 	for to > s.commitIndex && !s.hasCommitQuorum(to) {
 		to--
 	}
-	to = s.compute("commit.index", to, 0, len(s.log), subject{index: to})
+	to = s.decideNumber("commit.index", to, 0, len(s.log), subject{index: to})
 	if to <= s.commitIndex || !s.decideAbout("commit.allowed", s.mayCommit(to, fx), subject{index: to}) {
 		return s
 	}

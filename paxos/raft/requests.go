@@ -15,7 +15,7 @@ func (s server) onClientRequest(_ engine.NodeID, m clientRequest, fx *engine.Eff
 	if !fresh && !s.requestOnce {
 		fx.Why("request-once", m.id)
 	}
-	served := s.decide("served", s.role == leader)
+	served := s.decideIf("served", s.role == leader)
 	switch {
 	case !fresh && !s.freshReadID && s.role == leader && (m.op == opRead || m.op == opGet) && s.findPending(m.id) < 0:
 		fx.Why("fresh-read-id", m.id)
@@ -76,7 +76,7 @@ func (s server) serveWithoutLeading(from engine.NodeID, m clientRequest, fx *eng
 // propose appends an entry and replicates it. id is the client request to answer, or "" for an
 // entry of the leader's own.
 func (s server) propose(value, id string, fx *engine.Effects) server {
-	term := s.compute("propose.term", s.term, 0, maxMutatedValue, subject{})
+	term := s.decideNumber("propose.term", s.term, 0, maxMutatedValue, subject{})
 	s = s.storeEntries(len(s.log), entries{{term, value}}, fx)
 	s.matchIndex = slices.Clone(s.matchIndex)
 	s.matchIndex[s.servers.Index(s.id)] = len(s.log)
@@ -88,10 +88,10 @@ func (s server) propose(value, id string, fx *engine.Effects) server {
 	default:
 		s.replyBeforeCommit(id, value, fx)
 	}
-	if s = s.after("propose", subject{}); s.decide("propose.commits", !s.waitsInVain(fx)) {
+	if s.finishSite("propose", subject{}); s.decideIf("propose.commits", !s.waitsInVain(fx)) {
 		s = s.maybeCommit(fx)
 	}
-	if s.decide("propose.replicates", true) {
+	if s.decideIf("propose.replicates", true) {
 		s = s.broadcastAppend(fx)
 	}
 	return s
@@ -113,7 +113,7 @@ func (s server) replyBeforeCommit(id, value string, fx *engine.Effects) {
 // answers. Until it has committed an entry of its own term it refuses, because its commit index may
 // be stale.
 func (s server) startRead(from engine.NodeID, m clientRequest, fx *engine.Effects) server {
-	switch ready := s.decide("read.ready", s.hasCommittedInTerm()); {
+	switch ready := s.decideIf("read.ready", s.hasCommittedInTerm()); {
 	case !s.readIndex:
 		result := s.readLocal(m.op, m.args)
 		fx.Why("read-at-once", m.id, result)
@@ -125,7 +125,7 @@ func (s server) startRead(from engine.NodeID, m clientRequest, fx *engine.Effect
 		fx.Why("read-too-early", m.id, itoa(s.term))
 		fx.Send(from, clientReply{m.id, "too early", true})
 		return s
-	case s.decide("read.local", s.holdsLease()):
+	case s.decideIf("read.local", s.holdsLease()):
 		return s.readByLease(from, m, fx)
 	}
 	fx.Why("read-index", m.id, itoa(s.commitIndex))

@@ -27,7 +27,7 @@ type server struct {
 	role          role
 	heardLeader   bool            // volatile: a leader has made contact since the last election timeout
 	leaderID      engine.NodeID   // volatile: the last known leader; set only if requests are forwarded
-	discarded     discardedConfig // volatile: set only with a rule switched off
+	discarded     discardedConfig // volatile: set only with a rule switched off, or a mutation
 	untimedTerm   int             // volatile: the term without an election timer, with timer-after-snapshot off
 	mutant        *mutant         // volatile: set only with mutations
 	step          *mutatedStep    // set only during a step with mutations
@@ -176,7 +176,7 @@ func (s server) commitTo(to int, fx *engine.Effects) server {
 	for ; s.commitIndex < min(to, len(s.log)); s.commitIndex++ {
 		index, result := s.commitIndex+1, s.log[s.commitIndex].value
 		about := s.describeEntry(index)
-		s = s.after("apply", about)
+		s.finishSite("apply", about)
 		fx.Fact(factApplied, itoa(index), s.log[s.commitIndex].String())
 		if s.decideAbout("apply.applied", true, about) {
 			s, result = s.applyEntry(index, fx)

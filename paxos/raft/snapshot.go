@@ -42,7 +42,7 @@ func (s server) compactableIndex() int { return len(s.committedLog()) - s.compac
 
 // onCompact replaces the applied entries with a snapshot, apart from the last compactKeep.
 func (s server) onCompact(fx *engine.Effects) server {
-	s = s.takeSnapshot(s.compute("index", s.compactableIndex(), 0, len(s.log), subject{}))
+	s = s.takeSnapshot(s.decideNumber("index", s.compactableIndex(), 0, len(s.log), subject{}))
 	fx.Why("compact", itoa(s.snapshot.index))
 	return s
 }
@@ -114,7 +114,7 @@ func (s server) onInstallSnapshot(from engine.NodeID, m installSnapshot, fx *eng
 	}
 	last := m.covers.lastEntryID()
 	hasTail := s.log.termAt(last.index) == last.term && last.index < len(s.log)
-	keepsTail := s.decide("keepsTail", hasTail && s.keepTail)
+	keepsTail := s.decideIf("keepsTail", hasTail && s.keepTail)
 	switch {
 	case last.index < len(s.committedLog()) && !s.newerSnapshot:
 		fx.Why("newer-snapshot", string(from), itoa(last.index), itoa(s.commitIndex))
@@ -123,7 +123,7 @@ func (s server) onInstallSnapshot(from engine.NodeID, m installSnapshot, fx *eng
 	case last.index < len(s.committedLog()) && !s.keepApplied && s.state != nil:
 		fx.Why("keep-applied", string(from), itoa(last.index), itoa(s.commitIndex))
 		s.state = m.snapshot.state
-	case !s.decide("installed", last.index > s.snapshot.index):
+	case !s.decideIf("installed", last.index > s.snapshot.index):
 		fx.Why("old-snapshot", string(from), itoa(last.index), itoa(s.snapshot.index))
 	case keepsTail != (hasTail && s.keepTail), last.index <= s.snapshot.index: // with a mutation
 		s = s.replaceLog(m, s.tailAfter(last.index, keepsTail), fx)

@@ -6,7 +6,7 @@ import "synod/engine"
 
 // observeTerm adopts a higher term and becomes a follower that has not voted in it.
 func (s server) observeTerm(term int, fx *engine.Effects) server {
-	if !s.decide("adoptsTerm", term > s.term) {
+	if !s.decideIf("adoptsTerm", term > s.term) {
 		return s
 	}
 	if s.role == leader && !s.leaderYields {
@@ -20,7 +20,7 @@ func (s server) observeTerm(term int, fx *engine.Effects) server {
 
 // observePreVoteTerm ignores the term of a pre-vote or of its grant, which no server has reached.
 func (s server) observePreVoteTerm(term int, fx *engine.Effects) server {
-	if s.decide("adoptsTerm", false) {
+	if s.decideIf("adoptsTerm", false) {
 		return s.enterTerm(term, fx)
 	}
 	return s
@@ -81,5 +81,6 @@ func (s server) becomeFollower(fx *engine.Effects) server {
 	case s.restartTimer && (!s.leaseReads || !s.heardLeader):
 		fx.Arm(timerElection)
 	}
-	return s.after("becomeFollower", subject{})
+	s.finishSite("becomeFollower", subject{})
+	return s
 }

@@ -64,7 +64,7 @@ func (s server) abortTransfer(fx *engine.Effects) server {
 // onTimeoutNow starts an election at once, skipping the pre-vote.
 func (s server) onTimeoutNow(from engine.NodeID, m timeoutNow, fx *engine.Effects) server {
 	s = s.observeTerm(m.term, fx)
-	if !s.decide("campaigns", m.term >= s.term && s.role == follower && s.canLead(s.id)) {
+	if !s.decideIf("campaigns", m.term >= s.term && s.role == follower && s.canLead(s.id)) {
 		fx.Why("late-timeout-now", string(from), itoa(m.term))
 		return s
 	}

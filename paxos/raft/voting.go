@@ -14,7 +14,7 @@ func (s server) onRequestVote(from engine.NodeID, m requestVote, fx *engine.Effe
 	if m.preVote {
 		return s.onPreVote(from, m, fx)
 	}
-	if s.decide("leaderActive", s.checkQuorum && !(m.transfer && s.transferVote) && m.term > s.term && s.isLoyalToLeader(from, fx)) {
+	if s.decideIf("leaderActive", s.checkQuorum && !(m.transfer && s.transferVote) && m.term > s.term && s.isLoyalToLeader(from, fx)) {
 		rule := "leader-heard"
 		if m.transfer {
 			rule = "transfer-vote"
@@ -25,7 +25,7 @@ func (s server) onRequestVote(from engine.NodeID, m requestVote, fx *engine.Effe
 	s = s.observeRequestTerm(from, m.term, fx)
 	isStale := m.term < s.term
 	mayVote := (!isStale || !s.refuseOldCandidate) && s.mayVoteFor(from, fx)
-	granted := s.decide("granted", mayVote && s.decide("upToDate", s.isCandidateUpToDate(from, m.lastLog, fx)))
+	granted := s.decideIf("granted", mayVote && s.decideIf("upToDate", s.isCandidateUpToDate(from, m.lastLog, fx)))
 	switch {
 	case granted && isStale:
 		fx.Why("refuse-old-candidate", string(from), itoa(m.term), itoa(s.term))
@@ -132,8 +132,8 @@ func (s server) acceptsLog(last entryID) bool {
 // onPreVote tells a pre-candidate whether it would get this server's vote. It promises nothing and
 // does not change the term.
 func (s server) onPreVote(from engine.NodeID, m requestVote, fx *engine.Effects) server {
-	granted := m.term > s.term && s.decide("upToDate", s.acceptsLog(m.lastLog) || !s.preVoteLog) && !s.decide("leaderActive", s.isLoyalToLeader(from, fx))
-	granted = s.decide("granted", granted)
+	granted := m.term > s.term && s.decideIf("upToDate", s.acceptsLog(m.lastLog) || !s.preVoteLog) && !s.decideIf("leaderActive", s.isLoyalToLeader(from, fx))
+	granted = s.decideIf("granted", granted)
 	s = s.observePreVoteTerm(m.term, fx)
 	switch {
 	case granted && !s.preVoteFree && s.votedFor != "" && s.votedFor != from:

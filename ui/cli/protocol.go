@@ -151,7 +151,7 @@ func (a *app) printProtocol(p *engine.Protocol) error {
 	}
 	s.startSection("rules that can be switched off (off: [RULE]), and what happens without them:")
 	s.writeSwitches(p)
-	s.startSection("values that can be replaced (mutate: {SITE.VALUE: EXPRESSION}):")
+	s.startSection("values that can be replaced (a line 'SITE.VALUE: EXPRESSION' below mutate:):")
 	s.writeMutable(p)
 	s.startSection("operations that clients can call:")
 	s.writeCalls(p)

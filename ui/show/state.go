@@ -57,7 +57,7 @@ func Cast(sys *engine.System) string {
 	return strings.Join(parts, ", ")
 }
 
-// RulesInForce says how a system departs from its protocol: "all rules on", or the rules that are
+// RulesInForce describes how a system departs from its protocol: "all rules on", or the rules that are
 // switched off and the values that are mutated.
 func RulesInForce(sys *engine.System) string {
 	var parts, mutated []string
