@@ -22,6 +22,7 @@ type Effects struct {
 	quorums []Quorum
 	refused string // the reason given to Refuse, or ""
 	ahead   bool   // see Ahead
+	mutated bool   // see MarkMutated
 }
 
 type send struct {

@@ -75,7 +75,7 @@ func (s *Step) reset(w *World, c Choice) {
 		results: s.results[:0], recorded: s.recorded[:0], changed: s.changed[:0], newHosts: s.newHosts[:0], newCuts: s.newCuts[:0],
 		fx: s.fx, localQueue: s.localQueue[:0], scratch: s.scratch, envelopes: s.envelopes,
 	}
-	s.fx.explain = s.Explain
+	s.fx.explain, s.fx.mutated = s.Explain, false
 	s.fx.whys = s.fx.whys[:0]
 	s.fx.quorums = s.fx.quorums[:0]
 	s.fx.rearms = s.fx.rearms[:0]

@@ -147,7 +147,7 @@ func TestAssumeValidatesMessagesAndNodes(t *testing.T) {
 		"assume S3 wiped":       "",
 		"assume S9 wiped":       "cannot assume S9 wiped: there is no host S9; expected 'S1'?",
 		"assume S9 term 1":      "cannot assume S9 term 1: there is no node S9; expected 'S1'?",
-		"assume S2 trem 1":      "cannot assume S2 trem 1: 'S2 trem 1'; expected a line such as 'S1 term 2', 'S1 log x@1 y@2', 'S1 snapshot 1' or 'S1 leads'",
+		"assume S2 trem 1":      "cannot assume S2 trem 1: 'S2 trem 1'; expected a line such as 'S1 term 2', 'S1 log x@1 y@2', 'S1 committed 1', 'S1 snapshot 1' or 'S1 leads'",
 	} {
 		c, err := engine.ParseChoice(line)
 		if err != nil {

@@ -92,6 +92,9 @@ func (r *headerReader) readMutations(n ast.Node) error {
 		if !mutationName.MatchString(name) {
 			return r.errorAt(v.Key, "'%s' is not a valid name for a mutation; expected SITE.VALUE, such as commit.index", abbreviate(name))
 		}
+		if v.Value.Type() == ast.NullType {
+			return r.errorAt(v.Key, "%s has no expression; write one after the colon, such as 0, false or none", name)
+		}
 		expression, err := r.readScalar(v.Value, name)
 		if err == nil {
 			r.h.Config.Mutations = append(r.h.Config.Mutations, engine.Mutation{Name: name, Expression: expression})

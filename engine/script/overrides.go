@@ -14,12 +14,13 @@ import (
 
 // Changed returns the configuration of sys with overrides applied. The overrides are separated by
 // spaces: NAME=VALUE or NAME=VALUE,VALUE sets a parameter, -RULE and +RULE switch a rule off and
-// on, network=WORD selects the network, and mutate=none removes the mutations. Calls that involve a
-// node that no longer exists are removed from the menu.
+// on, network=WORD selects the network, +SITE.VALUE removes a mutation and mutate=none all of them.
+// Calls that involve a node that no longer exists are removed from the menu.
 func Changed(sys *engine.System, overrides string) (engine.Config, error) {
 	cfg, p := sys.Config(), sys.Protocol()
 	for _, word := range splitOverrides(overrides) {
 		name, value, isParam := strings.Cut(word, "=")
+		isNamed := func(m engine.Mutation) bool { return m.Name == word[1:] }
 		var err error
 		switch {
 		case name == "network" && isParam:
@@ -28,6 +29,8 @@ func Changed(sys *engine.System, overrides string) (engine.Config, error) {
 			cfg.Mutations, err = nil, checkMutateOverride(cfg, value)
 		case isParam && value != "":
 			cfg.Settings = withSetting(cfg.Settings, name, strings.Split(value, ","))
+		case word[0] == '+' && slices.ContainsFunc(cfg.Mutations, isNamed):
+			cfg.Mutations = slices.DeleteFunc(slices.Clone(cfg.Mutations), isNamed)
 		case word[0] == '-' && cfg.On(word[1:]) || word[0] == '+' && !cfg.On(word[1:]):
 			cfg = Flipped(cfg, word[1:])
 		case word[0] == '-' || word[0] == '+':

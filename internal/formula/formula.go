@@ -55,6 +55,8 @@ type Function[E any] struct {
 type Scope[E any] struct {
 	Variables []Variable[E]
 	Functions []Function[E]
+	// Hint, if set, returns advice on an unknown name, or "" to have similar names listed.
+	Hint func(name string) string
 }
 
 // Formula is a compiled expression.
@@ -133,6 +135,8 @@ func (c *compiler[E]) compile(node ast.Node) operand[E] {
 			return c.errorf("%d is too large; expected at most %d", n.Value, maxLiteral)
 		}
 		return operand[E]{kind: Number, eval: func(E) int { return n.Value }, isLiteral: true, literal: n.Value}
+	case *ast.NilNode:
+		return c.errorf("'nil' is not supported here; expected none")
 	case *ast.BoolNode:
 		return operand[E]{kind: Bool, eval: func(E) int { return FromBool(n.Value) }}
 	case *ast.IdentifierNode, *ast.MemberNode:
@@ -158,6 +162,9 @@ func (c *compiler[E]) compileVariable(name string) operand[E] {
 			return operand[E]{kind: v.Kind, eval: v.Read}
 		}
 		names = append(names, v.Name)
+	}
+	if hint := c.scope.Hint; hint != nil && hint(name) != "" {
+		return c.errorf("'%s' has no value here; %s", name, hint(name))
 	}
 	// A field is looked for among those of its owner, and a plain name among the plain names.
 	owner := name[:strings.Index(name, ".")+1]

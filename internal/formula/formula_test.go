@@ -74,6 +74,7 @@ var mistakes = [][2]string{
 	{"n +", "the expression ends too early"},
 	{"n n", "unexpected 'n'"},
 	{"n // 2", "'//' and '/*' are not supported here; expected / to divide"},
+	{"nil", "'nil' is not supported here; expected none"},
 	{"n ** 2", "'**' is not supported here"},
 	{`"S1"`, `'"S1"' is not supported here`},
 	{"10000", "10000 is too large; expected at most 9999"},

@@ -94,7 +94,7 @@ type installSnapshot struct {
 func (installSnapshot) Kind() string  { return "snapshot" }
 func (m installSnapshot) Key() string { return itoa(m.term) }
 func (m installSnapshot) Text() string {
-	return fmt.Sprintf("up to %d of term %d, checksum %08x", m.snapshot.index, m.covers.lastEntryID().term, m.snapshot.checksum)
+	return fmt.Sprintf("up to %d of term %d, checksum %08x", m.snapshot.index, m.covers.lastEntryID().term, m.snapshot.checksum) + m.snapshot.describeSkew()
 }
 
 // confirmLeader is the heartbeat with which a leader checks that it still leads before it answers a

@@ -157,7 +157,28 @@ func (set *mutationSet) scope(c *cluster, at *site, m mutation) formula.Scope[*f
 	variables := slices.Concat(
 		[]variable{{Name: "correct", Kind: m.kind, Read: func(f *frame) int { return f.correct }}},
 		localVariables(at), readableState(), set.readableExtras(), readableFields(at), c.constants())
-	return formula.Scope[*frame]{Variables: variables, Functions: mutationFunctions()}
+	if at.did != "" && m.value == valuePanics.name { // it would silently compare the state with itself
+		variables = slices.DeleteFunc(variables, func(v variable) bool { return strings.HasPrefix(v.Name, "old.") })
+	}
+	return formula.Scope[*frame]{Variables: variables, Functions: mutationFunctions(), Hint: m.adviseOnName}
+}
+
+// adviseOnName explains why a plausible name is unknown in m, or returns "".
+func (m *mutation) adviseOnName(name string) string {
+	switch {
+	case strings.HasPrefix(name, "old.") && m.value == valuePanics.name && findSite(m.site).did != "":
+		return "a handler's panics is tested before the handler runs, so use step.panics with event == " + m.site
+	case strings.Contains(name, "$"):
+		return "expected a variable that is set in this line or in an earlier one, such as step." + name[strings.Index(name, "$"):]
+	case name == "lastApplied":
+		return "entries are applied as soon as commitIndex rises; for a delay, write onBackground.$applied: commitIndex"
+	}
+	return ""
+}
+
+// usesBackground reports whether servers have the timer background.
+func (set *mutationSet) usesBackground() bool {
+	return set != nil && slices.ContainsFunc(set.all, func(m mutation) bool { return m.site == "onBackground" })
 }
 
 func (set *mutationSet) readableExtras() (all []variable) {
@@ -199,17 +220,20 @@ func (s server) mutantState() mutant {
 
 func (s server) isHalted() bool { return s.mutant != nil && s.mutant.panic != "" }
 
-// appendMutantState encodes the extra variables and the panic.
+// appendMutantState encodes the state that can differ only with mutations.
 func (s server) appendMutantState(b []byte) []byte {
 	state := s.mutantState()
 	for i := range s.mutations.extras {
 		b = engine.AppendInt(b, int64(state.extras[i]))
 	}
-	return engine.AppendString(b, state.panic)
+	return engine.AppendString(engine.AppendString(b, s.snapshot.describeSkew()), state.panic)
 }
 
-// mutantFields returns the fields extra and panic, if they are in use.
+// mutantFields returns a leader's nextIndex, and the fields extra and panic if they are in use.
 func (s server) mutantFields() (fields []engine.Field) {
+	if s.role == leader {
+		fields = append(fields, engine.Field{ID: "next", Text: s.formatIndexes(s.nextIndex)})
+	}
 	state := s.mutantState()
 	var words []string
 	for i, v := range s.mutations.extras {

@@ -1,6 +1,8 @@
 package raft
 
 import (
+	"bytes"
+
 	"synod/engine"
 	"synod/quorum/sets"
 )
@@ -62,6 +64,26 @@ func (s server) assignCommitIndex(_, index int) server {
 		s.recordCommits(index, s.step.fx)
 	}
 	return s.commitTo(index, s.step.fx)
+}
+
+// replayState returns the state machine after the first n entries, without mutations.
+func (s server) replayState(n int) stateMachine {
+	s.snapshot = snapshot{}
+	return s.takeSnapshot(n).snapshot.state
+}
+
+// mutateSnapshotState gives a new snapshot the state that the server has, with any mutated effects,
+// or the state at another index.
+func (s server) mutateSnapshotState() server {
+	switch index := s.decideNumber("stateIndex", s.snapshot.index, 0, len(s.log), subject{}); index {
+	case s.commitIndex:
+		s.snapshot.state = s.state
+	case s.snapshot.index:
+	default:
+		s.snapshot.state = s.replayState(index)
+	}
+	s.snapshot.skewed = !bytes.Equal(s.snapshot.state.appendTo(nil), s.replayState(s.snapshot.index).appendTo(nil))
+	return s
 }
 
 // undoEntriesAfter lowers the commit index, and rebuilds the state machine up to it.

@@ -84,7 +84,8 @@ func handlerSites() []site {
 		messageHandler("AppendEntriesReply", decision("current", "a leader takes the reply for one of its own term")),
 		messageHandler("InstallSnapshot", current, stepsDown,
 			decision("installed", "the snapshot is new to the server"), decision("keepsTail", "the entries after the snapshot remain")),
-		eventHandler("onCompact", "compacts its log", number("index", "the last entry in the snapshot")),
+		eventHandler("onCompact", "compacts its log", number("index", "the last entry in the snapshot"),
+			number("stateIndex", "the last entry whose effect the snapshot has, with machine: keys or queue")),
 		messageHandler("ClientRequest", decision("served", "the server serves it as a leader would")),
 		messageHandler("ReadHeartbeat"),
 		messageHandler("ReadHeartbeatReply"),
@@ -92,6 +93,8 @@ func handlerSites() []site {
 		eventHandler("onTransferTimeout", "finds that a leadership transfer has timed out"),
 		eventHandler("onCheckQuorum", "checks that it still hears from a majority"),
 		eventHandler("onLeaseEvent", "handles a client's lease or subscription"),
+		{name: "onBackground", did: "does its background work", assigns: assignsAll,
+			help: "happens at any time and does nothing by itself; for work that lags, such as a disk write or applying entries, or for a fault that comes and goes"},
 		eventHandler("onCrash", "crashes"),
 		eventHandler("onRestart", "restarts"),
 		{name: "step", help: "any handler has ended", assigns: assignsAll},
@@ -115,12 +118,13 @@ func procedureSites() []site {
 		{name: "commit", help: "a leader tries to commit up to index", locals: []string{"index"},
 			values: []siteValue{number("index", "the highest index that a majority stores"), decision("allowed", "that entry is of the current term"), decision("stepsDown", "it steps down, because its removal is committed")}},
 		{name: "apply", help: "a server is about to apply the entry at index; config is the members that the entry names, if any", assigns: assignsExtras, locals: []string{"index", "config"},
-			values: []siteValue{decision("applied", "it reaches the state machine of machine: keys or queue; a snapshot includes it in any case"), decision("answered", "a waiting client gets its reply")}},
+			values: []siteValue{decision("applied", "it reaches the state machine of machine: keys or queue"), decision("answered", "a waiting client gets its reply")}},
 		{name: "quorum", help: "a server asks whether acks, the servers that have agreed, are enough", locals: []string{"acks", "index"},
 			values: []siteValue{decision("any", "for any of the following"), decision("election", "to win an election or a pre-vote"), decision("commit", "to commit index"),
 				decision("read", "to answer a read"), decision("check", "to pass the check of check-quorum")}},
-		{name: "read", help: "a leader starts a read",
-			values: []siteValue{decision("ready", "it has committed an entry of its term"), decision("local", "it answers at once, as under a lease")}},
+		{name: "read", help: "a server serves a read",
+			values: []siteValue{decision("ready", "the leader has committed an entry of its term"), decision("local", "it answers at once, as under a lease"),
+				number("index", "the entry after which the state machine is read, on any server")}},
 		{name: "changeConfig", help: "a leader is asked to change the members",
 			values: []siteValue{decision("pending", "another change may be in progress"), decision("allowed", "it proposes the change")}},
 		{name: "transfer", help: "a leader transfers its leadership to peer",
@@ -162,7 +166,7 @@ func siteNames() (names []string) {
 // allValues returns the site's own values, and those that it shares with others of its sort.
 func (at *site) allValues() []siteValue {
 	values := slices.Clone(at.values)
-	if at.did != "" && at.name != "onCrash" && at.name != "onRestart" {
+	if at.did != "" && at.name != "onCrash" && at.name != "onRestart" && at.name != "onBackground" {
 		values = append(values, valueHandled)
 	}
 	if at.receives != "" && at.receives != "ClientRequest" {

@@ -86,6 +86,9 @@ func (s server) runHandler(in engine.Input) (next server, reason string) {
 	}
 	s = s.assignVariables(st.handler(), subject{})
 	s.finishSite("step", subject{})
+	if in.Kind == engine.Restart && s.mutations.usesBackground() {
+		st.fx.Arm(timerBackground)
+	}
 	if in.Kind == engine.Restart && st.old.role != follower {
 		st.changes = append(st.changes, mutatedValue{"its role", roleConstants[st.old.role], "follower", s.mutations.lineThatSetsRole()})
 	}
@@ -115,13 +118,13 @@ func handlerName(in engine.Input) string {
 
 var timerHandlers = map[string]string{
 	timerElection: "onElectionTimeout", timerHeartbeat: "onHeartbeatTimeout", timerCheckQuorum: "onCheckQuorum",
-	timerTransfer: "onTransferTimeout", timerCompact: "onCompact",
+	timerTransfer: "onTransferTimeout", timerCompact: "onCompact", timerBackground: "onBackground",
 }
 
 // halt stops a server that has panicked. It ignores everything until it crashes and restarts.
 func (s server) halt(fx *engine.Effects) server {
 	s.role, s.voteTally, s.leaderState = follower, voteTally{}, leaderState{}
-	for _, timer := range []string{timerElection, timerHeartbeat, timerCheckQuorum, timerTransfer, timerCompact} {
+	for _, timer := range []string{timerElection, timerHeartbeat, timerCheckQuorum, timerTransfer, timerCompact, timerBackground} {
 		fx.Disarm(timer)
 	}
 	s.cancelAllExpiries(fx)
@@ -138,7 +141,7 @@ func (st *mutatedStep) explain(reason string) {
 	if sites[st.event].receives != "" {
 		did += " from " + string(st.from)
 	}
-	st.fx.RetractWhys()
+	st.fx.MarkMutated()
 	st.fx.Why("mutated-step", did)
 	for _, c := range st.changes {
 		st.fx.Why("mutation", c.name, c.value, c.correct, c.expression)

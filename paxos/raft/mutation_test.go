@@ -18,7 +18,8 @@ var mutationSetups = []enginetest.Setup{
 	{Settings: "servers=5 members=3 learners=1 pre-vote=true compact-every=2", Start: "S1 log -@1, S2 log -@1, S3 log -@1, S1 leads", Calls: learnerCalls},
 	{Settings: "machine=keys clients=3 resource=true compact-every=2", Start: "S1 term 1, S1 leads", Calls: lockCalls},
 	{Settings: "clients=2 check-quorum=true reads=lease forward=true", Start: "S1 log -@1, S2 log -@1, S1 snapshot 1, S1 leads", Calls: leaseCalls},
-	{Settings: "pre-vote=true", Start: "S1 log a@2, S2 log a@2, S3 log x@1 y@1, S1 snapshot 1, S1 leads", Before: "fire S1 beat\ndeliver S1>S3\ndeliver S3>S1\nfire S3 election", Calls: appendCalls},
+	{Settings: "pre-vote=true", Start: "S1 log a@2, S3 log x@1 y@1, S1 snapshot 1, S1 leads", Before: "fire S1 beat\ndeliver S1>S3\ndeliver S3>S1\nfire S3 election", Calls: appendCalls},
+	{Settings: "servers=1 machine=keys compact-every=1", Start: "S1 log put:k:a@1 put:k:b@1, S1 leads", Calls: "c1 put k c, c1 get k"},
 	{Settings: "servers=1", Start: "S1 term 1, S1 leads", Calls: "c1 append a, c1 read"},
 	{Start: "S1 log a@1 b@1, S2 log a@1 b@1, S3 log a@1 b@1, S1 snapshot 1, S1 leads", Settings: "compact-every=1", Calls: "c1 transfer S2"},
 }
@@ -78,6 +79,7 @@ func sampleSteps(t *testing.T) map[string][]sampleStep {
 				}
 			}
 			add(w.Node("S1"), engine.Input{Kind: engine.Crash})
+			add(w.Node("S1"), engine.Input{Kind: engine.Fire, Timer: timerBackground})
 			add(w.Node("S1").Step(engine.Input{Kind: engine.Crash}, &engine.Effects{}), engine.Input{Kind: engine.Restart})
 		})
 	}
@@ -161,7 +163,9 @@ func TestEveryMutableValueHasAnEffect(t *testing.T) {
 func TestMutatingToTheCorrectValueChangesNothing(t *testing.T) {
 	samples, set := sampleSteps(t), &mutationSet{}
 	for _, v := range mutableValues() {
-		set.all = append(set.all, mustCompile(t, engine.Mutation{Name: v.name, Expression: "correct"}).all...)
+		if !strings.HasPrefix(v.name, "onBackground.") { // that adds a timer
+			set.all = append(set.all, mustCompile(t, engine.Mutation{Name: v.name, Expression: "correct"}).all...)
+		}
 	}
 	for i, sample := range samplesFor(samples, "step") {
 		if i%testenv.Pick(20, 1) != 0 {
@@ -179,8 +183,9 @@ func TestRandomMutationsDoNotBreakTheSimulator(t *testing.T) {
 	ownValues := slices.DeleteFunc(slices.Clone(values), func(v siteValue) bool {
 		return strings.HasSuffix(v.name, ".panics") || slices.ContainsFunc(stateVariables(), func(s stateVariable) bool { return strings.HasSuffix(v.name, "."+s.name) })
 	})
-	for seed := range uint64(testenv.Pick(7, 1000)) {
+	for seed := range uint64(testenv.Pick(8, 1000)) {
 		random, setup := enginetest.Dice(seed), mutationSetups[int(seed)%len(mutationSetups)]
+		setup.Before = "" // the mutations may rule these steps out
 		for _, from := range [][]siteValue{values, values, ownValues, ownValues} {
 			v := from[random(len(from))]
 			setup.Mutate += v.name + ": " + wrongExpressions[v.kind][random(len(wrongExpressions[v.kind]))] + "\n"

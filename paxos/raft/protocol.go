@@ -94,6 +94,7 @@ func roleSpecs() []engine.Role {
 		{Name: timerCheckQuorum, Ticks: [2]int{100, 100}, Help: "step down unless a majority has been heard from since the last check"},
 		{Name: timerTransfer, Ticks: [2]int{100, 100}, Help: "abort the leadership transfer and accept writes again"},
 		{Name: timerCompact, Ticks: [2]int{2, 10}, Help: "replace the applied entries with a snapshot; needs compact-every"},
+		{Name: timerBackground, Periodic: true, Ticks: [2]int{5, 20}, Help: "do what the file's mutations of onBackground say, such as completing a disk write"},
 	}
 	for _, id := range members.Named("c", members.Most) {
 		serverTimers = append(serverTimers, engine.TimerSpec{Name: expiryTimerPrefix + string(id), Help: string(id) + " was not heard from for too long: its lease expires, or its message is requeued"})
@@ -186,6 +187,11 @@ func buildSetup(cfg engine.Config) (engine.Setup, error) {
 		setup.Nodes = append(setup.Nodes, engine.NodeSpec{ID: guarded.ID, Role: "resource", Node: guarded.Resource{CheckToken: c.checkToken}})
 	}
 	err = c.applyStartLines(cfg.Start, setup.Nodes)
+	for i, n := range setup.Nodes {
+		if n.Role == "server" && c.mutations.usesBackground() {
+			setup.Nodes[i].Arm = append(n.Arm, timerBackground)
+		}
+	}
 	setup.Facts, setup.Timed = startFacts(setup.Nodes), timedProperties(setup.Nodes)
 	declareInitialValues(&setup)
 	return setup, err

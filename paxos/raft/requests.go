@@ -139,8 +139,13 @@ func (s server) startRead(from engine.NodeID, m clientRequest, fx *engine.Effect
 
 // readLocal returns the result of a read from this server's applied state.
 func (s server) readLocal(op, args string) string {
-	if s.state == nil {
-		return s.committedLog().lastValue()
+	applied := len(s.committedLog())
+	index := s.decideNumber("read.index", applied, 0, len(s.log), subject{})
+	switch {
+	case s.state == nil:
+		return s.log[:index].lastValue()
+	case index != applied:
+		return s.replayState(index).read(op, strings.Fields(args))
 	}
 	return s.state.read(op, strings.Fields(args))
 }

@@ -16,7 +16,7 @@ func schema() engine.Schema {
 			"server": {
 				"term": engine.Number, "voted": "{server}", "committed": "{n} of {n}", "alone": "until {n}", "snapshot": engine.Number,
 				"log": engine.AnyText, "members": engine.AnyText, "learners": engine.AnyText, "state": engine.AnyText, "match": engine.AnyText,
-				"extra": engine.AnyText, "panic": engine.AnyText,
+				"next": engine.AnyText, "extra": engine.AnyText, "panic": engine.AnyText,
 				"role": "follows|candidate, {n} of {n}|asks whether it could win, {n} of {n}|leads {n}",
 			},
 			"resource": guarded.Fields(),

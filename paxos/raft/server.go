@@ -89,6 +89,7 @@ const (
 	timerCheckQuorum  = "check-quorum"
 	timerTransfer     = "hand-over"
 	timerCompact      = "compact"
+	timerBackground   = "background"
 	expiryTimerPrefix = "miss-"
 )
 
@@ -150,6 +151,10 @@ func (s server) onTimer(timer string, fx *engine.Effects) server {
 		return s.abortTransfer(fx)
 	case timer == timerCompact:
 		return s.onCompact(fx)
+	case timer == timerBackground: // only mutations give it an effect
+		fx.Why("background")
+		fx.Arm(timerBackground)
+		return s
 	}
 	return s.onElectionTimeout(fx)
 }

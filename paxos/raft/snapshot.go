@@ -1,6 +1,7 @@
 package raft
 
 import (
+	"fmt"
 	"hash/crc32"
 	"slices"
 
@@ -24,6 +25,16 @@ type snapshot struct {
 	// hidesConflict is set only with discard-log or reset-log switched off: the server's old log has
 	// an entry of another term at index, or ends before it.
 	hidesConflict bool
+	// skewed is set only with mutations: state is not the result of the entries.
+	skewed bool
+}
+
+// describeSkew identifies the state of a skewed snapshot, and returns "" for any other.
+func (sn snapshot) describeSkew() string {
+	if !sn.skewed {
+		return ""
+	}
+	return fmt.Sprintf(", state %08x", crc32.ChecksumIEEE(sn.state.appendTo(nil)))
 }
 
 // scheduleCompaction arms the compaction timer while the log has enough applied entries.
@@ -43,6 +54,9 @@ func (s server) compactableIndex() int { return len(s.committedLog()) - s.compac
 // onCompact replaces the applied entries with a snapshot, apart from the last compactKeep.
 func (s server) onCompact(fx *engine.Effects) server {
 	s = s.takeSnapshot(s.decideNumber("index", s.compactableIndex(), 0, len(s.log), subject{}))
+	if s.step != nil && s.state != nil {
+		s = s.mutateSnapshotState()
+	}
 	fx.Why("compact", itoa(s.snapshot.index))
 	return s
 }

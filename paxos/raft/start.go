@@ -11,10 +11,10 @@ import (
 	"synod/quorum/sets"
 )
 
-const startLineHint = "a line such as 'S1 term 2', 'S1 log x@1 y@2', 'S1 snapshot 1' or 'S1 leads'"
+const startLineHint = "a line such as 'S1 term 2', 'S1 log x@1 y@2', 'S1 committed 1', 'S1 snapshot 1' or 'S1 leads'"
 
-// applyStartLines applies the start lines of a scenario, which set terms, logs, snapshots and
-// leaders. A log implies a term, and a "leads" line must follow the line that sets the term. The
+// applyStartLines applies the start lines of a scenario, which set terms, logs, commit indexes,
+// snapshots and leaders. A log implies a term, and a "leads" line must follow the line that sets the term. The
 // resulting state is not checked for reachability.
 func (c *cluster) applyStartLines(lines []string, specs []engine.NodeSpec) error {
 	for _, line := range lines {
@@ -67,7 +67,11 @@ func (c *cluster) applyStartLine(words []string, specs []engine.NodeSpec) error 
 	case what == "snapshot" && len(words) == 3 && err == nil && n > len(s.log):
 		return fmt.Errorf("%s has no entry at index %d to compact; write a line such as '%s log x@1 y@2' before it", s.id, n, s.id)
 	case what == "snapshot" && len(words) == 3 && err == nil && n > 0:
-		s = s.takeSnapshot(n).restoreSnapshot().reloadConfig()
+		s = s.takeSnapshot(n).withCommitIndex(n)
+	case what == "committed" && len(words) == 3 && err == nil && n > len(s.log):
+		return fmt.Errorf("%s has no entry at index %d to commit; write a line such as '%s log x@1 y@2' before it", s.id, n, s.id)
+	case what == "committed" && len(words) == 3 && err == nil && n > 0:
+		s = s.withCommitIndex(n)
 	case what == "leads" && s.isWitness(s.id):
 		return fmt.Errorf("%s is a witness, which cannot lead; choose another server", s.id)
 	case what == "leads" && s.state != nil && s.ttl > 0:
@@ -101,6 +105,13 @@ func (s server) withLog(words []string) (server, error) {
 	return s.reloadConfig(), nil
 }
 
+// withCommitIndex raises the commit index to n, with the entries applied.
+func (s server) withCommitIndex(n int) server {
+	s.commitIndex = max(s.commitIndex, n)
+	s.state = s.replayState(s.commitIndex)
+	return s.reloadConfig()
+}
+
 // leaderTimers returns the timers of a server that starts as leader.
 func (s server) leaderTimers() []string {
 	timers := []string{timerHeartbeat}
@@ -130,7 +141,7 @@ func startFacts(specs []engine.NodeSpec) (facts []engine.Fact) {
 			}
 			for i, e := range s.log {
 				facts = append(facts, engine.Fact{Kind: factStored, Node: s.id, Key: itoa(i+1) + "." + itoa(e.term), Value: s.log[:i+1].String()})
-				if i < s.snapshot.index {
+				if i < s.commitIndex {
 					facts = append(facts, engine.Fact{Kind: factApplied, Node: s.id, Key: itoa(i + 1), Value: e.String()})
 				}
 			}

@@ -103,7 +103,7 @@ func (s server) Fields() []engine.Field {
 		fields = append(fields, engine.Field{ID: "state", Text: s.state.String()})
 	}
 	if s.role == leader {
-		fields = append(fields, engine.Field{ID: "match", Text: s.matchIndexText()})
+		fields = append(fields, engine.Field{ID: "match", Text: s.formatIndexes(s.matchIndex)})
 	}
 	if s.role == leader && s.leaseReads {
 		fields = append(fields, engine.Field{ID: "alone", Text: s.readLeaseText()})
@@ -132,11 +132,12 @@ func (s server) readLeaseText() string {
 	return "until " + itoa(int(s.leaseExpiry))
 }
 
-func (s server) matchIndexText() string {
+// formatIndexes formats the nextIndex or matchIndex of the other servers.
+func (s server) formatIndexes(indexes []int) string {
 	var words []string
 	for i, id := range s.servers {
 		if id != s.id {
-			words = append(words, fmt.Sprintf("%s:%d", id, s.matchIndex[i]))
+			words = append(words, fmt.Sprintf("%s:%d", id, indexes[i]))
 		}
 	}
 	if len(words) == 0 {

@@ -113,6 +113,7 @@ func (a About) startNotes(r *explore.Report, w *engine.World) (out []string) {
 			out = append(out, phrase("start-violates", p.Name, why))
 		}
 	}
+	out = append(out, a.mutationNotes(r, w)...)
 	if len(w.System().Config().Start) > 0 {
 		out = append(out, phrase("start-unchecked"))
 	}

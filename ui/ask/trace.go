@@ -9,9 +9,9 @@ import (
 	"synod/ui/show"
 )
 
-// Changes returns, for each step of a run from w, what it changes: a line for each node whose
-// fields change, and one for each milestone and each operation that returns. It ends early if a
-// step cannot be taken.
+// Changes returns, for each step of a run from w, what it changes: a line for the mutations
+// that take effect, one for each node whose fields change, and one for each milestone and each
+// operation that returns. It ends early if a step cannot be taken.
 func Changes(w *engine.World, run []engine.Choice) (steps [][]string) {
 	for _, c := range run {
 		next, step, err := w.Take(c)
@@ -19,6 +19,9 @@ func Changes(w *engine.World, run []engine.Choice) (steps [][]string) {
 			break
 		}
 		lines := []string{}
+		if mutations := describeMutations(w, c); mutations != "" {
+			lines = append(lines, mutations)
+		}
 		for _, id := range step.Changed() {
 			if fields := changedFields(w, next, id); len(fields) > 0 {
 				lines = append(lines, w.System().Protocol().NodeName(id)+": "+strings.Join(fields, "; "))
