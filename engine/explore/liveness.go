@@ -103,6 +103,11 @@ func searchExactly(ctx context.Context, w *engine.World, o Options, fairness Fai
 	if err != nil || r.Exhausted || !ls.starved || r.Stopped != "" {
 		return r, err
 	}
+	if o.PastBounds && o.Invariance != nil {
+		if r, err := searchEndlessExchange(ctx, w, &o, fairness); r != nil || err != nil {
+			return r, err
+		}
+	}
 	fairness.Hasty = true // timers never fired while messages circulated
 	return newLivenessSearch(w, o, fairness).checkLiveness(ctx)
 }
@@ -129,7 +134,7 @@ func newLivenessSearch(w *engine.World, o Options, fairness Fairness) *livenessS
 	ls := &livenessSearch{withheld: map[string]withheld{}, blocked: map[uint32][]blockedChoice{}, waits: map[uint32]*Wait{}, nextCycleCheck: firstCycleCheck}
 	ls.search = newSearchFor(w, o, nil, 0, 0)
 	ls.report.Course = &Course{Fairness: fairness}
-	ls.rules = fairRules{ls.pool.menu, ls.report.Course}
+	ls.rules = fairRules{menu: ls.pool.menu, course: ls.report.Course}
 	ls.pool.dedupe = ls.pool.net == engine.Bag
 	ls.worker = ls.workers[0]
 	ls.worker.onStep = ls.collectEdge

@@ -37,7 +37,7 @@ type abstraction struct {
 
 func newAbstraction(w *engine.World, o *Options, course *Course) *abstraction {
 	sys := w.System()
-	a := &abstraction{fairRules: fairRules{sys.Config().Menu, course}, sys: sys, goal: o.Goal, fixed: max(o.Invariance.Fixed, sys.HighestGiven())}
+	a := &abstraction{fairRules: fairRules{menu: sys.Config().Menu, course: course}, sys: sys, goal: o.Goal, fixed: max(o.Invariance.Fixed, sys.HighestGiven())}
 	switch nb := sys.Numbering(); {
 	case len(o.Invariance.Facts) == 0:
 	case nb != nil:

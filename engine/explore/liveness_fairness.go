@@ -13,6 +13,8 @@ import (
 type fairRules struct {
 	menu   engine.Menu
 	course *Course // the fairness; also records which assumptions had an effect
+	// eagerPeriodic lets periodic timers fire while messages are in flight. Timeouts still wait.
+	eagerPeriodic bool
 }
 
 // moves returns the choices that a fair run can take in w, and the obligations: the choices that it
@@ -26,8 +28,9 @@ func (f *fairRules) moves(w *engine.World) (enabled, owed []engine.Choice) {
 		owed = append(owed, deferred...)
 	}
 	owed = slices.DeleteFunc(owed, isFault)
-	if !f.course.Hasty && slices.ContainsFunc(enabled, isDelivery) && slices.ContainsFunc(enabled, needsQuiet) {
-		enabled, f.course.HeldTimers = slices.DeleteFunc(enabled, needsQuiet), true
+	waits := func(c engine.Choice) bool { return needsQuiet(c) && !(f.eagerPeriodic && isPeriodic(w, c)) }
+	if !f.course.Hasty && slices.ContainsFunc(enabled, isDelivery) && slices.ContainsFunc(enabled, waits) {
+		enabled, f.course.HeldTimers = slices.DeleteFunc(enabled, waits), true
 	}
 	return enabled, owed
 }
@@ -86,16 +89,13 @@ func (f *fairRules) withheldAmong(w *engine.World, choices []engine.Choice) (hel
 // earlyTimeouts returns those of the choices in w that fire a timer although the node that it
 // watches is alive, or although a periodic timer can still make progress.
 func (f *fairRules) earlyTimeouts(w *engine.World, choices []engine.Choice) (early withheld) {
-	isPeriodic := func(c engine.Choice) bool {
-		return c.Verb == engine.FireTimer && w.System().Role(c.From).Timer(c.Kind).Periodic
-	}
 	advancing := sync.OnceValue(func() bool {
 		all := w.Enabled(&f.menu, nil)
-		return !slices.ContainsFunc(all, isDelivery) && slices.ContainsFunc(all, func(c engine.Choice) bool { return isPeriodic(c) && f.makesProgress(w, c) })
+		return !slices.ContainsFunc(all, isDelivery) && slices.ContainsFunc(all, func(c engine.Choice) bool { return isPeriodic(w, c) && f.makesProgress(w, c) })
 	})
 	for _, c := range choices {
 		switch {
-		case c.Verb != engine.FireTimer || isPeriodic(c):
+		case c.Verb != engine.FireTimer || isPeriodic(w, c):
 		case w.IsEarly(c):
 			early.excluded = append(early.excluded, c)
 		case advancing():
@@ -193,6 +193,11 @@ func countTaken(step *engine.Step, m *engine.Message) int {
 }
 
 func isDelivery(c engine.Choice) bool { return c.Verb == engine.DeliverMsg }
+
+// isPeriodic reports whether c fires a timer that only polls or retransmits.
+func isPeriodic(w *engine.World, c engine.Choice) bool {
+	return c.Verb == engine.FireTimer && w.System().Role(c.From).Timer(c.Kind).Periodic
+}
 
 // needsQuiet reports whether c has to wait until no message can be delivered, unless timers are
 // hasty.

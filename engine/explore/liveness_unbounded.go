@@ -103,11 +103,33 @@ func searchAbstractly(ctx context.Context, w *engine.World, o *Options, fairness
 	}
 	switch {
 	case found == nil && s.starved:
+		if r, err := searchEndlessExchange(ctx, w, o, fairness); r != nil || err != nil {
+			return r, err
+		}
 		return searchAbstractly(ctx, w, o, Fairness{Ends: fairness.Ends, Hasty: true}, true)
 	case found == nil && !complete:
 		return r, nil
 	}
 	return a.conclude(r, found, found != nil), nil
+}
+
+// searchEndlessExchange is for a system whose messages can circulate for ever. It looks for a fair
+// run in which they do, with heartbeats in between but no early timeout, and returns nil if it finds
+// none. Such a run shows the cause better than one with timeouts at any time.
+func searchEndlessExchange(ctx context.Context, w *engine.World, o *Options, fairness Fairness) (r *Report, err error) {
+	defer recoverPanic(&err)
+	menu := w.System().Config().Menu
+	menu.Bounds = nil
+	w = w.Offering(menu)
+	r = &Report{Largest: 1, Workers: 1, Network: w.System().Config().Network, Course: &Course{Fairness: fairness}}
+	a := newAbstraction(w, o, r.Course)
+	a.eagerPeriodic = true
+	found, err := a.searchPeriodic(ctx, w, o)
+	if found == nil {
+		return nil, err
+	}
+	r.States, r.Steps, r.Depth = a.scheduled, a.scheduled, found.length()
+	return a.conclude(r, found, true), nil
 }
 
 // abstractStateLimit returns the limit of the abstract search for Options.MaxStates. An abstract
