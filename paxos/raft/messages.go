@@ -76,6 +76,8 @@ func (appendEntriesReply) Kind() string  { return "appended" }
 func (m appendEntriesReply) Key() string { return itoa(m.term) }
 func (m appendEntriesReply) Text() string {
 	switch {
+	case m.retryFrom > 0 && !m.rejected: // with a mutation
+		return "up to " + itoa(m.index) + ", continue from " + itoa(m.retryFrom)
 	case m.retryFrom > 0:
 		return "not after " + itoa(m.index) + ", retry from " + itoa(m.retryFrom)
 	case m.rejected:

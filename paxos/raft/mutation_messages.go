@@ -137,7 +137,6 @@ func appendEntriesFields() []messageField {
 	}
 }
 
-// appendEntriesReplyFields keeps retryFrom at 0 in a successful reply, whose text does not show it.
 func appendEntriesReplyFields() []messageField {
 	return []messageField{
 		intField("term", formula.Term, func(m *appendEntriesReply) *int { return &m.term }),
@@ -145,9 +144,7 @@ func appendEntriesReplyFields() []messageField {
 			func(_ *server, m appendEntriesReply) int { return formula.FromBool(!m.rejected) },
 			func(_ *server, m *appendEntriesReply, value int) { m.rejected, m.retryFrom = value == 0, 0 }),
 		intField("index", formula.Number, func(m *appendEntriesReply) *int { return &m.index }),
-		computedField("retryFrom", formula.Number,
-			func(_ *server, m appendEntriesReply) int { return m.retryFrom },
-			func(_ *server, m *appendEntriesReply, value int) { m.retryFrom = value * formula.FromBool(m.rejected) }),
+		intField("retryFrom", formula.Number, func(m *appendEntriesReply) *int { return &m.retryFrom }),
 	}
 }
 

@@ -79,7 +79,7 @@ func handlerSites() []site {
 		messageHandler("AppendEntries", current, stepsDown,
 			decision("consistent", "the log has the previous entry"),
 			number("keep", "how many entries of the log remain; the rest is truncated"),
-			number("skip", "how many of the message's entries are skipped; the rest is appended"),
+			number("skip", "how many of the message's entries are skipped, after those that the snapshot covers; the rest is appended"),
 			number("commitTo", "the commit index after the entries are accepted")),
 		messageHandler("AppendEntriesReply", decision("current", "a leader takes the reply for one of its own term")),
 		messageHandler("InstallSnapshot", current, stepsDown,

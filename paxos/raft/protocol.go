@@ -161,7 +161,7 @@ func buildSetup(cfg engine.Config) (engine.Setup, error) {
 	setup := engine.Setup{
 		Properties: c.properties(),
 		Status:     c.summarize,
-		Schema:     schema(),
+		Schema:     c.schema(),
 		Needs:      c.progressNeeds(),
 		Lacks:      c.lostGuarantees(),
 		Notes:      c.notes(),

@@ -6,8 +6,8 @@ import (
 )
 
 // schema declares the fields and keys that expressions can refer to.
-func schema() engine.Schema {
-	return engine.Schema{
+func (c *cluster) schema() engine.Schema {
+	s := engine.Schema{
 		Fields: map[string]engine.FieldForms{
 			"client": {
 				"waits": engine.AnyText, "told": engine.AnyText, "lease": engine.AnyText, "key": engine.AnyText,
@@ -16,7 +16,6 @@ func schema() engine.Schema {
 			"server": {
 				"term": engine.Number, "voted": "{server}", "committed": "{n} of {n}", "alone": "until {n}", "snapshot": engine.Number,
 				"log": engine.AnyText, "members": engine.AnyText, "learners": engine.AnyText, "state": engine.AnyText, "match": engine.AnyText,
-				"next": engine.AnyText, "extra": engine.AnyText, "panic": engine.AnyText,
 				"role": "follows|candidate, {n} of {n}|asks whether it could win, {n} of {n}|leads {n}",
 			},
 			"resource": guarded.Fields(),
@@ -30,4 +29,10 @@ func schema() engine.Schema {
 		}),
 		Epoch: "term", Elected: factLeads,
 	}
+	if c.mutations != nil {
+		for _, id := range []engine.Form{"next", "extra", "panic"} {
+			s.Fields["server"][id] = engine.AnyText
+		}
+	}
+	return s
 }
