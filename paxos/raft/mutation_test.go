@@ -233,6 +233,33 @@ func TestTermsAreRenumberedUnlessAMutationComputesWithThem(t *testing.T) {
 	}
 }
 
+// The model checker merges equal encodings, so they must show whatever a mutation can change.
+func TestMutatedStatesAreNotMerged(t *testing.T) {
+	const compacts = "fire S1 election\nfire S1 compact"
+	for _, c := range []struct{ name, one, other string }{
+		{"becomeCandidate.$n", "1", "2"},
+		{"becomeCandidate.panics", "true", "true or true"},
+		{"onCompact.stateIndex", "0", "1"},
+	} {
+		var states, messages []string
+		for _, expression := range []string{c.one, c.other} {
+			setup := enginetest.Setup{Settings: "servers=1 machine=keys compact-every=1", Start: "S1 log put:k:a@1 put:k:b@1", Mutate: c.name + ": " + expression, Before: compacts}
+			if strings.HasSuffix(c.name, ".panics") {
+				setup.Before = "fire S1 election"
+			}
+			s := setup.World(t, Protocol()).Node("S1").(server)
+			states = append(states, string(s.AppendTo(nil)))
+			messages = append(messages, installSnapshot{s.term, s.snapshot, s.log[:s.snapshot.index]}.Text())
+		}
+		if states[0] == states[1] {
+			t.Errorf("%s: got one encoding for %s and %s, want two", c.name, c.one, c.other)
+		}
+		if c.name == "onCompact.stateIndex" && messages[0] == messages[1] {
+			t.Errorf("got InstallSnapshot %q for two different states, want two texts", messages[0])
+		}
+	}
+}
+
 // A timeout is not early if a mutation keeps the heartbeats from working.
 func TestEarlyTimeoutsFollowTheMutations(t *testing.T) {
 	for _, c := range []struct {
