@@ -7,9 +7,9 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"synod/engine"
-	"synod/internal/sim"
 	"synod/presets"
 	"synod/ui/canvas"
+	"synod/ui/internal/sim"
 	"synod/ui/notes"
 	"synod/ui/talk"
 )

@@ -6,10 +6,10 @@ import (
 	"time"
 
 	"synod/engine/script"
-	"synod/internal/sim"
 	"synod/ui/canvas"
 	"synod/ui/internal/catalog"
 	"synod/ui/internal/layout"
+	"synod/ui/internal/sim"
 	"synod/ui/live"
 	"synod/ui/run"
 	"synod/ui/store"

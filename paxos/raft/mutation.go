@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"synod/engine"
-	"synod/internal/formula"
+	"synod/paxos/internal/formula"
 )
 
 // Mutations. A line "SITE.VALUE: EXPRESSION" under the header key mutate replaces one value that a

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"synod/engine"
-	"synod/internal/formula"
+	"synod/paxos/internal/formula"
 )
 
 // messageType gives mutations the fields of a message, under the names of the paper's figure 2.

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"synod/engine"
-	"synod/internal/formula"
+	"synod/paxos/internal/formula"
 )
 
 // site is a place in a server's code at which mutations apply: a handler, a procedure, or the sending

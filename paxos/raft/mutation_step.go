@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"synod/engine"
-	"synod/internal/formula"
+	"synod/paxos/internal/formula"
 )
 
 // The handlers pass each value that can be mutated through decideIf or decideNumber, send messages with

@@ -8,8 +8,8 @@ import (
 
 	"synod/engine"
 	"synod/engine/enginetest"
-	"synod/internal/formula"
 	"synod/internal/testenv"
+	"synod/paxos/internal/formula"
 )
 
 // mutationSetups reach every site between them.

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"synod/engine"
-	"synod/internal/formula"
+	"synod/paxos/internal/formula"
 	"synod/quorum/sets"
 )
 

@@ -12,9 +12,9 @@ import (
 	"synod/engine"
 	"synod/engine/maelstrom"
 	"synod/engine/script"
-	"synod/internal/tracks"
 	"synod/presets"
 	"synod/ui"
+	"synod/ui/internal/tracks"
 	"synod/ui/run"
 	"synod/ui/show"
 )

@@ -10,9 +10,9 @@ import (
 
 	"synod/engine"
 	"synod/engine/script"
-	"synod/internal/tracks"
 	"synod/presets"
 	"synod/ui"
+	"synod/ui/internal/tracks"
 	"synod/ui/plain"
 	"synod/ui/store"
 )

@@ -10,9 +10,9 @@ import (
 
 	"synod/engine"
 	"synod/engine/script"
-	"synod/internal/sim"
 	"synod/presets"
 	"synod/ui"
+	"synod/ui/internal/sim"
 	"synod/ui/run"
 )
 

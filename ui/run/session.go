@@ -6,7 +6,7 @@ import (
 	"synod/engine"
 	"synod/engine/script"
 	"synod/engine/timeline"
-	"synod/internal/sim"
+	"synod/ui/internal/sim"
 )
 
 // Session is an interactive run: a script that the user follows or leaves, and the tree of all

@@ -7,9 +7,9 @@ import (
 	"slices"
 	"strings"
 
-	"synod/internal/tracks"
 	"synod/presets"
 	"synod/ui/cards"
+	"synod/ui/internal/tracks"
 	"synod/ui/made"
 	"synod/ui/show"
 )

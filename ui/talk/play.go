@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"synod/engine/timeline"
-	"synod/internal/sim"
 	"synod/ui/internal/network"
+	"synod/ui/internal/sim"
 	"synod/ui/show"
 )
 

@@ -8,9 +8,9 @@ import (
 
 	"synod/engine"
 	"synod/engine/script"
-	"synod/internal/tracks"
 	"synod/presets"
 	"synod/ui/internal/problem/picture"
+	"synod/ui/internal/tracks"
 	"synod/ui/run"
 	"synod/ui/show"
 	"synod/ui/store"

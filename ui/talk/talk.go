@@ -8,9 +8,9 @@ import (
 	"strings"
 
 	"synod/engine/script"
-	"synod/internal/sim"
 	"synod/presets"
 	"synod/ui/canvas"
+	"synod/ui/internal/sim"
 	"synod/ui/run"
 	"synod/ui/show"
 	"synod/ui/store"

@@ -8,8 +8,8 @@ import (
 	"sync"
 
 	"synod/engine/script"
-	"synod/internal/tracks"
 	"synod/presets"
+	"synod/ui/internal/tracks"
 	"synod/ui/run"
 	"synod/ui/show"
 	"synod/ui/store"

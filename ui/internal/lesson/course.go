@@ -7,12 +7,12 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"synod/engine/script"
-	"synod/internal/tracks"
 	"synod/presets"
 	"synod/ui/internal/catalog"
 	"synod/ui/internal/network"
 	"synod/ui/internal/runview"
 	"synod/ui/internal/screen"
+	"synod/ui/internal/tracks"
 	"synod/ui/pane"
 	"synod/ui/run"
 	"synod/ui/show"

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"synod/engine"
-	"synod/internal/sim"
+	"synod/ui/internal/sim"
 )
 
 const (

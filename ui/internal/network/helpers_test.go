@@ -9,11 +9,11 @@ import (
 	"synod/engine"
 	"synod/engine/script"
 	"synod/engine/timeline"
-	"synod/internal/sim"
 	"synod/presets"
 	"synod/ui/canvas"
 	"synod/ui/internal/network"
 	"synod/ui/internal/network/terminal"
+	"synod/ui/internal/sim"
 )
 
 // playedRun is a script that has been played to its end.

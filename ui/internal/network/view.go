@@ -5,7 +5,7 @@ import (
 
 	"synod/engine"
 	"synod/engine/timeline"
-	"synod/internal/sim"
+	"synod/ui/internal/sim"
 	"synod/ui/scene"
 )
 

@@ -10,7 +10,6 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"synod/engine/script"
-	"synod/internal/textbook/notation"
 	"synod/ui/canvas"
 	"synod/ui/internal/keymap"
 	"synod/ui/internal/layout"
@@ -18,6 +17,7 @@ import (
 	"synod/ui/internal/problem/picture"
 	"synod/ui/internal/problem/practice"
 	"synod/ui/internal/screen"
+	"synod/ui/internal/textbook/notation"
 	"synod/ui/internal/widget"
 )
 

@@ -9,10 +9,10 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"synod/engine/script"
-	"synod/internal/tracks"
 	"synod/ui/internal/catalog"
 	"synod/ui/internal/keymap"
 	"synod/ui/internal/overlay"
+	"synod/ui/internal/tracks"
 	"synod/ui/internal/widget"
 	"synod/ui/run"
 	"synod/ui/show"

@@ -9,10 +9,10 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"synod/engine/script"
-	"synod/internal/sim"
 	"synod/ui/canvas"
 	"synod/ui/internal/keymap"
 	"synod/ui/internal/runview"
+	"synod/ui/internal/sim"
 )
 
 // While the screen is playing, a script advances by one step at each tick, and a run in simulated

@@ -12,9 +12,9 @@ import (
 
 	"synod/engine"
 	"synod/engine/script"
-	"synod/internal/tracks"
 	"synod/presets"
 	"synod/ui/internal/catalog"
+	"synod/ui/internal/tracks"
 	"synod/ui/internal/widget"
 	"synod/ui/run"
 	"synod/ui/show"

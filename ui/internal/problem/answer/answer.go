@@ -10,11 +10,11 @@ import (
 	"strings"
 
 	"synod/engine/script"
-	"synod/internal/textbook/notation"
-	"synod/internal/textbook/verdict"
-	"synod/internal/textbook/witness"
+	"synod/internal/verdict"
 	"synod/ui/canvas"
 	"synod/ui/internal/problem/picture"
+	"synod/ui/internal/textbook/notation"
+	"synod/ui/internal/textbook/witness"
 )
 
 // Report holds the answers to the usual questions about a problem.

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"synod/internal/textbook/notation"
+	"synod/ui/internal/textbook/notation"
 )
 
 // exams holds problems of the kinds that courses set, with a part of the JSON that answers each and

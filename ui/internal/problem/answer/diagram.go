@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"strings"
 
-	"synod/internal/textbook/clocks"
-	"synod/internal/textbook/verdict"
+	"synod/internal/verdict"
 	"synod/ui/internal/problem/picture"
+	"synod/ui/internal/textbook/clocks"
 )
 
 type diagramFields struct {

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"synod/internal/textbook/consistency"
-	"synod/internal/textbook/verdict"
+	"synod/internal/consistency"
+	"synod/internal/verdict"
 )
 
 type historyFields struct {

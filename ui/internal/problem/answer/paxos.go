@@ -5,10 +5,10 @@ import (
 	"slices"
 	"strings"
 
-	"synod/internal/textbook/acceptors"
-	"synod/internal/textbook/verdict"
-	"synod/internal/textbook/witness"
+	"synod/internal/verdict"
 	"synod/quorum/sets"
+	"synod/ui/internal/textbook/acceptors"
+	"synod/ui/internal/textbook/witness"
 )
 
 type paxosFields struct {

@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"slices"
 
-	"synod/internal/textbook/raftlog"
-	"synod/internal/textbook/verdict"
-	"synod/internal/textbook/witness"
+	"synod/internal/verdict"
+	"synod/ui/internal/textbook/raftlog"
+	"synod/ui/internal/textbook/witness"
 )
 
 type raftFields struct {

@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"synod/internal/textbook/clocks"
+	"synod/ui/internal/textbook/clocks"
 	"synod/ui/scene/vector"
 )
 

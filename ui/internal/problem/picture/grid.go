@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strconv"
 
-	"synod/internal/textbook/acceptors"
-	"synod/internal/textbook/notation"
-	"synod/internal/textbook/raftlog"
+	"synod/ui/internal/textbook/acceptors"
+	"synod/ui/internal/textbook/notation"
+	"synod/ui/internal/textbook/raftlog"
 	"synod/ui/scene/vector"
 )
 

@@ -3,7 +3,7 @@ package picture
 import (
 	"slices"
 
-	"synod/internal/textbook/consistency"
+	"synod/internal/consistency"
 	"synod/ui/scene/vector"
 )
 

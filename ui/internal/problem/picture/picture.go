@@ -9,7 +9,7 @@ import (
 
 	"golang.org/x/text/width"
 
-	"synod/internal/textbook/notation"
+	"synod/ui/internal/textbook/notation"
 	"synod/ui/scene/vector"
 )
 

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"synod/internal/textbook/notation"
+	"synod/ui/internal/textbook/notation"
 )
 
 func TestPicturesAsText(t *testing.T) {

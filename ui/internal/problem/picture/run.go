@@ -7,8 +7,8 @@ import (
 
 	"synod/engine"
 	"synod/engine/timeline"
-	"synod/internal/textbook/clocks"
-	"synod/internal/textbook/consistency"
+	"synod/internal/consistency"
+	"synod/ui/internal/textbook/clocks"
 	"synod/ui/run"
 )
 

@@ -6,10 +6,10 @@ import (
 	"slices"
 	"strconv"
 
-	"synod/internal/textbook/clocks"
-	"synod/internal/textbook/notation"
 	"synod/ui/internal/problem/answer"
 	"synod/ui/internal/problem/picture"
+	"synod/ui/internal/textbook/clocks"
+	"synod/ui/internal/textbook/notation"
 )
 
 // randomDiagram returns an execution of three processes in which every message is received, or nil.

@@ -8,10 +8,10 @@ import (
 	"strconv"
 	"strings"
 
-	"synod/internal/textbook/consistency"
-	"synod/internal/textbook/notation"
-	"synod/internal/textbook/verdict"
+	"synod/internal/consistency"
+	"synod/internal/verdict"
 	"synod/ui/internal/problem/answer"
+	"synod/ui/internal/textbook/notation"
 )
 
 // modelOptions is indexed by consistency.Model, with one more for a history that has no model.

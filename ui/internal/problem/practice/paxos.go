@@ -5,12 +5,12 @@ import (
 	"math/rand/v2"
 	"strings"
 
-	"synod/internal/textbook/acceptors"
-	"synod/internal/textbook/notation"
-	"synod/internal/textbook/verdict"
-	"synod/internal/textbook/witness"
+	"synod/internal/verdict"
 	"synod/quorum/sets"
 	"synod/ui/internal/problem/answer"
+	"synod/ui/internal/textbook/acceptors"
+	"synod/ui/internal/textbook/notation"
+	"synod/ui/internal/textbook/witness"
 )
 
 const paxosIntroduction = "These are the acceptors of single-decree Paxos, each with the last proposal that it accepted. "

@@ -10,8 +10,8 @@ import (
 	"math/rand/v2"
 	"slices"
 
-	"synod/internal/textbook/notation"
 	"synod/ui/internal/problem/answer"
+	"synod/ui/internal/textbook/notation"
 )
 
 // Question is a problem with one question about it.

@@ -10,10 +10,10 @@ import (
 	"testing"
 
 	"synod/internal/testenv"
-	"synod/internal/textbook/notation"
 	"synod/ui/canvas"
 	"synod/ui/internal/problem/answer"
 	"synod/ui/internal/problem/picture"
+	"synod/ui/internal/textbook/notation"
 )
 
 // solve returns what synod solve answers to the text of a question's problem.

@@ -6,11 +6,11 @@ import (
 	"slices"
 	"strings"
 
-	"synod/internal/textbook/notation"
-	"synod/internal/textbook/raftlog"
-	"synod/internal/textbook/verdict"
-	"synod/internal/textbook/witness"
+	"synod/internal/verdict"
 	"synod/ui/internal/problem/answer"
+	"synod/ui/internal/textbook/notation"
+	"synod/ui/internal/textbook/raftlog"
+	"synod/ui/internal/textbook/witness"
 )
 
 const raftIntroduction = "These are the logs of a Raft cluster. Each box shows the term of an entry. "

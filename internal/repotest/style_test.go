@@ -1,0 +1,183 @@
+package repotest
+
+import (
+	"go/ast"
+	"go/parser"
+	"go/token"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+)
+
+const maxFunction = 80
+
+func TestFunctionsAreShort(t *testing.T) {
+	for _, s := range sources(t) {
+		for _, d := range s.file.Decls {
+			f, ok := d.(*ast.FuncDecl)
+			if !ok || isTable(f) {
+				continue
+			}
+			from, to := fset.Position(f.Pos()), fset.Position(f.End())
+			if n := to.Line - from.Line + 1; n > maxFunction {
+				t.Errorf("%s: %s has %d lines, want at most %d", from, f.Name.Name, n, maxFunction)
+			}
+		}
+	}
+}
+
+// isTable reports whether f only returns a composite literal.
+func isTable(f *ast.FuncDecl) bool {
+	if f.Body == nil || len(f.Body.List) != 1 {
+		return false
+	}
+	r, ok := f.Body.List[0].(*ast.ReturnStmt)
+	if !ok || len(r.Results) != 1 {
+		return false
+	}
+	_, ok = r.Results[0].(*ast.CompositeLit)
+	return ok
+}
+
+// A reader skips the first half of "if s.Close(); !wasOpen". Tests follow this rule too.
+func TestConditionsHideNoEffects(t *testing.T) {
+	walk(t, func(name string, text []byte) {
+		if !strings.HasSuffix(name, ".go") {
+			return
+		}
+		f, err := parser.ParseFile(fset, name, text, parser.SkipObjectResolution)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, effect := range findHiddenEffects(f) {
+			t.Errorf("%s: put this statement on a line of its own", fset.Position(effect.Pos()))
+		}
+	})
+}
+
+// findHiddenEffects returns the statements in the headers of ifs and switches that neither declare
+// variables nor assign the error of a call.
+func findHiddenEffects(f *ast.File) (effects []ast.Stmt) {
+	ast.Inspect(f, func(n ast.Node) bool {
+		var header ast.Stmt
+		switch n := n.(type) {
+		case *ast.IfStmt:
+			header = n.Init
+		case *ast.SwitchStmt:
+			header = n.Init
+		case *ast.TypeSwitchStmt:
+			header = n.Init
+		}
+		if header != nil && !declaresOrAssignsError(header) {
+			effects = append(effects, header)
+		}
+		return true
+	})
+	return effects
+}
+
+func declaresOrAssignsError(s ast.Stmt) bool {
+	assignment, ok := s.(*ast.AssignStmt)
+	if !ok || assignment.Tok == token.DEFINE {
+		return ok
+	}
+	last, _ := assignment.Lhs[len(assignment.Lhs)-1].(*ast.Ident)
+	_, isCall := assignment.Rhs[0].(*ast.CallExpr)
+	return last != nil && last.Name == "err" && isCall && len(assignment.Rhs) == 1
+}
+
+func TestHiddenEffectsAreDetected(t *testing.T) {
+	for statement, want := range map[string]int{
+		"if s.Close(); !open {}":         1,
+		"if n++; n > 3 {}":               1,
+		"if x = f(); x > 0 {}":           1,
+		"switch f(); {}":                 1,
+		"if x := f(); x > 0 {}":          0,
+		"if x, err = f(); err != nil {}": 0,
+	} {
+		f, err := parser.ParseFile(fset, "example.go", "package p; func f() {"+statement+"}", 0)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := len(findHiddenEffects(f)); got != want {
+			t.Errorf("%s: got %d hidden effects, want %d", statement, got, want)
+		}
+	}
+}
+
+// selfExplanatory lists the methods that need no doc comment.
+var selfExplanatory = []string{"String", "Error", "Unwrap", "Kind", "Key", "Text", "AppendTo", "Fields", "Step"}
+
+func TestExportedNamesAreDocumented(t *testing.T) {
+	documented := map[string]bool{}
+	for _, s := range sources(t) {
+		documented[s.pkg] = documented[s.pkg] || s.file.Doc.Text() != ""
+		group, end := "", 0 // one comment may cover adjacent one-line functions
+		for _, d := range s.file.Decls {
+			f, ok := d.(*ast.FuncDecl)
+			if from := fset.Position(d.Pos()).Line; !ok || f.Doc != nil || from != end+1 {
+				group = ""
+			}
+			end = fset.Position(d.End()).Line
+			if ok && f.Doc != nil {
+				group = f.Doc.Text()
+			}
+			for _, name := range undocumented(d) {
+				if !strings.Contains(group, name) {
+					t.Errorf("%s: %s has no comment", fset.Position(d.Pos()), name)
+				}
+			}
+		}
+	}
+	for pkg, ok := range documented {
+		if !ok {
+			t.Errorf("package %s has no comment", pkg)
+		}
+	}
+}
+
+func undocumented(d ast.Decl) (names []string) {
+	switch d := d.(type) {
+	case *ast.FuncDecl:
+		if d.Doc == nil && d.Name.IsExported() && !(d.Recv != nil && (slices.Contains(selfExplanatory, d.Name.Name) || !exportedReceiver(d.Recv))) {
+			names = append(names, d.Name.Name)
+		}
+	case *ast.GenDecl:
+		for _, spec := range d.Specs {
+			switch spec := spec.(type) {
+			case *ast.TypeSpec:
+				if spec.Name.IsExported() && d.Doc == nil && spec.Doc == nil && spec.Comment == nil {
+					names = append(names, spec.Name.Name)
+				}
+			case *ast.ValueSpec:
+				for _, n := range spec.Names {
+					if n.IsExported() && d.Doc == nil && spec.Doc == nil && spec.Comment == nil {
+						names = append(names, n.Name)
+					}
+				}
+			}
+		}
+	}
+	return names
+}
+
+func exportedReceiver(r *ast.FieldList) bool {
+	name := ""
+	ast.Inspect(r.List[0].Type, func(n ast.Node) bool {
+		if id, ok := n.(*ast.Ident); ok && name == "" {
+			name = id.Name
+		}
+		return name == ""
+	})
+	return ast.IsExported(name)
+}
+
+func TestPropertyTestsAreSeeded(t *testing.T) {
+	unseeded := regexp.MustCompile(`\b(rapid\.(Make)?Check|quick\.Check(Equal)?)\(`)
+	walk(t, func(name string, text []byte) {
+		if call := unseeded.Find(text); call != nil && strings.HasSuffix(name, "_test.go") {
+			t.Errorf("%s calls %s…), which draws a new seed in every run; use testenv.CheckProperty", name, call)
+		}
+	})
+}

@@ -1,0 +1,117 @@
+// Package repotest checks the repository as a whole: imports, purity, style and exported names. Its
+// tests run in the root of the module.
+package repotest
+
+import (
+	"go/ast"
+	"go/parser"
+	"go/token"
+	"io/fs"
+	"log"
+	"os"
+	"path"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+	"unicode/utf8"
+)
+
+const module = "synod"
+
+func TestMain(m *testing.M) {
+	if err := os.Chdir("../.."); err != nil {
+		log.Fatal(err)
+	}
+	m.Run()
+}
+
+// source is one file that is not a test.
+type source struct {
+	name, pkg string // the file's path; its package's path in the module, "." for the root
+	file      *ast.File
+}
+
+var fset = token.NewFileSet()
+
+// parsedSources caches the result of sources.
+var parsedSources []source
+
+func sources(t *testing.T) []source {
+	t.Helper()
+	if parsedSources != nil {
+		return parsedSources
+	}
+	var out []source
+	walk(t, func(name string, text []byte) {
+		if !strings.HasSuffix(name, ".go") || strings.HasSuffix(name, "_test.go") {
+			return
+		}
+		f, err := parser.ParseFile(fset, name, text, parser.ParseComments)
+		if err != nil {
+			t.Fatal(err)
+		}
+		out = append(out, source{name, path.Dir(name), f})
+	})
+	parsedSources = out
+	return out
+}
+
+// walk calls visit for every file of the module.
+func walk(t *testing.T, visit func(name string, text []byte)) {
+	t.Helper()
+	err := filepath.WalkDir(".", func(name string, d fs.DirEntry, err error) error {
+		switch {
+		case err != nil:
+			return err
+		case d.Name() == ".git" && d.IsDir(): // in a worktree .git is a file, and SkipDir would skip its siblings
+			return fs.SkipDir
+		case d.Name() == ".git":
+			return nil
+		case d.IsDir() && name != "." && isModule(name):
+			return fs.SkipDir // a separate module has its own rules
+		case !d.Type().IsRegular():
+			return nil
+		}
+		text, err := os.ReadFile(name)
+		if err == nil {
+			visit(filepath.ToSlash(name), text)
+		}
+		return err
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+}
+
+// isModule reports whether dir is the root of a module.
+func isModule(dir string) bool {
+	_, err := os.Stat(filepath.Join(dir, "go.mod"))
+	return err == nil
+}
+
+// within reports whether p is one of the paths or below one of them.
+func within(p string, paths []string) bool {
+	return slices.ContainsFunc(paths, func(q string) bool { return p == q || strings.HasPrefix(p, q+"/") })
+}
+
+// machinePath matches paths that exist on one machine only.
+var machinePath = regexp.MustCompile(`(^|[\s"'(=])/(home|root|Users|mnt|work)/\w`)
+
+func TestNothingNamesAMachine(t *testing.T) {
+	here, err := filepath.Abs(".")
+	if err != nil {
+		t.Fatal(err)
+	}
+	walk(t, func(name string, text []byte) {
+		if !utf8.Valid(text) {
+			return
+		}
+		for i, line := range strings.Split(string(text), "\n") {
+			if strings.Contains(line, "/") && machinePath.MatchString(line) || strings.Contains(line, here) {
+				t.Errorf("%s:%d names a path of one machine: %s", name, i+1, strings.TrimSpace(line))
+			}
+		}
+	})
+}

@@ -1,0 +1,122 @@
+package notation
+
+import (
+	"fmt"
+	"strconv"
+	"strings"
+
+	"synod/internal/consistency"
+	"synod/ui/internal/textbook/acceptors"
+	"synod/ui/internal/textbook/clocks"
+	"synod/ui/internal/textbook/raftlog"
+)
+
+// Format returns the problem in the standard notation, which Read accepts.
+func (p *Problem) Format() string {
+	var lines []string
+	switch p.Kind {
+	case Raft:
+		for _, s := range p.Raft {
+			lines = append(lines, formatServer(s))
+		}
+	case Paxos:
+		for _, a := range p.Paxos.Acceptors {
+			lines = append(lines, a.Name+": "+FormatAcceptor(p.Paxos.Numbering, a))
+		}
+	case History:
+		lines = formatHistory(p.History)
+	case Clocks:
+		lines = formatDiagram(p.Diagram.Diagram)
+	}
+	return strings.Join(lines, "\n") + "\n"
+}
+
+// FormatStatus returns what is given about a server besides its log, as in "leader, term 4".
+func FormatStatus(s raftlog.Server) string {
+	var parts []string
+	if s.Leads {
+		parts = append(parts, "leader")
+	}
+	if s.HasTerm {
+		parts = append(parts, fmt.Sprint("term ", s.Term))
+	}
+	if s.Down {
+		parts = append(parts, "down")
+	}
+	return strings.Join(parts, ", ")
+}
+
+func formatServer(s raftlog.Server) string {
+	name, log := s.Name, strings.Trim(fmt.Sprint(s.Log), "[]")
+	if status := FormatStatus(s); status != "" {
+		name += " (" + status + ")"
+	}
+	if s.Unknown {
+		log = "?"
+	} else if log == "" {
+		log = "-"
+	}
+	return name + ": " + log
+}
+
+// FormatAcceptor returns what is given about an acceptor, as in "promised 22, accepted (20, x)".
+func FormatAcceptor(n acceptors.Numbering, a acceptors.Acceptor) string {
+	var parts []string
+	if a.Promised > 0 {
+		parts = append(parts, "promised "+n.Format(a.Promised))
+	} else if a.HasPromise {
+		parts = append(parts, "promised nothing")
+	}
+	if a.Vote.Ballot > 0 {
+		parts = append(parts, "accepted "+n.FormatVote(a.Vote))
+	} else {
+		parts = append(parts, "accepted nothing")
+	}
+	if a.Down {
+		parts = append(parts, "down")
+	}
+	return strings.Join(parts, ", ")
+}
+
+// FormatTime returns a time without trailing zeros, or nothing for that of a pending operation.
+func FormatTime(t float64) string {
+	if t == consistency.Pending {
+		return ""
+	}
+	return strconv.FormatFloat(t, 'f', -1, 64)
+}
+
+func formatHistory(h consistency.History) (lines []string) {
+	var initial []string
+	for _, key := range h.Keys() {
+		initial = append(initial, key+" = "+h.Initial[key])
+	}
+	lines = append(lines, "initially "+strings.Join(initial, ", "))
+	for client, name := range h.Clients {
+		var ops []string
+		for _, o := range h.Ops {
+			if o.Client == client && h.Timed {
+				ops = append(ops, o.Format()+" "+FormatTime(o.Start)+".."+FormatTime(o.End))
+			} else if o.Client == client {
+				ops = append(ops, o.Format())
+			}
+		}
+		lines = append(lines, name+": "+strings.Join(ops, ", "))
+	}
+	return lines
+}
+
+func formatDiagram(d clocks.Diagram) (lines []string) {
+	for node, name := range d.Nodes {
+		var events []string
+		for _, e := range d.Events {
+			if e.Node == node && e.Name == fmt.Sprintf("%s.%d", name, len(events)+1) {
+				events = append(events, e.Action())
+			} else if e.Node == node {
+				events = append(events, e.Name+" = "+e.Action())
+			}
+		}
+		lines = append(lines, name+": "+strings.Join(events, ", "))
+	}
+	return lines
+}

@@ -1,0 +1,234 @@
+// Package notation reads problems as textbooks and exams print them: one line for each server,
+// acceptor, client or process, and no header. It recognises the kind of problem from the lines.
+//
+// It accepts many spellings, but never drops a line silently: what it takes for prose is listed in
+// Problem.Notes, and a line that looks like data and cannot be read is an error.
+package notation
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"synod/engine/text"
+	"synod/internal/consistency"
+	"synod/ui/internal/textbook/acceptors"
+	"synod/ui/internal/textbook/clocks"
+	"synod/ui/internal/textbook/raftlog"
+)
+
+// Kind is a kind of problem. Its value is the name used on the command line and in JSON.
+type Kind string
+
+// The kinds of problems.
+const (
+	Raft    Kind = "raft"
+	Paxos   Kind = "paxos"
+	History Kind = "history"
+	Clocks  Kind = "clocks"
+)
+
+// Kinds returns all kinds.
+func Kinds() []Kind { return []Kind{Raft, Paxos, History, Clocks} }
+
+// MaxSize is the size in bytes of the largest input.
+const MaxSize = 64 << 10
+
+// Problem is what was read. Only the field of its kind is set.
+type Problem struct {
+	Kind  Kind
+	Notes []string // sentences about what was ignored or assumed
+
+	Raft    raftlog.State
+	Paxos   acceptors.State
+	History consistency.History
+	Diagram *clocks.Stamped
+}
+
+// Error is a reason why the input cannot be read. Line is 0 if it concerns the whole input.
+type Error = text.Error
+
+// reader reads one kind of problem.
+type reader interface {
+	// readDirective reports whether the line is about the whole problem, as "down: S3" is.
+	readDirective(l line) bool
+	// readRow reads the line of one node. A row is evidence if it speaks for this kind of problem,
+	// which an empty one does not.
+	readRow(l line) (isEvidence bool, err error)
+	// finish checks what was read, and stores it in p.
+	finish(p *Problem) error
+}
+
+func newReader(k Kind) reader {
+	switch k {
+	case Raft:
+		return &raftReader{}
+	case Paxos:
+		return &paxosReader{}
+	case History:
+		return &historyReader{}
+	}
+	return &diagramReader{}
+}
+
+// examples has a line of each kind, for error messages.
+var examples = map[Kind]string{
+	Raft:    "'S1: 1 1 2' or 'S2 (term 4): 1'",
+	Paxos:   "'A1: promised 22, accepted (20, x)' or 'A2: -'",
+	History: "'C1: write x 1, 0..10' or 'C1: |--Wx1--|'",
+	Clocks:  "'A: send m1, local, recv m2'",
+}
+
+// Read reads a problem of the given kind, or of any kind if that is empty. The error is an *Error.
+func Read(src []byte, kind Kind) (*Problem, error) {
+	lines, err := splitLines(src)
+	if err != nil {
+		return nil, err
+	}
+	if len(lines) > 0 && lines[0].name == "synod" {
+		return nil, &Error{Problem: "this is a scenario, which 'synod run' plays; expected a problem without a header, such as 'S1: 1 1 2'"}
+	}
+	if kind == "" {
+		if kind, err = recognise(lines); err != nil {
+			return nil, err
+		}
+	}
+	p, r := &Problem{Kind: kind}, newReader(kind)
+	rows := findRows(kind, lines)
+	for _, l := range lines {
+		switch {
+		case r.readDirective(l):
+		case isProse(l, rows):
+			p.notef("Line %d is taken as a title or remark: %s", l.number, text.Short(strings.TrimSpace(l.text)))
+		case l.name == "" && (kind != History || !l.hasBars()):
+			return nil, l.errorf("'%s' has no name; expected a line such as %s", text.Short(strings.TrimSpace(l.text)), examples[kind])
+		case word().MatchString(l.remark) && (kind == History || kind == Clocks):
+			return nil, l.errorf("'%s' is not part of a name; expected a line such as %s", text.Short(l.remark), examples[kind])
+		default:
+			if _, err := r.readRow(l); err != nil {
+				return nil, l.errorf("%v; expected a line such as %s", err, examples[kind])
+			}
+		}
+	}
+	if len(rows) == 0 {
+		return nil, &Error{Problem: "found no problem; expected lines such as " + examples[kind]}
+	}
+	if err := r.finish(p); err != nil {
+		return nil, err
+	}
+	return p, nil
+}
+
+// findRows returns the lines that can be read as rows of a kind.
+func findRows(kind Kind, lines []line) (rows []line) {
+	for _, l := range lines {
+		r := newReader(kind)
+		if l.name == "" && !l.hasBars() || r.readDirective(l) {
+			continue
+		}
+		if isEvidence, err := r.readRow(l); err == nil {
+			l.isEvidence = isEvidence
+			rows = append(rows, l)
+		}
+	}
+	// A heading such as "Servers:" reads as an empty row.
+	for len(rows) > 1 && !rows[0].isEvidence && isHeading(rows[0], rows[1:]) {
+		rows = rows[1:]
+	}
+	return rows
+}
+
+// recognise returns the kind that explains the most lines.
+func recognise(lines []line) (Kind, error) {
+	best, bestScore := Kind(""), 0
+	for _, kind := range Kinds() {
+		rows, score := findRows(kind, lines), 0
+		for _, l := range rows {
+			if l.isEvidence || kind == Paxos && areAcceptors(rows) {
+				score += 2
+			}
+		}
+		if kind == Clocks && slices.ContainsFunc(lines, newReader(kind).readDirective) {
+			score = 2*len(rows) + 1 // arrows make events of bare labels
+		}
+		if kind == Paxos && score > 0 {
+			score++ // "(1, x)" on every line is a vote, not a log of one entry
+		}
+		if score > bestScore {
+			best, bestScore = kind, score
+		}
+	}
+	if best != "" {
+		return best, nil
+	}
+	return guessKind(lines)
+}
+
+// guessKind picks a kind by the words of the first named line, so that input without one readable
+// row gets an error about that line.
+func guessKind(lines []line) (Kind, error) {
+	for _, l := range lines {
+		switch {
+		case l.hasBars() || l.name != "" && opStart().MatchString(l.body):
+			return History, nil
+		case l.name == "":
+		case paxosWord().MatchString(l.body):
+			return Paxos, nil
+		case messageWord().MatchString(l.body):
+			return Clocks, nil
+		case startsWithDigit().MatchString(l.body) || isNone(l.body):
+			return Raft, nil
+		}
+	}
+	return "", &Error{Problem: "found no problem; expected lines such as 'S1: 1 1 2', 'A1: accepted (20, x)', 'C1: write x 1, 0..10' or 'A: send m1, recv m2'"}
+}
+
+func (p *Problem) notef(format string, args ...any) {
+	if note := fmt.Sprintf(format, args...); !slices.Contains(p.Notes, note) {
+		p.Notes = append(p.Notes, note)
+	}
+}
+
+// spellings maps words that differ only in case to the first spelling seen.
+type spellings []string
+
+func (s *spellings) index(word string) int {
+	i := s.find(word)
+	if i < 0 {
+		i, *s = len(*s), append(*s, word)
+	}
+	return i
+}
+
+func (s spellings) find(word string) int {
+	return slices.IndexFunc(s, func(w string) bool { return strings.EqualFold(w, word) })
+}
+
+func (s *spellings) canonical(word string) string {
+	i := s.index(word)
+	return (*s)[i]
+}
+
+// reference is a node that a directive names.
+type reference struct {
+	line
+	node string
+}
+
+// resolve returns the index of the node. "3" and "server 3" also find S3.
+func (r reference) resolve(names spellings) (int, error) {
+	i := names.find(r.node)
+	if digits := strings.TrimPrefix(strings.ToLower(r.node), "server "); i < 0 {
+		i = slices.IndexFunc(names, func(name string) bool { return strings.TrimLeftFunc(name, isNotDigit) == digits })
+	}
+	if i < 0 {
+		return 0, r.errorf("'%s' has no line of its own; expected one of %s", text.Short(r.node), strings.Join(names, ", "))
+	}
+	return i, nil
+}
+
+func errUnreadable(what, got string) error {
+	return errors.New("'" + text.Short(cmp.Or(strings.TrimSpace(got), "nothing")) + "' is not " + what)
+}

@@ -1,0 +1,241 @@
+package notation
+
+import (
+	"errors"
+	"slices"
+	"strings"
+	"unicode"
+
+	"synod/engine"
+	"synod/ui/internal/textbook/acceptors"
+)
+
+const (
+	promiseWords = `promised?|prepared?|n_?p|n_?h|min_?proposal|max_?bal|promised_?(?:id|ballot|n)`
+	acceptWords  = `accept(?:ed|s)?|voted?|n_?a|accepted_?(?:proposal|id|ballot|n)|max_?vbal`
+	valueWords   = `value|v_?a|accepted_?val(?:ue)?|max_?v?val`
+	maxRound     = 1_000_000
+)
+
+var (
+	paxosWord    = compile(`(?i)\b(?:` + promiseWords + `|` + acceptWords + `)\b`)
+	promiseWord  = compile(`(?i)^(?:` + promiseWords + `)$`)
+	acceptWord   = compile(`(?i)^(?:` + acceptWords + `)$`)
+	valueWord    = compile(`(?i)^(?:` + valueWords + `)$`)
+	paxosFiller  = compile(`(?i)^(?:highest|last|has|and|with|in|at|for|ballot|proposal|round|number)$`)
+	noVote       = compile(`(?i)\b(?:no|not|never)\s+(promised?|accept(?:ed)?|voted?)s?\b`)
+	paxosToken   = compile(wordPattern + `(?:-[\pL\pN]+)*|-\d*|\?`)
+	nameAndEqual = compile(`(?i)\b[nvb]\s*=`)
+	nestedBallot = compile(`([(<\[]\s*|(?i:promised?)\s*)[(<\[]\s*(\d+)\s*,\s*(\pL?\d?)\s*[)>\]]`)
+	ballotToken  = compile(`^(\d+)(?:\.(?:\pL?(\d)|([a-iA-I])))?$`)
+	received     = compile(`^(?:[pP](\d+)|[aA](\d+)v?([\pL][\pL\pN]*|\d+))$`)
+	acceptorName = compile(`(?i)^(?:a|acc|acceptor) ?\d+$`)
+	pairOrNone   = compile(`^\s*(?:\([^(),]*,[^(),]*\)[\s,;.]*|-|nil|none)?\s*$`)
+)
+
+// paxosReader reads one acceptor per line.
+type paxosReader struct {
+	rows        []paxosRow
+	down        []reference
+	overwritten bool // a row lists several votes
+}
+
+// paxosRow holds ballots as they are written. The promise is empty if it is not given, and "-" for
+// none.
+type paxosRow struct {
+	line
+	promised, accepted, value string
+	down                      bool
+}
+
+// areAcceptors reports whether rows such as "A1: (1, 7)", which might also be Raft logs, are votes.
+func areAcceptors(rows []line) bool {
+	return !slices.ContainsFunc(rows, func(l line) bool { return !acceptorName().MatchString(l.name) || !pairOrNone().MatchString(l.body) })
+}
+
+func (r *paxosReader) readDirective(l line) bool {
+	nodes, ok := readDown(l)
+	r.down = append(r.down, nodes...)
+	return ok
+}
+
+func (r *paxosReader) readRow(l line) (isEvidence bool, err error) {
+	row, s := paxosRow{line: l}, l.remark+" "+l.body
+	row.down = cut(&s, downWord()) != nil
+	s = nameAndEqual().ReplaceAllString(noVote().ReplaceAllString(nestedBallot().ReplaceAllString(s, "$1 $2.$3"), "$1 -"), " ")
+	tokens := slices.DeleteFunc(paxosToken().FindAllString(s, -1), paxosFiller().MatchString)
+	for i, token := range tokens {
+		if isNone(token) || token == "-1" {
+			tokens[i] = "-"
+		}
+	}
+	switch {
+	case len(tokens) > 0 && !slices.ContainsFunc(tokens, func(t string) bool { return !received().MatchString(t) }):
+		isEvidence = true
+		r.replayMessages(&row, tokens)
+	case paxosWord().MatchString(s):
+		isEvidence, err = true, row.readFields(tokens)
+	case word().MatchString(downWord().ReplaceAllString(l.remark, "")):
+		err = errUnreadable("a promise or 'down'", l.remark)
+	default:
+		err = row.readPositions(tokens)
+		isEvidence = row.value != "" && !ballotToken().MatchString(row.value) && (strings.ContainsAny(s, "(<[,") || acceptorName().MatchString(l.name))
+	}
+	r.rows = append(r.rows, row)
+	return isEvidence, err
+}
+
+// replayMessages applies a list of received messages such as "p10 a10X p11".
+func (r *paxosReader) replayMessages(row *paxosRow, tokens []string) {
+	row.promised = "0"
+	for _, token := range tokens {
+		m := received().FindStringSubmatch(token)
+		if ballot := m[1] + m[2]; atoi(ballot) >= atoi(row.promised) {
+			if row.promised = ballot; m[2] != "" {
+				r.overwritten = r.overwritten || row.accepted != ""
+				row.accepted, row.value = ballot, m[3]
+			}
+		}
+	}
+}
+
+// readFields reads tokens such as "promised 22 accepted 20 x".
+func (row *paxosRow) readFields(tokens []string) error {
+	var promise, vote []string
+	into := &vote
+	for i, token := range tokens {
+		switch {
+		case i > 0 && i+1 == len(tokens) && len(vote) == 1 && into == &vote && valueWord().MatchString(tokens[i-1]):
+			vote = append(vote, token)
+		case promiseWord().MatchString(token):
+			into = &promise
+		case acceptWord().MatchString(token) || valueWord().MatchString(token):
+			into = &vote
+		default:
+			*into, into = append(*into, token), &vote
+		}
+	}
+	if len(promise) > 1 {
+		return errUnreadable("one promise", strings.Join(promise, " "))
+	}
+	if err := row.readVote(vote); err != nil || len(promise) == 0 {
+		return err
+	}
+	return row.readPromise(promise[0])
+}
+
+// readPositions reads a vote, or a promise and a vote, without any field names.
+func (row *paxosRow) readPositions(tokens []string) error {
+	if len(tokens) == 3 || len(tokens) == 2 && tokens[1] == "-" && tokens[0] != "-" && tokens[0] != "0" {
+		if err := row.readPromise(tokens[0]); err != nil {
+			return err
+		}
+		tokens = tokens[1:]
+	}
+	return row.readVote(tokens)
+}
+
+func (row *paxosRow) readPromise(token string) error {
+	if token != "?" && token != "-" && !ballotToken().MatchString(token) {
+		return errUnreadable("a ballot", token)
+	}
+	row.promised = strings.TrimPrefix(token, "?")
+	return nil
+}
+
+func (row *paxosRow) readVote(tokens []string) error {
+	switch {
+	case len(tokens) <= 2 && !slices.ContainsFunc(tokens, func(t string) bool { return t != "-" && t != "0" }) && !slices.Equal(tokens, []string{"0", "0"}):
+		return nil
+	case len(tokens) != 2 || slices.Contains(tokens, "-") || slices.Contains(tokens, "?"):
+		return errUnreadable("a ballot with a value", strings.Join(tokens, " "))
+	case ballotToken().MatchString(tokens[0]):
+		row.accepted, row.value = tokens[0], tokens[1]
+	case ballotToken().MatchString(tokens[1]):
+		row.accepted, row.value = tokens[1], tokens[0]
+	default:
+		return errUnreadable("a ballot", tokens[0])
+	}
+	if !engine.IsWord(row.value) {
+		return errUnreadable("a value of at most 24 letters and digits", row.value)
+	}
+	return nil
+}
+
+// splitBallot returns the round of a ballot, and its proposer or 0.
+func splitBallot(token string) (round, proposer int, hasProposer bool) {
+	m := ballotToken().FindStringSubmatch(token)
+	if m[3] != "" {
+		return atoi(m[1]), int(unicode.ToLower(rune(m[3][0]))-'a') + 1, true
+	}
+	return atoi(m[1]), atoi(m[2]), m[2] != ""
+}
+
+// findNumbering returns the numbering that all ballots fit. It rewrites "promised 0" to none.
+func (r *paxosReader) findNumbering() (n acceptors.Numbering, err error) {
+	n.FromZero = slices.ContainsFunc(r.rows, func(row paxosRow) bool { return row.accepted != "" && atoi(number().FindString(row.accepted)) == 0 })
+	var plain, dotted bool
+	for i := range r.rows {
+		row := &r.rows[i]
+		if !n.FromZero && (row.promised == "0" || row.promised == "0.0") {
+			row.promised = "-"
+		}
+		for _, token := range []string{row.promised, row.accepted} {
+			if !ballotToken().MatchString(token) {
+				continue
+			}
+			round, proposer, hasProposer := splitBallot(token)
+			plain, dotted, n.FromZero = plain || !hasProposer, dotted || hasProposer, n.FromZero || round == 0
+			switch {
+			case round > maxRound:
+				err = errors.New("is above 1000000; use smaller ballots in the same order")
+			case plain && dotted:
+				err = errors.New("is written unlike another; expected all ballots as in 20, or all as in 20.1")
+			case hasProposer && proposer == 0:
+				err = errors.New("has proposer 0; number the proposers from 1")
+			case hasProposer:
+				n.Proposers = max(n.Proposers, proposer, min(len(r.rows), acceptors.MaxAcceptors))
+			}
+			if err != nil {
+				return n, row.errorf("ballot %s %v", token, err)
+			}
+		}
+	}
+	return n, nil
+}
+
+func (r *paxosReader) finish(p *Problem) (err error) {
+	st := &p.Paxos
+	if st.Numbering, err = r.findNumbering(); err != nil {
+		return err
+	}
+	ballot := func(token string) acceptors.Ballot {
+		if !ballotToken().MatchString(token) {
+			return 0
+		}
+		round, proposer, _ := splitBallot(token)
+		return st.Ballot(round, max(proposer, 1))
+	}
+	var names, values spellings
+	for i, row := range r.rows {
+		if names.index(row.name) != i {
+			return row.errorf("%s has two lines; expected one line for each acceptor, and one problem in a file", row.name)
+		}
+		if i == acceptors.MaxAcceptors {
+			return row.errorf("there are more than %d acceptors; expected one problem with at most that many", i)
+		}
+		vote := acceptors.Vote{Ballot: ballot(row.accepted), Value: values.canonical(row.value)}
+		st.Acceptors = append(st.Acceptors, acceptors.Acceptor{Name: row.name, Vote: vote, Promised: ballot(row.promised), HasPromise: row.promised != "", Down: row.down})
+	}
+	for _, ref := range r.down {
+		i, err := ref.resolve(names)
+		if err != nil {
+			return err
+		}
+		st.Acceptors[i].Down = true
+	}
+	if r.overwritten {
+		p.notef("Only the last vote of each acceptor is used: that is all that an acceptor stores.")
+	}
+	return nil
+}
