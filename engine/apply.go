@@ -140,7 +140,8 @@ func (s *Step) applySelfCalls(n int, calls []string) error {
 		if _, _, err := s.From.sys.lookupCall(c); err != nil {
 			return refusalf(s.Choice, "%s goes on with '%s': %s", id, call, err.(*Refusal).Reason)
 		}
-		if s.selfCalls++; s.selfCalls > maxLocalInputs {
+		s.selfCalls++
+		if s.selfCalls > maxLocalInputs {
 			return refusalf(s.Choice, "%s calls more than %d operations itself", id, maxLocalInputs)
 		}
 		sl := s.currentSlot(n)

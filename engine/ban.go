@@ -20,7 +20,8 @@ type Ban struct {
 // error is a *SyntaxError.
 func ParseBan(line string) (Ban, error) {
 	pattern, while, conditional := strings.Cut(line, " while ")
-	if while = strings.TrimSpace(while); conditional && while == "" {
+	while = strings.TrimSpace(while)
+	if conditional && while == "" {
 		return Ban{}, &SyntaxError{len(line) + 1, "nothing after 'while'", `an expression, such as up("A1")`}
 	}
 	c, err := parsePattern(pattern)

@@ -31,7 +31,8 @@ func isLarge(n Node) bool {
 // rehash updates the hash of a changed slot of node n, or defers it. It returns the scratch buffer
 // for reuse.
 func (s *slot) rehash(n int, scratch []byte) []byte {
-	if s.hash, s.deferred = 0, nil; isLarge(s.node) {
+	s.hash, s.deferred = 0, nil
+	if isLarge(s.node) {
 		s.deferred = &persistent.Memo{}
 	} else {
 		s.hash, scratch = hashSlot(n, *s, scratch)

@@ -54,7 +54,8 @@ type statePosition struct {
 
 // appendValue appends an encoding of v that is self-delimiting among the values of its type.
 func (p statePosition) appendValue(b []byte, v reflect.Value) ([]byte, error) {
-	if p.depth++; p.depth > maxStateDepth {
+	p.depth++
+	if p.depth > maxStateDepth {
 		return nil, p.errorf("is cyclic, or nested more than %d levels deep; refer to shared values by index or ID", maxStateDepth)
 	}
 	switch kind := v.Kind(); {
@@ -84,7 +85,8 @@ func (p statePosition) appendValue(b []byte, v reflect.Value) ([]byte, error) {
 
 // appendNilable encodes a pointer, interface, slice or map.
 func (p statePosition) appendNilable(b []byte, v reflect.Value) ([]byte, error) {
-	if b = AppendBool(b, v.IsNil()); v.IsNil() {
+	b = AppendBool(b, v.IsNil())
+	if v.IsNil() {
 		return b, nil
 	}
 	switch v.Kind() {

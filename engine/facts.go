@@ -197,7 +197,8 @@ const maxFreshFacts = 32
 // extend makes the set include the facts of the step in progress. base is the size of the set
 // before the step.
 func (fs *Facts) extend(base int, ofStep []Fact) {
-	if fs.fresh = ofStep[fs.n-base:]; len(fs.fresh) > maxFreshFacts {
+	fs.fresh = ofStep[fs.n-base:]
+	if len(fs.fresh) > maxFreshFacts {
 		*fs = fs.And(fs.fresh)
 		fs.fresh = nil
 	}

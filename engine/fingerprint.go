@@ -111,7 +111,8 @@ func hashQueue(link uint32, flight []Envelope, skip int) (folded uint64) {
 		if e.Link() != link {
 			continue
 		}
-		if skip--; skip < 0 {
+		skip--
+		if skip < 0 {
 			folded = e.chainHash(folded)
 		}
 	}

@@ -33,7 +33,8 @@ func formatHistory(w *engine.World) string {
 		lines = append(lines, line)
 	}
 	recent := slices.Collect(w.History().Recent())
-	if slices.Reverse(recent); !slices.Equal(recent, ops) {
+	slices.Reverse(recent)
+	if !slices.Equal(recent, ops) {
 		lines = append(lines, "Recent is not the reverse of Ops")
 	}
 	return strings.Join(lines, ", ")

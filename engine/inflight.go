@@ -94,7 +94,8 @@ func (q *messageQueue) removeLarge(m *Message) {
 	}
 	q.byAddress = q.byAddress.set(at, rest)
 	i, _ = q.large.findSame(q.large.firstSentSince(e.Sent), m)
-	if q.large = q.large.removeAt(i); q.large == nil {
+	q.large = q.large.removeAt(i)
+	if q.large == nil {
 		q.large = &rope{}
 	}
 }
@@ -217,7 +218,8 @@ func (r *rope) appendTo(list []Envelope) []Envelope {
 // appendAll returns the rope with the messages appended, growing the tree as needed.
 func (r *rope) appendAll(list []Envelope) *rope {
 	for {
-		if r, list = r.appendWhileRoom(list); len(list) == 0 {
+		r, list = r.appendWhileRoom(list)
+		if len(list) == 0 {
 			return r
 		}
 		r = &rope{n: r.n, height: r.height + 1, children: []*rope{r}}

@@ -199,7 +199,8 @@ const labelLineSyntax = "'kind ID: name, short', 'word PLAIN: own', 'why RULE: t
 func ParseLabels(catalogue string) ([]LabelSet, error) {
 	var sets []LabelSet
 	for i, line := range strings.Split(catalogue, "\n") {
-		switch line = strings.TrimSpace(line); {
+		line = strings.TrimSpace(line)
+		switch {
 		case line == "" || line[0] == '#':
 		case line[0] == '[':
 			name, title, _ := strings.Cut(line[1:], "]")

@@ -201,7 +201,8 @@ func (sys *System) lookupCall(c Choice) (node int, spec *CallSpec, err error) {
 	if !ok {
 		return 0, nil, refusalf(c, "there is no node %s; expected %s", c.From, sys.Nearest(string(c.From), sys.callableNodes()))
 	}
-	if spec = sys.roles[n].findCall(c.Kind); spec == nil {
+	spec = sys.roles[n].findCall(c.Kind)
+	if spec == nil {
 		return 0, nil, sys.unknownCallError(c, n)
 	}
 	if minArgs, maxArgs := spec.argCountRange(); len(c.Args()) < minArgs || len(c.Args()) > maxArgs {

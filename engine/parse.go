@@ -232,8 +232,10 @@ func (p *parser) parseArrow(from, to *NodeID) error {
 	start := p.pos
 	w := p.nextWord()
 	a, b, ok := strings.Cut(w, ">")
-	if ok = ok && isDisplayName(a) && isDisplayName(b) && a[len(a)-1] != '-'; !ok {
-		if a, b, ok = p.parseLooseArrow(start); !ok {
+	ok = ok && isDisplayName(a) && isDisplayName(b) && a[len(a)-1] != '-'
+	if !ok {
+		a, b, ok = p.parseLooseArrow(start)
+		if !ok {
 			p.pos = start
 			return p.syntaxError("'"+w+"'", "sender>receiver, such as P1>A2")
 		}

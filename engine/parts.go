@@ -361,7 +361,8 @@ func (r Rest) Cut(from, to int) bool {
 func (r Rest) FewerCrashes() iter.Seq[Rest] {
 	return func(yield func(Rest) bool) {
 		for r.used.faults[faultCrash] > 0 {
-			if r.used.faults[faultCrash]--; !yield(r) {
+			r.used.faults[faultCrash]--
+			if !yield(r) {
 				return
 			}
 		}
@@ -446,7 +447,8 @@ func (sys *System) Build(p Parts) *World {
 		mail[i].Message = m
 	}
 	w.flight = newMessageQueue(sys.cfg.Network, mail)
-	if w.fp = p.Print; w.fp == 0 {
+	w.fp = p.Print
+	if w.fp == 0 {
 		w.fp = sys.hashFlight(mail) + p.Facts.Term() + p.History.Term() + p.Rest.Term(&sys.cfg.Menu)
 		for i, h := range p.Hosts {
 			w.fp += sys.HostTerm(i, h)

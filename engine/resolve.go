@@ -179,7 +179,8 @@ func (w *World) findMessage(c Choice) (*Message, error) {
 		if !c.matchesMessage(e.Message) || dupes.isDuplicate(candidates, i) {
 			continue
 		}
-		if matches = append(matches, e); c.N == len(matches) {
+		matches = append(matches, e)
+		if c.N == len(matches) {
 			return e.Message, nil
 		}
 	}
@@ -293,7 +294,8 @@ type truncatedList struct {
 const maxListed = 20
 
 func (l *truncatedList) add(line string) {
-	if l.n++; l.n <= maxListed {
+	l.n++
+	if l.n <= maxListed {
 		l.lines = append(l.lines, line)
 	}
 }

@@ -146,7 +146,8 @@ func ParseRules(catalogue string) ([]Rule, error) {
 		case len(rules) > 0:
 			flushField()
 			name, text, _ := strings.Cut(trimmed, ":")
-			if field = rules[len(rules)-1].fieldByName(name); field == nil {
+			field = rules[len(rules)-1].fieldByName(name)
+			if field == nil {
 				return nil, fmt.Errorf("line %d: unknown field '%s'", i+1, name)
 			}
 			if *field != "" { // it would silently replace the first

@@ -160,7 +160,8 @@ func (s *Step) routeMessages(from int) error {
 			return refusalf(s.Choice, "%s sends to %s, which does not exist", sys.nodes[from].ID, out.to)
 		}
 		var m *Message
-		if m, s.scratch = sys.newMessage(from, to, out.body, s.scratch); !sys.isValidMessage(m) {
+		m, s.scratch = sys.newMessage(from, to, out.body, s.scratch)
+		if !sys.isValidMessage(m) {
 			return refusalf(s.Choice, "%s sends %s", sys.nodes[from].ID, sys.describeInvalidMessage(m))
 		}
 		switch {
@@ -186,7 +187,8 @@ func (s *Step) recordResult(r clientEvent) {
 
 // recordFact adds f and the facts derived from it, unless f is already known.
 func (s *Step) recordFact(f Fact) {
-	if s.known.extend(s.From.facts.n, s.Facts); s.known.Has(f) {
+	s.known.extend(s.From.facts.n, s.Facts)
+	if s.known.Has(f) {
 		return
 	}
 	s.Facts = append(s.Facts, f)

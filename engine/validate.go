@@ -202,7 +202,8 @@ func (p *Protocol) buildSetup(cfg *Config) (setup Setup, err error) {
 	cfg.Start = rest
 	setup, err = p.Build(*cfg)
 	cfg.Start = lines
-	if cfg.lookups.done = true; err == nil { // from here on, cfg may be read concurrently
+	cfg.lookups.done = true
+	if err == nil { // from here on, cfg may be read concurrently
 		v.checkSetup(p, &setup)
 	}
 	for i := 0; i < len(acks) && err == nil; i++ {

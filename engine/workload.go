@@ -36,7 +36,8 @@ func (t Turn) Via(servers []NodeID) string {
 	if t.Last != nil {
 		_, rest, _ := strings.Cut(" "+strings.Join(t.Last.Args, " "), " via ")
 		server, _, _ := strings.Cut(rest, " ")
-		if i = max(0, slices.Index(servers, NodeID(server))); !t.Succeeded() {
+		i = max(0, slices.Index(servers, NodeID(server)))
+		if !t.Succeeded() {
 			i = (i + 1) % len(servers)
 		}
 	}

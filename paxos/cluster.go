@@ -52,7 +52,8 @@ func newCluster(cfg engine.Config) (*cluster, error) {
 		return nil, &engine.ConfigError{Key: "params", Item: "distinguished",
 			Err: fmt.Errorf("%d learners are distinguished, but there are %d; expected 0 (none) to %d", k, len(c.learners), len(c.learners))}
 	}
-	if c.directLearners = c.learners; k > 0 {
+	c.directLearners = c.learners
+	if k > 0 {
 		c.directLearners = c.learners[:k]
 	}
 	return c, nil

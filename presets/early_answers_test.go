@@ -25,7 +25,8 @@ func TestRandomCounterexampleIsReportedEarly(t *testing.T) {
 		defer cancel()
 		early := 0
 		o := explore.Options{Workers: 1, Early: func(e explore.Early) {
-			if early++; !e.Found() || !e.Dice {
+			early++
+			if !e.Found() || !e.Dice {
 				t.Errorf("%s: nothing was found", name)
 			}
 			cancel()

@@ -75,7 +75,8 @@ func TestStartLinesSetInitialValueOfLog(t *testing.T) {
 	} {
 		w := enginetest.Setup{Settings: log.settings, Start: log.start, Before: log.before}.World(t, findProtocol(log.protocol))
 		w = enginetest.Play(t, deliverAll(t, w), "call "+log.call)
-		if w = deliverAll(t, w); w.History().Last() == nil || w.History().Last().Value != "mint" {
+		w = deliverAll(t, w)
+		if w.History().Last() == nil || w.History().Last().Value != "mint" {
 			t.Errorf("%s %s: the read gives %+v, not mint", log.protocol, log.settings, w.History().Last())
 		}
 	}

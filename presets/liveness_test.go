@@ -319,7 +319,8 @@ func TestLivenessAgreesWithRandomRuns(t *testing.T) {
 			t.Errorf("%v\n  %s", err, q.description)
 			continue
 		}
-		switch q.fairness = r.Course.Fairness; {
+		q.fairness = r.Course.Fairness
+		switch {
 		case r.Refuted():
 			count["no"]++
 			if problem := q.validateCounterexample(r); problem != "" {

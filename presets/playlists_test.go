@@ -16,7 +16,8 @@ func TestPlaylistsFillNinetyMinutes(t *testing.T) {
 		minutes := 0
 		for line := range strings.Lines(string(p.Text)) {
 			name, note, _ := strings.Cut(line, "#")
-			if name = strings.TrimSpace(name); name == "" {
+			name = strings.TrimSpace(name)
+			if name == "" {
 				continue
 			}
 			if _, ok := Find(name); !ok {

@@ -182,14 +182,16 @@ func TestSlowReductionKeepsVerdicts(t *testing.T) {
 			if r.Stopped != "" && r.Broken == nil {
 				break
 			}
-			if verdicts[slow] = "broken"; r.Broken == nil {
+			verdicts[slow] = "broken"
+			if r.Broken == nil {
 				verdicts[slow] = fmt.Sprint(r.Found, r.Held, r.Never, r.Idle)
 			}
 		}
 		if verdicts[1] == "" {
 			continue
 		}
-		if compared++; verdicts[0] != verdicts[1] {
+		compared++
+		if verdicts[0] != verdicts[1] {
 			t.Errorf("%s: %s with faults, %s with slowness", p.Name, verdicts[0], verdicts[1])
 		}
 	}

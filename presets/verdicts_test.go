@@ -207,7 +207,8 @@ func TestLivelocksPlayForManyRounds(t *testing.T) {
 			if step.Verb.OfMessage() {
 				step = sameAddress(w, step)[ranks[i%r.Course.Loop]]
 			}
-			if w = takeStep(w, step); isTrue(goal, w) {
+			w = takeStep(w, step)
+			if isTrue(goal, w) {
 				t.Fatalf("%s: the goal holds in round %d", c.preset, 2+i/r.Course.Loop)
 			}
 		}

@@ -161,7 +161,8 @@ func (wk *walker) pickChoice(choices []engine.Choice) engine.Choice {
 	}
 	n := wk.rng.Intn(sum)
 	for _, v := range verbs {
-		if n -= verbWeights[v]; n < 0 {
+		n -= verbWeights[v]
+		if n < 0 {
 			return by[v][wk.rng.Intn(len(by[v]))]
 		}
 	}
@@ -182,7 +183,8 @@ func (wk *walker) takeTwice(w *engine.World, c engine.Choice) (*engine.Step, *en
 	if !bytes.Equal(wk.after, wk.again) || next.Fingerprint() != twice.Fingerprint() {
 		wk.t.Fatalf("%s is not deterministic", c.Line())
 	}
-	if wk.again = w.AppendTo(wk.again[:0]); !bytes.Equal(wk.before, wk.again) {
+	wk.again = w.AppendTo(wk.again[:0])
+	if !bytes.Equal(wk.before, wk.again) {
 		wk.t.Fatalf("%s changed the old world", c.Line())
 	}
 	wk.before, wk.after = wk.after, wk.before

@@ -57,7 +57,8 @@ func randomRun(t *testing.T, w *engine.World, seed uint64) (*engine.World, []str
 			t.Fatal(err)
 		}
 		taken = append(taken, c.Line())
-		if score = s.Judge(score, next); score[0].Broken != "" {
+		score = s.Judge(score, next)
+		if score[0].Broken != "" {
 			t.Fatalf("%s\n%s", score[0].Broken, strings.Join(taken, "\n"))
 		}
 		w = next

@@ -104,7 +104,8 @@ type keyReceipts struct {
 func (s *settings) indexReceipt(keys persistent.Map[string, *keyReceipts], f engine.Fact) persistent.Map[string, *keyReceipts] {
 	k := *s.receiptsOf(keys, f.Key)
 	node, o := slices.Index(s.shape.Nodes, f.Node), version.ParseObject(s.Scheme, f.Value)
-	if k.seen = slices.Clone(k.seen); s.Scheme == version.LastWriter {
+	k.seen = slices.Clone(k.seen)
+	if s.Scheme == version.LastWriter {
 		k.seen[node] = s.Merge(k.seen[node], o)
 	} else {
 		k.seen[node].Clock = k.seen[node].Clock.Merge(o.Clock)
@@ -116,7 +117,8 @@ func (s *settings) indexReceipt(keys persistent.Map[string, *keyReceipts], f eng
 		if now == was {
 			continue
 		}
-		if k.receivers = k.receivers.Set(key, now); s.Scheme == version.LastWriter {
+		k.receivers = k.receivers.Set(key, now)
+		if s.Scheme == version.LastWriter {
 			k.byReceivers = k.byReceivers.Set(was, k.byReceivers.Get(was).Delete(key)).Set(now, k.byReceivers.Get(now).Set(key, true))
 		}
 	}

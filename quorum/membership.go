@@ -92,7 +92,8 @@ func (r replica) finishTransfer(transfer string, fx *engine.Effects) replica {
 	if i < 0 {
 		return r
 	}
-	if r.change.transfers = slices.Delete(slices.Clone(r.change.transfers), i, i+1); len(r.change.transfers) > 0 {
+	r.change.transfers = slices.Delete(slices.Clone(r.change.transfers), i, i+1)
+	if len(r.change.transfers) > 0 {
 		return r
 	}
 	next := r.change.next

@@ -62,7 +62,8 @@ func (es entries) with(e entry) entries {
 	i, found := findSeat(seats, e.seat)
 	after := seats[i:]
 	if found {
-		if after = after[1:]; e.owner != "" {
+		after = after[1:]
+		if e.owner != "" {
 			e.since = seats[i].since
 		}
 	}

@@ -28,7 +28,8 @@ func (r replica) onClientPut(m clientPut, now int64, fx *engine.Effects) replica
 		return r
 	}
 	var tooMany bool
-	if r, op.object, tooMany = r.newVersion(m, now, fx); tooMany {
+	r, op.object, tooMany = r.newVersion(m, now, fx)
+	if tooMany {
 		fx.Send(op.client(), refused{op.id, op.key + " has too many siblings"})
 		return r
 	}

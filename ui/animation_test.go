@@ -68,7 +68,8 @@ func TestMessageTravelsBeforeItsEffectIsShown(t *testing.T) {
 			if p.isAnimating() {
 				t.Error("something still moves")
 			}
-			if p.m.app.Redraw(); p.m.app.canvas.Encode() != moved {
+			p.m.app.Redraw()
+			if p.m.app.canvas.Encode() != moved {
 				t.Errorf("%v: the frame after the animation differs from a fresh one", size)
 			}
 		})
@@ -187,7 +188,8 @@ func animationFrames(t testing.TB) func() {
 	tick := startAnimation(m)
 	return func() {
 		tick.Elapsed = (tick.Elapsed + 7*time.Millisecond) % (200 * time.Millisecond)
-		if m.Update(tick); !m.app.animator.IsActive() {
+		m.Update(tick)
+		if !m.app.animator.IsActive() {
 			t.Fatal("the animation has ended")
 		}
 		m.View()

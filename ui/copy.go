@@ -59,7 +59,8 @@ func parseCopyRequest(line string) (req copyRequest, problem string) {
 func completeCopyRequest(prefix string) []string {
 	var lines []string
 	for _, subject := range copySubjects {
-		if lines = append(lines, subject, subject+" to "); subject != "link" {
+		lines = append(lines, subject, subject+" to ")
+		if subject != "link" {
 			lines = append(lines, subject+" ansi", subject+" ansi to ")
 		}
 	}

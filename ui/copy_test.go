@@ -88,7 +88,8 @@ func TestLinkOpensTheSameStep(t *testing.T) {
 	if there.World.Fingerprint() != here.World.Fingerprint() || there.ID() != here.ID() {
 		t.Errorf("%s leads to %s, want %s\n%s", to, there.ID(), here.ID(), other.screenText())
 	}
-	if other.press("left"); other.m.Address() == to || !strings.HasPrefix(other.m.Address(), "run1=") {
+	other.press("left")
+	if other.m.Address() == to || !strings.HasPrefix(other.m.Address(), "run1=") {
 		t.Errorf("address of the previous step = %s, want another one with the same link", other.m.Address())
 	}
 	before := other.screenText()

@@ -64,7 +64,8 @@ func (p *program) wait(d time.Duration) *program {
 	end := time.Now().Add(d)
 	for len(p.pending) > 0 && time.Now().Before(end) {
 		cmd := p.pending[0]
-		if p.pending = p.pending[1:]; cmd == nil {
+		p.pending = p.pending[1:]
+		if cmd == nil {
 			continue
 		}
 		msg := cmd()
@@ -203,7 +204,8 @@ func (p *program) repeat(n int, keys ...string) *program {
 	for range n {
 		r := p.m.app.runScreen.Run()
 		asks := r != nil && r.AsksLater()
-		if p.press(keys...); asks || strings.HasPrefix(p.m.app.status, "This came of the step.") {
+		p.press(keys...)
+		if asks || strings.HasPrefix(p.m.app.status, "This came of the step.") {
 			p.press(keys...)
 		}
 	}

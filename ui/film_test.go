@@ -24,7 +24,8 @@ func filmPreset(t testing.TB, name string, o Options, w, h int) *export.Film {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if o.Open = preset.Script; o.Speed == 0 {
+	o.Open = preset.Script
+	if o.Speed == 0 {
 		o.Speed = 1
 	}
 	f, err := Film(o, w, h, export.Whole(r))
@@ -66,7 +67,8 @@ func TestFilmHasFrameForEachAnswer(t *testing.T) {
 		if got := frameText(f); got != still[0] {
 			t.Fatalf("asking changes step %d:\n%s\nwas\n%s", f.Step, got, still[0])
 		}
-		if still = still[1:]; f.Asked == nil {
+		still = still[1:]
+		if f.Asked == nil {
 			continue
 		}
 		for _, q := range f.Asked() {

@@ -89,7 +89,8 @@ func (p *presenter) pollFollowers(q *script.Entry, followers []*attendee) {
 	}
 	p.press("pgdown").expect(reason)
 	for i, f := range followers {
-		if f.receive().expect("· right", reason); !q.Answers[i].Right {
+		f.receive().expect("· right", reason)
+		if !q.Answers[i].Right {
 			f.expect("· wrong")
 		}
 	}

@@ -85,7 +85,8 @@ func parseScriptWithNotes(t *testing.T) *script.Script {
 func (a *attendee) expectInSync() *attendee {
 	a.t.Helper()
 	here, there := a.session().Time.Cursor(), a.presenter.session().Time.Cursor()
-	if a.expect("live · "); here.ID() != there.ID() || here.World.Fingerprint() != there.World.Fingerprint() {
+	a.expect("live · ")
+	if here.ID() != there.ID() || here.World.Fingerprint() != there.World.Fingerprint() {
 		a.t.Errorf("%s is at %s, want the presenter's %s", a.name, here.ID(), there.ID())
 	}
 	return a
@@ -186,7 +187,8 @@ func TestAnswerIsSentOnlyAfterItIsRevealed(t *testing.T) {
 		for range 2 * len(preset.Script.Entries) {
 			q := p.session().Question()
 			if q == nil {
-				if p.press("right"); p.session().Question() == nil {
+				p.press("right")
+				if p.session().Question() == nil {
 					ann.receive().expectInSync()
 				}
 				continue
@@ -204,7 +206,8 @@ func TestAnswerIsSentOnlyAfterItIsRevealed(t *testing.T) {
 			}
 			right := 1 + slices.IndexFunc(q.Answers, func(a script.Answer) bool { return a.Right })
 			p.press(strconv.Itoa(right))
-			if cards, _, _ = p.cards.From(""); !strings.Contains(string(cards), `"right":true`) {
+			cards, _, _ = p.cards.From("")
+			if !strings.Contains(string(cards), `"right":true`) {
 				t.Errorf("%s: the card does not reveal the answer to %q", name, q.Text)
 			}
 			if theirs := ann.receive().session().Questions(); theirs[len(theirs)-1].String() != q.String() {
@@ -246,7 +249,8 @@ func TestAttendeesStayInSyncUnderRandomKeys(t *testing.T) {
 			key := keys[rng.IntN(len(keys))]
 			done = append(done, key)
 			p.press(key)
-			if off.press(keys[rng.IntN(len(keys))]); rng.IntN(3) > 0 {
+			off.press(keys[rng.IntN(len(keys))])
+			if rng.IntN(3) > 0 {
 				off.receive()
 			}
 			if p.session() == nil {
@@ -295,7 +299,8 @@ func TestLessonPagesOpenOnlyForPresenter(t *testing.T) {
 	p.expect("Your turn")
 	for _, c := range l.Exercise().Head.Lesson.Solution {
 		p.press(":").submit(c.Line())
-		if ann.receive().expectInSync(); ann.m.app.overlay != nil {
+		ann.receive().expectInSync()
+		if ann.m.app.overlay != nil {
 			t.Fatalf("an overlay opened for the attendee:\n%s", ann.screenText())
 		}
 	}

@@ -33,7 +33,8 @@ func TestEveryLessonCanBeCompletedCardByCard(t *testing.T) {
 					return
 				}
 				if before := p.cardText(); r.Waits() != "" || r.Card().Crash != "" {
-					if p.press("enter", "space", "right", "enter", "enter", "enter", "enter", "enter", "enter", "enter"); p.cardText() != before {
+					p.press("enter", "space", "right", "enter", "enter", "enter", "enter", "enter", "enter", "enter")
+					if p.cardText() != before {
 						t.Fatalf("enter has changed\n%s\ninto\n%s", before, p.cardText())
 					}
 				}
@@ -165,7 +166,8 @@ func TestUnboundKeysOnlyRepeatTheOptions(t *testing.T) {
 	p := openLesson(t, 80, 24, "L1", Options{NoRecord: true}).press("enter")
 	before := p.cardText()
 	for _, key := range []string{"n", ":", "U", "w", "z", "e", "P", "tab", "ctrl+p", "s", "R", ")", "home", "x", "5", "H", "esc", "down"} {
-		if p.press(key).expect("Here: enter next   ← back"); p.cardText() != before {
+		p.press(key).expect("Here: enter next   ← back")
+		if p.cardText() != before {
 			t.Fatalf("%s has changed\n%s\ninto\n%s", key, before, p.cardText())
 		}
 	}
@@ -209,7 +211,8 @@ func TestStudentCrashesTheNodeInLesson1(t *testing.T) {
 			p.completeCard()
 		}
 		p.expect("x crash N1").press("enter").expect("press x, or click on N1").expectNot("✗ down")
-		if crash(p); p.session().Time.Cursor().World.Up("N1") {
+		crash(p)
+		if p.session().Time.Cursor().World.Up("N1") {
 			t.Errorf("after the %s N1 is up, want it down", name)
 		}
 		p.expect("✗ down", "You have crashed N1")

@@ -91,7 +91,8 @@ func (a *app) usesLessonCards() bool {
 func (a *app) isLessonInFront() bool { return a.lesson != nil && a.front == a.lesson }
 
 func (a *app) Activate(s screen.Screen) {
-	if a.front = s; s != a.runScreen {
+	a.front = s
+	if s != a.runScreen {
 		a.runScreen.Release()
 	}
 }

@@ -70,7 +70,8 @@ func TestStudyLayoutHasNetworkWhereItFits(t *testing.T) {
 func TestCrashNeverHitsAnUnnamedNode(t *testing.T) {
 	for _, layout := range Layouts {
 		p := openPresetWith(t, 120, 40, "basic-paxos", Options{Layout: layout}).press("right", "down", "x")
-		if p.expect("crash or restart:", "enter crash A1"); p.step() != 1 {
+		p.expect("crash or restart:", "enter crash A1")
+		if p.step() != 1 {
 			t.Errorf("%s: x took a step before a node was chosen", layout)
 		}
 		p.press("2").expectTaken("crash A2")
@@ -127,7 +128,8 @@ func TestNetworkLayoutHasRoomForEveryScenario(t *testing.T) {
 		size := [][2]int{{80, 24}, {120, 40}, {80, 24}, {100, 30}}[i%4]
 		p := start(t, size[0], size[1], Options{Open: preset.Script, Name: preset.Name, NoRecord: true, Layout: "network"})
 		for range 60 {
-			if p.m.Tell(""); p.m.app.overlay != nil || p.session().Coming() == nil {
+			p.m.Tell("")
+			if p.m.app.overlay != nil || p.session().Coming() == nil {
 				break
 			}
 			for _, h := range p.world().System().Hosts() {

@@ -97,7 +97,8 @@ func TestEveryPaletteCommandRuns(t *testing.T) {
 			p.press("down")
 		}
 		p.expect(c.Name).press("enter").expectNot("commands · type to search")
-		if p.press("esc", "esc", "esc"); strings.TrimSpace(p.screenText()) == "" {
+		p.press("esc", "esc", "esc")
+		if strings.TrimSpace(p.screenText()) == "" {
 			t.Errorf("%s leaves an empty screen", c.Name)
 		}
 	}

@@ -94,7 +94,8 @@ func TestClusterTicksOnlyWhileSomethingMoves(t *testing.T) {
 		p.expectTicking(true).press("space").expect("‖ paused").expectTicking(false)
 		p.press("space").expectTicking(true)
 		before := p.press("?").step()
-		if p.expectTicking(false).wait(time.Minute); p.step() != before {
+		p.expectTicking(false).wait(time.Minute)
+		if p.step() != before {
 			t.Errorf("the run went from step %d to %d behind the help", before, p.step())
 		}
 		p.press("esc").expect("▶ running").expectTicking(true)
@@ -222,7 +223,8 @@ func TestReplayKeepsRecordedTiming(t *testing.T) {
 	recording, half := recordCluster(t, "raft", 20*time.Second), recordCluster(t, "raft", 10*time.Second).Choices()
 	synctest.Test(t, func(t *testing.T) {
 		p := start(t, 120, 40, Options{Open: recording, Replay: true, NoRecord: true, Layout: "network"}).wait(10 * time.Second)
-		if p.expect("▶ replaying"); p.step() != half {
+		p.expect("▶ replaying")
+		if p.step() != half {
 			t.Errorf("after 10 s the replay is at step %d, want %d", p.step(), half)
 		}
 		p.waitFor("The recording ends here").press("space").wait(5 * time.Second).expect("▶ running")
@@ -255,7 +257,8 @@ func TestScenarioRunsOnFromAnyStep(t *testing.T) {
 		p.press("home").expect("Back at the script", "step 1 of").expectNot("▶ running")
 
 		p = openPresetWith(t, 120, 40, "basic-paxos", Options{Layout: "network"}).press("space", "x", "1")
-		if p.waitFor("idle · ").expect("▶ running", "chosen"); p.world().Up("A1") {
+		p.waitFor("idle · ").expect("▶ running", "chosen")
+		if p.world().Up("A1") {
 			t.Error("A1 has restarted by itself")
 		}
 	})
@@ -316,13 +319,15 @@ func TestRunningClusterWritesLittle(t *testing.T) {
 	}, func(p *terminalProgram) {
 		p.advanceClock(time.Second / 10)
 		written = 0
-		if p.advanceClock(seconds * time.Second); written == 0 || written > seconds*60_000 {
+		p.advanceClock(seconds * time.Second)
+		if written == 0 || written > seconds*60_000 {
 			t.Errorf("running wrote %d bytes a second, want 1 to 60,000", written/seconds)
 		}
 		p.sendBytes(" ")
 		p.advanceClock(time.Second)
 		written = 0
-		if p.advanceClock(time.Second); written != 0 {
+		p.advanceClock(time.Second)
+		if written != 0 {
 			t.Errorf("paused wrote %d bytes, want 0", written)
 		}
 	})

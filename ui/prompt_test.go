@@ -108,7 +108,8 @@ func TestEveryPromptDeletesAWord(t *testing.T) {
 	for _, key := range []string{":", "/", "W", "e", "B", "m", "r", "Y", "K"} {
 		p := openSample(t, 120, 40).press("right", key, "ctrl+u").typeText("ab").press("left", "alt+d")
 		line := strings.Split(p.screenText(), "\n")[p.m.View().Cursor.Y]
-		if line = strings.TrimSpace(line); !strings.HasSuffix(line, "a") || strings.HasSuffix(line, "ab") {
+		line = strings.TrimSpace(line)
+		if !strings.HasSuffix(line, "a") || strings.HasSuffix(line, "ab") {
 			t.Errorf("prompt %s: line = %q, want it to end in a", key, line)
 		}
 	}

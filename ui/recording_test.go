@@ -31,7 +31,8 @@ func openOnLimitedDisk(t *testing.T, dir string, free *int) *program {
 	r.Disk = store.NewJournal(r.Create)
 	r.Disk.Put = func(f *os.File, text []byte) (int, error) {
 		n, err := f.Write(text[:min(len(text), *free)])
-		if *free -= n; err == nil && n < len(text) {
+		*free -= n
+		if err == nil && n < len(text) {
 			err = syscall.ENOSPC
 		}
 		return n, err

@@ -156,7 +156,8 @@ func TestLessonNarrationFitsSmallWindow(t *testing.T) {
 						t.Errorf("%s, step %d: narration %q is never shown in full:\n%s", scene.Name, at.Step, e.Text, p.screenText())
 					}
 				}
-				if p.press("right"); p.session().Time.Cursor() == at {
+				p.press("right")
+				if p.session().Time.Cursor() == at {
 					break
 				}
 			}

@@ -99,7 +99,8 @@ func TestResizeKeysDoNothingInTinyWindow(t *testing.T) {
 		p.m.View()
 	}
 	p.m.Update(tea.WindowSizeMsg{Width: 120, Height: 40})
-	if p.press("esc"); p.screenText() != before {
+	p.press("esc")
+	if p.screenText() != before {
 		t.Errorf("got\n%s\nwant\n%s", p.screenText(), before)
 	}
 }
@@ -128,7 +129,8 @@ func TestStepSendsLittleOutput(t *testing.T) {
 	}
 	sum, many := 0, 0
 	for _, n := range all {
-		if sum += n; n > 4096 {
+		sum += n
+		if n > 4096 {
 			many++
 		}
 	}

@@ -140,7 +140,8 @@ func TestMouseCanBeLeftToTerminal(t *testing.T) {
 	if p.m.View().MouseMode == tea.MouseModeNone {
 		t.Error("the mouse is off from the start")
 	}
-	if p.press("M"); p.m.View().MouseMode != tea.MouseModeNone {
+	p.press("M")
+	if p.m.View().MouseMode != tea.MouseModeNone {
 		t.Error("M does not free the mouse")
 	}
 	if quiet := openFile(t, 80, 24, "testdata/lesson.synod", Options{NoMouse: true}); quiet.m.View().MouseMode != tea.MouseModeNone {

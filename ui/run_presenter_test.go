@@ -122,7 +122,8 @@ func TestStatusMessageDoesNotHideQuestion(t *testing.T) {
 func TestClickerRevealsAndBlanks(t *testing.T) {
 	p := openPresetWith(t, 80, 24, "chosen-but-unknown", Options{Layout: "presenter"}).press("C").repeat(7, "pgdown")
 	p.expectNot("★ chosen").press(".").expect("★ chosen").press(".").expect("pear★")
-	if p.press("."); strings.TrimSpace(p.screenText()) != "" {
+	p.press(".")
+	if strings.TrimSpace(p.screenText()) != "" {
 		t.Error("the screen is not empty")
 	}
 	p.press("pgdown").expect("A2 accepts")
@@ -142,11 +143,13 @@ func TestClickerAdvancesOffScript(t *testing.T) {
 	p := openPresetWith(t, 100, 30, "first-steps", Options{Layout: "presenter"}).press("pgdown", "pgdown", "s", "down", "enter")
 	for range 3 {
 		before := p.session().Time.Cursor()
-		if p.press("pgdown"); p.session().Time.Cursor() == before {
+		p.press("pgdown")
+		if p.session().Time.Cursor() == before {
 			t.Fatalf("page down takes no step:\n%s", p.screenText())
 		}
 	}
-	if p.press("b"); strings.TrimSpace(p.screenText()) != "" {
+	p.press("b")
+	if strings.TrimSpace(p.screenText()) != "" {
 		t.Errorf("b does not blank the screen:\n%s", p.screenText())
 	}
 }
@@ -203,7 +206,8 @@ func TestPresenterShowsViolationOnceAndZooms(t *testing.T) {
 func (p *program) nextQuestion() *script.Entry {
 	for s := p.session(); s.Coming() != nil; {
 		s.Follow()
-		if s.Pose(); s.Question() != nil {
+		s.Pose()
+		if s.Question() != nil {
 			p.m.Update(tea.WindowSizeMsg{Width: p.width(), Height: p.height()})
 			return s.Question()
 		}
@@ -287,7 +291,8 @@ func TestOpenQuestionIsNotSpoiled(t *testing.T) {
 
 // showGrid makes the picture the state grid, if it is not already.
 func (p *program) showGrid() *program {
-	if p.screenText(); p.m.app.runScreen.ShowsNetwork() {
+	p.screenText()
+	if p.m.app.runScreen.ShowsNetwork() {
 		p.press(p.m.app.runScreen.Keys().Find("grid").FirstKey())
 	}
 	return p

@@ -211,7 +211,8 @@ func TestPlayingFollowsSpeedAndStopsAtQuestion(t *testing.T) {
 // expectStep checks the step in the header, and whether the run is playing.
 func (p *terminalProgram) expectStep(step int, playing bool) {
 	p.t.Helper()
-	if p.expect(fmt.Sprintf("step %d of", step)); playing {
+	p.expect(fmt.Sprintf("step %d of", step))
+	if playing {
 		p.expect("playing ")
 	} else {
 		p.expectNot("playing ")

@@ -106,7 +106,8 @@ func TestHomeReturnsFromVariant(t *testing.T) {
 		p := openPresetWith(t, 120, 40, "basic-paxos", Options{}).repeat(5, "right")
 		before := p.session().Time.Cursor().World.Fingerprint()
 		p.press("e").submit("acceptors=5").expect("A5", "home script").press(then...).press("e").submit("acceptors=4")
-		if p.press("home").expect("step 5 of 2").expectNot("A4", "A5"); p.session().Time.Cursor().World.Fingerprint() != before {
+		p.press("home").expect("step 5 of 2").expectNot("A4", "A5")
+		if p.session().Time.Cursor().World.Fingerprint() != before {
 			t.Errorf("after %v, home does not return to the original state:\n%s", then, p.screenText())
 		}
 	}

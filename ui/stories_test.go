@@ -156,7 +156,8 @@ func TestStoryLectureWithClicker(t *testing.T) {
 	p := start(t, 64, 20, Options{Open: list[0].Script, Name: list[0].Name, NoRecord: true, Playlist: list, Layout: "presenter"})
 	p.press("C").expect("Covered: ask your audience first").repeat(7, "pgdown").expect("What just happened, and why?").expectNot("A2 accepts")
 	p.press(".").expect("7  A2 accepts pear in 1.P1.", "★ chosen: pear in 1.P1").press(".").expect("pear★")
-	if p.press("."); strings.TrimSpace(p.screenText()) != "" {
+	p.press(".")
+	if strings.TrimSpace(p.screenText()) != "" {
 		t.Errorf("the screen is not empty:\n%s", p.screenText())
 	}
 	p.press(".").expect("A2 accepts").press("C").pressUntil("pgdown", "2 of 2 in the list").expect("2 of 2 in the list: A stale read").press("pgdown", "R").expect("Started over", " 0  A stale read")

@@ -48,7 +48,8 @@ func (a *app) ReportUnsaved(runs []*Unkept) { a.unsaved = append(a.unsaved, runs
 
 func (a *app) FinishRun(r *runview.Run) {
 	path, unsaved := r.Record.Path(), r.Finish()
-	if a.ReportUnsaved(unsaved); unsaved == nil {
+	a.ReportUnsaved(unsaved)
+	if unsaved == nil {
 		a.lastRecording = cmp.Or(path, a.lastRecording)
 	}
 }

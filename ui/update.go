@@ -147,7 +147,8 @@ func (a *app) handlePaste(content string) tea.Cmd {
 		return a.prompts.Paste(lines)
 	default:
 		if o, ok := a.overlay.(overlay.Paster); ok {
-			if o.Paste(""); a.prompts.IsOpen() { // a form has handed over to its prompt
+			o.Paste("")
+			if a.prompts.IsOpen() { // a form has handed over to its prompt
 				return a.prompts.Paste(lines)
 			}
 			a.status = prompt.DescribeOverflow(o.Paste(strings.Join(lines, " ")))

@@ -37,7 +37,8 @@ func Check(t *testing.T, p *engine.Protocol, setups ...Setup) {
 // usually consequences of the first.
 func findBug(w *engine.World, seed uint64) string {
 	m, renamings := w.System().Config().Menu, w.System().Renamings()
-	if m.Crashes, m.Drops, m.Dups = 2, 2, 2; len(m.Calls) == 0 {
+	m.Crashes, m.Drops, m.Dups = 2, 2, 2
+	if len(m.Calls) == 0 {
 		m.Calls = allCalls(w.System())
 	}
 	w, err := w.Under(m)

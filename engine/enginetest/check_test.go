@@ -45,7 +45,8 @@ func (c counter) Step(in engine.Input, fx *engine.Effects) engine.Node {
 		case "in place":
 			c.seen[0]++
 		case "left out":
-			if c.beside++; c.beside > 1 {
+			c.beside++
+			if c.beside > 1 {
 				c.n = 0
 			}
 		case "panic":

@@ -103,7 +103,8 @@ var mistakes = []struct {
 	}},
 	{"a panic in a step", "Check", "a panic at mistakes_test.go:", onAsk(func(s buggyKeeper, _ engine.Input, _ *engine.Effects) engine.Node { s.seen[5]++; return s })},
 	{"a step that looks elsewhere", "Check", "Step may depend only on the node and the input", onAsk(func(s buggyKeeper, _ engine.Input, fx *engine.Effects) engine.Node {
-		if globalToggle++; globalToggle%2 == 0 {
+		globalToggle++
+		if globalToggle%2 == 0 {
 			fx.Fact("granted", "", "c1")
 		}
 		return s

@@ -47,7 +47,8 @@ func (r Random) playRun(t *testing.T, w *engine.World, rng func(int) int, score 
 	menu := w.System().Config().Menu
 	var choices []engine.Choice
 	for n := range r.Steps {
-		if choices = w.Enabled(&menu, choices[:0]); len(choices) == 0 {
+		choices = w.Enabled(&menu, choices[:0])
+		if len(choices) == 0 {
 			return score
 		}
 		w.Stuck()

@@ -83,7 +83,8 @@ func parseMutations(text string) (out []engine.Mutation) {
 // splitItems splits text at newlines and at ", ", and drops empty items.
 func splitItems(text string) (out []string) {
 	for line := range strings.SplitSeq(strings.ReplaceAll(text, ", ", "\n"), "\n") {
-		if line = strings.TrimSpace(line); line != "" {
+		line = strings.TrimSpace(line)
+		if line != "" {
 			out = append(out, line)
 		}
 	}
@@ -104,7 +105,8 @@ func Choice(t testing.TB, line string) engine.Choice {
 func Choices(t testing.TB, text string) (out []engine.Choice) {
 	t.Helper()
 	for line := range strings.Lines(text) {
-		if line = strings.TrimSpace(line); line != "" {
+		line = strings.TrimSpace(line)
+		if line != "" {
 			out = append(out, Choice(t, line))
 		}
 	}

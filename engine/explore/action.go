@@ -134,7 +134,8 @@ func (wk *worker) ensureEffect(localID uint32, act *action) bool {
 		return true
 	}
 	local := *wk.pool.locals.at(localID)
-	if act.effect, wk.err = wk.choiceEffect(local.value, int(act.ref)); wk.err != nil {
+	act.effect, wk.err = wk.choiceEffect(local.value, int(act.ref))
+	if wk.err != nil {
 		return false
 	}
 	act.localTransition = wk.transitionTo(localID, act.effect.host, local.inbox)

@@ -29,7 +29,8 @@ func (r runner) Step(in engine.Input, fx *engine.Effects) engine.Node {
 		if r.left == 0 {
 			break // a duplicate reply
 		}
-		if r.left--; r.left == 0 {
+		r.left--
+		if r.left == 0 {
 			fx.Return(string(in.Self)+".2", engine.OK, in.Body.Text(), "")
 			break
 		}

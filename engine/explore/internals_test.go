@@ -256,7 +256,8 @@ func TestCancellationInterruptsALevel(t *testing.T) {
 	var s *search
 	evaluated := 0
 	goal := func(*engine.World) (bool, error) {
-		if evaluated++; evaluated == cancelAt {
+		evaluated++
+		if evaluated == cancelAt {
 			cancel(errors.New("canceled by the test"))
 			s.checkLimits(ctx) // as the monitor will, so that the test does not depend on when it runs
 		}

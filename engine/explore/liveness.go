@@ -161,20 +161,23 @@ func (ls *livenessSearch) checkLiveness(ctx context.Context) (r *Report, err err
 	ls.enqueueStart()
 	var best []uint32
 	for at := ls.queue.popRow(); at != nil && best == nil; at = ls.queue.popRow() {
-		if r.Stopped = ls.stopReason(at); r.Stopped != "" {
+		r.Stopped = ls.stopReason(at)
+		if r.Stopped != "" {
 			break
 		}
 		if err := ls.expandState(at); err != nil {
 			return nil, err
 		}
-		if r.Stopped = ls.control.stopReason(); r.Stopped != "" {
+		r.Stopped = ls.control.stopReason()
+		if r.Stopped != "" {
 			break
 		}
 		if len(ls.flags) < ls.nextCycleCheck {
 			continue
 		}
 		ls.nextCycleCheck *= 2
-		if best = ls.findFairComponent(); best == nil && ls.nextCycleCheck == 2*randomRunThreshold {
+		best = ls.findFairComponent()
+		if best == nil && ls.nextCycleCheck == 2*randomRunThreshold {
 			if run := ls.randomCounterexample(ctx); run != nil {
 				return ls.reportTerminatingRun(run)
 			}

@@ -67,7 +67,8 @@ func (f *sccFinder) nearestFair(states []uint32) (best []uint32) {
 		if best != nil && best[0] < scc[0] {
 			continue
 		}
-		if scc = f.fairSubset(scc); scc != nil && (best == nil || scc[0] < best[0]) {
+		scc = f.fairSubset(scc)
+		if scc != nil && (best == nil || scc[0] < best[0]) {
 			best = scc
 		}
 	}
@@ -182,7 +183,8 @@ func (f *sccFinder) fairSubset(scc []uint32) []uint32 {
 	var labels []uint32
 	for _, n := range scc {
 		for _, t := range f.obligationsOf(n) {
-			if f.owedIn[t]++; f.owedIn[t] == 1 {
+			f.owedIn[t]++
+			if f.owedIn[t] == 1 {
 				labels = append(labels, t)
 			}
 		}
@@ -298,7 +300,8 @@ func (g *stateGraph) shortestLasso(scc []uint32) (begin uint32, steps []uint32) 
 		if i > 0 && depth >= bestLen {
 			break // later states are no nearer
 		}
-		if cb.buildCycle(n); i == 0 || depth+len(cb.steps) < bestLen {
+		cb.buildCycle(n)
+		if i == 0 || depth+len(cb.steps) < bestLen {
 			begin, steps, bestLen = n, cb.steps, depth+len(cb.steps)
 		}
 	}
@@ -364,7 +367,8 @@ func (cb *cycleBuilder) extendPath(wanted func(state, label uint32) bool) (found
 				continue
 			}
 			visited[n] = true
-			if hops = append(hops, hop{n, labels[j], uint32(i)}); !hit {
+			hops = append(hops, hop{n, labels[j], uint32(i)})
+			if !hit {
 				continue
 			}
 			var path []hop

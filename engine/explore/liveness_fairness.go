@@ -21,7 +21,8 @@ type fairRules struct {
 // must take at some point if they stay possible, even those that a bound blocks.
 func (f *fairRules) moves(w *engine.World) (enabled, owed []engine.Choice) {
 	enabled, deferred := f.offeredChoices(w, &f.menu)
-	if owed = slices.Concat(enabled, deferred); len(f.menu.Bounds) > 0 {
+	owed = slices.Concat(enabled, deferred)
+	if len(f.menu.Bounds) > 0 {
 		unbounded := f.menu
 		unbounded.Bounds = nil
 		owed, deferred = f.offeredChoices(w, &unbounded)

@@ -255,7 +255,8 @@ func (ls *livenessSearch) expandState(r row) error {
 	}
 	wk.clearPending()
 	ls.edges = ls.edges[:0]
-	if wk.expandRow(r); wk.control.stopped.Load() {
+	wk.expandRow(r)
+	if wk.control.stopped.Load() {
 		return wk.err // the edges may be incomplete, so the state must not count as expanded
 	}
 	ls.addTimeEdge(r)

@@ -131,7 +131,8 @@ func (s *schedule) pick(p *position, step int) (next engine.Choice, more bool) {
 		if !known {
 			at = s.now + s.delayOf(c)
 		}
-		if due[c] = at; slices.Contains(p.enabled, c) && (!more || at < due[next]) {
+		due[c] = at
+		if slices.Contains(p.enabled, c) && (!more || at < due[next]) {
 			next, more = c, true
 		}
 	}
@@ -151,7 +152,8 @@ func (s *schedule) delayOf(c engine.Choice) int {
 		case c.Verb == engine.RestartHost || c.Verb == engine.HealLink: // the others may notice, or not
 			longest <<= s.rng.IntN(maxOutageDoublings + 1)
 		}
-		if s.delays[c] = longest; c.Verb == engine.CallOp || !s.uniform {
+		s.delays[c] = longest
+		if c.Verb == engine.CallOp || !s.uniform {
 			s.delays[c] -= s.rng.IntN(longest*3/4 + 1)
 		}
 	}

@@ -56,7 +56,8 @@ func (ls *livenessSearch) terminatingPrefix(run []engine.Choice) (taken []engine
 		if w, _, err = ls.rules.take(w, c); err != nil {
 			return nil
 		}
-		if taken = append(taken, c); ls.isDeadEnd(w) {
+		taken = append(taken, c)
+		if ls.isDeadEnd(w) {
 			return taken
 		}
 	}

@@ -97,7 +97,8 @@ func searchAbstractly(ctx context.Context, w *engine.World, o *Options, fairness
 		if short != nil && (found == nil || short.length() <= found.length()) {
 			return a.conclude(r, short, false), err
 		}
-		if r.Course.Spurious = found == nil; found == nil || err != nil {
+		r.Course.Spurious = found == nil
+		if found == nil || err != nil {
 			return r, err
 		}
 	}

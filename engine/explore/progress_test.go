@@ -19,7 +19,8 @@ func TestProgressIsReportedWithinALevel(t *testing.T) {
 		if last.States > p.States || last.Steps > p.Steps || p.Share() < 0 || p.Share() > 1 {
 			t.Errorf("progress %+v is followed by %+v, want growing counts and a share from 0 to 1", last, p)
 		}
-		if last = p; p.Done > 0 && p.Done < p.Level && within.Level == 0 {
+		last = p
+		if p.Done > 0 && p.Done < p.Level && within.Level == 0 {
 			within = p
 			cancel(errors.New("that is enough"))
 		}

@@ -59,7 +59,8 @@ func leastReason(a, b string) string {
 // MarkUnjudged records that an invariant could not be judged on some step, and why. A report without
 // a counterexample then no longer counts as exhaustive.
 func (r *Report) MarkUnjudged(why string) {
-	if r.Unjudged = leastReason(r.Unjudged, why); r.Unjudged != "" && r.Exhausted {
+	r.Unjudged = leastReason(r.Unjudged, why)
+	if r.Unjudged != "" && r.Exhausted {
 		r.Exhausted, r.Stopped = false, "an invariant that could not be judged"
 	}
 }
@@ -230,7 +231,8 @@ func Unknown(ctx context.Context, start, w *engine.World, node engine.NodeID, ob
 	if err != nil {
 		return nil, err
 	}
-	if r.Here, r.Unmatched = here, !matched.Load(); r.Found {
+	r.Here, r.Unmatched = here, !matched.Load()
+	if r.Found {
 		r.There, err = observe(finalState(start, r.Trace))
 	}
 	return r, err

@@ -119,7 +119,8 @@ func drawCase(t *testing.T, rng *rand.Rand) *randomCase {
 		x.property = "LEARN-AGREE"
 		x.cfg.Menu.Never = []engine.Ban{{Choice: engine.Choice{Verb: engine.DeliverMsg, To: "P1", Kind: "accepted"}}, {Choice: engine.Choice{Verb: engine.DeliverMsg, To: "P2", Kind: "accepted"}}}
 	}
-	if x.cfg.Network = engine.Bag; h.Config.Network == engine.Fifo || rng.IntN(4) == 0 {
+	x.cfg.Network = engine.Bag
+	if h.Config.Network == engine.Fifo || rng.IntN(4) == 0 {
 		x.cfg.Network = engine.Fifo
 	}
 	w, err := engine.New(p, x.cfg)
@@ -216,7 +217,8 @@ func TestReductionsAgreeWithUnreducedSearch(t *testing.T) {
 			}
 		}
 	}
-	if t.Logf("%d cases compared, %d with a violation", compared, broken); broken == 0 {
+	t.Logf("%d cases compared, %d with a violation", compared, broken)
+	if broken == 0 {
 		t.Error("no case had a violation, so the sample shows nothing")
 	}
 }
@@ -275,7 +277,8 @@ func TestSearchFindsWhatRandomRunsReach(t *testing.T) {
 		asked++
 		for _, v := range searchModes {
 			o := o
-			if o.Reduce = v.reduce; o.Goal != nil {
+			o.Reduce = v.reduce
+			if o.Goal != nil {
 				o.Reduce = Reductions{Slow: v.reduce.Slow}
 			}
 			if v.staged {
@@ -291,7 +294,8 @@ func TestSearchFindsWhatRandomRunsReach(t *testing.T) {
 			}
 		}
 	}
-	if t.Logf("%d cases, %d verdicts", asked, ended); ended == 0 {
+	t.Logf("%d cases, %d verdicts", asked, ended)
+	if ended == 0 {
 		t.Error("no search reached a verdict, so the sample shows nothing")
 	}
 }

@@ -132,7 +132,8 @@ func newSinkReduction(w *engine.World, r Reductions, props []*engine.Property, s
 			continue
 		}
 		sig := sinkSignature(w, n)
-		if alike[sig] = append(alike[sig], n.ID); len(alike[sig]) > s.keep {
+		alike[sig] = append(alike[sig], n.ID)
+		if len(alike[sig]) > s.keep {
 			s.omitted = append(s.omitted, n.ID)
 			s.representatives = append(s.representatives, alike[sig][:s.keep]...)
 		}
@@ -246,7 +247,8 @@ func newDelayReduction(sys *engine.System, props []*engine.Property, o *Options)
 		if p.OnWorld == nil {
 			continue
 		}
-		if s.hosts = false; !p.AtRest {
+		s.hosts = false
+		if !p.AtRest {
 			return delayReduction{}
 		}
 	}
@@ -385,7 +387,8 @@ func blameReduction(ctx context.Context, w *engine.World, o Options, clean, foun
 		{descSymmetry, func(r *Reductions) { r.Symmetry = false }},
 	} {
 		relaxed := o
-		if r.without(&relaxed.Reduce); relaxed.Reduce == o.Reduce {
+		r.without(&relaxed.Reduce)
+		if relaxed.Reduce == o.Reduce {
 			continue
 		}
 		if retry, err := Search(ctx, w, relaxed); err != nil || retry.hasRun() {

@@ -160,7 +160,8 @@ func (s *search) run(ctx context.Context) (err error) {
 			return err
 		}
 		fresh = s.advanceLevel(depth)
-		if s.report.Stopped = s.control.stopReason(); s.report.Stopped != "" {
+		s.report.Stopped = s.control.stopReason()
+		if s.report.Stopped != "" {
 			return nil
 		}
 		s.report.Whole = depth
@@ -208,10 +209,12 @@ func (s *search) expandBlocks(wk *worker, nextBlock *atomic.Int64) {
 	for i := nextBlock.Add(1) - 1; int(i) < len(s.level); i = nextBlock.Add(1) - 1 {
 		n := 0
 		for r := range s.level[i].rows(s.pool.rowWidth()) {
-			if wk.expandRow(r); wk.numPending >= minBatch {
+			wk.expandRow(r)
+			if wk.numPending >= minBatch {
 				wk.flushSuccessors()
 			}
-			if n++; n == checkEvery || s.start.System().Protocol().Outside {
+			n++
+			if n == checkEvery || s.start.System().Protocol().Outside {
 				if !s.withinLimits(wk, n) {
 					return
 				}
@@ -254,7 +257,8 @@ func (s *search) advanceLevel(depth int) (fresh int) {
 		wk.nextLevel = nil
 	}
 	states := s.visited.len()
-	if fresh = states - s.report.States; fresh > 0 {
+	fresh = states - s.report.States
+	if fresh > 0 {
 		s.report.Depth = depth
 		s.report.Largest = max(s.report.Largest, fresh)
 	}

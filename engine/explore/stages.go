@@ -50,7 +50,8 @@ const (
 // what the stages found.
 func searchInStages(ctx context.Context, w *engine.World, o Options) (*Report, error) {
 	onEarly := o.Early
-	if o.Early = nil; o.limits == (stageLimits{}) {
+	o.Early = nil
+	if o.limits == (stageLimits{}) {
 		o.limits = stageLimits{direct: 20_000, randomOnly: 200_000, perStage: 200_000}
 	}
 	var early []Early
@@ -58,7 +59,8 @@ func searchInStages(ctx context.Context, w *engine.World, o Options) (*Report, e
 	if r == nil {
 		return nil, err
 	}
-	if r.Early = early; r.Stopped != "" && ctx.Err() != nil {
+	r.Early = early
+	if r.Stopped != "" && ctx.Err() != nil {
 		r.Stopped = context.Cause(ctx).Error() // not the limit of the last stage that ran
 	}
 	return r, err
@@ -102,7 +104,8 @@ func runStages(ctx context.Context, w *engine.World, o Options, emit func(Early)
 			known = delayed
 			emit(Early{Report: delayed, Menu: menu, conclusive: true})
 		case delayed.Whole >= known.Whole:
-			if known = delayed; ctx.Err() != nil || o.MaxStates == 0 {
+			known = delayed
+			if ctx.Err() != nil || o.MaxStates == 0 {
 				return known, nil // the full search is larger and would not finish either
 			}
 		}

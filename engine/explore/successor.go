@@ -33,7 +33,8 @@ func (wk *worker) flushSuccessors() {
 		if !wk.visited.add(batch[i].key, batch[i].parent, wk.tag) {
 			continue
 		}
-		if added++; !wk.isSubsumed(&batch[i]) {
+		added++
+		if !wk.isSubsumed(&batch[i]) {
 			fresh = append(fresh, int32(i))
 		}
 	}
@@ -58,7 +59,8 @@ func (wk *worker) queueSuccessor(r row, succ *successor, stopMask uint64) {
 	if stopMask != 0 {
 		wk.recordHits(succ.key, succ.parent, stopMask)
 	}
-	if wk.numPending++; wk.numPending == maxBatch {
+	wk.numPending++
+	if wk.numPending == maxBatch {
 		wk.flushSuccessors()
 	}
 }
@@ -188,7 +190,8 @@ func (wk *worker) applyMove(r row, mv *move) {
 		wk.changes = wk.changes[:at]
 		return
 	}
-	if s.stepInfo = wk.packStepInfo(s.stepInfo, mv.host, mv.followUpHost, mv.from); mv.env.env != r[rowEnv] {
+	s.stepInfo = wk.packStepInfo(s.stepInfo, mv.host, mv.followUpHost, mv.from)
+	if mv.env.env != r[rowEnv] {
 		s.stepInfo = 0
 	}
 	if wk.finder != nil {

@@ -22,7 +22,8 @@ type stepFinder struct {
 // considerMove keeps mv if it is the best match so far.
 func (f *stepFinder) considerMove(wk *worker, r row, mv *move, at int, s *stepResult) {
 	var succ successor
-	if succ.setFrom(r, at, len(wk.changes), mv.env.env, s); wk.symmetry != nil {
+	succ.setFrom(r, at, len(wk.changes), mv.env.env, s)
+	if wk.symmetry != nil {
 		succ.key = wk.successorKey(r, wk.changes[at:], succ.env, s.facts, s.history)
 	}
 	if succ.key != f.key || f.property >= 0 && wk.pool.props[f.property].OnWorld == nil && s.stopMask>>f.property&1 == 0 {
@@ -138,7 +139,8 @@ func (s *search) verifyTrace() error {
 		if err := w.Try(c, &step); err != nil {
 			return fmt.Errorf("the counterexample cannot be replayed: %w", err)
 		}
-		if w = step.World(); p != nil {
+		w = step.World()
+		if p != nil {
 			observe(step.Verdict(p, w))
 		}
 	}

@@ -164,7 +164,8 @@ func (v *visitedSet) grow() {
 	}
 	v.chunks, v.mask = make([][]visitedEntry, max(1, size/chunkSize)), uint64(size-1)
 	fill := func(chunk int) {
-		if chunk %= len(v.chunks); v.chunks[chunk] == nil {
+		chunk %= len(v.chunks)
+		if v.chunks[chunk] == nil {
 			v.chunks[chunk] = make([]visitedEntry, min(size, chunkSize))
 		}
 	}
@@ -214,7 +215,8 @@ func (v *visitedSet) parentOf(fp uint64) (uint64, bool) {
 	if parent == 0 {
 		return 0, true
 	}
-	if e = v.find(parent, tagBits); e == nil {
+	e = v.find(parent, tagBits)
+	if e == nil {
 		return 0, false
 	}
 	return atomic.LoadUint64(&e.fp), true

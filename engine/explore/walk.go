@@ -92,7 +92,8 @@ func Walk(ctx context.Context, w *engine.World, o WalkOptions) (*WalkReport, err
 	}
 	rw.began = time.Now()
 	rw.report = &WalkReport{Seed: o.Seed, Score: make(engine.Score, len(w.System().Properties()))}
-	if rw.takeRuns(ctx); rw.err != nil {
+	rw.takeRuns(ctx)
+	if rw.err != nil {
 		return nil, rw.err
 	}
 	return rw.finishReport(ctx), nil
@@ -154,7 +155,8 @@ func (rw *randomWalker) takeRun(ctx context.Context) bool {
 		if !more || n%checkEvery == checkEvery-1 && !rw.keepGoing(ctx) {
 			return false
 		}
-		if rw.err = w.Try(c, &rw.step); rw.err != nil { // a bug in the protocol, since Enabled lists only legal choices
+		rw.err = w.Try(c, &rw.step)
+		if rw.err != nil { // a bug in the protocol, since Enabled lists only legal choices
 			return true
 		}
 		next := rw.step.World()
@@ -227,7 +229,8 @@ func (rw *randomWalker) drawWeighted() engine.Choice {
 	}
 	n := rw.rng.IntN(total)
 	for _, c := range rw.choices {
-		if n -= verbWeights[c.Verb]; n < 0 {
+		n -= verbWeights[c.Verb]
+		if n < 0 {
 			return c
 		}
 	}

@@ -113,7 +113,8 @@ func eachReturn(t *testing.T, begin func(*engine.Setup), lines []string, check f
 	w := newClients(t, begin, counter.LIN())
 	for _, line := range lines {
 		var step *engine.Step
-		if w, step = takeLine(t, w, line); step.Returned() && !check(w.History()) {
+		w, step = takeLine(t, w, line)
+		if step.Returned() && !check(w.History()) {
 			return
 		}
 	}
@@ -204,7 +205,8 @@ func TestIncrementalLinearizabilityMatchesPorcupine(t *testing.T) {
 					accepted = h
 					return true
 				}
-				if violations++; got.State != engine.Broken || porcupineAccepts(c.object, h) {
+				violations++
+				if got.State != engine.Broken || porcupineAccepts(c.object, h) {
 					t.Errorf("%s, seed %d: got %s %s, want held", c.name, seed, got.State, got.Why)
 				}
 				return false

@@ -37,7 +37,8 @@ func checkRegular(ops []checkedOp, get *checkedOp) engine.Verdict {
 	}
 	var verdict engine.Verdict
 	for _, v := range get.Read {
-		if verdict = checkValueIsCurrent(ops, get, v); verdict.State == engine.Held {
+		verdict = checkValueIsCurrent(ops, get, v)
+		if verdict.State == engine.Held {
 			return verdict
 		}
 	}

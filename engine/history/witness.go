@@ -96,7 +96,8 @@ func (w witness[S]) add(op *checkedOp, pending func() []*checkedOp) witness[S] {
 	if op.Outcome == engine.Failed {
 		culprit = unplaced[len(unplaced)-1] // it followed op in the witness
 	}
-	if w = w.repair(unplaced, pending()); w.result != linearizable {
+	w = w.repair(unplaced, pending())
+	if w.result != linearizable {
 		w.cause, w.culprit = op, culprit
 	}
 	return w
@@ -222,7 +223,8 @@ func (k keyedModel[S]) describeLongHistory(h engine.History, culprit *checkedOp,
 		if op == nil || op.Key != culprit.Key || op.returnIndex == 0 || op.returnIndex >= culprit.returnIndex {
 			continue
 		}
-		if latest = append(latest, format(op)); len(latest) == named {
+		latest = append(latest, format(op))
+		if len(latest) == named {
 			break
 		}
 	}

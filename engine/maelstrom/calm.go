@@ -212,15 +212,18 @@ func (c *calm) completeRead(m packet) {
 
 // giveInput steps a program and queues its messages.
 func (c *calm) giveInput(n *calmNode, input string) {
-	if c.steps++; c.steps > maxCalmSteps {
+	c.steps++
+	if c.steps > maxCalmSteps {
 		c.unjudged = fmt.Sprintf("a calm period did not end within %d steps", maxCalmSteps)
 		return
 	}
 	to := n.at.afterInput(input)
-	if to.Answer, c.unjudged = n.programs.Ask(to, false); c.unjudged != "" {
+	to.Answer, c.unjudged = n.programs.Ask(to, false)
+	if c.unjudged != "" {
 		return
 	}
-	if n.at = to; to.Ended != "" {
+	n.at = to
+	if to.Ended != "" {
 		c.exited = fmt.Sprintf("%s exited: %s", n.id, abbreviate(to.Ended))
 	}
 	for _, line := range to.Out {

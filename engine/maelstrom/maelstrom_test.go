@@ -120,7 +120,8 @@ func TestTrials(t *testing.T) {
 				t.Errorf("%s, %s: %v", row.program, trial.Says, err)
 			}
 			if why != "" && breaks == "" {
-				if breaks = "unserved"; broken != nil {
+				breaks = "unserved"
+				if broken != nil {
 					breaks = broken.ID
 				}
 				t.Logf("%s, %s, in %d steps: %s", row.program, trial.Says, len(run), why)
@@ -185,7 +186,8 @@ func TestTopologies(t *testing.T) {
 				receivers = append(receivers, string(e.To))
 			}
 		}
-		if slices.Sort(receivers); strings.Join(receivers, " ") != want {
+		slices.Sort(receivers)
+		if strings.Join(receivers, " ") != want {
 			t.Errorf("%s: n0 sends to %v, want %s", shape, receivers, want)
 		}
 	}

@@ -83,7 +83,8 @@ func NewMemory(lines []string) (*Memory, error) {
 		if err != nil || len(key) != 16 || !known && word != "at" {
 			return nil, fmt.Errorf("'%.40s' is not a recorded response; expected lines as synod wrote them", line)
 		}
-		switch text = part + text; word {
+		text = part + text
+		switch word {
 		case "at":
 			m.parseAtLine(sum, &a, strings.Fields(text))
 		case "more":

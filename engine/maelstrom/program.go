@@ -136,11 +136,13 @@ func (p program) Step(in engine.Input, fx *engine.Effects) engine.Node {
 		_, callsService := p.findServiceCall()
 		p.starting = callsService && !p.answersInit()
 	}
-	if p.extraInputs++; in.Kind != engine.Deliver || in.From != p.id { // a message to itself arrives in the same step
+	p.extraInputs++
+	if in.Kind != engine.Deliver || in.From != p.id { // a message to itself arrives in the same step
 		p.extraInputs = 0
 	}
 	p.violation = ""
-	if p.emitResponse(fx); p.starting {
+	p.emitResponse(fx)
+	if p.starting {
 		p = p.continueStartup(fx)
 	}
 	return p
@@ -169,7 +171,8 @@ func (p *program) emitResponse(fx *engine.Effects) {
 	if fx.Explaining() && p.lastLog() != "" {
 		fx.Why("log", p.lastLog())
 	}
-	if fx.Disarm(timerName); a.Waits && !p.awaitsServiceAtStart() {
+	fx.Disarm(timerName)
+	if a.Waits && !p.awaitsServiceAtStart() {
 		fx.Arm(timerName)
 	}
 	for _, l := range a.Out {
@@ -177,7 +180,8 @@ func (p *program) emitResponse(fx *engine.Effects) {
 		if problem != "" {
 			fx.Fact("noise", "", problem)
 		}
-		if p.violation = cmp.Or(p.violation, problem, checkReply(m)); m.dest != "" && m.dest != controlClient {
+		p.violation = cmp.Or(p.violation, problem, checkReply(m))
+		if m.dest != "" && m.dest != controlClient {
 			fx.Send(engine.NodeID(m.dest), m.body)
 		}
 	}
@@ -242,7 +246,8 @@ func (p program) queryValue() json.RawMessage {
 
 // abbreviate sanitizes s and truncates it for use in a message.
 func abbreviate(s string) string {
-	if s = sanitize(s); len(s) > 160 {
+	s = sanitize(s)
+	if len(s) > 160 {
 		return s[:157] + "..."
 	}
 	return s

@@ -76,7 +76,8 @@ func (p program) continueStartup(fx *engine.Effects) program {
 	p.startup = startup{}
 	for _, input := range deferred {
 		var ok bool
-		if p, ok = p.takeInput(input, fx); !ok {
+		p, ok = p.takeInput(input, fx)
+		if !ok {
 			break
 		}
 		p.emitResponse(fx)

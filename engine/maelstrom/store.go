@@ -86,7 +86,8 @@ func (s kvStore) Step(in engine.Input, fx *engine.Effects) engine.Node {
 		fx.Send(in.From, reply)
 	}
 	for _, v := range s.views {
-		if fx.Disarm(refreshTimerPrefix + string(v.node)); v.length < len(s.log) {
+		fx.Disarm(refreshTimerPrefix + string(v.node))
+		if v.length < len(s.log) {
 			fx.Arm(refreshTimerPrefix + string(v.node))
 		}
 	}
@@ -149,7 +150,8 @@ func (s kvStore) handleRequest(from engine.NodeID, b body) (service, body) {
 	default:
 		writes = false
 	}
-	if entry.value = value; writes {
+	entry.value = value
+	if writes {
 		s.log = append(slices.Clip(s.log), entry)
 	}
 	switch {

@@ -56,7 +56,8 @@ func (r *trialRunner) takeChoice(c engine.Choice) {
 		return
 	}
 	next, step, err := r.w.Take(c)
-	if r.err = err; err == nil {
+	r.err = err
+	if err == nil {
 		r.w, r.last, r.run = next, step, append(r.run, step.Choice)
 		r.judge(false)
 	}
@@ -84,7 +85,8 @@ func (r *trialRunner) judge(kept bool) {
 // finish ends all faults and checks the state after a calm period.
 func (r *trialRunner) finish() {
 	r.stage = stage{}
-	if r.deliverAll(); r.w.System().Config().Menu.Drops != 0 {
+	r.deliverAll()
+	if r.w.System().Config().Menu.Drops != 0 {
 		r.dropAll() // what is left of an endless exchange
 		r.deliverAll()
 	}
@@ -92,7 +94,8 @@ func (r *trialRunner) finish() {
 	if r.isOver() || r.exercised {
 		return
 	}
-	if r.why = r.w.System().Properties()[0].ID + " was never exercised"; r.w.InFlight() > 0 {
+	r.why = r.w.System().Properties()[0].ID + " was never exercised"
+	if r.w.InFlight() > 0 {
 		r.why += fmt.Sprintf(": the nodes were still exchanging messages after %d deliveries", maxDeliveries)
 	}
 }
@@ -153,7 +156,8 @@ func (r *trialRunner) request(calls []engine.Choice) (failed []engine.Choice) {
 	for _, c := range calls {
 		r.takeChoice(c)
 	}
-	if r.deliverAll(); r.stage.dropAllAfter > 0 {
+	r.deliverAll()
+	if r.stage.dropAllAfter > 0 {
 		r.dropAll()
 	}
 	for _, c := range calls {
@@ -202,8 +206,10 @@ func (r *trialRunner) deliverAll() {
 			return
 		}
 		e, verb := r.w.Flight()[i], engine.DeliverMsg
-		if r.delivered++; r.isBetweenPrograms(e) {
-			if r.between++; r.between == s.dropNth {
+		r.delivered++
+		if r.isBetweenPrograms(e) {
+			r.between++
+			if r.between == s.dropNth {
 				verb = engine.DropMsg
 			}
 		}

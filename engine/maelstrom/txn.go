@@ -212,7 +212,8 @@ func readWrittenKeys(ops []*engine.Op) []*engine.Op {
 			}
 		}
 	}
-	if slices.Sort(reads); len(reads) == 0 {
+	slices.Sort(reads)
+	if len(reads) == 0 {
 		return nil
 	}
 	return []*engine.Op{{Name: "txn", Args: reads}}

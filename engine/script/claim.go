@@ -134,12 +134,14 @@ func (p *parser) parseClaim(i int) (*Claim, error) {
 		return c, nil
 	}
 	code, comment := cutComment(rest, true, false)
-	if c.Comment = comment; c.Way == Now {
+	c.Comment = comment
+	if c.Way == Now {
 		code = c.parseKnower(code)
 	}
 	c.Node = engine.ID(p.s.Head.Config.Names, c.Node)
 	var steps, with string
-	if c.Test, c.Start, steps, with = splitClauses(" " + code); c.Test == "" {
+	c.Test, c.Start, steps, with = splitClauses(" " + code)
+	if c.Test == "" {
 		return nil, p.errorf(line, col(rest), "the claim is empty; expected an expression, such as chosen() == \"pear\"")
 	}
 	if len(c.Test) > maxExpression {
@@ -165,7 +167,8 @@ func cutKeywords(text, keywords string) (rest string, ok bool) {
 	rest = text
 	for w := range strings.FieldsSeq(keywords) {
 		after, ok := strings.CutPrefix(rest, w)
-		if rest = strings.TrimLeft(after, " \t"); !ok || rest == after {
+		rest = strings.TrimLeft(after, " \t")
+		if !ok || rest == after {
 			return text, false
 		}
 	}

@@ -106,7 +106,8 @@ func TestClaimsOfARecordingAreNotValidated(t *testing.T) {
 	if _, err := s.World(registry()); err != nil {
 		t.Error(err)
 	}
-	if s.Head.Encoding = 0; s.Entries[0].Claims[0].Test != `up("V5")` {
+	s.Head.Encoding = 0
+	if s.Entries[0].Claims[0].Test != `up("V5")` {
 		t.Error("the recording lost its claim")
 	}
 	if _, err := s.World(registry()); err == nil {

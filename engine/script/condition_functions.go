@@ -64,7 +64,8 @@ func naturalGreater(a, b string) bool {
 	for a != "" && b != "" {
 		x, y, restA, restB := leadingRun(a), leadingRun(b), "", ""
 		restA, restB = a[len(x):], b[len(y):]
-		if x, y = strings.TrimLeft(x, "0"), strings.TrimLeft(y, "0"); x != y {
+		x, y = strings.TrimLeft(x, "0"), strings.TrimLeft(y, "0")
+		if x != y {
 			if isDigit(a[0]) && isDigit(b[0]) && len(x) != len(y) {
 				return len(x) > len(y)
 			}

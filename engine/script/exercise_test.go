@@ -98,7 +98,8 @@ func TestDemonstrationIsNotASolution(t *testing.T) {
 	if !x.Shown(last) {
 		t.Error("Shown = false for a demonstrated step, want true")
 	}
-	if x.Take(last); x.Shown(last) {
+	x.Take(last)
+	if x.Shown(last) {
 		t.Error("Shown = true after Take, want false")
 	}
 }

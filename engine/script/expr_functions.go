@@ -379,7 +379,8 @@ func evalSays(v *view, args []string) (any, error) {
 func (v *view) findOperation(id string) (*engine.Op, error) {
 	visited := 0
 	for op := range v.w.History().Recent() {
-		if visited++; op.ID == id {
+		visited++
+		if op.ID == id {
 			return op, v.spend(visited)
 		}
 	}

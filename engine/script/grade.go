@@ -191,7 +191,8 @@ func (g *Grade) consider(s Standing) bool {
 		g.Solved, g.Steps, g.Beyond = true, s.Steps, ""
 		return true
 	case !g.Solved && s.Steps >= g.Steps:
-		if g.Steps = s.Steps; s.Beyond != nil {
+		g.Steps = s.Steps
+		if s.Beyond != nil {
 			g.Beyond = s.Beyond.Choice.Line()
 		}
 		return true

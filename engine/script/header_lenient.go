@@ -109,7 +109,8 @@ func rewriteAssignmentBlock(block []string) {
 	needsFlow, allPairs, last := false, true, 0
 	for i, t := range texts {
 		code, comment := cutComment(text.Plain(t), true, false)
-		if code = strings.TrimSpace(code); i == 0 && strings.Contains(code, "=") {
+		code = strings.TrimSpace(code)
+		if i == 0 && strings.Contains(code, "=") {
 			code = strings.Trim(code, "{}[] ")
 		}
 		pairs[i], comments[i] = parseAssignments(strings.TrimPrefix(code, "- ")), formatComment(comment)
@@ -119,7 +120,8 @@ func rewriteAssignmentBlock(block []string) {
 		case i == 0 || len(pairs[i]) > 1 || strings.HasPrefix(code, "- "):
 			needsFlow, last = true, i
 		default:
-			if last = i; strings.Contains(code, "=") {
+			last = i
+			if strings.Contains(code, "=") {
 				margin := t[:len(t)-len(strings.TrimLeftFunc(t, text.Unseen))]
 				block[i] = margin + pairs[i][0] + comments[i]
 			}

@@ -32,7 +32,8 @@ func Invariance(expression string, sys *engine.System) (*engine.Invariance, erro
 		if err != nil {
 			return nil, exprError(err)
 		}
-		if ast.Walk(&tree.Node, c); c.offending != nil {
+		ast.Walk(&tree.Node, c)
+		if c.offending != nil {
 			return nil, fmt.Errorf("%s", c.offending)
 		}
 	}

@@ -108,7 +108,8 @@ func (e *Error) suggestFix(sys *engine.System, full string) {
 	if touchesValue(line, full[len(line):]) {
 		return // the # may start a comment or belong to the value
 	}
-	if line = strings.TrimRight(line, "; "); line == "" || len(line) > maxRewriteLength || isValidLine(full, sys) || strings.HasPrefix(e.Problem, oneStepPerLine) {
+	line = strings.TrimRight(line, "; ")
+	if line == "" || len(line) > maxRewriteLength || isValidLine(full, sys) || strings.HasPrefix(e.Problem, oneStepPerLine) {
 		return // a valid line failed because of the state
 	}
 	valid := validCandidates(sys, []candidate{{line: line}})
@@ -203,7 +204,8 @@ func (e *Error) explainSeveralSteps(sys *engine.System, line string) bool {
 		return false
 	}
 	for i, what := range listed {
-		if listed[i] = verb + " " + what; !isValidLine(listed[i], sys) {
+		listed[i] = verb + " " + what
+		if !isValidLine(listed[i], sys) {
 			return false
 		}
 	}

@@ -181,7 +181,8 @@ func (s *Script) Under(overrides string, protocols engine.Registry) (other *Scri
 	if *m, err = Bounded(*m, m.Calls, bounds); err != nil {
 		return nil, nil, err
 	}
-	if out.overrides = strings.Join(fields, " "); out.overrides != "" {
+	out.overrides = strings.Join(fields, " ")
+	if out.overrides != "" {
 		out.Head.Encoding = 0 // the recorded fingerprints no longer apply
 		out.Head.Title = strings.TrimPrefix(out.Head.Title+", with "+out.overrides, ", ")
 	}

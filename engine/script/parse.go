@@ -187,7 +187,8 @@ func (p *parser) parseEntries(from int) {
 			continue
 		}
 		if e.Kind == Expect || e.Kind == Until {
-			if expectations++; expectations == maxExpectations+1 {
+			expectations++
+			if expectations == maxExpectations+1 {
 				p.add(p.errorf(e.Line, 0, "the file has too many expect and until lines; expected at most %d", maxExpectations))
 			}
 		}

@@ -32,7 +32,8 @@ func (p *parser) parseKeywordLine(e *Entry, i int) error {
 	if touchesValue(full, p.lines[i][len(full):]) {
 		return p.errorf(i+1, utf8.RuneCountInString(full)+1, "a value cannot contain '#'; if it starts a comment, put a space before it")
 	}
-	if e.Comment = comment; p.s.Head.Encoding == 0 && strings.HasSuffix(full, ";") {
+	e.Comment = comment
+	if p.s.Head.Encoding == 0 && strings.HasSuffix(full, ";") {
 		full = strings.TrimRight(full, "; \t")
 	}
 	text := strings.TrimLeft(full, " \t")
@@ -117,7 +118,8 @@ func (l *lineParser) cutFingerprint(indent int) (string, error) {
 	l.e.Print, l.e.Printed = n, true
 	if rest := strings.TrimSpace(text[at+1+len(digits):]); rest != "" {
 		var ok bool
-		if l.e.timing, ok = parseTiming(rest); !ok {
+		l.e.timing, ok = parseTiming(rest)
+		if !ok {
 			return "", l.errorf(indent+len(text)-len(rest)+1, "unexpected '%s'; expected the time since the previous step, such as +0.35s or +0.35s seed=7 latency=1s", abbreviate(rest))
 		}
 	}

@@ -24,7 +24,8 @@ type fullDisk struct {
 
 func (d *fullDisk) Write(p []byte) (int, error) {
 	n, _ := d.Buffer.Write(p[:min(len(p), d.free)])
-	if d.free -= n; n < len(p) {
+	d.free -= n
+	if n < len(p) {
 		return n, errors.New("no room")
 	}
 	return n, nil
@@ -146,7 +147,8 @@ func TestRecorderAddsOnlyParsableEntries(t *testing.T) {
 			t.Errorf("Add(%+v) succeeded, want an error", bad)
 		}
 	}
-	if r.Add(script.Entry{Kind: script.Unlock, Text: "drop", N: 1}); out.String() != empty {
+	r.Add(script.Entry{Kind: script.Unlock, Text: "drop", N: 1})
+	if out.String() != empty {
 		t.Errorf("rejected and Unlock entries must not be written, got\n%s", out.String())
 	}
 	question := script.Entry{Kind: script.Ask, Text: "Who?", Answers: []script.Answer{{Text: "C1", Right: true}, {Text: "C2"}}, Because: "So."}

@@ -96,7 +96,8 @@ func (c candidate) Step(in engine.Input, fx *engine.Effects) engine.Node {
 		fx.Broadcast(c.voters, message{"ask", in.Op.ID, in.Op.Args[0]})
 		fx.Arm("again")
 	case engine.Deliver:
-		if c.votes++; c.votes == len(c.voters)/2+1 {
+		c.votes++
+		if c.votes == len(c.voters)/2+1 {
 			fx.Return(c.op, engine.OK, in.Body.Text(), "")
 			fx.Disarm("again")
 		}

@@ -110,7 +110,8 @@ func (s *Script) buildWorld(protocols engine.Registry, errs *errorList) *engine.
 				errs.add(s.errorAtKey(key, e))
 			}
 		}
-		if cfg, removed = withoutOffendingItem(cfg, p, err); !removed {
+		cfg, removed = withoutOffendingItem(cfg, p, err)
+		if !removed {
 			return nil
 		}
 	}

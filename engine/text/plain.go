@@ -22,7 +22,8 @@ func Plain(line string) string {
 	var open rune                  // the ASCII form of the open quote, or 0
 	curly, escaped := false, false // the open quote is typographic; the previous character is a backslash
 	for i, r := range line {
-		if r = normalizeInvisible(r); r < 0 {
+		r = normalizeInvisible(r)
+		if r < 0 {
 			continue
 		}
 		ascii := toASCIISign(r)

@@ -94,10 +94,12 @@ func decodeUTF16(src []byte, order binary.ByteOrder) (string, error) {
 		r := rune(units[i])
 		if utf16.IsSurrogate(r) {
 			next := rune(0)
-			if i++; i < len(units) {
+			i++
+			if i < len(units) {
 				next = rune(units[i])
 			}
-			if r = utf16.DecodeRune(r, next); r == utf8.RuneError {
+			r = utf16.DecodeRune(r, next)
+			if r == utf8.RuneError {
 				return "", errorAfter(b.String(), "invalid UTF-16 (an unpaired surrogate); retype this character and save the file as UTF-8")
 			}
 		}

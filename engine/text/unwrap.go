@@ -71,7 +71,8 @@ func removeFence(all []string) bool {
 	}
 	all[0] = ""
 	for i, l := range all {
-		if l = strings.TrimSpace(l); strings.HasPrefix(l, fence) && strings.Trim(l, sign) == "" {
+		l = strings.TrimSpace(l)
+		if strings.HasPrefix(l, fence) && strings.Trim(l, sign) == "" {
 			all[i] = ""
 			break
 		}

@@ -141,7 +141,8 @@ func (c *Causes) Chain(from, to int) []int {
 	path := []int{to}
 	for at := to; at != from; {
 		e := &c.events[at]
-		if at = e.Before; cone[e.Sent] >= Same {
+		at = e.Before
+		if cone[e.Sent] >= Same {
 			at = e.Sent
 		}
 		path = append(path, at)

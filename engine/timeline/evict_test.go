@@ -26,7 +26,8 @@ func TestTimingDistinguishesSteps(t *testing.T) {
 	takeWaits(t, tl, 1, 1)
 	first := tl.Cursor()
 	tl.Back()
-	if takeWaits(t, tl, 1, 1); tl.Cursor() != first {
+	takeWaits(t, tl, 1, 1)
+	if tl.Cursor() != first {
 		t.Errorf("the same timed step leads to %s, want %s", tl.Cursor().ID(), first.ID())
 	}
 	tl.Back()

@@ -33,7 +33,8 @@ func TestMomentsAlignTwoRuns(t *testing.T) {
 	} {
 		got := ""
 		for i, m := range timeline.Moments(playScenario(t, c[0]), playScenario(t, c[1])) {
-			if got += fmt.Sprint(m.At, " "); i > 0 && m.At == [2]int{} {
+			got += fmt.Sprint(m.At, " ")
+			if i > 0 && m.At == [2]int{} {
 				t.Error("a later moment is still at the start of both runs")
 			}
 		}
@@ -52,7 +53,8 @@ func TestMomentsAlignTwoRuns(t *testing.T) {
 			if m.At[0] <= last[0] || m.At[1] <= last[1] {
 				t.Errorf("%s beside %s: a run stands still at %v", p.Name, p.Script.Head.Twin, m.At)
 			}
-			if last = m.At; i >= len(back) || back[i].At != [2]int{m.At[1], m.At[0]} {
+			last = m.At
+			if i >= len(back) || back[i].At != [2]int{m.At[1], m.At[0]} {
 				t.Errorf("the moments of %s and %s change when the runs are swapped", p.Name, p.Script.Head.Twin)
 				break
 			}

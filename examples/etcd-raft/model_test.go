@@ -54,7 +54,8 @@ func compareRun(t *testing.T, settings string, run uint64) (led int) {
 		c := choices[rng.IntN(len(choices))]
 		modelChoice := c
 		if c.Verb.OfMessage() {
-			if modelChoice = findModelMessage(model, c); modelChoice.From == "" {
+			modelChoice = findModelMessage(model, c)
+			if modelChoice.From == "" {
 				continue // the model has no such message in flight
 			}
 		}

@@ -106,7 +106,8 @@ func (p *pair) applyRandomOperation() {
 	f := fieldTexts(p.model.w, id)
 	switch n := p.rng.IntN(12); {
 	case n < 2:
-		if p.isolated = id; n == 0 {
+		p.isolated = id
+		if n == 0 {
 			p.isolated = ""
 		}
 		p.operations = append(p.operations, "isolate "+string(p.isolated))

@@ -154,7 +154,8 @@ func (c *checker) findViews(ops, open opSet, causes precedence) ([][]int, bool) 
 	views := make([][]int, len(c.Clients))
 	for client := range views {
 		var ok bool
-		if views[client], ok = c.findOrder(ops&c.viewOf(client), causes); !ok {
+		views[client], ok = c.findOrder(ops&c.viewOf(client), causes)
+		if !ok {
 			return nil, false
 		}
 	}
@@ -197,7 +198,8 @@ func (s *orderSearch) extend(at orderState, order []int) ([]int, bool) {
 	if at.left == 0 {
 		return order, true
 	}
-	if s.steps--; s.steps <= 0 || s.failed[at] {
+	s.steps--
+	if s.steps <= 0 || s.failed[at] {
 		return nil, false
 	}
 	s.failed[at] = true

@@ -68,7 +68,8 @@ func (m Map[K, V]) Set(key K, value V) Map[K, V] {
 		return Map[K, V]{&node[K, V]{items: []item[K, V]{{key, value}}}, 1}
 	}
 	left, right, added := m.root.set(key, value)
-	if m.root = left; right != nil {
+	m.root = left
+	if right != nil {
 		m.root = &node[K, V]{children: []item[K, *node[K, V]]{left.asChild(), right.asChild()}}
 	}
 	if added {
@@ -183,8 +184,11 @@ func (n *node[K, V]) delete(key K) *node[K, V] {
 	children := slices.Clone(n.children)
 	if child := children[i].value.delete(key); child != nil {
 		children[i] = child.asChild()
-	} else if children = slices.Delete(children, i, i+1); len(children) == 0 {
-		return nil
+	} else {
+		children = slices.Delete(children, i, i+1)
+		if len(children) == 0 {
+			return nil
+		}
 	}
 	return &node[K, V]{children: children}
 }

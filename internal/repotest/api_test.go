@@ -73,7 +73,8 @@ func exportedNames(d ast.Decl) (names []string) {
 			case *ast.ValueSpec:
 				add("", spec.Names...)
 			case *ast.TypeSpec:
-				if add("", spec.Name); spec.Name.IsExported() {
+				add("", spec.Name)
+				if spec.Name.IsExported() {
 					add(spec.Name.Name+".", members(spec.Type)...)
 				}
 			}

@@ -15,7 +15,8 @@ func (cl client) Card() engine.Card {
 		c.State = "query"
 		c.Rows = append(c.Rows, card.Ranked(1, card.Vote("newest", "newest", cl.best)), card.Count("replies", "replies", cl.replies, cl.phaseQuorum(), Stamp{}))
 	case cl.phase == updating:
-		if c.State = "write back"; cl.isWrite {
+		c.State = "write back"
+		if cl.isWrite {
 			c.State = "update"
 		}
 		c.Rows = append(c.Rows, card.Ranked(1, card.Vote("value", "", cl.best)), card.Count("acks", "acks", cl.replies, cl.phaseQuorum(), Stamp{}))

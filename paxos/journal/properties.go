@@ -131,7 +131,8 @@ type durableBounds struct {
 
 var highestDurable = &engine.FactFold[durableBounds]{Kind: factDurable, Add: func(top durableBounds, f engine.Fact) durableBounds {
 	for _, r := range parseTxRanges(f.Value) {
-		if top.anyLast = max(top.anyLast, r.last); r.epoch != headerEpoch {
+		top.anyLast = max(top.anyLast, r.last)
+		if r.epoch != headerEpoch {
 			top.last, top.epoch = max(top.last, r.last), max(top.epoch, r.epoch)
 		}
 	}
@@ -160,7 +161,8 @@ func checkAckDurable(before engine.Facts, fresh engine.Fact) (verdict engine.Ver
 	}
 	if fresh.Kind == factDurable {
 		for f := range before.With(factDecided, fresh.Key) {
-			if verdict = checkInDecidedSegment(fresh, f); verdict.State == engine.Broken {
+			verdict = checkInDecidedSegment(fresh, f)
+			if verdict.State == engine.Broken {
 				return verdict
 			}
 		}

@@ -53,7 +53,8 @@ func (client) Card() engine.Card { return card.Client() }
 // Card shows the client's request and its place in the queue for the lock.
 func (c lockClient) Card() engine.Card {
 	out := card.Client()
-	if out.Lines = 2; c.ownZnode.seq > 0 {
+	out.Lines = 2
+	if c.ownZnode.seq > 0 {
 		out.Rows = append(out.Rows, card.Text("znode", "", "lock-"+itoa(c.ownZnode.seq)))
 	}
 	if c.locked {

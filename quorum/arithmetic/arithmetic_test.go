@@ -254,7 +254,8 @@ func TestStalenessMatchesBruteForce(t *testing.T) {
 				apart, all := 0.0, 0.0
 				for _, a := range reads.Minimal() {
 					for _, b := range writes.Minimal() {
-						if all++; a&b == 0 {
+						all++
+						if a&b == 0 {
 							apart++
 						}
 					}

@@ -68,7 +68,8 @@ func (t tableau) enteringColumn(basis []int, target int, bland bool) int {
 	best, steepest := -1, epsilon
 	for j, cost := range t[row][:len(t[row])-1] {
 		if j != target && cost > steepest {
-			if best, steepest = j, cost; bland {
+			best, steepest = j, cost
+			if bland {
 				break
 			}
 		}

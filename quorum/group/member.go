@@ -200,7 +200,8 @@ func (m member) stepDown(fx *engine.Effects) member {
 // storeLog replaces the log. It reaches the disk at once or, with the rule flush-before-ack off, at
 // the next flush.
 func (m member) storeLog(log entries, fx *engine.Effects) member {
-	if m = m.withLog(log); m.flushBeforeAck {
+	m = m.withLog(log)
+	if m.flushBeforeAck {
 		m.flushed = len(log)
 		return m
 	}

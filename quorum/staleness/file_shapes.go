@@ -80,7 +80,8 @@ func isArrayBody(first string, rest []line) bool {
 func splitAtCommas(lines []line) (out []line) {
 	for _, l := range lines {
 		for part := range strings.SplitSeq(l.text, ",") {
-			if part = strings.TrimSpace(part); part != "" {
+			part = strings.TrimSpace(part)
+			if part != "" {
 				out = append(out, line{part, l.n})
 			}
 		}
@@ -185,7 +186,8 @@ func isPercentileColumn(cells []cell, scale float64) bool {
 	last := -1.0
 	for _, c := range cells {
 		x, err := strconv.ParseFloat(strings.Replace(c.text, ",", ".", 1), 64)
-		if x, _ = strconv.ParseFloat(formatMs(x*scale), 64); err != nil || x <= last || !slices.Contains(commonPercentiles, x) {
+		x, _ = strconv.ParseFloat(formatMs(x*scale), 64)
+		if err != nil || x <= last || !slices.Contains(commonPercentiles, x) {
 			return false
 		}
 		last = x

@@ -141,7 +141,8 @@ func (s *simulation) runTrial(w, a, r, back []float64) {
 	read, late := kthSmallestWithMin(back, w, s.Trial.R)
 	s.result.writes.record(written)
 	s.result.reads.record(read)
-	if late -= written; late > 0 {
+	late -= written
+	if late > 0 {
 		s.result.stale.record(late)
 	}
 }

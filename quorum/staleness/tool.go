@@ -65,7 +65,8 @@ func parseLatencyFlag(c engine.ToolCall) (text string, read Reading, err error) 
 	if read.Legs, err = Parse(words[0]); err != nil {
 		return "", read, c.Misfit("latency", "%w", err)
 	}
-	if text = Text(words[0]); text != words[0] {
+	text = Text(words[0])
+	if text != words[0] {
 		text = words[0] + ", " + text
 	}
 	return text, read, nil

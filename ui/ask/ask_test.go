@@ -147,7 +147,8 @@ func TestInFlightQueryUsesBag(t *testing.T) {
 	} {
 		w := x.setup.World(t, enginetest.Lock())
 		m := w.System().Config().Menu
-		if m.Drops = x.drops; x.never != "" {
+		m.Drops = x.drops
+		if x.never != "" {
 			b, err := engine.ParseBan(x.never)
 			if err != nil {
 				t.Fatal(err)

@@ -126,7 +126,8 @@ func (c *Case) search(ctx context.Context, w *engine.World, at *timeline.Point, 
 	if c.About.Fair != nil {
 		return Ever(ctx, w, c.About.Goal, o, explore.Fairness{Ends: c.About.Fair.Ends, Hasty: c.About.Fair.Hasty || ch.hastyTimers})
 	}
-	if o.Reduce.RPC = o.Reduce.RPC || mode.mergeRPC; ch.editReduce != nil {
+	o.Reduce.RPC = o.Reduce.RPC || mode.mergeRPC
+	if ch.editReduce != nil {
 		ch.editReduce(&o.Reduce)
 	}
 	if mode.staged {

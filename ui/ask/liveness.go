@@ -129,7 +129,8 @@ func (a About) livenessVerdict(r *explore.Report, bounds string) string {
 		if c.HeldTimers {
 			condition = phrase("if-patient")
 		}
-		if states = phrase("checked", states); c.Renumbered != "" {
+		states = phrase("checked", states)
+		if c.Renumbered != "" {
 			states = phrase("renumbered", states, c.Renumbered)
 		}
 		return phrase(which, condition, states, bounds)

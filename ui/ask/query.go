@@ -31,7 +31,8 @@ func menuWithDefaults(h script.Head, p *engine.Protocol, defaultBound func(*engi
 	if h.Check != nil {
 		m = *h.Check
 	}
-	if m.Never = slices.Concat(m.Never, h.Never); h.Check != nil {
+	m.Never = slices.Concat(m.Never, h.Never)
+	if h.Check != nil {
 		return m
 	}
 	for _, bound := range []*int{&m.Crashes, &m.Ticks} {

@@ -28,7 +28,8 @@ type Hanging struct {
 // done.
 func (c *Case) HangsOn(ctx context.Context) Hanging {
 	h := sensitivityCheck{Case: c, quick: map[string]*Other{}}
-	if h.untested = c.Untested; c.Report != nil && (c.Report.Refuted() || holdsTrivially(c.Report)) {
+	h.untested = c.Untested
+	if c.Report != nil && (c.Report.Refuted() || holdsTrivially(c.Report)) {
 		return h.Hanging
 	}
 	if c.About.Fair != nil {

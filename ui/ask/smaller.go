@@ -42,7 +42,8 @@ func (c *Case) Smaller(ctx context.Context) (s Smaller) {
 				open = append(open, o.Change)
 			}
 		})
-		if todo = open; s.Run != nil || c.Options.MaxStates > 0 && c.Options.MaxStates <= worlds {
+		todo = open
+		if s.Run != nil || c.Options.MaxStates > 0 && c.Options.MaxStates <= worlds {
 			break
 		}
 	}

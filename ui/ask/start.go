@@ -19,10 +19,12 @@ import (
 // searching.
 func Break(ctx context.Context, from *timeline.Point, p *engine.Property, w *engine.World, o explore.Options) (*explore.Report, error) {
 	r := &explore.Report{States: 1, Largest: 1, Network: w.System().Config().Network}
-	if r.Broken, r.Why = Violated(from, p); r.Broken != nil {
+	r.Broken, r.Why = Violated(from, p)
+	if r.Broken != nil {
 		return r, nil
 	}
-	if o.Exercised = Exercised(from, p); p != nil && p.Sometimes && slices.Contains(o.Exercised, p.ID) {
+	o.Exercised = Exercised(from, p)
+	if p != nil && p.Sometimes && slices.Contains(o.Exercised, p.ID) {
 		r.Found, r.Held = true, []string{p.ID}
 		return r, nil
 	}

@@ -42,7 +42,8 @@ func (a About) vacuousVerdict(r *explore.Report, w *engine.World, bounds string)
 		in = phrase("any-of", show.Count(r.States))
 	}
 	if a.Property != nil {
-		if name = a.Property.Name; strings.Contains(name, " ") {
+		name = a.Property.Name
+		if strings.Contains(name, " ") {
 			name = "'" + name + "'"
 		}
 	}

@@ -105,7 +105,8 @@ func decodeScreen(t *testing.T, text string) [][2]string {
 	for text != "" {
 		if rest, ok := strings.CutPrefix(text, "\x1b["); ok {
 			code, after, _ := strings.Cut(rest, "m")
-			if text = after; code == "" {
+			text = after
+			if code == "" {
 				pen = ""
 			} else {
 				pen += "\x1b[" + code + "m"

@@ -50,18 +50,21 @@ func TestExerciseLifecycle(t *testing.T) {
 		t.Errorf("got %+v, want the reason why the goal is unreachable and no choices", c.Turn)
 	}
 	x.Back()
-	if c = x.Card(); c.Lost != "" || c.Begun || len(c.Choices) == 0 {
+	c = x.Card()
+	if c.Lost != "" || c.Begun || len(c.Choices) == 0 {
 		t.Errorf("after Back, got %+v, want the start of the exercise", c.Turn)
 	}
 	x.Help()
-	if c = x.Card(); !strings.Contains(c.Hint, "Which acceptor has not voted for apple?") {
+	c = x.Card()
+	if !strings.Contains(c.Hint, "Which acceptor has not voted for apple?") {
 		t.Errorf("hint = %q, want the one about the acceptor that has not voted", c.Hint)
 	}
 	steps := []string{"propose plum", "P3 to A1: prepare", "A1 to P3: promise", "P3 to A2: prepare", "A2 to P3: promise", "P3 to A1: accept", "P3 to A2: accept"}
 	for i, text := range steps {
 		if i == 3 {
 			x = begin() // as after reloading the page
-			if c = x.Card(); !strings.HasPrefix(c.Pace, "3 steps so far") {
+			c = x.Card()
+			if !strings.HasPrefix(c.Pace, "3 steps so far") {
 				t.Errorf("after reopening, got %+v, want 3 steps", c.Turn)
 			}
 		}
@@ -70,7 +73,8 @@ func TestExerciseLifecycle(t *testing.T) {
 	if want := "★ Solved in 7 steps. No solution is shorter. You took 1 hint. Can you do it without?"; c.Kind != Solved || c.Title != want {
 		t.Errorf("got card %s %q, want %s %q", c.Kind, c.Title, Solved, want)
 	}
-	if c = begin().Card(); c.Kind != Solved {
+	c = begin().Card()
+	if c.Kind != Solved {
 		t.Errorf("after reopening, got %+v, want it solved", c)
 	}
 }

@@ -124,7 +124,8 @@ func (e *lessonExporter) completeCard() error {
 		e.r.Answer(1 + slices.IndexFunc(e.r.Order(c.Entry), func(n int) bool { return c.Entry.Answers[n].Right }))
 		revealed := &Card{}
 		e.illustrate(revealed, nil)
-		if e.table.internCard(revealed); !slices.Equal(revealed.Picture, e.lastCard().Picture) {
+		e.table.internCard(revealed)
+		if !slices.Equal(revealed.Picture, e.lastCard().Picture) {
 			e.lastCard().Revealed, e.lastCard().Settled = revealed, revealed.Picture
 		}
 	case run.Trying:
@@ -145,7 +146,8 @@ func (e *lessonExporter) runTrial() error {
 	if msg := e.r.Run.Heard(found); msg != "" {
 		return fmt.Errorf("lesson %s finds nothing out: %s", e.r.Lesson.ID, msg)
 	}
-	if e.lastCard().Because = show.Clean(e.r.Run.Trials[entry]); found.Walk == nil {
+	e.lastCard().Because = show.Clean(e.r.Run.Trials[entry])
+	if found.Walk == nil {
 		return nil
 	}
 	return e.r.Through(found, func(s *script.Script) (*run.Session, error) { return run.Open(s, presets.Protocols()) })

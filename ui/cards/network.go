@@ -69,7 +69,8 @@ func (p *networkPainter) illustrate(c *Card, v *network.View) {
 	c.Shapes, c.Wide, c.High, c.Landscape = portrait.Shapes, portrait.Wide, portrait.High, &landscape
 	c.Description = p.describe(v)
 	if v.At != nil {
-		if c.Step = v.At.Step; v.At.Choice.Verb == engine.DeliverMsg {
+		c.Step = v.At.Step
+		if v.At.Choice.Verb == engine.DeliverMsg {
 			c.Arrival = v.At.Choice.Line()
 		}
 	}

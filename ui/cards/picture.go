@@ -96,7 +96,8 @@ func (p *painter) fitScenes(all []*scene.Scene) {
 		p.width += 10
 	}
 	for size := range scene.Least + 1 {
-		if p.reserveRows(all, size); p.height*pictureWidth <= pictureHeight*p.width {
+		p.reserveRows(all, size)
+		if p.height*pictureWidth <= pictureHeight*p.width {
 			break
 		}
 	}

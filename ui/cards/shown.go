@@ -87,7 +87,8 @@ func (s *Shown) addPicture(session *run.Session, c *Card, asks bool) {
 // drawGrid draws the state grid of a point into c. It completes v.
 func (p *painter) drawGrid(c *Card, at *timeline.Point, v *scene.View) {
 	v.World, v.Axis = at.State(), p.axis
-	if p.axis.Add(v.World); at.Parent != nil {
+	p.axis.Add(v.World)
+	if at.Parent != nil {
 		v.Before = at.Parent.State()
 	}
 	picture := scene.Of(v)

@@ -147,7 +147,8 @@ func (a *app) planSearch(ss *searchStart, sf *searchFlags) (*searchPlan, error) 
 		}
 		return sf.goal
 	}
-	if plan.about = sf.query(ss); sf.unknown != "" {
+	plan.about = sf.query(ss)
+	if sf.unknown != "" {
 		plan.from, plan.before = ss.start, nil
 	}
 	canReduce := plan.about.Goal == "" // reductions could hide states that a goal refers to
@@ -207,7 +208,8 @@ func (sf *searchFlags) query(ss *searchStart) (about ask.About) {
 	if !sf.first {
 		about.First = "--first"
 	}
-	if about.At = ss.at; about.Node == "" {
+	about.At = ss.at
+	if about.Node == "" {
 		about.Menu = &engine.Menu{Calls: ss.menu.Calls}
 	}
 	return about

@@ -143,7 +143,8 @@ func (a *app) formatTable(head []string, rows [][]string) []string {
 
 // sanitize removes control characters from s and applies --ascii.
 func (a *app) sanitize(s string) string {
-	if s = show.Clean(s); a.ascii {
+	s = show.Clean(s)
+	if a.ascii {
 		s = canvas.ASCII(s)
 	}
 	return s

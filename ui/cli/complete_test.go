@@ -95,7 +95,8 @@ func TestManPageIsComplete(t *testing.T) {
 		if cmd.HasParent() {
 			_, section, found = strings.Cut(page, ".SS "+escapeRoff(cmd.CommandPath())+"\n")
 		}
-		if section, _, _ = strings.Cut(section, ".SS "); !found {
+		section, _, _ = strings.Cut(section, ".SS ")
+		if !found {
 			t.Errorf("the page has no section for %s", cmd.CommandPath())
 		}
 		cmd.LocalFlags().VisitAll(func(f *pflag.Flag) {

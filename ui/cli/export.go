@@ -328,7 +328,8 @@ var (
 func (b *exportBudget) checkRange(r *plain.Run, s export.Stretch) error {
 	line, total := r.Line(), 0
 	for i := s.From; i <= min(s.To, len(line)-1); i++ {
-		if total += b.stepCost + b.stateCost(line[i].World); total > b.limit {
+		total += b.stepCost + b.stateCost(line[i].World)
+		if total > b.limit {
 			return usageErrorf("%s steps of this size are too many for one file; export a part of the run, such as --steps %d..%d", show.Count(s.To-s.From+1), s.From, i-1)
 		}
 	}

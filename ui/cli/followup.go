@@ -64,7 +64,8 @@ func rerunCommand(cmd *cobra.Command, arg string, other []ask.Flag) string {
 		words = words[:len(words)-1]
 	}
 	add := func(name, value string) {
-		if words = append(words, "--"+name); value != "" {
+		words = append(words, "--"+name)
+		if value != "" {
 			words = append(words, shellQuote(value))
 		}
 	}
@@ -79,7 +80,8 @@ func rerunCommand(cmd *cobra.Command, arg string, other []ask.Flag) string {
 		case slices.Contains(searchControlFlags, f.Name):
 		case several:
 			for _, v := range list.GetSlice() {
-				if v = remainingFlagValue(f.Name, v, other); v != "" {
+				v = remainingFlagValue(f.Name, v, other)
+				if v != "" {
 					add(f.Name, v)
 				}
 			}
@@ -124,7 +126,8 @@ func remainingFlagValue(flag, value string, other []ask.Flag) string {
 func formatFlags(flags []ask.Flag) string {
 	var words []string
 	for _, f := range flags {
-		if words = append(words, "--"+f.Name); f.Value != "" {
+		words = append(words, "--"+f.Name)
+		if f.Value != "" {
 			words = append(words, shellQuote(f.Value))
 		}
 	}

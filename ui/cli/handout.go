@@ -83,7 +83,8 @@ func (a *app) buildHandout(title string, scenes []ui.Scene) (export.Handout, err
 			return h, err
 		}
 		b := s.Beside
-		if h.Runs = append(h.Runs, r); b == nil {
+		h.Runs = append(h.Runs, r)
+		if b == nil {
 			continue
 		}
 		if err := h.Compare(r, b.Words, b.Open, presets.Protocols()); err != nil {

@@ -30,7 +30,8 @@ func TestEveryLessonHasAHandout(t *testing.T) {
 		}
 		questions, answers, _ := strings.Cut(page, "## Answers")
 		for _, asked := range strings.Split(questions, "**Question ")[1:] {
-			if asked, _, _ = strings.Cut(asked, "\n##"); steps.MatchString(strings.Split(asked, "Back to step")[0]) {
+			asked, _, _ = strings.Cut(asked, "\n##")
+			if steps.MatchString(strings.Split(asked, "Back to step")[0]) {
 				t.Errorf("%s: steps after a question reveal its answer: %s", l.ID, asked)
 			}
 		}

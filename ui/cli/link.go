@@ -101,7 +101,8 @@ func (a *app) linkContents(s *script.Script, beside string) (link.Contents, erro
 		return c, err
 	}
 	b := a.screen.beside
-	if c.Beside = b.Words; b.Open != nil { // also a built-in scenario, since the program of the card pages has none
+	c.Beside = b.Words
+	if b.Open != nil { // also a built-in scenario, since the program of the card pages has none
 		c.Beside, c.Second = scriptBaseName(b.Words), b.Open // the recipient need not see the path
 	}
 	session, err := run.Open(s, presets.Protocols())

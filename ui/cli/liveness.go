@@ -93,7 +93,8 @@ func (a *app) checkLiveness(cmd *cobra.Command, arg string, sf *searchFlags) err
 		f.smaller = plan.trySmallerModels(r, sf)
 		r = f.smaller.Into(r)
 	}
-	if f.run = r.Trace; r.Refuted() {
+	f.run = r.Trace
+	if r.Refuted() {
 		plan.about.Unmet = ask.Unmet(w, plan.about.Goal)
 		f.written, writeErr = a.writeTrace(sf, "check", ss.livenessTrace(ask.Question(plan.about), plan.about.Goal, r))
 	}
@@ -166,7 +167,8 @@ func (c *Checked) addLiveness(r *explore.Report) {
 	stem := len(c.Trace) - r.Course.Loop
 	c.Trace, c.Loop, c.Next = c.Trace[:stem], c.Trace[stem:], nextFlags(r, c.Goal)
 	c.Patient, c.Renumbered = r.Course.HeldTimers, r.Course.Renumbered
-	if c.Ever, c.Goal = c.Goal, ""; r.Course.Ends {
+	c.Ever, c.Goal = c.Goal, ""
+	if r.Course.Ends {
 		c.Ever, c.EverAlways = "", c.Ever
 	}
 	for _, h := range r.Course.Waits {

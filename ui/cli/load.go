@@ -128,7 +128,8 @@ func (a *app) parseSource(src source) (*script.Script, string, error) {
 	}
 	s, err := script.Parse(src.name, src.text)
 	if err != nil && a.allowDamaged {
-		if s = parseBeforeDamage(src, err); s != nil {
+		s = parseBeforeDamage(src, err)
+		if s != nil {
 			a.warnf("%s; everything before it is shown", err)
 			err = nil
 		}

@@ -218,7 +218,8 @@ func TestTheManualsCommandsWork(t *testing.T) {
 			cmd.Env = append(cmd.Env, env...)
 			var errs bytes.Buffer // errors of the shell itself
 			cmd.Stderr = &errs
-			if _ = cmd.Run(); errs.Len() > 0 {
+			_ = cmd.Run()
+			if errs.Len() > 0 {
 				t.Errorf("%s", &errs)
 			}
 			if wrong, err := os.ReadFile(filepath.Join(home, "wrong")); err == nil {

@@ -269,7 +269,8 @@ func violatesOnReplay(w *engine.World, run []engine.Choice, p *engine.Property) 
 		if err != nil {
 			return false
 		}
-		if w = next; step.Verdict(p, w).State == engine.Broken {
+		w = next
+		if step.Verdict(p, w).State == engine.Broken {
 			return true
 		}
 	}

@@ -207,8 +207,11 @@ func (a *app) runDeepSearch(ss *searchStart, sf *searchFlags) error {
 		if recording := *file; sf.trace.isFile() {
 			writeErr = a.writeOutput(context.Background(), &sf.trace, made.Trace("walk"), store.Text(recording.Hear(f.Start).Print()))
 		}
-	} else if r.Unjudged = found.Undecided(o.Property); ctx.Err() != nil {
-		r.Stopped = context.Cause(ctx).Error()
+	} else {
+		r.Unjudged = found.Undecided(o.Property)
+		if ctx.Err() != nil {
+			r.Stopped = context.Cause(ctx).Error()
+		}
 	}
 	if err := a.printWalk(ss, r, file, sf); err != nil {
 		return err

@@ -99,7 +99,8 @@ func (a *app) proveQuestions(args []string, all bool, sf *searchFlags) error {
 			return err
 		}
 	}
-	if out.OK = out.verdict <= proof.Unclaimed; sf.asJSON {
+	out.OK = out.verdict <= proof.Unclaimed
+	if sf.asJSON {
 		if err := a.printJSON(out); err != nil {
 			return err
 		}
@@ -243,7 +244,8 @@ func (p *ProvedAnswer) formatLine(q *proof.Proof) string {
 	if p.Claim == "" {
 		return verdict
 	}
-	if verdict += " : " + p.Claim; isCited || q.Claim().Way == script.NoClaim {
+	verdict += " : " + p.Claim
+	if isCited || q.Claim().Way == script.NoClaim {
 		return verdict
 	}
 	return verdict + " (" + describeEvidence(q) + ")"

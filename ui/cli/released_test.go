@@ -35,7 +35,8 @@ func TestReleasedInterfaceStillExists(t *testing.T) {
 			t.Fatal(err)
 		}
 		for line := range strings.Lines(string(text)) {
-			if line = strings.TrimSpace(line); !slices.Contains(now, line) {
+			line = strings.TrimSpace(line)
+			if !slices.Contains(now, line) {
 				t.Errorf("removed since release %s: %s", strings.TrimSuffix(filepath.Base(release), ".txt"), line)
 			}
 		}

@@ -31,7 +31,8 @@ func (a *app) suggestCommands(words string) (lines []string) {
 	for _, f := range found[:min(len(found), maxSuggestions)] {
 		rows = append(rows, []string{"synod open " + f.Name, f.Script.Head.Title})
 	}
-	if rows = append(rows, matchingProtocols(words)...); len(rows) == 0 {
+	rows = append(rows, matchingProtocols(words)...)
+	if len(rows) == 0 {
 		return nil
 	}
 	lines = append([]string{"To see it:"}, a.formatTable(nil, rows)...)

@@ -158,7 +158,8 @@ func (a *app) openCommand() *cobra.Command {
 		if err != nil {
 			return err
 		}
-		if a.screen.playlist = list; list != nil && !a.hasScreen() {
+		a.screen.playlist = list
+		if list != nil && !a.hasScreen() {
 			return a.runAll(list)
 		}
 		if err := a.loadBeside(beside); err != nil {

@@ -63,7 +63,8 @@ func (a *app) loadSearchStart(arg string, sf *searchFlags) (*searchStart, error)
 	if err := ss.applyAssumptions(sf.assume); err != nil {
 		return nil, err
 	}
-	if ss.menu = ask.MenuAt(s.Head, ss.world); sf.isLiveness() {
+	ss.menu = ask.MenuAt(s.Head, ss.world)
+	if sf.isLiveness() {
 		ss.menu = ask.Fairly(ss.menu)
 	}
 	menu, err := script.Bounded(ss.menu, s.Head.Config.Menu.Calls, bounds)

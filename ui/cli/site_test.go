@@ -88,7 +88,8 @@ func scanTags(t *testing.T, name, page string) (all []string, attributes []html.
 		case html.StartTagToken, html.SelfClosingTagToken:
 			tag := z.Token()
 			attributes = append(attributes, tag)
-			if all = append(all, tag.Data); kind == html.SelfClosingTagToken && !slices.Contains(void, tag.Data) {
+			all = append(all, tag.Data)
+			if kind == html.SelfClosingTagToken && !slices.Contains(void, tag.Data) {
 				all = append(all, "/"+tag.Data)
 			}
 			var known []string

@@ -81,7 +81,8 @@ func TestGrammarMatchesEveryLine(t *testing.T) {
 	for _, p := range presets.All() {
 		_, body, _ := strings.Cut(string(p.Source), "\n---\n")
 		for line := range strings.Lines(body) {
-			if line = strings.TrimSpace(line); line == "" {
+			line = strings.TrimSpace(line)
+			if line == "" {
 				continue
 			}
 			known := false

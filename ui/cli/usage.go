@@ -39,7 +39,8 @@ func parseUsageGroup(tokens []string) (forms [][]argumentSlot, rest []string) {
 		switch {
 		case token == "[":
 			var optional [][]argumentSlot
-			if optional, tokens = parseUsageGroup(tokens); !inFlags {
+			optional, tokens = parseUsageGroup(tokens)
+			if !inFlags {
 				current = append(current, concatForms(current, optional)...)
 			}
 		case token == "|":

@@ -168,7 +168,8 @@ func (f *File) normalizeLines(lines []string) (errs []error) {
 			lines[i] = margin + rest
 			continue
 		}
-		if value = strings.TrimFunc(value, text.Unseen); len(value) == 1 || value != "" && !strings.ContainsRune("[{", rune(value[0])) {
+		value = strings.TrimFunc(value, text.Unseen)
+		if len(value) == 1 || value != "" && !strings.ContainsRune("[{", rune(value[0])) {
 			whole, err := text.Whole(value)
 			if err != nil {
 				errs = append(errs, f.errorAt(i+1, err))

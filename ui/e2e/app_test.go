@@ -219,7 +219,8 @@ func TestAppURLTracksStep(t *testing.T) {
 func TestAppLessonSurvivesReload(t *testing.T) {
 	s := newAppPage(t).navigate("all.html#L1").waitForText("Lesson L1", "enter next")
 	for range 40 {
-		if s.pressKeys("Enter"); strings.Contains(s.screenText(), "your turn") {
+		s.pressKeys("Enter")
+		if strings.Contains(s.screenText(), "your turn") {
 			break
 		}
 		s.pressKeys("1", "2", "3", "x") // on a question, one of these is right; one card asks for a crash

@@ -128,7 +128,8 @@ func (lp *lessonPage) solveExercise(p presets.Preset) {
 		} else {
 			lp.tapElement(button)
 		}
-		if here.Take(c); i+1 < len(p.Script.Head.Lesson.Solution) {
+		here.Take(c)
+		if i+1 < len(p.Script.Head.Lesson.Solution) {
 			lp.waitForCardText(show.Steps(i+1) + " so far")
 		}
 	}

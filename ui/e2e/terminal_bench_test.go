@@ -54,7 +54,8 @@ func (s *ptySession) readUntil(text string) []byte {
 	for late := time.After(waitTimeout); ; {
 		select {
 		case more, open := <-s.output:
-			if all = append(all, more...); bytes.Contains(all, []byte(text)) {
+			all = append(all, more...)
+			if bytes.Contains(all, []byte(text)) {
 				return all
 			}
 			if !open {

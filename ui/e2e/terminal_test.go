@@ -99,7 +99,8 @@ func (term *terminal) waitUntil(what string, good func(screen string) bool) *ter
 	term.t.Helper()
 	var last string
 	for end := time.Now().Add(waitTimeout); time.Now().Before(end); time.Sleep(20 * time.Millisecond) {
-		if last = term.screenText(); good(last) {
+		last = term.screenText()
+		if good(last) {
 			return term
 		}
 	}

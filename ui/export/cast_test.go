@@ -159,7 +159,8 @@ func TestCastPlaysEveryFrame(t *testing.T) {
 		for frame := range film.Frames {
 			nextEvent := func(code string) string {
 				e := events[at]
-				if at++; version == 3 {
+				at++
+				if version == 3 {
 					now += e[0].(float64)
 				} else {
 					now = e[0].(float64)

@@ -48,7 +48,8 @@ func (p markdownEscaper) escapeHeading(s string) string {
 
 // codeSpan returns s as inline code, with enough backticks around it.
 func (p markdownEscaper) codeSpan(s string) string {
-	if s = show.Clean(s); p.ascii {
+	s = show.Clean(s)
+	if p.ascii {
 		s = canvas.ASCII(s)
 	}
 	fence := "`"

@@ -181,7 +181,8 @@ func TestEveryPresetCanBeExported(t *testing.T) {
 		}
 		prose, _, _ := strings.Cut(page, "```synod")
 		for line := range strings.Lines(prose) {
-			if line = strings.TrimSuffix(line, "\n"); canvas.Width(line) > 78 && line[0] != '|' && line[0] != '#' && strings.Contains(strings.TrimSpace(line), " ") {
+			line = strings.TrimSuffix(line, "\n")
+			if canvas.Width(line) > 78 && line[0] != '|' && line[0] != '#' && strings.Contains(strings.TrimSpace(line), " ") {
 				t.Errorf("%s: wider than 78 columns: %s", p.Name, line)
 			}
 		}

@@ -84,7 +84,8 @@ func (f *Figure) writeScaled(out io.Writer, title string, forPage bool) error {
 		body = f.drawPanels(ink, &key)
 	}
 	page := newColumn(ink, body.width)
-	if page.height = spaceBelow; !f.Bare && title != "" && !f.isComparison() {
+	page.height = spaceBelow
+	if !f.Bare && title != "" && !f.isComparison() {
 		page.addText(title, ink.Black, true)
 		page.height += spaceBelow
 	}

@@ -145,7 +145,8 @@ func colourEntries(s *scene.Scene, x *scene.Row, cells []network.LogCell, names 
 		if _, known := names[at]; !known || cell.Meaning != "" {
 			names[at] = cell
 		}
-		if h.Hue = hueOf(cell.Hue); cell.Meaning != "" {
+		h.Hue = hueOf(cell.Hue)
+		if cell.Meaning != "" {
 			key.addTerm(cell.Term, h.Hue, cell.Meaning)
 		}
 	}
@@ -167,8 +168,10 @@ func (names entryNames) hasSeveralTerms() bool {
 func (names entryNames) apply(s *scene.Scene) {
 	withTerms := names.hasSeveralTerms()
 	rename := func(col int, text *string) (cell network.LogCell, known bool) {
-		if cell, known = names[entryKey{s.Cols[col].Key, *text}]; known {
-			if *text = cell.Name; withTerms {
+		cell, known = names[entryKey{s.Cols[col].Key, *text}]
+		if known {
+			*text = cell.Name
+			if withTerms {
 				*text = cell.NameWithTerm()
 			}
 		}

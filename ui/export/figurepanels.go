@@ -240,7 +240,8 @@ func drawNetwork(pic *network.Picture, status []network.StatusItem, ink *vector.
 	c := newColumn(ink, pic.W*svg.CellWidth+2*margin)
 	c.addText(strings.Join(items, " · "), ink.Faint, false)
 	c.height += spaceBelow
-	if pic.H = usedRows(pic); pic.Legend.Line != nil {
+	pic.H = usedRows(pic)
+	if pic.Legend.Line != nil {
 		pic.Legend.Y, pic.H = pic.H+1, pic.H+2
 	}
 	c.add(margin, drawing{elements: svg.Group(pic, palette), height: pic.H * svg.CellHeight})

@@ -103,7 +103,8 @@ type subBlockWriter struct {
 
 func (b *subBlockWriter) Write(p []byte) (int, error) {
 	for _, c := range p {
-		if b.data[b.n], b.n = c, b.n+1; b.n == len(b.data) {
+		b.data[b.n], b.n = c, b.n+1
+		if b.n == len(b.data) {
 			b.flush()
 		}
 	}

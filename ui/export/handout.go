@@ -247,7 +247,8 @@ func (h *handoutWriter) writeComparison(f *Figure) {
 
 func (h *handoutWriter) writePicture(p Picture) {
 	file, err := h.saveDiagram(p)
-	if h.diagramErr = cmp.Or(h.diagramErr, err); err == nil {
+	h.diagramErr = cmp.Or(h.diagramErr, err)
+	if err == nil {
 		h.writeLine("![" + p.Title + "](" + file + ")")
 		h.writeLine("")
 	}

@@ -44,7 +44,8 @@ func (f *Film) HTML(out io.Writer) error {
 		var text, name string
 		text, rest, found = strings.Cut(rest, "{")
 		p.WriteString(text)
-		switch name, rest, _ = strings.Cut(rest, "}"); name {
+		name, rest, _ = strings.Cut(rest, "}")
+		switch name {
 		case "frames":
 			p.writeFrames()
 		case "film":
@@ -88,7 +89,8 @@ func (w *htmlWriter) escapeText(s string) string {
 func (w *htmlWriter) writeFrames() {
 	encoder, at := newFrameEncoder(w.Writer, w.film.W, w.film.H-w.film.Foot), 0
 	captureQuestions := func(f *Frame) {
-		if f.questions = nil; f.Asked != nil {
+		f.questions = nil
+		if f.Asked != nil {
 			f.questions = f.Asked()
 		}
 	}

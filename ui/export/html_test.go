@@ -127,7 +127,8 @@ func TestHTMLEmbedsEveryFrame(t *testing.T) {
 	cells, at := slices.Repeat([]canvas.Glyph{{Text: " ", Width: 1}}, 24*7), 0
 	for frame := range film.Frames {
 		got := data.frames[at]
-		if cells = applyChanges(t, cells, 24, got.Cells); got.MS != frame.Hold.Milliseconds() {
+		cells = applyChanges(t, cells, 24, got.Cells)
+		if got.MS != frame.Hold.Milliseconds() {
 			t.Errorf("frame %d lasts %d ms, want %v", at, got.MS, frame.Hold)
 		}
 		if !slices.Equal(cells, frame.Cells[:24*7]) {

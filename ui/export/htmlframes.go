@@ -130,7 +130,8 @@ func (e *frameEncoder) appendRuns(cells []canvas.Glyph) {
 		e.line = append(e.line, `,"`...)
 		for ; i < len(cells) && cells[i].Style == g.Style && isSingleRune(&cells[i]); i++ {
 			text := cells[i].Text
-			if e.line = appendJSONEscaped(e.line, text); text[0] >= 0x80 && text != last {
+			e.line = appendJSONEscaped(e.line, text)
+			if text[0] >= 0x80 && text != last {
 				e.symbols[text], last = true, text
 			}
 		}

@@ -108,7 +108,8 @@ func TestMermaidASCIIAndSizeLimit(t *testing.T) {
 	if length() <= export.MermaidMost {
 		t.Fatal("the test diagram does not exceed MermaidMost")
 	}
-	if d.To = d.Fitting(); length() > export.MermaidMost || length() < export.MermaidMost/2 {
+	d.To = d.Fitting()
+	if length() > export.MermaidMost || length() < export.MermaidMost/2 {
 		t.Errorf("up to step %d: length = %d, want between half and all of MermaidMost", d.To, length())
 	}
 }
@@ -127,7 +128,8 @@ func checkVectorClocks(t *testing.T, name, log string) {
 		if err := json.Unmarshal([]byte(text), &clock); err != nil {
 			t.Fatalf("%s: %q: %v", name, lines[i], err)
 		}
-		if seen[host]++; clock[host] != seen[host] {
+		seen[host]++
+		if clock[host] != seen[host] {
 			t.Fatalf("%s: %s is event %d of %s, and its clock reads %v", name, lines[i-1], seen[host], host, clock)
 		}
 		for h, n := range before[host] {

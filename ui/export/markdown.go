@@ -70,7 +70,8 @@ func (m *markdownWriter) includesEvent(ev *script.Event) bool {
 func (m *markdownWriter) printf(format string, args ...any) {
 	for line := range strings.Lines(fmt.Sprintf(format, args...)) {
 		text, end := strings.CutSuffix(m.partial+line, "\n")
-		if m.partial = ""; !end {
+		m.partial = ""
+		if !end {
 			m.partial = text // the line continues in a later call
 			continue
 		}

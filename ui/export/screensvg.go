@@ -113,7 +113,8 @@ func (s *screenSVG) addText(l *styleLayer, cells []canvas.Glyph, x, top float64)
 			break
 		}
 		text += g.Text
-		if n += max(1, int(g.Width)); g.Width != 1 {
+		n += max(1, int(g.Width))
+		if g.Width != 1 {
 			break
 		}
 	}

@@ -37,7 +37,8 @@ func (l *Line) Set(text string) {
 func (l *Line) Insert(text string) (left string) {
 	space := Longest - utf8.RuneCountInString(l.text)
 	for i := range text {
-		if space--; space < 0 {
+		space--
+		if space < 0 {
 			text, left = text[:i], text[i:]
 			break
 		}

@@ -137,7 +137,8 @@ func Decode(link string) (c Contents, err error) {
 		if len(parts) != 3 {
 			return c, errDamaged
 		}
-		if text, c.Beside = parts[0], string(parts[1]); len(parts[2]) > 0 {
+		text, c.Beside = parts[0], string(parts[1])
+		if len(parts[2]) > 0 {
 			if c.Second, err = script.Parse("link", parts[2]); err != nil {
 				return c, err
 			}

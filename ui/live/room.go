@@ -50,7 +50,8 @@ func (r *Room) Enter(page string) (leave func(), ok bool) {
 	return func() {
 		r.mu.Lock()
 		defer r.mu.Unlock()
-		if r.pages[page]--; r.pages[page] == 0 {
+		r.pages[page]--
+		if r.pages[page] == 0 {
 			delete(r.pages, page)
 		}
 		r.notify()

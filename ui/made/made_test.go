@@ -43,7 +43,8 @@ func TestUnsignedFilesAreRecognized(t *testing.T) {
 			t.Errorf("%s is not recognized: %s", f.Name(), why)
 		}
 		for format, k := range exports {
-			if k.noun = "x"; k.Own(text) == "" && !strings.HasPrefix(format, "cast") {
+			k.noun = "x"
+			if k.Own(text) == "" && !strings.HasPrefix(format, "cast") {
 				seen[format] = true
 				if Export(format).noun != kind.noun {
 					t.Errorf("%s is also recognized as %s", f.Name(), format)

@@ -110,7 +110,8 @@ func (s *Screen) Look() {
 		return // probably being written
 	}
 	at, on := s.decks[which].findStop(recording, s.protocols)
-	if s.off = !on; on && at != s.at {
+	s.off = !on
+	if on && at != s.at {
 		s.at, s.top = at, 0
 	}
 }

@@ -56,7 +56,8 @@ func runGuard(in io.Reader, tempDir string) {
 	byOwner := map[string]string{}
 	for lines := bufio.NewScanner(in); lines.Scan(); {
 		owner, groups, _ := strings.Cut(lines.Text(), " ")
-		if byOwner[owner] = groups; groups == "" {
+		byOwner[owner] = groups
+		if groups == "" {
 			delete(byOwner, owner)
 		}
 	}

@@ -105,7 +105,8 @@ func (p *process) deliver(to *maelstrom.Place) (a maelstrom.Answer, err error) {
 	if p.ended != "" {
 		p.kill()
 	}
-	if p.suspended = !p.fast || !p.idle || p.realClockAdvice != ""; p.suspended {
+	p.suspended = !p.fast || !p.idle || p.realClockAdvice != ""
+	if p.suspended {
 		p.signal(syscall.SIGSTOP)
 	}
 	p.collectResponse(&a)
@@ -168,12 +169,14 @@ func (p *process) initialize(cmd *exec.Cmd, messages []string) (replies []string
 	}
 	for _, m := range messages {
 		p.writeMessage(m)
-		if p.awaitFirstOutput(); p.ended == "" && !p.hasOutputLine() {
+		p.awaitFirstOutput()
+		if p.ended == "" && !p.hasOutputLine() {
 			return nil, fmt.Errorf("the program does not answer '%.40s'. It must write each message as one line and flush its output", maelstrom.Words(m))
 		}
 		replies = append(replies, takeLines(&p.outBuf)...)
 	}
-	if p.started = true; p.ended == "" {
+	p.started = true
+	if p.ended == "" {
 		last := p.threads.processes[len(p.threads.processes)-1] // earlier ones may be shells
 		p.realClockAdvice = p.launcher.realClockAdvice(last.pid, p.page.attachedShims())
 	}
@@ -213,7 +216,8 @@ func (p *process) awaitFirstOutput() {
 	for began, active := time.Now(), time.Now(); time.Since(began) < startupTimeout && time.Since(active) < idleTimeout; {
 		before := p.threads.cpuTime()
 		p.spinning = false // it may be a compiler, and the program is yet to start
-		if p.awaitQuiescence(); p.isDone() {
+		p.awaitQuiescence()
+		if p.isDone() {
 			return
 		}
 		now := p.threads.cpuTime()

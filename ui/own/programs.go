@@ -186,7 +186,8 @@ func (p *Programs) Ask(to *maelstrom.Place, ahead bool) (maelstrom.Answer, strin
 		proc.destroy()
 		return a, err.Error()
 	}
-	if a.Otherwise = before; before == "" {
+	a.Otherwise = before
+	if before == "" {
 		a.Otherwise = p.diffFromRecording(to, a)
 	}
 	p.memory.Learn(to, a)
@@ -227,7 +228,8 @@ func (p *Programs) diffFromRecording(to *maelstrom.Place, a maelstrom.Answer) st
 func (p *Programs) processAt(at *maelstrom.Place) (proc *process, diff string, err error) {
 	var todo []*maelstrom.Place
 	for ; proc == nil; at = at.Before {
-		switch proc = p.takeFromPool(at.Sum); {
+		proc = p.takeFromPool(at.Sum)
+		switch {
 		case proc != nil:
 		case at.Before != nil:
 			todo = append(todo, at)

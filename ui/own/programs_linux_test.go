@@ -223,7 +223,8 @@ func TestNothingSurvivesSIGKILL(t *testing.T) {
 	var daemon int
 	_, err := fmt.Fscan(out, &daemon)
 	_ = host.Process.Kill()
-	if _ = host.Wait(); err != nil {
+	_ = host.Wait()
+	if err != nil {
 		t.Fatal(err)
 	}
 	for began := time.Now(); ; time.Sleep(10 * time.Millisecond) {

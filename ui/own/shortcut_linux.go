@@ -40,7 +40,8 @@ func (s *shortcut) learn(root int, stdin, stdout int) {
 		return
 	}
 	s.args, s.env = readStrings(dir+"cmdline"), readStrings(dir+"environ")
-	if s.dir, _ = os.Readlink(dir + "cwd"); s.args != nil && s.env != nil && s.dir != "" {
+	s.dir, _ = os.Readlink(dir + "cwd")
+	if s.args != nil && s.env != nil && s.dir != "" {
 		s.exe, _ = os.Open(dir + "exe")
 	}
 }

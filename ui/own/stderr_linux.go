@@ -12,7 +12,8 @@ const maxLogLines = 20
 
 func lastLogLines(lines []string) (all []string) {
 	for _, l := range lines[max(0, len(lines)-maxLogLines):] {
-		if l = maelstrom.Log(l); l != "" {
+		l = maelstrom.Log(l)
+		if l != "" {
 			all = append(all, l)
 		}
 	}

@@ -38,7 +38,8 @@ func Branches(c *canvas.Canvas, v *View) {
 	if above > 0 {
 		hidden++ // the first branch is partly scrolled off
 	}
-	if hidden += first; hidden > 0 && h > 1 {
+	hidden += first
+	if hidden > 0 && h > 1 {
 		drawRightAligned(c, h-1, " … "+pluralize(hidden, "more branch", "more branches")+" · "+v.keyOf("select above")+" "+v.keyOf("select"), canvas.Select)
 	}
 }
@@ -128,7 +129,8 @@ func describeOutcome(b *timeline.Branch) string {
 			continue
 		}
 		for f := range tip.State().Facts().Of(k.ID) {
-			if listed++; listed <= maxOutcomeFacts {
+			listed++
+			if listed <= maxOutcomeFacts {
 				parts = append(parts, k.Glyph+" "+strings.TrimPrefix(show.Fact(sys.Protocol(), f), k.Glyph+" "))
 			}
 		}

@@ -107,7 +107,8 @@ func (v *View) currentScene() *scene.Scene {
 	if v.Order != nil {
 		shown.Order = v.Nodes()
 	}
-	if shown.Quiet = v.Quiet; v.About != nil {
+	shown.Quiet = v.Quiet
+	if v.About != nil {
 		shown.Point = *v.About
 	} else if v.Far {
 		shown.Point = v.visibleGist()

@@ -90,7 +90,8 @@ func Spare(v *View, w, h int) int {
 func Legend(v *View, maxWidth int) string {
 	text := ""
 	add := func(more string) {
-		if more = strings.TrimPrefix(text+"   "+more, "   "); canvas.Width(more) <= maxWidth {
+		more = strings.TrimPrefix(text+"   "+more, "   ")
+		if canvas.Width(more) <= maxWidth {
 			text = more
 		}
 	}

@@ -319,7 +319,8 @@ func (s *sheet) formatFacts(id engine.NodeID, limit int) (out []string) {
 			if s.v.isFresh(f) {
 				mark = " *"
 			}
-			if out = append(out, show.Fact(s.p, f)+mark); len(out) >= limit {
+			out = append(out, show.Fact(s.p, f)+mark)
+			if len(out) >= limit {
 				return out
 			}
 		}

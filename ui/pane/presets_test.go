@@ -111,7 +111,8 @@ func TestNodeDescribesCrashLoss(t *testing.T) {
 		v := s.view()
 		v.Node = node
 		c := canvas.New(60, 6, canvas.Mono(), false)
-		if pane.Node(c, v); !strings.Contains(c.String(), want) {
+		pane.Node(c, v)
+		if !strings.Contains(c.String(), want) {
 			t.Errorf("%s: %q is not in\n%s", node, want, c)
 		}
 	}

@@ -36,7 +36,8 @@ func Properties(c *canvas.Canvas, v *View) {
 	rows := max(1, h-len(b.reasonLines(w))) // the reasons for violations come first
 	y := b.flowEntries(c.In(canvas.Rect{W: w, H: rows}), b.bestForm(w, rows), w)
 	room := c.In(canvas.Rect{X: 0, Y: y, W: w, H: h - y})
-	if y = b.drawReasons(room); y == 0 {
+	y = b.drawReasons(room)
+	if y == 0 {
 		b.drawStatement(room)
 	}
 }

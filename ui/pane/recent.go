@@ -35,12 +35,14 @@ func Recent(c *canvas.Canvas, v *View) {
 			continue
 		}
 		m := s.momentAt(p.Step)
-		if room -= s.Long(&m); room < 0 && s.Moments != nil {
+		room -= s.Long(&m)
+		if room < 0 && s.Moments != nil {
 			break
 		}
 		s.Moments, worlds, first = append(s.Moments, m), append(worlds, p.World), p.Parent
 	}
-	if worlds = append(worlds, first.World); s.Moments != nil {
+	worlds = append(worlds, first.World)
+	if s.Moments != nil {
 		s.Here = s.Moments[0].Step
 	}
 	slices.Reverse(s.Moments)

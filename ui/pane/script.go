@@ -125,7 +125,8 @@ func questionLines(v *View, e *script.Entry, w int) []line {
 	out := wrapLine(line{mark: "?", style: canvas.Select.Bold(), x: 3, text: cleanParagraphs(e.Text), ink: canvas.Plain.Bold()}, w, false)
 	if given := cmp.Or(v.Answers[e], v.Tried[e]); given > 0 && e.Answers[given-1].Because != "" {
 		for i, l := range answerLines(v, e) {
-			if out = append(out, wrapLine(l, w, false)...); i == given-1 {
+			out = append(out, wrapLine(l, w, false)...)
+			if i == given-1 {
 				out = append(out, wrapLine(line{x: 3, text: cleanParagraphs(e.Answers[i].Because)}, w, true)...)
 			}
 		}

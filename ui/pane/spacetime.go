@@ -184,7 +184,8 @@ func (s Space) Steps() int {
 // symbols for the legend.
 func (s *sequenceView) drawZoomedOut(c *canvas.Canvas) []mark {
 	per := s.v.Space.Steps()
-	if s.Cell = 1; s.Right && per == 1 {
+	s.Cell = 1
+	if s.Right && per == 1 {
 		s.Cell = 2
 	}
 	n := max(1, s.On(c)/s.Cell)

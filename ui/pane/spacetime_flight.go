@@ -93,11 +93,13 @@ func (s *sequenceView) appendParcels(f *footer, head string, all []scene.Parcel,
 			f.height++
 			x = 1
 			put(head, canvas.Frame, -1)
-			if head, x = "", flightIndent; p.Why != "" {
+			head, x = "", flightIndent
+			if p.Why != "" {
 				lead = p.Why + ": "
 			}
 		}
-		if why = p.Why; lead != "" {
+		why = p.Why
+		if lead != "" {
 			put(lead, canvas.Muted, -1)
 		}
 		st, row := canvas.Plain, s.v.deliveryRow(p.First)

@@ -172,7 +172,8 @@ func (v *View) headlineWord(w int) *bigWord {
 	if mark := g.Kind.Mark(); mark != "" {
 		out.text = mark + " " + out.text
 	}
-	if out.width = canvas.LettersWide(out.text); out.width == 0 || out.width+4+minCaptionWidth > w {
+	out.width = canvas.LettersWide(out.text)
+	if out.width == 0 || out.width+4+minCaptionWidth > w {
 		return nil
 	}
 	return out
@@ -191,7 +192,8 @@ func (bw *bigWord) withCaption(v *View, w, maxLines int) []stageLine {
 	if t.blocked != "" {
 		text = append(text, wrapLine(line{x: x, text: t.blocked, ink: canvas.Danger}, w, false)...)
 	}
-	if maxLines = max(canvas.LettersHigh, min(maxLines, maxCaptionLines)); len(text) > maxLines {
+	maxLines = max(canvas.LettersHigh, min(maxLines, maxCaptionLines))
+	if len(text) > maxLines {
 		text = v.truncateLines(text, maxLines, w)
 	}
 	if why := wrapLine(line{x: x, text: t.Why}, w, false); len(text)+len(why) <= max(canvas.LettersHigh, maxLines) {

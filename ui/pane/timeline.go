@@ -106,7 +106,8 @@ func (t *tree) pickBranches() {
 		at := max(0, slices.IndexFunc(rows, t.isCursorRow))
 		first := First(at, t.h, len(rows))
 		parent := slices.IndexFunc(rows, func(r treeRow) bool { return rows[at].fork != nil && r.b == rows[at].fork.Branch })
-		if rows = rows[first : first+t.h]; parent >= 0 && parent < first && t.h > 1 {
+		rows = rows[first : first+t.h]
+		if parent >= 0 && parent < first && t.h > 1 {
 			rows[0] = treeRow{b: t.v.Point.Branch.Fork.Branch}
 		}
 	}

@@ -184,7 +184,8 @@ func (e *asciiEscaper) Write(p []byte) (int, error) {
 	plain := make([]byte, 0, len(text))
 	for len(text) > 0 && utf8.FullRune(text) {
 		r, n := utf8.DecodeRune(text)
-		if text = text[n:]; r < utf8.RuneSelf {
+		text = text[n:]
+		if r < utf8.RuneSelf {
 			plain = append(plain, byte(r))
 			continue
 		}

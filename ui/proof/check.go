@@ -47,7 +47,8 @@ func (ck *checker) findStart(q *claimSite, c *script.Claim) (*searchStart, error
 		}
 		start.key += " > " + step.Line()
 	}
-	if start.menu = ask.MenuAt(ck.script.Head, start.at.World); c.OfAllRuns() {
+	start.menu = ask.MenuAt(ck.script.Head, start.at.World)
+	if c.OfAllRuns() {
 		start.menu = ask.Fairly(start.menu)
 	}
 	start.menu, err = script.Bounded(start.menu, sys.Config().Menu.Calls, bounds)

@@ -35,7 +35,8 @@ func TestScenarioScreensHaveNoMissingGlyphs(t *testing.T) {
 				if f.Cells[i].Width == 0 || known[text] {
 					continue
 				}
-				if known[text] = true; raster.Lacks(text, false) || raster.Lacks(text, true) {
+				known[text] = true
+				if raster.Lacks(text, false) || raster.Lacks(text, true) {
 					t.Errorf("%s, step %d: %q is drawn as a box", p.Name, f.Step, text)
 				}
 			}

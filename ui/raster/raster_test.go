@@ -102,7 +102,8 @@ func TestCharactersDiffer(t *testing.T) {
 				if p.Image.ColorIndexAt(x, y) == 0 {
 					continue
 				}
-				if ink++; !image.Pt(x, y).In(inside) {
+				ink++
+				if !image.Pt(x, y).In(inside) {
 					t.Fatalf("%s is drawn at %d,%d, outside of its cell", text, x, y)
 				}
 			}

@@ -88,7 +88,8 @@ func (e *element) point(x, y string) point { return complex(e.number(x, 0), e.nu
 func (e element) child(start xml.StartElement) element {
 	e.attrs = maps.Clone(e.attrs)
 	for _, a := range start.Attr {
-		if e.attrs[a.Name.Local] = a.Value; a.Name.Local != "transform" {
+		e.attrs[a.Name.Local] = a.Value
+		if a.Name.Local != "transform" {
 			continue
 		}
 		for part := range strings.SplitSeq(a.Value, ")") {
@@ -185,7 +186,8 @@ func (p *svgPainter) fill(e *element, shape []polyline, paint string) {
 			bounds = bounds.Union(image.Rect(x, y, x+1, y+1))
 		}
 	}
-	if bounds = bounds.Intersect(p.image.Rect); bounds.Empty() {
+	bounds = bounds.Intersect(p.image.Rect)
+	if bounds.Empty() {
 		return
 	}
 	r, origin := &p.rasterizer, e.origin-complex(float64(bounds.Min.X), float64(bounds.Min.Y))

@@ -59,7 +59,8 @@ func TestIsPaintedRejectsEditedFiles(t *testing.T) {
 	if !raster.IsPainted(file) {
 		t.Error("IsPainted(new file) = false, want true")
 	}
-	if file[40]++; raster.IsPainted(file) || raster.IsPainted(nil) {
+	file[40]++
+	if raster.IsPainted(file) || raster.IsPainted(nil) {
 		t.Error("IsPainted(edited or empty file) = true, want false")
 	}
 }

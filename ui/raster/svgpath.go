@@ -146,14 +146,16 @@ func splitIntoDashes(lines []polyline, on, off float64) (dashes []polyline) {
 		dash, left := polyline{line[0]}, on // dash is nil in a gap
 		for i, to := range line[1:] {
 			for from := line[i]; cmplx.Abs(to-from) > left; {
-				if from += scaled(to-from, left/cmplx.Abs(to-from)); dash == nil {
+				from += scaled(to-from, left/cmplx.Abs(to-from))
+				if dash == nil {
 					dash, left = polyline{from}, on
 				} else {
 					dashes, dash, left = append(dashes, append(dash, from)), nil, off
 				}
 				line[i] = from
 			}
-			if left -= cmplx.Abs(to - line[i]); dash != nil {
+			left -= cmplx.Abs(to - line[i])
+			if dash != nil {
 				dash = append(dash, to)
 			}
 		}

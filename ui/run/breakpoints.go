@@ -39,7 +39,8 @@ func (s *Session) runUntil(found func(*timeline.Point) string) string {
 		case why != "":
 			return "Stopped: " + why + " (" + show.Steps(n) + " on)."
 		}
-		if why = s.pauseReason(at); why != "" {
+		why = s.pauseReason(at)
+		if why != "" {
 			return why
 		}
 		if !ok || msg != "" && msg != MsgScriptOver && msg != MsgScriptBack {

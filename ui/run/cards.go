@@ -216,7 +216,8 @@ func (st *Story) addNewCards(s *Session) {
 	var then []engine.Choice
 	all, next, reached := s.Script.Entries, s.Coming(), false
 	for i := range all {
-		if reached = reached || &all[i] == next; reached && all[i].Kind == script.Choose {
+		reached = reached || &all[i] == next
+		if reached && all[i].Kind == script.Choose {
 			then = append(then, all[i].Choice)
 		}
 	}

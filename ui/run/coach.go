@@ -59,7 +59,8 @@ func (s *Session) Coach() (search func() Coached) {
 			if w == nil {
 				break
 			}
-			if found[p] = w; !w.unreachable {
+			found[p] = w
+			if !w.unreachable {
 				break
 			}
 			for _, need := range needs {
@@ -162,7 +163,8 @@ func (s *Session) unreachableSince() *timeline.Point {
 // evaluates these on every key press.
 func (s *Session) compileCached(text string) (x *script.Expr, err error) {
 	known := s.exercise.compiled
-	if x = known[text]; x == nil {
+	x = known[text]
+	if x == nil {
 		if x, err = script.Compile(text, s.Time.Start().World.System()); err == nil {
 			known[text] = x
 		}

@@ -249,7 +249,8 @@ func (s *Session) Twin() (two *Second, node engine.NodeID, found string, err err
 // switching off the first rule.
 func (s *Session) Guess(last string) string {
 	sys, branches := s.Time.Cursor().World.System(), s.Time.Branches()
-	if last = cmp.Or(last, show.Clean(s.Script.Head.Twin)); last != "" {
+	last = cmp.Or(last, show.Clean(s.Script.Head.Twin))
+	if last != "" {
 		return last
 	}
 	if n := len(branches); n > 1 {

@@ -43,8 +43,10 @@ func (s *Session) updateExercise() {
 	if x.set == nil || x.err != nil {
 		return
 	}
-	if x.here, x.inside, x.err = x.set.At(s.Time.Cursor()); x.inside {
-		if x.inDemo = x.set.Shown(s.Time.Cursor()); x.inDemo {
+	x.here, x.inside, x.err = x.set.At(s.Time.Cursor())
+	if x.inside {
+		x.inDemo = x.set.Shown(s.Time.Cursor())
+		if x.inDemo {
 			x.here = script.Standing{}
 		}
 	}

@@ -59,7 +59,8 @@ func (s *Session) LearnMore(f Further) string {
 	if r := f.smaller.Into(f.report); f.smaller.Run != nil {
 		answer := ask.Say(r, q.world, q.about)
 		q.answer = &answer
-		if q.run, _ = ask.Run(q.from.World, r.Trace); r.Course != nil {
+		q.run, _ = ask.Run(q.from.World, r.Trace)
+		if r.Course != nil {
 			q.loop, q.rising = r.Course.Loop, r.Course.Renumbered
 		}
 		return answer.Short + " " + msgWalk
@@ -76,7 +77,8 @@ func (s *Session) LearnMore(f Further) string {
 		return msg
 	}
 	on := f.hangs.On[0]
-	if q.answer.Short = on.Brief(q.about); on.Elsewhere() {
+	q.answer.Short = on.Brief(q.about)
+	if on.Elsewhere() {
 		q.other = s.scriptForOther(on)
 	} else {
 		q.run = on.Run

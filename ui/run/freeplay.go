@@ -94,7 +94,8 @@ func (s *Session) Advance(d time.Duration) (msg string, on bool) {
 			return "", true
 		}
 		before := s.Time.Cursor()
-		if msg, on = s.PlayOn(); !on || s.Time.Cursor() == before {
+		msg, on = s.PlayOn()
+		if !on || s.Time.Cursor() == before {
 			return msg, on
 		}
 		d -= left
@@ -129,7 +130,8 @@ func (s *Session) takeScheduled() (msg string, ok bool) {
 	case !scheduled:
 		return msgNothing, false
 	}
-	if msg, ok = s.takeStep(e.Choice, e.Timing); ok && msg == "" {
+	msg, ok = s.takeStep(e.Choice, e.Timing)
+	if ok && msg == "" {
 		msg = s.issueQueued()
 	}
 	return msg, ok

@@ -102,7 +102,8 @@ func (c cluster) wantProgress(n, seconds int) {
 	c.t.Helper()
 	before := c.succeeded()
 	for range seconds {
-		if c.run(1); c.succeeded() >= before+n {
+		c.run(1)
+		if c.succeeded() >= before+n {
 			return
 		}
 	}
@@ -172,7 +173,8 @@ func TestHealthyClusterServesRequests(t *testing.T) {
 	forEachCluster(t, func(t *testing.T, name string, c cluster) {
 		if slices.Contains(decideOnce, name) {
 			c.wantProgress(1, 60)
-			if c.run(60); name != "naive-paxos" && !c.Idle() {
+			c.run(60)
+			if name != "naive-paxos" && !c.Idle() {
 				t.Errorf("the cluster is still busy at step %d, want it idle after its decision", c.Time.Cursor().Step)
 			}
 			return
@@ -180,7 +182,8 @@ func TestHealthyClusterServesRequests(t *testing.T) {
 		c.wantProgress(3, 120)
 		leaders := c.leaders()
 		for range 3 {
-			if c.wantProgress(2, 120); !slices.Equal(c.leaders(), leaders) {
+			c.wantProgress(2, 120)
+			if !slices.Equal(c.leaders(), leaders) {
 				t.Fatalf("leaders = %v, want still %v", c.leaders(), leaders)
 			}
 		}
@@ -202,7 +205,8 @@ func TestKilledNodeStaysDeadAndIsReplaced(t *testing.T) {
 			victim = c.leader()
 		}
 		c.do("crash " + string(sys.HostOf(victim)))
-		if c.run(4); name == "two-phase-commit" || name == "replicas" { // they need every database, and the primary
+		c.run(4)
+		if name == "two-phase-commit" || name == "replicas" { // they need every database, and the primary
 			c.run(30)
 		} else {
 			c.wantProgress(1, 150)
@@ -279,15 +283,18 @@ func TestRewindRestoresThePictureAndReplays(t *testing.T) {
 	at, want := c.Time.Cursor(), describeFrame(c)
 	c.run(60)
 	tip := c.Time.Cursor()
-	if c.Jump(at); !reflect.DeepEqual(describeFrame(c), want) {
+	c.Jump(at)
+	if !reflect.DeepEqual(describeFrame(c), want) {
 		t.Errorf("frame after the rewind = %v, want %v", describeFrame(c), want)
 	}
-	if c.run(60); c.Time.Cursor() != tip || len(c.Time.Branches()) != 1 {
+	c.run(60)
+	if c.Time.Cursor() != tip || len(c.Time.Branches()) != 1 {
 		t.Errorf("running on ends at %s, want the old tip %s", c.Time.Cursor().ID(), tip.ID())
 	}
 	c.Jump(at)
 	c.do("crash S1")
-	if c.run(1); c.Time.Cursor().Branch.Name != "b" {
+	c.run(1)
+	if c.Time.Cursor().Branch.Name != "b" {
 		t.Errorf("branch after a new choice = %s, want b", c.Time.Cursor().Branch.Name)
 	}
 }
@@ -296,14 +303,16 @@ func TestLongRunEvictsStatesAndStillRewinds(t *testing.T) {
 	c := playLong(t, "raft servers=3")
 	c.takeSteps(321)
 	at, fingerprint, frame := c.Time.Cursor(), c.world().Fingerprint(), describeFrame(c)
-	if c.takeSteps(4 * timeline.Window); at.World != nil {
+	c.takeSteps(4 * timeline.Window)
+	if at.World != nil {
 		t.Fatalf("step %d still has its state at step %d, want it evicted", at.Step, c.Time.Cursor().Step)
 	}
 	replay := openText(t, c.Record.Text())
 	if msg := replay.PlayTo(AtEnd); msg != "" || !reflect.DeepEqual(describeFrame(replay), describeFrame(c)) {
 		t.Errorf("the replay ends in another picture: %s", msg)
 	}
-	if c.Jump(at); c.world().Fingerprint() != fingerprint || !reflect.DeepEqual(describeFrame(c), frame) {
+	c.Jump(at)
+	if c.world().Fingerprint() != fingerprint || !reflect.DeepEqual(describeFrame(c), frame) {
 		t.Errorf("frame after the rewind = %v, want %v", describeFrame(c), frame)
 	}
 }
@@ -350,7 +359,8 @@ func TestClusterRecoversFromRandomFaults(t *testing.T) {
 		for _, host := range hosts {
 			c.Choose(engine.Choice{Verb: engine.RestartHost, From: engine.NodeID(host)})
 		}
-		if c.run(30); !slices.Contains(decideOnce, name) {
+		c.run(30)
+		if !slices.Contains(decideOnce, name) {
 			c.wantProgress(3, 200)
 		}
 	})
@@ -362,7 +372,8 @@ func TestPartitionedLeaderIsReplacedAndRejoins(t *testing.T) {
 		c.wantProgress(3, 120)
 		c.do("partition " + string(c.world().System().HostOf(c.leader())))
 		c.run(4)
-		if c.wantProgress(2, 150); len(c.world().Cuts()) == 0 {
+		c.wantProgress(2, 150)
+		if len(c.world().Cuts()) == 0 {
 			t.Fatalf("%s: the partition healed by itself", config)
 		}
 		c.do("heal")
@@ -375,17 +386,20 @@ func TestQuorumStoreShowsSiblingsAndReadRepair(t *testing.T) {
 	c := play(t, "quorum", 1)
 	c.Sim.Clients = false
 	c.do("call c1 put lunch soup via dev1", "call c2 put lunch pasta via dev2")
-	if c.run(10); c.world().Facts().Count("siblings") == 0 {
+	c.run(10)
+	if c.world().Facts().Count("siblings") == 0 {
 		t.Error("two concurrent puts leave no siblings")
 	}
 	c.do("crash dev3", "call c1 put tea mint via dev1")
 	c.run(10)
 	c.do("restart dev3")
-	if c.run(10); c.count(0, "drop dev1>dev3") != 1 || c.world().Facts().Count("repaired") != 0 {
+	c.run(10)
+	if c.count(0, "drop dev1>dev3") != 1 || c.world().Facts().Count("repaired") != 0 {
 		t.Fatalf("want one lost write and no repair before the read, got:\n%s", c.Record.Text())
 	}
 	c.do("call c2 get tea via dev2")
-	if c.run(10); c.world().Facts().Count("repaired") != 1 || !c.Idle() {
+	c.run(10)
+	if c.world().Facts().Count("repaired") != 1 || !c.Idle() {
 		t.Errorf("repairs = %d, idle = %v; want 1, true", c.world().Facts().Count("repaired"), c.Idle())
 	}
 }
@@ -395,7 +409,8 @@ func TestPaxosTakesALateProposal(t *testing.T) {
 	c.run(120)
 	chosen := c.world().History().Last().Value
 	c.do("call P1 propose late")
-	if c.wantProgress(1, 60); c.world().History().Last().Value != chosen {
+	c.wantProgress(1, 60)
+	if c.world().History().Last().Value != chosen {
 		t.Errorf("the late proposer learns %s, want %s", c.world().History().Last().Value, chosen)
 	}
 }
@@ -403,14 +418,17 @@ func TestPaxosTakesALateProposal(t *testing.T) {
 func TestFifoLinksWaitWithinTheirBuffer(t *testing.T) {
 	c := play(t, "zab", 1)
 	c.do("partition p3")
-	if c.run(20); c.count(0, "drop") > 0 || len(c.world().Waiting()) == 0 {
+	c.run(20)
+	if c.count(0, "drop") > 0 || len(c.world().Waiting()) == 0 {
 		t.Fatalf("drops = %d, waiting = %d; want messages to wait", c.count(0, "drop"), len(c.world().Waiting()))
 	}
-	if c.run(300); c.world().InFlight() > 4*engine.FifoBuffer {
+	c.run(300)
+	if c.world().InFlight() > 4*engine.FifoBuffer {
 		t.Errorf("messages in flight = %d, want at most %d", c.world().InFlight(), 4*engine.FifoBuffer)
 	}
 	c.do("heal")
-	if c.run(60); c.world().InFlight() > 8 || c.leader() != "p1" {
+	c.run(60)
+	if c.world().InFlight() > 8 || c.leader() != "p1" {
 		t.Errorf("after the heal, in flight = %d and leader = %s; want few and p1", c.world().InFlight(), c.leader())
 	}
 }

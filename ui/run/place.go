@@ -173,7 +173,8 @@ func (r *Reader) cardAtCursor() (at int) {
 		if c.Point != p && c.Kind != YourTurn {
 			continue
 		}
-		if at = i; c.Kind == Asking && r.Run.Answers[c.Entry] == 0 || c.Kind == Trying && r.Run.Trials[c.Entry] == "" {
+		at = i
+		if c.Kind == Asking && r.Run.Answers[c.Entry] == 0 || c.Kind == Trying && r.Run.Trials[c.Entry] == "" {
 			break
 		}
 	}

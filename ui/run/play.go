@@ -125,7 +125,8 @@ func (s *Session) stepOnce(since *timeline.Point) (msg string, ok bool) {
 func (s *Session) takeDefaultStep(since *timeline.Point, m engine.Menu) (string, bool) {
 	c, known := s.scriptedChoice()
 	if !known {
-		if c, known = script.Onward(s.Time.Cursor(), since, m); !known {
+		c, known = script.Onward(s.Time.Cursor(), since, m)
+		if !known {
 			return msgNothing, false
 		}
 	}

@@ -37,7 +37,8 @@ func TestPredictionMatchesStep(t *testing.T) {
 		s := beginSession(t, preset.Script)
 		s.AskFirst(true)
 		for range 25 {
-			if s.PlayOn(); s.predicted.entry == nil || s.predicted.at != s.Time.Cursor() {
+			s.PlayOn()
+			if s.predicted.entry == nil || s.predicted.at != s.Time.Cursor() {
 				continue
 			}
 			q := s.predicted

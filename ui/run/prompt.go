@@ -19,7 +19,8 @@ func (s *Session) Say(line string) (msg, problem string) {
 	if line == "" {
 		return "", ""
 	}
-	if msg, problem = s.execLine(line); problem == "" {
+	msg, problem = s.execLine(line)
+	if problem == "" {
 		return msg, ""
 	}
 	return msg, show.Clean(script.Advise(problem, line, s.Time.Cursor().World.System()))
@@ -79,7 +80,8 @@ func (s *Session) takeAll(e script.Entry) (msg, problem string) {
 	}
 	for i, c := range steps {
 		before := s.Time.Cursor()
-		if msg = s.Choose(c); s.Time.Cursor() == before || msg != "" && i+1 < len(steps) {
+		msg = s.Choose(c)
+		if s.Time.Cursor() == before || msg != "" && i+1 < len(steps) {
 			return msg, ""
 		}
 	}

@@ -43,7 +43,8 @@ func (s *Session) StartRecording(program, name string, create func() (*os.File, 
 
 // Start starts recording at a point, with the given header. If create is nil, no file is written.
 func (r *Recording) Start(head script.Head, at *timeline.Point, create func() (*os.File, error)) {
-	if head.Guided, head.Begin = false, 0; create != nil {
+	head.Guided, head.Begin = false, 0
+	if create != nil {
 		head.PromiseEnd()
 	}
 	r.Create = create

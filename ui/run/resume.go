@@ -37,7 +37,8 @@ func SourceOf(recording, file *script.Script, name string, protocols engine.Regi
 	if err != nil {
 		return nil
 	}
-	if trial.Begin(); !trial.Retake(recording) {
+	trial.Begin()
+	if !trial.Retake(recording) {
 		return nil
 	}
 	return &source
@@ -119,7 +120,8 @@ func (s *Session) Continue(recording *script.Script) {
 	for i := range recording.Entries {
 		e := &recording.Entries[i]
 		isScripted := func(other script.Entry) bool { return other.Kind == e.Kind && other.Text == e.Text }
-		if s.retakeEntry(e); e.Kind == script.Narrate && !slices.ContainsFunc(s.Script.Entries, isScripted) {
+		s.retakeEntry(e)
+		if e.Kind == script.Narrate && !slices.ContainsFunc(s.Script.Entries, isScripted) {
 			s.addRemark(*e)
 		}
 	}

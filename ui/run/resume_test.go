@@ -48,7 +48,8 @@ func TestResumeKeepsRemainingScript(t *testing.T) {
 		s := beginRecorded(t, p.Script, p.Name)
 		for step := 1; s.Coming() != nil; step++ {
 			goesBack := s.Coming().Kind == script.Back
-			if s.Follow(); step%7 != 3 && !goesBack {
+			s.Follow()
+			if step%7 != 3 && !goesBack {
 				continue
 			}
 			resumed := resumeSession(t, s, p.Name)
@@ -71,7 +72,8 @@ func TestResumeKeepsDetourAndRemark(t *testing.T) {
 	if got := s.Time.Cursor().Choice.Line(); got != "crash A3" || !s.Away() || !strings.Contains(s.Record.Text(), "> my remark") {
 		t.Errorf("resumed after %q, off the script = %v; want crash A3, true and the remark in:\n%s", got, s.Away(), s.Record.Text())
 	}
-	if s.Home(); s.Time.Cursor().Step != 3 || s.End() != p.Script.Choices() {
+	s.Home()
+	if s.Time.Cursor().Step != 3 || s.End() != p.Script.Choices() {
 		t.Errorf("the script is at step %d of %d, want 3 of %d", s.Time.Cursor().Step, s.End(), p.Script.Choices())
 	}
 }

@@ -210,7 +210,8 @@ func (s *Session) answerNotes(answer ask.Answer) []string {
 // Forget cancels any running search, and drops the query if it has no answer yet.
 func (s *Session) Forget() {
 	if q := s.Asked; q != nil {
-		if q.cancel(); q.answer == nil {
+		q.cancel()
+		if q.answer == nil {
 			s.Asked = nil
 		}
 	}

@@ -131,7 +131,8 @@ func (s *Session) Finish() (unkept []*Unkept) {
 	if u := s.Record.Close(s.Time.Cursor()); u != nil {
 		unkept = append(unkept, u)
 	}
-	if s.Progress.flush(); s.Progress.Wrong != nil {
+	s.Progress.flush()
+	if s.Progress.Wrong != nil {
 		unkept = append(unkept, &Unkept{What: "your course progress", Why: s.Progress.Wrong, Whole: true})
 		s.Progress = Progress{}
 	}

@@ -43,7 +43,8 @@ type stager struct {
 // and the followers of a lecture see the same picture.
 func (s *Session) stage(event script.Event) {
 	st := &s.stager
-	if st.last = st.last.after(event.Entry); st.grid == nil && st.last != (staging{}) {
+	st.last = st.last.after(event.Entry)
+	if st.grid == nil && st.last != (staging{}) {
 		st.grid, st.highlights = map[*timeline.Point]bool{}, map[*script.Entry]string{}
 	}
 	if st.grid != nil {

@@ -102,7 +102,8 @@ func (s *Session) Try(e *script.Entry, protocols engine.Registry) (search func()
 		}
 		t.answer = ask.Say(r, w, about).Statement
 		run, err := ask.Run(here, r.Trace)
-		if t.err = err; err == nil && r.Broken != nil && len(run) > 0 {
+		t.err = err
+		if err == nil && r.Broken != nil && len(run) > 0 {
 			other.addCounterexample(e, taken, run)
 			t.Walk = other.Script
 		}

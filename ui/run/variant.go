@@ -33,7 +33,8 @@ func (s *Session) plannedChoices() (choices []engine.Choice, names []string, her
 	coming, reached := s.Player.UpcomingChoice(), false
 	for i := range s.Script.Entries {
 		e := &s.Script.Entries[i]
-		if reached = reached || e == coming; !reached || e.Kind != script.Choose && e.Kind != script.Back {
+		reached = reached || e == coming
+		if !reached || e.Kind != script.Choose && e.Kind != script.Back {
 			continue
 		}
 		if e.Kind == script.Back {
@@ -197,7 +198,8 @@ func (s *Session) Resume(v *Variant, old *Session) {
 	for s.Time.Cursor().Step < v.here && s.Player.Upcoming() != nil {
 		s.Follow()
 	}
-	if s.Sim.Settings = old.Sim.Settings; old.Timed() {
+	s.Sim.Settings = old.Sim.Settings
+	if old.Timed() {
 		s.RunOn()
 	}
 	s.Record.createFile()

@@ -77,7 +77,8 @@ func TestVariantOfFreePlayKeepsRunning(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if s.Resume(v, old.Session); !s.Timed() || !s.Sim.Clients {
+	s.Resume(v, old.Session)
+	if !s.Timed() || !s.Sim.Clients {
 		t.Errorf("timed = %v, clients = %v; want both", s.Timed(), s.Sim.Clients)
 	}
 	cluster{s, t}.wantProgress(1, 60)

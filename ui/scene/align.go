@@ -22,7 +22,8 @@ func Align(scenes []*Scene) {
 				axis.texts[key], used = append(axis.texts[key], axisValue{h.Text, h.Known}), max(used, h.Col+1)
 			}
 			for _, w := range x.Walls {
-				if used = max(used, w.At); s.axis.strip != nil && !s.axis.strip.Log {
+				used = max(used, w.At)
+				if s.axis.strip != nil && !s.axis.strip.Log {
 					used = max(used, w.At+1) // a promise names the column after its wall
 				}
 			}

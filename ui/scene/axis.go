@@ -168,7 +168,8 @@ func commonAffixes(all []string) (cuts []string) {
 		tail := long[0][strings.LastIndexFunc(long[0], isWordSeparator):]
 		cut := head
 		if !allHave(long, head, strings.HasPrefix) {
-			if cut = tail; !allHave(long, tail, strings.HasSuffix) {
+			cut = tail
+			if !allHave(long, tail, strings.HasSuffix) {
 				return cuts
 			}
 		}
@@ -180,7 +181,8 @@ func commonAffixes(all []string) (cuts []string) {
 		cuts = append(cuts, cut)
 		all = nil
 		for _, v := range long {
-			if v = strings.TrimSuffix(strings.TrimPrefix(v, cut), cut); v == "" {
+			v = strings.TrimSuffix(strings.TrimPrefix(v, cut), cut)
+			if v == "" {
 				return cuts
 			}
 			all = append(all, v)
@@ -319,7 +321,8 @@ func (a *Axis) finalHeading(key string) string {
 // Called returns the short display name of a value: without the affixes that all values of the run
 // share, and without its term or version number.
 func (a *Axis) Called(value string) string {
-	if value = a.trimAffixes(show.Clean(value)); value == "-" || strings.HasPrefix(value, "-@") {
+	value = a.trimAffixes(show.Clean(value))
+	if value == "-" || strings.HasPrefix(value, "-@") {
 		return "empty"
 	}
 	return a.trimAffixes(Unnumbered(value))

@@ -39,7 +39,8 @@ func TestCompareIsSymmetric(t *testing.T) {
 				t.Errorf("%s beside %s at %v: %q, and the other way round %q", p.Name, twin.Name, m.At, a.Question, b.Question)
 			}
 			if a.Question != "" {
-				if asked++; a.Answers[0].Why == "" || a.Answers[1].Why == "" {
+				asked++
+				if a.Answers[0].Why == "" || a.Answers[1].Why == "" {
 					t.Errorf("%s beside %s at %v: %q is answered without a reason", p.Name, twin.Name, m.At, a.Question)
 				}
 			}

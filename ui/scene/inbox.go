@@ -107,7 +107,8 @@ func (sb *builder) rowOf(id engine.NodeID) int {
 
 // paperLabel is like messageLabel, but the full label uses the names of the selected paper, if any.
 func (sb *builder) paperLabel(e *engine.Message) (full, short string) {
-	if full, short = sb.messageLabel(e); sb.sys.Labels() != engine.Plain {
+	full, short = sb.messageLabel(e)
+	if sb.sys.Labels() != engine.Plain {
 		full = sb.cleanText(show.Label(sb.p, e))
 	}
 	return full, short

@@ -29,7 +29,8 @@ func Settle(r *Ruler, w int, all []*Scene, height func(i int) int) Stage {
 	}
 	on := Stage{}
 	for fit := 0; on.Size <= Least; on.Size++ {
-		if fit += count[on.Size]; fit*10 >= len(all)*9 {
+		fit += count[on.Size]
+		if fit*10 >= len(all)*9 {
 			break
 		}
 	}
@@ -84,7 +85,8 @@ func (s *Scene) layOut(r *Ruler, w int, n Size, on Stage) *layout {
 	p.gridX += r.Margin + r.Gap - 1
 	p.placeColumns()
 	p.inboxX = p.gridX + p.gridWidth + r.Margin
-	if p.inboxBelow = w-r.Margin-p.inboxX < r.Door; p.inboxBelow {
+	p.inboxBelow = w-r.Margin-p.inboxX < r.Door
+	if p.inboxBelow {
 		p.inboxX = p.gridX + r.Margin
 	}
 	y := 0
@@ -145,7 +147,8 @@ func (l *layout) placeTextRowsInline(y int) int {
 		}
 		l.add(Placed{What: Name, X: x, Y: y, W: l.r.Text(o.Name), H: l.r.Line, Text: o.Name, Row: i, Col: -1, Node: o.Nodes[0], Hue: o.Hue})
 		l.placeText(i, x+at, y)
-		if x, tall = x+wide+l.r.Gap, max(tall, l.Tall[i]); l.texts[i].lines > 1 {
+		x, tall = x+wide+l.r.Gap, max(tall, l.Tall[i])
+		if l.texts[i].lines > 1 {
 			x = l.w
 		}
 	}

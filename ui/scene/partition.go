@@ -48,7 +48,8 @@ func (sb *builder) findPartition() {
 	if between != cuts {
 		return
 	}
-	if sb.groups = groups; large > 1 {
+	sb.groups = groups
+	if large > 1 {
 		sb.s.Parts = "╳ cut: " + strings.Join(names, " │ ")
 	}
 }

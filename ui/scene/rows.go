@@ -88,7 +88,8 @@ func (sb *builder) addWalls(x *Row, id engine.NodeID, st *engine.Strip) {
 		w := Wall{At: at, Was: -1, Soft: k.Volatile && !k.Behind, Open: slices.Contains(sb.sys.Config().Off, st.Rule) && st.Rule != ""}
 		if sb.Before != nil {
 			before := marksOf(sb.Before.Node(id), st)
-			if w.New = !slices.Contains(before, k); len(before) > 0 {
+			w.New = !slices.Contains(before, k)
+			if len(before) > 0 {
 				w.Was = sb.markColumn(before[0])
 			}
 		}
@@ -171,7 +172,8 @@ func (sb *builder) statusPhrases(w *engine.World, id engine.NodeID) (out []strin
 		return sb.fieldPhrases(role, node)
 	}
 	for _, text := range role.Says(node) {
-		if text = sb.countsToDots(sb.cleanText(sb.p.Named(text))); role.Client {
+		text = sb.countsToDots(sb.cleanText(sb.p.Named(text)))
+		if role.Client {
 			text = withEarlierResponses(w, id, text)
 		}
 		out = append(out, text)
@@ -191,7 +193,8 @@ func withEarlierResponses(w *engine.World, id engine.NodeID, text string) string
 		if last == nil || op.Name != last.Name || op.Args[0] != last.Args[0] {
 			responses = nil
 		}
-		if last = op; len(responses) == 0 || responses[len(responses)-1] != op.Value {
+		last = op
+		if len(responses) == 0 || responses[len(responses)-1] != op.Value {
 			responses = append(responses, op.Value)
 		}
 	}

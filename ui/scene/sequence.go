@@ -310,7 +310,8 @@ func (t *Time) fillMessageStep(m *Moment, before *engine.World, c engine.Choice)
 		w.End, m.Dots = Copied, nil
 		m.Text += " copied"
 	}
-	if m.Arrow = &w; w.From == w.To {
+	m.Arrow = &w
+	if w.From == w.To {
 		m.Arrow, m.Dots = nil, []Dot{{Lane: w.To}}
 	}
 }
@@ -321,7 +322,8 @@ func (t *Time) fillLinkStep(m *Moment, c engine.Choice) {
 	if c.Verb == engine.HealLink {
 		sort = Heal
 	}
-	if m.Dots = nil; c.From == "" {
+	m.Dots = nil
+	if c.From == "" {
 		for i := range t.Lanes {
 			m.Dots = append(m.Dots, Dot{i, sort})
 		}

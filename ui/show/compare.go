@@ -170,7 +170,8 @@ func compareDecisions(sides [2]Side) (c Comparison, differ bool) {
 	for i := range sides {
 		g, ok := all[i][value]
 		c.Answers[i] = Answer{g, describeDecision(value, g)}
-		if c.Answers[i].Word = yesNo(ok); !ok {
+		c.Answers[i].Word = yesNo(ok)
+		if !ok {
 			c.Answers[i] = sides[i].undecidedAnswer(value)
 		}
 	}
@@ -218,7 +219,8 @@ func (s *Side) holdersOf(value string) (who []string, first Gist) {
 		}
 		for _, cell := range st.Cells(w.Node(n.ID)) {
 			if s.Call(p.Named(Cell(st, cell))) == value && !cell.Gone {
-				if who = append(who, p.NodeName(n.ID)); first.Key == "" {
+				who = append(who, p.NodeName(n.ID))
+				if first.Key == "" {
 					first = Gist{Kind: Settles}.withCell(st, cell)
 				}
 				break
@@ -295,7 +297,8 @@ func (s *Side) leaderCells() map[string]Gist {
 			continue
 		}
 		for f := range w.Facts().Of(k.ID) { // newest first
-			if leader = f.Node; leader == "" {
+			leader = f.Node
+			if leader == "" {
 				leader = engine.NodeID(f.Value)
 			}
 			break

@@ -15,7 +15,8 @@ import (
 func TestDisplayedChoicesParseBack(t *testing.T) {
 	runs := map[string]int{}
 	for _, p := range presets.All() {
-		if runs[p.Script.Head.Protocol]++; runs[p.Script.Head.Protocol] > testenv.Pick(1, 3) {
+		runs[p.Script.Head.Protocol]++
+		if runs[p.Script.Head.Protocol] > testenv.Pick(1, 3) {
 			continue
 		}
 		w, err := p.Script.World(presets.Protocols())

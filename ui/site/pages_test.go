@@ -100,7 +100,8 @@ func TestScenariosHavePages(t *testing.T) {
 		page := render(t, files, file)
 		checkLoadsQuickly(t, files, file, page)
 		var deck cards.Lesson
-		if readData(t, page, &deck); !hasFile(files, path.Join("scenario", deck.Next)) {
+		readData(t, page, &deck)
+		if !hasFile(files, path.Join("scenario", deck.Next)) {
 			t.Errorf("%s: its next page %s is missing", name, deck.Next)
 		}
 		for _, c := range deck.Cards {

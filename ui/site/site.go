@@ -86,7 +86,8 @@ func writeAppPage(out io.Writer, p *Program, s Settings, inline bool) error {
 	t := scriptSettings{Settings: s, Program: wasmFile, Size: len(p.Wasm), Letter: [2]float64{0.602, 1.164}, Height: 18}
 	t.Least[0], t.Least[1] = ui.LeastSize(s.Layout)
 	font, bold, origin, program, manual := fontFile, boldFile, "'self'", "", ` <a href="manual/index.html">The manual</a>`
-	if t.Lessons = len(siteLessons(s)) > 0; s.Live == "" {
+	t.Lessons = len(siteLessons(s)) > 0
+	if s.Live == "" {
 		manual += `<br><a href="index.html">The front page, which needs no download</a>`
 	}
 	if inline {

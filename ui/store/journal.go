@@ -58,7 +58,8 @@ func (j *Journal) Keep(text []byte) error {
 		put = (*os.File).Write
 	}
 	n, err := put(j.file, text[j.written:])
-	if j.written += n; err != nil {
+	j.written += n
+	if err != nil {
 		j.closeFile()
 	}
 	return unwrapPathError(err)

@@ -27,7 +27,8 @@ func (d *fakeDisk) newJournal() *Journal {
 	})
 	j.Put = func(f *os.File, text []byte) (int, error) {
 		n, err := f.Write(text[:min(len(text), d.free)])
-		if d.free -= n; err == nil && n < len(text) {
+		d.free -= n
+		if err == nil && n < len(text) {
 			err = syscall.ENOSPC
 		}
 		return n, err

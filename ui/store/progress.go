@@ -98,7 +98,8 @@ func ResetProgress(lesson string) error {
 	}
 	return ChangeProgress(func(p *Progress) {
 		delete(p.Lessons, lesson)
-		if delete(p.Places, lesson); p.Last == lesson {
+		delete(p.Places, lesson)
+		if p.Last == lesson {
 			p.Last = ""
 		}
 		p.Missed = slices.DeleteFunc(p.Missed, func(m Missed) bool { return m.Lesson == lesson })

@@ -87,7 +87,8 @@ func sanitizeName(name string) string {
 		}
 		return '-'
 	}, name)
-	if name = strings.Trim(name[:min(len(name), 60)], "-"); name == "" {
+	name = strings.Trim(name[:min(len(name), 60)], "-")
+	if name == "" {
 		return "run"
 	}
 	return name

@@ -178,7 +178,8 @@ func (r *repl) takeNumbered(number int) {
 		if row.Blocked != "" {
 			continue
 		}
-		if n++; n != number {
+		n++
+		if n != number {
 			continue
 		}
 		if row.Prompt {
@@ -227,7 +228,8 @@ func (r *repl) runTrial() {
 		n := 0
 		for i := range found.Walk.Entries {
 			if e := &found.Walk.Entries[i]; e.Kind == script.Choose {
-				if n++; n > found.At {
+				n++
+				if n > found.At {
 					r.printf("%d: %s", n, r.formatChoice(e.Choice))
 				}
 			}

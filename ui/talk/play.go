@@ -58,7 +58,8 @@ func toDuration(seconds float64) time.Duration { return time.Duration(seconds * 
 func (r *repl) play(rest string) {
 	seconds, ok := float64(defaultPlaySeconds), true
 	if rest != "" {
-		if seconds, ok = r.parseNumber("play", rest, "seconds", sim.Tick.Seconds(), maxPlaySeconds); !ok {
+		seconds, ok = r.parseNumber("play", rest, "seconds", sim.Tick.Seconds(), maxPlaySeconds)
+		if !ok {
 			return
 		}
 	}
@@ -71,7 +72,8 @@ func (r *repl) play(rest string) {
 		r.printNotableSince(before)
 	}
 	r.printf("%g s and %s have passed.", passed.Seconds(), show.Steps(max(0, s.Time.Cursor().Step-first)))
-	if r.printMessage(msg); on && s.Idle() {
+	r.printMessage(msg)
+	if on && s.Idle() {
 		r.printf("The cluster is idle.")
 	}
 }

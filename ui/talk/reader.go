@@ -33,7 +33,8 @@ func (r *repl) openLesson(s *script.Script, name, at string) bool {
 		return false
 	}
 	r.closeRun()
-	if r.reader, r.session = reader, reader.Run; !r.opts.NoRecord {
+	r.reader, r.session = reader, reader.Run
+	if !r.opts.NoRecord {
 		reader.Seed, _ = store.Seed() // on error, answers have the shared order
 	}
 	r.printf("Lesson %s: %s.", l.ID, l.Title())
@@ -78,7 +79,8 @@ func (r *repl) printCard() {
 	case r.last.Point != nil:
 		r.printStep()
 	}
-	if r.last = c; c.Title != "" {
+	r.last = c
+	if c.Title != "" {
 		r.printf("Chapter: %s.", c.Title)
 	}
 	if c.Text != "" && c.Text != run.Did(c.Point) {

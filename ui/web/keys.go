@@ -27,7 +27,8 @@ const altWordLetters = "bdf"
 // false if the key should be left to the browser.
 func Key(key, code string, ctrl, alt, shift, meta bool) (k tea.KeyPressMsg, ours bool) {
 	if letter, ok := strings.CutPrefix(code, "Key"); ok && alt && !ctrl {
-		if letter = strings.ToLower(letter); strings.Contains(altWordLetters, letter) {
+		letter = strings.ToLower(letter)
+		if strings.Contains(altWordLetters, letter) {
 			key = letter
 		} else if len(key) != 1 || !unicode.IsLetter(rune(key[0])) {
 			alt = false // the key types a symbol, such as @ on a Mac
@@ -42,7 +43,8 @@ func Key(key, code string, ctrl, alt, shift, meta bool) (k tea.KeyPressMsg, ours
 	if alt {
 		k.Mod |= tea.ModAlt
 	}
-	if k.Code = specialKeys[key]; k.Code != 0 {
+	k.Code = specialKeys[key]
+	if k.Code != 0 {
 		return k, !meta
 	}
 	r, n := utf8.DecodeRuneInString(key)

@@ -154,7 +154,8 @@ func newTimestampIDs(n *node, bug string) server {
 	var prefix any // nil on all nodes, if a request does not wait for init_ok
 	n.setUp = func(initialized func()) {
 		n.call("lin-tso", fields{"type": "ts"}, func(reply fields) {
-			if prefix = reply["ts"]; bug != "no-init-ok" {
+			prefix = reply["ts"]
+			if bug != "no-init-ok" {
 				initialized()
 			}
 		})

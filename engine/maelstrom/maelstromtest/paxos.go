@@ -42,7 +42,8 @@ func (p *paxos) handle(m message) {
 		a.promised = ballot
 		m.reply("promise", "accepted", a.accepted, "value", a.value)
 	case m.kind() == "accept" && (ballot >= a.promised || p.bug == "no-promise"):
-		if a.accepted, a.value = ballot, m.body["value"]; p.bug != "no-raise" {
+		a.accepted, a.value = ballot, m.body["value"]
+		if p.bug != "no-raise" {
 			a.promised = max(a.promised, ballot)
 		}
 		m.reply("accepted")
@@ -50,7 +51,8 @@ func (p *paxos) handle(m message) {
 		m.reply("reject", "ballot", a.promised)
 	default:
 		p.round = max(p.round, a.promised/maxProposers) + 1
-		if ballot = p.round * maxProposers; p.bug != "same-ballot" {
+		ballot = p.round * maxProposers
+		if p.bug != "same-ballot" {
 			ballot += toInt(p.id[1:])
 		}
 		p.propose(m, ballot)
@@ -95,7 +97,8 @@ func (p *paxos) runPhase(request message, body fields, code int, then func([]fie
 			over, p.round = true, max(p.round, toInt(reply["ballot"])/maxProposers)
 			request.reply("error", "code", code)
 		default:
-			if replies = append(replies, reply); p.isMajority(len(replies)) {
+			replies = append(replies, reply)
+			if p.isMajority(len(replies)) {
 				over = true
 				then(replies)
 			}

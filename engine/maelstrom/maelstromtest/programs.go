@@ -136,7 +136,8 @@ func onGossip(m message, resend bool) {
 		m.values = append(m.values, value)
 		m.log = append(m.log, fmt.Sprintf(`synod {"values":%d}`, len(m.values)))
 		for _, p := range m.peers {
-			if m.unacked[fmt.Sprint(p, " ", value)] = true; p != m.src {
+			m.unacked[fmt.Sprint(p, " ", value)] = true
+			if p != m.src {
 				m.send(p, fields{"type": "tell", "message": value})
 			}
 		}
@@ -290,7 +291,8 @@ func (m message) callMajority(body fields, then func(versioned)) {
 		if s := parseVersioned(a); s.isNewerThan(best) {
 			best = s
 		}
-		if heard++; heard == need {
+		heard++
+		if heard == need {
 			then(best)
 		}
 	})

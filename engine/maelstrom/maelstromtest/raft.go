@@ -44,12 +44,15 @@ func (r *raft) lastIndex() int { return len(r.entries) - 1 }
 func (r *raft) onTick() {
 	if r.role == "leader" {
 		r.replicateAll()
-	} else if r.silence++; r.silence >= electionTicks {
-		r.role, r.term, r.votedFor, r.votes, r.silence = "candidate", r.term+1, r.id, map[string]bool{r.id: true}, 0
-		for _, p := range r.peers {
-			r.send(p, fields{"type": "request_vote", "term": r.term, "last_term": r.termAt(r.lastIndex()), "last_index": r.lastIndex()})
+	} else {
+		r.silence++
+		if r.silence >= electionTicks {
+			r.role, r.term, r.votedFor, r.votes, r.silence = "candidate", r.term+1, r.id, map[string]bool{r.id: true}, 0
+			for _, p := range r.peers {
+				r.send(p, fields{"type": "request_vote", "term": r.term, "last_term": r.termAt(r.lastIndex()), "last_index": r.lastIndex()})
+			}
+			r.leadIfElected()
 		}
-		r.leadIfElected()
 	}
 }
 
@@ -136,7 +139,8 @@ func (r *raft) onAppend(m message, current bool) {
 	ok := (current || r.bug == "stale-append") && index <= r.lastIndex() && (r.termAt(index) == toInt(m.body["prev_term"]) || r.bug == "no-prev-check")
 	if ok {
 		for _, e := range m.body["entries"].([]any) {
-			if index++; index > r.lastIndex() || r.termAt(index) != toInt(e.(fields)["term"]) || r.bug == "truncate" {
+			index++
+			if index > r.lastIndex() || r.termAt(index) != toInt(e.(fields)["term"]) || r.bug == "truncate" {
 				r.entries = append(r.entries[:index], e)
 			}
 		}

@@ -57,7 +57,8 @@ func Main(name string) int {
 		for _, l := range n.out {
 			fmt.Println(l)
 		}
-		if n.out, n.log = nil, nil; n.ended {
+		n.out, n.log = nil, nil
+		if n.ended {
 			return 3
 		}
 	}
@@ -112,12 +113,14 @@ const tickMillis = 100
 // setTimer publishes a deadline one tick from now, or none if armed is false.
 func (c *virtualClock) setTimer(armed bool) {
 	if c.page == nil {
-		if c.runtimeTimer.Stop(); armed {
+		c.runtimeTimer.Stop()
+		if armed {
 			c.runtimeTimer.Reset(tickMillis * time.Millisecond)
 		}
 		return
 	}
-	if c.deadline = 0; armed {
+	c.deadline = 0
+	if armed {
 		c.deadline = c.now() + tickMillis*1e6
 	}
 	if _, err := c.page.WriteAt(binary.LittleEndian.AppendUint64(nil, uint64(c.deadline)), 16); err != nil {

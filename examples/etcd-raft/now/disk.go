@@ -59,7 +59,8 @@ func (d *disk) Entries(lo, hi, maxSize uint64) ([]*pb.Entry, error) {
 	es := d.ents[lo-at-1 : hi-at-1]
 	size, n := uint64(0), 0
 	for n < len(es) {
-		if size += uint64(proto.Size(es[n])); size > maxSize && n > 0 {
+		size += uint64(proto.Size(es[n]))
+		if size > maxSize && n > 0 {
 			break
 		}
 		n++

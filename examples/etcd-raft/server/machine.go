@@ -104,7 +104,8 @@ const ElectionTicks = 10
 // fires.
 func (m *machine) normalizeClocks() {
 	elapsed, timeout := m.lib.Clocks()
-	if *timeout = 2*ElectionTicks - 1; m.leaderTerm() != 0 || *elapsed < ElectionTicks {
+	*timeout = 2*ElectionTicks - 1
+	if m.leaderTerm() != 0 || *elapsed < ElectionTicks {
 		*elapsed = 0
 	} else {
 		*elapsed = ElectionTicks

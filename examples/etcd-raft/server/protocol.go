@@ -126,7 +126,8 @@ func (v *Version) buildSetup(cfg engine.Config) (engine.Setup, error) {
 			},
 			disk: cfg.Word("disk"), names: names, newVote: v.Vote,
 		}
-		if sc.retryID = cfg.Word("ask-again"); sc.retryID == "never" {
+		sc.retryID = cfg.Word("ask-again")
+		if sc.retryID == "never" {
 			sc.retryID = ""
 		}
 		node := engine.NodeSpec{ID: names[i+1], Role: "server"}

@@ -129,7 +129,8 @@ func ChosenStatus(w *engine.World) []engine.Status {
 		if !slices.Contains(values, f.Value) {
 			values = append(values, f.Value)
 		}
-		if scanned++; scanned == maxScannedFacts {
+		scanned++
+		if scanned == maxScannedFacts {
 			break
 		}
 	}
@@ -164,7 +165,8 @@ func LatestChosen(w *engine.World, skip string) (latest ballot.Vote) {
 		if b := ballot.Parse(f.Key); f.Value != skip && latest.Ballot.Less(b) {
 			latest = ballot.Vote{Ballot: b, Value: f.Value}
 		}
-		if scanned++; scanned == maxScannedFacts {
+		scanned++
+		if scanned == maxScannedFacts {
 			break
 		}
 	}

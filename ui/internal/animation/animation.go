@@ -105,7 +105,8 @@ func (a *Animator) Start(before Snapshot, r *runview.Run, inNetwork bool) tea.Cm
 		return nil
 	}
 	an := &animation{Travel: pane.Travel{To: to}, run: r, before: before.view, timeScale: min(1.1, 1/speed), canvas: a.host.Canvas()}
-	if a.current, an.glides = an, inNetwork; inNetwork {
+	a.current, an.glides = an, inNetwork
+	if inNetwork {
 		return a.startPhase()
 	}
 	if verb := to.Choice.Verb; (verb == engine.DeliverMsg || verb == engine.DropMsg) && speed <= maxMessageSpeed {

@@ -149,14 +149,16 @@ func (l *Lecture) Publish(r *runview.Run, pairing func() *runview.Pairing) error
 		return nil
 	}
 	l.lastEvent = event
-	if event.Text = text; newRun {
+	event.Text = text
+	if newRun {
 		event.Run = cmp.Or(r.Name, "run")
 	}
 	event.Right = l.takeRevealedAnswers(r)
 	err := l.config.Feed.Put(event)
 	l.publishCard(r, pair, event.Ask)
 	wasFailing := l.failing
-	if l.failing = err != nil; wasFailing {
+	l.failing = err != nil
+	if wasFailing {
 		return nil
 	}
 	return err

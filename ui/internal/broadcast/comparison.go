@@ -21,7 +21,8 @@ func (l *Lecture) describePairing(r *runview.Run, p *runview.Pairing) *live.Besi
 	}
 	if q := r.Guest(); q != nil {
 		b.Index = slices.IndexFunc(p.Second.Questions, func(o run.SecondQuestion) bool { return o.Entry == q })
-		if b.Question = cards.Masked(q).String(); r.Answers[q] > 0 {
+		b.Question = cards.Masked(q).String()
+		if r.Answers[q] > 0 {
 			l.ShowVotes(q)
 			b.Question = q.String()
 		}

@@ -131,7 +131,8 @@ func (c *Comparison) stepBoth(by int, reveal bool, stepFirst keymap.Handler) tea
 		return c.host.Notify("")
 	}
 	if r := c.host.Run(); !r.AtScript() && r.Time.Next() == nil {
-		if c.updateView(); c.stepSecondAlone(by) {
+		c.updateView()
+		if c.stepSecondAlone(by) {
 			return c.host.Notify("")
 		}
 	}

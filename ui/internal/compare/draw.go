@@ -38,7 +38,8 @@ func (c *Comparison) updateQuestion() {
 		v.Asking = 1
 	}
 	for i := range v.View {
-		if v.View[i].Held, v.View[i].About = r.Question() != nil && v.Question != nil && i == v.Asking, nil; v.Question == nil && v.Asks.Question != "" {
+		v.View[i].Held, v.View[i].About = r.Question() != nil && v.Question != nil && i == v.Asking, nil
+		if v.Question == nil && v.Asks.Question != "" {
 			v.View[i].About = &v.Asks.Answers[i].Gist
 		}
 	}
@@ -86,7 +87,8 @@ func (c *Comparison) showBeat(beat *timeline.Beat) {
 	steps = steps[:min(len(steps), maxMeasuredSteps)]
 	*right = pane.View{Title: c.view.Title[1], World: p.State(), Point: p, Node: v.Node, Order: v.Order, Keys: v.Keys, Cache: cache, Still: still, Speed: v.Speed, Line: steps}
 	if !beat.Still || c.view.Over > 0 {
-		if right.Step = p.Explain(); right.Step != nil {
+		right.Step = p.Explain()
+		if right.Step != nil {
 			right.Before = right.Step.From
 		}
 	}
@@ -131,7 +133,8 @@ func (c *Comparison) DrawPanes(f *runview.Frame) {
 // differences instead.
 func (c *Comparison) drawRuns(f *runview.Frame, r canvas.Rect) {
 	l := f.Layout
-	if l.Narration = r; f.Zoomed && c.view.Question == nil {
+	l.Narration = r
+	if f.Zoomed && c.view.Question == nil {
 		drawList := pane.StageDifferences
 		if !c.host.IsPresenting() && pane.DifferencesHeight(&c.view, r.W-2) <= r.H {
 			drawList = pane.Differences // in their natural order, for a reader close to the screen

@@ -89,7 +89,8 @@ func (c *Comparison) advanceTo(step int) {
 	r := c.host.Run()
 	for at := r.Time.Cursor().Step + 1; at <= step; at++ {
 		c.seekFirst(at)
-		if c.stoppedAt = r.Time.Cursor(); r.Pose() || r.Question() != nil {
+		c.stoppedAt = r.Time.Cursor()
+		if r.Pose() || r.Question() != nil {
 			return
 		}
 	}

@@ -15,7 +15,8 @@ const firstGuestIndex = 1 << 20
 // mirrorComparison shows the presenter's comparison, with the question of its second run, or closes it.
 func (f *Follower) mirrorComparison() error {
 	r, b := f.mirror, f.lecture.Beside
-	if r.AskGuest(nil); b == nil {
+	r.AskGuest(nil)
+	if b == nil {
 		f.host.ShowPairing(nil)
 		return nil
 	}
@@ -33,7 +34,8 @@ func (f *Follower) mirrorComparison() error {
 	}
 	if q, err := script.ParseEntry(b.Question); err == nil && q.Kind == script.Ask {
 		r.AskGuest(&q)
-		if r.View.Counts[&q] = b.Told.Counts; b.Told.Answer > 0 {
+		r.View.Counts[&q] = b.Told.Counts
+		if b.Told.Answer > 0 {
 			r.Settle(&q, cmp.Or(f.votes[firstGuestIndex+b.Index], b.Told.Answer))
 		}
 	}

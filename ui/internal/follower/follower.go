@@ -60,12 +60,14 @@ func (f *Follower) Receive(lines string, disconnected bool) {
 	if f == nil {
 		return
 	}
-	if f.disconnected = disconnected; disconnected || lines == "" {
+	f.disconnected = disconnected
+	if disconnected || lines == "" {
 		return
 	}
 	event := live.Read(lines)
 	following := !f.HasStarted() && f.host.RunScreenRun() == nil || f.InSync()
-	if f.lecture.Add(event); event.Run != "" {
+	f.lecture.Add(event)
+	if event.Run != "" {
 		f.mirror, f.votes = nil, map[int]int{}
 	} else if f.mirror != nil && event.Text != "" {
 		if err := f.mirror.Player.More([]byte(event.Text)); err != nil {
@@ -96,7 +98,8 @@ func (f *Follower) CatchUp() tea.Cmd {
 	if err := f.seekPresenter(); err != nil {
 		return f.host.Notify(fmt.Sprintf(msgCannotShow, show.Clean(err.Error())))
 	}
-	if f.host.SetStatus(""); branched {
+	f.host.SetStatus("")
+	if branched {
 		f.host.SetStatus(msgBranchKept)
 	}
 	r, lecture := f.mirror, &f.lecture
@@ -174,7 +177,8 @@ func (f *Follower) Vote(n int) bool {
 		f.host.Notify(msgNotRevealed)
 		return true
 	}
-	if f.host.Notify(""); f.lecture.Ask > 0 && f.votes[i] == 0 && n <= len(f.mirror.Question().Answers) {
+	f.host.Notify("")
+	if f.lecture.Ask > 0 && f.votes[i] == 0 && n <= len(f.mirror.Question().Answers) {
 		f.votes[i] = n
 		if f.sendVote != nil {
 			f.sendVote(f.lecture.Ask, n)

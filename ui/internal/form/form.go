@@ -147,7 +147,8 @@ func (f *Form) field(i int) (label, value string) {
 		return "", show.Clean(f.protocol.Title)
 	}
 	n := f.numbers[i-f.firstNumber()]
-	if label = n.Name; slices.Contains(quorumParams, label) {
+	label = n.Name
+	if slices.Contains(quorumParams, label) {
 		label = strings.ToUpper(label)
 	}
 	return label + " ", strconv.Itoa(n.value)
@@ -172,7 +173,8 @@ func (f *Form) layOut(w int) []canvas.Rect {
 	}
 	rects := widget.Flow(widths, 0, 0, 2, w)
 	if i := slices.IndexFunc(f.numbers, func(n number) bool { return slices.Contains(quorumParams, n.Name) }); i > 0 {
-		if i += f.firstNumber(); rects[i].X > 0 && rects[i].Y < rects[len(rects)-1].Y {
+		i += f.firstNumber()
+		if rects[i].X > 0 && rects[i].Y < rects[len(rects)-1].Y {
 			y := rects[i].Y + 1
 			for j, r := range widget.Flow(widths[i:], 0, 0, 2, w) {
 				r.Y += y

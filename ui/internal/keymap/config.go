@@ -99,7 +99,8 @@ func (o Overrides) Conflict(sections []Section) (action string, err error) {
 		for _, b := range o.rebind(s.Table) {
 			for _, key := range b.Keys() {
 				owner, taken := owners[key]
-				if owners[key] = b.Action; !taken {
+				owners[key] = b.Action
+				if !taken {
 					continue
 				}
 				overridden := b.Action

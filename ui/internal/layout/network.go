@@ -54,7 +54,8 @@ func ArrangeNetwork(w, h int, req NetworkRequest) Layout {
 		required = wanted
 	}
 	fromDiagram := max(0, min(wanted-narration, diagram))
-	if narration, diagram = narration+fromDiagram, diagram-fromDiagram; diagram < minBelowDiagramRows-2 {
+	narration, diagram = narration+fromDiagram, diagram-fromDiagram
+	if diagram < minBelowDiagramRows-2 {
 		narration, diagram = narration+diagram, 0
 	}
 	fromPicture := max(0, min(required-narration, picture-MinMainRows))

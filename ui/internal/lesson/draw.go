@@ -54,7 +54,8 @@ func (s *Screen) Draw(c *canvas.Canvas) {
 	}
 	height, reserved := draw(c, card, r.H-2-len(rows))
 	y := 1 + max(height, reserved) // the text starts on the same row on every card, if it fits
-	if y = max(1, min(y, r.H-1-len(rows))); y+len(rows) < r.H-1 && height > 0 && y == 1+height {
+	y = max(1, min(y, r.H-1-len(rows)))
+	if y+len(rows) < r.H-1 && height > 0 && y == 1+height {
 		y++
 	}
 	for i, row := range rows {

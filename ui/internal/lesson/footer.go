@@ -34,7 +34,8 @@ func (s *Screen) options() (options []option) {
 	case c.Crash != "":
 		options = append(options, option{"x", "x", "crash " + string(c.Crash)})
 	case c.Kind == run.YourTurn:
-		if options = s.exerciseOptions(); s.reader.Restarts() {
+		options = s.exerciseOptions()
+		if s.reader.Restarts() {
 			back = "take back"
 		}
 	case c.Kind != run.Closing:

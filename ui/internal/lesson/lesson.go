@@ -291,7 +291,8 @@ func (s *Screen) nextChoicePage() tea.Cmd {
 	if n <= len(keymap.Digits) {
 		return s.remindOfOptions()
 	}
-	if s.card.firstChoice += len(keymap.Digits); s.card.firstChoice >= n {
+	s.card.firstChoice += len(keymap.Digits)
+	if s.card.firstChoice >= n {
 		s.card.firstChoice = 0
 	}
 	return nil
@@ -333,7 +334,8 @@ func (s *Screen) onTrialResult(result run.Tried) {
 	if s.reader.ToTry() == nil || !s.reader.Run.Awaits(result) {
 		return
 	}
-	if s.host.Notify(s.reader.Run.Heard(result)); result.Walk == nil {
+	s.host.Notify(s.reader.Run.Heard(result))
+	if result.Walk == nil {
 		return
 	}
 	for i := range result.Walk.Entries {

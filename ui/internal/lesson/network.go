@@ -139,7 +139,8 @@ type glide struct {
 // animateStepFrom starts the animation if the current card is one step after a point.
 func (s *Screen) animateStepFrom(before *timeline.Point) tea.Cmd {
 	card := s.reader.Card()
-	if s.glide = (glide{}); !s.course.env.Motion || card.Point.Parent != before || card.Grid || card.Diagram != "" {
+	s.glide = (glide{})
+	if !s.course.env.Motion || card.Point.Parent != before || card.Grid || card.Diagram != "" {
 		return nil
 	}
 	s.glide.to, s.glide.remaining = card.Point, 1
@@ -152,7 +153,8 @@ func (g *glide) advance(msg tea.Msg) (cmd tea.Cmd, handled bool) {
 	if !ok {
 		return nil, false
 	}
-	if g.remaining = max(0, g.remaining-float64(elapsed)/float64(glideTime)); g.remaining == 0 {
+	g.remaining = max(0, g.remaining-float64(elapsed)/float64(glideTime))
+	if g.remaining == 0 {
 		return nil, true
 	}
 	return g.clock.Schedule(runview.FrameInterval), true

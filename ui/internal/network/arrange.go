@@ -209,7 +209,8 @@ func (g *group) lossAt(width, height int, wraps wrapCache) (cost float64) {
 		}
 	}
 	missingLines, missingColumns := float64(max(0, g.linesHint-height)), float64(max(0, g.widthHint*2/3-width))
-	if cost = cost/float64(len(g.samples)) + cut + hidden; g.unknownRun {
+	cost = cost/float64(len(g.samples)) + cut + hidden
+	if g.unknownRun {
 		return cost + 2*costHiddenAll*missingLines/float64(max(1, g.linesHint)) + costWrapped*missingColumns
 	}
 	return cost + costNarrow*missingLines
@@ -225,7 +226,8 @@ func (a *arranger) crowding(c arrangement) float64 {
 			}
 			columns, rows := c.slots[i].gaps(c.slots[other.index].Rect)
 			length := math.Hypot(float64(max(0, columns))/5, float64(max(0, rows)))
-			if links++; a.ring == nil { // chips between columns are level, and need the whole gap
+			links++
+			if a.ring == nil { // chips between columns are level, and need the whole gap
 				length = float64(columns) / 8
 			}
 			weight := 1.0

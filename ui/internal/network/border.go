@@ -166,7 +166,8 @@ func divideSquarely(cards []sidedCard, position [2]float64) division {
 		for i := range len(sorted) - 1 {
 			_, end := sorted[i].span(axis)
 			next, _ := sorted[i+1].span(axis)
-			if reached = max(reached, end); next <= reached {
+			reached = max(reached, end)
+			if next <= reached {
 				continue
 			}
 			gap := float64(next - reached)

@@ -23,7 +23,8 @@ func (f *frame) fitCards(contents []*content) []fitted {
 	for _, g := range f.groups {
 		cards := make([]*content, len(g.hosts))
 		for i, h := range g.hosts {
-			if cards[i] = contents[h.index]; f.Eyes == nil && f.Beside == nil {
+			cards[i] = contents[h.index]
+			if f.Eyes == nil && f.Beside == nil {
 				g.noteLabels(cards[i])
 			}
 		}
@@ -33,7 +34,8 @@ func (f *frame) fitCards(contents []*content) []fitted {
 			if inner.W < minInnerWidth {
 				fit = fitted{hidden: len(cards[i].rows)}
 			}
-			if fits[index] = fit; f.plan.slots[index].framed {
+			fits[index] = fit
+			if f.plan.slots[index].framed {
 				f.boxes[index].H = max(f.boxes[index].H, len(fit.lines)+2)
 			}
 			f.room.take(f.boxes[index])
@@ -88,12 +90,14 @@ func (f *frame) lookOfCard(c *content) cardLook {
 		look.frame, look.edge, look.name = Heavy, c.hue, look.name|Filled
 	}
 	if word := f.decision[c.host.index]; word != "" && !c.down {
-		if look.frame, look.edge = Heavy, Good; c.state == "" {
+		look.frame, look.edge = Heavy, Good
+		if c.state == "" {
 			look.state = Span{"★ " + word, Good | Bold}
 		}
 	}
 	if highlighted || f.byID[f.Asked] == c.host {
-		if look.name = Select | Filled | Bold; !c.down && !c.unknown {
+		look.name = Select | Filled | Bold
+		if !c.down && !c.unknown {
 			look.frame, look.edge = Heavy, Select
 		}
 	}
@@ -195,7 +199,8 @@ func (f *frame) addLines(card *Card, c *content, fit *fitted) {
 		if c.down {
 			l = slices.Clone(l)
 			for j := range l {
-				if l[j].Style = Muted | l[j].Style&Underlined; fit.lines[i][j].Style&Filled != 0 {
+				l[j].Style = Muted | l[j].Style&Underlined
+				if fit.lines[i][j].Style&Filled != 0 {
 					l[j].Style = Faint | Filled
 				}
 			}
@@ -220,7 +225,8 @@ func (f *frame) addTimer(card *Card, h *host) {
 		}
 		if left > 0 && (card.Timer == 0 || left < card.Timer) {
 			card.Timer = left
-			if card.TimerStyle = Plain; left < urgentTimer {
+			card.TimerStyle = Plain
+			if left < urgentTimer {
 				card.TimerStyle = Select
 			}
 			f.legend.add(legendTimer, Span{"━━", Plain}, "timer")

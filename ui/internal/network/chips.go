@@ -83,7 +83,8 @@ func (f *frame) newDraft(b bundle) *chipDraft {
 	case m.progress >= 0:
 		d.point = path.index(m.progress)
 	case d.betweenColumns:
-		if d.docked, d.point = true, max(0, len(path)-3); docksAt(m.from, m.to) {
+		d.docked, d.point = true, max(0, len(path)-3)
+		if docksAt(m.from, m.to) {
 			d.point = min(2, len(path)-1)
 		}
 	case m.tier == stuckTier && !f.World.HostUp(m.to.id):
@@ -135,7 +136,8 @@ func (f *frame) placeLabel(d *chipDraft) {
 	if !f.needsReceiver(d) {
 		receivers = receivers[1:]
 	}
-	if f.placeBestLabel(d, receivers, d.searchFor()); d.placed || m.tier > numberedTier {
+	f.placeBestLabel(d, receivers, d.searchFor())
+	if d.placed || m.tier > numberedTier {
 		return
 	}
 	f.placeBestLabel(d, []string{m.to.name}, besideLink)
@@ -226,7 +228,8 @@ func (f *frame) placeCount(d *chipDraft, drafts []*chipDraft) {
 		f.commit(d, at, f.formatCount(d, d.angleAt(at.point)), false)
 		return
 	}
-	if f.commitNear(d, line, false); d.placed {
+	f.commitNear(d, line, false)
+	if d.placed {
 		return
 	}
 	if i := slices.IndexFunc(drafts, func(other *chipDraft) bool { return other.placed }); i >= 0 {

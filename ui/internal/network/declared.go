@@ -116,7 +116,8 @@ func (n *Network) lookOf(m *engine.Message) messageLook {
 		look.labels = []string{cmp.Or(truncateText(look.name, maxLabelWidth/2), "message")}
 	}
 	if chip.Quiet {
-		if look.symbol = "♥"; kind.Reply {
+		look.symbol = "♥"
+		if kind.Reply {
 			look.symbol = "✓"
 		}
 	}
@@ -142,8 +143,10 @@ func (n *Network) declaredChip(m *engine.Message) (chip engine.Chip, kind engine
 	} else {
 		chip.Details = []string{strings.TrimSpace(m.Key + " " + m.Text), m.Text, m.Key}
 	}
-	if chip.Name = cmp.Or(chip.Name, name); n.isRelabelled(m.Kind) {
-		if chip.Name, chip.Short = kind.Name, kind.Short; strings.Contains(kind.Name, " ") || len(kind.Name) > maxNameWidth {
+	chip.Name = cmp.Or(chip.Name, name)
+	if n.isRelabelled(m.Kind) {
+		chip.Name, chip.Short = kind.Name, kind.Short
+		if strings.Contains(kind.Name, " ") || len(kind.Name) > maxNameWidth {
 			chip.Name = kind.Short
 		}
 	}

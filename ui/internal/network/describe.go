@@ -50,7 +50,8 @@ func (n *Network) describeCard(c *content) string {
 		if r.symbol == "★" {
 			b.WriteString(", chosen")
 		}
-		if separator = "; "; strings.HasSuffix(b.String(), ":") {
+		separator = "; "
+		if strings.HasSuffix(b.String(), ":") {
 			separator = " "
 		}
 	}

@@ -26,7 +26,8 @@ func (f *frame) addDecisions() {
 		if word := f.decisionOf(p); word != "" {
 			f.lightQuorums(f.explain(p), word)
 		}
-		if age += p.Timing.Delay; !f.Running || !p.Timing.Timed() {
+		age += p.Timing.Delay
+		if !f.Running || !p.Timing.Timed() {
 			break
 		}
 	}

@@ -72,7 +72,8 @@ func (ft *fitter) fit(c *content, f form) fitted {
 		out.rows[i] = &c.rows[i]
 	}
 	for {
-		if ft.pack(&out, false); len(out.lines) > ft.height && f >= tightForm {
+		ft.pack(&out, false)
+		if len(out.lines) > ft.height && f >= tightForm {
 			ft.pack(&out, true)
 		}
 		if len(out.lines) <= ft.height || len(out.rows) <= 1 {

@@ -36,7 +36,8 @@ func (n *Network) Heights(w int) (least, ideal int) {
 			ideal = h
 		}
 	}
-	if ideal = max(ideal+1, minLegendHeight); least >= minLegendHeight {
+	ideal = max(ideal+1, minLegendHeight)
+	if least >= minLegendHeight {
 		least++
 	}
 	if n.ring != nil && len(n.ring.hosts) >= 5 {

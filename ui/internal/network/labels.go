@@ -13,7 +13,8 @@ func (f *frame) formatLabel(d *chipDraft, label, receiver string, angle float64)
 	m, leftwards := d.bundle[0], math.Cos(angle) < -0.05
 	body, tip := Line{{" " + label + " ", d.hue | Filled | Bold}}, Line{{arrowFor(angle, f.ASCII), d.hue | Bold | Arrow}}
 	if m.tier == olderTier || m.tier == numberedTier && int(m.Sent) != f.World.Steps() {
-		if body = (Line{{label + " ", d.hue}}); leftwards {
+		body = (Line{{label + " ", d.hue}})
+		if leftwards {
 			body[0].Text = " " + label
 		}
 	}

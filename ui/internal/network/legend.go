@@ -55,7 +55,8 @@ func (f *frame) addLegend(y int) {
 		}
 		f.legend[legendDecision].meaning, _, _ = strings.Cut(f.legend[legendDecision].meaning, ":")
 	}
-	if f.plan.seenLegend = f.legend; !f.Running {
+	f.plan.seenLegend = f.legend
+	if !f.Running {
 		f.plan.seenLegend = legend{}
 	}
 	var line Line

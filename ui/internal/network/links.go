@@ -29,7 +29,8 @@ func (f *frame) addMark(m Mark) bool {
 
 // addLinks adds the links that are shown at rest.
 func (f *frame) addLinks() {
-	if f.cuts = f.cutsOf(f.World); f.Eyes != nil {
+	f.cuts = f.cutsOf(f.World)
+	if f.Eyes != nil {
 		f.cuts = f.newCutMatrix()
 	}
 	for i, a := range f.hosts {

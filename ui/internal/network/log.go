@@ -180,7 +180,8 @@ func fitWindow(logs []*logTail, first, last int, style logStyle, width int) logW
 		for _, l := range logs {
 			w = max(w, Width(win.entryText(l.at(index))))
 		}
-		if used += w + 1; used > width {
+		used += w + 1
+		if used > width {
 			break
 		}
 		win.first, win.widths = index, append(win.widths, w)
@@ -242,7 +243,8 @@ func (win *logWindow) format(r *row) (l Line) {
 		case e.Committed:
 			span.Style = e.hue | Filled
 		}
-		if l = append(l, span); index < r.log.last() {
+		l = append(l, span)
+		if index < r.log.last() {
 			l = append(l, Span{spaces(win.widths[index-win.first] - Width(span.Text) + 1), Plain})
 		}
 	}

@@ -238,7 +238,8 @@ func (g *group) linesAt(width int) (usual, most, reserved int) {
 	}
 	slices.Sort(counts)
 	most = min(counts[len(counts)-1], maxCardLines)
-	if reserved = max(1, g.linesHint); width < g.widthHint*4/5 { // a row will wrap
+	reserved = max(1, g.linesHint)
+	if width < g.widthHint*4/5 { // a row will wrap
 		reserved++
 	}
 	return min(counts[len(counts)/3], most), most, min(max(most, reserved), maxCardLines)

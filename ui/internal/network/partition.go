@@ -119,7 +119,8 @@ func (f *frame) addWall(b *border, style Style, name Line) {
 	}
 	named, width := name == nil, name.Width()
 	for _, wall := range b.walls {
-		if wall.Style = style; b.line == nil {
+		wall.Style = style
+		if b.line == nil {
 			f.pic.Walls = append(f.pic.Walls, wall)
 		}
 		x := max(2, wall.X)

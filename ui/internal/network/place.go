@@ -34,7 +34,8 @@ func (r *room) set(b Rect, free uint16) {
 	for y := max(0, b.Y); y < min(r.h, b.Y+b.H); y++ {
 		row := r.run[y*r.w : (y+1)*r.w]
 		for x := end - 1; x >= 0 && (x >= first || row[x] != 0); x-- {
-			if row[x] = 1; x >= first {
+			row[x] = 1
+			if x >= first {
 				row[x] = free
 			}
 			if row[x] != 0 && x+1 < r.w {

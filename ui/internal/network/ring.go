@@ -187,14 +187,16 @@ func (a *arranger) arrangeSeats(peerWidth, narrowing, spacing int, framed bool) 
 		g, s := h.group, assigned[h.index]
 		box := Rect{X: margin, W: peerWidth}
 		if g != a.ring {
-			if box.X, box.W = max(1, margin-16), max(minCardWidth, g.tightWidth-narrowing); narrowing < 0 {
+			box.X, box.W = max(1, margin-16), max(minCardWidth, g.tightWidth-narrowing)
+			if narrowing < 0 {
 				box.W = g.fullWidth
 			}
 		}
 		if s.level == 2 && levels == 3 && g == a.ring && !slices.Contains(assigned, bottomMiddle) && len(g.hosts) == 5 {
 			box.X += max(0, min(9, (a.w-2*margin-2*box.W-22)/2)) // rounds the ring off
 		}
-		if box.H = a.heightOf(g, box.W, levels, spacing); !framed {
+		box.H = a.heightOf(g, box.W, levels, spacing)
+		if !framed {
 			_, _, reserved := a.linesAt(g, box.W)
 			box.H = max(1, min(reserved, (a.h-spacing*(levels-1))/levels))
 		}

@@ -34,7 +34,8 @@ func (p *plan) findPath(left, right *host) (best Path, square bool) {
 		if len(path) < minPathLength {
 			cost += 20
 		}
-		if cost += p.obstruction(path, left, right); cost < least && len(path) > 1 {
+		cost += p.obstruction(path, left, right)
+		if cost < least && len(path) > 1 {
 			best, square, least = path, isSquare, cost
 		}
 	}
@@ -94,7 +95,8 @@ func (p *plan) columnPath(left, right *host) Path {
 	bend := func(a, b Point) Path {
 		return curve(a, Point{a.X + (b.X-a.X)*0.4, a.Y}, Point{b.X - (b.X-a.X)*0.5, b.Y}, b)
 	}
-	if level = math.Floor(level); docksAt(left, right) {
+	level = math.Floor(level)
+	if docksAt(left, right) {
 		return append(straight(from, Point{from.X + level, from.Y}), bend(Point{from.X + level + 1, from.Y}, to)...)
 	}
 	return append(bend(from, Point{to.X - level - 1, to.Y}), straight(Point{to.X - level, to.Y}, to)...)

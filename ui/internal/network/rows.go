@@ -94,7 +94,8 @@ func (r *reader) formatCount(out *row, c engine.Count, hue Style) {
 
 func (r *reader) formatVersion(out *row, w *engine.World, v engine.Version) {
 	hue, value := Plain, r.displayText(v.Value)
-	if out.kind = vectorRow; value != "" {
+	out.kind = vectorRow
+	if value != "" {
 		hue = r.writerHue(w, v.Value)
 	}
 	var prefix Line
@@ -158,7 +159,8 @@ func findRecentOp(w *engine.World, match func(*engine.Op) bool) *engine.Op {
 		if match(op) {
 			return op
 		}
-		if scanned++; scanned == maxScannedOps {
+		scanned++
+		if scanned == maxScannedOps {
 			break
 		}
 	}

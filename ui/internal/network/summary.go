@@ -91,7 +91,8 @@ func (n *Network) LogCells(w *engine.World, id engine.NodeID) (found []LogCell) 
 		}
 		for _, c := range cells {
 			index, err := strconv.Atoi(c.Key)
-			if index += offset; err != nil || index < log.First || index > log.Last {
+			index += offset
+			if err != nil || index < log.First || index > log.Last {
 				continue
 			}
 			if e := log.At(index); e.Text != "" {

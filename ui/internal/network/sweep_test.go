@@ -55,7 +55,8 @@ func TestEveryStepOfEveryScenarioIsDrawnInFull(t *testing.T) {
 					t.Errorf("%s, %s at %v: %s\n%s", scenario.Name, p.ID(), size, defect, paint(pic, false))
 					break
 				}
-				if pictures[i]++; slices.ContainsFunc(pic.Cards, func(c network.Card) bool { return c.Hidden > 0 }) {
+				pictures[i]++
+				if slices.ContainsFunc(pic.Cards, func(c network.Card) bool { return c.Hidden > 0 }) {
 					hidden[i]++
 				}
 			}
@@ -109,7 +110,8 @@ func runThroughFaults(t *testing.T, p *engine.Protocol) {
 	var first [3]*network.Picture
 	c.sim.Loss = 0.05
 	for frame := range frames {
-		if c.advance(frameTime); faults[frame] != "" {
+		c.advance(frameTime)
+		if faults[frame] != "" {
 			c.inject(faults[frame])
 		}
 		v := c.view()
@@ -176,7 +178,8 @@ func TestAnySizeCanBeDrawn(t *testing.T) {
 		for _, w := range []int{-1, 0, 1, 2, 5, 13, 30, 500} {
 			for _, h := range []int{-1, 0, 1, 2, 4, 7, 150} {
 				pic := r.net.Layout(r.view(), w, h)
-				if paint(pic, false); w >= 30 && h >= 7 && findDefect(pic, r.last.World) != "" {
+				paint(pic, false)
+				if w >= 30 && h >= 7 && findDefect(pic, r.last.World) != "" {
 					t.Errorf("%dx%d: %s\n%s", w, h, findDefect(pic, r.last.World), paint(pic, false))
 				}
 			}

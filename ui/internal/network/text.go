@@ -156,7 +156,8 @@ func (l Line) wrap(width int) []Line {
 func prefixWithin(s string, width int) string {
 	for end := 0; end < len(s); {
 		cluster, w := ansi.FirstGraphemeCluster(s[end:], ansi.GraphemeWidth)
-		if width -= w; width < 0 {
+		width -= w
+		if width < 0 {
 			return s[:end]
 		}
 		end += len(cluster)

@@ -102,11 +102,13 @@ const departureShare = 0.6
 func (n *Network) completeView(v *View) View {
 	view := *v
 	if view.World == nil {
-		if view.World = view.At.State(); view.At.Parent != nil && view.Before == nil {
+		view.World = view.At.State()
+		if view.At.Parent != nil && view.Before == nil {
 			view.Before = view.At.Parent.State()
 		}
 	}
-	if view.Running = view.Running && view.Time != nil; view.Running {
+	view.Running = view.Running && view.Time != nil
+	if view.Running {
 		view.Before = nil
 	}
 	if view.Time != nil || view.At == nil || view.At.Parent == nil {

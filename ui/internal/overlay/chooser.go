@@ -94,7 +94,8 @@ func (ch *Chooser) press(h Host, key string) tea.Cmd {
 }
 
 func (ch *Chooser) choose(h Host, option int) tea.Cmd {
-	if ch.Cursor = option; ch.Multiple {
+	ch.Cursor = option
+	if ch.Multiple {
 		ch.Options[option].Marked = !ch.Options[option].Marked
 		return nil
 	}

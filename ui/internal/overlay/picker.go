@@ -35,7 +35,8 @@ func (p *Picker[T]) TypeKey(h Host, msg tea.KeyPressMsg) {
 	}
 	h.SetStatus("") // it may be about an earlier paste
 	before := p.input.String()
-	if widget.TypeKey(&p.input, msg); p.input.String() != before {
+	widget.TypeKey(&p.input, msg)
+	if p.input.String() != before {
 		p.Matches, p.Selected = p.filter(p.All, p.input.String()), 0
 	}
 }

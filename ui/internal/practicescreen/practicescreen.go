@@ -93,7 +93,8 @@ func (s *Screen) pick(number int) tea.Cmd {
 }
 
 func (s *Screen) move(by int) tea.Cmd {
-	if s.scroll += by; !s.isAnswered() {
+	s.scroll += by
+	if !s.isAnswered() {
 		s.marked = max(1, min(s.marked+by, len(s.session.Question.Options)))
 	}
 	return nil
@@ -178,7 +179,8 @@ func (s *Screen) MinSize() (w, h int) { return 72, 16 }
 func (s *Screen) ScreenReaderText() (text []string, selected string) {
 	text = append([]string{s.session.Title()}, strings.Split(strings.TrimSpace(s.session.Question.Problem.Format()), "\n")...)
 	for _, r := range s.layoutText(1000) {
-		if text = append(text, r.text); r.option > 0 && r.option == s.marked {
+		text = append(text, r.text)
+		if r.option > 0 && r.option == s.marked {
 			selected = r.text
 		}
 	}

@@ -35,7 +35,8 @@ func SplitPaste(content string) (lines []string) {
 		return []string{show.Clean(all)}
 	}
 	for l := range strings.SplitSeq(all, "\n") {
-		if l = strings.TrimSpace(show.Clean(l)); l != "" {
+		l = strings.TrimSpace(show.Clean(l))
+		if l != "" {
 			lines = append(lines, l)
 		}
 	}
@@ -63,7 +64,8 @@ func (e *Editor) Paste(lines []string) tea.Cmd {
 	s.dropSuggestion()
 	overflow := s.input.Insert(strings.Join(lines, " "))
 	s.inputChanged()
-	if s.note = DescribeOverflow(overflow); overflow == "" && len(lines) > 1 {
+	s.note = DescribeOverflow(overflow)
+	if overflow == "" && len(lines) > 1 {
 		s.note = fmt.Sprintf(msgJoined, len(lines))
 	}
 	return nil
@@ -138,7 +140,8 @@ func (e *Editor) runBatch(s *session) tea.Cmd {
 // rejectLine shows a problem. In a batch it adds which line has it and how many remain.
 func (s *session) rejectLine(problem string) {
 	b := &s.batch
-	if s.problem = problem; b.total == 0 {
+	s.problem = problem
+	if b.total == 0 {
 		return
 	}
 	s.problem = fmt.Sprintf(msgLineFails, b.current, b.total, problem)

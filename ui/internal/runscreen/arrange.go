@@ -33,7 +33,8 @@ func (s *Screen) cycleLayout() tea.Cmd {
 }
 
 func (s *Screen) setLayoutMode(mode layout.Mode) {
-	if s.layoutMode, s.zoomed, s.panesOpen = mode, false, false; mode == layout.Study {
+	s.layoutMode, s.zoomed, s.panesOpen = mode, false, false
+	if mode == layout.Study {
 		s.homeLayout = mode
 	}
 	if s.run != nil {
@@ -194,7 +195,8 @@ func (s *Screen) changeOffsets(change func(*layout.Offsets)) tea.Cmd {
 	before := s.offsets
 	change(&s.offsets)
 	s.arrangePanes()
-	if s.offsets = s.layout.Offsets; s.offsets == before {
+	s.offsets = s.layout.Offsets
+	if s.offsets == before {
 		s.host.SetStatus(msgBorderAtLimit)
 	}
 	return nil

@@ -57,7 +57,8 @@ func (s *Screen) prepareView() {
 	if lecture != nil {
 		v.Counts = lecture.Counts()
 	}
-	if v.Label = nil; !s.prefersGrid() { // the grid has its own names for messages
+	v.Label = nil
+	if !s.prefersGrid() { // the grid has its own names for messages
 		v.Label = r.Network().Label
 	}
 	_, r.InFog = s.mode.(fogMode)

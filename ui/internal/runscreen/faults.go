@@ -128,7 +128,8 @@ func (s *Screen) hasFIFOLinks() bool {
 func (s *Screen) injectMessageFault(c engine.Choice, fault engine.Verb) tea.Cmd {
 	w, faulty := s.run.View.World, c
 	from, to := w.System().HostOf(c.From), w.System().HostOf(c.To)
-	if faulty.Verb = fault; fault != engine.DropMsg || !s.hasFIFOLinks() || w.Legal(faulty) == nil || from == to {
+	faulty.Verb = fault
+	if fault != engine.DropMsg || !s.hasFIFOLinks() || w.Legal(faulty) == nil || from == to {
 		return s.keepPlaying(s.run.Lose(c, fault))
 	}
 	p := newChoicePicker(questionFIFO, []engine.Choice{c})
@@ -179,7 +180,8 @@ func (s *Screen) partition() tea.Cmd {
 	p.Actions = func() []overlay.Action { return s.partitionActions(side(), hosts[p.Cursor]) }
 	number := p.mark
 	p.mark = func(v *network.View) {
-		if number(v); p.Marked() != nil && len(p.Marked()) < len(hosts) {
+		number(v)
+		if p.Marked() != nil && len(p.Marked()) < len(hosts) {
 			v.Next, v.Highlight = s.partitionChoice(side()), nil
 			for _, h := range side() {
 				v.Highlight = append(v.Highlight, engine.NodeID(h))

@@ -38,7 +38,8 @@ func (s *Screen) Keys() keymap.Table {
 	}
 	table := s.keys.base
 	addLayer := func(own, clicker keymap.Table) {
-		if own = s.host.Bind(own); state.presenting {
+		own = s.host.Bind(own)
+		if state.presenting {
 			own = append(clicker, own...) // the settings do not change what a clicker sends
 		}
 		table = own.Over(table)

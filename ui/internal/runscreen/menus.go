@@ -45,7 +45,8 @@ func (s *Screen) openMenu(at tea.Mouse, target canvas.Target) tea.Cmd {
 		menu.Title = fmt.Sprintf("step %d", t.Step)
 		menu.Items = []keymap.Command{{Name: "go there", Run: keymap.With(s.jumpTo, t.Point)}}
 	default:
-		if menu.Items = s.commandsFor(paneActions); s.showsNetworkLayout() {
+		menu.Items = s.commandsFor(paneActions)
+		if s.showsNetworkLayout() {
 			menu.Items = s.commandsFor(networkActions)
 		}
 	}

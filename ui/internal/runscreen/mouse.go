@@ -110,7 +110,8 @@ func (s *Screen) dragNode(node engine.NodeID) {
 		if !ok || engine.NodeID(t) == over {
 			return
 		}
-		if over = engine.NodeID(t); over == node || !s.run.View.Arrange(node, over) {
+		over = engine.NodeID(t)
+		if over == node || !s.run.View.Arrange(node, over) {
 			return
 		}
 		s.host.SetStatus(fmt.Sprintf(msgNodeMoved, node))

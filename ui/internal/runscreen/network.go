@@ -106,7 +106,8 @@ func (s *Screen) drawNetworkLayout(f *runview.Frame) {
 		s.host.SetStatus("") // the narration shows the violation, with its reason
 	}
 	v := s.run.View
-	if v.Node = ""; s.run.Running {
+	v.Node = ""
+	if s.run.Running {
 		v.Rows = nil
 	}
 	s.layout = layout.ArrangeNetwork(f.W, f.H, s.measureNetworkLayout(f.W, f.H))

@@ -53,7 +53,8 @@ func (s *Screen) newHostPicker(question string, hosts []engine.HostID) *picker {
 	p.Question = question
 	for i, h := range slices.Backward(hosts) {
 		option := overlay.Option{Label: s.hostName(h)}
-		if keys[h] = overlay.OptionKey(i); !w.HostUp(h) {
+		keys[h] = overlay.OptionKey(i)
+		if !w.HostUp(h) {
 			option = overlay.Option{Label: option.Label + " (down)", Style: canvas.Danger}
 		} else if leads(w, h) {
 			p.Cursor = i
@@ -90,7 +91,8 @@ func newChoicePicker(question string, choices []engine.Choice) *picker {
 		})
 	}
 	p.mark = func(v *network.View) {
-		if v.Next = choices[p.Cursor]; v.Next.Verb.OfMessage() {
+		v.Next = choices[p.Cursor]
+		if v.Next.Verb.OfMessage() {
 			v.Press = choices[:min(9, len(choices))]
 		}
 	}

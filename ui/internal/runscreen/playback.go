@@ -55,7 +55,8 @@ func (s *Screen) OpenCluster(src *script.Script, name, at string, settings sim.S
 }
 
 func (s *Screen) togglePlaying() tea.Cmd {
-	if s.playing = !s.playing; s.playing && !s.run.RunOnIfUnscripted() {
+	s.playing = !s.playing
+	if s.playing && !s.run.RunOnIfUnscripted() {
 		s.playStep()
 	}
 	return nil
@@ -66,7 +67,8 @@ func (s *Screen) playStep() { s.showProgress(s.run.PlayOn()) }
 
 // showProgress shows what autoplay has to report, and pauses unless it is still on.
 func (s *Screen) showProgress(status string, on bool) {
-	if s.playing = on; status != "" || !s.run.Timed() {
+	s.playing = on
+	if status != "" || !s.run.Timed() {
 		s.host.SetStatus(s.rewordEnd(status))
 	}
 }
@@ -105,7 +107,8 @@ func (s *Screen) onTick(elapsed time.Duration) {
 	if s.host.Status() != s.notice {
 		s.notice, s.noticeAge = s.host.Status(), 0
 	}
-	if s.noticeAge += elapsed; s.noticeAge >= noticeLifetime && s.playing {
+	s.noticeAge += elapsed
+	if s.noticeAge >= noticeLifetime && s.playing {
 		s.host.SetStatus("")
 	}
 }
@@ -115,7 +118,8 @@ const noticeLifetime = 5 * time.Second
 
 // keepPlaying shows the outcome of a user's step without pausing, unless it violated an invariant.
 func (s *Screen) keepPlaying(status string) tea.Cmd {
-	if s.host.SetStatus(s.rewordEnd(status)); status != "" && status == s.run.Broke(s.run.Time.Cursor()) {
+	s.host.SetStatus(s.rewordEnd(status))
+	if status != "" && status == s.run.Broke(s.run.Time.Cursor()) {
 		s.Pause()
 	}
 	return nil

@@ -121,7 +121,8 @@ func (s *Screen) drawCaption(f *runview.Frame, y, reserved int) {
 		return
 	}
 	if reserved == 0 {
-		if y = findEmptyRows(f.Canvas, s.layout.Main, needed+2); y < 0 {
+		y = findEmptyRows(f.Canvas, s.layout.Main, needed+2)
+		if y < 0 {
 			return
 		}
 		y, reserved = y+1, needed
@@ -134,7 +135,8 @@ func (s *Screen) drawCaption(f *runview.Frame, y, reserved int) {
 func findEmptyRows(c *canvas.Canvas, r canvas.Rect, n int) int {
 	empty := 0
 	for y := r.Y + r.H - 1; y >= r.Y; y-- {
-		if empty++; !c.Empty(y) {
+		empty++
+		if !c.Empty(y) {
 			empty = 0
 		}
 		if empty == n {

@@ -95,7 +95,8 @@ func (s *Screen) openVariant(config engine.Config) (status string, err error) {
 		s.mainView = pictureView // a panel or a branch may not exist in the variant
 	}
 	r.Resume(variant, old.Session)
-	if r.Origin = old.Origin; r.Origin == "" && old.First().Choices() > 0 {
+	r.Origin = old.Origin
+	if r.Origin == "" && old.First().Choices() > 0 {
 		r.Origin = old.Left().ID()
 	}
 	return describeVariant(variant, r.Record.Path()), nil

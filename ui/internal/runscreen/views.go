@@ -82,7 +82,8 @@ func (s *Screen) toggleView(id viewID) tea.Cmd {
 		v.Focus = fog.previousFocus
 	}
 	s.mainView, s.mode = id, nil
-	if v.Scroll = 0; v.Focus == pane.OnLog {
+	v.Scroll = 0
+	if v.Focus == pane.OnLog {
 		v.Focus = pane.OnNext
 	}
 	if onOpen := s.currentView().onOpen; onOpen != nil {
@@ -97,7 +98,8 @@ func (s *Screen) CloseMode() tea.Cmd { return s.toggleView(pictureView) }
 // toggleMode opens a mode, or closes it if it is the current one.
 func (s *Screen) toggleMode(mode runview.Mode) tea.Cmd {
 	wasOpen := s.mode == mode
-	if s.CloseMode(); !wasOpen {
+	s.CloseMode()
+	if !wasOpen {
 		s.mode, s.zoomed = mode, false
 	}
 	return nil

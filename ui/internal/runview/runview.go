@@ -130,7 +130,8 @@ func (r *Run) Refresh() {
 	v.Script, v.Found, v.Record = r.Says(), r.Found, r.Record.Path()
 	v.Held, v.AsksLater, v.Leaves, v.Titles = r.Withholds(), r.AsksLater(), r.LeavesQuestion(), r.Titles()
 	v.Goal, v.Lost = r.ExpandKeys(r.Goal()), r.ExpandKeys(r.OutOfReach())
-	if v.Waiting = ""; r.Trial() != nil {
+	v.Waiting = ""
+	if r.Trial() != nil {
 		v.Waiting = r.ExpandKeys(r.Waiting(r.Trial()))
 	}
 	v.Parts = v.Parts[:0]
@@ -164,7 +165,8 @@ func (r *Run) listChoices() {
 		return
 	}
 	if next, ok := r.Upcoming(); ok {
-		if v.Selected = slices.IndexFunc(v.Rows, func(row pane.Row) bool { return row.Choice == next && !row.Prompt }); v.Selected < 0 {
+		v.Selected = slices.IndexFunc(v.Rows, func(row pane.Row) bool { return row.Choice == next && !row.Prompt })
+		if v.Selected < 0 {
 			v.Rows, v.Selected = slices.Insert(v.Rows, 0, pane.Row{Choice: next}), 0 // a loss or a request
 		}
 	}

@@ -64,7 +64,8 @@ func (s *Screen) drawDescription(c *canvas.Canvas) {
 			c.Text(1, y, text, style)
 			y++
 		}
-		if style = canvas.Plain; !compact {
+		style = canvas.Plain
+		if !compact {
 			y++
 		}
 	}

@@ -168,7 +168,8 @@ func (sc *schedule) offerMessages(lossRate float64, now time.Duration, offer fun
 				waiting = map[uint32][]*engine.Message{}
 			}
 			queue := append(waiting[m.Link()], m.Message)
-			if waiting[m.Link()] = queue; len(queue) > engine.FifoBuffer {
+			waiting[m.Link()] = queue
+			if len(queue) > engine.FifoBuffer {
 				offer(queue[0].Choice(engine.DropMsg), now)
 			}
 		}

@@ -46,7 +46,8 @@ func (sc *schedule) after(p *timeline.Point, step *engine.Step) (next *schedule)
 	next = &schedule{world: p.State(), timing: p.Timing, now: sc.now + delayOf(p.Timing), clockAt: sc.clockAt, lastOps: sc.lastOps}
 	defer next.recoverPanic()
 	next.random.Seed(p.Timing.Seed, uint64(p.Step))
-	if next.err = sc.world.Try(p.Choice, step); next.err != nil {
+	next.err = sc.world.Try(p.Choice, step)
+	if next.err != nil {
 		return next
 	}
 	if p.Choice.Verb == engine.Wait {

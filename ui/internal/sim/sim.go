@@ -166,7 +166,8 @@ func (s *Sim) scheduleAt(p *timeline.Point) *schedule {
 	}
 	var step engine.Step
 	for _, p := range slices.Backward(path) {
-		if sc = sc.after(p, &step); p.Step%checkpointInterval == 0 {
+		sc = sc.after(p, &step)
+		if p.Step%checkpointInterval == 0 {
 			s.checkpoints[p] = sc
 		}
 	}

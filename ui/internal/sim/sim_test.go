@@ -117,11 +117,13 @@ func (d driver) count(prefix string) (n int) {
 func TestRearmPutsATimerOff(t *testing.T) {
 	for _, network := range []engine.Network{engine.Bag, engine.Fifo, engine.SentSet} {
 		d := start(t, beacons(), network)
-		if d.runTo(62); d.count("fire B") != 0 || d.count("deliver") != 20 {
+		d.runTo(62)
+		if d.count("fire B") != 0 || d.count("deliver") != 20 {
 			t.Errorf("%s: timeouts = %d, pings = %d; want 0 and 20", network, d.count("fire B"), d.count("deliver"))
 		}
 		d.inject("crash A")
-		if d.runTo(70); d.count("fire B watchdog") != 1 || !d.Idle() {
+		d.runTo(70)
+		if d.count("fire B watchdog") != 1 || !d.Idle() {
 			t.Errorf("%s: timeouts after the crash = %d, idle = %v; want 1 and true", network, d.count("fire B"), d.Idle())
 		}
 	}
@@ -160,10 +162,12 @@ func TestFifoMessagesWaitAndTravelOn(t *testing.T) {
 		t.Fatalf("%d messages wait, want %d", len(messages), engine.FifoBuffer)
 	}
 	d.inject("heal")
-	if d.runTo(200.3); d.count("deliver") != 0 {
+	d.runTo(200.3)
+	if d.count("deliver") != 0 {
 		t.Errorf("deliveries right after the heal = %d, want the messages to travel on first", d.count("deliver"))
 	}
-	if d.runTo(201.5); d.count("deliver") != engine.FifoBuffer {
+	d.runTo(201.5)
+	if d.count("deliver") != engine.FifoBuffer {
 		t.Errorf("deliveries = %d, want %d", d.count("deliver"), engine.FifoBuffer)
 	}
 }
@@ -172,11 +176,13 @@ func TestLossAndLatencyChangeMidRun(t *testing.T) {
 	d := start(t, beacons(), engine.Bag)
 	d.runTo(32)
 	d.Loss = 0.25
-	if d.runTo(1232); d.count("drop") < 75 || d.count("drop") > 125 {
+	d.runTo(1232)
+	if d.count("drop") < 75 || d.count("drop") > 125 {
 		t.Errorf("drops among 400 messages = %d, want about 100", d.count("drop"))
 	}
 	d.Loss, d.Latency = 0, sim.MaxLatency
-	if d.runTo(1300); len(d.Frame().Messages) < 3 {
+	d.runTo(1300)
+	if len(d.Frame().Messages) < 3 {
 		t.Errorf("messages in flight with a latency of 10 s = %d, want at least 3", len(d.Frame().Messages))
 	}
 }
@@ -186,21 +192,25 @@ func TestClockTimersFireByTheClock(t *testing.T) {
 	d.inject("crash A")
 	d.runTo(20)
 	d.inject("restart A")
-	if d.runTo(22.9); d.count("fire A lease") != 0 {
+	d.runTo(22.9)
+	if d.count("fire A lease") != 0 {
 		t.Error("the lease of 3 s ends early")
 	}
-	if d.runTo(23); d.count("fire A lease") != 1 || d.tl.Cursor().World.Clock("A") != 23 {
+	d.runTo(23)
+	if d.count("fire A lease") != 1 || d.tl.Cursor().World.Clock("A") != 23 {
 		t.Errorf("expiries = %d at clock %d, want 1 at 23", d.count("fire A lease"), d.tl.Cursor().World.Clock("A"))
 	}
 }
 
 func TestProtocolWithoutDeclarationsGetsAWorkload(t *testing.T) {
 	d := start(t, enginetest.Lock(), engine.Bag)
-	if d.runTo(10); d.tl.Cursor().Step != 0 || !d.Idle() {
+	d.runTo(10)
+	if d.tl.Cursor().Step != 0 || !d.Idle() {
 		t.Errorf("steps without clients = %d, want an idle cluster", d.tl.Cursor().Step)
 	}
 	d.Clients = true
-	if d.runTo(20); d.count("call c1 lock") == 0 || d.count("call c2 lock") == 0 || d.count("deliver K") == 0 {
+	d.runTo(20)
+	if d.count("call c1 lock") == 0 || d.count("call c2 lock") == 0 || d.count("deliver K") == 0 {
 		t.Errorf("calls = %d, grants = %d; want both clients to ask", d.count("call"), d.count("deliver K"))
 	}
 }

@@ -57,7 +57,8 @@ func (sc *schedule) scheduleRequests(before []request) {
 		} else {
 			r.due, r.random = sc.now+sc.drawTicks(cmp.Or(workload.Think, defaultThinkTicks)), int(sc.random.Uint64()>>33)
 		}
-		if r.choice = sc.nextCall(n.ID, r.random, 0); r.choice.Kind != "" && w.Legal(r.choice) == nil {
+		r.choice = sc.nextCall(n.ID, r.random, 0)
+		if r.choice.Kind != "" && w.Legal(r.choice) == nil {
 			sc.requests = append(sc.requests, r)
 		}
 	}

@@ -244,7 +244,8 @@ func (s *Screen) reloadPreview() (ok bool) {
 		s.host.SetStatus(show.Clean(err.Error()))
 		return false
 	}
-	if s.host.SetStatus(""); s.form.Protocol() != before {
+	s.host.SetStatus("")
+	if s.form.Protocol() != before {
 		s.form.Load(s.preview.system())
 	}
 	return true

@@ -22,7 +22,8 @@ func Grade(ctx context.Context, fork Fork, workload string, settings []engine.Se
 	trials := maelstrom.Trials(workload)
 	protocol, stop := fork(true)
 	for _, t := range trials {
-		if t.Config = override(t.Config); !canStart(protocol, t.Config) { // a program may assume the usual size of a cluster
+		t.Config = override(t.Config)
+		if !canStart(protocol, t.Config) { // a program may assume the usual size of a cluster
 			t.Config = override(withSetting(t.Config, "nodes", trials[0].Config.Int("nodes")))
 		}
 		if failure, err = playTrial(ctx, fork, protocol, &t); failure != nil || err != nil {
@@ -62,7 +63,8 @@ func playTrial(ctx context.Context, fork Fork, protocol *engine.Protocol, t *mae
 		original := newRunner(ctx, start)
 		original.only = broken.ID
 		original.follow(run)
-		if original.finish(); original.broken != nil {
+		original.finish()
+		if original.broken != nil {
 			s := &shrinker{ctx: ctx, start: start, best: original}
 			s.removeActions()
 			if failure, err := confirm(ctx, fork, t.Config, s.best, original); failure != nil || err != nil {

@@ -56,7 +56,8 @@ func recentOp(rng *rand.Rand, h engine.History, match func(*engine.Op) bool) (fo
 	skip := rng.IntN(2) * rng.IntN(3)
 	for op := range h.Recent() {
 		if match(op) {
-			if found, skip = op, skip-1; skip < 0 {
+			found, skip = op, skip-1
+			if skip < 0 {
 				break
 			}
 		}

@@ -118,7 +118,8 @@ func (r *runner) perform(a action) {
 	case r.isOver():
 		return
 	case c.Verb == engine.CallOp:
-		if c.From, c.To = r.freeClient(c.To), ""; c.From == "" {
+		c.From, c.To = r.freeClient(c.To), ""
+		if c.From == "" {
 			return
 		}
 	case c.Verb == engine.FireTimer && !r.canFire(c.From):
@@ -177,7 +178,8 @@ func (r *runner) take(c engine.Choice) bool {
 		return false
 	}
 	next, step, err := r.w.Take(c)
-	if r.err = err; err != nil {
+	r.err = err
+	if err != nil {
 		return false
 	}
 	r.w, r.step, r.run = next, step, append(r.run, step.Choice)

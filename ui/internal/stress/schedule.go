@@ -93,7 +93,8 @@ func (p *player) drawEpisode(rng *rand.Rand) []turn {
 			t.group = t.group[:1]
 		}
 		turns = append(turns, t)
-		if rivals[0], rivals[1] = rivals[1], rivals[0]; isOdd() {
+		rivals[0], rivals[1] = rivals[1], rivals[0]
+		if isOdd() {
 			rivals = shuffled(rng, rivals)
 		}
 	}
@@ -116,7 +117,8 @@ func (p *player) playTurn(t turn) {
 		p.deliverInOrder(maxDeliveries)
 	}
 	if t.serves {
-		if p.serve(active, false); p.rng.IntN(2) == 0 {
+		p.serve(active, false)
+		if p.rng.IntN(2) == 0 {
 			p.serve(active, true)
 		}
 	}
@@ -150,7 +152,8 @@ func (p *player) request(node engine.NodeID, update bool) {
 func (p *player) serve(node engine.NodeID, update bool) {
 	pending := len(p.w.History().AllPending())
 	p.request(node, update)
-	if p.deliverInOrder(maxDeliveries); len(p.w.History().AllPending()) > pending { // it may send only on a timer
+	p.deliverInOrder(maxDeliveries)
+	if len(p.w.History().AllPending()) > pending { // it may send only on a timer
 		p.fire(node)
 		p.deliverInOrder(maxDeliveries)
 	}

@@ -39,7 +39,8 @@ func (o Options) withDefaults() Options {
 	o.Runs, o.Steps = cmp.Or(o.Runs, runs), cmp.Or(o.Steps, steps)
 	const clientsPerNode, maxClients = 4, 25
 	o.Config = withSetting(withSetting(o.Config, "clients", min(clientsPerNode*nodes, maxClients)), "timeouts", true)
-	if o.Config.Menu = (engine.Menu{}); !o.Reliable && workload != "kafka" { // Gossip Glomers runs kafka without faults
+	o.Config.Menu = (engine.Menu{})
+	if !o.Reliable && workload != "kafka" { // Gossip Glomers runs kafka without faults
 		o.Config.Menu.Drops = engine.Any
 	}
 	return o
@@ -78,7 +79,8 @@ func Search(ctx context.Context, fork Fork, o Options) (*Report, error) {
 		}
 	}
 	for i := range report.Score {
-		if report.Score[i].Broken = ""; report.Finding != nil && report.Finding.Property.ID == report.Properties[i].ID {
+		report.Score[i].Broken = ""
+		if report.Finding != nil && report.Finding.Property.ID == report.Properties[i].ID {
 			report.Score[i].Broken, report.Score[i].At = report.Finding.Why, len(report.Finding.Run)
 		}
 	}
@@ -111,7 +113,8 @@ func takeRuns(ctx context.Context, fork Fork, o Options, report *Report) (*rando
 	}()
 	for result := range results {
 		run := <-result
-		if report.addRun(run); o.Progress != nil {
+		report.addRun(run)
+		if o.Progress != nil {
 			o.Progress(report.Runs, o.Runs, report.Steps)
 		}
 		switch {
@@ -146,7 +149,8 @@ func takeRun(ctx context.Context, fork Fork, o Options, number int) *randomRun {
 			}
 		}
 	}
-	if run.finish(); run.broken == nil {
+	run.finish()
+	if run.broken == nil {
 		run.stop()
 	}
 	return run
@@ -156,11 +160,13 @@ func (r *Report) addRun(run *randomRun) {
 	if run.start == nil {
 		return
 	}
-	if r.Runs, r.Steps = r.Runs+1, r.Steps+len(run.run); r.Score == nil {
+	r.Runs, r.Steps = r.Runs+1, r.Steps+len(run.run)
+	if r.Score == nil {
 		r.Properties, r.Score = run.start.System().Properties(), make(engine.Score, len(run.score))
 	}
 	for i, tally := range run.score {
-		if r.Score[i].Held += tally.Held; r.Score[i].Unjudged == "" && run.err == nil {
+		r.Score[i].Held += tally.Held
+		if r.Score[i].Unjudged == "" && run.err == nil {
 			r.Score[i].Unjudged, r.Score[i].Since = tally.Unjudged, tally.Since
 		}
 	}

@@ -32,7 +32,8 @@ func (s *shrinker) try(play func(r *runner)) bool {
 	r := newRunner(s.ctx, s.start)
 	r.only = s.best.broken.ID
 	play(r)
-	if r.finish(); r.broken == nil || len(r.run) >= len(s.best.run) {
+	r.finish()
+	if r.broken == nil || len(r.run) >= len(s.best.run) {
 		return false
 	}
 	s.best = r
@@ -130,7 +131,8 @@ func confirm(ctx context.Context, fork Fork, cfg engine.Config, shrunk, original
 		for _, a := range attempt.run.actions {
 			r.perform(a)
 		}
-		if r.finish(); r.broken != nil {
+		r.finish()
+		if r.broken != nil {
 			return &Finding{Start: start, Run: r.run, Property: r.broken, Why: r.why, Found: original.run}, nil
 		}
 		stop()

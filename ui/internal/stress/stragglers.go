@@ -49,7 +49,8 @@ func (p *player) playStragglers() {
 func (t *stragglerTurn) beginEvent(firePercent int) {
 	serving := slices.DeleteFunc(slices.Clone(t.group), func(id engine.NodeID) bool { return t.refusing[id] })
 	node, fired := pick(t.rng, t.group...), t.fired
-	switch t.fired = ""; {
+	t.fired = ""
+	switch {
 	case fired != "" && t.rng.IntN(5) > 0:
 		node = fired
 	case t.rng.IntN(6) == 0:
@@ -114,7 +115,8 @@ func (t *stragglerTurn) holdSome(cause int) {
 	var sent []sentMessage
 	for _, m := range t.flight {
 		if m.id.cause == cause {
-			if t.holds[m.id] = (hold{}); t.isBetweenPrograms(m) {
+			t.holds[m.id] = (hold{})
+			if t.isBetweenPrograms(m) {
 				sent = append(sent, m)
 				t.release(m.From, hold{event: never, sent: m.Kind})
 			}

@@ -78,7 +78,8 @@ func Keywords(query string) []string {
 		if slices.Contains(all, w) {
 			continue
 		}
-		if all = append(all, w); !strings.Contains(stopWords, " "+w+" ") {
+		all = append(all, w)
+		if !strings.Contains(stopWords, " "+w+" ") {
 			keywords = append(keywords, w)
 		}
 	}

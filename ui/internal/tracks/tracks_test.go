@@ -18,7 +18,8 @@ func TestEveryLessonIsInExactlyOneTrack(t *testing.T) {
 		want = append(want, l.ID)
 	}
 	slices.Sort(got)
-	if slices.Sort(want); !slices.Equal(got, want) {
+	slices.Sort(want)
+	if !slices.Equal(got, want) {
 		t.Errorf("the tracks have %v, want %v", got, want)
 	}
 }

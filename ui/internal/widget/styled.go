@@ -42,7 +42,8 @@ func DrawStyled(c *canvas.Canvas, x, y int, text string) (end int) {
 			plain, rest, _ := strings.Cut(line, "\x1b[")
 			end = c.Text(end, y, plain, style)
 			var params string
-			if params, line, _ = strings.Cut(rest, "m"); rest != "" {
+			params, line, _ = strings.Cut(rest, "m")
+			if rest != "" {
 				style = applySGR(style, params)
 			}
 		}
@@ -65,7 +66,8 @@ func applySGR(style canvas.Style, params string) canvas.Style {
 		case "7":
 			style = style.Reverse()
 		case "38":
-			if i += 2; i < len(codes) {
+			i += 2
+			if i < len(codes) {
 				if role, err := strconv.Atoi(codes[i]); err == nil && role >= 0 && role <= int(canvas.Faint) {
 					style = style&^style.Role() | canvas.Style(role)
 				}

@@ -114,7 +114,8 @@ func TestAnswersAreCounted(t *testing.T) {
 			r := httptest.NewRequest("POST", "/answer", strings.NewReader(form.Encode()))
 			r.Header.Set("Content-Type", "application/x-www-form-urlencoded")
 			w, began := httptest.NewRecorder(), time.Now()
-			if s.ServeHTTP(w, r); (w.Code == http.StatusNoContent) != (time.Since(began) == 0) {
+			s.ServeHTTP(w, r)
+			if (w.Code == http.StatusNoContent) != (time.Since(began) == 0) {
 				t.Errorf("status %d after %s, want a delay only for rejections", w.Code, time.Since(began))
 			}
 			return w.Code

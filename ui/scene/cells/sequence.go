@@ -195,7 +195,8 @@ func (d *Diagram) layOut() {
 	for i := range d.Moments {
 		m := &d.Moments[i]
 		if m.Step > d.Here && d.cursor < 0 && !d.allFuture {
-			if d.allFuture = i == 0 && m.Step > d.Here+1; !d.allFuture {
+			d.allFuture = i == 0 && m.Step > d.Here+1
+			if !d.allFuture {
 				d.cursor = at
 				take(d.Now(), nil)
 			}

@@ -59,7 +59,8 @@ func (d *Diagram) drawMoment(m *scene.Moment, at int, pen string, look Look) {
 	default:
 		d.writeBeside(at, long, d.lane[0], m.Text, st)
 	}
-	if at++; d.Right {
+	at++
+	if d.Right {
 		at += long - 1
 	}
 	for _, n := range m.Notes {
@@ -245,7 +246,8 @@ func (d *Diagram) writeBeside(at, long, lane int, text string, st canvas.Style) 
 func (d *Diagram) writeBelow(at, long, lane int, text string, st canvas.Style) {
 	lines := canvas.Wrap(text, max(1, long-2))
 	if most := d.pitch - 1; len(lines) > most {
-		if lines = lines[:most]; most > 0 {
+		lines = lines[:most]
+		if most > 0 {
 			lines[most-1] += "…"
 		}
 	}

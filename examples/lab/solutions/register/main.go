@@ -48,7 +48,8 @@ func (r *register) askMajority(request node.Body, then func(stamped)) {
 			if s := parseStamped(m.Body); s.isNewer(found) {
 				found = s
 			}
-			if replies++; replies == quorum {
+			replies++
+			if replies == quorum {
 				then(found)
 			}
 		})

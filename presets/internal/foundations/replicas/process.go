@@ -53,7 +53,8 @@ func (p process) Step(in engine.Input, fx *engine.Effects) engine.Node {
 
 // write sends a write to the primary, or applies it at once and tells the others.
 func (p process) write(op string, a assignment, fx *engine.Effects) process {
-	if p.writes++; p.hasPrimary {
+	p.writes++
+	if p.hasPrimary {
 		fx.Why("send-write", a.String())
 		fx.Send(primaryID, writeRequest{op, a, p.writes})
 		p.pending = op

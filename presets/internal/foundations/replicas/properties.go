@@ -80,7 +80,8 @@ func convert(h engine.History) consistency.History {
 			out.Clients = append(out.Clients, name)
 		}
 		o := consistency.Op{Client: slices.Index(out.Clients, name), Write: op.Name == opWrite, Key: op.Args[0], Value: op.Value}
-		if out.Initial[o.Key] = initialValue; o.Write {
+		out.Initial[o.Key] = initialValue
+		if o.Write {
 			o.Value = op.Args[1]
 		}
 		if o.Write || op.Outcome == engine.OK {

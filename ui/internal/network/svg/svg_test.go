@@ -57,7 +57,8 @@ func TestDocumentNamesItsParts(t *testing.T) {
 			continue
 		}
 		c, err := engine.ParseChoice(e["data-choice"])
-		if chips++; err != nil || p.World.Legal(c) != nil || !strings.HasPrefix(e["data-path"], "M") || e["data-to"] != string(c.To) {
+		chips++
+		if err != nil || p.World.Legal(c) != nil || !strings.HasPrefix(e["data-path"], "M") || e["data-to"] != string(c.To) {
 			t.Errorf("got chip %v, want a legal choice and its route", e)
 		}
 	}

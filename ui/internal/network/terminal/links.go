@@ -48,7 +48,8 @@ func drawLinks(c *canvas.Canvas, pic *network.Picture) {
 	p := &linkPainter{w: pic.W, h: pic.H, cells: make([]linkCell, pic.W*pic.H)}
 	for i := range pic.Links {
 		l := &pic.Links[i]
-		if p.link, p.canvas, p.style = l, c, Style(l.Style); l.Weight != network.Border {
+		p.link, p.canvas, p.style = l, c, Style(l.Style)
+		if l.Weight != network.Border {
 			p.canvas = c.Aim(network.Target{Host: l.From, Peer: l.To})
 		}
 		if l.Weight > network.Recent {

@@ -69,7 +69,8 @@ func explainConflict(s *Section, h consistency.History, result consistency.Resul
 		s.Details = []string{formatOps(h, result.Conflict)}
 		return
 	}
-	if s.Answer = "No. An order of the operations would have to contain this cycle:"; result.Viewer >= 0 {
+	s.Answer = "No. An order of the operations would have to contain this cycle:"
+	if result.Viewer >= 0 {
 		s.Answer = fmt.Sprintf("No. The order in which %s sees the operations would have to contain this cycle:", h.Clients[result.Viewer])
 	}
 	for _, c := range result.Cycle {

@@ -120,7 +120,8 @@ func PaxosOccurrence(st acceptors.State, reach acceptors.Reachability) Section {
 		s.Undecided = true
 		s.Answer = fmt.Sprintf("Not decided. The search is limited to %d states; it found neither a history nor a proof that there is none.", acceptors.MaxStates)
 	case verdict.Yes:
-		if s.Answer = "Yes. For example:"; len(reach.Plan) == 0 {
+		s.Answer = "Yes. For example:"
+		if len(reach.Plan) == 0 {
 			s.Answer = "Yes: no proposal has been accepted yet."
 		}
 		for _, round := range reach.Plan {

@@ -40,7 +40,8 @@ func (r *Report) solveRaft(st raftlog.State) {
 	if logs.Verdict == verdict.No {
 		reach = logs // this reason holds whatever the terms are
 	}
-	if fields.Reachable, fields.LogsReachable = reach.Verdict, logs.Verdict; reach.Verdict == verdict.No {
+	fields.Reachable, fields.LogsReachable = reach.Verdict, logs.Verdict
+	if reach.Verdict == verdict.No {
 		fields.Rule = reach.Violation.Rule
 	}
 	r.Sections = append(r.Sections, occurrenceSections(st, reach, logs)...)
@@ -153,7 +154,8 @@ func occurrenceSections(st raftlog.State, reach, logs raftlog.Reachability) []Se
 	s.Question = "Can they occur with each omitted current term equal to that of the last entry?"
 	s.Conventions = []string{"This is the state as read. To give a current term, write 'S1 (term 4): 1 1'."}
 	first := RaftOccurrence(st, logs)
-	if first.Question = "Can these logs occur?"; logs.Verdict == verdict.Yes {
+	first.Question = "Can these logs occur?"
+	if logs.Verdict == verdict.Yes {
 		var raised []string
 		for i, after := range logs.Plan.After(st) {
 			addIf(&raised, isTermOmitted(st[i]) && after.Term > st[i].CurrentTerm(), fmt.Sprintf("%s in term %d", after.Name, after.Term))
@@ -176,7 +178,8 @@ func RaftOccurrence(st raftlog.State, reach raftlog.Reachability) Section {
 		s.Answer = fmt.Sprintf("Not decided. The search is limited to %d elections in a row that leave no entry, and to %d million steps; it found neither a history nor a proof that there is none.",
 			raftlog.MaxHiddenElections, raftlog.MaxSteps/1_000_000)
 	case verdict.Yes:
-		if s.Answer = "Yes. For example:"; len(reach.Plan) == 0 {
+		s.Answer = "Yes. For example:"
+		if len(reach.Plan) == 0 {
 			s.Answer = "Yes: no server has been leader yet."
 		}
 		for _, t := range reach.Plan {

@@ -42,7 +42,8 @@ const minLaneEnd = 300
 func (p *Picture) addDiagram(d *clocks.Stamped, stamps stampLevel) {
 	labels := make([]string, len(d.Events)+1) // one is empty, for a diagram without events
 	for i, e := range d.Events {
-		if labels[i] = e.Name; stamps > noStamps {
+		labels[i] = e.Name
+		if stamps > noStamps {
 			labels[i] += ": " + strings.Join(stamps.format(d, i), " ")
 		}
 	}
@@ -98,7 +99,8 @@ func newRails(d *clocks.Stamped) *rails {
 	n := len(d.Events)
 	r := &rails{Stamped: d, track: make([]int, n), row: make([]int, n), last: make([]int, n)}
 	for row, i := range d.Order {
-		if r.row[i] = row; d.Sender[i] >= 0 {
+		r.row[i] = row
+		if d.Sender[i] >= 0 {
 			r.last[d.Sender[i]] = row
 		} else if d.Events[i].Kind == clocks.Send {
 			r.last[i] = n

@@ -69,7 +69,8 @@ func historyOf(at *timeline.Point) consistency.History {
 				ids, h.Ops = append(ids, op.ID), append(h.Ops, o)
 			}
 			if o := &h.Ops[slices.Index(ids, op.ID)]; op.Outcome == engine.OK && o.End == consistency.Pending {
-				if o.End = float64(p.Step); !o.Write {
+				o.End = float64(p.Step)
+				if !o.Write {
 					o.Value = op.Value
 				}
 			}

@@ -30,7 +30,8 @@ func randomHistory(r *rand.Rand) consistency.History {
 		client := r.IntN(len(h.Clients))
 		switch op := running[client]; {
 		case op != nil:
-			if op.End = now; !op.Write {
+			op.End = now
+			if !op.Write {
 				op.Value = strconv.Itoa(max(0, written[op.Key]-r.IntN(3)*r.IntN(2)))
 			}
 			h.Ops, running[client] = append(h.Ops, *op), nil

@@ -56,7 +56,8 @@ func (st State) Reach() Reachability {
 		spread, _ := (&search{State: st.spread()}).run()
 		r.NeedsRoom = spread == verdict.Yes
 	case r.Verdict == verdict.Yes && !isShown:
-		if r.Choosing = st.withChoice(r.Plan); r.Choosing == nil {
+		r.Choosing = st.withChoice(r.Plan)
+		if r.Choosing == nil {
 			break
 		}
 		switch v, plan := (&search{State: st, avoidChoice: true}).run(); v {

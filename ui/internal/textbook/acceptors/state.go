@@ -37,7 +37,8 @@ func (n Numbering) Ballot(round, proposer int) Ballot {
 // Split is the inverse of Ballot.
 func (n Numbering) Split(b Ballot) (round, proposer int) {
 	perRound := max(n.Proposers, 1)
-	if round = int(b-1) / perRound; !n.FromZero {
+	round = int(b-1) / perRound
+	if !n.FromZero {
 		round++
 	}
 	return round, int(b-1)%perRound + 1

@@ -123,7 +123,8 @@ func readEvent(tokens []string) (e rawEvent, rest []string, err error) {
 	case len(args)+len(e.peers) == 0:
 		return e, nil, errors.New("'" + verb + "' names no message")
 	}
-	if e.Kind, e.Message = clocks.Receive, strings.Join(args, ""); sendWord().MatchString(verb) {
+	e.Kind, e.Message = clocks.Receive, strings.Join(args, "")
+	if sendWord().MatchString(verb) {
 		e.Kind = clocks.Send
 	}
 	return e, rest, nil
@@ -139,7 +140,8 @@ func splitArguments(tokens []string, isLocal bool) (args, rest []string) {
 		case token == "(" && i == 0:
 			inside = true
 		case token == ")" && inside:
-			if inside = false; i+1 == len(tokens) || !peerWord().MatchString(tokens[i+1]) {
+			inside = false
+			if i+1 == len(tokens) || !peerWord().MatchString(tokens[i+1]) {
 				return args, tokens[i+1:]
 			}
 		case inside && isPunctuation(token), isLocal && i == 0 && strings.EqualFold(token, "event"):
@@ -181,7 +183,8 @@ func (r *diagramReader) nameEvents(*Problem) error {
 	counts := make([]int, len(r.nodes))
 	for i := range r.events {
 		e := &r.events[i]
-		if counts[e.Node]++; e.Name == "" {
+		counts[e.Node]++
+		if e.Name == "" {
 			e.Name = fmt.Sprintf("%s.%d", r.nodes[e.Node], counts[e.Node])
 		}
 		if r.findEvent(e.Name) != i && r.events[r.findEvent(e.Name)].Name == e.Name {
@@ -224,7 +227,8 @@ func (r *diagramReader) applyArrows(*Problem) error {
 			return a.errorf("'%s -> %s' gives an event a second role; expected separate events for each send and each receive", a.from, a.to)
 		}
 		if send.Kind == clocks.Local {
-			if send.Message = a.message; a.message == "" {
+			send.Message = a.message
+			if a.message == "" {
 				send.Message = r.newMessageName()
 			}
 		}

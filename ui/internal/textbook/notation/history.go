@@ -103,7 +103,8 @@ func readBars(l line) (ops []rawOp, err error) {
 				return nil, cmp.Or(err, errUnreadable("one operation", inside))
 			}
 			op := found[0]
-			if op.Start, op.End, op.isTimed, op.isBar = float64(start), float64(end), true, true; end == len(s) {
+			op.Start, op.End, op.isTimed, op.isBar = float64(start), float64(end), true, true
+			if end == len(s) {
 				op.End = consistency.Pending
 			}
 			ops = append(ops, op)
@@ -168,7 +169,8 @@ func readOp(verb, args string) (op rawOp, ok bool) {
 	if n := len(tokens); n > 2 {
 		var endOK bool
 		op.Start, op.isTimed = readTime(tokens[n-2])
-		if op.End, endOK = readTime(tokens[n-1]); !endOK || !op.isTimed || op.Start == consistency.Pending {
+		op.End, endOK = readTime(tokens[n-1])
+		if !endOK || !op.isTimed || op.Start == consistency.Pending {
 			return op, false
 		}
 		tokens = tokens[:n-2]
@@ -276,7 +278,8 @@ func (r *historyReader) setInitialValues(p *Problem) {
 		has := func(write bool, value string) bool {
 			return slices.ContainsFunc(h.Ops, func(o consistency.Op) bool { return o.Key == key && o.Write == write && o.Value == value })
 		}
-		if h.Initial[key] = "nil"; has(false, "0") && !has(true, "0") {
+		h.Initial[key] = "nil"
+		if has(false, "0") && !has(true, "0") {
 			h.Initial[key] = "0"
 		}
 		for _, given := range r.initial {

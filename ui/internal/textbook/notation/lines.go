@@ -153,7 +153,8 @@ func labelBareRows(lines []line) {
 	bare := make([][]string, len(lines))
 	var names []string
 	for i, l := range lines {
-		if bare[i] = bareLabel().FindStringSubmatch(l.text); l.name == "" && bare[i] != nil && !titleWord().MatchString(bare[i][1]) {
+		bare[i] = bareLabel().FindStringSubmatch(l.text)
+		if l.name == "" && bare[i] != nil && !titleWord().MatchString(bare[i][1]) {
 			names = append(names, bare[i][1])
 		} else {
 			bare[i], names = nil, append(names, l.name)
@@ -271,7 +272,8 @@ var (
 func readDown(l line) (nodes []reference, ok bool) {
 	m := downList().FindStringSubmatch(l.text)
 	if m == nil {
-		if m = downSentence().FindStringSubmatch(l.text); m == nil {
+		m = downSentence().FindStringSubmatch(l.text)
+		if m == nil {
 			return nil, false
 		}
 	}

@@ -91,7 +91,8 @@ func (r *paxosReader) replayMessages(row *paxosRow, tokens []string) {
 	for _, token := range tokens {
 		m := received().FindStringSubmatch(token)
 		if ballot := m[1] + m[2]; atoi(ballot) >= atoi(row.promised) {
-			if row.promised = ballot; m[2] != "" {
+			row.promised = ballot
+			if m[2] != "" {
 				r.overwritten = r.overwritten || row.accepted != ""
 				row.accepted, row.value = ballot, m[3]
 			}

@@ -107,7 +107,8 @@ func (r *raftReader) readRow(l line) (bool, error) {
 		return false, errUnreadable("a current term, 'leader' or 'down'", l.remark)
 	}
 	var err error
-	if s.Unknown = unknownLog().MatchString(body); !s.Unknown {
+	s.Unknown = unknownLog().MatchString(body)
+	if !s.Unknown {
 		row.entries, err = readEntries(body)
 	}
 	r.rows = append(r.rows, row)
@@ -156,7 +157,8 @@ func readFlatEntries(body string) (entries []rawEntry, err error) {
 // readBracketedEntry reads the inside of "(2)", "(2, add)", "(2, 3)" or "(2, 3, add)".
 func readBracketedEntry(inside string) (e rawEntry, ok bool) {
 	for part := range strings.FieldsFuncSeq(inside, func(r rune) bool { return r == ',' || r == ';' }) {
-		if part = strings.TrimSpace(part); part == number().FindString(part) && part != "" {
+		part = strings.TrimSpace(part)
+		if part == number().FindString(part) && part != "" {
 			e.numbers = append(e.numbers, atoi(part))
 		} else {
 			e.command += strings.ReplaceAll(part, " ", "")
@@ -269,7 +271,8 @@ func (r *raftReader) applyDirectives(p *Problem, names spellings) error {
 		if err != nil {
 			return err
 		}
-		if p.Raft[i].Leads = true; r.leaderTerm != "" {
+		p.Raft[i].Leads = true
+		if r.leaderTerm != "" {
 			p.Raft[i].Term, p.Raft[i].HasTerm = atoi(r.leaderTerm), true
 		}
 	}

@@ -83,7 +83,8 @@ func TestSafeEntriesAreThoseOfAllFutureLeaders(t *testing.T) {
 			logs = append(logs, s.Log)
 		}
 		var want Log
-		if futureLeaders(logs, 6, 3, &want); st.Safety().Index != len(want) {
+		futureLeaders(logs, 6, 3, &want)
+		if st.Safety().Index != len(want) {
 			t.Fatalf("%v: safe index = %d, want %d", logs, st.Safety().Index, len(want))
 		}
 	}

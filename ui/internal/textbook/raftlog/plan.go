@@ -88,7 +88,8 @@ func (p Plan) complete(st State, limits []int) bool {
 	for i := range p {
 		t := &p[i]
 		t.Start = logs[t.Leader]
-		if t.Voters = st.chooseVoters(*t, logs, limits); len(t.Voters) < st.Majority()-1 || limits[t.Leader] < t.Number {
+		t.Voters = st.chooseVoters(*t, logs, limits)
+		if len(t.Voters) < st.Majority()-1 || limits[t.Leader] < t.Number {
 			return false
 		}
 		end := t.End()

@@ -42,7 +42,8 @@ func (st State) ReachLogs() Reachability {
 func (st State) reach(isTermOpen func(Server) bool) Reachability {
 	limits := make([]int, len(st))
 	for i, s := range st {
-		if limits[i] = s.CurrentTerm(); isTermOpen(s) {
+		limits[i] = s.CurrentTerm()
+		if isTermOpen(s) {
 			limits[i] = anyTerm
 		}
 	}

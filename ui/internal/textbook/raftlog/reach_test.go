@@ -95,7 +95,8 @@ func enumerate(terms []int, maxLength int) map[cluster]bool {
 						}
 						send(s+1, logs)
 						for old, k := logs[s], 1; k <= len(next[leader]) && terms[s] >= term; k++ {
-							if logs[s] = next[leader][:k]; !strings.HasPrefix(old, logs[s]) {
+							logs[s] = next[leader][:k]
+							if !strings.HasPrefix(old, logs[s]) {
 								send(s+1, logs)
 							}
 						}
@@ -142,7 +143,8 @@ func TestReachAgreesWithBruteForce(t *testing.T) {
 				words = append(words, fmt.Sprintf("-%s/%d", c[s], term))
 			}
 			got := parse(strings.Join(words, " ")).Reach().Verdict
-			if counts[got]++; got != verdict.Of(reachable[c]) {
+			counts[got]++
+			if got != verdict.Of(reachable[c]) {
 				t.Fatalf("%v: got %v, want %v", words, got, verdict.Of(reachable[c]))
 			}
 		}

@@ -51,7 +51,8 @@ func (h *activityHeap) bump(v int) {
 // decay makes all earlier bumps count less than the next.
 func (h *activityHeap) decay() {
 	const factor, limit = 0.95, 1e100
-	if h.increment /= factor; h.increment > limit {
+	h.increment /= factor
+	if h.increment > limit {
 		for v := range h.activity {
 			h.activity[v] /= limit
 		}

@@ -102,7 +102,8 @@ func (s *Solver) Solve(maxSteps int) verdict.Verdict {
 			return verdict.Undecided
 		default:
 			s.learn(s.analyze(conflict))
-			if conflicts++; conflicts%restartInterval == 0 {
+			conflicts++
+			if conflicts%restartInterval == 0 {
 				s.backtrack(0)
 			}
 		}
@@ -180,7 +181,8 @@ func (s *Solver) analyze(conflict []Lit) []Lit {
 		for _, l := range causes {
 			if v := &s.vars[l.variable()]; !v.seen && v.level > 0 {
 				s.order.bump(l.variable())
-				if v.seen = true; v.level == len(s.levels) {
+				v.seen = true
+				if v.level == len(s.levels) {
 					open++
 				} else {
 					learned = append(learned, l)
@@ -191,7 +193,8 @@ func (s *Solver) analyze(conflict []Lit) []Lit {
 		}
 		v := &s.vars[s.trail[at].variable()]
 		v.seen = false
-		if open--; open == 0 {
+		open--
+		if open == 0 {
 			learned[0] = s.trail[at].Not()
 			break
 		}

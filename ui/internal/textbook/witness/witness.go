@@ -73,7 +73,8 @@ func (r *recorder) nameNodes(prefix string, names []string, isTaken func(string)
 		id := name
 		if !slices.Contains(ids, name) {
 			id, free = free[0], free[1:]
-			if name = strings.ReplaceAll(name, " ", "-"); isDisplayName(name) && !isTaken(name) && !slices.Contains(r.names, name) {
+			name = strings.ReplaceAll(name, " ", "-")
+			if isDisplayName(name) && !isTaken(name) && !slices.Contains(r.names, name) {
 				header += fmt.Sprintf("  %s: %q\n", id, name)
 			} else {
 				name = id
@@ -167,7 +168,8 @@ func (r *recorder) dropAll() {
 		r.writef("drop all")
 	}
 	for _, e := range flight {
-		if r.take(e.Choice(engine.DropMsg)); r.drops > maxShorthandSteps {
+		r.take(e.Choice(engine.DropMsg))
+		if r.drops > maxShorthandSteps {
 			r.writef("%s", e.Choice(engine.DropMsg).Line())
 		}
 	}

@@ -77,7 +77,8 @@ func TestRaftWitnessesReplay(t *testing.T) {
 		}
 		for _, name := range append(file.Runs, file.Others...) {
 			file, err := witness.Raft(st, reach.Plan, reach.Verdict == verdict.Yes, name)
-			if replay(t, problem, file, err); !slices.Equal(file.Runs, []string{name}) {
+			replay(t, problem, file, err)
+			if !slices.Equal(file.Runs, []string{name}) {
 				t.Errorf("%s: got the runs %q, want only %q", problem, file.Runs, name)
 			}
 		}
@@ -94,7 +95,8 @@ func TestPaxosWitnessesReplay(t *testing.T) {
 	} {
 		st := read(t, notation.Paxos, problem).Paxos
 		file, err := witness.Paxos(st, st.Reach(), "")
-		if replay(t, problem, file, err); strings.Join(file.Runs, " ") != want {
+		replay(t, problem, file, err)
+		if strings.Join(file.Runs, " ") != want {
 			t.Errorf("%s: got the runs %q, want %q", problem, file.Runs, want)
 		}
 	}
@@ -223,7 +225,8 @@ func TestElectableAndSafeAgreeWithTheModelChecker(t *testing.T) {
 		for s := 1; s <= 3; s++ {
 			log := logs[r.IntN(len(logs))]
 			problem += fmt.Sprintf("S%d (term 3): %s\n", s, log)
-			if start = append(start, fmt.Sprintf("S%d term 3", s)); log != "" {
+			start = append(start, fmt.Sprintf("S%d term 3", s))
+			if log != "" {
 				start = append(start, fmt.Sprintf("S%d log x@%s", s, strings.ReplaceAll(log, " ", " x@")))
 			}
 		}
@@ -235,14 +238,16 @@ func TestElectableAndSafeAgreeWithTheModelChecker(t *testing.T) {
 		visit(t, setup.World(t, raft.Protocol()), func(w *engine.World) {
 			for s := range st {
 				if field(w, fmt.Sprint("S", s+1), "role") == "leads 4" && !slices.Contains(winners, s) {
-					if winners = append(winners, s); len(winners) == 1 {
+					winners = append(winners, s)
+					if len(winners) == 1 {
 						first = st[s].Log
 					}
 					safe = min(safe, first.Shared(st[s].Log))
 				}
 			}
 		})
-		if slices.Sort(winners); !slices.Equal(st.Electable(), winners) || st.Safety().Index != safe {
+		slices.Sort(winners)
+		if !slices.Equal(st.Electable(), winners) || st.Safety().Index != safe {
 			t.Errorf("%sgot electable %v and safe index %d, want %v and %d", problem, st.Electable(), st.Safety().Index, winners, safe)
 		}
 	}
