@@ -70,6 +70,9 @@ func TestRunToGoalIsIndependentOfWorkers(t *testing.T) {
 	tries := testenv.Pick(2, 20) // races between workers are rare
 	for i := range tries {
 		r := exploretest.Search(t, w, explore.Options{Goal: x.Holds, Reads: x.Reads(), Workers: 1 + i%3})
+		if !r.Found || len(r.Trace) == 0 {
+			t.Fatalf("got found = %t and %d steps, want a run to the goal", r.Found, len(r.Trace))
+		}
 		runs[fmt.Sprint(enginetest.Lines(r.Trace))]++
 	}
 	if len(runs) != 1 {

@@ -37,6 +37,8 @@ type app struct {
 	lesson    *lesson.Screen         // the open lesson, in front or behind the run screen; else nil
 	practice  *practicescreen.Screen // in front, or behind a witness on the run screen; else nil
 
+	undelivered []screen.Delivery // results that wait for their screen to come to the front
+
 	unpark    func() // brings back the run that waits behind the start screen; nil if there is none
 	fromStart bool   // the user came to the screen in front from the start screen, not from the list
 

@@ -12,6 +12,7 @@ import (
 	"synod/engine/script"
 	"synod/internal/testenv"
 	"synod/presets"
+	"synod/ui/internal/screen"
 	"synod/ui/run"
 )
 
@@ -46,7 +47,7 @@ func benchmarkAnswer(b *testing.B, name, goal string) {
 		}
 		began := time.Now()
 		_, cmd := m.Update(keyMsg(map[bool]string{true: "w", false: "enter"}[goal == ""]))
-		found := cmd().(tea.BatchMsg)[0]().(run.Answered)
+		found := cmd().(tea.BatchMsg)[0]().(screen.Delivery).Result.(run.Answered)
 		m.Update(found)
 		m.View()
 		best, states = min(best, time.Since(began)), found.Report.States

@@ -98,6 +98,7 @@ func (a *app) Activate(s screen.Screen) {
 }
 
 func (a *app) CloseScreens() {
+	a.undelivered = nil
 	a.resumeParkedRun()
 	if l := a.lesson; l != nil {
 		a.lesson = nil

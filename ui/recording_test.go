@@ -81,7 +81,7 @@ func TestUnsavedRunIsRescuedToTempFolder(t *testing.T) {
 	t.Setenv("TMPDIR", t.TempDir())
 	space := 0
 	p := openOnLimitedDisk(t, t.TempDir(), &space)
-	p.press("s", "enter").expect("This run is no longer being saved: no space left on device. r saves a copy elsewhere", "✗ not recorded")
+	p.press("s", "enter").expect("This run is no longer being saved: no space left on device. synod keeps trying here. r saves a copy", "✗ not recorded")
 	p.press("r").expect("this run is not being recorded: no space left on device; synod keeps trying").press("esc")
 	log := p.session().Record.Text()
 	lost := p.quit()

@@ -61,7 +61,11 @@ func (a *app) takeStorageNews() string {
 		return show.Capital(a.unsaved[a.unsavedReported-1].Error()) + "."
 	}
 	if r := a.CurrentRun(); r != nil {
-		return cmp.Or(r.Record.News(), r.Progress.News())
+		news := r.Record.News()
+		if news != "" && r.Record.Wrong != nil {
+			news += " {record} saves a copy elsewhere."
+		}
+		return cmp.Or(news, r.Progress.News())
 	}
 	return ""
 }

@@ -14,6 +14,7 @@ import (
 	"synod/ui/internal/overlay"
 	"synod/ui/internal/prompt"
 	"synod/ui/internal/screen"
+	"synod/ui/run"
 )
 
 const (
@@ -53,12 +54,25 @@ func (a *app) update(msg tea.Msg) tea.Cmd {
 	return tea.Batch(cmd, a.animator.Start(before, a.runScreen.Run(), a.runScreen.ShowsNetwork()))
 }
 
-// afterUpdate lets the screen in front react to a change, and returns its next tick, if any.
+// afterUpdate gives the screen in front the results that wait for it, and lets it react to a change.
+// It returns the screen's commands, such as its next tick.
 func (a *app) afterUpdate() tea.Cmd {
-	if s, ok := a.front.(screen.Updater); ok {
-		return s.AfterUpdate()
+	s, ok := a.front.(screen.Updater)
+	if !ok {
+		return nil
 	}
-	return nil
+	var cmds []tea.Cmd
+	waiting := a.undelivered
+	a.undelivered = nil
+	for _, d := range waiting {
+		if d.To != s {
+			a.undelivered = append(a.undelivered, d)
+			continue
+		}
+		cmd, _ := s.Update(d.Result)
+		cmds = append(cmds, cmd)
+	}
+	return tea.Batch(append(cmds, s.AfterUpdate())...)
 }
 
 // dispatchMessage passes a message to its handler. It reports false if nothing needs to be redrawn.
@@ -90,6 +104,10 @@ func (a *app) dispatchMessage(msg tea.Msg) (cmd tea.Cmd, handled bool) {
 		return nil, false
 	case tea.MouseWheelMsg:
 		a.handleWheel(msg.Mouse())
+	case screen.Delivery:
+		a.undelivered = append(a.undelivered, msg)
+	case reachabilityMsg:
+		msg.run.Learned(msg.found)
 	case Followed:
 		a.follower.Receive(msg.Lines, msg.Lost)
 	default:
@@ -204,6 +222,12 @@ func (a *app) publishRun() {
 	}
 }
 
+// reachabilityMsg is the result of the search that checkGoalReachable started for a run.
+type reachabilityMsg struct {
+	run   *run.Session
+	found run.Coached
+}
+
 // checkGoalReachable returns the background search for whether an exercise can still be solved, or nil.
 func (a *app) checkGoalReachable() tea.Cmd {
 	r := a.CurrentRun()
@@ -214,5 +238,5 @@ func (a *app) checkGoalReachable() tea.Cmd {
 	if search == nil {
 		return nil
 	}
-	return func() tea.Msg { return search() }
+	return func() tea.Msg { return reachabilityMsg{r.Session, search()} }
 }

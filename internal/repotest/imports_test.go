@@ -56,7 +56,8 @@ var packages = map[string]struct{ inside, outside []string }{
 	"ui/manual":                      {[]string{"docs", "presets", "ui/licenses"}, []string{"github.com/yuin/goldmark"}},
 	"ui/site":                        {[]string{"engine/script", "ui/internal/tracks", "presets", "ui", "ui/cards", "ui/licenses", "ui/link", "ui/made", "ui/manual", "ui/run", "ui/show", "ui/web/rest"}, []string{"github.com/go-fonts/dejavu/"}},
 	"ui/web":                         {[]string{"engine/script", "presets", "ui", "ui/canvas", "ui/web/rest"}, []string{"charm.land/"}},
-	"ui/run":                         {inside: []string{"engine", "engine/", "ui/internal/sim", "presets", "ui/ask", "ui/show", "ui/store"}},
+	"ui/internal/action":             {},
+	"ui/run":                         {inside: []string{"ui/internal/action", "engine", "engine/", "ui/internal/sim", "presets", "ui/ask", "ui/show", "ui/store"}},
 	"ui/talk":                        {inside: []string{"engine", "engine/script", "engine/timeline", "ui/internal/sim", "ui/internal/tracks", "presets", "ui/canvas", "ui/internal/network", "ui/internal/problem/picture", "ui/run", "ui/show", "ui/store"}},
 	"ui/notes":                       {[]string{"engine", "engine/script", "ui/canvas", "ui/run", "ui/show", "ui/store"}, []string{"charm.land/"}},
 	"ui/scene":                       {inside: []string{"engine", "engine/timeline", "ui/show"}},
@@ -85,7 +86,7 @@ var packages = map[string]struct{ inside, outside []string }{
 var forScreens = []string{
 	"engine", "engine/", "ui/internal/sim", "ui/internal/tracks", "presets",
 	"ui/canvas", "ui/cards", "ui/line", "ui/live", "ui/pane", "ui/run", "ui/scene", "ui/scene/", "ui/show", "ui/store",
-	"ui/internal/catalog", "ui/internal/follower", "ui/internal/form", "ui/internal/keymap", "ui/internal/layout", "ui/internal/overlay",
+	"ui/internal/action", "ui/internal/catalog", "ui/internal/follower", "ui/internal/form", "ui/internal/keymap", "ui/internal/layout", "ui/internal/overlay",
 	"ui/internal/network", "ui/internal/network/terminal",
 	"ui/internal/problem/picture", "ui/internal/prompt", "ui/internal/runview", "ui/internal/screen", "ui/internal/textsearch", "ui/internal/widget",
 }

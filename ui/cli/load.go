@@ -26,6 +26,7 @@ type source struct {
 	text     []byte
 	preset   bool
 	playlist bool // a built-in playlist
+	piped    bool // it is standard input
 }
 
 // maxSourceSize bounds how much input is read. The parser rejects a script of this size.
@@ -37,7 +38,7 @@ func (a *app) readSource(arg string) (source, error) {
 	if arg == "-" {
 		a.protectInput(a.in)
 		text, err := io.ReadAll(io.LimitReader(a.in, maxSourceSize))
-		return source{name: "standard input", text: text}, err
+		return source{name: "standard input", text: text, piped: true}, err
 	}
 	if _, run, _ := strings.Cut(arg, "#"); link.Is(run) {
 		return a.readLink(run)

@@ -31,7 +31,7 @@ func isPlaylist(src source) bool {
 	if src.playlist {
 		return true
 	}
-	if src.preset || src.name == "standard input" || strings.HasSuffix(src.name, scriptExt) || len(src.text) > maxPlaylistSize {
+	if src.preset || src.piped || strings.HasSuffix(src.name, scriptExt) || len(src.text) > maxPlaylistSize {
 		return false
 	}
 	lines, _ := playlistLines(src)

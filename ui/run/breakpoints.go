@@ -8,6 +8,7 @@ import (
 	"synod/engine"
 	"synod/engine/script"
 	"synod/engine/timeline"
+	"synod/ui/internal/action"
 	"synod/ui/show"
 )
 
@@ -30,12 +31,12 @@ func (s *Session) runUntil(found func(*timeline.Point) string) string {
 			return MsgAsk
 		}
 		before := s.Time.Cursor()
-		msg, ok := s.stepOnce(from)
+		result, ok := s.stepOnce(from)
 		at := s.Time.Cursor()
 		why := found(at)
 		switch {
 		case at == before:
-			return msg
+			return result.Text
 		case why != "":
 			return "Stopped: " + why + " (" + show.Steps(n) + " on)."
 		}
@@ -43,8 +44,8 @@ func (s *Session) runUntil(found func(*timeline.Point) string) string {
 		if why != "" {
 			return why
 		}
-		if !ok || msg != "" && msg != MsgScriptOver && msg != MsgScriptBack {
-			return msg
+		if !ok || !slices.Contains([]action.Kind{action.Done, action.ScriptOver, action.ScriptGoesBack}, result.Kind) {
+			return result.Text
 		}
 	}
 	return fmt.Sprintf(msgRunMost, maxRunSteps)

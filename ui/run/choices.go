@@ -3,6 +3,7 @@ package run
 import (
 	"synod/engine"
 	"synod/engine/timeline"
+	"synod/ui/internal/action"
 )
 
 // Row is an entry in the list of possible next steps. If Choice cannot be taken now, Blocked says
@@ -116,21 +117,24 @@ func blockedRows(w *engine.World) []Row {
 	return rows
 }
 
-// Choose takes choice c at the cursor. If c is the script's next choice, the script advances; any
+// Choose is like Take, but returns only the text of the result.
+func (s *Session) Choose(c engine.Choice) string { return s.Take(c).Text }
+
+// Take takes choice c at the cursor. If c is the script's next choice, the script advances; any
 // other choice leaves the script. In simulated time, it is taken at the present moment.
-func (s *Session) Choose(c engine.Choice) string {
+func (s *Session) Take(c engine.Choice) action.Result {
 	c, err := s.Time.Cursor().World.Resolve(c)
 	if err != nil {
-		return err.Error()
+		return action.Report(err.Error())
 	}
 	if next, ok := s.scriptedChoice(); ok && next == c && s.AtScript() {
-		return s.Follow()
+		return s.follow()
 	}
 	if s.Timed() {
-		return s.injectChoice(c)
+		return action.Report(s.injectChoice(c))
 	}
 	msg, _ := s.takeStep(c, timeline.Timing{})
-	return msg
+	return action.Report(msg)
 }
 
 // takeStep takes and records a step that is not the script's. It returns the violation or the error,

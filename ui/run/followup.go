@@ -63,7 +63,7 @@ func (s *Session) LearnMore(f Further) string {
 		if r.Course != nil {
 			q.loop, q.rising = r.Course.Loop, r.Course.Renumbered
 		}
-		return answer.Short + " " + msgWalk
+		return answer.Short
 	}
 	lines := f.smaller.Say(q.about, func([]ask.Flag) string { return "" })
 	for i, line := range lines {
@@ -86,7 +86,7 @@ func (s *Session) LearnMore(f Further) string {
 	if c := on.Report.Course; c != nil {
 		q.loop, q.rising = c.Loop, c.Renumbered
 	}
-	return msg + " " + msgWalk
+	return msg
 }
 
 // Elsewhere is a run that was found under another configuration, as a script. The found part begins

@@ -7,6 +7,7 @@ import (
 	"synod/engine"
 	"synod/engine/script"
 	"synod/engine/timeline"
+	"synod/ui/internal/action"
 )
 
 // Play returns a session with an unscripted cluster of the named protocol, in simulated time. All
@@ -82,21 +83,27 @@ func (s *Session) Idle() bool {
 // untimedDelay is the time that Advance takes for a step without a timing, in milliseconds.
 const untimedDelay = 1000
 
-// Advance lets simulated time pass, and takes the steps that are due, as PlayOn does. on is false if
-// the run should pause. A cluster with nothing to do stays on; see Idle.
+// Advance is like Elapse, but returns only the text of the result.
 func (s *Session) Advance(d time.Duration) (msg string, on bool) {
+	result, on := s.Elapse(d)
+	return result.Text, on
+}
+
+// Elapse lets simulated time pass, and takes the steps that are due, as Autoplay does. on is false if
+// the run should pause. A cluster with nothing to do stays on; see Idle.
+func (s *Session) Elapse(d time.Duration) (result action.Result, on bool) {
 	s.Time.EnableEviction()
 	for {
 		timing, scheduled := s.nextTiming()
 		left := s.Sim.Until(timing)
 		if !scheduled || left > d {
 			s.Sim.Pass(d)
-			return "", true
+			return resultOf(action.Done), true
 		}
 		before := s.Time.Cursor()
-		msg, on = s.PlayOn()
+		result, on = s.Autoplay()
 		if !on || s.Time.Cursor() == before {
-			return msg, on
+			return result, on
 		}
 		d -= left
 	}

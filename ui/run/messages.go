@@ -1,5 +1,20 @@
 package run
 
+import "synod/ui/internal/action"
+
+// sentences has the text of each kind of result that has a fixed one.
+var sentences = map[action.Kind]string{
+	action.ScriptOver:     MsgScriptOver,
+	action.RunOver:        MsgAtEnd,
+	action.ScriptGoesBack: MsgScriptBack,
+	action.CycleRestarts:  MsgCycle,
+	action.QuestionOpen:   MsgAsk,
+}
+
+func resultOf(kind action.Kind) action.Result {
+	return action.Result{Kind: kind, Text: sentences[kind]}
+}
+
 // Messages for the user. A word in braces names an action, which the front end replaces with its
 // key or command. The exported ones are for synod's front ends.
 const (
@@ -24,7 +39,7 @@ const (
 
 	msgAtStart        = "This is the start of the run."
 	MsgAtEnd          = "The run ends here: {take} takes the selected choice."
-	msgNotKept        = "This run is no longer being saved: %s. {record} saves a copy elsewhere; synod keeps trying here."
+	msgNotKept        = "This run is no longer being saved: %s. synod keeps trying here."
 	msgKeptAgain      = "The whole run is saved again, in %s."
 	msgProgressWaits  = "Not saved yet: %s."
 	msgLineNotKept    = "This line cannot be recorded: %s."
@@ -56,7 +71,7 @@ const (
 	msgNoMatch        = "No step contains that."
 	msgNotStuck       = "Nothing blocks progress here."
 	msgNothingAgainst = "Nothing prevents it: you can take it now."
-	msgWalk           = "{take}: step through it."
+	MsgWalk           = "{take}: step through it."
 	msgPlainNames     = "Names as in the scenario."
 	msgChapter        = "A new chapter begins: {play} continues."
 	MsgPredict        = "What will happen? Answer with a number, or skip it with {forward}."
@@ -67,8 +82,8 @@ const (
 	noteShown         = "The script took this step, so it does not count. {script} goes back to where your turn begins."
 	noteNotYet        = "Goal, %s so far%s: %s"
 	noteBeyond        = "This exercise does not allow %s. {back} goes back to step %d; the list there shows what is allowed."
-	noteTry           = "Press {check} to run the model checker, which tries every order of the messages. %s"
-	noteTryRule       = "Press {check}: the rule ‘%s’ is %s while the model checker runs. %s"
+	noteTry           = "{check} runs the model checker, which tries every order of the messages. %s"
+	noteTryRule       = "{check} runs the model checker with the rule ‘%s’ %s. %s"
 	noteCan           = "Can ‘%s’ be violated from %s?"
 	noteTrial         = "The model checker has found this run. {forward} goes through it: %s."
 	noteTrialOver     = "That was the run. {forward} returns to the lesson."

@@ -6,32 +6,38 @@ import (
 	"synod/engine"
 	"synod/engine/script"
 	"synod/engine/timeline"
+	"synod/ui/internal/action"
 	"synod/ui/show"
 )
 
-// Forward moves one step along the current line, or follows the script where that line ends. In
+// Forward is like Step, but returns only the text of the result.
+func (s *Session) Forward() string { return s.Step().Text }
+
+// Step moves one step along the current line, or follows the script where that line ends. In
 // simulated time, it then takes the next event.
-func (s *Session) Forward() string {
+func (s *Session) Step() action.Result {
 	switch _, known := s.knownStep(); {
 	case !known && s.Timed():
 		msg, _ := s.takeScheduled()
-		return msg
+		return action.Report(msg)
 	case s.AtScript() && (s.follows || s.Time.Next() == nil):
-		return s.Follow()
+		return s.follow()
 	case s.Time.Forward():
 		s.refresh()
-		return ""
+		return resultOf(action.Done)
 	case s.loops[s.Time.Cursor()] != nil:
 		s.Seek(s.loops[s.Time.Cursor()].Step)
-		return MsgCycle
+		return resultOf(action.CycleRestarts)
 	}
-	return MsgAtEnd
+	return resultOf(action.RunOver)
 }
 
 // Follow plays the script's next step and the narration after it.
-func (s *Session) Follow() string {
+func (s *Session) Follow() string { return s.follow().Text }
+
+func (s *Session) follow() action.Result {
 	if s.Coming() == nil {
-		return MsgScriptOver
+		return resultOf(action.ScriptOver)
 	}
 	s.follows = true
 	if !s.Replay {
@@ -44,13 +50,13 @@ func (s *Session) Follow() string {
 	s.refresh()
 	switch next := s.Coming(); {
 	case msg != "":
-		return msg
+		return action.Report(msg)
 	case next == nil:
-		return MsgScriptOver
+		return resultOf(action.ScriptOver)
 	case next.Kind == script.Back:
-		return MsgScriptBack
+		return resultOf(action.ScriptGoesBack)
 	}
-	return s.Broke(s.Time.Cursor())
+	return action.Report(s.Broke(s.Time.Cursor()))
 }
 
 // playEntry plays and records one script entry. It returns msg if that is set, so that the first
@@ -113,54 +119,60 @@ func (s *Session) attachNote(event script.Event) {
 
 // stepOnce takes one step: along the current line, with the script, or else the default step, as an
 // "until" line does. Timers take turns, counted from point since.
-func (s *Session) stepOnce(since *timeline.Point) (msg string, ok bool) {
+func (s *Session) stepOnce(since *timeline.Point) (result action.Result, ok bool) {
 	if s.AtScript() || s.Time.Next() != nil || s.Timed() {
-		return s.Forward(), true
+		return s.Step(), true
 	}
 	return s.takeDefaultStep(since, s.Menu())
 }
 
 // takeDefaultStep takes the scripted choice or the first one that m offers, and reports whether
 // there was any.
-func (s *Session) takeDefaultStep(since *timeline.Point, m engine.Menu) (string, bool) {
+func (s *Session) takeDefaultStep(since *timeline.Point, m engine.Menu) (action.Result, bool) {
 	c, known := s.scriptedChoice()
 	if !known {
 		c, known = script.Onward(s.Time.Cursor(), since, m)
 		if !known {
-			return msgNothing, false
+			return action.Report(msgNothing), false
 		}
 	}
-	return s.Choose(c), true
+	return s.Take(c), true
 }
 
-// PlayOn takes one step of autoplay: along the current line, with the script, or else the next event
+// PlayOn is like Autoplay, but returns only the text of the result.
+func (s *Session) PlayOn() (msg string, on bool) {
+	result, on := s.Autoplay()
+	return result.Text, on
+}
+
+// Autoplay takes one step of autoplay: along the current line, with the script, or else the next event
 // in simulated time. It never repairs a fault, and issues requests only if Sim.Clients is set. on is
 // false if autoplay should pause, because there is something to read or to do.
-func (s *Session) PlayOn() (msg string, on bool) {
+func (s *Session) Autoplay() (result action.Result, on bool) {
 	switch _, known := s.knownStep(); {
 	case !s.Replay && s.Time.Cursor() != s.runsOnFrom && (s.Pose() || s.Question() != nil):
-		return MsgAsk, false
+		return resultOf(action.QuestionOpen), false
 	case known && s.QuizAhead():
-		return MsgPredict, false
+		return action.Report(MsgPredict), false
 	case known:
-		msg = s.Forward()
-		on = msg == "" || msg == MsgScriptBack || msg == MsgCycle
+		result = s.Step()
+		on = result.Kind == action.Done || result.Kind == action.ScriptGoesBack || result.Kind == action.CycleRestarts
 		if on && s.atChapterStart() && !s.Replay {
-			return msgChapter, false
+			return action.Report(msgChapter), false
 		}
 	case s.isBoundByExercise():
 		m := s.Menu()
 		m.NoRepair, m.Calls = true, nil
-		msg, on = s.takeDefaultStep(s.Time.Cursor(), m)
-		on = on && msg == ""
+		result, on = s.takeDefaultStep(s.Time.Cursor(), m)
+		on = on && result.Kind == action.Done
 	default:
-		msg, on = s.takeScheduled()
-		on = on && msg == ""
+		msg, taken := s.takeScheduled()
+		result, on = action.Report(msg), taken && msg == ""
 	}
 	if why := s.pauseReason(s.Time.Cursor()); on && why != "" {
-		return why, false
+		return action.Report(why), false
 	}
-	return msg, on
+	return result, on
 }
 
 // End returns the number of the last step that Forward can reach, including steps that the script

@@ -188,13 +188,12 @@ type answerSet struct {
 	wrong   []string
 }
 
-// addWrong adds a wrong answer, unless it is empty, a duplicate, mentions a toggled rule, or there
-// are enough.
+// addWrong adds a wrong answer, unless it is empty or a duplicate, or there are enough.
 func (as *answerSet) addWrong(text string) {
 	switch {
 	case text == "" || text == as.correct || len(as.wrong) == maxWrongAnswers:
 	case len(as.wrong) > 0 && as.totalLen()+len(text) > maxAnswersLen:
-	case slices.Contains(as.wrong, text) || strings.Contains(text, "switched off"):
+	case slices.Contains(as.wrong, text):
 	default:
 		as.wrong = append(as.wrong, text)
 	}

@@ -93,6 +93,7 @@ func TestResumeAppliesOverridesAgain(t *testing.T) {
 }
 
 func TestResumeKeepsRemainingStepsOfVariant(t *testing.T) {
+	checked := 0
 	for _, p := range testenv.Sample(t, presets.All()[:12], 4) {
 		old := beginRecorded(t, p.Script, p.Name)
 		rules := old.Time.Start().World.System().Protocol().Switches()
@@ -116,6 +117,10 @@ func TestResumeKeepsRemainingStepsOfVariant(t *testing.T) {
 		if got, want := resumed.Time.Cursor().Step, s.Time.Cursor().Step; got != want || resumed.End() < s.End() || resumed.Away() {
 			t.Errorf("%s: resumed at step %d of %d (off the script: %t), want %d of at least %d", p.Name, got, resumed.End(), resumed.Away(), want, s.End())
 		}
+		checked++
+	}
+	if checked == 0 {
+		t.Error("no scenario in the sample has a variant, want at least one")
 	}
 }
 

@@ -193,7 +193,7 @@ func (s *Session) Learn(a Answered) (answer ask.Answer, more []string, err error
 func (s *Session) answerNotes(answer ask.Answer) []string {
 	var how []string
 	if len(s.Asked.run) > 0 {
-		how = append(how, msgWalk)
+		how = append(how, MsgWalk)
 	}
 	if s.Asked.twinned {
 		how = append(how, msgSecondF)

@@ -151,7 +151,7 @@ func (sb *builder) addStatus(x *Row, id engine.NodeID) {
 		before = sb.statusPhrases(sb.Before, id)
 	}
 	for _, text := range sb.statusPhrases(sb.World, id) {
-		if sb.Early && strings.HasPrefix(text, "has seen") || x.hasSimilarPhrase(text) {
+		if x.hasSimilarPhrase(text) {
 			continue
 		}
 		x.Words = append(x.Words, Word{Text: text, New: sb.Before != nil && !slices.Contains(before, text)})

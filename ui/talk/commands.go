@@ -135,13 +135,18 @@ func (r *repl) printNarration() (asks bool) {
 			r.printf("Answer with a number, or press enter to skip it.")
 			asks = true
 		case script.Try:
-			r.printf("%s", strings.Replace(stripBraces(r.session.Waiting(e)), "Press check", "Type try", 1))
+			r.printf("%s", r.describeTrial(e))
 			return asks // later entries wait for the search
 		default:
 			r.printf("%s", strings.TrimPrefix(e.Text, "★ "))
 		}
 	}
 	return asks
+}
+
+// describeTrial returns the invitation to run the search of a "try" entry.
+func (r *repl) describeTrial(e *script.Entry) string {
+	return show.Braces(r.session.Waiting(e), func(string) (string, bool) { return "The command try", true })
 }
 
 // listChoices prints the possible steps, numbered, and the blocked ones with their reasons.

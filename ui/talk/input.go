@@ -92,7 +92,7 @@ func (r *repl) readEvalLoop(lines <-chan input, ended <-chan error, prompt bool)
 		r.session.Retry()
 		r.execLine(line)
 		if news := r.session.Record.News(); news != "" {
-			r.printf("%s", strings.Replace(news, "{record} saves a copy elsewhere; synod", "Synod", 1))
+			r.printf("%s", news)
 		}
 	}
 }

@@ -94,7 +94,7 @@ func (r *repl) printCard() {
 			r.printf("%s", msg)
 			return
 		}
-		r.printf("%s", strings.Replace(stripBraces(r.session.Waiting(c.Entry)), "Press check", "Type try", 1))
+		r.printf("%s", r.describeTrial(c.Entry))
 	case run.YourTurn:
 		if lost := r.session.OutOfReach(); lost != "" {
 			r.printf("%s", stripBraces(lost))

@@ -132,8 +132,6 @@ func (s *Screen) Update(msg tea.Msg) (cmd tea.Cmd, handled bool) {
 	switch msg := msg.(type) {
 	case run.Tried:
 		s.onTrialResult(msg)
-	case run.Coached:
-		s.reader.Run.Learned(msg)
 	default:
 		return s.glide.advance(msg)
 	}
@@ -325,7 +323,7 @@ func (s *Screen) startTrial() tea.Cmd {
 	}
 	s.searching = true
 	s.host.Notify(msgSearching)
-	return func() tea.Msg { return search() }
+	return screen.Background(s, search)
 }
 
 // onTrialResult shows the result of a trial that is still wanted. A run that it found becomes the next cards.

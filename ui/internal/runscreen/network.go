@@ -2,7 +2,6 @@ package runscreen
 
 import (
 	"slices"
-	"strings"
 
 	tea "charm.land/bubbletea/v2"
 
@@ -12,7 +11,6 @@ import (
 	"synod/ui/internal/network"
 	"synod/ui/internal/runview"
 	"synod/ui/pane"
-	"synod/ui/run"
 )
 
 // This file draws the network layout, and the picture in every layout.
@@ -102,7 +100,7 @@ func (s *Screen) hasNodeCursor() bool {
 }
 
 func (s *Screen) drawNetworkLayout(f *runview.Frame) {
-	if strings.HasSuffix(s.host.Status(), run.MsgBreach) {
+	if s.statusIsViolation() {
 		s.host.SetStatus("") // the narration shows the violation, with its reason
 	}
 	v := s.run.View

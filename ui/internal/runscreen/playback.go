@@ -10,6 +10,7 @@ import (
 
 	"synod/engine/script"
 	"synod/ui/canvas"
+	"synod/ui/internal/action"
 	"synod/ui/internal/keymap"
 	"synod/ui/internal/runview"
 	"synod/ui/internal/sim"
@@ -63,13 +64,13 @@ func (s *Screen) togglePlaying() tea.Cmd {
 }
 
 // playStep takes one step and keeps playing, unless there is something to read or to do.
-func (s *Screen) playStep() { s.showProgress(s.run.PlayOn()) }
+func (s *Screen) playStep() { s.showProgress(s.run.Autoplay()) }
 
 // showProgress shows what autoplay has to report, and pauses unless it is still on.
-func (s *Screen) showProgress(status string, on bool) {
+func (s *Screen) showProgress(result action.Result, on bool) {
 	s.playing = on
-	if status != "" || !s.run.Timed() {
-		s.host.SetStatus(s.rewordEnd(status))
+	if result.Kind != action.Done || !s.run.Timed() {
+		s.host.SetStatus(s.describeResult(result))
 	}
 }
 
@@ -103,7 +104,7 @@ func (s *Screen) onTick(elapsed time.Duration) {
 		s.playStep()
 		return
 	}
-	s.showProgress(r.Advance(time.Duration(float64(elapsed) * r.View.Speed)))
+	s.showProgress(r.Elapse(time.Duration(float64(elapsed) * r.View.Speed)))
 	if s.host.Status() != s.notice {
 		s.notice, s.noticeAge = s.host.Status(), 0
 	}
@@ -118,8 +119,8 @@ const noticeLifetime = 5 * time.Second
 
 // keepPlaying shows the outcome of a user's step without pausing, unless it violated an invariant.
 func (s *Screen) keepPlaying(status string) tea.Cmd {
-	s.host.SetStatus(s.rewordEnd(status))
-	if status != "" && status == s.run.Broke(s.run.Time.Cursor()) {
+	s.host.SetStatus(status)
+	if s.statusIsViolation() {
 		s.Pause()
 	}
 	return nil

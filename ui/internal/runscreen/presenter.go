@@ -1,8 +1,6 @@
 package runscreen
 
 import (
-	"strings"
-
 	tea "charm.land/bubbletea/v2"
 
 	"synod/ui/canvas"
@@ -10,7 +8,6 @@ import (
 	"synod/ui/internal/overlay"
 	"synod/ui/internal/runview"
 	"synod/ui/pane"
-	"synod/ui/run"
 )
 
 // drawPresenter draws the run without frames or header: the narration on top, where the back row
@@ -20,7 +17,7 @@ func (s *Screen) drawPresenter(f *runview.Frame) {
 	if s.IsPresenting() {
 		s.layout.Bar.Keys.H = 0 // a class need not see the keys
 	}
-	if strings.HasSuffix(s.host.Status(), run.MsgBreach) {
+	if s.statusIsViolation() {
 		s.host.SetStatus("") // the narration already shows the violation, with its reason
 	}
 	rows := f.H - max(1, s.host.StatusRows())

@@ -125,7 +125,7 @@ func New(host Host, config Config) *Screen {
 func (s *Screen) Run() *runview.Run { return s.run }
 
 // Notify shows a status message and pauses playing.
-func (s *Screen) Notify(text string) tea.Cmd { return s.host.Notify(s.rewordEnd(text)) }
+func (s *Screen) Notify(text string) tea.Cmd { return s.host.Notify(text) }
 
 // Open shows a script and starts recording. The run starts at a step, a mark or a point, or at
 // the beginning if at is empty.
@@ -245,8 +245,6 @@ func (s *Screen) Update(msg tea.Msg) (cmd tea.Cmd, handled bool) {
 		s.onFollowUp(msg)
 	case run.Tried:
 		s.onTrialResult(msg)
-	case run.Coached:
-		s.run.Learned(msg)
 	default:
 		return nil, false
 	}

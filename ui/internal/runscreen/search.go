@@ -9,7 +9,9 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"synod/engine/script"
+	"synod/ui/internal/action"
 	"synod/ui/internal/prompt"
+	"synod/ui/internal/screen"
 	"synod/ui/run"
 )
 
@@ -62,7 +64,7 @@ func (s *Screen) promptSearch(label, value, hint string, prepare func(expr strin
 // startSearch runs a search in the background and shows its progress.
 func (s *Screen) startSearch(search func() run.Answered) tea.Cmd {
 	s.Pause() // the answer is about this step
-	return tea.Batch(func() tea.Msg { return search() }, scheduleProgress(s.run.Asked))
+	return tea.Batch(screen.Background(s, search), scheduleProgress(s.run.Asked))
 }
 
 func scheduleProgress(search *run.Search) tea.Cmd {
@@ -88,7 +90,7 @@ func (s *Screen) onAnswer(msg run.Answered) tea.Cmd {
 		return nil
 	}
 	if s.showsNetworkLayout() { // the answer there says how to step through a run
-		notes = slices.DeleteFunc(notes, func(note string) bool { return strings.HasPrefix(note, "{take}") })
+		notes = slices.DeleteFunc(notes, func(note string) bool { return note == run.MsgWalk })
 	}
 	status := strings.Join(notes, " ")
 	if !s.layout.Boxed && !s.showsNetworkLayout() { // the pane with the answer may not be shown
@@ -99,7 +101,7 @@ func (s *Screen) onAnswer(msg run.Answered) tea.Cmd {
 	}
 	s.host.SetStatus(status)
 	if followUp := s.run.GoFurther(msg); followUp != nil {
-		return func() tea.Msg { return followUp() }
+		return screen.Background(s, followUp)
 	}
 	return nil
 }
@@ -109,9 +111,12 @@ func (s *Screen) onFollowUp(msg run.Further) {
 	if status == "" {
 		return
 	}
-	if before, _, offersRun := strings.Cut(status, "{take}"); offersRun && s.showsNetworkLayout() { // the answer there has the rest
-		s.run.Refresh()
-		status = strings.TrimSuffix(strings.TrimSpace(strings.Replace(before, s.run.View.Asked.Answer, "", 1)), " .")
+	switch {
+	case !s.run.OffersWalk():
+	case s.showsNetworkLayout(): // it shows the answer, and how to step through the run
+		status = strings.TrimSuffix(strings.TrimSpace(strings.Replace(status, s.run.Inquiry().Answer, "", 1)), " .")
+	default:
+		status += " " + run.MsgWalk
 	}
 	s.host.SetStatus(status)
 }
@@ -123,7 +128,7 @@ func (s *Screen) startTrial() tea.Cmd {
 		return s.Notify(err.Error())
 	}
 	s.Notify(msgSearching)
-	return func() tea.Msg { return search() }
+	return screen.Background(s, search)
 }
 
 // onTrialResult shows the result of a trial that is still wanted, and the run that it found, if any.
@@ -177,11 +182,7 @@ func (s *Screen) forwardInFoundRun() tea.Cmd {
 	if s.isSceneOver() {
 		return s.leaveFoundRun()
 	}
-	cmd := s.stepForward()
-	if isEndMessage(s.host.Status()) {
-		s.host.SetStatus(msgFoundRunOver)
-	}
-	return cmd
+	return s.stepForward(func(action.Result) string { return msgFoundRunOver })
 }
 
 func (s *Screen) goHomeFromFoundRun() tea.Cmd {

@@ -41,7 +41,7 @@ func (s *Screen) takeSelected() tea.Cmd {
 	case r.Quiz(row.Choice):
 		return s.Notify(run.MsgPredict)
 	}
-	return s.Notify(r.Choose(row.Choice))
+	return s.Notify(s.describeResult(r.Take(row.Choice)))
 }
 
 // moveSelection moves up or down in the focused pane.

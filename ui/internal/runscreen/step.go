@@ -7,6 +7,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"synod/engine/script"
+	"synod/ui/internal/action"
 	"synod/ui/run"
 	"synod/ui/show"
 )
@@ -17,10 +18,11 @@ func (s *Screen) Forward() tea.Cmd {
 	if s.suspended != nil {
 		return s.forwardInFoundRun()
 	}
-	return s.stepForward()
+	return s.stepForward(s.describeResult)
 }
 
-func (s *Screen) stepForward() tea.Cmd {
+// stepForward takes the next step. atEnd describes the end of a script that leaves nothing to do.
+func (s *Screen) stepForward(atEnd func(action.Result) string) tea.Cmd {
 	switch {
 	case s.askPendingQuestion():
 		return s.Notify("")
@@ -31,14 +33,12 @@ func (s *Screen) stepForward() tea.Cmd {
 	case !s.config.Follower.IsPolling() && s.run.Pass():
 		return s.Notify(msgQuestionPassed)
 	}
-	status := s.run.Forward()
-	if isEndMessage(status) {
-		status = s.describeEnd(status)
+	result := s.run.Step()
+	if result.IsEnd() {
+		return s.Notify(cmp.Or(s.describeUnfinished(result), atEnd(result)))
 	}
-	return s.Notify(status)
+	return s.Notify(result.Text)
 }
-
-func isEndMessage(status string) bool { return status == run.MsgScriptOver || status == run.MsgAtEnd }
 
 // askPendingQuestion asks a question that has waited for the step's outcome to be seen, and reports
 // whether there was one. In a followed lecture the presenter decides when.
@@ -49,8 +49,8 @@ func (s *Screen) isSceneOver() bool {
 	return s.run.Coming() == nil && s.run.Time.Next() == nil && s.run.Question() == nil
 }
 
-// describeEnd replaces the message at the end of a script by what the user still has to do, if anything.
-func (s *Screen) describeEnd(status string) string {
+// describeUnfinished returns what the user still has to do at the end of a script, or "".
+func (s *Screen) describeUnfinished(end action.Result) (status string) {
 	switch {
 	case s.config.Follower.InSync():
 		return msgAtLecture
@@ -58,10 +58,10 @@ func (s *Screen) describeEnd(status string) string {
 		status = msgQuestionOpen
 	case s.run.Trial() != nil:
 		status = msgTrialWaits
-	case status == run.MsgScriptOver && s.hasNextSceneInLesson():
+	case end.Kind == action.ScriptOver && s.hasNextSceneInLesson():
 		return msgRunOver
 	default:
-		return status
+		return ""
 	}
 	if s.playlist.Next() != nil {
 		status += suffixSkip
@@ -69,12 +69,13 @@ func (s *Screen) describeEnd(status string) string {
 	return status
 }
 
-// rewordEnd adds to the message at the end of a script that the cluster can run on, if it can.
-func (s *Screen) rewordEnd(status string) string {
+// describeResult returns the text of a result. At the end of a script it adds that the cluster can
+// run on, if it can.
+func (s *Screen) describeResult(result action.Result) string {
 	switch {
-	case !isEndMessage(status) || s.run.RestrictsFaults() || s.suspended != nil:
-		return status
-	case status == run.MsgAtEnd:
+	case !result.IsEnd() || s.run.RestrictsFaults() || s.suspended != nil:
+		return result.Text
+	case result.Kind == action.RunOver:
 		return msgAtEnd
 	case s.run.Timed():
 		return msgRecordingOver
@@ -93,18 +94,24 @@ func (s *Screen) Advance() tea.Cmd {
 		return s.Notify("")
 	}
 	if at := r.Time.Cursor(); r.Left() != at && r.Time.Next() == nil && !s.config.Follower.InSync() && r.Question() == nil {
-		if status, _ := r.PlayOn(); r.Time.Cursor() != at {
-			return s.Notify(status)
+		if result, _ := r.Autoplay(); r.Time.Cursor() != at {
+			return s.Notify(s.describeResult(result))
 		}
 	}
 	if s.isSceneOver() && s.playlist.Next() != nil {
 		return s.moveInPlaylist(1)
 	}
-	cmd := s.stepForward()
-	if s.host.Status() == s.rewordEnd(run.MsgScriptOver) && s.playlist.Next() != nil {
-		s.host.SetStatus(msgNextScene)
-	}
-	return cmd
+	return s.stepForward(func(end action.Result) string {
+		if end.Kind == action.ScriptOver && s.playlist.Next() != nil {
+			return msgNextScene
+		}
+		return s.describeResult(end)
+	})
+}
+
+// statusIsViolation reports whether the status bar announces a violation by the current step.
+func (s *Screen) statusIsViolation() bool {
+	return s.host.Status() != "" && s.host.Status() == s.run.Broke(s.run.Time.Cursor())
 }
 
 // Back goes one step back.

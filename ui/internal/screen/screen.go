@@ -44,6 +44,18 @@ type Updater interface {
 	AfterUpdate() tea.Cmd
 }
 
+// Delivery is the result of background work, addressed to the screen that started it. The shell
+// keeps it until that screen is in front.
+type Delivery struct {
+	To     Updater
+	Result tea.Msg
+}
+
+// Background returns the command that runs work and delivers its result to s.
+func Background[T any](s Updater, work func() T) tea.Cmd {
+	return func() tea.Msg { return Delivery{s, work()} }
+}
+
 // Clicker is a Screen that handles mouse clicks. The shell handles those on a keymap.Button.
 type Clicker interface {
 	Click(at tea.Mouse, target canvas.Target) tea.Cmd
