@@ -7,6 +7,7 @@ import (
 	"unicode/utf8"
 
 	"synod/engine"
+	"synod/internal/prose"
 )
 
 // wrapWidth is the column at which prose is wrapped.
@@ -174,15 +175,13 @@ func writeWrapped(b *strings.Builder, sign, text string) {
 		if i > 0 {
 			b.WriteString(sign + "\n")
 		}
-		line := sign
-		for word := range strings.FieldsSeq(paragraph) {
-			if line != sign && utf8.RuneCountInString(line)+1+utf8.RuneCountInString(word) > wrapWidth {
-				b.WriteString(line + "\n")
-				line = sign
-			}
-			line += " " + word
+		lines := prose.Fill(strings.Fields(paragraph), func(line string) bool { return utf8.RuneCountInString(sign+" "+line) <= wrapWidth })
+		if len(lines) == 0 {
+			b.WriteString(sign + "\n")
 		}
-		b.WriteString(line + "\n")
+		for _, line := range lines {
+			b.WriteString(sign + " " + line + "\n")
+		}
 	}
 }
 

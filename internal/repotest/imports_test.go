@@ -56,6 +56,8 @@ var packages = map[string]struct{ inside, outside []string }{
 	"ui/manual":                      {[]string{"docs", "presets", "ui/licenses"}, []string{"github.com/yuin/goldmark"}},
 	"ui/site":                        {[]string{"engine/script", "ui/internal/tracks", "presets", "ui", "ui/cards", "ui/licenses", "ui/link", "ui/made", "ui/manual", "ui/run", "ui/show", "ui/web/rest"}, []string{"github.com/go-fonts/dejavu/"}},
 	"ui/web":                         {[]string{"engine/script", "presets", "ui", "ui/canvas", "ui/web/rest"}, []string{"charm.land/"}},
+	"internal/prose":                 {},
+	"ui/internal/textwidth":          {outside: []string{"github.com/charmbracelet/x/ansi"}},
 	"ui/internal/action":             {},
 	"ui/run":                         {inside: []string{"ui/internal/action", "engine", "engine/", "ui/internal/sim", "presets", "ui/ask", "ui/show", "ui/store"}},
 	"ui/talk":                        {inside: []string{"engine", "engine/script", "engine/timeline", "ui/internal/sim", "ui/internal/tracks", "presets", "ui/canvas", "ui/internal/network", "ui/internal/problem/picture", "ui/run", "ui/show", "ui/store"}},
@@ -74,7 +76,7 @@ var packages = map[string]struct{ inside, outside []string }{
 	"ui/internal/network/terminal":   {inside: []string{"ui/canvas", "ui/internal/network"}},
 	"ui/internal/practicescreen":     {append([]string{"ui/internal/textbook/notation", "ui/internal/problem/"}, forScreens...), []string{"charm.land/"}},
 	"ui/internal/problem":            {inside: []string{"engine/script", "internal/consistency", "internal/verdict", "ui/internal/textbook/", "quorum/sets", "ui/canvas", "ui/internal/problem/"}},
-	"ui/internal/problem/picture":    {[]string{"engine", "engine/timeline", "internal/consistency", "internal/verdict", "ui/internal/textbook/", "ui/run", "ui/scene/vector"}, []string{"golang.org/x/text/width"}},
+	"ui/internal/problem/picture":    {[]string{"engine", "engine/timeline", "internal/consistency", "internal/verdict", "ui/internal/textbook/", "ui/run", "ui/scene/vector"}, nil},
 	"ui/internal/widget":             {forScreens, []string{"charm.land/", "github.com/charmbracelet/x/ansi"}},
 	"ui/internal/textsearch":         {outside: []string{"github.com/kljensen/snowball/english"}},
 	"ui": {[]string{"engine", "engine/", "internal/persistent", "presets", "ui/"}, []string{
@@ -91,13 +93,16 @@ var forScreens = []string{
 	"ui/internal/problem/picture", "ui/internal/prompt", "ui/internal/runview", "ui/internal/screen", "ui/internal/textsearch", "ui/internal/widget",
 }
 
+// forAll lists the helpers that every package may import, as far as Go allows.
+var forAll = []string{"internal/prose", "ui/internal/textwidth"}
+
 // forTests lists the packages that only tests, or other such packages, may import.
 var forTests = []string{"internal/testenv", "engine/enginetest", "engine/explore/exploretest", "engine/maelstrom/maelstromtest"}
 
 // pure lists the pure package trees, nondeterministic the exceptions that use random sources or
 // goroutines, and impureImports what pure packages may not import.
 var (
-	pure = []string{"engine", "paxos", "quorum", "presets", "paxos/internal/formula", "presets/internal/foundations/clocks", "presets/internal/foundations/replicas",
+	pure = []string{"engine", "paxos", "quorum", "presets", "internal/prose", "paxos/internal/formula", "presets/internal/foundations/clocks", "presets/internal/foundations/replicas",
 		"ui/internal/textbook/sat", "ui/internal/textbook/raftlog", "ui/internal/textbook/acceptors", "internal/consistency", "ui/internal/textbook/clocks"}
 	nondeterministic = []string{"engine/explore", "quorum/staleness", "engine/maelstrom/maelstromtest"}
 	impureImports    = []string{
@@ -134,7 +139,7 @@ func TestPackagesImportOnlyWhatTheyMay(t *testing.T) {
 			first, _, _ := strings.Cut(p, "/")
 			switch {
 			case first == module:
-				if own := strings.TrimPrefix(p, module+"/"); !allowed(own, r.inside) || slices.Contains(forTests, own) && !slices.Contains(forTests, s.pkg) {
+				if own := strings.TrimPrefix(p, module+"/"); !allowed(own, r.inside) && !slices.Contains(forAll, own) || slices.Contains(forTests, own) && !slices.Contains(forTests, s.pkg) {
 					t.Errorf("%s: %s may not import %s", s.name, s.pkg, p)
 				}
 			case strings.Contains(first, "."):

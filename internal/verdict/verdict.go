@@ -4,7 +4,6 @@ package verdict
 
 import (
 	"fmt"
-	"strconv"
 	"strings"
 )
 
@@ -60,14 +59,3 @@ func Pick(names []string, indexes []int) []string {
 	}
 	return picked
 }
-
-// Plural returns one if n is 1, and many otherwise.
-func Plural(n int, one, many string) string {
-	if n == 1 {
-		return one
-	}
-	return many
-}
-
-// Count formats a number with its noun, as in "1 vote" and "2 votes".
-func Count(n int, one, many string) string { return strconv.Itoa(n) + " " + Plural(n, one, many) }

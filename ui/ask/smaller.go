@@ -10,6 +10,7 @@ import (
 	"synod/engine"
 	"synod/engine/explore"
 	"synod/engine/script"
+	"synod/internal/prose"
 	"synod/ui/show"
 )
 
@@ -127,18 +128,10 @@ func fewerNodes(sys *engine.System) (out []Change) {
 			continue
 		}
 		if less, err := engine.New(sys.Protocol(), cfg); err == nil && len(less.System().Nodes()) < len(sys.Nodes()) {
-			out = append(out, Change{What: phrase("with", formatCount(n-1, p.Name)), Flags: []Flag{{Name: "with", Value: words}}, settings: words})
+			out = append(out, Change{What: phrase("with", prose.Count(n-1, strings.TrimSuffix(p.Name, "s"), p.Name)), Flags: []Flag{{Name: "with", Value: words}}, settings: words})
 		}
 	}
 	return out
-}
-
-// formatCount returns n with a plural noun, made singular if n is 1.
-func formatCount(n int, name string) string {
-	if n == 1 {
-		name = strings.TrimSuffix(name, "s")
-	}
-	return strconv.Itoa(n) + " " + name
 }
 
 // timerBans returns a change for each kind of timer that bans it from firing.

@@ -4,6 +4,8 @@ import (
 	"strings"
 
 	"github.com/charmbracelet/x/ansi"
+
+	"synod/ui/internal/textwidth"
 )
 
 // Rect is a rectangle of cells.
@@ -171,7 +173,7 @@ func (c *Canvas) drawTruncated(x, y, end int, s string, st Style) int {
 // drawClipped draws as much of s as fits before column end, and returns the x after it.
 func (c *Canvas) drawClipped(x, y, end int, s string, st Style) int {
 	for len(s) > 0 {
-		if n := simpleGlyphLen(s); n > 0 && (n == len(s) || simpleGlyphLen(s[n:]) > 0) { // fast path: no combining character follows
+		if n := textwidth.SimpleGlyphLen(s); n > 0 && (n == len(s) || textwidth.SimpleGlyphLen(s[n:]) > 0) { // fast path: no combining character follows
 			if x+1 > end {
 				return x
 			}

@@ -2,48 +2,12 @@ package canvas
 
 import (
 	"strings"
-	"unicode/utf8"
 
-	"github.com/charmbracelet/x/ansi"
+	"synod/ui/internal/textwidth"
 )
 
 // Width returns the number of cells that s takes.
-func Width(s string) int {
-	cells := 0
-	for i := 0; i < len(s); cells++ {
-		if b := s[i]; b >= ' ' && b < 0x7f {
-			i++
-			continue
-		}
-		n := simpleGlyphLen(s[i:])
-		if n == 0 {
-			return ansi.StringWidth(s)
-		}
-		i += n
-	}
-	return cells
-}
-
-// simpleGlyphLen returns the length in bytes of the first character of s if it is known to be one
-// cell wide and not to combine with others of its kind, and otherwise 0. It lets common characters
-// skip grapheme segmentation.
-func simpleGlyphLen(s string) int {
-	if b := s[0]; b < utf8.RuneSelf {
-		if b < ' ' || b == 0x7f {
-			return 0
-		}
-		return 1
-	}
-	r, n := utf8.DecodeRuneInString(s)
-	switch {
-	case r >= 0x2010 && r <= 0x2027, // dashes, quotes, bullets, …
-		r >= 0x2500 && r <= 0x25fc, // lines, blocks, shapes
-		r >= 0x2800 && r <= 0x28ff, // braille
-		r >= 0xc0 && r <= 0x17f, r == '·', r == '×', r == '§', r == '★', r == '✓', r == '✗', r == '▸':
-		return n
-	}
-	return 0
-}
+func Width(s string) int { return textwidth.Cells(s) }
 
 // Wrap breaks s into lines of at most w cells, at spaces where possible. A newline ends a
 // paragraph.

@@ -4,13 +4,15 @@ import (
 	"testing"
 
 	"github.com/charmbracelet/x/ansi"
+
+	"synod/ui/internal/textwidth"
 )
 
 // The fast path agrees with the library on widths and cluster boundaries.
 func TestSimpleGlyphsAgreeWithLibrary(t *testing.T) {
 	var singles []string
 	for r := rune(' '); r < 0x3000; r++ {
-		if s := string(r); simpleGlyphLen(s) == len(s) {
+		if s := string(r); textwidth.SimpleGlyphLen(s) == len(s) {
 			singles = append(singles, s)
 		}
 	}

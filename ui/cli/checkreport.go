@@ -7,6 +7,7 @@ import (
 
 	"synod/engine"
 	"synod/engine/explore"
+	"synod/internal/prose"
 	"synod/ui/ask"
 	"synod/ui/plain"
 )
@@ -124,7 +125,7 @@ func (a *app) printAnswer(ctx context.Context, r *explore.Report, plan *searchPl
 		lines = append(lines, "--rpc makes the search much smaller, but omits runs in which a reply is late.")
 	}
 	if plan.skippedSteps > 0 {
-		lines = append(lines, fmt.Sprintf("The search started before the file's %s. To start after them, add --at end.", pluralize(plan.skippedSteps, "step")))
+		lines = append(lines, fmt.Sprintf("The search started before the file's %s. To start after them, add --at end.", prose.Count(plan.skippedSteps, "step", "steps")))
 	}
 	lines = slices.Concat(lines, answer.More, plan.formatRun(r, f.run))
 	if again := a.checkReproducible(plan.from, f.run, r.Broken); again != "" {
@@ -155,7 +156,7 @@ func (p *searchPlan) changesOf(run []engine.Choice) [][]string {
 // changes.
 func (p *searchPlan) formatRun(r *explore.Report, run []engine.Choice) (lines []string) {
 	if dups := len(run) - len(r.Trace); dups > 0 {
-		lines = append(lines, fmt.Sprintf("The run below adds %s, because it delivers a message more than once.", pluralize(dups, "dup step")))
+		lines = append(lines, fmt.Sprintf("The run below adds %s, because it delivers a message more than once.", prose.Count(dups, "dup step", "dup steps")))
 	}
 	changes := p.changesOf(run)
 	for n, c := range run {

@@ -15,6 +15,7 @@ import (
 	"synod/engine"
 	"synod/engine/maelstrom"
 	"synod/engine/script"
+	"synod/internal/prose"
 	"synod/presets"
 	"synod/ui"
 	"synod/ui/own"
@@ -323,6 +324,6 @@ func (a *app) failIfStepsSkipped(r *plain.Run) {
 		}
 	}
 	if skipped > 0 {
-		r.Err = fmt.Errorf("%d of %s could not be taken, so this run does not show that the bug is fixed; search again, or allow skipped steps with --go-on", skipped, pluralize(skipped+r.Steps, "step"))
+		r.Err = fmt.Errorf("%d of %s could not be taken, so this run does not show that the bug is fixed; search again, or allow skipped steps with --go-on", skipped, prose.Count(skipped+r.Steps, "step", "steps"))
 	}
 }

@@ -16,6 +16,7 @@ import (
 	"synod/engine/explore"
 	"synod/engine/maelstrom"
 	"synod/engine/script"
+	"synod/internal/prose"
 	"synod/ui/ask"
 	"synod/ui/internal/stress"
 	"synod/ui/made"
@@ -176,7 +177,7 @@ func (a *app) deepSearchOptions(ss *searchStart, sf *searchFlags) (o stress.Opti
 	if show, began := a.progressBar(), time.Now(); show != nil {
 		o.Progress = func(runs, of, steps int) {
 			done := max(float64(runs)/float64(of), float64(time.Since(began))/float64(cmp.Or(sf.timeout, math.MaxInt64)))
-			show(time.Since(began), done, pluralize(runs, "run")+", "+pluralize(steps, "step"))
+			show(time.Since(began), done, prose.Count(runs, "run", "runs")+", "+prose.Count(steps, "step", "steps"))
 		}
 	}
 	return o, nil

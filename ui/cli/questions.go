@@ -11,11 +11,11 @@ import (
 
 	"synod/engine/explore"
 	"synod/engine/script"
+	"synod/internal/prose"
 	"synod/presets"
 	"synod/ui"
 	"synod/ui/plain"
 	"synod/ui/proof"
-	"synod/ui/show"
 )
 
 // Proved is the output of `synod check --questions --json`.
@@ -208,15 +208,15 @@ func (a *app) printProofs(f *ProvedFile, proofs []proof.Proof, brief bool) error
 		above = heading
 		out = append(out, "  "+one.formatLine(q))
 	}
-	total := fmt.Sprintf("%s: %s", f.Name, pluralize(f.Questions, "question"))
+	total := fmt.Sprintf("%s: %s", f.Name, prose.Count(f.Questions, "question", "questions"))
 	if n := len(f.Narration); n > 0 {
-		total += ", " + pluralize(n, "claim") + " of the narration"
+		total += ", " + prose.Count(n, "claim", "claims") + " of the narration"
 	}
 	if f.failed > 0 {
-		total += fmt.Sprintf(", %s not as marked", pluralize(f.failed, "answer"))
+		total += fmt.Sprintf(", %s not as marked", prose.Count(f.failed, "answer", "answers"))
 	}
 	if f.untrue > 0 {
-		total += fmt.Sprintf(", %s not proved", pluralize(f.untrue, "claim"))
+		total += fmt.Sprintf(", %s not proved", prose.Count(f.untrue, "claim", "claims"))
 	}
 	if f.Unproved > 0 {
 		total += fmt.Sprintf(", %d unproved", f.Unproved)
@@ -258,23 +258,15 @@ func describeEvidence(q *proof.Proof) string {
 	case q.Untested != "":
 		return q.Untested
 	case q.Open != "":
-		return "not decided: stopped by " + q.Open + " after " + pluralize(q.Worlds, "state")
+		return "not decided: stopped by " + q.Open + " after " + prose.Count(q.Worlds, "state", "states")
 	case q.Loop > 0:
-		return word + ": a run of " + pluralize(q.Length, "step") + ", the last " + strconv.Itoa(q.Loop) + " of them a cycle"
+		return word + ": a run of " + prose.Count(q.Length, "step", "steps") + ", the last " + strconv.Itoa(q.Loop) + " of them a cycle"
 	case q.Found && q.Length > 0:
-		return word + ": a run of " + pluralize(q.Length, "step")
+		return word + ": a run of " + prose.Count(q.Length, "step", "steps")
 	case q.Found:
 		return word + ": already at this point"
 	case q.Bounds != "":
-		return word + ": " + pluralize(q.Worlds, "state") + "; " + q.Bounds
+		return word + ": " + prose.Count(q.Worlds, "state", "states") + "; " + q.Bounds
 	}
 	return word
-}
-
-// pluralize returns n followed by noun, with an s unless n is 1.
-func pluralize(n int, noun string) string {
-	if n == 1 {
-		return "1 " + noun
-	}
-	return show.Count(n) + " " + noun + "s"
 }

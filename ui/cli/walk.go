@@ -12,6 +12,7 @@ import (
 	"synod/engine"
 	"synod/engine/explore"
 	"synod/engine/script"
+	"synod/internal/prose"
 	"synod/ui/ask"
 	"synod/ui/made"
 	"synod/ui/plain"
@@ -210,8 +211,8 @@ func (a *app) printWalk(ss *searchStart, r *explore.WalkReport, file *script.Scr
 	case r.Run == 0:
 		out = append(out, fmt.Sprintf("The start state already violates the invariant '%s': %s", r.Broken.Name, r.Why))
 	default:
-		out = append(out, fmt.Sprintf("Run %d violates the invariant '%s' after %s: %s", r.Run, r.Broken.Name, pluralize(len(r.Found), "step"), r.Why),
-			fmt.Sprintf("The counterexample, shrunk to %s, as a file that fails when it is run:", pluralize(len(r.Trace), "step")), "")
+		out = append(out, fmt.Sprintf("Run %d violates the invariant '%s' after %s: %s", r.Run, r.Broken.Name, prose.Count(len(r.Found), "step", "steps"), r.Why),
+			fmt.Sprintf("The counterexample, shrunk to %s, as a file that fails when it is run:", prose.Count(len(r.Trace), "step", "steps")), "")
 		out = append(out, strings.Split(strings.TrimRight(file.Print(), "\n"), "\n")...)
 	}
 	return a.printLines(out...)

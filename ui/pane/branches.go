@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"synod/engine/timeline"
+	"synod/internal/prose"
 	"synod/ui/canvas"
 	"synod/ui/show"
 )
@@ -40,7 +41,7 @@ func Branches(c *canvas.Canvas, v *View) {
 	}
 	hidden += first
 	if hidden > 0 && h > 1 {
-		drawRightAligned(c, h-1, " … "+pluralize(hidden, "more branch", "more branches")+" · "+v.keyOf("select above")+" "+v.keyOf("select"), canvas.Select)
+		drawRightAligned(c, h-1, " … "+prose.Count(hidden, "more branch", "more branches")+" · "+v.keyOf("select above")+" "+v.keyOf("select"), canvas.Select)
 	}
 }
 
@@ -80,9 +81,9 @@ func branchLines(v *View, b *timeline.Branch, w int) []line {
 
 // describeExtent describes where a branch begins, its length and its marks.
 func describeExtent(v *View, b *timeline.Branch) string {
-	text := "from the start, " + pluralize(len(b.Points)-1, "step", "steps")
+	text := "from the start, " + prose.Count(len(b.Points)-1, "step", "steps")
 	if b.Fork != nil {
-		text = "forks from " + b.Fork.Branch.Name + " at step " + strconv.Itoa(b.Fork.Step) + ", " + pluralize(len(b.Points), "step", "steps")
+		text = "forks from " + b.Fork.Branch.Name + " at step " + strconv.Itoa(b.Fork.Step) + ", " + prose.Count(len(b.Points), "step", "steps")
 	}
 	var names []string
 	for _, p := range b.Points {

@@ -9,6 +9,7 @@ import (
 	"synod/engine"
 	"synod/engine/script"
 	"synod/engine/timeline"
+	"synod/internal/prose"
 	"synod/ui/canvas"
 	"synod/ui/show"
 )
@@ -181,7 +182,7 @@ func (v *View) truncateLines(lines []line, n, w int) []line {
 	if n == 0 || n >= len(lines) {
 		return lines[:min(n, len(lines))]
 	}
-	hint := " … " + pluralize(len(lines)-n, "line", "lines") + " · " + v.keyOf("zoom")
+	hint := " … " + prose.Count(len(lines)-n, "line", "lines") + " · " + v.keyOf("zoom")
 	lines = lines[:n:n]
 	last := &lines[n-1]
 	last.text = last.text[:canvas.Fitting(last.text, w-last.x-canvas.Width(hint))]

@@ -7,6 +7,7 @@ import (
 
 	"synod/engine"
 	"synod/engine/timeline"
+	"synod/internal/prose"
 	"synod/ui/canvas"
 	"synod/ui/scene"
 	"synod/ui/scene/cells"
@@ -227,7 +228,7 @@ func SpaceTitle(s Space) string {
 	}
 	switch {
 	case s.Zoom > 0:
-		text += " · " + pluralize(s.Steps(), "step", "steps") + " a mark"
+		text += " · " + prose.Count(s.Steps(), "step", "steps") + " a mark"
 	case !s.Clocks && !s.Causes:
 		text += " · (n) = the step that sent it"
 	}

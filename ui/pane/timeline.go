@@ -2,10 +2,10 @@ package pane
 
 import (
 	"slices"
-	"strconv"
 
 	"synod/engine"
 	"synod/engine/timeline"
+	"synod/internal/prose"
 	"synod/ui/canvas"
 	"synod/ui/show"
 )
@@ -361,19 +361,12 @@ func (t *tree) drawHiddenCounts(c *canvas.Canvas) {
 		}
 	}
 	if t.hidden > 0 && len(t.rows) > 0 {
-		hint := "… " + pluralize(t.hidden, "more branch", "more branches")
+		hint := "… " + prose.Count(t.hidden, "more branch", "more branches")
 		if w := canvas.Width(hint); t.rows[len(t.rows)-1].end+2+w <= t.w {
 			t.rows[len(t.rows)-1].end = t.w
 			drawRightAligned(c, len(t.rows)-1, hint, canvas.Frame)
 		}
 	}
-}
-
-func pluralize(n int, one, many string) string {
-	if n == 1 {
-		return "1 " + one
-	}
-	return strconv.Itoa(n) + " " + many
 }
 
 // legend collects the marks that occur in a picture.

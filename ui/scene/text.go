@@ -4,6 +4,8 @@ import (
 	"strconv"
 	"strings"
 	"unicode/utf8"
+
+	"synod/internal/prose"
 )
 
 // textBlock is the status text and inbox of a row, positioned relative to its own top left corner.
@@ -202,19 +204,16 @@ func (tw *textWriter) writeOverflow(n int) {
 
 // Wrap breaks text into lines no wider than w, at spaces where possible.
 func Wrap(width func(string) int, text string, w int) (lines []string) {
+	var words []string
 	for _, word := range strings.Fields(text) {
-		if n := len(lines); n > 0 && width(lines[n-1]+" "+word) <= w {
-			lines[n-1] += " " + word
-			continue
-		}
 		for width(word) > w && len(word) > 1 { // the word is longer than a line
 			cut := fittingPrefixLen(width, word, w)
-			lines = append(lines, word[:cut])
+			words = append(words, word[:cut])
 			word = word[cut:]
 		}
-		lines = append(lines, word)
+		words = append(words, word)
 	}
-	return lines
+	return prose.Fill(words, func(line string) bool { return width(line) <= w })
 }
 
 // fittingPrefixLen returns the length in bytes of the longest prefix of word that fits in w, but at

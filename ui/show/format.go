@@ -1,10 +1,11 @@
 package show
 
 import (
-	"fmt"
 	"strconv"
 	"strings"
 	"unicode/utf8"
+
+	"synod/internal/prose"
 )
 
 // Clean makes untrusted text safe to print on one line of a terminal. It removes control
@@ -59,21 +60,10 @@ func Braces(text string, word func(name string) (string, bool)) string {
 }
 
 // Steps returns "1 step", "2 steps" and so on.
-func Steps(n int) string {
-	if n == 1 {
-		return "1 step"
-	}
-	return fmt.Sprintf("%d steps", n)
-}
+func Steps(n int) string { return prose.Count(n, "step", "steps") }
 
 // Count formats a number with thousands separators: "31,204".
-func Count(n int) string {
-	s := strconv.Itoa(n)
-	for i := len(s) - 3; i > 0; i -= 3 {
-		s = s[:i] + "," + s[i:]
-	}
-	return s
-}
+func Count(n int) string { return prose.Number(n) }
 
 // Times returns "once", "twice", "3 times" and so on.
 func Times(n int) string {

@@ -7,6 +7,7 @@ import (
 	"io"
 	"strings"
 
+	"synod/internal/prose"
 	"synod/presets"
 	"synod/ui/cards"
 	"synod/ui/show"
@@ -28,10 +29,10 @@ func (b *builder) writeFrontPage(out io.Writer) error {
 	}
 	ways := wayIn("play.html", "Play", "Run a cluster", "Pick a protocol, crash its leader, drop messages and partition the network.")
 	if n := len(b.lessons); n > 0 {
-		ways += wayIn(lessonIndexPage, "Learn", countOf(n, "lesson"), "One idea at a time, each with questions and an exercise.")
+		ways += wayIn(lessonIndexPage, "Learn", prose.Count(n, "lesson", "lessons"), "One idea at a time, each with questions and an exercise.")
 	}
 	if n := len(b.scenarios); n > 0 {
-		ways += wayIn(scenarioIndexPage, "Browse", countOf(n, "scenario"), "Narrated runs to step through: how protocols work, and how they fail.")
+		ways += wayIn(scenarioIndexPage, "Browse", prose.Count(n, "scenario", "scenarios"), "Narrated runs to step through: how protocols work, and how they fail.")
 	}
 	head := fmt.Sprintf("<script src=\"%sstart.js\" data-routes='%s'></script>\n", assetFolder, strings.NewReplacer("&", "&amp;", "'", "&#39;").Replace(string(text)))
 	return b.writeClusterPage(out, page{title: "Paxos, Raft and quorums, one message at a time", body: "front.html", head: head, parts: map[string]string{"ways": ways}})
@@ -40,13 +41,6 @@ func (b *builder) writeFrontPage(out io.Writer) error {
 // wayIn returns one of the front page's large links.
 func wayIn(address, name, label, about string) string {
 	return fmt.Sprintf("<a href=\"%s\" id=\"%s\"><b>%s</b> <span>%s</span> <small>%s</small></a>\n", address, strings.ToLower(name), name, label, about)
-}
-
-func countOf(n int, noun string) string {
-	if n == 1 {
-		return "1 " + noun
-	}
-	return fmt.Sprintf("%d %ss", n, noun)
 }
 
 func (b *builder) writePlayPage(out io.Writer) error {

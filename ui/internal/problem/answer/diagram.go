@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"strings"
 
-	"synod/internal/verdict"
+	"synod/internal/prose"
 	"synod/ui/internal/problem/picture"
 	"synod/ui/internal/textbook/clocks"
 )
@@ -24,7 +24,7 @@ type eventFields struct {
 }
 
 func (r *Report) solveDiagram(d *clocks.Stamped) {
-	r.Reading = fmt.Sprintf("a message diagram with %s on %s; time runs down", verdict.Count(len(d.Events), "event", "events"), verdict.Count(len(d.Nodes), "process", "processes"))
+	r.Reading = fmt.Sprintf("a message diagram with %s on %s; time runs down", prose.Count(len(d.Events), "event", "events"), prose.Count(len(d.Nodes), "process", "processes"))
 	fields := diagramFields{Nodes: d.Nodes, Concurrent: [][2]string{}}
 	lamport, vectors := make([][]string, len(d.Nodes)), make([][]string, len(d.Nodes))
 	for i, e := range d.Events {
@@ -41,7 +41,7 @@ func (r *Report) solveDiagram(d *clocks.Stamped) {
 	for _, pair := range d.ConcurrentPairs() {
 		fields.Concurrent = append(fields.Concurrent, [2]string{d.Events[pair[0]].Name, d.Events[pair[1]].Name})
 		partners[pair[0]] = append(partners[pair[0]], d.Events[pair[1]].Name)
-		concurrent.Answer = verdict.Count(len(fields.Concurrent), "pair", "pairs") + ", in which neither vector is at most the other in every entry:"
+		concurrent.Answer = prose.Count(len(fields.Concurrent), "pair", "pairs") + ", in which neither vector is at most the other in every entry:"
 	}
 	for i, e := range d.Events {
 		addIf(&concurrent.Details, len(partners[i]) > 0, e.Name+" with "+strings.Join(partners[i], ", "))

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"synod/internal/consistency"
+	"synod/internal/prose"
 	"synod/internal/verdict"
 )
 
@@ -20,8 +21,8 @@ func (r *Report) solveHistory(h consistency.History) {
 	for _, key := range h.Keys() {
 		initial = append(initial, key+" = "+h.Initial[key])
 	}
-	r.Reading = fmt.Sprintf("a history of %s by %s, with initially %s", verdict.Count(len(h.Ops), "operation", "operations"),
-		verdict.Count(len(h.Clients), "client", "clients"), strings.Join(initial, ", "))
+	r.Reading = fmt.Sprintf("a history of %s by %s, with initially %s", prose.Count(len(h.Ops), "operation", "operations"),
+		prose.Count(len(h.Clients), "client", "clients"), strings.Join(initial, ", "))
 	results := h.Check()
 	r.fields = historyFields{results[0].Verdict, results[1].Verdict, results[2].Verdict}
 	for m := range results {

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"synod/internal/prose"
 	"synod/internal/verdict"
 	"synod/quorum/sets"
 	"synod/ui/internal/textbook/acceptors"
@@ -24,7 +25,7 @@ type quorumFields struct {
 }
 
 func (r *Report) solvePaxos(st acceptors.State) {
-	r.Reading = fmt.Sprintf("the state of %s of Paxos; a quorum is %d", verdict.Count(len(st.Acceptors), "acceptor", "acceptors"), st.Majority())
+	r.Reading = fmt.Sprintf("the state of %s of Paxos; a quorum is %d", prose.Count(len(st.Acceptors), "acceptor", "acceptors"), st.Majority())
 	reach := st.Reach()
 	fields := &paxosFields{Reachable: reach.Verdict, Quorums: []quorumFields{}}
 	if reach.Chosen != "" {

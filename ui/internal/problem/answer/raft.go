@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"synod/internal/prose"
 	"synod/internal/verdict"
 	"synod/ui/internal/textbook/raftlog"
 	"synod/ui/internal/textbook/witness"
@@ -19,7 +20,7 @@ type raftFields struct {
 }
 
 func (r *Report) solveRaft(st raftlog.State) {
-	r.Reading = fmt.Sprintf("the Raft logs of %s, each entry as its term; a majority is %d", verdict.Count(len(st), "server", "servers"), st.Majority())
+	r.Reading = fmt.Sprintf("the Raft logs of %s, each entry as its term; a majority is %d", prose.Count(len(st), "server", "servers"), st.Majority())
 	fields := &raftFields{}
 	r.fields = fields
 	if st.IsComplete() {
@@ -77,7 +78,7 @@ func Candidacy(st raftlog.State, i int) string {
 	case st[i].Down:
 		return name + " cannot: it is down."
 	case c.Wins:
-		return fmt.Sprintf("%s can, with the %s of %s.", name, verdict.Plural(len(c.Voters), "vote", "votes"), st.List(c.Voters))
+		return fmt.Sprintf("%s can, with the %s of %s.", name, prose.Plural(len(c.Voters), "vote", "votes"), st.List(c.Voters))
 	case len(c.Voters)+len(c.Refusers) < st.Majority():
 		return fmt.Sprintf("%s cannot: fewer than %d servers are up, and %s.", name, st.Majority(), raftlog.RuleMajority)
 	}
@@ -90,9 +91,9 @@ func Candidacy(st raftlog.State, i int) string {
 		}
 	}
 	var reasons []string
-	addIf(&reasons, len(later) > 0, st.List(later)+verdict.Plural(len(later), " has", " have")+" a later last term")
-	addIf(&reasons, len(longer) > 0, st.List(longer)+verdict.Plural(len(longer), " has", " have")+" the same last term and a longer log")
-	return fmt.Sprintf("%s cannot: by %s it gets only %s, because %s.", name, raftlog.RuleUpToDate, verdict.Count(len(c.Voters), "vote", "votes"), verdict.List(reasons))
+	addIf(&reasons, len(later) > 0, st.List(later)+prose.Plural(len(later), " has", " have")+" a later last term")
+	addIf(&reasons, len(longer) > 0, st.List(longer)+prose.Plural(len(longer), " has", " have")+" the same last term and a longer log")
+	return fmt.Sprintf("%s cannot: by %s it gets only %s, because %s.", name, raftlog.RuleUpToDate, prose.Count(len(c.Voters), "vote", "votes"), verdict.List(reasons))
 }
 
 // Safety explains which entries can never be overwritten.
@@ -106,7 +107,7 @@ func Safety(st raftlog.State) Section {
 	if safety.Index > 0 {
 		s.Answer = fmt.Sprintf("Those up to index %d, which is of term %d.", safety.Index, safety.Prefix.LastTerm())
 		s.Details = []string{fmt.Sprintf("By %s only %s can become leader, and %s them. A leader never removes its own entries, so every later leader has them too.",
-			raftlog.RuleUpToDate, st.List(leaders), verdict.Plural(len(leaders), "it has", "each has"))}
+			raftlog.RuleUpToDate, st.List(leaders), prose.Plural(len(leaders), "it has", "each has"))}
 	}
 	if t := safety.Overwriter; t != nil {
 		s.Details = append(s.Details, describeOverwrite(st, safety))
@@ -127,7 +128,7 @@ func describeOverwrite(st raftlog.State, safety raftlog.Safety) string {
 		}
 	}
 	text := fmt.Sprintf("Index %d of term %d, which %s %s, can be overwritten: %s lacks it, and can win with the votes of %s",
-		safety.Index+1, term, st.List(holders), verdict.Plural(len(holders), "has", "have"), st[t.Candidate].Name, st.List(t.Voters))
+		safety.Index+1, term, st.List(holders), prose.Plural(len(holders), "has", "have"), st[t.Candidate].Name, st.List(t.Voters))
 	switch {
 	case t.Appends:
 		text += " once it has appended an entry in the term that it leads"

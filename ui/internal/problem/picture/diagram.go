@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"synod/ui/internal/textbook/clocks"
+	"synod/ui/internal/textwidth"
 	"synod/ui/scene/vector"
 )
 
@@ -119,7 +120,7 @@ func newRails(d *clocks.Stamped) *rails {
 			r.track[i], busyUntil[free] = free+1, r.last[i]
 		}
 		r.lane = append(r.lane, r.margin)
-		r.margin += max(2*len(busyUntil)+4, cellWidth(name)+2, 8)
+		r.margin += max(2*len(busyUntil)+4, textwidth.Cells(name)+2, 8)
 	}
 	return r
 }
@@ -132,8 +133,8 @@ func (r *rails) put(p *Picture, stamps stampLevel) {
 	for _, e := range r.Events {
 		names, actions = append(names, e.Name), append(actions, e.Action())
 	}
-	actionAt := r.margin + 1 + widest(cellWidth, names) + 2
-	lamportAt := actionAt + widest(cellWidth, actions) + 2
+	actionAt := r.margin + 1 + widest(textwidth.Cells, names) + 2
+	lamportAt := actionAt + widest(textwidth.Cells, actions) + 2
 	for node, name := range r.Nodes {
 		p.put(0, r.lane[node], name, hueOf(node))
 	}

@@ -8,6 +8,7 @@ import (
 	"synod/ui/internal/textbook/acceptors"
 	"synod/ui/internal/textbook/notation"
 	"synod/ui/internal/textbook/raftlog"
+	"synod/ui/internal/textwidth"
 	"synod/ui/scene/vector"
 )
 
@@ -74,7 +75,7 @@ func (g grid) draw() *Picture {
 	for _, cell := range slices.Concat(g.cells...) {
 		texts = append(texts, cell.Text)
 	}
-	left, step := widest(cellWidth, labels)+2, widest(cellWidth, texts)+2
+	left, step := widest(textwidth.Cells, labels)+2, widest(textwidth.Cells, texts)+2
 	x0, dx := margin+widest(vector.Plain, labels)+10, max(26, widest(vector.Plain, texts)+8)
 	for row, label := range labels {
 		y := margin + 10 + row*rowHeight - min(row, 1)*8

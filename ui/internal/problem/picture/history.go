@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"synod/internal/consistency"
+	"synod/ui/internal/textwidth"
 	"synod/ui/scene/vector"
 )
 
@@ -11,7 +12,7 @@ import (
 // not to scale: only the order of calls and returns matters.
 func drawHistory(h consistency.History) *Picture {
 	p := &Picture{}
-	columns := placeOps(h, widest(cellWidth, h.Clients)+2, 2, func(label string) int { return cellWidth(label) + 3 })
+	columns := placeOps(h, widest(textwidth.Cells, h.Clients)+2, 2, func(label string) int { return textwidth.Cells(label) + 3 })
 	xs := placeOps(h, margin+widest(vector.Plain, h.Clients)+12, 10, func(label string) int { return vector.Plain(label) + 4 })
 	var values []string
 	for client, name := range h.Clients {

@@ -5,11 +5,9 @@ package picture
 import (
 	"slices"
 	"strings"
-	"unicode"
-
-	"golang.org/x/text/width"
 
 	"synod/ui/internal/textbook/notation"
+	"synod/ui/internal/textwidth"
 	"synod/ui/scene/vector"
 )
 
@@ -71,22 +69,9 @@ func (p *Picture) put(line, column int, text string, hue int) {
 		p.Lines = append(p.Lines, nil)
 	}
 	for _, s := range p.Lines[line] {
-		column -= cellWidth(s.Text)
+		column -= textwidth.Cells(s.Text)
 	}
 	p.Lines[line] = append(p.Lines[line], Span{strings.Repeat(" ", max(column, 0)), 0}, Span{text, hue})
-}
-
-// cellWidth returns the number of terminal cells that text takes. Package canvas has a fuller
-// measure, but it would bring the terminal libraries into the pages of lessons.
-func cellWidth(text string) (cells int) {
-	for _, r := range text {
-		if kind := width.LookupRune(r).Kind(); kind == width.EastAsianWide || kind == width.EastAsianFullwidth {
-			cells += 2
-		} else if !unicode.Is(unicode.Mn, r) {
-			cells++
-		}
-	}
-	return cells
 }
 
 // widest returns the greatest width of the texts by some measure.
@@ -96,7 +81,7 @@ func widest(measure func(string) int, texts []string) int {
 
 // centre pads text to a width, with any odd filler on the left.
 func centre(text, filler string, cells int) string {
-	space := max(cells-cellWidth(text), 0)
+	space := max(cells-textwidth.Cells(text), 0)
 	return strings.Repeat(filler, space-space/2) + text + strings.Repeat(filler, space/2)
 }
 

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"synod/internal/prose"
 	"synod/internal/verdict"
 	"synod/quorum/sets"
 )
@@ -24,8 +25,8 @@ type Round struct {
 // Describe narrates the round, with the given names for the acceptors.
 func (r Round) Describe(names []string) string {
 	list := func(s sets.Set) string { return verdict.List(verdict.Pick(names, s.Members())) }
-	return fmt.Sprintf("%s %s. %s %s %s.", list(r.Quorum), verdict.Plural(r.Quorum.Size(), "promises", "promise"),
-		list(r.Voters), verdict.Plural(r.Voters.Size(), "accepts", "accept"), r.Value)
+	return fmt.Sprintf("%s %s. %s %s %s.", list(r.Quorum), prose.Plural(r.Quorum.Size(), "promises", "promise"),
+		list(r.Voters), prose.Plural(r.Voters.Size(), "accepts", "accept"), r.Value)
 }
 
 // Reachability is the answer to whether a state can occur.

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"synod/internal/prose"
 	"synod/internal/verdict"
 )
 
@@ -45,7 +46,7 @@ func (t Term) Describe(names []string) string {
 			}
 		}
 		if len(followers) > 0 {
-			text += fmt.Sprintf(". %s %s its log up to index %d", verdict.List(followers), verdict.Plural(len(followers), "gets", "get"), n)
+			text += fmt.Sprintf(". %s %s its log up to index %d", verdict.List(followers), prose.Plural(len(followers), "gets", "get"), n)
 		}
 	}
 	return text + "."

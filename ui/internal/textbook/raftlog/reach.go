@@ -5,6 +5,7 @@ import (
 	"math"
 	"slices"
 
+	"synod/internal/prose"
 	"synod/internal/verdict"
 )
 
@@ -198,7 +199,7 @@ func (s *search) explain(m model) *verdict.Violation {
 	}
 	return verdict.Violationf(RuleUpToDate, "A leader keeps its entries until a later leader overwrites them, and until then it cannot vote for a less up-to-date log. "+
 		"Every choice of leaders and voters for %s %s, and for terms that left no entry, lacks a majority in some election or ends with other logs.",
-		verdict.Plural(len(terms), "term", "terms"), verdict.List(terms))
+		prose.Plural(len(terms), "term", "terms"), verdict.List(terms))
 }
 
 // explainElection returns a violation if the leader of a known term lacked votes, unless later
@@ -221,9 +222,9 @@ func (s *search) explainElection(st stage) *verdict.Violation {
 		return nil
 	}
 	v := verdict.Violationf(RuleUpToDate, "The leader of term %d was elected with %s, and needed %d votes. %s %s more up-to-date entries from before that term. Later leaders cannot have supplied %s, so too few servers could vote for it.",
-		st.term, start.Describe(), s.state.Majority(), s.state.List(ahead), verdict.Plural(len(ahead), "has", "have"), verdict.Plural(len(ahead), "them", "enough of them"))
+		st.term, start.Describe(), s.state.Majority(), s.state.List(ahead), prose.Plural(len(ahead), "has", "have"), prose.Plural(len(ahead), "them", "enough of them"))
 	if len(behind) > 0 {
-		v.Reason += fmt.Sprintf(" %s %s not reached term %d.", s.state.List(behind), verdict.Plural(len(behind), "has", "have"), st.term)
+		v.Reason += fmt.Sprintf(" %s %s not reached term %d.", s.state.List(behind), prose.Plural(len(behind), "has", "have"), st.term)
 	}
 	return v
 }

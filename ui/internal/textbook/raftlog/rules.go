@@ -3,6 +3,7 @@ package raftlog
 import (
 	"slices"
 
+	"synod/internal/prose"
 	"synod/internal/verdict"
 )
 
@@ -107,5 +108,5 @@ func (st State) checkMajority(term int, limits []int) *verdict.Violation {
 		return nil
 	}
 	return verdict.Violationf(RuleMajority, "The leader of term %d needed %d votes, and a server that votes adopts the term. Only %s %s reached term %d.",
-		term, st.Majority(), st.List(reached), verdict.Plural(len(reached), "has", "have"), term)
+		term, st.Majority(), st.List(reached), prose.Plural(len(reached), "has", "have"), term)
 }

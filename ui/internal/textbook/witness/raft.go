@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"synod/internal/prose"
 	"synod/internal/verdict"
 	"synod/ui/internal/textbook/raftlog"
 )
@@ -148,7 +149,7 @@ func (r *raftRecorder) winNextElection(candidate int, voters []int) {
 		term = max(term, r.termOf(i)+1)
 	}
 	r.writef("> %s starts an election in term %d. It gets the %s of %s.", r.names[candidate], term,
-		verdict.Plural(len(voters)+1, "vote", "votes"), verdict.List(append([]string{"itself"}, verdict.Pick(r.names, voters)...)))
+		prose.Plural(len(voters)+1, "vote", "votes"), verdict.List(append([]string{"itself"}, verdict.Pick(r.names, voters)...)))
 	r.elect(candidate, voters, term)
 }
 

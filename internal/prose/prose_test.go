@@ -1,0 +1,22 @@
+package prose
+
+import (
+	"slices"
+	"strings"
+	"testing"
+)
+
+func TestCountAgreesWithItsNumber(t *testing.T) {
+	for n, want := range map[int]string{0: "0 entries", 1: "1 entry", 31204: "31,204 entries", -123: "-123 entries"} {
+		if got := Count(n, "entry", "entries"); got != want {
+			t.Errorf("Count(%d) = %q, want %q", n, got, want)
+		}
+	}
+}
+
+func TestFillKeepsLongWordsWhole(t *testing.T) {
+	got := Fill(strings.Fields("a b acceptors c d e"), func(line string) bool { return len(line) <= 3 })
+	if want := []string{"a b", "acceptors", "c d", "e"}; !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}

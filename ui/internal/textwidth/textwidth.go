@@ -1,0 +1,46 @@
+// Package textwidth measures text in terminal cells.
+package textwidth
+
+import (
+	"unicode/utf8"
+
+	"github.com/charmbracelet/x/ansi"
+)
+
+// Cells returns the number of cells that s takes.
+func Cells(s string) int {
+	cells := 0
+	for i := 0; i < len(s); cells++ {
+		if b := s[i]; b >= ' ' && b < 0x7f {
+			i++
+			continue
+		}
+		n := SimpleGlyphLen(s[i:])
+		if n == 0 {
+			return ansi.StringWidth(s)
+		}
+		i += n
+	}
+	return cells
+}
+
+// SimpleGlyphLen returns the length in bytes of the first character of s if it is known to be one
+// cell wide and not to combine with others of its kind, and otherwise 0. It lets common characters
+// skip grapheme segmentation.
+func SimpleGlyphLen(s string) int {
+	if b := s[0]; b < utf8.RuneSelf {
+		if b < ' ' || b == 0x7f {
+			return 0
+		}
+		return 1
+	}
+	r, n := utf8.DecodeRuneInString(s)
+	switch {
+	case r >= 0x2010 && r <= 0x2027, // dashes, quotes, bullets, …
+		r >= 0x2500 && r <= 0x25fc, // lines, blocks, shapes
+		r >= 0x2800 && r <= 0x28ff, // braille
+		r >= 0xc0 && r <= 0x17f, r == '·', r == '×', r == '§', r == '★', r == '✓', r == '✗', r == '▸':
+		return n
+	}
+	return 0
+}
