@@ -2,6 +2,7 @@ package quorum
 
 import (
 	"fmt"
+	"iter"
 	"slices"
 	"strings"
 
@@ -94,15 +95,28 @@ func writeCell(f engine.Fact) engine.Cell {
 	return engine.Cell{Key: joinWords(w.value, f.Key), Is: w.value, Text: w.dot.String(), Label: saw}
 }
 
+// maxRecentWrites is more writes of a key than the grid has columns.
+const maxRecentWrites = 48
+
+// recentWrites yields the latest writes of a key, newest first.
+func recentWrites(w *engine.World, key string) iter.Seq[engine.Fact] {
+	return func(yield func(engine.Fact) bool) {
+		left := maxRecentWrites
+		for f := range w.Facts().With("put", key) {
+			left--
+			if !yield(f) || left == 0 {
+				return
+			}
+		}
+	}
+}
+
 // predecessorColumns returns the direct causal predecessors of a write: those in its context that
 // no other write in the context had seen.
 func predecessorColumns(w *engine.World, f engine.Fact) (keys []string) {
 	var earlier version.Vector
 	context := parseWrite(f).context
-	for g := range w.Facts().Of("put") { // newest first
-		if g.Key != f.Key {
-			continue
-		}
+	for g := range recentWrites(w, f.Key) {
 		if x := parseWrite(g); context.Covers(x.dot) {
 			if !earlier.Covers(x.dot) {
 				keys = append(keys, joinWords(x.value, g.Key))
@@ -130,7 +144,7 @@ func lastKeyReplicas(w *engine.World) (string, []engine.NodeID) {
 func supersededColumns(w *engine.World, id engine.NodeID) (keys []string) {
 	r := w.Node(id).(replica)
 	for _, e := range r.store.list() {
-		for f := range w.Facts().With("put", e.key) {
+		for f := range recentWrites(w, e.key) {
 			x := parseWrite(f)
 			holds := slices.ContainsFunc(e.object.Siblings, func(s version.Sibling) bool { return s.Value == x.value })
 			if r.compareVersions && !holds && r.Sees(e.object, x.dot) {

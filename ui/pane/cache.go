@@ -23,6 +23,15 @@ type Cache struct {
 	frame     frameCache
 	nodeFacts nodeFactCache
 	layout    runLayout
+	scene     sceneCache
+}
+
+// sceneCache holds the last scene. It outlasts Cache.Changed, because a running cluster has many
+// frames for each step.
+type sceneCache struct {
+	scene    *scene.Scene
+	key      sceneKey // what it was built from
+	measured []int    // the widths at which it was measured
 }
 
 // nodeFactCache holds the last result of sheet.cachedFacts.
@@ -40,9 +49,6 @@ type frameCache struct {
 	previews byWidth[[]line]
 	parcels  *[]scene.Parcel
 	board    *propertyBoard
-	scene    *scene.Scene
-	key      sceneKey // what scene was built from
-	measured []int    // the widths at which scene was measured
 }
 
 // Changed drops the results that depend on more than a point. Call it after every user action, but

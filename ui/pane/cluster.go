@@ -1,6 +1,7 @@
 package pane
 
 import (
+	"fmt"
 	"slices"
 
 	"synod/engine"
@@ -136,23 +137,25 @@ func (v *View) currentScene() *scene.Scene {
 	if v.Cache == nil || shown.Named != nil || shown.Speaks != nil {
 		return scene.Of(shown)
 	}
-	of := sceneKey{shown.World, shown.Before, shown.Beside, Fog{}, shown.Next, shown.Point, shown.Covers, shown.Quiet}
+	of := sceneKey{shown.World, shown.Before, shown.Beside, Fog{}, shown.Next, shown.Point, shown.Covers, shown.Quiet, fmt.Sprint(shown.Order), shown.Asked}
 	if v.Fog != nil {
 		of.fog = *v.Fog
 	}
-	if c := &v.Cache.frame; c.scene == nil || c.key != of {
+	if c := &v.Cache.scene; c.scene == nil || c.key != of {
 		c.scene, c.key, c.measured = scene.Of(shown), of, nil
 	}
-	return v.Cache.frame.scene
+	return v.Cache.scene.scene
 }
 
-// sceneKey identifies a cached scene. Inputs that only user actions change are not part of it.
+// sceneKey identifies a cached scene.
 type sceneKey struct {
 	world, before, beside *engine.World
 	fog                   Fog
 	next                  engine.Choice
 	point                 show.Gist
 	covers, quiet         bool
+	order                 string
+	asked                 engine.NodeID
 }
 
 // clickTarget returns the click target of an element: the row that delivers its message, or else

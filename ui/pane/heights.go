@@ -33,7 +33,7 @@ func (v *View) maxHeights(w int, s *scene.Scene) *heights {
 	})
 	if v.Cache == nil {
 		k.includeScene(s, w)
-	} else if now := &v.Cache.frame; !slices.Contains(now.measured, w) {
+	} else if now := &v.Cache.scene; !slices.Contains(now.measured, w) {
 		k.includeScene(s, w)
 		now.measured = append(now.measured, w)
 	}

@@ -11,7 +11,7 @@ import (
 )
 
 // Axis records every column and value that appears during a run. Column widths are derived from it,
-// so that nothing moves sideways from one step to the next.
+// so that nothing moves sideways from one step to the next. Of a long run it has the newest columns only.
 type Axis struct {
 	keys       []string
 	texts      map[string][]axisValue // every value that appears in a column, by column key
@@ -20,6 +20,10 @@ type Axis struct {
 	affixes    []string // prefixes and suffixes that all values share
 	strip      *engine.Strip
 	affixesFor int // len(values) when affixes was last computed
+
+	valueIndex map[string]int // the first index in values of each value without its affixes
+	widest     int            // the length of the longest of those
+	recent     [2]*contents   // see contentsOf
 }
 
 // Measure returns the Axis of the given points of a run, which may span several branches.
@@ -40,41 +44,47 @@ func (a *Axis) Add(w *engine.World) {
 	if a.texts == nil {
 		a.texts, a.heads = map[string][]axisValue{}, map[string]string{}
 	}
-	a.keys = a.mergeKeys(keysOf(w, s), s)
+	now := a.contentsOf(w, s)
+	a.keys = a.mergeKeys(now.keys, s)
 	for _, key := range a.keys {
-		if h := w.System().Protocol().Named(fullHeading(w, s, key)); h != "" {
+		if h := w.System().Protocol().Named(now.fullHeading(s, key)); h != "" {
 			a.heads[key] = h
 		}
 	}
 	a.strip = s
 	for _, n := range w.System().Nodes() {
-		if st := w.System().Role(n.ID).Strip; st != nil {
-			for _, c := range cellsOf(w, n.ID, st) {
-				a.addValue(w, s, c)
-			}
+		for _, c := range now.cells[n.ID] {
+			a.addValue(w, s, c)
 		}
 	}
-	for _, e := range w.Flight() {
-		if st := w.System().Role(e.To).Strip; st != nil && st.Lands != nil {
-			for _, c := range st.Lands(e.Message) {
-				a.addValue(w, s, c)
-			}
+	for _, c := range cellsInFlight(w) {
+		a.addValue(w, s, c)
+	}
+	if !s.InTime {
+		for _, k := range now.known {
+			a.addValue(w, s, k.Cell)
 		}
 	}
-	for _, kind := range s.Known {
-		for f := range w.Facts().Of(kind) {
-			if c, ok := s.At(f); ok && !s.InTime {
-				a.addValue(w, s, c)
-			}
-		}
+	if a.affixesFor != len(a.values) {
+		a.indexValues()
 	}
-	if a.affixesFor != len(a.values) && !s.InTime { // values written by the user are never shortened
-		a.affixes, a.affixesFor = a.commonTermSuffix(), len(a.values)
+}
+
+// indexValues finds the affixes of the values, and indexes the values without them.
+func (a *Axis) indexValues() {
+	a.affixesFor = len(a.values)
+	if !a.strip.InTime { // values written by the user are never shortened
+		a.affixes = a.commonTermSuffix()
 		var rest []string
 		for _, v := range a.values {
 			rest = append(rest, a.trimAffixes(v))
 		}
 		a.affixes = append(a.affixes, commonAffixes(rest)...)
+	}
+	a.valueIndex, a.widest = make(map[string]int, len(a.values)), 0
+	for i, v := range slices.Backward(a.values) {
+		short := a.trimAffixes(v)
+		a.valueIndex[short], a.widest = i, max(a.widest, len(short))
 	}
 }
 
@@ -106,9 +116,10 @@ func (a *Axis) addValue(w *engine.World, s *engine.Strip, c engine.Cell) {
 		return
 	}
 	t := axisValue{text, c.Known}
-	if !slices.Contains(a.texts[c.Key], t) {
-		a.texts[c.Key] = append(a.texts[c.Key], t)
+	if slices.Contains(a.texts[c.Key], t) {
+		return
 	}
+	a.texts[c.Key] = append(a.texts[c.Key], t)
 	if !slices.Contains(a.values, text) {
 		a.values = append(a.values, text)
 	}
@@ -121,7 +132,8 @@ type axisValue struct {
 }
 
 // mergeKeys returns the run's column keys merged with now, in display order. Versions keep the
-// order in which they were written, even if another branch had a different one.
+// order in which they were written, even if another branch had a different one. If there are too many,
+// it returns now.
 func (a *Axis) mergeKeys(now []string, s *engine.Strip) []string {
 	first, then := a.keys, now
 	if s.InTime {
@@ -132,6 +144,9 @@ func (a *Axis) mergeKeys(now []string, s *engine.Strip) []string {
 		if !slices.Contains(out, k) {
 			out = append(out, k)
 		}
+	}
+	if len(out) > maxColumns {
+		return now
 	}
 	if !s.InTime {
 		slices.SortStableFunc(out, s.Order)
@@ -197,94 +212,10 @@ func allHave(all []string, part string, has func(s, part string) bool) bool {
 	return !slices.ContainsFunc(all, func(v string) bool { return !has(v, part) })
 }
 
-// cellsOf returns the cells to draw for a node: those it holds and those it once held.
-func cellsOf(w *engine.World, id engine.NodeID, s *engine.Strip) (cells []engine.Cell) {
-	if s.Cells != nil {
-		cells = slices.Clip(s.Cells(w.Node(id)))
-	}
-	if s.Ever != nil {
-		cells = append(cells, s.Ever(w, id)...)
-	}
-	return cells
-}
-
-// keysOf returns the column keys mentioned by any fact, node or message in flight, in display
-// order.
-func keysOf(w *engine.World, s *engine.Strip) (keys []string) {
-	seen := map[string]bool{"": true}
-	add := func(k string) {
-		if !seen[k] {
-			seen[k] = true
-			keys = append(keys, k)
-		}
-	}
-	for _, kind := range s.Known {
-		for f := range w.Facts().Of(kind) {
-			if c, ok := s.At(f); ok {
-				add(c.Key)
-			}
-		}
-	}
-	slices.Reverse(keys) // facts are listed newest first
-	for _, n := range w.System().Nodes() {
-		if st := w.System().Role(n.ID).Strip; st != nil {
-			for _, c := range cellsOf(w, n.ID, st) {
-				add(c.Key)
-			}
-			for _, m := range marksOf(w.Node(n.ID), st) {
-				if !m.Behind {
-					add(m.Key)
-				}
-			}
-		}
-	}
-	for _, e := range w.Flight() {
-		if st := w.System().Role(e.To).Strip; st != nil && st.Lands != nil {
-			for _, c := range st.Lands(e.Message) {
-				add(c.Key)
-			}
-		}
-	}
-	if !s.InTime {
-		slices.SortStableFunc(keys, s.Order)
-	}
-	return keys
-}
-
-func marksOf(n engine.Node, s *engine.Strip) []engine.Mark {
-	if s.Marks == nil {
-		return nil
-	}
-	return s.Marks(n)
-}
-
-// fullHeading returns the unabbreviated heading of a column.
-func fullHeading(w *engine.World, s *engine.Strip, key string) string {
-	switch {
-	case key == engine.Sole:
-		return ""
-	case s.InTime:
-		for _, kind := range s.Known {
-			for f := range w.Facts().Of(kind) {
-				if c, ok := s.At(f); ok && c.Key == key {
-					return c.Text
-				}
-			}
-		}
-		return ""
-	case s.Compare == nil && s.Axis != "":
-		return s.Axis + " " + key
-	}
-	return key
-}
-
 // usesFullHeadings reports whether each heading includes the axis name ("slot 3" rather than "3").
 // If that would make the columns wider, the name appears once, at the end of the axis.
 func (a *Axis) usesFullHeadings(s *engine.Strip) bool {
-	wide := len("slot") + 3
-	for _, v := range a.values {
-		wide = max(wide, len(a.trimAffixes(v)))
-	}
+	wide := max(len("slot")+3, a.widest)
 	return s.Compare != nil || s.InTime || len(s.Axis)+3 <= wide && len(a.keys) <= maxNamedColumns
 }
 
@@ -292,11 +223,11 @@ func (a *Axis) usesFullHeadings(s *engine.Strip) bool {
 const maxNamedColumns = 6
 
 // heading returns the heading of a column, abbreviated if space requires.
-func (a *Axis) heading(w *engine.World, s *engine.Strip, key string) string {
+func (a *Axis) heading(now *contents, s *engine.Strip, key string) string {
 	if !a.usesFullHeadings(s) {
 		return key
 	}
-	return w.System().Protocol().Named(fullHeading(w, s, key))
+	return now.world.System().Protocol().Named(now.fullHeading(s, key))
 }
 
 // directionLabel returns the caption that explains the direction of the axis, such as "→ higher".

@@ -22,7 +22,7 @@ func (e *Eyes) hides(id engine.NodeID) bool { return e != nil && e.Node != id }
 // viewing node knows.
 func (sb *builder) visibleKeys() (keys []string) {
 	if sb.Eyes == nil {
-		return keysOf(sb.World, sb.strip)
+		return sb.now.keys
 	}
 	st := sb.sys.Role(sb.Eyes.Node).Strip
 	if st == nil {
@@ -35,7 +35,7 @@ func (sb *builder) visibleKeys() (keys []string) {
 			keys = append(keys, k)
 		}
 	}
-	for _, c := range cellsOf(sb.World, sb.Eyes.Node, st) {
+	for _, c := range sb.now.cells[sb.Eyes.Node] {
 		add(c.Key)
 	}
 	for _, k := range marksOf(sb.World.Node(sb.Eyes.Node), st) {

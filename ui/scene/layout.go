@@ -187,7 +187,7 @@ func (l *layout) placeHeadings(y int) int {
 		c := &l.s.Cols[sl.to-1]
 		text := c.Head
 		if sl.isFolded() {
-			text = l.foldedHeading(sl)
+			text = foldedHeading(l.s.earlier + sl.to - sl.from)
 		}
 		if text == "" {
 			continue
@@ -218,7 +218,7 @@ func (l *layout) placeHeadings(y int) int {
 }
 
 // foldedHeading returns the heading of a folded slot: an ellipsis and the number of columns.
-func (l *layout) foldedHeading(sl slot) string { return "… " + strconv.Itoa(sl.to-sl.from) }
+func foldedHeading(columns int) string { return "… " + strconv.Itoa(columns) }
 
 // placeFooter places the decided values below their columns, starting at y, and returns the y below
 // them.
@@ -317,8 +317,8 @@ func (l *layout) placeValues(x *Row, i, lane int) {
 				n++
 			}
 		}
-		if n > 0 && sl.isFolded() {
-			text := "+" + strconv.Itoa(n)
+		if n+x.earlier > 0 && sl.isFolded() {
+			text := "+" + strconv.Itoa(n+x.earlier)
 			l.add(Placed{What: More, X: sl.x + l.r.Edge + l.r.Sign, Y: lane + (l.r.Lane-l.r.Line)/2, W: l.r.Say(text), H: l.r.Line, Text: text, Row: i, Col: -1, Node: x.Nodes[0]})
 			continue
 		}

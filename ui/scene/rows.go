@@ -52,10 +52,11 @@ func (sb *builder) buildRows() {
 // addValues adds to a row the values that a node holds or once held.
 func (sb *builder) addValues(x *Row, id engine.NodeID, st *engine.Strip) {
 	var before []engine.Cell
-	if sb.Before != nil {
-		before = cellsOf(sb.Before, id, st)
+	if sb.before != nil {
+		before = sb.before.cells[id]
 	}
-	for _, c := range cellsOf(sb.World, id, st) {
+	x.earlier = max(x.earlier, sb.now.earlierCells[id])
+	for _, c := range sb.now.cells[id] {
 		h := Held{
 			Col: sb.columnIndex(c.Key), Text: sb.axis.trimAffixes(sb.p.Named(show.Cell(sb.strip, c))), Volatile: c.Volatile, Known: c.Known, Gone: c.Gone,
 			New: sb.Before != nil && !slices.Contains(before, c),
@@ -260,7 +261,9 @@ func (sb *builder) assignHues(x *Row) {
 			h.Hue = slices.Index(owners, engine.NodeID(by)) + 1
 			continue
 		}
-		h.Hue = slices.IndexFunc(sb.axis.values, func(v string) bool { return sb.axis.trimAffixes(v) == h.Text })%5 + 1
+		if index, known := sb.axis.valueIndex[h.Text]; known {
+			h.Hue = index%5 + 1
+		}
 	}
 	if owned {
 		x.Hue = slices.Index(owners, x.Nodes[0]) + 1

@@ -49,6 +49,7 @@ type Scene struct {
 	axis  *Axis
 	sys   *engine.System
 
+	earlier    int // the number of columns before Cols; see maxColumns
 	named      []engine.NodeID
 	focus      show.Gist
 	focusValue string // the value in focus, as it appears in its column
@@ -88,6 +89,8 @@ type Row struct {
 	Walls []Wall
 	Words []Word
 	Mail  []Mail
+
+	earlier int // the number of its values before Scene.Cols
 }
 
 // Held is a value in a cell of the grid.
@@ -148,6 +151,11 @@ func Of(v *View) *Scene {
 		sb.axis = &Axis{}
 		sb.axis.Add(v.World)
 	}
+	if v.Before != nil {
+		sb.before = sb.axis.contentsOf(v.Before, sb.strip)
+	}
+	sb.now = sb.axis.contentsOf(v.World, sb.strip)
+	sb.s.earlier = sb.now.earlier
 	sb.buildColumns()
 	sb.buildFooter()
 	sb.buildRows()
@@ -192,6 +200,8 @@ type builder struct {
 
 	strip *engine.Strip // the strip that defines the axis; nil: no role has one
 	axis  *Axis
+
+	now, before *contents // of World and Before
 }
 
 // section returns the part of the picture that a row belongs to: 0 for the text rows, 1 for the
@@ -227,7 +237,7 @@ func (sb *builder) buildColumns() {
 	for _, key := range sb.axis.mergeKeys(now, sb.strip) {
 		c := Column{Key: key, Speaks: slices.Contains(sb.Speaks, key)}
 		if slices.Contains(now, key) {
-			c.Head = sb.axis.heading(sb.World, sb.strip, key)
+			c.Head = sb.axis.heading(sb.now, sb.strip, key)
 			if sb.Early && sb.strip.InTime {
 				c.Head = "write " + strconv.Itoa(len(sb.s.Cols)+1)
 			}
@@ -244,13 +254,10 @@ func (sb *builder) markVersionOrder() {
 	if sb.strip.After == nil || sb.Eyes != nil {
 		return
 	}
-	for _, kind := range sb.strip.Known {
-		for f := range sb.World.Facts().Of(kind) {
-			c, _ := sb.strip.At(f)
-			if i := sb.columnIndex(c.Key); i > 0 {
-				sb.s.Cols[i].After = slices.Contains(sb.strip.After(sb.World, f), sb.s.Cols[i-1].Key)
-				sb.s.Cols[i].Beside = !sb.s.Cols[i].After
-			}
+	for _, k := range sb.now.known {
+		if i := sb.columnIndex(k.Key); i > 0 {
+			sb.s.Cols[i].After = slices.Contains(sb.strip.After(sb.World, k.fact), sb.s.Cols[i-1].Key)
+			sb.s.Cols[i].Beside = !sb.s.Cols[i].After
 		}
 	}
 }
@@ -265,18 +272,15 @@ func (sb *builder) buildFooter() {
 	if sb.strip == nil || sb.strip.InTime || sb.Covers || sb.Eyes != nil {
 		return
 	}
-	for _, kind := range sb.strip.Known {
-		for f := range sb.World.Facts().Of(kind) {
-			c, on := sb.strip.At(f)
-			i := sb.columnIndex(c.Key)
-			if !on || i < 0 {
-				continue
-			}
-			text := sb.axis.trimAffixes(sb.p.Named(c.Text))
-			if !slices.ContainsFunc(sb.s.Cols[i].Foot, func(s Settled) bool { return s.Text == text }) {
-				fresh := sb.Before != nil && !sb.Before.Facts().Has(f)
-				sb.s.Cols[i].Foot = append(sb.s.Cols[i].Foot, Settled{Text: text, New: fresh})
-			}
+	for _, k := range sb.now.known {
+		i := sb.columnIndex(k.Key)
+		if i < 0 {
+			continue
+		}
+		text := sb.axis.trimAffixes(sb.p.Named(k.Text))
+		if !slices.ContainsFunc(sb.s.Cols[i].Foot, func(s Settled) bool { return s.Text == text }) {
+			fresh := sb.Before != nil && !sb.Before.Facts().Has(k.fact)
+			sb.s.Cols[i].Foot = append(sb.s.Cols[i].Foot, Settled{Text: text, New: fresh})
 		}
 	}
 }
@@ -297,11 +301,9 @@ func (sb *builder) markVanishedValues() {
 		for i := range sb.s.Cols[c].Foot {
 			sb.s.Cols[c].Foot[i].Gone = true
 		}
-		for _, kind := range sb.strip.Known {
-			for f := range sb.World.Facts().Of(kind) {
-				if at, _ := sb.strip.At(f); sb.strip.InTime && sb.columnIndex(at.Key) == c && len(sb.s.Cols[c].Foot) == 0 {
-					sb.s.Cols[c].Foot = []Settled{{Text: sb.p.Named(show.Cell(sb.strip, at)), Gone: true}}
-				}
+		for _, k := range sb.now.known {
+			if sb.strip.InTime && k.Key == sb.s.Cols[c].Key && len(sb.s.Cols[c].Foot) == 0 {
+				sb.s.Cols[c].Foot = []Settled{{Text: sb.p.Named(show.Cell(sb.strip, k.Cell)), Gone: true}}
 			}
 		}
 	}

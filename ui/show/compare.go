@@ -318,8 +318,12 @@ func (s *Side) leaderCells() map[string]Gist {
 	return all
 }
 
-// compareMessageCounts compares the numbers of messages sent.
+// compareMessageCounts compares the numbers of messages sent, unless the runs are so long that
+// counting would mean taking all their steps again.
 func compareMessageCounts(sides [2]Side) (c Comparison, differ bool) {
+	if max(len(sides[0].Line), len(sides[1].Line)) > timeline.Window {
+		return c, false
+	}
 	var n [2]int
 	for i := range sides {
 		for _, p := range sides[i].Line {

@@ -108,18 +108,19 @@ func (s *Screen) measurePanes(w, h int) layout.Request {
 		textW = w - 4
 		pictureW = textW - layout.SideColumnWidth(w)
 	}
-	var pictureRows int
+	var pictureRows, minPictureRows int
 	takes := func(limit int) int { return pane.Takes(v, pictureW, limit) }
 	if !s.prefersGrid() && (layout.FitsBoxes(w, h) || s.zoomed) {
 		least, ideal := s.run.Network().Heights(pictureW)
-		pictureRows, takes = least, func(limit int) int { return min(limit, ideal) }
+		pictureRows, minPictureRows = least, least
+		takes = func(limit int) int { return min(limit, ideal) }
 	} else {
-		pictureRows, _ = pane.StripLines(v, pictureW)
+		pictureRows, minPictureRows = pane.StripLines(v, pictureW)
 	}
 	narrationRows, requiredRows := pane.WhatHeight(v, textW)
 	return layout.Request{
 		PictureRows:     pictureRows,
-		MinPictureRows:  pane.LeastLines(v, pictureW),
+		MinPictureRows:  minPictureRows,
 		PictureTakes:    takes,
 		NarrationRows:   narrationRows,
 		RequiredRows:    requiredRows,

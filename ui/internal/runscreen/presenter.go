@@ -40,9 +40,11 @@ const bigNarrationRows = 2 + canvas.LettersHigh
 func (s *Screen) drawPresenterView(f *runview.Frame, rows int) {
 	v, captionRows := &s.run.View, s.reserveCaption(captionWidth(f.W), rows)
 	rows -= captionRows
-	minPicture, idealPicture := pane.LeastLines(v, f.W-2), rows
+	var minPicture, idealPicture int
 	if !s.prefersGrid() && s.mainView == pictureView {
 		minPicture, idealPicture = s.run.Network().Heights(f.W - 2)
+	} else {
+		minPicture, idealPicture = pane.LeastLines(v, f.W-2), rows
 	}
 	narration := pane.StageHeight(v, f.W, rows, minPicture)
 	if !s.zoomed {
