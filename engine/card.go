@@ -15,6 +15,7 @@ type Card struct {
 	State string // a word or two in the top edge, such as "follower" or "phase 1"
 	Tint  Tint   // the ballot or term that the node leads or campaigns in; colours the frame
 	Rows  []Row
+	Badge string // a role that the node has for a while, such as "coordinator"; in the colour of Tint
 
 	// Width and Lines are the room that the rows usually need, in characters and lines. Cards never
 	// move, so the view reserves this room in a run whose future it cannot measure.
@@ -36,6 +37,8 @@ type Row struct {
 	Text  string // "-" for no value, as in a Field
 	Value RowValue
 	Tint  Tint // colours the text, a vote's ballot or a count
+	// From is the node that the value came from, such as the acceptor that reported it.
+	From NodeID
 
 	Rank   int  // if room is short, the rows of the highest rank are left out first, from the bottom
 	Inline bool // it continues the line of the previous row if there is room
@@ -61,6 +64,9 @@ type Log struct {
 	// At returns the entry at an index, or the zero value for a gap. It is called only for the last
 	// few indexes.
 	At func(index int) Entry
+
+	Match  []Counter // a leader's match index for each follower
+	Chosen string    // a kind of fact whose key is an index; such indexes are marked as committed
 }
 
 // Entry is an entry of a [Log].
@@ -75,6 +81,8 @@ type Entry struct {
 type Version struct {
 	Value  string
 	Vector []Counter
+	Ahead  []NodeID // the components in which it is ahead of a sibling; they are marked
+	Dot    Counter  // the write that made it, if Vector alone does not describe it
 }
 
 // Counter is one component of a version vector.
@@ -109,6 +117,13 @@ type Chip struct {
 	Short   string   // optional
 	Tint    Tint     // by default, the colour of the sender or the receiver
 	Quiet   bool     // it is routine, like a heartbeat, and is a small symbol while time runs
+
+	// Payload is what the message carries, longest first, such as "1.P2 fig" and "fig". It follows
+	// the details, and is kept when they and the name have to shrink.
+	Payload     []string
+	PayloadTint Tint      // by default, Tint
+	Versions    []Version // a payload that is shown in the run's notation for version vectors
+	Denied      bool      // it is a denial or a rejection, and is drawn hollow
 }
 
 // Status is one item of a protocol's summary in the status line; see Setup.Status.
@@ -118,6 +133,9 @@ type Status struct {
 	// Good and Warn mark an observer's judgement, such as "pear chosen" or "replicas differ". It is
 	// hidden while a question about it is open.
 	Good, Warn bool
+	// Blocks and Risk mark a standing condition, which comes before all other items: the cluster
+	// cannot make progress, or it may give a wrong answer.
+	Blocks, Risk bool
 	// Nodes, if set, are listed after the text and marked on their cards, such as the replicas of a
 	// key.
 	Nodes []NodeID

@@ -76,13 +76,32 @@ func (w *World) Foresee(c Choice) (*Step, error) {
 type Quorum struct {
 	By    NodeID // the node that counted it; "" if it comes from a derived fact
 	Nodes []NodeID
+
+	// Name, such as "accept" or "read", gives its members a badge. A quorum that Reads is compared
+	// with the last one of the same Key that does not, to show their overlap.
+	Name  string
+	Reads bool
+	Key   string // the key or slot; "" if the protocol has only one
+	Value string // the value that it stores, or that it passes on to the reader
+	Tint  Tint
+	// Follows, if set, reports whether a read is ordered after a write. If it is not, as for a lower
+	// ballot, the two are not compared.
+	Follows func(write Quorum) bool
 }
 
 // Quorum records, for display, that the node has just counted these nodes as a quorum. It does
 // nothing unless the step is being explained.
 func (fx *Effects) Quorum(nodes ...NodeID) {
 	if fx.explain {
-		fx.quorums = append(fx.quorums, Quorum{fx.self, slices.Clone(nodes)})
+		fx.Formed(Quorum{Nodes: slices.Clone(nodes)})
+	}
+}
+
+// Formed is like [Effects.Quorum] for a quorum with a name. It fills in q.By.
+func (fx *Effects) Formed(q Quorum) {
+	if fx.explain {
+		q.By = fx.self
+		fx.quorums = append(fx.quorums, q)
 	}
 }
 
@@ -95,9 +114,16 @@ func (s *Step) collectQuorums() {
 	known := s.From.facts
 	for i, f := range s.Facts {
 		known.extend(s.From.facts.n, s.Facts[:i])
-		if k := s.From.sys.protocol.Fact(f.Kind); k != nil && k.Quorum != nil {
-			s.Quorums = append(s.Quorums, Quorum{f.Node, k.Quorum(known, f)})
+		k := s.From.sys.protocol.Fact(f.Kind)
+		if k == nil || k.Quorum == nil {
+			continue
 		}
+		var q Quorum
+		if k.DescribeQuorum != nil {
+			q = k.DescribeQuorum(f)
+		}
+		q.By, q.Nodes = f.Node, k.Quorum(known, f)
+		s.Quorums = append(s.Quorums, q)
 	}
 }
 

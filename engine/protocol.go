@@ -238,6 +238,11 @@ type FactKind struct {
 	Less func(a, b Fact) bool
 	// Quorum, if set, returns the nodes of the quorum from which the fact f was derived.
 	Quorum func(before Facts, f Fact) []NodeID
+	// DescribeQuorum, if set, returns that quorum's fields other than By and Nodes.
+	DescribeQuorum func(f Fact) Quorum
+	// Headline, Reason and Mark make a step that records such a fact a key moment, like those of a
+	// [Rule]. They are templates like Says, in which {quorum} lists the nodes that Quorum returns.
+	Headline, Reason, Mark string
 }
 
 // Limit declares a protocol-specific bound that keeps a search finite, such as the number of

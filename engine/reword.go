@@ -85,7 +85,7 @@ func (p *Protocol) rewordTexts(own []OwnWord) {
 	p.Rules, p.Facts, p.Limits = slices.Clone(p.Rules), slices.Clone(p.Facts), slices.Clone(p.Limits)
 	for i := range p.Rules {
 		r := &p.Rules[i]
-		for _, text := range []*string{&r.Name, &r.Did, &r.Why, &r.Off, &r.Breaks} {
+		for _, text := range []*string{&r.Name, &r.Did, &r.Why, &r.Off, &r.Breaks, &r.Decision, &r.Refusal, &r.Headline, &r.Reason, &r.Mark} {
 			*text = words.replace(*text)
 		}
 		r.Instead = r.Instead.filterCopy(func(in *Instead) bool {
@@ -96,7 +96,10 @@ func (p *Protocol) rewordTexts(own []OwnWord) {
 		})
 	}
 	for i := range p.Facts {
-		p.Facts[i].Says = words.replace(p.Facts[i].Says)
+		k := &p.Facts[i]
+		for _, text := range []*string{&k.Says, &k.Headline, &k.Reason, &k.Mark} {
+			*text = words.replace(*text)
+		}
 	}
 	for i := range p.Limits {
 		p.Limits[i].Help = words.replace(p.Limits[i].Help)

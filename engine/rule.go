@@ -14,7 +14,7 @@ import (
 // Did and Why describe what the node compared and concluded. If they claim anything else about the
 // system, the rule states that claim as a condition: Holds is an expression over the states before
 // and after the step, and Stays is one over every later state. Only tests evaluate them, at each
-// step that applies the rule.
+// step that applies the rule. They must cover the claims of Headline and Reason too.
 type Rule struct {
 	ID     string
 	Switch bool   // the rule can be switched off; see Config.On
@@ -28,6 +28,19 @@ type Rule struct {
 	Breaks string // what then goes wrong, and the length of the shortest counterexample
 	Holds  string // the condition on the step under which Did and Why are true
 	Stays  string // the condition that must hold in all later states
+
+	// Decision is a few words for the edge of the node's card, with the values that it compared:
+	// "{1} > {3}". Refusal replaces it in a rule by which the node refuses the delivered message.
+	Decision, Refusal string
+	// Compared lists the words that the card highlights meanwhile; a node ID stands for that
+	// component of a version vector. By default they are the arguments in Decision or Refusal.
+	Compared string
+	// Headline makes the step a key moment, and is its caption in one line. Reason follows it, and
+	// defaults to Why. Both may have alternatives for one node and for several, as in
+	// "{node} {refuses|refuse} {3}."; like moments of different nodes then merge into one.
+	Headline, Reason string
+	Mark             string // a word or two for the key moment on a timeline; optional
+
 	// Corrected, if not 0, is the EncodingVersion that introduced the rule as a correction. An older
 	// recording may differ from a step that applies the rule, and is strictly compared up to there.
 	Corrected int
@@ -109,9 +122,11 @@ func (y Why) lookupPlaceholder(name string) (value string, known bool) {
 
 // ParseRules parses a catalogue of rules. Each rule starts with a line "[id]", or "[id switch]" if
 // it can be switched off, followed by lines "field: text". The fields are name, phase, source, did,
-// why, off, breaks, holds, stays and corrected; see [Rule]. "field without a b: text" is a variant
-// for when a or b is switched off. An indented line continues the previous one, and # starts a
-// comment line. A line "== topic" sets the topic of the rules that follow.
+// why, decision, refusal, compared, headline, reason, mark, off, breaks, holds, stays and corrected;
+// see [Rule]. "field without a b: text" is a variant for when a or b is switched off. An indented
+// line continues the previous one, and # starts a comment line.
+//
+// A line "== topic" sets the topic of the rules that follow.
 func ParseRules(catalogue string) ([]Rule, error) {
 	var rules []Rule
 	var topic string
@@ -180,6 +195,18 @@ func (r *Rule) fieldByName(name string) *string {
 		return &r.Did
 	case "why":
 		return &r.Why
+	case "decision":
+		return &r.Decision
+	case "refusal":
+		return &r.Refusal
+	case "compared":
+		return &r.Compared
+	case "headline":
+		return &r.Headline
+	case "reason":
+		return &r.Reason
+	case "mark":
+		return &r.Mark
 	case "off":
 		return &r.Off
 	case "breaks":

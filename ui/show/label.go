@@ -77,3 +77,18 @@ func Usage(spec *engine.CallSpec) string {
 	}
 	return u
 }
+
+// OnScreen returns a sentence with the names that the picture has: a node that shares its host goes
+// by the host's name, and the user's names replace IDs.
+func OnScreen(sys *engine.System, text string) string {
+	var hosts []engine.OwnWord
+	for _, n := range sys.Nodes() {
+		if string(n.ID) != string(n.Host) && sys.Protocol().NodeName(n.ID) == string(n.ID) {
+			hosts = append(hosts, engine.OwnWord{Plain: string(n.ID), Own: string(n.Host)})
+		}
+	}
+	if hosts != nil {
+		text = engine.Reword(text, hosts)
+	}
+	return sys.Protocol().Named(text)
+}

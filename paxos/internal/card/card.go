@@ -91,16 +91,32 @@ func Chip(b ballot.Ballot, value string) engine.Chip {
 	return chip
 }
 
+// Payload returns the chip of a message in ballot b whose point is the value that it carries.
+func Payload(b ballot.Ballot, value string) engine.Chip {
+	chip := Chip(b, "")
+	if value != "" {
+		chip.Payload = []string{value}
+	}
+	return chip
+}
+
 // Promise returns the chip of a promise for ballot b that reports a vote, if one was cast.
 func Promise(b ballot.Ballot, voted ballot.Vote) engine.Chip {
-	if !voted.Cast() {
-		return Chip(b, "")
+	chip := Chip(b, "")
+	if voted.Cast() {
+		chip.Payload = []string{voted.Ballot.String() + " " + voted.Value, voted.Value}
+		chip.PayloadTint = engine.Tint(voted.Ballot)
 	}
-	return Chip(b, "("+voted.Ballot.String()+", "+voted.Value+")")
+	return chip
 }
 
 // Nack returns the chip of a rejection of ballot b by an acceptor that has promised another.
-func Nack(b, promised ballot.Ballot) engine.Chip { return Chip(b, "(promised "+promised.String()+")") }
+func Nack(b, promised ballot.Ballot) engine.Chip {
+	chip := Chip(b, "")
+	chip.Payload = []string{"promised " + promised.String(), "< " + promised.String()}
+	chip.PayloadTint, chip.Denied = engine.Tint(promised), true
+	return chip
+}
 
 // Entries returns the details of a chip that carries n log entries, the first of which is first.
 func Entries(n int, first string) []string {

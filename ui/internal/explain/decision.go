@@ -1,0 +1,77 @@
+// Package explain reads from a step what its protocol declares for display: the decisions on the
+// cards, the key moment, and the quorums that overlap. Every front end takes them from here. All
+// texts have the names that are on screen, and are safe to draw.
+package explain
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+	"strings"
+
+	"synod/engine"
+	"synod/ui/show"
+)
+
+// Decision is the comparison that a node made in a step, for the edge of its card.
+type Decision struct {
+	Node     engine.NodeID
+	Text     string   // without the mark of a refusal
+	Compared []string // the words to highlight on the card
+	Refusal  bool
+}
+
+// Decisions returns the decisions of an explained step, which may be nil. A host has at most one:
+// its first refusal, or else its last decision.
+func Decisions(s *engine.Step) (out []Decision) {
+	if s == nil {
+		return nil
+	}
+	sys := s.From.System()
+	for _, why := range s.Whys {
+		rule := sys.Protocol().Rule(why.Rule)
+		if rule == nil || rule.Decision == "" && rule.Refusal == "" {
+			continue
+		}
+		d := newDecision(sys, rule, why)
+		i := slices.IndexFunc(out, func(o Decision) bool { return sys.HostOf(o.Node) == sys.HostOf(d.Node) })
+		switch {
+		case i < 0:
+			out = append(out, d)
+		case !out[i].Refusal:
+			out[i] = d
+		}
+	}
+	return out
+}
+
+// argumentPlaceholder matches {1}, {2} and so on.
+var argumentPlaceholder = regexp.MustCompile(`\{\d+\}`)
+
+func newDecision(sys *engine.System, rule *engine.Rule, why engine.Why) Decision {
+	template := cmp.Or(rule.Refusal, rule.Decision)
+	d := Decision{Node: why.Node, Text: displayText(sys, why.Fill(template)), Refusal: rule.Refusal != ""}
+	if rule.Compared != "" {
+		words := displayText(sys, why.Fill(rule.Compared))
+		d.Compared = strings.FieldsFunc(words, func(r rune) bool { return r == ' ' || r == ',' })
+		return d
+	}
+	for _, placeholder := range argumentPlaceholder.FindAllString(template, -1) {
+		d.Compared = append(d.Compared, displayText(sys, why.Fill(placeholder)))
+	}
+	return d
+}
+
+// Refused reports whether an explained step, which may be nil, delivers a message that its receiver
+// refuses.
+func Refused(s *engine.Step) bool {
+	if s == nil || s.Choice.Verb != engine.DeliverMsg {
+		return false
+	}
+	return slices.ContainsFunc(s.Whys, func(why engine.Why) bool {
+		rule := s.From.System().Protocol().Rule(why.Rule)
+		return rule != nil && rule.Refusal != "" && why.Node == s.Choice.To
+	})
+}
+
+func displayText(sys *engine.System, text string) string { return show.Clean(show.OnScreen(sys, text)) }

@@ -1,0 +1,320 @@
+package explain
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"synod/engine"
+	"synod/engine/timeline"
+	"synod/ui/show"
+)
+
+// Kind classifies a key moment.
+type Kind uint8
+
+// The kinds of key moments. Response and Request are minor: they are worth a caption, but not a stop.
+const (
+	Violation Kind = iota
+	Fault          // a crash, a cut link or a lost message
+	Recovery       // a restart or a healed link
+	Decided        // a fact, such as a chosen value
+	Refusal        // a rule with a headline that refuses a message
+	Declared       // any other rule with a headline
+	Failure        // a request that failed, or whose outcome is unknown
+	Response       // a request that succeeded
+	Request        // a call or a timeout without a headline
+)
+
+// Moment is a step that a lecturer would stop at, or several like ones. It refers to no state, so a
+// run can keep all of them.
+type Moment struct {
+	Kind     Kind
+	ID       string // the rule, fact, property or verb; equal in repeats of the same kind of event
+	Headline string
+	Reason   string          // may be empty
+	Mark     string          // a word for a timeline; may be empty
+	Nodes    []engine.NodeID // where it happened; may be empty
+
+	plural *pluralForm // nil if it does not merge
+}
+
+// pluralForm is the wording of a moment for several nodes, in which {node} is still to be filled.
+type pluralForm struct {
+	headline, reason string
+	names            []string // of the nodes so far, sorted
+}
+
+// MomentAt returns the key moment of the step that led to p, or false if it is none.
+func MomentAt(p *timeline.Point) (Moment, bool) {
+	s := p.Explain()
+	if s == nil {
+		return Moment{}, false
+	}
+	f := momentFinder{p, s, s.From.System()}
+	for _, find := range []func() (Moment, bool){f.findViolation, f.findFault, f.findDeclaredFact, f.findRule, f.findMilestone, f.findResponse, f.findRequest} {
+		m, found := find()
+		if found {
+			return m, true
+		}
+	}
+	return Moment{}, false
+}
+
+// Merge returns the one moment that two like ones make, such as "A1 and A2 refuse pear", or false if
+// they do not merge.
+func Merge(earlier, later Moment) (Moment, bool) {
+	a, b := earlier.plural, later.plural
+	if a == nil || b == nil || earlier.ID != later.ID || a.headline != b.headline || a.reason != b.reason {
+		return Moment{}, false
+	}
+	merged := earlier
+	merged.Nodes = sortedUnion(earlier.Nodes, later.Nodes)
+	names := sortedUnion(a.names, b.names)
+	merged.plural = &pluralForm{a.headline, a.reason, names}
+	if len(names) > 1 {
+		merged.Headline = strings.ReplaceAll(a.headline, nodesPlaceholder, joinWithAnd(names))
+		merged.Reason = strings.ReplaceAll(a.reason, nodesPlaceholder, joinWithAnd(names))
+	}
+	return merged, true
+}
+
+// nodesPlaceholder stands for the nodes in a pluralForm.
+const nodesPlaceholder = "{node}"
+
+func sortedUnion[T cmp.Ordered](a, b []T) []T {
+	all := slices.Concat(a, b)
+	slices.Sort(all)
+	return slices.Compact(all)
+}
+
+// joinWithAnd returns "A1", "A1 and A2" or "A1, A2 and A3".
+func joinWithAnd(names []string) string {
+	last := len(names) - 1
+	if last < 1 {
+		return strings.Join(names, "")
+	}
+	return strings.Join(names[:last], ", ") + " and " + names[last]
+}
+
+// momentFinder has a method for each source of key moments, which reports whether the step is one.
+type momentFinder struct {
+	at   *timeline.Point
+	step *engine.Step
+	sys  *engine.System
+}
+
+func (f momentFinder) findViolation() (Moment, bool) {
+	i := slices.IndexFunc(f.at.Score, func(t engine.Tally) bool { return t.Broken != "" && t.At == f.at.Step })
+	if i < 0 {
+		return Moment{}, false
+	}
+	property := &f.sys.Properties()[i]
+	m := Moment{Kind: Violation, ID: property.ID, Mark: "✗ violation", Nodes: f.actor()}
+	verdict, rest := cutSentence(displayText(f.sys, f.at.Score[i].Broken) + ".")
+	m.Headline = nameViolation(property) + ": " + verdict
+	m.Reason = cmp.Or(rest, show.Clean(show.Step(f.step).Did))
+	return m, true
+}
+
+// nameViolation returns "Stale read" or "Agreement violated".
+func nameViolation(p *engine.Property) string {
+	switch {
+	case p.Breach != "":
+		return show.Capital(strings.TrimPrefix(strings.TrimPrefix(p.Breach, "a "), "an "))
+	case strings.Contains(p.Name, " "): // a phrase would run into the next word
+		return "‘" + p.Name + "’ violated"
+	}
+	return show.Capital(p.Name) + " violated"
+}
+
+// cutSentence returns the first sentence of a text, and the others.
+func cutSentence(text string) (first, rest string) {
+	i := strings.Index(text, ". ")
+	if i < 0 {
+		return text, ""
+	}
+	return text[:i+1], text[i+2:]
+}
+
+// actor returns the node that the step acts on, if there is one.
+func (f momentFinder) actor() []engine.NodeID {
+	id := show.Actor(f.sys, f.step.Choice)
+	if id == "" {
+		return nil
+	}
+	return []engine.NodeID{id}
+}
+
+func (f momentFinder) findFault() (Moment, bool) {
+	c := f.step.Choice
+	kind, mark := Fault, ""
+	switch host := displayText(f.sys, string(c.From)); c.Verb {
+	case engine.CrashHost:
+		mark = host + " down"
+	case engine.RestartHost:
+		kind, mark = Recovery, host+" up"
+	case engine.CutLink:
+		mark = "cut"
+	case engine.PartitionHosts:
+		mark = "partition"
+	case engine.HealLink:
+		kind, mark = Recovery, "healed"
+	case engine.DropMsg, engine.DupMsg:
+		if f.isExpectedLoss() {
+			return Moment{}, false
+		}
+	case engine.Assume:
+	default:
+		return Moment{}, false
+	}
+	m, declared := f.findRule()
+	if !declared {
+		m = f.describeStep()
+	}
+	m.Kind, m.ID = kind, c.Verb.String()
+	m.Mark, m.plural = mark, nil
+	return m, true
+}
+
+// isExpectedLoss reports whether the step's message is routine, or could not have arrived anyway.
+func (f momentFinder) isExpectedLoss() (expected bool) {
+	defer func() { _ = recover() }() // a Chip that panics is not routine
+	m, w := f.step.Taken, f.step.From
+	if !w.Up(m.To) || w.Cut(f.sys.HostOf(m.From), f.sys.HostOf(m.To)) {
+		return true
+	}
+	body, ok := m.Body.(engine.ChipBody)
+	return ok && body.Chip().Quiet
+}
+
+// describeStep returns a moment whose headline is the first sentence of the step's narration.
+func (f momentFinder) describeStep() Moment {
+	sentence := show.Step(f.step)
+	headline, rest := cutSentence(sentence.Did)
+	return Moment{Headline: show.Clean(headline), Reason: show.Clean(strings.TrimSpace(rest + " " + sentence.Why)), Nodes: f.actor()}
+}
+
+// findDeclaredFact finds the step's last fact with a headline, which brings the others with it.
+func (f momentFinder) findDeclaredFact() (Moment, bool) {
+	for i, fact := range slices.Backward(f.step.Facts) {
+		kind := f.sys.Protocol().Fact(fact.Kind)
+		if kind == nil || kind.Headline == "" {
+			continue
+		}
+		fill := func(template string) string { return displayText(f.sys, f.fillFact(template, kind, i)) }
+		return Moment{Kind: Decided, ID: kind.ID, Headline: fill(kind.Headline), Reason: fill(kind.Reason), Mark: fill(kind.Mark), Nodes: f.actor()}, true
+	}
+	return Moment{}, false
+}
+
+// fillFact fills a template with the step's i-th fact.
+func (f momentFinder) fillFact(template string, kind *engine.FactKind, i int) string {
+	fact := f.step.Facts[i]
+	return show.Braces(template, func(name string) (string, bool) {
+		switch {
+		case name == "node":
+			return string(fact.Node), true
+		case name == "key":
+			return fact.Key, true
+		case name == "value" && kind.FormatValue != nil:
+			return kind.FormatValue(fact.Value), true
+		case name == "value":
+			return fact.Value, true
+		case name == "quorum" && kind.Quorum != nil:
+			var names []string
+			for _, id := range kind.Quorum(f.step.From.Facts().And(f.step.Facts[:i]), fact) {
+				names = append(names, string(id))
+			}
+			return joinWithAnd(names), true
+		}
+		return "", false
+	})
+}
+
+// findRule finds the step's first rule with a headline.
+func (f momentFinder) findRule() (Moment, bool) {
+	for _, why := range f.step.Whys {
+		rule := f.sys.Protocol().Rule(why.Rule)
+		if rule != nil && rule.Headline != "" {
+			return f.describeRule(rule, why), true
+		}
+	}
+	return Moment{}, false
+}
+
+func (f momentFinder) describeRule(rule *engine.Rule, why engine.Why) Moment {
+	const singular, plural = 0, 1
+	fill := func(template string, number int) string {
+		return displayText(f.sys, why.Fill(chooseAlternative(template, number)))
+	}
+	reason := cmp.Or(rule.Reason, rule.Why)
+	m := Moment{
+		Kind: Declared, ID: rule.ID, Nodes: []engine.NodeID{why.Node},
+		Headline: fill(rule.Headline, singular), Reason: fill(reason, singular), Mark: fill(rule.Mark, singular),
+	}
+	if rule.Refusal != "" {
+		m.Kind = Refusal
+	}
+	if chooseAlternative(rule.Headline, plural) != rule.Headline {
+		name := displayText(f.sys, string(why.Node))
+		why.Node = nodesPlaceholder
+		m.plural = &pluralForm{fill(rule.Headline, plural), fill(reason, plural), []string{name}}
+	}
+	return m
+}
+
+// chooseAlternative replaces each {a|b} in a template by its alternative number i, from 0.
+func chooseAlternative(template string, i int) string {
+	return show.Braces(template, func(text string) (string, bool) {
+		first, second, found := strings.Cut(text, "|")
+		return [...]string{first, second}[i], found
+	})
+}
+
+// findMilestone finds the step's last milestone that is a decision. In a protocol without headlines,
+// any milestone counts.
+func (f momentFinder) findMilestone() (Moment, bool) {
+	p := f.sys.Protocol()
+	for _, milestone := range slices.Backward(show.Milestones(f.step)) {
+		kind := p.Fact(milestone.Fact.Kind)
+		if kind.Decision == "" && slices.ContainsFunc(p.Rules, func(r engine.Rule) bool { return r.Headline != "" }) {
+			continue
+		}
+		m := Moment{Kind: Decided, ID: kind.ID, Nodes: f.actor()}
+		m.Headline = displayText(f.sys, milestone.String())
+		m.Reason = show.Clean(show.Step(f.step).Did)
+		m.Mark = show.Clean(strings.TrimSpace(milestone.Glyph + " " + kind.Decision))
+		return m, true
+	}
+	return Moment{}, false
+}
+
+func (f momentFinder) findResponse() (Moment, bool) {
+	if !f.step.Returned() {
+		return Moment{}, false
+	}
+	after := f.at.State()
+	outcomes := show.Outcomes(f.step.From, after)
+	op := after.History().Last()
+	if len(outcomes) == 0 {
+		return Moment{}, false
+	}
+	m := Moment{Kind: Response, ID: op.Outcome.String(), Nodes: []engine.NodeID{op.Client}}
+	m.Headline = show.Clean(outcomes[len(outcomes)-1]) + "."
+	if op.Outcome == engine.Failed || op.Outcome == engine.Unknown {
+		m.Kind, m.Reason = Failure, show.Clean(show.Step(f.step).Why)
+	}
+	return m, true
+}
+
+func (f momentFinder) findRequest() (Moment, bool) {
+	c := f.step.Choice
+	isTimeout := c.Verb == engine.FireTimer && f.sys.Role(c.From).Timer(c.Kind).Bar
+	if c.Verb != engine.CallOp && !isTimeout {
+		return Moment{}, false
+	}
+	m := f.describeStep()
+	m.Kind, m.ID = Request, c.Verb.String()+" "+c.Kind
+	return m, true
+}
