@@ -9,6 +9,7 @@ import (
 // Frame is what a picture of the present moment needs in addition to the state at the cursor.
 type Frame struct {
 	Now      time.Duration // since the run entered simulated time
+	Elapsed  time.Duration // since the last step
 	Messages []Message     // in send order
 	Timers   []Timer       // those that are running; suspended ones are left out
 	Losses   []Loss        // oldest first
@@ -43,7 +44,7 @@ const lossDisplay = 8 * Tick
 // Frame returns the positions of the messages and timers at the present moment.
 func (s *Sim) Frame() Frame {
 	sc := s.sync()
-	f := Frame{Now: sc.now + s.elapsed, Messages: make([]Message, len(sc.messages)), Timers: make([]Timer, len(sc.timers))}
+	f := Frame{Now: sc.now + s.elapsed, Elapsed: s.elapsed, Messages: make([]Message, len(sc.messages)), Timers: make([]Timer, len(sc.timers))}
 	for i, m := range sc.messages {
 		progress := sc.progressOf(m, f.Now)
 		f.Messages[i] = Message{m.Envelope, progress, progress < 1 && progress == sc.progressOf(m, f.Now+Tick)}
