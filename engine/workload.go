@@ -7,6 +7,7 @@ import (
 
 // Workload declares the requests that the nodes of a role keep issuing when a cluster runs in
 // simulated time. If no role of a protocol has one, its clients call their operations at random.
+// In a protocol with leaders, the nodes of a Client role wait while there is none.
 type Workload struct {
 	// Think is the inclusive range of ticks that an idle node waits before its next request. Zero
 	// means 3 to 20.
@@ -14,6 +15,13 @@ type Workload struct {
 	// Next returns the node's next request, such as "put lunch pear via dev2", or "" if it has none
 	// in this state. Whether it has one must not depend on Turn.Value or Turn.Random.
 	Next func(t Turn) string
+	// Calls names the everyday operations, which menus list first and [Turn.Retry] repeats. Nil
+	// means all operations of the role.
+	Calls []string
+	// KeepsTurn, if set, makes the nodes take turns, so that their requests do not overlap. It
+	// reports whether the node whose operation returned last also issues the next request, as it
+	// does between a read and the write that depends on it.
+	KeepsTurn func(last *Op) bool
 }
 
 // Turn is what a [Workload] knows when it chooses the next request of an idle node.
@@ -28,20 +36,52 @@ type Turn struct {
 // Succeeded reports whether the node's latest operation returned OK.
 func (t Turn) Succeeded() bool { return t.Last != nil && t.Last.Outcome == OK }
 
-// Via returns the arguments that name a server, such as " via S2". The client stays with a server
-// while its requests succeed, and moves to the next after a refusal or a timeout. It therefore finds
-// the leader from replies alone.
-func (t Turn) Via(servers []NodeID) string {
-	i := 0
-	if t.Last != nil {
-		_, rest, _ := strings.Cut(" "+strings.Join(t.Last.Args, " "), " via ")
-		server, _, _ := strings.Cut(rest, " ")
-		i = max(0, slices.Index(servers, NodeID(server)))
-		if !t.Succeeded() {
-			i = (i + 1) % len(servers)
-		}
+// Retry returns the node's latest request without its server, such as "append pear", if it is one of
+// Workload.Calls and has failed without effect. Otherwise it returns "". An operation with an
+// unknown outcome is not repeated, because it could take effect twice.
+func (t Turn) Retry() string {
+	if t.Last == nil || t.Last.Outcome != Failed {
+		return ""
 	}
-	return " via " + string(servers[i])
+	calls := t.World.System().Role(t.Node).Workload.Calls
+	if calls != nil && !slices.Contains(calls, t.Last.Name) {
+		return ""
+	}
+	request, _ := splitServer(t.Last)
+	return request
+}
+
+// Via returns the arguments that name a server, such as " via S2". The client stays with a server
+// while it is up and its requests succeed. Otherwise it goes to a leader that it can reach, which
+// replaces the redirect that the models leave out, or else to the next server.
+func (t Turn) Via(servers []NodeID) string {
+	current := -1
+	if t.Last != nil {
+		_, server := splitServer(t.Last)
+		current = slices.Index(servers, server)
+	}
+	if current >= 0 && t.Succeeded() && t.World.Up(servers[current]) {
+		return " via " + string(servers[current])
+	}
+	candidates := slices.Concat(servers[current+1:], servers[:current+1])
+	leader := slices.IndexFunc(candidates, t.isReachableLeader)
+	return " via " + string(candidates[max(0, leader)])
+}
+
+func (t Turn) isReachableLeader(id NodeID) bool {
+	leads := t.World.System().Role(id).Leads
+	return leads != nil && t.World.Connected(t.Node, id) && leads(t.World.Node(id))
+}
+
+// splitServer returns the request of an operation without "via SERVER", and that server or "".
+func splitServer(op *Op) (request string, server NodeID) {
+	words := append([]string{op.Name}, op.Args...)
+	i := slices.Index(words, "via")
+	if i >= 0 && i+1 < len(words) {
+		server = NodeID(words[i+1])
+		words = slices.Delete(words, i, i+2)
+	}
+	return strings.Join(words, " "), server
 }
 
 // ClockTick returns the length of one tick of the hosts' clocks in ticks of simulated time.

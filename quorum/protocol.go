@@ -93,7 +93,7 @@ func roles() []engine.Role {
 				{Name: reapTimer, Help: "discard expired tombstones"},
 				{Name: handoffTimer, Ticks: [2]int{60, 90}, Help: "deliver hints to their owners (hinted handoff)"},
 			}},
-		{ID: "client", Plural: "clients", Workload: engine.Workload{Think: [2]int{5, 50}, Next: nextRequest}, Column: 1, Hue: true, Client: true, Calls: clientCalls(),
+		{ID: "client", Plural: "clients", Workload: clientWorkload(), Column: 1, Hue: true, Client: true, Calls: clientCalls(),
 			Says:   engine.Phrases("pending: {waits}", "result: {told}", "context {context}"),
 			Timers: []engine.TimerSpec{{Name: timeoutTimer, Ticks: [2]int{90, 90}, Bar: true, Help: "stop waiting for the coordinator"}}},
 	}

@@ -16,18 +16,45 @@ func playConfig() engine.Config {
 	}}
 }
 
-// nextRequest alternates between a put and a get of one key, so that overlapping puts leave siblings
-// and the next put resolves them. The coordinator is random, but not the one that just failed.
+// clientWorkload lets the clients take turns. Each reads the key and then writes it, so every put
+// has seen the one before, and siblings arise only from faults or from the user's requests.
+func clientWorkload() engine.Workload {
+	return engine.Workload{Think: [2]int{5, 20}, Next: nextRequest, Calls: []string{"put", "get"}, KeepsTurn: isWriteNext}
+}
+
+// isWriteNext reports whether a client follows its operation with a put: after a successful get, or
+// to repeat a put that was refused.
+func isWriteNext(last *engine.Op) bool {
+	return last.Name == "get" && last.Outcome == engine.OK || last.Name == "put" && last.Outcome == engine.Failed
+}
+
+// nextRequest returns a get of the current key, or the put that follows it. The first request to an
+// empty store is a put.
 func nextRequest(t engine.Turn) string {
-	servers := t.World.Node(t.Node).(client).start.members
-	if t.Last != nil && !t.Succeeded() && len(servers) > 1 {
-		servers = slices.DeleteFunc(slices.Clone(servers), func(id engine.NodeID) bool { return slices.Contains(t.Last.Args, string(id)) })
+	history := t.World.History()
+	key, via := currentKey(history), " via "+string(pickCoordinator(t))
+	switch {
+	case t.Retry() != "":
+		return t.Retry() + via
+	case t.Last != nil && isWriteNext(t.Last), history.Len() == 0 && len(history.First()) == 0:
+		return "put " + key + " " + t.Value + via
 	}
-	key, via := currentKey(t.World.History()), " via "+string(servers[t.Random%len(servers)])
-	if t.Last != nil && t.Last.Name == "put" {
-		return "get " + key + via
+	return "get " + key + via
+}
+
+// pickCoordinator returns a random node. It avoids the one that has just failed the client, and those
+// that the client cannot connect to.
+func pickCoordinator(t engine.Turn) engine.NodeID {
+	members := t.World.Node(t.Node).(client).start.members
+	isAvoided := func(id engine.NodeID) bool {
+		hasFailed := t.Last != nil && !t.Succeeded() && slices.Contains(t.Last.Args, string(id))
+		return hasFailed || !t.World.Connected(t.Node, id)
 	}
-	return "put " + key + " " + t.Value + via
+	candidates := slices.DeleteFunc(slices.Clone(members), isAvoided)
+	if len(candidates) == 0 {
+		candidates = members
+	}
+	return candidates[t.Random%len(candidates)]
 }
 
 // currentKey returns the key of the latest request or of the start state, so that clients continue

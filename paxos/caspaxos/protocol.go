@@ -34,7 +34,7 @@ func Protocol() *engine.Protocol {
 			{Name: "piggyback", Help: "piggyback the proposer's next Prepare on its Accept, which saves a round trip", Kind: engine.Bool, Default: "false"},
 		},
 		Roles: []engine.Role{
-			{ID: "proposer", Plural: "proposers", Workload: engine.Workload{Think: [2]int{20, 150}, Next: nextRequest}, Column: 0, Hue: true, Calls: callSpecs(),
+			{ID: "proposer", Plural: "proposers", Workload: proposerWorkload(), Column: 0, Hue: true, Calls: callSpecs(),
 				Says: engine.Phrases("{phase}", "{tried} wants {preparing}", "{tried} proposes {accepting}", "removes {collecting}",
 					"promises {promises}", "accepted {accepted}", "removed {removed}", "result: {told}"),
 				Timers: []engine.TimerSpec{{Name: giveUpTimer, Ticks: [2]int{70, 70}, Bar: true, Help: "stop waiting and report the outcome to the client"}}},

@@ -80,7 +80,7 @@ func configArgSpecs() []engine.ArgSpec {
 // roleSpecs declares the node roles with their client operations and timers.
 func roleSpecs() []engine.Role {
 	return []engine.Role{
-		{ID: roleClient, Plural: "clients", Workload: engine.Workload{Next: nextRequest}, Column: 0, Client: true,
+		{ID: roleClient, Plural: "clients", Workload: clientWorkload(), Column: 0, Client: true,
 			Timers:  []engine.TimerSpec{{Name: retryTimer, Ticks: [2]int{55, 55}, Bar: true, Help: "retry at another server"}},
 			Summary: []string{"waits", "told"},
 			Says:    engine.Phrases("pending: {waits}", "result: {told}", "holds {token}"),

@@ -4,9 +4,17 @@ import "synod/engine"
 
 // This file declares how the protocol runs in simulated time.
 
-// nextRequest returns three puts for each get. The client finds the leader by its retries.
+func clientWorkload() engine.Workload {
+	return engine.Workload{Next: nextRequest, Calls: []string{opPut, opGet}}
+}
+
+// nextRequest returns three puts for each get. The first goes to the leader; the client finds later
+// leaders by its own retries.
 func nextRequest(t engine.Turn) string {
-	if t.Last != nil && t.Random%4 == 0 {
+	switch {
+	case t.Last == nil:
+		return opPut + " x " + t.Value + t.Via(contactableServers(t.World.Node(t.Node)))
+	case t.Random%4 == 0:
 		return opGet + " x"
 	}
 	return opPut + " x " + t.Value

@@ -43,7 +43,7 @@ func Protocol() *engine.Protocol {
 				Kind: engine.Word, Default: "quorum", Choices: []string{"quorum", "any"}},
 		},
 		Roles: []engine.Role{
-			{ID: "coordinator", Plural: "coordinators", Workload: engine.Workload{Think: [2]int{10, 250}, Next: nextRequest}, Column: 0, Hue: true, Clock: true, Calls: callSpecs(),
+			{ID: "coordinator", Plural: "coordinators", Workload: coordinatorWorkload(), Column: 0, Hue: true, Clock: true, Calls: callSpecs(),
 				Timers: []engine.TimerSpec{
 					{Name: retryTimer, Ticks: [2]int{110, 200}, Help: "retry with a higher ballot"},
 					{Name: timeoutTimer, Ticks: [2]int{400, 400}, Bar: true, Help: "stop waiting and report the outcome to the client"},

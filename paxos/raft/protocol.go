@@ -100,7 +100,7 @@ func roleSpecs() []engine.Role {
 		serverTimers = append(serverTimers, engine.TimerSpec{Name: expiryTimerPrefix + string(id), Help: string(id) + " was not heard from for too long: its lease expires, or its message is requeued"})
 	}
 	return []engine.Role{
-		{ID: "client", Plural: "clients", Workload: engine.Workload{Think: [2]int{2, 10}, Next: nextRequest}, Column: 0, Hue: true, Client: true, Calls: callSpecs(),
+		{ID: "client", Plural: "clients", Workload: clientWorkload(), Column: 0, Hue: true, Client: true, Calls: callSpecs(),
 			Says: engine.Phrases("pending: {waits}", "result: {told}", "{key}", "{message}"),
 			Timers: []engine.TimerSpec{
 				{Name: timerTimeout, Ticks: [2]int{80, 80}, Bar: true, Help: "give up waiting for a reply"},

@@ -8,12 +8,19 @@ import (
 
 // This file declares how the protocol runs in simulated time.
 
-// nextRequest returns a request that suits the state machine: mostly writes, with some reads.
+func clientWorkload() engine.Workload {
+	return engine.Workload{Think: [2]int{2, 10}, Next: nextRequest, Calls: []string{opAppend, opRead, opPut, opGet, opPublish, opConsume}}
+}
+
+// nextRequest repeats a request that was refused. Otherwise it returns one that suits the state
+// machine: mostly writes, with some reads.
 func nextRequest(t engine.Turn) string {
 	c := t.World.Node(t.Node).(client)
 	reads := t.Succeeded() && t.Random%4 == 0
 	request := opAppend + " " + t.Value
 	switch {
+	case t.Retry() != "":
+		request = t.Retry()
 	case c.machine == machineKeys && reads:
 		request = opGet + " x"
 	case c.machine == machineKeys:

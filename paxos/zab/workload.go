@@ -8,10 +8,17 @@ import (
 
 // This file declares how the protocol runs in simulated time.
 
+func clientWorkload() engine.Workload {
+	return engine.Workload{Next: nextRequest, Calls: []string{opWrite, opRead, opConnect, opLock, opUnlock}}
+}
+
 // nextRequest returns three writes for each read or, with "tree: true", takes and releases a lock.
 func nextRequest(t engine.Turn) string {
 	switch c := t.World.Node(t.Node).(type) {
 	case client:
+		if request := t.Retry(); request != "" {
+			return request + t.Via(c.peers)
+		}
 		if t.Succeeded() && t.Random%4 == 0 {
 			return opRead + t.Via(c.peers)
 		}

@@ -92,7 +92,7 @@ func (sc *schedule) nextEvent(s Settings, now time.Duration) (c engine.Choice, a
 		offer(engine.Choice{Verb: engine.FireTimer, From: t.node, Kind: t.Name}, t.due)
 	}
 	for _, r := range sc.requests {
-		if s.Clients {
+		if s.Clients && r.ready {
 			offer(r.choice, r.due)
 		}
 	}

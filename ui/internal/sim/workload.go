@@ -16,6 +16,7 @@ type request struct {
 	due    time.Duration
 	random int
 	last   *engine.Op // the operation after which the think time began
+	ready  bool       // it is the client's turn and there is a leader, so the think time runs
 }
 
 // defaultThinkTicks is the think time of a workload that declares none.
@@ -51,8 +52,9 @@ func (sc *schedule) scheduleRequests(before []request) {
 		if workload.Next == nil || !w.Up(n.ID) || w.History().Pending(n.ID) != nil {
 			continue
 		}
-		r := request{last: sc.lastOps[n.ID]}
-		if i := slices.IndexFunc(before, func(o request) bool { return o.choice.From == n.ID && o.last == r.last }); i >= 0 {
+		r := request{last: sc.lastOps[n.ID], ready: sc.isReady(n.ID, workload)}
+		isSame := func(o request) bool { return o.choice.From == n.ID && o.last == r.last && o.ready == r.ready }
+		if i := slices.IndexFunc(before, isSame); i >= 0 {
 			r = before[i]
 		} else {
 			r.due, r.random = sc.now+sc.drawTicks(cmp.Or(workload.Think, defaultThinkTicks)), int(sc.random.Uint64()>>33)
@@ -62,6 +64,46 @@ func (sc *schedule) scheduleRequests(before []request) {
 			sc.requests = append(sc.requests, r)
 		}
 	}
+}
+
+// isReady reports whether an idle node may issue its request without the user.
+func (sc *schedule) isReady(node engine.NodeID, workload engine.Workload) bool {
+	sys := sc.world.System()
+	if sys.Role(node).Client && electsLeader(sys) && !hasLeader(sc.world) {
+		return false
+	}
+	return workload.KeepsTurn == nil || sc.whoseTurn(sys.Role(node), workload) == node
+}
+
+func electsLeader(sys *engine.System) bool {
+	return slices.ContainsFunc(sys.Nodes(), func(n engine.NodeSpec) bool { return sys.Role(n.ID).Leads != nil })
+}
+
+// whoseTurn returns the node of a role that issues the next request, or "" while one of them waits
+// for a response. The turn passes in the order of the nodes, and skips those that are down.
+func (sc *schedule) whoseTurn(role *engine.Role, workload engine.Workload) engine.NodeID {
+	w := sc.world
+	var nodes []engine.NodeID
+	var last *engine.Op
+	for _, n := range w.System().Nodes() {
+		if n.Role != role.ID || !w.Up(n.ID) {
+			continue
+		}
+		if w.History().Pending(n.ID) != nil {
+			return ""
+		}
+		nodes = append(nodes, n.ID)
+		if op := sc.lastOps[n.ID]; op != nil && (last == nil || op.ReturnIndex() > last.ReturnIndex()) {
+			last = op
+		}
+	}
+	switch {
+	case last == nil:
+		return nodes[0]
+	case workload.KeepsTurn(last):
+		return last.Client
+	}
+	return nodes[(slices.Index(nodes, last.Client)+1)%len(nodes)]
 }
 
 // nextCall returns the request of a node's workload, whose Kind is "" if there is none. Its value is
@@ -86,16 +128,20 @@ func toCall(node engine.NodeID, line string) engine.Choice {
 	return engine.Choice{Verb: engine.CallOp, From: node, Kind: name, Key: args}
 }
 
-var values = strings.Fields("pear fig tea rice soup milk jam kiwi plum nut egg pie")
+// values are the words that clients write. None has more than four letters, so that they fit on
+// cards and labels.
+var values = strings.Fields(`pear fig tea rice soup milk jam kiwi plum nut egg pie bun ham cod oat yam pea rye corn
+	lime leek kale bean beet cake chip crab date dill feta fish flan kelp lamb loaf malt mint miso naan okra pita
+	sage salt soda soy stew taco tart tofu tuna udon wrap brie cola`)
 
-// freshValue returns a value for the operation with index n. It ends in the operation's number,
-// except for the first few, unless the scenario or the user has already used the word.
+// freshValue returns a value for the operation with index n. Once the words run out, it ends in the
+// number of the pass through them. So does a word that the scenario or the user has already used.
 func freshValue(w *engine.World, n int) string {
-	value := values[n%len(values)]
+	value, pass := values[n%len(values)], 1+n/len(values)
 	mentions := func(line string) bool { return strings.Contains(line, value) }
 	isUsed := func(op *engine.Op) bool { return slices.Contains(op.Args, value) }
-	if n >= len(values) || slices.ContainsFunc(w.History().Ops(), isUsed) || slices.ContainsFunc(w.System().Config().Start, mentions) {
-		return value + strconv.Itoa(n+1)
+	if pass > 1 || slices.ContainsFunc(w.History().Ops(), isUsed) || slices.ContainsFunc(w.System().Config().Start, mentions) {
+		return value + strconv.Itoa(pass)
 	}
 	return value
 }
