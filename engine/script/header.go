@@ -44,10 +44,12 @@ func headerKeys() []headerKey {
 		textKey("twin", func(h *Head) *string { return &h.Twin }),
 		textKey("compare", func(h *Head) *string { return &h.Compare }),
 		{"begin", (*headerReader).readBegin, func(h *Head) string { return numberUnlessZero(h.Begin) }},
+		{"end", (*headerReader).readEnd, func(h *Head) string { return numberUnlessZero(h.End) }},
 		{"guided", (*headerReader).readGuided, printGuided},
 		{"encoding", (*headerReader).readEncoding, func(h *Head) string { return numberUnlessZero(h.Encoding) }},
 		textKey("made", func(h *Head) *string { return &h.Made }),
 		textKey("from", func(h *Head) *string { return &h.From }),
+		textKey("continues", func(h *Head) *string { return &h.Continues }),
 	}
 	return slices.Concat(keys, lessonKeys())
 }

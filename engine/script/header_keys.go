@@ -130,6 +130,11 @@ func (r *headerReader) readBegin(n ast.Node) (err error) {
 	return err
 }
 
+func (r *headerReader) readEnd(n ast.Node) (err error) {
+	r.h.End, err = r.readInt(n, "end", 0, maxSteps)
+	return err
+}
+
 func (r *headerReader) readGuided(n ast.Node) (err error) {
 	r.h.Guided, err = r.readBool(n, "guided")
 	return err

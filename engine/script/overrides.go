@@ -12,6 +12,10 @@ import (
 	"synod/engine/text"
 )
 
+// OverridesInTitle separates a title from the overrides that Script.Under has applied. It is part of
+// the file format: a recording is resumed with the overrides that its title names.
+const OverridesInTitle = ", with "
+
 // Changed returns the configuration of sys with overrides applied. The overrides are separated by
 // spaces: NAME=VALUE or NAME=VALUE,VALUE sets a parameter, -RULE and +RULE switch a rule off and
 // on, network=WORD selects the network, +SITE.VALUE removes a mutation and mutate=none all of them.
@@ -184,7 +188,7 @@ func (s *Script) Under(overrides string, protocols engine.Registry) (other *Scri
 	out.overrides = strings.Join(fields, " ")
 	if out.overrides != "" {
 		out.Head.Encoding = 0 // the recorded fingerprints no longer apply
-		out.Head.Title = strings.TrimPrefix(out.Head.Title+", with "+out.overrides, ", ")
+		out.Head.Title = strings.TrimPrefix(out.Head.Title+OverridesInTitle+out.overrides, ", ")
 	}
 	return &out, bounds, nil
 }

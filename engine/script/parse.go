@@ -13,7 +13,7 @@ import (
 )
 
 // MaxFileSize is the size limit of a file, in bytes.
-const MaxFileSize = 16 << 20
+const MaxFileSize = 64 << 20
 
 // Size limits of the parts of a file, in bytes.
 const (

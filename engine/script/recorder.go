@@ -206,14 +206,29 @@ func (r *Recorder) Flush() error {
 }
 
 // Salvage returns the intact part of a recording whose writer was killed, dropping a truncated last
-// line.
+// line. A valid last line stays, and gets its newline.
 func Salvage(src []byte) []byte {
 	text := strings.TrimRight(string(src), "\x00")
 	end := strings.LastIndexByte(text, '\n') + 1
-	if e, err := ParseEntry(text[end:]); err == nil && e.Printed {
-		return []byte(text + "\n")
+	if end == len(text) || isLastLineTruncated(text) {
+		return []byte(text[:end])
 	}
-	return []byte(text[:end])
+	return []byte(text + "\n")
+}
+
+// isLastLineTruncated reports whether a recorder was interrupted in the last line of text, which has
+// no newline. The line is then invalid, or a step that lacks its fingerprint.
+func isLastLineTruncated(text string) bool {
+	if strings.Contains(text, "\n# "+endMark+"\n") {
+		return false // the user added the line to a complete recording
+	}
+	s, err := Parse("", []byte(text))
+	if err != nil || len(s.Entries) == 0 {
+		return err != nil
+	}
+	last := &s.Entries[len(s.Entries)-1]
+	byRecorder := s.CutOff() || slices.ContainsFunc(s.Entries, func(e Entry) bool { return e.Printed })
+	return byRecorder && last.Kind == Choose && !last.Printed
 }
 
 // A complete recording ends with endMark, and endPromise in its header says so. A file with the

@@ -42,12 +42,16 @@ type Head struct {
 	Twin     string       // a scenario that shows the same in another protocol, offered alongside
 	Compare  string       // a question for a side-by-side comparison, and the expression that answers it
 	Begin    int          // the step at which the file opens
+	End      int          // the last step of a trimmed run, where replays and exports stop; 0 if it has none
 	Guided   bool         // offer only the script's next step, until it ends
 	Encoding int          // version of the recorded fingerprints; 0 if there are none
 	Made     string       // the program and version that made the recording
 	From     string       // the scenario that the recording started from, with its digest
-	Lesson   Lesson
-	Comments []HeadComment
+	// Continues is the file, in the same folder, that holds the earlier entries of a long recording.
+	// A script cannot be played while it is set.
+	Continues string
+	Lesson    Lesson
+	Comments  []HeadComment
 }
 
 // Lesson holds the header keys of a file that is part of a course. All are optional.

@@ -51,6 +51,12 @@ func Check(file string, src []byte, protocols engine.Registry) error {
 // checked without playing the script: parameters, menus, expectations and claims. The error is an
 // *Error, with further errors chained by Next.
 func (s *Script) World(protocols engine.Registry) (*engine.World, error) {
+	if s.Head.Continues != "" {
+		return nil, s.errorAtKey("continues", fmt.Errorf("the earlier steps are in '%s'; open this file from the folder that has both", s.Head.Continues))
+	}
+	if s.Head.End > 0 && s.Head.End <= s.Head.Begin {
+		return nil, s.errorAtKey("end", fmt.Errorf("the end is step %d; expected a step after begin, which is %d", s.Head.End, s.Head.Begin))
+	}
 	var errs errorList
 	w := s.buildWorld(protocols, &errs)
 	if w != nil {

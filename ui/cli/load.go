@@ -17,6 +17,7 @@ import (
 	"synod/engine/script"
 	"synod/engine/text"
 	"synod/presets"
+	"synod/ui/internal/recfile"
 	"synod/ui/link"
 )
 
@@ -123,11 +124,10 @@ func (a *app) loadScript(arg string) (*script.Script, string, error) {
 // parseSource parses src and returns the script with its base name. If a killed program left a
 // recording's last line incomplete, that line is dropped with a warning.
 func (a *app) parseSource(src source) (*script.Script, string, error) {
-	if s := parseTruncatedRecording(src); s != nil {
+	s, truncated, err := recfile.Parse(src.name, src.text)
+	if truncated {
 		a.warnf("%s: the last line is incomplete and was ignored", src.name)
-		return s, scriptBaseName(src.name), nil
 	}
-	s, err := script.Parse(src.name, src.text)
 	if err != nil && a.allowDamaged {
 		s = parseBeforeDamage(src, err)
 		if s != nil {
@@ -137,6 +137,9 @@ func (a *app) parseSource(src source) (*script.Script, string, error) {
 	}
 	if err != nil {
 		err = cmp.Or(script.Check(src.name, src.text, presets.Protocols()), err)
+	}
+	if err == nil {
+		s, err = recfile.Resolve(s)
 	}
 	if err == nil {
 		s.GoOn = a.goOn
@@ -169,23 +172,6 @@ func (a *app) warnIfPresetChanged(s *script.Script) {
 	if p, ok := presets.Find(name); ok && digest != p.Digest() {
 		a.warnf("the scenario %s has changed since this was recorded; the recording plays unchanged", p.Name)
 	}
-}
-
-// parseTruncatedRecording parses a recording without its incomplete last line. It returns nil if
-// src is complete or not a recording.
-func parseTruncatedRecording(src source) *script.Script {
-	if bytes.HasSuffix(src.text, []byte("\n")) {
-		return nil
-	}
-	whole := script.Salvage(src.text)
-	if len(whole) >= len(src.text) {
-		return nil
-	}
-	s, err := script.Parse(src.name, whole)
-	if err != nil || s.Head.Encoding == 0 {
-		return nil
-	}
-	return s
 }
 
 func scriptBaseName(name string) string { return strings.TrimSuffix(filepath.Base(name), scriptExt) }

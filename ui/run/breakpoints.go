@@ -83,6 +83,9 @@ func (s *Session) pauseReason(p *timeline.Point) string {
 	if why := s.Broke(p); why != "" {
 		return why
 	}
+	if why := s.describeEndOfReplay(p); why != "" {
+		return why
+	}
 	for i, b := range s.debug.breakpoints {
 		if why := b.hit(p); why != "" {
 			return show.Clean(fmt.Sprintf("Stopped at breakpoint %d: %s.", i+1, why))

@@ -100,6 +100,7 @@ type Elsewhere struct {
 func (s *Session) scriptForOther(o *ask.Other) *Elsewhere {
 	head := s.Script.Head
 	head.Config, head.Encoding, head.Comments, head.Lesson, head.Guided, head.Begin = o.At.World.System().Config(), 0, nil, script.Lesson{}, true, 0
+	head.End = 0
 	v := &Variant{Script: &script.Script{Head: head}}
 	before := choicesTo(o.At)
 	v.addChoices(before)

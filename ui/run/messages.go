@@ -102,7 +102,6 @@ const (
 	NoteOneHint       = "You took 1 hint. Can you do it without?"
 	NoteHelped        = "You took %d hints. Can you do it without?"
 	noteReached       = "★ Reached in %s%s."
-	noteChanged       = "The same steps, with a change: %s."
 	noteWhatNext      = "Next: %s. What will %s do?"
 	noteWhatKnown     = "Next: %s. What will an observer learn?"
 	noteNothingNew    = "Nothing new."

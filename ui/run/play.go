@@ -77,6 +77,10 @@ func (s *Session) playEntry(msg string) string {
 	case script.Narrate, script.Ask, script.Chapter, script.Evidence, script.Try:
 		s.attachNote(event)
 		s.Record.addEntry(*event.Entry)
+	case script.Comment:
+		if s.Script.Head.Encoding > 0 && event.Entry.Text != script.End().Text { // the user's comments in a recording
+			s.Record.addEntry(*event.Entry)
+		}
 	case script.Back:
 		s.revisited[event.Point] = true
 	case script.Mark, script.Expect, script.Note, script.Unlock:

@@ -9,6 +9,7 @@ import (
 	"synod/engine/script"
 	"synod/engine/timeline"
 	"synod/presets"
+	"synod/ui/internal/recfile"
 	"synod/ui/store"
 )
 
@@ -24,16 +25,16 @@ type Recording struct {
 	Wrong     error // the error of the last write; nil if the file is complete
 	reported  bool  // News has reported Wrong
 	encodeErr error // the last entry that could not be written as a script line
+
+	at       *timeline.Point // where the log ends
+	partEnds []int           // the offsets in log at which a file is full
+	part     int             // the index of the file that Disk writes
+	partText []byte          // the text of that file, unless it is the first
+	partFrom int             // the offset in log up to which partText has been filled
 }
 
-// ReadRecording parses a recording, even one that was truncated.
-func ReadRecording(path string) (*script.Script, error) {
-	src, err := os.ReadFile(path)
-	if err != nil {
-		return nil, err
-	}
-	return script.Parse(path, script.Salvage(src))
-}
+// ReadRecording parses a recording, even one that was truncated, with its earlier files and its edits.
+func ReadRecording(path string) (*script.Script, error) { return recfile.Read(path) }
 
 // StartRecording starts recording the run. program identifies the writer, and name is the scenario
 // or file. If create is nil, no file is written.
@@ -43,13 +44,15 @@ func (s *Session) StartRecording(program, name string, create func() (*os.File, 
 
 // Start starts recording at a point, with the given header. If create is nil, no file is written.
 func (r *Recording) Start(head script.Head, at *timeline.Point, create func() (*os.File, error)) {
-	head.Guided, head.Begin = false, 0
+	trim := initialTrim(&head)
+	head.Guided = false
+	head.Begin, head.End = trim.begin, trim.end
 	if create != nil {
 		head.PromiseEnd()
 	}
 	r.Create = create
 	rec, err := script.NewRecorder(r, head, at)
-	r.out = rec
+	r.out, r.at = rec, at
 	r.noteError(err)
 }
 
@@ -67,6 +70,9 @@ func recordingHeader(program string, s *script.Script, name string) script.Head 
 // Write appends a complete line, or at first the header, from the script recorder. After a disk
 // error it writes to memory only, until Session.Retry succeeds.
 func (r *Recording) Write(line []byte) (int, error) {
+	if r.log.Len()+len(line)-r.lastPartStart() > maxPartSize {
+		r.partEnds = append(r.partEnds, r.log.Len())
+	}
 	r.log.Write(line)
 	r.headerLen = cmp.Or(r.headerLen, r.log.Len())
 	if r.Wrong == nil {
@@ -75,11 +81,48 @@ func (r *Recording) Write(line []byte) (int, error) {
 	return len(line), nil
 }
 
-// syncFile writes to the file whatever it lacks.
-func (r *Recording) syncFile() {
-	if r.Disk != nil {
-		r.Wrong = r.Disk.Keep(r.log.Bytes())
+// maxPartSize is the number of bytes of the log in one file. It leaves room below the parser's limit
+// for a header and for the user's additions. Tests lower it.
+var maxPartSize = script.MaxFileSize - 4<<20
+
+// lastPartStart returns the offset in the log at which its last file starts.
+func (r *Recording) lastPartStart() int {
+	if n := len(r.partEnds); n > 0 {
+		return r.partEnds[n-1]
 	}
+	return 0
+}
+
+// fileText returns what the file that Disk writes should hold.
+func (r *Recording) fileText() []byte {
+	log := r.log.Bytes()
+	if r.part < len(r.partEnds) {
+		log = log[:r.partEnds[r.part]]
+	}
+	if r.part == 0 {
+		return log
+	}
+	r.partText = append(r.partText, log[r.partFrom:]...)
+	r.partFrom = len(log)
+	return r.partText
+}
+
+// syncFile writes to the file whatever it lacks. It continues in a new file if that one is full.
+func (r *Recording) syncFile() {
+	if r.Disk == nil {
+		return
+	}
+	for r.part < len(r.partEnds) {
+		r.Wrong = r.Disk.Close(r.fileText(), r.headerLen)
+		if r.Wrong != nil {
+			return
+		}
+		r.partText = recfile.ContinuationHeader(r.log.Bytes()[:r.headerLen], r.Disk.Path())
+		r.partFrom = r.partEnds[r.part]
+		r.part++
+		r.Disk = store.NewJournal(r.Create)
+	}
+	r.Wrong = r.Disk.Keep(r.fileText())
 }
 
 // retrySync syncs the file if the last write failed.
@@ -102,6 +145,7 @@ func (r *Recording) createFile() {
 func (r *Recording) Move(p *timeline.Point) {
 	if r.out != nil {
 		r.noteError(r.out.Move(p))
+		r.at = p
 	}
 }
 
@@ -153,9 +197,14 @@ func (r *Recording) Close(at *timeline.Point) *Unkept {
 		return nil
 	}
 	r.addEntry(script.End())
-	err := r.Disk.Close(r.log.Bytes(), r.headerLen)
+	r.retrySync()
+	err := r.Wrong
+	if r.part == len(r.partEnds) {
+		err = r.Disk.Close(r.fileText(), r.headerLen)
+	}
 	begun := r.Disk.Path()
 	r.Disk, r.Create, r.Wrong = nil, nil, nil
+	r.reported = false
 	if err == nil {
 		return nil
 	}

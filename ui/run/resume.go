@@ -41,23 +41,46 @@ func SourceOf(recording, file *script.Script, name string, protocols engine.Regi
 	if !trial.Retake(recording) {
 		return nil
 	}
+	if trial.Coming() == nil && lacksNarrationOf(recording, &source) {
+		return nil // the user has edited it, and no step is left to come
+	}
 	return &source
+}
+
+// lacksNarrationOf reports whether a narration or a chapter of source is not in a recording.
+func lacksNarrationOf(recording, source *script.Script) bool {
+	return slices.ContainsFunc(source.Entries, func(e script.Entry) bool { return isAnnotation(&e) && !hasEntry(recording, &e) })
+}
+
+// hasEntry reports whether s has an entry with the kind and the text of e.
+func hasEntry(s *script.Script, e *script.Entry) bool {
+	return slices.ContainsFunc(s.Entries, func(other script.Entry) bool { return other.Kind == e.Kind && other.Text == e.Text })
 }
 
 // overridesOf returns the overrides that script.Script.Under has applied to file, according to the title
 // of a recording, or "".
 func overridesOf(recording, file *script.Script) string {
-	if words, ok := strings.CutPrefix(recording.Head.Title, strings.TrimPrefix(file.Head.Title+", with ", ", ")); ok {
+	if words, ok := strings.CutPrefix(recording.Head.Title, strings.TrimPrefix(file.Head.Title+script.OverridesInTitle, ", ")); ok {
 		return words
 	}
 	return ""
 }
 
+// The first narration of a Variant starts with variantOpening. These are part of the file format, not
+// screen text: they are all that marks a stored recording as a variant.
+const (
+	variantOpening    = "The same steps, with a change: "
+	oldVariantOpening = "Another run of the same schedule: " // as the release of 2026-11-28 wrote it
+)
+
 // recordsVariant reports whether a recording is that of a Variant, which begins by naming its change.
 func recordsVariant(recording *script.Script) bool {
-	opening, _, _ := strings.Cut(noteChanged, "%s")
 	i := slices.IndexFunc(recording.Entries, func(e script.Entry) bool { return e.Kind == script.Narrate || e.Moves() })
-	return i >= 0 && strings.HasPrefix(recording.Entries[i].Text, opening)
+	if i < 0 {
+		return false
+	}
+	text := recording.Entries[i].Text
+	return strings.HasPrefix(text, variantOpening) || strings.HasPrefix(text, oldVariantOpening)
 }
 
 // wasChangedFrom reports whether a recording is of file with changed settings.
@@ -112,18 +135,20 @@ func haveSameSystem(a, b *script.Head) bool {
 }
 
 // Continue restores a recorded run in a session of its SourceOf, which has just begun. The branches,
-// answers, marks and remarks are back, and the rest of the script is still to come. No file is
+// answers, marks, remarks and the trim are back, and the rest of the script is still to come. No file is
 // created until the next step.
 func (s *Session) Continue(recording *script.Script) {
 	create := s.Record.Create
 	s.Record.Create = nil
 	for i := range recording.Entries {
 		e := &recording.Entries[i]
-		isScripted := func(other script.Entry) bool { return other.Kind == e.Kind && other.Text == e.Text }
 		s.retakeEntry(e)
-		if e.Kind == script.Narrate && !slices.ContainsFunc(s.Script.Entries, isScripted) {
+		if isAnnotation(e) && !hasEntry(s.Script, e) {
 			s.addRemark(*e)
 		}
+	}
+	if h := &recording.Head; h.Begin > 0 || h.End > 0 {
+		s.SetTrim(h.Begin, h.End)
 	}
 	s.Record.Create = create
 }

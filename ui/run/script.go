@@ -67,6 +67,12 @@ func (s *Session) Shown(pane string) bool {
 // PlayFrom is like PlayTo, but an empty at means the step at which the script's header says to
 // begin.
 func (s *Session) PlayFrom(at string) (msg string) {
+	if at == "" && s.trim != (trimRange{}) && slices.ContainsFunc(s.Script.Entries, func(e script.Entry) bool { return e.Kind == script.Back }) {
+		msg = s.PlayTo(AtEnd) // the trim applies to the line on which the script ends
+		s.Seek(s.trim.begin)
+		s.follows = false
+		return msg
+	}
 	if at == "" && s.Script.Head.Begin > 0 {
 		at = strconv.Itoa(s.Script.Head.Begin)
 	}

@@ -56,6 +56,8 @@ type Session struct {
 	predicted     prediction // the latest prediction
 	exercise      exercise
 	stager        stager
+	trim          trimRange
+	edited        bool // the recording has an edit of a note or a chapter
 	debug         debugger
 	origin        *script.Script             // the script before its rules were changed, or nil
 	outlines      map[*timeline.Point]string // a cache of outlineOf, for Flip
@@ -68,8 +70,13 @@ func Open(s *script.Script, protocols engine.Registry) (*Session, error) {
 	if err != nil {
 		return nil, err
 	}
+	return newSession(s, w), nil
+}
+
+// newSession returns a session for script s, whose initial state is w.
+func newSession(s *script.Script, w *engine.World) *Session {
 	player := script.NewPlayer(s, w)
-	ss := &Session{
+	return &Session{
 		Script: player.Script(), Player: player, Time: player.Timeline(), Sim: sim.New(player.Timeline()),
 		notes:       map[*timeline.Point][]*script.Entry{},
 		scripted:    map[*timeline.Point]bool{player.At(): true},
@@ -85,8 +92,8 @@ func Open(s *script.Script, protocols engine.Registry) (*Session, error) {
 		Record:      &Recording{},
 		follows:     true,
 		exercise:    exercise{paths: map[*timeline.Point]*goalPath{}, cancel: func() {}, compiled: map[string]*script.Expr{}},
+		trim:        initialTrim(&s.Head),
 	}
-	return ss, nil
 }
 
 // refresh updates everything that is derived from the cursor. It must be called after every change.

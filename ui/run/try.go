@@ -77,6 +77,7 @@ func (s *Session) Try(e *script.Entry, protocols engine.Registry) (search func()
 	}
 	head := s.Script.Head
 	head.Config, head.Encoding, head.Comments, head.Lesson, head.Guided, head.Begin = cfg, 0, nil, script.Lesson{}, true, 0
+	head.End = 0
 	other := &Variant{Script: &script.Script{Head: head}}
 	start, err := other.Script.World(protocols)
 	if err != nil {

@@ -51,6 +51,7 @@ func (s *Session) Reconfigured(cfg engine.Config, protocols engine.Registry) (sc
 	head := s.Script.Head
 	head.Config, head.Summary, head.Guided, head.Encoding, head.Comments = cfg, "", false, 0, nil
 	head.Lesson = script.Lesson{} // an exercise is only valid under its own configuration
+	head.End = 0
 	sc = &script.Script{Head: head}
 	if _, err := sc.World(protocols); err != nil {
 		return nil, "", err
@@ -71,7 +72,7 @@ func (s *Session) Under(cfg engine.Config, protocols engine.Registry) (*Variant,
 	}
 	old := s.Time.Cursor().World.System()
 	v := &Variant{Script: sc, Change: change}
-	v.addNarration(fmt.Sprintf(noteChanged, v.Change))
+	v.addNarration(variantOpening + v.Change + ".")
 	if names := s.Time.Start().Name; names != "" {
 		v.addEntry(script.Entry{Kind: script.Mark, Text: names})
 	}

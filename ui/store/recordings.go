@@ -1,8 +1,10 @@
 package store
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
+	"io"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -57,7 +59,8 @@ func Create(name string) (*os.File, error) {
 }
 
 // Most is the number of recordings that Create keeps. It also keeps those modified within the last
-// day, which may be in use, and those that lesson progress refers to.
+// day, which may be in use, those that lesson progress refers to, and the earlier files of a long
+// recording that it keeps.
 const Most = 50
 
 func pruneRecordings(now time.Time) {
@@ -70,11 +73,34 @@ func pruneRecordings(now time.Time) {
 	for _, at := range p.Places {
 		places[at.Run] = true
 	}
-	for _, r := range all[min(len(all), Most):] {
-		if info, err := os.Stat(r.Path); err == nil && !places[r.Path] && now.Sub(info.ModTime()) > 24*time.Hour {
-			_ = os.Remove(r.Path) // retried next time
+	var kept []string
+	for i, r := range all {
+		if i < Most || places[r.Path] || isRecent(r.Path, now) || isContinued(r.Path, kept) {
+			kept = append(kept, r.Path)
+			continue
 		}
+		_ = os.Remove(r.Path) // retried next time
 	}
+}
+
+// isRecent reports whether a file was modified in the day before now, or cannot be examined.
+func isRecent(path string, now time.Time) bool {
+	info, err := os.Stat(path)
+	return err != nil || now.Sub(info.ModTime()) <= 24*time.Hour
+}
+
+// isContinued reports whether the header of one of the later recordings names the file.
+func isContinued(path string, later []string) bool {
+	header := make([]byte, 65<<10) // more than the limit of a header
+	return slices.ContainsFunc(later, func(other string) bool {
+		f, err := os.Open(other)
+		if err != nil {
+			return false
+		}
+		defer f.Close()
+		n, _ := io.ReadFull(f, header)
+		return bytes.Contains(header[:n], []byte(filepath.Base(path)))
+	})
 }
 
 // sanitizeName reduces a scenario or file name to at most 60 letters, digits, - and _.

@@ -10,6 +10,7 @@ import (
 	"synod/engine/script"
 	"synod/presets"
 	"synod/ui"
+	"synod/ui/internal/recfile"
 )
 
 // Page is the program running in a web page.
@@ -114,7 +115,10 @@ func (p *Page) Resume(trace string) bool {
 // failure as Visit does.
 func (p *Page) Open(name, text string) bool {
 	return p.tryUpdate(func(m *ui.Model) error {
-		s, err := script.Parse(name, script.Salvage([]byte(text)))
+		s, _, err := recfile.Parse(name, []byte(text))
+		if err == nil {
+			s, err = recfile.Resolve(s)
+		}
 		if err != nil {
 			return err
 		}

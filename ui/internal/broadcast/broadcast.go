@@ -182,12 +182,12 @@ func (l *Lecture) updatePoll(r *runview.Run) int {
 }
 
 var (
-	speakerNoteLine = regexp.MustCompile(`(?m)^!.*\n`)
+	speakerNoteLine = regexp.MustCompile(`(?m)^[!#].*\n`)
 	stepLine        = regexp.MustCompile(`(?m)^(back|` + strings.Join(engine.Verbs(), "|") + `) `)
 )
 
 // takeUnsentText returns the new part of the recording, with questions masked and speaker notes
-// removed, and marks it as sent. It stops after an open question, because the narration that
+// and comments removed, and marks it as sent. It stops after an open question, because the narration that
 // follows may give the answer away.
 func (l *Lecture) takeUnsentText(r *runview.Run) string {
 	text := r.Record.Text()[l.sent:]

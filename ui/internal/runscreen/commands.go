@@ -47,8 +47,11 @@ func (s *Screen) promptSave() tea.Cmd {
 		if file == "" {
 			return prompt.Result{Problem: "a file needs a name"}
 		}
-		r.Record.Move(r.Time.Cursor())
-		if err := s.host.SaveFile(file, r.Record.Whole()); err != nil {
+		whole, err := r.Snapshot()
+		if err == nil {
+			err = s.host.SaveFile(file, whole.Print())
+		}
+		if err != nil {
 			return prompt.Reject(err)
 		}
 		if s.config.Browser {

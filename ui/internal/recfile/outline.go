@@ -1,0 +1,148 @@
+package recfile
+
+import (
+	"slices"
+	"strconv"
+
+	"synod/engine/script"
+	"synod/engine/timeline"
+)
+
+// outline is the tree of a recording's steps, built from its text alone. It names points as
+// script.Player does, without the cost of simulating them.
+type outline struct {
+	visits   []*visit
+	byName   map[string]*point // by ID and by mark
+	branches int
+	ended    bool // the recording has its end mark
+}
+
+// point is a node of an outline.
+type point struct {
+	parent       *point
+	children     []*point
+	arrival      script.Entry // the step that leads here
+	branch, step int
+	visits       []*visit
+}
+
+func (p *point) id() string { return timeline.BranchName(p.branch) + strconv.Itoa(p.step) }
+
+// visit is a move to a point, followed by the entries up to the next move. The first has no move.
+type visit struct {
+	at      *point
+	entries []script.Entry
+}
+
+func newOutline() *outline {
+	start := &point{}
+	o := &outline{byName: map[string]*point{start.id(): start}, branches: 1}
+	o.moveTo(start)
+	return o
+}
+
+func (o *outline) current() *visit { return o.visits[len(o.visits)-1] }
+
+func (o *outline) moveTo(p *point) {
+	v := &visit{at: p}
+	o.visits, p.visits = append(o.visits, v), append(p.visits, v)
+}
+
+// add appends an entry. An invalid "back" goes nowhere here; playing the script reports it.
+func (o *outline) add(e script.Entry) {
+	at := o.current().at
+	switch {
+	case e.Kind == script.Comment && e.Text == script.End().Text:
+		o.ended = true
+		return
+	case e.Kind == script.Choose:
+		o.moveTo(o.childOf(at, e))
+	case e.Kind == script.Mark:
+		o.byName[e.Text] = at
+	case e.Kind == script.Back && o.byName[e.Text] != nil:
+		o.moveTo(o.byName[e.Text])
+	case e.Kind == script.Back:
+		for n := 0; n < e.N && at.parent != nil; n++ {
+			at = at.parent
+		}
+		o.moveTo(at)
+	}
+	v := o.current()
+	v.entries = append(v.entries, e)
+}
+
+// childOf returns the point to which a step leads from p, and adds it if it is new.
+func (o *outline) childOf(p *point, step script.Entry) *point {
+	step.Comment = ""
+	if i := slices.IndexFunc(p.children, func(c *point) bool { return c.arrival.String() == step.String() }); i >= 0 {
+		return p.children[i]
+	}
+	child := &point{parent: p, arrival: step, branch: p.branch, step: p.step + 1}
+	if len(p.children) > 0 {
+		child.branch = o.branches
+		o.branches++
+	}
+	p.children = append(p.children, child)
+	o.byName[child.id()] = child
+	return child
+}
+
+// shownVisit returns the visit whose text the screen shows at p: the last that has any, or else the first.
+func (p *point) shownVisit() *visit {
+	for _, v := range slices.Backward(p.visits) {
+		if slices.ContainsFunc(v.entries, func(e script.Entry) bool { return e.Kind == script.Narrate || e.Kind == script.Chapter }) {
+			return v
+		}
+	}
+	return p.visits[0]
+}
+
+// entries returns the entries of all visits.
+func (o *outline) entries() (all []script.Entry) {
+	for _, v := range o.visits {
+		all = append(all, v.entries...)
+	}
+	if o.ended {
+		all = append(all, script.End())
+	}
+	return all
+}
+
+// EndAt makes a recording end at the point with the given ID. If that is "", it ends at the tip of the
+// line on which it stops: the "back" with which the user left a rewound run is not part of that run.
+func EndAt(s *script.Script, id string) {
+	if s.Head.Encoding == 0 || !slices.ContainsFunc(s.Entries, func(e script.Entry) bool { return e.Kind == script.Back }) {
+		return
+	}
+	o := newOutline()
+	for _, e := range s.Entries {
+		o.add(e)
+	}
+	stop := o.current().at
+	for v := o.current(); len(v.entries) == 1 && v.entries[0].Kind == script.Back; v = o.current() {
+		o.visits = o.visits[:len(o.visits)-1]
+	}
+	end, last := o.byName[id], o.current().at
+	if end == nil {
+		end = stop.tipToward(last)
+	}
+	if end != last {
+		o.add(script.Entry{Kind: script.Back, Text: end.id()})
+	}
+	s.Entries = o.entries()
+}
+
+// tipToward returns the end of the line through p: that through last if p leads there, and otherwise
+// that of p's branch.
+func (p *point) tipToward(last *point) *point {
+	for q := last; q != nil; q = q.parent {
+		if q == p {
+			p = last
+			break
+		}
+	}
+	for len(p.children) > 0 {
+		p = p.children[0]
+	}
+	return p
+}

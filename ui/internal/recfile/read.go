@@ -1,0 +1,86 @@
+// Package recfile reads recordings as the recorder leaves them. A recording is append-only, so its
+// last line may be truncated, the user's edits follow the steps that they apply to, and a long one
+// continues in further files. This package turns that into one ordinary script.
+package recfile
+
+import (
+	"bytes"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"slices"
+	"strconv"
+
+	"synod/engine/script"
+)
+
+// Read returns the recording in a file, parsed and resolved.
+func Read(path string) (*script.Script, error) {
+	s, err := parseFile(path)
+	if err != nil {
+		return nil, err
+	}
+	return Resolve(s)
+}
+
+func parseFile(path string) (*script.Script, error) {
+	f, err := os.Open(path)
+	if err != nil {
+		return nil, err
+	}
+	defer f.Close()
+	src, err := io.ReadAll(io.LimitReader(f, script.MaxFileSize+1))
+	if err != nil {
+		return nil, err
+	}
+	s, _, err := Parse(path, src)
+	return s, err
+}
+
+// Parse is script.Parse for a file that may be a recording whose writer was killed. It reports
+// whether it has dropped a truncated last line.
+func Parse(name string, src []byte) (s *script.Script, truncated bool, err error) {
+	if len(src) <= script.MaxFileSize && !bytes.HasSuffix(src, []byte("\n")) {
+		intact := script.Salvage(src)
+		if len(intact) < len(src) {
+			s, err = script.Parse(name, intact)
+			if err == nil && s.Head.Encoding > 0 {
+				return s, true, nil
+			}
+		}
+	}
+	s, err = script.Parse(name, src)
+	return s, false, err
+}
+
+// Resolve returns s with the entries of the files that it continues, which it reads from the folder
+// of s.File, and with its edits applied. It may modify s.
+func Resolve(s *script.Script) (*script.Script, error) {
+	seen := map[string]bool{}
+	for name := s.Head.Continues; name != ""; name = s.Head.Continues {
+		if seen[name] || filepath.Base(name) != name {
+			return nil, &script.Error{File: s.File, Problem: fmt.Sprintf("it cannot continue '%s'; expected an earlier recording in the same folder", name)}
+		}
+		seen[name] = true
+		earlier, err := parseFile(filepath.Join(filepath.Dir(s.File), name))
+		if err != nil {
+			return nil, &script.Error{File: s.File, Problem: fmt.Sprintf("its earlier steps are in '%s', which cannot be read: %s", name, err)}
+		}
+		s.Entries = append(earlier.Entries, s.Entries...)
+		s.Head.Config.Heard = append(earlier.Head.Config.Heard, s.Head.Config.Heard...)
+		s.Head.Continues = earlier.Head.Continues
+	}
+	if s.Head.Encoding > 0 {
+		applyEdits(s)
+	}
+	return s, nil
+}
+
+// ContinuationHeader returns the header, with its separator line, of the file that continues the
+// recording at path. header is that of the recording's first file.
+func ContinuationHeader(header []byte, path string) []byte {
+	const separator = "---\n"
+	key := "continues: " + strconv.Quote(filepath.Base(path)) + "\n"
+	return slices.Concat(bytes.TrimSuffix(header, []byte(separator)), []byte(key+separator))
+}

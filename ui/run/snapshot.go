@@ -1,0 +1,95 @@
+package run
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"strings"
+
+	"synod/engine/script"
+	"synod/presets"
+	"synod/ui/internal/recfile"
+)
+
+// Snapshot returns the whole run as a recording, wherever the cursor is: every step and branch, the
+// part of the script that is still to come, and the user's edits. It ends where the current line
+// does. That of an exercise or a lesson has only what the student has done, and ends at the cursor.
+// The session must be recording.
+func (s *Session) Snapshot() (*script.Script, error) {
+	line, lesson := s.Time.Line(), &s.Script.Head.Lesson
+	tip, text := line[len(line)-1], s.Record.Text()
+	end := s.Record.ID(tip)
+	switch {
+	case lesson.ID != "" || lesson.Goal != "":
+		end = s.Record.ID(s.Time.Cursor())
+	case s.Coming() != nil && (s.scripted[tip] || !s.isBuiltIn()):
+		rest, scriptEnd, err := s.recordRest()
+		if err != nil {
+			return nil, err
+		}
+		text += rest
+		if s.scripted[tip] {
+			end = scriptEnd
+		}
+	case s.scripted[tip] && s.trim == (trimRange{}) && s.Script.Head.Encoding == 0:
+		end = s.Record.ID(s.Player.At()) // a scenario ends where its author says
+	}
+	if end != "" {
+		text += backLine(end) // EndAt removes it if the recording is there already
+	}
+	whole, err := s.parseLog(text)
+	if err != nil {
+		return nil, err
+	}
+	recfile.EndAt(whole, end)
+	return whole, nil
+}
+
+func backLine(point string) string { return "back " + point + "\n" }
+
+// isBuiltIn reports whether the script is a built-in scenario, whose steps cannot be lost.
+func (s *Session) isBuiltIn() bool {
+	p, ok := presets.Find(strings.TrimSuffix(s.Script.File, ".synod"))
+	return ok && s.Script.Head.Encoding == 0 && p.Script.Head.Title == s.Script.Head.Title
+}
+
+// parseLog returns the complete recording that has the given text so far.
+func (s *Session) parseLog(text string) (*script.Script, error) {
+	if len(text) > maxPartSize {
+		return nil, fmt.Errorf("the run is too large for one file of %d MB; %s", script.MaxFileSize>>20, s.Recorded())
+	}
+	log, err := script.Parse(cmp.Or(s.Script.File, "the recording"), []byte(script.Ended(text)))
+	if err != nil {
+		return nil, err
+	}
+	return recfile.Resolve(log)
+}
+
+// recordRest returns the lines that would be recorded if the user returned to the script and followed
+// it, and the ID of the point at which it ends, or "" for a recording. It leaves the session as it is.
+func (s *Session) recordRest() (lines, end string, err error) {
+	log, err := s.parseLog(s.Record.Text())
+	if err != nil {
+		return "", "", err
+	}
+	twin := newSession(s.Script, s.Time.Start().World)
+	twin.Record.Start(s.Script.Head, twin.Player.At(), nil)
+	twin.Begin()
+	if !twin.Retake(log) {
+		return "", "", errors.New("the rest of the script cannot be added to the recording; play it to its end first")
+	}
+	twin.Jump(twin.Player.At())
+	twin.Record.Move(twin.Player.At())
+	from, length := twin.Record.ID(twin.Player.At()), twin.Record.log.Len()
+	for twin.Coming() != nil {
+		twin.playEntry("")
+	}
+	lines = twin.Record.Text()[length:]
+	if from != s.Record.ID(s.Record.at) {
+		lines = backLine(from) + lines
+	}
+	if twin.Script.Head.Encoding > 0 {
+		return lines, "", nil // where the user left that recording does not matter
+	}
+	return lines, twin.Record.ID(twin.Player.At()), nil
+}
