@@ -95,6 +95,9 @@ import "embed"
 //go:embed ui/export/*.css
 //go:embed ui/export/*.html
 //go:embed ui/export/*.js
+//go:embed ui/internal/cardpage/*.css
+//go:embed ui/internal/cardpage/*.html
+//go:embed ui/internal/cardpage/*.js
 //go:embed ui/internal/runscreen/*.txt
 //go:embed ui/licenses/*.txt
 //go:embed ui/manual/*.css

@@ -1,11 +1,7 @@
 package site
 
 import (
-	"bytes"
-	"compress/gzip"
 	"embed"
-	"encoding/base64"
-	"encoding/json"
 	"fmt"
 	"html"
 	"io"
@@ -15,17 +11,21 @@ import (
 
 	"synod/presets"
 	"synod/ui/cards"
+	"synod/ui/internal/cardpage"
 	"synod/ui/made"
 )
 
 //go:embed *.html *.js
 var sources embed.FS
 
-// source returns the concatenation of embedded files.
+// source returns the concatenation of embedded files, which are the site's own or the card page's.
 func source(names ...string) string {
 	var all strings.Builder
 	for _, name := range names {
 		text, err := sources.ReadFile(name)
+		if err != nil {
+			text, err = cardpage.Assets.ReadFile(name)
+		}
 		if err != nil {
 			panic(err) // the names are constants
 		}
@@ -35,8 +35,7 @@ func source(names ...string) string {
 }
 
 var (
-	//go:embed lesson.css
-	lessonStyle string
+	lessonStyle = source("lesson.css")
 	loadScript  = source("load.js")
 	cardScript  = source("card.js")
 )
@@ -102,26 +101,12 @@ func (b *builder) writePage(out io.Writer, p page) error {
 	}
 	if p.data != nil {
 		var err error
-		if parts["data"], err = packData(p.data); err != nil {
+		if parts["data"], err = cardpage.Pack(p.data); err != nil {
 			return err
 		}
 	}
 	maps.Copy(parts, p.parts)
 	return fillTemplate(out, source("head.html", p.body, "foot.html"), parts)
-}
-
-// packData returns data as JSON, gzipped and in base64. Pictures shrink to a tenth, which a page
-// cannot expect of every web server.
-func packData(data any) (string, error) {
-	var packed bytes.Buffer
-	w := gzip.NewWriter(&packed)
-	e := json.NewEncoder(w)
-	e.SetEscapeHTML(false)
-	if err := e.Encode(data); err != nil {
-		return "", err
-	}
-	err := w.Close()
-	return base64.StdEncoding.EncodeToString(packed.Bytes()), err
 }
 
 // staticPicture returns a drawing as an svg element, for browsers without JavaScript.

@@ -133,6 +133,7 @@ func (f *Follower) seekPresenter() error {
 	}
 	s, err := script.Parse(f.lecture.Run, []byte(f.lecture.Text))
 	if err == nil {
+		s.Head.Begin, s.Head.End = 0, 0 // the presenter decides what is shown
 		err = f.host.OpenScript(s, f.lecture.Run, "")
 	}
 	if err != nil {

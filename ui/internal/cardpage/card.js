@@ -29,7 +29,7 @@ const cardView = (() => {
 		for (const { text, tone } of items) addElement("span", text, tone, byId("status"))
 	}
 
-	// readData returns the page's data; see packData in pages.go.
+	// readData returns the page's data; see Pack in assets.go.
 	const readData = async () => {
 		if (!globalThis.DecompressionStream) addElement("p", "This page needs a browser from 2023 or later.")
 		const bytes = Uint8Array.from(atob(byId("data").textContent ?? ""), c => c.charCodeAt(0))
