@@ -89,8 +89,11 @@ func (w *World) removeBanned(m *Menu, out []Choice) []Choice {
 	})
 }
 
-// Bars reports whether m bans c in this state.
+// Bars reports whether m bans c in this state, or c is a call out of turn.
 func (w *World) Bars(m *Menu, c Choice) bool {
+	if !w.Rest().InTurn(m, w.history, c) {
+		return true
+	}
 	return slices.ContainsFunc(m.Fits(c), func(i int) bool { return m.Never[i].Now(w) })
 }
 

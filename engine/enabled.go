@@ -70,7 +70,7 @@ func (w *World) appendCalls(m *Menu, out []Choice) []Choice {
 			continue
 		}
 		for _, c := range w.sys.OfferedAs(m, c) {
-			if w.Legal(c) == nil {
+			if w.Legal(c) == nil && w.Rest().InTurn(m, w.history, c) {
 				out = appendUnique(out, c)
 			}
 		}

@@ -32,8 +32,9 @@ type Facts struct {
 	byFact   *trie[factList] // indexes the facts of byKey lists that are longer than maxLinearFacts
 	kinds    []factsOfKind
 	n        int
-	fresh    []Fact    // facts of the step in progress, not yet indexed
-	protocol *Protocol // declares the kinds
+	fresh    []Fact            // facts of the step in progress, not yet indexed
+	protocol *Protocol         // declares the kinds
+	onRead   func(kind string) // see Watched; usually nil
 }
 
 type factsOfKind struct {
@@ -69,11 +70,15 @@ func (l *factList) contains(f Fact) bool {
 }
 
 // Len returns the number of facts.
-func (fs Facts) Len() int { return fs.n + len(fs.fresh) }
+func (fs Facts) Len() int {
+	fs.noteRead("")
+	return fs.n + len(fs.fresh)
+}
 
 // With yields the facts with the given kind and key, newest first.
 func (fs Facts) With(kind, key string) iter.Seq[Fact] {
 	return func(yield func(Fact) bool) {
+		fs.noteRead(kind)
 		for i := len(fs.fresh) - 1; i >= 0; i-- {
 			if f := fs.fresh[i]; f.Kind == kind && f.Key == key && !yield(f) {
 				return
@@ -90,6 +95,7 @@ func (fs Facts) With(kind, key string) iter.Seq[Fact] {
 // Of yields the facts of a kind, newest first.
 func (fs Facts) Of(kind string) iter.Seq[Fact] {
 	return func(yield func(Fact) bool) {
+		fs.noteRead(kind)
 		for i := len(fs.fresh) - 1; i >= 0; i-- {
 			if fs.fresh[i].Kind == kind && !yield(fs.fresh[i]) {
 				return
@@ -106,6 +112,7 @@ func (fs Facts) Of(kind string) iter.Seq[Fact] {
 // Top returns the greatest fact of a kind that a node has recorded, as ordered by FactKind.Less. It
 // returns false if there is none.
 func (fs Facts) Top(kind string, node NodeID) (top Fact, found bool) {
+	fs.noteRead(kind)
 	for _, k := range fs.kinds {
 		for _, f := range k.greatest {
 			if k.kind == kind && f.Node == node {
@@ -165,6 +172,7 @@ func (fs Facts) Count(kind string) int {
 
 // Has reports whether the set contains f.
 func (fs Facts) Has(f Fact) bool {
+	fs.noteRead(f.Kind)
 	if slices.Contains(fs.fresh, f) {
 		return true
 	}
@@ -177,6 +185,7 @@ func (fs Facts) Has(f Fact) bool {
 }
 
 func (fs Facts) listOfKind(kind string) *factList {
+	fs.noteRead(kind)
 	for _, k := range fs.kinds {
 		if k.kind == kind {
 			return k.head

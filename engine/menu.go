@@ -1,6 +1,9 @@
 package engine
 
-import "slices"
+import (
+	"math/bits"
+	"slices"
+)
 
 // Any is an unlimited budget in a [Menu].
 const Any = -1
@@ -24,10 +27,13 @@ type Menu struct {
 	// AnyVia lets a call that names no node with 'via' go to any node that could take it, instead
 	// of the one that its client would pick. See CallSpec.Via.
 	AnyVia bool
-	Losses []string // what crashes may lose; nil means Volatile
-	Calls  []Choice // the operations that clients may call, each once
-	Bounds []Bound
-	Never  []Ban // choices to exclude
+	// InOrder makes the calls one after another, in the order of Calls: each waits until no operation
+	// is pending and the previous one has succeeded.
+	InOrder bool
+	Losses  []string // what crashes may lose; nil means Volatile
+	Calls   []Choice // the operations that clients may call, each once
+	Bounds  []Bound
+	Never   []Ban // choices to exclude
 }
 
 // Bound sets the value of one of the protocol's limits. See [Limit].
@@ -92,15 +98,36 @@ func (u budgetUse) withFault(f faultKind) budgetUse {
 // that equals c takes precedence over one that leaves the node open.
 func (u budgetUse) withCall(m *Menu, c Choice) budgetUse {
 	for i, offered := range m.Calls {
-		if bit := uint64(1) << i; offered == c && u.calls&bit == 0 {
+		bit := uint64(1) << i
+		if u.calls&bit != 0 {
+			continue
+		}
+		if offered == c {
 			u.calls |= bit
 			return u
+		}
+		if m.InOrder {
+			break // only the next entry may match
 		}
 	}
 	if open, via := c.SplitVia(); m.AnyVia && via != "" {
 		return u.withCall(m, open)
 	}
 	return u
+}
+
+// InTurn reports whether Menu.InOrder allows c after the history h. It is exported for the model
+// checker.
+func (r Rest) InTurn(m *Menu, h History, c Choice) bool {
+	if !m.InOrder || c.Verb != CallOp {
+		return true
+	}
+	next := bits.TrailingZeros64(^r.used.calls)
+	open, _ := c.SplitVia()
+	if next >= len(m.Calls) || m.Calls[next] != c && m.Calls[next] != open || len(h.pending) > 0 {
+		return false
+	}
+	return next == 0 || h.Last().Outcome == OK
 }
 
 // FaultsLeft returns the remaining budgets for crashes, drops, duplicates and cuts. [Any] means

@@ -172,14 +172,12 @@ func (sys *System) RestTermUnder(r Renaming, rest Rest, m *Menu) uint64 {
 // [Renamer], or treats one node as special. It is exported for the model checker.
 func (l *Lab) Even(r Renaming, i int, h Host, c Choice, m *Message, result *Local) bool {
 	sys := l.w.sys
-	at, renamed := r[i], sys.renameHost(r, h)
-	for k, n := range sys.nodesOn[at] {
-		renamed.slots[k].hash, _ = hashSlot(n, renamed.slots[k], nil)
-	}
+	at := r[i]
+	renamed, m := l.Rename(r, i, h, m)
 	var other Local
 	var err error
 	if m != nil {
-		other, err = l.Deliver(at, renamed, sys.renameMessage(r, m))
+		other, err = l.Deliver(at, renamed, m)
 	} else {
 		other, err = l.Take(at, renamed, sys.renameChoice(r, c))
 	}

@@ -1,0 +1,79 @@
+package engine
+
+import (
+	"slices"
+	"strings"
+)
+
+// The model checker omits what a question cannot observe. This file lets it find out what that is.
+
+// Pruner is a node with fields that, in some states, are kept only for display. Prune returns a copy
+// with those fields cleared, so that the model checker counts states that differ only in them as
+// one. No later step of the node, limit or property may depend on a cleared field.
+type Pruner interface {
+	Prune() Node
+}
+
+// PruneHost returns h, a state of the i-th host, with each [Pruner] pruned. It is exported for the
+// model checker.
+func (sys *System) PruneHost(i int, h Host) Host {
+	for k, n := range sys.nodesOn[i] {
+		if node, ok := h.slots[k].node.(Pruner); ok {
+			h.slots = slices.Clone(h.slots)
+			h.slots[k].node = node.Prune()
+			h.slots[k].hash, _ = hashSlot(n, h.slots[k], nil)
+		}
+	}
+	return h
+}
+
+// Watched returns the same set, which calls onRead with the kind of fact that each lookup asks for,
+// or with "" if it depends on all kinds. It is exported for the model checker.
+func (fs Facts) Watched(onRead func(kind string)) Facts {
+	fs.onRead = onRead
+	return fs
+}
+
+func (fs *Facts) noteRead(kind string) {
+	if fs.onRead != nil {
+		fs.onRead(kind)
+	}
+}
+
+// Derives reports whether Setup.Derive may conclude something when f is recorded. It is false only
+// if Derive returns without a conclusion and without looking at any earlier fact. It is exported for
+// the model checker.
+func (l *Lab) Derives(f Fact) (may bool) {
+	if derive := l.w.sys.setup.Derive; derive != nil {
+		none := Facts{protocol: l.w.sys.protocol}.Watched(func(string) { may = true })
+		derive(none, f, func(Fact) { may = true })
+	}
+	return may
+}
+
+// Explain is [Lab.Deliver], but also returns the IDs of the rules that the step applies, separated
+// by spaces. It is exported for the model checker.
+func (l *Lab) Explain(i int, h Host, m *Message) (o Local, rules string, err error) {
+	l.s.Explain = true
+	o, err = l.Deliver(i, h, m)
+	l.s.Explain = false
+	ids := make([]string, len(l.s.Whys))
+	for k, why := range l.s.Whys {
+		ids[k] = why.Rule
+	}
+	return o, strings.Join(ids, " "), err
+}
+
+// Rename applies r to h, a state of the i-th host, and to a message for it. The resulting state
+// belongs to host r[i]. It is exported for the model checker.
+func (l *Lab) Rename(r Renaming, i int, h Host, m *Message) (Host, *Message) {
+	sys := l.w.sys
+	renamed := sys.renameHost(r, h)
+	for k, n := range sys.nodesOn[r[i]] {
+		renamed.slots[k].hash, _ = hashSlot(n, renamed.slots[k], nil)
+	}
+	if m != nil {
+		m = sys.renameMessage(r, m)
+	}
+	return renamed, m
+}
