@@ -92,6 +92,11 @@ func (s *Session) Advance(d time.Duration) (msg string, on bool) {
 // Elapse lets simulated time pass, and takes the steps that are due, as Autoplay does. on is false if
 // the run should pause. A cluster with nothing to do stays on; see Idle.
 func (s *Session) Elapse(d time.Duration) (result action.Result, on bool) {
+	return s.ElapseUntil(d, func() bool { return false })
+}
+
+// ElapseUntil is like Elapse, but no more time passes after a step at which stop returns true.
+func (s *Session) ElapseUntil(d time.Duration, stop func() bool) (result action.Result, on bool) {
 	s.Time.EnableEviction()
 	for {
 		timing, scheduled := s.nextTiming()
@@ -102,7 +107,7 @@ func (s *Session) Elapse(d time.Duration) (result action.Result, on bool) {
 		}
 		before := s.Time.Cursor()
 		result, on = s.Autoplay()
-		if !on || s.Time.Cursor() == before {
+		if !on || s.Time.Cursor() == before || stop() {
 			return result, on
 		}
 		d -= left

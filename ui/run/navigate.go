@@ -107,7 +107,7 @@ func (s *Session) findRun(name string) []*timeline.Point {
 // Find moves to the first step, from the cursor on, that mentions word. Case is ignored.
 func (s *Session) Find(word string) string {
 	s.Found = word
-	if s.matchesQuery(s.Time.Cursor()) {
+	if s.Matches(s.Time.Cursor()) {
 		return ""
 	}
 	return s.Match(1)
@@ -118,7 +118,7 @@ func (s *Session) Match(by int) string {
 	line := s.Time.Line()
 	n := len(line)
 	for i, at := 1, s.Time.Cursor().Step; i <= n; i++ {
-		if p := line[((at+by*i)%n+n)%n]; s.matchesQuery(p) {
+		if p := line[((at+by*i)%n+n)%n]; s.Matches(p) {
 			s.Seek(p.Step)
 			return ""
 		}
@@ -126,8 +126,8 @@ func (s *Session) Match(by int) string {
 	return msgNoMatch
 }
 
-// matchesQuery reports whether the narration, description, choice or name of p contains s.Found.
-func (s *Session) matchesQuery(p *timeline.Point) bool {
+// Matches reports whether the narration, description, choice or name of p contains s.Found.
+func (s *Session) Matches(p *timeline.Point) bool {
 	for _, e := range s.notes[p] {
 		if s.containsQuery(e.Text) {
 			return true

@@ -6,6 +6,7 @@ import (
 	"synod/engine"
 	"synod/engine/script"
 	"synod/engine/timeline"
+	"synod/ui/internal/moments"
 	"synod/ui/internal/sim"
 )
 
@@ -20,6 +21,7 @@ type Session struct {
 	Free   bool               // the sandbox is on: every legal choice is offered
 	Replay bool               // following the script does not create a recording file
 
+	Moments  *moments.Index // the key moments of all branches
 	Record   *Recording
 	Progress Progress
 	Answers  map[*script.Entry]int    // the answer to each question, from 1; absent: it is open
@@ -76,9 +78,11 @@ func Open(s *script.Script, protocols engine.Registry) (*Session, error) {
 // newSession returns a session for script s, whose initial state is w.
 func newSession(s *script.Script, w *engine.World) *Session {
 	player := script.NewPlayer(s, w)
+	notes := map[*timeline.Point][]*script.Entry{}
 	return &Session{
 		Script: player.Script(), Player: player, Time: player.Timeline(), Sim: sim.New(player.Timeline()),
-		notes:       map[*timeline.Point][]*script.Entry{},
+		Moments:     moments.NewIndex(notes),
+		notes:       notes,
 		scripted:    map[*timeline.Point]bool{player.At(): true},
 		shown:       map[string]*script.Entry{},
 		revisited:   map[*timeline.Point]bool{},
