@@ -115,7 +115,8 @@ func (c client) onCall(op engine.Op, fx *engine.Effects) client {
 
 // firstRequest returns the operation and arguments of the first request of the pending operation.
 func (c client) firstRequest(words []string) (op, args string) {
-	switch op = c.pending.name; op {
+	op = c.pending.name
+	switch op {
 	case opPut:
 		if len(words) > 2 {
 			return op, strings.Join([]string{words[0], words[1], c.key, itoa(c.createRevision)}, " ")

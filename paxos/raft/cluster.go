@@ -75,10 +75,11 @@ func newCluster(cfg engine.Config) (*cluster, error) {
 	case machineQueue:
 		c.initialState = queue{manualAck: c.manualAck, deliveryLimit: cfg.Int("delivery-limit")}
 	}
-	var err error
-	if c.mutations, err = c.compileMutations(cfg.Mutations); err != nil {
+	mutations, err := c.compileMutations(cfg.Mutations)
+	if err != nil {
 		return nil, err
 	}
+	c.mutations = mutations
 	return c, c.assignServers(cfg.Int("members"), cfg.Int("learners"), cfg.Int("witnesses"))
 }
 

@@ -20,4 +20,23 @@
 //
 // A server handles each request at most once, which models the client's connection. Timers may fire
 // at any moment. labels.txt lists the differences from each production system.
+//
+// # Reading the code
+//
+//	figure 2                 file
+//	State                    server.go, crash.go
+//	RequestVote RPC          voting.go
+//	AppendEntries RPC        append.go
+//	Rules for all servers    term.go; commitTo in server.go
+//	Followers, candidates    election.go
+//	Leaders                  replication.go; propose in requests.go
+//	InstallSnapshot (13)     snapshot.go
+//
+// Those files hold correct Raft only. To read them, skip three kinds of call:
+//
+//   - A statement that calls a method named faulty… has no effect while every rule is on. The
+//     mistakes of X.go are in X_faulty.go.
+//   - decideIf, decideAbout, decideQuorum and decideNumber return their second argument, and
+//     finishSite does nothing, unless the scenario has mutations. Their names are those of the mutations.
+//   - fx.Why and the methods named explain… narrate the step.
 package raft

@@ -76,7 +76,8 @@ func (s server) onKeepAlive(_ engine.NodeID, m keepAlive, fx *engine.Effects) se
 	k, ok := s.state.(kvStore)
 	from := clientOf(m.lease) // another server may have forwarded it
 	switch {
-	case s.role != leader && s.forwardToLeader("the renewal of lease "+m.lease, m, fx):
+	case s.role != leader && s.leaderID != "":
+		s.forwardToLeader("the renewal of lease "+m.lease, m, fx)
 	case s.role != leader:
 		fx.Why("not-the-leader", "to renew lease "+m.lease, rolePhrases[s.role])
 	case !ok || k.leaseOf(from) != m.lease:

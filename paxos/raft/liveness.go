@@ -99,7 +99,8 @@ func renumberNode(n engine.Node, to func(int) int) engine.Node {
 		s = s.renumberExtras(to)
 	}
 	log := s.log.renumber(to)
-	if s.term = to(s.term); !slices.Equal(log, s.log) {
+	s.term = to(s.term)
+	if !slices.Equal(log, s.log) {
 		s = s.truncateLog(0)
 		for _, e := range log {
 			s = s.appendEntry(e)

@@ -179,3 +179,8 @@ func (e entryID) describeLogEnd() string {
 	}
 	return "ends at index " + strconv.Itoa(e.index) + " with an entry of term " + strconv.Itoa(e.term)
 }
+
+// contains reports whether the log has an entry with that index and term.
+func (es entries) contains(id entryID) bool {
+	return id.index <= len(es) && es.termAt(id.index) == id.term
+}

@@ -38,14 +38,8 @@ const (
 
 // reloadConfig sets the configuration from the log.
 func (s server) reloadConfig() server {
-	n := s.configHorizon()
-	if s.lastConfigIndex(n) >= s.discarded.index {
-		s.discarded = discardedConfig{}
-	}
-	latest := s.latestConfig(n)
-	if s.discarded.index > 0 {
-		latest = s.discarded.configuration
-	}
+	latest := s.latestConfig(s.configHorizon())
+	latest = s.faultyUseDiscardedConfig(latest)
 	s.config, s.learners = latest.voters, latest.learners
 	return s
 }
@@ -59,49 +53,6 @@ func (s server) configHorizon() int {
 }
 
 func (s server) currentConfig() configuration { return configuration{s.config, s.learners} }
-
-// recoverConfig is called at a restart. The server keeps the configuration of its log or snapshot,
-// unless a rule that is switched off takes it back to the initial one.
-func (s server) recoverConfig(fx *engine.Effects) server {
-	switch {
-	case s.currentConfig() == s.initialConfig:
-		return s
-	case !s.restoreConfig:
-		fx.Why("restore-config", s.servers.Names(s.initialConfig.voters))
-	case !s.snapshotConfig && s.lastConfigIndex(s.configHorizon()) <= s.snapshot.index:
-		fx.Why("snapshot-config", s.servers.Names(s.initialConfig.voters))
-	default:
-		return s
-	}
-	return s.overrideConfig(s.initialConfig)
-}
-
-// overrideConfig makes the server use stale until it gets another configuration entry.
-func (s server) overrideConfig(stale configuration) server {
-	s.discarded = discardedConfig{stale, s.lastConfigIndex(s.configHorizon()) + 1}
-	return s.reloadConfig()
-}
-
-// discardedConfig is a configuration that stays in use although the log has replaced or lost it. An
-// entry at index or later replaces it.
-type discardedConfig struct {
-	configuration
-	index int
-}
-
-// noteDiscardedConfig is called before the log is truncated to keep entries. With revert-config
-// switched off, it retains the current configuration if the truncation removes its entry.
-func (s server) noteDiscardedConfig(keep int, fx *engine.Effects) server {
-	if s.revertConfig || s.configEffective != configOnAppend {
-		s.discarded.index = min(s.discarded.index, keep+1)
-		return s
-	}
-	if index := s.lastConfigIndex(len(s.log)); index > keep && s.discarded.index == 0 {
-		fx.Why("revert-config", s.servers.Names(s.config), itoa(index))
-		s.discarded = discardedConfig{s.currentConfig(), index}
-	}
-	return s
-}
 
 // committedLog returns the prefix of the log that is known to be committed. With a rule switched
 // off, a stale leader may have truncated the log below the commit index.
@@ -147,6 +98,34 @@ func (c *cluster) parseMembers(names string) (set sets.Set) {
 		set |= c.servers.Bit(engine.NodeID(name))
 	}
 	return set
+}
+
+// hasQuorum reports whether set contains a majority of the voters. Elections, commits and reads each
+// need one.
+func (s *server) hasQuorum(set sets.Set) bool { return isMajority(set, s.config) }
+
+func isMajority(set, of sets.Set) bool { return 2*(set&of).Size() > of.Size() }
+
+// mayCampaign reports whether the server may start an election and, unless it is an ordinary voter,
+// the rule that decides it. A removed or demoted server campaigns until that change is committed,
+// because it may be the only one that can win.
+func (s server) mayCampaign() (allowed bool, rule string) {
+	switch {
+	case s.isWitness(s.id):
+		rule = "witness-waits"
+	case s.isVoter(s.id):
+		allowed = true
+	case s.isLearner(s.id) && !s.isBeingDemoted():
+		rule = "learner-waits"
+	case s.configEffective == configOnCommit:
+		rule = "no-member"
+	case s.hasCommittedConfig():
+		rule = "stop-when-removed"
+	default:
+		allowed, rule = true, "stand-as-no-member"
+	}
+	allowed, rule = s.faultyMayCampaign(allowed, rule)
+	return allowed, rule
 }
 
 // isVoter reports whether a server is a voting member of this server's configuration.
@@ -230,22 +209,8 @@ func (s server) changeMembership(from engine.NodeID, m clientRequest, fx *engine
 		fx.Why("change", voters, strings.Join(heard, ", "))
 	}
 	fx.Fact(factChange, itoa(len(s.log)+1), names+heardSeparator+strings.Join(heard, "+"))
-	if !s.matchRises {
-		s = s.forgetMatchIndexes(fx)
-	}
+	s.faultyForgetMatchIndexes(fx)
 	return s.propose(entryMembers+names, m.id, fx)
-}
-
-// forgetMatchIndexes sets each follower's matchIndex to 0.
-func (s server) forgetMatchIndexes(fx *engine.Effects) server {
-	s.matchIndex = slices.Clone(s.matchIndex)
-	for i, id := range s.servers {
-		if id != s.id && s.matchIndex[i] > 0 {
-			fx.Why("match-rises", string(id), itoa(s.matchIndex[i]), "0")
-			s.matchIndex[i] = 0
-		}
-	}
-	return s
 }
 
 // checkPromotion returns the reason to refuse a promotion, or "" if m is none or may proceed.
@@ -267,36 +232,32 @@ func (s server) checkPromotion(m clientRequest, fx *engine.Effects) string {
 // refused if another may be pending, or if too few servers are active to be sure of a quorum
 // afterwards.
 func (s server) checkMembershipChange(m clientRequest, after sets.Set, fx *engine.Effects) string {
-	switch pending := s.decideIf("changeConfig.pending", s.hasPendingConfig()); {
-	case pending && s.oneChange:
+	pending := s.hasPendingConfig()
+	pending = s.faultyOverlookPendingConfig(pending, m, fx)
+	if pending {
 		fx.Why("one-change", m.id)
 		return "another change may be under way"
-	case pending:
-		fx.Why("change-meanwhile", m.op, m.args)
-	case !s.hasCommittedInTerm():
-		fx.Why("commit-before-change", m.op, m.args, itoa(s.term))
 	}
 	heard := s.recentlyActive | s.servers.Bit(s.id)
 	silent := s.servers.Names(s.config &^ heard)
 	if m.op == opPromote {
 		silent = s.servers.Names(after &^ heard)
 	}
-	switch {
-	case m.op == opAdd && silent == "", m.op != opAdd && isMajority(heard, after):
+	if m.op == opAdd && silent == "" || m.op != opAdd && isMajority(heard, after) {
 		return ""
-	case s.strictReconfig:
-		fx.Why("strict-reconfig", m.op, m.args, silent)
-		return "unhealthy cluster"
 	}
-	fx.Why("while-silent", m.op, m.args, silent)
-	return ""
+	if s.faultyChangesUnhealthyCluster(m, silent, fx) {
+		return ""
+	}
+	fx.Why("strict-reconfig", m.op, m.args, silent)
+	return "unhealthy cluster"
 }
 
 // hasPendingConfig reports whether a membership change may be in progress: the log has an
 // uncommitted configuration entry, or the leader has not yet committed an entry of its own term and
 // so cannot rule one out.
 func (s server) hasPendingConfig() bool {
-	return !s.hasCommittedInTerm() && s.commitBeforeChange || s.lastConfigIndex(len(s.log)) > s.commitIndex
+	return !s.hasCommittedInTerm() || s.lastConfigIndex(len(s.log)) > s.commitIndex
 }
 
 // stepDownIfRemoved makes a leader step down once its own removal or demotion is committed.
@@ -305,8 +266,7 @@ func (s server) stepDownIfRemoved(fx *engine.Effects) server {
 	if s.role != leader || !s.decideAbout("commit.stepsDown", isRemoved, subject{index: s.commitIndex}) {
 		return s
 	}
-	if !s.leaveWhenRemoved {
-		fx.Why("leave-when-removed", itoa(s.term))
+	if s.faultyLeadsAfterRemoval(fx) {
 		return s
 	}
 	fx.Why("leave", itoa(s.term))

@@ -142,7 +142,8 @@ func (set *mutationSet) resolveValue(m *mutation, at *site) error {
 			names = append(names, v.name)
 		}
 	}
-	if m.extra = set.findExtra(m.value); m.extra >= 0 && at.assigns >= assignsExtras {
+	m.extra = set.findExtra(m.value)
+	if m.extra >= 0 && at.assigns >= assignsExtras {
 		m.kind = set.extras[m.extra].kind
 		return nil
 	}

@@ -32,7 +32,8 @@ func (s server) assignRole(_, value int) server {
 		if s.role == leader || to == follower {
 			s = s.becomeFollower(fx)
 		}
-		if s.role = to; to != follower {
+		s.role = to
+		if to != follower {
 			s.votes |= s.servers.Bit(s.id)
 		}
 	case s.step.handler() == "onCrash":
@@ -101,7 +102,8 @@ func (s server) assignLastIndex(_, index int) server {
 	if index < s.commitIndex {
 		s = s.undoEntriesAfter(index)
 	}
-	if s = s.storeEntries(index, nil, s.step.fx); s.role == leader {
+	s = s.storeEntries(index, nil, s.step.fx)
+	if s.role == leader {
 		s.matchIndex = withIndex(s.matchIndex, s.servers.Index(s.id), index)
 	}
 	return s

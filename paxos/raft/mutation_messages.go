@@ -108,7 +108,8 @@ func requestVoteReplyFields() []messageField {
 		computedField("granted", formula.Bool,
 			func(_ *server, m requestVoteReply) int { return formula.FromBool(m.granted) },
 			func(s *server, m *requestVoteReply, value int) {
-				if m.granted, m.voterTerm, m.omitsTerm = value != 0, s.term, false; m.granted {
+				m.granted, m.voterTerm, m.omitsTerm = value != 0, s.term, false
+				if m.granted {
 					m.voterTerm = m.term
 				}
 			}),
@@ -120,7 +121,8 @@ func requestVoteReplyFields() []messageField {
 				return m.voterTerm
 			},
 			func(_ *server, m *requestVoteReply, value int) {
-				if m.voterTerm, m.omitsTerm = value, false; m.granted {
+				m.voterTerm, m.omitsTerm = value, false
+				if m.granted {
 					m.term = value
 				}
 			}),

@@ -78,7 +78,8 @@ func (s server) runHandler(in engine.Input) (next server, reason string) {
 	} else if in.Kind == engine.Fire {
 		st.fx.Arm(in.Timer)
 	}
-	if st.resetsTimer = s.decideIf("resetsTimer", st.resetsTimer); st.resetsTimer {
+	st.resetsTimer = s.decideIf("resetsTimer", st.resetsTimer)
+	if st.resetsTimer {
 		st.fx.Rearm(timerElection)
 	}
 	if st.resetsTimer && st.heardLeader {
@@ -299,7 +300,8 @@ func (s server) sendMutated(to engine.NodeID, body engine.Body, fx *engine.Effec
 	}
 	later := len(s.step.changes)
 	sent := s.decideAbout(at+".sent", true, about)
-	if s.finishSite(at, about); sent {
+	s.finishSite(at, about)
+	if sent {
 		fx.Send(to, about.out)
 	} else { // the fields of a withheld message need no explanation
 		s.step.changes = slices.Delete(s.step.changes, earlier, later)
@@ -323,4 +325,12 @@ func (s *server) describeEntry(index int) subject {
 		about.servers = config.voters | config.learners
 	}
 	return about
+}
+
+// decideQuorum returns the outcome of the named count, with any mutations of it.
+func (s *server) decideQuorum(name string, enough bool, about subject) bool {
+	if s.step == nil {
+		return enough
+	}
+	return s.decideAbout(name, s.decideAbout("quorum.any", enough, about), about)
 }

@@ -20,15 +20,14 @@ func (s server) holdsLease() bool { return s.leaseReads && s.now < s.leaseExpiry
 // reads the server then neither campaigns nor votes for a full election timeout by its clock.
 func (s server) noteLeaderContact(fx *engine.Effects) server {
 	s.heardLeader = true
-	if !s.timerAfterSnapshot && s.term > 0 && s.untimedTerm == s.term {
+	if s.faultyIsUntimed() {
 		return s
 	}
 	s.resetElectionTimer(fx)
-	if s.step != nil {
-		s.step.heardLeader = true
-	} else {
-		s.holdElectionTimer(fx)
+	if s.faultyDefersLeaseHold() {
+		return s
 	}
+	s.holdElectionTimer(fx)
 	return s
 }
 
@@ -73,13 +72,13 @@ func (s server) readByLease(from engine.NodeID, m clientRequest, fx *engine.Effe
 // the lease is valid. The leader takes no new lease in this term: it cannot know when the
 // transferee will campaign.
 func (s server) giveUpLease(fx *engine.Effects) server {
-	switch {
-	case !s.leaseReads:
-	case !s.dropLease:
-		fx.Why("keep-lease", string(s.transferee))
-	default:
-		fx.Why("drop-lease", string(s.transferee))
-		s.leaseExpiry, s.leaseGivenUp = 0, true
+	if !s.leaseReads {
+		return s
 	}
+	if s.faultyKeepsLease(fx) {
+		return s
+	}
+	fx.Why("drop-lease", string(s.transferee))
+	s.leaseExpiry, s.leaseGivenUp = 0, true
 	return s
 }

@@ -8,26 +8,16 @@ import (
 	"synod/quorum/sets"
 )
 
-// The leader's side of log replication.
+// The rules for leaders (figure 2, §5.3). requests.go has the one for a client's command.
 
 // onHeartbeatTimeout sends each follower the entries that it may lack, or an empty AppendEntries.
 func (s server) onHeartbeatTimeout(fx *engine.Effects) server {
 	fx.Arm(timerHeartbeat)
-	if s.resendEntries {
-		fx.Why("beat", itoa(s.term))
-		return s.broadcastAppend(fx)
+	if next, handled := s.faultyEmptyHeartbeats(fx); handled {
+		return next
 	}
-	fx.Why("resend-entries", itoa(s.term))
-	for _, id := range s.followers() {
-		s.sendEmptyAppend(id, fx)
-	}
-	return s
-}
-
-// sendEmptyAppend sends a heartbeat that follows the last entry known to match.
-func (s server) sendEmptyAppend(to engine.NodeID, fx *engine.Effects) {
-	match := s.matchIndex[s.servers.Index(to)]
-	s.send(to, appendEntries{s.term, entryID{s.log.termAt(match), match}, nil, s.commitIndex}, fx)
+	fx.Why("beat", itoa(s.term))
+	return s.broadcastAppend(fx)
 }
 
 // broadcastAppend sends AppendEntries to every follower, if this server leads.
@@ -41,102 +31,83 @@ func (s server) broadcastAppend(fx *engine.Effects) server {
 	return s
 }
 
-// sendAppend sends a follower the entries from its nextIndex on, up to the batch size. If
-// the first of them has been compacted, it sends the snapshot.
+// sendAppend sends a follower the entries from its nextIndex on, up to the batch size. If the first
+// of them has been compacted, it sends the snapshot.
 func (s server) sendAppend(to engine.NodeID, fx *engine.Effects) server {
-	about, next, lastIndex := subject{peer: to}, s.nextIndex[s.servers.Index(to)], len(s.log)
-	if s.decideAbout("replicate.snapshot", next <= s.snapshot.index, about) {
+	next := s.nextIndex[s.servers.Index(to)]
+	if s.decideAbout("replicate.snapshot", next <= s.snapshot.index, subject{peer: to}) {
 		s = s.sendSnapshot(to, fx)
 		s.finishSite("replicate", subject{peer: to, index: s.snapshot.index})
 		return s
 	}
-	prevIndex := s.decideNumber("replicate.firstIndex", next, 1, maxMutatedValue, about) - 1
-	if s.batch > 0 {
-		lastIndex = min(lastIndex, prevIndex+s.batch)
-	}
-	about.index = s.decideNumber("replicate.lastIndex", lastIndex, 0, len(s.log), about)
-	sent := s.log[min(prevIndex, about.index):about.index]
-	if s.step != nil && len(sent) > 0 {
-		s.requireRange("replicate.firstIndex", prevIndex+1, s.snapshot.index+1, len(s.log))
-	}
-	s.send(to, appendEntries{s.term, entryID{s.log.termAt(prevIndex), prevIndex}, sent, s.commitIndex}, fx)
-	s.finishSite("replicate", about)
+	prevIndex := next - 1
+	lastIndex := s.endOfBatch(prevIndex)
+	prevIndex, lastIndex = s.faultyBatch(to, prevIndex, lastIndex)
+	prevLog := entryID{s.log.termAt(prevIndex), prevIndex}
+	s.send(to, appendEntries{s.term, prevLog, s.log[min(prevIndex, lastIndex):lastIndex], s.commitIndex}, fx)
+	s.finishSite("replicate", subject{peer: to, index: lastIndex})
 	return s
 }
 
-// onAppendEntriesReply advances the follower's matchIndex or, after a rejection, lowers its
-// nextIndex and retries.
+// endOfBatch returns the last index of an AppendEntries that follows prevIndex.
+func (s *server) endOfBatch(prevIndex int) int {
+	if s.batch == 0 {
+		return len(s.log)
+	}
+	return min(len(s.log), prevIndex+s.batch)
+}
+
+// onAppendEntriesReply handles a reply of the leader's own term, and ignores any other.
 func (s server) onAppendEntriesReply(from engine.NodeID, m appendEntriesReply, fx *engine.Effects) server {
 	s = s.observeReplyTerm(from, m.term, fx)
-	switch {
-	case s.role == leader && s.decideIf("current", m.term == s.term):
-	case m.term > s.term: // with reply-term switched off
-		return s
-	case m.term < s.term && !s.termRises:
-		fx.Why("term-rises", string(from), itoa(m.term), itoa(s.term))
-		return s.enterTerm(m.term, fx)
-	case s.role == leader && m.term < s.term && !s.currentAcks:
-		fx.Why("current-acks", string(from), itoa(m.term), itoa(s.term))
-	default:
-		fx.Why("late-ack", string(from), itoa(m.term))
-		return s
+	if s.role == leader && s.decideIf("current", m.term == s.term) {
+		return s.updateProgress(from, m, fx)
 	}
+	if next, handled := s.faultyReplyOfOtherTerm(from, m, fx); handled {
+		return next
+	}
+	s.explainLateReply(from, m.term, fx)
+	return s
+}
+
+// updateProgress applies a follower's reply to its nextIndex and matchIndex.
+func (s server) updateProgress(from engine.NodeID, m appendEntriesReply, fx *engine.Effects) server {
 	s = s.markActive(from)
 	s.nextIndex, s.matchIndex = slices.Clone(s.nextIndex), slices.Clone(s.matchIndex)
-	m.index = min(m.index, len(s.log)) // it is higher only with a rule switched off, or a mutation
+	m = s.faultyClampReply(m)
 	if m.rejected {
 		return s.onAppendRejected(from, m, fx)
 	}
 	return s.onAppendAccepted(from, m, fx)
 }
 
-// onAppendRejected lowers the follower's nextIndex and retries. Where a rule that is switched off
-// would make it resend the same message without end, it leaves that to the next heartbeat.
+// onAppendRejected lowers the follower's nextIndex and retries.
 func (s server) onAppendRejected(from engine.NodeID, m appendEntriesReply, fx *engine.Effects) server {
-	retries := false
-	switch i := s.servers.Index(from); {
-	case !s.lowerNextIndex:
-		fx.Why("lower-next-index", string(from), itoa(m.index))
-	case m.index == s.matchIndex[i] && !(s.hasTrueAcks() && s.matchCompacted):
-		fx.Why("retry-later", string(from), itoa(m.index))
-	default:
-		s.nextIndex[i] = max(s.matchIndex[i]+1, min(s.nextIndex[i], cmp.Or(m.retryFrom, m.index)))
-		fx.Why("go-back", string(from), itoa(m.index), itoa(s.nextIndex[i]))
-		retries = true
+	if next, handled := s.faultyKeepNextIndex(from, m, fx); handled {
+		return next
 	}
-	if s.finishSite("appendRejected", subject{peer: from}); s.decideIf("appendRejected.retries", retries) {
+	i := s.servers.Index(from)
+	s.nextIndex[i] = max(s.matchIndex[i]+1, min(s.nextIndex[i], cmp.Or(m.retryFrom, m.index)))
+	fx.Why("go-back", string(from), itoa(m.index), itoa(s.nextIndex[i]))
+	s.finishSite("appendRejected", subject{peer: from})
+	if s.decideIf("appendRejected.retries", true) {
 		s = s.sendAppend(from, fx)
 	}
 	return s
 }
 
-// onAppendAccepted advances the follower's matchIndex, and commits what a majority now stores.
+// onAppendAccepted advances the follower's matchIndex and nextIndex, and commits what a majority now
+// stores. A delayed reply lowers neither.
 func (s server) onAppendAccepted(from engine.NodeID, m appendEntriesReply, fx *engine.Effects) server {
+	m = s.faultyAcknowledgement(from, m, fx)
 	i := s.servers.Index(from)
-	switch {
-	case m.index < len(s.log) && !s.matchFromReply:
-		fx.Why("match-from-reply", string(from), itoa(m.index), itoa(len(s.log)))
-		m.index = len(s.log)
-	case m.index < s.matchIndex[i] && !s.matchRises:
-		fx.Why("match-rises", string(from), itoa(s.matchIndex[i]), itoa(m.index))
-		s.matchIndex[i], s.nextIndex[i] = m.index, m.index+1
-	}
-	if m.index >= s.nextIndex[i] {
-		s.paused &^= sets.Of(i)
-	}
 	sentPartOfLog := s.batch > 0 || s.nextIndex[i] <= s.snapshot.index
 	needsNextBatch := sentPartOfLog && s.nextIndex[i] <= m.index && m.index < len(s.log)
 	s.matchIndex[i] = max(s.matchIndex[i], m.index)
 	s.nextIndex[i] = max(s.nextIndex[i], s.matchIndex[i]+1)
-	fx.Why("count-ack", string(from), itoa(m.index), itoa((s.replicasOf(m.index) & s.config).Size()), itoa(s.config.Size()))
-	switch {
-	case !s.isLearner(from):
-	case s.countVoters:
-		fx.Why("learner-ack", string(from))
-	default:
-		fx.Why("count-voters", string(from))
-	}
-	if s.finishSite("appendAccepted", subject{peer: from}); s.decideIf("appendAccepted.continues", needsNextBatch) {
+	s.explainAcknowledgement(from, m.index, fx)
+	s.finishSite("appendAccepted", subject{peer: from})
+	if s.decideIf("appendAccepted.continues", needsNextBatch) {
 		s = s.sendAppend(from, fx)
 	}
 	if s.decideIf("appendAccepted.commits", true) {
@@ -156,10 +127,32 @@ func (s server) maybeCommit(fx *engine.Effects) server {
 	if to <= s.commitIndex || !s.decideAbout("commit.allowed", s.mayCommit(to, fx), subject{index: to}) {
 		return s
 	}
-	s.explainCommitQuorum(s.replicasOf(to), fx)
+	s.faultyExplainCommitQuorum(to, fx)
 	s.servers.Formed(s.replicasOf(to)&s.config, fx)
 	s.recordCommits(to, fx)
 	return s.commitTo(to, fx).answerWatches(fx).stepDownIfRemoved(fx)
+}
+
+// hasCommitQuorum reports whether a majority of the voters stores the entry at index.
+func (s server) hasCommitQuorum(index int) bool {
+	replicas := s.replicasOf(index)
+	enough := s.hasQuorum(replicas)
+	enough = s.faultyCommitQuorum(enough, replicas)
+	return s.decideQuorum("quorum.commit", enough, subject{index: index, servers: replicas})
+}
+
+// mayCommit reports whether the leader may commit the entry at index, which a majority stores. An
+// entry of an earlier term may still be overwritten (figure 8).
+func (s server) mayCommit(index int, fx *engine.Effects) bool {
+	if s.log.termAt(index) == s.term {
+		s.explainCommit(index, fx)
+		return true
+	}
+	if s.faultyCommitsOldTerm(index, fx) {
+		return true
+	}
+	fx.Why("commit-own-term", itoa(index), s.log[index-1].String(), itoa(s.term))
+	return false
 }
 
 // recordCommits records that the leader commits the entries up to the given index.
@@ -167,24 +160,6 @@ func (s server) recordCommits(to int, fx *engine.Effects) {
 	for index := s.commitIndex + 1; index <= to; index++ {
 		fx.Fact(factCommitted, itoa(index), s.log[index-1].String())
 	}
-}
-
-// mayCommit reports whether the leader may commit the entry at index, which a majority stores.
-func (s server) mayCommit(index int, fx *engine.Effects) bool {
-	counted := s.replicasOf(index)
-	if s.countVoters {
-		counted &^= s.learners
-	}
-	switch {
-	case s.log.termAt(index) == s.term:
-		fx.Why("commit", itoa(index), s.log[index-1].String(), s.servers.Names(counted))
-		return true
-	case !s.commitOwnTerm:
-		fx.Why("commit-old-term", itoa(index), s.log[index-1].String(), itoa(s.term), s.servers.Names(counted))
-		return true
-	}
-	fx.Why("commit-own-term", itoa(index), s.log[index-1].String(), itoa(s.term))
-	return false
 }
 
 // hasCommittedInTerm reports whether an entry of the current term is committed.

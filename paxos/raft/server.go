@@ -163,19 +163,20 @@ func (s server) onTimer(timer string, fx *engine.Effects) server {
 // new at its index.
 func (s server) storeEntries(keep int, added entries, fx *engine.Effects) server {
 	old := s.log
-	s = s.noteDiscardedConfig(keep, fx).truncateLog(keep)
+	s.faultyRetainConfig(keep, fx)
+	s = s.truncateLog(keep)
 	for i, e := range added {
-		if s = s.appendEntry(e); keep+i >= len(old) || old[keep+i] != e {
+		s = s.appendEntry(e)
+		if keep+i >= len(old) || old[keep+i] != e {
 			fx.Fact(factStored, itoa(len(s.log))+"."+itoa(e.term), s.historyText())
 		}
 	}
-	if !s.persistLog { // new entries reach the disk only when they are committed
-		s.flushed = min(s.flushed, keep)
-	}
+	s.faultyLeaveUnflushed(keep)
 	return s.reloadConfig()
 }
 
-// commitTo advances the commit index and applies the newly committed entries.
+// commitTo advances the commit index and applies the newly committed entries at once, so the
+// lastApplied of figure 2 always equals commitIndex.
 func (s server) commitTo(to int, fx *engine.Effects) server {
 	before := s.state
 	for ; s.commitIndex < min(to, len(s.log)); s.commitIndex++ {
@@ -190,9 +191,7 @@ func (s server) commitTo(to int, fx *engine.Effects) server {
 			s = s.answerWrite(index, result, fx)
 		}
 	}
-	if !s.persistLog {
-		s.flushed = max(s.flushed, s.commitIndex)
-	}
+	s.faultyFlushCommitted()
 	s.runLeaderEffects(before, fx)
 	s.scheduleCompaction(fx)
 	return s.reloadConfig()

@@ -1,7 +1,6 @@
 package raft
 
 import (
-	"fmt"
 	"hash/crc32"
 	"slices"
 
@@ -29,14 +28,6 @@ type snapshot struct {
 	skewed bool
 }
 
-// describeSkew identifies the state of a skewed snapshot, and returns "" for any other.
-func (sn snapshot) describeSkew() string {
-	if !sn.skewed {
-		return ""
-	}
-	return fmt.Sprintf(", state %08x", crc32.ChecksumIEEE(sn.state.appendTo(nil)))
-}
-
 // scheduleCompaction arms the compaction timer while the log has enough applied entries.
 func (s server) scheduleCompaction(fx *engine.Effects) {
 	switch {
@@ -54,9 +45,7 @@ func (s server) compactableIndex() int { return len(s.committedLog()) - s.compac
 // onCompact replaces the applied entries with a snapshot, apart from the last compactKeep.
 func (s server) onCompact(fx *engine.Effects) server {
 	s = s.takeSnapshot(s.decideNumber("index", s.compactableIndex(), 0, len(s.log), subject{}))
-	if s.step != nil && s.state != nil {
-		s = s.mutateSnapshotState()
-	}
+	s.faultySnapshotState()
 	fx.Why("compact", itoa(s.snapshot.index))
 	return s
 }
@@ -96,17 +85,10 @@ func (s server) restoreSnapshot() server {
 
 // sendSnapshot sends the snapshot to a follower that needs a compacted entry.
 func (s server) sendSnapshot(to engine.NodeID, fx *engine.Effects) server {
-	switch {
-	case !s.snapshotFallback:
-		fx.Why("snapshot-fallback", string(to), itoa(s.snapshot.index))
-		return s
-	case s.paused&s.servers.Bit(to) != 0:
-		fx.Why("resend-snapshot", string(to))
-		s.sendEmptyAppend(to, fx)
-		return s
-	case !s.resendSnapshot:
-		s.paused |= s.servers.Bit(to)
+	if next, handled := s.faultyWithholdSnapshot(to, fx); handled {
+		return next
 	}
+	s.faultyPauseReplication(to)
 	fx.Why("send-snapshot", string(to), itoa(s.snapshot.index), itoa(s.nextIndex[s.servers.Index(to)]))
 	sent := s.snapshot
 	sent.hidesConflict = false
@@ -114,117 +96,63 @@ func (s server) sendSnapshot(to engine.NodeID, fx *engine.Effects) server {
 	return s
 }
 
-// onInstallSnapshot installs the leader's snapshot (figure 13). If the log contains the snapshot's
-// last entry, the entries after it stay: the server may have acknowledged them.
+// onInstallSnapshot follows figure 13, for a snapshot in a single chunk.
 func (s server) onInstallSnapshot(from engine.NodeID, m installSnapshot, fx *engine.Effects) server {
-	s, accepted := s.acceptLeader(from, m.term, fx)
+	s, accepted := s.acceptLeader(from, m.term, fx) // 1. Reject a leader of an earlier term.
 	if !accepted {
 		return s
 	}
-	if !s.timerAfterSnapshot {
-		fx.Why("timer-after-snapshot", string(from), itoa(s.term))
-		fx.Disarm(timerElection)
-		s.untimedTerm = s.term
-	}
-	last := m.covers.lastEntryID()
-	hasTail := s.log.termAt(last.index) == last.term && last.index < len(s.log)
-	keepsTail := s.decideIf("keepsTail", hasTail && s.keepTail)
-	switch {
-	case last.index < len(s.committedLog()) && !s.newerSnapshot:
-		fx.Why("newer-snapshot", string(from), itoa(last.index), itoa(s.commitIndex))
-		s.snapshot = m.snapshot
-		s = s.restoreSnapshot().reloadConfig()
-	case last.index < len(s.committedLog()) && !s.keepApplied && s.state != nil:
-		fx.Why("keep-applied", string(from), itoa(last.index), itoa(s.commitIndex))
-		s.state = m.snapshot.state
-	case !s.decideIf("installed", last.index > s.snapshot.index):
-		fx.Why("old-snapshot", string(from), itoa(last.index), itoa(s.snapshot.index))
-	case keepsTail != (hasTail && s.keepTail), last.index <= s.snapshot.index: // with a mutation
-		s = s.replaceLog(m, s.tailAfter(last.index, keepsTail), fx)
-	case keepsTail:
-		fx.Why("keep-tail", string(from), itoa(last.index), s.log[last.index:].String())
-		s = s.commitTo(last.index, fx).takeSnapshot(last.index)
-	case hasTail:
-		fx.Why("drop-tail", string(from), itoa(last.index), s.log[last.index:].String())
-		s = s.replaceLog(m, nil, fx)
-	case !s.discardLog && last.index <= len(s.log) && s.log.termAt(last.index) != last.term:
-		fx.Why("discard-log", string(from), itoa(last.index), s.log[last.index-1:].String())
-		s = s.replaceLog(m, s.log[last.index:], fx)
-		s.snapshot.hidesConflict = true
-	case !s.resetLog && last.index > len(s.log):
-		fx.Why("reset-log", string(from), itoa(last.index), itoa(len(s.log)))
-		s = s.replaceLog(m, nil, fx)
-		s.snapshot.hidesConflict = true
-	default:
-		fx.Why("install-snapshot", string(from), itoa(last.index))
-		s = s.replaceLog(m, nil, fx)
-	}
+	s.faultyStopElectionTimer(from, fx)
+	s = s.applySnapshot(from, m, fx)
 	s.scheduleCompaction(fx)
-	if !s.ackSnapshot {
-		fx.Why("ack-snapshot", string(from))
+	if s.faultyOmitsSnapshotReply(from, fx) {
 		return s
 	}
-	s.send(from, appendEntriesReply{term: m.term, index: last.index}, fx)
+	s.send(from, appendEntriesReply{term: m.term, index: len(m.covers)}, fx)
 	return s
 }
 
-// tailAfter returns the entries after index if they are kept, and otherwise none.
-func (s server) tailAfter(index int, kept bool) entries {
-	if !kept {
-		return nil
+// applySnapshot installs the leader's snapshot, unless the server's own is as new.
+func (s server) applySnapshot(from engine.NodeID, m installSnapshot, fx *engine.Effects) server {
+	if next, handled := s.faultyInstall(from, m, fx); handled {
+		return next
 	}
-	return s.log[min(index, len(s.log)):]
+	last := m.covers.lastEntryID()
+	switch {
+	case last.index <= s.snapshot.index: // 5. Keep the newer snapshot.
+		fx.Why("old-snapshot", string(from), itoa(last.index), itoa(s.snapshot.index))
+		return s
+	case s.log.continuesAfter(last): // 6. Retain the later entries: the server may have acknowledged them.
+		fx.Why("keep-tail", string(from), itoa(last.index), s.log[last.index:].String())
+		return s.commitTo(last.index, fx).takeSnapshot(last.index)
+	}
+	fx.Why("install-snapshot", string(from), itoa(last.index))
+	return s.replaceLog(m, nil, fx) // 7. Discard the log. 8. Reset the state machine.
 }
+
+// continuesAfter reports whether the log has the given entry and at least one more.
+func (es entries) continuesAfter(id entryID) bool { return id.index < len(es) && es.contains(id) }
 
 // replaceLog discards the log and the state machine in favour of the snapshot, followed by tail. It
 // applies the covered entries first, so that the invariants see them.
 func (s server) replaceLog(m installSnapshot, tail entries, fx *engine.Effects) server {
-	known, before, oldState := persistent.CommonPrefix(s.log, m.covers), s.currentConfig(), s.state
+	oldConfig, oldState := s.currentConfig(), s.state
+	known := persistent.CommonPrefix(s.log, m.covers)
 	s.commitIndex = min(s.commitIndex, known)
 	s = s.storeEntries(known, slices.Concat(m.covers[known:], tail), fx).commitTo(m.snapshot.index, fx)
 	s.snapshot = m.snapshot
-	if !s.snapshotConfig && s.currentConfig() != before {
-		fx.Why("snapshot-config", s.servers.Names(before.voters))
-		s = s.overrideConfig(before)
-	}
-	if s = s.restoreSnapshot(); !s.loadSnapshot && oldState != nil {
-		fx.Why("load-snapshot", itoa(m.snapshot.index))
-		s.state = oldState
-	}
+	s.faultyKeepConfig(oldConfig, fx)
+	s = s.restoreSnapshot()
+	s.faultyKeepState(oldState, fx)
 	return s
 }
 
 // lastLogID returns the term and index that elections compare. If the whole log is compacted, they
 // come from the snapshot.
 func (s server) lastLogID() entryID {
-	if s.lacksLastTerm() {
-		return entryID{0, len(s.log)}
-	}
-	return s.log.lastEntryID()
-}
-
-func (s server) lacksLastTerm() bool {
-	return !s.snapshotTerm && s.snapshot.index > 0 && s.snapshot.index == len(s.log)
-}
-
-func (s server) explainLostLastTerm(fx *engine.Effects) {
-	if s.lacksLastTerm() {
-		fx.Why("snapshot-term", itoa(s.snapshot.index))
-	}
-}
-
-// rejectsAtSnapshot reports whether the snapshot fails the consistency check at prevIndex, which
-// happens only with a rule switched off.
-func (s server) rejectsAtSnapshot(from engine.NodeID, prevIndex int, fx *engine.Effects) bool {
-	switch {
-	case s.snapshot.hidesConflict && prevIndex == s.snapshot.index:
-		fx.Why("conflict-after-snapshot", string(from), itoa(prevIndex))
-	case !s.matchCompacted && s.snapshot.index > 0 && prevIndex <= s.snapshot.index:
-		fx.Why("match-compacted", string(from), itoa(prevIndex), itoa(s.snapshot.index))
-	default:
-		return false
-	}
-	return true
+	last := s.log.lastEntryID()
+	last = s.faultyLoseLastTerm(last)
+	return last
 }
 
 // skipCompacted removes from m the entries that the snapshot covers. They are committed, so they

@@ -66,7 +66,7 @@ func (s server) appendSwitchState(b []byte) []byte {
 		b = engine.AppendInt(b, int64(s.paused))
 	}
 	if !s.timerAfterSnapshot {
-		b = engine.AppendBool(b, s.term > 0 && s.untimedTerm == s.term)
+		b = engine.AppendBool(b, s.faultyIsUntimed())
 	}
 	if !s.discardLog || !s.resetLog {
 		b = engine.AppendBool(b, s.snapshot.hidesConflict)
