@@ -57,6 +57,12 @@ type Property struct {
 	Listeners int
 	// OnFact checks each new fact of a kind in Reads against the earlier facts.
 	OnFact func(before Facts, fresh Fact) Verdict
+	// Needs, if set, lets the model checker forget earlier facts: it reports whether OnFact may still
+	// need f, one of facts. Without a fact that is not needed, OnFact, or Stricter if that is set, must
+	// find every violation that OnFact finds with it. Finding more is harmless: the search then starts
+	// again and forgets nothing.
+	Needs    func(facts Facts, f Fact) bool
+	Stricter func(before Facts, fresh Fact) Verdict
 	// OnNode checks each node that a step changes.
 	OnNode func(id NodeID, before, after Node) Verdict
 	// OnWorld checks each state.
