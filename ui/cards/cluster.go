@@ -192,9 +192,7 @@ func (c *Cluster) Frame(landscape bool) Frame {
 		Description: c.painter.describe(v), Status: c.painter.summarize(v), Hosts: c.describeHosts(), Running: c.running,
 		Split: len(w.Cuts()) > 0, Lossless: w.System().Config().Network == engine.Fifo, Notes: c.currentNotes(),
 	}
-	if c.running {
-		prepareForInterpolation(pic, v)
-	} else if !f.Lossless {
+	if !c.running && !f.Lossless {
 		for _, m := range w.Flight() {
 			delivery := m.Choice(engine.DeliverMsg)
 			f.Drops = append(f.Drops, Choice{Text: strings.ReplaceAll(show.Clean(show.Message(w.System().Protocol(), m.Message)), "▸", " to "), Line: delivery.Line()})
@@ -212,19 +210,4 @@ func (c *Cluster) currentNotes() []Remark {
 	return slices.DeleteFunc(slices.Clone(c.notes), func(note Remark) bool {
 		return note.Tone == toneWarning && !slices.ContainsFunc(c.world().Stuck(), func(reason string) bool { return strings.Contains(note.Text, show.Clean(reason)) })
 	})
-}
-
-// prepareForInterpolation gives moving chips their exact progress, since the page moves them
-// smoothly between frames, and removes their trails, which would lag behind.
-func prepareForInterpolation(pic *network.Picture, v *network.View) {
-	pic.Links = slices.DeleteFunc(pic.Links, func(l network.Link) bool { return l.Weight == network.Trail })
-	for i := range pic.Chips {
-		chip := &pic.Chips[i]
-		for _, m := range v.Time.Messages {
-			first := chip.Messages[0]
-			if m.Sent == first.Sent && m.Same(first.Message) && !m.Waiting && !v.At.World.Cut(chip.Route.From, chip.Route.To) {
-				chip.Progress = m.Progress
-			}
-		}
-	}
 }

@@ -186,7 +186,7 @@ func (f *Figure) drawNetworks(panels []*Panel, ink *vector.Ink, _ *legend) (draw
 		var tried []*network.Picture
 		detail := 0
 		for _, p := range panels {
-			tried = append(tried, net.Layout(f.networkView(p), w, h+2))
+			tried = append(tried, net.Layout(f.networkView(p), w, h))
 			detail += measureDetail(tried[len(tried)-1])
 		}
 		if detail > most {
@@ -227,7 +227,7 @@ func measureDetail(pic *network.Picture) (letters int) {
 	return letters
 }
 
-// drawNetwork draws a picture, which has its own legend, below its status line.
+// drawNetwork draws a picture below its status line.
 func drawNetwork(pic *network.Picture, status []network.StatusItem, ink *vector.Ink) drawing {
 	palette := svg.Light
 	if ink == vector.Dark {
@@ -241,14 +241,11 @@ func drawNetwork(pic *network.Picture, status []network.StatusItem, ink *vector.
 	c.addText(strings.Join(items, " · "), ink.Faint, false)
 	c.height += spaceBelow
 	pic.H = usedRows(pic)
-	if pic.Legend.Line != nil {
-		pic.Legend.Y, pic.H = pic.H+1, pic.H+2
-	}
 	c.add(margin, drawing{elements: svg.Group(pic, palette), height: pic.H * svg.CellHeight})
 	return c.finish()
 }
 
-// usedRows returns the height of a picture without its legend and the blank rows above that.
+// usedRows returns the height of a picture without the blank rows at its bottom.
 func usedRows(pic *network.Picture) (rows int) {
 	for _, c := range pic.Cards {
 		rows = max(rows, c.Y+c.H)

@@ -19,8 +19,7 @@ cardView.readData().then((/** @type {Demo} */ demo) => {
 	/** @type {Frame} */
 	let frame
 
-	// Chips glide from their progress in the previous frame to that in the new one. They pass
-	// under the cards.
+	// Chips glide from their progress in the previous frame to that in the new one.
 	/** @type {Map<string, number>} */
 	let progressOf = new Map()
 	/** @param {boolean} glide */
@@ -34,7 +33,6 @@ cardView.readData().then((/** @type {Demo} */ demo) => {
 			moveChip(chip, glide ? before.get(key) ?? to : to, to, centre, { duration: glide ? demo.interval : 0, fill: "forwards" })
 			progressOf.set(key, to)
 		}
-		if (frame.running) picture.firstElementChild?.append(...picture.querySelectorAll("[data-host]"))
 	}
 
 	// rebuild fills an element again only if its content has changed, which keeps focus and taps.

@@ -16,24 +16,51 @@ type plan struct {
 	boxes []Rect // by host: the card at its usual height, to which links attach
 
 	routes  map[[2]*host]*Route
+	tracks  map[trackKey][]track
 	borders map[string]*border
+	peers   *group // the ring; may be nil
 
-	labelForms map[messageKey]int // the label that each moving message had in the last frame
-	seenLegend legend             // the legend items so far, while time runs
+	berths     map[messageKey]track // the track of each moving label in the last frame
+	showsMatch bool                 // the table of logs has had a column for match indexes
 }
 
 // arrangement is one way to place the cards.
 type arrangement struct {
 	slots    []slot // by host
 	headings []Text
-	columns  bool    // the groups stand side by side
+	shape    shape
+	area     Rect    // of the cards and links; it starts at the top left
+	table    Rect    // of the table of logs; empty if there is none
+	channel  Rect    // between the two rows of a triangle
+	overhead bool    // the lanes to the hub run above its cards, because the gap before them is narrow
 	penalty  float64 // how much worse it looks than the best kind of arrangement
+}
+
+// shape is the kind of an arrangement, which decides how its links are routed.
+type shape uint8
+
+const (
+	ringShape   shape = iota // or a plain grid: links are curves
+	columnShape              // the groups stand side by side
+	triangleShape
+)
+
+// roomyArea is the number of cells from which every message of a broadcast on a ring has a label.
+const roomyArea = 1800
+
+func (c *arrangement) isRoomy() bool { return c.area.W*c.area.H >= roomyArea }
+
+// rated is an arrangement with its cost.
+type rated struct {
+	arrangement
+	cost float64
 }
 
 // slot is the room that is reserved for a card.
 type slot struct {
 	Rect
 	framed bool
+	titled bool // its first row is in the top edge
 }
 
 // maxPlans bounds the cache of plans while a window is being resized.
@@ -48,10 +75,13 @@ func (n *Network) planFor(key planKey) *plan {
 		clear(n.plans)
 	}
 	a := &arranger{Network: n, w: key.w, h: key.h}
-	p := &plan{planKey: key, arrangement: a.chooseBest(), routes: map[[2]*host]*Route{}, borders: map[string]*border{}}
+	p := &plan{
+		planKey: key, arrangement: a.chooseBest().arrangement, peers: n.ring,
+		routes: map[[2]*host]*Route{}, tracks: map[trackKey][]track{}, borders: map[string]*border{},
+	}
 	for _, h := range n.hosts {
 		s := p.slots[h.index]
-		if s.framed && !key.timed {
+		if s.framed && !key.timed && p.shape == ringShape {
 			usual, _, _ := a.linesAt(h.group, s.W)
 			s.H = min(s.H, usual+2)
 		}
@@ -72,40 +102,108 @@ type arranger struct {
 type lossKey struct {
 	group         *group
 	width, height int
+	title         int // the room for a row in the top edge, or 0
 }
 
-// chooseBest returns the arrangement that loses the least. A plain grid is always possible.
-func (a *arranger) chooseBest() arrangement {
-	candidates := a.columnCandidates()
-	if a.ring != nil {
-		candidates = a.ringCandidates()
+// The table of logs.
+const (
+	minTableWidth, maxTableWidth = 30, 72
+	// minBesideTable is the width that the network needs beside the table.
+	minBesideTable  = 44
+	costNoTable     = 40.0
+	costNoKey       = 0.7 // the table has no row that explains its marks
+	costTableColumn = 0.1 // each column by which a table is narrower than twice the least
+)
+
+// chooseBest returns the arrangement that loses the least. A table of logs lies below or beside the
+// network.
+func (a *arranger) chooseBest() rated {
+	if len(a.logHosts) == 0 {
+		return a.arrangeNetwork(a.w, a.h)
 	}
-	best, least := a.cheapestOf(candidates, arrangement{}, math.Inf(1))
-	if least > gridPenalty {
-		grids := a.gridCandidates()
-		if math.IsInf(least, 1) {
-			best = grids[len(grids)-1]
+	best := rated{cost: math.Inf(1)}
+	try := func(w, h int, table Rect, penalty float64) {
+		if c := a.arrangeNetwork(w, h); c.cost+penalty < best.cost {
+			c.table = table
+			best = rated{c.arrangement, c.cost + penalty}
 		}
-		best, _ = a.cheapestOf(grids, best, least)
 	}
-	if a.ring != nil {
-		a.turnRing(best.slots)
+	rows, width := len(a.logHosts)+1, min(a.w-2, 2*maxTableWidth)
+	for spare, penalty := range []float64{0.6 + costNoKey, 0.6, 0} { // the key, and a blank row above
+		if h := a.h - rows - spare; h >= minHeight-2 {
+			try(a.w, h, Rect{(a.w - width) / 2, h + spare/2, width, rows + min(1, spare)}, penalty)
+		}
+	}
+	width = min(max(a.w*3/8, minTableWidth), maxTableWidth)
+	if a.w-width >= minBesideTable && a.h >= rows {
+		try(a.w-width-1, a.h, Rect{a.w - width, 0, width, a.h}, costTableColumn*float64(max(0, 2*minTableWidth-width)))
+	}
+	if best.cost > costNoTable {
+		try(a.w, a.h, Rect{}, costNoTable)
 	}
 	return best
 }
 
-// cheapestOf returns the first valid candidate with the lowest cost, and that cost. If none costs less
-// than least, it returns best and least.
-func (a *arranger) cheapestOf(candidates []arrangement, best arrangement, least float64) (arrangement, float64) {
-	for _, c := range candidates {
-		if c.penalty >= least || !a.isValid(c) {
-			continue
+// maxLayouts bounds the cache of arrangements.
+const maxLayouts = 256
+
+// arrangeNetwork returns the best arrangement of the cards in an area. A plain grid is always possible.
+func (a arranger) arrangeNetwork(w, h int) rated {
+	best, known := a.layouts[[2]int{w, h}]
+	if known {
+		return best
+	}
+	a.w, a.h, best.cost = w, h, math.Inf(1)
+	if a.ring == nil {
+		best = a.cheapestOf(a.columnCandidates(), best)
+	} else {
+		if a.hasTriangle() {
+			best = a.cheapestOf(a.triangleCandidates(), best)
 		}
-		if cost := a.costOf(c, least); cost < least {
-			best, least = c, cost
+		if best.cost > a.curvePenalty() {
+			best = a.cheapestOf(a.ringCandidates(), best)
 		}
 	}
-	return best, least
+	if best.cost > gridPenalty {
+		grids := a.gridCandidates()
+		if math.IsInf(best.cost, 1) {
+			best = rated{grids[len(grids)-1], math.MaxFloat32}
+		}
+		best = a.cheapestOf(grids, best)
+	}
+	if a.ring != nil {
+		a.turnRing(best.slots)
+	}
+	best.area = Rect{W: w, H: h}
+	if len(a.layouts) == maxLayouts {
+		clear(a.layouts)
+	}
+	a.layouts[[2]int{w, h}] = best
+	return best
+}
+
+// curvePenalty returns the cost of a ring of curves for peers that could have lanes.
+func (a *arranger) curvePenalty() float64 {
+	if a.ring != nil && a.hasTriangle() {
+		return costNoLanes
+	}
+	return 0
+}
+
+// cheapestOf returns the first valid candidate with the lowest cost, or best if none costs less.
+func (a *arranger) cheapestOf(candidates []arrangement, best rated) rated {
+	for _, c := range candidates {
+		if c.shape == ringShape {
+			c.penalty += a.curvePenalty()
+		}
+		if c.penalty >= best.cost || !a.isValid(c) {
+			continue
+		}
+		if cost := a.costOf(c, best.cost); cost < best.cost {
+			best = rated{c, cost}
+		}
+	}
+	return best
 }
 
 // isValid reports whether all cards are inside the picture and apart from each other.
@@ -125,25 +223,27 @@ func (a *arranger) isValid(c arrangement) bool {
 
 // The costs by which arrangements are compared.
 const (
-	costCut       = 12.0 // some card truncates a value
-	costHidden    = 2.0  // some card leaves out a row
-	costHiddenAll = 10.0 // each row that is left out, on average
-	costWrapped   = 1.0
-	costForm      = 0.4 // each step towards the tightest form
-	costBare      = 5.0
-	costNoValues  = 4.0  // a log shows only terms
-	costNarrow    = 0.35 // each column below the tight width, and a tenth of it below the full width
-	costFrameless = 1.5
-	costNoTimers  = 6.0 // the peers of a running cluster have no frames for their timers and states
-	costShortName = 3.0
-	gridPenalty   = 35.0
+	costCut        = 12.0 // some card truncates a value
+	costHidden     = 2.0  // some card leaves out a row
+	costHiddenAll  = 10.0 // each row that is left out, on average
+	costWrapped    = 1.0
+	costForm       = 0.4 // each step towards the tightest form
+	costBare       = 5.0
+	costNoLanes    = 14.0
+	costNarrow     = 0.35 // each column below the tight width, and a tenth of it below the full width
+	costFrameless  = 6.0  // it has no edge for decisions
+	costNoTimers   = 12.0 // the peers of a running cluster have no frames for their timers and states
+	costShortTitle = 3.0  // each column that the top edge of a peer lacks
+	costShortName  = 3.0
+	costFlatRing   = 2.5 // each row below minRingHeight
+	gridPenalty    = 35.0
 )
 
 // costOf returns the cost of an arrangement. It adds the terms that are slow to compute last, and stops
 // once the sum has reached limit.
 func (a *arranger) costOf(c arrangement, limit float64) float64 {
 	cost := c.penalty + a.sizeLoss(c)
-	if cost < limit {
+	if cost < limit && c.shape == ringShape {
 		cost += a.crowding(c)
 	}
 	for i := 0; i < len(a.groups) && cost < limit; i++ {
@@ -162,7 +262,14 @@ func (a *arranger) sizeLoss(c arrangement) (cost float64) {
 				cost += costNoTimers
 			}
 		}
-		cost += costNarrow * (float64(max(0, g.tightWidth-s.W)) + float64(max(0, g.fullWidth-s.W))/10)
+		narrowness := float64(max(0, g.tightWidth-s.W)) + float64(max(0, g.fullWidth-s.W))/10
+		if g.role.Sink {
+			narrowness /= 5
+		}
+		cost += costNarrow * narrowness
+		if s.framed && g == a.ring {
+			cost += costShortTitle * float64(max(0, g.titleWidth-s.W))
+		}
 		if g.nameWidth()+frameWidth > s.W {
 			cost += costShortName
 		}
@@ -172,34 +279,33 @@ func (a *arranger) sizeLoss(c arrangement) (cost float64) {
 
 // contentLoss returns the cost of what a group's cards cannot show.
 func (a *arranger) contentLoss(c arrangement, g *group) float64 {
-	inner := g.innerOf(c.slots[g.hosts[0].index])
-	key := lossKey{g, inner.W, inner.H}
+	s := c.slots[g.hosts[0].index]
+	inner := g.innerOf(s)
+	key := lossKey{g, inner.W, inner.H, g.titleRoom(s)}
 	if _, known := a.losses[key]; !known {
-		a.losses[key] = g.lossAt(inner.W, inner.H, a.wraps)
+		a.losses[key] = g.lossAt(s, a.wraps)
 	}
 	return a.losses[key]
 }
 
-// lossAt returns the cost of fitting the group's samples into an inner size.
-func (g *group) lossAt(width, height int, wraps wrapCache) (cost float64) {
+// lossAt returns the cost of fitting the group's samples into a slot.
+func (g *group) lossAt(s slot, wraps wrapCache) (cost float64) {
+	width, height := g.innerOf(s).W, g.innerOf(s).H
 	if width < minInnerWidth {
 		return costCut + costHidden + 2*costHiddenAll
 	}
 	var cut, hidden float64
 	for _, c := range g.samples {
 		cards := []*content{c}
-		ft := g.newFitter(cards, width, height, false, false)
+		ft := g.newFitter(s)
 		ft.wraps = wraps
 		fit := ft.fitGroup(cards)[0]
 		cost += float64(fit.form)*costForm + float64(fit.hidden)*costHiddenAll
-		if fit.wrapped {
+		if fit.wrapped && !g.role.Sink {
 			cost += costWrapped
 		}
 		if fit.form == bareForm {
 			cost += costBare
-		}
-		if fit.window.style == logTerms {
-			cost += costNoValues
 		}
 		if fit.cut {
 			cut = costCut
@@ -209,6 +315,9 @@ func (g *group) lossAt(width, height int, wraps wrapCache) (cost float64) {
 		}
 	}
 	missingLines, missingColumns := float64(max(0, g.linesHint-height)), float64(max(0, g.widthHint*2/3-width))
+	if g.role.Sink {
+		missingColumns = 0
+	}
 	cost = cost/float64(len(g.samples)) + cut + hidden
 	if g.unknownRun {
 		return cost + 2*costHiddenAll*missingLines/float64(max(1, g.linesHint)) + costWrapped*missingColumns
@@ -216,7 +325,10 @@ func (g *group) lossAt(width, height int, wraps wrapCache) (cost float64) {
 	return cost + costNarrow*missingLines
 }
 
-// crowding returns the cost of links that are too short for a label.
+// minRingHeight is the height that three levels of cards need for their links.
+const minRingHeight = 15
+
+// crowding returns the cost of curves that are too short for a label.
 func (a *arranger) crowding(c arrangement) float64 {
 	cost, links := 0.0, 1.0
 	for i, h := range a.hosts {
@@ -227,9 +339,6 @@ func (a *arranger) crowding(c arrangement) float64 {
 			columns, rows := c.slots[i].gaps(c.slots[other.index].Rect)
 			length := math.Hypot(float64(max(0, columns))/5, float64(max(0, rows)))
 			links++
-			if a.ring == nil { // chips between columns are level, and need the whole gap
-				length = float64(columns) / 8
-			}
 			weight := 1.0
 			if h.group == other.group { // the links between peers carry most messages
 				weight = 2
@@ -239,7 +348,11 @@ func (a *arranger) crowding(c arrangement) float64 {
 			cost += weight * math.Pow(max(0, 3.5-length), 2)
 		}
 	}
-	return cost / math.Sqrt(links) / 3
+	cost /= 3 * math.Sqrt(links)
+	if a.ring != nil && len(a.ring.hosts) > 3 { // in few rows, the curves run into each other
+		cost += costFlatRing * float64(max(0, minRingHeight-a.h))
+	}
+	return cost
 }
 
 // minInnerWidth is the width below which a card shows only its name.
@@ -255,11 +368,22 @@ func (g *group) nameWidth() (width int) {
 
 // innerOf returns the area for the rows of a card. Without a frame, the name is a tab at the left.
 func (g *group) innerOf(s slot) Rect {
+	if s.titled {
+		return Rect{s.X + 2, s.Y, s.W - frameWidth, s.H - 1}
+	}
 	if s.framed {
 		return Rect{s.X + 2, s.Y + 1, s.W - frameWidth, s.H - 2}
 	}
 	tab := min(g.nameWidth()+3, s.W)
 	return Rect{s.X + tab, s.Y, s.W - tab, s.H}
+}
+
+// titleRoom returns the width of a row in the top edge of a card, or 0 if it has none there.
+func (g *group) titleRoom(s slot) int {
+	if !s.titled {
+		return 0
+	}
+	return max(1, s.W-g.nameWidth()-6)
 }
 
 // linesAt is group.linesAt for a framed card of a width, cached.
@@ -290,7 +414,7 @@ func (a *arranger) gridCandidates() (candidates []arrangement) {
 			c := arrangement{slots: make([]slot, len(hosts)), penalty: gridPenalty}
 			for i, h := range hosts {
 				x, y := spread(i/rows, columns, a.w-width), spread(i%rows, rows, a.h-height)
-				c.slots[h.index] = slot{Rect{x, y, width, min(height, a.h)}, height >= 3}
+				c.slots[h.index] = slot{Rect: Rect{x, y, width, min(height, a.h)}, framed: height >= 3}
 			}
 			candidates = append(candidates, c)
 		}

@@ -29,18 +29,18 @@ func (f *frame) borderOf(sides []byte) *border {
 		clear(p.borders)
 	}
 	sideAt, isSlanting := f.chooseDivision(sides)
-	b := &border{w: p.w, h: p.h, corners: make([]byte, (p.w+1)*(p.h+1))}
+	b := &border{w: p.area.W, h: p.area.H, corners: make([]byte, (p.area.W+1)*(p.area.H+1))}
 	for i := range b.corners {
-		b.corners[i] = sideAt(float64(i%(p.w+1)), float64(i/(p.w+1)))
+		b.corners[i] = sideAt(float64(i%(b.w+1)), float64(i/(b.w+1)))
 	}
-	for y := range p.h {
-		for x := range p.w {
+	for y := range b.h {
+		for x := range b.w {
 			if arms := b.armsAt(x, y); arms != 0 {
 				b.walls = append(b.walls, Wall{X: x, Y: y, Arms: arms})
 			}
 		}
 	}
-	if isSlanting && !p.box {
+	if isSlanting && !p.box && p.shape == ringShape {
 		b.line = lineThrough(b.walls)
 	}
 	p.borders[string(sides)] = b
@@ -76,6 +76,16 @@ func (b *border) armsAt(x, y int) (arms Arms) {
 	return arms
 }
 
+// encloses reports whether a line of text lies on one side.
+func (b *border) encloses(text Rect, side byte) bool {
+	for _, y := range [2]int{text.Y, text.Y + 1} {
+		if slices.ContainsFunc(b.corners[y*(b.w+1)+text.X:][:text.W+1], func(s byte) bool { return s != side }) {
+			return false
+		}
+	}
+	return true
+}
+
 // division returns the side on which a point lies. Its coordinates are in cells.
 type division func(x, y float64) byte
 
@@ -94,14 +104,22 @@ func (f *frame) chooseDivision(sides []byte) (best division, isSlanting bool) {
 		}
 	}
 	slanting := len(candidates)
-	candidates = append(candidates, divideSlanting(cards), divideByNearest(cards))
+	if f.plan.shape == columnShape {
+		slanting = -1
+		candidates = append(candidates, f.divideColumns(sides, true), f.divideColumns(sides, false))
+	} else {
+		candidates = append(candidates, divideSlanting(cards), divideByNearest(cards))
+	}
 	least := math.MaxInt
 	for i, d := range candidates {
 		if d == nil {
 			continue
 		}
 		crossings := f.countCrossings(d, sides)
-		if i > slanting {
+		switch {
+		case f.plan.shape == columnShape && i < len(candidates)-2:
+			crossings *= len(f.hosts) * len(f.hosts) // it may part a lane from both of its ends
+		case f.plan.shape != columnShape && i > slanting:
 			crossings += 2 // a jagged wall must be worth it
 		}
 		if crossings < least {
@@ -189,6 +207,42 @@ func divideSquarely(cards []sidedCard, position [2]float64) division {
 			return before(x, y)
 		}
 		return after(x, y)
+	}
+}
+
+// divideColumns gives each point the side of the nearest card in its column, so that a lane is on the side
+// of the card in front of which it lies. The trunks belong to the column of their cards if withTrunks is
+// set, and else to that of the lanes.
+func (f *frame) divideColumns(sides []byte, withTrunks bool) division {
+	var limits []float64 // of each column but the last
+	for i, right := range f.groups[1:] {
+		left := f.groups[i]
+		a, b := f.plan.slots[left.hosts[0].index], f.plan.slots[right.hosts[0].index]
+		owners, start, direction := len(left.hosts), a.X+a.W-1, 1
+		if isHub(left, right) {
+			owners, start, direction = len(right.hosts), b.X, -1
+		}
+		gap, offset := b.X-a.X-a.W, 1
+		if withTrunks {
+			offset = min(gap, trunkOffset(owners-1, owners, gap)+1)
+		}
+		limits = append(limits, float64(start+direction*offset)+0.5)
+	}
+	return func(x, y float64) (side byte) {
+		column, _ := slices.BinarySearch(limits, x)
+		g, above := f.groups[column], math.Inf(-1)
+		for _, h := range g.hosts {
+			s := f.plan.slots[h.index]
+			top := float64(s.Y)
+			if column > 0 && f.plan.isOverhead(g, f.groups[column-1]) {
+				top = above
+			}
+			if sides[h.index] > 0 && (side == 0 || y >= (above+top)/2) {
+				side = sides[h.index]
+			}
+			above = float64(s.Y + s.H)
+		}
+		return max(side, 1)
 	}
 }
 

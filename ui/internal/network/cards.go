@@ -3,6 +3,7 @@ package network
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"synod/engine"
 	"synod/ui/internal/sim"
@@ -15,8 +16,8 @@ const (
 	urgentTimer = 0.15
 )
 
-// fitCards fits the cards into their slots, and takes their cells. In a run without time a card grows
-// downwards from its usual height, as far as its rows need.
+// fitCards fits the cards into their slots, and takes their cells. In a run without time a card on a ring
+// grows downwards from its usual height, as far as its rows need.
 func (f *frame) fitCards(contents []*content) []fitted {
 	fits := make([]fitted, len(f.hosts))
 	f.boxes = slices.Clone(f.plan.boxes)
@@ -28,14 +29,14 @@ func (f *frame) fitCards(contents []*content) []fitted {
 				g.noteLabels(cards[i])
 			}
 		}
-		inner := g.innerOf(f.plan.slots[g.hosts[0].index])
-		for i, fit := range g.newFitter(cards, inner.W, inner.H, f.plan.timed, f.ASCII).fitGroup(cards) {
+		ft := g.newFitter(f.plan.slots[g.hosts[0].index])
+		for i, fit := range ft.fitGroup(cards) {
 			index := g.hosts[i].index
-			if inner.W < minInnerWidth {
+			if ft.width < minInnerWidth {
 				fit = fitted{hidden: len(cards[i].rows)}
 			}
 			fits[index] = fit
-			if f.plan.slots[index].framed {
+			if s := f.plan.slots[index]; s.framed && !s.titled {
 				f.boxes[index].H = max(f.boxes[index].H, len(fit.lines)+2)
 			}
 			f.room.take(f.boxes[index])
@@ -60,14 +61,16 @@ func (f *frame) addCards(contents []*content, fits []fitted, footers []Mark) {
 			continue
 		}
 		card := Card{Host: c.host.id, Rect: box, Frame: look.frame, Style: look.edge, Hidden: fits[i].hidden, Cut: fits[i].cut, Footer: footers[i]}
+		if c.log != nil && f.plan.table.W == 0 {
+			card.Hidden++
+		}
 		if f.plan.slots[i].framed {
-			f.addTitle(&card, c, look)
-			f.addTimer(&card, c.host)
+			f.addNote(&card, &f.notes[i])
+			f.addEdges(&card, c, look, &fits[i])
 		} else {
 			f.addTab(&card, c, look)
 		}
 		f.addLines(&card, c, &fits[i])
-		f.explainRows(&fits[i])
 		f.pic.Cards = append(f.pic.Cards, card)
 	}
 }
@@ -89,11 +92,15 @@ func (f *frame) lookOfCard(c *content) cardLook {
 	if last := f.lastChoice(); look.frame == Light && f.byID[last.Actor()] == c.host && actsOnHost(last) {
 		look.frame, look.edge, look.name = Heavy, c.hue, look.name|Filled
 	}
-	if word := f.decision[c.host.index]; word != "" && !c.down {
+	note := &f.notes[c.host.index]
+	if word := note.decided; word != "" && !c.down {
 		look.frame, look.edge = Heavy, Good
 		if c.state == "" {
 			look.state = Span{"★ " + word, Good | Bold}
 		}
+	}
+	if note.frame != Plain && !c.down && !c.unknown {
+		look.frame, look.edge = Heavy, note.frame
 	}
 	if highlighted || f.byID[f.Asked] == c.host {
 		look.name = Select | Filled | Bold
@@ -123,41 +130,72 @@ func (f *frame) nameLine(h *host, style Style) Line {
 	l = append(l, Span{name, style})
 	for _, item := range f.status {
 		if slices.ContainsFunc(item.Nodes, func(id engine.NodeID) bool { return f.byID[id] == h }) {
-			f.legend.add(legendListed, Span{"◆", Plain}, f.displayText(item.Text))
 			return append(l, Span{"◆ ", Plain})
 		}
 	}
 	return l
 }
 
-// addTitle writes the name and the state into the top edge, and what does not fit there into the
-// bottom edge.
-func (f *frame) addTitle(card *Card, c *content, look cardLook) {
-	name := f.nameLine(c.host, look.name)
-	card.Cut = card.Cut || Width(c.host.name)+frameWidth > card.W
-	name = name.truncate(card.W - 2)
-	card.Texts = append(card.Texts, Text{card.X + 1, card.Y, name})
-	right, bottom := card.X+card.W-1, card.Y+card.H-1
-	bottomRoom := card.W - 2 - card.Footer.Line.Width()
-	state := Line{{" " + look.state.Text + " ", look.state.Style}}
-	switch width := state.Width(); {
-	case look.state.Text == "":
-	case name.Width()+width <= card.W-2:
-		card.Texts = append(card.Texts, Text{right - width, card.Y, state})
-	case bottomRoom >= 5:
-		state = state.truncate(bottomRoom)
-		card.Texts = append(card.Texts, Text{right - state.Width(), bottom, state})
-		right, bottomRoom = right-state.Width(), bottomRoom-state.Width()
-	}
-	if card.Hidden == 0 {
+// addNote writes a decision or a quorum into the middle of the bottom edge, unless a choice is there. If
+// need be it loses its padding, and then covers the corners.
+func (f *frame) addNote(card *Card, note *cardNote) {
+	if card.Footer.Line != nil || note.texts == nil {
 		return
 	}
-	for _, text := range []string{" " + itoa(card.Hidden) + " more ", "…"} {
-		if Width(text) <= bottomRoom {
-			card.Texts = append(card.Texts, Text{right - Width(text), bottom, Line{{text, Muted}}})
-			return
+	var texts []string
+	for _, text := range note.texts {
+		texts = append(texts, " "+text+" ", text)
+	}
+	i := slices.IndexFunc(texts, func(text string) bool { return Width(text) <= card.W-2 })
+	if i < 0 {
+		i = len(texts) - 1
+	}
+	line := Line{{texts[i], note.style}}.truncate(card.W)
+	card.Footer.Text = Text{card.X + (card.W-line.Width())/2, card.Y + card.H - 1, line}
+}
+
+// addEdges writes the name, the badge and the state into the top edge. What does not fit there goes into
+// the bottom edge, which shows a timer if it has nothing else.
+func (f *frame) addEdges(card *Card, c *content, look cardLook, fit *fitted) {
+	title := f.nameLine(c.host, look.name)
+	card.Cut = card.Cut || Width(c.host.name)+frameWidth > card.W
+	if f.plan.slots[c.host.index].titled && len(fit.lines) > 0 && fit.lines[0] != nil {
+		title = slices.Concat(title, Line{{" ", Plain}}, greyIf(c.down, fit.lines[0]), Line{{" ", Plain}})
+	}
+	title = title.truncate(card.W - 2)
+	card.Texts = append(card.Texts, Text{card.X + 1, card.Y, title})
+	top := edge{card.X + 1 + title.Width(), card.X + card.W - 1, card.Y}
+	bottom := edge{card.X + 1, card.X + card.W - 1, card.Y + card.H - 1}
+	if card.Footer.Line != nil {
+		bottom.left = card.Footer.X + card.Footer.Line.Width()
+	}
+	if c.badge != "" && !c.down {
+		top.add(card, c.hue|Filled|Bold, " "+c.badge+" ")
+	}
+	if state := look.state; state.Text != "" && !top.add(card, state.Style, " "+state.Text+" ", " "+state.Text) {
+		bottom.add(card, state.Style, " "+state.Text+" ", state.Text)
+	}
+	if card.Hidden > 0 {
+		bottom.add(card, Muted, " "+itoa(card.Hidden)+" more ", "…")
+	}
+	if card.Footer.Line == nil {
+		f.addTimer(card, c.host, bottom)
+	}
+}
+
+// edge is the free part of the top or bottom edge of a card.
+type edge struct{ left, right, y int }
+
+// add writes the first text that fits at the right end of the edge, and reports whether one did.
+func (e *edge) add(card *Card, style Style, texts ...string) bool {
+	for _, text := range texts {
+		if Width(text) <= e.right-e.left {
+			e.right -= Width(text)
+			card.Texts = append(card.Texts, Text{e.right, e.y, Line{{text, style}}})
+			return true
 		}
 	}
+	return false
 }
 
 // addTab writes the name of a card without a frame as a filled tab at its left. The tab's first cell
@@ -165,8 +203,8 @@ func (f *frame) addTitle(card *Card, c *content, look cardLook) {
 func (f *frame) addTab(card *Card, c *content, look cardLook) {
 	card.Frame = NoFrame
 	style := look.name.Role() | Filled
-	if look.edge == Good && style != Select|Filled {
-		style = Good | Filled
+	if (look.edge == Good || look.edge == Danger) && style != Select|Filled {
+		style = look.edge | Filled
 	} else if look.frame == Light && c.hue == Plain {
 		style = Muted | Filled
 	}
@@ -188,33 +226,43 @@ func (f *frame) addTab(card *Card, c *content, look cardLook) {
 	}
 }
 
-// addLines writes the rows. A log stays on the last line, and the rows of a crashed host are grey.
+// addLines writes the rows. A card without a frame shows a decision in place of its last row.
 func (f *frame) addLines(card *Card, c *content, fit *fitted) {
-	inner := c.host.group.innerOf(slot{card.Rect, card.Frame != NoFrame})
-	for i, l := range fit.lines {
-		y := inner.Y + i
-		if i == len(fit.lines)-1 && fit.rows[len(fit.rows)-1].kind == logRow {
-			y = inner.Y + inner.H - 1
+	s := f.plan.slots[c.host.index]
+	s.Rect = card.Rect
+	inner, lines := c.host.group.innerOf(s), fit.lines
+	if note := &f.notes[c.host.index]; !s.framed && note.step != nil && len(lines) > 0 {
+		lines[len(lines)-1] = Line{{note.texts[0], note.style}}.truncate(inner.W)
+	}
+	for i, l := range lines {
+		if i > 0 || !s.titled {
+			card.Texts = append(card.Texts, Text{inner.X, inner.Y + i, greyIf(c.down, l)})
 		}
-		if c.down {
-			l = slices.Clone(l)
-			for j := range l {
-				l[j].Style = Muted | l[j].Style&Underlined
-				if fit.lines[i][j].Style&Filled != 0 {
-					l[j].Style = Faint | Filled
-				}
-			}
-		}
-		card.Texts = append(card.Texts, Text{inner.X, y, l})
 	}
 }
 
-// addTimer shows the timer that fires first on a host. Bars of the same timer share a scale, so the
-// shortest fires first.
-func (f *frame) addTimer(card *Card, h *host) {
+// greyIf returns a line without its colours if down is set.
+func greyIf(down bool, l Line) Line {
+	if !down {
+		return l
+	}
+	l = slices.Clone(l)
+	for i := range l {
+		l[i].Style = Muted
+	}
+	return l
+}
+
+// minTimerBar is the shortest bar that is worth having beside the timer's name.
+const minTimerBar = 6
+
+// addTimer shows the timer that fires first on a host as a bar with its name. Bars of the same timer
+// share a scale, so the shortest fires first.
+func (f *frame) addTimer(card *Card, h *host, bottom edge) {
 	if f.Time == nil || card.Frame == Unknown {
 		return
 	}
+	least, name := 0.0, ""
 	for _, t := range f.Time.Timers {
 		if !t.Bar || f.byID[t.Node] != h {
 			continue
@@ -223,13 +271,20 @@ func (f *frame) addTimer(card *Card, h *host) {
 		if longest := f.sys.Role(t.Node).Timer(t.Name).Ticks[1]; longest > 0 {
 			left = min(left, float64(t.Left)/float64(sim.Tick)/float64(longest))
 		}
-		if left > 0 && (card.Timer == 0 || left < card.Timer) {
-			card.Timer = left
-			card.TimerStyle = Plain
-			if left < urgentTimer {
-				card.TimerStyle = Select
-			}
-			f.legend.add(legendTimer, Span{"━━", Plain}, "timer")
+		if left > 0 && (least == 0 || left < least) {
+			least, name = left, t.Name
 		}
 	}
+	if least == 0 {
+		return
+	}
+	card.TimerStyle = Plain
+	if least < urgentTimer {
+		card.TimerStyle = Select
+	}
+	isID := func(word string) bool { return strings.ContainsAny(word, "0123456789") } // of a node or a request
+	name = strings.Join(slices.DeleteFunc(strings.Split(sanitize(name), "-"), isID), " ")
+	bottom.left += minTimerBar
+	bottom.add(card, Muted, " "+cmp.Or(name, "timer")+" ", " "+name, " timer")
+	card.Timer = least * float64(max(0, bottom.right-card.X-1))
 }

@@ -3,295 +3,287 @@ package network
 import (
 	"math"
 	"slices"
+
+	"synod/engine"
 )
 
 const (
-	// maxLabels is the number of labels beyond which older messages are only counted. There may be twice
-	// as many if they are docked, and so line up.
-	maxLabels = 10
-	// formCost is the cost of each step towards a shorter label, in the unit of a search.
-	formCost = 12.0
-	// widthCost is the cost of each cell by which a label exceeds its comfortable width.
-	widthCost = 1.5
-	// restingPlace is how far along its link a message rests, unless it docks beside a column.
+	// restingPlace is how far along its link a message rests.
 	restingPlace = 0.6
-	// trailLength is the number of points that are lit behind a moving chip.
-	trailLength = 18
+	// maxLinkLabels is the number of resting messages on one link that may have a label.
+	maxLinkLabels = 2
+	// cellsPerLabel is the area that each label needs among links that have no lanes.
+	cellsPerLabel = 200
 )
 
-// chipDraft is a bundle that is being placed.
+// chipDraft is a message that is being placed.
 type chipDraft struct {
-	bundle
-	messageLook
-	route          *Route
-	point          int  // the point of the route at which it belongs
-	docked         bool // it rests beside a card, on a row of its own
-	betweenColumns bool
-	placed         bool
-	chip           Chip
+	message
+	look   *messageLook
+	route  *Route
+	placed bool
 }
 
-// addChips gives every message a place: a label while there is room, and else a count.
+// addChips gives every message a label if there is room, and else a dot. What has just been refused
+// comes before new labels, and what has just arrived or been lost after them.
 func (f *frame) addChips() {
-	var drafts []*chipDraft
-	for _, b := range f.bundleTraffic(f.readTraffic()) {
-		drafts = append(drafts, f.newDraft(b))
+	f.reserved = f.room.clone()
+	drafts := f.newDrafts()
+	berths := f.plan.berths
+	if f.Running {
+		f.plan.berths = map[messageKey]track{}
 	}
-	labels, limit, forms := 0, min(maxLabels, 1+f.plan.w*f.plan.h/300), map[messageKey]int{}
 	for _, d := range drafts {
-		switch m := d.bundle[0]; {
-		case m.tier == stuckTier, m.tier == olderTier && labels >= limit && !(d.docked && labels < 2*limit):
-		case f.Running && m.tier != nextTier:
-			if d.symbol == "" && m.progress >= 0 && labels < limit+2 {
-				f.placeMovingLabel(d, forms)
+		f.placeUrgentLabel(d, berths[d.key()])
+	}
+	f.addArrivals(true)
+	for _, repeats := range []bool{false, true} {
+		for _, d := range drafts {
+			if !d.placed && f.deservesLabel(d, repeats) {
+				f.placeLabel(d)
 			}
-		default:
-			f.placeLabel(d)
-		}
-		if d.placed {
-			labels++
 		}
 	}
-	f.plan.labelForms = forms
-	for _, d := range drafts {
-		if !d.placed {
-			f.placeCount(d, drafts)
-		}
+	f.addArrivals(false)
+	f.addLosses()
+	f.addDots(slices.DeleteFunc(drafts, func(d *chipDraft) bool { return d.placed }))
+}
+
+func (f *frame) newDrafts() (drafts []*chipDraft) {
+	for _, m := range f.sortTraffic(f.readTraffic()) {
+		drafts = append(drafts, &chipDraft{message: m, route: f.plan.route(m.from, m.to)})
 	}
-	for _, d := range drafts {
-		if d.placed {
-			f.animateChip(d)
-			f.finishChip(d)
-		}
+	return drafts
+}
+
+// placeUrgentLabel labels a message that the user can choose, or that had a berth in the last frame.
+func (f *frame) placeUrgentLabel(d *chipDraft, berth track) {
+	if d.tier > numberedTier && (berth == nil || d.progress < 0) {
+		return
+	}
+	d.look = f.lookOf(d.Message)
+	if d.tier <= numberedTier {
+		f.placeChoiceLabel(d)
+		return
+	}
+	line := f.formatLabel(d, d.look.forms[f.chooseForm(d.look, d.from, d.to)], "")
+	if at := berth[berth.index(d.progress)]; f.room.isFree(at.x, at.y, line.Width()) {
+		f.commitLabel(d, line, berth, berth.index(d.progress))
 	}
 }
 
-// newDraft finds the point of its link at which a bundle belongs.
-func (f *frame) newDraft(b bundle) *chipDraft {
-	m := b[0]
-	d := &chipDraft{bundle: b, messageLook: f.lookOf(m.Message), route: f.plan.route(m.from, m.to)}
-	if m.tier == stuckTier {
-		d.hue = Muted
+// deservesLabel reports whether a message should get a label if there is room. Without a lane, a repeat
+// of a label that the picture has, as in a broadcast, gets one only if repeats is set.
+func (f *frame) deservesLabel(d *chipDraft, repeats bool) bool {
+	if d.tier == stuckTier || d.progress < 0 && d.rank >= maxLinkLabels {
+		return false
 	}
-	path := d.route.Path
-	d.betweenColumns = f.plan.columns && m.from.group != m.to.group
+	d.look = f.lookOf(d.Message)
 	switch {
-	case f.cuts.has(m.from, m.to) && m.progress >= 0:
-		d.point = path.index(min(1, 2*m.progress) * f.border.reach(path))
-	case f.cuts.has(m.from, m.to):
-		d.point = path.index(f.border.reach(path) * 0.8)
-	case m.progress >= 0:
-		d.point = path.index(m.progress)
-	case d.betweenColumns:
-		d.docked, d.point = true, max(0, len(path)-3)
-		if docksAt(m.from, m.to) {
-			d.point = min(2, len(path)-1)
+	case f.Running && (d.look.quiet || d.progress < 0 || f.cuts.has(d.from, d.to)):
+		return false
+	case d.route.lanes != nil:
+		return true
+	case d.route.Square && d.to.group.role.Sink, f.looseLabels > f.plan.area.W*f.plan.area.H/cellsPerLabel:
+		return false
+	case repeats:
+		return f.plan.isRoomy() || !f.Running
+	}
+	return !slices.ContainsFunc(f.pic.Chips, func(c Chip) bool {
+		other := c.Messages[0]
+		return other.From == d.From && other.Sent == d.Sent && f.lookOf(other.Message).labels[0] == d.look.labels[0]
+	})
+}
+
+// chooseForm returns the index of the fullest label that a link carries, or else of the shortest. It
+// depends on nothing that changes during a flight.
+func (f *frame) chooseForm(look *messageLook, from, to *host) int {
+	limit := math.MaxInt
+	if f.plan.route(from, to).lanes == nil {
+		limit = max(22, f.plan.area.W/3)
+	}
+	for i, form := range look.forms {
+		if width := form.width(); width <= limit && f.plan.tracksFor(from, to, width) != nil {
+			return i
 		}
-	case m.tier == stuckTier && !f.World.HostUp(m.to.id):
-		d.point = max(0, len(path)-6)
-	default:
-		d.point = path.index(restingPlace)
 	}
-	return d
+	return len(look.forms) - 1
 }
 
-// searchFor returns where a chip may be put.
-func (d *chipDraft) searchFor() search {
-	switch {
-	case d.bundle[0].progress >= 0 && d.bundle[0].tier > numberedTier:
-		s := atPosition
-		s.reach = 12
-		return s
-	case !d.docked:
-		return anywhereOnLink
-	}
-	s := search{reach: anywhereOnLink.reach, stepCost: 0.5, rowCost: 14}
-	if path := d.route.Path; path[d.point].X > path[len(path)/2].X {
-		s.align = 1
-	}
-	if d.bundle[0].tier >= olderTier {
-		s.reach = 8
-	}
-	return s
-}
-
-// angleAt returns the direction in which the chip points at a point of its route.
-func (d *chipDraft) angleAt(point int) float64 {
-	path := d.route.Path
-	end := path[len(path)-1]
-	switch {
-	case d.docked || d.route.Square:
-		return math.Atan2(0, end.X-path[0].X)
-	case d.betweenColumns && point < len(path)-1: // the bend of such a link is no guide to where it leads
-		return math.Atan2(end.Y-path[point].Y, end.X-path[point].X)
-	}
-	return path.angleAt(point)
-}
-
-// placeLabel labels a bundle on its link. A message that the user can choose is labelled in any case:
-// beside the link if need be, and then with the name of its receiver.
+// placeLabel labels a message on its link, if there is room.
 func (f *frame) placeLabel(d *chipDraft) {
-	m := d.bundle[0]
-	receivers := []string{m.to.name, ""}
-	if !f.needsReceiver(d) {
-		receivers = receivers[1:]
+	line := f.formatLabel(d, d.look.forms[f.chooseForm(d.look, d.from, d.to)], "")
+	if !f.Running {
+		f.placeOnTrack(d, line)
+	} else if berth := f.findBerth(d.from, d.to, line.Width()); berth != nil {
+		f.commitLabel(d, line, berth, berth.index(d.progress))
 	}
-	f.placeBestLabel(d, receivers, d.searchFor())
-	if d.placed || m.tier > numberedTier {
+}
+
+func (f *frame) placeOnTrack(d *chipDraft, line Line) {
+	if t, i := f.findPlace(d.from, d.to, line.Width(), f.fractionOf(&d.message)); t != nil {
+		f.commitLabel(d, line, t, i)
+	}
+}
+
+// placeChoiceLabel labels a message that the user can choose. Without a lane it names its receiver. The
+// selected message is labelled in any case: away from its link if need be, and then it names both ends.
+func (f *frame) placeChoiceLabel(d *chipDraft) {
+	forms, ends := d.look.forms[f.chooseForm(d.look, d.from, d.to):], ""
+	if d.route.lanes == nil && len(f.hosts) > 2 {
+		ends = d.to.name
+	}
+	onSharedTrunk := d.route.Square && d.route.lanes == nil
+	for i := 0; i < len(forms) && !d.placed && !onSharedTrunk; i++ {
+		f.placeOnTrack(d, f.formatLabel(d, forms[i], ends))
+		if !d.placed && ends != "" {
+			f.placeOnTrack(d, f.formatLabel(d, forms[i], ""))
+		}
+	}
+	if d.tier != nextTier && !onSharedTrunk {
 		return
 	}
-	f.placeBestLabel(d, []string{m.to.name}, besideLink)
-	for _, receiver := range []string{m.to.name, ""} {
-		if !d.placed {
-			f.commitNear(d, f.formatLabel(d, d.labels[len(d.labels)-1], receiver, d.angleAt(d.point)), true)
+	x, y := d.route.Path[d.route.Path.index(0.5)].Cell()
+	shortest := d.look.forms[len(d.look.forms)-1]
+	for _, form := range []labelForm{d.look.forms[0], d.look.forms[len(d.look.forms)/2], shortest} {
+		line := f.formatLabel(d, form, d.from.name+"▸"+d.to.name)
+		isClear := func(label Rect) bool { return f.plan.isClear(label, d.from, d.to) }
+		if at, found := f.reserved.findNear(x, y, line.Width(), isClear); found && !d.placed {
+			f.commitLabel(d, line, track{at}, 0)
 		}
 	}
 }
 
-// placeBestLabel chooses a label and its place together, by the least cost.
-func (f *frame) placeBestLabel(d *chipDraft, receivers []string, s search) {
-	best, bestLabel, bestReceiver := spot{cost: math.Inf(1)}, "", ""
-	for i, receiver := range receivers {
-		for form, label := range d.labels {
-			width := f.formatLabel(d, label, receiver, 0).Width()
-			penalty := (float64(form)+2.5*float64(i))*formCost + widthCost*float64(max(0, width-f.comfortableWidth(d)))
-			if penalty >= best.cost {
-				continue
-			}
-			if at, found := f.room.findOnPath(d.route.Path, d.point, width, s); found && at.cost+penalty < best.cost {
-				best, bestLabel, bestReceiver = at, label, receiver
-				best.cost += penalty
-			}
-		}
-	}
-	if bestLabel != "" {
-		f.commit(d, best, f.formatLabel(d, bestLabel, bestReceiver, d.angleAt(best.point)), true)
-	}
-}
-
-// comfortableWidth returns the width beyond which a label crowds its surroundings.
-func (f *frame) comfortableWidth(d *chipDraft) int {
+// fractionOf returns how far along its link a message is. While a step is animated, the message that it
+// takes moves on from its resting place, and then those that it sends move there.
+func (f *frame) fractionOf(m *message) float64 {
 	switch {
-	case d.docked && d.bundle[0].tier == nextTier:
-		return f.plan.w
-	case d.docked:
-		return d.gapWidth() + 2
-	}
-	return max(20, f.plan.w*f.plan.h/(16*len(f.hosts)))
-}
-
-// gapWidth returns the number of columns that the route spans.
-func (d *chipDraft) gapWidth() int {
-	path := d.route.Path
-	return int(math.Abs(path[len(path)-1].X-path[0].X))/2 + 1
-}
-
-// needsReceiver reports whether a chip's link alone does not show where it goes.
-func (f *frame) needsReceiver(d *chipDraft) bool {
-	m := d.bundle[0]
-	if d.docked {
-		return docksAt(m.from, m.to) && len(m.to.group.hosts) > 1
-	}
-	return len(f.hosts) > 2
-}
-
-// placeMovingLabel labels a message where it is. A label never grows again, so that it does not
-// flicker; forms receives the one that it has now.
-func (f *frame) placeMovingLabel(d *chipDraft, forms map[messageKey]int) {
-	key := messageKey{d.bundle[0].Message, d.bundle[0].Sent}
-	limit := f.plan.w / 4 // all messages of a broadcast get the same form
-	if f.plan.columns {
-		limit = d.gapWidth() * 3 / 5
-	}
-	form := min(f.plan.labelForms[key], len(d.labels)-1)
-	for form < len(d.labels)-1 && Width(d.labels[form])+3 > max(16, limit) {
-		form++
-	}
-	forms[key] = form
-	for ; form < len(d.labels); form++ {
-		line := f.formatLabel(d, d.labels[form], "", d.angleAt(d.point))
-		if at, found := f.room.findOnPath(d.route.Path, d.point, line.Width(), atPosition); found {
-			forms[key] = form
-			f.commit(d, at, line, true)
-			return
-		}
-	}
-}
-
-// placeCount places a bundle without a label. If no cell at all is free, its messages join another
-// chip.
-func (f *frame) placeCount(d *chipDraft, drafts []*chipDraft) {
-	line := f.formatCount(d, d.angleAt(d.point))
-	s := d.searchFor()
-	s.reach, s.rows = anywhereOnLink.reach, 2
-	if at, found := f.room.findOnPath(d.route.Path, d.point, line.Width(), s); found {
-		f.commit(d, at, f.formatCount(d, d.angleAt(at.point)), false)
-		return
-	}
-	f.commitNear(d, line, false)
-	if d.placed {
-		return
-	}
-	if i := slices.IndexFunc(drafts, func(other *chipDraft) bool { return other.placed }); i >= 0 {
-		drafts[i].bundle = append(slices.Clip(drafts[i].bundle), d.bundle...)
-	}
-}
-
-func (f *frame) commitNear(d *chipDraft, line Line, labelled bool) {
-	x, y := d.route.Path[d.point].Cell()
-	if at, found := f.room.findNear(x, y, line.Width()); found {
-		at.point = d.point
-		f.commit(d, at, line, labelled)
-	}
-}
-
-func (f *frame) commit(d *chipDraft, at spot, line Line, labelled bool) {
-	f.room.take(Rect{at.x, at.y, line.Width(), 1})
-	d.placed, d.point = true, at.point
-	d.chip = Chip{Text: Text{at.x, at.y, line}, Labelled: labelled, Route: d.route, Angle: d.angleAt(at.point)}
-}
-
-// animateChip moves a chip from its resting place while a step is animated. The other chips keep the
-// places that they will have afterwards.
-func (f *frame) animateChip(d *chipDraft) {
-	m, point := d.bundle[0], d.point
-	switch {
-	case m.tier == nextTier && f.arriving > 0:
-		point += int(f.arriving * float64(len(d.route.Path)-1-point))
-	case int(m.Sent) == f.World.Steps() && f.Remaining > 0 && len(d.bundle) == 1:
-		point = int(max(0, 1-f.Remaining/departureShare) * float64(point))
-	default:
-		return
-	}
-	rest, line := spot{x: d.chip.X, y: d.chip.Y, point: d.point}, d.chip.Line
-	f.room.release(Rect{rest.x, rest.y, line.Width(), 1})
-	if at, found := f.room.findOnPath(d.route.Path, point, line.Width(), atPosition); found {
-		f.commit(d, at, line, d.chip.Labelled)
-	} else if at, found := f.room.findOnPath(d.route.Path, point, 1, anywhereOnLink); found {
-		f.commit(d, at, Line{{arrowFor(d.angleAt(at.point), f.ASCII), d.hue | Bold | Arrow}}, false)
-	} else {
-		f.commit(d, rest, line, d.chip.Labelled)
-	}
-}
-
-// finishChip adds a placed chip to the picture, with its link and its legend items.
-func (f *frame) finishChip(d *chipDraft) {
-	m, last := d.bundle[0], len(d.route.Path)-1
-	for _, each := range d.bundle {
-		d.chip.Messages = append(d.chip.Messages, each.Envelope)
-	}
-	d.chip.Progress = float64(d.point) / float64(last)
-	f.pic.Chips = append(f.pic.Chips, d.chip)
-	f.addIdleLink(m.from, m.to)
-	switch {
-	case m.tier == nextTier:
-		f.lightLink(d.route, 0, last, d.hue, Selected)
 	case m.progress >= 0:
-		f.lightLink(d.route, d.point-trailLength-d.chip.Line.Width(), d.point, d.hue, Trail)
-	case m.tier == freshTier && d.docked && !f.cuts.has(m.from, m.to):
-		f.lightLink(d.route, 0, last, d.hue, Trail)
-	case m.tier == freshTier:
-		f.lightLink(d.route, 0, d.point, d.hue, Trail)
+		return m.progress
+	case m.tier == nextTier && f.arriving > 0:
+		return restingPlace + f.arriving*(1-restingPlace)
+	case int(m.Sent) == f.World.Steps() && f.Remaining > 0:
+		return restingPlace * max(0, 1-f.Remaining/departureShare)
 	}
-	f.explainChip(d)
+	return restingPlace
+}
+
+// commitLabel adds a label at a place of a track. While time runs, the track is its berth from now on.
+func (f *frame) commitLabel(d *chipDraft, line Line, t track, index int) {
+	at, width := t[index], line.Width()
+	chip := Chip{Text: Text{at.x, at.y, line}, Labelled: true, Track: t.centres(width), Progress: float64(index) / float64(max(1, len(t)-1))}
+	if f.Running && d.progress >= 0 {
+		chip.Progress, f.plan.berths[d.key()] = d.progress, t
+		f.reserve(t, width)
+	} else {
+		f.reserve(track{at}, width)
+	}
+	if d.route.lanes == nil {
+		f.looseLabels++
+	}
+	f.commitChip(chip, d)
+}
+
+// commitChip adds a chip for messages on one link, and lights the link.
+func (f *frame) commitChip(chip Chip, drafts ...*chipDraft) {
+	d := drafts[0]
+	for _, each := range drafts {
+		each.placed = true
+		chip.Messages = append(chip.Messages, each.Envelope)
+	}
+	chip.Route, chip.Angle = d.route, d.route.heading()
+	f.room.take(Rect{chip.X, chip.Y, chip.Line.Width(), 1})
+	f.pic.Chips = append(f.pic.Chips, chip)
+	f.addIdleLink(d.from, d.to)
+	way := f.passablePart(d.from, d.to)
+	switch {
+	case d.tier == nextTier:
+		f.lightLink(d.route, d.route.Path, d.look.hue, Selected)
+	case d.progress >= 0 && !d.route.Square && !d.look.quiet:
+		f.lightLink(d.route, way[:way.index(d.progress)+1], d.look.hue, Trail)
+	case d.progress >= 0 && d.route.Square && (chip.Labelled || !d.look.quiet):
+		f.lightLink(d.route, way, d.look.hue, Trail)
+	case d.tier == freshTier && d.progress < 0:
+		f.lightLink(d.route, way, d.look.hue, Trail)
+	}
+}
+
+// passablePart returns the part of a link that messages travel: all of it, or up to where it is cut.
+func (f *frame) passablePart(from, to *host) Path {
+	path := f.plan.route(from, to).Path
+	if f.cuts.has(from, to) {
+		return path[:path.index(f.border.reach(path))+1]
+	}
+	return path
+}
+
+// addDots shows the messages that have no label. A moving one is alone, and those that rest on one link
+// stand in a row. If no cell at all is free, they join another chip.
+func (f *frame) addDots(drafts []*chipDraft) {
+	var groups [][]*chipDraft
+	resting := map[*Route]int{}
+	for _, d := range drafts {
+		i, known := resting[d.route]
+		if known && d.progress < 0 {
+			groups[i] = append(groups[i], d)
+			continue
+		}
+		if d.progress < 0 {
+			resting[d.route] = len(groups)
+		}
+		groups = append(groups, []*chipDraft{d})
+	}
+	for _, group := range groups {
+		if f.placeDots(group) || len(f.pic.Chips) == 0 {
+			continue
+		}
+		for _, d := range group {
+			f.pic.Chips[0].Messages = append(f.pic.Chips[0].Messages, d.Envelope)
+		}
+	}
+}
+
+// placeDots places the dots of messages on one link, and reports whether there was room.
+func (f *frame) placeDots(group []*chipDraft) bool {
+	d := group[0]
+	d.look = f.lookOf(d.Message)
+	line, way, fraction := f.formatDots(group), f.passablePart(d.from, d.to), f.fractionOf(&d.message)
+	isCut := f.cuts.has(d.from, d.to)
+	switch {
+	case isCut && d.progress >= 0:
+		fraction = min(1, 2*d.progress)
+	case isCut, d.progress < 0 && !f.World.HostUp(d.to.id):
+		fraction = 1
+	}
+	if d.progress < 0 && d.route.lanes != nil && !isCut {
+		if t, i := f.findPlace(d.from, d.to, line.Width(), fraction); t != nil && f.room.isFree(t[i].x, t[i].y, line.Width()) {
+			f.reserve(t[i:i+1], line.Width())
+			f.commitChip(Chip{Text: Text{t[i].x, t[i].y, line}, Track: t[i : i+1].centres(line.Width())}, group...)
+			return true
+		}
+	}
+	for _, line := range []Line{line, line[:1]} {
+		at, found := f.room.findOnPath(way, way.index(fraction), line.Width())
+		if !found && line.Width() == 1 {
+			x, y := way[way.index(fraction)].Cell()
+			at, found = f.room.findNear(x, y, 1, nil)
+		}
+		if found {
+			f.commitChip(Chip{Text: Text{at.x, at.y, line}, Track: way, Progress: fraction}, group...)
+			return true
+		}
+	}
+	return false
+}
+
+// placeStopped marks a message that is no longer in flight with a line at a fraction of its link, and
+// reports whether there was room.
+func (f *frame) placeStopped(m *engine.Message, line Line, fraction float64) bool {
+	from, to := f.byID[m.From], f.byID[m.To]
+	t, i := f.findPlace(from, to, line.Width(), fraction)
+	if t == nil || !f.addMark(Mark{Text: Text{t[i].x, t[i].y, line}, Target: Target{Host: from.id, Peer: to.id}, Angle: f.plan.route(from, to).heading()}) {
+		return false
+	}
+	f.reserve(t[i:i+1], line.Width())
+	return true
 }

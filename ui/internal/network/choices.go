@@ -30,7 +30,6 @@ func (f *frame) addChoices() []Mark {
 		}
 		if c == f.Next {
 			prefix, style = append(prefix, Span{nextMark, Select | Bold}), Select|Filled|Bold
-			f.legend.add(legendNext, Span{nextMark, Select | Bold}, "next")
 		}
 		var lines []Line
 		for _, label := range f.choiceLabels(c) {
@@ -67,7 +66,7 @@ func (n *Network) choiceLabels(c engine.Choice) []string {
 // placeChoice puts the longest line that fits on the card or link that a choice acts on.
 func (f *frame) placeChoice(c engine.Choice, lines []Line, footers []Mark) {
 	h, other := f.byID[c.From], f.byID[c.To]
-	x, y := f.plan.w/2, 0
+	x, y := f.plan.area.W/2, 0
 	switch {
 	case c.Verb == engine.PartitionHosts && c == f.Next:
 		if b := f.borderOf(f.sidesOfChoice(c)); b != nil && len(b.walls) > 0 {
@@ -77,7 +76,7 @@ func (f *frame) placeChoice(c engine.Choice, lines []Line, footers []Mark) {
 	case h != nil && other != nil && h != other:
 		route := f.plan.route(h, other)
 		x, y = route.Path[route.Path.index(0.5)].Cell()
-		f.lightLink(route, 0, len(route.Path), Select, Selected)
+		f.lightLink(route, route.Path, Select, Selected)
 	case h != nil:
 		box := f.boxes[h.index]
 		x, y = box.X+box.W/2, box.Y+box.H-1
@@ -88,7 +87,7 @@ func (f *frame) placeChoice(c engine.Choice, lines []Line, footers []Mark) {
 		}
 	}
 	for _, line := range lines {
-		if at, found := f.room.findNear(x, y, line.Width()); found {
+		if at, found := f.room.findNear(x, y, line.Width(), nil); found {
 			f.addMark(Mark{Text: Text{at.x, at.y, line}, Target: Target{Choice: c}})
 			return
 		}

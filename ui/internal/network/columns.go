@@ -7,27 +7,54 @@ import (
 )
 
 const (
-	// maxGap is the average width of the gaps between columns on a wide screen.
-	maxGap = 44
+	// maxGap is the width of the gaps between columns on a wide screen.
+	maxGap = 38
+	// laneGap is the gap that holds the trunks and a label with its payload.
+	laneGap = 25
+	// shortGap holds a label without one, and trunkGap only the trunks.
+	shortGap, trunkGap = 15, 3
 	// maxRowGap is the number of rows between two cards of a column on a tall screen.
-	maxRowGap = 8
+	maxRowGap = 3
 	// minCardWidth is the width of the narrowest card with a frame.
 	minCardWidth = 10
+	// A sink, such as the learners, gives way first: down to a card for one word, behind a bare trunk.
+	minSinkWidth, minSinkGap = 11, 2
+)
+
+// cardStyle is how the cards of a column give way when rows are short.
+type cardStyle uint8
+
+const (
+	framedCards cardStyle = iota // they leave out rows
+	titledCards                  // they move their first row into the top edge
+	tabbedCards                  // they lose their frames
+	cardStyles
 )
 
 // columnCandidates returns arrangements with one column for each group, with narrower and narrower
 // gaps.
 func (a *arranger) columnCandidates() (candidates []arrangement) {
 	var previous map[*group]int
-	for gap := 26; gap >= 3; gap-- {
-		widths := a.shareWidth(a.groups, a.w-2-gap*(len(a.groups)-1), nil)
+	for gap := maxGap; gap >= trunkGap; gap-- {
+		room := a.w
+		for _, g := range a.groups[1:] {
+			if g.role.Sink && gap <= laneGap+4 {
+				room -= minSinkGap
+			} else {
+				room -= gap
+			}
+		}
+		widths := a.shareWidth(a.groups, room, nil)
 		if maps.Equal(widths, previous) {
 			continue
 		}
 		previous = widths
 		for _, headed := range []bool{true, false} {
-			for _, frames := range []bool{true, false} {
-				candidates = append(candidates, a.arrangeColumns(widths, headed, frames))
+			for style := range cardStyles {
+				candidates = append(candidates, a.arrangeColumns(widths, headed, style, false))
+			}
+			if gap < laneGap/2 {
+				candidates = append(candidates, a.arrangeColumns(widths, headed, framedCards, true))
 			}
 		}
 	}
@@ -55,6 +82,11 @@ func (a *arranger) shareWidth(groups []*group, room int, twice *group) map[*grou
 			}
 		}
 	}
+	for _, g := range groups {
+		if g.role.Sink && used() > room {
+			widths[g] = max(min(minSinkWidth, widths[g]), widths[g]-(used()-room))
+		}
+	}
 	slack := func(g *group) int {
 		if g.role.Hub && widths[g] > minCardWidth {
 			return max(minCardWidth+1, widths[g]-5)
@@ -71,34 +103,34 @@ func (a *arranger) shareWidth(groups []*group, room int, twice *group) map[*grou
 	return widths
 }
 
-// shareGaps divides the free columns among the gaps that follow each group. A gap is wider the more
-// links it carries. The gap before a sink, such as the learners, gives way until the others have room
-// for a label.
+// shareGaps divides the free columns among the gaps that follow each group. The gap before a sink gives
+// way until the others have room for their lanes.
 func (a *arranger) shareGaps(free int) []int {
-	const minSinkGap = 5
-	labelGap := 12 + 4*min(2, len(a.groups[0].hosts))
 	gaps := make([]int, len(a.groups))
-	last := len(a.groups) - 2
-	if last > 0 && a.groups[last+1].role.Sink {
-		gaps[last] = min(free*3/(5*last+3), max(minSinkGap, free-labelGap*last))
-		free, last = free-gaps[last], last-1
+	count := len(a.groups) - 1
+	if count > 1 && a.groups[count].role.Sink {
+		count--
+		gaps[count] = min(free/(count+1), max(minSinkGap, free-(laneGap+5)*count))
+		free -= gaps[count]
 	}
-	total := 0
-	for i := range last + 1 {
-		gaps[i] = 3 + min(2, len(a.groups[i].hosts)*len(a.groups[i+1].hosts)/3)
-		total += gaps[i]
+	hub := slices.IndexFunc(a.groups, func(g *group) bool { return g.role.Hub }) - 1
+	if count > 1 && hub >= 0 && hub < count && free/count < shortGap { // better one lane than none
+		for i := range count {
+			gaps[i] = min(free/count, trunkGap)
+		}
+		gaps[hub] += free - count*gaps[hub]
+		return gaps
 	}
-	for i := range last + 1 {
-		weight := gaps[i]
-		gaps[i] = free * weight / total
-		free, total = free-gaps[i], total-weight
+	for i := range count {
+		gaps[i] = free / (count - i)
+		free -= gaps[i]
 	}
 	return gaps
 }
 
 // arrangeColumns places the groups side by side.
-func (a *arranger) arrangeColumns(widths map[*group]int, headed, frames bool) arrangement {
-	c := arrangement{slots: make([]slot, len(a.hosts)), columns: true}
+func (a *arranger) arrangeColumns(widths map[*group]int, headed bool, style cardStyle, overhead bool) arrangement {
+	c := arrangement{slots: make([]slot, len(a.hosts)), shape: columnShape, overhead: overhead}
 	top := 1
 	if !headed {
 		top, c.penalty = 0, 0.8
@@ -107,10 +139,18 @@ func (a *arranger) arrangeColumns(widths map[*group]int, headed, frames bool) ar
 	for _, g := range a.groups {
 		used += widths[g]
 	}
-	free := min(a.w-2-used, maxGap*(len(a.groups)-1))
+	free := min(a.w-used, maxGap*(len(a.groups)-1))
 	x, gaps := (a.w-used-free)/2, a.shareGaps(free)
 	for i, g := range a.groups {
-		a.stack(&c, g, Rect{x, top, widths[g], a.h - top}, frames)
+		area := Rect{x, top, widths[g], a.h - top}
+		if i > 0 && c.isOverhead(g, a.groups[i-1]) {
+			a.stackUnderLanes(&c, g, area, len(a.groups[i-1].hosts))
+		} else {
+			a.stack(&c, g, area, style)
+		}
+		if i > 0 {
+			c.penalty += a.laneLoss(&c, a.groups[i-1], g, gaps[i-1])
+		}
 		x += widths[g] + gaps[i]
 	}
 	if headed {
@@ -119,29 +159,72 @@ func (a *arranger) arrangeColumns(widths map[*group]int, headed, frames bool) ar
 	return c
 }
 
-// stack places a group's cards above each other in an area. Without frames, cards lose their frames
-// as soon as that saves rows; otherwise only if they would have no room at all.
-func (a *arranger) stack(c *arrangement, g *group, area Rect, frames bool) {
+// laneLoss returns the cost of lanes between two columns that are too short for a label, or too few.
+func (a *arranger) laneLoss(c *arrangement, left, right *group, gap int) (cost float64) {
+	hub, owners := right, left
+	if isHub(left, right) {
+		hub, owners = left, right
+	}
+	s := c.slots[hub.hosts[0].index]
+	if gap < min(len(owners.hosts), 3)+1 {
+		cost += costCut // the trunks would merge
+	}
+	if c.isOverhead(hub, owners) {
+		cost, gap = cost+2, gap+s.W-frameWidth
+	} else {
+		cost += 2 * float64(max(0, len(owners.hosts)-s.H))
+	}
+	if right.role.Sink {
+		return cost + 0.01*float64(max(0, laneGap-gap))
+	}
+	short := 0.3*float64(max(0, laneGap-6-gap)) + 0.45*float64(max(0, laneGap-gap)) + 0.06*float64(max(0, laneGap+6-gap))
+	if !hub.role.Hub && len(a.groups) > 2 {
+		short /= 5
+	}
+	return cost + short
+}
+
+// stack places a group's cards above each other in an area.
+func (a *arranger) stack(c *arrangement, g *group, area Rect, style cardStyle) {
 	count := len(g.hosts)
 	_, most, reserved := a.linesAt(g, area.W)
-	height, framed := min(max(most+2, min(reserved+2, (area.H+1)/count-1)), area.H/count), true
-	if height < 3 || !frames && height < most+2 {
-		height, framed = max(1, min(most, area.H/count), min(reserved, (area.H+1)/count-1)), false
+	if g.unknownRun {
+		most = max(most, min(g.linesHint, reserved))
 	}
-	pitch := height
+	s := slot{Rect: area, framed: true}
+	s.H = min(max(most+2, min(reserved+2, (area.H+1)/count-1)), area.H/count)
+	switch isShort := s.H < most+2; {
+	case s.H < 3 || isShort && style == tabbedCards:
+		s.H, s.framed = max(1, min(most, area.H/count), min(reserved, (area.H+1)/count-1)), false
+	case isShort && style == titledCards:
+		s.titled = true
+		c.penalty += 2
+	}
+	pitch := s.H
 	if count > 1 {
-		pitch = min((area.H-height)/(count-1), max(height+1, area.H*3/(3*count-1)), height+maxRowGap)
-		if !g.role.Hub {
-			pitch = min(pitch, area.H/count+1)
-		}
-		pitch = max(pitch, height)
+		pitch = max(s.H, min((area.H-s.H)/(count-1), s.H+maxRowGap))
+		c.penalty += 0.3 * float64(max(0, s.H+1-pitch))
 	}
-	y := area.Y + (area.H-pitch*(count-1)-height)/2
-	if y < area.Y {
-		y = -1 // the arrangement is invalid
+	s.Y += (area.H - pitch*(count-1) - s.H) / 2
+	if s.Y < area.Y {
+		s.Y = -1 // the arrangement is invalid
 	}
-	for i, h := range g.hosts {
-		c.slots[h.index] = slot{Rect{area.X, y + i*pitch, area.W, height}, framed}
+	for _, h := range g.hosts {
+		c.slots[h.index] = s
+		s.Y += pitch
+	}
+}
+
+// stackUnderLanes is stack with rows above each card for a number of lanes, and for one more label.
+func (a *arranger) stackUnderLanes(c *arrangement, g *group, area Rect, lanes int) {
+	pitch := area.H / len(g.hosts)
+	_, _, reserved := a.linesAt(g, area.W)
+	height := min(reserved+2, pitch-lanes-1)
+	pitch = min(pitch, height+lanes+maxRowGap)
+	y := area.Y + (area.H-pitch*len(g.hosts))/2
+	for _, h := range g.hosts {
+		y += pitch
+		c.slots[h.index] = slot{Rect: Rect{area.X, y - height, area.W, height}, framed: true}
 	}
 }
 
@@ -151,26 +234,16 @@ func (a *arranger) addHeadings(c *arrangement) {
 	for _, s := range c.slots {
 		top = min(top, s.Y)
 	}
+	if c.overhead {
+		top -= len(a.groups[0].hosts) + 1
+	}
 	for _, g := range a.groups {
 		s, heading := c.slots[g.hosts[0].index], g.heading
 		if Width(heading) > s.W+2 {
 			heading = heading[strings.LastIndex(heading, " ")+1:]
 		}
 		if Width(heading) <= s.W+2 {
-			c.headings = append(c.headings, Text{max(0, s.X+(s.W-Width(heading))/2), max(0, top-2), Line{{heading, Muted}}})
+			c.headings = append(c.headings, Text{max(0, min(a.w-Width(heading), s.X+(s.W-Width(heading))/2)), max(0, top-1), Line{{heading, Muted}}})
 		}
 	}
-}
-
-// isSquare reports whether the link between two columns consists of right angles. Curves need ten cells
-// for each card of the smaller column. Moving chips are easier to follow on curves than on shared
-// trunks, so a timed run makes do with less.
-func (p *plan) isSquare(a, b *host) bool {
-	need := 10
-	if p.timed {
-		need = 7
-	}
-	gap, _ := p.boxes[a.index].gaps(p.boxes[b.index])
-	na, nb := len(a.group.hosts), len(b.group.hosts)
-	return p.box || gap < need*min(na, nb)+max(0, na*nb-9)
 }

@@ -11,13 +11,17 @@ import (
 
 // content is what a host's card says in one state, before it is fitted into a size.
 type content struct {
-	host    *host
-	state   string
-	hue     Style // of its frame; Plain for none
-	leads   bool
-	down    bool
-	unknown bool // it is outside the local view
-	rows    []row
+	host     *host
+	state    string
+	hue      Style // of its frame; Plain for none
+	leads    bool
+	down     bool
+	unknown  bool // it is outside the local view
+	rows     []row
+	badge    string
+	termWord string   // the label of its first row that shows a term, such as "epoch"
+	round    int      // the term or round in which it leads or campaigns
+	log      *logTail // shown in the table of logs; may be nil
 
 	widthHint, linesHint int
 }
@@ -26,9 +30,9 @@ type content struct {
 type form int
 
 const (
-	fullForm  form = iota // aligned labels, "1 of 2", and every component of a vector
+	fullForm  form = iota // aligned labels, and "1 of 2"
 	shortForm             // without those
-	tightForm             // no parentheses, and vectors without names
+	tightForm             // no parentheses or arguments
 	bareForm              // no labels either
 	forms
 )
@@ -37,14 +41,12 @@ const (
 type row struct {
 	label  Span
 	values [forms]Line
-	log    *logTail
 	kind   rowKind
 	rank   int
 	inline bool
 
-	spoken  string // the value in words
-	symbol  string // the legend item that it needs, or ""
-	writers string // the components of its vector
+	spoken string // the value in words
+	chosen bool   // its vote is chosen
 }
 
 type rowKind uint8
@@ -54,30 +56,37 @@ const (
 	countRow
 	siblingRow // its label is the stored value
 	vectorRow
-	logRow
 )
 
 // reader builds the contents of the cards in one state.
 type reader struct {
 	*Network
 	*View
-	writers []engine.NodeID // the components of the vectors
+	notation notation
+	compared []string // the values to highlight on the card that is being read
 }
 
-// readContents returns the content of each host's card.
-func (n *Network) readContents(v *View) []*content {
+// readContents returns the content of each host's card. If they are for a frame, they have its notation
+// and highlight what its notes compare.
+func (n *Network) readContents(v *View, f *frame) []*content {
 	r := &reader{Network: n, View: v}
 	cards := make([][]nodeCard, len(n.hosts))
 	for i, h := range n.hosts {
 		cards[i] = r.readNodes(v.World, h)
 	}
-	r.writers = addWriters(slices.Clone(n.writers), slices.Concat(cards...))
+	if f != nil {
+		r.notation = n.notationFor(f.plan)
+	}
 	contents := make([]*content, len(n.hosts))
 	for i, h := range n.hosts {
+		if f != nil {
+			r.compared = f.notes[i].compared
+		}
 		c := r.buildContent(v.World, h, cards[i])
 		if other := cmp.Or(v.Beside, v.Before); other != nil && !c.unknown && other.Node(h.nodes[0]) != nil && r.mayDiffer(h) {
 			r.markChanges(c, r.buildContent(other, h, r.readNodes(other, h)))
 		}
+		r.markCompared(c)
 		contents[i] = c
 	}
 	return contents
@@ -106,23 +115,13 @@ func (r *reader) readNodes(w *engine.World, h *host) (cards []nodeCard) {
 	for _, id := range h.nodes {
 		card, log := r.declaredCard(w, id)
 		cards = append(cards, nodeCard{card, id, log})
-	}
-	return cards
-}
-
-// addWriters adds the components of the cards' vectors to a sorted list.
-func addWriters(writers []engine.NodeID, cards []nodeCard) []engine.NodeID {
-	for _, card := range cards {
 		for _, row := range card.Rows {
-			version, _ := row.Value.(engine.Version)
-			for _, c := range version.Vector {
-				if i, found := slices.BinarySearch(writers, c.Node); !found {
-					writers = slices.Insert(writers, i, c.Node)
-				}
+			if version, ok := row.Value.(engine.Version); ok {
+				r.noteWriters(version)
 			}
 		}
 	}
-	return writers
+	return cards
 }
 
 // buildContent merges the cards of the nodes on a host.
@@ -137,14 +136,18 @@ func (r *reader) buildContent(w *engine.World, h *host, cards []nodeCard) *conte
 	for _, card := range cards {
 		c.state, c.leads = cmp.Or(c.state, r.stateWord(card.State)), c.leads || r.isLeader(w, card.id)
 		c.hue = cmp.Or(r.tintHue(card.Tint), c.hue)
+		c.badge, c.round = cmp.Or(c.badge, r.displayText(card.Badge)), max(c.round, card.Tint.Round)
 		c.widthHint, c.linesHint = max(c.widthHint, card.Width), max(c.linesHint, card.Lines)
 		for i := range card.Rows[:min(len(card.Rows), maxRows)] {
 			r.addRow(c, w, &card, &card.Rows[i])
 		}
 	}
 	if len(cards) > 1 { // rows that come and go follow those that stay, so that no row jumps
-		order := [...]int{countRow: 1, logRow: 2}
+		order := [...]int{countRow: 1, vectorRow: 0}
 		slices.SortStableFunc(c.rows, func(a, b row) int { return order[a.kind] - order[b.kind] })
+	}
+	if c.log != nil { // it is in the table
+		c.linesHint = max(1, c.linesHint-1)
 	}
 	if c.leads && c.state == "" {
 		c.state = "leader"
@@ -193,6 +196,10 @@ func (r *reader) buildHearsay(h *host) *content {
 
 // markChanges highlights the rows that differ from those of the same card in another state.
 func (r *reader) markChanges(c, other *content) {
+	if c.log != nil {
+		c.log.markChanges(other.log)
+		c.log.differs = r.Beside != nil && other.log != nil && c.log.describe() != other.log.describe()
+	}
 	for i := range c.rows {
 		now := &c.rows[i]
 		if slices.ContainsFunc(other.rows, func(old row) bool { return old.label.Text == now.label.Text && old.spoken == now.spoken }) {
@@ -200,15 +207,32 @@ func (r *reader) markChanges(c, other *content) {
 		}
 		if r.Beside != nil {
 			now.label = Span{strings.TrimSpace("≠ " + now.label.Text), Select | Bold}
-			now.symbol = "≠"
 			continue
 		}
 		for f, value := range now.values {
 			now.values[f] = slices.Clone(value)
 			for j, s := range value {
-				if s.Style == Plain {
+				if s.Style == Plain && s.Text != " " {
 					now.values[f][j].Style = Fresh | Bold
 				}
+			}
+		}
+	}
+}
+
+// markCompared highlights the values that the card's decision or quorums are about.
+func (r *reader) markCompared(c *content) {
+	mark := func(s *Span) {
+		if s.Text != "" && s.Style != Muted && slices.Contains(r.compared, s.Text) {
+			s.Style |= Filled | Bold
+		}
+	}
+	for i := 0; i < len(c.rows) && r.compared != nil; i++ {
+		row := &c.rows[i]
+		mark(&row.label)
+		for f := 0; f < len(row.values) && row.kind == textRow; f++ {
+			for j := range row.values[f] {
+				mark(&row.values[f][j])
 			}
 		}
 	}

@@ -18,8 +18,6 @@ const (
 	maxRows = 24
 	// maxFieldWidth is the width at which the text of a field is truncated on a default card.
 	maxFieldWidth = 56
-	// maxLabelWidth is the width of the longest label of a message.
-	maxLabelWidth = 32
 	// maxNameWidth is the width beyond which a label set's short name for a message is preferred.
 	maxNameWidth = 14
 )
@@ -86,44 +84,6 @@ func (n *Network) rowLabel(row *engine.Row) string {
 	return n.displayText(row.Label)
 }
 
-// messageLook is how a message is shown.
-type messageLook struct {
-	labels []string // longest first; never empty
-	name   string
-	hue    Style
-	symbol string // replaces the label of a routine message while time runs
-}
-
-// lookOf returns the labels and the colour of a message.
-func (n *Network) lookOf(m *engine.Message) messageLook {
-	chip, kind := n.declaredChip(m)
-	look := messageLook{name: sanitize(chip.Name), hue: n.tintHue(chip.Tint)}
-	if chip.Tint == (engine.Tint{}) {
-		look.hue = n.endpointHue(m)
-	}
-	add := func(label string) {
-		label = n.displayText(strings.TrimSpace(label))
-		if last := len(look.labels) - 1; label != "" && Width(label) <= maxLabelWidth && (last < 0 || Width(label) < Width(look.labels[last])) {
-			look.labels = append(look.labels, label)
-		}
-	}
-	for _, detail := range chip.Details {
-		add(chip.Name + " " + detail)
-	}
-	add(chip.Name)
-	add(chip.Short)
-	if look.labels == nil {
-		look.labels = []string{cmp.Or(truncateText(look.name, maxLabelWidth/2), "message")}
-	}
-	if chip.Quiet {
-		look.symbol = "♥"
-		if kind.Reply {
-			look.symbol = "✓"
-		}
-	}
-	return look
-}
-
 // declaredChip returns a message's chip with its name filled in, and its kind.
 func (n *Network) declaredChip(m *engine.Message) (chip engine.Chip, kind engine.Kind) {
 	defer func() {
@@ -162,11 +122,20 @@ func (n *Network) isRelabelled(kind string) bool {
 func (n *Network) tintHue(t engine.Tint) Style {
 	switch {
 	case t.By != "":
-		return n.hues[t.By]
+		return n.hueOf(t.By)
 	case t.Round > 0:
 		return Hue0 + Style((t.Round-1)%Hues)
 	}
 	return Plain
+}
+
+// hueOf returns the colour of a node that a tint names. A peer has one even if its role has none.
+func (n *Network) hueOf(id engine.NodeID) Style {
+	hue, assigned := n.hues[id]
+	if h := n.byID[id]; !assigned && h != nil && h.group == n.ring {
+		return Hue0 + Style(slices.Index(n.ring.hosts, h)%Hues)
+	}
+	return hue
 }
 
 // endpointHue returns the colour of a message that declares none.

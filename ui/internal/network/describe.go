@@ -21,7 +21,7 @@ func (n *Network) Describe(v *View) (sentences []string) {
 	if status != nil {
 		sentences = append(sentences, "Status: "+strings.Join(status, "; ")+".")
 	}
-	for _, c := range n.readContents(&view) {
+	for _, c := range n.readContents(&view, nil) {
 		sentences = append(sentences, n.describeCard(c))
 	}
 	if view.Eyes != nil {
@@ -42,18 +42,24 @@ func (n *Network) describeCard(c *content) string {
 	case c.state != "" && c.state != about:
 		about += ", " + c.state
 	}
+	if c.badge != "" && !c.down {
+		about += ", " + c.badge
+	}
 	var b strings.Builder
 	separator := ": "
 	for i := range c.rows {
 		r := &c.rows[i]
 		b.WriteString(separator + strings.TrimSpace(r.label.Text+" "+r.spoken))
-		if r.symbol == "★" {
+		if r.chosen {
 			b.WriteString(", chosen")
 		}
 		separator = "; "
 		if strings.HasSuffix(b.String(), ":") {
 			separator = " "
 		}
+	}
+	if c.log != nil {
+		b.WriteString(separator + c.log.label + " " + c.log.describe())
 	}
 	return c.host.name + " (" + about + ")" + b.String() + "."
 }

@@ -1,95 +1,122 @@
 package network
 
 import (
+	"math"
 	"slices"
+	"time"
 
 	"synod/engine"
-	"synod/engine/timeline"
+	"synod/ui/internal/explain"
 )
 
-// This file marks what has just happened: decisions, losses and deliveries.
+// This file marks what has just happened to messages: arrivals, refusals and losses.
 
 const (
-	// decisionMillis is how long a decision stays lit while time runs.
-	decisionMillis = 600
-	// maxRecentSteps bounds the search for recent decisions.
-	maxRecentSteps = 64
+	// recentTime is how long a decision stays on its card in simulated time.
+	recentTime = 2 * time.Second
+	// flashTime is how long an arrival and a new quorum stay lit while time runs.
+	flashTime = 600 * time.Millisecond
+	// maxRecentSteps bounds the search for recent steps.
+	maxRecentSteps = 48
 )
 
-// addDecisions lights the quorums of the last step, or of the last moments while time runs.
-func (f *frame) addDecisions() {
-	if f.At == nil || f.hidesOutcome() {
-		return
+// recentStep is a step whose effects are still marked.
+type recentStep struct {
+	*engine.Step
+	after *engine.World
+	fresh bool // it is the last step, or while time runs one of the last moments
+}
+
+// readRecentSteps returns the last step, or in simulated time those of the last seconds, newest first.
+func (f *frame) readRecentSteps() (steps []recentStep) {
+	var age time.Duration
+	if f.Time != nil {
+		age = f.Time.Elapsed
 	}
-	age := int64(0)
-	for p, steps := f.At, 0; p.Parent != nil && age < decisionMillis && steps < maxRecentSteps; p, steps = p.Parent, steps+1 {
-		if word := f.decisionOf(p); word != "" {
-			f.lightQuorums(f.explain(p), word)
-		}
-		age += p.Timing.Delay
-		if !f.Running || !p.Timing.Timed() {
+	for p := f.At; p != nil && p.Parent != nil && len(steps) < maxRecentSteps; p = p.Parent {
+		isLast := p == f.At && !f.Running
+		if !isLast && (f.Time == nil || age >= recentTime || p.Parent.World == nil) {
 			break
 		}
-	}
-}
-
-// decisionOf returns the word for what the step to a point decided, or "".
-func (f *frame) decisionOf(p *timeline.Point) string {
-	if p.World == nil || p.Parent.World == nil {
-		return ""
-	}
-	for _, kind := range f.sys.Protocol().Facts {
-		if kind.Decision != "" && p.World.Facts().Count(kind.ID) > p.Parent.World.Facts().Count(kind.ID) {
-			return sanitize(kind.Decision)
+		if step := f.tracker.Step(p); step != nil {
+			steps = append(steps, recentStep{step, p.State(), isLast || f.Running && age < flashTime})
 		}
-	}
-	return ""
-}
-
-// explain returns the step that led to a point, which is computed only once.
-func (n *Network) explain(p *timeline.Point) *engine.Step {
-	if _, known := n.explained[p]; !known {
-		if len(n.explained) >= maxRecentSteps {
-			clear(n.explained)
+		if !p.Timing.Timed() {
+			break
 		}
-		n.explained[p] = p.Explain()
+		age += time.Duration(p.Timing.Delay) * time.Millisecond
 	}
-	return n.explained[p]
+	return steps
 }
 
-func (f *frame) lightQuorums(step *engine.Step, word string) {
-	if step == nil {
+// addArrivals shows the refused messages, or the others that have just arrived. They stand unfilled at
+// their receiver. While time runs, an arrival is shown only if it led to a decision.
+func (f *frame) addArrivals(refusals bool) {
+	if f.Eyes != nil {
 		return
 	}
-	for _, q := range step.Quorums {
-		for _, id := range q.Nodes {
-			h, counter := f.byID[id], f.byID[q.By]
-			if h == nil {
-				continue
-			}
-			f.decision[h.index] = word
-			f.legend.add(legendDecision, Span{"━", Good}, "quorum: "+word)
-			if counter != nil && counter != h && !f.cuts.has(h, counter) {
-				route := f.plan.route(h, counter)
-				f.lightLink(route, 0, len(route.Path), Good, Recent)
-			}
+	for _, s := range f.recent {
+		if s.Choice.Verb != engine.DeliverMsg || s.Taken == nil {
+			continue
+		}
+		from, to := f.byID[s.Taken.From], f.byID[s.Taken.To]
+		note := &f.notes[to.index]
+		isShown := note.step == s.Step && (note.refusal || s.fresh) || s.fresh && !f.Running
+		if from != to && isShown && explain.Refused(s.Step) == refusals {
+			f.addArrival(s.Taken, refusals)
 		}
 	}
 }
 
-// addLosses adds a burst for each message that has just been lost.
+func (f *frame) addArrival(m *engine.Message, refused bool) {
+	from, to := f.byID[m.From], f.byID[m.To]
+	look, route := f.lookOf(m), f.plan.route(from, to)
+	form := look.forms[f.chooseForm(look, from, to)]
+	body, tip, style := formatBody(form, look.hue, look.payloadHue|Bold), Span{"▸", look.hue}, look.hue
+	if math.Cos(route.heading()) <= -0.05 {
+		tip.Text = "◂"
+	}
+	if refused {
+		body, tip, style = formatBody(form, Danger|Bold, Danger|Bold), Span{refusedMark, Danger | Bold}, Danger
+	}
+	f.addIdleLink(from, to)
+	f.lightLink(route, route.Path, style, Recent)
+	isLabelled := route.lanes != nil || !route.Square && (refused || !f.Running && !f.isAnswered(m))
+	if isLabelled && f.placeStopped(m, pointAlong(route, body, tip), 1) {
+		return
+	}
+	if !refused {
+		tip = Span{arrowFor(route.Path.angleAt(len(route.Path)-1), f.ASCII), look.hue | Arrow}
+	}
+	f.markPath(route.Path, 1, Line{tip})
+}
+
+// isAnswered reports whether the last step sent a message back to the sender of m.
+func (f *frame) isAnswered(m *engine.Message) bool {
+	return slices.ContainsFunc(f.recent[0].Sent, func(sent *engine.Message) bool { return sent.To == m.From })
+}
+
+// markPath adds a mark on a path, as near to a fraction of it as there is room.
+func (f *frame) markPath(path Path, fraction float64, line Line) {
+	point := path.index(fraction)
+	if at, found := f.room.findOnPath(path, point, line.Width()); found {
+		f.addMark(Mark{Text: Text{at.x, at.y, line}, Angle: path.angleAt(point)})
+	}
+}
+
+// addLosses marks each message that has just been lost.
 func (f *frame) addLosses() {
 	if f.Eyes != nil {
 		return
 	}
-	if c := f.lastChoice(); c.Verb == engine.DropMsg {
-		if step := f.explain(f.At); step != nil && step.Taken != nil && !f.isRecentLoss(step.Taken) {
-			f.addBurst(step.Taken, 0.55, 0.45*(1-f.Remaining))
+	if f.lastChoice().Verb == engine.DropMsg && len(f.recent) > 0 {
+		if m := f.recent[0].Taken; m != nil && !f.isRecentLoss(m) {
+			f.addLoss(m, restingPlace)
 		}
 	}
 	if f.Time != nil {
 		for _, loss := range slices.Backward(f.Time.Losses) {
-			f.addBurst(loss.Message, min(0.93, loss.Progress), loss.Age)
+			f.addLoss(loss.Message, loss.Progress)
 		}
 	}
 }
@@ -101,68 +128,24 @@ func (f *frame) isRecentLoss(m *engine.Message) bool {
 	return f.Time.Losses[len(f.Time.Losses)-1].Choice(engine.DropMsg) == m.Choice(engine.DropMsg)
 }
 
-// addBurst marks the place of a loss with a cross and rays that spread with its age. The label is
-// shown only while time stands still.
-func (f *frame) addBurst(m *engine.Message, progress, age float64) {
+// addLoss marks the place at which a message was lost. It has its label if it had one in flight and there
+// is room.
+func (f *frame) addLoss(m *engine.Message, progress float64) {
 	from, to, look := f.byID[m.From], f.byID[m.To], f.lookOf(m)
-	path := f.plan.route(from, to).Path
-	if f.cuts.has(from, to) {
-		progress = min(1, 2*progress) * f.border.reach(path)
-	}
-	lines, s := []Line{{{"✗", Danger | Bold}}}, atPosition
+	route, isCut := f.plan.route(from, to), f.cuts.has(from, to)
+	mark, word := Span{lostMark, Danger | Bold}, Span{"lost ", Danger}
 	if !f.Running {
-		s = anywhereOnLink
 		f.addIdleLink(from, to)
-		for _, label := range slices.Backward(look.labels) {
-			lines = slices.Insert(lines, 0, Line{{" ✗ " + label + " ", Danger | Filled | Bold}})
+	}
+	if !f.Running || route.lanes != nil && !look.quiet && !isCut {
+		for _, form := range look.forms[f.chooseForm(look, from, to):] {
+			if f.placeStopped(m, pointAlong(route, append(formatBody(form, Plain, Plain), word), mark), progress) {
+				return
+			}
 		}
 	}
-	for _, line := range lines {
-		at, found := f.room.findOnPath(path, path.index(progress), line.Width(), s)
-		if !found {
-			continue
-		}
-		f.addMark(Mark{Text: Text{at.x, at.y, line}})
-		f.legend.add(legendLoss, Span{"✗", Danger | Bold}, "lost")
-		if age < 0.7 && !(f.Running && look.symbol != "") {
-			f.rays = append(f.rays, raysAround(at, line.Width(), age)...)
-		}
-		return
+	if isCut {
+		progress = min(1, 2*progress)
 	}
-}
-
-func raysAround(at spot, width int, age float64) (rays []Text) {
-	distance := 1 + int(age*2) + width/6
-	for i, ray := range []string{"╲", "╱", "╱", "╲"} {
-		rays = append(rays, Text{at.x + width/2 + distance*(i%2*2-1), at.y + i/2*2 - 1, Line{{ray, Danger}}})
-	}
-	return rays
-}
-
-// addRays draws the rays of the bursts on the cells that the chips have left free.
-func (f *frame) addRays() {
-	for _, ray := range f.rays {
-		f.addMark(Mark{Text: ray})
-	}
-}
-
-// addDelivery lights the way by which the last message came. If it was answered, the answer shows
-// that way already.
-func (f *frame) addDelivery() {
-	c := f.lastChoice()
-	from, to := f.byID[c.From], f.byID[c.To]
-	if c.Verb != engine.DeliverMsg || from == to || slices.ContainsFunc(f.pic.Chips, func(chip Chip) bool {
-		return int(chip.Messages[0].Sent) == f.World.Steps() && chip.Route.To == from.id
-	}) {
-		return
-	}
-	route := f.plan.route(from, to)
-	f.lightLink(route, 0, len(route.Path), Muted, Recent)
-	for point := len(route.Path) - 1; point > len(route.Path)*3/4; point-- {
-		x, y := route.Path[point].Cell()
-		angle := route.Path.angleAt(point)
-		if f.addMark(Mark{Text: Text{x, y, Line{{arrowFor(angle, f.ASCII), Plain | Arrow}}}, Angle: angle}) {
-			return
-		}
-	}
+	f.markPath(f.passablePart(from, to), progress, Line{mark})
 }

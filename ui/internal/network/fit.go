@@ -9,17 +9,16 @@ type fitted struct {
 	lines   []Line
 	rows    []*row // those that are shown
 	form    form
-	window  *logWindow
 	hidden  int  // the number of rows that are left out
 	wrapped bool // a row takes more than one line
-	cut     bool // text is truncated
+	cut     bool // text is truncated, or a word is broken
 }
 
 // fitter fits cards into one size.
 type fitter struct {
 	width, height int
-	labelWidth    int // labels are padded to this width in the full form
-	window        logWindow
+	labelWidth    int       // labels are padded to this width in the full form
+	titleRoom     int       // the width of the first line if it is in the top edge, or 0
 	wraps         wrapCache // nil if rows are not cached
 }
 
@@ -32,29 +31,22 @@ type wrapKey struct {
 	pad, width int
 }
 
-// bareWidth is the width below which labels are left out before rows are.
-const bareWidth = 12
-
 // fitGroup fits the cards of a group, all in the same form: the fullest in which none loses anything.
 // A card falls back to the bare form rather than be truncated or lose a row.
 func (ft *fitter) fitGroup(cards []*content) []fitted {
-	tightest := tightForm
-	if ft.width < bareWidth {
-		tightest = bareForm
-	}
 	fits := make([]fitted, len(cards))
 	for f := fullForm; ; f++ {
 		complete := true
-		for i := 0; i < len(cards) && (complete || f == tightest); i++ {
+		for i := 0; i < len(cards) && (complete || f == tightForm); i++ {
 			fits[i] = ft.fit(cards[i], f)
 			complete = complete && !fits[i].wrapped && !fits[i].cut && fits[i].hidden == 0
 		}
-		if complete || f == tightest {
+		if complete || f == tightForm {
 			break
 		}
 	}
 	for i, fit := range fits {
-		if fit.form == bareForm || !fit.cut && fit.hidden == 0 {
+		if !fit.cut && fit.hidden == 0 {
 			continue
 		}
 		if bare := ft.fit(cards[i], bareForm); fit.cut || bare.hidden < fit.hidden && !bare.cut {
@@ -67,7 +59,7 @@ func (ft *fitter) fitGroup(cards []*content) []fitted {
 // fit lays out a card's rows. If they are too many, it joins short rows, then leaves rows out by
 // rank, and truncates only the last one that remains.
 func (ft *fitter) fit(c *content, f form) fitted {
-	out := fitted{form: f, window: &ft.window, rows: make([]*row, len(c.rows))}
+	out := fitted{form: f, rows: make([]*row, len(c.rows))}
 	for i := range c.rows {
 		out.rows[i] = &c.rows[i]
 	}
@@ -104,7 +96,7 @@ func (ft *fitter) fit(c *content, f form) fitted {
 
 // pack sets the lines of a card from its rows. With joinAll, any row may continue a line.
 func (ft *fitter) pack(out *fitted, joinAll bool) {
-	out.lines, out.wrapped = out.lines[:0], false
+	out.lines, out.wrapped, out.cut = out.lines[:0], false, false
 	valueWidth := 0
 	for _, r := range out.rows {
 		if r.kind == siblingRow {
@@ -112,18 +104,14 @@ func (ft *fitter) pack(out *fitted, joinAll bool) {
 		}
 	}
 	for i, r := range out.rows {
-		if r.kind == logRow {
-			out.lines = append(out.lines, ft.window.format(r))
-			continue
-		}
-		if last := len(out.lines) - 1; last >= 0 && (r.inline || joinAll) && out.rows[i-1].kind != logRow {
+		if last := len(out.lines) - 1; last >= 0 && (r.inline || joinAll) && (last > 0 || ft.titleRoom == 0) {
 			gap := Span{"  ", Plain}
 			if out.rows[i-1].values[fullForm] == nil && out.rows[i-1].kind != siblingRow { // a heading
 				gap.Text = " "
 			}
 			joined := slices.Concat(out.lines[last], Line{gap}, ft.formatRow(r, out.form, 0))
 			if joined.Width() > ft.width && joinAll && out.form == bareForm && r.kind == countRow {
-				joined = slices.Concat(out.lines[last], Line{gap}, r.values[bareForm]) // the legend explains the circles
+				joined = slices.Concat(out.lines[last], Line{gap}, r.values[bareForm])
 			}
 			if joined.Width() <= ft.width {
 				out.lines[last] = joined
@@ -139,6 +127,10 @@ func (ft *fitter) pack(out *fitted, joinAll bool) {
 		}
 		lines := ft.wrapRow(r, out.form, pad)
 		out.lines, out.wrapped = append(out.lines, lines...), out.wrapped || len(lines) > 1
+		out.cut = out.cut || len(lines) > 1 && r.format(out.form, pad).longestWord() > ft.width
+	}
+	if ft.titleRoom > 0 && len(out.lines) > 0 && out.lines[0].Width() > ft.titleRoom {
+		out.lines = slices.Insert(out.lines, 0, nil)
 	}
 }
 
@@ -163,7 +155,7 @@ func (ft *fitter) formatRow(r *row, f form, pad int) Line {
 	return r.format(f, pad)
 }
 
-// format returns a row other than a log, with its label padded to a width.
+// format returns a row with its label padded to a width.
 func (r *row) format(f form, pad int) Line {
 	value := r.values[f]
 	switch {
@@ -175,8 +167,8 @@ func (r *row) format(f form, pad int) Line {
 	return slices.Concat(Line{r.label, {spaces(pad-Width(r.label.Text)) + " ", Plain}}, value)
 }
 
-// labelWidthOf returns the width to which the labels of a card are padded. Cards with joined rows or a
-// log are not tables, and are not padded.
+// labelWidthOf returns the width to which the labels of a card are padded. Cards with joined rows or
+// versions are not tables, and are not padded.
 func labelWidthOf(c *content) (width int) {
 	for i := range c.rows {
 		switch r := &c.rows[i]; {

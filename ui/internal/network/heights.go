@@ -7,12 +7,14 @@ import (
 )
 
 const (
-	// minHeight and maxHeight bound the heights that Heights considers, without the legend.
-	minHeight, maxHeight = 8, 30
+	// minHeight and maxHeight bound the heights that Heights considers.
+	minHeight, maxHeight = 8, 32
 	// The costs above the best arrangement's that count as acceptable, and as no visible difference.
 	acceptableCost, negligibleCost = 3.5, 0.5
+	// smallHeight is the picture of an 80x24 terminal. It is enough unless it costs more than tolerableCost.
+	smallHeight, tolerableCost = 16, 25
 	// largeRingHeight leaves room for the links that cross between three levels of cards.
-	largeRingHeight = 23
+	largeRingHeight = 22
 )
 
 // Heights returns the fewest rows in which a picture of width w shows about as much as a tall one,
@@ -25,7 +27,7 @@ func (n *Network) Heights(w int) (least, ideal int) {
 	var costs [maxHeight + 1]float64
 	best := math.Inf(1)
 	for a.h = minHeight; a.h <= maxHeight; a.h++ {
-		costs[a.h] = a.costOf(a.chooseBest(), math.Inf(1))
+		costs[a.h] = a.chooseBest().cost
 		best = min(best, costs[a.h])
 	}
 	for h := maxHeight; h >= minHeight; h-- {
@@ -36,9 +38,9 @@ func (n *Network) Heights(w int) (least, ideal int) {
 			ideal = h
 		}
 	}
-	ideal = max(ideal+1, minLegendHeight)
-	if least >= minLegendHeight {
-		least++
+	ideal++
+	if costs[smallHeight] <= best+tolerableCost {
+		least = min(least, smallHeight)
 	}
 	if n.ring != nil && len(n.ring.hosts) >= 5 {
 		ideal = max(ideal, largeRingHeight)
@@ -54,5 +56,5 @@ func (n *Network) Heights(w int) (least, ideal int) {
 // heartbeat.
 func (n *Network) Label(m *engine.Message) (label string, routine bool) {
 	look := n.lookOf(m)
-	return look.labels[0], look.symbol != ""
+	return look.labels[0], look.quiet
 }

@@ -2,6 +2,8 @@ package network_test
 
 import (
 	"fmt"
+	"regexp"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -193,7 +195,6 @@ func findOverlap(pic *network.Picture) string {
 	for _, chip := range pic.Chips {
 		claimText(owners, chip.Text, all)
 	}
-	claimText(owners, pic.Legend, all)
 	return problem
 }
 
@@ -227,6 +228,93 @@ func findMovedCard(first, pic *network.Picture) string {
 	for i, card := range pic.Cards {
 		if was := first.Cards[i]; card.X != was.X || card.Y != was.Y || card.W != was.W {
 			return fmt.Sprintf("%s moved from %v to %v", card.Host, was.Rect, card.Rect)
+		}
+	}
+	return ""
+}
+
+// findMisplacedLabel describes the first label that touches a card other than its sender's and its
+// receiver's, or that is away from its link without naming both. It returns "" if there is none.
+func findMisplacedLabel(pic *network.Picture) string {
+	touchesThirdCard := func(t network.Text, from, to engine.HostID) bool {
+		return slices.ContainsFunc(pic.Cards, func(c network.Card) bool {
+			columns, rows := max(t.X-c.X-c.W, c.X-t.X-t.Line.Width()), max(t.Y-c.Y-c.H, c.Y-t.Y-1)
+			return c.Host != from && c.Host != to && max(columns, rows) <= 0 && min(columns, rows) < 0
+		})
+	}
+	for _, c := range pic.Chips {
+		isOnLink := slices.ContainsFunc(c.Route.Path, func(at network.Point) bool {
+			x, y := at.Cell()
+			return c.X <= x && x < c.X+c.Line.Width() && max(y-c.Y, c.Y-y) <= 3
+		})
+		if c.Labelled && (touchesThirdCard(c.Text, c.Route.From, c.Route.To) || !isOnLink && !strings.Contains(c.Line.String(), "▸")) {
+			return fmt.Sprintf("%q from %s to %s is at a wrong card", c.Line, c.Route.From, c.Route.To)
+		}
+	}
+	for _, m := range pic.Marks {
+		if m.Target.Peer != "" && m.Line.Width() > 2 && touchesThirdCard(m.Text, m.Target.Host, m.Target.Peer) {
+			return fmt.Sprintf("%q from %s to %s is at a wrong card", m.Line, m.Target.Host, m.Target.Peer)
+		}
+	}
+	return ""
+}
+
+// findLostPayload describes the first label that lacks what its message carries, such as the vote in a
+// Promise, or returns "".
+func findLostPayload(pic *network.Picture) string {
+	for _, c := range pic.Chips {
+		body, declares := c.Messages[0].Body.(engine.ChipBody)
+		if !declares || !c.Labelled {
+			continue
+		}
+		payload := body.Chip().Payload
+		if len(payload) > 0 && !slices.ContainsFunc(payload, func(p string) bool { return strings.Contains(c.Line.String(), p) }) {
+			return fmt.Sprintf("%q lacks its payload %q", c.Line, payload)
+		}
+	}
+	return ""
+}
+
+// labelWatch compares the pictures of one run at one size.
+type labelWatch struct {
+	labels   map[engine.Envelope]string
+	notation string
+}
+
+func newLabelWatch() *labelWatch { return &labelWatch{labels: map[engine.Envelope]string{}} }
+
+// findChangedLabel describes the first message whose label differs from the one it had, or returns "".
+func (w *labelWatch) findChangedLabel(pic *network.Picture) string {
+	for _, c := range pic.Chips {
+		text := ""
+		for _, s := range c.Line {
+			if s.Style&network.Filled != 0 {
+				text += s.Text
+			}
+		}
+		if was := w.labels[c.Messages[0]]; was != "" && was != text && (c.Labelled || !strings.ContainsAny(c.Line.String(), "▶◀▲▼↗↘↙↖")) {
+			return fmt.Sprintf("%q became %q in flight", was, c.Line)
+		}
+		w.labels[c.Messages[0]] = text
+	}
+	return ""
+}
+
+// vectorPattern matches a version vector, and counterPattern what varies within one notation.
+var vectorPattern, counterPattern = regexp.MustCompile(`\[(\w+:)?\d+\*?( (\w+:)?\d+\*?)+\]`), regexp.MustCompile(`\b\d+\*?`)
+
+// findChangedNotation describes the first vector on a card that has other components or names than those
+// before it, or returns "".
+func (w *labelWatch) findChangedNotation(pic *network.Picture) string {
+	for _, card := range pic.Cards {
+		for _, t := range card.Texts {
+			for _, vector := range vectorPattern.FindAllString(t.Line.String(), -1) {
+				notation := counterPattern.ReplaceAllString(vector, "n")
+				if w.notation != "" && notation != w.notation {
+					return fmt.Sprintf("the notation changed from %s to %s", w.notation, notation)
+				}
+				w.notation = notation
+			}
 		}
 	}
 	return ""

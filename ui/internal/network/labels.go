@@ -1,6 +1,7 @@
 package network
 
 import (
+	"cmp"
 	"math"
 	"slices"
 	"strings"
@@ -8,60 +9,205 @@ import (
 	"synod/engine"
 )
 
-// formatLabel returns a labelled chip. The arrowhead is on the side towards which it travels.
-func (f *frame) formatLabel(d *chipDraft, label, receiver string, angle float64) Line {
-	m, leftwards := d.bundle[0], math.Cos(angle) < -0.05
-	body, tip := Line{{" " + label + " ", d.hue | Filled | Bold}}, Line{{arrowFor(angle, f.ASCII), d.hue | Bold | Arrow}}
-	if m.tier == olderTier || m.tier == numberedTier && int(m.Sent) != f.World.Steps() {
-		body = (Line{{label + " ", d.hue}})
-		if leftwards {
-			body[0].Text = " " + label
+const (
+	// maxLabelWidth is the width of the longest label of a message.
+	maxLabelWidth = 36
+	// longNameWidth is the width beyond which a message's name gives way to its details.
+	longNameWidth = 8
+	// maxDots is the number of dots in a row.
+	maxDots = 6
+	// maxLooks bounds the cache of looks.
+	maxLooks = 512
+)
+
+// The marks of messages.
+const (
+	dotMark     = "●"
+	refusedMark = "✗"
+	lostMark    = "⊘"
+	cutMark     = "✂"
+)
+
+// labelForm is one way to label a message.
+type labelForm struct {
+	text    string
+	payload string // follows the text in a colour of its own; may be empty
+}
+
+// width returns the width of a chip with this label, with its padding and its arrowhead.
+func (l labelForm) width() int {
+	if l.text == "" || l.payload == "" {
+		return Width(l.text+l.payload) + 3
+	}
+	return Width(l.text+l.payload) + 5
+}
+
+func (l labelForm) String() string {
+	if l.text == "" || l.payload == "" {
+		return l.text + l.payload
+	}
+	return l.text + " (" + l.payload + ")"
+}
+
+// messageLook is how a message is shown.
+type messageLook struct {
+	forms           []labelForm // longest first; never empty
+	labels          []string    // the forms as text
+	hue, payloadHue Style
+	quiet           bool   // it is routine, and has no label while time runs
+	symbol          string // stands for it where it has no label
+}
+
+// lookOf returns the labels and the colours of a message.
+func (n *Network) lookOf(m *engine.Message) *messageLook {
+	if look := n.looks[m]; look != nil {
+		return look
+	}
+	chip, kind := n.declaredChip(m)
+	look := &messageLook{hue: n.tintHue(chip.Tint), quiet: chip.Quiet, symbol: dotMark}
+	if chip.Tint == (engine.Tint{}) {
+		look.hue = n.endpointHue(m)
+	}
+	if chip.Denied {
+		look.hue = Danger
+	}
+	if chip.Quiet && !kind.Reply {
+		look.symbol = "♥"
+	}
+	look.payloadHue = cmp.Or(n.tintHue(chip.PayloadTint), look.hue)
+	n.addForms(look, &chip)
+	for _, form := range look.forms {
+		look.labels = append(look.labels, form.String())
+	}
+	if len(n.looks) == maxLooks {
+		clear(n.looks)
+	}
+	n.looks[m] = look
+	return look
+}
+
+// addForms lists the labels of a chip. Its name and its details give way before its payload does.
+func (n *Network) addForms(look *messageLook, chip *engine.Chip) {
+	add := func(text, payload string) {
+		if chip.Denied && !strings.Contains(text, refusedMark) {
+			text = refusedMark + " " + text
+		}
+		if look.payloadHue == look.hue {
+			text, payload = strings.TrimSpace(text)+" "+payload, ""
+		}
+		form := labelForm{n.displayText(strings.TrimSpace(text)), n.displayText(payload)}
+		limit := maxLabelWidth + 3
+		if len(look.forms) > 0 {
+			limit = look.forms[len(look.forms)-1].width() - 1
+		}
+		if form != (labelForm{}) && form.width() <= limit {
+			look.forms = append(look.forms, form)
 		}
 	}
-	if m.number > 0 {
-		body = slices.Insert(body, 0, Span{itoa(m.number), Select | Filled | Bold})
-		if body[1].Style&Filled == 0 && !leftwards {
-			body[1].Text = " " + body[1].Text
-		} else if body[1].Style&Filled == 0 {
-			body = slices.Insert(body, 0, Span{" ", Plain})
+	short := cmp.Or(chip.Short, chip.Name)
+	var texts []string
+	for _, detail := range chip.Details {
+		texts = append(texts, chip.Name+" "+detail, short+" "+detail)
+	}
+	payloads := slices.Concat(n.versionPayloads(chip.Versions), chip.Payload)
+	if payloads == nil && len(chip.Details) > 0 && Width(short) > longNameWidth {
+		texts = append(texts, chip.Details...)
+	}
+	texts = append(texts, chip.Name, short)
+	for _, payload := range payloads {
+		for _, text := range texts {
+			add(text, payload)
 		}
 	}
-	if m.tier == nextTier {
+	for _, payload := range payloads {
+		add("", truncateText(payload, maxLabelWidth/2))
+	}
+	for i := 0; i < len(texts) && payloads == nil; i++ {
+		add(texts[i], "")
+	}
+	if look.forms == nil {
+		add(cmp.Or(truncateText(sanitize(chip.Name), maxLabelWidth/2), "message"), "")
+	}
+}
+
+// versionPayloads returns versions with their vectors, and without.
+func (n *Network) versionPayloads(versions []engine.Version) []string {
+	if len(versions) == 0 {
+		return nil
+	}
+	var full, values []string
+	for _, v := range versions {
+		n.noteWriters(v)
+		vector := ""
+		if len(v.Vector) > 0 {
+			vector = n.formatVector(v, Plain, false, nil).String()
+		}
+		full = append(full, strings.TrimSpace(v.Value+" "+vector))
+		values = append(values, cmp.Or(v.Value, vector))
+	}
+	return []string{strings.Join(full, ", "), strings.Join(values, ", ")}
+}
+
+// formatBody returns a label's text with its padding.
+func formatBody(form labelForm, text, payload Style) (body Line) {
+	if form.text != "" {
+		body = append(body, Span{" " + form.text + " ", text})
+	}
+	if form.payload != "" {
+		body = append(body, Span{" " + form.payload + " ", payload})
+	}
+	return body
+}
+
+// pointAlong returns a body with a tip on the side towards which a route leads.
+func pointAlong(r *Route, body Line, tip ...Span) Line {
+	if math.Cos(r.heading()) > -0.05 {
+		return append(body, tip...)
+	}
+	slices.Reverse(tip)
+	return append(tip, body...)
+}
+
+// formatLabel returns the filled label of a message in flight. The names in ends follow its arrowhead.
+func (f *frame) formatLabel(d *chipDraft, form labelForm, ends string) Line {
+	body := formatBody(form, d.look.hue|Filled|Bold, d.look.payloadHue|Filled|Bold)
+	tip := Line{{arrowFor(d.route.heading(), f.ASCII), d.look.hue | Bold | Arrow}}
+	if d.number > 0 {
+		body = slices.Insert(body, 0, Span{itoa(d.number), Select | Filled | Bold})
+	}
+	switch {
+	case d.tier == nextTier:
 		tip[0] = Span{strings.Repeat(tip[0].Text, 2), Select | Bold | Arrow}
 		if verb := f.Next.Verb; verb != engine.DeliverMsg {
 			body = slices.Insert(body, 0, Span{" " + verb.String() + " ", Select | Filled | Bold})
 		}
+	case f.cuts.has(d.from, d.to):
+		tip[0] = Span{cutMark, Danger | Bold}
 	}
-	if receiver != "" {
-		if !d.docked {
-			tip = append(tip, Span{" ", Plain})
-		}
-		tip = append(tip, Span{receiver, Muted})
+	if ends != "" {
+		tip = append(tip, Span{" ", Plain}, Span{ends, Plain})
 	}
-	if leftwards {
-		slices.Reverse(tip)
-		body, tip = tip, body
-	}
-	line := append(body, tip...)
-	if len(d.bundle) > 1 {
-		line = append(line, Span{" +" + itoa(len(d.bundle)-1), Muted})
-	}
-	return line
+	return pointAlong(d.route, body, tip...)
 }
 
-// formatCount returns a chip without a label: the number of its messages and an arrowhead. A single
-// moving message has no number.
-func (f *frame) formatCount(d *chipDraft, angle float64) Line {
-	m, arrow := d.bundle[0], Span{arrowFor(angle, f.ASCII), d.hue | Arrow}
-	switch {
-	case m.tier == nextTier:
-		return Line{{arrow.Text + arrow.Text, Select | Bold | Arrow}}
-	case m.progress >= 0 && len(d.bundle) == 1 && d.symbol != "":
-		return Line{{d.symbol, d.hue | Bold}}
-	case m.progress >= 0 && len(d.bundle) == 1:
-		return Line{arrow}
-	case math.Cos(angle) < -0.05:
-		return Line{arrow, {itoa(len(d.bundle)), d.hue}}
+// formatDots returns one dot for each message. Resting ones also get an arrowhead.
+func (f *frame) formatDots(group []*chipDraft) (line Line) {
+	first := group[0]
+	for _, d := range group[:min(len(group), maxDots)] {
+		look := f.lookOf(d.Message)
+		dot := Span{look.symbol, look.hue | Bold}
+		if d.tier == stuckTier {
+			dot.Style = Muted
+		} else if d.tier == nextTier {
+			dot.Style = Select | Bold
+		}
+		line = append(line, dot)
 	}
-	return Line{{itoa(len(d.bundle)), d.hue}, arrow}
+	if len(group) > maxDots {
+		line = append(line, Span{"…", Muted})
+	}
+	if first.progress >= 0 {
+		return line
+	}
+	return pointAlong(first.route, line, Span{arrowFor(first.route.heading(), f.ASCII), line[0].Style | Arrow})
 }

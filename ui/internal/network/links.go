@@ -2,12 +2,9 @@ package network
 
 import "slices"
 
-// maxMeshedPeers is the size up to which a ring shows all of its links. A larger one shows those
+// maxMeshedPeers is the size up to which a roomy ring shows all of its links. Any other shows those
 // between neighbours, and the others while they are in use.
 const maxMeshedPeers = 5
-
-// maxIdleLinks is the number of links between two columns up to which they are shown at rest.
-const maxIdleLinks = 30
 
 // addHeadings adds the names of the columns.
 func (f *frame) addHeadings() {
@@ -25,6 +22,13 @@ func (f *frame) addMark(m Mark) bool {
 	f.room.take(Rect{m.X, m.Y, width, 1})
 	f.pic.Marks = append(f.pic.Marks, m)
 	return true
+}
+
+// addFootnote adds a line about the whole network, near the middle of its bottom edge.
+func (f *frame) addFootnote(line Line) {
+	if at, found := f.room.findNear(f.plan.area.W/2, f.plan.area.H-1, line.Width(), nil); found {
+		f.addMark(Mark{Text: Text{at.x, at.y, line}})
+	}
 }
 
 // addLinks adds the links that are shown at rest.
@@ -47,12 +51,9 @@ func (f *frame) isPermanent(a, b *host) bool {
 	ga, gb := a.group, b.group
 	if f.ring != nil {
 		apart := abs(slices.Index(ga.hosts, a) - slices.Index(ga.hosts, b))
-		return ga == f.ring && gb == f.ring && (len(ga.hosts) <= maxMeshedPeers || apart == 1 || apart == len(ga.hosts)-1)
+		return ga == f.ring && gb == f.ring && (len(ga.hosts) <= maxMeshedPeers && f.plan.isRoomy() || apart == 1 || apart == len(ga.hosts)-1)
 	}
-	if !f.plan.columns || abs(slices.Index(f.groups, ga)-slices.Index(f.groups, gb)) != 1 {
-		return false
-	}
-	return (len(ga.hosts)*len(gb.hosts) <= maxIdleLinks || f.plan.isSquare(a, b)) &&
+	return f.plan.shape == columnShape && abs(ga.index-gb.index) == 1 &&
 		(ga.role.Hub || gb.role.Hub || len(f.talks) == 0 || f.talks[[2]*group{ga, gb}])
 }
 
@@ -64,12 +65,28 @@ func (f *frame) addIdleLink(a, b *host) {
 		return
 	}
 	broken := f.cuts.has(a, b) && f.cuts.has(b, a) || f.Eyes == nil && !(f.World.HostUp(a.id) && f.World.HostUp(b.id))
-	f.pic.Links = append(f.pic.Links, Link{*f.plan.route(a, b), Faint, Idle, broken})
+	there, back := f.plan.route(a, b), f.plan.route(b, a)
+	f.pic.Links = append(f.pic.Links, Link{*there, Faint, Idle, broken})
+	if back.Trunk != there.Trunk { // each direction has a lane of its own
+		f.pic.Links = append(f.pic.Links, Link{*back, Faint, Idle, broken})
+	}
 }
 
-// lightLink draws the points of a route from first to last in a colour.
-func (f *frame) lightLink(r *Route, first, last int, style Style, weight Weight) {
+// lightLink draws a part of a route in a colour.
+func (f *frame) lightLink(r *Route, path Path, style Style, weight Weight) {
 	part := *r
-	part.Path = r.Path[max(0, first) : min(last, len(r.Path)-1)+1]
-	f.pic.Links = append(f.pic.Links, Link{Route: part, Style: style, Weight: weight})
+	part.Path = path
+	broken := f.Eyes == nil && !f.World.HostUp(r.To)
+	f.pic.Links = append(f.pic.Links, Link{part, style, weight, broken && r.Square})
+}
+
+// compareLinks orders links as they are drawn: by weight, and whole ones over broken ones.
+func compareLinks(a, b Link) int {
+	switch {
+	case a.Weight != b.Weight || a.Broken == b.Broken:
+		return int(a.Weight) - int(b.Weight)
+	case a.Broken:
+		return -1
+	}
+	return 1
 }

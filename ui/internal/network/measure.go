@@ -6,18 +6,20 @@ import (
 	"strings"
 
 	"synod/engine"
-	"synod/engine/timeline"
+	"synod/ui/internal/explain"
 	"synod/ui/scene"
 )
 
 // group is the hosts of one column, or of the ring. Their cards have the same size.
 type group struct {
 	role    *engine.Role // of its first host
+	index   int          // from the left
 	hosts   []*host
 	heading string
 	samples []*content // the distinct cards of the measured states
 
 	fullWidth, tightWidth int // the card widths at which rows fit in their full and in their tight form
+	titleWidth            int // the card width at which the name and the state fit into the top edge
 	widthHint, linesHint  int
 	unknownRun            bool // only the first state was measured, so the hints replace the samples
 	// labelWidth is the padding of labels, or -1 for none. It only grows during a run, so that values
@@ -34,7 +36,6 @@ const (
 	frameWidth = 4
 
 	maxFullWidth, maxTightWidth = 36, 24
-	minLogWidth                 = 16
 )
 
 // New measures a run. The states must belong to one system, and there must be at least one. For a
@@ -44,7 +45,7 @@ func New(worlds ...*engine.World) *Network {
 	n := &Network{
 		sys: worlds[0].System(), byID: map[engine.NodeID]*host{}, talks: map[[2]*group]bool{}, allies: map[[2]*host]int{},
 		plans: map[planKey]*plan{}, losses: map[lossKey]float64{}, lines: map[lossKey][3]int{},
-		explained: map[*timeline.Point]*engine.Step{},
+		layouts: map[[2]int]rated{}, looks: map[*engine.Message]*messageLook{}, tracker: &explain.Tracker{},
 	}
 	n.buildGroups()
 	n.assignHues()
@@ -56,13 +57,14 @@ func New(worlds ...*engine.World) *Network {
 	}
 	for _, w := range samples {
 		for _, h := range n.hosts {
-			n.writers = addWriters(n.writers, (&reader{Network: n, View: &View{}}).readNodes(w, h))
+			n.noteLog(h, (&reader{Network: n, View: &View{}}).readNodes(w, h))
 		}
 		n.noteTraffic(w)
 	}
+	slices.SortFunc(n.logHosts, func(a, b *host) int { return cmp.Or(a.group.index-b.group.index, a.index-b.index) })
 	seen := map[string]bool{}
 	for _, w := range samples {
-		for _, c := range n.readContents(&View{View: scene.View{World: w}}) {
+		for _, c := range n.readContents(&View{View: scene.View{World: w}}, nil) {
 			if key := c.sizeKey(); !seen[key] && len(c.host.group.samples) < maxSamples {
 				seen[key], c.host.group.samples = true, append(c.host.group.samples, c)
 			}
@@ -80,7 +82,7 @@ func (n *Network) buildGroups() {
 	for i, id := range n.sys.Hosts() {
 		h := &host{id: id, index: i, name: sanitize(n.sys.Protocol().NodeName(engine.NodeID(id))), nodes: n.sys.NodesOn(id)}
 		role := n.sys.Role(h.nodes[0])
-		at := slices.IndexFunc(n.groups, func(g *group) bool { return g.role.Column == role.Column })
+		at := slices.IndexFunc(n.groups, func(g *group) bool { return n.columnOf(g.role) == n.columnOf(role) })
 		if at < 0 {
 			at, n.groups = len(n.groups), append(n.groups, &group{role: role})
 		}
@@ -93,11 +95,31 @@ func (n *Network) buildGroups() {
 	}
 	slices.SortStableFunc(n.groups, func(a, b *group) int { return a.role.Column - b.role.Column })
 	for i, g := range n.groups {
-		g.heading = n.headingOf(g)
+		g.index, g.heading = i, n.headingOf(g)
 		peers := g.role.Peers || len(n.groups) == 1 || i == 0 && n.sys.Protocol().Layout == engine.Ring
 		if peers && len(g.hosts) > 1 && n.ring == nil {
 			n.ring = g
 		}
+	}
+}
+
+// columnOf returns the column of a role. Where the roles on both sides of the hub send it requests, as
+// writers and readers do, they share the first column, which leaves room for long lanes.
+func (n *Network) columnOf(role *engine.Role) int {
+	roles := n.sys.Protocol().Roles
+	if len(roles) == 3 && roles[0].Hue && roles[1].Hub && !roles[1].Peers && roles[2].Hue && role.ID == roles[2].ID {
+		return roles[0].Column
+	}
+	return role.Column
+}
+
+// noteLog gives a host a row in the table of logs if one of its nodes has a log.
+func (n *Network) noteLog(h *host, cards []nodeCard) {
+	for _, card := range cards {
+		if card.log == nil || slices.Contains(n.logHosts, h) {
+			continue
+		}
+		n.logHosts = append(n.logHosts, h)
 	}
 }
 
@@ -172,16 +194,13 @@ func (c *content) sizeKey() string {
 	for i := range c.rows {
 		r := &c.rows[i]
 		key = append(key, itoa(r.format(fullForm, 0).Width()), itoa(r.format(tightForm, 0).Width()), itoa(r.rank))
-		if r.kind == logRow {
-			key = append(key, itoa(len(r.spoken)))
-		}
 	}
 	return strings.Join(key, " ")
 }
 
 // titleWidth returns the width of a card whose top edge has room for its name and its state.
 func (c *content) titleWidth() int {
-	state := max(Width(c.state), Width(downState))
+	state := max(Width(c.state), Width(c.badge), Width(downState))
 	if c.leads {
 		state = Width(leaderMark + c.state)
 	}
@@ -200,18 +219,18 @@ func (g *group) measure() {
 		if g.unknownRun {
 			tight = max(tight, c.widthHint*4/5)
 		}
-		ft := g.newFitter([]*content{c}, maxFullWidth, maxRows, false, false)
+		ft := g.newFitter(roomySlot(maxFullWidth))
 		for _, l := range ft.fit(c, fullForm).lines {
 			full = max(full, l.Width())
 		}
 		for i := range c.rows {
-			if r := &c.rows[i]; r.kind == logRow {
-				tight = max(tight, minLogWidth)
-			} else {
-				tight = max(tight, r.format(tightForm, 0).Width())
-			}
+			tight = max(tight, c.rows[i].format(tightForm, 0).Width())
 		}
 	}
+	if g.unknownRun && g.role.Leads != nil { // a later state may be a longer word
+		title++
+	}
+	g.titleWidth = title
 	g.tightWidth = max(min(tight, maxTightWidth)+frameWidth, title)
 	g.fullWidth = max(min(full, maxFullWidth)+frameWidth, title+2, g.tightWidth)
 }
@@ -224,8 +243,14 @@ func (g *group) noteLabels(c *content) {
 	}
 }
 
-func (g *group) newFitter(cards []*content, width, height int, timed, ascii bool) *fitter {
-	return &fitter{width: width, height: height, labelWidth: g.labelWidth, window: newLogWindow(cards, width, timed, ascii)}
+func (g *group) newFitter(s slot) *fitter {
+	inner := g.innerOf(s)
+	return &fitter{width: inner.W, height: inner.H, labelWidth: g.labelWidth, titleRoom: g.titleRoom(s)}
+}
+
+// roomySlot returns a slot with room for all rows at an inner width.
+func roomySlot(width int) slot {
+	return slot{Rect: Rect{W: width + frameWidth, H: maxRows + 2}, framed: true}
 }
 
 // linesAt returns how many lines the group's cards usually have at an inner width, how many the
@@ -234,7 +259,7 @@ func (g *group) linesAt(width int) (usual, most, reserved int) {
 	counts := make([]int, len(g.samples))
 	for i, c := range g.samples {
 		cards := []*content{c}
-		counts[i] = max(1, len(g.newFitter(cards, width, maxRows, false, false).fitGroup(cards)[0].lines))
+		counts[i] = max(1, len(g.newFitter(roomySlot(width)).fitGroup(cards)[0].lines))
 	}
 	slices.Sort(counts)
 	most = min(counts[len(counts)-1], maxCardLines)

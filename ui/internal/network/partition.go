@@ -72,10 +72,10 @@ func (f *frame) addPartition() {
 	if !slices.Contains(f.cuts.cut, true) {
 		return
 	}
-	sides := f.sidesOf(f.cuts)
-	f.border = f.borderOf(sides)
+	f.sides = f.sidesOf(f.cuts)
+	f.border = f.borderOf(f.sides)
 	f.addWall(f.border, Danger, Line{{" partition ", Danger | Bold}})
-	for _, link := range f.loneCuts(sides) {
+	for _, link := range f.loneCuts(f.sides) {
 		f.addCutMark(link[0], link[1])
 	}
 }
@@ -98,14 +98,13 @@ func (f *frame) addCutMark(from, to *host) {
 	f.addIdleLink(from, to)
 	route := f.plan.route(from, to)
 	middle := route.Path.index(0.5)
-	mark := Mark{Text: Text{Line: Line{{"✂", Danger | Bold}}}, Target: Target{Host: from.id, Peer: to.id}, Angle: route.Path.angleAt(middle)}
+	mark := Mark{Text: Text{Line: Line{{cutMark, Danger | Bold}}}, Target: Target{Host: from.id, Peer: to.id}, Angle: route.Path.angleAt(middle)}
 	if !f.cuts.has(to, from) {
 		mark.Line = append(mark.Line, Span{arrowFor(mark.Angle, f.ASCII), Danger | Arrow})
 	}
-	if at, found := f.room.findOnPath(route.Path, middle, mark.Line.Width(), anywhereOnLink); found {
+	if at, found := f.room.findOnPath(route.Path, middle, mark.Line.Width()); found {
 		mark.X, mark.Y = at.x, at.y
 		f.addMark(mark)
-		f.legend.add(legendCut, Span{"✂", Danger | Bold}, "link cut")
 	}
 }
 
@@ -127,8 +126,21 @@ func (f *frame) addWall(b *border, style Style, name Line) {
 		if wall.Arms&(Left|Right) == 0 {
 			x -= width / 2
 		}
-		if !named && f.room.isFree(x-1, wall.Y, width+2) {
+		if !named && f.room.isFree(x-1, wall.Y, width+2) && !f.coversLane(Rect{x, wall.Y, width, 1}) {
 			named = f.addMark(Mark{Text: Text{x, wall.Y, name}})
 		}
 	}
+}
+
+// coversLane reports whether a text would lie on the lane of a link that is not cut.
+func (f *frame) coversLane(text Rect) bool {
+	for ends, r := range f.plan.routes {
+		if r.lanes == nil || f.cuts.has(ends[0], ends[1]) || !f.isPermanent(ends[0], ends[1]) {
+			continue
+		}
+		if l := r.lanes[0]; l.y == text.Y && l.left < text.X+text.W && text.X < l.right {
+			return true
+		}
+	}
+	return false
 }

@@ -2,6 +2,7 @@ package network
 
 import (
 	"math"
+	"slices"
 
 	"synod/engine"
 )
@@ -9,14 +10,13 @@ import (
 // Picture is a laid-out frame. Painters draw its parts in the order of the fields. Cards, marks and
 // chips never overlap.
 type Picture struct {
-	W, H   int
-	Box    bool   // links must not be drawn with braille
-	Links  []Link // in ascending order of weight
-	Walls  []Wall
-	Cards  []Card
-	Marks  []Mark
-	Chips  []Chip
-	Legend Text // explains the marks that are on screen; its line may be empty
+	W, H  int
+	Box   bool   // links must not be drawn with braille
+	Links []Link // in ascending order of weight
+	Walls []Wall
+	Cards []Card
+	Marks []Mark
+	Chips []Chip
 }
 
 // Target is what a click on a part of the picture refers to: a card (Host), a link (Host and Peer),
@@ -61,7 +61,32 @@ func (p Path) index(t float64) int {
 type Route struct {
 	From, To engine.HostID
 	Path     Path
-	Square   bool // it consists of right angles
+	Square   bool   // it consists of right angles
+	Trunk    string // square routes join where they meet if they have the same trunk, and else cross
+
+	lanes     []lane // where its labels ride, the best first; nil if they follow the path
+	leftwards bool   // the direction of travel on the lanes
+}
+
+// reversed returns the route in the other direction.
+func (r *Route) reversed() *Route {
+	back := *r
+	back.From, back.To = r.To, r.From
+	back.Path, back.leftwards = slices.Clone(r.Path), !r.leftwards
+	slices.Reverse(back.Path)
+	return &back
+}
+
+// heading returns the direction in which the route's labels point, in radians clockwise from the x axis.
+func (r *Route) heading() float64 {
+	from, to := r.Path[0], r.Path[len(r.Path)-1]
+	switch {
+	case r.Square && r.leftwards:
+		return math.Pi
+	case r.Square:
+		return 0
+	}
+	return math.Atan2(to.Y-from.Y, to.X-from.X)
 }
 
 // Link is a drawn route, or a part of one.
@@ -79,7 +104,7 @@ type Weight uint8
 const (
 	Idle     Weight = iota + 1 // a whole link at rest
 	Recent                     // it took part in the last step
-	Trail                      // the way that a message has come
+	Trail                      // a message travels on it
 	Selected                   // the link of the next choice
 	Border                     // not a link, but a thick slanting wall of a partition
 )
@@ -109,9 +134,9 @@ type Card struct {
 	Frame  Frame
 	Style  Style  // of the frame
 	Texts  []Text // its name, state and rows
-	Footer Mark   // a choice that acts on the host, in the bottom edge; its line may be empty
+	Footer Mark   // in the bottom edge: a choice that acts on the host, a decision or a quorum; its line may be empty
 
-	Timer      float64 // the fraction of the bottom edge that shows a timer's remaining time
+	Timer      float64 // the length of the bar that shows a timer's remaining time in the bottom edge, in cells
 	TimerStyle Style
 
 	Hidden int  // the number of rows that are left out
@@ -147,9 +172,10 @@ type Mark struct {
 type Chip struct {
 	Text
 	Messages []engine.Envelope // the first is the one that the label describes
-	Labelled bool              // false for a symbol or a count
+	Labelled bool              // false for dots
 	Route    *Route
-	Progress float64 // how far along the route it is
+	Track    Path    // the way that its middle takes, on which a label covers no card
+	Progress float64 // how far along the track it is
 	Angle    float64 // the direction of travel, in radians clockwise from the x axis
 }
 

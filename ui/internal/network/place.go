@@ -1,6 +1,9 @@
 package network
 
-import "math"
+import (
+	"math"
+	"slices"
+)
 
 // room tracks which cells are still free.
 type room struct {
@@ -24,102 +27,48 @@ func (r *room) isFree(x, y, width int) bool {
 }
 
 // take marks the cells of a rectangle as used.
-func (r *room) take(b Rect) { r.set(b, 0) }
-
-// release marks the cells of a rectangle as free.
-func (r *room) release(b Rect) { r.set(b, 1) }
-
-func (r *room) set(b Rect, free uint16) {
+func (r *room) take(b Rect) {
 	first, end := max(0, b.X), min(r.w, b.X+b.W)
 	for y := max(0, b.Y); y < min(r.h, b.Y+b.H); y++ {
 		row := r.run[y*r.w : (y+1)*r.w]
-		for x := end - 1; x >= 0 && (x >= first || row[x] != 0); x-- {
-			row[x] = 1
-			if x >= first {
-				row[x] = free
-			}
-			if row[x] != 0 && x+1 < r.w {
-				row[x] += row[x+1]
-			}
+		for x := end - 1; first < end && x >= 0 && (x >= first || row[x] != 0); x-- {
+			row[x] = uint16(max(0, first-x))
 		}
 	}
 }
 
-// spot is a free place for a text near a path.
-type spot struct {
-	x, y  int
-	point int // the point of the path that it touches
-	cost  float64
-}
+// clone returns an independent copy.
+func (r *room) clone() *room { return &room{r.w, r.h, slices.Clone(r.run)} }
 
-// search limits and weighs the places that findOnPath considers.
-type search struct {
-	reach    int     // in points along the path
-	rows     int     // how far above or below the path
-	stepCost float64 // for each point along the path
-	rowCost  float64
-	// align is the part of the text that should lie on the path: 0 its start, 0.5 its middle, 1 its end.
-	align float64
-}
-
-var (
-	anywhereOnLink = search{reach: math.MaxInt16, rows: 1, stepCost: 0.35, rowCost: 9, align: 0.5}
-	besideLink     = search{reach: math.MaxInt16, rows: 4, stepCost: 0.35, rowCost: 9, align: 0.5}
-	atPosition     = search{reach: 2, rows: 1, stepCost: 0.35, rowCost: 9, align: 0.5}
-)
-
-const (
-	shiftCost    = 0.8 // for each cell by which a text is off its alignment
-	touchingCost = 5.0 // for a text that touches its neighbour
-)
-
-// findOnPath returns the best free place for a text of a width near a point of a path.
-func (r *room) findOnPath(path Path, point, width int, s search) (best spot, found bool) {
-	best.cost = math.Inf(1)
-	for distance := 0; distance <= min(s.reach, len(path)) && float64(distance)*s.stepCost < best.cost; distance++ {
+// findOnPath returns the free place for a short text that is nearest to a point of a path.
+func (r *room) findOnPath(path Path, point, width int) (at cell, found bool) {
+	for distance := range len(path) {
 		for _, i := range [2]int{point - distance, point + distance} {
 			if i < 0 || i >= len(path) {
 				continue
 			}
 			x, y := path[i].Cell()
-			for dy := -s.rows; dy <= s.rows; dy++ {
-				r.improveSpot(&best, spot{x, y + dy, i, float64(distance)*s.stepCost + float64(abs(dy))*s.rowCost}, width, s.align)
+			if r.isFree(x-width/2, y, width) {
+				return cell{x - width/2, y}, true
 			}
 		}
 	}
-	return best, !math.IsInf(best.cost, 1)
+	return cell{}, false
 }
 
-// improveSpot replaces best if a text that covers the cell of at is better.
-func (r *room) improveSpot(best *spot, at spot, width int, align float64) {
-	if at.cost >= best.cost || !r.isFree(at.x, at.y, 1) {
-		return
-	}
-	for shift := range width {
-		x, cost := at.x-shift, at.cost+math.Abs(float64(shift)-align*float64(width-1))*shiftCost
-		if cost >= best.cost || !r.isFree(x, at.y, width) {
-			continue
-		}
-		if !r.isFree(x-1, at.y, width+2) {
-			cost += touchingCost
-		}
-		if cost < best.cost {
-			*best = spot{x, at.y, at.point, cost}
-		}
-	}
-}
-
-// findNear returns the free place for a text of a width whose middle is nearest to a cell.
-func (r *room) findNear(cx, cy, width int) (best spot, found bool) {
-	best.cost = math.Inf(1)
+// findNear returns the free place for a text of a width whose middle is nearest to a cell. If accept is
+// not nil, it must accept the place.
+func (r *room) findNear(cx, cy, width int, accept func(Rect) bool) (best cell, found bool) {
+	least := math.MaxInt
 	for y := range r.h {
-		for x := 0; x < r.w && float64(3*abs(y-cy)) < best.cost; x++ {
-			if cost := float64(abs(x+width/2-cx) + 3*abs(y-cy)); cost < best.cost && r.isFree(x, y, width) {
-				best = spot{x: x, y: y, cost: cost}
+		for x := 0; x < r.w && 3*abs(y-cy) < least; x++ {
+			cost := abs(x+width/2-cx) + 3*abs(y-cy)
+			if cost < least && r.isFree(x, y, width) && (accept == nil || accept(Rect{x, y, width, 1})) {
+				best, least = cell{x, y}, cost
 			}
 		}
 	}
-	return best, !math.IsInf(best.cost, 1)
+	return best, least < math.MaxInt
 }
 
 // angleAt returns the direction of the path around a point.

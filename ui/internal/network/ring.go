@@ -54,10 +54,10 @@ func (a *arranger) arrangeSides(c *arrangement, widths map[*group]int) (left, ri
 		switch {
 		case g == a.ring:
 		case g.role.Client && left == margin:
-			a.stack(c, g, Rect{left, 0, widths[g], a.h}, true)
+			a.stack(c, g, Rect{left, 0, widths[g], a.h}, framedCards)
 			left += widths[g] + gap
 		default:
-			a.stack(c, g, Rect{right - widths[g], 0, widths[g], a.h}, true)
+			a.stack(c, g, Rect{right - widths[g], 0, widths[g], a.h}, framedCards)
 			right -= widths[g] + gap
 		}
 	}
@@ -89,7 +89,7 @@ func (a *arranger) arrangeEllipse(widths map[*group]int, spacing int) arrangemen
 		} else if xs[i] > 0.01 {
 			x = max(x, middle+half)
 		}
-		c.slots[h.index] = slot{Rect{x, (a.h-span)/2 + spread(level, levels, span-height), width, height}, true}
+		c.slots[h.index] = slot{Rect: Rect{x, (a.h-span)/2 + spread(level, levels, span-height), width, height}, framed: true}
 	}
 	return c
 }
@@ -121,7 +121,7 @@ func (a *arranger) arrangePerimeter(widths map[*group]int, height int) arrangeme
 		default:
 			y = spread(count-i, leftSide+2, a.h-height)
 		}
-		c.slots[h.index] = slot{Rect{left + x, y, width, height}, framed}
+		c.slots[h.index] = slot{Rect: Rect{left + x, y, width, height}, framed: framed}
 	}
 	return c
 }
@@ -182,12 +182,12 @@ func (a *arranger) arrangeSeats(peerWidth, narrowing, spacing int, framed bool) 
 		levels = 3
 	}
 	span := min(a.h, 3*a.heightOf(a.ring, peerWidth, levels, spacing)+22)
-	margin := max(1, (a.w-2*peerWidth-max(46, span*2))/2)
+	margin := max(0, (a.w-2*peerWidth-max(46, span*2))/2)
 	for _, h := range a.hosts {
 		g, s := h.group, assigned[h.index]
 		box := Rect{X: margin, W: peerWidth}
 		if g != a.ring {
-			box.X, box.W = max(1, margin-16), max(minCardWidth, g.tightWidth-narrowing)
+			box.X, box.W = max(0, margin-16), max(minCardWidth, g.tightWidth-narrowing)
 			if narrowing < 0 {
 				box.W = g.fullWidth
 			}
@@ -202,7 +202,7 @@ func (a *arranger) arrangeSeats(peerWidth, narrowing, spacing int, framed bool) 
 		}
 		box.X = [...]int{box.X, (a.w - box.W) / 2, a.w - box.X - box.W}[s.column]
 		box.Y = (a.h-span)/2 + (span-box.H)*s.level/2
-		c.slots[h.index] = slot{box, framed}
+		c.slots[h.index] = slot{Rect: box, framed: framed}
 	}
 	return c
 }

@@ -11,8 +11,6 @@ import (
 const (
 	// maxPips is the largest quorum that is drawn as circles.
 	maxPips = 9
-	// maxZeroWriters is the number of components up to which a vector lists its zeros.
-	maxZeroWriters = 3
 	// maxScannedOps bounds a search in the history, which runs for every frame.
 	maxScannedOps = 500
 )
@@ -21,6 +19,9 @@ const (
 func (r *reader) addRow(c *content, w *engine.World, card *nodeCard, declared *engine.Row) {
 	out := row{label: Span{r.rowLabel(declared), Muted}, rank: declared.Rank, inline: declared.Inline}
 	hue := r.tintHue(declared.Tint)
+	if c.termWord == "" && declared.Value == nil && declared.Tint.Round > 0 && declared.Text == itoa(declared.Tint.Round) {
+		c.termWord = out.label.Text
+	}
 	switch v := declared.Value.(type) {
 	case engine.Vote:
 		r.formatVote(&out, w, v, hue)
@@ -34,13 +35,32 @@ func (r *reader) addRow(c *content, w *engine.World, card *nodeCard, declared *e
 	case engine.Request:
 		r.formatRequest(&out, c, w, card.id, v)
 	case engine.Log:
-		r.addLog(c, out, card.log)
+		r.addLog(c, out.label.Text, card.log)
 		return
 	}
 	if text := r.displayText(declared.Text); text != "" {
 		appendText(&out, text, hue, declared.Value != nil)
 	}
+	if declared.From != "" {
+		r.appendSource(&out, declared.From)
+	}
 	c.rows = append(c.rows, out)
+}
+
+// appendSource highlights a row's value, and names the node that it came from.
+func (r *reader) appendSource(out *row, from engine.NodeID) {
+	name := r.displayText(string(from))
+	if h := r.byID[from]; h != nil {
+		name = h.name
+	}
+	for f, value := range out.values {
+		value = slices.Clone(value)
+		if len(value) > 0 {
+			value[len(value)-1].Style |= Filled | Bold
+		}
+		out.values[f] = append(value, Span{" ", Plain}, Span{"← " + name, Unbroken})
+	}
+	out.spoken += ", from " + name
 }
 
 // appendText appends a row's text, which is a remark if it follows a value.
@@ -62,13 +82,12 @@ func appendText(out *row, text string, hue Style, remark bool) {
 
 func (r *reader) formatVote(out *row, w *engine.World, v engine.Vote, hue Style) {
 	ballot, value := Span{sanitize(v.Ballot), hue | Bold}, Span{r.displayText(v.Value), Plain}
-	full, tight := Line{{"(", Muted}, ballot, {", ", Muted}, value, {")", Muted}}, Line{ballot, {" ", Muted}, value}
+	line := Line{ballot, {" ", Muted | Unbroken}, value}
 	out.spoken = value.Text + " in " + ballot.Text
 	if v.Chosen.Kind != "" && !r.hidesOutcome() && w.Facts().Has(v.Chosen) {
-		full, tight = append(full, Span{" ★", Good | Bold}), append(tight, Span{"★", Good | Bold})
-		out.symbol = "★"
+		line, out.chosen = append(line, Span{"★", Good | Bold}), true
 	}
-	out.values = [forms]Line{full, full, tight, tight}
+	out.values = [forms]Line{line, line, line, line}
 }
 
 func (r *reader) formatCount(out *row, c engine.Count, hue Style) {
@@ -85,7 +104,7 @@ func (r *reader) formatCount(out *row, c engine.Count, hue Style) {
 	case need <= maxPips:
 		pips = Line{{strings.Repeat("●", min(have, need)), hue}, {strings.Repeat("○", max(0, need-have)), Muted}}
 	}
-	out.kind, out.spoken, out.symbol = countRow, numbers, "●"
+	out.kind, out.spoken = countRow, numbers
 	out.values = [forms]Line{pips, pips, pips, pips}
 	if need > 0 && need <= maxPips && !out.inline && !r.Asks {
 		out.values[fullForm] = append(slices.Clip(pips), Span{" " + numbers, Muted})
@@ -112,36 +131,15 @@ func (r *reader) formatVersion(out *row, w *engine.World, v engine.Version) {
 	if prefix != nil {
 		prefix, out.spoken = append(prefix, Span{" ", Muted}), value+" "
 	}
-	short, tight := r.formatVector(v.Vector, hue, true, false), r.formatVector(v.Vector, hue, false, true)
-	full := short
-	if len(r.writers) <= maxZeroWriters {
-		full = r.formatVector(v.Vector, hue, true, true)
-	}
-	for f, vector := range [forms]Line{full, short, tight, tight} {
+	named, bare := r.formatVector(v, hue, true, r.compared), r.formatVector(v, hue, false, r.compared)
+	for f := range forms {
+		vector := bare
+		if r.notation == namedNotation || r.notation == anyNotation && f < tightForm {
+			vector = named
+		}
 		out.values[f] = slices.Concat(prefix, vector)
 	}
-	out.spoken, out.symbol = out.spoken+short.String(), "["
-	for _, writer := range r.writers {
-		out.writers = strings.TrimSpace(out.writers + " " + r.displayText(string(writer)))
-	}
-}
-
-// formatVector returns a vector such as [dev1:1 dev2:0], [dev1:1] or [1 0].
-func (r *reader) formatVector(vector []engine.Counter, hue Style, names, zeros bool) Line {
-	l, separator := Line{{"[", Muted}}, ""
-	for _, writer := range r.writers {
-		count := Span{"0", Muted}
-		if i := slices.IndexFunc(vector, func(c engine.Counter) bool { return c.Node == writer }); i >= 0 {
-			count = Span{itoa(vector[i].Count), hue | Bold}
-		} else if !zeros {
-			continue
-		}
-		if names {
-			separator += r.displayText(string(writer)) + ":"
-		}
-		l, separator = append(l, Span{separator, Muted}, count), " "
-	}
-	return append(l, Span{"]", Muted})
+	out.spoken += named.String()
 }
 
 // writerHue returns the colour of the client that last passed a value to an operation.

@@ -23,7 +23,7 @@ func (n *Network) Summaries(w *engine.World) map[engine.HostID]Summary {
 	v := &View{}
 	v.World = w
 	view, all := n.completeView(v), map[engine.HostID]Summary{}
-	for _, c := range n.readContents(&view) {
+	for _, c := range n.readContents(&view, nil) {
 		s := Summary{State: c.state}
 		for _, r := range c.rows {
 			if r.kind == textRow && r.spoken != "" && r.spoken != "none" || r.kind == countRow && !strings.HasPrefix(r.spoken, "0") {

@@ -16,7 +16,7 @@ import (
 )
 
 // pictureSizes are what terminals of 80x24, 120x40 and 200x60 leave for the picture.
-var pictureSizes = [][2]int{{80, 19}, {120, 26}, {200, 44}}
+var pictureSizes = [][2]int{{80, 16}, {120, 26}, {200, 44}}
 
 // smallestSize is what a terminal of 48x14 leaves.
 var smallestSize = [2]int{48, 10}
@@ -37,7 +37,7 @@ func TestEveryStepOfEveryScenarioIsDrawnInFull(t *testing.T) {
 	for _, scenario := range testenv.Sample(t, allScenarios(), 42) {
 		r := playScript(t, scenario.Script)
 		for i, size := range append(pictureSizes[:3:3], smallestSize) {
-			first := r.net.Layout(r.view(), size[0], size[1])
+			first, seen := r.net.Layout(r.view(), size[0], size[1]), newLabelWatch()
 			for _, p := range r.points {
 				v := &network.View{At: p}
 				if next := p.Children(); len(next) > 0 {
@@ -46,7 +46,7 @@ func TestEveryStepOfEveryScenarioIsDrawnInFull(t *testing.T) {
 				pic := r.net.Layout(v, size[0], size[1])
 				defect := cmp.Or(findDefect(pic, p.World), findMovedCard(first, pic))
 				if size != smallestSize {
-					defect = cmp.Or(defect, findCutCard(pic), findUnlabelledNext(pic, v.Next))
+					defect = cmp.Or(defect, findCutCard(pic), findUnlabelledNext(pic, v.Next), findMisplacedLabel(pic), findLostPayload(pic), seen.findChangedNotation(pic))
 				}
 				if i == 1 {
 					defect = cmp.Or(defect, internalName.FindString(paint(pic, false).String()))
@@ -108,6 +108,7 @@ func runThroughFaults(t *testing.T, p *engine.Protocol) {
 	hosts := c.line.Cursor().World.System().HostNames()
 	faults := map[int]string{30: "crash " + hosts[len(hosts)/2], 55: "restart " + hosts[len(hosts)/2], 70: "partition " + hosts[1], 100: "heal"}
 	var first [3]*network.Picture
+	seen := [3]*labelWatch{newLabelWatch(), newLabelWatch(), newLabelWatch()}
 	c.sim.Loss = 0.05
 	for frame := range frames {
 		c.advance(frameTime)
@@ -120,6 +121,10 @@ func runThroughFaults(t *testing.T, p *engine.Protocol) {
 			pic := c.net.Layout(v, size[0], size[1])
 			first[i] = cmp.Or(first[i], pic)
 			defect := cmp.Or(findDefect(pic, v.At.World), findMovedCard(first[i], pic), findCutCard(pic))
+			defect = cmp.Or(defect, findMisplacedLabel(pic), findLostPayload(pic), seen[i].findChangedNotation(pic))
+			if v.Running {
+				defect = cmp.Or(defect, seen[i].findChangedLabel(pic))
+			}
 			if !slices.EqualFunc(pic.Cards, first[i].Cards, func(a, b network.Card) bool { return a.H == b.H }) {
 				defect = "a card changed its height"
 			}

@@ -32,7 +32,8 @@ const (
 	Bold Style = 1 << (8 + iota)
 	Filled
 	Underlined
-	Arrow // the text is arrowheads, which a painter may replace with rotated shapes
+	Unbroken // a line is not wrapped at its spaces
+	Arrow    // the text is arrowheads, which a painter may replace with rotated shapes
 )
 
 // Role returns the style without its attributes.
@@ -75,7 +76,7 @@ func Width(s string) (cells int) {
 }
 
 // symbols are the view's own characters beyond ASCII. Each is one cell wide.
-const symbols = "●○–▶◀▲▼↗↘↙↖→★♛♥✓✗✂◆…━│≠╲╱"
+const symbols = "●○–▶◀▲▼↗↘↙↖→★♛♥✓✗✂◆…━│≠╳⊘←▸◂·⁰¹²³⁴⁵⁶⁷⁸⁹"
 
 // maxTextBytes bounds the work for a text that no card could show.
 const maxTextBytes = 200
@@ -121,7 +122,8 @@ func (l Line) truncate(width int) Line {
 	return out
 }
 
-// wrap breaks the line at spaces, or within a word that is too long. Later lines are indented.
+// wrap breaks the line at spaces, or within a word that is too long. Later lines are indented if there
+// is room.
 func (l Line) wrap(width int) []Line {
 	if l.Width() <= width || width < 4 {
 		return []Line{l}
@@ -132,11 +134,16 @@ func (l Line) wrap(width int) []Line {
 		last := &lines[len(lines)-1]
 		*last, used = append(*last, s), used+Width(s.Text)
 	}
-	startLine := func() { lines, used = append(lines, append(make(Line, 0, spansPerLine), Span{" ", Plain})), 1 }
+	startLine := func(indented bool) {
+		lines, used = append(lines, make(Line, 0, spansPerLine)), 0
+		if indented {
+			add(Span{" ", Plain})
+		}
+	}
 	for _, word := range l.words() {
 		switch w := word.Width(); {
-		case used > 1 && used+1+w > width:
-			startLine()
+		case used > 0 && used+1+w > width:
+			startLine(w < width)
 		case used > 0:
 			add(Span{" ", Plain})
 		}
@@ -144,7 +151,7 @@ func (l Line) wrap(width int) []Line {
 			for head := prefixWithin(s.Text, width-used); head != s.Text && (head != "" || used > 1); head = prefixWithin(s.Text, width-used) {
 				add(Span{head, s.Style})
 				s.Text = s.Text[len(head):]
-				startLine()
+				startLine(true)
 			}
 			add(s)
 		}
@@ -165,10 +172,22 @@ func prefixWithin(s string, width int) string {
 	return s
 }
 
+// longestWord returns the width of the longest word.
+func (l Line) longestWord() (width int) {
+	for _, word := range l.words() {
+		width = max(width, word.Width())
+	}
+	return width
+}
+
 // words splits the line at spaces.
 func (l Line) words() (words []Line) {
 	var word Line
 	for _, s := range l {
+		if s.Style&Unbroken != 0 {
+			word = append(word, s)
+			continue
+		}
 		for i, part := range strings.Split(s.Text, " ") {
 			if i > 0 && word != nil {
 				words, word = append(words, word), nil

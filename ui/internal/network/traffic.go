@@ -1,6 +1,7 @@
 package network
 
 import (
+	"cmp"
 	"slices"
 
 	"synod/engine"
@@ -23,6 +24,7 @@ type message struct {
 	from, to *host
 	tier     tier
 	number   int     // its number key, or 0
+	rank     int     // how many more important messages rest on its link
 	progress float64 // in simulated time; negative if it rests
 }
 
@@ -32,11 +34,7 @@ type messageKey struct {
 	sent    int32
 }
 
-// bundle is the messages that one chip stands for. The first is the one that it describes.
-type bundle []message
-
-// maxFreshLabels is how many new messages on one link have their own label.
-const maxFreshLabels = 2
+func (m *message) key() messageKey { return messageKey{m.Message, m.Sent} }
 
 // readTraffic returns the messages in flight, in the order in which they were sent.
 func (f *frame) readTraffic() (all []message) {
@@ -101,33 +99,22 @@ func findMessage(all []message, c engine.Choice) (found *message) {
 	return found
 }
 
-// bundleTraffic decides which messages share a chip, and returns the bundles in the order in which
-// they are placed. A moving message is alone. The others on a link follow its last labelled message.
-func (f *frame) bundleTraffic(all []message) (bundles []bundle) {
-	// On a FIFO link the oldest message is the one that can be delivered. While time runs, the oldest
-	// goes first so that it keeps its label.
-	if !f.Running && f.sys.Config().Network != engine.Fifo {
+// sortTraffic returns the messages in the order in which they are placed: by tier, and the first on each
+// link before the second on any.
+func (f *frame) sortTraffic(all []message) []message {
+	// On a FIFO link the oldest message is the one that can be delivered. In simulated time, the oldest
+	// has had its place first.
+	if f.Time == nil && f.sys.Config().Network != engine.Fifo {
 		slices.Reverse(all)
 	}
 	slices.SortStableFunc(all, func(a, b message) int { return int(a.tier) - int(b.tier) })
-	type link struct{ last, fresh int }
-	links := map[[2]*host]link{}
-	for _, m := range all {
-		key := [2]*host{m.from, m.to}
-		l, used := links[key]
-		switch {
-		case m.progress >= 0:
-			bundles = append(bundles, bundle{m})
-			continue
-		case !used, m.tier < freshTier, m.tier == freshTier && l.fresh < maxFreshLabels:
-			l.last, bundles = len(bundles), append(bundles, bundle{m})
-		default:
-			bundles[l.last] = append(bundles[l.last], m)
+	counts := map[[2]*host]int{}
+	for i := range all {
+		if m := &all[i]; m.progress < 0 {
+			m.rank = counts[[2]*host{m.from, m.to}]
+			counts[[2]*host{m.from, m.to}]++
 		}
-		if m.tier == freshTier {
-			l.fresh++
-		}
-		links[key] = l
 	}
-	return bundles
+	slices.SortStableFunc(all, func(a, b message) int { return cmp.Or(int(a.tier)-int(b.tier), a.rank-b.rank) })
+	return all
 }

@@ -5,6 +5,7 @@ import (
 
 	"synod/engine"
 	"synod/engine/timeline"
+	"synod/ui/internal/explain"
 	"synod/ui/internal/sim"
 	"synod/ui/scene"
 )
@@ -31,9 +32,8 @@ type View struct {
 	Highlight []engine.NodeID          // nodes or hosts that are selected, or that a lesson points at
 	Picks     map[engine.HostID]string // the key that picks each host, while a picker is open
 
-	Box      bool // draw links with box characters, not braille
-	ASCII    bool // use only symbols that remain readable in ASCII; implies Box
-	NoLegend bool // give the legend's row to the picture
+	Box   bool // draw links with box characters, not braille
+	ASCII bool // use only symbols that remain readable in ASCII; implies Box
 
 	FreshOnly bool // show only the messages that the last step sent
 }
@@ -47,18 +47,22 @@ type Network struct {
 	groups []*group // from left to right
 	ring   *group   // the peers; nil if all groups are columns
 	hues   map[engine.NodeID]Style
-	// writers are the components of the version vectors in the measured states.
+	// logHosts are the rows of the table of logs.
+	logHosts []*host
+	// writers are the components of the version vectors so far.
 	writers []engine.NodeID
 	// talks holds the pairs of groups that exchange messages in the measured states, and allies how
 	// often a partition leaves a host outside the ring on the side of a peer.
 	talks  map[[2]*group]bool
 	allies map[[2]*host]int
 
-	heights   map[int][2]int // the results of Heights, by width
-	plans     map[planKey]*plan
-	losses    map[lossKey]float64              // a cache of group.lossAt
-	lines     map[lossKey][3]int               // a cache of group.linesAt
-	explained map[*timeline.Point]*engine.Step // a cache of Point.Explain
+	heights map[int][2]int // the results of Heights, by width
+	plans   map[planKey]*plan
+	losses  map[lossKey]float64              // a cache of group.lossAt
+	lines   map[lossKey][3]int               // a cache of group.linesAt
+	layouts map[[2]int]rated                 // a cache of arrangeNetwork, by size
+	looks   map[*engine.Message]*messageLook // a cache of lookOf
+	tracker *explain.Tracker
 }
 
 // host is the constant part of a card.
@@ -82,16 +86,9 @@ func (n *Network) Layout(v *View, w, h int) *Picture {
 		view = n.completeView(&view)
 	}
 	key := planKey{max(w, 0), max(h, 0), view.Box || view.ASCII, view.Time != nil}
-	hasLegend := !view.NoLegend && h >= minLegendHeight
-	if hasLegend {
-		key.h--
-	}
 	f := &frame{Network: n, View: &view, plan: n.planFor(key), arriving: arriving}
 	f.pic = &Picture{W: key.w, H: max(h, 0), Box: key.box}
 	f.build()
-	if hasLegend {
-		f.addLegend(key.h)
-	}
 	return f.pic
 }
 
@@ -137,33 +134,37 @@ type frame struct {
 	plan *plan
 	pic  *Picture
 
-	arriving float64 // how far the next message has moved from its resting place; see Layout
-	room     *room
-	boxes    []Rect // by host
-	cuts     cutMatrix
-	border   *border  // nil without a partition
-	decision []string // by host: the word for the decision in whose quorum it is
-	status   []engine.Status
-	legend   legend
-	rays     []Text // of the bursts
+	arriving    float64 // how far the next message has moved from its resting place; see Layout
+	room        *room   // the cells that nothing covers
+	reserved    *room   // the cells that no label will cover either as it moves on
+	looseLabels int     // the number of labels that are not on a lane
+	boxes       []Rect  // by host
+	cuts        cutMatrix
+	sides       []byte  // by host; see sidesOf
+	border      *border // nil without a partition
+	recent      []recentStep
+	overlap     explain.Overlap
+	notes       []cardNote // by host
+	status      []engine.Status
 }
 
 func (f *frame) build() {
 	f.room = newRoom(f.plan.w, f.plan.h)
-	f.decision = make([]string, len(f.hosts))
 	f.status = f.declaredStatus(f.View)
-	contents := f.readContents(f.View)
+	f.recent = f.readRecentSteps()
+	f.notes = f.readNotes()
+	contents := f.readContents(f.View, f)
 	fits := f.fitCards(contents)
+	f.addTable(contents)
 	f.addHeadings()
+	f.addSeparation()
+	f.addVectorOrder()
 	f.addLinks()
 	f.addPartition()
-	f.addDecisions()
+	f.addDecided()
 	f.addCards(contents, fits, f.addChoices())
-	f.addLosses()
 	f.addChips()
-	f.addDelivery()
-	f.addRays()
-	slices.SortStableFunc(f.pic.Links, func(a, b Link) int { return int(a.Weight) - int(b.Weight) })
+	slices.SortStableFunc(f.pic.Links, compareLinks)
 }
 
 // lastChoice returns the choice of the step whose effects are marked, or the zero value.

@@ -78,6 +78,5 @@ func (p *preview) update(msg tea.Msg) bool {
 
 func (p *preview) draw(c *canvas.Canvas) {
 	v := p.run.NetworkView(&p.run.View)
-	v.NoLegend = true
 	p.run.DrawNetwork(c, v)
 }

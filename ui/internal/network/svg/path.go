@@ -24,6 +24,25 @@ func pathData(path network.Path) string {
 	return b.String()
 }
 
+// roundedPathData is pathData for a path of right angles. Its corners are round, which tells a junction
+// from a crossing.
+func roundedPathData(path network.Path) string {
+	const radius = 1.4 // in dots
+	corners := path[:1:1]
+	simplify(path, func(at network.Point) { corners = append(corners, at) })
+	format := func(at network.Point) string { return number(at.X*dotSize) + " " + number(at.Y*dotSize) }
+	towards := func(from, to network.Point) network.Point {
+		share := min(0.5, radius/math.Hypot(to.X-from.X, to.Y-from.Y))
+		return network.Point{X: from.X + share*(to.X-from.X), Y: from.Y + share*(to.Y-from.Y)}
+	}
+	d := "M" + format(corners[0])
+	for i := 1; i < len(corners)-1; i++ {
+		at := corners[i]
+		d += "L" + format(towards(at, corners[i-1])) + "Q" + format(at) + " " + format(towards(at, corners[i+1]))
+	}
+	return d + "L" + format(corners[len(corners)-1])
+}
+
 // simplify emits the points after the first that the Ramer-Douglas-Peucker algorithm keeps.
 func simplify(path network.Path, emit func(network.Point)) {
 	first, last := path[0], path[len(path)-1]

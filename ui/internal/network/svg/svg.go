@@ -7,10 +7,10 @@
 //	data-choice     a chip or a marked choice: the line of the .synod language that takes it
 //	data-messages   the number of messages that a chip stands for
 //	data-sent       the step in which the first of them was sent
-//	data-path       a chip's whole route, in the syntax of a path's d attribute
-//	data-progress   how far along that route the chip is, from 0 to 1
+//	data-path       the way that a chip's middle takes, in the syntax of a path's d attribute
+//	data-progress   how far along that way the chip is, from 0 to 1
 //
-// A page can move a chip by translating it between points of its route.
+// A page can move a chip by translating it between points of its way. No label covers a card there.
 package svg
 
 import (
@@ -64,7 +64,6 @@ func Group(pic *network.Picture, ink Palette) string {
 	for i := range pic.Chips {
 		p.drawChip(&pic.Chips[i])
 	}
-	p.drawText(pic.Legend, 0)
 	p.add(`</g>`)
 	return p.out.String()
 }
@@ -114,6 +113,9 @@ func (p *painter) drawLink(l *network.Link) {
 		look += ` stroke-dasharray="1 6"`
 	}
 	d := pathData(l.Path)
+	if l.Square {
+		d = roundedPathData(l.Path)
+	}
 	p.add(`<path d="%s" fill="none" stroke="%s" %s/>`, d, p.colour(l.Style), look)
 	if l.Weight == network.Idle { // a wider, invisible line to click on
 		p.add(`<path d="%s" fill="none" stroke="transparent" stroke-width="12" data-from="%s" data-to="%s"/>`, d, escape(string(l.From)), escape(string(l.To)))
@@ -153,7 +155,7 @@ func (p *painter) drawCard(c *network.Card) {
 		}
 	}
 	if c.Timer > 0 {
-		p.add(`<path d="M%d %dh%s" stroke="%s" stroke-width="4"/>`, x+7, y+h, number(c.Timer*float64(w-14)), p.colour(c.TimerStyle))
+		p.add(`<path d="M%d %dh%s" stroke="%s" stroke-width="4"/>`, x+7, y+h, number(c.Timer*CellWidth), p.colour(c.TimerStyle))
 	}
 	for _, t := range c.Texts {
 		p.drawText(t, 0)
@@ -179,7 +181,7 @@ func (p *painter) drawMark(m *network.Mark) {
 
 func (p *painter) drawChip(c *network.Chip) {
 	p.add(`<g data-choice="%s" data-from="%s" data-to="%s" data-messages="%d" data-sent="%d" data-progress="%.3f" data-path="%s">`,
-		escape(c.Target().Choice.Line()), escape(string(c.Route.From)), escape(string(c.Route.To)), len(c.Messages), c.Messages[0].Sent, c.Progress, pathData(c.Route.Path))
+		escape(c.Target().Choice.Line()), escape(string(c.Route.From)), escape(string(c.Route.To)), len(c.Messages), c.Messages[0].Sent, c.Progress, pathData(c.Track))
 	p.drawText(c.Text, c.Angle)
 	p.add(`</g>`)
 }

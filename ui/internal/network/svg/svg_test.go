@@ -70,7 +70,7 @@ func TestDocumentNamesItsParts(t *testing.T) {
 func TestUserTextStaysText(t *testing.T) {
 	const hostile = `"><script>&`
 	text := network.Text{Line: network.Line{{Text: hostile}}}
-	pic := &network.Picture{W: 20, H: 5, Legend: text, Cards: []network.Card{{
+	pic := &network.Picture{W: 20, H: 5, Marks: []network.Mark{{Text: text}}, Cards: []network.Card{{
 		Host: hostile, Texts: []network.Text{text},
 		Footer: network.Mark{Text: text, Target: network.Target{Choice: engine.Choice{Verb: engine.CrashHost, From: hostile}}},
 	}}}

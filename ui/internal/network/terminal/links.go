@@ -32,6 +32,7 @@ type linkCell struct {
 	dots   uint8
 	arms   network.Arms
 	weight network.Weight
+	trunk  string // of the link that has drawn the arms
 }
 
 // linkPainter draws links in ascending order of weight, and merges those that share a cell.
@@ -73,7 +74,11 @@ func (p *linkPainter) claimCell(x, y int) *linkCell {
 	}
 	cell := &p.cells[y*p.w+x]
 	if cell.weight < p.link.Weight {
+		lighter := *cell
 		*cell = linkCell{weight: p.link.Weight}
+		if p.link.Square && lighter.trunk == p.link.Trunk { // a junction keeps its shape
+			cell.arms, cell.trunk = lighter.arms, lighter.trunk
+		}
 	}
 	return cell
 }
@@ -99,37 +104,45 @@ func (p *linkPainter) addDot(at network.Point) {
 	}
 }
 
-// drawElbows draws a link of right angles. A lit link keeps only its own arms, so that it can be
-// followed through a junction.
+// drawElbows draws a link of right angles.
 func (p *linkPainter) drawElbows() {
-	path := p.link.Path
-	for i := 1; i < len(path); i++ {
-		fromX, fromY := path[i-1].Cell()
-		x, y := path[i].Cell()
+	var arms network.Arms
+	x, y := p.link.Path[0].Cell()
+	for _, at := range p.link.Path[1:] {
+		nextX, nextY := at.Cell()
 		out, in := network.Right, network.Left
 		switch {
-		case x < fromX:
+		case nextX < x:
 			out, in = in, out
-		case y > fromY:
+		case nextY > y:
 			out, in = network.Down, network.Up
-		case y < fromY:
+		case nextY < y:
 			out, in = network.Up, network.Down
-		case x == fromX:
+		case nextX == x:
 			continue
 		}
-		p.addArm(fromX, fromY, out)
-		p.addArm(x, y, in)
+		p.addArms(x, y, arms|out)
+		x, y, arms = nextX, nextY, in
 	}
+	p.addArms(x, y, arms)
 }
 
-func (p *linkPainter) addArm(x, y int, arm network.Arms) {
+// addArms draws one cell of a link. Links of one trunk join. Where others cross, the vertical one has a
+// gap, so that the crossing does not look like a junction.
+func (p *linkPainter) addArms(x, y int, arms network.Arms) {
+	const vertical = network.Up | network.Down
 	cell := p.claimCell(x, y)
-	if cell == nil {
+	switch {
+	case cell == nil:
+		return
+	case cell.trunk == p.link.Trunk:
+		arms |= cell.arms
+	case arms == vertical && cell.arms&^vertical != 0:
 		return
 	}
-	cell.arms |= arm
-	text := lightLines[cell.arms]
-	if p.link.Broken && cell.arms&(network.Up|network.Down) == 0 {
+	cell.arms, cell.trunk = arms, p.link.Trunk
+	text := lightLines[arms]
+	if p.link.Broken && arms&vertical == 0 {
 		text = "╌"
 	}
 	p.canvas.Put(x, y, text, p.style)

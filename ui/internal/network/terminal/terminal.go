@@ -24,7 +24,6 @@ func Draw(c *canvas.Canvas, pic *network.Picture) {
 	for i := range pic.Chips {
 		drawText(c.Aim(pic.Chips[i].Target()), pic.Chips[i].Text)
 	}
-	drawText(c, pic.Legend)
 }
 
 // DrawLine draws a line, such as a status item, and returns the column after it.
@@ -75,8 +74,8 @@ var frames = [...][6]string{
 	network.Unknown: {"╭", "╮", "╰", "╯", "╌", "╎"},
 }
 
-func drawCard(screen *canvas.Canvas, card *network.Card) {
-	c := screen.Aim(network.Target{Host: card.Host})
+func drawCard(c *canvas.Canvas, card *network.Card) {
+	c = c.Aim(network.Target{Host: card.Host})
 	for y := range card.H {
 		c.HLine(card.X, card.Y+y, card.W, " ", canvas.Plain)
 	}
@@ -86,7 +85,7 @@ func drawCard(screen *canvas.Canvas, card *network.Card) {
 	for _, t := range card.Texts {
 		drawText(c, t)
 	}
-	drawMark(screen, &card.Footer)
+	drawMark(c, &card.Footer)
 }
 
 func drawFrame(c *canvas.Canvas, card *network.Card) {
@@ -97,7 +96,7 @@ func drawFrame(c *canvas.Canvas, card *network.Card) {
 	c.VLine(right, card.Y, card.H, parts[5], edge)
 	if card.Timer > 0 { // a light edge, so that the bar stands out
 		c.HLine(card.X, bottom, card.W, "─", edge)
-		c.HLine(card.X+1, bottom, int(math.Ceil(card.Timer*float64(card.W-2))), "━", Style(card.TimerStyle))
+		c.HLine(card.X+1, bottom, int(math.Ceil(card.Timer)), "━", Style(card.TimerStyle))
 	} else {
 		c.HLine(card.X, bottom, card.W, parts[4], edge)
 	}

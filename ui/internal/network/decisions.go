@@ -1,0 +1,132 @@
+package network
+
+import (
+	"slices"
+
+	"synod/engine"
+	"synod/ui/internal/explain"
+)
+
+// This file finds what the bottom edge of each card says: a decision, or the quorums that it is in.
+
+// cardNote is what the picture adds to a host's card.
+type cardNote struct {
+	texts    []string // for the bottom edge, longest first
+	style    Style
+	frame    Style        // lights the frame; Plain for none
+	compared []string     // the values to highlight
+	step     *engine.Step // the step of the decision; nil for a quorum
+	refusal  bool
+	decided  string // the word for the fact that the host's quorum has just decided, such as "chosen"
+}
+
+// readNotes returns the note of each host. A new overlap of quorums comes first, then the host's latest
+// decision, and then the quorums that it is in.
+func (f *frame) readNotes() []cardNote {
+	notes := make([]cardNote, len(f.hosts))
+	if f.At == nil {
+		return notes
+	}
+	if !f.hidesOutcome() {
+		f.overlap = f.tracker.Quorums(f.At)
+	}
+	f.noteQuorums(notes)
+	settled := make([]bool, len(f.hosts))
+	for _, s := range f.recent {
+		if f.formsRead(s.Step) {
+			for _, id := range f.overlap.Both() {
+				if i := f.byID[id].index; !settled[i] {
+					settled[i] = true
+					notes[i].style, notes[i].frame, notes[i].compared = Select|Filled|Bold, Select, []string{f.displayText(f.overlap.Read.Value)}
+				}
+			}
+		}
+		for _, d := range explain.Decisions(s.Step) {
+			h := f.byID[d.Node]
+			if !settled[h.index] && f.World.HostUp(h.id) && (f.Eyes == nil || f.byID[f.Eyes.Node] == h) {
+				settled[h.index], notes[h.index] = true, newDecisionNote(d, s.Step)
+			}
+		}
+	}
+	return notes
+}
+
+func newDecisionNote(d explain.Decision, step *engine.Step) cardNote {
+	note := cardNote{texts: []string{sanitize(d.Text)}, style: Plain | Filled | Bold, compared: d.Compared, step: step, refusal: d.Refusal}
+	if d.Refusal {
+		note.texts[0] = refusedMark + " " + note.texts[0]
+		note.style, note.frame = Danger|Filled|Bold, Danger
+	}
+	return note
+}
+
+// formsRead reports whether a step formed the read quorum that the picture shows.
+func (f *frame) formsRead(s *engine.Step) bool {
+	read := f.overlap.Read
+	return read != nil && slices.ContainsFunc(s.Quorums, func(q engine.Quorum) bool {
+		return q.Reads && q.By == read.By && slices.Equal(q.Nodes, read.Nodes)
+	})
+}
+
+// noteQuorums gives a badge to the members of the last write quorum and of the read quorum after it.
+func (f *frame) noteQuorums(notes []cardNote) {
+	for _, q := range []*engine.Quorum{f.overlap.Write, f.overlap.Read} {
+		if q == nil {
+			continue
+		}
+		name := f.displayText(q.Name)
+		note := cardNote{texts: []string{name + " quorum", name}, style: f.tintHue(q.Tint)}
+		if f.areQuorumsApart() {
+			note.style |= Filled | Bold
+		}
+		for _, id := range q.Nodes {
+			notes[f.byID[id].index] = note
+		}
+	}
+	for _, id := range f.overlap.Both() {
+		notes[f.byID[id].index] = cardNote{texts: []string{"in both quorums", "in both"}, style: Select | Bold}
+	}
+}
+
+// areQuorumsApart reports whether a read quorum has missed the write quorum before it.
+func (f *frame) areQuorumsApart() bool {
+	return f.overlap.Write != nil && f.overlap.Read != nil && len(f.overlap.Both()) == 0
+}
+
+// addSeparation says so if the quorums do not overlap.
+func (f *frame) addSeparation() {
+	if f.areQuorumsApart() {
+		f.addFootnote(Line{{" quorums do not overlap ", Danger | Filled | Bold}})
+	}
+}
+
+// addDecided lights the quorums that have just decided a fact.
+func (f *frame) addDecided() {
+	if f.hidesOutcome() {
+		return
+	}
+	for _, s := range f.recent {
+		for _, kind := range f.sys.Protocol().Facts {
+			if s.fresh && kind.Decision != "" && s.after.Facts().Count(kind.ID) > s.From.Facts().Count(kind.ID) {
+				f.lightQuorums(s.Step, sanitize(kind.Decision))
+				break
+			}
+		}
+	}
+}
+
+func (f *frame) lightQuorums(step *engine.Step, word string) {
+	for _, q := range step.Quorums {
+		for _, id := range q.Nodes {
+			h, counter := f.byID[id], f.byID[q.By]
+			if h == nil {
+				continue
+			}
+			f.notes[h.index].decided = word
+			if counter != nil && counter != h && !f.cuts.has(h, counter) {
+				route := f.plan.route(h, counter)
+				f.lightLink(route, route.Path, Good, Recent)
+			}
+		}
+	}
+}

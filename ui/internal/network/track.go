@@ -1,0 +1,187 @@
+package network
+
+import (
+	"math"
+	"slices"
+)
+
+// track is the places that a label of one width takes in turn as it travels along a link. None of them
+// covers a card or touches any but the two cards of the link.
+type track []cell
+
+// index returns the place that lies a fraction along the track.
+func (t track) index(fraction float64) int {
+	if !(fraction > 0) { // also NaN
+		return 0
+	}
+	return int(math.Round(min(1, fraction) * float64(len(t)-1)))
+}
+
+// centres returns the way that the middle of a label of a width takes.
+func (t track) centres(width int) Path {
+	path := make(Path, len(t))
+	for i, at := range t {
+		path[i] = Point{float64(2*at.x + width), float64(4*at.y + 2)}
+	}
+	return path
+}
+
+// trackKey is a route with the width of a label.
+type trackKey struct {
+	route *Route
+	width int
+}
+
+// tracksFor returns the tracks for a label on the link between two hosts, the best first.
+func (p *plan) tracksFor(from, to *host, width int) []track {
+	r := p.route(from, to)
+	tracks, known := p.tracks[trackKey{r, width}]
+	if known {
+		return tracks
+	}
+	isClear := func(at cell) bool { return p.isClear(Rect{at.x, at.y, width, 1}, from, to) }
+	for _, l := range r.lanes {
+		tracks = append(tracks, splitTrack(l.places(width, r.leftwards), isClear)...)
+	}
+	if r.lanes == nil {
+		tracks = splitTrack(placesOnPath(r.Path, width, isClear), isClear)
+		slices.SortStableFunc(tracks, func(a, b track) int { return len(b) - len(a) })
+	}
+	p.tracks[trackKey{r, width}] = tracks
+	return tracks
+}
+
+// isClear reports whether a label between two hosts is inside the network's area, covers no card, and
+// touches no third one.
+func (p *plan) isClear(label Rect, from, to *host) bool {
+	if label.X < 0 || label.Y < 0 || label.X+label.W > p.area.W || label.Y >= p.area.H {
+		return false
+	}
+	for i, s := range p.slots {
+		columns, rows := label.gaps(s.Rect)
+		if columns < 0 && rows < 0 || i != from.index && i != to.index && max(columns, rows) == 0 && columns != rows {
+			return false
+		}
+	}
+	return true
+}
+
+// places returns where a label of a width lies on the lane, in the order of travel. A label that is longer
+// than the lane covers all of it.
+func (l lane) places(width int, leftwards bool) (places track) {
+	first, last := min(l.left, l.right-width), max(l.left, l.right-width)
+	for x := first; x <= last && width <= l.capacity(); x++ {
+		places = append(places, cell{x, l.y})
+	}
+	if leftwards {
+		slices.Reverse(places)
+	}
+	return places
+}
+
+// placesOnPath returns, for each cell of a path, the clear place that covers the cell nearest to the
+// label's middle.
+func placesOnPath(path Path, width int, isClear func(cell) bool) (places track) {
+	previous := cell{-1, -1}
+	for _, point := range path {
+		x, y := point.Cell()
+		if previous == (cell{x, y}) {
+			continue
+		}
+		previous = cell{x, y}
+		for shift := 0; shift < width-2; shift++ {
+			at := cell{x - width/2 + (shift+1)/2*(shift%2*2-1), y}
+			if isClear(at) {
+				places = append(places, at)
+				break
+			}
+		}
+	}
+	return slices.Compact(places)
+}
+
+// maxTrackStep is the number of columns that a label may jump from one place to the next.
+const maxTrackStep = 3
+
+// splitTrack returns the unbroken runs of the places that keep accepts.
+func splitTrack(places track, keep func(cell) bool) (runs []track) {
+	start := 0
+	for i := 0; i <= len(places); i++ {
+		kept := i < len(places) && keep(places[i])
+		if kept && (i == start || abs(places[i].x-places[i-1].x) <= maxTrackStep && abs(places[i].y-places[i-1].y) <= 1) {
+			continue
+		}
+		if i > start {
+			runs = append(runs, places[start:i])
+		}
+		start = i
+		if !kept {
+			start++
+		}
+	}
+	return runs
+}
+
+// freeTracks returns the parts of a link's tracks that no other label has reserved. During a partition,
+// a label between two hosts on one side stays on that side if it can.
+func (f *frame) freeTracks(from, to *host, width int) []track {
+	split := func(keep func(cell) bool) (runs []track) {
+		for _, t := range f.plan.tracksFor(from, to, width) {
+			runs = append(runs, splitTrack(t, keep)...)
+		}
+		return runs
+	}
+	isFree := func(at cell) bool { return f.reserved.isFree(at.x, at.y, width) }
+	if f.border != nil && !f.cuts.has(from, to) {
+		side := max(f.sides[from.index], f.sides[to.index])
+		isInside := func(at cell) bool { return f.border.encloses(Rect{at.x, at.y, width, 1}, side) }
+		if split(isInside) != nil {
+			return split(func(at cell) bool { return isInside(at) && isFree(at) })
+		}
+	}
+	return split(isFree)
+}
+
+// findPlace returns the free track for a label, and the place on it that is nearest to a fraction of the
+// link. It returns nil if there is none.
+func (f *frame) findPlace(from, to *host, width int, fraction float64) (best track, index int) {
+	route, least := f.plan.route(from, to), math.MaxInt
+	tracks := f.freeTracks(from, to, width)
+	if route.lanes != nil && tracks != nil {
+		return tracks[0], tracks[0].index(fraction)
+	}
+	x, y := route.Path[route.Path.index(fraction)].Cell()
+	for _, t := range tracks {
+		for i, at := range t {
+			if distance := abs(at.x+width/2-x) + 2*abs(at.y-y); distance < least {
+				best, index, least = t, i, distance
+			}
+		}
+	}
+	return best, index
+}
+
+// findBerth returns the track that a moving label keeps for its whole flight, or nil. Without a lane it
+// takes only a part of its link, because other links cross there.
+func (f *frame) findBerth(from, to *host, width int) track {
+	tracks := f.freeTracks(from, to, width)
+	switch {
+	case tracks == nil:
+		return nil
+	case f.plan.route(from, to).lanes != nil:
+		return tracks[0]
+	}
+	t := slices.MaxFunc(tracks, func(a, b track) int { return len(a) - len(b) })
+	margin := len(t) / 3
+	if f.plan.isRoomy() {
+		margin = len(t) / 5
+	}
+	return t[margin : len(t)-margin]
+}
+
+// reserve keeps other labels off a track, and a cell away from it.
+func (f *frame) reserve(t track, width int) {
+	for _, at := range t {
+		f.reserved.take(Rect{at.x - 1, at.y, width + 2, 1})
+	}
+}

@@ -1,0 +1,86 @@
+package network
+
+import (
+	"slices"
+	"strings"
+
+	"synod/engine"
+)
+
+// This file writes version vectors. A vector has all of its components in a fixed order, and is never
+// broken across lines.
+
+// notation is how the cards write vectors.
+type notation uint8
+
+const (
+	anyNotation   notation = iota // with names in the fuller forms of a row, for measuring a run
+	namedNotation                 // [A:1 B:0 C:0]
+	bareNotation                  // [1 0 0]
+)
+
+// typicalValueWidth is the room that a card keeps for the value before a vector.
+const typicalValueWidth = 6
+
+// noteWriters adds the components of a vector to the sorted list of the run's components.
+func (n *Network) noteWriters(v engine.Version) {
+	for _, c := range v.Vector {
+		if i, found := slices.BinarySearch(n.writers, c.Node); !found {
+			n.writers = slices.Insert(n.writers, i, c.Node)
+		}
+	}
+}
+
+// notationFor returns the notation of a plan: with names if all cards have room for them.
+func (n *Network) notationFor(p *plan) notation {
+	width := n.formatVector(engine.Version{}, Plain, true, nil).Width()
+	for _, g := range n.groups {
+		need := width
+		if g.role.Hub {
+			need += typicalValueWidth + 1
+		}
+		if g.innerOf(p.slots[g.hosts[0].index]).W < need {
+			return bareNotation
+		}
+	}
+	return namedNotation
+}
+
+// formatVector returns the vector of a version. The components that decide a comparison are filled: those
+// in which it is ahead, and those of the nodes named in compared. Its dot has an asterisk.
+func (n *Network) formatVector(v engine.Version, hue Style, named bool, compared []string) Line {
+	line := Line{{"[", Muted}}
+	for i, writer := range n.writers {
+		count, name := 0, n.displayText(string(writer))
+		if at := slices.IndexFunc(v.Vector, func(c engine.Counter) bool { return c.Node == writer }); at >= 0 {
+			count = v.Vector[at].Count
+		}
+		span := Span{itoa(count), Muted}
+		if v.Dot.Node == writer {
+			count = v.Dot.Count
+			span.Text = itoa(count) + "*"
+		}
+		if count > 0 {
+			span.Style = hue | Bold
+		}
+		if named {
+			span.Text = name + ":" + span.Text
+		}
+		if slices.Contains(v.Ahead, writer) || count > 0 && slices.Contains(compared, name) {
+			span.Style = hue | Bold | Filled
+		}
+		if i > 0 {
+			line = append(line, Span{" ", Unbroken})
+		}
+		line = append(line, span)
+	}
+	return append(line, Span{"]", Muted})
+}
+
+// addVectorOrder names the components once, if the cards do not.
+func (f *frame) addVectorOrder() {
+	if len(f.writers) == 0 || f.Early || f.notationFor(f.plan) == namedNotation {
+		return
+	}
+	f.addFootnote(Line{{"vectors: ", Muted}, {"[" + strings.TrimSpace(f.joinNames(f.writers, " ")) + "]", Plain}})
+}
