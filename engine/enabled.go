@@ -16,6 +16,7 @@ func (w *World) Enabled(m *Menu, out []Choice) []Choice {
 	}
 	if !m.NoFire {
 		out = w.appendFires(out)
+		out = w.appendImpliedFires(out)
 	}
 	out = w.appendCalls(m, out)
 	if !m.NoRepair {

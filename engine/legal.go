@@ -66,6 +66,9 @@ func (w *World) checkFire(c Choice) error {
 	if w.hosts[h].down {
 		return refusalf(c, "%s is down", w.sys.hosts[h])
 	}
+	if w.impliesTimer(n, c.Kind) {
+		return nil
+	}
 	var names []string
 	for _, t := range w.slots[n].timers {
 		if t.Name == c.Kind && t.At > w.hosts[h].clock {

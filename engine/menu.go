@@ -167,11 +167,18 @@ func (w *World) Offering(m Menu) *World {
 	return &next
 }
 
-// checkMenu validates the fault model against the nodes and the protocol's limits.
+// checkMenu validates the fault model against the nodes and the protocol's limits. It also replaces
+// the display names in the arguments of its calls, so that they equal the choices that are taken.
 func (sys *System) checkMenu() error {
 	m := &sys.cfg.Menu
 	if len(m.Calls) > 64 {
 		return configErrorf("menu", "calls", "there are %d calls; expected at most 64", len(m.Calls))
+	}
+	if len(sys.cfg.Names) > 0 {
+		m.Calls = slices.Clone(m.Calls)
+		for i, c := range m.Calls {
+			m.Calls[i] = sys.normalizeIDs(c)
+		}
 	}
 	for _, c := range m.Calls {
 		role := sys.Role(c.From)

@@ -37,24 +37,53 @@ func (sys *System) checkNames() error {
 	return nil
 }
 
-// forConfig returns the protocol with the rule variants and display names of one configuration.
-func (p *Protocol) forConfig(cfg Config, setup Setup) *Protocol {
-	return p.withRuleVariants(slices.Concat(cfg.Off, setup.Lacks)).withDisplayNames(cfg.Names)
+// fitNames returns the names of p.Play for exactly the given nodes if all the names are among those,
+// so that a cluster keeps its scheme of names when it is resized. Otherwise it returns names.
+func (p *Protocol) fitNames(names []Name, nodes []NodeSpec) []Name {
+	if len(names) == 0 || slices.ContainsFunc(names, func(n Name) bool { return !slices.Contains(p.Play.Names, n) }) {
+		return names
+	}
+	return slices.DeleteFunc(slices.Clone(p.Play.Names), func(n Name) bool {
+		return !slices.ContainsFunc(nodes, func(spec NodeSpec) bool { return string(spec.ID) == n.ID })
+	})
 }
 
-// withDisplayNames returns a copy of the protocol that uses the display names.
-func (p *Protocol) withDisplayNames(names []Name) *Protocol {
-	if len(names) == 0 {
+// forConfig returns the protocol with the rule variants and display names of one configuration.
+func (p *Protocol) forConfig(cfg Config, setup Setup) *Protocol {
+	return p.withRuleVariants(slices.Concat(cfg.Off, setup.Lacks)).withDisplayNames(cfg.Names, setup.Notation)
+}
+
+// withDisplayNames returns a copy of the protocol that uses the display names and the notation, which
+// may be nil.
+func (p *Protocol) withDisplayNames(names []Name, notation func(string) string) *Protocol {
+	if len(names) == 0 && notation == nil {
 		return p
 	}
-	q, words := *p, make([]OwnWord, len(names))
-	for i, n := range names {
-		words[i] = OwnWord{n.ID, n.Name}
+	var words []OwnWord
+	for _, n := range names {
+		words = append(words, OwnWord{n.ID, n.Name})
+		for _, prefix := range p.nodeTimerPrefixes() {
+			words = append(words, OwnWord{prefix + n.ID, prefix + n.Name})
+		}
 	}
 	slices.SortStableFunc(words, compareLongerFirst)
+	q := *p
 	q.displayNames, q.nameReplacer = names, newWordReplacer(words)
-	q.nameReplacer.replaceInBraces = true
+	q.nameReplacer.replaceInBraces, q.nameReplacer.notation = true, notation
 	return &q
+}
+
+// nodeTimerPrefixes returns what precedes the node in the names of timers such as lost-NODE.
+func (p *Protocol) nodeTimerPrefixes() (prefixes []string) {
+	for i := range p.Roles {
+		for _, t := range p.Roles[i].Timers {
+			prefix, perNode := strings.CutSuffix(t.Name, AnyNode)
+			if perNode {
+				prefixes = append(prefixes, prefix)
+			}
+		}
+	}
+	return prefixes
 }
 
 // withDisplayNames returns a copy of the setup whose verdicts, needs, notes and panels use p's
@@ -86,7 +115,7 @@ func (p *Protocol) NodeName(id NodeID) string {
 
 func (sys *System) hostDisplayName(h int) string { return sys.protocol.NodeName(NodeID(sys.hosts[h])) }
 
-// Shown returns the fields with node IDs in their text replaced by display names.
+// Shown returns the fields with their text as [Protocol.Named] displays it.
 func (p *Protocol) Shown(fields []Field) []Field {
 	if p.nameReplacer == nil {
 		return fields
@@ -98,12 +127,21 @@ func (p *Protocol) Shown(fields []Field) []Field {
 	return fields
 }
 
-// Named replaces node IDs in text with display names. A ballot such as 1.P1 is left unchanged.
+// Named returns text as it is displayed: in the notation of Setup.Notation, and with display names in
+// place of node IDs. A ballot such as 1.P1 is left unchanged.
 func (p *Protocol) Named(text string) string {
 	if p.nameReplacer == nil {
 		return text
 	}
 	return p.nameReplacer.replace(text)
+}
+
+// namedAsWritten is Named without the notation, for errors that quote the lines of a file.
+func (p *Protocol) namedAsWritten(text string) string {
+	if p.nameReplacer == nil {
+		return text
+	}
+	return p.nameReplacer.replaceWords(text)
 }
 
 // Unnamed replaces display names in text with node IDs.
@@ -157,15 +195,51 @@ func (sys *System) ID(word string) string { return ID(sys.cfg.Names, word) }
 func (sys *System) normalizeIDs(c Choice) Choice {
 	c = c.ByID(sys.cfg.Names)
 	c.From, c.To = sys.matchIgnoringCase(c.From), sys.matchIgnoringCase(c.To)
-	if c.Verb != PartitionHosts {
-		return c
+	switch named := len(sys.cfg.Names) > 0; {
+	case c.Verb == PartitionHosts:
+		hosts := strings.Fields(c.Key)
+		for i, h := range hosts {
+			hosts[i] = string(sys.matchIgnoringCase(NodeID(h)))
+		}
+		c.Key = strings.Join(hosts, " ")
+	case c.Verb == CallOp && named:
+		c.Key = sys.normalizeArgs(c)
+	case c.Verb == FireTimer && named:
+		c.Kind = sys.normalizeTimer(c.Kind)
 	}
-	hosts := strings.Fields(c.Key)
-	for i, h := range hosts {
-		hosts[i] = string(sys.matchIgnoringCase(NodeID(h)))
-	}
-	c.Key = strings.Join(hosts, " ")
 	return c
+}
+
+// nodeArgNames are the names of the arguments that hold a node.
+var nodeArgNames = []string{"node", "server", "process"}
+
+// normalizeArgs returns the arguments of a call with IDs where they name a node. Keys and values stay
+// as they are, even if a node has the same name.
+func (sys *System) normalizeArgs(c Choice) string {
+	_, spec, err := sys.lookupCall(c)
+	if err != nil {
+		return c.Key
+	}
+	required, _ := spec.argCountRange()
+	args := c.Args()
+	for i, arg := range args {
+		inPosition := i < required || spec.Via == nil // options may come in any order
+		if i > required && args[i-1] == viaWord || inPosition && slices.Contains(nodeArgNames, spec.Args[i].Name) {
+			args[i] = string(sys.matchIgnoringCase(NodeID(arg)))
+		}
+	}
+	return strings.Join(args, " ")
+}
+
+// normalizeTimer returns the name of a timer such as lost-NODE with the node's ID.
+func (sys *System) normalizeTimer(name string) string {
+	for _, prefix := range sys.protocol.nodeTimerPrefixes() {
+		node, found := strings.CutPrefix(name, prefix)
+		if found {
+			return prefix + sys.ID(node)
+		}
+	}
+	return name
 }
 
 // matchIgnoringCase returns the ID of the only node or host whose ID or display name equals word
@@ -190,12 +264,18 @@ func (sys *System) matchIgnoringCase(word NodeID) NodeID {
 }
 
 // ByID returns c with the display names of its nodes and hosts replaced by IDs. Message contents
-// and call arguments are left unchanged.
+// and call arguments are left unchanged, except for 'via NODE'.
 func (c Choice) ByID(names []Name) Choice {
 	if len(names) == 0 {
 		return c
 	}
 	c.From, c.To = NodeID(ID(names, string(c.From))), NodeID(ID(names, string(c.To)))
+	if _, via := c.SplitVia(); via != "" {
+		args := c.Args()
+		at := slices.Index(args, viaWord) + 1
+		args[at] = ID(names, args[at])
+		c.Key = strings.Join(args, " ")
+	}
 	if c.Verb == Assume && !c.Late() {
 		c.Key = Unnamed(c.Key, names)
 	}

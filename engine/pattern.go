@@ -67,7 +67,7 @@ func (sys *System) KnowsAll(pattern Choice) (Choice, error) {
 
 // patternError returns the error for a pattern that cannot be applied.
 func (sys *System) patternError(pattern Choice, reason string) error {
-	return errors.New("cannot " + sys.protocol.Named(pattern.AllLine()+": "+reason))
+	return errors.New("cannot " + sys.protocol.namedAsWritten(pattern.AllLine()+": "+reason))
 }
 
 // All expands a pattern into one choice per matching message in flight, in send order. If there is

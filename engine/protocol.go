@@ -25,7 +25,8 @@ type Protocol struct {
 	// after every state.
 	Outside bool
 	// Play is the configuration of an unscripted cluster, where it differs from the defaults. Its
-	// Settings, Network, Promised and About are used.
+	// Settings, Network, Promised, About and Names are used. Names may list more nodes than there
+	// are; a configuration that has only such names gets them for all of its nodes.
 	Play Config
 	// Build returns the nodes and properties for a configuration, which has already been validated
 	// against Params and Rules.
@@ -34,7 +35,7 @@ type Protocol struct {
 	fieldLabels []Label
 	// displayNames is set in the protocol of a system that has Config.Names.
 	displayNames []Name
-	nameReplacer *wordReplacer // replaces IDs with displayNames
+	nameReplacer *wordReplacer // applies Setup.Notation, and replaces IDs with displayNames
 }
 
 // Setup is a protocol instantiated for one configuration: the result of Protocol.Build. Its
@@ -48,7 +49,11 @@ type Setup struct {
 	// Status, if set, summarizes a state for the status line, most important item first. It is called
 	// for every frame. The view itself reports who leads; see Role.Leads.
 	Status func(w *World) []Status
-	Schema Schema
+	// Notation, if set, rewrites a text for display: it replaces the notation of fields and messages,
+	// on which files and fingerprints depend, with one that is easier to read. It must leave its own
+	// output unchanged. See Protocol.Named.
+	Notation func(text string) string
+	Schema   Schema
 	// Derive, if set, is called for each new fact and may conclude further facts, such as "chosen"
 	// from a quorum of votes. The conclusions must depend only on the set of facts, not on their
 	// order.
@@ -128,9 +133,11 @@ type Role struct {
 	Calls  []CallSpec
 	// Timers describes the role's timers.
 	Timers []TimerSpec
-	// Suspends, if set, reports whether an armed timer of the node stands still in simulated time,
-	// as a leader's election timer does. When the timer resumes, it starts from the beginning. The
-	// function may inspect other nodes, to stand in for pings that the model leaves out.
+	// Implied, if set, returns the timers that follow from a node's state.
+	Implied func(n Node) []ImpliedTimer
+	// Suspends, if set, reports whether an armed or implied timer of the node stands still in
+	// simulated time, as a leader's election timer does. When the timer resumes, it starts from the
+	// beginning. The function may inspect other nodes, to stand in for pings that the model leaves out.
 	Suspends func(w *World, id NodeID, timer string) bool
 	// Workload declares the requests that its nodes keep issuing in simulated time.
 	Workload Workload

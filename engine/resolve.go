@@ -18,7 +18,7 @@ type Refusal struct {
 func (r *Refusal) Error() string {
 	line := r.Choice.Line()
 	if r.names != nil {
-		line = r.names.Named(line)
+		line = r.names.namedAsWritten(line)
 	}
 	return "cannot " + line + ": " + r.Reason
 }
@@ -29,7 +29,7 @@ func (sys *System) withDisplayNames(err error) error {
 	if !ok || len(sys.cfg.Names) == 0 || r.names != nil {
 		return err
 	}
-	return &Refusal{r.Choice, sys.protocol.Named(r.Reason), sys.protocol}
+	return &Refusal{r.Choice, sys.protocol.namedAsWritten(r.Reason), sys.protocol}
 }
 
 func refusalf(c Choice, format string, args ...any) error {
@@ -160,7 +160,7 @@ func (w *World) describeFifoWait(m *Message) string {
 	if !found || first.equal(m) {
 		return ""
 	}
-	return "on this fifo link " + w.sys.protocol.Named(first.Line()) + " comes first"
+	return "on this fifo link " + w.sys.protocol.namedAsWritten(first.Line()) + " comes first"
 }
 
 // findMessage returns the message in flight that c names. Empty fields of c match anything, as long

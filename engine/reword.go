@@ -14,9 +14,10 @@ func Reword(text string, words []OwnWord) string { return newWordReplacer(words)
 
 // wordReplacer is a list of whole-word replacements, prepared for matching.
 type wordReplacer struct {
-	forms           []OwnWord // each replacement as given, and capitalized
-	firstBytes      [256]bool // the bytes that start some form
-	replaceInBraces bool      // also replace words next to braces
+	forms           []OwnWord           // each replacement as given, and capitalized
+	firstBytes      [256]bool           // the bytes that start some form
+	notation        func(string) string // applied first; may be nil
+	replaceInBraces bool                // also replace words next to braces
 }
 
 func newWordReplacer(words []OwnWord) *wordReplacer {
@@ -31,6 +32,14 @@ func newWordReplacer(words []OwnWord) *wordReplacer {
 }
 
 func (r *wordReplacer) replace(text string) string {
+	if r.notation != nil {
+		text = r.notation(text)
+	}
+	return r.replaceWords(text)
+}
+
+// replaceWords is replace without the notation.
+func (r *wordReplacer) replaceWords(text string) string {
 	var b strings.Builder
 	done := 0 // length of the prefix of text that is already written
 	for at := 0; at < len(text); at++ {

@@ -37,6 +37,7 @@ func New(p *Protocol, cfg Config) (w *World, err error) {
 	if err != nil {
 		return nil, err
 	}
+	cfg.Names = p.fitNames(cfg.Names, setup.Nodes)
 	sys := &System{protocol: labelled.forConfig(cfg, setup), declared: p, cfg: cfg, built: setup, nodes: setup.Nodes}
 	sys.setup = setup.withLabelWords(labelled.LabelSet(cfg.Labels)).withDisplayNames(sys.protocol)
 	sys.assignHosts()

@@ -153,7 +153,8 @@ func Onward(at, since *timeline.Point, m engine.Menu) (engine.Choice, bool) {
 	}
 	m.Drops, m.Dups, m.Crashes, m.Cuts = 0, 0, 0, 0
 	for _, o := range at.World.Enabled(&m, nil) {
-		if o.Verb == engine.FireTimer && turns[o] < turns[c] {
+		isArmed := slices.ContainsFunc(at.World.Timers(o.From), func(t engine.Timer) bool { return t.Name == o.Kind })
+		if o.Verb == engine.FireTimer && isArmed && turns[o] < turns[c] {
 			c = o
 		}
 	}

@@ -89,7 +89,7 @@ func (sc *schedule) nextEvent(s Settings, now time.Duration) (c engine.Choice, a
 	}
 	sc.offerMessages(s.Loss, now, offer)
 	for _, t := range sc.timers {
-		offer(engine.Choice{Verb: engine.FireTimer, From: t.node, Kind: t.Name}, t.due)
+		offer(engine.Choice{Verb: engine.FireTimer, From: t.node, Kind: t.fires}, t.due)
 	}
 	for _, r := range sc.requests {
 		if s.Clients && r.ready {

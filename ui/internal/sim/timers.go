@@ -14,6 +14,7 @@ type countdown struct {
 	node       engine.NodeID
 	start, due time.Duration
 	bar        bool
+	fires      string // the timer that fires when it is due
 }
 
 // defaultTimerTicks is the duration of a timer that declares none.
@@ -29,7 +30,8 @@ func (sc *schedule) scheduleTimers(before []countdown, step *engine.Step) {
 	sc.timers = make([]countdown, 0, len(before))
 	for _, n := range sys.Nodes() {
 		role := sys.Role(n.ID)
-		for _, t := range w.Timers(n.ID) {
+		for _, timer := range runningTimers(w, n.ID) {
+			t := timer.Timer
 			if !w.Up(n.ID) || role.Suspends != nil && role.Suspends(w, n.ID, t.Name) {
 				continue
 			}
@@ -42,9 +44,40 @@ func (sc *schedule) scheduleTimers(before []countdown, step *engine.Step) {
 			if t.At >= 0 { // a deadline in the past waits one tick, or a timer could fire forever in no time
 				c.due = max(sc.clockAt+time.Duration(t.At-w.Clock(n.Host))*sc.clockTick(), c.start+sc.clockTick())
 			}
+			c.fires = timer.fires
 			sc.timers = append(sc.timers, c)
 		}
 	}
+}
+
+// runningTimers returns a countdown without times for each armed and implied timer of a node. A timer
+// that has parts is replaced by them. An only part fires as the whole, which does the same.
+func runningTimers(w *engine.World, id engine.NodeID) (timers []countdown) {
+	var implied []engine.ImpliedTimer
+	if role := w.System().Role(id); role.Implied != nil {
+		implied = role.Implied(w.Node(id))
+	}
+	countParts := func(whole string) (n int) {
+		for _, t := range implied {
+			if t.PartOf == whole {
+				n++
+			}
+		}
+		return n
+	}
+	for _, t := range w.Timers(id) {
+		if countParts(t.Name) == 0 {
+			timers = append(timers, countdown{Timer: t, fires: t.Name})
+		}
+	}
+	for _, t := range implied {
+		c := countdown{Timer: engine.Timer{Name: t.Name, At: -1}, fires: t.Name}
+		if t.PartOf != "" && countParts(t.PartOf) == 1 {
+			c.fires = t.PartOf
+		}
+		timers = append(timers, c)
+	}
+	return timers
 }
 
 // startCountdown draws the duration of a timer that starts now. At the start of a run without a
