@@ -1,6 +1,8 @@
 package abd
 
 import (
+	"slices"
+
 	"synod/engine"
 	"synod/paxos/internal/card"
 )
@@ -29,8 +31,25 @@ func (s server) Card() engine.Card {
 	return engine.Card{Width: 18, Rows: []engine.Row{card.Text("value", "", s.held.Value), card.Ballot("timestamp", "", s.held.Ballot)}}
 }
 
-// summarize reports the value with the highest timestamp, and how many servers have it.
+// summarize reports a missing quorum, quorums that need not overlap, and the newest value.
 func (c *cluster) summarize(w *engine.World) []engine.Status {
+	clients := slices.Concat(c.writers, c.readers)
+	items := card.NoQuorum(w, c.servers, c.writeQuorum, "servers", clients...)
+	if items == nil {
+		items = card.NoQuorum(w, c.servers, c.readQuorum, "servers", clients...)
+		for i := range items { // a single writer needs no read quorum
+			items[i].Blocks = len(c.writers) > 1
+			items[i].Risk = !items[i].Blocks
+		}
+	}
+	if c.disjoint {
+		items = append(items, engine.Status{Text: "quorums need not overlap: may be stale", Short: "no overlap: may be stale", Risk: true})
+	}
+	return append(items, c.describeNewest(w)...)
+}
+
+// describeNewest reports whether a write quorum has the value with the highest timestamp.
+func (c *cluster) describeNewest(w *engine.World) []engine.Status {
 	var newest Stamped
 	var holders set
 	for _, id := range c.servers {
@@ -47,26 +66,25 @@ func (c *cluster) summarize(w *engine.World) []engine.Status {
 	case c.writeQuorum.Has(holders):
 		return []engine.Status{{Text: "a quorum has " + newest.Value, Good: true}}
 	}
-	return []engine.Status{{Text: "no quorum has " + newest.Value, Warn: true}}
+	return []engine.Status{{Text: newest.Value + " is not on a quorum", Warn: true}}
 }
 
-func stampedDetails(v Stamped) []string {
+// stampedChip returns a chip that carries a value in the colour of its writer.
+func stampedChip(name string, v Stamped) engine.Chip {
 	if !v.Cast() {
-		return []string{Nothing}
+		return engine.Chip{Name: name, Payload: []string{Nothing}}
 	}
-	return []string{"(" + v.Ballot.String() + ", " + v.Value + ")", v.Value}
+	return engine.Chip{Name: name, Payload: []string{v.Value + " " + v.Ballot.String(), v.Value}, PayloadTint: engine.Tint{By: v.Ballot.By}}
 }
 
 // Chip leaves out the operation's ID.
 func (Query) Chip() engine.Chip { return engine.Chip{} }
 
 // Chip shows the server's value.
-func (m QueryReply) Chip() engine.Chip {
-	return engine.Chip{Name: "Reply", Details: stampedDetails(m.Held)}
-}
+func (m QueryReply) Chip() engine.Chip { return stampedChip("Reply", m.Held) }
 
 // Chip shows the new value.
-func (m Update) Chip() engine.Chip { return engine.Chip{Details: stampedDetails(m.To)} }
+func (m Update) Chip() engine.Chip { return stampedChip("", m.To) }
 
 // Chip leaves out the operation's ID.
 func (Ack) Chip() engine.Chip { return engine.Chip{} }

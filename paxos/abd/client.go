@@ -1,6 +1,8 @@
 package abd
 
 import (
+	"slices"
+
 	"synod/engine"
 	"synod/paxos/ballot"
 	"synod/paxos/members"
@@ -87,7 +89,7 @@ func (cl client) Step(in engine.Input, fx *engine.Effects) engine.Node {
 		case QueryReply:
 			return cl.onQueryReply(in, m, fx)
 		case Ack:
-			return cl.onAck(in.From, m, fx)
+			return cl.onAck(in.Self, in.From, m, fx)
 		}
 	}
 	return cl
@@ -134,7 +136,7 @@ func (cl client) onQueryReply(in engine.Input, m QueryReply, fx *engine.Effects)
 		fx.Why("count-report", members.Count(cl.replies, cl.c.readQuorum), formatStamped(m.Held), string(in.From))
 		return cl
 	}
-	cl.c.servers.Formed(cl.replies, fx)
+	cl.markQuorum(in.Self, fx)
 	switch {
 	case cl.isWrite:
 		return cl.stampAndUpdate(in.Self, "stamp", fx)
@@ -166,7 +168,7 @@ func (cl client) shouldCountReply(p phase, from engine.NodeID, op string, fx *en
 // stampAndUpdate persists a timestamp above all that the writer knows, and sends the value with it.
 func (cl client) stampAndUpdate(self engine.NodeID, rule string, fx *engine.Effects) client {
 	cl.lastStamp = Stamp{Round: max(cl.lastStamp.Round, cl.best.Ballot.Round) + 1, By: self}
-	fx.Why(rule, cl.value, cl.lastStamp.String(), formatStamped(cl.best))
+	fx.Why(rule, cl.value, cl.lastStamp.String(), formatStamped(cl.best), formatStamp(cl.best))
 	fx.Fact(factWrites, cl.lastStamp.String(), cl.value)
 	cl.best = Stamped{Ballot: cl.lastStamp, Value: cl.value}
 	return cl.sendUpdate(fx)
@@ -181,7 +183,7 @@ func (cl client) sendUpdate(fx *engine.Effects) client {
 
 // onAck completes the operation once a write quorum has acknowledged. Every later read quorum
 // intersects it.
-func (cl client) onAck(from engine.NodeID, m Ack, fx *engine.Effects) client {
+func (cl client) onAck(self, from engine.NodeID, m Ack, fx *engine.Effects) client {
 	if !cl.shouldCountReply(updating, from, m.Op, fx) {
 		return cl
 	}
@@ -190,9 +192,31 @@ func (cl client) onAck(from engine.NodeID, m Ack, fx *engine.Effects) client {
 		fx.Why("count-ack", members.Count(cl.replies, cl.c.writeQuorum), cl.best.Value, string(from))
 		return cl
 	}
-	cl.c.servers.Formed(cl.replies, fx)
+	cl.markQuorum(self, fx)
 	fx.Why(cl.opName()+"-done", cl.best.Value, cl.best.Ballot.String(), cl.c.servers.Names(cl.replies))
 	return cl.respond(cl.best.Value, fx)
+}
+
+// markQuorum shows the servers that have replied as a read or a write quorum. A read is compared with
+// the write that it found, or whose quorum it missed altogether; with any other it was concurrent.
+func (cl client) markQuorum(self engine.NodeID, fx *engine.Effects) {
+	if !fx.Explaining() {
+		return
+	}
+	q := engine.Quorum{Name: "write", Value: cl.best.Value, Tint: engine.Tint{By: cl.best.Ballot.By}}
+	for _, id := range cl.c.servers {
+		if cl.replies&cl.c.servers.Bit(id) != 0 {
+			q.Nodes = append(q.Nodes, id)
+		}
+	}
+	if cl.phase == querying {
+		q.Name, q.Reads, q.Tint = "read", true, engine.Tint{By: self}
+		q.Follows = func(write engine.Quorum) bool {
+			meets := slices.ContainsFunc(write.Nodes, func(id engine.NodeID) bool { return cl.replies&cl.c.servers.Bit(id) != 0 })
+			return !meets || write.Value == cl.best.Value
+		}
+	}
+	fx.Formed(q)
 }
 
 // respond completes the operation successfully with the given value.

@@ -29,10 +29,19 @@ func formatStamped(v Stamped) string {
 	return v.String()
 }
 
+// formatStamp formats the timestamp of a stored value for a comparison.
+func formatStamp(v Stamped) string {
+	if !v.Cast() {
+		return "none"
+	}
+	return v.Ballot.String()
+}
+
 // cluster is the immutable configuration that all nodes share.
 type cluster struct {
 	writers, readers, servers members.Group
 	readQuorum, writeQuorum   sets.System
+	disjoint                  bool // some read quorum and some write quorum do not intersect
 	// Rules that can be switched off; see rules.txt.
 	writeBack, keepNewest, queryFirst bool
 }
@@ -51,13 +60,17 @@ func newCluster(cfg engine.Config) (*cluster, error) {
 		return nil, err
 	}
 	c.writeQuorum, err = members.Quorums(cfg, "write", "S", len(c.servers))
-	return c, err
+	if err != nil {
+		return nil, err
+	}
+	_, _, c.disjoint = sets.Apart(c.readQuorum, c.writeQuorum)
+	return c, nil
 }
 
 // missingGuarantees returns "meeting-quorums" if the quorums do not intersect, so that the
 // narration does not claim that they do.
 func (c *cluster) missingGuarantees() []string {
-	if len(c.configNotes()) > 0 {
+	if c.disjoint {
 		return []string{"meeting-quorums"}
 	}
 	return nil

@@ -43,7 +43,7 @@ func (s server) onQuery(from engine.NodeID, m Query, fx *engine.Effects) server 
 func (s server) onUpdate(from engine.NodeID, m Update, fx *engine.Effects) server {
 	switch {
 	case s.held.Ballot.Less(m.To.Ballot):
-		fx.Why("store", m.To.Value, m.To.Ballot.String(), string(from))
+		fx.Why("store", m.To.Value, m.To.Ballot.String(), string(from), formatStamp(s.held))
 	case s.held == m.To:
 		fx.Why("store-again", m.To.Value, m.To.Ballot.String(), string(from))
 	case s.c.keepNewest:

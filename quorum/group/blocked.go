@@ -107,7 +107,7 @@ func (s *settings) blockedClients(w *engine.World) []string {
 		case why != "":
 			out = append(out, fmt.Sprintf("%s waits for its %s: %s", id, c.pending.name, why))
 		case !s.isInProgress(w, c):
-			out = append(out, fmt.Sprintf("no member is working on the %s of %s; only the timeout of %s will end it", c.pending.name, id, id))
+			out = append(out, fmt.Sprintf("no member is working on %s's %s, so only its timeout will end it", id, c.pending.name))
 		}
 	}
 	return out

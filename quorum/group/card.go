@@ -66,16 +66,16 @@ func (client) Card() engine.Card {
 	return engine.Card{Width: 20, Rows: []engine.Row{{Value: engine.Request{Writes: []string{opAppend}}}}}
 }
 
-// summarize reports how many records have been acknowledged to clients.
-func summarize(w *engine.World) []engine.Status {
-	if n := w.Facts().Count(factAcked); n > 0 {
-		return []engine.Status{{Text: strconv.Itoa(n) + " acknowledged", Short: strconv.Itoa(n) + " acked", Good: true}}
-	}
-	return nil
-}
-
 func epochChip(name string, epoch int, details ...string) engine.Chip {
 	return engine.Chip{Name: name, Details: details, Tint: engine.Tint{Round: epoch}}
+}
+
+func payloadChip(name string, epoch int, payload string) engine.Chip {
+	return engine.Chip{Name: name, Payload: []string{payload}, Tint: engine.Tint{Round: epoch}}
+}
+
+func errorChip(name, detail string) engine.Chip {
+	return engine.Chip{Name: name, Details: []string{detail}, Denied: true}
 }
 
 // describe returns the value of a single record, or else the number of records.
@@ -103,9 +103,9 @@ func (m records) Chip() engine.Chip {
 	case len(m.log) == 0:
 		return engine.Chip{Name: "no records", Tint: engine.Tint{Round: m.epoch}, Quiet: true}
 	case m.push:
-		return epochChip("push", m.epoch, m.log.describe())
+		return payloadChip("push", m.epoch, m.log.describe())
 	}
-	return epochChip("records", m.epoch, m.log.describe())
+	return payloadChip("records", m.epoch, m.log.describe())
 }
 
 func (m whereEnds) Chip() engine.Chip {
@@ -124,11 +124,11 @@ func (m alter) Chip() engine.Chip        { return epochChip("alter ISR", m.epoch
 func (recruit) Chip() engine.Chip        { return epochChip("add replica", 0) }
 func (m discard) Chip() engine.Chip      { return epochChip("delete copy", m.epoch) }
 func (heartbeat) Chip() engine.Chip      { return engine.Chip{Name: "heartbeat", Quiet: true} }
-func (m clientAppend) Chip() engine.Chip { return epochChip("append", 0, m.value) }
+func (m clientAppend) Chip() engine.Chip { return payloadChip("append", 0, m.value) }
 func (clientRead) Chip() engine.Chip     { return epochChip("read", 0) }
 func (locate) Chip() engine.Chip         { return epochChip("locate", 0) }
 func (m appended) Chip() engine.Chip     { return epochChip("ok", 0, "at "+strconv.Itoa(m.offset)) }
-func (m incomplete) Chip() engine.Chip   { return epochChip("failed", 0, "at "+string(m.failed)) }
-func (m readOK) Chip() engine.Chip       { return epochChip("reply", 0, m.log.describe()) }
-func (m refused) Chip() engine.Chip      { return epochChip("refused", 0, "("+m.why+")") }
+func (m incomplete) Chip() engine.Chip   { return errorChip("failed", "at "+string(m.failed)) }
+func (m readOK) Chip() engine.Chip       { return payloadChip("reply", 0, m.log.describe()) }
+func (m refused) Chip() engine.Chip      { return errorChip("refused", "("+m.why+")") }
 func (m located) Chip() engine.Chip      { return epochChip("leader", 0, leaderName(m.config.leader)) }

@@ -110,7 +110,7 @@ func (s *settings) logRow(a authority, m member, leader entries, longest int, se
 
 // ackedTable lists the acknowledged records by offset.
 func ackedTable(facts engine.Facts, longest int) engine.Block {
-	table := engine.Table{Head: []string{"place", "acknowledged (observer)"}}
+	table := engine.Table{Head: []string{"offset", "acknowledged (observer)"}}
 	for offset := range longest {
 		for f := range facts.With(factAcked, strconv.Itoa(offset)) {
 			table.Rows = append(table.Rows, []engine.Span{{Text: f.Key}, {Text: "★ " + f.Value, Node: f.Node, Bold: true}})

@@ -71,7 +71,7 @@ func (m member) reportFailure(id engine.NodeID, fx *engine.Effects) member {
 	m.pending = slices.DeleteFunc(slices.Clone(m.pending), func(w pendingAppend) bool {
 		lacks := w.writtenBy&m.setOf(id) == 0
 		if lacks {
-			fx.Why("report-failure", w.id, m.log[w.offset].String(), strconv.Itoa(w.offset), string(id))
+			fx.Why("report-failure", w.id, m.log[w.offset].String(), strconv.Itoa(w.offset), string(id), clientOf(w.id), m.log[w.offset].value)
 			m.replyToClient(w.id, incomplete{w.id, w.offset, id}, fx)
 		}
 		return lacks

@@ -259,7 +259,7 @@ func (m member) minLogEnd() int {
 
 // ackReplicated acknowledges an append and narrates that the ISR has the record.
 func (m member) ackReplicated(w pendingAppend, fx *engine.Effects) {
-	fx.Why("acknowledge", w.id, m.log[w.offset].String(), strconv.Itoa(w.offset), m.formatSet(m.effectiveISR()))
+	fx.Why("acknowledge", w.id, m.log[w.offset].String(), strconv.Itoa(w.offset), m.formatSet(m.effectiveISR()), clientOf(w.id), m.log[w.offset].value)
 	if fx.Explaining() && m.waitForAll {
 		fx.Quorum(m.idsOf(m.effectiveISR())...)
 	}

@@ -357,7 +357,7 @@ func (m member) formatPending() string {
 func (m member) acceptsMessage(from engine.NodeID, kind string, epoch int, inRole bool, fx *engine.Effects) bool {
 	switch {
 	case !inRole:
-		fx.Why("not-my-role", kind, string(from), m.describeRole())
+		fx.Why("not-my-role", kind, string(from), m.describeRole(), m.explainRole())
 		return false
 	case !m.refuseOldEpoch:
 		if epoch != m.conf.epoch {

@@ -28,15 +28,16 @@ const (
 func factKinds() []engine.FactKind {
 	return []engine.FactKind{
 		{ID: factElected, Glyph: "♛", Milestone: true, Says: "epoch {key} is led by {value}"},
-		{ID: factInSync, Milestone: true, Says: "in sync as of {key}: {value}"},
+		{ID: factInSync, Milestone: true, Says: "in sync in configuration {key}: {value}"},
 		{ID: factJoined, Says: "admitted, with its previous epoch: {value}"},
 		{ID: factLeads, Says: "{node} leads epoch {key} with the log {value}"},
 		{ID: factCommitted, Done: "committed", Says: "{node} knows that {value} is committed, at {key}"},
-		{ID: factAcked, Done: "acknowledged", Glyph: "★", Milestone: true, Decision: "committed", Says: "acknowledged: {value} at {key}"},
-		{ID: factTruncated, Glyph: "✂", Milestone: true, Says: "{node} truncates its log at {key}: {value}"},
+		{ID: factAcked, Done: "acknowledged", Glyph: "★", Milestone: true, Decision: "committed", Says: "acknowledged: {value} at offset {key}"},
+		{ID: factTruncated, Glyph: "✂", Milestone: true, Says: "{node} truncates its log at offset {key}, dropping {value}",
+			Headline: "{node} truncates its log at offset {key}.", Reason: "It drops {value}.", Mark: "truncate"},
 		{ID: factFenced, Glyph: "⊘", Milestone: true, Says: "{node} refuses {value}, which is still in epoch {key}"},
 		{ID: factServed, Done: "read", Says: "{node}, in epoch {value}, answers a read of epoch {key}"},
-		{ID: factRefused, Says: "{node} refuses {key}: {value}"},
+		{ID: factRefused, Says: "{node} refuses the request {key}: {value}"},
 	}
 }
 
@@ -56,8 +57,8 @@ func (s *settings) invariants() []engine.Property {
 		{ID: "ACK-DURABLE", Name: "acknowledged records survive", Source: ackSources,
 			Statement: "Every leader of a later epoch has every record that was acknowledged.",
 			Reads:     []string{factLeads, factAcked}, OnFact: checkAckDurable},
-		{ID: "AGREE", Name: "one record per place", Source: replicationSources,
-			Statement: "No two members consider different records committed at the same place.",
+		{ID: "AGREE", Name: "one record per offset", Source: replicationSources,
+			Statement: "No two members consider different records committed at the same offset.",
 			Reads:     []string{factCommitted}, OnFact: checkAgreement},
 		{ID: "PREFIX", Name: "committed stays", Source: replicationSources,
 			Statement: "The records that a member knows to be committed remain a prefix of its log, unless it loses its disk.",
@@ -73,7 +74,7 @@ func (s *settings) invariants() []engine.Property {
 			Statement: "Every member that the authority counts as in sync has every record that was acknowledged.",
 			OnWorld:   s.checkInSyncHasAll, AtRest: true},
 		{ID: "SAME-COPIES", Name: "copies are identical", Source: "The Google File System §2.7; Apache Hadoop, DataStreamer",
-			Statement: "No two members in sync hold different records at the same place.", OnWorld: s.checkSameCopies, AtRest: true},
+			Statement: "No two members in sync hold different records at the same offset.", OnWorld: s.checkSameCopies, AtRest: true},
 		{ID: "ONCE", Name: "no duplicate records", Source: "The Google File System §2.7",
 			Statement: "No record appears twice in one log.", OnNode: checkNoDuplicates},
 	}
@@ -145,7 +146,7 @@ func checkLeaderHasAll(leads engine.Fact, all iter.Seq[engine.Fact]) (verdict en
 			log = strings.Fields(leads.Value)
 		}
 		if offset, _ := strconv.Atoi(acked.Key); offset >= len(log) || log[offset] != acked.Value {
-			return engine.Breaks(fmt.Sprintf("%s was acknowledged at place %s by %s, but %s leads epoch %s with the log: %s",
+			return engine.Breaks(fmt.Sprintf("%s was acknowledged at offset %s by %s, but %s leads epoch %s with the log: %s",
 				acked.Value, acked.Key, acked.Node, leads.Node, leads.Key, leads.Value))
 		}
 		verdict = engine.Holds()
@@ -163,7 +164,7 @@ func checkAgreement(before engine.Facts, fresh engine.Fact) engine.Verdict {
 	verdict := engine.Verdict{}
 	for f := range before.With(factCommitted, fresh.Key) {
 		if f.Value != fresh.Value {
-			return engine.Breaks(fmt.Sprintf("at place %s, %s considers %s committed, but %s has %s", fresh.Key, f.Node, f.Value, fresh.Node, fresh.Value))
+			return engine.Breaks(fmt.Sprintf("at offset %s, %s considers %s committed, but %s has %s", fresh.Key, f.Node, f.Value, fresh.Node, fresh.Value))
 		}
 		verdict = engine.Holds()
 	}
@@ -200,7 +201,7 @@ func checkPrimaryOrder(id engine.NodeID, before, after engine.Node) engine.Verdi
 			continue
 		}
 		if r.epoch < latest.epoch {
-			return engine.Breaks(fmt.Sprintf("%s appends %s, at place %d, after %s", id, r, offset, latest))
+			return engine.Breaks(fmt.Sprintf("%s appends %s, at offset %d, after %s", id, r, offset, latest))
 		}
 		verdict, latest = engine.Holds(), r
 	}
@@ -245,7 +246,7 @@ func (s *settings) checkInSyncHasAll(w *engine.World) engine.Verdict {
 	for _, id := range s.idsOf(w.Node(s.authority).(authority).conf.inSync) {
 		m := w.Node(id).(member)
 		if missing := acked.findMissing(m); missing != nil {
-			return engine.Breaks(fmt.Sprintf("%s was acknowledged at place %d, but %s, which counts as in sync, has the log: %s", missing.record, missing.offset, id, m.logText(len(m.log))))
+			return engine.Breaks(fmt.Sprintf("%s was acknowledged at offset %d, but %s, which counts as in sync, has the log: %s", missing.record, missing.offset, id, m.logText(len(m.log))))
 		}
 	}
 	return engine.Holds()
@@ -303,7 +304,7 @@ func (s *settings) checkSameCopies(w *engine.World) engine.Verdict {
 			n := min(len(m.log), len(other.log))
 			if m.index.prefix(n).digest != other.index.prefix(n).digest {
 				offset := persistent.CommonPrefix(m.log, other.log)
-				return engine.Breaks(fmt.Sprintf("at place %d, %s has %s but %s has %s", offset, other.id, other.log[offset], id, m.log[offset]))
+				return engine.Breaks(fmt.Sprintf("at offset %d, %s has %s but %s has %s", offset, other.id, other.log[offset], id, m.log[offset]))
 			}
 			if n > 0 {
 				verdict = engine.Holds()

@@ -46,7 +46,7 @@ func Protocol() *engine.Protocol {
 			{Name: "heartbeats", Help: "0: members send no heartbeats", Default: 1, Over: overHeartbeats},
 		},
 		Layout: engine.Columns,
-		Labels: engine.MustLabels(labelsText),
+		Labels: labelSets,
 		Play:   engine.Config{Network: engine.Fifo}, // the authority does not resend a lost configuration
 		Build:  build,
 	}
@@ -61,7 +61,8 @@ func build(cfg engine.Config) (engine.Setup, error) {
 		Nodes:      s.nodeSpecs(),
 		Facts:      []engine.Fact{{Kind: factLeads, Node: s.members[0], Key: "1", Value: "nothing"}},
 		Properties: s.properties(),
-		Status:     summarize,
+		Status:     s.summarize,
+		Notation:   recordNotation(labelSet(cfg.Labels)),
 		Schema:     schema(),
 		Moot:       s.mootProperties(),
 		Needs:      s.needs(),
@@ -159,6 +160,13 @@ func messageKinds() []engine.Kind {
 //
 //go:embed labels.txt
 var labelsText string
+
+var labelSets = engine.MustLabels(labelsText)
+
+// labelSet returns the named label set, which is empty if there is none.
+func labelSet(name string) engine.LabelSet {
+	return (&engine.Protocol{Labels: labelSets}).LabelSet(name)
+}
 
 func params() []engine.Param {
 	return []engine.Param{

@@ -12,7 +12,7 @@ import (
 // large enough.
 func (m member) onClientAppend(from engine.NodeID, b clientAppend, now int64, fx *engine.Effects) member {
 	if m.isDuplicate(b.id) {
-		fx.Why("once", b.id)
+		fx.Why("once", b.id, clientOf(b.id))
 		return m
 	}
 	m = m.markAccepted(b.id)
@@ -37,7 +37,7 @@ func (m member) onClientAppend(from engine.NodeID, b clientAppend, now int64, fx
 		}
 	}
 	if !m.waitForAll {
-		fx.Why("wait-for-all", b.id)
+		fx.Why("wait-for-all", b.id, clientOf(b.id))
 		m.sendAppended(pendingAppend{id: b.id, offset: offset}, fx)
 		return m.advanceHighWatermark(fx)
 	}
@@ -77,7 +77,8 @@ func (m member) leaseExpired(now int64) bool {
 
 func (m member) refuseRequest(to engine.NodeID, id, why string, fx *engine.Effects) member {
 	rule := map[string]string{reasonNotLeader: "not-the-leader", reasonLeaseOver: "obey-lease", reasonTooFew: "too-few-in-sync", reasonOldEpoch: "behind-the-client", reasonPaused: "not-while-paused"}[why]
-	fx.Why(rule, id, m.describeRole(), strconv.Itoa(m.minInSync), strconv.FormatInt(m.conf.leaseExpiry, 10))
+	fx.Why(rule, id, m.describeRole(), strconv.Itoa(m.minInSync), strconv.FormatInt(m.conf.leaseExpiry, 10),
+		clientOf(id), m.explainRole(), strconv.Itoa(m.conf.inSync.Size()), strconv.Itoa(m.epoch))
 	fx.Fact(factRefused, id, strings.ReplaceAll(why, " ", "-"))
 	fx.Send(to, refused{m.settings, id, why, m.conf})
 	return m
@@ -87,7 +88,7 @@ func (m member) refuseRequest(to engine.NodeID, id, why string, fx *engine.Effec
 // any member whose epoch is at least the client's.
 func (m member) onClientRead(from engine.NodeID, b clientRead, now int64, fx *engine.Effects) member {
 	if m.isDuplicate(b.id) {
-		fx.Why("once", b.id)
+		fx.Why("once", b.id, clientOf(b.id))
 		return m
 	}
 	m = m.markAccepted(b.id)

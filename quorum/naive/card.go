@@ -1,6 +1,7 @@
 package naive
 
 import (
+	"fmt"
 	"strconv"
 
 	"synod/engine"
@@ -30,22 +31,45 @@ func (n node) Card() engine.Card {
 	return c
 }
 
-// summarize reports whether the nodes hold different values for a key.
-func (c *cluster) summarize(w *engine.World) []engine.Status {
+// summarize reports whether a get can return, that it may be stale, and whether the nodes hold
+// different values for a key.
+func (c *cluster) summarize(w *engine.World) (items []engine.Status) {
+	up := 0
+	for _, id := range c.nodes {
+		if w.Up(id) {
+			up++
+		}
+	}
+	switch {
+	case up == 0:
+		items = append(items, engine.Status{Text: "no node is up", Blocks: true})
+	case c.smallest && up < len(c.nodes):
+		short := fmt.Sprintf("no reads: %d of %d up", up, len(c.nodes))
+		items = append(items, engine.Status{Text: short + ", all needed", Short: short, Risk: true})
+	}
+	items = append(items, engine.Status{Text: "no acks, no versions: may be stale", Short: "no acks: may be stale", Risk: true})
+	if key := c.differingKey(w); key != "" {
+		items = append(items, engine.Status{Text: "replicas differ on " + key, Short: "replicas differ", Warn: true})
+	}
+	return items
+}
+
+// differingKey returns a key for which the nodes hold different values, or "".
+func (c *cluster) differingKey(w *engine.World) string {
 	for _, id := range c.nodes {
 		for _, p := range w.Node(id).(node).pairs {
 			for _, other := range c.nodes {
 				if w.Node(other).(node).valueOf(p.key) != p.value {
-					return []engine.Status{{Text: "replicas differ on " + p.key, Short: "replicas differ", Warn: true}}
+					return p.key
 				}
 			}
 		}
 	}
-	return nil
+	return ""
 }
 
 func (m write) Chip() engine.Chip {
-	return engine.Chip{Details: []string{m.key + " " + m.value, m.value}}
+	return engine.Chip{Details: []string{m.key}, Payload: []string{m.value}}
 }
 func (m read) Chip() engine.Chip  { return engine.Chip{Details: []string{m.key}} }
-func (m reply) Chip() engine.Chip { return engine.Chip{Details: []string{m.value}} }
+func (m reply) Chip() engine.Chip { return engine.Chip{Payload: []string{m.value}} }

@@ -4,6 +4,7 @@ import (
 	_ "embed"
 	"fmt"
 	"strconv"
+	"strings"
 
 	"synod/engine"
 )
@@ -52,13 +53,19 @@ func Protocol() *engine.Protocol {
 			{ID: "reply", Short: "reply", Alias: "has", Name: "a node's value", Phase: "get", Plain: true, Reply: true},
 		},
 		Facts: []engine.FactKind{
-			{ID: "finished", Says: "{node} has written {value} under {key} to all nodes"},
-			{ID: "kept", Says: "{node} stores {value} under {key}"},
-			{ID: "answered", Glyph: "◇", Milestone: true, Says: "{node} answers for {key}: {value}"},
+			{ID: "finished", Says: "{node} has sent {key} = {value} to all nodes"},
+			{ID: "kept", Says: "{node} stores {key} = {value}"},
+			{ID: "answered", Glyph: "◇", Milestone: true, Says: "{node} answers for {key}: {value}", FormatValue: withoutRequest},
 		},
 		Rules: engine.MustRules(rulesText),
 		Build: build,
 	}
+}
+
+// withoutRequest returns a fact's value without the request ID that it starts with.
+func withoutRequest(value string) string {
+	_, rest, _ := strings.Cut(value, " ")
+	return rest
 }
 
 func validatePut(_ engine.Node, args []string) string {

@@ -1,0 +1,64 @@
+package group
+
+import (
+	"regexp"
+	"strconv"
+	"strings"
+
+	"synod/engine"
+)
+
+// recordsPattern matches consecutive records as fields and messages write them: "pear@1 fig@2".
+var recordsPattern = regexp.MustCompile(`[^\s(@]+@\d+(?: [^\s@]+@\d+)*`)
+
+// recordNotation returns the function that rewrites the records in a text as "pear, fig (epoch 1), tea
+// (epoch 2)", with the label set's word for an epoch; see [engine.Setup.Notation]. It leaves a lone
+// record alone, which is a cell of the state grid.
+func recordNotation(labels engine.LabelSet) func(string) string {
+	word := engine.Reword("epoch", labels.Words)
+	format := func(match string) string {
+		var log entries
+		for text := range strings.FieldsSeq(match) {
+			log = append(log, parseRecord(text))
+		}
+		parts := make([]string, len(log))
+		for i, r := range log {
+			parts[i] = r.value
+			if i == len(log)-1 || log[i+1].epoch != r.epoch {
+				parts[i] += " (" + word + " " + strconv.Itoa(r.epoch) + ")"
+			}
+		}
+		return strings.Join(parts, ", ")
+	}
+	return func(text string) string {
+		if !strings.Contains(text, "@") || !strings.Contains(text, " ") {
+			return text
+		}
+		return recordsPattern.ReplaceAllStringFunc(text, format)
+	}
+}
+
+// clientOf returns the client that made the request with the given ID.
+func clientOf(id string) string {
+	client, _, _ := strings.Cut(id, ".")
+	return client
+}
+
+// explainRole completes a sentence about a member that starts with "It".
+func (m member) explainRole() string {
+	switch {
+	case m.conf.epoch == 0 && m.epoch == 0:
+		return "has no copy"
+	case m.conf.epoch == 0:
+		return "is waiting to hear from " + string(m.authority)
+	case m.isPaused():
+		return "is paused"
+	case m.isLeader():
+		return "leads"
+	case m.conf.leader == "":
+		return "has nobody to follow"
+	case !m.aligned:
+		return "is still comparing its copy with " + string(m.conf.leader) + "'s"
+	}
+	return "follows " + string(m.conf.leader)
+}

@@ -1,0 +1,66 @@
+package group
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+
+	"synod/engine"
+)
+
+// summarize reports why no append can complete, whether an acknowledged one may be lost, and how many
+// records have been acknowledged to clients.
+func (s *settings) summarize(w *engine.World) (items []engine.Status) {
+	if long, short := s.findObstacle(w); long != "" {
+		items = append(items, engine.Status{Text: long, Short: short, Blocks: true})
+	}
+	a := w.Node(s.authority).(authority)
+	if len(s.members) > 1 && a.conf.inSync.Size() == 1 && s.minInSync == 1 {
+		only := s.formatSet(a.conf.inSync)
+		items = append(items, engine.Status{Text: "only " + only + " is in sync: one copy of each record", Short: "only " + only + " is in sync", Risk: true})
+	}
+	if n := w.Facts().Count(factAcked); n > 0 {
+		items = append(items, engine.Status{Text: strconv.Itoa(n) + " acknowledged", Short: strconv.Itoa(n) + " acked", Good: true})
+	}
+	return items
+}
+
+// findObstacle returns why no leader can acknowledge an append, in two lengths, or "" if one can.
+func (s *settings) findObstacle(w *engine.World) (long, short string) {
+	a := w.Node(s.authority).(authority)
+	switch {
+	case a.conf.leader == "":
+		long, short = "no leader: no member in sync is available", "no leader"
+	case !w.Up(a.conf.leader):
+		long, short = "no leader: "+string(a.conf.leader)+" is down", "no leader"
+	}
+	for _, id := range s.members {
+		m := w.Node(id).(member)
+		if !w.Up(id) || !m.isLeader() {
+			continue
+		}
+		long, short = m.findObstacle(w)
+		if long == "" {
+			break
+		}
+	}
+	return long, short
+}
+
+// findObstacle returns why this leader cannot acknowledge an append, in two lengths, or "" if it can.
+func (m member) findObstacle(w *engine.World) (long, short string) {
+	if n := m.conf.inSync.Size(); n < m.minInSync {
+		short = fmt.Sprintf("%d in sync, %d needed", n, m.minInSync)
+		return "no appends: " + short, short
+	}
+	if m.leaseExpired(w.Clock(engine.HostID(m.id))) {
+		return "no leader: " + string(m.id) + "'s lease has expired", "lease expired"
+	}
+	others := m.idsOf(m.effectiveISR() &^ m.setOf(m.id))
+	i := slices.IndexFunc(others, func(id engine.NodeID) bool { return unreachableReason(w, m.upstreamOf(id), id) != "" })
+	if i < 0 || !m.waitForAll {
+		return "", ""
+	}
+	short = string(m.id) + " waits for " + string(others[i])
+	return short + ", which is in sync but unreachable", short
+}
