@@ -36,7 +36,7 @@ func (s *settings) blockedClients(w *engine.World) []string {
 // blockedReason returns why the client can get no response, other than a lack of replicas, or "".
 func (c client) blockedReason(w *engine.World) string {
 	if !c.isInProgress(w) {
-		return "no node is working on " + c.pending.id + "; only the timeout of " + string(c.id) + " will end it"
+		return "no node is working on it, so only " + string(c.id) + "'s timeout will end it"
 	}
 	if why := unreachableReason(w, c.id, c.pending.via); why != "" {
 		return why
@@ -103,8 +103,8 @@ func (r replica) blockedReason(w *engine.World, op *operation) string {
 			}
 		}
 		if progressOf(received, reachable, x.count) == failed {
-			return fmt.Sprintf("%s needs %s = %d replicas of %s for %s, but only %d can reply: %s",
-				r.id, x.name, x.count, op.key, op.id, received+reachable, strings.Join(reasons, ", "))
+			return fmt.Sprintf("%s needs %s = %d replicas of %s for %s's request, but only %d can reply: %s",
+				r.id, x.name, x.count, op.key, op.client(), received+reachable, strings.Join(reasons, ", "))
 		}
 	}
 	return ""

@@ -148,7 +148,7 @@ func validateExchange(n engine.Node, args []string) string {
 
 func validateJoin(n engine.Node, _ []string) string {
 	switch r := n.(replica); {
-	case slices.Contains(r.view.members, r.id):
+	case r.view.has(r.id):
 		return string(r.id) + " is already in the ring"
 	case r.change.isPending():
 		return string(r.id) + " is joining"
@@ -158,7 +158,7 @@ func validateJoin(n engine.Node, _ []string) string {
 
 func validateLeave(n engine.Node, _ []string) string {
 	switch r := n.(replica); {
-	case !slices.Contains(r.view.members, r.id):
+	case !r.view.has(r.id):
 		return string(r.id) + " is not in the ring"
 	case r.change.isPending():
 		return string(r.id) + " is leaving"

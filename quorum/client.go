@@ -147,7 +147,7 @@ func (c client) onGetOK(m getOK, fx *engine.Effects) client {
 func (c client) succeed(o version.Object, rule string, fx *engine.Effects) client {
 	key := c.pending.key
 	if fx.Explaining() {
-		fx.Why(rule, key, o.Live())
+		fx.Why(rule, key, listWords(o.Live()))
 	}
 	c.lastResult = c.pending.name + " " + key + ": " + o.Live()
 	if c.Scheme != version.LastWriter {
@@ -203,7 +203,7 @@ func (c client) giveUp(why string, fx *engine.Effects) client {
 
 // fail ends the pending call with a failed or unknown outcome.
 func (c client) fail(rule string, outcome engine.Outcome, why string, fx *engine.Effects) client {
-	fx.Why(rule, c.pending.key, why)
+	fx.Why(rule, c.pending.key, why, c.pending.name)
 	fx.Return(c.pending.id, outcome, "", why)
 	c.lastResult = c.pending.name + " " + c.pending.key + ": " + outcome.String()
 	return c.clearPending(fx)

@@ -5,9 +5,11 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
+	"strings"
 
 	"synod/engine"
 	"synod/quorum/ring"
+	"synod/quorum/version"
 )
 
 // timeoutTimer ends the wait of a coordinator or a client.
@@ -32,7 +34,7 @@ func (r replica) refuseIfUnavailable(op *operation, fx *engine.Effects) bool {
 	x := reqs[slices.IndexFunc(reqs, func(x requirement) bool { return r.requirementProgress(op, x) == failed })]
 	available := r.countOutstanding(op, x)
 	if fx.Explaining() {
-		fx.Why("refused", op.id, op.key, x.name, strconv.Itoa(x.count), strconv.Itoa(available), orDash(commaList(r.suspects)))
+		fx.Why("refused", string(op.client()), op.key, x.name, strconv.Itoa(x.count), strconv.Itoa(available), cmp.Or(andList(r.suspects), "no node"))
 	}
 	fx.Send(op.client(), refused{op.id, fmt.Sprintf("%s %s %d of %d", op.key, x.name, available, x.count)})
 	return true
@@ -82,7 +84,7 @@ func (r replica) recordResponse(op operation, x response, fx *engine.Effects) op
 		rule, add = "count-messages", responses.insert
 	}
 	if op.responses.isRedundant(x) {
-		fx.Why(rule, string(x.from), op.id)
+		fx.Why(rule, string(x.from), op.id, string(op.client()))
 	}
 	op.responses = add(op.responses, x)
 	return op
@@ -103,21 +105,51 @@ func (r replica) whyCounted(rule string, op *operation, from engine.NodeID, x re
 			whose = "its own"
 		}
 		fx.Why(rule, whose, strconv.Itoa(received), strconv.Itoa(x.count), op.key, op.responses.sentenceList(),
-			op.responses.merged(r.Scheme).Spoken(), op.id, r.formatSilent(op), x.name)
+			valueList(op.responses.merged(r.Scheme)), op.id, formatSilent(op), x.name, string(op.client()), r.writtenValue(op))
 	}
 }
 
-// formatSilent lists the replicas that were asked and have not responded.
-func (r replica) formatSilent(op *operation) string {
-	rest := op.silentSeats()
-	if rest == nil {
-		return "none"
+// writtenValue returns the value that op writes, without the siblings that its object also has.
+func (r replica) writtenValue(op *operation) string {
+	for _, s := range op.object.Siblings {
+		if s.Dot == (version.Dot{Node: r.id, Count: op.object.Clock.At(r.id)}) {
+			return s.Value
+		}
 	}
-	list := make(responses, len(rest))
-	for i, s := range rest {
-		list[i] = response{from: s.Node, seat: s.Name}
+	return valueList(op.object)
+}
+
+// markQuorum shows the responders of op as its write or read quorum. A read is compared with a write
+// that it found, or whose quorum it missed altogether; with any other it was concurrent.
+func (r replica) markQuorum(op *operation, fx *engine.Effects) {
+	if !fx.Explaining() {
+		return
 	}
-	return list.sentenceList()
+	q := engine.Quorum{Name: "write", Key: op.key, Value: r.writtenValue(op), Tint: engine.Tint{By: op.client()}}
+	for _, x := range op.responses {
+		if !slices.Contains(q.Nodes, x.from) {
+			q.Nodes = append(q.Nodes, x.from)
+		}
+	}
+	if !op.write {
+		found, readers := strings.Fields(op.object.Values()), q.Nodes
+		q.Name, q.Reads, q.Value = "read", true, valueList(op.object)
+		q.Follows = func(write engine.Quorum) bool {
+			meets := slices.ContainsFunc(write.Nodes, func(id engine.NodeID) bool { return slices.Contains(readers, id) })
+			return !meets || write.Value == q.Value || slices.Contains(found, write.Value)
+		}
+	}
+	fx.Formed(q)
+}
+
+// findOpAsking returns the index of the open operation that has a seat for a response, or -1. A seat
+// may have been given to a fallback node since the request was sent.
+func (r replica) findOpAsking(id string, x response) int {
+	i := r.findOp(id)
+	if i < 0 || !slices.ContainsFunc(r.ops[i].seats, func(s ring.Seat) bool { return s.Node == x.from && s.Name == x.seat }) {
+		return -1
+	}
+	return i
 }
 
 // findOp returns the index of the open operation with the given request ID, or -1.
@@ -129,7 +161,6 @@ func (r replica) openOp(op operation, fx *engine.Effects) replica {
 	i, _ := slices.BinarySearchFunc(r.ops, op.id, func(o operation, id string) int { return cmp.Compare(o.id, id) })
 	r.ops = slices.Insert(slices.Clone(r.ops), i, op)
 	fx.Arm(timeoutTimer)
-	fx.Rearm(timeoutTimer)
 	r.armSpeculation(fx)
 	return r
 }

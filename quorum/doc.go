@@ -19,7 +19,8 @@
 //   - A node accepts each request once, which models the client's connection.
 //   - Nothing is retransmitted, except handoffs.
 //   - A coordinator gives up only when its timer fires.
-//   - There is no gossip. A node suspects another after a timeout or an operator call.
+//   - There is no gossip, and no ping. A node suspects another after a timeout, after an operator
+//     call, or when the timer of its failure detector fires; see timers.go.
 //   - Data is handed off per key, not per partition.
 //   - The ring changes by one member at a time, and that member announces the change. A
 //     joining node waits for all members. A concurrent write may reach only the old
@@ -30,5 +31,6 @@
 //
 // The coordinator is in coordinator.go, write.go, read.go and read_repair.go, and its quorum
 // rules are in requirement.go and level.go. The storage side is in replica.go and store.go.
-// node.go holds the state of both and dispatches messages.
+// node.go holds the state of both and dispatches messages. notation.go turns versions into what
+// users see.
 package quorum

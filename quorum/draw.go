@@ -147,7 +147,7 @@ func supersededColumns(w *engine.World, id engine.NodeID) (keys []string) {
 		for f := range recentWrites(w, e.key) {
 			x := parseWrite(f)
 			holds := slices.ContainsFunc(e.object.Siblings, func(s version.Sibling) bool { return s.Value == x.value })
-			if r.compareVersions && !holds && r.Sees(e.object, x.dot) {
+			if r.compareVersions && !holds && r.covers(e.object, version.Sibling{Value: x.value, Dot: x.dot}) {
 				keys = append(keys, joinWords(x.value, e.key))
 			}
 		}

@@ -110,7 +110,7 @@ func (r replica) storeHint(op *operation, s ring.Seat, now int64, fx *engine.Eff
 }
 
 // suspect marks nodes as down. A node cannot know which nodes are down: it suspects one after a
-// timeout or an operator call, until the next message from it.
+// timeout, or on the word of its failure detector or an operator, until the next message from it.
 func (r replica) suspect(nodes []engine.NodeID, rule string, fx *engine.Effects) replica {
 	if !r.tracksFailures() {
 		return r
@@ -163,7 +163,7 @@ func (r replica) sendHandoffs(fx *engine.Effects) replica {
 			continue
 		}
 		if fx.Explaining() {
-			fx.Why("hand-off", e.key, string(e.owner), e.object.String())
+			fx.Why("hand-off", e.key, string(e.owner), e.object.String(), valueList(e.object))
 		}
 		fx.Send(e.owner, handoff{e.key, e.object})
 	}
@@ -175,6 +175,7 @@ func (r replica) sendHandoffs(fx *engine.Effects) replica {
 func (r replica) onHandoff(from engine.NodeID, m handoff, now int64, fx *engine.Effects) replica {
 	fx.Fact("handed", m.key, string(from)+" "+m.object.Values())
 	r = r.storeVersion(entry{key: m.key, since: now, object: m.object}, true, fx)
+	fx.Why("handoff-arrives", m.key, string(from), valueList(m.object))
 	fx.Send(from, handoffAck(m))
 	return r
 }

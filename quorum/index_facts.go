@@ -64,7 +64,7 @@ func siblingKey(value string, dot version.Dot) string {
 // keyWrites summarizes the writes of one key. It is immutable.
 type keyWrites struct {
 	bySibling persistent.Map[string, []*writeRecord] // by siblingKey, with and without the dot
-	highest   version.Vector                         // the highest dot of each node
+	highest   []version.Sibling                      // the write with the highest dot of each node
 	contexts  version.Vector                         // all contexts, merged
 	uncovered []*writeRecord                         // the writes whose dot no context covers
 }
@@ -74,11 +74,25 @@ func (s *settings) indexWrite(keys persistent.Map[string, *keyWrites], f engine.
 	for _, key := range slices.Compact([]string{write.value, siblingKey(write.value, write.dot)}) {
 		k.bySibling = k.bySibling.Set(key, persistent.Append(k.bySibling.Get(key), &write))
 	}
-	k.highest, k.contexts = k.highest.Merge(version.Vector{write.dot}), k.contexts.Merge(write.context)
+	k.highest = withHighest(k.highest, version.Sibling{Value: write.value, Dot: write.dot})
+	k.contexts = k.contexts.Merge(write.context)
 	if s.Scheme != version.LastWriter { // it has no contexts
 		k.uncovered = slices.DeleteFunc(append(slices.Clip(k.uncovered), &write), func(w *writeRecord) bool { return k.contexts.Covers(w.dot) })
 	}
 	return keys.Set(f.Key, &k)
+}
+
+// withHighest returns the writes with x in place of a lower one by the same node.
+func withHighest(writes []version.Sibling, x version.Sibling) []version.Sibling {
+	i := slices.IndexFunc(writes, func(o version.Sibling) bool { return o.Dot.Node == x.Dot.Node })
+	switch {
+	case i < 0:
+		return append(slices.Clip(writes), x)
+	case writes[i].Dot.Count < x.Dot.Count:
+		writes = slices.Clone(writes)
+		writes[i] = x
+	}
+	return writes
 }
 
 // writesOf returns the writes that may have created sibling x, oldest first.

@@ -29,7 +29,8 @@ type keyHistory struct {
 
 	byValue     persistent.Map[string, valuePuts]
 	firstFailed *engine.Op // the first put that failed
-	lastDelete  *engine.Op // the last delete that may have taken effect
+	lastDelete  *engine.Op // the last delete that was acknowledged
+	openDelete  bool       // some delete may still take effect; see mayTakeEffectLater
 	deletes     *ackedDeletes
 
 	lastResponse persistent.Map[engine.NodeID, *engine.Op] // by client
@@ -49,6 +50,11 @@ type ackedPut struct {
 }
 
 func (p *ackedPut) value() string { return p.Args[1] }
+
+// String returns "c1's put(lunch, soup)".
+func (p *ackedPut) String() string {
+	return string(p.Client) + "'s put(" + p.Args[0] + ", " + p.value() + ")"
+}
 
 // valuePuts summarizes the puts of one value, whatever their outcome.
 type valuePuts struct {
@@ -73,6 +79,12 @@ func isWriteOp(op *engine.Op) bool { return op.Name == "put" || op.Name == "dele
 // mayTakeEffect reports whether a write may have changed the store.
 func (s *settings) mayTakeEffect(op *engine.Op) bool {
 	return op.Outcome != engine.Failed || !s.reportUnknown
+}
+
+// mayTakeEffectLater reports whether a write has ended without a result. It may then be ordered after
+// any other operation.
+func (s *settings) mayTakeEffectLater(op *engine.Op) bool {
+	return op.Outcome != engine.OK && s.mayTakeEffect(op)
 }
 
 // indexLastOp returns the index with the operation that has just returned.
@@ -100,7 +112,7 @@ func (s *settings) addWrite(k *keyHistory, op *engine.Op) {
 	case op.Outcome == engine.OK:
 		k.lastDelete, k.deletes = op, s.withDelete(k.deletes, op)
 	case s.mayTakeEffect(op):
-		k.lastDelete = op
+		k.openDelete = true
 	}
 	if s.Scheme == version.LastWriter {
 		k.unreplaced = nil // NO-SILENT-LOSS is off
@@ -223,8 +235,8 @@ func (k *keyHistory) putsOf(h engine.History, key, value string) valuePuts {
 	return puts
 }
 
-// deletedSince reports whether a delete of the key is concurrent with put or follows it.
+// deletedSince reports whether a delete of the key may take effect after put.
 func (k *keyHistory) deletedSince(h engine.History, put *engine.Op) bool {
-	return k.lastDelete != nil && !k.lastDelete.HappensBefore(put) ||
+	return k.openDelete || k.lastDelete != nil && !k.lastDelete.HappensBefore(put) ||
 		slices.ContainsFunc(h.AllPending(), func(op *engine.Op) bool { return op.Name == "delete" && op.Args[0] == put.Args[0] })
 }

@@ -23,6 +23,8 @@ func (v view) appendTo(b []byte) []byte {
 	return appendIDs(engine.AppendInt(b, int64(v.epoch)), v.members)
 }
 
+func (v view) has(n engine.NodeID) bool { return slices.Contains(v.members, n) }
+
 // with returns the next view, in which n has joined.
 func (v view) with(n engine.NodeID) view {
 	return view{v.epoch + 1, append(slices.Clone(v.members), n)}
@@ -51,11 +53,11 @@ func (c ringChange) isPending() bool { return len(c.next.members) > 0 }
 func (r replica) join(id string, fx *engine.Effects) replica {
 	next := r.view.with(r.id)
 	if !r.transferFirst {
-		fx.Why("join-empty", commaList(next.members))
+		fx.Why("join-empty", andList(next.members))
 		return r.announceView(next, fx)
 	}
 	r.change = ringChange{next, nodeNames(r.view.members)}
-	fx.Why("join", commaList(r.view.members))
+	fx.Why("join", andList(r.view.members))
 	for _, m := range r.view.members {
 		fx.Send(m, pull{id})
 	}
@@ -98,7 +100,7 @@ func (r replica) finishTransfer(transfer string, fx *engine.Effects) replica {
 	}
 	next := r.change.next
 	r.change = ringChange{}
-	fx.Why("all-moved", commaList(next.members))
+	fx.Why("all-moved", andList(next.members))
 	return r.announceView(next, fx)
 }
 
@@ -107,7 +109,7 @@ func (r replica) finishTransfer(transfer string, fx *engine.Effects) replica {
 func (r replica) leave(fx *engine.Effects) replica {
 	next := r.view.without(r.id)
 	if !r.transferFirst {
-		fx.Why("leave-at-once", commaList(next.members))
+		fx.Why("leave-at-once", andList(next.members))
 		return r.announceView(next, fx)
 	}
 	r.change = ringChange{next: next}
@@ -122,7 +124,7 @@ func (r replica) leave(fx *engine.Effects) replica {
 			gives = append(gives, e.key+" to "+string(n))
 		}
 	}
-	fx.Why("leave", cmp.Or(strings.Join(gives, ", "), "nothing"))
+	fx.Why("leave", cmp.Or(joinWithAnd(gives), "nothing"))
 	if len(r.change.transfers) == 0 {
 		r.change = ringChange{}
 		return r.announceView(next, fx)
@@ -162,7 +164,7 @@ func (r replica) adoptView(v view, fx *engine.Effects) replica {
 	}
 	before := r
 	r.view = v
-	fx.Why("new-ring", commaList(v.members))
+	fx.Why("new-ring", andList(v.members))
 	fx.Fact("ring", strconv.Itoa(v.epoch), spaceList(v.members))
 	if !r.transferFirst {
 		return r

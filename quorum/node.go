@@ -103,20 +103,6 @@ func (r replica) onMaintenance(in engine.Input, fx *engine.Effects) replica {
 	return r
 }
 
-func (r replica) onTimer(timer string, now int64, fx *engine.Effects) replica {
-	switch timer {
-	case handoffTimer:
-		return r.sendHandoffs(fx)
-	case speculateTimer:
-		return r.speculate(fx)
-	case flushTimer:
-		return r.flush(fx)
-	case reapTimer:
-		return r.reapExpired(now, fx)
-	}
-	return r.onTimeout(now, fx)
-}
-
 // crash discards the volatile state and, if the disk is lost too, all stored data.
 func (r replica) crash(loss string) replica {
 	if loss == diskLoss {
@@ -224,7 +210,7 @@ func (r replica) Fields() []engine.Field {
 	if r.tracksFailures() {
 		fields = append(fields, engine.Field{ID: "down", Text: orDash(spaceList(r.suspects))})
 	}
-	if r.view.epoch > 0 || !slices.Contains(r.view.members, r.id) {
+	if r.view.epoch > 0 || !r.view.has(r.id) {
 		fields = append(fields, engine.Field{ID: "ring", Text: spaceList(r.view.members), Durable: true})
 	}
 	if r.change.isPending() {
@@ -253,9 +239,6 @@ func orDash(text string) string {
 
 // spaceList formats node names for fields and messages.
 func spaceList(ids []engine.NodeID) string { return strings.Join(nodeNames(ids), " ") }
-
-// commaList formats node names for sentences.
-func commaList(ids []engine.NodeID) string { return strings.Join(nodeNames(ids), ", ") }
 
 // joinWords joins the non-empty parts with spaces.
 func joinWords(parts ...string) string {

@@ -203,29 +203,13 @@ func (rs responses) appendTo(b []byte) []byte {
 
 // fieldList formats the responders for a field, with commas only if some seat has a name.
 func (rs responses) fieldList() string {
-	if slices.ContainsFunc(rs, func(x response) bool { return x.seat != "" }) {
-		return rs.sentenceList()
-	}
-	return strings.ReplaceAll(rs.sentenceList(), ",", "")
-}
-
-// sentenceList formats the responders for a sentence.
-func (rs responses) sentenceList() string {
 	list := make([]string, len(rs))
+	separator := " "
 	for i, x := range rs {
 		list[i] = joinWords(string(x.from), x.seat)
+		if x.seat != "" {
+			separator = ", "
+		}
 	}
-	return strings.Join(list, ", ")
-}
-
-// markQuorum highlights the responders as a quorum on screen.
-func (rs responses) markQuorum(fx *engine.Effects) {
-	if !fx.Explaining() {
-		return
-	}
-	var nodes []engine.NodeID
-	for _, x := range rs {
-		nodes = append(nodes, x.from)
-	}
-	fx.Quorum(nodes...)
+	return strings.Join(list, separator)
 }

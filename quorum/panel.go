@@ -79,12 +79,13 @@ func (s *settings) formatMissing(o, all version.Object) string {
 		if o.Equal(all) {
 			return "-"
 		}
-		return all.Siblings[0].Dot.String()
+		return stampText(all)
 	}
-	if ahead := all.Clock.Ahead(o.Clock); len(ahead) > 0 {
-		return formatDots(ahead)
+	var dots []string
+	for _, d := range all.Clock.Ahead(o.Clock) {
+		dots = append(dots, d.String())
 	}
-	return "-"
+	return orDash(joinWords(dots...))
 }
 
 // describePlacement describes where key falls on the ring.

@@ -74,8 +74,8 @@ func (o *observer) checkNoStaleRead(h engine.History) engine.Verdict {
 	found := version.ParseObject(o.Scheme, read.Detail)
 	switch p := o.firstMissedPut(h, k, found); {
 	case p != nil && p.HappensBefore(read):
-		return engine.Breaks(fmt.Sprintf("%s, the get of %s by %s, returned %s, though the put of %s (%s) had been acknowledged before it began, as write %s",
-			read.ID, read.Args[0], read.Client, found, p.value(), p.ID, p.Detail))
+		return engine.Breaks(fmt.Sprintf("%s reads %s, although %s had finished. No replica that answered the get had %s or a newer version",
+			read.Client, listWords(found.Live()), p, p.value()))
 	case found.Empty():
 		return engine.Verdict{}
 	}
@@ -109,8 +109,8 @@ func (o *observer) firstMissedPut(h engine.History, k *keyHistory, found version
 // checkConvergence checks that the replicas of a key are equal once each has seen every write of
 // it.
 func (o *observer) checkConvergence(w *engine.World, key string) engine.Verdict {
-	replicas, dots := o.replicasOf(key, o.latestView(w)), o.writes.Over(w.Facts()).Get(key).highest
-	if wasDropped(w.Facts(), key) || !o.allReplicasSaw(w, replicas, key, dots, o.receiptsOf(o.receipts.Over(w.Facts()), key)) {
+	replicas, writes := o.replicasOf(key, o.latestView(w)), o.writes.Over(w.Facts()).Get(key)
+	if wasDropped(w.Facts(), key) || !o.allReplicasSaw(w, replicas, key, writes, o.receiptsOf(o.receipts.Over(w.Facts()), key)) {
 		return engine.Verdict{}
 	}
 	if why := describeDivergence(w, replicas, key); why != "" {
@@ -127,16 +127,24 @@ func wasDropped(facts engine.Facts, key string) bool {
 	return false
 }
 
-// allReplicasSaw reports whether every replica stores the key and has seen the writes with the given
-// dots.
-func (s *settings) allReplicasSaw(w *engine.World, replicas []engine.NodeID, key string, dots []version.Dot, receipts *keyReceipts) bool {
+// allReplicasSaw reports whether every replica stores the key and has seen all of its writes.
+func (s *settings) allReplicasSaw(w *engine.World, replicas []engine.NodeID, key string, writes *keyWrites, receipts *keyReceipts) bool {
 	for _, id := range replicas {
 		held, received := w.Node(id).(replica).ownObject(key), receipts.seen[slices.Index(s.shape.Nodes, id)]
-		if held.Empty() || slices.ContainsFunc(dots, func(dot version.Dot) bool { return !s.Sees(held, dot) && !s.Sees(received, dot) }) {
+		misses := func(x version.Sibling) bool { return !s.covers(held, x) && !s.covers(received, x) }
+		if held.Empty() || slices.ContainsFunc(writes.highest, misses) {
 			return false
 		}
 	}
 	return true
+}
+
+// covers reports whether o contains or supersedes the write x, which may be a delete.
+func (s *settings) covers(o version.Object, x version.Sibling) bool {
+	if s.Scheme == version.LastWriter {
+		return s.Merge(o, version.Object{Siblings: []version.Sibling{x}}).Equal(o)
+	}
+	return s.Sees(o, x.Dot)
 }
 
 // describeDivergence describes two replicas that store different objects for key, or returns "".
@@ -160,8 +168,8 @@ func (o *observer) checkHonestFailure(h engine.History) engine.Verdict {
 	}
 	for value := range strings.FieldsSeq(read.Value) {
 		if puts := k.putsOf(h, read.Args[0], value); puts.count == 1 && puts.last.Outcome == engine.Failed && puts.last.HappensBefore(read) {
-			return engine.Breaks(fmt.Sprintf("%s, the get of %s by %s, returned %s, though %s was told that its put of that value, %s, had failed",
-				read.ID, read.Args[0], read.Client, value, puts.last.Client, puts.last.ID))
+			return engine.Breaks(fmt.Sprintf("%s reads %s, although %s was told that its put(%s, %s) had failed",
+				read.Client, value, puts.last.Client, read.Args[0], value))
 		}
 	}
 	if !k.firstFailed.HappensBefore(read) {
@@ -189,10 +197,11 @@ func (o *observer) checkNoResurrect(h engine.History) (verdict engine.Verdict) {
 	for _, op := range k.deletes.before(read) {
 		for _, x := range found.Siblings {
 			puts := k.putsOf(h, read.Args[0], x.Value)
-			putLater := puts.count == 1 && op.HappensBefore(puts.last) // whatever its version says
+			// A put may follow the delete whatever its version says. Only a context shows what a delete had seen.
+			putLater := puts.count == 1 && (op.HappensBefore(puts.last) || o.Scheme == version.LastWriter && o.mayTakeEffectLater(puts.last))
 			if x.Value != version.Deleted && !putLater && o.deleteCovers(found, x, op.Detail) {
-				return engine.Breaks(read.ID + ", the get of " + read.Args[0] + " by " + string(read.Client) + ", returned " + x.Value +
-					", which " + op.ID + " had deleted; that delete was acknowledged before the get began")
+				return engine.Breaks(fmt.Sprintf("%s reads %s, although %s's delete(%s) had removed it. The delete was acknowledged before the get began",
+					read.Client, x.Value, op.Client, read.Args[0]))
 			}
 		}
 		verdict = engine.Holds()
@@ -203,7 +212,7 @@ func (o *observer) checkNoResurrect(h engine.History) (verdict engine.Verdict) {
 // deleteCovers reports whether the delete with the given history detail replaced sibling x of o.
 func (s *settings) deleteCovers(o version.Object, x version.Sibling, deleted string) bool {
 	if s.Scheme == version.LastWriter {
-		return s.Sees(version.Object{Siblings: []version.Sibling{{Dot: version.ParseDot(deleted)}}}, x.Dot)
+		return x.Dot.Count <= version.ParseDot(deleted).Count
 	}
 	clock := version.ParseVector(deleted)
 	if x.Dot.Count == 0 {

@@ -33,7 +33,7 @@ func (o *observer) checkDurable(w *engine.World, key string) (verdict engine.Ver
 	}
 	k := o.historyOf(w, key)
 	if p := firstPut(k.newest, func(p *ackedPut) bool { return !o.writeSurvives(w, p.Op) }); p != nil {
-		return engine.Breaks(fmt.Sprintf("%s, the put of %s %s, was acknowledged, but no disk holds it or a later value", p.ID, p.Args[0], p.value()))
+		return engine.Breaks(fmt.Sprintf("%s was acknowledged, but no disk holds it or a later value", p))
 	}
 	if len(k.acked) > 0 {
 		verdict = engine.Holds()
@@ -64,7 +64,7 @@ func (o *observer) startValueSurvives(w *engine.World, f engine.First) bool {
 	return o.someDiskHolds(w, f.Key, isNoOlder) || o.writeSurvives(w, &engine.Op{Args: []string{f.Key}}) // an Op that precedes the whole run
 }
 
-// writeSurvives reports whether some disk holds the value of p or of a write that does not precede
+// writeSurvives reports whether some disk holds the value of p or of a write that may follow
 // p, or the key was deleted since.
 func (o *observer) writeSurvives(w *engine.World, p *engine.Op) bool {
 	h, key := w.History(), p.Args[0]
@@ -74,7 +74,7 @@ func (o *observer) writeSurvives(w *engine.World, p *engine.Op) bool {
 	}
 	return o.someDiskHolds(w, key, func(x version.Sibling) bool {
 		for _, write := range slices.Backward(writes.writesOf(x)) {
-			if op := index.findWrite(h, write.op); op != nil && !op.HappensBefore(p) {
+			if op := index.findWrite(h, write.op); op != nil && (!op.HappensBefore(p) || o.mayTakeEffectLater(op)) {
 				return true
 			}
 		}
@@ -102,8 +102,7 @@ func (o *observer) checkWritesMeet(w *engine.World, key string) (verdict engine.
 	for i, p := range puts {
 		seenBy[i] = o.nodesThatSaw(p, receipts)
 		if j := slices.IndexFunc(seenBy[:i], func(s nodeSet) bool { return s&seenBy[i] == 0 }); j >= 0 {
-			return engine.Breaks(fmt.Sprintf("%s, the put of %s %s, and %s, the put of %s, were both acknowledged, but no node has seen both",
-				puts[j].ID, key, puts[j].value(), p.ID, p.value()))
+			return engine.Breaks(fmt.Sprintf("%s and %s were both acknowledged, but no node has seen both", puts[j], p))
 		}
 	}
 	return engine.Holds()
@@ -173,7 +172,7 @@ func (o *observer) checkNoSilentLoss(w *engine.World, key string) (verdict engin
 	k := o.historyOf(w, key)
 	for p := range o.putsToKeep(w, key, k) {
 		if !o.anyNodeHolds(w, p) {
-			return engine.Breaks(fmt.Sprintf("%s, the put of %s %s, was acknowledged, but no node holds it and no client that had seen it replaced it", p.ID, key, p.value()))
+			return engine.Breaks(fmt.Sprintf("%s was acknowledged, but no node holds it. No client that had seen %s replaced it", p, p.value()))
 		}
 	}
 	if len(k.acked) > 0 {

@@ -2,7 +2,6 @@ package quorum
 
 import (
 	_ "embed"
-	"strconv"
 	"strings"
 
 	"synod/engine"
@@ -40,9 +39,17 @@ func Protocol() *engine.Protocol {
 		Labels: engine.MustLabels(labelsText),
 		Layout: engine.Ring,
 		Tools:  []engine.Tool{arithmetic.Tool(), staleness.Tool()},
-		Play:   playConfig(),
+		Play:   withLetterNames(playConfig()),
 		Build:  build,
 	}
+}
+
+// withLetterNames displays the nodes as A, B, C and so on, which keeps version vectors short.
+func withLetterNames(cfg engine.Config) engine.Config {
+	for i, id := range ring.Names(maxNodes + maxSpares) {
+		cfg.Names = append(cfg.Names, engine.Name{ID: string(id), Name: string(rune('A' + i))})
+	}
+	return cfg
 }
 
 func build(cfg engine.Config) (engine.Setup, error) {
@@ -53,6 +60,7 @@ func build(cfg engine.Config) (engine.Setup, error) {
 	setup := engine.Setup{
 		Properties: s.properties(),
 		Status:     s.summarize,
+		Notation:   s.displayVersions,
 		Schema:     schema(),
 		Moot:       s.mootProperties(),
 		Needs:      s.needs(),
@@ -65,8 +73,8 @@ func build(cfg engine.Config) (engine.Setup, error) {
 	for _, id := range s.shape.Nodes {
 		st.replicas = append(st.replicas, replica{settings: s, id: id, view: s.start})
 	}
-	for i := range cfg.Int("clients") {
-		st.clients = append(st.clients, client{settings: s, id: engine.NodeID("c" + strconv.Itoa(i+1))})
+	for _, id := range s.clients {
+		st.clients = append(st.clients, client{settings: s, id: id})
 	}
 	if err := st.parse(s, cfg.Start); err != nil {
 		return engine.Setup{}, err
@@ -86,13 +94,7 @@ func roles() []engine.Role {
 	return []engine.Role{
 		{ID: "replica", Plural: "replicas", Column: 0, Peers: true, Hub: true, Clock: true, Calls: operatorCalls(), Strip: newStrip(), Says: replicaCaptions,
 			Losses: []engine.Loss{{ID: diskLoss, Help: "everything on its disk"}},
-			Timers: []engine.TimerSpec{
-				{Name: timeoutTimer, Ticks: [2]int{45, 45}, Help: "stop waiting for replicas in all requests that it coordinates"},
-				{Name: speculateTimer, Ticks: [2]int{27, 27}, Help: "ask one more replica for each pending read (speculative retry)"},
-				{Name: flushTimer, Ticks: [2]int{5, 10}, Help: "flush unwritten data to disk"},
-				{Name: reapTimer, Help: "discard expired tombstones"},
-				{Name: handoffTimer, Ticks: [2]int{60, 90}, Help: "deliver hints to their owners (hinted handoff)"},
-			}},
+			Timers: replicaTimers(), Implied: impliedTimers, Suspends: isSuspended},
 		{ID: "client", Plural: "clients", Workload: clientWorkload(), Column: 1, Hue: true, Client: true, Calls: clientCalls(),
 			Says:   engine.Phrases("pending: {waits}", "result: {told}", "context {context}"),
 			Timers: []engine.TimerSpec{{Name: timeoutTimer, Ticks: [2]int{90, 90}, Bar: true, Help: "stop waiting for the coordinator"}}},
@@ -131,18 +133,21 @@ func factKinds() []engine.FactKind {
 	return []engine.FactKind{
 		{ID: "put", Says: "{node} creates a version of {key}: {value}"},
 		{ID: "took", Says: "{node} has seen {key} {value}"},
-		{ID: "acked", Glyph: "◆", Milestone: true, Decision: "written", Says: "{node} has enough acks for {key}: {value}", FormatValue: describeWithRequest},
-		{ID: "read", Glyph: "◇", Milestone: true, Decision: "read", Says: "{node} has enough replies for {key}: {value}", FormatValue: describeWithRequest},
-		{ID: "repaired", Glyph: "+", Milestone: true, Says: "{node} gets a repair for {key}: {value}", FormatValue: describeWithRequest},
-		{ID: "hinted", Glyph: "h", Milestone: true, Says: "{node} stores a hint of {key} for {value}"},
-		{ID: "handed", Glyph: "H", Milestone: true, Says: "{node} receives the handoff of {key} from {value}"},
-		{ID: "gone", Glyph: "x", Milestone: true, Says: "{node} has dropped {key}: {value}"},
+		{ID: "acked", Glyph: "◆", Milestone: true, Decision: "written", Says: "{node} has enough acks for {key}: {value}", FormatValue: withoutRequest},
+		{ID: "read", Glyph: "◇", Milestone: true, Decision: "read", Says: "{node} has enough replies for {key}: {value}", FormatValue: withoutRequest},
+		{ID: "repaired", Glyph: "+", Milestone: true, Says: "{node} receives a read repair of {key}: {value}", FormatValue: afterFirstWord},
+		{ID: "hinted", Glyph: "h", Milestone: true, Says: "{node} holds a hint of {key} for {value}", FormatValue: nodeAndValues},
+		{ID: "handed", Glyph: "H", Milestone: true, Says: "{node} receives the handoff of {key} from {value}", FormatValue: nodeAndValues},
+		{ID: "gone", Glyph: "x", Milestone: true, Says: "{node} has dropped {key}"},
 		{ID: "differs", Says: "{node} finds that {key} differs from what {value} holds"},
 		{ID: "ring", Glyph: "o", Milestone: true, Says: "{node} adopts the ring of epoch {key}: {value}"},
 		{ID: "warned", Glyph: "!", Milestone: true, Says: "{node} warns: {key} has {value} siblings"},
-		{ID: "siblings", Glyph: "Y", Milestone: true, Says: "{node} holds siblings of {key}: {value}"},
+		{ID: "siblings", Glyph: "&", Milestone: true, Says: "{node} holds siblings of {key}: {value}", FormatValue: listWords},
 	}
 }
+
+// The largest numbers of nodes in the ring and outside it.
+const maxNodes, maxSpares = 9, 3
 
 // diskLoss is the kind of crash that also loses the disk.
 const diskLoss = "disk"
@@ -152,8 +157,8 @@ var coordinateWords = []string{"by-versions", "replica", "any"}
 
 func params() []engine.Param {
 	return []engine.Param{
-		{Name: "nodes", Help: "number of nodes in the ring; by default at least n", Default: "3", Min: 1, Max: 9},
-		{Name: "spares", Help: "number of nodes outside the ring that may join it", Default: "0", Max: 3},
+		{Name: "nodes", Help: "number of nodes in the ring; by default at least n", Default: "3", Min: 1, Max: maxNodes},
+		{Name: "spares", Help: "number of nodes outside the ring that may join it", Default: "0", Max: maxSpares},
 		{Name: "clients", Help: "clients", Default: "2", Min: 1, Max: 5},
 		{Name: "n", Help: "N: replicas per key", Default: "3", Min: 1, Max: 9},
 		{Name: "r", Help: "R: replies that a read waits for", Default: "2", Min: 1, Max: 9},
@@ -179,7 +184,7 @@ func params() []engine.Param {
 		{Name: "reap", Help: "when tombstones are discarded: never, after a time, or once a read finds them on all N replicas",
 			Kind: engine.Word, Default: "never", Choices: reapWords},
 		{Name: "grace", Help: "with reap: time, how many ticks a tombstone is kept", Default: "10", Max: 1000, Ticks: true},
-		{Name: "truncate", Help: "maximum number of entries in a version vector; 0: no limit", Default: "0", Max: 20},
+		{Name: "truncate", Help: "prune version vectors to this many entries; 0: no limit", Default: "0", Max: 20},
 		{Name: "warn-at", Help: "warn when a write creates more siblings than this", Default: "25", Min: 1, Max: 1000},
 		{Name: "refuse-at", Help: "refuse a write that would create more siblings than this", Default: "100", Min: 1, Max: 1000},
 		{Name: "centres", Help: "number of data centres, each with half of the nodes and n replicas of a key", Default: "1", Min: 1, Max: 2},
@@ -190,9 +195,20 @@ func params() []engine.Param {
 	}
 }
 
-// describeWithRequest formats a fact's value that starts with an operation's ID: "c1.2 pear" becomes
-// "pear (request c1.2)".
-func describeWithRequest(value string) string {
-	id, rest, _ := strings.Cut(value, " ")
-	return rest + " (request " + id + ")"
+// listWords formats values that are separated by spaces: "fig and pear".
+func listWords(values string) string { return joinWithAnd(strings.Fields(values)) }
+
+// afterFirstWord returns a fact's value without the request ID that it starts with.
+func afterFirstWord(value string) string {
+	_, rest, _ := strings.Cut(value, " ")
+	return rest
+}
+
+// withoutRequest formats the values that follow a request ID.
+func withoutRequest(value string) string { return listWords(afterFirstWord(value)) }
+
+// nodeAndValues formats "dev3 fig pear" as "dev3: fig and pear".
+func nodeAndValues(value string) string {
+	node, values, _ := strings.Cut(value, " ")
+	return node + ": " + listWords(values)
 }

@@ -13,7 +13,7 @@ import (
 // onClientGet starts a read by asking all replicas of the key, or just enough of them.
 func (r replica) onClientGet(m clientGet, fx *engine.Effects) replica {
 	if r.isDuplicate(m.id) {
-		fx.Why("once", m.id)
+		fx.Why("once", m.id, string(parseRequest(m.id).client))
 		return r
 	}
 	r = r.markAccepted(m.id)
@@ -28,7 +28,7 @@ func (r replica) onClientGet(m clientGet, fx *engine.Effects) replica {
 	}
 	if fx.Explaining() {
 		x := r.firstUnmet(&op)
-		fx.Why(r.readRule(), m.key, commaList(nodesOf(op.seats[:op.asked])), strconv.Itoa(x.count), x.name)
+		fx.Why(r.readRule(), m.key, r.seatList(op.seats[:op.asked]), strconv.Itoa(x.count), x.name)
 	}
 	r = r.openOp(op, fx)
 	for i, s := range op.seats[:op.asked] {
@@ -94,7 +94,7 @@ func (r replica) onDigestReply(from engine.NodeID, m digestReply, fx *engine.Eff
 
 // onReadResponse handles a full or digest reply according to the read's phase.
 func (r replica) onReadResponse(id string, x response, fx *engine.Effects) replica {
-	i := r.findOp(id)
+	i := r.findOpAsking(id, x)
 	if i < 0 || r.ops[i].needsFull && x.digest != "" {
 		fx.Why("late-answer", string(x.from), id)
 		return r
@@ -102,6 +102,7 @@ func (r replica) onReadResponse(id string, x response, fx *engine.Effects) repli
 	op := r.ops[i]
 	switch op.phase {
 	case repairing:
+		r.whyTie(op.object, x.object, fx)
 		if len(responses{x}.upToDate(r.Scheme, op.object)) == 0 {
 			fx.Why("reply-lacks", string(x.from), id)
 			return r
@@ -175,10 +176,11 @@ func (r replica) failRead(i int, op operation, from engine.NodeID, fx *engine.Ef
 func (r replica) compareDigests(i int, op operation, from engine.NodeID, fx *engine.Effects) replica {
 	full := op.responses.fullReplies()
 	object := full.merged(r.Scheme)
+	r.whyTies(full, fx)
 	if len(op.responses.filter(func(x response) bool { return x.digest != "" && x.digest != object.Digest() })) == 0 {
 		r.whyProgress("read-quorum", &op, from, fx)
-		op.responses.markQuorum(fx)
 		op.object = object
+		r.markQuorum(&op, fx)
 		op.responses = op.responses.resolveDigests(object)
 		return r.finishRead(i, op, fx)
 	}
@@ -188,7 +190,7 @@ func (r replica) compareDigests(i int, op operation, from engine.NodeID, fx *eng
 			again = append(again, op.seatOf(x))
 		}
 	}
-	fx.Why("digests-differ", op.key, commaList(nodesOf(again)), object.Digest())
+	fx.Why("digests-differ", op.key, andList(nodesOf(again)), object.Digest())
 	op.responses, op.needsFull = full, true
 	for _, s := range again {
 		r.sendGet(&op, s, false, fx)
@@ -225,7 +227,7 @@ func (r replica) speculate(fx *engine.Effects) replica {
 			continue
 		}
 		next := op.seats[op.asked]
-		fx.Why("speculate", op.key, string(next.Node), r.formatSilent(&op))
+		fx.Why("speculate", op.key, string(next.Node), formatSilent(&op))
 		op.asked++
 		r.sendGet(&op, next, false, fx)
 		r = r.updateOp(i, op)

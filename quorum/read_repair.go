@@ -40,6 +40,7 @@ func (r replica) awaitLateReplies(i int, op operation, from engine.NodeID, fx *e
 // repairStale merges all replies and sends the result to the replicas that replied with less.
 func (r replica) repairStale(op *operation, fx *engine.Effects) {
 	op.object = op.responses.merged(r.Scheme)
+	r.whyTies(op.responses, fx)
 	stale := op.staleSeats(op.object)
 	if len(stale) == 0 {
 		fx.Why("nothing-to-repair", op.responses.sentenceList(), op.key)
@@ -52,7 +53,9 @@ func (r replica) repairStale(op *operation, fx *engine.Effects) {
 func (r replica) sendRepairs(op *operation, stale []ring.Seat, rule string, fx *engine.Effects) {
 	if fx.Explaining() {
 		x := r.firstUnmet(op)
-		fx.Why(rule, op.key, op.object.String(), commaList(nodesOf(stale)), strconv.Itoa(x.count), x.name)
+		behind := op.responses.filter(func(a response) bool { return !a.object.Equal(op.object) })
+		fx.Why(rule, op.key, op.object.String(), r.seatList(stale), strconv.Itoa(x.count), x.name,
+			valueList(op.object), behind.formatReplies(), spaceList(nodesOf(stale)))
 	}
 	for _, s := range stale {
 		fx.Send(s.Node, repairPut{op.id, op.key, op.object, s.Name})

@@ -24,7 +24,11 @@ func (r replica) onPut(from engine.NodeID, m put, now int64, fx *engine.Effects)
 // onRepairPut stores a read repair. Only blocking read repair needs an ack.
 func (r replica) onRepairPut(from engine.NodeID, m repairPut, now int64, fx *engine.Effects) replica {
 	fx.Fact("repaired", m.key, m.id+" "+m.object.String())
+	held := r.store.lookup(m.key, m.seat)
 	r = r.storeVersion(entry{key: m.key, seat: m.seat, since: now, object: m.object}, true, fx)
+	if next := r.store.lookup(m.key, m.seat); fx.Explaining() && !next.Equal(held) {
+		fx.Why("repaired", m.key, string(from), held.String(), next.String(), valueList(held), valueList(next), spaceList(writersAhead(next.Clock, held.Clock)))
+	}
 	if r.repair == RepairBefore {
 		fx.Send(from, repairAck{m.id, m.seat})
 	}
@@ -73,6 +77,9 @@ func (r replica) storeVersion(e entry, explain bool, fx *engine.Effects) replica
 	if explain && fx.Explaining() {
 		r.whyStored(e, held, next, fx)
 	}
+	if r.compareVersions {
+		r.whyTie(held, o, fx)
+	}
 	if next.Equal(held) {
 		return r
 	}
@@ -90,7 +97,7 @@ func (r replica) storeVersion(e entry, explain bool, fx *engine.Effects) replica
 		fx.Arm(flushTimer)
 	}
 	if e.owner != "" {
-		fx.Why("kept-for", e.key, string(e.owner))
+		fx.Why("kept-for", e.key, string(e.owner), valueList(next))
 		fx.Fact("hinted", e.key, string(e.owner)+" "+next.Values())
 		r.armHandoff(fx)
 	}
@@ -108,11 +115,50 @@ func (r replica) reconcile(held, o version.Object) version.Object {
 // whyStored explains how the incoming version relates to the stored one, and which vector entries
 // or timestamps decide that.
 func (r replica) whyStored(e entry, held, next version.Object, fx *engine.Effects) {
-	came, had := formatDots(e.object.Clock.Ahead(held.Clock)), formatDots(held.Clock.Ahead(e.object.Clock))
+	ahead, behind := writersAhead(e.object.Clock, held.Clock), writersAhead(held.Clock, e.object.Clock)
+	came, had := formatCounters(ahead), formatCounters(behind)
 	if r.Scheme == version.LastWriter || r.decidedByTime(held, e.object) {
 		came, had = formatTimestamp(e.object), formatTimestamp(held)
 	}
-	fx.Why(r.storeRule(held, e.object, next), e.fieldID(), e.object.String(), held.String(), next.String(), came, had)
+	rule := r.storeRule(held, e.object, next)
+	args := []string{
+		e.fieldID(), e.object.String(), held.String(), next.String(), came, had, e.key,
+		shortValue(held), shortValue(next), valueList(e.object), valueList(next), spaceList(slices.Concat(ahead, behind)),
+	}
+	fx.Why(rule, args...)
+	switch {
+	case rule == "replica-has-it" && len(behind) > 0 && !held.Has(e.object):
+		fx.Why("replica-older", args...)
+	case rule == "replica-newer" && next.Has(held) && len(next.Siblings) > len(held.Siblings):
+		fx.Why("replica-adds-sibling", args...)
+	case r.Scheme == version.LastWriter && r.compareVersions && came == had && !held.Equal(e.object) && held.Tombstone() == e.object.Tombstone():
+		fx.Why("name-wins-tie", came, string(next.Siblings[0].Dot.Node), next.String())
+	}
+}
+
+// whyTie explains the merge of a tombstone and a value that have the same timestamp.
+func (s *settings) whyTie(a, b version.Object, fx *engine.Effects) {
+	if !fx.Explaining() || s.Scheme != version.LastWriter || a.Empty() || b.Empty() {
+		return
+	}
+	if a.Stamp() != b.Stamp() || a.Tombstone() == b.Tombstone() {
+		return
+	}
+	if a.Tombstone() {
+		a = b
+	}
+	fx.Why("tombstone-wins-tie", strconv.Itoa(a.Stamp()), a.Values())
+}
+
+// whyTies is whyTie for the replies to a read.
+func (s *settings) whyTies(rs responses, fx *engine.Effects) {
+	if !fx.Explaining() {
+		return
+	}
+	winner := rs.merged(s.Scheme)
+	for _, x := range rs {
+		s.whyTie(winner, x.object, fx)
+	}
 }
 
 // decidedByTime reports whether neither version strictly descends from the other, so that the
@@ -127,18 +173,6 @@ func formatTimestamp(o version.Object) string {
 		return "none"
 	}
 	return strconv.Itoa(o.Stamp())
-}
-
-// formatDots formats vector entries, or "none".
-func formatDots(list []version.Dot) string {
-	if len(list) == 0 {
-		return "none"
-	}
-	parts := make([]string, len(list))
-	for i, x := range list {
-		parts[i] = x.String()
-	}
-	return strings.Join(parts, " ")
 }
 
 // storeRule returns the rule that narrates merging o into held, giving next.

@@ -258,3 +258,65 @@ func TestSmallWriteQuorumsMayBeDisjoint(t *testing.T) {
 		}
 	}
 }
+
+// A write that has timed out may take effect after any later one, and that violates nothing.
+func TestTimedOutWriteMayTakeEffectLater(t *testing.T) {
+	for _, params := range []string{"versions=lww", "versions=latest"} {
+		for _, late := range []string{"put k a", "delete k"} {
+			for _, property := range []string{"ACK-DURABLE", "NO-STALE-AFTER-ACK", "NO-RESURRECT"} {
+				w := newWorld(t, "nodes=1 n=1 r=1 w=1 "+params, nil, property)
+				_, score := playScript(t, w, "call c1 "+late+`
+					fire c1 timeout
+					call c2 put k b
+					deliver c2>dev1
+					deliver dev1>c2
+					deliver c1>dev1
+					call c2 get k
+					deliver c2>dev1
+					deliver dev1>c2`)
+				if score[0].Broken != "" {
+					t.Errorf("%s, late %s: %s is violated: %s", params, late, property, score[0].Broken)
+				}
+			}
+		}
+	}
+}
+
+// With equal timestamps the tombstone wins, whichever coordinator wrote it, and the replicas agree.
+func TestTombstoneWinsATimestampTie(t *testing.T) {
+	for _, via := range [][2]string{{"dev1", "dev2"}, {"dev2", "dev1"}} {
+		calls := []string{"c1 delete k via " + via[0], "c2 put k v via " + via[1]}
+		w := newWorld(t, "versions=lww", nil, "CONVERGE", calls...)
+		if r := (enginetest.Search{}).Run(w); !r.Exhausted || r.Broken != "" || r.Held["CONVERGE"] == 0 {
+			t.Errorf("%v: got %s, want CONVERGE to hold", calls, r)
+		}
+		end, _ := playScript(t, w, "call "+calls[0]+"\ncall "+calls[1]+"\ndeliver c1>"+via[0]+"\ndeliver c2>"+via[1]+
+			"\ndeliver dev1>dev3\ndeliver dev2>dev3")
+		if got, want := end.Node("dev3").Fields()[0].Text, "deleted@"+via[0]+":1"; got != want {
+			t.Errorf("%v: dev3 holds %s, want %s", calls, got, want)
+		}
+	}
+}
+
+// Even after a write to all replicas, a sloppy read may ask a fallback node that has nothing. The
+// search needs no call to suspect a node for that. Counting only primaries prevents it.
+func TestSearchSuspectsANode(t *testing.T) {
+	for params, wantStale := range map[string]bool{"r=1": true, "r=1 pr=1": false} {
+		w := newWorld(t, "nodes=5 w=3 stand-in=fallback "+params, nil, "NO-STALE-AFTER-ACK")
+		w, _ = playScript(t, w, `call c1 put lunch v via dev2
+			deliver c1>dev2
+			deliver dev2>dev3
+			deliver dev2>dev4
+			deliver dev3>dev2
+			deliver dev4>dev2
+			deliver dev2>c1`)
+		w, err := w.Under(engine.Menu{Calls: []engine.Choice{{Verb: engine.CallOp, From: "c2", Kind: "get", Key: "lunch via dev1"}}})
+		if err != nil {
+			t.Fatal(err)
+		}
+		r, err := explore.Search(context.Background(), w.On(engine.SentSet), explore.Options{})
+		if err != nil || (r.Broken != nil) != wantStale || r.Stopped != "" {
+			t.Errorf("%s: stale read = %v after %d states (%s, %v), want %v", params, r.Broken != nil, r.States, r.Stopped, err, wantStale)
+		}
+	}
+}

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"math/bits"
 	"slices"
+	"strconv"
 	"strings"
 
 	"synod/engine"
@@ -49,12 +50,14 @@ var standInWords = []string{"none", "fallback", "hint"}
 type settings struct {
 	version.Scheme
 	shape          *ring.Shape
-	start          view          // the initial ring membership
-	lists          [][]ring.Seat // the preference lists of that view, by partition or token
-	n, r, w        int           // n is per data centre
-	pr, pw         int           // how many of r and w must be primaries
-	dw             int           // how many acks must be durable; 0 means no requirement
-	confirms       int           // how many distinct nodes must ack; 0 means no requirement
+	clients        []engine.NodeID
+	writers        []engine.NodeID // the nodes that have a counter in a version vector, in display order
+	start          view            // the initial ring membership
+	lists          [][]ring.Seat   // the preference lists of that view, by partition or token
+	n, r, w        int             // n is per data centre
+	pr, pw         int             // how many of r and w must be primaries
+	dw             int             // how many acks must be durable; 0 means no requirement
+	confirms       int             // how many distinct nodes must ack; 0 means no requirement
 	repair         RepairTime
 	standIn        StandIn
 	reap           Reaping
@@ -104,6 +107,13 @@ func newSettings(cfg engine.Config) (*settings, error) {
 		Kind: ring.Kind(slices.Index(ring.Words, cfg.Word("ring"))), Nodes: ring.Names(nodes + cfg.Int("spares")), First: nodes,
 		Partitions: cfg.Int("partitions"), Centres: cfg.Int("centres"),
 	}, cfg.Int("vnodes"))
+	for i := range cfg.Int("clients") {
+		s.clients = append(s.clients, engine.NodeID("c"+strconv.Itoa(i+1)))
+	}
+	s.writers = s.shape.Nodes
+	if s.Scheme == version.Clients {
+		s.writers = s.clients
+	}
 	s.start = view{members: s.shape.Nodes[:s.shape.First]}
 	if err := s.setCoordinatorPolicy(cfg.Word("coordinate")); err != nil {
 		return nil, err

@@ -109,7 +109,7 @@ func (st *startState) parseLine(s *settings, words []string) (problem string) {
 func (st *startState) addObject(s *settings, i int, key, text string) (problem string) {
 	o := version.ParseObject(s.Scheme, text)
 	if o.String() != text || o.Empty() || !s.isWellFormed(o) {
-		return "'" + text + "' is not a version; expected one as the screen shows it, such as " + s.exampleObject()
+		return "'" + text + "' is not a version; expected one such as " + s.exampleObject()
 	}
 	r := st.replicas[i]
 	r.store = r.store.with(entry{key: key, object: o})

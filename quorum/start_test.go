@@ -73,7 +73,7 @@ func TestLostWriteIsNarratedAtOnce(t *testing.T) {
 	for _, why := range s.Whys {
 		sentences = append(sentences, why.Fill(engine.Catalogue(w.System().Protocol().Rules).Find(why.Rule).Did))
 	}
-	if text := strings.Join(sentences, " "); !strings.Contains(text, "dev1 keeps sage@dev3:44 under tea, which counts as newer than plum@dev1:42.") {
+	if text := strings.Join(sentences, " "); !strings.Contains(text, "dev1 keeps its version of tea, sage@dev3:44, and ignores plum@dev1:42.") {
 		t.Errorf("narration = %q, want that dev1 keeps sage over plum", text)
 	}
 }

@@ -1,6 +1,8 @@
 package quorum
 
 import (
+	"cmp"
+	"slices"
 	"strconv"
 
 	"synod/engine"
@@ -13,12 +15,12 @@ import (
 func (r replica) onClientPut(m clientPut, now int64, fx *engine.Effects) replica {
 	seats := r.preferenceList(m.key)
 	if r.byReplica && !ring.Seated(seats, r.id) && len(seats) > 0 {
-		fx.Why("forward", m.key, string(seats[0].Node), commaList(nodesOf(seats)))
+		fx.Why("forward", m.key, string(seats[0].Node), andList(nodesOf(seats)))
 		fx.Send(seats[0].Node, m)
 		return r
 	}
 	if r.isDuplicate(m.id) {
-		fx.Why("once", m.id)
+		fx.Why("once", m.id, string(parseRequest(m.id).client))
 		return r
 	}
 	r = r.markAccepted(m.id)
@@ -28,7 +30,7 @@ func (r replica) onClientPut(m clientPut, now int64, fx *engine.Effects) replica
 		return r
 	}
 	var tooMany bool
-	r, op.object, tooMany = r.newVersion(m, now, fx)
+	r, op.object, tooMany = r.newVersion(m, op.seats, now, fx)
 	if tooMany {
 		fx.Send(op.client(), refused{op.id, op.key + " has too many siblings"})
 		return r
@@ -43,7 +45,7 @@ func (r replica) onClientPut(m clientPut, now int64, fx *engine.Effects) replica
 
 // newVersion creates the object that a put writes. tooMany reports that the write must be refused
 // for having too many siblings.
-func (r replica) newVersion(m clientPut, now int64, fx *engine.Effects) (next replica, o version.Object, tooMany bool) {
+func (r replica) newVersion(m clientPut, seats []ring.Seat, now int64, fx *engine.Effects) (next replica, o version.Object, tooMany bool) {
 	r = r.issueTimestamp(now)
 	seat, _ := r.ownSeat(r.preferenceList(m.key))
 	held := r.store.lookup(m.key, seat.Name)
@@ -60,11 +62,27 @@ func (r replica) newVersion(m clientPut, now int64, fx *engine.Effects) (next re
 		record += " " + m.context.String()
 	}
 	fx.Fact("put", m.key, record)
-	if fx.Explaining() && (m.value != version.Deleted || r.tombstones) {
-		fx.Why(r.writeRule(m, held, o), joinWords(m.key, seat.Name), m.value, o.String(), held.String(), m.context.String(), strconv.FormatInt(now, 10),
-			formatDots(held.Clock.Ahead(m.context)))
+	if !fx.Explaining() || m.value == version.Deleted && !r.tombstones {
+		return r, o, false
+	}
+	unseen := writersAhead(held.Clock, m.context)
+	others := slices.DeleteFunc(slices.Clone(seats), func(s ring.Seat) bool { return s.Node == r.id })
+	whyDotted(m.key, held, o, fx)
+	fx.Why(r.writeRule(m, held, o), joinWords(m.key, seat.Name), m.value, o.String(), held.String(), m.context.String(), strconv.FormatInt(now, 10),
+		formatCounters(unseen), m.key, cmp.Or(r.seatList(others), "no other node"), shortValue(held), valueList(o), shortValue(o), andList(r.writers))
+	if len(held.Siblings) > 1 && len(o.Siblings) == 1 {
+		fx.Why("siblings-merged", m.key, o.Values(), valueList(held), o.String())
 	}
 	return r, o, false
+}
+
+// whyDotted explains the new sibling of o if no plain vector describes it.
+func whyDotted(key string, held, o version.Object, fx *engine.Effects) {
+	for i, v := range versionsOf(o, nil) {
+		if v.Dot.Count > 0 && !slices.Contains(held.Siblings, o.Siblings[i]) {
+			fx.Why("dotted-sibling", key, v.Value, string(v.Dot.Node), strconv.Itoa(v.Dot.Count), o.String())
+		}
+	}
 }
 
 // writerDot returns the dot to pass to Scheme.Write: a timestamp, the client's counter, or this
@@ -128,12 +146,13 @@ func (r replica) writeRule(m clientPut, held, object version.Object) string {
 }
 
 func (r replica) onPutAck(from engine.NodeID, m putAck, fx *engine.Effects) replica {
-	i := r.findOp(m.id)
+	ack := response{from: from, seat: m.seat, durable: !m.inMemory}
+	i := r.findOpAsking(m.id, ack)
 	if i < 0 {
 		fx.Why("late-answer", string(from), m.id)
 		return r
 	}
-	return r.countAck(i, response{from: from, seat: m.seat, durable: !m.inMemory}, fx)
+	return r.countAck(i, ack, fx)
 }
 
 // countAck counts an ack and replies to the client at the quorum. With hinted handoff, the write
@@ -159,7 +178,7 @@ func (r replica) countAck(i int, x response, fx *engine.Effects) replica {
 // ackClient tells the client that its write reached a quorum.
 func (r replica) ackClient(op *operation, from engine.NodeID, fx *engine.Effects) {
 	r.whyProgress("write-quorum", op, from, fx)
-	op.responses.markQuorum(fx)
+	r.markQuorum(op, fx)
 	fx.Fact("acked", op.key, op.id+" "+op.object.Values())
 	fx.Send(op.client(), putOK{op.id, op.object})
 }

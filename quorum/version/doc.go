@@ -7,7 +7,7 @@
 //	vectors   the vector only
 //	latest    as vectors, but only the sibling with the latest timestamp is kept
 //	clients   as dotted, but each client counts its own writes
-//	lww       last write wins: the highest timestamp is kept
+//	lww       last write wins: the highest timestamp is kept, and a tombstone wins a tie
 //
 // The tests check the schemes against causal histories, in which each write carries the set
 // of all writes that its writer had seen.

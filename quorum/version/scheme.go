@@ -74,10 +74,10 @@ func (sc Scheme) Write(held Object, context Vector, at Dot, value string, time i
 	return writeDotted(held, context, at, value)
 }
 
-// Sees reports whether o contains or supersedes the write d.
+// Sees reports whether o contains or supersedes the write d. With LastWriter, d must not be a delete.
 func (sc Scheme) Sees(o Object, d Dot) bool {
 	if sc == LastWriter {
-		return !o.Empty() && !d.isAfter(o.Siblings[0].Dot)
+		return !o.Empty() && !Sibling{Dot: d}.beats(o.Siblings[0])
 	}
 	return o.Clock.Covers(d)
 }
@@ -138,10 +138,21 @@ func (o Object) keepLatest() Object {
 }
 
 func laterOf(a, b Object) Object {
-	if b.Siblings[0].Dot.isAfter(a.Siblings[0].Dot) {
+	if b.Siblings[0].beats(a.Siblings[0]) {
 		return b
 	}
 	return a
+}
+
+// beats reports whether s wins over o with LastWriter: by its timestamp, else as a tombstone, else by
+// the name of its coordinator.
+//
+// Source: Cassandra, db/rows/Cells.java, which compares the values last.
+func (s Sibling) beats(o Sibling) bool {
+	if s.Dot.Count == o.Dot.Count && (s.Value == Deleted) != (o.Value == Deleted) {
+		return s.Value == Deleted
+	}
+	return s.Dot.isAfter(o.Dot)
 }
 
 // nextClock returns the vector of a new write by at.Node, whose counter is at least at.Count.

@@ -92,6 +92,9 @@ func (a *app) playCluster(arg string, flags playFlags) error {
 	}
 	a.screen.play = &ui.Simulation{Seed: cmp.Or(flags.seed, ui.RandomSeed()), Latency: flags.latency, Loss: flags.loss / 100, Clients: !flags.noClients}
 	a.screen.plain = a.screen.plain || !a.hasScreen()
+	if a.screen.plain && presets.Protocols().Find(arg) != nil {
+		s.Head.Config.Names = nil // programs read this output, and know the nodes by their IDs
+	}
 	return a.presentScript(s, name)
 }
 

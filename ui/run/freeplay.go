@@ -18,7 +18,7 @@ func Play(protocol, overrides string, seed uint64, protocols engine.Registry) (*
 	if p == nil {
 		return nil, fmt.Errorf("unknown protocol '%s'; expected %s", protocol, engine.Nearest(protocol, protocols.Names()))
 	}
-	cfg := engine.Config{Settings: p.Play.Settings, Network: p.Play.Network, Promised: p.Play.Promised, About: p.Play.About, Menu: freePlayMenu(engine.Menu{})}
+	cfg := engine.Config{Settings: p.Play.Settings, Network: p.Play.Network, Promised: p.Play.Promised, About: p.Play.About, Names: p.Play.Names, Menu: freePlayMenu(engine.Menu{})}
 	defaults := &script.Script{File: p.Name, Head: script.Head{Version: script.LanguageVersion, Title: p.Title, Protocol: p.Name, Config: cfg}}
 	changed, _, err := defaults.Under(overrides, protocols)
 	if err != nil {
@@ -28,6 +28,7 @@ func Play(protocol, overrides string, seed uint64, protocols engine.Registry) (*
 	if err != nil {
 		return nil, err
 	}
+	s.Script.Head.Config.Names = s.Time.Cursor().World.System().Config().Names // without those of absent nodes
 	s.Sim.Seed, s.Sim.Clients = seed, true
 	s.RunOn()
 	return s, nil

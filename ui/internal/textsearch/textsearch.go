@@ -38,6 +38,7 @@ var synonyms = map[string][]string{
 	stem("membership"): {"reconfiguration", "voters"}, stem("livelock"): {"duelling"}, stem("fsync"): {"disk"},
 	stem("conflict"): {"siblings", "collision"}, stem("drift"): {"skew"}, stem("duplicate"): {"twice"}, stem("idempotent"): {"twice"},
 	stem("intersection"): {"overlap", "meet"}, stem("failure"): {"crash", "down"}, "cas": {"caspaxos", "lightweight"},
+	stem("ghost"): {"zombie", "tombstone"}, stem("prune"): {"truncate", "reap"},
 }
 
 // mapToFirstWord maps each word of each group to the group's first word.

@@ -1,0 +1,163 @@
+package quorum
+
+import (
+	"fmt"
+	"slices"
+
+	"synod/engine"
+	"synod/quorum/ring"
+)
+
+// summarize reports why the store is blocked or may be stale, N, W and R, the replicas of the key in
+// use, and whether they hold the same.
+func (s *settings) summarize(w *engine.World) []engine.Status {
+	view := s.latestView(w)
+	write, read := s.typicalOperations(w)
+	items := s.missingQuorum(w, view, write, read)
+	items = append(items, s.describeOverlap(&write, &read)...)
+	if differing := s.differingKey(w, view); differing != "" {
+		items = append(items, engine.Status{Text: "replicas differ on " + differing, Short: "replicas differ", Warn: true, Property: "CONVERGE"})
+	}
+	replicas := s.replicasOf(write.key, view)
+	if len(replicas) < len(s.shape.Nodes) {
+		items = append(items, engine.Status{Text: "replicas of " + write.key, Nodes: replicas})
+	}
+	return items
+}
+
+// maxScannedCalls bounds the search for the latest write and read, which runs for every frame.
+const maxScannedCalls = 32
+
+// typicalOperations returns a write and a read of the key in use, with the consistency levels of the
+// latest ones.
+func (s *settings) typicalOperations(w *engine.World) (write, read operation) {
+	key := currentKey(w.History())
+	write, read = operation{key: key, write: true}, operation{key: key}
+	var calls []*engine.Op
+	for op := range w.History().Recent() {
+		if len(calls) == maxScannedCalls {
+			break
+		}
+		calls = append(calls, op)
+	}
+	for _, op := range slices.Backward(calls) {
+		switch {
+		case op.Name == "get":
+			options, _ := s.parseCall(op.Name, op.Args)
+			read.level = options.level
+		case isWriteOp(op):
+			options, _ := s.parseCall(op.Name, op.Args)
+			write.level = options.level
+		}
+	}
+	return write, read
+}
+
+// describeOverlap returns N, W and R, and whether a read must meet the last write.
+func (s *settings) describeOverlap(write, read *operation) []engine.Status {
+	n := s.totalReplicas()
+	w, r := s.quorumSize(write), s.quorumSize(read)
+	sizes := fmt.Sprintf("N=%d W=%d R=%d", n, w, r)
+	primaries := intOverride(write.level, "pw", s.pw) + intOverride(read.level, "pr", s.pr)
+	inEachCentre := write.level == "EACH_QUORUM" && read.level == "LOCAL_QUORUM"
+	switch {
+	case inEachCentre:
+		return []engine.Status{{Text: sizes}}
+	case r+w <= n:
+		return []engine.Status{{Text: "R+W ≤ N: may be stale", Risk: true}, {Text: sizes}}
+	case s.standIn == FallbackStandsIn && primaries <= n:
+		return []engine.Status{{Text: "sloppy quorum: may be stale", Short: "sloppy quorum", Risk: true}, {Text: sizes}}
+	}
+	return []engine.Status{{Text: sizes + " · R+W > N", Short: sizes}}
+}
+
+// quorumSize returns the number of replicas that op waits for.
+func (s *settings) quorumSize(op *operation) int {
+	if op.level == "EACH_QUORUM" {
+		return s.numCentres() * s.largestRequirement(op).count
+	}
+	return s.largestRequirement(op).count
+}
+
+// missingQuorum returns the standing condition that no coordinator can complete a write or a read.
+func (s *settings) missingQuorum(w *engine.World, v view, write, read operation) []engine.Status {
+	if !slices.ContainsFunc(s.clients, w.Up) {
+		return nil
+	}
+	writes, reads := s.findShortfall(w, v, write), s.findShortfall(w, v, read)
+	item := engine.Status{Risk: true}
+	var name string
+	var lack *shortfall
+	switch {
+	case writes != nil && reads != nil:
+		item = engine.Status{Blocks: true}
+		name, lack = "no quorum", writes
+		lack.need = min(writes.need, reads.need)
+	case writes != nil:
+		name, lack = "no write quorum", writes
+	case reads != nil:
+		name, lack = "no read quorum", reads
+	default:
+		return nil
+	}
+	state := "up"
+	if len(w.Cuts()) > 0 {
+		state = "reachable"
+	}
+	item.Text = fmt.Sprintf("%s: %d of %d replicas %s, %d needed", name, lack.have, s.totalReplicas(), state, lack.need)
+	item.Short = fmt.Sprintf("%s: %d of %d %s", name, lack.have, s.totalReplicas(), state)
+	return []engine.Status{item}
+}
+
+// shortfall is the number of replicas that can respond, which is less than the number needed.
+type shortfall struct{ have, need int }
+
+// findShortfall returns how far the best coordinator that a client can reach is from a quorum for op,
+// or nil if it has one.
+func (s *settings) findShortfall(w *engine.World, v view, op operation) *shortfall {
+	best := &shortfall{need: s.quorumSize(&op)}
+	for _, id := range s.shape.Nodes {
+		if !slices.ContainsFunc(s.clients, func(c engine.NodeID) bool { return w.Connected(c, id) }) {
+			continue
+		}
+		op.centre = s.shape.Centre(id)
+		op.seats = s.reachableSeats(w, v, id, op.key)
+		reqs := s.requirements(&op)
+		i := slices.IndexFunc(reqs, func(x requirement) bool { return x.class != ofHints && s.requirementProgress(&op, x) == failed })
+		if i < 0 {
+			return nil
+		}
+		if have := s.countOutstanding(&op, reqs[i]); have >= best.have {
+			best = &shortfall{have, reqs[i].count}
+		}
+	}
+	return best
+}
+
+// reachableSeats returns the seats that a coordinator can use once it suspects the nodes that it
+// cannot reach.
+func (s *settings) reachableSeats(w *engine.World, v view, coordinator engine.NodeID, key string) []ring.Seat {
+	down := slices.DeleteFunc(slices.Clone(s.shape.Nodes), func(id engine.NodeID) bool { return w.Connected(coordinator, id) })
+	if s.standIn == FallbackStandsIn && len(down) > 0 {
+		return s.shape.Active(key, s.n, v.members, down)
+	}
+	return slices.DeleteFunc(slices.Clone(s.primarySeats(key, v)), func(seat ring.Seat) bool { return slices.Contains(down, seat.Node) })
+}
+
+// differingKey returns a stored key whose replicas do not all hold the same object, or "".
+func (s *settings) differingKey(w *engine.World, v view) string {
+	for _, id := range s.shape.Nodes {
+		for _, e := range w.Node(id).(replica).store.list() {
+			replicas := s.replicasOf(e.key, v)
+			if !slices.Contains(replicas, id) || e.seat != "" {
+				e.object = w.Node(replicas[0]).(replica).ownObject(e.key)
+			}
+			for _, other := range replicas {
+				if !w.Node(other).(replica).ownObject(e.key).Equal(e.object) {
+					return e.key
+				}
+			}
+		}
+	}
+	return ""
+}

@@ -1,0 +1,35 @@
+package quorum
+
+import (
+	"testing"
+
+	"synod/engine/enginetest"
+)
+
+func TestStatusSaysWhyTheStoreIsBlockedOrStale(t *testing.T) {
+	for _, row := range []struct{ params, steps, want string }{
+		{"", "crash dev1", "N=3 W=2 R=2 · R+W > N"},
+		{"", "crash dev1, crash dev2", "blocks: no quorum: 1 of 3 replicas up, 2 needed"},
+		{"", "partition dev1 c1 c2 | dev2 dev3", "blocks: no quorum: 1 of 3 replicas reachable, 2 needed"},
+		{"", "partition dev1 c1 | dev2 dev3 c2", "N=3 W=2 R=2 · R+W > N"},
+		{"", "crash c1, crash c2", "N=3 W=2 R=2 · R+W > N"},
+		{"w=3 r=1", "crash dev1", "risk: no write quorum: 2 of 3 replicas up, 3 needed"},
+		{"w=1 r=1", "crash dev1", "risk: R+W ≤ N: may be stale"},
+		{"", "call c1 get k at ONE", "risk: R+W ≤ N: may be stale"},
+		{"nodes=5 stand-in=fallback", "crash dev3, crash dev4", "risk: sloppy quorum: may be stale"},
+		{"nodes=5 stand-in=fallback pr=2 pw=2", "crash dev3", "N=3 W=2 R=2 · R+W > N"},
+		{"nodes=5 stand-in=fallback pr=2 pw=2", "crash dev3, crash dev4", "blocks: no quorum: 1 of 3 replicas up, 2 needed"},
+	} {
+		item := take(t, enginetest.Setup{Settings: row.params}.World(t, Protocol()), row.steps).Status()[0]
+		got := item.Text
+		switch {
+		case item.Blocks:
+			got = "blocks: " + got
+		case item.Risk:
+			got = "risk: " + got
+		}
+		if got != row.want {
+			t.Errorf("%s, %s: got %q, want %q", row.params, row.steps, got, row.want)
+		}
+	}
+}

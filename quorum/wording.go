@@ -1,0 +1,117 @@
+package quorum
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"synod/engine"
+	"synod/quorum/ring"
+	"synod/quorum/version"
+)
+
+// This file formats the arguments of the sentences in rules.txt.
+
+// joinWithAnd returns "a", "a and b" or "a, b and c".
+func joinWithAnd(words []string) string {
+	last := len(words) - 1
+	if last < 1 {
+		return strings.Join(words, "")
+	}
+	return strings.Join(words[:last], ", ") + " and " + words[last]
+}
+
+// andList formats node names for a sentence.
+func andList(ids []engine.NodeID) string { return joinWithAnd(nodeNames(ids)) }
+
+// valueList formats an object's values, including tombstones, without their versions.
+func valueList(o version.Object) string { return joinWithAnd(strings.Fields(o.Values())) }
+
+// seatName returns "dev2", or "dev5 (for dev2)" for a seat that has a name.
+func seatName(node engine.NodeID, seat string) string {
+	_, err := strconv.Atoi(seat)
+	switch {
+	case seat == "":
+		return string(node)
+	case err == nil:
+		seat = "partition " + seat
+	}
+	return string(node) + " (" + seat + ")"
+}
+
+// seatList formats the seats for a sentence about what this node sends them.
+func (r replica) seatList(seats []ring.Seat) string {
+	var names []string
+	for _, s := range seats {
+		if s.Node != r.id {
+			names = append(names, seatName(s.Node, s.Name))
+		}
+	}
+	if ring.Seated(seats, r.id) {
+		names = append(names, "itself")
+	}
+	return joinWithAnd(names)
+}
+
+// sentenceList formats the responders for a sentence.
+func (rs responses) sentenceList() string {
+	names := make([]string, len(rs))
+	for i, x := range rs {
+		names[i] = seatName(x.from, x.seat)
+	}
+	return joinWithAnd(names)
+}
+
+// formatSilent lists the replicas that were asked and have not responded.
+func formatSilent(op *operation) string {
+	var names []string
+	for _, s := range op.silentSeats() {
+		names = append(names, seatName(s.Node, s.Name))
+	}
+	if names == nil {
+		return "any other replica"
+	}
+	return joinWithAnd(names)
+}
+
+// formatReplies describes what each responder holds, naming those with equal replies together.
+func (rs responses) formatReplies() string {
+	var parts []string
+	for i, x := range rs {
+		same := func(y response) bool { return y.object.Equal(x.object) }
+		if !slices.ContainsFunc(rs[:i], same) {
+			parts = append(parts, rs.filter(same).sentenceList()+" replied with "+x.object.String())
+		}
+	}
+	return strings.Join(parts, "; ")
+}
+
+// writersAhead returns the nodes whose counter is higher in v than in o.
+func writersAhead(v, o version.Vector) (nodes []engine.NodeID) {
+	for _, d := range v.Ahead(o) {
+		nodes = append(nodes, d.Node)
+	}
+	return nodes
+}
+
+// formatCounters returns "dev1's counter", "the counters of dev1 and dev2" or "none".
+func formatCounters(nodes []engine.NodeID) string {
+	switch len(nodes) {
+	case 0:
+		return "none"
+	case 1:
+		return string(nodes[0]) + "'s counter"
+	}
+	return "the counters of " + andList(nodes)
+}
+
+// shortValue names an object on the edge of a card: its only value, or else "both" or "all".
+func shortValue(o version.Object) string {
+	switch len(o.Siblings) {
+	case 0, 1:
+		return o.Values()
+	case 2:
+		return "both"
+	}
+	return "all"
+}
