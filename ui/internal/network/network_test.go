@@ -76,7 +76,7 @@ func TestDecisionLightsItsQuorum(t *testing.T) {
 func TestOpenQuestionHidesTheAnswer(t *testing.T) {
 	r := play(t, paxosHeader, pearChosen...)
 	v := r.view()
-	wantText(t, r.screen(v)+statusText(r.net, v), "(1.P1, pear) ★", "★ chosen", "pear chosen", "○○ 0 of 2")
+	wantText(t, r.screen(v)+statusText(r.net, v), "1.P1 pear★", "★ chosen", "pear chosen", "○○ 0 of 2")
 	v.Covers, v.Asks, v.Asked = true, true, "L1"
 	covered := r.screen(v) + statusText(r.net, v) + strings.Join(r.net.Describe(v), "\n")
 	wantText(t, covered, "accepts  ○○", " L1 ? ")
@@ -87,7 +87,7 @@ func TestRaftShowsLeaderTermsAndCrash(t *testing.T) {
 	r := play(t, raftHeader, append(raftElection[:3:3], "call c1 append pear", "deliver c1>S1", "crash S3")...)
 	v := r.view()
 	v.Next = parseChoice(t, "deliver S1>S2 append 1 (after 0 of term 0: -@1 pear@1, committed 0)")
-	wantText(t, r.screen(v), "♛ leader", "term 1  voted S1", "log no-op pear", "AppendEntries 2 entries ↘↘ S2 +1", "✗ down", "append(pear)", "uncommitted")
+	wantText(t, r.screen(v), "♛ leader", "term 1  voted S1", "S1 ♛ no-op¹ pear¹", "S3 ╳ empty", "AppendEntries 2 entries ▶▶", "✗ down", "append(pear)")
 	if got, want := statusText(r.net, v), "leader S1"; got != want {
 		t.Errorf("status = %q, want %q", got, want)
 	}
@@ -105,8 +105,8 @@ func TestQuorumShowsSiblingsAndDivergence(t *testing.T) {
 func TestQuorumMarksTheReplicasOfTheKey(t *testing.T) {
 	r := play(t, "protocol: quorum\nparams: {nodes: 5, n: 3}", "call c1 get lunch")
 	screen := r.screen(r.view())
-	if got := strings.Count(screen, "◆"); got != 4 {
-		t.Errorf("got %d diamonds, want 3 on cards and 1 in the legend:\n%s", got, screen)
+	if got := strings.Count(screen, "◆"); got != 3 {
+		t.Errorf("got %d diamonds, want 3:\n%s", got, screen)
 	}
 	wantText(t, statusText(r.net, r.view()), "replicas of lunch: dev")
 }
@@ -120,10 +120,10 @@ func TestLabelSetRenamesRowsAndMessages(t *testing.T) {
 
 func TestFaultsAreVisible(t *testing.T) {
 	for _, tt := range []struct{ fault, want string }{
-		{"drop P1>A2 prepare", "✗ Prepare 1.P1"},
+		{"drop P1>A2 prepare", "Prepare 1.P1 lost ⊘"},
 		{"partition P1 A1 | P2 A2 A3 L1", "partition"},
-		{"cut P1 A2", "✂ link cut"},
-		{"crash A2", "1▶ waiting"},
+		{"cut P1 A2", "✂"},
+		{"crash A2", "╌●▶"},
 	} {
 		r := play(t, paxosHeader, "call P1 propose pear", tt.fault)
 		wantText(t, r.screen(r.view()), tt.want)
@@ -140,7 +140,7 @@ func TestAnyChoiceCanBeNext(t *testing.T) {
 		v := r.view()
 		v.Next = parseChoice(t, line)
 		wantText(t, r.screen(v), want)
-		if defect := findDefect(r.net.Layout(v, 80, 19), r.last.World); defect != "" {
+		if defect := findDefect(r.net.Layout(v, 80, 16), r.last.World); defect != "" {
 			t.Errorf("%s: %s", line, defect)
 		}
 	}
@@ -187,8 +187,8 @@ func TestComparedRunMarksDifferences(t *testing.T) {
 	r, other := play(t, paxosHeader, firstPromise[:2]...), play(t, paxosHeader, firstPromise[:1]...)
 	v := r.view()
 	v.Beside = other.last.World
-	if screen := r.screen(v); strings.Count(screen, "≠ promised") != 1 || strings.Count(screen, "≠") != 2 {
-		t.Errorf("got\n%s\nwant only A1's promise and the legend marked", screen)
+	if screen := r.screen(v); strings.Count(screen, "≠ promised") != 1 || strings.Count(screen, "≠") != 1 {
+		t.Errorf("got\n%s\nwant only A1's promise marked", screen)
 	}
 }
 
@@ -253,7 +253,7 @@ func TestSmallRunningClustersKeepTheirMainFields(t *testing.T) {
 		{"paxos", "crash P2", "accepted 1.P1 pear★"},
 		{"abd", "crash S3", "timestamp 1.W1"},
 		{"raft", "partition S2", "votes ●○○"},
-		{"multi-paxos", "crash S3", "promised 1.S1  ●"},
+		{"multi-paxos", "crash S3", "promised 1.S1"},
 	} {
 		p := presets.Protocols().Find(tt.protocol)
 		c := startCluster(t, p, p.Play)
@@ -261,7 +261,7 @@ func TestSmallRunningClustersKeepTheirMainFields(t *testing.T) {
 		screen := ""
 		for frame := 0; frame < 60 && !strings.Contains(screen, tt.want); frame++ {
 			c.advance(time.Second)
-			screen = paint(c.net.Layout(c.view(), 80, 19), false).String()
+			screen = paint(c.net.Layout(c.view(), 80, 16), false).String()
 		}
 		wantText(t, screen, tt.want)
 	}
@@ -342,7 +342,7 @@ func TestProtocolWithoutDeclarationsGetsCards(t *testing.T) {
 	if _, err := line.Take(engine.Choice{Verb: engine.CallOp, From: "c1", Kind: "lock"}); err != nil {
 		t.Fatal(err)
 	}
-	screen := paint(network.New(w).Layout(&network.View{At: line.Cursor()}, 80, 19), false).String()
+	screen := paint(network.New(w).Layout(&network.View{At: line.Cursor()}, 80, 16), false).String()
 	wantText(t, screen, "CLIENTS", " ask ▶", "holder nobody")
 }
 

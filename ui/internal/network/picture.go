@@ -31,6 +31,8 @@ type Rect struct{ X, Y, W, H int }
 
 func (r Rect) contains(x, y int) bool { return x >= r.X && y >= r.Y && x < r.X+r.W && y < r.Y+r.H }
 
+func (r Rect) encloses(o Rect) bool { return r.contains(o.X, o.Y) && r.contains(o.X+o.W-1, o.Y+o.H-1) }
+
 // gaps returns the numbers of columns and of rows between two rectangles. Both are negative if they
 // overlap.
 func (r Rect) gaps(o Rect) (columns, rows int) {

@@ -204,6 +204,13 @@ func (a *arranger) arrangeSeats(peerWidth, narrowing, spacing int, framed bool) 
 		box.Y = (a.h-span)/2 + (span-box.H)*s.level/2
 		c.slots[h.index] = slot{Rect: box, framed: framed}
 	}
+	apex, corner := slices.Index(assigned, topMiddle), slices.Index(assigned, topLeft)
+	if apex >= 0 && corner >= 0 && !slices.Contains(assigned, topRight) { // the apex may give way to the right
+		top, left := &c.slots[apex], c.slots[corner]
+		shift := max(0, min(left.X+left.W+1-top.X, top.W/3))
+		top.X += shift
+		c.penalty += 0.1 * float64(shift)
+	}
 	return c
 }
 

@@ -64,7 +64,6 @@ func (f *frame) addTable(contents []*content) {
 		add(key[i], Target{})
 		y++
 	}
-	f.room.take(box)
 }
 
 // readMatch finds the match indexes of the leader with the highest term.

@@ -39,7 +39,10 @@ func (p *plan) tracksFor(from, to *host, width int) []track {
 	if known {
 		return tracks
 	}
-	isClear := func(at cell) bool { return p.isClear(Rect{at.x, at.y, width, 1}, from, to) }
+	isClear := func(at cell) bool {
+		label := Rect{at.x, at.y, width, 1}
+		return p.area.encloses(label) && p.isClear(label, from, to)
+	}
 	for _, l := range r.lanes {
 		tracks = append(tracks, splitTrack(l.places(width, r.leftwards), isClear)...)
 	}
@@ -51,12 +54,8 @@ func (p *plan) tracksFor(from, to *host, width int) []track {
 	return tracks
 }
 
-// isClear reports whether a label between two hosts is inside the network's area, covers no card, and
-// touches no third one.
+// isClear reports whether a label between two hosts covers no card, and touches no third one.
 func (p *plan) isClear(label Rect, from, to *host) bool {
-	if label.X < 0 || label.Y < 0 || label.X+label.W > p.area.W || label.Y >= p.area.H {
-		return false
-	}
 	for i, s := range p.slots {
 		columns, rows := label.gaps(s.Rect)
 		if columns < 0 && rows < 0 || i != from.index && i != to.index && max(columns, rows) == 0 && columns != rows {
