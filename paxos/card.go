@@ -5,24 +5,29 @@ import (
 	"synod/paxos/internal/card"
 )
 
-// Card shows the proposer's ballot, its value and its progress towards a quorum.
+// Card shows the proposer's ballot, the value that it wants beside the one that it must propose, and
+// its progress towards a quorum.
 func (p proposer) Card() engine.Card {
-	c := engine.Card{Width: 19, Lines: 4, Rows: []engine.Row{card.Ballot("ballot", "tried", p.tried)}}
+	c := engine.Card{Width: 15, Lines: 4, Rows: []engine.Row{card.Ballot("ballot", "tried", p.tried)}}
+	if p.phase >= accepting && p.value != p.clientValue {
+		c.Rows = append(c.Rows, card.Text("wanted", "", p.clientValue))
+	}
 	switch p.phase {
 	case idle:
 		c.State = "idle"
 	case preparing:
 		c.State = "phase 1"
-		c.Rows = append(c.Rows, card.Text("value", "", p.clientValue), card.Count("promises", "promises", p.replies, p.c.quorum1, p.tried))
+		c.Rows = append(c.Rows, card.Text("wants", "", p.clientValue))
+		if found := p.source.Vote; found.Cast() {
+			c.Rows = append(c.Rows, p.source.Row("found", "reported", found.Value))
+		}
+		c.Rows = append(c.Rows, card.Count("promises", "promises", p.replies, p.c.quorum1, p.tried))
 	case accepting:
 		c.State = "phase 2"
-		c.Rows = append(c.Rows, card.Text("value", "", p.value), card.Count("accepts", "accepted", p.knownVoters(), p.c.quorum2, p.tried))
+		c.Rows = append(c.Rows, p.source.Row("value", "", p.value), card.Count("accepts", "accepted", p.knownVoters(), p.c.quorum2, p.tried))
 	case done:
 		c.State = "done"
-		c.Rows = append(c.Rows, card.Text("chosen", "knows", p.value))
-	}
-	if best := p.reports.voteToAdopt(p.c); best.Cast() && p.phase == preparing {
-		c.Rows = append(c.Rows, card.Vote("found", "reported", best))
+		c.Rows = append(c.Rows, p.source.Row("chosen", "knows", p.value))
 	}
 	return c
 }
@@ -53,13 +58,28 @@ func (m Prepare) Chip() engine.Chip { return card.Chip(m.N, "") }
 func (m Promise) Chip() engine.Chip { return card.Promise(m.N, m.Voted) }
 
 // Chip shows the ballot and the value.
-func (m Accept) Chip() engine.Chip { return card.Chip(m.N, m.Value) }
+func (m Accept) Chip() engine.Chip { return card.Payload(m.N, m.Value) }
 
 // Chip shows the ballot and the value.
-func (m Accepted) Chip() engine.Chip { return card.Chip(m.N, m.Value) }
+func (m Accepted) Chip() engine.Chip { return card.Payload(m.N, m.Value) }
 
 // Chip shows the rejected ballot and the promised one.
 func (m Nack) Chip() engine.Chip { return card.Nack(m.N, m.Promised) }
 
 // Chip shows the value.
-func (m Learn) Chip() engine.Chip { return engine.Chip{Details: []string{m.Value}} }
+func (m Learn) Chip() engine.Chip { return engine.Chip{Payload: []string{m.Value}} }
+
+// summarize reports a missing quorum, quorums that need not overlap, and what is chosen.
+func (c *cluster) summarize(w *engine.World) []engine.Status {
+	items := card.NoQuorum(w, c.acceptors, c.quorum1, "acceptors", c.proposers...)
+	if items == nil {
+		items = card.NoQuorum(w, c.acceptors, c.quorum2, "acceptors", c.proposers...)
+	}
+	isBlocked := items != nil
+	items = append(items, card.DisjointQuorums(c.quorum1, c.quorum2)...)
+	items = append(items, card.ChosenStatus(w)...)
+	if !isBlocked && c.quorum1.String() == c.quorum2.String() {
+		items = append(items, card.QuorumSize(c.quorum1, "acceptors")...)
+	}
+	return items
+}

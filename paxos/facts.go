@@ -3,6 +3,7 @@ package paxos
 import (
 	"synod/engine"
 	"synod/paxos/ballot"
+	"synod/paxos/internal/card"
 	"synod/paxos/votes"
 )
 
@@ -25,7 +26,7 @@ func factKinds() []engine.FactKind {
 		{ID: factFree, Done: "proposed", Milestone: true, Says: "{node} proposes its own value in {key}: {value}"},
 		{ID: factBound, Done: "proposed", Milestone: true, Says: "{node} adopts a value in {key}: {value}"},
 		{ID: factVote, Done: "accepted", Says: "{node} accepted {value} in {key}", Less: votes.ByBallot},
-		{ID: factChosen, Done: "chosen", Glyph: "★", Milestone: true, Decision: "chosen", Says: "chosen: {value} in {key}", Quorum: votes.Choosers},
+		card.ChosenKind(),
 		{ID: factLearnt, Done: "learnt", Glyph: "✓", Milestone: true, Says: "{node} has learned {value}"},
 	}
 }

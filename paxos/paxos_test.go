@@ -2,6 +2,7 @@ package paxos
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 
 	"synod/engine"
@@ -75,23 +76,27 @@ func TestCostOfContactAndLearnerVariants(t *testing.T) {
 func TestQuorumsAreShownAsTheyForm(t *testing.T) {
 	w := enginetest.Setup{}.World(t, Protocol())
 	for _, row := range []struct{ line, want string }{
-		{"call P1 propose pear", "[]"},
-		{"deliver P1>A1 prepare", "[]"},
-		{"deliver P1>A3 prepare", "[]"},
-		{"deliver A1>P1 promise", "[]"},
-		{"deliver A3>P1 promise", "[{P1 [A1 A3]}]"},
-		{"deliver P1>A2 accept", "[]"},
-		{"deliver P1>A3 accept", "[{ [A2 A3]}]"},
-		{"deliver A2>P1 accepted", "[]"},
-		{"deliver A3>P1 accepted", "[{P1 [A2 A3]}]"},
-		{"deliver A2>L1 accepted", "[]"},
-		{"deliver A3>L1 accepted", "[{L1 [A2 A3]}]"},
+		{"call P1 propose pear", ""},
+		{"deliver P1>A1 prepare", ""},
+		{"deliver P1>A3 prepare", ""},
+		{"deliver A1>P1 promise", ""},
+		{"deliver A3>P1 promise", "P1 promise [A1 A3]"},
+		{"deliver P1>A2 accept", ""},
+		{"deliver P1>A3 accept", "accept [A2 A3] pear"},
+		{"deliver A2>P1 accepted", ""},
+		{"deliver A3>P1 accepted", "P1 [A2 A3]"},
+		{"deliver A2>L1 accepted", ""},
+		{"deliver A3>L1 accepted", "L1 [A2 A3]"},
 	} {
 		s, err := w.Explain(enginetest.Choice(t, row.line))
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got := fmt.Sprint(s.Quorums); got != row.want {
+		var words []string
+		for _, q := range s.Quorums {
+			words = append(words, strings.Fields(fmt.Sprintln(q.By, q.Name, q.Nodes, q.Value))...)
+		}
+		if got := strings.Join(words, " "); got != row.want {
 			t.Errorf("%s: got quorums %s, want %s", row.line, got, row.want)
 		}
 		w = s.World()

@@ -5,7 +5,9 @@ import (
 	"strconv"
 
 	"synod/engine"
+	"synod/internal/prose"
 	"synod/paxos/ballot"
+	"synod/paxos/internal/card"
 )
 
 // phase is the stage of a proposer's current ballot.
@@ -35,6 +37,8 @@ type proposer struct {
 	reports      reports // Phase 1: the votes reported in promises
 	pause        int     // ticks until the next retry; 0 means that the timer may fire at any time
 	earlierVotes tally   // votes from earlier ballots; used only with count-per-ballot switched off
+
+	source card.Source // for display only: where the vote to adopt came from
 }
 
 func (p proposer) AppendTo(b []byte) []byte {
@@ -106,7 +110,7 @@ func (p proposer) onCall(in engine.Input, fx *engine.Effects) proposer {
 // onRetryTimer abandons the ballot and starts a higher one. Votes already cast remain.
 func (p proposer) onRetryTimer(in engine.Input, fx *engine.Effects) proposer {
 	next := p.nextBallot(in.Self)
-	fx.Why("retry", p.tried.String(), next.String(), p.clientValue)
+	fx.Why("retry", p.tried.String(), next.String(), p.clientValue, p.describeReplies())
 	p.pause = p.c.pauseAfterFailure(p.pause)
 	return p.startBallot(in, next, fx)
 }
@@ -140,6 +144,7 @@ func (p proposer) resetPromises(fx *engine.Effects) proposer {
 		return p
 	}
 	p.replies, p.reports = 0, nil
+	p.source = card.Source{}
 	return p
 }
 
@@ -160,6 +165,7 @@ func (p proposer) onPromise(from engine.NodeID, m Promise, fx *engine.Effects) p
 	}
 	p.replies |= p.c.acceptors.Bit(from)
 	p.reports = p.applyOwnKeep(m.Voted, p.reports.add(p.c, m.Voted), fx)
+	p.source = p.source.Update(p.reports.voteToAdopt(p.c), m.Voted, from)
 	if !p.c.quorum1.Has(p.replies) {
 		p.whyCountPromise(fx)
 		return p
@@ -171,7 +177,7 @@ func (p proposer) onPromise(from engine.NodeID, m Promise, fx *engine.Effects) p
 // none was reported. The recipients need not be the acceptors that promised.
 func (p proposer) accept(fx *engine.Effects) proposer {
 	best := p.reports.voteToAdopt(p.c)
-	p.c.acceptors.Formed(p.replies, fx)
+	card.FormPromiseQuorum(p.c.acceptors, p.replies, p.tried, best.Value, fx)
 	p.pause = p.c.pauseAfterSuccess(p.pause)
 	if next, deviated := p.applyOwnValue(best, fx); deviated {
 		return next
@@ -310,8 +316,16 @@ func (p proposer) whyAdopt(best Vote, fx *engine.Effects) {
 	case !p.c.compareBallots:
 		fx.Why("compare-ballots", who, n, v, b, p.clientValue)
 	default:
-		fx.Why("adopt-highest-vote", who, n, v, b, p.clientValue)
+		fx.Why("adopt-highest-vote", who, n, v, b, p.clientValue, string(p.source.From), card.Contrast(v, p.clientValue))
 	}
+}
+
+// describeReplies returns the replies that the current phase has counted, such as "1 promise".
+func (p proposer) describeReplies() string {
+	if p.phase == preparing {
+		return prose.Count(p.replies.Size(), "promise", "promises")
+	}
+	return prose.Count(p.knownVoters().Size(), "accept", "accepts")
 }
 
 // whyLastBallot narrates a crash or restart with the last ballot tried, if there is one.

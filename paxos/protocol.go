@@ -7,7 +7,6 @@ import (
 
 	"synod/engine"
 	"synod/paxos/ballot"
-	"synod/paxos/internal/card"
 	"synod/paxos/members"
 	"synod/paxos/votes"
 	"synod/quorum/sets"
@@ -110,7 +109,7 @@ func buildSetupWith(cfg engine.Config, own Own) (engine.Setup, error) {
 		Nodes:      c.nodeSpecs(d, cfg.Bool("hosts")),
 		Facts:      d.facts,
 		Properties: c.properties(),
-		Status:     card.ChosenStatus,
+		Status:     c.summarize,
 		Schema:     c.schema(),
 		Moot:       c.mootProperties(),
 		Needs:      c.progressNeeds(),

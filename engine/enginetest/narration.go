@@ -17,8 +17,8 @@ type Telling struct {
 	Why engine.Why
 }
 
-// Reasons checks that narration is true. It evaluates each applied rule's Holds condition on its
-// step, and its Stays condition on all later steps of the run.
+// Reasons checks that narration is true. It evaluates each applied rule's Holds condition and the
+// comparisons in its Decision or Refusal on its step, and its Stays condition on all later steps of the run.
 type Reasons struct {
 	Where string // describes the run in failure messages
 	Steps int
@@ -87,6 +87,9 @@ func (r *Reasons) Take(t *testing.T, at Place, c engine.Choice) Place {
 			r.checkCondition(t, claim{s, m}, s.Holds, m)
 			r.checkVacuityEarlier(claim{s, m})
 		}
+		for _, condition := range shownComparisons(&s.Rule) {
+			r.checkCondition(t, claim{s, m}, condition, m)
+		}
 		if s.Stays != "" && r.Brief == 0 && sound {
 			next.lasting = append(next.lasting, claim{s, m})
 		}
@@ -98,6 +101,22 @@ func (r *Reasons) Take(t *testing.T, at Place, c engine.Choice) Place {
 		r.checkVacuityAt(m)
 	}
 	return next
+}
+
+// shownComparison matches a comparison of two arguments in a decision or a refusal.
+var shownComparison = regexp.MustCompile(`(\{\d+\}) ([<>≤≥≠]) (\{\d+\})`)
+
+// comparisonConditions has the condition for each operator of a shownComparison.
+var comparisonConditions = map[string]string{
+	"<": "above($3, $1)", ">": "above($1, $3)", "≤": "not above($1, $3)", "≥": "not above($3, $1)", "≠": "$1 != $3",
+}
+
+// shownComparisons returns the conditions under which the comparisons on a rule's card are true.
+func shownComparisons(r *engine.Rule) (conditions []string) {
+	for _, found := range shownComparison.FindAllStringSubmatch(r.Decision+" "+r.Refusal, -1) {
+		conditions = append(conditions, shownComparison.ReplaceAllString(found[0], comparisonConditions[found[2]]))
+	}
+	return conditions
 }
 
 // Walk takes up to the given number of random steps from a position, with unlimited faults.
@@ -211,7 +230,7 @@ func (r *Reasons) Report(t *testing.T) {
 	for _, condition := range slices.Sorted(maps.Keys(r.failed)) {
 		f := r.failed[condition]
 		t.Errorf("%s\n%s\nRule %s says: %s %s\nThis is not so: %s", f.where, f.formatTrace(),
-			f.ID, f.Why.Fill(f.Did), f.Why.Fill(f.Rule.Why), f.Why.Fill(condition))
+			f.ID, f.Why.Fill(f.Did), f.Why.Fill(strings.TrimSpace(f.Rule.Why+" "+f.Headline+" "+f.Reason)), f.Why.Fill(condition))
 		if f.err != nil {
 			t.Error(f.err)
 		}

@@ -144,7 +144,8 @@ func (s Said) recordRules(t *testing.T, step *engine.Step) {
 			t.Fatalf("%s: rule %s is applied and is not in the catalogue", step.Choice.Line(), y.Rule)
 		}
 		s[rule.ID]++
-		for _, text := range []string{y.Fill(rule.Did), y.Fill(rule.Why)} {
+		for _, text := range []string{rule.Did, rule.Why, rule.Decision, rule.Refusal, rule.Compared, rule.Headline, rule.Reason, rule.Mark} {
+			text = y.Fill(text)
 			if unfilledPlaceholder.MatchString(text) || strings.Contains(text, "  ") {
 				t.Errorf("%s: %s: %s", step.Choice.Line(), rule.ID, text)
 			}

@@ -41,7 +41,7 @@ func Transcripts(t *testing.T, p *engine.Protocol, folder string, elsewhere ...S
 		run.reasons.Report(t)
 	})
 	for _, r := range p.Rules {
-		switch word := universalWord.FindString(r.Did + " " + r.Why); {
+		switch word := universalWord.FindString(r.Did + " " + r.Why + " " + r.Headline + " " + r.Reason); {
 		case slices.Contains(switches, r.ID): // only tested, never applied
 		case said[r.ID] == 0:
 			t.Errorf("no transcript applies rule %s", r.ID)

@@ -34,12 +34,14 @@ func (p proposer) Card() engine.Card {
 // Card shows the acceptor's promise and its vote.
 func (a acceptor) Card() engine.Card { return card.Acceptor(a.promised, a.voted) }
 
-// summarize reports the register's latest chosen state.
-func summarize(w *engine.World) []engine.Status {
+// summarize reports a missing quorum, and the register's latest chosen state.
+func (c *cluster) summarize(w *engine.World) []engine.Status {
+	items := card.NoQuorum(w, c.acceptors, c.quorum, "acceptors", c.proposers...)
+	items = append(items, card.DisjointQuorums(c.quorum, c.quorum)...)
 	if latest := card.LatestChosen(w, ""); latest.Cast() {
-		return []engine.Status{{Text: "register is " + latest.Value, Good: true}}
+		items = append(items, engine.Status{Text: "register is " + latest.Value, Good: true})
 	}
-	return nil
+	return items
 }
 
 // Chip shows the ballot.
@@ -49,7 +51,7 @@ func (m Prepare) Chip() engine.Chip { return card.Chip(m.N, "") }
 func (m Promise) Chip() engine.Chip { return card.Promise(m.N, m.Voted) }
 
 // Chip shows the ballot and the new state.
-func (m Accept) Chip() engine.Chip { return card.Chip(m.N, m.Value) }
+func (m Accept) Chip() engine.Chip { return card.Payload(m.N, m.Value) }
 
 // Chip shows the ballot.
 func (m Accepted) Chip() engine.Chip { return card.Chip(m.N, "") }

@@ -4,6 +4,7 @@ import (
 	"synod/engine"
 	"synod/paxos/ballot"
 	"synod/paxos/internal/byballot"
+	"synod/paxos/internal/card"
 	"synod/paxos/votes"
 )
 
@@ -24,7 +25,7 @@ func factKinds() []engine.FactKind {
 		{ID: factState, Done: "proposed", Milestone: true, Says: "{node} proposes {value} in {key}"},
 		{ID: factParent, Says: "{key} builds on {value}"},
 		{ID: factVote, Done: "accepted", Says: "{node} accepted {value} in {key}"},
-		{ID: factChosen, Done: "chosen", Glyph: "★", Milestone: true, Decision: "chosen", Says: "chosen: {value} in {key}", Quorum: votes.Choosers},
+		card.ChosenKind(),
 		{ID: factCollected, Glyph: "-", Milestone: true, Says: "{node} has removed the register, deleted in {key}"},
 	}
 }

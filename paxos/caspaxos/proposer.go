@@ -3,6 +3,7 @@ package caspaxos
 import (
 	"synod/engine"
 	"synod/paxos/ballot"
+	"synod/paxos/internal/card"
 	"synod/paxos/members"
 )
 
@@ -134,7 +135,7 @@ func (p proposer) onPromise(from engine.NodeID, m Promise, fx *engine.Effects) p
 		fx.Why("count-promise", p.c.formatCount(p.replies), m.N.String(), members.Said(p.best))
 		return p
 	}
-	p.c.acceptors.Formed(p.replies, fx)
+	card.FormPromiseQuorum(p.c.acceptors, p.replies, p.ballot, p.best.Value, fx)
 	return p.proposeChange(fx)
 }
 

@@ -93,7 +93,7 @@ func buildSetup(cfg engine.Config) (engine.Setup, error) {
 	setup := engine.Setup{
 		Facts:      d.facts,
 		Properties: c.properties(),
-		Status:     summarize,
+		Status:     c.summarize,
 		Schema:     schema(),
 		Needs:      c.progressNeeds(),
 		Panels:     []engine.Panel{{ID: "states", Title: "the chain of states (observer)", Draw: c.drawStates}},

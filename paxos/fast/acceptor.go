@@ -80,6 +80,15 @@ func (a acceptor) onAny(m Any, fx *engine.Effects) acceptor {
 	return a
 }
 
+// whyHasVoted narrates that a proposal gets the acceptor's earlier vote as its answer.
+func (a acceptor) whyHasVoted(from engine.NodeID, m Propose, fx *engine.Effects) {
+	if m.Value == a.voted.Value {
+		fx.Why("repeat-vote", m.Value, string(from), a.voted.Ballot.String())
+		return
+	}
+	fx.Why("vote-once", m.Value, string(from), a.voted.Value, a.voted.Ballot.String())
+}
+
 // onPropose is Phase 2(b) of a fast ballot: vote for the first proposal. Later proposers are told
 // about that vote.
 func (a acceptor) onPropose(from engine.NodeID, m Propose, fx *engine.Effects) acceptor {
@@ -88,7 +97,7 @@ func (a acceptor) onPropose(from engine.NodeID, m Propose, fx *engine.Effects) a
 		fx.Why("not-open", m.Value, string(from), members.Said(a.promised))
 		return a
 	case a.hasVoted(m):
-		fx.Why("vote-once", m.Value, string(from), a.voted.Value, a.voted.Ballot.String())
+		a.whyHasVoted(from, m, fx)
 		fx.Send(from, Accepted{a.voted.Ballot, a.voted.Value})
 		return a
 	case a.voted.Ballot == a.opened:

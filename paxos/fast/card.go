@@ -1,6 +1,8 @@
 package fast
 
 import (
+	"slices"
+
 	"synod/engine"
 	"synod/paxos/internal/card"
 )
@@ -73,6 +75,16 @@ func (c *cluster) tallyRows(tallies []tally) (rows []engine.Row) {
 	return rows
 }
 
+// summarize reports which kinds of quorum are out of reach, and what is chosen.
+func (c *cluster) summarize(w *engine.World) []engine.Status {
+	items := card.NoQuorum(w, c.acceptors, c.classicQuorum, "acceptors", slices.Concat(c.coordinators, c.proposers)...)
+	if items == nil && card.NoQuorum(w, c.acceptors, c.fastQuorum, "acceptors", c.proposers...) != nil {
+		items = append(items, engine.Status{Text: "no fast quorum: only a classic ballot can choose", Short: "no fast quorum", Warn: true})
+	}
+	items = append(items, card.DisjointQuorums(c.classicQuorum, c.classicQuorum)...)
+	return append(items, card.ChosenStatus(w)...)
+}
+
 // Chip shows the ballot.
 func (m Prepare) Chip() engine.Chip { return card.Chip(m.N, "") }
 
@@ -83,10 +95,10 @@ func (m Promise) Chip() engine.Chip { return card.Promise(m.N, m.Voted) }
 func (m Any) Chip() engine.Chip { return card.Chip(m.N, "") }
 
 // Chip shows the value.
-func (m Propose) Chip() engine.Chip { return engine.Chip{Details: []string{m.Value}} }
+func (m Propose) Chip() engine.Chip { return engine.Chip{Payload: []string{m.Value}} }
 
 // Chip shows the ballot and the value.
-func (m Accept) Chip() engine.Chip { return card.Chip(m.N, m.Value) }
+func (m Accept) Chip() engine.Chip { return card.Payload(m.N, m.Value) }
 
 // Chip shows the ballot and the value.
-func (m Accepted) Chip() engine.Chip { return card.Chip(m.N, m.Value) }
+func (m Accepted) Chip() engine.Chip { return card.Payload(m.N, m.Value) }

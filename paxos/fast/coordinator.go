@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/paxos/internal/card"
 	"synod/paxos/members"
 )
 
@@ -140,7 +141,6 @@ func (co coordinator) onPromise(from engine.NodeID, m Promise, fx *engine.Effect
 		fx.Arm(chooseTimer)
 		return co
 	}
-	co.c.acceptors.Formed(co.replies, fx)
 	return co.chooseProposal(fx)
 }
 
@@ -149,7 +149,9 @@ func (co coordinator) onPromise(from engine.NodeID, m Promise, fx *engine.Effect
 // reported value in a classic one. If several may, it waits for more promises.
 func (co coordinator) chooseProposal(fx *engine.Effects) coordinator {
 	who, n, counts := co.c.acceptors.Names(co.replies), co.tried.String(), co.c.formatTallies(co.reports.tallies)
-	switch candidates := co.reports.candidates(co.c, co.replies); {
+	candidates := co.reports.candidates(co.c, co.replies)
+	card.FormPromiseQuorum(co.c.acceptors, co.replies, co.tried, strings.Join(candidates, " or "), fx)
+	switch {
 	case len(candidates) > 1:
 		fx.Fact(factTorn, n, strings.Join(candidates, " "))
 		fx.Why("torn", who, n, counts, strings.Join(candidates, " and "))

@@ -5,6 +5,7 @@ import (
 
 	"synod/engine"
 	"synod/paxos/ballot"
+	"synod/paxos/internal/card"
 	"synod/paxos/votes"
 )
 
@@ -32,8 +33,13 @@ func factKinds() []engine.FactKind {
 		{ID: factBound, Done: "proposed", Milestone: true, Says: "{key} is constrained: {node} must propose {value}"},
 		{ID: factTorn, Glyph: "?", Milestone: true, Says: "{key} is ambiguous: {node} cannot tell which of {value} may have been chosen"},
 		{ID: factVote, Done: "voted for", Says: "{node} voted for {value} in {key}"},
-		{ID: factCollided, Glyph: "x", Milestone: true, Says: "collision: nothing can be chosen in {key}"},
-		{ID: factChosen, Done: "chosen", Glyph: "★", Milestone: true, Decision: "chosen", Says: "chosen: {value} in {key}", Quorum: votes.Choosers},
+		{
+			ID: factCollided, Glyph: "x", Milestone: true, Says: "collision: nothing can be chosen in {key}",
+			Headline: "A collision: nothing can be chosen in ballot {key}.",
+			Reason:   "The acceptors have voted for different values, and too few are left to make a fast quorum for any of them.",
+			Mark:     "collision",
+		},
+		card.ChosenKind(),
 		{ID: factLearnt, Done: "learnt", Glyph: "✓", Milestone: true, Says: "{node} has learned that {value} is chosen"},
 	}
 }

@@ -5,7 +5,6 @@ import (
 
 	"synod/engine"
 	"synod/paxos/ballot"
-	"synod/paxos/internal/card"
 	"synod/paxos/members"
 	"synod/paxos/votes"
 	"synod/quorum/sets"
@@ -101,7 +100,7 @@ func buildSetup(cfg engine.Config) (engine.Setup, error) {
 		Nodes:      c.nodeSpecs(d),
 		Facts:      d.facts,
 		Properties: c.properties(),
-		Status:     card.ChosenStatus,
+		Status:     c.summarize,
 		Schema:     schema(),
 		Moot:       c.mootProperties(),
 		Needs:      c.progressNeeds(),

@@ -41,16 +41,17 @@ func (r replica) Card() engine.Card {
 	}}
 }
 
-// summarize reports the latest decided update.
-func summarize(w *engine.World) []engine.Status {
+// summarize reports a missing quorum, and the latest decided update.
+func (c *cluster) summarize(w *engine.World) []engine.Status {
+	items := card.NoQuorum(w, c.replicas, c.quorum, "replicas", c.coordinators...)
 	if latest := card.LatestChosen(w, Empty); latest.Cast() {
-		return []engine.Status{{Text: latest.Value + " decided", Good: true}}
+		items = append(items, engine.Status{Text: latest.Value + " decided", Good: true})
 	}
-	return nil
+	return items
 }
 
 func namedChip(name string, b Ballot, value string) engine.Chip {
-	chip := card.Chip(b, value)
+	chip := card.Payload(b, value)
 	chip.Name = name
 	return chip
 }
@@ -66,11 +67,11 @@ func (m Read) Chip() engine.Chip { return namedChip("Read", m.N, "") }
 
 // Chip shows the row.
 func (m Row) Chip() engine.Chip {
-	return engine.Chip{Name: "Row", Details: []string{rowValue(effectiveWrite(m.Row, m.Plain))}, Tint: engine.Tint(m.N)}
+	return engine.Chip{Name: "Row", Payload: []string{rowValue(effectiveWrite(m.Row, m.Plain))}, Tint: engine.Tint(m.N)}
 }
 
 // Chip shows the ballot and the update.
-func (m Propose) Chip() engine.Chip { return card.Chip(m.N, m.Value) }
+func (m Propose) Chip() engine.Chip { return card.Payload(m.N, m.Value) }
 
 // Chip shows the ballot.
 func (m Accepted) Chip() engine.Chip { return card.Chip(m.N, "") }
@@ -83,7 +84,7 @@ func (m Refused) Chip() engine.Chip {
 }
 
 // Chip shows the ballot and the update.
-func (m Commit) Chip() engine.Chip { return card.Chip(m.N, m.Value) }
+func (m Commit) Chip() engine.Chip { return card.Payload(m.N, m.Value) }
 
 // Chip shows the ballot.
 func (m Committed) Chip() engine.Chip { return card.Chip(m.N, "") }

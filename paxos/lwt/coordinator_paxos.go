@@ -3,6 +3,7 @@ package lwt
 import (
 	"synod/engine"
 	"synod/paxos/ballot"
+	"synod/paxos/internal/card"
 	"synod/paxos/members"
 )
 
@@ -29,7 +30,7 @@ func (co coordinator) onPromise(from engine.NodeID, m Promise, fx *engine.Effect
 		fx.Why("count-promise", co.c.formatCount(co.replies), m.N.String(), members.Said(co.accepted), members.Said(co.latestCommit))
 		return co
 	}
-	co.c.replicas.Formed(co.replies, fx)
+	card.FormPromiseQuorum(co.c.replicas, co.replies, co.ballot, ballot.Highest(co.accepted, co.latestCommit).Value, fx)
 	return co.afterPromises(fx)
 }
 

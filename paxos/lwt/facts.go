@@ -3,6 +3,7 @@ package lwt
 import (
 	"synod/engine"
 	"synod/paxos/ballot"
+	"synod/paxos/internal/card"
 	"synod/paxos/votes"
 )
 
@@ -27,7 +28,13 @@ func factKinds() []engine.FactKind {
 		{ID: factParent, Says: "{key} is derived from {value}"},
 		{ID: factAgain, Says: "{key} repeats the proposal of {value}"},
 		{ID: factVote, Done: "accepted", Says: "{node} accepted {value} in {key}"},
-		{ID: factChosen, Done: "chosen", Glyph: "★", Milestone: true, Decision: "decided", Says: "decided: {value} in {key}", Quorum: votes.Choosers},
+		{
+			ID: factChosen, Done: "chosen", Glyph: "★", Milestone: true, Decision: "decided", Says: "decided: {value} in {key}",
+			Quorum: votes.Choosers, DescribeQuorum: card.AcceptQuorum,
+			Headline: "★ Decided in ballot {key}: {value}.",
+			Reason:   "A quorum ({quorum}) has accepted that proposal. A replica's row changes only when it gets a commit.",
+			Mark:     "★ {value}",
+		},
 		{ID: factCommit, Done: "written", Glyph: "+", Milestone: true, Says: "{node} has written {value} of {key}"},
 		{ID: factWrite, Glyph: "+", Milestone: true, Says: "{node} has stored {value}, written at {key}"},
 		{ID: factRead, Done: "read", Glyph: "◇", Milestone: true, Says: "{node} answers in {key}, with the row of {value}"},

@@ -88,7 +88,7 @@ func buildSetup(cfg engine.Config) (engine.Setup, error) {
 	}
 	setup := engine.Setup{
 		Properties: c.properties(),
-		Status:     summarize,
+		Status:     c.summarize,
 		Schema:     schema(),
 		Needs:      c.progressNeeds(),
 		Panels:     []engine.Panel{{ID: "instances", Title: "Paxos instances (observer)", Draw: c.drawInstances}},

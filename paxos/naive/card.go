@@ -25,16 +25,43 @@ func (n node) Card() engine.Card {
 	return engine.Card{Width: 15, Rows: []engine.Row{card.Text("proposed", "proposed", n.proposed), card.Text("accepted", "accepted", n.accepted)}}
 }
 
-// Chip shows the value.
-func (m Request) Chip() engine.Chip { return engine.Chip{Details: []string{m.Value}} }
+// summarize reports a client that cannot be answered, the protocol's flaw, and what is chosen.
+func (c *cluster) summarize(w *engine.World) (items []engine.Status) {
+	flaw := "flawed on purpose: one node decides alone"
+	if c.byPlurality {
+		flaw = "flawed on purpose: a plurality decides"
+		items = card.NoQuorum(w, c.nodes, c.majority, "nodes", c.clients...)
+		if items == nil && c.diagnoseTie(w) != nil {
+			items = []engine.Status{{Text: "the votes are split: no value can win", Short: "the votes are split", Blocks: true}}
+		}
+	} else if id := c.firstWithoutTaker(w); id != "" {
+		stuck := string(id) + " is stuck"
+		items = []engine.Status{{Text: stuck + ": it reaches no node that will take " + w.Node(id).(client).value, Short: stuck, Blocks: true}}
+	}
+	items = append(items, engine.Status{Text: flaw, Short: "flawed on purpose", Risk: true})
+	return append(items, card.ChosenStatus(w)...)
+}
 
-// Chip shows the round and the value.
-func (m Round) Chip() engine.Chip {
-	return engine.Chip{Details: []string{strconv.Itoa(m.N) + " " + m.Value, strconv.Itoa(m.N)}}
+// firstWithoutTaker returns the first waiting client whose value no node that it reaches can accept, or "".
+func (c *cluster) firstWithoutTaker(w *engine.World) engine.NodeID {
+	for _, id := range c.clients {
+		if c.lacksTaker(w, id) {
+			return id
+		}
+	}
+	return ""
 }
 
 // Chip shows the value.
-func (m Decided) Chip() engine.Chip { return engine.Chip{Details: []string{m.Value}} }
+func (m Request) Chip() engine.Chip { return engine.Chip{Payload: []string{m.Value}} }
+
+// Chip shows the round and the value.
+func (m Round) Chip() engine.Chip {
+	return engine.Chip{Details: []string{strconv.Itoa(m.N)}, Payload: []string{m.Value}}
+}
 
 // Chip shows the value.
-func (m Vote) Chip() engine.Chip { return engine.Chip{Details: []string{m.Value}} }
+func (m Decided) Chip() engine.Chip { return engine.Chip{Payload: []string{m.Value}} }
+
+// Chip shows the value.
+func (m Vote) Chip() engine.Chip { return engine.Chip{Payload: []string{m.Value}} }

@@ -2,6 +2,7 @@ package naive
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"synod/engine"
@@ -22,7 +23,10 @@ func factKinds() []engine.FactKind {
 	return []engine.FactKind{
 		{ID: factProposed, Says: "{node} requests {value}"},
 		{ID: factVote, Done: "accepted", Says: "{node} accepted {value}"},
-		{ID: factChosen, Done: "chosen", Glyph: "★", Milestone: true, Decision: "chosen", Says: "a majority has accepted {value}", Quorum: votes.Choosers},
+		{
+			ID: factChosen, Done: "chosen", Glyph: "★", Milestone: true, Decision: "chosen", Says: "a majority has accepted {value}", Quorum: votes.Choosers,
+			Headline: "★ A majority has accepted {value}.", Reason: "That is {quorum}. In Paxos, only now would the value be chosen.", Mark: "★ {value}",
+		},
 		{ID: factLearnt, Done: "learnt", Glyph: "✓", Milestone: true, Says: "{node} is told that {value} is decided"},
 	}
 }
@@ -101,23 +105,22 @@ func (c *cluster) progressNeeds() []engine.Need {
 	return []engine.Need{{ID: "taker", Statement: "A running node that is connected to the client has no proposal, or has the client's.", Missing: c.diagnoseNoTaker}}
 }
 
+// lacksTaker reports whether a client is waiting, and reaches no node that could still accept its value.
+func (c *cluster) lacksTaker(w *engine.World, id engine.NodeID) bool {
+	cl := w.Node(id).(client)
+	return cl.op != "" && !slices.ContainsFunc(c.nodes.List(c.nodes.Linked(w, id)), func(n engine.NodeID) bool {
+		proposed := w.Node(n).(node).proposed
+		return proposed == "" || proposed == cl.value
+	})
+}
+
 // diagnoseNoTaker describes each waiting client that reaches no node that could still accept its
 // value.
 func (c *cluster) diagnoseNoTaker(w *engine.World) (out []string) {
 	for _, id := range c.clients {
-		cl := w.Node(id).(client)
-		if cl.op == "" {
-			continue
-		}
-		var takers sets.Set
-		linked := c.nodes.Linked(w, id)
-		for _, n := range c.nodes.List(linked) {
-			if p := w.Node(n).(node).proposed; p == "" || p == cl.value {
-				takers |= c.nodes.Bit(n)
-			}
-		}
-		if takers == 0 {
-			out = append(out, fmt.Sprintf("%s waits for a node whose proposal is %s; %s", id, cl.value, c.describeNoTaker(linked)))
+		if c.lacksTaker(w, id) {
+			value, linked := w.Node(id).(client).value, c.nodes.Linked(w, id)
+			out = append(out, fmt.Sprintf("%s waits for a node whose proposal is %s; %s", id, value, c.describeNoTaker(linked)))
 		}
 	}
 	return out

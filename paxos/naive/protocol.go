@@ -4,7 +4,6 @@ import (
 	_ "embed"
 
 	"synod/engine"
-	"synod/paxos/internal/card"
 	"synod/paxos/members"
 	"synod/paxos/votes"
 	"synod/quorum/sets"
@@ -92,7 +91,7 @@ func buildSetup(cfg engine.Config) (engine.Setup, error) {
 	return engine.Setup{
 		Nodes:      specs,
 		Properties: c.properties(),
-		Status:     card.ChosenStatus,
+		Status:     c.summarize,
 		Schema:     schema(),
 		Needs:      c.progressNeeds(),
 		Panels:     []engine.Panel{{ID: "majority", Title: "majorities, and P = n/k", Draw: c.drawMajority}},

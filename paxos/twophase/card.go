@@ -23,8 +23,14 @@ func (d database) Card() engine.Card {
 	return engine.Card{Width: 15, Rows: []engine.Row{card.Text("state", "state", d.state.String())}}
 }
 
-// summarize reports how many databases have committed, have aborted or are in doubt.
+// summarize reports whether the transaction is blocked, and how many databases have committed, have aborted or are in doubt.
 func (c *cluster) summarize(w *engine.World) (items []engine.Status) {
+	switch {
+	case c.diagnoseBlocked(w) != nil:
+		items = append(items, engine.Status{Text: "in doubt, and no reachable node knows the outcome", Short: "the outcome is out of reach", Blocks: true})
+	case c.diagnoseMissingVotes(w) != nil:
+		items = append(items, engine.Status{Text: "cannot commit: a database is down or cut off", Short: "cannot commit", Warn: true})
+	}
 	var counts [aborted + 1]int
 	for _, id := range c.databases {
 		counts[w.Node(id).(database).state]++
@@ -44,5 +50,5 @@ func (m Vote) Chip() engine.Chip {
 	if m.Yes {
 		return engine.Chip{Name: "Vote yes", Short: "yes"}
 	}
-	return engine.Chip{Name: "Vote no", Short: "no"}
+	return engine.Chip{Name: "Vote no", Short: "no", Denied: true}
 }

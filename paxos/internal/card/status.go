@@ -58,3 +58,28 @@ func describeShortfall(have sets.Set, size int, q sets.System, plural, state str
 	}
 	return []engine.Status{item}
 }
+
+// QuorumSize returns the item "quorum: 2 of 3 acceptors", or nil if size alone does not make a quorum.
+func QuorumSize(q sets.System, plural string) []engine.Status {
+	least, bySize := q.Least()
+	if !bySize {
+		return nil
+	}
+	short := fmt.Sprintf("quorum: %d of %d", least, q.Nodes())
+	return []engine.Status{{Text: short + " " + plural, Short: short}}
+}
+
+// DisjointQuorums returns the standing condition that a quorum of the first phase can miss one of the
+// second, or nil if it cannot.
+func DisjointQuorums(first, second sets.System) []engine.Status {
+	firstSize, firstBySize := first.Least()
+	secondSize, secondBySize := second.Least()
+	disjoint := firstSize+secondSize <= first.Nodes()
+	if !firstBySize || !secondBySize {
+		_, _, disjoint = sets.Apart(first, second)
+	}
+	if !disjoint {
+		return nil
+	}
+	return []engine.Status{{Text: "quorums need not overlap: a chosen value may be missed", Short: "quorums need not overlap", Risk: true}}
+}

@@ -16,5 +16,6 @@ func (p process) Card() engine.Card {
 
 // Chip shows the timestamps that the message carries.
 func (m message) Chip() engine.Chip {
-	return engine.Chip{Name: m.event, Details: []string{m.Text(), strconv.Itoa(m.lamport)}}
+	time := "time " + strconv.Itoa(m.lamport)
+	return engine.Chip{Name: m.event, Payload: []string{time + " " + m.vector.String(), time}}
 }

@@ -1,6 +1,10 @@
 package replicas
 
-import "synod/engine"
+import (
+	"slices"
+
+	"synod/engine"
+)
 
 // Card shows the process's operation, its copy and the updates that it holds back.
 func (p process) Card() engine.Card {
@@ -20,6 +24,20 @@ func copyRow(r registers) engine.Row {
 	return engine.Row{Label: "copy", Field: "copy", Text: r.String()}
 }
 
+// summarize reports that the primary is out of reach, or that reads may be stale.
+func (g *group) summarize(w *engine.World) []engine.Status {
+	reachesPrimary := func(id engine.NodeID) bool { return w.Connected(id, primaryID) && w.Connected(primaryID, id) }
+	switch {
+	case g.hasPrimary && !w.Up(primaryID):
+		return []engine.Status{{Text: "no write can finish: the primary is down", Short: "the primary is down", Blocks: true}}
+	case g.hasPrimary && len(w.Cuts()) > 0 && !slices.ContainsFunc(g.processes, reachesPrimary):
+		return []engine.Status{{Text: "no write can finish: the primary is cut off", Short: "the primary is cut off", Blocks: true}}
+	case !g.readAtPrimary:
+		return []engine.Status{{Text: "local reads: may be stale", Risk: true}}
+	}
+	return nil
+}
+
 // Chip shows the write.
 func (m writeRequest) Chip() engine.Chip { return m.assignment.chip() }
 
@@ -32,4 +50,4 @@ func (m readRequest) Chip() engine.Chip { return engine.Chip{Details: []string{m
 // Chip shows the value.
 func (m readReply) Chip() engine.Chip { return m.assignment.chip() }
 
-func (a assignment) chip() engine.Chip { return engine.Chip{Details: []string{a.String()}} }
+func (a assignment) chip() engine.Chip { return engine.Chip{Payload: []string{a.String()}} }

@@ -76,7 +76,7 @@ func buildSetup(cfg engine.Config) (engine.Setup, error) {
 	for i := range cfg.Int("processes") {
 		g.processes = append(g.processes, engine.NodeID("P"+strconv.Itoa(i+1)))
 	}
-	setup := engine.Setup{Clockless: true, Properties: properties(), Schema: engine.Schema{Fields: map[string]engine.FieldForms{
+	setup := engine.Setup{Clockless: true, Status: g.summarize, Properties: properties(), Schema: engine.Schema{Fields: map[string]engine.FieldForms{
 		"process": {"copy": engine.AnyText, "waiting": engine.AnyText}, "primary": {"copy": engine.AnyText},
 	}, MessageKeys: "{op}"}}
 	for i, id := range g.processes {
