@@ -138,7 +138,7 @@ func (l *legend) addSequenceSigns(t *scene.Time) {
 		case m.Arrow.End == scene.Arrives:
 			l.add("message", arrowSample(""))
 		case m.Arrow.End == scene.Lost:
-			l.add("message lost", func(w *vector.Writer, x, y int) { drawSign(w, x, y, "--✗", w.Bad) })
+			l.add("message lost", func(w *vector.Writer, x, y int) { w.LossMark(x+sampleWidth-7, y+11) })
 		case m.Arrow.End == scene.Copied:
 			l.add("message duplicated", func(w *vector.Writer, x, y int) { drawSign(w, x, y, "--◆", w.Faint) })
 		}
@@ -168,6 +168,8 @@ func (l *legend) addDot(sort scene.Sort) {
 	switch sort {
 	case scene.Event:
 		l.add("step", func(w *vector.Writer, x, y int) { drawSign(w, x, y, "●", w.Black) })
+	case scene.Refused:
+		l.add("refused", func(w *vector.Writer, x, y int) { drawSign(w, x, y, "✗", w.Bad) })
 	case scene.Crash:
 		l.add("crash", func(w *vector.Writer, x, y int) { drawSign(w, x, y, "▼", w.Bad) })
 	case scene.Restart:

@@ -6,6 +6,7 @@ import (
 	"synod/engine"
 	"synod/engine/timeline"
 	"synod/ui/canvas"
+	"synod/ui/internal/explain"
 	"synod/ui/scene"
 	"synod/ui/show"
 )
@@ -89,7 +90,7 @@ const maxCachedSteps = 4096
 type stepText struct {
 	show.Sentence
 	events  []event
-	lost    string // the state lost in a crash
+	refusal string // the comparison by which the receiver refuses the message
 	blocked string // what newly blocks progress
 }
 
@@ -99,6 +100,8 @@ type event struct {
 	text  string
 	node  engine.NodeID // where it happened
 	style canvas.Style
+	kind  show.EventKind
+	isOwn bool // it is a node's own conclusion, which the step's sentence tells too
 }
 
 // visibleStepText returns the description of the step that led to p, without the parts that are
@@ -115,11 +118,9 @@ func (v *View) visibleStepText(p *timeline.Point) stepText {
 		return stepText{Sentence: show.Sentence{Did: t.Did}}
 	}
 	t := v.cachedStepText(p)
-	if c := p.Choice; v.Label != nil && (c.Verb == engine.DropMsg || c.Verb == engine.DupMsg) {
-		t.Did = v.renameMessage(t.Did, p)
-	}
 	if p == v.Point && v.awaitsAnswer() {
-		t.Why = ""
+		t.Why, t.Rest = "", ""
+		t.Lead = t.Did
 	}
 	return t
 }
@@ -205,9 +206,10 @@ func newStepText(p *timeline.Point) stepText {
 	if a.Step == nil {
 		return stepText{}
 	}
-	t := stepText{Sentence: a.Sentence, lost: show.Lost(a.Step)}
+	t := stepText{Sentence: a.Sentence, refusal: explain.RefusalOf(a.Step)}
 	for _, e := range a.BesideWhy() {
-		ev := event{e.Mark, e.Text, cmp.Or(e.Node, p.Choice.Actor()), canvas.Good.Bold()}
+		ev := event{glyph: e.Mark, text: e.Text, node: cmp.Or(e.Node, p.Choice.Actor()), style: canvas.Good.Bold(), kind: e.Kind}
+		ev.isOwn = e.Kind == show.Concluded && e.Node != "" && e.Mark != "★"
 		switch e.Kind {
 		case show.Answered:
 			ev.glyph, ev.style = "⇒", canvas.Plain.Bold() // on this screen → is a message arrow

@@ -101,7 +101,7 @@ func selectionPreview(v *View, w int) []line {
 func (v *View) ChoiceText(c engine.Choice) string {
 	p := v.World.System().Protocol()
 	if label, _ := v.messageLabel(v.World, c); label != "" {
-		return c.Verb.String() + " " + p.NodeName(c.From) + "▸" + p.NodeName(c.To) + " " + label
+		return c.Verb.String() + " " + show.OnScreen(v.World.System(), string(c.From)+"▸"+string(c.To)) + " " + label
 	}
 	return show.Choice(p, c)
 }

@@ -108,11 +108,9 @@ func (s *sequenceView) momentAt(i int) scene.Moment {
 	p := s.line[i]
 	m, t := s.takeMoment(p.Parent.State(), p.Choice), s.v.visibleStepText(p)
 	m.Step, m.Point = i, p
-	switch {
-	case s.showsClock(i):
+	m.MarkRefusal(t.refusal)
+	if s.showsClock(i) {
 		m.Text = s.cone.formatClock(s, i)
-	case t.lost != "":
-		m.Text += ", lost: " + t.lost
 	}
 	for _, e := range t.events {
 		if e.style.Role() == canvas.Danger && s.Right { // only the name; the reason is shown elsewhere

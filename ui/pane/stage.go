@@ -2,7 +2,6 @@ package pane
 
 import (
 	"slices"
-	"strconv"
 	"strings"
 
 	"synod/engine/script"
@@ -115,11 +114,11 @@ func titleLines(v *View, w int) (out []stageLine) {
 
 // sentenceLines renders the description of the last step, or at the start the title, in bold.
 func sentenceLines(v *View, w int) []line {
-	text, number := show.Clean(v.Title), strconv.Itoa(v.Point.Step)
+	t := caption{stepText: stepText{Sentence: show.Sentence{Did: show.Clean(v.Title)}}}
 	if v.Point.Parent != nil {
-		text = v.visibleStepText(v.Point).Did
+		t = v.captionText(true)
 	}
-	return wrapLine(line{mark: " " + number, style: canvas.Select.Bold(), x: max(4, len(number)+2), text: text, ink: canvas.Plain.Bold()}, w-2, false)
+	return wrapLine(v.headline(t), w-2, false)
 }
 
 func bandLines(l line, w int) []stageLine {
@@ -149,7 +148,7 @@ const gistMarks = "★✗"
 
 // visibleGist returns the gist of the last step, or the zero Gist if that is hidden.
 func (v *View) visibleGist() show.Gist {
-	if v.hidesStep(v.Point) || v.Point.Parent == nil {
+	if v.hidesStep(v.Point) || v.Point.Parent == nil || v.Running && !v.isAtMoment() {
 		return show.Gist{}
 	}
 	return v.cachedGist()
@@ -182,7 +181,7 @@ func (v *View) headlineWord(w int) *bigWord {
 // withCaption returns the lines that show the word, with the step's outcomes beside it and, if
 // there is space, the reason. maxLines limits how far that text may extend below the word.
 func (bw *bigWord) withCaption(v *View, w, maxLines int) []stageLine {
-	x, t := bw.width+5, v.visibleStepText(v.Point)
+	x, t := bw.width+5, v.captionText(true)
 	var text []line
 	events := slices.Clone(t.events) // the event that the word is about goes first
 	slices.SortStableFunc(events, func(a, b event) int { return strings.Index(gistMarks, b.glyph) - strings.Index(gistMarks, a.glyph) })

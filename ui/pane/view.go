@@ -6,6 +6,7 @@ import (
 	"synod/engine"
 	"synod/engine/script"
 	"synod/engine/timeline"
+	"synod/ui/internal/moments"
 	"synod/ui/show"
 )
 
@@ -72,6 +73,12 @@ type View struct {
 	Big     bool           // there is space for large letters
 	Brief   bool           // describe steps without their reasons
 	Lines   bool           // draw hosts without frames
+
+	// Moment, if set, is the key moment whose headline and reason describe the last step. While Running,
+	// it may be an earlier step, and nothing else is described.
+	Moment  *moments.Moment
+	Running bool
+	Terse   bool // the description is a picture's caption: it has no step number, and repeats no outcome
 
 	// Label, if set, names messages as the picture does, and reports whether one is routine.
 	Label func(m *engine.Message) (label string, routine bool)

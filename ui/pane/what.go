@@ -1,7 +1,6 @@
 package pane
 
 import (
-	"strconv"
 	"strings"
 
 	"synod/ui/canvas"
@@ -15,6 +14,9 @@ func What(c *canvas.Canvas, v *View) {
 	p := newPalette(v.World.System())
 	a := cachedWhatContent(v, w)
 	y := 0
+	if v.Running {
+		a.dropLastSentences(w, h)
+	}
 	blocks := a.allocateLines(h)
 	last, unseen := hiddenBlocks(blocks)
 	for k, b := range blocks {
@@ -131,8 +133,9 @@ const (
 type whatContent struct {
 	blocks [blockCount]block
 	cite   string
-	lesson bool // the script is a lesson
-	end    int  // the x after the last line drawn
+	reason string // the text of the reason block, while the run moves
+	lesson bool   // the script is a lesson
+	end    int    // the x after the last line drawn
 }
 
 // defaultPriority is the order in which blocks get space. Narration is low, because it is long and
@@ -171,6 +174,9 @@ func (wc *whatContent) allocateLines(h int) [blockCount]block {
 
 // cachedWhatContent returns the content of the What pane at width w.
 func cachedWhatContent(v *View, w int) *whatContent {
+	if v.Running {
+		return newRunningCaption(v, w)
+	}
 	if v.Cache == nil {
 		return newWhatContent(v, w)
 	}
@@ -189,10 +195,9 @@ func newWhatContent(v *View, w int) *whatContent {
 	if v.isCovered(CoverSentence) {
 		a.blocks[narrationBlock].lines, a.blocks[answeredBlock].lines, a.blocks[questionBlock].lines = nil, nil, nil // they would reveal the step
 	}
-	t := v.visibleStepText(v.Point)
-	number := strconv.Itoa(v.Point.Step)
-	x := max(4, len(number)+2)
-	a.blocks[stepBlock].lines = wrapLine(line{mark: " " + number, style: canvas.Select.Bold(), x: x, text: t.Did, ink: canvas.Plain.Bold()}, w, false)
+	t := v.captionText(len(a.blocks[narrationBlock].lines) > 0)
+	a.blocks[stepBlock].lines = wrapLine(v.headline(t), w, false)
+	x := v.captionIndent()
 	for _, e := range t.events {
 		a.blocks[outcomeBlock].lines = append(a.blocks[outcomeBlock].lines, wrapLine(line{x: x, text: e.glyph + " " + e.text, ink: e.style}, w, false)...)
 	}
@@ -208,12 +213,12 @@ func newWhatContent(v *View, w int) *whatContent {
 
 // fillStart fills in the scenario's title, summary and notes.
 func (wc *whatContent) fillStart(v *View, w int) {
-	wc.blocks[stepBlock].lines = wrapLine(line{mark: " 0", style: canvas.Select.Bold(), x: 4, text: show.Clean(v.Title), ink: canvas.Plain.Bold()}, w, false)
+	wc.blocks[stepBlock].lines = wrapLine(v.headline(caption{stepText: stepText{Sentence: show.Sentence{Did: show.Clean(v.Title)}}}), w, false)
 	if v.Player != nil {
-		wc.blocks[reasonBlock].lines = wrapLine(line{x: 4, text: show.Clean(v.Player.Script().Head.Summary)}, w, false)
+		wc.blocks[reasonBlock].lines = wrapLine(line{x: v.captionIndent(), text: show.Clean(v.Player.Script().Head.Summary)}, w, false)
 	}
 	for _, note := range v.World.System().Notes() {
-		wc.blocks[reasonBlock].lines = append(wc.blocks[reasonBlock].lines, wrapLine(line{x: 4, text: "Note: " + note}, w, false)...)
+		wc.blocks[reasonBlock].lines = append(wc.blocks[reasonBlock].lines, wrapLine(line{x: v.captionIndent(), text: "Note: " + note}, w, false)...)
 	}
 }
 

@@ -11,6 +11,7 @@ import (
 	"synod/engine/script"
 	"synod/engine/timeline"
 	"synod/ui/canvas"
+	"synod/ui/internal/explain"
 	"synod/ui/show"
 )
 
@@ -163,11 +164,16 @@ func (t *textPrinter) printStep(ev *script.Event) {
 	if account.Step == nil {
 		return
 	}
-	t.printLine("%4s  %s", pointLabel(ev.Point), account.Did)
 	events := account.Events
 	if t.Why {
+		t.printLine("%4s  %s", pointLabel(ev.Point), account.Lead)
 		t.printReason(&account)
 		events = account.BesideWhy()
+	} else {
+		t.printLine("%4s  %s", pointLabel(ev.Point), account.Did)
+	}
+	if comparison := explain.RefusalOf(account.Step); comparison != "" && !t.Why {
+		t.printLine("      refused: %s", comparison)
 	}
 	for _, e := range events {
 		t.printLine("      %s", e)
@@ -176,8 +182,8 @@ func (t *textPrinter) printStep(ev *script.Event) {
 
 func (t *textPrinter) printReason(account *show.Account) {
 	t.printLine("        %s", account.Step.Choice.Line())
-	if account.Why != "" {
-		t.printWrapped("        ", account.Why)
+	if account.Rest != "" {
+		t.printWrapped("        ", account.Rest)
 	}
 	if cite := account.Cite(); cite != "" {
 		t.printLine("        %s", cite)

@@ -9,6 +9,7 @@ import (
 
 	"synod/engine"
 	"synod/engine/timeline"
+	"synod/ui/internal/explain"
 	"synod/ui/show"
 )
 
@@ -46,6 +47,15 @@ type Moment struct {
 	Star  string // the value that the step decides
 	Wrong string // the invariant that the step violates
 	Notes []Note
+
+	Refusal string // the comparison by which the receiver refuses the message, if it does
+}
+
+// MarkRefusal marks the moment's message as refused, unless the comparison is empty.
+func (m *Moment) MarkRefusal(comparison string) {
+	if comparison != "" && len(m.Dots) > 0 {
+		m.Refusal, m.Dots[0].Sort = comparison, Refused
+	}
 }
 
 // Note is an outcome of a step, written beside a lane.
@@ -92,6 +102,7 @@ const (
 	Cut                 // links are cut
 	Heal                // links are healed
 	Assumed             // an assumed step, which no rule produced
+	Refused             // the receiver refuses the message
 )
 
 // Lasts is the kind of a Bar.
@@ -125,7 +136,7 @@ func Lanes(w *engine.World, order []engine.NodeID) *Time {
 			t.owners = append(t.owners, n.ID)
 		}
 		if t.LaneOf(n.ID) < 0 {
-			t.Lanes = append(t.Lanes, Strand{Name: t.builder.p.NodeName(n.ID), Nodes: sys.NodesOn(n.Host)})
+			t.Lanes = append(t.Lanes, Strand{Name: show.OnScreen(sys, string(n.ID)), Nodes: sys.NodesOn(n.Host)})
 		}
 	}
 	for i := range t.Lanes {
@@ -188,13 +199,9 @@ func (t *Time) Flight(w *engine.World) (free []Parcel) {
 	return append(free, waiting...)
 }
 
-// formatEndpoints returns "from▸to" with the names of the hosts, or of the nodes if they share a
-// host.
+// formatEndpoints returns "from▸to" with the names of the hosts.
 func (sb *builder) formatEndpoints(from, to engine.NodeID) string {
-	if a, b := sb.sys.HostOf(from), sb.sys.HostOf(to); a != b {
-		from, to = sb.sys.NodesOn(a)[0], sb.sys.NodesOn(b)[0]
-	}
-	return sb.p.NodeName(from) + "▸" + sb.p.NodeName(to)
+	return show.OnScreen(sb.sys, string(from)+"▸"+string(to))
 }
 
 // addInFlight adds arrows for the undelivered messages that were sent in step from or later.
@@ -213,6 +220,7 @@ func (t *Time) addOutcomes(m *Moment, a show.Account) {
 	if s := a.Step.Choice.Verb; s == engine.CutLink || s == engine.HealLink || s == engine.PartitionHosts || s == engine.Wait {
 		m.Text = strings.TrimSuffix(show.Clean(a.Did), ".")
 	}
+	m.MarkRefusal(explain.RefusalOf(a.Step))
 	for _, s := range show.Milestones(a.Step) {
 		if s.Glyph == "★" {
 			m.Star = t.builder.cleanText(s.Fact.Value)

@@ -100,16 +100,16 @@ func Tell(at *timeline.Point) Account {
 	if s == nil {
 		return Account{}
 	}
-	w, p, n := at.State(), s.From.System().Protocol(), newNarrator(s)
-	a := Account{Sentence: n.buildSentence(p), Step: s}
+	w, sys, n := at.State(), s.From.System(), newNarrator(s)
+	a := Account{Sentence: n.buildSentence(sys), Step: s}
 	for _, m := range Milestones(s) {
 		a.addEvent(Event{Kind: Concluded, Mark: m.Glyph, Text: m.Text, Node: m.Fact.Node})
 	}
 	if n.lost != "" {
-		a.addEvent(Event{Kind: Forgotten, Mark: "▼", Text: p.Named(n.lost)})
+		a.addEvent(Event{Kind: Forgotten, Mark: "▼", Text: OnScreen(sys, n.lost)})
 	}
 	for _, op := range endedOps(s.From, w) {
-		a.addEvent(Event{Kind: Answered, Mark: "→", Text: Outcome(p, op), Node: op.Client})
+		a.addEvent(Event{Kind: Answered, Mark: "→", Text: describeOutcome(w, op), Node: op.Client})
 	}
 	a.Events = append(a.Events, violationEvents(w, at.Score)...)
 	if lacks := Halted(s.From, w, s.Choice); lacks != "" {
@@ -155,7 +155,7 @@ func Halted(before, after *engine.World, c engine.Choice) string {
 	was := before.Stuck()
 	for _, s := range after.Stuck() {
 		if !slices.Contains(was, s) {
-			return Clean("Blocked now: " + s + ".")
+			return Clean("Blocked now: " + nameHosts(after.System(), s) + ".")
 		}
 	}
 	return ""

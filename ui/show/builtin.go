@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/internal/prose"
 )
 
 //go:embed words.txt
@@ -28,11 +29,7 @@ func (nr *narrator) describeChoice(s *engine.Step) {
 	case engine.DeliverMsg:
 		nr.describeDelivery(s)
 	case engine.DropMsg, engine.DupMsg:
-		id := c.Verb.String()
-		if c.Verb == engine.DropMsg && countCopies(s) > 1 {
-			id = "drop-copy"
-		}
-		nr.addPhrase(id, c.To, string(c.From), Label(s.From.System().Protocol(), s.Taken))
+		nr.describeMessageFault(s)
 	case engine.CrashHost:
 		nr.describeCrash(s)
 	case engine.RestartHost:
@@ -52,6 +49,23 @@ func (nr *narrator) describeChoice(s *engine.Step) {
 	}
 }
 
+// describeMessageFault describes a duplicated or dropped message. The network is to blame for a drop
+// only if the message could have arrived.
+func (nr *narrator) describeMessageFault(s *engine.Step) {
+	c, sys := s.Choice, s.From.System()
+	id := c.Verb.String()
+	switch {
+	case c.Verb == engine.DupMsg:
+	case s.From.Cut(sys.HostOf(c.From), sys.HostOf(c.To)):
+		id = "drop-cut"
+	case !s.From.Up(c.To):
+		id = "drop-down"
+	case countCopies(s) > 1:
+		id = "drop-copy"
+	}
+	nr.addPhrase(id, c.To, string(c.From), messageName(sys.Protocol(), s.Taken))
+}
+
 // countCopies returns how many copies of the step's message were in flight before it.
 func countCopies(s *engine.Step) (n int) {
 	for _, e := range s.From.Flight() {
@@ -67,7 +81,7 @@ func (nr *narrator) describeDelivery(s *engine.Step) {
 	if s.Idle() {
 		id = "deliver-idle"
 	}
-	nr.addPhrase(id, s.Choice.To, string(s.Choice.From), Label(s.From.System().Protocol(), s.Taken))
+	nr.addPhrase(id, s.Choice.To, string(s.Choice.From), messageName(s.From.System().Protocol(), s.Taken))
 }
 
 func (nr *narrator) describeTimer(s *engine.Step) {
@@ -82,7 +96,7 @@ func (nr *narrator) describeTimer(s *engine.Step) {
 func (nr *narrator) describeAssumption(s *engine.Step) {
 	switch c := s.Choice; {
 	case c.Late():
-		nr.addPhrase("assume-late", c.To, string(c.From), Label(s.From.System().Protocol(), s.Taken))
+		nr.addPhrase("assume-late", c.To, string(c.From), messageName(s.From.System().Protocol(), s.Taken))
 	case c.Key == engine.Wiped:
 		nr.addPhrase("assume-wiped", c.From)
 	default:
@@ -106,11 +120,7 @@ func (nr *narrator) describeCrash(s *engine.Step) {
 	if sys.Config().Network == engine.Fifo {
 		links = "-links" // a crash also breaks the host's connections
 	}
-	if len(nodes) == 1 && nodes[0] == c.From {
-		nr.addPhrase("crash"+links, c.From)
-	} else {
-		nr.addPhrase("crash-nodes"+links, c.From, joinNames(nodes))
-	}
+	nr.addPhrase("crash"+links, c.From)
 	if c.Kind != "" && c.Kind != engine.Volatile {
 		nr.addPhrase("crash-loses-more", c.From, c.Kind, lossHelp(sys, nodes, c.Kind))
 		if lost := formatLostFields(s, nodes, true); lost != "" {
@@ -228,16 +238,35 @@ func lossHelp(sys *engine.System, nodes []engine.NodeID, id string) string {
 
 // formatDurableFields lists the non-empty durable fields of nodes.
 func formatDurableFields(w *engine.World, nodes []engine.NodeID) string {
-	var parts []string
-	p := w.System().Protocol()
+	var kept []engine.Field
 	for _, n := range nodes {
 		for _, f := range w.Node(n).Fields() {
 			if f.Durable && Empty(f.Text) != emptyMark {
-				parts = append(parts, p.FieldName(f.ID)+" "+f.Text)
+				kept = append(kept, f)
 			}
 		}
 	}
-	return strings.Join(parts, ", ")
+	return formatFieldList(w.System().Protocol(), kept)
+}
+
+// maxListedFields is the number of fields that a sentence lists with their values.
+const maxListedFields = 3
+
+// formatFieldList lists a few fields with their values, and of more only the first names.
+func formatFieldList(p *engine.Protocol, fields []engine.Field) string {
+	var parts []string
+	for _, f := range fields[:min(len(fields), maxListedFields)] {
+		part := p.FieldName(f.ID)
+		if len(fields) <= maxListedFields {
+			part += " " + f.Text
+		}
+		parts = append(parts, part)
+	}
+	list := strings.Join(parts, ", ")
+	if more := len(fields) - maxListedFields; more > 0 {
+		list += " and " + prose.Count(more, "more field", "more fields")
+	}
+	return list
 }
 
 // Lost lists the volatile fields that a crash erased. It returns "" if there are none or s is not a
@@ -253,16 +282,15 @@ func Lost(s *engine.Step) string {
 // formatLostFields lists the non-empty fields of nodes that step s changed: the volatile ones and,
 // with disk, the durable ones too.
 func formatLostFields(s *engine.Step, nodes []engine.NodeID, disk bool) string {
-	var parts []string
-	p := s.From.System().Protocol()
+	var lost []engine.Field
 	for _, n := range nodes {
 		after := s.After(n).Fields()
 		for _, f := range s.From.Node(n).Fields() {
 			now, _ := fieldText(after, f.ID)
 			if (disk || !f.Durable) && Empty(f.Text) != emptyMark && now != f.Text {
-				parts = append(parts, p.FieldName(f.ID)+" "+f.Text)
+				lost = append(lost, f)
 			}
 		}
 	}
-	return strings.Join(parts, ", ")
+	return formatFieldList(s.From.System().Protocol(), lost)
 }

@@ -57,7 +57,7 @@ func Milestones(s *engine.Step) []Milestone {
 			continue
 		}
 		glyph := cmp.Or(k.Glyph, OtherFact)
-		out = append(out, Milestone{glyph, strings.TrimPrefix(Fact(p, f), glyph+" "), f})
+		out = append(out, Milestone{glyph, strings.TrimPrefix(OnScreen(s.From.System(), formatFact(p, f)), glyph+" "), f})
 	}
 	return out
 }
@@ -65,7 +65,7 @@ func Milestones(s *engine.Step) []Milestone {
 // Outcomes describes each client operation that ended between two states.
 func Outcomes(before, after *engine.World) (lines []string) {
 	for _, op := range endedOps(before, after) {
-		lines = append(lines, Outcome(after.System().Protocol(), op))
+		lines = append(lines, describeOutcome(after, op))
 	}
 	return lines
 }
@@ -96,4 +96,25 @@ func Outcome(p *engine.Protocol, op *engine.Op) string {
 		id = "failed-value"
 	}
 	return p.Named(fillPhrase(id, op.Client, formatOperation(p, op), op.Value))
+}
+
+// describeOutcome is Outcome as the client's card in w has it: a write returns "ok", whatever else
+// its response holds.
+func describeOutcome(w *engine.World, op *engine.Op) string {
+	if op.Outcome == engine.OK && isWrite(w, op) {
+		shown := *op
+		shown.Value = "ok"
+		op = &shown
+	}
+	return Outcome(w.System().Protocol(), op)
+}
+
+// isWrite reports whether the client's card declares the operation as a write.
+func isWrite(w *engine.World, op *engine.Op) bool {
+	defer func() { _ = recover() }() // a Card that panics declares nothing
+	node, declared := w.Node(op.Client).(engine.CardNode)
+	return declared && slices.ContainsFunc(node.Card().Rows, func(row engine.Row) bool {
+		request, _ := row.Value.(engine.Request)
+		return slices.Contains(request.Writes, op.Name)
+	})
 }

@@ -65,7 +65,7 @@ func GistOf(at *timeline.Point) Gist {
 // Gist returns the gist of the account's step, which must have led to at.
 func (a *Account) Gist(at *timeline.Point) Gist {
 	f := &gistFinder{a, at.State(), at.State().System()}
-	for _, rule := range []func() (Gist, bool){f.findViolation, f.findDecision, f.findLoss, f.findResponse, f.findRejection, f.findFault, f.findMilestone, f.findMovedBound, f.findWrite, f.findCountedReply, f.findCall, f.findOther} {
+	for _, rule := range []func() (Gist, bool){f.findViolation, f.findDecision, f.findLoss, f.findResponse, f.findRejection, f.findRefusal, f.findFault, f.findMilestone, f.findMovedBound, f.findWrite, f.findCountedReply, f.findCall, f.findOther} {
 		if g, ok := rule(); ok {
 			g.Word = Clean(f.sys.Protocol().Named(g.Word))
 			return g
@@ -232,7 +232,7 @@ func (f *gistFinder) marksOf(s *engine.Strip, w *engine.World, id engine.NodeID)
 func (f *gistFinder) findResponse() (Gist, bool) {
 	for _, op := range endedOps(f.Step.From, f.now) {
 		if op.Outcome == engine.OK || op.Outcome == engine.Failed {
-			return Gist{Kind: Answers, Word: Told(op), Value: op.Value, Node: op.Client, Text: Outcome(f.sys.Protocol(), op)}, true
+			return Gist{Kind: Answers, Word: Told(op), Value: op.Value, Node: op.Client, Text: describeOutcome(f.now, op)}, true
 		}
 	}
 	return Gist{}, false
@@ -267,6 +267,18 @@ func (f *gistFinder) findRejection() (Gist, bool) {
 			if k.Key != "" && s.Order(c.Key, k.Key) < 0 {
 				return Gist{Kind: Refuses, Word: c.Key + " < " + k.Key, Node: m.To, Key: k.Key, Held: Cell(s, c), Value: c.Same(), From: c.Key}, true
 			}
+		}
+	}
+	return Gist{}, false
+}
+
+// findRefusal finds a rule by which the receiver refuses a message. The gist's Word is the rule's
+// comparison.
+func (f *gistFinder) findRefusal() (Gist, bool) {
+	for _, why := range f.Step.Whys {
+		rule := f.sys.Protocol().Rule(why.Rule)
+		if rule != nil && rule.Refusal != "" && why.Node == f.Step.Choice.To {
+			return Gist{Kind: Refuses, Word: nameHosts(f.sys, why.Fill(rule.Refusal)), Node: why.Node}, true
 		}
 	}
 	return Gist{}, false

@@ -1,7 +1,9 @@
 package show
 
 import (
+	"cmp"
 	"strconv"
+	"strings"
 
 	"synod/engine"
 )
@@ -81,14 +83,44 @@ func Usage(spec *engine.CallSpec) string {
 // OnScreen returns a sentence with the names that the picture has: a node that shares its host goes
 // by the host's name, and the user's names replace IDs.
 func OnScreen(sys *engine.System, text string) string {
+	return sys.Protocol().Named(nameHosts(sys, text))
+}
+
+// nameHosts replaces the ID of each node that has no name of its own on the screen by its host's.
+// An ID without a digit may be an ordinary word, such as "a" or "leader", and stays.
+func nameHosts(sys *engine.System, text string) string {
 	var hosts []engine.OwnWord
 	for _, n := range sys.Nodes() {
-		if string(n.ID) != string(n.Host) && sys.Protocol().NodeName(n.ID) == string(n.ID) {
-			hosts = append(hosts, engine.OwnWord{Plain: string(n.ID), Own: string(n.Host)})
+		id := string(n.ID)
+		isNumbered := strings.ContainsAny(id, "0123456789")
+		if id != string(n.Host) && isNumbered && strings.Contains(text, id) && sys.Protocol().NodeName(n.ID) == id {
+			hosts = append(hosts, engine.OwnWord{Plain: id, Own: string(n.Host)})
 		}
 	}
-	if hosts != nil {
-		text = engine.Reword(text, hosts)
+	if hosts == nil {
+		return text
 	}
-	return sys.Protocol().Named(text)
+	return engine.Reword(text, hosts)
+}
+
+// messageName names a message in a sentence, as its chip does: "Accept 1.P1 pear".
+func messageName(p *engine.Protocol, m *engine.Message) (name string) {
+	name = formatLabel(p, m.Kind, m.Key, m.Text)
+	defer func() { _ = recover() }() // a Chip that panics leaves that name
+	body, declared := m.Body.(engine.ChipBody)
+	kind := p.Kind(m.Kind)
+	if !declared || kind == nil {
+		return name
+	}
+	chip := body.Chip()
+	words := []string{cmp.Or(chip.Name, kind.Name, m.Kind)}
+	if chip.Name == "" && strings.Contains(kind.Name, " ") { // a description, not a name
+		words[0] = cmp.Or(kind.Short, m.Kind)
+	}
+	words = append(words, chip.Details[:min(1, len(chip.Details))]...)
+	words = append(words, chip.Payload[:min(1, len(chip.Payload))]...)
+	for _, v := range chip.Versions {
+		words = append(words, v.Value)
+	}
+	return strings.Join(strings.Fields(strings.Join(words, " ")), " ")
 }

@@ -93,21 +93,21 @@ func TestBuiltInStepDescriptions(t *testing.T) {
 		{"call a put pear\ndup a>c\ndeliver a>c\ndeliver a>c", "c receives t k pear from a, and nothing changes.", ""},
 		{"call a put pear\ndrop a>c", "The network loses t k pear on its way from a to c.", "It will never arrive."},
 		{"call a put pear\ndup a>c", "The network duplicates t k pear from a to c.", "Both are in flight"},
-		{"fire a later", "The timer 'later' of a fires: think again.", ""},
-		{"crash c", "c crashes.", "It had nothing in memory to lose."},
+		{"fire a later", "a's later timer fires: think again.", ""},
+		{"crash c", "c crashes.", "it had nothing in memory to lose."},
 		{"call c put fig\ncrash c", "c crashes.", "Lost from memory: mind fig."},
 		{"call c put fig\ncrash c", "c crashes.", "The client will never get an answer to put(fig), and cannot know whether it took effect."},
-		{"crash S1", "S1 crashes, taking down a b.", "Messages to them wait"},
+		{"crash S1", "S1 crashes.", "It receives nothing until it restarts."},
 		{"crash c lose=disk", "c crashes.", "It loses more than its memory: disk, all that it ever wrote."},
 		{"call c put fig\ncrash c\nrestart c", "c restarts.", "It recovers kept fig from disk."},
 		{"crash c\nrestart c", "c restarts.", "Its disk is empty"},
-		{"cut S1 c", "The link between S1 and c is cut.", "They cannot reach each other."},
+		{"cut S1 c", "The link between S1 and c is cut.", "No message gets from one to the other"},
 		{"cut S1>c", "The link from S1 to c is cut.", "No message gets from S1 to c."},
-		{"cut S1 c\nheal S1 c", "The link between S1 and c is healed.", "Waiting messages"},
+		{"cut S1 c\nheal S1 c", "The link between S1 and c is healed.", "Messages get through again."},
 		{"cut S1>c\nheal S1>c", "The link from S1 to c is healed.", "The other direction is unchanged."},
-		{"cut S1 c\nheal", "All links are healed.", "Waiting messages"},
-		{"partition S1", "The network is partitioned into S1 | c.", "No message gets from one group to another."},
-		{"call a put pear\nclock S1 +2", "The clock of S1 advances to 2.", "The timer 'later' of a may fire now."},
+		{"cut S1 c\nheal", "All links are healed.", "Messages get through again."},
+		{"partition S1", "The network is partitioned into S1 | c.", "No message gets from one group to another"},
+		{"call a put pear\nclock S1 +2", "The clock of S1 advances to 2.", "a's later timer may fire now."},
 		{"wait 1", "All clocks advance by 1 tick.", ""},
 	} {
 		s, _ := playChoices(t, toyProtocol(), row.run)
@@ -182,8 +182,8 @@ func TestOutcomes(t *testing.T) {
 	for _, row := range []struct{ lines, want string }{
 		{"call c1 lock", ""},
 		{"call c1 lock\ndeliver c1>K\ndeliver K>c1", "c1's lock() returns locked"},
-		{"call c1 lock\ndeliver c1>K\ndeliver K>c1\ncall c2 lock\ncrash c2", "the outcome of c2's lock() is unknown: it may or may not take effect"},
-		{"call c1 lock\ncrash c1", "the outcome of c1's lock() is unknown: it may or may not take effect"},
+		{"call c1 lock\ndeliver c1>K\ndeliver K>c1\ncall c2 lock\ncrash c2", "c2's lock() has an unknown outcome: it may or may not take effect"},
+		{"call c1 lock\ncrash c1", "c1's lock() has an unknown outcome: it may or may not take effect"},
 	} {
 		s, w := playChoices(t, enginetest.Lock(), row.lines)
 		if got := strings.Join(show.Outcomes(s.From, w), "; "); got != row.want {

@@ -15,12 +15,16 @@ type Sentence struct {
 	Phase  string // the step's name in the paper
 	Source string // the paper and section
 	Rule   string // the ID of the first rule applied; may be empty
+
+	// Lead and Rest tell the same as Did and Why, with each reason after its own action. Lead is the
+	// first action, and Rest is its reason and the further actions with theirs.
+	Lead, Rest string
 }
 
 // Step describes a step, which must come from World.Explain. If several rules applied, their
 // sentences follow in that order.
 func Step(s *engine.Step) Sentence {
-	return newNarrator(s).buildSentence(s.From.System().Protocol())
+	return newNarrator(s).buildSentence(s.From.System())
 }
 
 // Preview describes in a sentence or two what a step would do and which global milestones it would
@@ -74,13 +78,24 @@ func (nr *narrator) addPhrase(id string, node engine.NodeID, args ...string) {
 }
 
 // buildSentence joins the collected sentences, dropping duplicates.
-func (nr *narrator) buildSentence(p *engine.Protocol) Sentence {
-	var did, why, phase, source []string
-	rule := ""
+func (nr *narrator) buildSentence(sys *engine.System) Sentence {
+	var did, why, story, phase, source []string
+	rule, lead := "", ""
 	for _, r := range nr.applied {
-		appendUnique(&did, spellOutNoops(r.why.Fill(r.Did)))
-		for reason := range strings.SplitAfterSeq(spellOutNoops(r.why.Fill(r.Why)), ". ") {
-			appendUnique(&why, strings.TrimSuffix(reason, " ")) // two rules may give the same reason, or part of it
+		action := OnScreen(sys, spellOutNoops(r.why.Fill(r.Did)))
+		if len(nr.applied) > 1 {
+			action = dropRepeats(action, did)
+		}
+		appendUnique(&did, action)
+		if lead == "" {
+			lead = action
+		} else {
+			appendUnique(&story, action)
+		}
+		for reason := range strings.SplitAfterSeq(OnScreen(sys, spellOutNoops(r.why.Fill(r.Why))), ". ") {
+			reason = strings.TrimSuffix(reason, " ") // two rules may give the same reason, or part of it
+			appendUnique(&why, reason)
+			appendUnique(&story, reason)
 		}
 		appendUnique(&phase, r.Phase)
 		appendUnique(&source, r.Source)
@@ -89,9 +104,19 @@ func (nr *narrator) buildSentence(p *engine.Protocol) Sentence {
 		}
 	}
 	return Sentence{
-		Did: p.Named(strings.Join(did, " ")), Why: p.Named(strings.Join(why, " ")),
+		Did: strings.Join(did, " "), Why: strings.Join(why, " "), Lead: lead, Rest: strings.Join(story, " "),
 		Phase: strings.Join(phase, ", "), Source: joinSources(source), Rule: rule,
 	}
+}
+
+// dropRepeats removes the first sentence of an action if an earlier one starts with it too, as when
+// each role of a host reports that the host crashes.
+func dropRepeats(action string, earlier []string) string {
+	first, rest, found := strings.Cut(action, ". ")
+	if found && !slices.Contains(earlier, action) && slices.ContainsFunc(earlier, func(e string) bool { return strings.HasPrefix(e, first+".") }) {
+		return rest
+	}
+	return action
 }
 
 // spellOutNoops replaces the notation of a log field for a no-op, as in -@2, with no-op@2.

@@ -75,3 +75,17 @@ func Refused(s *engine.Step) bool {
 }
 
 func displayText(sys *engine.System, text string) string { return show.Clean(show.OnScreen(sys, text)) }
+
+// RefusalOf returns the comparison by which the receiver refuses the message of a step, or "" if it
+// does not.
+func RefusalOf(s *engine.Step) string {
+	if !Refused(s) {
+		return ""
+	}
+	for _, d := range Decisions(s) {
+		if d.Refusal && s.From.System().HostOf(d.Node) == s.From.System().HostOf(s.Choice.To) {
+			return d.Text
+		}
+	}
+	return ""
+}

@@ -35,6 +35,8 @@ type Moment struct {
 	Reason   string          // may be empty
 	Mark     string          // a word for a timeline; may be empty
 	Nodes    []engine.NodeID // where it happened; may be empty
+	// IsDeclared is set if the protocol has written the headline. Any other repeats the step's narration.
+	IsDeclared bool
 
 	plural *pluralForm // nil if it does not merge
 }
@@ -191,8 +193,8 @@ func (f momentFinder) isExpectedLoss() (expected bool) {
 // describeStep returns a moment whose headline is the first sentence of the step's narration.
 func (f momentFinder) describeStep() Moment {
 	sentence := show.Step(f.step)
-	headline, rest := cutSentence(sentence.Did)
-	return Moment{Headline: show.Clean(headline), Reason: show.Clean(strings.TrimSpace(rest + " " + sentence.Why)), Nodes: f.actor()}
+	headline, rest := cutSentence(sentence.Lead)
+	return Moment{Headline: show.Clean(headline), Reason: show.Clean(strings.TrimSpace(rest + " " + sentence.Rest)), Nodes: f.actor()}
 }
 
 // findDeclaredFact finds the step's last fact with a headline, which brings the others with it.
@@ -203,7 +205,7 @@ func (f momentFinder) findDeclaredFact() (Moment, bool) {
 			continue
 		}
 		fill := func(template string) string { return displayText(f.sys, f.fillFact(template, kind, i)) }
-		return Moment{Kind: Decided, ID: kind.ID, Headline: fill(kind.Headline), Reason: fill(kind.Reason), Mark: fill(kind.Mark), Nodes: f.actor()}, true
+		return Moment{Kind: Decided, ID: kind.ID, IsDeclared: true, Headline: fill(kind.Headline), Reason: fill(kind.Reason), Mark: fill(kind.Mark), Nodes: f.actor()}, true
 	}
 	return Moment{}, false
 }
@@ -250,7 +252,7 @@ func (f momentFinder) describeRule(rule *engine.Rule, why engine.Why) Moment {
 	}
 	reason := cmp.Or(rule.Reason, rule.Why)
 	m := Moment{
-		Kind: Declared, ID: rule.ID, Nodes: []engine.NodeID{why.Node},
+		Kind: Declared, ID: rule.ID, Nodes: []engine.NodeID{why.Node}, IsDeclared: true,
 		Headline: fill(rule.Headline, singular), Reason: fill(reason, singular), Mark: fill(rule.Mark, singular),
 	}
 	if rule.Refusal != "" {
@@ -302,8 +304,14 @@ func (f momentFinder) findResponse() (Moment, bool) {
 	}
 	m := Moment{Kind: Response, ID: op.Outcome.String(), Nodes: []engine.NodeID{op.Client}}
 	m.Headline = show.Clean(outcomes[len(outcomes)-1]) + "."
-	if op.Outcome == engine.Failed || op.Outcome == engine.Unknown {
-		m.Kind, m.Reason = Failure, show.Clean(show.Step(f.step).Why)
+	if op.Outcome != engine.OK {
+		m.Kind = Failure
+	}
+	switch sentence := show.Step(f.step); {
+	case !f.sys.Role(op.Client).Client: // it has done the work itself
+		m.Reason = show.Clean(sentence.Did)
+	case m.Kind == Failure:
+		m.Reason = show.Clean(sentence.Why)
 	}
 	return m, true
 }

@@ -2,37 +2,93 @@ package network
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 
 	"synod/engine"
+	"synod/internal/prose"
+	"synod/ui/show"
 )
 
 // StatusItem is one part of the status line.
 type StatusItem struct {
 	Long, Short Line // Short is empty if the item may be left out instead
 	// Property is the ID of a property whose check mark must not be shown beside this item.
-	Property string
+	Property  string
+	Condition Condition
 }
 
-// Status returns the items for the status line, most important first: who leads, and then the
-// protocol's own summary.
-func (n *Network) Status(v *View) (items []StatusItem) {
+// Condition classifies an item that says why the cluster is blocked or may answer wrongly.
+type Condition uint8
+
+// The standing conditions.
+const (
+	NoCondition Condition = iota
+	Blocked
+	AtRisk
+	RuleOff
+	Mutated
+)
+
+// Status returns the items for the status line, most important first: the standing conditions, who
+// leads, and the rest of the protocol's own summary.
+func (n *Network) Status(v *View) []StatusItem {
 	view := n.completeView(v)
+	var conditions, others []StatusItem
 	if line := n.describeLeaders(&view); line != nil {
-		items = append(items, StatusItem{Long: line, Short: line})
+		others = append(others, StatusItem{Long: line, Short: line})
 	}
 	for _, s := range n.declaredStatus(&view) {
-		style, mark := Plain, ""
-		if s.Good {
-			style, mark = Good|Bold, "★ "
-		} else if s.Warn {
-			style = Select
+		switch item := n.newStatusItem(s); {
+		case s.Blocks && view.hidesOutcome():
+		case item.Condition != NoCondition:
+			conditions = append(conditions, item)
+		default:
+			others = append(others, item)
 		}
-		item := StatusItem{Line{{mark + n.displayText(s.Text), style}}, Line{{mark + n.displayText(cmp.Or(s.Short, s.Text)), style}}, s.Property}
-		if s.Nodes != nil { // the cards show them too
-			item.Long, item.Short = Line{{n.displayText(s.Text) + ": ", Muted}, {n.joinNames(s.Nodes, " "), style}}, nil
-		}
-		items = append(items, item)
+	}
+	conditions = append(conditions, Departures(n.sys)...)
+	slices.SortStableFunc(conditions, func(a, b StatusItem) int { return cmp.Compare(a.Condition, b.Condition) })
+	return append(conditions, others...)
+}
+
+func (n *Network) newStatusItem(s engine.Status) StatusItem {
+	item := StatusItem{Property: s.Property}
+	style, mark := Plain, ""
+	switch {
+	case s.Blocks:
+		style, item.Condition = Danger|Bold, Blocked
+	case s.Risk:
+		style, item.Condition = Select|Bold, AtRisk
+	case s.Good:
+		style, mark = Good|Bold, "★ "
+	case s.Warn:
+		style = Select
+	}
+	if s.Nodes != nil { // the cards show them too
+		item.Long = Line{{n.displayText(s.Text) + ": ", Muted}, {n.joinNames(s.Nodes, " "), style}}
+		return item
+	}
+	item.Long = Line{{mark + n.displayText(s.Text), style}}
+	item.Short = Line{{mark + n.displayText(cmp.Or(s.Short, s.Text)), style}}
+	return item
+}
+
+// Departures returns the items that say how a system departs from its protocol: the rules that are
+// switched off, and the values that are mutated.
+func Departures(sys *engine.System) (items []StatusItem) {
+	add := func(c Condition, long, short string) {
+		items = append(items, StatusItem{Long: Line{{sanitize(long), Danger}}, Short: Line{{short, Danger}}, Condition: c})
+	}
+	if off := sys.Config().Off; len(off) > 0 {
+		add(RuleOff, prose.Plural(len(off), "rule", "rules")+" off: "+strings.Join(off, ", "), prose.Count(len(off), "rule", "rules")+" off")
+	}
+	var mutated []string
+	for _, m := range sys.Config().Mutations {
+		mutated = append(mutated, m.Name)
+	}
+	if mutated != nil {
+		add(Mutated, "mutated: "+strings.Join(mutated, ", "), "mutated")
 	}
 	return items
 }
@@ -60,7 +116,7 @@ func (n *Network) describeLeaders(v *View) Line {
 func (n *Network) joinNames(ids []engine.NodeID, separator string) string {
 	names := make([]string, len(ids))
 	for i, id := range ids {
-		names[i] = sanitize(n.sys.Protocol().NodeName(id))
+		names[i] = sanitize(show.OnScreen(n.sys, string(id)))
 	}
 	return strings.Join(names, separator)
 }

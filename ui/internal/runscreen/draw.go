@@ -65,7 +65,23 @@ func (s *Screen) prepareView() {
 	_, h := s.host.Size()
 	v.Lines, v.Brief, v.Far = false, s.wantsBriefNarration(), s.showsPresenterForm()
 	v.Subject = script.Subject{}
+	s.prepareCaption()
 	v.Big = v.Far && h >= minBigLetterRows && !s.zoomed && !s.config.ASCII
+}
+
+// prepareCaption gives the view the key moment that describes the step. The layout with all panes has
+// room for each step's narration instead.
+func (s *Screen) prepareCaption() {
+	r, v := s.run, &s.run.View
+	v.Terse = s.showsNetworkLayout()
+	v.Moment, v.Running = nil, false
+	switch {
+	case !v.Terse && !v.Far || r.InFog:
+	case r.Running:
+		v.Moment, v.Running = r.Moments.Caption(v.Point), true
+	default:
+		v.Moment = r.Moments.At(v.Point)
+	}
 }
 
 // drawPanes draws the usual panes. Those that the layout has no room for are skipped.

@@ -12,6 +12,7 @@ import (
 	"synod/ui/internal/network"
 	"synod/ui/internal/overlay"
 	"synod/ui/run"
+	"synod/ui/show"
 )
 
 // A fault key acts at once only if the key bar names its target. Otherwise it opens a picker. No
@@ -109,7 +110,7 @@ func (s *Screen) describeMessage(c engine.Choice) string {
 
 func (s *Screen) dropFooterText() string {
 	if c, ok := s.selectedMessage(); ok && !s.isKeyBarNarrow() {
-		return "drop " + s.run.NodeName(c.From) + "▸" + s.run.NodeName(c.To)
+		return "drop " + show.OnScreen(s.run.View.World.System(), string(c.From)+"▸"+string(c.To))
 	}
 	return "drop"
 }

@@ -1,6 +1,7 @@
 package runscreen
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -21,6 +22,11 @@ var (
 	paneActions = []string{"zoom", "taller", "lower", "wider", "narrower", "tidy", "copy"}
 	// networkActions replace paneActions in the network layout, which has no borders to move.
 	networkActions = []string{"grid", "space-time", "pane", "change", "copy"}
+	// menuNames names the actions that share one line of help.
+	menuNames = map[string]string{
+		"node before": "its previous step", "node next": "its next step",
+		"lower": "make this pane shorter",
+	}
 )
 
 // openMenu lists what can be done with the thing under the mouse. A running cluster waits meanwhile.
@@ -59,7 +65,7 @@ func (s *Screen) commandsFor(actions []string) (items []keymap.Command) {
 	commands := s.Keys().Commands()
 	for _, action := range actions {
 		if i := slices.IndexFunc(commands, func(c keymap.Command) bool { return c.Name == action }); i >= 0 {
-			items = append(items, keymap.Command{Name: commands[i].Help, Key: commands[i].Key, Run: commands[i].Run})
+			items = append(items, keymap.Command{Name: cmp.Or(menuNames[action], commands[i].Help), Key: commands[i].Key, Run: commands[i].Run})
 		}
 	}
 	return items

@@ -65,6 +65,7 @@ func (s *Screen) drawPresenterView(f *runview.Frame, rows int) {
 	}
 	s.currentView().draw(f.Padded(picture), v)
 	pane.Stage(f.Canvas.In(s.layout.Narration), v)
+	s.drawConditionOnRule(f.Canvas.In(s.layout.Narration))
 	s.drawCaption(f, rows, captionRows)
 }
 

@@ -12,6 +12,7 @@ import (
 	"synod/ui/internal/keymap"
 	"synod/ui/internal/network"
 	"synod/ui/internal/network/terminal"
+	"synod/ui/internal/sim"
 	"synod/ui/pane"
 )
 
@@ -25,6 +26,7 @@ type statusItem struct {
 // The ranks of status items.
 const (
 	rankAlarm = iota
+	rankCondition
 	rankPosition
 	rankCluster
 	rankInvariant
@@ -44,9 +46,10 @@ func (s *Screen) drawStatusLine(c *canvas.Canvas) {
 	const minTitleWidth = 14
 	w, _ := c.Size()
 	title := s.run.View.Title
-	badge, style := s.playbackBadge()
+	cluster := s.clusterStatus()
+	badge, style := s.playbackBadge(cluster)
 	room := w - 4 - canvas.Width(badge) - min(1, len(badge))
-	items := fitStatusItems(s.statusItems(), room-min(canvas.Width(title), minTitleWidth), room-canvas.Width(title))
+	items := fitStatusItems(s.statusItems(cluster), room-min(canvas.Width(title), minTitleWidth), room-canvas.Width(title))
 	x := c.TextMax(1, 0, room-statusWidth(items), title, canvas.Plain.Bold())
 	c.Aim(s.buttonFor("play")).Text(x+1, 0, badge, style)
 	x = w - 1 - statusWidth(items)
@@ -87,7 +90,7 @@ func fitStatusItems(items []statusItem, most, spare int) []statusItem {
 			if rank < rankDetail {
 				limit = most
 			}
-			if width := start + item.long.Width(); item.short != nil && (width > limit || width > spare && rank != rankAlarm) {
+			if width := start + item.long.Width(); item.short != nil && (width > limit || width > spare && rank > rankCondition) {
 				item.long = item.short
 			}
 			if end := start + item.long.Width(); end <= limit {
@@ -98,71 +101,74 @@ func fitStatusItems(items []statusItem, most, spare int) []statusItem {
 	return slices.DeleteFunc(fitted, func(item statusItem) bool { return item.long == nil })
 }
 
-// playbackBadge returns the label that shows whether the run is moving; "" for a script at rest.
-func (s *Screen) playbackBadge() (string, canvas.Style) {
+// playbackBadge returns the label that shows whether the run is moving, and else why not; "" for a
+// script at rest.
+func (s *Screen) playbackBadge(cluster []network.StatusItem) (string, canvas.Style) {
 	r, speed := s.run, ""
 	if r.View.Speed != 1 {
 		speed = formatSpeed(r.View.Speed) + " "
 	}
+	isMoving := s.playing && !s.isTimeHeld()
 	switch {
-	case s.playing && r.Timed() && !r.IsReplaying():
-		return " ▶ running " + speed, canvas.Good.Bold().Reverse()
-	case s.playing && r.Timed():
-		return " ▶ replaying " + speed, canvas.Good.Bold().Reverse()
-	case s.playing:
-		return " ▶ playing " + speed, canvas.Good.Bold().Reverse()
-	case r.Timed():
+	case !isMoving && (r.Timed() || s.playing):
 		return " ‖ paused ", canvas.Select.Bold().Reverse()
+	case !isMoving:
+		return "", canvas.Plain
+	case !r.Timed():
+		return " ▶ playing " + speed, canvas.Good.Bold().Reverse()
+	case r.IsReplaying():
+		return " ▶ replaying " + speed, canvas.Good.Bold().Reverse()
+	case len(cluster) > 0 && cluster[0].Condition == network.Blocked:
+		return " ■ blocked " + speed, canvas.Danger.Bold().Reverse()
+	case r.Idle():
+		return " ○ idle " + speed, canvas.Plain.Bold().Reverse()
 	}
-	return "", canvas.Plain
+	return " ▶ running " + speed, canvas.Good.Bold().Reverse()
 }
 
 // statusItems returns all parts of the status line, from left to right.
-func (s *Screen) statusItems() (items []statusItem) {
-	r, v := s.run, &s.run.View
-	if off := v.World.System().Config().Off; len(off) > 0 {
-		item := textItem("OFF: "+strings.Join(off, ", "), network.Danger, rankCluster)
-		item.short, item.action = network.Line{{Text: "rules OFF: " + strconv.Itoa(len(off)), Style: network.Danger}}, "rule"
-		items = append(items, item)
-	}
-	if mutations := v.World.System().Config().Mutations; len(mutations) > 0 {
-		items = append(items, mutationsItem(mutations))
-	}
-	if s.showsNetworkLayout() { // the other layouts have panes for this
-		items = append(items, s.clusterItems()...)
-	}
-	items = append(items, s.budgetItems()...)
-	if r.Timed() && !r.IsReplaying() && (!r.Running || !s.showsNetworkLayout()) {
-		item := textItem(s.describeClients(), network.Muted, rankDetail)
-		item.action = "clients"
-		items = append(items, item)
-	}
-	return append(items, s.positionItems()...)
-}
-
-// mutationsItem warns that the servers do not run the protocol as it is published.
-func mutationsItem(mutations []engine.Mutation) statusItem {
-	var names []string
-	for _, m := range mutations {
-		names = append(names, m.Name)
-	}
-	item := textItem("MUTATED: "+strings.Join(names, ", "), network.Danger, rankCluster)
-	item.short = network.Line{{Text: "MUTATED", Style: network.Danger}}
-	return item
-}
-
-// clusterItems returns the protocol's summary of the cluster, and one invariant.
-func (s *Screen) clusterItems() (items []statusItem) {
+func (s *Screen) statusItems(cluster []network.StatusItem) (items []statusItem) {
 	var contradicted []string
-	for _, item := range s.run.Network().Status(s.run.NetworkView(&s.run.View)) {
-		rank := rankCluster
-		if item.Short == nil {
-			rank = rankDetail
+	for _, c := range cluster {
+		item := statusItem{long: c.Long, short: c.Short, rank: rankCluster}
+		switch {
+		case c.Condition == network.RuleOff:
+			item.rank, item.action = rankCondition, "rule"
+		case c.Condition != network.NoCondition:
+			item.rank = rankCondition
+		case !s.showsNetworkLayout(): // the other layouts have panes for this
+			continue
+		case c.Short == nil:
+			item.rank = rankDetail
 		}
-		items, contradicted = append(items, statusItem{long: item.Long, short: item.Short, rank: rank}), append(contradicted, item.Property)
-	}
-	if item, ok := invariantItem(&s.run.View, contradicted); ok {
 		items = append(items, item)
+		contradicted = append(contradicted, c.Property)
+	}
+	invariant, ok := invariantItem(&s.run.View, contradicted)
+	if ok && s.showsNetworkLayout() {
+		items = append(items, invariant)
+	}
+	return slices.Concat(items, s.budgetItems(), s.settingItems(), s.positionItems())
+}
+
+// settingItems returns the settings of the simulation that differ from their defaults.
+func (s *Screen) settingItems() (items []statusItem) {
+	r := s.run
+	add := func(differs bool, text, action string) {
+		if differs {
+			item := textItem(text, network.Plain, rankPosition)
+			item.action = action
+			items = append(items, item)
+		}
+	}
+	if !r.Timed() {
+		return nil
+	}
+	add(r.View.Speed != 1 && (!s.playing || s.isTimeHeld()), "speed "+formatSpeed(r.View.Speed), "faster") // else the badge has it
+	add(r.Sim.Latency != sim.DefaultLatency, s.describeLatency(), "latency")
+	if !r.IsReplaying() {
+		add(r.Sim.Loss > 0 && !s.hasFIFOLinks(), s.describeLoss(), "loss")
+		add(!r.Sim.Clients, s.describeClients(), "clients")
 	}
 	return items
 }

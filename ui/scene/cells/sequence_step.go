@@ -1,6 +1,7 @@
 package cells
 
 import (
+	"slices"
 	"strconv"
 
 	"synod/ui/canvas"
@@ -17,6 +18,7 @@ var dotSymbols = map[scene.Sort]struct {
 	scene.Restart: {"▲", canvas.Good.Bold()},
 	scene.Cut:     {"╳", canvas.Danger},
 	scene.Heal:    {"●", canvas.Good},
+	scene.Refused: {"✗", canvas.Danger.Bold()},
 	scene.Assumed: {"◇", canvas.Select.Bold()},
 }
 
@@ -105,7 +107,7 @@ func (d *Diagram) drawArrow(m *scene.Moment, at int, pen string, look Look) {
 	case scene.Links:
 		pen, head, st = "╌", "╌", look.inkOr(canvas.Danger)
 	case scene.Lost:
-		head, st = "×", look.inkOr(canvas.Danger)
+		head, st = "⊘", look.inkOr(canvas.Danger)
 	case scene.Copied:
 		head = "═"
 	}
@@ -150,11 +152,10 @@ func (d *Diagram) sentLabel(m *scene.Moment) string {
 }
 
 // labelArrow writes the sending step beside the sender and the message's label on the arrow. If the
-// label does not fit, it goes beyond the receiver, or beyond the sender, or is shortened. With
-// atReceiver, beyond the receiver is tried first.
+// label does not fit, it goes beyond the sender, or beyond the receiver, or is shortened. With
+// atReceiver, beyond the receiver is tried first. A refusal is written beyond the receiver.
 func (d *Diagram) labelArrow(m *scene.Moment, at int, st canvas.Style, atReceiver bool) {
 	from, to, y := d.lane[m.Arrow.From], d.lane[m.Arrow.To], at+1
-	w, _ := d.c.Size()
 	on := d.targets[at]
 	tail, n := d.sentLabel(m), canvas.Width(m.Text)
 	left, right := min(from, to)+1, max(from, to)-1 // the shaft, without the head
@@ -177,21 +178,13 @@ func (d *Diagram) labelArrow(m *scene.Moment, at int, st canvas.Style, atReceive
 		on.Put(x, y, " ", canvas.Plain)
 		on.Put(d.Write(on, x+1, y, most, text, st), y, " ", canvas.Plain)
 	}
-	beyond := func(lane, by int) bool {
-		switch {
-		case by > 0 && lane+2+n <= w:
-			write(lane+1, m.Text, n)
-		case by < 0 && lane-2-n >= d.edge:
-			write(lane-2-n, m.Text, n)
-		default:
-			return false
-		}
-		return true
-	}
 	by := direction(from, to)
 	space := right - left - 2
+	if m.Refusal != "" && !atReceiver { // a label that has no other place overwrites it
+		d.writeBeyond(at, to, by, m.Refusal, canvas.Danger)
+	}
 	switch {
-	case atReceiver && beyond(to, by):
+	case atReceiver && d.writeBeyond(at, to, by, m.Text, st):
 	case n <= space:
 		gap := min(1, space-n)
 		if by < 0 {
@@ -199,12 +192,39 @@ func (d *Diagram) labelArrow(m *scene.Moment, at int, st canvas.Style, atReceive
 		} else {
 			write(left+gap, m.Text, n)
 		}
-	case beyond(to, by), beyond(from, -by):
+	case d.writeBeyond(at, from, -by, m.Text, st):
+	case d.writeBeyond(at, to, by, d.setOff(m.Text, to, by), st):
 	case canvas.Width(m.Short) <= space:
 		write(left, m.Short, space)
 	case space > 3:
 		write(left, m.Text, space)
 	}
+}
+
+// writeBeyond writes text next to a lane on the side by, and reports whether it fits there.
+func (d *Diagram) writeBeyond(at, lane, by int, text string, st canvas.Style) bool {
+	w, _ := d.c.Size()
+	n := canvas.Width(text)
+	x := lane + 1
+	if by < 0 {
+		x = lane - 2 - n
+	}
+	if x < d.edge || x+1+n > w {
+		return false
+	}
+	on := d.targets[at]
+	on.Put(x, at+1, " ", canvas.Plain)
+	on.Put(d.Write(on, x+1, at+1, n, text, st), at+1, " ", canvas.Plain)
+	return true
+}
+
+// setOff returns a label for the place beyond the receiver's lane. If another lane follows there, it
+// gets parentheses, so that it is not read as a message to that lane.
+func (d *Diagram) setOff(label string, lane, by int) string {
+	if slices.ContainsFunc(d.lane, func(other int) bool { return direction(lane, other) == by }) {
+		return "(" + label + ")"
+	}
+	return label
 }
 
 // orFrame returns st, or the dim frame style if st is plain.

@@ -113,6 +113,9 @@ func (d *diagram) drawCaption(m *scene.Moment, x, y int) (height int) {
 		}
 	}
 	write(m.Text, d.Hues[m.Hue], false)
+	if m.Refusal != "" {
+		write("refused: "+m.Refusal, d.Bad, false)
+	}
 	for _, n := range m.Notes {
 		colour := d.Black
 		switch {
@@ -264,11 +267,11 @@ func (d *diagram) drawArrow(w *scene.Arrow, at int) {
 			y2 = interpolate(y1, y2, part)
 		}
 		d.Add(`<path d="M%.0f %.0fL%.0f %.0f" stroke="%s" stroke-width="1.5" stroke-dasharray="4 3"/>`, x1, y1, x2, y2, d.Faint)
-		mark := fmt.Sprintf(`fill="%s" d="%s"`, d.Bad, shapes['✗'])
 		if w.End == scene.Copied {
-			mark = fmt.Sprintf(`fill="%s" d="%s"`, d.Faint, shapes['◆'])
+			d.Add(`<path transform="translate(%.0f %.0f)" fill="%s" d="%s"/>`, x2, y2, d.Faint, shapes['◆'])
+		} else {
+			d.LossMark(int(math.Round(x2)), int(math.Round(y2)))
 		}
-		d.Add(`<path transform="translate(%.0f %.0f)" %s/>`, x2, y2, mark)
 		d.lines, d.taken = append(d.lines, [4]float64{x1, y1, x2, y2}), append(d.taken, box{int(x2) - 7, int(y2) - 7, 14, 14})
 		d.markY[at] = int(y2)
 		return
@@ -333,7 +336,7 @@ func (d *diagram) drawDot(moment int, o scene.Dot) {
 		mark(d.Bad, '▼', "")
 	case scene.Restart:
 		mark(d.Good, '▼', " rotate(180)")
-	case scene.Cut:
+	case scene.Cut, scene.Refused:
 		mark(d.Bad, '✗', "")
 	case scene.Assumed:
 		mark(d.Bad, '◆', "")
@@ -342,6 +345,12 @@ func (d *diagram) drawDot(moment int, o scene.Dot) {
 	default:
 		d.Add(`<circle cx="%d" cy="%d" r="5" fill="%s"/>`, x, y, d.Black)
 	}
+}
+
+// LossMark draws the mark of a lost message, a barred circle, around x, y.
+func (w *Writer) LossMark(x, y int) {
+	w.Add(`<circle cx="%d" cy="%d" r="6" fill="%s" stroke="%s" stroke-width="2"/>`, x, y, w.Paper, w.Bad)
+	w.Add(`<path d="M%d %dl8-8" stroke="%s" stroke-width="2"/>`, x-4, y+4, w.Bad)
 }
 
 // label is a text to be placed near one of several spots, in full or in its short form.

@@ -1,0 +1,116 @@
+package runscreen
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"synod/engine"
+	"synod/engine/timeline"
+	"synod/ui/canvas"
+	"synod/ui/internal/network"
+	"synod/ui/internal/network/terminal"
+	"synod/ui/internal/sim"
+	"synod/ui/show"
+)
+
+// This file finds the standing conditions that follow from the simulation rather than from the state.
+
+// clusterStatus returns the summary of the cluster, with the standing conditions first.
+func (s *Screen) clusterStatus() []network.StatusItem {
+	r := s.run
+	view := r.NetworkView(&r.View)
+	items := r.Network().Status(view)
+	if !r.Timed() || view.Covers || view.Eyes != nil || len(items) > 0 && items[0].Condition == network.Blocked {
+		return items
+	}
+	if item, found := s.findEndlessWait(); found {
+		return slices.Insert(items, 0, item)
+	}
+	if item, found := findShortTimeout(r.View.World, r.Sim.Latency); found {
+		return slices.Insert(items, 0, item)
+	}
+	return items
+}
+
+func conditionItem(c network.Condition, style network.Style, long, short string) network.StatusItem {
+	return network.StatusItem{
+		Long:      network.Line{{Text: show.Clean(long), Style: style | network.Bold}},
+		Short:     network.Line{{Text: show.Clean(short), Style: style | network.Bold}},
+		Condition: c,
+	}
+}
+
+// findEndlessWait finds a request that is pending although nothing is left to happen, after a message
+// was lost.
+func (s *Screen) findEndlessWait() (network.StatusItem, bool) {
+	w := s.run.View.World
+	for _, op := range w.History().AllPending() {
+		if w.Up(op.Client) && s.run.Idle() && isWaitingSinceLoss(s.run.View.Point, op) {
+			short := show.OnScreen(w.System(), string(op.Client)) + " waits for a lost message"
+			return conditionItem(network.Blocked, network.Danger, short+"; nothing resends it", short), true
+		}
+	}
+	return network.StatusItem{}, false
+}
+
+// isWaitingSinceLoss reports whether a message was dropped, or a node crashed with the requests that
+// it held, while op was pending at the steps up to p.
+func isWaitingSinceLoss(p *timeline.Point, op *engine.Op) bool {
+	for ; p.Parent != nil && p.World != nil; p = p.Parent {
+		if pending := p.World.History().Pending(op.Client); pending == nil || pending.ID != op.ID {
+			return false
+		}
+		if p.Choice.Verb == engine.DropMsg || p.Choice.Verb == engine.CrashHost {
+			return true
+		}
+	}
+	return false
+}
+
+// findShortTimeout finds an armed timeout that can fire before a reply is due at the given latency.
+func findShortTimeout(w *engine.World, latency time.Duration) (network.StatusItem, bool) {
+	roundTrip := 2 * latency
+	for _, node := range w.System().Nodes() {
+		for _, timer := range w.Timers(node.ID) {
+			spec := w.System().Role(node.ID).Timer(timer.Name)
+			least, most := time.Duration(spec.Ticks[0])*sim.Tick, time.Duration(spec.Ticks[1])*sim.Tick
+			followsClock := timer.At >= 0
+			if !spec.Bar || followsClock || least == 0 || roundTrip <= least {
+				continue
+			}
+			name := "the " + timer.Name + " timeout"
+			if strings.Contains(timer.Name, "timeout") {
+				name = "the timeout"
+			}
+			verb, span := "exceeds", fmt.Sprintf("%g–%g", least.Seconds(), most.Seconds())
+			if roundTrip <= most {
+				verb = "can exceed"
+			}
+			if least == most {
+				span = fmt.Sprintf("%g", least.Seconds())
+			}
+			long := fmt.Sprintf("a round trip (%g s) %s %s (%s s)", roundTrip.Seconds(), verb, name, span)
+			return conditionItem(network.AtRisk, network.Select, long, "a round trip "+verb+" "+name), true
+		}
+	}
+	return network.StatusItem{}, false
+}
+
+// drawConditionOnRule writes the first standing condition on the last row of the presenter layout's
+// narration, since that layout has no status line.
+func (s *Screen) drawConditionOnRule(c *canvas.Canvas) {
+	items := s.clusterStatus()
+	if len(items) == 0 || items[0].Condition == network.NoCondition {
+		return
+	}
+	w, h := c.Size()
+	for _, text := range []network.Line{items[0].Long, items[0].Short} {
+		padded := slices.Concat(network.Line{{Text: " "}}, text, network.Line{{Text: " "}})
+		if x := w - 2 - padded.Width(); x > 0 && text != nil {
+			terminal.DrawLine(c, x, h-1, padded)
+			return
+		}
+	}
+}

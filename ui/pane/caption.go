@@ -1,0 +1,123 @@
+package pane
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"synod/ui/canvas"
+	"synod/ui/internal/explain"
+	"synod/ui/show"
+)
+
+// This file chooses the words that What and Stage show for the last step: those of its key moment, or
+// else its narration.
+
+// caption is a step's text in which Did is the headline and Why its reason.
+type caption struct {
+	stepText
+	ink canvas.Style // of the headline
+}
+
+// Notable is What for a run that moves too fast to read each step: it draws the caption of v.Moment.
+//
+// Deprecated: Set View.Running and call What.
+func Notable(c *canvas.Canvas, v *View) {
+	running := *v
+	running.Running = true
+	What(c, &running)
+}
+
+// isAtMoment reports whether the last step is part of v.Moment.
+func (v *View) isAtMoment() bool { return v.Moment != nil && v.Moment.Step == v.Point.Step }
+
+// captionText returns the caption at the cursor. With allActions, the headline has all the step's
+// actions, because there may be no room for the reason.
+func (v *View) captionText(allActions bool) caption {
+	if v.Running {
+		return v.momentCaption(stepText{})
+	}
+	t := v.visibleStepText(v.Point)
+	if v.Terse {
+		t.events = slices.DeleteFunc(slices.Clone(t.events), func(e event) bool { return e.isOwn })
+	}
+	if v.showsMomentAtRest(allActions) {
+		return v.momentCaption(t)
+	}
+	if t.Lead != "" && !allActions && !v.Brief {
+		t.Did, t.Why = t.Lead, t.Rest
+	}
+	return caption{stepText: t}
+}
+
+// showsMomentAtRest reports whether the caption of a paused step is that of its key moment. That has
+// to be in the protocol's words, and must not give away what is hidden. A violation's verdict runs on
+// into the reason, so it needs the room for that.
+func (v *View) showsMomentAtRest(allActions bool) bool {
+	if !v.isAtMoment() || v.Held || v.Covered != 0 || v.awaitsAnswer() || v.isAnimationTarget(v.Point) {
+		return false
+	}
+	return v.Moment.IsDeclared || v.Moment.Kind == explain.Violation && v.Terse && !allActions && !v.Brief
+}
+
+// momentCaption returns the caption of v.Moment, with those outcomes of t that it does not tell.
+func (v *View) momentCaption(t stepText) caption {
+	m := v.Moment
+	if m == nil {
+		return caption{}
+	}
+	t.Did, t.Why = m.Headline, m.Reason
+	t.events = slices.DeleteFunc(slices.Clone(t.events), func(e event) bool {
+		return e.isOwn || e.kind == show.Concluded && m.Kind == explain.Decided
+	})
+	c := caption{stepText: t}
+	switch {
+	case m.Kind == explain.Violation:
+		first := slices.IndexFunc(t.events, func(e event) bool { return e.kind == show.Violated })
+		c.events = t.events[first+1:] // the verdict tells the outcomes before it
+		c.ink = canvas.Danger
+	case strings.HasPrefix(m.Headline, "★"):
+		c.ink = canvas.Good
+	}
+	return c
+}
+
+// captionIndent returns the column of the caption's text, which leaves room for the step's number.
+func (v *View) captionIndent() int {
+	if v.Terse || v.Running {
+		return 0
+	}
+	return max(4, len(strconv.Itoa(v.Point.Step))+2)
+}
+
+// headline returns the first line of a caption, unwrapped.
+func (v *View) headline(c caption) line {
+	l := line{x: v.captionIndent(), text: c.Did, ink: c.ink.Bold()}
+	if l.x > 0 {
+		l.mark, l.style = " "+strconv.Itoa(v.Point.Step), canvas.Select.Bold()
+	}
+	return l
+}
+
+// newRunningCaption returns the content of the What pane while the run moves.
+func newRunningCaption(v *View, w int) *whatContent {
+	c, content := v.captionText(false), &whatContent{}
+	content.blocks[stepBlock].lines = wrapLine(v.headline(c), w, false)
+	content.blocks[reasonBlock].lines = wrapLine(line{text: c.Why}, w, false)
+	content.reason = c.Why
+	return content
+}
+
+// dropLastSentences shortens the reason by whole sentences until the content fits in h lines, since
+// nobody opens the rest of a caption that is about to be replaced.
+func (wc *whatContent) dropLastSentences(w, h int) {
+	reason := &wc.blocks[reasonBlock]
+	for len(reason.lines) > 0 && len(wc.blocks[stepBlock].lines)+len(reason.lines) > h {
+		end := strings.LastIndex(wc.reason, ". ")
+		if end < 0 {
+			return
+		}
+		wc.reason = wc.reason[:end+1]
+		reason.lines = wrapLine(line{text: wc.reason}, w, false)
+	}
+}
