@@ -142,9 +142,9 @@ func TestAttendeesFollowPlaylistVariantsAndLabels(t *testing.T) {
 	off.expectInSync()
 	p.press("R")
 	with.receive().expectInSync()
-	with.expect("OFF: ")
-	p.press("right", "right", "right", "y", "enter").expectNot("OFF")
-	with.receive().expectInSync().expectNot("OFF")
+	with.expect("off: ")
+	p.press("right", "right", "right", "y", "enter").expectNot("rule off")
+	with.receive().expectInSync().expectNot("rule off")
 	p.press("t")
 	with.receive().expectInSync()
 	if ours, theirs := p.session().Time.Cursor().World.System().Labels(), with.session().Time.Cursor().World.System().Labels(); ours != theirs || ours == "plain" {

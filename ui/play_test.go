@@ -126,7 +126,7 @@ func TestDropOnFIFOLinkOffersToCutIt(t *testing.T) {
 func TestPartitionPickerSplitsIsolatesAndHeals(t *testing.T) {
 	withCluster(t, "paxos", manualClients(), func(p *program) {
 		p.press("c", "1", "4").expect("[1 A1]", "[4 P1]", "enter split off A1 P1", "c cut link A1–P1").press("enter")
-		p.expectTaken("partition P1 A1 | P2 A2 A3 L1").expect("▶ running", "c heal")
+		p.expectTaken("partition P1 A1 | P2 A2 A3 L1").expect("○ idle", "c heal")
 		p.press("n", "1", "enter").wait(3 * time.Second).expectTaken("drop P1>A2")
 		p.press("c").expect("enter heal all").press("enter").expect("c partition").waitFor("chosen")
 		p.press("|", "2").expectTaken("partition A2 |").press("&", "&").expect("No link is cut.")
@@ -257,7 +257,7 @@ func TestScenarioRunsOnFromAnyStep(t *testing.T) {
 		p.press("home").expect("Back at the script", "step 1 of").expectNot("▶ running")
 
 		p = openPresetWith(t, 120, 40, "basic-paxos", Options{Layout: "network"}).press("space", "x", "1")
-		p.waitFor("idle · ").expect("▶ running", "chosen")
+		p.waitFor("○ idle").expect("chosen")
 		if p.world().Up("A1") {
 			t.Error("A1 has restarted by itself")
 		}

@@ -78,10 +78,10 @@ func TestLessonInPanesFromAimToNextLesson(t *testing.T) {
 // The rule is off only for the search and the run that it finds.
 func TestTrialShowsCounterexampleAndReturns(t *testing.T) {
 	p := openLessonInPanes(t, 120, 40, "L4", Options{NoRecord: true}).press("right", "right", "right", "right").answerQuestion(true)
-	p.expect("w runs the model checker with the rule", "’ off.").expectNot("Two values were chosen", "OFF:")
-	p.pressAndWait("w").expect("OFF: adopt-highest-vote", "The model checker has found this run. → goes through it: 3 steps", "step 18 of 21")
+	p.expect("w runs the model checker with the rule", "’ off.").expectNot("Two values were chosen", "rule off:")
+	p.pressAndWait("w").expect("rule off: adopt-highest-vote", "The model checker has found this run. → goes through it: 3 steps", "step 18 of 21")
 	p.press("right", "right", "right").expect("That is what the rule prevents", "✗ agreement", "→: back to where you were.").expectNot("From now on you choose")
-	p.press("right").expect("is violated after 3 steps: apple is chosen in 1.P2", "Two values were chosen").expectNot("OFF:")
+	p.press("right").expect("is violated after 3 steps: apple is chosen in 1.P2", "Two values were chosen").expectNot("rule off:")
 }
 
 func TestTrialResultIsIgnoredAtAnotherStep(t *testing.T) {
@@ -93,10 +93,10 @@ func TestTrialResultIsIgnoredAtAnotherStep(t *testing.T) {
 	found := search()
 	p.press("left")
 	p.m.Update(found)
-	p.expect("step 17 of").expectNot("OFF:", "The model checker has found this run")
+	p.expect("step 17 of").expectNot("rule off:", "The model checker has found this run")
 	p.press("right").expect("w runs the model checker with the rule")
 	p.m.Update(found)
-	p.expect("OFF: adopt-highest-vote", "The model checker has found this run")
+	p.expect("rule off: adopt-highest-vote", "The model checker has found this run")
 }
 
 func TestExerciseReportsUnreachableGoal(t *testing.T) {

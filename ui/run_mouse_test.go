@@ -115,7 +115,7 @@ func TestContextMenus(t *testing.T) {
 	p.rightClick(x+2, y).expect("╭─ P1▸A3 prepare 1.P1 ─", "d drop", "cut link P1–A3", "what is this?")
 	dx, dy := p.locate("> d drop")
 	p.m.Update(tea.MouseClickMsg{X: dx, Y: dy, Button: tea.MouseLeft})
-	p.expect("The network loses prepare 1.P1")
+	p.expect("The network loses Prepare 1.P1")
 	x, y = p.locate("A1  ")
 	p.rightClick(x, y).expect("╭─ A1 ─", "x crash A1", "isolate A1").press("x").expect("A1 crashes")
 	x, y = p.locate("◉")

@@ -51,7 +51,7 @@ func TestOtherChoiceAfterGoingBackBranches(t *testing.T) {
 
 func TestFaultKeysActOnSelection(t *testing.T) {
 	p := openSample(t, 120, 40).press("right")
-	p.press("d").expect("The network loses prepare 1.P1", "off the script")
+	p.press("d").expect("The network loses Prepare 1.P1", "off the script")
 	p.press("left", "tab", "down", "down").expect("A1 · acceptor")
 	p.press("x").expect("▼ stopped").press("x").expectNot("▼ stopped")
 	p.press("left").press("tab", "tab", "c").expect("c cut link P1–")
@@ -91,7 +91,7 @@ func TestGuidedScriptOffersOneChoice(t *testing.T) {
 	p.expect("next · 1 choice", "> call    P1 propose pear").expectNot("P2 propose")
 	p.press("x", "1").expect("A1 crashes", "The scenario does not include this fault").press("home")
 	p.press("enter").expect("Now you can lose a message", "next · 1 choice").press("d")
-	p.expect("The network loses prepare 1.P1", "off the script").press("home").expect("next · 1 choice")
+	p.expect("The network loses Prepare 1.P1", "off the script").press("home").expect("next · 1 choice")
 	p.press("s").expect("Free play", "call    P2 propose apple").press("s").expect("next · 1 choice")
 	p.press("enter").expect("step 2", "The script goes back here").press("enter").expect("And again.", "step 1").expectNot("Now you can lose")
 	p.press("enter").expect("The script ends here").expect("P2 propose apple")
@@ -178,7 +178,7 @@ func TestUnknownProtocolIsFullyDisplayed(t *testing.T) {
 	}
 	m.Update(tea.WindowSizeMsg{Width: 120, Height: 40})
 	p := &program{t: t, m: m}
-	p.expect("A lock", "OFF: one-holder", "one holder", "call    c1 lock")
+	p.expect("A lock", "rule off: one-holder", "one holder", "call    c1 lock")
 	p.press("enter").expect("ask", "deliver c1▸K").press("enter").expect("★ granted to c1")
 	p.press("p").expect("held by c1").press("esc")
 	p.pressAndWait("w").expect("YES, counterexample in 2 steps").press("enter", "right", "right").expect("✗ ‘one holder’ is violated")

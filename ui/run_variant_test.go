@@ -27,10 +27,10 @@ func TestRuleCardExplainsAndTogglesRule(t *testing.T) {
 	p.press("esc").expect("timeline").expectNot("With it off:")
 	const id = "prepare-first"
 	p.press("y").expect("quorum-of-votes · it takes a quorum of votes", "same phase")
-	p.selectRule(id).press("enter").expect("OFF: "+id, "Changed: "+id+" is now off. This is a new run of the same steps")
+	p.selectRule(id).press("enter").expect("off: "+id, "Changed: "+id+" is now off. This is a new run of the same steps")
 	p.press("left").expect("Left out, since it is not possible here:").press("right")
 	expectRecordingReplays(t, p.session())
-	p.press("y").expect("OFF").selectRule(id).press("enter").expect("Changed: " + id + " is now on").expectNot("OFF:")
+	p.press("y").expect("OFF").selectRule(id).press("enter").expect("Changed: " + id + " is now on").expectNot("rule off:")
 }
 
 // selectRule selects a rule on the rule card.
@@ -44,10 +44,10 @@ func (p *program) selectRule(id string) *program {
 
 func TestEnablingRuleRemovesViolation(t *testing.T) {
 	p := openPresetWith(t, 120, 40, "promise-lost", Options{}).repeat(60, "right")
-	p.expect("✗ agreement", "OFF: persist-promise").press("e").submit("+persist-promise")
-	p.expect("persist-promise is now on. This is a new run of the same steps.", "✓ agreement").expectNot("OFF:", "✗ agreement")
+	p.expect("✗ agreement", "rule off: persist-promise").press("e").submit("+persist-promise")
+	p.expect("persist-promise is now on. This is a new run of the same steps.", "✓ agreement").expectNot("rule off:", "✗ agreement")
 	expectRecordingReplays(t, p.session())
-	p.press("R").expect("Started over", "OFF: persist-promise").repeat(60, "right").expect("✗ agreement")
+	p.press("R").expect("Started over", "rule off: persist-promise").repeat(60, "right").expect("✗ agreement")
 }
 
 func TestChangePromptReconfiguresCluster(t *testing.T) {
@@ -83,7 +83,7 @@ func TestChangeWorksFromEveryView(t *testing.T) {
 	for _, key := range []string{"p", "v", "L", "T"} {
 		p := openPresetWith(t, 120, 40, "chosen-but-unknown", Options{}).repeat(8, "right").press(key)
 		p.screenText()
-		p.press("e").submit("-adopt-highest-vote").expect("OFF: adopt-highest-vote").press("esc", "right").screenText()
+		p.press("e").submit("-adopt-highest-vote").expect("rule off: adopt-highest-vote").press("esc", "right").screenText()
 	}
 	p := openPresetWith(t, 120, 40, "promise-lost", Options{}).repeat(8, "right").press("B", "enter")
 	p.screenText()

@@ -40,7 +40,7 @@ func TestStoryBackoffEndsLivelock(t *testing.T) {
 }
 
 func TestStoryLostPromiseBreaksAgreement(t *testing.T) {
-	p := openPreset(t, 80, 24, "promise-lost").expect("OFF: persist-promise")
+	p := openPreset(t, 80, 24, "promise-lost").expect("rule off: persist-promise")
 	for p.session().Time.Cursor().Step < 12 { // playing pauses at each chapter
 		p.playUntilPaused()
 	}
@@ -74,7 +74,7 @@ func TestStoryPartitionCreatesSiblings(t *testing.T) {
 	p := openPreset(t, 120, 40, "concurrent-siblings").press("s")
 	p.runCommands("partition dev1 c1 | dev2 dev3 c2").expect("╳ cut: dev1 c1 │ dev2 dev3 c2")
 	p.runCommands("call c1 put lunch soup", "call c2 put lunch pasta via dev2")
-	p.takeChoice("deliver c1>dev1").takeChoice("deliver c2>dev2").takeChoice("deliver dev2>dev3 put").takeChoice("deliver dev3>dev2").takeChoice("deliver dev2>c2").expect("c2's put(lunch, pasta) via dev2 returns pasta")
+	p.takeChoice("deliver c1>dev1").takeChoice("deliver c2>dev2").takeChoice("deliver dev2>dev3 put").takeChoice("deliver dev3>dev2").takeChoice("deliver dev2>c2").expect("c2's put(lunch, pasta) via dev2 returns ok")
 	p.repeat(2, "pgdown").expect("blocked: the link dev2>dev1 is cut")
 	p.runCommands("heal").expectNot("╳ cut: dev1 c1", "blocked").takeChoice("deliver dev1>dev3 put").expect("siblings", "pasta", "soup")
 	p.runCommands("call c2 get lunch via dev3").takeChoice("deliver c2>dev3").takeChoice("deliver dev3>dev1 get").takeChoice("deliver dev1>dev3").takeChoice("deliver dev3>c2")

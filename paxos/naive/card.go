@@ -25,11 +25,9 @@ func (n node) Card() engine.Card {
 	return engine.Card{Width: 15, Rows: []engine.Row{card.Text("proposed", "proposed", n.proposed), card.Text("accepted", "accepted", n.accepted)}}
 }
 
-// summarize reports a client that cannot be answered, the protocol's flaw, and what is chosen.
+// summarize reports a client that cannot be answered, and what is chosen.
 func (c *cluster) summarize(w *engine.World) (items []engine.Status) {
-	flaw := "flawed on purpose: one node decides alone"
 	if c.byPlurality {
-		flaw = "flawed on purpose: a plurality decides"
 		items = card.NoQuorum(w, c.nodes, c.majority, "nodes", c.clients...)
 		if items == nil && c.diagnoseTie(w) != nil {
 			items = []engine.Status{{Text: "the votes are split: no value can win", Short: "the votes are split", Blocks: true}}
@@ -38,7 +36,6 @@ func (c *cluster) summarize(w *engine.World) (items []engine.Status) {
 		stuck := string(id) + " is stuck"
 		items = []engine.Status{{Text: stuck + ": it reaches no node that will take " + w.Node(id).(client).value, Short: stuck, Blocks: true}}
 	}
-	items = append(items, engine.Status{Text: flaw, Short: "flawed on purpose", Risk: true})
 	return append(items, card.ChosenStatus(w)...)
 }
 

@@ -79,7 +79,7 @@ func (s *Screen) prepareCaption() {
 	case !v.Terse && !v.Far || r.InFog:
 	case r.Running:
 		v.Moment, v.Running = r.Moments.Caption(v.Point), true
-	default:
+	case v.Terse || r.Timed(): // a lecturer's script is about each step's own action
 		v.Moment = r.Moments.At(v.Point)
 	}
 }

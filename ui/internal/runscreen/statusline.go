@@ -134,9 +134,11 @@ func (s *Screen) statusItems(cluster []network.StatusItem) (items []statusItem) 
 		switch {
 		case c.Condition == network.RuleOff:
 			item.rank, item.action = rankCondition, "rule"
+		case c.Condition != network.Mutated && !s.showsNetworkLayout() && !s.run.Timed():
+			continue // a script's other layouts have panes for this
 		case c.Condition != network.NoCondition:
 			item.rank = rankCondition
-		case !s.showsNetworkLayout(): // the other layouts have panes for this
+		case !s.showsNetworkLayout():
 			continue
 		case c.Short == nil:
 			item.rank = rankDetail
