@@ -98,6 +98,7 @@ import "embed"
 //go:embed ui/internal/cardpage/*.css
 //go:embed ui/internal/cardpage/*.html
 //go:embed ui/internal/cardpage/*.js
+//go:embed ui/internal/playbook/*.yaml
 //go:embed ui/internal/runscreen/*.txt
 //go:embed ui/licenses/*.txt
 //go:embed ui/manual/*.css

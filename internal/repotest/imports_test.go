@@ -13,6 +13,7 @@ import (
 var packages = map[string]struct{ inside, outside []string }{
 	".":                             {[]string{"ui", "ui/"}, []string{"github.com/spf13/cobra"}},
 	"docs":                          {},
+	"ui/internal/playbook":          {[]string{"engine", "engine/script"}, []string{"github.com/goccy/go-yaml", "github.com/expr-lang/expr"}},
 	"ui/internal/sim":               {inside: []string{"engine", "engine/timeline"}},
 	"internal/testenv":              {outside: []string{"pgregory.net/rapid"}},
 	"internal/verdict":              {},
@@ -62,7 +63,7 @@ var packages = map[string]struct{ inside, outside []string }{
 	"ui/internal/pace":               {inside: []string{"engine", "engine/script", "engine/timeline", "ui/internal/action", "ui/internal/explain", "ui/internal/moments", "ui/run"}},
 	"ui/internal/recfile":            {inside: []string{"engine/script", "engine/timeline"}},
 	"ui/internal/action":             {},
-	"ui/run":                         {inside: []string{"ui/internal/action", "ui/internal/moments", "ui/internal/recfile", "engine", "engine/", "ui/internal/sim", "presets", "ui/ask", "ui/show", "ui/store"}},
+	"ui/run":                         {inside: []string{"ui/internal/action", "ui/internal/moments", "ui/internal/playbook", "ui/internal/recfile", "engine", "engine/", "ui/internal/sim", "presets", "ui/ask", "ui/show", "ui/store"}},
 	"ui/talk":                        {inside: []string{"engine", "engine/script", "engine/timeline", "ui/internal/sim", "ui/internal/tracks", "presets", "ui/canvas", "ui/internal/explain", "ui/internal/moments", "ui/internal/network", "ui/internal/problem/picture", "ui/run", "ui/show", "ui/store"}},
 	"ui/notes":                       {[]string{"engine", "engine/script", "ui/canvas", "ui/run", "ui/show", "ui/store"}, []string{"charm.land/"}},
 	"ui/scene":                       {inside: []string{"engine", "engine/timeline", "ui/internal/explain", "ui/show"}},
@@ -94,7 +95,7 @@ var forScreens = []string{
 	"ui/canvas", "ui/cards", "ui/line", "ui/live", "ui/pane", "ui/run", "ui/scene", "ui/scene/", "ui/show", "ui/store",
 	"ui/internal/action", "ui/internal/catalog", "ui/internal/follower", "ui/internal/form", "ui/internal/keymap", "ui/internal/layout", "ui/internal/overlay",
 	"ui/internal/explain", "ui/internal/moments", "ui/internal/network", "ui/internal/network/terminal", "ui/internal/pace",
-	"ui/internal/problem/picture", "ui/internal/prompt", "ui/internal/runview", "ui/internal/screen", "ui/internal/textsearch", "ui/internal/widget",
+	"ui/internal/playbook", "ui/internal/problem/picture", "ui/internal/prompt", "ui/internal/runview", "ui/internal/screen", "ui/internal/textsearch", "ui/internal/widget",
 }
 
 // forAll lists the helpers that every package may import, as far as Go allows.

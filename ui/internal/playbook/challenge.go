@@ -1,0 +1,83 @@
+package playbook
+
+import (
+	"fmt"
+
+	"synod/engine"
+	"synod/engine/script"
+)
+
+// Challenge is a thing to try: an exercise on a cluster that runs in simulated time, in which every
+// fault is allowed. Its conditions are expressions of the scenario language. An expression in braces
+// is replaced by its value: in a condition once, at the start, and in a text or a move whenever that
+// is shown.
+type Challenge struct {
+	Title string
+	// Guided makes it a demonstration, which shows each hint and its move without being asked.
+	Guided bool
+	// Offer, if set, is the condition under which a healthy cluster with the default settings suggests
+	// the challenge, and can take it as it is.
+	Offer string
+	// With and Setup describe the cluster that any other run is replaced with: its overrides of the
+	// protocol's defaults, and the steps that come before the user's.
+	With, Setup string
+
+	Task  string // the goal in words; a guided challenge needs none
+	Goal  string
+	Recap string        // shown when the goal is met
+	Lost  []script.Loss // when and why the goal cannot be met; the first that holds applies
+	Rule  string        // the second hint
+	Hints []Hint        // the first that holds applies
+	// Delay lists the steps that the scheduler puts off until the challenge is decided, in the syntax
+	// of the header key "never". It makes a race come out the same way every time.
+	Delay []string
+}
+
+// Hint says what to do while a condition holds.
+type Hint struct {
+	When, Look string
+	Move       string // a step of the scenario language; "" means to watch
+}
+
+// Lesson returns the goal and the hints as those of an exercise. bind is applied to each condition.
+func (c *Challenge) Lesson(bind func(condition string) string) script.Lesson {
+	lesson := script.Lesson{Task: c.Task, Goal: bind(c.Goal), Recap: c.Recap}
+	for _, loss := range c.Lost {
+		lesson.Lost = append(lesson.Lost, script.Loss{When: bind(loss.When), Because: loss.Because})
+	}
+	for _, hint := range c.Hints {
+		lesson.Guides = append(lesson.Guides, script.Guide{When: bind(hint.When), Look: hint.Look, Rule: c.Rule})
+	}
+	return lesson
+}
+
+// Script returns the steps of Setup under a header, which is that of a cluster with the overrides in
+// With.
+func (c *Challenge) Script(head script.Head) (*script.Script, error) {
+	text := fmt.Sprintf("synod: %d\nprotocol: %s\n---\n%s", script.LanguageVersion, head.Protocol, c.Setup)
+	setup, err := script.Parse(c.Title, []byte(text))
+	if err != nil {
+		return nil, err
+	}
+	setup.Head = head
+	return setup, nil
+}
+
+// Verdict is how far a challenge has come.
+type Verdict uint8
+
+// The verdicts.
+const (
+	Open Verdict = iota
+	Met
+	Unreachable
+)
+
+// Status is the state of a challenge at one point of a run.
+type Status struct {
+	*Challenge // nil if there is none at that point
+	Verdict    Verdict
+	Text       string        // what to do next, or the verdict with its reason
+	Move       engine.Choice // the step that the user is offered, if HasMove is set
+	HasMove    bool
+}

@@ -1,0 +1,6 @@
+- {protocol: paxos, name: Paxos}
+- {protocol: quorum, name: quorum store}
+- {protocol: raft, name: Raft}
+- {protocol: multi-paxos, name: Multi-Paxos}
+- {protocol: naive-paxos, warning: wrong on purpose}
+- {protocol: naive-quorum, warning: wrong on purpose}

@@ -1,0 +1,130 @@
+switches:
+  - {name: Nacks, param: nacks, on: "true", off: "false", help: "An acceptor tells a proposer that it has refused, and which ballot it has promised."}
+  - {name: short fixed timeout, param: backoff, on: fixed, off: none, help: "Proposers retry every 2 s instead of after a random time, which invites a duel."}
+rules: [prepare-first, adopt-highest-vote, check-promise, persist-promise, persist-vote]
+consequences:
+  - when: quorum1 == "majority" && quorum2 == "majority"
+    say: "A quorum is {majority(acceptors)} of {acceptors} acceptors, so {acceptors - majority(acceptors)} may fail."
+
+challenges:
+  - title: Two proposers duel until you stop one
+    guided: true
+    goal: chosen() != "" && len(facts("free")) >= 3
+    recap: '{chosen()} is chosen at last. A duel is a livelock: Paxos stays safe, but it decides only when one proposer is left alone.'
+    lost:
+      - when: chosen() != ""
+        because: "{chosen()} was chosen before the duel began. {reset} starts over."
+    rule: An acceptor refuses an Accept once it has promised a higher ballot.
+    hints:
+      - when: crashed("P1") || crashed("P2")
+        look: Nobody preempts the remaining proposer now. Watch its ballot finish.
+      - when: outcome("P1.1") == ""
+        look: This network is slow to deliver every Accept. Let P1 propose first.
+        move: call P1 propose pear
+      - when: outcome("P2.1") == ""
+        look: P1's Accepts will be slow. Let P2 compete.
+        move: call P2 propose fig
+      - when: len(facts("free")) < 3
+        look: "Watch: each Prepare arrives before the rival's Accept, which is then refused."
+      - when: "true"
+        look: '{len(facts("free"))} ballots got their promises, and nothing is chosen. This goes on until you end it.'
+        move: crash P2
+    delay:
+      - deliver P1>A1 accept while field("A1", "promised") endsWith "P1" && up("P2") && !cut("P2", "A1")
+      - deliver P1>A2 accept while field("A2", "promised") endsWith "P1" && up("P2") && !cut("P2", "A2")
+      - deliver P1>A3 accept while field("A3", "promised") endsWith "P1" && up("P2") && !cut("P2", "A3")
+      - deliver P2>A1 accept while field("A1", "promised") endsWith "P2" && up("P1") && !cut("P1", "A1")
+      - deliver P2>A2 accept while field("A2", "promised") endsWith "P2" && up("P1") && !cut("P1", "A2")
+      - deliver P2>A3 accept while field("A3", "promised") endsWith "P2" && up("P1") && !cut("P1", "A3")
+      - fire P1 retry while inflight("P1", "A1", "accept") || inflight("P1", "A2", "accept") || inflight("P1", "A3", "accept")
+      - fire P2 retry while inflight("P2", "A1", "accept") || inflight("P2", "A2", "accept") || inflight("P2", "A3", "accept")
+
+  - title: A late proposal adopts the chosen value
+    guided: true
+    setup: &chosenWithoutA3 |
+      call P1 propose pear
+      drop P1>A3 prepare
+      until flight("accept") > 0
+      drop P1>A3 accept
+      until flight() == 0
+    goal: outcome("P2.1") == "ok"
+    recap: "P2 had to propose pear. Any two quorums overlap, so a promise reported the vote for pear, and P2 adopted it."
+    rule: A proposer must propose the value of the highest vote that the promises report.
+    hints:
+      - when: outcome("P2.1") != ""
+        look: Watch the promises. One of them reports a vote for pear.
+      - when: up("A1") && up("A2")
+        look: A1 and A2 have chosen pear, and A3 has heard nothing. Take one of the two voters away.
+        move: crash A1
+      - when: "true"
+        look: One vote for pear is left. Let P2 propose another value.
+        move: call P2 propose fig
+
+  - title: Can you change the chosen value?
+    offer: chosen() != "" && flight() == 0 && !armed("P1", "retry") && !armed("P2", "retry")
+    setup: |
+      call P1 propose pear
+      until flight() == 0
+    task: "{chosen()} is chosen. Can you change that?"
+    goal: len(values("chosen")) > 1
+    recap: Two values are chosen. That takes a fault outside the model, such as a lost disk.
+    lost:
+      - when: len(facts("chosen")) > {len(facts("chosen"))}
+        because: "every quorum of promises includes a voter for {chosen()}, so every later ballot must propose {chosen()} too."
+    rule: A proposer must propose the value of the highest vote that the promises report.
+    hints:
+      - when: field("P2", "preparing") != "-" || field("P2", "accepting") != "-"
+        look: Watch which value P2 sends in its Accept.
+      - when: up("A1") && up("A2") && up("A3")
+        look: The acceptors remember their votes. What if one of them is gone?
+        move: crash A1
+      - when: "true"
+        look: Let a proposer ask for another value.
+        move: call P2 propose apple
+
+  - title: Can you keep a lone proposer from deciding?
+    task: P1 has no rival. Can you make it give up a ballot with nothing chosen?
+    goal: chosen() == "" && field("P1", "tried") == "2.P1"
+    recap: "P1 heard from no quorum, so it can only retry. Paxos would rather wait than risk choosing two values."
+    lost:
+      - when: chosen() != ""
+        because: "{chosen()} is chosen, and that is final. {reset} starts over."
+    rule: A ballot needs replies from a majority of the acceptors, twice.
+    hints:
+      - when: outcome("P1.1") != ""
+        look: Count P1's promises, and wait for its timer.
+      - when: up("A1")
+        look: How many of the three acceptors does P1 need?
+        move: crash A1
+      - when: up("A2") && up("A3")
+        look: Two acceptors are still a majority.
+        move: crash A2
+      - when: "true"
+        look: Now let P1 try.
+        move: call P1 propose pear
+
+  - title: Can you choose two values if votes are not on disk?
+    with: -persist-vote
+    setup: *chosenWithoutA3
+    task: pear is chosen, but these acceptors keep votes in memory only. Can you get a second value chosen?
+    goal: len(values("chosen")) > 1
+    recap: "Two values are chosen. The acceptor in both quorums forgot its vote, which is why votes must be on disk."
+    lost:
+      - when: len(facts("chosen")) > 1
+        because: "a promise reported pear, and the new ballot has spread it again. {reset} starts over."
+    rule: A proposer may propose its own value if no promise reports a vote.
+    hints:
+      - when: outcome("P2.1") != ""
+        look: Watch what the promises report.
+      - when: up("A1") && field("A1", "voted") != "-"
+        look: A1 and A2 have voted for pear. What does a crash do to a vote?
+        move: crash A1
+      - when: crashed("A1")
+        look: P2 will need two acceptors that report no vote.
+        move: restart A1
+      - when: up("A2") && field("A2", "voted") != "-"
+        look: A2 could still report pear.
+        move: crash A2
+      - when: "true"
+        look: No running acceptor remembers pear.
+        move: call P2 propose fig

@@ -1,0 +1,54 @@
+// Package playbook holds what free play offers for each protocol, as data: its place on the start
+// screen, the named switches of its setup form, and the things to try. The playbook of a protocol
+// is the YAML file with its name. A protocol needs none.
+package playbook
+
+import (
+	"embed"
+	"fmt"
+
+	"github.com/goccy/go-yaml"
+)
+
+//go:embed *.yaml
+var files embed.FS
+
+// Playbook is what free play offers for one protocol.
+type Playbook struct {
+	Switches     []Switch
+	Rules        []string // the IDs of the classic rules, which the setup form lists as switches
+	Consequences []Consequence
+	Challenges   []Challenge
+}
+
+// Listing is how the start screen lists a protocol.
+type Listing struct {
+	Protocol string
+	Name     string // its short name; a protocol without one is listed under "more"
+	Warning  string // follows its title
+}
+
+// Of returns the playbook of a protocol, which is empty if it has none.
+func Of(protocol string) *Playbook {
+	var book Playbook
+	decode(protocol, &book)
+	return &book
+}
+
+// Listings returns the protocols that the start screen features or warns about, in its order.
+func Listings() (listings []Listing) {
+	decode("listings", &listings)
+	return listings
+}
+
+// decode reads the named file, if there is one. The files are tested, so an error is a panic.
+func decode(name string, into any) {
+	text, err := files.ReadFile(name + ".yaml")
+	if err != nil {
+		return
+	}
+	err = yaml.UnmarshalWithOptions(text, into, yaml.Strict())
+	if err != nil {
+		panic(fmt.Sprintf("playbook %s: %v", name, err))
+	}
+}

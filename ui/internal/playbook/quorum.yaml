@@ -1,0 +1,157 @@
+switches:
+  - {name: sloppy quorum, param: stand-in, on: fallback, off: none, raises: {nodes: n + 2}, help: "The next node on the ring stores a hint for a replica that is down, and hands it off later."}
+  - {name: read repair, param: repair, on: after, off: none, help: "After a read, the coordinator updates the replicas that were behind."}
+  - {name: last write wins, param: versions, on: lww, off: dotted, help: "Timestamps replace version vectors, so one of two concurrent writes is lost."}
+rules: [compare-versions, persist-before-ack]
+consequences:
+  - when: stand_in == "fallback" && nodes <= n
+    say: "All {nodes} nodes are replicas, so none is left to store a hint. Add nodes."
+    warn: true
+  - when: r + w <= n
+    say: "R + W = {r + w} ≤ N = {n}: a read can miss the latest write."
+    warn: true
+  - when: stand_in == "fallback"
+    say: "R + W = {r + w} > N = {n}, but sloppy quorums need not overlap: a read can be stale."
+    warn: true
+  - when: "true"
+    say: "R + W = {r + w} > N = {n}: every read quorum overlaps every write quorum. Replicas that may be down: {n - r} for a read, {n - w} for a write."
+
+challenges:
+  - title: Siblings, and how a client merges them
+    guided: true
+    setup: &bothHaveRead |
+      call c1 put lunch pear via dev1
+      until flight() == 0
+      call c2 get lunch via dev2
+      until flight() == 0
+    goal: fact("siblings") != "" && flight() == 0 && field("dev1", "lunch") matches "^[^ ]+ [{]"
+    recap: "The last put had seen both siblings, so its vector is above both and it replaced them. Only a client can merge."
+    rule: A replica keeps both versions if neither vector is above the other.
+    hints:
+      - when: fact("siblings") == "" && outcome("c1.2") == ""
+        look: Both clients have seen pear. Let c1 overwrite it.
+        move: call c1 put lunch soup via dev1
+      - when: fact("siblings") == "" && field("c2", "waits") == "-"
+        look: c2 has not seen c1's write. Let it overwrite pear too.
+        move: call c2 put lunch rice via dev2
+      - when: flight() > 0
+        look: Watch the replicas compare the version vectors.
+      - when: field("c1", "told") startsWith "get"
+        look: c1 has seen both siblings. Let it write one value in their place.
+        move: call c1 put lunch stew via dev1
+      - when: "true"
+        look: Neither write had seen the other, so the replicas keep both. Read them.
+        move: call c1 get lunch via dev1
+
+  - title: Read repair updates a replica that missed a write
+    guided: true
+    setup: *bothHaveRead
+    goal: fact("repaired") != "" && flight() == 0 && field("dev1", "lunch") == field("dev3", "lunch")
+    recap: "The coordinator saw an older version in dev3's reply, and sent it the newer one. Without a read, dev3 would have stayed behind."
+    rule: After a read, the coordinator sends the newest version to the replicas that replied with less.
+    hints:
+      - &watch
+        when: flight() > 0
+        look: Watch which replicas take part, and what each of them holds.
+      - &crash
+        when: up("dev3") && field("dev1", "lunch") == field("dev3", "lunch")
+        look: All three replicas agree. Let dev3 miss the next write.
+        move: crash dev3
+      - &write
+        when: field("dev1", "lunch") == field("dev3", "lunch")
+        look: Write a new value while dev3 is down.
+        move: call c1 put lunch soup via dev1
+      - &restart
+        when: crashed("dev3")
+        look: The write has succeeded without dev3. Bring it back.
+        move: restart dev3
+      - when: "true"
+        look: dev3 still holds the old value, and nothing tells it. Read the key.
+        move: call c2 get lunch via dev2
+
+  - title: Stale read with R = W = 1
+    guided: true
+    with: r=1 w=1
+    setup: *bothHaveRead
+    goal: broken("NO-STALE-AFTER-ACK")
+    recap: "The read missed a finished write. R + W = 2 ≤ N = 3, so the read and write quorums need not overlap. Now try R = W = 2."
+    rule: A read returns once R replicas have replied, and the coordinator's own reply comes first.
+    hints: &staleRead
+      - *watch
+      - *crash
+      - *write
+      - *restart
+      - when: "true"
+        look: dev3 still holds the old value. Read through dev3.
+        move: call c2 get lunch via dev3
+
+  - title: The same steps with R = W = 2
+    guided: true
+    setup: *bothHaveRead
+    goal: broken("NO-STALE-AFTER-ACK")
+    recap: The read missed a finished write. That takes a fault outside the model, such as a lost disk.
+    lost:
+      - when: len(facts("acked")) > 1 && outcome("c2.2") == "ok"
+        because: "no read is stale. R + W = 4 > N = 3, so one of any two replies comes from a replica that has the write."
+    rule: A read returns once R replicas have replied.
+    hints: *staleRead
+
+  - title: Hinted handoff for a crashed node
+    guided: true
+    with: nodes=5 stand-in=fallback
+    goal: fact("handed") != "" && flight() == 0
+    recap: "The fallback node kept the write as a hint, handed it to its owner after the restart, and dropped its own copy."
+    rule: In a sloppy quorum, the next node on the ring takes the place of a suspected replica.
+    hints:
+      - when: fact("hinted") == "" && up("dev3")
+        look: The replicas of lunch are dev2, dev3 and dev4. Take one of them away.
+        move: crash dev3
+      - when: fact("hinted") == "" && !(field("dev2", "down") contains "dev3")
+        look: The other nodes will soon suspect dev3.
+      - when: flight() > 0
+        look: Watch where the copy for dev3 goes.
+      - when: fact("hinted") == ""
+        look: The other nodes suspect dev3. Write to lunch.
+        move: call c1 put lunch soup via dev2
+      - when: crashed("dev3")
+        look: dev5 is no replica of lunch. It holds the write as a hint for dev3.
+        move: restart dev3
+      - when: "true"
+        look: dev5 will notice that dev3 is back, and hand the write off.
+
+  - title: Can you make two writes conflict?
+    offer: outcome("c2.2") == "ok" && fact("siblings") == ""
+    setup: *bothHaveRead
+    task: Each client reads before it writes. Can you make two writes conflict?
+    goal: fact("siblings") != ""
+    recap: "These are siblings: neither write had seen the other, so no vector is above the other and the replicas keep both."
+    rule: A put replaces only the versions that its client has seen.
+    hints:
+      - &wait
+        when: field("c1", "waits") != "-" || field("c2", "waits") != "-"
+        look: Wait for the response.
+      - when: field("c1", "told") contains "apple"
+        look: c2 has not seen c1's write.
+        move: call c2 put lunch mango via dev2
+      - when: "true"
+        look: Look at the clients' contexts. What if both write, and neither reads in between?
+        move: call c1 put lunch apple via dev1
+
+  - title: How many crashes stop a write?
+    offer: outcome("c2.2") == "ok"
+    setup: *bothHaveRead
+    task: Writes are succeeding. How many crashes does it take to stop one?
+    goal: field("c1", "told") matches "^put.*(unknown|failed)$" || field("c2", "told") matches "^put.*(unknown|failed)$"
+    recap: "With W = 2 of N = 3, a write needs its coordinator and one more replica. It may still have been stored, so its outcome is unknown."
+    rule: A write succeeds once W replicas have acknowledged it.
+    hints:
+      - *wait
+      - when: up("dev3")
+        look: How many acks does the coordinator wait for?
+        move: crash dev3
+      - when: up("dev2")
+        look: Two replicas are still a write quorum.
+        move: crash dev2
+      - when: "true"
+        look: One replica is left. Write to it.
+        move: call c1 put lunch apple via dev1
