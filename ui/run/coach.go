@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"maps"
 	"regexp"
+	"slices"
 	"strings"
 
 	"synod/engine"
@@ -183,9 +184,14 @@ func (s *Session) holdsAt(test string, at *timeline.Point) bool {
 
 var inBraces = regexp.MustCompile(`\{([^{}]+)\}`)
 
-// interpolate replaces each {expression} in text by its value at a point.
+// interpolate is substitute for a text that is displayed.
 func (s *Session) interpolate(text string, at *timeline.Point) string {
-	return show.Clean(inBraces.ReplaceAllStringFunc(text, func(m string) string {
+	return show.Clean(s.substitute(text, at))
+}
+
+// substitute replaces each {expression} in text by its value at a point.
+func (s *Session) substitute(text string, at *timeline.Point) string {
+	return inBraces.ReplaceAllStringFunc(text, func(m string) string {
 		x, err := s.compileCached(m[1 : len(m)-1])
 		if err != nil {
 			return m
@@ -195,33 +201,49 @@ func (s *Session) interpolate(text string, at *timeline.Point) string {
 			return m
 		}
 		return fmt.Sprint(v)
-	}))
+	})
 }
 
-// stateHints is Hint for lessons whose hints depend on the state. The last hint, the move, comes
-// from a search.
+// guides returns the hints by state of the challenge at the cursor, or else of the script's exercise.
+func (s *Session) guides() []script.Guide {
+	if s.isInChallenge() {
+		return s.challenge.lesson.Guides
+	}
+	return s.Script.Head.Lesson.Guides
+}
+
+// currentGuide returns the index of the first guide that holds at the cursor, or -1.
+func (s *Session) currentGuide() int {
+	return slices.IndexFunc(s.guides(), func(g script.Guide) bool { return s.holdsAt(g.When, s.Time.Cursor()) })
+}
+
+// stateHints is Hint for goals whose hints depend on the state. A challenge declares the last hint,
+// the move; in a lesson it comes from a search.
 func (s *Session) stateHints() (given []string, more bool) {
-	x, at := &s.exercise, s.Time.Cursor()
+	x, at, current := &s.exercise, s.Time.Cursor(), s.currentGuide()
 	if lost := s.OutOfReach(); lost != "" {
 		return []string{lost}, false
 	}
-	for i, g := range s.Script.Head.Lesson.Guides {
-		if !s.holdsAt(g.When, at) {
-			continue
-		}
-		if x.guide != i {
-			x.guide, x.hints = i, 0
-		}
-		x.revealHint(s.maxHints())
-		for n, text := range []string{g.Look, g.Rule, ""}[:x.hints] {
-			if n == len(hintNames)-1 {
-				text = s.describeBestMove()
-			}
-			given = append(given, fmt.Sprintf(noteHint, n+1, s.maxHints(), hintNames[n], s.interpolate(text, at)))
-		}
-		return given, x.hints < s.maxHints()
+	if current < 0 {
+		return nil, false
 	}
-	return nil, false
+	if x.guide != current {
+		x.guide, x.hints = current, 0
+	}
+	x.revealHint(s.maxHints())
+	guide := s.guides()[current]
+	for n, text := range []string{guide.Look, guide.Rule, ""}[:x.hints] {
+		switch {
+		case n < len(hintNames)-1:
+			text = s.nameNodes(s.interpolate(text, at))
+		case s.isInChallenge():
+			text = s.revealMove(current)
+		default:
+			text = s.interpolate(s.describeBestMove(), at)
+		}
+		given = append(given, fmt.Sprintf(noteHint, n+1, s.maxHints(), hintNames[n], text))
+	}
+	return given, x.hints < s.maxHints()
 }
 
 // describeBestMove describes the first step of a shortest path from the cursor to the goal.

@@ -8,6 +8,7 @@ import (
 
 	"synod/engine/script"
 	"synod/engine/timeline"
+	"synod/ui/internal/playbook"
 	"synod/ui/show"
 	"synod/ui/store"
 )
@@ -107,10 +108,13 @@ func (s *Session) Took() int { return s.exercise.here.Steps }
 func (s *Session) Helped() int { return s.exercise.helped }
 
 // Hint reveals one more hint. It returns all hints revealed so far, and whether there are more. It
-// returns none outside an exercise.
+// returns none outside an exercise or a challenge.
 func (s *Session) Hint() (given []string, more bool) {
 	x, all := &s.exercise, s.Script.Head.Lesson.Hints
-	if x.inside && len(s.Script.Head.Lesson.Guides) > 0 {
+	if status := s.Challenge(); status.Verdict != playbook.Open {
+		return []string{status.Text}, false
+	}
+	if (x.inside || s.isInChallenge()) && len(s.guides()) > 0 {
 		return s.stateHints()
 	}
 	if !x.inside || len(all) == 0 {

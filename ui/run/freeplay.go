@@ -194,7 +194,11 @@ func (s *Session) injectChoice(c engine.Choice) (msg string) {
 		return msg
 	}
 	for _, e := range s.Sim.Inject(c) {
-		msg, _ = s.takeStep(e.Choice, e.Timing)
+		var taken bool
+		msg, taken = s.takeStep(e.Choice, e.Timing)
+		if taken {
+			s.forced[s.Time.Cursor()] = true
+		}
 	}
 	return msg
 }

@@ -176,7 +176,7 @@ func (s *Session) Autoplay() (result action.Result, on bool) {
 	if why := s.pauseReason(s.Time.Cursor()); on && why != "" {
 		return action.Report(why), false
 	}
-	return result, on
+	return result, on && !s.decidesChallenge()
 }
 
 // End returns the number of the last step that Forward can reach, including steps that the script

@@ -34,12 +34,18 @@ func (s *Session) Requests() (requests []Request) {
 		specs, busy := sys.CallSpecs(n.ID), s.isBusy(n.ID)
 		for i := range specs {
 			c := engine.Choice{Verb: engine.CallOp, From: n.ID, Kind: specs[i].Name}
-			if busy || w.Legal(withDummyArgs(c, &specs[i])) == nil {
+			c = withDummyArgs(c, &specs[i])
+			if busy && !isRefused(w, c, &specs[i]) || w.Legal(c) == nil {
 				requests = append(requests, Request{s.Sim.Suggest(n.ID, &specs[i]), &specs[i], busy})
 			}
 		}
 	}
 	return requests
+}
+
+// isRefused reports whether a node would refuse a call even if it were idle.
+func isRefused(w *engine.World, c engine.Choice, spec *engine.CallSpec) bool {
+	return spec.Refuse != nil && spec.Refuse(w.Node(c.From), c.Args()) != ""
 }
 
 func clientRank(sys *engine.System, node engine.NodeID) int {

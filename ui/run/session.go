@@ -57,6 +57,8 @@ type Session struct {
 	guest         guestQuestion
 	predicted     prediction // the latest prediction
 	exercise      exercise
+	challenge     *challenge               // nil if there is none
+	forced        map[*timeline.Point]bool // the steps that the user has taken in simulated time
 	stager        stager
 	trim          trimRange
 	edited        bool // the recording has an edit of a note or a chapter
@@ -85,6 +87,7 @@ func newSession(s *script.Script, w *engine.World) *Session {
 		notes:       notes,
 		scripted:    map[*timeline.Point]bool{player.At(): true},
 		shown:       map[string]*script.Entry{},
+		forced:      map[*timeline.Point]bool{},
 		revisited:   map[*timeline.Point]bool{},
 		lastVisited: map[*timeline.Branch]*timeline.Point{},
 		loops:       map[*timeline.Point]*timeline.Point{},
@@ -107,6 +110,7 @@ func (s *Session) refresh() {
 	s.adoptRecordedTiming()
 	s.cancelRewoundRequests()
 	s.updateExercise()
+	s.updateChallenge()
 	if s.Asked != nil && s.Asked.at != s.Time.Cursor() {
 		s.Forget()
 	}

@@ -28,7 +28,7 @@ type loss struct {
 // How far a message gets if it cannot be delivered, as a fraction of its way.
 const (
 	progressAtCut  = 0.5
-	progressAtDoor = 0.9 // it waits on a FIFO link for a host that is down
+	progressAtDoor = 0.9 // it is delayed, or waits on a FIFO link for a host that is down
 )
 
 func (sc *schedule) network() engine.Network { return sc.world.System().Config().Network }

@@ -80,10 +80,10 @@ func (sc *schedule) drawTicks(ticks [2]int) time.Duration {
 
 // nextEvent returns the earliest event and its time, which is not before now. Ties go to messages,
 // then timers, then requests, each in the order of their list.
-func (sc *schedule) nextEvent(s Settings, now time.Duration) (c engine.Choice, at time.Duration, ok bool) {
+func (sc *schedule) nextEvent(s Settings, now time.Duration, isDelayed func(engine.Choice) bool) (c engine.Choice, at time.Duration, ok bool) {
 	now = now.Truncate(time.Millisecond)
 	offer := func(choice engine.Choice, due time.Duration) {
-		if !ok || due < at {
+		if (!ok || due < at) && !isDelayed(choice) {
 			c, at, ok = choice, due, true
 		}
 	}

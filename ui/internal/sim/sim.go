@@ -38,6 +38,10 @@ type Settings struct {
 // Sim is the scheduler of one timeline. It schedules the steps after the cursor.
 type Sim struct {
 	Settings
+	// Delays, if set, bans the steps that are put off for now, although they are due. The user may
+	// still take them.
+	Delays *engine.Menu
+
 	timeline    *timeline.Timeline
 	at          *timeline.Point // the point that current and elapsed belong to
 	current     *schedule
@@ -64,11 +68,16 @@ type Event struct {
 // reports a panic in the protocol's declarations.
 func (s *Sim) Next() (e Event, ok bool, err error) {
 	sc := s.sync()
-	c, at, ok := sc.nextEvent(s.Settings, sc.now+s.elapsed)
+	c, at, ok := sc.nextEvent(s.Settings, sc.now+s.elapsed, s.isDelayed)
 	if wait, needed := sc.clockWait(c, at); ok && needed {
 		c = wait
 	}
 	return Event{c, s.timingAfter(at - sc.now)}, ok, sc.err
+}
+
+// isDelayed reports whether c is put off at the cursor.
+func (s *Sim) isDelayed(c engine.Choice) bool {
+	return s.Delays != nil && s.current.world.Bars(s.Delays, c)
 }
 
 // Inject returns the events that take the user's choice c now: c itself, preceded by a wait if it

@@ -1,0 +1,187 @@
+package run
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"synod/engine"
+	"synod/engine/script"
+	"synod/engine/timeline"
+	"synod/ui/internal/playbook"
+	"synod/ui/show"
+)
+
+const (
+	noteGoalMet         = "✓ Done. %s"
+	noteGoalUnreachable = "✗ It cannot be done: %s"
+	noteWatch           = "None for now: let the cluster run."
+)
+
+// challenge is the state of the playbook.Challenge that the user has taken on.
+type challenge struct {
+	*playbook.Challenge
+	lesson     script.Lesson // its goal and hints, with the conditions bound at start
+	start      *timeline.Point
+	delays     engine.Menu
+	showsMoves bool // it is guided, or the user has asked for the last hint
+	hadClients bool // Sim.Clients before the start
+
+	met, lost decision
+}
+
+// decision is the point at which a challenge got a verdict, with the reason.
+type decision struct {
+	at   *timeline.Point
+	text string
+}
+
+// SetChallenge starts a challenge at the cursor, in place of any other; nil only ends that one. The
+// automatic clients rest meanwhile. It fails if the challenge does not fit the cluster.
+func (s *Session) SetChallenge(c *playbook.Challenge) error {
+	if s.challenge != nil {
+		s.Sim.Clients = s.challenge.hadClients
+	}
+	s.challenge, s.exercise.hints = nil, 0
+	defer s.refresh()
+	if c == nil {
+		return nil
+	}
+	start := s.Time.Cursor()
+	lesson := c.Lesson(func(condition string) string { return s.substitute(condition, start) })
+	lesson.Task = s.interpolate(lesson.Task, start)
+	_, err := s.compileCached(lesson.Goal)
+	if err != nil {
+		return err
+	}
+	delays, err := s.compileBans(c.Delay)
+	if err != nil {
+		return err
+	}
+	s.challenge = &challenge{Challenge: c, lesson: lesson, start: start, delays: delays, showsMoves: c.Guided, hadClients: s.Sim.Clients}
+	s.Sim.Clients = false
+	return nil
+}
+
+// compileBans returns a menu that bans the given lines.
+func (s *Session) compileBans(lines []string) (menu engine.Menu, err error) {
+	for _, line := range lines {
+		ban, err := engine.ParseBan(line)
+		if err != nil {
+			return menu, err
+		}
+		condition, err := s.compileCached(cmp.Or(ban.While, "true"))
+		if err != nil {
+			return menu, err
+		}
+		ban.Holds = condition.Holds
+		menu.Never = append(menu.Never, ban)
+	}
+	return menu, nil
+}
+
+// Offer returns the task with which the cluster suggests a challenge at the cursor, or false if it
+// cannot take the challenge as it is. What a challenge claims is true only of the default settings.
+func (s *Session) Offer(c *playbook.Challenge) (task string, ok bool) {
+	at := s.Time.Cursor()
+	if c.Offer == "" || !s.Timed() || !isHealthy(at.World) || !s.holdsAt(c.Offer, at) || !hasPlayDefaults(at.World.System()) {
+		return "", false
+	}
+	return s.nameNodes(s.interpolate(c.Task, at)), !s.holdsAt(s.substitute(c.Goal, at), at)
+}
+
+func isHealthy(w *engine.World) bool {
+	isDown := func(h engine.HostID) bool { return !w.HostUp(h) }
+	return len(w.Cuts()) == 0 && !slices.ContainsFunc(w.System().Hosts(), isDown)
+}
+
+// hasPlayDefaults reports whether a system is configured as Play configures it without overrides.
+func hasPlayDefaults(sys *engine.System) bool {
+	p, config := sys.Protocol(), sys.Config()
+	defaults := config
+	defaults.Settings, defaults.Network, defaults.Off = p.Play.Settings, p.Play.Network, nil
+	return len(config.Start) == 0 && len(config.Mutations) == 0 && describeChanges(p, defaults, config) == ""
+}
+
+// isInChallenge reports whether the path to the cursor passes through the start of a challenge.
+func (s *Session) isInChallenge() bool { return s.challenge != nil && s.hasPassed(s.challenge.start) }
+
+// hasPassed reports whether p, which may be nil, is on the path to the cursor.
+func (s *Session) hasPassed(p *timeline.Point) bool {
+	return p != nil && p.Step <= s.Time.Cursor().Step && p.On(s.Time.Line())
+}
+
+// updateChallenge judges the state at the cursor, and has the scheduler delay steps while the
+// challenge is open.
+func (s *Session) updateChallenge() {
+	s.Sim.Delays = nil
+	c, at := s.challenge, s.Time.Cursor()
+	if !s.isInChallenge() || s.hasPassed(c.met.at) {
+		return
+	}
+	if s.holdsAt(c.lesson.Goal, at) {
+		c.met = decision{at, fmt.Sprintf(noteGoalMet, s.interpolate(c.lesson.Recap, at))}
+		return
+	}
+	if s.hasPassed(c.lost.at) {
+		return
+	}
+	for _, loss := range c.lesson.Lost {
+		if s.holdsAt(loss.When, at) {
+			c.lost = decision{at, fmt.Sprintf(noteGoalUnreachable, s.interpolate(loss.Because, at))}
+			return
+		}
+	}
+	s.Sim.Delays = &c.delays
+}
+
+// decidesChallenge reports whether the step to the cursor has brought a verdict.
+func (s *Session) decidesChallenge() bool {
+	at := s.Time.Cursor()
+	return s.challenge != nil && (s.challenge.met.at == at || s.challenge.lost.at == at)
+}
+
+// Challenge returns the state of the challenge at the cursor.
+func (s *Session) Challenge() playbook.Status {
+	if !s.isInChallenge() {
+		return playbook.Status{}
+	}
+	c := s.challenge
+	status := playbook.Status{Challenge: c.Challenge, Text: c.lesson.Task}
+	hint := s.currentGuide()
+	switch {
+	case s.hasPassed(c.met.at):
+		status.Verdict, status.Text = playbook.Met, c.met.text
+	case s.hasPassed(c.lost.at):
+		status.Verdict, status.Text = playbook.Unreachable, c.lost.text
+	case c.showsMoves && hint >= 0:
+		status.Text = s.interpolate(c.Hints[hint].Look, s.Time.Cursor())
+		status.Move, status.HasMove = s.hintedMove(hint)
+	}
+	status.Text = s.nameNodes(status.Text)
+	return status
+}
+
+// hintedMove returns the move of one of the challenge's hints, or false if it has none that is
+// possible at the cursor.
+func (s *Session) hintedMove(hint int) (engine.Choice, bool) {
+	at := s.Time.Cursor()
+	move, err := engine.ParseChoice(s.substitute(s.challenge.Hints[hint].Move, at))
+	return move, err == nil && at.World.Legal(move) == nil
+}
+
+// revealMove returns the last hint of a challenge. From now on its moves are shown unasked.
+func (s *Session) revealMove(hint int) string {
+	s.challenge.showsMoves = true
+	s.Turn++
+	move, ok := s.hintedMove(hint)
+	if !ok {
+		return noteWatch
+	}
+	return show.Choice(s.Time.Cursor().World.System().Protocol(), move) + "."
+}
+
+// nameNodes replaces the IDs of nodes in text by their display names.
+func (s *Session) nameNodes(text string) string {
+	return s.Time.Cursor().World.System().Protocol().Named(text)
+}
