@@ -26,7 +26,7 @@ func TestNetworkIsTheDefaultLayout(t *testing.T) {
 	}
 	p := (&program{t: t, m: m}).resize(80, 24).press("right", "right")
 	p.expect("promised 1.P1", "A1 promises 1.P1 to P1", "▶▶ deliver P1▸A2 Prepare 1.P1").expectNot("timeline", "● propose pear")
-	p.expect("space play  ←→ step  ↑↓ pick  x crash  d drop  c partition  n request", "? help")
+	p.expect("space play  ←→ step  ↑↓ pick  x crash  d drop  n request  e setup", "? help")
 	p.resize(120, 40).expect("● propose pear", "if taken: A2 promises").resize(200, 60).expect("● propose pear").expectNot("◉ here", "(1)")
 }
 
@@ -45,7 +45,7 @@ func TestEveryChoiceCanBePickedAndPreviewed(t *testing.T) {
 func TestEveryViewIsReachableFromTheNetwork(t *testing.T) {
 	for key, want := range map[string]string{
 		"F": "█", "tab": "timeline", "v": "space-time", "L": "─ > log", "T": "branches · 1", "p": "all proposals ever accepted",
-		"f": "can know", "I": "client operations", "y": "Rule: ", "E": "ballot", "e": "acceptors ◂ 3 ▸",
+		"f": "can know", "I": "client operations", "y": "Rule: ", "E": "ballot", "e": "3 ▸  acceptors",
 	} {
 		p := openNetwork(t, 80, 24, "basic-paxos").press("right", "right")
 		before, back := p.screenText(), "esc"
@@ -79,13 +79,12 @@ func TestCrashNeverHitsAnUnnamedNode(t *testing.T) {
 	openPresetWith(t, 120, 40, "basic-paxos", Options{Layout: "study"}).clickNode("A3").expect("x crash A3").press("x").expectTaken("crash A3")
 }
 
-func TestFirstHelpPageHasTenKeys(t *testing.T) {
+func TestHelpShowsTheKeysThatApply(t *testing.T) {
 	p := openPresetWith(t, 80, 24, "basic-paxos", Options{Layout: "network", Keys: Keys{"drop": {"f6"}}}).press("?")
 	p.expect("space  run or pause", "x      crash or restart", "f6     drop a message", "c      partition", "n      send a client request").expectNot("vector clocks")
-	if got := len(p.m.app.runScreen.EssentialKeys()); got != 10 {
-		t.Errorf("got %d keys on the first page, want 10", got)
-	}
-	p.click("all keys").expect("more lines", "automatic clients")
+	p.expect("leave the script").expectNot("a hint", "time out").press("down").expect("more lines", "automatic clients")
+	p = start(t, 80, 24, clusterOptions(t, "raft", Options{})).press("?").expect("things to try", "time out").expectNot("leave the script")
+	p.click("all the rest").expectNot("things to try: demonstrations").typeText("vector").expect("vector clocks")
 }
 
 func TestStatusLineShowsViolationAndHidesCoveredOutcome(t *testing.T) {

@@ -99,7 +99,7 @@ func TestClusterTicksOnlyWhileSomethingMoves(t *testing.T) {
 			t.Errorf("the run went from step %d to %d behind the help", before, p.step())
 		}
 		p.press("esc").expect("▶ running").expectTicking(true)
-		p.waitFor("idle · R starts over").expectTicking(false)
+		p.waitFor("Can you change that?").expectTicking(false)
 		p.press("n", "2").submit("late").expect("▶ running").expectTicking(true).waitFor("P2's propose(late) returns")
 		p.press("R").expect("step 0", "▶ running").waitFor("chosen")
 	})
@@ -153,15 +153,14 @@ func TestKillWriteRestartReadShowsReadRepair(t *testing.T) {
 
 func TestSwitchesAreShownAndChangeTheSimulation(t *testing.T) {
 	withCluster(t, "raft", Options{}, func(p *program) {
-		p.expect("<> speed 1×  @ clients on  ~ latency 1 s  % loss 0%")
-		p.press("@", ">", "~").click("% loss").expect("<> speed 2×  @ clients off  ~ latency 2 s  % loss 5%", "▶ running 2×")
+		p.press("@").expect("clients off").press(">").expect("speed 2×").press("~").expect("latency 2 s").press("%").expect("loss 5%")
 		if s := p.session().Sim; s.Clients || s.Latency != 2*time.Second || s.Loss != 0.05 {
 			t.Errorf("got settings %+v, want no clients, 2 s and 5%%", s.Settings)
 		}
 		if got := p.wait(5 * time.Second).session().Sim.Frame().Now; got < 9*time.Second || got > 11*time.Second {
 			t.Errorf("5 s at double speed are %v of simulated time, want 10 s", got)
 		}
-		p.press("space").expect("clients off").click("clients off").expect("clients on")
+		p.press("space", "@").expect("clients on")
 	})
 }
 
@@ -253,7 +252,7 @@ func TestFilmOfClusterKeepsItsDuration(t *testing.T) {
 func TestScenarioRunsOnFromAnyStep(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		p := openPresetWith(t, 120, 40, "raft-basic", Options{Layout: "network"}).press("right", "s", "space")
-		p.waitFor("♛ leader").wait(20*time.Second).expect("▶ running", "@ clients off").expectNot("A question is open")
+		p.waitFor("♛ leader").wait(20 * time.Second).expect("▶ running").expectNot("A question is open")
 		p.press("home").expect("Back at the script", "step 1 of").expectNot("▶ running")
 
 		p = openPresetWith(t, 120, 40, "basic-paxos", Options{Layout: "network"}).press("space", "x", "1")
@@ -261,14 +260,6 @@ func TestScenarioRunsOnFromAnyStep(t *testing.T) {
 		if p.world().Up("A1") {
 			t.Error("A1 has restarted by itself")
 		}
-	})
-}
-
-func TestChangeFormStartsAnotherCluster(t *testing.T) {
-	withCluster(t, "quorum", Options{}, func(p *program) {
-		p.wait(3*time.Second).press("@", "e").expect("nodes ◂ 3 ▸  N ◂ 3 ▸  R ◂ 2 ▸  W ◂ 2 ▸")
-		p.press("tab", "right", "right").expect("nodes ◂ 5 ▸  N ◂ 5 ▸").press("enter").expect("New cluster: nodes is now 5", "dev5", "▶ running", "step 0")
-		p.wait(6 * time.Second).expect("@ clients off").press("e").submit("r=9").expect("change r=9")
 	})
 }
 

@@ -1,6 +1,7 @@
 package ui
 
 import (
+	"slices"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -18,7 +19,7 @@ func startScreen(t *testing.T, w, h int, o Options) *program {
 func TestStartScreenLeadsEverywhere(t *testing.T) {
 	useTempDataFolder(t)
 	for _, size := range [][2]int{{layout.MinPresenterW, layout.MinPresenterH}, {80, 24}, {120, 40}, {200, 60}} {
-		p := startScreen(t, size[0], size[1], Options{}).expect("> Play", "Single-decree Paxos", "acceptors ◂ 3 ▸", "Learn", "Browse", "Replay")
+		p := startScreen(t, size[0], size[1], Options{}).expect("> Play", "[Paxos]", "quorum store", "Raft", "Multi-Paxos", "more…", "Learn", "Browse", "Replay")
 		if size[0] >= 80 {
 			p.expect("promised", "Promise")
 		}
@@ -36,23 +37,26 @@ func TestAcceptorIsKilledInFourKeys(t *testing.T) {
 	startScreen(t, 80, 24, Options{}).expect("> Continue").press("down", "enter", "x", "2").expect("▶ running").expectTaken("crash A2").quit()
 }
 
-func TestFormKeepsQuorumsPossible(t *testing.T) {
-	p := startScreen(t, 80, 24, Options{NoRecord: true}).press("right").expect("Raft", "servers ◂ 5 ▸", "S5")
-	p.press("right").expect("nodes ◂ 3 ▸", "N ◂ 3 ▸", "R ◂ 2 ▸", "W ◂ 2 ▸")
-	p.press("tab", "tab", "tab", "right", "right").expect("nodes ◂ 4 ▸", "N ◂ 4 ▸", "R ◂ 4 ▸", "dev4")
-	p.press("shift+tab", "shift+tab").repeat(9, "left").expect("nodes ◂ 1 ▸", "N ◂ 1 ▸", "R ◂ 1 ▸", "W ◂ 1 ▸")
-	p.click("1 ▸").press("enter").expect("▶ running", "dev2").expectNot("dev3")
-}
-
-func TestEveryProtocolOfTheFormCanBePlayed(t *testing.T) {
+func TestEveryProtocolCanBePlayedFromStartScreen(t *testing.T) {
 	p := startScreen(t, 120, 40, Options{NoRecord: true})
-	for range len(presets.Protocols()) - 1 { // all but that of external programs
-		p.press("right").expectValidFrame()
-		if p.m.app.status != "" {
-			t.Errorf("got status %q, want none, at:\n%s", p.m.app.status, p.screenText())
-		}
+	played := map[string]bool{}
+	play := func(keys ...string) {
+		p.press(keys...).expect("▶ running")
+		played[p.session().Script.Head.Protocol] = true
+		p.press("q")
 	}
-	p.expect("Single-decree Paxos")
+	const featured = 4
+	for i := range featured {
+		play(append(slices.Repeat([]string{"right"}, i), "enter")...)
+	}
+	p.press("left", "enter").expect("Paxos as popularly described (wrong on purpose)").press("esc", "right")
+	playable := len(presets.Protocols()) - 1 // all but that of external programs
+	for i := range playable - featured {
+		play(slices.Concat([]string{"left", "enter"}, slices.Repeat([]string{"down"}, i), []string{"enter"})...)
+	}
+	if len(played) != playable {
+		t.Errorf("played %d protocols, want %d", len(played), playable)
+	}
 }
 
 func TestStartScreenRestsWithoutInput(t *testing.T) {

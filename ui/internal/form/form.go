@@ -1,210 +1,197 @@
-// Package form is the short form that configures a cluster: its protocol, its size, and N, R and W.
-// The start screen and the run screen both show it.
+// Package form is the setup form of a cluster: its sizes, N, R and W with their consequence, and the
+// named switches of its playbook. The start screen and the run screen both open it.
 package form
 
 import (
-	"slices"
-	"strconv"
 	"strings"
+
+	tea "charm.land/bubbletea/v2"
 
 	"synod/engine"
 	"synod/ui/canvas"
-	"synod/ui/internal/widget"
+	"synod/ui/internal/keymap"
+	"synod/ui/internal/overlay"
+	"synod/ui/internal/playbook"
+	"synod/ui/internal/prompt"
+	"synod/ui/run"
 	"synod/ui/show"
 )
 
-// Form is a row of fields whose values are changed with the arrow keys or the mouse.
+// Form is an overlay with one row for each field, then one for each action, and one for "more".
 type Form struct {
-	protocols []*engine.Protocol // to choose from; nil if the protocol is fixed
-	protocol  *engine.Protocol
-	numbers   []number
-	focus     int // counts the protocol's field too, if there is one
+	host    Host
+	sys     *engine.System // as it was when the form opened
+	book    *playbook.Playbook
+	fields  []field
+	actions []Action
+	focus   int // counts all rows
+
+	consequence playbook.Consequence // of the current values, or what is wrong with them
+	bar         keymap.KeyBar
 }
 
-// number is a field for an integer parameter.
-type number struct {
-	*engine.Param
-	value, initial int
+// Host is what the form needs from the shell when text is pasted into it.
+type Host interface {
+	CloseOverlay() tea.Cmd
+	OpenPrompt(p prompt.Prompt) tea.Cmd
 }
 
-// Target is the click target of a field's arrow or value.
-type Target struct{ field, by int }
+// Action is a way to apply the changes. Apply gets them as overrides, such as "r=1 -read-index".
+type Action struct {
+	Label, Help string
+	Apply       func(overrides string) prompt.Result
+}
 
-// quorumParams are the parameters that the form has besides the size of the cluster.
-var quorumParams = []string{"n", "r", "w"}
+// target is the click target of a row, or of an arrow that changes its value.
+type target struct{ row, by int }
 
-// New returns the form for a system's configuration. Unless protocols is nil, it also has a field
-// for choosing one of them, after which the caller must call Load.
-func New(sys *engine.System, protocols []*engine.Protocol) *Form {
-	f := &Form{protocols: protocols}
-	f.Load(sys)
+var (
+	_ overlay.Paster   = (*Form)(nil)
+	_ overlay.Readable = (*Form)(nil)
+)
+
+// New returns the form for a system's configuration. Enter on a field performs the first action.
+func New(host Host, sys *engine.System, actions ...Action) *Form {
+	f := &Form{host: host, sys: sys, book: playbook.Of(sys.Protocol().Name), actions: actions}
+	f.fields = listFields(sys, f.book)
+	f.updateConsequence()
 	return f
 }
 
-// Load replaces the numbers with those of a system.
-func (f *Form) Load(sys *engine.System) {
-	f.protocol, f.numbers = sys.Protocol(), nil
-	size := sizeParam(f.protocol)
-	for i := range f.protocol.Params {
-		if p := &f.protocol.Params[i]; p.Kind == engine.Int && (p.Name == size || slices.Contains(quorumParams, p.Name)) {
-			value := sys.Config().Int(p.Name)
-			f.numbers = append(f.numbers, number{p, value, value})
+// HandleKey moves the focus, changes a value or performs an action. Typing continues at the prompt
+// for raw settings.
+func (f *Form) HandleKey(h overlay.Host, msg tea.KeyPressMsg) tea.Cmd {
+	if msg.Text != "" && msg.Text != " " {
+		return f.promptRawSettings(msg.Text)
+	}
+	return f.press(h, msg.String())
+}
+
+func (f *Form) press(h overlay.Host, key string) tea.Cmd {
+	switch key {
+	case "left":
+		f.change(-1)
+	case "right":
+		f.change(1)
+	case "down", "tab":
+		f.Scroll(1)
+	case "up", "shift+tab":
+		f.Scroll(-1)
+	case "space":
+		if f.focus >= len(f.fields) || f.fields[f.focus].number != nil {
+			return f.promptRawSettings("")
 		}
-	}
-}
-
-// sizeParam returns the parameter that counts the nodes in the middle of the picture, or else the
-// first integer parameter.
-func sizeParam(p *engine.Protocol) (name string) {
-	for _, param := range slices.Backward(p.Params) {
-		if param.Kind != engine.Int {
-			continue
-		}
-		name = param.Name
-		for i := range p.Roles {
-			if p.Roles[i].Hub && strings.EqualFold(p.Roles[i].Plural, name) {
-				return name
-			}
-		}
-	}
-	return name
-}
-
-// Protocol returns the name of the chosen protocol.
-func (f *Form) Protocol() string { return f.protocol.Name }
-
-// Overrides returns the numbers that the user has changed, as NAME=VALUE words.
-func (f *Form) Overrides() string {
-	var words []string
-	for _, n := range f.numbers {
-		if n.value != n.initial {
-			words = append(words, n.Name+"="+strconv.Itoa(n.value))
-		}
-	}
-	return strings.Join(words, " ")
-}
-
-// Fields returns the number of fields.
-func (f *Form) Fields() int { return f.firstNumber() + len(f.numbers) }
-
-func (f *Form) firstNumber() int { return min(1, len(f.protocols)) }
-
-// MoveFocus moves to another field, wrapping around.
-func (f *Form) MoveFocus(by int) {
-	if n := f.Fields(); n > 0 {
-		f.focus = ((f.focus+by)%n + n) % n
-	}
-}
-
-// Click moves the focus to the field that was clicked and changes it.
-func (f *Form) Click(t Target) {
-	f.focus = t.field
-	f.Change(t.by)
-}
-
-// Change steps the focused field to its next or previous value.
-func (f *Form) Change(by int) {
-	if f.focus < f.firstNumber() {
-		n := len(f.protocols)
-		at := slices.IndexFunc(f.protocols, func(p *engine.Protocol) bool { return p.Name == f.protocol.Name })
-		f.protocol, f.numbers = f.protocols[((at+by)%n+n)%n], nil
-		return
-	}
-	if f.Fields() == 0 {
-		return
-	}
-	changed := &f.numbers[f.focus-f.firstNumber()]
-	changed.value = max(changed.Min, min(changed.Max, changed.value+by))
-	for range 2 { // a change of R, W or the size may pass through N
-		f.keepOrdered("r", "n", by)
-		f.keepOrdered("w", "n", by)
-		f.keepOrdered("n", f.numbers[0].Name, by)
-	}
-}
-
-// keepOrdered makes the number low at most the number high. After an increase it raises high, and
-// after a decrease it lowers low.
-func (f *Form) keepOrdered(low, high string, by int) {
-	switch l, h := f.find(low), f.find(high); {
-	case l == nil || h == nil || l.value <= h.value:
-	case by > 0:
-		h.value = l.value
-	default:
-		l.value = h.value
-	}
-}
-
-func (f *Form) find(name string) *number {
-	if i := slices.IndexFunc(f.numbers, func(n number) bool { return n.Name == name }); i >= 0 {
-		return &f.numbers[i]
+		f.change(1)
+	case "enter":
+		return f.submit(h)
+	case "esc":
+		h.CloseOverlay()
 	}
 	return nil
 }
 
-// field returns the label and the value of a field.
-func (f *Form) field(i int) (label, value string) {
-	if i < f.firstNumber() {
-		return "", show.Clean(f.protocol.Title)
-	}
-	n := f.numbers[i-f.firstNumber()]
-	label = n.Name
-	if slices.Contains(quorumParams, label) {
-		label = strings.ToUpper(label)
-	}
-	return label + " ", strconv.Itoa(n.value)
+// Scroll moves the focus, wrapping around.
+func (f *Form) Scroll(by int) {
+	rows := f.moreRow() + 1
+	f.focus = ((f.focus+by)%rows + rows) % rows
 }
 
-// String returns the fields as text, for a screen reader.
-func (f *Form) String() string {
-	var fields []string
-	for i := range f.Fields() {
-		label, value := f.field(i)
-		fields = append(fields, label+value)
+func (f *Form) moreRow() int { return len(f.fields) + len(f.actions) }
+
+// focusedAction returns the action that enter performs.
+func (f *Form) focusedAction() Action {
+	if f.focus == f.moreRow() {
+		return moreAction
 	}
-	return strings.Join(fields, ", ")
+	return f.actions[max(0, f.focus-len(f.fields))]
 }
 
-// layOut returns where the fields go in w columns. N, R and W stay on one row if they can.
-func (f *Form) layOut(w int) []canvas.Rect {
-	var widths []int
-	for i := range f.Fields() {
-		label, value := f.field(i)
-		widths = append(widths, canvas.Width(label+value)+4)
+var moreAction = Action{Label: "more…", Help: "Type any other parameter or rule, such as network=fifo."}
+
+// submit performs the focused action. If that rejects the changes, the form stays open and says why.
+func (f *Form) submit(h overlay.Host) tea.Cmd {
+	if f.focus == f.moreRow() {
+		return f.promptRawSettings("")
 	}
-	rects := widget.Flow(widths, 0, 0, 2, w)
-	if i := slices.IndexFunc(f.numbers, func(n number) bool { return slices.Contains(quorumParams, n.Name) }); i > 0 {
-		i += f.firstNumber()
-		if rects[i].X > 0 && rects[i].Y < rects[len(rects)-1].Y {
-			y := rects[i].Y + 1
-			for j, r := range widget.Flow(widths[i:], 0, 0, 2, w) {
-				r.Y += y
-				rects[i+j] = r
-			}
+	result := f.focusedAction().Apply(f.overrides())
+	if result.Problem != "" {
+		f.consequence = playbook.Consequence{Say: result.Problem, Warn: true}
+		return nil
+	}
+	h.CloseOverlay()
+	h.SetStatus(result.Status)
+	return result.Cmd
+}
+
+// Click changes a field or performs an action. A click outside the form closes it.
+func (f *Form) Click(h overlay.Host, clicked canvas.Target) tea.Cmd {
+	switch t := clicked.(type) {
+	case keymap.Button:
+		return f.press(h, string(t))
+	case target:
+		if t.row < 0 {
+			return nil
 		}
-	}
-	return rects
-}
-
-// Rows returns how many rows the form takes in w columns.
-func (f *Form) Rows(w int) int {
-	if rects := f.layOut(w); len(rects) > 0 {
-		return rects[len(rects)-1].Y + 1
-	}
-	return 1
-}
-
-// Draw draws the fields. The focus is marked only if the form is active.
-func (f *Form) Draw(c *canvas.Canvas, active bool) {
-	w, _ := c.Size()
-	for i, r := range f.layOut(w) {
-		arrow, text := widget.Style(canvas.Muted), widget.Style(canvas.Plain.Bold())
-		if active && i == f.focus {
-			arrow = widget.Style(canvas.Select.Bold().Reverse())
-			text = arrow
+		f.focus = t.row
+		if t.row >= len(f.fields) {
+			return f.submit(h)
 		}
-		label, value := f.field(i)
-		x := widget.DrawStyled(c.Aim(Target{i, 0}), r.X, r.Y, widget.Style(canvas.Plain).Render(label))
-		x = widget.DrawStyled(c.Aim(Target{i, -1}), x, r.Y, arrow.Render("◂ "))
-		widget.DrawStyled(c.Aim(Target{i, 1}), x, r.Y, text.Render(value)+arrow.Render(" ▸"))
+		f.change(t.by)
+		return nil
 	}
+	return h.CloseOverlay()
+}
+
+// Paste continues at the prompt for raw settings.
+func (f *Form) Paste(text string) (overflow string) {
+	f.promptRawSettings(text)
+	return prompt.Overflow(text)
+}
+
+// promptRawSettings replaces the form by a prompt that holds its changes, followed by text.
+func (f *Form) promptRawSettings(text string) tea.Cmd {
+	if changes := f.overrides(); changes != "" {
+		text = changes + " " + text
+	}
+	f.host.CloseOverlay()
+	return f.host.OpenPrompt(Prompt(f.sys, text, f.actions[0].Apply))
+}
+
+// Prompt returns the prompt that changes any parameter, rule or the network of a system.
+func Prompt(sys *engine.System, value string, apply func(overrides string) prompt.Result) prompt.Prompt {
+	return prompt.Prompt{
+		Label: "change ", Value: value, Submit: apply,
+		Hint:     "NAME=VALUE[,VALUE], -RULE to switch it off, +RULE on; now " + describeConfig(sys),
+		Complete: func(line string) []string { return run.ChangeLines(sys, line) },
+	}
+}
+
+// describeConfig returns the parameters and the network as NAME=VALUE pairs.
+func describeConfig(sys *engine.System) string {
+	config := sys.Config()
+	var pairs []string
+	for _, p := range sys.Protocol().Params {
+		pairs = append(pairs, p.Name+"="+strings.Join(config.Words(p.Name), ","))
+	}
+	return strings.Join(append(pairs, "network="+config.Network.String()), " ")
+}
+
+// ScreenReaderText returns the fields with their consequence, and the focused row.
+func (f *Form) ScreenReaderText() (text []string, selected string) {
+	text = []string{"Setup of " + show.Clean(f.sys.Protocol().Title) + "."}
+	for _, field := range f.fields {
+		text = append(text, field.label+" "+field.text()+".")
+	}
+	selected = f.focusedAction().Label
+	if f.focus < len(f.fields) {
+		selected = text[1+f.focus]
+	}
+	return append(text, f.consequence.Say), selected + " " + f.focusedHelp()
+}
+
+func (f *Form) focusedHelp() string {
+	if f.focus < len(f.fields) {
+		return f.fields[f.focus].help
+	}
+	return f.focusedAction().Help
 }

@@ -6,6 +6,7 @@ import (
 	"synod/ui/canvas"
 	"synod/ui/internal/keymap"
 	"synod/ui/internal/widget"
+	"synod/ui/pane"
 	"synod/ui/show"
 )
 
@@ -15,11 +16,11 @@ type Menu struct {
 	Items []keymap.Command
 	X, Y  int // the cell that was clicked
 
-	selected int
+	Selected int
 }
 
 // Scroll moves the selection.
-func (m *Menu) Scroll(by int) { m.selected = max(0, min(len(m.Items)-1, m.selected+by)) }
+func (m *Menu) Scroll(by int) { m.Selected = max(0, min(len(m.Items)-1, m.Selected+by)) }
 
 // HandleKey moves the selection, or runs the selected item or the one that has the key. Any other
 // key closes the menu.
@@ -31,7 +32,7 @@ func (m *Menu) HandleKey(h Host, msg tea.KeyPressMsg) tea.Cmd {
 	}
 	h.CloseOverlay()
 	if key == "enter" {
-		return m.Items[m.selected].Run()
+		return m.Items[m.Selected].Run()
 	}
 	for _, item := range m.Items {
 		if item.Key == key {
@@ -63,9 +64,11 @@ func (m *Menu) Draw(h Host, c *canvas.Canvas) {
 	r.X, r.Y = max(0, min(m.X+1, maxW-r.W)), max(0, min(m.Y+1, maxH-r.H))
 	c.Blank(r)
 	inside := c.Box(r, show.Clean(m.Title), canvas.Round, canvas.Frame, canvas.Select.Bold())
-	for i, item := range m.Items {
-		row := inside.Aim(RowTarget(i)).In(canvas.Rect{Y: i, W: r.W - 2, H: 1})
-		style := widget.StartListRow(row, i == m.selected)
+	first := pane.First(m.Selected, r.H-2, len(m.Items))
+	for i := first; i < len(m.Items); i++ {
+		item := m.Items[i]
+		row := inside.Aim(RowTarget(i)).In(canvas.Rect{Y: i - first, W: r.W - 2, H: 1})
+		style := widget.StartListRow(row, i == m.Selected)
 		row.Text(2, 0, h.Legible(keymap.Label(item.Key)), canvas.Select.Bold())
 		row.Text(2+keyWidth, 0, show.Clean(item.Name), style)
 	}

@@ -98,7 +98,11 @@ func (s *Screen) showHints() tea.Cmd {
 	if more {
 		text = append(text, noteMoreHints)
 	}
-	return s.openPage("hints", text, map[string]keymap.Handler{"hint": s.showHints})
+	keys := map[string]keymap.Handler{"hint": s.showHints}
+	if s.run.Timed() { // time stands still behind the page
+		return s.host.OpenOverlay(&overlay.Page{Title: "hints", Text: overlay.Prose(s.host.Expand, text), Keys: keys})
+	}
+	return s.openPage("hints", text, keys)
 }
 
 // answerQuestion gives answer n, counted from 1, to the open question. In a followed lecture it votes.

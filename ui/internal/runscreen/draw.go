@@ -64,6 +64,9 @@ func (s *Screen) prepareView() {
 	_, r.InFog = s.mode.(fogMode)
 	_, h := s.host.Size()
 	v.Lines, v.Brief, v.Far = false, s.wantsBriefNarration(), s.showsPresenterForm()
+	if s.followsChallenge() && !s.showsNetworkLayout() {
+		v.Goal = s.describeBanner()
+	}
 	v.Subject = script.Subject{}
 	s.prepareCaption()
 	v.Big = v.Far && h >= minBigLetterRows && !s.zoomed && !s.config.ASCII

@@ -56,7 +56,7 @@ func (s *Screen) crashFooterText() string {
 	switch {
 	case s.hasNodeCursor():
 		return s.describeToggle(w.System().HostOf(s.run.View.Node))
-	case s.isKeyBarNarrow() && !s.run.Running, !slices.ContainsFunc(w.System().Hosts(), func(h engine.HostID) bool { return !w.HostUp(h) }):
+	case s.isKeyBarNarrow(), !slices.ContainsFunc(w.System().Hosts(), func(h engine.HostID) bool { return !w.HostUp(h) }):
 		return "crash"
 	}
 	return "crash/restart"

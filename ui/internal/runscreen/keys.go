@@ -4,7 +4,6 @@ import (
 	"synod/engine"
 	"synod/ui/internal/keymap"
 	"synod/ui/internal/layout"
-	"synod/ui/internal/overlay"
 	"synod/ui/internal/runview"
 	"synod/ui/run"
 )
@@ -86,13 +85,15 @@ func (s *Screen) baseBindings() keymap.Table {
 		keymap.New(keymap.Faults, "drop", "d", "d", "drop a message", keymap.With(s.faultMessage, engine.DropMsg)).InFooterIf(7, s.offersFault((*run.Session).OffersDrop)).WithFooterText(s.dropFooterText),
 		keymap.New(keymap.Faults, "dup", "u", "u", "duplicate a message", keymap.With(s.faultMessage, engine.DupMsg)),
 		keymap.New(keymap.Faults, "crash/restart", "x", "x", "crash or restart a node", s.crashOrRestart).InFooterIf(6, s.offersFault((*run.Session).OffersCrash)).WithFooterText(s.crashFooterText),
-		keymap.New(keymap.Faults, "cut/heal", "c", "c", "partition, cut a link, heal", s.partition).InFooterIf(8, s.offersFault((*run.Session).OffersCut)).WithFooterText(s.partitionFooterText),
+		keymap.New(keymap.Faults, "cut/heal", "c", "c", "partition, cut a link, heal", s.partition).InFooterIf(8, s.offersPartition).WithFooterText(s.partitionFooterText),
 		keymap.New(keymap.Faults, "isolate", "|", "|", "isolate a node", s.isolate).Yielding(),
 		keymap.New(keymap.Faults, "heal", "&", "&", "heal all links", s.heal).Yielding(),
+		keymap.New(keymap.Faults, "time out", "*", "*", "time out a node now", s.pickTimeout).Yielding(),
 		keymap.New(keymap.Faults, "loss", "%", "%", "change the random loss rate", s.cycleLoss).Yielding(),
 
 		keymap.New(keymap.Steps, "rule", "y", "y", "the step's rule and source", s.showRuleCard),
-		keymap.New(keymap.Steps, "change", "e", "e", "change nodes, quorums, rules", s.openChangeForm).InFooter(17),
+		keymap.New(keymap.Steps, "change", "e", "e", "setup: nodes, quorums, rules", s.openSetup).InFooter(10).WithFooterWord("setup"),
+		keymap.New(keymap.Steps, "try", "!", "!", "things to try", s.openChallenges).Yielding(),
 
 		s.homeBinding("back to the script", s.goHome),
 		keymap.New(keymap.Script, "sandbox", "s", "s", "free play: leave the script", s.toggleFreePlay).InFooterIf(14, func() bool { return s.run.Coming() != nil && !s.run.Free }).WithFooterWord("free play"),
@@ -104,8 +105,8 @@ func (s *Screen) baseBindings() keymap.Table {
 		keymap.New(keymap.Script, "review", "U", "U", "repeat missed questions", keymap.Global),
 		keymap.New(keymap.Script, "reset", "R", "R", "start over; recording stays", s.restart),
 
-		keymap.New(keymap.Look, "grid", "F", "F", "state grid or network", s.toggleGrid).InFooter(12).WithFooterText(s.gridFooterText).Yielding(),
-		keymap.New(keymap.Look, "pane", "tab", "tab", "all panes; the next pane", keymap.With(s.cycleFocus, 1)).InFooter(13).WithFooterText(s.paneFooterText),
+		keymap.New(keymap.Look, "grid", "F", "F", "state grid or network", s.toggleGrid).InFooter(15).WithFooterText(s.gridFooterText).Yielding(),
+		keymap.New(keymap.Look, "pane", "tab", "tab", "all panes; the next pane", keymap.With(s.cycleFocus, 1)).InFooter(15).WithFooterText(s.paneFooterText),
 		keymap.New(keymap.Look, "pane before", "shift+tab", "", "", keymap.With(s.cycleFocus, -1)),
 		keymap.New(keymap.Look, "log", "L", "L", "all steps with their reasons", keymap.With(s.toggleView, logView)),
 		keymap.New(keymap.Look, "panels", "p", "p", "vote tables, vectors, trees", s.cyclePanels),
@@ -119,7 +120,7 @@ func (s *Screen) baseBindings() keymap.Table {
 		keymap.New(keymap.Look, "find", "/", "/ n N", "search the steps", s.promptFind),
 		keymap.New(keymap.Look, "match before", "N", "", "", s.findPrevious),
 
-		keymap.New(keymap.Look, "space-time", "v", "v", "sequence diagram, and back", keymap.With(s.toggleView, diagramView)).InFooter(11).WithFooterWord("diagram"),
+		keymap.New(keymap.Look, "space-time", "v", "v", "sequence diagram, and back", keymap.With(s.toggleView, diagramView)).InFooter(13).WithFooterWord("diagram"),
 		keymap.New(keymap.Look, "causes", "a", "a", "causes (happens-before)", s.toggleCauses),
 		keymap.New(keymap.Look, "turn", "o", "o", "rotate the sequence diagram", s.rotateDiagram),
 		keymap.New(keymap.Look, "nearer", "+ =", "+ -", "zoom the sequence diagram", keymap.With(s.zoomDiagram, 1)),
@@ -140,7 +141,7 @@ func (s *Screen) baseBindings() keymap.Table {
 
 		keymap.New(keymap.Keep, "mark", "m", "m", "name this point", s.promptMark),
 		keymap.New(keymap.Keep, "copy", "Y", "Y", "copy the screen or a picture", keymap.Global),
-		keymap.New(keymap.Keep, "record", "r", "r", "save the run to a file", s.promptSave).InFooter(15).WithFooterWord("save"),
+		keymap.New(keymap.Keep, "record", "r", "r", "save the run to a file", s.promptSave).InFooter(11).WithFooterWord("save"),
 
 		keymap.New(keymap.Program, "begin", "i", "i", "start screen, or the lesson", keymap.Global),
 		keymap.New(keymap.Program, "commands", "ctrl+p", "ctrl+p", "find a command", keymap.Global),
@@ -191,7 +192,7 @@ func (s *Screen) checkFooterSlot() int {
 	if s.run.Trial() != nil {
 		return keymap.LastTransientSlot
 	}
-	return 10
+	return 12
 }
 
 func (s *Screen) playFooterText() string {
@@ -214,26 +215,16 @@ func (s *Screen) paneFooterText() string {
 // offersSelection reports whether the key bar shows the keys that select a choice.
 func (s *Screen) offersSelection() bool { return !s.run.Running && s.showsNetworkLayout() }
 
+// offersPartition reports whether the key bar shows the partition key. A narrow one has no room for it
+// beside the keys that select a choice, unless there is a link to heal.
+func (s *Screen) offersPartition() bool {
+	if s.run.RestrictsFaults() {
+		return s.run.OffersCut()
+	}
+	return !s.isKeyBarNarrow() || !s.offersSelection() || s.hasCuts()
+}
+
 // hidesNetwork reports whether something that esc closes has replaced the network layout's picture.
 func (s *Screen) hidesNetwork() bool {
 	return s.layoutMode == layout.Network && (s.panesOpen || s.mode != nil || s.mainView != pictureView)
-}
-
-// EssentialKeys returns the first page of the help.
-func (s *Screen) EssentialKeys() []overlay.Essential {
-	line := func(text string, actions ...string) overlay.Essential {
-		return overlay.Essential{Actions: actions, Text: text}
-	}
-	return []overlay.Essential{
-		line("run or pause", "play"),
-		line("one step back or forward; a new step opens a branch", "back", "forward"),
-		line(s.host.Expand("pick a message, timer or request; {take} takes it"), "select above", "select"),
-		line("crash or restart a node", "crash/restart"),
-		line("drop a message", "drop"),
-		line("partition the network, isolate a node, or heal", "cut/heal"),
-		line("send a client request", "client"),
-		line(s.host.Expand("sequence diagram; {grid} state grid; {pane} all panes"), "space-time"),
-		line("model-check: can an invariant be violated from here?", "check"),
-		line(s.host.Expand("leave; the run is recorded, and {record} saves a copy"), "leave"),
-	}
 }

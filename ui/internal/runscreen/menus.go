@@ -21,13 +21,16 @@ var (
 	nodeActions = []string{"fog", "node before", "node next", "know"}
 	paneActions = []string{"zoom", "taller", "lower", "wider", "narrower", "tidy", "copy"}
 	// networkActions replace paneActions in the network layout, which has no borders to move.
-	networkActions = []string{"grid", "space-time", "pane", "change", "copy"}
-	// menuNames names the actions that share one line of help.
-	menuNames = map[string]string{
-		"node before": "its previous step", "node next": "its next step",
-		"lower": "make this pane shorter",
-	}
+	networkActions = []string{"try", "change", "grid", "space-time", "pane", "copy"}
 )
+
+// menuNames has the names of the actions that share their line of the help with another.
+var menuNames = map[string]string{
+	"node before": "this node's previous step",
+	"node next":   "this node's next step",
+	"lower":       "make this pane shorter",
+	"narrower":    "make the picture narrower",
+}
 
 // openMenu lists what can be done with the thing under the mouse. A running cluster waits meanwhile.
 func (s *Screen) openMenu(at tea.Mouse, target canvas.Target) tea.Cmd {
@@ -77,11 +80,7 @@ func (s *Screen) nodeMenu(node engine.NodeID) (items []keymap.Command) {
 	if run.CanCrash(sys, host) {
 		items = append(items, keymap.Command{Name: s.describeToggle(host), Key: s.firstKey("crash/restart"), Run: keymap.With(s.toggleHost, host)})
 	}
-	for _, r := range s.run.Requests() {
-		if sys.HostOf(r.Choice.From) == host {
-			items = append(items, keymap.Command{Name: "request: " + r.Choice.Kind, Run: keymap.With(s.promptRequest, r)})
-		}
-	}
+	items = slices.Concat(items, s.timeoutItems(host), s.requestItems(host))
 	isolate := s.splitAction([]engine.HostID{host})
 	items = append(items, keymap.Command{Name: isolate.Text, Key: s.firstKey("isolate"), Run: isolate.Run})
 	return slices.Concat(items, s.partitionItems(), s.commandsFor(nodeActions))

@@ -14,7 +14,6 @@ const (
 	msgAlreadyFree    = "This is already free play: there is no script."
 	msgNewCluster     = "New cluster: %s."
 	msgSwitch         = "Now: %s."
-	noteIdle          = "idle · {reset} starts over"
 	noteRunning       = "The cluster is running. {play} pauses it."
 	msgRestarted      = "Started over."
 	msgNoCalls        = "No client can send a request now."
@@ -29,6 +28,16 @@ const (
 	msgNoChange       = "That changes nothing."
 	msgSearching      = "The model checker is trying every order …"
 	msgFoundRunOver   = "{forward}: back to where you were."
+)
+
+// Setup and things to try.
+const (
+	helpNewCluster  = "Start again with empty nodes. The run so far stays in its recording."
+	helpReplaySteps = "Repeat this run's requests and faults with the new settings, to see what changes."
+	msgRepeated     = "Changed: %s. Requests and faults repeated: %d"
+	suffixRunOn     = " {play} runs on."
+	msgNothingToTry = "There is no list of things to try for this run."
+	msgNoTimeout    = "%s is not waiting for a timeout."
 )
 
 // Faults.
@@ -103,7 +112,6 @@ const (
 	hintReachability = "an expression, such as chosen() == \"apple\" && crashed(\"A1\"); synod looks for the shortest run that makes it true"
 	hintLiveness     = "an expression, such as chosen() != \"\"; synod looks for a run that ends or loops forever without it"
 	hintKnowledge    = "an expression; synod looks for another state that looks the same to the node but gives a different value"
-	hintChange       = "NAME=VALUE[,VALUE], -RULE to switch it off, +RULE on; now"
 	hintPrune        = "y removes it and the branches that leave it; anything else keeps it. The recording keeps it either way"
 	hintCompare      = "a branch such as b · a scenario · or the same steps with a change: " + run.HintChange
 )

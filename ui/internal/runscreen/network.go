@@ -130,8 +130,8 @@ func (s *Screen) drawNetworkLayout(f *runview.Frame) {
 			above.H, v.Rows = above.H-s.host.StatusRows(), nil
 			pane.Selection(f.Padded(above), &v)
 		}
-	case s.run.Running:
-		s.drawSwitches(f.Canvas.In(l.Bar.Status))
+	case s.run.Running || s.followsChallenge():
+		s.drawBanner(f.Canvas.In(l.Choices))
 	default:
 		pane.Selection(f.Padded(l.Choices), &v)
 	}
@@ -146,6 +146,7 @@ func (s *Screen) measureNetworkLayout(w, h int) layout.NetworkRequest {
 	if h >= 30 {
 		req.ChoiceRows = 2
 	}
+	req.ChoiceRows = max(req.ChoiceRows, s.bannerRows(w))
 	if s.mainView == pictureView && !s.zoomed {
 		req.DiagramWidth = max(56, laneWidth*len(v.World.System().Hosts()))
 	}

@@ -85,7 +85,10 @@ func newChoicePicker(question string, choices []engine.Choice) *picker {
 	p := &picker{holdsTime: true}
 	p.Question = question
 	p.OptionAt = func(target canvas.Target) int {
-		t, _ := target.(network.Target)
+		t, ok := target.(network.Target)
+		if !ok {
+			return -1
+		}
 		return slices.IndexFunc(choices, func(c engine.Choice) bool {
 			return c == t.Choice || c.Verb == engine.CallOp && engine.HostID(c.From) == t.Host
 		})

@@ -9,9 +9,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"synod/engine/script"
-	"synod/ui/canvas"
 	"synod/ui/internal/action"
-	"synod/ui/internal/keymap"
 	"synod/ui/internal/runview"
 	"synod/ui/internal/sim"
 )
@@ -51,6 +49,7 @@ func (s *Screen) OpenCluster(src *script.Script, name, at string, settings sim.S
 	}
 	r := s.run
 	r.Sim.Settings, r.Unscripted, s.playing = settings, src.Choices() == 0, true
+	r.Source = src
 	r.RunOn()
 	return nil
 }
@@ -114,7 +113,7 @@ func (s *Screen) onTick(elapsed time.Duration) {
 	}
 }
 
-// noticeLifetime is how long a message hides the switches of a running cluster.
+// noticeLifetime is how long a message hides the banner of a running cluster.
 const noticeLifetime = 5 * time.Second
 
 // keepPlaying shows the outcome of a user's step without pausing, unless it violated an invariant.
@@ -162,11 +161,9 @@ func (s *Screen) toggleClients() tea.Cmd {
 	return s.announceSwitch(s.describeClients())
 }
 
-// announceSwitch reports the new value of a switch, unless the switches are on the screen.
+// announceSwitch reports the new value of a switch.
 func (s *Screen) announceSwitch(value string) tea.Cmd {
-	if !s.run.Running || !s.showsNetworkLayout() {
-		s.host.SetStatus(fmt.Sprintf(msgSwitch, value))
-	}
+	s.host.SetStatus(fmt.Sprintf(msgSwitch, value))
 	return nil
 }
 
@@ -183,28 +180,4 @@ func (s *Screen) describeClients() string {
 		return "clients on"
 	}
 	return "clients off"
-}
-
-// drawSwitches draws the settings of a running cluster with their keys, and says so if it is idle.
-func (s *Screen) drawSwitches(c *canvas.Canvas) {
-	keys := s.Keys()
-	hints := []keymap.Hint{
-		keys.Hint("faster", "slower", "speed "+formatSpeed(s.run.View.Speed)),
-		keys.Hint("clients", "", s.describeClients()),
-		keys.Hint("latency", "", s.describeLatency()),
-		keys.Hint("loss", "", s.describeLoss()),
-	}
-	if s.run.IsReplaying() {
-		hints = hints[:1]
-	} else if s.hasFIFOLinks() {
-		hints = hints[:3]
-	}
-	end := s.switches.Draw(c, 1, hints)
-	w, _ := c.Size()
-	for _, text := range []string{s.host.Expand(noteIdle), "idle"} {
-		if x := w - 1 - canvas.Width(text); x > end && s.run.Idle() {
-			c.Text(x, 0, text, canvas.Muted)
-			return
-		}
-	}
 }

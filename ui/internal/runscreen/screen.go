@@ -78,8 +78,9 @@ type Screen struct {
 	clock     runview.Clock
 	notice    string        // the status message at the last tick
 	noticeAge time.Duration // for how long it has been shown
-	switches  keymap.KeyBar
-	picker    *picker // the last one that was opened
+	picker    *picker       // the last one that was opened
+
+	challenges challenges
 
 	mode        runview.Mode // nil for the usual panes
 	views       [viewCount]view
@@ -256,6 +257,7 @@ func (s *Screen) AfterUpdate() tea.Cmd {
 	if !s.config.Follower.InSync() && s.run.Solved() {
 		s.showExerciseSolved()
 	}
+	s.noteVerdict()
 	s.saveLayout()
 	return s.scheduleTick()
 }
@@ -278,6 +280,9 @@ func (s *Screen) saveLayout() {
 func (s *Screen) ScreenReaderText() (text []string, selected string) {
 	v := &s.run.View
 	text = []string{s.host.Status()}
+	if s.followsChallenge() {
+		text = append(text, s.describeBanner())
+	}
 	if s.run.Running { // steps follow each other too fast to be read aloud
 		return append(text, s.host.Expand(noteRunning)), ""
 	}
@@ -302,7 +307,7 @@ func (s *Screen) ScreenReaderText() (text []string, selected string) {
 }
 
 // closeInnermost closes one thing: the search's answer, the text search, the zoom, the view or
-// mode, or the focus and the panes that it opened.
+// mode, a challenge, or the focus and the panes that it opened.
 func (s *Screen) closeInnermost() tea.Cmd {
 	switch r := s.run; {
 	case r.Asked != nil:
@@ -314,6 +319,8 @@ func (s *Screen) closeInnermost() tea.Cmd {
 		s.zoomed = false
 	case s.mainView != pictureView || s.mode != nil:
 		s.CloseMode()
+	case r.Challenge().Challenge != nil && !s.panesOpen:
+		s.endChallenge()
 	default:
 		r.View.Focus, r.NodePinned, s.panesOpen = pane.OnNext, false, false
 	}

@@ -26,6 +26,8 @@ func (s *Screen) takeSelected() tea.Cmd {
 		return nil
 	case r.OffersWalk():
 		return s.Notify(r.Walk())
+	case s.followsChallenge():
+		return s.takeMove()
 	case r.Question() != nil && r.AtScript():
 		return s.Notify(run.MsgAsk)
 	case row == nil && r.View.GoesBack():

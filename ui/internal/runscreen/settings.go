@@ -1,103 +1,122 @@
 package runscreen
 
 import (
+	"fmt"
+	"slices"
+
 	tea "charm.land/bubbletea/v2"
 
-	"synod/ui/canvas"
+	"synod/engine/script"
 	"synod/ui/internal/form"
-	"synod/ui/internal/keymap"
-	"synod/ui/internal/overlay"
 	"synod/ui/internal/prompt"
+	"synod/ui/run"
+	"synod/ui/show"
 )
 
-// changeForm is the form for the size and the quorums of the cluster, at the bottom of the window.
-// Typing anything leads to the prompt that changes every other setting.
-type changeForm struct {
-	screen *Screen
-	form   *form.Form
-	bar    keymap.KeyBar
-}
-
-var _ overlay.Paster = (*changeForm)(nil)
-
-func (s *Screen) openChangeForm() tea.Cmd {
-	f := form.New(s.run.View.World.System(), nil)
-	if f.Fields() == 0 {
-		return s.PromptChange()
+// openSetup opens the setup form. Its first action is a new cluster in free play, and otherwise a
+// replay of the script's steps. A lesson has only that.
+func (s *Screen) openSetup() tea.Cmd {
+	actions := []form.Action{
+		{Label: "replay these steps", Help: helpReplaySteps, Apply: s.replayWith},
+		{Label: "new cluster", Help: helpNewCluster, Apply: s.startClusterWith},
 	}
-	return s.host.OpenOverlay(&changeForm{screen: s, form: f})
-}
-
-func (o *changeForm) HandleKey(h overlay.Host, msg tea.KeyPressMsg) tea.Cmd {
-	if msg.Text != "" && msg.Text != " " {
-		o.Paste(msg.Text)
-		return nil
+	switch {
+	case s.run.Unscripted:
+		slices.Reverse(actions)
+	case s.run.Script.Head.Lesson.ID != "":
+		actions = actions[:1]
 	}
-	return o.press(h, msg.String())
+	return s.host.OpenOverlay(form.New(s.host, s.run.Time.Cursor().World.System(), actions...))
 }
 
-func (o *changeForm) press(h overlay.Host, key string) tea.Cmd {
-	switch key {
-	case "left", "down":
-		o.form.Change(-1)
-	case "right", "up":
-		o.form.Change(1)
-	case "tab":
-		o.form.MoveFocus(1)
-	case "shift+tab":
-		o.form.MoveFocus(-1)
-	case "space":
-		o.Paste("")
-	case "enter":
-		h.CloseOverlay()
-		result := o.screen.applyChange(o.form.Overrides())
-		h.SetStatus(result.Status + result.Problem)
-	case "esc":
-		h.CloseOverlay()
+// PromptChange asks for other parameters, rules or another network, and replays the run with them.
+func (s *Screen) PromptChange() tea.Cmd {
+	return s.host.OpenPrompt(form.Prompt(s.run.Time.Cursor().World.System(), "", s.replayWith))
+}
+
+// reconfigure returns the run's header with overrides as a script without steps, and describes the
+// change.
+func (s *Screen) reconfigure(overrides string) (source *script.Script, change string, err error) {
+	config, err := script.Changed(s.run.Time.Cursor().World.System(), overrides)
+	if err != nil {
+		return nil, "", err
 	}
-	return nil
+	return s.run.Reconfigured(config, s.config.Env.Protocols)
 }
 
-// Paste continues at the prompt, with the changes so far followed by the text.
-func (o *changeForm) Paste(text string) (overflow string) {
-	if changes := o.form.Overrides(); changes != "" {
-		text = changes + " " + text
+// startClusterWith replaces the run with a new cluster. One that was paused stays so.
+func (s *Screen) startClusterWith(overrides string) prompt.Result {
+	source, change, err := s.reconfigure(overrides)
+	switch {
+	case err != nil:
+		return prompt.Reject(err)
+	case change == "" && s.run.Unscripted:
+		return prompt.Result{Status: msgNoChange}
 	}
-	o.screen.host.CloseOverlay()
-	o.screen.promptChange(text)
-	return prompt.Overflow(text)
-}
-
-func (o *changeForm) Click(h overlay.Host, target canvas.Target) tea.Cmd {
-	switch t := target.(type) {
-	case form.Target:
-		o.form.Click(t)
-		return nil
-	case keymap.Button:
-		return o.press(h, string(t))
+	runs := s.playing || !s.run.Unscripted
+	if problem := s.replaceCluster(source); problem != "" {
+		return prompt.Result{Problem: problem}
 	}
-	return h.CloseOverlay()
-}
-
-func (o *changeForm) Scroll(by int) { o.form.Change(-by) }
-
-func (o *changeForm) Draw(h overlay.Host, c *canvas.Canvas) {
-	const label = "change:"
-	w, height := c.Size()
-	x := len(label) + 3
-	rows := o.form.Rows(w - x)
-	c.Blank(canvas.Rect{Y: height - 1 - rows, W: w, H: rows + 1})
-	c.Text(1, height-1-rows, label, canvas.Plain.Bold())
-	o.form.Draw(c.In(canvas.Rect{X: x, Y: height - 1 - rows, W: w - x, H: rows}), true)
-	hints := []keymap.Hint{{Label: keymap.JoinLabels(h.Legible("←"), h.Legible("→")), Text: "change", Key: "right"}}
-	if o.form.Fields() > 1 {
-		hints = append(hints, keymap.Hint{Label: "tab", Text: "next field", Key: "tab"})
+	s.playing = runs
+	if change == "" {
+		return prompt.Result{}
 	}
-	hints = append(hints, keymap.Hint{Label: "enter", Text: "apply", Key: "enter"}, keymap.Hint{Label: "space", Text: "other settings", Key: "space"}, keymap.Hint{Label: "esc", Text: "cancel", Key: "esc"})
-	o.bar.Draw(c.In(canvas.Rect{Y: height - 1, W: w, H: 1}), 1, hints)
+	return prompt.Result{Status: fmt.Sprintf(msgNewCluster, change)}
 }
 
-// ScreenReaderText returns the fields of the form.
-func (o *changeForm) ScreenReaderText() (text []string, selected string) {
-	return []string{"Change the cluster."}, o.form.String()
+// replayWith replaces the run with one that takes the same steps under other settings.
+func (s *Screen) replayWith(overrides string) prompt.Result {
+	config, err := script.Changed(s.run.Time.Cursor().World.System(), overrides)
+	if err != nil {
+		return prompt.Reject(err)
+	}
+	status, err := s.openVariant(config)
+	if err != nil {
+		return prompt.Reject(err)
+	}
+	return prompt.Result{Status: status}
+}
+
+// maxRepeatedSteps is the length of the longest free play that is replayed under other settings.
+// That takes about a tenth of a second.
+const maxRepeatedSteps = 2000
+
+// repeatInputs replaces an unscripted cluster with that of a script without steps, which gets the
+// same setup, requests and faults. It returns the message for the user.
+func (s *Screen) repeatInputs(source *script.Script, change string) (status string, err error) {
+	old, playing := s.run, s.playing
+	if step := old.Time.Cursor().Step; step > maxRepeatedSteps {
+		return "", fmt.Errorf("this run has %d steps, and at most %d are replayed; rewind it, or start a new cluster", step, maxRepeatedSteps)
+	}
+	source.Entries = old.Source.Entries
+	if problem := s.replaceCluster(source); problem != "" {
+		return problem, nil
+	}
+	repeated, impossible := s.run.RepeatInputs(old.Session)
+	s.playing = playing && s.run.Broke(s.run.Time.Cursor()) == ""
+	status = fmt.Sprintf(msgRepeated, change, repeated)
+	if impossible > 0 {
+		status += fmt.Sprintf("; left out as impossible: %d", impossible)
+	}
+	if s.playing {
+		return status + ".", nil
+	}
+	return status + "." + suffixRunOn, nil
+}
+
+// replaceCluster replaces the run with a cluster that runs by itself after the steps of a script.
+// The speed and the network's settings stay as they are. It returns what went wrong, if anything.
+func (s *Screen) replaceCluster(source *script.Script) (problem string) {
+	s.restoreSuspended()
+	s.endChallenge()
+	old := s.run
+	settings := old.Sim.Settings
+	settings.Clients = settings.Clients || !old.Unscripted
+	err := s.OpenCluster(source, old.Name, run.AtEnd, settings)
+	if err != nil {
+		return show.Clean(err.Error())
+	}
+	s.run.Unscripted, s.run.View.Speed = true, old.View.Speed
+	s.host.FinishRun(old)
+	return s.host.Status()
 }

@@ -6,10 +6,8 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"synod/engine/script"
 	"synod/ui/internal/action"
 	"synod/ui/run"
-	"synod/ui/show"
 )
 
 // Forward takes the next step of the run or its script. Before that it asks a question that has
@@ -132,22 +130,13 @@ func (s *Screen) goHome() tea.Cmd {
 
 // restart opens the script again from its beginning.
 func (s *Screen) restart() tea.Cmd {
-	if s.run.Unscripted {
-		return s.keepPlaying(cmp.Or(s.restartCluster(s.run.Script), msgRestarted))
+	switch {
+	case s.run.SetUpFor != nil:
+		return s.setUpChallenge(s.run.SetUpFor)
+	case s.run.Unscripted:
+		return s.keepPlaying(cmp.Or(s.replaceCluster(s.run.Source), msgRestarted))
 	}
 	return s.reopenOriginal("", msgRestarted)
-}
-
-// restartCluster replaces an unscripted cluster with the one of a script's header. The switches stay
-// as they are. It returns what went wrong, if anything.
-func (s *Screen) restartCluster(src *script.Script) (problem string) {
-	old := s.run
-	if err := s.OpenCluster(src, old.Name, "", old.Sim.Settings); err != nil {
-		return show.Clean(err.Error())
-	}
-	s.run.View.Speed = old.View.Speed
-	s.host.FinishRun(old)
-	return ""
 }
 
 // reopenOriginal finishes the recording and opens the run's script, with its original settings, at

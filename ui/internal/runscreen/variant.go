@@ -1,10 +1,8 @@
 package runscreen
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 
 	tea "charm.land/bubbletea/v2"
 
@@ -12,7 +10,6 @@ import (
 	"synod/engine/script"
 	"synod/ui/canvas"
 	"synod/ui/internal/overlay"
-	"synod/ui/internal/prompt"
 	"synod/ui/internal/rulecard"
 	"synod/ui/internal/widget"
 	"synod/ui/run"
@@ -33,42 +30,8 @@ func (s *Screen) ToggleRule(id string) tea.Cmd {
 	return s.keepPlaying(show.Clean(status))
 }
 
-// PromptChange asks for other parameters, rules or another network, and replays the run with them.
-func (s *Screen) PromptChange() tea.Cmd { return s.promptChange("") }
-
-func (s *Screen) promptChange(value string) tea.Cmd {
-	sys := s.run.Time.Cursor().World.System()
-	return s.host.OpenPrompt(prompt.Prompt{
-		Label: "change ", Value: value, Hint: hintChange + " " + describeConfig(sys), Submit: s.applyChange,
-		Complete: func(line string) []string { return run.ChangeLines(sys, line) },
-	})
-}
-
-// applyChange opens the variant of the run that a line of changes describes.
-func (s *Screen) applyChange(line string) prompt.Result {
-	config, err := script.Changed(s.run.Time.Cursor().World.System(), line)
-	if err != nil {
-		return prompt.Reject(err)
-	}
-	status, err := s.openVariant(config)
-	if err != nil {
-		return prompt.Reject(err)
-	}
-	return prompt.Result{Status: status}
-}
-
-// describeConfig returns the parameters and the network as NAME=VALUE pairs.
-func describeConfig(sys *engine.System) string {
-	config := sys.Config()
-	var pairs []string
-	for _, p := range sys.Protocol().Params {
-		pairs = append(pairs, p.Name+"="+strings.Join(config.Words(p.Name), ","))
-	}
-	return strings.Join(append(pairs, "network="+config.Network.String()), " ")
-}
-
 // openVariant replaces the run with one that takes the same steps under another configuration,
-// up to the cursor, in a recording of its own. An unscripted cluster starts again instead.
+// up to the cursor, in a recording of its own. An unscripted cluster gets the same inputs instead.
 func (s *Screen) openVariant(config engine.Config) (status string, err error) {
 	old := s.run
 	if old.Unscripted {
@@ -102,7 +65,7 @@ func (s *Screen) openVariant(config engine.Config) (status string, err error) {
 	return describeVariant(variant, r.Record.Path()), nil
 }
 
-// reconfigureCluster starts an unscripted cluster again with another configuration.
+// reconfigureCluster runs an unscripted cluster again with another configuration.
 func (s *Screen) reconfigureCluster(config engine.Config) (status string, err error) {
 	src, change, err := s.run.Reconfigured(config, s.config.Env.Protocols)
 	switch {
@@ -111,7 +74,7 @@ func (s *Screen) reconfigureCluster(config engine.Config) (status string, err er
 	case change == "":
 		return msgNoChange, nil
 	}
-	return cmp.Or(s.restartCluster(src), fmt.Sprintf(msgNewCluster, change)), nil
+	return s.repeatInputs(src, change)
 }
 
 func describeVariant(v *run.Variant, recording string) string {

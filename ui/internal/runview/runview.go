@@ -15,6 +15,7 @@ import (
 	"synod/ui/internal/keymap"
 	"synod/ui/internal/layout"
 	"synod/ui/internal/network"
+	"synod/ui/internal/playbook"
 	"synod/ui/pane"
 	"synod/ui/run"
 	"synod/ui/show"
@@ -61,6 +62,9 @@ type Run struct {
 	Running    bool    // simulated time is passing, so nothing is selected
 	Browsing   bool    // the user has moved the selection since the last step
 	Gliding    float64 // the part of the network's animation of the last step that is still to come
+
+	Source   *script.Script      // of an unscripted cluster: its header, and any steps that set it up
+	SetUpFor *playbook.Challenge // the challenge that the cluster was set up for, or nil
 
 	env       *Env
 	network   *network.Network

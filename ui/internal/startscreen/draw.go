@@ -37,7 +37,7 @@ func (s *Screen) arrange(w, h int) (r regions) {
 		return r
 	}
 	width := min(w, maxClusterW) - 1
-	x, rows := (w-width+1)/2, len(s.items)-1+s.form.Rows(width-nameWidth)
+	x, rows := (w-width+1)/2, len(s.items)-1+s.protocolRows(width-nameWidth)
 	r.title, r.menu = canvas.Rect{X: x, W: width, H: 1}, canvas.Rect{X: x, Y: 2, W: width, H: rows}
 	if free := h - rows - 1; free >= minClusterH && w >= minClusterW {
 		margin := min(1, max(0, free-18)/2)
@@ -80,10 +80,38 @@ func (s *Screen) drawMenu(c *canvas.Canvas, spacing int) {
 				row.Text(nameWidth, 0, "a running cluster", canvas.Plain)
 				area = canvas.Rect{X: 4, Y: y + 1, W: w - 4}
 			}
-			area.H = s.form.Rows(area.W)
-			s.form.Draw(c.In(area), i == s.selected)
+			area.H = s.protocolRows(area.W)
+			s.drawProtocols(c.In(area), i == s.selected)
 			y = area.Y + area.H - 1
 		}
 		y += 1 + spacing
+	}
+}
+
+// layOutProtocols returns where the entries of Play go in w columns, each with a cell on either side.
+func (s *Screen) layOutProtocols(w int) []canvas.Rect {
+	var widths []int
+	for _, name := range s.protocolNames() {
+		widths = append(widths, canvas.Width(name)+2)
+	}
+	return widget.Flow(widths, 0, 0, 1, w)
+}
+
+func (s *Screen) protocolRows(w int) int { return s.layOutProtocols(w)[len(s.featured)].Y + 1 }
+
+// drawProtocols draws the entries of Play. The selected one is in brackets, and filled while Play is
+// active.
+func (s *Screen) drawProtocols(c *canvas.Canvas, active bool) {
+	w, _ := c.Size()
+	names := s.protocolNames()
+	for i, r := range s.layOutProtocols(w) {
+		text, style := " "+names[i]+" ", canvas.Plain
+		if i == s.protocol {
+			text = "[" + names[i] + "]"
+		}
+		if i == s.protocol && active {
+			style = canvas.Select.Bold().Reverse()
+		}
+		c.Aim(protocolTarget(i)).Text(r.X, r.Y, text, style)
 	}
 }

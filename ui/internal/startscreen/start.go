@@ -1,5 +1,5 @@
 // Package startscreen is the first screen. It offers Play, Learn, Browse and Replay beside a small running
-// cluster, which previews the form of Play.
+// cluster, which previews the protocol that Play has selected.
 package startscreen
 
 import (
@@ -9,14 +9,13 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"synod/engine"
 	"synod/engine/script"
 	"synod/presets"
 	"synod/ui/canvas"
 	"synod/ui/internal/catalog"
-	"synod/ui/internal/form"
 	"synod/ui/internal/keymap"
 	"synod/ui/internal/layout"
+	"synod/ui/internal/playbook"
 	"synod/ui/internal/runview"
 	"synod/ui/internal/screen"
 	"synod/ui/show"
@@ -31,6 +30,7 @@ type Host interface {
 	PlayCluster(s *script.Script) tea.Cmd
 	ShowRecordings() tea.Cmd
 	HasDialog() bool
+	CloseOverlay() tea.Cmd
 }
 
 // Config is how the screen starts.
@@ -48,13 +48,14 @@ type Screen struct {
 
 	items    []item
 	selected int
-	form     *form.Form
+	featured []playbook.Listing // the protocols in the row of Play, before "more"
+	protocol int                // the selected one; len(featured) stands for "more"
 	preview  preview
 }
 
 // item is a line of the menu.
 type item struct {
-	name, detail string // Play has the form instead of a detail
+	name, detail string // Play has the protocols instead of a detail
 	about        string // shown while it is selected
 	open         keymap.Handler
 }
@@ -76,11 +77,10 @@ func New(host Host, config Config) *Screen {
 	s := &Screen{host: host, config: config, preview: preview{env: config.Env}}
 	s.keys = slices.DeleteFunc(host.Bind(s.bindings()), func(b keymap.Binding) bool { return b.Action == "leave" && config.Browser })
 	s.items = s.menuItems()
-	protocols := playableProtocols(config.Env.Protocols)
-	if err := s.preview.load(protocols[0].Name, ""); err != nil {
+	s.featured = slices.DeleteFunc(playbook.Listings(), func(l playbook.Listing) bool { return l.Name == "" })
+	if err := s.preview.load(s.featured[0].Protocol, ""); err != nil {
 		panic(err) // the defaults of the built-in protocols are tested
 	}
-	s.form = form.New(s.preview.system(), protocols)
 	return s
 }
 
@@ -89,16 +89,6 @@ func HasSavedPlace() bool {
 	progress, err := store.ReadProgress()
 	_, ok := progress.Places[progress.Last]
 	return err == nil && ok
-}
-
-// playableProtocols returns the protocols that need no external program, the best known first.
-func playableProtocols(all engine.Registry) []*engine.Protocol {
-	rank := func(p *engine.Protocol) int {
-		return -slices.Index([]string{"multi-paxos", "quorum", "raft", "paxos"}, p.Name)
-	}
-	protocols := slices.DeleteFunc(slices.Clone(all), func(p *engine.Protocol) bool { return p.Outside })
-	slices.SortStableFunc(protocols, func(a, b *engine.Protocol) int { return rank(a) - rank(b) })
-	return protocols
 }
 
 func (s *Screen) menuItems() []item {
@@ -140,10 +130,11 @@ func (s *Screen) bindings() keymap.Table {
 		keymap.New(keymap.Steps, "open", "enter space", "enter", "open the selected item", s.openSelected).InFooter(3).WithFooterText(func() string { return strings.ToLower(s.items[s.selected].name) }),
 		keymap.New(keymap.Steps, "select above", "up k", "↑ k", "select the one above", keymap.With(s.moveSelection, -1)),
 		keymap.New(keymap.Steps, "select", "down j", "↓ j", "select the one below", keymap.With(s.moveSelection, 1)).InFooter(4).WithFooterPartner("select above"),
-		keymap.New(keymap.Steps, "previous value", "left h", "← →", "change the field of Play", keymap.With(s.changeField, -1)),
-		keymap.New(keymap.Steps, "next value", "right l", "", "", keymap.With(s.changeField, 1)).InFooterIf(5, s.isPlaySelected).WithFooterPartner("previous value").WithFooterWord("change"),
-		keymap.New(keymap.Steps, "next field", "tab", "tab", "the next field of Play", keymap.With(s.moveField, 1)).InFooterIf(6, s.isPlaySelected),
-		keymap.New(keymap.Steps, "previous field", "shift+tab", "", "", keymap.With(s.moveField, -1)),
+		keymap.New(keymap.Steps, "previous value", "left h", "← →", "choose the protocol of Play", keymap.With(s.moveProtocol, -1)),
+		keymap.New(keymap.Steps, "next value", "right l", "", "", keymap.With(s.moveProtocol, 1)).InFooterIf(5, s.isPlaySelected).WithFooterPartner("previous value").WithFooterWord("protocol"),
+		keymap.New(keymap.Steps, "change", "e", "e", "setup: nodes, quorums, rules", s.openSetup).InFooterIf(6, s.isPlaySelected).WithFooterWord("setup").Yielding(),
+		keymap.New(keymap.Steps, "next field", "tab", "tab", "the fields of the setup", s.openSetup),
+		keymap.New(keymap.Steps, "previous field", "shift+tab", "", "", s.openSetup),
 		keymap.New(keymap.Steps, "browse", "i /", "i", "list all scenarios", func() tea.Cmd { return s.host.ShowList("") }),
 		keymap.New(keymap.Program, "commands", "ctrl+p", "ctrl+p", "find a command", keymap.Global),
 		keymap.New(keymap.Program, "help", "? f1", "?", "the keys", keymap.Global),
@@ -170,7 +161,7 @@ func (s *Screen) ScreenReaderText() (text []string, selected string) {
 	}
 	it := s.items[s.selected]
 	if s.isPlaySelected() {
-		it.detail = s.form.String()
+		it.detail = s.protocolNames()[s.protocol]
 	}
 	return text, it.name + ": " + it.detail + ". " + it.about
 }
@@ -186,16 +177,16 @@ func (s *Screen) AfterUpdate() tea.Cmd {
 	return s.preview.scheduleFrame()
 }
 
-// Click opens an item or changes a field.
+// Click opens an item or plays a protocol.
 func (s *Screen) Click(at tea.Mouse, target canvas.Target) tea.Cmd {
 	switch t := target.(type) {
 	case itemTarget:
 		s.selected = int(t)
 		return s.openSelected()
-	case form.Target:
+	case protocolTarget:
 		s.selectPlay()
-		s.form.Click(t)
-		s.reloadPreview()
+		s.selectProtocol(int(t))
+		return s.play()
 	}
 	return nil
 }
@@ -215,47 +206,6 @@ func (s *Screen) moveSelection(by int) tea.Cmd {
 	s.selected = max(0, min(len(s.items)-1, s.selected+by))
 	s.preview.wake()
 	return nil
-}
-
-// changeField changes the focused field of Play. On any other item, moving right opens it.
-func (s *Screen) changeField(by int) tea.Cmd {
-	switch {
-	case s.isPlaySelected():
-		s.form.Change(by)
-		s.reloadPreview()
-	case by > 0:
-		return s.openSelected()
-	}
-	return nil
-}
-
-func (s *Screen) moveField(by int) tea.Cmd {
-	if s.isPlaySelected() {
-		s.form.MoveFocus(by)
-	}
-	s.selectPlay()
-	return nil
-}
-
-// reloadPreview starts the cluster that the form describes, or says why there is no such cluster.
-func (s *Screen) reloadPreview() (ok bool) {
-	before := s.preview.system().Protocol().Name
-	if err := s.preview.load(s.form.Protocol(), s.form.Overrides()); err != nil {
-		s.host.SetStatus(show.Clean(err.Error()))
-		return false
-	}
-	s.host.SetStatus("")
-	if s.form.Protocol() != before {
-		s.form.Load(s.preview.system())
-	}
-	return true
-}
-
-func (s *Screen) play() tea.Cmd {
-	if !s.reloadPreview() {
-		return nil
-	}
-	return s.host.PlayCluster(s.preview.run.Script)
 }
 
 func (s *Screen) goBack() tea.Cmd {

@@ -1,0 +1,107 @@
+package ui
+
+import (
+	"strings"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"synod/ui/internal/playbook"
+)
+
+// followBanner presses enter whenever the banner offers a move, until there is a verdict, and returns
+// the number of keys.
+func (p *program) followBanner() (keys int) {
+	p.t.Helper()
+	for range 300 {
+		status := p.session().Challenge()
+		if status.Verdict != playbook.Open {
+			return keys
+		}
+		p.expectWrapped(p.m.app.Expand(status.Text))
+		if status.HasMove {
+			p.expect("enter ").press("enter")
+			keys++
+		}
+		p.wait(time.Second)
+	}
+	p.t.Fatalf("no verdict at:\n%s", p.screenText())
+	return keys
+}
+
+func TestDemonstrationsTakeAtMostTenKeys(t *testing.T) {
+	for _, demo := range []struct{ keys, title, verdict string }{
+		{"enter ! 1", "duel", "A duel is a livelock"},
+		{"enter ! 2", "late proposal", "P2 had to propose pear"},
+		{"right enter ! 1", "Siblings", "had seen both siblings"},
+		{"right enter ! 2", "Read repair", "sent it the newer one"},
+		{"right enter ! 3", "R = W = 1", "The read missed a finished write"},
+		{"right enter ! 4", "R = W = 2", "It cannot be done: no read is stale"},
+		{"right enter ! 5", "Hinted handoff", "kept the write as a hint"},
+		{"right right enter ! 1", "split vote", "The vote is split 2 to 2"},
+		{"right right enter ! 2", "deposed leader", "has overwritten S1's entry 3"},
+	} {
+		t.Run(demo.title, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
+				keys := strings.Fields(demo.keys)
+				last := len(keys) - 1
+				p := startScreen(t, 80, 24, Options{NoRecord: true}).press(keys[:last]...).expect(demo.title).press(keys[last])
+				if n := len(keys) + p.followBanner(); n > 10 {
+					t.Errorf("keys = %d, want at most 10", n)
+				}
+				p.expectWrapped(demo.verdict).expect("‖ paused", "! more")
+			})
+		})
+	}
+}
+
+func TestIdleClusterSuggestsAChallenge(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		p := start(t, 80, 24, clusterOptions(t, "paxos", Options{})).expect("! try this").waitFor("is chosen. Can you change that?")
+		before := p.step()
+		p.press("!").expect("> 3 Can you change the chosen value?").press("enter").expect("H hint")
+		if p.step() != before {
+			t.Errorf("the challenge starts at step %d, want it to continue at step %d", p.step(), before)
+		}
+		p.press("n", "2").submit("late").waitFor("It cannot be done").expectWrapped("so every later ballot must propose")
+		p.press("esc", "space").wait(10*time.Second).expectNot("It cannot be done", "Can you change that?")
+		p.press("!").expect("Can you change the chosen value? (tried)")
+	})
+}
+
+func TestHintsOfAChallengeEndInItsMoves(t *testing.T) {
+	withCluster(t, "paxos", Options{}, func(p *program) {
+		p.press("!", "4").expect("P1 has no rival.").expectNot("enter crash A1")
+		p.press("H").expect("How many of the three acceptors").press("H", "H").expect("the move: crash A1.").press("esc")
+		p.expect("enter crash A1").followBanner()
+		p.expect("✓ Done.").press("R").expect("P1 has no rival.").expectNot("✗ down")
+	})
+}
+
+func TestSplitVoteByHand(t *testing.T) {
+	withCluster(t, "raft", manualClients(), func(p *program) {
+		p.press("x", "4", "x", "5", "space").clickNode("S1").click("time out now (election)").press("*", "2", "space")
+		p.wait(3 * time.Second).expectTaken("fire S1 election").expectTaken("fire S2 election").expectTaken("deliver S3>")
+		if leader := p.leader(); leader != "" {
+			t.Errorf("leader = %s, want none after a split vote", leader)
+		}
+	})
+}
+
+func TestNodeMenuSendsARequestThere(t *testing.T) {
+	withCluster(t, "raft", manualClients(), func(p *program) {
+		p.clickNode("S4").expect("this node's previous step", "this node's next step").click("send a request here")
+		p.press("1").expect("pear via S4").press("enter").expectTaken("call c1 append pear via S4")
+	})
+}
+
+func TestCommonRequestsComeFirst(t *testing.T) {
+	withCluster(t, "quorum", manualClients(), func(p *program) {
+		p.press("n").expect("1 c1 put   2 c1 get   3 c2 put   4 c2 get   5 more…").expectNot("delete")
+		p.press("5").expect("1 c1 delete").press("esc")
+		p.press("n", "1", "enter", "n", "3", "enter").wait(20 * time.Second)
+		if p.world().Facts().Count("siblings") == 0 {
+			t.Errorf("two overlapping puts leave no siblings:\n%s", p.screenText())
+		}
+	})
+}

@@ -1,0 +1,63 @@
+package runscreen
+
+import (
+	"fmt"
+
+	tea "charm.land/bubbletea/v2"
+
+	"synod/engine"
+	"synod/ui/internal/keymap"
+	"synod/ui/internal/overlay"
+)
+
+// listTimeouts returns the steps that fire a host's timers, except for heartbeats and the like. Those
+// whose remaining time is drawn come first.
+func listTimeouts(w *engine.World, host engine.HostID) []engine.Choice {
+	var drawn, others []engine.Choice
+	for _, node := range w.System().NodesOn(host) {
+		role := w.System().Role(node)
+		for _, timer := range w.Timers(node) {
+			fire := engine.Choice{Verb: engine.FireTimer, From: node, Kind: timer.Name}
+			switch spec := role.Timer(timer.Name); {
+			case spec.Periodic || w.Legal(fire) != nil:
+			case spec.Bar:
+				drawn = append(drawn, fire)
+			default:
+				others = append(others, fire)
+			}
+		}
+	}
+	return append(drawn, others...)
+}
+
+// timeoutItems returns the items of a node's menu that fire its timers.
+func (s *Screen) timeoutItems(host engine.HostID) (items []keymap.Command) {
+	for i, fire := range listTimeouts(s.run.View.World, host) {
+		item := keymap.Command{Name: "time out now (" + fire.Kind + ")", Run: keymap.With(s.fireTimer, fire)}
+		if i == 0 {
+			item.Key = s.firstKey("time out")
+		}
+		items = append(items, item)
+	}
+	return items
+}
+
+func (s *Screen) fireTimer(fire engine.Choice) tea.Cmd { return s.keepPlaying(s.run.Inject(fire)) }
+
+// pickTimeout asks for a node, and fires its timer at once.
+func (s *Screen) pickTimeout() tea.Cmd {
+	hosts := pickableHosts(s.run.View.World.System(), true)
+	p := s.newHostPicker("time out now:", hosts)
+	p.Actions = func() []overlay.Action {
+		host := hosts[p.Cursor]
+		fireFirst := func() tea.Cmd {
+			timeouts := listTimeouts(s.run.Time.Cursor().World, host)
+			if len(timeouts) == 0 {
+				return s.keepPlaying(fmt.Sprintf(msgNoTimeout, s.hostName(host)))
+			}
+			return s.fireTimer(timeouts[0])
+		}
+		return []overlay.Action{{Key: "enter", Text: "time out " + s.hostName(host), Run: fireFirst}}
+	}
+	return s.openPicker(p)
+}
