@@ -6,6 +6,7 @@ import (
 	"bytes"
 	"crypto/sha256"
 	"encoding/hex"
+	"regexp"
 	"slices"
 
 	"synod/engine/script"
@@ -287,8 +288,11 @@ func Names() []string {
 	return out
 }
 
+var figureKey = regexp.MustCompile(`(?m)^figure: .*\n`)
+
 // Digest returns the first 16 hex digits of the SHA-256 of the scenario's file, to detect changes.
+// The key "figure" does not count: it has no effect on a run, and recordings do not have it.
 func (p *Preset) Digest() string {
-	sum := sha256.Sum256(p.Source)
+	sum := sha256.Sum256(figureKey.ReplaceAll(p.Source, nil))
 	return hex.EncodeToString(sum[:8])
 }

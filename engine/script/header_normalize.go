@@ -30,7 +30,7 @@ func kindOf(key string) valueKind {
 	switch key {
 	case "off", "properties", "start", "hints", "solution", "sources", "calls", "losses", "never", "needs", "lost":
 		return kindList
-	case "title", "group", "summary", "protocol", "about", "labels", "twin", "compare", "made", "from", "continues", "lesson", "aim", "begins", "goal", "task", "recap":
+	case "title", "group", "summary", "protocol", "about", "labels", "twin", "compare", "made", "from", "continues", "figure", "lesson", "aim", "begins", "goal", "task", "recap":
 		return kindText
 	}
 	return kindMapping

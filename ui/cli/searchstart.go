@@ -144,7 +144,7 @@ func (ss *searchStart) traceScript(title, expect string, p *engine.Property, run
 	s := &script.Script{Head: ss.script.Head}
 	s.Head.Version = script.LanguageVersion
 	s.Head.Title, s.Head.Guided, s.Head.Encoding, s.Head.Begin = title, false, 0, 0
-	s.Head.End = 0
+	s.Head.End, s.Head.Figure = 0, ""
 	s.Head.Lesson = script.Lesson{} // a trace is not an exercise
 	if cfg := &s.Head.Config; p != nil {
 		cfg.About = p.ID

@@ -89,9 +89,25 @@ func (f *Figure) writeScaled(out io.Writer, title string, forPage bool) error {
 		page.addText(title, ink.Black, true)
 		page.height += spaceBelow
 	}
+	if altered := f.alterations(); altered != "" {
+		page.addText(altered, ink.Bad, true)
+		page.height += spaceBelow
+	}
 	page.add(0, body)
 	key.appendTo(page)
 	return writeSVG(out, page.Writer, title, page.width, page.height+spaceBelow, scale, f.ASCII)
+}
+
+// alterations names the rules that are off or mutated. A network has that in its status line, and a
+// comparison in the caption of each side.
+func (f *Figure) alterations() string {
+	switch {
+	case f.Time != nil && len(f.Time.Moments) > 0:
+		return show.Alterations(f.Time.Moments[0].Point.State().System())
+	case f.Time == nil && f.Grid && !f.isComparison():
+		return show.Alterations(f.Panels[0].At.State().System())
+	}
+	return ""
 }
 
 // drawing is SVG elements with their top left corner at the origin.
@@ -196,13 +212,14 @@ const Chapters = "chapters"
 
 // FigureOf returns a figure of r. steps is a comma-separated list of steps, marks or chapter titles
 // (a panel each), a range such as 3..12 (a sequence diagram), or Chapters (a panel for the end of
-// each chapter). Empty means the final state. Several panels show the grid, and a single one the
+// each chapter). Empty means the key step: the one that the header names, or else the first
+// violation, or else the last. Several panels show the grid, and a single one the
 // picture that the terminal shows.
 func FigureOf(r *plain.Run, steps string) (f *Figure, err error) {
 	f = &Figure{Run: r}
 	switch m := newMomentIndex(r); {
 	case steps == "":
-		f.Panels = []Panel{{At: r.End, Since: r.Line()[0]}}
+		err = f.addKeyPanel(m)
 	case steps == Chapters:
 		err = f.addChapterPanels(m)
 	case strings.Contains(steps, ".."):
@@ -267,7 +284,7 @@ func (f *Figure) addPanel(m *momentIndex, p endpoint) {
 	if !p.isChapter {
 		panel.Title = "Step " + strconv.Itoa(panel.At.Step)
 		if panel.At.Parent != nil {
-			panel.note = newVocabulary(panel.At).reword(show.Step(panel.At.Explain()).Did)
+			panel.note = describeStep(panel.At)
 		}
 	}
 	f.Panels = append(f.Panels, panel)

@@ -119,8 +119,8 @@ func (l *legend) addGridSigns(s *scene.Scene) {
 		!slices.ContainsFunc(signs, func(sign string) bool { return strings.HasPrefix(sign, "█") || strings.HasPrefix(sign, "║") }) {
 		signs = append(signs, "█ superseded")
 	}
-	if slices.ContainsFunc(s.Cols, func(c scene.Column) bool { return len(c.Foot) > 0 && c.Foot[0].Gone }) {
-		signs = append(signs, "· · lost by all nodes")
+	if meaning := describeVanished(s); meaning != "" {
+		signs = append(signs, "· · "+meaning)
 	}
 	for _, sign := range signs {
 		for _, sample := range gridSamples {
@@ -129,6 +129,21 @@ func (l *legend) addGridSigns(s *scene.Scene) {
 			}
 		}
 	}
+}
+
+// describeVanished says what became of the values that no node holds any more, or returns "" if there
+// are none. Only one that a node has superseded was replaced.
+func describeVanished(s *scene.Scene) (meaning string) {
+	for i, c := range s.Cols {
+		if len(c.Foot) == 0 || !c.Foot[0].Gone {
+			continue
+		}
+		if !slices.ContainsFunc(s.Rows, func(x scene.Row) bool { return i < len(x.Shut) && x.Shut[i] }) {
+			return "no longer on any node"
+		}
+		meaning = "replaced on all nodes"
+	}
+	return meaning
 }
 
 func (l *legend) addSequenceSigns(t *scene.Time) {

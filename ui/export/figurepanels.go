@@ -127,12 +127,14 @@ func (f *Figure) arrangePanels(pictures []drawing, perRow int, ink *vector.Ink) 
 
 func (f *Figure) drawCaption(p *Panel, width int, ink *vector.Ink) drawing {
 	c := &column{Writer: &vector.Writer{Ink: ink}, width: width}
-	if f.Bare {
-		return c.finish()
+	if !f.Bare {
+		c.addText(p.Title, ink.Black, true)
+		c.addText(p.note, ink.Black, false)
+		c.addText(describeViolations(p.At, cmp.Or(p.Since, p.At.Parent)), ink.Bad, true)
 	}
-	c.addText(p.Title, ink.Black, true)
-	c.addText(p.note, ink.Black, false)
-	c.addText(describeViolations(p.At, cmp.Or(p.Since, p.At.Parent)), ink.Bad, true)
+	if p.side > 0 {
+		c.addText(show.Alterations(p.At.State().System()), ink.Bad, true)
+	}
 	if c.height > 0 {
 		c.height += spaceBelow
 	}

@@ -66,6 +66,9 @@ func (d Diagram) Mermaid(out io.Writer) error {
 	for i, n := range m.sys.Nodes() {
 		fmt.Fprintf(m, "  participant n%d as %s\n", i, m.escapeText(m.sys.Protocol().NodeName(n.ID)+" · "+m.sys.Role(n.ID).Label()))
 	}
+	if altered := show.Alterations(m.sys); altered != "" {
+		m.writeNote([]string{altered})
+	}
 	line := r.Line()
 	for i := range r.Events {
 		if ev := &r.Events[i]; ev.Entry != nil && ev.Point.On(line) && s.containsEvent(ev) {

@@ -3,7 +3,6 @@ package vector
 import (
 	"fmt"
 	"math"
-	"slices"
 	"strconv"
 
 	"synod/ui/scene"
@@ -11,7 +10,9 @@ import (
 
 // Dimensions of a sequence diagram, in pixels.
 const (
-	laneHeight      = 84 // distance between lanes, if time runs right
+	minLaneHeight   = 84 // distance between lanes, if time runs right
+	maxLaneHeight   = 120
+	allLanesHeight  = 520 // what a slide has room for
 	minStepWidth    = 62
 	maxStepWidth    = 128
 	headerHeight    = 34
@@ -36,9 +37,9 @@ type diagram struct {
 	end       int
 	width     int
 	lines     [][4]float64
+	paths     map[int][][4]float64 // by moment: the lines of its arrow, if time runs right
 	taken     []box
-	markY     map[int]int // by moment: y of the mark at which a message is lost or duplicated
-	footnoteY int         // y of the next footnote, for labels that do not fit
+	footnoteY int // y of the next footnote, for labels that do not fit
 }
 
 type box struct{ x, y, w, h int }
@@ -46,10 +47,11 @@ type box struct{ x, y, w, h int }
 // Time draws a sequence diagram with time running right, and returns its width and height. Steps
 // are narrowed, down to a minimum, to fit in wide.
 func (w *Writer) Time(t *scene.Time, wide int) (int, int) {
-	d := &diagram{Writer: w, t: t, markY: map[int]int{}}
+	d := &diagram{Writer: w, t: t, paths: map[int][][4]float64{}}
+	laneHeight := max(minLaneHeight, min(maxLaneHeight, allLanesHeight/max(1, len(t.Lanes))))
 	for i, l := range t.Lanes {
 		d.from = max(d.from, 12+Bold(l.Name)+14)
-		d.lane = append(d.lane, headerHeight+laneHeight*i+laneHeight/2)
+		d.lane = append(d.lane, headerHeight+laneHeight*i+minLaneHeight/2)
 	}
 	step := max(minStepWidth, min(maxStepWidth, (wide-d.from-24)/(len(t.Moments)+1)))
 	d.width = d.from + step*(len(t.Moments)+1)
@@ -64,7 +66,7 @@ func (w *Writer) Time(t *scene.Time, wide int) (int, int) {
 		d.taken = append(d.taken, box{0, d.lane[i] - 2, d.width, 4})
 	}
 	d.drawShapes()
-	d.footnoteY = headerHeight + laneHeight*len(t.Lanes)
+	d.footnoteY = headerHeight + laneHeight*(len(t.Lanes)-1) + minLaneHeight
 	d.placeLabels()
 	return d.width, d.footnoteY
 }
@@ -72,7 +74,7 @@ func (w *Writer) Time(t *scene.Time, wide int) (int, int) {
 // TimeDown draws a sequence diagram with time running down and captions beside the lanes. It
 // returns the width, which is at least wide, and the height.
 func (w *Writer) TimeDown(t *scene.Time, wide int) (int, int) {
-	d := &diagram{Writer: w, t: t, down: true, from: headerHeight, markY: map[int]int{}}
+	d := &diagram{Writer: w, t: t, down: true, from: headerHeight}
 	lane, captionWidth, number := 44, 0, 0
 	for _, l := range t.Lanes {
 		lane = max(lane, Bold(l.Name)+12)
@@ -148,7 +150,11 @@ func (d *diagram) drawShapes() {
 	}
 	for i := range d.t.Moments {
 		if m := &d.t.Moments[i]; m.Arrow != nil {
+			before := len(d.lines)
 			d.drawArrow(m.Arrow, i)
+			if !d.down {
+				d.paths[i] = d.lines[before:]
+			}
 		}
 	}
 	for i := range d.t.Under {
@@ -215,6 +221,7 @@ func (d *diagram) drawBar(b *scene.Bar) {
 		x1, y1 := d.orient(from-6, d.lane[b.Lane]-7)
 		x2, y2 := d.orient(to+6, d.lane[b.Lane]+7)
 		d.Rect(x1, y1, x2-x1, y2-y1, 7, fmt.Sprintf(`fill="%s" stroke="%s" stroke-width="1.5"`, d.Paper, hue))
+		d.taken = append(d.taken, box{x1, y1, x2 - x1, y2 - y1})
 		d.Rect(x1, y1, x2-x1, y2-y1, 7, fmt.Sprintf(`fill="%s" fill-opacity=".22"`, hue))
 	}
 }
@@ -273,7 +280,6 @@ func (d *diagram) drawArrow(w *scene.Arrow, at int) {
 			d.LossMark(int(math.Round(x2)), int(math.Round(y2)))
 		}
 		d.lines, d.taken = append(d.lines, [4]float64{x1, y1, x2, y2}), append(d.taken, box{int(x2) - 7, int(y2) - 7, 14, 14})
-		d.markY[at] = int(y2)
 		return
 	}
 	mx, my := (x1+x2)/2, (y1+y2)/2
@@ -351,138 +357,4 @@ func (d *diagram) drawDot(moment int, o scene.Dot) {
 func (w *Writer) LossMark(x, y int) {
 	w.Add(`<circle cx="%d" cy="%d" r="6" fill="%s" stroke="%s" stroke-width="2"/>`, x, y, w.Paper, w.Bad)
 	w.Add(`<path d="M%d %dl8-8" stroke="%s" stroke-width="2"/>`, x-4, y+4, w.Bad)
-}
-
-// label is a text to be placed near one of several spots, in full or in its short form.
-type label struct {
-	full, short string
-	colour      string
-	bold        bool
-	at          []spot
-}
-
-// spot is a moment on a lane.
-type spot struct{ moment, lane int }
-
-// placeLabels places labels in order of importance: violations, decided values, client operations,
-// then actions, each distinct text once. Labels that fit nowhere become footnotes.
-func (d *diagram) placeLabels() {
-	var violations, settled, operations, actions []*label
-	byText := map[string]*label{}
-	for i := range d.t.Moments {
-		m, at := &d.t.Moments[i], spot{i, 0}
-		switch {
-		case m.Arrow != nil:
-			at.lane = m.Arrow.To
-		case len(m.Dots) > 0:
-			at.lane = m.Dots[0].Lane
-		}
-		if m.Wrong != "" {
-			violations = append(violations, &label{"✗ " + m.Wrong, "", d.Bad, true, []spot{at}})
-		}
-		if m.Star != "" {
-			settled = append(settled, &label{"★ " + m.Star, "", d.Good, true, []spot{at}})
-		}
-		if m.Plain || d.isOperationEnd(at) {
-			continue
-		}
-		l := byText[m.Text]
-		if l == nil {
-			l = &label{m.Text, m.Short, d.Black, false, nil}
-			if m.Arrow != nil && m.Arrow.End != scene.Links {
-				l.colour = d.Faint
-			}
-			byText[m.Text], actions = l, append(actions, l)
-		}
-		l.at = append(l.at, at)
-	}
-	for _, b := range d.t.Bars {
-		if b.Text != "" {
-			l := &label{b.Text, "", d.Black, true, nil}
-			for i := max(0, b.From); i <= min(b.To, len(d.at)-1); i++ {
-				l.at = append(l.at, spot{i, b.Lane})
-			}
-			operations = append(operations, l)
-		}
-	}
-	for _, l := range slices.Concat(violations, settled, operations, actions) {
-		if d.tryPlaceLabel(l, l.full) || l.short != "" && d.tryPlaceLabel(l, l.short) {
-			continue
-		}
-		x := d.Text(d.from, d.footnoteY, strconv.Itoa(d.t.Moments[l.at[0].moment].Step)+"  ", d.Faint, false)
-		d.Text(x, d.footnoteY, l.full, l.colour, l.bold)
-		d.footnoteY += lineHeight
-	}
-}
-
-// isOperationEnd reports whether a labelled operation begins or ends at a spot.
-func (d *diagram) isOperationEnd(at spot) bool {
-	for _, b := range d.t.Bars {
-		if b.Text != "" && b.Lane == at.lane && (b.To == at.moment || b.From == at.moment) {
-			return true
-		}
-	}
-	return false
-}
-
-// tryPlaceLabel writes text in the free place nearest to one of l's spots, and reports whether
-// there was one.
-func (d *diagram) tryPlaceLabel(l *label, text string) bool {
-	width := Plain(text)
-	if l.bold {
-		width = Bold(text)
-	}
-	best, least := box{}, 1<<30
-	for _, o := range l.at {
-		x, y := d.xy(o.moment, o.lane)
-		offsets := []int{10, -28, 27, -45}
-		if markY, ok := d.markY[o.moment]; ok { // the message does not reach the lane
-			y, offsets = markY, []int{10, -28, -9}
-		}
-		for far := 0; far <= width/2+50; far += 6 {
-			for _, dy := range offsets {
-				for _, dx := range [...]int{far, -far} {
-					b := box{min(max(x-width/2+dx, d.from-10), d.width-width-4), y + dy, width, 18}
-					if far < least && d.isFree(b) {
-						best, least = b, far
-					}
-				}
-			}
-		}
-	}
-	if least == 1<<30 {
-		return false
-	}
-	d.taken = append(d.taken, best)
-	d.Text(best.x, best.y-2, text, l.colour, l.bold)
-	return true
-}
-
-// isFree reports whether b overlaps no dot, lane, arrow or other label.
-func (d *diagram) isFree(b box) bool {
-	for _, o := range d.taken {
-		if b.x < o.x+o.w+labelGap && o.x < b.x+b.w+labelGap && b.y < o.y+o.h && o.y < b.y+b.h {
-			return false
-		}
-	}
-	return !slices.ContainsFunc(d.lines, func(l [4]float64) bool { return intersects(l, b) })
-}
-
-// intersects reports whether line l passes through or close by box b.
-func intersects(l [4]float64, b box) bool {
-	from, to := 0.0, 1.0
-	for _, side := range [2][4]float64{
-		{l[0], l[2] - l[0], float64(b.x - 2), float64(b.x + b.w + 2)}, {l[1], l[3] - l[1], float64(b.y), float64(b.y + b.h)},
-	} {
-		at, delta, low, high := side[0], side[1], side[2], side[3]
-		if delta == 0 {
-			if at <= low || at >= high {
-				return false
-			}
-			continue
-		}
-		in, out := (low-at)/delta, (high-at)/delta
-		from, to = max(from, min(in, out)), min(to, max(in, out))
-	}
-	return from < to
 }
