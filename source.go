@@ -92,9 +92,6 @@ import "embed"
 //go:embed ui/cli/lab/*.synod
 //go:embed ui/cli/lab/*.txt
 //go:embed ui/cli/syntax/*.vim
-//go:embed ui/export/*.css
-//go:embed ui/export/*.html
-//go:embed ui/export/*.js
 //go:embed ui/internal/cardpage/*.css
 //go:embed ui/internal/cardpage/*.html
 //go:embed ui/internal/cardpage/*.js

@@ -8,10 +8,11 @@ import (
 	"strconv"
 	"strings"
 
-	"synod/engine/script"
 	"synod/presets"
 	"synod/ui/internal/catalog"
+	"synod/ui/internal/clip"
 	"synod/ui/link"
+	"synod/ui/plain"
 	"synod/ui/run"
 	"synod/ui/show"
 	"synod/ui/store"
@@ -82,28 +83,32 @@ func (a *app) currentAddress() string {
 }
 
 // shareableURL returns a URL that shows others the current step. It names the scenario if the user
-// is on its script, and otherwise contains the whole run.
-func (a *app) shareableURL() (string, error) {
+// is on its script and has not edited it. Otherwise it contains the run, and omitted says what did not fit.
+func (a *app) shareableURL() (url, omitted string, err error) {
 	r := a.CurrentRun()
 	if r == nil {
-		return "", errors.New("there is no run on the screen")
+		return "", "", errors.New("there is no run on the screen")
+	}
+	snapshot, err := r.Snapshot()
+	if err != nil {
+		return "", "", err
 	}
 	at := r.Time.Cursor()
-	if p, isPreset := presets.Find(r.Name); r.Left() == at && (r.Link != "" || isPreset && p.Script.Print() == r.Script.Print()) {
-		return a.options.Site + "#" + a.currentAddress(), nil
+	p, isPreset := presets.Find(r.Name)
+	isKnown := r.Link != "" || isPreset && p.Script.Print() == r.Script.Print()
+	if isKnown && r.Left() == at && !clip.HasEdits(snapshot, r.Script) {
+		return a.options.Site + "#" + a.currentAddress(), "", nil
 	}
-	recording, err := script.Parse("", script.Salvage([]byte(r.Record.Text())))
+	played, err := plain.Play(snapshot, a.env.Protocols)
 	if err != nil {
-		return "", err
+		return "", "", err
 	}
-	address, err := link.Of(recording)
-	if err != nil {
-		return "", err
-	}
-	if at.Parent != nil {
+	address, omitted, err := clip.Link(played, link.Contents{})
+	if begin, end := r.Trim(); at.Parent != nil && begin == 0 && end == 0 { // a trimmed run opens at its start
+		address, _, _ = strings.Cut(address, "@")
 		address += "@" + r.Record.ID(at)
 	}
-	return a.options.Site + "#" + address, nil
+	return a.options.Site + "#" + address, omitted, err
 }
 
 // lessonTokenPrefix starts the resume token of a lesson, whose position is in the saved progress.

@@ -11,6 +11,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"synod/ui/canvas"
+	"synod/ui/internal/clip"
 	"synod/ui/internal/layout"
 	"synod/ui/internal/prompt"
 	"synod/ui/internal/runview"
@@ -28,6 +29,9 @@ const (
 
 // copySubjects are what can be copied. The diagram is the sequence diagram of the whole run.
 var copySubjects = []string{"screen", "picture", "diagram", "link"}
+
+// exportedExtensions are those of the files that get an export instead of the copied text.
+var exportedExtensions = []string{"gif", "png", "svg", "html", "cast", "mmd", "json", "itf.json", clip.LinkFormat}
 
 // copyRequest is a parsed line of the copy prompt.
 type copyRequest struct {
@@ -76,6 +80,8 @@ func (a *app) promptCopy() tea.Cmd {
 			return prompt.Result{Problem: problem}
 		case req.subject == "link":
 			return a.copyLink(req.file)
+		case slices.Contains(exportedExtensions, clip.Extension(req.file)):
+			return a.startExport(req.file, req.subject)
 		}
 		return a.copyDrawing(req)
 	}})
@@ -100,7 +106,7 @@ func (a *app) copyDrawing(req copyRequest) prompt.Result {
 
 // copyLink copies the URL of the current step to a file or, if file is empty, the clipboard.
 func (a *app) copyLink(file string) prompt.Result {
-	url, err := a.shareableURL()
+	url, omitted, err := a.shareableURL()
 	if err == nil && file != "" {
 		err = a.SaveFile(file, url+"\n")
 	}
@@ -113,6 +119,9 @@ func (a *app) copyLink(file string) prompt.Result {
 	result := prompt.Result{Status: msgLinkCopied}
 	if a.options.Site == "" {
 		result.Status = msgLinkFragment
+	}
+	if omitted != "" {
+		result.Status += " " + show.Capital(omitted) + "."
 	}
 	if file == "" {
 		result.Cmd = a.setClipboard(url)

@@ -12,6 +12,7 @@ import (
 	"synod/ui/internal/keymap"
 	"synod/ui/internal/lesson"
 	"synod/ui/internal/practicescreen"
+	"synod/ui/internal/recfile"
 	"synod/ui/internal/runview"
 	"synod/ui/internal/scenariolist"
 	"synod/ui/internal/screen"
@@ -172,6 +173,7 @@ func (a *app) PlayCluster(s *script.Script) tea.Cmd {
 func RandomSeed() uint64 { return 1 + rand.Uint64N(9999) }
 
 func (a *app) ReplayScript(s *script.Script, name string) error {
+	recfile.EndAt(s, "")
 	err := a.OpenScript(s, name, "")
 	if r := a.runScreen.Run(); err == nil && r != nil {
 		r.Replay = true

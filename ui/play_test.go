@@ -237,12 +237,21 @@ func TestFilmOfClusterKeepsItsDuration(t *testing.T) {
 		t.Fatal(err)
 	}
 	var screens []string
-	var duration time.Duration
+	var moving time.Duration
+	pauses := 0
 	for f := range film.Frames {
-		screens, duration = append(screens, frameText(f)), duration+f.Hold
+		screens = append(screens, frameText(f))
+		if f.Hold == filmInterval {
+			moving += f.Hold
+		} else {
+			pauses++
+		}
 	}
-	if len(screens) != film.Count || duration < 3*time.Second || duration > 4500*time.Millisecond {
-		t.Errorf("got %d frames that take %v, want %d that take 3 s and a pause", len(screens), duration, film.Count)
+	if len(screens) != film.Count || moving < 2*time.Second || moving > 3500*time.Millisecond || pauses < 2 {
+		t.Errorf("got %d frames with %v of motion and %d pauses, want %d with about 3 s, and pauses at a key moment and the end", len(screens), moving, pauses, film.Count)
+	}
+	if last := screens[len(screens)-1]; strings.Contains(last, "? help") || strings.Count(last, "\n") != 24 {
+		t.Errorf("want 24 rows without a key bar, got\n%s", last)
 	}
 	if n := len(slices.Compact(screens)); n < 10 {
 		t.Errorf("got %d distinct frames, want at least 10", n)

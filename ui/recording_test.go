@@ -106,8 +106,8 @@ func TestSavedCopyNeverOverwrites(t *testing.T) {
 	p.press("r", "ctrl+u").submit("basic-paxos-run.synod").expect("basic-paxos-run.synod already exists; name a new file").press("esc")
 	p.press("r", "ctrl+u").submit("~/mine.synod").expect("synod replay ~/mine.synod")
 	for _, name := range []string{"basic-paxos-run-2.synod", os.Getenv("HOME") + "/mine.synod"} {
-		if text, err := os.ReadFile(name); err != nil || string(text) != p.session().Record.Text() {
-			t.Errorf("%s = %q, %v; want the recording", name, text, err)
+		if text, err := os.ReadFile(name); err != nil || !strings.HasPrefix(string(text), p.session().Record.Text()) {
+			t.Errorf("%s = %q, %v; want the recording, then the rest of the script", name, text, err)
 		}
 	}
 }

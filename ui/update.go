@@ -110,6 +110,8 @@ func (a *app) dispatchMessage(msg tea.Msg) (cmd tea.Cmd, handled bool) {
 		msg.run.Learned(msg.found)
 	case Followed:
 		a.follower.Receive(msg.Lines, msg.Lost)
+	case exportTick, exportIsLarge, exportDone:
+		cmd = a.updateExport(msg)
 	default:
 		if s, ok := a.front.(screen.Updater); ok {
 			return s.Update(msg)

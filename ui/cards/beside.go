@@ -51,6 +51,9 @@ func (sc *Scenario) Compare(words string, other *script.Script) error {
 // measure fixes the size of the run's grid, so that nothing moves from card to card.
 func (r *comparedRun) measure(title string, points []*timeline.Point) {
 	r.title, r.axis = title, &scene.Axis{}
+	if altered := show.Alterations(points[0].State().System()); altered != "" {
+		r.title += " (" + altered + ")"
+	}
 	var worlds []*engine.World
 	for _, at := range points {
 		worlds = append(worlds, at.State())

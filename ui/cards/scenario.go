@@ -8,6 +8,7 @@ import (
 	"synod/engine/script"
 	"synod/engine/timeline"
 	"synod/presets"
+	"synod/ui/internal/moments"
 	"synod/ui/internal/problem/picture"
 	"synod/ui/run"
 	"synod/ui/scene"
@@ -25,6 +26,13 @@ type Scenario struct {
 	grid    *painter // nil until a card needs it
 	session *run.Session
 	beside  *comparison // nil unless a second run is shown
+
+	guide    *moments.Guide
+	authored map[string]bool // the paragraphs of the script's narration
+
+	// Progress, if set, is told the fraction of its work that Illustrated has done, and reports
+	// whether it should go on.
+	Progress func(done float64) bool
 }
 
 // OpenScenario plays a script. The addresses of its cards start with name.
@@ -50,6 +58,7 @@ func OpenScenario(name string, s *script.Script) (*Scenario, error) {
 	if sc.cards[len(sc.cards)-1].Point != end {
 		sc.cards = append(sc.cards, run.Card{Text: "The run ends here, after going back.", Point: end})
 	}
+	sc.addGuidance()
 	worlds := []*engine.World{start.State()}
 	for _, c := range sc.cards {
 		worlds = append(worlds, c.Point.World)
@@ -76,6 +85,9 @@ func (sc *Scenario) Outline() *Lesson {
 func (sc *Scenario) Illustrated() *Lesson {
 	out, table := &Lesson{ID: sc.name, Title: sc.Title()}, shapeTable{}
 	for i := range sc.cards {
+		if sc.Progress != nil && !sc.Progress(float64(i)/float64(len(sc.cards))) {
+			break
+		}
 		c := sc.Card(i)
 		table.internCard(&c)
 		out.Cards = append(out.Cards, c)
@@ -90,6 +102,8 @@ func (sc *Scenario) outlineCard(i int) Card {
 	if c.Kind == run.Asking {
 		fillQuestion(&out, c.Entry)
 	}
+	out.Routine = c.Point.Timing.Timed() && sc.isPlainStep(i)
+	out.Hold = int(sc.holdOf(i).Milliseconds())
 	return out
 }
 

@@ -12,6 +12,7 @@ import (
 	"synod/engine/script"
 	"synod/ui"
 	"synod/ui/canvas"
+	"synod/ui/internal/clip"
 	"synod/ui/plain"
 	"synod/ui/show"
 	"synod/ui/table"
@@ -174,12 +175,4 @@ func withUsageHint(rule cobra.PositionalArgs) cobra.PositionalArgs {
 }
 
 // printJSON prints v as a JSON document.
-func (a *app) printJSON(v any) error { return plain.JSON(jsonWriter(a.out, a.ascii), v) }
-
-// jsonWriter returns out, wrapped to escape non-ASCII characters if ascii is set.
-func jsonWriter(out io.Writer, ascii bool) io.Writer {
-	if ascii {
-		return plain.Escaped(out)
-	}
-	return out
-}
+func (a *app) printJSON(v any) error { return plain.JSON(clip.JSONWriter(a.out, a.ascii), v) }

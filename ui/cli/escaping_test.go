@@ -13,6 +13,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"synod/ui/internal/clip"
 	"testing"
 )
 
@@ -63,10 +64,10 @@ func TestExportsEscapeUserText(t *testing.T) {
 	if err := os.WriteFile(file, []byte(markupScript), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	for i := range exportFormats {
-		fm := &exportFormats[i]
+	for i := range clip.Formats {
+		fm := &clip.Formats[i]
 		for _, steps := range []string{"", "here"} {
-			args := []string{"export", file, "-f", fm.name}
+			args := []string{"export", file, "-f", fm.Name}
 			if steps != "" {
 				args = append(args, "--steps", steps)
 			}
@@ -74,10 +75,10 @@ func TestExportsEscapeUserText(t *testing.T) {
 			if !bytes.Equal(out, []byte(mustRun(t, args...))) {
 				t.Errorf("%v gives other bytes the second time", args)
 			}
-			if c := firstControlChar(strings.ReplaceAll(string(out), "\t", " ")); c != 0 && !fm.binary {
+			if c := firstControlChar(strings.ReplaceAll(string(out), "\t", " ")); c != 0 && !fm.Binary {
 				t.Errorf("%v writes %q", args, c)
 			}
-			if check := formatChecks[fm.name]; check != nil {
+			if check := formatChecks[fm.Name]; check != nil {
 				check(t, out)
 			}
 		}
@@ -103,7 +104,7 @@ func checkXML(t *testing.T, out []byte) {
 
 func checkHTML(t *testing.T, out []byte) {
 	t.Helper()
-	for tag, n := range map[string]int{"<script": 3, "</script": 3, "<img": 0, "<b>": 0, "<title>": 1, "</title>": 1, "</ol>": strings.Count(string(out), "<ol"), "<!--": 0} {
+	for tag, n := range map[string]int{"<script": 2, "</script": 2, "<img": 0, "<b>": 0, "<title>": 1, "</title>": 1, "</ol>": strings.Count(string(out), "<ol"), "<!--": 0} {
 		if got := strings.Count(string(out), tag); got != n {
 			t.Errorf("got %d of %s, want %d", got, tag, n)
 		}

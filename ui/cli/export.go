@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"io"
-	"path/filepath"
 	"runtime/debug"
 	"slices"
 	"strconv"
@@ -17,6 +16,8 @@ import (
 	"synod/ui"
 	"synod/ui/canvas"
 	"synod/ui/export"
+	"synod/ui/internal/clip"
+	"synod/ui/internal/recfile"
 	"synod/ui/made"
 	"synod/ui/plain"
 	"synod/ui/show"
@@ -37,8 +38,13 @@ type exportFlags struct {
 
 func (a *app) exportCommand() *cobra.Command {
 	var e exportFlags
+	var last bool
 	var cmd *cobra.Command
-	cmd = newCommand("export NAME|FILE|- --format FORMAT [--steps A..B] [--beside WHAT] [-o OUT]", cobra.ExactArgs(1), func(args []string) error {
+	cmd = newCommand("export NAME|FILE|-|--last --format FORMAT [--steps A..B] [--beside WHAT] [-o OUT]", oneSourceOr(&last), func(args []string) error {
+		args, err := withLastRecording(args, last)
+		if err != nil {
+			return err
+		}
 		source, point := cutPoint(args[0])
 		if point != "" {
 			if e.given("steps") {
@@ -51,9 +57,10 @@ func (a *app) exportCommand() *cobra.Command {
 		return a.runExport(source, &e)
 	})
 	f := cmd.Flags()
-	f.StringVarP(&e.format, "format", "f", "", strings.Join(append(formatNames(), linkFormat), ", ")+"; by default, from the extension of OUT")
+	f.StringVarP(&e.format, "format", "f", "", strings.Join(append(clip.FormatNames(), linkFormat), ", ")+"; by default, from the extension of OUT")
 	f.StringVar(&e.steps, "steps", "", "the steps to export, such as 3..12, ..chosen, or a chapter title")
 	e.to.addFlags(cmd)
+	addLastFlag(cmd, &last)
 	f.StringVar(&e.size, "size", "120x40", "the size of the screen, in cells")
 	f.StringVar(&e.layout, "layout", ui.Layouts[0], "the layout of the screen: "+strings.Join(ui.Layouts, ", ")+"; or "+figureLayout+", a figure for slides and papers")
 	f.StringVar(&e.view, "view", "", figureLayout+": the picture, one of "+joinCommas(figureViews))
@@ -66,7 +73,7 @@ func (a *app) exportCommand() *cobra.Command {
 	f.StringVar(&e.site, "site", "", linkFormat+": the URL of a site made by synod site; by default, the site setting")
 	addLinksFlag(cmd, &e.links)
 	e.given = f.Changed
-	completeWords(cmd, "format", append(formatNames(), linkFormat))
+	completeWords(cmd, "format", append(clip.FormatNames(), linkFormat))
 	completeWords(cmd, "layout", slices.Concat(ui.Layouts, []string{figureLayout}))
 	completeWords(cmd, "view", figureViews)
 	completeWords(cmd, "theme", canvas.Themes())
@@ -79,12 +86,12 @@ func (a *app) runExport(arg string, e *exportFlags) error {
 	if e.view != "" && !e.given("layout") {
 		e.layout = figureLayout
 	}
-	if e.format == linkFormat {
+	if e.format == linkFormat || e.format == "" && clip.Extension(e.to.path) == linkFormat {
 		return a.exportLink(arg, e)
 	}
-	fm, err := findFormat(e.format, fileExtension(e.to.path))
+	fm, err := clip.FindFormat(e.format, clip.Extension(e.to.path))
 	if err != nil {
-		return err
+		return usageError{err}
 	}
 	if err := e.rejectFlags("it is for --format "+linkFormat, "site"); err != nil {
 		return err
@@ -92,53 +99,65 @@ func (a *app) runExport(arg string, e *exportFlags) error {
 	if e.play {
 		return a.exportPlayablePage(arg, fm, e)
 	}
-	if !e.to.isFile() && fm.binary && isTerminal(a.out) {
-		return usageErrorf("%s cannot be shown in a terminal; name a file with -o", fm.name)
+	if !e.to.isFile() && fm.Binary && isTerminal(a.out) {
+		return usageErrorf("%s cannot be shown in a terminal; name a file with -o", fm.Name)
 	}
-	source, _, err := a.loadLabelled(arg)
+	source, name, err := a.loadLabelled(arg)
 	if err != nil {
 		return err
 	}
-	kind := made.Export(fm.name)
+	kind := made.Export(fm.Name)
 	if err := a.checkWritable(&e.to, kind); err != nil {
 		return err
 	}
 	if e.drawsSequenceFigure() && !e.given("labels") {
 		source.Head.Config.Labels = engine.Plain // a real system's message names are mostly abbreviations
 	}
+	if fm.Name != "json" { // it is the document of synod run, which plays the file as it is
+		recfile.EndAt(source, "")
+	}
 	r, err := playToShow(source)
 	if err := cmp.Or(err, a.loadBeside(e.beside)); err != nil {
 		return err
 	}
+	c, err := selectClip(r, e.steps, e.layout == figureLayout)
+	if err != nil {
+		return err
+	}
 	if e.layout == figureLayout {
-		return a.exportFigure(fm, kind, e, r)
+		return a.exportFigure(fm, kind, e, c.Run)
 	}
 	if err := e.rejectFlags("it is for --layout "+figureLayout, "bare", "view"); err != nil {
 		return err
 	}
-	s := export.Whole(r)
-	if e.steps != "" {
-		if s, err = export.Find(r, e.steps); err != nil {
-			return usageErrorf("--steps %s: %w", e.steps, err)
-		}
-	}
 	ctx, stop := interruptibleContext(0)
 	defer stop()
-	write, err := a.exportWriter(ctx, fm, e, r, s)
+	write, err := a.exportWriter(ctx, fm, e, c)
 	if err != nil {
 		return err
 	}
 	err = a.writeOutput(ctx, &e.to, kind, write)
 	a.clearProgress()
+	if omitted := c.Omitted(fm); err == nil && omitted != "" && !isUnchangedPreset(name, source) {
+		a.warnf("%s", omitted)
+	}
 	return err
 }
 
-// fileExtension returns the extension of name without the dot. It treats itf.json as one extension.
-func fileExtension(name string) string {
-	if strings.HasSuffix(name, ".itf.json") {
-		return "itf.json"
+// selectClip returns the part of r that --steps names or, without it, the part that r is trimmed to.
+// A figure reads --steps itself.
+func selectClip(r *plain.Run, steps string, isFigure bool) (*clip.Clip, error) {
+	if steps == "" {
+		return clip.Of(r)
 	}
-	return strings.TrimPrefix(filepath.Ext(name), ".")
+	if isFigure {
+		return &clip.Clip{Run: r}, nil
+	}
+	s, err := export.Find(r, steps)
+	if err != nil {
+		return nil, usageErrorf("--steps %s: %w", steps, err)
+	}
+	return &clip.Clip{Run: r, Stretch: s}, nil
 }
 
 // loadAndPlay loads the script that arg names and plays it. It returns an error if the run fails.
@@ -147,6 +166,7 @@ func (a *app) loadAndPlay(arg string) (*plain.Run, error) {
 	if err != nil {
 		return nil, err
 	}
+	recfile.EndAt(s, "")
 	return playToShow(s)
 }
 
@@ -166,52 +186,84 @@ func playToShow(s *script.Script) (*plain.Run, error) {
 	return r, nil
 }
 
-// exportWriter validates the flags for a format and returns the function that writes range s of r.
-func (a *app) exportWriter(ctx context.Context, fm *exportFormat, e *exportFlags, r *plain.Run, s export.Stretch) (func(io.Writer) error, error) {
-	showsRun := fm.writeFilm == nil || fm.writeRun != nil && !s.One
-	if !showsRun || fm.name != "svg" {
+// exportWriter validates the flags for a format and returns the function that writes a clip.
+func (a *app) exportWriter(ctx context.Context, fm *clip.Format, e *exportFlags, c *clip.Clip) (func(io.Writer) error, error) {
+	r, s := c.Run, c.Stretch
+	showsRun := fm.WriteFilm == nil || fm.WriteRun != nil && !s.One
+	if !showsRun || fm.Name != "svg" {
 		if err := e.rejectFlags("it is for figures and sequence diagrams in svg", "messages"); err != nil {
 			return nil, err
 		}
 	}
 	if showsRun {
-		why := fm.name + " shows no screen"
-		if fm.writeFilm != nil {
+		why := fm.Name + " shows no screen"
+		if fm.WriteFilm != nil {
 			why += " unless --steps names one step"
 		}
 		if err := e.rejectFlags(why, "size", "layout", "links", "theme", "speed", "beside"); err != nil {
 			return nil, err
 		}
 		if s.Away != "" {
-			return nil, usageErrorf("--steps %s: '%s' is on a side branch, and %s shows only the steps that lead to the final state", e.steps, s.Away, fm.name)
+			return nil, usageErrorf("--steps %s: '%s' is on a side branch, and %s shows only the steps that lead to the final state", e.steps, s.Away, fm.Name)
 		}
 		if e.steps != "" && s.To < s.From {
 			return nil, usageErrorf("--steps %s: the range contains no step; the run has steps 1 to %d", e.steps, r.End.Step)
 		}
-		if fm.fullStates {
+		if fm.FullStates {
 			if err := traceBudget.checkRange(r, s); err != nil {
 				return nil, err
 			}
 		}
-		return a.runWriter(fm, r, s, runOptions{a.ascii, e.messages}), nil
+		return a.runWriter(fm, r, s, clip.RunOptions{ASCII: a.ascii, Messages: e.messages}), nil
 	}
-	if !fm.timed {
-		if err := e.rejectFlags(fm.name+" is not animated", "speed"); err != nil {
+	if !fm.Timed {
+		if err := e.rejectFlags(fm.Name+" is not animated", "speed"); err != nil {
+			return nil, err
+		}
+	}
+	if fm.Cards && !e.asksForScreen() {
+		return a.pageWriter(ctx, e, c)
+	}
+	if fm.Cards {
+		if err := screenPageBudget.checkRange(r, s); err != nil {
 			return nil, err
 		}
 	}
 	switch {
-	case fm.still && e.steps == "":
+	case fm.Still && e.steps == "":
 		s.First = s.Last
-	case fm.still && !s.One:
-		return nil, usageErrorf("--steps %s: %s shows one step; name one, such as --steps %d", e.steps, fm.name, r.End.Step)
+	case fm.Still && !s.One:
+		return nil, usageErrorf("--steps %s: %s shows one step; name one, such as --steps %d", e.steps, fm.Name, r.End.Step)
 	}
-	f, err := a.buildFilm(e, r, s, fm.animated)
+	f, err := a.buildFilm(e, r, s, fm.Animated)
 	if err != nil {
 		return nil, err
 	}
 	f.Auto = !e.given("theme")
+	if size := clip.EstimateSize(fm, f); size > clip.LargeSize {
+		a.warnf("the file will have about %s; --steps selects a part of the run, and --size a smaller screen", clip.FormatSize(size))
+	}
 	return func(out io.Writer) error { return a.writeFilm(ctx, fm, f, out) }, nil
+}
+
+// asksForScreen reports whether a flag selects a look that only the terminal's screen has.
+func (e *exportFlags) asksForScreen() bool {
+	return e.given("size") || e.given("layout") || e.given("links") || e.theme != "dark" && e.theme != "light"
+}
+
+// pageWriter returns the function that writes a clip as a page of cards.
+func (a *app) pageWriter(ctx context.Context, e *exportFlags, c *clip.Clip) (func(io.Writer) error, error) {
+	if err := cmp.Or(checkSpeed(e.speed), renderBudget.checkRange(c.Run, c.Stretch)); err != nil {
+		return nil, err
+	}
+	o := clip.PageOptions{Speed: e.speed, ASCII: a.ascii, Progress: a.progressCallback(ctx, "export")}
+	if e.given("theme") {
+		o.Theme = e.theme
+	}
+	if b := a.screen.beside; b != nil {
+		o.Beside, o.Second = b.Words, b.Open
+	}
+	return c.PageWriter(o)
 }
 
 // rejectFlags returns a usage error, with the reason why, if any of the flags was given.
@@ -292,20 +344,10 @@ const (
 )
 
 // writeFilm writes an animation and shows its progress. It stops early if ctx is cancelled.
-func (a *app) writeFilm(ctx context.Context, fm *exportFormat, f *export.Film, out io.Writer) error {
+func (a *app) writeFilm(ctx context.Context, fm *clip.Format, f *export.Film, out io.Writer) error {
 	defer debug.SetGCPercent(debug.SetGCPercent(filmGCPercent))
 	defer debug.SetMemoryLimit(debug.SetMemoryLimit(min(filmMemoryLimit, debug.SetMemoryLimit(-1))))
-	shown := *f
-	goOn, done := a.progressCallback(ctx, "export"), 0
-	shown.Frames = func(yield func(*export.Frame) bool) {
-		for frame := range f.Frames {
-			done++
-			if !goOn(float64(done)/float64(f.Count)) || !yield(frame) {
-				return
-			}
-		}
-	}
-	return fm.writeFilm(&shown, out)
+	return fm.WriteFilm(clip.WithProgress(f, a.progressCallback(ctx, "export")), out)
 }
 
 // exportBudget limits the size of exports that write the whole state at each step.
@@ -319,6 +361,8 @@ var (
 	// renderBudget counts in the time to draw one message in flight. The limit is about half a
 	// minute.
 	renderBudget = exportBudget{stepCost: 500, stateCost: (*engine.World).InFlight, limit: 40_000_000}
+	// screenPageBudget is for a page that holds every screen as a drawing.
+	screenPageBudget = exportBudget{stepCost: 8000, stateCost: (*engine.World).InFlight, limit: 40_000_000}
 	// traceBudget counts messages in flight, facts and operations. The limit is about 300 MB.
 	traceBudget = exportBudget{stepCost: 20, stateCost: func(w *engine.World) int { return w.InFlight() + w.Facts().Len() + w.History().Len() }, limit: 1_000_000}
 )
@@ -334,4 +378,24 @@ func (b *exportBudget) checkRange(r *plain.Run, s export.Stretch) error {
 		}
 	}
 	return nil
+}
+
+// runWriter returns a function that writes range s of r with fm.WriteRun. It warns if the output
+// exceeds fm.MaxLength.
+func (a *app) runWriter(fm *clip.Format, r *plain.Run, s export.Stretch, o clip.RunOptions) func(io.Writer) error {
+	return func(out io.Writer) error {
+		if fm.MaxLength == 0 {
+			return fm.WriteRun(out, r, s, o)
+		}
+		var text strings.Builder
+		if err := fm.WriteRun(&text, r, s, o); err != nil {
+			return err
+		}
+		if n := export.Length(text.String()); n > fm.MaxLength {
+			d := export.Diagram{Run: r, Stretch: s, ASCII: a.ascii}
+			a.warnf("the diagram has %s characters, and Mermaid draws at most %s; export a part of the run, such as --steps %d..%d", show.Count(n), show.Count(fm.MaxLength), s.From, d.Fitting())
+		}
+		_, err := io.WriteString(out, text.String())
+		return err
+	}
 }

@@ -14,6 +14,7 @@ import (
 	"synod/internal/testenv"
 	"synod/presets"
 	"synod/ui/export"
+	"synod/ui/internal/clip"
 )
 
 // An export that would take minutes is refused up front, and the error suggests a range that fits.
@@ -91,12 +92,12 @@ func TestEveryFormatReportsTheOutcome(t *testing.T) {
 		t.Fatal(err)
 	}
 	commands := [][]string{{"run", file}, {"run", file, "--why"}, {"run", file, "--json"}, {"handout", file}, {"handout", file, "--no-answers"}}
-	for _, fm := range exportFormats {
-		args := []string{"export", file, "--format", fm.name}
+	for _, fm := range clip.Formats {
+		args := []string{"export", file, "--format", fm.Name}
 		switch {
-		case fm.binary:
+		case fm.Binary:
 			continue // images of what txt has as text
-		case fm.writeFilm != nil && fm.writeRun == nil:
+		case fm.WriteFilm != nil && fm.WriteRun == nil:
 			args = append(args, "--size", "200x60", "--steps", "10") // a single frame is written whole
 		}
 		commands = append(commands, args)

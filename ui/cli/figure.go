@@ -2,11 +2,13 @@ package cli
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 	"strings"
 
 	"synod/presets"
 	"synod/ui/export"
+	"synod/ui/internal/clip"
 	"synod/ui/made"
 	"synod/ui/plain"
 )
@@ -20,7 +22,7 @@ const networkView, gridView, sequenceView = "network", "grid", "sequence"
 var figureViews = []string{networkView, gridView, sequenceView}
 
 // exportFigure writes a figure of one step, several steps or a range.
-func (a *app) exportFigure(fm *exportFormat, kind *made.Kind, e *exportFlags, r *plain.Run) error {
+func (a *app) exportFigure(fm *clip.Format, kind *made.Kind, e *exportFlags, r *plain.Run) error {
 	if err := e.checkFigureFlags(fm); err != nil {
 		return err
 	}
@@ -30,6 +32,8 @@ func (a *app) exportFigure(fm *exportFormat, kind *made.Kind, e *exportFlags, r 
 	}
 	f, err := export.FigureOf(r, steps)
 	switch {
+	case err != nil && steps == "":
+		return fmt.Errorf("%s: %w", r.Script.File, err)
 	case err != nil:
 		return usageErrorf("--steps %s: %w", steps, err)
 	case e.view == sequenceView && f.Time == nil:
@@ -47,7 +51,7 @@ func (a *app) exportFigure(fm *exportFormat, kind *made.Kind, e *exportFlags, r 
 	}
 	f.Bare, f.Messages, f.Dark, f.ASCII = e.bare, e.messages, e.theme == "dark" && e.given("theme"), a.ascii
 	write := f.SVG
-	if fm.name == "png" {
+	if fm.Name == "png" {
 		write = f.PNG
 	}
 	ctx, stop := interruptibleContext(0)
@@ -55,10 +59,10 @@ func (a *app) exportFigure(fm *exportFormat, kind *made.Kind, e *exportFlags, r 
 	return a.writeOutput(ctx, &e.to, kind, write)
 }
 
-func (e *exportFlags) checkFigureFlags(fm *exportFormat) error {
+func (e *exportFlags) checkFigureFlags(fm *clip.Format) error {
 	switch {
-	case fm.name != "svg" && fm.name != "png":
-		return usageErrorf("a figure is svg or png, not %s; name a file such as out.svg or out.png", fm.name)
+	case fm.Name != "svg" && fm.Name != "png":
+		return usageErrorf("a figure is svg or png, not %s; name a file such as out.svg or out.png", fm.Name)
 	case e.view != "" && !slices.Contains(figureViews, e.view):
 		return usageErrorf("--view cannot be '%s'; expected one of %s", e.view, joinCommas(figureViews))
 	case e.theme != "dark" && e.theme != "light":

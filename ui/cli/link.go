@@ -12,15 +12,16 @@ import (
 	"synod/presets"
 	"synod/ui"
 	"synod/ui/config"
+	"synod/ui/internal/clip"
+	"synod/ui/internal/recfile"
 	"synod/ui/link"
-	"synod/ui/made"
 	"synod/ui/run"
 	"synod/ui/show"
 	"synod/ui/store"
 )
 
 // linkFormat is the --format value that exports a run as a URL.
-const linkFormat = "link"
+const linkFormat = clip.LinkFormat
 
 // siteSetting is the URL of the web app that opens exported links.
 var siteSetting = config.Setting{Name: "site", Check: checkSite}
@@ -56,7 +57,7 @@ func resolveSiteURL(e *exportFlags) (string, error) {
 
 // exportLink writes the URL that opens a run in the web app.
 func (a *app) exportLink(arg string, e *exportFlags) error {
-	if err := e.rejectFlags("a link always contains the whole run", "steps", "size", "layout", "theme", "speed", "play", "bare", "view", "messages"); err != nil {
+	if err := e.rejectFlags("a link contains the whole run; synod trim cuts it", "steps", "size", "layout", "theme", "speed", "play", "bare", "view", "messages"); err != nil {
 		return err
 	}
 	page, err := resolveSiteURL(e)
@@ -67,16 +68,21 @@ func (a *app) exportLink(arg string, e *exportFlags) error {
 	if err != nil {
 		return err
 	}
-	if _, err := playToShow(s); err != nil {
+	recfile.EndAt(s, "")
+	r, err := playToShow(s)
+	if err != nil {
 		return err
 	}
 	contents, err := a.linkContents(s, e.beside)
 	if err != nil {
 		return err
 	}
-	to := name
+	to, omitted := name, ""
 	if !isUnchangedPreset(name, s) || contents.Beside != "" {
-		to, err = contents.Encode()
+		to, omitted, err = clip.Link(r, contents)
+	}
+	if omitted != "" && !isUnchangedPreset(name, s) {
+		a.warnf("%s", omitted)
 	}
 	switch {
 	case errors.Is(err, link.ErrLong):
@@ -86,11 +92,7 @@ func (a *app) exportLink(arg string, e *exportFlags) error {
 	case page == "":
 		a.warnf("append this to the URL of a site made by synod site; --site URL or the site setting does that for you")
 	}
-	kind := made.Known("export", "link", func(text []byte) bool {
-		_, fragment, ok := strings.Cut(string(text), "#")
-		return ok && strings.Count(string(text), "\n") == 1 && (link.Is(fragment) || strings.TrimSpace(fragment) == name)
-	})
-	return a.writeOutput(context.Background(), &e.to, kind, store.Text(page+"#"+to+"\n"))
+	return a.writeOutput(context.Background(), &e.to, clip.LinkKind(name), store.Text(page+"#"+to+"\n"))
 }
 
 // linkContents returns s with the run that it is compared with, if any. It checks that the two can be

@@ -42,6 +42,7 @@ func (a *app) readSource(arg string) (source, error) {
 		return source{name: "standard input", text: text, piped: true}, err
 	}
 	if _, run, _ := strings.Cut(arg, "#"); link.Is(run) {
+		run, _, _ = strings.Cut(run, "@") // the step at which a page opens it
 		return a.readLink(run)
 	}
 	if a.generated != nil && arg == a.generated.name {

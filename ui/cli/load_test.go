@@ -112,7 +112,8 @@ func TestCorruptScriptsFailCleanly(t *testing.T) {
 			var out, errs bytes.Buffer
 			status := Main(args, bytes.NewReader(text), &out, &errs)
 			lines := strings.Count(errs.String(), "\n")
-			if status > 1 || (status == 1) != (lines > 0) || strings.Count("\n"+errs.String(), "\nsynod: ") != lines || lines > 21 {
+			failed := lines > strings.Count(errs.String(), " leaves out ") // that is only a warning
+			if status > 1 || (status == 1) != failed || strings.Count("\n"+errs.String(), "\nsynod: ") != lines || lines > 21 {
 				t.Fatalf("%v of %s: status %d, %q", args, p.Name, status, &errs)
 			}
 			if c := firstControlChar(out.String() + errs.String()); c != 0 {

@@ -8,17 +8,18 @@ import (
 	"testing"
 
 	"synod/internal/testenv"
+	"synod/ui/internal/clip"
 )
 
 // An export replaces an earlier one of the same format, unless the user has edited that.
 func TestExportReplacesOnlyUneditedOutput(t *testing.T) {
 	t.Chdir(t.TempDir())
-	formats := testenv.Sample(t, exportFormats, 4)
+	formats := testenv.Sample(t, clip.Formats, 4)
 	for _, fm := range formats {
-		name := "run." + fm.name
+		name := "run." + fm.Name
 		runExport := func(extra ...string) (int, string) {
-			args := append([]string{"export", "stale-read", "-f", fm.name, "-o", name}, extra...)
-			if fm.writeFilm != nil && fm.writeRun == nil {
+			args := append([]string{"export", "stale-read", "-f", fm.Name, "-o", name}, extra...)
+			if fm.WriteFilm != nil && fm.WriteRun == nil {
 				args = append(args, "--size", "80x24")
 			}
 			return runForStderr(args...)

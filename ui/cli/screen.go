@@ -14,6 +14,7 @@ import (
 	"synod/ui"
 	"synod/ui/canvas"
 	"synod/ui/config"
+	"synod/ui/internal/recfile"
 	"synod/ui/plain"
 	"synod/ui/run"
 	"synod/ui/store"
@@ -109,7 +110,7 @@ func (a *app) runScreen(s *script.Script, name string) error {
 
 // reportRecording says where the last run was recorded, once the screen has closed.
 func (a *app) reportRecording(path string) {
-	fmt.Fprintln(a.errs, a.sanitize("The run is recorded. To watch it: synod replay "+path))
+	fmt.Fprintln(a.errs, a.sanitize("The run is recorded. To watch, trim, annotate or export it: synod replay "+path))
 }
 
 // presentScript shows s in plain mode, on the screen, or as plain text, depending on the terminal
@@ -273,8 +274,10 @@ func describeSkippedRecordings(n int, err error) string {
 
 func (a *app) replayCommand() *cobra.Command {
 	var beside string
-	cmd := newCommand("replay NAME|FILE|FILE@STEP|- [--speed X] [--beside WHAT] [--labels NAME] [--go-on]", cobra.ExactArgs(1), func(args []string) error {
-		if err := checkSpeed(a.screen.speed); err != nil {
+	var last bool
+	cmd := newCommand("replay NAME|FILE|FILE@STEP|-|--last [--speed X] [--beside WHAT] [--labels NAME] [--go-on]", oneSourceOr(&last), func(args []string) error {
+		args, err := withLastRecording(args, last)
+		if err := cmp.Or(checkSpeed(a.screen.speed), err); err != nil {
 			return err
 		}
 		a.allowDamaged = true
@@ -288,10 +291,12 @@ func (a *app) replayCommand() *cobra.Command {
 		if err := a.loadBeside(beside); err != nil {
 			return err
 		}
+		recfile.EndAt(s, "")
 		a.screen.replay = true
 		return a.presentScript(s, name)
 	})
 	addBesideFlag(cmd, &beside)
+	addLastFlag(cmd, &last)
 	cmd.Flags().Float64Var(&a.screen.speed, "speed", 1, "steps per second")
 	a.addGoOnFlag(cmd)
 	a.addLabelsFlag(cmd)

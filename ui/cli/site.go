@@ -16,6 +16,7 @@ import (
 	"synod/presets"
 	"synod/ui"
 	"synod/ui/canvas"
+	"synod/ui/internal/clip"
 	"synod/ui/made"
 	"synod/ui/site"
 )
@@ -149,8 +150,8 @@ func (a *app) checkSiteWritable(to *outputFile, files []site.File) error {
 }
 
 // exportPlayablePage writes a single HTML file that runs the web app on one script.
-func (a *app) exportPlayablePage(arg string, fm *exportFormat, e *exportFlags) error {
-	if fm.name != "html" {
+func (a *app) exportPlayablePage(arg string, fm *clip.Format, e *exportFlags) error {
+	if fm.Name != "html" {
 		return usageErrorf("--play makes a page; write --format html, or name a file that ends in .html by -o")
 	}
 	if err := e.rejectFlags("the page can be played on", "steps", "size", "speed", "beside", "view", "messages"); err != nil {

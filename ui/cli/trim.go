@@ -3,9 +3,8 @@ package cli
 import (
 	"github.com/spf13/cobra"
 
-	"synod/engine/script"
 	"synod/ui/export"
-	"synod/ui/plain"
+	"synod/ui/internal/clip"
 )
 
 // trimCommand returns synod trim, which extracts a range of a run. Earlier steps remain, since
@@ -13,9 +12,14 @@ import (
 func (a *app) trimCommand() *cobra.Command {
 	var steps string
 	var to outputFile
-	cmd := newCommand("trim NAME|FILE|- --steps A..B [-o OUT]", cobra.ExactArgs(1), func(args []string) error {
+	var last bool
+	cmd := newCommand("trim NAME|FILE|-|--last --steps A..B [-o OUT]", oneSourceOr(&last), func(args []string) error {
 		if steps == "" {
 			return usageErrorf("missing range; add for example --steps 5..14")
+		}
+		args, err := withLastRecording(args, last)
+		if err != nil {
+			return err
 		}
 		r, err := a.loadAndPlay(args[0])
 		if err != nil {
@@ -30,7 +34,7 @@ func (a *app) trimCommand() *cobra.Command {
 		case x.To < x.From:
 			return usageErrorf("--steps %s: the range contains no step; the run has steps 1 to %d", steps, r.End.Step)
 		}
-		if err := a.writeScript(&to, trimScript(r, x.From, x.To)); err != nil {
+		if err := a.writeScript(&to, clip.Cut(r, max(0, x.From-1), x.To)); err != nil {
 			return err
 		}
 		if x.From > 1 {
@@ -40,29 +44,6 @@ func (a *app) trimCommand() *cobra.Command {
 	})
 	cmd.Flags().StringVar(&steps, "steps", "", "the steps to keep, such as 3..12, ..chosen, or a chapter title")
 	to.addFlags(cmd)
+	addLastFlag(cmd, &last)
 	return cmd
-}
-
-// trimScript returns the run up to step to, with narration only from step from on. It drops other
-// branches.
-func trimScript(r *plain.Run, from, to int) *script.Script {
-	line := r.Line()
-	s := &script.Script{Head: r.Script.Head}
-	s.Head.Begin = from - 1
-	for i := range r.Events {
-		ev := &r.Events[i]
-		if ev.Entry == nil || !ev.Point.On(line) || ev.Point.Step > to || ev.Skipped {
-			continue
-		}
-		switch ev.Entry.Kind {
-		case script.Back:
-		case script.Choose, script.Mark, script.Unlock:
-			s.Entries = append(s.Entries, *ev.Entry)
-		default:
-			if ev.Point.Step >= from-1 {
-				s.Entries = append(s.Entries, *ev.Entry)
-			}
-		}
-	}
-	return s
 }

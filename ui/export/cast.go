@@ -28,7 +28,7 @@ func (f *Film) Cast(out io.Writer, version int) error {
 	c.writeHeader(f, version)
 	p := newANSIPainter(f.Theme)
 	var before *canvas.Shot
-	for frame := range f.prefetchFrames(func(*Frame) {}) {
+	for frame := range f.prefetchFrames() {
 		for _, title := range frame.chapterTitles() {
 			c.writeEvent(castMarker, f.maybeASCII(title))
 		}

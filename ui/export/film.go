@@ -21,7 +21,7 @@ type Film struct {
 	W, H   int
 	Foot   int // the number of key bar rows at the bottom, which HTML omits
 	Theme  *canvas.Theme
-	Auto   bool // no theme was requested, so HTML follows the reader's light or dark preference
+	Auto   bool // no theme was requested, so HTML follows the reader's light or dark preference around the screens
 	ASCII  bool
 	Count  int              // the number of frames
 	Rest   time.Duration    // the maximum Hold of any frame
@@ -30,15 +30,13 @@ type Film struct {
 }
 
 // prefetchFrames yields the frames, rendering each in a goroutine while the caller handles the
-// previous one. prepare runs in that goroutine right after each frame is rendered, while the screen
-// is still in that state.
-func (f *Film) prefetchFrames(prepare func(*Frame)) iter.Seq[*Frame] {
+// previous one.
+func (f *Film) prefetchFrames() iter.Seq[*Frame] {
 	return func(yield func(*Frame) bool) {
 		drawn, stop := make(chan *Frame), make(chan struct{})
 		go func() {
 			defer close(drawn)
 			for frame := range f.Frames {
-				prepare(frame)
 				select {
 				case drawn <- frame:
 				case <-stop:
@@ -61,16 +59,15 @@ func (f *Film) prefetchFrames(prepare func(*Frame)) iter.Seq[*Frame] {
 // Frame is the screen at one moment. Its cells are reused for the third frame after it.
 type Frame struct {
 	canvas.Shot
-	Step      int
-	Branch    string
-	Chapter   string   // the title of the last chapter that starts here, if any
-	Chapters  []string // the titles of all that do; nil means only Chapter
-	Did       string   // describes the last step; empty at the start
-	Why       string   // the reason for that step
-	Said      []string // the narration at this moment
-	Hold      time.Duration
-	Asked     func() []Question // returns the open questions; valid only until the next frame is rendered; may be nil
-	questions []Question
+	Step     int
+	Branch   string
+	Chapter  string   // the title of the last chapter that starts here, if any
+	Chapters []string // the titles of all that do; nil means only Chapter
+	Did      string   // describes the last step; empty at the start
+	Why      string   // the reason for that step
+	Said     []string // the narration at this moment
+	Hold     time.Duration
+	Asked    func() []Question // returns the open questions; valid only until the next frame is rendered; may be nil
 }
 
 // Question is a multiple-choice question in a frame's narration. The narration after it may reveal
@@ -89,14 +86,15 @@ type Answer struct {
 }
 
 // Stays returns how long to hold a frame at speed steps per second: long enough for a first reading
-// of its narration.
+// of its narration. A higher speed does not shorten the time for reading.
 func Stays(narration []string, speed float64) time.Duration {
 	const step, word = time.Second, 200 * time.Millisecond
 	words := 0
 	for _, s := range narration {
 		words += len(strings.Fields(s))
 	}
-	ms := float64((step + time.Duration(words)*word).Milliseconds()) / speed
+	reading := time.Duration(words) * word
+	ms := float64(step.Milliseconds())/speed + float64(reading.Milliseconds())/min(speed, 1)
 	return time.Duration(ms) * time.Millisecond
 }
 

@@ -1,11 +1,11 @@
 package export
 
 import (
-	"bufio"
 	"fmt"
 	"io"
 	"math"
 	"strconv"
+	"strings"
 
 	"synod/ui/canvas"
 	"synod/ui/glyph"
@@ -14,24 +14,36 @@ import (
 // SVG writes the last frame as an SVG image. Letters are text in the viewer's font; lines and marks
 // are paths, so they connect in any font.
 func (f *Film) SVG(out io.Writer) error {
-	s := &screenSVG{film: f, styles: map[canvas.Style]*styleLayer{}}
+	var last *Frame
 	for frame := range f.Frames {
-		s.frame = frame
+		last = frame
 	}
-	if s.frame == nil {
+	if last == nil {
 		return nil
 	}
-	for y := range s.frame.H {
-		s.addRow(y, s.frame.Row(y))
-	}
-	s.flushBars()
-	return s.writeDocument(out)
+	title, description := escapeXML(f.maybeASCII(f.Title)), escapeXML(f.maybeASCII(last.caption()))
+	_, err := fmt.Fprintf(out, screenDocument, f.W*glyph.W, f.H*glyph.H, title, description, f.drawScreen(last, last.H))
+	return err
 }
 
-// screenSVG collects the shapes and text of a frame for Film.SVG.
+// drawScreen returns the SVG elements of a frame's top rows, one per line.
+func (f *Film) drawScreen(frame *Frame, rows int) string {
+	s := &screenSVG{film: f, styles: map[canvas.Style]*styleLayer{}}
+	for y := range rows {
+		s.addRow(y, frame.Row(y))
+	}
+	s.flushBars()
+	var b strings.Builder
+	fmt.Fprintf(&b, screenOpening, hexColour(f.Theme.Ground()))
+	for _, l := range s.order {
+		l.writeElements(&b, f.Theme)
+	}
+	return b.String() + "</g>\n"
+}
+
+// screenSVG collects the shapes and text of a frame for drawScreen.
 type screenSVG struct {
 	film       *Film
-	frame      *Frame
 	styles     map[canvas.Style]*styleLayer
 	order      []*styleLayer // in order of first use
 	horizontal layerBar      // the horizontal line being extended
@@ -187,24 +199,17 @@ func appendNumber(d []byte, x float64) []byte {
 	return strconv.AppendFloat(d, math.Round(x*100)/100, 'f', -1, 64)
 }
 
-const screenHeader = `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 %[1]d %[2]d" width="%[1]d" height="%[2]d" role="img">
+const screenDocument = `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 %[1]d %[2]d" width="%[1]d" height="%[2]d" role="img">
 <title>%s</title>
 <desc>%s</desc>
-<rect width="100%%" height="100%%" fill="%s"/>
+%s</svg>
+`
+
+const screenOpening = `<rect width="100%%" height="100%%" fill="%s"/>
 <g font-family="'DejaVu Sans Mono', 'Liberation Mono', Menlo, Consolas, 'Go Mono', monospace" font-size="15" xml:space="preserve">
 `
 
-func (s *screenSVG) writeDocument(out io.Writer) error {
-	f, w := s.film, bufio.NewWriter(out)
-	fmt.Fprintf(w, screenHeader, f.W*glyph.W, f.H*glyph.H, escapeXML(f.maybeASCII(f.Title)), escapeXML(f.maybeASCII(s.frame.caption())), hexColour(f.Theme.Ground()))
-	for _, l := range s.order {
-		l.writeElements(w, f.Theme)
-	}
-	w.WriteString("</g>\n</svg>\n")
-	return w.Flush()
-}
-
-func (l *styleLayer) writeElements(w *bufio.Writer, theme *canvas.Theme) {
+func (l *styleLayer) writeElements(w io.Writer, theme *canvas.Theme) {
 	ink := hexColour(theme.Ink(l.style))
 	if len(l.backgrounds) > 0 {
 		fmt.Fprintf(w, "<path fill=%q d=%q/>\n", ink, l.backgrounds)

@@ -15,6 +15,7 @@ import (
 	"strings"
 
 	"synod/engine/script"
+	"synod/engine/timeline"
 )
 
 // Most is the maximum length of a link, in characters. Some programs truncate longer URLs.
@@ -51,44 +52,57 @@ type Contents struct {
 	Second *script.Script // may be nil
 }
 
-// Of returns the link to a run: its configuration, steps, branches and marks. The narration,
-// chapters and questions of a hand-written script are included if they fit. Those of a recording
-// are always omitted, since they belong to its scenario.
+// Of returns the link to a run: its configuration, steps, branches, marks and trim. The text
+// (summary, narration, chapters and questions) and the timing are included if they fit; the timing is
+// the first to go.
 func Of(s *script.Script) (string, error) { return Contents{Run: s}.Encode() }
 
+// extras selects what a link carries besides the steps.
+type extras struct{ text, timing bool }
+
 // Encode is like Of, but includes the comparison.
-func (c Contents) Encode() (string, error) {
-	if c.Run.Head.Encoding == 0 {
-		if l, err := c.encode(script.Narrate, script.Chapter, script.Ask); err == nil {
-			return l, nil
+func (c Contents) Encode() (link string, err error) {
+	for _, x := range []extras{{text: true, timing: true}, {text: true}, {timing: true}, {}} {
+		link, err = c.encode(x)
+		if !errors.Is(err, ErrLong) {
+			break
 		}
 	}
-	return c.encode()
+	return link, err
 }
 
-// encode returns a link that holds the steps, and the first run's entries of the extra kinds.
-func (c Contents) encode(extra ...script.EntryKind) (string, error) {
+// encode returns a link that holds the steps, and the given extras of the first run.
+func (c Contents) encode(x extras) (string, error) {
 	if c.Beside == "" {
-		return pack(prefix, []byte(c.printSteps(c.Run, extra...)))
+		return pack(prefix, []byte(c.printSteps(c.Run, x)))
 	}
-	text := c.printSteps(c.Run, extra...) + partSeparator + c.Beside + partSeparator
+	text := c.printSteps(c.Run, x) + partSeparator + c.Beside + partSeparator
 	if c.Second != nil {
-		text += c.printSteps(c.Second)
+		text += c.printSteps(c.Second, extras{})
 	}
 	return pack(comparisonPrefix, []byte(text))
 }
 
-// printSteps prints the steps of s and its entries of the extra kinds, below a reduced header.
-func (c Contents) printSteps(s *script.Script, extra ...script.EntryKind) string {
-	kinds := append([]script.EntryKind{script.Choose, script.Back, script.Mark, script.All, script.Until, script.Unlock}, extra...)
+// printSteps prints the steps of s with the given extras, below a reduced header.
+func (c Contents) printSteps(s *script.Script, x extras) string {
+	kinds := []script.EntryKind{script.Choose, script.Back, script.Mark, script.All, script.Until, script.Unlock}
 	h := s.Head
 	out := script.Script{Head: script.Head{Version: h.Version, Title: h.Title, Protocol: h.Protocol, Config: h.Config, Check: h.Check, Never: h.Never}}
+	if h.Lesson.ID == "" {
+		out.Head.Begin, out.Head.End = h.Begin, h.End
+	}
 	if c.Beside != "" {
 		out.Head.Compare = h.Compare
 	}
+	if x.text {
+		kinds = append(kinds, script.Narrate, script.Chapter, script.Ask)
+		out.Head.Summary = h.Summary
+	}
 	for _, e := range s.Entries {
 		if slices.Contains(kinds, e.Kind) {
-			e.Printed = false
+			// A timing follows a fingerprint. Zeros take no room, and without an encoding are not compared.
+			e.Print = 0
+			e.Printed = x.timing && e.Timing(&timeline.Point{}).Timed()
 			out.Entries = append(out.Entries, e)
 		}
 	}
@@ -97,8 +111,11 @@ func (c Contents) printSteps(s *script.Script, extra ...script.EntryKind) string
 
 // pack returns the link for a text in an encoding.
 func pack(version string, text []byte) (string, error) {
+	if len(text) > maxTextSize {
+		return "", ErrLong
+	}
 	packed := bytes.NewBuffer(binary.BigEndian.AppendUint16(nil, checksum(text)))
-	w, err := flate.NewWriterDict(packed, flate.BestCompression, []byte(dictionary))
+	w, err := flate.NewWriterDict(packed, flate.BestCompression, []byte(Dictionary))
 	if err != nil {
 		return "", err
 	}
@@ -106,7 +123,7 @@ func pack(version string, text []byte) (string, error) {
 		err = w.Close()
 	}
 	link := version + base64.RawURLEncoding.EncodeToString(packed.Bytes())
-	if len(link) > Most || len(text) > maxTextSize {
+	if len(link) > Most {
 		err = ErrLong
 	}
 	return link, err
@@ -155,16 +172,16 @@ func unpack(data string) ([]byte, error) {
 		return nil, errDamaged
 	}
 	in := bytes.NewReader(packed[checksumSize:])
-	text, err := io.ReadAll(io.LimitReader(flate.NewReaderDict(in, []byte(dictionary)), maxTextSize+1))
+	text, err := io.ReadAll(io.LimitReader(flate.NewReaderDict(in, []byte(Dictionary)), maxTextSize+1))
 	if err != nil || in.Len() > 0 || len(text) > maxTextSize || checksum(text) != binary.BigEndian.Uint16(packed) {
 		return nil, errDamaged
 	}
 	return text, nil
 }
 
-// dictionary is the preset DEFLATE dictionary, made of text that many runs contain. It must never
-// change: existing links depend on it.
-const dictionary = `== 
+// Dictionary is the preset DEFLATE dictionary, made of text that many runs contain. It must never
+// change: existing links depend on it. A web page needs it to read a link's title.
+const Dictionary = `== 
 > 
 ? 
 start: 

@@ -45,7 +45,7 @@ func (s *Session) StartRecording(program, name string, create func() (*os.File, 
 // Start starts recording at a point, with the given header. If create is nil, no file is written.
 func (r *Recording) Start(head script.Head, at *timeline.Point, create func() (*os.File, error)) {
 	trim := initialTrim(&head)
-	head.Guided = false
+	head.Guided, head.Figure = false, ""
 	head.Begin, head.End = trim.begin, trim.end
 	if create != nil {
 		head.PromiseEnd()

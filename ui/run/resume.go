@@ -28,7 +28,7 @@ func SourceOf(recording, file *script.Script, name string, protocols engine.Regi
 	if file != nil && wasChangedFrom(recording, file) {
 		file = reapplyChanges(recording, file, protocols)
 	}
-	if file == nil || recording.Head.Encoding != engine.EncodingVersion || !haveSameSystem(&recording.Head, &file.Head) {
+	if file == nil || recording.Head.Encoding == 0 || recording.Head.Encoding > engine.EncodingVersion || !haveSameSystem(&recording.Head, &file.Head) {
 		return nil
 	}
 	source := *file

@@ -1,6 +1,7 @@
 package run
 
 import (
+	"path/filepath"
 	"strings"
 	"testing"
 
@@ -130,5 +131,30 @@ func TestRecordingOfEditedFileHasNoSource(t *testing.T) {
 	edited.Head.Config = script.Flipped(edited.Head.Config, "persist-vote")
 	if SourceOf(recordingOf(t, beginRecorded(t, p.Script, "mine")), &edited, "mine", presets.Protocols()) != nil {
 		t.Error("got a source with a rule off for a recording with the rule on, want none")
+	}
+}
+
+// The files have the title and the first sentence with which each release marked changed settings.
+func TestReleasedRecordingsWithChangedSettingsResume(t *testing.T) {
+	files, _ := filepath.Glob("testdata/released/*.synod")
+	if len(files) != 7 {
+		t.Fatalf("got %d files, want 7", len(files))
+	}
+	p, _ := presets.Find("first-steps")
+	for _, file := range files {
+		recording, err := ReadRecording(file)
+		if err != nil {
+			t.Fatal(err)
+		}
+		source := SourceOf(recording, nil, p.Name, presets.Protocols())
+		if source == nil {
+			t.Errorf("%s: got no source, want the scenario with persist-vote off", file)
+			continue
+		}
+		s := beginRecorded(t, source, p.Name)
+		s.Continue(recording)
+		if step := s.Time.Cursor().Step; step != 3 || s.End() <= 3 || source.Head.Config.On("persist-vote") {
+			t.Errorf("%s: resumed at step %d of %d with %v off, want step 3, more to come and persist-vote off", file, step, s.End(), source.Head.Config.Off)
+		}
 	}
 }

@@ -1,7 +1,7 @@
 "use strict"
 // startProgram loads the WebAssembly program of the card pages (see course/main_js.go), and
 // resolves with its functions. callbacks are the page's functions that the program may call.
-/** @param {(stalled: boolean, text: string) => void} onProgress @param {object} [callbacks] @returns {Promise<any>} */
+/** @param {(stalled: boolean, text: string, done: number) => void} onProgress @param {object} [callbacks] @returns {Promise<any>} */
 const startProgram = (onProgress, callbacks) => new Promise((resolve, reject) => {
 	const { program = "", size = "", version } = /** @type {HTMLElement} */ (document.getElementById("data")).dataset
 	const yieldChannel = new MessageChannel()

@@ -3,14 +3,14 @@
 // prerequisite resolves. It reports progress and resumes an interrupted download.
 /**
  * @param {string | Uint8Array<ArrayBuffer>} file @param {number} size
- * @param {(stalled: boolean, text: string) => void} onProgress @param {Promise<any>} [prerequisite]
+ * @param {(stalled: boolean, text: string, done: number) => void} onProgress @param {Promise<any>} [prerequisite]
  */
 const loadProgram = async (file, size, onProgress, prerequisite) => {
 	const SILENCE_MS = 20000 // a connection can drop silently
 	if (!globalThis.DecompressionStream || !globalThis.WebAssembly) throw new Error("This browser is too old for this page: it takes one of 2023 or later.")
 	const MB = 1e6
 	let received = 0
-	const reportProgress = (stalled = false) => onProgress(stalled, `${(received / MB).toFixed(1)} of ${(size / MB).toFixed(1)} MB.` + (stalled ? " The connection is gone. It goes on as soon as that is back." : ""))
+	const reportProgress = (stalled = false) => onProgress(stalled, `${(received / MB).toFixed(1)} of ${(size / MB).toFixed(1)} MB.` + (stalled ? " The connection is gone. It goes on as soon as that is back." : ""), received / size)
 	/** @param {ReadableStreamDefaultController} out */
 	const fetchRest = async out => {
 		const abort = new AbortController()

@@ -2,6 +2,7 @@ package site
 
 import (
 	"cmp"
+	"encoding/base64"
 	"fmt"
 	"html"
 	"io"
@@ -12,6 +13,7 @@ import (
 	"synod/engine/script"
 	"synod/presets"
 	"synod/ui/cards"
+	"synod/ui/link"
 	"synod/ui/made"
 	"synod/ui/show"
 )
@@ -110,12 +112,16 @@ func (b *builder) writeScenario(out io.Writer, i int) error {
 		t.Next, t.Then = b.scenarios[i+1].address(), "Next scenario"
 	}
 	parts := firstCardParts(t)
-	parts["index"], parts["up"] = scenarioIndexPage, "All scenarios"
+	parts["uplink"] = `<a class="up" href="../` + scenarioIndexPage + `">All scenarios</a>`
+	parts["terminallink"] = `<a id="program" href="../all.html#` + parts["at"] + `">Terminal view</a>`
 	return b.writePage(out, page{title: s.title(), root: "../", body: "scenario.html", scripts: []string{"scenario.js"}, data: t, parts: parts})
 }
 
 // writeLinkPage writes the page that opens links to runs. The program draws its cards.
 func (b *builder) writeLinkPage(out io.Writer) error {
-	parts := map[string]string{"index": "index.html", "up": "synod"}
+	parts := map[string]string{
+		"uplink":       `<a class="up" href="index.html">synod</a>`,
+		"terminallink": `<a id="program" href="all.html#" data-dictionary="` + base64.StdEncoding.EncodeToString([]byte(link.Dictionary)) + `">Terminal view</a>`,
+	}
 	return b.writePage(out, page{title: "A shared run", body: "scenario.html", scripts: []string{"program.js", "scenario.js"}, parts: parts})
 }

@@ -6,7 +6,6 @@ import (
 	"bufio"
 	"bytes"
 	"compress/gzip"
-	"crypto/sha256"
 	_ "embed" // for go:embed
 	"encoding/base64"
 	"encoding/json"
@@ -19,6 +18,7 @@ import (
 
 	"synod/ui"
 	"synod/ui/cards"
+	"synod/ui/internal/cardpage"
 	"synod/ui/licenses"
 	"synod/ui/made"
 	"synod/ui/manual"
@@ -102,8 +102,8 @@ func writeAppPage(out io.Writer, p *Program, s Settings, inline bool) error {
 	}
 	css := fontFace("400", "U+0-10FFFF", font) + fontFace("700", "U+0-218F", bold) + fontFace("700", "U+2190-10FFFF", font) + appStyle
 	parts := map[string]string{
-		"title": html.EscapeString(s.Title), "style": css, "style hash": cspHash(css), "origin": origin, "settings": string(settings),
-		"disk": diskScript, "input": inputScript, "live": liveScript, "load": loadScript, "runner": p.Runner, "shell": shellScript, "script hashes": "'" + cspHash(diskScript) + "' '" + cspHash(p.Runner) + "' '" + cspHash(inputScript) + "' '" + cspHash(liveScript) + "' '" + cspHash(loadScript) + "' '" + cspHash(shellScript) + "'", "program": program, "manual": manual,
+		"title": html.EscapeString(s.Title), "style": css, "style hash": cardpage.PolicyHash(css), "origin": origin, "settings": string(settings),
+		"disk": diskScript, "input": inputScript, "live": liveScript, "load": loadScript, "runner": p.Runner, "shell": shellScript, "script hashes": "'" + cardpage.PolicyHash(diskScript) + "' '" + cardpage.PolicyHash(p.Runner) + "' '" + cardpage.PolicyHash(inputScript) + "' '" + cardpage.PolicyHash(liveScript) + "' '" + cardpage.PolicyHash(loadScript) + "' '" + cardpage.PolicyHash(shellScript) + "'", "program": program, "manual": manual,
 	}
 	return fillTemplate(out, appTemplate, parts)
 }
@@ -131,12 +131,6 @@ func fontFace(weight, characters, file string) string {
 // fontDataURL returns a TrueType font as a data URL.
 func fontDataURL(font []byte) string {
 	return "data:font/ttf;base64," + base64.StdEncoding.EncodeToString(font)
-}
-
-// cspHash returns the Content Security Policy hash of an inline script or style sheet.
-func cspHash(text string) string {
-	sum := sha256.Sum256([]byte(text))
-	return "sha256-" + base64.StdEncoding.EncodeToString(sum[:])
 }
 
 // File is one file of a static site.

@@ -83,3 +83,29 @@ func TestOldRecordingsArePruned(t *testing.T) {
 		}
 	}
 }
+
+func TestEarlierFileOfKeptRecordingIsNotPruned(t *testing.T) {
+	inEmptyHome(t)
+	if err := os.MkdirAll(Folder(), 0o700); err != nil {
+		t.Fatal(err)
+	}
+	longAgo := time.Now().Add(-100 * time.Hour)
+	write := func(minute int, text string) string {
+		path := filepath.Join(Folder(), longAgo.Add(time.Duration(minute)*time.Minute).Format(timeLayout)+"-raft.synod")
+		if err := errors.Join(os.WriteFile(path, []byte(text), 0o600), os.Chtimes(path, longAgo, longAgo)); err != nil {
+			t.Fatal(err)
+		}
+		return path
+	}
+	unrelated, first := write(0, ""), write(1, "")
+	second := write(2, "continues: "+filepath.Base(first))
+	for i := range Most {
+		write(3+i, "continues: "+filepath.Base(second))
+	}
+	pruneRecordings(time.Now())
+	for path, want := range map[string]bool{unrelated: false, first: true, second: true} {
+		if _, err := os.Stat(path); (err == nil) != want {
+			t.Errorf("%s is kept = %t, want %t", path, err == nil, want)
+		}
+	}
+}

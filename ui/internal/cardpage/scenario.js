@@ -4,8 +4,10 @@
 {
 	const { byId, box, addElement, announce, showStatus, readData, withShapes, drawPicture } = cardView
 	const next = /** @type {HTMLButtonElement} */ (byId("next")), back = /** @type {HTMLButtonElement} */ (byId("back"))
-	const seek = /** @type {HTMLInputElement} */ (byId("seek")), terminalLink = byId("program")
-	const terminalPage = (terminalLink.getAttribute("href") ?? "").split("#")[0]
+	const seek = /** @type {HTMLInputElement} */ (byId("seek")), autoplay = /** @type {HTMLButtonElement} */ (byId("autoplay"))
+	const chapterMenu = /** @type {HTMLSelectElement} */ (byId("chapters"))
+	const terminalLink = document.getElementById("program") // an exported page has none
+	const terminalPage = (terminalLink?.getAttribute("href") ?? "").split("#")[0]
 	const readAddress = () => {
 		try {
 			return decodeURIComponent(location.hash.slice(1))
@@ -21,7 +23,8 @@
 		/** @type {string[][]} */
 		const givenAnswers = cards.map(() => [])
 		const last = cards.length - 1, lastStep = cards.reduce((most, card) => Math.max(most, card.step ?? 0), 0)
-		let index = 0, addressTimer = 0
+		const chapters = cards.flatMap((card, at) => card.title ? [at] : [])
+		let index = 0, addressTimer = 0, playTimer = 0, playing = false, speed = 1
 
 		/** @param {Card} card */
 		const pointOf = card => card.at.slice(card.at.lastIndexOf("@") + 1)
@@ -33,10 +36,12 @@
 			return step === "end" || found < 0 ? last : found
 		}
 
+		const ANSWER_MS = 6000 // playing waits at a question, and then for its explanation to be read
+		const MIN_ANIMATED_MS = 400 // a card that stays less long has no time for its message to arrive
 		const render = () => {
 			const card = cardAt(index), open = questionView.isOpen(card, givenAnswers[index])
 			const state = !open && card.revealed || card
-			drawPicture(state)
+			drawPicture(playing && (card.hold ?? 0) < MIN_ANIMATED_MS * speed ? { ...state, arrival: "" } : state)
 			showStatus([{ text: `step ${card.step ?? 0} of ${lastStep}`, tone: "step" }, ...state.status ?? []])
 			box.replaceChildren()
 			if (card.title) addElement("h2", card.title)
@@ -54,9 +59,14 @@
 			next.textContent = open && index < last ? "Skip" : index === last && nextTitle || "Next"
 			next.disabled = index === last && !nextURL
 			back.disabled = index === 0
+			chapterMenu.value = String(chapters.filter(at => at <= index).at(-1) ?? 0)
+			playing &&= index < last
+			autoplay.textContent = playing ? "Pause" : "Play"
+			clearTimeout(playTimer)
+			if (playing && !open) playTimer = setTimeout(() => goToCard(index + 1), card.kind === "ask" ? ANSWER_MS : (card.hold ?? 0) / speed)
 			seek.value = String(index)
 			seek.setAttribute("aria-valuetext", `step ${card.step ?? 0}`)
-			terminalLink.setAttribute("href", terminalPage + "#" + encodeURI(card.at))
+			terminalLink?.setAttribute("href", terminalPage + "#" + encodeURI(card.at))
 			clearTimeout(addressTimer) // browsers limit the rate of history updates
 			addressTimer = setTimeout(() => history.replaceState(null, "", "#" + prefix + pointOf(card).replace(/^a(?=\d)/, "")), 100)
 		}
@@ -65,15 +75,42 @@
 			index = Math.max(0, Math.min(last, to))
 			render()
 			box.scrollTo(0, 0)
-			announce([...box.children].filter(part => part.tagName !== "DETAILS").map(part => part.textContent).join(" "))
+			if (!playing) announce([...box.children].filter(part => part.tagName !== "DETAILS").map(part => part.textContent).join(" "))
 		}
-		next.onclick = () => index < last ? goToCard(index + 1) : location.assign(nextURL)
-		back.onclick = () => goToCard(index - 1)
+		// The buttons pass over routine steps; the arrow keys and the slider do not.
+		/** @param {number} by */
+		const goToStop = by => {
+			let to = index + by
+			while (cards[to]?.routine) to += by
+			goToCard(to)
+		}
+		next.onclick = () => index < last ? goToStop(1) : location.assign(nextURL)
+		back.onclick = () => goToStop(-1)
 		seek.max = String(last)
 		seek.oninput = () => goToCard(+seek.value)
+		autoplay.disabled = last === 0
+		autoplay.onclick = () => {
+			playing = !playing
+			goToCard(playing && index === last ? 0 : index)
+		}
+		chapterMenu.hidden = chapters.length === 0
+		chapterMenu.replaceChildren(...[...new Set([0, ...chapters])].map(at => new Option(cards[at].title || "Start", String(at))))
+		chapterMenu.onchange = () => goToCard(+chapterMenu.value)
+		/** @type {Record<string, () => unknown>} */
+		const keys = {
+			Home: () => goToCard(0),
+			End: () => goToCard(last),
+			PageUp: () => goToStop(-1),
+			PageDown: () => goToStop(1),
+			"[": () => goToCard(chapters.filter(at => at < index).at(-1) ?? 0),
+			"]": () => goToCard(chapters.find(at => at > index) ?? last),
+			"<": () => speed = Math.max(speed / 2, 1 / 8),
+			">": () => speed = Math.min(speed * 2, 32),
+			p: () => autoplay.click(),
+		}
 		questionView.bindKeys(() => goToCard(index + 1), () => goToCard(index - 1), key => {
-			if (key === "Home" || key === "End") goToCard(key === "Home" ? 0 : last)
-			return key === "Home" || key === "End"
+			keys[key]?.()
+			return key in keys
 		})
 		cardView.onTap(({ choice }) => choice && choice === cardAt(Math.min(last, index + 1)).arrival ? () => goToCard(index + 1) : undefined)
 		addEventListener("hashchange", () => readAddress().startsWith(prefix) ? goToCard(findCard(readAddress().slice(prefix.length))) : location.reload())
@@ -81,22 +118,66 @@
 		render()
 	}
 
+	// readLinkText returns the script in a link, without the program; see ui/link. A browser cannot be
+	// given a preset dictionary, so that goes in front as a stored block of the same stream.
+	/** @param {string} link */
+	const readLinkText = async link => {
+		/** @param {string} text */
+		const decode = text => Uint8Array.from(atob(text.replaceAll("-", "+").replaceAll("_", "/")), c => c.charCodeAt(0))
+		const CHECKSUM_BYTES = 2, dictionary = decode(terminalLink?.dataset.dictionary ?? ""), n = dictionary.length
+		const blocks = new Blob([Uint8Array.of(0, n, n >> 8, ~n, ~n >> 8), dictionary, decode(link.split("=")[1]).subarray(CHECKSUM_BYTES)])
+		const bytes = await new Response(blocks.stream().pipeThrough(new DecompressionStream("deflate-raw"))).arrayBuffer()
+		return new TextDecoder().decode(bytes.slice(n))
+	}
+	/** @param {string} title */
+	const showTitle = title => {
+		document.title = title + " · synod"
+		document.querySelector("h1")?.replaceChildren(title)
+	}
+	// previewLink shows a link's title and summary while the program loads.
+	/** @param {string} link */
+	const previewLink = async link => {
+		const [header] = (await readLinkText(link)).split("\n---\n")
+		/** @param {string} key */
+		const valueOf = key => {
+			const value = header.match(new RegExp(`^${key}: (.*)$`, "m"))?.[1] ?? ""
+			return value.startsWith('"') ? JSON.parse(value) : value
+		}
+		if (valueOf("title")) showTitle(valueOf("title"))
+		if (valueOf("summary")) box.prepend(addElement("p", valueOf("summary")))
+	}
+
 	const openLink = async () => {
-		const [link, step = "end"] = readAddress().split("@")
-		terminalLink.setAttribute("href", terminalPage + location.hash)
+		const [link, step] = readAddress().split("@")
+		terminalLink?.setAttribute("href", terminalPage + location.hash)
 		const line = addElement("p", "Loading the simulator."), bar = addElement("progress", "")
 		bar.setAttribute("aria-label", "Download")
+		/** @type {HTMLButtonElement[]} */
+		const tapped = [] // they are pressed again once the run is there
+		for (const button of [next, autoplay]) {
+			button.disabled = false
+			button.onclick = () => {
+				tapped.push(button)
+				button.textContent = "Wait…"
+			}
+		}
+		const preview = previewLink(link).catch(() => {}) // the program explains a damaged link
 		try {
 			if (!link) throw new Error("the address has no run after its #")
-			const program = await startProgram((_, text) => line.textContent = "Loading the simulator: " + text)
+			const program = await startProgram((_, text, done) => {
+				line.textContent = "Loading the simulator: " + text
+				bar.setAttribute("value", String(done))
+			})
+			await preview
 			/** @type {Deck} */
 			const deck = parseReply(program.openRun(link))
-			document.title = deck.title + " · synod"
-			document.querySelector("h1")?.replaceChildren(deck.title ?? "")
+			showTitle(deck.title ?? "")
 			/** @type {Card[]} */
 			const drawn = []
-			showDeck(deck, i => drawn[i] ??= parseReply(program.drawCard(i)), link + "@", step)
+			showDeck(deck, i => drawn[i] ??= parseReply(program.drawCard(i)), link + "@", step ?? (tapped.length ? "" : "end"))
+			for (const button of tapped) if (button === next || autoplay.textContent === "Play") button.click()
 		} catch (e) {
+			next.disabled = autoplay.disabled = true
 			bar.remove()
 			line.textContent = "This run cannot be opened: " + /** @type {Error} */ (e).message
 			line.className = "bad"

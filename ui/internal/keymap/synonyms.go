@@ -7,7 +7,7 @@ var titles = map[string]string{
 	"say it": "command", "find world": "find state", "every run": "liveness", "know": "knowledge", "client": "request",
 	"told": "client history", "sandbox": "free play", "space-time": "sequence diagram", "words": "glossary",
 	"beside": "compare", "begin": "start screen", "record": "save", "dup": "duplicate", "tidy": "reset panes",
-	"nearer": "zoom in", "further": "zoom out", "turn": "rotate", "lower": "shorter",
+	"nearer": "zoom in", "further": "zoom out", "turn": "rotate", "lower": "shorter", "edit": "trim and annotate",
 }
 
 // Title returns the command's name for display.
@@ -59,7 +59,10 @@ var Synonyms = map[string]string{
 	"prune":         "delete remove",
 	"fog":           "hide view local knowledge",
 	"mark":          "bookmark name remember",
-	"copy":          "screenshot clipboard export share picture",
+	"copy":          "screenshot clipboard share picture",
+	"edit":          "trim cut shorten chapter annotate editor",
+	"note":          "annotate comment narration caption",
+	"export":        "gif html page cast link figure png svg share video animation",
 	"record":        "save download keep file",
 	"begin":         "tutorial tour introduction learn course everything start home play",
 	"commands":      "menu palette",

@@ -28,6 +28,6 @@ func (s *Screen) EssentialKeys() (lines []overlay.Essential) {
 	add(!r.Timed(), "the rule behind this step, with its source", "rule")
 	add(true, "sequence diagram; {grid} state grid; {pane} all panes", "space-time")
 	add(true, "model-check: can an invariant be violated from here?", "check")
-	add(true, "leave; the run is recorded, and {record} saves a copy", "leave")
+	add(true, "leave; {record} saves the run, {edit} trims and exports it", "leave")
 	return lines
 }

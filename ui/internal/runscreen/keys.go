@@ -20,6 +20,7 @@ type keyState struct {
 	mode       runview.Mode
 	presenting bool
 	onFoundRun bool
+	editing    bool
 }
 
 // DefaultKeys returns the run screen's key table for reference. Its actions cannot be run.
@@ -29,9 +30,9 @@ func DefaultKeys() keymap.Table { return new(Screen).baseBindings() }
 func DefaultClickerKeys() keymap.Table { return new(Screen).clickerBindings() }
 
 // Keys returns the key table in force. From the bottom up, its layers are the base table, the
-// clicker's keys, those of a found run, and those of the mode.
+// clicker's keys, those of a found run, those of the mode, and the editor's.
 func (s *Screen) Keys() keymap.Table {
-	state := keyState{s.mode, s.IsPresenting(), s.suspended != nil}
+	state := keyState{s.mode, s.IsPresenting(), s.suspended != nil, s.isEditing()}
 	if s.keys.table != nil && s.keys.state == state {
 		return s.keys.table
 	}
@@ -49,6 +50,9 @@ func (s *Screen) Keys() keymap.Table {
 	}
 	if mode, ok := s.mode.(runview.KeyedMode); ok {
 		addLayer(mode.Keys())
+	}
+	if state.editing {
+		table = s.editorKeys(table)
 	}
 	s.keys.table, s.keys.state = table, state
 	return table
@@ -142,6 +146,9 @@ func (s *Screen) baseBindings() keymap.Table {
 		keymap.New(keymap.Keep, "mark", "m", "m", "name this point", s.promptMark),
 		keymap.New(keymap.Keep, "copy", "Y", "Y", "copy the screen or a picture", keymap.Global),
 		keymap.New(keymap.Keep, "record", "r", "r", "save the run to a file", s.promptSave).InFooter(11).WithFooterWord("save"),
+		keymap.New(keymap.Keep, "edit", "ctrl+e", "ctrl+e", "trim, annotate and export", s.openEditor).InFooterIf(2, s.offersEditor).Yielding(),
+		keymap.New(keymap.Keep, "note", "\"", "\"", "add or change a note here", s.promptNote).Yielding(),
+		keymap.New(keymap.Keep, "export", "ctrl+x", "ctrl+x", "export: GIF, page, link, …", keymap.Global).Yielding(),
 
 		keymap.New(keymap.Program, "begin", "i", "i", "start screen, or the lesson", keymap.Global),
 		keymap.New(keymap.Program, "commands", "ctrl+p", "ctrl+p", "find a command", keymap.Global),

@@ -82,6 +82,8 @@ type Screen struct {
 
 	challenges challenges
 
+	editor editor
+
 	mode        runview.Mode // nil for the usual panes
 	views       [viewCount]view
 	mainView    viewID
@@ -259,6 +261,7 @@ func (s *Screen) AfterUpdate() tea.Cmd {
 	}
 	s.noteVerdict()
 	s.saveLayout()
+	s.showEditorLine()
 	return s.scheduleTick()
 }
 

@@ -5,10 +5,14 @@ import (
 	"strconv"
 	"strings"
 
+	"synod/engine"
 	"synod/ui/canvas"
 	"synod/ui/internal/layout"
+	"synod/ui/internal/network"
+	"synod/ui/internal/network/terminal"
 	"synod/ui/internal/widget"
 	"synod/ui/pane"
+	"synod/ui/scene"
 )
 
 // itemTarget is the click target of an item, by its index among the filtered items.
@@ -27,6 +31,10 @@ func (s *Screen) Draw(c *canvas.Canvas) {
 }
 
 func (s *Screen) drawBody(c *canvas.Canvas) {
+	if s.config.Recordings {
+		s.drawRecordings(c)
+		return
+	}
 	w, h := c.Size()
 	list := canvas.Rect{X: 2, Y: 1, W: w - 4, H: h - 7}
 	if w >= 108 {
@@ -39,6 +47,41 @@ func (s *Screen) drawBody(c *canvas.Canvas) {
 	s.drawRows(c.In(list))
 }
 
+// drawRecordings draws the list above the description and the preview of the selected recording.
+func (s *Screen) drawRecordings(c *canvas.Canvas) {
+	const previewRows, textRows = 16, 4
+	w, h := c.Size()
+	below := min(1+textRows+previewRows, h-min(max(6, h/3), len(s.all)+3))
+	s.drawRows(c.In(canvas.Rect{X: 2, W: w - 4, H: h - below}))
+	it := s.selectedItem()
+	if it == nil {
+		return
+	}
+	parts := it.describe()
+	title := parts[0]
+	if it.recording.summary != nil && it.recording.summary.preview != nil {
+		title += " · step " + strconv.Itoa(it.recording.summary.preview.Step)
+	}
+	about := c.Rule(canvas.Rect{Y: h - below, W: w, H: below}, title, canvas.Frame, canvas.Plain.Bold())
+	y := 0
+	for _, part := range parts[1:max(2, min(len(parts), below-previewRows))] {
+		about.TextMax(1, y, w-2, part, canvas.Plain)
+		y++
+	}
+	if summary := it.recording.summary; summary != nil && summary.preview != nil {
+		drawPreview(about.In(canvas.Rect{Y: y, W: w, H: below - 1 - y}), summary.preview.World)
+	}
+}
+
+// drawPreview draws the network view of a state, without messages, if it fits.
+func drawPreview(c *canvas.Canvas, state *engine.World) {
+	w, h := c.Size()
+	net := network.New(state)
+	if least, _ := net.Heights(w); least <= h {
+		terminal.Draw(c, net.Layout(&network.View{View: scene.View{World: state, Quiet: true}}, w, h))
+	}
+}
+
 // drawDescription describes the selected item. With few rows there are no blank lines, and a
 // script's length goes beside its title.
 func (s *Screen) drawDescription(c *canvas.Canvas) {
@@ -48,7 +91,7 @@ func (s *Screen) drawDescription(c *canvas.Canvas) {
 	}
 	w, h := c.Size()
 	parts, compact := it.describe(), h < 10
-	if compact && !it.isRecording {
+	if compact && it.recording == nil {
 		length, space := parts[2], w-canvas.Width(parts[0])-4
 		for _, separator := range []string{", ", " with "} {
 			if canvas.Width(length) > space {
@@ -183,6 +226,13 @@ func (s *Screen) drawRow(c *canvas.Canvas, y int, r row) {
 	if r.item == s.selected {
 		style = canvas.Select.Bold()
 		c.Text(0, y, ">", style)
+	}
+	if r := it.recording; r != nil && r.summary != nil {
+		const timeWidth, shortName = 13, 18
+		c.Text(2, y, it.title, style)
+		c.TextMax(2+timeWidth, y, shortName-1, it.name, style)
+		c.TextMax(2+timeWidth+shortName, y, w-2-timeWidth-shortName, r.summary.headline, style)
+		return
 	}
 	c.TextMax(2, y, nameWidth-1, it.name, style)
 	c.Text(2+nameWidth, y, it.title, style)

@@ -16,7 +16,6 @@ import (
 	"synod/ui/internal/catalog"
 	"synod/ui/internal/tracks"
 	"synod/ui/internal/widget"
-	"synod/ui/run"
 	"synod/ui/show"
 	"synod/ui/store"
 )
@@ -27,7 +26,7 @@ const maxRecordings = 5
 // item is something that can be opened from the list.
 type item struct {
 	group, name, title string
-	isRecording        bool
+	recording          *recording      // nil for anything else
 	describe           func() []string // paragraphs; for a script they start with title, summary and length
 	open               func(Host) tea.Cmd
 }
@@ -114,35 +113,6 @@ func freePlayItem() item {
 		return []string{title, "Choose a protocol and its size, then crash nodes and drop messages.", "It runs until you leave."}
 	}
 	return item{group: "Free play", name: "play", title: title, describe: describe, open: Host.ShowStart}
-}
-
-// recordingItems returns the latest recordings, to be replayed from their start or else continued at
-// their end. One that cannot be read reports that when opened.
-func recordingItems(limit int, replay bool) (items []item) {
-	purpose := "It continues where it ended."
-	if replay {
-		purpose = "It plays from the start. You can pause it and branch off at any step."
-	}
-	all, _ := store.List()
-	for _, r := range all[:min(len(all), limit)] {
-		when := r.Begun.Format("Jan 2 15:04")
-		items = append(items, item{
-			group: "Your last runs", name: r.Name, title: when, isRecording: true,
-			describe: func() []string {
-				return []string{"The run of " + when, purpose, "It is saved in " + show.Clean(r.Path)}
-			},
-			open: func(h Host) tea.Cmd {
-				s, err := run.ReadRecording(r.Path)
-				if err == nil && replay {
-					err = h.ReplayScript(s, r.Name)
-				} else if err == nil {
-					err = h.ContinueRecording(s, r.Name)
-				}
-				return showError(h, err)
-			},
-		})
-	}
-	return items
 }
 
 // showError puts err into the status bar, unless it is nil.

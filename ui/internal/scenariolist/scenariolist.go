@@ -18,7 +18,7 @@ import (
 	"synod/ui/internal/textsearch"
 )
 
-const hintFilter = "part of a name, a title, a group"
+const hintFilter = "part of a name, a title, a group, or of what happened in a run"
 
 // Host is what the list needs from the shell.
 type Host interface {
@@ -52,10 +52,13 @@ type Screen struct {
 	filter   string
 	items    []item // those that match the filter
 	selected int    // index into items
+
+	isSummarizing bool // a recording is being read in the background
 }
 
 var (
 	_ screen.Screen   = (*Screen)(nil)
+	_ screen.Updater  = (*Screen)(nil)
 	_ screen.Clicker  = (*Screen)(nil)
 	_ screen.Scroller = (*Screen)(nil)
 )
@@ -191,12 +194,16 @@ func (s *Screen) promptFilter() tea.Cmd {
 	})
 }
 
-// setFilter shows only the items whose group, name and title contain every word of the filter.
+// setFilter shows only the items whose group, name, title and summary contain every word of the filter.
 func (s *Screen) setFilter(filter string) {
 	s.filter, s.items, s.selected = filter, nil, 0
 	words := textsearch.Fields(filter)
 	for _, it := range s.all {
-		if textsearch.ContainsAll(it.group+" "+it.name+" "+it.title, words) {
+		text := it.group + " " + it.name + " " + it.title
+		if r := it.recording; r != nil && r.summary != nil {
+			text += " " + r.summary.title + " " + r.summary.headline + r.summary.text
+		}
+		if textsearch.ContainsAll(text, words) {
 			s.items = append(s.items, it)
 		}
 	}

@@ -2,6 +2,8 @@ package main
 
 import (
 	"encoding/json"
+	"math"
+	"strconv"
 	"syscall/js"
 	"time"
 
@@ -55,6 +57,9 @@ func exportLinks(host js.Value) {
 		c, err := link.Decode(a[0].String())
 		if err == nil {
 			opened, err = cards.OpenScenario(a[0].String(), c.Run)
+		}
+		if err == nil && c.Run.Head.Begin > 0 {
+			opened.Excerpt(strconv.Itoa(c.Run.Head.Begin), math.MaxInt)
 		}
 		if err == nil && c.Beside != "" {
 			err = opened.Compare(c.Beside, c.Second)

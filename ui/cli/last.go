@@ -1,0 +1,34 @@
+package cli
+
+import (
+	"github.com/spf13/cobra"
+
+	"synod/ui/store"
+)
+
+// addLastFlag adds --last, which stands for the newest recording.
+func addLastFlag(cmd *cobra.Command, last *bool) {
+	cmd.Flags().BoolVar(last, "last", false, "use the latest recording instead of a name or a file")
+}
+
+// oneSourceOr accepts exactly one argument or, with --last, none.
+func oneSourceOr(last *bool) cobra.PositionalArgs {
+	return func(cmd *cobra.Command, args []string) error {
+		if *last {
+			return nil // withLastRecording explains a surplus argument
+		}
+		return cobra.ExactArgs(1)(cmd, args)
+	}
+}
+
+// withLastRecording returns args or, with --last, the path of the newest recording as the only argument.
+func withLastRecording(args []string, last bool) ([]string, error) {
+	if !last {
+		return args, nil
+	}
+	if len(args) > 0 {
+		return nil, usageErrorf("'%s' and --last both name a run; use one of them", args[0])
+	}
+	r, err := store.Last()
+	return []string{r.Path}, err
+}

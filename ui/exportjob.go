@@ -1,0 +1,166 @@
+package ui
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"strings"
+
+	"synod/engine/script"
+	"synod/presets"
+	"synod/ui/export"
+	"synod/ui/internal/clip"
+	"synod/ui/link"
+	"synod/ui/made"
+	"synod/ui/plain"
+	"synod/ui/show"
+	"synod/ui/store"
+)
+
+// exportJob writes the run on the screen to a file. It works on a snapshot and shares nothing with the
+// screen, so that it can run in the background.
+type exportJob struct {
+	snapshot *script.Script
+	cursor   string // the ID of the point that a still image shows
+	subject  string // what it shows there: one of copySubjects
+	look     Options
+	w, h     int
+	progress func(done float64) bool
+
+	format *clip.Format // nil for a link
+	kind   *made.Kind
+	target *store.Target
+
+	// The results of prepare.
+	content func(io.Writer) error
+	omitted string
+	url     string
+}
+
+// newExportJob returns the job for the current run. It fails if the file has no known format or must
+// not be replaced.
+func (a *app) newExportJob(file, subject string) (*exportJob, error) {
+	r := a.CurrentRun()
+	if r == nil {
+		return nil, errors.New("there is no run on the screen")
+	}
+	j := &exportJob{cursor: r.Record.ID(r.Time.Cursor()), subject: subject, kind: clip.LinkKind("")}
+	j.look = Options{Colours: a.options.chooseTheme(a.darkBackground), ASCII: a.options.ASCII, BoxLinks: a.options.BoxLinks, Site: a.options.Site, Speed: 1}
+	w, h := a.Size()
+	j.w, j.h = max(80, min(w, 120)), max(24, min(h, 40))
+	var err error
+	if extension := clip.Extension(file); extension != clip.LinkFormat {
+		j.format, err = clip.FindFormat("", extension)
+		if err != nil {
+			return nil, fmt.Errorf("'%s' names no format; expected an extension such as .gif, .html, .cast, .link or .png", file)
+		}
+		j.kind = made.Export(j.format.Name)
+	}
+	j.target = &store.Target{Path: store.Typed(file), Own: j.kind.Own}
+	if err := j.target.Check(); err != nil {
+		return nil, err
+	}
+	j.snapshot, err = r.Snapshot()
+	return j, err
+}
+
+// prepare plays the snapshot and decides what to write. It returns the estimated size of a long
+// animation, or 0.
+func (j *exportJob) prepare() (estimate int64, err error) {
+	r, err := plain.Play(j.snapshot, presets.Protocols())
+	if err != nil {
+		return 0, err
+	}
+	fm := j.format
+	switch {
+	case fm == nil:
+		return 0, j.prepareLink(r)
+	case fm.Name == "png" || fm.Name == "svg":
+		return 0, j.prepareStill(r)
+	}
+	c, err := clip.Of(r)
+	if err != nil {
+		return 0, err
+	}
+	switch {
+	case fm.Cards:
+		j.content, err = c.PageWriter(clip.PageOptions{ASCII: j.look.ASCII, Progress: j.progress})
+	case fm.WriteFilm != nil:
+		estimate, err = j.prepareFilm(c.Run, c.Stretch)
+	default:
+		j.content = func(out io.Writer) error {
+			return fm.WriteRun(out, c.Run, c.Stretch, clip.RunOptions{ASCII: j.look.ASCII})
+		}
+	}
+	j.omitted = c.Omitted(fm)
+	return estimate, err
+}
+
+func (j *exportJob) prepareLink(r *plain.Run) error {
+	fragment, omitted, err := clip.Link(r, link.Contents{})
+	if errors.Is(err, link.ErrLong) {
+		return errors.New("the run is too long for a link; set an earlier end, or export it as HTML")
+	}
+	j.url, j.omitted = j.look.Site+"#"+fragment, omitted
+	j.content = store.Text(j.url + "\n")
+	return err
+}
+
+// prepareStill prepares the screen or a figure of the cursor's state, or a diagram of the trimmed run.
+func (j *exportJob) prepareStill(r *plain.Run) error {
+	steps := j.cursor
+	switch h := &r.Script.Head; j.subject {
+	case "screen":
+		s, err := export.Find(r, steps)
+		if err == nil {
+			_, err = j.prepareFilm(r, s)
+		}
+		return err
+	case "diagram":
+		steps = fmt.Sprintf("%d..%d", h.Begin+1, min(cmp.Or(h.End, r.End.Step), r.End.Step))
+	}
+	figure, err := export.FigureOf(r, steps)
+	if err != nil {
+		return err
+	}
+	j.content = figure.SVG
+	if j.format.Name == "png" {
+		j.content = figure.PNG
+	}
+	return nil
+}
+
+func (j *exportJob) prepareFilm(r *plain.Run, s export.Stretch) (estimate int64, err error) {
+	o := j.look
+	o.Open, o.Motion = r.Script, j.format.Animated
+	film, err := Film(o, j.w, j.h, s)
+	if err != nil {
+		return 0, err
+	}
+	j.content = func(out io.Writer) error { return j.format.WriteFilm(clip.WithProgress(film, j.progress), out) }
+	return clip.EstimateSize(j.format, film), nil
+}
+
+// write writes the file that prepare has decided on, and returns the outcome for the screen.
+func (j *exportJob) write(ctx context.Context, box *exportBox) exportDone {
+	err := j.target.Write(ctx, func(out io.Writer) error { return j.kind.Write(out, j.content) })
+	if err != nil {
+		return exportDone{box: box, err: err}
+	}
+	sentences := []string{"Exported to " + box.file + "."}
+	switch info, err := os.Stat(j.target.Path); {
+	case j.url != "" && j.look.Site == "":
+		sentences = append(sentences, msgLinkFragment)
+	case j.url != "":
+		sentences = append(sentences, "The link is also copied.")
+	case err == nil:
+		sentences[0] = "Exported to " + box.file + ", " + clip.FormatSize(info.Size()) + "."
+	}
+	if j.omitted != "" {
+		sentences = append(sentences, show.Capital(j.omitted)+".")
+	}
+	return exportDone{box: box, status: strings.Join(sentences, " "), url: j.url}
+}

@@ -1,0 +1,189 @@
+package ui
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"path/filepath"
+	"runtime"
+	"strings"
+	"sync/atomic"
+	"time"
+
+	tea "charm.land/bubbletea/v2"
+
+	"synod/ui/canvas"
+	"synod/ui/internal/clip"
+	"synod/ui/internal/keymap"
+	"synod/ui/internal/overlay"
+	"synod/ui/internal/prompt"
+	"synod/ui/internal/widget"
+	"synod/ui/show"
+	"synod/ui/store"
+)
+
+const (
+	hintExport         = "The extension selects the format: gif, html, cast, link, png, svg, md, mmd, txt, json."
+	msgExportInBrowser = "The browser makes only links. {record} saves the run, and synod export turns that into any format."
+	msgExportCancelled = "The export is cancelled; no file was written."
+)
+
+// canExportFiles is a constant, so that the browser's program has neither the fonts nor the encoders.
+const canExportFiles = runtime.GOOS != "js"
+
+// showExportMenu offers the formats. Each asks for a file.
+func (a *app) showExportMenu() tea.Cmd {
+	item := func(key, name, extension string) keymap.Command {
+		return keymap.Command{Key: key, Name: name, Run: keymap.With(a.promptExport, extension)}
+	}
+	items := []keymap.Command{
+		item("g", "GIF      an animation for slides and chats", "gif"),
+		item("h", "HTML     a page that plays the run, also on a phone", "html"),
+		item("c", "cast     a recording for asciinema", "cast"),
+		item("l", "link     a URL that carries the run", clip.LinkFormat),
+		item("f", "figure   this step as a picture for a slide", "png"),
+	}
+	if a.options.inBrowser() {
+		a.status = msgExportInBrowser
+		items = []keymap.Command{{Key: "l", Name: "copy a link that carries the run", Run: func() tea.Cmd {
+			result := a.copyLink("")
+			a.status = cmp.Or(result.Problem, result.Status)
+			return result.Cmd
+		}}}
+	}
+	a.runScreen.Pause()
+	w, h := a.Size()
+	return a.OpenOverlay(&overlay.Menu{Title: "export", Items: items, X: w/2 - 30, Y: h/2 - 6})
+}
+
+// promptExport asks for the file, and suggests one with the given extension.
+func (a *app) promptExport(extension string) tea.Cmd {
+	name := strings.TrimSuffix(filepath.Base(cmp.Or(a.CurrentRun().Name, "run")), ".synod")
+	return a.OpenPrompt(prompt.Prompt{Label: "export to ", Value: store.Free(name + "." + extension), Suggested: true, Hint: hintExport, Submit: func(file string) prompt.Result {
+		return a.startExport(file, "picture")
+	}})
+}
+
+// startExport starts writing the current run to a file, in the format of its extension. A still image
+// shows subject, which is one of copySubjects.
+func (a *app) startExport(file, subject string) prompt.Result {
+	if !canExportFiles || a.options.inBrowser() {
+		return prompt.Result{Problem: a.Expand(msgExportInBrowser)}
+	}
+	job, err := a.newExportJob(file, subject)
+	if err != nil {
+		return prompt.Reject(err)
+	}
+	ctx, cancel := context.WithCancel(context.Background())
+	box := &exportBox{file: file, cancel: cancel}
+	job.progress = func(done float64) bool {
+		box.permille.Store(int32(1000 * done))
+		return ctx.Err() == nil
+	}
+	box.write = func() tea.Msg { return job.write(ctx, box) }
+	a.OpenOverlay(box)
+	prepare := func() tea.Msg {
+		estimate, err := job.prepare()
+		switch {
+		case err != nil:
+			return exportDone{box: box, err: err}
+		case estimate > clip.LargeSize:
+			return exportIsLarge{box, estimate}
+		}
+		return box.write()
+	}
+	return prompt.Result{Cmd: tea.Batch(prepare, box.tick())}
+}
+
+// The messages of an export in the background.
+type (
+	exportTick    struct{ box *exportBox }
+	exportIsLarge struct {
+		box  *exportBox
+		size int64
+	}
+	exportDone struct {
+		box    *exportBox
+		status string
+		url    string // of a link, for the clipboard
+		err    error
+	}
+)
+
+// updateExport handles the messages of an export.
+func (a *app) updateExport(msg tea.Msg) (cmd tea.Cmd) {
+	switch msg := msg.(type) {
+	case exportTick:
+		if a.IsOverlay(msg.box) && msg.box.estimate == 0 {
+			cmd = msg.box.tick()
+		}
+	case exportIsLarge:
+		msg.box.estimate = msg.size
+	case exportDone:
+		if a.IsOverlay(msg.box) {
+			a.CloseOverlay()
+		}
+		msg.box.cancel()
+		switch {
+		case errors.Is(msg.err, context.Canceled):
+		case msg.err != nil:
+			a.status = show.Clean("Not exported: " + msg.err.Error() + ".")
+		default:
+			a.status = show.Clean(msg.status)
+		}
+		if msg.url != "" {
+			cmd = a.setClipboard(msg.url)
+		}
+	}
+	return cmd
+}
+
+// exportBox is the overlay of an export. It shows the progress, or asks whether a large file is wanted.
+type exportBox struct {
+	file     string
+	permille atomic.Int32
+	estimate int64 // the size that awaits the user's consent, or 0
+	write    tea.Cmd
+	cancel   func()
+}
+
+func (b *exportBox) tick() tea.Cmd {
+	return tea.Tick(time.Second/5, func(time.Time) tea.Msg { return exportTick{b} })
+}
+
+// HandleKey cancels the export, or consents to a large file.
+func (b *exportBox) HandleKey(h overlay.Host, msg tea.KeyPressMsg) tea.Cmd {
+	switch key := msg.String(); {
+	case key == "esc":
+		b.cancel()
+		h.SetStatus(msgExportCancelled)
+		return h.CloseOverlay()
+	case key == "enter" && b.estimate > 0:
+		b.estimate = 0
+		return tea.Batch(b.write, b.tick())
+	}
+	return nil
+}
+
+// Click does nothing, so that a stray click does not cancel the export.
+func (b *exportBox) Click(overlay.Host, canvas.Target) tea.Cmd { return nil }
+
+// Scroll does nothing.
+func (b *exportBox) Scroll(int) {}
+
+// Draw draws the question or the progress bar.
+func (b *exportBox) Draw(_ overlay.Host, c *canvas.Canvas) {
+	const barWidth = 48
+	inside, _ := widget.CenterBox(c, "export to "+show.Clean(filepath.Base(b.file)), barWidth+12, 4)
+	if b.estimate > 0 {
+		inside.Text(1, 0, "The file will have about "+clip.FormatSize(b.estimate)+". A trim makes it smaller.", canvas.Plain.Bold())
+		inside.Text(1, 1, "enter writes it · esc cancels", canvas.Plain)
+		return
+	}
+	permille := int(b.permille.Load())
+	inside.Text(1, 0, strings.Repeat("─", barWidth), canvas.Frame)
+	inside.Text(1, 0, strings.Repeat("━", min(barWidth, barWidth*permille/1000)), canvas.Select.Bold())
+	inside.Text(barWidth+2, 0, fmt.Sprintf("%3d %%", permille/10), canvas.Plain)
+	inside.Text(1, 1, "esc cancels", canvas.Plain)
+}

@@ -1,0 +1,110 @@
+package cardpage
+
+import (
+	"crypto/sha256"
+	"encoding/base64"
+	"fmt"
+	"html"
+	"io"
+	"strings"
+	"unicode/utf16"
+	"unicode/utf8"
+
+	"synod/ui/cards"
+)
+
+// Write writes a deck as one self-contained page. It makes no network requests, and its Content
+// Security Policy allows only its own script. theme is "light", "dark", or empty to follow the
+// reader's preference. With ascii, all other characters are escaped.
+func Write(out io.Writer, deck *cards.Lesson, theme string, ascii bool) error {
+	data, err := Pack(deck)
+	if err != nil {
+		return err
+	}
+	script := escapeRunes(asset("card.js")+asset("question.js")+asset("scenario.js"), escapeForScript)
+	style, title := styleFor(theme), html.EscapeString(deck.Title)
+	body := strings.NewReplacer("{title}", title, "{uplink}", "", "{terminallink}", "", "{picture}", "", "{text}", "").Replace(asset("scenario.html"))
+	page := strings.NewReplacer(
+		"{title}", title, "{body}", body, "{transcript}", transcript(deck), "{data}", data,
+		"{style}", style, "{style hash}", PolicyHash(style), "{script}", script, "{script hash}", PolicyHash(script),
+	).Replace(asset("export.html"))
+	if ascii {
+		page = escapeRunes(page, func(r rune) string { return fmt.Sprintf("&#%d;", r) })
+	}
+	_, err = io.WriteString(out, page)
+	return err
+}
+
+func asset(name string) string {
+	text, err := Assets.ReadFile(name)
+	if err != nil {
+		panic(err) // the names are constants
+	}
+	return string(text)
+}
+
+// styleFor returns the style sheet with the colours of a theme.
+func styleFor(theme string) string {
+	condition, forced := map[string]string{"dark": "all", "light": "not all"}[theme]
+	if !forced {
+		return cards.Looks() + asset("lesson.css")
+	}
+	colours := strings.Replace(cards.Looks(), "(prefers-color-scheme: dark)", condition, 1)
+	return colours + asset("lesson.css") + ":root { color-scheme: " + theme + " }\n"
+}
+
+// PolicyHash returns the Content Security Policy hash of an inline script or style sheet.
+func PolicyHash(text string) string {
+	sum := sha256.Sum256([]byte(text))
+	return "sha256-" + base64.StdEncoding.EncodeToString(sum[:])
+}
+
+// escapeRunes replaces each character outside ASCII with its escape.
+func escapeRunes(text string, escape func(rune) string) string {
+	var b strings.Builder
+	for _, r := range text {
+		if r < utf8.RuneSelf {
+			b.WriteRune(r)
+		} else {
+			b.WriteString(escape(r))
+		}
+	}
+	return b.String()
+}
+
+func escapeForScript(r rune) (escaped string) {
+	for _, unit := range utf16.AppendRune(nil, r) {
+		escaped += fmt.Sprintf(`\u%04x`, unit)
+	}
+	return escaped
+}
+
+// transcript returns the text of all cards, for printing and for browsers without JavaScript.
+func transcript(deck *cards.Lesson) string {
+	var b strings.Builder
+	addElement := func(tag, text string) {
+		if text != "" {
+			fmt.Fprintf(&b, "<%s>%s</%[1]s>\n", tag, html.EscapeString(text))
+		}
+	}
+	for _, c := range deck.Cards {
+		addElement("h2", c.Title)
+		addElement("p", fmt.Sprintf("Step %d: %s", c.Step, c.Text))
+		for _, outcome := range c.Outcomes {
+			addElement("p", outcome.Text)
+		}
+		solution := ""
+		for i, a := range c.Answers {
+			addElement("p", fmt.Sprintf("%d) %s", i+1, a.Text))
+			if a.Right {
+				solution += a.Text + ". " + a.Because
+			}
+		}
+		if solution != "" {
+			b.WriteString("<details><summary>Answer</summary>\n")
+			addElement("p", solution+c.Because)
+			b.WriteString("</details>\n")
+		}
+	}
+	return b.String()
+}

@@ -1,0 +1,106 @@
+package clip
+
+import (
+	"fmt"
+	"io"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"synod/engine"
+	"synod/ui/export"
+	"synod/ui/plain"
+)
+
+// Format describes one format of synod export. It writes either the run itself (WriteRun) or
+// its screens (WriteFilm). A format with both uses the screen when --steps names a single moment.
+type Format struct {
+	Name       string
+	Extension  string // the file extension, if it differs from name
+	WriteRun   func(out io.Writer, r *plain.Run, s export.Stretch, o RunOptions) error
+	WriteFilm  func(f *export.Film, out io.Writer) error
+	Still      bool // shows a single moment, by default the last
+	Timed      bool // takes --speed
+	Animated   bool // can have frames between steps
+	Binary     bool
+	FullStates bool    // writes the whole state at each step
+	Holds      Content // what it keeps of a run, besides the steps
+	Cards      bool    // shows the cards of the site, unless a look of the screen is asked for
+	MaxLength  int     // the most characters that its consumer accepts; 0 means no limit
+}
+
+// RunOptions are the flags that the formats of a run itself depend on.
+type RunOptions struct{ ASCII, Messages bool }
+
+// Formats lists the formats in the order of the help text.
+var Formats = []Format{
+	{Name: "md", Holds: Notes | Chapters | Questions, WriteRun: func(out io.Writer, r *plain.Run, s export.Stretch, o RunOptions) error {
+		return export.Page{Run: r, From: s.From, To: s.To, ASCII: o.ASCII}.Markdown(out)
+	}},
+	{Name: "svg", WriteRun: func(out io.Writer, r *plain.Run, s export.Stretch, o RunOptions) error {
+		return export.Picture{Title: r.Script.Head.Title, Line: r.Line(), From: s.From, To: s.To, ASCII: o.ASCII, Messages: o.Messages}.SVG(out)
+	}, WriteFilm: (*export.Film).SVG},
+	{Name: "png", Still: true, Binary: true, WriteFilm: (*export.Film).PNG},
+	{Name: "gif", Holds: Everything, Timed: true, Animated: true, Binary: true, WriteFilm: (*export.Film).GIF},
+	{Name: "html", Holds: Everything, Cards: true, Timed: true, WriteFilm: (*export.Film).HTML},
+	{Name: "txt", Holds: Notes | Chapters | Branches, WriteFilm: (*export.Film).Text},
+	{Name: "cast", Holds: Everything, Timed: true, Animated: true, WriteFilm: func(f *export.Film, out io.Writer) error { return f.Cast(out, 2) }},
+	{Name: "cast3", Holds: Everything, Extension: "cast", Timed: true, Animated: true, WriteFilm: func(f *export.Film, out io.Writer) error { return f.Cast(out, 3) }},
+	{Name: "mermaid", Holds: Notes | Chapters, Extension: "mmd", MaxLength: export.MermaidMost, WriteRun: func(out io.Writer, r *plain.Run, s export.Stretch, o RunOptions) error {
+		return export.Diagram{Run: r, Stretch: s, ASCII: o.ASCII}.Mermaid(out)
+	}},
+	{Name: "shiviz", Extension: "log", WriteRun: func(out io.Writer, r *plain.Run, s export.Stretch, _ RunOptions) error {
+		return export.ShiViz(out, r, s)
+	}},
+	{Name: "itf", Extension: "itf.json", FullStates: true, WriteRun: func(out io.Writer, r *plain.Run, s export.Stretch, o RunOptions) error {
+		return export.ITF(JSONWriter(out, o.ASCII), r, s)
+	}},
+	{Name: "json", Holds: Notes | Chapters | Questions | Branches, WriteRun: func(out io.Writer, r *plain.Run, s export.Stretch, o RunOptions) error {
+		return export.JSON(JSONWriter(out, o.ASCII), r, s)
+	}},
+}
+
+// FormatNames returns the names of the formats.
+func FormatNames() (names []string) {
+	for i := range Formats {
+		names = append(names, Formats[i].Name)
+	}
+	return names
+}
+
+// FindFormat returns the format called name or, if name is empty, the first one with the given file
+// extension.
+func FindFormat(name, extension string) (*Format, error) {
+	i := slices.IndexFunc(Formats, func(f Format) bool {
+		if name != "" {
+			return f.Name == name
+		}
+		return extension != "" && (f.Extension == extension || f.Extension == "" && f.Name == extension)
+	})
+	all := strings.Join(FormatNames(), ", ")
+	switch {
+	case i >= 0:
+		return &Formats[i], nil
+	case name != "":
+		return nil, fmt.Errorf("there is no format '%s'; expected %s", name, engine.Nearest(name, FormatNames()))
+	case extension != "":
+		return nil, fmt.Errorf("no format has the extension '.%s'; pass --format with one of %s", extension, all)
+	}
+	return nil, fmt.Errorf("no format given; pass --format with one of %s, or -o with such an extension", all)
+}
+
+// Extension returns the extension of a file name without the dot. It treats itf.json as one extension.
+func Extension(name string) string {
+	if strings.HasSuffix(name, ".itf.json") {
+		return "itf.json"
+	}
+	return strings.TrimPrefix(filepath.Ext(name), ".")
+}
+
+// JSONWriter returns out, wrapped to escape non-ASCII characters if ascii is set.
+func JSONWriter(out io.Writer, ascii bool) io.Writer {
+	if ascii {
+		return plain.Escaped(out)
+	}
+	return out
+}

@@ -1,0 +1,59 @@
+package clip
+
+import (
+	"cmp"
+	"io"
+
+	"synod/engine/script"
+	"synod/ui/cards"
+	"synod/ui/internal/cardpage"
+)
+
+// PageOptions configures a page of cards.
+type PageOptions struct {
+	Speed    float64 // 0 means 1
+	Theme    string  // light or dark; empty follows the reader's preference
+	ASCII    bool
+	Beside   string         // what the run is compared with, or ""
+	Second   *script.Script // the script that Beside names, if any
+	Progress func(done float64) bool
+}
+
+// maxCards is the number of cards above which a page skips routine steps.
+const maxCards = 1500
+
+// PageWriter returns the function that writes the clip as a self-contained page of cards.
+func (c *Clip) PageWriter(o PageOptions) (func(io.Writer) error, error) {
+	shown, first := &script.Script{File: c.Run.Script.File, Head: c.Run.Script.Head, GoOn: c.Run.Script.GoOn}, "0"
+	moment := 0
+	for _, ev := range c.Run.Events {
+		if ev.Entry.Moves() {
+			moment++
+		}
+		if moment > c.Stretch.Last {
+			break
+		}
+		if moment == c.Stretch.First {
+			first = ev.Point.ID()
+		}
+		shown.Entries = append(shown.Entries, *ev.Entry)
+	}
+	scenario, err := cards.OpenScenario("", shown)
+	if err != nil {
+		return nil, err
+	}
+	c.thinned = scenario.Excerpt(first, maxCards)
+	if o.Beside != "" {
+		if err := scenario.Compare(o.Beside, o.Second); err != nil {
+			return nil, err
+		}
+	}
+	scenario.Progress = o.Progress
+	return func(out io.Writer) error {
+		deck := scenario.Illustrated()
+		for i := range deck.Cards {
+			deck.Cards[i].Hold = int(float64(deck.Cards[i].Hold) / cmp.Or(o.Speed, 1))
+		}
+		return cardpage.Write(out, deck, o.Theme, o.ASCII)
+	}, nil
+}

@@ -1,0 +1,101 @@
+package recfile
+
+import (
+	"strings"
+	"testing"
+
+	"synod/engine/script"
+)
+
+const (
+	header  = "synod: 1\nprotocol: paxos\nencoding: 4\n---\n"
+	crashA1 = "crash A1  #0000000000000001\n"
+	crashA2 = "crash A2  #0000000000000002\n"
+	crashA3 = "crash A3  #0000000000000003\n"
+)
+
+func resolveText(t *testing.T, body string) *script.Script {
+	t.Helper()
+	s, _, err := Parse("x", []byte(header+body))
+	if err == nil {
+		s, err = Resolve(s)
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	return s
+}
+
+func bodyOf(s *script.Script) string {
+	_, body, _ := strings.Cut(s.Print(), "---\n")
+	return body
+}
+
+func TestEditsApplyWhereTheyPoint(t *testing.T) {
+	for body, want := range map[string]string{
+		crashA1 + crashA2 + "# edit a1 note \"x\"\n# edit a1 chapter \"T\"\n":  crashA1 + "== T\n> x\n" + crashA2,
+		crashA1 + "> old\n" + crashA2 + "# edit a1 note \"\"\n":                crashA1 + crashA2,
+		crashA1 + "back 1\n" + crashA2 + "back a1\n# edit b1 note \"a\\nb\"\n": crashA1 + "back 1\n" + crashA2 + "> a\n>\n> b\nback a1\n",
+		crashA1 + "# edit a9 note \"nowhere\"\n":                               crashA1 + "# edit a9 note \"nowhere\"\n",
+		crashA1 + "# edit a1 note \"\\x1b[2J\"\n":                              crashA1 + "# edit a1 note \"\\x1b[2J\"\n",
+	} {
+		if got := bodyOf(resolveText(t, body)); got != want {
+			t.Errorf("for\n%sgot\n%swant\n%s", body, got, want)
+		}
+	}
+}
+
+func TestRewoundRecordingEndsAtTipOfItsLine(t *testing.T) {
+	twoBranches := crashA1 + crashA2 + "back 1\n" + crashA3
+	for body, want := range map[string]string{
+		crashA1 + crashA2 + "back 2\n": crashA1 + crashA2,
+		twoBranches + "back 2\n":       twoBranches,
+		twoBranches + "back a2\n":      twoBranches + "back a2\n",
+	} {
+		s := resolveText(t, body)
+		EndAt(s, "")
+		if got := bodyOf(s); got != want {
+			t.Errorf("for\n%sgot\n%swant\n%s", body, got, want)
+		}
+	}
+}
+
+func TestOnlyTruncatedLastLineIsDropped(t *testing.T) {
+	for body, want := range map[string]bool{
+		crashA1 + "expect steps() == 9":                  false,
+		crashA1 + "? Why?\n- a\n+ b":                     false,
+		crashA1 + "# the end of the recording\ncrash A2": false,
+		"crash A1":                false,
+		crashA1 + "crash A2":      true,
+		crashA1 + "crash A2  #00": true,
+		crashA1 + "cra":           true,
+	} {
+		if _, truncated, err := Parse("x", []byte(header+body)); truncated != want || err != nil {
+			t.Errorf("%q: truncated = %t with the error %v, want %t", body, truncated, err, want)
+		}
+	}
+}
+
+func TestOversizedFileIsRefused(t *testing.T) {
+	src := make([]byte, script.MaxFileSize+1)
+	copy(src, header+crashA1)
+	if _, _, err := Parse("x", src); err == nil || !strings.Contains(err.Error(), "too large; expected at most 64 MB") {
+		t.Errorf("got the error %v, want one that names the limit", err)
+	}
+}
+
+// FuzzEdits checks that a recording with edits applied is still one that can be read.
+func FuzzEdits(f *testing.F) {
+	f.Add(crashA1 + "> a\nback 1\n" + crashA2 + "# edit a1 note \"b\"\n# edit b1 chapter \"c\"\n# edit trim 1 2\nback a0\n")
+	f.Fuzz(func(t *testing.T, body string) {
+		s, _, err := Parse("x", []byte(header+body))
+		if err != nil {
+			return
+		}
+		applyEdits(s)
+		EndAt(s, "")
+		if _, err := script.Parse("x", []byte(s.Print())); err != nil {
+			t.Errorf("the edited recording cannot be read: %v", err)
+		}
+	})
+}
