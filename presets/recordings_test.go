@@ -3,7 +3,6 @@ package presets_test
 import (
 	"os"
 	"path/filepath"
-	"strings"
 	"testing"
 
 	"synod/engine/script"
@@ -38,7 +37,7 @@ func TestRecordingsOfReleasesPlay(t *testing.T) {
 			switch {
 			case ev.Err != nil:
 				t.Error(ev.Err)
-			case ev.Notice != "" && strings.Contains(file, "2026-12-25"):
+			case ev.Notice != "" && filepath.Base(filepath.Dir(file)) >= "2026-12-25":
 				t.Errorf("%s: got notice %q, want the recorded fingerprints", file, ev.Notice)
 			case ev.Notice != "":
 				t.Logf("%s: %s", file, ev.Notice)

@@ -1,8 +1,10 @@
 package ui
 
 import (
+	"errors"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -19,8 +21,12 @@ func openKeyedScreens(t *testing.T) map[string]*program {
 		return openLessonInPanes(t, 120, 40, "L4", Options{NoRecord: true, Layout: layout}).press("right", "right", "right", "right").answerQuestion(true).pressAndWait("w").expect("The model checker has found this run")
 	}
 	first, _ := presets.Find("first-steps")
+	startScreen := start(t, 120, 40, Options{NoRecord: true})
+	startScreen.m.app.ShowStart()
 	return map[string]*program{
 		"list":                 start(t, 120, 40, Options{NoRecord: true}),
+		"start":                startScreen,
+		"network":              run("network"),
 		"run":                  run(""),
 		"presenter":            run("presenter"),
 		"lesson":               openLesson(t, 120, 40, "L1", Options{NoRecord: true}),
@@ -34,13 +40,33 @@ func openKeyedScreens(t *testing.T) map[string]*program {
 	}
 }
 
+// writeKeys writes the keys.txt of a new release.
+func writeKeys(t *testing.T, dir string, screens map[string]*program) {
+	var lines []string
+	for name, p := range screens {
+		keys := p.m.app.Keys()
+		for _, b := range keys {
+			for _, key := range b.Keys() {
+				lines = append(lines, name+"\t"+key+"\t"+keys.Lookup(key).Action+"\n")
+			}
+		}
+	}
+	slices.Sort(lines)
+	if err := errors.Join(os.MkdirAll(dir, 0o755), os.WriteFile(filepath.Join(dir, "keys.txt"), []byte(strings.Join(slices.Compact(lines), "")), 0o644)); err != nil {
+		t.Fatal(err)
+	}
+}
+
 // Each line of a keys.txt is a screen, a key and the action that the key had in that release.
 func TestReleasedKeysKeepTheirActions(t *testing.T) {
+	screens := openKeyedScreens(t)
+	if release := os.Getenv("SYNOD_RELEASE"); release != "" {
+		writeKeys(t, filepath.Join("testdata/released", release), screens)
+	}
 	files, _ := filepath.Glob("testdata/released/*/keys.txt")
 	if len(files) == 0 {
 		t.Fatal("no keys.txt under testdata/released")
 	}
-	screens := openKeyedScreens(t)
 	for _, file := range files {
 		text, err := os.ReadFile(file)
 		if err != nil {

@@ -9,15 +9,20 @@ import (
 	"synod/engine/script"
 )
 
-// The links were exported from these recordings by the release of 2026-12-25.
 func TestReleasedLinksStillDecode(t *testing.T) {
-	text, err := os.ReadFile("testdata/2026-12-25.txt")
+	checkReleasedLinks(t, "2026-12-25", "basic-paxos", "raft-figure-8", "concurrent-siblings")
+	checkReleasedLinks(t, "2026-12-26", "play-paxos", "play-quorum")
+}
+
+// checkReleasedLinks compares a release's links with the recordings that it exported them from.
+func checkReleasedLinks(t *testing.T, release string, recordings ...string) {
+	text, err := os.ReadFile("testdata/" + release + ".txt")
 	if err != nil {
 		t.Fatal(err)
 	}
 	links := strings.Fields(string(text))
-	for i, name := range []string{"basic-paxos", "raft-figure-8", "concurrent-siblings"} {
-		src, err := os.ReadFile("../../presets/testdata/recordings/2026-12-25/" + name + ".synod")
+	for i, name := range recordings {
+		src, err := os.ReadFile("../../presets/testdata/recordings/" + release + "/" + name + ".synod")
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -25,7 +30,8 @@ func TestReleasedLinksStillDecode(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		got, err := Read(strings.TrimPrefix(links[i], "#"))
+		_, fragment, _ := strings.Cut(links[i], "#")
+		got, err := Read(fragment)
 		if err != nil {
 			t.Fatalf("%s: %v", name, err)
 		}
