@@ -14,13 +14,15 @@ jobs:
     name: All checks
     runs-on: ubuntu-latest
     container: golang:1.26-bookworm # Debian, because Ubuntu's Chromium is a snap
-    timeout-minutes: 45
+    timeout-minutes: 120
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0 # the API is compared with released commits
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - run: .ci/run
+      - run: .ci/release
+        if: startsWith(github.ref, 'refs/tags/v')
 
   test:
     name: go test on ${{ matrix.os }}
@@ -31,10 +33,11 @@ jobs:
     runs-on: ${{ matrix.os }}
     timeout-minutes: 30
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-go@v5
+      - uses: actions/checkout@v7
+      - uses: actions/setup-go@v7
         with:
-          go-version-file: go.mod
+          go-version: 1.26.x
+          check-latest: true
       - run: go test ./...
 
   release:
@@ -45,13 +48,14 @@ jobs:
     permissions:
       contents: write
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0 # for the changelog
-      - uses: actions/setup-go@v5
+      - uses: actions/setup-go@v7
         with:
-          go-version-file: go.mod
-      - uses: goreleaser/goreleaser-action@v6
+          go-version: 1.26.x
+          check-latest: true
+      - uses: goreleaser/goreleaser-action@v7
         with:
           version: "~> v2"
           args: release --config .ci/goreleaser.yaml --clean
