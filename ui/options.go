@@ -52,7 +52,7 @@ type Options struct {
 
 // Practice selects the problems of the practice screen.
 type Practice struct {
-	Kind  string // raft, paxos, history or clocks
+	Kind  string // raft, paxos, history, clocks, vectors or quorum
 	Seed  uint64
 	Count int // the number of problems; 0 for no end
 }

@@ -22,9 +22,9 @@ var packages = map[string]struct{ inside, outside []string }{
 	"ui/internal/tracks":            {},
 	"paxos/internal/formula":        {[]string{"engine"}, []string{"github.com/expr-lang/expr/"}},
 	"presets/internal/foundations":  {inside: []string{"engine", "engine/history", "internal/consistency", "internal/verdict"}},
-	"ui/internal/textbook":          {inside: []string{"quorum/sets", "ui/internal/textbook/sat", "internal/verdict"}},
+	"ui/internal/textbook":          {inside: []string{"quorum/arithmetic", "quorum/sets", "ui/internal/textbook/sat", "internal/verdict"}},
 	"ui/internal/textbook/notation": {inside: []string{"engine", "engine/text", "internal/consistency", "internal/verdict", "ui/internal/textbook/"}},
-	"ui/internal/textbook/witness":  {inside: []string{"engine", "engine/script", "paxos", "paxos/raft", "quorum/sets", "internal/consistency", "internal/verdict", "ui/internal/textbook/"}},
+	"ui/internal/textbook/witness":  {inside: []string{"engine", "engine/script", "paxos", "paxos/raft", "quorum", "quorum/sets", "internal/consistency", "internal/verdict", "ui/internal/textbook/"}},
 	"engine":                        {inside: []string{"internal/persistent"}, outside: []string{"golang.org/x/text/unicode/norm"}},
 	"engine/enginetest":             {[]string{"engine", "engine/script"}, []string{"github.com/cockroachdb/datadriven"}},
 	"engine/text":                   {outside: []string{"golang.org/x/text/unicode/norm"}},
@@ -82,7 +82,7 @@ var packages = map[string]struct{ inside, outside []string }{
 	"ui/internal/network/svg":        {inside: []string{"engine", "ui/internal/network", "ui/scene/vector"}},
 	"ui/internal/network/terminal":   {inside: []string{"ui/canvas", "ui/internal/network"}},
 	"ui/internal/practicescreen":     {append([]string{"ui/internal/textbook/notation", "ui/internal/problem/"}, forScreens...), []string{"charm.land/"}},
-	"ui/internal/problem":            {inside: []string{"engine/script", "internal/consistency", "internal/verdict", "ui/internal/textbook/", "quorum/sets", "ui/canvas", "ui/internal/problem/"}},
+	"ui/internal/problem":            {inside: []string{"engine/script", "internal/consistency", "internal/verdict", "ui/internal/textbook/", "quorum/arithmetic", "quorum/sets", "ui/canvas", "ui/internal/problem/"}},
 	"ui/internal/problem/picture":    {[]string{"engine", "engine/timeline", "internal/consistency", "internal/verdict", "ui/internal/textbook/", "ui/run", "ui/scene/vector"}, nil},
 	"ui/internal/widget":             {forScreens, []string{"charm.land/", "github.com/charmbracelet/x/ansi"}},
 	"ui/internal/textsearch":         {outside: []string{"github.com/kljensen/snowball/english"}},
@@ -110,7 +110,8 @@ var forTests = []string{"internal/testenv", "engine/enginetest", "engine/explore
 // goroutines, and impureImports what pure packages may not import.
 var (
 	pure = []string{"engine", "paxos", "quorum", "presets", "internal/prose", "paxos/internal/formula", "presets/internal/foundations/clocks", "presets/internal/foundations/replicas",
-		"ui/internal/textbook/sat", "ui/internal/textbook/raftlog", "ui/internal/textbook/acceptors", "internal/consistency", "ui/internal/textbook/clocks"}
+		"ui/internal/textbook/sat", "ui/internal/textbook/raftlog", "ui/internal/textbook/acceptors", "internal/consistency", "ui/internal/textbook/clocks",
+		"ui/internal/textbook/vectors", "ui/internal/textbook/quorums"}
 	nondeterministic = []string{"engine/explore", "quorum/staleness", "engine/maelstrom/maelstromtest"}
 	impureImports    = []string{
 		"time", "math/rand", "math/rand/v2", "crypto/rand", "os", "os/exec", "os/signal", "os/user", "sync", "sync/atomic",

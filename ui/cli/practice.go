@@ -32,7 +32,7 @@ func (a *app) practiceCommand() *cobra.Command {
 	var format string
 	var to outputFile
 	var cmd *cobra.Command
-	cmd = newCommand("practice raft|paxos|history|clocks [--seed N] [--count N] [--format moodle|latex|markdown] [-o OUT] [--plain]", cobra.ExactArgs(1), func(args []string) error {
+	cmd = newCommand("practice raft|paxos|history|clocks|vectors|quorum [--seed N] [--count N] [--format moodle|latex|markdown] [-o OUT] [--plain]", cobra.ExactArgs(1), func(args []string) error {
 		kind, err := parseProblemKind(args[0])
 		switch {
 		case err != nil:

@@ -53,7 +53,7 @@ func (a *app) solveCommand() *cobra.Command {
 	cmd.Flags().StringVar(&f.witness, "witness", "", "only this witness run; the answer lists their names")
 	f.trace.addForceFlag(cmd)
 	completeWords(cmd, "kind", problemKindNames())
-	completeWords(cmd, "witness", []string{witness.Occurs, witness.Overwrite, witness.Chosen, witness.Free})
+	completeWords(cmd, "witness", []string{witness.Occurs, witness.Overwrite, witness.Chosen, witness.Free, witness.StaleRead, witness.SplitWrites})
 	a.addPlainFlag(cmd)
 	a.addScreenFlags(cmd)
 	return cmd
@@ -70,6 +70,7 @@ func problemKindNames() (names []string) {
 var problemKindAliases = map[string]notation.Kind{
 	"logs": notation.Raft, "acceptors": notation.Paxos, "histories": notation.History, "consistency": notation.History,
 	"linearizability": notation.History, "clock": notation.Clocks, "diagram": notation.Clocks, "messages": notation.Clocks,
+	"vector": notation.Vectors, "versions": notation.Vectors, "quorums": notation.Quorum,
 }
 
 func parseProblemKind(word string) (notation.Kind, error) {

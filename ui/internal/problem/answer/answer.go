@@ -25,8 +25,9 @@ type Report struct {
 	// Witnesses names the runs that the simulator has replayed.
 	Witnesses []string
 
-	fields  any // the JSON fields of the kind
-	witness func(name string) (witness.File, error)
+	isImpossible bool // the last section says that the state cannot occur
+	fields       any  // the JSON fields of the kind
+	witness      func(name string) (witness.File, error)
 }
 
 // Section is a question with its answer.
@@ -50,6 +51,10 @@ func Solve(p *notation.Problem) (*Report, error) {
 		r.solveHistory(p.History)
 	case notation.Clocks:
 		r.solveDiagram(p.Diagram)
+	case notation.Vectors:
+		r.solveVectors(p.Vectors)
+	case notation.Quorum:
+		r.solveQuorum(p.Quorum)
 	}
 	if r.witness == nil {
 		return r, nil
@@ -67,8 +72,8 @@ func Solve(p *notation.Problem) (*Report, error) {
 // Witness returns a script with the run of the given name, or with all runs if the name is empty.
 func (r *Report) Witness(name string) (*script.Script, error) {
 	switch {
-	case r.Problem.Kind != notation.Raft && r.Problem.Kind != notation.Paxos:
-		return nil, errors.New("only problems on Raft and Paxos have witness runs")
+	case !slices.Contains([]notation.Kind{notation.Raft, notation.Paxos, notation.Quorum}, r.Problem.Kind):
+		return nil, errors.New("only problems on Raft, Paxos and quorums have witness runs")
 	case len(r.Witnesses) == 0:
 		return nil, errors.New("no answer to this problem has a witness run")
 	case name != "" && !slices.ContainsFunc(r.Witnesses, func(w string) bool { return strings.EqualFold(w, name) }):
@@ -88,7 +93,11 @@ func (r *Report) IsUndecided() bool {
 
 // Lines returns the report as text. Everything but the picture is wrapped to the width.
 func (r *Report) Lines(width int) []string {
-	lines := canvas.Wrap("Read as "+r.Reading+".", width)
+	reading := "Read as " + r.Reading + "."
+	if other := r.Problem.Other; other != "" {
+		reading = fmt.Sprintf("Read as %s, not as %s (for that, add --kind %[2]s): %s.", r.Problem.Kind, other, r.Reading)
+	}
+	lines := canvas.Wrap(reading, width)
 	for _, note := range r.Problem.Notes {
 		lines = append(lines, Indent("", "  ", note, width)...)
 	}
@@ -96,7 +105,11 @@ func (r *Report) Lines(width int) []string {
 	for _, line := range picture.Solved(r.Problem).Text() {
 		lines = append(lines, "  "+line)
 	}
-	for _, s := range r.Sections {
+	sections := r.Sections
+	if last := len(sections) - 1; r.isImpossible { // the other answers matter less
+		sections = slices.Concat(sections[last:], sections[:last])
+	}
+	for _, s := range sections {
 		lines = append(append(lines, "", s.Question), Indent("  ", "  ", s.Answer, width)...)
 		for _, detail := range s.Details {
 			lines = append(lines, Indent("  - ", "    ", detail, width)...)
@@ -125,11 +138,12 @@ func (r *Report) MarshalJSON() ([]byte, error) {
 	}
 	var members [][]byte
 	for _, part := range []any{map[string]any{"kind": r.Problem.Kind}, r.fields, struct {
-		Read      string    `json:"read"`
-		Notes     []string  `json:"notes"`
-		Answers   []Section `json:"answers"`
-		Witnesses []string  `json:"witnesses"`
-	}{r.Problem.Format(), orEmpty(r.Problem.Notes), sections, orEmpty(r.Witnesses)}} {
+		Read      string        `json:"read"`
+		OtherKind notation.Kind `json:"other_kind,omitempty"`
+		Notes     []string      `json:"notes"`
+		Answers   []Section     `json:"answers"`
+		Witnesses []string      `json:"witnesses"`
+	}{r.Problem.Format(), r.Problem.Other, orEmpty(r.Problem.Notes), sections, orEmpty(r.Witnesses)}} {
 		object, err := json.Marshal(part)
 		if err != nil {
 			return nil, err

@@ -2,10 +2,15 @@ package answer
 
 import (
 	"encoding/json"
+	"fmt"
+	"math/bits"
+	"math/rand/v2"
+	"slices"
 	"strings"
 	"testing"
 
 	"synod/ui/internal/textbook/notation"
+	"synod/ui/internal/textbook/raftlog"
 )
 
 // exams holds problems of the kinds that courses set, with a part of the JSON that answers each and
@@ -13,7 +18,7 @@ import (
 var exams = []struct{ problem, fields, reason string }{
 	{"S1: 5 6 7¶S2: 5 8¶S3: 5 8", `"electable":["S2","S3"],"voters":{"S2":["S1","S2","S3"],"S3":["S1","S2","S3"]},"safe":2,"reachable":true`,
 		"S1 cannot: by the election restriction (§5.4.1) it gets only 1 vote, because S2 and S3 have a later last term."},
-	{"S1: 1 1¶S2: 1 2 2 2¶S3: 1 2 3", `"safe":2,"reachable":false,"logs_reachable":true`, "Only S3 has reached term 3."},
+	{"S1: 1 1¶S2: 1 2 2 2¶S3: 1 2 3", `"safe":2,"reachable":false,"logs_reachable":true`, "Yes, if some servers are in a later term"},
 	{"S1 (term 3): 1 1¶S2 (term 3): 1 2 2 2¶S3: 1 2 3", `"safe":2,"reachable":true`, "An omitted current term is that of the server's last entry."},
 	{"S1 (leader): 1 1 2 2 2 2 4¶S2: 1 1 1 3¶S3: 1 1 2 2 2¶S4: 1¶S5: 1 1 2 2 2 2", `"safe":2,`, "S2 lacks it, and can win with the votes of S2, S3, S4 and S5."},
 	{"S1 (term 50): 17¶S2 (term 50): 17¶S3: 17 18¶S4: 17 18¶S5: 17 18¶down: S3", `"electable":["S4","S5"]`, "S3 cannot: it is down."},
@@ -29,6 +34,19 @@ var exams = []struct{ problem, fields, reason string }{
 	{"A1: (1, x)¶A2: (2, y)¶A3: (3, z)", `"reachable":false`, "A1 would report (1, x) and A2 would report (2, y)."},
 	{"A1: (1, x)¶A2: (2, x)¶A3: (3, x)", `"witnesses":["occurs","next-x","chosen"]`, "x may have been chosen all the same."},
 	{"S1: p10 a10A¶S2: p10 p11¶S3: p10 p11 a11B", `{"acceptors":["S1","S2"],"forced":"A"}`, "B with S1+S3, S2+S3"},
+	{"A: p1 a1x¶B: p1 a1x p2 a2y¶C: p2 a2y", `"reachable":false`, "x is chosen in ballot 1."},
+	{"A: p1 p2 a2B a1A p3 a3A¶B: p1 p3 a3A¶C: p2 a2B", `"chosen":"B"`, "A rejects a message of ballot 1"},
+	{"A: p1 a1x p2 a2y¶B: p1 p2¶C: -", `"reachable":false`, "A reports (1, x), so no quorum of them allows the value y."},
+	{"A: p1 a1x p2 a2x¶B: p1 a1x¶C: p2", `"chosen":"x"`, "A majority, A and B, accepted it in one ballot, 1."},
+	{"A: p1 a1x¶B: p2¶C: -", `"reachable":false`, "needed 2 promises, but the trace shows 1"},
+
+	{"D1: [Sx,1]¶D2: [Sx,2]¶D3: [Sx,2],[Sy,1]¶D4: [Sx,2],[Sz,1]", `"concurrent":[["D3","D4"]],"siblings":["D3","D4"],"merge":[2,1,1]`, "D3 is higher in Sy (1 > 0), but lower in Sz (0 < 1)."},
+	{"e: (2, 7, 3)¶a: (4, 9, 4)¶b: (1, 7, 4)", `"concurrent":[["e","b"]],"siblings":["a"]`, "Read as vectors, not as raft (for that, add --kind raft)"},
+	{"N=5 R=2 W=3", `"reads_meet_writes":{"always":false,"one":["A1","A2"],"other":["A3","A4","A5"]},"writes_meet_writes":{"always":true},"reads_tolerate":3,"writes_tolerate":2`, "R + W = 5 ≤ N = 5"},
+	{"N=3 R=2 W=2", `"witnesses":[]`, "does not imply linearizability"},
+	{"N=4 R=1 W=2", `"witnesses":["stale-read","split-writes"]`, "A write to A1 and A2 misses another to A3 and A4."},
+	{"weights 2 2 2¶R=3 W=3", `"reads_meet_writes":{"always":true}`, "these weights cannot be split"},
+	{"N=10", `"minimal_pairs":[[1,10],[2,9],[3,8],[4,7],[5,6]]`, "(4, 7) and (5, 6)"},
 
 	{"C1: write x 1, 0..10¶C2: read x 1, 4..6¶C3: read x 0, 7..9", `"linearizable":false,"sequential":true,"causal":true`, "C2:R(x)1 before C3:R(x)0 (it returned before the other was called)"},
 	{"C1: write x 1, 0..4¶C2: read x 0, 4..6", `"linearizable":true`, "whose intervals touch are concurrent"},
@@ -65,6 +83,90 @@ func TestExamProblemsGetTheirAnswers(t *testing.T) {
 }
 
 // A follower can get only a part of an old suffix only if AppendEntries is limited.
+func TestImpossibleStateIsReportedFirst(t *testing.T) {
+	r, err := solve("S1: 1 1 3 2 2")
+	if err != nil {
+		t.Fatal(err)
+	}
+	if text := strings.Join(r.Lines(80), "\n"); strings.Index(text, "Can this state occur?") > strings.Index(text, "Who can win") {
+		t.Errorf("got\n%s\nwant the verdict first", text)
+	}
+}
+
+func TestLongestLogsHaveWitnesses(t *testing.T) {
+	log := strings.Repeat(" 1", raftlog.MaxEntries-1)
+	r, err := solve("S1:" + log + " 2¶S2:" + log + "¶S3:" + log)
+	if err == nil {
+		_, err = r.Witness("overwrite")
+	}
+	if err != nil {
+		t.Error(err)
+	}
+}
+
+func TestRandomVectorsAgreeWithSetInclusion(t *testing.T) {
+	r := rand.New(rand.NewPCG(1, 1))
+	for range 100 {
+		var problem string
+		var events [4]uint // a bit for each write that the version has seen
+		for i := range events {
+			a, b, c := r.IntN(3), r.IntN(3), r.IntN(3)
+			events[i] = (1<<a - 1) | (1<<b-1)<<4 | (1<<c-1)<<8
+			problem += fmt.Sprintf("v%d = (%d, %d, %d)¶", i, a, b, c)
+		}
+		want := vectorFields{Concurrent: [][2]string{}}
+		for i, mine := range events {
+			for j, other := range events {
+				if i < j && mine&^other != 0 && other&^mine != 0 {
+					want.Concurrent = append(want.Concurrent, [2]string{fmt.Sprint("v", i), fmt.Sprint("v", j)})
+				}
+			}
+			if !slices.ContainsFunc(events[:], func(other uint) bool { return other != mine && other&mine == mine }) {
+				want.Siblings = append(want.Siblings, fmt.Sprint("v", i))
+			}
+		}
+		report, err := solve(problem)
+		if err != nil {
+			t.Fatalf("%s: %v", problem, err)
+		}
+		if got := report.fields.(vectorFields); !slices.Equal(got.Concurrent, want.Concurrent) || !slices.Equal(got.Siblings, want.Siblings) {
+			t.Errorf("%s: got %+v, want %+v", problem, got, want)
+		}
+	}
+}
+
+func TestRandomQuorumsAgreeWithEnumeration(t *testing.T) {
+	r := rand.New(rand.NewPCG(1, 1))
+	for range 60 {
+		weights, total, most := make([]int, 1+r.IntN(6)), 0, 1+2*r.IntN(2)
+		for i := range weights {
+			weights[i] = 1 + r.IntN(most)
+			total += weights[i]
+		}
+		read, write := 1+r.IntN(total), 1+r.IntN(total)
+		readsMeet, writesMeet, tolerated := true, true, len(weights)
+		for set := range uint(1) << len(weights) {
+			votes := 0
+			for i, w := range weights {
+				votes += w * int(set>>i&1)
+			}
+			readsMeet = readsMeet && (votes < read || total-votes < write)
+			writesMeet = writesMeet && (votes < write || total-votes < write)
+			if total-votes < write {
+				tolerated = min(tolerated, bits.OnesCount(set)-1)
+			}
+		}
+		problem := fmt.Sprintf("weights %v¶R=%d W=%d", weights, read, write)
+		report, err := solve(problem)
+		if err != nil {
+			t.Fatalf("%s: %v", problem, err)
+		}
+		if got := report.fields.(*quorumSizeFields); got.ReadWrite.Always != readsMeet || got.WriteWrite.Always != writesMeet || *got.WritesTolerate != tolerated {
+			t.Errorf("%s: got %v, %v and %d, want %t, %t and %d", problem, got.ReadWrite, got.WriteWrite, *got.WritesTolerate, readsMeet, writesMeet, tolerated)
+		}
+	}
+}
+
 func TestWitnessLimitsTheBatchOnlyWhereItMust(t *testing.T) {
 	for problem, want := range map[string]bool{"S1: 1 2 2¶S2: 1 2¶S3: 1 3¶term: 4": true, "S1: 1 2 2¶S2: 1 2 2¶S3: 1 3¶term: 4": false} {
 		r, err := solve(problem)

@@ -32,7 +32,7 @@ func (r *Report) solvePaxos(st acceptors.State) {
 		fields.Chosen = &reach.Chosen
 	}
 	if reach.Verdict == verdict.No {
-		fields.Rule = reach.Violation.Rule
+		fields.Rule, r.isImpossible = reach.Violation.Rule, true
 	}
 	for _, o := range st.Outcomes() {
 		for _, q := range o.Quorums {
@@ -53,7 +53,7 @@ func (r *Report) solvePaxos(st acceptors.State) {
 func Choice(st acceptors.State, reach acceptors.Reachability) Section {
 	s := Section{Question: "What is chosen?", Answer: reach.Chosen + "."}
 	if v, ok := st.MajorityVote(); ok {
-		s.Details = []string{fmt.Sprintf("A majority, %s, accepted it in one ballot, %s.", st.List(st.Holders(v)), st.Format(v.Ballot))}
+		s.Details = []string{fmt.Sprintf("A majority, %s, accepted it in one ballot, %s.", st.List(st.Voters(v)), st.Format(v.Ballot))}
 		return s
 	}
 	if reach.Chosen != "" {
@@ -71,7 +71,7 @@ func Choice(st acceptors.State, reach acceptors.Reachability) Section {
 		round := reach.Choosing[i]
 		s.Details = append(s.Details, fmt.Sprintf("%s may have been chosen all the same. An acceptor keeps only its last vote, and %s can all have accepted %s.",
 			round.Value, st.List(round.Voters), st.FormatVote(round.Vote)))
-	} else if reach.Verdict == verdict.Yes && len(st.Votes()) > 0 {
+	} else if reach.Verdict == verdict.Yes && len(st.Votes()) > 0 && !st.IsTrace() {
 		s.Details = append(s.Details, fmt.Sprintf("Nor was a value chosen earlier: there would then be at least %d votes, and the %[1]d highest would all have that value (P2b).", st.Majority()))
 	}
 	return s
@@ -117,6 +117,7 @@ func PaxosOccurrence(st acceptors.State, reach acceptors.Reachability) Section {
 		addIf(&s.Details, st.CheckVotes() != nil, "The other answers apply the rules to the votes as they are. The simulator cannot hold such votes, so they have no witness.")
 		addIf(&s.Conventions, reach.NeedsRoom, fmt.Sprintf("The only ballots are %s, %s, %s and so on. The answer would differ if there were more ballots between or below those of the problem.",
 			st.Format(1), st.Format(2), st.Format(3)))
+		addIf(&s.Conventions, st.IsTrace(), "The trace lists every message that the acceptors have received.")
 	case verdict.Undecided:
 		s.Undecided = true
 		s.Answer = fmt.Sprintf("Not decided. The search is limited to %d states; it found neither a history nor a proof that there is none.", acceptors.MaxStates)
@@ -127,7 +128,7 @@ func PaxosOccurrence(st acceptors.State, reach acceptors.Reachability) Section {
 		}
 		for _, round := range reach.Plan {
 			detail := fmt.Sprintf("Ballot %s: %s", st.Format(round.Ballot), round.Describe(st.Names()))
-			if !slices.Contains(st.Votes(), round.Vote) {
+			if !slices.Contains(st.Proposals(), round.Vote) {
 				detail += " Later votes leave no trace of this ballot."
 			}
 			s.Details = append(s.Details, detail)

@@ -45,7 +45,7 @@ func (r *Report) solveRaft(st raftlog.State) {
 	if reach.Verdict == verdict.No {
 		fields.Rule = reach.Violation.Rule
 	}
-	r.Sections = append(r.Sections, occurrenceSections(st, reach, logs)...)
+	r.Sections, r.isImpossible = append(r.Sections, occurrence(st, reach, logs)), logs.Verdict == verdict.No
 	if st.CheckOrder() == nil {
 		r.witness = func(name string) (witness.File, error) {
 			return witness.Raft(st, logs.Plan, logs.Verdict == verdict.Yes, name)
@@ -105,7 +105,13 @@ func Safety(st raftlog.State) Section {
 		leaders = append(leaders, t.Candidate)
 	}
 	if safety.Index > 0 {
-		s.Answer = fmt.Sprintf("Those up to index %d, which is of term %d.", safety.Index, safety.Prefix.LastTerm())
+		var holders []int
+		for i, server := range st {
+			if server.Log.HasPrefix(safety.Prefix) {
+				holders = append(holders, i)
+			}
+		}
+		s.Answer = fmt.Sprintf("Those up to index %d, which is of term %d, in the %s of %s.", safety.Index, safety.Prefix.LastTerm(), prose.Plural(len(holders), "log", "logs"), st.List(holders))
 		s.Details = []string{fmt.Sprintf("By %s only %s can become leader, and %s them. A leader never removes its own entries, so every later leader has them too.",
 			raftlog.RuleUpToDate, st.List(leaders), prose.Plural(len(leaders), "it has", "each has"))}
 	}
@@ -138,9 +144,9 @@ func describeOverwrite(st raftlog.State, safety raftlog.Safety) string {
 	return text + "."
 }
 
-// occurrenceSections explains whether the state can occur. If only the omitted current terms prevent
-// it, it first answers for the logs alone, which is what a problem without terms asks.
-func occurrenceSections(st raftlog.State, reach, logs raftlog.Reachability) []Section {
+// occurrence explains whether the state can occur. If only the omitted current terms prevent it, it
+// answers for the logs alone, which is what a problem without terms asks.
+func occurrence(st raftlog.State, reach, logs raftlog.Reachability) Section {
 	s := RaftOccurrence(st, reach)
 	if violations := st.CheckEachLog(); len(violations) > 1 && reach.Verdict == verdict.No {
 		for _, v := range violations {
@@ -150,20 +156,19 @@ func occurrenceSections(st raftlog.State, reach, logs raftlog.Reachability) []Se
 	if reach.Verdict == logs.Verdict {
 		addIf(&s.Conventions, reach.Verdict == verdict.Yes && slices.ContainsFunc(st, isTermOmitted), "An omitted current term is that of the server's last entry.")
 		addIf(&s.Details, reach.Verdict == verdict.No && st.CheckOrder() != nil, "The other answers apply the rules to the logs as they are. The simulator cannot hold such logs, so they have no witness.")
-		return []Section{s}
+		return s
 	}
-	s.Question = "Can they occur with each omitted current term equal to that of the last entry?"
-	s.Conventions = []string{"This is the state as read. To give a current term, write 'S1 (term 4): 1 1'."}
-	first := RaftOccurrence(st, logs)
-	first.Question = "Can these logs occur?"
+	s = RaftOccurrence(st, logs)
+	s.Question = "Can these logs occur?"
+	s.Conventions = append(s.Conventions, "An omitted current term may be any. To give one, write 'S1 (term 4): 1 1'.")
 	if logs.Verdict == verdict.Yes {
 		var raised []string
 		for i, after := range logs.Plan.After(st) {
 			addIf(&raised, isTermOmitted(st[i]) && after.Term > st[i].CurrentTerm(), fmt.Sprintf("%s in term %d", after.Name, after.Term))
 		}
-		first.Answer = "Yes, if some servers are in a later term than their last entry. This history ends with " + verdict.List(raised) + ":"
+		s.Answer = "Yes, if some servers are in a later term than their last entry. This history ends with " + verdict.List(raised) + ":"
 	}
-	return []Section{first, s}
+	return s
 }
 
 // RaftOccurrence explains how the state can occur, or which rule forbids it.

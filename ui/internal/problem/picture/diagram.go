@@ -66,10 +66,6 @@ func (p *Picture) addDiagram(d *clocks.Stamped, stamps stampLevel) {
 		p.addLine(guide, left, y(node), max(right+spacing/2, minLaneEnd), y(node), 0)
 	}
 	for i, e := range d.Events {
-		isBelow := false // the label is on the side that the event's arrow leaves free
-		for j, other := range d.Events {
-			isBelow = isBelow || (d.Sender[i] == j || d.Sender[j] == i) && other.Node < e.Node
-		}
 		if send := d.Sender[i]; send >= 0 {
 			p.addLine(arrow, xs[send], y(d.Events[send].Node), xs[i], y(e.Node), hueOf(d.Events[send].Node))
 		}
@@ -77,12 +73,36 @@ func (p *Picture) addDiagram(d *clocks.Stamped, stamps stampLevel) {
 			p.addLine(arrow, xs[i], y(e.Node), xs[i]+26, y(e.Node)+26, hueOf(e.Node))
 		}
 		p.addLine(dot, xs[i], y(e.Node), xs[i], y(e.Node), 0)
-		if isBelow {
-			p.addText(textSmall, xs[i], y(e.Node)+15, labels[i], 0)
-		} else {
-			p.addText(textSmall, xs[i], y(e.Node)-15, labels[i], 0)
+	}
+	for i, e := range d.Events {
+		p.addLabel(xs[i], y(e.Node), labels[i])
+	}
+}
+
+// addLabel writes a text above or below a point, or as little to the side as no arrow crosses it.
+func (p *Picture) addLabel(x, y int, text string) {
+	for _, dx := range []int{0, -8, 8, -14, 14} {
+		for _, dy := range []int{-15, 15} {
+			if !p.hasArrowThrough(x+dx, y+dy, vector.Plain(text)/2+2) {
+				p.addText(textSmall, x+dx, y+dy, text, 0)
+				return
+			}
 		}
 	}
+	p.addText(textSmall, x, y-15, text, 0)
+}
+
+// hasArrowThrough reports whether an arrow crosses a line of text with the given centre and half width.
+func (p *Picture) hasArrowThrough(x, y, halfWidth int) bool {
+	const halfHeight = 7
+	for _, s := range p.shapes {
+		for row := max(y-halfHeight, min(s.y, s.y2)); s.kind == arrow && s.y != s.y2 && row <= min(y+halfHeight, max(s.y, s.y2)); row++ {
+			if at := s.x + (s.x2-s.x)*(row-s.y)/(s.y2-s.y); x-halfWidth <= at && at <= x+halfWidth {
+				return true
+			}
+		}
+	}
+	return false
 }
 
 // rails lays out a diagram as text, one event to a line. A message runs down beside its sender, in

@@ -7,7 +7,9 @@ import (
 
 	"synod/ui/internal/textbook/acceptors"
 	"synod/ui/internal/textbook/notation"
+	"synod/ui/internal/textbook/quorums"
 	"synod/ui/internal/textbook/raftlog"
+	"synod/ui/internal/textbook/vectors"
 	"synod/ui/internal/textwidth"
 	"synod/ui/scene/vector"
 )
@@ -52,7 +54,7 @@ func drawLogs(st raftlog.State) *Picture {
 func drawAcceptors(st acceptors.State) *Picture {
 	g := grid{corner: "ballot", names: st.Names()}
 	var values []string
-	for _, v := range st.Votes() {
+	for _, v := range st.Proposals() {
 		if ballot := st.Format(v.Ballot); !slices.Contains(g.columns, ballot) {
 			g.columns = append(g.columns, ballot)
 		}
@@ -60,14 +62,41 @@ func drawAcceptors(st acceptors.State) *Picture {
 			values = append(values, v.Value)
 		}
 	}
-	for _, a := range st.Acceptors {
+	for i, a := range st.Acceptors {
 		cells := make([]Span, len(g.columns))
-		if v := a.Vote; v.Ballot > 0 {
-			cells[slices.Index(g.columns, st.Format(v.Ballot))] = Span{v.Value, hueOf(slices.Index(values, v.Value))}
+		for _, v := range st.Proposals() {
+			if st.Voters(v).Has(i) {
+				cells[slices.Index(g.columns, st.Format(v.Ballot))] = Span{v.Value, hueOf(slices.Index(values, v.Value))}
+			}
 		}
 		g.cells, g.remarks = append(g.cells, cells), append(g.remarks, notation.FormatAcceptor(st.Numbering, a))
 	}
 	return g.draw()
+}
+
+// drawVectors draws each vector as a row, with a colour for each component.
+func drawVectors(s vectors.Set) *Picture {
+	g := grid{corner: "version", columns: s.Components, remarks: make([]string, len(s.Versions))}
+	for _, v := range s.Versions {
+		var cells []Span
+		for i, count := range v.Vector {
+			cells = append(cells, Span{strconv.Itoa(count), hueOf(i)})
+			if i == len(g.columns) {
+				g.columns = append(g.columns, strconv.Itoa(i+1))
+			}
+		}
+		g.names, g.cells = append(g.names, v.Name), append(g.cells, cells)
+	}
+	return g.draw()
+}
+
+// drawReplicas draws each replica as a box with its votes.
+func drawReplicas(s quorums.Sizes) *Picture {
+	var cells []Span
+	for _, votes := range s.Weights {
+		cells = append(cells, Span{strconv.Itoa(votes), hueOf(0)})
+	}
+	return grid{corner: "replica", columns: s.Names, names: []string{"votes"}, cells: [][]Span{cells}, remarks: []string{notation.FormatSizes(s)}}.draw()
 }
 
 func (g grid) draw() *Picture {

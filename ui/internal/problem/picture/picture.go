@@ -1,5 +1,5 @@
-// Package picture draws textbook problems: Raft logs, Paxos acceptors, histories and message
-// diagrams. Each picture has lines of text for a terminal, and shapes for SVG and TikZ.
+// Package picture draws textbook problems: Raft logs, Paxos acceptors, histories, message
+// diagrams, version vectors and quorums. Each picture has lines of text for a terminal, and shapes for SVG and TikZ.
 package picture
 
 import (
@@ -39,6 +39,10 @@ func Of(p *notation.Problem) *Picture {
 		return drawAcceptors(p.Paxos)
 	case notation.History:
 		return drawHistory(p.History)
+	case notation.Vectors:
+		return drawVectors(p.Vectors)
+	case notation.Quorum:
+		return drawReplicas(p.Quorum)
 	}
 	return drawDiagram(p.Diagram, noStamps)
 }

@@ -73,8 +73,6 @@ func mergeWithoutTick(own, message []int, _, _ int) {
 	}
 }
 
-func tickWithoutMerge(own, _ []int, receiver, _ int) { own[receiver]++ }
-
 // randomReceive returns a random diagram and one of its receives. The diagram is nil if the draw is
 // of no use.
 func randomReceive(r *rand.Rand) (*clocks.Stamped, int) {
@@ -83,7 +81,7 @@ func randomReceive(r *rand.Rand) (*clocks.Stamped, int) {
 		return nil, 0
 	}
 	event := r.IntN(len(d.Events))
-	if d.Sender[event] < 0 || d.Lamport[event] < 4 {
+	if d.Sender[event] < 0 || d.Lamport[event] < firstPlainNumber {
 		return nil, 0
 	}
 	return d, event
@@ -100,7 +98,7 @@ func describeChain(d *clocks.Stamped, event int, format func(i int) string) stri
 	return text[:len(text)-1] + "."
 }
 
-func askLamport(r *rand.Rand, _ int) *Question {
+func askLamport(r *rand.Rand, variant int) *Question {
 	d, event := randomReceive(r)
 	if d == nil {
 		return nil
@@ -109,21 +107,15 @@ func askLamport(r *rand.Rand, _ int) *Question {
 	prompt := fmt.Sprintf("Every clock starts at 0, and each send, receive or local event adds 1. What is the Lamport timestamp of event %s?", d.Events[event].Name)
 	format := func(i int) string { return strconv.Itoa(d.Lamport[i]) }
 	q := newQuestion(clocksProblem(d), prompt, format(event), reason, describeChain(d, event, format))
-	add := func(stamp int, misconception string) {
-		q.addWrong(Option{Text: strconv.Itoa(stamp), Misconception: misconception, Reason: reason})
-	}
+	add := func(stamp int, misconception string) { q.addNumber(stamp, strconv.Itoa, misconception, reason) }
 	add(stampWith(d, event, 1, mergeWithoutTick)[0], "a receive only takes the maximum, and adds nothing")
 	add(stampWith(d, event, 1, func(own, message []int, _, _ int) { own[0] = message[0] + 1 })[0], "a receive always takes the message's timestamp plus 1")
-	if r.IntN(2) == 0 { // not always, or the key would be the highest option too often
-		add(stampWith(d, event, 1, tickWithoutMerge)[0], "a process counts only its own events")
-	}
-	for stamp := d.Lamport[event] + r.IntN(3) - 2; len(q.Options) < maxOptions; stamp++ {
-		add(stamp, "")
-	}
-	return q.sorted()
+	add(sum(d.Vector[event]), "a timestamp counts all the events that lead to it")
+	q.addNumbers(d.Lamport[event], strconv.Itoa, reason)
+	return q.selectOptions(variant)
 }
 
-func askVector(r *rand.Rand, _ int) *Question {
+func askVector(r *rand.Rand, variant int) *Question {
 	d, event := randomReceive(r)
 	if d == nil {
 		return nil
@@ -149,8 +141,12 @@ func askVector(r *rand.Rand, _ int) *Question {
 		own[receiver]++
 		own[sender]++
 	}), "a receive also adds 1 to the sender's entry")
-	return q.sorted()
+	q.addNeighbours(r, d.Vector[event], picture.FormatVector, reason)
+	return q.selectOptions(variant)
 }
+
+// The options of a question on two events or versions.
+const before, after, concurrent = 0, 1, 2
 
 func askRelation(r *rand.Rand, variant int) *Question {
 	d := randomDiagram(r)
@@ -158,10 +154,9 @@ func askRelation(r *rand.Rand, variant int) *Question {
 		return nil
 	}
 	a, b := r.IntN(len(d.Events)), r.IntN(len(d.Events))
-	if d.Events[a].Node >= d.Events[b].Node || d.AreConcurrent(a, b) != (variant%2 == 0) || d.Lamport[a] == d.Lamport[b] {
+	if d.Events[a].Node >= d.Events[b].Node || d.Lamport[a] == d.Lamport[b] {
 		return nil
 	}
-	const before, after, concurrent = 0, 1, 2
 	byLamport := before
 	if d.Lamport[a] > d.Lamport[b] {
 		byLamport = after
@@ -173,14 +168,13 @@ func askRelation(r *rand.Rand, variant int) *Question {
 		}
 		key, trap, misconception = byLamport, concurrent, "only a direct message between two processes orders their events"
 	}
+	if key != variant%3 {
+		return nil
+	}
 	x, y, reason := d.Events[a].Name, d.Events[b].Name, answer.Relation(d, a, b)
 	q := &Question{Problem: clocksProblem(d), Explanation: []string{reason},
 		Prompt: fmt.Sprintf("The Lamport timestamp of event %s is %d, and that of event %s is %d. How are the two events related?", x, d.Lamport[a], y, d.Lamport[b])}
-	for _, text := range []string{x + " happens before " + y, y + " happens before " + x, "they are concurrent"} {
-		q.Options = append(q.Options, Option{Text: text, Reason: reason})
-	}
-	q.Options[key].IsRight, q.Options[key].Reason, q.Options[trap].Misconception = true, "", misconception
-	return q
+	return q.withFixedOptions([]string{x + " happens before " + y, y + " happens before " + x, "they are concurrent"}, key, trap, misconception, reason)
 }
 
 // hasDirectMessage reports whether one message orders a before b. Events are sorted by node.

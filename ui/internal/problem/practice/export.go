@@ -36,7 +36,7 @@ func (q *Question) pitfalls() (sentences []string) {
 }
 
 func exportMarkdown(s *Series, count int) string {
-	escape := strings.NewReplacer("[", `\[`, "]", `\]`).Replace
+	escape := strings.NewReplacer("[", `\[`, "]", `\]`, "<", `\<`).Replace
 	var problems, keys strings.Builder
 	for n, q := range s.Take(count) {
 		fmt.Fprintf(&problems, "\n## Problem %d\n\n```text\n%s\n```\n\n%s\n\n", n+1, strings.Join(picture.Of(q.Problem).Text(), "\n"), escape(q.Prompt))
@@ -53,7 +53,7 @@ func exportMarkdown(s *Series, count int) string {
 // escapeLaTeX converts the characters that generated text contains. Brackets get braces, so that
 // they are not taken for the optional argument of \choice.
 var escapeLaTeX = strings.NewReplacer(`\`, `\textbackslash{}`, "{", `\{`, "}", `\}`, "$", `\$`, "&", `\&`, "#", `\#`, "%", `\%`, "_", `\_`,
-	"§", `\S{}`, "[", "{[}", "]", "{]}").Replace
+	"<", `$<$`, ">", `$>$`, "≤", `$\le$`, "§", `\S{}`, "[", "{[}", "]", "{]}").Replace
 
 func exportLaTeX(s *Series, count int) string {
 	var b strings.Builder
@@ -133,7 +133,7 @@ func exportMoodle(s *Series, count int) string {
 		text.Text.Content += fmt.Sprintf(`<p><img src="@@PLUGINFILE@@/%s" width="%d" height="%d" alt="%s"></p>`,
 			text.File.Name, drawing.Width, drawing.Height, html.EscapeString(strings.ReplaceAll(strings.TrimSpace(q.Problem.Format()), "\n", "; ")))
 		question := moodleQuestion{Type: "multichoice", Name: moodlePlain(fmt.Sprintf("%s, problem %d", s.title(), n+1)), Text: text,
-			Feedback: moodleHTML(q.Explanation...), Grade: "1", Single: "true", Shuffle: "0", Numbering: "ABCD"}
+			Feedback: moodleHTML(q.Explanation...), Grade: "1", Single: "true", Shuffle: "1", Numbering: "ABCD"}
 		for _, o := range q.Options {
 			a := moodleAnswer{moodleText: *moodleHTML(o.Text), Feedback: moodleHTML(o.Feedback())}
 			if o.IsRight {

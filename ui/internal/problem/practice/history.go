@@ -20,11 +20,11 @@ var modelOptions = []string{"linearizability", "sequential consistency", "causal
 // randomHistory returns a short history in which all times differ, every write has its own value,
 // and no read returns a value before it is written.
 func randomHistory(r *rand.Rand) consistency.History {
-	h := consistency.History{Timed: true, Initial: map[string]string{"x": "0", "y": "0"}}
+	h := consistency.History{Timed: true, Initial: map[string]string{"x": "0", "z": "0"}}
 	for i := range 3 + r.IntN(2) {
 		h.Clients = append(h.Clients, fmt.Sprint("C", i+1))
 	}
-	keys, written := []string{"x", "y"}[:1+r.IntN(2)], map[string]int{}
+	keys, written := []string{"x", "z"}[:1+r.IntN(2)], map[string]int{} // Moodle shows "(y)" as an icon
 	running := make([]*consistency.Op, len(h.Clients))
 	for now, started, total := 0.0, 0, 5+r.IntN(3); len(h.Ops) < total; now++ {
 		client := r.IntN(len(h.Clients))
@@ -113,7 +113,7 @@ func askModel(r *rand.Rand, variant int) *Question {
 	if strongest > 0 && h.Decide(consistency.Model(strongest-1)) != verdict.No || strongest < 3 && h.Decide(consistency.Model(strongest)) != verdict.Yes {
 		return nil
 	}
-	misconception, trap := findTrap(h, strongest, variant/len(modelOptions)%2 == 0)
+	misconception, trap := findTrap(h, strongest, variant/outcomes%2 == 0)
 	if misconception == "" {
 		return nil
 	}
@@ -123,7 +123,7 @@ func askModel(r *rand.Rand, variant int) *Question {
 		return s.Question + " " + s.Answer + " " + strings.Join(s.Details, "; ") + "."
 	}
 	q := &Question{Problem: &notation.Problem{Kind: notation.History, History: h},
-		Prompt: "Each bar runs from the call of an operation to its return. W(x)1 writes 1 to x, and R(x)1 reads 1 from x. Registers start at 0. Which is the strongest model that allows this history?"}
+		Prompt: "Each bar runs from the call of an operation to its return. W(x)1 writes 1 to x, and R(x)1 reads 1 from x. Registers start at 0, and causal consistency means causal memory. Which is the strongest model that allows this history?"}
 	for m := max(strongest-1, 0); m <= min(strongest, 2); m++ {
 		q.Explanation = append(q.Explanation, explain(m))
 	}

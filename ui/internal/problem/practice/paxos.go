@@ -1,8 +1,10 @@
 package practice
 
 import (
+	"cmp"
 	"fmt"
 	"math/rand/v2"
+	"slices"
 	"strings"
 
 	"synod/internal/verdict"
@@ -71,15 +73,18 @@ func lastVote(st acceptors.State) acceptors.Vote {
 	return votes[len(votes)-1]
 }
 
+// askForced always offers every value and "any value", and each is the key as often as the others.
 func askForced(r *rand.Rand, variant int) *Question {
-	st := playPaxos(r, false)
+	const free = "any value"
+	st, options := playPaxos(r, false), append(slices.Clone(paxosValues), free)
 	quorum := randomQuorum(r, st)
-	forced := st.Forced(quorum)
-	if len(forced) == 0 {
-		return nil
-	}
+	right := append(st.Forced(quorum), free)[0]
 	frequent, highest := valueOfMost(st, quorum, 2), lastVote(st).Value
-	if trap := []string{frequent, highest}[variant%2]; trap == "" || trap == forced[0] {
+	trap := highest
+	if right != free && variant/outcomes%2 == 0 {
+		trap = frequent
+	}
+	if right != options[variant%len(options)] || trap == "" || trap == right {
 		return nil
 	}
 	var reports []string
@@ -88,29 +93,34 @@ func askForced(r *rand.Rand, variant int) *Question {
 			reports = append(reports, a.Name+" reports "+st.FormatVote(a.Vote))
 		}
 	}
-	reason := fmt.Sprintf("%s. The proposer must adopt the value of the highest ballot among these, which is %s (P2c).", verdict.List(reports), forced[0])
+	reason := fmt.Sprintf("%s. The proposer must adopt the value of the highest ballot among these, which is %s (P2c).", verdict.List(reports), right)
+	run := witness.NextRun(right)
+	if right == free {
+		reason, run = st.List(quorum)+" report no vote, so no value can have been chosen, and the proposer is free (P2c).", witness.Free
+	}
 	prompt := fmt.Sprintf("%sA proposer starts ballot %s, and gets promises from %s. Which value must it propose?", paxosIntroduction, st.Format(st.HighestBallot()+1), st.List(quorum))
-	q := newQuestion(paxosProblem(st), prompt, forced[0], reason)
+	q := newQuestion(paxosProblem(st), prompt, right, reason)
 	add := func(text, misconception string) {
 		if text != "" {
-			q.addWrong(Option{Text: text, Misconception: misconception, Reason: reason, Witness: witness.NextRun(forced[0])})
+			q.addWrong(Option{Text: text, Misconception: misconception, Reason: reason, Witness: run})
 		}
 	}
 	add(frequent, "the most frequent value wins")
 	add(highest, "the highest ballot counts even if the proposer does not hear of it")
-	add("any value", "only a chosen value binds the proposer")
-	for _, v := range st.Votes() {
-		add(v.Value, "")
+	add(free, "only a chosen value binds the proposer")
+	for _, value := range paxosValues {
+		add(value, "")
 	}
-	return q.sorted()
+	return q
 }
 
+// askChosen always offers every value and "no value", and each is the key as often as the others.
 func askChosen(r *rand.Rand, variant int) *Question {
 	const nothing = "no value"
-	st := playPaxos(r, false)
-	chosen, isChosen := st.MajorityVote()
-	acrossBallots := valueOfMost(st, sets.First(len(st.Acceptors)), st.Majority())
-	if isChosen != (variant%3 == 0) || acrossBallots == "" || chosen == lastVote(st) {
+	st, options := playPaxos(r, false), append(slices.Clone(paxosValues), nothing)
+	chosen, _ := st.MajorityVote()
+	right, acrossBallots := cmp.Or(chosen.Value, nothing), valueOfMost(st, sets.First(len(st.Acceptors)), st.Majority())
+	if right != options[variant%len(options)] || acrossBallots == "" || chosen == lastVote(st) {
 		return nil
 	}
 	reach := st.Reach()
@@ -118,18 +128,15 @@ func askChosen(r *rand.Rand, variant int) *Question {
 		return nil
 	}
 	s := answer.Choice(st, reach)
-	reason, right := strings.Join(s.Details, " "), nothing
-	if isChosen {
-		right = chosen.Value
-	}
+	reason := strings.Join(s.Details, " ")
 	q := newQuestion(paxosProblem(st), paxosIntroduction+"Which value has been chosen?", right, paragraphs(s)...)
 	q.addWrong(Option{Text: nothing, Misconception: "a higher ballot undoes a choice", Reason: reason})
 	q.addWrong(Option{Text: acrossBallots, Misconception: "votes from different ballots add up", Reason: reason, Witness: witness.Occurs})
 	q.addWrong(Option{Text: lastVote(st).Value, Misconception: "the value of the highest ballot is chosen", Reason: s.Answer, Witness: witness.Occurs})
-	for _, v := range st.Votes() {
-		q.addWrong(Option{Text: v.Value, Reason: "No majority has accepted it in one ballot."})
+	for _, value := range paxosValues {
+		q.addWrong(Option{Text: value, Reason: "No majority has accepted it in one ballot."})
 	}
-	return q.sorted()
+	return q
 }
 
 func askVotesOccur(r *rand.Rand, variant int) *Question {

@@ -50,8 +50,9 @@ func (o Option) Feedback() string {
 	return o.Reason
 }
 
-// generator returns a random question, or nil if its draw is of no use. It must aim for the same
-// outcome whenever variant is the same, so that rare outcomes are as frequent as common ones.
+// generator returns a random question, or nil if its draw is of no use. The variant, modulo the number
+// of options, decides which option is the key, so that rare outcomes are as frequent as common ones.
+// The variant divided by outcomes is free for other decisions.
 type generator func(r *rand.Rand, variant int) *Question
 
 func generatorsFor(kind notation.Kind) []generator {
@@ -60,6 +61,8 @@ func generatorsFor(kind notation.Kind) []generator {
 		notation.Paxos:   {askForced, askChosen, askVotesOccur},
 		notation.History: {askModel},
 		notation.Clocks:  {askLamport, askVector, askRelation},
+		notation.Vectors: {askOrder, askSiblings, askMerge},
+		notation.Quorum:  {askOverlap, askTolerance, askSmallestRead},
 	}[kind]
 }
 
@@ -67,33 +70,58 @@ func generatorsFor(kind notation.Kind) []generator {
 func Topic(kind notation.Kind) string {
 	return map[notation.Kind]string{
 		notation.Raft: "Raft logs", notation.Paxos: "Paxos acceptors", notation.History: "Consistency models", notation.Clocks: "Logical clocks",
+		notation.Vectors: "Version vectors", notation.Quorum: "Quorums",
 	}[kind]
 }
 
-// Series is the endless sequence of questions of one kind and seed. No problem occurs twice.
+// Series is the endless sequence of questions of one kind and seed. A problem occurs twice only
+// once new ones have become rare.
 type Series struct {
 	Kind notation.Kind
 	Seed uint64
 
 	random *rand.Rand
 	seen   map[string]bool
+	asked  int
+	decks  [][]int // by generator: the pairs of an outcome and a position of the key that are still to come
 }
+
+// outcomes is a multiple of every number of options.
+const outcomes = 12
+
+// maxRepeats is the number of known problems in a row after which a series repeats one.
+const maxRepeats = 50
 
 // NewSeries returns the series of a kind and seed.
 func NewSeries(kind notation.Kind, seed uint64) *Series {
-	return &Series{kind, seed, rand.New(rand.NewPCG(seed, 0)), map[string]bool{}}
+	return &Series{kind, seed, rand.New(rand.NewPCG(seed, 0)), map[string]bool{}, 0, make([][]int, len(generatorsFor(kind)))}
 }
 
-// Next returns the next question. The generators of the kind take turns.
+// Next returns the next question. The generators of the kind take turns. Outcomes and positions of the
+// key are dealt from a shuffled deck, so that neither helps a student who guesses.
 func (s *Series) Next() *Question {
-	generators := generatorsFor(s.Kind)
-	generate, variant := generators[len(s.seen)%len(generators)], s.random.IntN(1<<16)
-	for {
+	turn := s.asked % len(s.decks)
+	s.asked++
+	if len(s.decks[turn]) == 0 {
+		s.decks[turn] = s.random.Perm(outcomes * outcomes)
+	}
+	card := s.decks[turn][0]
+	s.decks[turn] = s.decks[turn][1:]
+	generate, variant := generatorsFor(s.Kind)[turn], card%outcomes+outcomes*s.random.IntN(1<<12)
+	for repeats := 0; ; {
 		q := generate(s.random, variant)
-		if q != nil && slices.ContainsFunc(q.Options, func(o Option) bool { return o.Misconception != "" }) && !s.seen[q.Problem.Format()] {
-			s.seen[q.Problem.Format()] = true
-			return q
+		if q == nil || !slices.ContainsFunc(q.Options, func(o Option) bool { return o.Misconception != "" }) {
+			continue
 		}
+		if s.seen[q.Problem.Format()] && repeats < maxRepeats {
+			repeats++
+			continue
+		}
+		s.seen[q.Problem.Format()] = true
+		s.random.Shuffle(len(q.Options), func(i, j int) { q.Options[i], q.Options[j] = q.Options[j], q.Options[i] })
+		key, position := q.Key(), card/outcomes%len(q.Options)
+		q.Options[key], q.Options[position] = q.Options[position], q.Options[key]
+		return q
 	}
 }
 
@@ -114,17 +142,69 @@ func newQuestion(p *notation.Problem, prompt, right string, explanation ...strin
 	return &Question{p, prompt, []Option{{Text: right, IsRight: true}}, explanation}
 }
 
-// addWrong adds an option, unless the question has it already or is full.
+// addWrong offers a wrong option, unless the question has it already. The best come first.
 func (q *Question) addWrong(o Option) {
-	if len(q.Options) < maxOptions && !slices.ContainsFunc(q.Options, func(old Option) bool { return old.Text == o.Text }) {
+	if !slices.ContainsFunc(q.Options, func(old Option) bool { return old.Text == o.Text }) {
 		q.Options = append(q.Options, o)
 	}
 }
 
-// sorted orders the options by length and text, so that their order says nothing about the key.
-func (q *Question) sorted() *Question {
-	slices.SortFunc(q.Options, func(a, b Option) int { return cmp.Or(len(a.Text)-len(b.Text), cmp.Compare(a.Text, b.Text)) })
+// selectOptions keeps the first wrong options with which the key has the variant's rank by length and
+// text, so that it is the shortest or the highest as often as any other. It returns nil if there are
+// too few.
+func (q *Question) selectOptions(variant int) *Question {
+	key, kept := q.Options[0], q.Options[:1]
+	below, above := variant%maxOptions, maxOptions-1-variant%maxOptions
+	for _, o := range q.Options[1:] {
+		room := &above
+		if cmp.Or(len(o.Text)-len(key.Text), cmp.Compare(o.Text, key.Text)) < 0 {
+			room = &below
+		}
+		if *room > 0 {
+			*room--
+			kept = append(kept, o)
+		}
+	}
+	if len(kept) < maxOptions {
+		return nil
+	}
+	q.Options = kept
 	return q
+}
+
+// withFixedOptions gives a question all its options. trap is the one that the misconception leads to.
+func (q *Question) withFixedOptions(texts []string, key, trap int, misconception, reason string) *Question {
+	for _, text := range texts {
+		q.Options = append(q.Options, Option{Text: text, Reason: reason})
+	}
+	q.Options[key].IsRight, q.Options[key].Reason = true, ""
+	q.Options[trap].Misconception = misconception
+	return q
+}
+
+// firstPlainNumber is the lowest number that cannot be mistaken for the key of an option.
+const firstPlainNumber = maxOptions + 1
+
+// addNumbers offers the numbers around the right one, nearest first.
+func (q *Question) addNumbers(right int, format func(int) string, reason string) {
+	for _, distance := range []int{1, -1, 2, -2, 3, -3} {
+		q.addNumber(right+distance, format, "", reason)
+	}
+}
+
+func (q *Question) addNumber(n int, format func(int) string, misconception, reason string) {
+	if n >= firstPlainNumber {
+		q.addWrong(Option{Text: format(n), Misconception: misconception, Reason: reason})
+	}
+}
+
+// addNeighbours offers the vectors that differ from the right one by 1 in one component.
+func (q *Question) addNeighbours(r *rand.Rand, right []int, format func([]int) string, reason string) {
+	for _, n := range r.Perm(2 * len(right)) {
+		wrong := slices.Clone(right)
+		wrong[n/2] = max(0, wrong[n/2]+n%2*2-1)
+		q.addWrong(Option{Text: format(wrong), Reason: reason})
+	}
 }
 
 // paragraphs returns the answer of a section, and then its details.

@@ -5,15 +5,20 @@ import (
 	"encoding/xml"
 	"fmt"
 	"math/rand/v2"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
 
+	"synod/engine"
+	"synod/engine/script"
 	"synod/internal/testenv"
+	"synod/presets"
 	"synod/ui/canvas"
 	"synod/ui/internal/problem/answer"
 	"synod/ui/internal/problem/picture"
 	"synod/ui/internal/textbook/notation"
+	"synod/ui/internal/textbook/witness"
 )
 
 // solve returns what synod solve answers to the text of a question's problem.
@@ -71,7 +76,7 @@ func keyFrom(q *Question, sections []answer.Section) string {
 	case strings.Contains(q.Prompt, "can win"):
 		return strings.TrimSuffix(sections[0].Answer, ".")
 	case strings.Contains(q.Prompt, "overwritten"):
-		return strings.TrimPrefix(strings.Split(sections[1].Answer, ",")[0], "Those ")
+		return strings.Split(sections[1].Answer, ",")[0]
 	case strings.Contains(q.Prompt, "occur"):
 		return firstWord(sections[2])
 	case strings.Contains(q.Prompt, "chosen"):
@@ -80,6 +85,90 @@ func keyFrom(q *Question, sections []answer.Section) string {
 		return modelOptions[slices.IndexFunc(append(sections, answer.Section{Answer: "Yes"}), func(s answer.Section) bool { return firstWord(s) == "Yes" })]
 	}
 	return ""
+}
+
+// guessingRules has the features of an option by which a student might pick it.
+var guessingRules = map[string]func(q *Question, option int) int{
+	"position": func(_ *Question, option int) int { return option },
+	"length":   func(q *Question, option int) int { return len(q.Options[option].Text) },
+	"rank by length": func(q *Question, option int) int {
+		return countOptions(q, func(o Option) bool { return len(o.Text) < len(q.Options[option].Text) })
+	},
+	"rank from the longest": func(q *Question, option int) int {
+		return countOptions(q, func(o Option) bool { return len(o.Text) > len(q.Options[option].Text) })
+	},
+	"rank by text": func(q *Question, option int) int {
+		return countOptions(q, func(o Option) bool { return o.Text < q.Options[option].Text })
+	},
+}
+
+func countOptions(q *Question, match func(Option) bool) int {
+	return len(slices.DeleteFunc(slices.Clone(q.Options), func(o Option) bool { return !match(o) }))
+}
+
+// The guesser knows the best value of a feature for each number of options. It picks at random among
+// the options that have that value, or among all if none has.
+func TestGuessingDoesNotBeatChance(t *testing.T) {
+	kinds := testenv.Pick([]notation.Kind{notation.Vectors, notation.Quorum}, notation.Kinds())
+	for _, kind := range kinds {
+		questions := NewSeries(kind, 11).Take(300)
+		for name, feature := range guessingRules {
+			var gains [maxOptions + 1][100]float64 // by number of options and value
+			for _, q := range questions {
+				n, alike := len(q.Options), map[int]int{}
+				for i := range n {
+					alike[feature(q, i)]++
+				}
+				for value := range alike {
+					gains[n][value] -= 1 / float64(n)
+				}
+				gains[n][feature(q, q.Key())] += 1 / float64(alike[feature(q, q.Key())])
+			}
+			points := 0.0
+			for _, gain := range gains {
+				points += 100 * slices.Max(gain[:]) / float64(len(questions))
+			}
+			t.Logf("%s, %s: %.1f points", kind, name, points)
+			if points > 10 {
+				t.Errorf("%s: guessing by %s beats chance by %.1f points, want at most 10", kind, name, points)
+			}
+		}
+	}
+}
+
+func TestWitnessesOfLegalStatesViolateNothing(t *testing.T) {
+	for _, kind := range []notation.Kind{notation.Paxos, notation.Raft} {
+		for _, q := range NewSeries(kind, 5).Take(testenv.Pick(4, 30)) {
+			report := solve(t, q)
+			if !slices.Contains(report.Witnesses, witness.Occurs) {
+				continue
+			}
+			for _, name := range report.Witnesses {
+				s, err := report.Witness(name)
+				if err != nil {
+					t.Fatal(err)
+				}
+				w, _ := s.World(presets.Protocols())
+				player := script.NewPlayer(s, w)
+				for event, more := player.Next(); more; event, more = player.Next() {
+					if i := slices.IndexFunc(event.Point.Score, func(tally engine.Tally) bool { return tally.Broken != "" }); i >= 0 {
+						t.Errorf("%sthe witness %s violates %s: %s", q.Problem.Format(), name, w.System().Properties()[i].ID, event.Point.Score[i].Broken)
+						break
+					}
+				}
+			}
+		}
+	}
+}
+
+// Moodle replaces these strings by icons, also inside a tag. See default_emoticons in its source.
+func TestMoodleExportHasNoEmoticon(t *testing.T) {
+	emoticon := regexp.MustCompile(`\((?:y|n|h|heart|grr|martin| )\)|:\(|:\)|:o\)|[:;8B^]-[()\[./IXPpDo]|P-\||V-\.|\|-\.|xx-P|\}-\]`)
+	for _, kind := range notation.Kinds() {
+		if got := emoticon.FindString(exportMoodle(NewSeries(kind, 1), testenv.Pick(4, 24))); got != "" {
+			t.Errorf("%s: the export contains %q", kind, got)
+		}
+	}
 }
 
 func TestSeedDecidesTheProblems(t *testing.T) {

@@ -64,7 +64,7 @@ func winnersIf(st raftlog.State, votes int, compare func(a, b raftlog.Log) int) 
 	return winners
 }
 
-func askElectable(r *rand.Rand, _ int) *Question {
+func askElectable(r *rand.Rand, variant int) *Question {
 	st := playRaft(r, 5)
 	right := st.Electable()
 	byLength := winnersIf(st, st.Majority(), func(a, b raftlog.Log) int { return len(a) - len(b) })
@@ -87,54 +87,63 @@ func askElectable(r *rand.Rand, _ int) *Question {
 	add(byLength, "the longer log wins")
 	add(winnersIf(st, st.Majority(), func(a, b raftlog.Log) int { return a.LastTerm() - b.LastTerm() }), "only the last term counts")
 	add(winnersIf(st, len(st), raftlog.Log.Compare), "only the most up-to-date log can win")
-	for len(q.Options) < maxOptions {
-		add(slices.Sorted(slices.Values(r.Perm(len(st))[:2+r.IntN(3)])), "")
+	for range 10 {
+		add(slices.Sorted(slices.Values(r.Perm(len(st))[:len(right)])), "")
 	}
-	return q.sorted()
+	return q.selectOptions(variant)
 }
 
 // replicatedPrefix returns the longest prefix that the given number of servers share.
 func replicatedPrefix(st raftlog.State, copies int) (prefix raftlog.Log) {
 	for _, s := range st {
-		var shared []int
-		for _, other := range st {
-			shared = append(shared, s.Log.Shared(other.Log))
-		}
-		slices.Sort(shared)
-		if n := shared[len(st)-copies]; n > len(prefix) {
+		if n := sharedPrefix(st, s.Log, copies); n > len(prefix) {
 			prefix = s.Log[:n]
 		}
 	}
 	return prefix
 }
 
+// sharedPrefix returns the length of the longest prefix of a log that the given number of servers have.
+func sharedPrefix(st raftlog.State, log raftlog.Log, copies int) int {
+	var shared []int
+	for _, s := range st {
+		shared = append(shared, log.Shared(s.Log))
+	}
+	slices.Sort(shared)
+	return shared[len(st)-copies]
+}
+
 func askSafe(r *rand.Rand, variant int) *Question {
 	st := playRaft(r, 5)
-	safety, onMajority, onAll := st.Safety(), len(replicatedPrefix(st, st.Majority())), len(replicatedPrefix(st, len(st)))
-	// One problem in three has the entries of a majority as its answer, so that no rule of thumb works.
-	if isTooLong(st) || safety.NeedsWholeSuffix || safety.Overwriter == nil || (onMajority == safety.Index) != (variant%3 == 0) {
+	safety := st.Safety()
+	holder := st[safety.Holder]
+	onMajority, onAll := sharedPrefix(st, holder.Log, st.Majority()), sharedPrefix(st, holder.Log, len(st))
+	// Where the key is a low option, the entries of a majority are not all safe, so that no rule of thumb works.
+	if isTooLong(st) || safety.NeedsWholeSuffix || safety.Overwriter == nil || variant%maxOptions < 2 && onMajority == safety.Index {
 		return nil
 	}
 	section := answer.Safety(st)
-	text := func(index int) string { return fmt.Sprint("up to index ", index) }
-	q := newQuestion(raftProblem(st), raftIntroduction+"No server is leader now. Which entries can never be overwritten?", text(safety.Index), section.Details...)
+	text := func(index int) string { return fmt.Sprint("those up to index ", index) }
+	prompt := fmt.Sprintf("%sNo server is leader now. Which entries in the log of %s can never be overwritten?", raftIntroduction, holder.Name)
+	q := newQuestion(raftProblem(st), prompt, text(safety.Index), paragraphs(section)...)
 	add := func(index int, misconception string) {
-		if index > safety.Index {
+		if index > safety.Index && index <= len(holder.Log) {
 			q.addWrong(Option{Text: text(index), Misconception: misconception, Reason: section.Details[len(section.Details)-1], Witness: witness.Overwrite})
-		} else if index > 0 {
+		} else if index > 0 && index < safety.Index {
 			q.addWrong(Option{Text: text(index), Misconception: misconception, Reason: fmt.Sprintf("The entries up to index %d are safe. %s", safety.Index, section.Details[0])})
 		}
 	}
 	add(onMajority, "an entry is safe once a majority has it")
 	add(onAll, "an entry is safe only when every server has it")
-	for first := max(1, safety.Index-r.IntN(maxOptions)); first <= len(replicatedPrefix(st, 1)); first++ {
-		add(first, "")
+	for distance := 1; distance < maxOptions; distance++ {
+		add(safety.Index+distance, "")
+		add(safety.Index-distance, "")
 	}
-	return q.sorted()
+	return q.selectOptions(variant)
 }
 
 func askLogsOccur(r *rand.Rand, variant int) *Question {
-	st := playRaft(r, 3+2*(variant/2%2))
+	st := playRaft(r, 3+2*(variant/outcomes%2))
 	highest, wanted := st.HighestTerm(), verdict.Of(variant%2 == 0)
 	for i := range st {
 		st[i].Term = highest

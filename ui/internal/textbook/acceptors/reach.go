@@ -49,6 +49,11 @@ func (st State) Reach() Reachability {
 	if r.Violation != nil {
 		return r
 	}
+	if st.IsTrace() {
+		r.Plan, r.Violation = st.checkTrace()
+		r.Verdict = verdict.Of(r.Violation == nil)
+		return r
+	}
 	s := &search{State: st}
 	r.Verdict, r.Plan = s.run()
 	switch {

@@ -25,6 +25,12 @@ func (st State) CheckVotes() *verdict.Violation {
 			}
 		}
 	}
+	proposals := st.Proposals()
+	for i := 1; i < len(proposals); i++ {
+		if a, b := proposals[i-1], proposals[i]; a.Ballot == b.Ballot {
+			return verdict.Violationf(RuleOneValue, "Both %s and %s were proposed. A ballot belongs to one proposer, which proposes one value in it.", st.FormatVote(a), st.FormatVote(b))
+		}
+	}
 	return nil
 }
 
@@ -34,7 +40,7 @@ func (st State) checkRules() *verdict.Violation {
 		return v
 	}
 	chosen, isChosen := st.MajorityVote()
-	for _, v := range st.Votes() {
+	for _, v := range st.Proposals() {
 		if isChosen && v.Ballot > chosen.Ballot && v.Value != chosen.Value {
 			return verdict.Violationf(RuleChosenStays, "%s is chosen in ballot %s. Every quorum of ballot %s includes an acceptor that voted for it, so that ballot cannot have the value %s.",
 				chosen.Value, st.Format(chosen.Ballot), st.Format(v.Ballot), v.Value)

@@ -69,6 +69,9 @@ type Acceptor struct {
 	Promised   Ballot // if HasPromise
 	HasPromise bool   // the problem says what it promised; otherwise that is unknown
 	Down       bool
+
+	Received []Vote // the messages of a trace, in order; see Receive
+	granted  []Vote // those that it did not reject
 }
 
 // canJoin reports whether the acceptor can have promised or accepted the ballot.
@@ -129,10 +132,10 @@ func (st State) Votes() (votes []Vote) {
 	return votes
 }
 
-// MajorityVote returns the proposal that is the last vote of a majority, if there is one.
+// MajorityVote returns the first proposal that a majority is known to have accepted, if there is one.
 func (st State) MajorityVote() (Vote, bool) {
-	for _, v := range st.Votes() {
-		if st.Holders(v).Size() >= st.Majority() {
+	for _, v := range st.Proposals() {
+		if st.Voters(v).Size() >= st.Majority() {
 			return v, true
 		}
 	}

@@ -6,8 +6,10 @@ import (
 	"strings"
 
 	"synod/internal/consistency"
+	"synod/internal/prose"
 	"synod/ui/internal/textbook/acceptors"
 	"synod/ui/internal/textbook/clocks"
+	"synod/ui/internal/textbook/quorums"
 	"synod/ui/internal/textbook/raftlog"
 )
 
@@ -27,8 +29,31 @@ func (p *Problem) Format() string {
 		lines = formatHistory(p.History)
 	case Clocks:
 		lines = formatDiagram(p.Diagram.Diagram)
+	case Vectors:
+		lines = []string{"Version vectors"}
+		for _, v := range p.Vectors.Versions {
+			lines = append(lines, v.Name+": "+p.Vectors.Format(v.Vector))
+		}
+	case Quorum:
+		lines = []string{strings.TrimSpace(fmt.Sprintf("N=%d %s", len(p.Quorum.Names), FormatSizes(p.Quorum)))}
+		for i, name := range p.Quorum.Names {
+			if p.Quorum.IsWeighted() {
+				lines = append(lines, name+": "+prose.Count(p.Quorum.Weights[i], "vote", "votes"))
+			}
+		}
 	}
 	return strings.Join(lines, "\n") + "\n"
+}
+
+// FormatSizes returns those of R and W that are given, as in "R=2 W=3".
+func FormatSizes(s quorums.Sizes) string {
+	var parts []string
+	for i, size := range []int{s.R, s.W} {
+		if size > 0 {
+			parts = append(parts, fmt.Sprintf("%c=%d", "RW"[i], size))
+		}
+	}
+	return strings.Join(parts, " ")
 }
 
 // FormatStatus returns what is given about a server besides its log, as in "leader, term 4".
@@ -62,6 +87,9 @@ func formatServer(s raftlog.Server) string {
 // FormatAcceptor returns what is given about an acceptor, as in "promised 22, accepted (20, x)".
 func FormatAcceptor(n acceptors.Numbering, a acceptors.Acceptor) string {
 	var parts []string
+	if len(a.Received) > 0 {
+		return formatTrace(n, a)
+	}
 	if a.Promised > 0 {
 		parts = append(parts, "promised "+n.Format(a.Promised))
 	} else if a.HasPromise {
@@ -76,6 +104,25 @@ func FormatAcceptor(n acceptors.Numbering, a acceptors.Acceptor) string {
 		parts = append(parts, "down")
 	}
 	return strings.Join(parts, ", ")
+}
+
+// formatTrace returns the messages that an acceptor has received, as in "p1 a1x".
+func formatTrace(n acceptors.Numbering, a acceptors.Acceptor) string {
+	var words []string
+	for _, m := range a.Received {
+		switch {
+		case m.Value == "":
+			words = append(words, "p"+n.Format(m.Ballot))
+		case startsWithDigit().MatchString(m.Value) || m.Value[0] == 'v':
+			words = append(words, "a"+n.Format(m.Ballot)+"v"+m.Value)
+		default:
+			words = append(words, "a"+n.Format(m.Ballot)+m.Value)
+		}
+	}
+	if a.Down {
+		words = append(words, "down")
+	}
+	return strings.Join(words, " ")
 }
 
 // FormatTime returns a time without trailing zeros, or nothing for that of a pending operation.

@@ -9,6 +9,7 @@ import (
 
 	"synod/engine/text"
 	"synod/internal/consistency"
+	"synod/ui/internal/textwidth"
 )
 
 // defaultKey is the register of operations that name none.
@@ -19,14 +20,20 @@ var (
 	// register of "x.write(1)", and the verb in one of four forms.
 	opStart = compile(`(?i)\b(?:(\pL\w*)\.)?(writes?|wrote|reads?|put|get|set|store|load)\b|\b([rw])(?:_?\d)? ?[(\[]|\b([rw])\pL(?:\d|nil|[=:])|(?:^|[,;])\s*([rw])\s`)
 
-	opToken     = compile(`-?\d+(?:\.\d+)?(?:ms|s)?\b|` + wordPattern + `|\?`)
-	opFiller    = compile(`(?i)^(?:ok|ack|done|void|returns?|returned|returning|from|to|at|start|end|call|invoked?|time|ms|then|and)$`)
-	rangeSign   = compile(`(\d)\s*(?:\.{2,}|-+)\s*(\d|inf|\?)`)
-	openRange   = compile(`(\d)\s*\.{2,}`)
-	leadingTime = compile(`^[\s(\[]*(\d[\d.]*\s*(?:\.\.|-|,)\s*\d[\d.]*)[\s)\],:]*`)
-	never       = compile(`(?i)^(?:inf|infinity|\?|pending|never|timeout)$`)
-	initialWord = compile(`(?i)\b(?:init|initial|initially|originally)\b`)
-	assignment  = compile(`((?:\pL\w*\s*=\s*)+)(-?` + wordPattern + `)|\b(\pL)\s+(?:is|holds|contains)\s+(?:initially\s+)?(-?\d+)`)
+	opToken      = compile(`-?\d+(?:\.\d+)?(?:ms|s)?\b|` + wordPattern + `|\?`)
+	opFiller     = compile(`(?i)^(?:ok|ack|done|void|returns?|returned|returning|from|to|at|start|end|call|invoked?|time|ms|then|and)$`)
+	rangeSign    = compile(`(\d)\s*(?:\.{2,}|-+)\s*(\d|inf|\?)`)
+	openRange    = compile(`(\d)\s*\.{2,}`)
+	leadingTime  = compile(`^[\s(\[]*(\d[\d.]*\s*(?:\.\.|-|,)\s*\d[\d.]*)[\s)\],:]*`)
+	intervalSign = compile(`(?i)\ds?\s*(?:\.\.|-|\bto\b)|[(\[]\s*\d[\w.]*\s*,\s*\w[\w.]*\s*[)\]]`)
+	timeUnit     = compile(`m?s$`)
+	spacedUnit   = compile(`(\d) (m?s)\b`)
+	spacedOp     = compile(`([\pL\pN)]) +([RW] +\pL)`)
+	valueFirst   = compile(`(?i)^\s*(` + wordPattern + `)\s+(?:to|from|into|in)\s+(\pL\w*)`)
+	failure      = compile(`(?i)^(?:fail\w*|error|abort\w*)$`)
+	never        = compile(`(?i)^(?:inf|infinity|\?|pending|never|timeout)$`)
+	initialWord  = compile(`(?i)\b(?:init|initial|initially|originally)\b`)
+	assignment   = compile(`((?:\pL\w*\s*=\s*)+)(-?` + wordPattern + `)|\b(\pL)\s+(?:is|holds|contains)\s+(?:initially\s+)?(-?\d+)`)
 )
 
 // historyReader reads the operations of one client per line. A client may have several lines.
@@ -34,6 +41,7 @@ type historyReader struct {
 	clients, keys, values spellings
 	ops                   []rawOp
 	initial               [][2]string // key and value; an empty key stands for all
+	remarks               []reference // words after the last bar of a row
 	unnamed               int         // rows of bars without a client
 }
 
@@ -41,6 +49,7 @@ type rawOp struct {
 	consistency.Op
 	line
 	isTimed, isBar bool
+	unit           string // of the times, if they have one
 }
 
 func (r *historyReader) readDirective(l line) bool {
@@ -75,6 +84,12 @@ func (r *historyReader) readRow(l line) (bool, error) {
 		read = readBars
 	}
 	ops, err := read(l)
+	if after := l.text[strings.LastIndexAny(l.text, "|]")+1:]; l.hasBars() && !strings.HasPrefix(after, "-") && word().MatchString(after) {
+		if opStart().MatchString(after) {
+			return false, errors.New("'" + text.Short(strings.TrimSpace(after)) + "' has no bar")
+		}
+		r.remarks = append(r.remarks, reference{l, after})
+	}
 	name := l.name
 	if name == "" {
 		r.unnamed++
@@ -103,7 +118,7 @@ func readBars(l line) (ops []rawOp, err error) {
 				return nil, cmp.Or(err, errUnreadable("one operation", inside))
 			}
 			op := found[0]
-			op.Start, op.End, op.isTimed, op.isBar = float64(start), float64(end), true, true
+			op.Start, op.End, op.isTimed, op.isBar = l.columnOf(start), l.columnOf(end), true, true
 			if end == len(s) {
 				op.End = consistency.Pending
 			}
@@ -117,13 +132,42 @@ func readBars(l line) (ops []rawOp, err error) {
 	return ops, nil
 }
 
+// columnOf returns the column in which the user typed the bar at an index of the text. Signs that are
+// spelled out, such as → and ⊥, have moved it.
+func (l line) columnOf(index int) float64 {
+	const signs = "|[]├┤│"
+	nth := 0
+	for _, r := range []rune(l.text)[:index] {
+		if strings.ContainsRune(signs, r) {
+			nth++
+		}
+	}
+	column := 0
+	for _, r := range l.raw {
+		switch {
+		case strings.ContainsRune(signs, r) && nth == 0:
+			return float64(column)
+		case strings.ContainsRune(signs, r):
+			nth--
+		case r == '\t':
+			column += 8 - column%8
+		}
+		column += textwidth.Cells(string(r))
+	}
+	return float64(index)
+}
+
 // readOps reads a list of operations, each with an optional interval.
 func readOps(l line) (ops []rawOp, err error) {
-	s := l.body
-	if m := leadingTime().FindStringSubmatch(s); m != nil {
-		s = s[len(m[0]):] + " " + m[1]
+	s := spacedOp().ReplaceAllString(spacedUnit().ReplaceAllString(l.body, "$1$2"), "$1, $2")
+	leading := leadingTime().FindStringSubmatch(s)
+	if leading != nil {
+		s = s[len(leading[0]):] + " [" + leading[1] + "]"
 	}
 	starts := opStart().FindAllStringSubmatchIndex(s, -1)
+	if leading != nil && len(starts) > 1 {
+		return nil, errors.New("an interval comes before several operations")
+	}
 	if len(starts) == 0 && isNone(s) {
 		return nil, nil
 	}
@@ -161,6 +205,8 @@ func readOps(l line) (ops []rawOp, err error) {
 // readOp reads the arguments of an operation: an optional key, a value, and an optional interval.
 func readOp(verb, args string) (op rawOp, ok bool) {
 	op.Write = !strings.HasPrefix(verb, "r") && verb != "get" && verb != "load"
+	hasInterval := intervalSign().MatchString(args)
+	args = valueFirst().ReplaceAllString(args, "$2 $1")
 	args = openRange().ReplaceAllString(rangeSign().ReplaceAllString(args, "$1 $2"), "$1 inf")
 	tokens := opToken().FindAllString(args, -1)
 	if kept := slices.DeleteFunc(slices.Clone(tokens), opFiller().MatchString); len(kept) > 0 {
@@ -168,9 +214,18 @@ func readOp(verb, args string) (op rawOp, ok bool) {
 	}
 	if n := len(tokens); n > 2 {
 		var endOK bool
-		op.Start, op.isTimed = readTime(tokens[n-2])
-		op.End, endOK = readTime(tokens[n-1])
-		if !endOK || !op.isTimed || op.Start == consistency.Pending {
+		start, end := tokens[n-2], tokens[n-1]
+		unit := timeUnit().FindString(end)
+		op.unit = cmp.Or(unit, timeUnit().FindString(start))
+		if !timeUnit().MatchString(start) {
+			start += unit // as in 1..2s
+		} else if unit == "" && startsWithDigit().MatchString(end) {
+			end += timeUnit().FindString(start)
+		}
+		op.Start, op.isTimed = readTime(start)
+		op.End, endOK = readTime(end)
+		isAmbiguous := n == 3 && !hasInterval && !startsWithDigit().MatchString(tokens[0]) // "write x 1 at 5"
+		if !endOK || !op.isTimed || op.Start == consistency.Pending || isAmbiguous {
 			return op, false
 		}
 		tokens = tokens[:n-2]
@@ -183,7 +238,7 @@ func readOp(verb, args string) (op rawOp, ok bool) {
 	default:
 		return op, false
 	}
-	return op, op.Value != "?" && len(op.Key) <= 24 && len(op.Value) <= 24
+	return op, op.Value != "?" && !failure().MatchString(op.Value) && len(op.Key) <= 24 && len(op.Value) <= 24
 }
 
 func readTime(token string) (float64, bool) {
@@ -214,6 +269,9 @@ func (r *historyReader) finish(p *Problem) error {
 		h.Ops = append(h.Ops, op.Op)
 	}
 	r.setInitialValues(p)
+	for _, remark := range r.remarks {
+		p.noteRemark(remark.line, remark.node)
+	}
 	if r.ops[0].isBar {
 		p.notef("The times are the columns of the bars.")
 	}
@@ -236,6 +294,8 @@ func (r *historyReader) checkOps() error {
 			return op.errorf("there are more than %d operations; leave out some that do not matter", i)
 		case op.isTimed != first.isTimed || op.isBar != first.isBar:
 			return op.errorf("this line gives times differently from line %d; expected intervals for all operations, bars for all, or no times", first.number)
+		case op.unit == "s" && slices.ContainsFunc(r.ops, func(other rawOp) bool { return other.isTimed && other.unit == "" }):
+			return op.errorf("only some times have a unit; expected ms or s in every interval, or in none")
 		case (op.Key == "") != (first.Key == ""):
 			return op.errorf("some operations have a register and a value, and some only one word; expected 'read x 1' and 'write x 1' throughout")
 		case op.End < op.Start:

@@ -14,7 +14,9 @@ import (
 // line is a line of input, or one of several rows that share a line.
 type line struct {
 	number int
-	text   string // normalized, with every character still in its column
+	raw    string // as typed; empty for one of several rows that share a line
+	text   string // normalized, without the aside
+	aside  string // what follows a comment sign or an arrow
 	name   string // empty if the line has no label
 	remark string // what is in brackets between the name and the colon
 	body   string // what follows the label
@@ -32,22 +34,29 @@ const (
 	wordPattern = `[\pL\pN_]+(?:[.'][\pL\pN_]+)*'*`
 )
 
+// Limits on the input, besides MaxSize.
+const (
+	maxLines    = 1000
+	maxLineSize = 4000
+)
+
 var (
 	symbols = strings.NewReplacer("├", "|", "┤", "|", "│", "|", "─", "-", "━", "-", "→", "->", "⇒", "->", "⟶", "->", "←", "<-",
 		"⟨", "(", "⟩", ")", "〈", "(", "〉", ")", "…", "..", "⊥", "nil", "∅", "nil", "∞", "inf", "**", "  ", "`", " ", `"`, " ",
 		"₀", "0", "₁", "1", "₂", "2", "₃", "3", "₄", "4", "₅", "5", "₆", "6", "₇", "7", "₈", "8", "₉", "9")
 	bullet    = compile(`^(?:\s*>)*\s*(?:[-*•+]\s+|\d+[.)]\s+(?:\pL))?`)
-	comment   = compile(`(?:^|\s)(?:#|//|<-+ |%).*`)
+	asideSign = compile(`(?:^|\s)(?:#|//|<-+ |%)`)
 	separator = compile("^[-=+|_:,;~ ]*$")
 	bars      = compile(`[|\[][-=]+ *\pL|[\pL\pN)] *[-=]+[|\]]|^ *\|(?i:[rw])[^|]*\|`)
 
-	label        = compile(`^\s*(` + namePattern + `)\s*((?:[(\[][^)\]]*[)\]]|,[^:]*|(?i:(?:for|in|at|of) term \d+))?)\s*[:=](.*)$`)
-	bracketLabel = compile(`^\s*\(?(\pL)\)\s*((?:\([^)]*\)\s*:)?):?(.*)$`)
-	bareLabel    = compile(`^\s*(\pL{1,8} ?\d|(?i:leader)|\p{Lu})()(?:[\s,;]+(.*))?$`)
-	innerLabel   = compile(`(?:^|[\s,;/])(?:(\pL+\d+)\s*(?:\([^():]*\))?\s*[:=]|(\pL+)\s*:)`)
-	titleWord    = compile(`(?i)^(?:title|problem|question|exercise|example|figure|fig\.?|table|task|quiz|exam|homework|lecture|part|case|scenario|note|hint|answer|solution|order|source|history|state|logs?|raft|paxos|assumptions?|date|page|year|course|week|chapter|section|points|marks|init|initial|initially)(?: .*|\d*)$|^(?:server|acceptor|node|client|process|name)s?$`)
-	plainWord    = compile(`\pL{2,}`)
-	word         = compile(wordPattern)
+	label         = compile(`^\s*(` + namePattern + `)\s*((?:[(\[][^)\]]*[)\]]|,[^:]*|(?i:(?:for|in|at|of) term \d+))?)\s*[:=](.*)$`)
+	bracketLabel  = compile(`^\s*\(?(\pL)\)\s*((?:\([^)]*\)\s*:)?):?(.*)$`)
+	bareLabel     = compile(`^\s*(\pL{1,8} ?\d|(?i:leader)|\p{Lu})()(?:(?:\s*[,;]|\s)(.*))?$`)
+	innerLabel    = compile(`(?:^|[\s,;/])(?:(\pL+\d+)\s*(?:\([^():]*\))?\s*[:=]|(\pL+)\s*:)`)
+	titleWord     = compile(`(?i)^(?:title|problem|question|exercise|example|figure|fig\.?|table|task|quiz|exam|homework|lecture|part|case|scenario|note|hint|answer|solution|order|source|history|state|logs?|raft|paxos|assumptions?|date|page|year|course|week|chapter|section|points|marks|init|initial|initially)(?: .*|\d*)$|^(?:server|acceptor|node|client|process|name)s?$`)
+	adjacentCells = compile(`\d\s*\|\s*\d`)
+	plainWord     = compile(`\pL{2,}`)
+	word          = compile(wordPattern)
 
 	startsWithDigit = compile(`^[\s(\[{<]*-?\d`)
 	none            = compile(`(?i)^[\s(\[{<,]*(?:-+|_|nil|null|none|nothing|empty|bottom|n/a)?[\s)\]}>,;.]*$`)
@@ -72,22 +81,35 @@ func splitLines(src []byte) ([]line, error) {
 	if err != nil {
 		return nil, err
 	}
-	var lines []line
+	var whole []line
 	for i, raw := range strings.Split(decoded, "\n") {
-		s := normalize(raw)
-		if col, what := text.Stray(s); col > 0 {
+		if len(raw) > maxLineSize || len(whole) == maxLines {
+			return nil, &Error{Line: i + 1, Problem: fmt.Sprintf("the input is too long here; expected at most %d lines of %d bytes", maxLines, maxLineSize)}
+		}
+		l := line{number: i + 1, raw: raw}
+		l.text, l.aside = cutAside(normalize(raw))
+		if col, what := text.Stray(l.text + " " + l.aside); col > 0 {
 			return nil, &Error{Line: i + 1, Col: col, Problem: "the line contains " + what + "; remove it"}
 		}
-		if !separator().MatchString(s) && !strings.HasPrefix(strings.TrimSpace(raw), "```") {
-			lines = append(lines, splitRows(line{number: i + 1, text: s})...)
+		if !separator().MatchString(l.text) && !strings.HasPrefix(strings.TrimSpace(raw), "```") {
+			whole = append(whole, l)
 		}
+	}
+	if whole, err = applyHeaders(whole); err != nil {
+		return nil, err
+	}
+	var lines []line
+	for _, l := range whole {
+		rows := splitRows(l)
+		rows[len(rows)-1].aside = l.aside
+		lines = append(lines, rows...)
 	}
 	labelBareRows(lines)
 	labelFigureRows(lines)
 	return lines, nil
 }
 
-// normalize converts typographic signs and tabs, and blanks list markers and comments.
+// normalize converts typographic signs and tabs, and blanks list markers.
 func normalize(raw string) string {
 	var b strings.Builder
 	column := 0
@@ -102,13 +124,50 @@ func normalize(raw string) string {
 	}
 	s := b.String()
 	marker := strings.TrimRightFunc(bullet().FindString(s), unicode.IsLetter)
-	s = strings.Repeat(" ", len([]rune(marker))) + s[len(marker):]
-	return strings.TrimRight(comment().ReplaceAllString(s, ""), " ")
+	return strings.Repeat(" ", len([]rune(marker))) + s[len(marker):]
+}
+
+// cutAside splits a line at the first comment sign or arrow that is outside brackets.
+func cutAside(s string) (before, aside string) {
+	for _, at := range asideSign().FindAllStringIndex(s, -1) {
+		if !isInBrackets(s, at[0]) {
+			return strings.TrimRight(s[:at[0]], " "), strings.TrimSpace(s[at[0]:])
+		}
+	}
+	return strings.TrimRight(s, " "), ""
+}
+
+// isInBrackets reports whether a bracket is open at a position.
+func isInBrackets(s string, at int) bool {
+	depth := 0
+	for i, r := range s[:at] {
+		isArrow := r == '<' && strings.HasPrefix(s[i:], "<-")
+		if strings.ContainsRune("([{<", r) && !isArrow {
+			depth++
+		} else if strings.ContainsRune(")]}>", r) {
+			depth = max(depth-1, 0)
+		}
+	}
+	return depth > 0
+}
+
+var emptyCell = compile(`(^|[,;\[])\s*[,;]`)
+
+// markEmptyCells puts a dash into each empty cell of a list such as "1,,2".
+func markEmptyCells(s string) string {
+	if strings.Contains(s, "|") && adjacentCells().MatchString(s) {
+		s = strings.ReplaceAll(strings.TrimPrefix(strings.TrimSpace(s), "|"), "|", ",")
+	}
+	for range 2 { // matches do not overlap
+		s = emptyCell().ReplaceAllString(s, "$1-,")
+	}
+	return s
 }
 
 // splitRows finds the labels of a line. Several rows share a line in "A1: (1, x), A2: -".
 func splitRows(l line) []line {
 	matches := innerLabel().FindAllStringSubmatchIndex(l.text, -1)
+	matches = slices.DeleteFunc(matches, func(m []int) bool { return isInBrackets(l.text, max(m[2], m[4])) })
 	nameOf := func(m []int) string { return l.text[max(m[2], m[4]):max(m[3], m[5])] }
 	lead := ""
 	if len(matches) > 2 && !areSiblings(nameOf(matches[0]), nameOf(matches[1])) && len(nameOf(matches[0])) > 3 { // as in "State: A1: -, A2: -"
@@ -246,6 +305,8 @@ func isProse(l line, rows []line) bool {
 	case l.name == "" && strings.EqualFold(strings.Trim(l.text, " :"), "followers"):
 		return true
 	case l.name == "" && len(rows) > 0 && l.number > rows[0].number && l.continuesRow():
+		return false
+	case l.name == "" && startsWithDigit().MatchString(strings.TrimPrefix(strings.TrimSpace(l.text), first)) && (line{name: first}).hasSiblingIn(rows):
 		return false
 	case l.name == "":
 		return isSentence(l.text) || !isBetween && plainWord().MatchString(l.text) && !(line{name: first}).hasSiblingIn(rows)

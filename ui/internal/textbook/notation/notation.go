@@ -1,8 +1,8 @@
 // Package notation reads problems as textbooks and exams print them: one line for each server,
 // acceptor, client or process, and no header. It recognises the kind of problem from the lines.
 //
-// It accepts many spellings, but never drops a line silently: what it takes for prose is listed in
-// Problem.Notes, and a line that looks like data and cannot be read is an error.
+// It accepts many spellings, but never drops a line or a part of one silently: what it takes for prose
+// is listed in Problem.Notes, and what looks like data and cannot be read is an error.
 package notation
 
 import (
@@ -16,7 +16,9 @@ import (
 	"synod/internal/consistency"
 	"synod/ui/internal/textbook/acceptors"
 	"synod/ui/internal/textbook/clocks"
+	"synod/ui/internal/textbook/quorums"
 	"synod/ui/internal/textbook/raftlog"
+	"synod/ui/internal/textbook/vectors"
 )
 
 // Kind is a kind of problem. Its value is the name used on the command line and in JSON.
@@ -28,10 +30,12 @@ const (
 	Paxos   Kind = "paxos"
 	History Kind = "history"
 	Clocks  Kind = "clocks"
+	Vectors Kind = "vectors"
+	Quorum  Kind = "quorum"
 )
 
 // Kinds returns all kinds.
-func Kinds() []Kind { return []Kind{Raft, Paxos, History, Clocks} }
+func Kinds() []Kind { return []Kind{Raft, Paxos, History, Clocks, Vectors, Quorum} }
 
 // MaxSize is the size in bytes of the largest input.
 const MaxSize = 64 << 10
@@ -39,18 +43,21 @@ const MaxSize = 64 << 10
 // Problem is what was read. Only the field of its kind is set.
 type Problem struct {
 	Kind  Kind
+	Other Kind     // another kind that the input can plausibly be read as; may be empty
 	Notes []string // sentences about what was ignored or assumed
 
 	Raft    raftlog.State
 	Paxos   acceptors.State
 	History consistency.History
 	Diagram *clocks.Stamped
+	Vectors vectors.Set
+	Quorum  quorums.Sizes
 }
 
 // Error is a reason why the input cannot be read. Line is 0 if it concerns the whole input.
 type Error = text.Error
 
-// reader reads one kind of problem.
+// reader reads a kind of problem that has a row for each node.
 type reader interface {
 	// readDirective reports whether the line is about the whole problem, as "down: S3" is.
 	readDirective(l line) bool
@@ -79,6 +86,8 @@ var examples = map[Kind]string{
 	Paxos:   "'A1: promised 22, accepted (20, x)' or 'A2: -'",
 	History: "'C1: write x 1, 0..10' or 'C1: |--Wx1--|'",
 	Clocks:  "'A: send m1, local, recv m2'",
+	Vectors: "'D1: {A:2, B:1}' or 'a = (2,7,3)'",
+	Quorum:  "'N=5 R=2 W=3' or 'weights: 2 1 1'",
 }
 
 // Read reads a problem of the given kind, or of any kind if that is empty. The error is an *Error.
@@ -91,34 +100,54 @@ func Read(src []byte, kind Kind) (*Problem, error) {
 		return nil, &Error{Problem: "this is a scenario, which 'synod run' plays; expected a problem without a header, such as 'S1: 1 1 2'"}
 	}
 	if kind == "" {
-		if kind, err = recognise(lines); err != nil {
-			return nil, err
-		}
+		return readAnyKind(lines)
 	}
-	p, r := &Problem{Kind: kind}, newReader(kind)
+	return readAs(kind, lines)
+}
+
+func readAs(kind Kind, lines []line) (*Problem, error) {
+	p, read := &Problem{Kind: kind}, readRows
+	switch kind {
+	case Vectors:
+		read = new(vectorReader).read
+	case Quorum:
+		read = readSizes
+	}
+	if err := read(lines, p); err != nil {
+		return nil, err
+	}
+	return p, nil
+}
+
+// readRows reads a problem that has a row for each node.
+func readRows(lines []line, p *Problem) error {
+	kind, r := p.Kind, newReader(p.Kind)
 	rows := findRows(kind, lines)
 	for _, l := range lines {
 		switch {
 		case r.readDirective(l):
+			p.noteAside(l)
 		case isProse(l, rows):
-			p.notef("Line %d is taken as a title or remark: %s", l.number, text.Short(strings.TrimSpace(l.text)))
+			p.noteProse(l)
 		case l.name == "" && (kind != History || !l.hasBars()):
-			return nil, l.errorf("'%s' has no name; expected a line such as %s", text.Short(strings.TrimSpace(l.text)), examples[kind])
+			return l.errorf("'%s' has no name; expected a line such as %s", text.Short(strings.TrimSpace(l.text)), examples[kind])
 		case word().MatchString(l.remark) && (kind == History || kind == Clocks):
-			return nil, l.errorf("'%s' is not part of a name; expected a line such as %s", text.Short(l.remark), examples[kind])
+			return l.errorf("'%s' is not part of a name; expected a line such as %s", text.Short(l.remark), examples[kind])
 		default:
-			if _, err := r.readRow(l); err != nil {
-				return nil, l.errorf("%v; expected a line such as %s", err, examples[kind])
+			l, err := l.withAside(kind)
+			if err != nil {
+				return err
 			}
+			if _, err := r.readRow(l); err != nil {
+				return l.errorf("%v; expected a line such as %s", err, examples[kind])
+			}
+			p.noteAside(l)
 		}
 	}
 	if len(rows) == 0 {
-		return nil, &Error{Problem: "found no problem; expected lines such as " + examples[kind]}
+		return &Error{Problem: "found no problem; expected lines such as " + examples[kind]}
 	}
-	if err := r.finish(p); err != nil {
-		return nil, err
-	}
-	return p, nil
+	return r.finish(p)
 }
 
 // findRows returns the lines that can be read as rows of a kind.
@@ -128,7 +157,8 @@ func findRows(kind Kind, lines []line) (rows []line) {
 		if l.name == "" && !l.hasBars() || r.readDirective(l) {
 			continue
 		}
-		if isEvidence, err := r.readRow(l); err == nil {
+		withAside, _ := l.withAside(kind) // readRows reports the error
+		if isEvidence, err := r.readRow(withAside); err == nil {
 			l.isEvidence = isEvidence
 			rows = append(rows, l)
 		}
@@ -138,51 +168,6 @@ func findRows(kind Kind, lines []line) (rows []line) {
 		rows = rows[1:]
 	}
 	return rows
-}
-
-// recognise returns the kind that explains the most lines.
-func recognise(lines []line) (Kind, error) {
-	best, bestScore := Kind(""), 0
-	for _, kind := range Kinds() {
-		rows, score := findRows(kind, lines), 0
-		for _, l := range rows {
-			if l.isEvidence || kind == Paxos && areAcceptors(rows) {
-				score += 2
-			}
-		}
-		if kind == Clocks && slices.ContainsFunc(lines, newReader(kind).readDirective) {
-			score = 2*len(rows) + 1 // arrows make events of bare labels
-		}
-		if kind == Paxos && score > 0 {
-			score++ // "(1, x)" on every line is a vote, not a log of one entry
-		}
-		if score > bestScore {
-			best, bestScore = kind, score
-		}
-	}
-	if best != "" {
-		return best, nil
-	}
-	return guessKind(lines)
-}
-
-// guessKind picks a kind by the words of the first named line, so that input without one readable
-// row gets an error about that line.
-func guessKind(lines []line) (Kind, error) {
-	for _, l := range lines {
-		switch {
-		case l.hasBars() || l.name != "" && opStart().MatchString(l.body):
-			return History, nil
-		case l.name == "":
-		case paxosWord().MatchString(l.body):
-			return Paxos, nil
-		case messageWord().MatchString(l.body):
-			return Clocks, nil
-		case startsWithDigit().MatchString(l.body) || isNone(l.body):
-			return Raft, nil
-		}
-	}
-	return "", &Error{Problem: "found no problem; expected lines such as 'S1: 1 1 2', 'A1: accepted (20, x)', 'C1: write x 1, 0..10' or 'A: send m1, recv m2'"}
 }
 
 func (p *Problem) notef(format string, args ...any) {

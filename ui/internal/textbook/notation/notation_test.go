@@ -25,10 +25,15 @@ var spellingsOf = map[string][]string{
 		"S1: <1,1,mov> <1,2,add> <2,3,shl>¶S2: <1,1,mov>¶S3: -",
 		"CS 425: midterm 2019¶Figure 7¶S₁: 1 1 2¶S₂: 1¶S₃: -¶(a) Which servers can win the election?",
 		"S1,1,1,2¶S2,1,,¶S3,,,",
+		"| index | S1 | S2 | S3 |¶|-|-|-|-|¶| 1 | 1 | 1 | |¶| 2 | 1 | | |¶| 3 | 2 | | |",
+		"S1: (1, x <- 3) (1, y <- 1) (2, y <- 9)¶S2: (1, x <- 3)¶S3:",
 	},
 	"S1 (leader, term 4): 1 2¶S2 (term 4): 1¶S3 (down): 1": {
 		"S1 (Leader, Term 4): 1 2¶S2 (term=4): 1¶S3: 1¶down: s3",
 		"S1: currentTerm=4, log=[1,2]¶S2: 1 (term 4)¶S3 [crashed]: 1¶leader: S1",
+		"S1: 1 2   ← leader, term 4¶S2: 1 # in term 4¶S3: 1  <- crashed",
+		"| Server | Role | Log | Current term | commitIndex |¶|-|-|-|-|-|¶| S1 | leader | 1 2 | 4 | 1 |¶| S2 | follower | 1 | 4 | 1 |¶| S3 | down | 1 | | 0 |",
+		"server,term,log,status¶S1,4,\"1,2\",leader¶S2,4,1,¶S3,,1,crashed",
 		"S1: 1 2¶S2, term 4: 1¶S3: 1¶S1 is the leader for term 4.¶S3 is down.",
 	},
 	"Leader (leader, term 8): 1 4¶a: 1¶b: 1 4 7": {"Leader for term 8: 1 4¶(a) 1¶(b) 1 4 7"},
@@ -46,18 +51,42 @@ var spellingsOf = map[string][]string{
 		"A1: Accepted <20, \"x\">, Promised 22¶A2:¶A3: promised: 22; accepted: none",
 		"A1: minProposal = 22, acceptedProposal = 20, acceptedValue = x¶A2: ⊥¶A3: minProposal = 22, no vote",
 		"| acceptor | promised | accepted |¶|-|-|-|¶| A1 | 22 | (20, x) |¶| A2 | ? | - |¶| A3 | 22 | - |",
-		"A1: p20 a20x p22¶A2: -¶A3: p22 a20x",
+		"A1: va=x na=20 np=22¶A2: -¶A3: np=22",
+		"Acceptor n_a n_p v_a¶A1 20 22 x¶A2 - ? -¶A3 - 22 -",
+		"| | A1 | A2 | A3 |¶|-|-|-|-|¶| promised | 22 | | 22 |¶| accepted | (20, x) | - | - |",
 		"A1: promised 22, voted for x in ballot 20¶A2: -¶A3: promise(22)",
 	},
 	"A1: accepted (1, x)¶A2: accepted (2, x)¶A3: accepted nothing": {"**State to analyse**: A1: (1, x), A2: (2, X), A3: ⊥", "A1: (n=1, v=x)¶A2: (x, 2)¶A3: (-, -)"},
-	"A1: accepted (1, 7)¶A2: accepted nothing":                     {"A1: (1, 7)¶A2: -"},
-	"A1: accepted nothing¶A2: accepted nothing":                    {"A1: ⊥, A2: ⊥"},
+	"A1: accepted (3, 7)¶A2: accepted nothing": {
+		"A1: (3, 7)¶A2: -", "A1: accepted value 7 in ballot 3¶A2: -", "A1: (v=7, n=3)¶A2: -", "A1: acceptedValue=7, acceptedProposal=3¶A2: -",
+		"A1: accepted 7 at 3¶A2: -", "A1: 7@3¶A2: -", "Each state is (value, ballot).¶A1: (7, 3)¶A2: -", "acceptor,value,ballot¶A1,7,3¶A2,,",
+	},
+	"A: p1 a1x¶B: p1 a1x p2 a2v7¶C: promised nothing, accepted nothing": {"A: P1 A1vx¶B: p1, a1x, p2, a2v7¶C: -"},
+	"Version vectors¶D3: [Sx:2 Sy:1 Sz:0]¶D4: [Sx:2 Sy:0 Sz:1]": {
+		"D3: [Sx,2],[Sy,1]¶D4: [Sx,2],[Sz,1]", "D3([Sx,2],[Sy,1])¶D4([Sx,2],[Sz,1])", "D3: [(Sx,2),(Sy,1)]¶D4: [(Sz,1),(Sx,2)]",
+		"D3 = {Sx:2, Sy:1}, D4 = {Sx → 2, Sz → 1}", "D3: Sx=2 Sy=1¶D4: Sx=2 Sz=1", "| version | Sx | Sy | Sz |¶| D3 | 2 | 1 | 0 |¶| D4 | 2 | | 1 |",
+	},
+	"Version vectors¶A: [A:2 B:1]¶B: [A:1 B:2]": {"A: {A:2, B:1}¶B: {A:1, B:2}", "A: {\"A\": 2, \"B\": 1}¶B: {\"B\": 2, \"A\": 1}", "A: <A:2, B:1>; B: <A:1, B:2>"},
+	"Version vectors¶a: [2 7 3]¶b: [1 7 4]":     {"a = (2,7,3)¶b = (1,7,4)", "a: <2,7,3>, b: <1,7,4>", "(a) [2, 7, 3]¶(b) [1, 7, 4]", "Compare a = ⟨2,7,3⟩ and b = ⟨1,7,4⟩."},
+	"Version vectors¶V1: [1 0]¶V2: [0 1]":       {"Are [1,0] and [0,1] concurrent?", "[1,0]¶[0,1]", "V1: 1 0¶V2: 0 1"},
+	"N=5 R=2 W=3": {
+		"W = 3¶N = 5¶R = 2", "n: 5, r: 2, w: 3", "(N, W, R) = (5, 3, 2)", "| N | W | R |¶|-|-|-|¶| 5 | 3 | 2 |", "N=5, R=TWO, W=QUORUM",
+		"A store has 5 replicas, a read quorum of 2 and a write quorum of 3. Is R + W > N?",
+	},
+	"N=3 R=2 W=2": {"N=3, R=W=2"},
+	"N=10":        {"Which quorums are permitted with 10 servers?"},
+	"N=3 R=2 W=3¶A: 2 votes¶B: 1 vote¶C: 1 vote":    {"weights: A=2, B=1, C=1¶R=2 W=3", "| node | votes |¶| A | 2 |¶| B | 1 |¶| C | 1 |¶N=4 R=2 W=3"},
+	"N=3 R=2 W=3¶A1: 2 votes¶A2: 1 vote¶A3: 1 vote": {"N=3 R=2 W=3 weights=2,1,1", "weights 2 1 1¶r=2, w=3"},
+	"A1: accepted nothing¶A2: accepted nothing":     {"A1: ⊥, A2: ⊥"},
 	"S1: promised 4.2, accepted (3.1, x)¶S2: promised nothing, accepted nothing, down": {
 		"S1: promised 4.P2, accepted 3.P1 x¶S2: promised 0¶down: S2", "S1: promised (4, 2), accepted ((3, A), x)¶S2 (down): promised none",
 	},
 
 	"initially x = nil¶C1: W(x)1 0..10, R(x)1 11..12¶C2: R(x)1 4..6": {
 		"C1: write x 1, 0..10¶C2: read x 1, 4..6¶C1: read x 1, 11..12",
+		"client,op,start,end,value¶C1,write,0,10,1¶C2,read,4,6,1¶C1,read,11,12,1",
+		"C1: write 1 to x, 0..10 ms¶C2: read 1 from x, 4..6ms¶C1: read x 1, 0.011..0.012s",
+		"C1: write x <- 1, 0..10 <- ok; read x 1, 11..12¶C2: read x 1, 4..6 <- fresh",
 		"sep=,¶C1: write x 1,0..10¶C2: read x 1,4..6¶C1: read x 1,11..12",
 		"Is this linearizable?¶C1: READ X 1 [11, 12]¶c1: Write x = 1 [0, 10]¶C2: read x → 1 [4, 6]",
 		"C1: put(x, 1) -> ok from 0 to 10; get(x) returns 1 from 11 to 12¶C2: get(x) = 1 (4-6)",
@@ -65,6 +94,8 @@ var spellingsOf = map[string][]string{
 		"C1: x.write(1) 0ms..10ms, x.read():1 11ms..12ms¶C2: r x 1 4 6",
 	},
 	"initially x = nil¶C1: W(x)1 0..6, W(x)2 8..14¶C2: R(x)2 2..12":           {"|-Wx1-| |-Wx2-|¶  |---Rx2---|", "├─Wx1─┤ ├─Wx2─┤¶  [--R(x)2--]"},
+	"initially x = 0¶C1: R(x)0 4..14, W(x)1 16..24¶C2: R(x)0 26..35":          {"C1: |--R(x)→0-| |-W(x)1-|¶C2:                       |-R(x)→0-|"},
+	"initially x = nil¶P1: W(x)1, W(x)2¶P2: R(x)2, R(x)1":                     {"P1: W x=1 W x=2¶P2: R x=2 R x=1", "P1: write 1 <- ok; write 2¶P2: read 2; read 1"},
 	"initially x = 0¶C1: W(x)1 4..¶C2: R(x)0 6..12":                           {"C1: |--Wx1--¶C2:   |-Rx0-| (stale?)", "C1: write x 1, 4..inf¶C2: read x 0, 6..12"},
 	"initially x = nil, y = 0¶P1: W(x)a, R(y)0¶P2: R(x)nil, R(x)a":            {"P1: W(x)a   R(y)0¶P2:    R(x)NIL R(x)a", "P1: w1(x,a); r1(y):0¶P2: r2(x)⊥; r2(x)=a"},
 	"initially x = 5, y = 5¶P1: R(x)5, R(y)5":                                 {"All variables originally hold the value 5.¶P1: Rx5 Ry5", "initial: x = y = 5¶P1: Rx5 Ry5", "init 5¶P1: Rx5 Ry5"},
@@ -88,11 +119,11 @@ func TestSpellingsReadAlike(t *testing.T) {
 }
 
 func TestIgnoredLinesAreListed(t *testing.T) {
-	p, err := Read(expand("Quiz 2¶S1 (voted for S2): 1¶S2: 1¶S2 was partitioned from the rest"), "")
+	p, err := Read(expand("Quiz 2¶S1 (voted for S2): 1¶S2: 1 # slow disk¶S2 was partitioned from the rest"), "")
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, want := range []string{"Line 1 ", "Line 4 ", "'voted for' is not used"} {
+	for _, want := range []string{"Line 1 ", "Line 4 ", "'voted for' is not used", "'slow disk' is taken as a remark"} {
 		if got := strings.Join(p.Notes, "\n"); !strings.Contains(got, want) {
 			t.Errorf("got the notes %q, want one with %q", got, want)
 		}
@@ -113,6 +144,27 @@ func TestUnreadableInputNamesTheLineAndTheCause(t *testing.T) {
 		{"alice: 1 1¶bob: 1¶carol: 1 l", 3, "'l' is not a term"},
 		{"S1: 1 - 2", 1, "entry 2 is missing, so this log cannot occur"},
 		{"log index 1 2 3¶term 1 _ 2", 2, "entry 2 is missing"},
+		{"S1,1,1,2¶S2,1,,2", 2, "entry 2 is missing"},
+		{"S1,1,1¶S2,,1", 2, "entry 1 is missing"},
+		{"S1: [1][ ][2]", 1, "entry 2 is missing"},
+		{"| server | 1 | 2 | 3 |¶| S1 | 1 | | 2 |", 2, "entry 2 is missing"},
+		{"S1: 1 2 <- was leader until it crashed¶S2: 1", 1, "looks like data"},
+		{"| server | log | votes cast |¶| S1 | 1 | 2 |", 1, "the column 'votes cast' is not known"},
+		{"server,term,status¶S1,1,up,2", 2, "4 cells"},
+		{"A1: promised 1¶A2: (3, x, 5)¶A3: promised 1", 2, "which of the two ballots"},
+		{"A: p1 a1x¶B: (1, x)", 2, "one notation for all"},
+		{"C1: write x 1 at 5¶C2: read x 1 at 7", 1, "is not an operation"},
+		{"C1: [0,1] write x 1 [2,3] read x 1", 1, "comes before several"},
+		{"C1: write x 1, 1..2s¶C2: read x 0, 3..4", 1, "only some times have a unit"},
+		{"Vector clocks¶a = (1,2,3)¶b = (1,2)", 3, "has 2 components"},
+		{"Vector clocks¶a = (1,2,3)¶b = (1,-2,0)¶c = (1,1,1)", 3, "is not a vector"},
+		{"D1: {A:1, A:2}¶D2: {A:1}", 1, "counts A twice"},
+		{"N=3 R=4 W=1", 1, "from 1 to 3"},
+		{"N=5 R=2 W=N-1", 1, "is not a size"},
+		{"N=3 R=2 W=2¶N=3 R=1 W=1", 2, "one configuration"},
+		{"R=2 W=2", 0, "number of replicas is missing"},
+		{"N=40 R=2 W=2", 1, "1 to 16 replicas"},
+		{"S1: " + strings.Repeat("(", 60_000), 1, "too long"},
 		{"S1: 1¶1 2¶S3: 1", 2, "has no name"},
 		{"S1: 1¶S2: 1¶s1: 2", 3, "two lines"},
 		{"S1: 0 1", 1, "terms start at 1"},
@@ -147,6 +199,29 @@ func TestUnreadableInputNamesTheLineAndTheCause(t *testing.T) {
 		_, err := Read(expand(c.input), "")
 		if e := (*Error)(nil); !errors.As(err, &e) || e.Line != c.line || !strings.Contains(e.Problem, c.want) {
 			t.Errorf("%q: got %v, want an error on line %d with %q", c.input, err, c.line, c.want)
+		}
+	}
+}
+
+func TestAmbiguousInputNamesTheOtherKind(t *testing.T) {
+	for input, want := range map[string][2]Kind{
+		"e: (2, 7, 3)¶a: (4, 9, 4)":           {Vectors, Raft},
+		"S1: [1, 1, 2]¶S2: [1, 2, 2]":         {Raft, Vectors},
+		"Raft logs¶S1: [1, 1]¶S2: [1, 2]":     {Raft, ""},
+		"Vector clocks¶S1: [1, 1]¶S2: [1, 2]": {Vectors, ""},
+		"S1: 1 1 2¶S2: 1 2 2":                 {Raft, ""},
+		"A1: (1, 7)¶A2: (2, 7)":               {Paxos, Raft},
+		"A1: (5, 3, 7)¶A2: (5, -, -)":         {Paxos, Raft},
+		"Paxos¶S1: (1, 7)¶S2: (2, 7)":         {Paxos, ""},
+		"A: {A:2, B:1}¶B: {A:1, B:2}":         {Vectors, ""},
+		"N = 5¶S1: 1 1¶S2: 1":                 {Raft, ""},
+		"S1: (x, 1) (y, 2)¶S2: (x, 1) (z, 3)": {Raft, Vectors},
+	} {
+		p, err := Read(expand(input), "")
+		if err != nil {
+			t.Errorf("%s: %v", input, err)
+		} else if got := [2]Kind{p.Kind, p.Other}; got != want {
+			t.Errorf("%s: got the kind and the other %q, want %q", input, got, want)
 		}
 	}
 }

@@ -13,31 +13,33 @@ import (
 const (
 	promiseWords = `promised?|prepared?|n_?p|n_?h|min_?proposal|max_?bal|promised_?(?:id|ballot|n)`
 	acceptWords  = `accept(?:ed|s)?|voted?|n_?a|accepted_?(?:proposal|id|ballot|n)|max_?vbal`
-	valueWords   = `value|v_?a|accepted_?val(?:ue)?|max_?v?val`
+	valueWords   = `val(?:ue)?|v_?a|accepted_?val(?:ue)?|max_?v?val`
 	maxRound     = 1_000_000
 )
 
 var (
-	paxosWord    = compile(`(?i)\b(?:` + promiseWords + `|` + acceptWords + `)\b`)
-	promiseWord  = compile(`(?i)^(?:` + promiseWords + `)$`)
-	acceptWord   = compile(`(?i)^(?:` + acceptWords + `)$`)
-	valueWord    = compile(`(?i)^(?:` + valueWords + `)$`)
-	paxosFiller  = compile(`(?i)^(?:highest|last|has|and|with|in|at|for|ballot|proposal|round|number)$`)
-	noVote       = compile(`(?i)\b(?:no|not|never)\s+(promised?|accept(?:ed)?|voted?)s?\b`)
-	paxosToken   = compile(wordPattern + `(?:-[\pL\pN]+)*|-\d*|\?`)
-	nameAndEqual = compile(`(?i)\b[nvb]\s*=`)
-	nestedBallot = compile(`([(<\[]\s*|(?i:promised?)\s*)[(<\[]\s*(\d+)\s*,\s*(\pL?\d?)\s*[)>\]]`)
-	ballotToken  = compile(`^(\d+)(?:\.(?:\pL?(\d)|([a-iA-I])))?$`)
-	received     = compile(`^(?:[pP](\d+)|[aA](\d+)v?([\pL][\pL\pN]*|\d+))$`)
-	acceptorName = compile(`(?i)^(?:a|acc|acceptor) ?\d+$`)
-	pairOrNone   = compile(`^\s*(?:\([^(),]*,[^(),]*\)[\s,;.]*|-|nil|none)?\s*$`)
+	paxosWord      = compile(`(?i)\b(?:` + promiseWords + `|` + acceptWords + `)\b`)
+	promiseWord    = compile(`(?i)^(?:` + promiseWords + `)$`)
+	acceptWord     = compile(`(?i)^(?:` + acceptWords + `)$`)
+	valueWord      = compile(`(?i)^(?:` + valueWords + `)$`)
+	ballotWord     = compile(`(?i)^(?:ballot|proposal|round|in|at)$`)
+	voteBallotWord = compile(`(?i)^(?:n_?a|accepted_?(?:proposal|id|ballot|n)|max_?vbal)$`)
+	paxosFiller    = compile(`(?i)^(?:highest|last|has|and|with|for|number)$`)
+	noVote         = compile(`(?i)\b(?:no|not|never)\s+(promised?|accept(?:ed)?|voted?)s?\b`)
+	paxosToken     = compile(wordPattern + `(?:-[\pL\pN]+)*|-\d*|\?`)
+	ballotField    = compile(`(?i)\b[nb]\s*[=:]|@`)
+	valueField     = compile(`(?i)\bv(?:al|alue)?\s*[=:]`)
+	nestedBallot   = compile(`([(<\[]\s*|(?i:promised?)\s*)[(<\[]\s*(\d+)\s*,\s*(\pL?\d?)\s*[)>\]]`)
+	ballotToken    = compile(`^(\d+)(?:\.(?:\pL?(\d)|([a-iA-I])))?$`)
+	received       = compile(`^(?:[pP](\d+)|[aA](\d+)(?:v([\pL\pN]+)|(\pL[\pL\pN]*)))$`)
+	acceptorName   = compile(`(?i)^(?:a|acc|acceptor) ?\d+$`)
+	tupleOrNone    = compile(`^\s*(?:\([^(),]*(?:,[^(),]*){1,2}\)[\s,;.]*|-|nil|none)?\s*$`)
 )
 
 // paxosReader reads one acceptor per line.
 type paxosReader struct {
-	rows        []paxosRow
-	down        []reference
-	overwritten bool // a row lists several votes
+	rows []paxosRow
+	down []reference
 }
 
 // paxosRow holds ballots as they are written. The promise is empty if it is not given, and "-" for
@@ -46,11 +48,13 @@ type paxosRow struct {
 	line
 	promised, accepted, value string
 	down                      bool
+	received                  [][2]string // the ballot and value of each message of a trace; a Prepare has no value
+	isByPosition              bool        // only their order tells the ballot from the value
 }
 
 // areAcceptors reports whether rows such as "A1: (1, 7)", which might also be Raft logs, are votes.
 func areAcceptors(rows []line) bool {
-	return !slices.ContainsFunc(rows, func(l line) bool { return !acceptorName().MatchString(l.name) || !pairOrNone().MatchString(l.body) })
+	return !slices.ContainsFunc(rows, func(l line) bool { return !acceptorName().MatchString(l.name) || !tupleOrNone().MatchString(l.body) })
 }
 
 func (r *paxosReader) readDirective(l line) bool {
@@ -60,9 +64,11 @@ func (r *paxosReader) readDirective(l line) bool {
 }
 
 func (r *paxosReader) readRow(l line) (isEvidence bool, err error) {
-	row, s := paxosRow{line: l}, l.remark+" "+l.body
+	row, s := paxosRow{line: l}, l.remark+" "+markEmptyCells(l.body)
 	row.down = cut(&s, downWord()) != nil
-	s = nameAndEqual().ReplaceAllString(noVote().ReplaceAllString(nestedBallot().ReplaceAllString(s, "$1 $2.$3"), "$1 -"), " ")
+	s = noVote().ReplaceAllString(nestedBallot().ReplaceAllString(s, "$1 $2.$3"), "$1 -")
+	isLogEntry := strings.Contains(s, "@") && !acceptorName().MatchString(l.name) && !paxosWord().MatchString(s)
+	s = valueField().ReplaceAllString(ballotField().ReplaceAllString(s, " ballot "), " value ")
 	tokens := slices.DeleteFunc(paxosToken().FindAllString(s, -1), paxosFiller().MatchString)
 	for i, token := range tokens {
 		if isNone(token) || token == "-1" {
@@ -72,9 +78,12 @@ func (r *paxosReader) readRow(l line) (isEvidence bool, err error) {
 	switch {
 	case len(tokens) > 0 && !slices.ContainsFunc(tokens, func(t string) bool { return !received().MatchString(t) }):
 		isEvidence = true
-		r.replayMessages(&row, tokens)
-	case paxosWord().MatchString(s):
-		isEvidence, err = true, row.readFields(tokens)
+		for _, token := range tokens {
+			m := received().FindStringSubmatch(token)
+			row.received = append(row.received, [2]string{m[1] + m[2], m[3] + m[4]})
+		}
+	case paxosWord().MatchString(s) || slices.ContainsFunc(tokens, ballotWord().MatchString) || len(tokens) > 2 && slices.ContainsFunc(tokens, valueWord().MatchString):
+		isEvidence, err = !isLogEntry, row.readFields(tokens)
 	case word().MatchString(downWord().ReplaceAllString(l.remark, "")):
 		err = errUnreadable("a promise or 'down'", l.remark)
 	default:
@@ -85,32 +94,23 @@ func (r *paxosReader) readRow(l line) (isEvidence bool, err error) {
 	return isEvidence, err
 }
 
-// replayMessages applies a list of received messages such as "p10 a10X p11".
-func (r *paxosReader) replayMessages(row *paxosRow, tokens []string) {
-	row.promised = "0"
-	for _, token := range tokens {
-		m := received().FindStringSubmatch(token)
-		if ballot := m[1] + m[2]; atoi(ballot) >= atoi(row.promised) {
-			row.promised = ballot
-			if m[2] != "" {
-				r.overwritten = r.overwritten || row.accepted != ""
-				row.accepted, row.value = ballot, m[3]
-			}
-		}
-	}
-}
-
-// readFields reads tokens such as "promised 22 accepted 20 x".
+// readFields reads tokens such as "promised 22 accepted 20 x" or "value 7 ballot 3". A word after the
+// name of a field belongs to that field. Any other is part of the vote.
 func (row *paxosRow) readFields(tokens []string) error {
-	var promise, vote []string
+	var promise, ballot, value, vote []string
 	into := &vote
 	for i, token := range tokens {
 		switch {
-		case i > 0 && i+1 == len(tokens) && len(vote) == 1 && into == &vote && valueWord().MatchString(tokens[i-1]):
-			vote = append(vote, token)
+		case into == &value && i+1 == len(tokens): // the value may be any word
+			value = append(value, token)
 		case promiseWord().MatchString(token):
 			into = &promise
-		case acceptWord().MatchString(token) || valueWord().MatchString(token):
+		case valueWord().MatchString(token):
+			into = &value
+		case ballotWord().MatchString(token) && into == &promise:
+		case ballotWord().MatchString(token) || voteBallotWord().MatchString(token):
+			into = &ballot
+		case acceptWord().MatchString(token):
 			into = &vote
 		default:
 			*into, into = append(*into, token), &vote
@@ -119,8 +119,21 @@ func (row *paxosRow) readFields(tokens []string) error {
 	if len(promise) > 1 {
 		return errUnreadable("one promise", strings.Join(promise, " "))
 	}
-	if err := row.readVote(vote); err != nil || len(promise) == 0 {
+	if len(ballot) > 1 || len(value) > 1 {
+		return errUnreadable("one vote", strings.Join(slices.Concat(ballot, vote, value), " "))
+	}
+	if len(ballot) == 1 && len(vote)+len(value) == 1 && ballotToken().MatchString(slices.Concat(vote, value)[0]) && ballot[0] != "-" && !ballotToken().MatchString(ballot[0]) {
+		ballot, vote = nil, append(vote, ballot[0]) // "proposal x in 3"
+	}
+	if err := row.readVote(slices.Concat(ballot, vote, value)); err != nil {
 		return err
+	}
+	if len(value) == 1 && row.value != "" && row.value != value[0] {
+		return errUnreadable("a ballot", row.value)
+	}
+	row.isByPosition = row.isByPosition && len(vote) == 2
+	if len(promise) == 0 {
+		return nil
 	}
 	return row.readPromise(promise[0])
 }
@@ -132,6 +145,9 @@ func (row *paxosRow) readPositions(tokens []string) error {
 			return err
 		}
 		tokens = tokens[1:]
+		if tokens[0] != "-" && !ballotToken().MatchString(tokens[0]) {
+			return errors.New("it is not clear which of the two ballots is the promise")
+		}
 	}
 	return row.readVote(tokens)
 }
@@ -152,6 +168,7 @@ func (row *paxosRow) readVote(tokens []string) error {
 		return errUnreadable("a ballot with a value", strings.Join(tokens, " "))
 	case ballotToken().MatchString(tokens[0]):
 		row.accepted, row.value = tokens[0], tokens[1]
+		row.isByPosition = ballotToken().MatchString(tokens[1])
 	case ballotToken().MatchString(tokens[1]):
 		row.accepted, row.value = tokens[1], tokens[0]
 	default:
@@ -181,7 +198,11 @@ func (r *paxosReader) findNumbering() (n acceptors.Numbering, err error) {
 		if !n.FromZero && (row.promised == "0" || row.promised == "0.0") {
 			row.promised = "-"
 		}
-		for _, token := range []string{row.promised, row.accepted} {
+		tokens := []string{row.promised, row.accepted}
+		for _, m := range row.received {
+			tokens = append(tokens, m[0])
+		}
+		for _, token := range tokens {
 			if !ballotToken().MatchString(token) {
 				continue
 			}
@@ -226,7 +247,19 @@ func (r *paxosReader) finish(p *Problem) (err error) {
 			return row.errorf("there are more than %d acceptors; expected one problem with at most that many", i)
 		}
 		vote := acceptors.Vote{Ballot: ballot(row.accepted), Value: values.canonical(row.value)}
-		st.Acceptors = append(st.Acceptors, acceptors.Acceptor{Name: row.name, Vote: vote, Promised: ballot(row.promised), HasPromise: row.promised != "", Down: row.down})
+		a := acceptors.Acceptor{Name: row.name, Vote: vote, Promised: ballot(row.promised), HasPromise: row.promised != "", Down: row.down}
+		for _, m := range row.received {
+			if m[1] != "" && !engine.IsWord(m[1]) {
+				return row.errorf("%v", errUnreadable("a value of at most 24 letters and digits", m[1]))
+			}
+			if !a.Receive(acceptors.Vote{Ballot: ballot(m[0]), Value: values.canonical(m[1])}) {
+				p.notef("%s rejects a message of ballot %s, because it has promised or accepted a higher one.", row.name, m[0])
+			}
+		}
+		if row.isByPosition {
+			p.notef("Numbers without names are taken in the order promise, ballot, value. To be sure, write 'accepted value 7 in ballot 3'.")
+		}
+		st.Acceptors = append(st.Acceptors, a)
 	}
 	for _, ref := range r.down {
 		i, err := ref.resolve(names)
@@ -235,8 +268,14 @@ func (r *paxosReader) finish(p *Problem) (err error) {
 		}
 		st.Acceptors[i].Down = true
 	}
-	if r.overwritten {
-		p.notef("Only the last vote of each acceptor is used: that is all that an acceptor stores.")
+	if !st.IsTrace() {
+		return nil
+	}
+	for i, a := range st.Acceptors {
+		if a.Received == nil && (a.Vote.Ballot > 0 || a.Promised > 0) {
+			return r.rows[i].errorf("%s has a state, but others have received messages; expected one notation for all, such as 'p1 a1x'", a.Name)
+		}
+		st.Acceptors[i].HasPromise = true
 	}
 	return nil
 }

@@ -90,9 +90,12 @@ func atoi(digits string) int {
 
 func (r *raftReader) readRow(l line) (bool, error) {
 	row := raftRow{line: l, server: raftlog.Server{Name: l.name}}
-	s, remark, body := &row.server, l.remark, l.body
+	s, remark, body := &row.server, l.remark, markEmptyCells(l.body)
 	for _, part := range []*string{&remark, &body} {
 		if m := cut(part, currentTerm()); m != nil {
+			if s.HasTerm && s.Term != atoi(m[1]+m[2]) {
+				return false, fmt.Errorf("the current term is both %d and %s", s.Term, m[1]+m[2])
+			}
 			s.Term, s.HasTerm = atoi(m[1]+m[2]), true
 		}
 		s.Leads = cut(part, leaderWord()) != nil || s.Leads
@@ -117,13 +120,19 @@ func (r *raftReader) readRow(l line) (bool, error) {
 
 // readEntries reads a list of terms, or of entries in brackets.
 func readEntries(body string) (entries []rawEntry, err error) {
-	groups := slices.DeleteFunc(entryGroup().FindAllStringSubmatch(body, -1), func(m []string) bool { return isNone(m[1]) })
+	groups := entryGroup().FindAllStringSubmatch(body, -1)
+	for len(groups) > 0 && isNone(groups[len(groups)-1][1]) {
+		groups = groups[:len(groups)-1]
+	}
 	if len(groups) > 0 && !word().MatchString(entryGroup().ReplaceAllString(body, "")) {
 		if flat, err := readFlatEntries(groups[0][1]); len(groups) == 1 && err == nil {
 			return flat, nil
 		}
-		for _, m := range groups {
+		for i, m := range groups {
 			e, ok := readBracketedEntry(m[1])
+			if isNone(m[1]) || len(groups) == 1 && slices.ContainsFunc(strings.Split(m[1], ","), isNone) {
+				return nil, errMissingEntry(i + max(0, slices.IndexFunc(strings.Split(m[1], ","), isNone)))
+			}
 			if !ok {
 				return nil, errUnreadable("an entry", m[0])
 			}
@@ -141,8 +150,8 @@ func readFlatEntries(body string) (entries []rawEntry, err error) {
 	}
 	for i, w := range words {
 		switch m := entryWord().FindStringSubmatch(w); {
-		case m == nil && i > 0 && isNone(w):
-			return nil, fmt.Errorf("entry %d is missing, so this log cannot occur: the consistency check allows no gaps (§5.3)", i+1)
+		case m == nil && isNone(w):
+			return nil, errMissingEntry(i)
 		case m == nil:
 			return nil, errUnreadable("a term", w)
 		case m[6] != "":
@@ -152,6 +161,10 @@ func readFlatEntries(body string) (entries []rawEntry, err error) {
 		}
 	}
 	return entries, nil
+}
+
+func errMissingEntry(i int) error {
+	return fmt.Errorf("entry %d is missing, so this log cannot occur: the consistency check allows no gaps (§5.3)", i+1)
 }
 
 // readBracketedEntry reads the inside of "(2)", "(2, add)", "(2, 3)" or "(2, 3, add)".

@@ -52,7 +52,7 @@ func Paxos(st acceptors.State, reach acceptors.Reachability, name string) (File,
 	}
 	proposers := r.listBallots()
 	header := fmt.Sprintf("title: Witness for a problem on Paxos acceptors\nprotocol: paxos\nparams:\n  proposers: %d\n  acceptors: %d\n  learners: 0\n", proposers, len(st.Acceptors)) +
-		r.nameNodes("A", st.Names(), isProposerID)
+		r.nameNodes("A", st.Names(), func(name string) bool { return isProposerID(name) || slices.Contains(r.values, name) })
 	if way == "" {
 		r.begin(header, r.startLines())
 	} else {
@@ -77,7 +77,7 @@ func (r *paxosRecorder) listBallots() (proposers int) {
 	}
 	slices.Sort(r.ballots)
 	r.ballots = slices.DeleteFunc(slices.Compact(r.ballots), func(b acceptors.Ballot) bool { return b == 0 })
-	for _, v := range r.state.Votes() {
+	for _, v := range r.state.Proposals() {
 		if !slices.Contains(r.values, v.Value) {
 			r.values = append(r.values, v.Value)
 		}
@@ -119,16 +119,26 @@ func (r *paxosRecorder) formatVote(v acceptors.Vote) string {
 
 // ownValue returns a value that no acceptor has.
 func (r *paxosRecorder) ownValue() string {
-	value := "own"
+	value := "w"
 	for i := 2; slices.Contains(r.values, value); i++ {
-		value = fmt.Sprint("own", i)
+		value = fmt.Sprint("w", i)
 	}
 	return value
 }
 
+// startLines returns the state, after the promises and votes that led to it if there is such a history.
+// Without those, a vote would seem to have had no quorum.
 func (r *paxosRecorder) startLines() (lines []string) {
+	for _, round := range r.plan {
+		for _, i := range round.Quorum.Members() {
+			lines = append(lines, r.ids[i]+" promised "+r.formatBallot(round.Ballot))
+		}
+		for _, i := range round.Voters.Members() {
+			lines = append(lines, fmt.Sprintf("%q", r.ids[i]+" voted "+r.formatVote(round.Vote)))
+		}
+	}
 	for i, a := range r.state.Acceptors {
-		if a.Vote.Ballot > 0 {
+		if a.Vote.Ballot > 0 && r.plan == nil {
 			lines = append(lines, fmt.Sprintf("%q", r.ids[i]+" voted "+r.formatVote(a.Vote)))
 		}
 		if a.Promised > a.Vote.Ballot {
@@ -176,7 +186,7 @@ func (r *paxosRecorder) chapters() (chapters []chapter) {
 		}
 		c.play = func() {
 			next := acceptors.Vote{Ballot: r.ballots[len(r.ballots)-1], Value: value}
-			r.writef("> A proposer wants the value %s, and gets promises from %s.", r.ownValue(), verdict.List(verdict.Pick(r.names, o.Quorums[0].Members())))
+			r.writef("> A proposer wants a new value, %s, and gets promises from %s.", r.ownValue(), verdict.List(verdict.Pick(r.names, o.Quorums[0].Members())))
 			r.playRound(acceptors.Round{Vote: next, Quorum: o.Quorums[0], Voters: o.Quorums[0]}, r.ownValue(), 0)
 			r.writef("expect chosen(%q) == %q", r.formatBallot(next.Ballot), value)
 		}

@@ -74,8 +74,8 @@ func (r *raftRecorder) startLines() (lines []string) {
 	return lines
 }
 
-// valueAt returns the command of the entries at an index. Their terms tell them apart.
-func valueAt(index int) string { return "x" + strconv.Itoa(index) }
+// valueAt returns the command of an entry. It shows the term, which is what the problem is about.
+func valueAt(index, term int) string { return fmt.Sprintf("t%di%d", term, index) }
 
 // formatLog returns a log as the simulator prints it.
 func formatLog(log raftlog.Log) string {
@@ -84,7 +84,7 @@ func formatLog(log raftlog.Log) string {
 	}
 	words := make([]string, len(log))
 	for i, term := range log {
-		words[i] = fmt.Sprintf("%s@%d", valueAt(i+1), term)
+		words[i] = fmt.Sprintf("%s@%d", valueAt(i+1, term), term)
 	}
 	return strings.Join(words, " ")
 }
@@ -237,7 +237,7 @@ func (r *raftRecorder) appendEntry(leader, index int) {
 	if r.field(client, "waits") != "-" {
 		r.playf("fire %s timeout", client)
 	}
-	r.playf("call %s append %s via %s", client, valueAt(index), r.ids[leader])
+	r.playf("call %s append %s via %s", client, valueAt(index, r.termOf(leader)), r.ids[leader])
 	r.deliver(client, r.ids[leader], "client-append")
 }
 

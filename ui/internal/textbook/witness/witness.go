@@ -1,4 +1,4 @@
-// Package witness turns the plans of the Raft and Paxos solvers into .synod files. It replays
+// Package witness turns the plans of the solvers into .synod files. It replays
 // each file in the simulator before it returns it, so the steps are known to be possible, and the
 // expect lines to hold.
 package witness
@@ -15,6 +15,7 @@ import (
 	"synod/engine/script"
 	"synod/paxos"
 	"synod/paxos/raft"
+	"synod/quorum"
 )
 
 // Occurs is the name of the run that leads from the initial state to that of the problem.
@@ -104,7 +105,7 @@ func replay(text string) (*engine.World, error) {
 	if err != nil {
 		return nil, err
 	}
-	w, err := s.World(engine.Registry{paxos.Protocol(), raft.Protocol()})
+	w, err := s.World(engine.Registry{paxos.Protocol(), raft.Protocol(), quorum.Protocol()})
 	if err != nil {
 		return nil, err
 	}
@@ -187,8 +188,16 @@ func (r *recorder) field(node, id string) string {
 	return ""
 }
 
+// maxExpected is below the length of the longest expression that a file may have.
+const maxExpected = 900
+
+// expectField writes an expectation. One that is too long for a file is checked at once instead.
 func (r *recorder) expectField(node, id, want string) {
-	r.writef("expect field(%q, %q) == %q", node, id, want)
+	if len(want) <= maxExpected {
+		r.writef("expect field(%q, %q) == %q", node, id, want)
+	} else if got := r.field(node, id); got != want && r.err == nil {
+		r.err = fmt.Errorf("the %s of %s is %s, not %s", id, node, got, want)
+	}
 }
 
 // finish plays each chapter from the current point, and returns the file.

@@ -1,0 +1,156 @@
+package notation
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+	"unicode"
+)
+
+// topics has the words by which a title or a question shows what a problem is about.
+var topics = map[Kind]func() *regexp.Regexp{
+	Raft:    compile(`(?i)\b(?:raft|logs?|terms?|leader|elect\w*)\b`),
+	Paxos:   compile(`(?i)\b(?:paxos|acceptors?|ballots?|propos\w+)\b`),
+	Vectors: compile(`(?i)\b(?:vectors?|clocks?|timestamps?|concurrent|siblings?|versions?|dynamo|happen\w*)\b`),
+}
+
+var (
+	serverName = compile(`(?i)^(?:s|server|f|follower) ?\d+$|^leader$`)
+	vectorName = compile(`(?i)^(?:d|e|v|vc|vv|p|t)_?\d+$|\(`)
+)
+
+// readAnyKind reads a problem as the kind that its lines suggest.
+func readAnyKind(lines []line) (*Problem, error) {
+	if statesQuorumSizes(lines) {
+		return readAs(Quorum, lines)
+	}
+	kind, err := recogniseRows(lines)
+	var p *Problem
+	if err == nil {
+		p, err = readAs(kind, lines)
+	}
+	if kind == History && (err == nil || !mentions(lines, Vectors)) || kind == Clocks && err == nil {
+		return p, err
+	}
+	other := map[Kind]Kind{Raft: Paxos, Paxos: Raft}[kind]
+	if alternative, err := readAs(cmp.Or(other, Raft), lines); p != nil && err == nil && hasOnlyTuples(findRows(kind, lines)) {
+		if mentions(lines, other) && !mentions(lines, kind) {
+			p, alternative = alternative, p
+		}
+		if !mentions(lines, p.Kind) {
+			p.Other = alternative.Kind
+		}
+	}
+	return preferVectors(lines, p, err)
+}
+
+// preferVectors decides between the reading as vectors and another, which may have failed.
+func preferVectors(lines []line, p *Problem, err error) (*Problem, error) {
+	r := &vectorReader{}
+	v := &Problem{Kind: Vectors}
+	vectorsErr := r.read(lines, v)
+	isTopic := mentions(lines, Vectors) && !mentions(lines, Raft) && !mentions(lines, Paxos)
+	switch {
+	case slices.ContainsFunc(lines, hasFieldNames):
+		return p, err
+	case vectorsErr != nil && (isTopic && len(r.rows) > 0 || r.hasNamedComponents() && p == nil):
+		return nil, vectorsErr
+	case vectorsErr != nil:
+		return p, err
+	case isTopic:
+		return v, nil
+	case p == nil && (r.hasNamedComponents() || !r.hasServerNames() && !mentions(lines, Raft) && !mentions(lines, Paxos)):
+		return v, nil
+	case p == nil && r.isBracketed() && r.hasZero() && !mentions(lines, Raft):
+		return v, nil
+	case p == nil || mentions(lines, p.Kind) || !r.isBracketed():
+		return p, err
+	case r.looksLikeVectors(p):
+		if !r.hasNamedComponents() {
+			v.Other = p.Kind
+		}
+		return v, nil
+	}
+	p.Other = cmp.Or(p.Other, Vectors)
+	return p, nil
+}
+
+// looksLikeVectors reports whether rows that can also be read as logs or votes are more likely vectors.
+func (r *vectorReader) looksLikeVectors(other *Problem) bool {
+	switch {
+	case other.Kind == Paxos && !slices.ContainsFunc(r.rows, func(row vectorRow) bool { return !acceptorName().MatchString(row.name) }):
+		return false
+	case r.hasNamedComponents():
+		return !r.hasServerNames() || slices.ContainsFunc(r.components, func(c string) bool { return unicode.IsUpper([]rune(c)[0]) })
+	case r.hasServerNames():
+		return false
+	}
+	return slices.ContainsFunc(r.rows, func(row vectorRow) bool {
+		return row.bracket != '[' || !slices.IsSorted(row.counts) || vectorName().MatchString(row.name)
+	})
+}
+
+func (r *vectorReader) hasServerNames() bool {
+	return !slices.ContainsFunc(r.rows, func(row vectorRow) bool { return !serverName().MatchString(row.name) })
+}
+
+// mentions reports whether a line has a word that belongs to the kind.
+func mentions(lines []line, kind Kind) bool {
+	return slices.ContainsFunc(lines, func(l line) bool { return topics[kind]().MatchString(l.text) })
+}
+
+// hasFieldNames reports whether a row names a field of Raft or Paxos.
+func hasFieldNames(l line) bool {
+	s := l.remark + " " + l.body
+	return l.name != "" && (paxosWord().MatchString(s) || valueField().MatchString(s) || currentTerm().MatchString(s) || leaderWord().MatchString(s))
+}
+
+// hasOnlyTuples reports whether each row is one pair, one triple or nothing, and so may be a vote or a log.
+func hasOnlyTuples(rows []line) bool {
+	return !slices.ContainsFunc(rows, func(l line) bool { return !tupleOrNone().MatchString(l.body) || hasFieldNames(l) })
+}
+
+// recogniseRows returns the kind with a row for each node that explains the most lines.
+func recogniseRows(lines []line) (Kind, error) {
+	best, bestScore := Kind(""), 0
+	for _, kind := range []Kind{Raft, Paxos, History, Clocks} {
+		rows, score := findRows(kind, lines), 0
+		for _, l := range rows {
+			if l.isEvidence || kind == Paxos && areAcceptors(rows) {
+				score += 2
+			}
+		}
+		if kind == Clocks && slices.ContainsFunc(lines, newReader(kind).readDirective) {
+			score = 2*len(rows) + 1 // arrows make events of bare labels
+		}
+		if kind == Paxos && score > 0 {
+			score++ // "(1, x)" on every line is a vote, not a log of one entry
+		}
+		if score > bestScore {
+			best, bestScore = kind, score
+		}
+	}
+	if best != "" {
+		return best, nil
+	}
+	return guessKind(lines)
+}
+
+// guessKind picks a kind by the words of the first named line, so that input without one readable
+// row gets an error about that line.
+func guessKind(lines []line) (Kind, error) {
+	for _, l := range lines {
+		switch {
+		case l.hasBars() || l.name != "" && opStart().MatchString(l.body):
+			return History, nil
+		case l.name == "":
+		case paxosWord().MatchString(l.body):
+			return Paxos, nil
+		case messageWord().MatchString(l.body):
+			return Clocks, nil
+		case startsWithDigit().MatchString(l.body) || isNone(l.body):
+			return Raft, nil
+		}
+	}
+	return "", &Error{Problem: "found no problem; expected lines such as 'S1: 1 1 2', 'A1: accepted (20, x)', 'C1: write x 1, 0..10', 'A: send m1, recv m2', 'D1: {A:2, B:1}' or 'N=3 R=2 W=2'"}
+}

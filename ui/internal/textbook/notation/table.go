@@ -1,0 +1,294 @@
+package notation
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+	"strings"
+
+	"synod/engine/text"
+)
+
+// This file reads the header of a table, and rewrites each row with the names of its fields:
+// "| S1 | 1 2 | 4 |" below "| Server | Log | Current term |" becomes "S1: log 1 2, term 4".
+
+// column is a meaning that a header can have.
+type column struct {
+	header func() *regexp.Regexp // matches a header without spaces, punctuation and capitals
+	label  string                // precedes the cell in the rewritten row
+	rank   int                   // orders the cells of the rewritten row
+}
+
+// Ranks of columns. Those of a history are in the order of "write x 1, 0..10".
+const (
+	nameRank = iota
+	fieldRank
+	keyRank
+	valueRank
+	startRank
+	endRank
+	entryRank // one entry of a log, or one component of a vector
+)
+
+func headers(words string) func() *regexp.Regexp { return compile("^(?:" + words + ")$") }
+
+var columns = []column{
+	{headers(`|server|node|acceptor|client|process|replica|site|peer|thread|name|id|version|event`), "", nameRank},
+	{headers(`(?:current)?term`), "term ", fieldRank},
+	{headers(`log|logentries|logterms|entries|terms`), "log ", valueRank},
+	{headers(`commit(?:ted|index)?`), "commitIndex ", fieldRank},
+	{headers(`lastapplied`), "lastApplied ", fieldRank},
+	{headers(`votedfor`), "votedFor ", fieldRank},
+	{headers(`role|state|status|op|operation|type`), "", fieldRank},
+	{headers(`(?:highest|last|max)?(?:` + promiseWords + `)(?:ballot|proposal|number|seen)?`), "promised ", fieldRank},
+	{headers(`(?:last)?(?:accepted|voted?)?(?:v|val|value)|` + valueWords + `|result|returns|returned`), "value ", valueRank},
+	{headers(`(?:highest|last)?(?:` + acceptWords + `)(?:ballot|proposal|number)?|ballot|proposal|proposalnumber|b|n`), "accepted ", keyRank},
+	{headers(`key|register|variable|object`), "", keyRank},
+	{headers(`(?:start|begin|call|invoke|invoked|invocation)(?:time)?|interval|time`), "from ", startRank},
+	{headers(`(?:end|finish|return|response)(?:time)?`), "to ", endRank},
+	{headers(`(?:version)?vector(?:clock|timestamp)?|clock|timestamp|vc|vv`), "", entryRank},
+	{headers(`weights?|votes`), "votes ", fieldRank},
+}
+
+var (
+	notInHeader = compile(`\(.*\)|[^\pL\pN]`)
+	indexHeader = headers(`(?:log)?index|idx|slot|entry|position|i`)
+	wideGap     = compile(`\s{2,}|\t|:\s`)
+	legend      = compile(`[(<\[]((?:[\pL_ ]+,){1,2}[\pL_ ]+)[)>\]]`)
+	tupleRow    = compile(`^\s*(` + namePattern + `)\s*[:=]?\s*[(<\[]([^()<>\[\]]*)[)>\]][\s,;.]*$`)
+)
+
+func foldHeader(cell string) string { return strings.ToLower(notInHeader().ReplaceAllString(cell, "")) }
+
+func findColumn(cell string) (column, bool) {
+	i := slices.IndexFunc(columns, func(c column) bool { return c.header().MatchString(foldHeader(cell)) })
+	return columns[max(i, 0)], i >= 0
+}
+
+// isField reports whether a cell is the header of anything but the names.
+func isField(cell string) bool {
+	c, known := findColumn(cell)
+	return known && c.rank != nameRank && !strings.ContainsAny(cell, "0123456789:=")
+}
+
+func isNumber(cell string) bool { return cell != "" && cell == number().FindString(cell) }
+
+// splitCells splits at a delimiter outside quotes and brackets. A space stands for any wide gap.
+func splitCells(l line, delimiter string) (cells []string) {
+	s := l.text
+	if l.aside == "" && delimiter != "|" && delimiter != " " {
+		s = l.raw // it still has its quotes and tabs
+	}
+	s = strings.TrimSuffix(strings.TrimPrefix(strings.Trim(s, " "), "|"), "|")
+	if delimiter == " " {
+		s, delimiter = wideGap().ReplaceAllString(s, "\t"), "\t"
+	}
+	start, quoted := 0, false
+	for i := range len(s) + 1 {
+		quoted = quoted != (i < len(s) && s[i] == '"')
+		if i == len(s) || s[i] == delimiter[0] && !quoted && !isInBrackets(s[start:], i-start) {
+			cells = append(cells, strings.TrimSpace(normalize(s[start:i])))
+			start = i + 1
+		}
+	}
+	return cells
+}
+
+// table is a header with its rows.
+type table struct {
+	line
+	header []string
+	rows   []tableRow
+}
+
+type tableRow struct {
+	line
+	cells []string
+}
+
+// applyHeaders rewrites the rows of each table whose header names fields, and removes the header.
+func applyHeaders(lines []line) (out []line, err error) {
+	for i := 0; i < len(lines); i++ {
+		t, found := findTable(lines[i:])
+		if !found {
+			out = append(out, lines[i])
+			continue
+		}
+		i += len(t.rows)
+		rewritten, err := t.upright().rewrite()
+		if err != nil {
+			return nil, err
+		}
+		out = append(out, rewritten...)
+	}
+	return applyLegend(out), nil
+}
+
+// findTable returns the table whose header is the first line, if that has to be read.
+func findTable(lines []line) (t table, found bool) {
+	for _, delimiter := range []string{"|", "\t", ",", ";", " "} {
+		t = table{line: lines[0], header: splitCells(lines[0], delimiter)}
+		if words := strings.Fields(t.text); delimiter == " " && len(t.header) == 1 && !slices.ContainsFunc(words[1:], func(w string) bool { return !isField(w) }) {
+			t.header = words
+		}
+		if len(t.header) < 2 || !t.looksLikeHeader() {
+			continue
+		}
+		for _, l := range lines[1:] {
+			cells := splitCells(l, delimiter)
+			if delimiter == " " && len(cells) < len(t.header) {
+				cells = splitCells(line{text: strings.ReplaceAll(l.text, " ", "  ")}, delimiter)
+			}
+			isLater := len(t.rows) > 0 && !areSiblings(cells[0], t.rows[0].cells[0]) && len(cells) != len(t.rows[0].cells)
+			if len(cells) < 2 || isLater && delimiter != "|" || strings.HasSuffix(l.text, "?") && isSentence(l.text) {
+				break
+			}
+			t.rows = append(t.rows, tableRow{l, cells})
+		}
+		if len(t.rows) > 0 {
+			return t, true
+		}
+	}
+	return t, false
+}
+
+// looksLikeHeader reports whether the first line names fields or nodes, and holds no data. A line of
+// nothing but indexes is left to the reader of logs.
+func (t table) looksLikeHeader() bool {
+	first, known := findColumn(t.header[0])
+	isCorner := known && first.rank == nameRank || indexHeader().MatchString(foldHeader(t.header[0])) || strings.EqualFold(t.header[0], "field")
+	isData := func(cell string) bool {
+		return strings.ContainsAny(cell, "=:?") || strings.ContainsAny(cell, "0123456789") && !isNumber(cell) && !t.namesNodes()
+	}
+	if slices.ContainsFunc(t.header, isData) || strings.Contains(t.text, ":") || slices.ContainsFunc(t.header[1:], isNone) && !slices.ContainsFunc(t.header[1:], isField) {
+		return false
+	}
+	if isCorner {
+		return slices.ContainsFunc(t.header, isField) || t.namesNodes() || len(t.header) > 2 && !slices.ContainsFunc(t.header, isNumber)
+	}
+	return t.namesSizes() || len(t.header[0]) > 1 && !slices.ContainsFunc(t.header, func(cell string) bool { return !isField(cell) && !isNameHeader(cell) })
+}
+
+func isNameHeader(cell string) bool {
+	c, known := findColumn(cell)
+	return known && c.rank == nameRank
+}
+
+// namesNodes reports whether the headers after the first are a series such as S1, S2, S3.
+func (t table) namesNodes() bool {
+	names := t.header[1:]
+	isOdd := func(name string) bool {
+		isLettered := len(name) == 2 && len(names[0]) == 2 && name[0] == names[0][0] && !isField(name) // Sx, Sy
+		return !areSiblings(name, names[0]) && !isLettered || isNumber(name)
+	}
+	return len(names) > 1 && !t.namesSizes() && !slices.ContainsFunc(names, isOdd) &&
+		slices.ContainsFunc(names, func(name string) bool { return !isField(name) })
+}
+
+// namesSizes reports whether the header is N, R and W in any order.
+func (t table) namesSizes() bool {
+	return slices.Equal(slices.Sorted(slices.Values(t.header)), []string{"N", "R", "W"})
+}
+
+// upright transposes a table that has a column for each node, and a row for each index or field.
+func (t table) upright() table {
+	isLabel := func(row tableRow) bool {
+		return isNumber(row.cells[0]) || isField(row.cells[0]) && len(row.cells[0]) > 1
+	}
+	if !t.namesNodes() || slices.ContainsFunc(t.rows, func(row tableRow) bool { return !isLabel(row) || len(row.cells) > len(t.header) }) {
+		return t
+	}
+	turned := table{line: t.line, header: []string{""}}
+	for _, name := range t.header[1:] {
+		turned.rows = append(turned.rows, tableRow{t.line, []string{name}})
+	}
+	for _, row := range t.rows {
+		turned.header = append(turned.header, row.cells[0])
+		cells := append(row.cells, make([]string, len(t.header))...)
+		for i := range turned.rows {
+			turned.rows[i].cells = append(turned.rows[i].cells, cells[i+1])
+		}
+	}
+	return turned
+}
+
+// columns returns the meaning of each column, and the line of indexes that the header holds, if any.
+func (t table) columns() (meanings []column, indexes string, err error) {
+	for i, cell := range t.header {
+		c, known := findColumn(cell)
+		switch {
+		case t.namesSizes():
+			c = column{label: cell + "=", rank: fieldRank}
+		case i > 0 && t.namesNodes():
+			c = column{label: cell + ":", rank: entryRank}
+		case isNumber(cell):
+			c, indexes = column{rank: entryRank}, indexes+" "+cell
+		case i == 0 && indexHeader().MatchString(foldHeader(cell)):
+		case !known:
+			return nil, "", t.errorf("the column '%s' is not known; remove it, or use headers such as log, term, promised, accepted, value, start, end or vector", text.Short(cell))
+		}
+		meanings = append(meanings, c)
+	}
+	return meanings, indexes, nil
+}
+
+func (t table) rewrite() (lines []line, err error) {
+	if !slices.ContainsFunc(t.header, isNameHeader) && !t.namesSizes() && !t.namesNodes() && len(t.rows[0].cells) > len(t.header) {
+		t.header = append([]string{""}, t.header...) // the corner is blank
+	}
+	meanings, indexes, err := t.columns()
+	if err != nil {
+		return nil, err
+	}
+	if indexes != "" {
+		lines = append(lines, line{number: t.number, text: "index" + indexes})
+	}
+	for _, row := range t.rows {
+		if last := len(meanings) - 1; len(row.cells) > len(meanings) && meanings[last].label == "log " {
+			row.cells = append(row.cells[:last], strings.Join(row.cells[last:], ","))
+		}
+		if len(row.cells) > len(meanings) || len(row.cells) < len(meanings) && !strings.ContainsAny(row.raw, "|,;\t") && !isNone(strings.Join(row.cells[1:], "")) {
+			return nil, row.errorf("the row has %d cells, but the header in line %d has %d; separate the cells with | or commas", len(row.cells), t.number, len(meanings))
+		}
+		lines = append(lines, line{number: row.number, text: joinCells(meanings, row.cells), aside: row.aside})
+	}
+	return lines, nil
+}
+
+// joinCells returns a row as a line in which each cell follows the name of its field.
+func joinCells(meanings []column, cells []string) string {
+	isHistory := slices.ContainsFunc(cells, func(cell string) bool { return opStart().MatchString(cell + " ") })
+	name, parts := "", make([][]string, entryRank+1)
+	for i, cell := range cells {
+		switch c := meanings[i]; {
+		case c.rank == nameRank && name == "":
+			name = strings.TrimSuffix(cell, ":") + ": "
+		case c.rank == entryRank && c.label == "":
+			parts[c.rank] = append(parts[c.rank], cmp.Or(cell, "-"))
+		case cell == "" || isNone(cell) && (c.label == "" || c.label == "term " || c.rank == entryRank):
+		case c.rank == valueRank && isHistory:
+			parts[c.rank] = append(parts[c.rank], cell)
+		case c.rank == endRank && isNone(cell):
+			parts[c.rank] = append(parts[c.rank], "inf")
+		default:
+			parts[c.rank] = append(parts[c.rank], c.label+cell)
+		}
+	}
+	return name + strings.Join(slices.Concat(parts...), "  ")
+}
+
+// applyLegend names the fields of rows such as "A1: (7, 3)" after a sentence such as "Each state is
+// (value, ballot)".
+func applyLegend(lines []line) []line {
+	var fields []string
+	for i, l := range lines {
+		if m := tupleRow().FindStringSubmatch(l.text); m != nil && len(fields) > 0 && strings.Count(m[2], ",") == len(fields)-1 {
+			t := table{header: append([]string{""}, fields...)}
+			meanings, _, _ := t.columns() // all fields are known
+			lines[i].text = joinCells(meanings, splitCells(line{raw: m[1] + "," + m[2]}, ","))
+		} else if m := legend().FindStringSubmatch(l.text); m != nil && !slices.ContainsFunc(strings.Split(m[1], ","), func(w string) bool { return !isField(w) }) {
+			fields = strings.Split(m[1], ",")
+		}
+	}
+	return lines
+}
