@@ -1,6 +1,10 @@
 package network
 
-import "math"
+import (
+	"math"
+
+	"synod/engine"
+)
 
 // planKey is what a plan depends on.
 type planKey struct {
@@ -20,8 +24,8 @@ type plan struct {
 	borders map[string]*border
 	peers   *group // the ring; may be nil
 
-	berths     map[messageKey]track // the track of each moving label in the last frame
-	showsMatch bool                 // the table of logs has had a column for match indexes
+	berths     map[engine.Envelope]track // the track of each moving label in the last frame
+	showsMatch bool                      // the table of logs has had a column for match indexes
 }
 
 // arrangement is one way to place the cards.
@@ -320,7 +324,8 @@ func (g *group) lossAt(s slot, wraps wrapCache) (cost float64) {
 	}
 	cost = cost/float64(len(g.samples)) + cut + hidden
 	if g.unknownRun {
-		return cost + 2*costHiddenAll*missingLines/float64(max(1, g.linesHint)) + costWrapped*missingColumns
+		share := missingLines / float64(max(1, g.linesHint))
+		return cost + costHiddenAll*share*(1+4*share) + costWrapped*missingColumns
 	}
 	return cost + costNarrow*missingLines
 }

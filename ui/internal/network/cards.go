@@ -175,8 +175,8 @@ func (f *frame) addEdges(card *Card, c *content, look cardLook, fit *fitted) {
 	if state := look.state; state.Text != "" && !top.add(card, state.Style, " "+state.Text+" ", " "+state.Text) {
 		bottom.add(card, state.Style, " "+state.Text+" ", state.Text)
 	}
-	if card.Hidden > 0 && (f.Time != nil || !bottom.add(card, Muted, " "+itoa(card.Hidden)+" more ")) { // a timer needs the room
-		bottom.add(card, Muted, "…")
+	if card.Hidden > 0 && (f.Time == nil || fit.hidesMain) { // a timer matters more than a detail
+		bottom.add(card, Muted, " "+itoa(card.Hidden)+" more ", "…")
 	}
 	if card.Footer.Line == nil {
 		f.addTimer(card, c.host, bottom)

@@ -31,10 +31,10 @@ func (f *frame) addChips() {
 	drafts := f.newDrafts()
 	berths := f.plan.berths
 	if f.Running {
-		f.plan.berths = map[messageKey]track{}
+		f.plan.berths = map[engine.Envelope]track{}
 	}
 	for _, d := range drafts {
-		f.placeUrgentLabel(d, berths[d.key()])
+		f.placeUrgentLabel(d, berths[d.Envelope])
 	}
 	f.addArrivals(true)
 	for _, repeats := range []bool{false, true} {
@@ -173,7 +173,7 @@ func (f *frame) commitLabel(d *chipDraft, line Line, t track, index int) {
 	at, width := t[index], line.Width()
 	chip := Chip{Text: Text{at.x, at.y, line}, Labelled: true, Track: t.centres(width), Progress: float64(index) / float64(max(1, len(t)-1))}
 	if f.Running && d.progress >= 0 {
-		chip.Progress, f.plan.berths[d.key()] = d.progress, t
+		chip.Progress, f.plan.berths[d.Envelope] = d.progress, t
 		f.reserve(t, width)
 	} else {
 		f.reserve(track{at}, width)

@@ -166,7 +166,7 @@ func (a *arranger) laneLoss(c *arrangement, left, right *group, gap int) (cost f
 		hub, owners = left, right
 	}
 	s := c.slots[hub.hosts[0].index]
-	if gap < min(len(owners.hosts), 3)+1 {
+	if gap < min(len(owners.hosts), 3)+1 && !owners.role.Sink {
 		cost += costCut // the trunks would merge
 	}
 	if c.isOverhead(hub, owners) {
@@ -178,6 +178,9 @@ func (a *arranger) laneLoss(c *arrangement, left, right *group, gap int) (cost f
 		return cost + 0.01*float64(max(0, laneGap-gap))
 	}
 	short := 0.3*float64(max(0, laneGap-6-gap)) + 0.45*float64(max(0, laneGap-gap)) + 0.06*float64(max(0, laneGap+6-gap))
+	if gap < shortGap {
+		short += 5
+	}
 	if !hub.role.Hub && len(a.groups) > 2 {
 		short /= 5
 	}

@@ -6,12 +6,13 @@ import (
 
 // fitted is the rows of a card, fitted into a size.
 type fitted struct {
-	lines   []Line
-	rows    []*row // those that are shown
-	form    form
-	hidden  int  // the number of rows that are left out
-	wrapped bool // a row takes more than one line
-	cut     bool // text is truncated, or a word is broken
+	lines     []Line
+	rows      []*row // those that are shown
+	form      form
+	hidden    int  // the number of rows that are left out
+	hidesMain bool // one of them has no rank
+	wrapped   bool // a row takes more than one line
+	cut       bool // text is truncated, or a word is broken
 }
 
 // fitter fits cards into one size.
@@ -79,6 +80,7 @@ func (ft *fitter) fit(c *content, f form) fitted {
 		}
 		if r := out.rows[worst]; r.spoken != "" || r.kind == siblingRow {
 			out.hidden++
+			out.hidesMain = out.hidesMain || r.rank <= 0
 		}
 		out.rows = slices.Delete(out.rows, worst, worst+1)
 	}

@@ -74,9 +74,12 @@ func (p *plan) columnRoute(owner, hub *host) *Route {
 	}
 	gap, count := abs(end-start)-1, len(owner.group.hosts)
 	i := slices.Index(owner.group.hosts, owner)
+	port, rows, name := p.portRow(owner, hub.group), p.laneRows(hub, owner.group), string(owner.id)
+	if owner.group.role.Sink && gap < shortGap { // all get the same messages, so one trunk serves them
+		i, count, rows, name = 0, 1, spreadRows(to, 1), "sinks"
+	}
 	trunk := start + direction*trunkOffset(i, count, gap)
 	lastOffset := trunkOffset(count-1, count, gap)
-	port, rows := p.portRow(owner, hub.group), p.laneRows(hub, owner.group)
 	corners := []cell{{start, port}, {trunk, port}, {trunk, rows[i]}}
 	var spare []int
 	if p.isOverhead(hub.group, owner.group) {
@@ -87,7 +90,7 @@ func (p *plan) columnRoute(owner, hub *host) *Route {
 		corners = append(corners, cell{end, rows[i]})
 		spare = spareRows(to, rows, rows[i])
 	}
-	r := newSquareRoute(string(owner.id)+" "+itoa(direction), corners...)
+	r := newSquareRoute(name+" "+itoa(direction), corners...)
 	r.setLanes(start+direction*lastOffset, end, lastOffset-1, append([]int{rows[i]}, spare...)...)
 	return r
 }

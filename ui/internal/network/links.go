@@ -26,7 +26,11 @@ func (f *frame) addMark(m Mark) bool {
 
 // addFootnote adds a line about the whole network, near the middle of its bottom edge.
 func (f *frame) addFootnote(line Line) {
-	if at, found := f.room.findNear(f.plan.area.W/2, f.plan.area.H-1, line.Width(), f.plan.area.encloses); found {
+	bottom := 0
+	for _, s := range f.plan.slots {
+		bottom = max(bottom, s.Y+s.H)
+	}
+	if at, found := f.room.findNear(f.plan.area.W/2, bottom, line.Width(), f.plan.area.encloses); found {
 		f.addMark(Mark{Text: Text{at.x, at.y, line}})
 	}
 }

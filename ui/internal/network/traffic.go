@@ -28,14 +28,6 @@ type message struct {
 	progress float64 // in simulated time; negative if it rests
 }
 
-// messageKey identifies a message from one frame to the next.
-type messageKey struct {
-	message *engine.Message
-	sent    int32
-}
-
-func (m *message) key() messageKey { return messageKey{m.Message, m.Sent} }
-
 // readTraffic returns the messages in flight, in the order in which they were sent.
 func (f *frame) readTraffic() (all []message) {
 	if f.Eyes != nil || f.Quiet {
