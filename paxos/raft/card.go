@@ -76,9 +76,11 @@ func commandLabel(value string) string {
 		return "no-op"
 	case strings.HasPrefix(value, entryMembers):
 		return "config"
+	case !cmd.isLogged():
+		return value
 	case cmd[0] == opPut && len(cmd) > 2:
 		return card.PutLabel(cmd[1], cmd[2])
-	case cmd[0] == opPublish && len(cmd) > 1:
+	case cmd[0] == opPublish:
 		return cmd[1]
 	default:
 		return cmd[0]

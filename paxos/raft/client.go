@@ -102,6 +102,9 @@ func (c client) onCall(op engine.Op, fx *engine.Effects) client {
 		fx.Send(guarded.ID, guarded.Write{ID: op.ID, Token: c.token(), Value: words[0]})
 		return c
 	}
+	if op.Name == opLock && lockPrefix(words[0]) != words[0] {
+		fx.Why("escape-slash", words[0], lockPrefix(words[0]))
+	}
 	what, args := c.firstRequest(words)
 	switch op.Name {
 	case opAck:
@@ -124,7 +127,7 @@ func (c client) firstRequest(words []string) (op, args string) {
 	case opGrant, opConsume:
 		return op, string(c.id)
 	case opLock:
-		return op, words[0] + " " + c.lease
+		return op, lockPrefix(words[0]) + " " + c.lease
 	case opUnlock:
 		return entryDelete, c.key
 	case opAck, opNack:

@@ -12,6 +12,10 @@ import (
 // oldest key owns the lock. The other clients wait until no key is older than theirs, and then
 // check that their own key still exists.
 
+// lockPrefix returns the prefix of a lock's keys. It has no slash, so that no lock's keys lie under
+// another lock.
+func lockPrefix(name string) string { return strings.ReplaceAll(name, "/", "%2F") }
+
 // onLockReply advances the lock recipe by one step.
 func (c client) onLockReply(value string, fx *engine.Effects) client {
 	switch {
@@ -38,13 +42,13 @@ func (c client) onLockKeyCreated(value string, fx *engine.Effects) client {
 		return c.failExpired(value, fx)
 	}
 	mine, oldest, _ := strings.Cut(strings.TrimPrefix(value, "created in "), oldestSeparator)
-	c.key = lockKey(c.pending.args, c.lease)
+	c.key = lockKey(lockPrefix(c.pending.args), c.lease)
 	c.createRevision, _ = strconv.Atoi(mine)
 	if mine == oldest {
 		return c.acquireAsOldest(fx)
 	}
 	fx.Why("wait-for-older", c.key, mine, oldest)
-	return c.sendFollowUp(opWatch, c.pending.args+" "+mine, fx)
+	return c.sendFollowUp(opWatch, lockPrefix(c.pending.args)+" "+mine, fx)
 }
 
 // sendFollowUp sends the next request of the pending operation.

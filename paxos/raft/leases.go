@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/paxos/internal/command"
 )
 
 // The leader's duties towards clients: it expires those that have been silent too long, answers
@@ -67,7 +68,7 @@ func (s server) onClientExpired(id engine.NodeID, fx *engine.Effects) server {
 		return s.proposeRevoke(state.leaseOf(id), fx)
 	default:
 		fx.Why("consumer-gone", string(id))
-		return s.propose(entryConsumerGone+":"+string(id), "", fx)
+		return s.propose(command.Join(entryConsumerGone, string(id)), "", fx)
 	}
 }
 
@@ -162,5 +163,5 @@ func (s server) proposeRevoke(id string, fx *engine.Effects) server {
 	if s.checksLeaseDuration() {
 		fx.Fact(factLeaseRevoked, id, itoa(int(s.now)))
 	}
-	return s.propose(entryRevoke+":"+id, "", fx)
+	return s.propose(command.Join(entryRevoke, id), "", fx)
 }

@@ -38,14 +38,14 @@ func describeLastEntry(text string) string {
 // describeCommand formats an entry's value for a sentence: "no-op", "put(fruit, pear)" or a
 // configuration.
 func describeCommand(value string) string {
-	name, args, hasArgs := strings.Cut(value, ":")
+	op := parseCommand(value)
 	switch {
 	case value == noopValue:
 		return "no-op"
-	case !hasArgs || strings.HasPrefix(value, entryMembers):
+	case !op.isLogged():
 		return describeResult(value)
 	}
-	return name + "(" + strings.ReplaceAll(args, ":", ", ") + ")"
+	return op[0] + "(" + strings.Join(op[1:], ", ") + ")"
 }
 
 // describeResult formats the value of a reply. Only a configuration changes: "members:S1+S2/S3"

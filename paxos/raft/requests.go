@@ -54,7 +54,7 @@ func (s server) serveRequest(from engine.NodeID, m clientRequest, fx *engine.Eff
 	case opAdd, opRemove, opAddLearner, opPromote:
 		return s.changeMembership(from, m, fx)
 	}
-	return s.propose(s.encodeCommand(m), m.id, fx)
+	return s.propose(s.encodeCommand(m, fx), m.id, fx)
 }
 
 // commitWithoutReply commits the leader's entries if it is a majority by itself.

@@ -34,7 +34,7 @@ func (s *server) faultyServeWithoutLeading(from engine.NodeID, m clientRequest, 
 	case opTransfer, opWatch, opAdd, opRemove, opAddLearner, opPromote:
 		fx.Send(from, clientReply{m.id, "not the leader", true})
 	default:
-		next = s.storeEntries(len(s.log), entries{{s.term, s.encodeCommand(m)}}, fx)
+		next = s.storeEntries(len(s.log), entries{{s.term, s.encodeCommand(m, fx)}}, fx)
 		next.pending = append(slices.Clip(s.pending), pendingRequest{id: m.id, index: len(next.log)})
 	}
 	return next, true

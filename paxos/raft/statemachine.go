@@ -1,10 +1,12 @@
 package raft
 
 import (
+	"slices"
 	"strings"
 
 	"synod/engine"
 	"synod/paxos/guarded"
+	"synod/paxos/internal/command"
 )
 
 // stateMachine is the replicated state machine: the result of applying the committed log. Values
@@ -32,25 +34,36 @@ const (
 
 var machines = []string{machineLast, machineKeys, machineQueue}
 
-// command is an entry's value, such as "put:fruit:pear", split at the colons.
-type command []string
+// operation is a decoded entry, such as "put:fruit:pear": the operation's name and its arguments.
+type operation []string
 
-func parseCommand(value string) command { return strings.Split(value, ":") }
+func parseCommand(value string) operation { return command.Split(value) }
 
 // arg returns the i-th argument after the operation name, or "" if there is none.
-func (c command) arg(i int) string {
+func (c operation) arg(i int) string {
 	if i+1 < len(c) {
 		return c[i+1]
 	}
 	return ""
 }
 
+// loggedOperations lists the operations that the state machines find in a log.
+var loggedOperations = []string{opPut, opGrant, opLock, entryDelete, entryRevoke, opPublish, opConsume, opAck, opNack, entryConsumerGone}
+
+// isLogged reports whether c is an operation of a state machine, rather than a plain value.
+func (c operation) isLogged() bool { return len(c) > 1 && slices.Contains(loggedOperations, c[0]) }
+
 // encodeCommand returns the entry value for a client request.
-func (c *cluster) encodeCommand(m clientRequest) string {
+func (c *cluster) encodeCommand(m clientRequest, fx *engine.Effects) string {
 	if c.initialState == nil {
 		return m.args
 	}
-	return strings.Join(append([]string{m.op}, strings.Fields(m.args)...), ":")
+	words := append([]string{m.op}, strings.Fields(m.args)...)
+	value := command.Join(words...)
+	if command.NeedsEscape(words...) {
+		fx.Why("escape-colon", value)
+	}
+	return value
 }
 
 // applyEntry applies the entry at index to the state machine and returns its result.

@@ -1,11 +1,13 @@
 package zab
 
 import (
+	"slices"
 	"strings"
 
 	"synod/engine"
 	"synod/paxos/ballot"
 	"synod/paxos/internal/card"
+	"synod/paxos/internal/command"
 )
 
 // Card shows the peer's state, its epoch, its vote or leader, and its history.
@@ -65,8 +67,11 @@ func (c lockClient) Card() engine.Card {
 
 // txnLabel returns a written value, or the name of a command on the data tree.
 func txnLabel(value string) string {
-	name, _, _ := strings.Cut(value, ":")
-	return name
+	name := command.Split(value)[0]
+	if slices.Contains([]string{cmdCreate, cmdDelete, cmdClose, cmdOpen}, name) {
+		return name
+	}
+	return value
 }
 
 // summarize reports the most transactions that any peer has delivered.

@@ -7,6 +7,7 @@ import (
 
 	"synod/engine"
 	"synod/paxos/guarded"
+	"synod/paxos/internal/command"
 	"synod/paxos/members"
 )
 
@@ -87,11 +88,14 @@ func (c lockClient) onCall(op engine.Op, fx *engine.Effects) lockClient {
 	switch op.Name {
 	case opLock:
 		c.lockPath, c.ownZnode = "/"+word, znode{}
+		if command.NeedsEscape(word) {
+			fx.Why("escape-colon", word, command.Join(word))
+		}
 		return c.createZnode(fx)
 	case opUnlock:
 		c.locked = false
 		fx.Why("unlock", c.ownZnode.path())
-		return c.sendRequest(stepDelete, cmdDelete, c.ownZnode.path(), fx)
+		return c.sendRequest(stepDelete, cmdDelete, []string{c.ownZnode.path()}, fx)
 	case opStore:
 		c.step = stepStore
 		fx.Why("use-lock", word, fencingToken(c.ownZnode))
@@ -99,17 +103,14 @@ func (c lockClient) onCall(op engine.Op, fx *engine.Effects) lockClient {
 		return c
 	}
 	fx.Why("connect", string(c.via))
-	return c.sendRequest(stepConnect, opConnect, "", fx)
+	return c.sendRequest(stepConnect, opConnect, nil, fx)
 }
 
 // sendRequest sends a request in the client's session and enters step s.
-func (c lockClient) sendRequest(s recipeStep, name, args string, fx *engine.Effects) lockClient {
+func (c lockClient) sendRequest(s recipeStep, name string, args []string, fx *engine.Effects) lockClient {
 	c.step = s
 	c.requests++
-	value := c.session
-	if args != "" {
-		value += ":" + args
-	}
+	value := command.Join(append([]string{c.session}, args...)...)
 	fx.Send(c.via, clientRequest{id: c.currentRequestID(), op: name, value: value})
 	return c
 }
@@ -120,7 +121,7 @@ func (c lockClient) currentRequestID() string { return string(c.id) + ".x" + str
 // createZnode is step 1 of the recipe: it creates an ephemeral, sequential znode.
 func (c lockClient) createZnode(fx *engine.Effects) lockClient {
 	fx.Why("create", c.lockPath, string(c.via))
-	return c.sendRequest(stepCreate, cmdCreate, c.lockPath+":"+c.guid(), fx)
+	return c.sendRequest(stepCreate, cmdCreate, []string{c.lockPath, c.guid()}, fx)
 }
 
 // guid returns the part of a znode's name by which its creator can recognize it.
@@ -167,7 +168,7 @@ func (c lockClient) onReply(from engine.NodeID, m clientReply, fx *engine.Effect
 
 // getChildren is step 2 of the recipe. It sets no watch, which avoids the herd effect.
 func (c lockClient) getChildren(s recipeStep, fx *engine.Effects) lockClient {
-	return c.sendRequest(s, opChildren, c.lockPath, fx)
+	return c.sendRequest(s, opChildren, []string{c.lockPath}, fx)
 }
 
 // onChildren takes the lock if the client's znode has the lowest sequence number, and otherwise
@@ -187,7 +188,7 @@ func (c lockClient) onChildren(value string, fx *engine.Effects) lockClient {
 		return c.complete(engine.OK, fencingToken(c.ownZnode), fx)
 	}
 	c.watchedPath = c.pickZnodeToWatch(nodes, i, fx).path()
-	return c.sendRequest(stepExists, opExists, c.watchedPath, fx)
+	return c.sendRequest(stepExists, opExists, []string{c.watchedPath}, fx)
 }
 
 // pickZnodeToWatch returns the predecessor of the client's znode, so that each deletion wakes only
@@ -236,14 +237,14 @@ func (c lockClient) reconnect(fx *engine.Effects) lockClient {
 		return c.complete(engine.Unknown, "", fx)
 	case stepConnect:
 		fx.Why("connect-elsewhere", string(previous), string(c.via))
-		return c.sendRequest(stepConnect, opConnect, "", fx)
+		return c.sendRequest(stepConnect, opConnect, nil, fx)
 	}
 	fx.Why("connection-loss", string(previous), string(c.via))
 	switch c.step {
 	case stepCreate, stepFind:
 		return c.retryCreate(fx)
 	case stepDelete:
-		return c.sendRequest(stepDelete, cmdDelete, c.ownZnode.path(), fx)
+		return c.sendRequest(stepDelete, cmdDelete, []string{c.ownZnode.path()}, fx)
 	}
 	return c.getChildren(stepGetChildren, fx)
 }

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/paxos/internal/command"
 )
 
 // The server side of "tree: true": answering from the data tree, firing watches and, on the leader,
@@ -22,10 +23,10 @@ const expiryTimerPrefix = "miss-"
 
 // onTreeRequest serves a lock client. Updates go to the leader; reads are answered locally.
 func (p peer) onTreeRequest(from engine.NodeID, m clientRequest, fx *engine.Effects) peer {
-	state, words := p.currentTree(), strings.Split(m.value, ":")
+	state, words := p.currentTree(), command.Split(m.value)
 	switch {
 	case m.op == opConnect:
-		return p.submitWrite(writeRequest{m.id, cmdOpen + ":" + string(from)}, fx)
+		return p.submitWrite(writeRequest{m.id, command.Join(cmdOpen, string(from))}, fx)
 	case !state.isLive(words[0]):
 		fx.Why("session-gone", words[0], m.id)
 		fx.Send(from, clientReply{id: m.id, value: resultSessionExpired, refused: true})
@@ -35,7 +36,7 @@ func (p peer) onTreeRequest(from engine.NodeID, m clientRequest, fx *engine.Effe
 	case m.op == opExists:
 		return p.answerExists(from, m.id, words[1], state, fx)
 	default:
-		return p.submitWrite(writeRequest{m.id, m.op + ":" + m.value}, fx)
+		return p.submitWrite(writeRequest{m.id, command.Join(append([]string{m.op}, words...)...)}, fx)
 	}
 	return p
 }
@@ -124,7 +125,7 @@ func (p peer) expireSession(client string, fx *engine.Effects) peer {
 		return p
 	}
 	fx.Why("expire", client, sessions[i])
-	return p.proposeTxn(writeRequest{value: cmdClose + ":" + sessions[i]}, fx)
+	return p.proposeTxn(writeRequest{value: command.Join(cmdClose, sessions[i])}, fx)
 }
 
 // countExpiries returns the number of transactions that close a session.

@@ -8,6 +8,7 @@ import (
 
 	"synod/engine"
 	"synod/paxos/guarded"
+	"synod/paxos/internal/command"
 )
 
 // dataTree is the replicated state with "tree: true": the live sessions and the znodes of locks. It
@@ -36,7 +37,7 @@ func (n znode) name() string {
 	return name
 }
 
-// Transaction commands. The arguments follow, separated by colons.
+// Transaction commands. Package command encodes them with their arguments.
 const (
 	cmdCreate = "create" // session, lock, guid
 	cmdDelete = "delete" // session, path
@@ -75,7 +76,7 @@ func (p peer) currentTree() dataTree {
 
 // apply executes a transaction and returns the new tree and the result.
 func (t dataTree) apply(x txn) (dataTree, string) {
-	words := append(strings.Split(x.value, ":"), "", "", "")
+	words := append(command.Split(x.value), "", "", "")
 	session := words[1]
 	switch {
 	case words[0] == cmdOpen:

@@ -1,0 +1,22 @@
+package command
+
+import (
+	"slices"
+	"testing"
+
+	"synod/engine"
+)
+
+func FuzzSplitUndoesJoin(f *testing.F) {
+	f.Add("time", "12:30:0")
+	f.Add(":", "::3A")
+	f.Fuzz(func(t *testing.T, key, value string) {
+		if !engine.IsWord(key) || !engine.IsWord(value) {
+			t.Skip()
+		}
+		want := []string{"put", key, value}
+		if got := Split(Join(want...)); !slices.Equal(got, want) {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	})
+}
