@@ -119,6 +119,8 @@ func (s server) mayCampaign() (allowed bool, rule string) {
 		rule = "learner-waits"
 	case s.configEffective == configOnCommit:
 		rule = "no-member"
+	case !s.wasEverMember():
+		rule = "never-member"
 	case s.hasCommittedConfig():
 		rule = "stop-when-removed"
 	default:
@@ -136,6 +138,15 @@ func (s server) isLearner(id engine.NodeID) bool { return s.learners&s.servers.B
 
 // isMember reports whether a server is a voter or a learner.
 func (s server) isMember(id engine.NodeID) bool { return s.isVoter(id) || s.isLearner(id) }
+
+// wasEverMember reports whether the initial configuration, or one in the log, names this server.
+func (s server) wasEverMember() bool {
+	names := func(index int) bool {
+		config := s.latestConfig(index)
+		return (config.voters|config.learners)&s.servers.Bit(s.id) != 0
+	}
+	return names(0) || slices.ContainsFunc(s.cache.configIndexes, names)
+}
 
 // isWitness reports whether a server is barred from becoming leader.
 func (c *cluster) isWitness(id engine.NodeID) bool { return c.witnesses&c.servers.Bit(id) != 0 }

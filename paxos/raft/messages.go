@@ -72,6 +72,10 @@ type appendEntriesReply struct {
 	retryFrom   int // with fast-backup, the nextIndex that a rejection suggests; otherwise 0
 }
 
+// rejectsTerm reports whether the request was from an earlier term than the follower's. Such a
+// rejection has the index 0, at which all logs match.
+func (m appendEntriesReply) rejectsTerm() bool { return m.rejected && m.index == 0 }
+
 func (appendEntriesReply) Kind() string  { return "appended" }
 func (m appendEntriesReply) Key() string { return itoa(m.term) }
 func (m appendEntriesReply) Text() string {

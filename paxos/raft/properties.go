@@ -55,8 +55,8 @@ func (c *cluster) properties() []engine.Property {
 	all := append(c.figure3Properties(), c.stateMachineProperties()...)
 	if c.reconfigurable {
 		all = append(all, engine.Property{ID: "QUORUM-KEPT", Name: "a change leaves a majority", Short: "majority left", Source: "etcd documentation, FAQ",
-			Statement: "A leader changes the configuration only if the servers that it has heard from are a majority of the new one.",
-			Reads:     []string{factChange}, OnFact: c.checkQuorumKept})
+			Statement: "A leader changes the configuration only if the servers that it has heard from are a majority of the new one, or if it adds a second voter.",
+			OnNode:    checkQuorumKept})
 	}
 	all = append(all, noPanicProperty())
 	if c.resource {
@@ -153,12 +153,19 @@ func describeChange(value string) string {
 	return strings.Replace(after, learnerSeparator, ", and the learners to ", 1)
 }
 
-func (c *cluster) checkQuorumKept(_ engine.Facts, fresh engine.Fact) engine.Verdict {
-	after, heard, _ := strings.Cut(fresh.Value, heardSeparator)
-	if isMajority(c.parseMembers(heard), c.parseConfig(after).voters) {
+// checkQuorumKept checks a configuration entry that a leader has just appended. Like etcd, it exempts
+// the step from one voter to two, whose majority always needs the new server.
+func checkQuorumKept(id engine.NodeID, before, after engine.Node) engine.Verdict {
+	was, ok := before.(server)
+	now, _ := after.(server)
+	if !ok || was.role != leader || now.role != leader || now.lastConfigIndex(len(now.log)) <= len(was.log) {
+		return engine.Verdict{}
+	}
+	voters, heard := now.latestConfig(len(now.log)).voters, was.recentlyActive|was.servers.Bit(id)
+	if isMajority(heard, voters) || was.config.Size() == 1 && voters.Size() == 2 {
 		return engine.Holds()
 	}
-	return engine.Breaks(fmt.Sprintf("%s changes the members to %s, but has heard only from %s", fresh.Node, after, heard))
+	return engine.Breaks(fmt.Sprintf("%s changes the voters to %s, but has heard only from %s", id, was.servers.Names(voters), was.servers.Names(heard)))
 }
 
 func checkLockOwner(before engine.Facts, fresh engine.Fact) engine.Verdict {

@@ -13,6 +13,7 @@ import (
 // startRead confirms with a majority that the server still leads, before it answers. Until it has
 // committed an entry of its own term it refuses, because its commit index may be stale.
 func (s server) startRead(from engine.NodeID, m clientRequest, fx *engine.Effects) server {
+	s = s.commitAsSoleVoter(fx)
 	ready := s.decideIf("read.ready", s.hasCommittedInTerm())
 	if next, handled := s.faultyRead(from, m, ready, fx); handled {
 		return next

@@ -13,6 +13,10 @@ import (
 // onHeartbeatTimeout sends each follower the entries that it may lack, or an empty AppendEntries.
 func (s server) onHeartbeatTimeout(fx *engine.Effects) server {
 	fx.Arm(timerHeartbeat)
+	s = s.commitAsSoleVoter(fx)
+	if s.role != leader { // it has committed its own removal
+		return s
+	}
 	if next, handled := s.faultyEmptyHeartbeats(fx); handled {
 		return next
 	}
@@ -81,8 +85,14 @@ func (s server) updateProgress(from engine.NodeID, m appendEntriesReply, fx *eng
 	return s.onAppendAccepted(from, m, fx)
 }
 
-// onAppendRejected lowers the follower's nextIndex and retries.
+// onAppendRejected lowers the follower's nextIndex and retries, if the logs are inconsistent.
 func (s server) onAppendRejected(from engine.NodeID, m appendEntriesReply, fx *engine.Effects) server {
+	stale := m.rejectsTerm()
+	stale = s.faultyMismatchAtZero(stale)
+	if stale {
+		fx.Why("stale-rejection", string(from), itoa(s.term))
+		return s
+	}
 	if next, handled := s.faultyKeepNextIndex(from, m, fx); handled {
 		return next
 	}
@@ -131,6 +141,17 @@ func (s server) maybeCommit(fx *engine.Effects) server {
 	s.servers.Formed(s.replicasOf(to)&s.config, fx)
 	s.recordCommits(to, fx)
 	return s.commitTo(to, fx).answerWatches(fx).stepDownIfRemoved(fx)
+}
+
+// commitAsSoleVoter commits the entries of a leader that is a majority by itself, and so may never
+// get a reply. They are from the start state, or from before the other voters were removed.
+func (s server) commitAsSoleVoter(fx *engine.Effects) server {
+	isAlone := s.config == s.servers.Bit(s.id)
+	if !isAlone || s.commitIndex >= len(s.log) || s.log.termAt(len(s.log)) != s.term {
+		return s
+	}
+	fx.Why("sole-voter")
+	return s.commitWithoutReply(fx)
 }
 
 // hasCommitQuorum reports whether a majority of the voters stores the entry at index.

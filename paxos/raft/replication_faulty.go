@@ -58,6 +58,10 @@ func (s *server) faultyClampReply(m appendEntriesReply) appendEntriesReply {
 	return m
 }
 
+// faultyMismatchAtZero takes a rejection at index 0 for a mismatch, which it may be if followers
+// reject what their snapshots cover.
+func (s *server) faultyMismatchAtZero(stale bool) bool { return stale && s.matchCompacted }
+
 // faultyKeepNextIndex does not go back after a rejection. It also leaves the retry to the next
 // heartbeat where a fault would make the leader resend the same message without end.
 func (s *server) faultyKeepNextIndex(from engine.NodeID, m appendEntriesReply, fx *engine.Effects) (next server, handled bool) {

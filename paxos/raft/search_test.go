@@ -164,6 +164,13 @@ func TestEveryStateMachineRuleIsNeeded(t *testing.T) {
 	}.Run(t)
 }
 
+func TestGrowingFromOneVoterToTwoViolatesNothing(t *testing.T) {
+	exploretest.Table{
+		Protocol: raft.Protocol(), Setup: enginetest.Setup{Network: engine.SentSet}, Reduce: explore.Reductions{RPC: true},
+		Rows: []exploretest.Row{{Settings: "servers=2 members=1", Menu: budget(1, 2), Calls: "c1 add-member S2", Property: "all"}},
+	}.Run(t)
+}
+
 // With three servers, an entry costs two messages and two replies and commits after two message
 // delays. Followers learn of the commit with the next message. An election costs the same.
 func TestMessageCostOfElectionAndCommit(t *testing.T) {
