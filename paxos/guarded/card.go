@@ -26,5 +26,5 @@ func (m Wrote) Chip() engine.Chip {
 	if m.OK {
 		return engine.Chip{Name: "ok"}
 	}
-	return engine.Chip{Name: "fenced"}
+	return engine.Chip{Name: "fenced", Denied: true}
 }

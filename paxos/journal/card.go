@@ -73,15 +73,29 @@ func (ss segments) entryAt(tx int) engine.Entry {
 	return engine.Entry{}
 }
 
-// summarize reports the last transaction that a writer has made durable.
-func summarize(w *engine.World) []engine.Status {
-	for f := range w.Facts().Of(factDurable) {
+// summarize reports a missing majority, and the last transaction that a writer has made durable.
+// JournalNodes know that only of finalized segments, so it names the end of those too.
+func (c *cluster) summarize(w *engine.World) []engine.Status {
+	items := card.NoQuorum(w, c.journalnodes, c.quorum, "JournalNodes", c.namenodes...)
+	durable, finalized := lastTxIDOf(w, factDurable), lastTxIDOf(w, factDecided)
+	if durable == 0 {
+		return items
+	}
+	item := engine.Status{Text: "txid " + itoa(durable) + " durable", Good: true}
+	if finalized < durable {
+		item.Text, item.Short = item.Text+", not yet finalized", item.Text
+	}
+	return append(items, item)
+}
+
+// lastTxIDOf returns the last transaction in the newest fact of a kind, or 0.
+func lastTxIDOf(w *engine.World, kind string) int {
+	for f := range w.Facts().Of(kind) {
 		if ranges := parseTxRanges(f.Value); len(ranges) > 0 {
-			last := itoa(ranges[len(ranges)-1].last)
-			return []engine.Status{{Text: "txid " + last + " durable", Good: true}}
+			return ranges[len(ranges)-1].last
 		}
 	}
-	return nil
+	return 0
 }
 
 func callChip(name, short string, epoch int, details ...string) engine.Chip {
@@ -100,7 +114,9 @@ func (m newEpochResponse) Chip() engine.Chip { return callChip("promised", "", m
 func (m successResponse) Chip() engine.Chip  { return callChip(m.kind, "", m.epoch) }
 
 func (m errorResponse) Chip() engine.Chip {
-	return callChip("refused", "", m.epoch, "("+m.reason+")")
+	chip := callChip("refused", "", m.epoch, "("+m.reason+")")
+	chip.Denied = true
+	return chip
 }
 
 func (m prepareRecovery) Chip() engine.Chip {

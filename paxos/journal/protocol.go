@@ -120,7 +120,7 @@ func buildSetup(cfg engine.Config) (engine.Setup, error) {
 	c := newCluster(cfg)
 	setup := engine.Setup{
 		Properties: c.properties(),
-		Status:     summarize,
+		Status:     c.summarize,
 		Schema:     schema(),
 		Moot:       c.unreachableGoals(),
 		Needs:      c.progressNeeds(),

@@ -165,11 +165,11 @@ func (a acceptor) ignorePrepare(from engine.NodeID, m Prepare, fx *engine.Effect
 // promised (P1a).
 func (a acceptor) onAccept(from engine.NodeID, m Accept, fx *engine.Effects) acceptor {
 	if m.Slot <= a.reportedTruncation() {
-		fx.Why("cut-off", ballot.At(m.N, m.Slot), string(from), stripRequestID(m.Value), strconv.Itoa(a.truncated))
+		fx.Why("cut-off", ballot.At(m.N, m.Slot), string(from), stripRequestID(m.Value), strconv.Itoa(a.truncated), strconv.Itoa(m.Slot))
 		return a
 	}
 	if !a.c.acceptance.MayVote(a.promised, m.N) {
-		fx.Why("check-promise", ballot.At(m.N, m.Slot), string(from), stripRequestID(m.Value), a.promised.String())
+		fx.Why("check-promise", ballot.At(m.N, m.Slot), string(from), stripRequestID(m.Value), a.promised.String(), m.N.String(), strconv.Itoa(m.Slot))
 		a.maybeSendNack(from, m.N, fx)
 		return a
 	}
@@ -223,7 +223,7 @@ func (a acceptor) onCrash(fx *engine.Effects) acceptor {
 	}
 	lost := slices.DeleteFunc(a.votes.List(), func(e ballot.Entry) bool { return durable.votes.Get(e.Slot) == e.Vote })
 	if len(lost) > 0 {
-		fx.Why("persist-vote", lost.String())
+		fx.Why("persist-vote", lost.String(), describeVotes(lost))
 	}
 	if durable.promised != a.promised {
 		fx.Why("persist-promise", a.promised.String())
@@ -246,15 +246,26 @@ func (a acceptor) promiseFromVotes() ballot.Ballot {
 
 // whyPromise narrates a promise. Call it before the acceptor's state changes.
 func (a acceptor) whyPromise(from engine.NodeID, m Prepare, reported ballot.Votes, fx *engine.Effects) {
+	if !fx.Explaining() {
+		return
+	}
 	n, to, was := m.N.String(), string(from), members.Said(a.promised)
 	switch {
 	case len(reported) > 0:
-		fx.Why("promise-votes", n, to, was, reported.String())
+		fx.Why("promise-votes", n, to, was, describeVotes(reported))
 	case a.promised == ballot.Ballot{}:
 		fx.Why("promise-first", n, to)
 	default:
 		fx.Why("promise", n, to, was)
 	}
+}
+
+// describeVotes returns "its vote for 'put x fig' in slot 3", or "its votes in 4 slots".
+func describeVotes(votes ballot.Votes) string {
+	if len(votes) == 1 {
+		return "its vote for '" + stripRequestID(votes[0].Value) + "' in slot " + strconv.Itoa(votes[0].Slot)
+	}
+	return "its votes in " + strconv.Itoa(len(votes)) + " slots"
 }
 
 // whyVote narrates a vote. Call it before the acceptor's state changes.

@@ -8,7 +8,9 @@ import (
 	"synod/engine"
 	"synod/paxos/ballot"
 	"synod/paxos/internal/card"
+	"synod/paxos/members"
 	"synod/paxos/votes"
+	"synod/quorum/sets"
 )
 
 // Card shows the client's request, and its fencing token if it holds a lock.
@@ -37,7 +39,7 @@ func (s server) Card() engine.Card {
 	if s.lease.until > 0 {
 		c.Rows = append(c.Rows, card.Ranked(2, card.Text("lease", "lease", "until "+strconv.FormatInt(s.lease.until, 10))))
 	}
-	log := engine.Log{First: s.snapshotSlot + 1, Last: s.log.lastSlot(s.snapshotSlot), At: func(slot int) engine.Entry {
+	log := engine.Log{First: s.snapshotSlot + 1, Last: s.log.lastSlot(s.snapshotSlot), Chosen: factChosen, At: func(slot int) engine.Entry {
 		if value, known := s.log.valueAt(slot); known {
 			return engine.Entry{Text: commandLabel(value), Committed: true}
 		}
@@ -49,7 +51,7 @@ func (s server) Card() engine.Card {
 
 // Card shows the acceptor's promise and its votes.
 func (a acceptor) Card() engine.Card {
-	log := engine.Log{First: a.truncated + 1, Last: max(a.truncated, a.votes.Last()), At: func(slot int) engine.Entry {
+	log := engine.Log{First: a.truncated + 1, Last: max(a.truncated, a.votes.Last()), Chosen: factChosen, At: func(slot int) engine.Entry {
 		if v := a.votes.Get(slot); v.Cast() {
 			return engine.Entry{Text: commandLabel(v.Value), Tint: engine.Tint(v.Ballot)}
 		}
@@ -81,8 +83,30 @@ func slotChoosers(before engine.Facts, chosen engine.Fact) []engine.NodeID {
 	return nil
 }
 
+// slotChip returns the chip of a message that carries a command for a slot.
 func slotChip(b ballot.Ballot, slot int, value string) engine.Chip {
-	return engine.Chip{Details: []string{strconv.Itoa(slot) + ": " + commandLabel(value), "slot " + strconv.Itoa(slot)}, Tint: engine.Tint(b)}
+	return engine.Chip{Payload: slotPayload(slot, value), Tint: engine.Tint(b)}
+}
+
+func slotPayload(slot int, value string) []string {
+	return []string{strconv.Itoa(slot) + ": " + commandLabel(value), commandLabel(value)}
+}
+
+// summarize reports a missing majority among the newest voters, and how many slots are chosen.
+func (c *cluster) summarize(w *engine.World) []engine.Status {
+	newest := w.Node(c.servers[0]).(server)
+	for _, id := range c.servers[1:] {
+		if s := w.Node(id).(server); s.applied > newest.applied {
+			newest = s
+		}
+	}
+	voters := members.Group(c.acceptors.List(newest.votersFor(newest.firstUnknown())))
+	plural := "acceptors"
+	if sys := w.System(); sys.HostOf(c.acceptors[0]) == sys.HostOf(c.servers[0]) {
+		plural = "servers"
+	}
+	blocked := card.NoQuorum(w, voters, sets.Majority(len(voters)), plural, c.servers[:c.candidates]...)
+	return append(blocked, card.SlotsStatus(w)...)
 }
 
 // Chip shows the command.
@@ -97,15 +121,17 @@ func (m Reply) Chip() engine.Chip { return engine.Chip{Details: []string{m.Resul
 // Chip shows the ballot.
 func (m Prepare) Chip() engine.Chip { return card.Chip(m.N, "") }
 
-// Chip shows the ballot and how many votes are reported.
+// Chip shows the ballot and the reported vote, or how many there are.
 func (m Promise) Chip() engine.Chip {
-	switch len(m.Votes) {
-	case 0:
-		return card.Chip(m.N, "")
-	case 1:
-		return card.Chip(m.N, "(1 vote)")
+	chip := card.Chip(m.N, "")
+	switch {
+	case len(m.Votes) == 1:
+		vote := m.Votes[0]
+		chip.Payload, chip.PayloadTint = slotPayload(vote.Slot, vote.Value), engine.Tint(vote.Ballot)
+	case len(m.Votes) > 1:
+		chip.Payload = []string{strconv.Itoa(len(m.Votes)) + " votes"}
 	}
-	return card.Chip(m.N, "("+strconv.Itoa(len(m.Votes))+" votes)")
+	return chip
 }
 
 // Chip shows the slot and the command, in the colour of the ballot.

@@ -141,7 +141,7 @@ func (cl client) onRetryTimer(fx *engine.Effects) client {
 	}
 	i := cl.c.servers.Index(cl.server)
 	next := cl.c.servers[(i+1)%len(cl.c.servers)]
-	fx.Why("ask-again", parseCommand(cl.pending).id, string(cl.server), string(next))
+	fx.Why("ask-again", parseCommand(cl.pending).id, string(cl.server), string(next), stripRequestID(cl.pending))
 	cl.server = next
 	fx.Send(next, Request{cl.pending})
 	return cl

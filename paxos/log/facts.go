@@ -34,16 +34,17 @@ const snapshotValue = "snapshot"
 // factKinds declares the facts that the protocol records for its properties and panels.
 func factKinds() []engine.FactKind {
 	return append([]engine.FactKind{
-		{ID: factProposed, Says: "a client requests {value}"},
+		{ID: factProposed, Says: "a client requests {value}", FormatValue: stripRequestID},
 		{ID: factPromise, Says: "{node} promised {key}", Less: votes.ByBallot},
 		{ID: factLeads, Glyph: "◆", Milestone: true, Decision: "elected", Says: "{node} leads with {key}"},
-		{ID: factFree, Done: "proposed", Says: "{node} proposes {value} in {key}"},
-		{ID: factBound, Done: "proposed", Milestone: true, Says: "{node} must propose {value} in {key}"},
+		{ID: factFree, Done: "proposed", Says: "{node} proposes {value} in {key}", FormatValue: stripRequestID},
+		{ID: factBound, Done: "proposed", Milestone: true, Says: "{node} must propose {value} in {key}", FormatValue: stripRequestID},
 		{ID: factVoters, Says: "{value} vote in {key}"},
-		{ID: factVote, Done: "accepted", Says: "{node} accepted {value} in {key}"},
-		{ID: factChosen, Done: "chosen", Glyph: "★", Milestone: true, Decision: "chosen", Quorum: slotChoosers, Says: "chosen in slot {key}: {value}"},
-		{ID: factLearnt, Done: "learnt", Says: "{node} has learned that {value} is chosen in slot {key}"},
-		{ID: factApplied, Done: "executed", Glyph: "✓", Says: "{node} executed slot {key}: {value}"},
+		{ID: factVote, Done: "accepted", Says: "{node} accepted {value} in {key}", FormatValue: stripRequestID},
+		{ID: factChosen, Done: "chosen", Glyph: "★", Milestone: true, Decision: "chosen", Quorum: slotChoosers, Says: "chosen in slot {key}: {value}", FormatValue: stripRequestID,
+			Headline: "'{value}' is chosen in slot {key}.", Reason: "{quorum}, a majority, accepted it in the same ballot.", Mark: "★"},
+		{ID: factLearnt, Done: "learnt", Says: "{node} has learned that {value} is chosen in slot {key}", FormatValue: stripRequestID},
+		{ID: factApplied, Done: "executed", Glyph: "✓", Says: "{node} executed slot {key}: {value}", FormatValue: stripRequestID},
 		{ID: factEffect, Done: "executed", Says: "at {node}, request {key} took effect in slot {value}"},
 		{ID: factLocal, Says: "{node} answered {key} locally: {value}"},
 	}, guarded.Facts()...)

@@ -104,11 +104,24 @@ func (s server) hasPromisesForWindow() bool {
 // becomeLeader completes Phase 1. From now on, each command needs only Phase 2.
 func (s server) becomeLeader(now int64, fx *engine.Effects) server {
 	s.phase, s.lease.barrier = leading, s.readBarrierAtElection()
-	fx.Why("take-office", s.tried.String(), s.c.acceptors.Names(s.promised))
+	s.whyTakeOffice(fx)
 	s.c.acceptors.Formed(s.promised, fx)
 	fx.Fact(factLeads, s.tried.String(), "")
 	s.armHeartbeatTimer(now, fx)
 	return s
+}
+
+// whyTakeOffice narrates the end of Phase 1, with the first reported vote that binds the leader.
+func (s server) whyTakeOffice(fx *engine.Effects) {
+	if !fx.Explaining() {
+		return
+	}
+	next := "From now on a command needs only Phase 2: one round trip"
+	if i := slices.IndexFunc(s.reports, func(e ballot.Entry) bool { return !s.knowsSlot(e.Slot) }); i >= 0 {
+		vote := s.reports[i]
+		next = "A promise reports '" + stripRequestID(vote.Value) + "' in slot " + strconv.Itoa(vote.Slot) + ", which may be chosen"
+	}
+	fx.Why("take-office", s.tried.String(), s.c.acceptors.Names(s.promised), next)
 }
 
 // readBarrierAtElection returns the slot that a new leader must execute before it has seen
@@ -160,7 +173,7 @@ func (s server) pickValue(slot int, fx *engine.Effects) (after server, value, ki
 	case vote.Cast() && !s.c.adoptHighestVote:
 		return s.pickIgnoringVote(slot, fx)
 	case vote.Cast():
-		fx.Why("adopt-highest-vote", n, stripRequestID(vote.Value), vote.Ballot.String(), s.tried.String())
+		fx.Why("adopt-highest-vote", n, stripRequestID(vote.Value), vote.Ballot.String(), s.tried.String(), commandLabel(vote.Value))
 		return s, vote.Value, factBound
 	case slot <= s.highestProposedSlot() && (len(s.queue) == 0 || s.c.fillWithNoOps):
 		fx.Why("fill-gap", n, s.tried.String(), strconv.Itoa(s.highestProposedSlot()))
@@ -231,22 +244,22 @@ func (s server) onRequest(m Request, now int64, fx *engine.Effects) server {
 	last := s.state.sessionOf(parseCommand(m.Command).clientID())
 	switch {
 	case s.phase == following:
-		fx.Why("not-leader", id)
+		fx.Why("not-leader", id, m.Text())
 		return s
 	case parseCommand(m.Command).words[0] == opGet && s.mayReadLocally(now):
 		return s.readLocally(parseCommand(m.Command), now, fx)
 	case s.c.exactlyOnce && parseCommand(m.Command).seqNum() <= last.seqNum:
-		fx.Why("executed-before", id, last.result)
+		fx.Why("executed-before", id, last.result, m.Text())
 		s.sendReply(parseCommand(m.Command), last.result, fx)
 		return s
 	case s.c.exactlyOnce && s.isPending(m.Command):
-		fx.Why("under-way", id)
+		fx.Why("under-way", id, m.Text())
 		return s
 	}
 	s.whyNoLease(parseCommand(m.Command), now, fx)
 	s.queue = append(slices.Clone(s.queue), m.Command)
 	if s.phase == preparing {
-		fx.Why("queue", id, s.tried.String())
+		fx.Why("queue", id, s.tried.String(), m.Text())
 		return s
 	}
 	return s.propose(fx)
@@ -269,20 +282,20 @@ func (s server) onAccepted(from engine.NodeID, m Accepted, fx *engine.Effects) s
 	i := slices.IndexFunc(s.proposals, func(p proposal) bool { return p.slot == m.Slot })
 	switch {
 	case m.N != s.tried || s.phase != leading:
-		fx.Why("stale-accepted", string(from), key, s.tried.String())
+		fx.Why("stale-accepted", string(from), key, s.tried.String(), strconv.Itoa(m.Slot))
 		return s
 	case i < 0:
-		fx.Why("late-accepted", string(from), key)
+		fx.Why("late-accepted", string(from), key, strconv.Itoa(m.Slot))
 		return s
 	case s.proposals[i].voted&s.c.acceptors.Bit(from) != 0:
-		fx.Why("repeated-accepted", string(from), key)
+		fx.Why("repeated-accepted", string(from), key, strconv.Itoa(m.Slot))
 		return s
 	}
 	s.proposals = slices.Clone(s.proposals)
 	s.proposals[i].voted |= s.c.acceptors.Bit(from)
 	p := s.proposals[i]
 	if !isMajority(p.voted, p.voters) {
-		fx.Why("count-accepted", formatCount(p.voted, p.voters), key, stripRequestID(p.value), string(from))
+		fx.Why("count-accepted", formatCount(p.voted, p.voters), key, stripRequestID(p.value), string(from), strconv.Itoa(p.slot))
 		return s
 	}
 	fx.Why("know-chosen", strconv.Itoa(p.slot), stripRequestID(p.value), s.c.acceptors.Names(p.voted), m.N.String())

@@ -6,7 +6,6 @@ import (
 	"synod/engine"
 	"synod/paxos/ballot"
 	"synod/paxos/guarded"
-	"synod/paxos/internal/card"
 	"synod/paxos/members"
 )
 
@@ -156,7 +155,7 @@ func buildSetup(cfg engine.Config) (engine.Setup, error) {
 		Nodes:      c.nodeSpecs(d, cfg.Bool("hosts")),
 		Facts:      d.facts,
 		Properties: c.properties(),
-		Status:     card.SlotsStatus,
+		Status:     c.summarize,
 		Schema:     schema(),
 		Moot:       c.mootProperties(len(cfg.Start) > 0),
 		Needs:      c.progressNeeds(),

@@ -114,7 +114,7 @@ func (s server) sendReply(cmd command, result string, fx *engine.Effects) {
 // this server lacks.
 func (s server) onHeartbeat(from engine.NodeID, m Heartbeat, now int64, fx *engine.Effects) server {
 	if m.N.Less(ballot.Higher(s.tried, s.seen)) {
-		fx.Why("stale-heartbeat", string(from), m.N.String())
+		fx.Why("stale-heartbeat", string(from), m.N.String(), ballot.Higher(s.tried, s.seen).String())
 		return s
 	}
 	s.seen = m.N

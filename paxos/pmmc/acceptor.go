@@ -64,14 +64,14 @@ func (a acceptor) onP1a(from engine.NodeID, m p1a, fx *engine.Effects) acceptor 
 // onP2a accepts a pvalue only in exactly the adopted ballot (A2), and always replies.
 func (a acceptor) onP2a(from engine.NodeID, m p2a, fx *engine.Effects) acceptor {
 	if !a.c.acceptance.MayVote(a.ballot, m.b) {
-		fx.Why("refuse", ballot.At(m.b, m.slot), members.Said(a.ballot), string(from))
+		fx.Why("refuse", ballot.At(m.b, m.slot), members.Said(a.ballot), string(from), m.Op, m.b.String(), strconv.Itoa(m.slot))
 		fx.Send(from, p2b{m.b, m.slot, a.ballot})
 		return a
 	}
 	if m.b == a.ballot {
-		fx.Why("accept", ballot.At(m.b, m.slot), m.Command.String(), strconv.Itoa(m.slot))
+		fx.Why("accept", ballot.At(m.b, m.slot), m.Command.String(), strconv.Itoa(m.slot), m.Op, m.b.String())
 	} else {
-		fx.Why("accept-equal-ballot", ballot.At(m.b, m.slot), m.Command.String(), members.Said(a.ballot))
+		fx.Why("accept-equal-ballot", ballot.At(m.b, m.slot), m.Command.String(), members.Said(a.ballot), m.Op, m.b.String(), strconv.Itoa(m.slot))
 	}
 	a.ballot = a.c.acceptance.Raise(a.ballot, m.b)
 	vote := ballot.Vote{Ballot: m.b, Value: m.Command.String()}

@@ -15,7 +15,7 @@ func (client) Card() engine.Card {
 
 // Card shows the replica's decisions, and its proposals in the slots that are still open.
 func (r replica) Card() engine.Card {
-	log := engine.Log{First: 1, Last: max(r.decisions.Last(), r.proposals.Last()), At: func(slot int) engine.Entry {
+	log := engine.Log{First: 1, Last: max(r.decisions.Last(), r.proposals.Last()), Chosen: factChosen, At: func(slot int) engine.Entry {
 		if c := r.decisions.commandAt(slot); c != (Command{}) {
 			return engine.Entry{Text: c.Op, Committed: true}
 		}
@@ -51,22 +51,48 @@ func (cm commander) Card() (c engine.Card) {
 
 // Card shows the acceptor's ballot and the commands that it has accepted.
 func (a acceptor) Card() engine.Card {
-	log := engine.Log{First: 1, Last: a.accepted.Last(), At: func(slot int) engine.Entry {
+	log := engine.Log{First: 1, Last: a.accepted.Last(), Chosen: factChosen, At: func(slot int) engine.Entry {
 		v := a.accepted.Get(slot)
 		return engine.Entry{Text: parseCommand(v.Value).Op, Tint: engine.Tint(v.Ballot)}
 	}}
 	return engine.Card{Width: 16, Rows: []engine.Row{card.Ballot("ballot", "ballot_num", a.ballot), {Label: "log", Value: log}}}
 }
 
-func slotDetails(slot int, c Command) []string {
-	return []string{strconv.Itoa(slot) + ": " + c.Op, strconv.Itoa(slot)}
+// summarize reports a missing majority, and how many slots are chosen.
+func (c *cluster) summarize(w *engine.World) []engine.Status {
+	return append(card.NoQuorum(w, c.acceptors, c.quorum, "acceptors", c.leaders...), card.SlotsStatus(w)...)
 }
 
+func slotPayload(slot int, op string) []string { return []string{strconv.Itoa(slot) + ": " + op, op} }
+
 func (m request) Chip() engine.Chip  { return engine.Chip{Details: []string{m.Op}} }
-func (m response) Chip() engine.Chip { return engine.Chip{Details: []string{m.result}} }
-func (m propose) Chip() engine.Chip  { return engine.Chip{Details: slotDetails(m.slot, m.Command)} }
-func (m decision) Chip() engine.Chip { return engine.Chip{Details: slotDetails(m.slot, m.Command)} }
+func (response) Chip() engine.Chip   { return engine.Chip{} }
+func (m propose) Chip() engine.Chip  { return engine.Chip{Payload: slotPayload(m.slot, m.Op)} }
+func (m decision) Chip() engine.Chip { return engine.Chip{Payload: slotPayload(m.slot, m.Op)} }
 func (m p1a) Chip() engine.Chip      { return card.Chip(m.b, "") }
-func (m p1b) Chip() engine.Chip      { return card.Chip(m.b, "") }
-func (m p2a) Chip() engine.Chip      { return card.Chip(m.b, slotDetails(m.slot, m.Command)[0]) }
-func (m p2b) Chip() engine.Chip      { return card.Chip(m.adopted, "slot "+strconv.Itoa(m.slot)) }
+
+// Chip shows the adopted ballot and the accepted command, or how many there are.
+func (m p1b) Chip() engine.Chip {
+	chip := card.Chip(m.b, "")
+	switch {
+	case len(m.accepted) == 1:
+		v := m.accepted[0]
+		chip.Payload, chip.PayloadTint = slotPayload(v.Slot, describeCommand(v.Value)), engine.Tint(v.Ballot)
+	case len(m.accepted) > 1:
+		chip.Payload = []string{strconv.Itoa(len(m.accepted)) + " pvalues"}
+	}
+	return chip
+}
+
+func (m p2a) Chip() engine.Chip {
+	chip := card.Chip(m.b, "")
+	chip.Payload = slotPayload(m.slot, m.Op)
+	return chip
+}
+
+// Chip shows the acceptor's ballot, and is hollow if that is not the one that was asked for.
+func (m p2b) Chip() engine.Chip {
+	chip := card.Chip(m.adopted, "slot "+strconv.Itoa(m.slot))
+	chip.Denied = m.adopted != m.asked
+	return chip
+}

@@ -6,6 +6,7 @@ import (
 
 	"synod/engine"
 	"synod/internal/persistent"
+	"synod/paxos/ballot"
 )
 
 // Command is a client's request to the state machine: the paper's ⟨κ, cid, op⟩. The zero Command
@@ -78,4 +79,15 @@ func (p slotMap) appendTo(b []byte) []byte {
 		b = engine.AppendString(engine.AppendInt(b, int64(slot)), c.String())
 	}
 	return b
+}
+
+// describeCommand returns the operation of a formatted command, without its ID.
+func describeCommand(s string) string { return parseCommand(s).Op }
+
+// describePvalues returns "pear in slot 2", or "commands in 3 slots".
+func describePvalues(pvalues ballot.Votes) string {
+	if len(pvalues) == 1 {
+		return describeCommand(pvalues[0].Value) + " in slot " + strconv.Itoa(pvalues[0].Slot)
+	}
+	return "commands in " + strconv.Itoa(len(pvalues)) + " slots"
 }

@@ -69,7 +69,7 @@ func (cm commander) onSpawn(m spawnCommander, fx *engine.Effects) commander {
 	cm.open = append(slices.Clone(cm.open), p)
 	slices.SortStableFunc(cm.open, func(a, b pvalue) int { return a.slot - b.slot })
 	fx.Fact(factCommand, ballot.At(m.b, m.slot), m.Command.String())
-	fx.Why("command-asks", ballot.At(m.b, m.slot), m.Command.String())
+	fx.Why("command-asks", ballot.At(m.b, m.slot), m.Command.String(), m.Op, m.b.String(), strconv.Itoa(m.slot))
 	fx.Arm(resendTimer)
 	fx.Broadcast(cm.c.acceptors, p2a(m))
 	return cm
@@ -79,7 +79,7 @@ func (cm commander) onSpawn(m spawnCommander, fx *engine.Effects) commander {
 func (cm commander) onResendTimer(fx *engine.Effects) commander {
 	fx.Arm(resendTimer)
 	for _, p := range cm.open {
-		fx.Why("command-again", ballot.At(p.b, p.slot), p.Command.String())
+		fx.Why("command-again", ballot.At(p.b, p.slot), p.Command.String(), p.Op, strconv.Itoa(p.slot))
 		fx.Broadcast(cm.c.acceptors.List(cm.c.acceptors.All()&^p.acceptedBy), p2a{p.b, p.slot, p.Command})
 	}
 	return cm
@@ -92,24 +92,24 @@ func (cm commander) onP2b(in engine.Input, m p2b, fx *engine.Effects) commander 
 	i := slices.IndexFunc(cm.open, func(p pvalue) bool { return p.b == m.asked && p.slot == m.slot })
 	switch {
 	case i < 0:
-		fx.Why("p2b-late", string(in.From), ballot.At(m.asked, m.slot))
+		fx.Why("p2b-late", string(in.From), ballot.At(m.asked, m.slot), strconv.Itoa(m.slot))
 		return cm
 	case m.adopted.Less(m.asked) && cm.c.sameBallot:
-		fx.Why("p2b-behind", string(in.From), ballot.At(m.asked, m.slot), m.adopted.String())
+		fx.Why("p2b-behind", string(in.From), ballot.At(m.asked, m.slot), m.adopted.String(), strconv.Itoa(m.slot))
 		return cm
 	case m.adopted != m.asked && cm.c.sameBallot:
 		return cm.reportPreempted(i, m.adopted, leaderOf(in.Self), fx)
 	case m.adopted != m.asked:
-		fx.Why("count-same-ballot", string(in.From), ballot.At(m.asked, m.slot), m.adopted.String())
+		fx.Why("count-same-ballot", string(in.From), ballot.At(m.asked, m.slot), m.adopted.String(), strconv.Itoa(m.slot))
 	}
 	cm.open = slices.Clone(cm.open)
 	p := &cm.open[i]
 	p.acceptedBy |= cm.c.acceptors.Bit(in.From)
 	if !cm.c.quorum.Has(p.acceptedBy) {
-		fx.Why("p2b", string(in.From), ballot.At(p.b, p.slot), cm.c.formatCount(p.acceptedBy))
+		fx.Why("p2b", string(in.From), ballot.At(p.b, p.slot), cm.c.formatCount(p.acceptedBy), strconv.Itoa(p.slot))
 		return cm
 	}
-	fx.Why("p2b-majority", string(in.From), ballot.At(p.b, p.slot), cm.c.acceptors.Names(p.acceptedBy), p.Command.String(), strconv.Itoa(p.slot))
+	fx.Why("p2b-majority", string(in.From), ballot.At(p.b, p.slot), cm.c.acceptors.Names(p.acceptedBy), p.Command.String(), strconv.Itoa(p.slot), p.Op)
 	fx.Quorum(cm.c.acceptors.List(p.acceptedBy)...)
 	fx.Broadcast(cm.c.replicas, decision{p.slot, p.Command})
 	return cm.closePvalue(i, fx)
@@ -118,7 +118,7 @@ func (cm commander) onP2b(in engine.Input, m p2b, fx *engine.Effects) commander 
 // reportPreempted abandons the i-th open pvalue and notifies the leader of the higher ballot.
 func (cm commander) reportPreempted(i int, by ballot.Ballot, leader engine.NodeID, fx *engine.Effects) commander {
 	p := cm.open[i]
-	fx.Why("p2b-preempted", ballot.At(p.b, p.slot), by.String())
+	fx.Why("p2b-preempted", ballot.At(p.b, p.slot), by.String(), p.b.String(), strconv.Itoa(p.slot))
 	fx.Send(leader, preempted{by})
 	return cm.closePvalue(i, fx)
 }

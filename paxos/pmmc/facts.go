@@ -26,14 +26,15 @@ const (
 // factKinds declares the facts that the protocol records for its properties and panels.
 func factKinds() []engine.FactKind {
 	return []engine.FactKind{
-		{ID: factRequest, Says: "{node} requests {value}"},
+		{ID: factRequest, Says: "{node} requests {value}", FormatValue: describeCommand},
 		{ID: factActive, Glyph: "◆", Milestone: true, Decision: "adopted", Says: "{node} is active with {key}"},
-		{ID: factCommand, Done: "proposed", Says: "{node} proposes {value} in {key}"},
+		{ID: factCommand, Done: "proposed", Says: "{node} proposes {value} in {key}", FormatValue: describeCommand},
 		{ID: factPromise, Says: "{node} has adopted {key}", Less: votes.ByBallot},
-		{ID: factVote, Done: "accepted", Says: "{node} has accepted {value} in {key}"},
-		{ID: factChosen, Done: "chosen", Glyph: "★", Milestone: true, Decision: "chosen", Says: "chosen for slot {key}: {value}", Quorum: slotChoosers},
-		{ID: factDecided, Done: "decided", Says: "{node} knows that slot {key} is {value}"},
-		{ID: factPerformed, Done: "performed", Glyph: "✓", Milestone: true, Says: "{node} performs slot {key}: {value}"},
+		{ID: factVote, Done: "accepted", Says: "{node} has accepted {value} in {key}", FormatValue: describeCommand},
+		{ID: factChosen, Done: "chosen", Glyph: "★", Milestone: true, Decision: "chosen", Says: "chosen for slot {key}: {value}", Quorum: slotChoosers, FormatValue: describeCommand,
+			Headline: "{value} is chosen for slot {key}.", Reason: "{quorum}, a majority, accepted it in the same ballot.", Mark: "★"},
+		{ID: factDecided, Done: "decided", Says: "{node} knows that slot {key} is {value}", FormatValue: describeCommand},
+		{ID: factPerformed, Done: "performed", Glyph: "✓", Milestone: true, Says: "{node} performs slot {key}: {value}", FormatValue: describeCommand},
 		{ID: factPreempted, Milestone: true, Says: "{node} is preempted: {value} is above {key}"},
 	}
 }

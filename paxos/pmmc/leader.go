@@ -78,17 +78,17 @@ func (l leader) nextRound(heard ballot.Ballot) int {
 // active. §2.3 forbids two commands for one slot in one ballot.
 func (l leader) onPropose(self engine.NodeID, m propose, fx *engine.Effects) leader {
 	if existing := l.proposals.commandAt(m.slot); existing != (Command{}) && (l.c.oneCommand || existing == m.Command) {
-		fx.Why("slot-taken", m.Command.String(), strconv.Itoa(m.slot), existing.String())
+		fx.Why("slot-taken", m.Command.String(), strconv.Itoa(m.slot), existing.String(), m.Op, existing.Op)
 		return l
 	} else if existing != (Command{}) {
-		fx.Why("one-command-a-slot", m.Command.String(), strconv.Itoa(m.slot), existing.String())
+		fx.Why("one-command-a-slot", m.Command.String(), strconv.Itoa(m.slot), existing.String(), m.Op, existing.Op)
 	}
 	l.proposals = l.proposals.withCommand(m.slot, m.Command)
 	if !l.active {
-		fx.Why("keep-proposal", m.Command.String(), strconv.Itoa(m.slot), members.Said(l.ballot))
+		fx.Why("keep-proposal", m.Command.String(), strconv.Itoa(m.slot), members.Said(l.ballot), m.Op)
 		return l
 	}
-	fx.Why("command", m.Command.String(), strconv.Itoa(m.slot), members.Said(l.ballot))
+	fx.Why("command", m.Command.String(), strconv.Itoa(m.slot), members.Said(l.ballot), m.Op)
 	fx.Send(commanderOf(self), spawnCommander{l.ballot, m.slot, m.Command})
 	return l
 }
@@ -118,7 +118,7 @@ func (l leader) adoptPmax(m adopted, fx *engine.Effects) leader {
 	for _, v := range m.pvals {
 		l.proposals = l.proposals.withCommand(v.Slot, parseCommand(v.Value))
 	}
-	fx.Why("adopt-pmax", m.b.String(), m.pvals.String(), members.Said(l.proposals))
+	fx.Why("adopt-pmax", m.b.String(), m.pvals.String(), members.Said(l.proposals), describePvalues(m.pvals))
 	return l
 }
 
@@ -130,7 +130,7 @@ func (l leader) fillEmptySlots(m adopted, fx *engine.Effects) leader {
 			l.proposals = l.proposals.withCommand(v.Slot, parseCommand(v.Value))
 		}
 	}
-	fx.Why("keep-own", m.b.String(), m.pvals.String(), members.Said(l.proposals))
+	fx.Why("keep-own", m.b.String(), m.pvals.String(), members.Said(l.proposals), describePvalues(m.pvals))
 	return l
 }
 

@@ -6,7 +6,6 @@ import (
 
 	"synod/engine"
 	"synod/paxos/ballot"
-	"synod/paxos/internal/card"
 )
 
 //go:embed about.txt
@@ -104,7 +103,7 @@ func buildSetup(cfg engine.Config) (engine.Setup, error) {
 	return engine.Setup{
 		Nodes:      c.nodeSpecs(),
 		Properties: c.properties(),
-		Status:     card.SlotsStatus,
+		Status:     c.summarize,
 		Schema:     schema(),
 		Needs:      c.progressNeeds(),
 		Panels:     []engine.Panel{{ID: "slots", Title: "slots (observer)", Draw: c.drawSlots}},

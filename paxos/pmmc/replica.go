@@ -88,11 +88,11 @@ func (r replica) onRequest(m request, fx *engine.Effects) replica {
 	slot := r.firstSlots.Get(m.Command.String())
 	switch {
 	case slot > 0 && slot < r.slotOut:
-		fx.Why("request-performed", m.Command.String(), strconv.Itoa(slot))
+		fx.Why("request-performed", m.Command.String(), strconv.Itoa(slot), m.Op)
 		fx.Send(m.clientID(), response{m.ID, r.formatState()})
 		return r
 	case slot > 0 || slices.Contains(r.requests, m.Command) || r.proposals.contains(m.Command):
-		fx.Why("request-again", m.Command.String())
+		fx.Why("request-again", m.Command.String(), m.Op)
 		return r
 	}
 	r.requests = append(slices.Clone(r.requests), m.Command)
@@ -104,7 +104,7 @@ func (r replica) onRequest(m request, fx *engine.Effects) replica {
 func (r replica) propose(fx *engine.Effects) replica {
 	for len(r.requests) > 0 {
 		if r.slotIn >= r.slotOut+r.c.window {
-			fx.Why("window-full", r.requests[0].String(), strconv.Itoa(r.slotIn), strconv.Itoa(r.slotOut), strconv.Itoa(r.c.window))
+			fx.Why("window-full", r.requests[0].String(), strconv.Itoa(r.slotIn), strconv.Itoa(r.slotOut), strconv.Itoa(r.c.window), r.requests[0].Op)
 			return r
 		}
 		if r.decisions.commandAt(r.slotIn) == (Command{}) {
@@ -120,7 +120,7 @@ func (r replica) proposeFor(slot int, fx *engine.Effects) replica {
 	c := r.requests[0]
 	r.requests = r.requests[1:len(r.requests):len(r.requests)]
 	r.proposals = r.proposals.withCommand(slot, c)
-	fx.Why("propose", c.String(), strconv.Itoa(slot))
+	fx.Why("propose", c.String(), strconv.Itoa(slot), c.Op)
 	fx.Arm(resendTimer)
 	fx.Broadcast(r.c.leaders, propose{slot, c})
 	return r
@@ -147,7 +147,7 @@ func (r replica) onDecision(m decision, fx *engine.Effects) replica {
 		r.firstSlots = r.firstSlots.Set(m.Command.String(), m.slot)
 	}
 	fx.Fact(factDecided, strconv.Itoa(m.slot), m.Command.String())
-	fx.Why("decision", m.Command.String(), strconv.Itoa(m.slot))
+	fx.Why("decision", m.Command.String(), strconv.Itoa(m.slot), m.Op)
 	if !r.c.inOrder {
 		r = r.performOutOfOrder(m, fx)
 	}
@@ -182,10 +182,10 @@ func (r replica) perform(c Command, fx *engine.Effects) replica {
 	}
 	if first := r.firstSlots.Get(c.String()); first < slot {
 		if r.c.performOnce {
-			fx.Why("perform-once", c.String(), strconv.Itoa(slot), strconv.Itoa(first))
+			fx.Why("perform-once", c.String(), strconv.Itoa(slot), strconv.Itoa(first), c.Op)
 			return r
 		}
-		fx.Why("perform-twice", c.String(), strconv.Itoa(slot), strconv.Itoa(first))
+		fx.Why("perform-twice", c.String(), strconv.Itoa(slot), strconv.Itoa(first), c.Op)
 	}
 	return r.applyCommand(slot, c, "perform", fx)
 }
@@ -195,7 +195,7 @@ func (r replica) perform(c Command, fx *engine.Effects) replica {
 func (r replica) applyCommand(slot int, c Command, rule string, fx *engine.Effects) replica {
 	r.state = r.state.Append(" " + c.Op)
 	fx.Fact(factPerformed, strconv.Itoa(slot), c.String())
-	fx.Why(rule, c.String(), strconv.Itoa(slot), r.formatState())
+	fx.Why(rule, c.String(), strconv.Itoa(slot), r.formatState(), c.Op)
 	fx.Send(c.clientID(), response{c.ID, r.formatState()})
 	return r
 }

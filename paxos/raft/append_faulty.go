@@ -56,10 +56,10 @@ func (s *server) faultyAtSnapshot(from engine.NodeID, m appendEntries, fx *engin
 func (s *server) faultyAcceptMismatch(from engine.NodeID, m appendEntries, fx *engine.Effects) (next server, handled bool) {
 	switch {
 	case !s.checkHeartbeat && len(m.entries) == 0:
-		fx.Why("check-heartbeat", string(from), itoa(m.prevLog.index), itoa(m.prevLog.term), s.logText())
+		fx.Why("check-heartbeat", string(from), itoa(m.prevLog.index), itoa(m.prevLog.term), s.logText(), s.describeEntryAt(m.prevLog.index))
 		return s.acknowledgeAppend(from, m, fx), true
 	case !s.checkPrevious && m.prevLog.index <= len(s.log):
-		fx.Why("append-anyway", string(from), itoa(m.prevLog.index), itoa(m.prevLog.term), s.logText())
+		fx.Why("append-anyway", string(from), itoa(m.prevLog.index), itoa(m.prevLog.term), s.describeEntryAt(m.prevLog.index))
 		return s.acceptEntries(from, m, fx), true
 	}
 	return next, false
@@ -77,7 +77,7 @@ func (s *server) uncapCommit(leaderCommit, matched int, fx *engine.Effects) int 
 	if s.capCommit || to <= max(matched, s.commitIndex) {
 		return min(leaderCommit, matched)
 	}
-	fx.Why("commit-unmatched", itoa(to), s.log[to-1].String())
+	fx.Why("commit-unmatched", itoa(to), s.log[to-1].String(), s.log[to-1].describe())
 	return to
 }
 
@@ -96,17 +96,17 @@ func (s *server) faultyMerge(from engine.NodeID, m appendEntries, keep int, adde
 	hasConflict := keep < len(s.log)
 	switch end := s.endOfEntries(m); {
 	case !s.compareEntries && hasConflict:
-		fx.Why("compare-entries", string(from), s.log[keep].String(), itoa(keep+1), added[0].String())
+		fx.Why("compare-entries", string(from), s.log[keep].String(), itoa(keep+1), added[0].String(), s.log[keep].describe(), added[0].describe())
 		keep, added = len(s.log), added[min(len(added), len(s.log)-keep):]
 	case !s.dropSuffix && hasConflict && end < len(s.log):
-		fx.Why("drop-suffix", itoa(keep+1), s.log[end:].String())
+		fx.Why("drop-suffix", itoa(keep+1), s.log[end:].String(), s.log[end:].describe())
 		added = slices.Concat(added, s.log[end:])
 	case hasConflict:
 	case !s.skipDuplicates && len(added) < len(m.entries):
-		fx.Why("skip-duplicates", string(from), m.entries[0].String())
+		fx.Why("skip-duplicates", string(from), m.entries[0].String(), m.entries[0].describe())
 		added = m.entries
 	case !s.keepEntries && end < len(s.log):
-		fx.Why("keep-entries", string(from), s.log[end:].String(), itoa(end))
+		fx.Why("keep-entries", string(from), s.log[end:].String(), itoa(end), s.log[end:].describe())
 		keep = end
 	}
 	return s.mutateMerge(m, keep, added)
@@ -132,7 +132,7 @@ func (s *server) mutateMerge(m appendEntries, keep int, added entries) (int, ent
 // faultyOmitDuplicates removes the entries from m if none was new, so that they are not acknowledged.
 func (s *server) faultyOmitDuplicates(from engine.NodeID, m appendEntries, added entries, fx *engine.Effects) appendEntries {
 	if !s.ackDuplicates && len(added) == 0 && len(m.entries) > 0 {
-		fx.Why("ack-duplicates", string(from), itoa(m.prevLog.index), m.entries.String())
+		fx.Why("ack-duplicates", string(from), itoa(m.prevLog.index), m.entries.describe())
 		m.entries = nil
 	}
 	return m

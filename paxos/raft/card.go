@@ -5,6 +5,8 @@ import (
 
 	"synod/engine"
 	"synod/paxos/internal/card"
+	"synod/paxos/members"
+	"synod/quorum/sets"
 )
 
 var roleWords = [...]string{follower: "follower", preCandidate: "pre-candidate", candidate: "candidate", leader: "leader"}
@@ -30,10 +32,10 @@ func (s server) Card() engine.Card {
 	case s.role == leader:
 		c.Tint = term
 	case s.role != follower:
-		c.Tint = term
-		c.Rows = append(c.Rows, engine.Row{Label: "votes", Value: card.Majority(s.votes, s.config), Tint: term, Inline: true})
+		c.Tint = engine.Tint{Round: s.term, By: s.id}
+		c.Rows = append(c.Rows, engine.Row{Label: "votes", Value: card.Majority(s.votes, s.config), Tint: c.Tint, Inline: true})
 	case s.votedFor != "":
-		c.Rows = append(c.Rows, engine.Row{Label: "voted", Field: "voted", Text: string(s.votedFor), Inline: true, Rank: 1})
+		c.Rows = append(c.Rows, engine.Row{Label: "voted", Field: "voted", Text: string(s.votedFor), Tint: engine.Tint{Round: s.term, By: s.votedFor}, Inline: true, Rank: 1})
 	}
 	if s.reconfigurable {
 		c.Lines++
@@ -51,11 +53,23 @@ func (s server) Card() engine.Card {
 	if s.role == leader && s.leaseExpiry > 0 {
 		c.Rows = append(c.Rows, engine.Row{Label: "lease", Text: s.readLeaseText(), Inline: !s.reconfigurable, Rank: 2})
 	}
-	c.Rows = append(c.Rows, engine.Row{Label: "log", Value: engine.Log{First: s.snapshot.index + 1, Last: len(s.log), At: func(index int) engine.Entry {
+	c.Rows = append(c.Rows, engine.Row{Label: "log", Value: s.cardLog()})
+	return c
+}
+
+// cardLog returns the server's row of the table of logs.
+func (s server) cardLog() engine.Log {
+	log := engine.Log{First: s.snapshot.index + 1, Last: len(s.log), Chosen: factCommitted}
+	log.At = func(index int) engine.Entry {
 		e := s.log[index-1]
 		return engine.Entry{Text: commandLabel(e.value), Tint: engine.Tint{Round: e.term}, Committed: index <= s.commitIndex}
-	}}})
-	return c
+	}
+	if s.role == leader {
+		for _, id := range s.followers() {
+			log.Match = append(log.Match, engine.Counter{Node: id, Count: s.matchIndex[s.servers.Index(id)]})
+		}
+	}
+	return log
 }
 
 // Card shows the client's request, and the lock or message that it holds.
@@ -87,13 +101,15 @@ func commandLabel(value string) string {
 	}
 }
 
-// summarize reports the highest index that any server knows to be committed.
+// summarize reports a missing majority, and the highest index that has been committed.
 func (c *cluster) summarize(w *engine.World) []engine.Status {
 	committed := 0
 	for _, id := range c.servers {
 		committed = max(committed, w.Node(id).(server).commitIndex)
 	}
-	return card.CountStatus(card.ExtendPrefix(w, factCommitted, committed), "committed")
+	voters := members.Group(c.servers.List(c.newestServer(w).config))
+	blocked := card.NoQuorum(w, voters, sets.Majority(len(voters)), "servers")
+	return append(blocked, card.CountStatus(card.ExtendPrefix(w, factCommitted, committed), "committed")...)
 }
 
 func termChip(name string, term int, details ...string) engine.Chip {
@@ -105,30 +121,36 @@ func quiet(chip engine.Chip) engine.Chip {
 	return chip
 }
 
+// Chip shows the candidate and its term, in the candidate's colour.
 func (m requestVote) Chip() engine.Chip {
+	name, term := string(m.candidate), itoa(m.term)
+	chip := engine.Chip{Name: "RequestVote", Short: "vote?", Payload: []string{name + " term " + term, name + " t" + term}, Tint: engine.Tint{Round: m.term, By: m.candidate}}
 	if m.preVote {
-		return termChip("PreVote", m.term, "term "+itoa(m.term))
+		chip.Name, chip.Short = "PreVote", "pre?"
 	}
-	return termChip("RequestVote", m.term, "term "+itoa(m.term))
+	return chip
 }
 
+// Chip shows a grant in the candidate's colour, and a denial hollow.
 func (m requestVoteReply) Chip() engine.Chip {
-	name, answer, mark := "vote", "granted", "✓"
-	if m.preVote {
-		name = "pre-vote"
-	}
+	name := m.pick("vote", "pre-vote")
+	chip := engine.Chip{Name: name + " granted", Short: "granted", Tint: engine.Tint{Round: m.term, By: m.candidate}}
 	if !m.granted {
-		answer, mark = "denied", "✗"
+		chip.Name, chip.Short = name+" denied", "denied"
+		chip.Denied = true
 	}
-	return engine.Chip{Name: name + " " + answer, Short: name + " " + mark, Tint: engine.Tint{Round: m.term}}
+	return chip
 }
 
+// Chip shows the entries.
 func (m appendEntries) Chip() engine.Chip {
 	if len(m.entries) == 0 {
 		return quiet(termChip("heartbeat", m.term))
 	}
-	chip := termChip("AppendEntries", m.term, card.Entries(len(m.entries), commandLabel(m.entries[0].value))...)
+	chip := termChip("AppendEntries", m.term)
 	chip.Short = "Append"
+	chip.Payload = card.Entries(len(m.entries), commandLabel(m.entries[0].value))
+	chip.PayloadTint = engine.Tint{Round: m.entries[len(m.entries)-1].term}
 	return chip
 }
 
@@ -139,10 +161,15 @@ func (m installSnapshot) Chip() engine.Chip {
 }
 
 func (m appendEntriesReply) Chip() engine.Chip {
-	if m.rejected {
-		return termChip("rejected", m.term, "at "+itoa(m.index))
+	if !m.rejected {
+		return quiet(termChip("ack", m.term, "up to "+itoa(m.index)))
 	}
-	return quiet(termChip("ack", m.term, "up to "+itoa(m.index)))
+	chip := engine.Chip{Name: "rejected", Short: "no", Denied: true, Tint: engine.Tint{Round: m.term}}
+	chip.Payload = []string{"no match at " + itoa(m.index), "at " + itoa(m.index)}
+	if m.rejectsTerm() {
+		chip.Payload = []string{"now term " + itoa(m.term), "term " + itoa(m.term)}
+	}
+	return chip
 }
 
 func (m confirmLeader) Chip() engine.Chip      { return quiet(termChip("heartbeat", m.term, "for a read")) }
@@ -161,18 +188,16 @@ func (m keepAliveReply) Chip() engine.Chip {
 
 // Chip shows the arguments that the user gave, and leaves out the IDs that the client adds.
 func (m clientRequest) Chip() engine.Chip {
-	chip, words := engine.Chip{Name: m.op}, strings.Fields(m.args)
-	for _, spec := range operations {
-		if n := min(len(spec.args), len(words)); spec.name == m.op && n > 0 {
-			chip.Details = []string{strings.Join(words[:n], " ")}
-		}
+	chip := engine.Chip{Name: m.op}
+	if words := userArguments(m.op, m.args); len(words) > 0 {
+		chip.Details = []string{strings.Join(words, " ")}
 	}
 	return chip
 }
 
 func (m clientReply) Chip() engine.Chip {
 	if m.refused {
-		return engine.Chip{Name: "refused", Details: []string{"(" + m.value + ")"}}
+		return engine.Chip{Name: "refused", Details: []string{"(" + m.value + ")"}, Denied: true}
 	}
 	return engine.Chip{Name: "reply", Details: []string{describeResult(m.value)}}
 }

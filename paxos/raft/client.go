@@ -137,13 +137,14 @@ func (c client) firstRequest(words []string) (op, args string) {
 }
 
 func (c client) sendRequest(id, op, args string, fx *engine.Effects) client {
-	switch op {
-	case opAppend:
+	switch {
+	case !fx.Explaining():
+	case op == opAppend:
 		fx.Why("client-append", args, string(c.pending.via))
-	case opRead:
+	case op == opRead:
 		fx.Why("client-read", string(c.pending.via))
 	default:
-		fx.Why("client-ask", string(c.pending.via), op, args)
+		fx.Why("client-ask", string(c.pending.via), describeCall(op, args))
 	}
 	fx.Send(c.pending.via, clientRequest{id, op, args})
 	return c
@@ -152,7 +153,7 @@ func (c client) sendRequest(id, op, args string, fx *engine.Effects) client {
 func (c client) onReply(from engine.NodeID, m clientReply, fx *engine.Effects) client {
 	switch {
 	case m.id != c.currentRequestID():
-		fx.Why("client-late", m.id)
+		fx.Why("client-late")
 		return c
 	case m.refused:
 		fx.Why("client-refused", string(from), m.value)
@@ -212,7 +213,7 @@ func (c client) onDelivery(from engine.NodeID, m delivery, fx *engine.Effects) c
 // earlier copy of it may have been accepted.
 func (c client) onWrote(m guarded.Wrote, fx *engine.Effects) client {
 	if m.ID != c.pending.id {
-		fx.Why("client-late", m.ID)
+		fx.Why("client-late")
 		return c
 	}
 	outcome := engine.OK
@@ -225,11 +226,11 @@ func (c client) onWrote(m guarded.Wrote, fx *engine.Effects) client {
 
 // onTimeout abandons the operation. The outcome of a write is unknown: its entry may yet commit.
 func (c client) onTimeout(fx *engine.Effects) client {
-	outcome := engine.Unknown
+	outcome, reason := engine.Unknown, "The outcome is unknown: the request may have taken effect, or may still do so"
 	if slices.Contains(readOps, c.pending.name) {
-		outcome = engine.Failed
+		outcome, reason = engine.Failed, "A read changes nothing, so it has simply failed"
 	}
-	fx.Why("client-timeout", c.pending.name, outcome.String())
+	fx.Why("client-timeout", c.pending.name, reason)
 	return c.complete(outcome, "", fx)
 }
 

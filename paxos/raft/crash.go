@@ -24,7 +24,7 @@ func (s server) onCrash(fx *engine.Effects) server {
 // onRestart restarts a crashed server. It has forgotten which leader it confirmed, so with lease
 // reads it does not vote for an election timeout.
 func (s server) onRestart(fx *engine.Effects) server {
-	fx.Why("back", itoa(s.term), s.logText())
+	s.explainRestart(fx)
 	s.faultyApplyWholeLog(fx)
 	s.faultyForgetConfig(fx)
 	s.scheduleCompaction(fx)

@@ -40,7 +40,7 @@ func (s *server) faultyLoseState(durable server, fx *engine.Effects) (next serve
 // the start state survive, but a vote is lost with its term.
 func (s server) loseUnpersisted(fx *engine.Effects) (durable server, lost bool) {
 	if !s.persistLog && s.flushed < len(s.log) {
-		fx.Why("persist-log", entries(s.log[s.flushed:]).String())
+		fx.Why("persist-log", s.log[s.flushed:].describe())
 		s, lost = s.truncateLog(s.flushed), true
 	}
 	if !s.persistTerm && s.term > 0 {

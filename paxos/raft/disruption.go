@@ -11,7 +11,7 @@ func (s server) startPreVote(fx *engine.Effects) server {
 	previous := s
 	s.role, s.voteTally = preCandidate, voteTally{votes: s.servers.Bit(s.id)}
 	s.faultyKeepTally(&previous, fx)
-	s.broadcast(requestVote{term: s.term + 1, lastLog: s.lastLogID(), preVote: true}, fx)
+	s.broadcast(requestVote{term: s.term + 1, candidate: s.id, lastLog: s.lastLogID(), preVote: true}, fx)
 	return s.countOwnVote(fx)
 }
 
@@ -24,7 +24,7 @@ func (s server) onPreVote(from engine.NodeID, m requestVote, fx *engine.Effects)
 	granted = s.decideIf("granted", granted)
 	s.faultyAdoptPreVoteTerm(m.term, fx)
 	s.explainPreVote(from, m, granted, fx)
-	reply := requestVoteReply{term: m.term, voterTerm: s.term, granted: granted, preVote: true}
+	reply := requestVoteReply{term: m.term, candidate: from, voterTerm: s.term, granted: granted, preVote: true}
 	reply = s.faultyPreVoteReply(from, reply, fx)
 	s.faultyPostponeElection(from, fx)
 	s.send(from, reply, fx)

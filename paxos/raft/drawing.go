@@ -183,7 +183,10 @@ func (m requestVoteReply) Says() string {
 }
 
 func (m appendEntriesReply) Says() string {
-	if m.rejected {
+	switch {
+	case m.rejectsTerm():
+		return "no, term " + itoa(m.term)
+	case m.rejected:
 		return "no match at " + itoa(m.index)
 	}
 	return "matches up to " + itoa(m.index)

@@ -40,7 +40,7 @@ func (s server) startElection(transfer bool, fx *engine.Effects) server {
 	s.explainCandidacy(transfer, fx)
 	s.faultyCandidacy(fx)
 	s.finishSite("becomeCandidate", subject{})
-	s.broadcast(requestVote{term: s.term, lastLog: s.lastLogID(), transfer: transfer}, fx) // Send RequestVote.
+	s.broadcast(requestVote{term: s.term, candidate: s.id, lastLog: s.lastLogID(), transfer: transfer}, fx) // Send RequestVote.
 	if next, handled := s.faultyKeepPreVotes(&previous, fx); handled {
 		return next
 	}

@@ -4,8 +4,12 @@ import "synod/engine"
 
 // The methods of this file choose the rules of rules.txt that narrate a step. They change no state.
 
+// explainLaterTerm is called before the server adopts the term.
 func (s *server) explainLaterTerm(term int, fx *engine.Effects) {
 	fx.Why("later-term", itoa(term), itoa(s.term))
+	if s.role == leader {
+		fx.Why("deposed", itoa(term), itoa(s.term))
+	}
 }
 
 func (s *server) explainCandidacy(transfer bool, fx *engine.Effects) {
@@ -13,7 +17,9 @@ func (s *server) explainCandidacy(transfer bool, fx *engine.Effects) {
 	if transfer {
 		rule = "told-to-stand"
 	}
-	fx.Why(rule, itoa(s.term), s.lastLogID().describeLogEnd())
+	if fx.Explaining() {
+		fx.Why(rule, itoa(s.term), s.lastLogID().describeLogEnd(), itoa(s.config.Size()/2+1), itoa(s.config.Size()))
+	}
 }
 
 // explainVote is called before the vote is recorded.
@@ -23,17 +29,21 @@ func (s *server) explainVote(from engine.NodeID, m requestVote, fx *engine.Effec
 	case s.votedFor == from:
 		fx.Why("grant-again", string(from), itoa(m.term))
 	default:
-		fx.Why("grant", string(from), itoa(m.term), m.lastLog.describeLogEnd(), s.lastLogID().describeLogEnd())
+		fx.Why("grant", string(from), itoa(m.term), compareLogEnds(from, m.lastLog, s.id, s.lastLogID()))
 	}
 }
 
 func (s *server) explainVoteTaken(from engine.NodeID, fx *engine.Effects) {
-	fx.Why("one-vote", string(from), itoa(s.term), string(s.votedFor))
+	choice := string(s.votedFor)
+	if s.votedFor == s.id {
+		choice = "itself"
+	}
+	fx.Why("one-vote", string(from), itoa(s.term), string(s.votedFor), choice)
 }
 
 func (s *server) explainCandidateBehind(from engine.NodeID, last entryID, fx *engine.Effects) {
 	if fx.Explaining() {
-		fx.Why("up-to-date", string(from), last.describeLogEnd(), s.lastLogID().describeLogEnd())
+		fx.Why("up-to-date", string(from), last.describeLogEnd(), s.lastLogID().describeLogEnd(), compareLogEnds(from, last, s.id, s.lastLogID()))
 	}
 }
 
@@ -57,7 +67,7 @@ func (s server) preVoteRefusal(m requestVote) string {
 	case !s.compareTerms || m.lastLog.isUpToDate(s.lastLogID()):
 		return "has a longer log"
 	}
-	return "has a more up-to-date log: the candidate's " + m.lastLog.describeLogEnd() + ", and its own " + s.lastLogID().describeLogEnd()
+	return "has a more up-to-date log, which " + s.lastLogID().describeLogEnd() + "; the candidate's " + m.lastLog.describeLogEnd()
 }
 
 // leaderEvidence explains why the server believes that there is a leader.
@@ -77,14 +87,33 @@ func (m requestVoteReply) pick(forVote, forPreVote string) string {
 }
 
 func (s *server) explainMismatch(from engine.NodeID, previous entryID, fx *engine.Effects) {
-	fx.Why("check-previous", string(from), itoa(previous.index), itoa(previous.term), s.logText())
+	if !fx.Explaining() {
+		return
+	}
+	short := "no entry " + itoa(previous.index)
+	if previous.index <= len(s.log) {
+		short = "term " + itoa(s.log.termAt(previous.index)) + " ≠ " + itoa(previous.term)
+	}
+	fx.Why("check-previous", string(from), itoa(previous.index), itoa(previous.term), s.logText(), s.describeEntryAt(previous.index), short)
+}
+
+// describeEntryAt completes a sentence that begins with the server's name, on its log at index.
+func (s *server) describeEntryAt(index int) string {
+	if index > len(s.log) {
+		return "has no entry there"
+	}
+	return "has one of term " + itoa(s.log.termAt(index)) + " there"
 }
 
 // explainConflict is called before the log is truncated to keep entries.
 func (s *server) explainConflict(from engine.NodeID, m appendEntries, keep int, fx *engine.Effects) {
-	if fx.Explaining() && keep < len(s.log) && !s.faultyMisresolvesConflict(m) {
-		fx.Why("remove", s.log[keep:].String(), itoa(keep+1))
+	if !fx.Explaining() || keep >= len(s.log) || s.faultyMisresolvesConflict(m) {
+		return
 	}
+	_, added := s.findNewEntries(m)
+	old, leaders := s.log[keep], added[0]
+	fx.Why("remove", s.log[keep:].String(), itoa(keep+1), s.log[keep:].describe(), string(from),
+		commandLabel(old.value), commandLabel(leaders.value), old.describe(), leaders.describe())
 }
 
 // explainAppend is called after the entries of m are stored. match is from describeLogMatch.
@@ -94,7 +123,7 @@ func (s *server) explainAppend(from engine.NodeID, m appendEntries, match string
 	case len(m.entries) == 0:
 		fx.Why("hear-leader", string(from), itoa(m.term))
 	default:
-		fx.Why("append", string(from), m.entries.String(), match, s.logText())
+		fx.Why("append", string(from), m.entries.String(), match, s.logText(), m.entries.describe())
 	}
 }
 
@@ -102,7 +131,7 @@ func (s *server) explainAppend(from engine.NodeID, m appendEntries, match string
 func (s server) describeLogMatch(previous entryID) string {
 	switch {
 	case previous.index == 0:
-		return "The entries start at the beginning of the leader's log"
+		return "The message starts at index 1"
 	case s.log.termAt(previous.index) == previous.term:
 		return "The previous entry, at index " + itoa(previous.index) + ", matches"
 	}
@@ -137,7 +166,16 @@ func (s *server) explainAcknowledgement(from engine.NodeID, index int, fx *engin
 
 func (s *server) explainCommit(index int, fx *engine.Effects) {
 	if fx.Explaining() {
-		fx.Why("commit", itoa(index), s.log[index-1].String(), s.countedReplicaNames(index))
+		fx.Why("commit", itoa(index), s.log[index-1].String(), s.countedReplicaNames(index), describeCommand(s.log[index-1].value), itoa(s.term),
+			itoa((s.replicasOf(index) & s.config).Size()), itoa(s.config.Size()))
+	}
+}
+
+// explainOldEntry narrates an entry of an earlier term that a majority stores.
+func (s *server) explainOldEntry(index int, fx *engine.Effects) {
+	if fx.Explaining() {
+		e := s.log[index-1]
+		fx.Why("commit-own-term", itoa(index), e.String(), itoa(s.term), describeCommand(e.value), itoa(e.term))
 	}
 }
 
@@ -155,5 +193,11 @@ func (s *server) explainCrash(fx *engine.Effects) {
 		fx.Why("down-with-index", itoa(s.term), s.logText(), itoa(s.commitIndex))
 	} else {
 		fx.Why("down", itoa(s.term), s.logText())
+	}
+}
+
+func (s *server) explainRestart(fx *engine.Effects) {
+	if fx.Explaining() {
+		fx.Why("back", itoa(s.term), s.logText(), s.log.lastEntryID().describeLogEnd())
 	}
 }

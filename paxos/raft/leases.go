@@ -96,7 +96,7 @@ func (s server) onKeepAlive(_ engine.NodeID, m keepAlive, fx *engine.Effects) se
 // client's.
 func (s server) addWatch(m clientRequest, fx *engine.Effects) server {
 	name, below, _ := strings.Cut(m.args, " ")
-	fx.Why("watch", m.id, name, below)
+	fx.Why("watch", describeRequest(m.id, fx), name, below)
 	s.pending = append(s.pending[:len(s.pending):len(s.pending)], pendingRequest{id: m.id, isRead: true, op: m.op, args: m.args})
 	return s.answerWatches(fx)
 }

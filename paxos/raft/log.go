@@ -29,35 +29,6 @@ func parseEntry(word string) entry {
 	return entry{n, value}
 }
 
-// describeLastEntry describes the last entry of a log's text, such as "no-op, term 2" for "x@1 -@2".
-func describeLastEntry(text string) string {
-	e := parseEntry(text[strings.LastIndexByte(text, ' ')+1:])
-	return describeCommand(e.value) + ", term " + strconv.Itoa(e.term)
-}
-
-// describeCommand formats an entry's value for a sentence: "no-op", "put(fruit, pear)" or a
-// configuration.
-func describeCommand(value string) string {
-	op := parseCommand(value)
-	switch {
-	case value == noopValue:
-		return "no-op"
-	case !op.isLogged():
-		return describeResult(value)
-	}
-	return op[0] + "(" + strings.Join(op[1:], ", ") + ")"
-}
-
-// describeResult formats the value of a reply. Only a configuration changes: "members:S1+S2/S3"
-// becomes "config {S1, S2}, learners {S3}".
-func describeResult(value string) string {
-	names, isConfig := strings.CutPrefix(value, entryMembers)
-	if !isConfig {
-		return value
-	}
-	return "config {" + strings.NewReplacer("+", ", ", learnerSeparator, "}, learners {").Replace(names) + "}"
-}
-
 // entries is a log or a slice of one. Log indexes start at 1.
 type entries []entry
 
@@ -170,14 +141,6 @@ func (e entryID) isUpToDate(o entryID) bool {
 
 func (e entryID) String() string {
 	return "last " + strconv.Itoa(e.index) + " of term " + strconv.Itoa(e.term)
-}
-
-// describeLogEnd completes a sentence that begins "its log".
-func (e entryID) describeLogEnd() string {
-	if e.index == 0 {
-		return "is empty"
-	}
-	return "ends at index " + strconv.Itoa(e.index) + " with an entry of term " + strconv.Itoa(e.term)
 }
 
 // contains reports whether the log has an entry with that index and term.

@@ -214,10 +214,10 @@ func (s server) changeMembership(from engine.NodeID, m clientRequest, fx *engine
 	}
 	names := s.formatConfig(after)
 	heard := s.servers.Words(s.recentlyActive | s.servers.Bit(s.id))
-	if voters, _, _ := strings.Cut(names, learnerSeparator); m.op == opAddLearner {
-		fx.Why("add-learner", m.args, voters)
+	if voters := s.formatConfig(configuration{voters: after.voters}); m.op == opAddLearner {
+		fx.Why("add-learner", m.args, voters, s.servers.Names(after.voters))
 	} else {
-		fx.Why("change", voters, strings.Join(heard, ", "))
+		fx.Why("change", voters, strings.Join(heard, ", "), s.servers.Names(after.voters))
 	}
 	fx.Fact(factChange, itoa(len(s.log)+1), names+heardSeparator+strings.Join(heard, "+"))
 	s.faultyForgetMatchIndexes(fx)
@@ -246,7 +246,7 @@ func (s server) checkMembershipChange(m clientRequest, after sets.Set, fx *engin
 	pending := s.hasPendingConfig()
 	pending = s.faultyOverlookPendingConfig(pending, m, fx)
 	if pending {
-		fx.Why("one-change", m.id)
+		fx.Why("one-change", describeRequest(m.id, fx))
 		return "another change may be under way"
 	}
 	heard := s.recentlyActive | s.servers.Bit(s.id)

@@ -1,6 +1,10 @@
 package raft
 
-import "fmt"
+import (
+	"fmt"
+
+	"synod/engine"
+)
 
 // A message's key is its term or, for messages on behalf of a client, the ID of the request.
 
@@ -8,6 +12,7 @@ import "fmt"
 // candidate to campaign.
 type requestVote struct {
 	term              int
+	candidate         engine.NodeID // the sender
 	lastLog           entryID
 	preVote, transfer bool
 }
@@ -28,7 +33,8 @@ func (m requestVote) Text() string {
 
 // requestVoteReply grants or refuses a vote or pre-vote.
 type requestVoteReply struct {
-	term, voterTerm  int // term is that of the request, unless pre-vote-echo is switched off
+	term, voterTerm  int           // term is that of the request, unless pre-vote-echo is switched off
+	candidate        engine.NodeID // the receiver
 	granted, preVote bool
 	omitsTerm        bool // voterTerm is not set, because pre-vote-term is switched off
 }

@@ -21,15 +21,23 @@ func isRunning(w *engine.World, id engine.NodeID) bool {
 	return w.Up(id) && !w.Node(id).(server).isHalted()
 }
 
-// missingMajority reports the servers that are down if the rest are no majority. It uses the
-// configuration of the server with the highest term.
+// newestServer returns the server whose configuration is most likely in force: the one with the
+// highest term and, among those, the longest log.
+func (c *cluster) newestServer(w *engine.World) server {
+	newest := w.Node(c.servers[0]).(server)
+	for _, id := range c.servers[1:] {
+		if s := w.Node(id).(server); s.term > newest.term || s.term == newest.term && len(s.log) > len(newest.log) {
+			newest = s
+		}
+	}
+	return newest
+}
+
+// missingMajority reports the servers that are down if the rest are no majority.
 func (c *cluster) missingMajority(w *engine.World) []string {
 	var up sets.Set
-	latest := w.Node(c.servers[0]).(server)
+	latest := c.newestServer(w)
 	for _, id := range c.servers {
-		if s := w.Node(id).(server); s.term > latest.term || s.term == latest.term && len(s.log) > len(latest.log) {
-			latest = s
-		}
 		if isRunning(w, id) {
 			up |= c.servers.Bit(id)
 		}

@@ -32,7 +32,7 @@ const (
 func factKinds() []engine.FactKind {
 	return append([]engine.FactKind{
 		{ID: factLeads, Glyph: "♛", Milestone: true, Decision: "elected", Says: "{node} is elected leader of term {key}", Less: byTerm},
-		{ID: factStored, Done: "written", Says: "{node} stores entry {key}: {value}", FormatValue: describeLastEntry},
+		{ID: factStored, Done: "written", Says: "{node} stores {value}", FormatValue: describeLastEntry},
 		{ID: factCommitted, Done: "committed", Glyph: "★", Milestone: true, Decision: "committed", Says: "{node} commits index {key}: {value}", FormatValue: describeLastEntry},
 		{ID: factApplied, Done: "applied", Says: "{node} applies index {key}: {value}", FormatValue: describeLastEntry},
 		{ID: factAcked, Done: "acknowledged", Glyph: "✓", Says: "{node} acknowledges index {key} to a client: {value}", FormatValue: describeLastEntry},
@@ -221,7 +221,7 @@ func checkLeaderAppendOnly(id engine.NodeID, before, after engine.Node) engine.V
 	case !ok || was.role != leader || now.role != leader || was.term != now.term:
 		return engine.Verdict{}
 	case persistent.CommonPrefix(was.log, now.log) < len(was.log):
-		return engine.Breaks(fmt.Sprintf("%s leads term %d; its log was %s, and is now %s", id, was.term, was.log, now.log))
+		return engine.Breaks(fmt.Sprintf("%s leads term %d, but removes %s from its own log", id, was.term, was.log[persistent.CommonPrefix(was.log, now.log):].describe()))
 	case len(now.log) == len(was.log):
 		return engine.Verdict{}
 	}
@@ -232,11 +232,22 @@ func checkLogMatching(before engine.Facts, fresh engine.Fact) engine.Verdict {
 	verdict := engine.Verdict{}
 	for f := range before.With(factStored, fresh.Key) {
 		if f.Value != fresh.Value {
-			return engine.Breaks(fmt.Sprintf("entry %s: %s has %s up to it, and %s has %s", fresh.Key, f.Node, f.Value, fresh.Node, fresh.Value))
+			return engine.Breaks(describeLogDifference(f, fresh))
 		}
 		verdict = engine.Holds()
 	}
 	return verdict
+}
+
+// describeLogDifference says where the logs of two factStored with one key differ.
+func describeLogDifference(a, b engine.Fact) string {
+	logA, logB := strings.Fields(a.Value), strings.Fields(b.Value)
+	i := 0
+	for i < len(logA)-1 && logA[i] == logB[i] {
+		i++
+	}
+	return fmt.Sprintf("%s and %s both have an entry of term %d at index %d, but at index %d %s has %s and %s has %s",
+		a.Node, b.Node, parseEntry(logA[len(logA)-1]).term, len(logA), i+1, a.Node, parseEntry(logA[i]).describe(), b.Node, parseEntry(logB[i]).describe())
 }
 
 func (c *cluster) checkLeaderCompleteness(before engine.Facts, fresh engine.Fact) engine.Verdict {
@@ -302,15 +313,15 @@ func describeLostEntry(elected engine.Fact, log []string, committed engine.Fact,
 	if termOf(elected) <= commitTerm || index <= len(log) && log[index-1] == committed.Value {
 		return ""
 	}
-	return fmt.Sprintf("%s %s %s at index %s, and %s wins term %s with the log: %s",
-		committed.Node, factVerbs[committed.Kind], committed.Value, committed.Key, elected.Node, elected.Key, elected.Value)
+	return fmt.Sprintf("%s %s %s at index %s, and %s wins term %s without it",
+		committed.Node, factVerbs[committed.Kind], parseEntry(committed.Value).describe(), committed.Key, elected.Node, elected.Key)
 }
 
 func checkStateMachineSafety(before engine.Facts, fresh engine.Fact) engine.Verdict {
 	verdict := engine.Verdict{}
 	for f := range before.With(factApplied, fresh.Key) {
 		if f.Value != fresh.Value {
-			return engine.Breaks(fmt.Sprintf("at index %s, %s applied %s and %s applies %s", fresh.Key, f.Node, f.Value, fresh.Node, fresh.Value))
+			return engine.Breaks(fmt.Sprintf("at index %s, %s applied %s and %s applies %s", fresh.Key, f.Node, parseEntry(f.Value).describe(), fresh.Node, parseEntry(fresh.Value).describe()))
 		}
 		verdict = engine.Holds()
 	}

@@ -63,7 +63,7 @@ func (s server) extendLease(w pendingRequest, fx *engine.Effects) server {
 // readByLease answers a read without contacting the followers.
 func (s server) readByLease(from engine.NodeID, m clientRequest, fx *engine.Effects) server {
 	result := s.readLocal(m.op, m.args)
-	fx.Why("read-by-lease", m.id, result, itoa(int(s.leaseExpiry)), itoa(int(s.now)))
+	fx.Why("read-by-lease", describeRequest(m.id, fx), result, itoa(int(s.leaseExpiry)), itoa(int(s.now)))
 	fx.Send(from, clientReply{m.id, result, false})
 	return s
 }

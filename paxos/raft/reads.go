@@ -20,7 +20,7 @@ func (s server) startRead(from engine.NodeID, m clientRequest, fx *engine.Effect
 	}
 	switch {
 	case !ready:
-		fx.Why("read-too-early", m.id, itoa(s.term))
+		fx.Why("read-too-early", describeRequest(m.id, fx), itoa(s.term))
 		fx.Send(from, clientReply{m.id, "too early", true})
 		return s
 	case s.decideIf("read.local", s.holdsLease()):
@@ -31,7 +31,7 @@ func (s server) startRead(from engine.NodeID, m clientRequest, fx *engine.Effect
 
 // confirmLeadership queues a read, and asks the other voters whether they know of a higher term.
 func (s server) confirmLeadership(m clientRequest, fx *engine.Effects) server {
-	fx.Why("read-index", m.id, itoa(s.commitIndex))
+	fx.Why("read-index", describeRequest(m.id, fx), itoa(s.commitIndex))
 	read := pendingRequest{id: m.id, index: s.commitIndex, isRead: true, acks: s.servers.Bit(s.id), op: m.op, args: m.args, askedAt: s.now}
 	s.pending = append(slices.Clip(s.pending), read)
 	s.broadcast(confirmLeader{s.term, m.id}, fx)

@@ -12,11 +12,11 @@ func (s *server) faultyRead(from engine.NodeID, m clientRequest, ready bool, fx 
 	switch {
 	case !s.readIndex:
 		result := s.readLocal(m.op, m.args)
-		fx.Why("read-at-once", m.id, result)
+		fx.Why("read-at-once", describeRequest(m.id, fx), result)
 		fx.Send(from, clientReply{m.id, result, false})
 		return *s, true
 	case !s.commitBeforeRead && !ready:
-		fx.Why("commit-before-read", m.id, itoa(s.term), itoa(s.commitIndex))
+		fx.Why("commit-before-read", describeRequest(m.id, fx), itoa(s.term), itoa(s.commitIndex))
 		return s.confirmLeadership(m, fx), true
 	}
 	return next, false

@@ -172,7 +172,7 @@ func (s server) mayCommit(index int, fx *engine.Effects) bool {
 	if s.faultyCommitsOldTerm(index, fx) {
 		return true
 	}
-	fx.Why("commit-own-term", itoa(index), s.log[index-1].String(), itoa(s.term))
+	s.explainOldEntry(index, fx)
 	return false
 }
 

@@ -129,7 +129,7 @@ func (s *server) faultyExplainCommitQuorum(index int, fx *engine.Effects) {
 // its replicas.
 func (s *server) faultyCommitsOldTerm(index int, fx *engine.Effects) bool {
 	if !s.commitOwnTerm {
-		fx.Why("commit-old-term", itoa(index), s.log[index-1].String(), itoa(s.term), s.countedReplicaNames(index))
+		fx.Why("commit-old-term", itoa(index), s.log[index-1].String(), itoa(s.term), s.countedReplicaNames(index), s.log[index-1].describe())
 	}
 	return !s.commitOwnTerm
 }

@@ -16,17 +16,17 @@ func (s server) onClientRequest(_ engine.NodeID, m clientRequest, fx *engine.Eff
 	serves := s.decideIf("served", s.role == leader)
 	switch {
 	case !fresh:
-		fx.Why("once", m.id)
+		fx.Why("once", describeRequest(m.id, fx))
 	case m.op == opPeek && !s.isWitness(s.id):
 		result := s.readLocal(m.op, m.args)
-		fx.Why("read-here", m.id, result, itoa(s.commitIndex))
+		fx.Why("read-here", describeRequest(m.id, fx), result, itoa(s.commitIndex))
 		fx.Send(from, clientReply{m.id, result, false})
 	case serves:
 		return s.serveRequest(from, m, fx)
 	case s.leaderID != "":
-		s.forwardToLeader(m.id, m, fx)
+		s.forwardToLeader(describeRequest(m.id, fx), m, fx)
 	default:
-		fx.Why("not-the-leader", m.id, rolePhrases[s.role])
+		fx.Why("not-the-leader", describeRequest(m.id, fx), rolePhrases[s.role])
 		fx.Send(from, clientReply{m.id, "not the leader", true})
 	}
 	return s
@@ -40,7 +40,7 @@ func (s server) serveRequest(from engine.NodeID, m clientRequest, fx *engine.Eff
 	suspended := s.transferee != "" && m.isWrite()
 	suspended = s.faultyWriteDuringTransfer(suspended, m, fx)
 	if suspended {
-		fx.Why("handing-over", m.id, string(s.transferee))
+		fx.Why("handing-over", describeRequest(m.id, fx), string(s.transferee))
 		fx.Send(from, clientReply{m.id, "handing over", true})
 		return s
 	}
@@ -71,7 +71,9 @@ func (s server) propose(value, id string, fx *engine.Effects) server {
 	term := s.decideNumber("propose.term", s.term, 0, maxMutatedValue, subject{})
 	s = s.storeEntries(len(s.log), entries{{term, value}}, fx)
 	s.matchIndex = withIndex(s.matchIndex, s.servers.Index(s.id), len(s.log))
-	fx.Why("take", value, itoa(len(s.log)), itoa(s.term))
+	if fx.Explaining() {
+		fx.Why("take", describeCommand(value), itoa(len(s.log)), itoa(s.term))
+	}
 	id = s.faultyReplyBeforeCommit(id, value, fx)
 	if id != "" {
 		s.pending = append(slices.Clip(s.pending), pendingRequest{id: id, index: len(s.log)})
@@ -86,7 +88,7 @@ func (s server) propose(value, id string, fx *engine.Effects) server {
 
 func (s server) sendResult(id, value string, fx *engine.Effects) {
 	client, _, _ := strings.Cut(id, ".")
-	fx.Why("done", id, describeResult(value))
+	fx.Why("done", describeRequest(id, fx), describeResult(value))
 	fx.Send(engine.NodeID(client), clientReply{id: id, value: value})
 }
 

@@ -12,10 +12,10 @@ func (s *server) faultyRepeatRequest(fresh bool, m clientRequest, fx *engine.Eff
 		return true
 	}
 	if !s.requestOnce {
-		fx.Why("request-once", m.id)
+		fx.Why("request-once", describeRequest(m.id, fx))
 	}
 	if !s.freshReadID && s.role == leader && (m.op == opRead || m.op == opGet) && s.findPending(m.id) < 0 {
-		fx.Why("fresh-read-id", m.id)
+		fx.Why("fresh-read-id", describeRequest(m.id, fx))
 		return true
 	}
 	return !s.requestOnce
@@ -43,7 +43,7 @@ func (s *server) faultyServeWithoutLeading(from engine.NodeID, m clientRequest, 
 // faultyWriteDuringTransfer accepts a write that should be suspended.
 func (s *server) faultyWriteDuringTransfer(suspended bool, m clientRequest, fx *engine.Effects) bool {
 	if !s.pauseWrites && suspended && m.op != opTransfer {
-		fx.Why("pause-writes", m.id, string(s.transferee))
+		fx.Why("pause-writes", describeRequest(m.id, fx), string(s.transferee))
 		return false
 	}
 	return suspended
@@ -55,7 +55,7 @@ func (s *server) faultyReplyBeforeCommit(id, value string, fx *engine.Effects) s
 	if s.waitForCommit || id == "" {
 		return id
 	}
-	fx.Why("answer-at-once", id)
+	fx.Why("answer-at-once", describeRequest(id, fx))
 	if state := s.state; state != nil {
 		for i := s.commitIndex; i < len(s.log); i++ {
 			state, value = state.apply(i+1, s.log[i].value)
@@ -77,10 +77,10 @@ func (s *server) faultyAnswerAbandoned(abandoned []pendingRequest, fx *engine.Ef
 		switch {
 		case w.isRead:
 		case !s.unknownOutcome:
-			fx.Why("unknown-outcome", w.id, itoa(w.index))
+			fx.Why("unknown-outcome", describeRequest(w.id, fx), itoa(w.index))
 			fx.Send(clientOf(w.id), clientReply{w.id, "not the leader", true})
 		case !s.ownEntry:
-			fx.Why("own-entry", w.id, itoa(w.index))
+			fx.Why("own-entry", describeRequest(w.id, fx), itoa(w.index))
 			s.pending = append(s.pending, w)
 		}
 	}

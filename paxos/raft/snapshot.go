@@ -123,7 +123,7 @@ func (s server) applySnapshot(from engine.NodeID, m installSnapshot, fx *engine.
 		fx.Why("old-snapshot", string(from), itoa(last.index), itoa(s.snapshot.index))
 		return s
 	case s.log.continuesAfter(last): // 6. Retain the later entries: the server may have acknowledged them.
-		fx.Why("keep-tail", string(from), itoa(last.index), s.log[last.index:].String())
+		fx.Why("keep-tail", string(from), itoa(last.index), s.log[last.index:].String(), s.log[last.index:].describe())
 		return s.commitTo(last.index, fx).takeSnapshot(last.index)
 	}
 	fx.Why("install-snapshot", string(from), itoa(last.index))

@@ -84,10 +84,10 @@ func (s *server) faultyInstall(from engine.NodeID, m installSnapshot, fx *engine
 	case keepsTail != (hasTail && s.keepTail), !isNew: // with a mutation
 		next = s.replaceLog(m, s.tailAfter(last.index, keepsTail), fx)
 	case !s.keepTail && hasTail:
-		fx.Why("drop-tail", string(from), itoa(last.index), s.log[last.index:].String())
+		fx.Why("drop-tail", string(from), itoa(last.index), s.log[last.index:].String(), s.log[last.index:].describe())
 		next = s.replaceLog(m, nil, fx)
 	case !s.discardLog && last.index <= len(s.log) && !s.log.contains(last):
-		fx.Why("discard-log", string(from), itoa(last.index), s.log[last.index-1:].String())
+		fx.Why("discard-log", string(from), itoa(last.index), s.log[last.index-1:].String(), s.log[last.index-1:].describe())
 		next = s.replaceLog(m, s.log[last.index:], fx)
 		next.snapshot.hidesConflict = true
 	case !s.resetLog && last.index > len(s.log):

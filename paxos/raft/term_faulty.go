@@ -50,7 +50,7 @@ func (s *server) faultyForgetVote(fx *engine.Effects) {
 // faultyDropUncommitted truncates a deposed leader's log at its commit index.
 func (s *server) faultyDropUncommitted(wasLeader bool, fx *engine.Effects) {
 	if !s.keepUncommitted && wasLeader && s.commitIndex < len(s.log) {
-		fx.Why("keep-uncommitted", s.log[s.commitIndex:].String())
+		fx.Why("keep-uncommitted", s.log[s.commitIndex:].describe())
 		*s = s.storeEntries(s.commitIndex, nil, fx)
 	}
 }

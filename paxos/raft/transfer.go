@@ -10,7 +10,7 @@ import "synod/engine"
 func (s server) startTransfer(from engine.NodeID, m clientRequest, fx *engine.Effects) server {
 	to := engine.NodeID(m.args)
 	if to == s.id || !s.canLead(to) {
-		fx.Why("no-heir", m.id, string(to))
+		fx.Why("no-heir", describeRequest(m.id, fx), string(to))
 		fx.Send(from, clientReply{m.id, "no other member", true})
 		return s
 	}

@@ -61,7 +61,7 @@ func (s server) grantVote(from engine.NodeID, m requestVote, fx *engine.Effects)
 	s.explainVote(from, m, fx)
 	s.votedFor = from
 	s.resetElectionTimer(fx)
-	s.send(from, requestVoteReply{term: m.term, voterTerm: m.term, granted: true}, fx)
+	s.send(from, requestVoteReply{term: m.term, candidate: from, voterTerm: m.term, granted: true}, fx)
 	return s
 }
 
@@ -71,6 +71,6 @@ func (s server) denyVote(from engine.NodeID, m requestVote, fx *engine.Effects) 
 		fx.Why("old-candidate", string(from), itoa(m.term), itoa(s.term))
 	}
 	s.faultyPostponeElection(from, fx)
-	s.send(from, requestVoteReply{term: m.term, voterTerm: s.term}, fx)
+	s.send(from, requestVoteReply{term: m.term, candidate: from, voterTerm: s.term}, fx)
 	return s
 }

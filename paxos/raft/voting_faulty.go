@@ -50,10 +50,10 @@ func (s *server) faultyCompareLogs(from engine.NodeID, last entryID, fx *engine.
 	case s.acceptsLog(last):
 		return true, true
 	case !s.upToDate:
-		fx.Why("worse-log", string(from), last.describeLogEnd(), s.lastLogID().describeLogEnd())
+		fx.Why("worse-log", string(from), last.describeLogEnd(), s.lastLogID().describeLogEnd(), compareLogEnds(from, last, s.id, s.lastLogID()))
 		return true, true
 	case last.isUpToDate(s.lastLogID()):
-		fx.Why("accept-shorter-log", string(from), last.describeLogEnd(), s.lastLogID().describeLogEnd())
+		fx.Why("accept-shorter-log", string(from), last.describeLogEnd(), s.lastLogID().describeLogEnd(), compareLogEnds(from, last, s.id, s.lastLogID()))
 		return false, true
 	}
 	return false, false

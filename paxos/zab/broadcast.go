@@ -17,7 +17,7 @@ func (p peer) onClientRequest(from engine.NodeID, m clientRequest, fx *engine.Ef
 		fx.Why("once", m.id)
 		return p
 	case p.phase != phaseBroadcast:
-		fx.Why("not-serving", m.id, p.roleText())
+		fx.Why("not-serving", m.id, p.roleText(), p.describeRole())
 		fx.Send(from, clientReply{id: m.id, value: refusedLooking, refused: true})
 		return p
 	case p.hasTree:
@@ -43,7 +43,7 @@ func (p peer) onClientRequest(from engine.NodeID, m clientRequest, fx *engine.Ef
 	case p.isLeader():
 		return p.proposeTxn(writeRequest{m.id, m.value}, fx)
 	default:
-		fx.Why("pass-on", m.value, string(p.leader))
+		fx.Why("pass-on", txnLabel(m.value), string(p.leader))
 		fx.Send(p.leader, writeRequest{m.id, m.value})
 	}
 	return p
@@ -71,14 +71,14 @@ func (p peer) readReply(id string) clientReply {
 }
 
 func (p peer) sendResult(id, value string, fx *engine.Effects) {
-	fx.Why("done", id, value)
+	fx.Why("done", id, describeText(value))
 	fx.Send(engine.NodeID(clientOf(id)), clientReply{id: id, value: value})
 }
 
 // onForwardedWrite proposes a write that a follower has forwarded.
 func (p peer) onForwardedWrite(from engine.NodeID, m writeRequest, fx *engine.Effects) peer {
 	if !p.isLeader() || p.phase != phaseBroadcast {
-		fx.Why("not-mine", "request", string(from), p.roleText())
+		fx.Why("not-mine", "request", string(from), p.describeRole())
 		return p
 	}
 	p, fresh := p.admitRequest(m.id)
@@ -98,7 +98,7 @@ func (p peer) proposeTxn(m writeRequest, fx *engine.Effects) peer {
 	p = p.appendTxns(t)
 	p.logged = slices.Clone(p.logged)
 	p.logged[p.peers.Index(p.id)] = len(p.history)
-	fx.Why("propose", t.String(), m.id)
+	fx.Why("propose", t.String(), m.id, t.describe())
 	p.sendToFollowers(proposal{t, m.id}, fx)
 	return p.bindZxid(m.id, t.zxid).maybeCommit(fx)
 }
@@ -127,10 +127,10 @@ func (p peer) bindZxid(id string, z zxid) peer {
 // in the leader's order.
 func (p peer) onProposal(from engine.NodeID, m proposal, fx *engine.Effects) peer {
 	if from != p.leader || p.isLeader() || p.phase < phaseSync {
-		fx.Why("not-mine", "proposal", string(from), p.roleText())
+		fx.Why("not-mine", "proposal", string(from), p.describeRole())
 		return p
 	}
-	fx.Why("log", m.txn.String(), string(from))
+	fx.Why("log", m.txn.String(), string(from), m.txn.describe())
 	p = p.appendTxns(m.txn)
 	fx.Send(from, ack{m.zxid})
 	return p.bindZxid(m.requestID, m.zxid)
@@ -140,7 +140,7 @@ func (p peer) onProposal(from engine.NodeID, m proposal, fx *engine.Effects) pee
 func (p peer) onAck(from engine.NodeID, m ack, fx *engine.Effects) peer {
 	i := p.peers.Index(from)
 	if !p.isLeader() || p.phases[i] < phaseSync || p.lengthThrough(m.zxid) < 0 {
-		fx.Why("not-mine", "ack", string(from), p.roleText())
+		fx.Why("not-mine", "ack", string(from), p.describeRole())
 		return p
 	}
 	p.logged = slices.Clone(p.logged)
@@ -163,7 +163,7 @@ func (p peer) peersWithLog(end int) (s sets.Set) {
 func (p peer) maybeCommit(fx *engine.Effects) peer {
 	for p.phase == phaseBroadcast && p.committed < len(p.history) && p.mayCommit(p.committed+1, fx) {
 		t := p.history[p.committed]
-		fx.Why("commit", t.String(), p.peers.Names(p.peersWithLog(p.committed+1)))
+		fx.Why("commit", t.String(), p.peers.Names(p.peersWithLog(p.committed+1)), t.describe(), txnLabel(t.value))
 		p.peers.Formed(p.peersWithLog(p.committed+1), fx)
 		p = p.deliverTo(p.committed+1, fx)
 		p.sendToFollowers(commit{t.zxid}, fx)
@@ -184,7 +184,7 @@ func (p peer) mayCommit(end int, fx *engine.Effects) bool {
 func (p peer) onCommit(from engine.NodeID, m commit, fx *engine.Effects) peer {
 	end := p.lengthThrough(m.zxid)
 	if from != p.leader || p.isLeader() || p.phase != phaseBroadcast || end < 0 {
-		fx.Why("not-mine", "commit", string(from), p.roleText())
+		fx.Why("not-mine", "commit", string(from), p.describeRole())
 		return p
 	}
 	fx.Why("deliver", m.String(), string(from))
@@ -195,7 +195,7 @@ func (p peer) onCommit(from engine.NodeID, m commit, fx *engine.Effects) peer {
 // link the reply arrives after those commits.
 func (p peer) onSyncRequest(from engine.NodeID, m syncRequest, fx *engine.Effects) peer {
 	if !p.isLeader() || p.phase != phaseBroadcast {
-		fx.Why("not-mine", "sync", string(from), p.roleText())
+		fx.Why("not-mine", "sync", string(from), p.describeRole())
 		return p
 	}
 	if p.committed < len(p.history) {

@@ -28,7 +28,7 @@ func (p peer) Card() engine.Card {
 	case p.leader != "" && p.acceptedEpoch == p.currentEpoch:
 		c.Rows = append(c.Rows, engine.Row{Label: "leader", Text: string(p.leader), Inline: true, Rank: 1})
 	}
-	c.Rows = append(c.Rows, engine.Row{Label: "log", Value: engine.Log{First: 1, Last: len(p.history), At: func(index int) engine.Entry {
+	c.Rows = append(c.Rows, engine.Row{Label: "log", Value: engine.Log{First: 1, Last: len(p.history), Chosen: factDelivered, At: func(index int) engine.Entry {
 		t := p.history[index-1]
 		return engine.Entry{Text: txnLabel(t.value), Tint: engine.Tint{Round: t.epoch}, Committed: index <= p.committed}
 	}}})
@@ -74,32 +74,39 @@ func txnLabel(value string) string {
 	return value
 }
 
-// summarize reports the most transactions that any peer has delivered.
+// summarize reports a missing majority, and the most transactions that any peer has delivered.
 func (c *cluster) summarize(w *engine.World) []engine.Status {
 	committed := 0
 	for _, id := range c.peers {
 		committed = max(committed, w.Node(id).(peer).committed)
 	}
-	return card.CountStatus(card.ExtendPrefix(w, factDelivered, committed), "committed")
+	blocked := card.NoQuorum(w, c.peers, c.quorum, "peers")
+	return append(blocked, card.CountStatus(card.ExtendPrefix(w, factDelivered, committed), "committed")...)
 }
 
 func epochChip(name string, epoch int) engine.Chip {
 	return engine.Chip{Name: name, Details: []string{"epoch " + itoa(epoch)}, Tint: engine.Tint{Round: epoch}}
 }
 
-func zxidChip(z zxid, details ...string) engine.Chip {
-	return engine.Chip{Details: append(details, z.String()), Tint: engine.Tint{Round: z.epoch}}
+func zxidChip(z zxid) engine.Chip {
+	return engine.Chip{Details: []string{z.String()}, Tint: engine.Tint{Round: z.epoch}}
 }
 
 func (m notification) Chip() engine.Chip {
-	return engine.Chip{Name: "vote", Details: []string{"for " + m.vote.candidate}}
+	return engine.Chip{Name: "vote", Payload: []string{"for " + m.vote.candidate}, Tint: engine.Tint{By: engine.NodeID(m.vote.candidate)}}
+}
+
+func (m proposal) Chip() engine.Chip {
+	chip := zxidChip(m.zxid)
+	chip.Payload = []string{txnLabel(m.value)}
+	return chip
 }
 
 func (m catchUp) Chip() engine.Chip {
 	if len(m.txns) == 0 {
 		return engine.Chip{}
 	}
-	return engine.Chip{Details: card.Entries(len(m.txns), txnLabel(m.txns[0].value))}
+	return engine.Chip{Payload: card.Entries(len(m.txns), txnLabel(m.txns[0].value))}
 }
 
 func (m followerInfo) Chip() engine.Chip { return epochChip("", m.acceptedEpoch) }
@@ -108,7 +115,6 @@ func (m ackEpoch) Chip() engine.Chip     { return epochChip("", m.epoch) }
 func (m newLeader) Chip() engine.Chip    { return epochChip("", m.epoch) }
 func (m ackNewLeader) Chip() engine.Chip { return epochChip("ACK", m.epoch) }
 func (m upToDate) Chip() engine.Chip     { return epochChip("", m.epoch) }
-func (m proposal) Chip() engine.Chip     { return zxidChip(m.zxid, m.zxid.String()+" "+txnLabel(m.value)) }
 func (m ack) Chip() engine.Chip          { return zxidChip(m.zxid) }
 func (m commit) Chip() engine.Chip       { return zxidChip(m.zxid) }
 func (m writeRequest) Chip() engine.Chip { return engine.Chip{Details: []string{txnLabel(m.value)}} }
@@ -125,7 +131,7 @@ func (m clientRequest) Chip() engine.Chip {
 
 func (m clientReply) Chip() engine.Chip {
 	if m.refused {
-		return engine.Chip{Name: "refused", Details: []string{"(" + m.value + ")"}}
+		return engine.Chip{Name: "refused", Details: []string{"(" + m.value + ")"}, Denied: true}
 	}
 	value, _, _ := strings.Cut(m.value, "@") // a write is answered with its transaction
 	return engine.Chip{Name: "reply", Details: []string{value}}

@@ -52,7 +52,7 @@ func (c client) Step(in engine.Input, fx *engine.Effects) engine.Node {
 	c = c.observeZxid(m)
 	switch c.pending.name {
 	case opWrite:
-		fx.Why("write-done", m.value)
+		fx.Why("write-done", describeText(m.value))
 		return c.complete(engine.OK, m.value, fx)
 	case opSync:
 		fx.Why("sync-done", string(in.From))

@@ -28,7 +28,7 @@ func (p peer) setPeerPhase(i int, ph phase) peer {
 // phase.
 func (p peer) onFollowerInfo(from engine.NodeID, m followerInfo, fx *engine.Effects) peer {
 	if !p.isLeader() {
-		fx.Why("not-mine", "followerinfo", string(from), p.roleText())
+		fx.Why("not-mine", "followerinfo", string(from), p.describeRole())
 		return p
 	}
 	fx.Why("take-in", string(from), itoa(m.acceptedEpoch))
@@ -68,7 +68,7 @@ func (p peer) maybeProposeEpoch(fx *engine.Effects) peer {
 func (p peer) onLeaderInfo(from engine.NodeID, m leaderInfo, fx *engine.Effects) peer {
 	switch {
 	case from != p.leader || p.phase != phaseJoining:
-		fx.Why("not-mine", "leaderinfo", string(from), p.roleText())
+		fx.Why("not-mine", "leaderinfo", string(from), p.describeRole())
 		return p
 	case m.epoch < p.acceptedEpoch:
 		fx.Why("epoch-too-low", string(from), itoa(m.epoch), itoa(p.acceptedEpoch))
@@ -95,7 +95,7 @@ func (p peer) onAckEpoch(from engine.NodeID, m ackEpoch, fx *engine.Effects) pee
 	i := p.peers.Index(from)
 	switch {
 	case !p.isLeader() || m.epoch != p.epoch || p.phases[i] != phaseJoining:
-		fx.Why("not-mine", "ackepoch", string(from), p.roleText())
+		fx.Why("not-mine", "ackepoch", string(from), p.describeRole())
 		return p
 	case p.isBehind(m) && p.neverBehind:
 		fx.Why("never-behind", string(from), m.positionText(), p.positionText())

@@ -22,7 +22,7 @@ func (p peer) voteForSelf() vote { return vote{p.currentEpoch, p.history.lastZxi
 func (p peer) startElection(fx *engine.Effects) peer {
 	p.round++
 	if p.oracle {
-		fx.Why("named", p.history.String())
+		fx.Why("named", p.history.describe())
 		fx.Broadcast(p.peers.Others(p.id), notification{p.round, p.voteForSelf(), true})
 		return p.startLeading(fx)
 	}
@@ -116,7 +116,7 @@ func (p peer) maybeEndElection(fx *engine.Effects) peer {
 	}
 	fx.Why("elected", p.peers.Names(same), p.vote.String())
 	if !p.bestHistoryLeads {
-		fx.Why("best-history-leads", p.history.String())
+		fx.Why("best-history-leads", p.history.describe())
 	}
 	return p.startLeading(fx)
 }

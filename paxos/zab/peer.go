@@ -115,7 +115,7 @@ func (p peer) Step(in engine.Input, fx *engine.Effects) engine.Node {
 	case engine.Crash:
 		return p.onCrash(fx)
 	case engine.Restart:
-		fx.Why("back", p.history.String())
+		fx.Why("back", p.history.String(), p.history.describe())
 		fx.Arm(timerLook)
 		return p
 	}
@@ -178,7 +178,7 @@ func (p peer) onTimer(timer string, fx *engine.Effects) peer {
 // abandonedText names what a peer gives up on a timeout: its leader, or "leading".
 func (p peer) abandonedText() string {
 	if p.isLeader() {
-		return "leading"
+		return "its leadership"
 	}
 	return string(p.leader)
 }
@@ -208,7 +208,7 @@ func (p peer) onCrash(fx *engine.Effects) peer {
 // start state always survives.
 func (p peer) loseUnpersisted(fx *engine.Effects) (durable peer, lost bool) {
 	if !p.persistHistory && p.flushed < len(p.history) {
-		fx.Why("persist-history", history(p.history[p.flushed:]).String())
+		fx.Why("persist-history", history(p.history[p.flushed:]).describe())
 		p, lost = p.truncateHistory(p.flushed), true
 	}
 	if !p.persistEpoch && p.acceptedEpoch > p.currentEpoch {

@@ -23,9 +23,9 @@ const (
 
 func factKinds() []engine.FactKind {
 	return append([]engine.FactKind{
-		{ID: factEstablished, Glyph: "♛", Milestone: true, Decision: "established", Says: "{node} leads epoch {key} with the history: {value}"},
-		{ID: factDelivered, Done: "delivered", Glyph: "★", Milestone: true, Decision: "committed", Says: "{node} delivers {value}, as its transaction {key}"},
-		{ID: factTruncated, Glyph: "✂", Milestone: true, Says: "{node} removes {value}, after {key}"},
+		{ID: factEstablished, Glyph: "♛", Milestone: true, Decision: "established", Says: "{node} leads epoch {key}, and its history has {value}", FormatValue: describeText},
+		{ID: factDelivered, Done: "delivered", Glyph: "★", Milestone: true, Decision: "committed", Says: "{node} delivers {value}, as its transaction {key}", FormatValue: describeText},
+		{ID: factTruncated, Glyph: "✂", Milestone: true, Says: "{node} removes {value}", FormatValue: describeText},
 		{ID: factWoken, Done: "woken", Says: "{node} wakes {value}, with transaction {key}"},
 		{ID: factHolds, Glyph: "◆", Milestone: true, Says: "{node} believes that it holds the lock, with {key}"},
 	}, guarded.Facts()...)
@@ -110,7 +110,7 @@ func checkAgreement(before engine.Facts, fresh engine.Fact) engine.Verdict {
 	verdict := engine.Verdict{}
 	for f := range before.With(factDelivered, fresh.Key) {
 		if f.Value != fresh.Value {
-			return engine.Breaks(fmt.Sprintf("at position %s, %s delivered %s but %s delivers %s", fresh.Key, f.Node, f.Value, fresh.Node, fresh.Value))
+			return engine.Breaks(fmt.Sprintf("at position %s, %s delivered %s but %s delivers %s", fresh.Key, f.Node, describeText(f.Value), fresh.Node, describeText(fresh.Value)))
 		}
 		if f.Node != fresh.Node {
 			verdict = engine.Holds()
@@ -126,7 +126,7 @@ func checkOneTxnPerZxid(before engine.Facts, fresh engine.Fact) engine.Verdict {
 	for f := range deliveredByZxid.With(before, parseTxn(fresh.Value).zxid.String()) {
 		switch a, b := parseTxn(f.Value), parseTxn(fresh.Value); {
 		case a != b:
-			return engine.Breaks(fmt.Sprintf("%s delivered %s, but %s delivers %s", f.Node, a, fresh.Node, b))
+			return engine.Breaks(fmt.Sprintf("%s delivered %s, but %s delivers %s", f.Node, a.describe(), fresh.Node, b.describe()))
 		case f.Node != fresh.Node:
 			verdict = engine.Holds()
 		}
@@ -147,9 +147,9 @@ func checkPrimaryOrder(before engine.Facts, fresh engine.Fact) engine.Verdict {
 	}
 	switch {
 	case now.counter > 1 && last.zxid != (zxid{now.epoch, now.counter - 1}):
-		return engine.Breaks(fmt.Sprintf("%s delivers %s without having delivered %s", fresh.Node, now, zxid{now.epoch, now.counter - 1}))
+		return engine.Breaks(fmt.Sprintf("%s delivers %s without having delivered transaction %s", fresh.Node, now.describe(), zxid{now.epoch, now.counter - 1}))
 	case now.epoch <= last.epoch && now.counter == 1:
-		return engine.Breaks(fmt.Sprintf("%s delivers %s after %s", fresh.Node, now, last))
+		return engine.Breaks(fmt.Sprintf("%s delivers %s after %s", fresh.Node, now.describe(), last.describe()))
 	}
 	return engine.Holds()
 }
@@ -163,7 +163,7 @@ func checkDeliveredPrefix(id engine.NodeID, before, after engine.Node) engine.Ve
 	}
 	now := after.(peer)
 	if persistent.CommonPrefix(was.history, now.history) < was.committed {
-		return engine.Breaks(fmt.Sprintf("%s had delivered %s, but its history is now %s", id, was.history[:was.committed], now.history))
+		return engine.Breaks(fmt.Sprintf("%s had delivered %s, but its history now has %s", id, was.history[:was.committed].describe(), now.history.describe()))
 	}
 	return engine.Holds()
 }
@@ -207,7 +207,7 @@ func checkHistoryHasAll(established engine.Fact, all iter.Seq[engine.Fact]) (ver
 		}
 		position, _ := strconv.Atoi(delivered.Key)
 		if inPlace := position <= len(txns) && txns[position-1] == delivered.Value; !inPlace && !slices.Contains(txns, delivered.Value) {
-			return engine.Breaks(fmt.Sprintf("%s delivered %s, but %s leads epoch %s with the history: %s", delivered.Node, delivered.Value, established.Node, established.Key, established.Value))
+			return engine.Breaks(fmt.Sprintf("%s delivered %s, but %s leads epoch %s without it", delivered.Node, describeText(delivered.Value), established.Node, established.Key))
 		}
 		verdict = engine.Holds()
 	}

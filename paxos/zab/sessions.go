@@ -47,7 +47,7 @@ func (p peer) submitWrite(m writeRequest, fx *engine.Effects) peer {
 	if p.isLeader() {
 		return p.proposeTxn(m, fx)
 	}
-	fx.Why("pass-on", m.value, string(p.leader))
+	fx.Why("pass-on", txnLabel(m.value), string(p.leader))
 	fx.Send(p.leader, m)
 	return p
 }
@@ -121,7 +121,7 @@ func (p peer) expireSession(client string, fx *engine.Effects) peer {
 	sessions := p.currentTree().sessions
 	i := slices.IndexFunc(sessions, func(s string) bool { return sessionOwner(s) == client })
 	if !p.isLeader() || p.phase != phaseBroadcast || i < 0 {
-		fx.Why("nobody-to-miss", client, p.roleText())
+		fx.Why("nobody-to-miss", client, p.describeRole())
 		return p
 	}
 	fx.Why("expire", client, sessions[i])

@@ -15,7 +15,7 @@ func (p peer) maybeStartSync(fx *engine.Effects) peer {
 	if !p.quorum.Has(acked) {
 		return p
 	}
-	fx.Why("accepted-by", itoa(p.epoch), p.peers.Names(acked), p.history.String())
+	fx.Why("accepted-by", itoa(p.epoch), p.peers.Names(acked), p.history.describe())
 	p.currentEpoch, p.phase = p.epoch, phaseSync
 	me := p.peers.Index(p.id)
 	p = p.setPeerPhase(me, phaseBroadcast)
@@ -34,9 +34,9 @@ func (p peer) syncFollower(i int, fx *engine.Effects) peer {
 	to, last := p.peers[i], p.lastZxids[i]
 	m := p.planCatchUp(last)
 	if !p.truncateUnseen && p.lengthThrough(last) < 0 {
-		fx.Why("truncate-unseen", string(to), members.Said(last), m.txns.String())
+		fx.Why("truncate-unseen", string(to), members.Said(last), m.txns.describe())
 	} else {
-		fx.Why("bring", string(to), members.Said(last), strings.ToUpper(m.kind), m.txns.String())
+		fx.Why("bring", string(to), members.Said(last), strings.ToUpper(m.kind), m.txns.describe())
 	}
 	fx.Send(to, m)
 	fx.Send(to, newLeader{p.epoch})
@@ -94,7 +94,7 @@ func (p peer) planCatchUpLikeZooKeeper(last zxid, known int) catchUp {
 // onCatchUp adopts the leader's history.
 func (p peer) onCatchUp(from engine.NodeID, m catchUp, fx *engine.Effects) peer {
 	if from != p.leader || p.isLeader() || p.phase != phaseAccepting {
-		fx.Why("not-mine", m.kind, string(from), p.roleText())
+		fx.Why("not-mine", m.kind, string(from), p.describeRole())
 		return p
 	}
 	keep := len(p.history)
@@ -109,8 +109,9 @@ func (p peer) onCatchUp(from engine.NodeID, m catchUp, fx *engine.Effects) peer 
 		m.txns = m.txns[keep:]
 	}
 	removed := p.history[keep:]
-	fx.Why("take", string(from), strings.ToUpper(m.kind), m.txns.String(), removed.String())
+	fx.Why("take", string(from), strings.ToUpper(m.kind), m.txns.describe())
 	if len(removed) > 0 {
+		fx.Why("truncate", string(from), removed.describe(), txnLabel(removed[0].value))
 		fx.Fact(factTruncated, p.history[:keep].lastZxid().String(), removed.String())
 	}
 	p = p.truncateHistory(keep).appendTxns(m.txns...)
@@ -122,10 +123,10 @@ func (p peer) onCatchUp(from engine.NodeID, m catchUp, fx *engine.Effects) peer 
 // onNewLeader makes the leader's epoch current and confirms that the history is on disk.
 func (p peer) onNewLeader(from engine.NodeID, m newLeader, fx *engine.Effects) peer {
 	if from != p.leader || p.isLeader() || p.phase != phaseSync || m.epoch != p.acceptedEpoch {
-		fx.Why("not-mine", "newleader", string(from), p.roleText())
+		fx.Why("not-mine", "newleader", string(from), p.describeRole())
 		return p
 	}
-	fx.Why("ack-newleader", string(from), itoa(m.epoch), p.history.String())
+	fx.Why("ack-newleader", string(from), itoa(m.epoch), p.history.describe())
 	p.currentEpoch = m.epoch
 	fx.Send(from, ackNewLeader(m))
 	return p
@@ -135,7 +136,7 @@ func (p peer) onNewLeader(from engine.NodeID, m newLeader, fx *engine.Effects) p
 func (p peer) onAckNewLeader(from engine.NodeID, m ackNewLeader, fx *engine.Effects) peer {
 	i := p.peers.Index(from)
 	if !p.isLeader() || m.epoch != p.epoch || p.phases[i] != phaseSync {
-		fx.Why("not-mine", "ackleader", string(from), p.roleText())
+		fx.Why("not-mine", "ackleader", string(from), p.describeRole())
 		return p
 	}
 	p = p.setPeerPhase(i, phaseBroadcast)
@@ -159,7 +160,7 @@ func (p peer) maybeEstablish(fx *engine.Effects) peer {
 	if !p.quorum.Has(synchronized) {
 		fx.Why("wait-for-newleader", itoa(p.epoch))
 	}
-	fx.Why("established", itoa(p.epoch), p.peers.Names(synchronized), p.history.String())
+	fx.Why("established", itoa(p.epoch), p.peers.Names(synchronized), p.history.describe())
 	p.peers.Formed(synchronized, fx)
 	fx.Fact(factEstablished, itoa(p.epoch), p.history.String())
 	p.phase = phaseBroadcast
@@ -176,7 +177,7 @@ func (p peer) maybeEstablish(fx *engine.Effects) peer {
 // onUpToDate delivers the committed history and starts serving clients.
 func (p peer) onUpToDate(from engine.NodeID, m upToDate, fx *engine.Effects) peer {
 	if from != p.leader || p.isLeader() || p.phase != phaseSync {
-		fx.Why("not-mine", "uptodate", string(from), p.roleText())
+		fx.Why("not-mine", "uptodate", string(from), p.describeRole())
 		return p
 	}
 	fx.Why("serve", string(from), itoa(m.epoch), itoa(m.committed))

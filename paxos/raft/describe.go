@@ -1,0 +1,120 @@
+package raft
+
+import (
+	"strings"
+
+	"synod/engine"
+)
+
+// Entries, logs and requests as they appear in a sentence. Fields, facts and messages have the
+// notation x@1 instead.
+
+// describe returns "tea (term 2)".
+func (e entry) describe() string { return describeCommand(e.value) + " (term " + itoa(e.term) + ")" }
+
+// maxListedEntries is the number of entries that a sentence names one by one.
+const maxListedEntries = 3
+
+// describe returns "tea and fig (term 1) and jam (term 2)", or "8 entries, up to jam (term 2)".
+func (es entries) describe() string {
+	switch {
+	case len(es) == 0:
+		return "nothing"
+	case len(es) > maxListedEntries:
+		return itoa(len(es)) + " entries, up to " + es[len(es)-1].describe()
+	}
+	words := make([]string, len(es))
+	for i, e := range es {
+		words[i] = e.describe()
+		if es.termAt(i+2) == e.term {
+			words[i] = describeCommand(e.value)
+		}
+	}
+	last := len(words) - 1
+	if last == 0 {
+		return words[0]
+	}
+	return strings.Join(words[:last], ", ") + " and " + words[last]
+}
+
+// describeLastEntry describes the last entry of a log's text, such as "no-op, term 2" for "x@1 -@2".
+func describeLastEntry(text string) string {
+	e := parseEntry(text[strings.LastIndexByte(text, ' ')+1:])
+	return describeCommand(e.value) + ", term " + itoa(e.term)
+}
+
+// describeCommand formats an entry's value for a sentence: "no-op", "put(fruit, pear)" or a
+// configuration.
+func describeCommand(value string) string {
+	op := parseCommand(value)
+	switch {
+	case value == noopValue:
+		return "no-op"
+	case !op.isLogged():
+		return describeResult(value)
+	}
+	return op[0] + "(" + strings.Join(op[1:], ", ") + ")"
+}
+
+// describeResult formats the value of a reply. Only a configuration changes: "members:S1+S2/S3"
+// becomes "config {S1, S2}, learners {S3}".
+func describeResult(value string) string {
+	names, isConfig := strings.CutPrefix(value, entryMembers)
+	if !isConfig {
+		return value
+	}
+	return "config {" + strings.NewReplacer("+", ", ", learnerSeparator, "}, learners {").Replace(names) + "}"
+}
+
+// describeLogEnd completes a sentence that begins "its log".
+func (e entryID) describeLogEnd() string {
+	if e.index == 0 {
+		return "is empty"
+	}
+	return "ends at index " + itoa(e.index) + ", in term " + itoa(e.term)
+}
+
+// compareLogEnds returns a sentence on what decides between the logs of two servers: their last
+// terms or, if those are equal, their lengths.
+func compareLogEnds(a engine.NodeID, aEnd entryID, b engine.NodeID, bEnd entryID) string {
+	first, second := string(a)+"'s", string(b)+"'s"
+	switch {
+	case aEnd.index == 0 && bEnd.index == 0:
+		return "Both logs are empty"
+	case aEnd.index == 0 || bEnd.index == 0:
+		return first + " log " + aEnd.describeLogEnd() + ", and " + second + " " + bEnd.describeLogEnd()
+	case aEnd == bEnd:
+		return "Both logs end at index " + itoa(aEnd.index) + ", in term " + itoa(aEnd.term)
+	case aEnd.term != bEnd.term:
+		return first + " log ends in term " + itoa(aEnd.term) + ", and " + second + " in term " + itoa(bEnd.term)
+	}
+	return "Both logs end in term " + itoa(aEnd.term) + ", " + first + " at index " + itoa(aEnd.index) + " and " + second + " at index " + itoa(bEnd.index)
+}
+
+// describeCall returns "put(fruit, pear)", without the IDs that the client adds.
+func describeCall(op, args string) string {
+	words := userArguments(op, args)
+	if len(words) == 0 {
+		return op
+	}
+	return op + "(" + strings.Join(words, ", ") + ")"
+}
+
+// userArguments returns the arguments of a request that the user gave.
+func userArguments(op, args string) []string {
+	words := strings.Fields(args)
+	for _, spec := range operations {
+		if spec.name == op {
+			return words[:min(len(spec.args), len(words))]
+		}
+	}
+	return nil
+}
+
+// describeRequest returns "c1's request" for the ID c1.2.
+func describeRequest(id string, fx *engine.Effects) string {
+	if !fx.Explaining() {
+		return ""
+	}
+	return string(clientOf(id)) + "'s request"
+}
