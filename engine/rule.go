@@ -41,6 +41,9 @@ type Rule struct {
 	Headline, Reason string
 	Mark             string // a word or two for the key moment on a timeline; optional
 
+	// Classic marks a switch that everyone should know. If a protocol has any, its reference lists the
+	// other switches only on request.
+	Classic bool
 	// Corrected, if not 0, is the EncodingVersion that introduced the rule as a correction. An older
 	// recording may differ from a step that applies the rule, and is strictly compared up to there.
 	Corrected int
@@ -126,7 +129,7 @@ func (y Why) lookupPlaceholder(name string) (value string, known bool) {
 // see [Rule]. "field without a b: text" is a variant for when a or b is switched off. An indented
 // line continues the previous one, and # starts a comment line.
 //
-// A line "== topic" sets the topic of the rules that follow.
+// A line "== topic" sets the topic of the rules that follow, and "[id switch classic]" sets Classic.
 func ParseRules(catalogue string) ([]Rule, error) {
 	var rules []Rule
 	var topic string
@@ -147,7 +150,7 @@ func ParseRules(catalogue string) ([]Rule, error) {
 		case strings.HasPrefix(line, "["):
 			flushField()
 			header := strings.Fields(strings.Trim(trimmed, "[]"))
-			rules = append(rules, Rule{ID: header[0], Topic: topic, Switch: len(header) > 1 && header[1] == "switch"})
+			rules = append(rules, Rule{ID: header[0], Topic: topic, Switch: slices.Contains(header[1:], "switch"), Classic: slices.Contains(header[1:], "classic")})
 		case line[0] == ' ' && field != nil:
 			lines = append(lines, trimmed)
 		case len(rules) > 0 && strings.HasPrefix(line, "corrected:"):

@@ -3,6 +3,7 @@ package cli
 import (
 	"bufio"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -16,8 +17,8 @@ import (
 // protocolCommand returns synod protocol, which documents a protocol's parameters, rules, calls,
 // limits and properties from its declaration.
 func (a *app) protocolCommand() *cobra.Command {
-	var differs bool
-	cmd := newCommand("protocol [PROTOCOL] [--labels NAME] [--differs]", cobra.MaximumNArgs(1), func(args []string) error {
+	var differs, all bool
+	cmd := newCommand("protocol [PROTOCOL] [--all] [--labels NAME] [--differs]", cobra.MaximumNArgs(1), func(args []string) error {
 		switch {
 		case len(args) == 0 && differs:
 			return a.printDifferences(presets.Protocols())
@@ -34,8 +35,9 @@ func (a *app) protocolCommand() *cobra.Command {
 		if differs {
 			return a.printDifferences(engine.Registry{p})
 		}
-		return a.printProtocol(p)
+		return a.printProtocol(p, all)
 	})
+	cmd.Flags().BoolVar(&all, "all", false, "list every rule switch, not only the classic ones, and the values that mutations can replace")
 	cmd.Flags().BoolVar(&differs, "differs", false, "print only how real systems differ from the simulation")
 	a.addLabelsFlag(cmd)
 	return cmd
@@ -104,23 +106,33 @@ func (rw *referenceWriter) writeParagraph(lead, text string, w int) {
 	}
 }
 
-// writeSwitches writes the rules that can be switched off, under their topics.
-func (rw *referenceWriter) writeSwitches(p *engine.Protocol) {
-	topic := ""
+// writeSwitches writes the rules that can be switched off, under their topics. Unless all is set,
+// a protocol with classic switches gets only those, and a line on how to see the rest.
+func (rw *referenceWriter) writeSwitches(p *engine.Protocol, all bool) {
+	all = all || !slices.ContainsFunc(p.Rules, func(r engine.Rule) bool { return r.Classic })
+	topic, shown := "", 0
 	for _, r := range p.Rules {
-		if !r.Switch {
+		if !r.Switch || !all && !r.Classic {
 			continue
 		}
+		shown++
 		if r.Topic != topic {
 			topic = r.Topic
 			rw.writeTopic(topic)
 		}
 		rw.writeEntry(r.ID, strings.TrimSpace(r.Off+" "+describeBreakage(r.Breaks)))
 	}
+	if total := len(p.Switches()); shown < total {
+		rw.writeNote(fmt.Sprintf("These are the %d classic switches. synod protocol %s --all lists all %d.", shown, p.Name, total))
+	}
 }
 
-// writeMutable writes the names that mutations may use, under their topics.
-func (rw *referenceWriter) writeMutable(p *engine.Protocol) {
+// writeMutable writes the names that mutations may use, under their topics, or else how to see them.
+func (rw *referenceWriter) writeMutable(p *engine.Protocol, all bool) {
+	if !all && len(p.Mutable) > 0 {
+		rw.writeParagraph("  ", "synod protocol "+p.Name+" --all lists them.", nameColumn+textColumn)
+		return
+	}
 	for i, m := range p.Mutable {
 		if i == 0 || m.Topic != p.Mutable[i-1].Topic {
 			rw.writeTopic(m.Topic)
@@ -129,16 +141,23 @@ func (rw *referenceWriter) writeMutable(p *engine.Protocol) {
 	}
 }
 
+// writeNote writes a remark at the end of a section.
+func (rw *referenceWriter) writeNote(text string) {
+	rw.writeParagraph("", "", 1)
+	rw.writeParagraph("  ", text, nameColumn+textColumn)
+}
+
 func (rw *referenceWriter) writeTopic(topic string) {
 	rw.writeParagraph("", "", 1)
 	rw.writeParagraph(" ", topic+":", nameColumn+textColumn)
 }
 
-func (a *app) printProtocol(p *engine.Protocol) error {
+func (a *app) printProtocol(p *engine.Protocol, all bool) error {
 	w, err := engine.New(p, engine.Config{Labels: a.labels})
 	if err != nil {
 		return err
 	}
+	declared := p
 	p = w.System().Protocol()
 	s := &referenceWriter{out: bufio.NewWriter(a.out), sanitize: a.sanitize}
 	fmt.Fprintf(s.out, "%s: %s\n", p.Name, a.sanitize(p.Title))
@@ -150,9 +169,9 @@ func (a *app) printProtocol(p *engine.Protocol) error {
 		s.writeEntry(p.Params[i].Name, describeParam(&p.Params[i]))
 	}
 	s.startSection("rules that can be switched off (off: [RULE]), and what happens without them:")
-	s.writeSwitches(p)
+	s.writeSwitches(p, all)
 	s.startSection("values that can be replaced (a line 'SITE.VALUE: EXPRESSION' below mutate:):")
-	s.writeMutable(p)
+	s.writeMutable(p, all)
 	s.startSection("operations that clients can call:")
 	s.writeCalls(p)
 	s.startSection("timers:")
@@ -166,11 +185,43 @@ func (a *app) printProtocol(p *engine.Protocol) error {
 		s.writeEntry(l.Name, l.Help)
 	}
 	s.startSection("properties:")
-	for _, q := range w.System().AllProperties() {
-		s.writeEntry(q.ID, q.Statement)
-	}
+	s.writeProperties(declared, w.System())
 	s.writeLabels(p, a.labels)
 	return s.out.Flush()
+}
+
+// writeProperties lists the properties of the default system, and then those that one other setting
+// adds.
+func (rw *referenceWriter) writeProperties(p *engine.Protocol, defaults *engine.System) {
+	listed := map[string]bool{}
+	write := func(sys *engine.System, condition string) {
+		for _, q := range sys.AllProperties() {
+			if !listed[q.ID] {
+				listed[q.ID] = true
+				rw.writeEntry(q.ID, q.Statement+condition)
+			}
+		}
+	}
+	write(defaults, "")
+	for _, param := range p.Params {
+		for _, value := range listSampleValues(param) {
+			settings := []engine.Setting{{Name: param.Name, Values: []string{value}}}
+			if w, err := engine.New(p, engine.Config{Labels: defaults.Labels(), Settings: settings}); err == nil {
+				write(w.System(), " It applies with settings such as "+param.Name+"="+value+".")
+			}
+		}
+	}
+}
+
+// listSampleValues returns values of a parameter that may switch a feature on.
+func listSampleValues(param engine.Param) []string {
+	switch {
+	case param.Kind == engine.Bool:
+		return []string{"true"}
+	case param.Kind == engine.Int && param.Default == "0":
+		return []string{"1"}
+	}
+	return param.Choices
 }
 
 // writeLabels lists the protocol's label sets, and the labels and differences of the named one.
