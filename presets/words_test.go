@@ -17,7 +17,7 @@ import (
 var wordScripts = []struct{ protocol, settings, lines string }{
 	{"paxos", "", "call P1 propose V; call P2 propose V2"},
 	{"naive-paxos", "", "call C1 propose V; fire C1 round; call C2 propose V2; fire C2 round"},
-	{"pmmc", "", "fire L1 scout; call k1 request V; call k2 request V2; fire L2 scout; call k1 request K"},
+	{"pmmc", "clients=2", "fire L1 scout; call k1 request V; call k2 request V2; fire L2 scout; call k1 request K"},
 	{"fast-paxos", "", "fire C1 open; call P1 propose V"},
 	{"multi-paxos", "", "fire S1 lead; call c1 put K V; call c2 put K2 V2; call c1 get K; call c1 cas K V V2; call S1 snapshot; fire S2 lead; call c2 get K via S2"},
 	{"multi-paxos", "resource=true", "fire S1 lead; call c1 add K 2; call c1 lock K; call c2 lock K2; call c2 lock K; call c1 write V; call c2 seize K; call c2 unlock K"},

@@ -43,7 +43,7 @@ func (j journalnode) onAcceptRecovery(from engine.NodeID, m acceptRecovery, fx *
 	case s.lastTxID() == m.last && len(s.epochs) > 0:
 		return j.persistRecovery(from, m, s, fx)
 	case s.finalized:
-		fx.Why("finalized-stays", string(from), formatRange(m.segment, m.last), s.String())
+		fx.Why("finalized-stays", string(from), describeEdits(m.segment, m.last), s.String())
 		return j.refuseCall(from, m.idFor(m.segment), kindAccept, "has "+s.String(), fx)
 	default:
 		fx.Why("download", m.source, itoa(m.segment), formatRange(m.segment, m.last), s.String())
@@ -87,9 +87,9 @@ func (j journalnode) onSegmentDownloaded(from engine.NodeID, m segmentData, fx *
 func (j journalnode) persistRecovery(from engine.NodeID, m acceptRecovery, s segment, fx *engine.Effects) journalnode {
 	if old, _ := j.segments.get(s.first); len(old.epochs) > len(s.epochs) {
 		fx.Fact(factDropped, itoa(s.first), formatRange(s.lastTxID()+1, old.lastTxID()))
-		fx.Why("shorten", formatRange(s.lastTxID()+1, old.lastTxID()))
+		fx.Why("shorten", describeEdits(s.lastTxID()+1, old.lastTxID()))
 	}
-	fx.Why("accept", string(from), formatRange(m.segment, m.last), itoa(m.epoch))
+	fx.Why("accept", string(from), describeEdits(m.segment, m.last), itoa(m.epoch))
 	j.segments, j.recoveries = j.segments.put(s), j.recoveries.put(acceptedRecovery{m.segment, m.last, m.epoch})
 	fx.Fact(factAccepted, m.idFor(m.segment).String(), s.contentsText())
 	fx.Send(from, successResponse{kindAccepted, m.idFor(m.segment)})

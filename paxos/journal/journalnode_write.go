@@ -44,7 +44,7 @@ func (j journalnode) onJournal(from engine.NodeID, m journalEdits, fx *engine.Ef
 		fx.Why("writer-epoch", string(from), itoa(m.epoch), itoa(j.lastWriterEpoch))
 		return j.refuseCall(from, m.idFor(m.first), kindJournal, "writer epoch "+itoa(j.lastWriterEpoch), fx)
 	case j.openSegment == 0:
-		fx.Why("no-segment-open", string(from), formatRange(m.first, m.first+m.n-1))
+		fx.Why("no-segment-open", string(from), describeEdits(m.first, m.first+m.n-1))
 		return j.refuseCall(from, m.idFor(m.first), kindJournal, "no segment open", fx)
 	case j.openSegment != m.segment:
 		fx.Why("another-segment", string(from), itoa(m.segment), itoa(j.openSegment))
@@ -56,7 +56,7 @@ func (j journalnode) onJournal(from engine.NodeID, m journalEdits, fx *engine.Ef
 	case m.epoch != j.lastWriterEpoch:
 		fx.Why("writer-unchecked", string(from), itoa(m.epoch), itoa(j.lastWriterEpoch))
 	}
-	fx.Why("write", formatRange(m.first, m.first+m.n-1), string(from), itoa(m.epoch))
+	fx.Why("write", describeEdits(m.first, m.first+m.n-1), string(from), itoa(m.epoch))
 	j.segments = j.segments.put(s.withEdits(j.txEpoch(m.segment, m.first, m.epoch), m.n))
 	fx.Send(from, successResponse{kindWritten, m.idFor(m.first)})
 	return j
@@ -73,7 +73,7 @@ func (j journalnode) onFinalizeLogSegment(from engine.NodeID, m finalizeLogSegme
 	}
 	s, _ := j.segments.get(m.segment)
 	if s.lastTxID() != m.last || len(s.epochs) == 0 {
-		fx.Why("another-length", string(from), formatRange(m.segment, m.last), s.String())
+		fx.Why("another-length", string(from), describeEdits(m.segment, m.last), s.String())
 		return j.refuseCall(from, m.idFor(m.segment), kindFinalize, "has "+s.String(), fx)
 	}
 	fx.Why("finalize", s.contentsText())

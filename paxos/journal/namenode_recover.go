@@ -102,7 +102,7 @@ func (n namenode) proposeRecovery(fx *engine.Effects) namenode {
 	n.explainSourceChoice(fx)
 	n.last = b.last
 	if !n.acceptFirst {
-		fx.Why("finalize-at-once", formatRange(n.segment, n.last))
+		fx.Why("finalize-at-once", describeEdits(n.segment, n.last))
 		return n.finalizeSegment(phaseFinalize, fx)
 	}
 	n, i := n.nextRequestInfo()
@@ -119,12 +119,12 @@ func (n namenode) explainSourceChoice(fx *engine.Effects) {
 	case !n.writerCounts:
 		rule = "writer-counts"
 	}
-	fx.Why(rule, formatRange(n.segment, n.best.last), string(n.best.from), n.best.Text(), n.journalnodes.Names(n.succeeded))
+	fx.Why(rule, describeEdits(n.segment, n.best.last), string(n.best.from), n.best.Text(), n.journalnodes.Names(n.succeeded))
 }
 
 // finalizeRecovery finalizes the recovered segment once a majority has accepted it.
 func (n namenode) finalizeRecovery(fx *engine.Effects) namenode {
-	fx.Why("accept-first", n.journalnodes.Names(n.succeeded), formatRange(n.segment, n.last))
+	fx.Why("accept-first", n.journalnodes.Names(n.succeeded), describeEdits(n.segment, n.last))
 	return n.finalizeSegment(phaseFinalize, fx)
 }
 
@@ -135,7 +135,7 @@ func (n namenode) finalizeSegment(p phase, fx *engine.Effects) namenode {
 
 // finishRecovery starts the segment that follows the recovered one.
 func (n namenode) finishRecovery(fx *engine.Effects) namenode {
-	fx.Why("recovered", formatRange(n.segment, n.last), n.journalnodes.Names(n.succeeded))
+	fx.Why("recovered", describeEdits(n.segment, n.last), n.journalnodes.Names(n.succeeded))
 	n.segment = n.last + 1
 	return n.startSegment(fx)
 }

@@ -28,7 +28,7 @@ func (n namenode) becomeActive(fx *engine.Effects) namenode {
 }
 
 func (n namenode) logEdits(k int, fx *engine.Effects) namenode {
-	fx.Why("edit", formatRange(n.last+1, n.last+k))
+	fx.Why("edit", describeEdits(n.last+1, n.last+k))
 	return n.sendEdits(k, fx)
 }
 
@@ -43,7 +43,7 @@ func (n namenode) sendEdits(k int, fx *engine.Effects) namenode {
 func (n namenode) finishWrite(fx *engine.Effects) namenode {
 	first := n.last + 1
 	n.last += n.batchSize
-	n.explainDurable(formatRange(first, n.last), fx)
+	n.explainDurable(fx)
 	fx.Fact(factDurable, itoa(n.segment), txRanges{{first, n.last, n.txEpoch(n.segment, first, n.epoch)}}.String())
 	if n.op.Name != opEdit {
 		return n.becomeActive(fx)
@@ -51,22 +51,22 @@ func (n namenode) finishWrite(fx *engine.Effects) namenode {
 	return n.complete(formatRange(first, n.last), fx)
 }
 
-func (n namenode) explainDurable(what string, fx *engine.Effects) {
+func (n namenode) explainDurable(fx *engine.Effects) {
 	if !n.quorum.Has(n.succeeded) {
-		fx.Why("wait-for-quorum", what, n.journalnodes.Names(n.succeeded))
+		fx.Why("wait-for-quorum", itoa(n.last), n.journalnodes.Names(n.succeeded))
 		return
 	}
-	fx.Why("durable", what, n.journalnodes.Names(n.succeeded))
+	fx.Why("durable", itoa(n.last), n.journalnodes.Names(n.succeeded))
 }
 
 // rollEdits finalizes the current segment. finishRoll then starts the next.
 func (n namenode) rollEdits(fx *engine.Effects) namenode {
-	fx.Why("roll", formatRange(n.segment, n.last))
+	fx.Why("roll", describeEdits(n.segment, n.last))
 	return n.finalizeSegment(phaseRoll, fx)
 }
 
 func (n namenode) finishRoll(fx *engine.Effects) namenode {
-	fx.Why("rolled", formatRange(n.segment, n.last), n.journalnodes.Names(n.succeeded))
+	fx.Why("rolled", describeEdits(n.segment, n.last), n.journalnodes.Names(n.succeeded))
 	n.segment = n.last + 1
 	return n.startSegment(fx)
 }

@@ -214,3 +214,11 @@ func (rs txRanges) firstMissing(r txRange) int {
 	}
 	return 0
 }
+
+// describeEdits returns "edit 5" or "edits 2-4", for a sentence.
+func describeEdits(first, last int) string {
+	if first == last {
+		return "edit " + itoa(first)
+	}
+	return "edits " + formatRange(first, last)
+}
