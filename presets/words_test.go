@@ -28,7 +28,7 @@ var wordScripts = []struct{ protocol, settings, lines string }{
 	{"quorum", "nodes=3 n=3 versions=lww", "call c1 put K V; call c2 put K V2; call c1 get K"},
 	{"quorum", "nodes=3 n=3", "crash dev3; call c1 put K V via dev1; call c1 put K2 V2 via dev1; restart dev3; call dev3 exchange dev1; call c2 get K via dev3"},
 	{"naive-quorum", "", "call F1 put K V; call F2 get K"},
-	{"write-all", "", "call c1 append V; fire R2 fetch; fire R3 fetch; fire R2 fetch; fire R3 fetch; call c2 read"},
+	{"write-all", "clients=2", "call c1 append V; fire R2 fetch; fire R3 fetch; fire R2 fetch; fire R3 fetch; call c2 read"},
 	{"raft", "", "fire S1 election; call c1 append V; call c1 read; fire S2 election; call c1 append V2 via S2; call c1 read via S2"},
 	{"raft", "machine=keys compact-every=1", "fire S1 election; call c1 put K V; call c1 put K2 V2; fire S1 compact; call c1 get K; call c1 peek K2; fire S2 election; call c1 get K2 via S2"},
 	{"raft", "machine=keys clients=3 resource=true", "fire S1 election; call c1 lock K; call c2 lock K2; call c3 lock K; call c1 put V K owner; call c1 write V; call c1 unlock; call c2 get V"},
