@@ -116,7 +116,7 @@ func TestMistakesInFigure2AreFound(t *testing.T) {
 		{Off: "match-from-reply", Start: emptyLeader, Calls: "c1 append a", Menu: budget(0, 2), Property: "LEADER-COMPLETE", Depth: 6, Length: 6, Right: 877},
 		{Off: "reset-match", Menu: budget(0, 2), Property: "LEADER-COMPLETE", Depth: 4, Length: 4, Right: 206},
 		{Off: "commit-majority", Menu: budget(0, 2), Property: "LEADER-COMPLETE", Depth: 4, Length: 4, Right: 206},
-		{Off: "replay-committed", Menu: budget(1, 2), Property: "SMS", Depth: 6, Length: 6, Right: 3_962},
+		{Off: "replay-committed", Menu: budget(1, 2), Property: "SMS", Depth: 6, Length: 6, Right: 3_950},
 	}, 3))
 }
 
@@ -126,13 +126,13 @@ func TestMistakesInExtensionsAreFound(t *testing.T) {
 		{Off: "clear-tally", Settings: "servers=5 noop=false", Menu: budget(0, 2), Property: "ONE-LEADER-PER-EPOCH", Depth: 7, Length: 7, Right: 67_847},
 		{Off: "pre-vote-tally", Settings: "servers=4 pre-vote=true noop=false", Menu: budget(0, 1), Property: "ONE-LEADER-PER-EPOCH", Depth: 8, Length: 8, Right: 2_905},
 		{Off: "snapshot-term", Settings: "compact-every=1", Start: "S1 log a@1, S2 log a@1, S3 log a@1", Menu: budget(0, 3), Property: "LEADER-COMPLETE", Depth: 6, Length: 6, Right: 1_836},
-		{Off: "snapshot-config", Settings: "members=1", Start: addedTwo + ", S1 snapshot 1", Menu: budget(1, 2), Property: "ONE-LEADER-PER-EPOCH", Depth: 4, Length: 4, Right: 188},
-		{Off: "restore-config", Settings: "members=1", Start: addedTwo, Menu: budget(1, 2), Property: "ONE-LEADER-PER-EPOCH", Depth: 4, Length: 4, Right: 190},
+		{Off: "snapshot-config", Settings: "members=1", Start: addedTwo + ", S1 snapshot 1", Menu: budget(1, 2), Property: "ONE-LEADER-PER-EPOCH", Depth: 4, Length: 4, Right: 116},
+		{Off: "restore-config", Settings: "members=1", Start: addedTwo, Menu: budget(1, 2), Property: "ONE-LEADER-PER-EPOCH", Depth: 4, Length: 4, Right: 118},
 		{Off: "commit-before-change", Settings: "servers=4 members=4", Start: "S1 log members:S1+S2+S3@1, S2 term 1, S3 term 1, S4 term 1", Calls: "c1 remove-member S1 via S2", Menu: budget(0, 3), Property: "LEADER-COMPLETE", Depth: 9, Length: 9, Right: 64_997},
 		{Off: "count-members", Settings: "servers=4 members=4", Start: "S1 log members:S2+S3+S4@1 a@1, S2 log members:S2+S3+S4@1 a@1, S3 log members:S2+S3+S4@1, S1 leads", Menu: budget(0, 2), Property: "LEADER-COMPLETE", Depth: 4, Length: 4, Right: 200},
 		{Off: "request-once", Settings: "servers=1", Start: emptyLeader, Calls: "c1 append a, c1 append b, c1 read", Menu: budget(0, 1), Property: "LIN", Length: 10, Right: 321},
 		{Off: "unknown-outcome", Start: emptyLeader, Calls: "c1 append a, c1 read via S2", Menu: budget(0, 2), Property: "LIN", Depth: 13, Length: 13, Right: 101_962},
-		{Off: "keep-uncommitted", Start: emptyLeader, Settings: "noop=false", Calls: "c1 append a", Menu: budget(0, 3), Property: "LEADER-COMPLETE", Depth: 7, Length: 7, Right: 4_031},
+		{Off: "keep-uncommitted", Start: emptyLeader, Settings: "noop=false", Calls: "c1 append a", Menu: budget(0, 3), Property: "LEADER-COMPLETE", Depth: 7, Length: 7, Right: 4_027},
 		{Off: "own-entry", Start: emptyLeader, Calls: "c1 append a, c1 read via S2", Menu: budget(0, 2), Property: "LIN", Depth: 12, Length: 12, Right: 66_236},
 		{Off: "read-majority", Start: settledLeader, Calls: "c1 append a via S2, c1 read", Menu: budget(0, 2), Property: "LIN", Depth: 10, Length: 10, Right: 46_028},
 		{Off: "read-round", Settings: "clients=2", Start: settledLeader, Before: confirmedLate, OnBag: true, Calls: "c2 append a via S2, c2 read", Menu: budget(0, 2), Property: "LIN", Depth: 11, Length: 11, Right: 65_322},
