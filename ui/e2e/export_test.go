@@ -39,8 +39,8 @@ func TestCastReplaysInTerminal(t *testing.T) {
 		t.Fatal(err)
 	}
 	x := openTerminal(t, 90, 30).runCommand("cat " + file + "; sleep 20").waitForText("step 16 of 16")
-	want := exportSample(t, "-f", "txt", "--size", "90x30")
-	if got := x.screenText(); !strings.HasSuffix(strings.TrimRight(want, "\n"), strings.TrimRight(got, "\n")) {
+	want := exportSample(t, "-f", "txt", "--size", "90x31", "--steps", "16") // with the key bar that a cast lacks
+	if got := x.screenText(); !strings.HasPrefix(want, strings.TrimRight(got, "\n")) {
 		t.Errorf("got screen\n%s\nwant\n%s", got, want)
 	}
 }

@@ -91,7 +91,7 @@ func (lp *lessonPage) leader(old string) string {
 	return lp.eval(name)
 }
 
-// The front page moves before the program is there, and reacts to taps afterwards. On the play page
+// The front page moves before the program is there, and keeps a tap for it. On the play page
 // a leader is killed and replaced, and a message is dropped.
 func TestPlayWorksByTouch(t *testing.T) {
 	r := newPhone(t)
@@ -99,10 +99,10 @@ func TestPlayWorksByTouch(t *testing.T) {
 	r.open("")
 	r.waitForValue(fmt.Sprintf("%s !== %q && document.getAnimations().length > 0", description, r.eval(description)), "true")
 	r.waitForCardText("Loading the simulator")
-	release()
-	r.waitForCardText("Tap a node")
 	first := r.leader("")
 	r.tapElement(fmt.Sprintf(`document.querySelector('[data-host=%q]')`, first))
+	r.waitForCardText("Your tap takes effect")
+	release()
 	r.waitForStatus("no leader")
 
 	r.tapText("Play")
@@ -189,8 +189,11 @@ func TestCounterexampleLinkOpensAtItsEnd(t *testing.T) {
 	address := r.server + "#" + fragment
 	r.call("Page.navigate", map[string]any{"url": address})
 	r.waitForCardText("Loading the simulator")
+	r.waitForValue(`document.querySelector("h1").textContent`, found.Head.Title)
+	r.waitForCardText(found.Head.Summary)
 	release()
 	r.waitForStatus("step 16 of 16")
+	r.waitForStatus("rule off: persist-promise")
 	r.waitForCardText("✗ agreement")
 	r.checkFits()
 	r.tapText("Back")
@@ -199,6 +202,24 @@ func TestCounterexampleLinkOpensAtItsEnd(t *testing.T) {
 	r.call("Page.navigate", map[string]any{"url": address[:len(address)-9]})
 	r.waitForCardText("This run cannot be opened")
 	r.checkClean()
+}
+
+func TestTapDuringDownloadOfLinkIsKept(t *testing.T) {
+	r := newPhone(t)
+	release := r.withholdProgram()
+	s, err := script.Parse("", []byte("synod: 1\nprotocol: paxos\n---\ncrash A1\ncrash A2\ncrash A3\n"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	fragment, err := link.Of(s)
+	if err != nil {
+		t.Fatal(err)
+	}
+	r.call("Page.navigate", map[string]any{"url": r.server + "run.html#" + fragment})
+	r.waitForCardText("Loading the simulator")
+	r.tapText("Next")
+	release()
+	r.waitForStatus("step 1 of 3")
 }
 
 func TestOldAddressesLeadToPages(t *testing.T) {

@@ -31,7 +31,8 @@ type Figure struct {
 	Bare     bool // omit the title and captions
 	ASCII    bool // write non-ASCII characters as XML character references
 
-	compact bool // grids have narrow columns, and only a host's state beside its row
+	summary string // follows the title
+	compact bool   // grids have narrow columns, and only a host's state beside its row
 }
 
 // Panel is one state of a run with its caption.
@@ -87,6 +88,7 @@ func (f *Figure) writeScaled(out io.Writer, title string, forPage bool) error {
 	page.height = spaceBelow
 	if !f.Bare && title != "" && !f.isComparison() {
 		page.addText(title, ink.Black, true)
+		page.addText(f.summary, ink.Faint, false)
 		page.height += spaceBelow
 	}
 	if altered := f.alterations(); altered != "" {

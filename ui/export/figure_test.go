@@ -238,3 +238,48 @@ func TestLegendOmitsSignsOfHiddenColumns(t *testing.T) {
 		t.Errorf("got %s, want no legend for versions that are not drawn", text)
 	}
 }
+
+func TestDefaultFigureShowsKeyStep(t *testing.T) {
+	for name, want := range map[string]string{
+		"concurrent-siblings": "2 siblings", // the header names the step
+		"two-phase-commit":    "in doubt",
+		"shared-ballots":      "Step 13", // the violation of its invariant, before that of agreement
+	} {
+		if got := figureText(t, name, "", func(*export.Figure) {}); !strings.Contains(got, want) {
+			t.Errorf("%s: got %q, want %q in it", name, got, want)
+		}
+	}
+}
+
+func TestNamedKeyStepsExist(t *testing.T) {
+	for _, p := range testenv.Sample(t, presets.All(), 4) {
+		if p.Script.Head.Figure == "" {
+			continue
+		}
+		r, err := plain.Play(p.Script, presets.Protocols())
+		if err == nil {
+			_, err = export.FigureOf(r, "")
+		}
+		if err != nil {
+			t.Errorf("%s: %v", p.Name, err)
+		}
+	}
+}
+
+func TestSequenceFigureLabelsLikeArrowsOfEachSender(t *testing.T) {
+	got := figureText(t, "shared-ballots", "4..12", func(*export.Figure) {})
+	for label, want := range map[string]int{"Prepare 1": 2, "Promise 1": 2, "Accept 1 pear": 2} {
+		if n := strings.Count(got, label); n < want {
+			t.Errorf("got %d labels %q, want at least %d in %q", n, label, want, got)
+		}
+	}
+}
+
+func TestPanelsUseNamesAndVectorsOfPicture(t *testing.T) {
+	if got := figureText(t, "stale-leader-read", "4,9,14", func(*export.Figure) {}); regexp.MustCompile(`\bA[123]\b|result of c1`).MatchString(got) {
+		t.Errorf("the captions name what is not drawn: %q", got)
+	}
+	if got := figureText(t, "concurrent-siblings", "7,15,23", func(*export.Figure) {}); strings.Contains(got, "lost") || !strings.Contains(got, "version vector: dev1 dev2 dev3") {
+		t.Errorf("got %q, want vectors, and no merged sibling called lost", got)
+	}
+}

@@ -1,20 +1,19 @@
 package export
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
 	"strings"
 
 	"synod/engine"
-	"synod/engine/script"
 	"synod/engine/timeline"
 	"synod/ui/internal/explain"
 	"synod/ui/show"
 )
 
 // addKeyPanel adds the panel of the step that the header names, or else of the default key point.
+// The run's summary says what the figure is about.
 func (f *Figure) addKeyPanel(m *momentIndex) error {
 	at := keyPoint(m)
 	if name := m.run.Script.Head.Figure; name != "" {
@@ -24,18 +23,12 @@ func (f *Figure) addKeyPanel(m *momentIndex) error {
 		}
 		at = m.points[named.last]
 	}
-	f.Panels = []Panel{keyPanel(m, at)}
-	return nil
-}
-
-// keyPanel returns the panel of a run's default figure: its key step, below the narration there.
-func keyPanel(m *momentIndex, at *timeline.Point) Panel {
 	p := Panel{At: at, Since: m.points[0], showsStep: at.Parent != nil}
 	if at.Parent != nil {
-		p.Title = "Step " + strconv.Itoa(at.Step)
-		p.note = cmp.Or(narrationAt(m, at), describeStep(at))
+		p.note = "Step " + strconv.Itoa(at.Step) + ": " + describeStep(at)
 	}
-	return p
+	f.Panels, f.summary = []Panel{p}, m.run.Script.Head.Summary
+	return nil
 }
 
 // keyPoint returns the first violation of the invariant that the run is about, or else of any, or else
@@ -54,23 +47,8 @@ func keyPoint(m *momentIndex) *timeline.Point {
 	return m.points[first]
 }
 
-// maxCaptionLength is the length in bytes, about two lines of a figure, to which narration is shortened.
-const maxCaptionLength = 230
-
-// narrationAt returns the first sentences of the first narration at a point, or "".
-func narrationAt(m *momentIndex, at *timeline.Point) string {
-	for _, ev := range m.run.Events {
-		if ev.Point == at && ev.Entry.Kind == script.Chapter {
-			break // what follows is about the next steps
-		}
-		if ev.Point != at || ev.Entry.Kind != script.Narrate {
-			continue
-		}
-		text, _, _ := strings.Cut(ev.Entry.Text, "\n")
-		return show.Clean(firstSentences(text, maxCaptionLength))
-	}
-	return ""
-}
+// maxCaptionLength is the length in bytes to which the description of a step is shortened.
+const maxCaptionLength = 120
 
 // describeStep says what the step to a point did, in the words of its key moment if it is one. A
 // violation is left to the panel, which names it in red.
@@ -78,13 +56,17 @@ func describeStep(at *timeline.Point) string {
 	step := at.Explain()
 	m, isMoment := explain.MomentAt(at)
 	outcomes := show.Outcomes(step.From, at.State())
+	text := firstSentences(show.Step(step).Did, maxCaptionLength)
 	switch {
+	case isMoment && m.Kind == explain.Failure: // the step says more than that the request has failed
+	case isMoment && m.Kind == explain.Decided:
+		text = m.Headline
 	case isMoment && m.Kind != explain.Violation && m.Kind != explain.Request:
 		return m.Headline
 	case step.Returned() && len(outcomes) > 0:
 		return show.Clean(outcomes[len(outcomes)-1]) + "."
 	}
-	return newVocabulary(at).reword(firstSentences(show.Step(step).Did, maxCaptionLength/2))
+	return newVocabulary(at).reword(text)
 }
 
 // firstSentences returns as many whole sentences of text as fit in a length, and at least one.

@@ -50,7 +50,7 @@ cardView.readData().then((/** @type {Demo} */ demo) => {
 		paint(frame, (frame.shapes ?? []).join(""), frame.description)
 		placeChips(glide && !reducedMotion.matches)
 		showStatus(frame.status ?? [])
-		const notes = frame.notes ?? [{ text: caption }]
+		const notes = frame.notes ?? [{ text: earlyTaps.length && !program ? caption.replace("A recorded Raft run.", "Your tap takes effect in a moment.") : caption }]
 		rebuild(box, notes, () => {
 			for (const { text, tone } of notes) addElement("p", text, tone)
 			if (frame.notes) announce(notes.map(note => note.text).join(" "))
@@ -88,7 +88,7 @@ cardView.readData().then((/** @type {Demo} */ demo) => {
 		setTimeout(tick, demo.interval)
 		if (!running || document.hidden) return
 		if (program) program.advance(demo.interval * (hasControls ? +control("speed").value : 1))
-		else demoIndex = (demoIndex + 1) % demo.portrait.length
+		else if (earlyTaps.length === 0) demoIndex = (demoIndex + 1) % demo.portrait.length
 		render(true)
 	}
 
@@ -127,7 +127,16 @@ cardView.readData().then((/** @type {Demo} */ demo) => {
 		else render()
 		if (!running) announce(frame.description)
 	}
-	cardView.onTap(({ host, choice }) => !program ? undefined : host ? () => act("host", host) : choice ? () => act("drop", choice) : undefined)
+	// A tap during the download freezes the demo at its frame, and takes effect once the program is there.
+	/** @type {[string, string][]} */
+	const earlyTaps = []
+	/** @param {string} action @param {string} argument */
+	const tap = (action, argument) => {
+		if (program) return act(action, argument)
+		if (!earlyTaps.some(([, earlier]) => earlier === argument)) earlyTaps.push([action, argument])
+		render()
+	}
+	cardView.onTap(({ host, choice }) => host ? () => tap("host", host) : choice ? () => tap("drop", choice) : undefined)
 	landscape.addEventListener("change", () => render())
 	if (hasControls) control("protocol").value = demo.protocol
 	render()
@@ -144,6 +153,7 @@ cardView.readData().then((/** @type {Demo} */ demo) => {
 		program = loaded
 		caption = HINT
 		act(running ? "run" : "pause")
+		for (const [action, argument] of earlyTaps.splice(0)) act(action, argument)
 		if (hasControls) enableControls()
 		render()
 	}).catch(e => setCaption("A recorded Raft run. The simulator did not load. " + e.message))
