@@ -1,5 +1,10 @@
 package engine
 
+import (
+	"slices"
+	"strings"
+)
+
 // This file declares what the network view shows. All of it is optional and for display only: the
 // engine never calls it, so it affects neither fingerprints nor searches.
 
@@ -95,6 +100,28 @@ type Counter struct {
 // The view reads them from the [History].
 type Request struct {
 	Writes []string // the operations whose response is shown as "ok", whatever its value
+	Lists  []string // the operations whose response is a list of values, separated by spaces
+}
+
+// Response returns the response to a successful operation as it is shown: "ok", "fig" or "fig, pear".
+func (r Request) Response(op *Op) string {
+	switch {
+	case op.Value == "" || slices.Contains(r.Writes, op.Name):
+		return "ok"
+	case slices.Contains(r.Lists, op.Name):
+		return strings.ReplaceAll(op.Value, " ", ", ")
+	}
+	return op.Value
+}
+
+// Request returns the card's Request, or the zero value if no row has one.
+func (c Card) Request() Request {
+	for _, row := range c.Rows {
+		if request, ok := row.Value.(Request); ok {
+			return request
+		}
+	}
+	return Request{}
 }
 
 func (Vote) rowValue()    {}

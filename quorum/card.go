@@ -101,7 +101,8 @@ func (r replica) quorumRow(op *operation) engine.Row {
 
 // Card shows the client's request and its causal context.
 func (c client) Card() engine.Card {
-	out := engine.Card{Width: 22, Lines: 2, Rows: []engine.Row{{Value: engine.Request{Writes: []string{"put", "delete"}}}}}
+	request := engine.Request{Writes: []string{"put", "delete"}, Lists: []string{"get"}}
+	out := engine.Card{Width: 22, Lines: 2, Rows: []engine.Row{{Value: request}}}
 	contexts := c.listContexts()
 	if len(contexts) == 0 && c.Scheme != version.LastWriter {
 		contexts = []keyContext{{}}

@@ -105,7 +105,8 @@ func (r replica) whyCounted(rule string, op *operation, from engine.NodeID, x re
 			whose = "its own"
 		}
 		fx.Why(rule, whose, strconv.Itoa(received), strconv.Itoa(x.count), op.key, op.responses.sentenceList(),
-			valueList(op.responses.merged(r.Scheme)), op.id, formatSilent(op), x.name, string(op.client()), r.writtenValue(op))
+			valueList(op.responses.merged(r.Scheme)), op.id, formatSilent(op), x.name, string(op.client()), r.writtenValue(op),
+			r.seatList(op.responses.seats()))
 	}
 }
 

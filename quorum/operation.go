@@ -133,6 +133,15 @@ func (rs responses) hasNode(n engine.NodeID) bool {
 	return slices.ContainsFunc(rs, func(x response) bool { return x.from == n })
 }
 
+// seats returns the node and the name of each response's seat.
+func (rs responses) seats() []ring.Seat {
+	seats := make([]ring.Seat, len(rs))
+	for i, x := range rs {
+		seats[i] = ring.Seat{Node: x.from, Name: x.seat}
+	}
+	return seats
+}
+
 // missingSeats returns the seats that have no response.
 func (rs responses) missingSeats(seats []ring.Seat) []ring.Seat {
 	var rest []ring.Seat

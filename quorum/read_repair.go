@@ -43,7 +43,7 @@ func (r replica) repairStale(op *operation, fx *engine.Effects) {
 	r.whyTies(op.responses, fx)
 	stale := op.staleSeats(op.object)
 	if len(stale) == 0 {
-		fx.Why("nothing-to-repair", op.responses.sentenceList(), op.key)
+		fx.Why("nothing-to-repair", op.responses.sentenceList(), op.key, r.seatList(op.responses.seats()))
 		r.reapIfUnanimous(op, fx)
 		return
 	}

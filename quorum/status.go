@@ -63,7 +63,9 @@ func (s *settings) describeOverlap(write, read *operation) []engine.Status {
 	switch {
 	case inEachCentre:
 		return []engine.Status{{Text: sizes}}
-	case r+w <= n:
+	case r+w == n: // without Unicode, ≤ is drawn as <
+		return []engine.Status{{Text: "R+W = N: may be stale", Risk: true}, {Text: sizes}}
+	case r+w < n:
 		return []engine.Status{{Text: "R+W ≤ N: may be stale", Risk: true}, {Text: sizes}}
 	case s.standIn == FallbackStandsIn && primaries <= n:
 		return []engine.Status{{Text: "sloppy quorum: may be stale", Short: "sloppy quorum", Risk: true}, {Text: sizes}}

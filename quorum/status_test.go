@@ -15,7 +15,7 @@ func TestStatusSaysWhyTheStoreIsBlockedOrStale(t *testing.T) {
 		{"", "crash c1, crash c2", "N=3 W=2 R=2 · R+W > N"},
 		{"w=3 r=1", "crash dev1", "risk: no write quorum: 2 of 3 replicas up, 3 needed"},
 		{"w=1 r=1", "crash dev1", "risk: R+W ≤ N: may be stale"},
-		{"", "call c1 get k at ONE", "risk: R+W ≤ N: may be stale"},
+		{"", "call c1 get k at ONE", "risk: R+W = N: may be stale"},
 		{"nodes=5 stand-in=fallback", "crash dev3, crash dev4", "risk: sloppy quorum: may be stale"},
 		{"nodes=5 stand-in=fallback pr=2 pw=2", "crash dev3", "N=3 W=2 R=2 · R+W > N"},
 		{"nodes=5 stand-in=fallback pr=2 pw=2", "crash dev3, crash dev4", "blocks: no quorum: 1 of 3 replicas up, 2 needed"},

@@ -130,7 +130,8 @@ func (r replica) wouldRedirect(peer engine.NodeID) bool {
 }
 
 // findFallback returns the index of the primary seat in which op waits for peer, and the seat that
-// would replace it. The index is -1 if there is no such seat, or no node left to take it.
+// would replace it. The index is -1 if there is no such seat or no node left to take it, or if op
+// needs that primary to succeed.
 func (r replica) findFallback(op *operation, peer engine.NodeID) (at int, fallback ring.Seat) {
 	if r.standIn != FallbackStandsIn || op.phase != asking {
 		return -1, fallback
@@ -143,9 +144,16 @@ func (r replica) findFallback(op *operation, peer engine.NodeID) (at int, fallba
 	}
 	down := append(slices.Clone(r.suspects), peer)
 	for _, s := range r.shape.Active(op.key, r.n, r.view.members, down) {
-		if !s.Primary() && !ring.Seated(op.seats, s.Node) && r.shape.Centre(s.Node) == r.shape.Centre(peer) {
-			return at, ring.Seat{Node: s.Node, For: peer, Part: op.seats[at].Part, Name: "for " + string(peer)}
+		if s.Primary() || ring.Seated(op.seats, s.Node) || r.shape.Centre(s.Node) != r.shape.Centre(peer) {
+			continue
 		}
+		next := *op
+		next.seats = slices.Clone(op.seats)
+		next.seats[at] = ring.Seat{Node: s.Node, For: peer, Part: op.seats[at].Part, Name: "for " + string(peer)}
+		if r.quorumProgress(&next) == failed {
+			break
+		}
+		return at, next.seats[at]
 	}
 	return -1, fallback
 }

@@ -1,7 +1,10 @@
 // Package prose formats numbers with their nouns, and fills lines with words.
 package prose
 
-import "strconv"
+import (
+	"strconv"
+	"strings"
+)
 
 // Number formats n with thousands separators: "31,204".
 func Number(n int) string {
@@ -33,4 +36,33 @@ func Fill(words []string, fits func(line string) bool) (lines []string) {
 		}
 	}
 	return lines
+}
+
+// maxVectorBytes bounds the search for the start of a vector.
+const maxVectorBytes = 64
+
+// InVector reports whether the space at text[i] separates two counters of a vector such as [1 0 0],
+// where a line should not break.
+func InVector(text string, i int) bool {
+	if i+1 >= len(text) || text[i+1] < '0' || text[i+1] > '9' {
+		return false
+	}
+	before := text[max(0, i-maxVectorBytes):i]
+	return strings.HasSuffix(strings.TrimRight(before, "0123456789* "), "[")
+}
+
+// Words is like strings.Fields, but keeps a vector in one word.
+func Words(text string) (words []string) {
+	text = strings.Join(strings.Fields(text), " ")
+	start := 0
+	for i := range len(text) {
+		if text[i] == ' ' && !InVector(text, i) {
+			words = append(words, text[start:i])
+			start = i + 1
+		}
+	}
+	if text != "" {
+		words = append(words, text[start:])
+	}
+	return words
 }

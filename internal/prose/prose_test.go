@@ -20,3 +20,10 @@ func TestFillKeepsLongWordsWhole(t *testing.T) {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }
+
+func TestWordsKeepVectorsWhole(t *testing.T) {
+	got := Words("pear [10 2* 0], 1 2 [a b]\n([0 1])")
+	if want := []string{"pear", "[10 2* 0],", "1", "2", "[a", "b]", "([0 1])"}; !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}

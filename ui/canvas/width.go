@@ -3,6 +3,7 @@ package canvas
 import (
 	"strings"
 
+	"synod/internal/prose"
 	"synod/ui/internal/textwidth"
 )
 
@@ -34,11 +35,11 @@ func wrapWords(out []string, s string, w int) []string {
 }
 
 // Fitting returns how many bytes of s go on a line of w cells: up to the last space that fits, or
-// part of a word that is longer than the line.
+// part of a word that is longer than the line. A vector counts as one word.
 func Fitting(s string, w int) int {
 	blank, cells := 0, 0
 	for i, r := range s {
-		if r == ' ' {
+		if r == ' ' && !prose.InVector(s, i) {
 			blank = i
 		}
 		if r < 0x80 {

@@ -205,7 +205,7 @@ func (tw *textWriter) writeOverflow(n int) {
 // Wrap breaks text into lines no wider than w, at spaces where possible.
 func Wrap(width func(string) int, text string, w int) (lines []string) {
 	var words []string
-	for _, word := range strings.Fields(text) {
+	for _, word := range prose.Words(text) {
 		for width(word) > w && len(word) > 1 { // the word is longer than a line
 			cut := fittingPrefixLen(width, word, w)
 			words = append(words, word[:cut])

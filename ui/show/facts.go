@@ -101,20 +101,19 @@ func Outcome(p *engine.Protocol, op *engine.Op) string {
 // describeOutcome is Outcome as the client's card in w has it: a write returns "ok", whatever else
 // its response holds.
 func describeOutcome(w *engine.World, op *engine.Op) string {
-	if op.Outcome == engine.OK && isWrite(w, op) {
+	if op.Outcome == engine.OK && op.Value != "" {
 		shown := *op
-		shown.Value = "ok"
+		shown.Value = declaredRequest(w, op.Client).Response(op)
 		op = &shown
 	}
 	return Outcome(w.System().Protocol(), op)
 }
 
-// isWrite reports whether the client's card declares the operation as a write.
-func isWrite(w *engine.World, op *engine.Op) bool {
+// declaredRequest returns how a client's card shows its responses.
+func declaredRequest(w *engine.World, client engine.NodeID) (request engine.Request) {
 	defer func() { _ = recover() }() // a Card that panics declares nothing
-	node, declared := w.Node(op.Client).(engine.CardNode)
-	return declared && slices.ContainsFunc(node.Card().Rows, func(row engine.Row) bool {
-		request, _ := row.Value.(engine.Request)
-		return slices.Contains(request.Writes, op.Name)
-	})
+	if node, declared := w.Node(client).(engine.CardNode); declared {
+		return node.Card().Request()
+	}
+	return request
 }

@@ -183,12 +183,9 @@ func (r *reader) formatRequest(out *row, c *content, w *engine.World, id engine.
 		out.values, out.spoken = [forms]Line{full, full, tight, tight}, call
 		return
 	}
-	result := Span{r.displayText(op.Value), Plain}
-	switch {
-	case op.Outcome != engine.OK:
-		result = Span{cmp.Or(result.Text, op.Outcome.String()), Danger}
-	case op.Value == "" || slices.Contains(request.Writes, op.Name):
-		result.Text = "ok"
+	result := Span{r.displayText(request.Response(op)), Plain}
+	if op.Outcome != engine.OK {
+		result = Span{cmp.Or(r.displayText(op.Value), op.Outcome.String()), Danger}
 	}
 	full, short := Line{{call + " → ", Muted}, result}, Line{{sanitize(op.Name) + " → ", Muted}, result}
 	out.values, out.spoken = [forms]Line{full, full, short, {{"→ ", Muted}, result}}, call+" returned "+result.Text

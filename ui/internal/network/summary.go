@@ -112,13 +112,9 @@ func (n *Network) OperationLabel(w *engine.World, op *engine.Op) string {
 	if op.Outcome == engine.Pending {
 		return call
 	}
-	card, _ := n.declaredCard(w, op.Client)
-	isWrite := slices.ContainsFunc(card.Rows, func(r engine.Row) bool {
-		request, _ := r.Value.(engine.Request)
-		return slices.Contains(request.Writes, op.Name)
-	})
-	if op.Outcome == engine.OK && (isWrite || op.Value == "") {
-		return call + " → ok"
+	if op.Outcome == engine.OK {
+		card, _ := n.declaredCard(w, op.Client)
+		return call + " → " + n.displayText(card.Request().Response(op))
 	}
 	return call + " → " + cmp.Or(n.displayText(op.Value), op.Outcome.String())
 }
