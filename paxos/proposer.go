@@ -342,7 +342,7 @@ func (p proposer) whyCountPromise(fx *engine.Effects) {
 		fx.Why("count-promise", p.c.formatPhase1Count(p.replies), p.tried.String())
 		return
 	}
-	fx.Why("count-promise-vote", p.c.formatPhase1Count(p.replies), p.tried.String(), best.String(), best.Value, p.clientValue)
+	fx.Why("count-promise-vote", p.c.formatPhase1Count(p.replies), p.tried.String(), best.String(), best.Value, p.clientValue, best.Ballot.String())
 }
 
 // Rename implements [engine.Renamer].

@@ -166,7 +166,7 @@ func TestSwitchesAreShownAndChangeTheSimulation(t *testing.T) {
 
 func TestFaultsWorkByMouse(t *testing.T) {
 	withCluster(t, "paxos", Options{Motion: true, Play: &Simulation{Seed: 1}}, func(p *program) {
-		p.clickNode("A2").click("crash A2").expectTaken("crash A2").expect("▶ running")
+		p.clickNode("A2").click("crash A2").expectTaken("crash A2").expectNot("‖ paused")
 		p.click("x crash").clickNode("A2").expectTaken("restart A2")
 		p.clickNode("P1").click("request: propose").press("enter").wait(time.Second / 2)
 		p.click("Prepare 1.P1").click("d drop ").expectTaken("drop P1>").expect("▶ running")

@@ -35,7 +35,7 @@ func factKinds() []engine.FactKind {
 			Reason:   "A quorum ({quorum}) has accepted that proposal. A replica's row changes only when it gets a commit.",
 			Mark:     "★ {value}",
 		},
-		{ID: factCommit, Done: "written", Glyph: "+", Milestone: true, Says: "{node} has written {value} of {key}"},
+		{ID: factCommit, Done: "written", Glyph: "+", Milestone: true, Says: "{node} has written {value}, decided in {key}"},
 		{ID: factWrite, Glyph: "+", Milestone: true, Says: "{node} has stored {value}, written at {key}"},
 		{ID: factRead, Done: "read", Glyph: "◇", Milestone: true, Says: "{node} answers in {key}, with the row of {value}"},
 	}

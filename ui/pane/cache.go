@@ -6,7 +6,6 @@ import (
 	"synod/engine"
 	"synod/engine/timeline"
 	"synod/ui/canvas"
-	"synod/ui/internal/explain"
 	"synod/ui/scene"
 	"synod/ui/show"
 )
@@ -206,7 +205,7 @@ func newStepText(p *timeline.Point) stepText {
 	if a.Step == nil {
 		return stepText{}
 	}
-	t := stepText{Sentence: a.Sentence, refusal: explain.RefusalOf(a.Step)}
+	t := stepText{Sentence: a.Sentence, refusal: show.Refusal(a.Step)}
 	for _, e := range a.BesideWhy() {
 		ev := event{glyph: e.Mark, text: e.Text, node: cmp.Or(e.Node, p.Choice.Actor()), style: canvas.Good.Bold(), kind: e.Kind}
 		ev.isOwn = e.Kind == show.Concluded && e.Node != "" && e.Mark != "★"

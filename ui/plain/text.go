@@ -11,7 +11,6 @@ import (
 	"synod/engine/script"
 	"synod/engine/timeline"
 	"synod/ui/canvas"
-	"synod/ui/internal/explain"
 	"synod/ui/show"
 )
 
@@ -172,7 +171,7 @@ func (t *textPrinter) printStep(ev *script.Event) {
 	} else {
 		t.printLine("%4s  %s", pointLabel(ev.Point), account.Did)
 	}
-	if comparison := explain.RefusalOf(account.Step); comparison != "" && !t.Why {
+	if comparison := show.Refusal(account.Step); comparison != "" && !t.Why {
 		t.printLine("      refused: %s", comparison)
 	}
 	for _, e := range events {

@@ -9,7 +9,6 @@ import (
 
 	"synod/engine"
 	"synod/engine/timeline"
-	"synod/ui/internal/explain"
 	"synod/ui/show"
 )
 
@@ -220,7 +219,7 @@ func (t *Time) addOutcomes(m *Moment, a show.Account) {
 	if s := a.Step.Choice.Verb; s == engine.CutLink || s == engine.HealLink || s == engine.PartitionHosts || s == engine.Wait {
 		m.Text = strings.TrimSuffix(show.Clean(a.Did), ".")
 	}
-	m.MarkRefusal(explain.RefusalOf(a.Step))
+	m.MarkRefusal(show.Refusal(a.Step))
 	for _, s := range show.Milestones(a.Step) {
 		if s.Glyph == "★" {
 			m.Star = t.builder.cleanText(s.Fact.Value)

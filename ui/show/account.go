@@ -39,6 +39,10 @@ func (e *Event) Broke() string {
 	return "violates: " + e.Name
 }
 
+// isOwn reports whether e is a node's own conclusion other than a decision. The step's sentence tells
+// that already.
+func (e *Event) isOwn() bool { return e.Kind == Concluded && e.Node != "" && e.Mark != "★" }
+
 // EventKind classifies an Event.
 type EventKind uint8
 
@@ -127,10 +131,15 @@ func Happened(at *timeline.Point) (sentences []string) {
 		return []string{"The start of the run."}
 	}
 	sentences = append(sentences, "Step "+strconv.Itoa(at.Step)+": "+a.Did)
+	if comparison := Refusal(a.Step); comparison != "" {
+		sentences = append(sentences, "Refused: "+comparison+".")
+	}
 	for _, e := range a.Events {
 		switch e.Kind {
 		case Concluded:
-			sentences = append(sentences, "Observer: "+e.Text+".")
+			if !e.isOwn() {
+				sentences = append(sentences, "Observer: "+e.Text+".")
+			}
 		case Violated:
 			if e.Breach != "" {
 				sentences = append(sentences, "There is "+e.Breach+": "+e.Text+".")

@@ -275,13 +275,8 @@ func (f *gistFinder) findRejection() (Gist, bool) {
 // findRefusal finds a rule by which the receiver refuses a message. The gist's Word is the rule's
 // comparison.
 func (f *gistFinder) findRefusal() (Gist, bool) {
-	for _, why := range f.Step.Whys {
-		rule := f.sys.Protocol().Rule(why.Rule)
-		if rule != nil && rule.Refusal != "" && why.Node == f.Step.Choice.To {
-			return Gist{Kind: Refuses, Word: nameHosts(f.sys, why.Fill(rule.Refusal)), Node: why.Node}, true
-		}
-	}
-	return Gist{}, false
+	comparison := Refusal(f.Step)
+	return Gist{Kind: Refuses, Word: comparison, Node: f.Step.Choice.To}, comparison != ""
 }
 
 // fieldsChanged reports whether the step changed any displayed field of a node.

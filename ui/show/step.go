@@ -156,3 +156,16 @@ func (s Sentence) Cite() string {
 	}
 	return s.Phase + " · " + s.Source
 }
+
+// Refusal returns the comparison by which the receiver refuses the message that an explained step
+// delivers, such as "1.P1 < 1.P2", or "" if it does not.
+func Refusal(s *engine.Step) string {
+	sys := s.From.System()
+	for _, why := range s.Whys {
+		rule := sys.Protocol().Rule(why.Rule)
+		if rule != nil && rule.Refusal != "" && s.Choice.Verb == engine.DeliverMsg && why.Node == s.Choice.To {
+			return Clean(OnScreen(sys, why.Fill(rule.Refusal)))
+		}
+	}
+	return ""
+}

@@ -64,28 +64,6 @@ func newDecision(sys *engine.System, rule *engine.Rule, why engine.Why) Decision
 
 // Refused reports whether an explained step, which may be nil, delivers a message that its receiver
 // refuses.
-func Refused(s *engine.Step) bool {
-	if s == nil || s.Choice.Verb != engine.DeliverMsg {
-		return false
-	}
-	return slices.ContainsFunc(s.Whys, func(why engine.Why) bool {
-		rule := s.From.System().Protocol().Rule(why.Rule)
-		return rule != nil && rule.Refusal != "" && why.Node == s.Choice.To
-	})
-}
+func Refused(s *engine.Step) bool { return s != nil && show.Refusal(s) != "" }
 
 func displayText(sys *engine.System, text string) string { return show.Clean(show.OnScreen(sys, text)) }
-
-// RefusalOf returns the comparison by which the receiver refuses the message of a step, or "" if it
-// does not.
-func RefusalOf(s *engine.Step) string {
-	if !Refused(s) {
-		return ""
-	}
-	for _, d := range Decisions(s) {
-		if d.Refusal && s.From.System().HostOf(d.Node) == s.From.System().HostOf(s.Choice.To) {
-			return d.Text
-		}
-	}
-	return ""
-}

@@ -15,6 +15,7 @@ import (
 	"synod/internal/testenv"
 	"synod/presets"
 	"synod/ui/internal/explain"
+	"synod/ui/show"
 )
 
 // play returns a timeline of Paxos after the given choices, one per line.
@@ -78,7 +79,7 @@ func TestRefusalsShowTheirComparisonAndMerge(t *testing.T) {
 	}
 	take(t, run, "deliver P1>A3 accept")
 	if step := run.Cursor().Explain(); explain.Refused(step) {
-		t.Errorf("A3 accepts pear, but got the refusal %s", explain.RefusalOf(step))
+		t.Errorf("A3 accepts pear, but got the refusal %s", show.Refusal(step))
 	}
 	take(t, run, "deliver P1>A3 prepare")
 	if m, found := explain.MomentAt(run.Cursor()); found {
