@@ -4,6 +4,8 @@ import (
 	"flag"
 	"fmt"
 	"os"
+	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -91,17 +93,21 @@ func TestGistOfKnownSteps(t *testing.T) {
 	}
 }
 
-func TestSentencesSpellOutNoops(t *testing.T) {
-	p, _ := presets.Find("raft-basic")
-	var all []string
-	for _, point := range playScript(t, p.Script)[1:] {
-		step, err := point.Parent.World.Explain(point.Choice)
-		if err != nil {
-			t.Fatal(err)
+// The sentences of the log protocols have neither the wire notation of an entry nor
+// the ID of a request.
+func TestLogProtocolsNarrateWithoutNotation(t *testing.T) {
+	notation := regexp.MustCompile(`@\d|\b[ck]\d\.\d`)
+	for _, p := range testenv.Sample(t, presets.All(), 3) {
+		if !slices.Contains([]string{"raft", "multi-paxos", "pmmc", "zab", "journal"}, p.Script.Head.Protocol) {
+			continue
 		}
-		all = append(all, show.Step(step).Did)
-	}
-	if got := strings.Join(all, "\n"); strings.Contains(got, " -@") || !strings.Contains(got, "Its log is now: no-op@1") {
-		t.Errorf("got\n%s\nwant no-op@1 instead of -@1", got)
+		for _, point := range playScript(t, p.Script)[1:] {
+			if step := point.Explain(); len(step.Whys) > 0 {
+				sentence := show.Step(step)
+				if text := sentence.Did + " " + sentence.Why; notation.MatchString(text) {
+					t.Errorf("%s, step %d: got %q, want no %q", p.Name, point.Step, text, notation.FindString(text))
+				}
+			}
+		}
 	}
 }

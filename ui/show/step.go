@@ -82,7 +82,7 @@ func (nr *narrator) buildSentence(sys *engine.System) Sentence {
 	var did, why, story, phase, source []string
 	rule, lead := "", ""
 	for _, r := range nr.applied {
-		action := OnScreen(sys, spellOutNoops(r.why.Fill(r.Did)))
+		action := OnScreen(sys, r.why.Fill(r.Did))
 		if len(nr.applied) > 1 {
 			action = dropRepeats(action, did)
 		}
@@ -92,7 +92,7 @@ func (nr *narrator) buildSentence(sys *engine.System) Sentence {
 		} else {
 			appendUnique(&story, action)
 		}
-		for reason := range strings.SplitAfterSeq(OnScreen(sys, spellOutNoops(r.why.Fill(r.Why))), ". ") {
+		for reason := range strings.SplitAfterSeq(OnScreen(sys, r.why.Fill(r.Why)), ". ") {
 			reason = strings.TrimSuffix(reason, " ") // two rules may give the same reason, or part of it
 			appendUnique(&why, reason)
 			appendUnique(&story, reason)
@@ -118,9 +118,6 @@ func dropRepeats(action string, earlier []string) string {
 	}
 	return action
 }
-
-// spellOutNoops replaces the notation of a log field for a no-op, as in -@2, with no-op@2.
-func spellOutNoops(sentence string) string { return strings.ReplaceAll(sentence, " -@", " no-op@") }
 
 // joinSources joins citations, merging consecutive sections of the same work.
 func joinSources(all []string) string {
