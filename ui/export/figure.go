@@ -31,8 +31,9 @@ type Figure struct {
 	Bare     bool // omit the title and captions
 	ASCII    bool // write non-ASCII characters as XML character references
 
-	summary string // follows the title
-	compact bool   // grids have narrow columns, and only a host's state beside its row
+	isDefault bool   // its one panel is the key step, since no steps were named
+	summary   string // follows the title
+	compact   bool   // grids have narrow columns, and only a host's state beside its row
 }
 
 // Panel is one state of a run with its caption.

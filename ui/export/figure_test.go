@@ -85,10 +85,10 @@ func TestFigureShowsStateAndCaption(t *testing.T) {
 	if n := strings.Count(svg, ">apple</text>") + strings.Count(svg, ">pear</text>"); n != chips+1 { // one more for the chosen value
 		t.Errorf("there are %d values, want %d and what is chosen", n, chips)
 	}
-	if text := strings.Join(svgWords(t, svg), " "); !strings.Contains(text, "A2 accepts apple in 2.P2.") {
+	if text := strings.Join(svgWords(t, svg), " "); !strings.Contains(text, "Step 28 apple is chosen") {
 		t.Errorf("the caption is missing: %s", text)
 	}
-	if _, bare := renderFigure(t, "duelling-proposers", "28", func(f *export.Figure) { f.Bare = true }); strings.Contains(bare, "A2 accepts") {
+	if _, bare := renderFigure(t, "duelling-proposers", "28", func(f *export.Figure) { f.Bare = true }); strings.Contains(bare, "is chosen") {
 		t.Error("a bare figure has a caption")
 	}
 }
@@ -136,7 +136,10 @@ func TestLongRangeIsDrawnWhole(t *testing.T) {
 func TestFigureOmitsLeftoverMessages(t *testing.T) {
 	for _, grid := range []bool{false, true} {
 		for _, messages := range []bool{false, true} {
-			text := figureText(t, "duelling-proposers", "", func(f *export.Figure) { f.Grid, f.Messages = grid, messages })
+			text := figureText(t, "duelling-proposers", "", func(f *export.Figure) {
+				f.Panels = []export.Panel{{At: f.Run.End}}
+				f.Grid, f.Messages = grid, messages
+			})
 			if got := strings.Contains(strings.ToLower(text), "prepare") || strings.Contains(text, "Accept") || strings.Contains(text, "in flight"); got != messages {
 				t.Errorf("grid %t, messages %t: got %s", grid, messages, text)
 			}

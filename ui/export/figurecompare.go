@@ -30,6 +30,9 @@ func (f *Figure) Compare(words string, other *script.Script, protocols engine.Re
 	if err != nil {
 		return err
 	}
+	if f.isDefault { // two runs differ most at their ends
+		f.Panels[0].At = f.Run.End
+	}
 	var panels []Panel
 	for _, p := range f.Panels {
 		left := session.Time.Find(p.At.ID())

@@ -27,6 +27,7 @@ func (f *Figure) addKeyPanel(m *momentIndex) error {
 	if at.Parent != nil {
 		p.note = "Step " + strconv.Itoa(at.Step) + ": " + describeStep(at)
 	}
+	f.isDefault = true
 	f.Panels, f.summary = []Panel{p}, m.run.Script.Head.Summary
 	return nil
 }

@@ -2,6 +2,7 @@ package export_test
 
 import (
 	"bytes"
+	"fmt"
 	"regexp"
 	"strconv"
 	"strings"
@@ -23,7 +24,7 @@ type labelBox struct {
 	text    string
 }
 
-// findOverlaps lists the labels of a diagram that overlap an arrow or another label.
+// findOverlaps lists the labels of a diagram that overlap another label or, without a frame, an arrow.
 func findOverlaps(picture string) (all []string) {
 	_, picture, _ = strings.Cut(picture, "<g ")  // skip the title
 	picture, _, _ = strings.Cut(picture, "</g>") // and the legend
@@ -37,6 +38,9 @@ func findOverlaps(picture string) (all []string) {
 			if o.x < p.x+p.w && p.x < o.x+o.w && o.y-13 < p.y && p.y-13 < o.y {
 				all = append(all, o.text+" on "+p.text)
 			}
+		}
+		if strings.Contains(picture, fmt.Sprintf(`<rect x="%d" y="%d"`, o.x-5, o.y-15)) {
+			continue // a message's label is framed, and lies on its arrow
 		}
 		for _, m := range arrowPattern.FindAllStringSubmatch(picture, -1) {
 			for k := range 61 {
@@ -54,7 +58,7 @@ func findOverlaps(picture string) (all []string) {
 	return all
 }
 
-// No label overlaps an arrow or another label, whether time runs down or to the right.
+// No label overlaps another, and no arrow runs through one, whether time runs down or to the right.
 func TestDiagramLabelsDoNotOverlap(t *testing.T) {
 	for _, p := range testenv.Sample(t, presets.All(), 40) {
 		r, err := plain.Play(p.Script, presets.Protocols())

@@ -14,8 +14,13 @@ import (
 // Snapshot returns the whole run as a recording, wherever the cursor is: every step and branch, the
 // part of the script that is still to come, and the user's edits. It ends where the current line
 // does. That of an exercise or a lesson has only what the student has done, and ends at the cursor.
-// The session must be recording.
+// Of a session that is not being recorded, it has only the script.
 func (s *Session) Snapshot() (*script.Script, error) {
+	if s.Record.out == nil {
+		twin := s.beginTwin()
+		twin.PlayTo(AtEnd)
+		return twin.Snapshot()
+	}
 	line, lesson := s.Time.Line(), &s.Script.Head.Lesson
 	tip, text := line[len(line)-1], s.Record.Text()
 	end := s.Record.ID(tip)
@@ -65,6 +70,14 @@ func (s *Session) parseLog(text string) (*script.Script, error) {
 	return recfile.Resolve(log)
 }
 
+// beginTwin returns a new session of the same script, which is recorded in memory.
+func (s *Session) beginTwin() *Session {
+	twin := newSession(s.Script, s.Time.Start().World)
+	twin.Record.Start(s.Script.Head, twin.Player.At(), nil)
+	twin.Begin()
+	return twin
+}
+
 // recordRest returns the lines that would be recorded if the user returned to the script and followed
 // it, and the ID of the point at which it ends, or "" for a recording. It leaves the session as it is.
 func (s *Session) recordRest() (lines, end string, err error) {
@@ -72,9 +85,7 @@ func (s *Session) recordRest() (lines, end string, err error) {
 	if err != nil {
 		return "", "", err
 	}
-	twin := newSession(s.Script, s.Time.Start().World)
-	twin.Record.Start(s.Script.Head, twin.Player.At(), nil)
-	twin.Begin()
+	twin := s.beginTwin()
 	if !twin.Retake(log) {
 		return "", "", errors.New("the rest of the script cannot be added to the recording; play it to its end first")
 	}

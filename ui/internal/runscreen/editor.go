@@ -78,7 +78,7 @@ func (s *Screen) offersEditor() bool {
 func (s *Screen) prepareEdit() bool {
 	r := s.run
 	s.Pause()
-	if r.Script.Head.Lesson.ID != "" {
+	if r.Script.Head.Lesson.ID != "" || s.suspended != nil {
 		s.host.SetStatus(msgLessonNotEdit)
 		return false
 	}
