@@ -2,8 +2,8 @@ package export_test
 
 import (
 	"bytes"
-	"fmt"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -16,6 +16,7 @@ import (
 
 var (
 	labelPattern = regexp.MustCompile(`<text x="(-?\d+)" y="(-?\d+)"[^>]*textLength="(\d+)"[^>]*>([^<]*)<`)
+	framePattern = regexp.MustCompile(`<rect x="(-?\d+)" y="(-?\d+)" width="(\d+)"`)
 	arrowPattern = regexp.MustCompile(`<path d="M(-?\d+) (-?\d+)Q(-?\d+) (-?\d+) (-?\d+) (-?\d+)"`)
 )
 
@@ -33,13 +34,15 @@ func findOverlaps(picture string) (all []string) {
 	for _, m := range labelPattern.FindAllStringSubmatch(picture, -1) {
 		words = append(words, labelBox{n(m[1]), n(m[2]), n(m[3]), m[4]})
 	}
+	frames := framePattern.FindAllStringSubmatch(picture, -1)
 	for i, o := range words {
 		for _, p := range words[:i] {
 			if o.x < p.x+p.w && p.x < o.x+o.w && o.y-13 < p.y && p.y-13 < o.y {
 				all = append(all, o.text+" on "+p.text)
 			}
 		}
-		if strings.Contains(picture, fmt.Sprintf(`<rect x="%d" y="%d"`, o.x-5, o.y-15)) {
+		isFrame := func(m []string) bool { return n(m[2]) == o.y-15 && n(m[1]) < o.x && o.x < n(m[1])+n(m[3]) }
+		if slices.ContainsFunc(frames, isFrame) {
 			continue // a message's label is framed, and lies on its arrow
 		}
 		for _, m := range arrowPattern.FindAllStringSubmatch(picture, -1) {
