@@ -19,6 +19,7 @@ type Decision struct {
 	Text     string   // without the mark of a refusal
 	Compared []string // the words to highlight on the card
 	Refusal  bool
+	Notable  bool // it is a refusal, or its rule makes the step a key moment
 }
 
 // Decisions returns the decisions of an explained step, which may be nil. A host has at most one:
@@ -51,6 +52,7 @@ var argumentPlaceholder = regexp.MustCompile(`\{\d+\}`)
 func newDecision(sys *engine.System, rule *engine.Rule, why engine.Why) Decision {
 	template := cmp.Or(rule.Refusal, rule.Decision)
 	d := Decision{Node: why.Node, Text: displayText(sys, why.Fill(template)), Refusal: rule.Refusal != ""}
+	d.Notable = d.Refusal || rule.Headline != ""
 	if rule.Compared != "" {
 		words := displayText(sys, why.Fill(rule.Compared))
 		d.Compared = strings.FieldsFunc(words, func(r rune) bool { return r == ' ' || r == ',' })

@@ -46,7 +46,24 @@ func (f *frame) addChips() {
 	}
 	f.addArrivals(false)
 	f.addLosses()
+	f.moveOntoLanes(drafts)
 	f.addDots(slices.DeleteFunc(drafts, func(d *chipDraft) bool { return d.placed }))
+}
+
+// moveOntoLanes gives a label that rides beside its lane the lane itself for the next frame, once that
+// is free.
+func (f *frame) moveOntoLanes(drafts []*chipDraft) {
+	for _, d := range drafts {
+		berth := f.plan.berths[d.Envelope]
+		if !f.Running || berth == nil || d.route.lanes == nil || berth[0].y == d.route.lanes[0].y {
+			continue
+		}
+		width := d.look.forms[f.chooseForm(d.look, d.from, d.to)].width()
+		if t := f.findBerth(d.from, d.to, width); len(t) >= len(berth) && t[0].y == d.route.lanes[0].y {
+			f.plan.berths[d.Envelope] = t
+			f.reserve(t, width)
+		}
+	}
 }
 
 func (f *frame) newDrafts() (drafts []*chipDraft) {

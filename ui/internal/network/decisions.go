@@ -1,7 +1,9 @@
 package network
 
 import (
+	"cmp"
 	"slices"
+	"strings"
 
 	"synod/engine"
 	"synod/ui/internal/explain"
@@ -11,17 +13,17 @@ import (
 
 // cardNote is what the picture adds to a host's card.
 type cardNote struct {
-	texts    []string // for the bottom edge, longest first
-	style    Style
-	frame    Style        // lights the frame; Plain for none
-	compared []string     // the values to highlight
-	step     *engine.Step // the step of the decision; nil for a quorum
-	refusal  bool
-	decided  string // the word for the fact that the host's quorum has just decided, such as "chosen"
+	texts            []string // for the bottom edge, longest first
+	style            Style
+	frame            Style        // lights the frame; Plain for none
+	compared         []string     // the values to highlight
+	step             *engine.Step // the step of the decision; nil for a quorum
+	refusal, notable bool
+	decided          string // the word for the fact that the host's quorum has just decided, such as "chosen"
 }
 
-// readNotes returns the note of each host. A new overlap of quorums comes first, then the host's latest
-// decision, and then the quorums that it is in.
+// readNotes returns the note of each host: what happened to it last. Of one step, a notable decision comes
+// first, then the quorum that the step formed, and then a routine decision.
 func (f *frame) readNotes() []cardNote {
 	notes := make([]cardNote, len(f.hosts))
 	if f.At == nil {
@@ -32,27 +34,41 @@ func (f *frame) readNotes() []cardNote {
 	}
 	f.noteQuorums(notes)
 	settled := make([]bool, len(f.hosts))
+	settle := func(id engine.NodeID, note cardNote) {
+		if h := f.byID[id]; !settled[h.index] && (f.Eyes == nil || f.byID[f.Eyes.Node] == h) {
+			settled[h.index], notes[h.index] = true, note
+		}
+	}
 	for _, s := range f.recent {
-		if f.formsRead(s.Step) {
-			for _, id := range f.overlap.Both() {
-				if i := f.byID[id].index; !settled[i] {
-					settled[i] = true
-					notes[i].style, notes[i].frame, notes[i].compared = Select|Filled|Bold, Select, []string{f.displayText(f.overlap.Read.Value)}
-				}
+		decisions := explain.Decisions(s.Step)
+		for _, d := range decisions {
+			if d.Notable && f.World.Up(d.Node) {
+				settle(d.Node, newDecisionNote(d, s.Step))
 			}
 		}
-		for _, d := range explain.Decisions(s.Step) {
-			h := f.byID[d.Node]
-			if !settled[h.index] && f.World.HostUp(h.id) && (f.Eyes == nil || f.byID[f.Eyes.Node] == h) {
-				settled[h.index], notes[h.index] = true, newDecisionNote(d, s.Step)
+		for _, id := range f.newMembers(s.Step) {
+			note := notes[f.byID[id].index]
+			if slices.Contains(f.overlap.Both(), id) {
+				note.style, note.frame = Select|Filled|Bold, Select
+				note.compared = strings.Fields(f.displayText(f.overlap.Read.Value))
+			}
+			settle(id, note)
+		}
+		for _, d := range decisions {
+			if (s.fresh || !f.Running) && f.World.Up(d.Node) {
+				settle(d.Node, newDecisionNote(d, s.Step))
 			}
 		}
 	}
 	return notes
 }
 
+// newDecisionNote returns the note for a decision. A routine one is quiet, and highlights nothing.
 func newDecisionNote(d explain.Decision, step *engine.Step) cardNote {
-	note := cardNote{texts: []string{sanitize(d.Text)}, style: Plain | Filled | Bold, compared: d.Compared, step: step, refusal: d.Refusal}
+	note := cardNote{texts: []string{sanitize(d.Text)}, style: Plain | Bold, step: step, refusal: d.Refusal, notable: d.Notable}
+	if d.Notable {
+		note.style, note.compared = Plain|Filled|Bold, d.Compared
+	}
 	if d.Refusal {
 		note.texts[0] = refusedMark + " " + note.texts[0]
 		note.style, note.frame = Danger|Filled|Bold, Danger
@@ -60,12 +76,15 @@ func newDecisionNote(d explain.Decision, step *engine.Step) cardNote {
 	return note
 }
 
-// formsRead reports whether a step formed the read quorum that the picture shows.
-func (f *frame) formsRead(s *engine.Step) bool {
-	read := f.overlap.Read
-	return read != nil && slices.ContainsFunc(s.Quorums, func(q engine.Quorum) bool {
-		return q.Reads && q.By == read.By && slices.Equal(q.Nodes, read.Nodes)
-	})
+// newMembers returns the members of the newer quorum in the picture if a step formed it, or else nil.
+func (f *frame) newMembers(s *engine.Step) []engine.NodeID {
+	shown := cmp.Or(f.overlap.Read, f.overlap.Write)
+	if shown == nil || !slices.ContainsFunc(s.Quorums, func(q engine.Quorum) bool {
+		return q.Name == shown.Name && q.By == shown.By && slices.Equal(q.Nodes, shown.Nodes)
+	}) {
+		return nil
+	}
+	return shown.Nodes
 }
 
 // noteQuorums gives a badge to the members of the last write quorum and of the read quorum after it.

@@ -12,10 +12,10 @@ import (
 // This file marks what has just happened to messages: arrivals, refusals and losses.
 
 const (
-	// recentTime is how long a decision stays on its card in simulated time.
+	// recentTime is how long a notable decision stays on its card in simulated time.
 	recentTime = 2 * time.Second
-	// flashTime is how long an arrival and a new quorum stay lit while time runs.
-	flashTime = 600 * time.Millisecond
+	// flashTime is how long an arrival, a routine decision and a new quorum stay lit while time runs.
+	flashTime = 800 * time.Millisecond
 	// maxRecentSteps bounds the search for recent steps.
 	maxRecentSteps = 48
 )
@@ -50,7 +50,7 @@ func (f *frame) readRecentSteps() (steps []recentStep) {
 }
 
 // addArrivals shows the refused messages, or the others that have just arrived. They stand unfilled at
-// their receiver. While time runs, an arrival is shown only if it led to a decision.
+// their receiver. While time runs, an arrival is shown only if it led to a notable decision.
 func (f *frame) addArrivals(refusals bool) {
 	if f.Eyes != nil {
 		return
@@ -61,7 +61,7 @@ func (f *frame) addArrivals(refusals bool) {
 		}
 		from, to := f.byID[s.Taken.From], f.byID[s.Taken.To]
 		note := &f.notes[to.index]
-		isShown := note.step == s.Step && (note.refusal || s.fresh) || s.fresh && !f.Running
+		isShown := note.step == s.Step && (note.refusal || note.notable && s.fresh) || s.fresh && !f.Running
 		if from != to && isShown && explain.Refused(s.Step) == refusals {
 			f.addArrival(s.Taken, refusals)
 		}
