@@ -142,18 +142,30 @@ func TestPartitionLeavesLabelsWithTheirEnds(t *testing.T) {
 // Without colours and in ASCII, a message in flight, one that has arrived, one that is refused and one
 // that is lost all look different.
 func TestFatesOfAMessageDifferWithoutColour(t *testing.T) {
-	for want, choices := range map[string][]string{
-		"Accept 1.P1 pear >-":     pearChosen[:5],
-		"Accept 1.P1 pear >!":     pearChosen[:6],
-		"Accept 1.P1 pear x!":     pearRefused,
-		"Accept 1.P1 pear lost 0": append(pearChosen[:5:5], "drop P1>A2 accept"),
+	for _, tt := range []struct {
+		fate, text string
+		filled     bool
+		choices    []string
+	}{
+		{"in flight", "Accept 1.P1 pear >", true, pearChosen[:5]},
+		{"arrived", "Accept 1.P1 pear >", false, pearChosen[:6]},
+		{"refused", "Accept 1.P1 pear x", false, pearRefused},
+		{"lost", "Accept 1.P1 pear lost 0", false, append(pearChosen[:5:5], "drop P1>A1 accept")},
 	} {
-		r := play(t, paxosHeader, choices...)
+		r := play(t, paxosHeader, tt.choices...)
 		v := r.view()
 		v.ASCII = true
-		pic := r.net.Layout(v, 80, 16)
-		c := canvas.New(pic.W, pic.H, canvas.Mono(), true)
+		c := canvas.New(80, 16, canvas.Mono(), true)
 		drawFrame(r.net, c, v)
-		wantText(t, c.String(), want)
+		found := false
+		for y, line := range strings.Split(c.String(), "\n") {
+			if x := strings.Index(line, tt.text); x >= 0 {
+				_, style := c.Cell(x, y)
+				found = found || style.IsReverse() == tt.filled
+			}
+		}
+		if !found {
+			t.Errorf("%s: got\n%s\nwant %q with reverse video = %v", tt.fate, c, tt.text, tt.filled)
+		}
 	}
 }

@@ -295,7 +295,9 @@ func (w *labelWatch) findChangedLabel(pic *network.Picture) string {
 		if was := w.labels[c.Messages[0]]; was != "" && was != text && (c.Labelled || !strings.ContainsAny(c.Line.String(), "▶◀▲▼↗↘↙↖")) {
 			return fmt.Sprintf("%q became %q in flight", was, c.Line)
 		}
-		w.labels[c.Messages[0]] = text
+		for _, m := range c.Messages {
+			w.labels[m] = text
+		}
 	}
 	return ""
 }
