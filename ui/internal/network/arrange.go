@@ -269,6 +269,8 @@ func (a *arranger) sizeLoss(c arrangement) (cost float64) {
 		narrowness := float64(max(0, g.tightWidth-s.W)) + float64(max(0, g.fullWidth-s.W))/10
 		if g.role.Sink {
 			narrowness /= 5
+		} else if g.role.Hub {
+			narrowness += float64(max(0, decisionWidth-2-s.W)) / 3
 		}
 		cost += costNarrow * narrowness
 		if s.framed && g == a.ring {

@@ -81,7 +81,8 @@ func (f *frame) placeChoice(c engine.Choice, lines []Line, footers []Mark) {
 		box := f.boxes[h.index]
 		x, y = box.X+box.W/2, box.Y+box.H-1
 		fits := slices.IndexFunc(lines, func(l Line) bool { return l.Width() <= box.W-2 })
-		if fits >= 0 && f.plan.slots[h.index].framed && footers[h.index].Line == nil {
+		isTaken := footers[h.index].Line != nil || f.notes[h.index].notable || f.notes[h.index].frame != Plain
+		if fits >= 0 && f.plan.slots[h.index].framed && !isTaken {
 			footers[h.index] = Mark{Text: Text{box.X + 1, y, lines[fits]}, Target: Target{Choice: c}}
 			return
 		}

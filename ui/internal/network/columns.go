@@ -62,7 +62,8 @@ func (a *arranger) columnCandidates() (candidates []arrangement) {
 }
 
 // shareWidth returns card widths that add up to at most room, where the group twice counts double.
-// Groups go from their full to their tight width and then below. The hub is the last to give way.
+// Sinks give way first. The other groups go from their full to their tight width, beginning with the hub
+// among columns and with the others beside a ring, and then below it.
 func (a *arranger) shareWidth(groups []*group, room int, twice *group) map[*group]int {
 	widths := map[*group]int{}
 	for _, g := range groups {
@@ -75,18 +76,17 @@ func (a *arranger) shareWidth(groups []*group, room int, twice *group) map[*grou
 		}
 		return sum
 	}
-	for _, hubs := range []bool{false, true} {
+	narrow := func(floor func(*group) int, chosen func(*group) bool) {
 		for _, g := range groups {
-			if g.role.Hub == hubs && used() > room {
-				widths[g] = g.tightWidth
+			for chosen(g) && used() > room && widths[g] > floor(g) {
+				widths[g]--
 			}
 		}
 	}
-	for _, g := range groups {
-		if g.role.Sink && used() > room {
-			widths[g] = max(min(minSinkWidth, widths[g]), widths[g]-(used()-room))
-		}
-	}
+	tight := func(g *group) int { return g.tightWidth }
+	narrow(func(*group) int { return minSinkWidth }, func(g *group) bool { return g.role.Sink })
+	narrow(tight, func(g *group) bool { return g.role.Hub == (twice == nil) })
+	narrow(tight, func(*group) bool { return true })
 	slack := func(g *group) int {
 		if g.role.Hub && widths[g] > minCardWidth {
 			return max(minCardWidth+1, widths[g]-5)
@@ -177,7 +177,7 @@ func (a *arranger) laneLoss(c *arrangement, left, right *group, gap int) (cost f
 	if right.role.Sink {
 		return cost + 0.01*float64(max(0, laneGap-gap))
 	}
-	short := 0.3*float64(max(0, laneGap-6-gap)) + 0.45*float64(max(0, laneGap-gap)) + 0.06*float64(max(0, laneGap+6-gap))
+	short := 0.3*float64(max(0, laneGap-6-gap)) + 0.45*float64(max(0, laneGap-gap)) + 0.03*float64(max(0, laneGap+6-gap))
 	if gap < shortGap {
 		short += 5
 	}

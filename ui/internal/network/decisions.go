@@ -115,7 +115,7 @@ func (f *frame) areQuorumsApart() bool {
 // addSeparation says so if the quorums do not overlap.
 func (f *frame) addSeparation() {
 	if f.areQuorumsApart() {
-		f.addFootnote(Line{{" quorums do not overlap ", Danger | Filled | Bold}})
+		f.addFootnote(Line{{" quorums do not overlap ", Danger | Filled | Bold}}, Line{{" no overlap ", Danger | Filled | Bold}})
 	}
 }
 

@@ -24,14 +24,21 @@ func (f *frame) addMark(m Mark) bool {
 	return true
 }
 
-// addFootnote adds a line about the whole network, near the middle of its bottom edge.
-func (f *frame) addFootnote(line Line) {
+// addFootnote adds a line about the whole network, near the middle of its bottom edge. Of several forms,
+// it takes the first that keeps out of a triangle's channel, or else the last.
+func (f *frame) addFootnote(forms ...Line) {
 	bottom := 0
 	for _, s := range f.plan.slots {
 		bottom = max(bottom, s.Y+s.H)
 	}
-	if at, found := f.room.findNear(f.plan.area.W/2, bottom, line.Width(), f.plan.area.encloses); found {
-		f.addMark(Mark{Text: Text{at.x, at.y, line}})
+	for i, line := range forms {
+		accept := func(r Rect) bool {
+			return f.plan.area.encloses(r) && (i == len(forms)-1 || r.Y >= f.plan.channel.Y+f.plan.channel.H)
+		}
+		if at, found := f.room.findNear(f.plan.area.W/2, bottom, line.Width(), accept); found {
+			f.addMark(Mark{Text: Text{at.x, at.y, line}})
+			return
+		}
 	}
 }
 

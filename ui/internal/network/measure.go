@@ -35,6 +35,9 @@ const (
 	// frameWidth is the width of a card's frame with its padding.
 	frameWidth = 4
 
+	// decisionWidth is the width of a card whose bottom edge holds a long decision.
+	decisionWidth = 24
+
 	maxFullWidth, maxTightWidth = 36, 24
 )
 
@@ -233,6 +236,9 @@ func (g *group) measure() {
 	g.titleWidth = title
 	g.tightWidth = max(min(tight, maxTightWidth)+frameWidth, title)
 	g.fullWidth = max(min(full, maxFullWidth)+frameWidth, title+2, g.tightWidth)
+	if g.role.Hub {
+		g.fullWidth = max(g.fullWidth, decisionWidth)
+	}
 }
 
 func (g *group) noteLabels(c *content) {

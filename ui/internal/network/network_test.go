@@ -95,9 +95,9 @@ func TestRaftShowsLeaderTermsAndCrash(t *testing.T) {
 
 func TestQuorumShowsSiblingsAndDivergence(t *testing.T) {
 	r := play(t, quorumHeader, "call c1 put lunch soup via dev1", "deliver c1>dev1", "call c2 put lunch pasta via dev2", "deliver c2>dev2", "deliver dev1>dev2 put")
-	wantText(t, r.screen(r.view()), "2 siblings", "pasta [dev1:0 dev2:1]", "soup  [dev1:1 dev2:0]", "put(lunch, soup)", "●○ 1 of 2")
+	wantText(t, r.screen(r.view()), "2 siblings", "pasta [dev1:0 dev2:1 dev3:0]", "soup  [dev1:1 dev2:0 dev3:0]", "put(lunch, soup)", "●○ 1 of 2")
 	items := r.net.Status(r.view())
-	if got, want := statusText(r.net, r.view()), "N=3 R=2 W=2 | replicas differ on lunch"; got != want || items[1].Property != "CONVERGE" {
+	if got, want := statusText(r.net, r.view()), "N=3 W=2 R=2 · R+W > N | replicas differ on lunch"; got != want || items[1].Property != "CONVERGE" {
 		t.Errorf("status = %q against %q, want %q against CONVERGE", got, items[len(items)-1].Property, want)
 	}
 }
@@ -195,7 +195,8 @@ func TestComparedRunMarksDifferences(t *testing.T) {
 func TestDescriptionTellsTheWholeState(t *testing.T) {
 	r := play(t, "protocol: paxos\nparams: {proposers: 1, acceptors: 3, learners: 0}", "call P1 propose pear", "deliver P1>A1 prepare", "crash A2", "partition A3")
 	want := []string{
-		"P1 (proposer, phase 1): ballot 1.P1; value pear; promises 0 of 2.",
+		"Status: no quorum: 1 of 3 acceptors reachable, 2 needed.",
+		"P1 (proposer, phase 1): ballot 1.P1; wants pear; promises 0 of 2.",
 		"A1 (acceptor): promised 1.P1; accepted none.",
 		"A2 (acceptor, down): promised none; accepted none.",
 		"A3 (acceptor): promised none; accepted none.",

@@ -2,6 +2,7 @@ package network_test
 
 import (
 	"cmp"
+	"maps"
 	"regexp"
 	"slices"
 	"strconv"
@@ -34,6 +35,7 @@ func allScenarios() []presets.Preset {
 
 func TestEveryStepOfEveryScenarioIsDrawnInFull(t *testing.T) {
 	var pictures, hidden [4]int
+	cutNotes := map[string]bool{}
 	for _, scenario := range testenv.Sample(t, allScenarios(), 42) {
 		r := playScript(t, scenario.Script)
 		for i, size := range append(pictureSizes[:3:3], smallestSize) {
@@ -55,6 +57,11 @@ func TestEveryStepOfEveryScenarioIsDrawnInFull(t *testing.T) {
 					t.Errorf("%s, %s at %v: %s\n%s", scenario.Name, p.ID(), size, defect, paint(pic, false))
 					break
 				}
+				for _, c := range pic.Cards {
+					if text := c.Footer.Line.String(); i == 0 && strings.HasSuffix(text, "…") {
+						cutNotes[scenario.Name+": "+text] = true
+					}
+				}
 				pictures[i]++
 				if slices.ContainsFunc(pic.Cards, func(c network.Card) bool { return c.Hidden > 0 }) {
 					hidden[i]++
@@ -63,6 +70,7 @@ func TestEveryStepOfEveryScenarioIsDrawnInFull(t *testing.T) {
 		}
 	}
 	t.Logf("pictures by size: %v; with a row left out: %v", pictures, hidden)
+	t.Logf("decisions that are truncated at 80x24: %q", slices.Sorted(maps.Keys(cutNotes)))
 	if hidden[2] > 0 {
 		t.Errorf("got %d pictures with a row left out at the largest size, want none", hidden[2])
 	}

@@ -26,6 +26,7 @@ type logTable struct {
 	nameWidth   int
 	first, last int
 	widths      []int  // of each index from first
+	termName    string // the protocol's word for a term
 	termWord    string // what the entries' marks count, such as "term"; empty if they have none
 }
 
@@ -39,6 +40,9 @@ func (f *frame) addTable(contents []*content) {
 	for _, h := range f.logHosts {
 		t.rows = append(t.rows, contents[h.index])
 		t.nameWidth = max(t.nameWidth, min(Width(h.name), box.W/4)+3)
+	}
+	for _, c := range contents {
+		t.termName = cmp.Or(t.termName, c.termWord)
 	}
 	t.readMatch()
 	t.fitWindow(box.W - t.prefixWidth())
@@ -106,7 +110,7 @@ func (t *logTable) fitWindow(width int) {
 			if e.Tint.By != "" {
 				t.termWord = "round"
 			} else if e.Tint.Round > 0 {
-				t.termWord = cmp.Or(c.termWord, t.termWord, "term")
+				t.termWord = cmp.Or(t.termName, "term")
 			}
 		}
 		width -= w + 1

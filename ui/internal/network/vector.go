@@ -2,7 +2,6 @@ package network
 
 import (
 	"slices"
-	"strings"
 
 	"synod/engine"
 )
@@ -82,5 +81,6 @@ func (f *frame) addVectorOrder() {
 	if len(f.writers) == 0 || f.Early || f.notationFor(f.plan) == namedNotation {
 		return
 	}
-	f.addFootnote(Line{{"vectors: ", Muted}, {"[" + strings.TrimSpace(f.joinNames(f.writers, " ")) + "]", Plain}})
+	order := Span{"[" + f.joinNames(f.writers, " ") + "]", Plain}
+	f.addFootnote(Line{{"vectors: ", Muted}, order}, Line{order})
 }
