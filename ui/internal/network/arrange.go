@@ -2,6 +2,7 @@ package network
 
 import (
 	"math"
+	"slices"
 
 	"synod/engine"
 )
@@ -129,16 +130,21 @@ func (a *arranger) chooseBest() rated {
 	try := func(w, h int, table Rect, penalty float64) {
 		if c := a.arrangeNetwork(w, h); c.cost+penalty < best.cost {
 			c.table = table
+			if table.Y > 0 { // it starts below the leftmost card
+				left := slices.MinFunc(c.slots, func(a, b slot) int { return a.X - b.X }).X
+				c.table.X = max(1, min(left+1, (a.w-maxTableWidth)/2))
+				c.table.W = a.w - 2*c.table.X
+			}
 			best = rated{c.arrangement, c.cost + penalty}
 		}
 	}
-	rows, width := len(a.logHosts)+1, min(a.w-2, 2*maxTableWidth)
+	rows := len(a.logHosts) + 1
 	for spare, penalty := range []float64{0.6 + costNoKey, 0.6, 0} { // the key, and a blank row above
 		if h := a.h - rows - spare; h >= minHeight-2 {
-			try(a.w, h, Rect{(a.w - width) / 2, h + spare/2, width, rows + min(1, spare)}, penalty)
+			try(a.w, h, Rect{Y: h + spare/2, H: rows + min(1, spare)}, penalty)
 		}
 	}
-	width = min(max(a.w*3/8, minTableWidth), maxTableWidth)
+	width := min(max(a.w*3/8, minTableWidth), maxTableWidth)
 	if a.w-width >= minBesideTable && a.h >= rows {
 		try(a.w-width-1, a.h, Rect{a.w - width, 0, width, a.h}, costTableColumn*float64(max(0, 2*minTableWidth-width)))
 	}

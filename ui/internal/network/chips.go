@@ -27,7 +27,6 @@ type chipDraft struct {
 // addChips gives every message a label if there is room, and else a dot. What has just been refused
 // comes before new labels, and what has just arrived or been lost after them.
 func (f *frame) addChips() {
-	f.reserved = f.room.clone()
 	drafts := f.newDrafts()
 	berths := f.plan.berths
 	if f.Running {
@@ -101,7 +100,7 @@ func (f *frame) deservesLabel(d *chipDraft, repeats bool) bool {
 		return false
 	case d.route.lanes != nil:
 		return true
-	case d.route.Square && d.to.group.role.Sink, f.looseLabels > f.plan.area.W*f.plan.area.H/cellsPerLabel:
+	case d.route.Square && d.to.group.role.Sink, f.isCrowded():
 		return false
 	case repeats:
 		return f.plan.isRoomy() || !f.Running
@@ -111,6 +110,9 @@ func (f *frame) deservesLabel(d *chipDraft, repeats bool) bool {
 		return other.From == d.From && other.Sent == d.Sent && f.lookOf(other.Message).labels[0] == d.look.labels[0]
 	})
 }
+
+// isCrowded reports whether the links without lanes have as many labels as they can bear.
+func (f *frame) isCrowded() bool { return f.looseLabels > f.plan.area.W*f.plan.area.H/cellsPerLabel }
 
 // chooseForm returns the index of the fullest label that a link carries, or else of the shortest. It
 // depends on nothing that changes during a flight.
@@ -301,6 +303,8 @@ func (f *frame) placeStopped(m *engine.Message, line Line, fraction float64) boo
 	if t == nil || !f.addMark(Mark{Text: Text{t[i].x, t[i].y, line}, Target: Target{Host: from.id, Peer: to.id}, Angle: f.plan.route(from, to).heading()}) {
 		return false
 	}
-	f.reserve(t[i:i+1], line.Width())
+	if f.plan.route(from, to).lanes == nil {
+		f.looseLabels++
+	}
 	return true
 }

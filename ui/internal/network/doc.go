@@ -9,8 +9,9 @@
 //	pic := net.Layout(&network.View{At: point}, w, h) // once per frame
 //	terminal.Draw(canvas, pic)
 //
-// The work has three stages. New measures the cards of the run (measure.go). The first Layout at a
-// size gives every card its place for good (arrange.go, columns.go, ring.go), and routes links on
-// demand (route.go). Each frame then fills the cards (content.go, fit.go, cards.go) and places the
-// chips on the cells that are still free (chips.go, place.go).
+// The work has three stages. New measures the cards of the run (measure.go). The first Layout at a size
+// gives every card its place for good (arrange.go), in columns, a triangle or a ring, and routes links
+// on demand (lanes.go, triangle.go, route.go). Each frame then fills the cards and the table of logs
+// (content.go, fit.go, decisions.go, cards.go, table.go), and gives each message a label on a track of
+// its link, or else a dot (chips.go, labels.go, track.go).
 package network

@@ -81,7 +81,7 @@ func (f *frame) addArrival(m *engine.Message, refused bool) {
 	}
 	f.addIdleLink(from, to)
 	f.lightLink(route, route.Path, style, Recent)
-	isLabelled := route.lanes != nil || !route.Square && (refused || !f.Running && !f.isAnswered(m))
+	isLabelled := route.lanes != nil || !route.Square && (!f.Running || !f.isCrowded()) && (refused || !f.Running && !f.isAnswered(m))
 	if isLabelled && f.placeStopped(m, pointAlong(route, body, tip), 1) {
 		return
 	}

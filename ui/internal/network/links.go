@@ -20,6 +20,7 @@ func (f *frame) addMark(m Mark) bool {
 		return false
 	}
 	f.room.take(Rect{m.X, m.Y, width, 1})
+	f.reserved.take(Rect{m.X - 1, m.Y, width + 2, 1})
 	f.pic.Marks = append(f.pic.Marks, m)
 	return true
 }

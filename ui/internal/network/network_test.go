@@ -87,7 +87,7 @@ func TestRaftShowsLeaderTermsAndCrash(t *testing.T) {
 	r := play(t, raftHeader, append(raftElection[:3:3], "call c1 append pear", "deliver c1>S1", "crash S3")...)
 	v := r.view()
 	v.Next = parseChoice(t, "deliver S1>S2 append 1 (after 0 of term 0: -@1 pear@1, committed 0)")
-	wantText(t, r.screen(v), "♛ leader", "term 1  voted S1", "S1 ♛ no-op¹ pear¹", "S3 ╳ empty", "AppendEntries 2 entries ▶▶", "✗ down", "append(pear)")
+	wantText(t, r.screen(v), "♛ leader", "term 1  voted S1", "S1 ♛       no-op¹ pear¹", "S3 ╳  0    empty", "AppendEntries 2 entries ▶▶", "✗ down", "append(pear)")
 	if got, want := statusText(r.net, v), "leader S1"; got != want {
 		t.Errorf("status = %q, want %q", got, want)
 	}

@@ -15,7 +15,9 @@ const (
 	minEntryWidth = 4
 	// minMatchWidth is the width of the narrowest table that shows the leader's match indexes.
 	minMatchWidth = 44
-	matchHeading  = "match "
+	// maxKeyRows is the height of the words for the marks in the narrowest table.
+	maxKeyRows   = 2
+	matchHeading = "match "
 )
 
 // logTable is the part of the logs that a frame shows.
@@ -48,10 +50,10 @@ func (f *frame) addTable(contents []*content) {
 	t.fitWindow(box.W - t.prefixWidth())
 	key := t.formatKey(box.W)
 	pitch := 1
-	if box.H >= 2*len(t.rows)+2+len(key) {
+	if box.H >= 2*len(t.rows)+2+maxKeyRows {
 		pitch = 2
 	}
-	height := min(box.H, 1+pitch*len(t.rows)+pitch-1+len(key))
+	height := min(box.H, 1+pitch*len(t.rows)+pitch-1+maxKeyRows)
 	y := box.Y + (box.H-height)/2
 	add := func(line Line, target Target) {
 		if y < box.Y+box.H {

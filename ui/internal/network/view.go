@@ -155,6 +155,7 @@ func (f *frame) build() {
 	f.notes = f.readNotes()
 	contents := f.readContents(f.View, f)
 	fits := f.fitCards(contents)
+	f.reserved = f.room.clone()
 	f.addTable(contents)
 	f.addHeadings()
 	f.addSeparation()
