@@ -85,7 +85,7 @@ func newApp(o Options, protocols engine.Registry) *app {
 	a.course = lesson.NewCourse(a, &a.env, o.hasTouch())
 	a.runScreen = runscreen.New(a, runscreen.Config{
 		Env: &a.env, Layout: layout.ParseMode(o.Layout), Playlist: catalog.Playlist{Scenes: toCatalog(o.Playlist), Index: o.Scene},
-		Speed: o.Speed, Replay: o.Replay, ASCII: o.ASCII, Browser: o.inBrowser(), Lecture: a.lecture, Follower: a.follower,
+		Speed: o.Speed, Replay: o.Replay, NoHold: o.NoHold, ASCII: o.ASCII, Browser: o.inBrowser(), Lecture: a.lecture, Follower: a.follower,
 	})
 	return a
 }

@@ -37,8 +37,15 @@ type program struct {
 }
 
 // start starts the program in a window of w×h cells. Without a layout in the options it has all panes
-// and the state grid, which show the most as text; the tests of the network layout name it.
+// and the state grid, which show the most as text; the tests of the network layout name it. It does not
+// hold at key moments, so that a test's waits are simulated time.
 func start(t *testing.T, w, h int, o Options) *program {
+	t.Helper()
+	o.NoHold = true
+	return startWithHolds(t, w, h, o)
+}
+
+func startWithHolds(t *testing.T, w, h int, o Options) *program {
 	t.Helper()
 	withGrid := o.Layout == ""
 	o.Layout = cmp.Or(o.Layout, "study")

@@ -46,6 +46,7 @@ type Options struct {
 
 	Source   *script.Script    // if set, Open is a recording that goes on with this script; see run.SourceOf
 	Play     *Simulation       // if set, the cluster leaves Open at At and runs by itself
+	NoHold   bool              // playing does not hold at key moments
 	BoxLinks bool              // draw the network's links with box characters instead of braille
 	Recorded func(path string) // if set, Run calls it on exit with the last recording, if it made any
 }

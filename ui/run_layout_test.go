@@ -78,7 +78,7 @@ func TestLongNarrationDoesNotMovePicture(t *testing.T) {
 	p.expect("step 11 of 14", "can ‘agreement’ be violated from here?")
 	_, top := p.locate("cluster ·")
 	_, end := p.locate("─ invariants")
-	p.press("right").expect("step 12 of 14", "✗ an unsafe proposal (P2c)", "● step")
+	p.press("right").expect("step 12 of 14", "✗ an unsafe proposal (P2c)", "─ timeline")
 	_, topNow := p.locate("cluster ·")
 	if _, endNow := p.locate("─ invariants"); topNow != top || endNow != end {
 		t.Errorf("the picture is in rows %d to %d, want %d to %d", topNow, endNow, top, end)

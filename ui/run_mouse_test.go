@@ -105,8 +105,8 @@ func TestLifelinesFollowNodeOrderAndCanBeDragged(t *testing.T) {
 
 func TestDragTimeline(t *testing.T) {
 	p := openSample(t, 120, 40).repeat(6, "right")
-	x, y := p.locate("◉")
-	p.drag(x, y, x-8, y).expect("step 2 of 9")
+	_, y := p.locate("─ timeline")
+	p.drag(70, y+1, 32, y+1).expect("step 2 of 9")
 }
 
 func TestContextMenus(t *testing.T) {
@@ -118,8 +118,8 @@ func TestContextMenus(t *testing.T) {
 	p.expect("The network loses Prepare 1.P1")
 	x, y = p.locate("A1  ")
 	p.rightClick(x, y).expect("╭─ A1 ─", "x crash A1", "isolate A1").press("x").expect("A1 crashes")
-	x, y = p.locate("◉")
-	p.rightClick(x-4, y).expect("─ step 3 ─").press("enter").expect("step 3 of")
+	_, y = p.locate("─ timeline")
+	p.rightClick(66, y+1).expect("─ step 3 ─").press("enter").expect("step 3 of")
 }
 
 func TestContextMenuExplainsMarkUnderMouse(t *testing.T) {

@@ -30,7 +30,7 @@ func TestQuestionWaitsUntilViolationIsSeen(t *testing.T) {
 func TestPresenterShowsOnlyNarrationAndPicture(t *testing.T) {
 	for _, size := range [][2]int{{80, 24}, {64, 20}} {
 		p := openPresetWith(t, size[0], size[1], "chosen-but-unknown", Options{Layout: "presenter"}).repeat(7, "pgdown")
-		p.expect("7  A2 accepts pear in 1.P1.", "★ chosen: pear in 1.P1", "┏ A2 ", "pear★").expectNot("╭─ timeline", "? help", "step 7 of")
+		p.expect("7  A2 accepts pear in 1.P1.", "★ chosen: pear in 1.P1", "┏ A2 ", "pear★", "step 7 of").expectNot("╭─ timeline", "? help")
 		p.press("pgup").expect("6  A1 accepts pear in 1.P1.")
 	}
 }

@@ -2,14 +2,23 @@ package cards
 
 import (
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
 	"synod/engine"
 	"synod/presets"
+	"synod/ui/internal/action"
+	"synod/ui/internal/moments"
 	"synod/ui/internal/network"
+	"synod/ui/internal/pace"
 	"synod/ui/run"
 	"synod/ui/show"
+)
+
+const (
+	maxSpeed = 32
+	msgIdle  = "The cluster is idle: no message is in flight and no timer is running."
 )
 
 // Frame is one moment of a running cluster.
@@ -23,6 +32,17 @@ type Frame struct {
 	Lossless    bool     `json:"lossless,omitempty"` // the network cannot lose messages
 	Notes       []Remark `json:"notes,omitempty"`    // about the last action or step
 	Drops       []Choice `json:"drops,omitempty"`    // the messages in flight, while time stands still
+
+	Timeline *timelineRow `json:"timeline,omitempty"` // nil unless captions are on
+	Quorums  []quorumSize `json:"quorums,omitempty"`  // N, R and W, if the protocol has them
+}
+
+// quorumSize is a parameter that the page lets the user change.
+type quorumSize struct {
+	Name  string `json:"name"`
+	Help  string `json:"help"`
+	Value int    `json:"value"`
+	Max   int    `json:"max"`
 }
 
 // Host is a machine of a running cluster.
@@ -37,32 +57,102 @@ type Host struct {
 // Cluster is free play on a web page.
 type Cluster struct {
 	session *run.Session
+	pacer   *pace.Pacer
 	painter *networkPainter
-	running bool
-	notes   []Remark
+	row     moments.Row // the timeline of the last frame
+
+	running  bool
+	speed    float64
+	captions bool // frames have the key moments and the timeline
+	holds    bool // time stands still at key moments
+
+	notes      []Remark
+	notesUntil int // a key moment from this step on replaces the notes
 }
 
 // StartCluster returns a running cluster of the named protocol.
 func StartCluster(protocol string, seed uint64) (*Cluster, error) {
-	s, err := run.Play(protocol, "", seed, presets.Protocols())
+	c := &Cluster{running: true, speed: 1}
+	err := c.start(protocol, "", seed)
 	if err != nil {
 		return nil, err
 	}
+	return c, nil
+}
+
+// start replaces the run by a new one.
+func (c *Cluster) start(protocol, overrides string, seed uint64) error {
+	s, err := run.Play(protocol, overrides, seed, presets.Protocols())
+	if err != nil {
+		return err
+	}
+	s.StartRecording("synod", protocol, nil)
 	s.Begin()
-	p := &networkPainter{net: network.New(s.Time.Cursor().World), portrait: portraitPlaySize, landscape: landscapePlaySize}
-	return &Cluster{session: s, painter: p, running: true}, nil
+	net := network.New(s.Time.Cursor().World)
+	c.session, c.notes = s, nil
+	c.painter = &networkPainter{net: net, portrait: portraitPlaySize, landscape: landscapePlaySize}
+	c.pacer = pace.New(s, net.Label)
+	return nil
+}
+
+// quorumParams are the parameters that the page offers. The first bounds the others.
+var quorumParams = []string{"n", "r", "w"}
+
+// maxReplicas is the most replicas whose cards fit on a phone.
+const maxReplicas = 5
+
+func (c *Cluster) describeQuorums() (sizes []quorumSize) {
+	sys, limit := c.world().System(), maxReplicas
+	for _, name := range quorumParams {
+		i := slices.IndexFunc(sys.Protocol().Params, func(p engine.Param) bool { return p.Name == name && p.Kind == engine.Int })
+		if i < 0 {
+			return nil
+		}
+		param := &sys.Protocol().Params[i]
+		sizes = append(sizes, quorumSize{name, show.Clean(param.Help), sys.Config().Int(name), min(limit, param.Max)})
+		limit = sizes[0].Value
+	}
+	return sizes
+}
+
+// setQuorum starts again with one of N, R and W changed, as in "r=1". R and W shrink with N.
+func (c *Cluster) setQuorum(setting string) {
+	name, value, _ := strings.Cut(setting, "=")
+	sizes := c.describeQuorums()
+	i := slices.IndexFunc(sizes, func(size quorumSize) bool { return size.Name == name })
+	n, err := strconv.Atoi(value)
+	if i < 0 || err != nil {
+		return
+	}
+	sizes[i].Value = min(n, sizes[i].Max)
+	var overrides []string
+	for _, size := range sizes {
+		overrides = append(overrides, size.Name+"="+strconv.Itoa(min(size.Value, sizes[0].Value)))
+	}
+	settings := c.session.Sim.Settings
+	err = c.start(c.session.Script.Head.Protocol, strings.Join(overrides, " "), settings.Seed)
+	if err != nil {
+		c.noteResult(err.Error(), false)
+		return
+	}
+	c.session.Sim.Settings = settings
 }
 
 func (c *Cluster) world() *engine.World { return c.session.Time.Cursor().World }
 
-// Advance lets simulated time pass, if the cluster is running. A violated invariant pauses it.
+// Advance lets time pass, if the cluster is running. A violated invariant pauses it.
 func (c *Cluster) Advance(d time.Duration) {
 	if !c.running {
 		return
 	}
-	if msg, on := c.session.Advance(d); !on {
-		c.running = false
-		c.noteResult(msg, c.session.Broke(c.session.Time.Cursor()) != "")
+	var result action.Result
+	if c.holds {
+		result, c.running = c.pacer.Elapse(d, c.speed)
+	} else {
+		result, c.running = c.session.Elapse(time.Duration(float64(d) * c.speed))
+	}
+	if !c.running {
+		c.noteResult(result.Text, c.session.Broke(c.session.Time.Cursor()) != "")
 	}
 }
 
@@ -70,6 +160,8 @@ func (c *Cluster) Advance(d time.Duration) {
 //
 //	run, pause      start or stop time
 //	step, back      pause, and take or undo one step
+//	next, previous  pause, and go to a key moment
+//	seek X          pause, and go to a column of the timeline
 //	host ID         crash or restart a host; a client issues a request
 //	drop LINE       drop the message that a line of the .synod language would deliver
 //	partition       cut the leader, or else the first server, off from all others
@@ -77,17 +169,40 @@ func (c *Cluster) Advance(d time.Duration) {
 //	request         let an idle client issue a request
 //	clients on|off  let clients issue requests by themselves
 //	loss on|off     lose one message in ten
-func (c *Cluster) Act(action, argument string) {
+//	captions on|off describe the key moments, and lay out the timeline
+//	hold on|off     let time stand still at key moments, up to normal speed
+//	speed X         let X simulated seconds pass in a second
+//	set NAME=N      start again with another value of one of Frame.Quorums
+func (c *Cluster) Act(name, argument string) {
 	s := c.session
-	switch action {
+	switch name {
 	case "run", "pause":
-		c.running, c.notes = action == "run", nil
+		c.running, c.notes = name == "run", nil
+		c.pacer.Release()
 	case "step":
 		c.running = false
 		c.attempt(s.Forward)
 	case "back":
 		c.running = false
 		c.attempt(s.Back)
+	case "next":
+		c.seekNextMoment()
+	case "previous":
+		c.seekStep(c.pacer.PreviousStop())
+	case "seek":
+		c.seekColumn(argument)
+	case "captions":
+		c.captions = argument == "on"
+	case "hold":
+		c.holds = argument == "on"
+		c.pacer.Release()
+	case "speed":
+		speed, err := strconv.ParseFloat(argument, 64)
+		if err == nil && speed > 0 {
+			c.speed = min(speed, maxSpeed)
+		}
+	case "set":
+		c.setQuorum(argument)
 	case "host":
 		c.attempt(func() string { return c.toggleHost(engine.HostID(argument)) })
 	case "drop":
@@ -106,17 +221,19 @@ func (c *Cluster) Act(action, argument string) {
 }
 
 // attempt runs an action, and notes its step or why it took none.
-func (c *Cluster) attempt(action func() string) {
+func (c *Cluster) attempt(do func() string) {
 	before := c.session.Time.Cursor()
-	msg := action()
+	msg := do()
 	c.noteResult(msg, c.session.Time.Cursor() != before)
 }
 
 // noteResult describes the step at the cursor if there was one, and shows msg otherwise.
 func (c *Cluster) noteResult(msg string, stepped bool) {
 	at := c.session.Time.Cursor()
+	c.notesUntil = at.Step
 	switch {
 	case !stepped:
+		c.notesUntil++
 		c.notes = []Remark{{Text: show.Clean(withButtonNames(msg))}}
 	case at.Parent == nil:
 		c.notes = nil
@@ -198,8 +315,14 @@ func (c *Cluster) Frame(landscape bool) Frame {
 			f.Drops = append(f.Drops, Choice{Text: strings.ReplaceAll(show.Clean(show.Message(w.System().Protocol(), m.Message)), "▸", " to "), Line: delivery.Line()})
 		}
 	}
-	if c.running && c.session.Idle() && c.notes == nil {
-		f.Notes = []Remark{{Text: "The cluster is idle: no message is in flight and no timer is running."}}
+	if c.captions {
+		f.Timeline, f.Quorums = c.layOutTimeline(landscape), c.describeQuorums()
+		if caption := c.caption(); caption != nil {
+			f.Notes = caption
+		}
+	}
+	if c.running && c.session.Idle() && (c.captions || c.notes == nil) {
+		f.Notes = append(f.Notes, Remark{Text: msgIdle})
 	}
 	f.Drawing = paint(pic)
 	return f

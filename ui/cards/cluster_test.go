@@ -7,8 +7,10 @@ import (
 	"testing"
 	"time"
 
+	"synod/engine/script"
 	"synod/internal/testenv"
 	"synod/presets"
+	"synod/ui/link"
 )
 
 func leadersOf(c *Cluster) (ids []string) {
@@ -107,5 +109,66 @@ func TestActionsWorkWithEveryProtocol(t *testing.T) {
 			c.Act("run", "")
 			c.Advance(2 * time.Second)
 		}
+	}
+}
+
+func startWithCaptions(t *testing.T, protocol string) *Cluster {
+	t.Helper()
+	c, err := StartCluster(protocol, 1)
+	if err != nil {
+		t.Fatal(err)
+	}
+	c.Act("captions", "on")
+	return c
+}
+
+func TestTimelineLeadsToACrashAndItsCaption(t *testing.T) {
+	c := startWithCaptions(t, "raft")
+	c.Advance(20 * time.Second)
+	c.Act("host", "S2")
+	c.Advance(20 * time.Second)
+	for _, l := range c.Frame(false).Timeline.Labels {
+		if l.Text == "S2 down" {
+			c.Act("seek", fmt.Sprint(l.X+1))
+		}
+	}
+	if f := c.Frame(false); f.Running || f.Notes[0].Tone != toneHeadline || !strings.Contains(f.Notes[0].Text, "S2 crashes") {
+		t.Errorf("running = %t with the notes %v, want a pause at the crash", f.Running, f.Notes)
+	}
+}
+
+func TestQuorumSizesStartANewCluster(t *testing.T) {
+	c := startWithCaptions(t, "quorum")
+	for _, step := range [][2]string{{"r=1", "3 1 2"}, {"n=5", "5 1 2"}, {"w=9", "5 1 5"}, {"n=2", "2 1 2"}, {"r=0", "2 1 2"}, {"x=1", "2 1 2"}} {
+		c.Act("set", step[0])
+		sizes := c.Frame(false).Quorums
+		if got := fmt.Sprint(sizes[0].Value, sizes[1].Value, sizes[2].Value); got != step[1] {
+			t.Errorf("after %s, N R W = %s, want %s", step[0], got, step[1])
+		}
+	}
+	if sizes := startWithCaptions(t, "raft").Frame(false).Quorums; sizes != nil {
+		t.Errorf("Raft offers the sizes %v, want none", sizes)
+	}
+}
+
+func TestSharedRunHasAllSteps(t *testing.T) {
+	c := startWithCaptions(t, "raft")
+	for _, wantLink := range []bool{true, false} {
+		c.Advance(10 * time.Second)
+		fragment, file, err := c.Share()
+		if err != nil || (fragment != "") != wantLink {
+			t.Fatalf("got the link %q and the error %v, want a link: %t", fragment, err, wantLink)
+		}
+		shared, err := script.Parse("shared", []byte(file))
+		if wantLink {
+			shared, err = link.Read(fragment)
+		}
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got, want := shared.Choices(), c.session.Time.Cursor().Step; got != want {
+			t.Errorf("shared %d steps, want %d", got, want)
+		}
+		c.Advance(3 * time.Minute)
 	}
 }

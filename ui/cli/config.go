@@ -28,6 +28,7 @@ func settingDefinitions(userThemes []string, ascii bool) []config.Setting {
 		{Name: "ascii", Default: strconv.FormatBool(ascii), Words: config.Truth},
 		{Name: "mouse", Default: "true", Words: config.Truth},
 		{Name: "motion", Default: "true", Words: config.Truth},
+		{Name: "hold", Default: "true", Words: config.Truth},
 		{Name: "record", Default: "true", Words: config.Truth},
 		{Name: "plain", Default: "false", Words: config.Truth},
 		siteSetting,
@@ -47,7 +48,7 @@ func settingsFromFlags(f *pflag.FlagSet) map[string]string {
 	f.Visit(func(flag *pflag.Flag) {
 		text := flag.Value.String()
 		switch flag.Name {
-		case "no-mouse", "no-motion", "no-record":
+		case "no-mouse", "no-motion", "no-hold", "no-record":
 			out[flag.Name[len("no-"):]] = strconv.FormatBool(text == "false")
 		default:
 			out[flag.Name] = text
@@ -109,6 +110,8 @@ func (a *app) applySetting(v config.Value, userThemes map[string]*canvas.Theme) 
 		f.noMouse = !on
 	case "motion":
 		f.noMotion = !on
+	case "hold":
+		f.noHold = !on
 	case "record":
 		f.noRecord = !on
 	case "site":

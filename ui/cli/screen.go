@@ -25,7 +25,7 @@ type screenFlags struct {
 	theme, layout     string
 	noMouse, noRecord bool
 	site              string // the URL of the web app, for links
-	noMotion          bool
+	noMotion, noHold  bool
 	playlist          []ui.Scene // the playlist, if any
 	scene             int        // the index in playlist
 	replay            bool
@@ -51,6 +51,7 @@ func (f *screenFlags) addTo(cmd *cobra.Command) {
 	cmd.Flags().StringVar(&f.theme, "theme", "auto", "colour theme: "+strings.Join(themeNames, ", "))
 	cmd.Flags().BoolVar(&f.noMouse, "no-mouse", false, "do not capture the mouse")
 	cmd.Flags().BoolVar(&f.noMotion, "no-motion", false, "do not animate messages")
+	cmd.Flags().BoolVar(&f.noHold, "no-hold", false, "do not hold at key moments while playing")
 	cmd.Flags().BoolVar(&f.noRecord, "no-record", false, "do not record the run")
 	cmd.Flags().StringVar(&f.layout, "layout", ui.Layouts[0], "screen layout: "+strings.Join(ui.Layouts, ", "))
 	addLinksFlag(cmd, &f.links)
@@ -104,7 +105,7 @@ func (a *app) runScreen(s *script.Script, name string) error {
 		Open: s, Name: name, At: f.at, Say: a.lastWarning, Program: "synod " + versionString(), Replay: f.replay, Speed: f.speed,
 		Beside: f.beside, NoRecord: f.noRecord, ASCII: a.ascii, NoColor: colourDisabled(),
 		NoMouse: f.noMouse, Motion: !f.noMotion, Layout: f.layout, Playlist: f.playlist, Scene: f.scene, Theme: f.theme, Colours: f.userTheme, Keys: f.keys, First: true, Lecture: lecture, Site: f.site,
-		Source: f.source, Practice: f.practice, Play: f.play, BoxLinks: f.links == "box", Recorded: a.reportRecording,
+		Source: f.source, Practice: f.practice, Play: f.play, NoHold: f.noHold, BoxLinks: f.links == "box", Recorded: a.reportRecording,
 	})
 }
 

@@ -120,7 +120,7 @@ func TestPlayWorksByTouch(t *testing.T) {
 	first = r.leader("")
 	r.tapText("Crash leader")
 	r.waitForValue(fmt.Sprintf(`/%s \([^)]*down\)/.test(%s)`, first, description), "true")
-	r.eval(`document.querySelector("#speed").value = 4`)
+	r.eval(`document.querySelector("#speed").value = 4; document.querySelector("#speed").onchange()`)
 	r.leader(first)
 	r.tapText("↻ " + first)
 	r.waitForValue(description+`.includes("down)")`, "false")

@@ -20,6 +20,7 @@ type Cache struct {
 	preview   previewText
 	causes    timeline.Causes
 	marks     []stepMark
+	prepared  *timeline.Point // how far View.Prepare has come
 	frame     frameCache
 	nodeFacts nodeFactCache
 	layout    runLayout
@@ -155,9 +156,10 @@ func (v *View) cachedGist() show.Gist {
 
 // stepMark is the timeline symbol of a step and the host where it happened, if any.
 type stepMark struct {
-	p    *timeline.Point
-	mark mark
-	host engine.HostID
+	p     *timeline.Point
+	mark  mark
+	host  engine.HostID
+	world *engine.World // kept for the last step of each mark at the farthest zoom; else nil
 }
 
 // stepMarks returns the marks of a line of the run, reusing those of its common prefix with the
@@ -168,11 +170,8 @@ func (v *View) stepMarks(line []*timeline.Point) []stepMark {
 		c = &Cache{}
 	}
 	c.marks = c.marks[:min(len(c.marks), len(line))]
-	for i := range c.marks {
-		if c.marks[i].p != line[i] {
-			c.marks = c.marks[:i]
-			break
-		}
+	for n := len(c.marks); n > 0 && c.marks[n-1].p != line[n-1]; n-- {
+		c.marks = c.marks[:n-1]
 	}
 	for _, p := range line[len(c.marks):] {
 		sys, at := p.State().System(), p.Choice.Actor()
@@ -183,9 +182,25 @@ func (v *View) stepMarks(line []*timeline.Point) []stepMark {
 		if sys.Role(at) != nil {
 			host = sys.HostOf(at)
 		}
-		c.marks = append(c.marks, stepMark{p, markOf(p), host})
+		m := stepMark{p: p, mark: markOf(p), host: host}
+		if (p.Step+1)%zoomSteps[Farthest-1] == 0 {
+			m.world = p.State()
+		}
+		c.marks = append(c.marks, m)
 	}
 	return c.marks
+}
+
+// Prepare computes what the sequence diagram needs for causes, clocks and zooming out, up to a step of
+// the current run. Calling it for a few more steps at a time keeps a long run's first such frame quick.
+func (v *View) Prepare(step int) {
+	c, line := v.Cache, v.Timeline.Line()
+	if c == nil || c.prepared != nil && c.prepared.Step >= step && c.prepared.On(line) {
+		return
+	}
+	v.stepMarks(line[:step+1])
+	c.causes.Follow(line[:step+1])
+	c.prepared = line[step]
 }
 
 // selectedPreview describes v.Preview, which must not be nil.

@@ -221,7 +221,7 @@ func TestClicks(t *testing.T) {
 	c.Clear()
 	pane.Timeline(c, v)
 	line := s.run.Line()
-	if got := c.At(3+2*2, 0); got != (pane.PointTarget{Point: line[2]}) {
+	if got := c.At(60, 0); got != (pane.PointTarget{Point: line[2]}) {
 		t.Errorf("a click on the second step hits %v, want step 2", got)
 	}
 	c.Clear()

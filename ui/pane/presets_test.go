@@ -63,7 +63,7 @@ func (f *fixture) checkPanes(t *testing.T) {
 		}
 	}
 	f.space = pane.Space{}
-	if got := drawPane(f, "timeline", 76, 1, false); !strings.Contains(got, "◉") {
+	if got := drawPane(f, "timeline", 76, 1, false); !strings.Contains(got, "█") {
 		t.Errorf("the timeline does not show the cursor:\n%s", got)
 	}
 }

@@ -11,7 +11,7 @@ import (
 
 // Selection is Next for a screen whose picture shows the choices. It draws the watches, and then the
 // model checker's answer or else the selected choice with its preview. A preview that does not fit
-// is left out.
+// below the choice is abridged beside it.
 func Selection(c *canvas.Canvas, v *View) {
 	w, h := c.Size()
 	if watches := min(WatchesHeight(v, w), h-1); watches > 0 {
@@ -19,8 +19,9 @@ func Selection(c *canvas.Canvas, v *View) {
 		c, h = c.In(canvas.Rect{Y: watches, W: w, H: h - watches}), h-watches
 	}
 	lines, hues := selectionLines(v, w), newPalette(v.World.System())
-	if len(lines) > h {
-		lines = lines[:len(lines)-len(selectionPreview(v, w))]
+	if preview := selectionPreview(v, w); len(lines) > h && len(preview) > 0 && v.Row() != nil {
+		lines = lines[:len(lines)-len(preview)]
+		addEffect(&lines[len(lines)-1], v, w)
 	}
 	lines = lines[:min(h, len(lines))]
 	for i, l := range lines {
@@ -84,6 +85,21 @@ func choiceLine(v *View, w int) line {
 		}
 	}
 	return l
+}
+
+// addEffect puts the selected choice's effect on its line, in place of its key and position, unless the
+// effect is hidden or too little of it would fit.
+func addEffect(l *line, v *View, w int) {
+	const minWidth = 30
+	x := l.x + canvas.Width(l.text) + 1
+	if v.Preview == nil || v.Row().Blocked != "" || v.Quiz || v.isCovered(CoverPreview) || v.awaitsAnswer() || w-x-2 < minWidth {
+		return
+	}
+	effect := v.selectedPreview().text
+	if canvas.Width(effect) > w-x-2 {
+		effect = truncateAtWord(effect, w-x-3) + "…"
+	}
+	l.beside = &line{at: x, mark: "→", style: canvas.Frame, x: x + 2, text: effect}
 }
 
 func selectionPreview(v *View, w int) []line {

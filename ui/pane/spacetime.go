@@ -189,7 +189,14 @@ func (s *sequenceView) drawZoomedOut(c *canvas.Canvas) []mark {
 	}
 	n := max(1, s.On(c)/s.Cell)
 	first := max(0, min(s.selectedStep()/per-n*2/3, (len(s.line)-1)/per+1-n)) * per
-	worlds := []*engine.World{s.line[max(0, first-1)].State()}
+	marks := s.v.stepMarks(s.line)
+	stateAt := func(step int) *engine.World {
+		if marks[step].world != nil {
+			return marks[step].world
+		}
+		return s.line[step].State()
+	}
+	worlds := []*engine.World{stateAt(max(0, first-1))}
 	for i := first; i < len(s.line) && len(s.Moments) < n; i += per {
 		last, m := min(i+per, len(s.line))-1, scene.Moment{Step: i}
 		switch {
@@ -201,7 +208,7 @@ func (s *sequenceView) drawZoomedOut(c *canvas.Canvas) []mark {
 			m.Step = s.selectedStep()
 		}
 		s.Moments = append(s.Moments, m)
-		worlds = append(worlds, s.line[last].State())
+		worlds = append(worlds, stateAt(last))
 	}
 	s.Lasting(worlds)
 	g := s.pickMarks(first, per)

@@ -83,6 +83,9 @@ type View struct {
 	// Label, if set, names messages as the picture does, and reports whether one is routine.
 	Label func(m *engine.Message) (label string, routine bool)
 
+	// Outline, if set, returns what Timeline draws, which may include steps that are still to come.
+	Outline func() moments.Outline
+
 	Cache *Cache // may be nil
 	Still *Still // may be nil
 }

@@ -3,7 +3,9 @@
 // loops until the program has loaded. The program then continues from the frame on screen.
 /**
  * @typedef {{ id: string, name: string, client?: boolean, down?: boolean, leads?: boolean }} Host
- * @typedef {Drawing & { description: string, status: Remark[] | null, hosts: Host[], running: boolean, split?: boolean, lossless?: boolean, notes?: Remark[], drops?: { text: string, line: string }[] }} Frame
+ * @typedef {{ width: number, cursor: number, end: number, step: number, hold?: number, labels: (Remark & { x: number, width: number })[] }} Timeline
+ * @typedef {{ name: string, help: string, value: number, max: number }} QuorumSize
+ * @typedef {Drawing & { timeline?: Timeline, quorums?: QuorumSize[], description: string, status: Remark[] | null, hosts: Host[], running: boolean, split?: boolean, lossless?: boolean, notes?: Remark[], drops?: { text: string, line: string }[] }} Frame
  * @typedef {{ protocol: string, interval: number, portrait: Frame[], landscape: Frame[], shapes: string[] }} Demo
  */
 cardView.readData().then((/** @type {Demo} */ demo) => {
@@ -11,6 +13,7 @@ cardView.readData().then((/** @type {Demo} */ demo) => {
 	/** @param {string} id */
 	const control = id => /** @type {HTMLInputElement} */ (byId(id))
 	const pause = control("pause"), hasControls = Boolean(document.getElementById("controls"))
+	const SWITCHES = ["clients", "loss", "hold"]
 	const HINT = "Tap a node to crash or restart it. Tap a message to drop it."
 
 	/** @type {any} */
@@ -49,7 +52,7 @@ cardView.readData().then((/** @type {Demo} */ demo) => {
 		if (program) running = frame.running
 		paint(frame, (frame.shapes ?? []).join(""), frame.description)
 		placeChips(glide && !reducedMotion.matches)
-		showStatus(frame.status ?? [])
+		showStatus([...frame.status ?? [], ...frame.timeline ? [{ text: "step " + frame.timeline.step, tone: "step" }] : []])
 		const notes = frame.notes ?? [{ text: earlyTaps.length && !program ? caption.replace("A recorded Raft run.", "Your tap takes effect in a moment.") : caption }]
 		rebuild(box, notes, () => {
 			for (const { text, tone } of notes) addElement("p", text, tone)
@@ -76,6 +79,68 @@ cardView.readData().then((/** @type {Demo} */ demo) => {
 		})
 		control("leader").disabled = !program || !servers.some(host => host.leads)
 		control("loss").disabled = !program || Boolean(frame.lossless)
+		renderQuorums(frame.quorums ?? [])
+		if (frame.timeline) renderTimeline(frame.timeline)
+	}
+	/** @param {QuorumSize[]} sizes */
+	const renderQuorums = sizes => {
+		const row = byId("quorums")
+		row.hidden = sizes.length === 0
+		rebuild(row, sizes.map(size => size.name), () => {
+			for (const { name, help } of sizes) {
+				const label = addElement("label", name.toUpperCase(), "", row), select = /** @type {HTMLSelectElement} */ (addElement("select", "", "", label))
+				label.title = help
+				select.onchange = () => act("set", name + "=" + select.value)
+			}
+		})
+		row.querySelectorAll("select").forEach((select, i) => rebuild(select, sizes[i], () => {
+			for (let n = 1; n <= sizes[i].max; n++) addElement("option", String(n), "", select)
+			select.value = String(sizes[i].value)
+		}))
+	}
+	// renderTimeline draws the run as a track with a word or a symbol at each key moment; see lesson.css.
+	/** @param {Timeline} timeline */
+	const renderTimeline = ({ width, cursor, end, hold = 0, labels }) => {
+		const track = byId("timeline")
+		for (const [name, value] of Object.entries({ width, cursor, end, hold })) track.style.setProperty("--" + name, String(value))
+		const current = labels.findIndex(label => label.x <= cursor && cursor < label.x + label.width)
+		rebuild(track, [labels, current], () => {
+			labels.forEach((label, i) => {
+				const element = addElement("span", label.text, i === current ? "current" : label.tone, track)
+				element.style.setProperty("--x", String(label.x))
+				element.style.setProperty("--cells", String(label.width))
+			})
+			track.setAttribute("aria-label", "Timeline: " + labels.map(label => label.text).join(", "))
+		})
+	}
+	/** @param {PointerEvent} e */
+	const seek = e => {
+		if (!frame.timeline || e.buttons !== 1) return
+		const track = byId("timeline"), { left, width } = track.getBoundingClientRect()
+		track.setPointerCapture(e.pointerId)
+		act("seek", String(Math.floor((e.clientX - left) / width * frame.timeline.width)))
+	}
+
+	// share offers a link to the run, and copies it. A run that is too long for a link becomes a file.
+	const share = () => {
+		const result = byId("shared")
+		result.replaceChildren()
+		try {
+			const { fragment, file } = parseReply(program.share()), link = /** @type {HTMLAnchorElement} */ (addElement("a", "", "", result))
+			if (fragment) {
+				link.href = "run.html#" + fragment
+				link.append("A link to this run")
+				navigator.clipboard?.writeText(link.href).then(() => result.append(" is copied."), () => {})
+			} else {
+				link.href = URL.createObjectURL(new Blob([file], { type: "text/plain" }))
+				link.download = control("protocol").value + ".synod"
+				link.append("Download " + link.download)
+				result.prepend("This run is too long for a link. ")
+			}
+		} catch (e) {
+			result.append(/** @type {Error} */ (e).message)
+		}
+		result.scrollIntoView({ block: "nearest" })
 	}
 
 	// act sends an action to the cluster; see Cluster.Act in ui/cards.
@@ -87,11 +152,16 @@ cardView.readData().then((/** @type {Demo} */ demo) => {
 	const tick = () => {
 		setTimeout(tick, demo.interval)
 		if (!running || document.hidden) return
-		if (program) program.advance(demo.interval * (hasControls ? +control("speed").value : 1))
+		if (program) program.advance(demo.interval)
 		else if (earlyTaps.length === 0) demoIndex = (demoIndex + 1) % demo.portrait.length
 		render(true)
 	}
 
+	const applyControls = () => {
+		for (const id of SWITCHES) program.act(id, control(id).checked ? "on" : "off")
+		program.act("speed", control("speed").value)
+		program.act("captions", "on")
+	}
 	// startCluster replaces the cluster by a new one with the settings of the controls.
 	const startCluster = () => {
 		const protocol = control("protocol").value
@@ -103,13 +173,17 @@ cardView.readData().then((/** @type {Demo} */ demo) => {
 		}
 		caption = HINT
 		history.replaceState(null, "", "#" + protocol)
-		for (const id of ["clients", "loss"]) program.act(id, control(id).checked ? "on" : "off")
+		byId("shared").replaceChildren()
+		applyControls()
 		act(reducedMotion.matches ? "pause" : "run")
 	}
 	const enableControls = () => {
 		for (const element of document.querySelectorAll("[disabled]")) element.removeAttribute("disabled")
 		for (const button of /** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll("[data-action]"))) button.onclick = () => act(button.dataset.action ?? "")
-		for (const id of ["clients", "loss"]) control(id).onchange = () => act(id, control(id).checked ? "on" : "off")
+		for (const id of [...SWITCHES, "speed"]) control(id).onchange = applyControls
+		applyControls()
+		byId("timeline").onpointerdown = byId("timeline").onpointermove = seek
+		byId("share").onclick = share
 		byId("leader").onclick = () => act("host", frame.hosts.find(host => host.leads)?.id)
 		byId("partition").onclick = () => act(frame.split ? "heal" : "partition")
 		byId("again").onclick = control("protocol").onchange = startCluster

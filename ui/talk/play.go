@@ -6,6 +6,8 @@ import (
 	"time"
 
 	"synod/engine/timeline"
+	"synod/ui/internal/explain"
+	"synod/ui/internal/moments"
 	"synod/ui/internal/network"
 	"synod/ui/internal/sim"
 	"synod/ui/show"
@@ -54,7 +56,7 @@ func (r *repl) parseNumber(command, text, unit string, low, high float64) (float
 
 func toDuration(seconds float64) time.Duration { return time.Duration(seconds * float64(time.Second)) }
 
-// play lets simulated time pass, and prints the faults, requests, timeouts and outcomes.
+// play lets simulated time pass, and prints the key moments.
 func (r *repl) play(rest string) {
 	seconds, ok := float64(defaultPlaySeconds), true
 	if rest != "" {
@@ -66,11 +68,13 @@ func (r *repl) play(rest string) {
 	s := r.session
 	s.RunOnIfUnscripted()
 	first, passed, msg, on := s.Time.Cursor().Step, time.Duration(0), "", true
+	feed := momentFeed{repl: r}
 	for ; on && passed < toDuration(seconds); passed += sim.Tick {
 		before := s.Time.Cursor()
 		msg, on = s.Advance(sim.Tick)
-		r.printNotableSince(before)
+		feed.printSince(before)
 	}
+	feed.flush()
 	r.printf("%g s and %s have passed.", passed.Seconds(), show.Steps(max(0, s.Time.Cursor().Step-first)))
 	r.printMessage(msg)
 	if on && s.Idle() {
@@ -78,17 +82,68 @@ func (r *repl) play(rest string) {
 	}
 }
 
-// printNotableSince prints the notable steps after a point, up to the cursor, and any narration.
-func (r *repl) printNotableSince(before *timeline.Point) {
-	line, last := r.session.Time.Line(), r.session.Time.Cursor().Step
+// momentFeed prints the key moments of a run as they come. It keeps the latest back, because the next
+// may merge with it.
+type momentFeed struct {
+	*repl
+	pending *moments.Moment
+}
+
+// printSince prints the key moments and the responses after a point, up to the cursor, and any narration.
+// A script's untimed steps are all printed.
+func (f *momentFeed) printSince(before *timeline.Point) {
+	line, last := f.session.Time.Line(), f.session.Time.Cursor().Step
 	for i := before.Step + 1; i <= last; i++ {
-		if p := line[i]; !p.Timing.Timed() || show.IsNotable(p) || len(show.Tell(p).Events) > 0 {
-			for _, sentence := range show.Happened(p) {
-				r.printf("%s", sentence)
-			}
+		if p := line[i]; p.Timing.Timed() {
+			f.addStep(p)
+			continue
+		}
+		f.flush()
+		for _, sentence := range show.Happened(line[i]) {
+			f.printf("%s", sentence)
 		}
 	}
-	r.printNarration()
+	if len(f.session.Says()) > 0 {
+		f.flush()
+		f.printNarration()
+	}
+}
+
+func (f *momentFeed) addStep(p *timeline.Point) {
+	m := f.session.Moments.At(p)
+	if m == nil || m.Step != p.Step {
+		return
+	}
+	if f.pending != nil && f.pending.First != m.First {
+		f.flush()
+	}
+	f.pending = m
+	if m.Kind == explain.Response || m.Kind == explain.Failure {
+		return
+	}
+	for _, e := range show.Tell(p).Events {
+		switch e.Kind {
+		case show.Answered:
+			f.flush()
+			f.printf("%s.", e.Text)
+		case show.Blocked:
+			f.flush()
+			f.printf("%s", e.Text)
+		}
+	}
+}
+
+// flush prints the pending moment, with the reason if it is worth a stop.
+func (f *momentFeed) flush() {
+	m := f.pending
+	f.pending = nil
+	if m == nil {
+		return
+	}
+	f.printf("Step %d: %s", m.Step, m.Headline)
+	if m.IsStop() && m.Reason != "" {
+		f.printf("%s", m.Reason)
+	}
 }
 
 func (r *repl) setClients(rest string) {

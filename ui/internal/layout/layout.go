@@ -67,6 +67,7 @@ type Layout struct {
 	Choices    canvas.Rect // what can happen next
 	Properties canvas.Rect
 	Timeline   canvas.Rect
+	Moments    canvas.Rect // the list of key moments
 	Bar        Bar
 
 	Boxed   bool    // panes have boxes instead of rules

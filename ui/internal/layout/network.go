@@ -26,6 +26,10 @@ const (
 	minBelowDiagramRows, maxBelowDiagramRows = 8, 24
 	// minSpacedHeight is the window height from which a blank row follows the status line.
 	minSpacedHeight = 34
+	// basePictureRows is the picture's height at 80×24. With more, it leaves a blank row below it.
+	basePictureRows = 16
+	// minListWidth and minListRows are the least room for the list of key moments.
+	minListWidth, minListRows = 46, 6
 )
 
 // NetworkPictureWidth returns the width of the picture and the narration in the network layout.
@@ -37,38 +41,69 @@ func NetworkPictureWidth(w, diagramWidth int) int {
 }
 
 // ArrangeNetwork lays out the network layout. From the top it has the status line, the picture, the
-// narration, the sequence diagram unless that is at the right, the selected choice and the keys.
+// narration, the sequence diagram unless that is at the right, the selected choice, the timeline and the
+// keys. The list of key moments gets what the picture and the diagram do not need.
 func ArrangeNetwork(w, h int, req NetworkRequest) Layout {
-	l := Layout{Header: canvas.Rect{W: w, H: 1}, Bar: TwoRowBar(w, h)}
+	l := Layout{Header: canvas.Rect{W: w, H: 1}, Timeline: canvas.Rect{Y: h - 2, W: w, H: 1}, Bar: TwoRowBar(w, h)}
+	l.Bar.Status.Y--
 	top := 1 + min(1, h/minSpacedHeight)
-	width, rows := NetworkPictureWidth(w, req.DiagramWidth), h-top-1-req.ChoiceRows
+	width, rows := NetworkPictureWidth(w, req.DiagramWidth), h-top-2-req.ChoiceRows
 	narration := max(minNarrationRows, min(req.ReservedRows, rows-req.LeastRows))
 	picture, diagram := rows-narration, 0
 	if spare := picture - max(req.IdealRows, minAiryRows) - minBelowDiagramRows; width == w && req.DiagramWidth > 0 && spare >= 0 {
 		diagram = min(minBelowDiagramRows+spare*2/3, maxBelowDiagramRows)
 		picture -= diagram
 	}
-	// A step that needs more rows takes them from the diagram. Only text that must be read moves the picture.
+	list := 0
+	if spare := picture - max(req.IdealRows, minAiryRows) - minListRows; width < w && spare >= 0 {
+		list = minListRows + spare*2/3
+		picture -= list
+	}
+	gap := 0
+	if picture > max(basePictureRows, req.LeastRows) {
+		gap = 1
+		picture--
+	}
+	// A step that needs more rows takes them from the list or the diagram, then from the gap. Only text that must be read moves the picture.
 	wanted, required := req.NarrationRows+req.ExtraRows, max(req.RequiredRows, 1)+req.ExtraRows
 	if req.Zoomed {
 		required = wanted
 	}
+	fromList := max(0, min(wanted-narration, list))
+	narration, list = narration+fromList, list-fromList
 	fromDiagram := max(0, min(wanted-narration, diagram))
 	narration, diagram = narration+fromDiagram, diagram-fromDiagram
 	if diagram < minBelowDiagramRows-2 {
 		narration, diagram = narration+diagram, 0
+	}
+	if wanted > narration {
+		narration, gap = narration+gap, 0
 	}
 	fromPicture := max(0, min(required-narration, picture-MinMainRows))
 	narration, picture = narration+fromPicture, picture-fromPicture
 	extra := min(req.ExtraRows, narration-1)
 
 	l.Main = canvas.Rect{Y: top, W: width, H: picture}
-	l.Narration = canvas.Rect{Y: top + picture, W: width, H: narration - extra}
-	l.Choices = canvas.Rect{Y: h - 1 - req.ChoiceRows - extra, W: width, H: req.ChoiceRows + extra}
-	if width < w {
-		l.Below = canvas.Rect{X: width, Y: 2, W: w - width, H: h - 4}
-	} else if diagram > 0 {
-		l.Below = canvas.Rect{Y: l.Narration.Y + l.Narration.H + 1, W: w, H: diagram - 1}
-	}
+	l.Narration = canvas.Rect{Y: top + picture + gap, W: width, H: narration - extra}
+	l.Choices = canvas.Rect{Y: h - 2 - req.ChoiceRows - extra, W: width, H: req.ChoiceRows + extra}
+	l.placeDiagramAndList(h, req.DiagramWidth, diagram+list)
 	return l
+}
+
+// placeDiagramAndList places the sequence diagram and the list of key moments. So many rows are free below
+// the narration.
+func (l *Layout) placeDiagramAndList(h, diagramWidth, rows int) {
+	w := l.Header.W
+	free := canvas.Rect{Y: l.Narration.Y + l.Narration.H + 1, W: l.Main.W, H: max(0, rows-1)}
+	switch listWidth := min(w-diagramWidth, w*45/100); {
+	case l.Main.W < w:
+		l.Below = canvas.Rect{X: l.Main.W, Y: 2, W: w - l.Main.W, H: h - 5}
+		l.Moments = free
+	case listWidth >= minListWidth:
+		l.Below, l.Moments = free, free
+		l.Below.W = w - listWidth
+		l.Moments.X, l.Moments.W = l.Below.W, listWidth
+	default:
+		l.Below = free
+	}
 }

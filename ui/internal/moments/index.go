@@ -26,10 +26,10 @@ type Moment struct {
 	Routine           bool          // its like has just been seen several times
 	Note              *script.Entry // the narration, chapter or mark that it stands for, or nil
 
-	isLoss   bool    // it is a dropped message, the one fault that can become routine
-	repeats  int     // the like moments before it, without a pause or a fault in between
-	previous *Moment // nil for the first
-	unread   *Moment // the earlier moment whose caption it must not replace yet, or nil
+	isOfMessage bool    // it is a dropped or duplicated message, the one fault that can become routine
+	repeats     int     // the like moments before it, without a pause or a fault in between
+	previous    *Moment // nil for the first
+	unread      *Moment // the earlier moment whose caption it must not replace yet, or nil
 }
 
 const (
@@ -181,7 +181,8 @@ func (at position) after(p *timeline.Point) position {
 		at.latest = merged
 		return at
 	}
-	m := &Moment{Moment: found, First: p.Step, Stop: p.Step, Step: p.Step, Time: at.time, isLoss: p.Choice.Verb == engine.DropMsg, previous: at.latest}
+	m := &Moment{Moment: found, First: p.Step, Stop: p.Step, Step: p.Step, Time: at.time, previous: at.latest}
+	m.isOfMessage = p.Choice.Verb == engine.DropMsg || p.Choice.Verb == engine.DupMsg
 	m.countRepeats()
 	if !m.IsStop() && m.previous != nil {
 		shown := cmp.Or(m.previous.unread, m.previous)
@@ -229,7 +230,7 @@ func (m *Moment) countRepeats() {
 
 // isIncident reports whether m is a violation, a fault or a recovery, after which nothing is routine.
 func (m *Moment) isIncident() bool {
-	return m.Note == nil && !m.isLoss && (m.Kind == explain.Violation || m.Kind == explain.Fault || m.Kind == explain.Recovery)
+	return m.Note == nil && !m.isOfMessage && (m.Kind == explain.Violation || m.Kind == explain.Fault || m.Kind == explain.Recovery)
 }
 
 // IsStop reports whether m is worth stopping at: it is neither routine, nor only a request or its

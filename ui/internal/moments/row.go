@@ -72,7 +72,7 @@ func (m *Moment) Class() Class {
 		return unlabelled
 	case m.Kind == explain.Violation:
 		return Violation
-	case m.Kind == explain.Fault && !m.isLoss:
+	case m.Kind == explain.Fault && !m.isOfMessage && m.Mark != "":
 		return Fault
 	case m.Kind == explain.Recovery:
 		return Recovery
@@ -82,7 +82,7 @@ func (m *Moment) Class() Class {
 		return Repetition
 	case m.Mark == "" || m.Routine:
 		return unlabelled
-	case m.Kind == explain.Refusal || m.Kind == explain.Failure || m.isLoss:
+	case m.Kind == explain.Refusal || m.Kind == explain.Failure || m.isOfMessage:
 		return Refusal
 	}
 	return Event
@@ -110,7 +110,8 @@ const (
 	// minGrowingSpan is the Span of a run that has just begun. It grows by half when the run reaches
 	// it, so that the labels stay in place in between.
 	minGrowingSpan = 48
-	maxWordWidth   = 14
+	// shortLabelWidth is the width to which a label is cut in a narrow row.
+	shortLabelWidth = 14
 )
 
 // Span returns the step at the right end of the outline's row.
@@ -134,14 +135,14 @@ func (o *Outline) LayOut(width int) Row {
 	for class := range unlabelled {
 		for i, l := range r.Labels {
 			if l.Class == class && l.Moment != nil && l.Moment.Mark != "" {
-				r.tryLabels(slices.Replace(slices.Clone(r.Labels), i, i+1, l.inWords()))
+				r.tryLabels(slices.Replace(slices.Clone(r.Labels), i, i+1, r.inWords(l)))
 			}
 		}
 		for _, l := range optional {
 			if l.Class != class {
 				continue
 			}
-			hasWords := class != Repetition && l.Moment.Mark != "" && r.tryInsert(l.inWords())
+			hasWords := class != Repetition && l.Moment.Mark != "" && r.tryInsert(r.inWords(l))
 			if !hasWords && l.Text != "" {
 				r.tryInsert(l)
 			}
@@ -151,10 +152,14 @@ func (o *Outline) LayOut(width int) Row {
 }
 
 // inWords returns the label with its moment's words instead of a symbol.
-func (l Label) inWords() Label {
+func (r *Row) inWords(l Label) Label {
 	l.Text = strings.Join(strings.Fields(l.Moment.Mark), " ")
-	if textwidth.Cells(l.Text) > maxWordWidth {
-		l.Text = ansi.Truncate(l.Text, maxWordWidth, "…")
+	if limit := max(shortLabelWidth, r.Width/6); textwidth.Cells(l.Text) > limit {
+		l.Text = ansi.Truncate(l.Text, limit, "")
+		if end := strings.LastIndexByte(l.Text, ' '); end > 0 {
+			l.Text = strings.TrimRight(l.Text[:end], ",;:.")
+		}
+		l.Text += "…"
 	}
 	l.Width = textwidth.Cells(l.Text)
 	return l
@@ -216,9 +221,13 @@ func (r *Row) place(labels []Label) (shift int) {
 			l.X = max(l.X, before.X+before.Width+gapBetween(before, l))
 		}
 	}
+	end := r.Width
+	if len(labels) < r.Width {
+		end-- // for the cursor
+	}
 	for i := range slices.Backward(labels) {
 		l := &labels[i]
-		l.X = min(l.X, r.Width-l.Width-r.reserveAfter(l.Step))
+		l.X = min(l.X, end-l.Width)
 		if i+1 < len(labels) {
 			l.X = min(l.X, labels[i+1].X-l.Width-gapBetween(l, &labels[i+1]))
 		}
@@ -229,14 +238,6 @@ func (r *Row) place(labels []Label) (shift int) {
 		return r.Width + 1
 	}
 	return shift
-}
-
-// reserveAfter returns the cells that a label leaves at the right end, for the cursor beyond it.
-func (r *Row) reserveAfter(step int) int {
-	if step < r.Span && len(r.Labels) < r.Width {
-		return 1
-	}
-	return 0
 }
 
 // tryLabels adopts the labels if they fit without distorting the row much, and reports whether it did.
@@ -292,6 +293,16 @@ func (r *Row) Column(step int) int {
 	s := r.stretchBefore(i)
 	offset := ((step-s.step)*s.cells + s.steps - 1) / s.steps
 	return max(0, s.x+min(offset, s.cells-1))
+}
+
+// LabelAt returns the label that covers a column, or nil.
+func (r *Row) LabelAt(x int) *Label {
+	for i := range r.Labels {
+		if l := &r.Labels[i]; x >= l.X && x < l.X+l.Width {
+			return l
+		}
+	}
+	return nil
 }
 
 // StepAt returns the step that a column stands for. Beyond the known steps it is the last of them.

@@ -20,8 +20,8 @@ const hurry = 2
 
 // Pacer paces one session.
 type Pacer struct {
-	session   *run.Session
-	isRoutine func(m *engine.Message) bool
+	session *run.Session
+	label   LabelFunc
 
 	seen *timeline.Point // the last point that has been considered for a hold
 	held *moments.Moment // what the picture holds for at seen, or nil
@@ -30,10 +30,12 @@ type Pacer struct {
 	lookahead lookahead
 }
 
-// New returns the pacer of a session. isRoutine reports whether a message is of no interest, like a
-// heartbeat.
-func New(session *run.Session, isRoutine func(m *engine.Message) bool) *Pacer {
-	return &Pacer{session: session, isRoutine: isRoutine}
+// LabelFunc names a message as the picture does, and reports whether it is routine, like a heartbeat.
+type LabelFunc func(m *engine.Message) (label string, routine bool)
+
+// New returns the pacer of a session.
+func New(session *run.Session, label LabelFunc) *Pacer {
+	return &Pacer{session: session, label: label}
 }
 
 // Elapse is Session.Elapse for so much real time at a speed. Up to normal speed it holds at key moments.
@@ -82,7 +84,12 @@ func (p *Pacer) Holding() (m *moments.Moment, left float64) {
 
 func (p *Pacer) hasOnlyRoutineMessages() bool {
 	flight := p.session.Time.Cursor().World.Flight()
-	return len(flight) > 0 && !slices.ContainsFunc(flight, func(e engine.Envelope) bool { return !p.isRoutine(e.Message) })
+	for _, e := range flight {
+		if _, routine := p.label(e.Message); !routine {
+			return false
+		}
+	}
+	return len(flight) > 0
 }
 
 // briefStep is how long a script's step is shown before an acknowledgement or a heartbeat. The

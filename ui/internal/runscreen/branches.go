@@ -106,7 +106,9 @@ func (s *Screen) Compare(other *catalog.Beside) error {
 	}
 	second, err := s.run.OpenSecond(other.Words, other.Open, s.config.Env.Protocols)
 	if err == nil {
-		s.showComparison(compare.New(s, second), second.Words)
+		s.afterWalk("Comparing", func(p *timeline.Point) { second.Pairs.At(p) }, func() {
+			s.showComparison(compare.New(s, second), second.Words)
+		})
 	}
 	return err
 }

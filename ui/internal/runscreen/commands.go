@@ -2,6 +2,7 @@ package runscreen
 
 import (
 	"cmp"
+	"fmt"
 	"strings"
 
 	tea "charm.land/bubbletea/v2"
@@ -68,7 +69,12 @@ func (s *Screen) promptFind() tea.Cmd {
 		if text == "" {
 			return prompt.Result{}
 		}
-		return prompt.Result{Status: s.run.Find(text)}
+		s.run.Found = text
+		if s.run.Matches(s.run.Time.Cursor()) {
+			return prompt.Result{}
+		}
+		s.findMatch(1)
+		return prompt.Result{Status: s.host.Status()}
 	}})
 }
 
@@ -76,5 +82,29 @@ func (s *Screen) findPrevious() tea.Cmd {
 	if s.run.Found == "" {
 		return s.promptFind()
 	}
-	return s.Notify(s.run.Match(-1))
+	return s.findMatch(-1)
+}
+
+// findMatch is Session.Match, in the background if the match is far away.
+func (s *Screen) findMatch(by int) tea.Cmd {
+	const stride = 25
+	r := s.run
+	line, from, searched := r.Time.Line(), r.Time.Cursor().Step, 0
+	return s.startTask(task{
+		advance: func() (status string, done bool) {
+			for range min(stride, len(line)-searched) {
+				searched++
+				p := line[(from+by*searched+len(line))%len(line)]
+				if r.Matches(p) {
+					r.Seek(p.Step)
+					return "", true
+				}
+			}
+			if searched == len(line) {
+				return msgNoMatch, true
+			}
+			return "", false
+		},
+		progress: func() string { return fmt.Sprintf(msgWalking, "Searching", searched, len(line)) },
+	})
 }

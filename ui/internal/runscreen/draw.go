@@ -80,7 +80,7 @@ func (s *Screen) prepareCaption() {
 	v.Moment, v.Running = nil, false
 	switch {
 	case !v.Terse && !v.Far || r.InFog:
-	case r.Running:
+	case s.showsMomentCaption():
 		v.Moment, v.Running = r.Moments.Caption(v.Point), true
 	case v.Terse || r.Timed(): // a lecturer's script is about each step's own action
 		v.Moment = r.Moments.At(v.Point)

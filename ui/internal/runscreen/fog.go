@@ -5,6 +5,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
+	"synod/engine/timeline"
 	"synod/ui/canvas"
 	"synod/ui/internal/compare"
 	"synod/ui/internal/layout"
@@ -28,11 +29,12 @@ func (s *Screen) ToggleFog() tea.Cmd {
 	if _, on := s.mode.(fogMode); on {
 		return s.CloseMode()
 	}
-	v := &s.run.View
-	s.toggleMode(fogMode{v.Focus})
-	v.Focus = pane.OnCluster
-	s.host.SetStatus(fmt.Sprintf(msgFog, v.Node))
-	return nil
+	return s.afterWalk("Following the node", func(p *timeline.Point) { s.run.SightAt(p) }, func() {
+		v := &s.run.View
+		s.toggleMode(fogMode{v.Focus})
+		v.Focus = pane.OnCluster
+		s.host.SetStatus(fmt.Sprintf(msgFog, v.Node))
+	})
 }
 
 func (s *Screen) compareIndistinguishable() tea.Cmd {

@@ -13,6 +13,7 @@ func (s *Screen) EssentialKeys() (lines []overlay.Essential) {
 	faults := !r.RestrictsFaults()
 	add(true, "run or pause", "play")
 	add(true, "one step back or forward; a new step opens a branch", "back", "forward")
+	add(true, "previous, next key moment; {holds} holding at them on or off", "moment before", "moment next")
 	add(true, "pick a message, timer or request; {take} takes it", "select above", "select")
 	add(r.Exercising() || r.Challenge().Challenge != nil, "a hint", "hint")
 	add(r.CanGoHome(), "back to the script", "script")

@@ -64,6 +64,9 @@ func (s *Screen) baseBindings() keymap.Table {
 		keymap.New(keymap.Time, "forward", "right l", "→ l", "step forward", s.Forward).InFooter(4).WithFooterPartner("back").WithFooterWord("step"),
 		keymap.New(keymap.Time, "back", "left h", "← h", "step back; nothing is lost", s.Back),
 		keymap.New(keymap.Time, "play", "space", "space", "run or pause", s.togglePlaying).InFooter(3).WithFooterText(s.playFooterText),
+		keymap.New(keymap.Time, "moment before", ";", "; '", "previous, next key moment", s.previousMoment).Yielding(),
+		keymap.New(keymap.Time, "moment next", "'", "", "", s.nextMoment).InFooter(12).WithFooterPartner("moment before").WithFooterWord("moment").Yielding(),
+		keymap.New(keymap.Time, "holds", "^", "^", "hold at key moments, or not", s.toggleHolds).Yielding(),
 		keymap.New(keymap.Time, "slower", "< ,", "< >", "play slower, faster", keymap.With(s.scaleSpeed, 0.5)),
 		keymap.New(keymap.Time, "faster", "> .", "", "", keymap.With(s.scaleSpeed, 2)),
 		keymap.New(keymap.Time, "clients", "@", "@", "automatic clients on or off", s.toggleClients).Yielding(),
@@ -170,7 +173,7 @@ func (s *Screen) baseBindings() keymap.Table {
 func (s *Screen) clickerBindings() keymap.Table {
 	return keymap.Table{
 		keymap.New(keymap.Time, "on", "pgdown", "pgdn", "clicker: forward, next scene", s.Advance),
-		keymap.New(keymap.Time, "back", "pgup", "pgup", "clicker: back", s.Back),
+		keymap.New(keymap.Time, "back", "pgup", "pgup", "clicker: back", s.clickerBack),
 		keymap.New(keymap.Look, "reveal", ". b", ". b", "clicker: reveal, or blank", s.revealOrBlank),
 	}
 }

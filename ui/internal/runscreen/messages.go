@@ -25,6 +25,7 @@ const (
 	msgNextScene      = "The script ends here; {on} opens the next scenario."
 	msgNoPlaylist     = "No playlist is open: synod open FILE opens one, a text file with one scenario per line."
 	msgFirstScene     = "This is the first in the list."
+	msgNoMatch        = "No step contains that."
 	msgNoChange       = "That changes nothing."
 	msgSearching      = "The model checker is trying every order …"
 	msgFoundRunOver   = "{forward}: back to where you were."
@@ -38,6 +39,17 @@ const (
 	suffixRunOn     = " {play} runs on."
 	msgNothingToTry = "There is no list of things to try for this run."
 	msgNoTimeout    = "%s is not waiting for a timeout."
+)
+
+// Key moments, and work that takes a while.
+const (
+	msgHoldsOn       = "At normal speed the picture holds at each key moment; {holds} switches that off."
+	msgHoldsOff      = "The picture no longer holds at key moments; {holds} switches that on."
+	msgNoMoreMoments = "Nothing more happens by itself: the cluster is idle."
+	msgNoMomentSoon  = "There was no key moment in %d steps."
+	msgSeeking       = "Replaying: step %d of %d."
+	msgWalking       = "%s: step %d of %d."
+	suffixCancel     = " {close} stops."
 )
 
 // Faults.

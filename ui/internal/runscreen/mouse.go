@@ -9,6 +9,7 @@ import (
 	"synod/engine/timeline"
 	"synod/ui/canvas"
 	"synod/ui/internal/layout"
+	"synod/ui/internal/moments"
 	"synod/ui/internal/network"
 	"synod/ui/pane"
 )
@@ -34,6 +35,9 @@ func (s *Screen) Click(at tea.Mouse, target canvas.Target) tea.Cmd {
 	case pane.PointTarget:
 		s.dragTimeline(at.Y)
 		return s.jumpTo(t.Point)
+	case moments.Ahead:
+		s.dragTimeline(at.Y)
+		return s.seekAhead(int(t))
 	case pane.AnswerTarget:
 		return s.answerQuestion(int(t))
 	case pane.RowTarget:
@@ -72,7 +76,7 @@ func (s *Screen) jumpTo(p *timeline.Point) tea.Cmd {
 func (s *Screen) Scroll(at tea.Mouse, by int) {
 	switch r, l := s.run, &s.layout; {
 	case l.Timeline.Contains(at.X, at.Y), s.showsNetworkLayout() && l.Below.Contains(at.X, at.Y):
-		s.seekStep(r.Time.Cursor().Step + by)
+		s.seekAhead(r.Time.Cursor().Step + by)
 	case l.Choices.Contains(at.X, at.Y), s.showsNetworkLayout() && s.mainView == pictureView:
 		r.MoveChoice(by)
 	case l.Main.Contains(at.X, at.Y) && s.mainView == pictureView:
@@ -124,11 +128,16 @@ func (s *Screen) dragNode(node engine.NodeID) {
 func (s *Screen) dragTimeline(y int) {
 	s.startDrag(func(at tea.Mouse) {
 		for _, dx := range [...]int{0, 1, -1, 2, -2} {
-			if t, ok := s.host.Canvas().At(at.X+dx, y).(pane.PointTarget); ok {
+			switch t := s.host.Canvas().At(at.X+dx, y).(type) {
+			case pane.PointTarget:
 				s.jumpTo(t.Point)
-				s.host.Redraw()
-				return
+			case moments.Ahead:
+				s.seekAhead(int(t))
+			default:
+				continue
 			}
+			s.host.Redraw()
+			return
 		}
 	})
 }

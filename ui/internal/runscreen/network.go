@@ -118,11 +118,11 @@ func (s *Screen) drawNetworkLayout(f *runview.Frame) {
 	if l.Below.H > 0 {
 		pane.Recent(f.Padded(l.Below), &v)
 	}
-	if s.run.Running {
-		pane.Notable(f.Padded(l.Narration), &v)
-	} else {
-		pane.What(f.Padded(l.Narration), &v)
+	if l.Moments.H > 1 {
+		s.drawMomentList(f.Padded(l.Moments))
 	}
+	s.drawTimelineRow(f)
+	pane.What(f.Padded(l.Narration), &v)
 	switch {
 	case s.isPicking():
 	case s.host.Status() != "": // it takes the place of the choice, below any answer of the model checker
@@ -153,8 +153,10 @@ func (s *Screen) measureNetworkLayout(w, h int) layout.NetworkRequest {
 	textW := layout.NetworkPictureWidth(w, req.DiagramWidth) - 2
 	req.LeastRows, req.IdealRows = r.Network().Heights(textW)
 	req.ReservedRows = s.reserveNetworkNarration(textW, h)
-	if !r.Running {
+	if !s.showsMomentCaption() {
 		req.NarrationRows, req.RequiredRows = pane.WhatHeight(v, textW)
+	}
+	if !r.Running {
 		all, must := pane.SelectionHeight(v, textW)
 		if r.Browsing { // the user is looking ahead, so the preview comes before the narration
 			must, req.RequiredRows = all, min(req.RequiredRows, max(1, pane.TaughtHeight(v, textW)))

@@ -23,13 +23,13 @@ const stillFrameInterval = time.Second / 5
 
 // Play starts playing; the first step follows after one interval.
 func (s *Screen) Play() {
-	s.playing = true
+	s.playing, s.task = true, nil
 	s.clock.Stop()
 }
 
-// Pause stops playing.
+// Pause stops playing, and cancels any task.
 func (s *Screen) Pause() {
-	s.playing = false
+	s.playing, s.task = false, nil
 	s.clock.Stop()
 	if s.run != nil {
 		s.run.Running = false
@@ -55,7 +55,8 @@ func (s *Screen) OpenCluster(src *script.Script, name, at string, settings sim.S
 }
 
 func (s *Screen) togglePlaying() tea.Cmd {
-	s.playing = !s.playing
+	s.playing, s.task = !s.playing, nil
+	s.run.Pace.Release()
 	if s.playing && !s.run.RunOnIfUnscripted() {
 		s.playStep()
 	}
@@ -82,12 +83,17 @@ func (s *Screen) isTimeHeld() bool {
 func (s *Screen) scheduleTick() tea.Cmd {
 	r := s.run
 	r.Running = s.playing && r.Timed()
-	switch idle := r.Running && r.Idle(); {
+	held, _ := s.heldMoment()
+	switch idle := r.Running && held == nil && r.Idle(); {
+	case s.task != nil && !s.host.HasDialog(), !s.playing && s.task == nil && r.Pace.IsLookingAhead():
+		return s.clock.Schedule(taskPause)
 	case !s.playing || s.isTimeHeld() || idle && s.host.Status() == "":
 		s.clock.Stop()
 		return nil
 	case idle: // one more tick removes the message
 		return s.clock.Schedule(noticeLifetime)
+	case !r.Running && !s.config.NoHold:
+		return s.clock.Schedule(r.Pace.StepInterval(r.View.Speed))
 	case !r.Running:
 		return s.clock.Schedule(time.Duration(float64(time.Second) / r.View.Speed))
 	case s.config.Env.Motion:
@@ -99,11 +105,20 @@ func (s *Screen) scheduleTick() tea.Cmd {
 // onTick advances the run by the time that has passed.
 func (s *Screen) onTick(elapsed time.Duration) {
 	r := s.run
-	if !r.RunOnIfUnscripted() {
+	switch {
+	case s.task != nil:
+		s.continueTask()
+		return
+	case !s.playing: // the tick is for AfterUpdate, which looks further ahead
+		return
+	case !r.RunOnIfUnscripted():
 		s.playStep()
 		return
+	case s.config.NoHold:
+		s.showProgress(r.Elapse(time.Duration(float64(elapsed) * r.View.Speed)))
+	default:
+		s.showProgress(r.Pace.Elapse(elapsed, r.View.Speed))
 	}
-	s.showProgress(r.Elapse(time.Duration(float64(elapsed) * r.View.Speed)))
 	if s.host.Status() != s.notice {
 		s.notice, s.noticeAge = s.host.Status(), 0
 	}

@@ -26,6 +26,10 @@ func (s *Screen) drawPresenter(f *runview.Frame) {
 	} else {
 		s.drawPresenterView(f, rows)
 	}
+	if s.IsPresenting() && s.host.Status() == "" && s.config.Follower == nil && s.mode == nil {
+		s.layout.Timeline = s.layout.Bar.Status
+		s.drawTimelineRow(f)
+	}
 	if follower := s.config.Follower; follower != nil && !follower.InSync() && s.host.Status() == "" {
 		text := s.host.Expand(follower.SyncStatus() + " · {script}: the lecture")
 		f.Canvas.Text(f.W-canvas.Width(text)-1, f.H-1, text, canvas.Select.Bold())

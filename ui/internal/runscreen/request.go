@@ -18,7 +18,7 @@ import (
 // requestOrFindNext asks for a client request. During a text search the same key goes to the next match.
 func (s *Screen) requestOrFindNext() tea.Cmd {
 	if s.run.Found != "" {
-		return s.Notify(s.run.Match(1))
+		return s.findMatch(1)
 	}
 	return s.pickRequest(splitCommon(s.run.View.World.System(), s.run.Requests()))
 }

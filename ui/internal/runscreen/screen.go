@@ -57,6 +57,7 @@ type Config struct {
 	Playlist catalog.Playlist
 	Speed    float64 // in steps per second; 0 means 1
 	Replay   bool    // following the script makes no new recording
+	NoHold   bool    // playing does not hold at key moments
 	ASCII    bool
 	Browser  bool
 	Lecture  *broadcast.Lecture // nil unless others follow this screen
@@ -75,6 +76,7 @@ type Screen struct {
 	suspended *runview.Run // waits while run is one that the model checker found; else nil
 
 	playing   bool
+	task      *task // the work that is under way, or nil
 	clock     runview.Clock
 	notice    string        // the status message at the last tick
 	noticeAge time.Duration // for how long it has been shown
@@ -262,6 +264,7 @@ func (s *Screen) AfterUpdate() tea.Cmd {
 	s.noteVerdict()
 	s.saveLayout()
 	s.showEditorLine()
+	s.lookAhead()
 	return s.scheduleTick()
 }
 
@@ -313,6 +316,8 @@ func (s *Screen) ScreenReaderText() (text []string, selected string) {
 // mode, a challenge, or the focus and the panes that it opened.
 func (s *Screen) closeInnermost() tea.Cmd {
 	switch r := s.run; {
+	case s.task != nil:
+		s.Pause()
 	case r.Asked != nil:
 		r.Forget()
 		r.Asked = nil

@@ -2,6 +2,7 @@ package runscreen
 
 import (
 	"cmp"
+	"runtime/debug"
 	"slices"
 	"strings"
 	"time"
@@ -64,7 +65,21 @@ func (s *Screen) promptSearch(label, value, hint string, prepare func(expr strin
 // startSearch runs a search in the background and shows its progress.
 func (s *Screen) startSearch(search func() run.Answered) tea.Cmd {
 	s.Pause() // the answer is about this step
-	return tea.Batch(screen.Background(s, search), scheduleProgress(s.run.Asked))
+	return tea.Batch(screen.Background(s, returningMemory(search)), scheduleProgress(s.run.Asked))
+}
+
+// returningMemory returns a search that gives its memory back to the system when it ends, if it took
+// long enough to need much. A paused screen allocates too little for the collector to run by itself.
+func returningMemory[T any](search func() T) func() T {
+	const brief = 300 * time.Millisecond
+	return func() T {
+		began := time.Now()
+		result := search()
+		if time.Since(began) > brief {
+			go debug.FreeOSMemory()
+		}
+		return result
+	}
 }
 
 func scheduleProgress(search *run.Search) tea.Cmd {
@@ -101,7 +116,7 @@ func (s *Screen) onAnswer(msg run.Answered) tea.Cmd {
 	}
 	s.host.SetStatus(status)
 	if followUp := s.run.GoFurther(msg); followUp != nil {
-		return screen.Background(s, followUp)
+		return screen.Background(s, returningMemory(followUp))
 	}
 	return nil
 }

@@ -2,7 +2,6 @@ package runscreen
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"strconv"
 	"strings"
@@ -235,10 +234,8 @@ func (s *Screen) positionItems() (items []statusItem) {
 		}
 	}
 	add(cmp.Or(s.config.Follower.SyncStatus(), s.config.Lecture.AudienceStatus()), rankAlarm)
-	if end := r.End(); r.Timed() && end == v.Point.Step {
-		add("step "+strconv.Itoa(end), rankPosition)
-	} else {
-		add(fmt.Sprintf("step %d of %d", v.Point.Step, end), rankPosition)
+	if !s.showsNetworkLayout() { // there it is beside the timeline
+		add(describePosition(v.Point.Step, r.End(), r.Timed()), rankPosition)
 	}
 	if len(r.Time.Branches()) > 1 {
 		add("branch "+v.Point.Branch.Name, rankCluster)

@@ -87,6 +87,9 @@ func (s *Screen) Advance() tea.Cmd {
 	if s.suspended != nil {
 		return s.forwardInFoundRun()
 	}
+	if s.clicksByMoments() {
+		return s.nextMoment()
+	}
 	r := s.run
 	if s.askPendingQuestion() || r.IsCovered() && r.Question() != nil && r.RevealNext() || s.RevealAnswer() {
 		return s.Notify("")
@@ -177,7 +180,7 @@ func (s *Screen) seekEnd() tea.Cmd {
 	case r.Script.Head.Lesson.ID != "":
 		return s.Notify(msgLessonStepByStep)
 	}
-	return s.Notify(r.PlayTo(run.AtEnd))
+	return s.playToEnd()
 }
 
 func (s *Screen) switchBranch(by int) tea.Cmd { return s.Notify(s.run.Branch(by)) }

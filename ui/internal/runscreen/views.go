@@ -5,6 +5,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
+	"synod/engine/timeline"
 	"synod/ui/canvas"
 	"synod/ui/internal/runview"
 	"synod/ui/pane"
@@ -142,12 +143,21 @@ func (s *Screen) DiagramOptions() pane.Space { return s.diagram }
 
 // toggleCauses marks in the sequence diagram which steps happened before the selected one.
 func (s *Screen) toggleCauses() tea.Cmd {
-	return s.annotateDiagram(func(d *pane.Space) { d.Causes, d.Clocks = !d.Causes || d.Clocks, false })
+	return s.withWholeDiagram(func() {
+		s.annotateDiagram(func(d *pane.Space) { d.Causes, d.Clocks = !d.Causes || d.Clocks, false })
+	})
 }
 
 // toggleClocks shows the vector clocks in the sequence diagram.
 func (s *Screen) toggleClocks() tea.Cmd {
-	return s.annotateDiagram(func(d *pane.Space) { d.Clocks, d.Causes = !d.Clocks, false })
+	return s.withWholeDiagram(func() {
+		s.annotateDiagram(func(d *pane.Space) { d.Clocks, d.Causes = !d.Clocks, false })
+	})
+}
+
+// withWholeDiagram makes a change to the sequence diagram after which it needs every step of the run.
+func (s *Screen) withWholeDiagram(change func()) tea.Cmd {
+	return s.afterWalk("Preparing the diagram", func(p *timeline.Point) { s.run.View.Prepare(p.Step) }, change)
 }
 
 // annotateDiagram changes the annotations of the sequence diagram, which has the focus while it
@@ -172,7 +182,9 @@ func (s *Screen) rotateDiagram() tea.Cmd {
 }
 
 func (s *Screen) zoomDiagram(by int) tea.Cmd {
-	return s.reshapeDiagram(func(d *pane.Space) { d.Zoom = max(0, min(pane.Farthest, d.Zoom-by)) })
+	return s.withWholeDiagram(func() {
+		s.reshapeDiagram(func(d *pane.Space) { d.Zoom = max(0, min(pane.Farthest, d.Zoom-by)) })
+	})
 }
 
 // reshapeDiagram changes the direction or zoom of the sequence diagram, and opens it if it is not

@@ -14,7 +14,9 @@ import (
 	"synod/engine/timeline"
 	"synod/ui/internal/keymap"
 	"synod/ui/internal/layout"
+	"synod/ui/internal/moments"
 	"synod/ui/internal/network"
+	"synod/ui/internal/pace"
 	"synod/ui/internal/playbook"
 	"synod/ui/pane"
 	"synod/ui/run"
@@ -48,6 +50,7 @@ type Run struct {
 	Name string    // of the preset or file
 	Link string    // the link that it was opened from, if any
 	View pane.View // what the panes draw; Refresh brings it up to date
+	Pace *pace.Pacer
 
 	Stable  Stable
 	Caption Caption
@@ -117,9 +120,16 @@ func New(session *run.Session, name string, env *Env) *Run {
 	r.View = pane.View{
 		Title: show.Clean(session.Script.Head.Title), Player: session.Player, Timeline: session.Time,
 		Answers: session.Answers, Tried: session.Tried, Trials: session.Trials, Counts: map[*script.Entry][]int{},
-		Cache: &pane.Cache{}, Still: &r.Stable.Panes, Speed: 1,
+		Cache: &pane.Cache{}, Still: &r.Stable.Panes, Speed: 1, Outline: r.outline,
 	}
+	r.Pace = pace.New(session, func(m *engine.Message) (string, bool) { return r.Network().Label(m) })
 	return r
+}
+
+func (r *Run) outline() moments.Outline {
+	o := r.Pace.Outline()
+	o.Range[0], o.Range[1] = r.Trim()
+	return o
 }
 
 // ExpandKeys replaces each {action} in text with the key that the panes show for it.
@@ -306,11 +316,16 @@ func (r *Run) Panel(index int) engine.Doc {
 // LocalView returns a copy of View that hides everything that the selected node cannot know.
 func (r *Run) LocalView() pane.View {
 	v := r.View
-	if r.eye == nil || r.eyeNode != v.Node {
-		r.eye, r.eyeNode = timeline.NewEye(v.Node), v.Node
-	}
-	v.Fog, v.Rows = &pane.Fog{Node: v.Node, Sight: r.eye.At(v.Point)}, nil
+	v.Fog, v.Rows = &pane.Fog{Node: v.Node, Sight: r.SightAt(v.Point)}, nil
 	return v
+}
+
+// SightAt returns what the selected node can know at a point.
+func (r *Run) SightAt(p *timeline.Point) *timeline.Sight {
+	if r.eye == nil || r.eyeNode != r.View.Node {
+		r.eye, r.eyeNode = timeline.NewEye(r.View.Node), r.View.Node
+	}
+	return r.eye.At(p)
 }
 
 // CanGoHome reports whether the home key leads somewhere: to the script, the original run, or the lecture.

@@ -44,6 +44,10 @@ func exportPlay(host js.Value) {
 		cluster.Advance(time.Duration(a[0].Int()) * time.Millisecond)
 		return nil, nil
 	})
+	export(host, "share", func([]js.Value) (any, error) {
+		fragment, file, err := cluster.Share()
+		return map[string]string{"fragment": fragment, "file": file}, err
+	})
 	export(host, "act", func(a []js.Value) (any, error) {
 		cluster.Act(a[0].String(), a[1].String())
 		return nil, nil

@@ -1,0 +1,103 @@
+package cards
+
+import (
+	"cmp"
+	"strconv"
+
+	"synod/ui/internal/explain"
+	"synod/ui/internal/moments"
+	"synod/ui/internal/pace"
+)
+
+// This file has the key moments of a running cluster: its caption, its timeline, and the moves
+// between them.
+
+// The width of the timeline in characters, on a phone and on a laptop.
+const portraitTimelineWidth, landscapeTimelineWidth = 46, 96
+
+// toneHeadline marks the first line of a caption.
+const toneHeadline = "headline"
+
+// timelineRow is a moments.Row for the page. Positions are in characters.
+type timelineRow struct {
+	Width  int             `json:"width"`
+	Cursor int             `json:"cursor"`
+	End    int             `json:"end"`
+	Labels []timelineLabel `json:"labels"`
+	Step   int             `json:"step"`
+	Hold   float64         `json:"hold,omitempty"` // the part of a hold that is left
+}
+
+type timelineLabel struct {
+	Remark
+	X     int `json:"x"`
+	Width int `json:"width"`
+}
+
+var labelTones = map[moments.Class]string{
+	moments.Violation: toneBad, moments.Fault: toneBad, moments.Refusal: toneBad, moments.Fork: toneWarning,
+	moments.Recovery: toneGood, moments.Decision: toneGood, moments.Repetition: toneGood,
+}
+
+// layOutTimeline returns the timeline, and keeps it for seekColumn.
+func (c *Cluster) layOutTimeline(landscape bool) *timelineRow {
+	width := portraitTimelineWidth
+	if landscape {
+		width = landscapeTimelineWidth
+	}
+	outline, step := c.pacer.Outline(), c.session.Time.Cursor().Step
+	c.row = outline.LayOut(width)
+	t := &timelineRow{Width: width, Cursor: c.row.Column(step), End: c.row.Column(outline.End), Step: step, Labels: []timelineLabel{}}
+	if c.running {
+		_, t.Hold = c.pacer.Holding()
+	}
+	for _, l := range c.row.Labels {
+		t.Labels = append(t.Labels, timelineLabel{Remark{l.Text, labelTones[l.Class]}, l.X, l.Width})
+	}
+	return t
+}
+
+// caption returns the headline and the reason of the latest key moment, or nil if there is none or
+// the notes are newer.
+func (c *Cluster) caption() []Remark {
+	m := c.session.Moments.Caption(c.session.Time.Cursor())
+	if m == nil || c.notes != nil && m.Step < c.notesUntil {
+		return nil
+	}
+	tone := toneHeadline
+	if m.Kind == explain.Violation {
+		tone += " " + toneBad
+	}
+	if m.Reason == "" {
+		return []Remark{{m.Headline, tone}}
+	}
+	return []Remark{{m.Headline, tone}, {Text: m.Reason}}
+}
+
+// seekColumn goes to the step at a column of the last frame's timeline.
+func (c *Cluster) seekColumn(column string) {
+	x, err := strconv.Atoi(column)
+	if err == nil && c.row.Width > 0 {
+		c.seekStep(c.row.StepAt(x))
+	}
+}
+
+func (c *Cluster) seekStep(step int) {
+	c.running = false
+	c.session.Seek(step)
+	c.noteResult("", true)
+}
+
+// seekNextMoment goes to the next key moment, and takes new steps if it must.
+func (c *Cluster) seekNextMoment() {
+	step, known := c.pacer.NextStop()
+	if known || step-c.session.Time.Cursor().Step > pace.MaxSearchSteps {
+		c.seekStep(step)
+		return
+	}
+	c.running = false
+	c.attempt(func() string {
+		result, _ := c.pacer.PlayToNext()
+		return cmp.Or(result.Text, msgIdle)
+	})
+}
