@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
-	"strings"
 
 	"synod/engine"
 	"synod/quorum/ring"
@@ -93,7 +92,8 @@ func (r replica) recordResponse(op operation, x response, fx *engine.Effects) op
 // whyProgress explains a rule with the counts of the first unmet requirement.
 func (r replica) whyProgress(rule string, op *operation, from engine.NodeID, fx *engine.Effects) {
 	if fx.Explaining() {
-		r.whyCounted(rule, op, from, r.firstUnmet(op), r.countReceived(op, r.firstUnmet(op)), fx)
+		x := r.firstUnmet(op)
+		r.whyCounted(rule, op, from, x, min(r.countReceived(op, x), x.count), fx)
 	}
 }
 
@@ -106,7 +106,7 @@ func (r replica) whyCounted(rule string, op *operation, from engine.NodeID, x re
 		}
 		fx.Why(rule, whose, strconv.Itoa(received), strconv.Itoa(x.count), op.key, op.responses.sentenceList(),
 			valueList(op.responses.merged(r.Scheme)), op.id, formatSilent(op), x.name, string(op.client()), r.writtenValue(op),
-			r.seatList(op.responses.seats()))
+			r.seatList(op.responses.seats()), r.overlapRemark(op))
 	}
 }
 
@@ -114,7 +114,7 @@ func (r replica) whyCounted(rule string, op *operation, from engine.NodeID, x re
 func (r replica) writtenValue(op *operation) string {
 	for _, s := range op.object.Siblings {
 		if s.Dot == (version.Dot{Node: r.id, Count: op.object.Clock.At(r.id)}) {
-			return s.Value
+			return valueList(version.Object{Siblings: []version.Sibling{s}})
 		}
 	}
 	return valueList(op.object)
@@ -133,7 +133,7 @@ func (r replica) markQuorum(op *operation, fx *engine.Effects) {
 		}
 	}
 	if !op.write {
-		found, readers := strings.Fields(op.object.Values()), q.Nodes
+		found, readers := valueNames(op.object), q.Nodes
 		q.Name, q.Reads, q.Value = "read", true, valueList(op.object)
 		q.Follows = func(write engine.Quorum) bool {
 			meets := slices.ContainsFunc(write.Nodes, func(id engine.NodeID) bool { return slices.Contains(readers, id) })

@@ -49,7 +49,7 @@ func (r replica) Step(in engine.Input, fx *engine.Effects) engine.Node {
 	case engine.Restart:
 		return r.restart(fx)
 	case engine.Crash:
-		return r.crash(in.Loss)
+		return r.crash(in.Loss, fx)
 	}
 	r = r.trustSender(in.From, fx)
 	switch m := in.Body.(type) {
@@ -104,19 +104,26 @@ func (r replica) onMaintenance(in engine.Input, fx *engine.Effects) replica {
 }
 
 // crash discards the volatile state and, if the disk is lost too, all stored data.
-func (r replica) crash(loss string) replica {
+func (r replica) crash(loss string, fx *engine.Effects) replica {
 	if loss == diskLoss {
+		fx.Why("lose-disk")
 		return replica{settings: r.settings, id: r.id, accepted: r.accepted, view: r.view}
 	}
 	r.suspects, r.ops, r.pendingAcks = nil, nil, nil
+	rule := "replica-down"
 	if !r.persistBeforeAck {
+		if slices.ContainsFunc(r.store.list(), func(e entry) bool { return !r.isOnDisk(e) }) {
+			rule = "lose-memory"
+		}
 		r.store = r.disk
 	}
+	fx.Why(rule)
 	return r
 }
 
 // restart re-arms the timers that the stored data needs.
 func (r replica) restart(fx *engine.Effects) replica {
+	fx.Why("replica-back")
 	r.armHandoff(fx)
 	r.armReap(fx)
 	return r

@@ -29,7 +29,7 @@ var labelsText string
 func Protocol() *engine.Protocol {
 	return &engine.Protocol{
 		Name:  "quorum",
-		Title: "Leaderless quorum store", About: aboutText,
+		Title: "Quorum store", About: aboutText,
 		Terms:  engine.MustTerms(termsText),
 		Params: params(),
 		Roles:  roles(),

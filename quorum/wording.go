@@ -24,8 +24,32 @@ func joinWithAnd(words []string) string {
 // andList formats node names for a sentence.
 func andList(ids []engine.NodeID) string { return joinWithAnd(nodeNames(ids)) }
 
-// valueList formats an object's values, including tombstones, without their versions.
-func valueList(o version.Object) string { return joinWithAnd(strings.Fields(o.Values())) }
+// valueNames returns an object's values for a sentence, or "nothing".
+func valueNames(o version.Object) []string {
+	names := strings.Fields(o.Values())
+	for i, name := range names {
+		if name == version.Deleted {
+			names[i] = "a tombstone"
+		}
+	}
+	return names
+}
+
+// valueList formats an object's values without their versions.
+func valueList(o version.Object) string { return joinWithAnd(valueNames(o)) }
+
+// overlapRemark says whether the quorum of a read meets every write quorum. It is empty where the
+// settings alone do not decide that.
+func (r replica) overlapRemark(op *operation) string {
+	if op.write || op.level != "" || r.standIn == FallbackStandsIn || r.view.epoch > 0 || !r.countReplicas || !r.hintsDontCount {
+		return ""
+	}
+	sum := " R + W = " + strconv.Itoa(r.r+r.w)
+	if r.r+r.w <= r.totalReplicas() {
+		return sum + " is not more than N, so it may have missed a finished write."
+	}
+	return sum + " > N, so this quorum overlaps every write quorum of W replicas."
+}
 
 // seatName returns "dev2", or "dev5 (for dev2)" for a seat that has a name.
 func seatName(node engine.NodeID, seat string) string {

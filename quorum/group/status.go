@@ -30,9 +30,9 @@ func (s *settings) findObstacle(w *engine.World) (long, short string) {
 	a := w.Node(s.authority).(authority)
 	switch {
 	case a.conf.leader == "":
-		long, short = "no leader: no member in sync is available", "no leader"
+		long, short = "no member in sync is left to lead", "nobody may lead"
 	case !w.Up(a.conf.leader):
-		long, short = "no leader: "+string(a.conf.leader)+" is down", "no leader"
+		long, short = string(a.conf.leader)+", the last leader, is down", string(a.conf.leader)+" is down"
 	}
 	for _, id := range s.members {
 		m := w.Node(id).(member)
@@ -54,7 +54,7 @@ func (m member) findObstacle(w *engine.World) (long, short string) {
 		return "no appends: " + short, short
 	}
 	if m.leaseExpired(w.Clock(engine.HostID(m.id))) {
-		return "no leader: " + string(m.id) + "'s lease has expired", "lease expired"
+		return string(m.id) + "'s lease has expired", "lease expired"
 	}
 	others := m.idsOf(m.effectiveISR() &^ m.setOf(m.id))
 	i := slices.IndexFunc(others, func(id engine.NodeID) bool { return unreachableReason(w, m.upstreamOf(id), id) != "" })

@@ -162,7 +162,7 @@ func (r *reader) stateWord(state string) string {
 			return sanitize(word.Own)
 		}
 	}
-	return sanitize(state)
+	return r.displayText(state)
 }
 
 // buildHearsay returns the card of a host outside the local view: the last messages that the viewing
