@@ -11,6 +11,7 @@ import (
 	"synod/ui/internal/catalog"
 	"synod/ui/internal/keymap"
 	"synod/ui/internal/lesson"
+	"synod/ui/internal/playbook"
 	"synod/ui/internal/practicescreen"
 	"synod/ui/internal/recfile"
 	"synod/ui/internal/runview"
@@ -159,11 +160,13 @@ func (a *app) Leave(name string) tea.Cmd {
 	return a.ShowList(name)
 }
 
-func (a *app) PlayCluster(s *script.Script) tea.Cmd {
+func (a *app) PlayCluster(s *script.Script, slow *playbook.Slowdown) tea.Cmd {
 	a.CloseScreens()
 	a.runScreen.SetPlaylist(catalog.Playlist{})
 	simulation := Simulation{Seed: RandomSeed(), Clients: true}
-	if err := a.runScreen.OpenCluster(s, s.Head.Protocol, "", simulation.settings()); err != nil {
+	settings := simulation.settings()
+	settings.Slow = slow
+	if err := a.runScreen.OpenCluster(s, s.Head.Protocol, "", settings); err != nil {
 		a.status = show.Clean(err.Error())
 	}
 	return nil

@@ -67,7 +67,7 @@ type Simulation struct {
 }
 
 func (s *Simulation) settings() sim.Settings {
-	settings := sim.Settings(*s)
+	settings := sim.Settings{Seed: s.Seed, Latency: s.Latency, Loss: s.Loss, Clients: s.Clients}
 	settings.Latency = max(sim.MinLatency, min(sim.MaxLatency, cmp.Or(s.Latency, sim.DefaultLatency)))
 	return settings
 }

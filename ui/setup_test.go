@@ -1,9 +1,12 @@
 package ui
 
 import (
+	"slices"
+	"strings"
 	"testing"
 	"time"
 
+	"synod/engine"
 	"synod/presets"
 )
 
@@ -75,4 +78,47 @@ func TestEverySetupFieldWorks(t *testing.T) {
 		}
 		p.expect("setup · ")
 	}
+}
+
+func TestDuelByHand(t *testing.T) {
+	for acceptors, keyOfP1 := range map[string]string{"3": "4", "5": "6"} {
+		withCluster(t, "paxos acceptors="+acceptors, Options{}, func(p *program) {
+			p.press("e").click("off ▸  slow Accepts").press("enter").session().Advance(2 * time.Minute)
+			if facts := p.world().Facts(); facts.Count("chosen") > 0 || facts.Count("free") < 12 {
+				t.Fatalf("got %d choices in %d ballots, want none in at least 12", facts.Count("chosen"), facts.Count("free"))
+			}
+			p.wait(time.Second).expect("slow Accepts").press("x", keyOfP1).waitFor("★ chosen")
+		})
+	}
+}
+
+func TestQuorumDemonstrationsByHand(t *testing.T) {
+	missWrite := func(p *program) *program {
+		return p.press("x", "3", "n", "1", "enter").wait(20*time.Second).press("x", "3", "n", "2")
+	}
+	withCluster(t, "quorum", manualClients(), func(p *program) {
+		if missWrite(p).press("enter").wait(20*time.Second).world().Facts().Count("repaired") == 0 {
+			t.Errorf("the read repairs nothing:\n%s", p.screenText())
+		}
+	})
+	withCluster(t, "quorum r=1 w=1", manualClients(), func(p *program) {
+		missWrite(p).submit("lunch via C").waitFor("Stale read")
+	})
+}
+
+func TestDeposedLeaderByHand(t *testing.T) {
+	withCluster(t, "raft", Options{}, func(p *program) {
+		p.session().Advance(20 * time.Second)
+		old := p.leader()
+		logOf := func(id engine.NodeID) string {
+			fields := p.world().Node(id).Fields()
+			return fields[slices.IndexFunc(fields, func(f engine.Field) bool { return f.ID == "log" })].Text
+		}
+		p.wait(time.Second).press("c", string(old[1:]), "6", "enter").session().Advance(30 * time.Second)
+		before := logOf(old)
+		p.wait(time.Second).press("c", "enter").session().Advance(20 * time.Second)
+		if after := logOf(old); strings.HasPrefix(after, before) {
+			t.Errorf("the log of %s went from %s to %s, want its end overwritten", old, before, after)
+		}
+	})
 }

@@ -14,7 +14,7 @@ var packages = map[string]struct{ inside, outside []string }{
 	".":                             {[]string{"ui", "ui/"}, []string{"github.com/spf13/cobra"}},
 	"docs":                          {},
 	"ui/internal/playbook":          {[]string{"engine", "engine/script"}, []string{"github.com/goccy/go-yaml", "github.com/expr-lang/expr"}},
-	"ui/internal/sim":               {inside: []string{"engine", "engine/timeline"}},
+	"ui/internal/sim":               {inside: []string{"ui/internal/playbook", "engine", "engine/timeline"}},
 	"internal/testenv":              {outside: []string{"pgregory.net/rapid"}},
 	"internal/verdict":              {},
 	"internal/consistency":          {inside: []string{"internal/verdict"}},

@@ -68,11 +68,11 @@ func (s *Session) compileBans(lines []string) (menu engine.Menu, err error) {
 	for _, line := range lines {
 		ban, err := engine.ParseBan(line)
 		if err != nil {
-			return menu, err
+			return engine.Menu{}, err
 		}
 		condition, err := s.compileCached(cmp.Or(ban.While, "true"))
 		if err != nil {
-			return menu, err
+			return engine.Menu{}, err
 		}
 		ban.Holds = condition.Holds
 		menu.Never = append(menu.Never, ban)
@@ -111,10 +111,31 @@ func (s *Session) hasPassed(p *timeline.Point) bool {
 	return p != nil && p.Step <= s.Time.Cursor().Step && p.On(s.Time.Line())
 }
 
-// updateChallenge judges the state at the cursor, and has the scheduler delay steps while the
-// challenge is open.
+// slowdown is a playbook.Slowdown with its compiled bans.
+type slowdown struct {
+	of     *playbook.Slowdown
+	delays engine.Menu
+}
+
+// updateDelays tells the scheduler which steps to put off: those of an open challenge, or else those
+// of Sim.Slow. A slowdown about nodes that the cluster lacks delays nothing.
+func (s *Session) updateDelays() {
+	switch c, slow := s.challenge, s.Sim.Slow; {
+	case s.isInChallenge() && !s.hasPassed(c.met.at) && !s.hasPassed(c.lost.at):
+		s.Sim.Delays = &c.delays
+	case slow == nil:
+		s.Sim.Delays = nil
+	default:
+		if s.slowdown.of != slow {
+			delays, _ := s.compileBans(slow.Delay)
+			s.slowdown = slowdown{slow, delays}
+		}
+		s.Sim.Delays = &s.slowdown.delays
+	}
+}
+
+// updateChallenge judges the state at the cursor.
 func (s *Session) updateChallenge() {
-	s.Sim.Delays = nil
 	c, at := s.challenge, s.Time.Cursor()
 	if !s.isInChallenge() || s.hasPassed(c.met.at) {
 		return
@@ -132,7 +153,6 @@ func (s *Session) updateChallenge() {
 			return
 		}
 	}
-	s.Sim.Delays = &c.delays
 }
 
 // decidesChallenge reports whether the step to the cursor has brought a verdict.

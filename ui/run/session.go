@@ -57,7 +57,8 @@ type Session struct {
 	guest         guestQuestion
 	predicted     prediction // the latest prediction
 	exercise      exercise
-	challenge     *challenge               // nil if there is none
+	challenge     *challenge // nil if there is none
+	slowdown      slowdown
 	forced        map[*timeline.Point]bool // the steps that the user has taken in simulated time
 	stager        stager
 	trim          trimRange
@@ -111,6 +112,7 @@ func (s *Session) refresh() {
 	s.cancelRewoundRequests()
 	s.updateExercise()
 	s.updateChallenge()
+	s.updateDelays()
 	if s.Asked != nil && s.Asked.at != s.Time.Cursor() {
 		s.Forget()
 	}

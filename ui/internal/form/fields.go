@@ -8,17 +8,20 @@ import (
 	"synod/engine"
 	"synod/engine/script"
 	"synod/ui/internal/playbook"
+	"synod/ui/internal/sim"
 	"synod/ui/internal/widget"
 	"synod/ui/show"
 )
 
-// field is an integer parameter, a named switch or a rule. The value of a switch or a rule is 0 or 1.
+// field is an integer parameter, a named switch, a slowdown or a rule. The value of all but the first
+// is 0 or 1.
 type field struct {
 	label, help    string
 	value, initial int
 
 	number *engine.Param
 	named  *playbook.Switch
+	slow   *playbook.Slowdown
 	rule   string
 }
 
@@ -26,7 +29,7 @@ type field struct {
 var quorumParams = []string{"n", "r", "w"}
 
 // listFields returns the sizes, N, R and W, the named switches, and the classic rules.
-func listFields(sys *engine.System, book *playbook.Playbook) (fields []field) {
+func listFields(sys *engine.System, network *sim.Settings, book *playbook.Playbook) (fields []field) {
 	protocol, config := sys.Protocol(), sys.Config()
 	add := func(f field, isOn bool) {
 		if isOn {
@@ -49,6 +52,9 @@ func listFields(sys *engine.System, book *playbook.Playbook) (fields []field) {
 	for i := range book.Switches {
 		s := &book.Switches[i]
 		add(field{label: s.Name, help: s.Help, named: s}, config.Word(s.Param) == s.On)
+	}
+	if book.Slow != nil && network != nil {
+		add(field{label: book.Slow.Name, help: book.Slow.Help, slow: book.Slow}, network.Slow != nil)
 	}
 	for _, id := range book.Rules {
 		rule := protocol.Rule(id)
@@ -85,11 +91,21 @@ func (f *field) override() string {
 func (f *Form) overrides() string {
 	var words []string
 	for _, field := range f.fields {
-		if field.value != field.initial {
+		if field.value != field.initial && field.slow == nil {
 			words = append(words, field.override())
 		}
 	}
 	return strings.Join(words, " ")
+}
+
+// slowdown returns the slowdown that is switched on, or nil.
+func (f *Form) slowdown() *playbook.Slowdown {
+	for _, field := range f.fields {
+		if field.slow != nil && field.value == 1 {
+			return field.slow
+		}
+	}
+	return nil
 }
 
 // change steps the focused number up or down, or toggles the focused switch.

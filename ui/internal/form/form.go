@@ -13,6 +13,7 @@ import (
 	"synod/ui/internal/overlay"
 	"synod/ui/internal/playbook"
 	"synod/ui/internal/prompt"
+	"synod/ui/internal/sim"
 	"synod/ui/run"
 	"synod/ui/show"
 )
@@ -36,10 +37,16 @@ type Host interface {
 	OpenPrompt(p prompt.Prompt) tea.Cmd
 }
 
-// Action is a way to apply the changes. Apply gets them as overrides, such as "r=1 -read-index".
+// Action is a way to apply the changes.
 type Action struct {
 	Label, Help string
-	Apply       func(overrides string) prompt.Result
+	Apply       func(Changes) prompt.Result
+}
+
+// Changes is what the user has set.
+type Changes struct {
+	Overrides string             // of the configuration, such as "r=1 -read-index"
+	Slow      *playbook.Slowdown // the one that is switched on, or nil
 }
 
 // target is the click target of a row, or of an arrow that changes its value.
@@ -50,10 +57,11 @@ var (
 	_ overlay.Readable = (*Form)(nil)
 )
 
-// New returns the form for a system's configuration. Enter on a field performs the first action.
-func New(host Host, sys *engine.System, actions ...Action) *Form {
+// New returns the form for a system's configuration and, unless it is nil, for the network of a
+// cluster that runs by itself. Enter on a field performs the first action.
+func New(host Host, sys *engine.System, network *sim.Settings, actions ...Action) *Form {
 	f := &Form{host: host, sys: sys, book: playbook.Of(sys.Protocol().Name), actions: actions}
-	f.fields = listFields(sys, f.book)
+	f.fields = listFields(sys, network, f.book)
 	f.updateConsequence()
 	return f
 }
@@ -113,7 +121,7 @@ func (f *Form) submit(h overlay.Host) tea.Cmd {
 	if f.focus == f.moreRow() {
 		return f.promptRawSettings("")
 	}
-	result := f.focusedAction().Apply(f.overrides())
+	result := f.focusedAction().Apply(Changes{f.overrides(), f.slowdown()})
 	if result.Problem != "" {
 		f.consequence = playbook.Consequence{Say: result.Problem, Warn: true}
 		return nil
@@ -154,7 +162,8 @@ func (f *Form) promptRawSettings(text string) tea.Cmd {
 		text = changes + " " + text
 	}
 	f.host.CloseOverlay()
-	return f.host.OpenPrompt(Prompt(f.sys, text, f.actions[0].Apply))
+	apply := func(line string) prompt.Result { return f.actions[0].Apply(Changes{line, f.slowdown()}) }
+	return f.host.OpenPrompt(Prompt(f.sys, text, apply))
 }
 
 // Prompt returns the prompt that changes any parameter, rule or the network of a system.

@@ -1,6 +1,21 @@
 switches:
   - {name: Nacks, param: nacks, on: "true", off: "false", help: "An acceptor tells a proposer that it has refused, and which ballot it has promised."}
-  - {name: short fixed timeout, param: backoff, on: fixed, off: none, help: "Proposers retry every 2 s instead of after a random time, which invites a duel."}
+# An Accept waits until the rival is in Phase 2 of a higher ballot, so it is refused. Of two ballots,
+# the longer text is the higher one, or else the later in the alphabet.
+slow:
+  name: slow Accepts
+  help: "The network delays each Accept until the rival has preempted it: P1 and P2 duel until one of them is down or cut off."
+  delay: &slowAccepts
+    - >-
+      deliver P1>* accept while chosen() == "" && up("P2") && !cut("P2", "A1") && !(field("P2", "accepting") != "-" &&
+      (len(field("P2", "tried")) > len(field("P1", "tried")) ||
+      len(field("P2", "tried")) == len(field("P1", "tried")) && field("P2", "tried") > field("P1", "tried")))
+    - >-
+      deliver P2>* accept while chosen() == "" && up("P1") && !cut("P1", "A1") && !(field("P1", "accepting") != "-" &&
+      (len(field("P1", "tried")) > len(field("P2", "tried")) ||
+      len(field("P1", "tried")) == len(field("P2", "tried")) && field("P1", "tried") > field("P2", "tried")))
+    - fire P1 retry while inflight("P1", "A1", "accept")
+    - fire P2 retry while inflight("P2", "A1", "accept")
 rules: [prepare-first, adopt-highest-vote, check-promise, persist-promise, persist-vote]
 consequences:
   - when: quorum1 == "majority" && quorum2 == "majority"
@@ -29,15 +44,7 @@ challenges:
       - when: "true"
         look: '{len(facts("free"))} ballots got their promises, and nothing is chosen. This goes on until you end it.'
         move: crash P2
-    delay:
-      - deliver P1>A1 accept while field("A1", "promised") endsWith "P1" && up("P2") && !cut("P2", "A1")
-      - deliver P1>A2 accept while field("A2", "promised") endsWith "P1" && up("P2") && !cut("P2", "A2")
-      - deliver P1>A3 accept while field("A3", "promised") endsWith "P1" && up("P2") && !cut("P2", "A3")
-      - deliver P2>A1 accept while field("A1", "promised") endsWith "P2" && up("P1") && !cut("P1", "A1")
-      - deliver P2>A2 accept while field("A2", "promised") endsWith "P2" && up("P1") && !cut("P1", "A2")
-      - deliver P2>A3 accept while field("A3", "promised") endsWith "P2" && up("P1") && !cut("P1", "A3")
-      - fire P1 retry while inflight("P1", "A1", "accept") || inflight("P1", "A2", "accept") || inflight("P1", "A3", "accept")
-      - fire P2 retry while inflight("P2", "A1", "accept") || inflight("P2", "A2", "accept") || inflight("P2", "A3", "accept")
+    delay: *slowAccepts
 
   - title: A late proposal adopts the chosen value
     guided: true

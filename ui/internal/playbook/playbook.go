@@ -16,7 +16,8 @@ var files embed.FS
 // Playbook is what free play offers for one protocol.
 type Playbook struct {
 	Switches     []Switch
-	Rules        []string // the IDs of the classic rules, which the setup form lists as switches
+	Slow         *Slowdown // nil if there is none
+	Rules        []string  // the IDs of the classic rules, which the setup form lists as switches
 	Consequences []Consequence
 	Challenges   []Challenge
 }

@@ -20,6 +20,13 @@ type Switch struct {
 	Raises map[string]string
 }
 
+// Slowdown is a switch of the network, not of the protocol. While it is on, the scheduler puts off
+// the steps in Delay, as for Challenge.Delay.
+type Slowdown struct {
+	Name, Help string
+	Delay      []string
+}
+
 // Consequence says what follows from a configuration. When is an expression over the parameters,
 // with _ for a hyphen in a name, and so is each part of Say in braces.
 type Consequence struct {

@@ -104,7 +104,7 @@ func (s *Screen) startChallenge(c *playbook.Challenge) tea.Cmd {
 	return s.beginChallenge(c)
 }
 
-// setUpChallenge replaces the run with the cluster of a challenge, on a network without random loss.
+// setUpChallenge replaces the run with the cluster of a challenge, on the default network.
 func (s *Screen) setUpChallenge(c *playbook.Challenge) tea.Cmd {
 	cluster, err := run.Play(s.run.Script.Head.Protocol, c.With, 0, s.config.Env.Protocols)
 	if err != nil {
@@ -114,7 +114,7 @@ func (s *Screen) setUpChallenge(c *playbook.Challenge) tea.Cmd {
 	if err != nil {
 		return s.Notify(show.Clean(err.Error()))
 	}
-	s.run.Sim.Latency, s.run.Sim.Loss = sim.DefaultLatency, 0
+	s.run.Sim.Settings = sim.Settings{Seed: s.run.Sim.Seed, Latency: sim.DefaultLatency, Clients: s.run.Sim.Clients}
 	if problem := s.replaceCluster(source); problem != "" {
 		return s.Notify(problem)
 	}

@@ -35,7 +35,7 @@ const (
 const (
 	helpNewCluster  = "Start again with empty nodes. The run so far stays in its recording."
 	helpReplaySteps = "Repeat this run's requests and faults with the new settings, to see what changes."
-	msgRepeated     = "Changed: %s. Requests and faults repeated: %d"
+	msgRepeated     = "Requests and faults repeated: %d"
 	suffixRunOn     = " {play} runs on."
 	msgNothingToTry = "There is no list of things to try for this run."
 	msgNoTimeout    = "%s is not waiting for a timeout."

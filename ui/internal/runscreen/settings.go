@@ -6,9 +6,11 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
+	"synod/engine"
 	"synod/engine/script"
 	"synod/ui/internal/form"
 	"synod/ui/internal/prompt"
+	"synod/ui/internal/sim"
 	"synod/ui/run"
 	"synod/ui/show"
 )
@@ -20,18 +22,23 @@ func (s *Screen) openSetup() tea.Cmd {
 		{Label: "replay these steps", Help: helpReplaySteps, Apply: s.replayWith},
 		{Label: "new cluster", Help: helpNewCluster, Apply: s.startClusterWith},
 	}
+	var network *sim.Settings
 	switch {
 	case s.run.Unscripted:
+		network = &s.run.Sim.Settings
 		slices.Reverse(actions)
 	case s.run.Script.Head.Lesson.ID != "":
 		actions = actions[:1]
 	}
-	return s.host.OpenOverlay(form.New(s.host, s.run.Time.Cursor().World.System(), actions...))
+	return s.host.OpenOverlay(form.New(s.host, s.run.Time.Cursor().World.System(), network, actions...))
 }
 
 // PromptChange asks for other parameters, rules or another network, and replays the run with them.
 func (s *Screen) PromptChange() tea.Cmd {
-	return s.host.OpenPrompt(form.Prompt(s.run.Time.Cursor().World.System(), "", s.replayWith))
+	replay := func(line string) prompt.Result {
+		return s.replayWith(form.Changes{Overrides: line, Slow: s.run.Sim.Slow})
+	}
+	return s.host.OpenPrompt(form.Prompt(s.run.Time.Cursor().World.System(), "", replay))
 }
 
 // reconfigure returns the run's header with overrides as a script without steps, and describes the
@@ -45,33 +52,34 @@ func (s *Screen) reconfigure(overrides string) (source *script.Script, change st
 }
 
 // startClusterWith replaces the run with a new cluster. One that was paused stays so.
-func (s *Screen) startClusterWith(overrides string) prompt.Result {
-	source, change, err := s.reconfigure(overrides)
-	switch {
-	case err != nil:
+func (s *Screen) startClusterWith(changes form.Changes) prompt.Result {
+	source, change, err := s.reconfigure(changes.Overrides)
+	if err != nil {
 		return prompt.Reject(err)
-	case change == "" && s.run.Unscripted:
-		return prompt.Result{Status: msgNoChange}
 	}
+	s.run.Sim.Slow = changes.Slow
 	runs := s.playing || !s.run.Unscripted
 	if problem := s.replaceCluster(source); problem != "" {
 		return prompt.Result{Problem: problem}
 	}
 	s.playing = runs
 	if change == "" {
-		return prompt.Result{}
+		return prompt.Result{Status: msgRestarted}
 	}
 	return prompt.Result{Status: fmt.Sprintf(msgNewCluster, change)}
 }
 
 // replayWith replaces the run with one that takes the same steps under other settings.
-func (s *Screen) replayWith(overrides string) prompt.Result {
-	config, err := script.Changed(s.run.Time.Cursor().World.System(), overrides)
+func (s *Screen) replayWith(changes form.Changes) prompt.Result {
+	config, err := script.Changed(s.run.Time.Cursor().World.System(), changes.Overrides)
 	if err != nil {
 		return prompt.Reject(err)
 	}
+	slow := s.run.Sim.Slow
+	s.run.Sim.Slow = changes.Slow
 	status, err := s.openVariant(config)
 	if err != nil {
+		s.run.Sim.Slow = slow
 		return prompt.Reject(err)
 	}
 	return prompt.Result{Status: status}
@@ -81,9 +89,13 @@ func (s *Screen) replayWith(overrides string) prompt.Result {
 // That takes about a tenth of a second.
 const maxRepeatedSteps = 2000
 
-// repeatInputs replaces an unscripted cluster with that of a script without steps, which gets the
-// same setup, requests and faults. It returns the message for the user.
-func (s *Screen) repeatInputs(source *script.Script, change string) (status string, err error) {
+// repeatInputs replaces an unscripted cluster with one of another configuration, which gets the same
+// setup, requests and faults. It returns the message for the user.
+func (s *Screen) repeatInputs(config engine.Config) (status string, err error) {
+	source, change, err := s.run.Reconfigured(config, s.config.Env.Protocols)
+	if err != nil {
+		return "", err
+	}
 	old, playing := s.run, s.playing
 	if step := old.Time.Cursor().Step; step > maxRepeatedSteps {
 		return "", fmt.Errorf("this run has %d steps, and at most %d are replayed; rewind it, or start a new cluster", step, maxRepeatedSteps)
@@ -94,7 +106,10 @@ func (s *Screen) repeatInputs(source *script.Script, change string) (status stri
 	}
 	repeated, impossible := s.run.RepeatInputs(old.Session)
 	s.playing = playing && s.run.Broke(s.run.Time.Cursor()) == ""
-	status = fmt.Sprintf(msgRepeated, change, repeated)
+	status = fmt.Sprintf(msgRepeated, repeated)
+	if change != "" {
+		status = "Changed: " + change + ". " + status
+	}
 	if impossible > 0 {
 		status += fmt.Sprintf("; left out as impossible: %d", impossible)
 	}

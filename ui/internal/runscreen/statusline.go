@@ -169,7 +169,10 @@ func (s *Screen) settingItems() (items []statusItem) {
 	add(r.Sim.Latency != sim.DefaultLatency, s.describeLatency(), "latency")
 	if !r.IsReplaying() {
 		add(r.Sim.Loss > 0 && !s.hasFIFOLinks(), s.describeLoss(), "loss")
-		add(!r.Sim.Clients, s.describeClients(), "clients")
+		add(!r.Sim.Clients && r.Challenge().Challenge == nil, s.describeClients(), "clients")
+		if r.Sim.Slow != nil {
+			add(true, r.Sim.Slow.Name, "change")
+		}
 	}
 	return items
 }

@@ -35,7 +35,7 @@ func (s *Screen) ToggleRule(id string) tea.Cmd {
 func (s *Screen) openVariant(config engine.Config) (status string, err error) {
 	old := s.run
 	if old.Unscripted {
-		return s.reconfigureCluster(config)
+		return s.repeatInputs(config)
 	}
 	variant, err := old.Under(config, s.config.Env.Protocols)
 	if err != nil {
@@ -63,18 +63,6 @@ func (s *Screen) openVariant(config engine.Config) (status string, err error) {
 		r.Origin = old.Left().ID()
 	}
 	return describeVariant(variant, r.Record.Path()), nil
-}
-
-// reconfigureCluster runs an unscripted cluster again with another configuration.
-func (s *Screen) reconfigureCluster(config engine.Config) (status string, err error) {
-	src, change, err := s.run.Reconfigured(config, s.config.Env.Protocols)
-	switch {
-	case err != nil:
-		return "", err
-	case change == "":
-		return msgNoChange, nil
-	}
-	return s.repeatInputs(src, change)
 }
 
 func describeVariant(v *run.Variant, recording string) string {

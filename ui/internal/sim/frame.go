@@ -19,7 +19,7 @@ type Frame struct {
 type Message struct {
 	engine.Envelope
 	Progress float64 // from 0 at the sender to 1 at the receiver
-	Waiting  bool    // it is delayed, or stands still on a FIFO link that is cut or leads to a host that is down
+	Waiting  bool    // it stands still on a FIFO link that is cut or leads to a host that is down
 }
 
 // Timer is a timer that is running down.
@@ -49,7 +49,7 @@ func (s *Sim) Frame() Frame {
 		progress := sc.progressOf(m, f.Now)
 		f.Messages[i] = Message{m.Envelope, progress, progress < 1 && progress == sc.progressOf(m, f.Now+Tick)}
 		if progress >= progressAtDoor && s.isDelayed(m.Choice(engine.DeliverMsg)) {
-			f.Messages[i] = Message{m.Envelope, progressAtDoor, true}
+			f.Messages[i] = Message{m.Envelope, progressAtDoor, false}
 		}
 	}
 	for i, t := range sc.timers {

@@ -13,6 +13,7 @@ import (
 
 	"synod/engine"
 	"synod/engine/timeline"
+	"synod/ui/internal/playbook"
 )
 
 // Tick is the unit in which protocols declare durations. At normal speed, simulated time passes like
@@ -30,9 +31,10 @@ const (
 // that have not been taken yet.
 type Settings struct {
 	Seed    uint64
-	Latency time.Duration // a message takes 0.8 to 1.3 times as long
-	Loss    float64       // the probability that a message is lost; FIFO links lose none
-	Clients bool          // clients issue requests by themselves
+	Latency time.Duration      // a message takes 0.8 to 1.3 times as long
+	Loss    float64            // the probability that a message is lost; FIFO links lose none
+	Clients bool               // clients issue requests by themselves
+	Slow    *playbook.Slowdown // the one that is switched on, or nil; the caller turns it into Sim.Delays
 }
 
 // Sim is the scheduler of one timeline. It schedules the steps after the cursor.

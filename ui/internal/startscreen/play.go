@@ -53,19 +53,19 @@ func (s *Screen) play() tea.Cmd {
 }
 
 func (s *Screen) playDefaults(protocol string) tea.Cmd {
-	result := s.playWith(protocol, "")
+	result := s.playWith(protocol, form.Changes{})
 	if result.Problem != "" {
 		return s.host.Notify(result.Problem)
 	}
 	return result.Cmd
 }
 
-func (s *Screen) playWith(protocol, overrides string) prompt.Result {
-	err := s.preview.load(protocol, overrides)
+func (s *Screen) playWith(protocol string, changes form.Changes) prompt.Result {
+	err := s.preview.load(protocol, changes.Overrides)
 	if err != nil {
 		return prompt.Reject(err)
 	}
-	return prompt.Result{Cmd: s.host.PlayCluster(s.preview.run.Script)}
+	return prompt.Result{Cmd: s.host.PlayCluster(s.preview.run.Script, changes.Slow)}
 }
 
 // openSetup opens the setup form of the selected protocol.
@@ -82,8 +82,9 @@ func (s *Screen) openSetupOf(protocol string) tea.Cmd {
 	if err != nil {
 		return s.host.Notify(show.Clean(err.Error()))
 	}
-	play := func(overrides string) prompt.Result { return s.playWith(protocol, overrides) }
-	return s.host.OpenOverlay(form.New(s.host, s.preview.system(), form.Action{Label: "new cluster", Help: "Run a cluster with these settings.", Apply: play}))
+	play := func(changes form.Changes) prompt.Result { return s.playWith(protocol, changes) }
+	action := form.Action{Label: "new cluster", Help: "Run a cluster with these settings.", Apply: play}
+	return s.host.OpenOverlay(form.New(s.host, s.preview.system(), &s.preview.run.Sim.Settings, action))
 }
 
 // openOtherProtocols opens a menu of the protocols that are not featured and need no external program.

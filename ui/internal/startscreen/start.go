@@ -26,8 +26,8 @@ import (
 type Host interface {
 	screen.Host
 	OpenLesson(id string) tea.Cmd
-	// PlayCluster runs the unscripted cluster that a script's header describes.
-	PlayCluster(s *script.Script) tea.Cmd
+	// PlayCluster runs the unscripted cluster that a script's header describes. slow may be nil.
+	PlayCluster(s *script.Script, slow *playbook.Slowdown) tea.Cmd
 	ShowRecordings() tea.Cmd
 	HasDialog() bool
 	CloseOverlay() tea.Cmd
