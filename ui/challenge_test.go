@@ -45,7 +45,8 @@ func TestDemonstrationsTakeAtMostTenKeys(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				keys := strings.Fields(demo.keys)
 				last := len(keys) - 1
-				p := startScreen(t, 80, 24, Options{NoRecord: true}).press(keys[:last]...).expect(demo.title).press(keys[last])
+				p := startWithHolds(t, 80, 24, Options{First: true, Layout: "network", NoRecord: true})
+				p.press(keys[:last]...).expect(demo.title).press(keys[last])
 				if n := len(keys) + p.followBanner(); n > 10 {
 					t.Errorf("keys = %d, want at most 10", n)
 				}
@@ -67,6 +68,21 @@ func TestIdleClusterSuggestsAChallenge(t *testing.T) {
 		p.press("esc", "space").wait(10*time.Second).expectNot("It cannot be done", "Can you change that?")
 		p.press("!").expect("Can you change the chosen value? (tried)")
 	})
+}
+
+func TestSteadyClusterSuggestsEachChallengeInTurn(t *testing.T) {
+	for protocol, tasks := range map[string][]string{
+		"quorum": {"Can you make two writes conflict?", "How many crashes does it take to stop one?"},
+		"raft":   {"Can you get two leaders at once?", "Can you get a leader that lacks a committed entry?"},
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			p := start(t, 80, 24, clusterOptions(t, protocol, Options{}))
+			for _, task := range tasks {
+				p.waitFor(task+"  ! try this").press("!", "enter", "H", "H", "H", "esc").followBanner()
+				p.press("esc", "&", "space")
+			}
+		})
+	}
 }
 
 func TestHintsOfAChallengeEndInItsMoves(t *testing.T) {

@@ -50,7 +50,7 @@ func TestSetupReplaysAStaleReadWithLargerQuorums(t *testing.T) {
 	withCluster(t, "quorum", Options{}, func(p *program) {
 		p.press("!", "3").followBanner()
 		p.press("e", "down", "down", "down", "right", "down", "right").click("replay these steps")
-		p.expect("Requests and faults repeated: 4").press("@", "space").wait(10 * time.Second)
+		p.expect("Requests and faults repeated: 4").press("space").wait(10 * time.Second)
 		if last := p.world().History().Last(); last.Name != "get" || last.Value != "soup" {
 			t.Errorf("the last operation is %v, want a read of soup", last)
 		}
@@ -87,7 +87,7 @@ func TestDuelByHand(t *testing.T) {
 			if facts := p.world().Facts(); facts.Count("chosen") > 0 || facts.Count("free") < 12 {
 				t.Fatalf("got %d choices in %d ballots, want none in at least 12", facts.Count("chosen"), facts.Count("free"))
 			}
-			p.wait(time.Second).expect("slow Accepts").press("x", keyOfP1).waitFor("★ chosen")
+			p.wait(time.Second).expect("slow Accepts").press("x", keyOfP1).waitFor("fig chosen")
 		})
 	}
 }

@@ -122,7 +122,7 @@ challenges:
   - title: Can you make two writes conflict?
     offer: outcome("c2.2") == "ok" && fact("siblings") == ""
     setup: *bothHaveRead
-    task: Each client reads before it writes. Can you make two writes conflict?
+    task: Clients read before they write. Can you make two writes conflict?
     goal: fact("siblings") != ""
     recap: "These are siblings: neither write had seen the other, so no vector is above the other and the replicas keep both."
     rule: A put replaces only the versions that its client has seen.
@@ -140,7 +140,7 @@ challenges:
   - title: How many crashes stop a write?
     offer: outcome("c2.2") == "ok"
     setup: *bothHaveRead
-    task: Writes are succeeding. How many crashes does it take to stop one?
+    task: Writes succeed. How many crashes does it take to stop one?
     goal: field("c1", "told") matches "^put.*(unknown|failed)$" || field("c2", "told") matches "^put.*(unknown|failed)$"
     recap: "With W = 2 of N = 3, a write needs its coordinator and one more replica. It may still have been stored, so its outcome is unknown."
     rule: A write succeeds once W replicas have acknowledged it.

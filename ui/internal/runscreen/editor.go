@@ -68,9 +68,13 @@ func (s *Screen) editorKeys(base keymap.Table) keymap.Table {
 // isEditing reports whether the editor is open on the current run.
 func (s *Screen) isEditing() bool { return s.editor.isOpen && s.editor.run == s.run }
 
-// offersEditor reports whether the key bar shows the editor's key.
+// offersEditor reports whether the key bar shows the editor's key. In free play, a narrow one has room
+// only for the setup.
 func (s *Screen) offersEditor() bool {
-	return s.run.Replay && s.run.Script.Head.Encoding > 0 || !s.playing && s.run.Timed() && !s.run.Exercising() && s.config.Follower == nil
+	if s.run.Replay && s.run.Script.Head.Encoding > 0 {
+		return true
+	}
+	return !s.playing && !s.isKeyBarNarrow() && s.run.Timed() && !s.run.Exercising() && s.config.Follower == nil
 }
 
 // prepareEdit pauses, and plays the rest of the script so that the recording has all that the edits

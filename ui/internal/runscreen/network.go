@@ -105,7 +105,7 @@ func (s *Screen) drawNetworkLayout(f *runview.Frame) {
 	}
 	v := s.run.View
 	v.Node = ""
-	if s.run.Running {
+	if s.run.Running || s.followsChallenge() {
 		v.Rows = nil
 	}
 	s.layout = layout.ArrangeNetwork(f.W, f.H, s.measureNetworkLayout(f.W, f.H))
@@ -156,7 +156,7 @@ func (s *Screen) measureNetworkLayout(w, h int) layout.NetworkRequest {
 	if !s.showsMomentCaption() {
 		req.NarrationRows, req.RequiredRows = pane.WhatHeight(v, textW)
 	}
-	if !r.Running {
+	if !r.Running && !s.followsChallenge() {
 		all, must := pane.SelectionHeight(v, textW)
 		if r.Browsing { // the user is looking ahead, so the preview comes before the narration
 			must, req.RequiredRows = all, min(req.RequiredRows, max(1, pane.TaughtHeight(v, textW)))

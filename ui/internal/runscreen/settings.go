@@ -41,19 +41,23 @@ func (s *Screen) PromptChange() tea.Cmd {
 	return s.host.OpenPrompt(form.Prompt(s.run.Time.Cursor().World.System(), "", replay))
 }
 
-// reconfigure returns the run's header with overrides as a script without steps, and describes the
-// change.
-func (s *Screen) reconfigure(overrides string) (source *script.Script, change string, err error) {
-	config, err := script.Changed(s.run.Time.Cursor().World.System(), overrides)
-	if err != nil {
-		return nil, "", err
+// clusterSource returns the script of a cluster with another configuration, and describes the change.
+// It has the protocol's title, because the run's title may name the old settings.
+func (s *Screen) clusterSource(config engine.Config) (source *script.Script, change string, err error) {
+	source, change, err = s.run.Reconfigured(config, s.config.Env.Protocols)
+	if err == nil {
+		source.Head.Title = s.run.Time.Cursor().World.System().Protocol().Title
 	}
-	return s.run.Reconfigured(config, s.config.Env.Protocols)
+	return source, change, err
 }
 
 // startClusterWith replaces the run with a new cluster. One that was paused stays so.
 func (s *Screen) startClusterWith(changes form.Changes) prompt.Result {
-	source, change, err := s.reconfigure(changes.Overrides)
+	config, err := script.Changed(s.run.Time.Cursor().World.System(), changes.Overrides)
+	if err != nil {
+		return prompt.Reject(err)
+	}
+	source, change, err := s.clusterSource(config)
 	if err != nil {
 		return prompt.Reject(err)
 	}
@@ -92,11 +96,11 @@ const maxRepeatedSteps = 2000
 // repeatInputs replaces an unscripted cluster with one of another configuration, which gets the same
 // setup, requests and faults. It returns the message for the user.
 func (s *Screen) repeatInputs(config engine.Config) (status string, err error) {
-	source, change, err := s.run.Reconfigured(config, s.config.Env.Protocols)
+	source, change, err := s.clusterSource(config)
 	if err != nil {
 		return "", err
 	}
-	old, playing := s.run, s.playing
+	old, playing, clients := s.run, s.playing, s.run.Sim.Clients
 	if step := old.Time.Cursor().Step; step > maxRepeatedSteps {
 		return "", fmt.Errorf("this run has %d steps, and at most %d are replayed; rewind it, or start a new cluster", step, maxRepeatedSteps)
 	}
@@ -104,6 +108,7 @@ func (s *Screen) repeatInputs(config engine.Config) (status string, err error) {
 	if problem := s.replaceCluster(source); problem != "" {
 		return problem, nil
 	}
+	s.run.Sim.Clients = clients // if they rested during a challenge, they would blur the comparison
 	repeated, impossible := s.run.RepeatInputs(old.Session)
 	s.playing = playing && s.run.Broke(s.run.Time.Cursor()) == ""
 	status = fmt.Sprintf(msgRepeated, repeated)
