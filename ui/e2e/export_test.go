@@ -5,6 +5,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 )
@@ -40,7 +41,8 @@ func TestCastReplaysInTerminal(t *testing.T) {
 	}
 	x := openTerminal(t, 90, 30).runCommand("cat " + file + "; sleep 20").waitForText("step 16 of 16")
 	want := exportSample(t, "-f", "txt", "--size", "90x31", "--steps", "16") // with the key bar that a cast lacks
-	if got := x.screenText(); !strings.HasPrefix(want, strings.TrimRight(got, "\n")) {
+	got := x.screenText()
+	if !slices.Equal(strings.Split(got, "\n")[:12], strings.Split(want, "\n")[:12]) { // below the picture, a cast offers no choice
 		t.Errorf("got screen\n%s\nwant\n%s", got, want)
 	}
 }

@@ -11,6 +11,7 @@ import (
 	"synod/ui/internal/network"
 	"synod/ui/scene"
 	"synod/ui/scene/vector"
+	"synod/ui/show"
 )
 
 // Widths of a grid: the usual one, and the most that a long log may take before it is folded.
@@ -138,6 +139,9 @@ func (f *Figure) buildScene(p *Panel, axis *scene.Axis, names entryNames, key *l
 			card.Rows = nil
 		}
 		setRowText(x, card)
+		for k := range x.Words {
+			x.Words[k].Text = show.OnScreen(w.System(), x.Words[k].Text)
+		}
 	}
 	if f.compact {
 		s.Way = ""

@@ -23,6 +23,9 @@ const slideWidth, slideHeight = 1280, 660
 // minCompactWidth is the width of the narrowest panel of a compact figure.
 const minCompactWidth = 260
 
+// minSingleWidth keeps the text above a single narrow panel to a few lines.
+const minSingleWidth = 620
+
 // titleAndLegendHeight is what a figure adds to the height of its panels.
 const titleAndLegendHeight = 4 * lineHeight
 
@@ -92,8 +95,11 @@ func (f *Figure) mergeEqualChapters(pictures []drawing) (*Figure, []drawing) {
 
 func (f *Figure) arrangePanels(pictures []drawing, perRow int, ink *vector.Ink) drawing {
 	width := minColumnWidth
-	if f.compact {
+	switch {
+	case f.compact:
 		width = minCompactWidth
+	case len(pictures) == 1 && !f.Bare:
+		width = minSingleWidth
 	}
 	for _, d := range pictures {
 		width = max(width, d.width)

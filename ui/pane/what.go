@@ -134,7 +134,7 @@ type whatContent struct {
 	blocks [blockCount]block
 	cite   string
 	reason string // the text of the reason block, while the run moves
-	lesson bool   // the script is a lesson
+	lesson bool   // the narration comes first, as in a lesson
 	end    int    // the x after the last line drawn
 }
 
@@ -185,6 +185,7 @@ func cachedWhatContent(v *View, w int) *whatContent {
 
 func newWhatContent(v *View, w int) *whatContent {
 	a := &whatContent{lesson: v.Player != nil && v.Player.Script().Head.Lesson.ID != ""}
+	a.lesson = a.lesson || v.Point.Timing.Timed() // narration in a running cluster is the user's note
 	a.blocks[narrationBlock].lines, a.blocks[answeredBlock].lines, a.blocks[questionBlock].lines = narrationLines(v, w)
 	if v.Point.Parent == nil {
 		if !v.Brief {

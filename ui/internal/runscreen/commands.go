@@ -58,7 +58,7 @@ func (s *Screen) promptSave() tea.Cmd {
 		if s.config.Browser {
 			return prompt.Result{Status: file + " is in your downloads. Drop it on this page to continue the run."}
 		}
-		return prompt.Result{Status: "Saved. To watch it: synod replay " + file}
+		return prompt.Result{Status: "Saved. To watch it: synod replay " + file + " · {edit} trims and exports"}
 	}})
 }
 

@@ -37,6 +37,9 @@ func (s *Screen) Draw(c *canvas.Canvas) {
 		s.mode.DrawPanes(f)
 	case s.showsNetworkLayout():
 		s.drawNetworkLayout(f)
+		if s.isAnimation {
+			c.Blank(s.layout.Choices)
+		}
 	default:
 		s.arrangePanes()
 		s.drawPanes(f)

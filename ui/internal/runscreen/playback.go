@@ -36,8 +36,10 @@ func (s *Screen) Pause() {
 	}
 }
 
-// ShowRunning draws a run in simulated time as running or as paused, for a caller that advances it.
+// ShowRunning draws a run in simulated time as running or as paused, for an animation whose maker
+// advances it. From now on no choice is offered, since the viewer cannot take one.
 func (s *Screen) ShowRunning(running bool) {
+	s.isAnimation = true
 	s.playing = running && s.run.Timed()
 	s.run.Running = s.playing
 }

@@ -84,7 +84,8 @@ type Screen struct {
 
 	challenges challenges
 
-	editor editor
+	editor      editor
+	isAnimation bool // the frames are exported; see ShowRunning
 
 	mode        runview.Mode // nil for the usual panes
 	views       [viewCount]view
