@@ -8,8 +8,8 @@ import (
 	"synod/engine/timeline"
 )
 
-// Brief returns the key moment at p in two or three words, such as "A2 crashed" or "fig chosen". It
-// returns "" if there is none, or if it is a fact that decides nothing.
+// Brief returns the violation, the fault or the decision at p in two or three words, such as "A2
+// crashed" or "fig chosen". It returns "" if there is none.
 func Brief(p *timeline.Point) string {
 	m, ok := MomentAt(p)
 	if !ok {
@@ -22,27 +22,24 @@ func Brief(p *timeline.Point) string {
 		return "✗ " + strings.ToLower(nameViolation(&sys.Properties()[i]))
 	case p.Choice.Verb == engine.CrashHost:
 		return displayText(sys, string(p.Choice.From)) + " crashed"
-	case m.Kind == Decided:
-		for _, fact := range p.Explain().Facts {
-			if kind := sys.Protocol().Fact(fact.Kind); fact.Kind == m.ID && kind.Decision != "" {
-				return displayText(sys, subjectOf(fact, kind)+" "+kind.Decision)
-			}
+	case m.Kind == Fault:
+		return m.Mark
+	}
+	for _, fact := range p.Explain().Facts {
+		if kind := sys.Protocol().Fact(fact.Kind); kind != nil && kind.Decision != "" {
+			return displayText(sys, subjectOf(fact, kind)+" "+kind.Decision)
 		}
-		return ""
 	}
-	if m.Mark != "" {
-		return strings.TrimPrefix(m.Mark, "★ ")
-	}
-	return strings.TrimSuffix(m.Headline, ".")
+	return ""
 }
 
-// subjectOf returns what a decision is about: its value, or else its node.
+// subjectOf returns what a decision is about: its value if that is meant to be shown, or else its node.
 func subjectOf(fact engine.Fact, kind *engine.FactKind) string {
 	switch {
-	case fact.Value == "":
-		return string(fact.Node)
 	case kind.FormatValue != nil:
 		return kind.FormatValue(fact.Value)
+	case kind.Done != "":
+		return fact.Value
 	}
-	return fact.Value
+	return string(fact.Node)
 }

@@ -228,7 +228,13 @@ func (s *Screen) drawRow(c *canvas.Canvas, y int, r row) {
 		c.Text(0, y, ">", style)
 	}
 	if r := it.recording; r != nil && r.summary != nil {
-		const timeWidth, shortName = 13, 18
+		const timeWidth = 14
+		shortName := 0
+		for i := range s.all {
+			if s.all[i].recording != nil {
+				shortName = max(shortName, min(canvas.Width(s.all[i].name), w/5)+2)
+			}
+		}
 		c.Text(2, y, it.title, style)
 		c.TextMax(2+timeWidth, y, shortName-1, it.name, style)
 		c.TextMax(2+timeWidth+shortName, y, w-2-timeWidth-shortName, r.summary.headline, style)

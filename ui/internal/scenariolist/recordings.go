@@ -178,28 +178,38 @@ func summarize(path string) *summary {
 	}
 }
 
-// describeEvents names the faults of a line, its first decision and its first violation. key is the
-// point of the most important of them, or else the last.
+// describeEvents names the first fault of a line, the first decision after it or else before it, and the
+// first violation. key is the point of the violation, or else of the fault, or else the last.
 func describeEvents(all []*moments.Moment, line []*timeline.Point) (events []string, key *timeline.Point) {
 	key = line[len(line)-1]
-	byClass := map[moments.Class][]*moments.Moment{}
+	var faults, violations, before, after []*moments.Moment
 	for _, m := range all {
-		byClass[m.Class()] = append(byClass[m.Class()], m)
-	}
-	for _, class := range []moments.Class{moments.Fault, moments.Decision, moments.Violation} {
-		i := slices.IndexFunc(byClass[class], func(m *moments.Moment) bool { return explain.Brief(line[m.First]) != "" })
-		if i < 0 {
-			continue
-		}
-		m := byClass[class][i]
-		events = append(events, explain.Brief(line[m.First]))
-		if more := len(byClass[class]) - 1; class == moments.Fault && more > 0 {
-			events = append(events, prose.Count(more, "more fault", "more faults"))
-		}
-		if class != moments.Decision {
-			key = line[m.Stop]
+		switch {
+		case m.Class() == moments.Fault:
+			faults = append(faults, m)
+		case m.Class() == moments.Violation:
+			violations = append(violations, m)
+		case faults == nil:
+			before = append(before, m)
+		default:
+			after = append(after, m)
 		}
 	}
+	addFirst := func(candidates []*moments.Moment) *timeline.Point {
+		for _, m := range candidates {
+			if brief := explain.Brief(line[m.First]); brief != "" {
+				events = append(events, brief)
+				return line[m.Stop]
+			}
+		}
+		return nil
+	}
+	key = cmp.Or(addFirst(faults), key)
+	if len(faults) > 1 {
+		events = append(events, prose.Count(len(faults)-1, "more fault", "more faults"))
+	}
+	addFirst(append(after, before...))
+	key = cmp.Or(addFirst(violations), key)
 	return events, key
 }
 
@@ -207,8 +217,10 @@ func describeEvents(all []*moments.Moment, line []*timeline.Point) (events []str
 func countContent(s *script.Script) (counts []string, text string) {
 	notes := 0
 	for _, e := range s.Entries {
-		if e.Kind == script.Narrate || e.Kind == script.Chapter {
+		if e.Kind == script.Narrate {
 			notes++
+		}
+		if e.Kind == script.Narrate || e.Kind == script.Chapter {
 			text += " " + e.Text
 		}
 	}
