@@ -77,7 +77,7 @@ func TestCompareProtocolsStepsBySharedMoments(t *testing.T) {
 		}
 	}
 	p := openPresetWith(t, 120, 40, "isr-one-slow", Options{Layout: "presenter"}).compareWith("majority-one-slow").pressUntil("right", "moment 2 of")
-	p.expect("Has the request for tea been answered?", "in sync: S1 S2 S3", "c1 is told that tea is committed")
+	p.expect("Has the request for tea been answered?", "in sync: S1 S2 S3", "c1 learns that tea is committed")
 }
 
 func TestCompareRejectsBadInput(t *testing.T) {

@@ -427,7 +427,7 @@ func TestManualRecommendsExistingScenarios(t *testing.T) {
 func TestProtocolReferenceIsComplete(t *testing.T) {
 	for _, p := range presets.Protocols() {
 		var out, errs bytes.Buffer
-		if status := Main([]string{"protocol", p.Name}, nil, &out, &errs); status != 0 {
+		if status := Main([]string{"protocol", p.Name, "--all"}, nil, &out, &errs); status != 0 {
 			t.Fatalf("status %d, %s", status, &errs)
 		}
 		page := strings.Join(strings.Fields(out.String()), " ")
