@@ -72,7 +72,7 @@ func TestRefusalStopsAtTheCardWithItsComparison(t *testing.T) {
 }
 
 func TestAdoptionShowsTheVoteAndTheOverlap(t *testing.T) {
-	wantText(t, play(t, paxosHeader, pearAdopted[:len(pearAdopted)-1]...).smallScreen(), "◀ Promise  1.P1 pear ")
+	wantText(t, play(t, paxosHeader, pearAdopted[:len(pearAdopted)-1]...).smallScreen(), "◀Promise 1.P2  1.P1 pear┃")
 	r := play(t, paxosHeader, pearAdopted...)
 	wantText(t, r.smallScreen(), "wanted fig", "pear ← A2")
 	for host, want := range map[engine.HostID]string{"A1": "accept quorum", "A2": "in both quorums", "A3": "promise quorum"} {

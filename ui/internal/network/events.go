@@ -30,10 +30,14 @@ type recentStep struct {
 // readRecentSteps returns the last step, or in simulated time those of the last seconds, newest first.
 func (f *frame) readRecentSteps() (steps []recentStep) {
 	var age time.Duration
+	limit := maxRecentSteps
 	if f.Time != nil {
 		age = f.Time.Elapsed
 	}
-	for p := f.At; p != nil && p.Parent != nil && len(steps) < maxRecentSteps; p = p.Parent {
+	if f.Running && len(f.Time.Messages)+len(f.Time.Timers) == 0 { // time may stop here, so nothing would fade
+		age, limit = max(age, flashTime), 1
+	}
+	for p := f.At; p != nil && p.Parent != nil && len(steps) < limit; p = p.Parent {
 		isLast := p == f.At && !f.Running
 		if !isLast && (f.Time == nil || age >= recentTime || p.Parent.World == nil) {
 			break
@@ -139,7 +143,7 @@ func (f *frame) addLoss(m *engine.Message, progress float64) {
 	}
 	if !f.Running || route.lanes != nil && !look.quiet && !isCut {
 		for _, form := range look.forms[f.chooseForm(look, from, to):] {
-			if f.placeStopped(m, pointAlong(route, append(formatBody(form, Plain, Plain), word), mark), progress) {
+			if !form.tight && f.placeStopped(m, pointAlong(route, append(formatBody(form, Plain, Plain), word), mark), progress) {
 				return
 			}
 		}

@@ -32,11 +32,15 @@ const (
 type labelForm struct {
 	text    string
 	payload string // follows the text in a colour of its own; may be empty
+	tight   bool   // it has no padding at its ends
 }
 
 // width returns the width of a chip with this label, with its padding and its arrowhead.
 func (l labelForm) width() int {
 	if l.text == "" || l.payload == "" {
+		return Width(l.text+l.payload) + 3
+	}
+	if l.tight {
 		return Width(l.text+l.payload) + 3
 	}
 	return Width(l.text+l.payload) + 5
@@ -79,6 +83,7 @@ func (n *Network) lookOf(m *engine.Message) *messageLook {
 	for _, form := range look.forms {
 		look.labels = append(look.labels, form.String())
 	}
+	look.labels = slices.Compact(look.labels)
 	if len(n.looks) == maxLooks {
 		clear(n.looks)
 	}
@@ -95,13 +100,11 @@ func (n *Network) addForms(look *messageLook, chip *engine.Chip) {
 		if look.payloadHue == look.hue {
 			text, payload = strings.TrimSpace(text)+" "+payload, ""
 		}
-		form := labelForm{n.displayText(strings.TrimSpace(text)), n.displayText(payload)}
-		limit := maxLabelWidth + 3
-		if len(look.forms) > 0 {
-			limit = look.forms[len(look.forms)-1].width() - 1
-		}
-		if form != (labelForm{}) && form.width() <= limit {
-			look.forms = append(look.forms, form)
+		form := labelForm{text: n.displayText(strings.TrimSpace(text)), payload: n.displayText(payload)}
+		look.addForm(form)
+		if form.text != "" && form.payload != "" {
+			form.tight = true
+			look.addForm(form)
 		}
 	}
 	short := cmp.Or(chip.Short, chip.Name)
@@ -130,6 +133,17 @@ func (n *Network) addForms(look *messageLook, chip *engine.Chip) {
 	}
 }
 
+// addForm adds a label if it is narrower than those before it.
+func (look *messageLook) addForm(form labelForm) {
+	limit := maxLabelWidth + 3
+	if len(look.forms) > 0 {
+		limit = look.forms[len(look.forms)-1].width() - 1
+	}
+	if form.text+form.payload != "" && form.width() <= limit {
+		look.forms = append(look.forms, form)
+	}
+}
+
 // versionPayloads returns versions with their vectors, and without.
 func (n *Network) versionPayloads(versions []engine.Version) []string {
 	if len(versions) == 0 {
@@ -150,6 +164,9 @@ func (n *Network) versionPayloads(versions []engine.Version) []string {
 
 // formatBody returns a label's text with its padding.
 func formatBody(form labelForm, text, payload Style) (body Line) {
+	if form.tight {
+		return Line{{form.text + " ", text}, {" " + form.payload, payload}}
+	}
 	if form.text != "" {
 		body = append(body, Span{" " + form.text + " ", text})
 	}
@@ -177,7 +194,10 @@ func (f *frame) formatLabel(d *chipDraft, form labelForm, ends string) Line {
 	}
 	switch {
 	case d.tier == nextTier:
-		tip[0] = Span{strings.Repeat(tip[0].Text, 2), Select | Bold | Arrow}
+		tip[0].Style = Select | Bold | Arrow
+		if !form.tight {
+			tip[0].Text += tip[0].Text
+		}
 		if verb := f.Next.Verb; verb != engine.DeliverMsg {
 			body = slices.Insert(body, 0, Span{" " + verb.String() + " ", Select | Filled | Bold})
 		}

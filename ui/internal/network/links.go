@@ -1,6 +1,9 @@
 package network
 
-import "slices"
+import (
+	"cmp"
+	"slices"
+)
 
 // maxMeshedPeers is the size up to which a roomy ring shows all of its links. Any other shows those
 // between neighbours, and the others while they are in use.
@@ -78,10 +81,22 @@ func (f *frame) addIdleLink(a, b *host) {
 	}
 	broken := f.cuts.has(a, b) && f.cuts.has(b, a) || f.Eyes == nil && !(f.World.HostUp(a.id) && f.World.HostUp(b.id))
 	there, back := f.plan.route(a, b), f.plan.route(b, a)
-	f.pic.Links = append(f.pic.Links, Link{*there, Faint, Idle, broken})
+	f.pic.Links = append(f.pic.Links, Link{*there, f.idleStyle(a, b, broken), Idle, broken})
 	if back.Trunk != there.Trunk { // each direction has a lane of its own
 		f.pic.Links = append(f.pic.Links, Link{*back, Faint, Idle, broken})
 	}
+}
+
+// idleStyle returns the style of a link at rest. A trunk and its lanes have the colour of their card, by
+// which the eye follows them through crossings.
+func (f *frame) idleStyle(a, b *host, broken bool) Style {
+	if broken || f.plan.shape != columnShape || !f.isPermanent(a, b) || f.hasLeaders() {
+		return Faint
+	}
+	if isHub(a.group, b.group) {
+		a = b
+	}
+	return cmp.Or(f.hues[a.nodes[0]], Faint)
 }
 
 // lightLink draws a part of a route in a colour.

@@ -58,7 +58,7 @@ func (r *reader) appendSource(out *row, from engine.NodeID) {
 		if len(value) > 0 {
 			value[len(value)-1].Style |= Filled | Bold
 		}
-		out.values[f] = append(value, Span{" ", Plain}, Span{"← " + name, Unbroken})
+		out.values[f] = append(value, Span{" ← " + name, Unbroken})
 	}
 	out.spoken += ", from " + name
 }

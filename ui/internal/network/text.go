@@ -122,6 +122,9 @@ func (l Line) truncate(width int) Line {
 	return out
 }
 
+// minIndentedWidth is the width below which wrapped lines look better without an indent.
+const minIndentedWidth = 10
+
 // wrap breaks the line at spaces, or within a word that is too long. Later lines are indented if there
 // is room.
 func (l Line) wrap(width int) []Line {
@@ -143,7 +146,7 @@ func (l Line) wrap(width int) []Line {
 	for _, word := range l.words() {
 		switch w := word.Width(); {
 		case used > 0 && used+1+w > width:
-			startLine(w < width)
+			startLine(w < width && width >= minIndentedWidth)
 		case used > 0:
 			add(Span{" ", Plain})
 		}
