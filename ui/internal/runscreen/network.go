@@ -111,7 +111,7 @@ func (s *Screen) drawNetworkLayout(f *runview.Frame) {
 	s.layout = layout.ArrangeNetwork(f.W, f.H, s.measureNetworkLayout(f.W, f.H))
 	l := &s.layout
 	if s.mainView == pictureView {
-		s.drawPicture(f.Padded(l.Main), &v)
+		s.drawPicture(f.Canvas.In(l.Main), &v)
 	} else {
 		f.DrawPane(l.Main, s.currentView().title(), v.Focus == pane.OnLog, s.currentView().draw)
 	}
@@ -151,7 +151,7 @@ func (s *Screen) measureNetworkLayout(w, h int) layout.NetworkRequest {
 		req.DiagramWidth = max(56, laneWidth*len(v.World.System().Hosts()))
 	}
 	textW := layout.NetworkPictureWidth(w, req.DiagramWidth) - 2
-	req.LeastRows, req.IdealRows = r.Network().Heights(textW)
+	req.LeastRows, req.IdealRows = r.Network().Heights(textW + 2)
 	req.ReservedRows = s.reserveNetworkNarration(textW, h)
 	if !s.showsMomentCaption() {
 		req.NarrationRows, req.RequiredRows = pane.WhatHeight(v, textW)
