@@ -73,6 +73,7 @@ func markShapes() map[string]Path {
 		"★": star(5, 4.7, 1.9), "✓": tick, "✗": cross,
 		"╱": rise, "╲": fall, "╳": append(append(Path{}, rise...), fall...),
 		"⚿": append(append(Frame(0.5, 3.5, 8.5, 14.5), circle(2)...), append(Rect(4, 10, 5, 13.5), Rect(4, 12, 6.5, 13)...)...),
+		"⊘": append(ring(4.2, 3.1), lineSegment(1.2, Point{2, 11}, Point{7, 6})...),
 		"■": Rect(1, 5, 8, 12), "□": Frame(1, 5, 8, 12),
 	}
 }

@@ -34,7 +34,7 @@ func (s *Screen) drawNetwork(c *canvas.Canvas, card run.Card, room int) (height,
 			longest = max(longest, maxTextRows(told.Card, textWidth(w)))
 		}
 	}
-	least, ideal := net.Heights(w - 2)
+	least, ideal := net.Heights(w)
 	if s.reader.Run.Script.Head.Lesson.Goal != "" {
 		ideal += ideal / 3 // an exercise labels every message
 	}
@@ -55,7 +55,7 @@ func (s *Screen) drawNetwork(c *canvas.Canvas, card run.Card, room int) (height,
 	if s.glide.to == card.Point {
 		v.Remaining = s.glide.remaining
 	}
-	s.drawWithChoices(c.In(canvas.Rect{X: 1, Y: 1, W: w - 2, H: height}), v)
+	s.drawWithChoices(c.In(canvas.Rect{Y: 1, W: w, H: height}), v)
 	return height, height
 }
 
