@@ -121,3 +121,22 @@ func TestCommonRequestsComeFirst(t *testing.T) {
 		}
 	})
 }
+
+func TestEveryLayoutShowsTheChallenge(t *testing.T) {
+	for _, layout := range []string{"presenter", "study"} {
+		withCluster(t, "paxos", Options{Layout: layout}, func(p *program) {
+			p.press("!", "2").expectWrapped("Take one of the two voters away.").expect("crash A1").press("enter").expectTaken("crash A1")
+			p.press("enter").waitFor("✓ Done.")
+		})
+	}
+	withCluster(t, "paxos", Options{Layout: "presenter"}, func(p *program) {
+		p.press("!", "2", "pgdown", "pgdown").expectTaken("call P2 propose fig").resize(50, 15).expect("Watch the promises.")
+	})
+}
+
+func TestChallengeIsRecordedLikeAnyRun(t *testing.T) {
+	withCluster(t, "raft", Options{}, func(p *program) {
+		p.press("!", "1").followBanner()
+		expectRecordingReplays(t, p.session())
+	})
+}

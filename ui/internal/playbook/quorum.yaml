@@ -14,7 +14,7 @@ consequences:
     say: "R + W = {r + w} > N = {n}, but sloppy quorums need not overlap: a read can be stale."
     warn: true
   - when: "true"
-    say: "R + W = {r + w} > N = {n}: every read quorum overlaps every write quorum. Replicas that may be down: {n - r} for a read, {n - w} for a write."
+    say: "R + W = {r + w} > N = {n}: read and write quorums always overlap. Replicas that may be down: {n - r} for a read, {n - w} for a write."
 
 challenges:
   - title: Siblings, and how a client merges them

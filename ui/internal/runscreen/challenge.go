@@ -194,9 +194,9 @@ func (s *Screen) currentBanner() banner {
 	case status.Verdict == playbook.Unreachable:
 		return banner{text, canvas.Fresh.Bold(), []keymap.Hint{more, end}}
 	case status.HasMove:
-		return banner{text, canvas.Plain.Bold(), []keymap.Hint{keys.Hint("take", "", s.describeMove(status.Move)), end}}
+		return banner{text, canvas.Select, []keymap.Hint{keys.Hint("take", "", s.describeMove(status.Move)), end}}
 	}
-	return banner{text, canvas.Plain.Bold(), []keymap.Hint{keys.Hint("hint", "", "hint"), end}}
+	return banner{text, canvas.Select, []keymap.Hint{keys.Hint("hint", "", "hint"), end}}
 }
 
 func (s *Screen) invitation() (b banner) {

@@ -67,7 +67,7 @@ func (s *Screen) prepareView() {
 	_, r.InFog = s.mode.(fogMode)
 	_, h := s.host.Size()
 	v.Lines, v.Brief, v.Far = false, s.wantsBriefNarration(), s.showsPresenterForm()
-	if s.followsChallenge() && !s.showsNetworkLayout() {
+	if s.followsChallenge() && !s.showsNetworkLayout() && !v.Far {
 		v.Goal = s.describeBanner()
 	}
 	v.Subject = script.Subject{}

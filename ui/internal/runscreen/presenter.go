@@ -21,6 +21,10 @@ func (s *Screen) drawPresenter(f *runview.Frame) {
 		s.host.SetStatus("") // the narration already shows the violation, with its reason
 	}
 	rows := f.H - max(1, s.host.StatusRows())
+	if banner := s.bannerRows(f.W); banner > 0 {
+		rows -= banner
+		s.drawBanner(f.Canvas.In(canvas.Rect{Y: rows, W: f.W, H: banner}))
+	}
 	if s.mode != nil {
 		s.mode.DrawPresenter(f, rows)
 	} else {

@@ -82,10 +82,13 @@ func (s *Screen) describeResult(result action.Result) string {
 }
 
 // Advance is Forward for a clicker. It reveals a question and its answer before passing it, takes
-// default steps off the script, and opens the next scene at the end.
+// default steps off the script or the move of a challenge, and opens the next scene at the end.
 func (s *Screen) Advance() tea.Cmd {
 	if s.suspended != nil {
 		return s.forwardInFoundRun()
+	}
+	if s.run.Challenge().HasMove && !s.run.IsReplaying() {
+		return s.takeMove()
 	}
 	if s.clicksByMoments() {
 		return s.nextMoment()
