@@ -92,7 +92,7 @@ challenges:
   - title: Can you keep a lone proposer from deciding?
     task: P1 has no rival. Can you make it give up a ballot with nothing chosen?
     goal: chosen() == "" && field("P1", "tried") == "2.P1"
-    recap: "P1 heard from no quorum, so it can only retry. Paxos would rather wait than risk choosing two values."
+    recap: "P1 heard from no quorum in time, so it can only retry. Paxos would rather wait than risk choosing two values."
     lost:
       - when: chosen() != ""
         because: "{chosen()} is chosen, and that is final. {reset} starts over."

@@ -72,7 +72,7 @@ challenges:
     setup: *steady
     task: "{leader()} leads. Can you get two leaders at once?"
     goal: len(leaders()) > 1
-    recap: "Two servers think that they lead, but in different terms. The old one reaches no majority, so it can commit nothing."
+    recap: "Two servers think that they lead, but in different terms. A majority has left the old term, so its leader can commit nothing new."
     rule: A leader steps down only when it hears of a higher term.
     hints:
       - when: cut("S1", "S2") || cut("S3", "S4") || cut("S4", "S5")

@@ -201,7 +201,7 @@ func (s *Screen) currentBanner() banner {
 
 func (s *Screen) invitation() (b banner) {
 	keys := s.Keys()
-	if s.offersChallenges() {
+	if s.offersChallenges() && !s.run.IsReplaying() {
 		_, b.text = s.suggestChallenge()
 		b.keys = append(b.keys, keys.Hint("try", "", "try this"))
 	}

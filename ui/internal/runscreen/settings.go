@@ -68,7 +68,7 @@ func (s *Screen) startClusterWith(changes form.Changes) prompt.Result {
 	}
 	s.playing = runs
 	if change == "" {
-		return prompt.Result{Status: msgRestarted}
+		return prompt.Result{Status: msgSameCluster}
 	}
 	return prompt.Result{Status: fmt.Sprintf(msgNewCluster, change)}
 }

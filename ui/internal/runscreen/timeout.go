@@ -2,6 +2,7 @@ package runscreen
 
 import (
 	"fmt"
+	"slices"
 
 	tea "charm.land/bubbletea/v2"
 
@@ -48,6 +49,7 @@ func (s *Screen) fireTimer(fire engine.Choice) tea.Cmd { return s.keepPlaying(s.
 func (s *Screen) pickTimeout() tea.Cmd {
 	hosts := pickableHosts(s.run.View.World.System(), true)
 	p := s.newHostPicker("time out now:", hosts)
+	p.Cursor = max(0, slices.IndexFunc(hosts, func(h engine.HostID) bool { return len(listTimeouts(s.run.View.World, h)) > 0 }))
 	p.Actions = func() []overlay.Action {
 		host := hosts[p.Cursor]
 		fireFirst := func() tea.Cmd {
