@@ -76,6 +76,9 @@ func (s *settings) indexWrite(keys persistent.Map[string, *keyWrites], f engine.
 	}
 	k.highest = withHighest(k.highest, version.Sibling{Value: write.value, Dot: write.dot})
 	k.contexts = k.contexts.Merge(write.context)
+	if s.Scheme == version.Clients { // a client's counter covers its earlier writes, even in a blind put
+		k.contexts = k.contexts.Merge(version.Vector{{Node: write.dot.Node, Count: write.dot.Count - 1}})
+	}
 	if s.Scheme != version.LastWriter { // it has no contexts
 		k.uncovered = slices.DeleteFunc(append(slices.Clip(k.uncovered), &write), func(w *writeRecord) bool { return k.contexts.Covers(w.dot) })
 	}

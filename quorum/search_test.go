@@ -320,3 +320,11 @@ func TestSearchSuspectsANode(t *testing.T) {
 		}
 	}
 }
+
+// A client that numbers its own writes replaces its earlier one even without a context, and has seen it.
+func TestClientMayReplaceItsOwnWriteBlindly(t *testing.T) {
+	w := newWorld(t, "nodes=1 n=1 r=1 w=1 versions=clients", nil, "NO-SILENT-LOSS", "c1 put k a", "c1 put k b blind")
+	if r := (enginetest.Search{}).Run(w); !r.Exhausted || r.Broken != "" || r.Held["NO-SILENT-LOSS"] == 0 {
+		t.Errorf("got %s, want NO-SILENT-LOSS to hold", r)
+	}
+}
