@@ -8,7 +8,7 @@ import (
 // Card shows the proposer's ballot, the value that it wants beside the one that it must propose, and
 // its progress towards a quorum.
 func (p proposer) Card() engine.Card {
-	c := engine.Card{Width: 15, Lines: 4, Rows: []engine.Row{card.Ballot("ballot", "tried", p.tried)}}
+	c := engine.Card{Width: 16, Lines: 4, Rows: []engine.Row{card.Ballot("ballot", "tried", p.tried)}}
 	if p.phase >= accepting && p.value != p.clientValue {
 		c.Rows = append(c.Rows, card.Text("wanted", "", p.clientValue))
 	}
@@ -37,7 +37,7 @@ func (a acceptor) Card() engine.Card { return card.Acceptor(a.promised, a.voted)
 
 // Card shows the value that the learner has learnt, or else the ballot that is closest to a quorum.
 func (l learner) Card() engine.Card {
-	c := engine.Card{Width: 17, Lines: 2, Rows: []engine.Row{card.Text("learned", "learnt", l.learnt)}}
+	c := engine.Card{Width: 12, Lines: 2, Rows: []engine.Row{card.Text("learned", "learnt", l.learnt)}}
 	if l.learnt != "" {
 		return c
 	}

@@ -46,6 +46,9 @@ func (v *View) captionText(allActions bool) caption {
 	}
 	if t.Lead != "" && !allActions && !v.Brief {
 		t.Did, t.Why = t.Lead, t.Rest
+		if first, rest, found := strings.Cut(t.Lead, ". "); found && v.Terse {
+			t.Did, t.Why = first+".", strings.TrimSpace(rest+" "+t.Rest)
+		}
 	}
 	return caption{stepText: t}
 }
@@ -103,7 +106,7 @@ func (v *View) headline(c caption) line {
 func newRunningCaption(v *View, w int) *whatContent {
 	c, content := v.captionText(false), &whatContent{}
 	content.blocks[stepBlock].lines = wrapLine(v.headline(c), w, false)
-	content.blocks[reasonBlock].lines = wrapLine(line{text: c.Why}, w, false)
+	content.blocks[reasonBlock].lines = wrapReason(c.Why, w)
 	content.reason = c.Why
 	return content
 }
@@ -118,6 +121,19 @@ func (wc *whatContent) dropLastSentences(w, h int) {
 			return
 		}
 		wc.reason = wc.reason[:end+1]
-		reason.lines = wrapLine(line{text: wc.reason}, w, false)
+		reason.lines = wrapReason(wc.reason, w)
 	}
+}
+
+// wrapReason wraps a caption's reason. Each sentence starts a line, unless that takes more lines.
+func wrapReason(reason string, w int) []line {
+	flowing := wrapLine(line{text: reason}, w, false)
+	var bySentence []line
+	for sentence := range strings.SplitAfterSeq(reason, ". ") {
+		bySentence = append(bySentence, wrapLine(line{text: strings.TrimSpace(sentence)}, w, false)...)
+	}
+	if len(bySentence) <= len(flowing) {
+		return bySentence
+	}
+	return flowing
 }

@@ -104,7 +104,7 @@ func newPreview(v *View, w int) []line {
 	case row == nil:
 		return nil
 	case row.Blocked != "":
-		return wrapLine(line{text: "blocked: " + row.Blocked, ink: canvas.Muted}, w, false)
+		return wrapLine(line{text: "blocked: " + show.OnScreen(v.World.System(), row.Blocked), ink: canvas.Muted}, w, false)
 	case row.Prompt && row.Spec != nil && (v.Preview == nil || v.Quiz || v.isCovered(CoverPreview) || v.awaitsAnswer()):
 		return wrapLine(line{text: describePrompt(row), ink: canvas.Plain}, w, false)
 	case v.Preview == nil:

@@ -207,6 +207,9 @@ func newWhatContent(v *View, w int) *whatContent {
 			a.blocks[outcomeBlock].lines = append(a.blocks[outcomeBlock].lines, wrapLine(line{x: x, text: t.blocked, ink: canvas.Danger}, w, false)...)
 		}
 		a.blocks[reasonBlock].lines = wrapLine(line{x: x, text: t.Why}, w, false)
+		if v.Terse {
+			a.blocks[reasonBlock].lines = wrapReason(t.Why, w)
+		}
 		a.cite = t.Cite()
 	}
 	return a

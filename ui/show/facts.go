@@ -106,7 +106,7 @@ func describeOutcome(w *engine.World, op *engine.Op) string {
 		shown.Value = declaredRequest(w, op.Client).Response(op)
 		op = &shown
 	}
-	return Outcome(w.System().Protocol(), op)
+	return nameHosts(w.System(), Outcome(w.System().Protocol(), op))
 }
 
 // declaredRequest returns how a client's card shows its responses.
