@@ -247,8 +247,8 @@ type FactKind struct {
 	Quorum func(before Facts, f Fact) []NodeID
 	// DescribeQuorum, if set, returns that quorum's fields other than By and Nodes.
 	DescribeQuorum func(f Fact) Quorum
-	// Headline, Reason and Mark make a step that records such a fact a key moment, like those of a
-	// [Rule]. They are templates like Says, in which {quorum} lists the nodes that Quorum returns.
+	// Headline, Reason and Mark make its step a key moment, like those of a [Rule]. In these templates, {quorum}
+	// lists the nodes that Quorum returns, and {again} is " again" if the last such fact had the same value.
 	Headline, Reason, Mark string
 }
 

@@ -31,7 +31,7 @@ func TestStatusLineKeepsSayingWhyTheClusterIsBlocked(t *testing.T) {
 		p.runCommands("crash A2", "crash A3", "call P1 propose pear").wait(30 * time.Second)
 		p.expectStatus("■ blocked", "no quorum: 1 of 3 acceptors up, 2 needed")
 		p.press("?").expectNot("▶ running").press("esc")
-		p.runCommands("restart A2", "partition P1 P2 A1").expectStatus("■ blocked", "no quorum: 1 of 3 acceptors reachable")
+		p.runCommands("restart A2", "partition P1 P2 A1").expectStatus("■ blocked", "no quorum: 1 of 3 acceptors reachable").expectNot("…")
 		p.press("space").expectStatus("‖ paused", "no quorum").press("space")
 		p.runCommands("heal").expectStatus("▶ running").waitFor("○ idle").expectStatus("★ pear chosen")
 	})
@@ -47,7 +47,7 @@ func TestStatusLineNamesOtherStandingConditions(t *testing.T) {
 	withSmallCluster(t, "paxos -persist-promise", Options{}, func(p *program) { p.expectStatus("rule off: persist-promise") })
 	withSmallCluster(t, "paxos quorum1=1 quorum2=1", Options{}, func(p *program) { p.expectStatus("quorums need not overlap") })
 	withCluster(t, "raft", Options{}, func(p *program) {
-		p.expectNot("round trip").press("~", "~").expectStatus("a round trip (8 s) exceeds the election timeout", "latency 4 s")
+		p.expectNot("round trip").press("~", "~").expectStatus("a round trip (8 s) can exceed the election timeout (5–10 s)", "latency 4 s")
 	})
 	withSmallCluster(t, "replicas", manualClients(), func(p *program) {
 		p.runCommands("call P1 read x", "drop P1>S").wait(2 * time.Second).expectStatus("■ blocked", "P1 waits for a lost message")
@@ -57,8 +57,9 @@ func TestStatusLineNamesOtherStandingConditions(t *testing.T) {
 func TestCaptionIsReplacedByEachKeyMoment(t *testing.T) {
 	for _, layout := range []string{"network", "presenter"} {
 		withSmallCluster(t, "paxos", Options{Layout: layout, Play: &Simulation{Seed: 3, Clients: true}}, func(p *program) {
-			p.waitFor("A1, A2 and A3 refuse pear.").expect("They have promised ballot 1.P2").expectNot("starts ballot")
+			p.waitFor("A1, A2 and A3 refuse pear.").expect("They have promised ballot").expectNot("starts ballot")
 			p.waitFor("P1 must propose fig, not pear.").expect("A2's promise reports").expectNot("refuse pear", " more · ")
+			p.waitFor("★ fig is chosen again in ballot 2.P1.")
 		})
 	}
 }

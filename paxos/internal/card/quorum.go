@@ -13,8 +13,8 @@ func ChosenKind() engine.FactKind {
 	return engine.FactKind{
 		ID: votes.Chosen, Done: "chosen", Glyph: "★", Milestone: true, Decision: "chosen", Says: "chosen: {value} in {key}",
 		Quorum: votes.Choosers, DescribeQuorum: AcceptQuorum,
-		Headline: "★ {value} is chosen in ballot {key}.",
-		Reason:   "A quorum ({quorum}) has accepted it in that ballot. It is chosen from this moment, whether or not any node knows it.",
+		Headline: "★ {value} is chosen{again} in ballot {key}.",
+		Reason:   "A quorum ({quorum}) has accepted it in that ballot. That alone makes it chosen, whether or not any node knows it.",
 		Mark:     "★ {value}",
 	}
 }

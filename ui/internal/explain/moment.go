@@ -223,6 +223,14 @@ func (f momentFinder) fillFact(template string, kind *engine.FactKind, i int) st
 			return kind.FormatValue(fact.Value), true
 		case name == "value":
 			return fact.Value, true
+		case name == "again":
+			for last := range f.step.From.Facts().Of(fact.Kind) {
+				if last.Value == fact.Value {
+					return " again", true
+				}
+				break
+			}
+			return "", true
 		case name == "quorum" && kind.Quorum != nil:
 			var names []string
 			for _, id := range kind.Quorum(f.step.From.Facts().And(f.step.Facts[:i]), fact) {

@@ -48,7 +48,11 @@ func (s *Screen) drawStatusLine(c *canvas.Canvas) {
 	cluster := s.clusterStatus()
 	badge, style := s.playbackBadge(cluster)
 	room := w - 4 - canvas.Width(badge) - min(1, len(badge))
-	items := fitStatusItems(s.statusItems(cluster), room-min(canvas.Width(title), minTitleWidth), room-canvas.Width(title))
+	short := shortTitle(title, s.run.View.World.System().Protocol())
+	items := fitStatusItems(s.statusItems(cluster), room-min(canvas.Width(short), minTitleWidth), room-canvas.Width(title))
+	if canvas.Width(title) > room-statusWidth(items) {
+		title = short
+	}
 	x := c.TextMax(1, 0, room-statusWidth(items), title, canvas.Plain.Bold())
 	c.Aim(s.buttonFor("play")).Text(x+1, 0, badge, style)
 	x = w - 1 - statusWidth(items)
@@ -58,6 +62,21 @@ func (s *Screen) drawStatusLine(c *canvas.Canvas) {
 		}
 		x = terminal.DrawLine(c.Aim(s.buttonFor(item.action)), x, 0, item.long)
 	}
+}
+
+// shortTitle returns the protocol's name for a run that has only the protocol's title, spelt as in
+// that title if it occurs there. Any other title has no short form.
+func shortTitle(title string, p *engine.Protocol) string {
+	if title != p.Title {
+		return title
+	}
+	for word := range strings.FieldsSeq(title) {
+		word = strings.Trim(word, "()")
+		if strings.EqualFold(word, p.Name) {
+			return word
+		}
+	}
+	return p.Name
 }
 
 // buttonFor returns the click target that presses an action's key, or nil.
