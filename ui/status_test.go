@@ -50,7 +50,7 @@ func TestStatusLineNamesOtherStandingConditions(t *testing.T) {
 		p.expectNot("round trip").press("~", "~").expectStatus("a round trip (8 s) can exceed the election timeout (5–10 s)", "latency 4 s")
 	})
 	withSmallCluster(t, "replicas", manualClients(), func(p *program) {
-		p.runCommands("call P1 read x", "drop P1>S").wait(2 * time.Second).expectStatus("■ blocked", "P1 waits for a lost message")
+		p.runCommands("call P1 read x", "drop P1>S").wait(2*time.Second).expectStatus("■ blocked", "P1 waits for a lost message")
 	})
 }
 
