@@ -105,6 +105,13 @@ func (w *World) Node(id NodeID) Node {
 	return nil
 }
 
+// SharesNode reports whether a node is known to be the same in w and in another state of the system,
+// at a cost that does not depend on its size. It may return false for large nodes that are equal.
+func (w *World) SharesNode(other *World, id NodeID) bool {
+	i, ok := w.sys.byNode[id]
+	return ok && w.sys == other.sys && w.slots[i].hash == other.slots[i].hash && w.slots[i].deferred == other.slots[i].deferred
+}
+
 // Timers returns the armed timers of a node, sorted by name.
 func (w *World) Timers(id NodeID) []Timer {
 	if i, ok := w.sys.byNode[id]; ok {

@@ -47,13 +47,25 @@ func openLecture(b *testing.B, protocol string) *Model {
 	return m
 }
 
-// pressAndDraw presses the keys, with a frame after each, and returns the CPU time of the slowest.
+// pressAndDraw presses the keys, with a frame after each, and returns the CPU time of the slowest. While
+// the run is paused, each slice of a key's work in the background counts as a key too.
 func pressAndDraw(b *testing.B, m *Model, keys string) (slowest time.Duration) {
 	for key := range strings.FieldsSeq(keys) {
-		began := cpuTime(b)
-		m.Update(keyMsg(key))
-		m.View()
-		slowest = max(slowest, cpuTime(b)-began)
+		for queue := []tea.Msg{keyMsg(key)}; len(queue) > 0; queue = queue[1:] {
+			if batch, ok := queue[0].(tea.BatchMsg); ok {
+				for _, cmd := range batch {
+					queue = append(queue, cmd())
+				}
+				continue
+			}
+			began := cpuTime(b)
+			_, cmd := m.Update(queue[0])
+			m.View()
+			slowest = max(slowest, cpuTime(b)-began)
+			if cmd != nil && !m.app.CurrentRun().Running {
+				queue = append(queue, cmd())
+			}
+		}
 	}
 	return slowest
 }
@@ -92,10 +104,12 @@ func BenchmarkLectureKeys(b *testing.B) {
 		{"grid", "F F"}, {"log", "L L"}, {"sequence", "v v"}, {"zoom-out", "- esc - esc - esc + esc + esc + esc"}, {"clocks", "V esc"}, {"causes", "a esc"},
 		{"panes", "tab tab tab esc"}, {"layouts", "P P P"}, {"tree", "T T"}, {"history", "I I"}, {"panels", "p esc"},
 		{"rule", "y esc"}, {"fog", "f esc"}, {"compare", "B enter esc"}, {"copy", "Y esc"}, {"find", "/ z z z enter esc"}, {"save", "r esc"},
+		{"names", "t"}, {"editor", "ctrl+e up esc"}, {"setup", "e esc"}, {"try", "! esc"}, {"help", "? esc"},
 	}
 	for _, protocol := range lectureProtocols {
 		b.Run(protocol, func(b *testing.B) {
 			m := openLecture(b, protocol)
+			pressAndDraw(b, m, "space")
 			for _, sequence := range sequences {
 				b.Run(sequence.name, func(b *testing.B) {
 					var slowest time.Duration

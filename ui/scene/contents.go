@@ -16,9 +16,17 @@ type contents struct {
 	keys  []string // in display order
 	known []knownCell
 	cells map[engine.NodeID][]engine.Cell
+	nodes map[engine.NodeID]*nodeContents
 
 	earlier      int                   // the number of columns before keys
 	earlierCells map[engine.NodeID]int // how many cells each node has there
+}
+
+// nodeContents is what depends on one node's state alone. States that share the node share this too.
+type nodeContents struct {
+	cells   []engine.Cell // of a log, the last maxColumns
+	earlier int           // how many that leaves out
+	says    []string
 }
 
 // knownCell is a fact of Strip.Known, with its place in the grid.
@@ -35,18 +43,25 @@ func (a *Axis) contentsOf(w *engine.World, s *engine.Strip) *contents {
 			return c
 		}
 	}
-	c := readContents(w, s)
+	c := readContents(w, s, a.recent[0])
 	if c.earlier > 0 {
 		a.recent = [2]*contents{c, a.recent[0]}
 	}
 	return c
 }
 
-func readContents(w *engine.World, s *engine.Strip) *contents {
-	c := &contents{world: w, cells: map[engine.NodeID][]engine.Cell{}}
+// readContents returns the contents of a state. It reuses what it can of an earlier result, which may be nil.
+func readContents(w *engine.World, s *engine.Strip, previous *contents) *contents {
+	c := &contents{world: w, cells: map[engine.NodeID][]engine.Cell{}, nodes: map[engine.NodeID]*nodeContents{}}
 	for _, n := range w.System().Nodes() {
-		if st := w.System().Role(n.ID).Strip; st != nil {
-			c.cells[n.ID] = cellsOf(w, n.ID, st)
+		if previous != nil && w.SharesNode(previous.world, n.ID) {
+			c.nodes[n.ID] = previous.nodes[n.ID]
+		} else {
+			c.nodes[n.ID] = readNode(w, n.ID)
+		}
+		c.cells[n.ID] = c.nodes[n.ID].cells
+		if st := w.System().Role(n.ID).Strip; st != nil && st.Ever != nil { // what it once held
+			c.cells[n.ID] = slices.Concat(c.cells[n.ID], st.Ever(w, n.ID))
 		}
 	}
 	if s == nil {
@@ -58,20 +73,29 @@ func readContents(w *engine.World, s *engine.Strip) *contents {
 		c.earlier += surplus
 		c.keys = c.keys[surplus:]
 	}
+	for _, n := range c.nodes {
+		c.earlier = max(c.earlier, n.earlier)
+	}
 	if c.earlier > 0 {
 		c.dropEarlier()
 	}
 	return c
 }
 
-// readKnown reads the facts that have a column, newest first. If columns are in the order of time, the
-// newest facts are enough.
+// maxLogFacts is enough facts for the newest columns of a log, which are not decided in order.
+const maxLogFacts = 3 * maxColumns
+
+// readKnown reads the facts that have a column, newest first. If columns are in the order of time or of
+// a log, the newest facts are enough.
 func (c *contents) readKnown(s *engine.Strip) {
 	for _, kind := range s.Known {
 		read := 0
 		for f := range c.world.Facts().Of(kind) {
 			if s.InTime && read == maxColumns {
 				c.earlier += c.world.Facts().Count(kind) - read
+				break
+			}
+			if s.Log && read == maxLogFacts {
 				break
 			}
 			read++
@@ -133,19 +157,24 @@ func (c *contents) dropEarlier() {
 				cells = append(cells, all[i])
 			}
 		}
-		c.cells[id], c.earlierCells[id] = cells, len(all)-len(cells)
+		c.cells[id], c.earlierCells[id] = cells, c.nodes[id].earlier+len(all)-len(cells)
+		c.earlier = max(c.earlier, c.earlierCells[id])
 	}
 }
 
-// cellsOf returns the cells to draw for a node: those it holds and those it once held.
-func cellsOf(w *engine.World, id engine.NodeID, s *engine.Strip) (cells []engine.Cell) {
-	if s.Cells != nil {
-		cells = slices.Clip(s.Cells(w.Node(id)))
+func readNode(w *engine.World, id engine.NodeID) *nodeContents {
+	n, role := &nodeContents{}, w.System().Role(id)
+	if role.Strip != nil && role.Strip.Cells != nil {
+		n.cells = role.Strip.Cells(w.Node(id))
+		if role.Strip.Log {
+			n.earlier = max(0, len(n.cells)-maxColumns)
+			n.cells = n.cells[n.earlier:]
+		}
 	}
-	if s.Ever != nil {
-		cells = append(cells, s.Ever(w, id)...)
+	if role.Says != nil {
+		n.says = role.Says(w.Node(id))
 	}
-	return cells
+	return n
 }
 
 // cellsInFlight returns the cells that the messages in flight would write.

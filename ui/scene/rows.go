@@ -149,9 +149,9 @@ func (sb *builder) addStatus(x *Row, id engine.NodeID) {
 	}
 	before := []string{}
 	if sb.Before != nil {
-		before = sb.statusPhrases(sb.Before, id)
+		before = sb.statusPhrases(sb.before, id)
 	}
-	for _, text := range sb.statusPhrases(sb.World, id) {
+	for _, text := range sb.statusPhrases(sb.now, id) {
 		if x.hasSimilarPhrase(text) {
 			continue
 		}
@@ -166,13 +166,14 @@ func (r *Row) hasSimilarPhrase(text string) bool {
 	return len(r.Nodes) > 1 && slices.ContainsFunc(r.Words, func(w Word) bool { return strings.HasSuffix(w.Text, " "+last) })
 }
 
-// statusPhrases returns the phrases that describe node id in state w.
-func (sb *builder) statusPhrases(w *engine.World, id engine.NodeID) (out []string) {
+// statusPhrases returns the phrases that describe a node.
+func (sb *builder) statusPhrases(c *contents, id engine.NodeID) (out []string) {
+	w := c.world
 	role, node := sb.sys.Role(id), w.Node(id)
 	if role.Says == nil {
 		return sb.fieldPhrases(role, node)
 	}
-	for _, text := range role.Says(node) {
+	for _, text := range c.nodes[id].says {
 		text = sb.countsToDots(sb.cleanText(sb.p.Named(text)))
 		if role.Client {
 			text = withEarlierResponses(w, id, text)
@@ -182,21 +183,24 @@ func (sb *builder) statusPhrases(w *engine.World, id engine.NodeID) (out []strin
 	return out
 }
 
+// maxResponses is more responses than a row has room for.
+const maxResponses = 12
+
 // withEarlierResponses extends a client's last response with the earlier responses to the same
 // request: "get lunch: pasta, then soup".
 func withEarlierResponses(w *engine.World, id engine.NodeID, text string) string {
 	var responses []string
 	var last *engine.Op
-	for _, op := range w.History().Ops() {
+	for op := range w.History().Recent() {
 		if op.Client != id || op.Outcome != engine.OK || len(op.Args) == 0 || op.Value == "" {
 			continue
 		}
-		if last == nil || op.Name != last.Name || op.Args[0] != last.Args[0] {
-			responses = nil
+		if last != nil && (op.Name != last.Name || op.Args[0] != last.Args[0]) || len(responses) == maxResponses {
+			break
 		}
 		last = op
-		if len(responses) == 0 || responses[len(responses)-1] != op.Value {
-			responses = append(responses, op.Value)
+		if len(responses) == 0 || responses[0] != op.Value {
+			responses = slices.Insert(responses, 0, op.Value)
 		}
 	}
 	if before, ok := strings.CutSuffix(text, ": "+strings.Join(responses[max(0, len(responses)-1):], "")); ok && len(responses) > 1 {

@@ -11,6 +11,7 @@ type Forecast struct {
 	entries  []script.Entry // still to be played
 	point    *timeline.Point
 	position position
+	list     []*Moment // see updateList
 	notes    []*Moment
 	text     []*script.Entry // at point, so far
 	isAside  bool            // point is not on the timeline
@@ -72,7 +73,8 @@ func (f *Forecast) flushText() {
 
 // After returns the moments found so far that begin after a step, in order.
 func (f *Forecast) After(step int) []*Moment {
-	all := withNotes(f.position.latest, f.notes)
+	f.list = updateList(f.list, f.position.latest)
+	all := withNotes(f.list, f.notes)
 	first := len(all)
 	for first > 0 && all[first-1].First > step {
 		first--

@@ -6,6 +6,7 @@ package moments
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"time"
 
@@ -28,6 +29,7 @@ type Moment struct {
 
 	isOfMessage bool    // it is a dropped or duplicated message, the one fault that can become routine
 	repeats     int     // the like moments before it, without a pause or a fault in between
+	index       int     // in the list of its run's moments
 	previous    *Moment // nil for the first
 	unread      *Moment // the earlier moment whose caption it must not replace yet, or nil
 }
@@ -49,7 +51,8 @@ const (
 type Index struct {
 	positions map[*timeline.Point]position
 	notes     map[*timeline.Point][]*script.Entry
-	labels    string // the label set that the texts were made with
+	line      []*Moment // the list that Line returned last, without notes
+	labels    string    // the label set that the texts were made with
 }
 
 // position is what is known about the run up to a point.
@@ -88,7 +91,8 @@ func (x *Index) Line(tip *timeline.Point) []*Moment {
 			notes = append(notes, m)
 		}
 	}
-	return withNotes(x.At(tip), notes)
+	x.line = updateList(x.line, x.At(tip))
+	return withNotes(x.line, notes)
 }
 
 // NoteAt returns the script's text at p as a moment, or nil if there is none.
@@ -124,16 +128,26 @@ func newNote(p *timeline.Point, entries []*script.Entry) *Moment {
 	return m
 }
 
-// withNotes returns the moments up to latest and the notes, ordered by step.
-func withNotes(latest *Moment, notes []*Moment) []*Moment {
-	var all []*Moment
-	for m := latest; m != nil; m = m.previous {
-		all = append(all, m)
+// updateList returns the moments up to latest, which may be nil. It reuses an earlier such list, and
+// visits only the moments that differ from it.
+func updateList(list []*Moment, latest *Moment) []*Moment {
+	if latest == nil {
+		return nil
 	}
-	slices.Reverse(all)
-	if len(notes) > 0 {
-		all = append(all, notes...)
-		slices.SortStableFunc(all, func(a, b *Moment) int { return cmp.Compare(a.Stop, b.Stop) })
+	known := len(list)
+	list = slices.Grow(list, max(0, latest.index+1-known))[:latest.index+1]
+	for m := latest; m != nil && (m.index >= known || list[m.index] != m); m = m.previous {
+		list[m.index] = m
+	}
+	return list
+}
+
+// withNotes returns a new list of the moments and the notes, ordered by step.
+func withNotes(list, notes []*Moment) []*Moment {
+	all := slices.Clone(list)
+	for _, note := range notes {
+		i, _ := slices.BinarySearchFunc(all, note.Stop+1, func(m *Moment, step int) int { return cmp.Compare(m.Stop, step) })
+		all = slices.Insert(all, i, note)
 	}
 	return all
 }
@@ -150,7 +164,7 @@ func isAncestor(p, tip *timeline.Point) bool {
 func (x *Index) locate(p *timeline.Point) position {
 	if p.World != nil && p.World.System().Labels() != x.labels {
 		x.labels = p.World.System().Labels()
-		clear(x.positions)
+		x.forgetNear(p)
 	}
 	var path []*timeline.Point
 	at, known := x.positions[p]
@@ -164,6 +178,14 @@ func (x *Index) locate(p *timeline.Point) position {
 		x.positions[p] = at
 	}
 	return at
+}
+
+// forgetNear has the steps near p examined again, for other names. Those of a long run that are far
+// away keep their words, since examining them would take seconds.
+func (x *Index) forgetNear(p *timeline.Point) {
+	maps.DeleteFunc(x.positions, func(other *timeline.Point, _ position) bool {
+		return max(other.Step-p.Step, p.Step-other.Step) < timeline.Window
+	})
 }
 
 // after returns the position at p, whose parent is at this one.
@@ -183,6 +205,9 @@ func (at position) after(p *timeline.Point) position {
 	}
 	m := &Moment{Moment: found, First: p.Step, Stop: p.Step, Step: p.Step, Time: at.time, previous: at.latest}
 	m.isOfMessage = p.Choice.Verb == engine.DropMsg || p.Choice.Verb == engine.DupMsg
+	if m.previous != nil {
+		m.index = m.previous.index + 1
+	}
 	m.countRepeats()
 	if !m.IsStop() && m.previous != nil {
 		shown := cmp.Or(m.previous.unread, m.previous)

@@ -32,13 +32,16 @@ func (x *Index) Outline(t *timeline.Timeline) Outline {
 			o.Forks = append(o.Forks, b.Fork.Step)
 		}
 	}
+	var names []*Moment
 	for _, p := range line {
 		if p.Name != "" {
 			m := &Moment{First: p.Step, Stop: p.Step, Step: p.Step, Note: &script.Entry{Kind: script.Mark, Text: p.Name}}
 			m.Headline, m.Mark = p.Name, p.Name
-			i, _ := slices.BinarySearchFunc(o.Moments, p.Step+1, func(m *Moment, step int) int { return cmp.Compare(m.Stop, step) })
-			o.Moments = slices.Insert(o.Moments, i, m)
+			names = append(names, m)
 		}
+	}
+	if names != nil {
+		o.Moments = withNotes(o.Moments, names)
 	}
 	return o
 }

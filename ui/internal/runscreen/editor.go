@@ -14,7 +14,6 @@ import (
 	"synod/ui/internal/keymap"
 	"synod/ui/internal/prompt"
 	"synod/ui/internal/runview"
-	"synod/ui/run"
 )
 
 // The editor trims and annotates the run on the screen. While it is open, its keys replace those
@@ -78,30 +77,30 @@ func (s *Screen) offersEditor() bool {
 }
 
 // prepareEdit pauses, and plays the rest of the script so that the recording has all that the edits
-// apply to. It reports whether the run can be edited.
-func (s *Screen) prepareEdit() bool {
+// apply to. Then it calls edit, if the run can be edited.
+func (s *Screen) prepareEdit(edit func()) tea.Cmd {
 	r := s.run
 	s.Pause()
 	if r.Script.Head.Lesson.ID != "" || s.suspended != nil {
 		s.host.SetStatus(msgLessonNotEdit)
-		return false
+		return nil
 	}
 	if s.editor.run != r {
 		s.editor = editor{run: r}
 	}
 	if line := r.Time.Line(); r.Coming() != nil && r.Player.At() == line[len(line)-1] {
 		at := r.Time.Cursor()
-		r.PlayTo(run.AtEnd)
-		r.Jump(at)
+		return s.playToEnd(func() {
+			r.Jump(at)
+			edit()
+		})
 	}
-	return true
+	edit()
+	return nil
 }
 
 func (s *Screen) openEditor() tea.Cmd {
-	if s.prepareEdit() {
-		s.editor.isOpen = true
-	}
-	return nil
+	return s.prepareEdit(func() { s.editor.isOpen = true })
 }
 
 func (s *Screen) closeEditor() tea.Cmd {
@@ -166,12 +165,13 @@ const paragraphSign = " ¶ "
 
 // promptAnnotation asks for the note or the chapter title at the cursor.
 func (s *Screen) promptAnnotation(kind script.EntryKind, label, hint string) tea.Cmd {
-	if !s.prepareEdit() {
-		return nil
-	}
+	return s.prepareEdit(func() { s.openAnnotationPrompt(kind, label, hint) })
+}
+
+func (s *Screen) openAnnotationPrompt(kind script.EntryKind, label, hint string) {
 	r := s.run
 	old := r.Annotation(kind)
-	return s.host.OpenPrompt(prompt.Prompt{Label: label, Hint: hint, Value: strings.ReplaceAll(old, "\n", paragraphSign), Submit: func(text string) prompt.Result {
+	s.host.OpenPrompt(prompt.Prompt{Label: label, Hint: hint, Value: strings.ReplaceAll(old, "\n", paragraphSign), Submit: func(text string) prompt.Result {
 		if kind == script.Narrate {
 			text = strings.ReplaceAll(text, paragraphSign, "\n")
 		}

@@ -105,14 +105,16 @@ func (s *Screen) seekAhead(step int) tea.Cmd {
 	case r.Script.Head.Lesson.ID != "":
 		return s.Notify(msgLessonStepByStep)
 	}
-	return s.playScript(func() int { return step - r.Player.At().Step })
+	return s.playScript(func() int { return step - r.Player.At().Step }, nil)
 }
 
-// playToEnd plays the rest of the script, with all its branches.
-func (s *Screen) playToEnd() tea.Cmd { return s.playScript(func() int { return math.MaxInt }) }
+// playToEnd plays the rest of the script, with all its branches. then may be nil.
+func (s *Screen) playToEnd(then func()) tea.Cmd {
+	return s.playScript(func() int { return math.MaxInt }, then)
+}
 
 // playScript plays the script until it ends or no steps remain, in the background if that takes long.
-func (s *Screen) playScript(remaining func() int) tea.Cmd {
+func (s *Screen) playScript(remaining func() int, then func()) tea.Cmd {
 	const stride = 25
 	r := s.run
 	return s.startTask(task{
@@ -134,6 +136,7 @@ func (s *Screen) playScript(remaining func() int) tea.Cmd {
 			at := r.Player.At().Step
 			return fmt.Sprintf(msgSeeking, at, at+min(remaining(), r.Player.Left()))
 		},
+		finish: then,
 	})
 }
 

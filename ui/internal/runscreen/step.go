@@ -183,7 +183,7 @@ func (s *Screen) seekEnd() tea.Cmd {
 	case r.Script.Head.Lesson.ID != "":
 		return s.Notify(msgLessonStepByStep)
 	}
-	return s.playToEnd()
+	return s.playToEnd(nil)
 }
 
 func (s *Screen) switchBranch(by int) tea.Cmd { return s.Notify(s.run.Branch(by)) }
