@@ -100,7 +100,7 @@ func (f *frame) deservesLabel(d *chipDraft, repeats bool) bool {
 		return false
 	case d.route.lanes != nil:
 		return true
-	case d.route.Square && d.to.group.role.Sink, f.isCrowded():
+	case d.route.Square && d.to.group.role.Sink, f.isCrowded() && (repeats || !f.isOfKeyMoment(d.Message)):
 		return false
 	case repeats:
 		return f.plan.isRoomy() || !f.Running

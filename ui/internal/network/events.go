@@ -85,7 +85,7 @@ func (f *frame) addArrival(m *engine.Message, refused bool) {
 	}
 	f.addIdleLink(from, to)
 	f.lightLink(route, route.Path, style, Recent)
-	isLabelled := route.lanes != nil || !route.Square && (!f.Running || !f.isCrowded()) && (refused || !f.Running && !f.isAnswered(m))
+	isLabelled := route.lanes != nil || !route.Square && (!f.Running || !f.isCrowded() || f.isOfKeyMoment(m)) && (refused || !f.Running && !f.isAnswered(m))
 	if isLabelled && f.placeStopped(m, pointAlong(route, body, tip), 1) {
 		return
 	}
@@ -93,6 +93,16 @@ func (f *frame) addArrival(m *engine.Message, refused bool) {
 		tip = Span{arrowFor(route.Path.angleAt(len(route.Path)-1), f.ASCII), look.hue | Arrow}
 	}
 	f.markPath(route.Path, 1, Line{tip})
+}
+
+// isOfKeyMoment reports whether the last step took or sent a message, and made a notable decision.
+func (f *frame) isOfKeyMoment(m *engine.Message) bool {
+	if len(f.recent) == 0 {
+		return false
+	}
+	last := f.recent[0]
+	isNotable := slices.ContainsFunc(f.notes, func(n cardNote) bool { return n.notable && n.step == last.Step })
+	return isNotable && (last.Taken == m || slices.ContainsFunc(last.Sent, m.Same))
 }
 
 // isAnswered reports whether the last step sent a message back to the sender of m.

@@ -197,7 +197,9 @@ func (t *logTable) formatRow(c *content) Line {
 		case e.Committed:
 			span.Style |= Filled
 		}
-		if e.changed || e.Text != "" && slices.Contains(t.notes[c.host.index].compared, e.Text) {
+		if e.Text != "" && slices.Contains(t.notes[c.host.index].compared, e.Text) {
+			span.Style = Select | Bold | Underlined | span.Style&Filled
+		} else if e.changed {
 			span.Style |= Bold | Underlined
 		}
 		if index > t.first {

@@ -49,8 +49,9 @@ func (s *Screen) drawPresenterView(f *runview.Frame, rows int) {
 	v, captionRows := &s.run.View, s.reserveCaption(captionWidth(f.W), rows)
 	rows -= captionRows
 	var minPicture, idealPicture int
-	if !s.prefersGrid() && s.mainView == pictureView {
-		minPicture, idealPicture = s.run.Network().Heights(f.W - 2)
+	showsNetwork := !s.prefersGrid() && s.mainView == pictureView
+	if showsNetwork {
+		minPicture, idealPicture = s.run.Network().Heights(f.W)
 	} else {
 		minPicture, idealPicture = pane.LeastLines(v, f.W-2), rows
 	}
@@ -71,7 +72,11 @@ func (s *Screen) drawPresenterView(f *runview.Frame, rows int) {
 	if showsText && s.IsPresenting() && !s.run.IsCovered() && !s.run.Running {
 		v.Subject = s.run.Subject()
 	}
-	s.currentView().draw(f.Padded(picture), v)
+	area := f.Padded(picture)
+	if showsNetwork {
+		area = f.Canvas.In(picture)
+	}
+	s.currentView().draw(area, v)
 	pane.Stage(f.Canvas.In(s.layout.Narration), v)
 	s.drawConditionOnRule(f.Canvas.In(s.layout.Narration))
 	s.drawCaption(f, rows, captionRows)
