@@ -50,17 +50,17 @@ func TestStartScreenLeadsToRunningPaxos(t *testing.T) {
 	x := openTerminal(t, 80, 24).runCommand("synod").waitForText("> Play", "Learn", "Browse", "Replay", "promised")
 	x.press("Enter", "x", "2").waitForText("▶ running", "✗ down")
 	x.clickText("A2 ╌").clickText("restart A2").waitUntilGone("✗ down").waitForText("▶ running", "● rec")
-	x.press("q").waitForText("> Play").press("q").waitForText("The run is recorded. To watch it: synod replay").requireRestored()
+	x.press("q").waitForText("> Play").press("q").waitForText("The run is recorded.", "synod replay").requireRestored()
 }
 
 func TestPaxosIsBrokenRewoundSavedAndReplayed(t *testing.T) {
 	forEachSize(t, func(t *testing.T, x *terminal) {
-		x.runCommand("synod play --no-clients --seed 1 --speed 8").waitForText("▶ running", "clients off").press("Space").waitForText("‖ paused")
+		x.runCommand("synod play --no-clients --seed 1 --speed 8").waitForText("○ idle", "clients off").press("Space").waitForText("‖ paused")
 		x.press("n", "1").typeText("pear").press("Enter", "n").waitForText("request:").press("2").typeText("apple").press("Enter")
 		x.waitForText("1.P1", "1.P2", "pear", "apple").press("x", "2").waitForText("✗ down")
 		x.press("Up").waitForText("▶▶ deliver", "if taken").press("d").waitForText("The network loses Prepare")
 		x.press("c", "4").waitForText("enter isolate P1").press("Enter").waitForText("partition", "step 5")
-		x.press("Space").waitForText("▶ running", "apple chosen").press("Space").waitForText("‖ paused")
+		x.press("Space").waitForText("apple chosen").press("Space").waitForText("‖ paused")
 		x.press("g").waitForText("step 0 of").waitUntilGone("✗ down").press("Right", "Right", "Right").waitForText("step 3 of", "✗ down")
 		x.press("G", "r", "C-u").typeText("mine.synod").press("Enter").waitForText("synod replay mine.synod").press("q").waitForText("ready>")
 		saved, err := os.ReadFile(filepath.Join(x.home, "mine.synod"))
@@ -75,9 +75,9 @@ func TestPaxosIsBrokenRewoundSavedAndReplayed(t *testing.T) {
 
 func TestQuorumShowsSiblingsAndReadRepair(t *testing.T) {
 	forEachSize(t, func(_ *testing.T, x *terminal) {
-		x.runCommand("synod play quorum --no-clients --seed 1 --speed 8").waitForText("▶ running", "N=3").press("Space", "x", "3").waitForText("✗ down")
-		x.press("n", "1").typeText("lunch soup via dev1").press("Enter", "n", "5").typeText("lunch pasta via dev2").press("Enter", "Space")
-		x.waitForText("2 siblings", "idle ·").press("x", "3").waitUntilGone("✗ down")
+		x.runCommand("synod play quorum --no-clients --seed 1 --speed 8").waitForText("○ idle", "N=3").press("Space", "x", "3").waitForText("✗ down")
+		x.press("n", "1").typeText("lunch soup via dev1").press("Enter", "n", "3").typeText("lunch pasta via dev2").press("Enter", "Space")
+		x.waitForText("2 siblings", "○ idle").press("x", "3").waitUntilGone("✗ down")
 		x.waitUntil("dev3 has not missed the writes", func(screen string) bool { return strings.Count(screen, "2 siblings") == 2 })
 		x.press("n", "2").typeText("lunch via dev3").press("Enter")
 		x.waitUntil("the read has not repaired dev3", func(screen string) bool { return strings.Count(screen, "2 siblings") >= 3 })

@@ -90,7 +90,7 @@ func (s *Screen) replayWith(changes form.Changes) prompt.Result {
 }
 
 // maxRepeatedSteps is the length of the longest free play that is replayed under other settings.
-// That takes about a tenth of a second.
+// It bounds the time for which the screen does not respond.
 const maxRepeatedSteps = 2000
 
 // repeatInputs replaces an unscripted cluster with one of another configuration, which gets the same
