@@ -156,12 +156,13 @@ func (l *Lab) loadHost(i int, h Host) {
 
 // Choices returns the choices that the state h of host i enables on its own: timers, calls,
 // restart, crash and clock advances. The caller must still check the remaining fault budget,
-// pending operations and bans. It is exported for the model checker.
+// pending operations, the order of calls and bans. It is exported for the model checker.
 func (l *Lab) Choices(i int, h Host, m *Menu) []Choice {
 	l.loadHost(i, h)
 	all := *m
 	all.Crashes, all.Ticks = unboundedUnlessZero(m.Crashes), unboundedUnlessZero(m.Ticks)
 	all.Drops, all.Dups, all.Cuts, all.Never = 0, 0, 0, nil
+	all.InOrder = false
 	var choices []Choice
 	for _, c := range l.w.Enabled(&all, nil) {
 		if l.w.sys.ActsOn(c) == i {

@@ -18,9 +18,10 @@ type localTransition struct {
 // action is something that a host can do in one local state.
 type action struct {
 	localTransition
-	effect   *effect // nil until computed
-	from     int32   // the sending host; -1 if it is not about a message
-	ref      uint32  // packet ID, or index into the host's or the links' choices
+	effect   *effect    // nil until computed
+	after    *silentRun // the silent steps that the host takes first; nil if its steps are not merged
+	from     int32      // the sending host; -1 if it is not about a message
+	ref      uint32     // packet ID, or index into the host's or the links' choices
 	verb     engine.Verb
 	budgeted bool // the menu has a budget for it
 	simple   bool // qualifies for takeSimpleAction; see classify
@@ -38,28 +39,34 @@ type actionList struct {
 // actionsFor returns the actions of the host in the given local state of r. The list is incomplete
 // if an error or a limit interrupted its construction.
 func (wk *worker) actionsFor(r row, host int, localID uint32) *actionList {
-	if wk.cuts == 0 && !wk.conditionalBans && int(localID) < len(wk.actions) && wk.actions[localID].complete {
+	uncached := wk.conditionalBans || wk.finder != nil
+	if wk.situation == 0 && !uncached && int(localID) < len(wk.actions) && wk.actions[localID].complete {
 		return &wk.actions[localID]
 	}
-	list := wk.actionListSlot(localID)
-	if !list.complete || wk.conditionalBans {
-		list.actions, list.noOps = list.actions[:0], 0
-		list.complete = wk.listDeliveries(r, localID, list) && wk.listOwnChoices(r, host, localID, list)
+	list := &wk.uncachedActions
+	if !uncached {
+		list = wk.actionListSlot(localID)
+	}
+	if list.complete && !uncached {
+		return list
+	}
+	list.actions, list.noOps = list.actions[:0], 0
+	if wk.pool.omit.mergesHost(host) {
+		list.complete = wk.listMergedActions(r, host, localID, list)
+	} else {
+		list.complete = wk.listDeliveries(r, localID, nil, list) && wk.listOwnChoices(r, host, localID, nil, list)
 	}
 	return list
 }
 
-// actionListSlot returns the cache entry for a local state, which may be unfilled. With cut links
-// the entry is specific to the cuts; with conditional bans nothing is cached.
+// actionListSlot returns the cache entry for a local state in the current situation. It may be
+// unfilled.
 func (wk *worker) actionListSlot(localID uint32) *actionList {
-	switch {
-	case wk.conditionalBans:
-		return &wk.uncachedActions
-	case wk.cuts != 0:
-		if list, ok := wk.actionsWithCuts.get(localID, wk.cuts); ok {
+	if wk.situation != 0 {
+		if list, ok := wk.actionsBySituation.get(localID, wk.situation); ok {
 			return *list
 		}
-		return *wk.actionsWithCuts.put(localID, wk.cuts, &actionList{})
+		return *wk.actionsBySituation.put(localID, wk.situation, &actionList{})
 	}
 	for int(localID) >= len(wk.actions) {
 		wk.actions = append(wk.actions, actionList{})
@@ -67,15 +74,26 @@ func (wk *worker) actionListSlot(localID uint32) *actionList {
 	return &wk.actions[localID]
 }
 
-// listDeliveries appends the possible deliveries to list. It returns false if an error or a limit
-// interrupted it.
-func (wk *worker) listDeliveries(r row, localID uint32, list *actionList) bool {
+// valueAfter returns the value of a local state's host after its silent steps, which may be nil.
+func (p *pool) valueAfter(localID uint32, after *silentRun) uint32 {
+	if after != nil {
+		return after.value
+	}
+	return p.locals.at(localID).value
+}
+
+// listDeliveries appends the deliveries that are possible after the given silent steps to list. It
+// returns false if an error or a limit interrupted it.
+func (wk *worker) listDeliveries(r row, localID uint32, after *silentRun, list *actionList) bool {
 	p := wk.pool
-	local := *p.locals.at(localID)
-	if p.hosts.at(local.value).down {
+	value, inbox := p.valueAfter(localID, after), p.locals.at(localID).inbox
+	if p.hosts.at(value).down {
 		return true
 	}
-	packets, env := p.inboxes.at(local.inbox).packets, p.envs.at(r[rowEnv])
+	packets, env := p.inboxes.at(inbox).packets, p.envs.at(r[rowEnv])
+	if after != nil && wk.finder != nil {
+		packets = p.sortedForTrace(packets)
+	}
 	for i, id := range packets {
 		if i > 0 && packets[i-1] == id {
 			continue // a duplicate message
@@ -87,7 +105,8 @@ func (wk *worker) listDeliveries(r row, localID uint32, list *actionList) bool {
 		if wk.cuts != 0 && env.value.Cut(m.from, m.to) || len(wk.bans) > 0 && wk.isBanned(r, m.queue[0].Choice(engine.DeliverMsg)) {
 			continue
 		}
-		e, err := wk.deliveryEffect(local.value, id)
+		e, err := wk.deliveryEffect(value, id)
+		act := action{effect: e, after: after, from: int32(m.from), ref: id, verb: engine.DeliverMsg}
 		switch {
 		case err != nil:
 			wk.err = err
@@ -95,32 +114,40 @@ func (wk *worker) listDeliveries(r row, localID uint32, list *actionList) bool {
 		case e.blocked:
 		case e.noOp && (p.net == engine.SentSet || p.menu.NoIdle):
 			list.noOps++
+		case after != nil && !wk.isNewOutcome(&act):
 		default:
-			inbox := local.inbox
+			left := inbox
 			if p.net != engine.SentSet {
-				inbox = p.internInbox(wk.withoutMessage(packets, i))
+				left = p.internInbox(wk.withoutMessage(packets, i))
 			}
-			act := action{localTransition: wk.transitionTo(localID, e.host, inbox), effect: e, from: int32(m.from), ref: id, verb: engine.DeliverMsg}
-			act.classify(p.hosts.at(local.value).host)
+			act.localTransition = wk.transitionTo(localID, e.host, left)
+			act.classify(m.to)
 			list.actions = append(list.actions, act)
 		}
 	}
 	return true
 }
 
-// listOwnChoices appends the host's timers, calls and faults to list. It returns false on an error.
-func (wk *worker) listOwnChoices(r row, host int, localID uint32, list *actionList) bool {
+// listOwnChoices appends the timers, calls and faults that the host has after the given silent steps
+// to list. It returns false on an error.
+func (wk *worker) listOwnChoices(r row, host int, localID uint32, after *silentRun, list *actionList) bool {
 	p := wk.pool
 	if len(p.sinks.omitted) > 0 && p.omitsHost(host) {
 		return true
 	}
-	for i, c := range p.hosts.at(p.locals.at(localID).value).choices {
-		if len(wk.bans) > 0 && wk.isBanned(r, c) {
+	for i, c := range p.hosts.at(p.valueAfter(localID, after)).choices {
+		mergedCrash := after != nil && c.Verb == engine.CrashHost
+		if len(wk.bans) > 0 && wk.isBanned(r, c) || mergedCrash && wk.situation&situationMayCrash == 0 {
 			continue
 		}
-		act := action{from: -1, ref: uint32(i), verb: c.Verb, budgeted: c.Verb != engine.FireTimer && c.Verb != engine.RestartHost}
-		if !act.budgeted && !wk.ensureEffect(localID, &act) {
-			return false
+		act := action{after: after, from: -1, ref: uint32(i), verb: c.Verb, budgeted: c.Verb != engine.FireTimer && c.Verb != engine.RestartHost}
+		if !act.budgeted || mergedCrash {
+			if !wk.ensureEffect(localID, &act) {
+				return false
+			}
+			if after != nil && !wk.isNewOutcome(&act) {
+				continue
+			}
 		}
 		list.actions = append(list.actions, act)
 	}
@@ -134,7 +161,7 @@ func (wk *worker) ensureEffect(localID uint32, act *action) bool {
 		return true
 	}
 	local := *wk.pool.locals.at(localID)
-	act.effect, wk.err = wk.choiceEffect(local.value, int(act.ref))
+	act.effect, wk.err = wk.choiceEffect(wk.pool.valueAfter(localID, act.after), int(act.ref))
 	if wk.err != nil {
 		return false
 	}
@@ -144,12 +171,12 @@ func (wk *worker) ensureEffect(localID uint32, act *action) bool {
 }
 
 // classify sets the fields that takeSimpleAction reads, for an action of host i. An action is
-// simple if it has no budget, reply, client event or violation, and sends at most one message to
+// simple if it is one step, has no budget, reply, client event or violation, and sends at most one message to
 // each other host.
 func (a *action) classify(i int) {
 	e := a.effect
 	a.sends, a.recorded = len(e.sent) > 0, e.recorded
-	a.simple = !a.budgeted && len(e.reply) == 0 && e.clientEvents == 0 && e.stopMask == 0
+	a.simple = a.after.length() == 0 && !a.budgeted && len(e.reply) == 0 && e.clientEvents == 0 && e.stopMask == 0
 	for j, m := range e.sent {
 		if int(m.to) == i || slices.ContainsFunc(e.sent[:j], func(o outgoing) bool { return o.to == m.to }) {
 			a.simple = false // the receiver's local state has already changed in this step
@@ -157,11 +184,12 @@ func (a *action) classify(i int) {
 	}
 }
 
-// transitionTo returns the transition from a local state to the one with the given value and inbox.
+// transitionTo returns the transition from a local state to the one with the given value and inbox,
+// less its obsolete messages.
 func (wk *worker) transitionTo(localID, value, inbox uint32) localTransition {
 	next, known := wk.localIDs.get(value, inbox)
 	if !known {
-		next = wk.pool.internLocal(value, inbox)
+		next = wk.pool.internLocal(value, wk.withoutObsolete(value, inbox))
 		wk.localIDs.put(value, inbox, next)
 	}
 	return localTransition{next, wk.localTerm(next) - wk.localTerm(localID)}
@@ -239,6 +267,11 @@ type effect struct {
 	stopMask     uint64     // properties that end the search, one bit each
 }
 
+// isSilent reports whether the effect is confined to the host, and ends no search.
+func (e *effect) isSilent() bool {
+	return len(e.sent) == 0 && len(e.reply) == 0 && e.recorded == 0 && e.clientEvents == 0 && e.stopMask == 0
+}
+
 // outgoing is an interned message with its destination.
 type outgoing struct {
 	id uint32
@@ -303,8 +336,11 @@ func (wk *worker) internEffect(before uint32, requester int, local engine.Local)
 	e := &effect{}
 	e.host, wk.scratch = p.internHost(wk.lab, old.host, local.Host, wk.scratch)
 	wk.internSent(e, requester, local.Sent)
-	if len(local.Seen) > 0 {
-		e.recorded, wk.scratch = p.internRecorded(local.Seen, wk.scratch)
+	if e.host != before {
+		wk.noteValueChange(before, e.host)
+	}
+	if recorded := wk.withoutUnreadFacts(local.Seen); len(recorded) > 0 {
+		e.recorded, wk.scratch = p.internRecorded(recorded, wk.scratch)
 	}
 	if local.Tells() {
 		e.clientEvents = p.clientEvents.add(local)
@@ -314,7 +350,7 @@ func (wk *worker) internEffect(before uint32, requester int, local engine.Local)
 			e.stopMask |= wk.noteVerdict(i, prop.JudgeHost(p.sys, old.host, old.value, local.Host))
 		}
 	}
-	e.noOp = e.host == before && len(e.sent) == 0 && len(e.reply) == 0 && len(local.Seen) == 0 && !local.Tells()
+	e.noOp = e.host == before && e.isSilent()
 	return e
 }
 
@@ -363,32 +399,52 @@ func (wk *worker) factsTerm(facts uint32) uint64 {
 // stopFlag is set in a cached fact set ID if the transition to it ends the search.
 const stopFlag = 1 << 30
 
-// computeFacts is the uncached part of addFacts. Its result may have stopFlag set.
+// factStep is the result of adding a step's facts to a fact set.
+type factStep struct {
+	next     uint32
+	stopMask uint64
+}
+
+// computeFacts is the part of addFacts that is not in the worker's cache. Checking facts is costly,
+// so the workers share the results. The one that it returns may have stopFlag set.
 func (wk *worker) computeFacts(facts, recorded uint32) uint32 {
+	p, key := wk.pool, [2]uint32{facts, recorded}
+	p.factStepsMu.Lock()
+	step, known := p.factSteps[key]
+	p.factStepsMu.Unlock()
+	if !known {
+		step = wk.checkFacts(facts, *p.recorded.at(recorded))
+		p.factStepsMu.Lock()
+		p.factSteps[key] = step
+		p.factStepsMu.Unlock()
+	}
+	wk.factsTerm(max(facts, step.next))
+	if step.stopMask != 0 {
+		wk.factStops[key] = step.stopMask
+		return step.next | stopFlag
+	}
+	return step.next
+}
+
+// checkFacts adds recorded facts to a fact set, and checks the properties on those that are new.
+func (wk *worker) checkFacts(facts uint32, recorded []engine.Fact) factStep {
 	p := wk.pool
-	old := *p.facts.at(facts)
-	fresh, delta := wk.lab.Learn(old.facts, *p.recorded.at(recorded))
-	next, stopMask := facts, uint64(0)
-	if len(fresh) > 0 {
-		next = p.facts.intern(old.term+delta, func() factSet {
-			return factSet{old.facts.And(fresh), old.term + delta, facts, fresh}
-		})
-		for i, prop := range p.props {
-			if prop.OnFact != nil {
-				if p.sinks.mayCompareSinks(prop, *p.recorded.at(recorded), fresh) {
-					wk.noteSinkComparison(i)
-				}
-				stopMask |= wk.noteVerdict(i, prop.JudgeFacts(old.facts, fresh))
-			}
+	known := p.facts.at(facts).facts()
+	fresh, delta := wk.learnFacts(known, recorded)
+	if len(fresh) == 0 {
+		return factStep{next: facts}
+	}
+	step := factStep{next: wk.internFacts(facts, fresh, delta)}
+	for i, prop := range p.props {
+		if prop.OnFact == nil {
+			continue
 		}
+		if p.sinks.mayCompareSinks(prop, recorded, fresh) {
+			wk.noteSinkComparison(i)
+		}
+		step.stopMask |= wk.noteVerdict(i, wk.judgeFacts(prop, known, fresh))
 	}
-	wk.factsTerm(facts)
-	wk.factsTerm(next)
-	if stopMask != 0 {
-		wk.factStops[[2]uint32{facts, recorded}] = stopMask
-		return next | stopFlag
-	}
-	return next
+	return step
 }
 
 // updateHistory applies a step's client events to a history and checks history properties on the

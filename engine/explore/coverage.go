@@ -8,7 +8,11 @@ import (
 
 // Recorded reports whether some state of an invariant or goal search has a fact of the given kind.
 func (r *Report) Recorded(kind string) bool {
-	return r.pool != nil && slices.ContainsFunc(*r.pool.facts.vals.Load(), func(set factSet) bool {
+	if r.pool == nil {
+		return false
+	}
+	_, omitted := r.pool.reduced.omittedFacts.Load(kind)
+	return omitted || slices.ContainsFunc(*r.pool.facts.vals.Load(), func(set factSet) bool {
 		return slices.ContainsFunc(set.added, func(f engine.Fact) bool { return f.Kind == kind })
 	})
 }

@@ -143,8 +143,13 @@ func (wk *worker) compareDuplicate(kept *hostValue, value engine.Host, c engine.
 // and the client responses.
 func (wk *worker) sameOutcome(i int, a, b engine.Local) bool {
 	alike := func(x, y *engine.Message) bool { return x.Same(y) }
-	return slices.Equal(wk.pool.sys.AppendHost(nil, i, a.Host), wk.pool.sys.AppendHost(nil, i, b.Host)) &&
+	return wk.pool.sameHost(i, a.Host, b.Host) &&
 		slices.EqualFunc(a.Sent, b.Sent, alike) && slices.Equal(a.Seen, b.Seen) && a.TellsAs(&b)
+}
+
+// sameHost reports whether the search treats two values of host i as equal.
+func (p *pool) sameHost(i int, a, b engine.Host) bool {
+	return slices.Equal(p.sys.AppendHost(nil, i, p.pruneHost(i, a)), p.sys.AppendHost(nil, i, p.pruneHost(i, b)))
 }
 
 // describeDifference names the fields in which two values of host i differ.
@@ -163,7 +168,7 @@ func (wk *worker) describeDifference(i int, a, b engine.Host) string {
 func (s *search) diagnoseBadTrace(ctx context.Context, traceErr error) error {
 	o := s.opts
 	o.Progress, o.Rest, o.Workers = nil, nil, 1
-	o.Depth, o.checker = s.report.Depth+1, determinismChecker{checkAll: true}
+	o.Depth, o.checker = s.report.Whole+1, determinismChecker{checkAll: true}
 	again, err := newSearch(s.start, o)
 	if err != nil {
 		return errors.Join(traceErr, err)

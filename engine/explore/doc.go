@@ -21,4 +21,8 @@
 // A state's fingerprint is the sum of one term per part. A successor's fingerprint is therefore
 // known before its row is written, and only new states get a row. A step is not even looked up if a
 // sibling state reaches the same successor (successor.go).
+//
+// Most states of a protocol differ only in what the question cannot observe. The search finds that
+// out by itself (unobserved.go): messages that will never have an effect (obsolete.go), the states
+// between steps that stay within a host (merge.go), and facts that nothing reads (unread.go).
 package explore

@@ -18,37 +18,45 @@ type worker struct {
 	scratch []byte
 
 	// Caches, keyed by the pool's IDs. They are per worker and need no lock.
-	deliveryEffects pairMap[*effect]     // by host value and packet
-	choiceEffects   pairMap[*effect]     // by host value and choice index
-	localIDs        pairGrid             // local state, by host value and inbox
-	afterSend       pairGrid             // local state, by local state and added packet
-	localTerms      []uint64             // by local state
-	actions         []actionList         // by local state
-	actionsWithCuts pairMap[*actionList] // by local state and cuts
-	uncachedActions actionList           // scratch list for conditional bans
-	factsAfter      pairGrid             // fact set, by fact set and recorded facts
-	factStops       map[[2]uint32]uint64
-	factTerms       []uint64 // by fact set
-	historySteps    pairMap[historyStep]
-	envSteps        pairMap[envStep]
-	crashDeltas     [][]uint64 // by environment; see fewerCrashDeltas
+	deliveryEffects    pairMap[*effect]     // by host value and packet
+	choiceEffects      pairMap[*effect]     // by host value and choice index
+	localIDs           pairGrid             // local state, by host value and inbox
+	afterSend          pairGrid             // local state, by local state and added packet
+	localTerms         []uint64             // by local state
+	actions            []actionList         // by local state
+	actionsBySituation pairMap[*actionList] // by local state and situation, unless that is 0
+	uncachedActions    actionList           // scratch list for conditional bans and traces
+	factsAfter         pairGrid             // fact set, by fact set and recorded facts
+	factStops          map[[2]uint32]uint64
+	factTerms          []uint64 // by fact set
+	historySteps       pairMap[historyStep]
+	envSteps           pairMap[envStep]
+	crashDeltas        [][]uint64 // by environment; see fewerCrashDeltas
+
+	// What Reductions.Unobserved omits.
+	obsolete   obsoleteLog
+	silent     silentSearch
+	factReads  factReads
+	termOfFact map[engine.Fact]uint64
 
 	// The row being expanded.
 	tag       uint8        // the tag of its successors' level
 	parent    uint64       // its key
 	cuts      uint32       // ID of its cut links; 0 if none
+	situation uint32       // what else its actions depend on; see situationOf
 	factsLine []uint32     // its fact set's line of factsAfter
 	prev      previousStep // the step that reached it
 	commute   bool         // steps may be left to a sibling; see previousStep
 
 	// The current batch of successors, and the output.
 	pending      [maxBatch]successor
-	numPending   int          // used elements of pending
-	changes      []hostChange // their host changes
-	fresh        []int32      // indexes of those that are new states
-	prefetchSink uint64       // never read; see flushSuccessors
-	nextLevel    []rowBlock   // the new states
-	freeBlocks   []rowBlock   // expanded blocks, for reuse
+	numPending   int              // used elements of pending
+	changes      []hostChange     // their host changes
+	fresh        []int32          // indexes of those that are new states
+	prefetchSink uint64           // never read; see flushSuccessors
+	nextLevel    []rowBlock       // the new states
+	postponed    []postponedLevel // the successors that belong to the levels after that
+	freeBlocks   []rowBlock       // expanded blocks, for reuse
 
 	// The query and its results.
 	symmetry          *symmetry // nil without symmetry reduction
@@ -84,7 +92,9 @@ func newWorker(s *search, w *engine.World, o *Options) *worker {
 		symmetry: maybeNewSymmetry(p, o.Reduce), goal: newGoal(p, o), sight: o.Sight, bans: newBanStates(p), conditionalBans: hasConditionalBans(&p.menu),
 		ignoresNetwork: true, verdictCache: map[string]uint64{},
 	}
-	wk.commute = p.net != engine.Fifo && wk.symmetry == nil && !wk.conditionalBans
+	wk.commute = p.net != engine.Fifo && wk.symmetry == nil && !wk.conditionalBans && !p.omit.messages && !p.delay.hosts
+	wk.factReads = factReads{onRead: wk.noteFactRead, onNeed: wk.noteFactNeed}
+	wk.termOfFact = map[engine.Fact]uint64{}
 	for _, prop := range p.props {
 		if prop.OnWorld != nil {
 			wk.hasStateProperty, wk.ignoresNetwork = true, wk.ignoresNetwork && prop.AtRest
@@ -100,6 +110,7 @@ func (wk *worker) expandRow(r row) {
 	wk.resetBans()
 	wk.prev = wk.previousStepOf(r)
 	wk.cuts = p.envs.at(r[rowEnv]).cuts
+	wk.situation = wk.situationOf(r)
 	wk.factsLine = wk.factsAfter.denseLine(r[rowFacts])
 	for h, localID := range r.localStates() {
 		list := wk.actionsFor(r, h, localID)
@@ -121,6 +132,19 @@ func (wk *worker) expandRow(r row) {
 	if p.net == engine.Bag {
 		wk.takeMessageFaults(r)
 	}
+}
+
+// situationMayCrash is set in a situation if steps are merged and the budget allows a crash.
+const situationMayCrash = 1
+
+// situationOf returns what the action lists of r depend on apart from the local states: the cut
+// links, and the flag situationMayCrash.
+func (wk *worker) situationOf(r row) uint32 {
+	situation := wk.cuts << 1
+	if wk.pool.omit.merged != nil && !wk.chargeBudget(r[rowEnv], &engine.Choice{Verb: engine.CrashHost}).exhausted {
+		situation |= situationMayCrash
+	}
+	return situation
 }
 
 // isInterrupted reports whether the search was stopped, checking only at every checkEvery-th
@@ -146,14 +170,28 @@ type move struct {
 	followUpHost int32   // who takes it: the receiver of the reply, or the restarting host; -1 if there is none
 }
 
+// length returns the number of steps that the move counts as.
+func (mv *move) length(p *pool) int {
+	if mv.followUp != nil && !p.omit.freeFollowUps {
+		return mv.after.length() + 2
+	}
+	return mv.after.length() + 1
+}
+
+// mayCall reports whether the history of r lets a client make the call c.
+func (p *pool) mayCall(r row, c *engine.Choice) bool {
+	history := p.histories.at(r[rowHistory]).history
+	return history.Pending(c.From) == nil && p.envs.at(r[rowEnv]).value.InTurn(&p.menu, history, *c)
+}
+
 // takeAction takes an action of the host in the given local state, unless the menu's budget for it
 // is spent.
 func (wk *worker) takeAction(r row, host int, localID uint32, act *action) {
 	mv := move{action: act, host: int32(host), env: envStep{env: r[rowEnv]}, followUpHost: -1}
 	if act.budgeted {
-		c := &wk.pool.hosts.at(wk.pool.locals.at(localID).value).choices[act.ref]
+		c := &wk.pool.hosts.at(wk.pool.valueAfter(localID, act.after)).choices[act.ref]
 		mv.env = wk.chargeBudget(r[rowEnv], c)
-		if mv.env.exhausted || c.Verb == engine.CallOp && wk.pool.histories.at(r[rowHistory]).history.Pending(c.From) != nil || !wk.ensureEffect(localID, act) {
+		if mv.env.exhausted || c.Verb == engine.CallOp && !wk.pool.mayCall(r, c) || !wk.ensureEffect(localID, act) {
 			return
 		}
 	}
@@ -317,7 +355,7 @@ func (wk *worker) isBanned(r row, c engine.Choice) bool {
 			b.evaluated, b.inForce = true, true
 			if b.condition != nil {
 				var err error
-				if b.inForce, err = b.condition.holdsIn(wk.pool, r); err != nil {
+				if b.inForce, err = b.condition.holdsIn(wk, r); err != nil {
 					wk.err = err
 				}
 			}

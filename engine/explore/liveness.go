@@ -100,7 +100,7 @@ func Eventually(ctx context.Context, w *engine.World, o Options, fairness Fairne
 func searchExactly(ctx context.Context, w *engine.World, o Options, fairness Fairness) (*Report, error) {
 	ls := newLivenessSearch(w, o, fairness)
 	r, err := ls.checkLiveness(ctx)
-	if err != nil || r.Exhausted || !ls.starved || r.Stopped != "" {
+	if err != nil || r.Exhausted || !ls.starved || r.Stop != 0 {
 		return r, err
 	}
 	if o.PastBounds && o.Invariance != nil {
@@ -161,15 +161,15 @@ func (ls *livenessSearch) checkLiveness(ctx context.Context) (r *Report, err err
 	ls.enqueueStart()
 	var best []uint32
 	for at := ls.queue.popRow(); at != nil && best == nil; at = ls.queue.popRow() {
-		r.Stopped = ls.stopReason(at)
-		if r.Stopped != "" {
+		r.stopFor(ls.stopReason(at))
+		if r.Stop != 0 {
 			break
 		}
 		if err := ls.expandState(at); err != nil {
 			return nil, err
 		}
-		r.Stopped = ls.control.stopReason()
-		if r.Stopped != "" {
+		r.stopFor(ls.control.stopReason())
+		if r.Stop != 0 {
 			break
 		}
 		if len(ls.flags) < ls.nextCycleCheck {
@@ -193,9 +193,10 @@ func (ls *livenessSearch) checkLiveness(ctx context.Context) (r *Report, err err
 	r.Course.Merged, r.Course.blocked = r.Course.Merged || ls.worker.merged, len(ls.waits) > 0
 	switch {
 	case best != nil:
-		r.Exhausted, r.Stopped = true, ""
+		r.Exhausted = true
+		r.stopFor(stopReason{})
 		return r, ls.buildLasso(best)
-	case r.Stopped == "" && !ls.starved:
+	case r.Stop == 0 && !ls.starved:
 		r.Course.Waits = ls.sortedWaits()
 		r.Course.Holds = len(r.Course.Waits) == 0
 		r.Exhausted = r.Course.Holds
@@ -214,8 +215,8 @@ func (ls *livenessSearch) reportTerminatingRun(run []engine.Choice) (*Report, er
 }
 
 // stopReason updates the progress counters before r is expanded, and returns the limit that has
-// been reached, or "".
-func (ls *livenessSearch) stopReason(r row) string {
+// been reached, or the zero value.
+func (ls *livenessSearch) stopReason(r row) stopReason {
 	if n := r[rowStateID]; n >= ls.levelEnd {
 		ls.depth++
 		ls.control.depth.Store(int64(ls.depth))
@@ -231,9 +232,9 @@ func (ls *livenessSearch) stopReason(r row) string {
 	}
 	switch {
 	case ls.opts.Depth > 0 && ls.depth > ls.opts.Depth:
-		return stoppedAtDepth(ls.opts.Depth)
+		return depthLimit(ls.opts.Depth)
 	case len(ls.flags)-ls.numGoals >= ls.opts.MaxStates:
-		return stoppedAt(ls.opts.MaxStates)
+		return stateLimit(ls.opts.MaxStates)
 	}
-	return ""
+	return stopReason{}
 }

@@ -324,7 +324,7 @@ func (ls *livenessSearch) edgeTarget(r row, e *pendingEdge) uint32 {
 // addState records a new state whose row was just pushed. A goal state is taken off the queue again
 // if runs need to reach the goal only once.
 func (ls *livenessSearch) addState(r row, parent, label uint32) {
-	isGoal, err := ls.worker.goal.holdsIn(ls.pool, r)
+	isGoal, err := ls.worker.goal.holdsIn(ls.worker, r)
 	if err != nil {
 		ls.worker.err = err
 	}

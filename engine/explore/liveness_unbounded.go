@@ -3,7 +3,6 @@ package explore
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"slices"
 
 	"synod/engine"
@@ -45,7 +44,7 @@ func searchPastBounds(ctx context.Context, w *engine.World, o Options, fairness 
 			return abstract, err
 		}
 	}
-	if r.Stopped != "" && r.Stopped != stoppedAt(whole) {
+	if r.Stop != 0 && (r.Stop != StopStates || whole > firstStageStates) {
 		if r, err = exact(w, whole, wholeDepth); err != nil || r.Exhausted {
 			return r, err
 		}
@@ -57,7 +56,7 @@ func searchPastBounds(ctx context.Context, w *engine.World, o Options, fairness 
 		}
 		r.Course.Unbounded, r.Course.Reachable = past, r.Course.Reachable || past.Course.Reachable
 	}
-	if !mayRiseForever && o.Invariance != nil && ctx.Err() == nil && (len(r.Course.Waits) > 0 || r.Stopped == stoppedAtDepth(wholeDepth)) {
+	if !mayRiseForever && o.Invariance != nil && ctx.Err() == nil && (len(r.Course.Waits) > 0 || r.Stop == StopDepth) {
 		if abstract, err = searchAbstractly(ctx, unbounded, &o, r.Course.Fairness, true); err != nil || abstract.Exhausted {
 			return abstract, err
 		}
@@ -65,11 +64,6 @@ func searchPastBounds(ctx context.Context, w *engine.World, o Options, fairness 
 	r.Course.Spurious = abstract.Course.Spurious
 	return r, nil
 }
-
-// stoppedAt returns Report.Stopped for a search that reached a limit on its states.
-func stoppedAt(states int) string { return fmt.Sprintf("%d states", states) }
-
-func stoppedAtDepth(depth int) string { return fmt.Sprintf("depth %d", depth) }
 
 // searchAbstractly checks liveness on abstract states, from a state without bounds. The report is
 // Exhausted if that decides the question. Without withGraph it only tries periodic schedules, which

@@ -39,21 +39,21 @@ type runControl struct {
 	depth, levelSize atomic.Int64
 	stopped          atomic.Bool
 	mu               sync.Mutex
-	reason           string // why the search was stopped within a level
+	reason           stopReason // why the search was stopped within a level
 }
 
 // stop tells all workers to stop. The first reason is kept.
-func (c *runControl) stop(reason string) {
+func (c *runControl) stop(reason stopReason) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if c.reason == "" {
+	if c.reason.cause == 0 {
 		c.reason = reason
 	}
 	c.stopped.Store(true)
 }
 
-// stopReason returns the reason given to stop, or "".
-func (c *runControl) stopReason() string {
+// stopReason returns the reason given to stop, or the zero value.
+func (c *runControl) stopReason() stopReason {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return c.reason
@@ -90,9 +90,9 @@ func (s *search) startMonitor(ctx context.Context) (stop func()) {
 func (s *search) checkLimits(ctx context.Context) {
 	switch {
 	case ctx.Err() != nil:
-		s.control.stop(context.Cause(ctx).Error())
+		s.control.stop(contextEnded(ctx))
 	case s.isOverMemory():
-		s.control.stop("memory")
+		s.control.stop(stopReason{StopMemory, "memory"})
 	}
 }
 

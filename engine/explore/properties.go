@@ -61,7 +61,8 @@ func leastReason(a, b string) string {
 func (r *Report) MarkUnjudged(why string) {
 	r.Unjudged = leastReason(r.Unjudged, why)
 	if r.Unjudged != "" && r.Exhausted {
-		r.Exhausted, r.Stopped = false, "an invariant that could not be judged"
+		r.Exhausted = false
+		r.stopFor(stopReason{StopUnjudged, "an invariant that could not be judged"})
 	}
 }
 
@@ -82,7 +83,7 @@ func (wk *worker) checkState(r row, key, parent uint64) {
 	if wk.goal == nil || wk.sight != nil && !wk.matchesSight(r) {
 		return
 	}
-	switch yes, err := wk.goal.holdsIn(wk.pool, r); {
+	switch yes, err := wk.goal.holdsIn(wk, r); {
 	case err != nil:
 		wk.err = err
 	case yes:
@@ -114,7 +115,7 @@ func (wk *worker) checkStateProperties(r row, key, parent uint64) {
 
 // evalStateProperties evaluates the OnWorld properties on r and returns those that end the search.
 func (wk *worker) evalStateProperties(r row) (stopMask uint64) {
-	w := wk.pool.unpackState(r)
+	w := wk.observeState(r)
 	for i, prop := range wk.pool.props {
 		if prop.OnWorld != nil {
 			stopMask |= wk.noteVerdict(i, prop.OnWorld(w))
@@ -162,15 +163,15 @@ func newGoal(p *pool, o *Options) *predicate {
 const maxCachedResults = 1 << 18
 
 // holdsIn reports whether the predicate holds in the state r.
-func (pr *predicate) holdsIn(p *pool, r row) (bool, error) {
+func (pr *predicate) holdsIn(wk *worker, r row) (bool, error) {
 	if pr.reads == nil {
-		return pr.eval(p.unpackState(r))
+		return pr.eval(wk.observeState(r))
 	}
-	pr.key = pr.cacheKey(p, r)
+	pr.key = pr.cacheKey(wk.pool, r)
 	if yes, known := pr.cache[string(pr.key)]; known {
 		return yes, nil
 	}
-	yes, err := pr.eval(p.unpackState(r))
+	yes, err := pr.eval(wk.observeState(r))
 	if len(pr.cache) >= maxCachedResults {
 		clear(pr.cache)
 	}

@@ -201,10 +201,10 @@ func TestReductionsAgreeWithUnreducedSearch(t *testing.T) {
 		}{
 			{Reductions{Sinks: true}, true},
 			{Reductions{Symmetry: true}, true},
-			{Reductions{Advisory: true}, false},
-			{Reductions{Slow: true}, false},
-			{Reductions{Advisory: true, Sinks: true, Symmetry: true}, false},
-			{Reductions{Advisory: true, Sinks: true, Symmetry: true, Slow: true}, false},
+			{Reductions{Slow: true}, true},
+			{Reductions{Unobserved: true}, true},
+			{Reductions{Unobserved: true, Sinks: true, Symmetry: true, Slow: true}, true},
+			{Reductions{Unobserved: true, Sinks: true, Symmetry: true, Slow: true, Advisory: true}, false},
 		} {
 			o.Reduce = v.reduce
 			r, done := searchForVerdict(t, x.w, o)
@@ -232,8 +232,8 @@ var searchModes = []struct {
 	{"unreduced", Reductions{}, false},
 	{"in stages", Reductions{}, true},
 	{"faults as delay", Reductions{Slow: true}, false},
-	{"as the screen searches", Reductions{Advisory: true, Sinks: true, Symmetry: true}, false},
-	{"as check does", Reductions{Advisory: true, Sinks: true}, true},
+	{"as claims are checked", Reductions{Unobserved: true, Slow: true, Advisory: true, Sinks: true, Symmetry: true}, false},
+	{"as check does", Reductions{Unobserved: true, Slow: true, Advisory: true, Sinks: true, Symmetry: true}, true},
 }
 
 // A search from any state of a run must find the violation or the goal that the run reached.
@@ -258,7 +258,7 @@ func TestSearchFindsWhatRandomRunsReach(t *testing.T) {
 			}
 			return broken == ""
 		})
-		o := Options{Property: broken, MaxStates: sampleSize(300, 1200, 20_000), limits: stageLimits{direct: 15, randomOnly: 40, perStage: 400}}
+		o := Options{Property: broken, MaxStates: sampleSize(300, 1200, 20_000), limits: stageLimits{direct: 15, randomOnly: 40, perStage: 400, perRound: 400}}
 		if broken == "" {
 			if len(worlds) < 4 || rng.IntN(6) > 0 {
 				continue
@@ -279,7 +279,7 @@ func TestSearchFindsWhatRandomRunsReach(t *testing.T) {
 			o := o
 			o.Reduce = v.reduce
 			if o.Goal != nil {
-				o.Reduce = Reductions{Slow: v.reduce.Slow}
+				o.Reduce = Reductions{Slow: v.reduce.Slow, Unobserved: v.reduce.Unobserved}
 			}
 			if v.staged {
 				o.Early = func(Early) {}

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"math"
 	"slices"
+	"sync"
 	"sync/atomic"
 
 	"synod/engine"
@@ -27,25 +28,36 @@ type Reductions struct {
 	// Slow models message loss, partitions and downtime as delay, if no property can tell the
 	// difference.
 	Slow bool
+	// Unobserved omits what the question cannot observe: obsolete messages, the states between a
+	// host's silent steps, facts that nothing reads, and fields that an engine.Pruner clears. The
+	// search checks its own assumptions, and the shortest run keeps its length.
+	Unobserved bool
 
-	minListeners int // lower bound on the sinks of each kind that are kept; see sinkReduction
+	needs        *needs // shared by the attempts of one search
+	minListeners int    // lower bound on the sinks of each kind that are kept; see sinkReduction
 }
 
 // reductionUse records which reductions have omitted something.
 type reductionUse struct {
-	advisory, sinks, rpc atomic.Bool
-	compared             atomic.Uint64 // bit set of the properties that may need more sinks to be reached
+	advisory, sinks, rpc    atomic.Bool
+	messages, merged, facts atomic.Bool
+	omittedFacts            sync.Map      // the kinds of facts, as keys
+	compared                atomic.Uint64 // bit set of the properties that may need more sinks to be reached
 }
 
 // Descriptions of the reductions, as they appear in reports.
 const (
-	descAdvisory = "advisory messages are omitted"
-	descSinks    = "one node represents all identical receive-only nodes"
-	descRPC      = "a request and its reply are one step"
-	descDelay    = "delayed messages and slow hosts represent cut links and crashes"
-	descSymmetry = "states that differ only in the names of symmetric nodes count as one"
-	descSentSet  = "delivered messages stay in flight"
-	descUnknown  = "a reduction that is unsound here"
+	descAdvisory   = "advisory messages are omitted"
+	descSinks      = "one node represents all identical receive-only nodes"
+	descRPC        = "a request and its reply are one step"
+	descDelay      = "delayed messages and slow hosts represent cut links and crashes"
+	descSymmetry   = "states that differ only in the names of symmetric nodes count as one"
+	descObsolete   = "obsolete messages are discarded"
+	descMerged     = "silent steps are merged"
+	descFacts      = "unused facts are omitted"
+	descUnobserved = "what the question cannot observe is omitted"
+	descSentSet    = "delivered messages stay in flight"
+	descUnknown    = "a reduction that is unsound here"
 )
 
 // usedReductions returns the descriptions of the reductions that had an effect.
@@ -56,6 +68,9 @@ func (s *search) usedReductions() []string {
 		did  bool
 		name string
 	}{
+		{did.messages.Load(), descObsolete},
+		{did.merged.Load(), descMerged},
+		{did.facts.Load(), descFacts},
 		{did.advisory.Load(), descAdvisory},
 		{did.sinks.Load(), descSinks},
 		{did.rpc.Load(), descRPC},
@@ -236,7 +251,7 @@ func newDelayReduction(sys *engine.System, props []*engine.Property, o *Options)
 	if m.Cuts == 0 && m.Drops == 0 && m.Crashes == 0 || !o.Reduce.Slow || o.Sight != nil || hasConditionalBans(&m) {
 		return delayReduction{}
 	}
-	s := delayReduction{links: true, hosts: m.Ticks == 0, subsume: !o.Reduce.Symmetry}
+	s := delayReduction{links: true, hosts: m.Ticks == 0, subsume: true}
 	if r := o.Reads; o.Goal != nil {
 		if r == nil || r.Links || r.Flight {
 			return delayReduction{}
@@ -286,12 +301,12 @@ func (wk *worker) crashIsNoOp(r row, mv *move, s *stepResult) bool {
 }
 
 // isSubsumed reports whether the same state with fewer crashes was visited in an earlier level.
-func (wk *worker) isSubsumed(succ *successor) bool {
+func (wk *worker) isSubsumed(key uint64, env uint32) bool {
 	if !wk.pool.delay.subsume {
 		return false
 	}
-	for _, delta := range wk.fewerCrashDeltas(succ.env) {
-		if e := wk.visited.find(succ.key+delta, 0); e != nil && !e.inLevel(wk.tag) {
+	for _, delta := range wk.fewerCrashDeltas(env) {
+		if e := wk.visited.find(key+delta, 0); e != nil && !e.inLevel(wk.tag) {
 			return true
 		}
 	}
@@ -376,7 +391,7 @@ const extraStatesToBlame = 200_000
 // without each reduction in turn, and the report names the one whose removal reveals a run. If none
 // does, the report has the earlier run.
 func blameReduction(ctx context.Context, w *engine.World, o Options, clean, found *Report) (*Report, error) {
-	o.Count, o.MaxStates = false, clean.States+extraStatesToBlame
+	o.MaxStates = clean.States + extraStatesToBlame
 	for _, r := range []struct {
 		name    string
 		without func(*Reductions)
@@ -385,6 +400,8 @@ func blameReduction(ctx context.Context, w *engine.World, o Options, clean, foun
 		{descSinks, func(r *Reductions) { r.Sinks = false }},
 		{descRPC, func(r *Reductions) { r.RPC = false }},
 		{descSymmetry, func(r *Reductions) { r.Symmetry = false }},
+		{descDelay, func(r *Reductions) { r.Slow = false }},
+		{descUnobserved, func(r *Reductions) { r.Unobserved = false }},
 	} {
 		relaxed := o
 		r.without(&relaxed.Reduce)
@@ -403,7 +420,8 @@ func blameReduction(ctx context.Context, w *engine.World, o Options, clean, foun
 		why = descSentSet
 	}
 	r := *clean
-	r.Exhausted, r.Stopped, r.Misfits = false, descUnknown, append(r.Misfits, why)
+	r.Exhausted, r.Misfits = false, append(r.Misfits, why)
+	r.stopFor(stopReason{StopUnjudged, descUnknown})
 	r.adoptRun(found)
 	return &r, nil
 }

@@ -11,6 +11,7 @@ import (
 
 	"synod/engine"
 	"synod/engine/enginetest"
+	"synod/paxos"
 )
 
 // A message kind is wrongly declared advisory, so the reduced search misses a run that a random
@@ -125,5 +126,24 @@ func TestSkippingCommutedStepsPreservesResults(t *testing.T) {
 				t.Errorf("%s: got %s, want %s as without skipping; same parents = %v", c.name, found, first, maps.Equal(worlds, s.visited.parentMap()))
 			}
 		}
+	}
+}
+
+// Without a limit on ballots the states have no end, so the search says how far it got.
+func TestSearchWithoutLimitsUsesGrowingBounds(t *testing.T) {
+	setup := enginetest.Setup{Settings: "acceptors=2 learners=0", Network: engine.SentSet, Calls: "P1 propose X, P2 propose Y"}
+	o := Options{Property: "AGREE", Reduce: Reductions{Unobserved: true, Symmetry: true}, Early: func(Early) {}}
+	o.limits = stageLimits{direct: 1, randomOnly: 1, perStage: 1, perRound: 5_000}
+	r, err := Search(context.Background(), setup.World(t, paxos.Protocol()), o)
+	if err != nil {
+		t.Fatal(err)
+	}
+	last := r.Early[len(r.Early)-1]
+	if r.Exhausted || r.Stop != StopStates || !last.Report.Exhausted || len(last.Menu.Bounds) != 1 || last.Menu.Bounds[0].N < 2 {
+		t.Errorf("got Exhausted = %v, stopped by %q, last bounds %v; want an undecided search that covered two ballots", r.Exhausted, r.Stopped, last.Menu.Bounds)
+	}
+	setup.Menu.NoFire = true // each call starts one ballot, so no bound excludes a step
+	if r, err = Search(context.Background(), setup.World(t, paxos.Protocol()), o); err != nil || !r.Exhausted {
+		t.Errorf("without timers: got %+v, %v; want an exhaustive search", r, err)
 	}
 }

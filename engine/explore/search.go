@@ -1,6 +1,7 @@
 package explore
 
 import (
+	"cmp"
 	"context"
 	"math"
 	"runtime"
@@ -46,11 +47,9 @@ type Options struct {
 	// Early, if set, receives preliminary results. A long search then tries cheaper searches first;
 	// its report is the same.
 	Early func(Early)
-	// Full skips the preliminary search that models faults as delay, whose result would otherwise
-	// be final.
-	Full bool
-	// Count makes the search count all states, however many, even when a preliminary result has
-	// shown that there is no run.
+	// Full and Count each keep a search with Early from adding Reductions.Slow, so that it counts the
+	// states that differ only in their faults.
+	Full  bool
 	Count bool
 	// Rest, if set, is called by the workers every few states. Where goroutines are not preempted,
 	// as in WebAssembly, it lets other work run.
@@ -65,7 +64,7 @@ type Options struct {
 // uses w's own network; see World.On.
 //
 // An error means invalid options or a faulty protocol. If ctx ends, Search returns a report whose
-// Stopped field gives the cause.
+// Stop field gives the cause.
 func Search(ctx context.Context, w *engine.World, o Options) (*Report, error) {
 	if o.Early != nil {
 		return searchInStages(ctx, w, o)
@@ -87,6 +86,7 @@ type search struct {
 	workers    []*worker
 	level      []rowBlock // rows to expand
 	report     *Report
+	obsolete   obsoleteCheck
 	baseHeap   uint64 // heap size at the start
 	control    runControl
 	progressMu sync.Mutex // serializes calls of Progress
@@ -105,11 +105,17 @@ func newSearchFor(w *engine.World, o Options, props []*engine.Property, stopOnBr
 	if o.Workers <= 0 {
 		o.Workers = runtime.GOMAXPROCS(0)
 	}
+	if o.Reduce.needs == nil {
+		o.Reduce.needs = &needs{}
+	}
+	props = o.Reduce.needs.withoutRetired(props)
 	delay, original := newDelayReduction(w.System(), props, &o), w
 	w = delay.withoutOmittedFaults(w)
 	s := &search{opts: o, original: original, start: w, visited: newVisitedSet(o.Workers), pool: newPool(w, props, stopOnBreak, stopOnReach, o.Reduce)}
 	s.pool.delay = delay
+	s.pool.omit = newOmissions(s.pool, &o)
 	s.report = &Report{Workers: o.Workers, Network: w.System().Config().Network, about: o.Property, pool: s.pool, start: w}
+	s.report.reached = o.Reduce.needs.reached
 	for i, p := range props {
 		if slices.Contains(o.Exercised, p.ID) {
 			s.report.reached |= 1 << i
@@ -127,18 +133,12 @@ func newSearchFor(w *engine.World, o Options, props []*engine.Property, stopOnBr
 
 // run expands level after level until there is no new state, a hit, or a limit is reached.
 func (s *search) run(ctx context.Context) (err error) {
+	defer func() { err = s.checkAssumptions(err) }()
 	defer recoverPanic(&err)
-	defer func() {
-		for _, wk := range s.workers {
-			if err == nil {
-				err = wk.verifyEncodings()
-			}
-		}
-	}()
 	s.control.began = time.Now()
 	defer s.startMonitor(ctx)()
 	wk := s.workers[0]
-	r := s.pool.packState(s.start, wk.lab)
+	r := wk.startRow(s.start)
 	s.visited.addRoot(wk.rowKey(r))
 	s.level = []rowBlock{rowBlock(r)}
 	s.report.States, s.report.Largest = 1, 1
@@ -149,9 +149,9 @@ func (s *search) run(ctx context.Context) (err error) {
 			return err
 		}
 	}
-	for depth := 1; len(s.level) > 0; depth++ {
+	for depth := 1; s.hasWork(); depth++ {
 		if s.opts.Depth > 0 && depth > s.opts.Depth {
-			s.report.Stopped = stoppedAtDepth(s.opts.Depth)
+			s.report.stopFor(depthLimit(s.opts.Depth))
 			return nil
 		}
 		s.checkLimits(ctx)
@@ -160,21 +160,42 @@ func (s *search) run(ctx context.Context) (err error) {
 			return err
 		}
 		fresh = s.advanceLevel(depth)
-		s.report.Stopped = s.control.stopReason()
-		if s.report.Stopped != "" {
+		if err := s.checkOmissions(); err != nil {
+			return err
+		}
+		s.report.stopFor(s.control.stopReason())
+		if s.report.Stop != 0 {
 			return nil
 		}
 		s.report.Whole = depth
 		if s.report.hit != nil {
 			return nil
 		}
-		if s.opts.MaxStates > 0 && s.report.States >= s.opts.MaxStates && len(s.level) > 0 {
-			s.report.Stopped = stoppedAt(s.opts.MaxStates)
+		if s.opts.MaxStates > 0 && s.report.States >= s.opts.MaxStates && s.hasWork() {
+			s.report.stopFor(stateLimit(s.opts.MaxStates))
 			return nil
 		}
 	}
 	s.report.Exhausted = true
 	return nil
+}
+
+// checkAssumptions returns the error with which a run ends. A check that has read omitted facts may
+// have given any result, including runErr, so that comes first.
+func (s *search) checkAssumptions(runErr error) (err error) {
+	defer recoverPanic(&err)
+	err = cmp.Or(s.checkUnreadFacts(), runErr)
+	for _, wk := range s.workers {
+		if err == nil {
+			err = wk.verifyEncodings()
+		}
+	}
+	return err
+}
+
+// hasWork reports whether a state is left to expand, in the next level or a later one.
+func (s *search) hasWork() bool {
+	return len(s.level) > 0 || slices.ContainsFunc(s.workers, func(wk *worker) bool { return len(wk.postponed) > 0 })
 }
 
 // expandLevel runs all workers on the current level, which has the given number of states.
@@ -200,6 +221,7 @@ func (s *search) expandLevel(depth, states int) {
 // runWorker expands one worker's share of the level.
 func (s *search) runWorker(wk *worker, nextBlock *atomic.Int64) {
 	wk.clearPending()
+	wk.admitPostponed()
 	s.expandBlocks(wk, nextBlock)
 	wk.flushSuccessors()
 }
@@ -278,7 +300,8 @@ type Report struct {
 	Network engine.Network
 
 	Exhausted bool   // every state that the menu allows was visited
-	Stopped   string // the limit that ended the search, or ""
+	Stop      Stop   // what ended the search before it had a verdict; 0 if nothing did
+	Stopped   string // Stop in words, such as "depth 3", or ""
 
 	// Broken is the property that the last step of Trace violates, and Why is the reason.
 	Broken *engine.Property
@@ -298,7 +321,8 @@ type Report struct {
 	// tell.
 	Longer bool
 	Early  []Early // preliminary results, in order
-	// Held and Never list the reachability (Sometimes) properties that were and were not reached.
+	// Held and Never list the reachability (Sometimes) properties that were and were not reached. A
+	// large search with Reductions.Unobserved may leave out those that the configuration does not list.
 	Held, Never []string
 	// Idle lists the invariants being checked that no step exercised, so that they hold vacuously.
 	Idle []string
@@ -361,7 +385,7 @@ func (s *search) finishReport() error {
 			}
 		case tested:
 			r.Held = append(r.Held, p.ID)
-		default:
+		case s.pool.omit.retired>>i&1 == 0:
 			r.Never = append(r.Never, p.ID)
 		}
 	}

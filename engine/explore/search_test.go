@@ -250,3 +250,16 @@ func TestTraceSurvivesLevelTagWraparound(t *testing.T) {
 		t.Errorf("Found = %v in %d steps with %d states, want true in 600 with 601", r.Found, r.Length, r.States)
 	}
 }
+
+// No duplicate helps a delivery to a host that is down.
+func TestBaggedRejectsAnImpossibleRepeat(t *testing.T) {
+	start, err := engine.New(enginetest.Lock(), engine.Config{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	ask := engine.Choice{Verb: engine.DeliverMsg, From: "c1", To: "K", Kind: "ask"}
+	run := []engine.Choice{{Verb: engine.CallOp, From: "c1", Kind: "lock"}, ask, {Verb: engine.CrashHost, From: "K"}, ask}
+	if got, err := explore.Bagged(start, run); err == nil {
+		t.Errorf("got a run of %d steps, want an error", len(got))
+	}
+}

@@ -10,11 +10,11 @@ import (
 
 // Bagged converts a run on a sent-set, where a message can be delivered any number of times, into a
 // run from start on a bag (an unordered network). It inserts a dup before each delivery that a
-// later one repeats.
+// later one repeats. It returns an error if a step fails for another reason.
 func Bagged(start *engine.World, run []engine.Choice) ([]engine.Choice, error) {
 	start = start.On(engine.Bag)
 	run = slices.Clone(run)
-	for {
+	for repaired := -1; ; {
 		at, err := replayExactly(start, run)
 		if err == nil {
 			return run, nil
@@ -25,9 +25,10 @@ func Bagged(start *engine.World, run []engine.Choice) ([]engine.Choice, error) {
 				before = i
 			}
 		}
-		if before < 0 {
+		if before < 0 || at <= repaired {
 			return nil, err
 		}
+		repaired = at + 1 // its index after the insertion
 		dup := run[before]
 		dup.Verb = engine.DupMsg
 		run = slices.Insert(run, before, dup)

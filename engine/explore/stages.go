@@ -1,7 +1,9 @@
 package explore
 
 import (
+	"cmp"
 	"context"
+	"math"
 	"slices"
 	"time"
 
@@ -12,22 +14,20 @@ import (
 type Early struct {
 	// Report has a valid run that may not be the shortest, or says that the stage found none under
 	// Menu.
-	Report     *Report
-	Dice       bool        // found by random runs
-	Menu       engine.Menu // the fault model of the stage
-	conclusive bool
+	Report *Report
+	Dice   bool        // found by random runs
+	Menu   engine.Menu // the fault model of the stage
 }
 
 // Found reports whether the stage found a violation or the goal.
 func (e *Early) Found() bool { return e.Report.hasRun() }
 
-// Final reports whether the verdict is certain. Only the shortest run or the number of states
-// remains to be found.
-func (e *Early) Final() bool { return e.conclusive || e.Found() }
+// Final reports whether the verdict is certain. Only the shortest run remains to be found.
+func (e *Early) Final() bool { return e.Found() }
 
 // Part reports whether the result is partial: the stage stopped at a limit, having shown only that
 // neither the runs of up to Report.Whole steps nor the random runs succeed.
-func (e *Early) Part() bool { return !e.Found() && e.Report.Stopped != "" }
+func (e *Early) Part() bool { return !e.Found() && e.Report.Stop != 0 }
 
 // stageLimits bounds the preliminary stages by states, not time, so that their results do not
 // depend on the machine's speed.
@@ -35,24 +35,26 @@ type stageLimits struct {
 	direct     int // a search that ends within this many states has no other stages
 	randomOnly int // up to this many states, only random runs are tried besides
 	perStage   int // limit of each stage with fewer faults
+	perRound   int // limit of each search with bounds that the menu does not set
 }
 
 const (
-	randomRuns       = 500
-	randomRunSteps   = 100
-	maxCountedStates = 5_000_000 // states counted once it is known that there is no run
+	randomRuns     = 500
+	randomRunSteps = 100
 )
 
 // searchInStages implements Search when Options.Early is set. If the search takes long, it first
 // tries cheaper ones and passes their results to Early: random runs; then searches under the RPC
-// reduction, without faults and then with one more at a time; then one that models faults as delay,
-// whose verdict is final. If the full search stops before it knows as much, the report includes
-// what the stages found.
+// reduction, without faults and then with one more at a time; then, if the menu leaves a limit of
+// the protocol open, searches with growing bounds. If the full search stops before it knows as much,
+// the report includes what the stages found.
 func searchInStages(ctx context.Context, w *engine.World, o Options) (*Report, error) {
 	onEarly := o.Early
 	o.Early = nil
+	o.Reduce.Slow = o.Reduce.Slow || !o.Full && !o.Count
+	o.Reduce.needs = &needs{}
 	if o.limits == (stageLimits{}) {
-		o.limits = stageLimits{direct: 20_000, randomOnly: 200_000, perStage: 200_000}
+		o.limits = stageLimits{direct: 20_000, randomOnly: 200_000, perStage: 200_000, perRound: 1_000_000}
 	}
 	var early []Early
 	r, err := runStages(ctx, w, o, func(e Early) { early = append(early, e); onEarly(e) })
@@ -60,8 +62,8 @@ func searchInStages(ctx context.Context, w *engine.World, o Options) (*Report, e
 		return nil, err
 	}
 	r.Early = early
-	if r.Stopped != "" && ctx.Err() != nil {
-		r.Stopped = context.Cause(ctx).Error() // not the limit of the last stage that ran
+	if r.Stop != 0 && ctx.Err() != nil {
+		r.stopFor(contextEnded(ctx)) // not the limit of the last stage that ran
 	}
 	return r, err
 }
@@ -73,7 +75,7 @@ func runStages(ctx context.Context, w *engine.World, o Options, emit func(Early)
 	}
 	began, menu := time.Now(), w.System().Config().Menu
 	known, err := searchUpTo(ctx, w, o, o.limits.direct)
-	if err != nil || known.Stopped == "" || ctx.Err() != nil {
+	if err != nil || known.Stop == 0 || ctx.Err() != nil {
 		return known, err
 	}
 	found, err := searchRandomly(ctx, w, o, max(time.Second, time.Since(began)))
@@ -83,7 +85,7 @@ func runStages(ctx context.Context, w *engine.World, o Options, emit func(Early)
 	case found != nil:
 		emit(Early{Report: found, Dice: true, Menu: menu})
 	default:
-		if known, err = searchUpTo(ctx, w, o, o.limits.randomOnly); err != nil || known.Stopped == "" || ctx.Err() != nil {
+		if known, err = searchUpTo(ctx, w, o, o.limits.randomOnly); err != nil || known.Stop == 0 || ctx.Err() != nil {
 			return known, err
 		}
 		emit(Early{Report: known, Menu: menu})
@@ -91,37 +93,26 @@ func runStages(ctx context.Context, w *engine.World, o Options, emit func(Early)
 			return nil, err
 		}
 	}
-	if found == nil && !o.Full {
-		delayed, err := searchWithDelays(ctx, w, o)
-		switch {
+	if found == nil {
+		switch last, err := searchWithGrowingBounds(ctx, w, o, emit); {
 		case err != nil:
 			return nil, err
-		case delayed == nil:
-		case delayed.hasRun():
-			found = delayed
-			emit(Early{Report: delayed, Menu: menu})
-		case delayed.Exhausted:
-			known = delayed
-			emit(Early{Report: delayed, Menu: menu, conclusive: true})
-		case delayed.Whole >= known.Whole:
-			known = delayed
-			if ctx.Err() != nil || o.MaxStates == 0 {
-				return known, nil // the full search is larger and would not finish either
-			}
+		case last == nil:
+		case last.hasRun():
+			found = last
+		case last.Exhausted:
+			return last, nil
+		default:
+			known.States = max(known.States, last.States)
+			known.stopFor(stopReason{last.Stop, last.Stopped})
+			return known, nil
 		}
-	}
-	if known.Exhausted && !o.Count && (o.MaxStates == 0 || o.MaxStates > maxCountedStates) {
-		o.MaxStates = maxCountedStates
 	}
 	r, err := Search(ctx, w, o)
 	switch {
-	case err != nil:
-		return nil, err
-	case r.hasRun():
-		if known.Exhausted { // the delay reduction missed this run
-			r.Misfits = append(r.Misfits, descDelay)
-		}
-	case r.Stopped != "":
+	case err != nil || r.hasRun():
+		return r, err
+	case r.Stop != 0:
 		return mergeStopped(r, known, found), nil
 	case found != nil:
 		return blameReduction(ctx, w, o, r, found)
@@ -129,14 +120,11 @@ func runStages(ctx context.Context, w *engine.World, o Options, emit func(Early)
 	return r, nil
 }
 
-// mergeStopped combines the report of a full search that stopped at a limit with the best earlier
-// report, and with a run found earlier, which may be nil.
+// mergeStopped combines the report of a full search that stopped at a limit with an earlier report,
+// and with a run found earlier, which may be nil.
 func mergeStopped(r, known, found *Report) *Report {
-	switch {
-	case known.Exhausted:
-		return known
-	case r.Whole < known.Whole: // it stopped before it got as deep as the earlier search
-		known.Stopped = r.Stopped
+	if r.Whole < known.Whole { // it stopped before it got as deep as the earlier search
+		known.stopFor(stopReason{r.Stop, r.Stopped})
 		r = known
 	}
 	if found != nil {
@@ -150,19 +138,56 @@ func (r *Report) adoptRun(found *Report) {
 	r.Broken, r.Why, r.Found, r.Trace, r.Length, r.Longer = found.Broken, found.Why, found.Found, found.Trace, found.Length, true
 }
 
-// searchWithDelays searches with faults modeled as delay. It returns a nil report if that reduction
-// does not apply.
-func searchWithDelays(ctx context.Context, w *engine.World, o Options) (*Report, error) {
-	o.Reduce.Slow = true
-	s, err := newSearch(w, o)
-	if err != nil || !s.pool.delay.links {
-		return nil, err
+// searchWithGrowingBounds is for a menu that leaves limits of the protocol open, so that its states
+// may have no end. It bounds them, and raises each bound that excludes a step. It returns the report
+// of the last search: that has a run, is exhaustive with no step excluded, or has stopped. It returns
+// nil if no limit is open or not even the first search finishes.
+func searchWithGrowingBounds(ctx context.Context, w *engine.World, o Options, emit func(Early)) (*Report, error) {
+	menu := w.System().Config().Menu
+	own := len(menu.Bounds)
+	added := lowestBounds(w)
+	_, hasDeadline := ctx.Deadline()
+	for round := 0; len(added) > 0; round++ {
+		limit := o.limits.perRound
+		if round > 0 && (hasDeadline || o.MaxStates > 0) {
+			limit = cmp.Or(o.MaxStates, math.MaxInt)
+		}
+		menu.Bounds = slices.Concat(menu.Bounds[:own], added)
+		r, err := searchUpTo(ctx, w.Offering(menu), o, limit)
+		switch {
+		case err != nil || r.Stop != 0 && !r.hasRun() && round == 0:
+			return nil, err
+		case r.Stop != 0 && !r.hasRun():
+			return r, nil
+		}
+		raised := false
+		for i, b := range added {
+			if slices.Contains(r.Blocking, b) {
+				added[i].N, raised = r.Unblocking(b), true
+			}
+		}
+		if raised || r.hasRun() {
+			emit(Early{Report: r, Menu: menu})
+		}
+		if !raised {
+			return r, nil
+		}
 	}
-	r, err := s.runWithRestarts(ctx)
-	if r != nil {
-		r.Length = len(r.Trace) // count merged choices separately
+	return nil, nil
+}
+
+// lowestBounds returns a bound just below the default for each limit that has a default, but no
+// bound in the menu of w.
+func lowestBounds(w *engine.World) (bounds []engine.Bound) {
+	menu := w.System().Config().Menu
+	for _, l := range w.System().Protocol().Limits {
+		if l.Default > 0 && !slices.ContainsFunc(menu.Bounds, func(b engine.Bound) bool { return b.Limit == l.Name }) {
+			b := w.DefaultBound(&l, menu.Calls)
+			b.N = max(1, b.N-1)
+			bounds = append(bounds, b)
+		}
 	}
-	return r, err
+	return bounds
 }
 
 // searchUpTo searches to the end of the level that reaches the given number of states.
@@ -177,6 +202,7 @@ func searchUpTo(ctx context.Context, w *engine.World, o Options, states int) (*R
 // first report that has a run, or nil.
 func searchWithFewerFaults(ctx context.Context, w *engine.World, o Options, emit func(Early)) (*Report, error) {
 	o.Reduce.RPC, o.MaxStates = true, o.limits.perStage
+	o.Reduce.needs = &needs{} // what these searches need may be more
 	for i, m := range growingMenus(w.System().Config().Menu) {
 		less, err := w.Under(m)
 		if err != nil {
@@ -191,7 +217,7 @@ func searchWithFewerFaults(ctx context.Context, w *engine.World, o Options, emit
 		case early.Found():
 			emit(early)
 			return r, nil
-		case r.Stopped != "":
+		case r.Stop != 0:
 			if i == 0 {
 				emit(early) // nothing else is known, so report how far it got
 			}

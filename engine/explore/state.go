@@ -57,22 +57,23 @@ func (p *pool) packState(w *engine.World, l *engine.Lab) row {
 		to := p.packets.at(id).to
 		mail[to] = append(mail[to], id)
 	}
-	r := make(row, rowLocals, rowLocals+p.numHosts)
+	r, fp := make(row, rowLocals, rowLocals+p.numHosts), w.Fingerprint()
 	for i, h := range parts.Hosts {
 		var id uint32
 		id, scratch = p.internHost(l, i, h, scratch)
+		fp += p.hosts.at(id).term - p.sys.HostTerm(i, h) // they differ if it was pruned
 		slices.Sort(mail[i])
 		r = append(r, p.internLocal(id, p.internInbox(mail[i])))
 	}
 	r[rowEnv] = p.internEnv(l, parts.Rest)
 	r[rowFacts] = p.facts.intern(parts.Facts.Term(), func() factSet { return p.initialFactSet(parts.Facts) })
 	r[rowHistory] = p.internHistory(historyValue{parts.History, parts.History.Term()})
-	r.setFingerprint(w.Fingerprint())
+	r.setFingerprint(fp)
 	return r
 }
 
 func (p *pool) initialFactSet(known engine.Facts) factSet {
-	set := factSet{facts: known, term: known.Term()}
+	set := factSet{facts: func() engine.Facts { return known }, term: known.Term()}
 	for _, kind := range p.sys.Protocol().Facts {
 		set.added = slices.AppendSeq(set.added, known.Of(kind.ID))
 	}
@@ -102,9 +103,11 @@ func (p *pool) groupIntoPackets(flight []*engine.Message) [][]*engine.Message {
 }
 
 // unpackState rebuilds the World that r stands for.
-func (p *pool) unpackState(r row) *engine.World {
+func (p *pool) unpackState(r row) *engine.World { return p.sys.Build(p.unpackParts(r)) }
+
+func (p *pool) unpackParts(r row) engine.Parts {
 	parts := engine.Parts{
-		Facts: p.facts.at(r[rowFacts]).facts, History: p.histories.at(r[rowHistory]).history, Rest: p.envs.at(r[rowEnv]).value, Print: r.fingerprint(),
+		Facts: p.facts.at(r[rowFacts]).facts(), History: p.histories.at(r[rowHistory]).history, Rest: p.envs.at(r[rowEnv]).value, Print: r.fingerprint(),
 	}
 	for _, id := range r.localStates() {
 		at := p.locals.at(id)
@@ -113,7 +116,7 @@ func (p *pool) unpackState(r row) *engine.World {
 			parts.Flight = append(parts.Flight, p.packets.at(mail).queue...)
 		}
 	}
-	return p.sys.Build(parts)
+	return parts
 }
 
 // rowBlock stores rows of equal width end to end. It has no pointers for the garbage collector to
@@ -233,10 +236,16 @@ type packet struct {
 // the facts in added. The first set is its own parent, and added holds all facts of the start
 // state.
 type factSet struct {
-	facts  engine.Facts
+	facts  func() engine.Facts // built on first use: under symmetry, most sets are in no stored state
 	term   uint64
 	parent uint32
 	added  []engine.Fact
+}
+
+// extendedFactSet returns the set that adds facts to the set parent, and has the given term.
+func (p *pool) extendedFactSet(parent uint32, added []engine.Fact, term uint64) factSet {
+	build := func() engine.Facts { return p.facts.at(parent).facts().And(added) }
+	return factSet{sync.OnceValue(build), term, parent, added}
 }
 
 // historyValue is an interned history of client operations.
@@ -269,7 +278,11 @@ type pool struct {
 	sinks       sinkReduction
 
 	delay   delayReduction
+	omit    omissions
 	reduced reductionUse
+
+	factStepsMu sync.Mutex
+	factSteps   map[[2]uint32]factStep // by fact set and recorded facts
 
 	hosts        *internTable[string, hostValue]
 	packets      *internTable[string, packet]
@@ -292,6 +305,7 @@ func newPool(w *engine.World, props []*engine.Property, stopOnBreak, stopOnReach
 		recorded: newInternTable[string, []engine.Fact](), facts: newInternTable[uint64, factSet](),
 		histories: newInternTable[uint64, historyValue](), envs: newInternTable[string, envState](), cuts: newInternTable[string, struct{}](), clientEvents: newInternTable[struct{}, engine.Local](),
 	}
+	p.factSteps = map[[2]uint32]factStep{}
 	for _, c := range p.menu.Calls {
 		p.calls = append(p.calls, sys.OfferedAs(&p.menu, c)...)
 	}
@@ -303,6 +317,7 @@ func newPool(w *engine.World, props []*engine.Property, stopOnBreak, stopOnReach
 
 // internHost returns the ID of value h of host i, and the scratch buffer for reuse.
 func (p *pool) internHost(l *engine.Lab, i int, h engine.Host, scratch []byte) (uint32, []byte) {
+	h = p.pruneHost(i, h)
 	b := p.sys.AppendHost(engine.AppendInt(scratch[:0], int64(i)), i, h)
 	id := p.hosts.intern(string(b), func() hostValue {
 		return hostValue{i, h, p.sys.HostTerm(i, h), h.Down(), l.Choices(i, h, &p.menu)}

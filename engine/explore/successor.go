@@ -12,6 +12,7 @@ type successor struct {
 	env                uint32
 	facts, history     uint32
 	stepInfo, recorded uint32 // for rowStepInfo and rowRecorded
+	delay              uint32 // the steps of its move, less one
 }
 
 const (
@@ -30,11 +31,15 @@ func (wk *worker) flushSuccessors() {
 	wk.prefetchSink = sink
 	fresh, added := wk.fresh[:0], 0
 	for i := range batch {
+		if batch[i].delay > 0 {
+			wk.postpone(&batch[i])
+			continue
+		}
 		if !wk.visited.add(batch[i].key, batch[i].parent, wk.tag) {
 			continue
 		}
 		added++
-		if !wk.isSubsumed(&batch[i]) {
+		if !wk.isSubsumed(batch[i].key, batch[i].env) {
 			fresh = append(fresh, int32(i))
 		}
 	}
@@ -57,7 +62,7 @@ func (wk *worker) queueSuccessor(r row, succ *successor, stopMask uint64) {
 		succ.key = wk.successorKey(r, wk.changes[succ.changes[0]:], succ.env, succ.facts, succ.history)
 	}
 	if stopMask != 0 {
-		wk.recordHits(succ.key, succ.parent, stopMask)
+		wk.recordStepHits(succ, stopMask)
 	}
 	wk.numPending++
 	if wk.numPending == maxBatch {
@@ -156,6 +161,7 @@ func (wk *worker) takeSimpleAction(r row, host int32, act *action, independent b
 		recorded = stepRecorded
 	}
 	succ.stepInfo, succ.recorded = wk.packStepInfo(recorded, host, -1, act.from), act.recorded
+	succ.delay = 0
 	wk.queueSuccessor(r, succ, stopMask)
 }
 
@@ -186,7 +192,7 @@ func (wk *worker) applyMove(r row, mv *move) {
 		wk.onStep(r, mv, at, &s)
 		return
 	}
-	if s.fp == r.fingerprint() || s.stopMask == 0 && wk.crashIsNoOp(r, mv, &s) || s.stopMask == 0 && wk.prev.info != 0 && wk.siblingTakesMove(r, mv, &s) {
+	if s.stopMask == 0 && (s.fp == r.fingerprint() || wk.crashIsNoOp(r, mv, &s) || wk.prev.info != 0 && wk.siblingTakesMove(r, mv, &s)) {
 		wk.changes = wk.changes[:at]
 		return
 	}
@@ -201,7 +207,7 @@ func (wk *worker) applyMove(r row, mv *move) {
 	}
 	succ := &wk.pending[wk.numPending]
 	succ.setFrom(r, at, len(wk.changes), mv.env.env, &s)
-	succ.parent = wk.parent
+	succ.parent, succ.delay = wk.parent, uint32(mv.length(wk.pool)-1)
 	wk.queueSuccessor(r, succ, s.stopMask)
 }
 
@@ -282,8 +288,9 @@ func (wk *worker) dropCrashedLinks(r row, since int, s *stepResult, host int32) 
 // that counts as the parent. A sibling from an earlier level has reached the successor already. A
 // step that ends the search is never skipped, and skipped steps are counted.
 //
-// The optimization is off under symmetry reduction, with conditional bans, and on FIFO links, where
-// a crash discards what other hosts sent.
+// The optimization is off under symmetry reduction, with conditional bans, where a move can be more
+// than one step, and where a host discards what others sent: obsolete messages, or a FIFO link in a
+// crash.
 
 // The bits of a row's step info.
 const (

@@ -1,6 +1,10 @@
 package explore
 
-import "synod/engine"
+import (
+	"slices"
+
+	"synod/engine"
+)
 
 // symmetry implements symmetry reduction. States that differ only in the names of interchangeable
 // nodes get one key: the least of their fingerprints over all renamings. Each worker has its own.
@@ -9,6 +13,8 @@ import "synod/engine"
 type symmetry struct {
 	pool      *pool
 	renamings []engine.Renaming
+	swaps     []engine.Renaming // those that exchange two hosts, which generate the rest
+	hosts     termCache
 	locals    termCache
 	packets   termCache
 	facts     termCache
@@ -28,7 +34,17 @@ func newSymmetry(p *pool) *symmetry {
 	if renamings == nil || p.net == engine.Fifo {
 		return nil
 	}
-	return &symmetry{pool: p, renamings: renamings, byFact: map[engine.Fact][]uint64{}, base: make([]uint64, len(renamings)), sums: make([]uint64, len(renamings))}
+	swaps := slices.DeleteFunc(slices.Clone(renamings), func(r engine.Renaming) bool { return countMoved(r) != 2 })
+	return &symmetry{pool: p, renamings: renamings, swaps: swaps, byFact: map[engine.Fact][]uint64{}, base: make([]uint64, len(renamings)), sums: make([]uint64, len(renamings))}
+}
+
+func countMoved(r engine.Renaming) (moved int) {
+	for from, to := range r {
+		if from != to {
+			moved++
+		}
+	}
+	return moved
 }
 
 func maybeNewSymmetry(p *pool, r Reductions) *symmetry {
@@ -72,10 +88,9 @@ func (s *symmetry) localTerms(id uint32) []uint64 {
 	}
 	at := *s.pool.locals.at(id)
 	h := s.pool.hosts.at(at.value)
-	terms := make([]uint64, len(s.renamings))
-	for i, renaming := range s.renamings {
-		terms[i] = s.pool.sys.HostTermUnder(renaming, h.host, h.value)
-	}
+	terms := slices.Clone(s.hosts.getOrCompute(at.value, s.renamings, func(renaming engine.Renaming) uint64 {
+		return s.pool.sys.HostTermUnder(renaming, h.host, h.value)
+	}))
 	for _, mail := range s.pool.inboxes.at(at.inbox).packets {
 		addTerms(terms, s.messageTerms(mail))
 	}
@@ -118,9 +133,10 @@ func (s *symmetry) factTerms(f engine.Fact) []uint64 {
 	return s.byFact[f]
 }
 
+// envTerms returns an environment's term under each renaming, without that of the faults so far.
 func (s *symmetry) envTerms(id uint32) []uint64 {
 	return s.envs.getOrCompute(id, s.renamings, func(renaming engine.Renaming) uint64 {
-		return s.pool.sys.RestTermUnder(renaming, s.pool.envs.at(id).value, &s.pool.menu)
+		return s.pool.sys.RestTermUnder(renaming, s.pool.envs.at(id).value, &engine.Menu{})
 	})
 }
 
@@ -136,14 +152,14 @@ func replaceTerms(sums, old, now []uint64) {
 	}
 }
 
-// canonicalKey returns the least of sums plus the history's term. Client histories name no
-// interchangeable nodes, so renaming does not change that term.
-func (s *symmetry) canonicalKey(sums []uint64, history uint32) uint64 {
+// canonicalKey returns the least of sums plus the terms that no renaming changes: that of the client
+// history, which names no interchangeable nodes, and that of the faults so far.
+func (s *symmetry) canonicalKey(sums []uint64, history, env uint32) uint64 {
 	key := sums[0]
 	for _, sum := range sums[1:] {
 		key = min(key, sum)
 	}
-	return key + s.pool.histories.at(history).term
+	return key + s.pool.histories.at(history).term + s.pool.envs.at(env).term - s.envTerms(env)[0]
 }
 
 // rowKey returns the key of r in the visited set, and makes r the base for successorKey.
@@ -158,7 +174,7 @@ func (wk *worker) rowKey(r row) uint64 {
 	}
 	addTerms(s.base, s.factSetTerms(r[rowFacts]))
 	addTerms(s.base, s.envTerms(r[rowEnv]))
-	return s.canonicalKey(s.base, r[rowHistory])
+	return s.canonicalKey(s.base, r[rowHistory], r[rowEnv])
 }
 
 // successorKey returns the key of a successor of r, which must be the row last passed to rowKey.
@@ -174,5 +190,5 @@ func (wk *worker) successorKey(r row, changes []hostChange, env, facts, history 
 	if env != r[rowEnv] {
 		replaceTerms(s.sums, s.envTerms(r[rowEnv]), s.envTerms(env))
 	}
-	return s.canonicalKey(s.sums, history)
+	return s.canonicalKey(s.sums, history, env)
 }

@@ -10,13 +10,14 @@ import (
 )
 
 // stepFinder looks among the steps out of a row for one that leads to a given key and, for the last
-// step of a trace, hits a given property. Of several it keeps the least by compareChoices, so the
-// trace does not depend on the order of interning.
+// step of a trace, hits a given property. Of several it keeps the shortest, and then the least by
+// compareChoices, so the trace does not depend on the order of interning.
 type stepFinder struct {
 	key      uint64
 	property int // index into pool.props; -1 if any step will do
 	row      row
 	choices  []engine.Choice
+	length   int // the steps that the choices count as
 }
 
 // considerMove keeps mv if it is the best match so far.
@@ -29,11 +30,11 @@ func (f *stepFinder) considerMove(wk *worker, r row, mv *move, at int, s *stepRe
 	if succ.key != f.key || f.property >= 0 && wk.pool.props[f.property].OnWorld == nil && s.stopMask>>f.property&1 == 0 {
 		return
 	}
-	choices := wk.choicesOf(r, mv)
-	if f.row != nil && slices.CompareFunc(f.choices, choices, compareChoices) <= 0 {
+	choices, length := append(mv.after.choices(wk.pool), wk.choicesOf(r, mv)...), mv.length(wk.pool)
+	if f.row != nil && cmp.Or(cmp.Compare(f.length, length), slices.CompareFunc(f.choices, choices, compareChoices)) <= 0 {
 		return
 	}
-	f.row, f.choices = make(row, len(r)), choices
+	f.row, f.choices, f.length = make(row, len(r)), choices, length
 	wk.writeRow(f.row, &succ)
 }
 
@@ -45,7 +46,7 @@ func compareChoices(a, b engine.Choice) int {
 	return strings.Compare(a.Line(), b.Line())
 }
 
-// choicesOf returns the one or two choices that make up a move.
+// choicesOf returns the one or two choices that make up a move, after its silent steps.
 func (wk *worker) choicesOf(r row, mv *move) []engine.Choice {
 	p := wk.pool
 	switch mv.verb {
@@ -59,7 +60,7 @@ func (wk *worker) choicesOf(r row, mv *move) []engine.Choice {
 	case engine.CutLink, engine.HealLink:
 		return []engine.Choice{p.envs.at(r[rowEnv]).links[mv.ref]}
 	}
-	c := p.hosts.at(p.locals.at(r.localStates()[mv.host]).value).choices[mv.ref]
+	c := p.hosts.at(p.valueAfter(r.localStates()[mv.host], mv.after)).choices[mv.ref]
 	if mv.followUp != nil && c.Verb == engine.CrashHost {
 		return []engine.Choice{c, {Verb: engine.RestartHost, From: c.From}}
 	}
@@ -79,14 +80,14 @@ func (s *search) buildTrace() (err error) {
 	for at := from; at != 0; {
 		path = append(path, at)
 		parent, ok := s.visited.parentOf(at)
-		if !ok || len(path) > r.Depth+1 {
+		if !ok || len(path) > r.Whole+2 {
 			return fmt.Errorf("the model checker cannot trace back from state %016x", at)
 		}
 		at = parent
 	}
 	slices.Reverse(path)
 	wk := s.workers[0]
-	at := s.pool.packState(s.start, wk.lab)
+	at := wk.startRow(s.start)
 	for i, fp := range path[1:] {
 		wk.finder = &stepFinder{key: fp, property: -1}
 		if i == len(path)-2 {
@@ -98,7 +99,7 @@ func (s *search) buildTrace() (err error) {
 		}
 		at = wk.finder.row
 		r.Trace = append(r.Trace, wk.finder.choices...)
-		r.Length++
+		r.Length += wk.finder.length
 	}
 	r.Found = r.hit.property < 0 || s.pool.props[r.hit.property].Sometimes
 	if !r.Found {

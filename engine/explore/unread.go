@@ -1,0 +1,223 @@
+package explore
+
+import (
+	"slices"
+
+	"synod/engine"
+)
+
+// Facts are history variables, so states that differ only in facts behave alike. A search records a
+// kind of fact only if a property is checked on it, Setup.Derive uses it, or some check looks it up.
+// The last two are found by watching. If all properties that look up a kind declare Property.Needs,
+// the search also forgets each fact of it that they no longer need.
+
+// anyKind is the kind of a lookup that depends on all facts.
+const anyKind = ""
+
+// factReads is a worker's watch on the facts that the search omits.
+type factReads struct {
+	onRead     func(kind string) // the worker's noteFactRead
+	onNeed     func(kind string) // the worker's noteFactNeed
+	missing    []string          // kinds that were read although the search does not keep all their facts
+	unrecorded []string          // kinds that were needed although the search records none of their facts
+	refuted    bool              // a property was violated that may have lacked a forgotten fact
+}
+
+// keptFactKinds returns the kinds of facts that are recorded and never forgotten.
+func keptFactKinds(p *pool, n *needs) []string {
+	kinds := slices.Clone(n.facts)
+	for _, prop := range p.props {
+		kinds = append(kinds, prop.Reads...)
+	}
+	slices.Sort(kinds)
+	return slices.Compact(kinds)
+}
+
+// recordsFacts reports whether the search records facts of the given kind, if only for a while.
+func (o *omissions) recordsFacts(kind string) bool {
+	return slices.Contains(o.keptFacts, kind) || slices.Contains(o.someFacts, kind)
+}
+
+// noteFactRead records a lookup by a check that may depend on any fact of the kind.
+func (wk *worker) noteFactRead(kind string) {
+	if !slices.Contains(wk.pool.omit.keptFacts, kind) && !slices.Contains(wk.factReads.missing, kind) {
+		wk.factReads.missing = append(wk.factReads.missing, kind)
+	}
+}
+
+// noteFactNeed records a lookup by a property that declares which facts it needs.
+func (wk *worker) noteFactNeed(kind string) {
+	if kind == anyKind {
+		wk.noteFactRead(kind)
+	} else if !wk.pool.omit.recordsFacts(kind) && !slices.Contains(wk.factReads.unrecorded, kind) {
+		wk.factReads.unrecorded = append(wk.factReads.unrecorded, kind)
+	}
+}
+
+// learnFacts is Lab.Learn under the watch. Only Derive's lookups count, not the test whether a
+// recorded fact is known: one that was forgotten is simply recorded again.
+func (wk *worker) learnFacts(known engine.Facts, recorded []engine.Fact) ([]engine.Fact, uint64) {
+	if !wk.pool.omit.facts || !slices.ContainsFunc(recorded, wk.lab.Derives) {
+		return wk.lab.Learn(known, recorded)
+	}
+	return wk.lab.Learn(wk.watchFacts(known), recorded)
+}
+
+// judgeFacts checks a property on the fresh facts of a step.
+func (wk *worker) judgeFacts(prop *engine.Property, before engine.Facts, fresh []engine.Fact) engine.Verdict {
+	omit := &wk.pool.omit
+	if !omit.facts || omit.allFacts || prop.Needs == nil {
+		return prop.JudgeFacts(wk.watchFacts(before), fresh)
+	}
+	check := engine.Property{Reads: prop.Reads, OnFact: prop.OnFact}
+	if prop.Stricter != nil {
+		check.OnFact = prop.Stricter
+	}
+	v := check.JudgeFacts(before.Watched(wk.factReads.onNeed), fresh)
+	if v.State == engine.Broken || v.State == engine.Unjudged {
+		wk.factReads.refuted = true
+		return engine.Verdict{}
+	}
+	return v
+}
+
+// internFacts returns the ID of the fact set that results from adding fresh facts, whose terms sum
+// to delta, to the set id, and forgetting those that are no longer needed.
+func (wk *worker) internFacts(id uint32, fresh []engine.Fact, delta uint64) uint32 {
+	p := wk.pool
+	old := *p.facts.at(id)
+	if len(p.omit.someFacts) == 0 {
+		return p.facts.intern(old.term+delta, func() factSet { return p.extendedFactSet(id, fresh, old.term+delta) })
+	}
+	all := old.facts().And(fresh)
+	var kept []engine.Fact
+	if id != 0 {
+		kept = old.added // with forgetting, every set extends the first
+	}
+	term := old.term + delta
+	kept = slices.DeleteFunc(slices.Concat(kept, fresh), func(f engine.Fact) bool {
+		isNeeded := func(prop *engine.Property) bool { return prop.Needs != nil && prop.Needs(all, f) }
+		if slices.Contains(p.omit.keptFacts, f.Kind) || slices.ContainsFunc(p.props, isNeeded) {
+			return false
+		}
+		term -= wk.factTerm(f)
+		p.noteOmittedFact(f.Kind)
+		return true
+	})
+	return p.facts.intern(term, func() factSet { return p.extendedFactSet(0, kept, term) })
+}
+
+// factTerm returns what one fact adds to a fingerprint.
+func (wk *worker) factTerm(f engine.Fact) uint64 {
+	term, known := wk.termOfFact[f]
+	if !known {
+		term = engine.Facts{}.And([]engine.Fact{f}).Term()
+		wk.termOfFact[f] = term
+	}
+	return term
+}
+
+// watchFacts returns facts as a property, a goal or Derive may see them.
+func (wk *worker) watchFacts(facts engine.Facts) engine.Facts {
+	if !wk.pool.omit.facts {
+		return facts
+	}
+	return facts.Watched(wk.factReads.onRead)
+}
+
+// observeState returns the state of r as a property, a goal or a ban may see it.
+func (wk *worker) observeState(r row) *engine.World {
+	parts := wk.pool.unpackParts(r)
+	parts.Facts = wk.watchFacts(parts.Facts)
+	return wk.pool.sys.Build(parts)
+}
+
+// withoutUnreadFacts returns the facts of a step that the search records.
+func (wk *worker) withoutUnreadFacts(seen []engine.Fact) (kept []engine.Fact) {
+	if !wk.pool.omit.facts {
+		return seen
+	}
+	for _, f := range seen {
+		switch {
+		case wk.pool.omit.recordsFacts(f.Kind):
+			kept = append(kept, f)
+		case wk.lab.Derives(f):
+			wk.noteFactRead(f.Kind)
+		default:
+			wk.pool.noteOmittedFact(f.Kind)
+		}
+	}
+	return kept
+}
+
+// noteOmittedFact remembers that a step has recorded a fact of a kind that the search omits.
+func (p *pool) noteOmittedFact(kind string) {
+	p.reduced.omittedFacts.Store(kind, true)
+	p.reduced.facts.Store(true)
+}
+
+// checkUnreadFacts returns the error that restarts the search if something has read a kind of fact
+// that it omits. If the search was interrupted, it only discards what the last level has found.
+func (s *search) checkUnreadFacts() error {
+	var all factReads
+	for _, wk := range s.workers {
+		all.missing = append(all.missing, wk.factReads.missing...)
+		all.unrecorded = append(all.unrecorded, wk.factReads.unrecorded...)
+		all.refuted = all.refuted || wk.factReads.refuted
+	}
+	isComplete := len(all.missing)+len(all.unrecorded) == 0
+	switch {
+	case isComplete && !all.refuted:
+		return nil
+	case s.report.Stop != 0:
+		s.report.hit = nil
+		return nil
+	case isComplete:
+		return restartWith(func(n *needs) { n.allFacts, n.facts, n.someFacts = true, slices.Concat(n.facts, n.someFacts), nil })
+	}
+	return restartWith(func(n *needs) {
+		n.facts = append(n.facts, all.missing...)
+		n.someFacts = append(n.someFacts, all.unrecorded...)
+	})
+}
+
+// minStatesToRetire is the size from which a search may stop checking reachability properties.
+const minStatesToRetire = 10_000
+
+// retireProperties restarts a large search without its reachability properties, if they make it
+// record more facts and can no longer change the verdict: each is reached, or was not asked for.
+func (s *search) retireProperties() error {
+	p := s.pool
+	if !p.omit.facts || p.omit.retired != 0 || p.stopOnReach != 0 || s.report.hit != nil || s.report.States < minStatesToRetire || !s.hasWork() {
+		return nil
+	}
+	areListed := p.sys.Config().Promised != nil && s.opts.Goal == nil
+	var goals uint64
+	var ofGoals, ofInvariants []string
+	for i, prop := range p.props {
+		switch {
+		case !prop.Sometimes:
+			ofInvariants = append(ofInvariants, prop.Reads...)
+		case areListed && s.report.reached>>i&1 == 0:
+			return nil
+		default:
+			goals |= 1 << i
+			ofGoals = append(ofGoals, prop.Reads...)
+		}
+	}
+	if !slices.ContainsFunc(ofGoals, func(kind string) bool { return !slices.Contains(ofInvariants, kind) }) {
+		return nil
+	}
+	return restartWith(func(n *needs) { *n = needs{messages: n.messages, retired: goals, reached: goals & s.report.reached} })
+}
+
+// withoutRetired returns the properties with an empty one in place of each that is retired.
+func (n *needs) withoutRetired(props []*engine.Property) []*engine.Property {
+	props = slices.Clone(props)
+	for i, prop := range props {
+		if n.retired>>i&1 != 0 {
+			props[i] = &engine.Property{ID: prop.ID, Sometimes: true}
+		}
+	}
+	return props
+}
