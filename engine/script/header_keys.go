@@ -146,7 +146,7 @@ func (r *headerReader) readEncoding(n ast.Node) (err error) {
 }
 
 // menuKeys lists the keys of a menu in canonical order.
-var menuKeys = []string{"crashes", "drops", "dups", "cuts", "ticks", "fire", "repair", "idle", "losses", "calls", "limits"}
+var menuKeys = []string{"crashes", "drops", "dups", "cuts", "ticks", "fire", "repair", "idle", "concurrent", "losses", "calls", "limits"}
 
 // MenuKeys returns the keys of a menu (fault model) in canonical order.
 func MenuKeys() []string { return slices.Clone(menuKeys) }
@@ -218,7 +218,7 @@ func (r *menuReader) readMenuKey(name string, n ast.Node) (err error) {
 }
 
 // menuSwitches lists the boolean keys of a menu. They default to true.
-var menuSwitches = []string{"fire", "repair", "idle"}
+var menuSwitches = []string{"fire", "repair", "idle", "concurrent"}
 
 // MenuSwitches returns the boolean keys of a menu.
 func MenuSwitches() []string { return slices.Clone(menuSwitches) }
@@ -230,7 +230,7 @@ func menuSwitchField(m *engine.Menu, key string) *bool {
 	if i < 0 {
 		return nil
 	}
-	return [...]*bool{&m.NoFire, &m.NoRepair, &m.NoIdle}[i]
+	return [...]*bool{&m.NoFire, &m.NoRepair, &m.NoIdle, &m.InOrder}[i]
 }
 
 // menuBudgetField returns the field of a fault budget's key, or nil for other keys.

@@ -96,25 +96,41 @@ func expandPattern(w *engine.World, pattern engine.Choice) (steps []engine.Choic
 
 // expandUntil returns the default steps up to the point where the entry's expression is true. It
 // first always fires the first enabled timer, which keeps the steps of existing files unchanged. If
-// that fails, it lets the timers take turns.
+// that fails, it lets the timers take turns, and if that fails too, it keeps the clients from timing
+// out.
 func (p *Player) expandUntil(e *Entry) (steps []engine.Choice, err error) {
 	x, err := p.script.compileOwn(e.Text, p.at.World.System())
 	if err != nil {
 		return nil, err
 	}
-	steps, end, why, err := p.runUntil(x, false)
+	steps, end, why, err := p.runUntil(x, p.menu, false)
 	if why != "" && err == nil {
-		steps, end, why, err = p.runUntil(x, true)
+		steps, end, why, err = p.runUntil(x, p.menu, true)
 	}
-	if why != "" && err == nil {
+	if why == "" || err != nil {
+		return steps, err
+	}
+	steps, _, stillWhy, err := p.runUntil(x, withPatientClients(p.menu, p.at.World.System()), true)
+	if stillWhy != "" && err == nil {
 		err = untilError(x, e, end, why)
 	}
 	return steps, err
 }
 
+// withPatientClients returns m without the timers of clients.
+func withPatientClients(m engine.Menu, sys *engine.System) engine.Menu {
+	m.Never = slices.Clone(m.Never)
+	for _, n := range sys.Nodes() {
+		if sys.Role(n.ID).Client {
+			m.Never = append(m.Never, engine.Ban{Choice: engine.Choice{Verb: engine.FireTimer, From: n.ID}})
+		}
+	}
+	return m
+}
+
 // runUntil previews default steps until x is true. If x never becomes true, it
 // returns the point where it stopped and the reason.
-func (p *Player) runUntil(x *Expr, inTurn bool) (steps []engine.Choice, at *timeline.Point, why string, err error) {
+func (p *Player) runUntil(x *Expr, menu engine.Menu, inTurn bool) (steps []engine.Choice, at *timeline.Point, why string, err error) {
 	from := p.at
 	for at = from; ; {
 		yes, err := x.HoldsAt(at)
@@ -125,7 +141,7 @@ func (p *Player) runUntil(x *Expr, inTurn bool) (steps []engine.Choice, at *time
 		if inTurn {
 			since = from
 		}
-		c, ok := Onward(at, since, p.menu)
+		c, ok := Onward(at, since, menu)
 		switch {
 		case !ok:
 			return nil, at, fmt.Sprintf("it is not true after %d steps, and no further step is possible", len(steps)), nil
