@@ -27,6 +27,9 @@ func (a acceptor) Fields() []engine.Field {
 func (a acceptor) Step(in engine.Input, fx *engine.Effects) engine.Node {
 	switch in.Kind {
 	case engine.Crash:
+		if in.Loss == diskLoss {
+			return a.onDiskLoss(fx)
+		}
 		return a.onCrash(fx)
 	case engine.Restart:
 		return a.onRestart(fx)
@@ -129,6 +132,16 @@ func (a acceptor) onCrash(fx *engine.Effects) acceptor {
 		a.whyDurableState("crash-nothing", "crash-promise", "crash-vote", fx)
 	}
 	return durable
+}
+
+// diskLoss is the kind of crash that also loses the disk.
+const diskLoss = "disk"
+
+// onDiskLoss forgets everything. Paxos does not tolerate this fault: the acceptor returns as if it
+// had never promised or voted.
+func (a acceptor) onDiskLoss(fx *engine.Effects) acceptor {
+	fx.Why("lose-disk")
+	return acceptor{c: a.c}
 }
 
 // durableState returns the acceptor as it is after a crash.

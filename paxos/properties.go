@@ -39,10 +39,11 @@ func (c *cluster) safetyProperties() []engine.Property {
 		{ID: "ONE-VALUE-PER-BALLOT", Name: "one value per ballot", Short: "one value", Source: pmsVote,
 			Statement: "All proposals accepted in one ballot have the same value.", Reads: []string{factVote}, OnFact: votes.OneValue},
 		{ID: "P1a", Name: "P1a", Breach: "a broken promise (P1a)", Source: pmsVote,
-			Statement: "No acceptor accepts a proposal after it has promised a higher ballot.", Reads: []string{factVote}, OnFact: votes.P1a},
+			Statement: "No acceptor accepts a proposal after it has promised a higher ballot.", Reads: []string{factVote}, OnFact: votes.P1a,
+			Needs: c.isNeededForP1a, Stricter: c.checkVotesAscend},
 		{ID: "Q-INTERSECT", Name: "quorums intersect", Source: "Howard, Malkhi, Spiegelman, Flexible Paxos, 2016",
 			Statement: "A proposer's Phase 1 quorum intersects every quorum that chose a value in a lower ballot.",
-			Reads:     []string{factFree, factBound, factChosen}, OnFact: c.checkQuorumsIntersect},
+			Reads:     []string{factFree, factBound, factChosen}, OnFact: c.checkQuorumsIntersect, Needs: c.isNeededForIntersection},
 	}
 }
 
@@ -83,7 +84,7 @@ func (c *cluster) derivationProperties() []engine.Property {
 			Reads:     []string{factFree, factBound}, OnFact: c.checkP2c},
 		{ID: "VOTES-SAFE", Name: "only safe values accepted", Source: "Lamport, The Paxos algorithm in TLA+, Voting.tla",
 			Statement: "An acceptor accepts only a value that is safe in its ballot: no other value was or can still be chosen in a lower one.",
-			Reads:     []string{factVote}, OnFact: c.checkVotesSafe},
+			Reads:     []string{factVote}, OnFact: c.checkVotesSafe, Needs: c.isNeededForSafeVotes},
 	}
 }
 

@@ -79,6 +79,9 @@ func (p proposer) Step(in engine.Input, fx *engine.Effects) engine.Node {
 	case engine.Fire:
 		return p.onRetryTimer(in, fx)
 	case engine.Crash:
+		if in.Loss == diskLoss { // it shares a host with an acceptor
+			return proposer{c: p.c}
+		}
 		return p.onCrash(fx)
 	case engine.Restart:
 		p.whyLastBallot("recover-proposer", fx)

@@ -74,7 +74,8 @@ func roleSpecs() []engine.Role {
 			}},
 			Timers: []engine.TimerSpec{{Name: retryTimer, Ticks: [2]int{55, 115}, Bar: true, Help: "abandon the ballot and start a higher one"}},
 		},
-		{ID: roleAcceptor, Plural: "acceptors", Column: 1, Hub: true, Alike: true, Strip: votes.Strip(acceptorHeld, "promised", "voted")},
+		{ID: roleAcceptor, Plural: "acceptors", Column: 1, Hub: true, Alike: true, Strip: votes.Strip(acceptorHeld, "promised", "voted"),
+			Losses: []engine.Loss{{ID: diskLoss, Help: "its promise and its vote"}}},
 		{ID: roleLearner, Plural: "learners", Column: 2, Sink: true, Alike: true, Says: learnerSays()},
 	}
 }
