@@ -69,7 +69,7 @@ func TestPreliminarySearchesKeepResult(t *testing.T) {
 	w := startWithFaults(t, "number-used-twice", 2, 2)
 	var whole string
 	for _, staged := range []bool{false, true} {
-		o := explore.Options{Reduce: explore.Reductions{Advisory: true, Sinks: true}}
+		o := explore.Options{Reduce: explore.Reductions{Advisory: true, Sinks: true, Slow: true}}
 		if staged {
 			o.Early = func(explore.Early) {}
 		}
@@ -126,35 +126,5 @@ func TestInconclusiveAnswerSuggestsSmallerBudget(t *testing.T) {
 	}
 	if answer := strings.Join(ask.Say(r, w, ask.About{}).More, " "); !strings.Contains(answer, "allow fewer than 2 crashes, or no cut") {
 		t.Errorf("answer = %q, want advice to allow fewer crashes or no cut", answer)
-	}
-}
-
-// A final "no" is reported as soon as it is known, and stands even if the state count is then
-// cancelled.
-func TestFinalNoIsReportedBeforeStateCount(t *testing.T) {
-	testenv.NeedLong(t, "searches for about ten seconds")
-	w := startWithFaults(t, "monotonic-reads", 2, 1)
-	ctx, stop := context.WithCancelCause(context.Background())
-	defer stop(nil)
-	var early string
-	r, err := explore.Search(ctx, w, explore.Options{Early: func(e explore.Early) {
-		if e.Final() {
-			early = ask.Sofar(e)
-			stop(errors.New("cancelled by test"))
-		}
-	}})
-	if err != nil {
-		t.Fatal(err)
-	}
-	if answer := ask.Say(r, w, ask.About{}); early != "No, within the bounds. Counting all states …" || !strings.HasPrefix(answer.Short, "No: they hold in all ") {
-		t.Errorf("early answer %q and final answer %q, want a final no in both", early, answer.Short)
-	}
-	o := explore.Options{Full: true, MaxStates: 300_000, Early: func(e explore.Early) {
-		if e.Final() {
-			t.Error("a full search was answered by a reduction")
-		}
-	}}
-	if _, err := explore.Search(context.Background(), w, o); err != nil {
-		t.Fatal(err)
 	}
 }

@@ -214,7 +214,7 @@ func reportNotes(r *explore.Report, w *engine.World, a About) []string {
 	if on := w.Resting(); on != "" && r.Broken == nil {
 		out = append(out, show.Resting(w))
 	}
-	out = slices.Concat(out, a.exerciseNotes(r, w), a.startNotes(r, w), initialValueNotes(r, w, a), a.unreachedNotes(r, w))
+	out = slices.Concat(out, a.unboundedNotes(r, w), a.exerciseNotes(r, w), a.startNotes(r, w), initialValueNotes(r, w, a), a.unreachedNotes(r, w))
 	if cfg := w.System().Config(); cfg.Network == engine.Bag && cfg.Menu.Dups == 0 && a.readsFlight(w.System(), cfg.Menu) {
 		out = append(out, phrase("of-flight"))
 	}
@@ -222,6 +222,9 @@ func reportNotes(r *explore.Report, w *engine.World, a About) []string {
 		out = append(out, phrase("misfits", strings.Join(r.Misfits, "; ")))
 	}
 	out = append(out, stageNotes(r, w, a)...)
+	if r.Together && r.Length < len(r.Trace) {
+		out = append(out, phrase("merged-length", formatSteps(r.Length)))
+	}
 	if i := slices.IndexFunc(r.Trace, func(c engine.Choice) bool { return c.Verb == engine.FireTimer }); i >= 0 {
 		out = append(out, phrase("any-timer", r.Trace[i].Line()))
 	}
@@ -241,10 +244,9 @@ func reportNotes(r *explore.Report, w *engine.World, a About) []string {
 }
 
 // Passed reports whether a search from w shows that the invariants hold, and not vacuously. It must
-// also reach the reachability properties, unless the query names its invariant and the file lists no
-// properties.
+// also reach the reachability properties that the file lists.
 func (a About) Passed(r *explore.Report, w *engine.World) bool {
-	if a.Invariant != "" || a.Property != nil && w.System().Config().Promised == nil {
+	if a.Invariant != "" || w.System().Config().Promised == nil {
 		return r.Exhausted && r.Broken == nil && !r.Found && !r.Vacuous()
 	}
 	return r.Passed()
@@ -259,8 +261,6 @@ func (a About) unreachedNotes(r *explore.Report, w *engine.World) []string {
 		return []string{phrase("not-yet", ids)}
 	case a.Passed(r, w):
 		return []string{phrase("never-unasked", ids)}
-	case w.System().Config().Promised == nil:
-		return []string{phrase("never", ids) + " " + phrase("never-default")}
 	default:
 		return []string{phrase("never", ids)}
 	}
@@ -337,8 +337,8 @@ func formatSteps(n int) string {
 	return phrase("steps", strconv.Itoa(n))
 }
 
-// Never reports the "sometimes" properties ids that were never reached. all says whether the search
-// was exhaustive.
+// Never reports the "sometimes" properties ids that were never reached. all says whether that
+// fails the check.
 func Never(ids []string, all bool) string {
 	if all {
 		return phrase("never-walk", strings.Join(ids, ", "))

@@ -102,6 +102,9 @@ func describeCalls(sys *engine.System, r *explore.Report) string {
 			words = phrase("calls-listed")
 		}
 	}
+	if m.InOrder {
+		words = phrase("calls-in-order")
+	}
 	switch {
 	case r.Course != nil && r.Course.Steered:
 		return words + "; " + phrase("steered")
@@ -137,16 +140,25 @@ func withFaults(m engine.Menu) string {
 	return phrase("no-faults")
 }
 
+// faultBudget is the number of faults of one kind that a fault model allows.
+type faultBudget struct {
+	n    int
+	word string
+}
+
+// faultBudgets returns the budgets of m that allow a fault on network n.
+func faultBudgets(m engine.Menu, n engine.Network) []faultBudget {
+	if n != engine.Bag {
+		m.Drops, m.Dups = 0, 0
+	}
+	all := []faultBudget{{m.Crashes, "crash"}, {m.Drops, "loss"}, {m.Dups, "copy"}, {m.Cuts, "cut"}, {m.Ticks, "tick"}}
+	return slices.DeleteFunc(all, func(f faultBudget) bool { return f.n == 0 })
+}
+
 // faultWords lists the fault budgets of m that apply to network n.
 func faultWords(m engine.Menu, n engine.Network) (parts []string) {
-	for _, f := range []struct {
-		n      int
-		word   string
-		onBags bool
-	}{{m.Crashes, "crash", false}, {m.Drops, "loss", true}, {m.Dups, "copy", true}, {m.Cuts, "cut", false}, {m.Ticks, "tick", false}} {
-		if f.n != 0 && (n == engine.Bag || !f.onBags) {
-			parts = append(parts, formatBudget(f.n, f.word))
-		}
+	for _, f := range faultBudgets(m, n) {
+		parts = append(parts, formatBudget(f.n, f.word))
 	}
 	if m.Ticks != 0 && m.Leap > 1 {
 		parts[len(parts)-1] = phrase("leaps", parts[len(parts)-1], strconv.Itoa(m.Leap))

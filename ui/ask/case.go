@@ -119,7 +119,7 @@ func (c *Case) searchWith(ctx context.Context, ch Change, mode searchMode) (*Oth
 // asked.
 func (c *Case) search(ctx context.Context, w *engine.World, at *timeline.Point, ch Change, mode searchMode) (*explore.Report, error) {
 	o := c.Options
-	o.Early, o.Progress, o.Goal, o.Depth, o.Count = nil, nil, nil, 0, false
+	o.Early, o.Progress, o.Goal = nil, nil, nil
 	if o.MaxStates == 0 || o.MaxStates > mode.maxStates {
 		o.MaxStates = mode.maxStates
 	}

@@ -102,7 +102,7 @@ func (a About) undecidedNotes(r *explore.Report, w *engine.World) (out []string)
 	}
 	nb := w.System().Numbering()
 	switch _, err := script.Invariance(a.Goal, w.System()); {
-	case !strings.HasSuffix(last.Stopped, " states") && !strings.HasPrefix(last.Stopped, "depth "):
+	case last.Stop != explore.StopStates && last.Stop != explore.StopDepth:
 		return out // it ran out of time or memory, which says nothing about the state space
 	case nb == nil && r.Course.Unbounded == nil:
 		return out

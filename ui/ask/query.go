@@ -129,6 +129,13 @@ func (a About) Begin(w *engine.World, m engine.Menu) (*engine.World, error) {
 	return From(w, m, n)
 }
 
+// Reductions returns the reductions that apply to the query. An expression may name a node or refer
+// to a nack, so it gets only those that depend on what it reads.
+func (a About) Reductions() explore.Reductions {
+	ofProtocol := a.Goal == ""
+	return explore.Reductions{Unobserved: true, Slow: true, Advisory: ofProtocol, Sinks: ofProtocol, Symmetry: ofProtocol}
+}
+
 // readsFlight reports whether the goal, the property or a ban depends on the messages in flight.
 func (a About) readsFlight(sys *engine.System, m engine.Menu) bool {
 	asks := func(r *engine.Reads) bool { return r != nil && r.Flight }

@@ -71,6 +71,9 @@ type sensitivityCheck struct {
 // tryQuickly searches with each request and its reply merged into one step. A run that it finds is
 // real, but finding none proves nothing.
 func (sc *sensitivityCheck) tryQuickly(ctx context.Context, todo []Change, maxStates int) {
+	if sc.Options.Depth > 0 { // merged steps would count as one
+		return
+	}
 	if sc.About.Node != "" { // the indistinguishable state may lie between a request and its reply
 		return
 	}
@@ -157,6 +160,10 @@ func (c *Case) largerBounds() []Change {
 	out := append(c.moreCalls(), c.moreFaults()...)
 	if m.NoFire {
 		out = append(out, Change{What: phrase("more-timers"), Flags: []Flag{{Name: "timers"}}, editMenu: func(m *engine.Menu) { m.NoFire = false }})
+	}
+	if m.InOrder {
+		flags := []Flag{{Name: "in-order", Gone: true}, {Name: "with", Value: "concurrent=true"}}
+		out = append(out, Change{What: phrase("any-order"), Flags: flags, editMenu: func(m *engine.Menu) { m.InOrder = false }})
 	}
 	if m.NoRepair {
 		out = append(out, Change{What: phrase("more-repair"), Flags: []Flag{{Name: "no-repair", Gone: true}, {Name: "with", Value: "repair=true"}}, editMenu: func(m *engine.Menu) { m.NoRepair = false }})

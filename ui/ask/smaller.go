@@ -136,6 +136,7 @@ func fewerNodes(sys *engine.System) (out []Change) {
 
 // timerBans returns a change for each kind of timer that bans it from firing.
 func timerBans(w *engine.World) (out []Change) {
+	var names []string // roles may share a timer
 	for _, r := range w.System().Protocol().Roles {
 		for _, t := range r.Timers {
 			lines := []string{"fire * " + t.Name}
@@ -149,8 +150,8 @@ func timerBans(w *engine.World) (out []Change) {
 					}
 				}
 			}
-			known := func(ch Change) bool { return ch.What == phrase("silent", t.Name) }
-			if len(lines) > 0 && !slices.ContainsFunc(out, known) {
+			if len(lines) > 0 && !slices.Contains(names, t.Name) {
+				names = append(names, t.Name)
 				out = append(out, banChange(phrase("silent", t.Name), lines...))
 			}
 		}

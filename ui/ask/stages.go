@@ -1,7 +1,7 @@
 package ask
 
 import (
-	"fmt"
+	"strconv"
 	"strings"
 
 	"synod/engine"
@@ -13,13 +13,10 @@ func Sofar(e explore.Early) string {
 	if e.Found() {
 		return phrase("early-yes", formatSteps(len(e.Report.Trace)))
 	}
-	if e.Final() {
-		return phrase("early-final")
-	}
 	if e.Part() {
 		return phrase("early-part", withFaults(e.Menu), formatSteps(e.Report.Whole))
 	}
-	return phrase("early-no", withFaults(e.Menu))
+	return phrase("early-no", strings.Join(append([]string{withFaults(e.Menu)}, formatLimits(e.Report.Blocking)...), ", "))
 }
 
 // stageNotes comments on the quick preliminary searches: that one was overturned, that the run they
@@ -27,13 +24,13 @@ func Sofar(e explore.Early) string {
 func stageNotes(r *explore.Report, w *engine.World, a About) (out []string) {
 	var no *explore.Early // the last stage that found nothing
 	for i := range r.Early {
-		if e := &r.Early[i]; !e.Found() && !e.Part() {
+		if e := &r.Early[i]; !e.Found() && !e.Part() && len(addedBounds(e, w)) == 0 {
 			no = e
 		}
 	}
 	found := r.Broken != nil || r.Found
 	switch {
-	case r.Longer && r.Stopped == "":
+	case r.Longer && r.Stop == 0:
 		return []string{phrase("longer-staged")}
 	case r.Longer && a.First != "":
 		return []string{phrase("longer", r.Stopped) + " " + phrase("any-run", a.First)}
@@ -81,18 +78,19 @@ func suggestLowerBounds(cfg engine.Config, slow bool) (less []string) {
 	if slow { // they cost nothing
 		cfg.Menu.Cuts, cfg.Menu.Drops = 0, 0
 	}
-	for _, words := range faultWords(cfg.Menu, cfg.Network) {
-		if one, single := strings.CutPrefix(words, "1 "); single {
-			less = append(less, "no "+one)
-		} else if strings.HasPrefix(words, "any ") {
-			less = append(less, "a limited number instead of "+words)
-		} else {
-			less = append(less, "fewer than "+words)
+	for _, f := range faultBudgets(cfg.Menu, cfg.Network) {
+		switch f.n {
+		case 1:
+			less = append(less, formatBudget(0, f.word))
+		case engine.Any:
+			less = append(less, phrase("limited-number", formatBudget(f.n, f.word)))
+		default:
+			less = append(less, phrase("fewer-than", formatBudget(f.n, f.word)))
 		}
 	}
 	for _, b := range cfg.Menu.Bounds {
 		if b.N > 1 {
-			less = append(less, fmt.Sprintf("%s below %d", b.Limit, b.N))
+			less = append(less, phrase("limit-below", b.Limit, strconv.Itoa(b.N)))
 		}
 	}
 	return less

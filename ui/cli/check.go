@@ -56,15 +56,15 @@ func (a *app) checkCommand() *cobra.Command {
 	f.StringVar(&sf.unknown, "unknown", "", "check whether --node can know this expression's value at the end of the script, or --at a point,\nby looking for a state that the node cannot distinguish but in which the value differs")
 	f.StringVar(&sf.node, "node", "", "the node for --unknown")
 	f.StringVar(&sf.net, "net", "", "network model: bag (unordered), set (unordered, lossy, duplicating) or fifo;\nby default the file's, with set in place of bag")
-	f.IntVar(&sf.depth, "depth", 0, "maximum number of steps in a run")
+	f.IntVar(&sf.depth, "depth", 0, "check only the runs of up to this many steps")
 	f.IntVar(&sf.maxStates, "max-states", 0, "stop after the search depth at which this many states are reached")
 	f.StringVar(&sf.memory, "max-memory", "4GiB", "stop when the search uses this much memory")
 	f.IntVar(&sf.workers, "workers", 0, "number of parallel workers; by default one per processor")
 	f.BoolVar(&sf.rpc, "rpc", false, "treat a request and its reply as one step")
 	f.IntVar(&sf.leap, "leap", 0, "with --ticks, how many ticks a clock advances in one step; 0: one")
-	f.BoolVar(&sf.symmetry, "symmetry", false, "symmetry reduction: count states that differ only in the names of symmetric nodes as one")
+	f.BoolVar(&sf.symmetry, "symmetry", false, "count states that differ only in the names of symmetric nodes as one; the default for\nan invariant of the protocol, except with --full")
 	f.BoolVar(&sf.first, "first", false, "stop at the first definite verdict, even if a shorter run may exist")
-	f.BoolVar(&sf.full, "full", false, "search without the reductions that the protocol declares")
+	f.BoolVar(&sf.full, "full", false, "search every state, without reductions")
 	f.BoolVar(&questions, "questions", false, "prove the answers to the file's questions")
 	f.BoolVar(&all, "all", false, "with --questions: check all built-in scenarios and lessons")
 	return cmd
@@ -81,6 +81,7 @@ type searchPlan struct {
 	from         *engine.World                // the state from which the resulting run replays
 	before       []engine.Choice              // the steps from the script's start to from
 	expect       func(*explore.Report) string // returns the expectation that ends the trace file
+	script       *script.Script               // the file; nil for a liveness check
 	skippedSteps int                          // see searchStart.skippedSteps
 }
 
@@ -135,7 +136,7 @@ func (a *app) runCheck(arg string, sf *searchFlags) error {
 
 // planSearch builds the start state and options of a search from the flags.
 func (a *app) planSearch(ss *searchStart, sf *searchFlags) (*searchPlan, error) {
-	plan := &searchPlan{from: ss.world, at: ss.at, before: ss.before, skippedSteps: ss.skippedSteps}
+	plan := &searchPlan{from: ss.world, at: ss.at, before: ss.before, script: ss.script, skippedSteps: ss.skippedSteps}
 	plan.expect = func(r *explore.Report) string {
 		switch {
 		case r.Broken != nil:
@@ -151,23 +152,16 @@ func (a *app) planSearch(ss *searchStart, sf *searchFlags) (*searchPlan, error) 
 	if sf.unknown != "" {
 		plan.from, plan.before = ss.start, nil
 	}
-	canReduce := plan.about.Goal == "" // reductions could hide states that a goal refers to
 	plan.options = explore.Options{
-		Early: func(e explore.Early) {
-			switch {
-			case e.Final() && sf.first:
-				sf.stopEarly(errors.New("--first"))
-			case e.Final() && !sf.asJSON: // print even to a pipe, whose reader is waiting too
-				a.clearProgress()
-				fmt.Fprintln(a.errs, a.sanitize(ask.Sofar(e)+" (--first would stop here)"))
-			default:
-				a.printIfTerminal(ask.Sofar(e))
-			}
-		},
+		Early:    func(e explore.Early) { a.onEarlyResult(e, sf) },
 		Property: sf.property, Depth: sf.depth, MaxStates: sf.maxStates, Workers: sf.workers, Progress: a.searchProgress(),
-		Full: sf.full, Count: sf.asJSON && !sf.first, // scripts may depend on the counts
-		Reduce: explore.Reductions{RPC: sf.rpc, Symmetry: sf.symmetry, Advisory: !sf.full && canReduce, Sinks: !sf.full && canReduce},
+		Full: sf.full,
 	}
+	if !sf.full {
+		plan.options.Reduce = plan.about.Reductions()
+	}
+	plan.options.Reduce.RPC = sf.rpc
+	plan.options.Reduce.Symmetry = plan.options.Reduce.Symmetry || sf.symmetry
 	var err error
 	if plan.options.MaxMemory, err = parseMemoryLimit(sf.memory); err != nil {
 		return nil, err
@@ -189,6 +183,30 @@ func (a *app) planSearch(ss *searchStart, sf *searchFlags) (*searchPlan, error) 
 		return nil, usageErrorf("%w", err)
 	}
 	return plan, plan.selectSearch(ss, sf)
+}
+
+// shorterRunTimeout bounds the search for a shorter run once one is known, unless a flag bounds the
+// search or asks for all of it. Tests change it.
+var shorterRunTimeout = 5 * time.Second
+
+// onEarlyResult prints a preliminary result. If that is the verdict, it also limits the rest of the
+// search.
+func (a *app) onEarlyResult(e explore.Early, sf *searchFlags) {
+	switch {
+	case !e.Final():
+		a.printIfTerminal(ask.Sofar(e))
+		return
+	case sf.first:
+		sf.stopEarly(errors.New("--first"))
+		return
+	case sf.timeout == 0 && sf.maxStates == 0 && !sf.full:
+		limit := fmt.Errorf("its limit of %v", shorterRunTimeout)
+		time.AfterFunc(shorterRunTimeout, func() { sf.stopEarly(limit) })
+	}
+	if !sf.asJSON { // print even to a pipe, whose reader is waiting too
+		a.clearProgress()
+		fmt.Fprintln(a.errs, a.sanitize(ask.Sofar(e)+" (--first would stop here)"))
+	}
 }
 
 // query returns the question that the flags ask at ss.

@@ -97,19 +97,17 @@ func (a *app) printAnswer(ctx context.Context, r *explore.Report, plan *searchPl
 		doc.Assumed, doc.Unchecked = plan.world.Assumed(), len(plan.world.System().Config().Start) > 0
 		doc.Changes = plan.changesOf(f.run)
 		doc.addLiveness(r)
+		if limits, _ := ask.Limits(r, plan.world); len(limits) > 0 {
+			doc.Next = formatFlags(limits)
+		}
 		doc.addSensitivity(plan.findSensitivity(ctx, r, sf), sf)
 		for _, o := range f.smaller.Decided {
 			doc.Decided = append(doc.Decided, Less{With: o.What, Found: o.Found(), Worlds: o.Report.States, Command: sf.rerunCommand(o.Flags)})
 		}
 		return a.printJSON(doc)
 	}
-	if err := a.printLines(answer.Question, answer.Short); err != nil {
+	if err := a.printLines(append([]string{answer.Question, answer.Short}, plan.nextSteps(r, sf)...)...); err != nil {
 		return err
-	}
-	if next := nextFlags(r, plan.about.Goal); next != "" {
-		if err := a.printLines("Next: " + next); err != nil {
-			return err
-		}
 	}
 	h := plan.findSensitivity(ctx, r, sf)
 	lines := f.smaller.Say(plan.about, formatFlags)
@@ -137,9 +135,24 @@ func (a *app) printAnswer(ctx context.Context, r *explore.Report, plan *searchPl
 	return a.printLines(append(lines, answer.Cost)...)
 }
 
+// nextSteps returns the advice that follows the verdict at once.
+func (p *searchPlan) nextSteps(r *explore.Report, sf *searchFlags) (lines []string) {
+	if next := nextFlags(r, p.about.Goal); next != "" {
+		lines = append(lines, "Next: "+next)
+	}
+	if command := p.suggestCalls(r, sf); command != "" {
+		lines = append(lines, "No client makes a call in this model. With the usual ones: "+command)
+	}
+	if note := p.noteScriptedViolation(r, sf); note != "" {
+		lines = append(lines, note)
+	}
+	return lines
+}
+
 // rpcMayHelp reports whether an undecided search could be repeated under the RPC reduction.
 func rpcMayHelp(r *explore.Report, plan *searchPlan, sf *searchFlags) bool {
-	undecided := r.Stopped != "" && r.Broken == nil && !r.Found
+	limits, _ := ask.Limits(r, plan.world)
+	undecided := r.Stop != 0 && r.Stop != explore.StopDepth && r.Broken == nil && !r.Found && len(limits) == 0
 	hasReplies := slices.ContainsFunc(plan.world.System().Protocol().Kinds, func(k engine.Kind) bool { return k.Reply })
 	return undecided && hasReplies && !sf.rpc && sf.unknown == "" && r.Course == nil
 }

@@ -20,6 +20,7 @@ import (
 var update = flag.Bool("update", false, "regenerate expected output")
 
 func TestMain(m *testing.M) {
+	shorterRunTimeout = time.Hour
 	followUpTimeout = 100 * time.Millisecond     // most tests ignore the follow-up searches
 	if os.Getenv("SYNOD_TEST_FOLLOW_UP") != "" { // set by scripts that read their results
 		followUpTimeout = time.Hour

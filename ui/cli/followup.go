@@ -4,18 +4,22 @@ import (
 	"context"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"synod/engine"
 	"synod/engine/explore"
+	"synod/presets"
 	"synod/ui/ask"
 )
 
-// followUpTimeout bounds the extra searches that vary one assumption at a time. Tests change it.
-var followUpTimeout = 10 * time.Second
+// followUpTimeout bounds the extra searches that vary one assumption at a time, unless --timeout
+// allows more. Tests change it.
+var followUpTimeout = 5 * time.Second
 
 // findSensitivity repeats a completed search that found nothing, relaxing one assumption at a time,
 // to learn which would change the answer. It does nothing for other results or with --first.
@@ -23,7 +27,7 @@ func (p *searchPlan) findSensitivity(ctx context.Context, r *explore.Report, sf 
 	if sf.first || r.Broken != nil || r.Found || r.Refuted() || !r.Exhausted {
 		return h
 	}
-	ctx, stop := context.WithTimeout(ctx, followUpTimeout)
+	ctx, stop := context.WithTimeout(ctx, max(followUpTimeout, sf.timeout))
 	defer stop()
 	c := p.baseCase()
 	c.Report, c.Untested = r, r.Vacuous()
@@ -36,16 +40,83 @@ func (p *searchPlan) trySmallerModels(r *explore.Report, sf *searchFlags) (s ask
 	if sf.first || r.Exhausted || r.Broken != nil || r.Found || r.Unjudged != "" {
 		return s
 	}
+	if _, decided := ask.Limits(r, p.world); decided || sf.depth > 0 && r.Stop == explore.StopDepth {
+		return s // the answer already says as much as they could
+	}
 	if sf.timeout > 0 && p.world.System().Protocol().Outside { // programs are too slow to finish anything soon
 		return s
 	}
 	limit := followUpTimeout
 	if sf.timeout > 0 { // a user who set a short timeout does not want to wait much longer
-		limit = min(limit, max(sf.timeout, followUpTimeout/5))
+		limit = min(limit, max(sf.timeout, followUpTimeout*2/5))
 	}
 	ctx, stop := interruptibleContext(limit)
 	defer stop()
 	return p.baseCase().Smaller(ctx)
+}
+
+// scenariosForCalls is the number of a protocol's first scenarios in which its usual calls are sought.
+const scenariosForCalls = 3
+
+// suggestCalls returns a command that repeats a search without any call with the protocol's usual
+// ones. It returns "" if the search had calls or found a run.
+func (p *searchPlan) suggestCalls(r *explore.Report, sf *searchFlags) string {
+	if len(p.menu.Calls) > 0 || p.world.History().Len() > 0 || r.Broken != nil || r.Found || r.Course != nil && r.Course.Holds {
+		return ""
+	}
+	scenarios := slices.DeleteFunc(presets.Cards(), func(preset presets.Preset) bool {
+		return preset.Script.Head.Protocol != p.world.System().Protocol().Name
+	})
+	var best []ask.Flag
+	for _, preset := range scenarios[:min(len(scenarios), scenariosForCalls)] {
+		if flags := p.callFlags(preset.Name); len(flags) > len(best) && len(best) < 2 {
+			best = flags
+		}
+	}
+	if len(best) == 0 {
+		return ""
+	}
+	return sf.rerunCommand(best)
+}
+
+// callFlags returns a --call flag for each client's first call in the named scenario's check, without
+// its options. It leaves out calls that cannot be made in the search's start state.
+func (p *searchPlan) callFlags(name string) (flags []ask.Flag) {
+	preset, _ := presets.Find(name)
+	var clients []engine.NodeID
+	for _, c := range ask.Menu(preset.Script.Head, p.world.System().Protocol()).Calls {
+		if via := slices.Index(c.Args(), "via"); via >= 0 {
+			c.Key = strings.Join(c.Args()[:via], " ")
+		}
+		if p.world.Legal(c) != nil || slices.Contains(clients, c.From) {
+			continue
+		}
+		clients = append(clients, c.From)
+		flags = append(flags, ask.Flag{Name: "call", Value: strings.TrimPrefix(c.Line(), engine.CallOp.String()+" ")})
+	}
+	return flags
+}
+
+// noteScriptedViolation returns a remark if the invariant holds in the search, although the file's own
+// run violates it. Otherwise it returns "".
+func (p *searchPlan) noteScriptedViolation(r *explore.Report, sf *searchFlags) string {
+	if p.script == nil || p.about.Property == nil || sf.at != "" || !r.Exhausted || r.Broken != nil || p.script.Changed() || len(sf.off) > 0 {
+		return ""
+	}
+	played, err := playScript(p.script)
+	if err != nil {
+		return ""
+	}
+	if broken, _ := ask.Violated(played.End, p.about.Property); broken == nil {
+		return ""
+	}
+	note := "The file's own run violates it, with steps that are outside these bounds."
+	for _, at := range slices.Backward(played.Line()) {
+		if at.Choice.Verb == engine.Assume {
+			return note + " To check from its last assumption: " + sf.rerunCommand([]ask.Flag{{Name: "at", Value: strconv.Itoa(at.Step)}})
+		}
+	}
+	return note
 }
 
 // baseCase returns the original search, for follow-up searches to vary.

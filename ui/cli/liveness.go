@@ -89,7 +89,7 @@ func (a *app) checkLiveness(cmd *cobra.Command, arg string, sf *searchFlags) err
 	plan.about.Took, plan.about.Bytes = time.Since(began), heapBytes()-min(before, heapBytes())
 	a.clearProgress()
 	f, writeErr := &searchOutcome{}, error(nil)
-	if r.Stopped != "" && signalError(ctx) == nil {
+	if r.Stop != 0 && signalError(ctx) == nil {
 		f.smaller = plan.trySmallerModels(r, sf)
 		r = f.smaller.Into(r)
 	}

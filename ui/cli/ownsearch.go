@@ -217,5 +217,5 @@ func (a *app) runDeepSearch(ss *searchStart, sf *searchFlags) error {
 	if err := a.printWalk(ss, r, file, sf); err != nil {
 		return err
 	}
-	return cmp.Or(writeErr, walkExitStatus(ctx, r))
+	return cmp.Or(writeErr, walkExitStatus(ctx, r, ss))
 }

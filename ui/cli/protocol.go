@@ -4,6 +4,7 @@ import (
 	"bufio"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -250,16 +251,34 @@ func (rw *referenceWriter) writeDifferences(set *engine.LabelSet) {
 	}
 }
 
+// writeNewDifferences is writeDifferences, but refers to the list before it for the items that the
+// two share.
+func (rw *referenceWriter) writeNewDifferences(set engine.LabelSet, previous *engine.LabelSet) {
+	var shared []string
+	for i, d := range previous.Differs {
+		if at := slices.Index(set.Differs, d); at >= 0 {
+			set.Differs = slices.Delete(slices.Clone(set.Differs), at, at+1)
+			shared = append(shared, strconv.Itoa(i+1))
+		}
+	}
+	rw.writeDifferences(&set)
+	if len(shared) > 0 {
+		rw.writeParagraph("  ", "These items of the list above apply too: "+strings.Join(shared, ", ")+".", nameColumn+1+textColumn)
+	}
+}
+
 // printDifferences prints how real systems differ from the given protocols: the system named by
 // --labels, or all.
 func (a *app) printDifferences(protocols engine.Registry) error {
 	var out strings.Builder
 	s := &referenceWriter{out: bufio.NewWriter(&out), sanitize: a.sanitize}
 	for _, p := range protocols {
-		for i := range p.Labels {
-			if set := &p.Labels[i]; a.labels == "" || a.labels == set.Name {
+		var previous engine.LabelSet
+		for _, set := range p.Labels {
+			if a.labels == "" || a.labels == set.Name {
 				s.startSection(set.Title + " (protocol: " + p.Name + ", labels: " + set.Name + ")")
-				s.writeDifferences(set)
+				s.writeNewDifferences(set, &previous)
+				previous = set
 			}
 		}
 	}

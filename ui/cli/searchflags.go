@@ -28,7 +28,7 @@ type searchFlags struct {
 	leap                         int
 	memory                       string
 	rpc, full, timed, symmetry   bool
-	noRepair, timers             bool
+	noRepair, timers, inOrder    bool
 	runs, steps                  int
 	first                        bool
 	stopEarly                    context.CancelCauseFunc // stops the search early, for --first
@@ -50,6 +50,7 @@ func (sf *searchFlags) addTo(cmd *cobra.Command, defaultProperty string) {
 	f.StringArrayVar(&sf.limits, "limit", nil, "NAME=N: a protocol-specific bound, such as ballots=2")
 	f.StringArrayVar(&sf.never, "never", nil, "exclude a step, such as 'crash S1', 'fire * election' or\n'fire S2 election while up(\"S1\")'")
 	f.StringArrayVar(&sf.calls, "call", nil, "allow a call in addition to the file's, such as 'c1 get k'")
+	f.BoolVar(&sf.inOrder, "in-order", false, "make the calls one after another, in the order given, each after the one before it has succeeded")
 	f.StringArrayVar(&sf.assume, "assume", nil, "change the start state: 'S2 wiped', a start line such as 'A1 promised 2.P2',\nor a late copy of an earlier message, such as 'A2>P2 promise'")
 	f.StringArrayVar(&sf.off, "off", nil, "a rule to switch off")
 	f.StringVar(&sf.property, "property", "", "the property to check, or all; by default, "+defaultProperty)
@@ -135,6 +136,7 @@ func (sf *searchFlags) overrideFaultModel(m engine.Menu) (engine.Menu, error) {
 	}
 	m.Leap = max(m.Leap, sf.leap)
 	m.NoRepair = m.NoRepair || sf.noRepair
+	m.InOrder = m.InOrder || sf.inOrder
 	m.NoFire = m.NoFire && !sf.timers
 	m.Never = slices.Clone(m.Never)
 	for _, line := range sf.never {

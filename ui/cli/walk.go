@@ -88,7 +88,7 @@ func (a *app) runWalk(arg string, sf *searchFlags) error {
 	if err := a.printWalk(ss, r, file, sf); err != nil {
 		return err
 	}
-	return cmp.Or(writeErr, walkExitStatus(ctx, r))
+	return cmp.Or(writeErr, walkExitStatus(ctx, r, ss))
 }
 
 // walkFrom takes random runs from w, unless the run to ss has already violated the invariant.
@@ -103,11 +103,16 @@ func walkFrom(ctx context.Context, ss *searchStart, w *engine.World, o explore.W
 	return explore.Walk(ctx, w, o)
 }
 
-func walkExitStatus(ctx context.Context, r *explore.WalkReport) error {
+// missesListedGoal reports whether complete walks missed a reachability property that the file lists.
+func missesListedGoal(r *explore.WalkReport, ss *searchStart) bool {
+	return r.Stopped == "" && len(r.Never) > 0 && ss.world.System().Config().Promised != nil
+}
+
+func walkExitStatus(ctx context.Context, r *explore.WalkReport, ss *searchStart) error {
 	switch {
 	case signalError(ctx) != nil:
 		return signalError(ctx)
-	case r.Broken != nil, r.Stopped == "" && len(r.Never) > 0:
+	case r.Broken != nil, missesListedGoal(r, ss):
 		return silentExit(exitFailure)
 	case r.Stopped != "", r.Unjudged != "":
 		return silentExit(exitUnfinished)
@@ -201,7 +206,7 @@ func (a *app) printWalk(ss *searchStart, r *explore.WalkReport, file *script.Scr
 		out = append(out, ask.Reading(&r.Gauges[i]))
 	}
 	if len(r.Never) > 0 && r.Broken == nil {
-		out = append(out, ask.Never(r.Never, r.Stopped == ""))
+		out = append(out, ask.Never(r.Never, missesListedGoal(r, ss)))
 	}
 	switch {
 	case r.Broken == nil && r.Unjudged != "":

@@ -117,7 +117,7 @@ func (ck *checker) checkSafety(start *searchStart, p *Proof) error {
 	}
 	o := ck.options
 	o.Property = p.Claim().Test
-	o.Reduce = explore.Reductions{Advisory: true, Sinks: true, Symmetry: true}
+	o.Reduce = about.Reductions()
 	r, err := ask.Break(ck.ctx, start.at, about.Property, w, o)
 	if err != nil {
 		return err
@@ -144,7 +144,8 @@ func (ck *checker) tryBeyondLimits(start *searchStart, about ask.About, w *engin
 // one that the node cannot distinguish and in which the value differs.
 func (ck *checker) checkKnowledge(start *searchStart, p *Proof) error {
 	c := p.Claim()
-	w, err := ask.About{Goal: c.Test}.Begin(start.initial, start.menu)
+	about := ask.About{Goal: c.Test, Node: engine.NodeID(c.Node)}
+	w, err := about.Begin(start.initial, start.menu)
 	if err != nil {
 		return err
 	}
@@ -153,7 +154,7 @@ func (ck *checker) checkKnowledge(start *searchStart, p *Proof) error {
 		return err
 	}
 	o := ck.options
-	o.Reads = x.Reads()
+	o.Reads, o.Reduce = x.Reads(), about.Reductions()
 	r, err := explore.Unknown(ck.ctx, w, start.at.World, engine.NodeID(c.Node), x.Eval, o)
 	if err != nil {
 		return err
@@ -161,7 +162,7 @@ func (ck *checker) checkKnowledge(start *searchStart, p *Proof) error {
 	if r.Unmatched && r.Exhausted {
 		return fmt.Errorf("the model checker reaches no state that %s cannot distinguish from this one; expected other bounds, such as with crashes=1", c.Node)
 	}
-	r = ck.tryBeyondLimits(start, ask.About{Goal: c.Test, Node: engine.NodeID(c.Node)}, w, o, r)
+	r = ck.tryBeyondLimits(start, about, w, o, r)
 	p.recordSearch(w, r, r.Found, c.Way == script.CannotKnow)
 	return nil
 }

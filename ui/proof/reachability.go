@@ -51,6 +51,7 @@ func (s *sharedSearch) run(ck *checker) error {
 	for left := s.goals; len(left) > 0; {
 		o := ck.options
 		o.Goal, o.Reads = anyOf(left), readsOf(left)
+		o.Reduce = s.about.Reductions()
 		r, err := explore.Search(ck.ctx, w, o)
 		if err != nil {
 			return err
@@ -75,7 +76,7 @@ func (s *sharedSearch) run(ck *checker) error {
 			}
 			result := r
 			if !there {
-				result = ck.tryBeyondLimits(s.start, g.query(), w, ck.options, r)
+				result = ck.tryBeyondLimits(s.start, g.query(), w, o, r)
 			}
 			g.proof.recordSearch(w, result, result.Found, g.proof.Claim().Way == script.Can)
 		}

@@ -14,7 +14,7 @@ import (
 )
 
 // followUpTimeout limits the search that follows an answer.
-const followUpTimeout = 10 * time.Second
+const followUpTimeout = 5 * time.Second
 
 // Further is the result of a follow-up search: the assumptions on which a "no" depends or, if the
 // first search was incomplete, what smaller searches decide.

@@ -67,7 +67,6 @@ func (s *Session) CanBreak() (search func() Answered, err error) {
 	here := s.Time.Cursor()
 	p := ask.Property(here.World.System(), "")
 	return s.startQuery(here, ask.About{Property: p}, func(ctx context.Context, w *engine.World, o explore.Options) (r, _ *explore.Report, err error) {
-		o.Reduce = explore.Reductions{Advisory: true, Sinks: true, Symmetry: true}
 		r, err = ask.Break(ctx, here, p, w, o)
 		return r, nil, err
 	})
@@ -128,10 +127,11 @@ func (s *Session) startQuery(from *timeline.Point, about ask.About, find searchF
 	}
 	q := &Search{at: at, from: from, about: about, world: w, ctx: ctx, cancel: cancel}
 	q.asked = &ask.Case{About: about, At: at, Menu: menu, World: w, Options: explore.Options{
-		MaxMemory: ask.Memory(searchMemory), Reduce: explore.Reductions{Advisory: about.Goal == "", Sinks: about.Goal == ""},
+		MaxMemory: ask.Memory(searchMemory), Reduce: about.Reductions(),
 	}}
 	s.Asked = q
 	o := explore.Options{MaxMemory: ask.Memory(searchMemory), Progress: func(p explore.Progress) { q.progress.Store(&p) }, Rest: s.Rest}
+	o.Reduce = about.Reductions()
 	o.Early = func(e explore.Early) { q.storeInterim(from.World, e) }
 	return func() Answered {
 		began := time.Now()

@@ -93,7 +93,7 @@ func (s *Session) Try(e *script.Entry, protocols engine.Registry) (search func()
 	if err != nil {
 		return nil, err
 	}
-	o := explore.Options{MaxMemory: ask.Memory(searchMemory), Reduce: explore.Reductions{Advisory: true, Sinks: true, Symmetry: true}, Rest: s.Rest}
+	o := explore.Options{MaxMemory: ask.Memory(searchMemory), Reduce: about.Reductions(), Rest: s.Rest}
 	return func() Tried {
 		t := Tried{entry: e, At: len(taken)}
 		r, err := ask.Break(context.Background(), at, about.Property, w, o)
