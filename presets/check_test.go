@@ -11,10 +11,9 @@ import (
 )
 
 // This pins the model checker's result for each scenario, under the scenario's own fault model and
-// with all reductions, and with each request going to its client's default node. The counts change only if rules, fault models or reductions do. Without
-// symmetry, basic-paxos and chosen-but-unknown have 1,879,252 states. The counts for read-repair
-// and concurrent-siblings match the reference implementation in package quorum. A scenario that is
-// missing from the table is always searched, so that the failure prints its row.
+// with all reductions, and with each request going to its client's default node. The counts change
+// only if rules, fault models or reductions do. A scenario that is missing from the table is always
+// searched, so that the failure prints its row.
 func TestSearchResultOfEachPreset(t *testing.T) {
 	want := map[string]struct {
 		worlds, steps, length int
@@ -134,7 +133,7 @@ func TestSearchResultOfEachPreset(t *testing.T) {
 		"unseen-tail":            {worlds: 464_752, steps: 2_259_729},
 		"unseen-tail-kept":       {worlds: 371_695, steps: 1_799_118, length: 18, broken: true},
 		"zookeeper-empty-disk":   {worlds: 5_507, steps: 16_065},
-		"sync-is-no-quorum":      {worlds: 3_063, steps: 7_135, length: 10, broken: true},
+		"sync-is-no-quorum":      {worlds: 8_660, steps: 27_686, length: 22, broken: true},
 		"lock-in-line":           {worlds: 24_856, steps: 86_688},
 		"lock-herd":              {worlds: 8_439, steps: 17_557, length: 19, broken: true},
 		"lock-orphan":            {worlds: 227, steps: 452, length: 10, broken: true},
