@@ -106,6 +106,8 @@ func (c *calm) run() engine.Verdict {
 		case c.passTime(fires) || wasBusy || len(c.queue) > 0:
 		case problem != "":
 			return engine.Breaks("after a calm period, " + problem)
+		case slices.ContainsFunc(c.reads, isPending):
+			return engine.Breaks("after a calm period, " + failure)
 		default:
 			return engine.CannotJudge("after a calm period, " + failure)
 		}
@@ -124,25 +126,27 @@ func (c *calm) readAll() (succeeded []*engine.Op, failure string) {
 			c.deliverQueued()
 		}
 	}
-	isPending := func(op *engine.Op) bool { return op.Outcome == engine.Pending }
 	for n := 0; n < maxReadFires*len(c.nodes) && slices.ContainsFunc(c.reads, isPending); n++ {
 		if !c.fireEarliest(2 * calmMillis) {
 			c.deliverQueued()
 		}
 	}
 	c.firstID += len(c.requests)
+	silence := ""
 	for _, read := range c.reads {
 		switch read.Outcome {
 		case engine.OK:
 			succeeded = append(succeeded, read)
 		case engine.Pending:
-			failure = cmp.Or(failure, fmt.Sprintf("%s does not answer %s", read.Client, formatCall(read)))
+			silence = cmp.Or(silence, fmt.Sprintf("%s does not answer %s", read.Client, formatCall(read)))
 		default:
 			failure = cmp.Or(failure, fmt.Sprintf("%s answers %s with %s", read.Client, formatCall(read), read.Value))
 		}
 	}
-	return succeeded, failure
+	return succeeded, cmp.Or(silence, failure)
 }
+
+func isPending(op *engine.Op) bool { return op.Outcome == engine.Pending }
 
 // passTime fires up to n timers, and reports whether there was any.
 func (c *calm) passTime(n int) bool {

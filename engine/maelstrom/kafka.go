@@ -144,13 +144,14 @@ func checkRecords(records []logRecord, ops []*engine.Op) string {
 // checkPoll checks that a poll returned consecutive records from the offset that it asked for.
 func checkPoll(poll *engine.Op, records []logRecord) string {
 	from, _ := strconv.Atoi(poll.Args[1])
-	next := from
-	for _, r := range revealedRecords(poll) {
+	next, revealed := from, revealedRecords(poll)
+	for _, r := range revealed {
 		if r.offset < next {
 			return fmt.Sprintf("%s polled from offset %d and got offset %d out of order", poll.Client, from, r.offset)
 		}
 		for _, known := range records {
-			if next <= known.offset && known.offset < r.offset {
+			comesLater := slices.ContainsFunc(revealed, func(r logRecord) bool { return r.offset == known.offset })
+			if next <= known.offset && known.offset < r.offset && !comesLater {
 				return fmt.Sprintf("%s polled from offset %d and got offset %d, but not the message %s at offset %d", poll.Client, from, r.offset, known.message, known.offset)
 			}
 		}

@@ -49,7 +49,7 @@ func Protocol(ask func(*Memory) Programs) *engine.Protocol {
 			{Name: "revision", Help: "the version of this model: synod own writes 2, and 1 replays older recordings", Default: "1", Min: 1, Max: 2},
 		},
 		Roles: []engine.Role{
-			{ID: "client", Plural: "clients", Client: true, Calls: allCallSpecs(), Timers: []engine.TimerSpec{{Name: timeoutTimer, Help: "the client gives up; its request may still take effect"}}},
+			{ID: "client", Plural: "clients", Client: true, Calls: allCallSpecs(), Workload: engine.Workload{Next: nextRequest}, Timers: []engine.TimerSpec{{Name: timeoutTimer, Help: "the client gives up; its request may still take effect"}}},
 			{ID: "node", Plural: "nodes", Column: 1, Peers: true, Hub: true, Timers: []engine.TimerSpec{{Name: timerName, Help: "time passes until the program sends a message, for at most ten seconds"}}},
 			{ID: "service", Plural: "services", Column: 2, Client: true, Timers: []engine.TimerSpec{{Name: refreshTimerPrefix + engine.AnyNode, Help: engine.AnyNode + " sees the latest writes"}}},
 		},

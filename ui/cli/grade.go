@@ -2,6 +2,7 @@ package cli
 
 import (
 	"fmt"
+	"slices"
 
 	"github.com/spf13/cobra"
 
@@ -22,13 +23,17 @@ type gradeResult struct {
 	Problem string `json:"problem,omitempty"`
 	Breaks  string `json:"breaks,omitempty"` // for a program, the trial that it failed and why
 	Equal   int    `json:"equal,omitempty"`  // the number of its group of identical runs
+
+	Tried     *gradeEffort `json:"tried,omitempty"`     // for a program
+	Undecided bool         `json:"undecided,omitempty"` // a program has reached the time limit; see Problem
 }
 
 func (a *app) gradeCommand() *cobra.Command {
 	var asJSON, asCSV bool
-	trace := outputFile{option: "--trace"}
+	programs := &programGradeFlags{trace: outputFile{option: "--trace"}}
+	trace := &programs.trace
 	var cmd *cobra.Command
-	cmd = newCommand("grade [EXERCISE RUN|FOLDER... | WORKLOAD FOLDER... -- COMMAND...] [--csv | --json] [--trace FILE] [--nodes N] [--isolation LEVEL]", noArgsOrAtLeast(2), func(args []string) error {
+	cmd = newCommand("grade [EXERCISE RUN|FOLDER... | WORKLOAD FOLDER... -- COMMAND...] [--csv | --json] [--trace FILE] [--nodes N] [--isolation LEVEL] [--seed N] [--runs N] [--timeout TIME]", noArgsOrAtLeast(2), func(args []string) error {
 		dash := cmd.ArgsLenAtDash()
 		switch {
 		case asCSV && asJSON:
@@ -36,13 +41,13 @@ func (a *app) gradeCommand() *cobra.Command {
 		case dash >= 0 && (dash < 2 || dash == len(args)):
 			return usageErrorf("to grade programs, write synod grade WORKLOAD FOLDER -- COMMAND, such as synod grade broadcast handed-in -- ./run")
 		case dash >= 0:
-			return a.gradePrograms(args[0], args[1:dash], args[dash:], programSettings(cmd), asJSON, asCSV, &trace)
-		case len(programSettings(cmd)) > 0:
-			return usageErrorf("--nodes and --isolation apply only to programs; write their command after --")
+			return a.gradePrograms(args[0], args[1:dash], args[dash:], programs, asJSON, asCSV)
+		case slices.ContainsFunc(programOnlyFlags, cmd.Flags().Changed):
+			return usageErrorf("--nodes, --isolation, --seed, --runs and --timeout apply only to programs; write their command after --")
 		case asCSV && len(args) == 0:
 			return usageErrorf("--csv applies only to runs of an exercise; write synod grade EXERCISE FOLDER --csv")
 		case len(args) == 0:
-			return a.gradeUserProtocol(asJSON, &trace)
+			return a.gradeUserProtocol(asJSON, trace)
 		case cmd.Flags().Changed("trace"):
 			return usageErrorf("--trace applies only when grading your own protocol (no arguments) or programs (after --)")
 		}
@@ -71,7 +76,7 @@ func (a *app) gradeCommand() *cobra.Command {
 	cmd.Flags().BoolVar(&asCSV, "csv", false, "print the table as CSV")
 	cmd.Flags().StringVar(&trace.path, "trace", "", "write the counterexample for the first failure to this file")
 	trace.addForceFlag(cmd)
-	addProgramGradeFlags(cmd)
+	programs.add(cmd)
 	return cmd
 }
 

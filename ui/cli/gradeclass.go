@@ -142,12 +142,14 @@ func (c *classReport) tableRows(par int) (head []string, rows [][]string) {
 	for _, d := range c.Runs {
 		row := []string{d.Run, "not solved", fmt.Sprint(d.Steps), "", d.Problem}
 		switch {
+		case d.Undecided:
+			row[1], row[2] = "not decided", ""
 		case d.Problem != "":
 			row[1], row[2] = "not graded", ""
 		case d.Solved:
 			row[1] = "solved"
 			if c.programs {
-				row[2] = ""
+				row[2], row[4] = "", "passed "+d.Tried.String()
 			}
 		default:
 			row[4] = cmp.Or(d.Breaks, describeForbiddenStep(script.Grade{Beyond: d.Beyond}))

@@ -3,15 +3,18 @@ package cli
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"os"
 	"path/filepath"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/spf13/cobra"
 
 	"synod/engine"
 	"synod/engine/maelstrom"
+	"synod/internal/prose"
 	"synod/ui/internal/stress"
 	"synod/ui/made"
 	"synod/ui/own"
@@ -19,13 +22,16 @@ import (
 	"synod/ui/store"
 )
 
-// gradePrograms runs command in each student's folder and grades it on a workload, with the
-// given settings. A program that does not start does not stop the others.
-func (a *app) gradePrograms(workload string, folders, command []string, settings []engine.Setting, asJSON, asCSV bool, trace *outputFile) error {
+// gradePrograms runs command in each student's folder and grades it on a workload. A program
+// that does not start, or reaches the time limit, does not stop the others.
+func (a *app) gradePrograms(workload string, folders, command []string, f *programGradeFlags, asJSON, asCSV bool) error {
+	if f.timeout <= 0 || f.cmd.Flags().Changed("runs") && f.runs < 1 {
+		return usageErrorf("--runs and --timeout must be positive, as in --runs 200 --timeout 2m")
+	}
 	if !slices.Contains(maelstrom.Workloads(), workload) {
 		return usageErrorf("there is no workload '%s'; expected %s", workload, engine.Nearest(workload, maelstrom.Workloads()))
 	}
-	if _, err := engine.New(maelstrom.Protocol(nil), engine.Config{Settings: settings}); err != nil {
+	if _, err := engine.New(maelstrom.Protocol(nil), engine.Config{Settings: f.settings()}); err != nil {
 		return usageErrorf("%w", err)
 	}
 	folders, err := studentFolders(folders, command)
@@ -35,20 +41,26 @@ func (a *app) gradePrograms(workload string, folders, command []string, settings
 	ctx, stop := interruptibleContext(0)
 	defer stop()
 	all, status := classReport{Synod: plain.FormatVersion, programs: true}, exitOK
+	show := a.progressBar()
 	for i, folder := range folders {
-		if show := a.progressBar(); show != nil {
-			show(1<<40, float64(i)/float64(len(folders)), folder)
-		}
-		d, err := a.gradeProgram(ctx, workload, folder, command, settings, trace)
 		if ctx.Err() != nil {
-			return cmp.Or(signalError(ctx), ctx.Err())
+			break // the rows so far are still printed
 		}
+		progress := func(done float64) {
+			if show != nil {
+				show(1<<40, (float64(i)+done)/float64(len(folders)), folder)
+			}
+		}
+		progress(0)
+		d, err := a.gradeProgram(ctx, workload, folder, command, f, progress)
 		d.Run = a.sanitize(folder)
 		switch {
 		case err != nil:
 			d.Problem, status = a.sanitize(trimStartContext(err.Error())), exitUsage
-		case !d.Solved:
-			status = max(status, exitFailure)
+		case d.Undecided:
+			status = cmp.Or(status, exitUnfinished)
+		case !d.Solved && status != exitUsage:
+			status = exitFailure
 		}
 		all.Runs = append(all.Runs, d)
 	}
@@ -61,7 +73,7 @@ func (a *app) gradePrograms(workload string, folders, command []string, settings
 	default:
 		err = a.printLines(a.formatTable(all.tableRows(0))...)
 	}
-	if err != nil || status == exitOK {
+	if err = cmp.Or(err, signalError(ctx)); err != nil || status == exitOK {
 		return err
 	}
 	return silentExit(status)
@@ -96,37 +108,73 @@ func studentFolders(args, command []string) (folders []string, err error) {
 }
 
 // gradeProgram grades the program in one folder. With --trace, it saves the failing run there.
-func (a *app) gradeProgram(ctx context.Context, workload, folder string, command []string, settings []engine.Setting, trace *outputFile) (d gradeResult, err error) {
+func (a *app) gradeProgram(ctx context.Context, workload, folder string, command []string, f *programGradeFlags, progress func(done float64)) (d gradeResult, err error) {
 	programs, err := own.New(command, folder, func(line string) { a.warnf("%s: %s", folder, line) })
 	if err != nil {
 		return d, err
 	}
 	defer programs.Close()
-	defer context.AfterFunc(ctx, programs.Interrupt)()
-	failure, trial, err := stress.Grade(ctx, forkPrograms(programs), workload, settings)
-	if err != nil || failure == nil {
-		return gradeResult{Solved: err == nil}, err
+	ctx, cancel := context.WithTimeoutCause(ctx, f.timeout, fmt.Errorf("the time limit of %s", f.timeout))
+	defer cancel()
+	o := stress.Options{Seed: f.seed, Runs: f.runs, Seen: interruptAfter(ctx, programs)}
+	o.Progress = func(runs, of, _ int) { progress(float64(runs) / float64(of)) }
+	g, err := stress.Grade(ctx, forkPrograms(programs), workload, f.settings(), o)
+	d.Tried = &gradeEffort{g.Trials, g.Runs, g.Steps, f.seed}
+	switch {
+	case g.Failure == nil && ctx.Err() != nil:
+		d.Undecided, d.Problem = true, fmt.Sprintf("stopped by %v after %s", context.Cause(ctx), d.Tried)
+		return d, nil
+	case g.Failure == nil:
+		d.Solved = err == nil
+		return d, err
 	}
-	d.Steps, d.Breaks = len(failure.Run), a.sanitize(trial+": "+failure.Why)
-	if !trace.isFile() {
+	d.Steps, d.Breaks = len(g.Failure.Run), a.sanitize(g.Trial+": "+g.Failure.Why)
+	if !f.trace.isFile() {
 		return d, nil
 	}
-	to := *trace
-	to.path = filepath.Join(folder, trace.path)
-	return d, a.writeOutput(ctx, &to, made.Trace("grade"), store.Text(findingScript(trial, failure).Hear(failure.Start).Print()))
+	to := f.trace
+	to.path = filepath.Join(folder, f.trace.path)
+	return d, a.writeOutput(context.Background(), &to, made.Trace("grade"), store.Text(findingScript(g.Trial, g.Failure).Hear(g.Failure.Start).Print()))
 }
 
-// addProgramGradeFlags adds the flags of synod grade that apply only to programs.
-func addProgramGradeFlags(cmd *cobra.Command) {
+// gradeEffort is how much was tried on a program.
+type gradeEffort struct {
+	Trials int    `json:"trials"`
+	Runs   int    `json:"runs"`
+	Steps  int    `json:"steps"`
+	Seed   uint64 `json:"seed"`
+}
+
+func (e *gradeEffort) String() string {
+	return fmt.Sprintf("%s and %s with %s, seed %d", prose.Count(e.Trials, "trial", "trials"), prose.Count(e.Runs, "random run", "random runs"), prose.Count(e.Steps, "step", "steps"), e.Seed)
+}
+
+// programGradeFlags holds the options of synod grade for programs.
+type programGradeFlags struct {
+	cmd     *cobra.Command
+	seed    uint64
+	runs    int
+	timeout time.Duration
+	trace   outputFile
+}
+
+// programOnlyFlags are the flags that add registers.
+var programOnlyFlags = []string{"nodes", "isolation", "seed", "runs", "timeout"}
+
+func (f *programGradeFlags) add(cmd *cobra.Command) {
+	f.cmd = cmd
 	cmd.Flags().Int("nodes", 0, "for programs: the number of nodes; the default depends on the trial")
 	cmd.Flags().String("isolation", "read-committed", "for programs: "+isolationHelp)
+	cmd.Flags().Uint64Var(&f.seed, "seed", 1, "for programs: the seed of the random runs")
+	cmd.Flags().IntVar(&f.runs, "runs", 0, "for programs: the number of random runs, for more effort; the default depends on the workload")
+	cmd.Flags().DurationVar(&f.timeout, "timeout", 10*time.Minute, "for programs: the time for each; one that reaches it is not decided")
 }
 
-// programSettings returns the settings of those flags that were given.
-func programSettings(cmd *cobra.Command) (settings []engine.Setting) {
+// settings returns the parameters that the flags give.
+func (f *programGradeFlags) settings() (settings []engine.Setting) {
 	for _, name := range []string{"nodes", "isolation"} {
-		if f := cmd.Flags().Lookup(name); f.Changed {
-			settings = append(settings, newSetting(name, f.Value))
+		if flag := f.cmd.Flags().Lookup(name); flag.Changed {
+			settings = append(settings, newSetting(name, flag.Value))
 		}
 	}
 	return settings

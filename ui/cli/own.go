@@ -85,6 +85,7 @@ type ownPrograms struct {
 	cmd   *cobra.Command
 	flags *ownFlags
 	ctx   context.Context // ends with the time limit of a search, or a signal
+	seen  func()          // tells the time limit that a violation has to be confirmed
 }
 
 // ownCommand returns synod own, which runs a user's programs as nodes. It starts only the command

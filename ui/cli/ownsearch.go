@@ -7,6 +7,7 @@ import (
 	"math"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -61,8 +62,22 @@ const interruptGrace = 400 * time.Millisecond
 func (p *ownPrograms) startTimeLimit() (stop func()) {
 	timeout, _ := p.cmd.Flags().GetDuration("timeout")
 	p.ctx, stop = interruptibleContext(timeout)
-	context.AfterFunc(p.ctx, func() { time.AfterFunc(interruptGrace, p.Interrupt) })
+	p.seen = interruptAfter(p.ctx, p.Programs)
 	return stop
+}
+
+// interruptAfter abandons the programs' steps soon after ctx ends. Once the returned function has been
+// called, it first leaves the time to confirm and save a violation.
+func interruptAfter(ctx context.Context, programs *own.Programs) (seen func()) {
+	var isConfirming atomic.Bool
+	context.AfterFunc(ctx, func() {
+		time.Sleep(interruptGrace)
+		if isConfirming.Load() {
+			time.Sleep(stress.ConfirmTime)
+		}
+		programs.Interrupt()
+	})
+	return func() { isConfirming.Store(true) }
 }
 
 // limitSearch returns a context that also ends with the time limit, which began before the programs
@@ -151,7 +166,7 @@ func (a *app) usesDeepSearch() bool {
 // deepSearchOptions returns the options that the flags of synod own walk give.
 func (a *app) deepSearchOptions(ss *searchStart, sf *searchFlags) (o stress.Options, err error) {
 	flags := a.programs.cmd.Flags()
-	o = stress.Options{Seed: sf.seed, Reliable: flags.Changed("drops")}
+	o = stress.Options{Seed: sf.seed, Reliable: flags.Changed("drops"), Seen: a.programs.seen}
 	for _, s := range a.programs.flags.settings(a.programs.cmd, false) {
 		if s.Name == "service" && !flags.Changed("service") {
 			s = newSetting(s.Name, "all") // a counterexample keeps only the one that it uses

@@ -1,5 +1,5 @@
 // Package stress looks for bugs in a user's programs: with the fixed trials of a workload, and with
-// long random runs. It shrinks what it finds, and confirms it with freshly started programs.
+// long random runs. It confirms what it finds with freshly started programs, and then shrinks it.
 //
 // A breadth-first search cannot reach a consensus bug, which takes dozens of steps, and every branch
 // costs a restart of the programs. The runs here only go forward, so a start is paid once in many

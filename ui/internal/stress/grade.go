@@ -9,10 +9,17 @@ import (
 	"synod/engine/maelstrom"
 )
 
-// Grade puts a program through the trials of a workload and then through a search. It returns the
-// first failure and the name of its trial, or nil if the program passes. The settings override those
-// of every trial.
-func Grade(ctx context.Context, fork Fork, workload string, settings []engine.Setting) (failure *Finding, trial string, err error) {
+// Graded is the result of Grade. A program passes if it has neither a Failure nor an error, and the
+// context has not ended.
+type Graded struct {
+	Failure             *Finding
+	Trial               string // the name of the trial or run that has failed
+	Trials, Runs, Steps int    // how much was tried: fixed trials, random runs, and their steps
+}
+
+// Grade puts a program through the trials of a workload and then through a search, up to the first
+// failure. The settings override those of every trial. Of the options, it sets Config.
+func Grade(ctx context.Context, fork Fork, workload string, settings []engine.Setting, o Options) (g Graded, err error) {
 	override := func(cfg engine.Config) engine.Config {
 		for _, s := range settings {
 			cfg = withSetting(cfg, s.Name, s.Values[0])
@@ -26,22 +33,24 @@ func Grade(ctx context.Context, fork Fork, workload string, settings []engine.Se
 		if !canStart(protocol, t.Config) { // a program may assume the usual size of a cluster
 			t.Config = override(withSetting(t.Config, "nodes", trials[0].Config.Int("nodes")))
 		}
-		if failure, err = playTrial(ctx, fork, protocol, &t); failure != nil || err != nil {
+		g.Trial = t.Says
+		if g.Failure, err = playTrial(ctx, fork, protocol, &t, o.Seen); g.Failure != nil || err != nil || ctx.Err() != nil {
 			stop()
-			return failure, t.Says, err
+			return g, err
 		}
+		g.Trials++
 	}
 	stop()
-	report, err := Search(ctx, fork, Options{Config: override(trials[0].Config), Seed: 1})
-	switch {
-	case err != nil || ctx.Err() != nil:
-		return nil, "", errors.Join(err, ctx.Err())
-	case report.Finding != nil:
-		return report.Finding, fmt.Sprint("random run ", report.Runs), nil
-	case report.Undecided("") != "":
-		return nil, "", errors.New(report.Undecided(""))
+	o.Config = override(trials[0].Config)
+	report, err := Search(ctx, fork, o)
+	if err != nil {
+		return g, err
 	}
-	return nil, "", nil
+	g.Failure, g.Trial, g.Runs, g.Steps = report.Finding, fmt.Sprint("random run ", report.Runs), report.Runs, report.Steps
+	if why := report.Undecided(""); g.Failure == nil && why != "" {
+		return g, errors.New(why)
+	}
+	return g, nil
 }
 
 func canStart(protocol *engine.Protocol, cfg engine.Config) bool {
@@ -50,7 +59,7 @@ func canStart(protocol *engine.Protocol, cfg engine.Config) bool {
 }
 
 // playTrial plays a trial on the fast programs of protocol, and returns its confirmed failure, if any.
-func playTrial(ctx context.Context, fork Fork, protocol *engine.Protocol, t *maelstrom.Trial) (*Finding, error) {
+func playTrial(ctx context.Context, fork Fork, protocol *engine.Protocol, t *maelstrom.Trial, seen func()) (*Finding, error) {
 	start, err := engine.New(protocol, t.Config)
 	if err != nil {
 		return nil, err
@@ -59,15 +68,21 @@ func playTrial(ctx context.Context, fork Fork, protocol *engine.Protocol, t *mae
 	if err != nil || why == "" {
 		return nil, err
 	}
+	if seen != nil {
+		seen()
+	}
 	if broken != nil {
 		original := newRunner(ctx, start)
 		original.only = broken.ID
 		original.follow(run)
 		original.finish()
 		if original.broken != nil {
-			s := &shrinker{ctx: ctx, start: start, best: original}
-			s.removeActions()
-			if failure, err := confirm(ctx, fork, t.Config, s.best, original); failure != nil || err != nil {
+			shrink := func() *runner {
+				s := &shrinker{ctx: ctx, start: start, best: original}
+				s.removeActions()
+				return s.best
+			}
+			if failure, err := confirmAndShrink(ctx, fork, t.Config, original, shrink); failure != nil || err != nil {
 				return failure, err
 			}
 		}
@@ -80,7 +95,7 @@ func playTrial(ctx context.Context, fork Fork, protocol *engine.Protocol, t *mae
 		stop()
 		return nil, err
 	}
-	end := newRunner(ctx, start)
+	end := newRunner(context.WithoutCancel(ctx), start)
 	end.only = keptID
 	end.follow(run)
 	last := end.w.History().Last()

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"synod/engine"
+	"synod/engine/maelstrom"
 )
 
 // A turn is a stretch of a random run in which only some nodes can reach each other. A run is a list
@@ -14,9 +15,14 @@ type turn struct {
 	seed  uint64
 	group []engine.NodeID // the nodes that are connected; the first is the active one
 
+	cast cast // if set, it picks the group from these nodes when the turn begins
+
 	helpersFire bool // the others' timers fire in vain, since a node may ignore a candidate until then
 	fires       int  // how often the active node's timer fires
 	serves      bool // it gets a read and perhaps an update, and all that follows arrives
+	updates     bool // it gets an update, and all that follows arrives
+	reads       int  // it gets so many reads, and all that follows arrives
+	stranded    bool // it gets an update, and nothing that it sends arrives
 	interrupted bool // it gets an update, and only the first few messages arrive
 	chaotic     bool // all nodes of the group get requests and time, and messages arrive in any order
 	straggling  bool // the same, but each broadcast reaches only a bare majority in time
@@ -29,6 +35,7 @@ type habits struct {
 	oddOdds   int  // one turn in so many has each kind of irregularity
 	rivals    bool // the faults are partitions between two rivals, and not stragglers
 	freshKeys bool // each write has its own key, so that no later write hides a lost one
+	takeovers bool // all episodes are takeovers
 }
 
 // drawHabits returns the habits of the run with the given number. Half of the runs have rivals, or fewer
@@ -50,15 +57,16 @@ func shuffled(rng *rand.Rand, nodes []engine.NodeID) []engine.NodeID {
 type player struct {
 	*runner
 	habits
-	requests requestSource
+	requests maelstrom.Requests
 	rng      *rand.Rand
 	group    []engine.NodeID
-	firstID  int         // messages with an earlier cause are from an earlier turn
-	late     []messageID // those that may still arrive; the others are lost
+	firstID  int           // messages with an earlier cause are from an earlier turn
+	deposed  engine.NodeID // the node that the last takeover left out
+	late     []messageID   // those that may still arrive; the others are lost
 }
 
 func newPlayer(r *runner, h habits) *player {
-	return &player{runner: r, habits: h, requests: requestSource{workload: r.w.System().Config().Word("workload"), freshKeys: h.freshKeys}}
+	return &player{runner: r, habits: h, requests: maelstrom.Requests{Workload: r.w.System().Config().Word("workload"), FreshKeys: h.freshKeys}}
 }
 
 // drawEpisode returns the next few turns. For lin-kv that is a turn in which the cluster can recover,
@@ -66,8 +74,11 @@ func newPlayer(r *runner, h habits) *player {
 // majority without the other. That gives any protocol with leaders or ballots two competing ones.
 func (p *player) drawEpisode(rng *rand.Rand) []turn {
 	n, order := len(p.nodes), shuffled(rng, p.nodes)
-	if p.requests.workload != "lin-kv" || n < 2 {
+	if p.requests.Workload != "lin-kv" || n < 2 {
 		return []turn{{seed: rng.Uint64(), group: order[:n-rng.IntN(2)*rng.IntN(n)], chaotic: true}}
+	}
+	if p.takeovers {
+		return drawTakeover(rng, order)
 	}
 	turns := []turn{{seed: rng.Uint64(), group: order, fires: 1 + rng.IntN(2), serves: true}}
 	switch {
@@ -102,10 +113,10 @@ func (p *player) drawEpisode(rng *rand.Rand) []turn {
 }
 
 func (p *player) playTurn(t turn) {
-	p.rng, p.group = rand.New(rand.NewPCG(t.seed, 0)), t.group
-	active := t.group[0]
+	p.rng, p.group = rand.New(rand.NewPCG(t.seed, 0)), p.castGroup(t)
+	active := p.group[0]
 	if t.helpersFire {
-		for _, helper := range t.group[1:] {
+		for _, helper := range p.group[1:] {
 			p.fire(helper)
 		}
 	}
@@ -121,6 +132,17 @@ func (p *player) playTurn(t turn) {
 		if p.rng.IntN(2) == 0 {
 			p.serve(active, true)
 		}
+	}
+	if t.updates {
+		p.serve(active, true)
+	}
+	for range t.reads {
+		p.serve(active, false)
+	}
+	if t.stranded {
+		p.group = p.group[:1]
+		p.request(active, true)
+		p.deliverInOrder(maxDeliveries)
 	}
 	if t.interrupted {
 		p.request(active, true)
@@ -144,7 +166,7 @@ func (p *player) playTurn(t turn) {
 const maxDeliveries = 60
 
 func (p *player) request(node engine.NodeID, update bool) {
-	name, args := p.requests.draw(p.rng, p.w.History(), update)
+	name, args := p.requests.Draw(p.rng.IntN, p.w.History(), update)
 	p.call(node, name, args)
 }
 

@@ -18,6 +18,9 @@ type Options struct {
 	Reliable    bool          // messages may be late, but are not lost
 	Property    string        // the only property to check, or ""
 	Progress    func(runs, of, steps int)
+	// Seen is called, from any goroutine, when a run violates a property. From then on the programs must
+	// stay available for ConfirmTime after the context has ended.
+	Seen func()
 }
 
 // Report is the result of Search. It does not depend on the number of processors.
@@ -34,7 +37,7 @@ func (o Options) withDefaults() Options {
 	nodes, workload := o.Config.Int("nodes"), o.Config.Word("workload")
 	runs, steps := 12, 80
 	if workload == "lin-kv" {
-		runs, steps = 60, 700
+		runs, steps = 68, 700
 	}
 	o.Runs, o.Steps = cmp.Or(o.Runs, runs), cmp.Or(o.Steps, steps)
 	const clientsPerNode, maxClients = 4, 25
@@ -56,32 +59,36 @@ type randomRun struct {
 }
 
 // Search takes random runs on all processors, until one violates a property and a replay confirms it.
-// If ctx ends, it returns the report so far and no error.
+// If ctx ends, it returns the report so far and no error. A violation that has been seen by then is
+// still confirmed, which may take ConfirmTime more.
 func Search(ctx context.Context, fork Fork, o Options) (*Report, error) {
 	o = o.withDefaults()
 	report := &Report{}
-	for report.Runs < o.Runs && report.Finding == nil {
+	var seen *randomRun
+	for report.Runs < o.Runs && report.Finding == nil && ctx.Err() == nil {
 		run, err := takeRuns(ctx, fork, o, report)
 		if run != nil {
-			s := &shrinker{ctx: ctx, start: run.start, best: run.runner}
-			s.removeTurns(run.turns, run.habits)
-			s.removeActions()
+			seen = run
+			report.Finding, err = confirmAndShrink(ctx, fork, o.Config, run.runner, func() *runner {
+				s := &shrinker{ctx: ctx, start: run.start, best: run.runner}
+				s.removeTurns(run.turns, run.habits)
+				s.removeActions()
+				return s.best
+			})
 			run.stop()
-			if report.Finding, err = confirm(ctx, fork, o.Config, s.best, run.runner); report.Finding == nil {
-				report.Unconfirmed = run.why
-			}
 		}
-		if ctx.Err() != nil {
-			break
-		}
-		if err != nil {
+		if err != nil && ctx.Err() == nil {
 			return nil, err
 		}
 	}
 	for i := range report.Score {
-		report.Score[i].Broken = ""
-		if report.Finding != nil && report.Finding.Property.ID == report.Properties[i].ID {
-			report.Score[i].Broken, report.Score[i].At = report.Finding.Why, len(report.Finding.Run)
+		switch tally := &report.Score[i]; {
+		case seen == nil || seen.broken.ID != report.Properties[i].ID:
+		case report.Finding != nil:
+			tally.Broken, tally.At = report.Finding.Why, len(report.Finding.Run)
+		default:
+			report.Unconfirmed = seen.why
+			tally.Unjudged = report.Undecided("")
 		}
 	}
 	return report, nil
@@ -111,7 +118,7 @@ func takeRuns(ctx context.Context, fork Fork, o Options, report *Report) (*rando
 		}
 		started.Wait()
 	}()
-	for result := range results {
+	for result := range results { // after the context has ended, a later run may still hold a violation
 		run := <-result
 		report.addRun(run)
 		if o.Progress != nil {
@@ -120,12 +127,15 @@ func takeRuns(ctx context.Context, fork Fork, o Options, report *Report) (*rando
 		switch {
 		case run.broken != nil:
 			return run, nil
-		case run.err != nil:
+		case run.err != nil && ctx.Err() == nil:
 			return nil, run.err
 		}
 	}
 	return nil, nil
 }
+
+// takeoverEvery is the distance between two runs of lin-kv that consist of takeovers.
+const takeoverEvery = 8
 
 // takeRun takes the run with the given number. It stops the programs unless it finds a violation.
 func takeRun(ctx context.Context, fork Fork, o Options, number int) *randomRun {
@@ -138,9 +148,19 @@ func takeRun(ctx context.Context, fork Fork, o Options, number int) *randomRun {
 		stop()
 		return &randomRun{runner: &runner{err: err}, stop: func() {}}
 	}
-	rng := rand.New(rand.NewPCG(o.Seed, uint64(number)))
+	// Takeover runs are inserted between the others, and have random sources of their own.
+	takeovers, inserted := number%takeoverEvery == 1, (number+takeoverEvery-2)/takeoverEvery
+	if o.Config.Word("workload") != "lin-kv" {
+		takeovers, inserted = false, 0
+	}
+	stream := uint64(number - inserted)
+	if takeovers {
+		stream = ^stream
+	}
+	rng := rand.New(rand.NewPCG(o.Seed, stream))
 	run := &randomRun{runner: newRunner(ctx, start), start: start, stop: sync.OnceFunc(stop)}
-	run.only, run.habits = o.Property, drawHabits(rng, number, len(start.Timers(run.nodes[0])) > 0)
+	run.only, run.habits = o.Property, drawHabits(rng, number-inserted, len(start.Timers(run.nodes[0])) > 0)
+	run.habits.takeovers = takeovers
 	for p := newPlayer(run.runner, run.habits); len(run.run) < o.Steps && !run.isOver(); {
 		for _, t := range p.drawEpisode(rng) {
 			if len(run.run) < o.Steps && !run.isOver() {
@@ -152,6 +172,8 @@ func takeRun(ctx context.Context, fork Fork, o Options, number int) *randomRun {
 	run.finish()
 	if run.broken == nil {
 		run.stop()
+	} else if o.Seen != nil {
+		o.Seen()
 	}
 	return run
 }

@@ -112,30 +112,3 @@ func (s *shrinker) tryActions(actions []action) bool {
 		}
 	})
 }
-
-// confirm replays the shrunk run, or else the original one, on programs that are started afresh and
-// stepped carefully. It returns nil if the violation does not recur.
-func confirm(ctx context.Context, fork Fork, cfg engine.Config, shrunk, original *runner) (*Finding, error) {
-	for _, attempt := range []struct {
-		cfg engine.Config
-		run *runner
-	}{{shrunk.trimConfig(cfg), shrunk}, {cfg, shrunk}, {cfg, original}, {cfg, original}} {
-		protocol, stop := fork(false)
-		start, err := engine.New(protocol, attempt.cfg)
-		if err != nil {
-			stop()
-			return nil, err
-		}
-		r := newRunner(ctx, start)
-		r.only = original.broken.ID
-		for _, a := range attempt.run.actions {
-			r.perform(a)
-		}
-		r.finish()
-		if r.broken != nil {
-			return &Finding{Start: start, Run: r.run, Property: r.broken, Why: r.why, Found: original.run}, nil
-		}
-		stop()
-	}
-	return nil, ctx.Err()
-}

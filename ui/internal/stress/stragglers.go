@@ -31,7 +31,7 @@ const never = math.MaxInt
 func (p *player) playStragglers() {
 	t := &stragglerTurn{player: p, holds: map[messageID]hold{}, slowLink: map[[2]engine.NodeID]string{}, refusing: map[engine.NodeID]bool{}}
 	events, firePercent, overlapOdds := 20+p.rng.IntN(30), pick(p.rng, 25, 40, 60), pick(p.rng, 6, 20, never, never)
-	p.requests.contended = true
+	p.requests.FreshKeys = false // stragglers matter only where writes contend
 	for ; t.now < events && !p.isOver(); t.now++ {
 		t.beginEvent(firePercent)
 		for n := 0; n < maxDeliveries && t.deliverReleased(); n++ {
@@ -40,7 +40,7 @@ func (p *player) playStragglers() {
 			}
 		}
 	}
-	p.requests.contended = false
+	p.requests.FreshKeys = p.freshKeys
 }
 
 // beginEvent fires a timer, sends a request, or pauses so that only stragglers arrive. A node whose

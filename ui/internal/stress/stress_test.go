@@ -1,6 +1,7 @@
 package stress
 
 import (
+	"context"
 	"fmt"
 	"slices"
 	"strings"
@@ -97,6 +98,70 @@ func TestUnconfirmedViolationIsUndecided(t *testing.T) {
 	if err != nil || r.Finding != nil || !strings.Contains(r.Undecided(""), "no replay has confirmed it") {
 		t.Errorf("got %+v, %v; want an unconfirmed violation", r, err)
 	}
+	if got := r.Score[0].State(); got == engine.Held {
+		t.Errorf("got the state %v for %s, want no check mark", got, r.Properties[0].ID)
+	}
+}
+
+func TestViolationSurvivesTheTimeLimit(t *testing.T) {
+	ctx, cancel := context.WithCancel(t.Context())
+	defer cancel()
+	r, err := Search(ctx, inProcess("own-copy"), Options{Config: linKV(3), Runs: 4, Steps: 40, Seen: cancel})
+	if err != nil {
+		t.Fatal(err)
+	}
+	checkFinding(t, r.Finding, "LIN")
+	if got := r.Score[0].State(); got != engine.Broken {
+		t.Errorf("got the state %v for LIN, want %v", got, engine.Broken)
+	}
+}
+
+func TestTakeoversFindTheClassicRaftBugsAtOnce(t *testing.T) {
+	for _, program := range []string{"raft/local-read", "raft/old-term"} {
+		found := 0
+		for seed := range uint64(3) {
+			if run := takeRun(t.Context(), inProcess(program), Options{Config: linKV(3), Seed: seed}.withDefaults(), 1); run.broken != nil {
+				found++
+			}
+		}
+		if found < 2 {
+			t.Errorf("%s: %d of 3 takeover runs found the bug, want at least 2", program, found)
+		}
+	}
+}
+
+func TestCorrectProgramsSurviveFreePlay(t *testing.T) {
+	for workload, program := range map[string]string{
+		"echo": "echo", "unique-ids": "ids", "broadcast": "gossip", "g-set": "gossip", "g-counter": "counter", "pn-counter": "counter",
+		"kafka": "kafka", "txn-rw-register": "txn", "lin-kv": "paxos",
+	} {
+		protocol, _ := inProcess(program)(true)
+		start, err := engine.New(protocol, engine.Config{Settings: enginetest.Settings("revision=2 service=all workload=" + workload)})
+		if err != nil {
+			t.Fatal(err)
+		}
+		r, served := newRunner(t.Context(), start), map[string]bool{}
+		for n := range 16 {
+			client := r.clients[n%len(r.clients)]
+			if r.w.History().Pending(client) == nil {
+				request := r.w.System().Role(client).Workload.Next(engine.Turn{World: r.w, Node: client, Last: r.w.History().Last(), Random: n})
+				name, args, _ := strings.Cut(request, " ")
+				r.call(r.serverOf(client), name, args)
+			}
+			for left := maxDeliveries; left > 0 && len(r.flight) > 0; left-- {
+				r.handle(engine.DeliverMsg, 0)
+			}
+		}
+		for _, op := range r.w.History().Ops() {
+			served[op.Name] = served[op.Name] || op.Outcome == engine.OK
+			if op.Name == "add" && strings.Trim(op.Args[0], "-0123456789") != "" {
+				t.Errorf("%s: got add %s, want an integer", workload, op.Args[0])
+			}
+		}
+		if r.err != nil || r.broken != nil || len(served) == 0 || workload == "lin-kv" && !served["read"] {
+			t.Errorf("%s: got the error %v, the violation %q and the requests %v, want requests that succeed", workload, r.err, r.why, served)
+		}
+	}
 }
 
 // In Maelstrom, a call to a service never times out, so programs that assume so must pass.
@@ -129,7 +194,8 @@ func TestGrade(t *testing.T) {
 			if row.breaks == "" && row.workload != "echo" {
 				testenv.NeedLong(t, "a correct program goes through the whole search")
 			}
-			f, trial, err := Grade(t.Context(), inProcess(row.program), row.workload, enginetest.Settings(row.settings))
+			graded, err := Grade(t.Context(), inProcess(row.program), row.workload, enginetest.Settings(row.settings), Options{Seed: 1})
+			f, trial := graded.Failure, graded.Trial
 			switch {
 			case err != nil:
 				t.Fatal(err)
