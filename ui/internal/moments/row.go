@@ -57,8 +57,8 @@ const (
 	Note
 	Recovery
 	Decision
-	Refusal
 	Event
+	Refusal
 	Repetition // a routine decision
 	unlabelled
 )
@@ -141,7 +141,7 @@ func (o *Outline) LayOut(width int) Row {
 				r.tryLabels(slices.Replace(slices.Clone(r.Labels), i, i+1, r.inWords(l)))
 			}
 		}
-		for _, l := range optional {
+		for _, l := range slices.Backward(optional) { // an outcome comes after its attempt, and says more
 			if l.Class != class {
 				continue
 			}
@@ -180,7 +180,7 @@ func (r *Row) collectLabels(o *Outline) (essential, optional []Label) {
 		l := Label{Width: 1, Text: symbols[class], Class: class, Step: m.Stop, Moment: m}
 		if best := &optional[r.evenColumn(l.Step)]; class <= Recovery {
 			essential = append(essential, l)
-		} else if class < best.Class {
+		} else if class <= best.Class {
 			*best = l
 		}
 	}

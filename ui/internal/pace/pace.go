@@ -159,6 +159,12 @@ func (p *Pacer) momentAtCursor() *moments.Moment {
 	return m
 }
 
+// isAtRoutineStop reports whether the cursor is at a moment that would be a stop if it were not routine.
+func (p *Pacer) isAtRoutineStop() bool {
+	m := p.momentAtCursor()
+	return m != nil && m.Kind != explain.Request && m.Kind != explain.Response
+}
+
 // PreviousStop returns the step of the last stop before the cursor, or 0.
 func (p *Pacer) PreviousStop() int {
 	at := p.session.Time.Cursor().Step
@@ -200,7 +206,7 @@ func (p *Pacer) PlayToNext() (result action.Result, found bool) {
 		switch {
 		case s.Time.Cursor() == before:
 			return result, false
-		case !on, p.stopAtCursor() != nil, steps >= routineStride && p.momentAtCursor() != nil:
+		case !on, p.stopAtCursor() != nil, steps >= routineStride && p.isAtRoutineStop():
 			return result, true
 		}
 	}
