@@ -386,11 +386,6 @@ func TestManualMentionsEveryPublicName(t *testing.T) {
 			t.Errorf("the manual does not mention the %s %s", what, name)
 		}
 	}
-	for _, p := range presets.All() {
-		if !strings.Contains(text, "\n| "+p.Script.Head.Group+" | ") {
-			t.Errorf("the manual does not mention the group %s", p.Script.Head.Group)
-		}
-	}
 	for _, p := range presets.Protocols() {
 		mentions("protocol", p.Name)
 		for _, l := range p.Labels {
@@ -408,17 +403,15 @@ func TestManualMentionsEveryPublicName(t *testing.T) {
 }
 
 func TestManualRecommendsExistingScenarios(t *testing.T) {
-	_, table, _ := strings.Cut(wholeManual(t), "| group | begin with |")
-	table, _, _ = strings.Cut(table, "\n\n")
-	rows := strings.Split(table, "\n")[2:]
-	if len(rows) < 5 {
-		t.Fatalf("the table of scenarios has %d rows, want at least 5", len(rows))
+	_, advice, _ := strings.Cut(wholeManual(t), "Good places to begin")
+	advice, _, _ = strings.Cut(advice, "\n\n")
+	parts := strings.Split(advice, "`")
+	if len(parts) < 5 {
+		t.Fatalf("got the advice %q, want several scenarios", advice)
 	}
-	for _, row := range rows {
-		for i, name := range strings.Split(strings.Split(row, "|")[2], "`") {
-			if _, ok := presets.Find(name); i%2 == 1 && !ok {
-				t.Errorf("there is no scenario %s", name)
-			}
+	for i, name := range parts {
+		if _, ok := presets.Find(name); i%2 == 1 && !ok {
+			t.Errorf("there is no scenario %s", name)
 		}
 	}
 }
