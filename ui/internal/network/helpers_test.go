@@ -251,6 +251,16 @@ func findMisplacedLabel(pic *network.Picture) string {
 			return fmt.Sprintf("%q from %s to %s is at a wrong card", c.Line, c.Route.From, c.Route.To)
 		}
 	}
+	for _, c := range pic.Chips {
+		for _, at := range c.Track { // a page moves the label through all of them
+			x, y := int(at.X-float64(c.Line.Width()))/2, int(at.Y)/4
+			if c.Labelled && slices.ContainsFunc(pic.Cards, func(card network.Card) bool {
+				return card.X < x+c.Line.Width() && x < card.X+card.W && card.Y <= y && y < card.Y+card.H
+			}) {
+				return fmt.Sprintf("%q passes under a card", c.Line)
+			}
+		}
+	}
 	for _, m := range pic.Marks {
 		if m.Target.Peer != "" && m.Line.Width() > 2 && touchesThirdCard(m.Text, m.Target.Host, m.Target.Peer) {
 			return fmt.Sprintf("%q from %s to %s is at a wrong card", m.Line, m.Target.Host, m.Target.Peer)

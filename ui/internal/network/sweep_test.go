@@ -19,6 +19,9 @@ import (
 // pictureSizes are what terminals of 80x24, 120x40 and 200x60 leave for the picture.
 var pictureSizes = [][2]int{{80, 16}, {120, 26}, {200, 44}}
 
+// phoneSize is the picture of a running cluster on a page that is 390 pixels wide.
+var phoneSize = [2]int{56, 33}
+
 // smallestSize is what a terminal of 48x14 leaves.
 var smallestSize = [2]int{48, 10}
 
@@ -105,18 +108,29 @@ func TestScenariosInASCIIAndInMotion(t *testing.T) {
 func TestRunningClustersAreDrawnInFull(t *testing.T) {
 	for _, p := range testenv.Sample(t, presets.Protocols(), 8) {
 		if !p.Outside {
-			t.Run(p.Name, func(t *testing.T) { runThroughFaults(t, p) })
+			t.Run(p.Name, func(t *testing.T) { runThroughFaults(t, p, p.Play) })
 		}
+	}
+	for _, name := range testenv.Sample(t, []string{"paxos acceptors 5", "quorum nodes 5", "raft servers 3"}, 3) {
+		words := strings.Fields(name)
+		p := presets.Protocols().Find(words[0])
+		t.Run(name, func(t *testing.T) { runThroughFaults(t, p, withSetting(p.Play, words[1], words[2])) })
 	}
 }
 
-func runThroughFaults(t *testing.T, p *engine.Protocol) {
+func withSetting(cfg engine.Config, name, value string) engine.Config {
+	cfg.Settings = slices.DeleteFunc(slices.Clone(cfg.Settings), func(s engine.Setting) bool { return s.Name == name })
+	cfg.Settings = append(cfg.Settings, engine.Setting{Name: name, Values: []string{value}})
+	return cfg
+}
+
+func runThroughFaults(t *testing.T, p *engine.Protocol, cfg engine.Config) {
 	const frameTime, frames = 370 * time.Millisecond, 120
-	c := startCluster(t, p, p.Play)
+	c := startCluster(t, p, cfg)
 	hosts := c.line.Cursor().World.System().HostNames()
 	faults := map[int]string{30: "crash " + hosts[len(hosts)/2], 55: "restart " + hosts[len(hosts)/2], 70: "partition " + hosts[1], 100: "heal"}
-	var first [3]*network.Picture
-	seen := [3]*labelWatch{newLabelWatch(), newLabelWatch(), newLabelWatch()}
+	var first [4]*network.Picture
+	seen := [4]*labelWatch{newLabelWatch(), newLabelWatch(), newLabelWatch(), newLabelWatch()}
 	c.sim.Loss = 0.05
 	for frame := range frames {
 		c.advance(frameTime)
@@ -125,7 +139,7 @@ func runThroughFaults(t *testing.T, p *engine.Protocol) {
 		}
 		v := c.view()
 		v.Running = frame%10 != 9
-		for i, size := range pictureSizes {
+		for i, size := range append(pictureSizes[:3:3], phoneSize) {
 			pic := c.net.Layout(v, size[0], size[1])
 			first[i] = cmp.Or(first[i], pic)
 			defect := cmp.Or(findDefect(pic, v.At.World), findMovedCard(first[i], pic), findCutCard(pic))
@@ -156,9 +170,7 @@ func largestConfig(p *engine.Protocol) engine.Config {
 		if param.Kind != engine.Int {
 			continue
 		}
-		larger := cfg
-		larger.Settings = slices.DeleteFunc(slices.Clone(cfg.Settings), func(s engine.Setting) bool { return s.Name == param.Name })
-		larger.Settings = append(larger.Settings, engine.Setting{Name: param.Name, Values: []string{strconv.Itoa(param.Max)}})
+		larger := withSetting(cfg, param.Name, strconv.Itoa(param.Max))
 		if countHosts(larger) > countHosts(cfg) {
 			cfg = larger
 		}
