@@ -8,7 +8,7 @@ import (
 // Card shows the proposer's ballot, the value that it wants beside the one that it must propose, and
 // its progress towards a quorum.
 func (p proposer) Card() engine.Card {
-	c := engine.Card{Width: 16, Lines: 4, Rows: []engine.Row{card.Ballot("ballot", "tried", p.tried)}}
+	c := engine.Card{Width: 19, Lines: 4, Rows: []engine.Row{card.Ballot("ballot", "tried", p.tried)}}
 	if p.phase >= accepting && p.value != p.clientValue {
 		c.Rows = append(c.Rows, card.Text("wanted", "", p.clientValue))
 	}

@@ -43,7 +43,7 @@ func Accepted(field string, v ballot.Vote) engine.Row {
 
 // Acceptor returns the card of a single-decree acceptor.
 func Acceptor(promised ballot.Ballot, voted ballot.Vote) engine.Card {
-	return engine.Card{Width: 19, Rows: []engine.Row{Ballot("promised", "promised", promised), Accepted("voted", voted)}}
+	return engine.Card{Width: 24, Rows: []engine.Row{Ballot("promised", "promised", promised), Accepted("voted", voted)}}
 }
 
 // Count returns a row that shows the progress of the replies towards a quorum of q in ballot b.
