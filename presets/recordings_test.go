@@ -3,6 +3,7 @@ package presets_test
 import (
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 
 	"synod/engine/script"
@@ -42,6 +43,39 @@ func TestRecordingsOfReleasesPlay(t *testing.T) {
 			case ev.Notice != "":
 				t.Logf("%s: %s", file, ev.Notice)
 			}
+		}
+	}
+}
+
+// Each file is a recording of a release, and is named after the corrected rule that affects it.
+func TestCorrectedRecordingsPlayOnWithANotice(t *testing.T) {
+	files, err := filepath.Glob("testdata/corrected/*/*.synod")
+	if err != nil || len(files) == 0 {
+		t.Fatalf("no recordings (%v)", err)
+	}
+	for _, file := range files {
+		src, err := os.ReadFile(file)
+		if err != nil {
+			t.Fatal(err)
+		}
+		s, err := script.Parse(filepath.Base(file), src)
+		if err != nil {
+			t.Fatal(err)
+		}
+		w, err := s.World(presets.Protocols())
+		if err != nil {
+			t.Fatal(err)
+		}
+		notices := ""
+		p := script.NewPlayer(s, w)
+		for ev, more := p.Next(); more; ev, more = p.Next() {
+			if ev.Err != nil {
+				t.Error(ev.Err)
+			}
+			notices += ev.Notice
+		}
+		if rule := strings.TrimSuffix(filepath.Base(file), ".synod"); !strings.Contains(notices, "("+rule+")") {
+			t.Errorf("%s: got the notices %q, want one that names %s", file, notices, rule)
 		}
 	}
 }
