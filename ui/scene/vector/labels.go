@@ -38,8 +38,8 @@ func (d *diagram) placeLabels() {
 		if m.Star != "" {
 			settled = append(settled, &label{"★ " + m.Star, "", d.Good, true, []spot{at}})
 		}
-		isMessage := len(d.paths[i]) > 0
-		if !isMessage && m.Text != "" && !d.isOperationEnd(at) && (!m.Plain || isOrdinary(m)) {
+		hasLine := len(d.paths[i]) > 0 || m.Arrow != nil && m.Arrow.End == scene.Links // a link's line shows its ends
+		if !hasLine && m.Text != "" && !d.isOperationEnd(at) && (!m.Plain || isOrdinary(m)) {
 			actions = append(actions, &label{m.Text, m.Short, d.Black, false, []spot{at}})
 		}
 	}
