@@ -113,7 +113,7 @@ func TestStepGlidesInTheNetwork(t *testing.T) {
 func TestLinksFollowTheSettings(t *testing.T) {
 	hasBraille := func(o Options) bool {
 		o.Layout = "network"
-		return strings.ContainsFunc(openPresetWith(t, 120, 40, "raft-figure-8", o).screenText(), func(r rune) bool { return r > 0x2800 && r <= 0x28ff })
+		return strings.ContainsFunc(openPresetWith(t, 120, 40, "read-repair", o).screenText(), func(r rune) bool { return r > 0x2800 && r <= 0x28ff })
 	}
 	if plain, box := hasBraille(Options{}), hasBraille(Options{BoxLinks: true}); !plain || box {
 		t.Errorf("braille by default = %v and with box links = %v, want true and false", plain, box)
