@@ -171,7 +171,7 @@ func setRowText(x *scene.Row, card network.Summary) {
 	if !x.Up {
 		x.Up, phrases = true, []string{"▼ down"}
 	}
-	x.Words = slices.DeleteFunc(x.Words, func(w scene.Word) bool { return !strings.HasPrefix(w.Text, "cut off") })
+	x.Words = slices.DeleteFunc(x.Words, func(w scene.Word) bool { return !w.Cut })
 	for _, text := range slices.Backward(phrases) {
 		if text != "" {
 			x.Words = slices.Insert(x.Words, 0, scene.Word{Text: text})

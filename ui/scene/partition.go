@@ -61,7 +61,7 @@ func (sb *builder) addCutLabel(x *Row) {
 	host := sb.sys.HostOf(x.Nodes[0])
 	if sb.groups != nil {
 		if alone := slices.ContainsFunc(sb.groups, func(g []engine.HostID) bool { return len(g) == 1 && g[0] == host }); alone && sb.s.Parts == "" {
-			x.Words = append(x.Words, Word{Text: "cut off"})
+			x.Words = append(x.Words, Word{Cut: true, Text: "cut off"})
 		}
 		return
 	}
@@ -74,8 +74,8 @@ func (sb *builder) addCutLabel(x *Row) {
 	switch {
 	case len(off) == 0:
 	case len(off) > 3:
-		x.Words = append(x.Words, Word{Text: "cut off from " + strconv.Itoa(len(off))})
+		x.Words = append(x.Words, Word{Cut: true, Text: "cut off from " + strconv.Itoa(len(off))})
 	default:
-		x.Words = append(x.Words, Word{Text: "cut off from " + strings.Join(off, ", ")})
+		x.Words = append(x.Words, Word{Cut: true, Text: "cut off from " + strings.Join(off, ", ")})
 	}
 }

@@ -99,7 +99,7 @@ func (sb *builder) addWalls(x *Row, id engine.NodeID, st *engine.Strip) {
 		}
 		x.Walls = append(x.Walls, w)
 		if sb.Teach&Walls != 0 {
-			x.Words = append(x.Words, Word{sb.describeMark(st, k), w.New})
+			x.Words = append(x.Words, Word{Text: sb.describeMark(st, k), New: w.New})
 		}
 	}
 	if st.Shut != nil {

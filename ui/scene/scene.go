@@ -125,6 +125,7 @@ type Wall struct {
 type Word struct {
 	Text string
 	New  bool
+	Cut  bool // it says which links are cut
 }
 
 // Mail is an entry in a row's inbox: a message in flight to the host, or a local action (Own).

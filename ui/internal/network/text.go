@@ -7,6 +7,8 @@ import (
 	"unicode/utf8"
 
 	"github.com/charmbracelet/x/ansi"
+
+	"synod/ui/internal/textwidth"
 )
 
 // Style is a colour role with attributes.
@@ -65,18 +67,7 @@ func (l Line) String() string {
 }
 
 // Width returns the width of a text in cells.
-func Width(s string) (cells int) {
-	for _, r := range s {
-		if r >= utf8.RuneSelf && !strings.ContainsRune(symbols, r) {
-			return ansi.StringWidth(s)
-		}
-		cells++
-	}
-	return cells
-}
-
-// symbols are the view's own characters beyond ASCII. Each is one cell wide.
-const symbols = "●○–▶◀▲▼↗↘↙↖→★♛♥✓✗✂◆…━│≠╳⊘←▸◂·⁰¹²³⁴⁵⁶⁷⁸⁹"
+func Width(s string) int { return textwidth.Cells(s) }
 
 // maxTextBytes bounds the work for a text that no card could show.
 const maxTextBytes = 200

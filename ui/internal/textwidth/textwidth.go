@@ -2,6 +2,7 @@
 package textwidth
 
 import (
+	"strings"
 	"unicode/utf8"
 
 	"github.com/charmbracelet/x/ansi"
@@ -39,7 +40,8 @@ func SimpleGlyphLen(s string) int {
 	case r >= 0x2010 && r <= 0x2027, // dashes, quotes, bullets, …
 		r >= 0x2500 && r <= 0x25fc, // lines, blocks, shapes
 		r >= 0x2800 && r <= 0x28ff, // braille
-		r >= 0xc0 && r <= 0x17f, r == '·', r == '×', r == '§', r == '★', r == '✓', r == '✗', r == '▸':
+		r >= 0x2190 && r <= 0x2199, // arrows
+		r >= 0xc0 && r <= 0x17f, strings.ContainsRune("·§★✓✗♛♥✂≠⊘⁰¹²³⁴⁵⁶⁷⁸⁹", r):
 		return n
 	}
 	return 0
