@@ -9,6 +9,7 @@ import (
 	"synod/engine/enginetest"
 	"synod/engine/explore"
 	"synod/engine/explore/exploretest"
+	"synod/quorum/ring"
 )
 
 const (
@@ -143,7 +144,7 @@ func TestRiakAndCassandraOptions(t *testing.T) {
 		{Name: "RIAK-2, pr alone", Settings: asRiak, Start: riakPartitioned, Calls: "c2 put foo/bar v2 via dev5, c1 get foo/bar via dev2 at pr:2", Property: "NO-STALE-AFTER-ACK", Length: 4},
 		{Name: "RIAK-2, pw: refused at once", Settings: asRiak, Start: riakPartitioned, Calls: "c2 put foo/bar v2 via dev5 at pw:2, c1 get foo/bar via dev2", Property: "NO-STALE-AFTER-ACK", Worlds: 27},
 		{Name: "RIAK-2, both", Settings: asRiak, Start: riakPartitioned, Calls: "c2 put foo/bar v2 via dev5 at pw:2, c2 put foo/bar v3 via dev2 at pw:2, c1 get foo/bar via dev3 at pr:2", Property: "NO-STALE-AFTER-ACK"},
-		{Name: "RIAK-2, written on both sides", Settings: asRiak, Start: riakPartitioned, Calls: "c2 put foo/bar v2 via dev5, c1 put foo/bar v3 via dev2", Property: "BOUNDED-SIBLINGS", Menu: &withTimeouts},
+		{Name: "RIAK-2, written on both sides", Settings: asRiak, Start: riakPartitioned, Calls: "c2 put foo/bar v2 via dev5, c1 put foo/bar v3 via dev2", Property: "BOUNDED-SIBLINGS", Menu: withoutDetector()},
 		{Name: "RIAK-3", Settings: asRiak, Off: "unknown-is-not-failed", Calls: "c1 put foo/bar v via dev2 at pw:3, c2 get foo/bar via dev3", Property: "HONEST", Length: 3, Menu: &withTimeouts},
 		{Name: "RIAK-3, told as unknown", Settings: asRiak, Calls: "c1 put foo/bar v via dev2 at pw:3, c2 get foo/bar via dev3", Property: "HONEST", Menu: &withTimeouts},
 		{Name: "RIAK-5, allow_mult false", Settings: "versions=latest w=3 r=3 pw=3 pr=3", Calls: "c1 put k v via dev1, c2 put k w via dev2", Property: "NO-SILENT-LOSS", Length: 5},
@@ -179,4 +180,14 @@ var clockAhead = engine.Menu{NoFire: true, Ticks: 1}
 // consistency level.
 func writeTwiceAndReadAt(level string) string {
 	return strings.ReplaceAll("c1 put tea mint via dev4 at LEVEL, c1 put tea sage via dev5 at LEVEL, c1 get tea via dev3 at LEVEL", "LEVEL", level)
+}
+
+// withoutDetector returns withTimeouts without the failure detector, for a start state that already says
+// who suspects whom.
+func withoutDetector() *engine.Menu {
+	m := withTimeouts
+	for _, id := range ring.Names(6) {
+		m.Never = append(m.Never, engine.Ban{Choice: engine.Choice{Verb: engine.FireTimer, Kind: "suspect-" + string(id)}})
+	}
+	return &m
 }
