@@ -94,13 +94,14 @@ func diffNodes(a, b *engine.World) []NodeDifference {
 func diffNode(a, b *engine.World, id engine.NodeID) NodeDifference {
 	d := NodeDifference{ID: id, Up: [2]bool{a.Up(id), b.Up(id)}, Timers: !slices.Equal(a.Timers(id), b.Timers(id))}
 	left, right := a.Node(id).Fields(), b.Node(id).Fields()
+	leftTexts, rightTexts := fieldTexts(left), fieldTexts(right)
 	for _, f := range left {
-		if text := fieldText(right, f.ID); !equalFieldText(text, f.Text) {
+		if text := rightTexts[f.ID]; !equalFieldText(text, f.Text) {
 			d.Fields = append(d.Fields, FieldDifference{f.ID, [2]string{f.Text, text}})
 		}
 	}
 	for _, f := range right {
-		if !equalFieldText(f.Text, "") && !slices.ContainsFunc(left, func(o engine.Field) bool { return o.ID == f.ID }) {
+		if _, shared := leftTexts[f.ID]; !shared && !equalFieldText(f.Text, "") {
 			d.Fields = append(d.Fields, FieldDifference{f.ID, [2]string{"", f.Text}})
 		}
 	}
@@ -112,13 +113,13 @@ func equalFieldText(a, b string) bool {
 	return a == b || (a == "" || a == "-") && (b == "" || b == "-")
 }
 
-func fieldText(fields []engine.Field, id string) string {
-	for _, f := range fields {
-		if f.ID == id {
-			return f.Text
-		}
+// fieldTexts returns the texts of fields by ID. A long log has thousands.
+func fieldTexts(fields []engine.Field) map[string]string {
+	texts := make(map[string]string, len(fields))
+	for _, f := range slices.Backward(fields) {
+		texts[f.ID] = f.Text
 	}
-	return ""
+	return texts
 }
 
 // messagesOnlyIn returns the multiset difference of the messages in flight in a and in b.

@@ -312,7 +312,9 @@ func (c *Cluster) Frame(landscape bool) Frame {
 	if !c.running && !f.Lossless {
 		for _, m := range w.Flight() {
 			delivery := m.Choice(engine.DeliverMsg)
-			f.Drops = append(f.Drops, Choice{Text: strings.ReplaceAll(show.Clean(show.Message(w.System().Protocol(), m.Message)), "▸", " to "), Line: delivery.Line()})
+			label, _ := c.painter.net.Label(m.Message)
+			route := show.OnScreen(w.System(), " from "+string(m.From)+" to "+string(m.To))
+			f.Drops = append(f.Drops, Choice{Text: show.Clean(label + route), Line: delivery.Line()})
 		}
 	}
 	if c.captions {

@@ -186,7 +186,12 @@ cardView.readData().then((/** @type {Demo} */ demo) => {
 		byId("share").onclick = share
 		byId("leader").onclick = () => act("host", frame.hosts.find(host => host.leads)?.id)
 		byId("partition").onclick = () => act(frame.split ? "heal" : "partition")
-		byId("again").onclick = control("protocol").onchange = startCluster
+		control("protocol").onchange = startCluster
+		byId("again").onclick = () => {
+			const sizes = frame.quorums ?? []
+			startCluster()
+			for (const { name, value } of sizes) act("set", name + "=" + value)
+		}
 		const wanted = location.hash.slice(1)
 		if (wanted !== demo.protocol && [...document.querySelectorAll("option")].some(option => option.value === wanted && option.parentElement?.id === "protocol")) {
 			control("protocol").value = wanted
