@@ -153,8 +153,8 @@ func TestQuorumSizesStartANewCluster(t *testing.T) {
 
 func TestSharedRunHasAllSteps(t *testing.T) {
 	c := startWithCaptions(t, "raft")
-	for _, wantLink := range []bool{true, false} {
-		c.Advance(10 * time.Second)
+	for i, wantLink := range []bool{true, true, false} { // the second link needs short steps
+		c.Advance([]time.Duration{10 * time.Second, 25 * time.Second, 3 * time.Minute}[i])
 		fragment, file, err := c.Share()
 		if err != nil || (fragment != "") != wantLink {
 			t.Fatalf("got the link %q and the error %v, want a link: %t", fragment, err, wantLink)
@@ -169,6 +169,5 @@ func TestSharedRunHasAllSteps(t *testing.T) {
 		if got, want := shared.Choices(), c.session.Time.Cursor().Step; got != want {
 			t.Errorf("shared %d steps, want %d", got, want)
 		}
-		c.Advance(3 * time.Minute)
 	}
 }

@@ -5,9 +5,9 @@ import (
 	"strconv"
 	"strings"
 
-	"synod/engine"
 	"synod/engine/script"
 	"synod/presets"
+	"synod/ui/internal/recfile"
 	"synod/ui/link"
 	"synod/ui/made"
 	"synod/ui/plain"
@@ -36,7 +36,7 @@ func Link(r *plain.Run, contents link.Contents) (fragment, omitted string, err e
 	contents.Run = c.Run.Script
 	fragment, lost, err := encodeLink(contents, has)
 	if err != nil || lost != 0 {
-		contents.Run = withShortSteps(c.Run)
+		contents.Run = recfile.WithShortSteps(c.Run.Script.Head, c.Run.Events)
 		fragment, lost, err = encodeLink(contents, has)
 	}
 	if err != nil {
@@ -78,26 +78,6 @@ func contentOfScript(s *script.Script) (has Content) {
 		has |= contentOf(&s.Entries[i])
 	}
 	return has
-}
-
-// withShortSteps returns the script of r, with each message named only by its ends and its kind where
-// that identifies it.
-func withShortSteps(r *plain.Run) *script.Script {
-	s := &script.Script{Head: r.Script.Head}
-	for _, ev := range r.Events {
-		if ev.Skipped {
-			continue
-		}
-		e := *ev.Entry
-		if full := ev.Point.Choice; e.Kind == script.Choose && full.Verb.OfMessage() {
-			short := engine.Choice{Verb: full.Verb, From: full.From, To: full.To, Kind: full.Kind}
-			if resolved, err := ev.Point.Parent.State().Resolve(short); err == nil && resolved == full {
-				e.Choice = short
-			}
-		}
-		s.Entries = append(s.Entries, e)
-	}
-	return s
 }
 
 // withoutScenarioText returns a recording without the text of the built-in scenario that it started
