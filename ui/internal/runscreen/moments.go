@@ -153,7 +153,7 @@ func (s *Screen) drawTimelineRow(f *runview.Frame) {
 		drawHold(row.Aim(s.buttonFor("holds")).In(canvas.Rect{X: f.W - 1 - reserved, W: reserved, H: 1}), left)
 		return
 	}
-	position := describePosition(v.Point.Step, outline.End, outline.Growing)
+	position := describePosition(v.Point.Step, outline.End, outline.Growing && s.run.Timed())
 	row.Text(f.W-1-len(position), 0, position, canvas.Muted)
 }
 

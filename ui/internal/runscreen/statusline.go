@@ -256,7 +256,7 @@ func (s *Screen) positionItems() (items []statusItem) {
 		}
 	}
 	add(cmp.Or(s.config.Follower.SyncStatus(), s.config.Lecture.AudienceStatus()), rankAlarm)
-	if !s.showsNetworkLayout() { // there it is beside the timeline
+	if !s.showsNetworkLayout() || s.config.Follower != nil { // there it is beside the timeline, but it also says how far behind a follower is
 		add(describePosition(v.Point.Step, r.End(), r.Timed()), rankPosition)
 	}
 	if len(r.Time.Branches()) > 1 {
