@@ -55,8 +55,9 @@ type Options struct {
 	// as in WebAssembly, it lets other work run.
 	Rest func()
 
-	checker determinismChecker // each worker's initial checker
-	limits  stageLimits        // of the preliminary stages; zero means the defaults
+	checker     determinismChecker // each worker's initial checker
+	maxFactSets int                // ends the search after the level that reaches it; 0 means no limit
+	limits      stageLimits        // of the preliminary stages; zero means the defaults
 }
 
 // Search explores, breadth first, every state reachable from w under the menu (fault model) of its
@@ -173,6 +174,10 @@ func (s *search) run(ctx context.Context) (err error) {
 		}
 		if s.opts.MaxStates > 0 && s.report.States >= s.opts.MaxStates && s.hasWork() {
 			s.report.stopFor(stateLimit(s.opts.MaxStates))
+			return nil
+		}
+		if s.opts.maxFactSets > 0 && len(*s.pool.facts.vals.Load()) >= s.opts.maxFactSets && s.hasWork() {
+			s.report.stopFor(noLimit)
 			return nil
 		}
 	}

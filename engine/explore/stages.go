@@ -39,8 +39,11 @@ type stageLimits struct {
 }
 
 const (
-	randomRuns     = 500
-	randomRunSteps = 100
+	randomRuns = 500
+	// maxUnboundedFactSets limits a stage without bounds. As ballots rise, almost every state has facts
+	// of its own, and checking those takes a hundred times as long as visiting a state.
+	maxUnboundedFactSets = 30_000
+	randomRunSteps       = 100
 )
 
 // searchInStages implements Search when Options.Early is set. If the search takes long, it first
@@ -74,7 +77,11 @@ func runStages(ctx context.Context, w *engine.World, o Options, emit func(Early)
 		return Search(ctx, w, o)
 	}
 	began, menu := time.Now(), w.System().Config().Menu
-	known, err := searchUpTo(ctx, w, o, o.limits.direct)
+	quick := o
+	if len(lowestBounds(w)) > 0 {
+		quick.maxFactSets = maxUnboundedFactSets
+	}
+	known, err := searchUpTo(ctx, w, quick, o.limits.direct)
 	if err != nil || known.Stop == 0 || ctx.Err() != nil {
 		return known, err
 	}
@@ -85,11 +92,11 @@ func runStages(ctx context.Context, w *engine.World, o Options, emit func(Early)
 	case found != nil:
 		emit(Early{Report: found, Dice: true, Menu: menu})
 	default:
-		if known, err = searchUpTo(ctx, w, o, o.limits.randomOnly); err != nil || known.Stop == 0 || ctx.Err() != nil {
+		if known, err = searchUpTo(ctx, w, quick, o.limits.randomOnly); err != nil || known.Stop == 0 || ctx.Err() != nil {
 			return known, err
 		}
 		emit(Early{Report: known, Menu: menu})
-		if found, err = searchWithFewerFaults(ctx, w, o, emit); err != nil {
+		if found, err = searchWithFewerFaults(ctx, w, quick, emit); err != nil {
 			return nil, err
 		}
 	}
@@ -147,15 +154,16 @@ func searchWithGrowingBounds(ctx context.Context, w *engine.World, o Options, em
 	own := len(menu.Bounds)
 	added := lowestBounds(w)
 	_, hasDeadline := ctx.Deadline()
-	for round := 0; len(added) > 0; round++ {
+	isUserLimited := hasDeadline || o.MaxStates > 0
+	for previous := 0; len(added) > 0; {
 		limit := o.limits.perRound
-		if round > 0 && (hasDeadline || o.MaxStates > 0) {
+		if previous > 0 && isUserLimited {
 			limit = cmp.Or(o.MaxStates, math.MaxInt)
 		}
 		menu.Bounds = slices.Concat(menu.Bounds[:own], added)
 		r, err := searchUpTo(ctx, w.Offering(menu), o, limit)
 		switch {
-		case err != nil || r.Stop != 0 && !r.hasRun() && round == 0:
+		case err != nil || r.Stop != 0 && !r.hasRun() && previous == 0:
 			return nil, err
 		case r.Stop != 0 && !r.hasRun():
 			return r, nil
@@ -172,6 +180,10 @@ func searchWithGrowingBounds(ctx context.Context, w *engine.World, o Options, em
 		if !raised {
 			return r, nil
 		}
+		if previous > 0 && !isUserLimited && r.States/previous*r.States > limit { // at this rate, the next would not finish
+			return &Report{States: r.States, Stop: noLimit.cause, Stopped: noLimit.text}, nil
+		}
+		previous = r.States
 	}
 	return nil, nil
 }

@@ -23,6 +23,9 @@ type stopReason struct {
 	text  string
 }
 
+// noLimit ends a search whose menu leaves a limit of the protocol open.
+var noLimit = stopReason{StopStates, "the lack of a limit"}
+
 func depthLimit(depth int) stopReason { return stopReason{StopDepth, fmt.Sprintf("depth %d", depth)} }
 
 func stateLimit(states int) stopReason {

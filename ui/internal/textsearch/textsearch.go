@@ -39,6 +39,7 @@ var synonyms = map[string][]string{
 	stem("conflict"): {"siblings", "collision"}, stem("drift"): {"skew"}, stem("duplicate"): {"twice"}, stem("idempotent"): {"twice"},
 	stem("intersection"): {"overlap", "meet"}, stem("failure"): {"crash", "down"}, "cas": {"caspaxos", "lightweight"},
 	stem("ghost"): {"zombie", "tombstone"}, stem("prune"): {"truncate", "reap"},
+	stem("matchindex"): {"matching"}, stem("nextindex"): {"matching"},
 }
 
 // mapToFirstWord maps each word of each group to the group's first word.
