@@ -38,7 +38,7 @@ var duel = enginetest.Setup{Settings: "learners=0", Network: engine.SentSet, Men
 // variants. With five acceptors, each proposer contacts only one majority, to keep the search
 // short.
 func TestPaxosCounterexamplesMatchPublishedLengths(t *testing.T) {
-	runSample(t, 12, exploretest.Table{Protocol: findProtocol("paxos"), Setup: duel, Reduce: rpcAndSymmetry, Rows: []exploretest.Row{
+	runSample(t, 12, exploretest.Table{Protocol: findProtocol("paxos"), Setup: duel, Reduce: explore.Reductions{RPC: true, Symmetry: true, Unobserved: true}, Rows: []exploretest.Row{
 		{Name: "M2", Off: "quorum-of-votes", Property: "LEARN", Length: 4},
 		{Name: "M2", Off: "quorum-of-votes", Property: "LEARN-AGREE", Length: 8},
 		{Name: "M2: each value has one vote", Off: "quorum-of-votes", Property: "AGREE"},
