@@ -147,7 +147,7 @@ func TestDiskFailureIsReportedOnceAndRunContinues(t *testing.T) {
 		}
 		return f, err
 	}
-	p.press("s").press("enter").expect("This run is no longer being saved: ", "file already closed. r saves a copy", "✗ not recorded")
+	p.press("s").press("enter").expect("This run is no longer being saved: ", "file already closed. synod keeps trying here. r saves a copy", "✗ not recorded")
 	p.press("enter", "enter").expect("step 3 of").expectNot("already closed")
 }
 

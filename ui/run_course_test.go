@@ -218,7 +218,7 @@ func TestTrialAfterExercisePrecedesRecap(t *testing.T) {
 	if found, began := search(), p.session().Time.Cursor().Step-p.session().Took(); found.At != began {
 		t.Errorf("the search starts at step %d, want %d, where the exercise starts", found.At, began)
 	}
-	p.expect("Press w", "where your turn began?").pressAndWait("w").expect("with every promise kept", "the summary, and the next lesson").press("right").expect("solved", "Now you can", "enter: lesson L4")
+	p.expect("w runs the model checker", "turn began?").pressAndWait("w").expect("with every promise kept", "the summary, and the next lesson").press("right").expect("solved", "Now you can", "enter: lesson L4")
 }
 
 func TestLessonSaysWhatItWaitsFor(t *testing.T) {
