@@ -69,7 +69,7 @@ func TestPreliminarySearchesKeepResult(t *testing.T) {
 	w := startWithFaults(t, "number-used-twice", 2, 2)
 	var whole string
 	for _, staged := range []bool{false, true} {
-		o := explore.Options{Reduce: explore.Reductions{Advisory: true, Sinks: true, Slow: true}}
+		o := explore.Options{Full: true, Reduce: explore.Reductions{Advisory: true, Sinks: true}}
 		if staged {
 			o.Early = func(explore.Early) {}
 		}

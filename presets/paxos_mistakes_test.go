@@ -66,7 +66,7 @@ func TestPaxosCounterexamplesMatchPublishedLengths(t *testing.T) {
 		{Name: "M11", Settings: "quorum1=2 quorum2=1", Property: "AGREE", Length: 8},
 		{Name: "M11", Settings: "quorum1=1 quorum2=2", Property: "AGREE", Length: 8},
 		{Name: "M12", Off: "count-per-ballot", Property: "LEARN", Menu: &twoBallots, Length: 8},
-		{Name: "M12", Off: "count-per-ballot", Property: "LEARN-AGREE", Menu: &twoBallots, Length: 16, Worlds: 574_383},
+		{Name: "M12", Off: "count-per-ballot", Property: "LEARN-AGREE", Menu: &twoBallots, Length: 16, Worlds: 31_304},
 		{Name: "one ballot number", Off: "two-ballots", Settings: "proposers=3", Property: "AGREE", Calls: threeProposers, Length: 15},
 		{Name: "the right one", Property: "AGREE"},
 		{Name: "the right one, three ballots", Settings: "proposers=3", Property: "AGREE", Calls: threeProposers},
