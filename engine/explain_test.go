@@ -26,7 +26,11 @@ func TestExplainedStepListsQuorums(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	checkEqual(t, "quorums", fmt.Sprint(s.Quorums), "[{b [a c]} { [b a]}]")
+	var quorums []string
+	for _, q := range s.Quorums {
+		quorums = append(quorums, fmt.Sprintf("%s:%v", q.By, q.Nodes))
+	}
+	checkEqual(t, "quorums", fmt.Sprint(quorums), "[b:[a c] :[b a]]")
 	checkEqual(t, "who is in one", fmt.Sprint(s.InQuorum("a"), s.InQuorum("b"), s.InQuorum("d")), "true true false")
 	var plain engine.Step
 	if err := w.Try(c, &plain); err != nil || len(plain.Quorums) > 0 {
