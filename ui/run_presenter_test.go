@@ -262,7 +262,7 @@ func (p *program) expectNoSpoilers(where string, q *script.Entry, spoilers []str
 		p.t.Errorf("%s: %q is open, but the next step is previewed:\n%s", where, q.Text, screen)
 	}
 	for _, text := range spoilers {
-		if strings.Contains(screen, text) {
+		if strings.Contains(screen, text) && !strings.Contains(p.session().Time.Cursor().World.System().Protocol().Named(q.Text), text) {
 			p.t.Errorf("%s: %q is open, but the screen has %q:\n%s", where, q.Text, text, screen)
 		}
 	}

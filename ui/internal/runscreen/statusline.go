@@ -19,6 +19,7 @@ import (
 type statusItem struct {
 	long, short network.Line // short is nil if the item can only be left out
 	rank        int          // items of a higher rank are shortened and left out first
+	yields      bool         // it is shortened to leave room for the position
 	action      string       // what a click on it does, or ""
 }
 
@@ -34,6 +35,9 @@ const (
 )
 
 const statusSeparator = " · "
+
+// positionWidth is the room for a separator and "step 100 of 100".
+const positionWidth = 18
 
 func textItem(text string, style network.Style, rank int) statusItem {
 	return statusItem{long: network.Line{{Text: text, Style: style}}, rank: rank}
@@ -108,7 +112,7 @@ func fitStatusItems(items []statusItem, most, spare int) []statusItem {
 			if rank < rankDetail {
 				limit = most
 			}
-			if width := start + item.long.Width(); item.short != nil && (width > limit || width > spare && rank > rankCondition) {
+			if width := start + item.long.Width(); item.short != nil && (width > limit || width > spare && rank > rankCondition || item.yields && width+positionWidth > limit) {
 				item.long = item.short
 			}
 			if end := start + item.long.Width(); end <= limit {
@@ -152,6 +156,7 @@ func (s *Screen) statusItems(cluster []network.StatusItem) (items []statusItem) 
 		switch {
 		case c.Condition == network.RuleOff:
 			item.rank, item.action = rankCondition, "rule"
+			item.yields = !s.showsNetworkLayout() || s.config.Follower != nil // the step is in this line too
 		case c.Condition != network.Mutated && !s.showsNetworkLayout() && !s.run.Timed():
 			continue // a script's other layouts have panes for this
 		case c.Condition != network.NoCondition:
