@@ -21,7 +21,7 @@ func TestQuestionWaitsUntilViolationIsSeen(t *testing.T) {
 	for _, key := range []string{"right", "pgdown"} {
 		p := openPresetWith(t, 100, 30, "stale-read", Options{Layout: "presenter"}).repeat(10, "right").press(key)
 		p.expect("✗ a stale read").expectNot("Which of these")
-		p.press(key).expect("Which of these", "11 c2 reads soup")
+		p.press(key).expect("Which of these", "11 c2's get of lunch returns soup")
 		p = openPresetWith(t, 100, 30, "quorums-that-miss", Options{Layout: "presenter"}).repeat(9, "right").press(key)
 		p.expect("Must it then have heard about soup?").expectNot("✗ quorums", "none reports")
 	}

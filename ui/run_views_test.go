@@ -21,8 +21,8 @@ func TestViewKeysToggle(t *testing.T) {
 func TestProtocolMarksAreExplained(t *testing.T) {
 	p := openPreset(t, 120, 40, "abd-register").stepTo(12).press("L", "z", "?", "?")
 	p.expect("◆ a quorum has stored … (…) or a newer value")
-	openPreset(t, 120, 40, "sloppy-quorum").stepTo(2).press("L", "z", "?", "?").expect("The marks here").expectNot("h … stores")
-	openPreset(t, 120, 40, "sloppy-quorum").stepTo(4).press("L", "z", "?", "?").expect("h … stores a hint of … for …")
+	openPreset(t, 120, 40, "sloppy-quorum").stepTo(2).press("L", "z", "?", "?").expect("The marks here").expectNot("h … holds")
+	openPreset(t, 120, 40, "sloppy-quorum").stepTo(4).press("L", "z", "?", "?").expect("h … holds a hint of … for …")
 }
 
 func TestFogShowsOnlyWhatNodeKnows(t *testing.T) {

@@ -78,7 +78,7 @@ func TestStoryPartitionCreatesSiblings(t *testing.T) {
 	p.repeat(2, "pgdown").expect("blocked: the link dev2>dev1 is cut")
 	p.runCommands("heal").expectNot("╳ cut: dev1 c1", "blocked").takeChoice("deliver dev1>dev3 put").expect("siblings", "pasta", "soup")
 	p.runCommands("call c2 get lunch via dev3").takeChoice("deliver c2>dev3").takeChoice("deliver dev3>dev1 get").takeChoice("deliver dev1>dev3").takeChoice("deliver dev3>c2")
-	p.expect("c2 reads pasta soup under lunch").runCommands("call c2 put lunch stew via dev3").takeChoice("deliver c2>dev3").expect("stew")
+	p.expect("c2's get of lunch returns pasta and soup").runCommands("call c2 put lunch stew via dev3").takeChoice("deliver c2>dev3").expect("stew")
 	p.takeChoice("deliver dev3>dev1 put c2.3").takeChoice("deliver dev3>dev2 put c2.3").takeChoice("deliver dev1>dev2 put").takeChoice("deliver dev2>dev1 put")
 	for _, n := range []engine.NodeID{"dev1", "dev2", "dev3"} {
 		if got := p.session().Time.Cursor().World.Node(n).Fields()[0].Text; !strings.HasPrefix(got, "stew") {

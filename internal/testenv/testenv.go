@@ -19,17 +19,6 @@ func NeedLong(t testing.TB, reason string) {
 	}
 }
 
-// NeedRelease skips one of the longest searches unless SYNOD_LONG is "release", as in .ci/release.
-func NeedRelease(t testing.TB, reason string) {
-	t.Helper()
-	if !Release() {
-		t.Skip(reason + ": set SYNOD_LONG=release")
-	}
-}
-
-// Release reports whether SYNOD_LONG is "release".
-func Release() bool { return os.Getenv("SYNOD_LONG") == "release" }
-
 // Pick returns quick by default and long with SYNOD_LONG.
 func Pick[T any](quick, long T) T {
 	if Long() {

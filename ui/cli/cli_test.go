@@ -13,17 +13,23 @@ import (
 	"github.com/rogpeppe/go-internal/testscript"
 
 	"synod/engine/maelstrom/maelstromtest"
-
 	"synod/internal/testenv"
+	"synod/ui/site"
 )
 
 var update = flag.Bool("update", false, "regenerate expected output")
+
+// sourceVariable holds the path of the checkout, which a test binary built with -trimpath does not know.
+const sourceVariable = "SYNOD_TEST_SOURCE"
 
 func TestMain(m *testing.M) {
 	shorterRunTimeout = time.Hour
 	followUpTimeout = 100 * time.Millisecond     // most tests ignore the follow-up searches
 	if os.Getenv("SYNOD_TEST_FOLLOW_UP") != "" { // set by scripts that read their results
 		followUpTimeout = time.Hour
+	}
+	if checkout := os.Getenv(sourceVariable); checkout != "" {
+		site.Carried = os.DirFS(checkout) // as package main does
 	}
 	testscript.Main(m, map[string]func(){
 		"synod":    func() { os.Exit(Main(os.Args[1:], os.Stdin, os.Stdout, os.Stderr)) },

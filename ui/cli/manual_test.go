@@ -206,13 +206,20 @@ func TestTheManualsCommandsWork(t *testing.T) {
 	if err != nil || runtime.GOOS == "windows" {
 		t.Skip("the manual's commands need a Unix shell")
 	}
-	env := append(goCacheEnv(), childEnv()...)
+	checkout, err := filepath.Abs("../..")
+	if err != nil {
+		t.Fatal(err)
+	}
+	env := slices.Concat(goCacheEnv(), childEnv(), []string{sourceVariable + "=" + checkout})
 	for _, p := range manualPages(t) {
 		t.Run(filepath.Base(p.file), func(t *testing.T) {
 			t.Parallel()
 			home, here := t.TempDir(), t.TempDir()
 			writeReaderFiles(t, here)
 			script, answers := p.shellScript()
+			if strings.Contains(script, "--last") { // the reader has recorded a run
+				script = "printf '\\n\\nquit\\n' | command synod open first-steps --plain >/dev/null\n" + script
+			}
 			cmd := exec.Command(sh, "-c", shellPrelude+script)
 			cmd.Dir, cmd.Env = here, append(os.Environ(), "HOME="+home, "XDG_DATA_HOME="+home, "XDG_CONFIG_HOME="+home)
 			cmd.Env = append(cmd.Env, env...)

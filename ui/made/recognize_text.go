@@ -80,12 +80,13 @@ func isSVG(text []byte) bool {
 }
 
 // isPlayerPage reports whether text is an HTML export, by its content security policy and embedded
-// animation.
+// data.
 func isPlayerPage(text []byte) bool {
 	all := splitLines(text)
 	return len(all) > 5 && all[0] == "<!doctype html>" && all[len(all)-1] == "</html>" &&
 		strings.HasPrefix(all[4], `<meta http-equiv="Content-Security-Policy" content="default-src 'none'; script-src 'sha256-`) &&
-		strings.Contains(string(text), `<script type="application/json" id="film">{"`)
+		(strings.Contains(string(text), `<script type="application/octet-stream" id="data">`) ||
+			strings.Contains(string(text), `<script type="application/json" id="film">{"`)) // of earlier releases
 }
 
 var mermaidLine = regexp.MustCompile(`^  (participant n[0-9]+ as |Note over n[0-9]+(,n[0-9]+)?: |n[0-9]+(->>|--x|-->>)n[0-9]+: )`)
@@ -154,7 +155,7 @@ func isScreenDump(text []byte) bool {
 
 // isScreen reports whether the lines are a synod screen: they have a full-width rule, a title, box
 // or observer line, and only borders in the first column. The network layout has no rule, so there
-// the status line and the key bar count as both.
+// the key bar counts as both, with the step in the status line or beside the timeline.
 func isScreen(all []string) bool {
 	widest, across, ours := 0, 0, false
 	for _, line := range all {
@@ -171,7 +172,7 @@ func isScreen(all []string) bool {
 		}
 		ours = ours || screenFeature.MatchString(line)
 	}
-	if len(all) > 1 && statusLine.MatchString(all[0]) && keyBar.MatchString(all[len(all)-1]) {
+	if len(all) > 1 && (statusLine.MatchString(all[0]) || statusLine.MatchString(all[len(all)-2])) && keyBar.MatchString(all[len(all)-1]) {
 		across, ours = max(across, canvas.Width(all[len(all)-1])), true
 	}
 	return ours && across == widest && widest >= minScreenWidth

@@ -233,9 +233,21 @@ func (t *logTable) formatName(c *content) Line {
 	return line
 }
 
+func (t *logTable) hasCommittedColumn() bool {
+	for index := t.first; index <= t.last; index++ {
+		if t.isCommitted(index) {
+			return true
+		}
+	}
+	return false
+}
+
 // formatKey returns the words for the table's marks, in lines of a width.
 func (t *logTable) formatKey(width int) (lines []Line) {
-	items := []Line{{{"★", Good | Bold}, {" committed", Muted}}}
+	var items []Line
+	if t.hasCommittedColumn() {
+		items = append(items, Line{{"★", Good | Bold}, {" committed", Muted}})
+	}
 	if t.termWord != "" {
 		items = append(items, Line{{t.termMark(1), Plain}, {" " + t.termWord, Muted}})
 	}
