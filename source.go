@@ -97,6 +97,8 @@ import "embed"
 //go:embed ui/internal/cardpage/*.js
 //go:embed ui/internal/playbook/*.yaml
 //go:embed ui/internal/runscreen/*.txt
+//go:embed ui/internal/starter/*.md
+//go:embed ui/internal/starter/*.synod
 //go:embed ui/licenses/*.txt
 //go:embed ui/manual/*.css
 //go:embed ui/own/clock/*.c

@@ -27,6 +27,7 @@ archives:
       - {src: .ci/archive.md, dst: README.md}
       - docs/*.md
       - docs/pictures/*
+      - examples/lab
       - extras/*
 nfpms:
   - formats: [deb]
@@ -44,6 +45,7 @@ nfpms:
       - {src: extras/synod.fish, dst: /usr/share/fish/vendor_completions.d/synod.fish}
       - {src: extras/synod.1.gz, dst: /usr/share/man/man1/synod.1.gz}
       - {src: extras/licenses.txt, dst: /usr/share/doc/synod/copyright}
+      - {src: examples/lab, dst: /usr/share/synod/examples/lab, type: tree}
 checksum:
   name_template: checksums.txt
 changelog:

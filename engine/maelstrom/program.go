@@ -59,12 +59,16 @@ func (p program) Fields() []engine.Field {
 		fields = append(fields, engine.Field{ID: "holds", Text: text})
 	}
 	fields = append(fields, p.reportedFields()...)
+	logID := "log"
+	if fieldText(fields, logID) != "" { // the program reports a log of its own
+		logID = stderrLabel
+	}
 	log := p.lastLog()
 	if p.at.Ended != "" {
 		log = "exited: " + p.at.Ended
 	}
 	return append(fields,
-		engine.Field{ID: "log", Text: cmp.Or(log, "-")},
+		engine.Field{ID: logID, Text: cmp.Or(log, "-")},
 		engine.Field{ID: "clock", Text: fmt.Sprintf("%d.%ds", p.at.Clock/1000, p.at.Clock%1000/100)})
 }
 
@@ -124,9 +128,13 @@ func (p program) Step(in engine.Input, fx *engine.Effects) engine.Node {
 			return p
 		}
 	}
+	before := p
 	p, ok := p.takeInput(input, fx)
 	if !ok {
 		return p
+	}
+	if fx.Explaining() {
+		p.explainStep(before, in, fx)
 	}
 	if in.Kind == engine.Begin || in.Kind == engine.Restart {
 		if problem := p.initProblem(); in.Kind == engine.Begin && problem != "" {

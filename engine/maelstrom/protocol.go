@@ -3,6 +3,7 @@ package maelstrom
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"synod/engine"
 )
@@ -20,6 +21,17 @@ const rules = `
 [log]
 name: what the program writes to standard error
 why: {node} wrote: {1}
+
+[timer]
+name: what the program sends when time passes
+did: Time passes on {node}, and it sends {1}.
+
+[leads]
+name: the program reports the role of a leader
+why: {node} now reports {1}.
+headline: {node} becomes {1}.
+reason: Its program reports this role on standard error.
+mark: leader
 `
 
 const terms = `
@@ -41,6 +53,7 @@ func Protocol(ask func(*Memory) Programs) *engine.Protocol {
 		Params: []engine.Param{
 			{Name: "nodes", Help: "the number of programs: n0, n1 and so on", Default: "3", Min: 1, Max: 25},
 			{Name: "clients", Help: "the number of clients; c1 sends to n0, c2 to n1 and so on", Default: "2", Min: 1, Max: 25},
+			{Name: "servers", Help: "the node that each client sends to, if that differs: n2-n0 for c1 to n2 and c2 to n0", Kind: engine.Word, Default: inTurn},
 			{Name: "workload", Help: "the requests of clients, and the properties to check", Kind: engine.Word, Default: "broadcast", Choices: Workloads()},
 			{Name: "topology", Help: "the neighbours that broadcast nodes are given", Kind: engine.Word, Default: "total", Choices: topologies},
 			{Name: "service", Help: "the service that the programs may use", Kind: engine.Word, Default: "none", Choices: slices.Concat([]string{"none"}, services, []string{"all"})},
@@ -50,7 +63,7 @@ func Protocol(ask func(*Memory) Programs) *engine.Protocol {
 		},
 		Roles: []engine.Role{
 			{ID: "client", Plural: "clients", Client: true, Calls: allCallSpecs(), Workload: engine.Workload{Next: nextRequest}, Timers: []engine.TimerSpec{{Name: timeoutTimer, Help: "the client gives up; its request may still take effect"}}},
-			{ID: "node", Plural: "nodes", Column: 1, Peers: true, Hub: true, Timers: []engine.TimerSpec{{Name: timerName, Help: "time passes until the program sends a message, for at most ten seconds"}}},
+			{ID: "node", Plural: "nodes", Column: 1, Peers: true, Hub: true, Leads: reportsLeading, Timers: []engine.TimerSpec{{Name: timerName, Help: "time passes until the program sends a message, for at most ten seconds"}}},
 			{ID: "service", Plural: "services", Column: 2, Client: true, Timers: []engine.TimerSpec{{Name: refreshTimerPrefix + engine.AnyNode, Help: engine.AnyNode + " sees the latest writes"}}},
 		},
 		Facts: []engine.FactKind{
@@ -103,7 +116,7 @@ func callValidator(name string) func(engine.Node, []string) string {
 }
 
 func buildSetup(cfg engine.Config, ask func(*Memory) Programs) (engine.Setup, error) {
-	var s engine.Setup
+	s := engine.Setup{Notation: formatForDisplay}
 	known, err := NewMemory(cfg.Heard)
 	if err != nil {
 		return s, err
@@ -118,9 +131,13 @@ func buildSetup(cfg engine.Config, ask func(*Memory) Programs) (engine.Setup, er
 	for i := range nodes {
 		nodes[i] = engine.NodeID(fmt.Sprint("n", i))
 	}
-	for i := range cfg.Int("clients") {
+	servers, err := assignServers(cfg.Word("servers"), cfg.Int("clients"), nodes)
+	if err != nil {
+		return s, err
+	}
+	for i, server := range servers {
 		id := engine.NodeID(fmt.Sprint("c", i+1))
-		s.Nodes = append(s.Nodes, engine.NodeSpec{ID: id, Role: "client", Node: client{workload: load, options: o, server: nodes[i%len(nodes)]}})
+		s.Nodes = append(s.Nodes, engine.NodeSpec{ID: id, Role: "client", Node: client{workload: load, options: o, server: server}})
 	}
 	provided, peers := buildServices(cfg.Word("service"), o), slices.Clone(nodes)
 	for _, n := range slices.Concat(s.Nodes, provided) {
@@ -136,6 +153,29 @@ func buildSetup(cfg engine.Config, ask func(*Memory) Programs) (engine.Setup, er
 	}
 	s.Nodes, s.Properties = append(s.Nodes, provided...), buildProperties(load, o)
 	return s, nil
+}
+
+// inTurn is the value of the parameter servers with which c1 sends to n0, c2 to n1 and so on.
+const inTurn = "in-turn"
+
+// assignServers returns the node of each client. Those that the setting does not list get theirs in
+// turn.
+func assignServers(setting string, clients int, nodes []engine.NodeID) ([]engine.NodeID, error) {
+	var listed []string
+	if setting != inTurn {
+		listed = strings.Split(setting, "-")
+	}
+	servers := make([]engine.NodeID, clients)
+	for i := range servers {
+		servers[i] = nodes[i%len(nodes)]
+		if i < len(listed) {
+			servers[i] = engine.NodeID(listed[i])
+		}
+		if !slices.Contains(nodes, servers[i]) {
+			return nil, fmt.Errorf("servers names '%s'; expected nodes from n0 to %s, joined by hyphens", servers[i], nodes[len(nodes)-1])
+		}
+	}
+	return servers, nil
 }
 
 // buildProperties returns the properties of a workload. The first is the one that it is about.

@@ -73,6 +73,7 @@ var packages = map[string]struct{ inside, outside []string }{
 	"ui/scene/cells":                 {inside: []string{"ui/canvas", "ui/scene"}},
 	"ui/scene/vector":                {inside: []string{"ui/scene"}},
 	"ui/own":                         {inside: []string{"engine/maelstrom"}},
+	"ui/internal/starter":            {inside: []string{"engine", "engine/history"}},
 	"ui/internal/stress":             {inside: []string{"engine", "engine/maelstrom"}},
 	"ui/raster":                      {[]string{"ui/canvas", "ui/glyph"}, []string{"golang.org/x/image/", "github.com/go-fonts/dejavu/"}},
 	"ui/internal":                    {forScreens, []string{"charm.land/"}},

@@ -60,5 +60,5 @@ func labModuleFiles(name string, source fs.FS, part string) ([][2]string, error)
 			more = append(more, [2]string{e.Name(), string(text)})
 		}
 	}
-	return moduleFiles(name, source, "Lab", more...)
+	return moduleFiles(name, source, "Lab", "", more...)
 }

@@ -40,7 +40,7 @@ func TestLabWritesModuleForEachRole(t *testing.T) {
 		if output := mustRun(t, "lab", "paxos", dir, "--part", part, "--source", "../.."); !strings.Contains(output, "implement "+part+".go") {
 			t.Errorf("output = %q, want the next step", output)
 		}
-		for name, want := range map[string]string{part + ".go": rules[part], "main.go": "{Lab()}", "main_test.go": "Lab())", "two-proposers.synod": "protocol: lab"} {
+		for name, want := range map[string]string{part + ".go": rules[part], "main.go": "protocol := Lab()", "main_test.go": "Lab())", "two-proposers.synod": "protocol: lab"} {
 			if text, err := os.ReadFile(filepath.Join(dir, name)); err != nil || !strings.Contains(string(text), want) {
 				t.Errorf("%s lacks %q (error: %v)", name, want, err)
 			}

@@ -2,18 +2,16 @@ package cli
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"io/fs"
 	"os"
 	"path/filepath"
-	"regexp"
 	"strings"
 
 	"github.com/spf13/cobra"
 
-	"synod/docs"
 	"synod/engine"
+	"synod/ui/internal/starter"
 	"synod/ui/site"
 	"synod/ui/store"
 )
@@ -81,22 +79,15 @@ func findSynodSource(from string) (fs.FS, error) {
 	return source, nil
 }
 
-// starterModuleFiles returns the files for synod new. The protocol is the example from the manual.
+// starterModuleFiles returns the files for synod new.
 func starterModuleFiles(name string, source fs.FS) (files [][2]string, err error) {
-	page, err := docs.Files.ReadFile("own-protocol.md")
-	if err != nil {
-		return nil, err
-	}
-	code := regexp.MustCompile("(?s)```go\npackage engine_test\n(.+?)\n(?://[^\n]*\n)*func Example").FindStringSubmatch(string(page))
-	if code == nil {
-		return nil, errors.New("the manual has no example protocol")
-	}
-	return moduleFiles(name, source, "Commit", [2]string{"protocol.go", "package main\n" + code[1]}, [2]string{"transfer.synod", starterScenario})
+	return moduleFiles(name, source, "Register", playByDefault, starter.Files()...)
 }
 
 // moduleFiles returns go.mod, go.sum, main.go and main_test.go, followed by more, as pairs of name
-// and content. protocol names the function that returns the module's protocol.
-func moduleFiles(name string, source fs.FS, protocol string, more ...[2]string) (files [][2]string, err error) {
+// and content. protocol names the function that returns the module's protocol, and
+// prelude is code for the main function.
+func moduleFiles(name string, source fs.FS, protocol, prelude string, more ...[2]string) (files [][2]string, err error) {
 	mod, err := fs.ReadFile(source, "go.mod")
 	if err != nil {
 		return nil, err
@@ -109,7 +100,7 @@ func moduleFiles(name string, source fs.FS, protocol string, more ...[2]string) 
 	return append([][2]string{
 		{"go.mod", fmt.Sprintf("module %s\n%s\nrequire synod v0.0.0\n\nreplace synod => ./synod\n", name, needs)},
 		{"go.sum", string(sums)},
-		{"main.go", fmt.Sprintf(mainTemplate, protocol)},
+		{"main.go", fmt.Sprintf(mainTemplate, protocol, prelude)},
 		{"main_test.go", fmt.Sprintf(testTemplate, protocol)},
 	}, more...), nil
 }
@@ -151,9 +142,17 @@ import (
 var files embed.FS
 
 func main() {
-	p := cli.Program{Protocols: []*engine.Protocol{%s()}, Presets: files}
-	os.Exit(p.Main(os.Args[1:], os.Stdin, os.Stdout, os.Stderr))
+	protocol := %s()
+	args := os.Args[1:]
+%s	p := cli.Program{Protocols: []*engine.Protocol{protocol}, Presets: files}
+	os.Exit(p.Main(args, os.Stdin, os.Stdout, os.Stderr))
 }
+`
+
+// playByDefault makes a program without arguments run a cluster of its own protocol.
+const playByDefault = `	if len(args) == 0 {
+		args = []string{"play", protocol.Name}
+	}
 `
 
 const testTemplate = `package main
@@ -165,34 +164,4 @@ import (
 )
 
 func TestTheProtocol(t *testing.T) { enginetest.Check(t, %s()) }
-`
-
-const starterScenario = `synod: 1
-title: A transfer between two banks
-group: My protocol
-summary: Both banks commit, or none does
-protocol: commit
-menu:
-  crashes: any
-  drops: any
-  dups: any
-  calls:
-    - C transfer
-check:
-  calls:
-    - C transfer
-about: ATOMIC
----
-> The coordinator asks both banks whether they can carry out the transfer.
-call C transfer
-deliver C>B1 prepare
-deliver C>B2 prepare
-deliver B1>C yes
-> B1 has voted yes. It cannot know how B2 will vote, so it has to wait.
-deliver B2>C yes
-deliver C>B1 commit
-expect field("B2", "state") == "said yes"
-> B2 has not received the decision yet. Press w to model-check: can one bank commit while the
-> other aborts? Then press y, switch the rule off, and check again.
-deliver C>B2 commit
 `

@@ -13,7 +13,7 @@ func TestNewWritesModule(t *testing.T) {
 	if output := mustRun(t, "new", dir, "--source", "../.."); !strings.Contains(output, "go run .") {
 		t.Errorf("output = %q, want the next step", output)
 	}
-	for name, want := range map[string]string{"go.mod": "module register\n", "protocol.go": "func Commit()", "main.go": "cli.Program{", "main_test.go": "enginetest.Check", "transfer.synod": "protocol: commit"} {
+	for name, want := range map[string]string{"go.mod": "module register\n", "protocol.go": "package main\n", "README.md": "go run .", "main.go": "protocol := Register()", "main_test.go": "enginetest.Check", "failover.synod": "protocol: register"} {
 		if text, err := os.ReadFile(filepath.Join(dir, name)); err != nil || !strings.Contains(string(text), want) {
 			t.Errorf("%s lacks %q (error: %v)", name, want, err)
 		}

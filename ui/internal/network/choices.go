@@ -46,7 +46,7 @@ func (n *Network) choiceLabels(c engine.Choice) []string {
 	switch c.Verb {
 	case engine.FireTimer:
 		if name := n.displayText(c.Kind); name != "timeout" {
-			return []string{name + " timer", name, "timer"}
+			return []string{n.displayText(c.Kind + " timer"), name, "timer"}
 		}
 		return []string{"timeout"}
 	case engine.CallOp:

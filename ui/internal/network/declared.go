@@ -154,9 +154,10 @@ func (n *Network) endpointHue(m *engine.Message) Style {
 	return Hue0
 }
 
-// hasLeaders reports whether the protocol has a role that can lead.
+// hasLeaders reports whether the protocol has a role that can lead. External programs may report a
+// leader, but need not have one.
 func (n *Network) hasLeaders() bool {
-	return slices.ContainsFunc(n.sys.Protocol().Roles, func(r engine.Role) bool { return r.Leads != nil })
+	return !n.sys.Protocol().Outside && slices.ContainsFunc(n.sys.Protocol().Roles, func(r engine.Role) bool { return r.Leads != nil })
 }
 
 // declaredStatus returns the protocol's summary, without what the view must not give away.

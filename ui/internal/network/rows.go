@@ -198,6 +198,9 @@ func (n *Network) formatCall(id engine.NodeID, name string, args []string) strin
 
 // requiredArgs returns the arguments of a call without its options, such as "via S2".
 func (n *Network) requiredArgs(id engine.NodeID, name string, args []string) []string {
+	if n.sys.Protocol().Outside { // an argument is optional only because another workload lacks it
+		return args
+	}
 	for _, spec := range n.sys.CallSpecs(id) {
 		if optional := slices.IndexFunc(spec.Args, func(a engine.ArgSpec) bool { return a.Optional }); spec.Name == name && optional >= 0 {
 			return args[:min(len(args), optional)]

@@ -95,7 +95,7 @@ func Departures(sys *engine.System) (items []StatusItem) {
 
 // describeLeaders returns who considers itself the leader, or nil if the protocol has no leaders.
 func (n *Network) describeLeaders(v *View) Line {
-	if !n.hasLeaders() || v.Eyes != nil {
+	if v.Eyes != nil {
 		return nil
 	}
 	var leaders []engine.NodeID
@@ -106,6 +106,9 @@ func (n *Network) describeLeaders(v *View) Line {
 	}
 	switch len(leaders) {
 	case 0:
+		if !n.hasLeaders() {
+			return nil
+		}
 		return Line{{"no leader", Select}}
 	case 1:
 		return Line{{"leader ", Muted}, {n.joinNames(leaders, ""), Plain | Bold}}

@@ -71,7 +71,8 @@ type Run struct {
 
 	env       *Env
 	network   *network.Network
-	previewed engine.Choice // the selected choice, with suggested arguments if it needs any
+	taken     map[engine.Choice]bool // the choices of the script; set with network
+	previewed engine.Choice          // the selected choice, with suggested arguments if it needs any
 
 	turn  int // the Session.Turn that View reflects
 	panel cachedPanel

@@ -75,8 +75,9 @@ func (sc *schedule) isReady(node engine.NodeID, workload engine.Workload) bool {
 	return workload.KeepsTurn == nil || sc.whoseTurn(sys.Role(node), workload) == node
 }
 
+// electsLeader reports whether the nodes are known to elect a leader. External programs need not.
 func electsLeader(sys *engine.System) bool {
-	return slices.ContainsFunc(sys.Nodes(), func(n engine.NodeSpec) bool { return sys.Role(n.ID).Leads != nil })
+	return !sys.Protocol().Outside && slices.ContainsFunc(sys.Nodes(), func(n engine.NodeSpec) bool { return sys.Role(n.ID).Leads != nil })
 }
 
 // whoseTurn returns the node of a role that issues the next request, or "" while one of them waits

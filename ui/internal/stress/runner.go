@@ -5,7 +5,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"strconv"
+	"strings"
 
 	"synod/engine"
 )
@@ -36,9 +36,10 @@ type runner struct {
 	ctx            context.Context
 	w              *engine.World
 	nodes, clients []engine.NodeID
-	flight         []sentMessage // in send order
-	only           string        // if set, the only property to judge
-	step           *engine.Step  // the last one
+	servers        []engine.NodeID // the node of each client
+	flight         []sentMessage   // in send order
+	only           string          // if set, the only property to judge
+	step           *engine.Step    // the last one
 
 	actions []action
 	run     []engine.Choice
@@ -56,6 +57,9 @@ func newRunner(ctx context.Context, start *engine.World) *runner {
 			r.nodes = append(r.nodes, n.ID)
 		case "client":
 			r.clients = append(r.clients, n.ID)
+			fields := n.Node.Fields()
+			asks := slices.IndexFunc(fields, func(f engine.Field) bool { return f.ID == "asks" })
+			r.servers = append(r.servers, engine.NodeID(fields[asks].Text))
 		}
 	}
 	for _, e := range start.Flight() {
@@ -155,9 +159,9 @@ func (r *runner) canFire(node engine.NodeID) bool {
 // freeClient returns an idle client of a node, or "" if the node has no client. If all are waiting,
 // the one that has waited longest gives up.
 func (r *runner) freeClient(node engine.NodeID) engine.NodeID {
-	for i := slices.Index(r.nodes, node); i < len(r.clients); i += len(r.nodes) {
-		if r.w.History().Pending(r.clients[i]) == nil {
-			return r.clients[i]
+	for i, client := range r.clients {
+		if r.servers[i] == node && r.w.History().Pending(client) == nil {
+			return client
 		}
 	}
 	for _, op := range r.w.History().AllPending() {
@@ -169,7 +173,7 @@ func (r *runner) freeClient(node engine.NodeID) engine.NodeID {
 }
 
 func (r *runner) serverOf(client engine.NodeID) engine.NodeID {
-	return r.nodes[slices.Index(r.clients, client)%len(r.nodes)]
+	return r.servers[slices.Index(r.clients, client)]
 }
 
 // take takes and judges a step, and reports whether that was possible.
@@ -261,11 +265,6 @@ func withSetting(cfg engine.Config, name string, value any) engine.Config {
 // trimConfig returns cfg without the clients and services that the run does not use, which would only
 // crowd the screen.
 func (r *runner) trimConfig(cfg engine.Config) engine.Config {
-	clients := 1
-	for _, op := range r.w.History().Ops() {
-		n, _ := strconv.Atoi(string(op.Client[1:]))
-		clients = max(clients, n)
-	}
 	var used []engine.NodeID
 	note := func(id engine.NodeID) {
 		if id != "" && r.w.System().Role(id).ID == "service" && !slices.Contains(used, id) {
@@ -285,5 +284,24 @@ func (r *runner) trimConfig(cfg engine.Config) engine.Config {
 	case len(used) == 1:
 		cfg = withSetting(cfg, "service", used[0])
 	}
-	return withSetting(cfg, "clients", clients)
+	return r.renumberClients(cfg)
+}
+
+// renumberClients returns cfg with only the clients that make a request, in the order of their first.
+func (r *runner) renumberClients(cfg engine.Config) engine.Config {
+	var active []engine.NodeID
+	var servers []string
+	inTurn := true
+	for _, c := range r.run {
+		if c.Verb == engine.CallOp && !slices.Contains(active, c.From) {
+			server := r.serverOf(c.From)
+			inTurn = inTurn && server == r.nodes[len(active)%len(r.nodes)]
+			active = append(active, c.From)
+			servers = append(servers, string(server))
+		}
+	}
+	if !inTurn {
+		cfg = withSetting(cfg, "servers", strings.Join(servers, "-"))
+	}
+	return withSetting(cfg, "clients", max(1, len(active)))
 }

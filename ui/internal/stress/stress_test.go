@@ -34,6 +34,12 @@ func checkFinding(t *testing.T, f *Finding, property string) {
 	if len(f.Run) >= 60 {
 		t.Errorf("got %d steps, want fewer than 60", len(f.Run))
 	}
+	for _, n := range f.Start.System().Nodes() {
+		calls := func(c engine.Choice) bool { return c.Verb == engine.CallOp && c.From == n.ID }
+		if n.Role == "client" && n.ID != "c1" && !slices.ContainsFunc(f.Run, calls) {
+			t.Errorf("%s makes no request, want no idle client\n%s", n.ID, enginetest.Lines(f.Run))
+		}
+	}
 	w, score := f.Start, engine.Score(nil)
 	for _, c := range f.Run {
 		next, step, err := w.Take(c)
