@@ -18,8 +18,8 @@
 //   - Optionally, a [CardNode] and a [ChipBody] describe how the network view shows them.
 //   - [New] validates the protocol and returns the initial state.
 //
-// The package example is a complete protocol with a counterexample. "synod new" turns it into a
-// program, and docs/own-protocol.md explains it. Authors can skip every name whose comment says
+// The package example is a complete protocol with a counterexample. docs/own-protocol.md explains
+// the register of "synod new", checked with history.LIN. Authors can skip every name whose comment says
 // "It is exported for the model checker."
 //
 // # Vocabulary

@@ -63,7 +63,7 @@ func (nr *narrator) describeMessageFault(s *engine.Step) {
 	case countCopies(s) > 1:
 		id = "drop-copy"
 	}
-	nr.addPhrase(id, c.To, string(c.From), messageName(sys.Protocol(), s.Taken))
+	nr.addPhrase(id, c.To, string(c.From), messageName(sys.Protocol(), s.Taken), string(sys.HostOf(c.From)), string(sys.HostOf(c.To)))
 }
 
 // countCopies returns how many copies of the step's message were in flight before it.
