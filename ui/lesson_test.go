@@ -186,10 +186,9 @@ func TestTrialCardLeadsThroughCounterexampleAndBack(t *testing.T) {
 	}
 	p.m.Update(search())
 	p.expect("counterexample", "enter goes through it")
-	for p.reader().Found() {
-		p.expect("counterexample").press("enter")
-	}
-	p.expect("Two values were chosen", " of ", "enter next")
+	p.press("enter", "enter", "enter")
+	p.expect("counterexample", "✗ The invariant 'agreement' is violated", "Two values were chosen", "with the rule on again")
+	p.press("enter").expect("A3 also reports apple", " of ", "enter next").expectNot("violated")
 }
 
 func TestCardReportsUnreachableGoal(t *testing.T) {

@@ -19,7 +19,7 @@ type Card struct {
 	Title   string   `json:"title,omitempty"`
 	Text    string   `json:"text,omitempty"`
 	Answers []Answer `json:"answers,omitempty"` // in file order
-	Because string   `json:"because,omitempty"` // the default explanation of the answers, or the search's result
+	Because string   `json:"because,omitempty"` // the default explanation of the answers or of a violation, or the search's result
 	Parts   []string `json:"parts,omitempty"`   // the parts of an exercise's goal, or the sources
 	Picture []int    `json:"picture,omitempty"` // indexes into Lesson.Shapes
 	Settled []int    `json:"settled,omitempty"` // Revealed.Picture, if Revealed is set
@@ -36,7 +36,7 @@ type Card struct {
 	Mark        string   `json:"mark,omitempty"`        // the script's name for that step
 	Arrival     string   `json:"arrival,omitempty"`     // the step as a .synod line, if it delivered a message
 	Status      []Remark `json:"status,omitempty"`      // the status line of a scenario
-	Outcomes    []Remark `json:"outcomes,omitempty"`    // what a scenario's step brought about
+	Outcomes    []Remark `json:"outcomes,omitempty"`    // what a scenario's step brought about, or a counterexample's verdict
 	Why         string   `json:"why,omitempty"`         // the rule behind that step
 	Crash       string   `json:"crash,omitempty"`       // the host that the student crashes to go on
 	// Revealed has the picture and the outcomes once the question is answered, if they differ.

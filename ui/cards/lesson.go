@@ -59,6 +59,10 @@ func (e *lessonExporter) addCard() {
 	out := Card{Kind: kindNames[c.Kind], Title: c.Title, Text: withButtonNames(c.Text), At: e.cardAddress(c), Scene: place.Scene, Card: place.Card, Seen: place.Seen, Of: place.Of, Found: e.r.Found(), Crash: string(c.Crash)}
 	e.illustrate(&out, nil)
 	e.table.internCard(&out)
+	if c.Verdict != "" {
+		out.Outcomes = []Remark{{"✗ " + c.Verdict, toneBad}}
+		out.Because = withButtonNames(c.Explanation)
+	}
 	head := &e.r.Run.Script.Head.Lesson
 	switch c.Kind {
 	case run.Asking:

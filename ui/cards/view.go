@@ -54,6 +54,9 @@ func isMentioned(m *engine.Message, v *scene.View) bool {
 // NetworkView returns the input for drawing card c as a network, given its View.
 func NetworkView(c run.Card, v *scene.View) *network.View {
 	out := &network.View{View: *v, At: c.Point, Highlight: v.Named}
+	if c.Verdict != "" {
+		out.Highlight, out.AtFault = nil, v.Named
+	}
 	if c.Crash != "" {
 		out.Next = engine.Choice{Verb: engine.CrashHost, From: engine.NodeID(c.Crash)}
 	}

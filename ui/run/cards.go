@@ -46,6 +46,9 @@ type Card struct {
 	Grid bool
 	// Crash, if set, is the host that the student crashes to go on. Reader.Onward takes that step.
 	Crash engine.HostID
+	// Verdict is set on the violating step of a counterexample. It names the invariant and how it is
+	// violated. Explanation is then the lesson's account of it, which follows the verdict.
+	Verdict, Explanation string
 
 	subject string // see Subject
 }
@@ -167,6 +170,19 @@ func Did(at *timeline.Point) string {
 		text = text[:end]
 	}
 	return text
+}
+
+// didWithRefusal is Did, followed by the first sentence of the reason if the step is a refusal.
+func didWithRefusal(at *timeline.Point) string {
+	step := at.Explain()
+	if step == nil || show.Refusal(step) == "" {
+		return Did(at)
+	}
+	reason, _, _ := strings.Cut(show.Step(step).Why, ". ")
+	if reason == "" {
+		reason = show.Capital(show.Refusal(step))
+	}
+	return Did(at) + " " + strings.TrimSuffix(reason, ".") + "."
 }
 
 // Story is a script played without detours, split into cards.

@@ -103,6 +103,9 @@ func firstCard(s *Session) int {
 func (r *Reader) Row() []Card {
 	row := r.Run.Cards()
 	at, diagram, grid := r.Run.Time.Cursor(), row[len(row)-1].Diagram, r.Run.stager.last.grid
+	if r.parent != nil && r.Run.Coming() == nil {
+		r.explainViolation(&row[len(row)-1])
+	}
 	switch {
 	case r.parent != nil && r.parent.Card().Diagram == DiagramHistory: // timestamps would not show what a rule changes
 		for i := range row {
@@ -120,7 +123,7 @@ func (r *Reader) Row() []Card {
 	case r.Run.exercise.inside:
 		c := Card{Kind: YourTurn, Point: at, Diagram: diagram, Grid: grid}
 		if at != r.Run.exercise.set.Start() {
-			c.Text = Did(at)
+			c.Text = didWithRefusal(at)
 		}
 		row = append(row, c)
 	default:
@@ -179,9 +182,8 @@ func (r *Reader) Onward() (msg string, over bool, err error) {
 	case r.playNextCard():
 		return "", false, nil
 	case r.parent != nil:
-		*r = *r.parent
-		r.showCard(r.card + 1)
-		return msgBackInLesson, false, nil
+		over, err = r.resumeLesson()
+		return msgBackInLesson, over, err
 	case r.Scene+1 < len(r.scenes):
 		return "", false, r.switchScene(r.Scene + 1)
 	}
@@ -298,23 +300,6 @@ func (r *Reader) Judge() {
 	}
 }
 
-// Through suspends the lesson to step through the counterexample in t. The lesson resumes after it.
-func (r *Reader) Through(t Tried, open func(*script.Script) (*Session, error)) error {
-	s, err := open(t.Walk)
-	if err != nil {
-		return err
-	}
-	s.Begin()
-	s.PlayTo(fmt.Sprint(t.At))
-	lesson := *r
-	*r = Reader{Lesson: r.Lesson, Scene: r.Scene, Run: s, Seed: r.Seed, open: r.open, scenes: r.scenes, parent: &lesson}
-	r.showCard(firstCard(s))
-	return nil
-}
-
-// Found reports whether a counterexample is being viewed.
-func (r *Reader) Found() bool { return r.parent != nil }
-
 // At returns the index of the current card in Row.
 func (r *Reader) At() int { return min(r.card, len(r.Row())-1) }
 
@@ -326,6 +311,9 @@ func (r *Reader) Story() *Story {
 	}
 	if *here == nil {
 		*here, _ = StoryOf(r.Run.First()) // cannot fail: the script has been opened before
+		if cards := (*here).Cards; r.parent != nil {
+			r.explainViolation(&cards[len(cards)-1].Card)
+		}
 	}
 	return *here
 }

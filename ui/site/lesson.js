@@ -130,6 +130,8 @@ cardView.readData().then((/** @type {Deck} */ { id, cards, shapes, next: nextURL
 		if (content.title) addElement("h2", content.title)
 		if (content.text) addElement("p", content.text, card.kind === "ask" || card.kind === "turn" && !state ? "task" : "")
 		if (card.kind !== "turn" || !state) addList(card.parts)
+		for (const { text } of card.outcomes ?? []) addElement("p", text, "lost")
+		if (card.found && card.because) addElement("p", card.because)
 		renderQuestion(card)
 		if (card.kind === "try" && !isUntried(card)) addElement("p", card.because ?? "", "task")
 		if (card.kind === "turn") state ? renderExercise(card, state) : renderLoading()

@@ -86,6 +86,10 @@ func (r *repl) printCard() {
 	if c.Text != "" && c.Text != run.Did(c.Point) {
 		r.printf("%s", stripBraces(c.Text))
 	}
+	if c.Verdict != "" {
+		r.printf("%s", c.Verdict)
+		r.printf("%s", stripBraces(c.Explanation))
+	}
 	switch c.Kind {
 	case run.Asking:
 		r.printQuestion(c.Entry)

@@ -59,6 +59,8 @@ func (s *Screen) layoutText(c run.Card, width int) []textRow {
 	if s.card.hint == "" || c.Kind != run.YourTurn {
 		b.addParagraph("", s.expandKeys(c.Text), canvas.Plain)
 	}
+	b.addParagraph("✗ ", c.Verdict, canvas.Danger.Bold())
+	b.addParagraph("", s.expandKeys(c.Explanation), canvas.Plain)
 	switch c.Kind {
 	case run.Asking:
 		s.addQuestion(b, c.Entry)
@@ -158,6 +160,9 @@ func (s *Screen) describeWhatFollows() string {
 // maxTextRows returns the most rows that a card's text can take, whichever answer is picked.
 func maxTextRows(c run.Card, width int) int {
 	rowsOf := func(text string, width int) int { return len(canvas.Wrap(show.Clean(text), width)) }
+	if c.Verdict != "" {
+		return rowsOf(c.Text, width) + rowsOf(c.Verdict, width-2) + rowsOf(c.Explanation, width)
+	}
 	if c.Kind != run.Asking {
 		return rowsOf(c.Title+" "+c.Text, width) + 1
 	}

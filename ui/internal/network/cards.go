@@ -102,6 +102,12 @@ func (f *frame) lookOfCard(c *content) cardLook {
 	if note.frame != Plain && !c.down && !c.unknown {
 		look.frame, look.edge = Heavy, note.frame
 	}
+	if slices.ContainsFunc(f.AtFault, func(id engine.NodeID) bool { return f.byID[id] == c.host }) {
+		look.name, look.state.Style = Danger|Filled|Bold, Danger|Bold
+		if !c.down && !c.unknown {
+			look.frame, look.edge = Heavy, Danger
+		}
+	}
 	if highlighted || f.byID[f.Asked] == c.host {
 		look.name = Select | Filled | Bold
 		if !c.down && !c.unknown {

@@ -119,9 +119,9 @@ func (f *frame) addSeparation() {
 	}
 }
 
-// addDecided lights the quorums that have just decided a fact.
+// addDecided lights the quorums that have just decided a fact. A violation is not drawn as a success.
 func (f *frame) addDecided() {
-	if f.hidesOutcome() {
+	if f.hidesOutcome() || len(f.AtFault) > 0 {
 		return
 	}
 	for _, s := range f.recent {

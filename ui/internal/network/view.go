@@ -30,6 +30,7 @@ type View struct {
 	Remaining float64
 
 	Highlight []engine.NodeID          // nodes or hosts that are selected, or that a lesson points at
+	AtFault   []engine.NodeID          // the nodes that have violated an invariant
 	Picks     map[engine.HostID]string // the key that picks each host, while a picker is open
 
 	Box   bool // draw links with box characters, not braille

@@ -1,0 +1,82 @@
+package run
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"synod/engine/script"
+	"synod/ui/ask"
+	"synod/ui/show"
+)
+
+// explainViolation turns c, the last card of the counterexample being viewed, into its verdict. The
+// card is then about the nodes that the verdict names, or else about those of the step.
+func (r *Reader) explainViolation(c *Card) {
+	sys := c.Point.State().System()
+	checked, events := ask.Property(sys, ""), show.Tell(c.Point).Events
+	i := slices.IndexFunc(events, func(e show.Event) bool {
+		return e.Kind == show.Violated && (checked == nil || e.Name == checked.Name)
+	})
+	if i < 0 {
+		return
+	}
+	how := strings.TrimSuffix(events[i].Text, ".")
+	c.Text = Did(c.Point)
+	c.Verdict = show.Clean(fmt.Sprintf(noteVerdict, events[i].Name, show.OnScreen(sys, how)))
+	for _, subject := range []string{how, c.Text, "highlight " + string(c.Point.Choice.Actor())} {
+		c.subject = subject
+		if len(c.Subject().Nodes) > 0 {
+			break
+		}
+	}
+	wayBack := noteReturn
+	rule, on := r.parent.Card().Entry.Rule()
+	if rule != "" && !on {
+		wayBack = noteReturnRuleOn
+	}
+	c.Explanation = strings.TrimSpace(r.parent.paragraphAfterTrial() + " " + wayBack)
+}
+
+// paragraphAfterTrial returns the paragraph that directly follows the current card's search in the
+// script, or "".
+func (r *Reader) paragraphAfterTrial() string {
+	row, at := r.Row(), r.At()
+	if at+1 == len(row) {
+		return ""
+	}
+	next := row[at+1]
+	if next.Kind != Telling || next.Point != row[at].Point || next.Title != "" || next.Crash != "" {
+		return ""
+	}
+	return next.Text
+}
+
+// Through suspends the lesson to step through the counterexample in t. The lesson resumes after it.
+func (r *Reader) Through(t Tried, open func(*script.Script) (*Session, error)) error {
+	s, err := open(t.Walk)
+	if err != nil {
+		return err
+	}
+	s.Begin()
+	s.PlayTo(fmt.Sprint(t.At))
+	lesson := *r
+	*r = Reader{Lesson: r.Lesson, Scene: r.Scene, Run: s, Seed: r.Seed, open: r.open, scenes: r.scenes, parent: &lesson}
+	r.showCard(firstCard(s))
+	return nil
+}
+
+// resumeLesson returns from the last card of a counterexample. It skips the paragraph that this card
+// has shown already.
+func (r *Reader) resumeLesson() (over bool, err error) {
+	hasVerdict := r.Card().Verdict != ""
+	*r = *r.parent
+	if hasVerdict && r.paragraphAfterTrial() != "" {
+		r.showCard(r.card + 1)
+	}
+	_, over, err = r.Onward()
+	return over, err
+}
+
+// Found reports whether a counterexample is being viewed.
+func (r *Reader) Found() bool { return r.parent != nil }
