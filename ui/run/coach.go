@@ -12,6 +12,7 @@ import (
 	"synod/engine/explore"
 	"synod/engine/script"
 	"synod/engine/timeline"
+	"synod/ui/ask"
 	"synod/ui/show"
 )
 
@@ -29,8 +30,9 @@ type Coached struct {
 
 // Limits of a search for an exercise's goal. A search that hits them gives no verdict.
 const (
-	coachMaxStates = 200_000
-	coachMaxMemory = 256 << 20
+	coachQuickStates = 2_000 // for the first attempt
+	coachMaxStates   = 200_000
+	coachMaxMemory   = 256 << 20
 )
 
 // Coach returns a search, to be run in the background, that checks whether the exercise's goal is
@@ -81,14 +83,38 @@ func (s *Session) Coach() (search func() Coached) {
 func (s *Session) goalSearcher(ctx context.Context) func(from *timeline.Point, goal *script.Expr) *goalPath {
 	menu, rest := s.exercise.set.Menu(), s.Rest
 	return func(from *timeline.Point, goal *script.Expr) *goalPath {
-		r, err := explore.Search(ctx, from.World.Offering(menu), explore.Options{
-			Goal: goal.Holds, Reads: goal.Reads(), MaxStates: coachMaxStates, MaxMemory: coachMaxMemory, Rest: rest,
-		})
-		if err != nil || !r.Found && !r.Exhausted {
-			return nil
+		w := from.World.Offering(menu)
+		o := explore.Options{Goal: goal.Holds, Reads: goal.Reads(), MaxStates: coachQuickStates, MaxMemory: coachMaxMemory, Rest: rest}
+		if path := searchGoal(ctx, w, o); path != nil {
+			return path
 		}
-		return &goalPath{unreachable: !r.Found, steps: r.Trace}
+		if isRuledOut(ctx, w, o) {
+			return &goalPath{unreachable: true}
+		}
+		o.MaxStates = coachMaxStates
+		return searchGoal(ctx, w, o)
 	}
+}
+
+// searchGoal runs one search for a goal. It returns nil if the search was inconclusive.
+func searchGoal(ctx context.Context, w *engine.World, o explore.Options) *goalPath {
+	r, err := explore.Search(ctx, w, o)
+	if err != nil || !r.Found && !r.Exhausted {
+		return nil
+	}
+	return &goalPath{unreachable: !r.Found, steps: r.Trace}
+}
+
+// isRuledOut reports whether a goal is unreachable even if any message may be lost or duplicated.
+// That network has every run of the exercise, but stays finite where heartbeats would pile up. It
+// cannot decide a goal or a ban that may depend on the messages in flight.
+func isRuledOut(ctx context.Context, w *engine.World, o explore.Options) bool {
+	if o.Reads == nil || o.Reads.Flight || len(w.System().Config().Menu.Never) > 0 || ask.Network(w) != engine.SentSet {
+		return false
+	}
+	o.Reduce = explore.Reductions{Unobserved: true}
+	path := searchGoal(ctx, w.On(engine.SentSet), o)
+	return path != nil && path.unreachable
 }
 
 // Learned stores the result of a search from Coach.
@@ -130,7 +156,7 @@ func (s *Session) Parts() (parts []Part) {
 // OutOfReach explains since when and why the goal is unreachable. It returns "" unless the goal is
 // known to be unreachable.
 func (s *Session) OutOfReach() string {
-	x, since, why := &s.exercise, s.unreachableSince(), ""
+	x, since, why := &s.exercise, s.unreachableSince(), noteLostAnyhow
 	if since == nil {
 		return ""
 	}
@@ -140,8 +166,11 @@ func (s *Session) OutOfReach() string {
 			break
 		}
 	}
-	if since == x.set.Start() || x.paths[since.Parent] == nil {
+	if since == x.set.Start() {
 		return fmt.Sprintf(noteLostFirst, why)
+	}
+	if x.paths[since.Parent] == nil { // the search from there was inconclusive
+		return fmt.Sprintf(noteLostBy, since.Step, why, since.Parent.Step)
 	}
 	return fmt.Sprintf(noteLost, since.Step, why, since.Parent.Step)
 }
