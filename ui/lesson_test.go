@@ -448,3 +448,15 @@ func TestOthersRecordingLeavesOwnPlaceUnchanged(t *testing.T) {
 		t.Errorf("the lesson resumes at\n%s\nwant\n%s", got, card)
 	}
 }
+
+func TestChoicesNameWhatDistinguishesThem(t *testing.T) {
+	p := openLesson(t, 80, 24, "L14", Options{NoRecord: true})
+	for p.reader().Card().Kind != run.YourTurn {
+		p.completeCard()
+	}
+	for _, via := range []string{"via A", "via B"} {
+		if !regexp.MustCompile(`pasta\)? ` + via).MatchString(p.screenText()) {
+			t.Errorf("got no choice to put pasta %s in\n%s", via, p.screenText())
+		}
+	}
+}

@@ -2,6 +2,7 @@ package network
 
 import (
 	"slices"
+	"strings"
 
 	"synod/engine"
 )
@@ -32,12 +33,30 @@ func (f *frame) addChoices() []Mark {
 			prefix, style = append(prefix, Span{nextMark, Select | Bold}), Select|Filled|Bold
 		}
 		var lines []Line
-		for _, label := range f.choiceLabels(c) {
+		for _, label := range f.distinctLabels(c) {
 			lines = append(lines, append(slices.Clip(prefix), Span{" " + label + " ", style}))
 		}
 		f.placeChoice(c, lines, footers)
 	}
 	return footers
+}
+
+// distinctLabels returns the labels of a choice that no other numbered choice of its node has. A call
+// that would be left without one gets its options too, such as "via B".
+func (f *frame) distinctLabels(c engine.Choice) []string {
+	labels := f.choiceLabels(c)
+	for _, other := range f.Press {
+		if other != c && other.From == c.From && other.To == c.To && other.Verb == c.Verb {
+			shared := f.choiceLabels(other)
+			labels = slices.DeleteFunc(labels, func(label string) bool { return slices.Contains(shared, label) })
+		}
+	}
+	if len(labels) > 0 || c.Verb != engine.CallOp {
+		return labels
+	}
+	args := c.Args()
+	options := args[len(f.requiredArgs(c.From, c.Kind, args)):]
+	return []string{strings.TrimSpace(f.formatCall(c.From, c.Kind, args) + " " + f.displayText(strings.Join(options, " ")))}
 }
 
 // choiceLabels returns the labels of a choice, longest first.
