@@ -102,7 +102,7 @@ mark begin
 // point.
 func TestCancelledCoachGivesNoPartialResult(t *testing.T) {
 	msg, rests := strayAndCancel(t, -1)
-	if !strings.HasPrefix(msg, "Out of reach since step 3.") {
+	if !strings.HasPrefix(msg, "Out of reach since step 3, because no order") {
 		t.Fatalf("OutOfReach = %q, want it to name step 3", msg)
 	}
 	for n := range rests {
