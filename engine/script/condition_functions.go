@@ -263,7 +263,13 @@ func evalLines(v *view, args []string) (any, error) {
 	return out, nil
 }
 
-func evalOff(v *view, args []string) (any, error) { return v.w.System().Lacks(args[0]), nil }
+// evalOff also counts a guarantee as lacking once the run has assumed a state, which the rules may
+// not be able to reach.
+func evalOff(v *view, args []string) (any, error) {
+	sys := v.w.System()
+	isGuarantee := sys.Protocol().Rule(args[0]) == nil
+	return sys.Lacks(args[0]) || isGuarantee && len(v.w.Assumed()) > 0, nil
+}
 
 func evalSetting(v *view, args []string) (any, error) {
 	return strings.Join(v.w.System().Config().Words(args[0]), " "), nil

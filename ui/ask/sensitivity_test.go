@@ -58,7 +58,7 @@ func TestHangsOnFindsDecisiveChange(t *testing.T) {
 		{"quorum-read-write", "", "a crash that loses the disk 14", true},
 		{"cut-at-epoch-end", "", "a crash that loses the disk 8", true},
 		{"reaped-by-all", "", "once more 11", true},
-		{"basic-paxos", "-fresh-promises ballots=1", "ballots up to 2 ", true},
+		{"basic-paxos", "-fresh-promises ballots=1 crashes=0", "ballots up to 2 ", true},
 		{"raft-basic", "-refuse-old-term", "terms up to 2 ", true},
 		{"promise-lost", "crashes=0", "a crash ", true},
 	} {

@@ -38,8 +38,8 @@ deliver dev1>c1
 mark failed
 `
 
-// A "no" is followed by the one change that makes it "yes", and by a command that reproduces the
-// counterexample.
+// A "no" is followed by the changes that each make it "yes", and by commands that reproduce the
+// counterexamples.
 func TestCheckReportsTheAssumptionItDependsOn(t *testing.T) {
 	testenv.NeedLong(t, "it waits for all follow-up searches")
 	defer func(before time.Duration) { followUpTimeout = before }(followUpTimeout)
@@ -51,7 +51,7 @@ func TestCheckReportsTheAssumptionItDependsOn(t *testing.T) {
 	}
 	asked := []string{"check", "-", "--at", "failed", "--max-states", "3000"}
 	out, status := synod(asked...)
-	want := "The verdict depends on the bounds. With ask=all: YES, in "
+	want := "The verdict depends on the bounds. It is YES with any one of these: ask=all (in 14 steps), a crash that loses the disk"
 	command := "synod check - --at failed --with ask=all"
 	if status != 0 || !strings.Contains(out, want) || !strings.Contains(out, "To see it: "+command+"\n") {
 		t.Errorf("got status %d, want 0 with %q and the command %q:\n%s", status, want, command, out)
@@ -64,7 +64,7 @@ func TestCheckReportsTheAssumptionItDependsOn(t *testing.T) {
 	}
 	out, _ = synod(append(asked, "--json")...)
 	doc := Checked{}
-	if err := json.Unmarshal([]byte(out), &doc); err != nil || doc.Answer != "no" || len(doc.HangsOn) != 1 || doc.HangsOn[0].Command != command || len(doc.HangsOn[0].Trace) == 0 {
-		t.Errorf("want the answer no with one hangs_on entry (error: %v):\n%s", err, out)
+	if err := json.Unmarshal([]byte(out), &doc); err != nil || doc.Answer != "no" || len(doc.HangsOn) != 2 || doc.HangsOn[0].Command != command || len(doc.HangsOn[0].Trace) == 0 {
+		t.Errorf("want the answer no with two hangs_on entries (error: %v):\n%s", err, out)
 	}
 }

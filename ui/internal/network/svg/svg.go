@@ -49,7 +49,7 @@ func Document(pic *network.Picture, ink Palette, description string) string {
 
 // Group returns a picture as a g element with its top left corner at the origin.
 func Group(pic *network.Picture, ink Palette) string {
-	p := &painter{ink: ink}
+	p := &painter{ink: ink, width: pic.W * CellWidth}
 	p.add(`<g font-family="%s" font-size="15" stroke-linecap="round" stroke-linejoin="round">`, fonts)
 	for i := range pic.Links {
 		p.drawLink(&pic.Links[i])
@@ -69,8 +69,9 @@ func Group(pic *network.Picture, ink Palette) string {
 }
 
 type painter struct {
-	ink Palette
-	out strings.Builder
+	ink   Palette
+	width int // of the picture, in pixels
+	out   strings.Builder
 }
 
 // add appends a line. It does not escape its arguments.

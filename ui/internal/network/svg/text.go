@@ -57,7 +57,8 @@ func (p *painter) drawSpan(x, y int, s network.Span, angle float64) {
 		if strings.HasPrefix(s.Text, " ") { // it has its own padding, and may have an arrowhead beside it
 			margin = -2
 		}
-		p.add(`<rect x="%d" y="%d" width="%d" height="%d" rx="4" fill="%s"/>`, x-margin, y, width+2*margin, CellHeight, colour)
+		left, right := max(x-margin, 0), min(x+width+margin, p.width)
+		p.add(`<rect x="%d" y="%d" width="%d" height="%d" rx="4" fill="%s"/>`, left, y, right-left, CellHeight, colour)
 		colour = p.ink.Paper
 	case s.Style&network.Underlined != 0:
 		p.add(`<path d="M%d %dh%d" stroke="%s"/>`, x, y+CellHeight-1, width, colour)
