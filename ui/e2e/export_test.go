@@ -50,7 +50,7 @@ func TestCastReplaysInTerminal(t *testing.T) {
 // Under ulimit -v the program does not crash: either the search stops within the limit, or an error
 // names it.
 func TestMemoryLimitIsReported(t *testing.T) {
-	out, err := exec.Command("sh", "-c", `ulimit -v 1500000 && exec "$0" check basic-paxos --crashes 3 --cuts 2`, program).CombinedOutput()
+	out, err := exec.Command("sh", "-c", `ulimit -v 1500000 && exec "$0" check basic-paxos --full --crashes 3 --cuts 2`, program).CombinedOutput()
 	reported := strings.Contains(string(out), "this needs more memory than the 1,464 MB that ulimit -v allows") || strings.Contains(string(out), "stopped by memory")
 	if err == nil || !reported || strings.Contains(string(out), "goroutine") {
 		t.Errorf("got %v, want a failure that names the memory limit and has no stack trace:\n%s", err, out)

@@ -153,13 +153,19 @@ func TestRunCanBeDrivenAndSavedByKeyboard(t *testing.T) {
 }
 
 func TestResizeAdaptsLayout(t *testing.T) {
-	x := openTerminal(t, 120, 40).runCommand("synod open stale-read").waitForText("○ put lunch soup", "step 0 of")
+	fills := func(w, h int) func(string) bool { // the timeline is the last row but one, and spans the screen
+		return func(screen string) bool {
+			rows := strings.Split(screen, "\n")
+			return len(rows) >= h && strings.Contains(rows[h-2], "step 0 of") && len([]rune(rows[h-2])) >= w-1
+		}
+	}
+	x := openTerminal(t, 120, 40).runCommand("synod open stale-read").waitUntil("the screen is not 120×40", fills(120, 40))
 	x.runTmux("resize-window", "-t", "e2e", "-x", "80", "-y", "24")
-	x.waitUntilGone("○ put lunch soup").waitForText("step 0 of")
+	x.waitUntil("the screen is not 80×24", fills(80, 24))
 	x.runTmux("resize-window", "-t", "e2e", "-x", "50", "-y", "10")
 	x.waitForText("too small", "50×10", "48×14")
 	x.runTmux("resize-window", "-t", "e2e", "-x", "200", "-y", "60")
-	x.waitForText("○ put lunch soup", "step 0 of").press("Right").waitForText("step 1 of")
+	x.waitUntil("the screen is not 200×60", fills(200, 60)).press("Right").waitForText("step 1 of")
 	x.runTmux("resize-window", "-t", "e2e", "-x", "40", "-y", "10")
 	x.waitForText("too small").press("q").waitForText("ready>").requireRestored()
 }
