@@ -79,6 +79,9 @@ func (r *repl) play(rest string) {
 	r.printMessage(msg)
 	if on && s.Idle() {
 		r.printf("The cluster is idle.")
+		if reason, _ := explain.EndlessWait(s.Time.Cursor()); reason != "" {
+			r.printf("%s.", reason)
+		}
 	}
 }
 

@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"synod/engine"
-	"synod/engine/timeline"
 	"synod/ui/canvas"
+	"synod/ui/internal/explain"
 	"synod/ui/internal/network"
 	"synod/ui/internal/network/terminal"
 	"synod/ui/internal/sim"
@@ -25,8 +25,8 @@ func (s *Screen) clusterStatus() []network.StatusItem {
 	if !r.Timed() || view.Covers || view.Eyes != nil || len(items) > 0 && items[0].Condition == network.Blocked {
 		return items
 	}
-	if item, found := s.findEndlessWait(); found {
-		return slices.Insert(items, 0, item)
+	if long, short := explain.EndlessWait(r.View.Point); long != "" && r.Idle() {
+		return slices.Insert(items, 0, conditionItem(network.Blocked, network.Danger, long, short))
 	}
 	if item, found := findShortTimeout(r.View.World, r.Sim.Latency); found {
 		return slices.Insert(items, 0, item)
@@ -40,33 +40,6 @@ func conditionItem(c network.Condition, style network.Style, long, short string)
 		Short:     network.Line{{Text: show.Clean(short), Style: style | network.Bold}},
 		Condition: c,
 	}
-}
-
-// findEndlessWait finds a request that is pending although nothing is left to happen, after a message
-// was lost.
-func (s *Screen) findEndlessWait() (network.StatusItem, bool) {
-	w := s.run.View.World
-	for _, op := range w.History().AllPending() {
-		if w.Up(op.Client) && s.run.Idle() && isWaitingSinceLoss(s.run.View.Point, op) {
-			short := show.OnScreen(w.System(), string(op.Client)) + " waits for a lost message"
-			return conditionItem(network.Blocked, network.Danger, short+"; nothing resends it", short), true
-		}
-	}
-	return network.StatusItem{}, false
-}
-
-// isWaitingSinceLoss reports whether a message was dropped, or a node crashed with the requests that
-// it held, while op was pending at the steps up to p.
-func isWaitingSinceLoss(p *timeline.Point, op *engine.Op) bool {
-	for ; p.Parent != nil && p.World != nil; p = p.Parent {
-		if pending := p.World.History().Pending(op.Client); pending == nil || pending.ID != op.ID {
-			return false
-		}
-		if p.Choice.Verb == engine.DropMsg || p.Choice.Verb == engine.CrashHost {
-			return true
-		}
-	}
-	return false
 }
 
 // findShortTimeout finds an armed timeout that can fire before a reply is due at the given latency.
