@@ -125,7 +125,7 @@ func isShiVizLog(text []byte) bool {
 var (
 	stepHeading   = regexp.MustCompile(`^== step [0-9]+( of branch [a-z]+)?(: .*)?$`)
 	titleRule     = regexp.MustCompile(`^([─-] (> )?\pL.* [─-]{9,}|╭─ .*─╮|\+- .*-\+)$`)
-	firstColumn   = regexp.MustCompile(`^[ +|=─━│╭╰-]`)
+	firstColumn   = regexp.MustCompile(`^[ +|=\x{2500}-\x{257F}-]`)
 	statusLine    = regexp.MustCompile(`^ .* step [0-9]+`)
 	keyBar        = regexp.MustCompile(`^ space \pL+  .* \? help$`)
 	plainRule     = regexp.MustCompile(`^(━+|=+)$`)
@@ -173,7 +173,7 @@ func isScreen(all []string) bool {
 		ours = ours || screenFeature.MatchString(line)
 	}
 	if len(all) > 1 && (statusLine.MatchString(all[0]) || statusLine.MatchString(all[len(all)-2])) && keyBar.MatchString(all[len(all)-1]) {
-		across, ours = max(across, canvas.Width(all[len(all)-1])), true
+		across, ours = max(across, min(widest, canvas.Width(all[len(all)-1])+1)), true // it has a margin
 	}
 	return ours && across == widest && widest >= minScreenWidth
 }
