@@ -237,7 +237,8 @@ func (p *program) spoilersFor(q *script.Entry) (all []string) {
 	}
 	add(q.Reason())
 	for said := s.Says(); len(said) > 0; said = said[1:] {
-		if said[0] != q {
+		if said[0] != q { // the author's own introduction may begin like the reason
+			all = slices.DeleteFunc(all, func(text string) bool { return strings.Contains(said[0].Text, text) })
 			continue
 		}
 		for _, e := range said[1:] {
