@@ -54,7 +54,7 @@ func impliedTimers(n engine.Node) (timers []engine.ImpliedTimer) {
 	return timers
 }
 
-// isSuspended stands in for the pings that the model leaves out: in simulated time a node suspects
+// isSuspended replaces the pings that the model leaves out: in simulated time a node suspects
 // another only while it is unreachable, and trusts it or hands off to it only while it is reachable.
 func isSuspended(w *engine.World, id engine.NodeID, timer string) bool {
 	reaches := func(peer engine.NodeID) bool { return w.Connected(id, peer) }

@@ -38,7 +38,7 @@ func valueNames(o version.Object) []string {
 // valueList formats an object's values without their versions.
 func valueList(o version.Object) string { return joinWithAnd(valueNames(o)) }
 
-// overlapRemark says whether the quorum of a read meets every write quorum. It is empty where the
+// overlapRemark describes whether the quorum of a read meets every write quorum. It is empty where the
 // settings alone do not decide that.
 func (r replica) overlapRemark(op *operation) string {
 	if op.write || op.level != "" || r.standIn == FallbackStandsIn || r.view.epoch > 0 || !r.countReplicas || !r.hintsDontCount {

@@ -67,9 +67,9 @@ func (a *app) newExportJob(file, subject string) (*exportJob, error) {
 	return j, err
 }
 
-// prepare plays the snapshot and decides what to write. It returns the estimated size of a long
+// prepareOutput plays the snapshot and decides what to write. It returns the estimated size of a long
 // animation, or 0.
-func (j *exportJob) prepare() (estimate int64, err error) {
+func (j *exportJob) prepareOutput() (estimate int64, err error) {
 	r, err := plain.Play(j.snapshot, presets.Protocols())
 	if err != nil {
 		return 0, err
@@ -144,8 +144,8 @@ func (j *exportJob) prepareFilm(r *plain.Run, s export.Stretch) (estimate int64,
 	return clip.EstimateSize(j.format, film), nil
 }
 
-// write writes the file that prepare has decided on, and returns the outcome for the screen.
-func (j *exportJob) write(ctx context.Context, box *exportBox) exportDone {
+// writeOutput writes the file that prepareOutput has decided on, and returns the outcome for the screen.
+func (j *exportJob) writeOutput(ctx context.Context, box *exportBox) exportDone {
 	err := j.target.Write(ctx, func(out io.Writer) error { return j.kind.Write(out, j.content) })
 	if err != nil {
 		return exportDone{box: box, err: err}

@@ -81,10 +81,10 @@ func (a *app) startExport(file, subject string) prompt.Result {
 		box.permille.Store(int32(1000 * done))
 		return ctx.Err() == nil
 	}
-	box.write = func() tea.Msg { return job.write(ctx, box) }
+	box.write = func() tea.Msg { return job.writeOutput(ctx, box) }
 	a.OpenOverlay(box)
 	prepare := func() tea.Msg {
-		estimate, err := job.prepare()
+		estimate, err := job.prepareOutput()
 		switch {
 		case err != nil:
 			return exportDone{box: box, err: err}

@@ -77,9 +77,9 @@ func (st *filmStep) hasText() bool { return st.text != nil || st.chapters != nil
 // isHeld reports whether a running cluster stands still here.
 func (st *filmStep) isHeld() bool { return st.hasText() || st.pause > 0 }
 
-// holds returns how long each frame of the moment is shown. With motion, every question adds two
+// frameDurations returns how long each frame of the moment is shown. With motion, every question adds two
 // frames: one that asks it, and one with the answer and the narration that follows.
-func (st *filmStep) holds(o *Options) []time.Duration {
+func (st *filmStep) frameDurations(o *Options) []time.Duration {
 	speed := cmp.Or(o.Speed, 1)
 	frames := [][]string{nil}
 	if st.timed && st.pause == 0 {
@@ -116,13 +116,13 @@ func frameHolds(steps []filmStep, i int, s export.Stretch, o *Options) []time.Du
 	isLast := i == s.Last || i+1 == len(steps)
 	switch {
 	case isLast || !steps[i+1].timed || o.Motion && st.isHeld():
-		return st.holds(o)
+		return st.frameDurations(o)
 	case o.Motion && i > s.First && st.timed:
 		return nil
 	case o.Motion:
 		return []time.Duration{filmInterval}
 	case st.isHeld():
-		return []time.Duration{st.holds(o)[0] + scaleTime(steps[i+1].delay, o)}
+		return []time.Duration{st.frameDurations(o)[0] + scaleTime(steps[i+1].delay, o)}
 	}
 	return []time.Duration{scaleTime(steps[i+1].delay, o)}
 }

@@ -10,7 +10,7 @@ import (
 
 // nextRequest has the active NameNode write edits and sometimes roll the log, which lets a
 // restarted JournalNode rejoin. Another NameNode takes over when it can reach none that is active or
-// taking over. This stands in for the failover controller.
+// taking over. This models the failover controller.
 func nextRequest(t engine.Turn) string {
 	n := t.World.Node(t.Node).(namenode)
 	isInCharge := func(id engine.NodeID) bool {

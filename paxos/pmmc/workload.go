@@ -11,7 +11,7 @@ import (
 func nextRequest(t engine.Turn) string { return "request " + t.Value }
 
 // suspendsScout keeps a leader from scouting while it or a leader that it can reach is active. This
-// stands in for the pings of the paper's failure detector.
+// models the pings of the paper's failure detector.
 func suspendsScout(w *engine.World, id engine.NodeID, _ string) bool {
 	return slices.ContainsFunc(w.Node(id).(leader).c.leaders, func(other engine.NodeID) bool {
 		return w.Connected(id, other) && w.Node(other).(leader).active

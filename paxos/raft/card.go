@@ -133,7 +133,7 @@ func (m requestVote) Chip() engine.Chip {
 
 // Chip shows a grant in the candidate's colour, and a denial hollow.
 func (m requestVoteReply) Chip() engine.Chip {
-	name := m.pick("vote", "pre-vote")
+	name := m.pickWording("vote", "pre-vote")
 	chip := engine.Chip{Name: name + " granted", Short: "granted", Tint: engine.Tint{Round: m.term, By: m.candidate}}
 	if !m.granted {
 		chip.Name, chip.Short = name+" denied", "denied"

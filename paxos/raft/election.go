@@ -68,12 +68,12 @@ func (s server) onRequestVoteReply(from engine.NodeID, m requestVoteReply, fx *e
 		fx.Why("late-vote", string(from), itoa(m.term))
 		return s
 	case !m.granted:
-		fx.Why(m.pick("no-vote", "no-would"), string(from), itoa(m.term))
+		fx.Why(m.pickWording("no-vote", "no-would"), string(from), itoa(m.term))
 		s.faultyRecordRefusal(from)
 		return s
 	}
 	s = s.addVote(from, fx)
-	fx.Why(m.pick("count-vote", "count-would"), string(from), itoa(m.term), s.memberCountText(s.votes))
+	fx.Why(m.pickWording("count-vote", "count-would"), string(from), itoa(m.term), s.memberCountText(s.votes))
 	return s.maybeWinElection(fx)
 }
 

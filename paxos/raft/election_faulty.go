@@ -81,7 +81,7 @@ func (s *server) faultyCounting(counts bool, m requestVoteReply) (bool, requestV
 func (s *server) faultyVoteReply(from engine.NodeID, m requestVoteReply, counts bool, fx *engine.Effects) (next server, handled bool) {
 	switch {
 	case !s.currentVotes && !counts && m.granted && s.role == candidate:
-		fx.Why("current-votes", string(from), itoa(s.term), m.pick("vote", "pre-vote"), itoa(m.term))
+		fx.Why("current-votes", string(from), itoa(s.term), m.pickWording("vote", "pre-vote"), itoa(m.term))
 		return s.addVote(from, fx).maybeWinElection(fx), true
 	case counts && m.granted && s.refusals&s.servers.Bit(from) != 0:
 		fx.Why("earlier-refusal", string(from))

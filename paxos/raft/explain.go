@@ -78,8 +78,8 @@ func (s server) leaderEvidence() string {
 	return "has recently heard from a leader"
 }
 
-// pick returns the first text for a vote and the second for a pre-vote.
-func (m requestVoteReply) pick(forVote, forPreVote string) string {
+// pickWording returns the first text for a vote and the second for a pre-vote.
+func (m requestVoteReply) pickWording(forVote, forPreVote string) string {
 	if m.preVote {
 		return forPreVote
 	}

@@ -56,9 +56,9 @@ var messageTypes = []messageType{
 func messageName(body engine.Body) string {
 	switch m := body.(type) {
 	case requestVote:
-		return requestVoteReply{preVote: m.preVote}.pick("RequestVote", "PreVote")
+		return requestVoteReply{preVote: m.preVote}.pickWording("RequestVote", "PreVote")
 	case requestVoteReply:
-		return m.pick("RequestVoteReply", "PreVoteReply")
+		return m.pickWording("RequestVoteReply", "PreVoteReply")
 	case appendEntries:
 		return "AppendEntries"
 	case appendEntriesReply:

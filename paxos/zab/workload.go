@@ -34,7 +34,7 @@ func nextRequest(t engine.Turn) string {
 	return opLock + " x"
 }
 
-// suspendsTimer stands in for ZooKeeper's pings, which the model leaves out. A session does not
+// suspendsTimer replaces ZooKeeper's pings, which the model leaves out. A session does not
 // expire while its client is reachable, and a peer keeps an established leadership while it works.
 func suspendsTimer(w *engine.World, id engine.NodeID, timer string) bool {
 	if client, isExpiry := strings.CutPrefix(timer, expiryTimerPrefix); isExpiry {

@@ -337,7 +337,7 @@ func formatSteps(n int) string {
 	return phrase("steps", strconv.Itoa(n))
 }
 
-// Never reports the "sometimes" properties ids that were never reached. all says whether that
+// Never reports the "sometimes" properties ids that were never reached. If all is set, that
 // fails the check.
 func Never(ids []string, all bool) string {
 	if all {

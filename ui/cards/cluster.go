@@ -181,10 +181,10 @@ func (c *Cluster) Act(name, argument string) {
 		c.pacer.Release()
 	case "step":
 		c.running = false
-		c.attempt(s.Forward)
+		c.runAction(s.Forward)
 	case "back":
 		c.running = false
-		c.attempt(s.Back)
+		c.runAction(s.Back)
 	case "next":
 		c.seekNextMoment()
 	case "previous":
@@ -204,15 +204,15 @@ func (c *Cluster) Act(name, argument string) {
 	case "set":
 		c.setQuorum(argument)
 	case "host":
-		c.attempt(func() string { return c.toggleHost(engine.HostID(argument)) })
+		c.runAction(func() string { return c.toggleHost(engine.HostID(argument)) })
 	case "drop":
-		c.attempt(func() string { return c.dropMessage(argument) })
+		c.runAction(func() string { return c.dropMessage(argument) })
 	case "partition":
-		c.attempt(c.isolateServer)
+		c.runAction(c.isolateServer)
 	case "heal":
-		c.attempt(func() string { return s.Choose(engine.Choice{Verb: engine.HealLink}) })
+		c.runAction(func() string { return s.Choose(engine.Choice{Verb: engine.HealLink}) })
 	case "request":
-		c.attempt(func() string { return c.issueRequest("") })
+		c.runAction(func() string { return c.issueRequest("") })
 	case "clients":
 		s.Sim.Clients = argument == "on"
 	case "loss":
@@ -220,8 +220,8 @@ func (c *Cluster) Act(name, argument string) {
 	}
 }
 
-// attempt runs an action, and notes its step or why it took none.
-func (c *Cluster) attempt(do func() string) {
+// runAction runs an action, and notes its step or why it took none.
+func (c *Cluster) runAction(do func() string) {
 	before := c.session.Time.Cursor()
 	msg := do()
 	c.noteResult(msg, c.session.Time.Cursor() != before)

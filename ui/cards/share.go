@@ -20,7 +20,7 @@ func (c *Cluster) Share() (fragment, file string, err error) {
 	}
 	fragment, err = link.Of(snapshot)
 	if errors.Is(err, link.ErrLong) && snapshot.Choices() <= maxLinkedSteps {
-		fragment, err = link.Of(c.shorten(snapshot))
+		fragment, err = link.Of(c.shortenSteps(snapshot))
 	}
 	if errors.Is(err, link.ErrLong) {
 		return "", snapshot.Print(), nil
@@ -28,8 +28,8 @@ func (c *Cluster) Share() (fragment, file string, err error) {
 	return fragment, "", err
 }
 
-// shorten returns a snapshot of the run with its steps in their shortest form.
-func (c *Cluster) shorten(snapshot *script.Script) *script.Script {
+// shortenSteps returns a snapshot of the run with its steps in their shortest form.
+func (c *Cluster) shortenSteps(snapshot *script.Script) *script.Script {
 	var events []script.Event
 	player := script.NewPlayer(snapshot, c.session.Time.Start().World)
 	for event, more := player.Next(); more; event, more = player.Next() {

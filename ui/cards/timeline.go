@@ -96,7 +96,7 @@ func (c *Cluster) seekNextMoment() {
 		return
 	}
 	c.running = false
-	c.attempt(func() string {
+	c.runAction(func() string {
 		result, _ := c.pacer.PlayToNext()
 		return cmp.Or(result.Text, msgIdle)
 	})

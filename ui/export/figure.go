@@ -92,7 +92,7 @@ func (f *Figure) writeScaled(out io.Writer, title string, forPage bool) error {
 		page.addText(f.summary, ink.Faint, false)
 		page.height += spaceBelow
 	}
-	if altered := f.alterations(); altered != "" {
+	if altered := f.describeAlteredRules(); altered != "" {
 		page.addText(altered, ink.Bad, true)
 		page.height += spaceBelow
 	}
@@ -101,9 +101,9 @@ func (f *Figure) writeScaled(out io.Writer, title string, forPage bool) error {
 	return writeSVG(out, page.Writer, title, page.width, page.height+spaceBelow, scale, f.ASCII)
 }
 
-// alterations names the rules that are off or mutated. A network has that in its status line, and a
+// describeAlteredRules names the rules that are off or mutated. A network has that in its status line, and a
 // comparison in the caption of each side.
-func (f *Figure) alterations() string {
+func (f *Figure) describeAlteredRules() string {
 	switch {
 	case f.Time != nil && len(f.Time.Moments) > 0:
 		return show.Alterations(f.Time.Moments[0].Point.State().System())

@@ -93,8 +93,8 @@ func (v *View) captionIndent() int {
 	return max(4, len(strconv.Itoa(v.Point.Step))+2)
 }
 
-// headline returns the first line of a caption, unwrapped.
-func (v *View) headline(c caption) line {
+// formatHeadline returns the first line of a caption, unwrapped.
+func (v *View) formatHeadline(c caption) line {
 	l := line{x: v.captionIndent(), text: c.Did, ink: c.ink.Bold()}
 	if l.x > 0 {
 		l.mark, l.style = " "+strconv.Itoa(v.Point.Step), canvas.Select.Bold()
@@ -105,7 +105,7 @@ func (v *View) headline(c caption) line {
 // newRunningCaption returns the content of the What pane while the run moves.
 func newRunningCaption(v *View, w int) *whatContent {
 	c, content := v.captionText(false), &whatContent{}
-	content.blocks[stepBlock].lines = wrapLine(v.headline(c), w, false)
+	content.blocks[stepBlock].lines = wrapLine(v.formatHeadline(c), w, false)
 	content.blocks[reasonBlock].lines = wrapReason(c.Why, w)
 	content.reason = c.Why
 	return content

@@ -118,7 +118,7 @@ func sentenceLines(v *View, w int) []line {
 	if v.Point.Parent != nil {
 		t = v.captionText(true)
 	}
-	return wrapLine(v.headline(t), w-2, false)
+	return wrapLine(v.formatHeadline(t), w-2, false)
 }
 
 func bandLines(l line, w int) []stageLine {

@@ -197,7 +197,7 @@ func newWhatContent(v *View, w int) *whatContent {
 		a.blocks[narrationBlock].lines, a.blocks[answeredBlock].lines, a.blocks[questionBlock].lines = nil, nil, nil // they would reveal the step
 	}
 	t := v.captionText(len(a.blocks[narrationBlock].lines) > 0)
-	a.blocks[stepBlock].lines = wrapLine(v.headline(t), w, false)
+	a.blocks[stepBlock].lines = wrapLine(v.formatHeadline(t), w, false)
 	x := v.captionIndent()
 	for _, e := range t.events {
 		a.blocks[outcomeBlock].lines = append(a.blocks[outcomeBlock].lines, wrapLine(line{x: x, text: e.glyph + " " + e.text, ink: e.style}, w, false)...)
@@ -217,7 +217,7 @@ func newWhatContent(v *View, w int) *whatContent {
 
 // fillStart fills in the scenario's title, summary and notes.
 func (wc *whatContent) fillStart(v *View, w int) {
-	wc.blocks[stepBlock].lines = wrapLine(v.headline(caption{stepText: stepText{Sentence: show.Sentence{Did: show.Clean(v.Title)}}}), w, false)
+	wc.blocks[stepBlock].lines = wrapLine(v.formatHeadline(caption{stepText: stepText{Sentence: show.Sentence{Did: show.Clean(v.Title)}}}), w, false)
 	if v.Player != nil {
 		wc.blocks[reasonBlock].lines = wrapLine(line{x: v.captionIndent(), text: show.Clean(v.Player.Script().Head.Summary)}, w, false)
 	}

@@ -167,7 +167,7 @@ func (ck *checker) checkKnowledge(start *searchStart, p *Proof) error {
 	return nil
 }
 
-// recordSearch stores the result of a search from w. claimed says whether the claim is that a run
+// recordSearch stores the result of a search from w. claimed is true if the claim is that a run
 // exists. An unfinished search that found none leaves the claim open.
 func (p *Proof) recordSearch(w *engine.World, r *explore.Report, found, claimed bool) {
 	p.Worlds, p.Holds = p.Worlds+r.States, found == claimed

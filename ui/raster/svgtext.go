@@ -14,7 +14,7 @@ import (
 	"synod/ui/glyph"
 )
 
-// svgFonts has the regular and the bold weight of two families. The Go fonts stand in for Helvetica.
+// svgFonts has the regular and the bold weight of two families. The Go fonts replace Helvetica.
 type svgFonts struct {
 	sans, mono [2]*sfnt.Font
 	buffer     sfnt.Buffer

@@ -48,7 +48,7 @@ func (s *Session) SetChallenge(c *playbook.Challenge) error {
 		return nil
 	}
 	start := s.Time.Cursor()
-	lesson := c.Lesson(func(condition string) string { return s.substitute(condition, start) })
+	lesson := c.Lesson(func(condition string) string { return s.expandExpressions(condition, start) })
 	lesson.Task = s.interpolate(lesson.Task, start)
 	_, err := s.compileCached(lesson.Goal)
 	if err != nil {
@@ -87,7 +87,7 @@ func (s *Session) Offer(c *playbook.Challenge) (task string, ok bool) {
 	if c.Offer == "" || !s.Timed() || !isHealthy(at.World) || !s.holdsAt(c.Offer, at) || !hasPlayDefaults(at.World.System()) {
 		return "", false
 	}
-	return s.nameNodes(s.interpolate(c.Task, at)), !s.holdsAt(s.substitute(c.Goal, at), at)
+	return s.nameNodes(s.interpolate(c.Task, at)), !s.holdsAt(s.expandExpressions(c.Goal, at), at)
 }
 
 func isHealthy(w *engine.World) bool {
@@ -186,7 +186,7 @@ func (s *Session) Challenge() playbook.Status {
 // possible at the cursor.
 func (s *Session) hintedMove(hint int) (engine.Choice, bool) {
 	at := s.Time.Cursor()
-	move, err := engine.ParseChoice(s.substitute(s.challenge.Hints[hint].Move, at))
+	move, err := engine.ParseChoice(s.expandExpressions(s.challenge.Hints[hint].Move, at))
 	return move, err == nil && at.World.Legal(move) == nil
 }
 

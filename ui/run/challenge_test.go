@@ -152,7 +152,7 @@ func TestChallengeConditionsCompile(t *testing.T) {
 		for _, loss := range c.challenge.lesson.Lost {
 			conditions = append(conditions, loss.When)
 		}
-		for _, guide := range c.guides() {
+		for _, guide := range c.currentGuides() {
 			conditions = append(conditions, guide.When)
 		}
 		for _, condition := range conditions {

@@ -128,7 +128,7 @@ func (s *Session) Take(c engine.Choice) action.Result {
 		return action.Report(err.Error())
 	}
 	if next, ok := s.scriptedChoice(); ok && next == c && s.AtScript() {
-		return s.follow()
+		return s.followScript()
 	}
 	if s.Timed() {
 		return action.Report(s.injectChoice(c))

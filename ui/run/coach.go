@@ -215,11 +215,11 @@ var inBraces = regexp.MustCompile(`\{([^{}]+)\}`)
 
 // interpolate is substitute for a text that is displayed.
 func (s *Session) interpolate(text string, at *timeline.Point) string {
-	return show.Clean(s.substitute(text, at))
+	return show.Clean(s.expandExpressions(text, at))
 }
 
-// substitute replaces each {expression} in text by its value at a point.
-func (s *Session) substitute(text string, at *timeline.Point) string {
+// expandExpressions replaces each {expression} in text by its value at a point.
+func (s *Session) expandExpressions(text string, at *timeline.Point) string {
 	return inBraces.ReplaceAllStringFunc(text, func(m string) string {
 		x, err := s.compileCached(m[1 : len(m)-1])
 		if err != nil {
@@ -233,8 +233,8 @@ func (s *Session) substitute(text string, at *timeline.Point) string {
 	})
 }
 
-// guides returns the hints by state of the challenge at the cursor, or else of the script's exercise.
-func (s *Session) guides() []script.Guide {
+// currentGuides returns the hints by state of the challenge at the cursor, or else of the script's exercise.
+func (s *Session) currentGuides() []script.Guide {
 	if s.isInChallenge() {
 		return s.challenge.lesson.Guides
 	}
@@ -243,7 +243,7 @@ func (s *Session) guides() []script.Guide {
 
 // currentGuide returns the index of the first guide that holds at the cursor, or -1.
 func (s *Session) currentGuide() int {
-	return slices.IndexFunc(s.guides(), func(g script.Guide) bool { return s.holdsAt(g.When, s.Time.Cursor()) })
+	return slices.IndexFunc(s.currentGuides(), func(g script.Guide) bool { return s.holdsAt(g.When, s.Time.Cursor()) })
 }
 
 // stateHints is Hint for goals whose hints depend on the state. A challenge declares the last hint,
@@ -260,7 +260,7 @@ func (s *Session) stateHints() (given []string, more bool) {
 		x.guide, x.hints = current, 0
 	}
 	x.revealHint(s.maxHints())
-	guide := s.guides()[current]
+	guide := s.currentGuides()[current]
 	for n, text := range []string{guide.Look, guide.Rule, ""}[:x.hints] {
 		switch {
 		case n < len(hintNames)-1:

@@ -114,7 +114,7 @@ func (s *Session) Hint() (given []string, more bool) {
 	if status := s.Challenge(); status.Verdict != playbook.Open {
 		return []string{status.Text}, false
 	}
-	if (x.inside || s.isInChallenge()) && len(s.guides()) > 0 {
+	if (x.inside || s.isInChallenge()) && len(s.currentGuides()) > 0 {
 		return s.stateHints()
 	}
 	if !x.inside || len(all) == 0 {

@@ -9,7 +9,7 @@ import (
 
 // RepeatInputs gives this cluster, which has not run yet, the inputs that another one got in
 // simulated time on the way to its cursor: the requests, the faults, and the steps that the user has
-// forced. Each comes at its original time, and the scheduler decides everything else anew. It stops
+// forced. Each comes at its original time, and the scheduler decides everything else again. It stops
 // early at a violation. It returns how many inputs were repeated, and how many were impossible.
 func (s *Session) RepeatInputs(from *Session) (repeated, impossible int) {
 	clients := s.Sim.Clients

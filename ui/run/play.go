@@ -21,7 +21,7 @@ func (s *Session) Step() action.Result {
 		msg, _ := s.takeScheduled()
 		return action.Report(msg)
 	case s.AtScript() && (s.follows || s.Time.Next() == nil):
-		return s.follow()
+		return s.followScript()
 	case s.Time.Forward():
 		s.refresh()
 		return resultOf(action.Done)
@@ -33,9 +33,9 @@ func (s *Session) Step() action.Result {
 }
 
 // Follow plays the script's next step and the narration after it.
-func (s *Session) Follow() string { return s.follow().Text }
+func (s *Session) Follow() string { return s.followScript().Text }
 
-func (s *Session) follow() action.Result {
+func (s *Session) followScript() action.Result {
 	if s.Coming() == nil {
 		return resultOf(action.ScriptOver)
 	}

@@ -112,7 +112,7 @@ func (f momentFinder) findViolation() (Moment, bool) {
 		return Moment{}, false
 	}
 	property := &f.sys.Properties()[i]
-	m := Moment{Kind: Violation, ID: property.ID, Mark: "✗ violation", Nodes: f.actor()}
+	m := Moment{Kind: Violation, ID: property.ID, Mark: "✗ violation", Nodes: f.actingNode()}
 	verdict, rest := cutSentence(displayText(f.sys, f.at.Score[i].Broken) + ".")
 	m.Headline = nameViolation(property) + ": " + verdict
 	m.Reason = cmp.Or(rest, show.Clean(show.Step(f.step).Did))
@@ -139,8 +139,8 @@ func cutSentence(text string) (first, rest string) {
 	return text[:i+1], text[i+2:]
 }
 
-// actor returns the node that the step acts on, if there is one.
-func (f momentFinder) actor() []engine.NodeID {
+// actingNode returns the node that the step acts on, if there is one.
+func (f momentFinder) actingNode() []engine.NodeID {
 	id := show.Actor(f.sys, f.step.Choice)
 	if id == "" {
 		return nil
@@ -194,7 +194,7 @@ func (f momentFinder) isExpectedLoss() (expected bool) {
 func (f momentFinder) describeStep() Moment {
 	sentence := show.Step(f.step)
 	headline, rest := cutSentence(sentence.Lead)
-	return Moment{Headline: show.Clean(headline), Reason: show.Clean(strings.TrimSpace(rest + " " + sentence.Rest)), Nodes: f.actor()}
+	return Moment{Headline: show.Clean(headline), Reason: show.Clean(strings.TrimSpace(rest + " " + sentence.Rest)), Nodes: f.actingNode()}
 }
 
 // findDeclaredFact finds the step's last fact with a headline, which brings the others with it.
@@ -205,7 +205,7 @@ func (f momentFinder) findDeclaredFact() (Moment, bool) {
 			continue
 		}
 		fill := func(template string) string { return displayText(f.sys, f.fillFact(template, kind, i)) }
-		return Moment{Kind: Decided, ID: kind.ID, IsDeclared: true, Headline: fill(kind.Headline), Reason: fill(kind.Reason), Mark: fill(kind.Mark), Nodes: f.actor()}, true
+		return Moment{Kind: Decided, ID: kind.ID, IsDeclared: true, Headline: fill(kind.Headline), Reason: fill(kind.Reason), Mark: fill(kind.Mark), Nodes: f.actingNode()}, true
 	}
 	return Moment{}, false
 }
@@ -291,7 +291,7 @@ func (f momentFinder) findMilestone() (Moment, bool) {
 		if kind.Decision == "" && slices.ContainsFunc(p.Rules, func(r engine.Rule) bool { return r.Headline != "" }) {
 			continue
 		}
-		m := Moment{Kind: Decided, ID: kind.ID, Nodes: f.actor()}
+		m := Moment{Kind: Decided, ID: kind.ID, Nodes: f.actingNode()}
 		m.Headline = displayText(f.sys, milestone.String())
 		m.Reason = show.Clean(show.Step(f.step).Did)
 		m.Mark = show.Clean(strings.TrimSpace(milestone.Glyph + " " + kind.Decision))

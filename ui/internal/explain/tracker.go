@@ -101,7 +101,7 @@ func (t *Tracker) quorumsAt(p *timeline.Point) recentQuorums {
 		t.quorums = map[*timeline.Point]recentQuorums{}
 	}
 	for i, q := range slices.Backward(path) {
-		recent = recent.after(t.Step(q), q.Step)
+		recent = recent.withStep(t.Step(q), q.Step)
 		// After a jump, the first summaries may lack a quorum from before the path.
 		if len(path) < maxLookBack || len(path)-i >= quorumLifetime {
 			t.quorums[q] = recent
@@ -110,8 +110,8 @@ func (t *Tracker) quorumsAt(p *timeline.Point) recentQuorums {
 	return recent
 }
 
-// after returns the summary after a step, which has the given number.
-func (r recentQuorums) after(s *engine.Step, number int) recentQuorums {
+// withStep returns the summary after a step, which has the given number.
+func (r recentQuorums) withStep(s *engine.Step, number int) recentQuorums {
 	if s == nil {
 		return r
 	}

@@ -76,8 +76,8 @@ func (f *field) text() string {
 	return [...]string{"off", "on"}[f.value]
 }
 
-// override returns the value as a word that script.Changed reads.
-func (f *field) override() string {
+// formatOverride returns the value as a word that script.Changed reads.
+func (f *field) formatOverride() string {
 	switch {
 	case f.number != nil:
 		return f.number.Name + "=" + f.text()
@@ -87,19 +87,19 @@ func (f *field) override() string {
 	return [...]string{"-", "+"}[f.value] + f.rule
 }
 
-// overrides returns the fields that the user has changed.
-func (f *Form) overrides() string {
+// formatOverrides returns the fields that the user has changed.
+func (f *Form) formatOverrides() string {
 	var words []string
 	for _, field := range f.fields {
 		if field.value != field.initial && field.slow == nil {
-			words = append(words, field.override())
+			words = append(words, field.formatOverride())
 		}
 	}
 	return strings.Join(words, " ")
 }
 
-// slowdown returns the slowdown that is switched on, or nil.
-func (f *Form) slowdown() *playbook.Slowdown {
+// selectedSlowdown returns the slowdown that is switched on, or nil.
+func (f *Form) selectedSlowdown() *playbook.Slowdown {
 	for _, field := range f.fields {
 		if field.slow != nil && field.value == 1 {
 			return field.slow
@@ -108,8 +108,8 @@ func (f *Form) slowdown() *playbook.Slowdown {
 	return nil
 }
 
-// change steps the focused number up or down, or toggles the focused switch.
-func (f *Form) change(by int) {
+// adjustField steps the focused number up or down, or toggles the focused switch.
+func (f *Form) adjustField(by int) {
 	if by == 0 || f.focus >= len(f.fields) {
 		return
 	}
@@ -172,7 +172,7 @@ func (f *Form) findNumber(name string) *field {
 
 // changedSystem returns the system that the current values describe.
 func (f *Form) changedSystem() (*engine.System, error) {
-	config, err := script.Changed(f.sys, f.overrides())
+	config, err := script.Changed(f.sys, f.formatOverrides())
 	if err != nil {
 		return nil, err
 	}

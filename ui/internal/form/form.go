@@ -78,9 +78,9 @@ func (f *Form) HandleKey(h overlay.Host, msg tea.KeyPressMsg) tea.Cmd {
 func (f *Form) press(h overlay.Host, key string) tea.Cmd {
 	switch key {
 	case "left":
-		f.change(-1)
+		f.adjustField(-1)
 	case "right":
-		f.change(1)
+		f.adjustField(1)
 	case "down", "tab":
 		f.Scroll(1)
 	case "up", "shift+tab":
@@ -89,7 +89,7 @@ func (f *Form) press(h overlay.Host, key string) tea.Cmd {
 		if f.focus >= len(f.fields) || f.fields[f.focus].number != nil {
 			return f.promptRawSettings("")
 		}
-		f.change(1)
+		f.adjustField(1)
 	case "enter":
 		return f.submit(h)
 	case "esc":
@@ -121,7 +121,7 @@ func (f *Form) submit(h overlay.Host) tea.Cmd {
 	if f.focus == f.moreRow() {
 		return f.promptRawSettings("")
 	}
-	result := f.focusedAction().Apply(Changes{f.overrides(), f.slowdown()})
+	result := f.focusedAction().Apply(Changes{f.formatOverrides(), f.selectedSlowdown()})
 	if result.Problem != "" {
 		f.consequence = playbook.Consequence{Say: result.Problem, Warn: true}
 		return nil
@@ -144,7 +144,7 @@ func (f *Form) Click(h overlay.Host, clicked canvas.Target) tea.Cmd {
 		if t.row >= len(f.fields) {
 			return f.submit(h)
 		}
-		f.change(t.by)
+		f.adjustField(t.by)
 		return nil
 	}
 	return h.CloseOverlay()
@@ -158,11 +158,11 @@ func (f *Form) Paste(text string) (overflow string) {
 
 // promptRawSettings replaces the form by a prompt that holds its changes, followed by text.
 func (f *Form) promptRawSettings(text string) tea.Cmd {
-	if changes := f.overrides(); changes != "" {
+	if changes := f.formatOverrides(); changes != "" {
 		text = changes + " " + text
 	}
 	f.host.CloseOverlay()
-	apply := func(line string) prompt.Result { return f.actions[0].Apply(Changes{line, f.slowdown()}) }
+	apply := func(line string) prompt.Result { return f.actions[0].Apply(Changes{line, f.selectedSlowdown()}) }
 	return f.host.OpenPrompt(Prompt(f.sys, text, apply))
 }
 

@@ -34,7 +34,7 @@ func (f *Forecast) Extend(entries int) {
 		switch {
 		case !e.Moves():
 			f.text = append(f.text, e)
-		case e.Kind != script.Choose || !f.take(e):
+		case e.Kind != script.Choose || !f.applyEntry(e):
 			f.entries = nil
 		}
 	}
@@ -43,8 +43,8 @@ func (f *Forecast) Extend(entries int) {
 	}
 }
 
-// take takes the step of an entry, and reports whether it could.
-func (f *Forecast) take(e *script.Entry) bool {
+// applyEntry takes the step of an entry, and reports whether it could.
+func (f *Forecast) applyEntry(e *script.Entry) bool {
 	f.flushText()
 	choice, err := f.point.State().Resolve(e.Choice)
 	if err != nil {
@@ -55,7 +55,7 @@ func (f *Forecast) take(e *script.Entry) bool {
 		return false
 	}
 	next.Timing = e.Timing(f.point)
-	f.position = f.position.after(next)
+	f.position = f.position.advanceTo(next)
 	if f.isAside {
 		f.point.Parent = nil // lets go of the earlier states
 	}

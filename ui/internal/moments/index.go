@@ -1,6 +1,6 @@
 // Package moments indexes the key moments of a run: the steps at which a lecturer would stop.
-// Package explain says whether one step is such a moment. This package merges like moments in a
-// row, tells the routine ones from the rest, adds the script's notes, and lays all of them out as a
+// Package explain decides whether one step is such a moment. This package merges like moments in a
+// row, separates the routine ones from the rest, adds the script's notes, and lays all of them out as a
 // timeline of one row.
 package moments
 
@@ -174,7 +174,7 @@ func (x *Index) locate(p *timeline.Point) position {
 		at, known = x.positions[p]
 	}
 	for _, p := range slices.Backward(path) {
-		at = at.after(p)
+		at = at.advanceTo(p)
 		x.positions[p] = at
 	}
 	return at
@@ -188,8 +188,8 @@ func (x *Index) forgetNear(p *timeline.Point) {
 	})
 }
 
-// after returns the position at p, whose parent is at this one.
-func (at position) after(p *timeline.Point) position {
+// advanceTo returns the position at p, whose parent is at this one.
+func (at position) advanceTo(p *timeline.Point) position {
 	if p.Timing.Timed() {
 		at.time += time.Duration(p.Timing.Delay) * time.Millisecond
 	} else {

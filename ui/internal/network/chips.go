@@ -237,7 +237,7 @@ func (f *frame) passablePart(from, to *host) Path {
 }
 
 // addDots shows the messages that have no label. A moving one is alone, and those that rest on one link
-// stand in a row. If no cell at all is free, they join another chip.
+// form a row. If no cell at all is free, they join another chip.
 func (f *frame) addDots(drafts []*chipDraft) {
 	var groups [][]*chipDraft
 	resting := map[*Route]int{}

@@ -188,7 +188,7 @@ func (s *Screen) currentBanner() banner {
 	end, more := keys.Hint("close", "", "free play"), keys.Hint("try", "", "more")
 	switch {
 	case status.Challenge == nil:
-		return s.invitation()
+		return s.invitationBanner()
 	case status.Verdict == playbook.Met:
 		return banner{text, canvas.Good.Bold(), []keymap.Hint{more, end}}
 	case status.Verdict == playbook.Unreachable:
@@ -199,7 +199,7 @@ func (s *Screen) currentBanner() banner {
 	return banner{text, canvas.Select, []keymap.Hint{keys.Hint("hint", "", "hint"), end}}
 }
 
-func (s *Screen) invitation() (b banner) {
+func (s *Screen) invitationBanner() (b banner) {
 	keys := s.Keys()
 	if s.offersChallenges() && !s.run.IsReplaying() {
 		_, b.text = s.suggestChallenge()

@@ -109,7 +109,7 @@ func (s *Screen) AfterUpdate() tea.Cmd {
 	}
 	s.isSummarizing = true
 	r := candidates[i].recording
-	return screen.Background(s, func() summarized { return summarized{r, summarize(r.Path)} })
+	return screen.Background(s, func() summarized { return summarized{r, summarizeRecording(r.Path)} })
 }
 
 // Update takes the summary of a recording, which may make it match the filter.
@@ -136,8 +136,8 @@ const (
 	maxSummarizedSteps = 3000
 )
 
-// summarize reads and plays a recording.
-func summarize(path string) *summary {
+// summarizeRecording reads and plays a recording.
+func summarizeRecording(path string) *summary {
 	if info, err := os.Stat(path); err == nil && info.Size() > maxSummarizedSize {
 		return &summary{title: "A long run", headline: fmt.Sprintf("a long run of %d MB", info.Size()>>20)}
 	}

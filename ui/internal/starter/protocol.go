@@ -84,7 +84,7 @@ func nextRequest(t engine.Turn) string {
 	return "write " + t.Value + t.Via(servers)
 }
 
-// hearsPrimary stands in for heartbeats in a running cluster. The model checker ignores it, and lets
+// hearsPrimary replaces heartbeats in a running cluster. The model checker ignores it, and lets
 // the backup suspect the primary at any time.
 func hearsPrimary(w *engine.World, backup engine.NodeID, _ string) bool {
 	return w.Up("S1") && w.Connected("S1", backup)

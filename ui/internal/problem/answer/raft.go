@@ -45,7 +45,7 @@ func (r *Report) solveRaft(st raftlog.State) {
 	if reach.Verdict == verdict.No {
 		fields.Rule = reach.Violation.Rule
 	}
-	r.Sections, r.isImpossible = append(r.Sections, occurrence(st, reach, logs)), logs.Verdict == verdict.No
+	r.Sections, r.isImpossible = append(r.Sections, explainReachability(st, reach, logs)), logs.Verdict == verdict.No
 	if st.CheckOrder() == nil {
 		r.witness = func(name string) (witness.File, error) {
 			return witness.Raft(st, logs.Plan, logs.Verdict == verdict.Yes, name)
@@ -144,9 +144,9 @@ func describeOverwrite(st raftlog.State, safety raftlog.Safety) string {
 	return text + "."
 }
 
-// occurrence explains whether the state can occur. If only the omitted current terms prevent it, it
+// explainReachability explains whether the state can occur. If only the omitted current terms prevent it, it
 // answers for the logs alone, which is what a problem without terms asks.
-func occurrence(st raftlog.State, reach, logs raftlog.Reachability) Section {
+func explainReachability(st raftlog.State, reach, logs raftlog.Reachability) Section {
 	s := RaftOccurrence(st, reach)
 	if violations := st.CheckEachLog(); len(violations) > 1 && reach.Verdict == verdict.No {
 		for _, v := range violations {

@@ -29,15 +29,15 @@ func readAnyKind(lines []line) (*Problem, error) {
 	if err == nil {
 		p, err = readAs(kind, lines)
 	}
-	if kind == History && (err == nil || !mentions(lines, Vectors)) || kind == Clocks && err == nil {
+	if kind == History && (err == nil || !hasKeyword(lines, Vectors)) || kind == Clocks && err == nil {
 		return p, err
 	}
 	other := map[Kind]Kind{Raft: Paxos, Paxos: Raft}[kind]
 	if alternative, err := readAs(cmp.Or(other, Raft), lines); p != nil && err == nil && hasOnlyTuples(findRows(kind, lines)) {
-		if mentions(lines, other) && !mentions(lines, kind) {
+		if hasKeyword(lines, other) && !hasKeyword(lines, kind) {
 			p, alternative = alternative, p
 		}
-		if !mentions(lines, p.Kind) {
+		if !hasKeyword(lines, p.Kind) {
 			p.Other = alternative.Kind
 		}
 	}
@@ -49,7 +49,7 @@ func preferVectors(lines []line, p *Problem, err error) (*Problem, error) {
 	r := &vectorReader{}
 	v := &Problem{Kind: Vectors}
 	vectorsErr := r.read(lines, v)
-	isTopic := mentions(lines, Vectors) && !mentions(lines, Raft) && !mentions(lines, Paxos)
+	isTopic := hasKeyword(lines, Vectors) && !hasKeyword(lines, Raft) && !hasKeyword(lines, Paxos)
 	switch {
 	case slices.ContainsFunc(lines, hasFieldNames):
 		return p, err
@@ -59,11 +59,11 @@ func preferVectors(lines []line, p *Problem, err error) (*Problem, error) {
 		return p, err
 	case isTopic:
 		return v, nil
-	case p == nil && (r.hasNamedComponents() || !r.hasServerNames() && !mentions(lines, Raft) && !mentions(lines, Paxos)):
+	case p == nil && (r.hasNamedComponents() || !r.hasServerNames() && !hasKeyword(lines, Raft) && !hasKeyword(lines, Paxos)):
 		return v, nil
-	case p == nil && r.isBracketed() && r.hasZero() && !mentions(lines, Raft):
+	case p == nil && r.isBracketed() && r.hasZero() && !hasKeyword(lines, Raft):
 		return v, nil
-	case p == nil || mentions(lines, p.Kind) || !r.isBracketed():
+	case p == nil || hasKeyword(lines, p.Kind) || !r.isBracketed():
 		return p, err
 	case r.looksLikeVectors(p):
 		if !r.hasNamedComponents() {
@@ -94,8 +94,8 @@ func (r *vectorReader) hasServerNames() bool {
 	return !slices.ContainsFunc(r.rows, func(row vectorRow) bool { return !serverName().MatchString(row.name) })
 }
 
-// mentions reports whether a line has a word that belongs to the kind.
-func mentions(lines []line, kind Kind) bool {
+// hasKeyword reports whether a line has a word that belongs to the kind.
+func hasKeyword(lines []line, kind Kind) bool {
 	return slices.ContainsFunc(lines, func(l line) bool { return topics[kind]().MatchString(l.text) })
 }
 

@@ -30,29 +30,29 @@ const (
 	entryRank // one entry of a log, or one component of a vector
 )
 
-func headers(words string) func() *regexp.Regexp { return compile("^(?:" + words + ")$") }
+func headerPattern(words string) func() *regexp.Regexp { return compile("^(?:" + words + ")$") }
 
 var columns = []column{
-	{headers(`|server|node|acceptor|client|process|replica|site|peer|thread|name|id|version|event`), "", nameRank},
-	{headers(`(?:current)?term`), "term ", fieldRank},
-	{headers(`log|logentries|logterms|entries|terms`), "log ", valueRank},
-	{headers(`commit(?:ted|index)?`), "commitIndex ", fieldRank},
-	{headers(`lastapplied`), "lastApplied ", fieldRank},
-	{headers(`votedfor`), "votedFor ", fieldRank},
-	{headers(`role|state|status|op|operation|type`), "", fieldRank},
-	{headers(`(?:highest|last|max)?(?:` + promiseWords + `)(?:ballot|proposal|number|seen)?`), "promised ", fieldRank},
-	{headers(`(?:last)?(?:accepted|voted?)?(?:v|val|value)|` + valueWords + `|result|returns|returned`), "value ", valueRank},
-	{headers(`(?:highest|last)?(?:` + acceptWords + `)(?:ballot|proposal|number)?|ballot|proposal|proposalnumber|b|n`), "accepted ", keyRank},
-	{headers(`key|register|variable|object`), "", keyRank},
-	{headers(`(?:start|begin|call|invoke|invoked|invocation)(?:time)?|interval|time`), "from ", startRank},
-	{headers(`(?:end|finish|return|response)(?:time)?`), "to ", endRank},
-	{headers(`(?:version)?vector(?:clock|timestamp)?|clock|timestamp|vc|vv`), "", entryRank},
-	{headers(`weights?|votes`), "votes ", fieldRank},
+	{headerPattern(`|server|node|acceptor|client|process|replica|site|peer|thread|name|id|version|event`), "", nameRank},
+	{headerPattern(`(?:current)?term`), "term ", fieldRank},
+	{headerPattern(`log|logentries|logterms|entries|terms`), "log ", valueRank},
+	{headerPattern(`commit(?:ted|index)?`), "commitIndex ", fieldRank},
+	{headerPattern(`lastapplied`), "lastApplied ", fieldRank},
+	{headerPattern(`votedfor`), "votedFor ", fieldRank},
+	{headerPattern(`role|state|status|op|operation|type`), "", fieldRank},
+	{headerPattern(`(?:highest|last|max)?(?:` + promiseWords + `)(?:ballot|proposal|number|seen)?`), "promised ", fieldRank},
+	{headerPattern(`(?:last)?(?:accepted|voted?)?(?:v|val|value)|` + valueWords + `|result|returns|returned`), "value ", valueRank},
+	{headerPattern(`(?:highest|last)?(?:` + acceptWords + `)(?:ballot|proposal|number)?|ballot|proposal|proposalnumber|b|n`), "accepted ", keyRank},
+	{headerPattern(`key|register|variable|object`), "", keyRank},
+	{headerPattern(`(?:start|begin|call|invoke|invoked|invocation)(?:time)?|interval|time`), "from ", startRank},
+	{headerPattern(`(?:end|finish|return|response)(?:time)?`), "to ", endRank},
+	{headerPattern(`(?:version)?vector(?:clock|timestamp)?|clock|timestamp|vc|vv`), "", entryRank},
+	{headerPattern(`weights?|votes`), "votes ", fieldRank},
 }
 
 var (
 	notInHeader = compile(`\(.*\)|[^\pL\pN]`)
-	indexHeader = headers(`(?:log)?index|idx|slot|entry|position|i`)
+	indexHeader = headerPattern(`(?:log)?index|idx|slot|entry|position|i`)
 	wideGap     = compile(`\s{2,}|\t|:\s`)
 	legend      = compile(`[(<\[]((?:[\pL_ ]+,){1,2}[\pL_ ]+)[)>\]]`)
 	tupleRow    = compile(`^\s*(` + namePattern + `)\s*[:=]?\s*[(<\[]([^()<>\[\]]*)[)>\]][\s,;.]*$`)
@@ -115,7 +115,7 @@ func applyHeaders(lines []line) (out []line, err error) {
 			continue
 		}
 		i += len(t.rows)
-		rewritten, err := t.upright().rewrite()
+		rewritten, err := t.transposeIfNeeded().toLines()
 		if err != nil {
 			return nil, err
 		}
@@ -190,8 +190,8 @@ func (t table) namesSizes() bool {
 	return slices.Equal(slices.Sorted(slices.Values(t.header)), []string{"N", "R", "W"})
 }
 
-// upright transposes a table that has a column for each node, and a row for each index or field.
-func (t table) upright() table {
+// transposeIfNeeded transposes a table that has a column for each node, and a row for each index or field.
+func (t table) transposeIfNeeded() table {
 	isLabel := func(row tableRow) bool {
 		return isNumber(row.cells[0]) || isField(row.cells[0]) && len(row.cells[0]) > 1
 	}
@@ -212,8 +212,8 @@ func (t table) upright() table {
 	return turned
 }
 
-// columns returns the meaning of each column, and the line of indexes that the header holds, if any.
-func (t table) columns() (meanings []column, indexes string, err error) {
+// classifyColumns returns the meaning of each column, and the line of indexes that the header holds, if any.
+func (t table) classifyColumns() (meanings []column, indexes string, err error) {
 	for i, cell := range t.header {
 		c, known := findColumn(cell)
 		switch {
@@ -232,11 +232,11 @@ func (t table) columns() (meanings []column, indexes string, err error) {
 	return meanings, indexes, nil
 }
 
-func (t table) rewrite() (lines []line, err error) {
+func (t table) toLines() (lines []line, err error) {
 	if !slices.ContainsFunc(t.header, isNameHeader) && !t.namesSizes() && !t.namesNodes() && len(t.rows[0].cells) > len(t.header) {
 		t.header = append([]string{""}, t.header...) // the corner is blank
 	}
-	meanings, indexes, err := t.columns()
+	meanings, indexes, err := t.classifyColumns()
 	if err != nil {
 		return nil, err
 	}
@@ -284,7 +284,7 @@ func applyLegend(lines []line) []line {
 	for i, l := range lines {
 		if m := tupleRow().FindStringSubmatch(l.text); m != nil && len(fields) > 0 && strings.Count(m[2], ",") == len(fields)-1 {
 			t := table{header: append([]string{""}, fields...)}
-			meanings, _, _ := t.columns() // all fields are known
+			meanings, _, _ := t.classifyColumns() // all fields are known
 			lines[i].text = joinCells(meanings, splitCells(line{raw: m[1] + "," + m[2]}, ","))
 		} else if m := legend().FindStringSubmatch(l.text); m != nil && !slices.ContainsFunc(strings.Split(m[1], ","), func(w string) bool { return !isField(w) }) {
 			fields = strings.Split(m[1], ",")
