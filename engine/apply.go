@@ -1,6 +1,7 @@
 package engine
 
 import (
+	"cmp"
 	"strconv"
 	"strings"
 )
@@ -59,10 +60,7 @@ func (s *Step) applyMessage(c Choice) error {
 func (s *Step) applyCrash(c Choice) error {
 	w := s.From
 	h := w.sys.byHost[HostID(c.From)]
-	loss := c.Kind
-	if loss == "" {
-		loss = Volatile
-	}
+	loss := cmp.Or(c.Kind, Volatile)
 	s.setHost(h, hostState{down: true, loss: loss, clock: w.hosts[h].clock})
 	for _, n := range w.sys.nodesOn[h] {
 		old := w.slots[n]

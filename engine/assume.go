@@ -4,6 +4,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"synod/internal/prose"
 )
 
 // Wiped replaces the start lines in an Assume choice: 'assume S2 wiped' assumes that the host is
@@ -43,11 +45,7 @@ func (w *World) Resting() string {
 	case 1:
 		return "the assumption in step " + strconv.Itoa(steps[0])
 	}
-	words := make([]string, len(steps))
-	for i, n := range steps {
-		words[i] = strconv.Itoa(n)
-	}
-	return "the assumptions in steps " + strings.Join(words, ", ")
+	return "the assumptions in steps " + prose.JoinFunc(steps, ", ", strconv.Itoa)
 }
 
 // sentLog is a linked list of the messages that each step sent, newest first. An Assume choice may

@@ -209,7 +209,7 @@ func (c Config) validate(p *Protocol) error {
 	for i, s := range c.Settings {
 		j := slices.IndexFunc(p.Params, func(q Param) bool { return q.Name == s.Name })
 		if j < 0 {
-			return configErrorf("params", s.Name, "protocol %s has no parameter '%s'; expected %s", p.Name, s.Name, Nearest(s.Name, paramNames(p)))
+			return configErrorf("params", s.Name, "protocol %s has no parameter '%s'; expected %s", p.Name, s.Name, Nearest(s.Name, paramNames(p.Params)))
 		}
 		if slices.ContainsFunc(c.Settings[:i], func(o Setting) bool { return o.Name == s.Name }) {
 			return configErrorf("params", s.Name, "parameter '%s' is given twice", s.Name)
@@ -259,9 +259,9 @@ func (p Param) isFloatInRange(v string) bool {
 	return err == nil && x >= float64(p.Min) && x <= float64(p.Max)
 }
 
-func paramNames(p *Protocol) []string {
+func paramNames(params []Param) []string {
 	var names []string
-	for _, q := range p.Params {
+	for _, q := range params {
 		names = append(names, q.Name)
 	}
 	return names

@@ -65,7 +65,13 @@ func (op *Op) hash() uint64 {
 
 // hashIn returns the operation's contribution to a fingerprint, and the scratch buffer for reuse.
 func (op *Op) hashIn(scratch []byte) (uint64, []byte) {
-	b := AppendString(scratch[:0], op.ID)
+	b := op.appendTo(scratch[:0])
+	return hashPart(domainOp, op.returnedBeforeHash, b), b
+}
+
+// appendTo appends the encoding of the operation's call and result.
+func (op *Op) appendTo(b []byte) []byte {
+	b = AppendString(b, op.ID)
 	b = AppendString(b, op.Name)
 	b = AppendInt(b, int64(len(op.Args)))
 	for _, arg := range op.Args {
@@ -73,8 +79,7 @@ func (op *Op) hashIn(scratch []byte) (uint64, []byte) {
 	}
 	b = append(b, byte(op.Outcome))
 	b = AppendString(b, op.Value)
-	b = AppendString(b, op.Detail)
-	return hashPart(domainOp, op.returnedBeforeHash, b), b
+	return AppendString(b, op.Detail)
 }
 
 func (op *Op) hashID() uint64 { return hashPart(domainDone, 0, []byte(op.ID)) }

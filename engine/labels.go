@@ -1,6 +1,7 @@
 package engine
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -128,18 +129,12 @@ func (p *Protocol) FieldName(id string) string {
 
 // Label returns the display name of the role.
 func (r *Role) Label() string {
-	if r.Name == "" {
-		return r.ID
-	}
-	return r.Name
+	return cmp.Or(r.Name, r.ID)
 }
 
 // Labels returns the name of the label set in use.
 func (sys *System) Labels() string {
-	if sys.cfg.Labels == "" {
-		return Plain
-	}
-	return sys.cfg.Labels
+	return cmp.Or(sys.cfg.Labels, Plain)
 }
 
 // withLabels returns a copy of the system that uses the named label set.

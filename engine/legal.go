@@ -1,6 +1,7 @@
 package engine
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 )
@@ -285,7 +286,7 @@ func (sys *System) checkReferences(c Choice) error {
 		if c.From == "" {
 			return nil
 		}
-		return firstError(sys.checkHost(c, c.From), sys.checkHost(c, c.To))
+		return cmp.Or(sys.checkHost(c, c.From), sys.checkHost(c, c.To))
 	case PartitionHosts:
 		for _, group := range c.Groups() {
 			for _, name := range group {
@@ -304,7 +305,7 @@ func (sys *System) checkReferences(c Choice) error {
 }
 
 func (sys *System) checkMessage(c Choice) error {
-	return firstError(sys.checkNode(c, c.From), sys.checkNode(c, c.To), sys.checkKind(c))
+	return cmp.Or(sys.checkNode(c, c.From), sys.checkNode(c, c.To), sys.checkKind(c))
 }
 
 func (sys *System) checkNode(c Choice, id NodeID) error {

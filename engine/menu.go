@@ -1,6 +1,7 @@
 package engine
 
 import (
+	"cmp"
 	"math/bits"
 	"slices"
 )
@@ -196,7 +197,7 @@ func (sys *System) checkMenu() error {
 			return configErrorf("menu.losses", loss, "'losses' contains the unknown loss '%s'; expected %s", loss, Nearest(loss, known))
 		}
 	}
-	return firstError(sys.checkBounds(), sys.checkBans())
+	return cmp.Or(sys.checkBounds(), sys.checkBans())
 }
 
 func (sys *System) checkBounds() error {

@@ -1,6 +1,7 @@
 package engine
 
 import (
+	"cmp"
 	"regexp"
 	"strconv"
 	"strings"
@@ -63,13 +64,13 @@ func (p *parser) parseOperands(v Verb) (Choice, error) {
 	case RestartHost:
 		return c, p.parseNodeName(&c.From, "the name of a host")
 	case FireTimer:
-		return c, firstError(p.parseNodeName(&c.From, "the name of a node"), p.parseIdentifier(&c.Kind, "the name of a timer"))
+		return c, cmp.Or(p.parseNodeName(&c.From, "the name of a node"), p.parseIdentifier(&c.Kind, "the name of a timer"))
 	case CutLink, HealLink:
 		return p.parseLink(c)
 	case PartitionHosts:
 		return p.parsePartition(c)
 	case AdvanceClock:
-		return c, firstError(p.parseNodeName(&c.From, "the name of a host"), p.parseTicks(&c.N, "+"))
+		return c, cmp.Or(p.parseNodeName(&c.From, "the name of a host"), p.parseTicks(&c.N, "+"))
 	case Assume:
 		return p.parseAssume(c)
 	case Wait:
@@ -175,7 +176,7 @@ func (p *parser) parseLink(c Choice) (Choice, error) {
 		c.N = OneWay
 		return c, p.parseArrow(&c.From, &c.To)
 	}
-	err := firstError(p.parseNodeName(&c.From, "two hosts, such as A1 A2 or A1>A2"), p.parseNodeName(&c.To, "the second host"))
+	err := cmp.Or(p.parseNodeName(&c.From, "two hosts, such as A1 A2 or A1>A2"), p.parseNodeName(&c.To, "the second host"))
 	return c, err
 }
 
@@ -208,7 +209,7 @@ func (p *parser) parsePartition(c Choice) (Choice, error) {
 }
 
 func (p *parser) parseCall(c Choice) (Choice, error) {
-	err := firstError(p.parseNodeName(&c.From, "the name of a node that accepts calls"), p.parseIdentifier(&c.Kind, "the name of an operation"))
+	err := cmp.Or(p.parseNodeName(&c.From, "the name of a node that accepts calls"), p.parseIdentifier(&c.Kind, "the name of an operation"))
 	if err != nil {
 		return c, err
 	}
@@ -330,15 +331,6 @@ func (p *parser) syntaxError(problem, expected string) error {
 		problem = "unexpected " + problem
 	}
 	return &SyntaxError{utf8.RuneCountInString(p.line[:p.pos]) + 1, strings.ReplaceAll(problem, "\t", " "), expected}
-}
-
-func firstError(errs ...error) error {
-	for _, err := range errs {
-		if err != nil {
-			return err
-		}
-	}
-	return nil
 }
 
 // parseAssume parses the operands of assume: a message, or a node followed by start lines.

@@ -1,6 +1,7 @@
 package engine
 
 import (
+	"cmp"
 	"errors"
 	"slices"
 	"strings"
@@ -40,19 +41,12 @@ func ParseAll(line string) (pattern Choice, ok bool, err error) {
 func (c Choice) AllLine() string {
 	ends := ""
 	if c.From != "" || c.To != "" {
-		ends = " " + orWildcard(string(c.From)) + ">" + orWildcard(string(c.To))
+		ends = " " + cmp.Or(string(c.From), wildcard) + ">" + cmp.Or(string(c.To), wildcard)
 	}
 	if c.Kind == "" && c.Key+c.Text != "" {
 		c.Kind = wildcard
 	}
 	return c.Verb.String() + " " + keywordAll + ends + c.formatMessage()
-}
-
-func orWildcard(word string) string {
-	if word == "" {
-		return wildcard
-	}
-	return word
 }
 
 // KnowsAll returns the pattern with display names replaced by node and message kind IDs, or an
@@ -154,10 +148,7 @@ func parsePattern(line string) (Choice, error) {
 
 func (c Choice) formatPattern() string {
 	idOrWildcard := func(id NodeID) NodeID {
-		if id == "" {
-			return wildcard
-		}
-		return id
+		return cmp.Or(id, wildcard)
 	}
 	bare := c.From == "" && c.To == "" && c.Kind == ""
 	if bare && c.Key == "" || c.Verb == HealLink {

@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"synod/internal/prose"
 )
 
 // Refusal is the error for a choice that cannot be taken.
@@ -302,8 +304,8 @@ func (l *truncatedList) add(line string) {
 
 // joinWithOr formats the lines as alternatives, "a, b or c", unless the list is truncated.
 func (l *truncatedList) joinWithOr() string {
-	if last := len(l.lines) - 1; last == l.n-1 {
-		return strings.Join(l.lines[:last], ", ") + " or " + l.lines[last]
+	if len(l.lines) == l.n {
+		return prose.ListWith(l.lines, "or")
 	}
 	return l.String()
 }

@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"synod/internal/prose"
 )
 
 // Rule is one rule of a protocol, with the sentences that explain it when a node applies it; see
@@ -84,25 +86,7 @@ type Why struct {
 
 // Fill replaces {node}, {1}, {2}, … in a template. Other text in braces is left unchanged.
 func (y Why) Fill(template string) string {
-	if strings.IndexByte(template, '{') < 0 {
-		return template
-	}
-	var b strings.Builder
-	for {
-		before, rest, open := strings.Cut(template, "{")
-		b.WriteString(before)
-		if !open {
-			return b.String()
-		}
-		name, after, closed := strings.Cut(rest, "}")
-		if value, known := y.lookupPlaceholder(name); closed && known {
-			b.WriteString(value)
-			template = after
-		} else {
-			b.WriteByte('{')
-			template = rest
-		}
-	}
+	return prose.Expand(template, y.lookupPlaceholder)
 }
 
 // lookupPlaceholder returns the value of the placeholder "node" or of a 1-based argument number.

@@ -1,6 +1,9 @@
 package engine
 
-import "strings"
+import (
+	"cmp"
+	"strings"
+)
 
 // Strip describes how to draw the nodes of a role as rows of a state grid. All strips of a protocol
 // share one axis, such as ballots or log indexes. Cells with the same key share a column, so
@@ -91,10 +94,7 @@ type Cell struct {
 
 // Same returns the value that must agree in all cells of the column: Is, or else Text.
 func (c *Cell) Same() string {
-	if c.Is == "" {
-		return c.Text
-	}
-	return c.Is
+	return cmp.Or(c.Is, c.Text)
 }
 
 // Mark is a marker on the axis of a [Strip], before the column Key or, if Behind is set, after it.
@@ -144,14 +144,5 @@ func (s *Strip) Has(n Node, field string) bool {
 
 // compareNumbers compares unsigned decimal numbers without leading zeros.
 func compareNumbers(a, b string) int {
-	if len(a) != len(b) {
-		return len(a) - len(b)
-	}
-	switch {
-	case a < b:
-		return -1
-	case a > b:
-		return 1
-	}
-	return 0
+	return cmp.Or(len(a)-len(b), strings.Compare(a, b))
 }

@@ -3,6 +3,8 @@ package engine
 import (
 	"fmt"
 	"slices"
+
+	"synod/internal/prose"
 )
 
 // System is the constant part of all states of a run: the protocol, its configuration, and the
@@ -264,11 +266,7 @@ func (sys *System) NodeNames() []string {
 
 // HostNames returns the IDs of the hosts.
 func (sys *System) HostNames() []string {
-	var names []string
-	for _, h := range sys.hosts {
-		names = append(names, string(h))
-	}
-	return names
+	return prose.Strings(sys.hosts)
 }
 
 // CallSpecs returns the operations that clients may call on a node.

@@ -42,7 +42,7 @@ func (t *Tool) Ask(settings []Setting, report func(done float64) bool) (ToolAnsw
 	for i, s := range settings {
 		p := t.Param(s.Name)
 		if p == nil {
-			return ToolAnswer{}, configErrorf("params", s.Name, "%s has no parameter '%s'; expected %s", t.Name, s.Name, Nearest(s.Name, t.paramNames()))
+			return ToolAnswer{}, configErrorf("params", s.Name, "%s has no parameter '%s'; expected %s", t.Name, s.Name, Nearest(s.Name, paramNames(t.Params)))
 		}
 		if slices.ContainsFunc(settings[:i], func(o Setting) bool { return o.Name == s.Name }) {
 			return ToolAnswer{}, configErrorf("params", s.Name, "it is given twice")
@@ -65,14 +65,6 @@ func (t *Tool) Param(name string) *Param {
 		}
 	}
 	return nil
-}
-
-func (t *Tool) paramNames() []string {
-	var names []string
-	for _, p := range t.Params {
-		names = append(names, p.Name)
-	}
-	return names
 }
 
 // Topic splits Help into the summary, the description and the examples.

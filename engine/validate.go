@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"synod/internal/prose"
 )
 
 // This file validates a protocol's declaration, and its behaviour against the declaration. All
@@ -36,15 +38,6 @@ func (v *validator) checkIDs(what string, ids []string, isValid func(string) boo
 
 const identifierSyntax = "a letter and then at most 23 letters, digits, - or _"
 
-// mapToStrings returns f(item) for each item of list.
-func mapToStrings[T any](list []T, f func(T) string) []string {
-	out := make([]string, len(list))
-	for i, item := range list {
-		out[i] = f(item)
-	}
-	return out
-}
-
 // Mistakes validates the declaration without building any nodes, and returns all errors joined, or
 // nil. [New] performs the same checks and also validates the result of Build.
 func (p *Protocol) Mistakes() error { return errors.Join(p.validateDeclaration().errs...) }
@@ -54,12 +47,12 @@ func (p *Protocol) validateDeclaration() *validator {
 	if p.Build == nil {
 		v.errs = append(v.errs, fmt.Errorf("the protocol '%s' has no Build; expected a function that creates its nodes", p.Name))
 	}
-	v.checkIDs("parameter", mapToStrings(p.Params, func(q Param) string { return q.Name }), isToken, "a word")
-	v.checkIDs("role", mapToStrings(p.Roles, func(r Role) string { return r.ID }), isToken, "a word")
-	v.checkIDs("kind of message", mapToStrings(p.Kinds, func(k Kind) string { return k.ID }), isToken, "a word")
-	v.checkIDs("kind of fact", mapToStrings(p.Facts, func(k FactKind) string { return k.ID }), isToken, "a word")
-	v.checkIDs("rule", mapToStrings(p.Rules, func(r Rule) string { return r.ID }), isToken, "a word")
-	v.checkIDs("limit", mapToStrings(p.Limits, func(l Limit) string { return l.Name }), isToken, "a word")
+	v.checkIDs("parameter", prose.FormatEach(p.Params, func(q Param) string { return q.Name }), isToken, "a word")
+	v.checkIDs("role", prose.FormatEach(p.Roles, func(r Role) string { return r.ID }), isToken, "a word")
+	v.checkIDs("kind of message", prose.FormatEach(p.Kinds, func(k Kind) string { return k.ID }), isToken, "a word")
+	v.checkIDs("kind of fact", prose.FormatEach(p.Facts, func(k FactKind) string { return k.ID }), isToken, "a word")
+	v.checkIDs("rule", prose.FormatEach(p.Rules, func(r Rule) string { return r.ID }), isToken, "a word")
+	v.checkIDs("limit", prose.FormatEach(p.Limits, func(l Limit) string { return l.Name }), isToken, "a word")
 	for _, q := range p.Params {
 		if err := q.validateDefault(); err != nil {
 			v.errorf("the default of the parameter '%s': %w", q.Name, err)
@@ -71,8 +64,8 @@ func (p *Protocol) validateDeclaration() *validator {
 		}
 	}
 	for _, r := range p.Roles {
-		v.checkIDs("operation of the role "+r.ID, mapToStrings(r.Calls, func(c CallSpec) string { return c.Name }), isIdentifier, identifierSyntax)
-		v.checkIDs("loss of the role "+r.ID, mapToStrings(r.Losses, func(l Loss) string { return l.ID }), isIdentifier, identifierSyntax)
+		v.checkIDs("operation of the role "+r.ID, prose.FormatEach(r.Calls, func(c CallSpec) string { return c.Name }), isIdentifier, identifierSyntax)
+		v.checkIDs("loss of the role "+r.ID, prose.FormatEach(r.Losses, func(l Loss) string { return l.ID }), isIdentifier, identifierSyntax)
 		v.checkTiming(&r)
 	}
 	return v
@@ -110,8 +103,8 @@ func (v *validator) checkSetup(p *Protocol, s *Setup) {
 	if n := len(s.Nodes); n == 0 || n > maxNodes {
 		v.errorf("Build returns %d nodes; expected 1 to %d", n, maxNodes)
 	}
-	roles := mapToStrings(p.Roles, func(r Role) string { return r.ID })
-	v.checkIDs("node", mapToStrings(s.Nodes, func(n NodeSpec) string { return string(n.ID) }), isIdentifier, identifierSyntax)
+	roles := prose.FormatEach(p.Roles, func(r Role) string { return r.ID })
+	v.checkIDs("node", prose.FormatEach(s.Nodes, func(n NodeSpec) string { return string(n.ID) }), isIdentifier, identifierSyntax)
 	for _, n := range s.Nodes {
 		if n.Host != "" && !isIdentifier(string(n.Host)) {
 			v.errorf("'%s' cannot name the host of %s; expected %s", n.Host, n.ID, identifierSyntax)
@@ -129,7 +122,7 @@ func (v *validator) checkSetup(p *Protocol, s *Setup) {
 			v.errorf("Unlike has the role '%s', which is not declared; expected %s", id, Nearest(id, roles))
 		}
 	}
-	facts := mapToStrings(p.Facts, func(k FactKind) string { return k.ID })
+	facts := prose.FormatEach(p.Facts, func(k FactKind) string { return k.ID })
 	for _, fact := range s.Facts {
 		if !isDeclared(facts, fact.Kind) {
 			v.errorf("a fact at the start is of the kind '%s', which is not declared; expected %s", fact.Kind, Nearest(fact.Kind, facts))
@@ -140,7 +133,7 @@ func (v *validator) checkSetup(p *Protocol, s *Setup) {
 }
 
 func (v *validator) checkProperties(all []Property, facts []string) {
-	v.checkIDs("property", mapToStrings(all, func(p Property) string { return p.ID }), isToken, "a word such as AGREE")
+	v.checkIDs("property", prose.FormatEach(all, func(p Property) string { return p.ID }), isToken, "a word such as AGREE")
 	for _, p := range all {
 		checks := 0
 		for _, set := range []bool{p.OnFact != nil, p.OnNode != nil, p.OnWorld != nil, p.OnHistory != nil} {
@@ -165,8 +158,8 @@ func (v *validator) checkProperties(all []Property, facts []string) {
 // checkViews validates the panels, needs and gauges.
 func (v *validator) checkViews(s *Setup) {
 	nonEmpty := func(ids []string) []string { return slices.DeleteFunc(ids, func(id string) bool { return id == "" }) }
-	v.checkIDs("panel", nonEmpty(mapToStrings(s.Panels, func(p Panel) string { return p.ID })), isToken, "a word")
-	v.checkIDs("need", nonEmpty(mapToStrings(s.Needs, func(n Need) string { return n.ID })), isToken, "a word")
+	v.checkIDs("panel", nonEmpty(prose.FormatEach(s.Panels, func(p Panel) string { return p.ID })), isToken, "a word")
+	v.checkIDs("need", nonEmpty(prose.FormatEach(s.Needs, func(n Need) string { return n.ID })), isToken, "a word")
 	for _, p := range s.Panels {
 		if p.Draw == nil {
 			v.errorf("the panel '%s' has no Draw; expected a function that draws it", p.ID)
@@ -231,7 +224,7 @@ func (s *Step) describeInvalidEffects(next Node) string {
 	p := s.From.sys.declared
 	for _, f := range s.fx.facts {
 		if len(p.Facts) > 0 && p.Fact(f.Kind) == nil {
-			return fmt.Sprintf("records a fact of the kind '%s', which is not declared; expected %s", f.Kind, Nearest(f.Kind, mapToStrings(p.Facts, func(k FactKind) string { return k.ID })))
+			return fmt.Sprintf("records a fact of the kind '%s', which is not declared; expected %s", f.Kind, Nearest(f.Kind, prose.FormatEach(p.Facts, func(k FactKind) string { return k.ID })))
 		}
 	}
 	return ""
@@ -266,7 +259,7 @@ func (lc *lookupChecker) checkParam(name string, kinds ...ParamKind) {
 	i := slices.IndexFunc(lc.protocol.Params, func(p Param) bool { return p.Name == name })
 	switch {
 	case i < 0:
-		lc.errorfOnce("Build asks for the parameter '%s', which is not declared; expected %s", name, Nearest(name, paramNames(lc.protocol)))
+		lc.errorfOnce("Build asks for the parameter '%s', which is not declared; expected %s", name, Nearest(name, paramNames(lc.protocol.Params)))
 	case len(kinds) > 0 && !slices.Contains(kinds, lc.protocol.Params[i].Kind):
 		lc.errorfOnce("Build reads the parameter '%s' as a different type than it is declared with", name)
 	}

@@ -238,6 +238,16 @@ func linkOfLine(line string) string {
 	return line
 }
 
+// appendSorted appends a set of encodings in canonical order, after their number.
+func appendSorted(b []byte, encodings []string) []byte {
+	slices.Sort(encodings)
+	b = AppendInt(b, int64(len(encodings)))
+	for _, e := range encodings {
+		b = append(b, e...)
+	}
+	return b
+}
+
 func (w *World) appendFacts(b []byte) []byte {
 	var all []string
 	for _, k := range w.facts.kinds {
@@ -247,26 +257,14 @@ func (w *World) appendFacts(b []byte) []byte {
 			all = append(all, string(e))
 		}
 	}
-	slices.Sort(all)
-	b = AppendInt(b, int64(len(all)))
-	for _, e := range all {
-		b = append(b, e...)
-	}
-	return b
+	return appendSorted(b, all)
 }
 
 func (w *World) appendHistory(b []byte) []byte {
 	ops := w.history.Ops()
 	var all []string
 	for _, op := range ops {
-		e := AppendString(nil, op.ID)
-		e = AppendString(e, op.Name)
-		e = AppendInt(e, int64(len(op.Args)))
-		for _, a := range op.Args {
-			e = AppendString(e, a)
-		}
-		e = append(e, byte(op.Outcome))
-		e = AppendString(AppendString(e, op.Value), op.Detail)
+		e := op.appendTo(nil)
 		var before []string
 		for _, o := range ops {
 			if o.HappensBefore(op) {
@@ -280,12 +278,7 @@ func (w *World) appendHistory(b []byte) []byte {
 		}
 		all = append(all, string(e))
 	}
-	slices.Sort(all)
-	b = AppendInt(b, int64(len(all)))
-	for _, e := range all {
-		b = append(b, e...)
-	}
-	return b
+	return appendSorted(b, all)
 }
 
 // InFlight returns the number of messages in flight.

@@ -1,6 +1,7 @@
 package paxos
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -35,10 +36,7 @@ func (l learner) AppendTo(b []byte) []byte {
 }
 
 func (l learner) Fields() []engine.Field {
-	learnt := l.learnt
-	if learnt == "" {
-		learnt = "-"
-	}
+	learnt := cmp.Or(l.learnt, "-")
 	return []engine.Field{
 		{ID: "heard", Text: l.formatTallies()},
 		{ID: "learnt", Text: learnt, Durable: true},

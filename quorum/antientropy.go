@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/internal/prose"
 	"synod/quorum/merkle"
 )
 
@@ -90,11 +91,7 @@ func hexDigit(n int) string { return string("0123456789abcdef"[n]) }
 func parseHexDigit(text string) int { return max(0, strings.Index("0123456789abcdef", text)) }
 
 func formatKeyDigests(keys []merkle.Key) string {
-	var out []string
-	for _, k := range keys {
-		out = append(out, k.Name+"="+k.Digest)
-	}
-	return strings.Join(out, " ")
+	return prose.JoinFunc(keys, " ", func(k merkle.Key) string { return k.Name + "=" + k.Digest })
 }
 
 func parseKeyDigests(words []string) []merkle.Key {

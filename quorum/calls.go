@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/internal/prose"
 	"synod/quorum/version"
 )
 
@@ -60,7 +61,7 @@ func (s *settings) parseVia(words []string) (id engine.NodeID, problem string) {
 	if len(words) > 0 {
 		word = words[0]
 	}
-	return "", "via must name a node of the ring; expected " + engine.Nearest(word, nodeNames(s.shape.Nodes))
+	return "", "via must name a node of the ring; expected " + engine.Nearest(word, prose.Strings(s.shape.Nodes))
 }
 
 func optionKeywords(write bool) []string {
@@ -68,14 +69,6 @@ func optionKeywords(write bool) []string {
 		return []string{"via", "at", "blind"}
 	}
 	return []string{"via", "at"}
-}
-
-func nodeNames(nodes []engine.NodeID) []string {
-	out := make([]string, len(nodes))
-	for i, id := range nodes {
-		out[i] = string(id)
-	}
-	return out
 }
 
 // callValidator returns the Refuse hook for the client call with the given name.
@@ -132,7 +125,7 @@ func validateSuspect(n engine.Node, args []string) string {
 	}
 	for _, a := range args {
 		if !slices.Contains(r.shape.Nodes, engine.NodeID(a)) {
-			return "there is no node '" + a + "'; expected " + engine.Nearest(a, nodeNames(r.shape.Nodes))
+			return "there is no node '" + a + "'; expected " + engine.Nearest(a, prose.Strings(r.shape.Nodes))
 		}
 	}
 	return ""
@@ -141,7 +134,7 @@ func validateSuspect(n engine.Node, args []string) string {
 func validateExchange(n engine.Node, args []string) string {
 	r := n.(replica)
 	if peer := engine.NodeID(args[0]); peer == r.id || !slices.Contains(r.shape.Nodes, peer) {
-		return "'" + args[0] + "' is not another node; expected " + engine.Nearest(args[0], nodeNames(r.view.without(r.id).members))
+		return "'" + args[0] + "' is not another node; expected " + engine.Nearest(args[0], prose.Strings(r.view.without(r.id).members))
 	}
 	return ""
 }

@@ -7,6 +7,7 @@ import (
 	"strconv"
 
 	"synod/engine"
+	"synod/internal/prose"
 	"synod/quorum/ring"
 	"synod/quorum/version"
 )
@@ -33,7 +34,7 @@ func (r replica) refuseIfUnavailable(op *operation, fx *engine.Effects) bool {
 	x := reqs[slices.IndexFunc(reqs, func(x requirement) bool { return r.requirementProgress(op, x) == failed })]
 	available := r.countOutstanding(op, x)
 	if fx.Explaining() {
-		fx.Why("refused", string(op.client()), op.key, x.name, strconv.Itoa(x.count), strconv.Itoa(available), cmp.Or(andList(r.suspects), "no node"))
+		fx.Why("refused", string(op.client()), op.key, x.name, strconv.Itoa(x.count), strconv.Itoa(available), cmp.Or(prose.List(r.suspects), "no node"))
 	}
 	fx.Send(op.client(), refused{op.id, fmt.Sprintf("%s %s %d of %d", op.key, x.name, available, x.count)})
 	return true

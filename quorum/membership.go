@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/internal/prose"
 	"synod/quorum/ring"
 	"synod/quorum/version"
 )
@@ -53,11 +54,11 @@ func (c ringChange) isPending() bool { return len(c.next.members) > 0 }
 func (r replica) join(id string, fx *engine.Effects) replica {
 	next := r.view.with(r.id)
 	if !r.transferFirst {
-		fx.Why("join-empty", andList(next.members))
+		fx.Why("join-empty", prose.List(next.members))
 		return r.announceView(next, fx)
 	}
-	r.change = ringChange{next, nodeNames(r.view.members)}
-	fx.Why("join", andList(r.view.members))
+	r.change = ringChange{next, prose.Strings(r.view.members)}
+	fx.Why("join", prose.List(r.view.members))
 	for _, m := range r.view.members {
 		fx.Send(m, pull{id})
 	}
@@ -100,7 +101,7 @@ func (r replica) finishTransfer(transfer string, fx *engine.Effects) replica {
 	}
 	next := r.change.next
 	r.change = ringChange{}
-	fx.Why("all-moved", andList(next.members))
+	fx.Why("all-moved", prose.List(next.members))
 	return r.announceView(next, fx)
 }
 
@@ -109,7 +110,7 @@ func (r replica) finishTransfer(transfer string, fx *engine.Effects) replica {
 func (r replica) leave(fx *engine.Effects) replica {
 	next := r.view.without(r.id)
 	if !r.transferFirst {
-		fx.Why("leave-at-once", andList(next.members))
+		fx.Why("leave-at-once", prose.List(next.members))
 		return r.announceView(next, fx)
 	}
 	r.change = ringChange{next: next}
@@ -124,7 +125,7 @@ func (r replica) leave(fx *engine.Effects) replica {
 			gives = append(gives, e.key+" to "+string(n))
 		}
 	}
-	fx.Why("leave", cmp.Or(joinWithAnd(gives), "nothing"))
+	fx.Why("leave", cmp.Or(prose.List(gives), "nothing"))
 	if len(r.change.transfers) == 0 {
 		r.change = ringChange{}
 		return r.announceView(next, fx)
@@ -164,7 +165,7 @@ func (r replica) adoptView(v view, fx *engine.Effects) replica {
 	}
 	before := r
 	r.view = v
-	fx.Why("new-ring", andList(v.members))
+	fx.Why("new-ring", prose.List(v.members))
 	fx.Fact("ring", strconv.Itoa(v.epoch), spaceList(v.members))
 	if !r.transferFirst {
 		return r

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/internal/prose"
 	"synod/quorum/ring"
 	"synod/quorum/version"
 )
@@ -215,7 +216,7 @@ func (r replica) Fields() []engine.Field {
 		fields = append(fields, engine.Field{ID: "issued", Text: strconv.Itoa(r.issued), Durable: true})
 	}
 	if r.tracksFailures() {
-		fields = append(fields, engine.Field{ID: "down", Text: orDash(spaceList(r.suspects))})
+		fields = append(fields, engine.Field{ID: "down", Text: cmp.Or(spaceList(r.suspects), "-")})
 	}
 	if r.view.epoch > 0 || !r.view.has(r.id) {
 		fields = append(fields, engine.Field{ID: "ring", Text: spaceList(r.view.members), Durable: true})
@@ -237,15 +238,8 @@ func appendIDs(b []byte, ids []engine.NodeID) []byte {
 	return b
 }
 
-func orDash(text string) string {
-	if text == "" {
-		return "-"
-	}
-	return text
-}
-
 // spaceList formats node names for fields and messages.
-func spaceList(ids []engine.NodeID) string { return strings.Join(nodeNames(ids), " ") }
+func spaceList(ids []engine.NodeID) string { return prose.Join(ids, " ") }
 
 // joinWords joins the non-empty parts with spaces.
 func joinWords(parts ...string) string {

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/internal/prose"
 	"synod/quorum/version"
 )
 
@@ -129,5 +130,5 @@ func (s *settings) displayObject(text string) string {
 	if s.Scheme == version.Latest {
 		return parts[0] + " (" + stampText(o) + ")"
 	}
-	return joinWithAnd(parts)
+	return prose.List(parts)
 }

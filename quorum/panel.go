@@ -1,10 +1,12 @@
 package quorum
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
 	"synod/engine"
+	"synod/internal/prose"
 	"synod/quorum/merkle"
 	"synod/quorum/ring"
 	"synod/quorum/version"
@@ -81,11 +83,8 @@ func (s *settings) formatMissing(o, all version.Object) string {
 		}
 		return stampText(all)
 	}
-	var dots []string
-	for _, d := range all.Clock.Ahead(o.Clock) {
-		dots = append(dots, d.String())
-	}
-	return orDash(joinWords(dots...))
+	dots := prose.FormatEach(all.Clock.Ahead(o.Clock), version.Dot.String)
+	return cmp.Or(joinWords(dots...), "-")
 }
 
 // describePlacement describes where key falls on the ring.

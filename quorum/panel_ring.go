@@ -1,6 +1,7 @@
 package quorum
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 	"strconv"
@@ -90,7 +91,7 @@ func (s *settings) drawParts(size int, keys []string, v view) engine.Grid {
 		row := engine.GridRow{Label: engine.Span{Text: strconv.Itoa(from)}}
 		for part := from; part < min(size, from+partsPerRow); part++ {
 			owner := s.shape.Owner(part, v.members)
-			cell := engine.Span{Text: orDash(strings.TrimPrefix(string(owner), "dev")), Node: owner}
+			cell := engine.Span{Text: cmp.Or(strings.TrimPrefix(string(owner), "dev"), "-"), Node: owner}
 			for _, key := range keys {
 				cell.Mark = cell.Mark || hasPart(s.primarySeats(key, v), part)
 			}

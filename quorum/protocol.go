@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/internal/prose"
 	"synod/quorum/arithmetic"
 	"synod/quorum/ring"
 	"synod/quorum/staleness"
@@ -196,7 +197,7 @@ func params() []engine.Param {
 }
 
 // listWords formats values that are separated by spaces: "fig and pear".
-func listWords(values string) string { return joinWithAnd(strings.Fields(values)) }
+func listWords(values string) string { return prose.List(strings.Fields(values)) }
 
 // afterFirstWord returns a fact's value without the request ID that it starts with.
 func afterFirstWord(value string) string {

@@ -6,6 +6,7 @@ import (
 	"strconv"
 
 	"synod/engine"
+	"synod/internal/prose"
 	"synod/quorum/ring"
 	"synod/quorum/version"
 )
@@ -190,7 +191,7 @@ func (r replica) compareDigests(i int, op operation, from engine.NodeID, fx *eng
 			again = append(again, op.seatOf(x))
 		}
 	}
-	fx.Why("digests-differ", op.key, andList(nodesOf(again)), object.Digest())
+	fx.Why("digests-differ", op.key, prose.List(nodesOf(again)), object.Digest())
 	op.responses, op.needsFull = full, true
 	for _, s := range again {
 		r.sendGet(&op, s, false, fx)

@@ -5,9 +5,9 @@ import (
 	"math/bits"
 	"slices"
 	"strconv"
-	"strings"
 
 	"synod/engine"
+	"synod/internal/prose"
 	"synod/quorum/ring"
 	"synod/quorum/sets"
 	"synod/quorum/version"
@@ -229,9 +229,5 @@ func (s *settings) configNotes() []string {
 
 // formatPositions formats zero-based preference list indices as one-based numbers.
 func formatPositions(indices []int) string {
-	var words []string
-	for _, i := range indices {
-		words = append(words, fmt.Sprint(i+1))
-	}
-	return strings.Join(words, " ")
+	return prose.JoinFunc(indices, " ", func(i int) string { return fmt.Sprint(i + 1) })
 }

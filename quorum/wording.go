@@ -6,23 +6,12 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/internal/prose"
 	"synod/quorum/ring"
 	"synod/quorum/version"
 )
 
 // This file formats the arguments of the sentences in rules.txt.
-
-// joinWithAnd returns "a", "a and b" or "a, b and c".
-func joinWithAnd(words []string) string {
-	last := len(words) - 1
-	if last < 1 {
-		return strings.Join(words, "")
-	}
-	return strings.Join(words[:last], ", ") + " and " + words[last]
-}
-
-// andList formats node names for a sentence.
-func andList(ids []engine.NodeID) string { return joinWithAnd(nodeNames(ids)) }
 
 // valueNames returns an object's values for a sentence, or "nothing".
 func valueNames(o version.Object) []string {
@@ -36,7 +25,7 @@ func valueNames(o version.Object) []string {
 }
 
 // valueList formats an object's values without their versions.
-func valueList(o version.Object) string { return joinWithAnd(valueNames(o)) }
+func valueList(o version.Object) string { return prose.List(valueNames(o)) }
 
 // overlapRemark describes whether the quorum of a read meets every write quorum. It is empty where the
 // settings alone do not decide that.
@@ -74,7 +63,7 @@ func (r replica) seatList(seats []ring.Seat) string {
 	if ring.Seated(seats, r.id) {
 		names = append(names, "itself")
 	}
-	return joinWithAnd(names)
+	return prose.List(names)
 }
 
 // sentenceList formats the responders for a sentence.
@@ -83,7 +72,7 @@ func (rs responses) sentenceList() string {
 	for i, x := range rs {
 		names[i] = seatName(x.from, x.seat)
 	}
-	return joinWithAnd(names)
+	return prose.List(names)
 }
 
 // formatSilent lists the replicas that were asked and have not responded.
@@ -95,7 +84,7 @@ func formatSilent(op *operation) string {
 	if names == nil {
 		return "any other replica"
 	}
-	return joinWithAnd(names)
+	return prose.List(names)
 }
 
 // formatReplies describes what each responder holds, naming those with equal replies together.
@@ -126,7 +115,7 @@ func formatCounters(nodes []engine.NodeID) string {
 	case 1:
 		return string(nodes[0]) + "'s counter"
 	}
-	return "the counters of " + andList(nodes)
+	return "the counters of " + prose.List(nodes)
 }
 
 // shortValue names an object on the edge of a card: its only value, or else "both" or "all".

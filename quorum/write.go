@@ -6,6 +6,7 @@ import (
 	"strconv"
 
 	"synod/engine"
+	"synod/internal/prose"
 	"synod/quorum/ring"
 	"synod/quorum/version"
 )
@@ -15,7 +16,7 @@ import (
 func (r replica) onClientPut(m clientPut, now int64, fx *engine.Effects) replica {
 	seats := r.preferenceList(m.key)
 	if r.byReplica && !ring.Seated(seats, r.id) && len(seats) > 0 {
-		fx.Why("forward", m.key, string(seats[0].Node), andList(nodesOf(seats)))
+		fx.Why("forward", m.key, string(seats[0].Node), prose.List(nodesOf(seats)))
 		fx.Send(seats[0].Node, m)
 		return r
 	}
@@ -69,7 +70,7 @@ func (r replica) newVersion(m clientPut, seats []ring.Seat, now int64, fx *engin
 	others := slices.DeleteFunc(slices.Clone(seats), func(s ring.Seat) bool { return s.Node == r.id })
 	whyDotted(m.key, held, o, fx)
 	fx.Why(r.writeRule(m, held, o), joinWords(m.key, seat.Name), m.value, o.String(), held.String(), m.context.String(), strconv.FormatInt(now, 10),
-		formatCounters(unseen), m.key, cmp.Or(r.seatList(others), "no other node"), shortValue(held), valueList(o), shortValue(o), andList(r.writers))
+		formatCounters(unseen), m.key, cmp.Or(r.seatList(others), "no other node"), shortValue(held), valueList(o), shortValue(o), prose.List(r.writers))
 	if len(held.Siblings) > 1 && len(o.Siblings) == 1 {
 		fx.Why("siblings-merged", m.key, o.Values(), valueList(held), o.String())
 	}

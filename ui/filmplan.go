@@ -77,8 +77,8 @@ func (st *filmStep) hasText() bool { return st.text != nil || st.chapters != nil
 // isHeld reports whether a running cluster stands still here.
 func (st *filmStep) isHeld() bool { return st.hasText() || st.pause > 0 }
 
-// frameDurations returns how long each frame of the moment is shown. With motion, every question adds two
-// frames: one that asks it, and one with the answer and the narration that follows.
+// frameDurations returns how long each frame of the moment is shown. With motion, every question
+// adds two frames: one that asks it, and one with the answer and the narration that follows.
 func (st *filmStep) frameDurations(o *Options) []time.Duration {
 	speed := cmp.Or(o.Speed, 1)
 	frames := [][]string{nil}

@@ -7,6 +7,7 @@ import (
 	"github.com/anishathalye/porcupine"
 
 	"synod/engine"
+	"synod/internal/prose"
 )
 
 // LIN returns the property that the history of each key is linearizable.
@@ -147,11 +148,8 @@ func describeLongestOrder(ops []checkedOp) string {
 	if len(longest) == 0 {
 		return ""
 	}
-	var names []string
-	for _, i := range longest {
-		names = append(names, ops[i].ID)
-	}
-	text := "; tried: " + strings.Join(names, ", ")
+	order := prose.JoinFunc(longest, ", ", func(i int) string { return ops[i].ID })
+	text := "; tried: " + order
 	for i := range ops {
 		if !slices.Contains(longest, i) {
 			return text + ", and then " + ops[i].ID + " does not fit"

@@ -254,11 +254,7 @@ func (p program) queryValue() json.RawMessage {
 
 // abbreviate sanitizes s and truncates it for use in a message.
 func abbreviate(s string) string {
-	s = sanitize(s)
-	if len(s) > 160 {
-		return s[:157] + "..."
-	}
-	return s
+	return shorten(sanitize(s), 160)
 }
 
 // sanitize reduces s to printable ASCII with single spaces.

@@ -96,12 +96,7 @@ func isValueOfCall(before, rest string) bool {
 // startsWithWord reports whether the first word of a line is one of the words, in any case.
 func startsWithWord(line string, words ...string) bool {
 	first, _, _ := strings.Cut(strings.TrimLeft(strings.ReplaceAll(line, "\t", " "), " "), " ")
-	for _, w := range words {
-		if strings.EqualFold(first, w) {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(words, func(w string) bool { return strings.EqualFold(first, w) })
 }
 
 // formatComment returns a trailing comment with the spaces before it, or "" for none.

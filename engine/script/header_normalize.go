@@ -1,6 +1,7 @@
 package script
 
 import (
+	"cmp"
 	"regexp"
 	"slices"
 	"strings"
@@ -56,10 +57,7 @@ func keyExample(key string) string {
 		"never":    "a list, such as never: [crash A1]",
 		"solution": "indented lines below it, such as '  - deliver P1>A1'", "sources": "lines below it that start with '  - '",
 	}[key]
-	if sample == "" {
-		return "one value after the colon"
-	}
-	return sample
+	return cmp.Or(sample, "one value after the colon")
 }
 
 // headerNormalizer rewrites the lines of a header into valid YAML.

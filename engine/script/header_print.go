@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/internal/prose"
 )
 
 // format returns the header in canonical form. A printed value that starts with a newline is a
@@ -147,11 +148,7 @@ func flowUnlessEmpty(items []string) string {
 }
 
 func flowList(items []string) string {
-	quoted := make([]string, len(items))
-	for i, s := range items {
-		quoted[i] = quoteYAML(s)
-	}
-	return "[" + strings.Join(quoted, ", ") + "]"
+	return "[" + prose.JoinFunc(items, ", ", quoteYAML) + "]"
 }
 
 func blockList(indent string, items []string) string {
@@ -204,9 +201,5 @@ func printCheck(h *Head) string {
 }
 
 func printSolution(h *Head) string {
-	var lines []string
-	for _, c := range h.Lesson.Solution {
-		lines = append(lines, c.Line())
-	}
-	return blockList("  ", lines)
+	return blockList("  ", prose.FormatEach(h.Lesson.Solution, engine.Choice.Line))
 }

@@ -1,11 +1,7 @@
-// Package verdict has what the solvers' answers share: a three-valued result, the reason for a no,
-// and the wording of lists and counts.
+// Package verdict has what the solvers' answers share: a three-valued result and the reason for a no.
 package verdict
 
-import (
-	"fmt"
-	"strings"
-)
+import "fmt"
 
 // Verdict is the answer to a yes-or-no question. The zero value is Undecided.
 type Verdict uint8
@@ -41,14 +37,6 @@ type Violation struct {
 // Violationf returns a violation of a rule with a formatted reason.
 func Violationf(rule, format string, args ...any) *Violation {
 	return &Violation{rule, fmt.Sprintf(format, args...)}
-}
-
-// List joins words as in "a, b and c".
-func List(words []string) string {
-	if n := len(words); n > 1 {
-		return strings.Join(words[:n-1], ", ") + " and " + words[n-1]
-	}
-	return strings.Join(words, "")
 }
 
 // Pick returns the names with the given indexes.

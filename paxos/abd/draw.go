@@ -50,11 +50,7 @@ func (c *cluster) drawArithmetic(w *engine.World, _ engine.NodeID) engine.Doc {
 func (c *cluster) drawHeld(w *engine.World, selected engine.NodeID) engine.Doc {
 	facts := w.Facts()
 	grid := engine.Grid{Columns: append(c.servers.Words(c.servers.All()), "quorum")}
-	var writes []engine.Fact
-	for f := range facts.Of(factWrites) {
-		writes = append(writes, f)
-	}
-	slices.SortFunc(writes, func(a, b engine.Fact) int {
+	writes := slices.SortedFunc(facts.Of(factWrites), func(a, b engine.Fact) int {
 		if votes.ByBallot(a, b) {
 			return -1
 		}

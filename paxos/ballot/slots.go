@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/internal/prose"
 )
 
 // Entry is a vote for one slot of a log.
@@ -69,11 +70,7 @@ func (v Votes) Highest(o Votes) Votes {
 
 // String formats the entries, such as "2: 1.S1 pear, 4: 1.S1 fig".
 func (v Votes) String() string {
-	parts := make([]string, len(v))
-	for i, e := range v {
-		parts[i] = e.String()
-	}
-	return strings.Join(parts, ", ")
+	return prose.JoinFunc(v, ", ", Entry.String)
 }
 
 func (v Votes) AppendTo(to []byte) []byte {

@@ -1,6 +1,7 @@
 package fast
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -60,9 +61,9 @@ func (c *cluster) receivedVotesRow(id engine.NodeID, n engine.Node, selected eng
 	heard, knows := "-", "-"
 	switch n := n.(type) {
 	case proposer:
-		heard, knows = c.formatTallies(n.tallies), orDash(n.learnt)
+		heard, knows = c.formatTallies(n.tallies), cmp.Or(n.learnt, "-")
 	case learner:
-		heard, knows = c.formatTallies(n.tallies), orDash(n.learnt)
+		heard, knows = c.formatTallies(n.tallies), cmp.Or(n.learnt, "-")
 	}
 	mark := id == selected
 	return []engine.Span{{Text: string(id), Node: id, Mark: mark}, {Text: heard, Mark: mark}, {Text: knows, Mark: mark}}

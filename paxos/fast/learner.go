@@ -1,6 +1,7 @@
 package fast
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -19,7 +20,7 @@ func (l learner) AppendTo(b []byte) []byte {
 }
 
 func (l learner) Fields() []engine.Field {
-	return []engine.Field{{ID: "heard", Text: l.c.formatTallies(l.tallies)}, {ID: "learnt", Text: orDash(l.learnt), Durable: true}}
+	return []engine.Field{{ID: "heard", Text: l.c.formatTallies(l.tallies)}, {ID: "learnt", Text: cmp.Or(l.learnt, "-"), Durable: true}}
 }
 
 func (l learner) Step(in engine.Input, fx *engine.Effects) engine.Node {
@@ -28,7 +29,7 @@ func (l learner) Step(in engine.Input, fx *engine.Effects) engine.Node {
 		fx.Why("crash-learner")
 		return learner{c: l.c, learnt: l.learnt}
 	case engine.Restart:
-		fx.Why("recover-learner", orNothing(l.learnt))
+		fx.Why("recover-learner", cmp.Or(l.learnt, "nothing"))
 	case engine.Deliver:
 		var value string
 		l.tallies, value = l.c.countVote(l.tallies, l.learnt, in.From, in.Body.(Accepted), fx)
@@ -38,14 +39,6 @@ func (l learner) Step(in engine.Input, fx *engine.Effects) engine.Node {
 		}
 	}
 	return l
-}
-
-// orNothing returns s, or "nothing" if s is empty.
-func orNothing(s string) string {
-	if s == "" {
-		return "nothing"
-	}
-	return s
 }
 
 // countVote adds a vote to the tallies of a proposer or learner, unless that node already knows the

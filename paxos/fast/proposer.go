@@ -1,6 +1,10 @@
 package fast
 
-import "synod/engine"
+import (
+	"cmp"
+
+	"synod/engine"
+)
 
 // retryTimer makes a proposer resend its proposal.
 const retryTimer = "retry"
@@ -22,18 +26,10 @@ func (p proposer) AppendTo(b []byte) []byte {
 
 func (p proposer) Fields() []engine.Field {
 	return []engine.Field{
-		{ID: "proposes", Text: orDash(p.clientValue)},
+		{ID: "proposes", Text: cmp.Or(p.clientValue, "-")},
 		{ID: "heard", Text: p.c.formatTallies(p.tallies)},
-		{ID: "knows", Text: orDash(p.learnt)},
+		{ID: "knows", Text: cmp.Or(p.learnt, "-")},
 	}
-}
-
-// orDash returns its argument, or "-" if that is empty.
-func orDash(s string) string {
-	if s == "" {
-		return "-"
-	}
-	return s
 }
 
 func (p proposer) Step(in engine.Input, fx *engine.Effects) engine.Node {

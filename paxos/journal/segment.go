@@ -8,6 +8,7 @@ import (
 
 	"synod/engine"
 	"synod/internal/persistent"
+	"synod/internal/prose"
 )
 
 // segment is a range of consecutive transactions, each stored as the epoch of its writer. It is in
@@ -156,11 +157,7 @@ func (rs acceptedRecoveries) put(d acceptedRecovery) acceptedRecoveries {
 }
 
 func (rs acceptedRecoveries) String() string {
-	words := make([]string, len(rs))
-	for i, d := range rs {
-		words[i] = d.String()
-	}
-	return cmp.Or(strings.Join(words, ", "), "-")
+	return cmp.Or(prose.JoinFunc(rs, ", ", acceptedRecovery.String), "-")
 }
 
 // txRange is a range of consecutive transactions written in one epoch.

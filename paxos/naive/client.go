@@ -1,11 +1,13 @@
 package naive
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
 
 	"synod/engine"
+	"synod/internal/prose"
 	"synod/paxos/members"
 	"synod/quorum/sets"
 )
@@ -42,13 +44,13 @@ func (cl client) AppendTo(b []byte) []byte {
 }
 
 func (cl client) Fields() []engine.Field {
-	f := []engine.Field{{ID: "asks", Text: orDash(cl.value)}}
+	f := []engine.Field{{ID: "asks", Text: cmp.Or(cl.value, "-")}}
 	if cl.c.byPlurality {
 		f = append(f, engine.Field{ID: "votes", Text: cl.votes.String()})
 	} else {
 		f = append(f, engine.Field{ID: "round", Text: strconv.Itoa(cl.round)})
 	}
-	return append(f, engine.Field{ID: "told", Text: orDash(cl.decision)})
+	return append(f, engine.Field{ID: "told", Text: cmp.Or(cl.decision, "-")})
 }
 
 func (cl client) Step(in engine.Input, fx *engine.Effects) engine.Node {
@@ -174,11 +176,8 @@ func (t tally) plurality() (winner string) {
 
 // String formats the tally, such as "value1 2, value2 1", or "-" if it is empty.
 func (t tally) String() string {
-	var parts []string
-	for _, v := range t {
-		parts = append(parts, v.value+" "+strconv.Itoa(v.voters.Size()))
-	}
-	return orDash(strings.Join(parts, ", "))
+	counts := prose.JoinFunc(t, ", ", func(v votesFor) string { return v.value + " " + strconv.Itoa(v.voters.Size()) })
+	return cmp.Or(counts, "-")
 }
 
 // Rename implements [engine.Renamer].

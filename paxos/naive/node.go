@@ -1,6 +1,10 @@
 package naive
 
-import "synod/engine"
+import (
+	"cmp"
+
+	"synod/engine"
+)
 
 // node holds a proposed and an accepted value. The popular account mentions no stable storage, so
 // both are volatile.
@@ -14,15 +18,7 @@ func (n node) AppendTo(b []byte) []byte {
 }
 
 func (n node) Fields() []engine.Field {
-	return []engine.Field{{ID: "proposed", Text: orDash(n.proposed)}, {ID: "accepted", Text: orDash(n.accepted)}}
-}
-
-// orDash returns its argument, or "-" if that is empty.
-func orDash(value string) string {
-	if value == "" {
-		return "-"
-	}
-	return value
+	return []engine.Field{{ID: "proposed", Text: cmp.Or(n.proposed, "-")}, {ID: "accepted", Text: cmp.Or(n.accepted, "-")}}
 }
 
 func (n node) Step(in engine.Input, fx *engine.Effects) engine.Node {

@@ -1,6 +1,7 @@
 package pmmc
 
 import (
+	"cmp"
 	"strconv"
 
 	"synod/engine"
@@ -20,10 +21,7 @@ type acceptor struct {
 func (a acceptor) AppendTo(b []byte) []byte { return a.accepted.AppendTo(a.ballot.AppendTo(b)) }
 
 func (a acceptor) Fields() []engine.Field {
-	accepted := a.accepted.List().String()
-	if accepted == "" {
-		accepted = "-"
-	}
+	accepted := cmp.Or(a.accepted.List().String(), "-")
 	return []engine.Field{{ID: "ballot_num", Text: a.ballot.String(), Durable: true}, {ID: "accepted", Text: accepted, Durable: true}}
 }
 

@@ -1,6 +1,10 @@
 package pmmc
 
-import "synod/engine"
+import (
+	"cmp"
+
+	"synod/engine"
+)
 
 // resendTimer makes a waiting node repeat its requests. The paper assumes reliable links; these may
 // lose messages.
@@ -18,10 +22,7 @@ func (cl client) AppendTo(b []byte) []byte {
 }
 
 func (cl client) Fields() []engine.Field {
-	result := cl.result
-	if result == "" {
-		result = "-"
-	}
+	result := cmp.Or(cl.result, "-")
 	return []engine.Field{{ID: "waiting", Text: cl.pending.String(), Durable: true}, {ID: "told", Text: result, Durable: true}}
 }
 

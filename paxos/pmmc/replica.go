@@ -8,6 +8,7 @@ import (
 
 	"synod/engine"
 	"synod/internal/persistent"
+	"synod/internal/prose"
 )
 
 // replica runs the state machine: it proposes commands for slots and performs the decisions in slot
@@ -50,11 +51,7 @@ func (r replica) Fields() []engine.Field {
 }
 
 func formatCommands(commands []Command) string {
-	parts := make([]string, len(commands))
-	for i, c := range commands {
-		parts[i] = c.String()
-	}
-	return strings.Join(parts, ", ")
+	return prose.JoinFunc(commands, ", ", Command.String)
 }
 
 // formatState returns the operations performed so far, which is the result sent to clients.

@@ -1,6 +1,7 @@
 package raft
 
 import (
+	"cmp"
 	"strconv"
 	"strings"
 
@@ -93,10 +94,7 @@ func (c client) sendKeepAlive(fx *engine.Effects) client {
 
 // keepAliveServer returns the server of the pending operation, or S1 if there is none.
 func (c client) keepAliveServer() engine.NodeID {
-	if c.pending.via != "" {
-		return c.pending.via
-	}
-	return c.servers[0]
+	return cmp.Or(c.pending.via, c.servers[0])
 }
 
 // onKeepAliveReply drops the lease and the lock if the leader no longer knows the lease.

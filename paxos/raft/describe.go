@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/internal/prose"
 )
 
 // Entries, logs and requests as they appear in a sentence. Fields, facts and messages have the
@@ -30,11 +31,7 @@ func (es entries) describe() string {
 			words[i] = describeCommand(e.value)
 		}
 	}
-	last := len(words) - 1
-	if last == 0 {
-		return words[0]
-	}
-	return strings.Join(words[:last], ", ") + " and " + words[last]
+	return prose.List(words)
 }
 
 // describeLastEntry describes the last entry of a log's text, such as "no-op, term 2" for "x@1 -@2".

@@ -8,6 +8,7 @@ import (
 
 	"synod/engine"
 	"synod/internal/persistent"
+	"synod/internal/prose"
 )
 
 // kvStore is an etcd-style key-value store. Every change increments the store-wide revision. A key
@@ -187,11 +188,8 @@ func (kv kvStore) String() string {
 		}
 		words = append(words, p.key+" "+revisions)
 	}
-	ids := make([]string, 0, len(kv.leases))
-	for _, l := range kv.leases {
-		ids = append(ids, l.id)
-	}
-	return "revision " + itoa(kv.revision) + ": " + cmp.Or(strings.Join(words, ", "), "nothing") + "; leases " + cmp.Or(strings.Join(ids, " "), "none")
+	ids := prose.JoinFunc(kv.leases, " ", func(l lease) string { return l.id })
+	return "revision " + itoa(kv.revision) + ": " + cmp.Or(strings.Join(words, ", "), "nothing") + "; leases " + cmp.Or(ids, "none")
 }
 
 func (kv kvStore) appendTo(b []byte) []byte {

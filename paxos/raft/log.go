@@ -7,6 +7,7 @@ import (
 
 	"synod/engine"
 	"synod/internal/persistent"
+	"synod/internal/prose"
 )
 
 // entry is a log entry: a value and the term of the leader that appended it.
@@ -36,11 +37,7 @@ func (es entries) String() string {
 	if len(es) == 0 {
 		return "nothing"
 	}
-	words := make([]string, len(es))
-	for i, e := range es {
-		words[i] = e.String()
-	}
-	return strings.Join(words, " ")
+	return prose.JoinFunc(es, " ", entry.String)
 }
 
 // termAt returns the term of the entry at index, or 0 if there is none.

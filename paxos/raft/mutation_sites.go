@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/internal/prose"
 	"synod/paxos/internal/formula"
 )
 
@@ -211,11 +212,7 @@ func mutationHelp() (help []engine.MutationHelp) {
 }
 
 func (at *site) listValues() string {
-	var names []string
-	for _, v := range at.values {
-		names = append(names, "."+v.name)
-	}
-	return strings.Join(names, " ")
+	return prose.JoinFunc(at.values, " ", func(v siteValue) string { return "." + v.name })
 }
 
 // listProcedures names the procedures that have at least the given access.

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/internal/prose"
 )
 
 // queue is a FIFO message queue. Each consumer has at most one unacknowledged message, which stays
@@ -176,11 +177,7 @@ func (q queue) String() string {
 		}
 		words = append(words, m.value)
 	}
-	ids := make([]string, 0, len(q.consumers))
-	for _, id := range q.consumers {
-		ids = append(ids, string(id))
-	}
-	return cmp.Or(strings.Join(words, ", "), "empty") + "; consumers " + cmp.Or(strings.Join(ids, " "), "none")
+	return cmp.Or(strings.Join(words, ", "), "empty") + "; consumers " + cmp.Or(prose.Join(q.consumers, " "), "none")
 }
 
 func (q queue) appendTo(b []byte) []byte {

@@ -8,6 +8,7 @@ import (
 
 	"synod/engine"
 	"synod/internal/persistent"
+	"synod/internal/prose"
 )
 
 // zxid identifies a transaction: the epoch of the leader that proposed it, and a counter within
@@ -52,11 +53,7 @@ func (h history) String() string {
 	if len(h) == 0 {
 		return "nothing"
 	}
-	words := make([]string, len(h))
-	for i, t := range h {
-		words[i] = t.String()
-	}
-	return strings.Join(words, " ")
+	return prose.JoinFunc(h, " ", txn.String)
 }
 
 func (h history) appendTo(b []byte) []byte {

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/internal/prose"
 )
 
 func (p peer) AppendTo(b []byte) []byte {
@@ -78,11 +79,8 @@ func (p peer) historyFieldID() string {
 
 // watchesText lists the watches registered with this peer.
 func (p peer) watchesText() string {
-	words := make([]string, len(p.watches))
-	for i, w := range p.watches {
-		words[i] = string(w.client) + ":" + w.path
-	}
-	return cmp.Or(strings.Join(words, " "), "-")
+	text := prose.JoinFunc(p.watches, " ", func(w watch) string { return string(w.client) + ":" + w.path })
+	return cmp.Or(text, "-")
 }
 
 // roleText describes the peer's role and phase in a few words.

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/internal/prose"
 	"synod/paxos/guarded"
 	"synod/paxos/internal/command"
 )
@@ -147,20 +148,12 @@ func (t dataTree) children(lock string) (out []znode) {
 
 // joinNames formats znodes for a getChildren reply, or returns "none".
 func joinNames(nodes []znode) string {
-	words := make([]string, len(nodes))
-	for i, n := range nodes {
-		words[i] = n.name()
-	}
-	return cmp.Or(strings.Join(words, " "), "none")
+	return cmp.Or(prose.JoinFunc(nodes, " ", znode.name), "none")
 }
 
 // String returns text such as "/door/c1-lock-1; sessions c1-0 c2-0".
 func (t dataTree) String() string {
-	words := make([]string, len(t.nodes))
-	for i, n := range t.nodes {
-		words[i] = n.path()
-	}
-	return cmp.Or(strings.Join(words, " "), "no nodes") + "; sessions " + cmp.Or(strings.Join(t.sessions, " "), "none")
+	return cmp.Or(prose.JoinFunc(t.nodes, " ", znode.path), "no nodes") + "; sessions " + cmp.Or(strings.Join(t.sessions, " "), "none")
 }
 
 // parseZnode parses the name of a child of lock. The sequence number is 0 if the name is invalid.

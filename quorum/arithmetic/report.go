@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strconv"
 
+	"synod/internal/prose"
 	"synod/quorum/sets"
 )
 
@@ -178,11 +179,7 @@ func (q Question) checkIntersection(a, b sets.System) Meeting {
 }
 
 func (q Question) nodeNames(s sets.Set) []string {
-	var out []string
-	for _, i := range s.Members() {
-		out = append(out, q.Names(i))
-	}
-	return out
+	return prose.FormatEach(s.Members(), q.Names)
 }
 
 func (q Question) computeLoads() (Loads, error) {

@@ -6,6 +6,7 @@ import (
 	"strconv"
 
 	"synod/engine"
+	"synod/internal/prose"
 )
 
 // client is a user of the log. It caches the last configuration that it received and sends requests
@@ -147,7 +148,7 @@ func (c client) parseCall(name string, args []string) (value string, via engine.
 	case args[0] != "via":
 		return "", "", "'" + args[0] + "' is not valid here; expected 'via' and a member"
 	case len(args) < 2 || !slices.Contains(c.members, engine.NodeID(args[1])):
-		return "", "", "via must name a member; expected " + engine.Nearest(lastWord(args[1:]), nodeNames(c.members))
+		return "", "", "via must name a member; expected " + engine.Nearest(lastWord(args[1:]), prose.Strings(c.members))
 	}
 	return value, engine.NodeID(args[1]), ""
 }
@@ -157,14 +158,6 @@ func lastWord(args []string) string {
 		return ""
 	}
 	return args[len(args)-1]
-}
-
-func nodeNames(ids []engine.NodeID) []string {
-	out := make([]string, len(ids))
-	for i, id := range ids {
-		out[i] = string(id)
-	}
-	return out
 }
 
 // callValidator returns the Refuse hook for the call with the given name.

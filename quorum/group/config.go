@@ -6,6 +6,7 @@ import (
 
 	"synod/engine"
 	"synod/internal/persistent"
+	"synod/internal/prose"
 )
 
 // config is the authority's decision: an epoch, its leader and the ISR. version counts the changes
@@ -73,11 +74,7 @@ func (es entries) String() string {
 	if len(es) == 0 {
 		return "nothing"
 	}
-	words := make([]string, len(es))
-	for i, r := range es {
-		words[i] = r.String()
-	}
-	return strings.Join(words, " ")
+	return prose.JoinFunc(es, " ", record.String)
 }
 
 func (es entries) appendTo(b []byte) []byte {

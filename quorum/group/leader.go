@@ -1,6 +1,7 @@
 package group
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -180,10 +181,7 @@ func (m member) onLagTimer(id engine.NodeID, fx *engine.Effects) member {
 	if done {
 		return m
 	}
-	inSync := m.conf.inSync
-	if m.proposedISR != 0 {
-		inSync = m.proposedISR
-	}
+	inSync := cmp.Or(m.proposedISR, m.conf.inSync)
 	inSync &^= m.setOf(id)
 	if !m.askAuthority {
 		fx.Why("put-out", string(id), m.formatSet(inSync))

@@ -8,6 +8,7 @@ import (
 	"unicode"
 
 	"synod/engine"
+	"synod/internal/prose"
 	"synod/quorum/sets"
 )
 
@@ -160,11 +161,7 @@ func (s *settings) formatSet(m set) string {
 	if m == 0 {
 		return "nobody"
 	}
-	var words []string
-	for _, id := range s.idsOf(m) {
-		words = append(words, string(id))
-	}
-	return strings.Join(words, " ")
+	return prose.Join(s.idsOf(m), " ")
 }
 
 func (s *settings) allExcept(id engine.NodeID) []engine.NodeID {

@@ -13,6 +13,7 @@ import (
 	"unicode/utf8"
 
 	"synod/engine/text"
+	"synod/internal/prose"
 )
 
 // Times summarizes the measurements that a file gives for some messages.
@@ -69,7 +70,7 @@ type parseNotes struct {
 
 func (r *Reading) parse(src string) error {
 	if n := strings.Count(src, "\n"); n > maxLines {
-		return fmt.Errorf("the file has %s lines; expected at most %s, such as a random sample of them", formatThousands(n), formatThousands(maxLines))
+		return fmt.Errorf("the file has %s lines; expected at most %s, such as a random sample of them", prose.Number(n), prose.Number(maxLines))
 	}
 	all, err := text.Read([]byte(src))
 	if bad := (*text.Error)(nil); errors.As(err, &bad) {

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/internal/prose"
 )
 
 // Report is the result of a simulation, for display and JSON.
@@ -126,19 +127,10 @@ func formatPercent(x float64) string {
 	return strconv.FormatFloat(100*x, 'f', 2, 64)
 }
 
-// formatThousands formats n with thousands separators.
-func formatThousands(n int) string {
-	s := strconv.Itoa(n)
-	for i := len(s) - 3; i > 0; i -= 3 {
-		s = s[:i] + "," + s[i:]
-	}
-	return s
-}
-
 // Doc returns the report for display.
 func (r Report) Doc() engine.Doc {
 	doc := engine.Doc{
-		engine.Paragraph(phrase("head", strconv.Itoa(r.N), strconv.Itoa(r.R), strconv.Itoa(r.W), formatThousands(r.Trials), fmt.Sprint(r.Seed))),
+		engine.Paragraph(phrase("head", strconv.Itoa(r.N), strconv.Itoa(r.R), strconv.Itoa(r.W), prose.Number(r.Trials), fmt.Sprint(r.Seed))),
 		engine.Paragraph(phrase("latencies", r.Latency)),
 	}
 	for _, t := range r.Times {
@@ -146,7 +138,7 @@ func (r Report) Doc() engine.Doc {
 		if t.Messages != allLegs {
 			which = strings.Join(strings.Split(t.Messages, ""), ", ")
 		}
-		doc = append(doc, engine.Paragraph(phrase("read", formatThousands(t.Count), which, formatMs(t.Least), formatMs(t.Median), formatMs(t.Greatest))))
+		doc = append(doc, engine.Paragraph(phrase("read", prose.Number(t.Count), which, formatMs(t.Least), formatMs(t.Median), formatMs(t.Greatest))))
 	}
 	if len(r.ReadAs) > 0 {
 		doc = append(doc, engine.Paragraph(strings.Join(r.ReadAs, " ")))
@@ -184,7 +176,7 @@ func (r Report) visibilityTable() engine.Table {
 		cells := engine.Cells(strconv.FormatFloat(100*u.Part, 'f', -1, 64)+" %", engine.Digits(u.T), engine.Digits(u.Low)+" to "+engine.Digits(u.High))
 		switch {
 		case u.Few:
-			cells[1].Text, cells[2].Text = "", phrase("few", formatThousands(int(100/(1-u.Part)+0.5)))
+			cells[1].Text, cells[2].Text = "", phrase("few", prose.Number(int(100/(1-u.Part)+0.5)))
 		case u.High == 0:
 			cells[1].Text, cells[2].Text = phrase("at-once"), ""
 		}

@@ -7,6 +7,7 @@ import (
 
 	"synod/engine"
 	"synod/engine/explore"
+	"synod/internal/prose"
 )
 
 // Bounds lists the fault model, the limits and the assumptions of a search from w.
@@ -87,7 +88,7 @@ func advisoryKinds(sys *engine.System) string {
 			ids = append(ids, "'"+k.ID+"'")
 		}
 	}
-	return joinWords(ids, "or")
+	return prose.ListWith(ids, "or")
 }
 
 // describeCalls describes how often each operation may be called, and where its request goes.

@@ -6,6 +6,7 @@ import (
 
 	"synod/engine"
 	"synod/engine/explore"
+	"synod/internal/prose"
 )
 
 // noValue is the result of reading an empty register.
@@ -51,7 +52,7 @@ func describeInitialValues(w *engine.World, key string) string {
 		}
 		at := f.Value
 		if len(f.At) > 0 {
-			at += " at " + joinWords(f.At, "and")
+			at += " at " + prose.List(f.At)
 		}
 		values, places = append(values, f.Value), append(places, at)
 		replaced := slices.ContainsFunc(all, func(o engine.First) bool {
@@ -73,21 +74,5 @@ func describeInitialValues(w *engine.World, key string) string {
 		places[0], places[last] = places[last], places[0]
 	}
 	sentence := strings.Join(places[:len(places)-1], ", ") + ", and " + places[len(places)-1]
-	return phrase("first", called, sentence, joinWords(latest, "or"), line)
-}
-
-// joinWords joins words as in a sentence, with conjunction before the last: "a, b and c".
-func joinWords[T ~string](words []T, conjunction string) string {
-	var b strings.Builder
-	for i, word := range words {
-		switch {
-		case i == 0:
-		case i < len(words)-1:
-			b.WriteString(", ")
-		default:
-			b.WriteString(" " + conjunction + " ")
-		}
-		b.WriteString(string(word))
-	}
-	return b.String()
+	return phrase("first", called, sentence, prose.ListWith(latest, "or"), line)
 }

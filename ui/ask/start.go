@@ -9,6 +9,7 @@ import (
 	"synod/engine"
 	"synod/engine/explore"
 	"synod/engine/timeline"
+	"synod/internal/prose"
 )
 
 // A search judges only the steps that it takes. This file accounts for what came before: the start
@@ -120,11 +121,8 @@ func (a About) startNotes(r *explore.Report, w *engine.World) (out []string) {
 		out = append(out, phrase("start-unchecked"))
 	}
 	if _, used := splitCalls(w, cmp.Or(a.Menu, &engine.Menu{}).Calls); len(used) > 0 && r.Broken == nil && !r.Found {
-		var lines []string
-		for _, c := range used {
-			lines = append(lines, "'"+formatCall(c)+"'")
-		}
-		out = append(out, phrase("calls-used", strings.Join(lines, ", ")))
+		calls := prose.JoinFunc(used, ", ", func(c engine.Choice) string { return "'" + formatCall(c) + "'" })
+		out = append(out, phrase("calls-used", calls))
 	}
 	return out
 }

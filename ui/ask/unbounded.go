@@ -7,6 +7,7 @@ import (
 
 	"synod/engine"
 	"synod/engine/explore"
+	"synod/internal/prose"
 )
 
 // A fault model that sets no limit on ballots, terms or epochs may have states without end. The
@@ -63,14 +64,14 @@ func (a About) unboundedNotes(r *explore.Report, w *engine.World) (out []string)
 		if a.Reaching() {
 			id = "unreachable-up-to"
 		}
-		out = append(out, phrase(id, joinWords(formatLimits(bounds), "and"), formatAllStates(round.States)))
+		out = append(out, phrase(id, prose.List(formatLimits(bounds)), formatAllStates(round.States)))
 	}
 	var names, flags []string
 	for _, b := range bounds {
 		names = append(names, b.Limit)
 		flags = append(flags, fmt.Sprintf("--limit %s=%d", b.Limit, b.N))
 	}
-	return append(out, phrase("unbounded-model", joinWords(names, "or"), strings.Join(flags, " ")))
+	return append(out, phrase("unbounded-model", prose.ListWith(names, "or"), strings.Join(flags, " ")))
 }
 
 func formatLimits(bounds []engine.Bound) (words []string) {

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"runtime/debug"
 	"strings"
 )
@@ -21,10 +22,7 @@ func versionString() string {
 // pseudo-version when the checkout has no tag that fits the module path (v2.0.0 does not); that is
 // reported as "development".
 func formatVersion(tag string, info *debug.BuildInfo) string {
-	out := tag
-	if out == "" {
-		out = info.Main.Version
-	}
+	out := cmp.Or(tag, info.Main.Version)
 	if out == "" || out == "(devel)" || strings.HasPrefix(out, "v0.0.0-") {
 		out = "development"
 	}

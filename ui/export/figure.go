@@ -8,10 +8,10 @@ import (
 	"io"
 	"strconv"
 	"strings"
-	"unicode/utf8"
 
 	"synod/engine/script"
 	"synod/engine/timeline"
+	"synod/internal/prose"
 	"synod/ui/plain"
 	"synod/ui/raster"
 	"synod/ui/scene"
@@ -101,8 +101,8 @@ func (f *Figure) writeScaled(out io.Writer, title string, forPage bool) error {
 	return writeSVG(out, page.Writer, title, page.width, page.height+spaceBelow, scale, f.ASCII)
 }
 
-// describeAlteredRules names the rules that are off or mutated. A network has that in its status line, and a
-// comparison in the caption of each side.
+// describeAlteredRules names the rules that are off or mutated. A network has that in its status line,
+// and a comparison in the caption of each side.
 func (f *Figure) describeAlteredRules() string {
 	switch {
 	case f.Time != nil && len(f.Time.Moments) > 0:
@@ -167,7 +167,7 @@ func writeSVG(out io.Writer, w *vector.Writer, title string, width, height int, 
 	text := fmt.Sprintf(`<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 %d %d" width="%.0f" height="%.0f" font-family="Arial, Helvetica, 'Liberation Sans', sans-serif" font-size="16">`+"\n<title>%s</title>\n"+`<rect width="%d" height="%d" fill="%s"/>`+"\n%s</svg>\n",
 		width, height, scale*float64(width), scale*float64(height), escapeXML(title), width, height, w.Paper, w.String())
 	if ascii {
-		text = escapeNonASCII(text)
+		text = prose.EscapeNonASCII(text, prose.CharacterReference)
 	}
 	_, err := io.WriteString(out, text)
 	return err
@@ -177,19 +177,6 @@ func writeSVG(out io.Writer, w *vector.Writer, title string, width, height int, 
 func escapeXML(s string) string {
 	var b strings.Builder
 	_ = xml.EscapeText(&b, []byte(show.Clean(s))) // writing to a strings.Builder cannot fail
-	return b.String()
-}
-
-// escapeNonASCII replaces non-ASCII characters with XML character references.
-func escapeNonASCII(text string) string {
-	var b strings.Builder
-	for _, r := range text {
-		if r < utf8.RuneSelf {
-			b.WriteRune(r)
-			continue
-		}
-		fmt.Fprintf(&b, "&#%d;", r)
-	}
 	return b.String()
 }
 

@@ -4,10 +4,10 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
-	"strings"
 
 	"synod/engine"
 	"synod/engine/timeline"
+	"synod/internal/prose"
 	"synod/ui/internal/explain"
 	"synod/ui/show"
 )
@@ -57,7 +57,7 @@ func describeStep(at *timeline.Point) string {
 	step := at.Explain()
 	m, isMoment := explain.MomentAt(at)
 	outcomes := show.Outcomes(step.From, at.State())
-	text := firstSentences(show.Step(step).Did, maxCaptionLength)
+	text := prose.FirstSentences(show.Step(step).Did, maxCaptionLength)
 	switch {
 	case isMoment && m.Kind == explain.Failure: // the step says more than that the request has failed
 	case isMoment && m.Kind == explain.Decided:
@@ -68,12 +68,4 @@ func describeStep(at *timeline.Point) string {
 		return show.Clean(outcomes[len(outcomes)-1]) + "."
 	}
 	return newVocabulary(at).reword(text)
-}
-
-// firstSentences returns as many whole sentences of text as fit in a length, and at least one.
-func firstSentences(text string, length int) string {
-	for len(text) > length && strings.Contains(text, ". ") {
-		text = text[:strings.LastIndex(text, ". ")+1]
-	}
-	return text
 }

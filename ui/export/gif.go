@@ -44,16 +44,14 @@ func centiseconds(t time.Duration) int { return int(t / (10 * time.Millisecond))
 
 // gifWriter writes a GIF one frame at a time.
 type gifWriter struct {
-	out     *bufio.Writer
-	lzw     *lzw.Writer
-	scratch [8]byte
+	out *bufio.Writer
+	lzw *lzw.Writer
 }
 
 // writeUint16s writes little-endian 16-bit numbers.
 func (g *gifWriter) writeUint16s(numbers ...int) {
 	for _, n := range numbers {
-		binary.LittleEndian.PutUint16(g.scratch[:], uint16(n))
-		g.out.Write(g.scratch[:2])
+		g.out.Write(binary.LittleEndian.AppendUint16(g.out.AvailableBuffer(), uint16(n)))
 	}
 }
 

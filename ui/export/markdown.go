@@ -9,6 +9,7 @@ import (
 
 	"synod/engine/script"
 	"synod/engine/timeline"
+	"synod/internal/prose"
 	"synod/ui/plain"
 	"synod/ui/show"
 )
@@ -125,10 +126,7 @@ func (m *markdownWriter) writeStep(p *timeline.Point) {
 		m.printf(" *(%s)*", m.escapeText(cite))
 	}
 	m.printf("\n\n")
-	var lines []string
-	for _, c := range show.Changes(report.Step) {
-		lines = append(lines, c.String())
-	}
+	lines := prose.FormatEach(show.Changes(report.Step), show.Change.String)
 	for _, e := range report.BesideWhy() {
 		lines = append(lines, e.String())
 	}

@@ -1,6 +1,7 @@
 package glyph
 
 import (
+	"maps"
 	"slices"
 	"sync"
 )
@@ -17,12 +18,7 @@ func Joins(text string) bool {
 
 // Has returns the sorted list of characters that have an outline.
 func Has() []string {
-	var all []string
-	for text := range shapes() {
-		all = append(all, text)
-	}
-	slices.Sort(all)
-	return all
+	return slices.Sorted(maps.Keys(shapes()))
 }
 
 // shapes is built on first use, because most commands draw no pixels.
@@ -36,9 +32,7 @@ func buildShapes() map[string]Path {
 		}
 	}
 	for _, more := range []map[string]Path{roundCorners(), markShapes(), arrowShapes(), blockShapes(), brailleShapes()} {
-		for text, p := range more {
-			m[text] = p
-		}
+		maps.Copy(m, more)
 	}
 	return m
 }

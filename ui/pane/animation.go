@@ -2,6 +2,7 @@ package pane
 
 import (
 	"bytes"
+	"math"
 	"slices"
 
 	"synod/engine"
@@ -80,10 +81,7 @@ func (p *Parcel) At(part float64) Spot {
 }
 
 func round(x float64) int {
-	if x < 0 {
-		return -int(0.5 - x)
-	}
-	return int(x + 0.5)
+	return int(math.Round(x))
 }
 
 // cellDistance returns the Manhattan distance of two cells, which are twice as high as wide.

@@ -75,15 +75,11 @@ func newMilestone(p *timeline.Point) *engine.FactKind {
 // legend collects the marks that occur in a picture.
 type legend struct{ seen []mark }
 
-// useMark adds m to the legend and returns it.
-func (l *legend) useMark(m mark) mark {
-	for i := range l.seen {
-		if l.seen[i].glyph == m.glyph {
-			return m
-		}
+// useMark adds m to the legend, unless its glyph is there.
+func (l *legend) useMark(m mark) {
+	if !slices.ContainsFunc(l.seen, func(o mark) bool { return o.glyph == m.glyph }) {
+		l.seen = append(l.seen, m)
 	}
-	l.seen = append(l.seen, m)
-	return m
 }
 
 // legendOrder is the order of the built-in marks. A protocol's own follow the plain step.

@@ -3,6 +3,7 @@ package plain
 import (
 	"bufio"
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"io"
@@ -295,7 +296,7 @@ func newEventInfo(ev *script.Event) (EventInfo, bool) {
 	case script.Unlock:
 		out.Text = e.Text + countSuffix(e.N)
 	case script.Back:
-		out.Text = backTarget(e)
+		out.Text = cmp.Or(e.Text, strconv.Itoa(e.N))
 	}
 	if out.Text == "" {
 		out.Text = e.Text
@@ -311,13 +312,6 @@ func countSuffix(n int) string {
 		return ""
 	}
 	return " " + strconv.Itoa(n)
-}
-
-func backTarget(e *script.Entry) string {
-	if e.Text != "" {
-		return e.Text
-	}
-	return strconv.Itoa(e.N)
 }
 
 func (info *EventInfo) fillStep(ev *script.Event) {

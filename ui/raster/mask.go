@@ -1,10 +1,10 @@
 package raster
 
 import (
+	"fmt"
 	"image"
 	"image/draw"
 	"strconv"
-	"strings"
 	"unicode/utf8"
 
 	"github.com/go-fonts/dejavu/dejavusansmono"
@@ -139,10 +139,7 @@ var hexDigits = [...]string{
 // point in hexadecimal.
 func codePointBox(text string, width int) glyph.Path {
 	r, _ := utf8.DecodeRuneInString(text)
-	code := strings.ToUpper(strconv.FormatInt(int64(r), 16))
-	for len(code) < 4 {
-		code = "0" + code
-	}
+	code := fmt.Sprintf("%04X", r)
 	w := float64(width * glyph.W)
 	p := glyph.Frame(0.5, 2, w-0.5, 16)
 	row := (len(code) + 1) / 2

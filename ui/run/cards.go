@@ -8,6 +8,7 @@ import (
 	"synod/engine"
 	"synod/engine/script"
 	"synod/engine/timeline"
+	"synod/internal/prose"
 	"synod/presets"
 	"synod/ui/show"
 )
@@ -160,16 +161,7 @@ func Did(at *timeline.Point) string {
 	if step == nil {
 		return ""
 	}
-	text := show.Preview(step)
-	for end := len(text); end > maxDidLen; {
-		end = strings.LastIndex(text[:end-1], ". ")
-		if end < 0 {
-			break
-		}
-		end++
-		text = text[:end]
-	}
-	return text
+	return prose.FirstSentences(show.Preview(step), maxDidLen)
 }
 
 // didWithRefusal is Did, followed by the first sentence of the reason if the step is a refusal.

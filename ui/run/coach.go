@@ -213,7 +213,7 @@ func (s *Session) holdsAt(test string, at *timeline.Point) bool {
 
 var inBraces = regexp.MustCompile(`\{([^{}]+)\}`)
 
-// interpolate is substitute for a text that is displayed.
+// interpolate is expandExpressions for a text that is displayed.
 func (s *Session) interpolate(text string, at *timeline.Point) string {
 	return show.Clean(s.expandExpressions(text, at))
 }
@@ -233,7 +233,8 @@ func (s *Session) expandExpressions(text string, at *timeline.Point) string {
 	})
 }
 
-// currentGuides returns the hints by state of the challenge at the cursor, or else of the script's exercise.
+// currentGuides returns the hints by state of the challenge at the cursor, or else of the script's
+// exercise.
 func (s *Session) currentGuides() []script.Guide {
 	if s.isInChallenge() {
 		return s.challenge.lesson.Guides

@@ -7,6 +7,7 @@ import (
 
 	"synod/engine"
 	"synod/engine/script"
+	"synod/internal/prose"
 	"synod/ui/show"
 )
 
@@ -58,10 +59,7 @@ func (s *Session) candidateLines() []string {
 	w := s.Time.Cursor().World
 	sys := w.System()
 	menu := sandboxMenu(s.Player.Menu())
-	var lines []string
-	for _, c := range w.Enabled(&menu, nil) {
-		lines = append(lines, c.Line())
-	}
+	lines := prose.FormatEach(w.Enabled(&menu, nil), engine.Choice.Line)
 	for _, n := range sys.Nodes() {
 		for _, spec := range sys.CallSpecs(n.ID) {
 			lines = append(lines, "call "+string(n.ID)+" "+spec.Name+" ")

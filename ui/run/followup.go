@@ -2,6 +2,7 @@ package run
 
 import (
 	"context"
+	"fmt"
 	"strings"
 	"time"
 
@@ -98,20 +99,13 @@ type Elsewhere struct {
 
 // scriptForOther turns a run found under another configuration into a script.
 func (s *Session) scriptForOther(o *ask.Other) *Elsewhere {
-	head := s.Script.Head
-	head.Config, head.Encoding, head.Comments, head.Lesson, head.Guided, head.Begin = o.At.World.System().Config(), 0, nil, script.Lesson{}, true, 0
-	head.End = 0
-	v := &Variant{Script: &script.Script{Head: head}}
+	v := s.newFoundVariant(o.At.World.System().Config())
 	before := choicesTo(o.At)
 	v.addChoices(before)
-	v.addNarration("With " + o.What + ". " + foundNote(o))
+	v.addNarration("With " + o.What + ". " + fmt.Sprintf(noteTrial, show.Steps(len(o.Run))))
 	v.addChoices(o.Run)
 	v.addNarration(noteFoundOver)
 	return &Elsewhere{v.Script, len(before)}
-}
-
-func foundNote(o *ask.Other) string {
-	return strings.Replace(noteTrial, "%s", show.Steps(len(o.Run)), 1)
 }
 
 // choicesTo returns the choices that lead to at.

@@ -1,6 +1,7 @@
 package run
 
 import (
+	"cmp"
 	"fmt"
 	"hash/fnv"
 	"slices"
@@ -225,12 +226,7 @@ func (as *answerSet) toEntry(text string, step int) *script.Entry {
 		fmt.Fprint(h, step, a.Text)
 		return h.Sum64()
 	}
-	slices.SortFunc(e.Answers, func(a, b script.Answer) int {
-		if place(a) < place(b) {
-			return -1
-		}
-		return 1
-	})
+	slices.SortFunc(e.Answers, func(a, b script.Answer) int { return cmp.Compare(place(a), place(b)) })
 	return e
 }
 

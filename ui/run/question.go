@@ -167,7 +167,7 @@ func (s *Session) Tell() bool {
 	if q == nil || q == s.predicted.entry {
 		return false
 	}
-	s.Answers[q] = 1 + slices.IndexFunc(q.Answers, func(a script.Answer) bool { return a.Right })
+	s.Answers[q] = firstCorrectAnswer(q)
 	delete(s.Tried, q)
 	return true
 }

@@ -129,12 +129,7 @@ func (s *Session) GoTo(e *script.Entry) (msg string) {
 
 // firstCorrectAnswer returns the number, from 1, of e's first correct answer, or 0.
 func firstCorrectAnswer(e *script.Entry) int {
-	for i, a := range e.Answers {
-		if a.Right {
-			return i + 1
-		}
-	}
-	return 0
+	return 1 + slices.IndexFunc(e.Answers, func(a script.Answer) bool { return a.Right })
 }
 
 // scriptedChoice returns the resolved choice that the script takes from the cursor, if there is
@@ -229,10 +224,5 @@ func (s *Session) attachTitles(event script.Event) {
 
 // atChapterStart reports whether a chapter entry is attached to the cursor.
 func (s *Session) atChapterStart() bool {
-	for _, e := range s.Says() {
-		if e.Kind == script.Chapter {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(s.Says(), func(e *script.Entry) bool { return e.Kind == script.Chapter })
 }

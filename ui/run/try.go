@@ -75,10 +75,7 @@ func (s *Session) Try(e *script.Entry, protocols engine.Registry) (search func()
 	if rule, on := e.Rule(); rule != "" && cfg.On(rule) != on {
 		cfg = script.Flipped(cfg, rule)
 	}
-	head := s.Script.Head
-	head.Config, head.Encoding, head.Comments, head.Lesson, head.Guided, head.Begin = cfg, 0, nil, script.Lesson{}, true, 0
-	head.End = 0
-	other := &Variant{Script: &script.Script{Head: head}}
+	other := s.newFoundVariant(cfg)
 	start, err := other.Script.World(protocols)
 	if err != nil {
 		return nil, err
@@ -89,7 +86,7 @@ func (s *Session) Try(e *script.Entry, protocols engine.Registry) (search func()
 	}
 	here, taken := at.World, choicesTo(at)
 	about := ask.About{Property: ask.Property(here.System(), "")}
-	w, err := about.Begin(here, ask.MenuAt(head, here))
+	w, err := about.Begin(here, ask.MenuAt(other.Script.Head, here))
 	if err != nil {
 		return nil, err
 	}
@@ -110,6 +107,16 @@ func (s *Session) Try(e *script.Entry, protocols engine.Registry) (search func()
 		}
 		return t
 	}, nil
+}
+
+// newFoundVariant returns an empty guided script under cfg, for a run that a search finds.
+func (s *Session) newFoundVariant(cfg engine.Config) *Variant {
+	head := s.Script.Head
+	head.Config, head.Guided = cfg, true
+	head.Encoding, head.Comments = 0, nil
+	head.Lesson = script.Lesson{}
+	head.Begin, head.End = 0, 0
+	return &Variant{Script: &script.Script{Head: head}}
 }
 
 // addCounterexample appends the known steps and then the narrated counterexample to the script.

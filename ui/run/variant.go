@@ -159,10 +159,7 @@ func describeChanges(p *engine.Protocol, from, to engine.Config) string {
 }
 
 func formatParam(c engine.Config, name string) string {
-	if v := strings.Join(c.Words(name), ","); v != "" {
-		return v
-	}
-	return "nothing"
+	return cmp.Or(strings.Join(c.Words(name), ","), "nothing")
 }
 
 // ChangeLines returns the completions of the last word of a configuration change: a rule to toggle,

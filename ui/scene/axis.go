@@ -7,6 +7,7 @@ import (
 
 	"synod/engine"
 	"synod/engine/timeline"
+	"synod/internal/prose"
 	"synod/ui/show"
 )
 
@@ -75,10 +76,7 @@ func (a *Axis) indexValues() {
 	a.affixesFor = len(a.values)
 	if !a.strip.InTime { // values written by the user are never shortened
 		a.affixes = a.commonTermSuffix()
-		var rest []string
-		for _, v := range a.values {
-			rest = append(rest, a.trimAffixes(v))
-		}
+		rest := prose.FormatEach(a.values, a.trimAffixes)
 		a.affixes = append(a.affixes, commonAffixes(rest)...)
 	}
 	a.valueIndex, a.widest = make(map[string]int, len(a.values)), 0

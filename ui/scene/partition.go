@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/internal/prose"
 )
 
 // findPartition sets sb.groups if the cut links form a clean partition. It sets Scene.Parts only if
@@ -39,11 +40,7 @@ func (sb *builder) findPartition() {
 				}
 			}
 		}
-		var in []string
-		for _, h := range g {
-			in = append(in, sb.hostName(h))
-		}
-		names = append(names, strings.Join(in, " "))
+		names = append(names, prose.JoinFunc(g, " ", sb.hostName))
 	}
 	if between != cuts {
 		return

@@ -197,7 +197,7 @@ func formatPartition(sys *engine.System, c engine.Choice) string {
 	var parts []string
 	named := map[engine.HostID]bool{}
 	for _, g := range c.Groups() {
-		parts = append(parts, joinNames(g))
+		parts = append(parts, prose.Join(g, " "))
 		for _, h := range g {
 			named[h] = true
 		}
@@ -209,20 +209,9 @@ func formatPartition(sys *engine.System, c engine.Choice) string {
 		}
 	}
 	if len(rest) > 0 {
-		parts = append(parts, joinNames(rest))
+		parts = append(parts, prose.Join(rest, " "))
 	}
 	return strings.Join(parts, " | ")
-}
-
-func joinNames[T ~string](list []T) string {
-	var b strings.Builder
-	for i, n := range list {
-		if i > 0 {
-			b.WriteByte(' ')
-		}
-		b.WriteString(string(n))
-	}
-	return b.String()
 }
 
 func lossHelp(sys *engine.System, nodes []engine.NodeID, id string) string {

@@ -38,25 +38,7 @@ func sanitizeRune(r rune) rune {
 // Braces expands each {name} in text with word(name). Unknown names are left as they are, with
 // their braces.
 func Braces(text string, word func(name string) (string, bool)) string {
-	if !strings.Contains(text, "{") {
-		return text
-	}
-	var out strings.Builder
-	for {
-		before, rest, open := strings.Cut(text, "{")
-		out.WriteString(before)
-		if !open {
-			return out.String()
-		}
-		name, after, shut := strings.Cut(rest, "}")
-		if put, ok := word(name); shut && ok {
-			out.WriteString(put)
-			text = after
-		} else {
-			out.WriteString("{")
-			text = rest
-		}
-	}
+	return prose.Expand(text, word)
 }
 
 // Steps returns "1 step", "2 steps" and so on.

@@ -1,6 +1,7 @@
 package show
 
 import (
+	"cmp"
 	"strconv"
 	"strings"
 
@@ -77,10 +78,7 @@ func RulesInForce(sys *engine.System) string {
 }
 
 func pluralLabel(r engine.Role) string {
-	if r.Plural != "" {
-		return r.Plural
-	}
-	return r.Label() + "s"
+	return cmp.Or(r.Plural, r.Label()+"s")
 }
 
 // Mark returns the symbol for a property's state: ✓ held, · not exercised, ✗ violated, ? not

@@ -2,6 +2,7 @@ package store
 
 import (
 	"bytes"
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -114,10 +115,7 @@ func sanitizeName(name string) string {
 		return '-'
 	}, name)
 	name = strings.Trim(name[:min(len(name), 60)], "-")
-	if name == "" {
-		return "run"
-	}
-	return name
+	return cmp.Or(name, "run")
 }
 
 // List returns the recordings, newest first. A missing directory is not an error.

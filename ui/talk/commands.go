@@ -216,19 +216,10 @@ func (r *repl) followScript() {
 
 // runTrial runs the search that the script asks for, and lists the counterexample if there is one.
 func (r *repl) runTrial() {
-	e := r.session.Trial()
-	if e == nil {
-		r.printf("No: the lesson has no model check here.")
+	found, ok := r.searchAndPrint(r.session.Trial())
+	if !ok {
 		return
 	}
-	search, err := r.session.Try(e, presets.Protocols())
-	if err != nil {
-		r.printf("No: %s", err)
-		return
-	}
-	found := search()
-	r.printMessage(r.session.Heard(found))
-	r.printf("%s", r.session.Trials[e])
 	if found.Walk != nil {
 		n := 0
 		for i := range found.Walk.Entries {
@@ -241,6 +232,24 @@ func (r *repl) runTrial() {
 		}
 	}
 	r.printNarration()
+}
+
+// searchAndPrint runs the search of a "try" entry, which may be nil, and prints the verdict. It reports
+// whether the search ran.
+func (r *repl) searchAndPrint(e *script.Entry) (found run.Tried, ok bool) {
+	if e == nil {
+		r.printf("No: the lesson has no model check here.")
+		return found, false
+	}
+	search, err := r.session.Try(e, presets.Protocols())
+	if err != nil {
+		r.printf("No: %s", err)
+		return found, false
+	}
+	found = search()
+	r.printMessage(r.session.Heard(found))
+	r.printf("%s", r.session.Trials[e])
+	return found, true
 }
 
 func (r *repl) answerQuestion(rest string) {

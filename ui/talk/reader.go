@@ -56,13 +56,18 @@ func (r *repl) openRecorded(p presets.Preset) (*run.Session, error) {
 	if err != nil {
 		return nil, err
 	}
+	r.startRecording(s, p.Name)
+	return s, nil
+}
+
+// startRecording records a session, and keeps the recording and the progress on disk unless that is off.
+func (r *repl) startRecording(s *run.Session, name string) {
 	var create func() (*os.File, error)
 	if !r.opts.NoRecord {
-		create = func() (*os.File, error) { return store.Create(p.Name) }
+		create = func() (*os.File, error) { return store.Create(name) }
 		s.KeepProgress()
 	}
-	s.StartRecording(r.opts.Program, p.Name, create)
-	return s, nil
+	s.StartRecording(r.opts.Program, name, create)
 }
 
 // printCard prints the current card: the step since the previous one, its paragraph and its task.
@@ -240,23 +245,11 @@ func (r *repl) onLessonNumber(n int) {
 // runLessonTrial runs the search that the card asks for, and opens the counterexample if there is
 // one.
 func (r *repl) runLessonTrial() {
-	e := r.reader.ToTry()
-	if e == nil {
-		r.printf("No: the lesson has no model check here.")
+	found, ok := r.searchAndPrint(r.reader.ToTry())
+	if !ok || found.Walk == nil {
 		return
 	}
-	search, err := r.session.Try(e, presets.Protocols())
-	if err != nil {
-		r.printf("No: %s", err)
-		return
-	}
-	found := search()
-	r.printMessage(r.session.Heard(found))
-	r.printf("%s", r.session.Trials[e])
-	if found.Walk == nil {
-		return
-	}
-	err = r.reader.Through(found, func(s *script.Script) (*run.Session, error) { return run.Open(s, presets.Protocols()) })
+	err := r.reader.Through(found, func(s *script.Script) (*run.Session, error) { return run.Open(s, presets.Protocols()) })
 	if err != nil {
 		r.printf("No: %s", err)
 		return

@@ -4,7 +4,6 @@ import (
 	"bufio"
 	"fmt"
 	"io"
-	"os"
 	"strings"
 
 	"synod/engine/script"
@@ -13,7 +12,6 @@ import (
 	"synod/ui/internal/sim"
 	"synod/ui/run"
 	"synod/ui/show"
-	"synod/ui/store"
 )
 
 // Options configures Run.
@@ -86,12 +84,7 @@ func (r *repl) openScript(s *script.Script, name, at string) error {
 	}
 	r.closeRun()
 	r.session = session
-	var create func() (*os.File, error)
-	if !r.opts.NoRecord {
-		create = func() (*os.File, error) { return store.Create(name) }
-		session.KeepProgress()
-	}
-	session.StartRecording(r.opts.Program, name, create)
+	r.startRecording(session, name)
 	msg := session.Begin()
 	if recording != nil {
 		session.Continue(recording)

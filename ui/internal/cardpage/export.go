@@ -8,8 +8,8 @@ import (
 	"io"
 	"strings"
 	"unicode/utf16"
-	"unicode/utf8"
 
+	"synod/internal/prose"
 	"synod/ui/cards"
 )
 
@@ -21,7 +21,7 @@ func Write(out io.Writer, deck *cards.Lesson, theme string, ascii bool) error {
 	if err != nil {
 		return err
 	}
-	script := escapeRunes(asset("card.js")+asset("question.js")+asset("scenario.js"), escapeForScript)
+	script := prose.EscapeNonASCII(asset("card.js")+asset("question.js")+asset("scenario.js"), escapeForScript)
 	style, title := styleFor(theme), html.EscapeString(deck.Title)
 	body := strings.NewReplacer("{title}", title, "{uplink}", "", "{terminallink}", "", "{picture}", "", "{text}", "").Replace(asset("scenario.html"))
 	page := strings.NewReplacer(
@@ -29,7 +29,7 @@ func Write(out io.Writer, deck *cards.Lesson, theme string, ascii bool) error {
 		"{style}", style, "{style hash}", PolicyHash(style), "{script}", script, "{script hash}", PolicyHash(script),
 	).Replace(asset("export.html"))
 	if ascii {
-		page = escapeRunes(page, func(r rune) string { return fmt.Sprintf("&#%d;", r) })
+		page = prose.EscapeNonASCII(page, prose.CharacterReference)
 	}
 	_, err = io.WriteString(out, page)
 	return err
@@ -57,19 +57,6 @@ func styleFor(theme string) string {
 func PolicyHash(text string) string {
 	sum := sha256.Sum256([]byte(text))
 	return "sha256-" + base64.StdEncoding.EncodeToString(sum[:])
-}
-
-// escapeRunes replaces each character outside ASCII with its escape.
-func escapeRunes(text string, escape func(rune) string) string {
-	var b strings.Builder
-	for _, r := range text {
-		if r < utf8.RuneSelf {
-			b.WriteRune(r)
-		} else {
-			b.WriteString(escape(r))
-		}
-	}
-	return b.String()
 }
 
 func escapeForScript(r rune) (escaped string) {

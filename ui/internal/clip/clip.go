@@ -109,11 +109,7 @@ func (c Content) String() string {
 			names = append(names, name)
 		}
 	}
-	last := len(names) - 1
-	if last < 1 {
-		return strings.Join(names, "")
-	}
-	return strings.Join(names[:last], ", ") + " and " + names[last]
+	return prose.List(names)
 }
 
 // content returns what the clip has.

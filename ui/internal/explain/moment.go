@@ -7,6 +7,7 @@ import (
 
 	"synod/engine"
 	"synod/engine/timeline"
+	"synod/internal/prose"
 	"synod/ui/show"
 )
 
@@ -75,8 +76,8 @@ func Merge(earlier, later Moment) (Moment, bool) {
 	names := sortedUnion(a.names, b.names)
 	merged.plural = &pluralForm{a.headline, a.reason, names}
 	if len(names) > 1 {
-		merged.Headline = strings.ReplaceAll(a.headline, nodesPlaceholder, joinWithAnd(names))
-		merged.Reason = strings.ReplaceAll(a.reason, nodesPlaceholder, joinWithAnd(names))
+		merged.Headline = strings.ReplaceAll(a.headline, nodesPlaceholder, prose.List(names))
+		merged.Reason = strings.ReplaceAll(a.reason, nodesPlaceholder, prose.List(names))
 	}
 	return merged, true
 }
@@ -88,15 +89,6 @@ func sortedUnion[T cmp.Ordered](a, b []T) []T {
 	all := slices.Concat(a, b)
 	slices.Sort(all)
 	return slices.Compact(all)
-}
-
-// joinWithAnd returns "A1", "A1 and A2" or "A1, A2 and A3".
-func joinWithAnd(names []string) string {
-	last := len(names) - 1
-	if last < 1 {
-		return strings.Join(names, "")
-	}
-	return strings.Join(names[:last], ", ") + " and " + names[last]
 }
 
 // momentFinder has a method for each source of key moments, which reports whether the step is one.
@@ -232,11 +224,8 @@ func (f momentFinder) fillFact(template string, kind *engine.FactKind, i int) st
 			}
 			return "", true
 		case name == "quorum" && kind.Quorum != nil:
-			var names []string
-			for _, id := range kind.Quorum(f.step.From.Facts().And(f.step.Facts[:i]), fact) {
-				names = append(names, string(id))
-			}
-			return joinWithAnd(names), true
+			names := prose.Strings(kind.Quorum(f.step.From.Facts().And(f.step.Facts[:i]), fact))
+			return prose.List(names), true
 		}
 		return "", false
 	})

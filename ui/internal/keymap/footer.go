@@ -163,9 +163,9 @@ func (t Table) hintFor(b *Binding) Hint {
 	return newHint(b, t.Find(b.footerPartner), text)
 }
 
-// Hint returns the key of an action with a text. A partner's key comes first; it may be empty.
-func (t Table) Hint(action, partner, text string) Hint {
-	return newHint(t.Find(action), t.Find(partner), text)
+// Hint returns the key of an action with a text.
+func (t Table) Hint(action, text string) Hint {
+	return newHint(t.Find(action), nil, text)
 }
 
 func newHint(b, partner *Binding, text string) Hint {

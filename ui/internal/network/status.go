@@ -117,9 +117,5 @@ func (n *Network) describeLeaders(v *View) Line {
 }
 
 func (n *Network) joinNames(ids []engine.NodeID, separator string) string {
-	names := make([]string, len(ids))
-	for i, id := range ids {
-		names[i] = sanitize(show.OnScreen(n.sys, string(id)))
-	}
-	return strings.Join(names, separator)
+	return prose.JoinFunc(ids, separator, func(id engine.NodeID) string { return sanitize(show.OnScreen(n.sys, string(id))) })
 }

@@ -121,7 +121,7 @@ func (o *help) drawFirstPage(h Host, c *canvas.Canvas) {
 	w, rows := inside.Size()
 	widget.DrawStyled(inside.In(canvas.Rect{W: w, H: rows - 1}), 1, 0, text)
 	new(keymap.KeyBar).Draw(inside.In(canvas.Rect{Y: rows - 1, W: w, H: 1}), 1, []keymap.Hint{
-		h.Keys().Hint("commands", "", "all the rest"), {Label: "/", Text: "find a key", Key: "/"},
+		h.Keys().Hint("commands", "all the rest"), {Label: "/", Text: "find a key", Key: "/"},
 		{Label: "?", Text: "explain the screen", Key: "?"}, {Label: "esc", Text: "close", Key: "esc"},
 	})
 }

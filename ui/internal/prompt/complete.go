@@ -1,6 +1,10 @@
 package prompt
 
-import "strings"
+import (
+	"strings"
+
+	"synod/internal/prose"
+)
 
 // complete extends the input to the common prefix of its completions. If there is nothing to
 // extend, it cycles through them in the given direction.
@@ -48,11 +52,8 @@ func CommonPrefix(lines []string) string {
 // completionsHint lists the completions, each from the word in which they start to differ.
 func (s *session) completionsHint() string {
 	from := strings.LastIndexAny(CommonPrefix(s.completions), " (,") + 1
-	var ends []string
-	for _, c := range s.completions {
-		ends = append(ends, strings.TrimSpace(c[from:]))
-	}
-	return "tab: " + strings.Join(ends, " · ")
+	ends := prose.JoinFunc(s.completions, " · ", func(c string) string { return strings.TrimSpace(c[from:]) })
+	return "tab: " + ends
 }
 
 // recallHistory replaces the input with an older (by < 0) or newer line of the history.

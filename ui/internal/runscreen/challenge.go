@@ -185,7 +185,7 @@ type banner struct {
 func (s *Screen) currentBanner() banner {
 	keys, status := s.Keys(), s.run.Challenge()
 	text := s.host.Expand(status.Text)
-	end, more := keys.Hint("close", "", "free play"), keys.Hint("try", "", "more")
+	end, more := keys.Hint("close", "free play"), keys.Hint("try", "more")
 	switch {
 	case status.Challenge == nil:
 		return s.invitationBanner()
@@ -194,19 +194,19 @@ func (s *Screen) currentBanner() banner {
 	case status.Verdict == playbook.Unreachable:
 		return banner{text, canvas.Fresh.Bold(), []keymap.Hint{more, end}}
 	case status.HasMove:
-		return banner{text, canvas.Select, []keymap.Hint{keys.Hint("take", "", s.describeMove(status.Move)), end}}
+		return banner{text, canvas.Select, []keymap.Hint{keys.Hint("take", s.describeMove(status.Move)), end}}
 	}
-	return banner{text, canvas.Select, []keymap.Hint{keys.Hint("hint", "", "hint"), end}}
+	return banner{text, canvas.Select, []keymap.Hint{keys.Hint("hint", "hint"), end}}
 }
 
 func (s *Screen) invitationBanner() (b banner) {
 	keys := s.Keys()
 	if s.offersChallenges() && !s.run.IsReplaying() {
 		_, b.text = s.suggestChallenge()
-		b.keys = append(b.keys, keys.Hint("try", "", "try this"))
+		b.keys = append(b.keys, keys.Hint("try", "try this"))
 	}
 	if b.text == "" && s.run.Unscripted && s.run.Idle() {
-		b.keys = append(b.keys, keys.Hint("reset", "", "start over"))
+		b.keys = append(b.keys, keys.Hint("reset", "start over"))
 	}
 	return b
 }

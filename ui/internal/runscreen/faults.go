@@ -8,6 +8,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"synod/engine"
+	"synod/internal/prose"
 	"synod/ui/internal/keymap"
 	"synod/ui/internal/network"
 	"synod/ui/internal/overlay"
@@ -216,10 +217,7 @@ func (s *Screen) partitionActions(side []engine.HostID, cursor engine.HostID) (a
 
 // splitAction returns the action that separates some hosts from all others.
 func (s *Screen) splitAction(side []engine.HostID) overlay.Action {
-	var names []string
-	for _, h := range side {
-		names = append(names, s.hostName(h))
-	}
+	names := prose.FormatEach(side, s.hostName)
 	text := "split off " + strings.Join(names, " ")
 	if len(side) == 1 {
 		text = "isolate " + names[0]

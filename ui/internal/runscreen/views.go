@@ -162,7 +162,7 @@ func (s *Screen) withWholeDiagram(change func()) tea.Cmd {
 
 // annotateDiagram changes the annotations of the sequence diagram, which has the focus while it
 // has any. If the diagram was not in the main pane, it opens with only the requested annotation.
-func (s *Screen) annotateDiagram(change func(*pane.Space)) tea.Cmd {
+func (s *Screen) annotateDiagram(change func(*pane.Space)) {
 	v := &s.run.View
 	if s.mainView != diagramView {
 		s.toggleView(diagramView)
@@ -174,7 +174,6 @@ func (s *Screen) annotateDiagram(change func(*pane.Space)) tea.Cmd {
 		v.Focus, v.Scroll = pane.OnNext, 0
 	}
 	s.diagram = v.Space
-	return nil
 }
 
 func (s *Screen) rotateDiagram() tea.Cmd {

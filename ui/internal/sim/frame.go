@@ -35,7 +35,6 @@ type Timer struct {
 type Loss struct {
 	engine.Envelope
 	Progress float64 // how far it got
-	Age      float64 // from 0 when it is dropped to 1 when it leaves the frame
 }
 
 // lossDisplay is how long a loss stays in the frame.
@@ -57,8 +56,8 @@ func (s *Sim) Frame() Frame {
 		f.Timers[i] = Timer{t.node, t.Name, t.bar, float64(left) / float64(t.due-t.start), left}
 	}
 	for _, l := range sc.losses {
-		if age := f.Now - l.at; age < lossDisplay {
-			f.Losses = append(f.Losses, Loss{l.Envelope, l.progress, float64(age) / float64(lossDisplay)})
+		if f.Now-l.at < lossDisplay {
+			f.Losses = append(f.Losses, Loss{l.Envelope, l.progress})
 		}
 	}
 	return f

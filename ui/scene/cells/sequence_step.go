@@ -1,6 +1,7 @@
 package cells
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 
@@ -24,10 +25,7 @@ var dotSymbols = map[scene.Sort]struct {
 
 // inkOr returns l.Ink if it is set, and st otherwise.
 func (l *Look) inkOr(st canvas.Style) canvas.Style {
-	if l.Ink != canvas.Plain {
-		return l.Ink
-	}
-	return st
+	return cmp.Or(l.Ink, st)
 }
 
 // drawMoment draws a step at position at on the time axis: its arrow, dots, label and notes. pen is
@@ -86,13 +84,7 @@ func (d *Diagram) drawMoment(m *scene.Moment, at int, pen string, look Look) {
 
 // direction returns the sign of b - a.
 func direction(a, b int) int {
-	switch {
-	case b > a:
-		return 1
-	case b < a:
-		return -1
-	}
-	return 0
+	return cmp.Compare(b, a)
 }
 
 // drawArrow draws a message, or a link, straight across the lanes at position at.
@@ -113,7 +105,7 @@ func (d *Diagram) drawArrow(m *scene.Moment, at int, pen string, look Look) {
 	}
 	for x := from + by; x != to; x += by {
 		glyph := pen
-		if pen == "─" && d.isOnLane(x) {
+		if pen == "─" && slices.Contains(d.lane, x) {
 			glyph = "┼"
 		}
 		d.putGlyph(at, x, glyph, st)
@@ -132,15 +124,6 @@ func (d *Diagram) drawArrow(m *scene.Moment, at int, pen string, look Look) {
 		}
 		d.c.Text(x, y, tail, look.inkOr(canvas.Frame))
 	}
-}
-
-func (d *Diagram) isOnLane(across int) bool {
-	for _, l := range d.lane {
-		if l == across {
-			return true
-		}
-	}
-	return false
 }
 
 // sentLabel returns the number of the step that sent the message, in parentheses, or "".
@@ -167,7 +150,7 @@ func (d *Diagram) labelArrow(m *scene.Moment, at int, st canvas.Style, atReceive
 		if to < from {
 			x = from - len(tail)
 		}
-		end := on.Text(x, y, tail, orFrame(st))
+		end := on.Text(x, y, tail, cmp.Or(st, canvas.Frame))
 		if to < from {
 			right = x
 		} else {
@@ -225,14 +208,6 @@ func (d *Diagram) setOff(label string, lane, by int) string {
 		return "(" + label + ")"
 	}
 	return label
-}
-
-// orFrame returns st, or the dim frame style if st is plain.
-func orFrame(st canvas.Style) canvas.Style {
-	if st == canvas.Plain {
-		return canvas.Frame
-	}
-	return st
 }
 
 // writeBeside writes text beside a lane, or below it if time runs right. It returns the position
@@ -300,7 +275,7 @@ func (d *Diagram) drawSlanted(i int, m *scene.Moment, look Look) {
 	for i := range n {
 		x, y := interpolate(x0, x1, i, n), interpolate(y0, y1, i, n)
 		glyph := lineGlyph(interpolate(x0, x1, i+1, n)-x, interpolate(y0, y1, i+1, n)-y, i == n-1)
-		if across := x; (glyph == "─" || glyph == "│") && (!d.Right && d.isOnLane(across) || d.Right && d.isOnLane(y)) {
+		if across := x; (glyph == "─" || glyph == "│") && (!d.Right && slices.Contains(d.lane, across) || d.Right && slices.Contains(d.lane, y)) {
 			glyph = "┼"
 		}
 		d.c.Put(x, y, glyph, st)

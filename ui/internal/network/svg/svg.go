@@ -39,14 +39,6 @@ type Palette struct {
 // Light and Dark are the palettes for light and for dark backgrounds.
 var Light, Dark = Palette{vector.Light, "#7a6200"}, Palette{vector.Dark, "#ffe14d"}
 
-// Document returns a picture as an SVG image. The description, such as the sentences of
-// [network.Network.Describe], is for screen readers.
-func Document(pic *network.Picture, ink Palette, description string) string {
-	w, h := pic.W*CellWidth, pic.H*CellHeight
-	return fmt.Sprintf(`<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 %d %d" width="%d" height="%d" role="img" aria-label="%s">`+"\n"+
-		`<rect width="%d" height="%d" fill="%s"/>`+"\n%s</svg>\n", w, h, w, h, escape(description), w, h, ink.Paper, Group(pic, ink))
-}
-
 // Group returns a picture as a g element with its top left corner at the origin.
 func Group(pic *network.Picture, ink Palette) string {
 	p := &painter{ink: ink, width: pic.W * CellWidth}

@@ -38,7 +38,7 @@ func parse(t *testing.T, document string) (elements []map[string]string, text st
 	}
 }
 
-func TestDocumentNamesItsParts(t *testing.T) {
+func TestGroupNamesItsParts(t *testing.T) {
 	w, err := engine.New(presets.Protocols().Find("paxos"), engine.Config{})
 	if err != nil {
 		t.Fatal(err)
@@ -47,7 +47,7 @@ func TestDocumentNamesItsParts(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	elements, text := parse(t, svg.Document(network.New(w).Layout(&network.View{At: p}, 120, 26), svg.Light, "three Prepares"))
+	elements, text := parse(t, svg.Group(network.New(w).Layout(&network.View{At: p}, 120, 26), svg.Light))
 	hosts, chips := 0, 0
 	for _, e := range elements {
 		if e["data-host"] != "" {
@@ -74,7 +74,7 @@ func TestUserTextStaysText(t *testing.T) {
 		Host: hostile, Texts: []network.Text{text},
 		Footer: network.Mark{Text: text, Target: network.Target{Choice: engine.Choice{Verb: engine.CrashHost, From: hostile}}},
 	}}}
-	elements, got := parse(t, svg.Document(pic, svg.Dark, hostile))
+	elements, got := parse(t, svg.Group(pic, svg.Dark))
 	for _, e := range elements {
 		if e[""] == "script" {
 			t.Error("got a script element, want text")

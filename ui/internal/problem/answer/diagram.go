@@ -84,9 +84,6 @@ func Relation(d *clocks.Stamped, a, b int) string {
 	if d.AreConcurrent(a, b) {
 		return fmt.Sprintf("No chain of events and messages leads from %s to %s, or back. %s: each is larger in some entry.", d.Events[a].Name, d.Events[b].Name, vectors)
 	}
-	var chain []string
-	for _, i := range d.Chain(a, b) {
-		chain = append(chain, d.Events[i].Name)
-	}
-	return fmt.Sprintf("A chain of events and messages leads from one to the other: %s. %s: the first is at most the second in every entry.", strings.Join(chain, ", "), vectors)
+	chain := prose.JoinFunc(d.Chain(a, b), ", ", func(i int) string { return d.Events[i].Name })
+	return fmt.Sprintf("A chain of events and messages leads from one to the other: %s. %s: the first is at most the second in every entry.", chain, vectors)
 }

@@ -80,11 +80,7 @@ func explainConflict(s *Section, h consistency.History, result consistency.Resul
 }
 
 func formatOps(h consistency.History, ops []int) string {
-	labels := make([]string, len(ops))
-	for i, op := range ops {
-		labels[i] = h.Label(op)
-	}
-	return strings.Join(labels, ", ")
+	return prose.JoinFunc(ops, ", ", h.Label)
 }
 
 func hasTouchingIntervals(h consistency.History) bool {

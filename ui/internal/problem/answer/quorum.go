@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"synod/internal/prose"
-	"synod/internal/verdict"
 	"synod/quorum/arithmetic"
 	"synod/ui/internal/textbook/quorums"
 	"synod/ui/internal/textbook/witness"
@@ -61,7 +60,7 @@ func explainMeeting(s quorums.Sizes, one, other int, sum, miss string) string {
 	comparison := fmt.Sprintf("%s = %d %s N = %d", sum, one+other, sign, s.Total())
 	switch {
 	case !m.Always:
-		return fmt.Sprintf("No: %s. "+miss, comparison, verdict.List(m.One), verdict.List(m.Other))
+		return fmt.Sprintf("No: %s. "+miss, comparison, prose.List(m.One), prose.List(m.Other))
 	case one+other <= s.Total():
 		return "Yes. Although " + comparison + ", these weights cannot be split into two such quorums."
 	}
@@ -108,7 +107,7 @@ func PermittedSizes(s quorums.Sizes) Section {
 		pairs = append(pairs, fmt.Sprintf("(%d, %d)", pair[0], pair[1]))
 	}
 	n := s.Total()
-	section := Section{Question: "Which sizes satisfy R + W > N and 2W > N?", Answer: "The minimal pairs (R, W) are " + verdict.List(pairs) + ". Either number may be higher."}
+	section := Section{Question: "Which sizes satisfy R + W > N and 2W > N?", Answer: "The minimal pairs (R, W) are " + prose.List(pairs) + ". Either number may be higher."}
 	addIf(&section.Details, s.W > 0, fmt.Sprintf("With W = %d, R + W > %d needs R = %d or more.", s.W, n, n-s.W+1))
 	addIf(&section.Details, s.R > 0, fmt.Sprintf("With R = %d, both need W = %d or more.", s.R, max(n-s.R+1, n/2+1)))
 	return section

@@ -93,7 +93,7 @@ func Candidacy(st raftlog.State, i int) string {
 	var reasons []string
 	addIf(&reasons, len(later) > 0, st.List(later)+prose.Plural(len(later), " has", " have")+" a later last term")
 	addIf(&reasons, len(longer) > 0, st.List(longer)+prose.Plural(len(longer), " has", " have")+" the same last term and a longer log")
-	return fmt.Sprintf("%s cannot: by %s it gets only %s, because %s.", name, raftlog.RuleUpToDate, prose.Count(len(c.Voters), "vote", "votes"), verdict.List(reasons))
+	return fmt.Sprintf("%s cannot: by %s it gets only %s, because %s.", name, raftlog.RuleUpToDate, prose.Count(len(c.Voters), "vote", "votes"), prose.List(reasons))
 }
 
 // Safety explains which entries can never be overwritten.
@@ -166,7 +166,7 @@ func explainReachability(st raftlog.State, reach, logs raftlog.Reachability) Sec
 		for i, after := range logs.Plan.After(st) {
 			addIf(&raised, isTermOmitted(st[i]) && after.Term > st[i].CurrentTerm(), fmt.Sprintf("%s in term %d", after.Name, after.Term))
 		}
-		s.Answer = "Yes, if some servers are in a later term than their last entry. This history ends with " + verdict.List(raised) + ":"
+		s.Answer = "Yes, if some servers are in a later term than their last entry. This history ends with " + prose.List(raised) + ":"
 	}
 	return s
 }

@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"synod/internal/prose"
-	"synod/internal/verdict"
 	"synod/ui/internal/textbook/vectors"
 )
 
@@ -50,7 +49,7 @@ func Order(s vectors.Set, a, b vectors.Version) string {
 		for _, i := range components {
 			words = append(words, fmt.Sprintf("%s (%d %s %d)", s.Component(i), a.Vector[i], sign, b.Vector[i]))
 		}
-		return verdict.List(words)
+		return prose.List(words)
 	}
 	switch c := vectors.Compare(a.Vector, b.Vector); c.Order() {
 	case vectors.Before:
@@ -65,7 +64,7 @@ func Order(s vectors.Set, a, b vectors.Version) string {
 
 // Siblings explains which versions a replica keeps.
 func Siblings(s vectors.Set) Section {
-	section := Section{Question: "Which versions are siblings?", Answer: verdict.List(s.Siblings()) + ": no other version is after them, so a replica keeps them all."}
+	section := Section{Question: "Which versions are siblings?", Answer: prose.List(s.Siblings()) + ": no other version is after them, so a replica keeps them all."}
 	if slices.ContainsFunc(s.Versions, func(v vectors.Version) bool { return slices.Equal(v.Vector, s.Merge()) }) {
 		section.Answer = "There is no conflict: a replica keeps only " + strings.Join(s.Siblings(), " = ") + "."
 	}

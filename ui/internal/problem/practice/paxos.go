@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"synod/internal/prose"
 	"synod/internal/verdict"
 	"synod/quorum/sets"
 	"synod/ui/internal/problem/answer"
@@ -93,7 +94,7 @@ func askForced(r *rand.Rand, variant int) *Question {
 			reports = append(reports, a.Name+" reports "+st.FormatVote(a.Vote))
 		}
 	}
-	reason := fmt.Sprintf("%s. The proposer must adopt the value of the highest ballot among these, which is %s (P2c).", verdict.List(reports), right)
+	reason := fmt.Sprintf("%s. The proposer must adopt the value of the highest ballot among these, which is %s (P2c).", prose.List(reports), right)
 	run := witness.NextRun(right)
 	if right == free {
 		reason, run = st.List(quorum)+" report no vote, so no value can have been chosen, and the proposer is free (P2c).", witness.Free

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"synod/internal/verdict"
+	"synod/internal/prose"
 	"synod/ui/internal/problem/answer"
 	"synod/ui/internal/textbook/notation"
 	"synod/ui/internal/textbook/vectors"
@@ -73,14 +73,14 @@ func askSiblings(r *rand.Rand, variant int) *Question {
 	}
 	section := answer.Siblings(s)
 	reason := strings.Join(paragraphs(section), " ")
-	q := newQuestion(vectorProblem(s), vectorIntroduction+"A replica receives them all. Which does it keep?", verdict.List(siblings), paragraphs(section)...)
+	q := newQuestion(vectorProblem(s), vectorIntroduction+"A replica receives them all. Which does it keep?", prose.List(siblings), paragraphs(section)...)
 	add := func(versions []vectors.Version, misconception string) {
 		var names []string
 		for _, v := range versions[:len(siblings)] {
 			names = append(names, v.Name)
 		}
 		slices.Sort(names)
-		q.addWrong(Option{Text: verdict.List(names), Misconception: misconception, Reason: reason})
+		q.addWrong(Option{Text: prose.List(names), Misconception: misconception, Reason: reason})
 	}
 	versions := slices.Clone(s.Versions)
 	slices.SortStableFunc(versions, func(a, b vectors.Version) int { return sum(b.Vector) - sum(a.Vector) })

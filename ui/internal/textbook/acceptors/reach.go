@@ -24,7 +24,7 @@ type Round struct {
 
 // Describe narrates the round, with the given names for the acceptors.
 func (r Round) Describe(names []string) string {
-	list := func(s sets.Set) string { return verdict.List(verdict.Pick(names, s.Members())) }
+	list := func(s sets.Set) string { return prose.List(verdict.Pick(names, s.Members())) }
 	return fmt.Sprintf("%s %s. %s %s %s.", list(r.Quorum), prose.Plural(r.Quorum.Size(), "promises", "promise"),
 		list(r.Voters), prose.Plural(r.Voters.Size(), "accepts", "accept"), r.Value)
 }

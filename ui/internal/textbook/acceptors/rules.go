@@ -1,6 +1,9 @@
 package acceptors
 
-import "synod/internal/verdict"
+import (
+	"synod/internal/prose"
+	"synod/internal/verdict"
+)
 
 // Names of the rules that can forbid a state. The labels are those of Paxos Made Simple.
 const (
@@ -64,7 +67,7 @@ func (st State) explainBallot(proposal Vote) *verdict.Violation {
 	v := verdict.Violationf(RuleHighestVote, "The proposer of %s needed a quorum of %d with no vote at all, or whose highest vote was for %s. There cannot have been one, whatever the acceptors voted for earlier",
 		st.FormatVote(proposal), st.Majority(), proposal.Value)
 	if len(fixed) > 0 {
-		v.Reason += ": " + verdict.List(fixed)
+		v.Reason += ": " + prose.List(fixed)
 	}
 	v.Reason += "."
 	return v

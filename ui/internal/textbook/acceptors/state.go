@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strconv"
 
+	"synod/internal/prose"
 	"synod/internal/verdict"
 	"synod/quorum/sets"
 )
@@ -96,7 +97,7 @@ func (st State) Names() []string {
 }
 
 // List names some acceptors, as in "A1, A2 and A3".
-func (st State) List(s sets.Set) string { return verdict.List(verdict.Pick(st.Names(), s.Members())) }
+func (st State) List(s sets.Set) string { return prose.List(verdict.Pick(st.Names(), s.Members())) }
 
 // Filter returns the acceptors for which keep returns true.
 func (st State) Filter(keep func(Acceptor) bool) (s sets.Set) {

@@ -3,6 +3,7 @@ package acceptors
 import (
 	"slices"
 
+	"synod/internal/prose"
 	"synod/internal/verdict"
 	"synod/quorum/sets"
 )
@@ -68,7 +69,7 @@ func (st State) checkTrace() (plan Plan, _ *verdict.Violation) {
 				}
 			}
 			return nil, verdict.Violationf(RuleHighestVote, "Ballot %s has the promises of %s. %s, so no quorum of them allows the value %s.",
-				st.Format(proposal.Ballot), st.List(promised), verdict.List(reports), proposal.Value)
+				st.Format(proposal.Ballot), st.List(promised), prose.List(reports), proposal.Value)
 		}
 		voters := st.Voters(proposal)
 		for _, i := range voters.Members() {

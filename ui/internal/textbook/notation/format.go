@@ -134,11 +134,8 @@ func FormatTime(t float64) string {
 }
 
 func formatHistory(h consistency.History) (lines []string) {
-	var initial []string
-	for _, key := range h.Keys() {
-		initial = append(initial, key+" = "+h.Initial[key])
-	}
-	lines = append(lines, "initially "+strings.Join(initial, ", "))
+	initial := prose.JoinFunc(h.Keys(), ", ", func(key string) string { return key + " = " + h.Initial[key] })
+	lines = append(lines, "initially "+initial)
 	for client, name := range h.Clients {
 		var ops []string
 		for _, o := range h.Ops {

@@ -30,7 +30,7 @@ func (t Term) End() Log { return slices.Concat(t.Start, slices.Repeat(Log{t.Numb
 func (t Term) Describe(names []string) string {
 	text := names[t.Leader] + " is elected"
 	if len(t.Voters) > 0 {
-		text += " by " + verdict.List(verdict.Pick(names, t.Voters))
+		text += " by " + prose.List(verdict.Pick(names, t.Voters))
 	}
 	switch first, last := len(t.Start)+1, len(t.Start)+t.Appended; {
 	case first == last:
@@ -46,7 +46,7 @@ func (t Term) Describe(names []string) string {
 			}
 		}
 		if len(followers) > 0 {
-			text += fmt.Sprintf(". %s %s its log up to index %d", verdict.List(followers), prose.Plural(len(followers), "gets", "get"), n)
+			text += fmt.Sprintf(". %s %s its log up to index %d", prose.List(followers), prose.Plural(len(followers), "gets", "get"), n)
 		}
 	}
 	return text + "."

@@ -199,7 +199,7 @@ func (s *search) explain(m model) *verdict.Violation {
 	}
 	return verdict.Violationf(RuleUpToDate, "A leader keeps its entries until a later leader overwrites them, and until then it cannot vote for a less up-to-date log. "+
 		"Every choice of leaders and voters for %s %s, and for terms that left no entry, lacks a majority in some election or ends with other logs.",
-		prose.Plural(len(terms), "term", "terms"), verdict.List(terms))
+		prose.Plural(len(terms), "term", "terms"), prose.List(terms))
 }
 
 // explainElection returns a violation if the leader of a known term lacked votes, unless later

@@ -10,6 +10,7 @@ import (
 	"fmt"
 	"slices"
 
+	"synod/internal/prose"
 	"synod/internal/verdict"
 )
 
@@ -107,7 +108,7 @@ func (st State) Names() []string {
 }
 
 // List names some servers, as in "S1, S2 and S3".
-func (st State) List(servers []int) string { return verdict.List(verdict.Pick(st.Names(), servers)) }
+func (st State) List(servers []int) string { return prose.List(verdict.Pick(st.Names(), servers)) }
 
 // filter returns the indexes of the servers for which keep returns true.
 func (st State) filter(keep func(Server) bool) (servers []int) {

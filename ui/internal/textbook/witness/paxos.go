@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/internal/prose"
 	"synod/internal/verdict"
 	"synod/quorum/sets"
 	"synod/ui/internal/textbook/acceptors"
@@ -161,7 +162,7 @@ func (r *paxosRecorder) playPlan() {
 				chosen = round.Value
 			}
 		} else {
-			r.writef("> The proposer's Prepare reaches %s, and it hears no reply.", verdict.List(verdict.Pick(r.names, promisers.Members())))
+			r.writef("> The proposer's Prepare reaches %s, and it hears no reply.", prose.List(verdict.Pick(r.names, promisers.Members())))
 			r.prepare(b, r.ownValue(), promisers)
 		}
 		r.dropAll()
@@ -186,7 +187,7 @@ func (r *paxosRecorder) chapters() (chapters []chapter) {
 		}
 		c.play = func() {
 			next := acceptors.Vote{Ballot: r.ballots[len(r.ballots)-1], Value: value}
-			r.writef("> A proposer wants a new value, %s, and gets promises from %s.", r.ownValue(), verdict.List(verdict.Pick(r.names, o.Quorums[0].Members())))
+			r.writef("> A proposer wants a new value, %s, and gets promises from %s.", r.ownValue(), prose.List(verdict.Pick(r.names, o.Quorums[0].Members())))
 			r.playRound(acceptors.Round{Vote: next, Quorum: o.Quorums[0], Voters: o.Quorums[0]}, r.ownValue(), 0)
 			r.writef("expect chosen(%q) == %q", r.formatBallot(next.Ballot), value)
 		}

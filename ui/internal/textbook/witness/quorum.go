@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"synod/internal/verdict"
+	"synod/internal/prose"
 	"synod/ui/internal/textbook/quorums"
 )
 
@@ -43,7 +43,7 @@ func Quorum(s quorums.Sizes, name string) (File, error) {
 		r.dropAll()
 	}
 	write := func(client, value string, quorum []string) {
-		r.writef("> %s writes %s. It reaches only %s, a write quorum.", client, value, verdict.List(quorum))
+		r.writef("> %s writes %s. It reaches only %s, a write quorum.", client, value, prose.List(quorum))
 		request(client, "put x "+value, "w", quorum)
 		r.writef(`expect outcome("%s.1") == "ok"`, client)
 	}
@@ -51,7 +51,7 @@ func Quorum(s quorums.Sizes, name string) (File, error) {
 	if m := s.Meeting(s.R, s.W); !m.Always {
 		chapters = append(chapters, chapter{StaleRead, "A read misses a write", func() {
 			write("c1", "pear", m.Other)
-			r.writef("> c2 reads from %s, a read quorum, and does not see pear.", verdict.List(m.One))
+			r.writef("> c2 reads from %s, a read quorum, and does not see pear.", prose.List(m.One))
 			request("c2", "get x", "r", m.One)
 			r.writef(`expect result("c2.1") == "nothing"`)
 		}})

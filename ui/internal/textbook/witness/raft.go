@@ -149,7 +149,7 @@ func (r *raftRecorder) winNextElection(candidate int, voters []int) {
 		term = max(term, r.termOf(i)+1)
 	}
 	r.writef("> %s starts an election in term %d. It gets the %s of %s.", r.names[candidate], term,
-		prose.Plural(len(voters)+1, "vote", "votes"), verdict.List(append([]string{"itself"}, verdict.Pick(r.names, voters)...)))
+		prose.Plural(len(voters)+1, "vote", "votes"), prose.List(append([]string{"itself"}, verdict.Pick(r.names, voters)...)))
 	r.elect(candidate, voters, term)
 }
 
