@@ -10,18 +10,21 @@ import (
 
 // Card shows the client's value, the votes that it has counted and what it considers decided.
 func (cl client) Card() engine.Card {
-	c := engine.Card{Width: 17, Lines: 3, Rows: []engine.Row{card.Text("value", "asks", cl.value), card.Text("decided", "told", cl.decision)}}
+	c := engine.Card{Width: 17, Lines: 3, Rows: []engine.Row{card.Text("wants", "asks", cl.value), card.Text("learned", "told", cl.decision)}}
 	if cl.op != "" {
 		c.State = "waiting"
 	}
 	for _, v := range cl.votes {
-		c.Rows = append(c.Rows, card.Count(v.value, "", v.voters, cl.c.majority, ballot.Ballot{}))
+		c.Rows = append(c.Rows, card.Count("for "+v.value, "", v.voters, cl.c.majority, ballot.Ballot{}))
 	}
 	return c
 }
 
-// Card shows the node's proposal and the value that it has accepted.
+// Card shows the node's vote or, if there are rounds, its proposal and the value that it has accepted.
 func (n node) Card() engine.Card {
+	if n.c.byPlurality {
+		return engine.Card{Width: 15, Rows: []engine.Row{card.Text("voted for", "accepted", n.accepted)}}
+	}
 	return engine.Card{Width: 15, Rows: []engine.Row{card.Text("proposed", "proposed", n.proposed), card.Text("accepted", "accepted", n.accepted)}}
 }
 

@@ -32,7 +32,7 @@ type Card struct {
 	Description string   `json:"description,omitempty"` // the picture in sentences, for screen readers
 	Step        int      `json:"step,omitempty"`        // the number of the step in the picture
 	Hold        int      `json:"hold,omitempty"`        // the milliseconds for which a page that plays by itself shows the card
-	Routine     bool     `json:"routine,omitempty"`     // a step of a running cluster that the buttons pass over
+	Routine     bool     `json:"routine,omitempty"`     // a step that the buttons pass over
 	Mark        string   `json:"mark,omitempty"`        // the script's name for that step
 	Arrival     string   `json:"arrival,omitempty"`     // the step as a .synod line, if it delivered a message
 	Status      []Remark `json:"status,omitempty"`      // the status line of a scenario

@@ -34,7 +34,7 @@ func Tell(l presets.Lesson) (*Lesson, error) {
 	}
 	e := &lessonExporter{painter: painter{r: r}, out: &Lesson{ID: l.ID}}
 	for over := false; !over; {
-		e.addCard()
+		e.addCards()
 		was := r.Found()
 		if err := e.completeCard(); err != nil {
 			return nil, err
@@ -53,11 +53,25 @@ func Tell(l presets.Lesson) (*Lesson, error) {
 
 func (e *lessonExporter) lastCard() *Card { return &e.out.Cards[len(e.out.Cards)-1] }
 
-// addCard appends the current card to the output.
-func (e *lessonExporter) addCard() {
-	c, place := e.r.Card(), e.r.Place()
+// addCards appends the current card to the output, after the routine steps that lead to it.
+func (e *lessonExporter) addCards() {
+	routine := e.r.RoutineSteps()
+	for i, c := range routine {
+		e.addCard(c, len(routine)-i)
+	}
+	e.addCard(e.r.Card(), 0)
+}
+
+// addCard appends card c, which is a number of cards before the current one.
+func (e *lessonExporter) addCard(c run.Card, before int) {
+	place := e.r.Place()
+	place.Seen, place.Of = e.r.Progress()
+	if !e.r.Found() {
+		place.Card -= before
+	}
 	out := Card{Kind: kindNames[c.Kind], Title: c.Title, Text: withButtonNames(c.Text), At: e.cardAddress(c), Scene: place.Scene, Card: place.Card, Seen: place.Seen, Of: place.Of, Found: e.r.Found(), Crash: string(c.Crash)}
-	e.illustrate(&out, nil)
+	out.Routine = c.Routine
+	e.illustrateCard(&out, c, e.r.At()-before, nil)
 	e.table.internCard(&out)
 	if c.Verdict != "" {
 		out.Outcomes = []Remark{{"✗ " + c.Verdict, toneBad}}

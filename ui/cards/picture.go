@@ -52,7 +52,12 @@ type painter struct {
 
 // illustrate draws the reader's current card into out. The choices in press get tap targets.
 func (p *painter) illustrate(out *Card, press []engine.Choice) {
-	c, story := p.r.Card(), p.r.Story()
+	p.illustrateCard(out, p.r.Card(), p.r.At(), press)
+}
+
+// illustrateCard is illustrate for card c, which has the index at.
+func (p *painter) illustrateCard(out *Card, c run.Card, at int, press []engine.Choice) {
+	story := p.r.Story()
 	if p.networkStory != story {
 		var worlds []*engine.World
 		for _, at := range story.Line {
@@ -60,12 +65,12 @@ func (p *painter) illustrate(out *Card, press []engine.Choice) {
 		}
 		p.network, p.networkStory = newNetworkPainter(worlds), story
 	}
-	v := NetworkView(c, p.viewOf(c, p.r.At(), press))
+	v := NetworkView(c, p.viewOf(c, at, press))
 	if c.Diagram == "" && !c.Grid {
 		p.network.illustrate(out, v)
 		return
 	}
-	shapes, plan := p.drawCard(press)
+	shapes, plan := p.drawCard(c, at, press)
 	out.Shapes, out.Wide, out.High, out.Description = shapes, p.width, max(p.height, plan.H), p.network.describe(v)
 }
 
@@ -139,10 +144,8 @@ func (p *painter) viewOf(c run.Card, at int, press []engine.Choice) *scene.View 
 	return v
 }
 
-// drawCard returns the SVG elements of the current card's picture. The choices in press get tap
-// targets.
-func (p *painter) drawCard(press []engine.Choice) (shapes []string, plan *scene.Plan) {
-	c := p.r.Card()
+// drawCard returns the SVG elements of a card's picture. The choices in press get tap targets.
+func (p *painter) drawCard(c run.Card, at int, press []engine.Choice) (shapes []string, plan *scene.Plan) {
 	if c.Diagram != "" {
 		return p.drawDiagram(c), &scene.Plan{H: p.height}
 	}
@@ -151,7 +154,7 @@ func (p *painter) drawCard(press []engine.Choice) (shapes []string, plan *scene.
 		p.known[c.Point] = true
 		p.axis.Add(c.Point.World)
 	}
-	return p.drawScene(p.sceneOf(c, p.r.At(), press), anyHeight)
+	return p.drawScene(p.sceneOf(c, at, press), anyHeight)
 }
 
 // drawDiagram returns the SVG elements of a card's textbook diagram. It makes room for the largest

@@ -10,6 +10,7 @@ import (
 	"synod/engine/timeline"
 	"synod/internal/prose"
 	"synod/presets"
+	"synod/ui/internal/moments"
 	"synod/ui/show"
 )
 
@@ -50,6 +51,8 @@ type Card struct {
 	// Verdict is set on the violating step of a counterexample. It names the invariant and how it is
 	// violated. Explanation is then the lesson's account of it, which follows the verdict.
 	Verdict, Explanation string
+	// Routine is set on a step that has no narration and is no key moment. A Reader passes over it.
+	Routine bool
 
 	subject string // see Subject
 }
@@ -62,7 +65,7 @@ func (c Card) Subject() script.Subject {
 // Cards splits the script, as far as it has been played, into cards: one per paragraph, question
 // and search, and one per step without narration. All front ends use it, so that they agree.
 func (s *Session) Cards() []Card {
-	d, x := cardBuilder{}, &s.exercise
+	d, x := cardBuilder{moments: s.Moments}, &s.exercise
 	before := len(s.events)
 	if x.announced {
 		before = x.eventsBefore
@@ -77,12 +80,15 @@ func (s *Session) Cards() []Card {
 	}
 	if next := s.Coming(); next != nil {
 		d.awaitCrash(next)
+	} else {
+		d.cards[len(d.cards)-1].Routine = false
 	}
 	return d.cards
 }
 
 // cardBuilder turns the events of a script into cards.
 type cardBuilder struct {
+	moments    *moments.Index
 	cards      []Card
 	title      string
 	diagram    string
@@ -140,6 +146,7 @@ func (b *cardBuilder) addCard(c Card) {
 func (b *cardBuilder) awaitCrash(next *script.Entry) {
 	if last := len(b.cards) - 1; next.ByUser && last >= 0 && b.cards[last].Kind == Telling {
 		b.cards[last].Crash = engine.HostID(next.Choice.From)
+		b.cards[last].Routine = false
 	}
 }
 
@@ -147,7 +154,9 @@ func (b *cardBuilder) awaitCrash(next *script.Entry) {
 func (b *cardBuilder) flushStep() {
 	if at := b.unnarrated; at != nil {
 		b.unnarrated = nil
-		b.addCard(Card{Text: Did(at), Point: at})
+		m := b.moments.At(at)
+		isKeyMoment := m != nil && m.First == at.Step && m.IsStop()
+		b.addCard(Card{Text: Did(at), Point: at, Routine: !isKeyMoment})
 	}
 }
 

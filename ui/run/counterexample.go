@@ -62,7 +62,8 @@ func (r *Reader) Through(t Tried, open func(*script.Script) (*Session, error)) e
 	s.PlayTo(fmt.Sprint(t.At))
 	lesson := *r
 	*r = Reader{Lesson: r.Lesson, Scene: r.Scene, Run: s, Seed: r.Seed, open: r.open, scenes: r.scenes, parent: &lesson}
-	r.showCard(firstCard(s))
+	r.foundFirst = firstCard(s)
+	r.showCard(r.foundFirst)
 	return nil
 }
 

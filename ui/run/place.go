@@ -111,6 +111,9 @@ func Return(l presets.Lesson, to store.Place, kept *script.Script, open func(pre
 	if r, err = NewReader(l, scene, open); err != nil {
 		return nil, "", err
 	}
+	if _, of := r.Progress(); to.Card >= 0 && to.Of != of && r.Lesson.Scenes[scene].Name == to.Scene {
+		to.Card = r.nearestCard(to)
+	}
 	create := r.Run.Record.Create // the replayed steps are already on disk; the next step starts a new file
 	r.Run.Record.Create = nil
 	if kept != nil && !r.Run.Retake(kept) {

@@ -24,6 +24,7 @@ type Reader struct {
 	card          int         // index into Row
 	parent        *Reader     // the suspended lesson, while a counterexample is viewed
 	foundStory    *Story      // the Story of that counterexample
+	foundFirst    int         // the index of its first card
 	recordingPath string      // path of the recording that the current run was restored from or is saved in
 	saved         store.Place // the place saved last
 	once          bool        // reviewing a single question
@@ -33,10 +34,11 @@ type Reader struct {
 
 // sceneState is the state of one scene (script) of a lesson.
 type sceneState struct {
-	run   *Session // nil until the scene is opened
-	first int      // index of its first card; an exercise skips those already shown
-	card  int
-	story *Story // nil until needed
+	run    *Session // nil until the scene is opened
+	first  int      // index of its first card; an exercise skips those already shown
+	card   int
+	length int    // see countCards; 0 until needed
+	story  *Story // nil until needed
 }
 
 // NewReader opens a lesson at scene at. open creates the session for a scene, and may start
@@ -86,6 +88,7 @@ func (r *Reader) switchScene(n int) error {
 	}
 	r.Scene, r.Run, r.recordingPath = n, at.run, ""
 	r.showCard(at.card)
+	r.passRoutineSteps()
 	return nil
 }
 
@@ -102,6 +105,11 @@ func firstCard(s *Session) int {
 // Row returns the cards of the current scene that are available so far.
 func (r *Reader) Row() []Card {
 	row := r.Run.Cards()
+	for i := 1; i < len(row); i++ {
+		if row[i-1].Routine && row[i].Title == "" {
+			row[i].Title = row[i-1].Title
+		}
+	}
 	at, diagram, grid := r.Run.Time.Cursor(), row[len(row)-1].Diagram, r.Run.stager.last.grid
 	if r.parent != nil && r.Run.Coming() == nil {
 		r.explainViolation(&row[len(row)-1])
@@ -166,8 +174,8 @@ func (r *Reader) ToTry() *script.Entry {
 	return nil
 }
 
-// Onward advances to the next card. It returns a message, such as why it cannot, and whether the
-// lesson is over.
+// Onward advances to the next card that is not routine. It returns a message, such as why it
+// cannot, and whether the lesson is over.
 func (r *Reader) Onward() (msg string, over bool, err error) {
 	switch waits := r.Waits(); {
 	case waits != "":
@@ -176,10 +184,8 @@ func (r *Reader) Onward() (msg string, over bool, err error) {
 		return msgTryFirst, false, nil
 	case r.once:
 		return "", true, nil
-	case r.card+1 < len(r.Row()):
-		r.showCard(r.card + 1)
-		return "", false, nil
-	case r.playNextCard():
+	case r.showNextCard():
+		r.passRoutineSteps()
 		return "", false, nil
 	case r.parent != nil:
 		over, err = r.resumeLesson()
@@ -190,23 +196,26 @@ func (r *Reader) Onward() (msg string, over bool, err error) {
 	return "", true, nil
 }
 
-// playNextCard plays the script until it yields a new card, shows that card, and reports whether
-// there was one.
-func (r *Reader) playNextCard() bool {
-	before := len(r.Row())
-	for r.Run.Coming() != nil {
+// showNextCard shows the next card, playing the script until it yields one, and reports whether there
+// was one.
+func (r *Reader) showNextCard() bool {
+	next := r.At() + 1
+	for next >= len(r.Row()) && r.Run.Coming() != nil {
 		r.Run.Jump(r.Run.Player.At())
 		r.Run.Follow()
-		if len(r.Row()) > before {
-			r.showCard(before)
-			return true
-		}
 	}
-	if len(r.Row()) > before {
-		r.showCard(before)
-		return true
+	if next >= len(r.Row()) {
+		return false
 	}
-	return false
+	r.showCard(next)
+	return true
+}
+
+// passRoutineSteps advances until the current card is not routine.
+func (r *Reader) passRoutineSteps() {
+	for moved := true; moved && r.Card().Routine; {
+		moved = r.showNextCard()
+	}
 }
 
 // Back goes to the previous card. In an exercise it undoes the last step, or all steps since the
@@ -224,8 +233,8 @@ func (r *Reader) Back() error {
 		if r.Run.Time.Cursor() != x.set.Start() {
 			r.Run.Back()
 		}
-	case r.card > r.scenes[r.Scene].first || r.parent != nil && r.card > 0:
-		r.showCard(r.card - 1)
+	case r.previousStop() >= 0:
+		r.showCard(r.previousStop())
 	case r.parent != nil:
 		*r = *r.parent
 	case r.Scene > 0:
@@ -318,19 +327,6 @@ func (r *Reader) Story() *Story {
 	return *here
 }
 
-// Progress returns the number of the current card, from 1, and the number of cards in the scene.
-// Both are 0 in the exercise and in a counterexample.
-func (r *Reader) Progress() (at, of int) {
-	if r.parent != nil {
-		return 0, 0
-	}
-	first, cards := r.scenes[r.Scene].first, len(r.Story().Cards)
-	if r.card >= cards {
-		return 0, 0
-	}
-	return r.card - first + 1, cards - first
-}
-
 // Again restarts the exercise or, from the closing card, the lesson.
 func (r *Reader) Again() error {
 	x := &r.Run.exercise
@@ -351,7 +347,7 @@ func (r *Reader) Again() error {
 
 // HasBack reports whether Back has an effect.
 func (r *Reader) HasBack() bool {
-	return !r.once && (r.parent != nil || r.Scene > 0 || r.card > r.scenes[r.Scene].first || r.Card().Kind == YourTurn && r.Restarts())
+	return !r.once && (r.parent != nil || r.Scene > 0 || r.previousStop() >= 0 || r.Card().Kind == YourTurn && r.Restarts())
 }
 
 // Restarts reports whether the current card offers Again.
@@ -371,7 +367,7 @@ func (r *Reader) resetScenes(from int) error {
 	for i := from; i < len(r.scenes); i++ {
 		if at := &r.scenes[i]; at.run != nil {
 			r.unkept = append(r.unkept, at.run.Finish()...)
-			*at = sceneState{story: at.story}
+			*at = sceneState{story: at.story, length: at.length}
 		}
 	}
 	r.Run = nil

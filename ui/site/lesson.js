@@ -120,10 +120,11 @@ cardView.readData().then((/** @type {Deck} */ { id, cards, shapes, next: nextURL
 
 	const renderCard = () => {
 		const card = cards[cardIndex], state = exerciseAt(card)
-		if (card.kind !== "turn" || !state) savePosition(card)
+		if (!card.routine && (card.kind !== "turn" || !state)) savePosition(card)
 		history.replaceState(null, "", "#" + (cardIndex + 1))
 		byId("program").setAttribute("href", "../all.html#" + (readCourse()?.last === id ? id : card.at)) // the app resumes at the saved card
-		byId("progress").setAttribute("value", String(cardIndex + 1))
+		byId("progress").setAttribute("max", String(card.of))
+		byId("progress").setAttribute("value", String(card.seen))
 		drawPicture(state ?? withShapes(!pendingPrompt(card) && card.revealed || card, shapes))
 		box.replaceChildren()
 		const content = card.kind === "turn" || card.kind === "solved" ? state ?? card : card
@@ -136,7 +137,7 @@ cardView.readData().then((/** @type {Deck} */ { id, cards, shapes, next: nextURL
 		if (card.kind === "try" && !isUntried(card)) addElement("p", card.because ?? "", "task")
 		if (card.kind === "turn") state ? renderExercise(card, state) : renderLoading()
 		if (card.kind === "solved" && state) addElement("button", "Start again", "more").onclick = () => sendAction("again")
-		next.textContent = pendingPrompt(card) || (isUntried(card) ? "Try it" : card.crash ? "Crash " + card.crash : nextLabels[card.kind ?? ""] ?? "Next")
+		next.textContent = pendingPrompt(card) || (isUntried(card) ? "Try it" : card.crash ? "Crash " + card.crash : card.routine ? "Skip" : nextLabels[card.kind ?? ""] ?? "Next")
 		next.setAttribute("aria-disabled", String(pendingPrompt(card) !== ""))
 		back.textContent = card.kind === "turn" && state?.begun ? "Take back" : "Back"
 		back.disabled = cardIndex === 0
@@ -154,12 +155,25 @@ cardView.readData().then((/** @type {Deck} */ { id, cards, shapes, next: nextURL
 		announce([...box.children].filter(part => part.tagName !== "BUTTON" || cards[cardIndex].kind === "ask").map(part => part.textContent).join(" "))
 		box.scrollTo(0, 0)
 	}
+	// findStop returns the nearest card in a direction that is not a routine step, starting at from.
+	/** @param {number} from @param {number} by */
+	const findStop = (from, by) => {
+		while (cards[from]?.routine) from += by
+		return from
+	}
+	// Routine steps play by themselves. A long series plays faster.
+	const STEP_MS = 900, MAX_ROUTINE_MS = 5000
+	let routineTimer = 0
 	/** @param {number} to */
 	const goToCard = to => {
+		clearTimeout(routineTimer)
+		if (cardView.reducedMotion.matches) to = findStop(to, 1)
 		if (cards[to]?.kind === "turn" && exerciseAt(cards[to])?.kind === "solved") to += Math.sign(to - cardIndex)
 		cardIndex = Math.max(0, Math.min(cards.length - 1, to))
 		renderCard()
-		announceCard()
+		if (!cards[cardIndex].routine) return announceCard()
+		const length = findStop(cardIndex, 1) - findStop(cardIndex, -1) - 1
+		routineTimer = window.setTimeout(() => goToCard(cardIndex + 1), Math.min(STEP_MS, MAX_ROUTINE_MS / length))
 	}
 	// goForward never skips an open question or exercise; it moves the focus there instead.
 	const goForward = () => {
@@ -172,10 +186,11 @@ cardView.readData().then((/** @type {Deck} */ { id, cards, shapes, next: nextURL
 			saveAnswers(card, ["tried"])
 			renderCard()
 			announceCard()
-		} else if (cardIndex + 1 < cards.length) goToCard(cardIndex + 1)
+		} else if (card.routine) goToCard(findStop(cardIndex, 1))
+		else if (cardIndex + 1 < cards.length) goToCard(cardIndex + 1)
 		else location.href = nextURL
 	}
-	const goBack = () => cards[cardIndex].kind === "turn" && exerciseAt(cards[cardIndex])?.begun ? sendAction("back") : goToCard(cardIndex - 1)
+	const goBack = () => cards[cardIndex].kind === "turn" && exerciseAt(cards[cardIndex])?.begun ? sendAction("back") : goToCard(findStop(cardIndex - 1, -1))
 	next.onclick = goForward
 	back.onclick = goBack
 	cardView.onTap(part => {
@@ -237,13 +252,24 @@ cardView.readData().then((/** @type {Deck} */ { id, cards, shapes, next: nextURL
 		return Boolean(action)
 	})
 
+	// findSavedCard returns the index of the card nearest to a saved place, or -1. The place may be from
+	// another edition of the lesson, in which one without a count was in the exercise or after it.
+	/** @param {{ scene: string, card: number, of?: number } | undefined} place */
+	const findSavedCard = place => {
+		if (!place) return -1
+		const earliest = place.of ? 0 : cards.findIndex(c => c.scene === place.scene && c.kind === "turn")
+		const candidates = cards.filter((c, i) => c.scene === place.scene && !c.routine && i >= earliest)
+		candidates.sort((a, b) => Math.abs(a.card - place.card) - Math.abs(b.card - place.card))
+		return cards.indexOf(candidates[0])
+	}
 	// restorePosition goes to the card in the URL. If there is none, or the user is returning, it
 	// uses the saved position. Earlier questions count as answered.
 	/** @param {boolean} returning */
 	const restorePosition = returning => {
-		const previous = readCourse()?.places?.[id], here = cards.findIndex(c => c.scene === previous?.scene && c.card === previous.card)
+		clearTimeout(routineTimer)
+		const here = findSavedCard(readCourse()?.places?.[id])
 		const to = parseInt(location.hash.slice(1), 10) - 1
-		cardIndex = Math.max(0, Math.min(cards.length - 1, returning && here >= 0 || isNaN(to) ? here : to))
+		cardIndex = findStop(Math.max(0, Math.min(cards.length - 1, returning && here >= 0 || isNaN(to) ? here : to)), 1)
 		for (const card of cards.slice(0, cardIndex)) {
 			if (pendingPrompt(card) && card.answers) saveAnswers(card, card.answers.filter(a => a.right).slice(0, 1).map(a => a.text))
 			if (isUntried(card)) saveAnswers(card, ["tried"])

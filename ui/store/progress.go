@@ -33,8 +33,8 @@ type Progress struct {
 type Place struct {
 	Scene string `json:"scene"`           // the lesson's current file
 	Card  int    `json:"card"`            // zero-based index of the card
-	Seen  int    `json:"seen,omitempty"`  // one-based number of the story card; 0 in the exercise
-	Of    int    `json:"of,omitempty"`    // the number of story cards
+	Seen  int    `json:"seen,omitempty"`  // the number of the card in the lesson, from 1
+	Of    int    `json:"of,omitempty"`    // the lesson's cards; 0 in an exercise that an earlier release saved
 	Run   string `json:"run,omitempty"`   // the recording of the user's run, if any
 	At    string `json:"at,omitempty"`    // the point in that run
 	Hints int    `json:"hints,omitempty"` // hints used in the exercise

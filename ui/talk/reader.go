@@ -82,6 +82,11 @@ func (r *repl) printCard() {
 			r.printf("%s", line)
 		}
 	case r.last.Point != nil:
+		for _, passed := range r.reader.RoutineSteps() {
+			if c.Kind != run.YourTurn {
+				r.printf("%s", passed.Text)
+			}
+		}
 		r.printStep()
 	}
 	r.last = c

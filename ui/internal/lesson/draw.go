@@ -43,7 +43,7 @@ func cardRect(windowW, windowH int) canvas.Rect {
 func (s *Screen) Draw(c *canvas.Canvas) {
 	r := cardRect(c.Size())
 	c = c.In(r)
-	card := s.reader.Card()
+	card := s.shownCard()
 	s.drawTitle(c, card)
 	rows, draw := s.layoutText(card, textWidth(r.W)), s.drawNetwork
 	switch {
@@ -73,7 +73,7 @@ func (s *Screen) Draw(c *canvas.Canvas) {
 func (s *Screen) drawGrid(c *canvas.Canvas, card run.Card, room int) (height, reserved int) {
 	w, h := c.Size()
 	g := s.currentGeometry(w, h)
-	plan := s.buildScene(g, card, s.reader.At(), s.numberedChoices()).Place(cells.Ruler, w, room, g.stage)
+	plan := s.buildScene(g, card, s.shownIndex(), s.numberedChoices()).Place(cells.Ruler, w, room, g.stage)
 	cells.Draw(c.In(canvas.Rect{Y: 1, W: w, H: max(0, room)}), plan, func(p *scene.Placed) canvas.Target {
 		if p.Mail != nil && p.Mail.Number > 0 && p.Mail.Number <= len(keymap.Digits) {
 			return keymap.Button(keymap.Digits[p.Mail.Number-1])
@@ -98,32 +98,28 @@ func (s *Screen) drawDiagram(c *canvas.Canvas, card run.Card, room int) (height,
 	return gap + len(lines), reserved
 }
 
-// drawTitle draws the lesson's title and, if it fits, the user's position in the lesson.
+// drawTitle draws the lesson's title and the user's position in the lesson.
 func (s *Screen) drawTitle(c *canvas.Canvas, card run.Card) {
 	w, _ := c.Size()
 	title := "Lesson " + s.reader.Lesson.ID
 	if w >= narrowWidth {
 		title += " · " + show.Clean(s.reader.Lesson.Title())
 	}
-	c.TextMax(1, 0, w-2, title, canvas.Plain.Bold())
-	position := "exercise"
-	switch at, total := s.reader.Progress(); {
+	at, total := s.reader.Progress()
+	position := fmt.Sprintf("%d of %d", at, total)
+	switch {
 	case s.review != nil && len(s.review.remaining) > 0:
 		position = fmt.Sprintf("review, %d more to come", len(s.review.remaining))
 	case s.review != nil:
 		position = "review"
 	case s.reader.Found():
-		position = "counterexample"
-	case total > 0 && s.reader.Scene > 0 && s.reader.Run.Script.Head.Lesson.Goal != "":
-		position = "exercise"
-	case total > 0:
-		position = fmt.Sprintf("%d of %d", at, total)
+		position = "counterexample · " + position
 	case card.Kind == run.YourTurn:
-		position = "your turn"
+		position = "your turn · " + position
 	}
-	if x := w - 1 - canvas.Width(position); x > canvas.Width(title)+2 {
-		c.Text(x, 0, position, canvas.Plain)
-	}
+	x := w - 1 - canvas.Width(position)
+	c.TextMax(1, 0, x-3, title, canvas.Plain.Bold())
+	c.Text(x, 0, position, canvas.Plain)
 }
 
 // geometry is what all grids of a run share, so that nothing moves from card to card.

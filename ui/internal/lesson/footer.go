@@ -25,6 +25,9 @@ func (s *Screen) options() (options []option) {
 	c, back := s.reader.Card(), "back"
 	addEnter := func(text string) { options = append(options, option{"enter", "enter", text}) }
 	switch {
+	case s.glide.isPlayingRoutine():
+		addEnter("skip")
+		return options
 	case s.isOpenQuestion(c) && s.card.marked > 0:
 		addEnter("answer " + keymap.Digits[s.card.marked-1])
 	case s.isOpenQuestion(c):
@@ -138,7 +141,7 @@ type Button struct {
 
 // Buttons returns the answers or the numbered choices, and then the options, as buttons.
 func (s *Screen) Buttons() (buttons []Button) {
-	switch c := s.reader.Card(); {
+	switch c := s.shownCard(); {
 	case s.isOpenQuestion(c):
 		for position, index := range s.reader.Order(c.Entry) {
 			buttons = append(buttons, Button{keymap.Digits[position], show.Clean(c.Entry.Answers[index].Text), true})

@@ -146,7 +146,7 @@ func (s *Screen) AfterUpdate() tea.Cmd {
 
 // Click gives the answer, or takes the step, that was clicked.
 func (s *Screen) Click(at tea.Mouse, target canvas.Target) tea.Cmd {
-	if at.Button != tea.MouseLeft {
+	if at.Button != tea.MouseLeft || s.glide.skipRoutine() {
 		return nil
 	}
 	switch t := target.(type) {
@@ -166,6 +166,8 @@ func (s *Screen) isOpenQuestion(c run.Card) bool {
 // advance goes to the next card. It never skips something that the user has to do.
 func (s *Screen) advance() tea.Cmd {
 	switch {
+	case s.glide.skipRoutine():
+		return nil
 	case s.searching:
 		return s.host.Notify(msgSearching)
 	case s.card.marked > 0:
@@ -196,7 +198,10 @@ func (s *Screen) showNextCard() tea.Cmd {
 	}
 	s.host.Notify(status)
 	s.card = cardState{}
-	return s.animateStepFrom(before)
+	if waits != "" {
+		return nil
+	}
+	return s.startAnimation(before, s.reader.RoutineSteps())
 }
 
 // continueAfterEnd goes on from the end of a lesson or of a repeated question: to the next missed
@@ -217,7 +222,7 @@ func (s *Screen) continueAfterEnd() tea.Cmd {
 }
 
 func (s *Screen) goBack() tea.Cmd {
-	s.card = cardState{}
+	s.card, s.glide = cardState{}, glide{}
 	return s.course.notifyError(s.reader.Back())
 }
 
@@ -226,12 +231,15 @@ func (s *Screen) restart() tea.Cmd {
 	if !s.reader.Restarts() {
 		return s.remindOfOptions()
 	}
-	s.card = cardState{}
+	s.card, s.glide = cardState{}, glide{}
 	return s.course.notifyError(s.reader.Again())
 }
 
 // pickNumber takes the numbered step in an exercise, and elsewhere gives the numbered answer.
 func (s *Screen) pickNumber(n int) tea.Cmd {
+	if s.glide.skipRoutine() {
+		return nil
+	}
 	if s.reader.Card().Kind != run.YourTurn {
 		return s.giveAnswer(n)
 	}
@@ -248,7 +256,7 @@ func (s *Screen) takeStep(c engine.Choice) tea.Cmd {
 	if status := s.reader.Take(c); s.reader.Run.Time.Cursor() == before {
 		return s.host.Notify(status)
 	}
-	return s.animateStepFrom(before)
+	return s.startAnimation(before, nil)
 }
 
 func (s *Screen) giveAnswer(n int) tea.Cmd {
@@ -273,6 +281,9 @@ func (s *Screen) moveMark(by int) tea.Cmd {
 // toggleFaults crashes the host that the card asks for, or switches the number keys between ordinary
 // steps and faults.
 func (s *Screen) toggleFaults() tea.Cmd {
+	if s.glide.skipRoutine() {
+		return nil
+	}
 	if s.hostToCrash() != "" {
 		return s.showNextCard()
 	}
@@ -298,6 +309,9 @@ func (s *Screen) nextChoicePage() tea.Cmd {
 
 // numberedChoices returns the steps that the number keys take, in their order.
 func (s *Screen) numberedChoices() []engine.Choice {
+	if s.glide.isPlayingRoutine() {
+		return nil
+	}
 	all := scene.Ordered(s.reader.Run.Time.Cursor().World, s.reader.Choices(s.card.faults))
 	from := min(s.card.firstChoice, len(all))
 	return all[from:min(len(all), from+len(keymap.Digits))]

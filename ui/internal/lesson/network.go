@@ -2,18 +2,15 @@ package lesson
 
 import (
 	"slices"
-	"time"
 
 	tea "charm.land/bubbletea/v2"
 
 	"synod/engine"
-	"synod/engine/timeline"
 	"synod/ui/canvas"
 	"synod/ui/cards"
 	"synod/ui/internal/keymap"
 	"synod/ui/internal/network"
 	"synod/ui/internal/network/terminal"
-	"synod/ui/internal/runview"
 	"synod/ui/run"
 )
 
@@ -50,11 +47,9 @@ func (s *Screen) drawNetwork(c *canvas.Canvas, card run.Card, room int) (height,
 	if height <= 0 {
 		return 0, 0
 	}
-	v := cards.NetworkView(card, s.buildView(card, s.reader.At(), s.numberedChoices()))
+	v := cards.NetworkView(card, s.buildView(card, s.shownIndex(), s.numberedChoices()))
 	v.Box, v.ASCII = s.course.env.BoxLinks, s.course.env.ASCII
-	if s.glide.to == card.Point {
-		v.Remaining = s.glide.remaining
-	}
+	v.Remaining = s.glide.remaining
 	s.drawWithChoices(c.In(canvas.Rect{Y: 1, W: w, H: height}), v)
 	return height, height
 }
@@ -124,38 +119,4 @@ func (s *Screen) clickNetwork(t network.Target) tea.Cmd {
 		return s.takeStep(choices[i])
 	}
 	return nil
-}
-
-// glideTime is how long the messages of one step travel.
-const glideTime = 700 * time.Millisecond
-
-// glide animates the step to a card.
-type glide struct {
-	clock     runview.Clock
-	to        *timeline.Point
-	remaining float64 // see network.View.Remaining
-}
-
-// animateStepFrom starts the animation if the current card is one step after a point.
-func (s *Screen) animateStepFrom(before *timeline.Point) tea.Cmd {
-	card := s.reader.Card()
-	s.glide = (glide{})
-	if !s.course.env.Motion || card.Point.Parent != before || card.Grid || card.Diagram != "" {
-		return nil
-	}
-	s.glide.to, s.glide.remaining = card.Point, 1
-	return s.glide.clock.Schedule(runview.FrameInterval)
-}
-
-// advance moves the animation on if msg is its tick.
-func (g *glide) advance(msg tea.Msg) (cmd tea.Cmd, handled bool) {
-	elapsed, ok := g.clock.Receive(msg)
-	if !ok {
-		return nil, false
-	}
-	g.remaining = max(0, g.remaining-float64(elapsed)/float64(glideTime))
-	if g.remaining == 0 {
-		return nil, true
-	}
-	return g.clock.Schedule(runview.FrameInterval), true
 }
