@@ -186,7 +186,9 @@ func TestTrialCardLeadsThroughCounterexampleAndBack(t *testing.T) {
 	}
 	p.m.Update(search())
 	p.expect("counterexample", "enter goes through it")
-	p.press("enter", "enter", "enter")
+	for p.reader().Card().Verdict == "" {
+		p.expect("counterexample").press("enter")
+	}
 	p.expect("counterexample", "✗ The invariant 'agreement' is violated", "Two values were chosen", "enter returns to the lesson")
 	p.press("enter").expect("A3 also reports apple", " of ", "enter next").expectNot("violated")
 }

@@ -105,7 +105,7 @@ func TestReleasedProgressResumesAtTheSameCard(t *testing.T) {
 		t.Fatal(err)
 	}
 	p := start(t, 80, 24, Options{}).expect("> Continue  lesson 4 · 7 of 24", "The highest vote wins")
-	p.press("enter").expect("Lesson L4 · The highest vote wins", "7 of 24")
+	p.press("enter").expect("Lesson L4 · The highest vote wins")
 	p.expect("What does P3 know now?", "✗ ", "Apple is chosen.", "You know that, but P3", "Apple may or may not be chosen.")
 	if got, want := p.session().Time.Cursor().ID(), "a18"; got != want {
 		t.Errorf("resumed at point %s, want %s", got, want)

@@ -370,7 +370,7 @@ func isExplanation(line string) bool {
 }
 
 // entryWords lists the keywords that start an entry and are not verbs of the engine.
-var entryWords = []string{"expect", "until", "mark", "back", "unlock", "try", "show", "answer", "highlight"}
+var entryWords = []string{"expect", "until", "mark", "back", "unlock", "try", "show", "answer", "highlight", "hide"}
 
 // Words returns all keywords that can start a line.
 func Words() []string { return slices.Concat(engine.Verbs(), entryWords) }

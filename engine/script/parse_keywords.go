@@ -63,6 +63,8 @@ func (p *parser) parseKeywordLine(e *Entry, i int) error {
 		return l.parseShow()
 	case "highlight":
 		return l.parseHighlight()
+	case "hide":
+		return l.parseHide()
 	case "answer":
 		return l.parseAnswer()
 	}

@@ -118,6 +118,8 @@ func (e *Entry) writeTo(b *strings.Builder) {
 		b.WriteString("show " + e.Text)
 	case Highlight:
 		b.WriteString("highlight " + e.Text)
+	case Hide:
+		b.WriteString("hide " + e.Text)
 	case Answered:
 		b.WriteString("answer " + strconv.Itoa(e.N))
 	case Evidence:

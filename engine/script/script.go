@@ -105,6 +105,7 @@ const (
 	Until     // until EXPRESSION: takes default steps until the expression is true
 	Answered  // answer N: the user's answer to the open question; it is asked again when the file is opened
 	Highlight // highlight NAME …: what the next narration or question is about
+	Hide      // hide NAME …: what the pictures of a lesson leave out from here on
 )
 
 // Entry is an item of a script's body: one line, a block of narration or notes, or a question with

@@ -276,6 +276,8 @@ func isValidLine(line string, sys *engine.System) bool {
 		return err == nil && len(x.calls) > 0
 	case Highlight:
 		err = checkHighlight(e.Text, sys)
+	case Hide:
+		err = checkHide(e.Text, sys)
 	case Mark, Back, Unlock, Show, Try:
 	default:
 		return false

@@ -262,6 +262,8 @@ func (s *Script) checkSteps(sys *engine.System, from int, errs *errorList) {
 			_, err = sys.KnowsAll(e.Choice)
 		case Highlight:
 			err = checkHighlight(e.Text, sys)
+		case Hide:
+			err = checkHide(e.Text, sys)
 		}
 		if err != nil {
 			errs.add(&Error{File: s.File, Line: s.Entries[i].Line, Problem: err.Error()})

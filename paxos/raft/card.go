@@ -142,14 +142,22 @@ func (m requestVoteReply) Chip() engine.Chip {
 	return chip
 }
 
-// Chip shows the entries.
+// Chip shows the entries. Unless they simply continue the committed log, it also names the entry that
+// the follower must have.
 func (m appendEntries) Chip() engine.Chip {
+	var previous []string
+	if m.prevLog.index != m.leaderCommit && m.prevLog.index > 0 {
+		previous = []string{"after " + itoa(m.prevLog.index) + ", term " + itoa(m.prevLog.term)}
+	}
 	if len(m.entries) == 0 {
-		return quiet(termChip("heartbeat", m.term))
+		return quiet(termChip("heartbeat", m.term, previous...))
 	}
 	chip := termChip("AppendEntries", m.term)
 	chip.Short = "Append"
 	chip.Payload = card.Entries(len(m.entries), commandLabel(m.entries[0].value))
+	if previous != nil {
+		chip.Payload = append([]string{chip.Payload[0] + " " + previous[0]}, chip.Payload...)
+	}
 	chip.PayloadTint = engine.Tint{Round: m.entries[len(m.entries)-1].term}
 	return chip
 }

@@ -32,8 +32,11 @@ type networkPainter struct {
 }
 
 // newNetworkPainter measures the states of a run. Only the first must not be nil.
-func newNetworkPainter(worlds []*engine.World) *networkPainter {
-	p := &networkPainter{net: network.New(worlds...)}
+func newNetworkPainter(worlds []*engine.World) *networkPainter { return newPainterWithout("", worlds) }
+
+// newPainterWithout is newNetworkPainter for a picture that leaves something out.
+func newPainterWithout(hidden string, worlds []*engine.World) *networkPainter {
+	p := &networkPainter{net: network.NewWithout(network.Hidden(hidden), worlds...)}
 	worlds = slices.DeleteFunc(slices.Clone(worlds), func(w *engine.World) bool { return w == nil })
 	samples := []*engine.World{worlds[len(worlds)/3], worlds[2*len(worlds)/3], worlds[len(worlds)-1]}
 	p.portrait, p.landscape = p.chooseSize(portraitSizes, samples), p.chooseSize(landscapeSizes, samples)

@@ -48,6 +48,7 @@ type painter struct {
 
 	network      *networkPainter
 	networkStory *run.Story // the story that network was measured from
+	hidden       string     // and what it leaves out
 }
 
 // illustrate draws the reader's current card into out. The choices in press get tap targets.
@@ -58,12 +59,13 @@ func (p *painter) illustrate(out *Card, press []engine.Choice) {
 // illustrateCard is illustrate for card c, which has the index at.
 func (p *painter) illustrateCard(out *Card, c run.Card, at int, press []engine.Choice) {
 	story := p.r.Story()
-	if p.networkStory != story {
+	if p.networkStory != story || p.hidden != c.Hidden {
 		var worlds []*engine.World
 		for _, at := range story.Line {
 			worlds = append(worlds, at.World)
 		}
-		p.network, p.networkStory = newNetworkPainter(worlds), story
+		p.network = newPainterWithout(c.Hidden, worlds)
+		p.networkStory, p.hidden = story, c.Hidden
 	}
 	v := NetworkView(c, p.viewOf(c, at, press))
 	if c.Diagram == "" && !c.Grid {

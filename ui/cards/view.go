@@ -53,7 +53,7 @@ func isMentioned(m *engine.Message, v *scene.View) bool {
 
 // NetworkView returns the input for drawing card c as a network, given its View.
 func NetworkView(c run.Card, v *scene.View) *network.View {
-	out := &network.View{View: *v, At: c.Point, Highlight: v.Named}
+	out := &network.View{View: *v, At: c.Point, Highlight: v.Named, NamesDots: true}
 	if c.Verdict != "" {
 		out.Highlight, out.AtFault = nil, v.Named
 	}

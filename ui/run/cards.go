@@ -46,6 +46,8 @@ type Card struct {
 	Diagram string
 	// Grid is set if the state is drawn as the grid instead of the network.
 	Grid bool
+	// Hidden is what the network leaves out: the arguments of the last hide line.
+	Hidden string
 	// Crash, if set, is the host that the student crashes to go on. Reader.Onward takes that step.
 	Crash engine.HostID
 	// Verdict is set on the violating step of a counterexample. It names the invariant and how it is
@@ -138,7 +140,8 @@ func (b *cardBuilder) addEvent(event script.Event) {
 }
 
 func (b *cardBuilder) addCard(c Card) {
-	c.Title, c.Diagram, c.Grid, b.title = b.title, b.diagram, b.staging.grid, ""
+	c.Title, b.title = b.title, ""
+	c.Diagram, c.Grid, c.Hidden = b.diagram, b.staging.grid, b.staging.hidden
 	b.cards = append(b.cards, c)
 }
 

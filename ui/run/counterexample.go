@@ -10,6 +10,18 @@ import (
 	"synod/ui/show"
 )
 
+// stageCounterexample gives the cards of the counterexample being viewed the picture of the card that
+// asked for it, and the last one its verdict.
+func (r *Reader) stageCounterexample(row []Card) {
+	if r.Run.Coming() == nil {
+		r.explainViolation(&row[len(row)-1])
+	}
+	asking := r.parent.Card()
+	for i := range row {
+		row[i].Diagram, row[i].Grid, row[i].Hidden = asking.Diagram, asking.Grid, asking.Hidden
+	}
+}
+
 // explainViolation turns c, the last card of the counterexample being viewed, into its verdict. The
 // card is then about the nodes that the verdict names, or else about those of the step.
 func (r *Reader) explainViolation(c *Card) {

@@ -3,6 +3,7 @@ package run
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"synod/engine"
 	"synod/engine/script"
@@ -110,34 +111,26 @@ func (r *Reader) Row() []Card {
 			row[i].Title = row[i-1].Title
 		}
 	}
-	at, diagram, grid := r.Run.Time.Cursor(), row[len(row)-1].Diagram, r.Run.stager.last.grid
-	if r.parent != nil && r.Run.Coming() == nil {
-		r.explainViolation(&row[len(row)-1])
+	if r.parent != nil {
+		r.stageCounterexample(row)
+		return row
 	}
-	switch {
-	case r.parent != nil && r.parent.Card().Diagram == DiagramHistory: // timestamps would not show what a rule changes
-		for i := range row {
-			row[i].Diagram = DiagramHistory
-		}
-	case r.parent != nil:
-		for i, grid := 0, r.parent.Card().Grid; i < len(row); i++ {
-			row[i].Grid = grid
-		}
+	staging := r.Run.stager.last
+	last := Card{Kind: YourTurn, Point: r.Run.Time.Cursor(), Diagram: row[len(row)-1].Diagram, Grid: staging.grid, Hidden: staging.hidden}
+	switch x := &r.Run.exercise; {
 	case r.Run.Coming() != nil:
-	case r.Run.Ended() || r.Run.exercise.set == nil:
-		if r.Scene == len(r.scenes)-1 {
-			row = append(row, Card{Kind: Closing, Text: show.Clean(r.Lesson.Exercise().Head.Lesson.Recap), Point: at, Diagram: diagram, Grid: grid})
+		return row
+	case r.Run.Ended() || x.set == nil:
+		if r.Scene < len(r.scenes)-1 {
+			return row
 		}
-	case r.Run.exercise.inside:
-		c := Card{Kind: YourTurn, Point: at, Diagram: diagram, Grid: grid}
-		if at != r.Run.exercise.set.Start() {
-			c.Text = didWithRefusal(at)
-		}
-		row = append(row, c)
-	default:
-		row = append(row, Card{Kind: YourTurn, Point: r.Run.exercise.set.Start(), Diagram: diagram, Grid: grid})
+		last.Kind, last.Text = Closing, show.Clean(r.Lesson.Exercise().Head.Lesson.Recap)
+	case !x.inside:
+		last.Point = x.set.Start()
+	case last.Point != x.set.Start():
+		last.Text = didWithRefusal(last.Point)
 	}
-	return row
+	return append(row, last)
 }
 
 // Card returns the current card.
@@ -260,7 +253,7 @@ func (r *Reader) Answer(place int) string {
 }
 
 // Choices returns the faults or, if faults is false, the other steps that the exercise offers.
-// Steps without effect are left out.
+// Steps without effect, and hidden messages, are left out.
 func (r *Reader) Choices(faults bool) []engine.Choice {
 	if r.Card().Kind != YourTurn || r.Run.OutOfReach() != "" {
 		return nil
@@ -272,9 +265,10 @@ func (r *Reader) Choices(faults bool) []engine.Choice {
 		menu.Crashes, menu.Drops, menu.Dups, menu.Cuts = 0, 0, 0, 0
 	}
 	var out []engine.Choice
-	known := map[engine.Choice]bool{}
+	known, hidden := map[engine.Choice]bool{}, strings.Fields(r.Card().Hidden)
 	for _, c := range w.Enabled(&menu, nil) {
-		if isFault(c) == faults && !known[c] {
+		isHidden := c.Verb.OfMessage() && slices.Contains(hidden, c.Kind)
+		if isFault(c) == faults && !known[c] && !isHidden {
 			known[c] = true
 			out = append(out, c)
 		}

@@ -10,6 +10,7 @@ import (
 // staging is how a script wants its state drawn, after some of its entries.
 type staging struct {
 	grid      bool
+	hidden    string // the arguments of the last hide line
 	pending   string // the highlight line for the next narration or question
 	highlight string // the highlight line of the last one
 }
@@ -24,6 +25,8 @@ func (st staging) after(e *script.Entry) staging {
 	switch {
 	case isStatePicture(e):
 		st.grid = e.Text == "grid"
+	case e.Kind == script.Hide:
+		st.hidden = e.Text
 	case e.Kind == script.Highlight:
 		st.pending = "highlight " + e.Text
 	case e.Kind == script.Narrate || e.Kind == script.Ask:

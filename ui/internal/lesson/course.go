@@ -146,7 +146,7 @@ func (c *Course) showReader(reader *run.Reader, status string, review *review) {
 	if !c.env.NoRecord {
 		reader.Seed, _ = store.Seed() // without one, the answers are in the default order
 	}
-	s := &Screen{host: c.host, course: c, reader: reader, review: review, runs: map[*run.Session]*runview.Run{}, networks: map[*run.Story]*network.Network{}, geometries: map[*run.Session]*geometry{}}
+	s := &Screen{host: c.host, course: c, reader: reader, review: review, runs: map[*run.Session]*runview.Run{}, networks: map[networkKey]*network.Network{}, geometries: map[*run.Session]*geometry{}}
 	s.keys = c.host.Bind(s.bindings())
 	c.host.SetStatus(status)
 	c.host.ShowLesson(s)

@@ -47,7 +47,7 @@ type Screen struct {
 	review *review // nil unless a missed question is being asked again
 
 	runs       map[*run.Session]*runview.Run
-	networks   map[*run.Story]*network.Network
+	networks   map[networkKey]*network.Network
 	geometries map[*run.Session]*geometry
 
 	card      cardState

@@ -96,14 +96,20 @@ func targetOf(c engine.Choice) network.Target {
 // currentNetwork returns the network of the current run, measured on its whole story.
 func (s *Screen) currentNetwork() *network.Network {
 	story := s.reader.Story()
-	if s.networks[story] == nil {
+	key := networkKey{story, network.Hidden(s.shownCard().Hidden)}
+	if s.networks[key] == nil {
 		var states []*engine.World
 		for _, at := range story.Line {
 			states = append(states, at.World)
 		}
-		s.networks[story] = network.New(states...)
+		s.networks[key] = network.NewWithout(key.hidden, states...)
 	}
-	return s.networks[story]
+	return s.networks[key]
+}
+
+type networkKey struct {
+	story  *run.Story
+	hidden network.Hidden
 }
 
 // clickNetwork crashes the host that the card asks for, or takes a step of the exercise.

@@ -57,7 +57,7 @@ type cardLook struct {
 func (f *frame) addCards(contents []*content, fits []fitted, footers []Mark) {
 	for i, c := range contents {
 		look, box := f.lookOfCard(c), f.boxes[i]
-		if box.W <= 0 || box.H <= 0 {
+		if box.W <= 0 || box.H <= 0 || f.hidden.has(string(c.host.id)) {
 			continue
 		}
 		card := Card{Host: c.host.id, Rect: box, Frame: look.frame, Style: look.edge, Hidden: fits[i].hidden, Cut: fits[i].cut, Footer: footers[i]}

@@ -3,6 +3,7 @@ package network
 import (
 	"math"
 	"slices"
+	"strings"
 
 	"synod/engine"
 )
@@ -259,6 +260,23 @@ func (f *frame) addDots(drafts []*chipDraft) {
 		for _, d := range group {
 			f.pic.Chips[0].Messages = append(f.pic.Chips[0].Messages, d.Envelope)
 		}
+	}
+}
+
+// addDotKey explains the symbols of the messages that have no label, if the view asks for that.
+func (f *frame) addDotKey() {
+	if !f.NamesDots {
+		return
+	}
+	var symbols []string
+	for _, c := range f.pic.Chips {
+		for i := 0; i < len(c.Messages) && !c.Labelled; i++ {
+			symbols = append(symbols, f.lookOf(c.Messages[i].Message).symbol)
+		}
+	}
+	slices.Sort(symbols)
+	if marks := strings.Join(slices.Compact(symbols), " "); marks != "" {
+		f.addFootnote(Line{{marks + " other messages in flight", Muted}}, Line{{marks + " messages", Muted}})
 	}
 }
 

@@ -142,6 +142,9 @@ func (r *reader) buildContent(w *engine.World, h *host, cards []nodeCard) *conte
 			r.addRow(c, w, &card, &card.Rows[i])
 		}
 	}
+	if r.isClockSkewed(w, h) {
+		r.addRow(c, w, &cards[0], &engine.Row{Label: "clock", Text: itoa(int(w.Clock(h.id))), Rank: 1})
+	}
 	if len(cards) > 1 { // rows that come and go follow those that stay, so that no row jumps
 		order := [...]int{countRow: 1, vectorRow: 0}
 		slices.SortStableFunc(c.rows, func(a, b row) int { return order[a.kind] - order[b.kind] })
@@ -153,6 +156,11 @@ func (r *reader) buildContent(w *engine.World, h *host, cards []nodeCard) *conte
 		c.state = "leader"
 	}
 	return c
+}
+
+// isClockSkewed reports whether a host's clock differs from that of another host of its group.
+func (r *reader) isClockSkewed(w *engine.World, h *host) bool {
+	return slices.ContainsFunc(h.group.hosts, func(other *host) bool { return w.Clock(other.id) != w.Clock(h.id) })
 }
 
 // stateWord returns a card's state in the vocabulary of the label set.

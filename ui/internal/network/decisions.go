@@ -29,7 +29,7 @@ func (f *frame) readNotes() []cardNote {
 	if f.At == nil {
 		return notes
 	}
-	if !f.hidesOutcome() {
+	if !f.hidesOutcome() && !f.hidden.has(quorumsName) {
 		f.overlap = f.tracker.Quorums(f.At)
 	}
 	f.noteQuorums(notes)

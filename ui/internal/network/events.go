@@ -60,7 +60,7 @@ func (f *frame) addArrivals(refusals bool) {
 		return
 	}
 	for _, s := range f.recent {
-		if s.Choice.Verb != engine.DeliverMsg || s.Taken == nil {
+		if s.Choice.Verb != engine.DeliverMsg || s.Taken == nil || f.isHidden(s.Taken) {
 			continue
 		}
 		from, to := f.byID[s.Taken.From], f.byID[s.Taken.To]

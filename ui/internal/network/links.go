@@ -64,6 +64,9 @@ func (f *frame) addLinks() {
 // isPermanent reports whether the link between two hosts is shown even if nothing travels on it.
 func (f *frame) isPermanent(a, b *host) bool {
 	ga, gb := a.group, b.group
+	if f.hidden.has(string(a.id)) || f.hidden.has(string(b.id)) {
+		return false
+	}
 	if f.ring != nil {
 		apart := abs(slices.Index(ga.hosts, a) - slices.Index(ga.hosts, b))
 		return ga == f.ring && gb == f.ring && (len(ga.hosts) <= maxMeshedPeers && f.plan.isRoomy() || apart == 1 || apart == len(ga.hosts)-1)

@@ -44,9 +44,12 @@ const (
 // New measures a run. The states must belong to one system, and there must be at least one. For a
 // scripted run, pass all states of all branches: cards then have room for everything that they will
 // show. For a run without a script, the first state is enough.
-func New(worlds ...*engine.World) *Network {
+func New(worlds ...*engine.World) *Network { return NewWithout("", worlds...) }
+
+// NewWithout is New for a picture that leaves something out.
+func NewWithout(hidden Hidden, worlds ...*engine.World) *Network {
 	n := &Network{
-		sys: worlds[0].System(), byID: map[engine.NodeID]*host{}, talks: map[[2]*group]bool{}, allies: map[[2]*host]int{},
+		sys: worlds[0].System(), hidden: hidden, byID: map[engine.NodeID]*host{}, talks: map[[2]*group]bool{}, allies: map[[2]*host]int{},
 		plans: map[planKey]*plan{}, losses: map[lossKey]float64{}, lines: map[lossKey][3]int{},
 		layouts: map[[2]int]rated{}, looks: map[*engine.Message]*messageLook{}, tracker: &explain.Tracker{},
 	}

@@ -47,6 +47,7 @@ func (f *frame) readTraffic() (all []message) {
 			all = append(all, f.classify(m.Envelope, m.Progress))
 		}
 	}
+	all = slices.DeleteFunc(all, func(m message) bool { return f.isHidden(m.Message) })
 	for i, c := range f.Press {
 		if m := findMessage(all, c); m != nil && m.number == 0 {
 			m.tier, m.number = numberedTier, i+1

@@ -37,12 +37,14 @@ type View struct {
 	ASCII bool // use only symbols that remain readable in ASCII; implies Box
 
 	FreshOnly bool // show only the messages that the last step sent
+	NamesDots bool // explain the symbols of messages that have no label
 }
 
 // Network is the part of the view that is constant during a run, so that no card moves. It is not
 // safe for concurrent use.
 type Network struct {
 	sys    *engine.System
+	hidden Hidden
 	hosts  []*host // in the order of the system
 	byID   map[engine.NodeID]*host
 	groups []*group // from left to right
@@ -113,7 +115,7 @@ func (n *Network) completeView(v *View) View {
 		view.Remaining = 0
 	}
 	if sys := view.World.System(); !n.matches(sys) {
-		*n = *New(view.World)
+		*n = *NewWithout(n.hidden, view.World)
 	} else {
 		n.sys = sys
 	}
@@ -166,6 +168,7 @@ func (f *frame) build() {
 	f.addDecided()
 	f.addCards(contents, fits, f.addChoices())
 	f.addChips()
+	f.addDotKey()
 	slices.SortStableFunc(f.pic.Links, compareLinks)
 }
 
