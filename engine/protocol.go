@@ -137,7 +137,7 @@ type Role struct {
 	Implied func(n Node) []ImpliedTimer
 	// Suspends, if set, reports whether an armed or implied timer of the node stands still in
 	// simulated time, as a leader's election timer does. When the timer resumes, it starts from the
-	// beginning. The function may inspect other nodes, to stand in for pings that the model leaves out.
+	// beginning. The function may inspect other nodes, to replace pings that the model leaves out.
 	Suspends func(w *World, id NodeID, timer string) bool
 	// Workload declares the requests that its nodes keep issuing in simulated time.
 	Workload Workload
