@@ -71,7 +71,7 @@ func (b body) Chip() engine.Chip {
 		return engine.Chip{}
 	}
 	if name := errorNames[intFromJSON(b.field("code"))]; b.kind == "error" && name != "" {
-		return engine.Chip{Details: []string{name}, Denied: true}
+		return engine.Chip{Name: name, Short: b.kind, Denied: true}
 	}
 	for _, id := range []string{"type", "msg_id", "in_reply_to"} {
 		delete(all, id)

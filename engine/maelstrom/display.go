@@ -1,6 +1,7 @@
 package maelstrom
 
 import (
+	"fmt"
 	"regexp"
 	"slices"
 	"strconv"
@@ -105,18 +106,44 @@ var errorNames = map[int]string{
 	14: "abort", 20: "key-does-not-exist", 21: "key-already-exists", 22: "precondition-failed", 30: "txn-conflict",
 }
 
-// errorResult matches the result of a request that got an error.
-var errorResult = regexp.MustCompile(`\berror-\d+\b`)
+// errorCode matches the code in the result of a request, "error-20", or in the label of a message,
+// "error re1 (code:20)". Its groups are what precedes the code in a label, and the number.
+var errorCode = regexp.MustCompile(`\b(?:error-|(error(?: [\w,-]+){0,2} \(?(?:\w+:\S+ )*)code:)(\d+)\b`)
 
-// formatForDisplay names the error in a client's result, and shortens "time timer"; see
-// [engine.Setup.Notation]. It leaves the text of messages as files and commands have it.
+// formatForDisplay replaces error codes with their names, and shortens "time timer"; see
+// [engine.Setup.Notation].
 func formatForDisplay(text string) string {
 	text = strings.ReplaceAll(text, timerName+" timer", "timer")
-	return errorResult.ReplaceAllStringFunc(text, func(result string) string {
-		code, err := strconv.Atoi(strings.TrimPrefix(result, "error-"))
+	if !strings.Contains(text, "error") {
+		return text
+	}
+	return errorCode.ReplaceAllStringFunc(text, func(match string) string {
+		groups := errorCode.FindStringSubmatch(match)
+		code, err := strconv.Atoi(groups[2])
 		if err != nil || errorNames[code] == "" {
-			return result
+			return match
 		}
-		return errorNames[code]
+		return groups[1] + errorNames[code]
 	})
+}
+
+// describeRivalLeaders is the status of a cluster in which two programs lead in the same term.
+func describeRivalLeaders(w *engine.World) []engine.Status {
+	leaders := map[string]engine.NodeID{}
+	for _, spec := range w.System().Nodes() {
+		p, isProgram := w.Node(spec.ID).(program)
+		if !isProgram || !w.Up(spec.ID) {
+			continue
+		}
+		_, epoch, hasEpoch := strings.Cut(p.leadership(), " in ")
+		if !hasEpoch {
+			continue
+		}
+		if rival := leaders[epoch]; rival != "" {
+			text := fmt.Sprintf("%s and %s both lead in %s", rival, spec.ID, epoch)
+			return []engine.Status{{Text: text, Short: "2 leaders in " + epoch, Risk: true}}
+		}
+		leaders[epoch] = spec.ID
+	}
+	return nil
 }

@@ -116,7 +116,7 @@ func callValidator(name string) func(engine.Node, []string) string {
 }
 
 func buildSetup(cfg engine.Config, ask func(*Memory) Programs) (engine.Setup, error) {
-	s := engine.Setup{Notation: formatForDisplay}
+	s := engine.Setup{Notation: formatForDisplay, Status: describeRivalLeaders}
 	known, err := NewMemory(cfg.Heard)
 	if err != nil {
 		return s, err

@@ -192,7 +192,7 @@ func (a *app) printWalk(ss *searchStart, r *explore.WalkReport, file *script.Scr
 		}
 		return a.printJSON(d)
 	}
-	out := []string{fmt.Sprintf("%s runs, %s steps, seed %d", show.Count(r.Runs), show.Count(r.Steps), r.Seed)}
+	out := []string{fmt.Sprintf("%s, %s, seed %d", prose.Count(r.Runs, "run", "runs"), prose.Count(r.Steps, "step", "steps"), r.Seed)}
 	if r.Stopped != "" {
 		out[0] += ", stopped by " + r.Stopped
 	}

@@ -78,7 +78,7 @@ func (f *frame) placeUrgentLabel(d *chipDraft, berth track) {
 	if d.tier > numberedTier && (berth == nil || d.progress < 0) {
 		return
 	}
-	d.look = f.lookOf(d.Message)
+	d.look = f.currentLook(d)
 	if d.tier <= numberedTier {
 		f.placeChoiceLabel(d)
 		return
@@ -95,7 +95,7 @@ func (f *frame) deservesLabel(d *chipDraft, repeats bool) bool {
 	if d.tier == stuckTier || d.progress < 0 && d.rank >= maxLinkLabels {
 		return false
 	}
-	d.look = f.lookOf(d.Message)
+	d.look = f.currentLook(d)
 	switch {
 	case f.Running && (d.look.quiet || d.progress < 0 || f.cuts.has(d.from, d.to)):
 		return false
@@ -283,7 +283,7 @@ func (f *frame) addDotKey() {
 // placeDots places the dots of messages on one link, and reports whether there was room.
 func (f *frame) placeDots(group []*chipDraft) bool {
 	d := group[0]
-	d.look = f.lookOf(d.Message)
+	d.look = f.currentLook(d)
 	line, way, fraction := f.formatDots(group), f.passablePart(d.from, d.to), f.fractionOf(&d.message)
 	isCut := f.cuts.has(d.from, d.to)
 	switch {

@@ -91,6 +91,18 @@ func (n *Network) lookOf(m *engine.Message) *messageLook {
 	return look
 }
 
+// currentLook returns the look of a message in this frame. In a recording of external programs, a
+// message that never arrives is grey from the step that sends it.
+func (f *frame) currentLook(d *chipDraft) *messageLook {
+	look := f.lookOf(d.Message)
+	if d.tier != freshTier || f.Spare == nil || !f.sys.Protocol().Outside || !f.Spare(d.Message) {
+		return look
+	}
+	dimmed := *look
+	dimmed.hue, dimmed.payloadHue = Muted, Muted
+	return &dimmed
+}
+
 // addForms lists the labels of a chip. Its name and its details give way before its payload does.
 func (n *Network) addForms(look *messageLook, chip *engine.Chip) {
 	add := func(text, payload string) {
@@ -214,7 +226,7 @@ func (f *frame) formatLabel(d *chipDraft, form labelForm, ends string) Line {
 func (f *frame) formatDots(group []*chipDraft) (line Line) {
 	first := group[0]
 	for _, d := range group[:min(len(group), maxDots)] {
-		look := f.lookOf(d.Message)
+		look := f.currentLook(d)
 		dot := Span{look.symbol, look.hue | Bold}
 		if d.tier == stuckTier {
 			dot.Style = Muted
