@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -13,6 +14,8 @@ import (
 	"github.com/adrg/xdg"
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
+
+	"synod/internal/testenv"
 )
 
 // testdata/released lists the commands, flags, settings, keys and JSON fields of each release. All
@@ -128,6 +131,37 @@ func TestReleasedProgramRecordingReplaysWithoutTheProgram(t *testing.T) {
 	for _, want := range []string{`broken("KEPT") is true`, "4 steps", "#d5035392ff217ff0"} {
 		if !strings.Contains(out, want) {
 			t.Errorf("output lacks %q:\n%s", want, out)
+		}
+	}
+}
+
+// releasedModule holds what synod new wrote in the release of 2026-12-26, without its go.mod and its
+// copy of synod, so that it builds against this source.
+const releasedModule = "./testdata/released/2026-12-26/module"
+
+func TestReleasedModuleBuildsAndRuns(t *testing.T) {
+	testenv.NeedLong(t, "it links two programs")
+	program := filepath.Join(t.TempDir(), "commit.exe")
+	for _, args := range [][]string{{"test", releasedModule}, {"build", "-o", program, releasedModule}} {
+		if output, err := exec.Command("go", args...).CombinedOutput(); err != nil {
+			t.Fatalf("go %s: %v\n%s", args[0], err, output)
+		}
+	}
+	for _, row := range []struct {
+		args, want string
+		status     int
+	}{
+		{"run transfer", "its only expectation holds", 0},
+		{"grade", "transfer", 0},
+		{"check transfer --off wait-for-word", "YES", 1},
+		{"play commit --plain", "returns committed", 0},
+	} {
+		cmd := exec.Command(program, strings.Fields(row.args)...)
+		cmd.Env = append(os.Environ(), "XDG_DATA_HOME="+t.TempDir(), "XDG_CONFIG_HOME="+t.TempDir())
+		cmd.Stdin = strings.NewReader("play 10\nquit\n")
+		output, err := cmd.CombinedOutput()
+		if cmd.ProcessState.ExitCode() != row.status || !strings.Contains(string(output), row.want) {
+			t.Errorf("%s: got %v, want status %d and %q in:\n%s", row.args, err, row.status, row.want, output)
 		}
 	}
 }
