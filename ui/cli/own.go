@@ -15,11 +15,9 @@ import (
 	"synod/engine"
 	"synod/engine/maelstrom"
 	"synod/engine/script"
-	"synod/internal/prose"
 	"synod/presets"
 	"synod/ui"
 	"synod/ui/own"
-	"synod/ui/plain"
 )
 
 // ownFlags holds the flags of synod own.
@@ -310,21 +308,4 @@ func (a *app) programCommandSuffix() string {
 		words = append(words, shellQuote(w))
 	}
 	return fmt.Sprint(strings.Join(words, " "))
-}
-
-// failIfStepsSkipped makes a replay with the user's programs fail if it left steps out, unless --go-on
-// was given. Such a run may meet its expectations although the bug is still there.
-func (a *app) failIfStepsSkipped(r *plain.Run) {
-	if a.programs == nil || r.Err != nil || a.programs.cmd.Flags().Changed("go-on") {
-		return
-	}
-	skipped := 0
-	for _, ev := range r.Events {
-		if ev.Skipped && ev.Entry.Kind == script.Choose {
-			skipped++
-		}
-	}
-	if skipped > 0 {
-		r.Err = fmt.Errorf("%d of %s could not be taken, so this run does not show that the bug is fixed; search again, or allow skipped steps with --go-on", skipped, prose.Count(skipped+r.Steps, "step", "steps"))
-	}
 }

@@ -89,8 +89,9 @@ func (a *app) playPlain(s *script.Script, o plain.Options) error {
 	if len(a.with) > 0 && slices.ContainsFunc(s.Entries, isNarrative) {
 		err = a.printLines("The narration and questions below were written for the file's own settings.", "")
 	}
-	a.failIfStepsSkipped(r)
-	return errors.Join(err, r.Text(a.out, o), r.Err)
+	err = errors.Join(err, r.Text(a.out, o))
+	a.judgeSkippedSteps(r)
+	return errors.Join(err, r.Err)
 }
 
 func (a *app) playJSON(s *script.Script) error {
@@ -98,7 +99,7 @@ func (a *app) playJSON(s *script.Script) error {
 	if err != nil {
 		return err
 	}
-	a.failIfStepsSkipped(r)
+	a.judgeSkippedSteps(r)
 	return errors.Join(a.printJSON(r.Document()), r.Err)
 }
 

@@ -49,6 +49,29 @@ func (o Options) withDefaults() Options {
 	return o
 }
 
+// OptionsCovering returns the options of a search of the same cluster as a recorded run. It returns
+// false if the run has a fault that no search injects, such as a crash.
+func OptionsCovering(sys *engine.System, run []engine.Choice) (Options, bool) {
+	cfg := sys.Config()
+	o := Options{Seed: 1, Reliable: cfg.Menu.Drops == 0}
+	o.Config = withSetting(withSetting(o.Config, "service", "all"), "revision", 2)
+	o.Config = withSetting(o.Config, "nodes", cfg.Int("nodes"))
+	for _, name := range []string{"workload", "topology", "isolation"} {
+		o.Config = withSetting(o.Config, name, cfg.Word(name))
+	}
+	isProgram := func(id engine.NodeID) bool { return sys.Role(id) != nil && sys.Role(id).ID == "node" }
+	for _, c := range run {
+		switch {
+		case c.Verb == engine.CallOp, c.Verb == engine.DeliverMsg, c.Verb == engine.FireTimer:
+		case c.Verb == engine.DropMsg && isProgram(c.From) && isProgram(c.To) && cfg.Word("workload") != "kafka":
+			o.Reliable = false
+		default:
+			return o, false
+		}
+	}
+	return o, true
+}
+
 // randomRun is a finished run with what is needed to shrink it.
 type randomRun struct {
 	*runner
