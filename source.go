@@ -91,6 +91,7 @@ import "embed"
 //go:embed ui/cli/*.txt
 //go:embed ui/cli/lab/*.synod
 //go:embed ui/cli/lab/*.txt
+//go:embed ui/cli/lab/*.zip
 //go:embed ui/cli/syntax/*.vim
 //go:embed ui/internal/cardpage/*.css
 //go:embed ui/internal/cardpage/*.html

@@ -50,7 +50,7 @@ func TestCompletionsFollowTheUsageLine(t *testing.T) {
 		"open mon":                         "monotonic-reads monday.txt",
 		"handout ":                         "L1 monday.txt",
 		"open basic-paxos --beside raft-b": "raft-basic",
-		"lab ":                             "paxos",
+		"lab ":                             "paxos programs",
 		"lab paxos x --part ":              "acceptor learner",
 		"glossary quo":                     "quorum",
 		"course re":                        "reset review",

@@ -1,32 +1,47 @@
 package cli
 
 import (
+	"archive/zip"
+	"bytes"
 	"embed"
 	"io/fs"
+	"os"
 	"path"
+	"path/filepath"
 	"slices"
+	"strings"
 
 	"github.com/spf13/cobra"
 
 	"synod/engine"
 )
 
-// labFiles holds a template for each role that a student can implement, and the scenarios that
-// grade them.
+// labFiles holds a template for each role that a student can implement, the scenarios that grade
+// them, and programLabArchive.
 //
 //go:embed lab
 var labFiles embed.FS
 
+// programLabArchive is examples/lab, which cannot be embedded in place because it contains Go modules.
+// "go test ./ui/cli -run LabArchive -update" regenerates it.
+const programLabArchive = "lab/programs.zip"
+
 var labParts = []string{"acceptor", "proposer", "learner"}
 
-// labCommand returns synod lab, which creates a module with one Paxos role left to implement.
+// labCommand returns synod lab, which creates a module with one Paxos role left to implement, or the
+// lab for students' own programs.
 func (a *app) labCommand() *cobra.Command {
 	var from, part string
 	var force outputFile
-	cmd := newCommand("lab paxos DIR [--part PART] [--source DIR] [--force]", cobra.ExactArgs(2), func(args []string) error {
+	var cmd *cobra.Command
+	cmd = newCommand("lab paxos|programs DIR [--part PART] [--source DIR] [--force]", cobra.ExactArgs(2), func(args []string) error {
 		switch {
+		case args[0] == "programs" && (cmd.Flags().Changed("part") || from != ""):
+			return usageErrorf("--part and --source apply only to synod lab paxos; remove them")
+		case args[0] == "programs":
+			return a.writeProgramLab(args[1], force.force)
 		case args[0] != "paxos":
-			return usageErrorf("there is no lab for '%s'; expected paxos", args[0])
+			return usageErrorf("there is no lab for '%s'; expected paxos or programs", args[0])
 		case !slices.Contains(labParts, part):
 			return usageErrorf("there is no part '%s'; expected %s", part, engine.Nearest(part, labParts))
 		}
@@ -38,6 +53,46 @@ func (a *app) labCommand() *cobra.Command {
 	addSourceFlag(cmd, &from)
 	force.addForceFlag(cmd)
 	return cmd
+}
+
+// writeProgramLab writes a copy of examples/lab to dir.
+func (a *app) writeProgramLab(dir string, force bool) error {
+	files, err := programLabFiles()
+	if err != nil {
+		return err
+	}
+	if err := a.writeModuleFiles(dir, files, force); err != nil {
+		return err
+	}
+	for _, f := range files {
+		if !strings.HasPrefix(f[1], "#!") {
+			continue
+		}
+		if err := os.Chmod(filepath.Join(dir, f[0]), 0o755); err != nil {
+			return err
+		}
+	}
+	return a.printLines("Created a lab in " + dir + "; its README.md describes it. Next, in its folder python or go: synod own -- ./run broadcast")
+}
+
+// programLabFiles returns the files of programLabArchive, as pairs of name and content.
+func programLabFiles() (files [][2]string, err error) {
+	packed, err := labFiles.ReadFile(programLabArchive)
+	if err != nil {
+		return nil, err
+	}
+	archive, err := zip.NewReader(bytes.NewReader(packed), int64(len(packed)))
+	if err != nil {
+		return nil, err
+	}
+	for _, f := range archive.File {
+		text, err := fs.ReadFile(archive, f.Name)
+		if err != nil {
+			return nil, err
+		}
+		files = append(files, [2]string{f.Name, string(text)})
+	}
+	return files, nil
 }
 
 // labModuleFiles returns the files of a lab module, as pairs of name and content.

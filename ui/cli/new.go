@@ -110,9 +110,10 @@ func (a *app) writeModuleFiles(dir string, files [][2]string, force bool) error 
 	outs := make([]*outputFile, len(files))
 	for i, f := range files {
 		outs[i] = &outputFile{path: filepath.Join(dir, f[0]), option: "new", force: force}
-	}
-	if err := os.MkdirAll(dir, 0o755); err != nil {
-		return usageErrorf("cannot create the folder '%s': %w", dir, err)
+		folder := filepath.Dir(outs[i].path)
+		if err := os.MkdirAll(folder, 0o755); err != nil {
+			return usageErrorf("cannot create the folder '%s': %w", folder, err)
+		}
 	}
 	for _, o := range outs {
 		if err := a.checkWritable(o, nil); err != nil {
