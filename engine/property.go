@@ -71,7 +71,8 @@ type Property struct {
 	// was already checked, so it may skip what the step left unchanged.
 	OnChange func(s *Step, after *World) Verdict
 	// AtRest declares that OnWorld reads only nodes, facts and the client history, not messages in
-	// flight or cut links. The model checker then checks states that share those parts only once.
+	// flight, cut links or which hosts are up. The model checker then checks states that share those
+	// parts only once.
 	AtRest bool
 	// OnHistory checks the client history each time an operation returns.
 	OnHistory func(h History) Verdict

@@ -69,6 +69,13 @@ type Setup struct {
 	Stamped int64
 	// Unlike lists the roles for which Role.Alike and Role.Sink do not apply in this configuration.
 	Unlike []string
+	// AlikeRoutes declares that the nodes of CallSpec.Via differ only in their names in the initial
+	// state. Unlike with Role.Alike, messages, facts and the client history may name them.
+	AlikeRoutes bool
+	// Settled, if set, reports whether neither the pending operations of h nor the calls that are left
+	// can exercise or violate the OnHistory property with the given ID. With an empty ID, it reports
+	// whether the history can no longer change. The model checker ends a run there.
+	Settled func(property string, h History, left []Choice) bool
 	// Lacks names the guarantees that this configuration lacks apart from switched-off rules, such
 	// as intersecting quorums. Rules may have variants for them; see Instead.
 	Lacks []string

@@ -77,3 +77,15 @@ func (l *Lab) Rename(r Renaming, i int, h Host, m *Message) (Host, *Message) {
 	}
 	return renamed, m
 }
+
+// CallReductions returns Setup.AlikeRoutes and Setup.Settled. The first is false once a step has been
+// taken, if a ban may single out a node, or if crashes have other losses than the default. It is
+// exported for the model checker.
+func (w *World) CallReductions() (alikeRoutes bool, settled func(string, History, []Choice) bool) {
+	sys := w.sys
+	isSpecific := func(b Ban) bool {
+		return b.While != "" || slices.ContainsFunc(sys.nodes, func(n NodeSpec) bool { return strings.Contains(b.Line(), string(n.ID)) })
+	}
+	menu := &sys.cfg.Menu
+	return sys.setup.AlikeRoutes && w.steps == 0 && len(menu.Losses) == 0 && !slices.ContainsFunc(menu.Never, isSpecific), sys.setup.Settled
+}

@@ -59,16 +59,18 @@ func build(cfg engine.Config) (engine.Setup, error) {
 		return engine.Setup{}, err
 	}
 	setup := engine.Setup{
-		Properties: s.properties(),
-		Status:     s.summarize,
-		Notation:   s.displayVersions,
-		Schema:     schema(),
-		Moot:       s.mootProperties(),
-		Needs:      s.needs(),
-		Panels:     s.panels(),
-		Notes:      s.configNotes(),
-		ClockTick:  s.clockTick(),
-		Clockless:  !s.Stamps() && s.reap != ReapAfterTime && s.hintWindow == 0,
+		Properties:  s.properties(),
+		Status:      s.summarize,
+		Notation:    s.displayVersions,
+		Schema:      schema(),
+		Moot:        s.mootProperties(),
+		Needs:       s.needs(),
+		Panels:      s.panels(),
+		Notes:       s.configNotes(),
+		ClockTick:   s.clockTick(),
+		AlikeRoutes: len(cfg.Start) == 0 && s.areNodesAlike(),
+		Settled:     isSettled,
+		Clockless:   !s.Stamps() && s.reap != ReapAfterTime && s.hintWindow == 0,
 	}
 	var st startState
 	for _, id := range s.shape.Nodes {

@@ -24,5 +24,6 @@
 //
 // Most states of a protocol differ only in what the question cannot observe. The search finds that
 // out by itself (unobserved.go): messages that will never have an effect (obsolete.go), the states
-// between steps that stay within a host (merge.go), and facts that nothing reads (unread.go).
+// between steps that stay within a host (merge.go), and facts that nothing reads (unread.go). A
+// large search also answers read-only requests at once (eager.go), and omits calls (calls.go).
 package explore

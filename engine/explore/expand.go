@@ -31,13 +31,17 @@ type worker struct {
 	factTerms          []uint64 // by fact set
 	historySteps       pairMap[historyStep]
 	envSteps           pairMap[envStep]
-	crashDeltas        [][]uint64 // by environment; see fewerCrashDeltas
+	restarts           pairMap[bool] // by host value before and after; see restartChangesNodes
+	crashDeltas        [][]uint64    // by environment; see fewerCrashDeltas
 
 	// What Reductions.Unobserved omits.
 	obsolete   obsoleteLog
 	silent     silentSearch
 	factReads  factReads
 	termOfFact map[engine.Fact]uint64
+	echoes     [][]echo      // by local state
+	echoed     []uint32      // the result of takeEchoes
+	settled    pairMap[bool] // by history and environment
 
 	// The row being expanded.
 	tag       uint8        // the tag of its successors' level
@@ -106,6 +110,9 @@ func newWorker(s *search, w *engine.World, o *Options) *worker {
 // expandRow takes every enabled choice in the state r.
 func (wk *worker) expandRow(r row) {
 	p := wk.pool
+	if p.omit.settled != nil && wk.isSettled(r) {
+		return
+	}
 	wk.parent = wk.rowKey(r)
 	wk.resetBans()
 	wk.prev = wk.previousStepOf(r)

@@ -95,7 +95,7 @@ func (wk *worker) checkState(r row, key, parent uint64) {
 // result is cached, and a sample of cache hits is verified.
 func (wk *worker) checkStateProperties(r row, key, parent uint64) {
 	if !wk.ignoresNetwork {
-		wk.recordHits(key, parent, wk.evalStateProperties(r))
+		wk.recordHits(key, parent, wk.evalStateProperties(r, true))
 		return
 	}
 	wk.scratch = r.appendNetworkFreeKey(wk.pool, wk.scratch[:0])
@@ -105,17 +105,17 @@ func (wk *worker) checkStateProperties(r row, key, parent uint64) {
 		if len(wk.verdictCache) >= maxCachedResults {
 			clear(wk.verdictCache)
 		}
-		stopMask = wk.evalStateProperties(r)
+		stopMask = wk.evalStateProperties(r, !wk.pool.reduce.large)
 		wk.verdictCache[string(wk.scratch)] = stopMask
-	case wk.checker.sampleNext() && stopMask != wk.evalStateProperties(r):
+	case wk.checker.sampleNext() && stopMask != wk.evalStateProperties(r, true):
 		wk.err = errors.New("a property gives different verdicts on two states with the same nodes, facts and client history, although AtRest declares that it reads nothing else")
 	}
 	wk.recordHits(key, parent, stopMask)
 }
 
 // evalStateProperties evaluates the OnWorld properties on r and returns those that end the search.
-func (wk *worker) evalStateProperties(r row) (stopMask uint64) {
-	w := wk.observeState(r)
+func (wk *worker) evalStateProperties(r row, withFlight bool) (stopMask uint64) {
+	w := wk.observeState(r, withFlight)
 	for i, prop := range wk.pool.props {
 		if prop.OnWorld != nil {
 			stopMask |= wk.noteVerdict(i, prop.OnWorld(w))
@@ -165,13 +165,13 @@ const maxCachedResults = 1 << 18
 // holdsIn reports whether the predicate holds in the state r.
 func (pr *predicate) holdsIn(wk *worker, r row) (bool, error) {
 	if pr.reads == nil {
-		return pr.eval(wk.observeState(r))
+		return pr.eval(wk.observeState(r, true))
 	}
 	pr.key = pr.cacheKey(wk.pool, r)
 	if yes, known := pr.cache[string(pr.key)]; known {
 		return yes, nil
 	}
-	yes, err := pr.eval(wk.observeState(r))
+	yes, err := pr.eval(wk.observeState(r, pr.reads.Flight))
 	if len(pr.cache) >= maxCachedResults {
 		clear(pr.cache)
 	}

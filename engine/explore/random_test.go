@@ -205,6 +205,7 @@ func TestReductionsAgreeWithUnreducedSearch(t *testing.T) {
 			{Reductions{Unobserved: true}, true},
 			{Reductions{Unobserved: true, Sinks: true, Symmetry: true, Slow: true}, true},
 			{Reductions{Unobserved: true, Sinks: true, Symmetry: true, Slow: true, Advisory: true}, false},
+			{Reductions{Unobserved: true, Sinks: true, Symmetry: true, Slow: true, large: true}, false},
 		} {
 			o.Reduce = v.reduce
 			r, done := searchForVerdict(t, x.w, o)

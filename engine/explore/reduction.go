@@ -34,6 +34,7 @@ type Reductions struct {
 	Unobserved bool
 
 	needs        *needs // shared by the attempts of one search
+	large        bool   // adds the reductions for large searches, in eager.go and calls.go
 	minListeners int    // lower bound on the sinks of each kind that are kept; see sinkReduction
 }
 
@@ -41,6 +42,7 @@ type Reductions struct {
 type reductionUse struct {
 	advisory, sinks, rpc    atomic.Bool
 	messages, merged, facts atomic.Bool
+	echoes, settled         atomic.Bool
 	omittedFacts            sync.Map      // the kinds of facts, as keys
 	compared                atomic.Uint64 // bit set of the properties that may need more sinks to be reached
 }
@@ -55,6 +57,9 @@ const (
 	descObsolete   = "obsolete messages are discarded"
 	descMerged     = "silent steps are merged"
 	descFacts      = "unused facts are omitted"
+	descEchoes     = "read-only requests are answered at once"
+	descSettled    = "runs end when the verdict on their calls is settled"
+	descRoutes     = "calls to symmetric nodes count as one"
 	descUnobserved = "what the question cannot observe is omitted"
 	descSentSet    = "delivered messages stay in flight"
 	descUnknown    = "a reduction that is unsound here"
@@ -71,6 +76,9 @@ func (s *search) usedReductions() []string {
 		{did.messages.Load(), descObsolete},
 		{did.merged.Load(), descMerged},
 		{did.facts.Load(), descFacts},
+		{did.echoes.Load(), descEchoes},
+		{did.settled.Load(), descSettled},
+		{len(s.pool.mirrored) > 0, descRoutes},
 		{did.advisory.Load(), descAdvisory},
 		{did.sinks.Load(), descSinks},
 		{did.rpc.Load(), descRPC},
@@ -262,7 +270,7 @@ func newDelayReduction(sys *engine.System, props []*engine.Property, o *Options)
 		if p.OnWorld == nil {
 			continue
 		}
-		s.hosts = false
+		s.hosts = s.hosts && o.Reduce.large // see restartChangesNodes
 		if !p.AtRest {
 			return delayReduction{}
 		}
@@ -288,11 +296,30 @@ func (wk *worker) mergeCrashAsDelay(r row, mv *move) (taken bool) {
 		return true // observable by a property or a client
 	}
 	wk.mergeRestart(mv)
+	if wk.hasStateProperty && (mv.followUp == nil || wk.restartChangesNodes(mv)) {
+		mv.followUp, mv.followUpHost = nil, -1
+		return true
+	}
 	if e := mv.followUp; e != nil && p.net == engine.Fifo && (e.recorded != 0 || e.clientEvents != 0) {
 		mv.followUp, mv.followUpHost = nil, -1 // on FIFO links only a restart without facts or client events can be merged
 		return true
 	}
 	return mv.followUp != nil
+}
+
+// restartChangesNodes reports whether a property that reads only nodes, facts and the history can tell
+// the state after the crash mv from that after its restart.
+func (wk *worker) restartChangesNodes(mv *move) bool {
+	if changes, known := wk.restarts.get(mv.effect.host, mv.followUp.host); known {
+		return *changes
+	}
+	p := wk.pool
+	down, up := p.hosts.at(mv.effect.host), p.hosts.at(mv.followUp.host)
+	differs := func(id engine.NodeID) bool {
+		return !slices.Equal(p.sys.NodeIn(down.host, down.value, id).AppendTo(nil), p.sys.NodeIn(up.host, up.value, id).AppendTo(nil))
+	}
+	changes := !mv.followUp.isSilent() || slices.ContainsFunc(p.sys.NodesOn(p.sys.Hosts()[down.host]), differs)
+	return *wk.restarts.put(mv.effect.host, mv.followUp.host, changes)
 }
 
 // crashIsNoOp reports whether a crash and restart change only the crash budget.
@@ -373,6 +400,9 @@ func (s *search) runOnce(ctx context.Context) (*Report, error) {
 	}
 	if err := s.finishReport(); err != nil {
 		return nil, s.diagnoseBadTrace(ctx, err)
+	}
+	if s.report.hit != nil && s.pool.reduced.echoes.Load() {
+		return s.report, s.shrinkTrace(ctx)
 	}
 	return s.report, nil
 }

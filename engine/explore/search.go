@@ -115,6 +115,10 @@ func newSearchFor(w *engine.World, o Options, props []*engine.Property, stopOnBr
 	s := &search{opts: o, original: original, start: w, visited: newVisitedSet(o.Workers), pool: newPool(w, props, stopOnBreak, stopOnReach, o.Reduce)}
 	s.pool.delay = delay
 	s.pool.omit = newOmissions(s.pool, &o)
+	if o.Reduce.large {
+		s.pool.omit.echoes = mayEcho(s.pool, w)
+		s.pool.reduceCalls(w, &o)
+	}
 	s.report = &Report{Workers: o.Workers, Network: w.System().Config().Network, about: o.Property, pool: s.pool, start: w}
 	s.report.reached = o.Reduce.needs.reached
 	for i, p := range props {

@@ -100,8 +100,16 @@ func runStages(ctx context.Context, w *engine.World, o Options, emit func(Early)
 			return nil, err
 		}
 	}
+	return searchLarge(ctx, w, o, known, found, emit)
+}
+
+// searchLarge runs the last stages. known is the report of an earlier search that stopped, and found has
+// a run or is nil. Until there is a run, it adds the reductions for large searches.
+func searchLarge(ctx context.Context, w *engine.World, o Options, known, found *Report, emit func(Early)) (*Report, error) {
+	large := o
+	large.Reduce.large = o.Reduce.Unobserved
 	if found == nil {
-		switch last, err := searchWithGrowingBounds(ctx, w, o, emit); {
+		switch last, err := searchWithGrowingBounds(ctx, w, large, emit); {
 		case err != nil:
 			return nil, err
 		case last == nil:
@@ -115,16 +123,25 @@ func runStages(ctx context.Context, w *engine.World, o Options, emit func(Early)
 			return known, nil
 		}
 	}
+	if found == nil {
+		r, err := Search(ctx, w, large)
+		switch {
+		case err != nil || r.Exhausted || r.hasRun() && !r.Longer:
+			return r, err
+		case !r.hasRun():
+			return mergeStopped(r, known, nil), nil
+		}
+		found = r
+		emit(Early{Report: r, Menu: w.System().Config().Menu})
+	}
 	r, err := Search(ctx, w, o)
 	switch {
 	case err != nil || r.hasRun():
 		return r, err
 	case r.Stop != 0:
 		return mergeStopped(r, known, found), nil
-	case found != nil:
-		return blameReduction(ctx, w, o, r, found)
 	}
-	return r, nil
+	return blameReduction(ctx, w, o, r, found)
 }
 
 // mergeStopped combines the report of a full search that stopped at a limit with an earlier report,

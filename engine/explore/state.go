@@ -103,15 +103,19 @@ func (p *pool) groupIntoPackets(flight []*engine.Message) [][]*engine.Message {
 }
 
 // unpackState rebuilds the World that r stands for.
-func (p *pool) unpackState(r row) *engine.World { return p.sys.Build(p.unpackParts(r)) }
+func (p *pool) unpackState(r row) *engine.World { return p.sys.Build(p.unpackParts(r, true)) }
 
-func (p *pool) unpackParts(r row) engine.Parts {
+func (p *pool) unpackParts(r row, withFlight bool) engine.Parts {
 	parts := engine.Parts{
 		Facts: p.facts.at(r[rowFacts]).facts(), History: p.histories.at(r[rowHistory]).history, Rest: p.envs.at(r[rowEnv]).value, Print: r.fingerprint(),
+		Hosts: make([]engine.Host, 0, p.numHosts),
 	}
 	for _, id := range r.localStates() {
 		at := p.locals.at(id)
 		parts.Hosts = append(parts.Hosts, p.hosts.at(at.value).value)
+		if !withFlight {
+			continue
+		}
 		for _, mail := range p.inboxes.at(at.inbox).packets {
 			parts.Flight = append(parts.Flight, p.packets.at(mail).queue...)
 		}
@@ -268,6 +272,7 @@ type pool struct {
 	sys         *engine.System
 	menu        engine.Menu
 	calls       []engine.Choice    // every call that the menu offers
+	mirrored    []engine.Choice    // those of them that symmetry makes redundant
 	props       []*engine.Property // checked: the invariants and the reachability properties
 	stopOnBreak uint64             // bit set over props: those that end the search when violated
 	stopOnReach uint64             // bit set over props: those that end it when reached
@@ -320,7 +325,8 @@ func (p *pool) internHost(l *engine.Lab, i int, h engine.Host, scratch []byte) (
 	h = p.pruneHost(i, h)
 	b := p.sys.AppendHost(engine.AppendInt(scratch[:0], int64(i)), i, h)
 	id := p.hosts.intern(string(b), func() hostValue {
-		return hostValue{i, h, p.sys.HostTerm(i, h), h.Down(), l.Choices(i, h, &p.menu)}
+		choices := slices.DeleteFunc(l.Choices(i, h, &p.menu), func(c engine.Choice) bool { return slices.Contains(p.mirrored, c) })
+		return hostValue{i, h, p.sys.HostTerm(i, h), h.Down(), choices}
 	})
 	return id, b
 }

@@ -58,6 +58,9 @@ func (wk *worker) flushSuccessors() {
 // queueSuccessor adds succ, which must be the next free element of pending, to the batch. It
 // records a hit for each property in stopMask.
 func (wk *worker) queueSuccessor(r row, succ *successor, stopMask uint64) {
+	if wk.pool.omit.echoes {
+		wk.takeEchoes(r, succ)
+	}
 	if wk.symmetry != nil {
 		succ.key = wk.successorKey(r, wk.changes[succ.changes[0]:], succ.env, succ.facts, succ.history)
 	}

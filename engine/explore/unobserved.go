@@ -31,11 +31,13 @@ func restartWith(change func(*needs)) *reductionError {
 // omissions are the parts of Reductions.Unobserved that are sound for one search.
 type omissions struct {
 	*needs
-	messages  bool     // obsolete messages are discarded
-	facts     bool     // unread facts are not recorded
-	keptFacts []string // the kinds that are recorded and never forgotten
-	pruned    []bool   // by host: its values are pruned; nil if none is
-	merged    []bool   // by host: its silent steps are merged; nil if no host's are
+	messages  bool                                               // obsolete messages are discarded
+	facts     bool                                               // unread facts are not recorded
+	keptFacts []string                                           // the kinds that are recorded and never forgotten
+	pruned    []bool                                             // by host: its values are pruned; nil if none is
+	merged    []bool                                             // by host: its silent steps are merged; nil if no host's are
+	echoes    bool                                               // echoes are taken eagerly
+	settled   func(string, engine.History, []engine.Choice) bool // engine.Setup.Settled; nil if every state is expanded
 	// freeFollowUps is true if a merged reply or restart does not count as a step.
 	freeFollowUps bool
 }

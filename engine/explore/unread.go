@@ -125,9 +125,10 @@ func (wk *worker) watchFacts(facts engine.Facts) engine.Facts {
 	return facts.Watched(wk.factReads.onRead)
 }
 
-// observeState returns the state of r as a property, a goal or a ban may see it.
-func (wk *worker) observeState(r row) *engine.World {
-	parts := wk.pool.unpackParts(r)
+// observeState returns the state of r as a property, a goal or a ban may see it. One that
+// reads no messages in flight can do without them.
+func (wk *worker) observeState(r row, withFlight bool) *engine.World {
+	parts := wk.pool.unpackParts(r, withFlight)
 	parts.Facts = wk.watchFacts(parts.Facts)
 	return wk.pool.sys.Build(parts)
 }

@@ -1,0 +1,83 @@
+package explore
+
+import (
+	"slices"
+
+	"synod/engine"
+)
+
+// Two reductions of the clients' calls, which a protocol declares in its engine.Setup.
+
+// reduceCalls turns on those that are sound for a search from w.
+func (p *pool) reduceCalls(w *engine.World, o *Options) {
+	alikeRoutes, settled := w.CallReductions()
+	if alikeRoutes && o.Reduce.Symmetry {
+		p.mirrored = p.mirroredRoutes()
+	}
+	if readsOnlyHistory(p, o) {
+		p.omit.settled = settled
+	}
+}
+
+// mirroredRoutes returns the routes of calls that only mirror others. If the nodes that take
+// requests are alike, any run can be renamed so that the calls first use them in the order of their
+// names. The k-th call that may go to any node then needs only the first k of those that no call names.
+func (p *pool) mirroredRoutes() []engine.Choice {
+	var named []string
+	for _, c := range p.menu.Calls {
+		named = append(append(named, c.Args()...), string(c.From))
+	}
+	var needed []engine.Choice
+	open := 0
+	for _, c := range p.menu.Calls {
+		routes, unnamed := p.sys.OfferedAs(&p.menu, c), 0
+		if len(routes) > 1 {
+			open++
+		}
+		for _, route := range routes {
+			if _, via := route.SplitVia(); len(routes) > 1 && !slices.Contains(named, string(via)) {
+				unnamed++
+				if unnamed > open {
+					continue
+				}
+			}
+			needed = append(needed, route)
+		}
+	}
+	return slices.DeleteFunc(slices.Clone(p.calls), func(c engine.Choice) bool { return slices.Contains(needed, c) })
+}
+
+// readsOnlyHistory reports whether the question reads only the client history.
+func readsOnlyHistory(p *pool, o *Options) bool {
+	readsMore := func(prop *engine.Property) bool {
+		return prop.OnFact != nil || prop.OnNode != nil || prop.OnWorld != nil
+	}
+	if r := o.Reads; o.Goal != nil && (r == nil || r.Facts || r.Links || r.Flight || len(r.Hosts) > 0) {
+		return false
+	}
+	return !slices.ContainsFunc(p.props, readsMore)
+}
+
+// isSettled reports whether no run from r can change the answer to a question about the client history.
+func (wk *worker) isSettled(r row) bool {
+	if settled, known := wk.settled.get(r[rowHistory], r[rowEnv]); known {
+		return *settled
+	}
+	p := wk.pool
+	history, env := p.histories.at(r[rowHistory]).history, p.envs.at(r[rowEnv]).value
+	var left []engine.Choice
+	isNext := func(c engine.Choice) bool { return env.InTurn(&p.menu, history, c) }
+	if len(history.AllPending()) > 0 || slices.ContainsFunc(p.calls, isNext) {
+		anyOrder := p.menu
+		anyOrder.InOrder = false
+		left = slices.DeleteFunc(slices.Clone(p.calls), func(c engine.Choice) bool { return !env.Offers(&anyOrder, c) })
+	}
+	settled := wk.goal == nil || p.omit.settled("", history, left)
+	for _, prop := range p.props {
+		settled = settled && (prop.OnHistory == nil || p.omit.settled(prop.ID, history, left))
+	}
+	if settled {
+		p.reduced.settled.Store(true)
+	}
+	return *wk.settled.put(r[rowHistory], r[rowEnv], settled)
+}

@@ -1,0 +1,107 @@
+package explore
+
+import (
+	"context"
+	"slices"
+	"testing"
+
+	"synod/engine"
+	"synod/engine/enginetest"
+	"synod/internal/testenv"
+	"synod/presets"
+)
+
+var allReductions = Reductions{Unobserved: true, Sinks: true, Symmetry: true, Slow: true}
+
+// storeCase is a question about the quorum store, whose calls may go to any node.
+type storeCase struct {
+	settings, off, calls, property string
+	menu                           engine.Menu
+	uses                           []string // reductions that must have an effect
+}
+
+func (c storeCase) start(t *testing.T) *engine.World {
+	c.menu.AnyVia = true
+	setup := enginetest.Setup{Network: engine.SentSet, Settings: c.settings, Off: c.off, Calls: c.calls, Promised: c.property, Menu: c.menu}
+	return setup.World(t, presets.Protocols().Find("quorum"))
+}
+
+// The reductions of a large search keep the verdict, and the staged search still ends with a shortest run.
+func TestLargeReductionsKeepVerdictAndLength(t *testing.T) {
+	const stale, putGet = "NO-STALE-AFTER-ACK", "c1 put k a, c2 get k"
+	all := []string{descEchoes, descSettled, descRoutes}
+	quiet, crash, ordered := engine.Menu{NoFire: true}, engine.Menu{NoFire: true, Crashes: 1}, engine.Menu{NoFire: true, InOrder: true}
+	for _, c := range testenv.Sample(t, []storeCase{
+		{"", "", putGet, stale, quiet, all},
+		{"r=1 w=2", "", putGet, stale, quiet, all},
+		{"n=2 nodes=2 r=1", "", putGet, stale, engine.Menu{Crashes: 1}, all},
+		{"n=2 nodes=2 r=1 w=1 stand-in=hint", "", putGet, stale, engine.Menu{}, all},
+		{"n=2 nodes=2 r=1 stand-in=hint", "hints-are-no-replicas", putGet, stale, engine.Menu{InOrder: true}, all},
+		{"n=2 nodes=2 r=1", "unknown-is-not-failed", putGet, "HONEST", engine.Menu{}, all},
+		{"n=2 nodes=2 r=1", "", "c1 put k a, c2 get k, c2 get k", "LIN", quiet, nil},
+		{"n=2 nodes=2 repair=before", "", "c1 put k a, c2 get k, c2 get k", "LIN", quiet, all},
+		{"r=1 w=3", "count-replicas", "c1 put k a via dev3, c2 get k", stale, quiet, all},
+		{"", "", "c1 put k a, c1 delete k, c2 get k", "NO-RESURRECT", ordered, all},
+		{"repair=none", "tombstones", "c1 put k a, c1 delete k, c2 get k", "NO-RESURRECT", ordered, []string{descEchoes}},
+		{"", "", "c1 put k a, c2 put k b", "CONVERGE", crash, []string{descRoutes}},
+		{"", "", "c1 put k a, c1 put k b", "ACK-DURABLE", crash, []string{descRoutes}},
+		{"versions=lww", "", "c1 put k a, c1 put k b", "ACK-DURABLE", crash, nil},
+		{"w=1", "", "c1 put k a", "ACK-DURABLE", engine.Menu{Crashes: 1, Losses: []string{"disk"}}, nil},
+	}, 4) {
+		w := c.start(t)
+		plain, _ := searchForVerdict(t, w, Options{Property: c.property})
+		o := Options{Property: c.property, Reduce: allReductions}
+		o.Reduce.large = true
+		r, done := searchForVerdict(t, w, o)
+		if !done || r.hasRun() != plain.hasRun() || !r.hasRun() && !slices.Equal(r.Idle, plain.Idle) {
+			t.Errorf("%+v: violated = %v, idle %v; want %v, idle %v", c, r.hasRun(), r.Idle, plain.hasRun(), plain.Idle)
+		}
+		for _, name := range c.uses {
+			if !slices.Contains(r.Reduced, name) {
+				t.Errorf("%+v: the reductions are %q, want %q among them", c, r.Reduced, name)
+			}
+		}
+		if r.hasRun() && r.Longer {
+			checkShortestFollows(t, w, c.property, plain.Length)
+		}
+	}
+}
+
+// checkShortestFollows checks that the last stages announce a run, and then find one of the given length.
+func checkShortestFollows(t *testing.T, w *engine.World, property string, length int) {
+	t.Helper()
+	announced := false
+	o := Options{Property: property, Reduce: allReductions, Workers: 1}
+	r, err := searchLarge(context.Background(), w, o, &Report{}, nil, func(e Early) { announced = e.Found() })
+	if err != nil || !announced || r.Length != length || r.Longer {
+		t.Errorf("%s: got %+v, error %v, announced = %v; want a shortest run of %d steps", property, r, err, announced, length)
+	}
+}
+
+// A call needs only one more node than the calls before it, unless something tells the nodes apart.
+func TestOnlyMirroredRoutesAreOmitted(t *testing.T) {
+	const three = "c1 put k a, c1 put k b, c2 get k"
+	crashOfOne := engine.Menu{Never: []engine.Ban{{Choice: engine.Choice{Verb: engine.CrashHost, From: "dev1"}}}}
+	for _, row := range []struct {
+		storeCase
+		want string
+	}{
+		{storeCase{calls: three}, "call c1 put k a via dev2\ncall c1 put k a via dev3\ncall c1 put k b via dev3"},
+		{storeCase{calls: "c1 put k a via dev1, c2 get k"}, "call c2 get k via dev3"},
+		{storeCase{calls: "c2 get k, c2 get k"}, "call c2 get k via dev3\ncall c2 get k via dev3"},
+		{storeCase{calls: three, settings: "versions=lww"}, ""},
+		{storeCase{calls: three, settings: "nodes=4"}, ""},
+		{storeCase{calls: three, settings: "ask=enough"}, ""},
+		{storeCase{calls: three, menu: crashOfOne}, ""},
+	} {
+		o := Options{Reduce: allReductions}
+		o.Reduce.large = true
+		s, err := newSearch(row.start(t), o)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := s.pool.mirrored; !slices.Equal(got, enginetest.Choices(t, row.want)) {
+			t.Errorf("%+v: omitted\n%s\nwant\n%s", row.storeCase, enginetest.Lines(got), row.want)
+		}
+	}
+}

@@ -1,0 +1,34 @@
+package quorum
+
+import (
+	"slices"
+
+	"synod/engine"
+	"synod/quorum/ring"
+	"synod/quorum/version"
+)
+
+// What the model checker may leave out: calls that differ only in the names of their coordinators, and
+// what happens after the last read that a property checks.
+
+// areNodesAlike reports whether every node is a replica of every key, and no rule depends on the order
+// of their names. That order breaks timestamp ties, prunes vectors and picks the nearest replicas. It
+// is also the order in which replies are merged, which matters unless each write has a dot of its own.
+func (s *settings) areNodesAlike() bool {
+	areDotsUnique := s.Scheme == version.Dotted && s.truncate == 0 && s.persistBeforeAck && s.compareVersions && s.tombstones
+	return areDotsUnique && len(s.shape.Nodes) == s.n && s.shape.Kind != ring.Riak && !s.askEnough
+}
+
+// isSettled implements [engine.Setup.Settled]. Two properties check only a get that began after a
+// write had been acknowledged.
+func isSettled(property string, h engine.History, left []engine.Choice) bool {
+	if property != "NO-STALE-AFTER-ACK" && property != "NO-RESURRECT" {
+		return len(left) == 0 && len(h.AllPending()) == 0
+	}
+	isChecked := func(read *engine.Op) bool {
+		return read.Name == "get" && slices.ContainsFunc(h.Ops(), func(op *engine.Op) bool {
+			return isWriteOp(op) && op.Outcome == engine.OK && op.HappensBefore(read)
+		})
+	}
+	return !slices.ContainsFunc(left, func(c engine.Choice) bool { return c.Kind == "get" }) && !slices.ContainsFunc(h.AllPending(), isChecked)
+}
