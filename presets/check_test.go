@@ -1,19 +1,23 @@
 package presets_test
 
 import (
+	"slices"
 	"testing"
 
 	"synod/engine"
 	"synod/engine/explore"
 	"synod/engine/explore/exploretest"
+	"synod/engine/script"
 	"synod/internal/testenv"
 	"synod/presets"
+	"synod/ui/ask"
 )
 
 // This pins the model checker's result for each scenario, under the scenario's own fault model and
 // with all reductions, and with each request going to its client's default node. The counts change
 // only if rules, fault models or reductions do. A scenario that is missing from the table is always
-// searched, so that the failure prints its row.
+// searched, so that the failure prints its row. Every scenario whose run violates its invariant must
+// have a check that does too.
 func TestSearchResultOfEachPreset(t *testing.T) {
 	want := map[string]struct {
 		worlds, steps, length int
@@ -101,7 +105,7 @@ func TestSearchResultOfEachPreset(t *testing.T) {
 		"one-after-quorum":   {worlds: 144, steps: 575, length: 10, broken: true},
 		"monotonic-reads":    {worlds: 14_400, steps: 189_028},
 		"clock-skew":         {worlds: 2_936, steps: 19_590, length: 19, broken: true},
-		"hints":              {worlds: 6_426, steps: 83_050},
+		"hints":              {worlds: 2_434, steps: 17_020, length: 11, broken: true},
 		"hint-is-no-replica": {worlds: 32, steps: 59, length: 8, broken: true},
 		"reaped-too-early":   {worlds: 57_287, steps: 392_833, length: 17, broken: true},
 		"two-centres":        {worlds: 808, steps: 5_017, length: 10, broken: true},
@@ -126,13 +130,13 @@ func TestSearchResultOfEachPreset(t *testing.T) {
 		"slot-used-twice":        {worlds: 965, steps: 4_579, length: 10, broken: true},
 		"config-at-once":         {worlds: 2_542, steps: 19_769, length: 14, broken: true},
 		"lock-with-tokens":       {worlds: 33_034, steps: 383_054, rpc: true},
-		"lease-reads":            {worlds: 1_833, steps: 14_423},
+		"lease-reads":            {worlds: 20_702, steps: 235_911, length: 15, broken: true},
 		"stale-leader-read":      {worlds: 11_031, steps: 59_625, length: 14, broken: true},
 		"fifo-broadcast":         {worlds: 980, steps: 2_766},
 		"seen-tail":              {worlds: 25_972, steps: 92_858},
 		"unseen-tail":            {worlds: 464_752, steps: 2_259_729},
 		"unseen-tail-kept":       {worlds: 371_695, steps: 1_799_118, length: 18, broken: true},
-		"zookeeper-empty-disk":   {worlds: 5_507, steps: 16_065},
+		"zookeeper-empty-disk":   {worlds: 929, steps: 1_697, length: 10, broken: true},
 		"sync-is-no-quorum":      {worlds: 8_660, steps: 27_686, length: 22, broken: true},
 		"lock-in-line":           {worlds: 24_856, steps: 86_688},
 		"lock-herd":              {worlds: 8_439, steps: 17_557, length: 19, broken: true},
@@ -141,7 +145,7 @@ func TestSearchResultOfEachPreset(t *testing.T) {
 		"order-lost":             {worlds: 919, steps: 2_056, length: 7, broken: true},
 		"raft-basic":             {worlds: 18_058, steps: 214_074, rpc: true},
 		"etcd-leader-loss":       {worlds: 508_889, steps: 9_698_076, rpc: true},
-		"etcd-empty-disk":        {worlds: 65_037, steps: 939_191, rpc: true},
+		"etcd-empty-disk":        {worlds: 48, steps: 149, length: 4, broken: true},
 		"etcd-old-leader-reads":  {worlds: 25_877, steps: 124_847, length: 9, broken: true, rpc: true},
 		"etcd-paused-leader":     {worlds: 53_892, steps: 740_310, rpc: true},
 		"etcd-lock":              {worlds: 18_058, steps: 214_074, rpc: true},
@@ -219,6 +223,9 @@ func TestSearchResultOfEachPreset(t *testing.T) {
 		} else if !exploretest.Long(c.worlds) {
 			pinned = append(pinned, p)
 		}
+		if !want[p.Name].broken && violatesOwnInvariant(t, p) {
+			t.Errorf("%s: its run violates %s, but its check finds no violation", p.Name, p.Script.Head.Config.About)
+		}
 	}
 	for _, p := range append(unknown, testenv.Sample(t, pinned, 30)...) {
 		w := searchStart(t, p)
@@ -247,6 +254,20 @@ func TestSearchResultOfEachPreset(t *testing.T) {
 			}
 		}
 	}
+}
+
+// violatesOwnInvariant reports whether some branch of a scenario's run violates the invariant that it
+// is about.
+func violatesOwnInvariant(t *testing.T, p presets.Preset) bool {
+	run := playScenario(t, p)
+	about := ask.Property(run.Start.System(), "")
+	return slices.ContainsFunc(run.Events, func(e script.Event) bool {
+		if e.Point == nil {
+			return false
+		}
+		broken, _ := ask.Violated(e.Point, about)
+		return broken != nil
+	})
 }
 
 // What a scenario's text says about switching a rule off or on must match the search under its

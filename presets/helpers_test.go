@@ -8,9 +8,11 @@ import (
 
 	"synod/engine"
 	"synod/engine/explore/exploretest"
+	"synod/engine/script"
 	"synod/internal/testenv"
 	"synod/presets"
 	"synod/ui/ask"
+	"synod/ui/plain"
 )
 
 // allPresets returns every scenario, parsed once. Callers must not modify the result.
@@ -45,6 +47,15 @@ func findProtocol(name string) *engine.Protocol { return presets.Protocols().Fin
 // pearOrApple are the calls of two competing proposers.
 const pearOrApple = "P1 propose pear, P2 propose apple"
 
+func playScenario(t testing.TB, p presets.Preset) *plain.Run {
+	t.Helper()
+	run, err := plain.Play(p.Script, presets.Protocols())
+	if err != nil {
+		t.Fatal(err)
+	}
+	return run
+}
+
 // searchStart returns the state in which a search of the scenario starts.
 func searchStart(t testing.TB, p presets.Preset) *engine.World {
 	t.Helper()
@@ -56,6 +67,13 @@ func searchStart(t testing.TB, p presets.Preset) *engine.World {
 		t.Fatalf("%s has no check section in its header", p.Name)
 	}
 	menu := *p.Script.Head.Check
+	if slices.ContainsFunc(p.Script.Entries, func(e script.Entry) bool { return e.Kind == script.Mark && e.Text == "check" }) {
+		w = playScenario(t, p).Find("check").World
+		if w, err = ask.From(w, ask.MenuAt(p.Script.Head, w), ask.Network(w)); err != nil {
+			t.Fatal(err)
+		}
+		return w
+	}
 	menu.Never = slices.Concat(menu.Never, p.Script.Head.Never)
 	if w, err = w.Under(menu); err != nil {
 		t.Fatal(err)

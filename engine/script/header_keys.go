@@ -146,7 +146,7 @@ func (r *headerReader) readEncoding(n ast.Node) (err error) {
 }
 
 // menuKeys lists the keys of a menu in canonical order.
-var menuKeys = []string{"crashes", "drops", "dups", "cuts", "ticks", "fire", "repair", "idle", "concurrent", "losses", "calls", "limits"}
+var menuKeys = []string{"crashes", "drops", "dups", "cuts", "ticks", "leap", "fire", "repair", "idle", "concurrent", "losses", "calls", "limits"}
 
 // MenuKeys returns the keys of a menu (fault model) in canonical order.
 func MenuKeys() []string { return slices.Clone(menuKeys) }
@@ -209,6 +209,9 @@ func (r *menuReader) readMenuKey(name string, n ast.Node) (err error) {
 		return err
 	}
 	switch name {
+	case "leap":
+		r.menu.Leap, err = r.readInt(n, name, 1, maxBound)
+		return err
 	case "losses":
 		return listReader(r.key+".losses", "an item", func(*Head) *[]string { return &r.menu.Losses })(r.headerReader, n)
 	case "calls":

@@ -106,6 +106,8 @@ func printMenuKey(m *engine.Menu, key string) string {
 		return "false"
 	}
 	switch key {
+	case "leap":
+		return printBudget(m.Leap)
 	case "losses":
 		if m.Losses != nil {
 			return flowList(m.Losses)

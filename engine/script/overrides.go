@@ -127,6 +127,8 @@ func Bounded(m engine.Menu, offered []engine.Choice, bounds []string) (engine.Me
 			m.Losses = strings.Split(value, ",")
 		case err != nil || n < 0 || n > maxBound:
 			return m, fmt.Errorf("'%s' is not a bound; expected one such as crashes=1, fire=false or calls=none", abbreviate(word))
+		case name == "leap":
+			m.Leap = n
 		case count != nil:
 			*count = n
 		default:

@@ -51,9 +51,9 @@ func TestHangsOnFindsDecisiveChange(t *testing.T) {
 		want       string
 		long       bool
 	}{
-		{"lease-reads", "lease=1 ticks=0", "a tick of one clock 15", true},
+		{"lease-reads", "lease=1 ticks=0 leap=0", "a tick of one clock 15", true},
 		{"gfs-slow-clock", "ticks=0", "a clock that jumps 2 ticks 9", true},
-		{"lease-reads", "", "a clock that jumps 10 ticks 15", true},
+		{"lease-reads", "ticks=0 leap=0", "a clock that jumps 10 ticks 15", true},
 		{"leader-change", "-adopt-highest-vote candidates=1", "ballots up to 2 10", false},
 		{"quorum-read-write", "", "a crash that loses the disk 14", true},
 		{"cut-at-epoch-end", "", "a crash that loses the disk 8", true},

@@ -82,6 +82,7 @@ type searchPlan struct {
 	before       []engine.Choice              // the steps from the script's start to from
 	expect       func(*explore.Report) string // returns the expectation that ends the trace file
 	script       *script.Script               // the file; nil for a liveness check
+	isAtMark     bool                         // see searchStart.isAtMark
 	skippedSteps int                          // see searchStart.skippedSteps
 }
 
@@ -90,6 +91,7 @@ func (a *app) runCheck(arg string, sf *searchFlags) error {
 	if err := sf.validate(); err != nil {
 		return err
 	}
+	sf.checksProperty = sf.goal == "" && sf.invariant == "" && sf.unknown == ""
 	ss, err := a.loadSearchStart(arg, sf)
 	if err != nil {
 		return err
@@ -136,7 +138,7 @@ func (a *app) runCheck(arg string, sf *searchFlags) error {
 
 // planSearch builds the start state and options of a search from the flags.
 func (a *app) planSearch(ss *searchStart, sf *searchFlags) (*searchPlan, error) {
-	plan := &searchPlan{from: ss.world, at: ss.at, before: ss.before, script: ss.script, skippedSteps: ss.skippedSteps}
+	plan := &searchPlan{from: ss.world, at: ss.at, before: ss.before, script: ss.script, isAtMark: ss.isAtMark, skippedSteps: ss.skippedSteps}
 	plan.expect = func(r *explore.Report) string {
 		switch {
 		case r.Broken != nil:

@@ -122,6 +122,9 @@ func (a *app) printAnswer(ctx context.Context, r *explore.Report, plan *searchPl
 	if rpcMayHelp(r, plan, sf) {
 		lines = append(lines, "--rpc makes the search much smaller, but omits runs in which a reply is late.")
 	}
+	if plan.isAtMark {
+		lines = append(lines, fmt.Sprintf("The search started at the file's mark '%s', after step %d. To start before it, add --at 0.", checkMark, plan.at.Step))
+	}
 	if plan.skippedSteps > 0 {
 		lines = append(lines, fmt.Sprintf("The search started before the file's %s. To start after them, add --at end.", prose.Count(plan.skippedSteps, "step", "steps")))
 	}

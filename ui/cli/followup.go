@@ -100,7 +100,7 @@ func (p *searchPlan) callFlags(name string) (flags []ask.Flag) {
 // noteScriptedViolation returns a remark if the invariant holds in the search, although the file's own
 // run violates it. Otherwise it returns "".
 func (p *searchPlan) noteScriptedViolation(r *explore.Report, sf *searchFlags) string {
-	if p.script == nil || p.about.Property == nil || sf.at != "" || !r.Exhausted || r.Broken != nil || p.script.Changed() || len(sf.off) > 0 {
+	if p.script == nil || p.about.Property == nil || sf.at != "" || p.isAtMark || !r.Exhausted || r.Broken != nil || p.script.Changed() || len(sf.off) > 0 {
 		return ""
 	}
 	played, err := playScript(p.script)

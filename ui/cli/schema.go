@@ -94,6 +94,7 @@ func faultModelSchema(list jsonObject) jsonObject {
 	for _, key := range script.MenuSwitches() {
 		properties[key] = enumSchema(true, false)
 	}
+	properties["leap"] = integerSchema(1, most)
 	properties["losses"], properties["calls"] = list, list
 	properties["limits"] = jsonObject{"type": "object", "additionalProperties": integerSchema(0, most)}
 	return jsonObject{"type": "object", "properties": properties, "additionalProperties": false}

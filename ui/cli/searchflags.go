@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"strconv"
@@ -25,6 +26,7 @@ type searchFlags struct {
 	asJSON                       bool
 	timeout                      time.Duration
 	depth, maxStates, workers    int
+	checksProperty               bool // the command checks a property, rather than an expression
 	leap                         int
 	memory                       string
 	rpc, full, timed, symmetry   bool
@@ -134,7 +136,7 @@ func (sf *searchFlags) overrideFaultModel(m engine.Menu) (engine.Menu, error) {
 		}
 		*n = v
 	}
-	m.Leap = max(m.Leap, sf.leap)
+	m.Leap = cmp.Or(sf.leap, m.Leap)
 	m.NoRepair = m.NoRepair || sf.noRepair
 	m.InOrder = m.InOrder || sf.inOrder
 	m.NoFire = m.NoFire && !sf.timers

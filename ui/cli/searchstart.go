@@ -23,8 +23,13 @@ type searchStart struct {
 	at           *timeline.Point // the point of that state in the run
 	before       []engine.Choice // the steps from start to world
 	menu         engine.Menu
-	skippedSteps int // the steps in a user's file that the search ignores because --at was not given
+	isAtMark     bool // the search starts at checkMark because --at was not given
+	skippedSteps int  // the steps in a user's file that the search ignores because --at was not given
 }
+
+// checkMark is the mark at which the check of a scenario's invariants starts by default. It lets a
+// scenario be about a state that no step of the model leads to.
+const checkMark = "check"
 
 // loadSearchStart loads the script that arg names and applies the flags. A search starts at --at,
 // or by default at the start of a scenario and the end of a recording.
@@ -50,10 +55,16 @@ func (a *app) loadSearchStart(arg string, sf *searchFlags) (*searchStart, error)
 		at = ui.AtEnd
 	}
 	ss.script = script.NewPlayer(s, ss.start).Script() // expands multi-step lines
-	if err := ss.moveTo(at); err != nil {
-		return nil, err
+	isCheckMark := func(e script.Entry) bool { return e.Kind == script.Mark && e.Text == checkMark }
+	if at == "" && sf.checksProperty && s.Head.Encoding == 0 && slices.ContainsFunc(s.Entries, isCheckMark) {
+		ss.isAtMark = ss.moveTo(checkMark) == nil // under other settings, the script may not get there
 	}
-	if _, builtIn := presets.Find(arg); at == "" && !builtIn {
+	if !ss.isAtMark {
+		if err := ss.moveTo(at); err != nil {
+			return nil, err
+		}
+	}
+	if _, builtIn := presets.Find(arg); at == "" && !ss.isAtMark && !builtIn {
 		for _, e := range ss.script.Entries {
 			if e.Kind == script.Choose {
 				ss.skippedSteps++
