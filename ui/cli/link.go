@@ -15,7 +15,6 @@ import (
 	"synod/ui/internal/clip"
 	"synod/ui/internal/recfile"
 	"synod/ui/link"
-	"synod/ui/run"
 	"synod/ui/show"
 	"synod/ui/store"
 )
@@ -107,11 +106,7 @@ func (a *app) linkContents(s *script.Script, beside string) (link.Contents, erro
 	if b.Open != nil { // also a built-in scenario, since the program of the card pages has none
 		c.Beside, c.Second = scriptBaseName(b.Words), b.Open // the recipient need not see the path
 	}
-	session, err := run.Open(s, presets.Protocols())
-	if err != nil {
-		return c, err
-	}
-	if _, err := session.OpenSecond(c.Beside, c.Second, presets.Protocols()); err != nil {
+	if err := checkComparison(s, c.Beside, c.Second); err != nil {
 		return c, usageErrorf("--beside %s: %w", b.Words, err)
 	}
 	return c, nil

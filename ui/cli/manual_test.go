@@ -490,3 +490,37 @@ func TestReleaseConfigIsValid(t *testing.T) {
 		}
 	}
 }
+
+var (
+	// printedPlaylist matches a command that writes a playlist, and playlistEntry a line of one in the text.
+	printedPlaylist = regexp.MustCompile(`printf '([^']*)' > \w+\.txt`)
+	playlistEntry   = regexp.MustCompile("`([a-z-]+(?:@\\d+| --(?:with|beside) [^`]+))`")
+)
+
+func TestManualsPlaylistsPassTheirRehearsal(t *testing.T) {
+	page, _ := docs.Files.ReadFile("lecture.md")
+	var lists []string
+	for _, pattern := range []*regexp.Regexp{printedPlaylist, playlistEntry} {
+		for _, found := range pattern.FindAllStringSubmatch(string(page), -1) {
+			lists = append(lists, strings.ReplaceAll(found[1], `\n`, "\n"))
+		}
+	}
+	if len(lists) < 4 {
+		t.Fatalf("found the playlists %q, want the whole example and the three kinds of line", lists)
+	}
+	rehearse := func(list string) (int, string) {
+		file := filepath.Join(t.TempDir(), "monday.txt")
+		if err := os.WriteFile(file, []byte(list), 0o644); err != nil {
+			t.Fatal(err)
+		}
+		return runMain("run", file)
+	}
+	for _, list := range lists {
+		if status, out := rehearse(list); status != 0 {
+			t.Errorf("%q: got status %d, want 0\n%s", list, status, out)
+		}
+	}
+	if status, out := rehearse("promise-lost --beside +nonsense"); status == 0 || !strings.Contains(out, "monday.txt:1:") {
+		t.Errorf("a comparison that cannot be opened: got status %d and %q, want an error with its line", status, out)
+	}
+}

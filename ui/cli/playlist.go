@@ -15,6 +15,7 @@ import (
 	"synod/engine/text"
 	"synod/presets"
 	"synod/ui"
+	"synod/ui/run"
 	"synod/ui/store"
 )
 
@@ -127,6 +128,9 @@ func (a *app) loadPlaylistEntry(list, line string) (out ui.Scene, err error) {
 		out.Beside = &ui.Beside{Words: text.Plain(second)}
 		if !ui.IsChange(out.Beside.Words) {
 			out.Beside.Open, _, err = a.loadPlaylistScript(list, second)
+		}
+		if err == nil {
+			err = checkComparison(out.Script, out.Beside.Words, out.Beside.Open)
 		}
 	}
 	return out, err
@@ -265,4 +269,15 @@ func (a *app) restoreSource(r *store.Recording) *script.Script {
 		return s
 	}
 	return nil
+}
+
+// checkComparison returns the reason why s cannot be compared with the script other, or with what words
+// names, or nil.
+func checkComparison(s *script.Script, words string, other *script.Script) error {
+	session, err := run.Open(s, presets.Protocols())
+	if err != nil {
+		return err
+	}
+	_, err = session.OpenSecond(words, other, presets.Protocols())
+	return err
 }
