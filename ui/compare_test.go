@@ -1,6 +1,9 @@
 package ui
 
 import (
+	"fmt"
+	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -11,6 +14,7 @@ import (
 	"synod/internal/testenv"
 	"synod/presets"
 	"synod/ui/run"
+	"synod/ui/show"
 )
 
 // Typing or pasting replaces the suggestion; an editing key keeps it.
@@ -25,12 +29,12 @@ func TestComparePromptSuggestsTheTwin(t *testing.T) {
 
 func TestCompareRuleOnAndOff(t *testing.T) {
 	for _, size := range [][2]int{{80, 24}, {120, 40}, {200, 60}} {
-		p := openPreset(t, size[0], size[1], "promise-lost").stepTo(11).press("B")
+		p := openPresetWith(t, size[0], size[1], "promise-lost", Options{Layout: "study"}).stepTo(11).press("B")
 		p.expect("beside +persist-promise").press("enter")
-		p.expect("this run · A promise lost in a crash", "other run · same steps, +persist-promise", "No difference so far")
-		p.expect("≠║[apple]").expectNot("≠apple]") // only the promise bound differs
-		p.press("right").expect("Is an invariant violated?", "A2 had", "All invariants").press("left").expect("No difference so far")
-		p.press("right", "right", "right", "right", "right").expect("agreement: pear is", "All invariants", "★ apple")
+		p.expect("this run · A promise lost in a crash", "other run · same steps, +persist-promise", "no difference so far").expectNot("≠")
+		p.press("right").expect("Is an invariant violated?", "A2 had", "All invariants", "≠ promised –", "≠ promised 2.P2")
+		p.expect("A2 crashes and forgets", "Its disk keeps its promise").press("left").expect("no difference so far")
+		p.press("right", "right", "right", "right", "right").expect("agreement: pear is", "All invariants", "★ chosen: apple")
 		p.press("z").expect("step 12, crash A2. This run: A2 crashes and forgets", "✗ violated in this run only: agreement")
 		p.press("z", "B").expect("cluster").expectNot("Is an invariant violated?")
 	}
@@ -61,7 +65,7 @@ func TestCompareBranchesShowsWhereTheyDiverge(t *testing.T) {
 	for range 4 {
 		p.press("left")
 	}
-	p.expect("No difference so far").press("left", "left")
+	p.expect("no difference so far").press("left", "left")
 }
 
 // Two protocols that meet the same faults move from one fault to the next, whichever leads.
@@ -77,7 +81,7 @@ func TestCompareProtocolsStepsBySharedMoments(t *testing.T) {
 		}
 	}
 	p := openPresetWith(t, 120, 40, "isr-one-slow", Options{Layout: "presenter"}).compareWith("majority-one-slow").pressUntil("right", "moment 2 of")
-	p.expect("Has the request for tea been answered?", "in sync: S1 S2 S3", "c1 learns that tea is committed")
+	p.expect("Has the request for tea been answered?", "ISR S1 S2 S3", "c1 learns that tea is committed")
 }
 
 func TestCompareRejectsBadInput(t *testing.T) {
@@ -150,7 +154,7 @@ func TestCompareRejectsProtocolWithOtherNodes(t *testing.T) {
 	openPreset(t, 200, 60, "basic-paxos").stepTo(2).compareWith("protocol=raft").expect("raft has c1 S1 S2 S3", "none of P1 P2 A1 A2 A3 L1", "can be compared with this one: raft-basic")
 }
 
-func TestComparedPicturesShareTheirAxis(t *testing.T) {
+func TestComparedGridsShareTheirAxis(t *testing.T) {
 	p := openPreset(t, 120, 40, "promise-lost").compareWith("+persist-promise").repeat(14, "right")
 	p.expect("│ ║≠pear≠", "│░░░░░░░░░≠█[apple]")
 }
@@ -169,5 +173,100 @@ func TestCompareIgnoresClicksOnNodesOfSecondRunOnly(t *testing.T) {
 		x, y := p.locateNode("S1")
 		p.m.Update(tea.MouseClickMsg{X: x, Y: y, Button: button})
 		p.press("esc", "esc").expect("cluster").expectNot("S1")
+	}
+}
+
+// clickThrough presses page down until the screen stops changing, and returns the text of each screen
+// with its spacing and bars removed.
+func (p *program) clickThrough() (screens []string) {
+	for range 200 {
+		text := strings.Join(strings.Fields(strings.ReplaceAll(p.screenText(), "│", " ")), " ")
+		if len(screens) > 0 && text == screens[len(screens)-1] {
+			break
+		}
+		screens = append(screens, text)
+		p.press("pgdown")
+	}
+	return screens
+}
+
+func TestClickerNarratesEveryStepOfBothRuns(t *testing.T) {
+	for _, pair := range [][2]string{{"promise-lost", "+persist-promise"}, {"raft-old-entry", "paxos-old-entry"}, {"paxos-old-entry", "raft-old-entry"}} {
+		p := openPresetWith(t, 80, 24, pair[0], Options{Layout: "presenter"}).compareWith(pair[1])
+		screens := p.clickThrough()
+		for _, name := range pair {
+			preset, ok := presets.Find(name)
+			if !ok {
+				continue
+			}
+			story, _ := run.StoryOf(preset.Script)
+			var want []string
+			for _, at := range story.Line[1:] {
+				want = append(want, fmt.Sprint(at.Step, " ", strings.Fields(show.Tell(at).Did)[0]))
+			}
+			for _, e := range preset.Script.Entries {
+				if e.Kind == script.Narrate || e.Kind == script.Ask {
+					want = append(want, strings.Join(strings.Fields(e.Text)[:6], " "))
+				}
+			}
+			for _, text := range want {
+				if !slices.ContainsFunc(screens, func(s string) bool { return strings.Contains(s, text) }) {
+					t.Errorf("%s beside %s: no screen has %q", pair[0], pair[1], text)
+				}
+			}
+		}
+	}
+}
+
+func TestComparisonLabelsEachAnswerAboveItsNetwork(t *testing.T) {
+	p := openPresetWith(t, 80, 24, "raft-old-entry", Options{Layout: "presenter"}).compareWith("paxos-old-entry")
+	p.expect("There are five servers.", "Five servers, with an acceptor each.")
+	screens := p.clickThrough()
+	want := regexp.MustCompile(`With what\?.* Raft .*answer: c .*S2 ♛ x=c³.* Paxos .*answer: b .*S2 ♛ x=b⁵`)
+	if last := screens[len(screens)-1]; !want.MatchString(last) {
+		t.Errorf("got the last screen\n%s\nwant it to match %s", p.screenText(), want)
+	}
+	if name := regexp.MustCompile(`\bA\d\b`).FindString(strings.Join(screens, " ")); name != "" {
+		t.Errorf("the text names %s, want only the servers of the picture", name)
+	}
+}
+
+func TestClickerGoesBackThroughTheStepsOfBothRuns(t *testing.T) {
+	p := openPresetWith(t, 80, 24, "paxos-old-entry", Options{Layout: "presenter"}).compareWith("raft-old-entry")
+	p.clickThrough()
+	steps := func() [2]int {
+		return [2]int{p.m.app.CurrentRun().Time.Cursor().Step, p.m.app.runScreen.Pairing().Right.Step}
+	}
+	for from := steps(); from != [2]int{}; from = steps() {
+		p.press("pgup")
+		if to := steps(); to == from || from[0]-to[0] > 1 || from[1]-to[1] > 1 {
+			t.Fatalf("page up went from the steps %v to %v, want one step back", from, to)
+		}
+	}
+}
+
+func TestCoverHidesTheStepOfBothRuns(t *testing.T) {
+	p := openPresetWith(t, 80, 24, "promise-lost", Options{Layout: "presenter"}).stepTo(11).compareWith("+persist-promise")
+	p.press("C", "right").expectNot("A2 crashes").expectNot("✗ yes").press("b", "b").expect("A2 crashes and forgets", "Its disk keeps", "✗ yes")
+}
+
+func TestScenarioTextUsesTheNamesOfThePicture(t *testing.T) {
+	for _, p := range presets.All() {
+		w, err := p.Script.World(presets.Protocols())
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, e := range p.Script.Entries {
+			if e.Kind != script.Narrate && e.Kind != script.Ask && e.Kind != script.Chapter {
+				continue
+			}
+			text := e.Text + " " + e.Because
+			for _, a := range e.Answers {
+				text += " " + a.Text + " " + a.Because
+			}
+			if want := show.OnScreen(w.System(), text); want != w.System().Protocol().Named(text) {
+				t.Errorf("%s:%d: got %q, want %q", p.Name, e.Line, text, want)
+			}
+		}
 	}
 }

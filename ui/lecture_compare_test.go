@@ -12,6 +12,7 @@ import (
 	"synod/ui/cards"
 	"synod/ui/internal/broadcast"
 	"synod/ui/live"
+	"synod/ui/run"
 )
 
 // latestCard returns what a follower's page shows.
@@ -39,16 +40,27 @@ func TestComparisonReachesFollowersWithItsQuestions(t *testing.T) {
 	p := startLecture(t, Options{Open: raft.Script, Name: raft.Name, Layout: "presenter", Beside: &Beside{Words: paxos.Name}})
 	p.press("esc")
 	followers := []*attendee{p.join("ann"), p.join("bob")}
+	for _, f := range followers {
+		f.press("F") // the network
+	}
+	intro := "Five servers, with an acceptor each."
+	followers[0].receive().expect("There are five servers.", intro)
+	if says := p.latestCard().Sides[1].Says; len(says) != 1 || !strings.HasPrefix(says[0], intro) {
+		t.Errorf("the first card says %q about the second run, want its introduction", says)
+	}
 	var asked []string
-	for range 30 {
+	for range 40 {
 		want, card := p.m.app.runScreen.Pairing(), p.latestCard()
 		for i, f := range followers {
 			f.receive().expectInSync().expect(paxos.Script.Head.Title)
 			if got := f.m.app.runScreen.Pairing(); got.Right.World.Fingerprint() != want.Right.World.Fingerprint() || got.Contrast.Question != want.Contrast.Question {
 				t.Fatalf("%s sees step %d and %q, want step %d and %q", f.name, got.Right.Step, got.Contrast.Question, want.Right.Step, want.Contrast.Question)
 			}
-			if card.Sides[i].Shapes == nil {
-				t.Fatalf("the card has no picture of run %d", i+1)
+			if sentence := run.Did(want.Right); want.Question == nil && sentence != "" {
+				f.expect(strings.Join(strings.Fields(sentence)[:2], " "))
+			}
+			if card.Sides[i].Shapes == nil || card.Sides[i].Says == nil {
+				t.Fatalf("the card has no picture or no text for run %d", i+1)
 			}
 		}
 		if q := p.session().Question(); q != nil {

@@ -17,19 +17,29 @@ import (
 
 // comparison draws the cards of a scenario with a second run beside it.
 type comparison struct {
-	second *run.Second
-	sides  [2]comparedRun
+	second   *run.Second
+	titles   [2]string
+	painters [2]*networkPainter
+	axes     [2]*scene.Axis // for the short names of values
 }
 
-// comparedRun is one run of a comparison.
-type comparedRun struct {
-	painter
-	title string
-	net   *network.Network
-}
+// The names of the two runs of a comparison, as on the screen.
+var runNames = [2]string{"This run", "Other run"}
 
-// sideGap is the space between the two pictures of a comparison, in SVG units.
-const sideGap = 16
+// The sizes of each of the two pictures, which together take about the space of a single run's.
+var (
+	comparedPortraitSizes  = []gridSize{{52, 15}, {58, 17}, {64, 19}}
+	comparedLandscapeSizes = []gridSize{{88, 14}, {104, 17}}
+)
+
+// newComparedPainter measures the points of one of two compared runs.
+func newComparedPainter(points []*timeline.Point) *networkPainter {
+	var worlds []*engine.World
+	for _, at := range points {
+		worlds = append(worlds, at.State())
+	}
+	return newSizedPainter(network.New(worlds...), worlds, comparedPortraitSizes, comparedLandscapeSizes)
+}
 
 // Compare puts a second run on every card: the script other, or else the scenario, the branch or the
 // change of settings that words names.
@@ -42,71 +52,101 @@ func (sc *Scenario) Compare(words string, other *script.Script) error {
 	for _, c := range sc.cards {
 		points[0], points[1] = append(points[0], c.Point), append(points[1], second.Counterpart(c.Point))
 	}
-	sc.beside = &comparison{second: second}
-	sc.beside.sides[0].measure(sc.Title(), points[0])
-	sc.beside.sides[1].measure(show.Clean(second.Title), points[1])
+	sc.beside = &comparison{second: second, titles: [2]string{sc.Title(), show.Clean(second.Title)}}
+	for i := range points {
+		sc.beside.painters[i] = newComparedPainter(points[i])
+		sc.beside.axes[i] = scene.Measure(points[i])
+		if altered := show.Alterations(points[i][0].State().System()); altered != "" {
+			sc.beside.titles[i] += " (" + altered + ")"
+		}
+	}
 	return nil
 }
 
-// measure fixes the size of the run's grid, so that nothing moves from card to card.
-func (r *comparedRun) measure(title string, points []*timeline.Point) {
-	r.title, r.axis = title, &scene.Axis{}
-	if altered := show.Alterations(points[0].State().System()); altered != "" {
-		r.title += " (" + altered + ")"
-	}
-	var worlds []*engine.World
-	for _, at := range points {
-		worlds = append(worlds, at.State())
-		r.axis.Add(at.State())
-	}
-	var scenes []*scene.Scene
-	for _, at := range points {
-		scenes = append(scenes, scene.Of(r.viewAt(at, false)))
-	}
-	r.fitScenes(scenes)
-	r.net = network.New(worlds...)
-}
-
-func (r *comparedRun) viewAt(at *timeline.Point, withhold bool) *scene.View {
-	return &scene.View{World: at.State(), Axis: r.axis, Quiet: true, Asks: withhold, Covers: withhold}
-}
-
-// draw returns the grid of a point below the run's title.
-func (r *comparedRun) draw(at *timeline.Point, withhold bool) Drawing {
-	w, y := &vector.Writer{Ink: ink}, 0
-	for _, line := range scene.Wrap(vector.Bold, r.title, r.width-2*vector.Ruler.Margin) {
-		w.Text(vector.Ruler.Margin, y, line, ink.Black, true)
-		y += vector.Ruler.Line
-	}
-	shapes, plan := r.drawScene(scene.Of(r.viewAt(at, withhold)), anyHeight)
-	return Drawing{Shapes: append(splitLines(w.String()), translate(shapes, 0, y)), Wide: r.width, High: y + max(r.height, plan.H)}
-}
-
-// illustrate draws both runs into a card, one above the other and side by side. Unless the outcomes
-// are withheld, it adds the first question that the runs answer differently.
-func (c *comparison) illustrate(out *Card, at *timeline.Point, withhold bool) {
+// illustrate draws both runs into a card. Unless the outcomes are withheld, it adds what each run's
+// step brought about, and the first question that the runs answer differently. isNew is set for the
+// first such card at a point, which also tells what the second run has done since the point before.
+func (c *comparison) illustrate(out *Card, at *timeline.Point, isNew, withhold bool) {
 	points := [2]*timeline.Point{at, c.second.Counterpart(at)}
-	var sentences []string
+	var sides [2]Card
 	for i, p := range points {
-		r := &c.sides[i]
-		sentences = append(append(sentences, r.title+":"), r.net.Describe(&network.View{View: *r.viewAt(p, withhold)})...)
+		c.painters[i].illustrate(&sides[i], &network.View{View: scene.View{Asks: withhold, Covers: withhold}, At: p})
+		sides[i].Title = runNames[i] + ": " + c.titles[i]
+		out.Description = strings.TrimSpace(out.Description + " " + sides[i].Title + ". " + sides[i].Description)
 	}
-	out.Description = strings.Join(sentences, " ")
-	a, b := c.sides[0].draw(points[0], withhold), c.sides[1].draw(points[1], withhold)
-	first := translate(a.Shapes, 0, 0)
-	out.Shapes, out.Wide, out.High = []string{first, translate(b.Shapes, 0, a.High+sideGap)}, max(a.Wide, b.Wide), a.High+sideGap+b.High
-	out.Landscape = &Drawing{Shapes: []string{first, translate(b.Shapes, a.Wide+sideGap, 0)}, Wide: a.Wide + sideGap + b.Wide, High: max(a.High, b.High)}
-	contrast := c.second.Compare(points[0], points[1], [2]func(string) string{c.sides[0].axis.Called, c.sides[1].axis.Called})
-	if withhold || contrast.Question == "" {
+	portrait := stack(&sides, func(side *Card) Drawing { return Drawing{Shapes: side.Shapes, Wide: side.Wide, High: side.High} })
+	landscape := stack(&sides, func(side *Card) Drawing { return *side.Landscape })
+	out.Shapes, out.Wide, out.High, out.Landscape = portrait.Shapes, portrait.Wide, portrait.High, &landscape
+	if withhold {
 		return
 	}
-	out.Outcomes = []Remark{{Text: show.Clean(contrast.Question), Tone: toneWarning}}
+	out.Outcomes, out.Why = describeOutcomes(at)
+	if isNew {
+		out.Outcomes = append(out.Outcomes, c.narrateSecond(at)...)
+	}
+	contrast := c.second.Compare(points[0], points[1], [2]func(string) string{c.axes[0].Called, c.axes[1].Called})
+	if contrast.Question == "" || !c.isComparedAt(at) {
+		return
+	}
+	out.Outcomes = append(out.Outcomes, Remark{Text: show.Clean(contrast.Question), Tone: toneWarning})
 	for i, answer := range contrast.Answers {
-		out.Outcomes = append(out.Outcomes, Remark{Text: show.Clean(fmt.Sprintf("%s: %s. %s", c.sides[i].title, answerText(answer), answer.Why))})
+		out.Outcomes = append(out.Outcomes, Remark{Text: show.Clean(fmt.Sprintf("%s: %s. %s", runNames[i], answer.Word, answer.Why))})
 	}
 }
 
-// translate returns shapes as one element, moved by x and y.
-func translate(shapes []string, x, y int) string {
-	return fmt.Sprintf(`<g transform="translate(%d %d)">%s</g>`, x, y, strings.Join(shapes, ""))
+// isComparedAt reports whether the runs are compared at a point of the first: two scripts are only at
+// their shared moments.
+func (c *comparison) isComparedAt(at *timeline.Point) bool {
+	_, moment := c.second.Place(at)
+	return moment < 0 || c.second.Moments[moment].At[0] == at.Step
+}
+
+// narrateSecond returns what the second run does while the first takes its step to at, unless that
+// is the same.
+func (c *comparison) narrateSecond(at *timeline.Point) (remarks []Remark) {
+	to, steps := c.second.Counterpart(at), 1
+	if at.Parent != nil {
+		steps = to.Step - c.second.Counterpart(at.Parent).Step
+	}
+	for up := steps - 1; up >= 0; up-- {
+		p := to.Up(up)
+		outcomes, _ := describeOutcomes(p)
+		texts := narrationTexts(c.second.Narration(p, nil))
+		if did := run.Did(p); did != "" && (did != run.Did(at) || p.State().Fingerprint() != at.State().Fingerprint()) {
+			texts = append([]string{did}, texts...)
+		}
+		if texts != nil {
+			remarks = append(append(remarks, Remark{Text: runNames[1] + ": " + strings.Join(texts, " ")}), outcomes...)
+		}
+	}
+	return remarks
+}
+
+// narrationTexts returns the paragraphs of the narration among entries.
+func narrationTexts(entries []*script.Entry) (texts []string) {
+	for _, e := range entries {
+		if e.Kind != script.Narrate {
+			continue
+		}
+		for text := range strings.SplitSeq(e.Text, "\n") {
+			texts = append(texts, show.Clean(text))
+		}
+	}
+	return texts
+}
+
+// stack returns one of the pictures of each side, one above the other and each below its title.
+func stack(sides *[2]Card, pictureOf func(side *Card) Drawing) (out Drawing) {
+	out.Wide = max(pictureOf(&sides[0]).Wide, pictureOf(&sides[1]).Wide)
+	for i := range sides {
+		w, picture := &vector.Writer{Ink: ink}, pictureOf(&sides[i])
+		for _, line := range scene.Wrap(vector.Bold, sides[i].Title, out.Wide) {
+			w.Text(0, out.High, line, ink.Black, true)
+			out.High += vector.Ruler.Line
+		}
+		shapes := strings.Join(picture.Shapes, "")
+		out.Shapes = append(out.Shapes, fmt.Sprintf(`<g>%s<g transform="translate(%d %d)">%s</g></g>`, strings.TrimSpace(w.String()), (out.Wide-picture.Wide)/2, out.High, shapes))
+		out.High += picture.High + vector.Ruler.Line/2
+	}
+	return out
 }

@@ -21,15 +21,16 @@ func TestComparedScenarioShowsBothRunsAndTheirAnswers(t *testing.T) {
 		t.Fatal(err)
 	}
 	cards := sc.Outline().Cards
+	got := ""
 	for i := range cards {
+		got += fmt.Sprint(sc.Card(i).Outcomes)
 		if c := sc.Card(i); len(c.Shapes) != 2 || !strings.Contains(c.Description, paxos.Script.Head.Title) || c.Kind == Ask && c.Outcomes != nil {
 			t.Errorf("card %d has %d pictures and the outcomes %v; want both runs, and no outcome at a question", i, len(c.Shapes), c.Outcomes)
 		}
 	}
-	got := fmt.Sprint(sc.Card(len(cards) - 1).Outcomes)
-	for _, want := range []string{raft.Script.Head.Title + ": c.", paxos.Script.Head.Title + ": b."} {
+	for _, want := range []string{"This run: c.", "Other run: b.", "Other run: Five servers", "Other run: S2 becomes the leader", "The same faults in the same order"} {
 		if !strings.Contains(got, want) {
-			t.Errorf("the last card says %s, want %q", got, want)
+			t.Errorf("the cards say %s, want %q", got, want)
 		}
 	}
 }

@@ -1,9 +1,10 @@
 package cards
 
 import (
-	"strings"
+	"slices"
 
 	"synod/engine/timeline"
+	"synod/ui/internal/network"
 	"synod/ui/run"
 	"synod/ui/scene"
 	"synod/ui/show"
@@ -24,8 +25,8 @@ type Compared struct {
 	Sides [2]Side `json:"sides"`
 }
 
-// Side is one run of a comparison. Its card has a title and a picture; Text and Because are the run's
-// answer to the question, and the reason.
+// Side is one run of a comparison. Its card has a title, a picture, the last step and the narration (Says), and
+// the step's outcomes; Text and Because are the run's answer to the question, and the reason.
 type Side struct {
 	Card
 	Asking bool `json:"asking,omitempty"` // the question is from this run's script
@@ -33,33 +34,52 @@ type Side struct {
 
 // Compare returns the card for a comparison, given the one that Card returns for the first run.
 func (s *Shown) Compare(first Card, session *run.Session, p Pair) Compared {
+	points := [2]*timeline.Point{session.Time.Cursor(), p.At}
 	if s.second != p.Second {
-		s.second, s.besidePainter = p.Second, &painter{width: pictureWidth, axis: scene.Measure(p.Second.Run)}
+		s.second, s.sidePainters = p.Second, newSidePainters(session, p.Second)
 	}
 	c := Compared{Card: Card{At: first.At, Title: first.Title, Text: p.Contrast.Question}}
-	switch {
-	case p.Asks:
+	if p.Asks {
 		c.Kind, c.Text, c.Answers, c.Because, c.Counts, c.Given = first.Kind, first.Text, first.Answers, first.Because, first.Counts, first.Given
-	case c.Text == "":
-		c.Says = []string{p.Difference}
 	}
-	points, painters := [2]*timeline.Point{session.Time.Cursor(), p.At}, [2]*painter{&s.painter, s.besidePainter}
+	heard := session.Says()
+	if open := slices.Index(heard, session.Question()); open >= 0 {
+		heard = heard[:open]
+	}
+	narration := [2][]string{narrationTexts(heard), narrationTexts(p.Second.Narration(p.At, session.Answers))}
 	for i, title := range [2]string{session.Script.Head.Title, p.Second.Title} {
 		side := &c.Sides[i]
-		side.Title, side.Text, side.Because = show.Clean(title), answerText(p.Contrast.Answers[i]), p.Contrast.Answers[i].Why
+		side.Title, side.Text, side.Because = show.Clean(title), p.Contrast.Answers[i].Word, p.Contrast.Answers[i].Why
 		side.Asking = p.Asks && (i == 1) == (session.Guest() != nil)
-		open := side.Asking && session.Asks()
-		painters[i].height = 0 // blank rows would push the second run off a phone's screen
-		painters[i].drawGrid(&side.Card, points[i], &scene.View{Quiet: true, Asks: open, Covers: open})
+		withhold := session.Asks() && (side.Asking || p.Second.Moments == nil)
+		if did := run.Did(points[i]); did != "" {
+			side.Says = []string{did}
+		}
+		side.Says = append(side.Says, narration[i]...)
+		if !withhold {
+			side.Outcomes, _ = describeOutcomes(points[i])
+		}
+		s.sidePainters[i].illustrate(&side.Card, &network.View{View: scene.View{Asks: withhold, Covers: withhold}, At: points[i]})
+		side.Landscape = nil // a wide page has the two side by side
 	}
 	return c
 }
 
-// answerText returns a run's answer in a comparison. The word of a violation names only its subject,
-// which suits large letters but not a sentence.
-func answerText(a show.Answer) string {
-	if mark := show.Breach.Mark(); strings.HasPrefix(a.Word, mark) {
-		return mark + " yes"
+// maxMeasuredSteps is how much of each run of a presenter's comparison is measured.
+const maxMeasuredSteps = 400
+
+// newSidePainters measures both runs of a presenter's comparison. A second run that takes the steps
+// of the first is measured along the first's script.
+func newSidePainters(session *run.Session, second *run.Second) (painters [2]*networkPainter) {
+	lines := [2][]*timeline.Point{{session.Time.Start()}, second.Run}
+	if story, err := run.StoryOf(session.First()); err == nil && story.Line != nil {
+		lines[0] = story.Line
 	}
-	return a.Word
+	if second.Run == nil {
+		lines[1] = slices.Concat([]*timeline.Point{second.Counterpart(session.Time.Start())}, lines[0][1:])
+	}
+	for i, line := range lines {
+		painters[i] = newComparedPainter(line[:min(len(line), maxMeasuredSteps)])
+	}
+	return painters
 }

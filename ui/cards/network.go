@@ -36,10 +36,15 @@ func newNetworkPainter(worlds []*engine.World) *networkPainter { return newPaint
 
 // newPainterWithout is newNetworkPainter for a picture that leaves something out.
 func newPainterWithout(hidden string, worlds []*engine.World) *networkPainter {
-	p := &networkPainter{net: network.NewWithout(network.Hidden(hidden), worlds...)}
+	return newSizedPainter(network.NewWithout(network.Hidden(hidden), worlds...), worlds, portraitSizes, landscapeSizes)
+}
+
+// newSizedPainter returns a painter of net, at those of the sizes that suit the states of its run.
+func newSizedPainter(net *network.Network, worlds []*engine.World, portrait, landscape []gridSize) *networkPainter {
+	p := &networkPainter{net: net}
 	worlds = slices.DeleteFunc(slices.Clone(worlds), func(w *engine.World) bool { return w == nil })
 	samples := []*engine.World{worlds[len(worlds)/3], worlds[2*len(worlds)/3], worlds[len(worlds)-1]}
-	p.portrait, p.landscape = p.chooseSize(portraitSizes, samples), p.chooseSize(landscapeSizes, samples)
+	p.portrait, p.landscape = p.chooseSize(portrait, samples), p.chooseSize(landscape, samples)
 	return p
 }
 

@@ -137,7 +137,7 @@ func (sc *Scenario) precedesQuestion(i int) bool {
 func (sc *Scenario) illustrate(out *Card, i int, withhold bool) {
 	c, at := sc.cards[i], sc.cards[i].Point
 	if sc.beside != nil {
-		sc.beside.illustrate(out, at, withhold)
+		sc.beside.illustrate(out, at, i == 0 || sc.cards[i-1].Point != at || sc.precedesQuestion(i-1), withhold)
 		return
 	}
 	v := NetworkView(c, stateView(c))

@@ -17,9 +17,9 @@ import (
 // answer to an open question.
 type Shown struct {
 	painter
-	net           *networkPainter
-	second        *run.Second // of the latest comparison
-	besidePainter *painter
+	net          *networkPainter
+	second       *run.Second // of the latest comparison
+	sidePainters [2]*networkPainter
 }
 
 // Show returns a Shown for session s.

@@ -33,7 +33,7 @@ type Event struct {
 
 // Beside is the second run of a comparison, as far as the audience has seen it.
 type Beside struct {
-	Text    string `json:"text"` // a script with the steps up to the point being shown
+	Text    string `json:"text"` // a script with the steps up to the point being shown, and the narration there
 	Moment  int    `json:"moment,omitempty"`
 	Moments int    `json:"moments,omitempty"`
 

@@ -1,7 +1,7 @@
 package pane
 
 import (
-	"fmt"
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -51,96 +51,40 @@ func (b *Beside) SideTitle(i int) string {
 	title := sides[i] + " · " + b.Title[i]
 	switch {
 	case b.Question != nil: // the next choice might answer it
+	case i == 1 && b.Beat.First == nil && b.sharesText():
+		title += " · no difference so far"
 	case i == 0 && b.Ready[i] == "":
 	case b.Moments > 0 && b.Ready[i] != "":
-		title = sides[i] + " · ready for: " + b.Ready[i]
+		title += " · ready for: " + b.Ready[i]
 	case b.Moments > 0:
 	case b.Beat.Missed != nil:
 		title += " · waiting"
-	case b.View[0].Point.Step != b.View[1].Point.Step:
-		title += " · step " + strconv.Itoa(b.View[1].Point.Step)
 	}
 	return title
 }
 
-// Compared draws Question or, without one, the question that two runs answer differently, with each answer in large letters
-// and its reason. If there is no such question, it describes where the runs first differ.
+// Compared draws the text of a comparison.
+//
+// Deprecated: Use DrawText, which also returns where the pictures go.
 func Compared(c *canvas.Canvas, b *Beside) {
 	w, h := c.Size()
-	p := newPalette(b.View[0].World.System())
-	if b.Question != nil {
-		for y, l := range b.questionLines(w) {
-			l.draw(c, &p, y)
-		}
-		return
-	}
-	if b.Asks.Question == "" || b.Node != "" {
-		lines := b.firstDifferenceLines(w)
-		if b.Node != "" || b.Beat.First != nil {
-			lines = append(lines, b.stepLines(w)...)
-		}
-		if b.Fog {
-			lines = append(lines, b.stateDifferenceLines(w)...)
-		}
-		for y, l := range b.View[0].truncateLines(lines, max(0, h), w) {
-			l.ink = l.ink.Bold()
-			l.draw(c, &p, y)
-		}
-		return
-	}
-	if b.Moments > 0 {
-		drawRightAligned(c, 0, fmt.Sprintf("moment %d of %d", b.Moment, b.Moments), canvas.Plain)
-	}
-	p.drawText(c, 0, 0, w-16, b.Asks.Question, canvas.Select.Bold())
-	for i := range b.Asks.Answers {
-		b.drawAnswer(c.In(canvas.Rect{X: i * (w + 1) / 2, Y: 1, W: w/2 - 1, H: h - 1}), i)
-	}
+	text := b.composeText(w, w, false, false)
+	text.allocate(questionRank, rankCount, h)
+	slices.Concat(text.both, text.runs[0], text.runs[1]).draw(c, &b.View[0])
 }
 
-func (b *Beside) questionLines(w int) []line {
+// QuestionHeight returns the number of lines that Question needs at width w.
+func (b *Beside) QuestionHeight(w int) int {
 	if b.Question == nil {
-		return nil
+		return 0
 	}
-	return append(wrapLine(line{x: 3, text: b.SideTitle(b.Asking), ink: canvas.Select}, w, false), questionLines(&b.View[0], b.Question, w)...)
+	return len(questionLines(&b.View[0], b.Question, w))
 }
 
-// QuestionHeight returns the number of lines that Compared needs for Question at width w.
-func (b *Beside) QuestionHeight(w int) int { return len(b.questionLines(w)) }
-
-// ComparedHeight returns the number of lines that Compared gets on a screen of height h.
+// ComparedHeight returns the number of lines for Compared on a screen of height h.
+//
+// Deprecated: DrawText divides the screen itself.
 func ComparedHeight(h int) int { return 1 + canvas.LettersHigh + min(2, max(0, (h-24)/8)) }
-
-// drawAnswer draws the answer of side i. An answer keeps its colour if the sides are swapped.
-func (b *Beside) drawAnswer(c *canvas.Canvas, i int) {
-	w, h := c.Size()
-	a, other := &b.Asks.Answers[i], b.Asks.Answers[1-i].Word
-	st := canvas.Hue(0)
-	switch {
-	case strings.HasPrefix(a.Word, "✗"):
-		st = canvas.Danger
-	case a.Word > other:
-		st = canvas.Hue(1)
-	}
-	x, y, wide := 0, 0, canvas.LettersWide(a.Word)
-	if c.HasLetters(a.Word) && wide+2+minReasonWidth <= w && h >= canvas.LettersHigh {
-		x = c.Letters(0, 0, a.Word, st.Bold(), false) + 2
-	} else {
-		c.Text(0, 0, " "+a.Word+" ", st.Bold().Reverse())
-		y = 1
-	}
-	p := newPalette(b.View[i].World.System())
-	reason := canvas.Wrap(a.Why, w-x)
-	if room := h - y; len(reason) > room && room > 0 {
-		last := reason[room-1]
-		reason = append(reason[:room-1:room-1], truncateAtWord(last+" "+reason[room], w-x-2)+" …")
-	}
-	for k, l := range reason {
-		p.drawText(c, x, y+k, w-x, l, canvas.Plain)
-	}
-}
-
-// minReasonWidth is the space that a reason needs beside an answer in large letters.
-const minReasonWidth = 16
 
 // Differences draws where two runs first differ, what the last step did in each, and how their
 // states differ now.
@@ -205,7 +149,9 @@ func (b *Beside) firstDifferenceLines(w int) []line {
 }
 
 // First describes in one sentence where the two runs first differ.
-func (b *Beside) First() string {
+func (b *Beside) First() string { return show.OnScreen(b.View[0].World.System(), b.describeFirst()) }
+
+func (b *Beside) describeFirst() string {
 	f := b.Beat.First
 	if f == nil {
 		if b.Over > 0 {
@@ -246,37 +192,39 @@ func refusalReason(err error) string {
 	return err.Error()
 }
 
-// stepLines describes the last step of each run, or once if they are the same.
-func (b *Beside) stepLines(w int) []line {
+// stepLines describes the last step of each run, or once if they are the same, and adds the narration.
+func (b *Beside) stepLines(w int) (out []line) {
 	if b.Node != "" {
 		return labelledLines("answer", canvas.Frame, b.Says, canvas.Plain, w)
 	}
-	if b.View[0].Point.Parent == nil {
-		return nil
-	}
-	here, there := b.View[0].visibleStepText(b.View[0].Point).Did, b.describeSecondStep()
-	if here == there && b.Over == 0 {
-		return labelledLines("both", canvas.Frame, here, canvas.Plain, w)
-	}
+	left, right := &b.View[0], &b.View[1]
+	did := [2]string{left.visibleStepText(left.Point).Did, cmp.Or(b.describeIdleSecond(), right.visibleStepText(right.Point).Did)}
 	if b.Over > 0 {
-		here = "The run has ended."
+		did[0] = "The run has ended."
 	}
-	out := labelledLines(thisRun, canvas.Frame, here, canvas.Plain, w)
-	return append(out, labelledLines(otherRun, canvas.Frame, there, canvas.Plain, w)...)
+	labels := sides
+	if did[0] == did[1] {
+		labels[0], did[1] = "both", ""
+	}
+	for i := range b.View {
+		out = append(out, labelledLines(labels[i], canvas.Frame, did[i], canvas.Plain, w)...)
+		out = append(out, captionLines(&b.View[i], w)...)
+	}
+	return out
 }
 
-// describeSecondStep describes the last step of the second run.
-func (b *Beside) describeSecondStep() string {
-	v := &b.View[1]
+// describeIdleSecond returns why the second run did not follow the first run's last step, or "" if
+// it did.
+func (b *Beside) describeIdleSecond() string {
 	switch {
 	case b.Beat.Missed != nil:
-		return "Nothing: " + refusalReason(b.Beat.Missed) + "."
-	case b.Over == 0 && b.Beat.Still && !b.Beat.Ended:
-		return "The run waits for the next shared event."
-	case b.Over == 0 && b.Beat.Ended || v.Point.Parent == nil:
+		return "Nothing: " + show.OnScreen(b.View[1].World.System(), refusalReason(b.Beat.Missed)) + "."
+	case b.Over > 0 || !b.Beat.Still:
+		return ""
+	case b.Beat.Ended:
 		return "The run has ended."
 	}
-	return v.visibleStepText(v.Point).Did
+	return "The run waits for the next shared event."
 }
 
 // stateDifferenceLines lists the differences between the two current states.
@@ -288,7 +236,11 @@ func (b *Beside) stateDifferenceLines(w int) []line {
 	if len(all) == 0 {
 		return labelledLines("now", canvas.Frame, "the two states are the same", canvas.Good, w)
 	}
-	return labelledLines("now "+apartMark, canvas.Fresh.Bold(), strings.Join(all, " · "), canvas.Plain, w)
+	text := strings.Join(all, " · ")
+	if len(b.View[0].World.System().Nodes()) == len(b.View[1].World.System().Nodes()) { // else it may list the nodes of one side
+		text = show.OnScreen(b.View[0].World.System(), text)
+	}
+	return labelledLines("now "+apartMark, canvas.Fresh.Bold(), text, canvas.Plain, w)
 }
 
 // Differing describes the differences d between two states, whose runs are called names. The most

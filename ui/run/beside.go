@@ -29,6 +29,21 @@ func (sec *Second) Counterpart(p *timeline.Point) *timeline.Point {
 	return sec.Pairs.At(p).Right
 }
 
+// Narration returns the chapters and narration of the second run's script at p, up to the first
+// question that is not in answers, because what follows may give the answer away.
+func (sec *Second) Narration(p *timeline.Point, answers map[*script.Entry]int) (entries []*script.Entry) {
+	for _, event := range sec.texts {
+		switch e := event.Entry; {
+		case event.Point != p:
+		case e.Kind != script.Ask:
+			entries = append(entries, e)
+		case answers[e] == 0:
+			return entries
+		}
+	}
+	return entries
+}
+
 // ScriptTo returns a script with only the header and the steps that lead to a point of the second
 // run, or nil if that run does not begin at the start of a script.
 func (sec *Second) ScriptTo(p *timeline.Point) *script.Script {

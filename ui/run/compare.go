@@ -25,7 +25,8 @@ type Second struct {
 	Moments   []timeline.Moment // the steps at which the two runs line up; nil: align them step by step
 	Questions []SecondQuestion  // of its own script, in order
 	questions [2]comparisonQuestion
-	head      *script.Head // nil if its first point is not the start of a script
+	texts     []script.Event // the chapters, narration and questions of its own script
+	head      *script.Head   // nil if its first point is not the start of a script
 }
 
 // comparisonQuestion is the question that a scenario's header declares for comparisons, with the
@@ -194,12 +195,17 @@ func (s *Session) Abreast(other *script.Script, name string, protocols engine.Re
 	if err != nil {
 		return nil, err
 	}
-	run, questions, err := playToEnd(other, w)
+	run, texts, err := playToEnd(other, w)
 	if err != nil {
 		return nil, err
 	}
 	mine, _, _ := playToEnd(s.Script, s.Time.Start().World) // on error, use the steps before it
-	two := &Second{Words: name, Title: show.Clean(other.Head.Title), Pairs: timeline.Abreast(s.Time.Start(), run, mine), Run: run, Questions: questions, head: &other.Head}
+	two := &Second{Words: name, Title: show.Clean(other.Head.Title), Pairs: timeline.Abreast(s.Time.Start(), run, mine), Run: run, texts: texts, head: &other.Head}
+	for _, event := range texts {
+		if event.Entry.Kind == script.Ask {
+			two.Questions = append(two.Questions, SecondQuestion{event.Entry, event.Point.Step})
+		}
+	}
 	if len(mine) > 1 && len(run) > 1 {
 		two.Mine, two.Moments = mine, timeline.Moments(mine, run)
 	}
@@ -207,26 +213,20 @@ func (s *Session) Abreast(other *script.Script, name string, protocols engine.Re
 	return two, nil
 }
 
-// playToEnd plays a script from w, up to the first error, and returns its run with the questions on
-// it. A failing expectation is no error, since a counterexample ends in one.
-func playToEnd(s *script.Script, w *engine.World) (line []*timeline.Point, questions []SecondQuestion, err error) {
+// playToEnd plays a script from w, up to the first error, and returns its run with the chapters,
+// narration and questions on it. A failing expectation is no error, since a counterexample ends in one.
+func playToEnd(s *script.Script, w *engine.World) (line []*timeline.Point, texts []script.Event, err error) {
 	player := script.NewPlayer(s, w)
-	var asked []script.Event
 	for event, more := player.Next(); more && err == nil; event, more = player.Next() {
 		if event.Entry == nil || event.Entry.Kind != script.Expect {
 			err = event.Err
 		}
-		if event.Entry != nil && event.Entry.Kind == script.Ask {
-			asked = append(asked, event)
+		if e := event.Entry; e != nil && (e.Kind == script.Chapter || e.Kind == script.Narrate || e.Kind == script.Ask) {
+			texts = append(texts, event)
 		}
 	}
 	line = player.At().Line()
-	for _, event := range asked {
-		if event.Point.On(line) {
-			questions = append(questions, SecondQuestion{event.Entry, event.Point.Step})
-		}
-	}
-	return line, questions, err
+	return line, slices.DeleteFunc(texts, func(event script.Event) bool { return !event.Point.On(line) }), err
 }
 
 // Twin returns the result of CannotKnow as a second run: a state that node cannot distinguish from

@@ -34,9 +34,14 @@ type Comparison struct {
 // same question.
 func Compare(sides [2]Side) Comparison {
 	for _, ask := range []func([2]Side) (Comparison, bool){compareScripted, compareViolations, compareResponses, compareDecisions, compareLeaderLogs, compareMessageCounts} {
-		if c, differ := ask(sides); differ {
-			return c
+		c, differ := ask(sides)
+		if !differ {
+			continue
 		}
+		for i := range sides {
+			c.Answers[i].Why = OnScreen(sides[i].world().System(), c.Answers[i].Why)
+		}
+		return c
 	}
 	return Comparison{}
 }
@@ -80,13 +85,13 @@ func compareViolations(sides [2]Side) (c Comparison, differ bool) {
 	}
 	c.Question = "Is an invariant violated?"
 	for i := range sides {
-		s, a := &sides[i], &c.Answers[i]
+		a := &c.Answers[i]
 		if at[i] == nil {
 			a.Word, a.Why = "✓ no", "All invariants hold so far."
 			continue
 		}
 		a.Gist = GistOf(at[i])
-		a.Word, a.Why = Breach.Mark()+" "+s.Call(a.Gist.Word), Clean(strings.TrimPrefix(a.Text, "✗ "))
+		a.Word, a.Why = Breach.Mark()+" yes", Clean(strings.TrimPrefix(a.Text, "✗ "))
 	}
 	return c, true
 }

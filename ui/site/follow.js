@@ -38,15 +38,18 @@
 		if (given && because) addElement("p", because, "because")
 		if (!given) addElement("p", myAnswer ? `You answered ${myAnswer}. The presenter will reveal the solution.` : isOpen ? "Pick an answer. The presenter will reveal the solution." : "Voting is closed.")
 	}
-	// renderSide shows one run of a comparison: its title, its answer and its picture.
-	const renderSide = ({ title, text, because, asking, wide, high, shapes }, parent) => {
-		const side = addElement("div", "", asking ? "asking" : "", parent)
-		addElement("h2", title + (asking ? " (the question is about this run)" : ""), "", side)
-		if (text) addElement("p", `Answer: ${text}. ${because ?? ""}`, "because", side)
+	// renderSide shows one run of a comparison: its title, its answer, its step with the narration, and
+	// its picture.
+	const renderSide = ({ title, text, because, says, outcomes, asking, wide, high, shapes, description }, parent) => {
+		const side = addElement("div", "", asking ? "asking" : "", parent), words = addElement("div", "", "", side)
+		addElement("h2", title + (asking ? " (the question is about this run)" : ""), "", words)
+		if (text) addElement("p", `Answer: ${text}. ${because ?? ""}`, "because", words)
+		for (const sentence of says ?? []) addElement("p", sentence, "", words)
+		for (const outcome of outcomes ?? []) addElement("p", outcome.text, "outcome " + (outcome.tone ?? ""), words)
 		const picture = document.createElementNS("http://www.w3.org/2000/svg", "svg")
 		picture.setAttribute("viewBox", `0 0 ${wide} ${high}`)
-		picture.setAttribute("role", "group")
-		picture.setAttribute("aria-label", title)
+		picture.setAttribute("role", "img")
+		picture.setAttribute("aria-label", description ?? title)
 		picture.innerHTML = shapes.join("")
 		side.append(picture)
 	}

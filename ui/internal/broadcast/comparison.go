@@ -3,6 +3,7 @@ package broadcast
 import (
 	"slices"
 
+	"synod/engine/script"
 	"synod/ui/cards"
 	"synod/ui/internal/runview"
 	"synod/ui/live"
@@ -15,7 +16,11 @@ func (l *Lecture) describePairing(r *runview.Run, p *runview.Pairing) *live.Besi
 	if p == nil {
 		return nil
 	}
-	b := &live.Beside{Text: p.Second.ScriptTo(p.Right).Print(), Moment: p.Moment, Moments: p.Moments, Asks: p.Question != nil, Contrast: p.Contrast.Question}
+	seen := p.Second.ScriptTo(p.Right)
+	for _, e := range p.Second.Narration(p.Right, r.Answers) {
+		seen.Entries = append(seen.Entries, script.Entry{Kind: e.Kind, Text: e.Text})
+	}
+	b := &live.Beside{Text: seen.Print(), Moment: p.Moment, Moments: p.Moments, Asks: p.Question != nil, Contrast: p.Contrast.Question}
 	for i, a := range p.Contrast.Answers {
 		b.Words[i], b.Reasons[i] = a.Word, a.Why
 	}

@@ -4,14 +4,15 @@ package compare
 
 import (
 	"cmp"
-	"slices"
 
 	tea "charm.land/bubbletea/v2"
 
 	"synod/engine"
 	"synod/engine/script"
 	"synod/engine/timeline"
+	"synod/ui/canvas"
 	"synod/ui/internal/keymap"
+	"synod/ui/internal/network"
 	"synod/ui/internal/runview"
 	"synod/ui/pane"
 	"synod/ui/run"
@@ -39,12 +40,13 @@ type Comparison struct {
 	view   pane.Beside
 	viewAt *timeline.Point // the first run's point that view was computed for
 
-	inFog    bool            // both sides show one node's local view
-	validAt  *timeline.Point // if set, the comparison applies only to this point of the first run
-	lag      int             // steps that the second run still needs to reach the shared moment
-	laggedAt *timeline.Point // the first run's point at that moment
+	secondNetwork *network.Network
+	secondPicture canvas.Rect // in the last frame
 
-	stoppedAt *timeline.Point        // the first run's point at which the second waits for its questions
+	inFog   bool            // both sides show one node's local view
+	validAt *timeline.Point // if set, the comparison applies only to this point of the first run
+	pause   pause
+
 	dismissed map[*script.Entry]bool // the questions that the user has moved on from
 	pinned    *runview.Pairing       // what a presenter shows; nil unless the screen follows a lecture
 	pinnedAt  *timeline.Point
@@ -92,6 +94,9 @@ func (c *Comparison) Pairing() *runview.Pairing {
 // InFog reports whether both sides show only what one node can know.
 func (c *Comparison) InFog() bool { return c.inFog }
 
+// IsInSecondPicture reports whether a cell was in the second run's picture in the last frame.
+func (c *Comparison) IsInSecondPicture(x, y int) bool { return c.secondPicture.Contains(x, y) }
+
 // IsStale reports whether the first run has left the only point that the comparison applies to.
 func (c *Comparison) IsStale() bool {
 	at := cmp.Or(c.validAt, c.pinnedAt)
@@ -100,117 +105,21 @@ func (c *Comparison) IsStale() bool {
 
 // Keys returns the keys that act differently in a comparison.
 func (c *Comparison) Keys() (own, clicker keymap.Table) {
-	back := func() tea.Cmd { return c.stepBoth(-1, false, c.host.Back) }
+	key := func(m move, stepFirst keymap.Handler) keymap.Handler {
+		return func() tea.Cmd { return c.stepBoth(m, stepFirst) }
+	}
 	own = keymap.Table{
-		keymap.New(keymap.Time, "forward", "right l", "→ l", "step both runs forward", c.forward).InFooter(5),
-		keymap.New(keymap.Time, "back", "left h", "← h", "step both runs back", back).InFooter(4),
-		keymap.New(keymap.Time, "inside", "+ =", "+", "a single step in both runs", c.singleStep),
+		keymap.New(keymap.Time, "forward", "right l", "→ l", "step both runs forward", key(nextMoment, c.host.Forward)).InFooter(5),
+		keymap.New(keymap.Time, "back", "left h", "← h", "step both runs back", key(previousMoment, c.host.Back)).InFooter(4),
+		keymap.New(keymap.Time, "inside", "+ =", "+", "a single step in both runs", key(nextStep, c.host.Forward)),
 		keymap.New(keymap.Look, "beside", "B", "B", "close the second run", c.host.CloseMode),
 		keymap.New(keymap.Look, "fog", "f", "f", "enter or leave the local view", c.toggleFog),
 	}
 	clicker = keymap.Table{
-		keymap.New(keymap.Time, "on", "pgdown", "pgdn", "clicker: forward, then the next scenario", func() tea.Cmd { return c.stepBoth(1, true, c.host.Advance) }),
-		keymap.New(keymap.Time, "back", "pgup", "pgup", "clicker: a step back", back),
+		keymap.New(keymap.Time, "on", "pgdown", "pgdn", "clicker: forward, then the next scenario", key(nextClick, c.host.Advance)),
+		keymap.New(keymap.Time, "back", "pgup", "pgup", "clicker: a step back", key(previousStep, c.host.Back)),
 	}
 	return own, clicker
-}
-
-func (c *Comparison) forward() tea.Cmd { return c.stepBoth(1, false, c.host.Forward) }
-
-// stepBoth moves to the next question or shared moment, or to the previous moment, if there is one. At the end of the first
-// run it moves the second alone. Otherwise it calls stepFirst, and the second run follows.
-func (c *Comparison) stepBoth(by int, reveal bool, stepFirst keymap.Handler) tea.Cmd {
-	if c.pinned != nil {
-		return stepFirst()
-	}
-	if by < 0 && c.stoppedAt != nil {
-		c.stoppedAt, c.viewAt = nil, nil
-		c.host.Run().AskGuest(nil)
-	}
-	if by > 0 && c.lag == 0 && c.stepQuestions(reveal) || c.seekMoment(by) {
-		return c.host.Notify("")
-	}
-	if r := c.host.Run(); !r.AtScript() && r.Time.Next() == nil {
-		c.updateView()
-		if c.stepSecondAlone(by) {
-			return c.host.Notify("")
-		}
-	}
-	return stepFirst()
-}
-
-// seekMoment moves both runs to the next or previous shared moment and reports whether there is one.
-func (c *Comparison) seekMoment(by int) bool {
-	if by > 0 && c.lag > 0 {
-		c.lag, c.viewAt = 0, nil
-		return true
-	}
-	here, moments := c.host.Run().Time.Cursor(), c.second.Moments
-	_, moment := c.second.Place(here)
-	switch {
-	case moment < 0 || by > 0 && moment+1 >= len(moments):
-		return false
-	case by < 0 && here.Step > moments[moment].At[0]:
-		by = 0 // back to the start of this moment
-	case by < 0 && moment == 0:
-		return false
-	}
-	if by > 0 {
-		c.advanceTo(moments[moment+by].At[0])
-	} else {
-		c.seekFirst(moments[moment+by].At[0])
-	}
-	return true
-}
-
-// seekFirst moves the first run to a step, playing its script as far as necessary.
-func (c *Comparison) seekFirst(step int) {
-	r := c.host.Run()
-	if step < len(r.Time.Line()) {
-		r.Seek(step)
-		return
-	}
-	for r.Time.Cursor().Step < step && r.Coming() != nil {
-		if r.Time.Next() != nil {
-			r.Forward()
-		} else {
-			r.Follow()
-		}
-	}
-}
-
-// stepSecondAlone moves within the part of the second run that is longer than the first, and
-// reports whether it could.
-func (c *Comparison) stepSecondAlone(by int) bool {
-	point, steps := c.host.Run().View.Point, c.second.Run
-	beat := *c.second.Pairs.At(point)
-	from, beyond := slices.Index(steps, beat.Right), c.view.Over+by
-	if steps == nil || c.viewAt != point || beyond < 0 || from+beyond >= len(steps) {
-		return false
-	}
-	c.view.Over, beat.Right = beyond, steps[from+beyond]
-	c.showBeat(&beat)
-	return true
-}
-
-// singleStep moves both runs one step towards the next shared moment. If the first run arrives
-// earlier, it waits there for the second.
-func (c *Comparison) singleStep() tea.Cmd {
-	r, moments := c.host.Run(), c.second.Moments
-	_, moment := c.second.Place(r.Time.Cursor())
-	switch {
-	case moment < 0 || c.pinned != nil:
-		return c.forward()
-	case c.lag > 0:
-		c.lag, c.viewAt = c.lag-1, nil
-		return c.host.Notify("")
-	}
-	c.seekFirst(r.Time.Cursor().Step + 1)
-	if to := r.Time.Cursor(); moment+1 < len(moments) && to.Step == moments[moment+1].At[0] {
-		from, next := moments[moment].At, moments[moment+1].At
-		c.lag, c.laggedAt = max(0, next[1]-from[1]-(next[0]-from[0])), to
-	}
-	return c.host.Notify("")
 }
 
 // toggleFog toggles the fog over two indistinguishable states. Any other comparison gives way to

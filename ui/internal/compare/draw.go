@@ -4,74 +4,62 @@ import (
 	"synod/engine/timeline"
 	"synod/ui/canvas"
 	"synod/ui/internal/layout"
+	"synod/ui/internal/network"
+	"synod/ui/internal/network/terminal"
 	"synod/ui/internal/runview"
 	"synod/ui/pane"
+	"synod/ui/show"
 )
 
-// sideBySideWidth is the width from which the pictures are beside each other instead of stacked.
-const sideBySideWidth = 100
-
 // updateView brings both sides up to date with the first run's view. It compares the runs again
-// only if the first has moved.
+// only if one has moved.
 func (c *Comparison) updateView() {
-	defer c.updateQuestion()
-	c.host.Run().Refresh()
-	v := &c.host.Run().View
-	c.view.Fog = c.inFog
-	if c.viewAt != v.Point {
-		c.viewAt, c.view.Over = v.Point, 0
-		c.showBeat(c.second.Pairs.At(v.Point))
-		return
+	r := c.host.Run()
+	r.Refresh()
+	if c.viewAt != r.View.Point {
+		c.viewAt, c.view.Over = r.View.Point, 0
+		c.showBeat(c.second.Pairs.At(r.View.Point))
 	}
-	left := &c.view.View[0]
+	v, left, right := &c.view, &c.view.View[0], &c.view.View[1]
 	apart := left.Apart
-	*left = *v
-	left.Quiet, left.Far, left.AsksLater, left.Apart = true, true, false, apart
-	c.view.View[1].Node = v.Node
-}
-
-// updateQuestion sets the question of the view. While it is open, its run hides what would answer it.
-func (c *Comparison) updateQuestion() {
-	r, v := c.host.Run(), &c.view
-	v.Question, v.Asking = c.currentQuestion(), 0
+	*left = r.View
+	left.Apart, right.Node, right.Covered = apart, left.Node, left.Covered
+	right.Script = c.second.Narration(right.Point, r.Answers)
+	v.Fog, v.Question, v.Asking = c.inFog, c.currentQuestion(), 0
 	if v.Question != nil && v.Question == r.Guest() {
 		v.Asking = 1
 	}
 	for i := range v.View {
-		v.View[i].Held, v.View[i].About = r.Question() != nil && v.Question != nil && i == v.Asking, nil
+		side := &v.View[i]
+		side.Quiet, side.Far, side.Running, side.Moment, side.About = true, true, false, nil, nil
+		// An open question hides what would answer it, also in a run that takes the same steps.
+		side.Held = r.Asks() && v.Question != nil && (i == v.Asking || v.Moments == 0)
 		if v.Question == nil && v.Asks.Question != "" {
-			v.View[i].About = &v.Asks.Answers[i].Gist
+			side.About = &v.Asks.Answers[i].Gist
 		}
 	}
 }
 
 // placeSecond returns beat with the point at which the second run is shown, and sets the moment.
-func (c *Comparison) placeSecond(left *timeline.Point, beat timeline.Beat) *timeline.Beat {
-	p, moment := c.second.Place(left)
+func (c *Comparison) placeSecond(beat timeline.Beat) *timeline.Beat {
+	p, moment := c.locateSecond()
 	c.view.Moment, c.view.Moments = moment+1, len(c.second.Moments)
-	switch held := c.heldAt(p); {
+	switch {
 	case c.pinned != nil:
 		p, c.view.Moment, c.view.Moments = c.pinned.Right, c.pinned.Moment, c.pinned.Moments
 	case moment < 0:
 		c.view.Moments = 0
 		return &beat
-	case held != nil:
-		p = c.second.Run[held.Step]
-	case c.lag > 0:
-		p, c.view.Moment = p.Up(c.lag), moment
 	}
 	beat.Right, beat.Still, beat.Missed = p, false, nil
 	return &beat
 }
 
-// showBeat builds both sides for a pair of points, with their differences and the question that
-// both are asked.
+// showBeat builds the second run's view for a pair of points, with their differences and the question
+// that both are asked. Two scripts are asked only at their shared moments.
 func (c *Comparison) showBeat(beat *timeline.Beat) {
 	v := &c.host.Run().View
-	if c.laggedAt != v.Point {
-		c.lag = 0
-	}
-	beat = c.placeSecond(v.Point, *beat)
+	beat = c.placeSecond(*beat)
 	p := beat.Right
 	c.view.Ready, c.view.Beat = c.second.Ready(v.Point, p), *beat
 	left, right := &c.view.View[0], &c.view.View[1]
@@ -79,13 +67,12 @@ func (c *Comparison) showBeat(beat *timeline.Beat) {
 	if cache == nil {
 		cache, still = &pane.Cache{}, &pane.Still{}
 	}
-	*left = *v
 	steps := c.second.Run
 	if steps == nil { // it takes the same steps as the first
-		steps = left.Pictured()
+		steps = v.Pictured()
 	}
 	steps = steps[:min(len(steps), maxMeasuredSteps)]
-	*right = pane.View{Title: c.view.Title[1], World: p.State(), Point: p, Node: v.Node, Order: v.Order, Keys: v.Keys, Cache: cache, Still: still, Speed: v.Speed, Line: steps}
+	*right = pane.View{Title: c.view.Title[1], World: p.State(), Point: p, Order: v.Order, Keys: v.Keys, Cache: cache, Still: still, Speed: v.Speed, Line: steps}
 	if !beat.Still || c.view.Over > 0 {
 		right.Step = p.Explain()
 		if right.Step != nil {
@@ -94,17 +81,26 @@ func (c *Comparison) showBeat(beat *timeline.Beat) {
 	}
 	diff := timeline.Differ(v.Point, p)
 	left.Apart, right.Apart = &pane.Apart{Difference: diff}, &pane.Apart{Difference: diff, Side: 1}
-	if c.second.Mine == nil && !c.host.IsPresenting() { // same machines, so values can be compared cell by cell
+	if c.view.Moments == 0 && !diff.None() { // the same machines, so their values can be compared
 		left.Apart.Beside, right.Apart.Beside = p.State(), v.World
 	}
-	c.view.Asks = c.second.Compare(v.Point, p, [2]func(string) string{left.Call, right.Call})
-	if c.pinned != nil {
+	switch {
+	case c.pinned != nil:
 		c.view.Asks, c.view.Ready = c.pinned.Contrast, [2]string{}
+	case c.view.Moments == 0 || c.isAtMoment() && !c.currentPause().narrating:
+		c.view.Asks = c.contrast(p)
+	default:
+		c.view.Asks = show.Comparison{}
 	}
-	for i := range c.view.View {
-		side := &c.view.View[i]
-		side.Quiet, side.Far, side.AsksLater = true, true, false
+}
+
+// contrast returns what the first run at its cursor and the second at p answer differently.
+func (c *Comparison) contrast(p *timeline.Point) show.Comparison {
+	if c.view.View[1].Cache == nil {
+		c.updateView()
 	}
+	first := &c.host.Run().View
+	return c.second.Compare(first.Point, p, [2]func(string) string{first.Call, c.view.View[1].Call})
 }
 
 // DrawPresenter draws only the two runs.
@@ -129,11 +125,17 @@ func (c *Comparison) DrawPanes(f *runview.Frame) {
 	c.drawRuns(f, canvas.Rect{Y: 1, W: f.W, H: rows})
 }
 
-// drawRuns draws the question that both runs are asked above their pictures. Zoomed, it lists all
-// differences instead.
+// A network needs about minRunWidth columns for its labels, which matters more than its height. Only
+// a low window has two narrower ones side by side.
+const (
+	minRunWidth, minLowRunWidth = 70, 50
+	minStackedHeight            = 20
+)
+
+// drawRuns draws each run with its title, its text and its picture. Zoomed, it lists all differences
+// instead.
 func (c *Comparison) drawRuns(f *runview.Frame, r canvas.Rect) {
-	l := f.Layout
-	l.Narration = r
+	f.Layout.Narration, c.secondPicture = r, canvas.Rect{}
 	if f.Zoomed && c.view.Question == nil {
 		drawList := pane.StageDifferences
 		if !c.host.IsPresenting() && pane.DifferencesHeight(&c.view, r.W-2) <= r.H {
@@ -142,26 +144,52 @@ func (c *Comparison) drawRuns(f *runview.Frame, r canvas.Rect) {
 		drawList(f.Padded(r), &c.view)
 		return
 	}
-	l.Narration.H = max(pane.ComparedHeight(r.H), min(c.view.QuestionHeight(r.W-2), r.H*2/3))
-	pane.Compared(f.Padded(l.Narration), &c.view)
-	top, h := r.Y+l.Narration.H, r.H-l.Narration.H
-	sides := [2]canvas.Rect{{Y: top, W: r.W / 2, H: h}, {X: r.W / 2, Y: top, W: r.W - r.W/2, H: h}}
-	if r.W < sideBySideWidth {
-		sides = [2]canvas.Rect{{Y: top, W: r.W, H: h - h/2}, {Y: top + h - h/2, W: r.W, H: h / 2}}
+	sideBySide := r.W/2 >= minRunWidth || r.W/2 >= minLowRunWidth && (r.H < minStackedHeight || f.Grid)
+	titles, pictures := c.view.DrawText(f.Canvas.In(r), sideBySide)
+	if f.Grid && !c.inFog {
+		pane.Alike(&c.view.View, pictures[1].W-2, pictures[1].H)
 	}
-	l.Main = sides[0]
-	if !c.inFog {
-		pane.Alike(&c.view.View, sides[1].W-2, sides[1].H-1)
+	for i := range pictures {
+		titles[i].Y += r.Y
+		pictures[i].Y += r.Y
+		c.drawRun(f, i, titles[i], pictures[i])
 	}
-	for i, at := range sides {
-		f.Canvas.HLine(at.X, at.Y, at.W, "━", canvas.Plain)
-		f.Canvas.TextMax(at.X+1, at.Y, at.W-2, " "+c.view.SideTitle(i)+" ", canvas.Select.Bold())
-		v := c.view.View[i]
-		if c.inFog {
-			v.Fog, v.Rows = &pane.Fog{Node: v.Node}, nil
-		}
-		pane.Cluster(f.Padded(canvas.Rect{X: at.X, Y: at.Y + 1, W: at.W, H: at.H - 1}), &v)
+	f.Layout.Narration.H = pictures[0].Y - r.Y
+	f.Layout.Main, c.secondPicture = pictures[0], pictures[1]
+}
+
+// minRingHeight is the height below which a ring has room only for the messages of the last step.
+const minRingHeight = 11
+
+// drawRun draws the picture of run i, and its title on a rule with its standing condition.
+func (c *Comparison) drawRun(f *runview.Frame, i int, title, picture canvas.Rect) {
+	v, rule := c.view.View[i], f.Canvas.In(title)
+	if c.inFog {
+		v.Fog = &pane.Fog{Node: v.Node}
 	}
+	if c.inFog || c.host.IsPresenting() { // a mark on the next step would look like a difference
+		v.Rows = nil
+	}
+	rule.HLine(0, 0, title.W, "━", canvas.Plain)
+	end := rule.TextMax(1, 0, title.W-2, " "+c.view.SideTitle(i)+" ", canvas.Select.Bold())
+	if f.Grid {
+		pane.Cluster(f.Padded(picture), &v)
+		return
+	}
+	net, view := c.networkOf(i), f.Run.NetworkView(&v)
+	view.FreshOnly = v.Rings() && picture.H < minRingHeight && v.Rows == nil && view.Time == nil
+	terminal.Draw(f.Canvas.In(picture), net.Layout(view, picture.W, picture.H))
+	runview.DrawCondition(rule.In(canvas.Rect{X: end, W: title.W - end, H: 1}), net.Status(view))
+}
+
+func (c *Comparison) networkOf(i int) *network.Network {
+	if i == 0 {
+		return c.host.Run().Network()
+	}
+	if c.secondNetwork == nil {
+		c.secondNetwork = c.host.Run().MeasureBeside(c.second)
+	}
+	return c.secondNetwork
 }
 
 // maxMeasuredSteps bounds the steps of the second run whose pictures are measured in advance.

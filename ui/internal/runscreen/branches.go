@@ -113,6 +113,11 @@ func (s *Screen) Compare(other *catalog.Beside) error {
 	return err
 }
 
+func (s *Screen) isComparing() bool {
+	_, ok := s.mode.(*compare.Comparison)
+	return ok
+}
+
 // Pairing returns what the comparison on the screen shows, or nil if there is none or it is about a
 // node's local view.
 func (s *Screen) Pairing() *runview.Pairing {

@@ -7,10 +7,8 @@ import (
 	"time"
 
 	"synod/engine"
-	"synod/ui/canvas"
 	"synod/ui/internal/explain"
 	"synod/ui/internal/network"
-	"synod/ui/internal/network/terminal"
 	"synod/ui/internal/sim"
 	"synod/ui/show"
 )
@@ -69,21 +67,4 @@ func findShortTimeout(w *engine.World, latency time.Duration) (network.StatusIte
 		}
 	}
 	return network.StatusItem{}, false
-}
-
-// drawConditionOnRule writes the first standing condition on the last row of the presenter layout's
-// narration, since that layout has no status line.
-func (s *Screen) drawConditionOnRule(c *canvas.Canvas) {
-	items := s.clusterStatus()
-	if len(items) == 0 || items[0].Condition == network.NoCondition {
-		return
-	}
-	w, h := c.Size()
-	for _, text := range []network.Line{items[0].Long, items[0].Short} {
-		padded := slices.Concat(network.Line{{Text: " "}}, text, network.Line{{Text: " "}})
-		if x := w - 2 - padded.Width(); x > 0 && text != nil {
-			terminal.DrawLine(c, x, h-1, padded)
-			return
-		}
-	}
 }

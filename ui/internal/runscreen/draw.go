@@ -23,8 +23,8 @@ func (s *Screen) Draw(c *canvas.Canvas) {
 	}
 	s.prepareView()
 	w, h := c.Size()
-	f := &runview.Frame{Canvas: c, W: w, H: h, Layout: &s.layout, Run: s.run, Zoomed: s.zoomed, Expand: s.host.Expand, DrawPicture: s.drawPicture}
-	s.drewNetwork = false
+	f := &runview.Frame{Canvas: c, W: w, H: h, Layout: &s.layout, Run: s.run, Zoomed: s.zoomed, Grid: s.prefersGrid(), Expand: s.host.Expand, DrawPicture: s.drawPicture}
+	s.drewNetwork = s.isComparing() && !f.Grid && !f.Zoomed
 	switch {
 	case s.showsLogOnly():
 		s.layout = layout.Layout{Header: canvas.Rect{W: w, H: 1}, Main: canvas.Rect{Y: 1, W: w, H: h - 2}, Bar: layout.OneRowBar(w, h)}

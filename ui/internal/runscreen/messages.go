@@ -72,7 +72,7 @@ const (
 	msgNoPanels              = "This protocol has no panels."
 	msgOneLabelSet           = "This protocol has only one set of names."
 	msgNoSystem              = "This run models no particular system; {names} switches to a system's terms, if there are any."
-	msgComparisonKeys        = "Both runs take the same steps: {forward} and {back} move both, {zoom} lists the differences, {beside} closes."
+	msgComparisonKeys        = "{forward} moves both runs, {zoom} lists the differences, {beside} closes."
 	msgTreeKeys              = "{select above} {select} select a branch, {take} goes there, {beside} shows it beside this run, {prune} prunes it, {tree} closes."
 	msgFog                   = "What %s can know: its own state, and the messages it received and sent. {select above} {select}: another node, {fog}: leave the local view."
 	msgFogHidesChoices       = "The local view hides the choices: {forward} continues, {fog} leaves it."

@@ -8,6 +8,7 @@ import (
 	"synod/engine"
 	"synod/engine/timeline"
 	"synod/ui/canvas"
+	"synod/ui/internal/compare"
 	"synod/ui/internal/layout"
 	"synod/ui/internal/moments"
 	"synod/ui/internal/network"
@@ -18,10 +19,10 @@ import (
 // dragging a node, the timeline or a border. The right button opens a menu, and so does the left
 // one on what cannot be selected: a link, a moving message, and a node in the network layout.
 func (s *Screen) Click(at tea.Mouse, target canvas.Target) tea.Cmd {
-	target = s.resolveTarget(target)
-	if node, ok := target.(pane.NodeTarget); ok && s.run.View.World.System().Role(engine.NodeID(node)) == nil {
-		return nil // it exists only in the second run of a comparison
+	if c, ok := s.mode.(*compare.Comparison); ok && c.IsInSecondPicture(at.X, at.Y) {
+		return nil // only the first run takes steps
 	}
+	target = s.resolveTarget(target)
 	if at.Button == tea.MouseRight || s.hasOnlyMenu(target) {
 		return s.openMenu(at, target)
 	}

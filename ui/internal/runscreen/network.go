@@ -37,7 +37,9 @@ func (s *Screen) prefersGrid() bool {
 	return s.picture == gridPicture || s.picture == scriptedPicture && s.scriptShowsGrid()
 }
 
-func (s *Screen) scriptShowsGrid() bool { return s.run != nil && s.run.ShowsGrid() }
+// scriptShowsGrid reports whether the script asks for the grid. That does not apply to a comparison,
+// whose two scripts may disagree.
+func (s *Screen) scriptShowsGrid() bool { return s.run != nil && s.run.ShowsGrid() && !s.isComparing() }
 
 // toggleGrid switches the picture between the network and the state grid. Switching back leaves the
 // choice to the script again.

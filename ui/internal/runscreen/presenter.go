@@ -78,7 +78,7 @@ func (s *Screen) drawPresenterView(f *runview.Frame, rows int) {
 	}
 	s.currentView().draw(area, v)
 	pane.Stage(f.Canvas.In(s.layout.Narration), v)
-	s.drawConditionOnRule(f.Canvas.In(s.layout.Narration))
+	runview.DrawCondition(f.Canvas.In(s.layout.Narration), s.clusterStatus())
 	s.drawCaption(f, rows, captionRows)
 }
 

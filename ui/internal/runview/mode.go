@@ -36,6 +36,7 @@ type Frame struct {
 	Layout *layout.Layout
 	Run    *Run
 	Zoomed bool
+	Grid   bool                     // the user prefers the state grid to the network
 	Expand func(text string) string // replaces each {action} with its key
 	// DrawPicture draws the network, or the state grid if the user prefers it or the canvas is too low.
 	DrawPicture func(c *canvas.Canvas, v *pane.View)
