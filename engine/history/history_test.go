@@ -105,7 +105,7 @@ func TestLinearizable(t *testing.T) {
 		{"new, then old", "c3.1 get x → nothing cannot be ordered consistently with c2.1 get x → a, c1.1 put x a (pending); tried: c1.1, c2.1, and then c3.1 does not fit",
 			[]string{"c1 put x a", "c2 get x a", "c2 ok", "c3 get x nothing", "c3 ok", "c1 ok"}},
 		{"a lost put may come late", "held", []string{"c1 put x a", "c1 lost", "c2 get x nothing", "c2 ok", "c2 get x a", "c2 ok"}},
-		{"a failed put never comes", "c2.1 get x → a cannot be ordered: no client wrote that value", []string{"c1 put x a", "c1 no", "c2 get x a", "c2 ok"}},
+		{"a failed put never comes", "c2.1 get x → a cannot be ordered: c1.1 put x a was reported as failed, so it must have no effect", []string{"c1 put x a", "c1 no", "c2 get x a", "c2 ok"}},
 		{"a failed get says nothing", "not exercised", []string{"c1 put x a", "c1 ok", "c2 get x b", "c2 no"}},
 		{"keys are apart", "held", []string{"c1 put x a", "c1 ok", "c2 get y nothing", "c2 ok"}},
 		{"siblings", "c3.1 get x → a b: a register holds one value, not siblings",

@@ -250,7 +250,7 @@ func TestStaleReadIsFoundAtTheEndOfALongHistory(t *testing.T) {
 }
 
 func TestWriteThatWasReadMayNotFail(t *testing.T) {
-	const want = "c2.1 get x → a cannot be ordered: no client wrote that value"
+	const want = "c2.1 get x → a cannot be ordered: c1.1 put x a was reported as failed, so it must have no effect"
 	if got, _ := playHistory(t, history.LIN(history.KeyValue), "c1 put x a", "c2 get x a", "c2 ok", "c1 no"); got != want {
 		t.Errorf("got %s, want %s", got, want)
 	}

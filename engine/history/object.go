@@ -56,10 +56,17 @@ func (o Object) checkLinearizable(fold *engine.HistoryFold[witnesses[string]], h
 		return engine.Verdict{}
 	}
 	return w.result.verdict(func() string {
-		if h.Len() > shortHistory {
-			return o.parts().describeLongHistory(h, w.culprit, (*checkedOp).formatCall)
+		failed := findFailedWrite(h, func(op *engine.Op) bool { // a guess: the last argument is what it writes
+			return op != w.culprit.Op && o.keyOf(op) == w.culprit.Key && len(op.Args) > 0 && op.Args[len(op.Args)-1] == w.culprit.Value
+		})
+		hint := ""
+		if failed != nil {
+			hint = "; " + describeFailedWrite(failed)
 		}
-		return o.withInitialState(h).describeViolation(o.effectiveOps(h, w.culprit.Key), w.culprit.Op)
+		if h.Len() > shortHistory {
+			return o.parts().describeLongHistory(h, w.culprit, (*checkedOp).formatCall) + hint
+		}
+		return o.withInitialState(h).describeViolation(o.effectiveOps(h, w.culprit.Key), w.culprit.Op) + hint
 	})
 }
 

@@ -33,7 +33,7 @@ func TestObjectLinearizability(t *testing.T) {
 		{"one after the other", "held", []string{"c1 put 1 1", "c1 ok", "c1 put 2 3", "c1 ok", "c2 get x 3", "c2 ok"}},
 		{"both at once, either order", "held", []string{"c1 put 1 3", "c2 put 2 2", "c1 ok", "c2 ok"}},
 		{"an addition is lost", "c2.1 put 2 2 → 2 cannot be ordered consistently with c1.1 put 1 1 → 1", []string{"c1 put 1 1", "c1 ok", "c2 put 2 2", "c2 ok"}},
-		{"what failed did not happen", "c2.1 get x 1 → 1 cannot be ordered", []string{"c1 put 1 1", "c1 no", "c2 get x 1", "c2 ok"}},
+		{"what failed did not happen", "c2.1 get x 1 → 1 cannot be ordered; c1.1 put 1 1 was reported as failed, so it must have no effect", []string{"c1 put 1 1", "c1 no", "c2 get x 1", "c2 ok"}},
 		{"what is unknown may have", "held", []string{"c1 put 1 1", "c1 lost", "c2 get x 1", "c2 ok"}},
 		{"or may not", "held", []string{"c1 put 1 1", "c1 lost", "c2 get x 0", "c2 ok"}},
 		{"or may not yet", "held", []string{"c1 put 1 1", "c2 get x 0", "c2 ok", "c3 get x 1", "c3 ok"}},
