@@ -92,18 +92,27 @@ func (c *calm) cachedVerdict() engine.Verdict {
 
 // run reads from the nodes at doubling intervals, until the reads are right or the time is up.
 func (c *calm) run() engine.Verdict {
+	silence := "" // describes a read of the last complete round that got no reply, although it had its turn
 	for fires := len(c.nodes); ; fires *= 2 {
 		wasBusy := len(c.queue) > 0
 		succeeded, failure := c.readAll()
 		problem := c.workload.final.check(c.history, succeeded)
+		if c.unjudged == "" {
+			silence = ""
+			if slices.ContainsFunc(c.reads, isPending) && len(c.queue) <= c.batchSize() {
+				silence = failure
+			}
+		}
 		switch {
 		case c.exited != "":
 			return engine.Breaks("during a calm period, " + c.exited)
+		case c.steps > maxCalmSteps && silence != "": // it retries forever
+			return engine.Breaks("during a calm period, " + silence)
 		case c.unjudged != "":
 			return engine.CannotJudge(c.unjudged)
 		case problem == "" && failure == "":
 			return engine.Holds()
-		case c.passTime(fires) || wasBusy || len(c.queue) > 0:
+		case c.passTime(fires) || silence == "" && (wasBusy || len(c.queue) > 0):
 		case problem != "":
 			return engine.Breaks("after a calm period, " + problem)
 		case slices.ContainsFunc(c.reads, isPending):
@@ -181,10 +190,13 @@ func (c *calm) fireEarliest(limit int64) bool {
 
 func (c *calm) isOver() bool { return c.exited != "" || c.unjudged != "" }
 
-// deliverQueued delivers messages in the order in which they were sent. It stops after enough for a
-// few floods, because some programs answer each other forever and converge all the same.
+// batchSize returns a number of deliveries that is enough for a few floods.
+func (c *calm) batchSize() int { return 100 + 4*len(c.nodes)*len(c.nodes) }
+
+// deliverQueued delivers messages in the order in which they were sent. It stops after one batch,
+// because some programs answer each other forever and converge all the same.
 func (c *calm) deliverQueued() {
-	for left := 100 + 4*len(c.nodes)*len(c.nodes); left > 0 && len(c.queue) > 0 && !c.isOver(); left-- {
+	for left := c.batchSize(); left > 0 && len(c.queue) > 0 && !c.isOver(); left-- {
 		m := c.queue[0]
 		c.queue = c.queue[1:]
 		if s, isService := c.services[m.dest]; isService {

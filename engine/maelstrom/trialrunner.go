@@ -10,10 +10,11 @@ import (
 
 // Limits on a stage, since a program may send messages or arm timers forever.
 const (
-	maxDeliveries = 400 // between two timers
-	maxAttempts   = 9   // of a call that has to succeed
-	minAttempts   = 3   // the same, for programs without timers
-	firesPerNode  = 4   // in a row, while a request is pending; more rivals would disrupt an election
+	maxDeliveries = 400  // between two timers
+	endlessSteps  = 2000 // of a trial, after which minAttempts are enough for calls that every node must serve
+	maxAttempts   = 9    // of a call that has to succeed
+	minAttempts   = 3    // the same, for programs without timers
+	firesPerNode  = 4    // in a row, while a request is pending; more rivals would disrupt an election
 )
 
 // Play runs the trial from w, which must have its Config, until a property is violated or the trial
@@ -139,7 +140,8 @@ func (r *trialRunner) retry(calls []engine.Choice) {
 		if r.stage.need == someCall {
 			failed = append(slices.Clone(calls[1:]), failed...)
 		}
-		if n == maxAttempts || n >= minAttempts && !hasTimer(r.w, "node") {
+		isEndless := r.stage.need == everyCall && len(r.run) > endlessSteps
+		if n == maxAttempts || n >= minAttempts && (isEndless || !hasTimer(r.w, "node")) {
 			op := r.lastOp(failed[len(failed)-1].From)
 			r.why = fmt.Sprintf("no %s succeeded in %d attempts; the last result of %s was %s", op.Name, n, op.Client, op.Value)
 			return

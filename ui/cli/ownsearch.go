@@ -35,19 +35,15 @@ func forkPrograms(programs *own.Programs) stress.Fork {
 // findingScript returns a finding as a file that fails when it is run.
 func findingScript(title string, f *stress.Finding) *script.Script {
 	s := &script.Script{Head: script.Head{Version: script.LanguageVersion, Title: title, Protocol: maelstrom.Name, Config: f.Start.System().Config()}}
-	expect, calls := "", map[engine.NodeID]int{}
 	for _, c := range f.Run {
 		s.Entries = append(s.Entries, script.Entry{Kind: script.Choose, Choice: c})
-		if c.Verb == engine.CallOp {
-			calls[c.From]++
-			expect = fmt.Sprintf(`outcome("%s.%d") == "ok"`, c.From, calls[c.From])
-		}
 	}
-	switch main := f.Start.System().Properties()[0].ID; {
+	expect := `held("` + f.Start.System().Properties()[0].ID + `")`
+	switch {
 	case f.Property != nil:
 		expect = `!broken("` + f.Property.ID + `")`
-	case !f.Unserved:
-		expect = `held("` + main + `")`
+	case f.Unserved != "":
+		expect = `outcome("` + f.Unserved + `") == "ok"`
 	}
 	s.Entries = append(s.Entries, script.Entry{Kind: script.Expect, Text: expect})
 	return s

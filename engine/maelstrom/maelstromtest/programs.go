@@ -87,6 +87,7 @@ var servers = map[string]func(n *node, bug string) server{
 	"txn":             func(_ *node, bug string) server { return txn{bug} },
 	"tso":             newTimestampIDs,
 	"ticking-counter": func(*node, string) server { return idleTicker{programs["counter"]} },
+	"spins":           func(_ *node, request string) server { return idleTicker{spinner(request)} },
 	"proxy":           func(_ *node, service string) server { return proxy(cmp.Or(service, "lin-kv")) },
 }
 
@@ -111,6 +112,17 @@ var programs = map[string]handlerFunc{
 	"unaddressed": func(m message) { m.send(m.src, fields{"type": m.kind() + "_ok"}) }, // omits in_reply_to
 	"null":        onNullKV,
 	"wrong-way":   func(m message) { m.reply("echoed") },
+}
+
+// spinner returns a counter that, for requests of one type, retries the read of a missing key forever.
+func spinner(request string) handlerFunc {
+	return func(m message) {
+		if m.kind() != request {
+			m.reply(m.kind()+"_ok", "value", 1)
+			return
+		}
+		m.call("seq-kv", fields{"type": "read", "key": "missing"}, func(fields) { spinner(request)(m) })
+	}
 }
 
 // onGossip implements the broadcast and g-set workloads. With resend, values are resent until

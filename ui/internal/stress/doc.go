@@ -21,7 +21,7 @@ type Finding struct {
 	Start    *engine.World // its programs stay available, so that their responses can be recorded
 	Run      []engine.Choice
 	Property *engine.Property // the one that is violated, or nil
-	Unserved bool             // no property is violated, but the last request and its retries have failed
+	Unserved string           // if no property is violated, the ID of a request that has failed with all its retries, or ""
 	Why      string
 	Found    []engine.Choice // the run before it was shrunk
 }

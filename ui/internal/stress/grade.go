@@ -95,10 +95,55 @@ func playTrial(ctx context.Context, fork Fork, protocol *engine.Protocol, t *mae
 		stop()
 		return nil, err
 	}
-	end := newRunner(context.WithoutCancel(ctx), start)
+	failure := &Finding{Start: start, Run: run, Property: broken, Why: why, Found: run}
+	if broken == nil {
+		failure.focusOnUnserved(context.WithoutCancel(ctx))
+	}
+	return failure, nil
+}
+
+// focusOnUnserved finds the request that has failed with all its retries, if there is one. It truncates
+// a long run after the first attempt, since the others only repeat it.
+func (f *Finding) focusOnUnserved(ctx context.Context) {
+	end := newRunner(ctx, f.Start)
 	end.only = keptID
-	end.follow(run)
-	last := end.w.History().Last()
-	unserved := broken == nil && last != nil && last.Outcome != engine.OK
-	return &Finding{Start: start, Run: run, Property: broken, Unserved: unserved, Why: why, Found: run}, nil
+	end.follow(f.Run)
+	var first, last *engine.Op
+	served := map[engine.NodeID]bool{} // the clients whose last request has succeeded
+	for op := range end.w.History().Recent() {
+		switch {
+		case served[op.Client] || op.Outcome == engine.Pending:
+		case op.Outcome == engine.OK:
+			served[op.Client] = true
+		case last == nil:
+			first, last = op, op
+		case op.Client == last.Client && op.Name == last.Name:
+			first = op
+		}
+	}
+	if last == nil {
+		return
+	}
+	f.Unserved = last.ID
+	if len(f.Run) <= shortRun {
+		return
+	}
+	f.Unserved = first.ID
+	w, waited := f.Start, 0
+	for i, c := range f.Run {
+		next, _, err := w.Take(c)
+		if err != nil {
+			return
+		}
+		w = next
+		pending := w.History().Pending(first.Client)
+		isWaiting := pending != nil && pending.ID == first.ID
+		if waited == shortRun || waited > 0 && !isWaiting {
+			f.Run = f.Run[:i+1]
+			return
+		}
+		if isWaiting {
+			waited++
+		}
+	}
 }

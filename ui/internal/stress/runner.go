@@ -300,8 +300,12 @@ func (r *runner) renumberClients(cfg engine.Config) engine.Config {
 			servers = append(servers, string(server))
 		}
 	}
-	if !inTurn {
-		cfg = withSetting(cfg, "servers", strings.Join(servers, "-"))
+	switch list := strings.Join(servers, "-"); {
+	case inTurn:
+	case engine.IsWord(list):
+		cfg = withSetting(cfg, "servers", list)
+	default:
+		return cfg // the list is too long for a parameter
 	}
 	return withSetting(cfg, "clients", max(1, len(active)))
 }

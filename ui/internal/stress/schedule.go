@@ -36,6 +36,8 @@ type habits struct {
 	rivals    bool // the faults are partitions between two rivals, and not stragglers
 	freshKeys bool // each write has its own key, so that no later write hides a lost one
 	takeovers bool // all episodes are takeovers
+	// stickyLeaders lets the voters time out before every takeover, as pre-vote and leases require.
+	stickyLeaders bool
 }
 
 // drawHabits returns the habits of the run with the given number. Half of the runs have rivals, or fewer
@@ -78,7 +80,7 @@ func (p *player) drawEpisode(rng *rand.Rand) []turn {
 		return []turn{{seed: rng.Uint64(), group: order[:n-rng.IntN(2)*rng.IntN(n)], chaotic: true}}
 	}
 	if p.takeovers {
-		return drawTakeover(rng, order)
+		return p.drawTakeover(rng, order)
 	}
 	turns := []turn{{seed: rng.Uint64(), group: order, fires: 1 + rng.IntN(2), serves: true}}
 	switch {

@@ -183,7 +183,7 @@ func takeRun(ctx context.Context, fork Fork, o Options, number int) *randomRun {
 	rng := rand.New(rand.NewPCG(o.Seed, stream))
 	run := &randomRun{runner: newRunner(ctx, start), start: start, stop: sync.OnceFunc(stop)}
 	run.only, run.habits = o.Property, drawHabits(rng, number-inserted, len(start.Timers(run.nodes[0])) > 0)
-	run.habits.takeovers = takeovers
+	run.habits.takeovers, run.habits.stickyLeaders = takeovers, inserted%2 == 1
 	for p := newPlayer(run.runner, run.habits); len(run.run) < o.Steps && !run.isOver(); {
 		for _, t := range p.drawEpisode(rng) {
 			if len(run.run) < o.Steps && !run.isOver() {

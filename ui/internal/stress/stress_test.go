@@ -214,3 +214,34 @@ func TestGrade(t *testing.T) {
 		})
 	}
 }
+
+func TestEndlessRetriesFailWithAShortRun(t *testing.T) {
+	testenv.NeedLong(t, "the programs take thousands of steps")
+	for program, want := range map[string]string{"spins/read": "n0 does not answer read", "spins/add": "no add succeeded"} {
+		graded, err := Grade(t.Context(), inProcess(program), "g-counter", nil, Options{Seed: 1})
+		f := graded.Failure
+		if err != nil || f == nil {
+			t.Fatalf("%s: got %+v, %v; want a failure", program, graded, err)
+		}
+		if !strings.Contains(f.Why, want) || len(f.Run) >= 60 || f.Property == nil && f.Unserved != "c1.1" {
+			t.Errorf("%s: got %q in %d steps, with the unserved request %q; want %q in fewer than 60", program, f.Why, len(f.Run), f.Unserved, want)
+		}
+	}
+}
+
+// A long run is confirmed before it is shrunk, and may use every client.
+func TestRunWithManyClientsHasAValidConfig(t *testing.T) {
+	protocol, _ := inProcess("mute")(true)
+	cfg := Options{Config: linKV(3)}.withDefaults().Config
+	start, err := engine.New(protocol, cfg)
+	if err != nil {
+		t.Fatal(err)
+	}
+	r := newRunner(t.Context(), start)
+	for _, node := range slices.Backward(r.servers) {
+		r.call(node, "read", "0")
+	}
+	if _, err := engine.New(protocol, r.renumberClients(cfg)); err != nil {
+		t.Error(err)
+	}
+}

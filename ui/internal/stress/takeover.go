@@ -23,9 +23,10 @@ const (
 const takeoverFires = 4
 
 // drawTakeover returns a turn in which the cluster serves, and one of two takeovers.
-func drawTakeover(rng *rand.Rand, order []engine.NodeID) []turn {
+func (h habits) drawTakeover(rng *rand.Rand, order []engine.NodeID) []turn {
 	lead := func(t turn, group ...engine.NodeID) turn {
-		t.seed, t.group, t.fires, t.helpersFire = rng.Uint64(), group, takeoverFires, rng.IntN(4) == 0
+		t.seed, t.group, t.fires = rng.Uint64(), group, takeoverFires
+		t.helpersFire = rng.IntN(4) == 0 || h.stickyLeaders
 		return t
 	}
 	turns := []turn{lead(turn{updates: true, reads: 1}, order...)}
