@@ -100,6 +100,7 @@ import "embed"
 //go:embed ui/internal/runscreen/*.txt
 //go:embed ui/internal/starter/*.md
 //go:embed ui/internal/starter/*.synod
+//go:embed ui/internal/textsearch/*.js
 //go:embed ui/licenses/*.txt
 //go:embed ui/manual/*.css
 //go:embed ui/own/clock/*.c

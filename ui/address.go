@@ -42,10 +42,13 @@ func (a *app) openAddress(address string) error {
 		i = slices.IndexFunc(scenes, func(s catalog.Scene) bool { return s.Name == name })
 	}
 	err := a.OpenScript(scenes[i].Script, name, at)
-	if err == nil && len(scenes) > 1 && a.front == a.runScreen {
+	if err != nil || a.front != a.runScreen {
+		return err
+	}
+	if len(scenes) > 1 {
 		a.runScreen.SetPlaylist(catalog.Playlist{Scenes: scenes, Index: i})
 	}
-	return err
+	return a.runScreen.Compare(scenes[i].Beside)
 }
 
 func (a *app) openLink(address, at string) error {

@@ -270,3 +270,12 @@ func TestScenarioTextUsesTheNamesOfThePicture(t *testing.T) {
 		}
 	}
 }
+
+func TestAddressOfOfferedComparisonOpensBothRuns(t *testing.T) {
+	lost, _ := presets.Find("promise-lost")
+	p := start(t, 120, 40, Options{NoRecord: true, Offer: []Scene{{Name: lost.Name, Script: lost.Script, Beside: &Beside{Words: "+persist-promise"}}}})
+	if err := p.m.Visit("promise-lost@12"); err != nil {
+		t.Fatal(err)
+	}
+	p.resize(120, 40).expect("other run · same steps, +persist-promise", "Is an invariant violated?")
+}

@@ -55,7 +55,7 @@ var packages = map[string]struct{ inside, outside []string }{
 	"ui/live":                        {},
 	"ui/live/server":                 {[]string{"ui/live"}, []string{"golang.org/x/net/netutil"}},
 	"ui/manual":                      {[]string{"docs", "presets", "ui/licenses"}, []string{"github.com/yuin/goldmark"}},
-	"ui/site":                        {[]string{"engine/script", "ui/internal/tracks", "presets", "ui", "ui/cards", "ui/internal/cardpage", "ui/licenses", "ui/link", "ui/made", "ui/manual", "ui/run", "ui/show", "ui/web/rest"}, []string{"github.com/go-fonts/dejavu/"}},
+	"ui/site":                        {[]string{"engine/script", "ui/internal/tracks", "presets", "ui", "ui/cards", "ui/internal/cardpage", "ui/internal/catalog", "ui/internal/textsearch", "ui/licenses", "ui/link", "ui/made", "ui/manual", "ui/run", "ui/show", "ui/web/rest"}, []string{"github.com/go-fonts/dejavu/"}},
 	"ui/web":                         {[]string{"engine/script", "presets", "ui", "ui/canvas", "ui/internal/recfile", "ui/web/rest"}, []string{"charm.land/"}},
 	"internal/prose":                 {},
 	"ui/internal/textwidth":          {outside: []string{"github.com/charmbracelet/x/ansi"}},

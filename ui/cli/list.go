@@ -1,7 +1,6 @@
 package cli
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -82,10 +81,8 @@ func (a *app) listPlaylists(args []string, asJSON bool) error {
 func (a *app) listMatches(words string, asJSON bool) error {
 	var named, others []presets.Preset
 	scenarios, wanted := buildScenarioIndex(), ui.Wanted(words)
-	found := scenarios.findMatches(wanted)
-	slices.SortStableFunc(found, func(a, b scenarioMatch) int { return cmp.Compare(a.rank, b.rank) })
-	for _, f := range found {
-		if f.scope == inText && f.rank == unranked {
+	for _, f := range scenarios.findMatches(wanted) {
+		if f.IsIncidental() {
 			others = append(others, f.Preset)
 		} else {
 			named = append(named, f.Preset)

@@ -4,11 +4,14 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"io"
 	"io/fs"
 	"os"
 	"path/filepath"
+	"reflect"
 	"slices"
+	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -79,22 +82,42 @@ func (a *app) loadSiteScenes(s *site.Settings, args []string) (title string, lec
 			return "", nil, err
 		}
 		if list == nil {
-			list = []ui.Scene{{Name: name, Script: script}}
-		} else {
-			title, lecture = cmp.Or(title, a.playlistTitle(arg)), append(lecture, list...)
+			addSiteScenes(s, []ui.Scene{{Name: name, Script: script}})
+			continue
 		}
-		for _, scene := range list {
-			s.Scenes = append(s.Scenes, siteScene(scene))
-		}
+		addSiteScenes(s, list)
+		title, lecture = cmp.Or(title, a.playlistTitle(arg)), append(lecture, list...)
 	}
 	return title, lecture, nil
+}
+
+// addSiteScenes adds scenes to a site. A name is an address, so a scene that differs from an earlier
+// one of its name, such as by its comparison, is renamed to NAME-2, also in list.
+func addSiteScenes(s *site.Settings, list []ui.Scene) {
+	for i := range list {
+		name, scene := list[i].Name, siteScene(list[i])
+		clashes := func(o site.Scene) bool { return strings.EqualFold(o.Name, scene.Name) && !reflect.DeepEqual(o, scene) }
+		for n := 2; slices.ContainsFunc(s.Scenes, clashes); n++ {
+			list[i].Name = fmt.Sprintf("%s-%d", name, n)
+			scene = siteScene(list[i])
+		}
+		s.Scenes = append(s.Scenes, scene)
+	}
 }
 
 // siteScene converts a scene for the web app. An unchanged built-in scenario needs only its name.
 // Other scripts are included without speaker notes and comments.
 func siteScene(s ui.Scene) site.Scene {
+	scene := site.Scene{Name: s.Name}
+	if b := s.Beside; b != nil {
+		second := site.Scene{Name: b.Words}
+		if b.Open != nil {
+			second = siteScene(ui.Scene{Name: scriptBaseName(b.Words), Script: b.Open})
+		}
+		scene.Beside = &second
+	}
 	if isUnchangedPreset(s.Name, s.Script) {
-		return site.Scene{Name: s.Name}
+		return scene
 	}
 	shown := *s.Script
 	shown.Head.Comments = nil
@@ -102,7 +125,8 @@ func siteScene(s ui.Scene) site.Scene {
 	for i := range shown.Entries {
 		shown.Entries[i] = shown.Entries[i].WithoutComments()
 	}
-	return site.Scene{Name: s.Name, Text: shown.Print()}
+	scene.Text = shown.Print()
+	return scene
 }
 
 // writeSite builds the web app and writes the site with the extra files in more. It first checks

@@ -213,3 +213,27 @@ func TestSitePagesAreValidAndSelfContained(t *testing.T) {
 		}
 	}
 }
+
+func TestSitePagesHonourAPlaylistsComparisons(t *testing.T) {
+	list := filepath.Join(t.TempDir(), "monday.txt")
+	if err := os.WriteFile(list, []byte("promise-lost\npromise-lost --beside +persist-promise\nraft-old-entry --beside paxos-old-entry\npromise-lost\n"), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	s := site.Settings{Theme: "auto", Layout: "study"}
+	_, scenes, err := new(app).loadSiteScenes(&s, []string{list})
+	if err != nil {
+		t.Fatal(err)
+	}
+	files := site.Folder(&site.Program{}, s)
+	for i, want := range []string{"", "Other run: same steps, +persist-promise", "Other run: An old entry on a majority: Paxos", ""} {
+		name := "scenario/" + scenes[i].Name + ".html"
+		at := slices.IndexFunc(files, func(f site.File) bool { return f.Name == name })
+		var page strings.Builder
+		if at < 0 || files[at].Write(&page) != nil {
+			t.Fatalf("line %d: the site has no %s", i+1, name)
+		}
+		if got := regexp.MustCompile(`Other run: [^.]*`).FindString(page.String()); got != want {
+			t.Errorf("line %d: %s shows %q, want %q", i+1, name, got, want)
+		}
+	}
+}

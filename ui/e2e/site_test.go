@@ -136,7 +136,7 @@ func TestScenarioIsFoundAndSteppedByTouch(t *testing.T) {
 	r.waitForValue("location.pathname + document.readyState", "/scenarios.htmlcomplete")
 	r.tapElement(`document.querySelector("#search")`)
 	r.call("Input.insertText", map[string]any{"text": "what is a Split Brain?"})
-	r.waitForValue(`["rmq-mirrors-ignore", "first-steps"].map(name => document.querySelector("[href$='/" + name + ".html']").checkVisibility())`, "true,false")
+	r.waitForValue(`["rmq-mirrors-ignore", "first-steps"].map(name => [...document.querySelectorAll("[href$='/" + name + ".html']")].some(a => a.checkVisibility()))`, "true,false")
 
 	r.open("scenarios.html")
 	r.tapElement(`document.querySelector("summary")`)

@@ -44,7 +44,7 @@ func Pages(scenes []string) []Page {
 		fmt.Fprintf(&index, "<dt><a href=\"%s.html\">%s</a></dt>\n<dd>%s</dd>\n", name, pageTitle(text), headingLinks(name, body))
 	}
 	return append(out,
-		Page{"index.html", renderPage("The manual", "", "<h1>The manual</h1>\n<dl>\n"+index.String()+"</dl>\n")},
+		Page{"index.html", renderPage("The manual", "", "<h1>The manual</h1>\n<dl>\n"+index.String()+"<dt><a href=\"licenses.html\">Licences</a></dt>\n<dd></dd>\n</dl>\n")},
 		Page{"licenses.html", renderPage("Licences", "", "<h1>Licences</h1>\n<pre>"+html.EscapeString(licenses.Text)+"</pre>\n")},
 	)
 }
@@ -136,7 +136,8 @@ func headingLinks(name, body string) string {
 }
 
 // renderPage wraps body in a complete HTML document with navigation. Its Content Security Policy
-// allows only the inline style sheet, inlined images, and fonts and frames from the same origin.
+// allows only the inline style sheet, inlined images, and fonts, frames and the site's search from
+// the same origin.
 func renderPage(title, name, body string) string {
 	var nav strings.Builder
 	for _, p := range docs.Pages {
@@ -151,19 +152,24 @@ func renderPage(title, name, body string) string {
 <html lang="en">
 <head>
 <meta charset="utf-8">
-<meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'sha256-%s'; img-src data:; font-src 'self'; frame-src 'self'; base-uri 'none'; form-action 'none'">
+<meta http-equiv="Content-Security-Policy" content="default-src 'none'; script-src 'self'; style-src 'sha256-%s'; img-src data:; font-src 'self'; frame-src 'self'; base-uri 'none'; form-action 'none'">
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <meta name="referrer" content="no-referrer">
 <title>%s · synod</title>
 <style>%s</style>
+<script src="../lesson/search.js" defer></script>
 </head>
 <body>
 <nav>
 <a class="play" href="../index.html">synod</a>
-<a href="index.html">The manual</a>
-%s<a href="licenses.html">Licences</a>
+<a href="index.html">Contents</a>
+<input type="search" id="search" data-first="manual" aria-label="Search the manual, scenarios and lessons" placeholder="Search" autocapitalize="off" autocomplete="off" spellcheck="false">
+<div id="pages">
+%s</div>
 </nav>
 <main>
+<p id="found" role="status"></p>
+<div id="results"></div>
 %s</main>
 </body>
 </html>

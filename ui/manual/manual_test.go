@@ -27,7 +27,7 @@ func TestLinksResolve(t *testing.T) {
 			if to == "" {
 				to = name
 			}
-			if to == "../index.html" || to == "../all.html" || strings.HasPrefix(to, "data:") {
+			if to == "../index.html" || to == "../all.html" || to == "../lesson/search.js" || strings.HasPrefix(to, "data:") {
 				continue
 			}
 			if there := pages[to]; there == "" || heading != "" && !strings.Contains(there, `id="`+heading+`"`) {

@@ -61,7 +61,7 @@ func (b *builder) writeLessonIndex(out io.Writer) error {
 		}
 		list.WriteString("</ul>\n")
 	}
-	return b.writePage(out, page{title: "Lessons", body: "lessons.html", scripts: []string{"start.js"}, parts: map[string]string{"lessons": list.String()}})
+	return b.writePage(out, page{title: "Lessons", body: "lessons.html", scripts: []string{"start.js", "search.js"}, parts: map[string]string{"lessons": list.String()}})
 }
 
 // lessonsIn returns the site's lessons that are in a track.

@@ -72,7 +72,6 @@ func cardFiles(p *Program, s Settings) []File {
 		script("scenario.js", source("card.js", "question.js", "scenario.js")),
 		script("play.js", source("card.js", "play.js")),
 		script("start.js", source("start.js")),
-		script("search.js", source("search.js")),
 		{"index.html", made.Site(), b.writeFrontPage},
 		{"play.html", made.Site(), b.writePlayPage},
 		{"run.html", made.Site(), b.writeLinkPage},

@@ -23,6 +23,29 @@ type scenario struct {
 	name string
 	head *script.Head   // at least the fields for lists
 	own  *script.Script // nil for a built-in scenario, which is parsed when its page is written
+
+	beside *Scene // the run that it is compared with, or nil
+}
+
+// script returns the scenario's whole script.
+func (s *scenario) script() *script.Script {
+	if s.own != nil {
+		return s.own
+	}
+	p, _ := presets.Find(s.name)
+	return p.Script
+}
+
+// parse returns the scene's script, or nil if it names no valid one.
+func (s *Scene) parse() *script.Script {
+	if p, ok := presets.Find(s.Name); ok && s.Text == "" {
+		return p.Script
+	}
+	parsed, err := script.Parse(s.Name, []byte(s.Text))
+	if err != nil {
+		return nil
+	}
+	return parsed
 }
 
 func (s *scenario) address() string { return url.PathEscape(s.name) + ".html" }
@@ -32,19 +55,19 @@ func (s *scenario) family() string  { return show.Clean(cmp.Or(s.head.Group, "Ot
 // siteScenarios returns the scenarios that get card pages. Parts of lessons and exercises get none:
 // their addresses open the full program, where they can be solved.
 func siteScenarios(s Settings) (all []scenario) {
+	if s.Live != "" {
+		return nil
+	}
 	if len(s.Scenes) == 0 {
 		for _, p := range presets.Cards() {
 			all = append(all, scenario{name: p.Name, head: &p.Script.Head})
 		}
 	}
 	for _, scene := range s.Scenes {
-		parsed, err := script.Parse(scene.Name, []byte(scene.Text))
-		if p, ok := presets.Find(scene.Name); ok && scene.Text == "" {
-			parsed, err = p.Script, nil
-		}
+		parsed := scene.parse()
 		isListed := slices.ContainsFunc(all, func(o scenario) bool { return strings.EqualFold(o.name, scene.Name) })
-		if err == nil && !isListed && parsed.Head.Lesson.ID == "" && parsed.Head.Lesson.Goal == "" && !strings.ContainsAny(scene.Name, `/\`) {
-			all = append(all, scenario{scene.Name, &parsed.Head, parsed})
+		if parsed != nil && !isListed && parsed.Head.Lesson.ID == "" && parsed.Head.Lesson.Goal == "" && !strings.ContainsAny(scene.Name, `/\`) {
+			all = append(all, scenario{scene.Name, &parsed.Head, parsed, scene.Beside})
 		}
 	}
 	return all
@@ -62,23 +85,16 @@ func (b *builder) scenarioFiles() []File {
 	return files
 }
 
-// writeScenarioIndex writes the list of scenarios by family. Each carries the words that the search
-// finds it by, besides its visible text.
+// writeScenarioIndex writes the list of scenarios by family.
 func (b *builder) writeScenarioIndex(out io.Writer) error {
 	var families []string
-	lists, keywords := map[string]string{}, map[string][]string{}
-	for _, saying := range presets.Sayings() {
-		for _, name := range saying.Scenarios {
-			keywords[name] = append(keywords[name], saying.Phrases...)
-		}
-	}
+	lists := map[string]string{}
 	for _, s := range b.scenarios {
 		if lists[s.family()] == "" {
 			families = append(families, s.family())
 		}
-		words := strings.Join(append([]string{s.name, s.family(), s.head.Protocol}, keywords[s.name]...), " ")
-		lists[s.family()] += fmt.Sprintf("<li data-keywords=\"%s\"><a href=\"scenario/%s\"><b>%s</b> <small>%s</small></a></li>\n",
-			html.EscapeString(words), html.EscapeString(s.address()), html.EscapeString(s.title()), html.EscapeString(show.Clean(s.head.Summary)))
+		lists[s.family()] += fmt.Sprintf("<li><a href=\"scenario/%s\"><b>%s</b> <small>%s</small></a></li>\n",
+			html.EscapeString(s.address()), html.EscapeString(s.title()), html.EscapeString(show.Clean(s.head.Summary)))
 	}
 	var sections strings.Builder
 	for i, family := range families {
@@ -98,11 +114,10 @@ const maxUnfolded = 20
 // writeScenario writes the page of b.scenarios[i], which embeds all its cards.
 func (b *builder) writeScenario(out io.Writer, i int) error {
 	s := &b.scenarios[i]
-	parsed := s.own
-	if p, ok := presets.Find(s.name); ok && parsed == nil {
-		parsed = p.Script
+	played, err := cards.OpenScenario(s.name, s.script())
+	if err == nil && s.beside != nil {
+		err = played.Compare(s.beside.Name, s.beside.parse())
 	}
-	played, err := cards.OpenScenario(s.name, parsed)
 	if err != nil {
 		return err
 	}

@@ -1,32 +1,71 @@
 "use strict"
-// The search of the scenario index. A scenario matches if each word of the query, less its
-// ending, starts a word of the scenario's title, summary or keywords.
+// The search of the lists and of the manual. The index is loaded when the field is first used. While
+// there are results, the style sheet hides the page's own content.
+/** @typedef {[kind: string, address: string, title: string, summary: string]} SearchEntry */
 {
-	const field = /** @type {HTMLInputElement} */ (document.getElementById("search")), found = /** @type {HTMLElement} */ (document.getElementById("found"))
-	const STOP_WORDS = new Set("a an and are can do does happens how if in is it of on or the to what when why with".split(" "))
-	/** @param {string} text */
-	const splitWords = text => text.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? []
-	/** @param {string} word */
-	const stem = word => word.replace(/(?<=.{4})(ing|ed|es|s|e)$/, "")
-	const families = [...document.querySelectorAll("details")].map(family => ({
-		family, wasOpen: family.open, count: /** @type {HTMLElement} */ (family.querySelector("summary span")),
-		items: [...family.querySelectorAll("li")].map(item => ({ item, words: splitWords(item.textContent + " " + item.dataset.keywords) })),
-	}))
+	const script = /** @type {HTMLScriptElement} */ (document.currentScript)
+	const field = /** @type {HTMLInputElement} */ (document.getElementById("search")), results = /** @type {HTMLElement} */ (document.getElementById("results"))
+	const status = /** @type {HTMLElement} */ (document.getElementById("found"))
+	const HEADINGS = new Map([["scenario", "Scenarios"], ["lesson", "Lessons"], ["manual", "Manual"]])
+	const kinds = [...new Set([field.dataset.first ?? "scenario", ...HEADINGS.keys()])]
 
-	const filter = () => {
-		const typed = splitWords(field.value), keywords = typed.filter(word => !STOP_WORDS.has(word))
-		const stems = (keywords.length ? keywords : typed).map(stem)
-		let total = 0
-		for (const { family, wasOpen, count, items } of families) {
-			for (const { item, words } of items) item.hidden = !stems.every(start => words.some(word => word.startsWith(start)))
-			const matches = items.filter(({ item }) => !item.hidden).length
-			count.textContent = String(matches)
-			family.hidden = matches === 0
-			family.open = wasOpen || stems.length > 0
-			total += matches
+	/** @type {Promise<{ entries: SearchEntry[], find: (query: string) => number[] }> | undefined} */
+	let index
+	const loadIndex = () => index ??= new Promise((resolve, reject) => {
+		const element = document.createElement("script")
+		element.src = new URL("search-index.js", script.src).href
+		element.onload = () => {
+			const { entries, table } = /** @type {any} */ (globalThis).searchIndex
+			resolve({ entries, find: createFinder(table) })
 		}
-		found.textContent = stems.length === 0 ? "" : total === 0 ? "No scenario matches. Try fewer words." : total === 1 ? "1 scenario" : `${total} scenarios`
+		element.onerror = error => {
+			index = undefined // the next key tries again
+			reject(error)
+		}
+		document.head.append(element)
+	})
+
+	/** @param {Element} parent @param {string} tag @param {string} [text] */
+	const add = (parent, tag, text = "") => parent.appendChild(Object.assign(document.createElement(tag), { textContent: text }))
+	/** @param {string} kind @param {SearchEntry[]} entries */
+	const addSection = (kind, entries) => {
+		const section = add(results, "section")
+		section.id = "found-" + kind
+		add(section, "h2", HEADINGS.get(kind))
+		const list = add(section, "ul")
+		list.className = "list"
+		for (const [, address, title, summary] of entries) {
+			const link = add(add(list, "li"), "a")
+			link.setAttribute("href", new URL("../" + address, script.src).href)
+			add(link, "b", title)
+			add(link, "small", summary)
+		}
+		const jump = add(status, "button", `${HEADINGS.get(kind)}: ${entries.length}`)
+		jump.onclick = () => section.scrollIntoView()
 	}
-	field.addEventListener("input", filter)
-	addEventListener("pageshow", () => field.value && filter()) // the browser restores the query on going back
+	/** @param {string} text */
+	const clear = text => {
+		results.replaceChildren()
+		status.replaceChildren(text)
+	}
+	const search = async () => {
+		if (!field.value.trim()) return clear("")
+		if (!results.hasChildNodes()) clear("Searching…")
+		const loaded = await loadIndex().catch(() => clear("The search could not be loaded."))
+		if (!loaded || !field.value.trim()) return
+		const found = loaded.find(field.value).map(n => loaded.entries[n])
+		clear(found.length ? "" : "Nothing matches. Try fewer words.")
+		for (const kind of kinds) {
+			const entries = found.filter(entry => entry[0] === kind)
+			if (entries.length) addSection(kind, entries)
+		}
+	}
+	field.addEventListener("focus", () => loadIndex().catch(() => {}))
+	field.addEventListener("input", search)
+	addEventListener("pageshow", () => setTimeout(search)) // the browser restores the query on going back
+	results.addEventListener("click", event => { // a result on this page must become visible
+		if (/** @type {Element} */ (event.target).closest("a")?.pathname !== location.pathname) return
+		field.value = ""
+		clear("")
+	})
 }

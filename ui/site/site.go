@@ -11,6 +11,7 @@ import (
 	"encoding/json"
 	"html"
 	"io"
+	"slices"
 	"strings"
 
 	"github.com/go-fonts/dejavu/dejavusansmono"
@@ -63,6 +64,8 @@ type Settings struct {
 type Scene struct {
 	Name string `json:"name"`
 	Text string `json:"text"`
+	// Beside, if set, is the run that it is compared with: a script, or a change of settings as its Name.
+	Beside *Scene `json:"beside,omitempty"`
 }
 
 // scriptSettings is Settings plus the values that the page's script needs from the generator.
@@ -153,10 +156,11 @@ func Folder(p *Program, s Settings) []File {
 	}
 	program := File{appPage, made.Site(), func(out io.Writer) error { return writeAppPage(out, p, s, false) }}
 	files = append(append(files, program), followFiles(s)...)
-	for _, page := range manual.Pages(scenes) {
+	pages := manual.Pages(scenes)
+	for _, page := range pages {
 		files = append(files, File{"manual/" + page.Name, made.Site(), stringWriter(page.HTML)})
 	}
-	return append(files, cardFiles(p, s)...)
+	return slices.Concat(files, searchFiles(s, pages), cardFiles(p, s))
 }
 
 // matchesBytes returns a predicate that recognizes a file by its exact content.

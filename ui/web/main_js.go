@@ -27,7 +27,7 @@ func Main() {
 	host := js.Global().Get("synod")
 	o := ui.Options{Program: "synod " + host.Get("version").String(), Motion: !host.Get("still").Bool(), Theme: host.Get("theme").String(), Layout: host.Get("layout").String()}
 	for i, scenes := 0, host.Get("scenes"); i < scenes.Length(); i++ {
-		o.Offer = append(o.Offer, Scene(scenes.Index(i).Get("name").String(), scenes.Index(i).Get("text").String())...)
+		o.Offer = append(o.Offer, readScene(scenes.Index(i))...)
 	}
 	o.Site = host.Get("site").String()
 	o.Follows = host.Get("follows").Bool()
@@ -52,6 +52,18 @@ func Main() {
 	p.registerCallbacks(host)
 	host.Call("ready")
 	select {}
+}
+
+// readScene is Scene for an entry of the page's settings, with the run that it is compared with.
+func readScene(entry js.Value) []ui.Scene {
+	scenes := Scene(entry.Get("name").String(), entry.Get("text").String())
+	if beside := entry.Get("beside"); beside.Truthy() && scenes != nil {
+		scenes[0].Beside = &ui.Beside{Words: beside.Get("name").String()}
+		if second := readScene(beside); second != nil {
+			scenes[0].Beside.Open = second[0].Script
+		}
+	}
+	return scenes
 }
 
 // registerCallbacks adds the functions that the page's script calls to host.

@@ -79,7 +79,11 @@ func (c *Comparison) showBeat(beat *timeline.Beat) {
 			right.Before = right.Step.From
 		}
 	}
-	diff := timeline.Differ(v.Point, p)
+	var diff timeline.Difference
+	isSame := beat.First == nil && c.view.Moments == 0 && c.pinned == nil && c.view.Over == 0
+	if !isSame { // comparing two states takes long late in a run
+		diff = timeline.Differ(v.Point, p)
+	}
 	left.Apart, right.Apart = &pane.Apart{Difference: diff}, &pane.Apart{Difference: diff, Side: 1}
 	if c.view.Moments == 0 && !diff.None() { // the same machines, so their values can be compared
 		left.Apart.Beside, right.Apart.Beside = p.State(), v.World

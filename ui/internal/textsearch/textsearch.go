@@ -1,5 +1,5 @@
 // Package textsearch matches what a user types against names and descriptions: by substring for
-// filters, and by English word stems for questions.
+// filters, and by English word stems for questions, also in a browser.
 package textsearch
 
 import (
@@ -33,14 +33,23 @@ var irregularForms = mapToFirstWord(
 	"case cases", "linearizable linearisable linearizability", "add adds added adding addition", "reply replies replied replying",
 )
 
-// synonyms maps the stem of a word that users search for to the words that the scenarios use.
-var synonyms = map[string][]string{
-	stem("membership"): {"reconfiguration", "voters"}, stem("livelock"): {"duelling"}, stem("fsync"): {"disk"},
-	stem("conflict"): {"siblings", "collision"}, stem("drift"): {"skew"}, stem("duplicate"): {"twice"}, stem("idempotent"): {"twice"},
-	stem("intersection"): {"overlap", "meet"}, stem("failure"): {"crash", "down"}, "cas": {"caspaxos", "lightweight"},
-	stem("ghost"): {"zombie", "tombstone"}, stem("prune"): {"truncate", "reap"},
-	stem("matchindex"): {"matching"}, stem("nextindex"): {"matching"},
+// synonymsByWord maps a word that users search for to the words that the scenarios use.
+var synonymsByWord = map[string][]string{
+	"membership": {"reconfiguration", "voters"}, "livelock": {"duelling"}, "fsync": {"disk"},
+	"conflict": {"siblings", "collision"}, "drift": {"skew"}, "duplicate": {"twice"}, "idempotent": {"twice"},
+	"intersection": {"overlap", "meet"}, "failure": {"crash", "down"}, "cas": {"caspaxos", "lightweight"},
+	"ghost": {"zombie", "tombstone"}, "prune": {"truncate", "reap"},
+	"matchindex": {"matching"}, "nextindex": {"matching"},
 }
+
+// synonyms is synonymsByWord by stem.
+var synonyms = func() map[string][]string {
+	byStem := map[string][]string{}
+	for word, others := range synonymsByWord {
+		byStem[stem(word)] = others
+	}
+	return byStem
+}()
 
 // mapToFirstWord maps each word of each group to the group's first word.
 func mapToFirstWord(groups ...string) map[string]string {

@@ -1,0 +1,134 @@
+package textsearch
+
+import (
+	"cmp"
+	_ "embed" // for go:embed
+	"encoding/json"
+	"slices"
+	"strings"
+)
+
+// Scope is how much of a document had to be searched to match a query.
+type Scope uint8
+
+// The scopes. Each includes those before it.
+const (
+	InTitle Scope = iota // its name, title and summary
+	InGroup              // what it belongs to
+	InText
+)
+
+// Document is what a search can find.
+type Document struct {
+	Words   [InText + 1][]string // by Scope, from Tokenize
+	Phrases []Phrase
+}
+
+// Phrase is a common name for a topic, and a document's position among those about that topic.
+type Phrase struct {
+	Text     string
+	Position int
+}
+
+// NewDocument returns a document with the text of each scope.
+func NewDocument(title, group, text string) Document {
+	own := Tokenize(title)
+	named := slices.Concat(own, Tokenize(group))
+	return Document{Words: [...][]string{own, named, slices.Concat(named, Tokenize(text))}}
+}
+
+// Match is a document that matches a query.
+type Match struct {
+	Index int // of the document
+	Scope Scope
+	Rank  int // its rank for a matching phrase, from 0, or unranked
+}
+
+// unranked sorts after every real rank.
+const unranked = 1 << 20
+
+// IsIncidental reports whether only the document's text matches.
+func (m Match) IsIncidental() bool { return m.Scope == InText && m.Rank == unranked }
+
+// Find returns the documents that match all keywords: first by phrase, then by title or group, and
+// last by their text. find.js does the same in a browser.
+func Find(documents []Document, keywords []string) []Match {
+	var found, incidental []Match
+	for i, d := range documents {
+		left, rank := matchPhrases(d.Phrases, keywords)
+		scope := slices.IndexFunc(d.Words[:], func(words []string) bool { return len(left) == 0 || MatchesWithSynonyms(words, left) })
+		switch m := (Match{i, Scope(scope), rank}); {
+		case scope < 0:
+		case m.IsIncidental():
+			incidental = append(incidental, m)
+		default:
+			found = append(found, m)
+		}
+	}
+	slices.SortStableFunc(found, func(a, b Match) int { return cmp.Compare(a.Rank, b.Rank) })
+	return append(found, incidental...)
+}
+
+// matchPhrases finds the phrase that best matches keywords, and returns the words that it does not
+// cover and a rank. Fewer uncovered words rank first, then the document's position.
+func matchPhrases(phrases []Phrase, keywords []string) (left []string, rank int) {
+	left, rank = keywords, unranked
+	for _, p := range phrases {
+		if !Matches(strings.Join(keywords, " "), p.Text) {
+			continue
+		}
+		others := slices.DeleteFunc(slices.Clone(keywords), func(w string) bool { return Matches(p.Text, w) })
+		if r := len(others)<<10 + p.Position; r < rank {
+			left, rank = others, r
+		}
+	}
+	return left, rank
+}
+
+// Script defines the JavaScript function createFinder, which takes what Export returns.
+//
+//go:embed find.js
+var Script string
+
+// Export returns the documents as JSON for Script. It includes everything that matching knows about
+// English, so that the script has no word lists and no stemmer of its own.
+func Export(documents []Document) json.RawMessage {
+	stems, places := map[string]string{}, map[string][]int{}
+	var phrases [][]any
+	learn := func(words ...string) {
+		for _, w := range words {
+			if _, known := stems[w]; !known {
+				stems[w] = stem(w)
+			}
+		}
+	}
+	for i, d := range documents {
+		seen := map[string]bool{}
+		for scope, words := range d.Words {
+			for _, w := range words {
+				if !seen[w] {
+					seen[w], places[w] = true, append(places[w], i*len(d.Words)+scope)
+					learn(w)
+				}
+			}
+		}
+		for _, p := range d.Phrases {
+			phrases = append(phrases, []any{i, p.Position, Keywords(p.Text), Tokenize(p.Text)})
+			learn(Tokenize(p.Text)...)
+		}
+	}
+	for w := range irregularForms {
+		learn(w)
+	}
+	for w, others := range synonymsByWord {
+		learn(w)
+		learn(others...)
+	}
+	text, err := json.Marshal(map[string]any{
+		"stopWords": strings.Fields(stopWords), "minPrefix": minPrefix, "stems": stems, "synonyms": synonyms, "places": places, "phrases": phrases,
+	})
+	if err != nil {
+		panic(err) // it holds only strings and numbers
+	}
+	return text
+}
