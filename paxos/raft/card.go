@@ -150,7 +150,11 @@ func (m appendEntries) Chip() engine.Chip {
 		previous = []string{"after " + itoa(m.prevLog.index) + ", term " + itoa(m.prevLog.term)}
 	}
 	if len(m.entries) == 0 {
-		return quiet(termChip("heartbeat", m.term, previous...))
+		chip := quiet(termChip("heartbeat", m.term, previous...))
+		if previous != nil {
+			chip.Short = "♥"
+		}
+		return chip
 	}
 	chip := termChip("AppendEntries", m.term)
 	chip.Short = "Append"
@@ -172,7 +176,7 @@ func (m appendEntriesReply) Chip() engine.Chip {
 	if !m.rejected {
 		return quiet(termChip("ack", m.term, "up to "+itoa(m.index)))
 	}
-	chip := engine.Chip{Name: "rejected", Short: "no", Denied: true, Tint: engine.Tint{Round: m.term}}
+	chip := engine.Chip{Name: "rejected", Denied: true, Tint: engine.Tint{Round: m.term}}
 	chip.Payload = []string{"no match at " + itoa(m.index), "at " + itoa(m.index)}
 	if m.rejectsTerm() {
 		chip.Payload = []string{"now term " + itoa(m.term), "term " + itoa(m.term)}

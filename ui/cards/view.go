@@ -3,6 +3,7 @@ package cards
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"synod/engine"
 	"synod/ui/internal/network"
@@ -54,13 +55,28 @@ func isMentioned(m *engine.Message, v *scene.View) bool {
 // NetworkView returns the input for drawing card c as a network, given its View.
 func NetworkView(c run.Card, v *scene.View) *network.View {
 	out := &network.View{View: *v, At: c.Point, Highlight: v.Named, NamesDots: true}
-	if c.Verdict != "" {
-		out.Highlight, out.AtFault = nil, v.Named
+	isPassedOver := func(h engine.HostID) bool {
+		return !slices.Contains(v.Named, engine.NodeID(h)) && !slices.Contains(strings.Fields(c.Hidden), string(h))
+	}
+	switch {
+	case c.Verdict != "":
+		out.Highlight, out.AtFault = nil, runningNodes(v.World, v.Named)
+	case c.Hidden != "" && !slices.ContainsFunc(v.World.System().Hosts(), isPassedOver):
+		out.Highlight = nil // the text names every card, and so singles out none
 	}
 	if c.Crash != "" {
 		out.Next = engine.Choice{Verb: engine.CrashHost, From: engine.NodeID(c.Crash)}
 	}
 	return out
+}
+
+// runningNodes returns those of the nodes that are up, or all of them if none is.
+func runningNodes(w *engine.World, nodes []engine.NodeID) []engine.NodeID {
+	up := slices.DeleteFunc(slices.Clone(nodes), func(id engine.NodeID) bool { return !w.Up(id) })
+	if len(up) == 0 {
+		return nodes
+	}
+	return up
 }
 
 const (

@@ -188,6 +188,20 @@ func TestLessonPageWorksByTouch(t *testing.T) {
 	r.checkClean()
 }
 
+// Routine steps play by themselves up to the next card, and Back passes over them.
+func TestLessonPagePlaysRoutineSteps(t *testing.T) {
+	r := newPhone(t)
+	r.open("lesson/L24.html#5")
+	r.waitForCardText("S1 applies it and replies")
+	r.eval(`window.labels = []; new MutationObserver(() => labels.push(document.querySelector("#next").textContent)).observe(document.querySelector("#card"), { childList: true })`)
+	r.tapText("Next")
+	r.waitForCardText("beat timer has expired")
+	r.waitForValue(`location.hash + " " + labels.join()`, "#6 Skip,Skip,Next")
+	r.tapText("Back")
+	r.waitForCardText("S1 applies it and replies")
+	r.checkClean()
+}
+
 // The lesson page, the full program and the site's index share the saved position.
 func TestLessonPositionIsShared(t *testing.T) {
 	r := newPhone(t)
@@ -226,7 +240,7 @@ func TestInterruptedDownloadResumes(t *testing.T) {
 	t.Cleanup(server.Close)
 	r.call("Page.navigate", map[string]any{"url": server.URL + "/lesson/L2.html"})
 	r.waitForValue("location.hash", "#1")
-	r.eval(`cardView.readData().then(lesson => location.hash = 1 + lesson.cards.findIndex(c => c.kind === "turn"))`)
+	r.eval(`cardView.readData().then(lesson => location.hash = 1 + lesson.cards.filter(c => !c.routine).findIndex(c => c.kind === "turn"))`)
 	r.waitForCardText("MB. The connection is gone. It goes on as soon as that is back.")
 	if part := <-ranges; part == "bytes=0-" {
 		t.Errorf("the download restarted with range %s", part)

@@ -53,7 +53,7 @@ type Card struct {
 	// Verdict is set on the violating step of a counterexample. It names the invariant and how it is
 	// violated. Explanation is then the lesson's account of it, which follows the verdict.
 	Verdict, Explanation string
-	// Routine is set on a step that has no narration and is no key moment. A Reader passes over it.
+	// Routine is set on a step that has no narration and shows nothing new. A Reader passes over it.
 	Routine bool
 
 	subject string // see Subject
@@ -157,10 +157,14 @@ func (b *cardBuilder) awaitCrash(next *script.Entry) {
 func (b *cardBuilder) flushStep() {
 	if at := b.unnarrated; at != nil {
 		b.unnarrated = nil
-		m := b.moments.At(at)
-		isKeyMoment := m != nil && m.First == at.Step && m.IsStop()
-		b.addCard(Card{Text: Did(at), Point: at, Routine: !isKeyMoment})
+		b.addCard(Card{Text: Did(at), Point: at, Routine: !b.isNews(at)})
 	}
+}
+
+// isNews reports whether the step to at is a key moment, and a fault or the first of its kind.
+func (b *cardBuilder) isNews(at *timeline.Point) bool {
+	m := b.moments.At(at)
+	return m != nil && m.First == at.Step && m.IsStop() && !m.HasPrecedent()
 }
 
 // maxDidLen is the length in bytes, about two lines, to which Did shortens its text.

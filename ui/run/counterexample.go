@@ -11,7 +11,8 @@ import (
 )
 
 // stageCounterexample gives the cards of the counterexample being viewed the picture of the card that
-// asked for it, and the last one its verdict.
+// asked for it, and the last one its verdict. A step that records a fact, such as a vote, is evidence
+// and therefore not routine.
 func (r *Reader) stageCounterexample(row []Card) {
 	if r.Run.Coming() == nil {
 		r.explainViolation(&row[len(row)-1])
@@ -19,6 +20,7 @@ func (r *Reader) stageCounterexample(row []Card) {
 	asking := r.parent.Card()
 	for i := range row {
 		row[i].Diagram, row[i].Grid, row[i].Hidden = asking.Diagram, asking.Grid, asking.Hidden
+		row[i].Routine = row[i].Routine && len(row[i].Point.Explain().Facts) == 0
 	}
 }
 

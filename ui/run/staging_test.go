@@ -88,3 +88,17 @@ func TestHighlightOfUnknownNodeIsRefused(t *testing.T) {
 		t.Errorf("got %v, want an error about A9", err)
 	}
 }
+
+func TestHideAcceptsOnlyWhatThePictureHas(t *testing.T) {
+	for names, want := range map[string]string{
+		"L1 promise accepted quorums": "",
+		"none":                        "",
+		"promize":                     "unknown node, kind of message or field 'promize'; expected 'promise'",
+		"":                            "such as hide c1 log",
+	} {
+		err := script.Check("staged", []byte(stagedScript+"hide "+names+"\n"), presets.Protocols())
+		if (err == nil) != (want == "") || err != nil && !strings.Contains(err.Error(), want) {
+			t.Errorf("hide %s: got error %v, want %q", names, err, want)
+		}
+	}
+}

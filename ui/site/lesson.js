@@ -37,6 +37,9 @@ cardView.readData().then((/** @type {Deck} */ { id, cards, shapes, next: nextURL
 	const seed = readCourse()?.seed ?? ""
 
 	let cardIndex = 0
+	// The address and the progress bar count the cards at which the lesson stops.
+	const stops = cards.filter(card => !card.routine)
+	byId("progress").setAttribute("max", String(stops.length))
 	// The answers given so far, by question text.
 	/** @type {Record<string, string[]>} */
 	const givenAnswers = { ...readStored("synod lesson " + id, JSON.parse) }
@@ -121,10 +124,10 @@ cardView.readData().then((/** @type {Deck} */ { id, cards, shapes, next: nextURL
 	const renderCard = () => {
 		const card = cards[cardIndex], state = exerciseAt(card)
 		if (!card.routine && (card.kind !== "turn" || !state)) savePosition(card)
-		history.replaceState(null, "", "#" + (cardIndex + 1))
+		const number = 1 + stops.indexOf(cards[findStop(cardIndex, 1)])
+		history.replaceState(null, "", "#" + number)
 		byId("program").setAttribute("href", "../all.html#" + (readCourse()?.last === id ? id : card.at)) // the app resumes at the saved card
-		byId("progress").setAttribute("max", String(card.of))
-		byId("progress").setAttribute("value", String(card.seen))
+		byId("progress").setAttribute("value", String(number))
 		drawPicture(state ?? withShapes(!pendingPrompt(card) && card.revealed || card, shapes))
 		box.replaceChildren()
 		const content = card.kind === "turn" || card.kind === "solved" ? state ?? card : card
@@ -268,8 +271,9 @@ cardView.readData().then((/** @type {Deck} */ { id, cards, shapes, next: nextURL
 	const restorePosition = returning => {
 		clearTimeout(routineTimer)
 		const here = findSavedCard(readCourse()?.places?.[id])
-		const to = parseInt(location.hash.slice(1), 10) - 1
-		cardIndex = findStop(Math.max(0, Math.min(cards.length - 1, returning && here >= 0 || isNaN(to) ? here : to)), 1)
+		const number = parseInt(location.hash.slice(1), 10)
+		const numbered = stops[Math.max(1, Math.min(stops.length, number)) - 1]
+		cardIndex = findStop(Math.max(0, returning && here >= 0 || !numbered ? here : cards.indexOf(numbered)), 1)
 		for (const card of cards.slice(0, cardIndex)) {
 			if (pendingPrompt(card) && card.answers) saveAnswers(card, card.answers.filter(a => a.right).slice(0, 1).map(a => a.text))
 			if (isUntried(card)) saveAnswers(card, ["tried"])

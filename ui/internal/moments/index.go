@@ -253,6 +253,17 @@ func (m *Moment) countRepeats() {
 	}
 }
 
+// HasPrecedent reports whether the run has had a like moment before m, however long ago. An incident
+// has none.
+func (m *Moment) HasPrecedent() bool {
+	for before := m.previous; before != nil && !m.isIncident(); before = before.previous {
+		if before.Kind == m.Kind && before.ID == m.ID {
+			return true
+		}
+	}
+	return false
+}
+
 // isIncident reports whether m is a violation, a fault or a recovery, after which nothing is routine.
 func (m *Moment) isIncident() bool {
 	return m.Note == nil && !m.isOfMessage && (m.Kind == explain.Violation || m.Kind == explain.Fault || m.Kind == explain.Recovery)

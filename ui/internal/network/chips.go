@@ -276,7 +276,7 @@ func (f *frame) addDotKey() {
 	}
 	slices.Sort(symbols)
 	if marks := strings.Join(slices.Compact(symbols), " "); marks != "" {
-		f.addFootnote(Line{{marks + " other messages in flight", Muted}}, Line{{marks + " messages", Muted}})
+		f.addFootnote(Line{{" " + marks + " other messages ", Muted}}, Line{{" " + marks + " messages ", Muted}})
 	}
 }
 

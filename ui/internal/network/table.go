@@ -251,7 +251,9 @@ func (t *logTable) formatKey(width int) (lines []Line) {
 	if t.termWord != "" {
 		items = append(items, Line{{t.termMark(1), Plain}, {" " + t.termWord, Muted}})
 	}
-	items = append(items, Line{{"filled", Muted | Filled}, {" known to be committed", Muted}})
+	if t.hasCommittedColumn() || t.hidesOutcome() {
+		items = append(items, Line{{"filled", Muted | Filled}, {" known to be committed", Muted}})
+	}
 	for _, item := range items {
 		if last := len(lines) - 1; last >= 0 && lines[last].Width()+3+item.Width() <= width {
 			lines[last] = slices.Concat(lines[last], Line{{"   ", Plain}}, item)
