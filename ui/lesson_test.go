@@ -244,7 +244,7 @@ func TestQuestionMissedInEarlierReleaseIsAskedAgain(t *testing.T) {
 	if err := store.ChangeProgress(func(p *store.Progress) { p.Answered("L1", "Why more than half? Why not any two, out of five?", false) }); err != nil {
 		t.Fatal(err)
 	}
-	openLessonInPanes(t, 80, 24, "L1", Options{}).press("U").expect("With five nodes, why not any two?").answerCard(true)
+	openLessonInPanes(t, 80, 24, "L1", Options{}).press("U").expect("Why not let any single vote decide?").answerCard(true)
 	if missed := savedProgress(t).Missed; len(missed) != 0 {
 		t.Errorf("missed questions = %v, want none", missed)
 	}

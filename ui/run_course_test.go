@@ -67,7 +67,7 @@ func TestLessonInPanesFromAimToNextLesson(t *testing.T) {
 		t.Errorf("saved result = %+v, want 4 steps", d)
 	}
 	p.press("enter").expect("Why more than half?").answerWith("like the fruit").expect("Not quite", "A node has no preference")
-	p.answerQuestion(true).expect("solved", "Two majorities always", "Paxos Made Simple", "Now you can explain why one node", "enter: lesson L2")
+	p.answerQuestion(true).expect("solved", "always share a node", "Paxos Made Simple", "Now you can explain why one node", "enter: lesson L2")
 	p.press("enter").expect("Three nodes, three fruits", "lesson L2", "Missed questions: 2. U asks")
 	p.press("U").expect("Does C1 know that pear is chosen?", "review, 1 more to come").answerCard(true).press("enter").expect("Why more than half?")
 	if missed := savedProgress(t).Missed; len(missed) != 1 {
@@ -227,8 +227,8 @@ func TestLessonSaysWhatItWaitsFor(t *testing.T) {
 	p.press("x", "1").expect("does not allow restart N1. ← goes back to step 2")
 
 	p = openLessonInPanes(t, 80, 24, "L2", Options{NoRecord: true}).answerQuestion(true).pressUntil("right", "Can apple still win?")
-	p.answerQuestion(true).expect("Right. w runs the model checker.", "‘agreement’ be violated from here?").press("1").expectNot("goes on.")
-	p.press("right").expect("The lesson waits for you: w runs the model checker. ) skips it.").pressAndWait("w").expect("found no order that leads")
+	p.answerQuestion(true).pressUntil("right", "w runs the model checker").expect("‘agreement’ be violated from here?").press("1").expectNot("goes on.")
+	p.press("right").expect("The lesson waits for you: w runs the model checker. ) skips it.").pressAndWait("w").expect("No order of the messages")
 	p.press("right").expect("Three clients, three fruits", "Your turn").solveExercise("L2").press("enter").answerQuestion(true).expect("Right, but it is dangerous").expectNot("Right. Right")
 	openLessonInPanes(t, 80, 24, "L13", Options{NoRecord: true}).press(")").solveExercise("L13").press("enter").answerQuestion(true).expect("Which write is newer? R: repeat")
 }
