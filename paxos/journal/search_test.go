@@ -135,7 +135,6 @@ deliver JN2>NN2 written`
 // rules or the fault model do.
 func TestEveryRuleIsNeeded(t *testing.T) {
 	exploretest.Table{
-		Said:     true,
 		Protocol: journal.Protocol(), Reduce: explore.Reductions{RPC: true, Advisory: true},
 		Setup: enginetest.Setup{Network: engine.SentSet, Menu: *noFaults},
 		Rows: testenv.Sample(t, []exploretest.Row{

@@ -50,7 +50,6 @@ deliver S2>S3`
 // Like TestEveryRuleIsNeeded, for the mistakes that recur in bug reports.
 func TestCommonMistakesAreFound(t *testing.T) {
 	exploretest.Table{
-		Said:     true,
 		Protocol: raft.Protocol(), Reduce: explore.Reductions{RPC: true},
 		Setup: enginetest.Setup{Network: engine.SentSet, Judges: []engine.Property{history.LIN(history.LastRecord)}},
 		Rows: []exploretest.Row{
@@ -67,7 +66,6 @@ func TestCommonMistakesAreFound(t *testing.T) {
 // These mistakes need a reply that is delayed, so a request and its reply are separate steps.
 func TestDelayedRepliesMustNotCount(t *testing.T) {
 	exploretest.Table{
-		Said:     true,
 		Protocol: raft.Protocol(), Setup: enginetest.Setup{Network: engine.SentSet},
 		Rows: []exploretest.Row{
 			{Off: "current-votes", Settings: "noop=false", Menu: budget(0, 2), Property: "ONE-LEADER-PER-EPOCH", Depth: 7, Length: 7, Right: 8_771},
@@ -96,7 +94,7 @@ deliver S1>c1`
 // runMistakes runs rows with linearizability among the properties.
 func runMistakes(t *testing.T, reduce explore.Reductions, rows []exploretest.Row) {
 	exploretest.Table{
-		Said: true, Protocol: raft.Protocol(), Reduce: reduce, Rows: rows,
+		Protocol: raft.Protocol(), Reduce: reduce, Rows: rows,
 		Setup: enginetest.Setup{Network: engine.SentSet, Judges: []engine.Property{history.LIN(history.LastRecord)}},
 	}.Run(t)
 }

@@ -72,7 +72,6 @@ func noQuorumChecks(terms int) *engine.Menu {
 // rules or the fault model do.
 func TestEveryRuleIsNeeded(t *testing.T) {
 	exploretest.Table{
-		Said:     true,
 		Protocol: raft.Protocol(), Reduce: explore.Reductions{RPC: true},
 		Setup: enginetest.Setup{Network: engine.SentSet, Judges: []engine.Property{history.LIN(history.LastRecord)}},
 		Rows: []exploretest.Row{

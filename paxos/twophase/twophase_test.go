@@ -20,7 +20,7 @@ func TestTranscripts(t *testing.T) { enginetest.Transcripts(t, Protocol(), "test
 // crash. They use symmetry reduction.
 func searchTable(rows ...exploretest.Row) exploretest.Table {
 	return exploretest.Table{
-		Protocol: Protocol(), Rows: rows, Reduce: explore.Reductions{Symmetry: true}, Said: true,
+		Protocol: Protocol(), Rows: rows, Reduce: explore.Reductions{Symmetry: true},
 		Setup: enginetest.Setup{Network: engine.SentSet, Menu: engine.Menu{Crashes: 1}, Calls: "C commit"},
 	}
 }

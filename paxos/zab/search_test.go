@@ -48,7 +48,7 @@ deliver p3>p2`
 // shows the difference. State counts change only if the rules or the fault model do.
 func TestEveryRuleIsNeeded(t *testing.T) {
 	exploretest.Table{
-		Said: true, Protocol: zab.Protocol(), Setup: enginetest.Setup{Network: engine.Fifo}, Rows: []exploretest.Row{
+		Protocol: zab.Protocol(), Setup: enginetest.Setup{Network: engine.Fifo}, Rows: []exploretest.Row{
 			{Off: "truncate-unseen", Settings: "begin=looking election=oracle", Start: "p1 logged a@1.1", Before: secondEpoch, Menu: budget(1), Property: "AGREE", Length: 8, Right: 136},
 			{Off: "wait-for-quorum", Settings: "election=oracle", Before: loggedAtLeader + "\nfire p2 lost\nfire p3 lost\ncrash p1", Menu: budget(2), Property: "LEADER-COMPLETE", Length: 8, Right: 232},
 			{Off: "persist-history", Settings: "election=oracle", Before: deliveredAtLeader + "\ncrash p2\ncrash p1\nrestart p2\nfire p3 lost", Menu: budget(2), Property: "LEADER-COMPLETE", Length: 8, Right: 216},

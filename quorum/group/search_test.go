@@ -37,7 +37,7 @@ var sentSet = enginetest.Setup{Network: engine.SentSet, Judges: []engine.Propert
 // counterexample lengths and state counts are pinned.
 func TestEveryRuleIsNeeded(t *testing.T) {
 	exploretest.Table{
-		Said: true, Protocol: group.Protocol(), Setup: sentSet, Rows: []exploretest.Row{
+		Protocol: group.Protocol(), Setup: sentSet, Rows: []exploretest.Row{
 			{Off: "wait-for-all", Settings: "members=2", Menu: faultModel("epochs=2"), Calls: "c1 append a", Property: "ACK-DURABLE", Length: 4, Right: 529},
 			{Off: "stop-below-min", Settings: "members=2 min-in-sync=2", Menu: faultModel("crashes=1 epochs=1 changes=1"), Calls: "c1 append a", Property: "ACK-DURABLE", Length: 9, Right: 54_281},
 			{Off: "maximal-in-sync", Settings: "members=2", Menu: faultModel("epochs=2 changes=2"), Calls: "c1 append a", Property: "ACK-DURABLE", Length: 10, Right: 19_726},

@@ -16,7 +16,7 @@ func TestProtocolKeepsTheEnginesAssumptions(t *testing.T) {
 }
 
 func TestClockConditionNeedsTheMaximum(t *testing.T) {
-	exploretest.Table{Protocol: Protocol(), Setup: enginetest.Setup{Calls: someCalls}, Said: true, Rows: []exploretest.Row{
+	exploretest.Table{Protocol: Protocol(), Setup: enginetest.Setup{Calls: someCalls}, Rows: []exploretest.Row{
 		{Name: "all rules", Property: "CLOCK", Worlds: 673},
 		{Off: "take-maximum", Property: "CLOCK", Length: 2},
 	}}.Run(t)
