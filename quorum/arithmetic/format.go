@@ -47,7 +47,7 @@ func Describe(q sets.System) string {
 
 // Doc returns the full report for display.
 func (r Report) Doc() engine.Doc {
-	return slices.Concat(r.summaryDoc(), r.strategyDoc(), r.stalenessDoc(), r.fractionRuleDoc(), r.glossaryDoc())
+	return slices.Concat(r.summaryDoc(), r.strategyDoc(), r.stalenessDoc(), r.glossaryDoc())
 }
 
 // summaryDoc returns the guarantees and the main figures.
@@ -160,8 +160,12 @@ func yesNo(b bool) string {
 	return "no"
 }
 
-// fractionRuleDoc evaluates the rule of thumb that a quorum is N/k nodes.
-func (r Report) fractionRuleDoc() engine.Doc {
+// fractionRuleDoc evaluates the rule of thumb that a quorum is N/k nodes. It is empty unless
+// only the size of a quorum matters.
+func (r Report) fractionRuleDoc(q Question) engine.Doc {
+	if !q.Reads.Alike() || !q.Writes.Alike() {
+		return nil
+	}
 	t := engine.Table{Head: []string{"k", "N/k, rounded up", "any two intersect", "may be down"}}
 	for _, p := range r.Parts {
 		t.Rows = append(t.Rows, engine.Cells(strconv.Itoa(p.K), strconv.Itoa(p.Quorum), yesNo(p.Meet), strconv.Itoa(p.MayFail)))
@@ -262,5 +266,5 @@ func (q Question) Panel() engine.Doc {
 	if err != nil {
 		return engine.Doc{engine.Paragraph(err.Error())}
 	}
-	return slices.Concat(r.guaranteesDoc(), r.fractionRuleDoc(), r.figuresDoc())
+	return slices.Concat(r.guaranteesDoc(), r.fractionRuleDoc(q), r.figuresDoc())
 }
