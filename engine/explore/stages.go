@@ -85,7 +85,7 @@ func runStages(ctx context.Context, w *engine.World, o Options, emit func(Early)
 	if err != nil || known.Stop == 0 || ctx.Err() != nil {
 		return known, err
 	}
-	found, err := searchRandomly(ctx, w, o, max(time.Second, time.Since(began)))
+	found, err := searchRandomly(ctx, w, o, max(randomTimeout(w), time.Since(began)))
 	switch {
 	case err != nil:
 		return nil, err
@@ -274,6 +274,15 @@ func growingMenus(m engine.Menu) []engine.Menu {
 		}
 	}
 	return all
+}
+
+// randomTimeout returns how long the random runs may take. Those of a simulated protocol take about a
+// second, and must finish on a busy machine too, or the verdict would depend on its load.
+func randomTimeout(w *engine.World) time.Duration {
+	if w.System().Protocol().Outside {
+		return time.Second
+	}
+	return 15 * time.Second
 }
 
 // searchRandomly looks for a run with random walks, and returns nil if it finds none. A sent-set is
