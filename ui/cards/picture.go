@@ -68,6 +68,7 @@ func (p *painter) illustrateCard(out *Card, c run.Card, at int, press []engine.C
 		p.networkStory, p.hidden = story, c.Hidden
 	}
 	v := NetworkView(c, p.viewOf(c, at, press))
+	v.NoStatus = true
 	if c.Diagram == "" && !c.Grid {
 		p.network.illustrate(out, v)
 		return
@@ -162,10 +163,11 @@ func (p *painter) drawCard(c run.Card, at int, press []engine.Choice) (shapes []
 // drawDiagram returns the SVG elements of a card's textbook diagram. It makes room for the largest
 // diagram of the story.
 func (p *painter) drawDiagram(c run.Card) []string {
-	drawing := picture.OfRun(c.Diagram, c.Point)
+	drawing := picture.OfCard(c)
 	p.story, p.width, p.height = nil, max(pictureWidth, drawing.Width), drawing.Height
 	for _, told := range p.r.Story().Cards {
-		other := picture.OfRun(c.Diagram, told.Point)
+		told.Diagram = c.Diagram
+		other := picture.OfCard(told.Card)
 		p.width, p.height = max(p.width, other.Width), max(p.height, other.Height)
 	}
 	return drawing.Elements(ink)

@@ -147,7 +147,7 @@ func (sc *Scenario) illustrate(out *Card, i int, withhold bool) {
 	}
 	switch {
 	case c.Diagram != "":
-		drawing := picture.OfRun(c.Diagram, at)
+		drawing := picture.OfCard(c)
 		out.Shapes, out.Wide, out.High, out.Description = drawing.Elements(ink), drawing.Width, drawing.Height, sc.network.describe(v)
 	case c.Grid:
 		sc.drawGrid(out, v.View)

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"synod/engine"
 	"synod/engine/script"
 	"synod/ui/ask"
 	"synod/ui/show"
@@ -35,7 +36,7 @@ func (r *Reader) explainViolation(c *Card) {
 	if i < 0 {
 		return
 	}
-	how := strings.TrimSuffix(events[i].Text, ".")
+	how := simplifyViolation(events[i].Text, c.Point.State().History())
 	c.Text = Did(c.Point)
 	c.Verdict = show.Clean(fmt.Sprintf(noteVerdict, events[i].Name, show.OnScreen(sys, how)))
 	for _, subject := range []string{how, c.Text, "highlight " + string(c.Point.Choice.Actor())} {
@@ -50,6 +51,17 @@ func (r *Reader) explainViolation(c *Card) {
 		wayBack = noteReturnRuleOn
 	}
 	c.Explanation = strings.TrimSpace(r.parent.paragraphAfterTrial() + " " + wayBack)
+}
+
+// simplifyViolation words a violation for a beginner. An operation goes by its client instead of its ID,
+// and the orders that the linearizability check has tried are left out.
+func simplifyViolation(text string, h engine.History) string {
+	text, _, _ = strings.Cut(text, "; tried: ")
+	var words []engine.OwnWord
+	for _, op := range h.Ops() {
+		words = append(words, engine.OwnWord{Plain: op.ID + " " + op.Name, Own: string(op.Client) + "'s " + op.Name})
+	}
+	return strings.TrimSuffix(engine.Reword(text, words), ".")
 }
 
 // paragraphAfterTrial returns the paragraph that directly follows the current card's search in the

@@ -78,7 +78,7 @@ func (r *repl) printCard() {
 	switch {
 	case c.Point.Parent == nil || c.Point == r.last.Point && c.Diagram == r.last.Diagram:
 	case c.Diagram != "":
-		for _, line := range picture.DescribeRun(c.Diagram, c.Point) {
+		for _, line := range picture.DescribeCard(c) {
 			r.printf("%s", line)
 		}
 	case r.last.Point != nil:

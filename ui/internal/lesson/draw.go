@@ -86,14 +86,14 @@ func (s *Screen) drawGrid(c *canvas.Canvas, card run.Card, room int) (height, re
 // drawDiagram is drawGrid for a card with a textbook diagram. If room is short, it leaves out the
 // oldest events.
 func (s *Screen) drawDiagram(c *canvas.Canvas, card run.Card, room int) (height, reserved int) {
-	lines := picture.OfRun(card.Diagram, card.Point).Lines
+	lines := picture.OfCard(card).Lines
 	if extra := len(lines) - max(room, 1); extra > 0 {
 		lines = slices.Delete(lines, 1, 1+extra)
 	}
 	gap := max(0, min(1, room-len(lines)))
 	widget.DrawProblem(c, 2, 1+gap, lines)
 	for _, told := range s.reader.Story().Cards {
-		reserved = max(reserved, gap+len(picture.OfRun(told.Diagram, told.Point).Lines)+1)
+		reserved = max(reserved, gap+len(picture.OfCard(told.Card).Lines)+1)
 	}
 	return gap + len(lines), reserved
 }

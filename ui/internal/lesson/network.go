@@ -50,6 +50,7 @@ func (s *Screen) drawNetwork(c *canvas.Canvas, card run.Card, room int) (height,
 	v := cards.NetworkView(card, s.buildView(card, s.shownIndex(), s.numberedChoices()))
 	v.Box, v.ASCII = s.course.env.BoxLinks, s.course.env.ASCII
 	v.Remaining = s.glide.remaining
+	v.NoStatus = true
 	s.drawWithChoices(c.In(canvas.Rect{Y: 1, W: w, H: height}), v)
 	return height, height
 }

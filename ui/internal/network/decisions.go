@@ -136,6 +136,9 @@ func (f *frame) addDecided() {
 
 func (f *frame) lightQuorums(step *engine.Step, word string) {
 	for _, q := range step.Quorums {
+		if q.Reads && q.Value != "" { // some members may be stale, and so may the value
+			continue
+		}
 		for _, id := range q.Nodes {
 			h, counter := f.byID[id], f.byID[q.By]
 			if h == nil {

@@ -38,6 +38,7 @@ type View struct {
 
 	FreshOnly bool // show only the messages that the last step sent
 	NamesDots bool // explain the symbols of messages that have no label
+	NoStatus  bool // the screen has no status line, so no card is marked as listed in it
 }
 
 // Network is the part of the view that is constant during a run, so that no card moves. It is not
@@ -153,7 +154,9 @@ type frame struct {
 
 func (f *frame) build() {
 	f.room = newRoom(f.plan.w, f.plan.h)
-	f.status = f.declaredStatus(f.View)
+	if !f.NoStatus {
+		f.status = f.declaredStatus(f.View)
+	}
 	f.recent = f.readRecentSteps()
 	f.notes = f.readNotes()
 	contents := f.readContents(f.View, f)

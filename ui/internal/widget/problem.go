@@ -13,6 +13,8 @@ func DrawProblem(c *canvas.Canvas, left, top int, lines [][]picture.Span) {
 			style := canvas.Plain
 			if s.Hue > 0 {
 				style = canvas.Hue(s.Hue - 1)
+			} else if s.Hue == picture.FaultHue {
+				style = canvas.Danger.Bold()
 			}
 			c.Text(x, top+y, s.Text, style)
 			x += canvas.Width(s.Text)

@@ -81,7 +81,7 @@ func checkClockCondition(before engine.Facts, received engine.Fact) engine.Verdi
 	for sent := range before.With(factLamport, received.Key) {
 		from, _ := strconv.Atoi(sent.Value)
 		if to, _ := strconv.Atoi(received.Value); to <= from {
-			return engine.Breaks(fmt.Sprintf("%s is sent at time %d, and %s receives it at time %d", sent.Key, from, received.Node, to))
+			return engine.Breaks(fmt.Sprintf("the send %s has timestamp %d, and its receive at %s has timestamp %d", sent.Key, from, received.Node, to))
 		}
 	}
 	return engine.Holds()

@@ -21,7 +21,11 @@ func (p primary) Card() engine.Card {
 }
 
 func copyRow(r registers) engine.Row {
-	return engine.Row{Label: "copy", Field: "copy", Text: r.String()}
+	row := engine.Row{Label: "copy", Field: "copy", Text: r.String()}
+	if len(r) == 0 {
+		row.Text = "all " + initialValue
+	}
+	return row
 }
 
 // summarize reports that the primary is out of reach, or that reads may be stale.

@@ -29,23 +29,26 @@ func (level stampLevel) format(d *clocks.Stamped, event int) []string {
 }
 
 // drawDiagram draws a line for each node and an arrow for each message. Time runs down in the text,
-// and to the right in the shapes.
-func drawDiagram(d *clocks.Stamped, stamps stampLevel) *Picture {
+// and to the right in the shapes. The events at the indexes atFault are marked.
+func drawDiagram(d *clocks.Stamped, stamps stampLevel, atFault []int) *Picture {
 	p := &Picture{}
-	newRails(d).put(p, stamps)
-	p.addDiagram(d, stamps)
+	newRails(d).put(p, stamps, atFault)
+	p.addDiagram(d, stamps, atFault)
 	return p
 }
 
 // minLaneEnd is the x up to which the line of a node runs at least.
 const minLaneEnd = 300
 
-func (p *Picture) addDiagram(d *clocks.Stamped, stamps stampLevel) {
+func (p *Picture) addDiagram(d *clocks.Stamped, stamps stampLevel, atFault []int) {
 	labels := make([]string, len(d.Events)+1) // one is empty, for a diagram without events
 	for i, e := range d.Events {
 		labels[i] = e.Name
 		if stamps > noStamps {
 			labels[i] += ": " + strings.Join(stamps.format(d, i), " ")
+		}
+		if slices.Contains(atFault, i) {
+			labels[i] += " " + faultMark
 		}
 	}
 	left, spacing := margin+widest(vector.Plain, d.Nodes)+10, widest(vector.Plain, labels)+8
@@ -75,21 +78,21 @@ func (p *Picture) addDiagram(d *clocks.Stamped, stamps stampLevel) {
 		p.addLine(dot, xs[i], y(e.Node), xs[i], y(e.Node), 0)
 	}
 	for i, e := range d.Events {
-		p.addLabel(xs[i], y(e.Node), labels[i])
+		p.addLabel(xs[i], y(e.Node), labels[i], hueUnlessAtFault(0, i, atFault))
 	}
 }
 
 // addLabel writes a text above or below a point, or as little to the side as no arrow crosses it.
-func (p *Picture) addLabel(x, y int, text string) {
+func (p *Picture) addLabel(x, y int, text string, hue int) {
 	for _, dx := range []int{0, -8, 8, -14, 14} {
 		for _, dy := range []int{-15, 15} {
 			if !p.hasArrowThrough(x+dx, y+dy, vector.Plain(text)/2+2) {
-				p.addText(textSmall, x+dx, y+dy, text, 0)
+				p.addText(textSmall, x+dx, y+dy, text, hue)
 				return
 			}
 		}
 	}
-	p.addText(textSmall, x, y-15, text, 0)
+	p.addText(textSmall, x, y-15, text, hue)
 }
 
 // hasArrowThrough reports whether an arrow crosses a line of text with the given centre and half width.
@@ -148,7 +151,7 @@ func newRails(d *clocks.Stamped) *rails {
 // column returns the column in which a message runs down.
 func (r *rails) column(send int) int { return r.lane[r.Events[send].Node] + 1 + 2*r.track[send] }
 
-func (r *rails) put(p *Picture, stamps stampLevel) {
+func (r *rails) put(p *Picture, stamps stampLevel, atFault []int) {
 	names, actions := []string{"event"}, []string{""}
 	for _, e := range r.Events {
 		names, actions = append(names, e.Name), append(actions, e.Action())
@@ -160,12 +163,21 @@ func (r *rails) put(p *Picture, stamps stampLevel) {
 	}
 	p.put(0, r.margin+1, names[0], 0)
 	p.put(0, lamportAt, strings.Join([]string{"Lamport", "vector [" + strings.Join(r.Nodes, ",") + "]"}[:stamps], "  "), 0)
+	if len(r.Events) == 0 {
+		for _, column := range r.lane {
+			p.put(1, column, "│", 0)
+		}
+	}
 	for row, i := range r.Order {
 		p.Lines = append(p.Lines, r.drawRow(row))
-		p.put(row+1, r.margin+1, r.Events[i].Name, 0)
-		p.put(row+1, actionAt, r.Events[i].Action(), 0)
+		hue := hueUnlessAtFault(0, i, atFault)
+		p.put(row+1, r.margin+1, r.Events[i].Name, hue)
+		p.put(row+1, actionAt, r.Events[i].Action(), hue)
 		for column, stamp := range stamps.format(r.Stamped, i) {
-			p.put(row+1, lamportAt+column*len("Lamport  "), stamp, 0)
+			p.put(row+1, lamportAt+column*len("Lamport  "), stamp, hue)
+		}
+		if hue == FaultHue {
+			p.put(row+1, 0, " "+faultMark, hue)
 		}
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"strconv"
+	"strings"
 
 	"synod/ui/internal/textbook/acceptors"
 	"synod/ui/internal/textbook/notation"
@@ -97,6 +98,20 @@ func drawReplicas(s quorums.Sizes) *Picture {
 		cells = append(cells, Span{strconv.Itoa(votes), hueOf(0)})
 	}
 	return grid{corner: "replica", columns: s.Names, names: []string{"votes"}, cells: [][]Span{cells}, remarks: []string{notation.FormatSizes(s)}}.draw()
+}
+
+// describe returns a sentence for each row, with the column and the text of each box.
+func (g grid) describe() (lines []string) {
+	for row, name := range g.names {
+		var boxes []string
+		for i, column := range g.columns {
+			if text := g.cells[row][i].Text; text != "" {
+				boxes = append(boxes, column+" "+text)
+			}
+		}
+		lines = append(lines, name+": "+strings.Join(boxes, ", ")+".")
+	}
+	return lines
 }
 
 func (g grid) draw() *Picture {

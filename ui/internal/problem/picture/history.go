@@ -8,17 +8,29 @@ import (
 	"synod/ui/scene/vector"
 )
 
+// culprits are the parts of a history that have violated an invariant, as indexes.
+type culprits struct{ clients, ops []int }
+
+// hueUnlessAtFault returns FaultHue if index is among those at fault, and else hue.
+func hueUnlessAtFault(hue, index int, atFault []int) int {
+	if slices.Contains(atFault, index) {
+		return FaultHue
+	}
+	return hue
+}
+
 // drawHistory draws each operation as a bar from its call to its return, coloured by value. Time is
 // not to scale: only the order of calls and returns matters.
-func drawHistory(h consistency.History) *Picture {
+func drawHistory(h consistency.History, atFault culprits) *Picture {
 	p := &Picture{}
 	columns := placeOps(h, widest(textwidth.Cells, h.Clients)+2, 2, func(label string) int { return textwidth.Cells(label) + 3 })
 	xs := placeOps(h, margin+widest(vector.Plain, h.Clients)+12, 10, func(label string) int { return vector.Plain(label) + 4 })
 	var values []string
 	for client, name := range h.Clients {
 		y := margin + 24 + client*(rowHeight+8)
-		p.put(client, 0, name, 0)
-		p.addText(textLeft, margin, y-4, name, 0)
+		nameHue := hueUnlessAtFault(0, client, atFault.clients)
+		p.put(client, 0, name, nameHue)
+		p.addText(textLeft, margin, y-4, name, nameHue)
 		end := -1
 		for i, o := range h.Ops {
 			if o.Client != client {
@@ -28,10 +40,14 @@ func drawHistory(h consistency.History) *Picture {
 			if !slices.Contains(values, value) {
 				values = append(values, value)
 			}
-			hue := hueOf(slices.Index(values, value))
+			hue := hueUnlessAtFault(hueOf(slices.Index(values, value)), i, atFault.ops)
 			p.putBar(client, columns[i], columns[i][0] == end, h.Timed, o, hue)
 			p.addBar(xs[i], y, h.Timed, o, hue)
 			end = columns[i][1]
+			if hue == FaultHue {
+				p.put(client, end+2, faultMark, hue)
+				p.addText(textLeft, xs[i][1]+6, y, faultMark, hue)
+			}
 		}
 	}
 	return p

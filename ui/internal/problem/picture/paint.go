@@ -13,7 +13,10 @@ import (
 func (p *Picture) Elements(ink *vector.Ink) (elements []string) {
 	add := func(format string, args ...any) { elements = append(elements, fmt.Sprintf(format, args...)) }
 	for _, s := range p.shapes {
-		colour := ink.Hues[s.hue]
+		colour := ink.Bad
+		if s.hue != FaultHue {
+			colour = ink.Hues[s.hue]
+		}
 		switch s.kind {
 		case box:
 			add(`<rect x="%d" y="%d" width="%d" height="%d" rx="3" fill="%s" fill-opacity="0.14" stroke="%[5]s"/>`, s.x, s.y, s.x2-s.x, s.y2-s.y, colour)

@@ -27,6 +27,12 @@ type Span struct {
 // hues is the number of colours besides the plain one.
 const hues = len(vector.Ink{}.Hues) - 1
 
+// FaultHue is the colour of what has violated an invariant.
+const FaultHue = -1
+
+// faultMark follows the label of what has violated an invariant, for screens without colour.
+const faultMark = "✗"
+
 // hueOf returns the colour of the i-th of several things.
 func hueOf(i int) int { return i%hues + 1 }
 
@@ -38,19 +44,19 @@ func Of(p *notation.Problem) *Picture {
 	case notation.Paxos:
 		return drawAcceptors(p.Paxos)
 	case notation.History:
-		return drawHistory(p.History)
+		return drawHistory(p.History, culprits{})
 	case notation.Vectors:
 		return drawVectors(p.Vectors)
 	case notation.Quorum:
 		return drawReplicas(p.Quorum)
 	}
-	return drawDiagram(p.Diagram, noStamps)
+	return drawDiagram(p.Diagram, noStamps, nil)
 }
 
 // Solved is like Of, but a message diagram shows its timestamps.
 func Solved(p *notation.Problem) *Picture {
 	if p.Kind == notation.Clocks {
-		return drawDiagram(p.Diagram, bothStamps)
+		return drawDiagram(p.Diagram, bothStamps, nil)
 	}
 	return Of(p)
 }
@@ -76,6 +82,18 @@ func (p *Picture) put(line, column int, text string, hue int) {
 		column -= textwidth.Cells(s.Text)
 	}
 	p.Lines[line] = append(p.Lines[line], Span{strings.Repeat(" ", max(column, 0)), 0}, Span{text, hue})
+}
+
+// addBelow adds another picture below p, after an empty line.
+func (p *Picture) addBelow(other *Picture) {
+	p.Lines = append(append(p.Lines, nil), other.Lines...)
+	for _, s := range other.shapes {
+		s.y += p.Height
+		s.y2 += p.Height
+		p.shapes = append(p.shapes, s)
+	}
+	p.Width = max(p.Width, other.Width)
+	p.Height += other.Height
 }
 
 // widest returns the greatest width of the texts by some measure.

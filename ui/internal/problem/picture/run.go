@@ -3,6 +3,7 @@ package picture
 import (
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
 	"synod/engine"
@@ -15,18 +16,95 @@ import (
 // stampLevels maps the diagrams of events to what they show.
 var stampLevels = map[string]stampLevel{run.DiagramEvents: noStamps, run.DiagramLamport: lamportStamps, run.DiagramVectors: bothStamps}
 
-// OfRun draws the run up to a point as one of the diagrams of run.Card.
-func OfRun(diagram string, at *timeline.Point) *Picture {
-	if diagram == run.DiagramHistory {
-		return drawHistory(historyOf(at))
+// The fields of nodes that diagrams show, if a protocol has them.
+const (
+	lamportField = "lamport" // replaces the computed Lamport timestamps, so that a broken clock shows
+	copyField    = "copy"    // is drawn below a history
+)
+
+// OfCard draws the run up to a card as the card's diagram. On a verdict it marks what is at fault.
+func OfCard(c run.Card) *Picture {
+	if c.Diagram != run.DiagramHistory {
+		d := eventsOf(c.Point)
+		return drawDiagram(d, stampLevels[c.Diagram], findEventsAtFault(c, d))
 	}
-	return drawDiagram(eventsOf(at), stampLevels[diagram])
+	h := historyOf(c.Point)
+	p := drawHistory(h, findCulprits(c, h))
+	if copies := copiesOf(c); copies.columns != nil {
+		p.addBelow(copies.draw())
+	}
+	return p
 }
 
-// DescribeRun returns what OfRun draws as sentences.
-func DescribeRun(diagram string, at *timeline.Point) (lines []string) {
-	if diagram == run.DiagramHistory {
-		h := historyOf(at)
+// findEventsAtFault returns, for a verdict, the last event and the send of the message that it receives.
+func findEventsAtFault(c run.Card, d *clocks.Stamped) []int {
+	last := len(d.Events) - 1
+	if c.Verdict == "" || last < 0 {
+		return nil
+	}
+	return []int{last, d.Sender[last]}
+}
+
+// findCulprits returns, for a verdict, the clients that it is about and the operation that has just returned.
+func findCulprits(c run.Card, h consistency.History) (found culprits) {
+	if c.Verdict == "" {
+		return found
+	}
+	for _, id := range c.Subject().Nodes {
+		found.clients = append(found.clients, slices.Index(h.Clients, c.Point.State().System().Protocol().NodeName(id)))
+	}
+	for i, o := range h.Ops {
+		if o.End == float64(c.Point.Step) {
+			found.ops = append(found.ops, i)
+		}
+	}
+	return found
+}
+
+// copiesOf returns a column for each node that has a copy, with the rows of text on its card. It has no
+// columns if the card hides the copies.
+func copiesOf(c run.Card) grid {
+	g, w := grid{corner: "now"}, c.Point.State()
+	if slices.Contains(strings.Fields(c.Hidden), copyField) {
+		return g
+	}
+	nodes := w.System().Nodes()
+	for _, n := range nodes {
+		node, ok := w.Node(n.ID).(engine.CardNode)
+		if !ok || fieldText(w.Node(n.ID), copyField) == "" {
+			continue
+		}
+		card := node.Card()
+		for _, row := range card.Rows {
+			if row.Text == "" {
+				continue
+			}
+			if !slices.Contains(g.names, row.Label) {
+				g.names = append(g.names, row.Label)
+				g.cells = append(g.cells, make([]Span, len(nodes)))
+			}
+			g.cells[slices.Index(g.names, row.Label)][len(g.columns)].Text = row.Text
+		}
+		g.columns = append(g.columns, strings.TrimSpace(card.State+" "+w.System().Protocol().NodeName(n.ID)))
+	}
+	g.remarks = make([]string, len(g.names))
+	return g
+}
+
+// fieldText returns the value of a node's field, or "" if it has no such field.
+func fieldText(n engine.Node, id string) string {
+	for _, f := range n.Fields() {
+		if f.ID == id {
+			return f.Text
+		}
+	}
+	return ""
+}
+
+// DescribeCard returns what OfCard draws as sentences.
+func DescribeCard(c run.Card) (lines []string) {
+	if c.Diagram == run.DiagramHistory {
+		h := historyOf(c.Point)
 		for i, o := range h.Ops {
 			when := fmt.Sprintf("from step %v to step %v", o.Start, o.End)
 			if o.End == consistency.Pending {
@@ -36,11 +114,11 @@ func DescribeRun(diagram string, at *timeline.Point) (lines []string) {
 			}
 			lines = append(lines, strings.Replace(h.Label(i), ":", ": ", 1)+", "+when+".")
 		}
-		return lines
+		return append(lines, copiesOf(c).describe()...)
 	}
-	d := eventsOf(at)
+	d := eventsOf(c.Point)
 	for i, e := range d.Events {
-		lines = append(lines, strings.Join(append([]string{e.Name + ": " + e.Action()}, stampLevels[diagram].format(d, i)...), ", ")+".")
+		lines = append(lines, strings.Join(append([]string{e.Name + ": " + e.Action()}, stampLevels[c.Diagram].format(d, i)...), ", ")+".")
 	}
 	return lines
 }
@@ -89,12 +167,14 @@ func eventsOf(at *timeline.Point) *clocks.Stamped {
 		nodes, d.Nodes = append(nodes, n.ID), append(d.Nodes, sys.Protocol().NodeName(n.ID))
 	}
 	counts, messages, sends := make([]int, len(nodes)), map[string]string{}, 0
+	ownStamps := map[int]int{} // by event
 	add := func(node int, kind clocks.Kind, message string) {
 		counts[node]++
 		d.Events = append(d.Events, clocks.Event{Node: node, Name: fmt.Sprint(d.Nodes[node], counts[node]), Kind: kind, Message: message})
 	}
 	for _, p := range at.Line()[1:] {
 		step, node := p.Explain(), slices.Index(nodes, p.Choice.Actor())
+		known := len(d.Events)
 		switch verb := p.Choice.Verb; {
 		case verb == engine.DeliverMsg && messages[step.Taken.Line()] != "":
 			add(node, clocks.Receive, messages[step.Taken.Line()])
@@ -108,8 +188,17 @@ func eventsOf(at *timeline.Point) *clocks.Stamped {
 				messages[m.Line()] = fmt.Sprint("m", sends)
 			}
 		}
+		if len(d.Events) > known {
+			stamp, err := strconv.Atoi(fieldText(p.State().Node(nodes[node]), lamportField))
+			if err == nil {
+				ownStamps[len(d.Events)-1] = stamp
+			}
+		}
 	}
 	stamped, _ := d.Stamp() // a run has no cycle
+	for event, stamp := range ownStamps {
+		stamped.Lamport[event] = stamp
+	}
 	slices.Sort(stamped.Order)
 	return stamped
 }
