@@ -2,6 +2,7 @@ package cards
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"synod/engine"
@@ -26,19 +27,34 @@ type comparison struct {
 // The names of the two runs of a comparison, as on the screen.
 var runNames = [2]string{"This run", "Other run"}
 
-// The sizes of each of the two pictures, which together take about the space of a single run's.
+// The sizes of each of the two pictures. On a card they share the space of a single run's. A follower's
+// page scrolls, or has them side by side.
 var (
-	comparedPortraitSizes  = []gridSize{{52, 15}, {58, 17}, {64, 19}}
+	comparedPortraitSizes  = []gridSize{{64, 15}, {72, 17}}
 	comparedLandscapeSizes = []gridSize{{88, 14}, {104, 17}}
+	followedSizes          = []gridSize{{58, 21}, {64, 21}}
 )
 
 // newComparedPainter measures the points of one of two compared runs.
-func newComparedPainter(points []*timeline.Point) *networkPainter {
+func newComparedPainter(points []*timeline.Point, portrait []gridSize) *networkPainter {
 	var worlds []*engine.World
 	for _, at := range points {
 		worlds = append(worlds, at.State())
 	}
-	return newSizedPainter(network.New(worlds...), worlds, comparedPortraitSizes, comparedLandscapeSizes)
+	return newSizedPainter(network.New(worlds...), worlds, portrait, comparedLandscapeSizes)
+}
+
+// comparedTitle returns the title of a compared run, with the rules that are off at a point of it.
+func comparedTitle(title string, at *timeline.Point) string {
+	if altered := show.Alterations(at.State().System()); altered != "" {
+		title += " (" + altered + ")"
+	}
+	return show.Clean(title)
+}
+
+// withoutAnswer removes the outcome that is the reason of an answer.
+func withoutAnswer(outcomes []Remark, a show.Answer) []Remark {
+	return slices.DeleteFunc(outcomes, func(r Remark) bool { return a.Why != "" && strings.Contains(r.Text, a.Why) })
 }
 
 // Compare puts a second run on every card: the script other, or else the scenario, the branch or the
@@ -52,13 +68,11 @@ func (sc *Scenario) Compare(words string, other *script.Script) error {
 	for _, c := range sc.cards {
 		points[0], points[1] = append(points[0], c.Point), append(points[1], second.Counterpart(c.Point))
 	}
-	sc.beside = &comparison{second: second, titles: [2]string{sc.Title(), show.Clean(second.Title)}}
-	for i := range points {
-		sc.beside.painters[i] = newComparedPainter(points[i])
+	sc.beside = &comparison{second: second}
+	for i, title := range [2]string{sc.Title(), second.Title} {
+		sc.beside.titles[i] = comparedTitle(title, points[i][0])
+		sc.beside.painters[i] = newComparedPainter(points[i], comparedPortraitSizes)
 		sc.beside.axes[i] = scene.Measure(points[i])
-		if altered := show.Alterations(points[i][0].State().System()); altered != "" {
-			sc.beside.titles[i] += " (" + altered + ")"
-		}
 	}
 	return nil
 }
@@ -88,6 +102,7 @@ func (c *comparison) illustrate(out *Card, at *timeline.Point, isNew, withhold b
 	if contrast.Question == "" || !c.isComparedAt(at) {
 		return
 	}
+	out.Outcomes = withoutAnswer(withoutAnswer(out.Outcomes, contrast.Answers[0]), contrast.Answers[1])
 	out.Outcomes = append(out.Outcomes, Remark{Text: show.Clean(contrast.Question), Tone: toneWarning})
 	for i, answer := range contrast.Answers {
 		out.Outcomes = append(out.Outcomes, Remark{Text: show.Clean(fmt.Sprintf("%s: %s. %s", runNames[i], answer.Word, answer.Why))})
@@ -112,8 +127,8 @@ func (c *comparison) narrateSecond(at *timeline.Point) (remarks []Remark) {
 		p := to.Up(up)
 		outcomes, _ := describeOutcomes(p)
 		texts := narrationTexts(c.second.Narration(p, nil))
-		if did := run.Did(p); did != "" && (did != run.Did(at) || p.State().Fingerprint() != at.State().Fingerprint()) {
-			texts = append([]string{did}, texts...)
+		if did := show.Tell(p).Did; did != "" && (did != show.Tell(at).Did || p.State().Fingerprint() != at.State().Fingerprint()) {
+			texts = append([]string{show.Clean(did)}, texts...)
 		}
 		if texts != nil {
 			remarks = append(append(remarks, Remark{Text: runNames[1] + ": " + strings.Join(texts, " ")}), outcomes...)

@@ -49,15 +49,16 @@ func (s *Shown) Compare(first Card, session *run.Session, p Pair) Compared {
 	narration := [2][]string{narrationTexts(heard), narrationTexts(p.Second.Narration(p.At, session.Answers))}
 	for i, title := range [2]string{session.Script.Head.Title, p.Second.Title} {
 		side := &c.Sides[i]
-		side.Title, side.Text, side.Because = show.Clean(title), p.Contrast.Answers[i].Word, p.Contrast.Answers[i].Why
+		side.Title, side.Text, side.Because = comparedTitle(title, points[i]), p.Contrast.Answers[i].Word, p.Contrast.Answers[i].Why
 		side.Asking = p.Asks && (i == 1) == (session.Guest() != nil)
 		withhold := session.Asks() && (side.Asking || p.Second.Moments == nil)
-		if did := run.Did(points[i]); did != "" {
-			side.Says = []string{did}
+		if did := show.Tell(points[i]).Did; did != "" {
+			side.Says = []string{show.Clean(did)}
 		}
 		side.Says = append(side.Says, narration[i]...)
 		if !withhold {
-			side.Outcomes, _ = describeOutcomes(points[i])
+			outcomes, _ := describeOutcomes(points[i])
+			side.Outcomes = withoutAnswer(outcomes, p.Contrast.Answers[i])
 		}
 		s.sidePainters[i].illustrate(&side.Card, &network.View{View: scene.View{Asks: withhold, Covers: withhold}, At: points[i]})
 		side.Landscape = nil // a wide page has the two side by side
@@ -79,7 +80,7 @@ func newSidePainters(session *run.Session, second *run.Second) (painters [2]*net
 		lines[1] = slices.Concat([]*timeline.Point{second.Counterpart(session.Time.Start())}, lines[0][1:])
 	}
 	for i, line := range lines {
-		painters[i] = newComparedPainter(line[:min(len(line), maxMeasuredSteps)])
+		painters[i] = newComparedPainter(line[:min(len(line), maxMeasuredSteps)], followedSizes)
 	}
 	return painters
 }
