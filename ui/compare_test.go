@@ -144,9 +144,17 @@ func TestEveryTwinCanBeCompared(t *testing.T) {
 		if got := s.Guess(""); got != twin {
 			t.Errorf("%s: suggested %s, want %s", p.Name, got, twin)
 		}
-		if _, err := s.Beside(twin, presets.Protocols()); err != nil {
-			t.Errorf("%s: %s: %v", p.Name, twin, err)
+		second, err := s.Beside(twin, presets.Protocols())
+		if err != nil {
+			t.Fatalf("%s: %s: %v", p.Name, twin, err)
 		}
+		screen := openPresetWith(t, 80, 24, p.Name, Options{Layout: "presenter"}).compareWith(twin)
+		screen.clickThrough()
+		screen.expect("this run · ", "other run · ").expectValidFrame()
+		if got := screen.m.app.runScreen.Pairing().Right.Step; second.Run != nil && got != len(second.Run)-1 {
+			t.Errorf("%s: the clicker left %s at step %d, want its last, %d", p.Name, twin, got, len(second.Run)-1)
+		}
+		screen.resize(48, 14).expectValidFrame()
 	}
 }
 

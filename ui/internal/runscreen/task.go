@@ -37,7 +37,7 @@ func (s *Screen) startTask(t task) tea.Cmd {
 // afterWalk calls then, once visit has seen the current run from its start, in strides. That is for
 // what has to go through a whole run, and caches it. In a short run then is called at once.
 func (s *Screen) afterWalk(activity string, visit func(p *timeline.Point), then func()) tea.Cmd {
-	const stride = 5
+	const stride = 2
 	line, wasPlaying := s.run.Time.Line(), s.playing
 	if len(line) <= timeline.Window {
 		then()
