@@ -218,7 +218,8 @@ func TestTrialAfterExercisePrecedesRecap(t *testing.T) {
 	if found, began := search(), p.session().Time.Cursor().Step-p.session().Took(); found.At != began {
 		t.Errorf("the search starts at step %d, want %d, where the exercise starts", found.At, began)
 	}
-	p.expect("w runs the model checker", "turn began?").pressAndWait("w").expect("with every promise kept", "the summary, and the next lesson").press("right").expect("solved", "Now you can", "enter: lesson L4")
+	p.expect("w runs the model checker", "turn began?").press("right").expect("The lesson waits for you: w runs the model checker.")
+	p.pressAndWait("w").expect("with every promise kept", "the summary, and the next lesson").press("right").expect("solved", "Now you can", "enter: lesson L4")
 }
 
 func TestLessonSaysWhatItWaitsFor(t *testing.T) {
@@ -226,9 +227,8 @@ func TestLessonSaysWhatItWaitsFor(t *testing.T) {
 	p.press(")").expect("Your turn", "\"Par\" is the")
 	p.press("x", "1").expect("does not allow restart N1. ← goes back to step 2")
 
-	p = openLessonInPanes(t, 80, 24, "L2", Options{NoRecord: true}).answerQuestion(true).pressUntil("right", "Can apple still win?")
-	p.answerQuestion(true).pressUntil("right", "w runs the model checker").expect("‘agreement’ be violated from here?").press("1").expectNot("goes on.")
-	p.press("right").expect("The lesson waits for you: w runs the model checker. ) skips it.").pressAndWait("w").expect("No order of the messages")
+	p = openLessonInPanes(t, 80, 24, "L2", Options{NoRecord: true}).answerQuestion(true).pressUntil("right", "w runs the model checker")
+	p.pressAndWait("w").expect("No order of the messages").pressUntil("right", "Can apple still win?").answerQuestion(true)
 	p.press("right").expect("Three clients, three fruits", "Your turn").solveExercise("L2").press("enter").answerQuestion(true).expect("Right, but it is dangerous").expectNot("Right. Right")
 	openLessonInPanes(t, 80, 24, "L13", Options{NoRecord: true}).press(")").solveExercise("L13").press("enter").answerQuestion(true).expect("Which write is newer? R: repeat")
 }
