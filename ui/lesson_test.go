@@ -462,3 +462,24 @@ func TestChoicesNameWhatDistinguishesThem(t *testing.T) {
 		}
 	}
 }
+
+// The keys that the third hints name solve every exercise in par.
+func TestLastHintNamesTheKey(t *testing.T) {
+	press := regexp.MustCompile(`Press\s+(\d)\.`)
+	for _, l := range testenv.Sample(t, presets.Course(), 13) {
+		t.Run(l.ID, func(t *testing.T) {
+			p := openLesson(t, 80, 24, l.ID, Options{NoRecord: true})
+			for p.reader().Card().Kind != run.YourTurn {
+				p.completeCard()
+			}
+			for range l.Exercise().Head.Lesson.Par {
+				key := press.FindStringSubmatch(p.press("H", "H", "H").screenText())
+				if key == nil {
+					t.Fatalf("the third hint names no key:\n%s", p.screenText())
+				}
+				p.press(key[1])
+			}
+			p.expect("Solved in")
+		})
+	}
+}

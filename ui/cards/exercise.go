@@ -143,6 +143,9 @@ func (x *Exercise) Again() error {
 func (x *Exercise) Help() {
 	if given, _ := x.r.Run.Hint(); x.r.Card().Kind == run.YourTurn && len(given) > 0 {
 		x.hint = withButtonNames(given[len(given)-1])
+		if i := slices.Index(scene.Ordered(x.r.Run.Time.Cursor().World, x.r.Choices(false)), x.r.Run.HintedMove()); i >= 0 {
+			x.hint += fmt.Sprintf(" Choose number %d.", i+1)
+		}
 		x.r.Keep()
 	}
 }

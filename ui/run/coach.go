@@ -276,6 +276,14 @@ func (s *Session) stateHints() (given []string, more bool) {
 	return given, x.hints < s.maxHints()
 }
 
+// HintedMove returns the step that the last hint has given away at the cursor, or the zero value.
+func (s *Session) HintedMove() engine.Choice {
+	if x := &s.exercise; x.moveAt == s.Time.Cursor() && x.hints == len(hintNames) {
+		return x.move
+	}
+	return engine.Choice{}
+}
+
 // describeBestMove describes the first step of a shortest path from the cursor to the goal.
 func (s *Session) describeBestMove() string {
 	x, at := &s.exercise, s.Time.Cursor()
@@ -287,6 +295,7 @@ func (s *Session) describeBestMove() string {
 		return noteNoMove
 	}
 	first := w.steps[0]
+	x.move, x.moveAt = first, at
 	msg := fmt.Sprintf(noteMove, show.Choice(at.World.System().Protocol(), first), show.Steps(len(w.steps)))
 	if step, err := at.World.Explain(first); err == nil {
 		msg += " " + show.Step(step).Did

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"synod/engine"
 	"synod/engine/script"
 	"synod/engine/timeline"
 	"synod/ui/internal/playbook"
@@ -25,8 +26,10 @@ type exercise struct {
 	reached      *timeline.Point // where it was solved
 	hints        int             // hints currently shown
 	helped       int             // total hints taken; a model checker query counts as one
-	epilogue     string          // the first narration after the solution
-	guide        int             // index of the state-dependent guide that hints refers to
+	move         engine.Choice   // that a hint has given away at moveAt
+	moveAt       *timeline.Point
+	epilogue     string // the first narration after the solution
+	guide        int    // index of the state-dependent guide that hints refers to
 
 	paths    map[*timeline.Point]*goalPath // search results, by starting point
 	coached  *timeline.Point               // where the last search started

@@ -290,7 +290,7 @@ func (s *Screen) toggleFaults() tea.Cmd {
 	if len(s.reader.Choices(true)) == 0 {
 		return s.remindOfOptions()
 	}
-	s.card.faults, s.card.firstChoice = !s.card.faults, 0
+	s.card = cardState{faults: !s.card.faults}
 	return nil
 }
 
@@ -300,6 +300,7 @@ func (s *Screen) nextChoicePage() tea.Cmd {
 	if n <= len(keymap.Digits) {
 		return s.remindOfOptions()
 	}
+	s.card.hint = "" // it may name a key of this page
 	s.card.firstChoice += len(keymap.Digits)
 	if s.card.firstChoice >= n {
 		s.card.firstChoice = 0
@@ -326,7 +327,24 @@ func (s *Screen) showHint() tea.Cmd {
 		return s.remindOfOptions()
 	}
 	s.card.hint = hints[len(hints)-1]
+	if key := s.offerChoice(s.reader.Run.HintedMove()); key != "" {
+		s.card.hint += " Press " + key + "."
+	}
 	return nil
+}
+
+// offerChoice gives a number key to a step of the exercise, and returns that key, or "" if the
+// exercise does not offer the step.
+func (s *Screen) offerChoice(c engine.Choice) string {
+	for _, faults := range []bool{false, true} {
+		i := slices.Index(scene.Ordered(s.reader.Run.Time.Cursor().World, s.reader.Choices(faults)), c)
+		if i >= 0 {
+			page := len(keymap.Digits)
+			s.card.faults, s.card.firstChoice = faults, i-i%page
+			return keymap.Digits[i%page]
+		}
+	}
+	return ""
 }
 
 // startTrial runs the search that the card asks for.
