@@ -149,6 +149,9 @@ func (p program) Step(in engine.Input, fx *engine.Effects) engine.Node {
 		p.extraInputs = 0
 	}
 	p.violation = ""
+	if p.workload.name == "lin-kv" && in.Kind == engine.Deliver && strings.HasPrefix(string(in.From), "n") {
+		fx.Rearm(timerName) // it may be an election timeout; other workloads have periodic timers
+	}
 	p.emitResponse(fx)
 	if p.starting {
 		p = p.continueStartup(fx)
@@ -179,9 +182,10 @@ func (p *program) emitResponse(fx *engine.Effects) {
 	if fx.Explaining() && p.lastLog() != "" {
 		fx.Why("log", p.lastLog())
 	}
-	fx.Disarm(timerName)
 	if a.Waits && !p.awaitsServiceAtStart() {
-		fx.Arm(timerName)
+		fx.Arm(timerName) // in simulated time it keeps running, or a busy node would never get its turn
+	} else {
+		fx.Disarm(timerName)
 	}
 	for _, l := range a.Out {
 		m, problem := p.parseOutput(l)

@@ -20,6 +20,7 @@ type Programs struct {
 	memory   *maelstrom.Memory // the responses so far
 	recorded *maelstrom.Memory // the responses stored in a recording, or nil
 	pool     []*pooledProcess
+	probes   []*probe
 	nodes    map[uint64]bool // the initial places of the nodes that were started
 	tick     int64
 	closed   bool
@@ -86,7 +87,10 @@ func (p *Programs) clearPool() {
 	for _, s := range p.pool {
 		s.proc.destroy()
 	}
-	p.pool = nil
+	for _, s := range p.probes {
+		s.proc.destroy()
+	}
+	p.pool, p.probes = nil, nil
 }
 
 // Anew calls do with no cached responses and no pooled processes, so that every input is run again.
@@ -177,6 +181,10 @@ func (p *Programs) Ask(to *maelstrom.Place, ahead bool) (maelstrom.Answer, strin
 	case ahead:
 		return maelstrom.Answer{}, "the program has not taken this step yet"
 	}
+	if a, answered := p.askProbe(to); answered {
+		p.memory.Learn(to, a)
+		return a, ""
+	}
 	proc, before, err := p.processAt(to.Before)
 	if err != nil {
 		return maelstrom.Answer{}, err.Error()
@@ -191,7 +199,11 @@ func (p *Programs) Ask(to *maelstrom.Place, ahead bool) (maelstrom.Answer, strin
 		a.Otherwise = p.diffFromRecording(to, a)
 	}
 	p.memory.Learn(to, a)
-	p.addToPool(to, proc)
+	if to.Aside && to.Depth > exactDepth {
+		p.addProbe(to.Before, proc)
+	} else {
+		p.addToPool(to, proc)
+	}
 	switch {
 	case proc.realClockAdvice != "":
 		p.warnOnce("this program uses the real clock, so its runs are slow and may not repeat; " + proc.realClockAdvice)

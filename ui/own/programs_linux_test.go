@@ -315,3 +315,30 @@ func TestOverlayAppliesToInstalledGo(t *testing.T) {
 		t.Errorf("overlay = %s, %v; want it to replace netpoll_epoll.go", text, err)
 	}
 }
+
+// A side query uses up a process, which must not cost a replay of the whole run at each step.
+func TestLongRunShowsValuesWithoutRestarts(t *testing.T) {
+	p, w, err := startWorld(t, "once", "nodes=1 revision=2")
+	if err != nil {
+		t.Fatal(err)
+	}
+	late := map[*process]bool{}
+	for n := 1; n <= exactDepth+10; n++ {
+		w = takeSteps(t, w, fmt.Sprint("call c1 broadcast ", n), "deliver c1>n0", "deliver n0>c1")
+		if n < exactDepth {
+			continue
+		}
+		if got := fieldText(w, "n0", "holds"); !strings.HasSuffix(got, fmt.Sprintf(",%d]", n)) {
+			t.Fatalf("n0 holds %s, want the values up to %d", got, n)
+		}
+		for _, s := range p.pool {
+			late[s.proc] = true
+		}
+		for _, s := range p.probes {
+			late[s.proc] = true
+		}
+	}
+	if len(late) > 2 {
+		t.Errorf("processes in the last ten steps = %d, want at most 2", len(late))
+	}
+}

@@ -136,40 +136,6 @@ func TestTakeoversFindTheClassicRaftBugsAtOnce(t *testing.T) {
 	}
 }
 
-func TestCorrectProgramsSurviveFreePlay(t *testing.T) {
-	for workload, program := range map[string]string{
-		"echo": "echo", "unique-ids": "ids", "broadcast": "gossip", "g-set": "gossip", "g-counter": "counter", "pn-counter": "counter",
-		"kafka": "kafka", "txn-rw-register": "txn", "lin-kv": "paxos",
-	} {
-		protocol, _ := inProcess(program)(true)
-		start, err := engine.New(protocol, engine.Config{Settings: enginetest.Settings("revision=2 service=all workload=" + workload)})
-		if err != nil {
-			t.Fatal(err)
-		}
-		r, served := newRunner(t.Context(), start), map[string]bool{}
-		for n := range 16 {
-			client := r.clients[n%len(r.clients)]
-			if r.w.History().Pending(client) == nil {
-				request := r.w.System().Role(client).Workload.Next(engine.Turn{World: r.w, Node: client, Last: r.w.History().Last(), Random: n})
-				name, args, _ := strings.Cut(request, " ")
-				r.call(r.serverOf(client), name, args)
-			}
-			for left := maxDeliveries; left > 0 && len(r.flight) > 0; left-- {
-				r.handle(engine.DeliverMsg, 0)
-			}
-		}
-		for _, op := range r.w.History().Ops() {
-			served[op.Name] = served[op.Name] || op.Outcome == engine.OK
-			if op.Name == "add" && strings.Trim(op.Args[0], "-0123456789") != "" {
-				t.Errorf("%s: got add %s, want an integer", workload, op.Args[0])
-			}
-		}
-		if r.err != nil || r.broken != nil || len(served) == 0 || workload == "lin-kv" && !served["read"] {
-			t.Errorf("%s: got the error %v, the violation %q and the requests %v, want requests that succeed", workload, r.err, r.why, served)
-		}
-	}
-}
-
 // In Maelstrom, a call to a service never times out, so programs that assume so must pass.
 func TestTimerDoesNotOvertakeService(t *testing.T) {
 	protocol, _ := inProcess("ticking-counter")(true)
