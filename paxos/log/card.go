@@ -39,6 +39,9 @@ func (s server) Card() engine.Card {
 	if s.lease.until > 0 {
 		c.Rows = append(c.Rows, card.Ranked(2, card.Text("lease", "lease", "until "+strconv.FormatInt(s.lease.until, 10))))
 	}
+	if !s.c.executeInOrder { // the state then does not follow from the log
+		c.Rows = append(c.Rows, card.Text("state", "state", s.state.String()))
+	}
 	log := engine.Log{First: s.snapshotSlot + 1, Last: s.log.lastSlot(s.snapshotSlot), Chosen: factChosen, At: func(slot int) engine.Entry {
 		if value, known := s.log.valueAt(slot); known {
 			return engine.Entry{Text: commandLabel(value), Committed: true}

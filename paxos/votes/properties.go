@@ -26,6 +26,9 @@ func P1a(before engine.Facts, fresh engine.Fact) engine.Verdict {
 // OneValue checks that all votes in one ballot (and slot) are for the same value.
 func OneValue(before engine.Facts, fresh engine.Fact) engine.Verdict {
 	for f := range before.With(Vote, fresh.Key) {
+		if f.Value != fresh.Value && f.Node == fresh.Node {
+			return engine.Breaks(fmt.Sprintf("in %s, %s accepted both %s and %s", fresh.Key, f.Node, quoteIfSpaced(f.Value), quoteIfSpaced(fresh.Value)))
+		}
 		if f.Value != fresh.Value {
 			return engine.Breaks(fmt.Sprintf("in %s, %s accepted %s but %s accepted %s", fresh.Key, f.Node, quoteIfSpaced(f.Value), fresh.Node, quoteIfSpaced(fresh.Value)))
 		}
