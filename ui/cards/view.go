@@ -13,7 +13,7 @@ import (
 )
 
 // newSigns lists the symbols that each lesson introduces, and therefore labels.
-var newSigns = map[string]scene.Sign{"L4": scene.Walls, "L10": scene.Walls, "L19": scene.Walls}
+var newSigns = map[string]scene.Sign{"L4": scene.Walls}
 
 // firstVersionLesson is the first lesson in which versions have names.
 const firstVersionLesson = "L14"
@@ -27,6 +27,7 @@ func isBeforeVersions(lesson string) bool {
 // those of the exercise and after it lie beyond the story.
 func View(lesson string, story *run.Story, c run.Card, at int) *scene.View {
 	v := &scene.View{World: c.Point.World, Teach: newSigns[lesson], Early: isBeforeVersions(lesson)}
+	v.Omit = strings.Fields(c.Hidden)
 	subject := c.Subject()
 	v.Named, v.Speaks = subject.Nodes, subject.Columns
 	if c.Point.Parent != nil {

@@ -26,7 +26,8 @@ func (r *Reader) stageCounterexample(row []Card) {
 }
 
 // explainViolation turns c, the last card of the counterexample being viewed, into its verdict. The
-// card is then about the nodes that the verdict names, or else about those of the step.
+// card is then about the nodes that the script highlights for the explanation, or else those that the
+// verdict names, or else those of the step.
 func (r *Reader) explainViolation(c *Card) {
 	sys := c.Point.State().System()
 	checked, events := ask.Property(sys, ""), show.Tell(c.Point).Events
@@ -39,7 +40,12 @@ func (r *Reader) explainViolation(c *Card) {
 	how := simplifyViolation(events[i].Text, c.Point.State().History())
 	c.Text = Did(c.Point)
 	c.Verdict = show.Clean(fmt.Sprintf(noteVerdict, events[i].Name, show.OnScreen(sys, how)))
-	for _, subject := range []string{how, c.Text, "highlight " + string(c.Point.Choice.Actor())} {
+	paragraph := r.parent.paragraphAfterTrial()
+	subjects := []string{how, c.Text, "highlight " + string(c.Point.Choice.Actor())}
+	if strings.HasPrefix(paragraph.subject, "highlight ") {
+		subjects = slices.Insert(subjects, 0, paragraph.subject)
+	}
+	for _, subject := range subjects {
 		c.subject = subject
 		if len(c.Subject().Nodes) > 0 {
 			break
@@ -50,7 +56,7 @@ func (r *Reader) explainViolation(c *Card) {
 	if rule != "" && !on {
 		wayBack = noteReturnRuleOn
 	}
-	c.Explanation = strings.TrimSpace(r.parent.paragraphAfterTrial() + " " + wayBack)
+	c.Explanation = strings.TrimSpace(paragraph.Text + " " + wayBack)
 }
 
 // simplifyViolation words a violation for a beginner. An operation goes by its client instead of its ID,
@@ -65,17 +71,17 @@ func simplifyViolation(text string, h engine.History) string {
 }
 
 // paragraphAfterTrial returns the paragraph that directly follows the current card's search in the
-// script, or "".
-func (r *Reader) paragraphAfterTrial() string {
+// script, or a card without text.
+func (r *Reader) paragraphAfterTrial() Card {
 	row, at := r.Row(), r.At()
 	if at+1 == len(row) {
-		return ""
+		return Card{}
 	}
 	next := row[at+1]
 	if next.Kind != Telling || next.Point != row[at].Point || next.Title != "" || next.Crash != "" {
-		return ""
+		return Card{}
 	}
-	return next.Text
+	return next
 }
 
 // Through suspends the lesson to step through the counterexample in t. The lesson resumes after it.
@@ -98,7 +104,7 @@ func (r *Reader) Through(t Tried, open func(*script.Script) (*Session, error)) e
 func (r *Reader) resumeLesson() (over bool, err error) {
 	hasVerdict := r.Card().Verdict != ""
 	*r = *r.parent
-	if hasVerdict && r.paragraphAfterTrial() != "" {
+	if hasVerdict && r.paragraphAfterTrial().Text != "" {
 		r.showCard(r.card + 1)
 	}
 	_, over, err = r.Onward()

@@ -14,7 +14,7 @@ import (
 func (r *Reader) Progress() (at, of int) {
 	if r.parent != nil {
 		at, of = r.parent.Progress()
-		if r.Card().Verdict != "" && r.parent.paragraphAfterTrial() != "" {
+		if r.Card().Verdict != "" && r.parent.paragraphAfterTrial().Text != "" {
 			at++
 		}
 		return at, of

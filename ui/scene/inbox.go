@@ -18,6 +18,9 @@ func (sb *builder) fillInboxes() {
 		if from == to || from < 0 || to < 0 {
 			continue // the message does not leave its host
 		}
+		if slices.Contains(sb.Omit, e.Kind) {
+			continue
+		}
 		x, fresh := &sb.s.Rows[to], sb.Before != nil && int(e.Sent) == sb.World.Steps()
 		number := sb.keyNumber(e.Choice(engine.DeliverMsg))
 		if sb.Spare != nil && number == 0 && !fresh && x.Up && sb.Spare(e.Message) {

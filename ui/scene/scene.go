@@ -16,6 +16,7 @@ type View struct {
 
 	Press  []engine.Choice              // the choices that have number keys, starting at 1
 	Spare  func(m *engine.Message) bool // reports whether a message is obsolete and only counted; nil: list all
+	Omit   []string                     // the kinds of messages to leave out
 	Asks   bool                         // a question is open, so counters are not spelled out
 	Early  bool                         // versions are not introduced yet: number the writes instead
 	Teach  Sign                         // symbols that are being introduced, and get a text label

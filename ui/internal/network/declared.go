@@ -38,7 +38,7 @@ func (n *Network) declaredCard(w *engine.World, id engine.NodeID) (card engine.C
 	} else {
 		card = defaultCard(node, role)
 	}
-	card.Rows = n.hidden.visibleRows(card.Rows)
+	card.Rows = n.visibleRows(card.Rows)
 	for _, row := range card.Rows {
 		if l, ok := row.Value.(engine.Log); ok && log == nil {
 			if n.hidden.has(matchName) {

@@ -26,10 +26,13 @@ func (n *Network) isHidden(m *engine.Message) bool {
 	return n.hidden.has(m.Kind) || n.hidden.has(string(m.From)) || n.hidden.has(string(m.To))
 }
 
-// visibleRows returns the rows of a card that are not left out.
-func (h Hidden) visibleRows(rows []engine.Row) []engine.Row {
-	if h == "" {
+// visibleRows returns the rows of a card that are not left out. A name that is both a kind of message
+// and a row's label means the message.
+func (n *Network) visibleRows(rows []engine.Row) []engine.Row {
+	if n.hidden == "" {
 		return rows
 	}
-	return slices.DeleteFunc(slices.Clone(rows), func(r engine.Row) bool { return h.has(r.Field) || h.has(r.Label) })
+	return slices.DeleteFunc(slices.Clone(rows), func(r engine.Row) bool {
+		return n.hidden.has(r.Field) || n.hidden.has(r.Label) && n.sys.Protocol().Kind(r.Label) == nil
+	})
 }
