@@ -1,0 +1,35 @@
+package ui
+
+import (
+	"slices"
+	"testing"
+
+	"synod/engine"
+)
+
+func TestPaxosCardsLeaveOutOnlyWhatIsHidden(t *testing.T) {
+	openCard(t, "L3", "P2 wants apple and starts").expect("accepted 1.P1 pear").expectNot("◀", "quorum")
+	openCard(t, "L4", "as a grid").expect("░ pear ░").expectNot("◂", "[apple]")
+	openCard(t, "L10", "different lunches, because").expect("state lunch soup", "state lunch pasta")
+}
+
+// The verdicts name the voters, but the node at fault is the one that the explanation is about.
+func TestVerdictCardMarksTheHighlightedNode(t *testing.T) {
+	for _, c := range []struct {
+		lesson, box string
+		node        engine.NodeID
+	}{{"L4", "┏ P3", "P3"}, {"L6", "┏ A1", "A1"}, {"L7", "┏ P1", "P1"}} {
+		p := openLesson(t, 80, 24, c.lesson, Options{NoRecord: true})
+		hasActed := false
+		for p.reader().Card().Verdict == "" {
+			p.completeCard()
+		}
+		for at := p.reader().Card().Point; at.Parent != nil; at = at.Parent {
+			hasActed = hasActed || at.Choice.Actor() == c.node && (at.Choice.Verb == engine.CrashHost || at.Choice.Verb == engine.CallOp)
+		}
+		if got := p.reader().Card().Subject().Nodes; !hasActed || !slices.Equal(got, []engine.NodeID{c.node}) {
+			t.Errorf("%s: got %v at fault, want %s, which crashes or proposes in the run (got %v)", c.lesson, got, c.node, hasActed)
+		}
+		p.expect(c.box)
+	}
+}
