@@ -82,6 +82,11 @@ func (s *Session) Coach() (search func() Coached) {
 // the exercise's fault model. That function returns nil if the search was inconclusive.
 func (s *Session) goalSearcher(ctx context.Context) func(from *timeline.Point, goal *script.Expr) *goalPath {
 	menu, rest := s.exercise.set.Menu(), s.Rest
+	for _, ban := range s.Script.Head.Never { // the cards do not offer these steps
+		if !isConditional(ban) {
+			menu.Never = append(slices.Clip(menu.Never), ban)
+		}
+	}
 	return func(from *timeline.Point, goal *script.Expr) *goalPath {
 		w := from.World.Offering(menu)
 		o := explore.Options{Goal: goal.Holds, Reads: goal.Reads(), MaxStates: coachQuickStates, MaxMemory: coachMaxMemory, Rest: rest}
@@ -96,6 +101,8 @@ func (s *Session) goalSearcher(ctx context.Context) func(from *timeline.Point, g
 	}
 }
 
+func isConditional(b engine.Ban) bool { return b.While != "" }
+
 // searchGoal runs one search for a goal. It returns nil if the search was inconclusive.
 func searchGoal(ctx context.Context, w *engine.World, o explore.Options) *goalPath {
 	r, err := explore.Search(ctx, w, o)
@@ -109,7 +116,7 @@ func searchGoal(ctx context.Context, w *engine.World, o explore.Options) *goalPa
 // That network has every run of the exercise, but stays finite where heartbeats would pile up. It
 // cannot decide a goal or a ban that may depend on the messages in flight.
 func isRuledOut(ctx context.Context, w *engine.World, o explore.Options) bool {
-	if o.Reads == nil || o.Reads.Flight || len(w.System().Config().Menu.Never) > 0 || ask.Network(w) != engine.SentSet {
+	if o.Reads == nil || o.Reads.Flight || slices.ContainsFunc(w.System().Config().Menu.Never, isConditional) || ask.Network(w) != engine.SentSet {
 		return false
 	}
 	o.Reduce = explore.Reductions{Unobserved: true}

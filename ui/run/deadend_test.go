@@ -76,3 +76,27 @@ func TestRefusedMembershipChangeIsExplained(t *testing.T) {
 		t.Errorf("got %q, want the reason and the way back", got)
 	}
 }
+
+// The controller's timers and the heartbeats make the states of this exercise infinite too.
+func TestLostInSyncExerciseIsExplained(t *testing.T) {
+	l, _ := presets.FindLesson("L18")
+	for mistake, want := range map[string]string{
+		"fire c1 timeout":         "because c1 has stopped waiting",
+		"crash R3 lose=disk":      "because you have only one crash",
+		"crash R1 lose=disk":      "because R1 crashed before",
+		"fire controller lost-R1": "because the controller gave up",
+	} {
+		r := openExercise(t, l)
+		for _, line := range []string{"call c1 append tea", mistake} {
+			c, err := engine.ParseChoice(line)
+			if err != nil {
+				t.Fatal(err)
+			}
+			r.Take(c)
+			r.Run.runCoach(t)
+		}
+		if got := r.Run.OutOfReach(); !strings.Contains(got, want) || !strings.Contains(got, "{back} returns") {
+			t.Errorf("after %s: got %q, want %q and the way back", mistake, got, want)
+		}
+	}
+}
