@@ -5,6 +5,9 @@ import (
 	"testing"
 
 	"synod/engine"
+	"synod/internal/testenv"
+	"synod/ui/internal/keymap"
+	"synod/ui/run"
 )
 
 func TestPaxosCardsLeaveOutOnlyWhatIsHidden(t *testing.T) {
@@ -31,5 +34,24 @@ func TestVerdictCardMarksTheHighlightedNode(t *testing.T) {
 			t.Errorf("%s: got %v at fault, want %s, which crashes or proposes in the run (got %v)", c.lesson, got, c.node, hasActed)
 		}
 		p.expect(c.box)
+	}
+}
+
+func TestRaftCardSaysWhyGoalIsOutOfReach(t *testing.T) {
+	testenv.NeedLong(t, "its search reaches the limit")
+	p := openLesson(t, 80, 24, "L19", Options{NoRecord: true})
+	for p.reader().Card().Kind != run.YourTurn {
+		p.completeCard()
+	}
+	take := func(verb engine.Verb, from, to engine.NodeID) {
+		i := slices.IndexFunc(p.exerciseChoices(false), func(c engine.Choice) bool { return c.Verb == verb && c.From == from && c.To == to })
+		p.pressAndWait(keymap.Digits[i])
+	}
+	take(engine.DeliverMsg, "S1", "S4")
+	solvable := p.cardText()
+	take(engine.DeliverMsg, "S4", "S1")
+	p.expect("No solution was found since step 5", "S1 is no longer the leader").press("left").expectNot("No solution")
+	if got := p.cardText(); got != solvable {
+		t.Errorf("after ← got\n%s\nwant\n%s", got, solvable)
 	}
 }

@@ -19,6 +19,7 @@ import (
 // goalPath is what a search found out about reaching the exercise's goal from a point.
 type goalPath struct {
 	unreachable bool            // the goal is unreachable
+	presumed    bool            // that is the author's word, because the search was inconclusive
 	steps       []engine.Choice // a shortest path, unless unreachable
 	deadParts   []bool          // if unreachable: for each part of the goal, whether it is unreachable too
 }
@@ -51,6 +52,7 @@ func (s *Session) Coach() (search func() Coached) {
 		}
 		needs = append(needs, test)
 	}
+	isDeclaredLost := s.compileLostConditions()
 	x.cancel()
 	ctx, stop := context.WithCancel(context.Background())
 	x.cancel, x.coached = stop, at
@@ -59,6 +61,10 @@ func (s *Session) Coach() (search func() Coached) {
 		found := map[*timeline.Point]*goalPath{}
 		for p := at; p != start.Parent && known[p] == nil; p = p.Parent {
 			w := look(p, goal)
+			if w == nil && isDeclaredLost(p.World) {
+				found[p] = &goalPath{unreachable: true, presumed: true}
+				continue
+			}
 			if w == nil {
 				break
 			}
@@ -75,6 +81,24 @@ func (s *Session) Coach() (search func() Coached) {
 			return Coached{} // a partial result would never be completed
 		}
 		return Coached{found}
+	}
+}
+
+// compileLostConditions returns a function that reports whether the exercise gives a reason why its
+// goal is unreachable from a state. The default reason, whose condition is true, does not count.
+func (s *Session) compileLostConditions() func(*engine.World) bool {
+	var conditions []*script.Expr
+	for _, lost := range s.Script.Head.Lesson.Lost {
+		condition, err := s.compileCached(lost.When)
+		if err == nil && lost.When != "true" {
+			conditions = append(conditions, condition)
+		}
+	}
+	return func(w *engine.World) bool {
+		return slices.ContainsFunc(conditions, func(condition *script.Expr) bool {
+			holds, err := condition.Holds(w)
+			return holds && err == nil
+		})
 	}
 }
 
@@ -161,7 +185,7 @@ func (s *Session) Parts() (parts []Part) {
 }
 
 // OutOfReach explains since when and why the goal is unreachable. It returns "" unless the goal is
-// known to be unreachable.
+// known or presumed to be unreachable.
 func (s *Session) OutOfReach() string {
 	x, since, why := &s.exercise, s.unreachableSince(), noteLostAnyhow
 	if since == nil {
@@ -175,6 +199,9 @@ func (s *Session) OutOfReach() string {
 	}
 	if since == x.set.Start() {
 		return fmt.Sprintf(noteLostFirst, why)
+	}
+	if x.paths[since].presumed {
+		return fmt.Sprintf(noteLostPresumed, since.Step, why, since.Parent.Step)
 	}
 	if x.paths[since.Parent] == nil { // the search from there was inconclusive
 		return fmt.Sprintf(noteLostBy, since.Step, why, since.Parent.Step)

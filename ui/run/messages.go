@@ -99,6 +99,7 @@ const (
 	noteNoMove        = "No short solution was found from here. {back} takes back a step, and {script} starts again."
 	noteLost          = "Out of reach since step %d%s. {back} returns to step %d, where it is still reachable."
 	noteLostBy        = "Out of reach since step %d or earlier%s. {back} returns to step %d, and {script} starts again."
+	noteLostPresumed  = "No solution was found since step %d%s. {back} returns to step %d."
 	noteLostAnyhow    = ", because no order of the remaining choices meets the whole goal"
 	noteLostFirst     = "This cannot be reached%s."
 	noteSolved        = "Solved in %s."
