@@ -164,7 +164,7 @@ func renderPage(title, name, body string) string {
 <a class="play" href="../index.html">synod</a>
 <a href="index.html">Contents</a>
 <input type="search" id="search" data-first="manual" aria-label="Search the manual, scenarios and lessons" placeholder="Search" autocapitalize="off" autocomplete="off" spellcheck="false">
-<div id="pages">
+<div class="pages">
 %s</div>
 </nav>
 <main>
