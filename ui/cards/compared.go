@@ -12,11 +12,15 @@ import (
 
 // Pair is the second run of a comparison that a presenter shows.
 type Pair struct {
-	Second     *run.Second
-	At         *timeline.Point
-	Asks       bool            // a question of either script is on the screen
-	Contrast   show.Comparison // otherwise: what the runs answer differently
-	Difference string          // where they first differ, in case there is no contrast
+	Second   *run.Second
+	At       *timeline.Point
+	Asks     bool            // a question of either script is on the screen
+	Contrast show.Comparison // otherwise: what the runs answer differently
+
+	// Difference is where the runs first differ.
+	//
+	// Deprecated: It is not shown, because each side describes its own step.
+	Difference string
 }
 
 // Compared is the card of a comparison: a question, and a side for each run instead of one picture.

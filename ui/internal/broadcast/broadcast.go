@@ -230,7 +230,7 @@ func (l *Lecture) publishCard(r *runview.Run, pair *runview.Pairing, poll int) {
 	first := l.cards.Card(r.Session, l.counts)
 	var shown any = first
 	if pair != nil {
-		shown = l.cards.Compare(first, r.Session, cards.Pair{Second: pair.Second, At: pair.Right, Asks: pair.Question != nil, Contrast: pair.Contrast, Difference: pair.Difference})
+		shown = l.cards.Compare(first, r.Session, cards.Pair{Second: pair.Second, At: pair.Right, Asks: pair.Question != nil, Contrast: pair.Contrast})
 	}
 	card, err := json.Marshal(shown)
 	if err != nil {

@@ -86,7 +86,7 @@ func (c *Comparison) Pairing() *runview.Pairing {
 	v := &c.view
 	p := &runview.Pairing{Second: c.second, Right: v.View[1].Point, Moment: v.Moment, Moments: v.Moments, Question: v.Question}
 	if p.Question == nil {
-		p.Contrast, p.Difference = v.Asks, v.First()
+		p.Contrast = v.Asks
 	}
 	return p
 }

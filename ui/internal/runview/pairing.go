@@ -14,7 +14,6 @@ type Pairing struct {
 	Right           *timeline.Point // the point of the second run
 	Moment, Moments int             // see pane.Beside
 
-	Question   *script.Entry   // the question of either script that is on the screen, or nil
-	Contrast   show.Comparison // what the runs answer differently; empty while Question is set
-	Difference string          // where the runs first differ; empty while Question is set
+	Question *script.Entry   // the question of either script that is on the screen, or nil
+	Contrast show.Comparison // what the runs answer differently; empty while Question is set
 }
