@@ -25,10 +25,16 @@ func isSettled(property string, h engine.History, left []engine.Choice) bool {
 	if property != "NO-STALE-AFTER-ACK" && property != "NO-RESURRECT" {
 		return len(left) == 0 && len(h.AllPending()) == 0
 	}
-	isChecked := func(read *engine.Op) bool {
-		return read.Name == "get" && slices.ContainsFunc(h.Ops(), func(op *engine.Op) bool {
-			return isWriteOp(op) && op.Outcome == engine.OK && op.HappensBefore(read)
-		})
+	ops := h.Ops()
+	isAcked := func(op *engine.Op) bool { return isWriteOp(op) && op.Outcome == engine.OK }
+	for _, read := range h.AllPending() {
+		if read.Name == "get" && slices.ContainsFunc(ops, func(op *engine.Op) bool { return isAcked(op) && op.HappensBefore(read) }) {
+			return false
+		}
 	}
-	return !slices.ContainsFunc(left, func(c engine.Choice) bool { return c.Kind == "get" }) && !slices.ContainsFunc(h.AllPending(), isChecked)
+	isLeft := func(name string) bool {
+		return slices.ContainsFunc(left, func(c engine.Choice) bool { return c.Kind == name })
+	}
+	mayAck := isLeft("put") || isLeft("delete") || slices.ContainsFunc(ops, isAcked) || slices.ContainsFunc(h.AllPending(), isWriteOp)
+	return !isLeft("get") || !mayAck
 }
