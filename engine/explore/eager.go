@@ -76,7 +76,7 @@ func (wk *worker) takeEchoes(r row, succ *successor) []uint32 {
 	return taken
 }
 
-// shrinkTrace removes from the report's run the echoes that it does not need.
+// shrinkTrace removes from the report's run the echoes and merged restarts that it does not need.
 func (s *search) shrinkTrace(ctx context.Context) error {
 	r := s.report
 	r.Trace = Shorten(ctx, r.Trace, func(run []engine.Choice) []engine.Choice {

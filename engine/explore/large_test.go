@@ -61,8 +61,10 @@ func TestLargeReductionsKeepVerdictAndLength(t *testing.T) {
 				t.Errorf("%+v: the reductions are %q, want %q among them", c, r.Reduced, name)
 			}
 		}
-		if r.hasRun() && r.Longer {
+		if r.Longer {
 			checkShortestFollows(t, w, c.property, plain.Length)
+		} else if r.Length != plain.Length {
+			t.Errorf("%+v: the shortest run has %d steps, want %d", c, r.Length, plain.Length)
 		}
 	}
 }

@@ -401,7 +401,8 @@ func (s *search) runOnce(ctx context.Context) (*Report, error) {
 	if err := s.finishReport(); err != nil {
 		return nil, s.diagnoseBadTrace(ctx, err)
 	}
-	if s.report.hit != nil && s.pool.reduced.echoes.Load() {
+	mayEndInRestart := s.pool.delay.hosts && s.workers[0].hasStateProperty
+	if s.report.hit != nil && (s.pool.reduced.echoes.Load() || mayEndInRestart) {
 		return s.report, s.shrinkTrace(ctx)
 	}
 	return s.report, nil
