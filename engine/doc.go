@@ -14,12 +14,14 @@
 //     derive it with [AppendState], or write it with [AppendString] and [AppendInt].
 //   - [FactKind] declares an event that nodes record, and a [Property] checks those events. Its
 //     verdict is [Holds] or [Breaks].
+//   - Package [synod/engine/history] has the properties of client operations: history.LIN checks
+//     linearizability.
 //   - [MustRules] parses the sentences that explain each step.
 //   - Optionally, a [CardNode] and a [ChipBody] describe how the network view shows them.
 //   - [New] validates the protocol and returns the initial state.
 //
 // The package example is a complete protocol with a counterexample. docs/own-protocol.md explains
-// the register of "synod new", checked with history.LIN. Authors can skip every name whose comment says
+// the register of "synod new". Authors can skip every name whose comment says
 // "It is exported for the model checker."
 //
 // # Vocabulary
