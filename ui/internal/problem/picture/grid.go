@@ -22,6 +22,7 @@ type grid struct {
 	names   []string
 	cells   [][]Span // by row; an empty text has no box
 	remarks []string
+	padding int // extra pixels in each box, for long texts in a wide font
 }
 
 // drawLogs draws each entry as a box with its term, coloured by term as in the Raft paper.
@@ -120,7 +121,7 @@ func (g grid) draw() *Picture {
 		texts = append(texts, cell.Text)
 	}
 	left, step := widest(textwidth.Cells, labels)+2, widest(textwidth.Cells, texts)+2
-	x0, dx := margin+widest(vector.Plain, labels)+10, max(26, widest(vector.Plain, texts)+8)
+	x0, dx := margin+widest(vector.Plain, labels)+10, max(26, widest(vector.Plain, texts)+8+g.padding)
 	for row, label := range labels {
 		y := margin + 10 + row*rowHeight - min(row, 1)*8
 		p.put(row, 0, label, 0)

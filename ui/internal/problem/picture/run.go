@@ -64,7 +64,7 @@ func findCulprits(c run.Card, h consistency.History) (found culprits) {
 // copiesOf returns a column for each node that has a copy, with the rows of text on its card. It has no
 // columns if the card hides the copies.
 func copiesOf(c run.Card) grid {
-	g, w := grid{corner: "now"}, c.Point.State()
+	g, w := grid{corner: "now", padding: 14}, c.Point.State()
 	if slices.Contains(strings.Fields(c.Hidden), copyField) {
 		return g
 	}
