@@ -72,7 +72,7 @@ func (x *Exercise) Card() Card {
 	for _, p := range now.Parts() {
 		out.Parts = append(out.Parts, p.Mark+" "+p.Text)
 	}
-	out.Lost, out.Pace = withButtonNames(now.OutOfReach()), now.Pace()
+	out.Lost, out.Pace = withButtonNames(x.r.OutOfReach()), now.Pace()
 	out.Choices = x.describeChoices(x.choices, false)
 	faults := x.r.Choices(true)
 	out.Choices = append(out.Choices, x.describeChoices(faults, true)...)

@@ -186,7 +186,18 @@ func (s *Session) Parts() (parts []Part) {
 
 // OutOfReach explains since when and why the goal is unreachable. It returns "" unless the goal is
 // known or presumed to be unreachable.
-func (s *Session) OutOfReach() string {
+func (s *Session) OutOfReach() string { return s.describeDeadEnd(0) }
+
+// OutOfReach is Session.OutOfReach for cards, which count steps from the start of the exercise.
+func (r *Reader) OutOfReach() string {
+	if r.Run.exercise.set == nil {
+		return ""
+	}
+	return r.Run.describeDeadEnd(r.Run.exercise.set.Start().Step)
+}
+
+// describeDeadEnd returns the text of OutOfReach, with the steps counted from origin.
+func (s *Session) describeDeadEnd(origin int) string {
 	x, since, why := &s.exercise, s.unreachableSince(), noteLostAnyhow
 	if since == nil {
 		return ""
@@ -200,13 +211,14 @@ func (s *Session) OutOfReach() string {
 	if since == x.set.Start() {
 		return fmt.Sprintf(noteLostFirst, why)
 	}
-	if x.paths[since].presumed {
-		return fmt.Sprintf(noteLostPresumed, since.Step, why, since.Parent.Step)
+	format := noteLost
+	switch {
+	case x.paths[since].presumed:
+		format = noteLostPresumed
+	case x.paths[since.Parent] == nil: // the search from there was inconclusive
+		format = noteLostBy
 	}
-	if x.paths[since.Parent] == nil { // the search from there was inconclusive
-		return fmt.Sprintf(noteLostBy, since.Step, why, since.Parent.Step)
-	}
-	return fmt.Sprintf(noteLost, since.Step, why, since.Parent.Step)
+	return fmt.Sprintf(format, since.Step-origin, why, since.Parent.Step-origin)
 }
 
 // unreachableSince returns the first point on the way to the cursor from which the goal is known to

@@ -125,8 +125,7 @@ func (s *Screen) addQuestion(b *textBlock, q *script.Entry) {
 
 // addTask adds the exercise's goal and the progress towards it, or why it is out of reach.
 func (s *Screen) addTask(b *textBlock) {
-	r := s.reader.Run
-	if reason := r.OutOfReach(); reason != "" {
+	if reason := s.reader.OutOfReach(); reason != "" {
 		b.addParagraph("✗ ", s.expandKeys(reason), canvas.Danger.Bold())
 		return
 	}

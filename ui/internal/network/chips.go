@@ -4,6 +4,7 @@ import (
 	"math"
 	"slices"
 	"strings"
+	"unicode"
 
 	"synod/engine"
 )
@@ -155,6 +156,9 @@ func (f *frame) placeChoiceLabel(d *chipDraft) {
 	}
 	onSharedTrunk := d.route.Square && d.route.lanes == nil
 	for i := 0; i < len(forms) && !d.placed && !onSharedTrunk; i++ {
+		if i < len(forms)-1 && strings.IndexFunc(forms[i].String(), unicode.IsDigit) == 0 {
+			continue // the digit would be mistaken for the key
+		}
 		f.placeOnTrack(d, f.formatLabel(d, forms[i], ends))
 		if !d.placed && ends != "" {
 			f.placeOnTrack(d, f.formatLabel(d, forms[i], ""))
