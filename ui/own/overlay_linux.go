@@ -98,14 +98,10 @@ func synodSeed(seed *[32]byte) {
 // Overlay writes a file for go build -overlay that makes Go programs use the virtual clock, and
 // returns its path. It fails if the patches do not apply to the installed Go.
 func Overlay() (string, error) {
-	tool, err := exec.LookPath("go")
+	root, err := findGoRoot()
 	if err != nil {
 		return "", err
 	}
-	if tool, err = filepath.EvalSymlinks(tool); err != nil {
-		return "", err
-	}
-	root := filepath.Dir(filepath.Dir(tool))
 	version, err := os.ReadFile(filepath.Join(root, "VERSION"))
 	if err != nil {
 		return "", err
@@ -132,6 +128,18 @@ func Overlay() (string, error) {
 		texts[source] = strings.Replace(texts[source], c.old, c.new, 1)
 	}
 	return file, writeOverlay(dir, file, texts)
+}
+
+// findGoRoot asks the go command for its installation, since the one in PATH may be the shim of a
+// version manager.
+func findGoRoot() (string, error) {
+	cmd := exec.Command("go", "env", "GOROOT")
+	cmd.Env = append(os.Environ(), "GOTOOLCHAIN=local") // never download one
+	root, err := cmd.Output()
+	if err != nil {
+		return "", fmt.Errorf("go env GOROOT: %w", err)
+	}
+	return strings.TrimSpace(string(root)), nil
 }
 
 // writeOverlay writes the patched sources to dir and the overlay's index to file.

@@ -301,12 +301,18 @@ func TestFaultyProgramsAreReported(t *testing.T) {
 	}
 }
 
-// The runtime patches apply to the installed Go.
+// The runtime patches apply to the installed Go, also behind the shim of a version manager.
 func TestOverlayAppliesToInstalledGo(t *testing.T) {
 	t.Setenv("XDG_CACHE_HOME", t.TempDir())
-	if _, err := exec.LookPath("go"); err != nil {
+	tool, err := exec.LookPath("go")
+	if err != nil {
 		t.Skip("go is not installed")
 	}
+	shims := t.TempDir()
+	if err := os.WriteFile(shims+"/go", fmt.Appendf(nil, "#!/bin/sh\nexec '%s' \"$@\"\n", tool), 0o755); err != nil {
+		t.Fatal(err)
+	}
+	t.Setenv("PATH", shims+":"+os.Getenv("PATH"))
 	file, err := Overlay()
 	if err != nil {
 		t.Fatal(err)
