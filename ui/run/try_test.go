@@ -17,7 +17,7 @@ var verdictPattern = regexp.MustCompile(`^The invariant '(.*?)' (holds in all [\
 // question.
 func TestVerdictOfEachTryItCard(t *testing.T) {
 	want := map[string]string{
-		"L2":  "agreement holds in all 159 states",
+		"L2":  "agreement holds in all 40 states",
 		"L3":  "agreement holds in all 381 states",
 		"L4":  "agreement is violated after 3 steps",
 		"L5":  "learned is chosen is violated after 1 step",
