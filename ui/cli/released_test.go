@@ -154,7 +154,7 @@ func TestReleasedModuleBuildsAndRuns(t *testing.T) {
 		{"run transfer", "its only expectation holds", 0},
 		{"grade", "transfer", 0},
 		{"check transfer --off wait-for-word", "YES", 1},
-		{"play commit --plain", "returns committed", 0},
+		{"play commit --plain --seed 7636", "returns committed", 0},
 	} {
 		cmd := exec.Command(program, strings.Fields(row.args)...)
 		cmd.Env = append(os.Environ(), "XDG_DATA_HOME="+t.TempDir(), "XDG_CONFIG_HOME="+t.TempDir())
