@@ -92,8 +92,8 @@ func TestCardsLeaveOutWhatIsNotIntroduced(t *testing.T) {
 func TestPlaceInEditedLessonResumesAtNearestCard(t *testing.T) {
 	for want, place := range map[string]store.Place{
 		"S2 leads term 2":      {Scene: "L26-reads", Card: 12, Seen: 13, Of: 24, At: "a9"},
-		"How can S1 find out":  {Scene: "L26-reads", Card: 5, Seen: 21, Of: 24, At: "a18"},
-		"c2 waits instead":     {Scene: "L26-reads", Card: 40, Seen: 24, Of: 24},
+		"S1 has no news":       {Scene: "L26-reads", Card: 5, Seen: 21, Of: 24, At: "a18"},
+		"c2 waits instead":     {Scene: "L26-reads", Card: 40, Seen: 41, Of: 41},
 		"no step yet; par is ": {Scene: "L26-reads-exercise", Card: 3},
 	} {
 		t.Run(want, func(t *testing.T) {

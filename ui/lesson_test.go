@@ -412,7 +412,7 @@ func (p *program) expectWholeCard() {
 		return
 	}
 	for _, digit := range keymap.Digits[:min(9, len(p.exerciseChoices(false)))] {
-		if !regexp.MustCompile(digit + `([◂◆‖]| [\pL♥]|[▲▼◀▶↖↗↘↙])`).MatchString(strings.TrimSuffix(p.cardText(), p.textBelowPicture(text[0]))) {
+		if !regexp.MustCompile(digit + `([◂◆‖]| [\pL♥✗]|[▲▼◀▶↖↗↘↙])`).MatchString(strings.TrimSuffix(p.cardText(), p.textBelowPicture(text[0]))) {
 			p.t.Fatalf("no choice %s in the picture:\n%s", digit, p.screenText())
 		}
 	}

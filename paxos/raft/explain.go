@@ -92,7 +92,7 @@ func (s *server) explainMismatch(from engine.NodeID, previous entryID, fx *engin
 	}
 	short := "no entry " + itoa(previous.index)
 	if previous.index <= len(s.log) {
-		short = "term " + itoa(s.log.termAt(previous.index)) + " ≠ " + itoa(previous.term)
+		short = "log term " + itoa(s.log.termAt(previous.index)) + " ≠ " + itoa(previous.term)
 	}
 	fx.Why("check-previous", string(from), itoa(previous.index), itoa(previous.term), s.logText(), s.describeEntryAt(previous.index), short)
 }

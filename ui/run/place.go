@@ -111,7 +111,7 @@ func Return(l presets.Lesson, to store.Place, kept *script.Script, open func(pre
 	if r, err = NewReader(l, scene, open); err != nil {
 		return nil, "", err
 	}
-	if _, of := r.Progress(); to.Card >= 0 && to.Of != of && r.Lesson.Scenes[scene].Name == to.Scene {
+	if to.Card >= 0 && r.Lesson.Scenes[scene].Name == to.Scene && !r.isOfThisEdition(to) {
 		to.Card = r.nearestCard(to)
 	}
 	create := r.Run.Record.Create // the replayed steps are already on disk; the next step starts a new file

@@ -90,6 +90,22 @@ func (r *Reader) previousStop() int {
 	return -1
 }
 
+// isOfThisEdition reports whether a place in the current scene has the numbers that the lesson gives
+// its card today. The reader must be at the start of the scene.
+func (r *Reader) isOfThisEdition(to store.Place) bool {
+	number, of := r.Progress()
+	cards := r.Story().Cards
+	if to.Card >= len(cards) {
+		return to.Of == of && to.Seen >= number
+	}
+	for _, c := range cards[min(r.At(), to.Card):to.Card] {
+		if !c.Routine {
+			number++
+		}
+	}
+	return to.Of == of && to.Seen == number
+}
+
 // nearestCard returns the index of the card of the current scene for a place that was saved in
 // another edition of the lesson: the nearest one at the same step, or else simply the nearest.
 func (r *Reader) nearestCard(to store.Place) int {
