@@ -193,7 +193,7 @@ func TestLessonPagePlaysRoutineSteps(t *testing.T) {
 	r := newPhone(t)
 	r.open("lesson/L24.html#5")
 	r.waitForCardText("S1 applies it and replies")
-	r.eval(`window.labels = []; new MutationObserver(() => labels.push(document.querySelector("#next").textContent)).observe(document.querySelector("#card"), { childList: true })`)
+	r.eval(`(window.labels = [], new MutationObserver(() => labels.push(document.querySelector("#next").textContent)).observe(document.querySelector("#card"), { childList: true }), true)`)
 	r.tapText("Next")
 	r.waitForCardText("beat timer has expired")
 	r.waitForValue(`location.hash + " " + labels.join()`, "#6 Skip,Skip,Next")
@@ -205,15 +205,15 @@ func TestLessonPagePlaysRoutineSteps(t *testing.T) {
 // The lesson page, the full program and the site's index share the saved position.
 func TestLessonPositionIsShared(t *testing.T) {
 	r := newPhone(t)
-	r.open("lesson/L4.html#5")
+	r.open("lesson/L4.html#2")
 	r.tapText("Terminal view")
-	r.waitForText("Lesson L4", "5 of ")
+	r.waitForText("Lesson L4", "2 of ")
 	r.tapText("Next")
-	r.waitForText("6 of ")
+	r.waitForText("3 of ")
 	r.eval("history.back()")
-	r.waitForValue("location.pathname + location.hash", "/lesson/L4.html#6")
+	r.waitForValue("location.pathname + location.hash", "/lesson/L4.html#3")
 	r.tapText("All lessons")
-	r.waitForValue(`document.querySelector("#lessons .last span")?.textContent.split(" of ")[0]`, "Go on · 6")
+	r.waitForValue(`document.querySelector("#lessons .last span")?.textContent.split(" of ")[0]`, "Go on · 3")
 	r.checkClean()
 }
 
