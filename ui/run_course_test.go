@@ -62,7 +62,7 @@ func TestLessonInPanesFromAimToNextLesson(t *testing.T) {
 	p.expectNot("crash/restart").expect("Your turn: N1 has crashed", "H gives a", "· two nodes have voted for pear", "· C1 has received both votes")
 	p.press("H").expect("Hint 1 of 3, where to look: Look at N2 and N3").expectNot("Hint 2").press("H", "H").expect("Hint 3 of 3, the move: deliver C1▸N", "That is the first of 4").press("esc")
 	p.press(":").submit("deliver C1>N2").expect("1 step so far; par is 4").press("left")
-	p.solveExercise("L1").expect("★ Reached in 4 steps", "You took 3 hints", "There is no shorter solution", "The cluster tolerated", "one more question")
+	p.solveExercise("L1").expect("★ Reached in 4 steps", "You took 3 hints", "There is no shorter solution", "tolerated the crash", "one more question")
 	if d := savedProgress(t).Lessons["L1"]; d.Steps != 4 {
 		t.Errorf("saved result = %+v, want 4 steps", d)
 	}
