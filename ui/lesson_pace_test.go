@@ -45,7 +45,7 @@ func TestLessonsAreShortAndCountedOnce(t *testing.T) {
 	}
 }
 
-// An answer stands beside its key, so one that starts with a number would be mistaken for it.
+// An answer follows its key, so one that starts with a number would be mistaken for it.
 func TestNoAnswerStartsWithANumber(t *testing.T) {
 	number := regexp.MustCompile(`(?i)^(\d|(zero|one|two|three|four|five|six|seven|eight|nine)\b)`)
 	for _, l := range presets.Course() {

@@ -63,7 +63,7 @@ func (r *Reader) explainViolation(c *Card) {
 	c.Explanation = strings.TrimSpace(paragraph.Text + " " + wayBack)
 }
 
-// simplifyViolation words a violation for a beginner. An operation goes by its client instead of its ID,
+// simplifyViolation words a violation for a beginner. An operation is named by its client instead of its ID,
 // and the orders that the linearizability check has tried are left out.
 func simplifyViolation(text string, h engine.History) string {
 	text, _, _ = strings.Cut(text, "; tried: ")
