@@ -67,8 +67,8 @@ func searchStart(t testing.TB, p presets.Preset) *engine.World {
 		t.Fatalf("%s has no check section in its header", p.Name)
 	}
 	menu := *p.Script.Head.Check
-	if slices.ContainsFunc(p.Script.Entries, func(e script.Entry) bool { return e.Kind == script.Mark && e.Text == "check" }) {
-		w = playScenario(t, p).Find("check").World
+	if slices.ContainsFunc(p.Script.Entries, func(e script.Entry) bool { return e.Kind == script.Mark && e.Text == "check-start" }) {
+		w = playScenario(t, p).Find("check-start").World
 		if w, err = ask.From(w, ask.MenuAt(p.Script.Head, w), ask.Network(w)); err != nil {
 			t.Fatal(err)
 		}

@@ -60,7 +60,7 @@ func (sf *searchFlags) addTo(cmd *cobra.Command, defaultProperty string) {
 	f.StringVar(&sf.trace.path, "trace", "", "write the counterexample or witness run to this file")
 	sf.trace.addForceFlag(cmd)
 	f.BoolVar(&sf.asJSON, "json", false, "print the result as JSON")
-	f.StringVar(&sf.at, "at", "", "where to start: a step, a mark, a point such as b7, or end; by default, the start of a\nscenario, or its mark check, and the end of a recording")
+	f.StringVar(&sf.at, "at", "", "where to start: a step, a mark, a point such as b7, or end; by default, the start of a\nscenario, or its mark check-start, and the end of a recording")
 	f.DurationVar(&sf.timeout, "timeout", 0, "stop after this time, such as 30s")
 }
 

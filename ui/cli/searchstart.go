@@ -29,7 +29,7 @@ type searchStart struct {
 
 // checkMark is the mark at which the check of a scenario's invariants starts by default. It lets a
 // scenario be about a state that no step of the model leads to.
-const checkMark = "check"
+const checkMark = "check-start"
 
 // loadSearchStart loads the script that arg names and applies the flags. A search starts at --at,
 // or by default at the start of a scenario and the end of a recording.
