@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"synod/ui/canvas"
-	"synod/ui/internal/animation"
+	"synod/ui/internal/screen/animation"
 )
 
 // withAnimatedSample runs the sample in a terminal, with animation.

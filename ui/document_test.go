@@ -19,7 +19,7 @@ import (
 	"synod/presets"
 	"synod/ui/cards"
 	"synod/ui/export"
-	"synod/ui/internal/clip"
+	"synod/ui/internal/share/clip"
 	"synod/ui/plain"
 	"synod/ui/run"
 )

@@ -7,10 +7,10 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"synod/ui/canvas"
-	"synod/ui/internal/layout"
-	"synod/ui/internal/overlay"
 	"synod/ui/internal/screen"
 	"synod/ui/internal/widget"
+	"synod/ui/internal/widget/layout"
+	"synod/ui/internal/widget/overlay"
 	"synod/ui/show"
 )
 

@@ -12,7 +12,7 @@ import (
 	"synod/engine/script"
 	"synod/presets"
 	"synod/ui/export"
-	"synod/ui/internal/clip"
+	"synod/ui/internal/share/clip"
 	"synod/ui/link"
 	"synod/ui/made"
 	"synod/ui/plain"

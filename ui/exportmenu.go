@@ -15,11 +15,11 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"synod/ui/canvas"
-	"synod/ui/internal/clip"
-	"synod/ui/internal/keymap"
-	"synod/ui/internal/overlay"
-	"synod/ui/internal/prompt"
+	"synod/ui/internal/share/clip"
 	"synod/ui/internal/widget"
+	"synod/ui/internal/widget/keymap"
+	"synod/ui/internal/widget/overlay"
+	"synod/ui/internal/widget/prompt"
 	"synod/ui/show"
 	"synod/ui/store"
 )

@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
-	"synod/ui/internal/catalog"
-	"synod/ui/internal/playbook"
+	"synod/ui/internal/course/catalog"
+	"synod/ui/internal/playback/playbook"
 )
 
 func TestBrowseStartsWithADozenScenarios(t *testing.T) {

@@ -9,7 +9,7 @@ import (
 	"synod/engine"
 	"synod/presets"
 	"synod/ui/canvas"
-	"synod/ui/internal/sim"
+	"synod/ui/internal/playback/sim"
 	"synod/ui/notes"
 	"synod/ui/talk"
 )

@@ -7,8 +7,8 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"synod/ui/canvas"
-	"synod/ui/internal/keymap"
-	"synod/ui/internal/runscreen"
+	"synod/ui/internal/screen/runscreen"
+	"synod/ui/internal/widget/keymap"
 )
 
 func TestReboundKeysWorkAndAreShown(t *testing.T) {

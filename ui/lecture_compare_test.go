@@ -10,7 +10,7 @@ import (
 	"synod/engine/script"
 	"synod/presets"
 	"synod/ui/cards"
-	"synod/ui/internal/broadcast"
+	"synod/ui/internal/screen/broadcast"
 	"synod/ui/live"
 	"synod/ui/run"
 )

@@ -15,7 +15,7 @@ import (
 	"synod/engine/script"
 	"synod/internal/testenv"
 	"synod/presets"
-	"synod/ui/internal/broadcast"
+	"synod/ui/internal/screen/broadcast"
 	"synod/ui/live"
 )
 

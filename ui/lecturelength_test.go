@@ -10,7 +10,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"synod/ui/internal/runview"
+	"synod/ui/internal/screen/runview"
 )
 
 // These benchmarks measure the screen after a lecture's length of free play. They report CPU time,

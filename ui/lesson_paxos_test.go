@@ -6,7 +6,7 @@ import (
 
 	"synod/engine"
 	"synod/internal/testenv"
-	"synod/ui/internal/keymap"
+	"synod/ui/internal/widget/keymap"
 	"synod/ui/run"
 )
 

@@ -1,8 +1,8 @@
 package ui
 
 import (
-	"synod/ui/internal/glossary"
-	"synod/ui/internal/textsearch"
+	"synod/ui/internal/text/textsearch"
+	"synod/ui/internal/widget/glossary"
 	"synod/ui/show"
 )
 

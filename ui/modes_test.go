@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"synod/internal/testenv"
-	"synod/ui/internal/overlay"
+	"synod/ui/internal/widget/overlay"
 )
 
 // screenMode is a mode of the run screen.

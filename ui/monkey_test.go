@@ -15,8 +15,8 @@ import (
 
 	"synod/internal/testenv"
 	"synod/presets"
-	"synod/ui/internal/runscreen"
-	"synod/ui/internal/scenariolist"
+	"synod/ui/internal/screen/runscreen"
+	"synod/ui/internal/screen/scenariolist"
 )
 
 // Nothing panics, every offered choice is legal, and the recording replays to the same tree.

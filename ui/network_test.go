@@ -11,7 +11,7 @@ import (
 	"synod/engine"
 	"synod/engine/script"
 	"synod/presets"
-	"synod/ui/internal/runview"
+	"synod/ui/internal/screen/runview"
 )
 
 func openNetwork(t *testing.T, w, h int, name string) *program {

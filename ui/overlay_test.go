@@ -8,9 +8,9 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"synod/internal/testenv"
-	"synod/ui/internal/keymap"
-	"synod/ui/internal/overlay"
-	"synod/ui/internal/runscreen"
+	"synod/ui/internal/screen/runscreen"
+	"synod/ui/internal/widget/keymap"
+	"synod/ui/internal/widget/overlay"
 )
 
 func TestPaletteHasEveryActionAndPreset(t *testing.T) {

@@ -17,7 +17,7 @@ import (
 	"synod/internal/testenv"
 	"synod/presets"
 	"synod/ui/export"
-	"synod/ui/internal/network"
+	"synod/ui/internal/picture/network"
 	"synod/ui/run"
 )
 

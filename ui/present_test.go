@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"synod/presets"
-	"synod/ui/internal/catalog"
+	"synod/ui/internal/course/catalog"
 )
 
 func startForLecture(t *testing.T) *program {

@@ -11,7 +11,7 @@ import (
 	"synod/engine/script"
 	"synod/internal/testenv"
 	"synod/presets"
-	"synod/ui/internal/prompt"
+	"synod/ui/internal/widget/prompt"
 	"synod/ui/run"
 	"synod/ui/show"
 )

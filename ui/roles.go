@@ -3,13 +3,13 @@ package ui
 import (
 	tea "charm.land/bubbletea/v2"
 
-	"synod/ui/internal/keymap"
-	"synod/ui/internal/lesson"
-	"synod/ui/internal/overlay"
-	"synod/ui/internal/roleplay"
-	"synod/ui/internal/rolescreen"
-	"synod/ui/internal/runscreen"
-	"synod/ui/internal/scenariolist"
+	"synod/ui/internal/course/roleplay"
+	"synod/ui/internal/screen/lesson"
+	"synod/ui/internal/screen/rolescreen"
+	"synod/ui/internal/screen/runscreen"
+	"synod/ui/internal/screen/scenariolist"
+	"synod/ui/internal/widget/keymap"
+	"synod/ui/internal/widget/overlay"
 	"synod/ui/show"
 )
 

@@ -11,7 +11,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"synod/internal/testenv"
-	"synod/ui/internal/roleplay"
+	"synod/ui/internal/course/roleplay"
 	"synod/ui/run"
 )
 

@@ -10,7 +10,7 @@ import (
 	"synod/engine/script"
 	"synod/internal/testenv"
 	"synod/presets"
-	"synod/ui/internal/layout"
+	"synod/ui/internal/widget/layout"
 	"synod/ui/run"
 )
 

@@ -11,7 +11,7 @@ import (
 	"synod/engine"
 	"synod/internal/testenv"
 	"synod/presets"
-	"synod/ui/internal/layout"
+	"synod/ui/internal/widget/layout"
 )
 
 func TestKeysResizePanes(t *testing.T) {

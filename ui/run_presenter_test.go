@@ -12,7 +12,7 @@ import (
 	"synod/engine/script"
 	"synod/internal/testenv"
 	"synod/ui/canvas"
-	"synod/ui/internal/layout"
+	"synod/ui/internal/widget/layout"
 	"synod/ui/show"
 )
 

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"synod/presets"
-	"synod/ui/internal/layout"
+	"synod/ui/internal/widget/layout"
 )
 
 func startScreen(t *testing.T, w, h int, o Options) *program {

@@ -6,7 +6,7 @@ import (
 	"os"
 	"slices"
 
-	"synod/ui/internal/runview"
+	"synod/ui/internal/screen/runview"
 	"synod/ui/run"
 	"synod/ui/show"
 	"synod/ui/store"

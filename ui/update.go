@@ -8,12 +8,12 @@ import (
 	tea "charm.land/bubbletea/v2"
 	"github.com/charmbracelet/colorprofile"
 
-	"synod/ui/internal/animation"
-	"synod/ui/internal/broadcast"
-	"synod/ui/internal/keymap"
-	"synod/ui/internal/overlay"
-	"synod/ui/internal/prompt"
 	"synod/ui/internal/screen"
+	"synod/ui/internal/screen/animation"
+	"synod/ui/internal/screen/broadcast"
+	"synod/ui/internal/widget/keymap"
+	"synod/ui/internal/widget/overlay"
+	"synod/ui/internal/widget/prompt"
 	"synod/ui/run"
 )
 

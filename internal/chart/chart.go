@@ -1,5 +1,5 @@
 // Package chart is the content of a history: what a protocol says about the past of a run, as a table
-// or a graph without coordinates. A protocol's [Observer] writes it, and ui/internal/past lays it out.
+// or a graph without coordinates. A protocol's [Observer] writes it, and ui/internal/picture/history lays it out.
 package chart
 
 // Source is implemented by a node of a protocol that has a history. Step and State are *engine.Step

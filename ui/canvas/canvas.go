@@ -5,7 +5,7 @@ import (
 
 	"github.com/charmbracelet/x/ansi"
 
-	"synod/ui/internal/textwidth"
+	"synod/ui/internal/text/textwidth"
 )
 
 // Rect is a rectangle of cells.

@@ -4,7 +4,7 @@ import (
 	"strings"
 
 	"synod/internal/prose"
-	"synod/ui/internal/textwidth"
+	"synod/ui/internal/text/textwidth"
 )
 
 // Width returns the number of cells that s takes.

@@ -5,7 +5,7 @@ import (
 
 	"github.com/charmbracelet/x/ansi"
 
-	"synod/ui/internal/textwidth"
+	"synod/ui/internal/text/textwidth"
 )
 
 // The fast path agrees with the library on widths and cluster boundaries.

@@ -9,8 +9,8 @@ import (
 	"synod/engine/script"
 	"synod/engine/timeline"
 	"synod/presets"
-	"synod/ui/internal/network"
-	"synod/ui/internal/past"
+	"synod/ui/internal/picture/history"
+	"synod/ui/internal/picture/network"
 	"synod/ui/run"
 	"synod/ui/scene"
 	"synod/ui/scene/vector"
@@ -113,7 +113,7 @@ func (c *comparison) drawRuns(out *Card, points [2]*timeline.Point, withhold boo
 	var sides [2]Card
 	for i, p := range points {
 		if haveHistories(points) {
-			drawHistory(&sides[i], past.View{At: p, Beside: points[1-i], Asks: withhold, Covers: withhold})
+			drawHistory(&sides[i], history.View{At: p, Beside: points[1-i], Asks: withhold, Covers: withhold})
 		} else {
 			c.painters[i].illustrate(&sides[i], &network.View{View: view, At: p})
 		}

@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"synod/engine/timeline"
-	"synod/ui/internal/network"
-	"synod/ui/internal/past"
+	"synod/ui/internal/picture/history"
+	"synod/ui/internal/picture/network"
 	"synod/ui/run"
 	"synod/ui/scene"
 	"synod/ui/show"
@@ -66,7 +66,7 @@ func (s *Shown) Compare(first Card, session *run.Session, p Pair) Compared {
 			side.Outcomes = withoutAnswer(outcomes, p.Contrast.Answers[i])
 		}
 		if haveHistories(points) {
-			drawHistory(&side.Card, past.View{At: points[i], Beside: points[1-i], Asks: withhold, Covers: withhold})
+			drawHistory(&side.Card, history.View{At: points[i], Beside: points[1-i], Asks: withhold, Covers: withhold})
 		} else {
 			s.sidePainters[i].illustrate(&side.Card, &network.View{View: scene.View{Asks: withhold, Covers: withhold}, At: points[i]})
 		}

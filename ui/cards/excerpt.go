@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"synod/engine/script"
-	"synod/ui/internal/moments"
-	"synod/ui/internal/pace"
+	"synod/ui/internal/playback/moments"
+	"synod/ui/internal/playback/pace"
 	"synod/ui/run"
 	"synod/ui/show"
 )

@@ -7,7 +7,7 @@ import (
 
 	"synod/engine"
 	"synod/presets"
-	"synod/ui/internal/explain"
+	"synod/ui/internal/playback/explain"
 	"synod/ui/run"
 	"synod/ui/scene"
 	"synod/ui/show"

@@ -4,7 +4,7 @@ import (
 	"strings"
 
 	"synod/engine/timeline"
-	"synod/ui/internal/past"
+	"synod/ui/internal/picture/history"
 	"synod/ui/run"
 	"synod/ui/scene"
 	"synod/ui/scene/vector"
@@ -15,29 +15,29 @@ const portraitHistoryWidth, landscapeHistoryWidth = 470, 780
 
 // showsHistory reports whether a card's picture is its protocol's history.
 func showsHistory(c run.Card) bool {
-	return c.Grid && c.Diagram == "" && past.Exists(c.Point.State().System())
+	return c.Grid && c.Diagram == "" && history.Exists(c.Point.State().System())
 }
 
 // haveHistories reports whether two runs both have a history.
 func haveHistories(points [2]*timeline.Point) bool {
-	return past.Exists(points[0].State().System()) && past.Exists(points[1].State().System())
+	return history.Exists(points[0].State().System()) && history.Exists(points[1].State().System())
 }
 
 // historyView returns the input for the history at a point, with what v hides and mentions.
-func historyView(at *timeline.Point, name string, v *scene.View) past.View {
-	return past.View{At: at, Name: name, Covers: v.Covers, Asks: v.Asks, Named: v.Named, Speaks: v.Speaks}
+func historyView(at *timeline.Point, name string, v *scene.View) history.View {
+	return history.View{At: at, Name: name, Covers: v.Covers, Asks: v.Asks, Named: v.Named, Speaks: v.Speaks}
 }
 
 // drawHistory draws a history into a card, for both orientations.
-func drawHistory(out *Card, v past.View) {
-	picture := past.Of(v)
+func drawHistory(out *Card, v history.View) {
+	picture := history.Of(v)
 	portrait, landscape := paintHistory(picture, portraitHistoryWidth), paintHistory(picture, landscapeHistoryWidth)
 	out.Shapes, out.Wide, out.High, out.Landscape = portrait.Shapes, portrait.Wide, portrait.High, &landscape
 	out.Description = strings.Join(picture.Sentences(), " ")
 }
 
-func paintHistory(picture *past.Picture, width int) Drawing {
-	plan := picture.Place(vector.Ruler, width, past.Unlimited)
+func paintHistory(picture *history.Picture, width int) Drawing {
+	plan := picture.Place(vector.Ruler, width, history.Unlimited)
 	w := &vector.Writer{Ink: ink}
 	w.Add(`<g transform="translate(0 %d)">`, historyPadding)
 	w.Draw(plan)

@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"synod/engine"
-	"synod/ui/internal/network"
-	"synod/ui/internal/network/svg"
+	"synod/ui/internal/picture/network"
+	"synod/ui/internal/picture/network/svg"
 	"synod/ui/scene"
 )
 

@@ -8,8 +8,8 @@ import (
 
 	"synod/engine"
 	"synod/engine/timeline"
-	"synod/ui/internal/network/svg"
-	"synod/ui/internal/problem/picture"
+	"synod/ui/internal/picture/network/svg"
+	"synod/ui/internal/solve/problem/picture"
 	"synod/ui/run"
 	"synod/ui/scene"
 	"synod/ui/scene/vector"

@@ -4,7 +4,7 @@ import (
 	"errors"
 
 	"synod/engine/script"
-	"synod/ui/internal/recfile"
+	"synod/ui/internal/file/recfile"
 	"synod/ui/link"
 )
 

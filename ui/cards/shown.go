@@ -7,8 +7,8 @@ import (
 	"synod/engine"
 	"synod/engine/script"
 	"synod/engine/timeline"
-	"synod/ui/internal/network"
-	"synod/ui/internal/past"
+	"synod/ui/internal/picture/history"
+	"synod/ui/internal/picture/network"
 	"synod/ui/run"
 	"synod/ui/scene"
 	"synod/ui/show"
@@ -78,7 +78,7 @@ func (s *Shown) Card(session *run.Session, counts map[*script.Entry][]int) Card 
 // answer it.
 func (s *Shown) addPicture(session *run.Session, c *Card, asks bool) {
 	at, v := session.Time.Cursor(), scene.View{Asks: asks, Covers: asks && session.Withholds()}
-	if session.ShowsGrid() && past.Exists(at.State().System()) {
+	if session.ShowsGrid() && history.Exists(at.State().System()) {
 		drawHistory(c, historyView(at, session.ScriptedHistory(), &v))
 		return
 	}

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"synod/engine"
-	"synod/ui/internal/network"
+	"synod/ui/internal/picture/network"
 	"synod/ui/run"
 	"synod/ui/scene"
 	"synod/ui/show"

@@ -14,7 +14,7 @@ import (
 	"synod/engine/script"
 	"synod/presets"
 	"synod/ui"
-	"synod/ui/internal/tracks"
+	"synod/ui/internal/course/tracks"
 	"synod/ui/run"
 	"synod/ui/show"
 )

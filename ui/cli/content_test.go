@@ -17,7 +17,7 @@ import (
 	"synod/engine/timeline"
 	"synod/presets"
 	"synod/ui/cards"
-	"synod/ui/internal/clip"
+	"synod/ui/internal/share/clip"
 	"synod/ui/link"
 	"synod/ui/run"
 )

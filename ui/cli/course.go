@@ -12,7 +12,7 @@ import (
 	"synod/engine/script"
 	"synod/presets"
 	"synod/ui"
-	"synod/ui/internal/tracks"
+	"synod/ui/internal/course/tracks"
 	"synod/ui/plain"
 	"synod/ui/store"
 )

@@ -13,7 +13,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-	"synod/ui/internal/clip"
+	"synod/ui/internal/share/clip"
 	"testing"
 )
 

@@ -14,7 +14,7 @@ import (
 	"synod/internal/testenv"
 	"synod/presets"
 	"synod/ui/export"
-	"synod/ui/internal/clip"
+	"synod/ui/internal/share/clip"
 )
 
 // An export that would take minutes is refused up front, and the error suggests a range that fits.

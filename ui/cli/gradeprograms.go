@@ -16,7 +16,7 @@ import (
 	"synod/engine"
 	"synod/engine/maelstrom"
 	"synod/internal/prose"
-	"synod/ui/internal/stress"
+	"synod/ui/internal/lab/stress"
 	"synod/ui/made"
 	"synod/ui/own"
 	"synod/ui/plain"

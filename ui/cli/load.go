@@ -17,8 +17,8 @@ import (
 	"synod/engine/script"
 	"synod/engine/text"
 	"synod/presets"
-	"synod/ui/internal/catalog"
-	"synod/ui/internal/recfile"
+	"synod/ui/internal/course/catalog"
+	"synod/ui/internal/file/recfile"
 	"synod/ui/link"
 )
 

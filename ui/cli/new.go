@@ -11,7 +11,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"synod/engine"
-	"synod/ui/internal/starter"
+	"synod/ui/internal/lab/starter"
 	"synod/ui/site"
 	"synod/ui/store"
 )

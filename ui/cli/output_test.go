@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"synod/internal/testenv"
-	"synod/ui/internal/clip"
+	"synod/ui/internal/share/clip"
 )
 
 // An export replaces an earlier one of the same format, unless the user has edited that.

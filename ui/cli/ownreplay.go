@@ -9,7 +9,7 @@ import (
 	"synod/engine"
 	"synod/engine/script"
 	"synod/internal/prose"
-	"synod/ui/internal/stress"
+	"synod/ui/internal/lab/stress"
 	"synod/ui/plain"
 )
 

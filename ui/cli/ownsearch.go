@@ -19,7 +19,7 @@ import (
 	"synod/engine/script"
 	"synod/internal/prose"
 	"synod/ui/ask"
-	"synod/ui/internal/stress"
+	"synod/ui/internal/lab/stress"
 	"synod/ui/made"
 	"synod/ui/own"
 	"synod/ui/store"

@@ -12,7 +12,7 @@ import (
 	"synod/engine/script"
 	"synod/presets"
 	"synod/ui"
-	"synod/ui/internal/sim"
+	"synod/ui/internal/playback/sim"
 	"synod/ui/run"
 )
 

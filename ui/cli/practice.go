@@ -13,9 +13,9 @@ import (
 	"github.com/spf13/cobra"
 
 	"synod/ui"
-	"synod/ui/internal/problem/answer"
-	"synod/ui/internal/problem/picture"
-	"synod/ui/internal/problem/practice"
+	"synod/ui/internal/solve/problem/answer"
+	"synod/ui/internal/solve/problem/picture"
+	"synod/ui/internal/solve/problem/practice"
 	"synod/ui/plain"
 	"synod/ui/store"
 )

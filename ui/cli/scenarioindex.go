@@ -10,8 +10,8 @@ import (
 	"synod/engine"
 	"synod/presets"
 	"synod/ui"
-	"synod/ui/internal/catalog"
-	"synod/ui/internal/textsearch"
+	"synod/ui/internal/course/catalog"
+	"synod/ui/internal/text/textsearch"
 )
 
 // maxSuggestions is the number of scenarios that the glossary suggests for a term. synod list shows

@@ -14,7 +14,7 @@ import (
 	"synod/ui"
 	"synod/ui/canvas"
 	"synod/ui/config"
-	"synod/ui/internal/recfile"
+	"synod/ui/internal/file/recfile"
 	"synod/ui/plain"
 	"synod/ui/run"
 	"synod/ui/store"

@@ -15,7 +15,7 @@ import (
 	"synod/engine/script"
 	"synod/engine/timeline"
 	"synod/internal/prose"
-	"synod/ui/internal/stress"
+	"synod/ui/internal/lab/stress"
 	"synod/ui/own"
 )
 

@@ -19,7 +19,7 @@ import (
 	"synod/presets"
 	"synod/ui"
 	"synod/ui/canvas"
-	"synod/ui/internal/clip"
+	"synod/ui/internal/share/clip"
 	"synod/ui/made"
 	"synod/ui/site"
 )

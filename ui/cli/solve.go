@@ -12,9 +12,9 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"synod/ui/internal/problem/answer"
-	"synod/ui/internal/textbook/notation"
-	"synod/ui/internal/textbook/witness"
+	"synod/ui/internal/solve/problem/answer"
+	"synod/ui/internal/solve/textbook/notation"
+	"synod/ui/internal/solve/textbook/witness"
 	"synod/ui/made"
 	"synod/ui/store"
 )

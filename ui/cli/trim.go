@@ -4,7 +4,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"synod/ui/export"
-	"synod/ui/internal/recfile"
+	"synod/ui/internal/file/recfile"
 )
 
 // trimCommand returns synod trim, which extracts a range of a run. Earlier steps remain, since

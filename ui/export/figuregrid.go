@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"synod/engine/timeline"
-	"synod/ui/internal/network"
+	"synod/ui/internal/picture/network"
 	"synod/ui/scene"
 	"synod/ui/scene/vector"
 	"synod/ui/show"

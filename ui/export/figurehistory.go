@@ -1,7 +1,7 @@
 package export
 
 import (
-	"synod/ui/internal/past"
+	"synod/ui/internal/picture/history"
 	"synod/ui/scene/vector"
 )
 
@@ -9,14 +9,14 @@ import (
 var historyWidths = [...]int{900, 640, 430}
 
 // showsHistory reports whether a panel is drawn as its protocol's history.
-func (f *Figure) showsHistory(p *Panel) bool { return f.Grid && past.Exists(p.At.State().System()) }
+func (f *Figure) showsHistory(p *Panel) bool { return f.Grid && history.Exists(p.At.State().System()) }
 
 // drawHistories draws the panels as histories. In a comparison, each is coloured where it differs from
 // the other.
 func (f *Figure) drawHistories(panels []*Panel, ink *vector.Ink, _ *legend) (drawings []drawing) {
 	width := historyWidths[min(len(f.Panels), len(historyWidths))-1]
 	for _, p := range panels {
-		plan := f.historyOf(p).Place(vector.Ruler, width, past.Unlimited)
+		plan := f.historyOf(p).Place(vector.Ruler, width, history.Unlimited)
 		w := &vector.Writer{Ink: ink}
 		w.Draw(plan)
 		drawings = append(drawings, drawing{elements: w.String(), width: plan.W, height: plan.H})
@@ -25,7 +25,7 @@ func (f *Figure) drawHistories(panels []*Panel, ink *vector.Ink, _ *legend) (dra
 }
 
 // historyOf returns a panel's history. Of more than two panels, only the last has the argument.
-func (f *Figure) historyOf(p *Panel) *past.Picture {
+func (f *Figure) historyOf(p *Panel) *history.Picture {
 	isBrief := len(f.Panels) > 2 && p.At != f.Panels[len(f.Panels)-1].At
-	return past.Of(past.View{At: p.At, Beside: p.beside, Name: f.history, Covers: p.asks, Asks: p.asks || isBrief})
+	return history.Of(history.View{At: p.At, Beside: p.beside, Name: f.history, Covers: p.asks, Asks: p.asks || isBrief})
 }

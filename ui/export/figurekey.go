@@ -9,8 +9,8 @@ import (
 
 	"synod/engine/timeline"
 	"synod/internal/prose"
-	"synod/ui/internal/explain"
-	"synod/ui/internal/past"
+	"synod/ui/internal/picture/history"
+	"synod/ui/internal/playback/explain"
 	"synod/ui/show"
 )
 
@@ -21,7 +21,7 @@ func (f *Figure) addKeyPanels(m *momentIndex) error {
 	if err != nil {
 		return fmt.Errorf("in the header's figure: %w", err)
 	}
-	if word == "" && past.Exists(m.run.Start.System()) {
+	if word == "" && history.Exists(m.run.Start.System()) {
 		word = "grid"
 	}
 	f.setPicture(cmp.Or(word, scriptedPicture(m.run, points[0])))

@@ -9,8 +9,8 @@ import (
 
 	"synod/engine"
 	"synod/engine/timeline"
-	"synod/ui/internal/network"
-	"synod/ui/internal/network/svg"
+	"synod/ui/internal/picture/network"
+	"synod/ui/internal/picture/network/svg"
 	"synod/ui/scene"
 	"synod/ui/scene/vector"
 	"synod/ui/show"

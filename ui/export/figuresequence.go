@@ -7,7 +7,7 @@ import (
 
 	"synod/engine"
 	"synod/engine/timeline"
-	"synod/ui/internal/network"
+	"synod/ui/internal/picture/network"
 	"synod/ui/scene"
 	"synod/ui/scene/vector"
 	"synod/ui/show"

@@ -11,7 +11,7 @@ import (
 
 	"synod/internal/relay"
 	"synod/ui/canvas"
-	"synod/ui/internal/moments"
+	"synod/ui/internal/playback/moments"
 	"synod/ui/plain"
 	"synod/ui/raster"
 )

@@ -8,7 +8,7 @@ import (
 
 	"synod/ui/cards"
 	"synod/ui/glyph"
-	"synod/ui/internal/cardpage"
+	"synod/ui/internal/share/cardpage"
 	"synod/ui/show"
 )
 

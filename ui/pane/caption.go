@@ -7,7 +7,7 @@ import (
 
 	"synod/engine"
 	"synod/ui/canvas"
-	"synod/ui/internal/explain"
+	"synod/ui/internal/playback/explain"
 	"synod/ui/show"
 )
 

@@ -5,8 +5,8 @@ import (
 
 	"synod/engine/timeline"
 	"synod/ui/canvas"
-	"synod/ui/internal/explain"
-	"synod/ui/internal/moments"
+	"synod/ui/internal/playback/explain"
+	"synod/ui/internal/playback/moments"
 )
 
 // Timeline draws the whole current run in one row, with its key moments in words where they fit. Any

@@ -6,7 +6,7 @@ import (
 	"synod/engine"
 	"synod/engine/script"
 	"synod/engine/timeline"
-	"synod/ui/internal/moments"
+	"synod/ui/internal/playback/moments"
 	"synod/ui/show"
 )
 

@@ -10,7 +10,7 @@ import (
 	"synod/engine/timeline"
 	"synod/internal/prose"
 	"synod/presets"
-	"synod/ui/internal/moments"
+	"synod/ui/internal/playback/moments"
 	"synod/ui/show"
 )
 

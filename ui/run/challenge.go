@@ -8,7 +8,7 @@ import (
 	"synod/engine"
 	"synod/engine/script"
 	"synod/engine/timeline"
-	"synod/ui/internal/playbook"
+	"synod/ui/internal/playback/playbook"
 	"synod/ui/show"
 )
 

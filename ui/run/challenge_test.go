@@ -11,7 +11,7 @@ import (
 	"synod/engine/script"
 	"synod/internal/testenv"
 	"synod/presets"
-	"synod/ui/internal/playbook"
+	"synod/ui/internal/playback/playbook"
 )
 
 // forEachChallenge runs a test on every challenge of every playbook.

@@ -3,7 +3,7 @@ package run
 import (
 	"synod/engine"
 	"synod/engine/timeline"
-	"synod/ui/internal/action"
+	"synod/ui/internal/playback/action"
 	"synod/ui/show"
 )
 

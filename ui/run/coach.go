@@ -13,7 +13,7 @@ import (
 	"synod/engine/script"
 	"synod/engine/timeline"
 	"synod/ui/ask"
-	"synod/ui/internal/explain"
+	"synod/ui/internal/playback/explain"
 	"synod/ui/show"
 )
 

@@ -7,7 +7,7 @@ import (
 
 	"synod/engine/script"
 	"synod/engine/timeline"
-	"synod/ui/internal/recfile"
+	"synod/ui/internal/file/recfile"
 	"synod/ui/show"
 )
 

@@ -9,7 +9,7 @@ import (
 	"synod/engine"
 	"synod/engine/script"
 	"synod/engine/timeline"
-	"synod/ui/internal/playbook"
+	"synod/ui/internal/playback/playbook"
 	"synod/ui/show"
 	"synod/ui/store"
 )

@@ -7,7 +7,7 @@ import (
 	"synod/engine"
 	"synod/engine/script"
 	"synod/engine/timeline"
-	"synod/ui/internal/action"
+	"synod/ui/internal/playback/action"
 )
 
 // Play returns a session with an unscripted cluster of the named protocol, in simulated time. All

@@ -1,6 +1,6 @@
 package run
 
-import "synod/ui/internal/action"
+import "synod/ui/internal/playback/action"
 
 // sentences has the text of each kind of result that has a fixed one.
 var sentences = map[action.Kind]string{

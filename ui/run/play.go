@@ -6,7 +6,7 @@ import (
 	"synod/engine"
 	"synod/engine/script"
 	"synod/engine/timeline"
-	"synod/ui/internal/action"
+	"synod/ui/internal/playback/action"
 	"synod/ui/show"
 )
 

@@ -9,7 +9,7 @@ import (
 	"synod/engine/script"
 	"synod/engine/timeline"
 	"synod/presets"
-	"synod/ui/internal/recfile"
+	"synod/ui/internal/file/recfile"
 )
 
 // SourceOf returns the script that a recording followed, for Session.Continue. That is file or, if

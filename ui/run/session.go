@@ -6,8 +6,8 @@ import (
 	"synod/engine"
 	"synod/engine/script"
 	"synod/engine/timeline"
-	"synod/ui/internal/moments"
-	"synod/ui/internal/sim"
+	"synod/ui/internal/playback/moments"
+	"synod/ui/internal/playback/sim"
 )
 
 // Session is an interactive run: a script that the user follows or leaves, and the tree of all

@@ -8,7 +8,7 @@ import (
 
 	"synod/engine/script"
 	"synod/presets"
-	"synod/ui/internal/recfile"
+	"synod/ui/internal/file/recfile"
 )
 
 // Snapshot returns the whole run as a recording, wherever the cursor is: every step and branch, the

@@ -14,7 +14,7 @@ import (
 	"synod/engine/script"
 	"synod/engine/timeline"
 	"synod/presets"
-	"synod/ui/internal/recfile"
+	"synod/ui/internal/file/recfile"
 )
 
 // runPaxos returns a recorded cluster that has run for a while.

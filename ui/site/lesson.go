@@ -9,8 +9,8 @@ import (
 
 	"synod/presets"
 	"synod/ui/cards"
-	"synod/ui/internal/roleplay"
-	"synod/ui/internal/tracks"
+	"synod/ui/internal/course/roleplay"
+	"synod/ui/internal/course/tracks"
 	"synod/ui/made"
 	"synod/ui/show"
 )

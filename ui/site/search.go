@@ -9,8 +9,8 @@ import (
 	"strings"
 
 	"synod/presets"
-	"synod/ui/internal/catalog"
-	"synod/ui/internal/textsearch"
+	"synod/ui/internal/course/catalog"
+	"synod/ui/internal/text/textsearch"
 	"synod/ui/made"
 	"synod/ui/manual"
 	"synod/ui/show"

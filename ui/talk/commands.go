@@ -11,7 +11,7 @@ import (
 	"synod/engine"
 	"synod/engine/script"
 	"synod/presets"
-	"synod/ui/internal/past"
+	"synod/ui/internal/picture/history"
 	"synod/ui/run"
 	"synod/ui/show"
 )
@@ -317,19 +317,19 @@ func (r *repl) printState(name string) {
 // printHistory says the named history in sentences, or the one that explains the latest events.
 func (r *repl) printHistory(name string) {
 	at := r.session.Time.Cursor()
-	names := past.Names(at.World.System())
+	names := history.Names(at.World.System())
 	switch {
 	case names == nil:
 		r.printState(name)
 	case name != "" && !slices.Contains(names, name):
 		r.printf("No: there is no history '%s'; expected %s.", name, engine.Nearest(name, names))
 	default:
-		r.printSentences(past.View{At: at, Name: name, Asks: r.session.Question() != nil})
+		r.printSentences(history.View{At: at, Name: name, Asks: r.session.Question() != nil})
 	}
 }
 
-func (r *repl) printSentences(v past.View) {
-	for _, line := range past.Of(v).Sentences() {
+func (r *repl) printSentences(v history.View) {
+	for _, line := range history.Of(v).Sentences() {
 		r.printf("%s", line)
 	}
 }

@@ -6,10 +6,10 @@ import (
 	"time"
 
 	"synod/engine/timeline"
-	"synod/ui/internal/explain"
-	"synod/ui/internal/moments"
-	"synod/ui/internal/network"
-	"synod/ui/internal/sim"
+	"synod/ui/internal/picture/network"
+	"synod/ui/internal/playback/explain"
+	"synod/ui/internal/playback/moments"
+	"synod/ui/internal/playback/sim"
 	"synod/ui/show"
 )
 

@@ -9,9 +9,9 @@ import (
 	"synod/engine"
 	"synod/engine/script"
 	"synod/presets"
-	"synod/ui/internal/past"
-	"synod/ui/internal/problem/picture"
-	"synod/ui/internal/tracks"
+	"synod/ui/internal/course/tracks"
+	"synod/ui/internal/picture/history"
+	"synod/ui/internal/solve/problem/picture"
 	"synod/ui/run"
 	"synod/ui/show"
 	"synod/ui/store"
@@ -92,8 +92,8 @@ func (r *repl) printCard() {
 		r.printStep()
 	}
 	isNewPicture := c.Point != r.last.Point || !r.last.Grid || c.History != r.last.History
-	if c.Grid && (c.Kind == run.Telling || c.Kind == run.Reached) && isNewPicture && past.Exists(c.Point.World.System()) {
-		r.printSentences(past.View{At: c.Point, Name: c.History})
+	if c.Grid && (c.Kind == run.Telling || c.Kind == run.Reached) && isNewPicture && history.Exists(c.Point.World.System()) {
+		r.printSentences(history.View{At: c.Point, Name: c.History})
 	}
 	r.last = c
 	if c.Title != "" {

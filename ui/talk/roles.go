@@ -8,8 +8,8 @@ import (
 
 	"synod/internal/prose"
 	"synod/presets"
-	"synod/ui/internal/network"
-	"synod/ui/internal/roleplay"
+	"synod/ui/internal/course/roleplay"
+	"synod/ui/internal/picture/network"
 	"synod/ui/run"
 	"synod/ui/show"
 )

@@ -9,8 +9,8 @@ import (
 	"synod/engine/script"
 	"synod/presets"
 	"synod/ui/canvas"
-	"synod/ui/internal/roleplay"
-	"synod/ui/internal/sim"
+	"synod/ui/internal/course/roleplay"
+	"synod/ui/internal/playback/sim"
 	"synod/ui/run"
 	"synod/ui/show"
 )

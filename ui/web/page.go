@@ -10,7 +10,7 @@ import (
 	"synod/engine/script"
 	"synod/presets"
 	"synod/ui"
-	"synod/ui/internal/recfile"
+	"synod/ui/internal/file/recfile"
 )
 
 // Page is the program running in a web page.

@@ -9,11 +9,11 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"synod/ui/canvas"
-	"synod/ui/internal/keymap"
-	"synod/ui/internal/layout"
-	"synod/ui/internal/overlay"
-	"synod/ui/internal/prompt"
-	"synod/ui/internal/runview"
+	"synod/ui/internal/screen/runview"
+	"synod/ui/internal/widget/keymap"
+	"synod/ui/internal/widget/layout"
+	"synod/ui/internal/widget/overlay"
+	"synod/ui/internal/widget/prompt"
 )
 
 // ErrPanic is the error of a program that has panicked, and has printed the stack.

@@ -2,7 +2,7 @@ package widget
 
 import (
 	"synod/ui/canvas"
-	"synod/ui/internal/problem/picture"
+	"synod/ui/internal/solve/problem/picture"
 )
 
 // DrawProblem paints the lines of a problem's picture in colour, starting at a cell.

@@ -1,0 +1,228 @@
+package catalog
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"synod/engine"
+	"synod/engine/script"
+	"synod/engine/timeline"
+	"synod/ui/internal/playback/playbook"
+	"synod/ui/run"
+)
+
+// This file makes playlists of the playbooks' demonstrations, by following their hints.
+
+const (
+	// lectureSeed makes a demonstration the same in every lecture.
+	lectureSeed = 1
+	// maxLectureSteps bounds a demonstration whose hints do not lead to its goal.
+	maxLectureSteps = 1000
+	// namePrefix starts the name of every scene.
+	namePrefix = "present-"
+)
+
+// Lecture is a list of demonstrations.
+type Lecture struct {
+	Title    string
+	protocol string // it has all demonstrations of this one; with "", the essential ones of every protocol
+}
+
+// Lectures returns the short lecture on Paxos and quorums, and then one for each featured protocol.
+func Lectures() []Lecture {
+	lectures := []Lecture{{Title: "why Paxos is safe, and why R + W > N"}}
+	for _, l := range playbook.Listings() {
+		if l.Name != "" {
+			lectures = append(lectures, Lecture{Title: l.Name + ": all demonstrations", protocol: l.Protocol})
+		}
+	}
+	return lectures
+}
+
+// FindDemonstration returns the playlist of a lecture, positioned at the scene that has a name such as
+// "present-raft-2".
+func FindDemonstration(name string, protocols engine.Registry) (Playlist, bool) {
+	if !strings.HasPrefix(name, namePrefix) { // spares reading the playbooks
+		return Playlist{}, false
+	}
+	for _, l := range Lectures() {
+		if strings.HasPrefix(name, l.scenePrefix()) {
+			list, err := l.Playlist(protocols)
+			list.Index = slices.IndexFunc(list.Scenes, func(s Scene) bool { return s.Name == name })
+			return list, err == nil && list.Index >= 0
+		}
+	}
+	return Playlist{}, false
+}
+
+func (l Lecture) scenePrefix() string { return namePrefix + cmp.Or(l.protocol, "short") + "-" }
+
+// Playlist returns a scene for each of the lecture's demonstrations.
+func (l Lecture) Playlist(protocols engine.Registry) (list Playlist, err error) {
+	for _, listing := range playbook.Listings() {
+		for _, c := range playbook.Of(listing.Protocol).Challenges {
+			isIncluded := listing.Protocol == l.protocol || l.protocol == "" && c.Essential
+			if !c.Guided || !isIncluded {
+				continue
+			}
+			scene, err := playOut(listing.Protocol, &c, protocols)
+			if err != nil {
+				return Playlist{}, fmt.Errorf("%s: %w", c.Title, err)
+			}
+			scene.Name = l.scenePrefix() + strconv.Itoa(len(list.Scenes)+1)
+			list.Scenes = append(list.Scenes, scene)
+		}
+	}
+	return list, nil
+}
+
+// rehearsal is a demonstration that is being played out.
+type rehearsal struct {
+	*run.Session
+	begin int            // the step at which the setup ends
+	looks map[int]string // the hint at each step from there on
+	moves []int          // the steps that a hinted move follows
+}
+
+// playOut returns the scene that takes every move of a demonstration as soon as it is offered.
+func playOut(protocol string, c *playbook.Challenge, protocols engine.Registry) (Scene, error) {
+	r, err := setUp(protocol, c, protocols)
+	if err != nil {
+		return Scene{}, err
+	}
+	if err := r.followHints(); err != nil {
+		return Scene{}, err
+	}
+	demonstration := &playbook.Demonstration{Challenge: c}
+	demonstration.PredictStep, err = r.findStepBefore(c.Predict.Decided)
+	if err != nil {
+		return Scene{}, err
+	}
+	demonstration.Stops = r.findStops(demonstration.PredictStep)
+	source, err := r.Snapshot()
+	if err != nil {
+		return Scene{}, err
+	}
+	source.File, source.Head.Begin = "", r.begin
+	source.Entries = insertNarration(source.Entries, r.narrate(demonstration))
+	return Scene{Script: source, Demonstration: demonstration}, nil
+}
+
+func setUp(protocol string, c *playbook.Challenge, protocols engine.Registry) (*rehearsal, error) {
+	cluster, err := run.Play(protocol, c.With, 0, protocols)
+	if err != nil {
+		return nil, err
+	}
+	setup, err := c.Script(cluster.Script.Head)
+	if err != nil {
+		return nil, err
+	}
+	setup.Head.Title = c.Title
+	s, err := run.Open(setup, protocols)
+	if err != nil {
+		return nil, err
+	}
+	s.Record.Start(setup.Head, s.Player.At(), nil)
+	if problem := s.PlayTo(run.AtEnd); problem != "" {
+		return nil, errors.New(problem)
+	}
+	s.Sim.Seed = lectureSeed
+	s.RunOn()
+	return &rehearsal{Session: s, begin: s.Time.Cursor().Step, looks: map[int]string{}}, s.SetChallenge(c)
+}
+
+func (r *rehearsal) followHints() error {
+	for range maxLectureSteps {
+		status, step := r.Challenge(), r.Time.Cursor().Step
+		r.looks[step] = status.Text
+		switch {
+		case status.Verdict == playbook.Met:
+			return nil
+		case status.HasMove:
+			r.moves = append(r.moves, step)
+			r.Take(status.Move)
+		default:
+			r.Autoplay()
+		}
+	}
+	return errors.New("the hints do not lead to the goal")
+}
+
+// findStepBefore returns the step before the one after the setup that makes a condition true.
+func (r *rehearsal) findStepBefore(condition string) (int, error) {
+	x, err := script.Compile(condition, r.Time.Cursor().World.System())
+	if err != nil {
+		return 0, err
+	}
+	i := slices.IndexFunc(r.Time.Line()[r.begin+1:], func(p *timeline.Point) bool {
+		holds, _ := x.HoldsAt(p)
+		return holds
+	})
+	if i < 0 {
+		return 0, fmt.Errorf("%s never holds", condition)
+	}
+	return r.begin + i, nil
+}
+
+// findStops returns the steps that a clicker stops at: the step before each move, both sides of the deciding
+// step, the end, and the other key moments. It leaves out the moment that comes last before a move or the
+// end, whose picture is still there, unless that moment is itself a move.
+func (r *rehearsal) findStops(predictStep int) []int {
+	end := r.Time.Cursor()
+	pauses := append(slices.Clone(r.moves), end.Step)
+	stops := append([]int{r.begin, predictStep, predictStep + 1}, pauses...)
+	later := end.Step + 1 // the step of the next key moment
+	for _, m := range slices.Backward(r.Moments.Line(end)) {
+		if !m.IsStop() || m.Stop <= r.begin {
+			continue
+		}
+		next, _ := slices.BinarySearch(pauses, m.Stop)
+		isLast := later > pauses[next]
+		isMove := slices.Contains(r.moves, m.Stop-1)
+		isDeciding := m.First == predictStep+1
+		if !isDeciding && (isMove || !isLast) {
+			stops = append(stops, m.Stop)
+		}
+		later = m.Stop
+	}
+	slices.Sort(stops)
+	return slices.Compact(stops)
+}
+
+// narrate returns the text for the stops that have a new hint, the prediction or the summary.
+func (r *rehearsal) narrate(d *playbook.Demonstration) map[int]string {
+	texts, shown := map[int]string{}, ""
+	for _, step := range d.Stops {
+		if r.looks[step] != shown {
+			shown = r.looks[step]
+			texts[step] = shown
+		}
+	}
+	end := r.Time.Cursor()
+	named := end.World.System().Protocol().Named
+	texts[d.PredictStep], texts[end.Step] = "Predict: "+named(d.Predict.Question), named(d.Recap)
+	return texts
+}
+
+// insertNarration returns the entries of one line of steps, with each text after the step that it is keyed by.
+func insertNarration(entries []script.Entry, texts map[int]string) (narrated []script.Entry) {
+	step := 0
+	narrate := func() {
+		if texts[step] != "" {
+			narrated = append(narrated, script.Entry{Kind: script.Narrate, Text: texts[step]})
+		}
+	}
+	narrate()
+	for _, e := range entries {
+		narrated = append(narrated, e)
+		if e.Kind == script.Choose {
+			step++
+			narrate()
+		}
+	}
+	return narrated
+}

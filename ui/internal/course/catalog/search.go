@@ -1,0 +1,79 @@
+package catalog
+
+import (
+	"slices"
+	"strings"
+	"sync"
+
+	"synod/engine"
+	"synod/engine/script"
+	"synod/presets"
+	"synod/ui/internal/text/textsearch"
+)
+
+var sayings = sync.OnceValue(presets.Sayings)
+
+// ScenarioDocument returns what a search finds a scenario by: its name, title and summary, its group
+// and the real system that it models, its text, and the phrases that lead to that name.
+func ScenarioDocument(name string, s *script.Script) textsearch.Document {
+	h := &s.Head
+	group, p := h.Group, presets.Protocols().Find(h.Protocol)
+	if h.Config.Labels != "" && p != nil {
+		group += " " + h.Config.Labels + " " + p.LabelSet(h.Config.Labels).Title
+	}
+	d := textsearch.NewDocument(name+" "+h.Title+" "+h.Summary, group, searchableText(s, p))
+	for _, saying := range sayings() {
+		position := slices.Index(saying.Scenarios, name)
+		for i := 0; i < len(saying.Phrases) && position >= 0; i++ {
+			d.Phrases = append(d.Phrases, textsearch.Phrase{Text: saying.Phrases[i], Position: position})
+		}
+	}
+	return d
+}
+
+// LessonDocument returns what a search finds a lesson by.
+func LessonDocument(l presets.Lesson) textsearch.Document {
+	var text []string
+	for _, scene := range l.Scenes {
+		text = append(text, searchableText(scene.Script, presets.Protocols().Find(scene.Script.Head.Protocol)))
+	}
+	return textsearch.NewDocument(l.ID+" "+l.Title()+" "+l.Scenes[0].Script.Head.Summary, l.Aim(), strings.Join(text, "\n"))
+}
+
+// searchableText returns the narration, questions and steps of s, and the names of its protocol.
+func searchableText(s *script.Script, p *engine.Protocol) string {
+	var all []string
+	if p != nil {
+		all = append(all, p.Name, p.Title)
+	}
+	for i := range s.Entries {
+		switch e := &s.Entries[i]; e.Kind {
+		case script.Narrate, script.Chapter, script.Note:
+			all = append(all, e.Text)
+		case script.Ask:
+			all = append(all, e.Text, e.Because)
+			for _, a := range e.Answers {
+				all = append(all, a.Text, a.Because)
+			}
+		case script.Choose, script.All:
+			all = append(all, e.Choice.Line())
+			if p != nil {
+				all = append(all, messageDisplayName(p, s.Head.Config.Labels, e.Choice.Kind))
+			}
+		}
+	}
+	return strings.Join(all, "\n")
+}
+
+// messageDisplayName returns the name that the screen uses for a message kind.
+func messageDisplayName(p *engine.Protocol, labels, kind string) string {
+	for _, l := range p.LabelSet(labels).Labels {
+		if l.Of == "kind" && l.ID == kind {
+			return l.Name + " " + l.Short
+		}
+	}
+	if k := p.Kind(kind); k != nil {
+		return k.Name
+	}
+	return ""
+}

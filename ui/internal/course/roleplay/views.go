@@ -1,0 +1,35 @@
+package roleplay
+
+import (
+	"synod/engine"
+	"synod/engine/timeline"
+	"synod/ui/internal/picture/history"
+	"synod/ui/internal/picture/network"
+	"synod/ui/scene"
+)
+
+// States returns the states up to the door, for measuring the network.
+func (d *Decision) States() (states []*engine.World) {
+	for _, p := range d.Door.Line() {
+		states = append(states, p.State())
+	}
+	return states
+}
+
+// NetworkView returns the user's local view with the message at the door or, after a decision, the whole
+// cluster at the cursor.
+func (d *Decision) NetworkView() *network.View {
+	v := &network.View{At: d.Run.Time.Cursor(), NoStatus: true}
+	if d.Outcome == Open {
+		v.At, v.World = nil, d.Door.World // without the marks of the last step
+		v.Eyes = &scene.Eyes{Node: d.You, Sight: timeline.NewEye(d.You).At(d.Door)}
+		v.Next, v.AtDoor = d.Delivery, true
+	}
+	return v
+}
+
+// HistoryView returns the history at the cursor, which marks the user's decision.
+func (d *Decision) HistoryView() history.View {
+	at := d.Run.Time.Cursor()
+	return history.View{At: at, Name: history.Names(at.World.System())[0], Player: d.You}
+}

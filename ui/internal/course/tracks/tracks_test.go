@@ -1,0 +1,50 @@
+package tracks_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"synod/presets"
+	"synod/ui/internal/course/tracks"
+)
+
+func TestEveryLessonIsInExactlyOneTrack(t *testing.T) {
+	var got, want []string
+	for _, track := range tracks.All() {
+		got = append(got, track.Lessons...)
+	}
+	for _, l := range presets.CourseCards() {
+		want = append(want, l.ID)
+	}
+	slices.Sort(got)
+	slices.Sort(want)
+	if !slices.Equal(got, want) {
+		t.Errorf("the tracks have %v, want %v", got, want)
+	}
+}
+
+func TestNextLessonStaysInItsTrack(t *testing.T) {
+	for lesson, want := range map[string]string{"L1": "L2", "L11": "L17", "L23": "L24", "L26": "", "L18": "L27", "L27": "", "L20": "", "L99": ""} {
+		if got := tracks.After(lesson); got != want {
+			t.Errorf("After(%s) = %q, want %q", lesson, got, want)
+		}
+	}
+}
+
+func TestRaftTrackAssumesNoPaxos(t *testing.T) {
+	raft, _ := tracks.Find("Raft")
+	if len(raft.Lessons) != 4 {
+		t.Fatalf("got %d lessons, want 4", len(raft.Lessons))
+	}
+	for _, id := range raft.Lessons {
+		l, _ := presets.FindLesson(id)
+		for _, scene := range l.Scenes {
+			for _, word := range []string{"paxos", "ballot", "acceptor", "proposer", "chosen"} {
+				if strings.Contains(strings.ToLower(string(scene.Source)), word) {
+					t.Errorf("%s mentions %q", scene.Name, word)
+				}
+			}
+		}
+	}
+}

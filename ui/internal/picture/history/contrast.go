@@ -1,0 +1,109 @@
+package history
+
+import (
+	"slices"
+
+	"synod/internal/chart"
+)
+
+// contrast gives the picture the same columns as the second run's, and takes the colour from what is the
+// same in both.
+func (p *Picture) contrast() {
+	own, other := p.chart, p.chartAt(p.Beside, p.View.Name)
+	if own.Name != other.Name { // both sides settle on the same history
+		name := max(own.Name, other.Name)
+		if own.IsViolation() != other.IsViolation() {
+			name = map[bool]string{true: own.Name, false: other.Name}[own.IsViolation()]
+		}
+		own, other = p.chartAt(p.At, name), p.chartAt(p.Beside, name)
+		p.chart = own
+	}
+	if own.Table == nil || len(own.Table.Rows) != len(other.Table.Rows) {
+		return
+	}
+	alignColumns(own.Table, other.Table)
+	p.twin = other.Table
+	for i := range own.Table.Columns {
+		a, b := &own.Table.Columns[i], &other.Table.Columns[i]
+		a.Rank, a.Omitted = max(a.Rank, b.Rank), max(a.Omitted, b.Omitted)
+		if describeColumn(own.Table, a) != describeColumn(other.Table, b) {
+			a.Rank = max(a.Rank, chart.Evidence)
+		}
+		for detail := range a.Forms {
+			fadeCommon(&a.Forms[detail], &b.Forms[detail])
+		}
+	}
+}
+
+// alignColumns adds to each table an empty column for each that only the other has.
+func alignColumns(a, b *chart.Table) {
+	for i := 0; i < max(len(a.Columns), len(b.Columns)); i++ {
+		switch {
+		case i == len(a.Columns):
+			insertColumn(a, i, b.Columns[i])
+		case i == len(b.Columns):
+			insertColumn(b, i, a.Columns[i])
+		case a.Columns[i].Key == b.Columns[i].Key:
+		case hasKey(a.Columns[i:], b.Columns[i].Key), !hasKey(b.Columns[i:], a.Columns[i].Key) && a.Columns[i].Key < b.Columns[i].Key:
+			insertColumn(b, i, a.Columns[i])
+		default:
+			insertColumn(a, i, b.Columns[i])
+		}
+	}
+}
+
+func hasKey(columns []chart.Column, key string) bool {
+	return slices.ContainsFunc(columns, func(c chart.Column) bool { return c.Key == key })
+}
+
+// insertColumn inserts an empty counterpart of another table's column at index i.
+func insertColumn(t *chart.Table, i int, model chart.Column) {
+	t.Columns = slices.Insert(t.Columns, i, chart.Column{Key: model.Key})
+	for k := range t.Arrows {
+		arrow := &t.Arrows[k]
+		if arrow.From >= i {
+			arrow.From++
+		}
+		if arrow.To >= i {
+			arrow.To++
+		}
+	}
+}
+
+// fadeCommon takes the colour from the lines and cells of a that b has too. Evidence of a violation keeps it.
+func fadeCommon(a, b *chart.ColumnForm) {
+	for i := 1; i < min(len(a.Head), len(b.Head)); i++ {
+		a.Head[i] = fadeIfEqual(a.Head[i], b.Head[i])
+	}
+	if len(a.Lanes) != len(b.Lanes) {
+		return
+	}
+	for i := range a.Lanes {
+		lane, other := &a.Lanes[i], &b.Lanes[i]
+		isSameQuorum := slices.EqualFunc(lane.Cells, other.Cells, func(x, y chart.Cell) bool {
+			return x.Member == y.Member && (!x.Member || x.Text.String() == y.Text.String())
+		})
+		if isSameQuorum && lane.Rail.Tone != chart.Bad {
+			lane.Rail = chart.Span{Tone: chart.Faint}
+		}
+		lane.Foot = fadeIfEqual(lane.Foot, other.Foot)
+		for k := range lane.Cells {
+			if lane.Cells[k].Member == other.Cells[k].Member {
+				lane.Cells[k].Text = fadeIfEqual(lane.Cells[k].Text, other.Cells[k].Text)
+			}
+		}
+	}
+}
+
+func fadeIfEqual(t, other chart.Text) chart.Text {
+	if t.String() != other.String() {
+		return t
+	}
+	t = slices.Clone(t)
+	for i := range t {
+		if t[i].Tone != chart.Bad {
+			t[i].Tone, t[i].Owner = chart.Faint, ""
+		}
+	}
+	return t
+}

@@ -1,0 +1,160 @@
+// Package history lays out the history of a run: the state grid of a protocol that has a [chart.Source].
+// The result is a scene.Plan, which the grid's painters draw.
+//
+//	picture := past.Of(past.View{At: point}) // once per step
+//	cells.Draw(canvas, picture.Place(cells.Ruler, w, h), nil)
+package history
+
+import (
+	"slices"
+
+	"synod/engine"
+	"synod/engine/timeline"
+	"synod/internal/chart"
+	"synod/ui/scene"
+	"synod/ui/show"
+)
+
+type (
+	source   = chart.Source[*engine.Step, *engine.World]
+	observer = chart.Observer[*engine.Step, *engine.World]
+)
+
+// observers keeps a protocol's observer up to date along a run.
+var observers = &timeline.Fold[observer]{
+	Start: func(w *engine.World) observer { return sourceOf(w.System()).Observe(w) },
+	Add:   observer.After,
+}
+
+func sourceOf(sys *engine.System) source {
+	for _, n := range sys.Nodes() {
+		if s, ok := n.Node.(source); ok {
+			return s
+		}
+	}
+	return nil
+}
+
+// Names returns the names of a system's histories, such as "ballots". Without any, its grid shows the
+// present state.
+func Names(sys *engine.System) []string {
+	if s := sourceOf(sys); s != nil {
+		return s.ChartNames()
+	}
+	return nil
+}
+
+// Exists reports whether a system has a history.
+func Exists(sys *engine.System) bool { return sourceOf(sys) != nil }
+
+// Prepare follows the run up to p, if it has a history, so that a picture near p is quick to build.
+func Prepare(p *timeline.Point) {
+	if Exists(p.State().System()) {
+		observers.At(p)
+	}
+}
+
+// View is the input from which Of builds a Picture.
+type View struct {
+	At     *timeline.Point
+	Beside *timeline.Point // a point of a second run; only what differs from it is coloured
+	Name   string          // one of Names; "" selects the one that explains the latest events
+	Viewer engine.NodeID   // the node whose local view this is, or ""
+	Player engine.NodeID   // the node whose decisions the user makes, or ""
+	Covers bool            // hide what only an observer knows
+	Asks   bool            // a question is open, so the argument and its verdict are hidden
+
+	Named  []engine.NodeID // the nodes that the narration mentions
+	Speaks []string        // the keys of the columns that it mentions
+}
+
+// Picture is a history that is ready to be placed.
+type Picture struct {
+	View
+	sys   *engine.System
+	chart *chart.Chart
+	twin  *chart.Table // the second run's table, with the same columns; nil without one
+	hues  map[string]int
+
+	plans []sizedPlan
+}
+
+type sizedPlan struct {
+	ruler *scene.Ruler
+	w, h  int
+	plan  *scene.Plan
+}
+
+// Of returns the history at a point of a system for which Exists is true.
+func Of(v View) *Picture {
+	sys := v.At.State().System()
+	p := &Picture{View: v, sys: sys, chart: v.chartAt(v.At, v.Name), hues: map[string]int{}}
+	for _, n := range sys.Nodes() {
+		if sys.Role(n.ID).Hue {
+			p.hues[string(n.ID)] = 1 + len(p.hues)%hueCount
+		}
+	}
+	if v.Beside != nil && slices.Equal(Names(sys), Names(v.Beside.State().System())) {
+		p.contrast()
+	}
+	if v.Asks {
+		p.chart.Verdict, p.chart.Notes = nil, nil
+	}
+	if v.Asks && p.chart.Graph != nil {
+		p.chart.Graph.Comparison = nil
+	}
+	return p
+}
+
+// hueCount is the number of colours for nodes.
+const hueCount = 5
+
+func (v *View) chartAt(p *timeline.Point, name string) *chart.Chart {
+	q, w := chart.Query{Name: name, Viewer: string(v.Viewer), Player: string(v.Player), Covers: v.Covers}, p.State()
+	for _, i := range show.Violations(p) {
+		q.Violated = append(q.Violated, w.System().Properties()[i].ID)
+	}
+	return observers.At(p).Chart(w, q)
+}
+
+// IsOf reports whether the picture was built from v, and its run has kept its labels since.
+func (p *Picture) IsOf(v View) bool {
+	isSameState := p.At == v.At && p.Beside == v.Beside && p.sys == v.At.State().System()
+	hidesSame := p.Viewer == v.Viewer && p.Player == v.Player && p.Covers == v.Covers && p.Asks == v.Asks
+	return isSameState && hidesSame && p.Name == v.Name && slices.Equal(p.Named, v.Named) && slices.Equal(p.Speaks, v.Speaks)
+}
+
+// Title returns the name of the history that the picture shows.
+func (p *Picture) Title() string { return p.chart.Name }
+
+// IsViolation reports whether the picture shows a violation.
+func (p *Picture) IsViolation() bool { return p.chart.IsViolation() }
+
+// Evidence returns the nodes that take part in the violation that the picture shows, if it shows one.
+func (p *Picture) Evidence() []chart.Mark { return p.chart.Evidence }
+
+// Place lays the picture out within w by h, with as much detail as fits. The plan is taller than h only
+// if the nodes do not fit with a line each. The caller must not modify it.
+func (p *Picture) Place(r *scene.Ruler, w, h int) *scene.Plan {
+	if i := slices.IndexFunc(p.plans, func(s sizedPlan) bool { return s.ruler == r && s.w == w && s.h == h }); i >= 0 {
+		return p.plans[i].plan
+	}
+	s := &sheet{Picture: p, r: r, plan: &scene.Plan{}, w: w, h: h}
+	if p.chart.Graph != nil {
+		s.placeGraph()
+	} else {
+		s.placeTable()
+	}
+	for i := range s.plan.Placed {
+		t := &s.plan.Placed[i]
+		s.plan.W, s.plan.H = max(s.plan.W, t.X+t.W+r.Margin), max(s.plan.H, t.Y+t.H)
+	}
+	p.plans = append(p.plans[max(0, len(p.plans)-maxPlans+1):], sizedPlan{r, w, h, s.plan})
+	return s.plan
+}
+
+// maxPlans is the number of sizes for which a picture keeps its plan.
+const maxPlans = 4
+
+// Unlimited is a height for Place that holds any picture.
+const Unlimited = 1 << 20

@@ -1,0 +1,138 @@
+package history
+
+import (
+	"slices"
+	"strings"
+
+	"synod/internal/chart"
+	"synod/ui/scene"
+	"synod/ui/show"
+)
+
+// sheet is a plan under construction. It places text and lines in the units of its ruler.
+type sheet struct {
+	*Picture
+	r    *scene.Ruler
+	plan *scene.Plan
+	w, h int
+}
+
+var tones = [...]scene.Tone{chart.Faint: scene.Faint, chart.Strong: scene.Strong, chart.Good: scene.Good, chart.Bad: scene.Bad, chart.Lit: scene.Lit}
+
+func (s *sheet) spanWidth(span chart.Span) int {
+	text := show.Clean(span.Text)
+	switch {
+	case span.Chip:
+		return s.r.Text(text) + 2*s.r.Sign
+	case span.Owner != "" || span.Tone >= chart.Strong:
+		return s.r.Text(text)
+	}
+	return s.r.Say(text)
+}
+
+func (s *sheet) width(t chart.Text) (w int) {
+	for _, span := range t {
+		w += s.spanWidth(span) + s.r.Say(" ")
+	}
+	return max(0, w-s.r.Say(" "))
+}
+
+// write places a text at x, y and returns the x at which it ends. Its elements are copies of model.
+func (s *sheet) write(x, y int, t chart.Text, model scene.Placed) (end int) {
+	end = x
+	for _, span := range t {
+		e := model
+		e.What, e.Text, e.Tone, e.Hue = scene.Phrase, show.Clean(span.Text), tones[span.Tone], s.hues[span.Owner]
+		e.X, e.Y, e.W, e.H = x, y, s.spanWidth(span), s.r.Line
+		if span.Chip {
+			e.What = scene.Chip
+		}
+		s.plan.Placed = append(s.plan.Placed, e)
+		end = x + e.W
+		x = end + s.r.Say(" ")
+	}
+	return end
+}
+
+// nowhere is the model of an element that belongs to no row or column.
+var nowhere = scene.Placed{Row: -1, Col: -1}
+
+// stroke places a horizontal or vertical line between the cells at two positions, with an arrowhead at
+// the second unless head is empty.
+func (s *sheet) stroke(x1, y1, x2, y2 int, colour chart.Span, head string) {
+	e := nowhere
+	e.What, e.Text, e.Tone, e.Hue = scene.Stroke, head, tones[colour.Tone], s.hues[colour.Owner]
+	e.X, e.Y = min(x1, x2), min(y1, y2)
+	e.W, e.H = max(x1, x2)-e.X+s.r.Sign, max(y1, y2)-e.Y+s.r.Line
+	s.plan.Placed = append(s.plan.Placed, e)
+}
+
+// wrap breaks a text into lines that are no wider than w.
+func (s *sheet) wrap(t chart.Text, w int) (lines []chart.Text) {
+	var line chart.Text
+	for _, span := range t {
+		continues := false
+		for word := range strings.FieldsSeq(span.Text) {
+			part := span
+			part.Text = word
+			longer := line.With(part)
+			if continues {
+				longer = slices.Clone(line)
+				longer[len(line)-1].Text += " " + word
+			}
+			if len(line) > 0 && s.width(longer) > w {
+				lines, longer = append(lines, line), chart.Text{part}
+			}
+			line, continues = longer, true
+		}
+	}
+	if len(line) > 0 {
+		lines = append(lines, line)
+	}
+	return lines
+}
+
+// argument returns the notes below the picture. The verdict comes first, if something has gone wrong or
+// two runs are compared.
+func (p *Picture) argument() []chart.Forms {
+	if len(p.chart.Verdict) > 0 && (p.chart.Verdict[0][0].Tone >= chart.Bad || p.Beside != nil) {
+		return append([]chart.Forms{p.chart.Verdict}, p.chart.Notes...)
+	}
+	return p.chart.Notes
+}
+
+// fitNotes returns as many of the notes as fit in so many lines, each in the longest form that there is
+// room for.
+func (s *sheet) fitNotes(notes []chart.Forms, room int) []chart.Text {
+	w := s.w - 2*s.r.Margin
+	var kept [][]chart.Text
+	for _, note := range notes {
+		lines := s.wrap(note[len(note)-1], w)
+		if len(lines) > room {
+			break
+		}
+		kept, room = append(kept, lines), room-len(lines)
+	}
+	for i := range kept {
+		for _, form := range notes[i] {
+			if lines := s.wrap(form, w); len(lines) <= len(kept[i])+room {
+				kept[i], room = lines, room+len(kept[i])-len(lines)
+				break
+			}
+		}
+	}
+	return slices.Concat(kept...)
+}
+
+// placeNotes places the notes that fit below y, after a blank line if that costs no note.
+func (s *sheet) placeNotes(notes []chart.Forms, y int) {
+	room := (s.h - y) / s.r.Line
+	lines := s.fitNotes(notes, room)
+	if len(lines) < room {
+		y += s.r.Line
+	}
+	s.plan.Feet = y
+	for i, line := range lines {
+		s.write(s.r.Margin, y+i*s.r.Line, line, nowhere)
+	}
+}

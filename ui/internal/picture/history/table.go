@@ -1,0 +1,303 @@
+package history
+
+import (
+	"slices"
+	"strconv"
+
+	"synod/engine"
+	"synod/internal/chart"
+	"synod/ui/scene"
+)
+
+// tableLayout places a table: a row for each node, and a column for each ballot or operation.
+type tableLayout struct {
+	*sheet
+	*chart.Table
+	slots []slot
+	rowY  []int
+	footY int
+
+	occupied [][][2]int // by row: the extents of its texts and rails, from left to right
+}
+
+// slot is the place of a column, or of several that are folded into one.
+type slot struct {
+	column int // -1 if folded
+	folded int // the number of columns that it stands for
+	detail int
+	x, w   int
+}
+
+// detailSteps are the levels of detail of old columns and of the others, in the order in which they are
+// tried.
+var detailSteps = [][2]int{{0, 0}, {1, 1}, {2, 1}, {2, 2}, {3, 2}, {3, 3}}
+
+func (s *sheet) placeTable() {
+	l := &tableLayout{sheet: s, Table: s.chart.Table}
+	l.occupied = make([][][2]int, len(l.Rows))
+	l.fitColumns()
+	l.fitRows()
+	for k, row := range l.Rows {
+		name := scene.Placed{Row: k, Col: -1, Node: engine.NodeID(row.Node), Named: slices.Contains(s.Named, engine.NodeID(row.Node))}
+		s.write(s.r.Margin, l.rowY[k], rowName(row), name)
+	}
+	if len(l.Columns) == 0 {
+		s.write(l.left(), 0, chart.Say(chart.Faint, s.chart.Empty), nowhere)
+	}
+	for _, sl := range l.slots {
+		l.placeSlot(sl)
+	}
+	for _, tone := range []chart.Tone{chart.Faint, chart.Bad, chart.Lit} { // the lit path is on top
+		for _, arrow := range l.Arrows {
+			if arrow.Tone == tone {
+				l.placeArrow(arrow)
+			}
+		}
+	}
+	notes := s.argument()
+	if l.Legend != nil && slices.ContainsFunc(l.slots, func(sl slot) bool { return sl.detail >= 2 }) {
+		notes = append(slices.Clip(notes), chart.Forms{l.Legend})
+	}
+	s.placeNotes(notes, l.footY+s.r.Line)
+}
+
+func rowName(row chart.Row) chart.Text {
+	if row.Down {
+		return chart.Say(chart.Bad, row.Name+"▼")
+	}
+	return chart.Say(chart.Strong, row.Name)
+}
+
+// left returns the x of the first column.
+func (l *tableLayout) left() (x int) {
+	for _, row := range l.Rows {
+		row.Down = true // a crash moves no column
+		x = max(x, l.width(rowName(row)))
+	}
+	return l.r.Margin + x + l.r.Sign
+}
+
+// fitColumns chooses the columns and their detail. It folds old columns before it takes from the others
+// what explains them, unless that makes room for all.
+func (l *tableLayout) fitColumns() {
+	order := make([]int, len(l.Columns)) // in which they are folded
+	for i := range order {
+		order[i] = i
+	}
+	slices.SortStableFunc(order, func(a, b int) int { return int(l.rank(a)) - int(l.rank(b)) })
+	for n := range max(1, len(order)) {
+		steps := detailSteps
+		if n > 0 && l.rank(order[n]) == chart.Old {
+			steps = steps[:len(steps)-1]
+		}
+		for _, details := range steps {
+			if l.arrange(order[:n], details) {
+				return
+			}
+		}
+	}
+}
+
+func (l *tableLayout) rank(column int) chart.Rank {
+	c := &l.Columns[column]
+	if slices.Contains(l.Speaks, c.Key) {
+		return chart.Current
+	}
+	return c.Rank
+}
+
+// The least and the greatest space between two columns, in cells.
+const minGap, maxGap = 2, 5
+
+// arrange sets the slots for the given folded columns and details, and reports whether they fit.
+func (l *tableLayout) arrange(folded []int, details [2]int) bool {
+	l.slots = l.slots[:0]
+	hidden := 0
+	fold := func() {
+		if hidden > 0 {
+			l.slots = append(l.slots, slot{column: -1, folded: hidden, w: l.width(foldedHead(hidden))})
+		}
+		hidden = 0
+	}
+	for i := range l.Columns {
+		hidden += l.Columns[i].Omitted
+		if slices.Contains(folded, i) {
+			hidden++
+			continue
+		}
+		fold()
+		sl := slot{column: i, detail: details[min(1, l.rank(i))]}
+		sl.w = l.columnWidth(l.Columns[i].Forms[sl.detail], sl.detail)
+		if l.twin != nil {
+			sl.w = max(sl.w, l.columnWidth(l.twin.Columns[i].Forms[sl.detail], sl.detail))
+		}
+		l.slots = append(l.slots, sl)
+	}
+	fold()
+	spare := l.w - l.left()
+	for _, sl := range l.slots {
+		spare -= sl.w
+	}
+	gap := spare / max(1, len(l.slots)-1) / l.r.Sign
+	x := l.left()
+	for i := range l.slots {
+		l.slots[i].x = x
+		x += l.slots[i].w + max(minGap, min(gap, maxGap))*l.r.Sign
+	}
+	return spare >= 0 && (gap >= minGap || len(l.slots) < 2)
+}
+
+func foldedHead(columns int) chart.Text { return chart.Say(chart.Faint, "…"+strconv.Itoa(columns)) }
+
+func (l *tableLayout) columnWidth(form chart.ColumnForm, detail int) (w int) {
+	for i, lane := range form.Lanes {
+		w += l.laneWidth(lane, detail) + min(i, 1)*l.laneGap(detail)
+	}
+	for _, line := range form.Head {
+		w = max(w, l.width(line))
+	}
+	return w
+}
+
+func (l *tableLayout) laneGap(detail int) int { return chart.Pick(detail, 2, 1) * l.r.Sign }
+
+// railWidth returns the room for a lane's rail. It is reserved, except where every cell counts.
+func (l *tableLayout) railWidth(lane chart.Lane, detail int) int {
+	if detail >= 2 && !slices.ContainsFunc(lane.Cells, func(c chart.Cell) bool { return c.Member }) {
+		return 0
+	}
+	return 2 * l.r.Sign
+}
+
+// indent returns the space before a text that aligns its words with those on a chip.
+func (l *tableLayout) indent(t chart.Text, detail int) int {
+	if len(t) == 0 || t[0].Chip || detail >= 2 {
+		return 0
+	}
+	return l.r.Sign
+}
+
+func (l *tableLayout) laneWidth(lane chart.Lane, detail int) int {
+	w := l.width(lane.Foot)
+	for _, c := range lane.Cells {
+		w = max(w, l.railWidth(lane, detail)+l.indent(c.Text, detail)+l.width(c.Text))
+	}
+	return w
+}
+
+// headLines is the height of the columns' heads, which is reserved so that no row moves.
+const headLines = 3
+
+// spacing is the blank lines of a table.
+type spacing struct{ belowHead, betweenRows, aboveFoot, forNotes int }
+
+// spacings are tried in order. forNotes is the room that must remain for the argument.
+var spacings = []spacing{{1, 1, 1, 5}, {0, 1, 1, 4}, {0, 1, 0, 3}, {1, 0, 1, 3}, {0, 0, 0, 0}}
+
+func (l *tableLayout) fitRows() {
+	for _, sp := range spacings {
+		l.rowY = l.rowY[:0]
+		line := headLines + sp.belowHead
+		for range l.Rows {
+			l.rowY = append(l.rowY, line*l.r.Line)
+			line += 1 + sp.betweenRows
+		}
+		line += sp.aboveFoot - sp.betweenRows
+		l.footY = line * l.r.Line
+		if (line+1+sp.forNotes)*l.r.Line <= l.h {
+			return
+		}
+	}
+}
+
+func (l *tableLayout) placeSlot(sl slot) {
+	if sl.column < 0 {
+		l.write(sl.x, 0, foldedHead(sl.folded), nowhere)
+		return
+	}
+	c := &l.Columns[sl.column]
+	form, model := c.Forms[sl.detail], scene.Placed{Row: -1, Col: sl.column, Key: c.Key}
+	widest := 0
+	for _, line := range form.Head {
+		widest = max(widest, l.width(line))
+	}
+	offset := 0
+	if len(form.Lanes) > 0 {
+		offset = min(l.railWidth(form.Lanes[0], sl.detail), sl.w-widest)
+	}
+	for i, line := range form.Head {
+		end := l.write(sl.x+offset, i*l.r.Line, line, model)
+		if i > 0 || len(line) == 0 {
+			continue
+		}
+		l.plan.Placed[len(l.plan.Placed)-1].Named = slices.Contains(l.Speaks, c.Key)
+		if from, to := end+l.r.Sign, sl.x+sl.w-l.r.Sign; len(form.Lanes) > 1 && from < to {
+			l.stroke(from, 0, to, 0, chart.Span{Tone: chart.Faint}, "") // shows that the lanes share this head
+		}
+	}
+	x := sl.x
+	for _, lane := range form.Lanes {
+		l.placeLane(lane, x, sl.detail, model)
+		x += l.laneWidth(lane, sl.detail) + l.laneGap(sl.detail)
+	}
+}
+
+// placeLane places a lane's cells, the rail that joins its quorum, and its foot.
+func (l *tableLayout) placeLane(lane chart.Lane, x, detail int, model scene.Placed) {
+	railW, w := l.railWidth(lane, detail), l.laneWidth(lane, detail)
+	l.write(x+min(railW, w-l.width(lane.Foot)), l.footY, lane.Foot, model)
+	first := slices.IndexFunc(lane.Cells, func(c chart.Cell) bool { return c.Member })
+	last := first
+	for k, c := range lane.Cells {
+		if c.Member {
+			l.stroke(x, l.rowY[k], x+l.r.Sign, l.rowY[k], lane.Rail, "")
+			last = k
+		}
+	}
+	if last > first {
+		l.stroke(x, l.rowY[first], x, l.rowY[last], lane.Rail, "")
+	}
+	for k, c := range lane.Cells {
+		if c.Text.String() == chart.Nothing && l.isCrossed(k, model.Col) {
+			c.Text = nil
+		}
+		model.Row, model.Step, model.New = k, c.Step, c.Step > 0 && c.Step == l.At.Step
+		start := x + railW + l.indent(c.Text, detail)
+		end := l.write(start, l.rowY[k], c.Text, model)
+		if first <= k && k <= last {
+			start = x
+		}
+		if end > start {
+			l.occupied[k] = append(l.occupied[k], [2]int{start, end})
+		}
+	}
+}
+
+// isCrossed reports whether an arrow passes through a cell.
+func (l *tableLayout) isCrossed(row, column int) bool {
+	return slices.ContainsFunc(l.Arrows, func(a chart.Arrow) bool { return a.Row == row && a.From < column && column < a.To })
+}
+
+// placeArrow places an arrow in the gaps that the cells of its row leave. With the least detail, only the
+// lit path has arrows.
+func (l *tableLayout) placeArrow(a chart.Arrow) {
+	to := slices.IndexFunc(l.slots, func(sl slot) bool { return sl.column == a.To })
+	from := slices.IndexFunc(l.slots, func(sl slot) bool { return sl.column == a.From })
+	if to < 0 || from < 0 || a.Tone == chart.Faint && l.slots[to].detail == chart.Details-1 {
+		return
+	}
+	y, unit := l.rowY[a.Row], l.r.Sign
+	x := l.slots[from].x
+	for _, taken := range l.occupied[a.Row] {
+		isTarget := taken[0] >= l.slots[to].x
+		start, end := x+unit, taken[0]-2*unit
+		switch {
+		case isTarget:
+			l.stroke(min(start, taken[0]-unit), y, taken[0]-unit, y, chart.Span{Tone: a.Tone}, "▶")
+			return
+		case taken[0] >= l.slots[from].x+l.slots[from].w && end > start:
+			l.stroke(start, y, end, y, chart.Span{Tone: a.Tone}, "")
+		}
+		x = max(x, taken[1])
+	}
+}

@@ -1,0 +1,184 @@
+package network
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"synod/engine"
+	"synod/ui/internal/playback/explain"
+)
+
+// This file finds what the bottom edge of each card says: a decision, or the quorums that it is in.
+
+// cardNote is what the picture adds to a host's card.
+type cardNote struct {
+	texts            []string // for the bottom edge, longest first
+	style            Style
+	frame            Style        // lights the frame; Plain for none
+	compared         []string     // the values to highlight
+	step             *engine.Step // the step of the decision; nil for a quorum
+	refusal, notable bool
+	decided          string // the word for the fact that the host's quorum has just decided, such as "chosen"
+}
+
+// format returns the fullest text of the note that fits into a width, or else the shortest.
+func (note *cardNote) format(width int) Line {
+	text := ""
+	for _, text = range note.texts {
+		if Width(text)+2 <= width {
+			return Line{{" " + text + " ", note.style}}
+		}
+		if Width(text) <= width {
+			break
+		}
+	}
+	return Line{{text, note.style}}
+}
+
+// readNotes returns the note of each host: what happened to it last. Of one step, a notable decision comes
+// first, then the quorum that the step formed, and then a routine decision.
+func (f *frame) readNotes() []cardNote {
+	notes := make([]cardNote, len(f.hosts))
+	if f.At == nil {
+		return notes
+	}
+	if !f.hidesOutcome() && !f.hidden.has(quorumsName) {
+		f.overlap = f.tracker.Quorums(f.At)
+	}
+	f.noteQuorums(notes)
+	settled := make([]bool, len(f.hosts))
+	settle := func(id engine.NodeID, note cardNote) {
+		if h := f.byID[id]; !settled[h.index] && (f.Eyes == nil || f.byID[f.Eyes.Node] == h) {
+			settled[h.index], notes[h.index] = true, note
+		}
+	}
+	for _, s := range f.recent {
+		decisions := explain.Decisions(s.Step)
+		for _, d := range decisions {
+			if d.Notable && f.World.Up(d.Node) {
+				settle(d.Node, f.newNotableNote(d, s))
+			}
+		}
+		for _, id := range f.newMembers(s.Step) {
+			note := notes[f.byID[id].index]
+			if slices.Contains(f.overlap.Both(), id) {
+				note.style, note.frame = Select|Filled|Bold, Select
+				note.compared = strings.Fields(f.displayText(f.overlap.Read.Value))
+			}
+			settle(id, note)
+		}
+		for _, d := range decisions {
+			if (s.fresh || !f.Running) && f.World.Up(d.Node) {
+				settle(d.Node, newDecisionNote(d, s.Step))
+			}
+		}
+	}
+	return notes
+}
+
+// newDecisionNote returns the note for a decision. A routine one is quiet, and highlights nothing.
+func newDecisionNote(d explain.Decision, step *engine.Step) cardNote {
+	note := cardNote{texts: []string{sanitize(d.Text)}, style: Plain | Bold, step: step, refusal: d.Refusal, notable: d.Notable}
+	if d.Notable {
+		note.style, note.compared = Plain|Filled|Bold, d.Compared
+	}
+	if d.Refusal {
+		note.texts[0] = refusedMark + " " + note.texts[0]
+		note.style, note.frame = Danger|Filled|Bold, Danger
+	}
+	return note
+}
+
+// newNotableNote is newDecisionNote for a notable decision. In rows, where many cards decide at once, only
+// the newest refusal is filled, and the frames keep their colours.
+func (f *frame) newNotableNote(d explain.Decision, s recentStep) cardNote {
+	note := newDecisionNote(d, s.Step)
+	if f.plan.shape == rowShape && d.Refusal {
+		note.frame = Plain
+		if newest := slices.IndexFunc(f.recent, func(r recentStep) bool { return explain.Refused(r.Step) }); newest >= 0 && f.recent[newest].Step != s.Step {
+			note.style, note.compared = Danger|Bold, nil
+		}
+	}
+	return note
+}
+
+// newMembers returns the members of the newer quorum in the picture if a step formed it, or else nil.
+func (f *frame) newMembers(s *engine.Step) []engine.NodeID {
+	shown := cmp.Or(f.overlap.Read, f.overlap.Write)
+	if shown == nil || !slices.ContainsFunc(s.Quorums, func(q engine.Quorum) bool {
+		return q.Name == shown.Name && q.By == shown.By && slices.Equal(q.Nodes, shown.Nodes)
+	}) {
+		return nil
+	}
+	return shown.Nodes
+}
+
+// noteQuorums gives a badge to the members of the last write quorum and of the read quorum after it.
+func (f *frame) noteQuorums(notes []cardNote) {
+	for _, q := range []*engine.Quorum{f.overlap.Write, f.overlap.Read} {
+		if q == nil {
+			continue
+		}
+		name := f.displayText(q.Name)
+		note := cardNote{texts: []string{name + " quorum", name}, style: f.tintHue(q.Tint)}
+		if f.areQuorumsApart() {
+			note.style |= Filled | Bold
+		}
+		for _, id := range q.Nodes {
+			notes[f.byID[id].index] = note
+		}
+	}
+	for _, id := range f.overlap.Both() {
+		notes[f.byID[id].index] = cardNote{texts: []string{"in both quorums", "in both"}, style: Select | Bold}
+	}
+}
+
+// areQuorumsApart reports whether a read quorum has missed the write quorum before it.
+func (f *frame) areQuorumsApart() bool {
+	return f.overlap.Write != nil && f.overlap.Read != nil && len(f.overlap.Both()) == 0
+}
+
+// addSeparation says so if the quorums do not overlap.
+func (f *frame) addSeparation() {
+	if f.areQuorumsApart() {
+		f.addFootnote(Line{{" quorums do not overlap ", Danger | Filled | Bold}}, Line{{" no overlap ", Danger | Filled | Bold}})
+	}
+}
+
+// addDecided lights the quorums that have just decided a fact. A violation is not drawn as a success.
+func (f *frame) addDecided() {
+	if f.hidesOutcome() || len(f.AtFault) > 0 || f.showsViolation() {
+		return
+	}
+	for _, s := range f.recent {
+		for _, kind := range f.sys.Protocol().Facts {
+			if s.fresh && kind.Decision != "" && s.after.Facts().Count(kind.ID) > s.From.Facts().Count(kind.ID) {
+				f.lightQuorums(s.Step, sanitize(kind.Decision))
+				break
+			}
+		}
+	}
+}
+
+func (f *frame) lightQuorums(step *engine.Step, word string) {
+	for _, q := range step.Quorums {
+		if q.Reads && q.Value != "" { // some members may be stale, and so may the value
+			continue
+		}
+		for _, id := range q.Nodes {
+			h, counter := f.byID[id], f.byID[q.By]
+			if h == nil {
+				continue
+			}
+			f.notes[h.index].decided = word
+			if counter != nil && counter != h && !f.cuts.has(h, counter) {
+				route := f.route(counter, h)
+				if f.plan.shape != rowShape {
+					route = f.route(h, counter)
+				}
+				f.lightLink(route, route.Path, Good, Recent)
+			}
+		}
+	}
+}

@@ -1,0 +1,178 @@
+package network
+
+import (
+	"math"
+	"slices"
+	"time"
+
+	"synod/engine"
+	"synod/ui/internal/playback/explain"
+)
+
+// This file marks what has just happened to messages: arrivals, refusals and losses.
+
+const (
+	// recentTime is how long a notable decision stays on its card in simulated time.
+	recentTime = 2 * time.Second
+	// flashTime is how long an arrival, a routine decision and a new quorum stay lit while time runs.
+	flashTime = 800 * time.Millisecond
+	// maxRecentSteps bounds the search for recent steps.
+	maxRecentSteps = 48
+)
+
+// recentStep is a step whose effects are still marked.
+type recentStep struct {
+	*engine.Step
+	after *engine.World
+	fresh bool // it is the last step, or while time runs one of the last moments
+}
+
+// readRecentSteps returns the last step, or in simulated time those of the last seconds, newest first.
+func (f *frame) readRecentSteps() (steps []recentStep) {
+	var age time.Duration
+	limit := maxRecentSteps
+	if f.Time != nil {
+		age = f.Time.Elapsed
+	}
+	if f.Running && len(f.Time.Messages)+len(f.Time.Timers) == 0 { // time may stop here, so nothing would fade
+		age, limit = max(age, flashTime), 1
+	}
+	for p := f.At; p != nil && p.Parent != nil && len(steps) < limit; p = p.Parent {
+		isLast := p == f.At && !f.Running
+		if !isLast && (f.Time == nil || age >= recentTime || p.Parent.World == nil) {
+			break
+		}
+		if step := f.tracker.Step(p); step != nil {
+			steps = append(steps, recentStep{step, p.State(), isLast || f.Running && age < flashTime})
+		}
+		if !p.Timing.Timed() {
+			break
+		}
+		age += time.Duration(p.Timing.Delay) * time.Millisecond
+	}
+	return steps
+}
+
+// addArrival shows the last message that has arrived, if whether it was refused is as given. It is
+// unfilled, and at its receiver. While time runs, an arrival is shown only if it led to a notable decision.
+func (f *frame) addArrival(refused bool) {
+	if f.Eyes != nil {
+		return
+	}
+	for _, s := range f.recent {
+		if s.Choice.Verb != engine.DeliverMsg || s.Taken == nil || f.isHidden(s.Taken) {
+			continue
+		}
+		from, to := f.byID[s.Taken.From], f.byID[s.Taken.To]
+		note := &f.notes[to.index]
+		isShown := note.step == s.Step && (note.refusal || note.notable && s.fresh) || s.fresh && !f.Running
+		if from == to || !isShown {
+			continue
+		}
+		if explain.Refused(s.Step) == refused {
+			f.placeArrival(s.Taken, refused)
+		}
+		return
+	}
+}
+
+func (f *frame) placeArrival(m *engine.Message, refused bool) {
+	look, route := f.lookOf(m), f.routeOf(m)
+	form := f.formsFor(look, route)[0]
+	body, tip, style := formatBody(form, look.hue, look.payloadHue|Bold), Span{"▸", look.hue}, look.hue
+	if math.Cos(route.heading()) <= -0.05 {
+		tip.Text = "◂"
+	}
+	if refused {
+		body, tip, style = formatBody(form, Danger|Bold, Danger|Bold), Span{refusedMark, Danger | Bold}, Danger
+	}
+	f.addIdleLink(route)
+	f.lightLink(route, route.Path, style, Recent)
+	isLabelled := route.lanes != nil || !route.Square && (!f.Running || !f.isCrowded() || f.isOfKeyMoment(m)) && (refused || !f.Running && !f.isAnswered(m))
+	if isLabelled && f.placeStopped(m, pointAlong(route, body, tip), 1) {
+		return
+	}
+	if !refused {
+		tip = Span{arrowFor(route.Path.angleAt(len(route.Path)-1), f.ASCII), look.hue | Arrow}
+	}
+	if route.Port == nil { // between rows, the lit lane suffices
+		f.markPath(route.Path, 1, Line{tip})
+	}
+}
+
+// isOfKeyMoment reports whether the last step took or sent a message, and made a notable decision.
+func (f *frame) isOfKeyMoment(m *engine.Message) bool {
+	if len(f.recent) == 0 {
+		return false
+	}
+	last := f.recent[0]
+	isNotable := slices.ContainsFunc(f.notes, func(n cardNote) bool { return n.notable && n.step == last.Step })
+	return isNotable && (last.Taken == m || slices.ContainsFunc(last.Sent, m.Same))
+}
+
+// isAnswered reports whether the last step sent a message back to the sender of m.
+func (f *frame) isAnswered(m *engine.Message) bool {
+	return slices.ContainsFunc(f.recent[0].Sent, func(sent *engine.Message) bool { return sent.To == m.From })
+}
+
+// markPath adds a mark on a path, as near to a fraction of it as there is room.
+func (f *frame) markPath(path Path, fraction float64, line Line) {
+	point := path.index(fraction)
+	if at, found := f.room.findOnPath(path, point, line.Width()); found {
+		f.addMark(Mark{Text: Text{at.x, at.y, line}, Angle: path.angleAt(point)})
+	}
+}
+
+// addLosses marks each message that has just been lost.
+func (f *frame) addLosses() {
+	if f.Eyes != nil {
+		return
+	}
+	if f.lastChoice().Verb == engine.DropMsg && len(f.recent) > 0 {
+		if m := f.recent[0].Taken; m != nil && !f.isRecentLoss(m) {
+			f.addLoss(m, restingPlace)
+		}
+	}
+	if f.Time != nil {
+		for _, loss := range slices.Backward(f.Time.Losses) {
+			f.addLoss(loss.Message, loss.Progress)
+		}
+	}
+}
+
+func (f *frame) isRecentLoss(m *engine.Message) bool {
+	if f.Time == nil || len(f.Time.Losses) == 0 {
+		return false
+	}
+	return f.Time.Losses[len(f.Time.Losses)-1].Choice(engine.DropMsg) == m.Choice(engine.DropMsg)
+}
+
+// addLoss marks the place at which a message was lost. It has its label if it had one in flight and there
+// is room.
+func (f *frame) addLoss(m *engine.Message, progress float64) {
+	from, to, look := f.byID[m.From], f.byID[m.To], f.lookOf(m)
+	route, isCut := f.routeOf(m), f.cuts.has(from, to)
+	mark, word := Span{lostMark, Danger | Bold}, Span{"lost ", Danger}
+	if !f.Running {
+		f.addIdleLink(route)
+	}
+	isToDownRow := route.Port != nil && !f.World.HostUp(to.id)
+	if f.Running && isToDownRow && look.reply { // its trunk is gone
+		return
+	}
+	if !f.Running || route.lanes != nil && !look.quiet && !isCut && !isToDownRow {
+		for _, form := range f.formsFor(look, route) {
+			if !form.tight && f.placeStopped(m, pointAlong(route, append(formatBody(form, Plain, Plain), word), mark), progress) {
+				return
+			}
+		}
+	}
+	if route.Port != nil {
+		f.markPath(f.lanePath(route), progress, Line{mark})
+		return
+	}
+	if isCut {
+		progress = min(1, 2*progress)
+	}
+	f.markPath(f.passablePart(route), progress, Line{mark})
+}

@@ -1,0 +1,248 @@
+package network
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"synod/engine"
+	"synod/ui/internal/playback/explain"
+	"synod/ui/scene"
+)
+
+// group is the hosts of one column, or the peers. Their cards have the same size.
+type group struct {
+	role    *engine.Role // of its first host
+	index   int          // from the left
+	hosts   []*host
+	heading string
+	hasLog  bool
+	samples []*content // the distinct cards of the measured states
+
+	fullWidth, tightWidth int // the card widths at which rows fit in their full and in their tight form
+	titleWidth            int // the card width at which the name and the state fit into the top edge
+	widthHint, linesHint  int
+	unknownRun            bool // only the first state was measured, so the hints replace the samples
+	// labelWidth is the padding of labels, or -1 for none. It only grows during a run, so that values
+	// do not move back and forth.
+	labelWidth int
+}
+
+const (
+	// maxSamples is the number of states that New measures, and of cards that it keeps for a group.
+	maxSamples = 250
+	// maxCardLines is the number of lines for which a card reserves room.
+	maxCardLines = 7
+	// frameWidth is the width of a card's frame with its padding.
+	frameWidth = 4
+
+	// decisionWidth is the width of a card whose bottom edge holds a long decision.
+	decisionWidth = 24
+
+	maxFullWidth, maxTightWidth = 36, 24
+)
+
+// New measures a run. The states must belong to one system, and there must be at least one. For a
+// scripted run, pass all states of all branches: cards then have room for everything that they will
+// show. For a run without a script, the first state is enough.
+func New(worlds ...*engine.World) *Network { return NewWithout("", worlds...) }
+
+// NewWithout is New for a picture that leaves something out.
+func NewWithout(hidden Hidden, worlds ...*engine.World) *Network {
+	n := &Network{
+		sys: worlds[0].System(), hidden: hidden, byID: map[engine.NodeID]*host{}, talks: map[[2]*group]bool{},
+		plans: map[planKey]*plan{}, losses: map[lossKey]float64{}, lines: map[lossKey][3]int{},
+		layouts: map[[2]int]rated{}, looks: map[*engine.Message]*messageLook{}, tracker: &explain.Tracker{},
+	}
+	n.buildGroups()
+	n.assignHues()
+	var samples []*engine.World
+	for i := 0; i < len(worlds); i += (len(worlds) + maxSamples - 1) / maxSamples {
+		if w := worlds[i]; w != nil && n.matches(w.System()) {
+			samples = append(samples, w)
+		}
+	}
+	for _, w := range samples {
+		for _, h := range n.hosts {
+			cards := (&reader{Network: n, View: &View{}}).readNodes(w, h)
+			h.group.hasLog = h.group.hasLog || slices.ContainsFunc(cards, func(c nodeCard) bool { return c.log != nil })
+		}
+		n.noteTraffic(w)
+	}
+	n.hasHashRing = n.peers != nil && n.readPlacement(&View{View: scene.View{World: worlds[0]}}) != nil
+	seen := map[string]bool{}
+	for _, w := range samples {
+		for _, c := range n.readContents(&View{View: scene.View{World: w}}, nil) {
+			if key := c.sizeKey(); !seen[key] && len(c.host.group.samples) < maxSamples {
+				seen[key], c.host.group.samples = true, append(c.host.group.samples, c)
+			}
+		}
+	}
+	for _, g := range n.groups {
+		g.unknownRun = len(samples) == 1
+		g.measure()
+	}
+	return n
+}
+
+// buildGroups creates the hosts and sorts them into groups by the column of their first role.
+func (n *Network) buildGroups() {
+	for i, id := range n.sys.Hosts() {
+		h := &host{id: id, index: i, name: sanitize(n.sys.Protocol().NodeName(engine.NodeID(id))), nodes: n.sys.NodesOn(id)}
+		role := n.sys.Role(h.nodes[0])
+		at := slices.IndexFunc(n.groups, func(g *group) bool { return g.role.Column == role.Column })
+		if at < 0 {
+			at, n.groups = len(n.groups), append(n.groups, &group{role: role})
+		}
+		h.group = n.groups[at]
+		h.group.hosts, n.hosts = append(h.group.hosts, h), append(n.hosts, h)
+		n.byID[engine.NodeID(id)] = h
+		for _, node := range h.nodes {
+			n.byID[node] = h
+		}
+	}
+	slices.SortStableFunc(n.groups, func(a, b *group) int { return a.role.Column - b.role.Column })
+	for i, g := range n.groups {
+		g.index, g.heading = i, n.headingOf(g)
+		peers := g.role.Peers || len(n.groups) == 1 || i == 0 && n.sys.Protocol().Layout == engine.Ring
+		if peers && len(g.hosts) > 1 && n.peers == nil {
+			n.peers = g
+		}
+	}
+}
+
+// headingOf returns the names of the roles in a group, such as "ACCEPTORS".
+func (n *Network) headingOf(g *group) string {
+	var names []string
+	for i := range n.sys.Protocol().Roles {
+		role, count := &n.sys.Protocol().Roles[i], 0
+		for _, h := range g.hosts {
+			if n.sys.Role(h.nodes[0]).ID == role.ID {
+				count++
+			}
+		}
+		if count == 1 {
+			names = append(names, role.Label())
+		} else if count > 1 {
+			names = append(names, cmp.Or(role.Plural, role.Label()))
+		}
+	}
+	return strings.ToUpper(sanitize(strings.Join(names, ", ")))
+}
+
+// assignHues gives colours to the nodes of the roles that ask for one. Where there are leaders, the
+// colours stand for terms, and clients have none.
+func (n *Network) assignHues() {
+	n.hues = map[engine.NodeID]Style{}
+	for _, node := range n.sys.Nodes() {
+		if role := n.sys.Role(node.ID); role.Hue && !(role.Client && n.hasLeaders()) {
+			n.hues[node.ID] = Hue0 + Style(len(n.hues)%Hues)
+		}
+	}
+}
+
+// noteTraffic records which groups exchange messages in a state.
+func (n *Network) noteTraffic(w *engine.World) {
+	flight := w.Flight()
+	for _, m := range flight[:min(len(flight), maxSamples)] {
+		a, b := n.byID[m.From].group, n.byID[m.To].group
+		n.talks[[2]*group{a, b}], n.talks[[2]*group{b, a}] = true, true
+	}
+}
+
+// outsiders returns the hosts that are not peers, clients first.
+func (n *Network) outsiders() (hosts []*host) {
+	for _, clients := range []bool{true, false} {
+		for _, h := range n.hosts {
+			if h.group != n.peers && n.sys.Role(h.nodes[0]).Client == clients {
+				hosts = append(hosts, h)
+			}
+		}
+	}
+	return hosts
+}
+
+// sizeKey returns a text that is equal for cards that need the same room.
+func (c *content) sizeKey() string {
+	key := []string{c.host.group.role.ID, itoa(Width(c.host.name)), itoa(c.titleWidth())}
+	for i := range c.rows {
+		r := &c.rows[i]
+		key = append(key, itoa(r.format(fullForm, 0).Width()), itoa(r.format(tightForm, 0).Width()), itoa(r.rank))
+	}
+	return strings.Join(key, " ")
+}
+
+// titleWidth returns the width of a card whose top edge has room for its name and its state.
+func (c *content) titleWidth() int {
+	state := max(Width(c.state), Width(c.badge), Width(downState))
+	if c.leads {
+		state = Width(leaderMark + c.state)
+	}
+	return Width(c.host.name) + state + 6
+}
+
+// measure derives the widths of a group from its samples.
+func (g *group) measure() {
+	for _, c := range g.samples {
+		g.noteLabels(c)
+	}
+	full, tight, title := 8, 6, 0
+	for _, c := range g.samples {
+		g.widthHint, g.linesHint = max(g.widthHint, c.widthHint), max(g.linesHint, c.linesHint)
+		full, title = max(full, c.widthHint), max(title, c.titleWidth())
+		if g.unknownRun {
+			tight = max(tight, c.widthHint*4/5)
+		}
+		ft := g.newFitter(roomySlot(maxFullWidth))
+		for _, l := range ft.fit(c, fullForm).lines {
+			full = max(full, l.Width())
+		}
+		for i := range c.rows {
+			tight = max(tight, c.rows[i].format(tightForm, 0).Width())
+		}
+	}
+	if g.unknownRun && g.role.Leads != nil { // a later state may be a longer word
+		title++
+	}
+	g.titleWidth = title
+	g.tightWidth = max(min(tight, maxTightWidth)+frameWidth, title)
+	g.fullWidth = max(min(full, maxFullWidth)+frameWidth, title+2, g.tightWidth)
+	if g.role.Hub {
+		g.fullWidth = max(g.fullWidth, decisionWidth)
+	}
+}
+
+func (g *group) noteLabels(c *content) {
+	if width := labelWidthOf(c); width < 0 || g.labelWidth < 0 {
+		g.labelWidth = -1
+	} else {
+		g.labelWidth = max(g.labelWidth, width)
+	}
+}
+
+func (g *group) newFitter(s slot) *fitter {
+	inner := g.innerOf(s)
+	return &fitter{width: inner.W, height: inner.H, labelWidth: g.labelWidth, titleRoom: g.titleRoom(s)}
+}
+
+// roomySlot returns a slot with room for all rows at an inner width.
+func roomySlot(width int) slot {
+	return slot{Rect: Rect{W: width + frameWidth, H: maxRows + 2}, framed: true}
+}
+
+// linesAt returns how many lines the group's cards usually have at an inner width, how many the
+// fullest has, and how many to reserve if there is room.
+func (g *group) linesAt(width int) (usual, most, reserved int) {
+	counts := make([]int, len(g.samples))
+	for i, c := range g.samples {
+		cards := []*content{c}
+		counts[i] = max(1, len(g.newFitter(roomySlot(width)).fitGroup(cards)[0].lines))
+	}
+	slices.Sort(counts)
+	most = min(counts[len(counts)-1], maxCardLines)
+	reserved = max(1, g.linesHint)
+	if width < g.widthHint*4/5 { // a row will wrap
+		reserved++
+	}
+	return min(counts[len(counts)/3], most), most, min(max(most, reserved), maxCardLines)
+}

@@ -1,0 +1,109 @@
+// Package terminal draws the network view on a canvas.
+package terminal
+
+import (
+	"math"
+
+	"synod/ui/canvas"
+	"synod/ui/internal/picture/network"
+)
+
+// Draw draws a picture at the top left of a canvas. A click on a card, link or chip then yields its
+// [network.Target].
+func Draw(c *canvas.Canvas, pic *network.Picture) {
+	drawLinks(c, pic)
+	for _, wall := range pic.Walls {
+		c.Put(wall.X, wall.Y, heavyLines[wall.Arms], Style(wall.Style))
+	}
+	for i := range pic.Cards {
+		drawCard(c, &pic.Cards[i])
+	}
+	for i := range pic.Marks {
+		drawMark(c, &pic.Marks[i])
+	}
+	for i := range pic.Chips {
+		drawText(c.Aim(pic.Chips[i].Target()), pic.Chips[i].Text)
+	}
+}
+
+// DrawLine draws a line, such as a status item, and returns the column after it.
+func DrawLine(c *canvas.Canvas, x, y int, l network.Line) int {
+	for _, s := range l {
+		x = c.Text(x, y, s.Text, Style(s.Style))
+	}
+	return x
+}
+
+func drawText(c *canvas.Canvas, t network.Text) { DrawLine(c, t.X, t.Y, t.Line) }
+
+func drawMark(c *canvas.Canvas, m *network.Mark) {
+	if m.Target != (network.Target{}) {
+		c = c.Aim(m.Target)
+	}
+	drawText(c, m.Text)
+}
+
+var roles = [...]canvas.Style{
+	network.Plain: canvas.Plain, network.Muted: canvas.Muted, network.Faint: canvas.Faint, network.Select: canvas.Select,
+	network.Danger: canvas.Danger, network.Good: canvas.Good, network.Fresh: canvas.Fresh,
+}
+
+// Style returns the canvas's style for a style of the view.
+func Style(s network.Style) canvas.Style {
+	out := canvas.Hue(int(s.Role()) - int(network.Hue0))
+	if s.Role() < network.Hue0 {
+		out = roles[s.Role()]
+	}
+	if s&network.Bold != 0 {
+		out = out.Bold()
+	}
+	if s&network.Filled != 0 {
+		out = out.Reverse()
+	}
+	if s&network.Underlined != 0 {
+		out = out.Underline()
+	}
+	return out
+}
+
+// frames holds the four corners, the horizontal edge and the vertical edge of each frame.
+var frames = [...][6]string{
+	network.Light:   {"╭", "╮", "╰", "╯", "─", "│"},
+	network.Heavy:   {"┏", "┓", "┗", "┛", "━", "┃"},
+	network.Crashed: {"╳", "╳", "╳", "╳", "╌", "╎"},
+	network.Unknown: {"╭", "╮", "╰", "╯", "╌", "╎"},
+}
+
+func drawCard(c *canvas.Canvas, card *network.Card) {
+	c = c.Aim(network.Target{Host: card.Host})
+	for y := range card.H {
+		c.HLine(card.X, card.Y+y, card.W, " ", canvas.Plain)
+	}
+	if card.Frame != network.NoFrame {
+		drawFrame(c, card)
+	}
+	for _, t := range card.Texts {
+		drawText(c, t)
+	}
+	drawMark(c, &card.Footer)
+}
+
+func drawFrame(c *canvas.Canvas, card *network.Card) {
+	parts, edge := frames[card.Frame], Style(card.Style)
+	right, bottom := card.X+card.W-1, card.Y+card.H-1
+	c.HLine(card.X, card.Y, card.W, parts[4], edge)
+	c.VLine(card.X, card.Y, card.H, parts[5], edge)
+	c.VLine(right, card.Y, card.H, parts[5], edge)
+	if card.Timer > 0 { // a light edge, so that the bar stands out
+		c.HLine(card.X, bottom, card.W, "─", edge)
+		c.HLine(card.X+1, bottom, int(math.Ceil(card.Timer)), "━", Style(card.TimerStyle))
+	} else {
+		c.HLine(card.X, bottom, card.W, parts[4], edge)
+	}
+	if card.Frame == network.Crashed {
+		edge = canvas.Danger.Bold()
+	}
+	for i, at := range [4][2]int{{card.X, card.Y}, {right, card.Y}, {card.X, bottom}, {right, bottom}} {
+		c.Put(at[0], at[1], parts[i], edge)
+	}
+}

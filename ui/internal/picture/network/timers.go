@@ -1,0 +1,75 @@
+package network
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+
+	"synod/ui/internal/playback/sim"
+)
+
+const (
+	// minTimerBar is the shortest bar that is worth having beside the timer's name.
+	minTimerBar = 6
+	// urgentTimer is the fraction below which a timer is highlighted.
+	urgentTimer = 0.15
+)
+
+// shownTimer is the timer that fires first on a host.
+type shownTimer struct {
+	name  string
+	left  time.Duration
+	share float64 // of its longest duration; bars of the same timer share a scale, so the shortest fires first
+}
+
+// findTimer returns the timer that a host's card shows, or nil.
+func (f *frame) findTimer(h *host) (first *shownTimer) {
+	if f.Time == nil {
+		return nil
+	}
+	for _, t := range f.Time.Timers {
+		if !t.Bar || f.byID[t.Node] != h {
+			continue
+		}
+		share := min(1, t.Remaining)
+		if longest := f.sys.Role(t.Node).Timer(t.Name).Ticks[1]; longest > 0 {
+			share = min(share, float64(t.Left)/float64(sim.Tick)/float64(longest))
+		}
+		if share > 0 && (first == nil || share < first.share) {
+			first = &shownTimer{t.Name, t.Left, share}
+		}
+	}
+	if first != nil {
+		isID := func(word string) bool { return strings.ContainsAny(word, "0123456789") } // of a node or a request
+		first.name = strings.Join(slices.DeleteFunc(strings.Split(sanitize(first.name), "-"), isID), " ")
+	}
+	return first
+}
+
+func (t *shownTimer) style() Style {
+	if t.share < urgentTimer {
+		return Select
+	}
+	return Muted
+}
+
+// format returns the timer in words, such as "election in 3 s".
+func (t *shownTimer) format() Line {
+	seconds := int((t.left + time.Second - 1) / time.Second)
+	return Line{{" " + cmp.Or(t.name, "timer") + " in " + itoa(seconds) + " s ", t.style()}}
+}
+
+// addTimer shows a host's timer in the bottom edge of its card, as a bar with its name.
+func (f *frame) addTimer(card *Card, h *host, bottom edge) {
+	t := f.findTimer(h)
+	if t == nil || card.Frame == Unknown {
+		return
+	}
+	bottom.left += minTimerBar
+	bottom.add(card, Muted, " "+cmp.Or(t.name, "timer")+" ", " "+t.name, " timer")
+	card.Timer, card.TimerStyle = t.share*float64(max(0, bottom.right-card.X-1)), t.style()
+	if card.TimerStyle == Muted { // here the bar alone shows the time
+		card.TimerStyle = Plain
+	}
+}

@@ -1,0 +1,222 @@
+package network
+
+import (
+	"slices"
+
+	"synod/engine"
+	"synod/engine/timeline"
+	"synod/ui/internal/playback/explain"
+	"synod/ui/internal/playback/sim"
+	"synod/ui/scene"
+)
+
+// View is what one frame shows.
+//
+// Of the embedded view it uses World, Before, Next, Press, Spare, Quiet, Asks, Asked, Early, Covers,
+// Beside and Eyes. Next may be a choice of any kind.
+type View struct {
+	scene.View
+	// At is the point of the run. It provides World and Before if World is nil, and the last step, whose
+	// effects are marked. It is optional if World is set.
+	At *timeline.Point
+
+	// Time places the messages and timers of a run in simulated time. Without it, messages rest on
+	// their links.
+	Time *sim.Frame
+	// Running is set while simulated time passes: routine messages become symbols, and nothing is
+	// marked as new.
+	Running bool
+	// Remaining animates the last step of a run without Time. It runs from 1 down to 0.
+	Remaining float64
+
+	Highlight []engine.NodeID          // nodes or hosts that are selected, or that a lesson points at
+	AtFault   []engine.NodeID          // the nodes that have violated an invariant
+	Picks     map[engine.HostID]string // the key that picks each host, while a picker is open
+
+	Box   bool // draw links with box characters, not braille
+	ASCII bool // use only symbols that remain readable in ASCII; implies Box
+
+	AtDoor    bool // show only the message that Next delivers, even in a local view
+	FreshOnly bool // show only the messages that the last step sent
+	NamesDots bool // explain the symbols of messages that have no label
+	NoStatus  bool // the screen has no status line, so no card is marked as listed in it
+}
+
+// Network is the part of the view that is constant during a run, so that no card moves. It is not
+// safe for concurrent use.
+type Network struct {
+	sys *engine.System
+	// names displays texts about namesOf, the state whose cards were read last.
+	names   *engine.Protocol
+	namesOf *engine.World
+
+	hidden      Hidden
+	hosts       []*host // in the order of the system
+	byID        map[engine.NodeID]*host
+	groups      []*group // from left to right
+	peers       *group   // the hosts that send messages to each other; may be nil
+	hues        map[engine.NodeID]Style
+	hasHashRing bool
+	// writers are the components of the version vectors so far.
+	writers []engine.NodeID
+	// talks holds the pairs of groups that exchange messages in the measured states.
+	talks map[[2]*group]bool
+
+	heights      map[int][2]int // the results of Heights, by width
+	plans        map[planKey]*plan
+	losses       map[lossKey]float64              // a cache of group.lossAt
+	lines        map[lossKey][3]int               // a cache of group.linesAt
+	layouts      map[[2]int]rated                 // a cache of chooseBest, by size
+	looks        map[*engine.Message]*messageLook // a cache of lookOf
+	replacements map[*engine.Step][]oldEntry      // a cache of findReplaced
+	tracker      *explain.Tracker
+	evidence     evidenceCache
+}
+
+// host is the constant part of a card.
+type host struct {
+	id    engine.HostID
+	index int
+	name  string
+	nodes []engine.NodeID
+	group *group
+}
+
+// Layout lays out one frame of w by h cells.
+func (n *Network) Layout(v *View, w, h int) *Picture {
+	view := n.completeView(v)
+	arriving := 0.0
+	if view.Remaining > departureShare && view.At.Choice.Verb == engine.DeliverMsg {
+		// The first part of the animation shows the previous state, in which the message arrives.
+		arriving = 1 - (view.Remaining-departureShare)/(1-departureShare)
+		view.Next, view.Press, view.Remaining = view.At.Choice, nil, 0
+		view.At, view.World, view.Before = view.At.Parent, nil, nil
+		view = n.completeView(&view)
+	}
+	key := planKey{max(w, 0), max(h, 0), view.Box || view.ASCII}
+	f := &frame{Network: n, View: &view, plan: n.planFor(key), arriving: arriving}
+	f.pic = &Picture{W: key.w, H: max(h, 0), Box: key.box}
+	f.build()
+	return f.pic
+}
+
+// departureShare is the part of a step's animation in which the new messages leave.
+const departureShare = 0.6
+
+// completeView returns a copy of the view with its defaults filled in, and adopts its system.
+func (n *Network) completeView(v *View) View {
+	view := *v
+	if view.World == nil {
+		view.World = view.At.State()
+		if view.At.Parent != nil && view.Before == nil {
+			view.Before = view.At.Parent.State()
+		}
+	}
+	view.Running = view.Running && view.Time != nil
+	if view.Running {
+		view.Before = nil
+	}
+	if view.Time != nil || view.At == nil || view.At.Parent == nil {
+		view.Remaining = 0
+	}
+	if sys := view.World.System(); !n.matches(sys) {
+		*n = *NewWithout(n.hidden, view.World)
+	} else {
+		n.sys = sys
+	}
+	return view
+}
+
+// matches reports whether the measurements hold for sys. A change of the fault model makes a new
+// system with the same cards.
+func (n *Network) matches(sys *engine.System) bool {
+	return sys == n.sys || sys.Protocol().Name == n.sys.Protocol().Name && sys.Labels() == n.sys.Labels() &&
+		slices.Equal(sys.Config().Names, n.sys.Config().Names) && slices.Equal(sys.Hosts(), n.sys.Hosts()) &&
+		slices.Equal(sys.NodeNames(), n.sys.NodeNames())
+}
+
+// frame holds the working state while a Picture is laid out.
+type frame struct {
+	*Network
+	*View
+	plan *plan
+	pic  *Picture
+
+	arriving    float64 // how far the next message has moved from its resting place; see Layout
+	room        *room   // the cells that nothing covers
+	reserved    *room   // the cells that no label will cover either as it moves on
+	looseLabels int     // the number of labels that are not on a lane
+	boxes       []Rect  // by host
+	cuts        cutMatrix
+	sides       []byte  // by host; see sidesOf
+	border      *border // nil without a partition
+	recent      []recentStep
+	overlap     explain.Overlap
+	notes       []cardNote // by host
+	status      []engine.Status
+	traffic     []message
+	contents    []*content // by host
+
+	// The rest is only for rows.
+	trunks    map[*host]int
+	sideStyle Style // of the marks of the sides; Plain for none
+	logs      *logColumns
+	placement *engine.HashRing
+}
+
+func (f *frame) build() {
+	f.room = newRoom(f.plan.w, f.plan.h)
+	if !f.NoStatus {
+		f.status = f.declaredStatus(f.View)
+	}
+	f.recent = f.readRecentSteps()
+	f.notes = f.readNotes()
+	f.noteViolation()
+	f.cuts = f.cutsOf(f.World)
+	if f.Eyes != nil {
+		f.cuts = f.newCutMatrix()
+	}
+	f.traffic = f.sortTraffic(f.readTraffic())
+	contents := f.readContents(f.View, f)
+	f.contents = contents
+	fits := f.fitCards(contents)
+	f.reserved = f.room.clone()
+	if f.plan.shape == rowShape {
+		f.prepareRows(contents)
+	} else {
+		f.addHeadings()
+		f.addLinks()
+	}
+	f.addSeparation()
+	f.addVectorOrder()
+	f.addPartition()
+	f.addDecided()
+	f.addCards(contents, fits, f.addChoices())
+	f.addChips()
+	if f.plan.shape == rowShape {
+		f.addCutLanes()
+	}
+	f.addDotKey()
+	slices.SortStableFunc(f.pic.Links, compareLinks)
+}
+
+// prepareRows adds what surrounds the cards in rows.
+func (f *frame) prepareRows(contents []*content) {
+	f.noteReplaced(contents)
+	f.logs = f.newLogColumns(contents)
+	f.logs.addHeading()
+	if f.hasHashRing {
+		f.placement = f.readPlacement(f.View)
+		f.addHashRing()
+	}
+	f.assignTrunks(contents)
+	f.addTrunks(contents)
+}
+
+// lastChoice returns the choice of the step whose effects are marked, or the zero value.
+func (f *frame) lastChoice() engine.Choice {
+	if f.At == nil || f.Running || f.Eyes != nil {
+		return engine.Choice{}
+	}
+	return f.At.Choice
+}

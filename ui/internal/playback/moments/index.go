@@ -1,0 +1,315 @@
+// Package moments indexes the key moments of a run: the steps at which a lecturer would stop.
+// Package explain decides whether one step is such a moment. This package merges like moments in a
+// row, separates the routine ones from the rest, adds the script's notes, and lays all of them out as a
+// timeline of one row.
+package moments
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"time"
+	"unicode"
+
+	"synod/engine"
+	"synod/engine/script"
+	"synod/engine/timeline"
+	"synod/ui/internal/playback/explain"
+	"synod/ui/show"
+)
+
+// Moment is a key moment of a run. It is immutable.
+type Moment struct {
+	explain.Moment
+	// First and Step are the first and the last of the steps that it merges. Stop is the last of
+	// those that follow First directly, which is where the picture shows the moment best.
+	First, Stop, Step int
+	Time              time.Duration // of Step, since the start of the run
+	Routine           bool          // its like has just been seen several times
+	Note              *script.Entry // the narration, chapter or mark that it stands for, or nil
+
+	isOfMessage bool    // it is a dropped or duplicated message, the one fault that can become routine
+	isOfLinks   bool    // it is a partition or a cut link
+	repeats     int     // the like moments before it, without a pause or a fault in between
+	index       int     // in the list of its run's moments
+	previous    *Moment // nil for the first
+	unread      *Moment // the earlier moment whose caption it must not replace yet, or nil
+}
+
+const (
+	// routineRepeats is the number of like moments after which the next is routine.
+	routineRepeats = 3
+	// repeatWindow is the pause after which a moment is no longer a repetition.
+	repeatWindow = 30 * time.Second
+	// mergeWindow is the pause after which like moments no longer merge.
+	mergeWindow = 10 * time.Second
+	// minCaptionTime is how long a caption stays before one that is no stop may replace it.
+	minCaptionTime = 3 * time.Second
+	// untimedStep is the duration of a step that was not taken in simulated time.
+	untimedStep = time.Second
+)
+
+// Index holds the key moments of a tree of runs. Each step is examined once, when it is first needed.
+type Index struct {
+	positions map[*timeline.Point]position
+	notes     map[*timeline.Point][]*script.Entry
+	line      []*Moment // the list that Line returned last, without notes
+	labels    string    // the label set that the texts were made with
+}
+
+// position is what is known about the run up to a point.
+type position struct {
+	latest *Moment
+	time   time.Duration
+}
+
+// NewIndex returns an empty index. notes, which may be nil, has the script's text at each point; the
+// caller may go on changing it.
+func NewIndex(notes map[*timeline.Point][]*script.Entry) *Index {
+	return &Index{positions: map[*timeline.Point]position{}, notes: notes}
+}
+
+// Of returns the key moments of a run that is given from its start.
+func Of(line []*timeline.Point) []*Moment { return NewIndex(nil).Line(line[len(line)-1]) }
+
+// At returns the latest key moment up to p, as merged so far, or nil. Notes do not count.
+func (x *Index) At(p *timeline.Point) *Moment { return x.locate(p).latest }
+
+// Caption returns the moment to show at p while the run moves, or nil. That is the latest, unless it
+// is no stop and would replace a caption that has only just appeared.
+func (x *Index) Caption(p *timeline.Point) *Moment {
+	at := x.locate(p)
+	if m := at.latest; m != nil && m.unread != nil && at.time-m.unread.Time < minCaptionTime {
+		return m.unread
+	}
+	return at.latest
+}
+
+// Line returns the key moments and the notes from the start to tip, in order.
+func (x *Index) Line(tip *timeline.Point) []*Moment {
+	var notes []*Moment
+	for p := range x.notes {
+		if m := x.NoteAt(p); m != nil && isAncestor(p, tip) {
+			notes = append(notes, m)
+		}
+	}
+	x.line = updateList(x.line, x.At(tip))
+	return withNotes(x.line, notes)
+}
+
+// NoteAt returns the script's text at p as a moment, or nil if there is none.
+func (x *Index) NoteAt(p *timeline.Point) *Moment {
+	m := newNote(p, x.notes[p])
+	if m != nil {
+		m.Time = x.locate(p).time
+	}
+	return m
+}
+
+// newNote returns the moment for the narration and chapters among the entries at p, or nil. In a
+// scenario nearly every step has narration, so only a recording's gets a word on the timeline.
+func newNote(p *timeline.Point, entries []*script.Entry) *Moment {
+	var m *Moment
+	for _, e := range entries {
+		if e.Kind != script.Narrate && e.Kind != script.Chapter {
+			continue
+		}
+		text := show.Clean(e.Text)
+		if m == nil {
+			m = &Moment{First: p.Step, Stop: p.Step, Step: p.Step, Note: e}
+			m.Headline = text
+		} else if m.Reason == "" {
+			m.Reason = text
+		} else {
+			m.Reason += " " + text
+		}
+		if m.Mark == "" && (e.Kind == script.Chapter || p.Timing.Timed()) {
+			m.Mark = text
+		}
+	}
+	return m
+}
+
+// updateList returns the moments up to latest, which may be nil. It reuses an earlier such list, and
+// visits only the moments that differ from it.
+func updateList(list []*Moment, latest *Moment) []*Moment {
+	if latest == nil {
+		return nil
+	}
+	known := len(list)
+	list = slices.Grow(list, max(0, latest.index+1-known))[:latest.index+1]
+	for m := latest; m != nil && (m.index >= known || list[m.index] != m); m = m.previous {
+		list[m.index] = m
+	}
+	return list
+}
+
+// withNotes returns a new list of the moments and the notes, ordered by step.
+func withNotes(list, notes []*Moment) []*Moment {
+	all := slices.Clone(list)
+	for _, note := range notes {
+		i, _ := slices.BinarySearchFunc(all, note.Stop+1, func(m *Moment, step int) int { return cmp.Compare(m.Stop, step) })
+		all = slices.Insert(all, i, note)
+	}
+	return all
+}
+
+// isAncestor reports whether the run to tip passes through p.
+func isAncestor(p, tip *timeline.Point) bool {
+	for tip != nil && tip.Branch != p.Branch {
+		tip = tip.Branch.Fork
+	}
+	return tip != nil && p.Step <= tip.Step
+}
+
+// locate returns the position at p, after examining the steps to it that are new.
+func (x *Index) locate(p *timeline.Point) position {
+	if p.World != nil && p.World.System().Labels() != x.labels {
+		x.labels = p.World.System().Labels()
+		x.forgetNear(p)
+	}
+	var path []*timeline.Point
+	at, known := x.positions[p]
+	for !known && p.Parent != nil {
+		path = append(path, p)
+		p = p.Parent
+		at, known = x.positions[p]
+	}
+	for _, p := range slices.Backward(path) {
+		at = at.advanceTo(p)
+		x.positions[p] = at
+	}
+	return at
+}
+
+// forgetNear has the steps near p examined again, for other names. Those of a long run that are far
+// away keep their words, since examining them would take seconds.
+func (x *Index) forgetNear(p *timeline.Point) {
+	maps.DeleteFunc(x.positions, func(other *timeline.Point, _ position) bool {
+		return max(other.Step-p.Step, p.Step-other.Step) < timeline.Window
+	})
+}
+
+// advanceTo returns the position at p, whose parent is at this one.
+func (at position) advanceTo(p *timeline.Point) position {
+	if p.Timing.Timed() {
+		at.time += time.Duration(p.Timing.Delay) * time.Millisecond
+	} else {
+		at.time += untimedStep
+	}
+	found, ok := explain.MomentAt(p)
+	if !ok {
+		return at
+	}
+	if merged := at.latest.merge(found, p.Step, at.time); merged != nil {
+		at.latest = merged
+		return at
+	}
+	m := &Moment{Moment: found, First: p.Step, Stop: p.Step, Step: p.Step, Time: at.time, previous: at.latest}
+	m.isOfMessage = p.Choice.Verb == engine.DropMsg || p.Choice.Verb == engine.DupMsg
+	m.isOfLinks = p.Choice.Verb == engine.PartitionHosts || p.Choice.Verb == engine.CutLink
+	if m.previous != nil {
+		m.index = m.previous.index + 1
+	}
+	m.countRepeats()
+	if !m.IsStop() && m.previous != nil {
+		shown := cmp.Or(m.previous.unread, m.previous)
+		if m.Time-shown.Time < minCaptionTime {
+			m.unread = shown
+		}
+	}
+	at.latest = m
+	return at
+}
+
+// merge returns m extended by a like moment at a later step, or nil if the two do not merge.
+func (m *Moment) merge(later explain.Moment, step int, now time.Duration) *Moment {
+	if m == nil || now-m.Time > mergeWindow {
+		return nil
+	}
+	both, ok := explain.Merge(m.Moment, later)
+	if !ok {
+		return nil
+	}
+	merged := *m
+	merged.Moment = both
+	merged.Step, merged.Time = step, now
+	if step == m.Stop+1 {
+		merged.Stop = step
+	}
+	return &merged
+}
+
+// countRepeats sets repeats and Routine from the moments before m. A straggler, which would have
+// merged but for another moment in between, is routine at once.
+func (m *Moment) countRepeats() {
+	if m.isIncident() {
+		return
+	}
+	for before := m.previous; before != nil && !before.isIncident() && m.Time-before.Time <= repeatWindow; before = before.previous {
+		if before.Kind == m.Kind && before.ID == m.ID {
+			_, isStraggler := explain.Merge(before.Moment, m.Moment)
+			m.repeats = before.repeats + 1
+			m.Routine = isStraggler || m.repeats >= routineRepeats
+			return
+		}
+	}
+}
+
+// HasPrecedent reports whether the run has had a like moment before m, however long ago. An incident
+// has none.
+func (m *Moment) HasPrecedent() bool {
+	for before := m.previous; before != nil && !m.isIncident(); before = before.previous {
+		if before.Kind == m.Kind && before.ID == m.ID {
+			return true
+		}
+	}
+	return false
+}
+
+// isIncident reports whether m is a violation, a fault or a recovery, after which nothing is routine.
+func (m *Moment) isIncident() bool {
+	return m.Note == nil && !m.isOfMessage && (m.Kind == explain.Violation || m.Kind == explain.Fault || m.Kind == explain.Recovery)
+}
+
+// IsStop reports whether m is worth stopping at: it is neither routine, nor only a request or its
+// response.
+func (m *Moment) IsStop() bool {
+	return m.Note != nil || !m.Routine && m.Kind != explain.Request && m.Kind != explain.Response
+}
+
+// The bounds of a hold.
+const (
+	minHold     = 1500 * time.Millisecond
+	maxHold     = 7 * time.Second
+	maxNoteHold = 20 * time.Second
+)
+
+// ReadingTime returns how long it takes to notice a text and read it. A Chinese, Japanese or Korean
+// character carries as much as several letters.
+func ReadingTime(text string) time.Duration {
+	const perLetter, perCJKCharacter = 35 * time.Millisecond, 160 * time.Millisecond
+	total := time.Second
+	for _, r := range text {
+		if r > unicode.MaxLatin1 && unicode.In(r, unicode.Han, unicode.Hiragana, unicode.Katakana, unicode.Hangul) {
+			total += perCJKCharacter
+		} else {
+			total += perLetter
+		}
+	}
+	return max(minHold, total)
+}
+
+// Hold returns how long the picture stands still at m: 0 if it is no stop. Of a repetition only the
+// headline is read, since its reason is known.
+func (m *Moment) Hold() time.Duration {
+	switch {
+	case m.Note != nil:
+		return min(maxNoteHold, ReadingTime(m.Headline+m.Reason))
+	case !m.IsStop():
+		return 0
+	case m.repeats > 0:
+		return min(maxHold, ReadingTime(m.Headline))
+	}
+	return min(maxHold, ReadingTime(m.Headline+m.Reason))
+}

@@ -1,0 +1,389 @@
+package moments
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/charmbracelet/x/ansi"
+
+	"synod/engine/script"
+	"synod/engine/timeline"
+	"synod/ui/internal/playback/explain"
+	"synod/ui/internal/text/textwidth"
+)
+
+// Outline is what the timeline shows of a run.
+type Outline struct {
+	Moments []*Moment      // in order
+	Forks   []int          // the steps after which the run has more than one continuation
+	Leaving map[int]string // by fork, the branches that continue differently
+	End     int            // the last step that is known
+	Growing bool           // more steps will follow, so the row leaves room for them
+	Range   [2]int         // the first and last step of a selection, outside which it is dimmed; a last of 0 is open
+}
+
+// Outline returns the outline of a timeline's current run, with the names of its points as notes.
+func (x *Index) Outline(t *timeline.Timeline) Outline {
+	line := t.Line()
+	tip := line[len(line)-1]
+	o := Outline{Moments: x.Line(tip), End: tip.Step, Leaving: map[int]string{}}
+	for _, b := range t.Branches() {
+		if b.Fork != nil && b.Fork.On(line) && !slices.Contains(o.Forks, b.Fork.Step) {
+			o.Forks = append(o.Forks, b.Fork.Step)
+			o.Leaving[b.Fork.Step] = leavingBranches(t, b.Fork, line)
+		}
+	}
+	var names []*Moment
+	for _, p := range line {
+		if p.Name != "" {
+			m := &Moment{First: p.Step, Stop: p.Step, Step: p.Step, Note: &script.Entry{Kind: script.Mark, Text: p.Name}}
+			m.Headline, m.Mark = p.Name, p.Name
+			names = append(names, m)
+		}
+	}
+	if names != nil {
+		o.Moments = withNotes(o.Moments, names)
+	}
+	return o
+}
+
+// leavingBranches returns the names of the branches that leave a line at a fork.
+func leavingBranches(t *timeline.Timeline, fork *timeline.Point, line []*timeline.Point) string {
+	var names []string
+	for _, b := range t.Branches() {
+		if len(b.Points) == 0 {
+			continue
+		}
+		next := fork.Step + 1 - b.Points[0].Step
+		if next >= 0 && next < len(b.Points) && b.Points[next].Parent == fork && !b.Points[next].On(line) {
+			names = append(names, b.Name)
+		}
+	}
+	return strings.Join(names, ",")
+}
+
+// Class is the kind of a label. If room is short, the first classes are kept.
+type Class uint8
+
+// The classes. Those up to Recovery always get a cell of their own, as long as there are cells.
+const (
+	Violation Class = iota
+	Fault
+	Fork
+	Note
+	Recovery
+	Decision
+	Event
+	Refusal
+	Repetition // a routine decision
+	unlabelled
+)
+
+// symbols stand for the labels whose words do not fit. A class without one is then left out.
+var symbols = [unlabelled]string{Violation: "✗", Fault: "▼", Fork: "┳", Note: "◆", Recovery: "▲", Decision: "★", Repetition: "★"}
+
+// cutSymbol tells a partition or a cut link from a crash.
+const cutSymbol = "✂"
+
+// Class returns the class of the moment's label.
+func (m *Moment) Class() Class {
+	switch {
+	case m.Note != nil && m.Mark != "":
+		return Note
+	case m.Note != nil:
+		return unlabelled
+	case m.Kind == explain.Violation:
+		return Violation
+	case m.Kind == explain.Fault && !m.isOfMessage && m.Mark != "":
+		return Fault
+	case m.Kind == explain.Recovery:
+		return Recovery
+	case m.isDecision() && !m.Routine:
+		return Decision
+	case m.isDecision():
+		return Repetition
+	case m.Mark == "" || m.Routine:
+		return unlabelled
+	case m.Kind == explain.Refusal || m.Kind == explain.Failure || m.isOfMessage:
+		return Refusal
+	}
+	return Event
+}
+
+// isDecision reports whether m is a decided fact, or a rule that declares a decision's symbol in its mark.
+func (m *Moment) isDecision() bool {
+	return m.Kind == explain.Decided || strings.HasPrefix(m.Mark, symbols[Decision])
+}
+
+// Label is a word or a symbol on the timeline. All its cells stand for one step.
+type Label struct {
+	X, Width int
+	Text     string
+	Class    Class
+	Step     int
+	Moment   *Moment // nil for a fork
+
+	truncated bool
+}
+
+// Row is a run laid out in one row of cells. Steps are spread evenly, except that labels push their
+// neighbours aside.
+type Row struct {
+	Width  int
+	End    int     // the last step that is known
+	Span   int     // the step at the right end; at least End
+	Labels []Label // from left to right
+}
+
+const (
+	// minGrowingSpan is the Span of a run that has just begun. It grows by half when the run reaches
+	// it, so that the labels stay in place in between.
+	minGrowingSpan = 48
+	// shortLabelWidth is the width to which a label is cut in a narrow row.
+	shortLabelWidth = 14
+)
+
+// Span returns the step at the right end of the outline's row.
+func (o *Outline) Span() int {
+	if !o.Growing {
+		return max(1, o.End)
+	}
+	span := minGrowingSpan
+	for span <= o.End {
+		span += span / 2
+	}
+	return span
+}
+
+// LayOut returns the outline as a row of that width.
+func (o *Outline) LayOut(width int) Row {
+	r := Row{Width: max(1, width), End: o.End, Span: o.Span()}
+	essential, optional := r.collectLabels(o)
+	r.Labels = essential
+	r.place(r.Labels)
+	for class := range unlabelled {
+		for i, l := range r.Labels {
+			switch {
+			case l.Class != class:
+			case class == Fork:
+				l.Text += o.Leaving[l.Step]
+				l.Width = textwidth.Cells(l.Text)
+				r.tryReplace(i, l)
+			case l.Moment.Mark != "" && !r.repeatsViolation(i):
+				r.tryReplace(i, r.inWords(l))
+			}
+		}
+		for _, l := range slices.Backward(optional) { // an outcome comes after its attempt, and says more
+			if l.Class != class {
+				continue
+			}
+			hasWords := l.Moment.Mark != "" && r.tryInsert(r.inWords(l))
+			if !hasWords && l.Text != "" {
+				r.tryInsert(l)
+			}
+		}
+	}
+	for i, l := range r.Labels { // what room is left goes to the words that were truncated or left out
+		if l.truncated || l.Class == Note {
+			l.Text, l.truncated = strings.Join(strings.Fields(l.Moment.Mark), " "), false
+			l.Width = textwidth.Cells(l.Text)
+			r.tryReplace(i, l)
+		}
+	}
+	return r
+}
+
+// repeatsViolation reports whether label i is a violation with the same words as the label before it.
+func (r *Row) repeatsViolation(i int) bool {
+	return i > 0 && r.Labels[i].Class == Violation && r.Labels[i-1].Class == Violation && r.Labels[i-1].Moment.Mark == r.Labels[i].Moment.Mark
+}
+
+// inWords returns the label with its moment's words instead of a symbol.
+func (r *Row) inWords(l Label) Label {
+	l.Text = strings.Join(strings.Fields(l.Moment.Mark), " ")
+	if limit := max(shortLabelWidth, r.Width/6); textwidth.Cells(l.Text) > limit {
+		l.Text = ansi.Truncate(l.Text, limit, "")
+		if end := strings.LastIndexByte(l.Text, ' '); end > 0 {
+			l.Text = strings.TrimRight(l.Text[:end], ",;:.")
+		}
+		l.Text, l.truncated = l.Text+"…", true
+	}
+	l.Width = textwidth.Cells(l.Text)
+	return l
+}
+
+// collectLabels returns the labels that need a cell, in order, and for each column the best of the others.
+// All are symbols so far.
+func (r *Row) collectLabels(o *Outline) (essential, optional []Label) {
+	optional = slices.Repeat([]Label{{Class: unlabelled}}, r.Width)
+	for _, m := range o.Moments {
+		class := m.Class()
+		if class == unlabelled {
+			continue
+		}
+		l := Label{Width: 1, Text: symbols[class], Class: class, Step: m.Stop, Moment: m}
+		if class == Fault && m.isOfLinks {
+			l.Text = cutSymbol
+		}
+		if best := &optional[r.evenColumn(l.Step)]; class <= Recovery {
+			essential = append(essential, l)
+		} else if class <= best.Class {
+			*best = l
+		}
+	}
+	for _, step := range o.Forks {
+		essential = append(essential, Label{Width: 1, Text: symbols[Fork], Class: Fork, Step: step})
+	}
+	slices.SortStableFunc(essential, func(a, b Label) int { return cmp.Compare(a.Step, b.Step) })
+	for class := Recovery; class > Fault && len(essential) > r.Width*3/4; class-- {
+		essential = slices.DeleteFunc(essential, func(l Label) bool { return l.Class == class })
+	}
+	if len(essential) > r.Width {
+		essential = slices.CompactFunc(essential, func(a, b Label) bool { return r.evenColumn(a.Step) == r.evenColumn(b.Step) })
+	}
+	return essential, optional
+}
+
+// evenColumn returns the column of a step if there were no labels.
+func (r *Row) evenColumn(step int) int { return min(step, r.Span) * (r.Width - 1) / r.Span }
+
+// gapBetween returns the cells of track that must stay between two neighbouring labels.
+func gapBetween(a, b *Label) int {
+	switch {
+	case a.Class == Repetition || b.Class == Repetition:
+		return 3
+	case a.Class > Recovery || b.Class > Recovery:
+		return 2
+	case a.Width > 1 || b.Width > 1:
+		return 1
+	}
+	return 0
+}
+
+// place sets the columns of the labels, and returns how far the worst is from its even column. It is
+// more than the width if they do not fit.
+func (r *Row) place(labels []Label) (shift int) {
+	for i := range labels {
+		l := &labels[i]
+		l.X = max(0, r.evenColumn(l.Step)-l.Width/2)
+		if i > 0 {
+			before := &labels[i-1]
+			l.X = max(l.X, before.X+before.Width+gapBetween(before, l))
+		}
+	}
+	end := r.Width
+	if len(labels) < r.Width {
+		end-- // for the cursor
+	}
+	for i := range slices.Backward(labels) {
+		l := &labels[i]
+		l.X = min(l.X, end-l.Width)
+		if i+1 < len(labels) {
+			l.X = min(l.X, labels[i+1].X-l.Width-gapBetween(l, &labels[i+1]))
+		}
+		even := r.evenColumn(l.Step)
+		shift = max(shift, l.X-even, even-(l.X+l.Width-1))
+	}
+	if len(labels) > 0 && labels[0].X < 0 {
+		return r.Width + 1
+	}
+	return shift
+}
+
+// tryReplace is tryLabels with another label at index i.
+func (r *Row) tryReplace(i int, l Label) bool {
+	return r.tryLabels(slices.Replace(slices.Clone(r.Labels), i, i+1, l), l)
+}
+
+// tryLabels adopts the labels if they fit, and reports whether it did. Whole words may push the others far
+// aside, but a new label that is truncated only a little.
+func (r *Row) tryLabels(labels []Label, added Label) bool {
+	tolerance := r.Width / 2
+	if added.truncated {
+		tolerance = r.Width / 10
+	}
+	tolerance = max(tolerance, r.place(r.Labels))
+	if r.place(labels) > tolerance {
+		return false
+	}
+	r.Labels = labels
+	return true
+}
+
+// tryInsert is tryLabels with one more label. A repetition is not worth moving another label for.
+func (r *Row) tryInsert(l Label) bool {
+	i, _ := slices.BinarySearchFunc(r.Labels, l.Step+1, func(other Label, step int) int { return cmp.Compare(other.Step, step) })
+	l.X = r.evenColumn(l.Step)
+	if l.Class == Repetition {
+		touchesLeft := i > 0 && r.Labels[i-1].X+r.Labels[i-1].Width+gapBetween(&r.Labels[i-1], &l) > l.X
+		touchesRight := i < len(r.Labels) && l.X+l.Width+gapBetween(&l, &r.Labels[i]) > r.Labels[i].X
+		if touchesLeft || touchesRight {
+			return false
+		}
+	}
+	return r.tryLabels(slices.Insert(slices.Clone(r.Labels), i, l), l)
+}
+
+// stretch is the track between two labels: so many cells from x, for so many steps from step.
+type stretch struct{ x, cells, step, steps int }
+
+// stretchBefore returns the track before label i, or after the last label if there is none.
+func (r *Row) stretchBefore(i int) stretch {
+	var s stretch
+	if i > 0 {
+		before := &r.Labels[i-1]
+		s.x, s.step = before.X+before.Width, before.Step+1
+	}
+	s.cells, s.steps = r.Width-s.x, r.Span+1-s.step
+	if i < len(r.Labels) {
+		s.cells, s.steps = r.Labels[i].X-s.x, r.Labels[i].Step-s.step
+	}
+	return s
+}
+
+// Column returns the column of a step: that of its label, if it has one.
+func (r *Row) Column(step int) int {
+	i, hasLabel := slices.BinarySearchFunc(r.Labels, step, func(l Label, step int) int { return cmp.Compare(l.Step, step) })
+	if hasLabel {
+		return r.Labels[i].X
+	}
+	if step >= r.Span {
+		return r.Width - 1
+	}
+	s := r.stretchBefore(i)
+	offset := ((step-s.step)*s.cells + s.steps - 1) / s.steps
+	return max(0, s.x+min(offset, s.cells-1))
+}
+
+// LabelAt returns the label that covers a column, or nil.
+func (r *Row) LabelAt(x int) *Label {
+	for i := range r.Labels {
+		if l := &r.Labels[i]; x >= l.X && x < l.X+l.Width {
+			return l
+		}
+	}
+	return nil
+}
+
+// StepAt returns the step that a column stands for. Beyond the known steps it is the last of them.
+func (r *Row) StepAt(x int) int {
+	x = max(0, min(x, r.Width-1))
+	i := slices.IndexFunc(r.Labels, func(l Label) bool { return x < l.X+l.Width })
+	switch {
+	case i >= 0 && x >= r.Labels[i].X:
+		return r.Labels[i].Step
+	case x == r.Width-1:
+		return r.End
+	case i < 0:
+		i = len(r.Labels)
+	}
+	s := r.stretchBefore(i)
+	if s.steps <= 0 {
+		return min(r.End, s.step+s.steps)
+	}
+	return min(r.End, s.step+(x-s.x)*s.steps/s.cells)
+}
+
+// Ahead is the click target of a step that the script has yet to play.
+type Ahead int

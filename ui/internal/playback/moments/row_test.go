@@ -1,0 +1,96 @@
+package moments
+
+import (
+	"math/rand/v2"
+	"slices"
+	"strconv"
+	"testing"
+
+	"synod/ui/internal/playback/explain"
+)
+
+func momentAt(step int, kind explain.Kind, mark string) *Moment {
+	return &Moment{Moment: explain.Moment{Kind: kind, Mark: mark}, First: step, Stop: step, Step: step}
+}
+
+// randomOutline returns a run with bursts of moments of all kinds, of which at most so many are faults.
+func randomOutline(random *rand.Rand, faults int) Outline {
+	o := Outline{End: 1 + random.IntN(3000), Growing: random.IntN(2) == 0}
+	for step := 1; step <= o.End; step += 1 + random.IntN(2)*random.IntN(40) {
+		kind := explain.Kind(1 + random.IntN(int(explain.Request)))
+		if kind == explain.Fault && faults == 0 {
+			continue
+		}
+		if kind == explain.Fault {
+			faults--
+		}
+		m := momentAt(step, kind, "word "+strconv.Itoa(step))
+		m.Routine = !m.isIncident() && random.IntN(2) == 0
+		o.Moments = append(o.Moments, m)
+	}
+	for range random.IntN(4) {
+		o.Forks = append(o.Forks, random.IntN(o.End))
+	}
+	return o
+}
+
+func TestEveryFaultHasACell(t *testing.T) {
+	random := rand.New(rand.NewPCG(1, 2))
+	for range 200 {
+		o := randomOutline(random, 40)
+		row := o.LayOut(60)
+		for _, m := range o.Moments {
+			if got := row.StepAt(row.Column(m.Stop)); m.Kind == explain.Fault && got != m.Stop {
+				t.Fatalf("the cell of the fault at step %d leads to step %d; labels: %v", m.Stop, got, row.Labels)
+			}
+		}
+	}
+}
+
+func TestRowKeepsOrderAtAnyWidth(t *testing.T) {
+	random := rand.New(rand.NewPCG(3, 4))
+	for range 300 {
+		o := randomOutline(random, 500)
+		row, free := o.LayOut(1+random.IntN(120)), 0
+		for _, l := range row.Labels {
+			if l.X < free || l.X+l.Width > row.Width {
+				t.Fatalf("label %+v overlaps another or leaves a row of width %d", l, row.Width)
+			}
+			free = l.X + l.Width
+		}
+		for x := 1; x < row.Width; x++ {
+			if left, right := row.StepAt(x-1), row.StepAt(x); left > right || right > o.End {
+				t.Fatalf("columns %d and %d have steps %d and %d of %d, want them in order", x-1, x, left, right, o.End)
+			}
+		}
+		for step := 1; step <= o.End; step++ {
+			if before, x := row.Column(step-1), row.Column(step); before > x || x >= row.Width {
+				t.Fatalf("steps %d and %d are in columns %d and %d of %d, want them in order", step-1, step, before, x, row.Width)
+			}
+		}
+	}
+}
+
+func TestLabelsAreWordsWhereTheyFit(t *testing.T) {
+	o := Outline{End: 40, Moments: []*Moment{momentAt(10, explain.Decided, "★ chosen"), momentAt(30, explain.Fault, "A1 down")}}
+	for width, want := range map[int][2]string{60: {"★ chosen", "A1 down"}, 12: {"★", "A1 down"}, 7: {"★", "▼"}} {
+		labels := o.LayOut(width).Labels
+		if len(labels) != 2 || labels[0].Text != want[0] || labels[1].Text != want[1] {
+			t.Errorf("labels at width %d = %+v, want %q", width, labels, want)
+		}
+	}
+}
+
+func TestCloseMomentsKeepTheirWordsWhileThereIsRoom(t *testing.T) {
+	o := Outline{End: 60, Forks: []int{50}, Leaving: map[int]string{50: "b"}, Moments: []*Moment{
+		momentAt(20, explain.Decided, "★ pear"), momentAt(21, explain.Fault, "A1 down"), momentAt(22, explain.Fault, "partition"),
+		momentAt(23, explain.Fault, "A2 down"), momentAt(24, explain.Decided, "★ fig"),
+	}}
+	var got []string
+	for _, l := range o.LayOut(64).Labels {
+		got = append(got, l.Text)
+	}
+	if want := []string{"★ pear", "A1 down", "partition", "A2 down", "★ fig", "┳b"}; !slices.Equal(got, want) {
+		t.Errorf("labels = %q, want %q", got, want)
+	}
+}

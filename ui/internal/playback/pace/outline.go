@@ -1,0 +1,98 @@
+package pace
+
+import (
+	"slices"
+
+	"synod/engine/script"
+	"synod/ui/internal/playback/moments"
+)
+
+// forecastSlice is how many entries LookAhead plays in one go: a whole scenario, or a few milliseconds'
+// worth of a long recording.
+const forecastSlice = 200
+
+// lookahead is the forecast for the script's entries from the player's position up to where the script
+// goes back or ends.
+type lookahead struct {
+	forecast *moments.Forecast // nil if there is none
+	next     int               // the index of the player's next entry
+	end      int               // the index after the last entry of the forecast
+}
+
+// Outline returns the whole current run: the steps taken, and those that the script has yet to play
+// with the key moments that LookAhead has found among them.
+func (p *Pacer) Outline() moments.Outline {
+	s := p.session
+	o := s.Moments.Outline(s.Time)
+	if q := s.Question(); q != nil { // what the script says after a question may give its answer away
+		step := s.Time.Cursor().Step
+		o.Moments = slices.DeleteFunc(o.Moments, func(m *moments.Moment) bool {
+			return m.Note != nil && m.Note.Kind != script.Mark && m.Step >= step
+		})
+	}
+	tip := s.Time.Line()[o.End]
+	if tip != s.Player.At() {
+		o.Growing = tip.Timing.Timed() || s.Free
+		return o
+	}
+	if s.Coming() == nil {
+		o.Growing = o.End == 0
+		return o
+	}
+	p.trackPlayer()
+	if f := p.lookahead.forecast; f != nil {
+		o.Moments = append(o.Moments, f.After(o.End)...)
+	}
+	o.End += s.Player.Left()
+	return o
+}
+
+// LookAhead finds a few more of the key moments that the script has yet to play. It finds none if
+// they would give away the answer to a question.
+func (p *Pacer) LookAhead() {
+	s, l := p.session, &p.lookahead
+	if s.Coming() == nil {
+		l.forecast = nil
+		return
+	}
+	p.trackPlayer()
+	if l.end <= l.next {
+		rest := s.Script.Entries[l.next:]
+		if i := slices.IndexFunc(rest, func(e script.Entry) bool { return e.Kind == script.Back }); i >= 0 {
+			rest = rest[:i]
+		}
+		l.end = l.next + len(rest)
+		hasQuestions := slices.ContainsFunc(rest, func(e script.Entry) bool { return e.Kind == script.Ask || e.Kind == script.Try })
+		if !hasQuestions && s.Question() == nil && s.Script.Head.Lesson.ID == "" {
+			l.forecast = s.Moments.NewForecast(s.Player.At(), rest)
+		}
+	}
+	if l.forecast != nil {
+		l.forecast.Extend(forecastSlice)
+	}
+}
+
+// IsLookingAhead reports whether LookAhead has more to find.
+func (p *Pacer) IsLookingAhead() bool {
+	return p.lookahead.forecast != nil && !p.lookahead.forecast.IsDone()
+}
+
+// ForgetForecast drops what LookAhead has found.
+func (p *Pacer) ForgetForecast() { p.lookahead.forecast, p.lookahead.end = nil, 0 }
+
+// trackPlayer updates the index of the player's next entry, and drops a forecast that it has passed.
+func (p *Pacer) trackPlayer() {
+	l, entries, next := &p.lookahead, p.session.Script.Entries, p.session.Coming()
+	for range 2 { // the second round is for a script that has been edited
+		for l.next < len(entries) && &entries[l.next] != next {
+			l.next++
+		}
+		if l.next < len(entries) {
+			break
+		}
+		*l = lookahead{}
+	}
+	if l.next >= l.end {
+		l.forecast = nil
+	}
+}

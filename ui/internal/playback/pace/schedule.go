@@ -1,0 +1,168 @@
+package pace
+
+import (
+	"cmp"
+	"math"
+	"slices"
+	"strings"
+	"time"
+
+	"synod/engine"
+	"synod/engine/script"
+	"synod/ui/internal/file/recfile"
+	"synod/ui/internal/playback/moments"
+)
+
+// Schedule decides what a viewer of a script sees, and when. The editor, replays, pages and animations
+// all follow it, so they have the same length. It is computed only as far as it is asked for.
+//
+// Steps keep their recorded time, or take a second, divided by the header's speed. The picture stands
+// still until the author's text can be read and, unless the header turns pauses off, at key moments.
+type Schedule struct {
+	reader      *stepReader
+	first, last int // the numbers of moves before the first and the last step
+	speed       float64
+	pauses      bool
+
+	steps      []*Step
+	isComplete bool
+	captions   captionTrack
+	action     string
+	actionLeft time.Duration
+}
+
+// ToEnd is the last move of a schedule that ends with its script.
+const ToEnd = math.MaxInt
+
+const (
+	untimedStep = time.Second
+	actionTime  = 2500 * time.Millisecond // how long a fault's key is shown
+)
+
+// NewSchedule returns the schedule from one move of a script to another; 0 is the start. It ignores
+// the header's trim.
+func NewSchedule(s *script.Script, start *engine.World, first, last int) *Schedule {
+	return &Schedule{reader: newStepReader(s, start), first: first, last: last, speed: cmp.Or(s.Head.Speed, 1), pauses: !s.Head.NoPauses}
+}
+
+// ScheduleOf returns the schedule of the trimmed part of a script, as exports show it. It fails if that
+// part is empty.
+func ScheduleOf(s *script.Script, start *engine.World) (*Schedule, error) {
+	if !recfile.IsTrimmed(&s.Head) {
+		return NewSchedule(s, start, 0, ToEnd), nil
+	}
+	player := script.NewPlayer(s, start)
+	s = player.Script() // with one entry for each step
+	if !slices.ContainsFunc(s.Entries, func(e script.Entry) bool { return e.Kind == script.Back }) {
+		begin, end, err := recfile.TrimmedSteps(&s.Head, s.Choices())
+		return NewSchedule(s, start, begin, end), err
+	}
+	player.Timeline().EnableEviction()
+	var events []script.Event
+	for event, ok := player.Next(); ok; event, ok = player.Next() {
+		events = append(events, event)
+	}
+	begin, end, err := recfile.TrimmedSteps(&s.Head, player.At().Step)
+	if err != nil {
+		return nil, err
+	}
+	return NewSchedule(recfile.Cut(s, events, player.At().Line(), begin, end), start, begin, end), nil
+}
+
+// AtSpeed returns a copy of a script for a viewer who plays it at a multiple of its own speed; 0 means 1.
+// Like a running cluster, it does not pause above normal speed.
+func AtSpeed(s *script.Script, factor float64, noPauses bool) *script.Script {
+	adjusted := *s
+	adjusted.Head.Speed = cmp.Or(s.Head.Speed, 1) * cmp.Or(factor, 1)
+	adjusted.Head.NoPauses = s.Head.NoPauses || noPauses || factor > 1
+	return &adjusted
+}
+
+// From returns the schedule that starts at step i of this one.
+func (s *Schedule) From(i int) *Schedule {
+	return &Schedule{reader: s.reader, first: s.first + i, last: s.last, speed: s.speed, pauses: s.pauses}
+}
+
+// IsNarrated reports whether the script has narration or a question.
+func (s *Schedule) IsNarrated() bool { return s.reader.isNarrated }
+
+// Step returns step i, from 0, or nil if there is none.
+func (s *Schedule) Step(i int) *Step {
+	for !s.isComplete && (len(s.steps) <= i || s.captions.mayChange(i)) {
+		s.planStep()
+	}
+	if i >= len(s.steps) {
+		return nil
+	}
+	return s.steps[i]
+}
+
+// Steps returns all steps.
+func (s *Schedule) Steps() []*Step {
+	s.Step(ToEnd)
+	return s.steps
+}
+
+// Length returns how long playing takes.
+func (s *Schedule) Length() (length time.Duration) {
+	for _, st := range s.Steps() {
+		length += st.Length()
+	}
+	return length
+}
+
+// planStep adds the next step.
+func (s *Schedule) planStep() {
+	moves := s.first + len(s.steps)
+	st := s.reader.read(moves)
+	var next *Step
+	if moves < s.last {
+		next = s.reader.read(moves + 1)
+	}
+	s.isComplete = next == nil
+	if st == nil {
+		return
+	}
+	s.reader.findMoment(st, next)
+	st.Holds = readingTimes(st.Text)
+	if next != nil && next.isTimed() {
+		st.Travel = s.scale(time.Duration(next.Point.Timing.Delay) * time.Millisecond)
+	} else {
+		st.Holds[0] = max(st.Holds[0], s.scale(untimedStep))
+	}
+	s.steps = append(s.steps, st)
+	s.captions.assign(s.steps, s.pauses, s.isComplete)
+
+	if st.Action != "" {
+		s.action, s.actionLeft = st.Action, actionTime
+	}
+	if s.actionLeft > 0 {
+		st.Action = s.action
+	}
+	s.actionLeft -= st.Length()
+}
+
+// scale returns how long d lasts at the schedule's speed, in the milliseconds that every format can hold.
+func (s *Schedule) scale(d time.Duration) time.Duration {
+	return time.Duration(float64(d) / s.speed).Round(time.Millisecond)
+}
+
+// readingTimes returns the Holds for the author's text at a step.
+func readingTimes(text []*script.Entry) []time.Duration {
+	holds := []time.Duration{0}
+	for _, e := range text {
+		if e.Kind == script.Ask {
+			holds[0] = max(holds[0], untimedStep) // for the step's outcome
+			question := e.Text
+			for _, a := range e.Answers {
+				question += " " + a.Text
+			}
+			holds = append(holds, moments.ReadingTime(question), moments.ReadingTime(e.Reason()))
+			continue
+		}
+		for paragraph := range strings.SplitSeq(e.Text, "\n") {
+			holds[len(holds)-1] += moments.ReadingTime(paragraph)
+		}
+	}
+	return holds
+}

@@ -1,0 +1,104 @@
+package pace
+
+import (
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"synod/engine/script"
+	"synod/presets"
+	"synod/ui/internal/playback/moments"
+	"synod/ui/run"
+)
+
+// recordCluster returns a cluster that has run with message loss and a crash.
+func recordCluster(t *testing.T, protocol, host string) *run.Session {
+	t.Helper()
+	s, err := run.Play(protocol, "", 3, presets.Protocols())
+	if err != nil {
+		t.Fatal(err)
+	}
+	s.StartRecording("test", protocol, nil)
+	s.Sim.Loss = 0.1
+	s.Advance(8 * time.Second)
+	if _, problem := s.Say("crash " + host); problem != "" {
+		t.Fatal(problem)
+	}
+	s.Advance(12 * time.Second)
+	return s
+}
+
+func scheduleOf(t *testing.T, s *run.Session, h script.Head) *Schedule {
+	t.Helper()
+	if err := s.EditHeader(h); err != nil {
+		t.Fatal(err)
+	}
+	snapshot, err := s.Snapshot()
+	if err != nil {
+		t.Fatal(err)
+	}
+	schedule, err := ScheduleOf(snapshot, s.Time.Start().State())
+	if err != nil {
+		t.Fatal(err)
+	}
+	return schedule
+}
+
+func TestEveryCaptionCanBeRead(t *testing.T) {
+	for protocol, host := range map[string]string{"paxos": "A1", "raft": "S1", "quorum": "A"} {
+		s := recordCluster(t, protocol, host)
+		s.Seek(9)
+		s.Say("> A note.")
+		for _, h := range []script.Head{{}, {NoPauses: true}, {Speed: 4}, {Speed: 4, NoPauses: true}} {
+			shown := map[*moments.Moment]time.Duration{}
+			schedule := scheduleOf(t, s, h)
+			for i := 0; schedule.Step(i) != nil; i++ {
+				shown[schedule.Step(i).Caption] += schedule.Step(i).Length()
+			}
+			delete(shown, nil)
+			if len(shown) == 0 {
+				t.Errorf("%s at speed %g has no caption", protocol, h.Speed)
+			}
+			for caption, got := range shown {
+				if want := moments.ReadingTime(CaptionText(caption)); got < want {
+					t.Errorf("%s at speed %g shows %q for %v, want %v", protocol, h.Speed, caption.Headline, got, want)
+				}
+			}
+		}
+	}
+}
+
+func TestLengthFollowsSpeedPausesAndNotes(t *testing.T) {
+	s := recordCluster(t, "paxos", "A1")
+	paused, plain, fast := scheduleOf(t, s, script.Head{}).Length(), scheduleOf(t, s, script.Head{NoPauses: true}).Length(), scheduleOf(t, s, script.Head{Speed: 2, NoPauses: true}).Length()
+	if plain > 24*time.Second || paused < plain+10*time.Second || fast > 14*time.Second {
+		t.Errorf("20 s last %v with pauses, %v without, and %v at double speed", paused, plain, fast)
+	}
+	s.Seek(0)
+	s.Say("> 提议者先向所有接受者发送准备消息，然后等待多数派的承诺。")
+	if got := scheduleOf(t, s, script.Head{}).Length() - paused; got < 5*time.Second {
+		t.Errorf("a note of 28 Chinese characters adds %v, want at least 5 s", got)
+	}
+}
+
+func TestOnlyFaultsOfUserAreActions(t *testing.T) {
+	s := recordCluster(t, "paxos", "A1")
+	for s.Time.Cursor().World.InFlight() == 0 {
+		s.Say("call P1 propose fig")
+		s.Advance(100 * time.Millisecond)
+	}
+	s.Say("restart A1")
+	m := s.Time.Cursor().World.Flight()[0].Message
+	s.Say("drop " + string(m.From) + ">" + string(m.To) + " " + m.Kind)
+	var actions []string
+	for _, st := range scheduleOf(t, s, script.Head{}).Steps() {
+		if st.Action != "" {
+			actions = append(actions, st.Action)
+		}
+	}
+	actions = slices.Compact(actions)
+	if len(actions) != 3 || actions[0] != "x  crash A1" || !strings.HasPrefix(actions[2], "d  drop ") {
+		t.Errorf("got the actions %q, want the crash, the restart and one drop", actions)
+	}
+}

@@ -1,0 +1,141 @@
+package pace
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"synod/engine"
+	"synod/engine/script"
+	"synod/engine/timeline"
+	"synod/ui/internal/playback/moments"
+	"synod/ui/internal/playback/sim"
+	"synod/ui/show"
+)
+
+// Step is the start of a script or one of its moves, with what a viewer sees there and for how long.
+type Step struct {
+	Point    *timeline.Point // on the schedule's own timeline
+	Text     []*script.Entry // the author's narration, chapter titles and questions
+	Chapters []string        // the titles of those that begin here
+	Moment   *moments.Moment // the key moment that is complete here, or nil
+	Caption  *moments.Moment // what is shown if there is no Text, or nil
+	Action   string          // a recent fault of the user's, with its key: "x  crash A1"
+
+	// Holds are the times for which the picture stands still. The first may be 0. Each question adds
+	// one to ask it, and one for the answer and the narration after it.
+	Holds []time.Duration
+	// Travel is the time after that in which the cluster runs on to the next step.
+	Travel time.Duration
+
+	isForward bool            // the move is a step, not a "back"
+	latest    *moments.Moment // the last key moment up to Point
+}
+
+// Length returns the time from this step to the next.
+func (st *Step) Length() time.Duration {
+	length := st.Travel
+	for _, hold := range st.Holds {
+		length += hold
+	}
+	return length
+}
+
+// isTimed reports whether the move to the step took simulated time.
+func (st *Step) isTimed() bool { return st.isForward && st.Point.Timing.Timed() }
+
+// stepReader plays a script on a timeline of its own, only as far as it is asked to.
+type stepReader struct {
+	player *script.Player
+	index  *moments.Index
+	sim    *sim.Sim
+	steps  []Step // without times and captions
+
+	isNarrated, hasChapters bool
+}
+
+func newStepReader(s *script.Script, start *engine.World) *stepReader {
+	has := func(kinds ...script.EntryKind) bool {
+		return slices.ContainsFunc(s.Entries, func(e script.Entry) bool { return slices.Contains(kinds, e.Kind) })
+	}
+	player := script.NewPlayer(s, start)
+	player.Timeline().EnableEviction()
+	r := &stepReader{player: player, index: moments.NewIndex(nil), sim: sim.New(player.Timeline())}
+	r.isNarrated, r.hasChapters = has(script.Narrate, script.Ask), has(script.Chapter)
+	r.addStep(Step{Point: player.At()})
+	return r
+}
+
+// read returns a copy of the step after so many moves, or nil if the script ends before it.
+func (r *stepReader) read(moves int) *Step {
+	for len(r.steps) <= moves {
+		before := r.player.At()
+		event, ok := r.player.Next()
+		if !ok {
+			return nil
+		}
+		st := Step{Point: event.Point, isForward: event.Entry.Kind == script.Choose && event.Point != before}
+		if st.isForward {
+			st.latest, st.Action = r.index.At(st.Point), r.describeFault(st.Point)
+		}
+		r.addStep(st)
+	}
+	st := r.steps[moves]
+	return &st
+}
+
+// addStep appends a step, with the text that follows it in the script.
+func (r *stepReader) addStep(st Step) {
+	for e := r.player.Upcoming(); e != nil && !e.Moves(); e = r.player.Upcoming() {
+		r.player.Next()
+		if slices.Contains([]script.EntryKind{script.Narrate, script.Chapter, script.Ask, script.Evidence}, e.Kind) {
+			st.Text = append(st.Text, e)
+		}
+		if e.Kind == script.Chapter {
+			st.Chapters = append(st.Chapters, show.Clean(e.Text))
+		}
+	}
+	r.steps = append(r.steps, st)
+}
+
+// faultKeys are the default keys with which the user injects each fault.
+var faultKeys = map[engine.Verb]string{
+	engine.CrashHost: "x", engine.RestartHost: "x", engine.DropMsg: "d", engine.DupMsg: "u",
+	engine.CutLink: "c", engine.PartitionHosts: "c", engine.HealLink: "&", engine.FireTimer: "*",
+}
+
+// describeFault returns the key and the action with which the user of a recording took the step to p,
+// or "" if that is no injected fault.
+func (r *stepReader) describeFault(p *timeline.Point) string {
+	c, key := p.Choice, faultKeys[p.Choice.Verb]
+	if key == "" || r.player.Script().Head.Encoding == 0 {
+		return ""
+	}
+	r.player.Timeline().Jump(p.Parent)
+	if !r.sim.IsInjected(sim.Event{Choice: c, Timing: p.Timing}) {
+		return ""
+	}
+	c.Text, c.N = "", 0
+	action := p.State().Protocol().Named(c.Line())
+	if c.Verb == engine.FireTimer {
+		action = "time out" + strings.TrimPrefix(action, c.Verb.String())
+	}
+	return key + "  " + show.Clean(action)
+}
+
+// findMoment sets the key moment that is complete at a step, and the chapter that it begins in a script
+// without text. next is nil for the last step.
+func (r *stepReader) findMoment(st, next *Step) {
+	m := st.latest
+	if m == nil || m.Stop != st.Point.Step {
+		return
+	}
+	if next != nil && next.latest != nil && next.latest.First == m.First && next.latest.Stop > m.Stop {
+		return
+	}
+	st.Moment = m
+	isLandmark := m.Class() <= moments.Decision || m.Mark != ""
+	if m.IsStop() && isLandmark && !r.isNarrated && !r.hasChapters {
+		st.Chapters = []string{strings.TrimSuffix(m.Headline, ".")}
+	}
+}

@@ -1,0 +1,196 @@
+// Package sim runs a cluster in simulated time. It is a discrete-event scheduler: messages have
+// latency, timers run down, and clients issue the requests of their workload. It never restarts a
+// host or heals a link.
+//
+// The scheduler only proposes the next choice; its caller takes it on the timeline. All due times
+// follow from the choices and timings on the path to the cursor, so rewinding and replaying a
+// recording restore them.
+package sim
+
+import (
+	"slices"
+	"time"
+
+	"synod/engine"
+	"synod/engine/timeline"
+	"synod/ui/internal/playback/playbook"
+)
+
+// Tick is the unit in which protocols declare durations. At normal speed, simulated time passes like
+// real time.
+const Tick = 100 * time.Millisecond
+
+// The default and the bounds of Settings.Latency.
+const (
+	DefaultLatency = 10 * Tick
+	MinLatency     = Tick
+	MaxLatency     = 100 * Tick
+)
+
+// Settings are the parameters of a simulation. They may change at any moment, and apply to the steps
+// that have not been taken yet.
+type Settings struct {
+	Seed    uint64
+	Latency time.Duration      // a message takes 0.8 to 1.3 times as long
+	Loss    float64            // the probability that a message is lost; FIFO links lose none
+	Clients bool               // clients issue requests by themselves
+	Slow    *playbook.Slowdown // the one that is switched on, or nil; the caller turns it into Sim.Delays
+}
+
+// Sim is the scheduler of one timeline. It schedules the steps after the cursor.
+type Sim struct {
+	Settings
+	// Delays, if set, bans the steps that are put off for now, although they are due. The user may
+	// still take them.
+	Delays *engine.Menu
+
+	timeline    *timeline.Timeline
+	at          *timeline.Point // the point that current and elapsed belong to
+	current     *schedule
+	elapsed     time.Duration // since the step to at
+	checkpoints map[*timeline.Point]*schedule
+}
+
+// checkpointInterval is the number of steps between the schedules that are kept. Any other is
+// recomputed from the previous checkpoint.
+const checkpointInterval = timeline.Window / 4
+
+// New returns a scheduler for a timeline, with the default latency, no loss and no client traffic.
+func New(t *timeline.Timeline) *Sim {
+	return &Sim{Settings: Settings{Seed: 1, Latency: DefaultLatency}, timeline: t, checkpoints: map[*timeline.Point]*schedule{}}
+}
+
+// Event is a choice that is due.
+type Event struct {
+	Choice engine.Choice
+	Timing timeline.Timing
+}
+
+// Next returns the earliest event after the cursor, or false if nothing is scheduled. The error
+// reports a panic in the protocol's declarations.
+func (s *Sim) Next() (e Event, ok bool, err error) {
+	sc := s.sync()
+	c, at, ok := sc.nextEvent(s.Settings, sc.now+s.elapsed, s.isDelayed)
+	if wait, needed := sc.clockWait(c, at); ok && needed {
+		c = wait
+	}
+	return Event{c, s.timingAfter(at - sc.now)}, ok, sc.err
+}
+
+// PutsOffStep reports whether a step that would happen by itself is kept back by Delays.
+func (s *Sim) PutsOffStep() bool {
+	sc := s.sync()
+	if s.Delays == nil || sc.err != nil {
+		return false
+	}
+	_, _, found := sc.nextEvent(s.Settings, sc.now+s.elapsed, func(c engine.Choice) bool { return !s.isDelayed(c) })
+	return found
+}
+
+// isDelayed reports whether c is put off at the cursor.
+func (s *Sim) isDelayed(c engine.Choice) bool {
+	return s.Delays != nil && s.current.world.Bars(s.Delays, c)
+}
+
+// Inject returns the events that take the user's choice c now: c itself, preceded by a wait if it
+// needs the clocks to catch up.
+func (s *Sim) Inject(c engine.Choice) []Event {
+	sc := s.sync()
+	if wait, needed := sc.clockWait(c, sc.now+s.elapsed); needed {
+		return []Event{{wait, s.timingAfter(s.elapsed)}, {c, s.timingAfter(0)}}
+	}
+	return []Event{{c, s.timingAfter(s.elapsed)}}
+}
+
+// Request returns the request that a node's workload would issue now, or false if it has none.
+func (s *Sim) Request(node engine.NodeID) (engine.Choice, bool) {
+	for _, r := range s.sync().requests {
+		if r.choice.From == node {
+			return r.choice, true
+		}
+	}
+	return engine.Choice{}, false
+}
+
+// Until returns the time from now until a step with the given timing is due after the cursor.
+func (s *Sim) Until(t timeline.Timing) time.Duration {
+	s.sync()
+	return max(0, delayOf(t)-s.elapsed)
+}
+
+// Pass lets time pass without an event. d must not exceed the time until the next step.
+func (s *Sim) Pass(d time.Duration) {
+	s.sync()
+	s.elapsed += max(0, d)
+}
+
+// NoteMove must be called when the cursor may have moved. After a move, the present is the moment of
+// the cursor's step.
+func (s *Sim) NoteMove() {
+	if s.timeline.Cursor() != s.at {
+		s.elapsed = 0
+	}
+}
+
+// Adopt takes the seed and the latency from a timed step, such as the next one of a recording.
+func (s *Sim) Adopt(t timeline.Timing) { s.Seed, s.Latency = t.Seed, latencyOf(t) }
+
+// timingAfter returns the timing of a step that follows the cursor after delay. The delay is rounded
+// down, so a step at the present moment never overtakes an event that is still due.
+func (s *Sim) timingAfter(delay time.Duration) timeline.Timing {
+	latency := min(max(s.Latency, MinLatency), MaxLatency)
+	return timeline.Timing{Delay: delay.Milliseconds(), Latency: latency.Milliseconds(), Seed: s.Seed}
+}
+
+func delayOf(t timeline.Timing) time.Duration { return time.Duration(t.Delay) * time.Millisecond }
+
+func latencyOf(t timeline.Timing) time.Duration {
+	return min(time.Duration(t.Latency)*time.Millisecond, MaxLatency)
+}
+
+// sync returns the schedule at the cursor.
+func (s *Sim) sync() *schedule {
+	p := s.timeline.Cursor()
+	switch {
+	case p == s.at && p.Timing.Timed():
+		return s.current
+	case p.Timing.Timed():
+		s.current = s.scheduleAt(p)
+	default:
+		timing := s.timingAfter(0)
+		if next := s.timeline.Next(); next != nil && next.Timing.Timed() {
+			timing.Seed, timing.Latency = next.Timing.Seed, next.Timing.Latency
+		}
+		if p != s.at || s.current.timing != timing {
+			s.current = startSchedule(p, timing)
+		}
+	}
+	s.at = p
+	return s.current
+}
+
+// scheduleAt computes the schedule at the timed point p from the nearest known one before it.
+func (s *Sim) scheduleAt(p *timeline.Point) *schedule {
+	var path []*timeline.Point
+	var sc *schedule
+	for ; sc == nil; p = p.Parent {
+		switch {
+		case !p.Timing.Timed():
+			sc = startSchedule(p, path[len(path)-1].Timing)
+		case p == s.at:
+			sc = s.current
+		case s.checkpoints[p] != nil:
+			sc = s.checkpoints[p]
+		default:
+			path = append(path, p)
+		}
+	}
+	var step engine.Step
+	for _, p := range slices.Backward(path) {
+		sc = sc.after(p, &step)
+		if p.Step%checkpointInterval == 0 {
+			s.checkpoints[p] = sc
+		}
+	}
+	return sc
+}

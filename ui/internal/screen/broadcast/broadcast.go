@@ -1,0 +1,253 @@
+// Package broadcast is the presenter's side of a live lecture. It publishes the run on the screen,
+// without the speaker's notes or the answers to open questions, and counts the audience's votes.
+package broadcast
+
+import (
+	"cmp"
+	"encoding/json"
+	"fmt"
+	"reflect"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	tea "charm.land/bubbletea/v2"
+
+	"synod/engine"
+	"synod/engine/script"
+	"synod/ui/cards"
+	"synod/ui/internal/screen/runview"
+	"synod/ui/live"
+	"synod/ui/run"
+)
+
+// Config is where a lecture is published. It mirrors ui.Lecture.
+type Config struct {
+	Feed  *live.Feed
+	Room  *live.Room
+	Cards *live.Feed
+	URL   string
+	Reach string
+}
+
+// Lecture tracks what the audience has been sent. A nil Lecture has no audience; all methods accept one.
+type Lecture struct {
+	config Config
+
+	lastEvent  live.Event // without its text, for detecting changes
+	lastCard   live.Event
+	lastNumber int  // of the latest poll, counted over all runs
+	failing    bool // the last write to the feed failed
+
+	// The rest is about the current run.
+	recording *run.Recording
+	sent      int                     // bytes of the recording
+	polls     map[*script.Entry]int   // the number of each question's poll
+	counts    map[*script.Entry][]int // votes per answer, once they are shown
+	revealed  map[*script.Entry]bool  // the right answer was sent
+	cards     *cards.Shown
+}
+
+// New returns a lecture that has published nothing yet.
+func New(config Config) *Lecture { return &Lecture{config: config} }
+
+// AudienceMsg signals that followers have joined, left or voted.
+type AudienceMsg struct{}
+
+// audienceInterval limits how often audience changes cause a redraw.
+const audienceInterval = 100 * time.Millisecond
+
+// WatchAudience returns the command that waits for the next AudienceMsg, or nil.
+func (l *Lecture) WatchAudience() tea.Cmd {
+	if l == nil || l.config.Room == nil {
+		return nil
+	}
+	return func() tea.Msg {
+		<-l.config.Room.News()
+		time.Sleep(audienceInterval)
+		return AudienceMsg{}
+	}
+}
+
+// AudienceStatus returns "live" and the number of followers, for the header.
+func (l *Lecture) AudienceStatus() string {
+	switch {
+	case l == nil:
+		return ""
+	case l.config.Room == nil:
+		return "live"
+	}
+	return fmt.Sprintf("live: %d", l.config.Room.Tally().Pages)
+}
+
+// isPolling reports whether votes on a question are being collected and not shown yet.
+func (l *Lecture) isPolling(q *script.Entry) bool {
+	return l != nil && l.config.Room != nil && l.polls[q] != 0 && l.counts[q] == nil
+}
+
+// VoteStatus describes how many have voted on a question; "" without a poll or an audience.
+func (l *Lecture) VoteStatus(q *script.Entry) string {
+	if !l.isPolling(q) {
+		return ""
+	}
+	tally := l.config.Room.Tally()
+	if tally.Pages == 0 {
+		return ""
+	}
+	return fmt.Sprintf("%d of %d have answered", tally.Answered(), max(tally.Pages, tally.Answered()))
+}
+
+// ShowVotes ends the poll on a question and makes its result visible. It reports false if there is
+// no such poll or nobody has voted.
+func (l *Lecture) ShowVotes(q *script.Entry) bool {
+	if !l.isPolling(q) {
+		return false
+	}
+	tally := l.config.Room.Tally()
+	if tally.Question != l.polls[q] || tally.Answered() == 0 {
+		return false
+	}
+	l.counts[q] = tally.Counts
+	return true
+}
+
+// Counts returns the visible poll results of the current run, by question.
+func (l *Lecture) Counts() map[*script.Entry][]int {
+	if l == nil {
+		return nil
+	}
+	return l.counts
+}
+
+// Publish sends what has changed in a run, which may be nil, and in the comparison that pairing
+// returns. A covered step is held back until it is revealed.
+// Of consecutive failures only the first is returned.
+func (l *Lecture) Publish(r *runview.Run, pairing func() *runview.Pairing) error {
+	if l == nil || r == nil || r.IsCovered() {
+		return nil
+	}
+	newRun := l.recording != r.Record
+	if newRun {
+		l.recording, l.sent, l.cards = r.Record, 0, nil
+		l.polls, l.counts, l.revealed = map[*script.Entry]int{}, map[*script.Entry][]int{}, map[*script.Entry]bool{}
+	}
+	points, at := r.Time.Line(), r.Time.Cursor()
+	event := live.Event{At: r.Record.ID(at), End: r.Record.ID(points[len(points)-1]), Labels: at.World.System().Labels()}
+	for _, q := range r.Questions() {
+		if r.Answers[q] > 0 {
+			l.ShowVotes(q)
+		}
+		event.Told = append(event.Told, live.Told{Answer: r.Answers[q], Counts: l.counts[q]})
+	}
+	pair := pairing()
+	event.Beside = l.describePairing(r, pair)
+	event.Ask, event.Asked = l.updatePoll(r), r.Question() != nil
+	event.Seen = event.Asked && !r.Withholds()
+	text := l.takeUnsentText(r)
+	if text == "" && reflect.DeepEqual(event, l.lastEvent) {
+		return nil
+	}
+	l.lastEvent = event
+	event.Text = text
+	if newRun {
+		event.Run = cmp.Or(r.Name, "run")
+	}
+	event.Right = l.takeRevealedAnswers(r)
+	err := l.config.Feed.Put(event)
+	l.publishCard(r, pair, event.Ask)
+	wasFailing := l.failing
+	l.failing = err != nil
+	if wasFailing {
+		return nil
+	}
+	return err
+}
+
+// updatePoll opens a poll on the script's open question and returns its number. If there is no
+// such question, or its result is shown, it closes the poll and returns 0.
+func (l *Lecture) updatePoll(r *runview.Run) int {
+	number, answers := 0, 0
+	if q := r.Question(); q != nil && l.counts[q] == nil && (q == r.Guest() || slices.Contains(r.Questions(), q)) {
+		if l.polls[q] == 0 {
+			l.lastNumber++
+			l.polls[q] = l.lastNumber
+		}
+		number, answers = l.polls[q], len(q.Answers)
+	}
+	if l.config.Room != nil {
+		l.config.Room.Ask(number, answers)
+	}
+	return number
+}
+
+var (
+	speakerNoteLine = regexp.MustCompile(`(?m)^[!#].*\n`)
+	stepLine        = regexp.MustCompile(`(?m)^(back|` + strings.Join(engine.Verbs(), "|") + `) `)
+)
+
+// takeUnsentText returns the new part of the recording, with questions masked and speaker notes
+// and comments removed, and marks it as sent. It stops after an open question, because the narration that
+// follows may give the answer away.
+func (l *Lecture) takeUnsentText(r *runview.Run) string {
+	text := r.Record.Text()[l.sent:]
+	if q := cmp.Or(r.Question(), r.Later()); q != nil {
+		question := q.String() + "\n"
+		if i := strings.LastIndex(text, question); i >= 0 && !stepLine.MatchString(text[i+len(question):]) {
+			text = text[:i+len(question)]
+		}
+	}
+	l.sent += len(text)
+	for _, q := range r.Questions() {
+		text = strings.ReplaceAll(text, q.String()+"\n", cards.Masked(q).String()+"\n")
+	}
+	return speakerNoteLine.ReplaceAllString(text, "")
+}
+
+// takeRevealedAnswers returns the unmasked text of the questions answered since the last call, by index.
+func (l *Lecture) takeRevealedAnswers(r *runview.Run) map[int]string {
+	var unmasked map[int]string
+	for i, q := range r.Questions() {
+		if r.Answers[q] == 0 || l.revealed[q] {
+			continue
+		}
+		if unmasked == nil {
+			unmasked = map[int]string{}
+		}
+		unmasked[i], l.revealed[q] = q.String(), true
+	}
+	return unmasked
+}
+
+// publishCard sends the current step as a self-contained card, for pages that do not run the program.
+func (l *Lecture) publishCard(r *runview.Run, pair *runview.Pairing, poll int) {
+	if l.config.Cards == nil {
+		return
+	}
+	if l.cards == nil {
+		l.cards = cards.Show(r.Session)
+	}
+	first := l.cards.Card(r.Session, l.counts)
+	var shown any = first
+	if pair != nil {
+		shown = l.cards.Compare(first, r.Session, cards.Pair{Second: pair.Second, At: pair.Right, Asks: pair.Question != nil, Contrast: pair.Contrast})
+	}
+	card, err := json.Marshal(shown)
+	if err != nil {
+		panic(err) // a card holds only strings and numbers
+	}
+	l.lastCard = live.Event{Run: cmp.Or(r.Name, "run"), At: l.lastEvent.At, Ask: poll, Card: card}
+	_ = l.config.Cards.Put(l.lastCard) // this feed is in memory and cannot fail
+}
+
+// Close tells the audience that the lecture is over.
+func (l *Lecture) Close() {
+	if l == nil {
+		return
+	}
+	_ = l.config.Feed.Put(live.Event{Over: true}) // on failure, followers see a lost connection
+	if l.config.Cards != nil {
+		l.lastCard.Over = true
+		_ = l.config.Cards.Put(l.lastCard)
+	}
+}

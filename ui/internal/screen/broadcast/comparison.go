@@ -1,0 +1,37 @@
+package broadcast
+
+import (
+	"slices"
+
+	"synod/engine/script"
+	"synod/ui/cards"
+	"synod/ui/internal/screen/runview"
+	"synod/ui/live"
+	"synod/ui/run"
+)
+
+// describePairing returns what followers need to reproduce a comparison, or nil if p is nil. Later
+// steps of the second run and the answer to an open question stay secret.
+func (l *Lecture) describePairing(r *runview.Run, p *runview.Pairing) *live.Beside {
+	if p == nil {
+		return nil
+	}
+	seen := p.Second.ScriptTo(p.Right)
+	for _, e := range p.Second.Narration(p.Right, r.Answers) {
+		seen.Entries = append(seen.Entries, script.Entry{Kind: e.Kind, Text: e.Text})
+	}
+	b := &live.Beside{Text: seen.Print(), Moment: p.Moment, Moments: p.Moments, Asks: p.Question != nil, Contrast: p.Contrast.Question}
+	for i, a := range p.Contrast.Answers {
+		b.Words[i], b.Reasons[i] = a.Word, a.Why
+	}
+	if q := r.Guest(); q != nil {
+		b.Index = slices.IndexFunc(p.Second.Questions, func(o run.SecondQuestion) bool { return o.Entry == q })
+		b.Question = cards.Masked(q).String()
+		if r.Answers[q] > 0 {
+			l.ShowVotes(q)
+			b.Question = q.String()
+		}
+		b.Told = live.Told{Answer: r.Answers[q], Counts: l.counts[q]}
+	}
+	return b
+}

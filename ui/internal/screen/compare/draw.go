@@ -1,0 +1,331 @@
+package compare
+
+import (
+	"cmp"
+	"slices"
+
+	"synod/engine"
+	"synod/engine/timeline"
+	"synod/ui/canvas"
+	"synod/ui/internal/picture/history"
+	"synod/ui/internal/picture/network"
+	"synod/ui/internal/picture/network/terminal"
+	"synod/ui/internal/screen/runview"
+	"synod/ui/internal/widget/layout"
+	"synod/ui/pane"
+	"synod/ui/show"
+)
+
+// updateView brings both sides up to date with the first run's view. It compares the runs again
+// only if one has moved.
+func (c *Comparison) updateView() {
+	r := c.host.Run()
+	r.Refresh()
+	if c.viewAt != r.View.Point {
+		c.viewAt, c.view.Over = r.View.Point, 0
+		c.showBeat(c.second.Pairs.At(r.View.Point))
+	}
+	v, left, right := &c.view, &c.view.View[0], &c.view.View[1]
+	apart := left.Apart
+	*left = r.View
+	left.Apart, right.Node, right.Covered = apart, left.Node, left.Covered
+	right.Script = c.second.Narration(right.Point, r.Answers)
+	v.Fog, v.Question, v.Asking = c.inFog, c.currentQuestion(), 0
+	if v.Question != nil && v.Question == r.Guest() {
+		v.Asking = 1
+	}
+	for i := range v.View {
+		side := &v.View[i]
+		side.Quiet, side.Far, side.Running, side.Moment, side.About = true, true, false, nil, nil
+		// An open question hides what would answer it, also in a run that takes the same steps.
+		side.Held = r.Asks() && v.Question != nil && (i == v.Asking || v.Moments == 0)
+		if v.Question == nil && v.Asks.Question != "" {
+			side.About = &v.Asks.Answers[i].Gist
+		}
+	}
+}
+
+// placeSecond returns beat with the point at which the second run is shown, and sets the moment.
+func (c *Comparison) placeSecond(beat timeline.Beat) *timeline.Beat {
+	p, moment := c.locateSecond()
+	c.view.Moment, c.view.Moments = moment+1, len(c.second.Moments)
+	switch {
+	case c.pinned != nil:
+		p, c.view.Moment, c.view.Moments = c.pinned.Right, c.pinned.Moment, c.pinned.Moments
+	case moment < 0:
+		c.view.Moments = 0
+		return &beat
+	}
+	beat.Right, beat.Still, beat.Missed = p, false, nil
+	return &beat
+}
+
+// showBeat builds the second run's view for a pair of points, with their differences and the question
+// that both are asked. Two scripts are asked only at their shared moments.
+func (c *Comparison) showBeat(beat *timeline.Beat) {
+	v := &c.host.Run().View
+	beat = c.placeSecond(*beat)
+	p := beat.Right
+	c.view.Ready, c.view.Beat = c.second.Ready(v.Point, p), *beat
+	left, right := &c.view.View[0], &c.view.View[1]
+	cache, still := right.Cache, right.Still
+	if cache == nil {
+		cache, still = &pane.Cache{}, &pane.Still{}
+	}
+	steps := c.second.Run
+	if steps == nil { // it takes the same steps as the first
+		steps = v.Pictured()
+	}
+	steps = steps[:min(len(steps), maxMeasuredSteps)]
+	*right = pane.View{Title: c.view.Title[1], World: p.State(), Point: p, Order: v.Order, Keys: v.Keys, Cache: cache, Still: still, Speed: v.Speed, Line: steps}
+	if !beat.Still || c.view.Over > 0 {
+		right.Step = p.Explain()
+		if right.Step != nil {
+			right.Before = right.Step.From
+		}
+	}
+	var diff timeline.Difference
+	isSame := beat.First == nil && c.view.Moments == 0 && c.pinned == nil && c.view.Over == 0
+	if !isSame { // comparing two states takes long late in a run
+		diff = timeline.Differ(v.Point, p)
+	}
+	left.Apart, right.Apart = &pane.Apart{Difference: diff}, &pane.Apart{Difference: diff, Side: 1}
+	if c.view.Moments == 0 && !diff.None() { // the same machines, so their values can be compared
+		left.Apart.Beside, right.Apart.Beside = p.State(), v.World
+	}
+	switch {
+	case c.pinned != nil:
+		c.view.Asks, c.view.Ready = c.pinned.Contrast, [2]string{}
+	case c.view.Moments == 0 && !isSame || c.isAtMoment() && !c.currentPause().narrating:
+		c.view.Asks = c.contrast(p)
+	default:
+		c.view.Asks = show.Comparison{}
+	}
+}
+
+// contrast returns what the first run at its cursor and the second at p answer differently.
+func (c *Comparison) contrast(p *timeline.Point) show.Comparison {
+	if c.view.View[1].Cache == nil {
+		c.updateView()
+	}
+	first := &c.host.Run().View
+	return c.second.Compare(first.Point, p, [2]func(string) string{first.Call, c.view.View[1].Call})
+}
+
+// ArrangePresenter gives all rows to the two runs.
+func (c *Comparison) ArrangePresenter(f *runview.Frame, rows int) {
+	f.Layout.Main = canvas.Rect{W: f.W, H: rows}
+}
+
+// DrawPresenter draws only the two runs.
+func (c *Comparison) DrawPresenter(f *runview.Frame) {
+	c.updateView()
+	c.drawRuns(f, f.Layout.Main)
+}
+
+// ArrangePanes places the two runs and, in a large window, the timeline and the choices of the first.
+func (c *Comparison) ArrangePanes(f *runview.Frame) {
+	l := f.Layout
+	rows := l.BodyRows()
+	if l.Boxed && !c.inFog && !f.Zoomed { // both would show what the node cannot know
+		side, height := layout.SideColumnWidth(f.W), 5+layout.ExtraTimelineRows(f.H)
+		rows -= height
+		l.Timeline = canvas.Rect{Y: 1 + rows, W: f.W - side, H: height}
+		l.Choices = canvas.Rect{X: f.W - side, Y: 1 + rows, W: side, H: height}
+	}
+	l.Main = canvas.Rect{Y: 1, W: f.W, H: rows}
+}
+
+// DrawPanes draws what ArrangePanes has placed.
+func (c *Comparison) DrawPanes(f *runview.Frame) {
+	c.updateView()
+	l, v := f.Layout, f.View
+	f.DrawPane(l.Choices, pane.NextTitle(v)+" in this run", v.Focus == pane.OnNext, pane.Next)
+	f.DrawPane(l.Timeline, f.Run.TimelineTitle(), v.Focus == pane.OnTimeline, pane.Timeline)
+	c.drawRuns(f, l.Main)
+}
+
+// A network needs about minRunWidth columns for its labels, which matters more than its height. Only
+// a low window has two narrower ones side by side.
+const (
+	minRunWidth, minLowRunWidth = 70, 50
+	minStackedHeight            = 20
+)
+
+// drawRuns draws each run with its title, its text and its picture. Zoomed, it lists all differences
+// instead.
+func (c *Comparison) drawRuns(f *runview.Frame, r canvas.Rect) {
+	c.secondPicture = canvas.Rect{}
+	if f.Zoomed && c.view.Question == nil {
+		drawList := pane.StageDifferences
+		if !c.host.IsPresenting() && pane.DifferencesHeight(&c.view, r.W-2) <= r.H {
+			drawList = pane.Differences // in their natural order, for a reader close to the screen
+		}
+		drawList(f.Padded(r), &c.view)
+		return
+	}
+	kind := c.choosePictures(f, r)
+	if f.RunNames != nil && kind == histories {
+		c.drawNamedRuns(f, r)
+		return
+	}
+	view := c.view
+	sideBySide := kind != networks || r.W/2 >= minRunWidth || r.W/2 >= minLowRunWidth && r.H < minStackedHeight
+	switch kind {
+	case stateGrids:
+		sideBySide = r.W/2 >= minLowRunWidth
+	case differences:
+		view.PictureRows = minDifferingRows
+	case histories:
+		view.Mirrored = countFlaws(f.Run.Time.Start().World) > countFlaws(c.secondStart()) // the sound run is on the left
+		view.PictureRows = layout.MinHistoryRows + 2                                       // with the verdict
+		if view.Moments == 0 || c.showsViolation(f) {
+			view.Asks = show.Comparison{} // the verdicts are the answers
+		}
+	}
+	titles, pictures := view.DrawText(f.Canvas.In(r).Aim(runview.NarrationTarget{}), sideBySide)
+	if kind == stateGrids && !c.inFog {
+		pane.Alike(&c.view.View, pictures[0].W-2, pictures[0].H)
+	}
+	for i := range pictures {
+		titles[i].Y += r.Y
+		pictures[i].Y += r.Y
+	}
+	switch {
+	case pictures[1].H == 0 && kind == differences:
+		kind = networks
+	case kind == differences:
+		worlds := [2]*engine.World{view.View[0].World, view.View[1].World}
+		drawDiffering([2]*canvas.Canvas{f.Padded(pictures[0]), f.Padded(pictures[1])}, listDiffering(&view.View[0].Apart.Difference, worlds), f.Expand("{zoom}"))
+	}
+	for i := range pictures {
+		if titles[i].H > 0 {
+			c.drawRun(f, i, kind, titles[i], pictures[i])
+		}
+	}
+	c.secondPicture = pictures[1]
+}
+
+// drawNamedRuns draws the two histories side by side, with nothing but their names.
+func (c *Comparison) drawNamedRuns(f *runview.Frame, r canvas.Rect) {
+	w := r.W/2 - 1
+	for i := range f.RunNames {
+		title := canvas.Rect{X: r.X + i*(r.W-w), Y: r.Y, W: w, H: 1}
+		c.secondPicture = canvas.Rect{X: title.X, Y: r.Y + 1, W: w, H: r.H - 1}
+		c.drawRun(f, i, histories, title, c.secondPicture)
+	}
+}
+
+// pictureKind is how a comparison draws its runs.
+type pictureKind uint8
+
+const (
+	networks pictureKind = iota
+	stateGrids
+	histories
+	differences // only the fields, responses and messages that differ
+)
+
+// HasHistories reports whether both runs have the same kind of history, and may show it.
+func (c *Comparison) HasHistories() bool {
+	own := c.host.Run().Histories()
+	return own != nil && c.validAt == nil && slices.Equal(own, history.Names(c.secondStart().System()))
+}
+
+func (c *Comparison) secondStart() *engine.World {
+	if c.second.Run != nil {
+		return c.second.Run[0].State()
+	}
+	return c.second.Pairs.At(c.host.Run().Time.Start()).Right.State()
+}
+
+// countFlaws returns the number of rules that are off in a start state, and of its settings that are a risk.
+func countFlaws(start *engine.World) int {
+	isSafe := func(s engine.Status) bool { return !s.Risk }
+	return len(start.System().Config().Off) + len(slices.DeleteFunc(start.Status(), isSafe))
+}
+
+// choosePictures returns the pictures for the area r. Two runs of the same nodes whose networks do not fit
+// side by side show what differs.
+func (c *Comparison) choosePictures(f *runview.Frame, r canvas.Rect) pictureKind {
+	left, right := c.view.View[0].World.System(), c.view.View[1].World.System()
+	hasSameNodes := left.Protocol().Name == right.Protocol().Name && slices.Equal(left.NodeNames(), right.NodeNames())
+	switch {
+	case f.Grid && f.HasHistory && c.HasHistories():
+		return histories
+	case f.Grid:
+		return stateGrids
+	case hasSameNodes && c.validAt == nil && !c.HasHistories() && r.W/2 < minRunWidth && c.view.Question == nil && c.view.View[0].Covered == 0:
+		return differences
+	}
+	return networks
+}
+
+// historyView returns what the history of run i shows. Once the runs differ, only that is coloured.
+func (c *Comparison) historyView(f *runview.Frame, i int) history.View {
+	view := f.Run.HistoryView(&c.view.View[i], f.History)
+	view.Asks = c.view.Question != nil
+	if c.view.Beat.First != nil || c.view.Moments > 0 {
+		view.Beside = f.Run.HistoryView(&c.view.View[1-i], f.History).At
+	}
+	return view
+}
+
+func (c *Comparison) showsViolation(f *runview.Frame) bool {
+	return f.Run.History(c.historyView(f, 0)).IsViolation() || f.Run.History(c.historyView(f, 1)).IsViolation()
+}
+
+// minRingHeight is the height below which a ring has room only for the messages of the last step.
+const minRingHeight = 11
+
+// drawRun draws the picture of run i, and its title on a rule with its standing condition.
+func (c *Comparison) drawRun(f *runview.Frame, i int, kind pictureKind, title, picture canvas.Rect) {
+	v, rule := c.view.View[i], f.Canvas.In(title)
+	if c.inFog {
+		v.Fog = &pane.Fog{Node: v.Node}
+	}
+	if c.inFog || c.host.IsPresenting() { // a mark on the next step would look like a difference
+		v.Rows = nil
+	}
+	rule.HLine(0, 0, title.W, "━", canvas.Plain)
+	name := c.fitTitle(i, title.W-4)
+	if f.RunNames != nil {
+		name = f.RunNames[i]
+	}
+	end := rule.TextMax(1, 0, title.W-2, " "+name+" ", canvas.Select.Bold())
+	switch kind {
+	case stateGrids:
+		pane.Cluster(f.Padded(picture), &v)
+	case histories:
+		f.Run.DrawHistory(f.Canvas.In(picture), c.historyView(f, i), "")
+	}
+	if kind != networks {
+		return
+	}
+	net, view := c.networkOf(i), f.Run.NetworkView(&v)
+	view.FreshOnly = v.Rings() && picture.H < minRingHeight && v.Rows == nil && view.Time == nil
+	terminal.Draw(f.Canvas.In(picture), net.Layout(view, picture.W, picture.H))
+	runview.DrawCondition(rule.In(canvas.Rect{X: end, W: title.W - end, H: 1}), net.Status(view))
+}
+
+// fitTitle returns the title of run i. If that is wider than w, the run is named after its settings.
+func (c *Comparison) fitTitle(i, w int) string {
+	view := c.view
+	if canvas.Width(view.SideTitle(i)) > w && c.second.Run == nil && c.validAt == nil {
+		view.Title = [2]string{cmp.Or(show.Alterations(view.View[0].World.System()), view.Title[0]), cmp.Or(c.second.Words, view.Title[1])}
+	}
+	return view.SideTitle(i)
+}
+
+func (c *Comparison) networkOf(i int) *network.Network {
+	if i == 0 {
+		return c.host.Run().Network()
+	}
+	if c.secondNetwork == nil {
+		c.secondNetwork = c.host.Run().MeasureBeside(c.second)
+	}
+	return c.secondNetwork
+}
+
+// maxMeasuredSteps bounds the steps of the second run whose pictures are measured in advance.
+const maxMeasuredSteps = 400

@@ -1,0 +1,49 @@
+package follower
+
+import (
+	"cmp"
+
+	"synod/engine/script"
+	"synod/presets"
+	"synod/ui/internal/screen/runview"
+	"synod/ui/show"
+)
+
+// firstGuestIndex is added to the index of a question of the second run, for the key of its vote.
+const firstGuestIndex = 1 << 20
+
+// mirrorComparison shows the presenter's comparison, with the question of its second run, or closes it.
+func (f *Follower) mirrorComparison() error {
+	r, b := f.mirror, f.lecture.Beside
+	r.AskGuest(nil)
+	if b == nil {
+		f.host.ShowPairing(nil)
+		return nil
+	}
+	steps, err := script.Parse("beside", []byte(b.Text))
+	if err != nil {
+		return err
+	}
+	second, err := r.Abreast(steps, "", presets.Protocols())
+	if err != nil {
+		return err
+	}
+	p := &runview.Pairing{Second: second, Right: second.Run[len(second.Run)-1], Moment: b.Moment, Moments: b.Moments, Contrast: show.Comparison{Question: show.Clean(b.Contrast)}}
+	for i := range p.Contrast.Answers {
+		p.Contrast.Answers[i].Word, p.Contrast.Answers[i].Why = show.Clean(b.Words[i]), show.Clean(b.Reasons[i])
+	}
+	if q, err := script.ParseEntry(b.Question); err == nil && q.Kind == script.Ask {
+		r.AskGuest(&q)
+		r.View.Counts[&q] = b.Told.Counts
+		if b.Told.Answer > 0 {
+			r.Settle(&q, cmp.Or(f.votes[firstGuestIndex+b.Index], b.Told.Answer))
+		}
+	}
+	for _, e := range r.Says() {
+		if e.Kind == script.Ask && b.Asks {
+			p.Question = e
+		}
+	}
+	f.host.ShowPairing(p)
+	return nil
+}

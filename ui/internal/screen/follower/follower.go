@@ -1,0 +1,228 @@
+// Package follower is the audience's side of a live lecture. It mirrors the presenter's run on the
+// run screen and sends the user's votes. The user can leave the presenter's step and come back.
+package follower
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	tea "charm.land/bubbletea/v2"
+
+	"synod/engine/script"
+	"synod/ui/cards"
+	"synod/ui/internal/screen/runview"
+	"synod/ui/live"
+	"synod/ui/show"
+)
+
+const (
+	msgBranchKept  = "Back in the lecture. Your own steps are kept, as a branch or among your recent runs."
+	msgNotRevealed = "The presenter has not revealed the answer yet."
+	msgCannotShow  = "This page cannot show the lecture: %s"
+	noteVote       = "Pick an answer. The presenter will reveal the solution."
+	noteClosed     = "Voting is closed."
+	noteVoted      = "You answered %d. The presenter will reveal the solution."
+)
+
+// Host is what the follower needs from the shell.
+type Host interface {
+	SetStatus(text string)
+	Notify(text string) tea.Cmd
+	OpenScript(s *script.Script, name, at string) error
+	// RunScreenRun returns the run on the run screen, or nil if another screen is in front.
+	RunScreenRun() *runview.Run
+	// ShowPairing shows the presenter's comparison, or closes it if p is nil.
+	ShowPairing(p *runview.Pairing)
+}
+
+// Follower mirrors a presenter's run and records this user's votes. A nil Follower follows
+// nothing; all methods but CatchUp accept one.
+type Follower struct {
+	host     Host
+	sendVote func(question, answer int) // nil if votes are not counted
+
+	lecture      live.Event   // all events so far, merged: the whole recording and the position in it
+	mirror       *runview.Run // the local run that plays the recording; nil until it is opened
+	disconnected bool
+	votes        map[int]int // the user's answers, by the index of the question in the run
+}
+
+// New returns a follower that has received nothing yet.
+func New(host Host, sendVote func(question, answer int)) *Follower {
+	return &Follower{host: host, sendVote: sendVote}
+}
+
+// Receive applies new lines of the lecture's feed. The screen moves along if it was in sync.
+func (f *Follower) Receive(lines string, disconnected bool) {
+	if f == nil {
+		return
+	}
+	f.disconnected = disconnected
+	if disconnected || lines == "" {
+		return
+	}
+	event := live.Read(lines)
+	following := !f.HasStarted() && f.host.RunScreenRun() == nil || f.InSync()
+	f.lecture.Add(event)
+	if event.Run != "" {
+		f.mirror, f.votes = nil, map[int]int{}
+	} else if f.mirror != nil && event.Text != "" {
+		if err := f.mirror.Player.More([]byte(event.Text)); err != nil {
+			f.mirror = nil // CatchUp parses the whole recording again
+		}
+	}
+	if following && f.HasStarted() {
+		f.CatchUp()
+	}
+}
+
+// HasStarted reports whether the presenter has shared a run.
+func (f *Follower) HasStarted() bool { return f != nil && f.lecture.Run != "" }
+
+// showsMirror reports whether the lecture's run is on the screen, at whatever step.
+func (f *Follower) showsMirror() bool {
+	return f != nil && f.mirror != nil && f.host.RunScreenRun() == f.mirror
+}
+
+// InSync reports whether the screen shows the presenter's current step.
+func (f *Follower) InSync() bool {
+	return f.showsMirror() && !f.mirror.Free && f.mirror.Attends(f.lecture.At)
+}
+
+// CatchUp goes to the presenter's step and applies their labels and revealed answers.
+func (f *Follower) CatchUp() tea.Cmd {
+	branched := f.showsMirror() && f.mirror.Left() != f.mirror.Time.Cursor()
+	if err := f.seekPresenter(); err != nil {
+		return f.host.Notify(fmt.Sprintf(msgCannotShow, show.Clean(err.Error())))
+	}
+	f.host.SetStatus("")
+	if branched {
+		f.host.SetStatus(msgBranchKept)
+	}
+	r, lecture := f.mirror, &f.lecture
+	if r.Time.Cursor().World.System().Labels() != lecture.Labels {
+		r.Relabel(lecture.Labels)
+	}
+	r.Led(lecture.Asked, lecture.Seen)
+	questions := r.Questions()
+	for i, result := range lecture.Told[:min(len(lecture.Told), len(questions))] {
+		r.View.Counts[questions[i]] = result.Counts
+		if revealed := lecture.Right[i]; revealed != "" {
+			unmaskQuestion(questions[i], revealed)
+		}
+		if result.Answer > 0 {
+			r.Settle(questions[i], cmp.Or(f.votes[i], result.Answer))
+		}
+	}
+	if err := f.mirrorComparison(); err != nil {
+		return f.host.Notify(fmt.Sprintf(msgCannotShow, show.Clean(err.Error())))
+	}
+	return nil
+}
+
+// seekPresenter moves the mirror to the presenter's point. It opens the recording again if another
+// run is on the screen, or if the user's own branches have taken the names of the presenter's.
+func (f *Follower) seekPresenter() error {
+	if f.showsMirror() {
+		if sameNames, err := f.mirror.Attend(f.lecture.At, f.lecture.End); sameNames && err == nil {
+			return nil
+		}
+	}
+	s, err := script.Parse(f.lecture.Run, []byte(f.lecture.Text))
+	if err == nil {
+		s.Head.Begin, s.Head.End = 0, 0 // the presenter decides what is shown
+		err = f.host.OpenScript(s, f.lecture.Run, "")
+	}
+	if err != nil {
+		return err
+	}
+	f.mirror = f.host.RunScreenRun()
+	f.mirror.Replay = true
+	_, err = f.mirror.Attend(f.lecture.At, f.lecture.End)
+	return err
+}
+
+// unmaskQuestion fills in the right answer and the reasons from the revealed text of a question.
+func unmaskQuestion(q *script.Entry, revealed string) {
+	if e, err := script.ParseEntry(revealed); err == nil && e.Kind == script.Ask && len(e.Answers) == len(q.Answers) {
+		q.Answers, q.Because = e.Answers, e.Because
+	}
+}
+
+// openQuestion returns the index of the presenter's question that is open on this screen, or -1.
+func (f *Follower) openQuestion() int {
+	if !f.InSync() {
+		return -1
+	}
+	q := f.mirror.Question()
+	if b := f.lecture.Beside; q != nil && q == f.mirror.Guest() && b != nil {
+		return firstGuestIndex + b.Index
+	}
+	return slices.Index(f.mirror.Questions(), q)
+}
+
+// IsPolling reports whether the presenter's question is open here, so that only they can close it.
+func (f *Follower) IsPolling() bool { return f.openQuestion() >= 0 }
+
+// Vote sends answer n, once and only while votes are counted. It reports false if the question on
+// the screen is not the presenter's to reveal, so that the caller should judge the answer itself.
+func (f *Follower) Vote(n int) bool {
+	i := f.openQuestion()
+	if i < 0 {
+		if !f.showsMirror() || !cards.IsMasked(f.mirror.Question()) {
+			return false
+		}
+		f.host.Notify(msgNotRevealed)
+		return true
+	}
+	f.host.Notify("")
+	if f.lecture.Ask > 0 && f.votes[i] == 0 && n <= len(f.mirror.Question().Answers) {
+		f.votes[i] = n
+		if f.sendVote != nil {
+			f.sendVote(f.lecture.Ask, n)
+		}
+	}
+	return true
+}
+
+// VoteStatus describes the user's vote on the presenter's open question; "" if none is open.
+func (f *Follower) VoteStatus() string {
+	switch i := f.openQuestion(); {
+	case i < 0:
+		return ""
+	case f.votes[i] > 0:
+		return fmt.Sprintf(noteVoted, f.votes[i])
+	case f.lecture.Ask == 0:
+		return noteClosed
+	}
+	return noteVote
+}
+
+// SyncStatus describes where the screen is relative to the lecture, such as "2 steps behind".
+func (f *Follower) SyncStatus() string {
+	switch {
+	case f == nil:
+		return ""
+	case !f.HasStarted():
+		return "waiting for the lecture"
+	case f.lecture.Over:
+		return "the lecture is over"
+	case f.disconnected:
+		return "connection lost"
+	case f.InSync():
+		return "live"
+	case !f.showsMirror():
+		return "away from the lecture"
+	}
+	step, _ := strconv.Atoi(strings.TrimLeft(f.lecture.At, "abcdefghijklmnopqrstuvwxyz"))
+	switch behind := step - f.mirror.Left().Step; {
+	case behind == 1:
+		return "1 step behind"
+	case behind > 1:
+		return fmt.Sprintf("%d steps behind", behind)
+	}
+	return "away from the lecture"
+}

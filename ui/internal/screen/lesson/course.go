@@ -1,0 +1,229 @@
+package lesson
+
+import (
+	"path/filepath"
+	"slices"
+
+	tea "charm.land/bubbletea/v2"
+
+	"synod/engine/script"
+	"synod/presets"
+	"synod/ui/internal/course/catalog"
+	"synod/ui/internal/course/tracks"
+	"synod/ui/internal/picture/network"
+	"synod/ui/internal/screen"
+	"synod/ui/internal/screen/runview"
+	"synod/ui/pane"
+	"synod/ui/run"
+	"synod/ui/show"
+	"synod/ui/store"
+)
+
+// Host is what lessons need from the shell.
+type Host interface {
+	screen.Host
+	// ShowLesson brings a newly opened lesson to the front.
+	ShowLesson(s *Screen)
+	// ShowPanes shows a lesson's run on the run screen while the lesson stays open.
+	ShowPanes(r *runview.Run, list catalog.Playlist)
+	// PlayRole starts a Decide round in the named role. Leaving it returns to the lesson.
+	PlayRole(name string) tea.Cmd
+	// DiagramOptions returns how the run screen draws the sequence diagram.
+	DiagramOptions() pane.Space
+	// Legible adapts the label of a key to the terminal's character set.
+	Legible(label string) string
+	ReportUnsaved(runs []*run.Unkept)
+}
+
+// Course opens lessons, and remembers where the user left each one.
+type Course struct {
+	host  Host
+	env   *runview.Env
+	touch bool
+	// places has the lessons left since the program started, so that they resume even with NoRecord.
+	places map[string]savedPlace
+}
+
+type savedPlace struct {
+	at        store.Place
+	recording string
+}
+
+// NewCourse returns a course. With touch, answers are Buttons instead of lines of the card.
+func NewCourse(host Host, env *runview.Env, touch bool) *Course {
+	return &Course{host: host, env: env, touch: touch, places: map[string]savedPlace{}}
+}
+
+// Open opens a lesson where the user left it, or at its start.
+func (c *Course) Open(id string) error {
+	l, ok := presets.FindLesson(id)
+	if !ok {
+		return store.ErrNone
+	}
+	return c.openScene(l, 0, "")
+}
+
+// OpenScript opens a script as a lesson and reports whether it could. That needs an unchanged
+// scene of the course, or a recording of one that is opened at its end.
+func (c *Course) OpenScript(s *script.Script, name, at string) bool {
+	if s.Head.Lesson.ID == "" {
+		return false
+	}
+	if isRecording := s.Head.Encoding != 0; isRecording {
+		return (at == "" || at == run.AtEnd) && !s.Changed() && c.OpenRecording(s, store.Place{Run: s.File})
+	}
+	l, scene, ok := run.SceneOf(s, name)
+	return ok && c.openScene(l, scene, at) == nil
+}
+
+// OpenRecording opens the lesson of a recording and reports whether it could. If the recording is
+// the user's saved place, the lesson resumes there; otherwise that place is left as it is.
+func (c *Course) OpenRecording(s *script.Script, at store.Place) bool {
+	if path, err := filepath.Abs(at.Run); err == nil {
+		at.Run = path
+	}
+	if progress, err := store.ReadProgress(); err == nil && !c.env.NoRecord {
+		for id, place := range progress.Places {
+			if place.Run == at.Run || place.Run == "" && id == s.Head.Lesson.ID && isLatestRecording(at.Run) {
+				return c.Open(id) == nil
+			}
+		}
+	}
+	reader, status, ok := run.Rejoin(s, at, c.startRecordedRun)
+	if ok {
+		c.host.CloseScreens()
+		c.showReader(reader, status, nil)
+		reader.Looks()
+	}
+	return ok
+}
+
+// isLatestRecording reports whether path is the user's latest recording. A scene has none before its
+// first step, so that of the previous scene stands for it.
+func isLatestRecording(path string) bool {
+	last, err := store.Last()
+	return err == nil && last.Path == path
+}
+
+// openScene opens a scene of a lesson at a point; see run.Enter.
+func (c *Course) openScene(l presets.Lesson, scene int, at string) error {
+	c.host.CloseScreens()
+	place, recording := c.lastPlace(l.ID)
+	reader, status, err := run.Enter(l, scene, at, place, recording, c.startRecordedRun)
+	if err != nil {
+		return err
+	}
+	c.showReader(reader, status, nil)
+	reader.Keep()
+	return nil
+}
+
+// lastPlace returns where the user left a lesson and the recording up to there, or zero values.
+func (c *Course) lastPlace(id string) (at store.Place, recording *script.Script) {
+	if place, ok := c.places[id]; ok {
+		recording, _ = script.Parse("", []byte(place.recording))
+		return place.at, recording
+	}
+	if c.env.NoRecord {
+		return at, nil
+	}
+	return run.Was(id)
+}
+
+func (c *Course) startRecordedRun(p presets.Preset) (*run.Session, error) {
+	s, err := run.Open(p.Script, c.env.Protocols)
+	if err != nil {
+		return nil, err
+	}
+	s.Rest = c.env.Yield
+	s.StartRecording(c.env.Program, p.Name, c.env.Recorder(p.Name))
+	if !c.env.NoRecord {
+		s.KeepProgress()
+	}
+	return s, nil
+}
+
+// showReader puts a lesson on the screen.
+func (c *Course) showReader(reader *run.Reader, status string, review *review) {
+	if !c.env.NoRecord {
+		reader.Seed, _ = store.Seed() // without one, the answers are in the default order
+	}
+	s := &Screen{host: c.host, course: c, reader: reader, review: review, runs: map[*run.Session]*runview.Run{}, networks: map[networkKey]*network.Network{}, geometries: map[*run.Session]*geometry{}}
+	s.keys = c.host.Bind(s.bindings())
+	c.host.SetStatus(status)
+	c.host.ShowLesson(s)
+}
+
+// review is a series of missed questions that are asked again: those of one lesson at its end, or
+// all of them on request.
+type review struct {
+	remaining  []catalog.Scene // after the current one
+	allLessons bool            // the list follows, instead of the next lesson
+}
+
+// ReviewAll asks every missed question again.
+func (c *Course) ReviewAll() tea.Cmd {
+	missed, err := catalog.MissedQuestions()
+	switch {
+	case err != nil:
+		return c.notifyError(err)
+	case len(missed) == 0:
+		return c.host.Notify(msgNothingMissed)
+	}
+	return c.Review(missed)
+}
+
+// Review asks one or more missed questions again, and then shows the list.
+func (c *Course) Review(missed []catalog.Scene) tea.Cmd { return c.askAgain(missed, true) }
+
+// askAgain opens the first of the questions at its place in its lesson.
+func (c *Course) askAgain(missed []catalog.Scene, allLessons bool) tea.Cmd {
+	first := missed[0]
+	l, _ := presets.FindLesson(first.LessonID())
+	scene := slices.IndexFunc(l.Scenes, func(p presets.Preset) bool { return p.Name == first.Name })
+	if scene < 0 {
+		return c.host.Notify(show.Clean("there is no lesson with the question '" + first.Question.Text + "'"))
+	}
+	c.host.CloseScreens()
+	reader, err := run.Once(l, scene, first.Question, func(p presets.Preset) (*run.Session, error) {
+		s, err := run.Open(p.Script, c.env.Protocols)
+		if err == nil && !c.env.NoRecord {
+			s.KeepProgress()
+		}
+		return s, err
+	})
+	if err != nil {
+		return c.notifyError(err)
+	}
+	c.showReader(reader, "", &review{missed[1:], allLessons})
+	return nil
+}
+
+// missedIn returns the missed questions of one lesson.
+func (c *Course) missedIn(id string) []catalog.Scene {
+	if c.env.NoRecord {
+		return nil
+	}
+	missed, err := catalog.MissedQuestions()
+	if err != nil {
+		return nil // ReviewAll reports it
+	}
+	return slices.DeleteFunc(missed, func(s catalog.Scene) bool { return s.LessonID() != id })
+}
+
+// notifyError shows err, unless it is nil.
+func (c *Course) notifyError(err error) tea.Cmd {
+	if err == nil {
+		return nil
+	}
+	return c.host.Notify(show.Clean(err.Error()))
+}
+
+// lessonAfter returns the header of the next lesson in the track, or nil.
+func lessonAfter(id string) *presets.Lesson {
+	all, next := catalog.Lessons(), tracks.After(id)
+	if i := slices.IndexFunc(all, func(l presets.Lesson) bool { return l.ID == next }); i >= 0 {
+		return &all[i]
+	}
+	return nil
+}

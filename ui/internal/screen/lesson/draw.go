@@ -1,0 +1,200 @@
+package lesson
+
+import (
+	"fmt"
+	"slices"
+
+	"synod/engine"
+	"synod/engine/timeline"
+	"synod/ui/canvas"
+	"synod/ui/cards"
+	"synod/ui/internal/picture/history"
+	"synod/ui/internal/solve/problem/picture"
+	"synod/ui/internal/widget"
+	"synod/ui/internal/widget/keymap"
+	"synod/ui/pane"
+	"synod/ui/run"
+	"synod/ui/scene"
+	"synod/ui/scene/cells"
+	"synod/ui/show"
+)
+
+// A card is at most so large, so that the text stays close to the picture.
+const maxCardW, maxCardH = 110, 34
+
+// textWidth returns the width of the text on a card. Longer lines are hard to read.
+func textWidth(cardW int) int { return min(cardW, 100) - 2 }
+
+// Below narrowWidth a card has no room for the lesson's title, and may be taller.
+const narrowWidth, maxNarrowCardH = 60, 44
+
+// MinSize returns the smallest window for a card.
+func (s *Screen) MinSize() (w, h int) { return 40, 16 }
+
+// cardRect returns where the card is in a window of that size.
+func cardRect(windowW, windowH int) canvas.Rect {
+	w, h := min(windowW, maxCardW), min(windowH, maxCardH)
+	if w < narrowWidth {
+		h = min(windowH, maxNarrowCardH)
+	}
+	return canvas.Rect{X: (windowW - w) / 2, Y: (windowH - h) / 3, W: w, H: h}
+}
+
+// Draw draws the title, the picture, the text and the footer of the current card.
+func (s *Screen) Draw(c *canvas.Canvas) {
+	r := cardRect(c.Size())
+	c = c.In(r)
+	card := s.shownCard()
+	s.drawTitle(c, card)
+	rows, draw := s.layoutText(card, textWidth(r.W)), s.drawNetwork
+	switch {
+	case card.Diagram != "":
+		draw = s.drawDiagram
+	case card.Grid && history.Exists(card.Point.World.System()):
+		draw = s.drawHistory
+	case card.Grid:
+		draw = s.drawGrid
+	}
+	height, reserved := draw(c, card, r.H-2-len(rows))
+	y := 1 + max(height, reserved) // the text starts on the same row on every card, if it fits
+	y = max(1, min(y, r.H-1-len(rows)))
+	if y+len(rows) < r.H-1 && height > 0 && y == 1+height {
+		y++
+	}
+	for i, row := range rows {
+		target := c
+		if row.answer > 0 {
+			target = c.Aim(pane.AnswerTarget(row.answer))
+		}
+		target.Text(1, y+i, row.text, row.style)
+	}
+	s.drawFooter(c.In(canvas.Rect{Y: r.H - 1, W: r.W, H: 1}))
+}
+
+// drawGrid draws the card's state as a grid below the title, in at most room rows. It returns the rows that
+// it took, and the most that a card of this run takes.
+func (s *Screen) drawGrid(c *canvas.Canvas, card run.Card, room int) (height, reserved int) {
+	w, h := c.Size()
+	g := s.currentGeometry(w, h)
+	plan := s.buildScene(g, card, s.shownIndex(), s.numberedChoices()).Place(cells.Ruler, w, room, g.stage)
+	cells.Draw(c.In(canvas.Rect{Y: 1, W: w, H: max(0, room)}), plan, func(p *scene.Placed) canvas.Target {
+		if p.Mail != nil && p.Mail.Number > 0 && p.Mail.Number <= len(keymap.Digits) {
+			return keymap.Button(keymap.Digits[p.Mail.Number-1])
+		}
+		return nil
+	})
+	return plan.H, g.maxHeight
+}
+
+// drawDiagram is drawGrid for a card with a textbook diagram. If room is short, it leaves out the
+// oldest events.
+func (s *Screen) drawDiagram(c *canvas.Canvas, card run.Card, room int) (height, reserved int) {
+	lines := picture.OfCard(card).Lines
+	if extra := len(lines) - max(room, 1); extra > 0 {
+		lines = slices.Delete(lines, 1, 1+extra)
+	}
+	gap := max(0, min(1, room-len(lines)))
+	widget.DrawProblem(c, 2, 1+gap, lines)
+	for _, told := range s.reader.Story().Cards {
+		if told.Diagram != "" {
+			reserved = max(reserved, gap+len(picture.OfCard(told.Card).Lines)+1)
+		}
+	}
+	return gap + len(lines), reserved
+}
+
+// drawTitle draws the lesson's title and the user's position in the lesson.
+func (s *Screen) drawTitle(c *canvas.Canvas, card run.Card) {
+	w, _ := c.Size()
+	title := "Lesson " + s.reader.Lesson.ID
+	if w >= narrowWidth {
+		title += " · " + show.Clean(s.reader.Lesson.Title())
+	}
+	at, total := s.reader.Progress()
+	position := fmt.Sprintf("%d of %d", at, total)
+	switch {
+	case s.review != nil && len(s.review.remaining) > 0:
+		position = fmt.Sprintf("review, %d more to come", len(s.review.remaining))
+	case s.review != nil:
+		position = "review"
+	case s.reader.Found():
+		position = "counterexample · " + position
+	case card.Kind == run.YourTurn:
+		position = "your turn · " + position
+	}
+	x := w - 1 - canvas.Width(position)
+	c.TextMax(1, 0, x-3, title, canvas.Plain.Bold())
+	c.Text(x, 0, position, canvas.Plain)
+}
+
+// geometry is what all grids of a run share, so that nothing moves from card to card.
+type geometry struct {
+	story  *run.Story
+	axis   *scene.Axis
+	onAxis map[*timeline.Point]bool // visited points whose state was added to the axis
+
+	w, h      int // the card size that the rest is for
+	stage     scene.Stage
+	maxHeight int // of the pictures that fit
+}
+
+// currentGeometry returns the geometry of the current run for a card of that size.
+func (s *Screen) currentGeometry(w, h int) *geometry {
+	g := s.geometries[s.reader.Run]
+	if g == nil {
+		g = &geometry{story: s.reader.Story(), onAxis: map[*timeline.Point]bool{}}
+		g.axis = scene.Measure(g.story.Line)
+		s.geometries[s.reader.Run] = g
+	}
+	if at := s.reader.Run.Time.Cursor(); !g.onAxis[at] {
+		g.onAxis[at] = true
+		g.axis.Add(at.World)
+	}
+	if g.w != w || g.h != h {
+		g.w, g.h = w, h
+		s.fitPictures(g)
+	}
+	return g
+}
+
+// fitPictures finds the most spacious style in which all pictures of the run fit above their text.
+func (s *Screen) fitPictures(g *geometry) {
+	var scenes []*scene.Scene
+	var heights []int // available to each
+	for i, told := range g.story.Cards {
+		if !told.Grid {
+			continue
+		}
+		scenes = append(scenes, s.buildScene(g, told.Card, i, nil))
+		heights = append(heights, g.h-2-maxTextRows(told.Card, textWidth(g.w)))
+	}
+	endsInGrid := g.story.Cards[len(g.story.Cards)-1].Grid
+	for _, at := range g.story.Line {
+		if endsInGrid && !slices.ContainsFunc(g.story.Cards, func(t run.Told) bool { return t.Point == at }) { // a step of the exercise
+			card := run.Card{Kind: run.YourTurn, Point: at, Text: run.Did(at)}
+			scenes = append(scenes, s.buildScene(g, card, len(g.story.Cards), nil))
+			heights = append(heights, g.h-2-len(s.layoutText(card, textWidth(g.w))))
+		}
+	}
+	g.stage = scene.Settle(cells.Ruler, g.w, scenes, func(i int) int { return heights[i] })
+	g.maxHeight = 0
+	for i, sc := range scenes {
+		if plan := sc.Place(cells.Ruler, g.w, heights[i], g.stage); plan.H <= heights[i] {
+			g.maxHeight = max(g.maxHeight, plan.H)
+		}
+	}
+}
+
+// buildScene returns the picture of the card at an index, with numbers on the given choices.
+func (s *Screen) buildScene(g *geometry, card run.Card, index int, numbered []engine.Choice) *scene.Scene {
+	v := s.buildView(card, index, numbered)
+	v.Axis = g.axis
+	return scene.Of(v)
+}
+
+// buildView returns what either picture shows of the card at an index.
+func (s *Screen) buildView(card run.Card, index int, numbered []engine.Choice) *scene.View {
+	v := cards.View(s.reader.Lesson.ID, s.reader.Story(), card, index)
+	v.Press, v.Asks = numbered, s.isOpenQuestion(card)
+	return v
+}

@@ -1,0 +1,160 @@
+package lesson
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"synod/engine"
+	"synod/ui/canvas"
+	"synod/ui/cards"
+	"synod/ui/internal/course/tracks"
+	"synod/ui/internal/screen"
+	"synod/ui/internal/widget/keymap"
+	"synod/ui/run"
+	"synod/ui/show"
+)
+
+// option is something that the footer offers.
+type option struct {
+	key   keymap.Button // that a click presses; empty for a range of numbers
+	label string
+	text  string
+}
+
+// options returns what can be done on the current card.
+func (s *Screen) options() (options []option) {
+	c, back := s.reader.Card(), "back"
+	addEnter := func(text string) { options = append(options, option{"enter", "enter", text}) }
+	switch {
+	case s.glide.isPlayingRoutine():
+		addEnter("skip")
+		return options
+	case s.isOpenQuestion(c) && s.card.marked > 0:
+		addEnter("answer " + keymap.Digits[s.card.marked-1])
+	case s.isOpenQuestion(c):
+		options = append(options, option{"", numberRange(len(c.Entry.Answers)), "answer"})
+	case s.reader.ToTry() != nil:
+		addEnter("try it")
+	case c.Crash != "":
+		options = append(options, option{"x", "x", "crash " + string(c.Crash)})
+	case c.Kind == run.YourTurn:
+		options = s.exerciseOptions()
+		if s.reader.Restarts() {
+			back = "take back"
+		}
+	case c.Kind != run.Closing:
+		addEnter("next")
+	case len(s.course.missedIn(s.reader.Lesson.ID)) > 0:
+		addEnter("try again")
+	case lessonAfter(s.reader.Lesson.ID) != nil:
+		addEnter("next lesson")
+	}
+	if c.Kind == run.Closing {
+		options = append(options, option{"esc", "esc", "all lessons"})
+	}
+	if s.reader.HasBack() {
+		options = append(options, option{"left", s.host.Legible("←"), back})
+	}
+	if s.reader.Restarts() {
+		options = append(options, option{"home", "home", "start again"})
+	}
+	if c.Kind == run.YourTurn && s.reader.Run.OutOfReach() == "" {
+		options = append(options, option{"H", "H", "hint"})
+	}
+	return options
+}
+
+// numberRange returns the label for the number keys 1 to n.
+func numberRange(n int) string {
+	if n == 1 {
+		return "1"
+	}
+	return fmt.Sprintf("1-%d", min(n, len(keymap.Digits)))
+}
+
+// exerciseOptions returns the number keys, and the keys that change what they stand for.
+func (s *Screen) exerciseOptions() (options []option) {
+	faults := s.reader.Choices(true)
+	numbers, toggle := "take a step", "crash a node"
+	if slices.ContainsFunc(faults, func(c engine.Choice) bool { return c.Verb != engine.CrashHost }) {
+		toggle = "inject a fault"
+	}
+	if s.card.faults {
+		numbers, toggle = toggle, "cancel"
+	}
+	if n := len(s.numberedChoices()); n > 0 {
+		options = append(options, option{"", numberRange(n), numbers})
+	}
+	if len(s.reader.Choices(s.card.faults)) > len(keymap.Digits) {
+		options = append(options, option{"0", "0", "more"})
+	}
+	if len(faults) > 0 {
+		options = append(options, option{"x", "x", toggle})
+	}
+	return options
+}
+
+// footerText returns the footer as plain text.
+func (s *Screen) footerText() string {
+	if status := s.host.Status(); status != "" && status != msgOptions {
+		return s.expandKeys(status)
+	}
+	var parts []string
+	for _, o := range s.options() {
+		parts = append(parts, o.label+" "+o.text)
+	}
+	return strings.Join(parts, "   ")
+}
+
+// drawFooter draws the status message if there is one, and else the options, which can be clicked.
+func (s *Screen) drawFooter(c *canvas.Canvas) {
+	w, _ := c.Size()
+	x := 1
+	switch status := s.host.Status(); status {
+	case "":
+	case msgOptions:
+		x = c.Text(x, 0, msgOptions, canvas.Select.Bold()) + 1
+	default:
+		c.TextMax(1, 0, w-2, s.expandKeys(show.Clean(status)), canvas.Select.Bold())
+		return
+	}
+	for _, o := range s.options() {
+		if x+canvas.Width(o.label+" "+o.text) > w-1 {
+			return
+		}
+		target := c
+		if o.key != "" {
+			target = c.Aim(o.key)
+		}
+		x = target.Text(target.Text(x, 0, o.label, canvas.Select.Bold()), 0, " "+o.text, canvas.Plain) + 3
+	}
+	const help, leave = "? keys", "q leave"
+	if at := w - 1 - len(help+"   "+leave); at > x {
+		c.Aim(keymap.Button("?")).Text(at, 0, help, canvas.Frame)
+		c.Aim(keymap.Button("q")).Text(w-1-len(leave), 0, leave, canvas.Frame)
+	}
+}
+
+// Buttons returns the answers or the numbered choices, and then the options, as buttons.
+func (s *Screen) Buttons() (buttons []screen.Button) {
+	switch c := s.shownCard(); {
+	case s.isOpenQuestion(c):
+		for position, index := range s.reader.Order(c.Entry) {
+			buttons = append(buttons, screen.Button{Key: keymap.Digits[position], Text: show.Clean(c.Entry.Answers[index].Text), Line: true})
+		}
+	case c.Kind == run.YourTurn:
+		for i, text := range cards.Choices(c.Point.World, s.numberedChoices(), s.reader.Lesson.ID) {
+			buttons = append(buttons, screen.Button{Key: keymap.Digits[i], Text: keymap.Digits[i] + ". " + text, Line: true})
+		}
+	}
+	for _, o := range s.options() {
+		if isTask := o.key == "x" && s.hostToCrash() != ""; o.key != "" {
+			buttons = append(buttons, screen.Button{Key: string(o.key), Text: show.Capital(o.text), Line: isTask})
+		}
+	}
+	if role := tracks.RoleAfter(s.reader.Lesson.ID); role != "" && s.reader.Card().Kind == run.Closing {
+		buttons = append(buttons, screen.Button{Key: "!", Text: "Be the " + role})
+	}
+	return append(buttons, screen.Button{Key: "i", Text: "All panes"})
+}

@@ -1,0 +1,36 @@
+package lesson
+
+import (
+	"synod/ui/canvas"
+	"synod/ui/cards"
+	"synod/ui/internal/picture/history"
+	"synod/ui/internal/widget/keymap"
+	"synod/ui/run"
+	"synod/ui/scene/cells"
+)
+
+// maxHistoryRows is the height from which a history leaves the rest of a card to its text.
+const maxHistoryRows = 17
+
+// drawHistory is drawGrid for a protocol that has a history. The numbered choices are listed below it.
+func (s *Screen) drawHistory(c *canvas.Canvas, card run.Card, room int) (height, reserved int) {
+	w, h := c.Size()
+	longest := 0
+	for _, told := range s.reader.Story().Cards {
+		if told.Grid && told.Kind != run.Asking {
+			longest = max(longest, maxTextRows(told.Card, textWidth(w)))
+		}
+	}
+	v := s.buildView(card, s.shownIndex(), s.numberedChoices())
+	choices := cards.Choices(v.World, v.Press, s.reader.Lesson.ID)
+	choices = choices[:min(len(choices), len(keymap.Digits))]
+	rows := min(maxHistoryRows, h-2-longest, room-len(choices)) // the same on every card, so that no row moves
+	view := history.View{At: card.Point, Name: card.History, Asks: v.Asks, Named: v.Named, Speaks: v.Speaks}
+	plan := history.Of(view).Place(cells.Ruler, w, rows)
+	cells.Draw(c.In(canvas.Rect{Y: 1, W: w, H: max(0, room-len(choices))}), plan, nil)
+	for i, text := range choices {
+		c.Aim(keymap.Button(keymap.Digits[i])).TextMax(1, 1+max(rows, plan.H)+i, w-1, keymap.Digits[i]+" "+text, canvas.Select)
+	}
+	height = max(rows, plan.H) + len(choices)
+	return height, height
+}

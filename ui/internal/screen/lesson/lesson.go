@@ -1,0 +1,493 @@
+// Package lesson is the screen that shows a lesson as a series of cards: a picture, a paragraph
+// and one thing to do. It has few keys, and none of them leaves the lesson by accident. The
+// sequence of cards is a run.Reader.
+package lesson
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	tea "charm.land/bubbletea/v2"
+
+	"synod/engine"
+	"synod/engine/script"
+	"synod/ui/canvas"
+	"synod/ui/internal/course/catalog"
+	"synod/ui/internal/course/tracks"
+	"synod/ui/internal/picture/network"
+	"synod/ui/internal/screen"
+	"synod/ui/internal/screen/runview"
+	"synod/ui/internal/widget/keymap"
+	"synod/ui/internal/widget/overlay"
+	"synod/ui/pane"
+	"synod/ui/run"
+	"synod/ui/scene"
+)
+
+const (
+	msgSearching     = "The model checker is trying every order …"
+	msgOptions       = "Here:" // followed by what the keys do
+	msgAllPanes      = "All panes, at the same step. {begin} returns to the card."
+	msgOutOfReach    = "The goal is out of reach from here. {back} goes back to where it was not."
+	msgCrashFirst    = "Your turn: press {crash/restart}, or click on %s, to crash it."
+	msgLastLesson    = "That was the last lesson of this track."
+	msgLastMissed    = "That was the last of your missed questions."
+	msgNothingMissed = "You have no missed questions to repeat."
+	noteMissed       = "You missed %s in this lesson. Press {on} to try again."
+	noteRound        = "Practise it: %s starts a Decide round, in which you are the %s."
+	noteNextLesson   = "Next: lesson %s, %s"
+)
+
+// Screen is an open lesson. A Course creates it.
+type Screen struct {
+	host   Host
+	course *Course
+	keys   keymap.Table
+	reader *run.Reader
+	review *review // nil unless a missed question is being asked again
+
+	runs       map[*run.Session]*runview.Run
+	networks   map[networkKey]*network.Network
+	geometries map[*run.Session]*geometry
+
+	card      cardState
+	glide     glide
+	searching bool
+	panesFrom run.Card // the card at which the run screen was opened
+}
+
+// cardState is what the user has done on the current card.
+type cardState struct {
+	marked      int    // the answer marked with the arrow keys, from 1; 0 for none
+	faults      bool   // the number keys inject faults instead of taking ordinary steps
+	firstChoice int    // the index of the choice that has number 1
+	hint        string // the last one given
+}
+
+var (
+	_ screen.Screen            = (*Screen)(nil)
+	_ screen.RunViewer         = (*Screen)(nil)
+	_ screen.Updater           = (*Screen)(nil)
+	_ screen.Clicker           = (*Screen)(nil)
+	_ screen.Touchable         = (*Screen)(nil)
+	_ screen.UnboundKeyHandler = (*Screen)(nil)
+)
+
+// DefaultKeys returns the lesson's key table for reference. Its actions cannot be run.
+func DefaultKeys() keymap.Table { return new(Screen).bindings() }
+
+func (s *Screen) bindings() keymap.Table {
+	return keymap.Table{
+		keymap.New(keymap.Time, "on", "enter space right pgdown", "enter", "next card; also space or →", s.advance),
+		keymap.New(keymap.Time, "back", "left backspace pgup", "←", "previous card, or undo a step", s.goBack),
+		keymap.NewNumbered(keymap.Steps, "answer", "answer, or take a step", s.pickNumber),
+		keymap.New(keymap.Steps, "others", "0", "0", "show the next nine steps", s.nextChoicePage),
+		keymap.New(keymap.Steps, "select above", "up k", "↑ ↓", "mark an answer for enter", keymap.With(s.moveMark, -1)),
+		keymap.New(keymap.Steps, "select", "down j", "", "", keymap.With(s.moveMark, 1)),
+		keymap.New(keymap.Steps, "crash/restart", "x", "x", "crash a node; other faults", s.toggleFaults),
+		keymap.New(keymap.Script, "hint", "H h", "H", "a hint for the exercise", s.showHint),
+		keymap.New(keymap.Script, "script", "home", "home", "start the exercise again", s.restart),
+		keymap.New(keymap.Script, "try", "!", "!", "a Decide round, if offered", s.startRound),
+		keymap.New(keymap.Program, "begin", "i", "i", "all panes, and back here", s.openPanes),
+		keymap.New(keymap.Program, "close", "esc", "esc", "all lessons, at the end", s.cancelOrShowList),
+		keymap.New(keymap.Program, "help", "? f1", "?", "these keys, and the symbols", s.showHelp),
+		keymap.New(keymap.Program, "suspend", "ctrl+z", "ctrl+z", "suspend; fg resumes", keymap.Global),
+		keymap.New(keymap.Program, "leave", "q", "q", "leave; your place is kept", func() tea.Cmd { return s.host.Leave(s.reader.Lesson.ID) }),
+		keymap.New(keymap.Program, "quit", "ctrl+c", "", "", keymap.Global),
+	}
+}
+
+// Keys returns the key table in force.
+func (s *Screen) Keys() keymap.Table { return s.keys }
+
+// HandleUnboundKey points out what can be done on this card.
+func (s *Screen) HandleUnboundKey() tea.Cmd { return s.remindOfOptions() }
+
+func (s *Screen) remindOfOptions() tea.Cmd { return s.host.Notify(msgOptions) }
+
+// Reader returns the lesson's sequence of cards and the position in it.
+func (s *Screen) Reader() *run.Reader { return s.reader }
+
+// Run returns the run of the current card.
+func (s *Screen) Run() *runview.Run {
+	session := s.reader.Run
+	r := s.runs[session]
+	if r == nil {
+		r = runview.New(session, s.reader.Lesson.Scenes[s.reader.Scene].Name, s.course.env)
+		r.View.Keys, r.View.Space = keymap.PaneKeys(s.host.KeyFor), s.host.DiagramOptions()
+		s.runs[session] = r
+	}
+	return r
+}
+
+// Finish saves the user's place and finishes the lesson's recordings.
+func (s *Screen) Finish() {
+	if !s.reader.Apart() {
+		s.reader.Keep()
+		s.course.places[s.reader.Lesson.ID] = savedPlace{s.reader.Place(), s.reader.Text()}
+	}
+	s.host.ReportUnsaved(s.reader.Finish())
+}
+
+// Update handles the results of searches.
+func (s *Screen) Update(msg tea.Msg) (cmd tea.Cmd, handled bool) {
+	switch msg := msg.(type) {
+	case run.Tried:
+		s.onTrialResult(msg)
+	default:
+		return s.glide.advance(msg)
+	}
+	return nil, true
+}
+
+// AfterUpdate saves the user's place.
+func (s *Screen) AfterUpdate() tea.Cmd {
+	s.reader.Keep()
+	return nil
+}
+
+// Click gives the answer, or takes the step, that was clicked.
+func (s *Screen) Click(at tea.Mouse, target canvas.Target) tea.Cmd {
+	if at.Button != tea.MouseLeft || s.glide.skipRoutine() {
+		return nil
+	}
+	switch t := target.(type) {
+	case pane.AnswerTarget:
+		return s.giveAnswer(int(t))
+	case network.Target:
+		return s.clickNetwork(t)
+	}
+	return nil
+}
+
+// isOpenQuestion reports whether a card asks a question that is not answered yet.
+func (s *Screen) isOpenQuestion(c run.Card) bool {
+	return c.Kind == run.Asking && s.reader.Run.Answers[c.Entry] == 0
+}
+
+// advance goes to the next card. It never skips something that the user has to do.
+func (s *Screen) advance() tea.Cmd {
+	switch {
+	case s.glide.skipRoutine():
+		return nil
+	case s.searching:
+		return s.host.Notify(msgSearching)
+	case s.card.marked > 0:
+		return s.giveAnswer(s.card.marked)
+	case s.reader.ToTry() != nil:
+		return s.startTrial()
+	case s.reader.Run.OutOfReach() != "":
+		return s.host.Notify(msgOutOfReach)
+	case s.hostToCrash() != "":
+		return s.host.Notify(fmt.Sprintf(msgCrashFirst, s.hostToCrash()))
+	}
+	return s.showNextCard()
+}
+
+// hostToCrash returns the host that the card asks the user to crash, or "".
+func (s *Screen) hostToCrash() engine.HostID { return s.reader.Card().Crash }
+
+func (s *Screen) showNextCard() tea.Cmd {
+	before, waits := s.reader.Card().Point, s.reader.Waits()
+	status, over, err := s.reader.Onward()
+	switch {
+	case err != nil:
+		return s.course.notifyError(err)
+	case over:
+		return s.continueAfterEnd()
+	case waits == "":
+		status = "" // it would hide the keys
+	}
+	s.host.Notify(status)
+	s.card = cardState{}
+	if waits != "" {
+		return nil
+	}
+	return s.startAnimation(before, s.reader.RoutineSteps())
+}
+
+// continueAfterEnd goes on from the end of a lesson or of a repeated question: to the next missed
+// question, the list, or the next lesson.
+func (s *Screen) continueAfterEnd() tea.Cmd {
+	id := s.reader.Lesson.ID
+	pending := cmp.Or(s.review, &review{remaining: s.course.missedIn(id)})
+	switch next := lessonAfter(id); {
+	case len(pending.remaining) > 0:
+		return s.course.askAgain(pending.remaining, pending.allLessons)
+	case pending.allLessons:
+		s.host.ShowList(id)
+		return s.host.Notify(msgLastMissed)
+	case next != nil:
+		return s.course.notifyError(s.course.Open(next.ID))
+	}
+	return s.host.Notify(msgLastLesson)
+}
+
+func (s *Screen) goBack() tea.Cmd {
+	s.card, s.glide = cardState{}, glide{}
+	return s.course.notifyError(s.reader.Back())
+}
+
+// restart starts the exercise again or, at its end, the lesson.
+func (s *Screen) restart() tea.Cmd {
+	if !s.reader.Restarts() {
+		return s.remindOfOptions()
+	}
+	s.card, s.glide = cardState{}, glide{}
+	return s.course.notifyError(s.reader.Again())
+}
+
+// startRound starts the Decide round that the last card offers.
+func (s *Screen) startRound() tea.Cmd {
+	role := tracks.RoleAfter(s.reader.Lesson.ID)
+	if role == "" || s.reader.Card().Kind != run.Closing {
+		return s.remindOfOptions()
+	}
+	return s.host.PlayRole(role)
+}
+
+// pickNumber takes the numbered step in an exercise, and elsewhere gives the numbered answer.
+func (s *Screen) pickNumber(n int) tea.Cmd {
+	if s.glide.skipRoutine() {
+		return nil
+	}
+	if s.reader.Card().Kind != run.YourTurn {
+		return s.giveAnswer(n)
+	}
+	choices := s.numberedChoices()
+	if n > len(choices) {
+		return s.remindOfOptions()
+	}
+	return s.takeStep(choices[n-1])
+}
+
+func (s *Screen) takeStep(c engine.Choice) tea.Cmd {
+	s.card = cardState{}
+	before := s.reader.Run.Time.Cursor()
+	if status := s.reader.Take(c); s.reader.Run.Time.Cursor() == before {
+		return s.host.Notify(status)
+	}
+	return s.startAnimation(before, s.reader.RoutineSteps())
+}
+
+func (s *Screen) giveAnswer(n int) tea.Cmd {
+	if c := s.reader.Card(); !s.isOpenQuestion(c) || n > len(c.Entry.Answers) {
+		return s.remindOfOptions()
+	}
+	s.card = cardState{}
+	s.reader.Answer(n)
+	return nil
+}
+
+// moveMark marks the answer that enter will give.
+func (s *Screen) moveMark(by int) tea.Cmd {
+	c := s.reader.Card()
+	if !s.isOpenQuestion(c) {
+		return s.remindOfOptions()
+	}
+	s.card.marked = max(1, min(len(c.Entry.Answers), s.card.marked+by))
+	return nil
+}
+
+// toggleFaults crashes the host that the card asks for, or switches the number keys between ordinary
+// steps and faults.
+func (s *Screen) toggleFaults() tea.Cmd {
+	if s.glide.skipRoutine() {
+		return nil
+	}
+	if s.hostToCrash() != "" {
+		return s.showNextCard()
+	}
+	if len(s.reader.Choices(true)) == 0 {
+		return s.remindOfOptions()
+	}
+	s.card = cardState{faults: !s.card.faults}
+	return nil
+}
+
+// nextChoicePage gives the number keys to the next nine choices, wrapping around.
+func (s *Screen) nextChoicePage() tea.Cmd {
+	n := len(s.reader.Choices(s.card.faults))
+	if n <= len(keymap.Digits) {
+		return s.remindOfOptions()
+	}
+	s.card.hint = "" // it may name a key of this page
+	s.card.firstChoice += len(keymap.Digits)
+	if s.card.firstChoice >= n {
+		s.card.firstChoice = 0
+	}
+	return nil
+}
+
+// numberedChoices returns the steps that the number keys take, in their order.
+func (s *Screen) numberedChoices() []engine.Choice {
+	if s.glide.isPlayingRoutine() {
+		return nil
+	}
+	all := scene.Ordered(s.reader.Run.Time.Cursor().World, s.reader.Choices(s.card.faults))
+	from := min(s.card.firstChoice, len(all))
+	return all[from:min(len(all), from+len(keymap.Digits))]
+}
+
+func (s *Screen) showHint() tea.Cmd {
+	if s.reader.Card().Kind != run.YourTurn {
+		return s.remindOfOptions()
+	}
+	hints, _ := s.reader.Run.Hint()
+	if len(hints) == 0 {
+		return s.remindOfOptions()
+	}
+	s.card.hint = hints[len(hints)-1]
+	if key := s.offerChoice(s.reader.Run.HintedMove()); key != "" {
+		s.card.hint += " Press " + key + "."
+	}
+	return nil
+}
+
+// offerChoice gives a number key to a step of the exercise, and returns that key, or "" if the
+// exercise does not offer the step.
+func (s *Screen) offerChoice(c engine.Choice) string {
+	for _, faults := range []bool{false, true} {
+		i := slices.Index(scene.Ordered(s.reader.Run.Time.Cursor().World, s.reader.Choices(faults)), c)
+		if i >= 0 {
+			page := len(keymap.Digits)
+			s.card.faults, s.card.firstChoice = faults, i-i%page
+			return keymap.Digits[i%page]
+		}
+	}
+	return ""
+}
+
+// startTrial runs the search that the card asks for.
+func (s *Screen) startTrial() tea.Cmd {
+	search, err := s.reader.Run.Try(s.reader.ToTry(), s.course.env.Protocols)
+	if err != nil {
+		return s.course.notifyError(err)
+	}
+	s.searching = true
+	s.host.Notify(msgSearching)
+	return screen.Background(s, search)
+}
+
+// onTrialResult shows the result of a trial that is still wanted. A run that it found becomes the next cards.
+func (s *Screen) onTrialResult(result run.Tried) {
+	s.searching = false
+	if s.reader.ToTry() == nil || !s.reader.Run.Awaits(result) {
+		return
+	}
+	s.host.Notify(s.reader.Run.Heard(result))
+	if result.Walk == nil {
+		return
+	}
+	for i := range result.Walk.Entries {
+		e := &result.Walk.Entries[i]
+		e.Text = s.expandKeys(e.Text)
+	}
+	s.course.notifyError(s.reader.Through(result, func(found *script.Script) (*run.Session, error) {
+		return run.Open(found, s.course.env.Protocols)
+	}))
+	s.card = cardState{}
+}
+
+// expandKeys replaces each {action} in text with its key. Several actions of the run screen are
+// all the one key that advances here.
+func (s *Screen) expandKeys(text string) string {
+	return keymap.Expand(text, func(action string) string {
+		switch action {
+		case "forward", "check", "take", "next":
+			action = "on"
+		}
+		return s.host.KeyFor(action)
+	})
+}
+
+// cancelOrShowList shows the list from the last card. On others it clears the mark, the fault mode and the hint.
+func (s *Screen) cancelOrShowList() tea.Cmd {
+	switch {
+	case s.reader.Card().Kind == run.Closing:
+		return s.host.ShowList(s.reader.Lesson.ID)
+	case s.card.marked > 0 || s.card.faults || s.card.hint != "":
+		s.card = cardState{}
+		return nil
+	}
+	return s.remindOfOptions()
+}
+
+// openPanes shows the current step on the run screen, with the course as its playlist.
+func (s *Screen) openPanes() tea.Cmd {
+	s.glide = glide{}
+	r, list := s.Run(), catalog.Course("")
+	s.panesFrom = s.reader.Card()
+	list.Index = slices.IndexFunc(list.Scenes, func(scene catalog.Scene) bool { return scene.Name == r.Name })
+	if !s.reader.Found() {
+		list.Current().Script = r.Script
+	}
+	s.host.ShowPanes(r, list)
+	return s.host.Notify(msgAllPanes)
+}
+
+// ReturnFromPanes goes back to the card at which the run screen was opened. It reports false, and
+// does nothing, if r is no longer the lesson's run.
+func (s *Screen) ReturnFromPanes(r *runview.Run) bool {
+	if r != s.runs[s.reader.Run] {
+		return false
+	}
+	s.reader.BackTo(s.panesFrom)
+	return true
+}
+
+// showHelp lists the keys, and the symbols that are now in the picture.
+func (s *Screen) showHelp() tea.Cmd {
+	var keys, signs []string
+	for _, b := range s.keys {
+		if help := b.Help(); help.Key != "" {
+			keys = append(keys, fmt.Sprintf("%-7s %s", help.Key, help.Desc))
+		}
+	}
+	frame := s.host.Canvas().String()
+	symbols := networkSymbols
+	if s.reader.Card().Grid {
+		symbols = gridSymbols
+	}
+	for _, p := range symbols {
+		if strings.Contains(frame, p.sign) {
+			signs = append(signs, fmt.Sprintf("%-7s %s", p.sign, p.meaning))
+		}
+	}
+	text := []string{strings.Join(keys, "\n")}
+	if len(signs) > 0 {
+		text = append(text, "In the picture:\n"+strings.Join(signs, "\n"))
+	}
+	return s.host.OpenOverlay(&overlay.Page{Title: "keys in a lesson · any other key closes", Text: overlay.Prose(s.host.Expand, text)})
+}
+
+type symbol struct{ sign, meaning string }
+
+var networkSymbols = []symbol{
+	{"★", "the value is chosen, and stays chosen"},
+	{"●", "replies received; ○ are still needed for a quorum"},
+	{"▶", "a message in flight; the arrow points to its receiver"},
+	{"┏", "the node that has just acted, or that the text is about"},
+	{"╳", "the node is down"},
+	{"♛", "the node considers itself the leader"},
+	{"[", "a version vector: the writes seen from each node"},
+}
+
+var gridSymbols = []symbol{
+	{"★", "the value is chosen, and stays chosen"},
+	{"░", "the node accepts nothing more here"},
+	{"█", "the bound: what the node has promised, executed or deleted"},
+	{"║", "the same, but only in memory: a crash erases it"},
+	{"╎", "the rule is off, so the bound has no effect"},
+	{"[", "a value in flight, shown where it would be written"},
+	{"*", "new"},
+	{"✓", "the node knows that the value is decided"},
+	{"●", "replies received; ○ are still needed for a quorum"},
+	{"◂", "a message in flight, beside its receiver"},
+	{"·", "other messages, which the lesson does not need"},
+	{"◆", "a step that the node can take by itself"},
+	{"▼", "the node is down"},
+	{"‖", "the message waits until the node or the link is up"},
+}

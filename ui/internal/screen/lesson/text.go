@@ -1,0 +1,182 @@
+package lesson
+
+import (
+	"fmt"
+	"strings"
+
+	"synod/engine/script"
+	"synod/internal/prose"
+	"synod/ui/canvas"
+	"synod/ui/cards"
+	"synod/ui/internal/course/tracks"
+	"synod/ui/internal/widget"
+	"synod/ui/run"
+	"synod/ui/show"
+)
+
+// answerIndent is the width of the mark and the number before an answer.
+const answerIndent = 6
+
+// textRow is a row of the text below the picture.
+type textRow struct {
+	text   string
+	style  canvas.Style
+	answer int // that a click on it gives, from 1; 0 for none
+	marked bool
+}
+
+// textBlock wraps paragraphs into rows.
+type textBlock struct {
+	width int
+	rows  []textRow
+}
+
+// addParagraph adds text after a prefix, with a hanging indent. It ignores empty text.
+func (b *textBlock) addParagraph(prefix, text string, style canvas.Style) {
+	if text == "" {
+		return
+	}
+	indent := canvas.Width(prefix)
+	for _, line := range canvas.Wrap(text, b.width-indent) {
+		b.rows = append(b.rows, textRow{text: prefix + line, style: style})
+		prefix = strings.Repeat(" ", indent)
+	}
+}
+
+// ScreenReaderText returns the text and the footer of the card, and the marked answer.
+func (s *Screen) ScreenReaderText() (text []string, selected string) {
+	for _, row := range s.layoutText(s.reader.Card(), 200) {
+		if row.marked {
+			selected = row.text
+		}
+		text = append(text, row.text)
+	}
+	return append(text, s.footerText()), selected
+}
+
+// layoutText returns the rows of a card's text for a width.
+func (s *Screen) layoutText(c run.Card, width int) []textRow {
+	b := &textBlock{width: width}
+	b.addParagraph("", c.Title, canvas.Plain.Bold())
+	if s.card.hint == "" || c.Kind != run.YourTurn {
+		b.addParagraph("", s.expandKeys(c.Text), canvas.Plain)
+	}
+	b.addParagraph("✗ ", c.Verdict, canvas.Danger.Bold())
+	b.addParagraph("", s.expandKeys(c.Explanation), canvas.Plain)
+	switch c.Kind {
+	case run.Asking:
+		s.addQuestion(b, c.Entry)
+	case run.Trying:
+		text := cards.Trial(c)
+		if result := s.reader.Run.Trials[c.Entry]; result != "" {
+			text = show.Clean(result)
+		}
+		b.addParagraph("", text, canvas.Plain.Bold())
+	case run.YourTurn:
+		if c.Routine {
+			break
+		}
+		s.addTask(b)
+		if c.Diagram != "" && !s.course.touch { // a diagram has no place for the numbers
+			for i, text := range cards.Choices(c.Point.World, s.numberedChoices(), s.reader.Lesson.ID) {
+				b.addParagraph(fmt.Sprintf("   %d  ", i+1), text, canvas.Plain)
+			}
+		}
+	case run.Reached:
+		b.addParagraph("★ ", s.reader.Run.Result(), canvas.Good.Bold())
+	case run.Closing:
+		if sources := s.reader.Lesson.Exercise().Head.Lesson.Sources; len(sources) > 0 {
+			b.addParagraph("", show.Clean("Sources: "+strings.Join(sources, " · ")), canvas.Frame)
+		}
+		if role := tracks.RoleAfter(s.reader.Lesson.ID); role != "" {
+			b.addParagraph("", fmt.Sprintf(noteRound, s.host.KeyFor("try"), role), canvas.Plain.Bold())
+		}
+		b.addParagraph("", s.describeWhatFollows(), canvas.Plain.Bold())
+	}
+	return b.rows
+}
+
+// addQuestion adds a question with its answers, and the reason below the one that was picked. Once
+// it is answered, only that one and the right ones remain.
+func (s *Screen) addQuestion(b *textBlock, q *script.Entry) {
+	given, tried := s.reader.Run.Answers[q], s.reader.Run.Tried[q]
+	b.addParagraph("", show.Clean(q.Text), canvas.Plain.Bold())
+	for position, index := range s.reader.Order(q) {
+		answer, number, mark, style := &q.Answers[index], position+1, " ", canvas.Plain
+		picked := given == index+1 || tried == index+1
+		switch {
+		case given == 0 && !picked && s.course.touch:
+			continue // it is a button
+		case picked && !(given == index+1 && answer.Right):
+			mark = "✗"
+		case given > 0 && answer.Right:
+			mark, style = "✓", canvas.Good.Bold()
+		case given > 0:
+			continue
+		case s.card.marked == number:
+			mark, style = ">", canvas.Select.Bold()
+		}
+		first := len(b.rows)
+		b.addParagraph(fmt.Sprintf(" %s %d  ", mark, number), show.Clean(answer.Text), style)
+		if picked {
+			reason := answer.Because
+			if reason == "" && given > 0 {
+				reason = q.Because
+			}
+			b.addParagraph(strings.Repeat(" ", answerIndent), show.Clean(reason), canvas.Plain)
+		}
+		for i := first; given == 0 && i < len(b.rows); i++ {
+			b.rows[i].answer, b.rows[i].marked = number, mark == ">"
+		}
+	}
+}
+
+// addTask adds the exercise's goal and the progress towards it, or why it is out of reach.
+func (s *Screen) addTask(b *textBlock) {
+	if reason := s.reader.OutOfReach(); reason != "" {
+		b.addParagraph("✗ ", s.expandKeys(reason), canvas.Danger.Bold())
+		return
+	}
+	b.addParagraph("", s.expandKeys(s.card.hint), canvas.Select)
+	s.addGoal(b)
+}
+
+// addGoal adds the exercise's goal and its parts.
+func (s *Screen) addGoal(b *textBlock) {
+	r := s.reader.Run
+	b.addParagraph("◇ ", fmt.Sprintf("%s (%s)", widget.AsSentence(show.Clean(r.Script.Head.Lesson.Task)), r.Pace()), canvas.Plain.Bold())
+	var parts []string
+	for _, p := range r.Parts() {
+		parts = append(parts, p.Mark+" "+p.Text)
+	}
+	b.addParagraph("  ", strings.Join(parts, "  "), canvas.Plain)
+}
+
+// describeWhatFollows announces the missed questions or the next lesson, for the last card.
+func (s *Screen) describeWhatFollows() string {
+	id := s.reader.Lesson.ID
+	if n := len(s.course.missedIn(id)); n > 0 {
+		return s.expandKeys(fmt.Sprintf(noteMissed, prose.Count(n, "question", "questions")))
+	}
+	if next := lessonAfter(id); next != nil {
+		return fmt.Sprintf(noteNextLesson, strings.TrimPrefix(next.ID, "L"), show.Clean(next.Title()))
+	}
+	return msgLastLesson
+}
+
+// maxTextRows returns the most rows that a card's text can take, whichever answer is picked.
+func maxTextRows(c run.Card, width int) int {
+	rowsOf := func(text string, width int) int { return len(canvas.Wrap(show.Clean(text), width)) }
+	if c.Verdict != "" {
+		return rowsOf(c.Text, width) + rowsOf(c.Verdict, width-2) + rowsOf(c.Explanation, width)
+	}
+	if c.Kind != run.Asking {
+		return rowsOf(c.Title+" "+c.Text, width) + 1
+	}
+	rows, longestReason := rowsOf(c.Entry.Text, width), 0
+	for _, a := range c.Entry.Answers {
+		rows += rowsOf(a.Text, width-answerIndent)
+		longestReason = max(longestReason, rowsOf(a.Because, width-answerIndent))
+	}
+	return rows + longestReason
+}

@@ -1,0 +1,220 @@
+// Package practicescreen is the screen of synod practice: a generated problem with its picture,
+// its options and, once one is picked, the reason.
+package practicescreen
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	tea "charm.land/bubbletea/v2"
+
+	"synod/engine/script"
+	"synod/ui/canvas"
+	"synod/ui/internal/screen"
+	"synod/ui/internal/solve/problem/answer"
+	"synod/ui/internal/solve/problem/picture"
+	"synod/ui/internal/solve/problem/practice"
+	"synod/ui/internal/solve/textbook/notation"
+	"synod/ui/internal/widget"
+	"synod/ui/internal/widget/keymap"
+	"synod/ui/internal/widget/layout"
+)
+
+const (
+	msgAnswerFirst = "Pick an answer first: press its number."
+	msgNoWitness   = "There is no run to show here."
+	msgWitness     = "{forward} steps through the run. {leave} returns to the problem."
+	noteWitness    = "{witness} shows that run in the simulator."
+	noteMore       = "↓ more"
+)
+
+// maxWidth keeps the lines readable in a wide window.
+const maxWidth = 100
+
+// Host is what the screen needs of the shell.
+type Host interface {
+	screen.Host
+	// OpenScript shows a script on the run screen. Leaving that returns here.
+	OpenScript(s *script.Script, name, at string) error
+}
+
+// Screen asks the questions of a session.
+type Screen struct {
+	host    Host
+	keys    keymap.Table
+	session *practice.Session
+	marked  int  // the option that enter picks, from 1; 0 for none
+	scroll  int  // the first visible row
+	follow  bool // the next frame scrolls to the options
+}
+
+var (
+	_ screen.Screen   = (*Screen)(nil)
+	_ screen.Scroller = (*Screen)(nil)
+)
+
+// New returns the screen for a kind of problem. It has no end if count is 0.
+func New(host Host, kind string, seed uint64, count int) *Screen {
+	s := &Screen{host: host, session: practice.NewSession(practice.NewSeries(notation.Kind(kind), seed), count)}
+	s.keys = host.Bind(s.bindings())
+	return s
+}
+
+// DefaultKeys returns the key table for reference.
+func DefaultKeys() keymap.Table { return new(Screen).bindings() }
+
+func (s *Screen) bindings() keymap.Table {
+	return keymap.Table{
+		keymap.NewWithKey(keymap.Steps, "answer", "1 2 3 4", "1-4", "pick an answer", s.pickByKey).InFooterIf(3, func() bool { return !s.isAnswered() }),
+		keymap.New(keymap.Steps, "select above", "up k", "↑ ↓", "mark an answer, or scroll", keymap.With(s.move, -1)),
+		keymap.New(keymap.Steps, "select", "down j", "", "", keymap.With(s.move, 1)),
+		keymap.New(keymap.Steps, "on", "enter space right", "enter", "the next problem", s.advance).InFooterIf(3, s.isAnswered).WithFooterWord("next"),
+		keymap.New(keymap.Look, "witness", "w", "w", "the run that refutes it", s.showWitness).InFooterIf(4, func() bool { return s.session.HasWitness() }),
+		keymap.New(keymap.Program, "help", "? f1", "?", "all the keys", keymap.Global),
+		keymap.New(keymap.Program, "suspend", "ctrl+z", "ctrl+z", "suspend; fg resumes", keymap.Global),
+		keymap.New(keymap.Program, "leave", "q esc", "q", "leave", func() tea.Cmd { return s.host.Leave("") }).InFooter(9),
+		keymap.New(keymap.Program, "quit", "ctrl+c", "", "", keymap.Global),
+	}
+}
+
+// Keys returns the key table in force.
+func (s *Screen) Keys() keymap.Table { return s.keys }
+
+func (s *Screen) isAnswered() bool { return s.session.Given >= 0 }
+
+func (s *Screen) pickByKey(key string) tea.Cmd { return s.pick(slices.Index(keymap.Digits, key) + 1) }
+
+func (s *Screen) pick(number int) tea.Cmd {
+	if s.session.Answer(number - 1) {
+		s.marked, s.follow = 0, true
+	}
+	return nil
+}
+
+func (s *Screen) move(by int) tea.Cmd {
+	s.scroll += by
+	if !s.isAnswered() {
+		s.marked = max(1, min(s.marked+by, len(s.session.Question.Options)))
+	}
+	return nil
+}
+
+// Scroll moves the text with the mouse wheel.
+func (s *Screen) Scroll(_ tea.Mouse, by int) { s.scroll += by }
+
+func (s *Screen) advance() tea.Cmd {
+	switch {
+	case s.marked > 0:
+		return s.pick(s.marked)
+	case !s.isAnswered():
+		return s.host.Notify(msgAnswerFirst)
+	case s.session.IsLast():
+		return s.host.Notify("That was the last problem: " + s.session.Score() + ".")
+	}
+	s.session.Next()
+	s.scroll = 0
+	return nil
+}
+
+func (s *Screen) showWitness() tea.Cmd {
+	if !s.session.HasWitness() {
+		return s.host.Notify(msgNoWitness)
+	}
+	witness, err := s.session.Witness()
+	if err == nil {
+		err = s.host.OpenScript(witness, "witness", "")
+	}
+	if err != nil {
+		return s.host.Notify(err.Error())
+	}
+	return s.host.Notify(msgWitness)
+}
+
+// row is a line of text below the picture.
+type row struct {
+	text   string
+	style  canvas.Style
+	option int // the option that a click picks, from 1
+}
+
+// layoutText returns the question and its options. After an answer, only that option and the key
+// remain, followed by the reason.
+func (s *Screen) layoutText(width int) (rows []row) {
+	add := func(prefix, text string, style canvas.Style, option int) {
+		for _, line := range answer.Indent(prefix, strings.Repeat(" ", canvas.Width(prefix)), text, width) {
+			rows = append(rows, row{line, style, option})
+		}
+	}
+	add("", s.session.Question.Prompt, canvas.Plain.Bold(), 0)
+	for i, o := range s.session.Question.Options {
+		mark, style := " ", canvas.Plain
+		switch {
+		case s.isAnswered() && o.IsRight:
+			mark, style = "✓", canvas.Good.Bold()
+		case s.session.Given == i:
+			mark, style = "✗", canvas.Danger
+		case s.isAnswered():
+			continue
+		case s.marked == i+1:
+			mark, style = ">", canvas.Select.Bold()
+		}
+		add(fmt.Sprintf(" %s %d  ", mark, i+1), o.Text, style, i+1)
+	}
+	if s.isAnswered() {
+		for _, paragraph := range s.session.Feedback() {
+			add("", paragraph, canvas.Plain, 0)
+		}
+	}
+	if s.session.HasWitness() {
+		add("", s.host.Expand(noteWitness), canvas.Plain.Bold(), 0)
+	}
+	return rows
+}
+
+// MinSize returns the smallest window for the widest picture.
+func (s *Screen) MinSize() (w, h int) { return 72, 16 }
+
+// ScreenReaderText returns the problem in words, and the marked option.
+func (s *Screen) ScreenReaderText() (text []string, selected string) {
+	text = append([]string{s.session.Title()}, strings.Split(strings.TrimSpace(s.session.Question.Problem.Format()), "\n")...)
+	for _, r := range s.layoutText(1000) {
+		text = append(text, r.text)
+		if r.option > 0 && r.option == s.marked {
+			selected = r.text
+		}
+	}
+	return text, selected
+}
+
+// Draw draws the title, the picture, the text and the status bar.
+func (s *Screen) Draw(c *canvas.Canvas) {
+	w, h := c.Size()
+	bar, width := layout.Empty(w, h).Bar, min(w-2, maxWidth)
+	left, score := (w-width)/2, s.session.Score()
+	c.Text(left, 0, s.session.Title(), canvas.Plain.Bold())
+	if s.session.Number > 1 || s.isAnswered() {
+		c.Text(left+width-canvas.Width(score), 0, score, canvas.Plain)
+	}
+
+	drawing, rows := picture.Of(s.session.Question.Problem), s.layoutText(width)
+	height, top := bar.Status.Y-1, len(drawing.Lines)+2
+	hidden := max(top+len(rows)-height, 0)
+	if s.follow {
+		s.scroll, s.follow = min(hidden, top), false
+	}
+	s.scroll = max(0, min(s.scroll, hidden))
+	body := c.In(canvas.Rect{X: left, Y: 1, W: width, H: height})
+	widget.DrawProblem(body, 1, 1-s.scroll, drawing.Lines)
+	for i, r := range rows {
+		target := body
+		if r.option > 0 {
+			target = body.Aim(keymap.Button(keymap.Digits[r.option-1]))
+		}
+		target.Text(0, top+i-s.scroll, r.text, r.style)
+	}
+	s.host.DrawStatusBar(c, bar)
+	if s.scroll < hidden && s.host.Status() == "" {
+		c.Text(left+width-canvas.Width(noteMore), bar.Status.Y, noteMore, canvas.Plain.Bold())
+	}
+}

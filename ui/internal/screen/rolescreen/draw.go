@@ -1,0 +1,165 @@
+package rolescreen
+
+import (
+	"strconv"
+
+	"synod/engine"
+	"synod/ui/canvas"
+	"synod/ui/internal/course/roleplay"
+	"synod/ui/internal/picture/history"
+	"synod/ui/internal/picture/network"
+	"synod/ui/internal/picture/network/terminal"
+	"synod/ui/internal/screen"
+	"synod/ui/internal/widget"
+	"synod/ui/internal/widget/keymap"
+	"synod/ui/internal/widget/layout"
+	"synod/ui/scene/cells"
+	"synod/ui/show"
+)
+
+const (
+	textRows       = 6 // that the picture leaves free, so that it does not move
+	maxTextWidth   = 100
+	maxPictureRows = 30
+	maxWidth       = 140
+
+	minOneRowTitleWidth = 78
+)
+
+// MinSize returns the smallest window for a picture and a question.
+func (s *Screen) MinSize() (w, h int) { return 48, 20 }
+
+// showsHistory reports whether the history takes the place of the network. It does so by itself once the
+// consequence of a broken rule is known and has played.
+func (s *Screen) showsHistory() bool {
+	outcome := s.round.Current.Outcome
+	isOver := (outcome == roleplay.Harmful || outcome == roleplay.Harmless) && !s.isUnfolding()
+	return isOver != s.isSwapped
+}
+
+// paragraphs returns the question, the step that is playing, or the verdict.
+func (s *Screen) paragraphs() []widget.Paragraph {
+	d := s.round.Current
+	if !s.isDecided() {
+		return []widget.Paragraph{{Text: s.round.Role.Notation, Style: canvas.Plain}, {Text: d.Question, Style: canvas.Plain.Bold()}}
+	}
+	headline, explanation := d.Verdict()
+	style := canvas.Danger.Bold()
+	switch d.Outcome {
+	case roleplay.Right:
+		style = canvas.Good.Bold()
+	case roleplay.Needless:
+		style = canvas.Fresh.Bold()
+	}
+	if s.isUnfolding() {
+		explanation = show.Step(s.run.Time.Cursor().Explain()).Did
+	}
+	if s.isUnfolding() && d.Outcome == roleplay.Harmful {
+		headline = "✗ That breaks a rule. Watch what the network makes of it."
+	}
+	return []widget.Paragraph{{Text: headline, Style: style}, {Text: explanation, Style: canvas.Plain}}
+}
+
+// title returns who the user is, and what the picture shows.
+func (s *Screen) title() (who, what string) {
+	who = "You are " + string(s.round.Current.You) + "."
+	if !s.isDecided() {
+		return who, "You see only what reaches you."
+	}
+	return who, "This is the whole cluster."
+}
+
+// drawTitle draws the title and the progress, and returns the number of rows: two in a narrow window.
+func (s *Screen) drawTitle(c *canvas.Canvas, w int) int {
+	progress := s.round.Position()
+	if score := s.round.Score(); score != "" {
+		progress += " · " + score
+	}
+	c.Text(w-canvas.Width(progress)-1, 0, progress, canvas.Plain)
+	who, what := s.title()
+	room := w - canvas.Width(progress) - 3
+	if w >= minOneRowTitleWidth {
+		c.TextMax(1, 0, room, who+" "+what, canvas.Plain.Bold())
+		return 1
+	}
+	c.TextMax(1, 0, room, who, canvas.Plain.Bold())
+	c.Text(1, 1, what, canvas.Plain.Bold())
+	return 2
+}
+
+// Draw draws the title, the picture, the text and the status bar.
+func (s *Screen) Draw(window *canvas.Canvas) {
+	windowW, h := window.Size()
+	bar, w := layout.Empty(windowW, h).Bar, min(windowW, maxWidth)
+	c := window.In(canvas.Rect{X: (windowW - w) / 2, W: w, H: bar.Status.Y})
+	top := s.drawTitle(c, w)
+
+	var options []string
+	if !s.isDecided() && !s.touch {
+		options = s.round.Current.Options
+	}
+	lines := widget.WrapParagraphs(s.paragraphs(), min(w-2, maxTextWidth))
+	picture := canvas.Rect{Y: top, W: w, H: min(maxPictureRows, bar.Status.Y-top-max(textRows, len(lines)+len(options)))}
+	if s.showsHistory() {
+		cells.Draw(c.In(picture), s.history().Place(cells.Ruler, w, picture.H), nil)
+	} else {
+		terminal.Draw(c.In(picture), s.network.Layout(s.networkView(), w, picture.H))
+	}
+	y := picture.Y + picture.H
+	if len(lines)+len(options) < textRows {
+		y++
+	}
+	y = widget.DrawLines(c, y, lines)
+	for i, option := range options {
+		row := c.Aim(keymap.Button(keymap.Digits[i]))
+		row.Text(3, y+i, keymap.Digits[i]+"  ", canvas.Select.Bold())
+		row.Text(6, y+i, option, canvas.Plain)
+	}
+	s.host.DrawStatusBar(window, bar)
+}
+
+// Buttons returns the options or, after a decision, the ways to go on.
+func (s *Screen) Buttons() (buttons []screen.Button) {
+	if s.isDecided() {
+		buttons = []screen.Button{{Key: "enter", Text: show.Capital(s.describeAdvance())}, {Key: "left", Text: "Take back"}}
+	} else {
+		for i, option := range s.round.Current.Options {
+			buttons = append(buttons, screen.Button{Key: keymap.Digits[i], Text: option, Line: true})
+		}
+	}
+	return append(buttons, screen.Button{Key: "q", Text: "Leave"})
+}
+
+func (s *Screen) history() *history.Picture {
+	return s.run.History(s.round.Current.HistoryView())
+}
+
+func (s *Screen) networkView() *network.View {
+	v := s.round.Current.NetworkView()
+	v.Box, v.ASCII = s.env.BoxLinks, s.env.ASCII
+	v.Highlight = []engine.NodeID{s.round.Current.You}
+	if s.env.Motion && s.isPlaying {
+		v.Remaining = max(0, 1-float64(s.shownFor)/float64(glideTime))
+	}
+	return v
+}
+
+// ScreenReaderText returns the picture and the text in sentences.
+func (s *Screen) ScreenReaderText() (text []string, selected string) {
+	who, what := s.title()
+	text = []string{s.host.Status(), who + " " + what}
+	if s.showsHistory() {
+		text = append(text, s.history().Sentences()...)
+	} else if !s.isDecided() {
+		text = append(text, s.network.Describe(s.networkView())...)
+	}
+	for _, p := range s.paragraphs() {
+		text = append(text, p.Text)
+	}
+	if !s.isDecided() {
+		for i, option := range s.round.Current.Options {
+			text = append(text, strconv.Itoa(i+1)+": "+option+".")
+		}
+	}
+	return text, ""
+}

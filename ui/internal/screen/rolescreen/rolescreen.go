@@ -1,0 +1,249 @@
+// Package rolescreen is the screen on which the user is one node: its local view, the message at its door
+// and the numbered decisions. After a decision it shows the whole cluster and plays the consequence.
+package rolescreen
+
+import (
+	"context"
+	"slices"
+	"strconv"
+	"time"
+
+	tea "charm.land/bubbletea/v2"
+
+	"synod/ui/internal/course/roleplay"
+	"synod/ui/internal/picture/network"
+	"synod/ui/internal/screen"
+	"synod/ui/internal/screen/runview"
+	"synod/ui/internal/widget/keymap"
+	"synod/ui/run"
+	"synod/ui/show"
+)
+
+const (
+	msgDecideFirst = "Decide first: press the number of an option."
+	msgSearching   = "The model checker is still searching."
+)
+
+// A step of the consequence moves for glideTime, and is shown for stepTime in all.
+const (
+	glideTime = 600 * time.Millisecond
+	stepTime  = 1800 * time.Millisecond
+)
+
+// Host is what the screen needs of the shell.
+type Host interface {
+	screen.Host
+	// FinishRun closes the recording of a run, and reports what could not be saved.
+	FinishRun(r *runview.Run)
+}
+
+// Screen asks the decisions of a round.
+type Screen struct {
+	host  Host
+	env   *runview.Env
+	touch bool // the options are buttons, not lines of the screen
+	back  keymap.Handler
+	keys  keymap.Table
+	round *roleplay.Round
+
+	run     *runview.Run // of the current decision
+	network *network.Network
+	isOpen  bool // the run has not been finished
+
+	clock      runview.Clock
+	shownFor   time.Duration // how long the step at the cursor has been on the screen
+	isPlaying  bool
+	isSwapped  bool // the user prefers the other picture
+	stopSearch context.CancelFunc
+}
+
+var (
+	_ screen.Screen    = (*Screen)(nil)
+	_ screen.RunViewer = (*Screen)(nil)
+	_ screen.Updater   = (*Screen)(nil)
+	_ screen.Closer    = (*Screen)(nil)
+	_ screen.Touchable = (*Screen)(nil)
+)
+
+// New returns the screen for a round. back returns to where the user came from.
+func New(host Host, env *runview.Env, round *roleplay.Round, touch bool, back keymap.Handler) *Screen {
+	s := &Screen{host: host, env: env, touch: touch, back: back, round: round, stopSearch: func() {}}
+	s.showDecision()
+	return s
+}
+
+// DefaultKeys returns the key table for reference.
+func DefaultKeys() keymap.Table { return new(Screen).bindings(3) }
+
+func (s *Screen) bindings(options int) keymap.Table {
+	return keymap.Table{
+		keymap.NewWithKey(keymap.Steps, "answer", "1 2 3", "1-"+strconv.Itoa(options), "decide", s.decide).InFooterIf(3, func() bool { return !s.isDecided() }).WithFooterWord("decide"),
+		keymap.New(keymap.Steps, "on", "enter space right", "enter", "skip ahead; the next decision", s.advance).InFooterIf(3, s.isDecided).WithFooterText(s.describeAdvance),
+		keymap.New(keymap.Time, "back", "left h", "←", "take the decision back", s.takeBack).InFooterIf(4, s.isDecided).WithFooterWord("take back"),
+		keymap.New(keymap.Look, "grid", "F", "F", "the history, or the network", s.swapPicture).InFooterIf(5, s.isDecided).WithFooterText(s.describeSwap),
+		keymap.New(keymap.Program, "help", "? f1", "?", "all the keys", keymap.Global),
+		keymap.New(keymap.Program, "suspend", "ctrl+z", "ctrl+z", "suspend; fg resumes", keymap.Global),
+		keymap.New(keymap.Program, "leave", "q esc", "q", "leave", s.leave).InFooter(9),
+		keymap.New(keymap.Program, "quit", "ctrl+c", "", "", keymap.Global),
+	}
+}
+
+// Keys returns the key table in force.
+func (s *Screen) Keys() keymap.Table { return s.keys }
+
+// Role returns the role that the user plays.
+func (s *Screen) Role() *roleplay.Role { return s.round.Role }
+
+// Run returns the run of the current decision.
+func (s *Screen) Run() *runview.Run { return s.run }
+
+func (s *Screen) isDecided() bool { return s.round.Current.Outcome != roleplay.Open }
+
+// isAtEnd reports whether the consequence has no further step.
+func (s *Screen) isAtEnd() bool { return s.run.Time.Next() == nil }
+
+func (s *Screen) showDecision() {
+	d := s.round.Current
+	s.run, s.network = runview.New(d.Run, s.round.Role.Name, s.env), network.New(d.States()...)
+	s.isOpen, s.isSwapped = true, false
+	s.keys = s.host.Bind(s.bindings(len(d.Options)))
+	s.run.Refresh()
+}
+
+func (s *Screen) decide(key string) tea.Cmd {
+	d, option := s.round.Current, slices.Index(keymap.Digits, key)
+	if s.isDecided() || option < 0 || option >= len(d.Options) {
+		return nil
+	}
+	record := func(session *run.Session) {
+		session.StartRecording(s.env.Program, s.run.Name, s.env.Recorder(s.run.Name))
+	}
+	if err := d.Decide(option, record); err != nil {
+		return s.host.Notify(show.Clean(err.Error()))
+	}
+	s.isPlaying, s.shownFor = true, 0
+	if d.Outcome != roleplay.Searching {
+		return nil
+	}
+	var ctx context.Context
+	ctx, s.stopSearch = context.WithCancel(context.Background())
+	return screen.Background(s, d.Search(ctx, s.env.Yield))
+}
+
+// pause stops playing, with the current step at rest.
+func (s *Screen) pause() {
+	s.isPlaying, s.shownFor = false, stepTime
+	s.clock.Stop()
+}
+
+func (s *Screen) takeBack() tea.Cmd {
+	s.stopSearch()
+	s.pause()
+	s.round.Current.TakeBack()
+	s.isSwapped = false
+	return nil
+}
+
+// isUnfolding reports whether the verdict waits for the consequence to play.
+func (s *Screen) isUnfolding() bool {
+	d := s.round.Current
+	return s.isDecided() && (!s.isAtEnd() || s.isPlaying && d.Outcome == roleplay.Harmful)
+}
+
+func (s *Screen) advance() tea.Cmd {
+	switch {
+	case !s.isDecided():
+		return s.host.Notify(msgDecideFirst)
+	case s.round.Current.Outcome == roleplay.Searching:
+		return s.host.Notify(msgSearching)
+	case s.isUnfolding():
+		s.pause()
+		s.run.Seek(s.run.End())
+		return nil
+	case s.round.IsLast():
+		s.leave()
+		return s.host.Notify("The round is over: " + s.round.Score() + ".")
+	}
+	if err := s.round.Next(); err != nil {
+		return s.host.Notify(show.Clean(err.Error()))
+	}
+	s.Close()
+	s.showDecision()
+	return nil
+}
+
+func (s *Screen) describeAdvance() string {
+	switch {
+	case s.isUnfolding() || s.round.Current.Outcome == roleplay.Searching:
+		return "skip ahead"
+	case s.round.IsLast():
+		return "finish"
+	case s.round.Current.OffersHarm():
+		return "where it does harm"
+	}
+	return "next"
+}
+
+func (s *Screen) swapPicture() tea.Cmd {
+	if !s.isDecided() {
+		return s.host.Notify(msgDecideFirst)
+	}
+	s.isSwapped = !s.isSwapped
+	return nil
+}
+
+func (s *Screen) describeSwap() string {
+	if s.showsHistory() {
+		return "network"
+	}
+	return "history"
+}
+
+func (s *Screen) leave() tea.Cmd {
+	s.Close()
+	return s.back()
+}
+
+// Close cancels the search, and finishes the recording of the current decision.
+func (s *Screen) Close() {
+	s.stopSearch()
+	s.pause()
+	if s.isOpen {
+		s.isOpen = false
+		s.host.FinishRun(s.run)
+	}
+}
+
+// Update handles the result of the search, and the ticks that play the consequence.
+func (s *Screen) Update(msg tea.Msg) (cmd tea.Cmd, handled bool) {
+	d := s.round.Current
+	if finding, ok := msg.(roleplay.Finding); ok {
+		if d.Conclude(finding) {
+			s.isPlaying = true
+			s.host.SetStatus("")
+		}
+		return nil, true
+	}
+	elapsed, ok := s.clock.Receive(msg)
+	s.shownFor += elapsed
+	switch {
+	case !ok || s.shownFor < stepTime:
+	case s.isAtEnd():
+		s.pause()
+	default:
+		s.run.Seek(s.run.Time.Cursor().Step + 1)
+		s.shownFor = 0
+	}
+	return nil, ok
+}
+
+// AfterUpdate schedules the next tick while the consequence plays.
+func (s *Screen) AfterUpdate() tea.Cmd {
+	switch {
+	case !s.isPlaying:
+		return nil
+	case s.env.Motion && s.shownFor < glideTime:
+		return s.clock.Schedule(runview.FrameInterval)
+	}
+	return s.clock.Schedule(max(stepTime-s.shownFor, runview.FrameInterval))
+}

@@ -1,0 +1,67 @@
+package runscreen
+
+import (
+	"synod/ui/canvas"
+	"synod/ui/internal/widget/keymap"
+)
+
+// banner is a text followed by keys.
+type banner struct {
+	text  string
+	style canvas.Style
+	keys  []keymap.Hint
+
+	ofChallenge bool // and not an invitation to one
+}
+
+// layOut returns the lines of the text in a window of width w, and the cell at which the keys begin:
+// on the last of at least minRows rows, after the text if the first key fits there.
+func (b banner) layOut(w, minRows int) (lines []string, x, y int) {
+	if b.text != "" {
+		lines = canvas.Wrap(b.text, w-2)
+	}
+	if len(lines) < minRows || len(b.keys) == 0 {
+		return lines, 1, len(lines)
+	}
+	x = 3 + canvas.Width(lines[len(lines)-1])
+	if x+b.keys[0].Width()-2 > w {
+		return lines, 1, len(lines)
+	}
+	return lines, x, len(lines) - 1
+}
+
+// challengeRows is the least height of the banner during a challenge, so that the picture stays put.
+const challengeRows = 2
+
+// rows returns the rows that a challenge needs in a window of width w; 0 for an invitation.
+func (b banner) rows(w int) int {
+	if !b.ofChallenge {
+		return 0
+	}
+	_, _, y := b.layOut(w, challengeRows)
+	return max(challengeRows, y+1)
+}
+
+func (b banner) draw(c *canvas.Canvas, bar *keymap.KeyBar) {
+	w, h := c.Size()
+	minRows := 1
+	if b.ofChallenge {
+		minRows = challengeRows
+	}
+	lines, x, y := b.layOut(w, minRows)
+	if y >= h { // in a narrow window the keys come first
+		lines, x, y = lines[:min(len(lines), max(0, h-1))], 1, h-1
+	}
+	for i, line := range lines {
+		c.Text(1, i, line, b.style)
+	}
+	bar.Draw(c.In(canvas.Rect{Y: y, W: w, H: 1}), x, b.keys)
+}
+
+// describe returns the state of the challenge as one text, for layouts that have no banner.
+func (b banner) describe() string {
+	if len(b.keys) == 0 {
+		return b.text
+	}
+	return b.text + " " + b.keys[0].Label + ": " + b.keys[0].Text + "."
+}

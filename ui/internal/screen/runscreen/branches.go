@@ -1,0 +1,132 @@
+package runscreen
+
+import (
+	"slices"
+
+	tea "charm.land/bubbletea/v2"
+
+	"synod/engine/timeline"
+	"synod/ui/internal/course/catalog"
+	"synod/ui/internal/screen/compare"
+	"synod/ui/internal/screen/runview"
+	"synod/ui/internal/widget/prompt"
+	"synod/ui/pane"
+	"synod/ui/show"
+)
+
+// toggleTree shows or closes the tree of branches. It leaves the layouts that have no room for it.
+func (s *Screen) toggleTree() tea.Cmd {
+	if s.layoutMode != s.homeLayout {
+		s.setLayoutMode(s.homeLayout)
+		s.mainView = pictureView
+	}
+	s.toggleView(treeView)
+	if s.mainView == treeView {
+		s.run.View.Branch = s.run.Time.CurrentBranch()
+		s.host.SetStatus(msgTreeKeys)
+	}
+	return nil
+}
+
+func (s *Screen) isTreeFocused() bool {
+	return s.mainView == treeView && s.run.View.Focus == pane.OnLog
+}
+
+// promptPrune asks whether to remove the branch selected in the tree, or else the current one.
+func (s *Screen) promptPrune() tea.Cmd {
+	s.Pause()
+	r := s.run
+	b := r.Time.CurrentBranch()
+	if s.isTreeFocused() {
+		b = r.View.Branch
+	}
+	if refusal := r.Keeps(b); refusal != "" {
+		return s.Notify(refusal)
+	}
+	return s.host.OpenPrompt(prompt.Prompt{Label: "prune " + describeBranches(r.Time.With(b)) + "? ", Hint: hintPrune, Submit: func(answer string) prompt.Result {
+		if answer != "y" && answer != "yes" {
+			return prompt.Result{Status: "Nothing was removed."}
+		}
+		status := r.Prune(b)
+		r.LastCompared, s.mode = "", nil
+		if !slices.Contains(r.Time.Branches(), r.View.Branch) {
+			r.View.Branch = b.Fork.Branch
+		}
+		return prompt.Result{Status: status}
+	}})
+}
+
+// describeBranches returns the names of branches and their total length: "branches b c, 3 steps".
+func describeBranches(branches []*timeline.Branch) string {
+	text, steps := "branch", 0
+	if len(branches) > 1 {
+		text = "branches"
+	}
+	for _, b := range branches {
+		text, steps = text+" "+b.Name, steps+len(b.Points)
+	}
+	return text + ", " + show.Steps(steps)
+}
+
+// promptComparison asks what to put beside the run. In the tree it takes the selected branch, and at
+// the end of a demonstration its contrast.
+func (s *Screen) promptComparison() tea.Cmd {
+	s.Pause()
+	r := s.run
+	if s.hasContrastToShow() && !s.isTreeFocused() {
+		return s.showContrast()
+	}
+	if s.isTreeFocused() && r.View.Branch != r.Time.CurrentBranch() {
+		if err := s.Compare(&catalog.Beside{Words: r.View.Branch.Name}); err != nil {
+			return s.Notify(err.Error())
+		}
+		return nil
+	}
+	return s.host.OpenPrompt(prompt.Prompt{Label: "beside ", Value: r.Guess(r.LastCompared), Suggested: true, Hint: hintCompare, Submit: func(words string) prompt.Result {
+		if err := s.Compare(&catalog.Beside{Words: words}); err != nil {
+			return prompt.Reject(err)
+		}
+		return prompt.Result{Status: s.host.Status()}
+	}})
+}
+
+// Compare puts a second run beside the current one. It does nothing if other is nil.
+func (s *Screen) Compare(other *catalog.Beside) error {
+	if other == nil {
+		return nil
+	}
+	second, err := s.run.OpenSecond(other.Words, other.Open, s.config.Env.Protocols)
+	if err == nil {
+		s.afterWalk("Comparing", func(p *timeline.Point) { second.Pairs.At(p) }, func() {
+			s.showComparison(compare.New(s, second), second.Words)
+		})
+	}
+	return err
+}
+
+// Pairing returns what the comparison on the screen shows, or nil if there is none or it is about a
+// node's local view.
+func (s *Screen) Pairing() *runview.Pairing {
+	if c, ok := s.mode.(*compare.Comparison); ok && !c.IsStale() {
+		if p := c.Pairing(); p.Second.ScriptTo(p.Right) != nil {
+			return p
+		}
+	}
+	return nil
+}
+
+// ShowPairing shows a presenter's comparison. If p is nil, it closes the previous one.
+func (s *Screen) ShowPairing(p *runview.Pairing) {
+	if p != nil {
+		s.mode, s.mainView = compare.NewPinned(s, p), pictureView
+	} else if c, ok := s.mode.(*compare.Comparison); ok && c.IsPinned() {
+		s.CloseMode()
+	}
+}
+
+func (s *Screen) showComparison(c *compare.Comparison, name string) {
+	s.run.AskGuest(nil)
+	s.mode, s.mainView, s.zoomed = c, pictureView, false
+	s.run.LastCompared, s.run.View.Focus, s.run.View.Scroll = name, pane.OnNext, 0
+	s.host.SetStatus(msgComparisonKeys)
+}

@@ -1,0 +1,230 @@
+package runscreen
+
+import (
+	"strings"
+
+	tea "charm.land/bubbletea/v2"
+
+	"synod/engine"
+	"synod/engine/timeline"
+	"synod/ui/canvas"
+	"synod/ui/internal/playback/playbook"
+	"synod/ui/internal/playback/sim"
+	"synod/ui/internal/widget/keymap"
+	"synod/ui/internal/widget/overlay"
+	"synod/ui/run"
+	"synod/ui/show"
+)
+
+// This file has the "try this" menu, and the banner that suggests a challenge or follows one.
+
+// challenges offers the things to try, and follows the one that is under way.
+type challenges struct {
+	*shared
+	screen  *Screen
+	books   map[string]*playbook.Playbook // by protocol
+	decided map[*playbook.Challenge]bool
+
+	suggestedAt *timeline.Point // the point that suggested and task belong to
+	suggested   int             // an index of listChallenges, or -1
+	task        string
+
+	hasReplaced bool // the challenge has replaced the user's cluster, which the banner says before firstText
+	firstText   string
+}
+
+// bindings returns the keys that belong to a challenge while its banner is shown.
+func (ch *challenges) bindings() keymap.Table {
+	return keymap.Table{ch.takeBinding("take the challenge's move", ch.takeMove)}
+}
+
+// listChallenges returns the things to try with the run's protocol.
+func (ch *challenges) listChallenges() []playbook.Challenge {
+	protocol := ch.run.Script.Head.Protocol
+	if ch.books[protocol] == nil {
+		ch.books[protocol] = playbook.Of(protocol)
+	}
+	return ch.books[protocol].Challenges
+}
+
+// offersChallenges reports whether there is anything to try. A lesson has its own exercise.
+func (ch *challenges) offersChallenges() bool {
+	return ch.run.Script.Head.Lesson.ID == "" && len(ch.listChallenges()) > 0
+}
+
+// suggestChallenge returns the first undecided challenge that the cluster can take as it is, with its
+// task, or -1.
+func (ch *challenges) suggestChallenge() (index int, task string) {
+	all := ch.listChallenges()
+	if ch.suggestedAt == ch.run.Time.Cursor() {
+		return ch.suggested, ch.task
+	}
+	ch.suggestedAt, ch.suggested, ch.task = ch.run.Time.Cursor(), -1, ""
+	for i := range all {
+		if task, ok := ch.run.Offer(&all[i]); ok && ch.run.Unscripted && !ch.decided[&all[i]] {
+			ch.suggested, ch.task = i, task
+			break
+		}
+	}
+	return ch.suggested, ch.task
+}
+
+// noteVerdict remembers that the user has brought the current challenge to its end.
+func (ch *challenges) noteVerdict() {
+	if status := ch.run.Challenge(); status.Verdict != playbook.Open {
+		ch.decided[status.Challenge] = true
+	}
+}
+
+// openChallenges opens the menu of things to try, at the one that is suggested or else at the first
+// that is still to do.
+func (ch *challenges) openChallenges() tea.Cmd {
+	if !ch.offersChallenges() {
+		return ch.keepPlaying(msgNothingToTry)
+	}
+	_, h := ch.host.Size()
+	all, roles := ch.listChallenges(), ch.host.RoleCommands(ch.run.Script.Head.Protocol)
+	menu := &overlay.Menu{Title: "try this", Y: h - len(all) - len(roles) - 4, Selected: -1}
+	if ch.run.Challenge().Challenge == nil {
+		menu.Selected, _ = ch.suggestChallenge()
+	}
+	for i := range all {
+		name := all[i].Title
+		if ch.decided[&all[i]] {
+			name += " (tried)"
+		} else if menu.Selected < 0 {
+			menu.Selected = i
+		}
+		menu.Items = append(menu.Items, keymap.Command{Name: name, Key: overlay.OptionKey(i), Run: keymap.With(ch.startChallenge, &all[i])})
+	}
+	for _, role := range roles {
+		role.Key = overlay.OptionKey(len(menu.Items))
+		menu.Items = append(menu.Items, role)
+	}
+	menu.Selected = max(0, menu.Selected)
+	ch.host.SetStatus("")
+	return ch.host.OpenOverlay(menu)
+}
+
+// startChallenge starts a challenge on the running cluster if that can take it, and else on a new one.
+func (ch *challenges) startChallenge(c *playbook.Challenge) tea.Cmd {
+	if _, fits := ch.run.Offer(c); !fits || !ch.run.Unscripted || ch.run.IsReplaying() {
+		return ch.setUpChallenge(c)
+	}
+	return ch.beginChallenge(c, false)
+}
+
+// setUpChallenge replaces the run with the cluster of a challenge, on the default network.
+func (ch *challenges) setUpChallenge(c *playbook.Challenge) tea.Cmd {
+	cluster, err := run.Play(ch.run.Script.Head.Protocol, c.With, 0, ch.config.Env.Protocols)
+	if err != nil {
+		return ch.Notify(show.Clean(err.Error()))
+	}
+	source, err := c.Script(cluster.Script.Head)
+	if err != nil {
+		return ch.Notify(show.Clean(err.Error()))
+	}
+	startsOver := ch.run.SetUpFor == c
+	ch.run.Sim.Settings = sim.Settings{Seed: ch.run.Sim.Seed, Latency: sim.DefaultLatency, Clients: ch.run.Sim.Clients}
+	if problem := ch.screen.setup.replaceCluster(source); problem != "" {
+		return ch.Notify(problem)
+	}
+	ch.run.SetUpFor = c
+	return ch.beginChallenge(c, !startsOver)
+}
+
+func (ch *challenges) beginChallenge(c *playbook.Challenge, hasReplaced bool) tea.Cmd {
+	err := ch.run.SetChallenge(c)
+	if err != nil {
+		return ch.Notify(show.Clean(err.Error()))
+	}
+	ch.hasReplaced, ch.firstText = hasReplaced, ch.run.Challenge().Text
+	ch.host.SetStatus("")
+	ch.Play()
+	return nil
+}
+
+// endChallenge returns to free play.
+func (ch *challenges) endChallenge() {
+	_ = ch.run.SetChallenge(nil) // only a new challenge can fail
+	ch.suggestedAt = nil
+}
+
+// takeMove takes the move that the challenge offers, if any, and lets the cluster run.
+func (ch *challenges) takeMove() tea.Cmd {
+	status := ch.run.Challenge()
+	if status.Verdict != playbook.Open {
+		return ch.openChallenges()
+	}
+	if !ch.playing {
+		ch.Play()
+	}
+	if !status.HasMove {
+		return nil
+	}
+	return ch.keepPlaying(ch.run.Choose(status.Move))
+}
+
+// describeMove returns a step in the words of the keys and menus that would also take it.
+func (ch *challenges) describeMove(c engine.Choice) string {
+	protocol := ch.run.View.World.Protocol()
+	switch c.Verb {
+	case engine.CallOp:
+		return protocol.NodeName(c.From) + ": " + c.Kind + " " + strings.Join(protocol.NamedCall(c.Kind, c.Args()), " ")
+	case engine.FireTimer:
+		return "time out " + protocol.NodeName(c.From)
+	case engine.PartitionHosts:
+		side, _, _ := strings.Cut(c.Key, " |")
+		return "split off " + protocol.Named(side)
+	}
+	return show.Choice(protocol, c)
+}
+
+// currentBanner returns the state of the challenge or, in a running cluster without one, an invitation.
+func (ch *challenges) currentBanner() banner {
+	keys, status := ch.baseKeys, ch.run.Challenge()
+	if status.Challenge == nil {
+		return ch.invitationBanner()
+	}
+	b := banner{text: ch.host.Expand(status.Text), style: canvas.Select, ofChallenge: true}
+	if ch.hasReplaced && status.Text == ch.firstText {
+		b.text = noteReplaced + b.text
+	}
+	if ch.screen.hasContrastToShow() {
+		b.keys = append(b.keys, keys.Hint("beside", "compare: "+status.Contrast.After))
+	}
+	next := keys.Hint("try", "more")
+	switch {
+	case status.Verdict == playbook.Met:
+		b.style = canvas.Good.Bold()
+	case status.Verdict == playbook.Unreachable:
+		b.style = canvas.Fresh.Bold()
+	case status.HasMove:
+		next = keys.Hint("take", ch.describeMove(status.Move))
+	default:
+		next = keys.Hint("hint", "hint")
+	}
+	b.keys = append(b.keys, next, keys.Hint("close", "free play"))
+	return b
+}
+
+func (ch *challenges) invitationBanner() banner {
+	if !ch.run.Running {
+		return banner{}
+	}
+	if ch.offersMenu() {
+		if _, task := ch.suggestChallenge(); task != "" {
+			return banner{text: task, keys: []keymap.Hint{ch.baseKeys.Hint("try", "try this")}}
+		}
+	}
+	if ch.run.Unscripted && ch.run.Idle() {
+		return banner{keys: []keymap.Hint{ch.baseKeys.Hint("reset", "start over")}}
+	}
+	return banner{}
+}
+
+// offersMenu reports whether the key bar shows the key of the things to try: while the cluster runs by
+// itself without a challenge.
+func (ch *challenges) offersMenu() bool {
+	return ch.run.Running && !ch.run.IsReplaying() && !ch.plan.following && ch.offersChallenges()
+}

@@ -1,0 +1,102 @@
+package runscreen
+
+import (
+	"fmt"
+	"strings"
+
+	tea "charm.land/bubbletea/v2"
+
+	"synod/ui/internal/widget/prompt"
+)
+
+// commands has the prompts for a command, a mark and a text search.
+type commands struct {
+	*shared
+	screen *Screen
+}
+
+// promptCommand opens the prompt for a line of the script language.
+func (c *commands) promptCommand() tea.Cmd {
+	return c.host.OpenPrompt(prompt.Prompt{Label: ": ", Hint: hintCommand, Submit: c.runCommand, Complete: c.run.SayLines, Multiline: true})
+}
+
+// runCommand runs a line of the script language, or one of the words that users try at any prompt.
+func (c *commands) runCommand(line string) prompt.Result {
+	if c.run == nil { // an earlier line of the same paste was "quit"
+		return prompt.Result{}
+	}
+	switch strings.ToLower(line) {
+	case "help":
+		return prompt.Result{Cmd: c.host.RunGlobal("help")}
+	case "edit":
+		return prompt.Result{Cmd: c.screen.editor.openEditor()}
+	case "quit", "exit":
+		return prompt.Result{Cmd: c.screen.leave()}
+	}
+	before := c.run.Time.Cursor()
+	status, problem := c.run.Say(line)
+	if problem == "" && (status != "" || c.run.Time.Cursor().Step < before.Step) { // there is something to look at
+		c.Pause()
+	}
+	return prompt.Result{Status: status, Problem: problem}
+}
+
+// promptMark asks for a name for the current point.
+func (c *commands) promptMark() tea.Cmd {
+	return c.host.OpenPrompt(prompt.Prompt{Label: "mark ", Hint: hintMark, Submit: func(name string) prompt.Result { return c.runCommand("mark " + name) }})
+}
+
+// promptFind asks for text to find among the steps.
+func (c *commands) promptFind() tea.Cmd {
+	c.Pause()
+	return c.host.OpenPrompt(prompt.Prompt{Label: "/", Hint: hintFind, Submit: func(text string) prompt.Result {
+		if text == "" {
+			return prompt.Result{}
+		}
+		c.run.Found = text
+		if c.run.Matches(c.run.Time.Cursor()) {
+			return prompt.Result{}
+		}
+		c.findMatch(1)
+		return prompt.Result{Status: c.host.Status()}
+	}})
+}
+
+func (c *commands) findPrevious() tea.Cmd {
+	if c.run.Found == "" {
+		return c.promptFind()
+	}
+	return c.findMatch(-1)
+}
+
+// findMatch is Session.Match, in the background if the match is far away.
+func (c *commands) findMatch(by int) tea.Cmd {
+	const stride = 25
+	r := c.run
+	line, from, searched := r.Time.Line(), r.Time.Cursor().Step, 0
+	return c.startTask(task{
+		advance: func() (status string, done bool) {
+			for range min(stride, len(line)-searched) {
+				searched++
+				p := line[(from+by*searched+len(line))%len(line)]
+				if r.Matches(p) {
+					r.Seek(p.Step)
+					return "", true
+				}
+			}
+			if searched == len(line) {
+				return msgNoMatch, true
+			}
+			return "", false
+		},
+		progress: func() string { return fmt.Sprintf(msgWalking, "Searching", searched, len(line)) },
+	})
+}
+
+// requestOrFindNext asks for a client request. During a text search the same key goes to the next match.
+func (c *commands) requestOrFindNext() tea.Cmd {
+	if c.run.Found != "" {
+		return c.findMatch(1)
+	}
+	return c.screen.requests.pickRequest(splitCommon(c.run.View.World.System(), c.run.Requests()))
+}

@@ -1,0 +1,175 @@
+package runscreen
+
+import (
+	"strings"
+
+	"synod/engine"
+	"synod/ui/canvas"
+	"synod/ui/internal/screen/runview"
+	"synod/ui/internal/widget/keymap"
+	"synod/ui/pane"
+)
+
+// frame draws a plan once. It changes neither the screen nor the run.
+type frame struct {
+	*shared
+	*runview.Frame
+	keys       keymap.Table
+	position   string // in the playlist
+	hasCaption bool   // the script's caption has been drawn
+}
+
+// newFrame returns what a mode needs from the plan. c is nil while the mode is being arranged.
+func (p *plan) newFrame(c *canvas.Canvas, w, h int, r *runview.Run) *runview.Frame {
+	return &runview.Frame{Canvas: c, W: w, H: h, Layout: &p.Layout, Run: r, View: &p.view, Zoomed: p.zoomed, Grid: p.grid, HasHistory: p.hasHistory, History: p.history}
+}
+
+// Draw draws the plan that PrepareFrame has made.
+func (s *Screen) Draw(c *canvas.Canvas) {
+	s.drawPlan(c)
+	s.host.DrawStatusBar(c, s.plan.Bar)
+}
+
+// drawPlan draws all but the status bar.
+func (s *Screen) drawPlan(c *canvas.Canvas) *frame {
+	p := s.plan
+	w, h := c.Size()
+	f := &frame{shared: &s.shared, Frame: p.newFrame(c, w, h, s.run), keys: s.Keys(), position: s.playlist.Position()}
+	f.Expand = s.host.Expand
+	f.DrawPicture = f.drawPicture
+	if p.isSummary {
+		f.RunNames = p.slide.runNames
+	}
+	switch {
+	case p.mode == nil:
+	case p.form == presenterForm:
+		p.mode.DrawPresenter(f.Frame)
+	default:
+		p.mode.DrawPanes(f.Frame)
+	}
+	unframed := p.view
+	if p.form == networkForm {
+		unframed.Node = ""
+		if s.run.Running || p.following {
+			unframed.Rows = nil
+		}
+	}
+	if p.view.ForViewer || p.isSummary {
+		unframed.Rows = nil
+	}
+	for _, placed := range p.panes {
+		f.drawPlaced(placed, &unframed)
+	}
+	if p.form == panesForm && p.mode == nil && p.shows == gridPicture {
+		f.drawLegend()
+	}
+	if p.Header.H > 0 {
+		f.drawStatusLine(c.In(p.Header))
+	}
+	return f
+}
+
+func (f *frame) drawPlaced(p placedPane, unframed *pane.View) {
+	switch p.edge {
+	case bare:
+		p.draw(f, f.Canvas.In(p.rect), unframed)
+	case padded:
+		p.draw(f, f.Padded(p.rect), unframed)
+	default:
+		title := p.title
+		if p.name != nil {
+			title = p.name(f)
+		}
+		f.DrawPane(p.rect, title, p.edge == focused, func(c *canvas.Canvas, v *pane.View) { p.draw(f, c, v) })
+	}
+}
+
+// drawPicture draws the network, the history or the state grid.
+func (f *frame) drawPicture(c *canvas.Canvas, v *pane.View) {
+	if f.plan.shows == historyPicture {
+		f.drawHistory(c, v)
+		return
+	}
+	if f.plan.shows != networkPicture {
+		pane.Cluster(c, v)
+		return
+	}
+	view := f.run.NetworkView(v)
+	view.Highlight = v.Subject.Nodes
+	if f.plan.nodeCursor {
+		view.Highlight = []engine.NodeID{v.Node}
+	}
+	if f.isPicking() {
+		f.picker.mark(view)
+	}
+	f.run.DrawNetwork(c, view)
+}
+
+func (f *frame) drawHistory(c *canvas.Canvas, v *pane.View) {
+	var selected engine.NodeID
+	if f.plan.nodeCursor {
+		selected = v.Node
+	}
+	f.run.DrawHistory(c, f.run.HistoryView(v, f.History), selected)
+}
+
+func (f *frame) historyTitle() string {
+	return f.run.History(f.run.HistoryView(f.View, f.History)).Title()
+}
+
+func (f *frame) pictureTitle() string {
+	if f.plan.shows == historyPicture {
+		return f.historyTitle()
+	}
+	title := "cluster"
+	if lastStep := pane.After(f.View, f.plan.Main.W*2/5); lastStep != "" && f.View.Label == nil {
+		title += " · " + lastStep
+	}
+	return title
+}
+
+// drawLegend draws the state grid's legend at the right of its title.
+func (f *frame) drawLegend() {
+	r := f.plan.Main
+	if legend := pane.Legend(f.View, r.W-canvas.Width(f.pictureTitle())-12); legend != "" {
+		f.Canvas.Text(r.X+r.W-canvas.Width(legend)-4, r.Y, " "+legend+" ", canvas.Plain)
+	}
+}
+
+// drawSyncStatus tells a follower how far the lecture is, at the right.
+func (f *frame) drawSyncStatus(c *canvas.Canvas, _ *pane.View) {
+	text := f.Expand(f.config.Follower.SyncStatus() + " · {script}: the lecture")
+	c.Text(f.W-canvas.Width(text)-1, 0, text, canvas.Select.Bold())
+}
+
+func (f *frame) drawCaption(c *canvas.Canvas, v *pane.View) {
+	f.hasCaption = pane.CaptionHeight(v, captionWidth(f.W)) > 0
+	pane.Caption(c, v)
+}
+
+// drawLooseCaption draws the caption in the lowest rows that the picture has left empty, if there is also
+// one to spare above and below.
+func (f *frame) drawLooseCaption(c *canvas.Canvas, v *pane.View) {
+	_, h := c.Size()
+	_, top := c.Origin()
+	needed, empty := pane.CaptionHeight(v, captionWidth(f.W)), 0
+	for y := h - 1; y >= 0 && needed > 0; y-- {
+		empty++
+		if !f.Canvas.Empty(top + y) {
+			empty = 0
+		}
+		if empty == needed+2 {
+			f.drawCaption(c.In(canvas.Rect{X: 1, Y: y + 1, W: captionWidth(f.W), H: needed}), v)
+			return
+		}
+	}
+}
+
+// drawAction shows a viewer the fault that the user has just injected, with its key.
+func (f *frame) drawAction(c *canvas.Canvas, _ *pane.View) {
+	if step := f.plan.viewed; step != nil && step.Action != "" {
+		key, action, _ := strings.Cut(step.Action, "  ")
+		x := c.Text(0, 0, " "+key+" ", canvas.Danger.Bold().Reverse())
+		c.Text(x, 0, " "+action+" ", canvas.Danger.Bold())
+	}
+}

@@ -1,0 +1,251 @@
+package runscreen
+
+import (
+	"cmp"
+	"math"
+	"slices"
+	"strings"
+	"time"
+
+	tea "charm.land/bubbletea/v2"
+
+	"synod/engine/script"
+	"synod/engine/timeline"
+	"synod/ui/internal/screen/runview"
+	"synod/ui/internal/widget/keymap"
+	"synod/ui/internal/widget/prompt"
+)
+
+const (
+	hintNote          = "Replays and exports stop here to show it. An empty line deletes it."
+	hintChapter       = "The title of a chapter that begins here. An empty line deletes it."
+	msgLessonNotEdit  = "A lesson cannot be edited. {record} saves your run, and {export} exports it."
+	msgNothingToUndo  = "There is no edit to undo."
+	msgEndBeforeStart = "The end must come after the start: move forward first."
+	msgStartAtEnd     = "The start must come before the end: move back first."
+)
+
+// editor trims and annotates the run on the screen. While it is open, the keys that change the run are off.
+type editor struct {
+	*shared
+	edited  *runview.Run // the run that the other fields belong to
+	opened  bool
+	undo    []func() // each reverts one edit, and moves the cursor to it
+	preview *preview // nil until it is first measured
+	line    string   // what it last put into the status bar
+}
+
+// DefaultEditorKeys returns the editor's own keys for reference. Its actions cannot be run.
+func DefaultEditorKeys() keymap.Table { return new(editor).editBindings() }
+
+func (e *editor) editBindings() keymap.Table {
+	return keymap.Table{
+		keymap.New(keymap.Keep, "trim start", "s", "s", "trim: start here", e.setTrimStart).InFooter(3).WithFooterWord("start"),
+		keymap.New(keymap.Keep, "trim end", "e", "e", "trim: end here", e.setTrimEnd).InFooter(4).WithFooterWord("end"),
+		keymap.New(keymap.Keep, "note", "n \"", "n", "add, change or delete a note", e.promptNote).InFooter(5),
+		keymap.New(keymap.Keep, "chapter", "c", "c", "add, rename, delete a chapter", e.promptChapter).InFooter(6),
+		keymap.New(keymap.Keep, "title", "t", "t", "set the title", e.promptTitle).Yielding(),
+		keymap.New(keymap.Keep, "slower", "< ,", "< >", "replay slower, faster", keymap.With(e.changeSpeed, -1)).Yielding(),
+		keymap.New(keymap.Keep, "faster", "> .", "", "", keymap.With(e.changeSpeed, 1)).Yielding(),
+		keymap.New(keymap.Keep, "holds", "p ^", "p", "pause at key moments, or not", e.togglePauses).Yielding(),
+		keymap.New(keymap.Keep, "undo", "u", "u", "undo the last edit", e.undoEdit).InFooter(7),
+		keymap.New(keymap.Keep, "export", "x", "x", "export: GIF, page, link, …", keymap.Global).InFooter(8),
+		keymap.New(keymap.Time, "second before", "up k", "↑ ↓", "one second back, forward", keymap.With(e.seekTime, -time.Second)),
+		keymap.New(keymap.Time, "second after", "down j", "", "", keymap.With(e.seekTime, time.Second)),
+		keymap.New(keymap.Program, "close", "esc ctrl+e", "esc", "close the editor", e.closeEditor).InFooter(2).WithFooterWord("done"),
+	}
+}
+
+// moveBindings returns the keys that replace those which would take new steps at the end of the run.
+func (e *editor) moveBindings() keymap.Table {
+	seek := func(step func() int) keymap.Handler { return func() tea.Cmd { return e.seekStep(step()) } }
+	next := func() int { return e.run.Time.Cursor().Step + 1 }
+	nextMoment := func() int {
+		step, _ := e.run.Pace.NextStop()
+		return step
+	}
+	return keymap.Table{
+		keymap.New(keymap.Time, "forward", "right l", "→ l", "step forward", seek(next)).InFooter(11).WithFooterPartner("back").WithFooterWord("step"),
+		keymap.New(keymap.Time, "play", "space", "space", "play what will be exported", e.togglePreview).InFooter(10).WithFooterText(e.previewFooterText),
+		keymap.New(keymap.Time, "moment next", "'", "'", "next key moment", seek(nextMoment)).Yielding(),
+		keymap.New(keymap.Time, "end", "G end", "G", "to the end", keymap.With(e.seekStep, math.MaxInt)),
+	}
+}
+
+// keysOver returns the editor's keys above the others, of which the key bar keeps only the one that saves.
+func (e *editor) keysOver(others keymap.Table) keymap.Table {
+	others = slices.Clone(others)
+	for i, b := range others {
+		others[i] = b.InFooter(map[string]int{"record": 9}[b.Action])
+	}
+	return e.host.Bind(e.editBindings()).Over(e.host.Bind(e.moveBindings()).Over(others))
+}
+
+// isOpen reports whether the editor is open on the current run.
+func (e *editor) isOpen() bool { return e.opened && e.edited == e.run }
+
+// offersEditor reports whether the key bar shows the editor's key. In free play, a narrow one has room
+// only for the setup.
+func (e *editor) offersEditor() bool {
+	if e.run.Replay && e.run.Script.Head.Encoding > 0 {
+		return true
+	}
+	return !e.playing && !e.isKeyBarNarrow() && e.run.Timed() && !e.run.Exercising() && e.config.Follower == nil
+}
+
+// prepareEdit pauses, and plays the rest of the script so that the recording has all that the edits
+// apply to. Then it calls edit, if the run can be edited.
+func (e *editor) prepareEdit(edit func()) tea.Cmd {
+	r := e.run
+	e.Pause()
+	if r.Script.Head.Lesson.ID != "" || e.suspended != nil {
+		e.host.SetStatus(msgLessonNotEdit)
+		return nil
+	}
+	if e.edited != r {
+		*e = editor{shared: e.shared, edited: r}
+	}
+	if line := r.Time.Line(); r.Coming() != nil && r.Player.At() == line[len(line)-1] {
+		at := r.Time.Cursor()
+		return e.playToEnd(func() {
+			r.Jump(at)
+			edit()
+		})
+	}
+	edit()
+	return nil
+}
+
+func (e *editor) openEditor() tea.Cmd {
+	return e.prepareEdit(func() { e.opened, e.preview = true, nil })
+}
+
+func (e *editor) closeEditor() tea.Cmd {
+	e.opened = false
+	e.Pause()
+	return nil
+}
+
+// rememberEdit adds the function that reverts an edit at the cursor.
+func (e *editor) rememberEdit(revert func()) {
+	r, at := e.run, e.run.Time.Cursor()
+	e.undo = append(e.undo, func() {
+		if r.Time.Find(at.ID()) == at { // its branch may have been removed
+			r.Jump(at)
+			revert()
+		}
+	})
+}
+
+func (e *editor) undoEdit() tea.Cmd {
+	last := len(e.undo) - 1
+	if last < 0 {
+		return e.Notify(msgNothingToUndo)
+	}
+	e.undo[last]()
+	e.undo = e.undo[:last]
+	return e.Notify("")
+}
+
+// setTrimStart starts the trim at the cursor. An end before that is removed.
+func (e *editor) setTrimStart() tea.Cmd {
+	if e.run.Time.Next() == nil {
+		return e.Notify(msgStartAtEnd)
+	}
+	_, end := e.run.Trim()
+	return e.changeTrim(e.run.Time.Cursor().Step, end)
+}
+
+func (e *editor) setTrimEnd() tea.Cmd {
+	begin, _ := e.run.Trim()
+	if e.run.Time.Cursor().Step <= begin {
+		return e.Notify(msgEndBeforeStart)
+	}
+	return e.changeTrim(begin, e.run.Time.Cursor().Step)
+}
+
+func (e *editor) changeTrim(begin, end int) tea.Cmd {
+	r := e.run
+	old, oldPoint := r.Header(), r.TrimPoint()
+	e.rememberEdit(func() {
+		if oldPoint != nil && !oldPoint.On(r.Time.Line()) && r.Time.Find(oldPoint.ID()) == oldPoint {
+			r.Jump(oldPoint)
+		}
+		r.SetTrim(old.Begin, old.End)
+	})
+	r.SetTrim(begin, end)
+	return e.Notify("")
+}
+
+func (e *editor) promptNote() tea.Cmd { return e.promptAnnotation(script.Narrate, "note ", hintNote) }
+
+func (e *editor) promptChapter() tea.Cmd {
+	return e.promptAnnotation(script.Chapter, "chapter ", hintChapter)
+}
+
+// paragraphSign separates the paragraphs of a note on the prompt's one line.
+const paragraphSign = " ¶ "
+
+// promptAnnotation asks for the note or the chapter title at the cursor.
+func (e *editor) promptAnnotation(kind script.EntryKind, label, hint string) tea.Cmd {
+	return e.prepareEdit(func() { e.openAnnotationPrompt(kind, label, hint) })
+}
+
+func (e *editor) openAnnotationPrompt(kind script.EntryKind, label, hint string) {
+	r := e.run
+	old := r.Annotation(kind)
+	e.host.OpenPrompt(prompt.Prompt{Label: label, Hint: hint, Value: strings.ReplaceAll(old, "\n", paragraphSign), Submit: func(text string) prompt.Result {
+		if kind == script.Narrate {
+			text = strings.ReplaceAll(text, paragraphSign, "\n")
+		}
+		if text == old {
+			return prompt.Result{}
+		}
+		if err := r.Annotate(kind, text); err != nil {
+			return prompt.Reject(err)
+		}
+		e.rememberEdit(func() { _ = r.Annotate(kind, old) }) // the old text was valid
+		return prompt.Result{}
+	}})
+}
+
+// elapsedTimes returns the time from the start to each point of a line. A step without a timing counts
+// as a second.
+func elapsedTimes(line []*timeline.Point) []time.Duration {
+	times := make([]time.Duration, len(line))
+	for i, p := range line[1:] {
+		delay := time.Second
+		if p.Timing.Timed() {
+			delay = time.Duration(p.Timing.Delay) * time.Millisecond
+		}
+		times[i+1] = times[i] + delay
+	}
+	return times
+}
+
+// seekTime moves the cursor to the step that is nearest to the time d from now, and by at least one step.
+func (e *editor) seekTime(d time.Duration) tea.Cmd {
+	times, at := elapsedTimes(e.run.Time.Line()), e.run.Time.Cursor().Step
+	target := times[at] + d
+	step, _ := slices.BinarySearch(times, target)
+	if step > 0 && (step == len(times) || target-times[step-1] < times[step]-target) {
+		step--
+	}
+	if step == at {
+		step += cmp.Compare(d, 0)
+	}
+	e.run.Seek(step)
+	return e.Notify("")
+}
+
+// showLine keeps the editor's line in the status bar, unless there is another message or the preview plays.
+func (e *editor) showLine() {
+	if status := e.host.Status(); !e.isOpen() || status != "" && status != e.line {
+		return
+	}
+	e.line = ""
+	if !e.playing {
+		e.line = e.describeEdit()
+	}
+	e.host.SetStatus(e.line)
+}

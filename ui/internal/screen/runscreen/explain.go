@@ -1,0 +1,225 @@
+package runscreen
+
+import (
+	"cmp"
+	_ "embed"
+	"slices"
+	"strings"
+
+	tea "charm.land/bubbletea/v2"
+
+	"synod/engine"
+	"synod/ui/canvas"
+	"synod/ui/internal/screen/runview"
+	"synod/ui/internal/widget/keymap"
+	"synod/ui/pane"
+	"synod/ui/show"
+)
+
+// Both files have a section "== topic" for each pane.
+var (
+	//go:embed panes.txt
+	panesText string // a paragraph per line
+	//go:embed marks.txt
+	marksText string // per line a mark, a space and its meaning
+)
+
+var focusTopics = map[pane.Focus]string{pane.OnNext: "next", pane.OnCluster: "cluster", pane.OnTimeline: "timeline", pane.OnLog: "log"}
+
+// topicTitles are the titles of the topics whose pane has another name on the screen.
+var topicTitles = map[string]string{"cluster": "state grid", "properties": "invariants", "what": "what just happened"}
+
+// sectionLines returns the lines of one topic in panes.txt or marks.txt.
+func sectionLines(text, topic string) []string {
+	_, section, _ := strings.Cut(text, "== "+topic+"\n")
+	section, _, _ = strings.Cut(section, "\n== ")
+	return strings.Split(strings.TrimSpace(section), "\n")
+}
+
+// MarkReference returns the plain-text reference of all panes and their marks, with the default keys.
+func MarkReference() string {
+	var b strings.Builder
+	keys := DefaultKeys()
+	for _, section := range strings.Split("\n"+panesText, "\n== ")[1:] {
+		topic, _, _ := strings.Cut(section, "\n")
+		b.WriteString(strings.ToUpper(cmp.Or(topicTitles[topic], topic)) + "\n")
+		for _, line := range sectionLines(panesText, topic) {
+			b.WriteString(strings.Join(canvas.Wrap(keymap.Expand(line, keys.LabelFor), 78), "\n") + "\n")
+		}
+		for _, line := range sectionLines(marksText, topic) {
+			b.WriteString("  " + strings.Join(canvas.Wrap(keymap.Expand(line, keys.LabelFor), 76), "\n    ") + "\n")
+		}
+		b.WriteString("\n")
+	}
+	return strings.TrimSpace(b.String())
+}
+
+// explainer opens pages that explain the panes and their marks.
+type explainer struct{ *shared }
+
+// explainFocus replaces the overlay with an explanation of the focused pane.
+func (e *explainer) explainFocus() tea.Cmd {
+	e.redrawWithoutOverlay()
+	topic := focusTopics[e.run.View.Focus]
+	if topic == "cluster" || topic == "next" && e.plan.form == networkForm {
+		topic = e.mainTopic()
+	}
+	return e.showExplanation(topic, e.explainPane(topic))
+}
+
+// explainCell explains the mark at a cell, if there is one, and then its pane.
+func (e *explainer) explainCell(at tea.Mouse) tea.Cmd {
+	e.redrawWithoutOverlay()
+	topic := e.topicAt(at.X, at.Y)
+	text, pointed := e.explainPane(topic), markAt(e.host.Canvas(), at.X, at.Y)
+	for _, line := range e.markMeanings(topic) {
+		if mark, _, _ := strings.Cut(line, " "); mark == pointed {
+			text = append([]string{"Under the mouse: " + line + "."}, text...)
+			break
+		}
+	}
+	return e.showExplanation(topic, text)
+}
+
+// redrawWithoutOverlay closes the overlay, so that the marks below it can be read from the canvas.
+func (e *explainer) redrawWithoutOverlay() {
+	e.host.CloseOverlay()
+	e.host.Redraw()
+}
+
+// showExplanation opens a page with the text, or with the mode's own description if it has one.
+func (e *explainer) showExplanation(topic string, text []string) tea.Cmd {
+	if mode, ok := e.plan.mode.(runview.DescribedMode); ok {
+		topic, text = "this table", []string{mode.Description()}
+	}
+	return e.openPage("help: "+cmp.Or(topicTitles[topic], topic)+" · any key closes", text, nil)
+}
+
+// topicAt returns the topic of the pane at a cell.
+func (e *explainer) topicAt(x, y int) string {
+	l := e.plan
+	for _, p := range []struct {
+		rect  canvas.Rect
+		topic string
+	}{{l.Choices, "next"}, {l.Node, "cluster"}, {l.Timeline, "timeline"}, {l.Properties, "properties"}, {l.Narration, "what"}, {l.Below, "log"}} {
+		if p.rect.Contains(x, y) {
+			return p.topic
+		}
+	}
+	return e.mainTopic()
+}
+
+// mainTopic returns the topic of the main pane.
+func (e *explainer) mainTopic() string {
+	switch e.plan.shows {
+	case networkPicture:
+		return "network"
+	case historyPicture:
+		return "history"
+	}
+	return e.plan.mainView.topic
+}
+
+// explainPane returns paragraphs on what a pane is, what is selected in it, and the marks that it shows now.
+func (e *explainer) explainPane(topic string) []string {
+	text, protocol := sectionLines(panesText, topic), e.run.View.World.System().Protocol()
+	if row := e.run.View.Row(); topic == "next" && row != nil {
+		text = append(text, describeChoice(protocol, row.Choice))
+	}
+	if kinds := describeMessageKinds(protocol); topic != "timeline" && topic != "properties" && e.run.View.Label == nil && kinds != "" {
+		text = append(text, kinds)
+	}
+	if marks := e.visibleMarkMeanings(topic); len(marks) > 0 {
+		text = append(text, "The marks here:\n"+strings.Join(marks, "\n"))
+	}
+	return text
+}
+
+// visibleMarkMeanings returns the lines of markMeanings whose mark is now drawn in the pane.
+func (e *explainer) visibleMarkMeanings(topic string) []string {
+	c, visible := e.host.Canvas(), map[string]bool{}
+	w, h := c.Size()
+	for y := range h {
+		for x := range w {
+			if e.topicAt(x, y) == topic {
+				visible[markAt(c, x, y)] = true
+			}
+		}
+	}
+	return slices.DeleteFunc(e.markMeanings(topic), func(line string) bool {
+		mark, _, _ := strings.Cut(line, " ")
+		return !visible[mark]
+	})
+}
+
+// markMeanings returns a line "mark meaning" for each mark that a pane can show, including the
+// protocol's milestones in panes that list steps.
+func (e *explainer) markMeanings(topic string) []string {
+	lines := sectionLines(marksText, topic)
+	if topic == "timeline" || topic == "log" || topic == "what" {
+		lines = append(lines, milestoneMeanings(e.run.View.World.System().Protocol())...)
+	}
+	if e.config.ASCII {
+		for i, line := range lines {
+			mark, meaning, _ := strings.Cut(line, " ")
+			lines[i] = canvas.ASCII(mark) + " " + meaning
+		}
+	}
+	return lines
+}
+
+// milestoneMeanings explains the marks of a protocol's facts, except those common to all protocols.
+func milestoneMeanings(p *engine.Protocol) (lines []string) {
+	placeholders := strings.NewReplacer("{node}", "…", "{key}", "…", "{value}", "…")
+	for i := range p.Facts {
+		f := &p.Facts[i]
+		if glyph := cmp.Or(f.Glyph, show.OtherFact); f.Milestone && !strings.Contains("★✓✗", glyph) {
+			lines = append(lines, show.Clean(glyph+" "+strings.TrimPrefix(placeholders.Replace(f.Says), glyph+" ")))
+		}
+	}
+	return lines
+}
+
+// markAt returns the character at a cell, or "" if it is a letter within a word.
+func markAt(c *canvas.Canvas, x, y int) string {
+	w, _ := c.Size()
+	textAt := func(x int) string {
+		if x < 0 || x >= w {
+			return " "
+		}
+		text, _ := c.Cell(x, y)
+		return text
+	}
+	isLetter := func(s string) bool { return len(s) == 1 && s[0]|0x20 >= 'a' && s[0]|0x20 <= 'z' }
+	if isLetter(textAt(x)) && (isLetter(textAt(x-1)) || isLetter(textAt(x+1))) {
+		return ""
+	}
+	return textAt(x)
+}
+
+// describeChoice returns the selected choice as a line of the language, and for a delivery also in words.
+func describeChoice(p *engine.Protocol, c engine.Choice) string {
+	text := "Selected: " + c.Line()
+	if kind := p.Kind(c.Kind); c.Verb == engine.DeliverMsg && kind != nil {
+		text += ", that is " + kind.Name
+		if kind.Phase != "" {
+			text += ", " + kind.Phase
+		}
+		text += ", from " + p.NodeName(c.From) + " to " + p.NodeName(c.To) + "."
+	}
+	return show.Clean(text)
+}
+
+// describeMessageKinds spells out the short names of a protocol's messages; "" if it has none.
+func describeMessageKinds(p *engine.Protocol) string {
+	var names []string
+	for _, k := range p.Kinds {
+		if k.Short != "" && k.Name != "" {
+			names = append(names, k.Short+" "+k.Name)
+		}
+	}
+	if len(names) == 0 {
+		return ""
+	}
+	return show.Clean("Messages: " + strings.Join(names, ", ") + ".")
+}

@@ -1,0 +1,114 @@
+package runscreen
+
+import (
+	"fmt"
+	"strings"
+
+	"synod/engine"
+	"synod/engine/timeline"
+	"synod/ui/canvas"
+	"synod/ui/internal/screen/runview"
+	"synod/ui/internal/widget/layout"
+	"synod/ui/pane"
+	"synod/ui/show"
+)
+
+// historyMode shows the client operations up to the current step, as intervals with their responses.
+type historyMode struct{}
+
+var _ runview.DescribedMode = historyMode{}
+
+func (historyMode) Description() string {
+	return "Each line is a client operation: a bar from its invocation to its response, and its result. If two bars do not overlap, the earlier operation precedes the later one in real time. If they overlap, the operations are concurrent, and either may take effect first."
+}
+
+func (historyMode) ArrangePresenter(f *runview.Frame, rows int) {
+	f.Layout.SplitPresenter(rows, pane.StageHeight(f.View, f.W, rows, layout.MinMainRows), f.Zoomed)
+}
+
+func (historyMode) DrawPresenter(f *runview.Frame) {
+	drawHistory(f.Padded(f.Layout.Main), f.View)
+	pane.Stage(f.Canvas.In(f.Layout.Narration), f.View)
+}
+
+// ArrangePanes puts the history between the narration and the choices.
+func (historyMode) ArrangePanes(f *runview.Frame) {
+	l, v := f.Layout, f.View
+	rows := l.BodyRows()
+	narration, choices := max(5, rows/5), max(5, rows/5)
+	if f.Zoomed {
+		needed, _ := pane.WhatHeight(v, f.W-4)
+		narration, choices = min(2+needed, rows/2), 0
+	}
+	l.Narration = canvas.Rect{Y: 1, W: f.W, H: narration}
+	l.Main = canvas.Rect{Y: 1 + narration, W: f.W, H: rows - narration - choices}
+	l.Choices = canvas.Rect{Y: 1 + rows - choices, W: f.W, H: choices}
+}
+
+func (historyMode) DrawPanes(f *runview.Frame) {
+	l, v := f.Layout, f.View
+	f.DrawPane(l.Narration, "what just happened", false, pane.What)
+	f.DrawPane(l.Main, "history of client operations", v.Focus == pane.OnCluster, drawHistory)
+	f.DrawPane(l.Choices, pane.NextTitle(v), v.Focus == pane.OnNext, pane.Next)
+}
+
+// interval is a client operation and the steps during which it is open.
+type interval struct {
+	op       *engine.Op
+	from, to int
+}
+
+// operationsUpTo returns the operations on the path to a point, in the order in which they began.
+// It leaves out those that ended among the evicted steps of a long run.
+func operationsUpTo(at *timeline.Point) (all []*interval) {
+	first := at
+	for first.Parent != nil && first.Parent.World != nil {
+		first = first.Parent
+	}
+	byID := map[string]*interval{}
+	for _, p := range at.Line()[first.Step:] {
+		for op := range p.World.History().Recent() {
+			iv := byID[op.ID]
+			if last := first.World.History().Last(); first.Parent != nil && last != nil && op.ID == last.ID {
+				break
+			}
+			if iv == nil {
+				iv = &interval{from: p.Step}
+				byID[op.ID], all = iv, append(all, iv)
+			} else if iv.op.Outcome != engine.Pending {
+				break // it ended at an earlier step, and so did all that follow in Recent
+			}
+			iv.op, iv.to = op, p.Step
+		}
+	}
+	return all
+}
+
+// drawHistory draws the latest operations that fit. A covered step is left out.
+func drawHistory(c *canvas.Canvas, v *pane.View) {
+	at := v.Point
+	if at.Parent != nil && v.Covered&pane.CoverSentence != 0 {
+		at = at.Parent
+	}
+	w, h := c.Size()
+	scale := float64(min(2*at.Step, w/3)) / float64(max(1, at.Step))
+	textX := 12 + int(scale*float64(at.Step))
+	var lines []string
+	for _, iv := range operationsUpTo(at) {
+		from, to, steps := int(scale*float64(iv.from)), int(scale*float64(iv.to)), fmt.Sprintf("%d–%d", iv.from, iv.to)
+		if iv.op.Outcome == engine.Pending {
+			steps = fmt.Sprintf("%d–", iv.from)
+		}
+		bar := fmt.Sprintf("%-9s%s%s", steps, strings.Repeat(" ", from), strings.Repeat("━", 1+to-from))
+		for _, text := range canvas.Wrap(show.Outcome(at.World.Protocol(), iv.op), w-textX) {
+			lines = append(lines, bar+strings.Repeat(" ", textX-canvas.Width(bar))+text)
+			bar = ""
+		}
+	}
+	if lines == nil {
+		lines = []string{"No client has sent a request yet."}
+	}
+	for y, text := range lines[max(0, len(lines)-h):] {
+		c.Text(0, y, text, canvas.Plain)
+	}
+}

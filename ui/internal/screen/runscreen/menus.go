@@ -1,0 +1,118 @@
+package runscreen
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	tea "charm.land/bubbletea/v2"
+
+	"synod/engine"
+	"synod/ui/canvas"
+	"synod/ui/internal/picture/network"
+	"synod/ui/internal/widget/keymap"
+	"synod/ui/internal/widget/overlay"
+	"synod/ui/pane"
+	"synod/ui/run"
+)
+
+// The actions in the menu of a node, after its faults and requests, and in the menu of a pane.
+var (
+	nodeActions = []string{"fog", "node before", "node next", "know"}
+	paneActions = []string{"zoom", "taller", "lower", "wider", "narrower", "tidy", "copy"}
+	// networkActions replace paneActions in the network layout, which has no borders to move.
+	networkActions = []string{"try", "change", "grid", "space-time", "pane", "copy"}
+)
+
+// menuNames has the names of the actions that share their line of the help with another.
+var menuNames = map[string]string{
+	"node before": "this node's previous step",
+	"node next":   "this node's next step",
+	"lower":       "make this pane shorter",
+	"narrower":    "make the picture narrower",
+}
+
+// openMenu lists what can be done with the thing under the mouse. A running cluster waits meanwhile.
+func (m *mouse) openMenu(at tea.Mouse, target canvas.Target) tea.Cmd {
+	m.host.SetStatus("")
+	r, menu := m.run, &overlay.Menu{Title: "here", X: at.X, Y: at.Y}
+	switch t := target.(type) {
+	case pane.NodeTarget:
+		r.View.Node = engine.NodeID(t)
+		menu.Title, menu.Items = r.NodeName(r.View.Node), m.nodeMenu(r.View.Node)
+	case pane.RowTarget:
+		r.SelectChoice(int(t))
+		m.screen.PrepareInput() // the selection takes the key from a challenge
+		menu.Items = m.commandsFor([]string{"take"})
+		if c := r.SelectedChoice(); c.Verb == engine.DeliverMsg {
+			menu.Title, menu.Items = m.screen.faults.describeMessage(c), m.messageMenu(c)
+		}
+	case network.Target:
+		if t.Peer != "" {
+			menu.Title, menu.Items = "link", m.linkMenu(t.Host, t.Peer)
+		}
+	case pane.PointTarget:
+		menu.Title = fmt.Sprintf("step %d", t.Step)
+		menu.Items = []keymap.Command{{Name: "go there", Run: keymap.With(m.jumpTo, t.Point)}}
+	default:
+		menu.Items = m.commandsFor(paneActions)
+		if m.plan.form == networkForm {
+			menu.Items = m.commandsFor(networkActions)
+		}
+	}
+	menu.Items = append(menu.Items, keymap.Command{Name: "what is this?", Key: "?", Run: keymap.With(m.screen.explainer.explainCell, at)})
+	return m.host.OpenOverlay(menu)
+}
+
+// commandsFor returns the commands of the named actions.
+func (m *mouse) commandsFor(actions []string) (items []keymap.Command) {
+	commands := m.screen.Keys().Commands()
+	for _, action := range actions {
+		if i := slices.IndexFunc(commands, func(c keymap.Command) bool { return c.Name == action }); i >= 0 {
+			items = append(items, keymap.Command{Name: cmp.Or(menuNames[action], commands[i].Help), Key: commands[i].Key, Run: commands[i].Run})
+		}
+	}
+	return items
+}
+
+func (m *mouse) nodeMenu(node engine.NodeID) (items []keymap.Command) {
+	sys := m.run.View.World.System()
+	host := sys.HostOf(node)
+	if run.CanCrash(sys, host) {
+		items = append(items, keymap.Command{Name: m.screen.faults.describeToggle(host), Key: m.firstKey("crash/restart"), Run: keymap.With(m.screen.faults.toggleHost, host)})
+	}
+	items = slices.Concat(items, m.screen.faults.timeoutItems(host), m.screen.requests.requestItems(host))
+	isolate := m.screen.faults.splitAction([]engine.HostID{host})
+	items = append(items, keymap.Command{Name: isolate.Text, Key: m.firstKey("isolate"), Run: isolate.Run})
+	return slices.Concat(items, m.partitionItems(), m.commandsFor(nodeActions))
+}
+
+func (m *mouse) messageMenu(c engine.Choice) []keymap.Command {
+	fault := func(verb engine.Verb) keymap.Handler {
+		return func() tea.Cmd { return m.screen.faults.injectMessageFault(c, verb) }
+	}
+	items := []keymap.Command{
+		{Name: "drop", Key: m.firstKey("drop"), Run: fault(engine.DropMsg)},
+		{Name: "duplicate", Key: m.firstKey("dup"), Run: fault(engine.DupMsg)},
+		{Name: "deliver now", Run: func() tea.Cmd { return m.keepPlaying(m.run.Choose(c)) }},
+	}
+	sys := m.run.View.World.System()
+	if from, to := sys.HostOf(c.From), sys.HostOf(c.To); from != to {
+		items = append(items, m.linkMenu(from, to)[0])
+	}
+	return items
+}
+
+func (m *mouse) linkMenu(a, b engine.HostID) []keymap.Command {
+	link := m.screen.faults.linkAction(m.firstKey("cut/heal"), a, b)
+	return append([]keymap.Command{{Name: link.Text, Key: link.Key, Run: link.Run}}, m.partitionItems()...)
+}
+
+// partitionItems returns the menu items that split and heal the whole network.
+func (m *mouse) partitionItems() []keymap.Command {
+	items := []keymap.Command{{Name: "partition…", Run: m.screen.faults.partition}}
+	if m.screen.faults.hasCuts() {
+		items = append(items, keymap.Command{Name: "heal all", Key: m.firstKey("heal"), Run: m.screen.faults.heal})
+	}
+	return items
+}

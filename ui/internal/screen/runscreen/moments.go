@@ -1,0 +1,128 @@
+package runscreen
+
+import (
+	"fmt"
+	"math"
+	"strconv"
+
+	tea "charm.land/bubbletea/v2"
+
+	"synod/ui/internal/playback/moments"
+	"synod/ui/internal/playback/pace"
+	"synod/ui/run"
+)
+
+// This file moves between key moments, and through the part of a script that is still to come.
+
+// previousMoment goes back to the last key moment that is not routine.
+func (s *Screen) previousMoment() tea.Cmd {
+	if s.run.Time.Cursor().Step == 0 {
+		return s.Back()
+	}
+	return s.seekStep(s.run.Pace.PreviousStop())
+}
+
+// nextMoment goes to the next key moment, and takes new steps if it must.
+func (s *Screen) nextMoment() tea.Cmd {
+	r := s.run
+	step, known := r.Pace.NextStop()
+	switch here := r.Time.Cursor().Step; {
+	case known || step-here > pace.MaxSearchSteps && r.Timed():
+		return s.seekAhead(step)
+	case r.Asks() || r.AsksLater() || r.Quizzing || s.config.Follower.HasStarted():
+		return s.Forward()
+	}
+	before := r.Time.Cursor()
+	result, found := r.Pace.PlayToNext()
+	status := s.describeResult(result)
+	switch {
+	case found:
+	case r.Timed() && r.Idle():
+		status = msgNoMoreMoments
+	case status == "" && r.Time.Cursor() != before:
+		status = fmt.Sprintf(msgNoMomentSoon, pace.MaxSearchSteps)
+	}
+	if status != "" && s.isLecturing() && !s.followsDemonstration() {
+		status += suffixBackToDemo
+	}
+	return s.Notify(status)
+}
+
+// Retreat is Back for a clicker: by key moments in a demonstration or a cluster that runs by itself.
+func (s *Screen) Retreat() tea.Cmd {
+	switch {
+	case s.followsDemonstration():
+		return s.retreatDemonstration()
+	case s.clicksByMoments():
+		return s.previousMoment()
+	}
+	return s.Back()
+}
+
+// clicksByMoments reports whether a clicker moves between key moments, because no author has chosen the steps.
+func (s *Screen) clicksByMoments() bool {
+	r := s.run
+	return r.Timed() && s.mode == nil && !s.config.Follower.HasStarted() && !r.Asks() && !r.AsksLater()
+}
+
+// heldMoment returns the moment that a running cluster is holding at, or nil, and how much of the hold is left.
+func (s *shared) heldMoment() (m *moments.Moment, left float64) {
+	if !s.run.Running {
+		return nil, 0
+	}
+	return s.run.Pace.Holding()
+}
+
+// showsMomentCaption reports whether the caption is that of a key moment, because the steps follow
+// each other too fast to be read. A note has its turn while the picture holds for it.
+func (s *shared) showsMomentCaption() bool {
+	if step := s.viewedStep(); step != nil {
+		return step.Text == nil
+	}
+	held, _ := s.heldMoment()
+	return s.run.Running && (held == nil || held.Note == nil)
+}
+
+// seekAhead is seekStep for a step that the script may not have played yet.
+func (s *shared) seekAhead(step int) tea.Cmd {
+	r := s.run
+	switch {
+	case step < len(r.Time.Line()) || s.plan.layers.readOnly || s.config.Follower.HasStarted():
+		return s.seekStep(step)
+	case r.Script.Head.Lesson.ID != "":
+		return s.Notify(msgLessonStepByStep)
+	}
+	return s.playScript(func() int { return step - r.Player.At().Step }, nil)
+}
+
+// playToEnd plays the rest of the script, with all its branches. then may be nil.
+func (s *shared) playToEnd(then func()) tea.Cmd {
+	return s.playScript(func() int { return math.MaxInt }, then)
+}
+
+// playScript plays the script until it ends or no steps remain, in the background if that takes long.
+func (s *shared) playScript(remaining func() int, then func()) tea.Cmd {
+	const stride = 25
+	r := s.run
+	return s.startTask(task{
+		advance: func() (status string, done bool) {
+			steps := min(stride, remaining(), r.Player.Left())
+			switch {
+			case steps > 0:
+				status = r.PlayTo(strconv.Itoa(r.Player.At().Step + steps))
+			case r.Player.Turns():
+				r.Jump(r.Player.At())
+				r.Follow()
+			default:
+				status = r.PlayTo(run.AtEnd)
+			}
+			r.Moments.At(r.Time.Cursor()) // while the states are at hand
+			return status, status != "" || r.Coming() == nil || remaining() <= 0
+		},
+		progress: func() string {
+			at := r.Player.At().Step
+			return fmt.Sprintf(msgSeeking, at, at+min(remaining(), r.Player.Left()))
+		},
+		finish: then,
+	})
+}

@@ -1,0 +1,125 @@
+package runscreen
+
+import (
+	"slices"
+
+	tea "charm.land/bubbletea/v2"
+
+	"synod/engine"
+	"synod/ui/canvas"
+	"synod/ui/internal/picture/network"
+	"synod/ui/internal/widget/overlay"
+	"synod/ui/pane"
+	"synod/ui/run"
+)
+
+// picker asks for the target of a key, and numbers the candidates in the network.
+type picker struct {
+	overlay.Chooser
+	mark      func(v *network.View)
+	holdsTime bool // its candidates would move or disappear
+}
+
+// isPicking reports whether a picker is open.
+func (s *shared) isPicking() bool { return s.picker != nil && s.host.IsOverlay(s.picker) }
+
+func (s *shared) openPicker(p *picker) tea.Cmd {
+	s.picker = p
+	return s.host.OpenOverlay(p)
+}
+
+// pickableHosts returns the hosts in the order of their numbers: those in the middle of the picture
+// first, so that A2 and S2 have the number 2, and clients last.
+func pickableHosts(sys *engine.System, withClients bool) []engine.HostID {
+	rank := func(h engine.HostID) int {
+		switch {
+		case slices.ContainsFunc(sys.NodesOn(h), func(n engine.NodeID) bool { return sys.Role(n).Hub }):
+			return 0
+		case run.CanCrash(sys, h):
+			return 1
+		}
+		return 2
+	}
+	hosts := slices.DeleteFunc(slices.Clone(sys.Hosts()), func(h engine.HostID) bool { return !withClients && !run.CanCrash(sys, h) })
+	slices.SortStableFunc(hosts, func(a, b engine.HostID) int { return rank(a) - rank(b) })
+	return hosts
+}
+
+// newHostPicker returns a picker of hosts, with its cursor on a live leader if there is one. The
+// caller sets its Actions.
+func (f *faults) newHostPicker(question string, hosts []engine.HostID) *picker {
+	w := f.run.View.World
+	p, keys := &picker{}, map[engine.HostID]string{}
+	p.Question = question
+	for i, h := range slices.Backward(hosts) {
+		option := overlay.Option{Label: f.hostName(h)}
+		keys[h] = overlay.OptionKey(i)
+		if !w.HostUp(h) {
+			option = overlay.Option{Label: option.Label + " (down)", Style: canvas.Danger}
+		} else if leads(w, h) {
+			p.Cursor = i
+		}
+		p.Options = slices.Insert(p.Options, 0, option)
+	}
+	p.OptionAt = func(target canvas.Target) int {
+		node, _ := f.resolveTarget(target).(pane.NodeTarget)
+		return slices.IndexFunc(hosts, func(h engine.HostID) bool { return slices.Contains(w.System().NodesOn(h), engine.NodeID(node)) })
+	}
+	p.mark = func(v *network.View) {
+		v.Picks, v.Next, v.Highlight = keys, engine.Choice{}, []engine.NodeID{engine.NodeID(hosts[p.Cursor])}
+	}
+	return p
+}
+
+// leads reports whether a node on a host considers itself the leader.
+func leads(w *engine.World, h engine.HostID) bool {
+	return slices.ContainsFunc(w.System().NodesOn(h), func(n engine.NodeID) bool {
+		role := w.System().Role(n)
+		return role.Leads != nil && role.Leads(w.Node(n))
+	})
+}
+
+// newChoicePicker returns a picker of messages or requests, which holds the run still. The caller
+// sets its Options and Actions.
+func newChoicePicker(question string, choices []engine.Choice) *picker {
+	p := &picker{holdsTime: true}
+	p.Question = question
+	p.OptionAt = func(target canvas.Target) int {
+		t, ok := target.(network.Target)
+		if !ok {
+			return -1
+		}
+		return slices.IndexFunc(choices, func(c engine.Choice) bool {
+			return c == t.Choice || c.Verb == engine.CallOp && engine.HostID(c.From) == t.Host
+		})
+	}
+	p.mark = func(v *network.View) {
+		v.Next = choices[p.Cursor]
+		if v.Next.Verb.OfMessage() {
+			v.Press = choices[:min(9, len(choices))]
+		}
+	}
+	return p
+}
+
+func (s *shared) hostName(h engine.HostID) string { return s.run.NodeName(engine.NodeID(h)) }
+
+// resolveTarget translates a click on the network into the target that the same thing has in the
+// other panes. Links, and choices that have no row, stay as they are.
+func (s *shared) resolveTarget(target canvas.Target) canvas.Target {
+	t, ok := target.(network.Target)
+	v := &s.run.View
+	switch {
+	case !ok || t.Peer != "":
+		return target
+	case t.Host != "":
+		return pane.NodeTarget(v.World.System().NodesOn(t.Host)[0])
+	}
+	isClicked := func(row pane.Row) bool {
+		return row.Choice == t.Choice || row.Prompt && row.Choice.From == t.Choice.From && row.Choice.Kind == t.Choice.Kind
+	}
+	if i := slices.IndexFunc(v.Rows, isClicked); i >= 0 {
+		return pane.RowTarget(i)
+	}
+	return target
+}

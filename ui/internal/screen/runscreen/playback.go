@@ -1,0 +1,136 @@
+package runscreen
+
+import (
+	"time"
+
+	tea "charm.land/bubbletea/v2"
+
+	"synod/ui/internal/playback/action"
+	"synod/ui/internal/screen/runview"
+)
+
+// While the screen is playing, a script advances by one step at each tick, and a run in simulated
+// time by the time that has passed. There are no ticks while it is paused, while a dialog is open, or
+// while nothing can happen. A replay follows its schedule instead; see replay.go.
+
+// stillFrameInterval is the time between ticks of a running cluster whose messages do not move.
+const stillFrameInterval = time.Second / 5
+
+// Play starts playing; the first step follows after one interval.
+func (s *shared) Play() {
+	s.playing, s.task, s.scheduled = true, nil, s.findReplay()
+	s.clock.Stop()
+}
+
+// Pause stops playing, and cancels any task.
+func (s *shared) Pause() {
+	s.playing, s.task, s.scheduled = false, nil, nil
+	s.clock.Stop()
+	if s.run != nil {
+		s.run.Running = false
+	}
+}
+
+func (s *shared) togglePlaying() tea.Cmd {
+	s.playing, s.task, s.scheduled = !s.playing, nil, nil
+	s.run.Pace.Release()
+	if s.playing {
+		s.scheduled = s.findReplay()
+	}
+	if s.playing && s.scheduled == nil && !s.run.RunOnIfUnscripted() {
+		s.playStep()
+	}
+	return nil
+}
+
+// playStep takes one step and keeps playing, unless there is something to read or to do.
+func (s *shared) playStep() { s.showProgress(s.run.Autoplay()) }
+
+// showProgress shows what autoplay has to report, and pauses unless it is still on.
+func (s *shared) showProgress(result action.Result, on bool) {
+	s.playing = on
+	if result.Kind != action.Done || !s.run.Timed() {
+		s.host.SetStatus(s.describeResult(result))
+	}
+}
+
+// isTimeHeld reports whether playing waits for a dialog. Only a picker of nodes lets it continue.
+func (s *shared) isTimeHeld() bool {
+	return s.host.HasDialog() && !(s.isPicking() && !s.picker.holdsTime)
+}
+
+// scheduleTick makes sure that a tick is on its way exactly if the run is moving.
+func (s *shared) scheduleTick() tea.Cmd {
+	r := s.run
+	r.Running = s.playing && r.Timed()
+	held, _ := s.heldMoment()
+	isScheduled := s.playing && s.staysOnSchedule()
+	switch idle := r.Running && !isScheduled && held == nil && r.Idle(); {
+	case s.task != nil && !s.host.HasDialog(), !s.playing && s.task == nil && r.Pace.IsLookingAhead():
+		return s.clock.Schedule(taskPause)
+	case !s.playing || s.isTimeHeld() || idle && s.host.Status() == "":
+		s.clock.Stop()
+		return nil
+	case isScheduled:
+		return s.clock.Schedule(s.scheduledInterval())
+	case idle: // one more tick removes the message
+		return s.clock.Schedule(noticeLifetime)
+	case !r.Running && !s.config.NoHold:
+		return s.clock.Schedule(r.Pace.StepInterval(r.View.Speed))
+	case !r.Running:
+		return s.clock.Schedule(time.Duration(float64(time.Second) / r.View.Speed))
+	case s.config.Env.Motion:
+		return s.clock.Schedule(runview.FrameInterval)
+	}
+	return s.clock.Schedule(stillFrameInterval)
+}
+
+// onTick advances the run by the time that has passed.
+func (s *shared) onTick(elapsed time.Duration) {
+	r := s.run
+	switch {
+	case s.task != nil:
+		s.continueTask()
+		return
+	case !s.playing: // the tick is for AfterUpdate, which looks further ahead
+		return
+	case s.scheduled != nil:
+		s.playScheduled(elapsed)
+	case !r.RunOnIfUnscripted():
+		s.playStep()
+		return
+	case s.config.NoHold:
+		s.showProgress(r.Elapse(time.Duration(float64(elapsed) * r.View.Speed)))
+	default:
+		s.showProgress(r.Pace.Elapse(elapsed, r.View.Speed))
+	}
+	if s.host.Status() != s.notice {
+		s.notice, s.noticeAge = s.host.Status(), 0
+	}
+	s.noticeAge += elapsed
+	if s.noticeAge >= noticeLifetime && s.playing {
+		s.host.SetStatus("")
+	}
+}
+
+// noticeLifetime is how long a message hides the banner of a running cluster.
+const noticeLifetime = 5 * time.Second
+
+// keepPlaying shows the outcome of a user's step without pausing, unless it violated an invariant.
+func (s *shared) keepPlaying(status string) tea.Cmd {
+	s.host.SetStatus(status)
+	if s.statusIsViolation() {
+		s.Pause()
+	}
+	return nil
+}
+
+func (s *shared) playFooterText() string {
+	switch {
+	case s.playing:
+		return "pause"
+	case s.run.AtScript() && !s.run.Free:
+		return "play"
+	}
+	return "run"
+}

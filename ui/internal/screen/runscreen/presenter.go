@@ -1,0 +1,97 @@
+package runscreen
+
+import (
+	tea "charm.land/bubbletea/v2"
+
+	"synod/ui/canvas"
+	"synod/ui/internal/widget/overlay"
+	"synod/ui/pane"
+)
+
+// presenter has the keys for a class: captions, the cover and predictions.
+type presenter struct {
+	*shared
+	screen     *Screen
+	covering   bool // each step is hidden at first
+	predicting bool // each step is to be predicted first
+}
+
+// captionMode is when the presenter layout shows the script's text.
+type captionMode uint8
+
+const (
+	captionsIfRoom captionMode = iota // only in rows that the picture leaves empty
+	captionsAlways                    // the picture gives up rows for them
+	captionsNever
+)
+
+func (p *presenter) toggleCaptions() tea.Cmd {
+	p.screen.PrepareFrame()
+	w, h := p.host.Size()
+	switch {
+	case !p.screen.IsPresenting():
+		return p.Notify(msgCaptionsInPane)
+	case p.plan.captions == captionsAlways || p.screen.drawPlan(canvas.New(w, h, p.host.Canvas().Theme(), p.config.ASCII)).hasCaption:
+		p.screen.captions = captionsNever
+		return p.Notify(msgCaptionsOff)
+	}
+	p.screen.captions = captionsAlways
+	return p.Notify(msgCaptionsOn)
+}
+
+// toggleCover turns on or off that each new step is hidden until the presenter reveals it.
+func (p *presenter) toggleCover() tea.Cmd {
+	p.covering = !p.covering
+	p.run.SetCover(p.coveredParts())
+	if p.covering {
+		return p.Notify(msgCoverOn)
+	}
+	return p.Notify(msgCoverOff)
+}
+
+// coveredParts returns what each step hides at first: those parts that the layout shows.
+func (p *presenter) coveredParts() pane.Cover {
+	switch {
+	case !p.covering:
+		return 0
+	case p.screen.IsPresenting():
+		return pane.CoverSentence | pane.CoverObserver
+	}
+	return pane.CoverAll
+}
+
+func (p *presenter) revealNext() tea.Cmd {
+	if !p.run.RevealNext() {
+		return p.Notify(msgNothingCovered)
+	}
+	return p.Notify("")
+}
+
+// revealOrBlank reveals the next covered part or the answer. With neither, it blanks the screen.
+func (p *presenter) revealOrBlank() tea.Cmd {
+	p.Notify("")
+	if p.run.RevealNext() || p.screen.RevealAnswer() {
+		return nil
+	}
+	return p.host.OpenOverlay(overlay.Blank{})
+}
+
+// togglePredicting turns on or off that the user predicts each step before it is taken.
+func (p *presenter) togglePredicting() tea.Cmd {
+	p.predicting = !p.predicting
+	p.run.AskFirst(p.predicting)
+	if p.predicting {
+		return p.Notify(msgPredictOn)
+	}
+	return p.Notify(msgPredictOff)
+}
+
+// lookAhead finds some of the key moments that the script has yet to play, unless an audience is to
+// predict them.
+func (p *presenter) lookAhead() {
+	if p.covering || p.predicting || p.config.Follower != nil || p.run.Demonstration != nil {
+		p.run.Pace.ForgetForecast()
+		return
+	}
+	p.run.Pace.LookAhead()
+}

@@ -1,0 +1,183 @@
+package runscreen
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"time"
+
+	tea "charm.land/bubbletea/v2"
+
+	"synod/engine/script"
+	"synod/engine/timeline"
+	"synod/ui/internal/playback/pace"
+	"synod/ui/internal/screen"
+	"synod/ui/internal/widget/prompt"
+	"synod/ui/show"
+)
+
+// This file has the editor's part in playback: the length, the preview, the title, the speed and the pauses.
+
+const hintTitle = "The title of replays and exports. An empty line deletes it."
+
+// preview is what an export of the edited run would play.
+type preview struct {
+	edits int             // of the run, when it was taken
+	tip   *timeline.Point // of the line, likewise
+
+	player   *pace.Player // nil while it is being measured, and after an error
+	length   time.Duration
+	err      error
+	isWanted bool // the user has asked to play it before it was measured
+}
+
+// measuredMsg is the schedule of a preview, which has been computed in the background.
+type measuredMsg struct {
+	of       *preview
+	schedule *pace.Schedule
+	length   time.Duration
+	err      error
+}
+
+// measure returns the command that brings the preview up to date, or nil if it is.
+func (e *editor) measure(to screen.Updater) tea.Cmd {
+	if !e.isOpen() {
+		return nil
+	}
+	line := e.run.Time.Line()
+	tip := line[len(line)-1]
+	if p := e.preview; p != nil && p.edits == e.run.Edits() && (p.tip == tip || e.playing) {
+		return nil
+	}
+	e.Pause()
+	p := &preview{edits: e.run.Edits(), tip: tip}
+	e.preview = p
+	snapshot, err := e.run.SnapshotOfLine()
+	if err != nil {
+		p.err = err
+		return nil
+	}
+	start := e.run.Time.Start().State()
+	return screen.Background(to, func() measuredMsg {
+		schedule, err := pace.ScheduleOf(snapshot, start)
+		if err != nil {
+			return measuredMsg{of: p, err: err}
+		}
+		return measuredMsg{p, schedule, schedule.Length(), nil}
+	})
+}
+
+func (e *editor) onMeasured(msg measuredMsg) {
+	if msg.of != e.preview {
+		return
+	}
+	e.preview.length, e.preview.err = msg.length, msg.err
+	if msg.err == nil {
+		e.preview.player = pace.NewPlayer(msg.schedule, e.edited.Session)
+	}
+	if e.preview.isWanted && e.isOpen() && !e.host.HasDialog() {
+		e.togglePreview()
+	}
+}
+
+// togglePreview plays what will be exported: from the cursor if that is within it, and else from its start.
+func (e *editor) togglePreview() tea.Cmd {
+	switch p := e.preview; {
+	case e.playing:
+		e.Pause()
+	case p == nil || p.err != nil:
+	case p.player == nil:
+		p.isWanted = !p.isWanted
+	default:
+		if !p.player.FindCursor() || p.player.Schedule.Step(p.player.Position().Step+1) == nil {
+			p.player.Rewind()
+		}
+		e.playing, e.scheduled = true, p.player
+	}
+	return nil
+}
+
+func (e *editor) previewFooterText() string {
+	if e.playing {
+		return "pause"
+	}
+	return "play"
+}
+
+// describeEdit returns the editor's line: the length of a replay, the cursor's time in it, and what
+// decides that length.
+func (e *editor) describeEdit() string {
+	p, h := e.preview, e.run.Header()
+	length := "Lasts … s"
+	switch {
+	case p == nil:
+	case p.err != nil:
+		return show.Capital(show.Clean(p.err.Error())) + "."
+	case p.player != nil && p.player.FindCursor():
+		length = fmt.Sprintf("Lasts %.1f s · at %.1f", p.length.Seconds(), p.player.Schedule.TimeAt(p.player.Position()).Seconds())
+	case p.player != nil:
+		length = fmt.Sprintf("Lasts %.1f s · outside", p.length.Seconds())
+	}
+	pauses := "on"
+	if h.NoPauses {
+		pauses = "off"
+	}
+	return fmt.Sprintf("%s · %s · {slower}{faster} %s · {holds} pauses %s · {title} title", length, e.describeTrim(), formatSpeed(cmp.Or(h.Speed, 1)), pauses)
+}
+
+func (e *editor) describeTrim() string {
+	begin, end := e.run.Trim()
+	switch {
+	case begin > 0 || end > 0:
+		return fmt.Sprintf("steps %d–%d", begin, cmp.Or(end, len(e.run.Time.Line())-1))
+	case e.run.TrimPoint() != nil:
+		return "trim on branch " + e.run.TrimPoint().Branch.Name
+	}
+	return "not trimmed"
+}
+
+// changeHeader applies an edit of the title, the speed or the pauses.
+func (e *editor) changeHeader(change func(h *script.Head)) error {
+	r, edits := e.run, e.run.Edits()
+	old, changed := r.Header(), r.Header()
+	change(&changed)
+	err := r.EditHeader(changed)
+	if r.Edits() > edits {
+		e.undo = append(e.undo, func() { _ = r.EditHeader(old) }) // the old header was valid
+	}
+	return err
+}
+
+func (e *editor) promptTitle() tea.Cmd {
+	return e.host.OpenPrompt(prompt.Prompt{Label: "title ", Hint: hintTitle, Value: e.run.Header().Title, Suggested: true, Submit: func(title string) prompt.Result {
+		if err := e.changeHeader(func(h *script.Head) { h.Title = title }); err != nil {
+			return prompt.Reject(err)
+		}
+		return prompt.Result{}
+	}})
+}
+
+// speeds are those that the editor offers.
+var speeds = []float64{0.25, 0.5, 0.75, 1, 1.25, 1.5, 2, 3, 4, 8, 16, 32}
+
+// changeSpeed selects the next higher (by = 1) or lower (by = -1) speed.
+func (e *editor) changeSpeed(by int) tea.Cmd {
+	i, isListed := slices.BinarySearch(speeds, cmp.Or(e.run.Header().Speed, 1))
+	if isListed || by < 0 {
+		i += by
+	}
+	if i < 0 || i >= len(speeds) {
+		return nil
+	}
+	speed := speeds[i]
+	if speed == 1 {
+		speed = 0 // the header needs no line for it
+	}
+	_ = e.changeHeader(func(h *script.Head) { h.Speed = speed }) // a header can hold each of them
+	return nil
+}
+
+func (e *editor) togglePauses() tea.Cmd {
+	_ = e.changeHeader(func(h *script.Head) { h.NoPauses = !h.NoPauses }) // both values are valid
+	return nil
+}

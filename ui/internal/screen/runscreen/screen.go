@@ -1,0 +1,465 @@
+// Package runscreen is the screen on which the user steps through a run, injects faults and asks
+// the model checker. The run itself is a run.Session; this package maps keys to it and draws it.
+//
+// plan.go decides what is shown and allowed, draw.go draws that, and keys.go binds the keys. Each
+// feature, such as the editor or the challenges, is a type of its own beside Screen.
+package runscreen
+
+import (
+	"cmp"
+	"time"
+
+	tea "charm.land/bubbletea/v2"
+
+	"synod/engine/script"
+	"synod/ui/canvas"
+	"synod/ui/internal/course/catalog"
+	"synod/ui/internal/file/document"
+	"synod/ui/internal/playback/pace"
+	"synod/ui/internal/playback/playbook"
+	"synod/ui/internal/playback/sim"
+	"synod/ui/internal/screen"
+	"synod/ui/internal/screen/broadcast"
+	"synod/ui/internal/screen/compare"
+	"synod/ui/internal/screen/follower"
+	"synod/ui/internal/screen/runview"
+	"synod/ui/internal/widget/keymap"
+	"synod/ui/internal/widget/layout"
+	"synod/ui/internal/widget/overlay"
+	"synod/ui/pane"
+	"synod/ui/run"
+	"synod/ui/show"
+	"synod/ui/store"
+)
+
+// Host is what the run screen needs from the shell.
+type Host interface {
+	screen.Host
+	// Activate brings a screen to the front.
+	Activate(s screen.Screen)
+	// RunGlobal performs a global action, such as "help".
+	RunGlobal(action string) tea.Cmd
+	CloseOverlay() tea.Cmd
+	// HasDialog reports whether an overlay or a prompt is open, and IsOverlay whether o is.
+	HasDialog() bool
+	IsOverlay(o overlay.Overlay) bool
+	// StartDrag calls onMove for each move of the mouse until the button is released.
+	StartDrag(onMove func(at tea.Mouse))
+	// Redraw draws a frame at once.
+	Redraw()
+	IsAnimating() bool
+	// StatusRows returns how many rows the status message takes.
+	StatusRows() int
+	// SetHighContrast replaces the theme's faint colours, for a projector.
+	SetHighContrast(on bool)
+	// SaveFile gives the user a new file.
+	SaveFile(name, text string) error
+	// RoleCommands returns a command for each node that the user can be in a protocol.
+	RoleCommands(protocol string) []keymap.Command
+	// FinishRun closes the recording of a run, and reports what could not be saved.
+	FinishRun(r *runview.Run)
+}
+
+// Config is how the screen starts.
+type Config struct {
+	Env      *runview.Env
+	Layout   layout.Mode
+	Playlist catalog.Playlist
+	Speed    float64 // in steps per second; 0 means 1
+	Replay   bool    // following the script makes no new recording
+	NoHold   bool    // playing does not hold at key moments
+	ASCII    bool
+	Browser  bool
+	Lecture  *broadcast.Lecture // nil unless others follow this screen
+	Follower *follower.Follower // nil unless this screen follows a lecture
+}
+
+// shared is what all parts of the screen use: the run, its playback, and the plan.
+type shared struct {
+	host   Host
+	config Config
+	plan   *plan // see Screen.PrepareFrame
+
+	baseKeys  keymap.Table // with the user's settings applied
+	bannerBar keymap.KeyBar
+
+	run       *runview.Run // nil while another screen is in front
+	suspended *runview.Run // waits while run is one that the model checker found; else nil
+
+	playing     bool
+	task        *task // the work that is under way, or nil
+	clock       runview.Clock
+	notice      string        // the status message at the last tick
+	noticeAge   time.Duration // for how long it has been shown
+	picker      *picker       // the last one that was opened
+	isAnimation bool          // the frames are exported; see ShowFrame
+	scheduled   *pace.Player  // what playing follows, or nil if the run sets its own pace
+	replay      replay
+}
+
+// Screen is the run screen. It lives as long as the program, so that the user's view settings
+// carry over from one run to the next.
+type Screen struct {
+	shared
+	viewChoices
+	playlist    catalog.Playlist
+	savedLayout recordedLayout
+	keys        keymap.Table // the table in force, or nil
+	keyLayers   keyLayers    // that keys was built for
+
+	challenges challenges
+	commands   commands
+	course     course
+	diagram    diagram
+	editor     editor
+	explainer  explainer
+	faults     faults
+	mouse      mouse
+	presenter  presenter
+	requests   requests
+	searches   searches
+	selection  selection
+	setup      setup
+	switches   switches
+}
+
+var (
+	_ screen.Screen     = (*Screen)(nil)
+	_ screen.RunViewer  = (*Screen)(nil)
+	_ screen.Preparer   = (*Screen)(nil)
+	_ screen.Updater    = (*Screen)(nil)
+	_ screen.Clicker    = (*Screen)(nil)
+	_ screen.Scroller   = (*Screen)(nil)
+	_ screen.Pauser     = (*Screen)(nil)
+	_ screen.Closer     = (*Screen)(nil)
+	_ screen.Explainer  = (*Screen)(nil)
+	_ screen.Summarizer = (*Screen)(nil)
+)
+
+// New returns the screen without a run. It comes to the front when one is opened.
+func New(host Host, config Config) *Screen {
+	s := &Screen{shared: shared{host: host, config: config, plan: &plan{}}, playlist: config.Playlist}
+	all := &s.shared
+	s.editor, s.explainer, s.faults = editor{shared: all}, explainer{all}, faults{all}
+	s.requests, s.switches = requests{all}, switches{all}
+	s.commands, s.course, s.mouse = commands{all, s}, course{all, s}, mouse{all, s}
+	s.searches, s.selection, s.setup = searches{all, s}, selection{all, s}, setup{all, s}
+	s.diagram, s.presenter = diagram{shared: all, screen: s}, presenter{shared: all, screen: s}
+	s.challenges = challenges{shared: all, screen: s, books: map[string]*playbook.Playbook{}, decided: map[*playbook.Challenge]bool{}}
+	s.mainView, s.baseKeys = pictureView, host.Bind(s.baseBindings())
+	s.setLayoutMode(config.Layout)
+	return s
+}
+
+// PrepareFrame decides what the screen shows.
+func (s *Screen) PrepareFrame() {
+	s.plan = decide(s.refreshSituation())
+	s.run.View, s.run.Stable.Narration = s.plan.view, s.plan.reserve
+	if s.plan.hidesStatus {
+		s.host.SetStatus("")
+	}
+}
+
+// PrepareInput updates what the plan allows. The panes stay where the user has last seen them.
+func (s *Screen) PrepareInput() {
+	last := s.plan
+	s.plan = decideMode(s.refreshSituation())
+	s.plan.Layout, s.plan.shows = last.Layout, last.shows
+}
+
+// refreshSituation brings the run's view up to date, and returns what the plan depends on.
+func (s *Screen) refreshSituation() *situation {
+	r, follower, lecture := s.run, s.config.Follower, s.config.Lecture
+	if comparison, ok := s.mode.(*compare.Comparison); ok && comparison.IsStale() {
+		s.CloseMode()
+	} else if !ok {
+		r.AskGuest(nil) // the question belongs to a comparison that has been replaced
+	}
+	if !s.host.IsAnimating() { // an animation may have put the previous step's view in place
+		r.Refresh()
+	}
+	r.View.Room = cmp.Or(follower.VoteStatus(), lecture.VoteStatus(r.Question()))
+	r.OutOfSync = follower != nil && !follower.InSync()
+	if lecture != nil {
+		r.View.Counts = lecture.Counts()
+	}
+	_, r.InFog = s.mode.(fogMode)
+	in := &situation{
+		viewChoices: s.viewChoices, run: s.run, config: &s.config, editing: s.editor.isOpen(), onFoundRun: s.suspended != nil,
+		brief: s.course.wantsBriefNarration(), viewed: s.viewedStep(), momentCaption: s.showsMomentCaption(), banner: s.challenges.currentBanner(),
+		statusRows: s.host.StatusRows(), statusIsViolation: s.statusIsViolation(), summary: s.currentSummary(),
+	}
+	in.w, in.h = s.host.Size()
+	if s.isPicking() {
+		in.pickerRows = s.picker.Rows(in.w)
+	}
+	if in.editing { // their actions change the run
+		in.banner.keys = nil
+	}
+	return in
+}
+
+// Run returns the run on the screen, or nil while another screen is in front.
+func (s *shared) Run() *runview.Run { return s.run }
+
+// Notify shows a status message and pauses playing.
+func (s *shared) Notify(text string) tea.Cmd { return s.host.Notify(text) }
+
+// Open shows a script and starts recording. The run starts at a step, a mark or a point, or at
+// the beginning if at is empty.
+func (s *Screen) Open(src *script.Script, name, at string) error {
+	status, err := s.begin(src, name)
+	if err != nil {
+		return err
+	}
+	if status == "" {
+		status = s.run.PlayFrom(at)
+	}
+	if status == "" && at == "" {
+		status = s.course.greetLesson()
+	}
+	s.host.SetStatus(status)
+	return nil
+}
+
+// Continue shows a recorded run where it ended, with the rest of its source still to come.
+func (s *Screen) Continue(recording, source *script.Script, name string) error {
+	status, err := s.begin(source, name)
+	if err == nil {
+		s.run.Continue(recording)
+		s.host.SetStatus(status)
+	}
+	return err
+}
+
+// begin makes a script the current run, at step 0, and starts recording.
+func (s *Screen) begin(src *script.Script, name string) (status string, err error) {
+	r, err := s.prepareRun(src, name)
+	if err != nil {
+		return "", err
+	}
+	if s.run != nil {
+		s.run.Forget()
+	}
+	s.run, s.mainView, s.zoomed, s.panesOpen = r, pictureView, false, false
+	s.Pause()
+	s.host.Canvas().Clear() // or a click before the next frame would hit the previous run's targets
+	env := s.config.Env
+	r.View.Speed, r.Replay = cmp.Or(s.config.Speed, 1), s.config.Replay
+	if !s.config.Browser {
+		r.Document = document.Open(src)
+	}
+	r.StartRecording(env.Program, name, env.Recorder(name))
+	r.Quizzing = s.presenter.predicting
+	if scene := s.findScene(src); scene != nil {
+		r.Demonstration = scene.Demonstration
+	}
+	r.SetCover(s.presenter.coveredParts())
+	if !env.NoRecord {
+		r.KeepProgress()
+	}
+	return r.Begin(), nil
+}
+
+// prepareRun opens a script with the view settings of the current run, and brings the screen to
+// the front with its usual panes. The caller makes the result the current run.
+func (s *Screen) prepareRun(src *script.Script, name string) (*runview.Run, error) {
+	r, err := runview.Open(src, name, s.config.Env)
+	if err != nil {
+		return nil, err
+	}
+	s.mode = nil
+	s.host.Activate(s)
+	r.View.Keys, r.View.Space = keymap.PaneKeys(s.host.KeyFor), s.diagram.options
+	if s.run != nil {
+		r.View.Speed, r.View.Order = s.run.View.Speed, s.run.View.Order
+	}
+	return r, nil
+}
+
+// Adopt shows a run that another screen has opened, with all panes, as the current scene of a playlist.
+func (s *Screen) Adopt(r *runview.Run, list catalog.Playlist) {
+	s.run, s.playlist, s.mode, s.mainView, s.zoomed = r, list, nil, pictureView, false
+	s.panesOpen = s.layoutMode == layout.Network
+	s.host.Activate(s)
+	s.host.Canvas().Clear()
+}
+
+// Release lets go of the run without finishing it, when another screen comes to the front.
+func (s *Screen) Release() {
+	s.Pause()
+	s.run, s.mode, s.plan = nil, nil, &plan{}
+	if s.isLecturing() {
+		s.playlist = catalog.Playlist{}
+		s.setLayoutMode(s.config.Layout)
+	}
+}
+
+// Park lets go of the run for a while, and returns the function that brings it back.
+func (s *Screen) Park() (resume func()) {
+	s.restoreSuspended()
+	r, list, layoutMode, panesOpen := s.run, s.playlist, s.layoutMode, s.panesOpen
+	r.Forget()
+	return func() {
+		s.setLayoutMode(layoutMode)
+		s.Adopt(r, list)
+		s.panesOpen = panesOpen
+	}
+}
+
+// Close cancels any search and finishes the recording at the current step.
+func (s *Screen) Close() {
+	s.Pause()
+	s.restoreSuspended()
+	if s.run != nil {
+		s.run.Forget()
+		s.finishRecording()
+	}
+}
+
+func (s *shared) finishRecording() { s.host.FinishRun(s.run) }
+
+// Update handles ticks and the results of searches.
+func (s *Screen) Update(msg tea.Msg) (cmd tea.Cmd, handled bool) {
+	if elapsed, ok := s.clock.Receive(msg); ok {
+		s.onTick(elapsed)
+		return nil, true
+	}
+	switch msg := msg.(type) {
+	case searchProgressMsg:
+		cmd = s.searches.onSearchProgress(msg)
+	case run.Answered:
+		s.PrepareInput() // the message depends on whether the answer is in view
+		cmd = s.searches.onAnswer(msg)
+	case run.Further:
+		s.PrepareInput()
+		s.searches.onFollowUp(msg)
+	case measuredMsg:
+		s.editor.onMeasured(msg)
+	case run.Tried:
+		s.searches.onTrialResult(msg)
+	default:
+		return nil, false
+	}
+	return cmd, true
+}
+
+// AfterUpdate shows the result of an exercise that has just been solved, and schedules the next tick.
+func (s *Screen) AfterUpdate() tea.Cmd {
+	if !s.config.Follower.InSync() && s.run.Solved() {
+		s.course.showExerciseSolved()
+	}
+	s.challenges.noteVerdict()
+	s.saveLayout()
+	measure := s.editor.measure(s)
+	s.editor.showLine()
+	s.presenter.lookAhead()
+	return tea.Batch(measure, s.scheduleTick())
+}
+
+// recordedLayout is the layout of the screen while a file is being recorded.
+type recordedLayout struct {
+	recording string
+	mode      layout.Mode
+}
+
+// saveLayout saves the layout if it has changed, so that the run is resumed in it.
+func (s *Screen) saveLayout() {
+	if now := (recordedLayout{s.run.Record.Path(), s.layoutMode}); now.recording != "" && now != s.savedLayout && !s.config.Browser {
+		s.savedLayout = now
+		_ = store.KeepLayout(now.recording, layout.ModeNames[now.mode]) // on failure, it is resumed in the default layout
+	}
+}
+
+// ScreenReaderText returns the status message, the narration, and the selected choice with its preview.
+func (s *Screen) ScreenReaderText() (text []string, selected string) {
+	s.PrepareInput()
+	v := &s.run.View
+	text = []string{s.host.Status()}
+	switch p := s.plan; {
+	case p.isSummary && p.mode != nil: // the banner and the script have only the first run's summary
+		text = append(text, p.slide.text)
+	case p.following:
+		text = append(text, p.banner.describe())
+	}
+	if s.run.Running { // steps follow each other too fast to be read aloud
+		return append(text, s.host.Expand(noteRunning)), ""
+	}
+	if v.Covered&pane.CoverSentence == 0 && !s.plan.inFog {
+		happened := show.Happened(v.Point)
+		if v.Held {
+			happened = happened[:min(1, len(happened))]
+		}
+		text = append(text, happened...)
+	}
+	if s.plan.shows == historyPicture && !s.plan.inFog {
+		text = append(text, s.run.History(s.run.HistoryView(v, s.history)).Sentences()...)
+	}
+	text = append(text, runview.ScriptLines(v.Heard())...)
+	if v.Asked != nil {
+		text = append(text, v.Asked.Question, v.Asked.Answer)
+	}
+	if v.Selected < len(v.Rows) {
+		selected = show.Line(v.World.Protocol(), v.Rows[v.Selected].Choice) + "."
+		isAsking := v.AsksLater || v.Question() != nil || s.run.AwaitsPrediction()
+		if v.Preview != nil && v.Covered&pane.CoverPreview == 0 && !isAsking {
+			selected += " If taken: " + show.Preview(v.Preview)
+		}
+	}
+	return append(text, v.Goal), selected
+}
+
+// closeInnermost closes one thing: the search's answer, the text search, the zoom, the view or
+// mode, a challenge, or the focus and the panes that it opened.
+func (s *Screen) closeInnermost() tea.Cmd {
+	switch r := s.run; {
+	case s.task != nil:
+		s.Pause()
+	case r.Asked != nil:
+		r.Forget()
+		r.Asked = nil
+	case r.Found != "":
+		r.Found = ""
+	case s.zoomed:
+		s.zoomed = false
+	case s.mainView != pictureView || s.mode != nil:
+		s.CloseMode()
+	case s.history != "": // the panels key has opened it
+		s.picture, s.history = noPicture, ""
+	case r.Challenge().Challenge != nil && !s.panesOpen:
+		s.challenges.endChallenge()
+	default:
+		r.View.Focus, r.NodePinned, s.panesOpen = pane.OnNext, false, false
+	}
+	return nil
+}
+
+// leave returns to where the user came from, with this scenario or lesson selected.
+func (s *Screen) leave() tea.Cmd {
+	r := cmp.Or(s.suspended, s.run)
+	if l, ok := catalog.LessonOf(r.Script); ok {
+		return s.host.Leave(l.ID)
+	}
+	return s.host.Leave(r.Name)
+}
+
+// Click handles a click of the mouse.
+func (s *Screen) Click(at tea.Mouse, target canvas.Target) tea.Cmd { return s.mouse.click(at, target) }
+
+// Scroll handles the mouse wheel.
+func (s *Screen) Scroll(at tea.Mouse, by int) { s.mouse.scroll(at, by) }
+
+// Explain replaces the overlay with an explanation of the focused pane.
+func (s *Screen) Explain() tea.Cmd { return s.explainer.explainFocus() }
+
+// OpenCluster opens a script, leaves it at the given point, and lets the cluster run from there.
+func (s *Screen) OpenCluster(src *script.Script, name, at string, settings sim.Settings) error {
+	if err := s.Open(src, name, at); err != nil {
+		return err
+	}
+	r := s.run
+	r.Sim.Settings, r.Unscripted, s.playing = settings, src.Choices() == 0, true
+	r.Source = src
+	r.RunOn()
+	return nil
+}

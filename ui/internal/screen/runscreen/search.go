@@ -1,0 +1,174 @@
+package runscreen
+
+import (
+	"cmp"
+	"runtime/debug"
+	"slices"
+	"strings"
+	"time"
+
+	tea "charm.land/bubbletea/v2"
+
+	"synod/ui/internal/screen"
+	"synod/ui/internal/widget/keymap"
+	"synod/ui/internal/widget/prompt"
+	"synod/ui/run"
+)
+
+// searches asks the model checker, and shows its answers.
+type searches struct {
+	*shared
+	screen *Screen
+}
+
+// searchProgressMsg triggers a redraw while a search is running.
+type searchProgressMsg struct{ search *run.Search }
+
+// checkInvariant asks the model checker whether the scenario's property can be violated from here,
+// or runs the trial that a lesson waits for.
+func (s *searches) checkInvariant() tea.Cmd {
+	if s.run.Trial() != nil {
+		return s.startTrial()
+	}
+	search, err := s.run.CanBreak()
+	if err != nil {
+		return s.Notify(err.Error())
+	}
+	s.Notify("")
+	return s.startSearch(search)
+}
+
+// promptReachability asks for an expression and searches for a state in which it holds.
+func (s *searches) promptReachability() tea.Cmd {
+	return s.promptSearch("until ", "", hintReachability, s.run.CanReach)
+}
+
+// promptLiveness asks for an expression and checks that every run eventually makes it true.
+func (s *searches) promptLiveness() tea.Cmd {
+	return s.promptSearch("eventually ", "", hintLiveness, s.run.AllCome)
+}
+
+// promptKnowledge asks for an expression and checks whether the selected node can know its value.
+func (s *searches) promptKnowledge() tea.Cmd {
+	node := s.run.View.Node
+	return s.promptSearch("what "+s.run.NodeName(node)+" cannot know ", "chosen()", hintKnowledge, func(expr string) (func() run.Answered, error) {
+		return s.run.CannotKnow(node, expr)
+	})
+}
+
+// promptSearch asks for an expression and starts the search that prepare makes of it.
+func (s *searches) promptSearch(label, value, hint string, prepare func(expr string) (func() run.Answered, error)) tea.Cmd {
+	return s.host.OpenPrompt(prompt.Prompt{Label: label, Value: value, Hint: hint, Complete: s.run.BareLines, Submit: func(expr string) prompt.Result {
+		search, err := prepare(expr)
+		if err != nil {
+			return prompt.Result{Problem: err.Error()}
+		}
+		return prompt.Result{Cmd: s.startSearch(search)}
+	}})
+}
+
+// startSearch runs a search in the background and shows its progress.
+func (s *searches) startSearch(search func() run.Answered) tea.Cmd {
+	s.Pause() // the answer is about this step
+	return tea.Batch(screen.Background(s.screen, returningMemory(search)), scheduleProgress(s.run.Asked))
+}
+
+// returningMemory returns a search that gives its memory back to the system when it ends, if it took
+// long enough to need much. A paused screen allocates too little for the collector to run by itself.
+func returningMemory[T any](search func() T) func() T {
+	const brief = 300 * time.Millisecond
+	return func() T {
+		began := time.Now()
+		result := search()
+		if time.Since(began) > brief {
+			go debug.FreeOSMemory()
+		}
+		return result
+	}
+}
+
+func scheduleProgress(search *run.Search) tea.Cmd {
+	return tea.Tick(150*time.Millisecond, func(time.Time) tea.Msg { return searchProgressMsg{search} })
+}
+
+func (s *searches) onSearchProgress(msg searchProgressMsg) tea.Cmd {
+	if !s.run.Waits(msg.search) {
+		return nil
+	}
+	return scheduleProgress(msg.search)
+}
+
+// onAnswer shows the result of a search that is still wanted, and starts the follow-up search for
+// the assumptions that it depends on.
+func (s *searches) onAnswer(msg run.Answered) tea.Cmd {
+	if !s.run.Waits(msg.Of) {
+		return nil
+	}
+	answer, notes, err := s.run.Learn(msg)
+	if err != nil {
+		s.host.SetStatus(err.Error())
+		return nil
+	}
+	if s.plan.form == networkForm { // the answer there says how to step through a run
+		notes = slices.DeleteFunc(notes, func(note string) bool { return note == run.MsgWalk })
+	}
+	status := strings.Join(notes, " ")
+	if !s.plan.Boxed && s.plan.form != networkForm { // the pane with the answer may not be shown
+		if status != "" {
+			status = " · " + status
+		}
+		status = answer.Question + " " + answer.Short + status
+	}
+	s.host.SetStatus(status)
+	if followUp := s.run.GoFurther(msg); followUp != nil {
+		return screen.Background(s.screen, returningMemory(followUp))
+	}
+	return nil
+}
+
+func (s *searches) onFollowUp(msg run.Further) {
+	status := s.run.LearnMore(msg)
+	if status == "" {
+		return
+	}
+	switch {
+	case !s.run.OffersWalk():
+	case s.plan.form == networkForm: // it shows the answer, and how to step through the run
+		status = strings.TrimSuffix(strings.TrimSpace(strings.Replace(status, s.run.Inquiry().Answer, "", 1)), " .")
+	default:
+		status += " " + run.MsgWalk
+	}
+	s.host.SetStatus(status)
+}
+
+// startTrial runs the search that a lesson waits for.
+func (s *searches) startTrial() tea.Cmd {
+	search, err := s.run.Try(s.run.Trial(), s.config.Env.Protocols)
+	if err != nil {
+		return s.Notify(err.Error())
+	}
+	s.Notify(msgSearching)
+	return screen.Background(s.screen, search)
+}
+
+// onTrialResult shows the result of a trial that is still wanted, and the run that it found, if any.
+func (s *searches) onTrialResult(result run.Tried) {
+	if !s.run.Awaits(result) {
+		return
+	}
+	status := s.run.Heard(result)
+	if result.Walk == nil {
+		s.Notify(cmp.Or(status, s.screen.course.recapHint()))
+		return
+	}
+	s.Notify(status)
+	s.screen.showFoundRun(result.Walk, result.At)
+}
+
+// checkFooterSlot moves the check key among the transient ones while a lesson waits for it.
+func (s *searches) checkFooterSlot() int {
+	if s.run.Trial() != nil {
+		return keymap.LastTransientSlot
+	}
+	return 12
+}

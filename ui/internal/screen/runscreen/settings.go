@@ -1,0 +1,148 @@
+package runscreen
+
+import (
+	"fmt"
+	"slices"
+
+	tea "charm.land/bubbletea/v2"
+
+	"synod/engine"
+	"synod/engine/script"
+	"synod/ui/internal/playback/sim"
+	"synod/ui/internal/widget/form"
+	"synod/ui/internal/widget/prompt"
+	"synod/ui/run"
+	"synod/ui/show"
+)
+
+// setup replaces the run with one of another configuration.
+type setup struct {
+	*shared
+	screen *Screen
+}
+
+// openSetup opens the setup form. Its first action is a new cluster in free play, and otherwise a
+// replay of the script's steps. A lesson has only that.
+func (s *setup) openSetup() tea.Cmd {
+	actions := []form.Action{
+		{Label: "replay these steps", Help: helpReplaySteps, Apply: s.replayWith},
+		{Label: "new cluster", Help: helpNewCluster, Apply: s.startClusterWith},
+	}
+	var network *sim.Settings
+	switch {
+	case s.run.Unscripted:
+		network = &s.run.Sim.Settings
+		slices.Reverse(actions)
+	case s.run.Script.Head.Lesson.ID != "":
+		actions = actions[:1]
+	}
+	return s.host.OpenOverlay(form.New(s.host, s.run.Time.Cursor().World.System(), network, actions...))
+}
+
+// PromptChange asks for other parameters, rules or another network, and replays the run with them.
+func (s *setup) PromptChange() tea.Cmd {
+	replay := func(line string) prompt.Result {
+		return s.replayWith(form.Changes{Overrides: line, Slow: s.run.Sim.Slow})
+	}
+	return s.host.OpenPrompt(form.Prompt(s.run.Time.Cursor().World.System(), "", replay))
+}
+
+// clusterSource returns the script of a cluster with another configuration, and describes the change.
+// It has the protocol's title, because the run's title may name the old settings.
+func (s *setup) clusterSource(config engine.Config) (source *script.Script, change string, err error) {
+	source, change, err = s.run.Reconfigured(config, s.config.Env.Protocols)
+	if err == nil {
+		source.Head.Title = s.run.Time.Cursor().World.System().Protocol().Title
+	}
+	return source, change, err
+}
+
+// startClusterWith replaces the run with a new cluster. One that was paused stays so.
+func (s *setup) startClusterWith(changes form.Changes) prompt.Result {
+	config, err := script.Changed(s.run.Time.Cursor().World.System(), changes.Overrides)
+	if err != nil {
+		return prompt.Reject(err)
+	}
+	source, change, err := s.clusterSource(config)
+	if err != nil {
+		return prompt.Reject(err)
+	}
+	s.run.Sim.Slow = changes.Slow
+	runs := s.playing || !s.run.Unscripted
+	if problem := s.replaceCluster(source); problem != "" {
+		return prompt.Result{Problem: problem}
+	}
+	s.playing = runs
+	if change == "" {
+		return prompt.Result{Status: msgSameCluster}
+	}
+	return prompt.Result{Status: fmt.Sprintf(msgNewCluster, change)}
+}
+
+// replayWith replaces the run with one that takes the same steps under other settings.
+func (s *setup) replayWith(changes form.Changes) prompt.Result {
+	config, err := script.Changed(s.run.Time.Cursor().World.System(), changes.Overrides)
+	if err != nil {
+		return prompt.Reject(err)
+	}
+	slow := s.run.Sim.Slow
+	s.run.Sim.Slow = changes.Slow
+	status, err := s.openVariant(config)
+	if err != nil {
+		s.run.Sim.Slow = slow
+		return prompt.Reject(err)
+	}
+	return prompt.Result{Status: status}
+}
+
+// maxRepeatedSteps is the length of the longest free play that is replayed under other settings.
+// It bounds the time for which the screen does not respond.
+const maxRepeatedSteps = 2000
+
+// repeatInputs replaces an unscripted cluster with one of another configuration, which gets the same
+// setup, requests and faults. It returns the message for the user.
+func (s *setup) repeatInputs(config engine.Config) (status string, err error) {
+	source, change, err := s.clusterSource(config)
+	if err != nil {
+		return "", err
+	}
+	old, playing, clients := s.run, s.playing, s.run.Sim.Clients
+	if step := old.Time.Cursor().Step; step > maxRepeatedSteps {
+		return "", fmt.Errorf("this run has %d steps, and at most %d are replayed; rewind it, or start a new cluster", step, maxRepeatedSteps)
+	}
+	source.Entries = old.Source.Entries
+	if problem := s.replaceCluster(source); problem != "" {
+		return problem, nil
+	}
+	s.run.Sim.Clients = clients // if they rested during a challenge, they would blur the comparison
+	repeated, impossible := s.run.RepeatInputs(old.Session)
+	s.playing = playing && s.run.Broke(s.run.Time.Cursor()) == ""
+	status = fmt.Sprintf(msgRepeated, repeated)
+	if change != "" {
+		status = "Changed: " + change + ". " + status
+	}
+	if impossible > 0 {
+		status += fmt.Sprintf("; left out as impossible: %d", impossible)
+	}
+	if s.playing {
+		return status + ".", nil
+	}
+	return status + "." + suffixRunOn, nil
+}
+
+// replaceCluster replaces the run with a cluster that runs by itself after the steps of a script.
+// The speed and the network's settings stay as they are. It returns what went wrong, if anything.
+func (s *setup) replaceCluster(source *script.Script) (problem string) {
+	s.screen.restoreSuspended()
+	s.screen.challenges.endChallenge()
+	old := s.run
+	settings := old.Sim.Settings
+	settings.Clients = settings.Clients || !old.Unscripted
+	err := s.screen.OpenCluster(source, old.Name, run.AtEnd, settings)
+	if err != nil {
+		return show.Clean(err.Error())
+	}
+	s.run.Unscripted, s.run.View.Speed = true, old.View.Speed
+	s.host.FinishRun(old)
+	return s.host.Status()
+}

@@ -1,0 +1,139 @@
+package runscreen
+
+import (
+	tea "charm.land/bubbletea/v2"
+
+	"synod/engine/script"
+	"synod/ui/canvas"
+	"synod/ui/internal/course/catalog"
+	"synod/ui/internal/playback/playbook"
+	"synod/ui/internal/screen/compare"
+	"synod/ui/internal/screen/runview"
+	"synod/ui/internal/widget/layout"
+	"synod/ui/pane"
+	"synod/ui/show"
+)
+
+// This file has the frames of a demonstration at which its own text replaces the step's narration: the
+// summary and the contrast, and in a lecture the opening and the prediction.
+
+// slide is the text of such a frame.
+type slide struct {
+	title, text string
+	runNames    []string // nil unless the contrast is beside the run
+}
+
+var slidePane = &paneKind{draw: func(f *frame, c *canvas.Canvas, _ *pane.View) { f.plan.slide.draw(c) }}
+
+// stageSlide returns the opening or the prediction of a lecture's demonstration at the cursor, or nil.
+// There, the step's narration would be beside the point, or give the answer away.
+func stageSlide(r *runview.Run) *slide {
+	d, at := r.Demonstration, r.Time.Cursor()
+	if d == nil || r.Left() != at || r.Running {
+		return nil
+	}
+	switch {
+	case r.AwaitsPrediction():
+		return &slide{title: "Predict", text: at.World.Protocol().Named(d.Predict.Question)}
+	case at.Step == d.Stops[0]:
+		return &slide{title: d.Title, text: r.Annotation(script.Narrate)}
+	}
+	return nil
+}
+
+// currentSummary returns the summary of the demonstration that ends at the cursor. It returns nil in a
+// mode other than the contrast, and if the user's steps have made the contrast's text untrue.
+func (s *Screen) currentSummary() *slide {
+	c := s.run.Concluded()
+	if c == nil {
+		return nil
+	}
+	named := s.run.Time.Cursor().World.System().Protocol().Named
+	if s.mode == nil {
+		return &slide{title: c.Title, text: named(c.Recap)}
+	}
+	comparison, ok := s.mode.(*compare.Comparison)
+	if !ok || c.Contrast == nil || !showsContrast(comparison, c.Contrast) {
+		return nil
+	}
+	return &slide{c.Title, named(c.Contrast.Recap), []string{c.Contrast.Before, c.Contrast.After}}
+}
+
+func showsContrast(comparison *compare.Comparison, contrast *playbook.Contrast) bool {
+	pairing := comparison.Pairing()
+	if pairing.Second.Words != contrast.With {
+		return false
+	}
+	when, err := script.Compile(contrast.When, pairing.Right.State().System())
+	if err != nil {
+		return false
+	}
+	holds, _ := when.HoldsAt(pairing.Right)
+	return holds
+}
+
+// hasContrastToShow reports whether a demonstration with a contrast ends at the cursor, and is shown alone.
+func (s *Screen) hasContrastToShow() bool {
+	c := s.run.Concluded()
+	return c != nil && c.Contrast != nil && s.mode == nil
+}
+
+// showContrast puts the contrast beside the demonstration that ends at the cursor.
+func (s *Screen) showContrast() tea.Cmd {
+	if err := s.Compare(&catalog.Beside{Words: s.run.Concluded().Contrast.With}); err != nil {
+		return s.Notify(show.Clean(err.Error()))
+	}
+	return s.Notify("")
+}
+
+// hasRoomForSummary reports whether the user is looking at the picture, and not working with the run.
+func (p *plan) hasRoomForSummary(in *situation) bool {
+	r := in.run
+	isBusy := in.editing || in.pickerRows > 0 || in.viewed != nil || r.Browsing || r.Asked != nil || r.IsCovered()
+	hasAllPanes := p.mode == nil && (p.form == panesForm || p.form == logForm)
+	return !isBusy && !hasAllPanes && p.mainView == pictureView && !p.zoomed
+}
+
+// arrangeSummary places the summary on top, the picture below it, and then the keys of a challenge and
+// the timeline. A comparison draws its own pictures.
+func (p *plan) arrangeSummary(in *situation) {
+	p.Layout = layout.Layout{Header: canvas.Rect{W: in.w, H: 1}, Bar: layout.OneRowBar(in.w, in.h)}
+	bottom := in.h - max(1, p.statusRows(in))
+	if p.form == presenterForm {
+		p.Header.H = 0
+	}
+	switch {
+	case p.isPresenting():
+		p.Bar.Keys.H = 0
+	case p.form == networkForm:
+		bottom--
+		p.Timeline = canvas.Rect{Y: bottom, W: in.w, H: 1}
+		p.place(timelineRow, p.Timeline, bare)
+	}
+	p.banner.text, p.Choices.Y = "", bottom
+	if p.banner.ofChallenge {
+		p.Choices = canvas.Rect{Y: bottom - 1, W: in.w, H: 1}
+		p.place(bannerPane, p.Choices, bare)
+	}
+	text := canvas.Rect{Y: p.Header.H, W: in.w, H: p.slide.rows(in.w)}
+	p.place(slidePane, text, bare)
+	p.Main = canvas.Rect{Y: text.Y + text.H, W: in.w, H: p.Choices.Y - text.Y - text.H}
+	if p.mode == nil {
+		p.place(pictureView, p.Main, bare)
+	}
+}
+
+func (s *slide) wrap(windowW int) []string { return canvas.Wrap(s.text, captionWidth(windowW)) }
+
+// rows returns the height of the title, the text and a blank row.
+func (s *slide) rows(windowW int) int { return len(s.wrap(windowW)) + 2 }
+
+func (s *slide) draw(c *canvas.Canvas) {
+	w, _ := c.Size()
+	band := canvas.Select.Bold().Reverse()
+	c.HLine(0, 0, w, " ", band)
+	c.TextMax(1, 0, w-2, s.title, band)
+	for i, line := range s.wrap(w) {
+		c.Text(1, 1+i, line, canvas.Plain.Bold())
+	}
+}

@@ -1,0 +1,307 @@
+package runscreen
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"synod/engine"
+	"synod/engine/script"
+	"synod/ui/canvas"
+	"synod/ui/internal/picture/network"
+	"synod/ui/internal/picture/network/terminal"
+	"synod/ui/internal/playback/sim"
+	"synod/ui/internal/widget/keymap"
+	"synod/ui/pane"
+	"synod/ui/show"
+)
+
+// statusItem is a part of the status line.
+type statusItem struct {
+	long, short network.Line // short is nil if the item can only be left out
+	rank        int          // items of a higher rank are shortened and left out first
+	yields      bool         // it is shortened to leave room for the position
+	action      string       // what a click on it does, or ""
+}
+
+// The ranks of status items.
+const (
+	rankAlarm = iota
+	rankCondition
+	rankPosition
+	rankCluster
+	rankInvariant // from here on, an item never takes room from the title
+	rankDetail
+	rankTrivia
+)
+
+const statusSeparator = " · "
+
+// positionWidth is the room for a separator and "step 100 of 100".
+const positionWidth = 18
+
+func textItem(text string, style network.Style, rank int) statusItem {
+	return statusItem{long: network.Line{{Text: text, Style: style}}, rank: rank}
+}
+
+// drawStatusLine draws the title and the state of playback, and at the right as much about the
+// cluster and the run as fits.
+func (f *frame) drawStatusLine(c *canvas.Canvas) {
+	w, _ := c.Size()
+	title := f.run.View.Title
+	cluster := f.clusterStatus()
+	badge, style := f.playbackBadge(cluster)
+	room := w - 4 - canvas.Width(badge) - min(1, len(badge))
+	short, least := f.shortTitle()
+	all := f.statusItems(cluster)
+	items := fitStatusItems(all, room-least, room-canvas.Width(title))
+	if canvas.Width(title) > room-statusWidth(items) {
+		title = short
+		items = fitStatusItems(all, room-least, room-canvas.Width(short))
+	}
+	x := c.TextMax(1, 0, room-statusWidth(items), title, canvas.Plain.Bold())
+	c.Aim(f.buttonFor("play")).Text(x+1, 0, badge, style)
+	x = w - 1 - statusWidth(items)
+	for i, item := range items {
+		if i > 0 {
+			x = c.Text(x, 0, statusSeparator, canvas.Frame)
+		}
+		x = terminal.DrawLine(c.Aim(f.buttonFor(item.action)), x, 0, item.long)
+	}
+}
+
+// shortTitle returns what replaces a title that does not fit, and the room that the status must leave for
+// it. That is the name of a built-in scenario or of the protocol. Any other title is truncated.
+func (f *frame) shortTitle() (short string, least int) {
+	const minTitleWidth = 14
+	p := f.run.View.World.System().Protocol()
+	title, _, _ := strings.Cut(f.run.View.Title, script.OverridesInTitle)
+	if name := f.run.Scenario; name != "" {
+		return name, min(len(name), canvas.Width(f.run.View.Title))
+	}
+	if title != p.Title {
+		return f.run.View.Title, min(canvas.Width(f.run.View.Title), minTitleWidth)
+	}
+	short = p.Name
+	for word := range strings.FieldsSeq(title) {
+		word = strings.Trim(word, "()")
+		if strings.EqualFold(word, p.Name) {
+			short = word
+		}
+	}
+	return short, min(canvas.Width(short), minTitleWidth)
+}
+
+// buttonFor returns the click target that presses an action's key, or nil.
+func (f *frame) buttonFor(action string) canvas.Target {
+	if b := f.keys.Find(action); b != nil && len(b.Keys()) > 0 {
+		return keymap.Button(b.FirstKey())
+	}
+	return nil
+}
+
+func statusWidth(items []statusItem) int {
+	width := max(0, len(items)-1) * canvas.Width(statusSeparator)
+	for _, item := range items {
+		width += item.long.Width()
+	}
+	return width
+}
+
+// fitStatusItems returns the items that fit, chosen by rank, each in its long or short form. They must
+// fit in the spare cells beside the whole title; only those above invariants may take up to most.
+func fitStatusItems(items []statusItem, most, spare int) []statusItem {
+	fitted, used := make([]statusItem, len(items)), -canvas.Width(statusSeparator)
+	isTight := statusWidth(slices.DeleteFunc(slices.Clone(items), func(item statusItem) bool { return item.rank > rankInvariant })) > spare
+	for rank := rankAlarm; rank <= rankTrivia; rank++ {
+		for i, item := range items {
+			if item.rank != rank {
+				continue
+			}
+			start, limit := used+canvas.Width(statusSeparator), spare
+			if rank < rankInvariant {
+				limit = most
+			}
+			if width := start + item.long.Width(); item.short != nil && (width > limit || (width > spare || isTight) && rank > rankCondition || item.yields && width+positionWidth > limit) {
+				item.long = item.short
+			}
+			if end := start + item.long.Width(); end <= limit {
+				fitted[i], used = item, end
+			}
+		}
+	}
+	return slices.DeleteFunc(fitted, func(item statusItem) bool { return item.long == nil })
+}
+
+// playbackBadge returns the label that shows whether the run is moving, and else why not; "" for a
+// script at rest.
+func (f *frame) playbackBadge(cluster []network.StatusItem) (string, canvas.Style) {
+	r, speed := f.run, ""
+	if r.View.Speed != 1 {
+		speed = formatSpeed(r.View.Speed) + " "
+	}
+	isMoving := f.playing && !f.isTimeHeld()
+	switch step := f.plan.viewed; {
+	case step != nil && step.Action != "" && f.plan.form != networkForm: // the network has a row for it
+		return " " + step.Action + " ", canvas.Danger.Bold().Reverse()
+	case f.isAnimation:
+		return "", canvas.Plain
+	case !isMoving && (r.Timed() || f.playing):
+		return " ‖ paused ", canvas.Select.Bold().Reverse()
+	case !isMoving:
+		return "", canvas.Plain
+	case !r.Timed():
+		return " ▶ playing " + speed, canvas.Good.Bold().Reverse()
+	case r.IsReplaying():
+		return " ▶ replaying " + speed, canvas.Good.Bold().Reverse()
+	case len(cluster) > 0 && cluster[0].Condition == network.Blocked:
+		return " ■ blocked " + speed, canvas.Danger.Bold().Reverse()
+	case r.Idle():
+		return " ○ idle " + speed, canvas.Plain.Bold().Reverse()
+	}
+	return " ▶ running " + speed, canvas.Good.Bold().Reverse()
+}
+
+// statusItems returns all parts of the status line, from left to right.
+func (f *frame) statusItems(cluster []network.StatusItem) (items []statusItem) {
+	var contradicted []string
+	for _, c := range cluster {
+		item := statusItem{long: c.Long, short: c.Short, rank: rankCluster}
+		switch {
+		case c.Condition == network.RuleOff:
+			item.rank, item.action = rankCondition, "rule"
+			item.yields = f.plan.form != networkForm || f.config.Follower != nil // the step is in this line too
+		case c.Condition != network.Mutated && f.plan.form != networkForm && !f.run.Timed():
+			continue // a script's other layouts have panes for this
+		case c.Condition != network.NoCondition:
+			item.rank = rankCondition
+		case f.plan.form != networkForm:
+			continue
+		case c.Short == nil, f.run.View.Point.Parent == nil && !f.run.Timed(): // a script opens with its title
+			item.rank = rankDetail
+		}
+		items = append(items, item)
+		contradicted = append(contradicted, c.Property)
+	}
+	invariant, ok := invariantItem(&f.run.View, contradicted)
+	if ok && f.plan.form == networkForm {
+		items = append(items, invariant)
+	}
+	return slices.Concat(items, f.budgetItems(), f.settingItems(), f.positionItems())
+}
+
+// settingItems returns the settings of the simulation that differ from their defaults.
+func (f *frame) settingItems() (items []statusItem) {
+	r := f.run
+	add := func(differs bool, text, action string) {
+		if differs {
+			item := textItem(text, network.Plain, rankPosition)
+			item.action = action
+			items = append(items, item)
+		}
+	}
+	if !r.Timed() {
+		return nil
+	}
+	add(r.View.Speed != 1 && (!f.playing || f.isTimeHeld()), "speed "+formatSpeed(r.View.Speed), "faster") // else the badge has it
+	add(r.Sim.Latency != sim.DefaultLatency, describeLatency(&r.Sim.Settings), "latency")
+	if !r.IsReplaying() {
+		add(r.Sim.Loss > 0 && !f.hasFIFOLinks(), describeLoss(&r.Sim.Settings), "loss")
+		add(!r.Sim.Clients && r.Challenge().Challenge == nil, describeClients(&r.Sim.Settings), "clients")
+		if r.Sim.Slow != nil {
+			add(true, r.Sim.Slow.Name, "change")
+		}
+	}
+	return items
+}
+
+// invariantItem returns the first invariant that is violated, or else the one that the run is about.
+// It returns false rather than show a check mark that the rest of the line contradicts.
+func invariantItem(v *pane.View, contradicted []string) (statusItem, bool) {
+	at, sys := v.Point, v.World.System()
+	if v.Held && at.Parent != nil {
+		at = at.Parent
+	}
+	properties := sys.Properties()
+	i := append(show.Violations(at), -1)[0]
+	if i < 0 {
+		i = slices.IndexFunc(properties, func(p engine.Property) bool { return p.ID == sys.Config().About && !p.Sometimes })
+	}
+	if i < 0 {
+		i = slices.IndexFunc(properties, func(p engine.Property) bool { return !p.Sometimes })
+	}
+	if i < 0 || v.Covered&pane.CoverProperties != 0 {
+		return statusItem{}, false
+	}
+	p, state := &properties[i], at.Score[i].State()
+	item := statusItem{rank: rankInvariant, action: "pane"}
+	switch {
+	case state == engine.Broken:
+		name := p.Name
+		if strings.Contains(name, " ") { // a phrase would run into the next word
+			name = "‘" + name + "’"
+		}
+		item.rank, item.long = rankAlarm, network.Line{{Text: " ✗ " + cmp.Or(p.Breach, name+" violated") + " ", Style: network.Danger | network.Bold | network.Filled}}
+		item.short = network.Line{{Text: " ✗ violation ", Style: item.long[0].Style}}
+	case state == engine.Unjudged && p.Off == "":
+		item.long = network.Line{{Text: p.Name + " not judged", Style: network.Select}}
+	case state == engine.Held && !slices.Contains(contradicted, p.ID):
+		item.long = network.Line{{Text: p.Name + " ", Style: network.Muted}, {Text: "✓", Style: network.Good | network.Bold}}
+	}
+	return item, item.long != nil
+}
+
+// budgetItems returns the faults that are left, where their number is limited.
+func (f *frame) budgetItems() (items []statusItem) {
+	if f.run.Free || f.run.Timed() {
+		return nil
+	}
+	crashes, drops, _, _ := f.run.View.World.FaultsLeft()
+	if crashes > 0 {
+		items = append(items, textItem("crashes left "+strconv.Itoa(crashes), network.Muted, rankDetail))
+	}
+	if drops > 0 {
+		items = append(items, textItem("drops left "+strconv.Itoa(drops), network.Muted, rankDetail))
+	}
+	return items
+}
+
+// positionItems returns the step and the branch, and whether the run is shared or recorded.
+func (f *frame) positionItems() (items []statusItem) {
+	r, v := f.run, &f.run.View
+	add := func(text string, rank int) {
+		if text != "" {
+			items = append(items, textItem(text, network.Plain, rank))
+		}
+	}
+	add(cmp.Or(f.config.Follower.SyncStatus(), f.config.Lecture.AudienceStatus()), rankAlarm)
+	if f.plan.form != networkForm || f.config.Follower != nil { // there it is beside the timeline, but it also says how far behind a follower is
+		add(describePosition(v.Point.Step, r.End(), r.Timed()), rankPosition)
+	}
+	if len(r.Time.Branches()) > 1 {
+		add("branch "+r.Time.CurrentBranch().Name, rankCluster)
+		items[len(items)-1].action = "tree"
+	}
+	if !f.plan.inFog && !v.Held && v.Covered&pane.CoverSentence == 0 {
+		add(v.Point.Name, rankDetail)
+	}
+	switch {
+	case r.Timed():
+	case r.Free:
+		add("free play", rankCluster)
+	case v.Detour:
+		add("off the script", rankCluster)
+	}
+	add(f.position, rankCluster)
+	if r.Score.All > 0 {
+		add(r.Score.String(), rankCluster)
+	}
+	switch {
+	case r.Record.Wrong != nil:
+		items = append(items, textItem("✗ not recorded", network.Danger, rankAlarm))
+	case v.Record != "":
+		items = append(items, textItem("● rec", network.Muted, rankTrivia))
+	}
+	return items
+}

@@ -1,0 +1,220 @@
+package runscreen
+
+import (
+	"cmp"
+	"math"
+
+	tea "charm.land/bubbletea/v2"
+
+	"synod/ui/internal/playback/action"
+	"synod/ui/run"
+)
+
+// Forward takes the next step of the run or its script. Before that it asks a question that has
+// waited, or asks for a prediction. After the last step a lesson continues.
+func (s *Screen) Forward() tea.Cmd {
+	if s.suspended != nil {
+		return s.forwardInFoundRun()
+	}
+	return s.stepForward(s.describeResult)
+}
+
+// stepForward takes the next step. atEnd describes the end of a script that leaves nothing to do.
+func (s *Screen) stepForward(atEnd func(action.Result) string) tea.Cmd {
+	switch {
+	case s.askPendingQuestion():
+		return s.Notify("")
+	case s.isSceneOver() && s.course.continueLesson():
+		return nil
+	case s.run.QuizAhead():
+		return s.Notify(run.MsgPredict)
+	case !s.config.Follower.IsPolling() && s.run.Pass():
+		return s.Notify(msgQuestionPassed)
+	}
+	result := s.run.Step()
+	if result.IsEnd() {
+		return s.Notify(cmp.Or(s.describeUnfinished(result), atEnd(result)))
+	}
+	return s.Notify(result.Text)
+}
+
+// askPendingQuestion asks a question that has waited for the step's outcome to be seen, and reports
+// whether there was one. In a followed lecture the presenter decides when.
+func (s *Screen) askPendingQuestion() bool { return !s.config.Follower.InSync() && s.run.Pose() }
+
+// isSceneOver reports whether both the script and the run are at their end, with no open question.
+func (s *Screen) isSceneOver() bool {
+	return s.run.Coming() == nil && s.run.Time.Next() == nil && s.run.Question() == nil
+}
+
+// describeUnfinished returns what the user still has to do at the end of a script, or "".
+func (s *Screen) describeUnfinished(end action.Result) (status string) {
+	switch {
+	case s.config.Follower.InSync():
+		return msgAtLecture
+	case s.run.Question() != nil:
+		status = msgQuestionOpen
+	case s.run.Trial() != nil:
+		status = msgTrialWaits
+	case end.Kind == action.ScriptOver && s.course.hasNextSceneInLesson():
+		return msgRunOver
+	default:
+		return ""
+	}
+	if s.playlist.Next() != nil {
+		status += suffixSkip
+	}
+	return status
+}
+
+// describeResult returns the text of a result. At the end of a script it adds that the cluster can
+// run on, if it can.
+func (s *shared) describeResult(result action.Result) string {
+	switch {
+	case !result.IsEnd() || s.run.RestrictsFaults() || s.suspended != nil:
+		return result.Text
+	case result.Kind == action.RunOver:
+		return msgAtEnd
+	case s.run.Timed():
+		return msgRecordingOver
+	}
+	return msgScriptOver
+}
+
+// Advance is Forward for a clicker. It reveals a question and its answer before passing it, takes
+// default steps off the script or the move of a challenge, and opens the next scene at the end.
+func (s *Screen) Advance() tea.Cmd {
+	if s.suspended != nil {
+		return s.forwardInFoundRun()
+	}
+	switch {
+	case s.followsDemonstration():
+		return s.advanceDemonstration()
+	case s.hasContrastToShow():
+		return s.showContrast()
+	case s.run.Concluded() != nil:
+		return s.challenges.openChallenges()
+	case s.run.Challenge().HasMove && !s.run.IsReplaying():
+		return s.challenges.takeMove()
+	case s.clicksByMoments():
+		return s.nextMoment()
+	}
+	r := s.run
+	if s.askPendingQuestion() || r.IsCovered() && r.Question() != nil && r.RevealNext() || s.RevealAnswer() {
+		return s.Notify("")
+	}
+	if at := r.Time.Cursor(); r.Left() != at && r.Time.Next() == nil && !s.config.Follower.InSync() && r.Question() == nil {
+		if result, _ := r.Autoplay(); r.Time.Cursor() != at {
+			return s.Notify(s.describeResult(result))
+		}
+	}
+	if s.isSceneOver() && s.playlist.Next() != nil {
+		return s.moveInPlaylist(1)
+	}
+	return s.stepForward(func(end action.Result) string {
+		switch {
+		case end.Kind != action.ScriptOver:
+		case s.playlist.Next() != nil:
+			return msgNextScene
+		case len(s.playlist.Scenes) > 1:
+			return msgListOver
+		}
+		return s.describeResult(end)
+	})
+}
+
+// statusIsViolation reports whether the status bar announces a violation by the current step.
+func (s *shared) statusIsViolation() bool {
+	return s.host.Status() != "" && s.host.Status() == s.run.Broke(s.run.Time.Cursor())
+}
+
+// Back goes one step back.
+func (s *Screen) Back() tea.Cmd { return s.Notify(s.run.Back()) }
+
+// goHome returns to the followed lecture, to the run that this one is a variant of, or to the script.
+func (s *Screen) goHome() tea.Cmd {
+	switch {
+	case s.config.Follower.HasStarted():
+		return s.config.Follower.CatchUp()
+	case s.isLecturing() && s.run.Demonstration == nil && (s.run.Unscripted || !s.run.CanGoHome()):
+		return s.moveInPlaylist(0)
+	case s.run.Unscripted:
+		return s.seekStep(0)
+	case s.run.Origin != "":
+		return s.reopenOriginal(s.run.Origin, run.MsgBackAtScript)
+	}
+	return s.Notify(s.run.Home())
+}
+
+// restart opens the script again from its beginning.
+func (s *Screen) restart() tea.Cmd {
+	switch {
+	case s.run.SetUpFor != nil:
+		return s.challenges.setUpChallenge(s.run.SetUpFor)
+	case s.run.Unscripted:
+		return s.keepPlaying(cmp.Or(s.setup.replaceCluster(s.run.Source), msgRestarted))
+	}
+	return s.reopenOriginal("", msgRestarted)
+}
+
+// reopenOriginal finishes the recording and opens the run's script, with its original settings, at
+// a point. It shows the status unless opening has something else to report.
+func (s *Screen) reopenOriginal(at, status string) tea.Cmd {
+	s.finishRecording()
+	if err := s.Open(s.savedScript(), s.run.Name, at); err != nil {
+		return s.Notify(err.Error())
+	}
+	s.host.SetStatus(cmp.Or(s.host.Status(), status))
+	return nil
+}
+
+// toggleFreePlay leaves the script for free play, or returns to it.
+func (s *Screen) toggleFreePlay() tea.Cmd {
+	if s.run.Unscripted {
+		return s.keepPlaying(msgAlreadyFree)
+	}
+	status := s.run.Sandbox()
+	if s.run.Free {
+		return s.keepPlaying(msgFreePlay)
+	}
+	return s.Notify(status)
+}
+
+func (s *shared) seekStep(step int) tea.Cmd {
+	s.run.Seek(step)
+	return s.Notify("")
+}
+
+// seekEnd goes to the last step that has been taken, and from there to the end of the script. A lesson
+// cannot be skipped in that way.
+func (s *Screen) seekEnd() tea.Cmd {
+	r := s.run
+	switch {
+	case r.Time.Next() != nil || !r.AtScript() || s.config.Follower.HasStarted():
+		return s.seekStep(math.MaxInt)
+	case r.Script.Head.Lesson.ID != "":
+		return s.Notify(msgLessonStepByStep)
+	}
+	return s.playToEnd(nil)
+}
+
+func (s *Screen) switchBranch(by int) tea.Cmd { return s.Notify(s.run.Branch(by)) }
+
+// seekNodeStep goes to the next or previous step that involves the selected node, and keeps that
+// node selected. Going forward it plays the script as far as necessary.
+func (s *Screen) seekNodeStep(by int) tea.Cmd {
+	node, seek := s.run.View.Node, s.run.NodeNext
+	if by < 0 {
+		seek = s.run.NodeBefore
+	}
+	status := seek(node)
+	s.run.Refresh()
+	s.run.View.Node = node
+	return s.Notify(status)
+}
+
+// RevealAnswer shows the audience's votes on the open question or, after those, the right answer.
+// It reports whether there was anything to show.
+func (s *Screen) RevealAnswer() bool {
+	return (s.mode == nil || s.Pairing() != nil) && !s.config.Follower.IsPolling() && (s.config.Lecture.ShowVotes(s.run.Question()) || s.run.Tell())
+}

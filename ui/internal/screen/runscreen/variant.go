@@ -1,0 +1,119 @@
+package runscreen
+
+import (
+	"fmt"
+	"slices"
+
+	tea "charm.land/bubbletea/v2"
+
+	"synod/engine"
+	"synod/engine/script"
+	"synod/ui/canvas"
+	"synod/ui/internal/widget"
+	"synod/ui/internal/widget/overlay"
+	"synod/ui/internal/widget/rulecard"
+	"synod/ui/run"
+	"synod/ui/show"
+)
+
+func (s *setup) showRuleCard() tea.Cmd {
+	s.Notify("")
+	return s.host.OpenOverlay(rulecard.New(s, s.run.Session))
+}
+
+// ToggleRule replays the run with a rule switched the other way.
+func (s *setup) ToggleRule(id string) tea.Cmd {
+	status, err := s.openVariant(script.Flipped(s.run.Time.Cursor().World.System().Config(), id))
+	if err != nil {
+		status = err.Error()
+	}
+	return s.keepPlaying(show.Clean(status))
+}
+
+// openVariant replaces the run with one that takes the same steps under another configuration,
+// up to the cursor, in a recording of its own. An unscripted cluster gets the same inputs instead.
+func (s *setup) openVariant(config engine.Config) (status string, err error) {
+	old := s.run
+	if old.Unscripted {
+		return s.repeatInputs(config)
+	}
+	variant, err := old.Under(config, s.config.Env.Protocols)
+	if err != nil {
+		return "", err
+	}
+	if variant.Change == "" {
+		return msgNoChange, nil
+	}
+	r, err := s.screen.prepareRun(variant.Script, old.Name)
+	if err != nil {
+		return "", err
+	}
+	old.Forget()
+	s.finishRecording()
+	r.SetCover(old.Cover())
+	r.View.Focus = old.View.Focus
+	r.Record.Start(variant.Script.Head, r.Player.At(), s.config.Env.Recorder(old.Name))
+	s.run, s.playing = r, false
+	if !s.screen.mainView.showsSteps {
+		s.screen.mainView = pictureView // a panel or a branch may not exist in the variant
+	}
+	r.Resume(variant, old.Session)
+	r.Origin = old.Origin
+	if r.Origin == "" && old.First().Choices() > 0 {
+		r.Origin = old.Left().ID()
+	}
+	return describeVariant(variant, r.Record.Path()), nil
+}
+
+func describeVariant(v *run.Variant, recording string) string {
+	text := "Changed: " + v.Change + ". This is a new run of the same steps"
+	if v.Lost > 0 {
+		text += fmt.Sprintf("; steps left out as impossible: %d", v.Lost)
+	}
+	if recording != "" {
+		text += "; saved in " + recording
+	}
+	return text + "."
+}
+
+// cycleLabels switches to the protocol's next label set: the names of another paper or system.
+func (s *setup) cycleLabels() tea.Cmd {
+	sys := s.run.View.World.System()
+	sets := sys.Protocol().LabelNames()
+	if len(sets) == 1 {
+		return s.Notify(msgOneLabelSet)
+	}
+	status, problem := s.run.Relabel(sets[(slices.Index(sets, sys.Labels())+1)%len(sets)])
+	return s.Notify(status + problem)
+}
+
+func (s *setup) labelSet() engine.LabelSet {
+	sys := s.run.View.World.System()
+	return sys.Protocol().LabelSet(sys.Labels())
+}
+
+// offersSystemDifferences reports whether the footer offers that page, which it does at step 0.
+func (s *setup) offersSystemDifferences() bool {
+	return s.run.Time.Cursor().Step == 0 && len(s.labelSet().Differs) > 0
+}
+
+// showSystemDifferences lists, with sources, where the real system whose labels the run uses
+// differs from the model.
+func (s *setup) showSystemDifferences() tea.Cmd {
+	set := s.labelSet()
+	if len(set.Differs) == 0 {
+		return s.Notify(msgNoSystem)
+	}
+	var text []widget.Paragraph
+	if set.Version != "" {
+		text = append(text, widget.Paragraph{Text: show.Say("version-of", set.Version) + "\n", Style: canvas.Plain})
+	}
+	for i, d := range set.Differs {
+		source := d.Source
+		if i < len(set.Differs)-1 {
+			source += "\n" // a blank line
+		}
+		text = append(text, widget.Paragraph{Text: d.Text, Style: canvas.Plain}, widget.Paragraph{Text: source, Style: canvas.Frame, Indent: 4})
+	}
+	return s.host.OpenOverlay(&overlay.Page{Title: "where " + show.Clean(set.Title) + " differs from this model · any key closes", Text: text})
+}

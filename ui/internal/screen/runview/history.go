@@ -1,0 +1,64 @@
+package runview
+
+import (
+	"slices"
+
+	"synod/engine"
+	"synod/ui/canvas"
+	"synod/ui/internal/picture/history"
+	"synod/ui/pane"
+	"synod/ui/scene"
+	"synod/ui/scene/cells"
+)
+
+// Histories returns the names of the histories that the run's protocol has, such as "ballots".
+func (r *Run) Histories() []string { return history.Names(r.Time.Start().World.System()) }
+
+// HistoryView returns what the named history shows of v, which is View, a local view of it, or the view of
+// a second run. An empty name leaves the choice to the script, and else to the latest events.
+func (r *Run) HistoryView(v *pane.View, name string) history.View {
+	view := history.View{
+		At: v.Point, Name: name, Covers: v.Held || v.Covered&pane.CoverObserver != 0, Asks: v.Question() != nil,
+		Named: v.Subject.Nodes, Speaks: v.Subject.Columns,
+	}
+	if name == "" {
+		view.Name = r.ScriptedHistory()
+	}
+	if v.Covered&pane.CoverSentence != 0 && v.Point.Parent != nil {
+		view.At = v.Point.Parent
+	}
+	if v.Fog != nil {
+		view.Viewer = v.Fog.Node
+	}
+	return view
+}
+
+// History returns the picture for a view. It keeps the last few, because a step has many frames.
+func (r *Run) History(v history.View) *history.Picture {
+	const kept = 3
+	i := slices.IndexFunc(r.histories, func(p *history.Picture) bool { return p.IsOf(v) })
+	if i < 0 {
+		r.histories = append(r.histories[max(0, len(r.histories)-kept+1):], history.Of(v))
+		i = len(r.histories) - 1
+	}
+	return r.histories[i]
+}
+
+// DrawHistory fills a canvas with a history. A click on a cell goes to its step, and one on a name selects
+// its node.
+func (r *Run) DrawHistory(c *canvas.Canvas, v history.View, selected engine.NodeID) {
+	w, h := c.Size()
+	line := r.Time.Line()
+	brush := cells.Brush{Lit: func(t *scene.Placed) bool { return t.Node != "" && t.Node == selected }}
+	brush.Aim = func(t *scene.Placed) canvas.Target {
+		switch {
+		case !v.At.On(line):
+		case t.Step > 0:
+			return pane.PointTarget{Point: line[t.Step]}
+		case t.Node != "":
+			return pane.NodeTarget(t.Node)
+		}
+		return nil
+	}
+	brush.Draw(c, r.History(v).Place(cells.Ruler, w, h))
+}

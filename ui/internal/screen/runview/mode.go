@@ -1,0 +1,84 @@
+package runview
+
+import (
+	"synod/ui/canvas"
+	"synod/ui/internal/widget/keymap"
+	"synod/ui/internal/widget/layout"
+	"synod/ui/pane"
+)
+
+// Mode draws a run in place of the usual panes: the fog, the client history, a comparison. The run
+// screen keeps its keys and its mouse handling, and draws the header and the status bar.
+type Mode interface {
+	// ArrangePanes sets the rectangles between the header and the bar of f.Layout, and DrawPanes draws in them.
+	ArrangePanes(f *Frame)
+	DrawPanes(f *Frame)
+	// ArrangePresenter and DrawPresenter do the same without frames on the top rows, for a projector or a very small window.
+	ArrangePresenter(f *Frame, rows int)
+	DrawPresenter(f *Frame)
+}
+
+// KeyedMode is a Mode with keys of its own, which take precedence over those of the run screen.
+type KeyedMode interface {
+	Mode
+	// Keys returns its default keys, and those that a presenter's clicker sends.
+	Keys() (own, clicker keymap.Table)
+}
+
+// DescribedMode is a Mode with a description, which replaces the explanation of the panes.
+type DescribedMode interface {
+	Mode
+	Description() string
+}
+
+// NarrationTarget is the click target of narration that has no rectangle of its own.
+type NarrationTarget struct{}
+
+// Frame is what a Mode draws with. Canvas, Expand and DrawPicture are nil while it arranges.
+type Frame struct {
+	Canvas     *canvas.Canvas // of the whole window
+	W, H       int
+	Layout     *layout.Layout
+	Run        *Run
+	View       *pane.View
+	Zoomed     bool
+	Grid       bool                     // the user prefers the state grid to the network
+	HasHistory bool                     // the grid is a history
+	History    string                   // the history that the user has chosen, or ""
+	RunNames   []string                 // under a summary, the titles of two runs, which then have no other text
+	Expand     func(text string) string // replaces each {action} with its key
+	// DrawPicture draws the network, or the state grid if the user prefers it or the canvas is too low.
+	DrawPicture func(c *canvas.Canvas, v *pane.View)
+}
+
+// DrawPane draws a titled frame, marked if it has the focus, and calls draw for its inside. It
+// skips a rectangle that is too low for any content.
+func (f *Frame) DrawPane(r canvas.Rect, title string, focused bool, draw func(*canvas.Canvas, *pane.View)) {
+	if r.H < 2 {
+		return
+	}
+	title, style := f.Expand(title), canvas.Plain
+	if focused {
+		title, style = "> "+title, canvas.Select.Bold()
+	}
+	var inside *canvas.Canvas
+	if f.Layout.Boxed {
+		inside = f.Canvas.Box(r, title, canvas.Round, canvas.Frame, style)
+	} else {
+		inside = f.Canvas.Rule(r, title, canvas.Frame, style)
+	}
+	w, h := inside.Size()
+	draw(inside.In(canvas.Rect{X: 1, W: w - 2, H: h}), f.View)
+}
+
+// Padded returns the part of the canvas in r, less one column on each side.
+func (f *Frame) Padded(r canvas.Rect) *canvas.Canvas {
+	return f.Canvas.In(canvas.Rect{X: r.X + 1, Y: r.Y, W: r.W - 2, H: r.H})
+}
+
+// LocalView returns a copy of View that hides everything that the selected node cannot know.
+func (f *Frame) LocalView() pane.View {
+	v := *f.View
+	v.Fog, v.Rows = &pane.Fog{Node: v.Node, Sight: f.Run.SightAt(v.Point)}, nil
+	return v
+}

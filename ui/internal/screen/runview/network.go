@@ -1,0 +1,143 @@
+package runview
+
+import (
+	"slices"
+
+	"synod/engine"
+	"synod/engine/script"
+	"synod/ui/canvas"
+	"synod/ui/internal/picture/network"
+	"synod/ui/internal/picture/network/terminal"
+	"synod/ui/pane"
+	"synod/ui/run"
+	"synod/ui/scene"
+	"synod/ui/show"
+)
+
+// maxMeasuredEntries is how much of a script is played in advance to measure its cards.
+const maxMeasuredEntries = 400
+
+// Network returns the measurements of the run's network view.
+func (r *Run) Network() *network.Network {
+	if r.network == nil {
+		states, taken := r.playScript()
+		r.network, r.taken = network.New(states...), taken
+	}
+	return r.network
+}
+
+// MessageLabel returns the label of a message at the cursor, and reports whether it is routine.
+func (r *Run) MessageLabel(m *engine.Message) (label string, routine bool) {
+	return r.Network().Label(r.Time.Cursor().State(), m)
+}
+
+// playScript returns the states on all branches of the script, up to its first step in simulated
+// time. A recording of a running cluster thus looks as the cluster did. If that is the whole script,
+// it also returns its choices.
+func (r *Run) playScript() (states []*engine.World, taken map[engine.Choice]bool) {
+	states = []*engine.World{r.Time.Start().World}
+	taken = map[engine.Choice]bool{}
+	player := script.NewPlayer(r.Script, states[0])
+	for range maxMeasuredEntries {
+		event, more := player.Next()
+		if !more {
+			return states, taken
+		}
+		if event.Point.Timing.Timed() {
+			break
+		}
+		if w := event.Point.World; w != states[len(states)-1] {
+			states = append(states, w)
+			taken[event.Point.Choice] = true
+		}
+	}
+	return states, nil
+}
+
+// MeasureBeside returns the measurements of a second run. Of one that takes this run's steps on the
+// same nodes, the cards are in the same places.
+func (r *Run) MeasureBeside(second *run.Second) *network.Network {
+	states := []*engine.World{second.Pairs.At(r.Time.Start()).Right.State()}
+	for _, p := range second.Run[:min(len(second.Run), maxMeasuredEntries)] {
+		if p.Timing.Timed() {
+			break
+		}
+		if p.Parent != nil {
+			states = append(states, p.State())
+		}
+	}
+	if second.Run == nil {
+		own, _ := r.playScript()
+		states = append(states, own[1:]...) // New skips those of other nodes
+	}
+	return network.New(states...)
+}
+
+// isNeverTaken reports whether the script neither delivers nor drops a message.
+func (r *Run) isNeverTaken(m *engine.Message) bool {
+	return !r.taken[m.Choice(engine.DeliverMsg)] && !r.taken[m.Choice(engine.DropMsg)]
+}
+
+// NetworkView returns what the network shows of v, which is View, a local view of it, or the view
+// of a second run.
+func (r *Run) NetworkView(v *pane.View) *network.View {
+	view := &network.View{
+		View: scene.View{Covers: v.Held || v.Covered&pane.CoverObserver != 0, Asks: v.Question() != nil},
+		At:   v.Point, Remaining: r.Gliding, Box: r.env.BoxLinks, ASCII: r.env.ASCII,
+	}
+	isSecond := v.Apart != nil && v.Apart.Side == 1
+	if v.Apart != nil {
+		view.Beside = v.Apart.Beside
+	}
+	if isSecond && v.Point.Choice != r.View.Point.Choice {
+		view.Remaining = 0
+	}
+	if v.World.System().Protocol().Outside && !v.Detour && !r.Timed() && v.Point != nil {
+		r.Network()
+		if r.taken[v.Point.Choice] { // shrinking leaves many messages in flight for ever
+			view.Spare = r.isNeverTaken
+		}
+	}
+	if v.Row() != nil && !r.Running {
+		view.Next = r.previewed
+	}
+	if v.Covered&pane.CoverSentence != 0 && v.Before != nil {
+		view.At, view.Next, view.Asked = v.Point.Parent, v.Point.Choice, show.Actor(v.World.System(), v.Point.Choice)
+		view.Remaining = 0
+		return view
+	}
+	if v.Fog != nil {
+		view.Eyes = &scene.Eyes{Node: v.Fog.Node, Sight: v.Fog.Sight}
+		return view
+	}
+	if r.Timed() && !isSecond {
+		frame := r.Sim.Frame()
+		for i := 0; !r.env.Motion && r.Running && i < len(frame.Messages); i++ {
+			frame.Messages[i].Progress = 0.5
+		}
+		view.Time, view.Running = &frame, r.Running
+	}
+	return view
+}
+
+// DrawNetwork fills a canvas with the network.
+func (r *Run) DrawNetwork(c *canvas.Canvas, v *network.View) {
+	w, h := c.Size()
+	terminal.Draw(c, r.Network().Layout(v, w, h))
+}
+
+// DrawCondition writes the first standing condition of a status at the right of the last row, which is
+// a rule, if it fits.
+func DrawCondition(c *canvas.Canvas, items []network.StatusItem) {
+	if len(items) == 0 || items[0].Condition == network.NoCondition {
+		return
+	}
+	w, h := c.Size()
+	for _, text := range []network.Line{items[0].Long, items[0].Short} {
+		padded := slices.Concat(network.Line{{Text: " "}}, text, network.Line{{Text: " "}})
+		if x := w - 2 - padded.Width(); x > 0 && text != nil {
+			terminal.DrawLine(c, x, h-1, padded)
+			return
+		}
+	}
+}

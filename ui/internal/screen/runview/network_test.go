@@ -1,0 +1,54 @@
+package runview
+
+import (
+	"maps"
+	"slices"
+	"testing"
+
+	"synod/engine"
+	"synod/engine/maelstrom"
+	"synod/engine/maelstrom/maelstromtest"
+	"synod/engine/script"
+	"synod/ui/internal/picture/network"
+)
+
+// lopsidedBroadcast never delivers the message from n0 to n2.
+const lopsidedBroadcast = `synod: 1
+protocol: own
+params: {revision: 2}
+---
+call c1 broadcast 7
+deliver c1>n0
+deliver n0>c1
+deliver n0>n1
+`
+
+func TestMessagesThatAreNeverDeliveredAreDimmed(t *testing.T) {
+	s, err := script.Parse("found.run", []byte(lopsidedBroadcast))
+	if err != nil {
+		t.Fatal(err)
+	}
+	r, err := Open(s, "found.run", &Env{Protocols: engine.Registry{maelstrom.Protocol(maelstromtest.Ask("once"))}, NoRecord: true})
+	if err != nil {
+		t.Fatal(err)
+	}
+	r.Step()
+	for _, want := range []map[engine.NodeID]bool{
+		{"c1": false, "n1": false, "n2": true}, // in the step that sends it
+		{"n1": false, "n2": true},
+	} {
+		r.Step()
+		r.Refresh()
+		dimmed := map[engine.NodeID]bool{}
+		for _, chip := range r.Network().Layout(r.NetworkView(&r.View), 80, 17).Chips {
+			if chip.Messages != nil && slices.ContainsFunc(r.View.World.Flight(), func(e engine.Envelope) bool { return e.Message == chip.Messages[0].Message }) {
+				dimmed[chip.Messages[0].To] = slices.ContainsFunc(chip.Line, isGrey)
+			}
+		}
+		if !maps.Equal(dimmed, want) {
+			t.Errorf("step %d: dimmed, by receiver = %v, want %v", r.View.World.Steps(), dimmed, want)
+		}
+	}
+}
+
+func isGrey(s network.Span) bool { return s.Style&^(network.Filled|network.Bold) == network.Muted }

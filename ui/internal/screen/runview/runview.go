@@ -1,0 +1,391 @@
+// Package runview pairs a run with how it is viewed: what is selected, covered or in fog. The run
+// screen and the lesson both show a Run, and hand it to each other.
+package runview
+
+import (
+	"fmt"
+	"os"
+	"slices"
+	"strconv"
+	"strings"
+
+	"synod/engine"
+	"synod/engine/script"
+	"synod/engine/timeline"
+	"synod/presets"
+	"synod/ui/internal/file/document"
+	"synod/ui/internal/picture/history"
+	"synod/ui/internal/picture/network"
+	"synod/ui/internal/playback/moments"
+	"synod/ui/internal/playback/pace"
+	"synod/ui/internal/playback/playbook"
+	"synod/ui/internal/widget/keymap"
+	"synod/ui/internal/widget/layout"
+	"synod/ui/pane"
+	"synod/ui/run"
+	"synod/ui/show"
+	"synod/ui/store"
+)
+
+// Env is what opening, drawing and recording a run depends on.
+type Env struct {
+	Protocols engine.Registry
+	Program   string // its name and version, for recordings
+	NoRecord  bool   // write neither recordings nor progress
+	Yield     func() // called often by a search, so that a browser stays responsive; may be nil
+
+	Motion   bool // messages move along their links
+	BoxLinks bool // draw links with box characters instead of braille
+	ASCII    bool
+}
+
+// Recorder returns the function that creates the recording of the named run, or nil with NoRecord.
+func (e *Env) Recorder(name string) func() (*os.File, error) {
+	if e.NoRecord {
+		return nil
+	}
+	return store.Recorder(name)
+}
+
+// Run is a run on the screen.
+type Run struct {
+	*run.Session
+	Name string    // of the preset or file
+	Link string    // the link that it was opened from, if any
+	View pane.View // what the panes draw; Refresh brings it up to date
+	Pace *pace.Pacer
+
+	Scenario string // the name of the built-in scenario that the script is, or ""
+
+	Document   *document.Document // the file that saving updates, or nil
+	SavedEdits int                // Edits, when the run was last saved
+
+	Stable  Stable
+	Caption Caption
+
+	NodePinned   bool   // the user clicked the selected node, so it stays selected
+	InFog        bool   // the selected node's local view is shown, so it stays selected
+	OutOfSync    bool   // the screen follows a lecture and is not at the presenter's step
+	LastCompared string // what the user last put beside this run
+	Origin       string // for a variant with other settings, the point at which the original was left
+
+	Unscripted bool    // it is a cluster that has run by itself from the start
+	Running    bool    // simulated time is passing, so nothing is selected
+	Browsing   bool    // the user has moved the selection since the last step
+	Gliding    float64 // the part of the network's animation of the last step that is still to come
+
+	Source   *script.Script      // of an unscripted cluster: its header, and any steps that set it up
+	SetUpFor *playbook.Challenge // the challenge that the cluster was set up for, or nil
+
+	Demonstration *playbook.Demonstration // what the script plays out, or nil
+
+	env       *Env
+	network   *network.Network
+	histories []*history.Picture     // the latest ones
+	taken     map[engine.Choice]bool // the choices of the script; set with network
+	previewed engine.Choice          // the selected choice, with suggested arguments if it needs any
+
+	turn  int // the Session.Turn that View reflects
+	panel cachedPanel
+
+	cover     pane.Cover      // what each new step hides at first
+	coveredAt *timeline.Point // the point that revealed applies to
+	revealed  pane.Cover
+
+	eye     *timeline.Eye // computes the local view of eyeNode
+	eyeNode engine.NodeID
+}
+
+// Stable is the space that the panes have needed so far. It keeps them from moving between steps.
+type Stable struct {
+	Panes     pane.Still
+	Narration layout.Reserve
+	Script    Caption // the script's text in the network layout
+}
+
+// Clone returns a copy that does not change when the original grows.
+func (s Stable) Clone() Stable {
+	s.Panes = s.Panes.Copy()
+	return s
+}
+
+// Caption is the size of the script's text on the screen.
+type Caption struct {
+	width, maxRows int // the script's longest caption takes maxRows at this width
+}
+
+// Measure returns the rows of the script's longest caption at a width. It calls measure once for each new width.
+func (c *Caption) Measure(s *script.Script, width int, measure func(*script.Script, int) int) int {
+	if c.width != width {
+		c.width, c.maxRows = width, measure(s, width)
+	}
+	return c.maxRows
+}
+
+// Open starts a run of a script, without recording it.
+func Open(s *script.Script, name string, env *Env) (*Run, error) {
+	session, err := run.Open(s, env.Protocols)
+	if err != nil {
+		return nil, err
+	}
+	session.Patient = s.Head.Lesson.ID == "" // a lesson's author decides what is seen before a question
+	return New(session, name, env), nil
+}
+
+// New returns a view of a run that is under way.
+func New(session *run.Session, name string, env *Env) *Run {
+	session.Rest = env.Yield
+	r := &Run{Session: session, Name: name, env: env}
+	r.View = pane.View{
+		Title: show.Clean(session.Script.Head.Title), Player: session.Player, Timeline: session.Time,
+		Answers: session.Answers, Tried: session.Tried, Trials: session.Trials, Counts: map[*script.Entry][]int{},
+		Cache: &pane.Cache{}, Still: &r.Stable.Panes, Speed: 1, Outline: r.outline,
+	}
+	scenario, ok := presets.Find(strings.TrimSuffix(session.Script.File, ".synod"))
+	if ok && strings.HasPrefix(session.Script.Head.Title, scenario.Script.Head.Title) {
+		r.Scenario = scenario.Name
+	}
+	r.Pace = pace.New(session, r.MessageLabel)
+	return r
+}
+
+func (r *Run) outline() moments.Outline {
+	o := r.Pace.Outline()
+	o.Range[0], o.Range[1] = r.Trim()
+	return o
+}
+
+// ExpandKeys replaces each {action} in text with the key that the panes show for it.
+func (r *Run) ExpandKeys(text string) string {
+	return keymap.Expand(text, func(action string) string { return r.View.Keys[action] })
+}
+
+// Refresh updates View from the session. If the run has changed, it selects the node that acted
+// and the choice that the script takes next.
+func (r *Run) Refresh() {
+	v := &r.View
+	v.Script, v.Found, v.Record = r.Says(), r.Found, r.Record.Path()
+	v.Held, v.AsksLater, v.Leaves, v.Titles = r.Withholds(), r.AsksLater(), r.LeavesQuestion(), r.Titles()
+	v.Goal, v.Lost = r.ExpandKeys(r.Goal()), r.ExpandKeys(r.OutOfReach())
+	v.Waiting = ""
+	if r.Trial() != nil {
+		v.Waiting = r.ExpandKeys(r.Waiting(r.Trial()))
+	}
+	v.Parts = v.Parts[:0]
+	for _, p := range r.Parts() {
+		v.Parts = append(v.Parts, pane.Part(p))
+	}
+	v.Asked = (*pane.Asked)(r.Inquiry())
+	v.Watches = v.Watches[:0]
+	for _, w := range r.Watched() {
+		v.Watches = append(v.Watches, pane.Watch(w))
+	}
+	r.updateCover()
+	if r.turn == r.Turn {
+		return
+	}
+	r.turn = r.Turn
+	if r.Edits() > 0 {
+		v.Title = show.Clean(r.Header().Title)
+	}
+	r.TrackCursor()
+	r.listChoices()
+	r.updatePreview()
+}
+
+// listChoices fills View.Rows and selects the choice that the script or the scheduler takes next.
+func (r *Run) listChoices() {
+	v, rows := &r.View, r.Rows()
+	v.Rows, r.Browsing = make([]pane.Row, 0, len(rows)+1), false
+	for _, row := range rows {
+		v.Rows = append(v.Rows, pane.Row(row))
+	}
+	v.Selected = max(0, slices.IndexFunc(v.Rows, func(row pane.Row) bool { return row.Scripted }))
+	if !r.Timed() {
+		return
+	}
+	if next, ok := r.Upcoming(); ok {
+		v.Selected = slices.IndexFunc(v.Rows, func(row pane.Row) bool { return row.Choice == next && !row.Prompt })
+		if v.Selected < 0 {
+			v.Rows, v.Selected = slices.Insert(v.Rows, 0, pane.Row{Choice: next}), 0 // a loss or a request
+		}
+	}
+}
+
+// TrackCursor moves View to the cursor and selects the node that acted. It is the part of Refresh
+// that must also happen for steps that are never drawn.
+func (r *Run) TrackCursor() {
+	v, at := &r.View, r.Time.Cursor()
+	if v.World != nil && v.World.System().Labels() != at.World.System().Labels() {
+		v.Cache, r.Stable.Panes, r.panel, r.network = &pane.Cache{}, pane.Still{}, cachedPanel{}, nil // they hold the old names
+	}
+	history.Prepare(at)
+	v.Point, v.World, v.Before, v.Step = at, at.World, nil, at.Explain()
+	if v.Step != nil {
+		v.Before = v.Step.From
+	}
+	v.Detour, v.Menu, v.Scroll = r.Away(), r.Menu(), 0
+	r.selectActor()
+}
+
+// updatePreview computes the effect of the selected choice.
+func (r *Run) updatePreview() {
+	v := &r.View
+	v.Preview, r.previewed = nil, r.SelectedChoice()
+	row := v.Row()
+	if row == nil || row.Blocked != "" {
+		return
+	}
+	if row.Prompt {
+		r.previewed = r.Sim.Suggest(row.Choice.From, row.Spec)
+	}
+	v.Preview, _ = v.World.Foresee(r.previewed)
+}
+
+// selectActor selects the node that acted in the current step, unless the user has selected one.
+func (r *Run) selectActor() {
+	v := &r.View
+	sys := v.World.System()
+	if v.Node == "" {
+		v.Node = defaultNode(sys)
+	}
+	if v.Step == nil || r.InFog || v.Focus == pane.OnCluster || r.NodePinned {
+		return
+	}
+	switch c := v.Step.Choice; c.Verb {
+	case engine.DeliverMsg:
+		v.Node = c.To
+	case engine.FireTimer, engine.CallOp:
+		v.Node = c.From
+	case engine.CrashHost, engine.RestartHost:
+		if nodes := sys.NodesOn(engine.HostID(c.From)); len(nodes) > 0 {
+			v.Node = nodes[0]
+		}
+	}
+}
+
+// defaultNode returns the first node with a hub role, or else the first node.
+func defaultNode(sys *engine.System) engine.NodeID {
+	for _, n := range sys.Nodes() {
+		if sys.Role(n.ID).Hub {
+			return n.ID
+		}
+	}
+	return sys.Nodes()[0].ID
+}
+
+// CycleNode moves the selection among the nodes, wrapping around.
+func (r *Run) CycleNode(by int) {
+	nodes := r.View.Nodes()
+	n := len(nodes)
+	r.View.Node = nodes[((slices.Index(nodes, r.View.Node)+by)%n+n)%n]
+}
+
+// SelectChoice selects a row of the choices and previews it.
+func (r *Run) SelectChoice(row int) {
+	r.View.Selected, r.Browsing = row, true
+	r.updatePreview()
+}
+
+// MoveChoice moves the selection among the choices and stops at both ends.
+func (r *Run) MoveChoice(by int) {
+	if n := len(r.View.Rows); n > 0 {
+		r.SelectChoice(max(0, min(n-1, r.View.Selected+by)))
+	}
+}
+
+// SelectedChoice returns the selected choice, or the zero Choice if there is none.
+func (r *Run) SelectedChoice() (c engine.Choice) {
+	if row := r.View.Row(); row != nil {
+		c = row.Choice
+	}
+	return c
+}
+
+// NodeName returns the name under which a node is shown.
+func (r *Run) NodeName(id engine.NodeID) string { return r.View.World.System().Protocol().NodeName(id) }
+
+// NodeTitle returns the title of the selected node's pane.
+func (r *Run) NodeTitle() string {
+	id := r.View.Node
+	name := r.NodeName(id)
+	if name != string(id) {
+		name += " (" + string(id) + ")"
+	}
+	return name + " · " + r.View.World.System().Role(id).Label()
+}
+
+// TimelineTitle returns the title of the timeline pane.
+func (r *Run) TimelineTitle() string {
+	if n := len(r.Time.Branches()); n > 1 {
+		return fmt.Sprintf("timeline · %d branches · {tree} shows the tree", n)
+	}
+	return "timeline"
+}
+
+// cachedPanel is the protocol panel that was computed last.
+type cachedPanel struct {
+	index int
+	at    *timeline.Point
+	node  engine.NodeID
+	doc   engine.Doc
+}
+
+// Panel returns one of the protocol's panels for the current point and node.
+func (r *Run) Panel(index int) engine.Doc {
+	v := &r.View
+	if p := &r.panel; p.at != v.Point || p.node != v.Node || p.index != index {
+		*p = cachedPanel{index, v.Point, v.Node, v.World.System().Panels()[index].Draw(v.World, v.Node)}
+	}
+	return r.panel.doc
+}
+
+// SightAt returns what the selected node can know at a point.
+func (r *Run) SightAt(p *timeline.Point) *timeline.Sight {
+	if r.eye == nil || r.eyeNode != r.View.Node {
+		r.eye, r.eyeNode = timeline.NewEye(r.View.Node), r.View.Node
+	}
+	return r.eye.At(p)
+}
+
+// CanGoHome reports whether the home key leads somewhere: to the script, the original run, or the lecture.
+func (r *Run) CanGoHome() bool { return r.OutOfSync || r.Origin != "" || r.Wanders() }
+
+// Concluded returns the demonstration whose last step the run is paused at, or nil.
+func (r *Run) Concluded() *playbook.Challenge {
+	switch status := r.Challenge(); {
+	case r.Running:
+	case status.IsJustMet && status.Guided:
+		return status.Challenge
+	case r.Demonstration != nil && r.Coming() == nil && r.Time.Cursor() == r.Player.At():
+		return r.Demonstration.Challenge
+	}
+	return nil
+}
+
+// AwaitsPrediction reports whether the next step is the one that decides a lecture's demonstration.
+func (r *Run) AwaitsPrediction() bool {
+	at := r.Time.Cursor()
+	return r.Demonstration != nil && at.Step == r.Demonstration.PredictStep && r.Left() == at
+}
+
+// ScriptLines returns the narration, evidence and questions among the entries as lines of plain
+// text. Chapter titles are left out.
+func ScriptLines(entries []*script.Entry) (lines []string) {
+	for _, e := range entries {
+		switch e.Kind {
+		case script.Narrate:
+			for part := range strings.SplitSeq(e.Text, "\n") {
+				lines = append(lines, show.Clean(part))
+			}
+		case script.Evidence:
+			lines = append(lines, show.Clean(e.Text))
+		case script.Ask:
+			lines = append(lines, show.Clean(e.Text))
+			for i, a := range e.Answers {
+				lines = append(lines, strconv.Itoa(i+1)+") "+show.Clean(a.Text))
+			}
+		}
+	}
+	return lines
+}

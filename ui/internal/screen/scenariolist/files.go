@@ -1,0 +1,98 @@
+package scenariolist
+
+import (
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	tea "charm.land/bubbletea/v2"
+
+	"synod/ui/internal/file/document"
+	"synod/ui/internal/widget/keymap"
+	"synod/ui/internal/widget/overlay"
+	"synod/ui/internal/widget/prompt"
+	"synod/ui/show"
+	"synod/ui/store"
+)
+
+// This file lists the user's saved files, and renames and deletes them and recordings.
+
+const (
+	msgNotAFile     = "Only your own runs and files can be renamed or deleted."
+	hintRenameFile  = "The file stays in its folder."
+	hintRenameOfRun = "A run with a name moves to Your files, and is kept until you delete it."
+)
+
+// savedItems returns the files that the user has saved.
+func savedItems() (items []item) {
+	for _, path := range document.Saved() {
+		if info, err := os.Stat(path); err == nil {
+			name := show.Clean(strings.TrimSuffix(filepath.Base(path), document.Extension))
+			it := recordingItem(store.Recording{Path: path, Name: name, Begun: info.ModTime()}, true)
+			it.group = "Your files"
+			items = append(items, it)
+		}
+	}
+	return items
+}
+
+// selectedFile returns the selected recording or saved file, or nil.
+func (s *Screen) selectedFile() *recording {
+	if it := s.selectedItem(); it != nil {
+		return it.recording
+	}
+	return nil
+}
+
+func (s *Screen) hasSelectedFile() bool { return s.selectedFile() != nil }
+
+func (s *Screen) promptRename() tea.Cmd {
+	r := s.selectedFile()
+	if r == nil {
+		return s.host.Notify(msgNotAFile)
+	}
+	hint := hintRenameFile
+	if filepath.Dir(r.Path) == store.Folder() {
+		hint = hintRenameOfRun
+	}
+	return s.host.OpenPrompt(prompt.Prompt{Label: "rename to ", Value: r.Name, Suggested: true, Hint: hint, Submit: func(name string) prompt.Result {
+		path, err := document.Rename(r.Path, name)
+		if err != nil {
+			return prompt.Reject(err)
+		}
+		s.reload(path)
+		return prompt.Result{Status: "It is now " + show.Clean(path)}
+	}})
+}
+
+func (s *Screen) confirmDelete() tea.Cmd {
+	r := s.selectedFile()
+	if r == nil {
+		return s.host.Notify(msgNotAFile)
+	}
+	name := show.Clean(filepath.Base(r.Path))
+	remove := func() tea.Cmd {
+		if err := os.Remove(r.Path); err != nil {
+			return showError(s.host, err)
+		}
+		s.reload("")
+		return s.host.Notify("Deleted " + name + ".")
+	}
+	w, h := s.host.Size()
+	return s.host.OpenOverlay(&overlay.Menu{Title: "delete?", X: max(0, w/2-30), Y: h/2 - 3, Items: []keymap.Command{
+		{Key: "n", Name: "keep it", Run: func() tea.Cmd { return nil }},
+		{Key: "y", Name: "delete " + name + " for good", Run: remove},
+	}})
+}
+
+// reload lists the items again, and selects the file at path or else stays at the same row.
+func (s *Screen) reload(path string) {
+	row := s.selected
+	s.all, _ = listItems(s.config)
+	s.setFilter(s.filter)
+	if i := slices.IndexFunc(s.items, func(it item) bool { return it.recording != nil && it.recording.Path == path }); i >= 0 {
+		row = i
+	}
+	s.moveSelection(row)
+}

@@ -1,0 +1,237 @@
+package scenariolist
+
+import (
+	"cmp"
+	"fmt"
+	"os"
+	"slices"
+	"strings"
+
+	tea "charm.land/bubbletea/v2"
+
+	"synod/engine/script"
+	"synod/engine/timeline"
+	"synod/internal/prose"
+	"synod/presets"
+	"synod/ui/internal/course/catalog"
+	"synod/ui/internal/playback/explain"
+	"synod/ui/internal/playback/moments"
+	"synod/ui/internal/screen"
+	"synod/ui/run"
+	"synod/ui/show"
+	"synod/ui/store"
+)
+
+// recording is the item data of a recorded run.
+type recording struct {
+	store.Recording
+	summary *summary // nil until the file has been read
+}
+
+// summary describes a recording. It holds no states, except the one of the preview.
+type summary struct {
+	title    string
+	headline string // such as "41 steps · A2 crashed · fig chosen · 2 branches"
+	text     string // the notes, chapters and key moments, which the filter searches too
+	preview  *timeline.Point
+}
+
+// recordingItems returns the latest recordings, to be replayed from their start or else continued at
+// their end. Of the parts of a lesson there is only the latest, in a group of its own, and only for
+// replaying. A recording that cannot be read reports that when it is opened.
+func recordingItems(limit int, replay bool) []item {
+	var runs, lessons []item
+	all, _ := store.List()
+	for _, r := range all {
+		it := recordingItem(r, replay)
+		switch lesson := lessonOf(r.Name); {
+		case lesson == "" && len(runs) < limit:
+			runs = append(runs, it)
+		case lesson != "" && replay && !slices.ContainsFunc(lessons, func(o item) bool { return lessonOf(o.recording.Name) == lesson }):
+			it.group = "Your lessons"
+			lessons = append(lessons, it)
+		}
+	}
+	return append(runs, lessons...)
+}
+
+// lessonOf returns the ID of the lesson that the named scenario is part of, or "".
+func lessonOf(name string) string {
+	prefix, _, _ := strings.Cut(name, "-")
+	for _, l := range catalog.Lessons() {
+		if strings.TrimLeft(l.ID, "L0") == strings.TrimLeft(prefix, "L0") && strings.HasPrefix(prefix, "L") {
+			return l.ID
+		}
+	}
+	return ""
+}
+
+func recordingItem(file store.Recording, replay bool) item {
+	r, when := &recording{Recording: file}, file.Begun.Format("Jan 2 15:04")
+	purpose := "It continues where it ended."
+	if replay {
+		purpose = "It plays from the start. You can trim, annotate and export it, or branch off at any step."
+	}
+	return item{
+		group: "Your last runs", name: r.Name, title: when, recording: r,
+		describe: func() []string {
+			parts := []string{"The run of " + when, purpose, "It is saved in " + show.Clean(r.Path)}
+			if s := r.summary; s != nil {
+				parts[0] = s.title + ", " + when
+				parts = slices.Insert(parts, 1, s.headline)
+			}
+			return parts
+		},
+		open: func(h Host) tea.Cmd {
+			s, err := run.ReadRecording(r.Path)
+			if err == nil && replay {
+				err = h.ReplayScript(s, r.Name)
+			} else if err == nil {
+				err = h.ContinueRecording(s, r.Name)
+			}
+			return showError(h, err)
+		},
+	}
+}
+
+// summarized is the message with the summary of a recording.
+type summarized struct {
+	of      *recording
+	summary *summary
+}
+
+// AfterUpdate summarizes the next recording in the background, starting at the selected one.
+func (s *Screen) AfterUpdate() tea.Cmd {
+	candidates := slices.Concat(s.items[min(s.selected, len(s.items)):], s.all)
+	i := slices.IndexFunc(candidates, func(it item) bool { return it.recording != nil && it.recording.summary == nil })
+	if i < 0 || s.isSummarizing {
+		return nil
+	}
+	s.isSummarizing = true
+	r := candidates[i].recording
+	return screen.Background(s, func() summarized { return summarized{r, summarizeRecording(r.Path)} })
+}
+
+// Update takes the summary of a recording, which may make it match the filter.
+func (s *Screen) Update(msg tea.Msg) (cmd tea.Cmd, handled bool) {
+	done, ok := msg.(summarized)
+	if !ok {
+		return nil, false
+	}
+	done.of.summary, s.isSummarizing = done.summary, false
+	if selected := s.selectedItem(); s.filter != "" {
+		s.setFilter(s.filter)
+		isSelected := func(it item) bool {
+			return selected != nil && it.name == selected.name && it.recording == selected.recording
+		}
+		s.selected = max(0, slices.IndexFunc(s.items, isSelected))
+	}
+	return nil, true
+}
+
+const (
+	// maxSummarizedSize is the size in bytes above which a file is not even read for its summary.
+	maxSummarizedSize = 4 << 20
+	// maxSummarizedSteps is the number of steps in which key moments are looked for.
+	maxSummarizedSteps = 3000
+)
+
+// summarizeRecording reads and plays a recording.
+func summarizeRecording(path string) *summary {
+	if info, err := os.Stat(path); err == nil && info.Size() > maxSummarizedSize {
+		return &summary{title: "A long run", headline: fmt.Sprintf("a long run of %d MB", info.Size()>>20)}
+	}
+	s, err := run.ReadRecording(path)
+	if err != nil {
+		return &summary{title: "A damaged recording", headline: "cannot be read"}
+	}
+	w, err := s.World(presets.Protocols())
+	if err != nil {
+		return &summary{title: show.Clean(s.Head.Title), headline: "cannot be played"}
+	}
+	player := script.NewPlayer(s, w)
+	for more := true; more && player.At().Step < maxSummarizedSteps; {
+		_, more = player.Next()
+	}
+	tree := player.Timeline()
+	line := tree.Line()
+	all := moments.Of(line)
+	events, key := describeEvents(all, line)
+	counts, text := countContent(s)
+	for _, m := range all {
+		text += " " + m.Headline
+	}
+	steps := s.Choices()
+	if player.Upcoming() == nil {
+		steps = len(line) - 1
+	}
+	parts := slices.Concat([]string{show.Steps(steps)}, events)
+	if n := len(tree.Branches()); n > 1 {
+		parts = append(parts, prose.Count(n, "branch", "branches"))
+	}
+	if altered := show.Alterations(w.System()); altered != "" {
+		parts = append(parts, altered)
+	}
+	if title := s.Head.Title; title != "" && s.Head.From == "" && !strings.HasPrefix(title, w.System().Protocol().Title) {
+		parts = slices.Insert(parts, 0, show.Clean(title)) // the user's own title tells runs apart best
+	}
+	return &summary{
+		title: show.Clean(cmp.Or(s.Head.Title, w.System().Protocol().Title)), headline: strings.Join(append(parts, counts...), " · "),
+		text: text, preview: &timeline.Point{World: key.State(), Step: key.Step},
+	}
+}
+
+// describeEvents names the first fault of a line, the first decision after it or else before it, and the
+// first violation. key is the point of the violation, or else of the fault, or else the last.
+func describeEvents(all []*moments.Moment, line []*timeline.Point) (events []string, key *timeline.Point) {
+	key = line[len(line)-1]
+	var faults, violations, before, after []*moments.Moment
+	for _, m := range all {
+		switch {
+		case m.Class() == moments.Fault:
+			faults = append(faults, m)
+		case m.Class() == moments.Violation:
+			violations = append(violations, m)
+		case faults == nil:
+			before = append(before, m)
+		default:
+			after = append(after, m)
+		}
+	}
+	addFirst := func(candidates []*moments.Moment) *timeline.Point {
+		for _, m := range candidates {
+			if brief := explain.Brief(line[m.First]); brief != "" {
+				events = append(events, brief)
+				return line[m.Stop]
+			}
+		}
+		return nil
+	}
+	key = cmp.Or(addFirst(faults), key)
+	if len(faults) > 1 {
+		events = append(events, prose.Count(len(faults)-1, "more fault", "more faults"))
+	}
+	addFirst(append(after, before...))
+	key = cmp.Or(addFirst(violations), key)
+	return events, key
+}
+
+// countContent returns what the user has added to a recording, and its text.
+func countContent(s *script.Script) (counts []string, text string) {
+	notes := 0
+	for _, e := range s.Entries {
+		if e.Kind == script.Narrate {
+			notes++
+		}
+		if e.Kind == script.Narrate || e.Kind == script.Chapter {
+			text += " " + e.Text
+		}
+	}
+	if notes > 0 && s.Head.From == "" { // those of a scenario are not the user's
+		counts = append(counts, prose.Count(notes, "note", "notes"))
+	}
+	if s.Head.Begin > 0 || s.Head.End > 0 {
+		counts = append(counts, "trimmed")
+	}
+	return counts, text
+}

@@ -1,0 +1,116 @@
+package startscreen
+
+import (
+	"slices"
+
+	tea "charm.land/bubbletea/v2"
+
+	"synod/ui/internal/playback/playbook"
+	"synod/ui/internal/widget/form"
+	"synod/ui/internal/widget/keymap"
+	"synod/ui/internal/widget/overlay"
+	"synod/ui/internal/widget/prompt"
+	"synod/ui/show"
+)
+
+// This file has the row of Play: the featured protocols, and "more" for the rest.
+
+// protocolTarget is the click target of an entry in the row.
+type protocolTarget int
+
+// protocolNames returns the entries of the row.
+func (s *Screen) protocolNames() (names []string) {
+	for _, l := range s.featured {
+		names = append(names, l.Name)
+	}
+	return append(names, "more…")
+}
+
+// moveProtocol selects another entry, wrapping around. On any item but Play, moving right opens it.
+func (s *Screen) moveProtocol(by int) tea.Cmd {
+	switch {
+	case s.isPlaySelected():
+		n := len(s.featured) + 1
+		s.selectProtocol((s.protocol + by + n) % n)
+	case by > 0:
+		return s.openSelected()
+	}
+	return nil
+}
+
+func (s *Screen) selectProtocol(entry int) {
+	s.protocol = entry
+	if entry < len(s.featured) {
+		_ = s.preview.load(s.featured[entry].Protocol, "") // the defaults are tested
+	}
+}
+
+func (s *Screen) play() tea.Cmd {
+	if s.protocol == len(s.featured) {
+		return s.openOtherProtocols(s.playDefaults)
+	}
+	return s.playDefaults(s.featured[s.protocol].Protocol)
+}
+
+func (s *Screen) playDefaults(protocol string) tea.Cmd {
+	result := s.playWith(protocol, form.Changes{})
+	if result.Problem != "" {
+		return s.host.Notify(result.Problem)
+	}
+	return result.Cmd
+}
+
+func (s *Screen) playWith(protocol string, changes form.Changes) prompt.Result {
+	err := s.preview.load(protocol, changes.Overrides)
+	if err != nil {
+		return prompt.Reject(err)
+	}
+	return prompt.Result{Cmd: s.host.PlayCluster(s.preview.run.Script, changes.Slow)}
+}
+
+// openSetup opens the setup form of the selected protocol.
+func (s *Screen) openSetup() tea.Cmd {
+	s.selectPlay()
+	if s.protocol == len(s.featured) {
+		return s.openOtherProtocols(s.openSetupOf)
+	}
+	return s.openSetupOf(s.featured[s.protocol].Protocol)
+}
+
+func (s *Screen) openSetupOf(protocol string) tea.Cmd {
+	err := s.preview.load(protocol, "")
+	if err != nil {
+		return s.host.Notify(show.Clean(err.Error()))
+	}
+	play := func(changes form.Changes) prompt.Result { return s.playWith(protocol, changes) }
+	action := form.Action{Label: "new cluster", Help: "Run a cluster with these settings.", Apply: play}
+	return s.host.OpenOverlay(form.New(s.host, s.preview.system(), &s.preview.run.Sim.Settings, action))
+}
+
+// openOtherProtocols opens a menu of the protocols that are not featured and need no external program.
+// Those with a warning come last.
+func (s *Screen) openOtherProtocols(choose func(protocol string) tea.Cmd) tea.Cmd {
+	listings := playbook.Listings()
+	w, h := s.host.Size()
+	area := s.arrange(w, h).menu
+	menu := &overlay.Menu{Title: "more protocols", X: area.X + nameWidth, Y: area.Y}
+	var withWarning []keymap.Command
+	for _, p := range s.config.Env.Protocols {
+		var listing playbook.Listing
+		if i := slices.IndexFunc(listings, func(l playbook.Listing) bool { return l.Protocol == p.Name }); i >= 0 {
+			listing = listings[i]
+		}
+		if p.Outside || listing.Name != "" {
+			continue
+		}
+		item := keymap.Command{Name: p.Title, Run: keymap.With(choose, p.Name)}
+		if listing.Warning == "" {
+			menu.Items = append(menu.Items, item)
+			continue
+		}
+		item.Name += " (" + listing.Warning + ")"
+		withWarning = append(withWarning, item)
+	}
+	menu.Items = append(menu.Items, withWarning...)
+	return s.host.OpenOverlay(menu)
+}

@@ -1,0 +1,235 @@
+// Package startscreen is the first screen. It offers Play, Learn, Decide, Browse, Replay and Present beside a small
+// running cluster, which previews the protocol that Play has selected.
+package startscreen
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	tea "charm.land/bubbletea/v2"
+
+	"synod/engine/script"
+	"synod/presets"
+	"synod/ui/canvas"
+	"synod/ui/internal/course/catalog"
+	"synod/ui/internal/playback/playbook"
+	"synod/ui/internal/screen"
+	"synod/ui/internal/screen/runview"
+	"synod/ui/internal/widget/keymap"
+	"synod/ui/internal/widget/layout"
+	"synod/ui/internal/widget/overlay"
+	"synod/ui/show"
+	"synod/ui/store"
+)
+
+// Host is what the start screen needs from the shell.
+type Host interface {
+	screen.Host
+	OpenLesson(id string) tea.Cmd
+	// PlayCluster runs the unscripted cluster that a script's header describes. slow may be nil.
+	PlayCluster(s *script.Script, slow *playbook.Slowdown) tea.Cmd
+	ShowRecordings() tea.Cmd
+	OpenLecture(l catalog.Lecture) tea.Cmd
+	// ShowRoles opens the menu of the nodes that the user can be.
+	ShowRoles() tea.Cmd
+	HasDialog() bool
+	CloseOverlay() tea.Cmd
+}
+
+// Config is how the screen starts.
+type Config struct {
+	Env     *runview.Env
+	Browser bool           // the screen cannot be left
+	Back    keymap.Handler // returns to the run that the user came from; nil if there is none
+}
+
+// Screen is the start screen.
+type Screen struct {
+	host   Host
+	config Config
+	keys   keymap.Table
+
+	items    []item
+	selected int
+	featured []playbook.Listing // the protocols in the row of Play, before "more"
+	protocol int                // the selected one; len(featured) stands for "more"
+	preview  preview
+}
+
+// item is a line of the menu.
+type item struct {
+	name, detail string // Play has the protocols instead of a detail
+	about        string // shown while it is selected
+	open         keymap.Handler
+}
+
+// itemTarget is the click target of a line of the menu.
+type itemTarget int
+
+const playItem = "Play"
+
+var (
+	_ screen.Screen   = (*Screen)(nil)
+	_ screen.Updater  = (*Screen)(nil)
+	_ screen.Clicker  = (*Screen)(nil)
+	_ screen.Scroller = (*Screen)(nil)
+)
+
+// New returns the start screen.
+func New(host Host, config Config) *Screen {
+	s := &Screen{host: host, config: config, preview: preview{env: config.Env}}
+	s.keys = slices.DeleteFunc(host.Bind(s.bindings()), func(b keymap.Binding) bool { return b.Action == "leave" && config.Browser })
+	s.items = s.menuItems()
+	s.featured = slices.DeleteFunc(playbook.Listings(), func(l playbook.Listing) bool { return l.Name == "" })
+	if err := s.preview.load(s.featured[0].Protocol, ""); err != nil {
+		panic(err) // the defaults of the built-in protocols are tested
+	}
+	return s
+}
+
+// HasSavedPlace reports whether the saved progress has a lesson to continue.
+func HasSavedPlace() bool {
+	progress, err := store.ReadProgress()
+	_, ok := progress.Places[progress.Last]
+	return err == nil && ok
+}
+
+func (s *Screen) menuItems() []item {
+	lessons := len(catalog.Lessons())
+	items := []item{
+		{playItem, "", "No script: crash nodes, drop messages, split the network, and rewind.", s.play},
+		{"Learn", fmt.Sprintf("a course of %d lessons", lessons), "Lesson 1 takes 8 minutes and needs no prior knowledge. Your place is saved.", keymap.With(s.host.OpenLesson, "L1")},
+		{"Decide", "be one of the nodes", "Be an acceptor, a proposer or a replica, and see what a mistake causes.", s.host.ShowRoles},
+		{"Browse", fmt.Sprintf("%d scenarios", len(catalog.Presets())), "Narrated runs: protocols, classic bugs, and systems such as etcd and Kafka.", keymap.With(s.host.ShowList, "")},
+		{"Replay", "your recorded runs", "Every run is recorded. Watch one again, and branch off at any step.", s.host.ShowRecordings},
+		{"Present", "demonstrations for a class", "A lecture for a projector. Page down, or a clicker, is the only key you need.", s.openLectures},
+	}
+	if s.config.Env.NoRecord {
+		return slices.DeleteFunc(items, func(it item) bool { return it.name == "Replay" })
+	}
+	if !HasSavedPlace() {
+		return items
+	}
+	progress, _ := store.ReadProgress()
+	items[1] = item{"Learn", fmt.Sprintf("%d of %d lessons done", len(progress.Lessons), lessons), "The list of all lessons.", keymap.With(s.host.ShowList, progress.Last)}
+	return slices.Insert(items, 0, continueItem(progress.Last, progress.Places[progress.Last], keymap.With(s.host.OpenLesson, progress.Last)))
+}
+
+// openLectures opens the menu of lectures.
+func (s *Screen) openLectures() tea.Cmd {
+	area := s.arrange(s.host.Size()).menu
+	menu := &overlay.Menu{Title: "present", X: area.X + nameWidth, Y: area.Y}
+	for i, l := range catalog.Lectures() {
+		menu.Items = append(menu.Items, keymap.Command{Name: l.Title, Key: overlay.OptionKey(i), Run: keymap.With(s.host.OpenLecture, l)})
+	}
+	return s.host.OpenOverlay(menu)
+}
+
+func (s *Screen) presentFirstLecture() tea.Cmd { return s.host.OpenLecture(catalog.Lectures()[0]) }
+
+func continueItem(lessonID string, at store.Place, open keymap.Handler) item {
+	place := "the exercise"
+	if at.Of > 0 {
+		place = fmt.Sprintf("%d of %d", at.Seen, at.Of)
+	}
+	it := item{name: "Continue", detail: "lesson " + strings.TrimPrefix(lessonID, "L") + " · " + place, open: open}
+	if l, ok := presets.FindLesson(lessonID); ok {
+		it.about = show.Clean(l.Title())
+	}
+	return it
+}
+
+// DefaultKeys returns the key table for reference. Its actions cannot be run.
+func DefaultKeys() keymap.Table { return new(Screen).bindings() }
+
+func (s *Screen) bindings() keymap.Table {
+	return keymap.Table{
+		keymap.New(keymap.Steps, "open", "enter space", "enter", "open the selected item", s.openSelected).InFooter(3).WithFooterText(func() string { return strings.ToLower(s.items[s.selected].name) }),
+		keymap.New(keymap.Steps, "select above", "up k", "↑ k", "select the one above", keymap.With(s.moveSelection, -1)),
+		keymap.New(keymap.Steps, "select", "down j", "↓ j", "select the one below", keymap.With(s.moveSelection, 1)).InFooter(4).WithFooterPartner("select above"),
+		keymap.New(keymap.Steps, "previous value", "left h", "← →", "choose the protocol of Play", keymap.With(s.moveProtocol, -1)),
+		keymap.New(keymap.Steps, "next value", "right l", "", "", keymap.With(s.moveProtocol, 1)).InFooterIf(5, s.isPlaySelected).WithFooterPartner("previous value").WithFooterWord("protocol"),
+		keymap.New(keymap.Steps, "change", "e", "e", "setup: nodes, quorums, rules", s.openSetup).InFooterIf(6, s.isPlaySelected).WithFooterWord("setup").Yielding(),
+		keymap.New(keymap.Steps, "next field", "tab", "tab", "the fields of the setup", s.openSetup),
+		keymap.New(keymap.Steps, "previous field", "shift+tab", "", "", s.openSetup),
+		keymap.New(keymap.Steps, "browse", "i /", "i", "list all scenarios", func() tea.Cmd { return s.host.ShowList("") }),
+		keymap.New(keymap.Steps, "on", "pgdown", "pgdn", "clicker: present a lecture", s.presentFirstLecture).Yielding(),
+		keymap.New(keymap.Program, "commands", "ctrl+p", "ctrl+p", "find a command", keymap.Global),
+		keymap.New(keymap.Program, "help", "? f1", "?", "the keys", keymap.Global),
+		keymap.New(keymap.Program, "words", "E", "E", "glossary", keymap.Global),
+		keymap.New(keymap.Program, "mouse", "M", "M", "turn the mouse off or on", keymap.Global),
+		keymap.New(keymap.Program, "close", "esc", "esc", "back to the run", s.goBack).InFooterIf(7, func() bool { return s.config.Back != nil }).WithFooterWord("back to the run"),
+		keymap.New(keymap.Program, "suspend", "ctrl+z", "ctrl+z", "suspend; fg resumes", keymap.Global),
+		keymap.New(keymap.Program, "leave", "q", "q", "quit", func() tea.Cmd { return tea.Quit }).InFooter(8).WithFooterWord("quit"),
+		keymap.New(keymap.Program, "quit", "ctrl+c", "ctrl+c", "quit at once", keymap.Global),
+	}
+}
+
+// Keys returns the key table in force.
+func (s *Screen) Keys() keymap.Table { return s.keys }
+
+// MinSize returns the smallest window for the menu.
+func (s *Screen) MinSize() (w, h int) { return layout.MinPresenterW, layout.MinPresenterH }
+
+// ScreenReaderText returns the names of the items and describes the selected one.
+func (s *Screen) ScreenReaderText() (text []string, selected string) {
+	text = []string{s.host.Status(), "synod."}
+	for _, it := range s.items {
+		text = append(text, it.name+".")
+	}
+	it := s.items[s.selected]
+	if s.isPlaySelected() {
+		it.detail = s.protocolNames()[s.protocol]
+	}
+	return text, it.name + ": " + it.detail + ". " + it.about
+}
+
+// Update advances the cluster.
+func (s *Screen) Update(msg tea.Msg) (cmd tea.Cmd, handled bool) { return nil, s.preview.update(msg) }
+
+// AfterUpdate keeps the cluster running while it is visible.
+func (s *Screen) AfterUpdate() tea.Cmd {
+	if s.host.HasDialog() || s.arrange(s.host.Size()).cluster.H == 0 {
+		return nil
+	}
+	return s.preview.scheduleFrame()
+}
+
+// Click opens an item or plays a protocol.
+func (s *Screen) Click(at tea.Mouse, target canvas.Target) tea.Cmd {
+	switch t := target.(type) {
+	case itemTarget:
+		s.selected = int(t)
+		return s.openSelected()
+	case protocolTarget:
+		s.selectPlay()
+		s.selectProtocol(int(t))
+		return s.play()
+	}
+	return nil
+}
+
+// Scroll moves the selection.
+func (s *Screen) Scroll(_ tea.Mouse, by int) { s.moveSelection(by) }
+
+func (s *Screen) isPlaySelected() bool { return s.items[s.selected].name == playItem }
+
+func (s *Screen) selectPlay() {
+	s.selected = slices.IndexFunc(s.items, func(it item) bool { return it.name == playItem })
+}
+
+func (s *Screen) openSelected() tea.Cmd { return s.items[s.selected].open() }
+
+func (s *Screen) moveSelection(by int) tea.Cmd {
+	s.selected = max(0, min(len(s.items)-1, s.selected+by))
+	s.preview.wake()
+	return nil
+}
+
+func (s *Screen) goBack() tea.Cmd {
+	if s.config.Back == nil {
+		return nil
+	}
+	return s.config.Back()
+}

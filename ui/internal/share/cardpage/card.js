@@ -1,0 +1,137 @@
+"use strict"
+// cardView draws what all pages with a picture share: the picture, and text and buttons beside it.
+/**
+ * @typedef {{ text: string, tone?: string }} Remark
+ * @typedef {{ wide: number, high: number, shapes?: string[], picture?: number[] }} Drawing
+ * @typedef {Drawing & { landscape?: Drawing, description?: string, step?: number, arrival?: string }} Illustration
+ * @typedef {{ x: number, y: number }} Point
+ */
+const cardView = (() => {
+	/** @param {string} id */
+	const byId = id => /** @type {HTMLElement} */ (document.getElementById(id))
+	const box = byId("card"), picture = byId("picture")
+	const landscape = matchMedia("(min-width: 60rem), (min-width: 40rem) and (max-height: 30rem)") // as in lesson.css
+	const reducedMotion = matchMedia("(prefers-reduced-motion: reduce)")
+
+	/** @param {string} tag @param {string} text @param {string} [className] @param {Element} [parent] */
+	const addElement = (tag, text, className = "", parent = box) => {
+		const element = document.createElement(tag)
+		element.textContent = text.replace(/\[\d[\d* ]*\]/g, vector => vector.replaceAll(" ", "\u00a0")) // a vector stays on one line
+		element.className = className
+		parent.append(element)
+		return element
+	}
+	/** @param {string} text */
+	const announce = text => void (byId("said").textContent = text)
+	/** @param {Remark[]} items */
+	const showStatus = items => {
+		byId("status").replaceChildren()
+		for (const { text, tone } of items) addElement("span", text, tone, byId("status"))
+	}
+
+	// readData returns the page's data; see Pack in assets.go.
+	const readData = async () => {
+		if (!globalThis.DecompressionStream) addElement("p", "This page needs a browser from 2023 or later.")
+		const bytes = Uint8Array.from(atob(byId("data").textContent ?? ""), c => c.charCodeAt(0))
+		return new Response(new Blob([bytes]).stream().pipeThrough(new DecompressionStream("gzip"))).json()
+	}
+	// withShapes looks up the shapes of a picture in the page's table.
+	/** @template {Illustration} T @param {T} card @param {string[]} table @returns {T} */
+	const withShapes = (card, table) => ({
+		...card, shapes: card.shapes ?? card.picture?.map(n => table[n]), landscape: card.landscape && withShapes(card.landscape, table),
+	})
+
+	// The network view marks each message chip with its route; see ui/internal/picture/network/svg.
+	const findChips = () => /** @type {SVGGElement[]} */ ([...picture.querySelectorAll("[data-path]")])
+	// pointOn returns the point at a fraction of a chip's route.
+	/** @param {SVGGElement} chip @param {number} fraction @returns {Point} */
+	const pointOn = (chip, fraction) => {
+		const points = (chip.dataset.path ?? "").slice(1).split("L").map(pair => pair.split(" ").map(Number))
+		const lengths = points.slice(1).map(([x, y], i) => Math.hypot(x - points[i][0], y - points[i][1]))
+		let left = fraction * lengths.reduce((sum, length) => sum + length, 0), i = 0
+		while (i < lengths.length - 1 && left > lengths[i]) left -= lengths[i++]
+		const [x, y] = points[i], [toX, toY] = points[i + 1] ?? points[i], share = lengths[i] ? left / lengths[i] : 0
+		return { x: x + share * (toX - x), y: y + share * (toY - y) }
+	}
+	// moveChip animates a chip between two fractions of its route. anchor is the point that
+	// corresponds to where the chip is drawn.
+	/** @param {SVGGElement} chip @param {number} from @param {number} to @param {Point} anchor @param {KeyframeAnimationOptions} options */
+	const moveChip = (chip, from, to, anchor, options) => {
+		const count = 1 + Math.ceil(12 * Math.abs(to - from) + 0.01)
+		return chip.animate(Array.from({ length: count }, (_, i) => {
+			const { x, y } = pointOn(chip, from + (to - from) * i / (count - 1))
+			return { transform: `translate(${x - anchor.x}px, ${y - anchor.y}px)` }
+		}), options)
+	}
+
+	/** @param {Drawing} drawing @param {string} markup @param {string} [description] */
+	const paint = (drawing, markup, description) => {
+		picture.setAttribute("viewBox", `0 0 ${drawing.wide} ${drawing.high}`)
+		if (description) picture.setAttribute("aria-label", description)
+		picture.innerHTML = markup
+	}
+
+	const ARRIVAL_MS = 350, DEPARTURE_MS = 550
+	/** @type {Illustration | undefined} */
+	let shown
+	let shownMarkup = ""
+	// drawPicture shows a card's picture in the layout that suits the screen. After a single step,
+	// the delivered message first travels to its receiver, and then the new ones leave their sender.
+	/** @param {Illustration} card @param {string[]} [shapes] */
+	const drawPicture = (card, shapes = card.shapes ?? []) => {
+		const before = shown, current = shown = { ...card, shapes }
+		const drawing = landscape.matches && card.landscape || current, markup = (drawing.shapes ?? []).join("")
+		if (markup === shownMarkup) return
+		shownMarkup = markup
+		if (!card.landscape) { // a grid or a diagram, whose new shapes fade in
+			const old = new Set(before?.shapes ?? shapes)
+			return paint(drawing, shapes.map(shape => old.has(shape) ? shape : `<g class="new">${shape}</g>`).join(""), card.description)
+		}
+		const stepped = before && (card.step ?? 0) === (before.step ?? 0) + 1 && !reducedMotion.matches
+		const depart = () => {
+			if (markup !== shownMarkup) return // a later picture has taken over
+			paint(drawing, markup, card.description)
+			for (const chip of stepped ? findChips().filter(chip => Number(chip.dataset.sent) === card.step) : []) {
+				const rest = Number(chip.dataset.progress)
+				moveChip(chip, 0, rest, pointOn(chip, rest), { duration: DEPARTURE_MS, easing: "ease-out" })
+			}
+		}
+		const arriving = stepped && findChips().find(chip => chip.dataset.choice === card.arrival)
+		if (!arriving) return depart()
+		const rest = Number(arriving.dataset.progress)
+		arriving.animate({ opacity: [1, 1, 0] }, { duration: ARRIVAL_MS, fill: "forwards" })
+		moveChip(arriving, rest, 1, pointOn(arriving, rest), { duration: ARRIVAL_MS, easing: "ease-in", fill: "forwards" })
+		setTimeout(depart, ARRIVAL_MS)
+	}
+	landscape.addEventListener("change", () => shown && drawPicture(shown))
+
+	// onTap makes parts of the picture tappable. actionFor returns what a tap on a part does, if
+	// anything. Each part reacts within a square of at least TARGET pixels; where those overlap,
+	// the nearest wins. A moving part is picked when the finger comes down.
+	const TARGET = 44
+	/** @param {(part: DOMStringMap) => (() => void) | undefined} actionFor */
+	const onTap = actionFor => {
+		/** @param {MouseEvent} e */
+		const findAction = e => {
+			let best, least = Infinity
+			for (const part of /** @type {NodeListOf<SVGElement>} */ (picture.querySelectorAll("[data-host], [data-choice], [data-n]"))) {
+				const { x, y, width, height } = part.getBoundingClientRect(), action = actionFor(part.dataset)
+				const dx = Math.abs(e.clientX - x - width / 2), dy = Math.abs(e.clientY - y - height / 2)
+				if (!action || 2 * dx > Math.max(width, TARGET) || 2 * dy > Math.max(height, TARGET)) continue
+				const distance = Math.hypot(Math.max(0, dx - width / 2), Math.max(0, dy - height / 2))
+				if (distance <= least) [best, least] = [action, distance] // a later part is on top
+			}
+			return best
+		}
+		/** @type {(() => void) | undefined} */
+		let pressed
+		picture.addEventListener("pointerdown", e => pressed = findAction(e))
+		picture.addEventListener("pointermove", e => picture.classList.toggle("tappable", Boolean(findAction(e))))
+		picture.addEventListener("click", () => pressed?.())
+	}
+
+	return {
+		byId, box, picture, landscape, reducedMotion, addElement, announce, showStatus, readData, withShapes,
+		findChips, moveChip, paint, drawPicture, onTap,
+	}
+})()

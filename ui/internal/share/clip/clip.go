@@ -1,0 +1,124 @@
+// Package clip prepares a run for sharing, for the command line and the screen alike: it applies the
+// trim, lists the formats, and says what each leaves out.
+package clip
+
+import (
+	"slices"
+	"strings"
+
+	"synod/engine/script"
+	"synod/engine/timeline"
+	"synod/internal/prose"
+	"synod/presets"
+	"synod/ui/export"
+	"synod/ui/internal/file/recfile"
+	"synod/ui/plain"
+)
+
+// Clip is the part of a played run that is exported.
+type Clip struct {
+	Run     *plain.Run
+	Stretch export.Stretch
+
+	cutBranches bool // the trim has removed branches
+	thinned     int  // the steps that have no card on the page
+}
+
+// Of returns the part of r between the begin and the end of its header.
+func Of(r *plain.Run) (*Clip, error) {
+	h := &r.Script.Head
+	if !recfile.IsTrimmed(h) || r.End.Step == 0 {
+		return &Clip{Run: r, Stretch: export.Whole(r)}, nil
+	}
+	begin, end, err := recfile.TrimmedSteps(h, r.End.Step)
+	if err != nil {
+		return nil, err
+	}
+	cut, err := plain.Play(recfile.Cut(r.Script, r.Events, r.Line(), begin, end), presets.Protocols())
+	if err != nil {
+		return nil, err
+	}
+	stretch := export.Stretch{First: begin, Last: end, From: begin + 1, To: end}
+	return &Clip{Run: cut, Stretch: stretch, cutBranches: hasBranches(r)}, nil
+}
+
+func hasBranches(r *plain.Run) bool {
+	line := r.Line()
+	return slices.ContainsFunc(r.Events, func(ev script.Event) bool { return !ev.Point.On(line) })
+}
+
+// Content is a set of the things that a run has besides the steps of its main line.
+type Content uint8
+
+// The kinds of content.
+const (
+	Notes Content = 1 << iota
+	Chapters
+	Questions
+	Timing
+	Branches
+
+	Everything = Notes | Chapters | Questions | Timing | Branches
+)
+
+// contentOf returns what an entry adds to a run.
+func contentOf(e *script.Entry) Content {
+	switch {
+	case e.Kind == script.Narrate:
+		return Notes
+	case e.Kind == script.Chapter:
+		return Chapters
+	case e.Kind == script.Ask:
+		return Questions
+	case e.Timing(&timeline.Point{}).Timed():
+		return Timing
+	}
+	return 0
+}
+
+// String lists the content: "the notes and the timing".
+func (c Content) String() string {
+	var names []string
+	for i, name := range []string{"the notes", "the chapters", "the questions", "the timing", "the other branches"} {
+		if c&(1<<i) != 0 {
+			names = append(names, name)
+		}
+	}
+	return prose.List(names)
+}
+
+// content returns what the clip has.
+func (c *Clip) content() (has Content) {
+	moment, line := 0, c.Run.Line()
+	for _, ev := range c.Run.Events {
+		if ev.Entry.Moves() {
+			moment++
+		}
+		if moment < c.Stretch.First || moment > c.Stretch.Last {
+			continue
+		}
+		has |= contentOf(ev.Entry)
+		if !ev.Point.On(line) {
+			has |= Branches
+		}
+	}
+	return has
+}
+
+// Omitted says what an export of the clip in a format leaves out, or returns "". A picture of one
+// named step leaves out nothing.
+func (c *Clip) Omitted(fm *Format) string {
+	var parts []string
+	if lost := c.content() &^ fm.Holds; lost != 0 && !c.Stretch.One {
+		parts = append(parts, fm.Name+" leaves out "+lost.String()+"; gif and html do not")
+	}
+	if c.cutBranches {
+		parts = append(parts, msgCutBranches)
+	}
+	if c.thinned > 0 {
+		parts = append(parts, "the run is long, so the page skips "+prose.Count(c.thinned, "routine step", "routine steps"))
+	}
+	return strings.Join(parts, "; ")
+}
+
+const msgCutBranches = "the trim leaves out the other branches"

@@ -1,0 +1,56 @@
+package clip
+
+import (
+	"io"
+
+	"synod/engine/script"
+	"synod/ui/cards"
+	"synod/ui/internal/playback/pace"
+	"synod/ui/internal/share/cardpage"
+)
+
+// PageOptions configures a page of cards.
+type PageOptions struct {
+	Speed    float64 // a multiple of the run's own; 0 means 1
+	NoHold   bool    // no pauses at key moments
+	Theme    string  // light or dark; empty follows the reader's preference
+	ASCII    bool
+	Beside   string         // what the run is compared with, or ""
+	Second   *script.Script // the script that Beside names, if any
+	Progress func(done float64) bool
+}
+
+// maxCards is the number of cards above which a page skips routine steps.
+const maxCards = 1500
+
+// PageWriter returns the function that writes the clip as a self-contained page of cards.
+func (c *Clip) PageWriter(o PageOptions) (func(io.Writer) error, error) {
+	shown, first := &script.Script{File: c.Run.Script.File, Head: c.Run.Script.Head, GoOn: c.Run.Script.GoOn}, "0"
+	moment := 0
+	for _, ev := range c.Run.Events {
+		if ev.Entry.Moves() {
+			moment++
+		}
+		if moment > c.Stretch.Last {
+			break
+		}
+		if moment == c.Stretch.First {
+			first = ev.Point.ID()
+		}
+		shown.Entries = append(shown.Entries, *ev.Entry)
+	}
+	scenario, err := cards.OpenScenario("", pace.AtSpeed(shown, o.Speed, o.NoHold))
+	if err != nil {
+		return nil, err
+	}
+	c.thinned = scenario.Excerpt(first, maxCards)
+	if o.Beside != "" {
+		if err := scenario.Compare(o.Beside, o.Second); err != nil {
+			return nil, err
+		}
+	}
+	scenario.Progress = o.Progress
+	return func(out io.Writer) error {
+		return cardpage.Write(out, scenario.Illustrated(), o.Theme, o.ASCII)
+	}, nil
+}

@@ -1,0 +1,256 @@
+// Package notation reads problems as textbooks and exams print them: one line for each server,
+// acceptor, client or process, and no header. It recognises the kind of problem from the lines.
+//
+// It accepts many spellings, but never drops a line or a part of one silently: what it takes for prose
+// is listed in Problem.Notes, and what looks like data and cannot be read is an error. So is prose that
+// would change the answers.
+package notation
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"synod/engine/text"
+	"synod/internal/consistency"
+	"synod/ui/internal/solve/textbook/acceptors"
+	"synod/ui/internal/solve/textbook/clocks"
+	"synod/ui/internal/solve/textbook/quorums"
+	"synod/ui/internal/solve/textbook/raftlog"
+	"synod/ui/internal/solve/textbook/vectors"
+)
+
+// Kind is a kind of problem. Its value is the name used on the command line and in JSON.
+type Kind string
+
+// The kinds of problems.
+const (
+	Raft    Kind = "raft"
+	Paxos   Kind = "paxos"
+	History Kind = "history"
+	Clocks  Kind = "clocks"
+	Vectors Kind = "vectors"
+	Quorum  Kind = "quorum"
+)
+
+// Kinds returns all kinds.
+func Kinds() []Kind { return []Kind{Raft, Paxos, History, Clocks, Vectors, Quorum} }
+
+// MaxSize is the size in bytes of the largest input.
+const MaxSize = 64 << 10
+
+// Problem is what was read. Only the field of its kind is set.
+type Problem struct {
+	Kind  Kind
+	Other Kind     // another kind that the input can plausibly be read as; may be empty
+	Notes []string // sentences about what was ignored or assumed
+
+	Raft    raftlog.State
+	Paxos   acceptors.State
+	History consistency.History
+	Diagram *clocks.Stamped
+	Vectors vectors.Set
+	Quorum  quorums.Sizes
+
+	// These are checked once the kind is settled, so that a refusal does not lead to another reading.
+	rows    []line // those of servers or acceptors
+	skipped []skipped
+}
+
+// Error is a reason why the input cannot be read. Line is 0 if it concerns the whole input.
+type Error = text.Error
+
+// reader reads a kind of problem that has a row for each node.
+type reader interface {
+	// readDirective reports whether the line is about the whole problem, as "down: S3" is.
+	readDirective(l line) bool
+	// readRow reads the line of one node. A row is evidence if it speaks for this kind of problem,
+	// which an empty one does not.
+	readRow(l line) (isEvidence bool, err error)
+	// finish checks what was read, and stores it in p.
+	finish(p *Problem) error
+}
+
+func newReader(k Kind) reader {
+	switch k {
+	case Raft:
+		return &raftReader{}
+	case Paxos:
+		return &paxosReader{}
+	case History:
+		return &historyReader{}
+	}
+	return &diagramReader{}
+}
+
+// examples has a line of each kind, for error messages.
+var examples = map[Kind]string{
+	Raft:    "'S1: 1 1 2' or 'S2 (term 4): 1'",
+	Paxos:   "'A1: promised 22, accepted (20, x)' or 'A2: -'",
+	History: "'C1: write x 1, 0..10' or 'C1: |--Wx1--|'",
+	Clocks:  "'A: send m1, local, recv m2'",
+	Vectors: "'D1: {A:2, B:1}' or 'a = (2,7,3)'",
+	Quorum:  "'N=5 R=2 W=3' or 'weights: 2 1 1'",
+}
+
+// Read reads a problem of the given kind, or of any kind if that is empty. The error is an *Error.
+func Read(src []byte, kind Kind) (*Problem, error) {
+	lines, err := splitLines(src)
+	if err != nil {
+		return nil, err
+	}
+	if len(lines) > 0 && lines[0].name == "synod" {
+		return nil, &Error{Problem: "this is a scenario, which 'synod run' plays; expected a problem without a header, such as 'S1: 1 1 2'"}
+	}
+	for _, l := range lines {
+		kind = cmp.Or(kind, l.kind)
+	}
+	var p *Problem
+	if kind == "" {
+		p, err = readAnyKind(lines)
+	} else {
+		p, err = readAs(kind, lines)
+	}
+	if err == nil {
+		err = cmp.Or(checkNames(p.rows), p.checkSkipped())
+	}
+	if err != nil {
+		return nil, err
+	}
+	return p, nil
+}
+
+func readAs(kind Kind, lines []line) (*Problem, error) {
+	p, read := &Problem{Kind: kind}, readRows
+	switch kind {
+	case Vectors:
+		read = new(vectorReader).read
+	case Quorum:
+		read = readSizes
+	}
+	if err := read(lines, p); err != nil {
+		return nil, err
+	}
+	return p, nil
+}
+
+// readRows reads a problem that has a row for each node.
+func readRows(lines []line, p *Problem) error {
+	kind, r := p.Kind, newReader(p.Kind)
+	rows := findRows(kind, lines)
+	for _, l := range lines {
+		switch {
+		case r.readDirective(l):
+			p.noteAside(l)
+		case isProse(l, rows) || l.isSetting(kind):
+			p.noteProse(l)
+		case l.name == "" && (kind != History || !l.hasBars()):
+			return l.errorf("'%s' has no name; expected a line such as %s", text.Short(strings.TrimSpace(l.text)), examples[kind])
+		case word().MatchString(l.remark) && (kind == History || kind == Clocks):
+			return l.errorf("'%s' is not part of a name; expected a line such as %s", text.Short(l.remark), examples[kind])
+		default:
+			l, err := l.withAside(kind)
+			if err != nil {
+				return err
+			}
+			if _, err := r.readRow(l); err != nil {
+				return l.errorf("%v; expected a line such as %s", err, nearestExample(kind, l))
+			}
+			p.noteAside(l)
+		}
+	}
+	if len(rows) == 0 {
+		return &Error{Problem: "found no problem; expected lines such as " + examples[kind]}
+	}
+	if kind == Raft || kind == Paxos {
+		p.rows = rows
+	}
+	return r.finish(p)
+}
+
+// nearestExample returns lines in the notation that is closest to that of a row.
+func nearestExample(kind Kind, l line) string {
+	if kind != Paxos {
+		return examples[kind]
+	}
+	entries, _ := readTrace(l.body)
+	switch {
+	case len(entries) > 0 && entries[0].isShort:
+		return "'A1: p1 a1X reboot p2 a2?'"
+	case needsOrder(entries):
+		return "'A1: prepare(1), accept(1, X), reboot, prepare(2)'"
+	}
+	return "'A1: promised 22, accepted (20, x)', 'A2: -', 'A3: ?' or, for messages, 'A1: p1 a1X'"
+}
+
+// findRows returns the lines that can be read as rows of a kind.
+func findRows(kind Kind, lines []line) (rows []line) {
+	for _, l := range lines {
+		r := newReader(kind)
+		if l.name == "" && !l.hasBars() || r.readDirective(l) || l.isSetting(kind) {
+			continue
+		}
+		withAside, _ := l.withAside(kind) // readRows reports the error
+		if isEvidence, err := r.readRow(withAside); err == nil {
+			l.isEvidence = isEvidence
+			rows = append(rows, l)
+		}
+	}
+	// A heading such as "Servers:" reads as an empty row.
+	for len(rows) > 1 && !rows[0].isEvidence && isHeading(rows[0], rows[1:]) {
+		rows = rows[1:]
+	}
+	return rows
+}
+
+func (p *Problem) notef(format string, args ...any) (note string) {
+	note = fmt.Sprintf(format, args...)
+	if !slices.Contains(p.Notes, note) {
+		p.Notes = append(p.Notes, note)
+	}
+	return note
+}
+
+// spellings maps words that differ only in case to the first spelling seen.
+type spellings []string
+
+func (s *spellings) index(word string) int {
+	i := s.find(word)
+	if i < 0 {
+		i, *s = len(*s), append(*s, word)
+	}
+	return i
+}
+
+func (s spellings) find(word string) int {
+	return slices.IndexFunc(s, func(w string) bool { return strings.EqualFold(w, word) })
+}
+
+func (s *spellings) canonical(word string) string {
+	i := s.index(word)
+	return (*s)[i]
+}
+
+// reference is a node that a directive names.
+type reference struct {
+	line
+	node string
+}
+
+// resolve returns the index of the node. "3" and "server 3" also find S3.
+func (r reference) resolve(names spellings) (int, error) {
+	i := names.find(r.node)
+	if digits := strings.TrimPrefix(strings.ToLower(r.node), "server "); i < 0 {
+		i = slices.IndexFunc(names, func(name string) bool { return strings.TrimLeftFunc(name, isNotDigit) == digits })
+	}
+	if i < 0 {
+		return 0, r.errorf("'%s' has no line of its own; expected one of %s", text.Short(r.node), strings.Join(names, ", "))
+	}
+	return i, nil
+}
+
+func errUnreadable(what, got string) error {
+	return errors.New("'" + text.Short(cmp.Or(strings.TrimSpace(got), "nothing")) + "' is not " + what)
+}

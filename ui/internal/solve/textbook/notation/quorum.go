@@ -1,0 +1,157 @@
+package notation
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"synod/engine/text"
+	"synod/ui/internal/solve/textbook/quorums"
+)
+
+const (
+	replicaWords = `replicas|servers|nodes|copies|sites`
+	sizeNames    = `(?:(n|rf|replication factor|(?:number of )?(?:` + replicaWords + `))|(r|[nvq]_?r|read quorums?(?: size)?)|(w|[nvq]_?w|write quorums?(?: size)?))`
+)
+
+var (
+	// sizeGiven matches a size, and any sign of arithmetic around it. Its groups are that sign, N, R, W,
+	// the value, and what follows it.
+	sizeGiven    = compile(`(?i)([-+*/]\s*)?\b` + sizeNames + `(?:\s*\([NRW]\))?\s*(?:[=:]|\bis\b|\bof\b)\s*(\d+|(?:n|all|one|two|three|quorum|majority)\b)(\s*[-+*/%]\s*[\d(fnrw]|[.,]\d|\s+\d|\pL)?`)
+	sharedSize   = compile(`(?i)\b([nrw])\s*=\s*((?:[nrw]\s*=\s*)+(\w+))`)
+	bothQuorums  = compile(`(?i)\b(?:read and write|write and read) quorums?(?: sizes?)? (?:of|are|is)(?: size)? (\w+)`)
+	levelUsed    = compile(`(?i)\b(?:(r)ead|(w)rite)s? (?:at|with|uses?) ((?-i:ONE|TWO|THREE|QUORUM|ALL))\b`)
+	sizeTuple    = compile(`(?i)\(?\b([nrw])\s*[,/]\s*([nrw])(?:\s*[,/]\s*([nrw]))?\s*\)?\s*[=:]\s*\(?\s*(\d+)\s*[,/]\s*(\d+)(?:\s*[,/]\s*(\d+))?\s*\)?`)
+	replicaCount = compile(`(?i)\b(` + countPattern + `) (?:` + replicaWords + `)\b(\s+(?:are|is|have|can|may|fail\w*|down|crash\w*))?`)
+	weightList   = compile(`(?i)\b(?:weights|votes)\s*(?:[=:]|are)?\s*[(\[{<]?((?:[\s,;]*(?:and )?(?:\pL\w*\s*[=:]\s*)?\d+\b)+)`)
+	weightItem   = compile(`(?:(\pL\w*)\s*[=:]\s*)?(\d+)`)
+	weightRow    = compile(`(?i)^\s*(?:(?:weight|votes?)\s*[=:]?\s*(\d+)|(\d+) votes?)[\s.,;]*$`)
+	sizeLike     = compile(`(?i)\b[nrw]\s*=|\b(?:weights?|votes?)\b.*\d|\d\s+votes?\b`)
+)
+
+// sizeReader collects N, R, W and weights from anywhere in the input.
+type sizeReader struct {
+	sizes   [3]*reference // N, R and W as written
+	names   []string
+	weights []int
+}
+
+// statesQuorumSizes reports whether the input gives R or W beside N or weights, or else gives N or
+// weights and has no row of another kind.
+func statesQuorumSizes(lines []line) bool {
+	r := &sizeReader{}
+	var others []line
+	for _, l := range lines {
+		if _, used, _ := r.readLine(l); !used { // readSizes reports the error
+			others = append(others, l)
+		}
+	}
+	hasNodes, hasQuorum := r.sizes[0] != nil || r.weights != nil, r.sizes[1] != nil || r.sizes[2] != nil
+	_, err := recogniseRows(others)
+	return hasNodes && hasQuorum || (hasNodes || hasQuorum) && err != nil && !slices.ContainsFunc(others, func(l line) bool { return byPosition().MatchString(l.text) || topics[Vectors]().MatchString(l.text) })
+}
+
+// readLine reads what a line gives, and returns the rest of it.
+func (r *sizeReader) readLine(l line) (rest string, used bool, err error) {
+	if m := weightRow().FindStringSubmatch(l.body); m != nil && l.name != "" {
+		r.names, r.weights = append(r.names, l.name), append(r.weights, atoi(m[1]+m[2]))
+		return l.remark, true, nil
+	}
+	rest = strings.ReplaceAll(l.text, "$", " ")
+	rest = levelUsed().ReplaceAllString(bothQuorums().ReplaceAllString(rest, "R=W=$1"), "$1$2=$3")
+	for sharedSize().MatchString(rest) { // R = W = 2
+		rest = sharedSize().ReplaceAllString(rest, "$1=$3, $2")
+	}
+	if m := cut(&rest, sizeTuple()); m != nil && (m[3] == "") == (m[6] == "") {
+		rest += fmt.Sprintf(", %s=%s, %s=%s, %s", m[1], m[4], m[2], m[5], strings.Trim(m[3]+"="+m[6], "="))
+	}
+	for m := cut(&rest, sizeGiven()); m != nil; m = cut(&rest, sizeGiven()) {
+		used = used || m[6] == "" || !startsWithDigit().MatchString(m[6])
+		if m[1] != "" || m[6] != "" {
+			return "", used, l.errorf("'%s' is not a size; expected whole numbers, as in %s", text.Short(strings.TrimSpace(m[0])), examples[Quorum])
+		}
+		if err := r.set(slices.IndexFunc(m[2:5], func(s string) bool { return s != "" }), reference{l, m[5]}); err != nil {
+			return "", true, err
+		}
+	}
+	if m := cut(&rest, weightList()); m != nil {
+		for _, item := range weightItem().FindAllStringSubmatch(m[1], -1) {
+			r.names, r.weights = append(r.names, item[1]), append(r.weights, atoi(item[2]))
+		}
+		used = true
+	}
+	if m := replicaCount().FindStringSubmatch(rest); m != nil && m[2] == "" {
+		cut(&rest, replicaCount())
+		return rest, true, r.set(0, reference{l, fmt.Sprint(parseCount(m[1]))})
+	}
+	return rest, used, nil
+}
+
+func (r *sizeReader) set(i int, size reference) error {
+	if old := r.sizes[i]; old != nil && !strings.EqualFold(old.node, size.node) {
+		return size.errorf("%c is both %s and %s; expected one configuration in a file", "NRW"[i], old.node, size.node)
+	}
+	r.sizes[i] = &size
+	return nil
+}
+
+func readSizes(lines []line, p *Problem) error {
+	r := &sizeReader{}
+	for _, l := range lines {
+		rest, used, err := r.readLine(l)
+		switch {
+		case err != nil:
+			return err
+		case sizeLike().MatchString(rest) || !used && l.name != "" && startsWithDigit().MatchString(l.body):
+			return l.errorf("%v; expected a line such as %s", errUnreadable("a size or a list of weights", rest), examples[Quorum])
+		case !used:
+			p.noteProse(l)
+			continue
+		case word().MatchString(rest):
+			p.noteRemark(l, strings.Trim(rest, " ,;."))
+		}
+		p.noteAside(l)
+	}
+	if err := r.readReplicas(&p.Quorum); err != nil {
+		return err
+	}
+	total := p.Quorum.Total()
+	levels := map[string]int{"one": 1, "two": 2, "three": 3, "quorum": total/2 + 1, "majority": total/2 + 1, "all": total, "n": total}
+	for i, into := range []*int{&p.Quorum.R, &p.Quorum.W} {
+		if size := r.sizes[i+1]; size != nil {
+			*into = cmp.Or(levels[strings.ToLower(size.node)], atoi(size.node))
+			if *into < 1 || *into > total {
+				return size.errorf("%c = %s is not a quorum; expected a size from 1 to %d", "RW"[i], size.node, total)
+			}
+		}
+	}
+	return nil
+}
+
+// readReplicas sets the names and weights. Beside weights, N is the number of replicas or of votes.
+func (r *sizeReader) readReplicas(s *quorums.Sizes) error {
+	n := r.sizes[0]
+	switch {
+	case n == nil && r.weights == nil:
+		return &Error{Problem: "the number of replicas is missing; expected a line such as " + examples[Quorum]}
+	case r.weights == nil && (atoi(n.node) < 1 || atoi(n.node) > quorums.MaxNodes):
+		return n.errorf("N = %s is out of range; expected 1 to %d replicas", n.node, quorums.MaxNodes)
+	case r.weights == nil:
+		*s = quorums.Unweighted(atoi(n.node), 0, 0)
+		return nil
+	case len(r.weights) > quorums.MaxNodes || slices.Max(r.weights) > quorums.MaxWeight || slices.Max(r.weights) == 0:
+		return &Error{Problem: fmt.Sprintf("the weights are out of range; expected up to %d, each from 0 to %d and not all 0", quorums.MaxNodes, quorums.MaxWeight)}
+	}
+	*s = quorums.New(r.weights, 0, 0)
+	if !slices.Contains(r.names, "") {
+		s.Names = r.names
+	}
+	if len(slices.Compact(slices.Sorted(slices.Values(s.Names)))) < len(s.Names) {
+		return &Error{Problem: "a replica has two weights; expected one for each"}
+	}
+	if n != nil && atoi(n.node) != len(r.weights) && atoi(n.node) != s.Total() {
+		return n.errorf("N = %s does not fit the weights; expected %d replicas, or %d votes", n.node, len(r.weights), s.Total())
+	}
+	return nil
+}

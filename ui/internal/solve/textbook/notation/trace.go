@@ -1,0 +1,267 @@
+package notation
+
+import (
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"synod/ui/internal/solve/textbook/acceptors"
+)
+
+// This file reads the row of a Paxos figure: what one acceptor receives, in order.
+
+const (
+	rejectWords  = `rej(?:ect(?:ed|s)?)?|refused|ignored|denied|nack`
+	shortBallot  = `\d+(?:\.\pL?\d)?`
+	messageWords = `(?i:prepare[ _-]?ok|accept[ _-]?ok|prepared?|prep|promised?|accept(?:ed|s)?|acc|voted?|decided?|learn(?:ed|t)?|commit)`
+	arguments    = `((?:[^()<>\[\]]|[(<\[][^()<>\[\]]*[)>\]])*)`
+)
+
+var (
+	entryGap      = compile(`^(?:[\s,;|.+/&*_)\]>-]|<-|(?i:then|and|receives|gets|recv)\b)+`)
+	crashEntry    = compile(`(?i)^[(\[<]?(?:(crash(?:e[sd])?|down|dead|die[sd]|failed|offline|killed)|(?:(?:re)?boot|restart|recover)(?:s|ed)?)\b`)
+	calledEntry   = compile(`^(?:(` + messageWords + `|[pPaAdD])!? ?[(<\[]|[(<\[]\s*(` + messageWords + `)\s*,)` + arguments + `[)>\]]`)
+	spokenEntry   = compile(`^(` + messageWords + `) +(?:n ?= ?)?(` + shortBallot + `\b|\pL\w*)`)
+	shortEntry    = compile(`^([pPaA])( ?)_?(` + shortBallot + `)`)
+	valueEntry    = compile(`^([ad])(\pL[\pL\pN]*|\pN+)`)
+	attachedValue = compile(`^(?:v?\?+|v=?([\pL\pN]+)|(\pL[\pL\pN]*'*)|[-:=/]([\pL\pN]+|\?)|\(([\pL\pN]+|\?)\))`)
+	spacedValue   = compile(`^(?:, ?| )(?:v=)?([\pL\pN]+|\?)`)
+	shortValue    = compile(`^(?:\pL?\d*|\?)$`)
+	replyMark     = compile(`(?i)^\s*(?:->|:)?\s*[(\[]?(?:(ok\b|ack\b|granted\b|[✓✔]|accepted[)\]]|promised[)\]])|(?:` + rejectWords + `)\b|[✗✘])`)
+	bareRejection = compile(`(?i)^( *)(` + rejectWords + `)( +)`)
+	replyWord     = compile(`(?i)ok$|^promise|^accepted|^vote`)
+	pairedBallot  = compile(`^\s*(?:[nb]\s*=\s*)?[(<\[]\s*(\d+)\s*,\s*(\pL?\d|[a-iA-I])\s*[)>\]]`)
+	proposerToken = compile(`^(?:\pL?\d|[a-i])$`)
+	namedValue    = compile(`(?i)\bv(?:al|alue)?\s*[=:]\s*([^\s,]+)`)
+	namedBallot   = compile(`(?i)\b(?:[nb]|ballot|id)\s*[=:]`)
+	wideSpace     = compile(`\s{3}|,\s*,`)
+)
+
+// traceEntry is an entry with its ballot as it is written.
+type traceEntry struct {
+	acceptors.Entry
+	ballot    string
+	isShort   bool // as in "p1"
+	isMessage bool // its word cannot be the name of a field, as "promised" can
+	hadV      bool // the value followed a v, as in "a1v7", which may be part of it
+}
+
+// readTrace reads entries up to the end of s, or up to a word that is none, which it returns.
+func readTrace(s string) (entries []traceEntry, unread string) {
+	for rest := s; ; {
+		rest = rest[len(entryGap().FindString(rest)):]
+		if isNone(rest) {
+			return entries, ""
+		}
+		prefix := bareRejection().FindString(rest)
+		rest = rest[len(prefix):]
+		e, length := readEntry(rest, entries)
+		if prefix != "" && (length == 0 || e.Event > acceptors.Accept) {
+			return entries, strings.TrimSpace(prefix)
+		}
+		if length == 0 || startsWithWord(rest[length:]) && word().MatchString(rest[length-1:length]) {
+			return entries, strings.TrimRight(firstTerm().FindString(rest), ",;")
+		}
+		e.Text, e.Column = rest[:length], utf8.RuneCountInString(s)-utf8.RuneCountInString(rest)
+		rest = rest[length:]
+		rejection, before, after := findRejectionBeforeRequest(rest)
+		m := replyMark().FindStringSubmatch(rest)
+		switch {
+		case prefix != "":
+			e.Stated = acceptors.Rejected
+		case rejection != "" && before == after && e.Event <= acceptors.Accept:
+			return append(entries, e), rejection
+		case m != nil && before <= after && e.Event <= acceptors.Accept:
+			e.Stated, rest = acceptors.Rejected, rest[len(m[0]):]
+			if m[1] != "" {
+				e.Stated = acceptors.Granted
+			}
+		}
+		entries = appendEntry(entries, e)
+	}
+}
+
+// findRejectionBeforeRequest returns a word such as "rejected" that begins s and is followed by a request,
+// with the spaces on each side of it. The word belongs to the nearer entry.
+func findRejectionBeforeRequest(s string) (rejection string, before, after int) {
+	m := bareRejection().FindStringSubmatch(s)
+	if m == nil {
+		return "", 0, 0
+	}
+	if next, length := readEntry(s[len(m[0]):], nil); length == 0 || next.Event > acceptors.Accept {
+		return "", 0, 0
+	}
+	return m[2], len(m[1]), len(m[3])
+}
+
+var firstTerm = compile(`^[^\s(]*(?:\([^)]*\))?\S*`)
+
+func startsWithWord(s string) bool {
+	at := word().FindStringIndex(s)
+	return at != nil && at[0] == 0
+}
+
+// appendEntry adds an entry with those that it implies: a restart follows a crash, and a message follows
+// a restart. A reply that follows its request is part of that entry.
+func appendEntry(entries []traceEntry, e traceEntry) []traceEntry {
+	last := &traceEntry{Entry: acceptors.Entry{Event: acceptors.Restart}}
+	if len(entries) > 0 {
+		last = &entries[len(entries)-1]
+	}
+	implied, isDown := traceEntry{Entry: acceptors.Entry{Column: e.Column}}, last.Event == acceptors.Crash
+	switch {
+	case e.Event == acceptors.Crash && isDown:
+		return entries
+	case e.Event == acceptors.Restart && !isDown:
+		implied.Event = acceptors.Crash
+		return append(entries, implied, e)
+	case e.Event != acceptors.Restart && isDown:
+		implied.Event = acceptors.Restart
+		return append(entries, implied, e)
+	case e.Stated == acceptors.Granted && last.Stated == acceptors.Unstated && e.Event == last.Event && e.ballot == last.ballot && (e.Value == "" || e.Value == last.Value):
+		last.Stated = acceptors.Granted
+		return entries
+	}
+	return append(entries, e)
+}
+
+// readEntry reads the entry at the start of s, and returns its length, or 0 if there is none.
+func readEntry(s string, before []traceEntry) (e traceEntry, length int) {
+	if m := crashEntry().FindStringSubmatch(s); m != nil {
+		e.Event = acceptors.Restart
+		if m[1] != "" {
+			e.Event = acceptors.Crash
+		}
+		return e, len(m[0])
+	}
+	if m := calledEntry().FindStringSubmatch(s); m != nil {
+		e = newEntry(m[1] + m[2])
+		if !e.readArguments(m[3], before) {
+			return e, 0
+		}
+		return e, len(m[0])
+	}
+	if m := spokenEntry().FindStringSubmatch(s); m != nil {
+		e = newEntry(m[1])
+		if !e.readArguments(m[2], nil) {
+			return e, 0
+		}
+		return e, len(m[0]) + e.readValue(s[len(m[0]):], true)
+	}
+	if m := shortEntry().FindStringSubmatch(s); m != nil {
+		e = newEntry(m[1])
+		e.ballot = m[3]
+		return e, len(m[0]) + e.readValue(s[len(m[0]):], m[2] != "")
+	}
+	if m := valueEntry().FindStringSubmatch(s); m != nil { // "aY" or "dY"
+		e = newEntry(m[1])
+		e.readValue(m[2], false)
+		isKnown := slices.ContainsFunc(before, func(old traceEntry) bool { return old.Value == m[2] })
+		if isKnown {
+			e.Value, e.hadV = m[2], false
+		}
+		if (isKnown || e.hadV || m[2] != strings.ToLower(m[2])) && e.readArguments("v="+e.Value, before) {
+			return e, len(m[0])
+		}
+	}
+	return e, 0
+}
+
+// newEntry returns the entry that a word such as "prepare", "accepted" or "d" begins.
+func newEntry(verb string) (e traceEntry) {
+	switch strings.ToLower(verb[:1]) {
+	case "p":
+		e.Event = acceptors.Prepare
+	case "a", "v":
+		e.Event = acceptors.Accept
+	default:
+		e.Event = acceptors.Decide
+	}
+	if replyWord().MatchString(verb) {
+		e.Stated = acceptors.Granted
+	}
+	e.isShort = len(verb) == 1
+	e.isMessage = e.isShort || strings.EqualFold(verb, "prepare") || strings.EqualFold(verb, "prep")
+	return e
+}
+
+// readValue reads the value at the start of s, if the entry lacks one, and returns its length. A long
+// word after a space is a value only in an entry that is spaced throughout, as "A 3.1 pear" is.
+func (e *traceEntry) readValue(s string, isSpaced bool) int {
+	if e.Event == acceptors.Prepare || e.Value != "" || replyMark().MatchString(s) || crashEntry().MatchString(s) {
+		return 0
+	}
+	if m := attachedValue().FindStringSubmatch(s); m != nil {
+		e.Value, e.hadV = strings.Trim(strings.Join(m[1:], ""), "?"), m[1] != ""
+		return len(m[0])
+	}
+	m := spacedValue().FindStringSubmatch(s)
+	if m == nil || !isSpaced && !shortValue().MatchString(m[1]) || entryGap().MatchString(m[1]) {
+		return 0
+	}
+	if _, length := readEntry(strings.TrimLeft(s, ", "), nil); length > 0 {
+		return 0
+	}
+	e.Value = strings.Trim(m[1], "?")
+	return len(m[0])
+}
+
+// readArguments reads the inside of "(1)", "(1, x)", "(v=x, n=1)" or "((3, 1), x)". An Accept without
+// a ballot has that of the Prepare before it.
+func (e *traceEntry) readArguments(s string, before []traceEntry) bool {
+	if e.Event == acceptors.Prepare || !strings.HasSuffix(strings.TrimSpace(s), pairedBallot().FindString(s)) {
+		s = pairedBallot().ReplaceAllString(s, "$1.$2")
+	}
+	named := cut(&s, namedValue())
+	tokens := paxosToken().FindAllString(namedBallot().ReplaceAllString(s, " "), -1)
+	if named != nil {
+		tokens = append(tokens, named[1])
+	}
+	wanted := 2
+	if e.Event != acceptors.Accept {
+		wanted = 1
+	}
+	if len(tokens) == wanted+1 && e.Event != acceptors.Decide && proposerToken().MatchString(tokens[1]) && (named == nil || wanted == 2) {
+		tokens = append([]string{tokens[0] + "." + tokens[1]}, tokens[2:]...)
+	}
+	if len(tokens) == 0 || len(tokens) > wanted {
+		return false
+	}
+	if len(tokens) == 2 && !ballotToken().MatchString(tokens[0]) {
+		slices.Reverse(tokens)
+	}
+	if e.Event == acceptors.Decide || e.Event == acceptors.Accept && len(tokens) == 1 && (named != nil || !ballotToken().MatchString(tokens[0])) {
+		e.Value = strings.Trim(tokens[0], "?")
+		for _, old := range before {
+			if old.Event == acceptors.Prepare && e.Event == acceptors.Accept {
+				e.ballot = old.ballot
+			}
+		}
+		return e.ballot != "" || e.Event == acceptors.Decide && e.Value != ""
+	}
+	e.ballot, e.Value = tokens[0], strings.Trim(strings.Join(tokens[1:], ""), "?")
+	return ballotToken().MatchString(e.ballot)
+}
+
+// needsOrder reports whether the entries cannot be the fields of a state, as one promise and one vote can.
+func needsOrder(entries []traceEntry) bool {
+	var counts [acceptors.Restart + 1]int
+	for _, e := range entries {
+		counts[e.Event]++
+		if e.isMessage || e.Stated == acceptors.Rejected || e.Event == acceptors.Accept && strings.Contains(e.Text, "?") {
+			return true
+		}
+	}
+	return counts[acceptors.Prepare] > 1 || counts[acceptors.Accept] > 1 || counts[acceptors.Decide]+counts[acceptors.Restart] > 0
+}
+
+// startsTrace reports whether s begins with a message in a notation that only Paxos has. Names such as
+// a1 and b1 may also be events.
+func startsTrace(s string) bool {
+	entries, _ := readTrace(s)
+	return needsOrder(entries) && slices.ContainsFunc(entries, func(e traceEntry) bool {
+		return e.Event == acceptors.Prepare || e.Event == acceptors.Accept && !bareLabels().MatchString(e.Text)
+	})
+}
+
+var bareLabels = compile(`^\pL\d+(?:[, ]+\pL\d*)?$`)

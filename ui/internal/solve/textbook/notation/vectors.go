@@ -1,0 +1,198 @@
+package notation
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"synod/engine/text"
+	"synod/ui/internal/solve/textbook/vectors"
+)
+
+const componentPattern = `\pL[\pL\pN_']*\s*[,:=]\s*\d+`
+
+var (
+	mapsTo      = strings.NewReplacer("->", ": ", "=>", ": ", "↦", ":")
+	anyBracket  = compile(`[()\[\]{}<>]`)
+	byPosition  = compile(`^\s*\d+(?:\s*[,;\s]\s*\d+)+\s*$`)
+	byName      = compile(`^[\s,;]*(?:` + componentPattern + `\b[\s,;]*)+$`)
+	component   = compile(componentPattern)
+	onePair     = compile(`^[(\[{<]\s*` + componentPattern + `\s*[)\]}>]$`)
+	labelBefore = compile(`(?:(\pL[\pL\pN_']*(?: \d+)?(?:\([\pL\pN_']+\))?)\s*[:=]|^\s*\(?(\pL(?:\pL?_?\d+)?'?)[).]?|\b(\pL{1,2}\d+)|(?:^|\s)\(?(\pL)\))\s*$`)
+)
+
+// vectorReader reads vectors wherever they are: one on each line, several on a line, or in a question.
+type vectorReader struct {
+	rows       []vectorRow
+	components spellings
+}
+
+type vectorRow struct {
+	line
+	bracket byte  // the opening one, or 0
+	counts  []int // by position, or by index in components
+	isNamed bool
+}
+
+// span is a stretch of a line.
+type span struct{ start, end int }
+
+// findGroups returns the outermost bracketed parts of s. Pairs that follow each other, as in
+// "[Sx,2],[Sy,1]", form one part.
+func findGroups(s string) (groups []span) {
+	depth, start, afterPair := 0, 0, false
+	for i := range len(s) {
+		switch c := s[i]; {
+		case strings.IndexByte("([{", c) >= 0 || c == '<' && i+1 < len(s) && s[i+1] != ' ' && s[i+1] != '=':
+			if depth == 0 {
+				start = i
+			}
+			depth++
+		case strings.IndexByte(")]}>", c) >= 0 && depth > 1:
+			depth--
+		case strings.IndexByte(")]}>", c) >= 0 && depth == 1:
+			depth = 0
+			isPair := onePair().MatchString(s[start : i+1])
+			if last := len(groups) - 1; isPair && afterPair && strings.Trim(s[groups[last].end:start], " ,;") == "" {
+				groups[last].end = i + 1
+			} else {
+				groups = append(groups, span{start, i + 1})
+			}
+			afterPair = isPair
+		}
+	}
+	return groups
+}
+
+// readVector reads a list of numbers, or of names with numbers. It reports false for any other text.
+func (r *vectorReader) readVector(s string, row *vectorRow) (ok bool, err error) {
+	inside := anyBracket().ReplaceAllString(s, " ")
+	switch {
+	case byPosition().MatchString(inside) && len(anyBracket().FindAllString(s, -1)) <= 2:
+		for _, count := range number().FindAllString(inside, -1) {
+			row.counts = append(row.counts, atoi(count))
+		}
+	case byName().MatchString(inside) || strings.TrimSpace(inside) == "" && row.name != "":
+		row.isNamed = true
+		var seen spellings
+		for i, pair := range component().FindAllString(inside, -1) {
+			name := word().FindString(pair)
+			if seen.index(name) != i {
+				return false, row.errorf("the vector counts %s twice; expected each node once, without a separate dot", name)
+			}
+			at := r.components.index(name)
+			row.counts = append(row.counts, make([]int, max(0, at+1-len(row.counts)))...)
+			row.counts[at] = atoi(number().FindString(pair[len(name):]))
+		}
+	default:
+		return false, nil
+	}
+	return true, nil
+}
+
+// readLine reads the vectors of a line, and returns the text that is left.
+func (r *vectorReader) readLine(l line) (rest string, err error) {
+	s, from, before := mapsTo.Replace(l.text), 0, len(r.rows)
+	if strings.Contains(s, "|") && l.name != "" { // a row of a table
+		s = l.name + ": " + strings.TrimRight(mapsTo.Replace(l.body), " ,")
+	}
+	for _, g := range findGroups(s) {
+		row, lead := vectorRow{line: l, bracket: s[g.start]}, s[from:g.start]
+		row.name = ""
+		if m := labelBefore().FindStringSubmatch(lead); m != nil && (from == 0 || m[2] == "") {
+			row.name, lead = m[1]+m[2]+m[3]+m[4], strings.TrimSuffix(lead, m[0])
+		}
+		ok, err := r.readVector(s[g.start:g.end], &row)
+		switch {
+		case err != nil:
+			return "", err
+		case ok:
+			r.rows, rest, from = append(r.rows, row), rest+" "+lead, g.end
+		case len(number().FindAllString(s[g.start:g.end], 2)) == 2 && !isSentence(s[g.start:g.end]):
+			return "", l.errorf("'%s' is not a vector; expected a line such as %s", text.Short(s[g.start:g.end]), examples[Vectors])
+		}
+	}
+	rest += s[from:]
+	switch found := r.rows[before:]; {
+	case len(found) == 1 && found[0].name == "" && l.name != "":
+		found[0].name, rest = l.name, strings.Replace(rest, l.name, "", 1)
+	case len(found) > 1 && l.name != "" && found[0].name == l.name && found[1].name == "":
+		return "", l.errorf("%s has several vectors; give each its own name", l.name)
+	case len(found) == 0 && l.name != "" && !word().MatchString(l.remark):
+		row := vectorRow{line: l}
+		if ok, err := r.readVector(mapsTo.Replace(l.body), &row); ok && len(row.counts) > 0 || err != nil {
+			r.rows = append(r.rows, row)
+			return "", err
+		}
+	}
+	return rest, nil
+}
+
+func (r *vectorReader) read(lines []line, p *Problem) error {
+	var skipped []line
+	for _, l := range lines {
+		before := len(r.rows)
+		rest, err := r.readLine(l)
+		switch {
+		case err != nil:
+			return err
+		case len(r.rows) == before:
+			p.noteProse(l)
+			skipped = append(skipped, l)
+			continue
+		case number().MatchString(rest) && !plainWord().MatchString(rest):
+			return l.errorf("'%s' is outside the vector; expected a line such as %s", text.Short(strings.TrimSpace(rest)), examples[Vectors])
+		case word().MatchString(rest):
+			p.noteRemark(l, strings.Trim(rest, " :=,;"))
+		}
+		p.noteAside(l)
+	}
+	for _, l := range skipped {
+		if l.name != "" && slices.ContainsFunc(r.rows, func(row vectorRow) bool { return areSiblings(row.name, l.name) }) && !isSentence(l.body) {
+			return l.errorf("%v; expected a line such as %s", errUnreadable("a vector", l.body), examples[Vectors])
+		}
+	}
+	return r.finish(p)
+}
+
+func (r *vectorReader) finish(p *Problem) error {
+	if len(r.rows) < 2 {
+		return &Error{Problem: "found fewer than two vectors to compare; expected lines such as " + examples[Vectors]}
+	}
+	first := r.rows[0]
+	var names spellings
+	for i, row := range r.rows {
+		row.name = cmp.Or(row.name, "V"+strconv.Itoa(i+1))
+		switch {
+		case i == vectors.MaxVersions:
+			return row.errorf("there are more than %d vectors; expected one problem with at most that many", i)
+		case slices.Contains(names, row.name):
+			return row.errorf("%s has two vectors; give each version its own name", row.name)
+		case row.isNamed != first.isNamed:
+			return row.errorf("only one of this vector and that in line %d names its components; name them in all vectors, or in none", first.number)
+		case !row.isNamed && len(row.counts) != len(first.counts):
+			return row.errorf("the vector has %d components, but that in line %d has %d; expected the same number, or names as in {A:2, B:1}", len(row.counts), first.number, len(first.counts))
+		case len(row.counts) > vectors.MaxComponents || slices.ContainsFunc(row.counts, func(n int) bool { return n > vectors.MaxCount }):
+			return row.errorf("the vector is too large; expected at most %d components, each up to %d", vectors.MaxComponents, vectors.MaxCount)
+		case row.isNamed && len(r.components) == 0:
+			return row.errorf("all vectors are empty; expected a line such as %s", examples[Vectors])
+		case row.isNamed:
+			row.counts = append(row.counts, make([]int, len(r.components)-len(row.counts))...)
+		}
+		names = append(names, row.name)
+		p.Vectors.Versions = append(p.Vectors.Versions, vectors.Version{Name: row.name, Vector: row.counts})
+	}
+	p.Vectors.Components = r.components
+	return nil
+}
+
+func (r *vectorReader) hasNamedComponents() bool { return len(r.components) > 0 }
+
+func (r *vectorReader) isBracketed() bool {
+	return !slices.ContainsFunc(r.rows, func(row vectorRow) bool { return row.bracket == 0 })
+}
+
+func (r *vectorReader) hasZero() bool {
+	return slices.ContainsFunc(r.rows, func(row vectorRow) bool { return slices.Contains(row.counts, 0) })
+}

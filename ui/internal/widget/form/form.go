@@ -1,0 +1,206 @@
+// Package form is the setup form of a cluster: its sizes, N, R and W with their consequence, and the
+// named switches of its playbook. The start screen and the run screen both open it.
+package form
+
+import (
+	"strings"
+
+	tea "charm.land/bubbletea/v2"
+
+	"synod/engine"
+	"synod/ui/canvas"
+	"synod/ui/internal/playback/playbook"
+	"synod/ui/internal/playback/sim"
+	"synod/ui/internal/widget/keymap"
+	"synod/ui/internal/widget/overlay"
+	"synod/ui/internal/widget/prompt"
+	"synod/ui/run"
+	"synod/ui/show"
+)
+
+// Form is an overlay with one row for each field, then one for each action, and one for "more".
+type Form struct {
+	host    Host
+	sys     *engine.System // as it was when the form opened
+	book    *playbook.Playbook
+	fields  []field
+	actions []Action
+	focus   int // counts all rows
+
+	consequence playbook.Consequence // of the current values, or what is wrong with them
+	bar         keymap.KeyBar
+}
+
+// Host is what the form needs from the shell when text is pasted into it.
+type Host interface {
+	CloseOverlay() tea.Cmd
+	OpenPrompt(p prompt.Prompt) tea.Cmd
+}
+
+// Action is a way to apply the changes.
+type Action struct {
+	Label, Help string
+	Apply       func(Changes) prompt.Result
+}
+
+// Changes is what the user has set.
+type Changes struct {
+	Overrides string             // of the configuration, such as "r=1 -read-index"
+	Slow      *playbook.Slowdown // the one that is switched on, or nil
+}
+
+// target is the click target of a row, or of an arrow that changes its value.
+type target struct{ row, by int }
+
+var (
+	_ overlay.Paster   = (*Form)(nil)
+	_ overlay.Readable = (*Form)(nil)
+)
+
+// New returns the form for a system's configuration and, unless it is nil, for the network of a
+// cluster that runs by itself. Enter on a field performs the first action.
+func New(host Host, sys *engine.System, network *sim.Settings, actions ...Action) *Form {
+	f := &Form{host: host, sys: sys, book: playbook.Of(sys.Protocol().Name), actions: actions}
+	f.fields = listFields(sys, network, f.book)
+	f.updateConsequence()
+	return f
+}
+
+// HandleKey moves the focus, changes a value or performs an action. Typing continues at the prompt
+// for raw settings.
+func (f *Form) HandleKey(h overlay.Host, msg tea.KeyPressMsg) tea.Cmd {
+	if msg.Text != "" && msg.Text != " " {
+		return f.promptRawSettings(msg.Text)
+	}
+	return f.press(h, msg.String())
+}
+
+func (f *Form) press(h overlay.Host, key string) tea.Cmd {
+	switch key {
+	case "left":
+		f.adjustField(-1)
+	case "right":
+		f.adjustField(1)
+	case "down", "tab":
+		f.Scroll(1)
+	case "up", "shift+tab":
+		f.Scroll(-1)
+	case "space":
+		if f.focus >= len(f.fields) || f.fields[f.focus].number != nil {
+			return f.promptRawSettings("")
+		}
+		f.adjustField(1)
+	case "enter":
+		return f.submit(h)
+	case "esc":
+		h.CloseOverlay()
+	}
+	return nil
+}
+
+// Scroll moves the focus, wrapping around.
+func (f *Form) Scroll(by int) {
+	rows := f.moreRow() + 1
+	f.focus = ((f.focus+by)%rows + rows) % rows
+}
+
+func (f *Form) moreRow() int { return len(f.fields) + len(f.actions) }
+
+// focusedAction returns the action that enter performs.
+func (f *Form) focusedAction() Action {
+	if f.focus == f.moreRow() {
+		return moreAction
+	}
+	return f.actions[max(0, f.focus-len(f.fields))]
+}
+
+var moreAction = Action{Label: "more…", Help: "Type any other parameter or rule, such as network=fifo."}
+
+// submit performs the focused action. If that rejects the changes, the form stays open and says why.
+func (f *Form) submit(h overlay.Host) tea.Cmd {
+	if f.focus == f.moreRow() {
+		return f.promptRawSettings("")
+	}
+	result := f.focusedAction().Apply(Changes{f.formatOverrides(), f.selectedSlowdown()})
+	if result.Problem != "" {
+		f.consequence = playbook.Consequence{Say: result.Problem, Warn: true}
+		return nil
+	}
+	h.CloseOverlay()
+	h.SetStatus(result.Status)
+	return result.Cmd
+}
+
+// Click changes a field or performs an action. A click outside the form closes it.
+func (f *Form) Click(h overlay.Host, clicked canvas.Target) tea.Cmd {
+	switch t := clicked.(type) {
+	case keymap.Button:
+		return f.press(h, string(t))
+	case target:
+		if t.row < 0 {
+			return nil
+		}
+		f.focus = t.row
+		if t.row >= len(f.fields) {
+			return f.submit(h)
+		}
+		f.adjustField(t.by)
+		return nil
+	}
+	return h.CloseOverlay()
+}
+
+// Paste continues at the prompt for raw settings.
+func (f *Form) Paste(text string) (overflow string) {
+	f.promptRawSettings(text)
+	return prompt.Overflow(text)
+}
+
+// promptRawSettings replaces the form by a prompt that holds its changes, followed by text.
+func (f *Form) promptRawSettings(text string) tea.Cmd {
+	if changes := f.formatOverrides(); changes != "" {
+		text = changes + " " + text
+	}
+	f.host.CloseOverlay()
+	apply := func(line string) prompt.Result { return f.actions[0].Apply(Changes{line, f.selectedSlowdown()}) }
+	return f.host.OpenPrompt(Prompt(f.sys, text, apply))
+}
+
+// Prompt returns the prompt that changes any parameter, rule or the network of a system.
+func Prompt(sys *engine.System, value string, apply func(overrides string) prompt.Result) prompt.Prompt {
+	return prompt.Prompt{
+		Label: "change ", Value: value, Submit: apply,
+		Hint:     "NAME=VALUE[,VALUE], -RULE to switch it off, +RULE on; now " + describeConfig(sys),
+		Complete: func(line string) []string { return run.ChangeLines(sys, line) },
+	}
+}
+
+// describeConfig returns the parameters and the network as NAME=VALUE pairs.
+func describeConfig(sys *engine.System) string {
+	config := sys.Config()
+	var pairs []string
+	for _, p := range sys.Protocol().Params {
+		pairs = append(pairs, p.Name+"="+strings.Join(config.Words(p.Name), ","))
+	}
+	return strings.Join(append(pairs, "network="+config.Network.String()), " ")
+}
+
+// ScreenReaderText returns the fields with their consequence, and the focused row.
+func (f *Form) ScreenReaderText() (text []string, selected string) {
+	text = []string{"Setup of " + show.Clean(f.sys.Protocol().Title) + "."}
+	for _, field := range f.fields {
+		text = append(text, field.label+" "+field.text()+".")
+	}
+	selected = f.focusedAction().Label
+	if f.focus < len(f.fields) {
+		selected = text[1+f.focus]
+	}
+	return append(text, f.consequence.Say), selected + " " + f.focusedHelp()
+}
+
+func (f *Form) focusedHelp() string {
+	if f.focus < len(f.fields) {
+		return f.fields[f.focus].help
+	}
+	return f.focusedAction().Help
+}

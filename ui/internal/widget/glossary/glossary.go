@@ -1,0 +1,154 @@
+// Package glossary collects and searches the terms of the screen and the protocols, and is the
+// overlay that looks them up.
+package glossary
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	tea "charm.land/bubbletea/v2"
+
+	"synod/engine"
+	"synod/presets"
+	"synod/ui/canvas"
+	"synod/ui/internal/text/textsearch"
+	"synod/ui/internal/widget"
+	"synod/ui/internal/widget/overlay"
+	"synod/ui/show"
+)
+
+// All returns the general terms and those of every protocol and label set: the basic terms, then
+// the others in alphabetical order.
+func All() []show.Meaning {
+	all := show.General()
+	for _, p := range presets.Protocols() {
+		own := show.Words(p, p)
+		all = append(all, own...)
+		for _, set := range p.LabelNames() {
+			if labelled, err := p.Labelled(set); err == nil {
+				all = append(all, renamedTerms(own, show.Words(labelled, p))...)
+			}
+		}
+	}
+	return putBasicsFirst(all)
+}
+
+// ForSystem returns the general terms and those of one cluster, under its current labels.
+func ForSystem(sys *engine.System) []show.Meaning {
+	unlabelled := presets.Protocols().Find(sys.Protocol().Name)
+	return putBasicsFirst(slices.Concat(show.General(), show.Words(sys.Protocol(), unlabelled), show.Stated(sys)))
+}
+
+// renamedTerms returns the terms of a label set that differ from the protocol's own at the same index.
+func renamedTerms(own, labelled []show.Meaning) (renamed []show.Meaning) {
+	for i, m := range labelled {
+		if i >= len(own) || m.Word != own[i].Word || m.Kind != own[i].Kind {
+			renamed = append(renamed, m)
+		}
+	}
+	return renamed
+}
+
+// basicTerms are the terms that a beginner needs first, in reading order.
+var basicTerms = []string{
+	"node", "client", "replica", "crash", "partition", "majority", "quorum", "consensus",
+	"Paxos", "proposer", "acceptor", "learner", "ballot", "chosen",
+	"quorum store", "stale read", "version vector", "sibling",
+	"Multi-Paxos", "Raft", "invariant", "model checker", "counterexample",
+}
+
+// putBasicsFirst returns the first definition of each basic term, followed by the other entries in
+// alphabetical order. A field or a message with the name of a basic term is another entry.
+func putBasicsFirst(all []show.Meaning) (basics []show.Meaning) {
+	for _, term := range basicTerms {
+		defines := func(m show.Meaning) bool { return m.Word == term && (m.Kind == "" || m.Kind == "role") }
+		if i := slices.IndexFunc(all, defines); i >= 0 {
+			basics = append(basics, all[i])
+		}
+		all = slices.DeleteFunc(all, defines)
+	}
+	return append(basics, sortDistinct(all)...)
+}
+
+func sortDistinct(all []show.Meaning) []show.Meaning {
+	slices.SortStableFunc(all, func(a, b show.Meaning) int {
+		return cmp.Or(strings.Compare(strings.ToLower(a.Word), strings.ToLower(b.Word)), strings.Compare(a.Says, b.Says))
+	})
+	return slices.CompactFunc(all, func(a, b show.Meaning) bool { return a.Word == b.Word && a.Says == b.Says })
+}
+
+// Match returns the entries whose term matches the query, exact matches first, and separately
+// those that match only in their definition.
+func Match(all []show.Meaning, query string) (byTerm, byDefinition []show.Meaning) {
+	var partial []show.Meaning
+	words := textsearch.Fields(query)
+	for _, m := range all {
+		switch {
+		case strings.EqualFold(m.Word, query):
+			byTerm = append(byTerm, m)
+		case textsearch.ContainsAll(m.Word, words) || textsearch.Matches(m.Word, query):
+			partial = append(partial, m)
+		case textsearch.Matches(m.Kind+" "+m.Says, query):
+			byDefinition = append(byDefinition, m)
+		}
+	}
+	return append(byTerm, partial...), byDefinition
+}
+
+// Search returns both results of Match as one list.
+func Search(all []show.Meaning, query string) []show.Meaning {
+	byTerm, byDefinition := Match(all, query)
+	return append(byTerm, byDefinition...)
+}
+
+// browser is the overlay: a list of terms above the definition of the selected one.
+type browser struct{ overlay.Picker[show.Meaning] }
+
+// NewOverlay returns the overlay for looking up the given terms.
+func NewOverlay(terms []show.Meaning) overlay.Paster {
+	return &browser{overlay.NewPicker(terms, Search)}
+}
+
+func (b *browser) HandleKey(h overlay.Host, msg tea.KeyPressMsg) tea.Cmd {
+	if key := msg.String(); key == "esc" || key == "enter" {
+		return h.CloseOverlay()
+	}
+	b.TypeKey(h, msg)
+	return nil
+}
+
+func (b *browser) Click(h overlay.Host, target canvas.Target) tea.Cmd {
+	row, ok := target.(overlay.RowTarget)
+	if !ok {
+		return h.CloseOverlay()
+	}
+	b.Selected = int(row)
+	return nil
+}
+
+func (b *browser) Draw(host overlay.Host, c *canvas.Canvas) {
+	const termWidth, definitionRows = 26, 5
+	w, h := c.Size()
+	inside, box := widget.CenterBox(c, "glossary · type to search · esc closes", min(w-4, 84), min(h-2, 26))
+	w, h = inside.Size()
+	rows := max(1, h-2-definitionRows)
+	b.DrawList(host, inside, box, rows, func(row *canvas.Canvas, m *show.Meaning, style canvas.Style) {
+		row.TextMax(2, 0, termWidth-1, m.Word, style)
+		row.TextMax(2+termWidth, 0, w-3-termWidth, cmp.Or(m.Kind, m.Says), canvas.Plain)
+	})
+	inside.HLine(0, 1+rows, w, "─", canvas.Frame)
+	inside.Text(1, 1+rows, fmt.Sprintf(" %d of %d ", len(b.Matches), len(b.All)), canvas.Frame)
+	if b.Selected >= len(b.Matches) {
+		return
+	}
+	m := b.Matches[b.Selected]
+	definition := m.Says
+	if m.Source != "" {
+		definition += " (" + m.Source + ")"
+	}
+	for i, text := range widget.WrapAtMost(h-2-rows, definition, w-2, "") {
+		inside.Text(1, 2+rows+i, text, canvas.Plain)
+	}
+}

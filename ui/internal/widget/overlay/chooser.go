@@ -1,0 +1,194 @@
+package overlay
+
+import (
+	"slices"
+	"strconv"
+
+	tea "charm.land/bubbletea/v2"
+
+	"synod/ui/canvas"
+	"synod/ui/internal/widget"
+	"synod/ui/internal/widget/keymap"
+	"synod/ui/show"
+)
+
+// Chooser is a row of numbered options at the bottom of the window. It asks for the target of a key,
+// and leaves the picture above it visible. It needs at least one option.
+type Chooser struct {
+	Question string
+	Options  []Option
+	Cursor   int  // the option that enter chooses
+	Multiple bool // a number or a click marks an option instead of choosing it
+	// Actions returns what can be done with the options as they are now. A number or a click performs
+	// the first one.
+	Actions func() []Action
+	// OptionAt returns the option that a click on the screen below stands for, or -1.
+	OptionAt func(target canvas.Target) int
+
+	bar keymap.KeyBar
+}
+
+// Option is an item of a Chooser.
+type Option struct {
+	Label  string
+	Style  canvas.Style
+	Marked bool
+}
+
+// Action is a key that closes a Chooser.
+type Action struct {
+	Key, Text string
+	Run       keymap.Handler
+}
+
+// maxOptionRows is how many rows the options may take. More of them scroll with the cursor.
+const maxOptionRows = 4
+
+// OptionKey returns the key of an option, or "" if it has none.
+func OptionKey(option int) string {
+	if option >= len(keymap.Digits) {
+		return ""
+	}
+	return strconv.Itoa(option + 1)
+}
+
+// Marked returns the indexes of the marked options.
+func (ch *Chooser) Marked() (marked []int) {
+	for i, o := range ch.Options {
+		if o.Marked {
+			marked = append(marked, i)
+		}
+	}
+	return marked
+}
+
+// Scroll moves the cursor, wrapping around.
+func (ch *Chooser) Scroll(by int) {
+	n := len(ch.Options)
+	ch.Cursor = ((ch.Cursor+by)%n + n) % n
+}
+
+// HandleKey moves the cursor, chooses or marks an option, or performs an action.
+func (ch *Chooser) HandleKey(h Host, msg tea.KeyPressMsg) tea.Cmd { return ch.press(h, msg.String()) }
+
+func (ch *Chooser) press(h Host, key string) tea.Cmd {
+	for _, a := range ch.Actions() {
+		if a.Key == key {
+			h.CloseOverlay()
+			return a.Run()
+		}
+	}
+	switch option := slices.Index(keymap.Digits, key); {
+	case option >= 0 && option < len(ch.Options):
+		return ch.choose(h, option)
+	case key == "space":
+		return ch.choose(h, ch.Cursor)
+	case key == "right" || key == "down" || key == "tab" || key == "j":
+		ch.Scroll(1)
+	case key == "left" || key == "up" || key == "shift+tab" || key == "k":
+		ch.Scroll(-1)
+	case key == "esc" || key == "q":
+		return h.CloseOverlay()
+	}
+	return nil
+}
+
+func (ch *Chooser) choose(h Host, option int) tea.Cmd {
+	ch.Cursor = option
+	if ch.Multiple {
+		ch.Options[option].Marked = !ch.Options[option].Marked
+		return nil
+	}
+	action := ch.Actions()[0]
+	h.CloseOverlay()
+	return action.Run()
+}
+
+// Click chooses or marks the option that was clicked, in the row or on the screen below. A click on
+// anything else closes a chooser that has nothing marked.
+func (ch *Chooser) Click(h Host, target canvas.Target) tea.Cmd {
+	switch t := target.(type) {
+	case RowTarget:
+		return ch.choose(h, int(t))
+	case keymap.Button:
+		return ch.press(h, string(t))
+	}
+	if option := ch.OptionAt(target); option >= 0 {
+		return ch.choose(h, option)
+	}
+	if ch.Marked() == nil {
+		return h.CloseOverlay()
+	}
+	return nil
+}
+
+// Draw draws the question and the options above a key bar of its own.
+func (ch *Chooser) Draw(h Host, c *canvas.Canvas) {
+	w, height := c.Size()
+	rendered, rects := ch.layOut(w)
+	rows := min(maxOptionRows, rects[len(rects)-1].Y+1)
+	hidden := max(0, rects[ch.Cursor].Y+1-rows)
+	c.Blank(canvas.Rect{Y: height - 1 - rows, W: w, H: rows + 1})
+	area := c.In(canvas.Rect{Y: height - 1 - rows, W: w, H: rows})
+	area.Text(1, -hidden, ch.Question, canvas.Plain.Bold())
+	for i, r := range rects {
+		widget.DrawStyled(area.Aim(RowTarget(i)), r.X, r.Y-hidden, rendered[i])
+	}
+	ch.bar.Draw(c.In(canvas.Rect{Y: height - 1, W: w, H: 1}), 1, ch.hints(h))
+}
+
+// Rows returns how many rows the chooser covers at the bottom of a window of that width.
+func (ch *Chooser) Rows(w int) int {
+	_, rects := ch.layOut(w)
+	return 1 + min(maxOptionRows, rects[len(rects)-1].Y+1)
+}
+
+// layOut returns each option as styled text, and where it goes.
+func (ch *Chooser) layOut(w int) (rendered []string, rects []canvas.Rect) {
+	var widths []int
+	for i, o := range ch.Options {
+		number, label, edges := widget.Style(canvas.Select.Bold()), widget.Style(o.Style), "  "
+		if o.Marked {
+			label, edges = widget.Style(canvas.Select.Bold()), "[]"
+		}
+		if i == ch.Cursor {
+			number = widget.Style(canvas.Select.Bold().Reverse())
+			label = number
+		}
+		key, text := edges[:1], show.Clean(o.Label)+edges[1:]
+		if OptionKey(i) != "" {
+			key += OptionKey(i) + " "
+		}
+		rendered, widths = append(rendered, number.Render(key)+label.Render(text)), append(widths, canvas.Width(key+text))
+	}
+	return rendered, widget.Flow(widths, canvas.Width(ch.Question)+2, 1, 1, w-1)
+}
+
+func (ch *Chooser) hints(h Host) (hints []keymap.Hint) {
+	if n := min(len(ch.Options), len(keymap.Digits)); n > 1 {
+		hint := keymap.Hint{Label: "1-" + strconv.Itoa(n), Text: "choose"}
+		if ch.Multiple {
+			hint.Text = "mark"
+		}
+		hints = append(hints, hint)
+	}
+	for _, a := range ch.Actions() {
+		if a.Text != "" {
+			hints = append(hints, keymap.Hint{Label: a.Key, Text: show.Clean(a.Text), Key: keymap.Button(a.Key)})
+		}
+	}
+	hints = append(hints, keymap.Hint{Label: "esc", Text: "cancel", Key: "esc"})
+	if len(ch.Options) > 1 {
+		hints = append(hints, keymap.Hint{Label: keymap.JoinLabels(h.Legible("←"), h.Legible("→")), Text: "move", Key: "right"})
+	}
+	return hints
+}
+
+// ScreenReaderText returns the question with its options, and what enter would do.
+func (ch *Chooser) ScreenReaderText() (text []string, selected string) {
+	text = []string{ch.Question}
+	for i, o := range ch.Options {
+		text = append(text, OptionKey(i)+" "+o.Label+".")
+	}
+	return text, "enter: " + ch.Actions()[0].Text
+}

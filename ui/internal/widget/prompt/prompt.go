@@ -1,0 +1,239 @@
+// Package prompt is the one-line prompt at the bottom of the screen, with completion, history and
+// pasting. A screen describes what it asks for in a Prompt; the shell's Editor runs it.
+package prompt
+
+import (
+	"fmt"
+	"strings"
+
+	tea "charm.land/bubbletea/v2"
+
+	"synod/ui/canvas"
+	"synod/ui/internal/widget"
+	"synod/ui/internal/widget/layout"
+	"synod/ui/line"
+	"synod/ui/show"
+)
+
+// Prompt asks for one line. If Submit rejects the line, the prompt shows why and stays open.
+type Prompt struct {
+	Label string // before the input; prompts with the same label share their history
+	Hint  string // may contain {action} placeholders
+	Value string // the initial input
+
+	Suggested bool // Value is only a suggestion: the first text typed replaces it
+	Multiline bool // pasted lines are submitted one by one instead of being joined
+
+	Submit   func(line string) Result
+	OnChange func(line string)          // optional; called with "" when the prompt is cancelled
+	Complete func(line string) []string // optional; returns whole lines that start with line
+}
+
+// Result is the outcome of submitting a line.
+type Result struct {
+	Status  string // for the status bar, once the prompt has closed
+	Problem string // why the line is rejected; empty if it is accepted
+	Cmd     tea.Cmd
+}
+
+// Reject returns the Result that shows an error.
+func Reject(err error) Result { return Result{Problem: show.Clean(err.Error())} }
+
+// Host is what the Editor needs from the shell.
+type Host interface {
+	SetStatus(text string)
+	Expand(text string) string
+}
+
+// Editor runs one prompt at a time and remembers what was typed at each.
+type Editor struct {
+	host    Host
+	open    *session // nil if no prompt is open
+	history map[string][]string
+}
+
+// session is the state of an open prompt.
+type session struct {
+	Prompt
+	input   line.Line
+	problem string
+	note    string // what was done with a paste
+
+	completions []string // what tab cycles through
+	completion  int      // index into completions
+	inserted    string   // the line as completion or history last set it
+
+	history    []string
+	historyPos int    // len(history) while a new line is being typed
+	draft      string // that new line, while the history is shown
+
+	batch batch
+}
+
+// NewEditor returns an editor with no open prompt.
+func NewEditor(host Host) *Editor { return &Editor{host: host, history: map[string][]string{}} }
+
+// Open opens a prompt in place of the current one.
+func (e *Editor) Open(p Prompt) {
+	p.Hint = show.Clean(p.Hint)
+	history := e.history[p.Label]
+	e.open = &session{Prompt: p, history: history, historyPos: len(history)}
+	e.open.input.Set(p.Value)
+}
+
+// IsOpen reports whether a prompt is open.
+func (e *Editor) IsOpen() bool { return e.open != nil }
+
+// Close discards the open prompt, if there is one.
+func (e *Editor) Close() { e.open = nil }
+
+// Hide makes the editor appear closed until restore is called.
+func (e *Editor) Hide() (restore func()) {
+	s := e.open
+	e.open = nil
+	return func() { e.open = s }
+}
+
+// ScreenReaderText returns the label and the messages of the open prompt.
+func (e *Editor) ScreenReaderText() []string {
+	return []string{e.open.Label, e.open.problem, e.open.note, e.open.Hint}
+}
+
+// HandleKey passes a key to the open prompt.
+func (e *Editor) HandleKey(msg tea.KeyPressMsg) tea.Cmd {
+	s, key := e.open, msg.String()
+	if s.batch.running && key != "esc" {
+		return nil
+	}
+	switch key {
+	case "esc":
+		e.cancel(s)
+	case "enter":
+		return e.accept(s)
+	case "tab":
+		s.complete(1)
+	case "shift+tab":
+		s.complete(-1)
+	case "up":
+		s.recallHistory(-1)
+	case "down":
+		s.recallHistory(1)
+	default:
+		if msg.Text != "" {
+			s.dropSuggestion()
+		}
+		widget.TypeKey(&s.input, msg)
+		s.inputChanged()
+	}
+	s.Suggested = false
+	return nil
+}
+
+// accept submits the line, then continues with any pasted lines or closes the prompt.
+func (e *Editor) accept(s *session) tea.Cmd {
+	result := e.submitLine(s)
+	switch {
+	case s.problem != "" || e.open != s:
+	case len(s.batch.rest) > 0:
+		s.batch.running = true
+		return e.runBatch(s)
+	default:
+		e.open = nil
+		e.host.SetStatus(result.Status)
+	}
+	return result.Cmd
+}
+
+// submitLine passes the input to Submit and records it in the history.
+func (e *Editor) submitLine(s *session) Result {
+	text := strings.TrimSpace(s.input.String())
+	e.addToHistory(s.Label, text)
+	result := s.Submit(text)
+	if s.batch.total > 0 && strings.HasPrefix(text, "expect") && strings.HasPrefix(result.Status, "✗") {
+		result.Problem = result.Status // the following lines assume that the expectation holds
+	}
+	s.problem = ""
+	if result.Problem != "" {
+		s.rejectLine(result.Problem)
+	}
+	return result
+}
+
+// cancel closes the prompt. Pasted lines that were not submitted go into the history.
+func (e *Editor) cancel(s *session) {
+	e.open = nil
+	e.host.SetStatus("")
+	if rest := s.batch.rest; len(rest) > 0 {
+		e.addToHistory(s.Label, strings.TrimSpace(s.input.String()))
+		for _, text := range rest {
+			e.addToHistory(s.Label, text)
+		}
+		e.host.SetStatus(fmt.Sprintf(msgLinesKept, len(rest)))
+	}
+	if s.OnChange != nil {
+		s.OnChange("")
+	}
+}
+
+func (e *Editor) addToHistory(label, text string) {
+	history := e.history[label]
+	if text != "" && (len(history) == 0 || history[len(history)-1] != text) {
+		e.history[label] = append(history, text)
+	}
+}
+
+// dropSuggestion empties the input if it holds only a suggestion.
+func (s *session) dropSuggestion() {
+	if s.Suggested {
+		s.input.Set("")
+	}
+	s.Suggested = false
+}
+
+// inputChanged clears the messages about the old input and calls OnChange.
+func (s *session) inputChanged() {
+	s.problem, s.note = "", ""
+	if s.OnChange != nil {
+		s.OnChange(s.input.String())
+	}
+}
+
+// Draw draws the open prompt on the status row and returns the column of the cursor.
+func (e *Editor) Draw(c *canvas.Canvas, bar layout.Bar) (cursorX int) {
+	e.drawHint(c, bar)
+	s, row := e.open, c.In(bar.Status)
+	w, _ := row.Size()
+	widget.ClearRow(row)
+	x := row.Text(1, 0, s.Label, canvas.Select.Bold())
+	text, cursor := s.input.Window(w - x)
+	style := canvas.Plain
+	if s.Suggested {
+		style = style.Reverse()
+	}
+	row.Text(x, 0, text, style)
+	return min(w-1, x+cursor)
+}
+
+// drawHint draws the hint or the problem: below the input if there is a row for it and one row is
+// enough, else above.
+func (e *Editor) drawHint(c *canvas.Canvas, bar layout.Bar) {
+	s := e.open
+	style, text := canvas.Muted, s.Hint
+	switch {
+	case s.problem != "":
+		style, text = canvas.Danger.Bold(), s.problem
+	case s.note != "":
+		style, text = canvas.Select, s.note
+	case len(s.completions) > 1 && s.input.String() == s.inserted:
+		text = s.completionsHint()
+	}
+	lines := widget.WrapAtMost(widget.MaxStatusLines, e.host.Expand(text), bar.Status.W-2, ": tab")
+	y := bar.Status.Y - len(lines)
+	if bar.HasTwoRows() {
+		widget.ClearRow(c.In(bar.Keys))
+		if len(lines) == 1 {
+			y = bar.Keys.Y
+		}
+	}
+	widget.DrawRows(c, y, lines, style)
+}
