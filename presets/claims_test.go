@@ -84,7 +84,7 @@ func splitSentences(paragraph string) (all []string) {
 // Every answer to every question has a claim, and is marked right exactly if the claim holds. The
 // files are read from disk because All omits those that do not parse.
 func TestAnswersAreMarkedAsProved(t *testing.T) {
-	scenarios, _ := filepath.Glob("*.synod")
+	scenarios, _ := filepath.Glob("scenarios/*/*.synod")
 	lessons, _ := filepath.Glob("course/*.synod")
 	worlds, limits := 0, explore.Options{MaxStates: testenv.Pick(8_000, 1_000_000)} // larger proofs need SYNOD_LONG
 	for _, file := range testenv.Sample(t, append(scenarios, lessons...), 10) {

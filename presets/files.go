@@ -4,5 +4,5 @@ package presets
 
 import "embed"
 
-//go:embed *.synod
+//go:embed scenarios/*/*.synod
 var scenarioFiles embed.FS

@@ -246,8 +246,8 @@ func loadScenarios(part func(source []byte) []byte) []Preset {
 		}
 	}
 	for _, name := range scenarioNames {
-		source, err := scenarioFiles.ReadFile(name + fileExt)
-		if err != nil {
+		source, ok := readScenario(name)
+		if !ok {
 			continue // only in the course build; a test checks that no file is missing otherwise
 		}
 		if p, ok := parsePreset(name, part(source)); ok {
@@ -273,7 +273,7 @@ func Find(name string) (Preset, bool) {
 			return parsePreset(p.Name, p.Source)
 		}
 	}
-	if source, err := scenarioFiles.ReadFile(name + fileExt); err == nil {
+	if source, ok := readScenario(name); ok {
 		return parsePreset(name, source)
 	}
 	if p, ok := loadCourseFile(name); ok {
@@ -283,6 +283,17 @@ func Find(name string) (Preset, bool) {
 		return l.Scenes[0], true
 	}
 	return Preset{}, false
+}
+
+// readScenario returns the file of a built-in scenario, which is in the folder of its protocol.
+func readScenario(name string) ([]byte, bool) {
+	folders, _ := scenarioFiles.ReadDir("scenarios")
+	for _, folder := range folders {
+		if source, err := scenarioFiles.ReadFile("scenarios/" + folder.Name() + "/" + name + fileExt); err == nil {
+			return source, true
+		}
+	}
+	return nil, false
 }
 
 func parsePreset(name string, source []byte) (Preset, bool) {

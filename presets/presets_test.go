@@ -21,13 +21,13 @@ import (
 // Every scenario file is listed exactly once, and a path is not accepted as a name.
 func TestNamesListEveryFile(t *testing.T) {
 	names := presets.Names()
-	files, err := filepath.Glob("*.synod")
+	files, err := filepath.Glob("scenarios/*/*.synod")
 	if err != nil {
 		t.Fatal(err)
 	}
 	listed := slices.Sorted(slices.Values(names))
 	for i, f := range files {
-		files[i] = strings.TrimSuffix(f, ".synod")
+		files[i] = strings.TrimSuffix(filepath.Base(f), ".synod")
 	}
 	slices.Sort(files)
 	if d := cmp.Diff(files, listed); d != "" {
@@ -59,7 +59,8 @@ func TestCardsMatchFullHeaders(t *testing.T) {
 func TestPresetsAreCanonicalAndPlay(t *testing.T) {
 	for _, name := range presets.Names() {
 		t.Run(name, func(t *testing.T) {
-			source, err := os.ReadFile(name + ".synod")
+			preset, _ := presets.Find(name)
+			source, err := os.ReadFile(filepath.Join("scenarios", preset.Script.Head.Protocol, name+".synod"))
 			if err != nil {
 				t.Fatal(err)
 			}
