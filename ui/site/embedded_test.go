@@ -15,7 +15,7 @@ import (
 	"testing"
 )
 
-var update = flag.Bool("update", false, "regenerate source.go in the root of the module")
+var update = flag.Bool("update", false, "regenerate source_gen.go in the root of the module")
 
 // The binary carries what synod new and synod lab need to build a program, and no tests.
 func TestEmbeddedSourceIsCompleteAndHasNoTests(t *testing.T) {
@@ -29,7 +29,7 @@ func TestEmbeddedSourceIsCompleteAndHasNoTests(t *testing.T) {
 	}
 	want := listFiles(t, os.DirFS(dir))
 	if *update {
-		if err := os.WriteFile("../../source.go", []byte(sourceFile(want)), 0o644); err != nil {
+		if err := os.WriteFile("../../source_gen.go", []byte(sourceFile(want)), 0o644); err != nil {
 			t.Fatal(err)
 		}
 		return
@@ -83,7 +83,7 @@ func embedPattern(name string) string {
 	return name
 }
 
-// sourceFile returns the text of source.go for these files.
+// sourceFile returns the text of source_gen.go for these files.
 func sourceFile(names []string) string {
 	patterns := map[string]bool{}
 	for _, name := range names {

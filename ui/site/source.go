@@ -14,7 +14,7 @@ import (
 var Carried fs.FS
 
 // sourceParts lists the files and directories that another module needs to build against synod.
-var sourceParts = []string{"go.mod", "go.sum", "LICENSE", "main.go", "main_js.go", "source.go", "docs", "engine", "internal", "paxos", "presets", "quorum", "ui"}
+var sourceParts = []string{"go.mod", "go.sum", "LICENSE", "main.go", "main_js.go", "source.go", "source_gen.go", "docs", "engine", "internal", "paxos", "presets", "quorum", "ui"}
 
 // SourceIn returns synod's source in dir. If dir is empty, it returns the embedded source, or else
 // the checkout that this program was built from.
@@ -42,8 +42,8 @@ func CopySource(dir string, source fs.FS) error {
 	for _, part := range sourceParts {
 		err := fs.WalkDir(source, part, func(name string, d fs.DirEntry, err error) error {
 			switch {
-			case errors.Is(err, fs.ErrNotExist) && (name == "source.go" || name == "internal"):
-				return nil // checkouts of earlier releases lack them
+			case errors.Is(err, fs.ErrNotExist) && (name == "source.go" || name == "source_gen.go" || name == "internal"):
+				return nil // not every release has them
 			case err != nil:
 				return err
 			case d.IsDir() && d.Name() == "testdata":

@@ -92,7 +92,7 @@ import "embed"
 //go:embed quorum/group/*.txt
 //go:embed quorum/naive/*.txt
 //go:embed quorum/staleness/*.txt
-//go:embed source.go
+//go:embed source_gen.go
 //go:embed ui/*/*/*/*/*[^s]t.go
 //go:embed ui/*/*/*/*/*[^t].go
 //go:embed ui/*/*/*/*[^e]st.go
