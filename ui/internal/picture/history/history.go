@@ -124,6 +124,9 @@ func (p *Picture) IsOf(v View) bool {
 	return isSameState && hidesSame && p.Name == v.Name && slices.Equal(p.Named, v.Named) && slices.Equal(p.Speaks, v.Speaks)
 }
 
+// Chart returns the content of the picture. The caller must not modify it.
+func (p *Picture) Chart() *chart.Chart { return p.chart }
+
 // Title returns the name of the history that the picture shows.
 func (p *Picture) Title() string { return p.chart.Name }
 
