@@ -157,6 +157,15 @@ func (fx *Effects) Why(rule string, args ...string) {
 	}
 }
 
+// Because adds evidence to the rule of the preceding call of Why: what the node compared, which replies
+// it counted, or what broke a tie. Views quote it rather than infer a reason from the outcome. It is not
+// part of the state. Call it only if [Effects.Explaining], so that a search does not allocate the value.
+func (fx *Effects) Because(evidence any) {
+	if n := len(fx.whys); n > 0 {
+		fx.whys[n-1].Evidence = evidence
+	}
+}
+
 // Explaining reports whether calls of Why are recorded. Use it to skip building costly arguments,
 // never to change what the node does.
 func (fx *Effects) Explaining() bool { return fx.explain }

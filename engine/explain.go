@@ -87,6 +87,8 @@ type Quorum struct {
 	// Follows, if set, reports whether a read is ordered after a write. If it is not, as for a lower
 	// ballot, the two are not compared.
 	Follows func(write Quorum) bool
+	// Evidence is what the node concluded from the replies, as in [Why]. It may be nil.
+	Evidence any
 }
 
 // Quorum records, for display, that the node has just counted these nodes as a quorum. It does

@@ -26,6 +26,9 @@ func (s State) severity() int { return [...]int{Untested: 0, Held: 1, Unjudged: 
 type Verdict struct {
 	State State
 	Why   string // for Broken and Unjudged: the reason, naming the nodes and values
+	// Evidence is what a violation consists of, in a type of the protocol's own, for its views to draw.
+	// It may be nil, and must be comparable, such as a pointer.
+	Evidence any
 }
 
 // Holds returns the verdict that a property was exercised and holds.
@@ -97,6 +100,7 @@ type Tally struct {
 	Held     int    // number of steps that exercised it and found that it holds
 	Broken   string // reason for the first violation; "" if there is none
 	At       int    // step of the first violation
+	Evidence any    // of the first violation; see [Verdict]
 	Unjudged string // why a step could not be judged; "" if all were
 	Since    int    // the first step that could not be judged
 }
@@ -149,7 +153,7 @@ func (t *Tally) addVerdict(v Verdict, step int) {
 	case v.State == Unjudged && t.Unjudged == "":
 		t.Unjudged, t.Since = v.Why, step
 	case v.State == Broken && t.Broken == "":
-		t.Broken, t.At = v.Why, step
+		t.Broken, t.At, t.Evidence = v.Why, step, v.Evidence
 	}
 }
 

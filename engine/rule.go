@@ -93,6 +93,9 @@ type Why struct {
 	Rule string
 	Node NodeID
 	Args []string
+	// Evidence is what the node based its decision on, in a type of the protocol's own; see
+	// [Effects.Because]. It may be nil.
+	Evidence any
 }
 
 // Fill replaces {node}, {1}, {2}, … in a template. Other text in braces is left unchanged.

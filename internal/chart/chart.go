@@ -28,6 +28,23 @@ type Query struct {
 	Covers bool   // leave out what only an observer knows
 	// Violated has the IDs of the properties that the run has violated. Only these are drawn as violations.
 	Violated []string
+	// Violations has the promised properties that the run has violated, the most important first. Only
+	// these are drawn as violations.
+	Violations []Violation
+}
+
+// Violation is the first violation of a property, as the property has reported it.
+type Violation struct {
+	ID       string
+	Title    string // such as "A stale read"
+	Why      string // with display names
+	Step     int
+	Evidence any // see engine.Verdict
+}
+
+// Verdict quotes the violation.
+func (v Violation) Verdict() Forms {
+	return Forms{Say(Bad, "✗ "+v.Title+": "+v.Why+"."), Say(Bad, "✗ "+v.Title+".")}
 }
 
 // Observes reports whether the chart may have an observer's conclusions, such as "chosen".

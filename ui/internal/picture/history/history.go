@@ -1,7 +1,7 @@
 // Package history lays out the history of a run: the state grid of a protocol that has a [chart.Source].
 // The result is a scene.Plan, which the grid's painters draw.
 //
-//	picture := past.Of(past.View{At: point}) // once per step
+//	picture := history.Of(history.View{At: point}) // once per step
 //	cells.Draw(canvas, picture.Place(cells.Ruler, w, h), nil)
 package history
 
@@ -112,7 +112,11 @@ const hueCount = 5
 func (v *View) chartAt(p *timeline.Point, name string) *chart.Chart {
 	q, w := chart.Query{Name: name, Viewer: string(v.Viewer), Player: string(v.Player), Covers: v.Covers}, p.State()
 	for _, i := range show.Violations(p) {
-		q.Violated = append(q.Violated, w.System().Properties()[i].ID)
+		property, tally := &w.System().Properties()[i], p.Score[i]
+		q.Violated = append(q.Violated, property.ID)
+		q.Violations = append(q.Violations, chart.Violation{
+			ID: property.ID, Title: show.Capital(property.Broke()), Why: tally.Broken, Step: tally.At, Evidence: tally.Evidence,
+		})
 	}
 	return observers.At(p).Chart(w, q)
 }

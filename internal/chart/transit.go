@@ -1,0 +1,28 @@
+package chart
+
+// Transit is the state of a request or a reply that has been sent but not received.
+type Transit uint8
+
+// The states of a message.
+const (
+	InFlight     Transit = iota // it can be delivered
+	CutOff                      // it is in flight on a link that is cut
+	ReceiverDown                // it is in flight to a node that is down
+	Lost                        // no copy of it is in flight
+)
+
+// Describe returns a phrase such as "⊘ Promise lost". With less detail, the caller may leave message empty.
+func (t Transit) Describe(message, receiver string) Span {
+	if message != "" {
+		message += " "
+	}
+	switch t {
+	case CutOff:
+		return Span{Text: message + "cut off"}
+	case ReceiverDown:
+		return Span{Text: message + "waits for " + receiver + "▼", Tone: Faint}
+	case Lost:
+		return Span{Text: "⊘ " + message + "lost"}
+	}
+	return Span{Text: message + "in flight", Tone: Faint}
+}
