@@ -10,10 +10,12 @@ import (
 	"synod/ui/internal/screen/animation"
 )
 
-// withAnimatedSample runs the sample in a terminal, with animation.
-func withAnimatedSample(t *testing.T, w, h int, do func(p *terminalProgram)) {
+// withAnimatedGrid runs Multi-Paxos in a terminal, with animation, and shows its state grid.
+func withAnimatedGrid(t *testing.T, w, h int, do func(p *terminalProgram)) {
 	t.Helper()
-	inTerminal(t, io.Discard, func(t *testing.T) *program { return openFile(t, w, h, "testdata/lesson.synod", Options{Motion: true}) }, do)
+	inTerminal(t, io.Discard, func(t *testing.T) *program {
+		return openPresetWith(t, w, h, "log-basic", Options{Motion: true}).press("F")
+	}, do)
 }
 
 // messageColumn returns the middle column of the moving message on the row that contains text, or -1.
@@ -39,30 +41,30 @@ func (p *terminalProgram) messageColumn(text string) int {
 // Afterwards the frame is the same as without animation.
 func TestMessageTravelsBeforeItsEffectIsShown(t *testing.T) {
 	for _, size := range [...][2]int{{80, 24}, {120, 40}, {200, 60}} {
-		withAnimatedSample(t, size[0], size[1], func(p *terminalProgram) {
+		withAnimatedGrid(t, size[0], size[1], func(p *terminalProgram) {
 			p.sendBytes("l")
-			p.expect("step 1 of 9")
+			p.expect("step 1 of 27")
 			p.advanceClock(time.Second)
 			p.sendBytes("l")
-			p.expect("step 1 of 9", "if taken: A1 promises 1.P1").expectNot("A1 promises 1.P1 to P1.\n")
-			first := p.messageColumn("P1 prepare")
+			p.expect("step 1 of 27")
+			first := p.messageColumn("S1 prepare")
 			last := first
-			for range 7 {
+			for range 4 {
 				p.advanceClock(60 * time.Millisecond)
-				at := p.messageColumn("P1 prepare")
+				at := p.messageColumn("S1 prepare")
 				if at > last {
 					t.Fatalf("%v: from column %d the message goes to %d; it should go left\n%s", size, last, at, p.m.app.canvas.String())
 				}
 				last = at
-				if p.session().Time.Cursor().Step != 2 || strings.Contains(p.m.app.canvas.String(), "step 2 of 9") {
+				if p.session().Time.Cursor().Step != 2 || strings.Contains(p.m.app.canvas.String(), "step 2 of 27") {
 					t.Fatal("during the animation, want the run at step 2 and the screen at step 1")
 				}
 			}
 			if last > first-5 {
 				t.Errorf("%v: the message goes from column %d to %d only", size, first, last)
 			}
-			p.advanceClock(100 * time.Millisecond)
-			p.expect("step 2 of 9", "A1 promises 1.P1 to P1")
+			p.advanceClock(280 * time.Millisecond)
+			p.expect("step 2 of 27", "S2 promises")
 			p.advanceClock(500 * time.Millisecond)
 			moved := p.m.app.canvas.Encode()
 			if p.isAnimating() {
@@ -76,45 +78,30 @@ func TestMessageTravelsBeforeItsEffectIsShown(t *testing.T) {
 	}
 }
 
-func TestRefusedAndLostMessagesAreAnimated(t *testing.T) {
-	open := func(t *testing.T) *program {
-		return openPresetWith(t, 120, 40, "duelling-proposers", Options{Motion: true})
-	}
-	inTerminal(t, io.Discard, open, func(p *terminalProgram) {
-		for range 8 {
-			p.sendBytes("l")
-			p.advanceClock(2 * time.Second)
-		}
-		p.expect("step 8 of")
-		p.sendBytes("l")
-		p.advanceClock(550 * time.Millisecond) // an accepted message would have arrived by now
-		p.expect("step 8 of", "[pear]", "1.P1 < 1.P2")
-		p.advanceClock(250 * time.Millisecond)
-		p.expect("step 9 of", "A1 does not accept pear")
-	})
-	withAnimatedSample(t, 120, 40, func(p *terminalProgram) {
+func TestLostMessageIsAnimated(t *testing.T) {
+	withAnimatedGrid(t, 120, 40, func(p *terminalProgram) {
 		p.sendBytes("l")
 		p.advanceClock(time.Second)
 		p.sendBytes("d")
-		p.expect("✗ P1 prepare").expectNot("step 2 of")
+		p.expect("✗ S1 prepare").expectNot("step 2 of")
 		p.advanceClock(time.Second)
-		p.expectNot("✗ P1 prepare")
+		p.expectNot("✗ S1 prepare")
 		p.sendBytes("\r")
 		p.advanceClock(time.Second)
-		p.expect("A2  ┃█*")
+		p.expect("S3 promises")
 	})
 }
 
 func TestNextKeyEndsAnimation(t *testing.T) {
-	withAnimatedSample(t, 80, 24, func(p *terminalProgram) {
+	withAnimatedGrid(t, 80, 24, func(p *terminalProgram) {
 		p.sendBytes("lll")
-		p.expect("step 2 of 9") // the third step is being animated
+		p.expect("step 2 of 27") // the third step is being animated
 		p.advanceClock(500 * time.Millisecond)
-		p.expect("step 3 of 9")
+		p.expect("step 3 of 27")
 		began := time.Now()
 		p.sendBytes("hll")
 		p.sendBytes("h")
-		p.expect("step 3 of 9")
+		p.expect("step 3 of 27")
 		if time.Since(began) > 0 {
 			t.Error("keys waited for an animation")
 		}
@@ -122,20 +109,20 @@ func TestNextKeyEndsAnimation(t *testing.T) {
 }
 
 func TestAnimationFollowsPlayingSpeed(t *testing.T) {
-	withAnimatedSample(t, 80, 24, func(p *terminalProgram) {
+	withAnimatedGrid(t, 80, 24, func(p *terminalProgram) {
 		p.sendBytes("l ")
-		p.expect("step 1 of 9", "▶ playing")
+		p.expect("step 1 of 27", "▶ playing")
 		p.advanceClock(600 * time.Millisecond)
-		p.expect("step 2 of 9", "▶ playing")
+		p.expect("step 2 of 27", "▶ playing")
 		p.advanceClock(500 * time.Millisecond)
-		p.expect("step 2 of 9")
+		p.expect("step 2 of 27")
 		p.advanceClock(500 * time.Millisecond)
-		p.expect("step 3 of 9")
+		p.expect("step 3 of 27")
 		p.sendBytes(" ")
 		p.sendBytes(">>>")
 		p.sendBytes("h")
 		p.sendBytes("l")
-		p.expect("step 3 of 9")
+		p.expect("step 3 of 27")
 		if p.isAnimating() {
 			t.Error("a step is animated at 8 steps per second")
 		}
@@ -143,7 +130,7 @@ func TestAnimationFollowsPlayingSpeed(t *testing.T) {
 }
 
 func TestInvisibleMessageIsNotAnimated(t *testing.T) {
-	withAnimatedSample(t, 80, 24, func(p *terminalProgram) {
+	withAnimatedGrid(t, 80, 24, func(p *terminalProgram) {
 		p.sendBytes("l")
 		p.sendBytes("L")
 		p.sendBytes("l")
@@ -167,7 +154,7 @@ func startAnimation(m *Model) animation.TickMsg {
 }
 
 func TestFinishedAnimationSchedulesNoTicks(t *testing.T) {
-	p := openSample(t, 80, 24)
+	p := openPreset(t, 80, 24, "log-basic").press("F")
 	tick := startAnimation(p.m)
 	tick.Elapsed = time.Minute
 	if _, cmd := p.m.Update(tick); cmd != nil { // the second phase

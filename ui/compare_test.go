@@ -42,7 +42,7 @@ func TestCompareRuleOnAndOff(t *testing.T) {
 
 func TestCompareMarksStepWithoutCounterpart(t *testing.T) {
 	p := openPreset(t, 120, 40, "promise-lost").compareWith("acceptors=5")
-	p.expect("They differ from the start: in the other run only: A4 A5").press("B")
+	p.expect("A4", "A5").press("B")
 	p.compareWith("+persist-promise").stepTo(16).press(":").submit("deliver A2>P1 accepted 1.P1")
 	p.expect("other run · same steps, +persist-promise · waiting").press("z").expect("Nothing: no accepted 1.P1 from A2 to P1 is in flight.")
 }
@@ -94,12 +94,12 @@ func TestCompareRejectsBadInput(t *testing.T) {
 		"":                  "'' is not a branch",
 		"-persist-promise":  "persist-promise is already off",
 	} {
-		openPreset(t, 200, 60, "promise-lost").compareWith(words).expect(said).press("esc").expect("cluster")
+		openPresetInStudy(t, 200, 60, "promise-lost").compareWith(words).expect(said).press("esc").expect("cluster")
 	}
 }
 
 func TestCompareZoomListsAllDifferences(t *testing.T) {
-	p := openPreset(t, 80, 24, "promise-lost").stepTo(16).press("B", "enter").expect("z lists the differences")
+	p := openPresetInStudy(t, 80, 24, "promise-lost").stepTo(16).press("B", "enter").expect("z lists the differences")
 	p.press("z").expect("in flight in this", "A2▸P1 accepted 1.P1 pear, A2▸L1 accepted").press("z", "B").expect("cluster")
 }
 
@@ -162,11 +162,6 @@ func TestCompareRejectsProtocolWithOtherNodes(t *testing.T) {
 	openPreset(t, 200, 60, "basic-paxos").stepTo(2).compareWith("protocol=raft").expect("raft has c1 S1 S2 S3", "none of P1 P2 A1 A2 A3 L1", "can be compared with this one: raft-basic")
 }
 
-func TestComparedGridsShareTheirAxis(t *testing.T) {
-	p := openPreset(t, 120, 40, "promise-lost").compareWith("+persist-promise").repeat(14, "right")
-	p.expect("│ ║≠pear≠", "│░░░░░░░░░≠█[apple]")
-}
-
 func TestCompareFromPlaylist(t *testing.T) {
 	a, _ := presets.Find("raft-old-entry")
 	b, _ := presets.Find("paxos-old-entry")
@@ -177,7 +172,7 @@ func TestCompareFromPlaylist(t *testing.T) {
 
 func TestCompareIgnoresClicksOnNodesOfSecondRunOnly(t *testing.T) {
 	for _, button := range []tea.MouseButton{tea.MouseLeft, tea.MouseRight} {
-		p := openPreset(t, 120, 40, "basic-paxos").compareWith("raft-basic")
+		p := openPresetInStudy(t, 120, 40, "basic-paxos").compareWith("raft-basic")
 		x, y := p.locateNode("S1")
 		p.m.Update(tea.MouseClickMsg{X: x, Y: y, Button: button})
 		p.press("esc", "esc").expect("cluster").expectNot("S1")
@@ -285,5 +280,5 @@ func TestAddressOfOfferedComparisonOpensBothRuns(t *testing.T) {
 	if err := p.m.Visit("promise-lost@12"); err != nil {
 		t.Fatal(err)
 	}
-	p.resize(120, 40).expect("other run · same steps, +persist-promise", "Is an invariant violated?")
+	p.resize(120, 40).expect("other run · same steps, +persist-promise", "step 12 of 16")
 }

@@ -27,7 +27,7 @@ func TestCopyScreenPictureAndDiagram(t *testing.T) {
 		t.Errorf("copied\n%s\nwant the screen\n%s", got, want)
 	}
 	p.expect("The screen was sent to the clipboard")
-	if got := p.copyToClipboard("picture"); strings.Contains(got, "properties") || !strings.Contains(got, "→ higher") {
+	if got := p.copyToClipboard("picture"); strings.Contains(got, "step 2") || !strings.Contains(got, "ACCEPTORS") {
 		t.Errorf("want only the picture, got\n%s", got)
 	}
 	if got := p.copyToClipboard("diagram"); !strings.Contains(got, "● propose pear") || strings.Contains(got, "\x1b") {
@@ -39,7 +39,7 @@ func TestCopyScreenPictureAndDiagram(t *testing.T) {
 	name := filepath.Join(t.TempDir(), "picture.txt")
 	p.press("Y").press("ctrl+u").submit("picture to " + name)
 	p.expect("The picture is in")
-	if text, err := os.ReadFile(name); err != nil || !strings.Contains(string(text), "→ higher") {
+	if text, err := os.ReadFile(name); err != nil || !strings.Contains(string(text), "ACCEPTORS") {
 		t.Errorf("file = %q, %v; want the picture", text, err)
 	}
 	p.press("Y").press("ctrl+u").submit("picture to " + name).expect("already exists").press("esc")

@@ -37,9 +37,8 @@ type program struct {
 	pending []tea.Cmd // the commands that wait has not run yet
 }
 
-// start starts the program in a window of w×h cells. Without a layout in the options it has all panes
-// and the state grid, which show the most as text; the tests of the network layout name it. It does not
-// hold at key moments, so that a test's waits are simulated time.
+// start starts the program in a window of w×h cells. It is as with --no-hold,
+// so that a test's waits are simulated time.
 func start(t *testing.T, w, h int, o Options) *program {
 	t.Helper()
 	o.NoHold = true
@@ -48,14 +47,9 @@ func start(t *testing.T, w, h int, o Options) *program {
 
 func startWithHolds(t *testing.T, w, h int, o Options) *program {
 	t.Helper()
-	withGrid := o.Layout == ""
-	o.Layout = cmp.Or(o.Layout, "study")
 	m, err := New(o)
 	if err != nil {
 		t.Fatal(err)
-	}
-	if withGrid {
-		m.app.runScreen.UseStateGrid()
 	}
 	return (&program{t, m, []tea.Cmd{m.Init()}}).resize(w, h)
 }
@@ -99,6 +93,17 @@ func (p *program) waitFor(text string) *program {
 // openSample opens testdata/lesson.synod, a short Paxos run with a question, without recording.
 func openSample(t *testing.T, w, h int) *program {
 	return openFile(t, w, h, "testdata/lesson.synod", Options{})
+}
+
+// openSampleInStudy is openSample with --layout study.
+func openSampleInStudy(t *testing.T, w, h int) *program {
+	return openFile(t, w, h, "testdata/lesson.synod", Options{Layout: "study"})
+}
+
+// openPresetInStudy is openPreset with --layout study.
+func openPresetInStudy(t *testing.T, w, h int, name string) *program {
+	t.Helper()
+	return openPresetWith(t, w, h, name, Options{Layout: "study"})
 }
 
 // openFile opens a script without recording.

@@ -40,9 +40,6 @@ func TestComparisonReachesFollowersWithItsQuestions(t *testing.T) {
 	p := startLecture(t, Options{Open: raft.Script, Name: raft.Name, Layout: "presenter", Beside: &Beside{Words: paxos.Name}})
 	p.press("esc")
 	followers := []*attendee{p.join("ann"), p.join("bob")}
-	for _, f := range followers {
-		f.press("F") // the network
-	}
 	intro := "Five servers, with an acceptor each."
 	followers[0].receive().expect("There are five servers.", intro)
 	if says := p.latestCard().Sides[1].Says; len(says) != 1 || !strings.HasPrefix(says[0], intro) {

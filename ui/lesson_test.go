@@ -132,7 +132,7 @@ func TestRecordingAtStepOrWithLabelsOpensInPanes(t *testing.T) {
 			s.Head.Config.Labels = "parliament"
 		}
 		o.Open, o.Name, o.NoRecord = s, "mine", true
-		start(t, 80, 24, o).expect("timeline", "step ").expectNot("Lesson L4 ·")
+		start(t, 80, 24, o).expect("step ").expectNot("Lesson L4 ·")
 	}
 }
 

@@ -14,7 +14,7 @@ import (
 
 // openThreeBranches opens a run in which b leaves a at step 8, and c leaves b at step 9.
 func openThreeBranches(t *testing.T, w, h int) *program {
-	p := openPreset(t, w, h, "promise-lost").stepTo(16)
+	p := openPresetInStudy(t, w, h, "promise-lost").stepTo(16)
 	for range 8 {
 		p.press("left")
 	}
@@ -30,7 +30,7 @@ func TestTreeListsAndVisitsBranches(t *testing.T) {
 	p.press("up", "up", "up").expect("> a  from").press("enter").expect("cluster", "step 16 of 16 · branch a")
 	p.press("T", "down", "B").expect("other run · branch b").press("z").expect("step 9: this run takes deliver P2▸A3 prepare 2.P2; the other run, deliver")
 	p.press("z", "esc").expect("cluster")
-	openPreset(t, 80, 24, "promise-lost").press("T").expect("branches · 1", "from the start, 0 steps").press("esc").expect("cluster")
+	openPresetInStudy(t, 80, 24, "promise-lost").press("T").expect("branches · 1", "from the start, 0 steps").press("esc").expect("cluster")
 }
 
 func TestTreeCountsHiddenBranches(t *testing.T) {
@@ -151,7 +151,7 @@ func (p *program) walkTree(random *rand.Rand, presses int) {
 func TestRandomWalksAgreeOnCurrentBranch(t *testing.T) {
 	for seed := range testenv.Pick(3, 12) {
 		random := rand.New(rand.NewPCG(uint64(seed), 5))
-		p := openPreset(t, 120, 40, "promise-lost").stepTo(5)
+		p := openPresetInStudy(t, 120, 40, "promise-lost").stepTo(5)
 		p.walkTree(random, 25)
 		s := p.press("g").session()
 		s.Finish()
@@ -159,11 +159,11 @@ func TestRandomWalksAgreeOnCurrentBranch(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		reopened := start(t, 120, 40, Options{Open: recording, NoRecord: true, At: run.AtEnd})
+		reopened := start(t, 120, 40, Options{Layout: "study", Open: recording, NoRecord: true, At: run.AtEnd})
 		if got, want := reopened.session().Time.CurrentBranch().Tip().ID(), s.Time.CurrentBranch().Tip().ID(); got != want {
 			t.Errorf("seed %d: reopened on the run to %s, want %s", seed, got, want)
 		}
 		reopened.walkTree(random, 8)
-		start(t, 120, 40, Options{Open: recording, NoRecord: true}).walkTree(random, 15)
+		start(t, 120, 40, Options{Layout: "study", Open: recording, NoRecord: true}).walkTree(random, 15)
 	}
 }

@@ -172,7 +172,7 @@ func TestQuestionFitsSmallestWindow(t *testing.T) {
 }
 
 func TestReopenedSolutionIsNotCountedAgain(t *testing.T) {
-	openLessonInPanes(t, 80, 24, "L1", Options{})
+	openLessonInPanes(t, 80, 24, "L1", Options{Layout: "study"})
 	l, _ := presets.FindLesson("L1")
 	text, _, _ := strings.Cut(l.Exercise().Print(), "mark begin\n")
 	text += "mark begin\n"
@@ -183,7 +183,7 @@ func TestReopenedSolutionIsNotCountedAgain(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	p := start(t, 80, 24, Options{Open: s, Name: "mine", At: run.AtEnd})
+	p := start(t, 80, 24, Options{Layout: "study", Open: s, Name: "mine", At: run.AtEnd})
 	p.expect("Reached in 4 steps", "7  N1 restarts").expectNot("enter: lesson L2")
 	if len(savedProgress(t).Lessons) != 0 {
 		t.Errorf("saved progress = %+v, want no solved lesson", savedProgress(t))

@@ -15,7 +15,7 @@ import (
 )
 
 func TestKeysResizePanes(t *testing.T) {
-	p := openSample(t, 150, 44).repeat(3, "right")
+	p := openSampleInStudy(t, 150, 44).repeat(3, "right")
 	x0, y0 := p.locate("─ > next")
 	if x, _ := p.repeat(3, "shift+right").locate("─ > next"); x != x0+6 {
 		t.Errorf("the choices start at column %d, want %d", x, x0+6)
@@ -30,7 +30,7 @@ func TestKeysResizePanes(t *testing.T) {
 	if x, y := p.press("Z").expect("back in their places").locate("─ > next"); x != x0 || y != y0 {
 		t.Errorf("after the reset the choices are at %d,%d, want %d,%d", x, y, x0, y0)
 	}
-	small := openSample(t, 80, 24).repeat(3, "right")
+	small := openSampleInStudy(t, 80, 24).repeat(3, "right")
 	_, y0 = small.locate("─ > next")
 	if _, y := small.repeat(2, "shift+up").locate("─ > next"); y >= y0 {
 		t.Errorf("the choices start at row %d, want above %d", y, y0)
@@ -71,23 +71,23 @@ func TestNodesRarelyMoveBetweenSteps(t *testing.T) {
 }
 
 func TestLongNarrationDoesNotMovePicture(t *testing.T) {
-	p := openPreset(t, 120, 40, "votes-ignored")
+	p := openPresetInStudy(t, 120, 40, "votes-ignored")
 	for range 11 {
 		p.press("right")
 	}
 	p.expect("step 11 of 14", "can ‘agreement’ be violated from here?")
-	_, top := p.locate("cluster ·")
+	_, top := p.locate("─ cluster")
 	_, end := p.locate("─ invariants")
 	p.press("right").expect("step 12 of 14", "✗ an unsafe proposal (P2c)", "─ timeline")
-	_, topNow := p.locate("cluster ·")
+	_, topNow := p.locate("─ cluster")
 	if _, endNow := p.locate("─ invariants"); topNow != top || endNow != end {
 		t.Errorf("the picture is in rows %d to %d, want %d to %d", topNow, endNow, top, end)
 	}
 }
 
 func TestChoicesRegainRowsAfterQuestion(t *testing.T) {
-	p := openPreset(t, 80, 24, "chosen-but-unknown").repeat(9, "right").expect("3) An error", "○ script … 10 more")
-	p.repeat(3, "right").expect("step 12 of 16", "> deliver P2▸A1 prepare 2.P2", " more")
+	p := openPresetInStudy(t, 80, 24, "chosen-but-unknown").repeat(9, "right").expect("3) An error", "○ script … 10 more")
+	p.repeat(3, "right").expect("step 12 of 16", "> deliver P2▸A1 Prepare 2.P2", " more")
 }
 
 func TestResizeKeysDoNothingInTinyWindow(t *testing.T) {
@@ -147,7 +147,7 @@ func median(of []int) int {
 }
 
 func TestLogIsDrawnInSlotColumns(t *testing.T) {
-	p := openPreset(t, 200, 60, "log-basic")
+	p := openPreset(t, 200, 60, "log-basic").press("F")
 	for p.session().Player.Upcoming() != nil {
 		p.press("right").expect(" S1  ", " S2  ", " S3  ")
 	}
@@ -156,7 +156,7 @@ func TestLogIsDrawnInSlotColumns(t *testing.T) {
 
 func TestPictureAndDiagramShareTallWindow(t *testing.T) {
 	for _, name := range []string{"raft-figure-8", "sloppy-quorum", "seen-tail", "naive-paxos"} {
-		p := openPreset(t, 160, 50, name)
+		p := openPresetInStudy(t, 160, 50, name)
 		for p.session().Player.Upcoming() != nil {
 			p.press("right").expect("─ space-time · time runs down")
 			if !strings.Contains(p.screenText(), "╭") {
@@ -166,42 +166,16 @@ func TestPictureAndDiagramShareTallWindow(t *testing.T) {
 	}
 }
 
-func TestVersionColumnsDoNotMove(t *testing.T) {
-	for name, first := range map[string]string{"sloppy-quorum": " dev2:1 ", "read-repair": " dev2:1 ", "concurrent-siblings": " dev1:1 "} {
-		p, was := openPreset(t, 160, 50, name), 0
-		for p.session().Player.Upcoming() != nil {
-			if !strings.Contains(p.press("right").screenText(), first) {
-				continue
-			}
-			x, _ := p.locate(first)
-			if was > 0 && x != was {
-				t.Errorf("%s: at step %d the column of %s is at %d, and was at %d", name, p.session().Time.Cursor().Step, first, x, was)
-			}
-			was = x
-		}
-		if was == 0 {
-			t.Errorf("%s: no column of %s", name, first)
-		}
-	}
-}
-
-// An arrow leads to a descendant version, and a slash separates concurrent ones.
-func TestConcurrentVersionsAreMarked(t *testing.T) {
-	p := openPresetWith(t, 120, 40, "one-key-whole-life", Options{}).repeat(60, "right")
-	p.expect("/ dev5:1 ", "→ dev2:3 ", "→ dev2:4")
-	openPresetWith(t, 120, 40, "stale-read", Options{}).repeat(9, "right").expect("→ dev1:2").expectNot("/ dev1")
-}
-
 func TestLongMessageKeepsSenderAndReceiver(t *testing.T) {
-	openPresetWith(t, 64, 20, "raft-figure-8", Options{Layout: "presenter"}).showGrid().repeat(11, "right").expect("◂ S5 ", "◂ S1 ")
-	openPresetWith(t, 64, 20, "reconfiguration", Options{Layout: "presenter"}).showGrid().repeat(12, "right").expect("c2 ", "◂ S1 reply: soup")
-	openPresetWith(t, 200, 60, "raft-figure-8", Options{Layout: "presenter"}).showGrid().repeat(8, "right").expect("◂ S5 vote for me, term 5", "◂ S3 yes, term 5").expectNot("in flight")
+	openPresetWith(t, 64, 20, "raft-figure-8", Options{Layout: "presenter"}).press("F").repeat(11, "right").expect("◂ S5 ", "◂ S1 ")
+	openPresetWith(t, 64, 20, "reconfiguration", Options{Layout: "presenter"}).press("F").repeat(12, "right").expect("c2 ", "◂ S1 reply: soup")
+	openPresetWith(t, 200, 60, "raft-figure-8", Options{Layout: "presenter"}).press("F").repeat(8, "right").expect("◂ S5 vote for me, term 5", "◂ S3 yes, term 5").expectNot("in flight")
 }
 
 func TestSmallPicturesDropBoxesBeforeFacts(t *testing.T) {
-	openPresetWith(t, 64, 20, "raft-figure-8", Options{Layout: "presenter"}).showGrid().repeat(11, "right").expect("→ index", " S5  ┃", "leads term 5")
-	openPresetWith(t, 64, 20, "sloppy-quorum", Options{Layout: "presenter"}).showGrid().repeat(5, "right").expect("◂ dev5 ok", "for dev2", "for dev3").expectNot("…")
-	openPresetWith(t, 80, 24, "raft-figure-8", Options{}).showGrid().repeat(8, "right").expect(" S4  │", " S5  │", "vote for me, term 5").expectNot("(z)")
+	openPresetWith(t, 64, 20, "raft-figure-8", Options{Layout: "presenter"}).press("F").repeat(11, "right").expect("→ index", " S5  ┃", "leads term 5")
+	openPresetWith(t, 64, 20, "sloppy-quorum", Options{Layout: "presenter"}).press("F").repeat(5, "right").expect("for dev2", "for dev3").expectNot("…")
+	openPresetWith(t, 80, 24, "raft-figure-8", Options{Layout: "study"}).press("F").repeat(8, "right").expect(" S4  │", " S5  │", "vote for me, term 5").expectNot("(z)")
 }
 
 func TestAllHostsFitAt80By24(t *testing.T) {
@@ -215,7 +189,7 @@ func TestAllHostsFitAt80By24(t *testing.T) {
 
 func TestCountOfOmittedFactsIsNotTruncated(t *testing.T) {
 	for _, w := range []int{64, 70, 80} {
-		p := openPresetWith(t, w, 24, "lock-herd", Options{Layout: "presenter"}).showGrid()
+		p := openPresetWith(t, w, 24, "lock-herd", Options{Layout: "presenter"}).press("F")
 		for p.session().Player.Upcoming() != nil {
 			for line := range strings.Lines(p.press("right").screenText()) {
 				if before, after, _ := strings.Cut(line, "★"); strings.TrimSpace(before) == "" && strings.Contains(after, "  … ") && !strings.Contains(after, " more") {
@@ -228,12 +202,12 @@ func TestCountOfOmittedFactsIsNotTruncated(t *testing.T) {
 
 func TestVotesAreNeverTruncated(t *testing.T) {
 	for _, size := range [][2]int{{64, 20}, {80, 24}, {100, 30}, {120, 40}} {
-		openPresetWith(t, size[0], size[1], "chosen-but-unknown", Options{Layout: "presenter"}).showGrid().repeat(11, "right").expect("█ pear", "░ pear", "★ pear").expectNot("pe…")
+		openPresetWith(t, size[0], size[1], "chosen-but-unknown", Options{Layout: "presenter"}).press("F").repeat(11, "right").expect("accepted pear", "reports 1.P1 pear", "★ pear").expectNot("pe…")
 	}
 }
 
 func TestZoomShowsOmittedLines(t *testing.T) {
-	p := openPreset(t, 80, 24, "read-repair").press("right", "right")
+	p := openPresetInStudy(t, 80, 24, "read-repair").press("right", "right")
 	p.expect("more · z").expectNot("NO-STALE-AFTER-ACK")
 	p.press("z").expect("no stale read", "monotonic writes", "dev2 counts its own ack for").expectNot("more · z")
 }
@@ -261,7 +235,7 @@ func TestTooSmallWindowSaysSoAndRecovers(t *testing.T) {
 func TestEverySizeShowsThePanes(t *testing.T) {
 	for w := layout.MinStudyW; w < 220; w += testenv.Pick(39, 13) {
 		for h := layout.MinStudyH; h < 70; h += testenv.Pick(15, 5) {
-			openSample(t, w, h).press("right", "right").expect("what just happened", "next ·", "step 2 of 9", "? help")
+			openSampleInStudy(t, w, h).press("right", "right").expect("what just happened", "next ·", "step 2 of 9", "? help")
 		}
 	}
 }

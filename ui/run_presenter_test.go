@@ -60,20 +60,20 @@ func TestPresenterShowsWholeNarrationWithoutFaintText(t *testing.T) {
 }
 
 func TestLayoutKeyCycles(t *testing.T) {
-	p := openSample(t, 80, 24).repeat(3, "right")
+	p := openSampleInStudy(t, 80, 24).repeat(3, "right")
 	p.expect("timeline").press("P").expectNot("timeline").expect("━━━━").press("P").expect("log").expectNot("timeline").press("P").expect("timeline")
-	openSample(t, 40, 10).press("P").expect("too small")
+	openSampleInStudy(t, 40, 10).press("P").expect("too small")
 }
 
 func TestCoverRevealsPartByPart(t *testing.T) {
-	p := openPresetWith(t, 80, 24, "chosen-but-unknown", Options{}).press("C").repeat(7, "right")
+	p := openPresetWith(t, 80, 24, "chosen-but-unknown", Options{Layout: "study"}).press("C").repeat(7, "right")
 	p.expect("What just happened, and why?", "Which properties", "if taken: what will happen?", "what does the observer know").expectNot("A2 accepts", "★ chosen", "Pear is chosen", "· chosen")
 	p.press("b").expect("A2 accepts pear in 1.P1.").expectNot("★ pear")
 	p.press("b").expect("★ pear").expectNot("✓ agreement")
 	p.press("b").expect("✓ agreement").expect("if taken: what")
 	p.press("b").expect("if taken: L1").press("b").expect("Nothing is covered here")
 	p.press("right").expect("What just happened, and why?")
-	p = openPresetWith(t, 120, 40, "chosen-but-unknown", Options{}).press("C").repeat(7, "right").expectNot("a7 chosen", "[chosen]")
+	p = openPresetWith(t, 120, 40, "chosen-but-unknown", Options{Layout: "study"}).press("C").repeat(7, "right").expectNot("a7 chosen", "[chosen]")
 	p.press("C").expect("Nothing is covered any more").expectNot("What just happened, and why?  ·")
 }
 
@@ -288,12 +288,6 @@ func TestOpenQuestionIsNotSpoiled(t *testing.T) {
 	if want := testenv.Pick(2, 100); asked < want {
 		t.Errorf("checked %d questions, want at least %d", asked, want)
 	}
-}
-
-// showGrid makes the picture the state grid, if it is not already.
-func (p *program) showGrid() *program {
-	p.m.app.runScreen.UseStateGrid()
-	return p.resize(p.m.app.Size())
 }
 
 func TestPresenterDrawsThePictureThatTheScriptChooses(t *testing.T) {

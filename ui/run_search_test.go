@@ -42,7 +42,7 @@ func TestFollowUpCounterexampleCanBeVisited(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	p := start(t, 160, 50, Options{Open: s, Name: "nearest", NoRecord: true})
+	p := start(t, 160, 50, Options{Layout: "study", Open: s, Name: "nearest", NoRecord: true})
 	for range 9 {
 		p.press("right")
 	}
@@ -63,7 +63,7 @@ func TestFollowUpCounterexampleCanBeVisited(t *testing.T) {
 }
 
 func TestCheckFindsCounterexample(t *testing.T) {
-	p := openPreset(t, 120, 40, "promise-lost").press("enter", "enter", "enter")
+	p := openPresetInStudy(t, 120, 40, "promise-lost").press("enter", "enter", "enter")
 	p.expect("w  can ‘agreement’ be violated from here?")
 	p.pressAndWait("w").expect("YES, counterexample in 13 steps: ", "enter: step through it")
 	p.press("enter").expect("steps through the run that the model checker found", "step 3 of 16").expectNot("walk it")
@@ -74,7 +74,7 @@ func TestCheckFindsCounterexample(t *testing.T) {
 }
 
 func TestCheckReportsNoViolation(t *testing.T) {
-	p := openPreset(t, 120, 40, "first-steps")
+	p := openPresetInStudy(t, 120, 40, "first-steps")
 	p.pressAndWait("w").expect("No: it holds in all ", "any loss, duplication, reordering")
 }
 
@@ -88,7 +88,7 @@ func TestStepCancelsSearch(t *testing.T) {
 }
 
 func TestReachabilityPrompt(t *testing.T) {
-	p := openPreset(t, 120, 40, "basic-paxos").press("W").typeText(`chosen() == "pear"`)
+	p := openPresetInStudy(t, 120, 40, "basic-paxos").press("W").typeText(`chosen() == "pear"`)
 	p.pressAndWait("enter").expect("YES, in 7 steps", "enter: step through it")
 	p.press("W").submit("chosn()").expect("unknown")
 }
@@ -99,7 +99,7 @@ func TestLivenessCounterexampleLoops(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	p := start(t, 120, 40, Options{Open: s, Name: "x", NoRecord: true}).press("D").typeText(`up("c1")and crashed("c1")`)
+	p := start(t, 120, 40, Options{Layout: "study", Open: s, Name: "x", NoRecord: true}).press("D").typeText(`up("c1")and crashed("c1")`)
 	p.pressAndWait("enter").expect("NO, counterexample: ", "enter: step through it")
 	p.press("enter")
 	for range 6 {
@@ -138,7 +138,7 @@ func TestWhyNamesPromisedBallot(t *testing.T) {
 }
 
 func TestSearchReportsWhatBlocksProgress(t *testing.T) {
-	p := openPreset(t, 120, 40, "basic-paxos")
+	p := openPresetInStudy(t, 120, 40, "basic-paxos")
 	for _, line := range []string{"call P1 propose pear", "crash A2", "crash A3"} {
 		p.press(":").submit(line)
 	}

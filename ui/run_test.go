@@ -16,9 +16,9 @@ import (
 )
 
 func TestStepsFollowTheScript(t *testing.T) {
-	p := openSample(t, 120, 40)
+	p := openSampleInStudy(t, 120, 40)
 	p.expect("a small lesson", "First, a ballot without rivals", "P1 wants pear", "step 0 of 9", "> call    P1 propose pear")
-	p.press("enter").expect("step 1 of 9", "> deliver P1▸A1 prepare 1.P1")
+	p.press("enter").expect("step 1 of 9", "> deliver P1▸A1 Prepare 1.P1")
 	p.press("right", "space").expect("step 3 of 9", "Two of three have the message.")
 	p.press("left").expect("step 2 of 9").expectNot("Two of three have the message.")
 	p.press("right").expect("step 3 of 9", "Two of three have the message.")
@@ -33,8 +33,8 @@ func TestQuestionBlocksUntilAnswered(t *testing.T) {
 }
 
 func TestHomeReturnsToScriptAfterOtherChoice(t *testing.T) {
-	p := openSample(t, 120, 40).press("enter", "enter")
-	p.press("down", "down").expect("> deliver A1▸P1 promise 1.P1").press("enter")
+	p := openSampleInStudy(t, 120, 40).press("enter", "enter")
+	p.press("down", "down").expect("> deliver A1▸P1 Promise 1.P1").press("enter")
 	p.expect("step 3", "off the script")
 	p.press("home").expect("step 2 of 9", "Back at the script").expectNot("off the script")
 	p.press("enter").expect("Two of three have the message.", "branch b")
@@ -50,16 +50,16 @@ func TestOtherChoiceAfterGoingBackBranches(t *testing.T) {
 }
 
 func TestFaultKeysActOnSelection(t *testing.T) {
-	p := openSample(t, 120, 40).press("right")
+	p := openSampleInStudy(t, 120, 40).press("right")
 	p.press("d").expect("The network loses Prepare 1.P1", "off the script")
 	p.press("left", "tab", "down", "down").expect("A1 · acceptor")
-	p.press("x").expect("▼ stopped").press("x").expectNot("▼ stopped")
+	p.press("x").expect("✗ down").press("x").expectNot("✗ down")
 	p.press("left").press("tab", "tab", "c").expect("c cut link P1–")
-	p.press("c").expect("cut off from P1", "so this is free play now").press("s").expect("Back at the script")
+	p.press("c").expect("is cut", "so this is free play now").press("s").expect("Back at the script")
 }
 
 func TestBlockedChoicesSayWhy(t *testing.T) {
-	p := openSample(t, 150, 44).press("enter", "s", "tab", "down", "down", "x").expect("▼ stopped")
+	p := openSampleInStudy(t, 150, 44).press("enter", "s", "tab", "down", "down", "x").expect("✗ down")
 	p.press("tab", "tab")
 	p.expect("> next", "blocked").expect("(A1 is down)").press("pgdown").press("enter").expect("Blocked: A1 is down")
 }
@@ -87,7 +87,7 @@ func TestFindGoesFromMatchToMatch(t *testing.T) {
 }
 
 func TestGuidedScriptOffersOneChoice(t *testing.T) {
-	p := openFile(t, 150, 44, "testdata/guided.synod", Options{})
+	p := openFile(t, 150, 44, "testdata/guided.synod", Options{Layout: "study"})
 	p.expect("next · 1 choice", "> call    P1 propose pear").expectNot("P2 propose")
 	p.press("x", "1").expect("A1 crashes", "The scenario does not include this fault").press("home")
 	p.press("enter").expect("Now you can lose a message", "next · 1 choice").press("d")
@@ -98,13 +98,13 @@ func TestGuidedScriptOffersOneChoice(t *testing.T) {
 }
 
 func TestCrashTargetsSelectedNodeOrSaysWhyNot(t *testing.T) {
-	p := openPreset(t, 120, 40, "chosen-but-unknown").press("right", "tab").pressUntil("down", "A2 · acceptor")
+	p := openPresetInStudy(t, 120, 40, "chosen-but-unknown").press("right", "tab").pressUntil("down", "A2 · acceptor")
 	p.press("right", "right", "x").expect("▼ down")
 	if at := p.session().Time.Cursor(); at.Choice.Line() != "crash A2" {
 		t.Errorf("x took %s, want crash A2", at.Choice.Line())
 	}
 	p.press("down", "x", "down", "x").expect("so this is free play now")
-	q := openLessonInPanes(t, 120, 40, "L1", Options{NoRecord: true}).press(")", "i", "i", "tab").pressUntil("down", "C1 · client")
+	q := openLessonInPanes(t, 120, 40, "L1", Options{Layout: "study", NoRecord: true}).press(")", "i", "i", "tab").pressUntil("down", "C1 · client")
 	q.press("x").expect("C1 is a client, and clients do not crash")
 }
 
@@ -115,17 +115,17 @@ func TestLostQuorumIsReported(t *testing.T) {
 }
 
 func TestWaitingForATimerIsAChoice(t *testing.T) {
-	p := openPreset(t, 200, 60, "fixed-pause").press("right").expect("wait    20")
+	p := openPresetInStudy(t, 200, 60, "fixed-pause").press("right").expect("wait    20")
 	for range 40 {
 		p.press("right")
 	}
-	p.expect("4 ballots without a decision")
+	p.expect("Four ballots, and no decision")
 	p.press(":").submit("wait 10").expect("All clocks advance by 10 ticks", "may fire now", "fire    P1 retry")
 }
 
 // "No stale read is violated" would read as its opposite.
 func TestViolationIsNamedPositively(t *testing.T) {
-	p := openPresetWith(t, 120, 40, "stale-read", Options{}).repeat(12, "right").press("right")
+	p := openPresetWith(t, 120, 40, "stale-read", Options{Layout: "study"}).repeat(12, "right").press("right")
 	p.expect("✗ a stale read since step", "✗ a stale read: ").expectNot("no stale read")
 	for _, preset := range samplePresets(t, 8) {
 		w, err := preset.Script.World(presets.Protocols())
@@ -251,7 +251,7 @@ func TestUntilStopsWhereExpressionHolds(t *testing.T) {
 
 func TestWatchedExpressionsAreShown(t *testing.T) {
 	for _, size := range [][2]int{{80, 24}, {120, 40}, {200, 60}} {
-		p := openSample(t, size[0], size[1])
+		p := openSampleInStudy(t, size[0], size[1])
 		p.press(":").submit("watch flight()").expect("= flight() = 0").expectNot("= 0 *")
 		p.press("right").expect("= flight() = 3 *").press("right").expect("= flight() = 3", "agreement")
 		p.press(":").submit(`watch field("A1", "promised")`).expect(`= field("A1", "promised") = "1.P1" *`)
@@ -278,7 +278,7 @@ func TestBreakpointsStopPlaying(t *testing.T) {
 }
 
 func TestSeekToStepsOfSelectedNode(t *testing.T) {
-	p := openSample(t, 120, 40).press("tab").pressUntil("down", "A3 · acceptor")
+	p := openSampleInStudy(t, 120, 40).press("tab").pressUntil("down", "A3 · acceptor")
 	p.press("}").expect("A question is open").press("2", "}").expect("A3 takes part (", "A3 · acceptor")
 	at := p.session().Time.Cursor()
 	p.press("right", "right").pressUntil("down", "A3 · acceptor").press("{")
@@ -289,7 +289,7 @@ func TestSeekToStepsOfSelectedNode(t *testing.T) {
 }
 
 func TestWatchesAndBreakpointsAreNotRecorded(t *testing.T) {
-	p := openSample(t, 120, 40).press("right")
+	p := openSampleInStudy(t, 120, 40).press("right")
 	want := p.session().Record.Text()
 	p.runCommands("watch flight()").expect("= flight() = 3")
 	p.runCommands("break node A1").expect("1. node A1")

@@ -22,7 +22,7 @@ import (
 )
 
 func TestRuleCardExplainsAndTogglesRule(t *testing.T) {
-	p := openPresetWith(t, 120, 40, "chosen-but-unknown", Options{}).repeat(6, "right")
+	p := openPresetWith(t, 120, 40, "chosen-but-unknown", Options{Layout: "study"}).repeat(6, "right")
 	p.expect("y: the rule").press("y").expect("Rule: ", "Paxos Made Simple §2.2", "With it off:", "> on", "changes step ")
 	p.press("esc").expect("timeline").expectNot("With it off:")
 	const id = "prepare-first"
@@ -43,7 +43,7 @@ func (p *program) selectRule(id string) *program {
 }
 
 func TestEnablingRuleRemovesViolation(t *testing.T) {
-	p := openPresetWith(t, 120, 40, "promise-lost", Options{}).repeat(60, "right")
+	p := openPresetWith(t, 120, 40, "promise-lost", Options{Layout: "study"}).repeat(60, "right")
 	p.expect("✗ agreement", "rule off: persist-promise").press("e").submit("+persist-promise")
 	p.expect("persist-promise is now on. This is a new run of the same steps.", "✓ agreement").expectNot("rule off:", "✗ agreement")
 	expectRecordingReplays(t, p.session())
@@ -96,7 +96,7 @@ func TestLongChangeHintIsTruncatedWithCount(t *testing.T) {
 }
 
 func TestChangePromptCompletesRules(t *testing.T) {
-	p := openPresetWith(t, 120, 40, "basic-paxos", Options{}).press("e", "-", "a", "d", "tab")
+	p := openPresetWith(t, 120, 40, "basic-paxos", Options{Layout: "study"}).press("e", "-", "a", "d", "tab")
 	p.expect("change -adopt-highest-vote").press("space", "n", "e", "t", "w", "tab").expect("network=bag")
 	p.press("esc").expect("timeline")
 }
@@ -135,17 +135,17 @@ func TestEveryRuleToggleGivesReplayableRun(t *testing.T) {
 func TestLabelsChangeOnlyTheDisplay(t *testing.T) {
 	p := openSample(t, 120, 40).press("right", "right")
 	before := p.session().Time.Cursor().World.Fingerprint()
-	p.expect("prepare 1.P1", "promise 1.P1").expectNot("NB")
-	p.press("t").expect("NB 1.P1", "LV 1.P1", "Names as in The Part-Time Parliament").expectNot("1b 1.P1")
+	p.expect("Prepare 1.P1", "Promise 1.P1").expectNot("NextBallot")
+	p.press("t").expect("NextBallot 1.P1", "LastVote 1.P1", "Names as in The Part-Time Parliament").expectNot("1b 1.P1")
 	if got := p.session().Time.Cursor().World.Fingerprint(); got != before {
 		t.Errorf("fingerprint with other labels = %x, want %x", got, before)
 	}
 	if log := p.session().Record.Text(); !strings.Contains(log, "deliver P1>A1 prepare") || strings.Contains(log, "labels") {
 		t.Errorf("want only canonical names in the recording's steps, got\n%s", log)
 	}
-	p.press("right").expect("LV 1.P1")
-	p.press("t").expect("p 1.P1", "p_ok")
-	p.press("R").repeat(2, "right").expect("p_ok").press("t").expect("promises", "Names as in the scenario.").expectNot("p_ok ")
+	p.press("right").expect("LastVote 1.P1")
+	p.press("t").expect("prepare_ok")
+	p.press("R").repeat(2, "right").expect("prepare_ok").press("t").expect("promises", "Names as in the scenario.").expectNot("prepare_ok ")
 	p.press(":").submit("labels parlament").expect("expected 'parliament'?")
 }
 
@@ -179,8 +179,8 @@ func TestCustomNodeNamesAreShownAndAccepted(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	p := start(t, 150, 44, Options{Open: s, NoRecord: true}).stepTo(14)
-	p.expect("─ db-eu-2 ", "db-eu-2 (A2) · acceptor", "db-eu-2 accepts pear in 1.P1", "a broken promise (P1a): db-eu-2 accepted pear", "deliver web-us▸db-eu-2 accept 2.web-us")
+	p := start(t, 150, 44, Options{Layout: "study", Open: s, NoRecord: true}).stepTo(14)
+	p.expect("─ db-eu-2 ", "db-eu-2 (A2) · acceptor", "db-eu-2 accepts pear in 1.P1", "a broken promise (P1a): db-eu-2 accepted pear", "deliver web-us▸db-eu-2 Accept 2.web-us")
 	p.press("V").expect("db-eu-1", "web-us").press("V")
 	p.press("s").runCommands("crash db-eu-1").expect("▼ down", "db-eu-1 crashes")
 	if log := p.session().Record.Text(); !strings.Contains(log, "\ncrash A1 ") || !strings.Contains(log, "A1: db-eu-1") {

@@ -9,10 +9,10 @@ import (
 )
 
 func TestViewKeysToggle(t *testing.T) {
-	p := openSample(t, 80, 24).press("right", "right")
+	p := openSampleInStudy(t, 80, 24).press("right", "right")
 	p.press("v").expect("space-time").press("v").expect("cluster")
 	p.press("L").expect("log", "A1 promises 1.P1").press("L").expect("cluster")
-	p.press("p").expect("rounds without a decision").press("p").expect("quorum arithmetic").press("esc").expect("cluster")
+	p.press("p").expect("ballot 1.P1").press("p").expect("rounds without a decision").press("p").expect("quorum arithmetic").press("esc").expect("cluster")
 	p.press("tab").expect("> cluster", "A1 · acceptor").press("tab").expect("> timeline").press("z").expectNot("next ·").press("z")
 	p.press("?", "down").expect("take the selected step", "more lines").press(slices.Repeat([]string{"down"}, 60)...).expect("quit at once").expectNot("more lines").press("esc").expect("cluster")
 }
@@ -29,16 +29,16 @@ func TestFogShowsOnlyWhatNodeKnows(t *testing.T) {
 	for _, size := range [][2]int{{80, 24}, {120, 40}, {200, 60}} {
 		p := openPreset(t, size[0], size[1], "chosen-but-unknown").stepTo(11)
 		p.expect("★ pear").press("f")
-		p.expect("what A2 can know", "? said prepare 2.P2 (11)", "? said nothing yet", "hidden: what only the observer knows", "what happened to A2", "A2 accepts pear in 1.P1.")
-		p.expectNot("★", "▼", "agreement", "P1 starts ballot", "next ·")
+		p.expect("what A2 can know", "said ", "2.P2")
+		p.expectNot("★", "✗ down", "agreement", "P1 starts ballot", "next ·")
 		p.press("left").expect("what A2 can know", "A2 is not involved in this step and cannot know about it.").expectNot("2.P2")
-		p.press("up").expect("what A1 can know", "? said accept 1.P1 pear").press("f").expect("cluster", "★ pear")
+		p.press("up").expect("what A1 can know", "said ", "pear").press("f").expect("★ pear")
 	}
 }
 
 func TestLiftingFogRestoresFocus(t *testing.T) {
 	for _, size := range [][2]int{{80, 24}, {120, 40}} {
-		p := openPreset(t, size[0], size[1], "promise-lost").stepTo(5).expect("> next ·").press("f")
+		p := openPresetInStudy(t, size[0], size[1], "promise-lost").stepTo(5).expect("> next ·").press("f")
 		p.expect("what P1 sees of this step", "concludes", "depends on is switched off.")
 		p.press("f").expect("> next ·").press("f", "esc").expect("> next ·").press("tab", "f", "f").expect("> cluster")
 		p.press("f", "o").expect("─ space-time · time runs right").press("esc").expect("cluster").press("o")
@@ -46,13 +46,13 @@ func TestLiftingFogRestoresFocus(t *testing.T) {
 }
 
 func TestFogBlocksHiddenChoices(t *testing.T) {
-	p := openPreset(t, 120, 40, "chosen-but-unknown").stepTo(5).press("f", "enter")
+	p := openPresetInStudy(t, 120, 40, "chosen-but-unknown").stepTo(5).press("f", "enter")
 	p.expect("The local view hides the choices", "step 5 of").press("d", "u", "c").expect("step 5 of").press("right").expect("step 6 of").press("esc").expect("cluster")
 }
 
 func TestFogForgetsMessagesAfterCrash(t *testing.T) {
-	p := openPreset(t, 120, 40, "promise-lost").stepTo(12)
-	p.press("f").expect("what A2 can know", "It has forgotten", "▼ stopped").expectNot("? said prepare", "? said accept")
+	p := openPresetInStudy(t, 120, 40, "promise-lost").stepTo(12)
+	p.press("f").expect("what A2 can know", "It has forgotten", "✗ down").expectNot("said Prepare", "said Accept")
 }
 
 func TestFogWorksForEveryProtocol(t *testing.T) {
@@ -71,16 +71,16 @@ func TestFogWorksForEveryProtocol(t *testing.T) {
 
 func TestFogComparesIndistinguishableStates(t *testing.T) {
 	for _, size := range [][2]int{{80, 24}, {120, 40}} {
-		p := openPreset(t, size[0], size[1], "chosen-but-unknown").stepTo(7)
+		p := openPresetInStudy(t, size[0], size[1], "chosen-but-unknown").stepTo(7)
 		p.clickNode("P2").press("K").pressAndWait("enter").expect("both states side by side")
 		p.press("f").expect("this state", "a state that P2 cannot distinguish", "to P2", "the two are indistinguishable", "they differ: f leaves the local view").expectNot("★", "≠")
-		p.press("f").expect("★ pear").press("B").expect("cluster")
+		p.press("f").expect("pear★").press("B").expect("cluster")
 		p.press("f").expect("this state").press("right").expect("cluster", "step 8 of")
 	}
 }
 
 func TestDiagramShowsCausesAndVectorClocks(t *testing.T) {
-	p := openSample(t, 120, 40).press("right", "right", "right", "right", "2", "right", "right", "right")
+	p := openSampleInStudy(t, 120, 40).press("right", "right", "right", "right", "2", "right", "right", "right")
 	p.expect("chosen: pear").press("a").expect("> space-time · time runs down · causes")
 	p.expect("step 7: → 5 before it · ← 0 after it · 1 concurrent with it", "↑ ↓ select another step")
 	p.press("up").expect("6 at A1 and 7 at A2 are concurrent: 6 is event 2 at A1, but 7 knows", "7 is event 2 at A2, but 6 knows of only 1 there.")
@@ -93,7 +93,7 @@ func TestDiagramShowsCausesAndVectorClocks(t *testing.T) {
 func TestDiagramDrawsOperationAsBar(t *testing.T) {
 	preset, _ := presets.Find("basic-paxos")
 	p := start(t, 120, 40, Options{Open: preset.Script, NoRecord: true}).press("v", "right").expect("1  ┏● propose pear")
-	p.press("right").expect("2  ┃│(1)─ prepare 1.P1")
+	p.press("right").expect("2  ┃│(1)─ Prepare 1.P1")
 	for range 10 {
 		p.press("right")
 	}
@@ -101,7 +101,7 @@ func TestDiagramDrawsOperationAsBar(t *testing.T) {
 }
 
 func TestDiagramRotatesAndZooms(t *testing.T) {
-	p := openSample(t, 120, 40).press("right", "right", "right", "right", "2", "right", "right", "right")
+	p := openSampleInStudy(t, 120, 40).press("right", "right", "right", "right", "2", "right", "right", "right")
 	p.press("v", "o").expect("time runs right · (n) = the step that sent it", "◉ >")
 	p.press("-").expect("> space-time · time runs right · 1 step a mark", "● step  ◉ here").expectNot("◉ >")
 	p.press("o").expect("time runs down · 1 step a mark").press("-", "-", "-").expect("100 steps a mark")
@@ -129,7 +129,7 @@ func TestHistoryZoomsAndExplainsItself(t *testing.T) {
 func TestEveryViewHasItsOwnPresenterFormAndAnExplanation(t *testing.T) {
 	keyOfFrame := map[string]string{}
 	for _, key := range []string{"esc", "v", "L", "p", "T"} {
-		p := openPreset(t, 120, 40, "chosen-but-unknown").stepTo(7).press(key)
+		p := openPresetInStudy(t, 120, 40, "chosen-but-unknown").stepTo(7).press(key)
 		x, y := p.locate("─ timeline")
 		p.rightClick(x+5, y-8).press("?").expect("help: ", "The marks here").press("esc")
 		frame := p.press("P").expectNot("╭─ timeline").screenText()

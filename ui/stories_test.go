@@ -13,7 +13,7 @@ import (
 
 // Each test in this file is a whole session, from the first key to the last.
 func TestStoryFirstFiveMinutes(t *testing.T) {
-	p := start(t, 80, 24, Options{NoRecord: true, First: true}).expect("> Play").press("down", "down", "down", "enter").expect("> first-steps")
+	p := start(t, 80, 24, Options{Layout: "study", NoRecord: true, First: true}).expect("> Play").press("down", "down", "down", "enter").expect("> first-steps")
 	p.press("enter").expect("First steps", "step 0 of 11", "next · 1 choice")
 	for p.session().Player.Upcoming() != nil {
 		if q := p.session().Question(); q != nil {
@@ -23,24 +23,24 @@ func TestStoryFirstFiveMinutes(t *testing.T) {
 	}
 	p.expect("✓ agreement", "The script ends here. space lets the cluster run on")
 	p.press("left", "left", "left").press("s").expect("Free play").press("d").expect("The network loses")
-	p.press("tab", "x").expect("crashes", "▼ stopped").press("home").expect("Back at the script")
+	p.press("tab", "x").expect("crashes", "A3 down").press("home").expect("Back at the script")
 	p.press("q").expect("> first-steps")
 }
 
 func TestStoryBackoffEndsLivelock(t *testing.T) {
-	p := openPreset(t, 120, 40, "duelling-proposers").stepTo(12).expect("P2 has promises for 1.P2 from a quorum")
+	p := openPresetInStudy(t, 120, 40, "duelling-proposers").stepTo(12).expect("P2 has promises for 1.P2 from a quorum")
 	p.press("home")
 	for p.session().Time.Cursor().Name != "duel" {
 		p.press("right")
 	}
-	p.expect("4 ballots without a decision", "· agreement").expectNot("★ chosen")
+	p.expect("promised 2.P2", "· agreement").expectNot("★ chosen")
 	p.press("e").submit("backoff=aimd").expect("backoff is now aimd, not none. This is a new run of the same steps", "Left out, since it is not possible here:")
 	p.press("G").expect("★ apple").repeat(9, "down").expectNot("fire    P1 retry").expect("wait    ")
 	p.runCommands(`until learnt("L1") != ""`).expect(`learnt("L1") != "" holds here`, "★ apple")
 }
 
 func TestStoryLostPromiseBreaksAgreement(t *testing.T) {
-	p := openPreset(t, 80, 24, "promise-lost").expect("rule off: persist-promise")
+	p := openPresetInStudy(t, 80, 24, "promise-lost").expect("rule off: persist-promise")
 	for p.session().Time.Cursor().Step < 12 { // playing pauses at each chapter
 		p.playUntilPaused()
 	}
@@ -60,23 +60,23 @@ func TestStoryLostPromiseBreaksAgreement(t *testing.T) {
 }
 
 func TestStoryNameAndCompareBranches(t *testing.T) {
-	p := openPreset(t, 80, 24, "promise-lost").stepTo(16)
+	p := openPresetInStudy(t, 80, 24, "promise-lost").stepTo(16)
 	p.press("m").submit("two-chosen").repeat(5, "left")
 	p.press("s").runCommands("deliver P1>A3 prepare").press("m").submit("no-crash")
 	p.press("T").expect("named two-chosen", "named no-crash", "✗ agreement violated at step 16")
 	p.press("up", "enter").expect("branch a").compareWith("no-crash")
-	p.expect("other run · branch b", "Is an invariant violated?").press("z").expect("step 12: this run takes crash A2", "✗ violated in this run only: agreement")
+	p.expect("other run · branch b", "✗ Agreement violated").press("z").expect("step 12: this run takes crash A2", "✗ violated in this run only: agreement")
 	p.repeat(5, "left").expect("step 11 of", "No difference so far", "the two states are the same")
 	p.press("B").runCommands("back no-crash").expect("branch b")
 }
 
 func TestStoryPartitionCreatesSiblings(t *testing.T) {
-	p := openPreset(t, 120, 40, "concurrent-siblings").press("s")
-	p.runCommands("partition dev1 c1 | dev2 dev3 c2").expect("╳ cut: dev1 c1 │ dev2 dev3 c2")
+	p := openPresetInStudy(t, 120, 40, "concurrent-siblings").press("s")
+	p.runCommands("partition dev1 c1 | dev2 dev3 c2").expect("partitioned into dev1 c1 | dev2 dev3 c2")
 	p.runCommands("call c1 put lunch soup", "call c2 put lunch pasta via dev2")
 	p.takeChoice("deliver c1>dev1").takeChoice("deliver c2>dev2").takeChoice("deliver dev2>dev3 put").takeChoice("deliver dev3>dev2").takeChoice("deliver dev2>c2").expect("c2's put(lunch, pasta) via dev2 returns ok")
 	p.repeat(2, "pgdown").expect("blocked: the link dev2>dev1 is cut")
-	p.runCommands("heal").expectNot("╳ cut: dev1 c1", "blocked").takeChoice("deliver dev1>dev3 put").expect("siblings", "pasta", "soup")
+	p.runCommands("heal").expectNot("blocked").takeChoice("deliver dev1>dev3 put").expect("siblings", "pasta", "soup")
 	p.runCommands("call c2 get lunch via dev3").takeChoice("deliver c2>dev3").takeChoice("deliver dev3>dev1 get").takeChoice("deliver dev1>dev3").takeChoice("deliver dev3>c2")
 	p.expect("c2's get of lunch returns pasta and soup").runCommands("call c2 put lunch stew via dev3").takeChoice("deliver c2>dev3").expect("stew")
 	p.takeChoice("deliver dev3>dev1 put c2.3").takeChoice("deliver dev3>dev2 put c2.3").takeChoice("deliver dev1>dev2 put").takeChoice("deliver dev2>dev1 put")
@@ -89,7 +89,7 @@ func TestStoryPartitionCreatesSiblings(t *testing.T) {
 }
 
 func TestStoryPredictFiveReplies(t *testing.T) {
-	p := openPresetWith(t, 80, 24, "chosen-but-unknown", Options{}).repeat(10, "right").press("Q").expect("Predict each step")
+	p := openPresetWith(t, 80, 24, "chosen-but-unknown", Options{Layout: "study"}).repeat(10, "right").press("Q").expect("Predict each step")
 	p.expect("if taken: → asks what will happen.").expectNot("if taken: A2 promises")
 	p.press("right").expect("What will A2 do?", "A2 promises 2.P2 to P2, and reports its vote: pear in 1.P1.", "step 10 of")
 	p.press(p.answerKey()).expect("11 A2 promises 2.P2 to P2", "✓ Right; predicted 1 of 1", "2.P2 is higher than its last promise")
@@ -108,7 +108,7 @@ func TestStoryPredictFiveReplies(t *testing.T) {
 // After one choice is made impossible, the replay says where and why.
 func TestStorySaveAndEditRecording(t *testing.T) {
 	t.Chdir(t.TempDir())
-	p := openPreset(t, 80, 24, "duelling-proposers").stepTo(8).press("s", "tab", "x").expect("A2 crashes")
+	p := openPresetInStudy(t, 80, 24, "duelling-proposers").stepTo(8).press("s", "tab", "x").expect("A2 crashes")
 	p.repeat(5, "left").expect("step 4 of 9").press("tab", "tab").press("down", "down", "enter").expect("branch b")
 	p.press("r", "ctrl+u").submit("mine.synod").expect("Saved. To watch it: synod replay mine.synod")
 	src, err := os.ReadFile("mine.synod")
@@ -164,18 +164,18 @@ func TestStoryLectureWithClicker(t *testing.T) {
 }
 
 func TestStoryWhatOneNodeCannotKnow(t *testing.T) {
-	p := openPreset(t, 80, 24, "chosen-but-unknown").stepTo(7).expect("★ chosen: pear").press("tab").pressUntil("down", "P2 · proposer")
+	p := openPresetInStudy(t, 80, 24, "chosen-but-unknown").stepTo(7).expect("★ chosen: pear").press("tab").pressUntil("down", "P2 · proposer")
 	p.press("f").expect("what P2 can know", "said nothing yet").expectNot("★").press("f")
 	p.pressUntil("down", "P2 · proposer").press("K").pressAndWait("enter").expect("both states side by side").press("f")
-	p.expect("this state", "a state that P2 cannot distinguish").expectNot("★", "≠").press("f").expect("★ pear")
+	p.expect("this state", "a state that P2 cannot distinguish").expectNot("★", "≠").press("f").expect("pear★")
 	p.press("B").expect("cluster")
 }
 
 func TestStoryFindAndCompareCounterexample(t *testing.T) {
-	p := openPreset(t, 120, 40, "promise-lost").stepTo(3).expect("w  can ‘agreement’ be violated from here?")
+	p := openPresetInStudy(t, 120, 40, "promise-lost").stepTo(3).expect("w  can ‘agreement’ be violated from here?")
 	p.pressAndWait("w").expect("YES, counterexample in 13 steps: ", "enter: step through it").press("enter").expect("steps through the run that the model checker found")
 	p.repeat(13, "right").expect("✗ agreement: pear is chosen").compareWith("+persist-promise")
-	p.expect("same steps, +persist-promise", "Is an invariant violated?").press("z").expect("✗ violated in this run only: agreement").press("z", "B")
+	p.expect("same steps, +persist-promise", "✗ Agreement violated").press("z").expect("✗ violated in this run only: agreement").press("z", "B")
 	p.press("Y", "ctrl+u").submit("diagram to " + filepath.Join(t.TempDir(), "notes.txt")).expect("The diagram is in")
 }
 

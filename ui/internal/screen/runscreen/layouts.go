@@ -27,10 +27,6 @@ func (s *Screen) ShowsHistory() bool { return s.plan.shows == historyPicture }
 // ChosenHistory returns the name of the history that the user has chosen, or "".
 func (s *Screen) ChosenHistory() string { return s.history }
 
-// UseStateGrid selects the state grid, also for a protocol with a history. Users see it there only among
-// panes that leave no room for the network; tests use it at every size, because it shows the most as text.
-func (s *Screen) UseStateGrid() { s.picture, s.noHistory = gridPicture, true }
-
 // PaneRects returns where the choices and the state grid are among the usual panes. A rectangle is empty
 // if that pane is not shown.
 func (s *Screen) PaneRects() (choices, picture canvas.Rect) {

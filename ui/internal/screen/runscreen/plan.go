@@ -25,7 +25,6 @@ type viewChoices struct {
 	panel      int         // the protocol panel that panelView shows
 	picture    pictureKind // with noPicture, the script chooses
 	history    string      // which of the protocol's histories the grid is; with "", the script or the run chooses
-	noHistory  bool        // the grid is the state grid for every protocol; see UseStateGrid
 	zoomed     bool
 	offsets    layout.Offsets
 	captions   captionMode
@@ -124,7 +123,7 @@ func decide(in *situation) *plan {
 func decideMode(in *situation) *plan {
 	r := in.run
 	p := &plan{viewChoices: in.viewChoices, form: in.chooseForm(in.w, in.h), grid: in.prefersGrid(r), reserve: r.Stable.Narration, banner: in.banner, viewed: in.viewed}
-	p.inFog, p.hasHistory = hidesObserver(p.mode), r.Histories() != nil && !p.noHistory
+	p.inFog, p.hasHistory = hidesObserver(p.mode), r.Histories() != nil
 	p.following = in.banner.ofChallenge && !r.Browsing && r.Asked == nil
 	p.nodeCursor = p.form != networkForm && (r.NodePinned || r.View.Focus == pane.OnCluster)
 	p.movableBorders = p.form == panesForm && p.mode == nil && !p.zoomed
@@ -231,7 +230,7 @@ func (c *viewChoices) cyclePanels(r *runview.Run) bool {
 func (c *viewChoices) nextHistory(r *runview.Run) string {
 	names := r.Histories()
 	switch {
-	case c.mainView == panelView, c.noHistory:
+	case c.mainView == panelView:
 		return ""
 	case c.history != "":
 		names = names[1+slices.Index(names, c.history):]

@@ -38,7 +38,6 @@ func TestPlanFollowsFromChoicesAndWindow(t *testing.T) {
 	}{
 		{"default", 80, 24, layout.Network, asItIs, networkForm, networkPicture},
 		{"grid", 80, 24, layout.Network, func(in *situation) { in.picture = gridPicture }, networkForm, historyPicture},
-		{"state grid", 80, 24, layout.Network, func(in *situation) { in.picture, in.noHistory = gridPicture, true }, networkForm, gridPicture},
 		{"diagram", 80, 24, layout.Network, func(in *situation) { in.mainView = diagramView }, networkForm, noPicture},
 		{"panes opened", 160, 50, layout.Network, func(in *situation) { in.panesOpen = true }, panesForm, networkPicture},
 		{"no room for cards", 80, 20, layout.Study, asItIs, panesForm, gridPicture},
