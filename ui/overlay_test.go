@@ -105,7 +105,7 @@ func TestEveryPaletteCommandRuns(t *testing.T) {
 }
 
 func TestPaletteFindsCommandsBySynonym(t *testing.T) {
-	for words, name := range map[string]string{"kill": "crash/restart", "undo": "back", "lose message": "drop", "bad network": "drop", "partition": "cut/heal", "save": "record", "quit": "quit", "why": "rule", "bug": "check"} {
+	for words, name := range map[string]string{"kill": "crash/restart", "undo": "take back", "lose message": "drop", "bad network": "drop", "partition": "cut/heal", "save": "record", "quit": "quit", "why": "rule", "bug": "check"} {
 		if fits := overlay.FilterCommands(openPreset(t, 80, 24, "basic-paxos").m.app.paletteCommands(), words); len(fits) == 0 || fits[0].Name != name {
 			t.Errorf("%q finds %v, want %s first", words, fits[:min(3, len(fits))], name)
 		}

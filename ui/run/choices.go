@@ -124,6 +124,16 @@ func (s *Session) Choose(c engine.Choice) string { return s.Take(c).Text }
 // Take takes choice c at the cursor. If c is the script's next choice, the script advances; any
 // other choice leaves the script. In simulated time, it is taken at the present moment.
 func (s *Session) Take(c engine.Choice) action.Result {
+	before, intervenes := s.Time.Cursor(), s.isIntervention(c)
+	result := s.takeChoice(c)
+	if at := s.Time.Cursor(); intervenes && at != before && !s.scripted[at] {
+		s.interventions[at] = true
+	}
+	return result
+}
+
+// takeChoice is Take for a choice that need not be the user's.
+func (s *Session) takeChoice(c engine.Choice) action.Result {
 	c, err := s.Time.Cursor().World.Resolve(c)
 	if err != nil {
 		return action.Report(err.Error())

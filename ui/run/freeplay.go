@@ -144,6 +144,7 @@ func (s *Session) takeScheduled() (msg string, ok bool) {
 		return msgNothing, false
 	}
 	msg, ok = s.takeStep(e.Choice, e.Timing)
+	s.Time.EndAtCursor() // if the step was taken before, its branch may lead to an undone fault
 	if ok && msg == "" {
 		msg = s.issueQueued()
 	}

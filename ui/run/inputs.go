@@ -26,6 +26,9 @@ func (s *Session) RepeatInputs(from *Session) (repeated, impossible int) {
 		case !from.isInput(p):
 		case s.repeatInput(p.Choice):
 			repeated++
+			if !from.interventions[p] && s.Time.Cursor().Choice == p.Choice {
+				delete(s.interventions, s.Time.Cursor()) // an automatic client made this request
+			}
 		default:
 			impossible++
 		}

@@ -62,7 +62,7 @@ func (s *Session) followScript() action.Result {
 // playEntry plays and records one script entry. It returns msg if that is set, so that the first
 // problem wins, and otherwise the entry's error or notice.
 func (s *Session) playEntry(msg string) string {
-	event, ok := s.Player.Next()
+	event, ok := s.playNextEntry()
 	if !ok {
 		return msg
 	}
@@ -140,7 +140,7 @@ func (s *Session) takeDefaultStep(since *timeline.Point, m engine.Menu) (action.
 			return action.Report(msgNothing), false
 		}
 	}
-	return s.Take(c), true
+	return s.takeChoice(c), true
 }
 
 // PlayOn is like Autoplay, but returns only the text of the result.

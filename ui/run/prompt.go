@@ -30,6 +30,9 @@ func (s *Session) execLine(line string) (msg, problem string) {
 	if rest, asked := strings.CutPrefix(line+" ", "why "); asked {
 		return s.cmdWhy(strings.TrimSpace(rest))
 	}
+	if line == "undo" {
+		return s.Undo(), ""
+	}
 	if name, asked := strings.CutPrefix(line, "labels "); asked {
 		return s.Relabel(strings.TrimSpace(name))
 	}

@@ -201,6 +201,10 @@ func (s *Session) retakeEntry(e *script.Entry) bool {
 			s.Record.addEntry(*e)
 			s.applyAnswer(q, e.N)
 		}
+	case script.Comment:
+		if recfile.IsUndo(*e) {
+			s.recordUndo()
+		}
 	case script.Mark:
 		if s.Time.Find(e.Text) == nil {
 			s.cmdMark(e.Text)
@@ -218,5 +222,8 @@ func (s *Session) retakeStep(e *script.Entry) {
 	}
 	s.Sim.Adopt(timing)
 	s.Time.EnableEviction()
-	s.takeStep(e.Choice, timing)
+	isFault := s.isRecordedFault(e)
+	if _, taken := s.takeStep(e.Choice, timing); taken && isFault && !s.scripted[s.Time.Cursor()] {
+		s.interventions[s.Time.Cursor()] = true
+	}
 }

@@ -60,6 +60,7 @@ type Session struct {
 	challenge     *challenge // nil if there is none
 	slowdown      slowdown
 	forced        map[*timeline.Point]bool // the steps that the user has taken in simulated time
+	interventions map[*timeline.Point]bool // the faults and requests of the user
 	stager        stager
 	trim          trimRange
 	trimPoint     *timeline.Point // see TrimPoint
@@ -89,23 +90,24 @@ func newSession(s *script.Script, w *engine.World) *Session {
 	notes := map[*timeline.Point][]*script.Entry{}
 	return &Session{
 		Script: player.Script(), Player: player, Time: player.Timeline(), Sim: sim.New(player.Timeline()),
-		Moments:     moments.NewIndex(notes),
-		notes:       notes,
-		scripted:    map[*timeline.Point]bool{player.At(): true},
-		shown:       map[string]*script.Entry{},
-		forced:      map[*timeline.Point]bool{},
-		revisited:   map[*timeline.Point]bool{},
-		lastVisited: map[*timeline.Branch]*timeline.Point{},
-		loops:       map[*timeline.Point]*timeline.Point{},
-		Answers:     map[*script.Entry]int{},
-		Tried:       map[*script.Entry]int{},
-		Passed:      map[*script.Entry]bool{},
-		titles:      map[*timeline.Point][]string{},
-		Trials:      map[*script.Entry]string{},
-		Record:      &Recording{},
-		follows:     true,
-		exercise:    exercise{paths: map[*timeline.Point]*goalPath{}, cancel: func() {}, compiled: map[string]*script.Expr{}},
-		trim:        initialTrim(&s.Head),
+		Moments:       moments.NewIndex(notes),
+		notes:         notes,
+		scripted:      map[*timeline.Point]bool{player.At(): true},
+		shown:         map[string]*script.Entry{},
+		forced:        map[*timeline.Point]bool{},
+		interventions: map[*timeline.Point]bool{},
+		revisited:     map[*timeline.Point]bool{},
+		lastVisited:   map[*timeline.Branch]*timeline.Point{},
+		loops:         map[*timeline.Point]*timeline.Point{},
+		Answers:       map[*script.Entry]int{},
+		Tried:         map[*script.Entry]int{},
+		Passed:        map[*script.Entry]bool{},
+		titles:        map[*timeline.Point][]string{},
+		Trials:        map[*script.Entry]string{},
+		Record:        &Recording{},
+		follows:       true,
+		exercise:      exercise{paths: map[*timeline.Point]*goalPath{}, cancel: func() {}, compiled: map[string]*script.Expr{}},
+		trim:          initialTrim(&s.Head),
 	}
 }
 

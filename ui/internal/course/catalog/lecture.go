@@ -108,6 +108,7 @@ func playOut(protocol string, c *playbook.Challenge, protocols engine.Registry) 
 		return Scene{}, err
 	}
 	source.File, source.Head.Begin = "", r.begin
+	source.Head.Encoding = 0 // it is no recording: its faults belong to the script
 	source.Entries = insertNarration(source.Entries, r.narrate(demonstration))
 	return Scene{Script: source, Demonstration: demonstration}, nil
 }

@@ -25,6 +25,7 @@ type point struct {
 	arrival      script.Entry // the step that leads here
 	branch, step int
 	visits       []*visit
+	undone       int // the number of children when the user last returned here with an undo
 }
 
 func (p *point) id() string { return timeline.BranchName(p.branch) + strconv.Itoa(p.step) }
@@ -81,6 +82,8 @@ func (o *outline) add(e script.Entry) {
 		return
 	case e.Kind == script.Choose:
 		o.moveTo(o.childOf(at, e))
+	case IsUndo(e):
+		at.undone = len(at.children)
 	case e.Kind == script.Mark:
 		o.byName[e.Text] = at
 	case e.Kind == script.Back && o.byName[e.Text] != nil:
@@ -162,8 +165,8 @@ func (p *point) tipToward(last *point) *point {
 	if p.leadsTo(last) {
 		p = last
 	}
-	for len(p.children) > 0 {
-		p = p.children[0]
+	for len(p.children) > p.undone {
+		p = p.children[p.undone]
 	}
 	return p
 }

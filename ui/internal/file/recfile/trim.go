@@ -21,7 +21,7 @@ func TrimmedSteps(h *script.Head, steps int) (begin, end int, err error) {
 	if begin == end && h.End == 0 && h.Encoding == 0 {
 		begin--
 	}
-	if begin >= end {
+	if begin >= end && IsTrimmed(h) {
 		return 0, 0, fmt.Errorf("the trim is empty: it starts after step %d, and the run ends at step %d; set an earlier start", begin, end)
 	}
 	return begin, end, nil
@@ -39,7 +39,7 @@ func Cut(played *script.Script, events []script.Event, line []*timeline.Point, b
 		isRepeated := e.Kind == script.Choose && byStep[step] != nil
 		isEndMark := e.Kind == script.Comment && e.Text == script.End().Text
 		isNeeded := e.Kind == script.Choose || e.Kind == script.Mark || e.Kind == script.Unlock
-		if e.Kind != script.Back && !isRepeated && !isEndMark && (isNeeded || step >= begin) {
+		if e.Kind != script.Back && !isRepeated && !isEndMark && !IsUndo(*e) && (isNeeded || step >= begin) {
 			byStep[step] = append(byStep[step], *e)
 		}
 	}

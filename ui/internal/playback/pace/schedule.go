@@ -48,7 +48,7 @@ func NewSchedule(s *script.Script, start *engine.World, first, last int) *Schedu
 // ScheduleOf returns the schedule of the trimmed part of a script, as exports show it. It fails if that
 // part is empty.
 func ScheduleOf(s *script.Script, start *engine.World) (*Schedule, error) {
-	if !recfile.IsTrimmed(&s.Head) {
+	if !recfile.ShowsOneLine(s) {
 		return NewSchedule(s, start, 0, ToEnd), nil
 	}
 	player := script.NewPlayer(s, start)

@@ -32,6 +32,18 @@ func (s *Screen) isTreeFocused() bool {
 	return s.mainView == treeView && s.run.View.Focus == pane.OnLog
 }
 
+// undo takes back the user's last fault or request. A cluster that was running runs on, but a script
+// waits for the user.
+func (s *Screen) undo() tea.Cmd {
+	before := s.run.Time.Cursor()
+	status := s.run.Undo()
+	if s.run.Time.Cursor() != before && (s.run.IsReplaying() || !s.run.Timed()) {
+		return s.Notify(status)
+	}
+	s.run.Pace.Release()
+	return s.keepPlaying(status)
+}
+
 // promptPrune asks whether to remove the branch selected in the tree, or else the current one.
 func (s *Screen) promptPrune() tea.Cmd {
 	s.Pause()

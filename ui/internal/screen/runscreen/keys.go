@@ -94,6 +94,7 @@ func (s *Screen) baseBindings() keymap.Table {
 		keymap.New(keymap.Faults, "dup", "u", "u", "duplicate a message", keymap.With(s.faults.faultMessage, engine.DupMsg)).ChangesRun(),
 		keymap.New(keymap.Faults, "crash/restart", "x", "x", "crash or restart a node", s.faults.crashOrRestart).InFooterIf(6, s.faults.offersFault((*run.Session).OffersCrash)).WithFooterText(s.faults.crashFooterText).ChangesRun(),
 		keymap.New(keymap.Faults, "cut/heal", "c", "c", "partition, cut a link, heal", s.faults.partition).InFooterIf(8, s.faults.offersPartition).WithFooterText(s.faults.partitionFooterText).ChangesRun(),
+		keymap.New(keymap.Faults, "take back", "backspace ctrl+h", "backspace", "undo your fault or request", s.undo).Yielding().ChangesRun(),
 		keymap.New(keymap.Faults, "isolate", "|", "|", "isolate a node", s.faults.isolate).Yielding().ChangesRun(),
 		keymap.New(keymap.Faults, "heal", "&", "&", "heal all links", s.faults.heal).Yielding().ChangesRun(),
 		keymap.New(keymap.Faults, "time out", "*", "*", "time out a node now", s.faults.pickTimeout).Yielding().ChangesRun(),

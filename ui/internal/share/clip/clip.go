@@ -27,7 +27,7 @@ type Clip struct {
 // Of returns the part of r between the begin and the end of its header.
 func Of(r *plain.Run) (*Clip, error) {
 	h := &r.Script.Head
-	if !recfile.IsTrimmed(h) || r.End.Step == 0 {
+	if !recfile.ShowsOneLine(r.Script) || r.End.Step == 0 {
 		return &Clip{Run: r, Stretch: export.Whole(r)}, nil
 	}
 	begin, end, err := recfile.TrimmedSteps(h, r.End.Step)
@@ -39,7 +39,7 @@ func Of(r *plain.Run) (*Clip, error) {
 		return nil, err
 	}
 	stretch := export.Stretch{First: begin, Last: end, From: begin + 1, To: end}
-	return &Clip{Run: cut, Stretch: stretch, cutBranches: hasBranches(r)}, nil
+	return &Clip{Run: cut, Stretch: stretch, cutBranches: hasBranches(r) && recfile.IsTrimmed(h)}, nil
 }
 
 func hasBranches(r *plain.Run) bool {

@@ -16,7 +16,8 @@ func (c *Command) Title() string { return cmp.Or(titles[c.Name], c.Name) }
 // Synonyms maps action names to other words by which the command palette finds them.
 var Synonyms = map[string]string{
 	"forward":       "next step continue advance",
-	"back":          "undo previous rewind revert",
+	"back":          "previous rewind",
+	"take back":     "undo revert",
 	"play":          "auto animate movie run",
 	"slower":        "speed",
 	"faster":        "speed",

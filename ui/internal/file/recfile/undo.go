@@ -1,0 +1,23 @@
+package recfile
+
+import (
+	"slices"
+
+	"synod/engine/script"
+)
+
+// undoComment follows the "back" with which the user undid an intervention. It is a comment, so that
+// every release can read the file.
+const undoComment = "undo: the run goes on from here"
+
+// Undo returns the entry that marks the move before it as an undo.
+func Undo() script.Entry { return script.Entry{Kind: script.Comment, Text: undoComment} }
+
+// IsUndo reports whether e marks an undo.
+func IsUndo(e script.Entry) bool { return e.Kind == script.Comment && e.Text == undoComment }
+
+// ShowsOneLine reports whether replays and exports of s show only the line on which it ends, as they do
+// after a trim or an undo.
+func ShowsOneLine(s *script.Script) bool {
+	return IsTrimmed(&s.Head) || s.Head.Lesson.ID == "" && slices.ContainsFunc(s.Entries, IsUndo)
+}

@@ -1,0 +1,102 @@
+package run
+
+import (
+	"strings"
+	"testing"
+
+	"synod/engine"
+	"synod/presets"
+	"synod/ui/internal/file/recfile"
+)
+
+func (c cluster) wantUndoable(noun string) {
+	c.t.Helper()
+	if got := c.LastIntervention().Noun; got != noun {
+		c.t.Fatalf("last intervention at step %d = %q, want %q", c.Time.Cursor().Step, got, noun)
+	}
+}
+
+func (c cluster) forwardTo(step int) {
+	for range step - c.Time.Cursor().Step {
+		c.Forward()
+	}
+}
+
+func TestUndoLeadsToTheUndisturbedRun(t *testing.T) {
+	for config, node := range map[string]string{"paxos": "A1", "quorum versions=lww": "dev1", "raft": "S1"} {
+		plain, c := play(t, config, 3), play(t, config, 3)
+		plain.forwardTo(30)
+		c.forwardTo(9)
+		c.do("crash " + node)
+		c.forwardTo(12)
+		c.do("restart " + node)
+		c.Undo()
+		c.wantUndoable("crash")
+		c.Undo()
+		c.Seek(4) // the old steps from here lead to the crash
+		c.do(c.world().Flight()[0].Choice(engine.DropMsg).Line())
+		c.Undo()
+		c.forwardTo(30)
+		c.wantUndoable("")
+		if got, want := c.world().Fingerprint(), plain.world().Fingerprint(); got != want {
+			t.Errorf("%s: state after undoing all faults = %v, want %v", config, got, want)
+		}
+		c.Visit(c.Time.Branches()[0])
+		c.wantUndoable("restart")
+	}
+}
+
+func TestUndoReturnsToTheScriptAndSparesItsFaults(t *testing.T) {
+	p, _ := presets.Find("promise-lost")
+	for _, playedBefore := range []string{"3", AtEnd} {
+		c := cluster{beginRecorded(t, p.Script, p.Name), t}
+		c.PlayTo(playedBefore)
+		c.Seek(3)
+		c.Crash("A3")
+		c.RunOn()
+		c.run(2)
+		c.Undo()
+		c.forwardTo(p.Script.Choices())
+		if c.Wanders() || c.Time.Cursor() != c.Player.At() || c.count(0, "crash") == 0 {
+			t.Fatalf("the run ends at %s, want the end of the script with its crash", c.Time.Cursor().ID())
+		}
+		c.wantUndoable("")
+		reopened := openText(t, c.Record.Text())
+		reopened.PlayTo(AtEnd)
+		reopened.wantUndoable("")
+	}
+}
+
+func TestReopenedRecordingUndoesOnlyInjectedFaults(t *testing.T) {
+	c := play(t, "quorum", 2)
+	c.Sim.Loss = 0.1
+	c.run(10)
+	c.do("crash dev2")
+	c.run(30)
+	reopened := openText(t, c.Record.Text())
+	reopened.PlayTo(AtEnd)
+	reopened.wantUndoable("crash")
+	reopened.Undo()
+	reopened.run(10)
+	reopened.wantUndoable("")
+	if !reopened.world().Up("dev2") {
+		t.Error("dev2 is down, want it up")
+	}
+}
+
+func TestRecordingThatEndsInAnUndoStaysUndone(t *testing.T) {
+	c := play(t, "paxos", 1)
+	c.forwardTo(3)
+	c.do("crash A1")
+	c.run(2)
+	c.Undo()
+	c.Finish()
+	recording := recordingOf(t, c.Session)
+	recfile.EndAt(recording, "")
+	reopened := openScript(t, recording)
+	reopened.PlayTo(AtEnd)
+	reopened.run(5)
+	if reopened.count(0, "crash") > 0 || !strings.Contains(reopened.Record.Text(), "crash A1") {
+		t.Errorf("want the crash only on a side branch, got:\n%s", reopened.Record.Text())
+	}
+}
