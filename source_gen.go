@@ -121,6 +121,7 @@ import "embed"
 //go:embed ui/internal/share/cardpage/*.html
 //go:embed ui/internal/share/cardpage/*.js
 //go:embed ui/internal/text/textsearch/*.js
+//go:embed ui/internal/widget/keymap/*.txt
 //go:embed ui/licenses/*.txt
 //go:embed ui/manual/*.css
 //go:embed ui/manual/*.txt

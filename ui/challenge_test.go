@@ -66,7 +66,7 @@ func TestDemonstrationsTakeAtMostTenKeys(t *testing.T) {
 
 func TestIdleClusterSuggestsAChallenge(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		p := start(t, 80, 24, clusterOptions(t, "paxos", Options{})).expect("n request  ! try").expectNot("try this").waitFor("is chosen. Can you change that?")
+		p := start(t, 80, 24, clusterOptions(t, "paxos", Options{})).expectNot("try this").waitFor("is chosen. Can you change that?")
 		before := p.step()
 		p.press("!").expect("> 3 Can you change the chosen value?").press("enter").expect("H hint")
 		if p.step() != before {

@@ -97,14 +97,6 @@ func TestExportKeepsFileOfUser(t *testing.T) {
 	})
 }
 
-func TestPaletteFindsEditing(t *testing.T) {
-	for word, want := range map[string]string{"trim": "_", "note": `"`, "gif": "ctrl+x", "export": "ctrl+x"} {
-		if got := openSample(t, 80, 24).press("ctrl+p").typeText(word).screenText(); !strings.Contains(got, "> "+want) {
-			t.Errorf("%q does not select the command of %s:\n%s", word, want, got)
-		}
-	}
-}
-
 func TestReplayListDescribesRecordings(t *testing.T) {
 	useTempDataFolder(t)
 	folder := filepath.Join(os.Getenv("XDG_DATA_HOME"), "synod", "recordings")

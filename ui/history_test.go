@@ -3,11 +3,11 @@ package ui
 import "testing"
 
 func TestHistoryComesFirstInTheCycleOfPanels(t *testing.T) {
-	p := openNetwork(t, 80, 24, "concurrent-siblings").press("G").expect("F versions")
-	p.press("p").expect("versions of lunch", "F network")
+	p := openNetwork(t, 80, 24, "concurrent-siblings").press("G").expect("╭")
+	p.press("p").expect("versions of lunch")
 	p.press("p").expect("write quorum", "read quorum").expectNot("versions of lunch")
-	p.press("p").expect("Merkle trees").press("esc").expect("F versions")
-	p.press("F").expect("versions of lunch").press("p").expect("write quorum").press("F").expect("F versions")
+	p.press("p").expect("Merkle trees").press("esc").expect("╭")
+	p.press("F").expect("versions of lunch").press("p").expect("write quorum").press("F").expect("╭")
 }
 
 func TestHistoryStandsBesideTheNetworkInALargeWindow(t *testing.T) {

@@ -3,6 +3,7 @@ package ui
 import (
 	"strings"
 	"testing"
+	"unicode"
 
 	tea "charm.land/bubbletea/v2"
 
@@ -24,10 +25,8 @@ func TestReboundKeysWorkAndAreShown(t *testing.T) {
 	p := openFile(t, 120, 40, "testdata/lesson.synod", Options{Keys: keys})
 	p.expect("←/f5 step").press("right").expect("The key right does nothing here", "step 0")
 	p.m.Update(keyMsg("enter"))
-	p.expect("D drop P1▸A1").press("D").expect("The network loses")
-	p.press("?", "/").typeText("drop").expect("D       drop a message").press("esc")
-	p.press("/").typeText("branch").expect("f6", "branch after", "[ ]").press("esc", "esc")
-	p.press("ctrl+p").typeText("drop").expect("> D      drop")
+	p.expect("D drop").press("D").expect("The network loses")
+	p.press("?").expect("D  Drop a message").press("/").typeText("branch").expect("f6  Next branch", "[  Previous branch")
 }
 
 func TestInvalidKeySettingsAreRejected(t *testing.T) {
@@ -71,7 +70,7 @@ func TestPanesMentionReboundKeys(t *testing.T) {
 
 func TestArrowKeysAreWordsInASCII(t *testing.T) {
 	p := openFile(t, 120, 40, "testdata/lesson.synod", Options{ASCII: true}).expect("left/right step").expectNot("<> step")
-	p.press("?").expect("up/down").press("down").expect("right l", "left h", "up k", "down j", "S-right")
+	p.press("?").expect("up/down").expect("right  Step forward", "left  Step back")
 }
 
 func TestSuspendIsHiddenWhereUnsupported(t *testing.T) {
@@ -81,10 +80,6 @@ func TestSuspendIsHiddenWhereUnsupported(t *testing.T) {
 		p.press("?", "/").typeText("susp")
 		if got := strings.Contains(p.screenText(), "f9"); got != canSuspend {
 			t.Errorf("help offers suspend = %t, want %t\n%s", got, canSuspend, p.screenText())
-		}
-		p.press("esc", "esc", "ctrl+p").typeText("suspend")
-		if got := strings.Contains(p.screenText(), "f9"); got != canSuspend {
-			t.Errorf("palette offers suspend = %t, want %t\n%s", got, canSuspend, p.screenText())
 		}
 	}
 }
@@ -112,8 +107,8 @@ func TestFooterKeysCanBeClicked(t *testing.T) {
 	p.expect("step 1 of")
 	click("←")
 	p.expect("step 0 of")
-	click("? help")
-	p.expect("run or pause")
+	click("? menu")
+	p.expect("Run or pause")
 }
 
 func TestTransientFooterKeysDoNotMoveOthers(t *testing.T) {
@@ -133,7 +128,7 @@ func TestTransientFooterKeysDoNotMoveOthers(t *testing.T) {
 	}
 }
 
-func TestKeyTablesHaveUniqueKeysAndShortHelp(t *testing.T) {
+func TestKeyTablesHaveUniqueKeysAndDescriptions(t *testing.T) {
 	tables := []keymap.Table{runscreen.DefaultClickerKeys().Over(runscreen.DefaultKeys())}
 	for _, section := range keySections() {
 		tables = append(tables, section.Table)
@@ -147,22 +142,9 @@ func TestKeyTablesHaveUniqueKeysAndShortHelp(t *testing.T) {
 				}
 				actions[key] = b.Action
 			}
-			if help := b.Help(); (help.Key == "") != (help.Desc == "") || len(help.Desc) > 29 {
-				t.Errorf("%s: got label %q and help %q, want both or neither, and at most 29 bytes of help", b.Action, help.Key, help.Desc)
+			if c := b.Command(); c.Help == "" || canvas.Width(c.Name) > 34 || !unicode.IsUpper(rune(c.Name[0])) {
+				t.Errorf("%s: got title %q and sentence %q, want a capitalized title of at most 34 cells, and a line in actions.txt", b.Action, c.Name, c.Help)
 			}
 		}
-	}
-}
-
-func TestHelpStartsWithKeysOfCurrentMode(t *testing.T) {
-	for _, row := range []struct{ keys, want, lacks string }{
-		{"ctrl+e", "trim: start here", "crash or restart"},
-		{"B enter", "step both runs forward", "a new step opens a branch"},
-		{"f", "the local view of another node", "trim: start here"},
-		{"I", "close the history", "local view"},
-		{"P", "clicker: forward", "trim: start here"},
-	} {
-		p := openPresetWith(t, 80, 24, "promise-lost", Options{Layout: "network"})
-		p.press(strings.Fields(row.keys)...).press("?").expect(row.want, "leave;", "/ find a key").expectNot(row.lacks)
 	}
 }

@@ -121,9 +121,9 @@ func TestAttendeeCanLeaveAndReturn(t *testing.T) {
 	l.press("s", "x", "1", "q").expect("away from the lecture", "> first-steps").press("home")
 	l.expectInSync()
 	l.m.Update(Followed{Lost: true})
-	l.expect("connection lost").press("?", "down").expect("any other key closes")
+	l.expect("connection lost").press("?", "down").expect("Menu")
 	l.m.Update(Followed{}) // reconnected, with no new lines
-	l.expect("any other key closes").press("esc")
+	l.expect("Menu").press("esc")
 	p.press("right")
 	l.receive().expectInSync()
 	p.m.app.lecture.Close()

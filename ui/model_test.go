@@ -80,7 +80,7 @@ func TestScreenReaderText(t *testing.T) {
 	p.press("enter", "right", "right")
 	expectText("Step 2: A1 promises 1.P1 to P1.", "If taken: A2 promises 1.P1 to P1.")
 	p.press("?")
-	expectText("crash or restart a node", "")
+	expectText("Menu", "Run or pause")
 	p.press("esc", ":")
 	expectText("a command: deliver", "")
 }

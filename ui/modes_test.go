@@ -2,14 +2,12 @@ package ui
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 	"testing"
 	"testing/synctest"
 	"time"
 
 	"synod/internal/testenv"
-	"synod/ui/internal/widget/overlay"
 )
 
 // screenMode is a mode of the run screen.
@@ -31,7 +29,7 @@ var screenModes = []screenMode{
 	{name: "prediction", enter: "Q", leave: "Q", isOn: func(p *program) bool { return p.session().Quizzing }},
 	{name: "local view", enter: "f", isOn: func(p *program) bool { return p.m.app.CurrentRun().InFog }},
 	{name: "client history", enter: "I", isOn: func(p *program) bool {
-		return slices.ContainsFunc(p.m.app.runScreen.EssentialKeys(), func(e overlay.Essential) bool { return e.Actions[0] == "told" })
+		return strings.Contains(p.screenText(), "client operations") || strings.Contains(p.screenText(), "'s propose(")
 	}},
 }
 

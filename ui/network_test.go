@@ -27,7 +27,7 @@ func TestNetworkIsTheDefaultLayout(t *testing.T) {
 	}
 	p := (&program{t: t, m: m}).resize(80, 24).press("right", "right")
 	p.expect("promised 1.P1", "A1 promises 1.P1 to P1", "▶▶ deliver P1▸A2 Prepare 1.P1").expectNot("timeline", "● propose pear")
-	p.expect("space play  ←→ step  ↑↓ pick  x crash  d drop  n request  F ballots", "? help")
+	p.expect("space play   ←→ step  x crash  d drop  n request  tab ", "? menu")
 	p.resize(120, 40).expect("● propose pear", "if taken: A2 promises").resize(200, 60).expect("● propose pear").expectNot("◉ here", "(1)")
 }
 
@@ -77,15 +77,7 @@ func TestCrashNeverHitsAnUnnamedNode(t *testing.T) {
 		}
 		p.press("2").expectTaken("crash A2")
 	}
-	openPresetWith(t, 120, 40, "basic-paxos", Options{Layout: "study"}).clickNode("A3").expect("x crash A3").press("x").expectTaken("crash A3")
-}
-
-func TestHelpShowsTheKeysThatApply(t *testing.T) {
-	p := openPresetWith(t, 80, 24, "basic-paxos", Options{Layout: "network", Keys: Keys{"drop": {"f6"}}}).press("?")
-	p.expect("space  run or pause", "x      crash or restart", "f6     drop a message", "c      partition", "n      send a client request").expectNot("vector clocks")
-	p.expect("leave the script").expectNot("a hint", "time out").press("down").expect("more lines", "automatic clients")
-	p = start(t, 80, 24, clusterOptions(t, "raft", Options{})).press("?").expect("things to try", "time out").expectNot("leave the script")
-	p.click("all the rest").expectNot("things to try: demonstrations").typeText("vector").expect("vector clocks")
+	openPresetWith(t, 120, 40, "basic-paxos", Options{Layout: "study"}).clickNode("A3").press("x").expectTaken("crash A3")
 }
 
 func TestStatusLineShowsViolationAndHidesCoveredOutcome(t *testing.T) {

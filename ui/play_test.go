@@ -110,7 +110,7 @@ func TestDropPickerHoldsTheMessagesStill(t *testing.T) {
 		p.press("d").expect("No message is in flight.")
 		p.press("n", "1", "enter", "d").wait(time.Minute).expect("drop:  1 P1▸A1 Prepare   2 P1▸A2 Prepare   3 P1▸A3 Prepare")
 		p.press("right").expect("enter drop P1▸A2 Prepare 1.P1").press("3").expect("▶ running").expectTaken("drop P1>A3 prepare")
-		p.press("space").expect("The network loses Prepare 1.P1", "d drop P1▸A")
+		p.press("space").expect("The network loses Prepare 1.P1")
 		selected := p.m.app.CurrentRun().SelectedChoice()
 		p.press("d").expect("‖ paused").expectTaken("drop P1>" + string(selected.To))
 	})
@@ -126,9 +126,9 @@ func TestDropOnFIFOLinkOffersToCutIt(t *testing.T) {
 func TestPartitionPickerSplitsIsolatesAndHeals(t *testing.T) {
 	withCluster(t, "paxos", manualClients(), func(p *program) {
 		p.press("c", "1", "4").expect("[1 A1]", "[4 P1]", "enter split off A1 P1", "c cut link A1–P1").press("enter")
-		p.expectTaken("partition P1 A1 | P2 A2 A3 L1").expect("○ idle", "c heal")
+		p.expectTaken("partition P1 A1 | P2 A2 A3 L1").expect("○ idle")
 		p.press("n", "1", "enter").wait(3 * time.Second).expectTaken("drop P1>A2")
-		p.press("c").expect("enter heal all").press("enter").expect("F ballots").waitFor("chosen")
+		p.press("c").expect("enter heal all").press("enter").waitFor("chosen")
 		p.press("|", "2").expectTaken("partition A2 |").press("&", "&").expect("No link is cut.")
 		p.press("c", "1", "2", "3", "4", "5", "6", "enter").expect("A partition needs nodes on both sides.")
 	})
@@ -171,7 +171,7 @@ func TestFaultsWorkByMouse(t *testing.T) {
 		p.clickNode("P1").click("request: propose").press("enter").wait(time.Second / 2)
 		p.click("Prepare 1.P1").click("d drop ").expectTaken("drop P1>").expect("▶ running")
 		p.clickNode("A3").click("isolate A3").expectTaken("partition A3 |")
-		p.click("c heal").click("enter heal all").expectTaken("heal")
+		p.press("c").click("enter heal all").expectTaken("heal")
 		p.press("c").clickNode("A1").click("4 P1").click("enter split").expectTaken("partition P1 A1 |").press("&")
 		p.clickLink("A2", "L1").click("cut link").expectTaken("cut ")
 	})
@@ -250,7 +250,7 @@ func TestFilmOfClusterKeepsItsDuration(t *testing.T) {
 	if len(screens) != film.Count || moving < 2*time.Second || moving > 3500*time.Millisecond || pauses < 2 {
 		t.Errorf("got %d frames with %v of motion and %d pauses, want %d with about 3 s, and pauses at a key moment and the end", len(screens), moving, pauses, film.Count)
 	}
-	if last := screens[len(screens)-1]; strings.Contains(last, "? help") || strings.Count(last, "\n") != 24 {
+	if last := screens[len(screens)-1]; strings.Contains(last, "? menu") || strings.Count(last, "\n") != 24 {
 		t.Errorf("want 24 rows without a key bar, got\n%s", last)
 	}
 	if n := len(slices.Compact(screens)); n < 10 {

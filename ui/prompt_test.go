@@ -161,7 +161,7 @@ func TestPasteIntoOneLineIsJoinedAndTruncated(t *testing.T) {
 		p.paste(strings.Repeat("x ", 50_000)).expect("A line holds 4000 characters", "are left out")
 		p.press("a").expectNot("left out").press("esc").expect("step 1")
 	}
-	p := openSample(t, 120, 40).press("ctrl+p").paste("spacetime\n").expect("> v      sequence diagram").press("esc", "E").paste("quorum").expect("> quorum")
+	p := openSample(t, 120, 40).press("ctrl+p").paste("spacetime\n").expect("v  Sequence diagram").press("esc", "E").paste("quorum").expect("> quorum")
 	p.paste(strings.Repeat("x ", 50_000)).expect("left out")
 }
 
@@ -174,7 +174,7 @@ func TestCommandPromptHandlesCommonGuesses(t *testing.T) {
 	p := openSample(t, 120, 40).press("right")
 	p.press(":").submit("kill A1").expect("write crash A1").press("esc")
 	p.press(":").submit("crash node 3").expect("write crash A3").press("esc")
-	p.press(":").submit("help").expect("run or pause").press("esc")
+	p.press(":").submit("help").expect("Run or pause").press("esc")
 	_, cmd := p.press(":").typeText("quit").m.Update(keyMsg("enter"))
 	if cmd == nil {
 		t.Fatal("quit does nothing")

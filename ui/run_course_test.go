@@ -266,5 +266,5 @@ func TestRightAnswerShowsItsWholeReason(t *testing.T) {
 
 // isOnFoundRun reports whether the screen shows a run that a trial found, with the lesson waiting.
 func (p *program) isOnFoundRun() bool {
-	return p.m.app.Keys().Lookup("home").Help().Desc == "back to where you were"
+	return p.m.app.Keys().Lookup("home").Help().Desc == "Back to where you were"
 }

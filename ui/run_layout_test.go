@@ -235,7 +235,7 @@ func TestTooSmallWindowSaysSoAndRecovers(t *testing.T) {
 func TestEverySizeShowsThePanes(t *testing.T) {
 	for w := layout.MinStudyW; w < 220; w += testenv.Pick(39, 13) {
 		for h := layout.MinStudyH; h < 70; h += testenv.Pick(15, 5) {
-			openSampleInStudy(t, w, h).press("right", "right").expect("what just happened", "next ·", "step 2 of 9", "? help")
+			openSampleInStudy(t, w, h).press("right", "right").expect("what just happened", "next ·", "step 2 of 9", "? menu")
 		}
 	}
 }

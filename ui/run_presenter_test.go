@@ -30,7 +30,7 @@ func TestQuestionWaitsUntilViolationIsSeen(t *testing.T) {
 func TestPresenterShowsOnlyNarrationAndPicture(t *testing.T) {
 	for _, size := range [][2]int{{80, 24}, {64, 20}} {
 		p := openPresetWith(t, size[0], size[1], "chosen-but-unknown", Options{Layout: "presenter"}).repeat(7, "pgdown")
-		p.expect("7  A2 accepts pear in 1.P1.", "★ chosen: pear in 1.P1", "┏ A2 ", "pear★", "step 7 of").expectNot("╭─ timeline", "? help")
+		p.expect("7  A2 accepts pear in 1.P1.", "★ chosen: pear in 1.P1", "┏ A2 ", "pear★", "step 7 of").expectNot("╭─ timeline", "? menu")
 		p.press("pgup").expect("6  A1 accepts pear in 1.P1.")
 	}
 }
@@ -187,10 +187,10 @@ func TestFogAndComparisonHavePresenterForm(t *testing.T) {
 	for _, size := range [][2]int{{64, 20}, {80, 24}, {120, 40}} {
 		p := openPresetWith(t, size[0], size[1], "chosen-but-unknown", Options{Layout: "presenter"}).repeat(11, "right").press("f")
 		p.expect("what A2 can know · ? marks what it last heard", "A2 promises 2.P2 to P2, and reports its vote: pear in 1.P1.", "hidden: what only the observer knows")
-		p.expectNot("★", "what happened to A2", "? help").press("left").expect("A2 is not involved in this step and cannot know about it.").press("f").expect("★")
+		p.expectNot("★", "what happened to A2", "? menu").press("left").expect("A2 is not involved in this step and cannot know about it.").press("f").expect("★")
 		p = openPresetWith(t, size[0], size[1], "promise-lost", Options{Layout: "presenter"}).compareWith("+persist-promise").repeat(15, "pgdown")
 		p.expect("━ this run · ", "━ other run · ", "✗ refused", "forgot its")
-		p.expectNot("? help").press("z").expect("other run A2 does not accept pear in 1.P1.", "now ≠     ✗ violated in this run only", "first     step 12, crash A2.", "keeps its").press("z", "B").expectNot("beside")
+		p.expectNot("? menu").press("z").expect("other run A2 does not accept pear in 1.P1.", "now ≠     ✗ violated in this run only", "first     step 12, crash A2.", "keeps its").press("z", "B").expectNot("beside")
 	}
 	p := openPreset(t, 120, 40, "chosen-but-unknown").stepTo(11)
 	p.press("P", "P", "f").expect("what A2 can know").press("f", "P", "P", "T").expect("branches · 1").press("P").compareWith("b").press("esc", "T").expect("branches · 1")

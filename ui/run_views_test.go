@@ -14,7 +14,7 @@ func TestViewKeysToggle(t *testing.T) {
 	p.press("L").expect("log", "A1 promises 1.P1").press("L").expect("cluster")
 	p.press("p").expect("ballot 1.P1").press("p").expect("rounds without a decision").press("p").expect("quorum arithmetic").press("esc").expect("cluster")
 	p.press("tab").expect("> cluster", "A1 · acceptor").press("tab").expect("> timeline").press("z").expectNot("next ·").press("z")
-	p.press("?", "down").expect("take the selected step", "more lines").press(slices.Repeat([]string{"down"}, 60)...).expect("quit at once").expectNot("more lines").press("esc").expect("cluster")
+	p.press("?", "left").expect("Glossary", " more ─").press(slices.Repeat([]string{"down"}, 60)...).expect("Quit at once").expectNot(" more ─").press("esc").expect("cluster")
 }
 
 // A letter within a word is not a mark.

@@ -155,7 +155,7 @@ func (a *app) runKey(key string) tea.Cmd {
 	if s, ok := a.front.(screen.UnboundKeyHandler); ok {
 		return s.HandleUnboundKey()
 	}
-	a.status = "The key " + key + " does nothing here; {help} shows all keys."
+	a.status = "The key " + key + " does nothing here; {help} opens the menu."
 	return nil
 }
 

@@ -201,7 +201,7 @@ func screenLines(screen string) []string {
 }
 
 func TestAppURLTracksStep(t *testing.T) {
-	s := newAppPage(t).navigate("all.html").waitForText("> Play").pressKeys("i").waitForText("> first-steps", "? help").pressKeys("Enter").waitForText("step 0 of")
+	s := newAppPage(t).navigate("all.html").waitForText("> Play").pressKeys("i").waitForText("> first-steps", "? menu").pressKeys("Enter").waitForText("step 0 of")
 	for i := 1; i <= 4; i++ {
 		s.pressKeys("ArrowRight").waitForText(fmt.Sprintf("step %d of", i))
 	}

@@ -133,7 +133,7 @@ func (term *terminal) requireRestored() *terminal {
 }
 
 func TestRunCanBeDrivenAndSavedByKeyboard(t *testing.T) {
-	x := openTerminal(t, 120, 40).runCommand("synod").waitForText("> Play").press("i").waitForText("duelling-proposers", "? help")
+	x := openTerminal(t, 120, 40).runCommand("synod").waitForText("> Play").press("i").waitForText("duelling-proposers", "? menu")
 	x.press("/").typeText("duelling").waitUntilGone("first-steps").press("Enter", "Enter").waitForText("step 0 of")
 	for i := 1; i <= 6; i++ {
 		x.press("Right").waitForText(fmt.Sprintf("step %d of", i))

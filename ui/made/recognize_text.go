@@ -127,7 +127,7 @@ var (
 	titleRule     = regexp.MustCompile(`^([─-] (> )?\pL.* [─-]{9,}|╭─ .*─╮|\+- .*-\+)$`)
 	firstColumn   = regexp.MustCompile(`^[ +|=\x{2500}-\x{257F}-]`)
 	statusLine    = regexp.MustCompile(`^ .* step [0-9]+`)
-	keyBar        = regexp.MustCompile(`^ space \pL+  .* \? help$`)
+	keyBar        = regexp.MustCompile(`^ space \pL+  .* \? (help|menu)$`)
 	plainRule     = regexp.MustCompile(`^(━+|=+)$`)
 	screenFeature = regexp.MustCompile(`^━+$|^  observer |[╭┌┏+][─╌━=-] \S+ .*[─╌━=-][╮┐┓+]`)
 )

@@ -101,14 +101,14 @@ type Closer interface {
 	Close()
 }
 
-// Explainer is a Screen that explains itself when "?" is pressed in the key help.
+// Explainer is a Screen that explains itself when "?" is pressed in the menu.
 type Explainer interface {
 	Explain() tea.Cmd
 }
 
-// Summarizer is a Screen with so many keys that the help shows the essential ones first.
+// Summarizer is a Screen with so many keys that its menu has sections.
 type Summarizer interface {
-	EssentialKeys() []overlay.Essential
+	MenuState() overlay.MenuState
 }
 
 // UnboundKeyHandler is a Screen that responds in its own way to keys that are not in its table.

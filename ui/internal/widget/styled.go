@@ -26,11 +26,7 @@ func Style(s canvas.Style) lipgloss.Style {
 
 // NewHelp returns a Bubbles help view in the screen's colours.
 func NewHelp() help.Model {
-	key, text := Style(canvas.Select.Bold()), Style(canvas.Plain)
-	return help.Model{
-		ShortSeparator: "  ", FullSeparator: "   ",
-		Styles: help.Styles{ShortKey: key, ShortDesc: text, FullKey: key, FullDesc: text},
-	}
+	return help.Model{Styles: help.Styles{ShortKey: Style(canvas.Select.Bold()), ShortDesc: Style(canvas.Plain)}}
 }
 
 // DrawStyled draws one or more lines that were rendered with styles from Style. It returns the

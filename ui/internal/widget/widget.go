@@ -41,6 +41,15 @@ func CenterBox(c *canvas.Canvas, title string, w, h int) (inside *canvas.Canvas,
 	return c.Box(outer, title, canvas.Round, canvas.Frame, canvas.Select.Bold()), outer
 }
 
+// Dim turns the whole window into a backdrop without click targets.
+func Dim(window *canvas.Canvas) {
+	text := window.String()
+	window.Clear()
+	for y, line := range strings.Split(text, "\n") {
+		window.Text(0, y, line, canvas.Faint)
+	}
+}
+
 // MaxStatusLines is how many lines a status message or the hint of a prompt may take.
 const MaxStatusLines = 3
 

@@ -110,15 +110,15 @@ func (c *Comparison) Keys() (own, clicker keymap.Table) {
 		return func() tea.Cmd { return c.stepBoth(m, stepFirst) }
 	}
 	own = keymap.Table{
-		keymap.New(keymap.Time, "forward", "right l", "→ l", "step both runs forward", key(nextMoment, c.host.Forward)).InFooter(5).ChangesRun(),
-		keymap.New(keymap.Time, "back", "left h", "← h", "step both runs back", key(previousMoment, c.host.Back)).InFooter(4),
-		keymap.New(keymap.Time, "inside", "+ =", "+", "a single step in both runs", key(nextStep, c.host.Forward)).ChangesRun(),
-		keymap.New(keymap.Look, "beside", "B", "B", "close the second run", c.host.CloseMode),
-		keymap.New(keymap.Look, "fog", "f", "f", "enter or leave the local view", c.toggleFog),
+		keymap.New(keymap.Run, "forward", "right l", "Step both runs forward", key(nextMoment, c.host.Forward)).InFooter(5).ChangesRun(),
+		keymap.New(keymap.Run, "back", "left h", "Step both runs back", key(previousMoment, c.host.Back)).InFooter(4),
+		keymap.New(keymap.Run, "inside", "+ =", "A single step in both runs", key(nextStep, c.host.Forward)).ChangesRun(),
+		keymap.New(keymap.View, "beside", "B", "Close the second run", c.host.CloseMode),
+		keymap.New(keymap.View, "fog", "f", "Enter or leave the local view", c.toggleFog),
 	}
 	clicker = keymap.Table{
-		keymap.New(keymap.Time, "on", "pgdown", "pgdn", "clicker: forward, then the next scenario", key(nextClick, c.host.Advance)).ChangesRun(),
-		keymap.New(keymap.Time, "back", "pgup", "pgup", "clicker: a step back", key(previousStep, c.host.Retreat)),
+		keymap.New(keymap.Run, "on", "pgdown", "Clicker: forward, then the next scenario", key(nextClick, c.host.Advance)).ChangesRun(),
+		keymap.New(keymap.Run, "back", "pgup", "Clicker: a step back", key(previousStep, c.host.Retreat)),
 	}
 	return own, clicker
 }

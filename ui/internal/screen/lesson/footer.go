@@ -129,7 +129,7 @@ func (s *Screen) drawFooter(c *canvas.Canvas) {
 		}
 		x = target.Text(target.Text(x, 0, o.label, canvas.Select.Bold()), 0, " "+o.text, canvas.Plain) + 3
 	}
-	const help, leave = "? keys", "q leave"
+	const help, leave = "? menu", "q leave"
 	if at := w - 1 - len(help+"   "+leave); at > x {
 		c.Aim(keymap.Button("?")).Text(at, 0, help, canvas.Frame)
 		c.Aim(keymap.Button("q")).Text(w-1-len(leave), 0, leave, canvas.Frame)

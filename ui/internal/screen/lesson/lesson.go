@@ -71,6 +71,7 @@ var (
 	_ screen.RunViewer         = (*Screen)(nil)
 	_ screen.Updater           = (*Screen)(nil)
 	_ screen.Clicker           = (*Screen)(nil)
+	_ screen.Explainer         = (*Screen)(nil)
 	_ screen.Touchable         = (*Screen)(nil)
 	_ screen.UnboundKeyHandler = (*Screen)(nil)
 )
@@ -80,22 +81,23 @@ func DefaultKeys() keymap.Table { return new(Screen).bindings() }
 
 func (s *Screen) bindings() keymap.Table {
 	return keymap.Table{
-		keymap.New(keymap.Time, "on", "enter space right pgdown", "enter", "next card; also space or →", s.advance),
-		keymap.New(keymap.Time, "back", "left backspace pgup", "←", "previous card, or undo a step", s.goBack),
-		keymap.NewNumbered(keymap.Steps, "answer", "answer, or take a step", s.pickNumber),
-		keymap.New(keymap.Steps, "others", "0", "0", "show the next nine steps", s.nextChoicePage),
-		keymap.New(keymap.Steps, "select above", "up k", "↑ ↓", "mark an answer for enter", keymap.With(s.moveMark, -1)),
-		keymap.New(keymap.Steps, "select", "down j", "", "", keymap.With(s.moveMark, 1)),
-		keymap.New(keymap.Steps, "crash/restart", "x", "x", "crash a node; other faults", s.toggleFaults),
-		keymap.New(keymap.Script, "hint", "H h", "H", "a hint for the exercise", s.showHint),
-		keymap.New(keymap.Script, "script", "home", "home", "start the exercise again", s.restart),
-		keymap.New(keymap.Script, "try", "!", "!", "a Decide round, if offered", s.startRound),
-		keymap.New(keymap.Program, "begin", "i", "i", "all panes, and back here", s.openPanes),
-		keymap.New(keymap.Program, "close", "esc", "esc", "all lessons, at the end", s.cancelOrShowList),
-		keymap.New(keymap.Program, "help", "? f1", "?", "these keys, and the symbols", s.showHelp),
-		keymap.New(keymap.Program, "suspend", "ctrl+z", "ctrl+z", "suspend; fg resumes", keymap.Global),
-		keymap.New(keymap.Program, "leave", "q", "q", "leave; your place is kept", func() tea.Cmd { return s.host.Leave(s.reader.Lesson.ID) }),
-		keymap.New(keymap.Program, "quit", "ctrl+c", "", "", keymap.Global),
+		keymap.New(keymap.Run, "on", "enter space right pgdown", "Next card", s.advance),
+		keymap.New(keymap.Run, "back", "left backspace pgup", "Previous card, or undo a step", s.goBack),
+		keymap.NewNumbered(keymap.Teach, "answer", 9, "Answer, or take a step", s.pickNumber),
+		keymap.New(keymap.Run, "others", "0", "Show the next nine steps", s.nextChoicePage),
+		keymap.New(keymap.Run, "select above", "up k", "Select the one above", keymap.With(s.moveMark, -1)),
+		keymap.New(keymap.Run, "select", "down j", "Select the one below", keymap.With(s.moveMark, 1)),
+		keymap.New(keymap.Faults, "crash/restart", "x", "Crash a node; other faults", s.toggleFaults),
+		keymap.New(keymap.Teach, "hint", "H h", "A hint for the exercise", s.showHint),
+		keymap.New(keymap.Run, "script", "home", "Start the exercise again", s.restart),
+		keymap.New(keymap.Teach, "try", "!", "A Decide round, if offered", s.startRound),
+		keymap.New(keymap.More, "begin", "i", "All panes, and back here", s.openPanes),
+		keymap.New(keymap.More, "close", "esc", "All lessons, at the end", s.cancelOrShowList),
+		keymap.New(keymap.More, "help", "? f1", "Menu", keymap.Global),
+		keymap.New(keymap.More, "commands", "ctrl+p", "Search the menu…", keymap.Global),
+		keymap.New(keymap.More, "suspend", "ctrl+z", "Suspend", keymap.Global),
+		keymap.New(keymap.More, "leave", "q", "Leave; your place is kept", func() tea.Cmd { return s.host.Leave(s.reader.Lesson.ID) }),
+		keymap.New(keymap.More, "quit", "ctrl+c", "Quit at once", keymap.Global),
 	}
 }
 
@@ -438,15 +440,13 @@ func (s *Screen) ReturnFromPanes(r *runview.Run) bool {
 	return true
 }
 
-// showHelp lists the keys, and the symbols that are now in the picture.
-func (s *Screen) showHelp() tea.Cmd {
-	var keys, signs []string
-	for _, b := range s.keys {
-		if help := b.Help(); help.Key != "" {
-			keys = append(keys, fmt.Sprintf("%-7s %s", help.Key, help.Desc))
-		}
-	}
-	frame := s.host.Canvas().String()
+// Explain lists the symbols that are now in the picture.
+func (s *Screen) Explain() tea.Cmd {
+	var signs []string
+	w, h := s.host.Size()
+	c := canvas.New(w, h, canvas.Mono(), false)
+	s.Draw(c)
+	frame := c.String()
 	symbols := networkSymbols
 	if s.reader.Card().Grid {
 		symbols = gridSymbols
@@ -456,11 +456,8 @@ func (s *Screen) showHelp() tea.Cmd {
 			signs = append(signs, fmt.Sprintf("%-7s %s", p.sign, p.meaning))
 		}
 	}
-	text := []string{strings.Join(keys, "\n")}
-	if len(signs) > 0 {
-		text = append(text, "In the picture:\n"+strings.Join(signs, "\n"))
-	}
-	return s.host.OpenOverlay(&overlay.Page{Title: "keys in a lesson · any other key closes", Text: overlay.Prose(s.host.Expand, text)})
+	text := []string{cmp.Or(strings.Join(signs, "\n"), "This card has no symbols.")}
+	return s.host.OpenOverlay(&overlay.Page{Title: "symbols · any key closes", Text: overlay.Prose(s.host.Expand, text)})
 }
 
 type symbol struct{ sign, meaning string }

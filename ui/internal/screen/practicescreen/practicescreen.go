@@ -4,7 +4,6 @@ package practicescreen
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 
 	tea "charm.land/bubbletea/v2"
@@ -66,15 +65,16 @@ func DefaultKeys() keymap.Table { return new(Screen).bindings() }
 
 func (s *Screen) bindings() keymap.Table {
 	return keymap.Table{
-		keymap.NewWithKey(keymap.Steps, "answer", "1 2 3 4", "1-4", "pick an answer", s.pickByKey).InFooterIf(3, func() bool { return !s.isAnswered() }),
-		keymap.New(keymap.Steps, "select above", "up k", "↑ ↓", "mark an answer, or scroll", keymap.With(s.move, -1)),
-		keymap.New(keymap.Steps, "select", "down j", "", "", keymap.With(s.move, 1)),
-		keymap.New(keymap.Steps, "on", "enter space right", "enter", "the next problem", s.advance).InFooterIf(3, s.isAnswered).WithFooterWord("next"),
-		keymap.New(keymap.Look, "witness", "w", "w", "the run that refutes it", s.showWitness).InFooterIf(4, func() bool { return s.session.HasWitness() }),
-		keymap.New(keymap.Program, "help", "? f1", "?", "all the keys", keymap.Global),
-		keymap.New(keymap.Program, "suspend", "ctrl+z", "ctrl+z", "suspend; fg resumes", keymap.Global),
-		keymap.New(keymap.Program, "leave", "q esc", "q", "leave", func() tea.Cmd { return s.host.Leave("") }).InFooter(9),
-		keymap.New(keymap.Program, "quit", "ctrl+c", "", "", keymap.Global),
+		keymap.NewNumbered(keymap.Teach, "answer", 4, "Pick an answer", s.pick).InFooterIf(3, func() bool { return !s.isAnswered() }),
+		keymap.New(keymap.Run, "select above", "up k", "Select the one above", keymap.With(s.move, -1)),
+		keymap.New(keymap.Run, "select", "down j", "Select the one below", keymap.With(s.move, 1)),
+		keymap.New(keymap.Run, "on", "enter space right", "The next problem", s.advance).InFooterIf(3, s.isAnswered).WithFooterWord("next"),
+		keymap.New(keymap.View, "witness", "w", "The run that refutes it", s.showWitness).InFooterIf(4, func() bool { return s.session.HasWitness() }),
+		keymap.New(keymap.More, "help", "? f1", "Menu", keymap.Global),
+		keymap.New(keymap.More, "commands", "ctrl+p", "Search the menu…", keymap.Global),
+		keymap.New(keymap.More, "suspend", "ctrl+z", "Suspend", keymap.Global),
+		keymap.New(keymap.More, "leave", "q esc", "Leave", func() tea.Cmd { return s.host.Leave("") }).InFooter(9),
+		keymap.New(keymap.More, "quit", "ctrl+c", "Quit at once", keymap.Global),
 	}
 }
 
@@ -82,8 +82,6 @@ func (s *Screen) bindings() keymap.Table {
 func (s *Screen) Keys() keymap.Table { return s.keys }
 
 func (s *Screen) isAnswered() bool { return s.session.Given >= 0 }
-
-func (s *Screen) pickByKey(key string) tea.Cmd { return s.pick(slices.Index(keymap.Digits, key) + 1) }
 
 func (s *Screen) pick(number int) tea.Cmd {
 	if s.session.Answer(number - 1) {

@@ -4,8 +4,6 @@ package rolescreen
 
 import (
 	"context"
-	"slices"
-	"strconv"
 	"time"
 
 	tea "charm.land/bubbletea/v2"
@@ -77,14 +75,15 @@ func DefaultKeys() keymap.Table { return new(Screen).bindings(3) }
 
 func (s *Screen) bindings(options int) keymap.Table {
 	return keymap.Table{
-		keymap.NewWithKey(keymap.Steps, "answer", "1 2 3", "1-"+strconv.Itoa(options), "decide", s.decide).InFooterIf(3, func() bool { return !s.isDecided() }).WithFooterWord("decide"),
-		keymap.New(keymap.Steps, "on", "enter space right", "enter", "skip ahead; the next decision", s.advance).InFooterIf(3, s.isDecided).WithFooterText(s.describeAdvance),
-		keymap.New(keymap.Time, "back", "left h", "←", "take the decision back", s.takeBack).InFooterIf(4, s.isDecided).WithFooterWord("take back"),
-		keymap.New(keymap.Look, "grid", "F", "F", "the history, or the network", s.swapPicture).InFooterIf(5, s.isDecided).WithFooterText(s.describeSwap),
-		keymap.New(keymap.Program, "help", "? f1", "?", "all the keys", keymap.Global),
-		keymap.New(keymap.Program, "suspend", "ctrl+z", "ctrl+z", "suspend; fg resumes", keymap.Global),
-		keymap.New(keymap.Program, "leave", "q esc", "q", "leave", s.leave).InFooter(9),
-		keymap.New(keymap.Program, "quit", "ctrl+c", "", "", keymap.Global),
+		keymap.NewNumbered(keymap.Teach, "answer", options, "Decide", s.decide).InFooterIf(3, func() bool { return !s.isDecided() }).WithFooterWord("decide"),
+		keymap.New(keymap.Run, "on", "enter space right", "Skip ahead; the next decision", s.advance).InFooterIf(3, s.isDecided).WithFooterText(s.describeAdvance),
+		keymap.New(keymap.Run, "back", "left h", "Take the decision back", s.takeBack).InFooterIf(4, s.isDecided).WithFooterWord("take back"),
+		keymap.New(keymap.View, "grid", "F", "History, or the network", s.swapPicture).InFooterIf(5, s.isDecided).WithFooterText(s.describeSwap),
+		keymap.New(keymap.More, "help", "? f1", "Menu", keymap.Global),
+		keymap.New(keymap.More, "commands", "ctrl+p", "Search the menu…", keymap.Global),
+		keymap.New(keymap.More, "suspend", "ctrl+z", "Suspend", keymap.Global),
+		keymap.New(keymap.More, "leave", "q esc", "Leave", s.leave).InFooter(9),
+		keymap.New(keymap.More, "quit", "ctrl+c", "Quit at once", keymap.Global),
 	}
 }
 
@@ -110,9 +109,9 @@ func (s *Screen) showDecision() {
 	s.run.Refresh()
 }
 
-func (s *Screen) decide(key string) tea.Cmd {
-	d, option := s.round.Current, slices.Index(keymap.Digits, key)
-	if s.isDecided() || option < 0 || option >= len(d.Options) {
+func (s *Screen) decide(number int) tea.Cmd {
+	d, option := s.round.Current, number-1
+	if s.isDecided() {
 		return nil
 	}
 	record := func(session *run.Session) {

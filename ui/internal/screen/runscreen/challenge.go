@@ -35,7 +35,7 @@ type challenges struct {
 
 // bindings returns the keys that belong to a challenge while its banner is shown.
 func (ch *challenges) bindings() keymap.Table {
-	return keymap.Table{ch.takeBinding("take the challenge's move", ch.takeMove)}
+	return keymap.Table{ch.takeBinding("Take the suggested move", ch.takeMove)}
 }
 
 // listChallenges returns the things to try with the run's protocol.
@@ -212,7 +212,7 @@ func (ch *challenges) invitationBanner() banner {
 	if !ch.run.Running {
 		return banner{}
 	}
-	if ch.offersMenu() {
+	if !ch.run.IsReplaying() && !ch.plan.following && ch.offersChallenges() {
 		if _, task := ch.suggestChallenge(); task != "" {
 			return banner{text: task, keys: []keymap.Hint{ch.baseKeys.Hint("try", "try this")}}
 		}
@@ -221,10 +221,4 @@ func (ch *challenges) invitationBanner() banner {
 		return banner{keys: []keymap.Hint{ch.baseKeys.Hint("reset", "start over")}}
 	}
 	return banner{}
-}
-
-// offersMenu reports whether the key bar shows the key of the things to try: while the cluster runs by
-// itself without a challenge.
-func (ch *challenges) offersMenu() bool {
-	return ch.run.Running && !ch.run.IsReplaying() && !ch.plan.following && ch.offersChallenges()
 }

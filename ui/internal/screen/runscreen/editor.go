@@ -40,19 +40,19 @@ func DefaultEditorKeys() keymap.Table { return new(editor).editBindings() }
 
 func (e *editor) editBindings() keymap.Table {
 	return keymap.Table{
-		keymap.New(keymap.Keep, "trim start", "s", "s", "trim: start here", e.setTrimStart).InFooter(3).WithFooterWord("start"),
-		keymap.New(keymap.Keep, "trim end", "e", "e", "trim: end here", e.setTrimEnd).InFooter(4).WithFooterWord("end"),
-		keymap.New(keymap.Keep, "note", "n \"", "n", "add, change or delete a note", e.promptNote).InFooter(5),
-		keymap.New(keymap.Keep, "chapter", "c", "c", "add, rename, delete a chapter", e.promptChapter).InFooter(6),
-		keymap.New(keymap.Keep, "title", "t", "t", "set the title", e.promptTitle).Yielding(),
-		keymap.New(keymap.Keep, "slower", "< ,", "< >", "replay slower, faster", keymap.With(e.changeSpeed, -1)).Yielding(),
-		keymap.New(keymap.Keep, "faster", "> .", "", "", keymap.With(e.changeSpeed, 1)).Yielding(),
-		keymap.New(keymap.Keep, "holds", "p ^", "p", "pause at key moments, or not", e.togglePauses).Yielding(),
-		keymap.New(keymap.Keep, "undo", "u", "u", "undo the last edit", e.undoEdit).InFooter(7),
-		keymap.New(keymap.Keep, "export", "x", "x", "export: GIF, page, link, …", keymap.Global).InFooter(8),
-		keymap.New(keymap.Time, "second before", "up k", "↑ ↓", "one second back, forward", keymap.With(e.seekTime, -time.Second)),
-		keymap.New(keymap.Time, "second after", "down j", "", "", keymap.With(e.seekTime, time.Second)),
-		keymap.New(keymap.Program, "close", "esc ctrl+e", "esc", "close the editor", e.closeEditor).InFooter(2).WithFooterWord("done"),
+		keymap.New(keymap.Share, "trim start", "s", "Trim: start here", e.setTrimStart).InFooter(3).WithFooterWord("start"),
+		keymap.New(keymap.Share, "trim end", "e", "Trim: end here", e.setTrimEnd).InFooter(4).WithFooterWord("end"),
+		keymap.New(keymap.Share, "note", "n \"", "Add, change or delete a note", e.promptNote).InFooter(5),
+		keymap.New(keymap.Share, "chapter", "c", "Add, rename, delete a chapter", e.promptChapter).InFooter(6),
+		keymap.New(keymap.Share, "title", "t", "Set the title", e.promptTitle).Yielding(),
+		keymap.New(keymap.Run, "slower", "< ,", "Slower", keymap.With(e.changeSpeed, -1)).Yielding(),
+		keymap.New(keymap.Run, "faster", "> .", "Faster", keymap.With(e.changeSpeed, 1)).Yielding(),
+		keymap.New(keymap.Run, "holds", "p ^", "Pause at key moments, or not", e.togglePauses).Yielding(),
+		keymap.New(keymap.Faults, "undo", "u", "Undo the last edit", e.undoEdit).InFooter(7),
+		keymap.New(keymap.Share, "export", "x", "Export a GIF, page or link…", keymap.Global).InFooter(8),
+		keymap.New(keymap.Run, "second before", "up k", "One second back", keymap.With(e.seekTime, -time.Second)),
+		keymap.New(keymap.Run, "second after", "down j", "One second forward", keymap.With(e.seekTime, time.Second)),
+		keymap.New(keymap.More, "close", "esc ctrl+e", "Close the editor", e.closeEditor).InFooter(2).WithFooterWord("done"),
 	}
 }
 
@@ -65,10 +65,10 @@ func (e *editor) moveBindings() keymap.Table {
 		return step
 	}
 	return keymap.Table{
-		keymap.New(keymap.Time, "forward", "right l", "→ l", "step forward", seek(next)).InFooter(11).WithFooterPartner("back").WithFooterWord("step"),
-		keymap.New(keymap.Time, "play", "space", "space", "play what will be exported", e.togglePreview).InFooter(10).WithFooterText(e.previewFooterText),
-		keymap.New(keymap.Time, "moment next", "'", "'", "next key moment", seek(nextMoment)).Yielding(),
-		keymap.New(keymap.Time, "end", "G end", "G", "to the end", keymap.With(e.seekStep, math.MaxInt)),
+		keymap.New(keymap.Run, "forward", "right l", "Step forward", seek(next)).InFooter(11).WithFooterPartner("back").WithFooterWord("step"),
+		keymap.New(keymap.Run, "play", "space", "Play what will be exported", e.togglePreview).InFooter(10).WithFooterText(e.previewFooterText),
+		keymap.New(keymap.Run, "moment next", "'", "Next key moment", seek(nextMoment)).Yielding(),
+		keymap.New(keymap.Run, "end", "G end", "Go to the end", keymap.With(e.seekStep, math.MaxInt)),
 	}
 }
 
@@ -84,14 +84,8 @@ func (e *editor) keysOver(others keymap.Table) keymap.Table {
 // isOpen reports whether the editor is open on the current run.
 func (e *editor) isOpen() bool { return e.opened && e.edited == e.run }
 
-// offersEditor reports whether the key bar shows the editor's key. In free play, a narrow one has room
-// only for the setup.
-func (e *editor) offersEditor() bool {
-	if e.run.Replay && e.run.Script.Head.Encoding > 0 {
-		return true
-	}
-	return !e.playing && !e.isKeyBarNarrow() && e.run.Timed() && !e.run.Exercising() && e.config.Follower == nil
-}
+// offersEditor reports whether the key bar shows the editor's key, which it does in the replay of a recording.
+func (e *editor) offersEditor() bool { return e.run.Replay && e.run.Script.Head.Encoding > 0 }
 
 // prepareEdit pauses, and plays the rest of the script so that the recording has all that the edits
 // apply to. Then it calls edit, if the run can be edited.

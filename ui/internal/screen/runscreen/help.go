@@ -1,66 +1,81 @@
 package runscreen
 
 import (
+	"fmt"
 	"slices"
 
 	"synod/ui/internal/screen/runview"
-	"synod/ui/internal/widget/keymap"
 	"synod/ui/internal/widget/overlay"
+	"synod/ui/pane"
 )
 
-// maxEssentialKeys is how many lines the first page of the help has room for at 80×24.
-const maxEssentialKeys = 18
+// basicActions is the first section of the menu.
+var basicActions = []string{"play", "forward", "back", "crash/restart", "drop", "client", "take back", "try", "change", "record", "help", "leave"}
 
-// EssentialKeys returns the first page of the help: the keys of the current modes, and then those others
-// that apply to this run now.
-func (s *Screen) EssentialKeys() (lines []overlay.Essential) {
-	r, keys, layers := s.run, s.Keys(), s.plan.layers
-	add := func(applies bool, text string, actions ...string) {
-		isListed := slices.ContainsFunc(lines, func(e overlay.Essential) bool { return e.Actions[0] == actions[0] })
-		if applies && keys.Find(actions[0]) != nil && !isListed {
-			lines = append(lines, overlay.Essential{Actions: actions, Text: s.host.Expand(text)})
-		}
+// MenuState returns what the menu shows besides the key table. Its first section begins with the
+// actions of the current mode.
+func (s *Screen) MenuState() overlay.MenuState {
+	if s.plan.layers.readOnly {
+		return overlay.MenuState{Basics: append(s.editor.editBindings().Actions(), basicActions...)}
 	}
-	addTable := func(applies bool, table keymap.Table) {
-		for _, b := range table {
-			add(applies && b.Help().Desc != "", b.Help().Desc, b.Action)
-		}
+	var first []string
+	if s.run.Exercising() || s.plan.layers.challenge {
+		first = append(first, "hint")
 	}
-	add(layers.readOnly, "one second back, forward", "second before", "second after")
-	addTable(layers.readOnly, s.editor.editBindings())
-	add(layers.readOnly, "play what will be exported, or pause", "play")
-	add(layers.readOnly, "one step back or forward", "back", "forward")
-	if mode, ok := layers.mode.(runview.KeyedMode); ok {
+	if s.run.CanGoHome() {
+		first = append(first, "script")
+	}
+	if s.plan.layers.clicker {
+		first = append(first, "on", "reveal", "layout")
+	}
+	if mode, ok := s.mode.(runview.KeyedMode); ok {
 		own, _ := mode.Keys()
-		addTable(true, own)
+		first = append(first, own.Actions()...)
+	} else if s.mode != nil {
+		first = append(first, "close")
 	}
-	add(r.InFog, "the local view of another node; {fog} leaves it", "select above", "select")
-	add(layers.mode == historyMode{}, "close the history of client operations", "told")
-	addTable(layers.challenge, s.challenges.bindings())
-	add(layers.challenge, "end the challenge", "close")
-	add(layers.clicker, "clicker: forward; {back} goes back; {reveal} reveals or blanks", "on")
-	add(layers.clicker, "leave the presenter layout; {cover} hides each step's outcome", "layout")
-	add(s.presenter.predicting, "stop predicting each step", "predict")
-	allFaults := !r.RestrictsFaults()
-	add(true, "run or pause", "play")
-	add(layers.mode == nil || r.InFog, "one step back or forward; a new step opens a branch", "back", "forward")
-	add(true, "previous, next key moment; {holds} holding at them on or off", "moment before", "moment next")
-	add(true, "pick a message, timer or request; {take} takes it", "select above", "select")
-	add(r.Exercising() || r.Challenge().Challenge != nil, "a hint", "hint")
-	add(r.CanGoHome(), "back to the script", "script")
-	add(r.Coming() != nil && !r.Free, "free play: leave the script", "sandbox")
-	add(r.Timed() && s.challenges.offersChallenges(), "things to try: demonstrations and challenges", "try")
-	add(allFaults || r.OffersCrash(), "crash or restart a node", "crash/restart")
-	add((allFaults || r.OffersDrop()) && !s.plan.inFog, "drop a message", "drop")
-	add((allFaults || r.OffersCut()) && !s.plan.inFog, "partition the network, isolate a node, or heal", "cut/heal")
-	add(r.Timed(), "time out a node now", "time out")
-	add(true, "send a client request", "client")
-	add(r.Timed(), "clients on or off; {latency} latency; {loss} loss; {slower} {faster} speed", "clients")
-	add(allFaults, "setup: nodes, quorums and rules; {reset} starts over", "change")
-	add(!r.Timed(), "the rule behind this step, with its source", "rule")
-	add(true, "sequence diagram; {grid} "+append(r.Histories(), "state grid")[0]+"; {pane} all panes", "space-time")
-	add(true, "model-check: can an invariant be violated from here?", "check")
-	lines = lines[:min(len(lines), maxEssentialKeys-1)]
-	add(true, "leave; {record} saves the run, {edit} trims and exports it", "leave")
-	return lines
+	return overlay.MenuState{Basics: slices.Concat(first, basicActions), Values: s.settingValues(), Unavailable: s.unavailableActions()}
+}
+
+func (s *Screen) settingValues() map[string]string {
+	r, onOff := s.run, map[bool]string{true: "on", false: "off"}
+	return map[string]string{
+		"slower": "speed " + formatSpeed(r.View.Speed), "faster": "speed " + formatSpeed(r.View.Speed),
+		"latency": fmt.Sprintf("%.3g s", r.Sim.Latency.Seconds()), "loss": fmt.Sprintf("%.3g%%", 100*r.Sim.Loss),
+		"clients": onOff[r.Sim.Clients], "holds": onOff[!s.config.NoHold], "fog": onOff[s.plan.inFog],
+		"cover": onOff[s.presenter.covering], "predict": onOff[s.presenter.predicting],
+		"causes": onOff[r.View.Space.Causes], "clocks": onOff[r.View.Space.Clocks],
+	}
+}
+
+// unavailableActions returns why each action that would do nothing is not possible now.
+func (s *Screen) unavailableActions() map[string]string {
+	r, reasons := s.run, map[string]string{}
+	add := func(applies bool, reason string, actions ...string) {
+		for _, action := range actions {
+			if applies {
+				reasons[action] = reason
+			}
+		}
+	}
+	add(r.View.Point.Step == 0, "this is the start", "back", "start", "moment before", "node before")
+	add(len(r.View.World.Flight()) == 0, "nothing is in flight", "drop", "dup")
+	add(len(r.View.World.Cuts()) == 0, "no link is cut", "heal")
+	add(r.LastIntervention().Noun == "", "nothing to undo", "take back")
+	add(s.hasFIFOLinks(), "the links are reliable", "loss")
+	add(r.RestrictsFaults() && !r.OffersCrash(), "not allowed here", "crash/restart")
+	add(r.RestrictsFaults() && !r.OffersDrop(), "not allowed here", "drop")
+	add(r.RestrictsFaults() && !r.OffersCut(), "not allowed here", "cut/heal", "isolate")
+	add(s.plan.inFog, "not in the local view", "drop", "dup", "cut/heal", "take")
+	add(len(pane.Tree(r.Time)) < 2, "there is one branch", "branch before", "branch after", "prune")
+	add(!r.Asks(), "no question is open", "answer")
+	add(!r.IsCovered(), "nothing is hidden", "show")
+	add(r.Found == "", "no search is open", "match before")
+	add(r.Script.Head.Lesson.Aim == "" && r.Script.Head.Lesson.Goal == "", "this is not a lesson", "lesson")
+	add(r.Script.Head.Lesson.Goal == "" && r.Challenge().Challenge == nil, "no exercise is open", "hint")
+	add(len(s.playlist.Scenes) == 0, "no lecture is open", "previous", "next")
+	add(!s.IsPresenting(), "only when presenting", "caption")
+	add(s.config.Lecture == nil, "needs --live", "live")
+	add(len(s.setup.labelSet().Differs) == 0, "not a real system", "differs")
+	return reasons
 }

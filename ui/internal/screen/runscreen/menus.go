@@ -1,9 +1,9 @@
 package runscreen
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
 	tea "charm.land/bubbletea/v2"
 
@@ -23,14 +23,6 @@ var (
 	// networkActions replace paneActions in the network layout, which has no borders to move.
 	networkActions = []string{"try", "change", "grid", "space-time", "pane", "copy"}
 )
-
-// menuNames has the names of the actions that share their line of the help with another.
-var menuNames = map[string]string{
-	"node before": "this node's previous step",
-	"node next":   "this node's next step",
-	"lower":       "make this pane shorter",
-	"narrower":    "make the picture narrower",
-}
 
 // openMenu lists what can be done with the thing under the mouse. A running cluster waits meanwhile.
 func (m *mouse) openMenu(at tea.Mouse, target canvas.Target) tea.Cmd {
@@ -66,10 +58,11 @@ func (m *mouse) openMenu(at tea.Mouse, target canvas.Target) tea.Cmd {
 
 // commandsFor returns the commands of the named actions.
 func (m *mouse) commandsFor(actions []string) (items []keymap.Command) {
-	commands := m.screen.Keys().Commands()
 	for _, action := range actions {
-		if i := slices.IndexFunc(commands, func(c keymap.Command) bool { return c.Name == action }); i >= 0 {
-			items = append(items, keymap.Command{Name: cmp.Or(menuNames[action], commands[i].Help), Key: commands[i].Key, Run: commands[i].Run})
+		if b := m.screen.Keys().Find(action); b != nil {
+			item := b.Command()
+			item.Name = strings.ToLower(item.Name) // like the other items
+			items = append(items, item)
 		}
 	}
 	return items

@@ -125,12 +125,13 @@ func (s *shared) keepPlaying(status string) tea.Cmd {
 	return nil
 }
 
+// playFooterText returns words of one width, so that the keys after them keep their places.
 func (s *shared) playFooterText() string {
 	switch {
 	case s.playing:
 		return "pause"
 	case s.run.AtScript() && !s.run.Free:
-		return "play"
+		return "play "
 	}
-	return "run"
+	return "run  "
 }

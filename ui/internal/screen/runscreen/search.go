@@ -10,7 +10,6 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"synod/ui/internal/screen"
-	"synod/ui/internal/widget/keymap"
 	"synod/ui/internal/widget/prompt"
 	"synod/ui/run"
 )
@@ -163,12 +162,4 @@ func (s *searches) onTrialResult(result run.Tried) {
 	}
 	s.Notify(status)
 	s.screen.showFoundRun(result.Walk, result.At)
-}
-
-// checkFooterSlot moves the check key among the transient ones while a lesson waits for it.
-func (s *searches) checkFooterSlot() int {
-	if s.run.Trial() != nil {
-		return keymap.LastTransientSlot
-	}
-	return 12
 }

@@ -134,7 +134,8 @@ func (b *browser) Draw(host overlay.Host, c *canvas.Canvas) {
 	inside, box := widget.CenterBox(c, "glossary · type to search · esc closes", min(w-4, 84), min(h-2, 26))
 	w, h = inside.Size()
 	rows := max(1, h-2-definitionRows)
-	b.DrawList(host, inside, box, rows, func(row *canvas.Canvas, m *show.Meaning, style canvas.Style) {
+	b.DrawInput(host, inside, box)
+	b.DrawRows(inside.In(canvas.Rect{Y: 1, W: w, H: rows}), func(row *canvas.Canvas, m *show.Meaning, style canvas.Style) {
 		row.TextMax(2, 0, termWidth-1, m.Word, style)
 		row.TextMax(2+termWidth, 0, w-3-termWidth, cmp.Or(m.Kind, m.Says), canvas.Plain)
 	})

@@ -32,10 +32,9 @@ func (c *Config) Apply(table Table) Table {
 		b := &table[i]
 		help := b.Help()
 		if b.Action == "leave" && c.Browser {
-			help.Desc = "back to the list"
+			help.Desc = "Back to the list"
 		}
 		b.SetHelp(c.Legible(help.Key), help.Desc)
-		b.legibleKey = c.Legible(Label(b.FirstKey()))
 		if b.run == nil {
 			do := c.Globals[b.Action]
 			if do == nil {
@@ -47,7 +46,7 @@ func (c *Config) Apply(table Table) Table {
 	return table
 }
 
-var arrowWords = strings.NewReplacer("shift+→", "S-right", "shift+↑", "S-up", "→", "right", "←", "left", "↑", "up", "↓", "down")
+var arrowWords = strings.NewReplacer("shift+→", "S-right", "shift+←", "S-left", "shift+↑", "S-up", "shift+↓", "S-down", "→", "right", "←", "left", "↑", "up", "↓", "down")
 
 // Legible spells out the arrows in a label on an ASCII screen, where they would look like the
 // keys < > ^ and v.
@@ -125,32 +124,21 @@ func (o Overrides) keysFor(b *Binding) []string {
 	return keys
 }
 
-// rebind puts the user's keys into a table. Bindings that shared a help line get their own once
-// either is overridden. Ctrl+C always quits.
+// rebind puts the user's keys into a table. Ctrl+C always quits.
 func (o Overrides) rebind(table Table) Table {
-	lineChanged := false // the last binding with a label is overridden
-	for i := range table {
-		b := &table[i]
-		keys, hasLabel := o.keysFor(b), b.Help().Key != ""
-		if keys != nil && b.Name() != "" {
-			b.SetKeys(keys...)
-			if b.Action == "quit" && !slices.Contains(keys, "ctrl+c") {
-				b.SetKeys(append(slices.Clone(keys), "ctrl+c")...)
-			}
-		}
-		if hasLabel {
-			lineChanged = keys != nil
-		}
-		if keys != nil || !hasLabel && lineChanged {
-			b.SetHelp(b.Keys()[0], cmp.Or(b.Help().Desc, b.Action))
-		}
-	}
 	taken := slices.Concat(slices.Collect(maps.Values(o))...)
 	for i := range table {
-		if b := &table[i]; b.yields && o[b.Action] == nil && slices.Contains(taken, b.FirstKey()) {
-			b.SetKeys()
-			b.SetHelp(b.FirstKey(), b.Help().Desc)
+		b := &table[i]
+		keys := o.keysFor(b)
+		givesWay := b.yields && slices.Contains(taken, b.FirstKey())
+		if b.numbered || keys == nil && !givesWay {
+			continue
 		}
+		if b.Action == "quit" && !slices.Contains(keys, "ctrl+c") {
+			keys = append(slices.Clone(keys), "ctrl+c")
+		}
+		b.SetKeys(keys...)
+		b.SetHelp(Label(b.FirstKey()), b.Help().Desc)
 	}
 	return table
 }

@@ -1,7 +1,6 @@
 package keymap
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 
@@ -19,24 +18,12 @@ const LastTransientSlot = 2
 type Button string
 
 // InFooter returns the binding with a slot in the footer. Lower slots are drawn first, and higher
-// ones are the first to be left out of a narrow window.
-func (b Binding) InFooter(slot int) Binding {
-	return b.InFooterAt(func() int { return slot })
-}
+// ones are the first to be left out of a narrow window. Slot 0 hides the binding.
+func (b Binding) InFooter(slot int) Binding { return b.InFooterIf(slot, nil) }
 
 // InFooterIf is like InFooter for a binding that the footer shows only while visible reports true.
 func (b Binding) InFooterIf(slot int, visible func() bool) Binding {
-	return b.InFooterAt(func() int {
-		if visible() {
-			return slot
-		}
-		return 0
-	})
-}
-
-// InFooterAt is like InFooter for a slot that changes. Slot 0 hides the binding.
-func (b Binding) InFooterAt(slot func() int) Binding {
-	b.footerSlot = slot
+	b.footerSlot, b.footerVisible = slot, visible
 	return b
 }
 
@@ -115,17 +102,17 @@ func (k *KeyBar) render(h Hint) string {
 	return k.rendered[id]
 }
 
-// DrawFooter draws as many of a table's keys that matter now as fit on a row, with the help key last.
+// DrawFooter draws as many of a table's keys that matter now as fit on a row, with the menu's key last.
 func (k *KeyBar) DrawFooter(c *canvas.Canvas, t Table) {
 	var left, right []Hint
 	if b := t.Find("help"); b != nil {
-		right = []Hint{t.hintFor(b)}
+		right = []Hint{newHint(b, nil, "menu")}
 	}
-	for _, item := range t.footerItems() {
-		if item.slot <= LastTransientSlot {
-			right = slices.Insert(right, 0, t.hintFor(item.binding))
+	for _, b := range t.footerBindings() {
+		if b.footerSlot <= LastTransientSlot {
+			right = slices.Insert(right, 0, t.hintFor(b))
 		} else {
-			left = append(left, t.hintFor(item.binding))
+			left = append(left, t.hintFor(b))
 		}
 	}
 	end, _ := c.Size()
@@ -137,24 +124,16 @@ func (k *KeyBar) DrawFooter(c *canvas.Canvas, t Table) {
 	k.Draw(c, end, right)
 }
 
-// footerItem is a binding that the footer shows now.
-type footerItem struct {
-	binding *Binding
-	slot    int
-}
-
-// footerItems returns the visible bindings in the order of their slots.
-func (t Table) footerItems() []footerItem {
-	items := make([]footerItem, 0, 24)
+// footerBindings returns the bindings that the footer shows now, in the order of their slots.
+func (t Table) footerBindings() []*Binding {
+	shown := make([]*Binding, 0, 16)
 	for i := range t {
-		if b := &t[i]; b.footerSlot != nil && len(b.Keys()) > 0 {
-			if slot := b.footerSlot(); slot > 0 {
-				items = append(items, footerItem{b, slot})
-			}
+		if b := &t[i]; b.footerSlot > 0 && len(b.Keys()) > 0 && (b.footerVisible == nil || b.footerVisible()) {
+			shown = append(shown, b)
 		}
 	}
-	slices.SortStableFunc(items, func(a, b footerItem) int { return a.slot - b.slot })
-	return items
+	slices.SortStableFunc(shown, func(a, b *Binding) int { return a.footerSlot - b.footerSlot })
+	return shown
 }
 
 // hintFor returns a binding as the footer shows it.
@@ -177,21 +156,15 @@ func (t Table) Hint(action, text string) Hint {
 }
 
 func newHint(b, partner *Binding, text string) Hint {
-	h := Hint{Label: b.shortLabel(), Text: text}
+	h := Hint{Label: b.Help().Key, Text: text}
 	if b.Name() != "" { // numbered items are clicked where they appear
 		h.Key = Button(b.FirstKey())
 	}
 	if partner != nil {
-		first := partner.shortLabel()
+		first := partner.Help().Key
 		h.partner, h.partnerWidth, h.Label = Button(partner.FirstKey()), canvas.Width(first), JoinLabels(first, h.Label)
 	}
 	return h
-}
-
-// shortLabel returns the label of the binding's first key.
-func (b *Binding) shortLabel() string {
-	label, _, _ := strings.Cut(b.Help().Key, " ")
-	return cmp.Or(label, b.legibleKey)
 }
 
 // JoinLabels returns the label for a pair of keys: "←→", or "left/right".

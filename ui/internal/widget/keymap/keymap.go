@@ -1,9 +1,8 @@
 // Package keymap defines key tables. A screen declares its keys once, as a Table; key dispatch,
-// the footer, the help, the command palette, the settings and the manual are all derived from it.
+// the key bar, the menu, the settings and the manual are all derived from it.
 package keymap
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 
@@ -11,22 +10,22 @@ import (
 	tea "charm.land/bubbletea/v2"
 )
 
-// Group is a heading under which the help lists bindings.
+// Group is a section of the menu.
 type Group string
 
-// The groups of the help.
+// The sections of the menu.
 const (
-	Time    Group = "time"
-	Steps   Group = "steps"
-	Faults  Group = "faults"
-	Script  Group = "script"
-	Look    Group = "view"
-	Keep    Group = "save"
-	Program Group = "program"
+	Run    Group = "Run"
+	Faults Group = "Faults"
+	View   Group = "View"
+	Check  Group = "Check"
+	Teach  Group = "Teach"
+	Share  Group = "Share"
+	More   Group = "More"
 )
 
-// Groups lists the groups in the order of the help.
-var Groups = []Group{Time, Steps, Faults, Script, Look, Keep, Program}
+// Groups lists the sections in the order of the menu.
+var Groups = []Group{Run, Faults, View, Check, Teach, Share, More}
 
 // Digits are the keys that pick one of up to nine numbered items.
 var Digits = []string{"1", "2", "3", "4", "5", "6", "7", "8", "9"}
@@ -46,23 +45,24 @@ func With[T any](do func(T) tea.Cmd, arg T) Handler {
 // Binding ties keys to an action.
 type Binding struct {
 	key.Binding
-	Action string // its name in the settings, the palette and {placeholders}; released names are API
+	Action string // its name in the settings and {placeholders}; released names are API
 	Group  Group
 
 	run           func(key string) tea.Cmd // nil for a global action that is not resolved yet
-	footerSlot    func() int               // nil or 0: not in the footer
+	footerSlot    int                      // 0: not in the footer
+	footerVisible func() bool              // nil: always
 	footerText    func() string            // replaces Action in the footer; may be nil
 	footerPartner string                   // the action whose key the footer shows before this one's
-	legibleKey    string                   // the label of the first key, for a binding without a label of its own
+	numbered      bool
 	yields        bool
 	changesRun    bool
 }
 
-// New returns a binding. The keys are separated by spaces and named as Bubble Tea names them. The
-// label shows them to the user. A binding without label and help shares the help line of the
-// binding before it. The help must fit half a small screen: 29 characters.
-func New(group Group, action, keys, label, help string, do Handler) Binding {
-	b := Binding{Binding: key.NewBinding(key.WithKeys(strings.Fields(keys)...), key.WithHelp(label, help)), Action: action, Group: group}
+// New returns a binding. The keys are separated by spaces and named as Bubble Tea names them. The title
+// is the action's row in the menu, and ends in "…" if a question follows. actions.txt has the rest of the row.
+func New(group Group, action, keys, title string, do Handler) Binding {
+	b := Binding{Binding: key.NewBinding(key.WithKeys(strings.Fields(keys)...)), Action: action, Group: group}
+	b.SetHelp(Label(b.FirstKey()), title)
 	if do != nil {
 		b.run = func(string) tea.Cmd { return do() }
 	}
@@ -70,16 +70,24 @@ func New(group Group, action, keys, label, help string, do Handler) Binding {
 }
 
 // NewWithKey is like New for a handler that needs to know which key was pressed. The key is empty
-// when the action is run from the palette or a menu.
-func NewWithKey(group Group, action, keys, label, help string, do func(key string) tea.Cmd) Binding {
-	b := New(group, action, keys, label, help, nil)
+// when the action is run from a menu.
+func NewWithKey(group Group, action, keys, title string, do func(key string) tea.Cmd) Binding {
+	b := New(group, action, keys, title, nil)
 	b.run = do
 	return b
 }
 
-// NewNumbered returns a binding for the keys 1 to 9, which passes the number to do.
-func NewNumbered(group Group, action, help string, do func(n int) tea.Cmd) Binding {
-	return NewWithKey(group, action, strings.Join(Digits, " "), "1-9", help, func(key string) tea.Cmd { return do(int(key[0] - '0')) })
+// NewNumbered returns a binding for the keys 1 to last, which passes the number to do.
+func NewNumbered(group Group, action string, last int, title string, do func(n int) tea.Cmd) Binding {
+	b := NewWithKey(group, action, strings.Join(Digits[:last], " "), title, func(key string) tea.Cmd {
+		if key == "" {
+			return nil
+		}
+		return do(int(key[0] - '0'))
+	})
+	b.numbered = true
+	b.SetHelp("1-"+Digits[last-1], title)
+	return b
 }
 
 // Yielding returns the binding marked to give up its key if the user's settings assign that key
@@ -101,13 +109,13 @@ func (b *Binding) Run(key string) tea.Cmd { return b.run(key) }
 // Name returns the name by which the action can be run or rebound. It is empty for a numbered
 // binding, which means nothing without its key.
 func (b *Binding) Name() string {
-	if len(b.Keys()) == len(Digits) {
+	if b.numbered {
 		return ""
 	}
 	return b.Action
 }
 
-// FirstKey returns the binding's first key, or a dash if it has none and only the palette offers it.
+// FirstKey returns the binding's first key, or a dash if it has none and only the menu offers it.
 func (b *Binding) FirstKey() string {
 	if len(b.Keys()) == 0 {
 		return "–"
@@ -115,7 +123,7 @@ func (b *Binding) FirstKey() string {
 	return b.Keys()[0]
 }
 
-// Table is the keys of a screen, in the order of the help and the palette.
+// Table is the keys of a screen, in the order of the menu.
 type Table []Binding
 
 // Lookup returns the binding of a key, or nil.
@@ -165,23 +173,10 @@ func (t Table) Over(below Table) Table {
 	return merged
 }
 
-// Command is a line of the palette or of a menu.
-type Command struct {
-	Name, Help string
-	Key        string // empty if it has none
-	Run        Handler
-}
-
-// Commands returns one command for each named action of the table.
-func (t Table) Commands() []Command {
-	var commands []Command
-	help := "" // a binding without help shares that of the one before
+// Actions returns the names of the table's actions.
+func (t Table) Actions() (names []string) {
 	for _, b := range t {
-		help = cmp.Or(b.Help().Desc, help)
-		listed := slices.ContainsFunc(commands, func(c Command) bool { return c.Name == b.Name() })
-		if b.Name() != "" && !listed {
-			commands = append(commands, Command{b.Name(), help, b.FirstKey(), With(b.run, "")})
-		}
+		names = append(names, b.Action)
 	}
-	return commands
+	return names
 }

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 
+	"synod/internal/prose"
 	"synod/ui/pane"
 	"synod/ui/show"
 )
@@ -67,16 +68,16 @@ func Reference(sections []Section) string {
 	return strings.TrimSpace(b.String())
 }
 
-// referenceLines returns the lines of a group. A binding without a label adds its name to the line above.
 func referenceLines(table Table, group Group) (lines []string) {
 	for _, b := range table {
-		switch {
-		case b.Group != group:
-		case b.Help().Key != "":
-			lines = append(lines, strings.TrimRight(fmt.Sprintf("  %-9s%-33s%s", b.Help().Key, b.Help().Desc, b.Name()), " "))
-		default:
-			lines[len(lines)-1] += ", " + b.Name()
+		if b.Group != group {
+			continue
 		}
+		keys := strings.Join(prose.FormatEach(b.Keys(), Label), " ")
+		if b.numbered {
+			keys = b.Help().Key
+		}
+		lines = append(lines, strings.TrimRight(fmt.Sprintf("  %-20s%-38s%s", keys, b.Help().Desc, b.Name()), " "))
 	}
 	return lines
 }

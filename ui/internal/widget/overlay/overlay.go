@@ -1,5 +1,5 @@
 // Package overlay defines what can be drawn over a screen, and has the overlays that any screen
-// can use: a page of text, a context menu, a picker, a chooser, the command palette and the key help.
+// can use: a page of text, a context menu, a picker, a chooser and the main menu.
 package overlay
 
 import (
@@ -43,6 +43,8 @@ type Host interface {
 	SetCursor(x, y int)
 	// Keys returns the key table of the screen below.
 	Keys() keymap.Table
+	// ExplainScreen says what the symbols on the screen below mean.
+	ExplainScreen() tea.Cmd
 	// Expand replaces each {action} in text with its key.
 	Expand(text string) string
 	// Legible adapts the label of a key to the terminal's character set.

@@ -48,17 +48,21 @@ func (p *Picker[T]) Paste(text string) (overflow string) {
 	return overflow
 }
 
-// DrawList draws the filter and, below it, so many rows around the selection. The canvas is the
-// inside of a box whose outer rectangle in the window is box.
-func (p *Picker[T]) DrawList(h Host, c *canvas.Canvas, box canvas.Rect, rows int, drawRow func(*canvas.Canvas, *T, canvas.Style)) {
+// DrawInput draws the filter on the first row inside a box, whose outer rectangle in the window is box.
+func (p *Picker[T]) DrawInput(h Host, c *canvas.Canvas, box canvas.Rect) {
 	w, _ := c.Size()
 	c.Text(1, 0, "> ", canvas.Select.Bold())
 	text, cursor := p.input.Window(w - 4)
 	c.Text(3, 0, text, canvas.Plain)
 	h.SetCursor(box.X+4+cursor, box.Y+1)
+}
+
+// DrawRows fills a canvas with the rows around the selection.
+func (p *Picker[T]) DrawRows(c *canvas.Canvas, drawRow func(*canvas.Canvas, *T, canvas.Style)) {
+	w, rows := c.Size()
 	from := pane.First(p.Selected, rows, len(p.Matches))
 	for i := from; i < min(len(p.Matches), from+rows); i++ {
-		row := c.Aim(RowTarget(i)).In(canvas.Rect{Y: 1 + i - from, W: w, H: 1})
+		row := c.Aim(RowTarget(i)).In(canvas.Rect{Y: i - from, W: w, H: 1})
 		drawRow(row, &p.Matches[i], widget.StartListRow(row, i == p.Selected))
 	}
 }

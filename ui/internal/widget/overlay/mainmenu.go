@@ -1,0 +1,230 @@
+package overlay
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	tea "charm.land/bubbletea/v2"
+
+	"synod/ui/canvas"
+	"synod/ui/internal/widget"
+	"synod/ui/internal/widget/keymap"
+	"synod/ui/pane"
+)
+
+// MenuState is what a screen adds to its key table for the main menu. It refers to actions by name.
+type MenuState struct {
+	Basics      []string          // the first section; without it, all actions form one list
+	Values      map[string]string // the current value of a setting
+	Unavailable map[string]string // why an action is not possible now
+}
+
+// MainMenu lists the actions of a screen in sections, searches them, and runs one.
+type MainMenu struct {
+	Picker[keymap.Command] // its Matches are the rows
+
+	state     MenuState
+	sections  []menuSection
+	section   int
+	searching bool
+	bar       keymap.KeyBar
+}
+
+type menuSection struct {
+	title string
+	rows  []keymap.Command
+}
+
+// sectionTarget is the click target of a section's title.
+type sectionTarget int
+
+// NewMainMenu returns the menu, open on its first section. Only the search finds the extra commands.
+func NewMainMenu(actions, extra []keymap.Command, state MenuState) *MainMenu {
+	m := &MainMenu{Picker: NewPicker(slices.Concat(actions, extra), keymap.Search), state: state}
+	m.sections = []menuSection{{"Basics", actions}}
+	if state.Basics != nil {
+		m.sections = splitSections(actions, state.Basics)
+	}
+	m.showSection(0)
+	return m
+}
+
+func splitSections(actions []keymap.Command, basics []string) []menuSection {
+	rows := slices.DeleteFunc(slices.Clone(actions), func(c keymap.Command) bool { return !slices.Contains(basics, c.Action) })
+	slices.SortFunc(rows, func(a, b keymap.Command) int { return slices.Index(basics, a.Action) - slices.Index(basics, b.Action) })
+	sections := []menuSection{{"Basics", rows}}
+	for _, group := range keymap.Groups {
+		rows := slices.DeleteFunc(slices.Clone(actions), func(c keymap.Command) bool { return c.Group != group })
+		if len(rows) > 0 {
+			sections = append(sections, menuSection{string(group), rows})
+		}
+	}
+	return sections
+}
+
+func (m *MainMenu) showSection(index int) {
+	m.section = (index + len(m.sections)) % len(m.sections)
+	m.Matches, m.Selected = m.sections[m.section].rows, 0
+}
+
+// StartSearch replaces the sections with a search field.
+func (m *MainMenu) StartSearch() { m.Paste("") }
+
+// Paste searches for the text, and returns the part that did not fit.
+func (m *MainMenu) Paste(text string) (overflow string) {
+	m.searching = true
+	return m.Picker.Paste(text)
+}
+
+// HandleKey navigates, edits the search, or runs the selected action or the one that has the key.
+func (m *MainMenu) HandleKey(h Host, msg tea.KeyPressMsg) tea.Cmd {
+	if m.searching && msg.Code != tea.KeyEnter && msg.Code != tea.KeyEscape {
+		m.TypeKey(h, msg)
+		return nil
+	}
+	return m.press(h, msg.String())
+}
+
+func (m *MainMenu) press(h Host, key string) tea.Cmd {
+	switch key {
+	case "esc":
+		return h.CloseOverlay()
+	case "enter":
+		return m.runRow(h, m.Selected)
+	case "/":
+		m.StartSearch()
+	case "left", "h":
+		m.showSection(m.section - 1)
+	case "right", "l":
+		m.showSection(m.section + 1)
+	case "up", "k", "down", "j", "pgup", "pgdown":
+		m.Scroll(ScrollStep(key))
+	default:
+		if b := h.Keys().Lookup(key); b != nil {
+			return closeAndRun(h, b.Action, keymap.With(b.Run, key))
+		}
+	}
+	return nil
+}
+
+// Click runs a row or shows a section. A click outside the menu closes it.
+func (m *MainMenu) Click(h Host, target canvas.Target) tea.Cmd {
+	switch t := target.(type) {
+	case RowTarget:
+		return m.runRow(h, int(t))
+	case keymap.Button:
+		return m.press(h, string(t))
+	case sectionTarget:
+		m.showSection(int(t))
+		return nil
+	}
+	return h.CloseOverlay()
+}
+
+func (m *MainMenu) runRow(h Host, row int) tea.Cmd {
+	if row >= len(m.Matches) {
+		return nil
+	}
+	return closeAndRun(h, m.Matches[row].Action, m.Matches[row].Run)
+}
+
+// closeAndRun runs an action on the screen below. The one that opens the menu explains the symbols instead.
+func closeAndRun(h Host, action string, run keymap.Handler) tea.Cmd {
+	h.CloseOverlay()
+	h.SetStatus("")
+	if action == "help" {
+		return h.ExplainScreen()
+	}
+	return run()
+}
+
+// The size of the menu, and the columns of a row.
+const (
+	menuWidth, menuHeight   = 72, 20
+	nameColumn, valueColumn = 12, 47
+)
+
+// Draw dims the screen, and draws the menu and its key bar over it.
+func (m *MainMenu) Draw(h Host, window *canvas.Canvas) {
+	w, height := window.Size()
+	widget.Dim(window)
+	m.drawKeyBar(h, window.In(canvas.Rect{Y: height - 1, W: w, H: 1}))
+	area := window.Aim(keymap.Button("")).In(canvas.Rect{W: w, H: height - 1})
+	c, box := widget.CenterBox(area, "Menu", menuWidth, max(menuHeight, min(height-10, 31)))
+	w, height = c.Size()
+	rows := height - 5
+	if m.searching {
+		m.DrawInput(h, c, box)
+	} else {
+		m.drawSections(c)
+	}
+	c.HLine(0, 1, w, "─", canvas.Frame)
+	c.HLine(0, 2+rows, w, "─", canvas.Frame)
+	m.DrawRows(c.In(canvas.Rect{Y: 2, W: w, H: rows}), func(row *canvas.Canvas, cmd *keymap.Command, style canvas.Style) {
+		m.drawRow(h, row, cmd, style)
+	})
+	if below := len(m.Matches) - rows - pane.First(m.Selected, rows, len(m.Matches)); below > 0 {
+		c.Text(w-14, 2+rows, fmt.Sprintf(" ↓ %d more ", below), canvas.Plain)
+	}
+	for i, line := range canvas.Wrap(m.selection().Help, w-4) {
+		c.Text(2, 3+rows+i, line, canvas.Plain)
+	}
+}
+
+func (m *MainMenu) selection() keymap.Command {
+	if len(m.Matches) == 0 {
+		return keymap.Command{Help: "Nothing matches. Try another word."}
+	}
+	return m.Matches[m.Selected]
+}
+
+func (m *MainMenu) drawSections(c *canvas.Canvas) {
+	w, _ := c.Size()
+	x, gap := 1, w/(menuWidth-2) // a narrow window has no room for gaps
+	for i, section := range m.sections {
+		style := canvas.Plain
+		if i == m.section {
+			style = canvas.Select.Bold().Reverse()
+		}
+		x = c.Aim(sectionTarget(i)).Text(x, 0, " "+section.title+" ", style) + gap
+	}
+}
+
+func (m *MainMenu) drawRow(h Host, row *canvas.Canvas, cmd *keymap.Command, style canvas.Style) {
+	key, keyStyle := h.Legible(keymap.Label(cmd.Key)), canvas.Select.Bold()
+	if m.state.Unavailable[cmd.Action] != "" {
+		style, keyStyle = canvas.Frame, canvas.Frame
+	}
+	row.Text(max(1, nameColumn-1-canvas.Width(key)), 0, key, keyStyle)
+	end := row.Text(nameColumn+1, 0, cmd.Name, style)
+	row.Text(max(valueColumn, end+2), 0, m.describeState(cmd.Action), canvas.Muted)
+}
+
+func (m *MainMenu) describeState(action string) string {
+	return cmp.Or(m.state.Unavailable[action], m.state.Values[action])
+}
+
+func (m *MainMenu) drawKeyBar(h Host, c *canvas.Canvas) {
+	var section, search keymap.Hint
+	if !m.searching {
+		search = keymap.Hint{Label: "/", Text: "search", Key: "/"}
+	}
+	if !m.searching && len(m.sections) > 1 {
+		section = keymap.Hint{Label: keymap.JoinLabels(h.Legible("←"), h.Legible("→")), Text: "section", Key: "right"}
+	}
+	widget.ClearRow(c)
+	m.bar.Draw(c, 1, []keymap.Hint{
+		section, {Label: keymap.JoinLabels(h.Legible("↑"), h.Legible("↓")), Text: "select", Key: "down"},
+		{Label: "enter", Text: "do it", Key: "enter"}, search, {Label: "esc", Text: "close", Key: "esc"},
+	})
+}
+
+// ScreenReaderText returns the section and the selected row.
+func (m *MainMenu) ScreenReaderText() (text []string, selected string) {
+	title, row := m.sections[m.section].title, m.selection()
+	if m.searching {
+		title = "search"
+	}
+	return []string{"Menu: " + title + "."}, fmt.Sprintln(row.Key, row.Name, m.describeState(row.Action), row.Help)
+}
