@@ -60,6 +60,17 @@ func (a *app) openFirstScreen() error {
 	return err
 }
 
+// openFirstItem opens Options.Item, once. It needs the window's size to place a menu.
+func (a *app) openFirstItem() tea.Cmd {
+	start, ok := a.front.(*startscreen.Screen)
+	item := a.options.Item
+	a.options.Item = ""
+	if !ok {
+		return nil
+	}
+	return start.OpenItem(item)
+}
+
 func (a *app) openFirstRun() error {
 	o := &a.options
 	switch {

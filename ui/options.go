@@ -37,6 +37,7 @@ type Options struct {
 	Theme    string        // the name of a canvas theme; "auto" or empty follows the terminal's background
 	Colours  *canvas.Theme // a custom theme, which overrides Theme
 	First    bool          // without Open, show the start screen; a student with a saved place always gets it
+	Item     string        // with First, the item of the start screen to open at once, such as "learn"
 	Keys     Keys          // the user's key bindings
 	Offer    []Scene       // if not nil, the list has these instead of all scenarios
 	Shell    *Shell        // nil in a terminal

@@ -84,6 +84,7 @@ func (a *app) dispatchMessage(msg tea.Msg) (cmd tea.Cmd, handled bool) {
 	switch msg := msg.(type) {
 	case tea.WindowSizeMsg:
 		a.canvas.Resize(msg.Width, msg.Height)
+		cmd = a.openFirstItem()
 	case tea.BackgroundColorMsg:
 		a.darkBackground = msg.IsDark()
 		a.applyTheme()

@@ -38,6 +38,7 @@ type app struct {
 	ascii        bool
 	labels       string        // --labels
 	with         []string      // --with
+	parameters   []*toolFlag   // the parameters of the protocol that synod play runs
 	bounds       []string      // the search bounds among --with
 	goOn         bool          // --go-on
 	allowDamaged bool          // load a damaged recording up to the damage
@@ -61,7 +62,7 @@ func Main(args []string, in io.Reader, out, errs io.Writer) int {
 	a := &app{args: normalizeArgs(args), in: in, out: out, errs: errs}
 	a.watchAddressSpace()
 	root := a.rootCommand()
-	root.SetArgs(a.args)
+	root.SetArgs(a.expandShorthand(root, a.args))
 	began := time.Now()
 	err := a.reportUnsavedRuns(a.recoverPanic(root.Execute))
 	if err == nil {

@@ -99,6 +99,8 @@ func readError(arg string, err error) error {
 	switch {
 	case errors.Is(err, fs.ErrNotExist) && arg == "sandbox":
 		return usageErrorf("there is no preset or file '%s'; for a running cluster, write synod play", arg)
+	case namesOnlyProtocol(arg):
+		return usageErrorf("'%s' is a protocol; expected a scenario (see synod list %[1]s), or write synod play %[1]s for a running cluster", arg)
 	case errors.Is(err, fs.ErrNotExist) && isName:
 		near := engine.Nearest(arg, presetNames())
 		if !strings.HasSuffix(near, "?") {

@@ -33,6 +33,11 @@ func (a *app) playCommand() *cobra.Command {
 		if err := cmp.Or(checkSpeed(a.screen.speed), flags.validate()); err != nil {
 			return err
 		}
+		for _, p := range a.parameters {
+			if p.given {
+				a.with = append(a.with, p.Name+"="+p.text)
+			}
+		}
 		return a.playCluster(append(args, defaultProtocol)[0], flags)
 	})
 	f := cmd.Flags()

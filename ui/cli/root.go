@@ -4,6 +4,7 @@ import (
 	_ "embed" // for go:embed
 	"errors"
 	"io"
+	"maps"
 	"slices"
 	"strings"
 
@@ -19,6 +20,9 @@ import (
 
 //go:embed help.txt
 var helpText string
+
+//go:embed overview.txt
+var overview string
 
 // helpTopic is the help of one command: a summary, a description and examples.
 type helpTopic struct{ short, long, example string }
@@ -58,7 +62,7 @@ func (a *app) rootCommand() *cobra.Command {
 	var root *cobra.Command
 	root = newCommand("synod", cobra.ArbitraryArgs, func(args []string) error {
 		if len(args) > 0 {
-			return unknownCommandError(root, args[0])
+			return unknownCommandError(root, args)
 		}
 		return a.runDefault()
 	})
@@ -75,7 +79,7 @@ func (a *app) rootCommand() *cobra.Command {
 	root.AddCommand(a.playCommand(), a.openCommand(), a.replayCommand(), a.listCommand(), a.protocolCommand(), a.runCommand(), a.checkCommand(), a.walkCommand(), a.notesCommand(), a.fmtCommand(), a.diffCommand(), a.shrinkCommand(), a.trimCommand(), a.exportCommand(), a.siteCommand(), a.newModuleCommand(), a.labCommand(), a.configCommand(), a.courseCommand(), a.gradeCommand(), a.handoutCommand(), a.solveCommand(), a.practiceCommand(), a.ownCommand(), a.glossaryCommand(), a.syntaxCommand(), a.manCommand(root), a.licensesCommand())
 	root.AddCommand(extraHelpTopics()...)
 	root.AddCommand(a.toolCommands()...)
-	root.SetHelpCommand(helpCommand(root))
+	addHelp(root)
 	root.InitDefaultHelpCmd()
 	addCompletionCommand(root)
 	groupCommands(root)
@@ -94,16 +98,34 @@ func (w asciiWriter) Write(text []byte) (int, error) {
 	return len(text), err
 }
 
-// helpCommand returns synod help, which rejects unknown commands.
-func helpCommand(root *cobra.Command) *cobra.Command {
-	cmd := newCommand("help [COMMAND]", cobra.MaximumNArgs(1), func(args []string) error {
+// addHelp adds synod help, which rejects unknown commands, and shortens synod --help to an overview.
+func addHelp(root *cobra.Command) {
+	printFullHelp := root.HelpFunc()
+	root.SetHelpFunc(func(cmd *cobra.Command, args []string) {
+		if cmd == root {
+			cmd.Print(overview)
+			return
+		}
+		printFullHelp(cmd, args)
+	})
+	root.SetHelpCommand(newCommand("help [COMMAND|all]", cobra.MaximumNArgs(1), func(args []string) error {
+		switch {
+		case len(args) == 0:
+			return root.Help()
+		case args[0] == "all":
+			root.InitDefaultHelpFlag()
+			root.InitDefaultVersionFlag()
+			printFullHelp(root, nil)
+			return nil
+		case startWords[args[0]] != nil:
+			args = startWords[args[0]][:1]
+		}
 		cmd, _, err := root.Find(args)
-		if err != nil || len(args) > 0 && cmd == root {
-			return unknownCommandError(root, args[0])
+		if err != nil || cmd == root {
+			return unknownCommandError(root, args)
 		}
 		return cmd.Help()
-	})
-	return cmd
+	}))
 }
 
 // extraHelpTopics returns the help pages that are not commands, such as `synod help language`.
@@ -147,28 +169,62 @@ func commandNames(root *cobra.Command) (names []string) {
 	return names
 }
 
-func unknownCommandError(root *cobra.Command, word string) error {
-	if word == "sandbox" || namesOnlyProtocol(word) {
-		return usageErrorf("there is no command '%s'; for a running cluster, write synod %s", word, strings.TrimSuffix("play "+word, " sandbox"))
+// unknownCommandError names the command that the user may have meant by a command line.
+func unknownCommandError(root *cobra.Command, args []string) error {
+	word, last := args[0], args[len(args)-1]
+	known := slices.Concat(commandNames(root), playableProtocols(), slices.Sorted(maps.Keys(startWords)))
+	advice := "synod play runs a cluster, synod learn opens the course, and synod --help has more"
+	switch closest := engine.Closest(word, slices.Concat(known, presets.Names())); {
+	case word == "decide":
+		return usageErrorf("synod decide needs a terminal and takes no argument; in synod --plain, type: be acceptor")
+	case strings.HasSuffix(word, ".synod"):
+		return usageErrorf("there is no file '%s'; synod replay lists your recorded runs", word)
+	case root.Flag(word) != nil:
+		advice = "write synod --" + word
+	case len(closest) > 0 && closest[0] != word:
+		advice = "expected '" + closest[0] + "'?"
+	case namesOnlyProtocol(last):
+		advice = "for a running cluster, write synod play " + last
+	case namesScript(last):
+		advice = "to open that scenario, write synod open " + last
 	}
-	if _, ok := presets.Find(word); ok {
-		return usageErrorf("there is no command '%s'; to open that scenario, write synod open %s", word, word)
-	}
-	return usageErrorf("there is no command '%s'; expected %s", word, engine.Nearest(word, commandNames(root)))
+	return usageErrorf("there is no command '%s'; %s", word, advice)
 }
 
-// flagError turns a flag parsing error into a usage error, suggesting the nearest name for an
-// unknown flag.
+// flagError turns a flag parsing error into a usage error that says what would be right.
 func flagError(cmd *cobra.Command, err error) error {
-	unknown := (*pflag.NotExistError)(nil)
-	if !errors.As(err, &unknown) || len(unknown.GetSpecifiedName()) < 2 {
+	if words := cmd.Flags().Args(); !cmd.HasParent() && len(words) > 0 {
+		return unknownCommandError(cmd, words)
+	}
+	name := unknownFlag(err)
+	p := presets.Protocols().Find(cmd.Name()) // a calculator may have the name of its protocol
+	switch {
+	case p != nil && !p.Outside && (findParam(p.Params, name) != nil || countsNodes(name)):
+		return usageErrorf("%s; %s", err, calculatorHint(p.Name))
+	case !cmd.HasParent() && (name == "protocol" || countsNodes(name)):
+		return usageErrorf("%s; name the protocol first, as in synod paxos --acceptors 5", err)
+	}
+	return suggestFlag(cmd, err, nil)
+}
+
+// unknownFlag returns the name of the flag that an error reports as unknown, or "".
+func unknownFlag(err error) string {
+	if unknown, ok := errors.AsType[*pflag.NotExistError](err); ok {
+		return unknown.GetSpecifiedName()
+	}
+	return ""
+}
+
+// suggestFlag returns a usage error that names the flag or parameter nearest to an unknown one.
+func suggestFlag(cmd *cobra.Command, err error, params []engine.Param) error {
+	if len(unknownFlag(err)) < 2 {
 		return usageErrorf("%s (%s --help lists the flags)", err, cmd.CommandPath())
 	}
 	var names []string
 	cmd.Flags().VisitAll(func(f *pflag.Flag) {
-		if len(f.Name) > 1 && !f.Hidden {
+		if len(f.Name) > 1 && (!f.Hidden || findParam(params, f.Name) != nil) {
 			names = append(names, "--"+f.Name)
 		}
 	})
-	return usageErrorf("%s; expected %s (see %s --help)", err, engine.Nearest("--"+unknown.GetSpecifiedName(), names), cmd.CommandPath())
+	return usageErrorf("%s; expected %s (see %s --help)", err, engine.Nearest("--"+unknownFlag(err), names), cmd.CommandPath())
 }

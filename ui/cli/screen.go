@@ -29,6 +29,7 @@ type screenFlags struct {
 	playlist          []ui.Scene // the playlist, if any
 	scene             int        // the index in playlist
 	replay            bool
+	startItem         string // the item of the start screen to open
 	at                string // the point to open at
 	plain             bool   // plain mode
 	speed             float64
@@ -104,7 +105,7 @@ func (a *app) runScreen(s *script.Script, name string) error {
 	return ui.Run(ui.Options{
 		Open: s, Name: name, At: f.at, Say: a.lastWarning, Program: "synod " + versionString(), Replay: f.replay, Speed: f.speed,
 		Beside: f.beside, NoRecord: f.noRecord, ASCII: a.ascii, NoColor: colourDisabled(),
-		NoMouse: f.noMouse, Motion: !f.noMotion, Layout: f.layout, Playlist: f.playlist, Scene: f.scene, Theme: f.theme, Colours: f.userTheme, Keys: f.keys, First: true, Lecture: lecture, Site: f.site,
+		NoMouse: f.noMouse, Motion: !f.noMotion, Layout: f.layout, Playlist: f.playlist, Scene: f.scene, Theme: f.theme, Colours: f.userTheme, Keys: f.keys, First: true, Item: f.startItem, Lecture: lecture, Site: f.site,
 		Source: f.source, Practice: f.practice, Play: f.play, NoHold: f.noHold, BoxLinks: f.links == "box", Recorded: a.reportRecording,
 		Warn: func(text string) { fmt.Fprintln(a.errs, a.sanitize(text)) },
 	})

@@ -3,6 +3,7 @@ package cli
 import (
 	"cmp"
 	"errors"
+	"fmt"
 	"io"
 	"os"
 	"strings"
@@ -208,10 +209,18 @@ func (a *app) runTool(t *engine.Tool, flags []*toolFlag, asJSON bool) error {
 	if err := a.printTool(t, answer, asJSON); err != nil {
 		return err
 	}
+	if presets.Protocols().Find(t.Name) != nil && !asJSON && isTerminal(a.out) {
+		fmt.Fprintln(a.errs, "\n"+calculatorHint(t.Name))
+	}
 	if answer.Stopped {
 		return cmp.Or(signalError(ctx), ui.ErrInterrupted)
 	}
 	return nil
+}
+
+// calculatorHint points from a calculator to the protocol of the same name.
+func calculatorHint(name string) string {
+	return "synod " + name + " is the calculator; for a running cluster, write synod play " + name
 }
 
 func (a *app) printTool(t *engine.Tool, answer engine.ToolAnswer, asJSON bool) error {

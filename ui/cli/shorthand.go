@@ -1,0 +1,164 @@
+package cli
+
+import (
+	"os"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+
+	"synod/engine"
+	"synod/engine/script"
+	"synod/internal/prose"
+	"synod/presets"
+)
+
+// startWords maps the items of the start screen to the commands that stand in for them if an
+// argument follows, or if there is no terminal.
+var startWords = map[string][]string{
+	"learn":   {"course"},
+	"decide":  {"decide"},
+	"browse":  {"list"},
+	"replay":  {"replay"},
+	"present": {"open", "--layout=presenter"},
+}
+
+// expandShorthand returns a command line with its command spelt out. The first word is a command,
+// or else a protocol to play, a scenario or a file to open, or an item of the start screen.
+func (a *app) expandShorthand(root *cobra.Command, args []string) []string {
+	play, _, _ := root.Find([]string{"play"})
+	words := findWords(play, args)
+	if len(words) == 0 {
+		return args
+	}
+	word, rest := args[words[0]], slices.Delete(slices.Clone(args), words[0], words[0]+1)
+	source, _ := cutPoint(word)
+	lower := strings.ToLower(word)
+	opensItem := len(words) == 1 && a.hasScreen() && !slices.Contains(args, "--plain")
+	switch {
+	case word == "play" && len(words) == 1:
+		a.addParameterFlags(play, defaultProtocol)
+	case word == "run" && len(words) == 2 && a.hasScreen() && namesOnlyProtocol(args[words[1]]):
+		return a.expandShorthand(root, slices.Insert(rest, 0, "play"))
+	case word == "play":
+		a.addParameterFlags(play, protocolOf(args[words[1]]))
+	case word == "replay" && len(args) == 1 && opensItem:
+		a.screen.startItem = word
+		return rest
+	case slices.Contains(commandNames(root), word):
+	case presets.Protocols().Find(lower) != nil:
+		a.addParameterFlags(play, lower)
+		return slices.Concat([]string{"play", lower}, rest)
+	case namesScript(source):
+		return slices.Concat([]string{"open", word}, rest)
+	case startWords[lower] != nil && opensItem:
+		a.screen.startItem = lower
+		return rest
+	case startWords[lower] != nil:
+		return slices.Concat(startWords[lower], rest)
+	}
+	return args
+}
+
+// findWords returns the indexes of the arguments that are neither flags nor their values.
+func findWords(play *cobra.Command, args []string) (words []int) {
+	for i := 0; i < len(args) && args[i] != "--"; i++ {
+		name := strings.TrimLeft(args[i], "-")
+		switch {
+		case name == args[i] || name == "":
+			words = append(words, i)
+		case !strings.Contains(name, "=") && !isSwitch(play, name):
+			i++
+		}
+	}
+	return words
+}
+
+// isSwitch reports whether a flag of synod play, or a parameter of any protocol, takes no value.
+func isSwitch(play *cobra.Command, name string) bool {
+	if f := play.Flag(name); f != nil {
+		return f.NoOptDefVal != ""
+	}
+	for _, p := range presets.Protocols() {
+		if param := findParam(p.Params, name); param != nil && param.Kind == engine.Bool {
+			return true
+		}
+	}
+	return name == "help" || name == "h"
+}
+
+func findParam(params []engine.Param, name string) *engine.Param {
+	if i := slices.IndexFunc(params, func(p engine.Param) bool { return p.Name == name }); i >= 0 {
+		return &params[i]
+	}
+	return nil
+}
+
+// protocolOf returns the name of the protocol that an argument of synod play runs, or "". Errors are
+// left to the command.
+func protocolOf(arg string) string {
+	if presets.Protocols().Find(arg) != nil {
+		return arg
+	}
+	source, _ := cutPoint(arg)
+	if preset, ok := presets.Find(source); ok {
+		return preset.Script.Head.Protocol
+	}
+	if info, err := os.Stat(source); err != nil || !info.Mode().IsRegular() || info.Size() > script.MaxFileSize {
+		return ""
+	}
+	text, _ := os.ReadFile(source)
+	s, err := script.Parse(source, text)
+	if err != nil {
+		return ""
+	}
+	return s.Head.Protocol
+}
+
+// addParameterFlags makes --NAME VALUE stand for --with NAME=VALUE, for each parameter of a protocol
+// whose name no flag has.
+func (a *app) addParameterFlags(play *cobra.Command, protocol string) {
+	p := presets.Protocols().Find(protocol)
+	if p == nil {
+		return
+	}
+	for i, param := range p.Params {
+		if play.Flag(param.Name) == nil {
+			a.parameters = append(a.parameters, addToolFlag(play, &p.Params[i]))
+			play.Flag(param.Name).Hidden = true // synod protocol lists them, with their ranges
+		}
+	}
+	play.Flags().SetNormalizeFunc(func(_ *pflag.FlagSet, name string) pflag.NormalizedName {
+		if findParam(p.Params, name) == nil {
+			name = strings.ToLower(name) // --N is --n
+		}
+		return pflag.NormalizedName(name)
+	})
+	play.SetFlagErrorFunc(func(cmd *cobra.Command, err error) error {
+		if sizes := sizeFlags(p); sizes != nil && countsNodes(unknownFlag(err)) {
+			return usageErrorf("%s; the size of a %s cluster is set with %s", err, p.Name, prose.ListWith(sizes, "or"))
+		}
+		return suggestFlag(cmd, err, p.Params)
+	})
+}
+
+// countsNodes reports whether a name is what some protocol calls its nodes.
+func countsNodes(name string) bool {
+	for _, p := range presets.Protocols() {
+		if slices.ContainsFunc(p.Roles, func(r engine.Role) bool { return name == r.Plural || name == r.ID+"s" }) {
+			return name != ""
+		}
+	}
+	return name == "nodes" || name == "n"
+}
+
+// sizeFlags returns the flags that set the numbers of a protocol's nodes.
+func sizeFlags(p *engine.Protocol) (flags []string) {
+	for _, param := range p.Params {
+		if countsNodes(param.Name) {
+			flags = append(flags, "--"+param.Name)
+		}
+	}
+	return flags
+}
