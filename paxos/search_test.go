@@ -23,6 +23,8 @@ var (
 
 // The state counts are pinned, so that any change to the rules must be explained. All reachability
 // properties are reached, so no invariant holds vacuously.
+//
+//synod:release
 func TestCorrectVariantsPassExhaustiveSearch(t *testing.T) {
 	anyLoss := enginetest.Setup{Network: engine.SentSet, Calls: duelCalls, Menu: noFaults} // also duplication and reordering
 	table := exploretest.Table{Protocol: Protocol(), Setup: anyLoss, Rows: []exploretest.Row{
@@ -58,6 +60,8 @@ deliver P2>A3 prepare
 // Switching a rule off violates the property that it protects. The lengths match the shortest runs
 // in the literature, where a request and its reply are two steps and the last replies need not
 // arrive.
+//
+//synod:release
 func TestWrongVariantsAreFound(t *testing.T) {
 	const before, after = 5, 9 // steps in afterPhase1, and in both prefixes
 	exploretest.Table{Protocol: Protocol(), Setup: enginetest.Setup{Network: engine.SentSet, Calls: duelCalls, Menu: noFaults}, Rows: []exploretest.Row{

@@ -214,6 +214,8 @@ func TestBallotsMustCompareRoundFirst(t *testing.T) {
 // Each rule of Paxos Made Moderately Complex, switched off, violates its invariant in the given
 // number of steps. With the rule on, the same schedule violates nothing. A request and its reply
 // count as one step.
+//
+//synod:release
 func TestEveryPMMCRuleIsNeeded(t *testing.T) {
 	setup := oneBallotEach
 	setup.Settings, setup.Calls = "clients=2", "k1 request pear, k2 request fig"

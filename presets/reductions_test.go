@@ -163,6 +163,8 @@ func TestRPCReductionMatchesReferenceSearch(t *testing.T) {
 
 // Whatever can happen with cut links and crashed hosts can also happen if they are merely slow, so
 // the Slow reduction, which omits such faults, gives the same verdicts.
+//
+//synod:release
 func TestSlowReductionKeepsVerdicts(t *testing.T) {
 	testenv.NeedLong(t, "it sweeps over all scenarios")
 	compared := 0

@@ -29,6 +29,8 @@ const (
 // Random walks with every fault enabled check that steps are deterministic and leave the old state
 // unchanged, that every choice prints and parses back, and that each property of a correct scenario
 // is exercised and never violated.
+//
+//synod:release
 func TestRandomWalksOverAllPresets(t *testing.T) {
 	all := All()
 	if len(all) == 0 {

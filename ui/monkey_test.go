@@ -20,6 +20,8 @@ import (
 )
 
 // Nothing panics, every offered choice is legal, and the recording replays to the same tree.
+//
+//synod:release
 func TestRandomKeysOnEveryPreset(t *testing.T) {
 	t.Chdir(t.TempDir()) // some keys write files
 	keys := slices.DeleteFunc(allBoundKeys(), func(k string) bool {

@@ -173,6 +173,8 @@ func searchForVerdict(t *testing.T, w *engine.World, o Options) (*Report, bool) 
 
 // Each reduction gives the verdict of an unreduced search, and those that preserve all runs give an
 // equally short one.
+//
+//synod:release
 func TestReductionsAgreeWithUnreducedSearch(t *testing.T) {
 	rng := rand.New(rand.NewPCG(7, 25))
 	compared, broken := 0, 0
@@ -238,6 +240,8 @@ var searchModes = []struct {
 }
 
 // A search from any state of a run must find the violation or the goal that the run reached.
+//
+//synod:release
 func TestSearchFindsWhatRandomRunsReach(t *testing.T) {
 	rng := rand.New(rand.NewPCG(11, 25))
 	asked, ended := 0, 0

@@ -180,6 +180,8 @@ func TestWalksAreShrunkAndRepeatable(t *testing.T) {
 // The counts for single-decree Paxos agree with the reference implementation. Without facts they
 // also agree with a checker that shares no code with this one: 2,713 states, and 3,662,169 states
 // with 103,231,434 steps. Recording votes as facts adds states.
+//
+//synod:release
 func TestSingleDecreePaxosHasTheKnownNumberOfStates(t *testing.T) {
 	for _, c := range []struct {
 		acceptors, rounds           int

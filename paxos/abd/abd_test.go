@@ -88,6 +88,8 @@ func TestReadsWithoutWriteBackAreNotLinearizable(t *testing.T) {
 // No invariant is violated and every reachability property is reached. The counts depend on the
 // reductions: without symmetry, and with one step per message, there are a few hundred times as
 // many states.
+//
+//synod:release
 func TestCorrectVariantsPassExhaustiveSearch(t *testing.T) {
 	crash := &engine.Menu{NoFire: true, Crashes: 1}
 	searchTable(
@@ -103,6 +105,8 @@ func TestCorrectVariantsPassExhaustiveSearch(t *testing.T) {
 
 // Switching a rule off violates the property that it protects, and the same schedule is harmless
 // with the rule on.
+//
+//synod:release
 func TestWrongVariantsAreFound(t *testing.T) {
 	searchTable(
 		exploretest.Row{Off: "write-back", Property: "LIN", Length: 8},

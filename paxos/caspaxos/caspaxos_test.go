@@ -93,6 +93,8 @@ deliver P1>A3 accept 3.P1
 deliver A3>P1 accepted 3.P1`
 
 // The state counts are those with the RPC and symmetry reductions.
+//
+//synod:release
 func TestCorrectVariantsPassExhaustiveSearch(t *testing.T) {
 	searchTable(linearizable,
 		exploretest.Row{Name: "two additions and giving up", Menu: &withTimeouts, Calls: "P1 add 1, P2 add 1", Property: "all", Worlds: 2_503, Never: "SOME-COLLECTED"},
@@ -105,6 +107,8 @@ func TestCorrectVariantsPassExhaustiveSearch(t *testing.T) {
 
 // Switching a rule off yields a counterexample of the given length, and the same schedule is
 // harmless with the rule on.
+//
+//synod:release
 func TestWrongVariantsAreFound(t *testing.T) {
 	searchTable(nil,
 		// Two calls, and two requests each for promises, votes, removal, and promises again.

@@ -34,6 +34,8 @@ const (
 )
 
 // No invariant is violated, and every reachability property is reached except those in Never.
+//
+//synod:release
 func TestCorrectVariantsPassExhaustiveSearch(t *testing.T) {
 	raceTable(
 		exploretest.Row{Settings: "acceptors=3 learners=0", Property: "all", Worlds: 22_376},
@@ -51,6 +53,8 @@ func TestCorrectVariantsPassExhaustiveSearch(t *testing.T) {
 
 // Switching a rule off yields a counterexample of the given length, and the same schedule is
 // harmless with the rule on.
+//
+//synod:release
 func TestWrongVariantsAreFound(t *testing.T) {
 	raceTable(
 		// Fast Paxos with plain majorities: two calls, three votes for pear, the start of Phase 1,

@@ -39,6 +39,8 @@ const (
 
 // Both versions are covered. Retries and timeouts are explored only with contact=quorum, which
 // keeps the state space small enough.
+//
+//synod:release
 func TestCorrectVariantsPassExhaustiveSearch(t *testing.T) {
 	const update = "X1 insert a, X2 update a b"
 	searchTable(
@@ -60,6 +62,8 @@ func TestCorrectVariantsPassExhaustiveSearch(t *testing.T) {
 
 // Switching a rule off yields a counterexample of the given length, and the same schedule is
 // harmless with the rule on.
+//
+//synod:release
 func TestWrongVariantsAreFound(t *testing.T) {
 	searchTable(
 		exploretest.Row{Off: "finish-in-progress", Property: "AGREE", Calls: twoInserts, Length: 14},

@@ -118,6 +118,7 @@ func TestMistakesInFigure2AreFound(t *testing.T) {
 	}, 3))
 }
 
+//synod:release
 func TestMistakesInExtensionsAreFound(t *testing.T) {
 	testenv.NeedLong(t, "the searches are deep")
 	runMistakes(t, explore.Reductions{RPC: true}, []exploretest.Row{

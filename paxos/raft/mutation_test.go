@@ -140,6 +140,7 @@ func samplesFor(samples map[string][]sampleStep, name string) (out []sampleStep)
 	return out
 }
 
+//synod:release
 func TestEveryMutableValueHasAnEffect(t *testing.T) {
 	testenv.NeedLong(t, "it tries every value on thousands of steps")
 	samples, identity := sampleSteps(t), mustCompile(t, engine.Mutation{Name: "step.role", Expression: "correct"})
@@ -178,6 +179,8 @@ func TestMutatingToTheCorrectValueChangesNothing(t *testing.T) {
 }
 
 // Whatever is mutated, the simulator goes on, and the servers can be drawn.
+//
+//synod:release
 func TestRandomMutationsDoNotBreakTheSimulator(t *testing.T) {
 	values := mutableValues()
 	ownValues := slices.DeleteFunc(slices.Clone(values), func(v siteValue) bool {

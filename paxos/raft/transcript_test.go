@@ -126,6 +126,8 @@ func checkRandomRuns(t *testing.T) enginetest.Said {
 }
 
 // Whichever rule is off, servers do not panic and their explanations stay true.
+//
+//synod:release
 func TestRandomRunsWithEachRuleOff(t *testing.T) {
 	testenv.NeedLong(t, "it plays random runs for each switch")
 	for seed, rule := range Protocol().Switches() {

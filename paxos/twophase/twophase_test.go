@@ -26,6 +26,8 @@ func searchTable(rows ...exploretest.Row) exploretest.Table {
 }
 
 // No invariant is violated, and both commit and abort are reachable.
+//
+//synod:release
 func TestCorrectVariantsPassExhaustiveSearch(t *testing.T) {
 	searchTable(
 		exploretest.Row{Property: "all", Menu: &engine.Menu{}, Worlds: 121},
@@ -37,6 +39,8 @@ func TestCorrectVariantsPassExhaustiveSearch(t *testing.T) {
 
 // Switching a rule off violates the property that it protects, and the same schedule is harmless
 // with the rule on.
+//
+//synod:release
 func TestWrongVariantsAreFound(t *testing.T) {
 	searchTable(
 		exploretest.Row{Off: "wait-in-doubt", Property: "ATOMIC", Menu: &engine.Menu{}, Length: 7},

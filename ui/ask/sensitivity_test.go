@@ -45,6 +45,8 @@ func caseOf(tb testing.TB, name, with string) *ask.Case {
 }
 
 // HangsOn finds the relaxation that turns each clean result into a violation.
+//
+//synod:release
 func TestHangsOnFindsDecisiveChange(t *testing.T) {
 	for _, row := range []struct {
 		name, with string

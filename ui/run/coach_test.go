@@ -16,6 +16,8 @@ import (
 
 // After random steps in an exercise, the coach's verdict is correct: its path reaches the goal and
 // is a shortest one, and an unreachable goal stays unreachable.
+//
+//synod:release
 func TestCoachIsCorrectAfterDetour(t *testing.T) {
 	const successors = 3 // successors that are checked after each detour
 	detours, share := testenv.Pick(1, 5), testenv.Pick(12, 1)

@@ -11,6 +11,8 @@ import (
 
 // Questions with textbook answers, at two ballots and one crash. The limit on states stands for the
 // half minute in which each should be decided.
+//
+//synod:release
 func TestUsualQuestionsAreDecided(t *testing.T) {
 	testenv.NeedLong(t, "each search takes seconds")
 	store := filepath.Join(t.TempDir(), "store.synod")

@@ -106,10 +106,12 @@ func TestManualListsEveryRaftSwitch(t *testing.T) {
 	}
 }
 
+//synod:release
 func TestManualsRaftRecipesFindTheirBugs(t *testing.T) {
 	checkRecipes(t, readRaftRecipes(t), "testdata/raft-switches.txt")
 }
 
+//synod:release
 func TestManualsMutationsFindTheirBugs(t *testing.T) {
 	checkRecipes(t, readMutationRecipes(t), "testdata/raft-mutations.txt")
 }

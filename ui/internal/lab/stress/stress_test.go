@@ -63,6 +63,7 @@ var consensusBugs = []string{
 // benchmarkedBugs are left to the benchmark, because they take long and need the same schedules.
 var benchmarkedBugs = []string{"raft/longest-log", "raft/commit-all"}
 
+//synod:release
 func TestSearchFindsConsensusBugs(t *testing.T) {
 	for _, program := range consensusBugs[:testenv.Pick(2, len(consensusBugs))] {
 		t.Run(program, func(t *testing.T) {
@@ -76,6 +77,7 @@ func TestSearchFindsConsensusBugs(t *testing.T) {
 	}
 }
 
+//synod:release
 func TestSearchPassesCorrectConsensus(t *testing.T) {
 	runs := testenv.Pick(1, 8)
 	for _, program := range []string{"raft", "paxos"} {
