@@ -125,5 +125,5 @@ func TestClickerSaysWhenThePlaylistIsOver(t *testing.T) {
 	preset, _ := presets.Find("two-of-three")
 	scene := Scene{Name: preset.Name, Script: preset.Script}
 	start(t, 80, 24, Options{Open: scene.Script, Name: scene.Name, Playlist: []Scene{scene, scene}, Layout: "presenter", NoRecord: true}).
-		press(")").pressUntil("pgdown", "That was the last scenario of the list.")
+		press(")").pressUntil("pgdown", "That was the last scenario.")
 }

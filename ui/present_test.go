@@ -37,7 +37,7 @@ func TestPageDownShowsPaxosAndQuorumsWithContrastsInFifteenPresses(t *testing.T)
 			p.expectWrapped(text)
 		}
 	}
-	p.press("pgdown").expect("That was the last demonstration.")
+	p.press("pgdown").expect("That was the last scenario.")
 }
 
 func TestPredictionDoesNotGiveTheAnswerAway(t *testing.T) {
@@ -48,12 +48,12 @@ func TestPredictionDoesNotGiveTheAnswerAway(t *testing.T) {
 	}
 }
 
-// Page up visits the same frames as page down, except for a contrast of an earlier demonstration.
+// Page up visits the same frames as page down.
 func TestPageUpGoesBackThroughALecture(t *testing.T) {
 	p := startForLecture(t).repeat(7, "pgdown").expect("without adoption")
 	p.press("pgup").expect("Paxos is safe because").press("pgup").expect("P2 must propose pear")
 	p.press("pgup").expect("Predict").repeat(4, "pgdown").expect("2 of 2 in the list")
-	p.press("pgup").expect("Paxos is safe because").repeat(6, "pgup").expect("This is the first in the list")
+	p.press("pgup").expect("without adoption").repeat(7, "pgup").expect("This is the first in the list")
 }
 
 func TestEveryLectureRunsOnPageDownAndIsTheSameEachTime(t *testing.T) {
@@ -62,7 +62,7 @@ func TestEveryLectureRunsOnPageDownAndIsTheSameEachTime(t *testing.T) {
 			var runs [2]string
 			for run := range runs {
 				p := startForLecture(t).click("Present").expect(lecture.Title).press(strconv.Itoa(i + 1))
-				for presses := 0; !strings.Contains(p.screenText(), "That was the last demonstration"); presses++ {
+				for presses := 0; !strings.Contains(p.screenText(), "That was the last scenario"); presses++ {
 					if presses > 80 {
 						t.Fatalf("no end at:\n%s", p.screenText())
 					}
@@ -98,7 +98,7 @@ func TestHomeReturnsToTheLectureAfterADetour(t *testing.T) {
 
 func TestLeavingALectureRestoresTheLayout(t *testing.T) {
 	p := startForLecture(t).press("pgdown", "q").expect("> Play").press("enter").expect("space pause")
-	p.press(")").expect("No playlist is open")
+	p.press(")").expect("No lecture is open")
 }
 
 func TestLectureGoesOnAfterAPageIsLoadedAgain(t *testing.T) {
@@ -128,7 +128,7 @@ func TestLectureGoesOnAfterAPageIsLoadedAgain(t *testing.T) {
 
 func TestEndOfADetourNamesTheWayBack(t *testing.T) {
 	p := startForLecture(t).repeat(3, "pgdown").press("x", "4").pressUntil("pgdown", "the cluster is idle")
-	p.expectWrapped("home returns to the demonstration.")
+	p.expectWrapped("home returns to the lecture.")
 }
 
 func TestLectureIsExportedWithItsNarration(t *testing.T) {

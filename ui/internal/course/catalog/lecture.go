@@ -37,7 +37,7 @@ func Lectures() []Lecture {
 	lectures := []Lecture{{Title: "why Paxos is safe, and why R + W > N"}}
 	for _, l := range playbook.Listings() {
 		if l.Name != "" {
-			lectures = append(lectures, Lecture{Title: l.Name + ": all demonstrations", protocol: l.Protocol})
+			lectures = append(lectures, Lecture{Title: l.Name + ": all guided scenarios", protocol: l.Protocol})
 		}
 	}
 	return lectures
@@ -57,6 +57,21 @@ func FindDemonstration(name string, protocols engine.Registry) (Playlist, bool) 
 		}
 	}
 	return Playlist{}, false
+}
+
+// DemonstrationOf returns the demonstration of the given name, if s is its script. s may start at another step.
+// With other settings the summary may be untrue, so the result is nil.
+func DemonstrationOf(s *script.Script, name string, protocols engine.Registry) *playbook.Demonstration {
+	list, ok := FindDemonstration(name, protocols)
+	if !ok {
+		return nil
+	}
+	scene := list.Current()
+	scene.Script.Head.Begin = s.Head.Begin
+	if scene.Script.Print() != s.Print() {
+		return nil
+	}
+	return scene.Demonstration
 }
 
 func (l Lecture) scenePrefix() string { return namePrefix + cmp.Or(l.protocol, "short") + "-" }
@@ -98,11 +113,15 @@ func playOut(protocol string, c *playbook.Challenge, protocols engine.Registry) 
 		return Scene{}, err
 	}
 	demonstration := &playbook.Demonstration{Challenge: c}
-	demonstration.PredictStep, err = r.findStepBefore(c.Predict.Decided)
+	demonstration.PredictStep, err = r.findStepBefore(cmp.Or(c.Predict.Hinted, c.Predict.Decided))
 	if err != nil {
 		return Scene{}, err
 	}
-	demonstration.Stops = r.findStops(demonstration.PredictStep)
+	undecided, err := r.findStepBefore(c.Predict.Decided)
+	if err != nil {
+		return Scene{}, err
+	}
+	demonstration.Stops = r.findStops(demonstration.PredictStep, undecided+1)
 	source, err := r.Snapshot()
 	if err != nil {
 		return Scene{}, err
@@ -169,13 +188,13 @@ func (r *rehearsal) findStepBefore(condition string) (int, error) {
 	return r.begin + i, nil
 }
 
-// findStops returns the steps that a clicker stops at: the step before each move, both sides of the deciding
+// findStops returns the steps that a clicker stops at: the step before each move, the prediction, the deciding
 // step, the end, and the other key moments. It leaves out the moment that comes last before a move or the
 // end, whose picture is still there, unless that moment is itself a move.
-func (r *rehearsal) findStops(predictStep int) []int {
+func (r *rehearsal) findStops(predictStep, decidingStep int) []int {
 	end := r.Time.Cursor()
 	pauses := append(slices.Clone(r.moves), end.Step)
-	stops := append([]int{r.begin, predictStep, predictStep + 1}, pauses...)
+	stops := append([]int{r.begin, predictStep, decidingStep}, pauses...)
 	later := end.Step + 1 // the step of the next key moment
 	for _, m := range slices.Backward(r.Moments.Line(end)) {
 		if !m.IsStop() || m.Stop <= r.begin {
@@ -184,7 +203,7 @@ func (r *rehearsal) findStops(predictStep int) []int {
 		next, _ := slices.BinarySearch(pauses, m.Stop)
 		isLast := later > pauses[next]
 		isMove := slices.Contains(r.moves, m.Stop-1)
-		isDeciding := m.First == predictStep+1
+		isDeciding := predictStep < m.First && m.First <= decidingStep
 		if !isDeciding && (isMove || !isLast) {
 			stops = append(stops, m.Stop)
 		}

@@ -42,6 +42,7 @@ type Challenge struct {
 type Prediction struct {
 	Question string
 	Decided  string // the condition that first holds after that step
+	Hinted   string // if set, first holds after an earlier step that shows the answer; the question comes before it
 }
 
 // Contrast is the same steps under other settings, which a demonstration shows beside its summary.

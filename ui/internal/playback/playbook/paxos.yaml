@@ -61,7 +61,8 @@ challenges:
     goal: len(facts("chosen")) > 1 && values("chosen") == ["pear"]
     recap: "P2 had to propose pear. Paxos is safe because quorums overlap, a promise blocks lower ballots, and a proposer adopts the highest reported vote."
     predict:
-      question: P2 wants fig, and its last promise is about to arrive. Which value will P2 propose?
+      question: P2 wants fig, and two promises are on their way to it. Which value will P2 propose?
+      hinted: inflight("A3", "P2", "promise") && !inflight("A2", "P2", "promise")
       decided: field("P2", "accepting") != "-"
     contrast:
       with: -adopt-highest-vote

@@ -42,27 +42,10 @@ func (s *Screen) nextMoment() tea.Cmd {
 	case status == "" && r.Time.Cursor() != before:
 		status = fmt.Sprintf(msgNoMomentSoon, pace.MaxSearchSteps)
 	}
-	if status != "" && s.isLecturing() && !s.followsDemonstration() {
+	if status != "" && s.playlist.Current() != nil && !s.followsEntry() {
 		status += suffixBackToDemo
 	}
 	return s.Notify(status)
-}
-
-// Retreat is Back for a clicker: by key moments in a demonstration or a cluster that runs by itself.
-func (s *Screen) Retreat() tea.Cmd {
-	switch {
-	case s.followsDemonstration():
-		return s.retreatDemonstration()
-	case s.clicksByMoments():
-		return s.previousMoment()
-	}
-	return s.Back()
-}
-
-// clicksByMoments reports whether a clicker moves between key moments, because no author has chosen the steps.
-func (s *Screen) clicksByMoments() bool {
-	r := s.run
-	return r.Timed() && s.mode == nil && !s.config.Follower.HasStarted() && !r.Asks() && !r.AsksLater()
 }
 
 // heldMoment returns the moment that a running cluster is holding at, or nil, and how much of the hold is left.

@@ -173,7 +173,7 @@ func (c *viewChoices) prefersGrid(r *runview.Run) bool {
 	if comparison, comparing := c.mode.(*compare.Comparison); comparing {
 		return comparison.HasHistories()
 	}
-	return r != nil && (r.ShowsGrid() || r.Concluded() != nil && r.Histories() != nil)
+	return r != nil && (r.ShowsGrid() || r.ShowsSummary() && r.Histories() != nil)
 }
 
 // choosePicture returns the picture of the main pane. Among other panes, the state grid replaces a

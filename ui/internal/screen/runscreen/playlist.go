@@ -1,12 +1,11 @@
 package runscreen
 
 import (
-	"slices"
-
 	tea "charm.land/bubbletea/v2"
 
 	"synod/engine/script"
 	"synod/ui/internal/course/catalog"
+	"synod/ui/internal/playback/playbook"
 	"synod/ui/internal/widget/layout"
 	"synod/ui/run"
 	"synod/ui/show"
@@ -51,9 +50,14 @@ func (s *Screen) openScene(index int) tea.Cmd {
 	return nil
 }
 
-// findScene returns the scene of the playlist that has a script, or nil.
-func (s *Screen) findScene(src *script.Script) *catalog.Scene {
-	return s.playlist.At(slices.IndexFunc(s.playlist.Scenes, func(scene catalog.Scene) bool { return scene.Script == src }))
+// findDemonstration returns the demonstration that a script plays out, or nil.
+func (s *Screen) findDemonstration(src *script.Script, name string) *playbook.Demonstration {
+	for _, scene := range s.playlist.Scenes {
+		if scene.Script == src && scene.Demonstration != nil {
+			return scene.Demonstration
+		}
+	}
+	return catalog.DemonstrationOf(src, name, s.config.Env.Protocols)
 }
 
 // OpenLecture opens a playlist of demonstrations in the presenter layout. Both last until the user leaves
@@ -65,45 +69,8 @@ func (s *Screen) OpenLecture(list catalog.Playlist) tea.Cmd {
 	return s.OpenPlaylist(list)
 }
 
+// isLecturing reports whether OpenLecture has opened the playlist.
 func (s *Screen) isLecturing() bool {
 	scene := s.playlist.Current()
 	return scene != nil && scene.Demonstration != nil
-}
-
-// followsDemonstration reports whether the cursor is on the script of a lecture's demonstration.
-func (s *Screen) followsDemonstration() bool {
-	return s.run.Demonstration != nil && s.run.Left() == s.run.Time.Cursor() && !s.run.Quizzing
-}
-
-// advanceDemonstration goes to the next stop. From the last it goes on to the contrast, and then to the
-// next scene.
-func (s *Screen) advanceDemonstration() tea.Cmd {
-	r := s.run
-	stops := r.Demonstration.Stops
-	next, _ := slices.BinarySearch(stops, r.Time.Cursor().Step+1)
-	switch {
-	case next < len(stops):
-		r.Home() // the current line may be a detour
-		return s.seekAhead(stops[next])
-	case s.hasContrastToShow():
-		return s.showContrast()
-	case s.playlist.Next() == nil:
-		return s.Notify(msgLectureOver)
-	}
-	return s.moveInPlaylist(1)
-}
-
-// retreatDemonstration undoes advanceDemonstration.
-func (s *Screen) retreatDemonstration() tea.Cmd {
-	stops := s.run.Demonstration.Stops
-	next, _ := slices.BinarySearch(stops, s.run.Time.Cursor().Step)
-	switch {
-	case s.mode != nil && s.plan.isSummary:
-		return tea.Batch(s.Notify(""), s.CloseMode())
-	case next > 0:
-		return s.seekStep(stops[next-1])
-	case s.playlist.Index == 0:
-		return s.Notify(msgFirstScene)
-	}
-	return tea.Batch(s.moveInPlaylist(-1), s.playToEnd(nil))
 }

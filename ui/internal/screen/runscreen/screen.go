@@ -251,9 +251,7 @@ func (s *Screen) begin(src *script.Script, name string) (status string, err erro
 	}
 	r.StartRecording(env.Program, name, env.Recorder(name))
 	r.Quizzing = s.presenter.predicting
-	if scene := s.findScene(src); scene != nil {
-		r.Demonstration = scene.Demonstration
-	}
+	r.Demonstration = s.findDemonstration(src, name)
 	r.SetCover(s.presenter.coveredParts())
 	if !env.NoRecord {
 		r.KeepProgress()

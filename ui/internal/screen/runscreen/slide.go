@@ -1,6 +1,9 @@
 package runscreen
 
 import (
+	"cmp"
+	"strings"
+
 	tea "charm.land/bubbletea/v2"
 
 	"synod/engine/script"
@@ -9,13 +12,15 @@ import (
 	"synod/ui/internal/playback/playbook"
 	"synod/ui/internal/screen/compare"
 	"synod/ui/internal/screen/runview"
+	"synod/ui/internal/widget"
 	"synod/ui/internal/widget/layout"
 	"synod/ui/pane"
+	"synod/ui/scene/cells"
 	"synod/ui/show"
 )
 
-// This file has the frames of a demonstration at which its own text replaces the step's narration: the
-// summary and the contrast, and in a lecture the opening and the prediction.
+// This file has the frames of a lecture at which its own text replaces the step's narration: the
+// summary and the contrast, and a demonstration's opening and prediction.
 
 // slide is the text of such a frame.
 type slide struct {
@@ -24,6 +29,11 @@ type slide struct {
 }
 
 var slidePane = &paneKind{draw: func(f *frame, c *canvas.Canvas, _ *pane.View) { f.plan.slide.draw(c) }}
+
+var summaryNetworkPane = &paneKind{draw: func(f *frame, c *canvas.Canvas, v *pane.View) { f.run.DrawNetwork(c, f.run.NetworkView(v)) }}
+
+// minSummaryNetworkRows keeps the network out of a summary in a small window.
+const minSummaryNetworkRows = 15
 
 // stageSlide returns the opening or the prediction of a lecture's demonstration at the cursor, or nil.
 // There, the step's narration would be beside the point, or give the answer away.
@@ -41,10 +51,13 @@ func stageSlide(r *runview.Run) *slide {
 	return nil
 }
 
-// currentSummary returns the summary of the demonstration that ends at the cursor. It returns nil in a
+// currentSummary returns the summary of the entry that ends at the cursor. It returns nil in a
 // mode other than the contrast, and if the user's steps have made the contrast's text untrue.
 func (s *Screen) currentSummary() *slide {
 	c := s.run.Concluded()
+	if c == nil && s.run.ShowsSummary() && s.mode == nil {
+		return closingSlide(s.run)
+	}
 	if c == nil {
 		return nil
 	}
@@ -57,6 +70,15 @@ func (s *Screen) currentSummary() *slide {
 		return nil
 	}
 	return &slide{c.Title, named(c.Contrast.Recap), []string{c.Contrast.Before, c.Contrast.After}}
+}
+
+// closingSlide returns the title and the summary of a script. A note at the cursor replaces a missing summary.
+func closingSlide(r *runview.Run) *slide {
+	text := r.Annotation(script.Narrate)
+	if summary := r.Script.Head.Summary; summary != "" {
+		text = widget.AsSentence(summary)
+	}
+	return &slide{title: cmp.Or(r.View.Title, show.Clean(r.Name)), text: show.Clean(strings.ReplaceAll(text, "\n", " "))}
 }
 
 func showsContrast(comparison *compare.Comparison, contrast *playbook.Contrast) bool {
@@ -119,8 +141,21 @@ func (p *plan) arrangeSummary(in *situation) {
 	p.place(slidePane, text, bare)
 	p.Main = canvas.Rect{Y: text.Y + text.H, W: in.w, H: p.Choices.Y - text.Y - text.H}
 	if p.mode == nil {
-		p.place(pictureView, p.Main, bare)
+		p.placeSummaryPictures(in.run)
 	}
+}
+
+// placeSummaryPictures places the picture. Rows that a history leaves free show the network, if it fits.
+func (p *plan) placeSummaryPictures(r *runview.Run) {
+	if p.grid && r.Histories() != nil {
+		used := r.History(r.HistoryView(&p.view, p.history)).Place(cells.Ruler, p.Main.W, p.Main.H).H
+		free := canvas.Rect{Y: p.Main.Y + used + 1, W: p.Main.W, H: p.Main.H - used - 1}
+		if least, _ := r.Network().Heights(free.W); free.H >= max(least, minSummaryNetworkRows) {
+			p.Main.H = used
+			p.place(summaryNetworkPane, free, bare)
+		}
+	}
+	p.place(pictureView, p.Main, bare)
 }
 
 func (s *slide) wrap(windowW int) []string { return canvas.Wrap(s.text, captionWidth(windowW)) }

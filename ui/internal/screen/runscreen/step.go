@@ -81,48 +81,6 @@ func (s *shared) describeResult(result action.Result) string {
 	return msgScriptOver
 }
 
-// Advance is Forward for a clicker. It reveals a question and its answer before passing it, takes
-// default steps off the script or the move of a challenge, and opens the next scene at the end.
-func (s *Screen) Advance() tea.Cmd {
-	if s.suspended != nil {
-		return s.forwardInFoundRun()
-	}
-	switch {
-	case s.followsDemonstration():
-		return s.advanceDemonstration()
-	case s.hasContrastToShow():
-		return s.showContrast()
-	case s.run.Concluded() != nil:
-		return s.challenges.openChallenges()
-	case s.run.Challenge().HasMove && !s.run.IsReplaying():
-		return s.challenges.takeMove()
-	case s.clicksByMoments():
-		return s.nextMoment()
-	}
-	r := s.run
-	if s.askPendingQuestion() || r.IsCovered() && r.Question() != nil && r.RevealNext() || s.RevealAnswer() {
-		return s.Notify("")
-	}
-	if at := r.Time.Cursor(); r.Left() != at && r.Time.Next() == nil && !s.config.Follower.InSync() && r.Question() == nil {
-		if result, _ := r.Autoplay(); r.Time.Cursor() != at {
-			return s.Notify(s.describeResult(result))
-		}
-	}
-	if s.isSceneOver() && s.playlist.Next() != nil {
-		return s.moveInPlaylist(1)
-	}
-	return s.stepForward(func(end action.Result) string {
-		switch {
-		case end.Kind != action.ScriptOver:
-		case s.playlist.Next() != nil:
-			return msgNextScene
-		case len(s.playlist.Scenes) > 1:
-			return msgListOver
-		}
-		return s.describeResult(end)
-	})
-}
-
 // statusIsViolation reports whether the status bar announces a violation by the current step.
 func (s *shared) statusIsViolation() bool {
 	return s.host.Status() != "" && s.host.Status() == s.run.Broke(s.run.Time.Cursor())
@@ -136,7 +94,7 @@ func (s *Screen) goHome() tea.Cmd {
 	switch {
 	case s.config.Follower.HasStarted():
 		return s.config.Follower.CatchUp()
-	case s.isLecturing() && s.run.Demonstration == nil && (s.run.Unscripted || !s.run.CanGoHome()):
+	case s.run.Unscripted && s.playlist.Current() != nil, s.isLecturing() && s.run.Demonstration == nil && !s.run.CanGoHome():
 		return s.moveInPlaylist(0)
 	case s.run.Unscripted:
 		return s.seekStep(0)

@@ -110,6 +110,9 @@ func (r *Run) NetworkView(v *pane.View) *network.View {
 		view.Eyes = &scene.Eyes{Node: v.Fog.Node, Sight: v.Fog.Sight}
 		return view
 	}
+	if r.AwaitsPrediction() && !r.Running { // the marks of earlier decisions may show the answer
+		view.At, view.World, view.Remaining = nil, v.World, 0
+	}
 	if r.Timed() && !isSecond {
 		frame := r.Sim.Frame()
 		for i := 0; !r.env.Motion && r.Running && i < len(frame.Messages); i++ {

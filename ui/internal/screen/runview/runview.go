@@ -78,6 +78,7 @@ type Run struct {
 	SetUpFor *playbook.Challenge // the challenge that the cluster was set up for, or nil
 
 	Demonstration *playbook.Demonstration // what the script plays out, or nil
+	SummaryAt     *timeline.Point         // the cursor, while a clicker shows the summary of any other script there
 
 	env       *Env
 	network   *network.Network
@@ -218,6 +219,9 @@ func (r *Run) TrackCursor() {
 	v, at := &r.View, r.Time.Cursor()
 	if v.World != nil && v.World.System().Labels() != at.World.System().Labels() {
 		v.Cache, r.Stable.Panes, r.panel, r.network = &pane.Cache{}, pane.Still{}, cachedPanel{}, nil // they hold the old names
+	}
+	if r.SummaryAt != at {
+		r.SummaryAt = nil
 	}
 	history.Prepare(at)
 	v.Point, v.World, v.Before, v.Step = at, at.World, nil, at.Explain()
@@ -363,7 +367,7 @@ func (r *Run) Concluded() *playbook.Challenge {
 	return nil
 }
 
-// AwaitsPrediction reports whether the next step is the one that decides a lecture's demonstration.
+// AwaitsPrediction reports whether a demonstration asks its audience at the cursor.
 func (r *Run) AwaitsPrediction() bool {
 	at := r.Time.Cursor()
 	return r.Demonstration != nil && at.Step == r.Demonstration.PredictStep && r.Left() == at

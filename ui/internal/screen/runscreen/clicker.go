@@ -1,0 +1,217 @@
+package runscreen
+
+import (
+	"cmp"
+	"slices"
+
+	tea "charm.land/bubbletea/v2"
+
+	"synod/ui/internal/playback/action"
+)
+
+// This file has page down and page up. Every entry of a lecture is a series of stops, then its summary
+// and its contrast if it has them. The stops are the steps of a scenario, the key moments of a recording,
+// or those that a demonstration lists.
+
+// clickerState is all that the meaning of a press depends on.
+type clickerState struct {
+	isAtStart, isAtEnd bool // of an entry, on its script
+	hasPrevious        bool // another entry comes before it
+	isSummaryNext      bool
+	isContrastNext     bool
+	showsSummary       bool // one that a press has opened
+	showsContrast      bool
+}
+
+// click is what a press does.
+type click uint8
+
+const (
+	clickStop click = iota // go to the neighbouring stop
+	clickSummary
+	clickContrast
+	clickEntry // open the neighbouring entry
+)
+
+func (c clickerState) forward() click {
+	switch {
+	case c.isContrastNext:
+		return clickContrast
+	case !c.isAtEnd:
+		return clickStop
+	case c.isSummaryNext:
+		return clickSummary
+	}
+	return clickEntry
+}
+
+// back returns the click that is to be undone.
+func (c clickerState) back() click {
+	switch {
+	case c.showsContrast:
+		return clickContrast
+	case c.showsSummary:
+		return clickSummary
+	case c.isAtStart && c.hasPrevious:
+		return clickEntry
+	}
+	return clickStop
+}
+
+func (s *Screen) clickerState() clickerState {
+	r := s.run
+	c := clickerState{
+		hasPrevious:    s.playlist.Index > 0,
+		isSummaryNext:  s.mode == nil && r.EndsOnHistory() && !r.ShowsSummary(),
+		isContrastNext: s.hasContrastToShow(),
+		showsSummary:   r.SummaryAt == r.Time.Cursor(),
+		showsContrast:  s.mode != nil && s.plan.isSummary,
+	}
+	if s.followsEntry() {
+		first, last := r.Extent()
+		step := r.Time.Cursor().Step
+		c.isAtStart = step <= first
+		c.isAtEnd = step >= last && r.Question() == nil && !r.AsksLater() && !s.course.isRecapNext()
+	}
+	return c
+}
+
+// followsEntry reports whether the cursor is on the script of something that the user presents.
+func (s *Screen) followsEntry() bool {
+	r, scene := s.run, s.playlist.Current()
+	isEntry := s.IsPresenting() || r.Demonstration != nil || scene != nil && scene.LessonID() == ""
+	return isEntry && !r.Unscripted && s.suspended == nil && !s.config.Follower.HasStarted() && r.Left() == r.Time.Cursor()
+}
+
+// listedStops returns the stops of the demonstration that the cursor follows, or nil.
+func (s *Screen) listedStops() []int {
+	if s.run.Demonstration == nil || s.run.Quizzing || !s.followsEntry() {
+		return nil
+	}
+	return s.run.Demonstration.Stops
+}
+
+// clicksByMoments reports whether a clicker moves between key moments, because no author has chosen the steps.
+func (s *Screen) clicksByMoments() bool {
+	r := s.run
+	return r.Timed() && s.mode == nil && !s.config.Follower.HasStarted() && !r.Asks() && !r.AsksLater()
+}
+
+// Advance is Forward for a clicker.
+func (s *Screen) Advance() tea.Cmd {
+	switch s.clickerState().forward() {
+	case clickStop:
+		return s.advanceToStop()
+	case clickSummary:
+		s.run.SummaryAt = s.run.Time.Cursor()
+		return s.Notify("")
+	case clickContrast:
+		return s.showContrast()
+	}
+	switch {
+	case s.playlist.Next() != nil:
+		return s.moveInPlaylist(1)
+	case len(s.playlist.Scenes) > 1:
+		return s.Notify(msgLectureOver)
+	}
+	end := action.Result{Kind: action.ScriptOver, Text: msgLectureOver}
+	return s.Notify(cmp.Or(s.describeUnfinished(end), s.describeResult(end)))
+}
+
+// Retreat undoes Advance.
+func (s *Screen) Retreat() tea.Cmd {
+	switch s.clickerState().back() {
+	case clickStop:
+		return s.retreatToStop()
+	case clickSummary:
+		s.run.SummaryAt = nil
+		return s.Notify("")
+	case clickContrast:
+		return tea.Batch(s.Notify(""), s.CloseMode())
+	}
+	return tea.Batch(s.moveInPlaylist(-1), s.playToEnd(s.showLastFrame))
+}
+
+// showLastFrame shows what a clicker shows last of an entry whose script has been played.
+func (s *Screen) showLastFrame() {
+	r := s.run
+	_, last := r.Extent()
+	r.Seek(last)
+	for r.Pose() || r.Tell() {
+	}
+	if next := s.clickerState().forward(); next == clickSummary || next == clickContrast {
+		s.Advance()
+	}
+}
+
+func (s *Screen) advanceToStop() tea.Cmd {
+	r, stops := s.run, s.listedStops()
+	next, _ := slices.BinarySearch(stops, r.Time.Cursor().Step+1)
+	switch {
+	case s.suspended != nil:
+		return s.forwardInFoundRun()
+	case next < len(stops):
+		r.Home() // the current line may be a detour
+		return s.seekAhead(stops[next])
+	case r.Concluded() != nil:
+		return s.challenges.openChallenges()
+	case r.Challenge().HasMove && !r.IsReplaying():
+		return s.challenges.takeMove()
+	case s.clicksByMoments():
+		return s.moveWithinEntry(s.nextMoment)
+	}
+	return s.advanceOneStep()
+}
+
+func (s *Screen) retreatToStop() tea.Cmd {
+	stops := s.listedStops()
+	next, _ := slices.BinarySearch(stops, s.run.Time.Cursor().Step)
+	switch {
+	case next > 0:
+		return s.seekStep(stops[next-1])
+	case stops != nil:
+		return s.Notify(msgFirstScene)
+	case s.clicksByMoments():
+		return s.moveWithinEntry(s.previousMoment)
+	}
+	return s.Back()
+}
+
+// moveWithinEntry makes a move of several steps, but not across the start or the end of an entry.
+func (s *Screen) moveWithinEntry(move func() tea.Cmd) tea.Cmd {
+	if !s.followsEntry() {
+		return move()
+	}
+	from := s.run.Time.Cursor().Step
+	cmd := move()
+	first, last := s.run.Extent()
+	switch to := s.run.Time.Cursor().Step; {
+	case to >= last:
+		return s.seekStep(last)
+	case to < first && first < from:
+		return s.seekStep(first)
+	}
+	return cmd
+}
+
+// advanceOneStep reveals a question and its answer before passing it, and takes default steps off the script.
+func (s *Screen) advanceOneStep() tea.Cmd {
+	r := s.run
+	if s.askPendingQuestion() || r.IsCovered() && r.Question() != nil && r.RevealNext() || s.RevealAnswer() {
+		return s.Notify("")
+	}
+	if at := r.Time.Cursor(); r.Left() != at && r.Time.Next() == nil && !s.config.Follower.InSync() && r.Question() == nil {
+		if result, _ := r.Autoplay(); r.Time.Cursor() != at {
+			return s.Notify(s.describeResult(result))
+		}
+	}
+	if s.isSceneOver() && s.playlist.Next() != nil {
+		return s.moveInPlaylist(1)
+	}
+	return s.stepForward(func(end action.Result) string {
+		if s.followsEntry() { // the next press shows what follows
+			return ""
+		}
+		return s.describeResult(end)
+	})
+}

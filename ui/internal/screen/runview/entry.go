@@ -1,0 +1,36 @@
+package runview
+
+import (
+	"math"
+	"slices"
+
+	"synod/engine/script"
+)
+
+// This file has what a clicker needs to know of a run that is an entry of a lecture.
+
+// Extent returns the first and the last step that are presented. The last is math.MaxInt until it is known.
+func (r *Run) Extent() (first, last int) {
+	first, last = r.Trim()
+	switch {
+	case last > 0:
+	case r.Coming() == nil:
+		last = r.Player.At().Step
+	default:
+		last = math.MaxInt
+	}
+	return first, last
+}
+
+// EndsOnHistory reports whether the history sums the run up: it has one, its author has not chosen a view,
+// and it does not end with an exercise.
+func (r *Run) EndsOnHistory() bool {
+	choosesView := func(e script.Entry) bool { return e.Kind == script.Show && e.Text == "network" }
+	hasOwnView := r.ShowsGrid() || slices.ContainsFunc(r.Script.Entries, choosesView)
+	return r.Histories() != nil && !hasOwnView && r.Script.Head.Lesson.Goal == "" && r.Time.Cursor().Step > 0
+}
+
+// ShowsSummary reports whether a summary replaces the step at the cursor.
+func (r *Run) ShowsSummary() bool {
+	return r.Concluded() != nil || r.SummaryAt == r.Time.Cursor() && !r.Running
+}
