@@ -32,31 +32,17 @@ func (c *cluster) diagnoseQuorum(w *engine.World) []string {
 	var out []string
 	for _, id := range c.activeProposers(w) {
 		linked, isPreparing := c.acceptors.Linked(w, id), w.Node(id).(proposer).phase == preparing
-		obtainable := linked | c.repliesSentTo(w, id)
-		if isPreparing && !c.quorum1.Has(obtainable) {
+		wait := c.proposerWait(w, id)
+		if wait.Obstacle == "" {
+			continue
+		}
+		lacksVotes := c.acceptors.Missing(id, linked, c.quorum2, "for Phase 2")
+		if isPreparing && !wait.CanFinish || lacksVotes == nil {
 			out = append(out, c.acceptors.Missing(id, linked, c.quorum1, "for Phase 1")...)
 		}
-		if isPreparing || !c.quorum2.Has(obtainable) {
-			out = append(out, c.acceptors.Missing(id, linked, c.quorum2, "for Phase 2")...)
-		}
+		out = append(out, lacksVotes...)
 	}
 	return out
-}
-
-// repliesSentTo returns the acceptors whose replies in a proposer's current phase it has counted, or can
-// still receive.
-func (c *cluster) repliesSentTo(w *engine.World, id engine.NodeID) set {
-	p, sys := w.Node(id).(proposer), w.System()
-	kind, senders := kindPromise, p.replies
-	if p.phase == accepting {
-		kind = kindAccepted
-	}
-	for _, e := range w.Flight() {
-		if e.To == id && e.Kind == kind && e.Key == p.tried.String() && !w.Cut(sys.HostOf(e.From), sys.HostOf(id)) {
-			senders |= c.acceptors.Bit(e.From)
-		}
-	}
-	return senders
 }
 
 // diagnosePreemption describes each active ballot that can no longer win a quorum because of

@@ -76,11 +76,14 @@ func (c *cluster) summarize(w *engine.World) []engine.Status {
 	if items == nil {
 		items = card.NoQuorum(w, c.acceptors, c.quorum2, "acceptors", c.proposers...)
 	}
-	isBlocked := items != nil
+	lacksQuorum := items != nil
+	if lacksQuorum && !c.isBlocked(w) {
+		items[0] = engine.Status{Text: "new ballots have " + items[0].Text, Short: "no quorum for new ballots", Risk: true}
+	}
 	items = append(items, card.DisjointQuorums(c.quorum1, c.quorum2)...)
 	items = append(items, card.ChosenStatus(w)...)
 	items = append(items, c.describeWaits(w)...)
-	if !isBlocked && c.quorum1.String() == c.quorum2.String() {
+	if !lacksQuorum && c.quorum1.String() == c.quorum2.String() {
 		items = append(items, card.QuorumSize(c.quorum1, "acceptors")...)
 	}
 	return items

@@ -24,7 +24,7 @@ func (s *settings) blockedClients(w *engine.World) []string {
 		if _, ok := spec.Node.(client); !ok {
 			continue
 		}
-		if c := w.Node(spec.ID).(client); c.pending.id != "" && w.Up(c.id) {
+		if c := w.Node(spec.ID).(client); c.pending.id != "" && !s.canSucceed(w, c.pending.id) {
 			if why := c.blockedReason(w); why != "" {
 				out = append(out, fmt.Sprintf("%s waits for its %s of %s: %s", c.id, c.pending.name, c.pending.key, why))
 			}
@@ -86,7 +86,7 @@ func (s *settings) blockedOperations(w *engine.World) []string {
 // blockedReason describes the replicas that op cannot reach if too few remain for a quorum.
 // Otherwise it returns "".
 func (r replica) blockedReason(w *engine.World, op *operation) string {
-	if op.phase == answered {
+	if op.phase == answered || r.quorumWait(w, *op).CanFinish {
 		return ""
 	}
 	for _, x := range r.requirements(op) {

@@ -10,7 +10,7 @@ import (
 func TestProgressOf(t *testing.T) {
 	for _, row := range []struct {
 		received, outstanding, needed int
-		want                          progress
+		want                          quorumState
 	}{
 		{0, 3, 1, pending}, {1, 2, 1, met}, {0, 0, 1, failed}, {1, 1, 2, pending},
 		{2, 1, 2, met}, {1, 0, 2, failed}, {3, 0, 2, met}, {0, 1, 2, failed},

@@ -67,7 +67,7 @@ func (s *settings) responseCounts(op *operation, x requirement, a response) bool
 }
 
 // requirementProgress returns whether op has met x, may still meet it, or cannot.
-func (s *settings) requirementProgress(op *operation, x requirement) progress {
+func (s *settings) requirementProgress(op *operation, x requirement) quorumState {
 	return progressOf(s.countReceived(op, x), s.countOutstanding(op, x), x.count)
 }
 
@@ -111,7 +111,7 @@ func (s *settings) countOutstanding(op *operation, x requirement) (n int) {
 
 // quorumProgress returns met if all requirements of op are met, failed if any has failed, and
 // pending otherwise.
-func (s *settings) quorumProgress(op *operation) progress {
+func (s *settings) quorumProgress(op *operation) quorumState {
 	all := met
 	for _, x := range s.requirements(op) {
 		switch s.requirementProgress(op, x) {
@@ -141,17 +141,17 @@ func (s *settings) largestRequirement(op *operation) requirement {
 	return slices.MaxFunc(s.requirements(op), func(a, b requirement) int { return a.count - b.count })
 }
 
-// progress is the state of a quorum.
-type progress uint8
+// quorumState is the state of a quorum.
+type quorumState uint8
 
 const (
-	pending progress = iota
-	met              // enough replicas have responded
-	failed           // too few can still respond
+	pending quorumState = iota
+	met                 // enough replicas have responded
+	failed              // too few can still respond
 )
 
 // progressOf compares the received and outstanding responses with the number needed.
-func progressOf(received, outstanding, needed int) progress {
+func progressOf(received, outstanding, needed int) quorumState {
 	switch {
 	case received >= needed:
 		return met

@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"synod/engine"
-	"synod/quorum/ring"
 )
 
 // summarize reports why the store is blocked or may be stale, N, W and R, the replicas of the key in
@@ -92,7 +91,8 @@ func (s *settings) missingQuorum(w *engine.World, v view, write, read operation)
 	var lack *shortfall
 	switch {
 	case writes != nil && reads != nil:
-		item = engine.Status{Blocks: true}
+		item.Blocks = s.isBlocked(w, v, write, read)
+		item.Risk = !item.Blocks
 		name, lack = "no quorum", writes
 		lack.need = min(writes.need, reads.need)
 	case writes != nil:
@@ -109,41 +109,6 @@ func (s *settings) missingQuorum(w *engine.World, v view, write, read operation)
 	item.Text = fmt.Sprintf("%s: %d of %d replicas %s, %d needed", name, lack.have, s.totalReplicas(), state, lack.need)
 	item.Short = fmt.Sprintf("%s: %d of %d %s", name, lack.have, s.totalReplicas(), state)
 	return []engine.Status{item}
-}
-
-// shortfall is the number of replicas that can respond, which is less than the number needed.
-type shortfall struct{ have, need int }
-
-// findShortfall returns how far the best coordinator that a client can reach is from a quorum for op,
-// or nil if it has one.
-func (s *settings) findShortfall(w *engine.World, v view, op operation) *shortfall {
-	best := &shortfall{need: s.quorumSize(&op)}
-	for _, id := range s.shape.Nodes {
-		if !slices.ContainsFunc(s.clients, func(c engine.NodeID) bool { return w.Connected(c, id) }) {
-			continue
-		}
-		op.centre = s.shape.Centre(id)
-		op.seats = s.reachableSeats(w, v, id, op.key)
-		reqs := s.requirements(&op)
-		i := slices.IndexFunc(reqs, func(x requirement) bool { return x.class != ofHints && s.requirementProgress(&op, x) == failed })
-		if i < 0 {
-			return nil
-		}
-		if have := s.countOutstanding(&op, reqs[i]); have >= best.have {
-			best = &shortfall{have, reqs[i].count}
-		}
-	}
-	return best
-}
-
-// reachableSeats returns the seats that a coordinator can use once it suspects the nodes that it
-// cannot reach.
-func (s *settings) reachableSeats(w *engine.World, v view, coordinator engine.NodeID, key string) []ring.Seat {
-	down := slices.DeleteFunc(slices.Clone(s.shape.Nodes), func(id engine.NodeID) bool { return w.Connected(coordinator, id) })
-	if s.standIn == FallbackStandsIn && len(down) > 0 {
-		return s.shape.Active(key, s.n, v.members, down)
-	}
-	return slices.DeleteFunc(slices.Clone(s.primarySeats(key, v)), func(seat ring.Seat) bool { return slices.Contains(down, seat.Node) })
 }
 
 // differingKey returns a stored key whose replicas do not all hold the same object, or "".

@@ -109,8 +109,8 @@ func TestCrashTargetsSelectedNodeOrSaysWhyNot(t *testing.T) {
 }
 
 func TestLostQuorumIsReported(t *testing.T) {
-	p := openPreset(t, 80, 24, "basic-paxos").press("right").runCommands("crash A1").expectNot("Blocked now")
-	p.runCommands("crash A2").expect("Blocked now: P1 needs 2 of A1, A2, A3 up and reachable")
+	p := openPreset(t, 80, 24, "basic-paxos").press("right").runCommands("crash A1").expectNot("is blocked")
+	p.runCommands("crash A2").expect("The cluster is blocked. Only A3 is up, and a quorum is 2.")
 	openPreset(t, 80, 24, "raft-basic").runCommands("crash S1", "crash S2").expect("Blocked now: ")
 }
 

@@ -11,6 +11,7 @@ import (
 	"synod/ui/internal/picture/network"
 	"synod/ui/internal/playback/action"
 	"synod/ui/internal/playback/moments"
+	"synod/ui/internal/playback/outlook"
 	"synod/ui/internal/playback/pace"
 	"synod/ui/internal/playback/sim"
 	"synod/ui/run"
@@ -242,7 +243,11 @@ func (c *Cluster) noteResult(msg string, stepped bool) {
 		c.notes = nil
 	default:
 		outcomes, _ := describeOutcomes(at)
-		c.notes = append([]Remark{{Text: show.Clean(show.Tell(at).Did)}}, outcomes...)
+		account := show.Tell(at)
+		c.notes = append([]Remark{{Text: show.Clean(account.Did)}}, outcomes...)
+		if account.Consequence != "" {
+			c.notes = append(c.notes, Remark{Text: account.Consequence})
+		}
 	}
 }
 
@@ -336,6 +341,6 @@ func (c *Cluster) Frame(landscape bool) Frame {
 // currentNotes returns the notes, without a warning that the cluster is blocked once it no longer is.
 func (c *Cluster) currentNotes() []Remark {
 	return slices.DeleteFunc(slices.Clone(c.notes), func(note Remark) bool {
-		return note.Tone == toneWarning && !slices.ContainsFunc(c.world().Stuck(), func(reason string) bool { return strings.Contains(note.Text, show.Clean(reason)) })
+		return note.Tone == toneWarning && !outlook.Of(c.world()).IsBlocked && !slices.ContainsFunc(c.world().Stuck(), func(reason string) bool { return strings.Contains(note.Text, show.Clean(reason)) })
 	})
 }

@@ -94,6 +94,8 @@ type stepText struct {
 	asides  []event // the lemmas and unpromised properties that it violates
 	refusal string  // the comparison by which the receiver refuses the message
 	blocked string  // what newly blocks progress
+	// consequence is what a fault means if it does not block. Only an observer knows it.
+	consequence string
 }
 
 // event is an outcome of a step that gets its own line: a milestone, a response or a violation.
@@ -225,7 +227,7 @@ func newStepText(p *timeline.Point) stepText {
 	if a.Step == nil {
 		return stepText{}
 	}
-	t := stepText{Sentence: a.Sentence, refusal: show.Refusal(a.Step)}
+	t := stepText{Sentence: a.Sentence, refusal: show.Refusal(a.Step), consequence: a.Consequence}
 	for _, e := range a.BesideWhy() {
 		ev := event{glyph: e.Mark, text: e.Text, node: cmp.Or(e.Node, p.Choice.Actor()), style: canvas.Good.Bold(), kind: e.Kind}
 		if show.Violations(p) != nil {

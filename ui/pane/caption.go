@@ -53,6 +53,9 @@ func (v *View) captionText(allActions bool) caption {
 			t.Did, t.Why = first+".", strings.TrimSpace(rest+" "+t.Rest)
 		}
 	}
+	if !v.isCovered(CoverObserver) && !v.awaitsAnswer() {
+		t.Why = strings.TrimSpace(t.consequence + " " + t.Why)
+	}
 	return caption{stepText: t}
 }
 

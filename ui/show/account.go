@@ -8,6 +8,7 @@ import (
 
 	"synod/engine"
 	"synod/engine/timeline"
+	"synod/ui/internal/playback/outlook"
 )
 
 // Account is the complete description of one step. Screens, plain text and exports all narrate a
@@ -16,6 +17,9 @@ type Account struct {
 	Sentence              // what the step did, and why
 	Step     *engine.Step // nil at the start of a run
 	Events   []Event      // its outcomes, in reading order
+	// Consequence is what a fault or a repair means for the requests in progress, unless a Blocked event
+	// says so. Only an observer knows it.
+	Consequence string
 }
 
 // Event is an outcome of a step that gets a line of its own.
@@ -119,8 +123,10 @@ func Tell(at *timeline.Point) Account {
 		a.addEvent(Event{Kind: Answered, Mark: "→", Text: describeOutcome(w, op), Node: op.Client})
 	}
 	a.Events = append(a.Events, violationEvents(w, at.Score)...)
-	if lacks := Halted(s.From, w, s.Choice); lacks != "" {
-		a.addEvent(Event{Kind: Blocked, Text: lacks})
+	if text, blocks := Consequence(s.From, w, s.Choice); blocks {
+		a.addEvent(Event{Kind: Blocked, Text: text})
+	} else {
+		a.Consequence = text
 	}
 	return a
 }
@@ -134,6 +140,9 @@ func Happened(at *timeline.Point) (sentences []string) {
 		return []string{"The start of the run."}
 	}
 	sentences = append(sentences, "Step "+strconv.Itoa(at.Step)+": "+a.Did)
+	if a.Consequence != "" {
+		sentences = append(sentences, a.Consequence)
+	}
 	if comparison := Refusal(a.Step); comparison != "" {
 		sentences = append(sentences, "Refused: "+comparison+".")
 	}
@@ -158,23 +167,15 @@ func Happened(at *timeline.Point) (sentences []string) {
 	return sentences
 }
 
-// Halted describes what newly blocks progress after the crash, cut or partition c, such as a
-// missing majority. It returns "" if nothing does.
-func Halted(before, after *engine.World, c engine.Choice) string {
-	if before == nil || c.Verb != engine.CrashHost && c.Verb != engine.CutLink && c.Verb != engine.PartitionHosts {
-		return ""
+// Consequence says what the fault or repair c means for the requests in progress, and reports whether it
+// blocks the cluster. The text is empty for any other step, and if the protocol declares too little.
+func Consequence(before, after *engine.World, c engine.Choice) (text string, blocks bool) {
+	if before == nil {
+		return "", false
 	}
-	for _, need := range after.System().Needs() {
-		was, now := need.Missing(before), need.Missing(after)
-		i := slices.IndexFunc(now, func(line string) bool { return !slices.Contains(was, line) })
-		if i >= 0 && len(now) > len(was) { // otherwise the same obstacle only reads differently
-			return Clean("Blocked now: " + nameHosts(after.System(), now[i]) + ".")
-		}
+	found := outlook.Describe(before, after, c)
+	if found.Text == "" {
+		return "", false
 	}
-	blocks := func(item engine.Status) bool { return item.Blocks }
-	status := after.Status() // a quorum may be lost while no node is waiting for one
-	if i := slices.IndexFunc(status, blocks); i >= 0 && !slices.ContainsFunc(before.Status(), blocks) {
-		return Clean("Blocked now: " + OnScreen(after.System(), status[i].Text) + ".")
-	}
-	return ""
+	return Clean(OnScreenIn(after, found.Text)), found.Blocks
 }

@@ -34,7 +34,7 @@ type Moment struct {
 	ID       string // the rule, fact, property or verb; equal in repeats of the same kind of event
 	Headline string
 	Reason   string          // may be empty
-	Blocked  string          // what a fault has stopped, such as a quorum; Reason starts with it
+	Blocked  string          // what a fault means for the requests in progress; Reason starts with it
 	Mark     string          // a word for a timeline; may be empty
 	Nodes    []engine.NodeID // where it happened; may be empty
 	// IsDeclared is set if the protocol has written the headline. Any other repeats the step's narration.
@@ -159,9 +159,9 @@ func (f momentFinder) findFault() (Moment, bool) {
 		if f.isExpectedLoss() {
 			return Moment{}, false
 		}
-		mark = "lost"
+		mark = f.nameMessage() + " lost"
 		if c.Verb == engine.DupMsg {
-			mark = "duplicate"
+			mark = f.nameMessage() + " twice"
 		}
 	case engine.Assume:
 	default:
@@ -173,9 +173,21 @@ func (f momentFinder) findFault() (Moment, bool) {
 	}
 	m.Kind, m.ID = kind, c.Verb.String()
 	m.Mark, m.plural = mark, nil
-	m.Blocked = show.Halted(f.step.From, f.at.State(), c)
+	m.Blocked, _ = show.Consequence(f.step.From, f.at.State(), c)
 	m.Reason = strings.TrimSpace(m.Blocked + " " + m.Reason)
 	return m, true
+}
+
+// nameMessage returns the kind of the step's message, such as "Promise".
+func (f momentFinder) nameMessage() string {
+	kind := f.sys.Protocol().Kind(f.step.Taken.Kind)
+	switch {
+	case kind == nil:
+		return show.Clean(f.step.Taken.Kind)
+	case kind.Name == "" || strings.Contains(kind.Name, " "): // a description, not a name
+		return cmp.Or(kind.Short, kind.ID)
+	}
+	return kind.Name
 }
 
 // isExpectedLoss reports whether the step's message is routine, or could not have arrived anyway.

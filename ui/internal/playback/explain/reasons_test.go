@@ -34,9 +34,9 @@ const (
 
 func TestCaptionsLookAtTheState(t *testing.T) {
 	for _, row := range []struct{ protocol, choices, want string }{
-		{"paxos", "crash A1", "A1 crashes. Its disk holds neither"},
-		{"paxos", "crash A1; crash A2", "A2 crashes. Blocked now: no quorum: 1 of 3 acceptors up, 2 needed."},
-		{"paxos", "call P1 propose pear; crash A1; crash A2", "A2 crashes. Blocked now: P1 needs 2 of A1, A2, A3"},
+		{"paxos", "crash A1", "which is a quorum. Its disk holds neither"},
+		{"paxos", "crash A1; crash A2", "A2 crashes. The cluster is blocked. Only A3 is up, and a quorum is 2. Restart A1 or A2."},
+		{"paxos", "call P1 propose pear; crash A1; crash A2", "A2 crashes. The cluster is blocked. Only A3 is up"},
 		{"raft", "crash S1", "S1 crashes. Its term"}, // there was no leader before either
 		{"raft", raftLeader + "; crash S1", "S1 crashes. Blocked now: there is no leader"},
 		{"raft", raftLeader + "; partition S1", "Blocked now: the leader of term 1, S1, is in a minority"},

@@ -1,0 +1,95 @@
+// Package progress is the vocabulary in which a protocol declares who waits for what, and whether it
+// can still arrive. "Can" always means: without a restart, a heal or a further fault. All of it is an
+// observer's knowledge. Texts name nodes by their IDs.
+package progress
+
+import (
+	"fmt"
+
+	"synod/internal/prose"
+)
+
+// Source is implemented by a node of a protocol that declares its waits. State is *engine.World.
+type Source[State any] interface {
+	// Progress returns the report on the whole cluster.
+	Progress(now State) Report
+}
+
+// LossSource is implemented by a node that can say what it misses with a message. Message is
+// *engine.Message.
+type LossSource[Message any] interface {
+	// DescribeLoss returns a sentence about a lost message to this node, or "" if the waits say all.
+	DescribeLoss(m Message) string
+}
+
+// Report is what can still happen in one state.
+type Report struct {
+	Waits []Wait // the most important first
+	// Capacity says in sentences whether a new request can get a quorum. If it is empty, the protocol's
+	// needs say what blocks it; see engine.Need.
+	Capacity string
+	// IsBlocked is set if no request can finish, whether it is in progress or new.
+	IsBlocked bool
+	// Decided is a sentence about what no fault can take back, such as a chosen value. It may be empty.
+	Decided string
+}
+
+// Wait is one attempt of a node to collect replies.
+type Wait struct {
+	Node string
+	ID   string // tells the waits of one node apart
+	Goal string // completes "P1 can still …"
+
+	Reply   Noun     // what it counts; zero if it waits for a single answer
+	Missing int      // how many more it needs; 0 if size alone does not make a quorum
+	Coming  []string // the sender of each reply that can still arrive and would count
+
+	CanFinish bool   // enough can still arrive
+	Otherwise string // a sentence: what follows if too few arrive
+	Obstacle  string // sentences: why no attempt of this node can finish; "" if one can
+}
+
+// Noun is a word in the singular and the plural.
+type Noun struct{ One, Many string }
+
+// Shortfall is a lack of nodes for a quorum.
+type Shortfall struct {
+	Asker     string   // the node that is cut off from the others; "" if too few are up
+	Available []string // the nodes that are up, or that Asker reaches
+	Down      []string
+	Among     string // the nodes that count, if not all do
+	Missing   int    // how many of Down have to restart; 0 if it matters which
+	Rule      string // such as "a quorum is 2"
+}
+
+// String returns the obstacle and its remedy: "Only A3 is up, and a quorum is 2. Restart A1 or A2."
+func (s Shortfall) String() string {
+	available := prose.List(s.Available)
+	if available != "" && s.Among != "" {
+		available += " of " + s.Among
+	}
+	switch {
+	case s.Asker != "" && available == "":
+		return fmt.Sprintf("%s is cut off, and %s. Heal the network.", s.Asker, s.Rule)
+	case s.Asker != "" && available == s.Asker:
+		return fmt.Sprintf("%s reaches only itself, and %s. Heal the network.", s.Asker, s.Rule)
+	case s.Asker != "":
+		return fmt.Sprintf("%s reaches only %s, and %s. Heal the network.", s.Asker, available, s.Rule)
+	case available == "":
+		return fmt.Sprintf("%s %s down, and %s.%s", prose.List(s.Down), prose.Plural(len(s.Down), "is", "are"), s.Rule, s.suggestRestart())
+	}
+	return fmt.Sprintf("Only %s %s up, and %s.%s", available, prose.Plural(len(s.Available), "is", "are"), s.Rule, s.suggestRestart())
+}
+
+// suggestRestart returns a sentence after a space, or "" if no restart would help.
+func (s Shortfall) suggestRestart() string {
+	switch {
+	case len(s.Down) < max(1, s.Missing):
+		return ""
+	case s.Missing == 1:
+		return " Restart " + prose.ListWith(s.Down, "or") + "."
+	case s.Missing == 0 || s.Missing == len(s.Down):
+		return " Restart " + prose.List(s.Down) + "."
+	}
+	return fmt.Sprintf(" Restart %d of %s.", s.Missing, prose.List(s.Down))
+}

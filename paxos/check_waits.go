@@ -1,0 +1,289 @@
+package paxos
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"synod/engine"
+	"synod/internal/progress"
+	"synod/internal/prose"
+	"synod/paxos/ballot"
+	"synod/paxos/internal/card"
+	"synod/paxos/votes"
+	"synod/quorum/sets"
+)
+
+// This file declares what proposers and learners wait for. To see what can still arrive, it delivers the
+// messages of one ballot to the real handlers, so the answer holds with any rule switched off.
+
+var (
+	promiseNoun = progress.Noun{One: "promise", Many: "promises"}
+	voteNoun    = progress.Noun{One: "vote", Many: "votes"}
+)
+
+// Progress implements [progress.Source].
+func (a acceptor) Progress(w *engine.World) progress.Report {
+	c := a.c
+	r := progress.Report{Capacity: c.describeCapacity(w), IsBlocked: c.isBlocked(w)}
+	for _, id := range c.activeProposers(w) {
+		r.Waits = append(r.Waits, c.proposerWait(w, id))
+	}
+	r.Waits = append(r.Waits, c.learnerWaits(w)...)
+	if chosen := card.ChosenStatus(w); len(chosen) == 1 && chosen[0].Good {
+		r.Decided = card.LatestChosen(w, "").Value + " stays chosen."
+		hasLostDisk := func(h engine.HostID) bool { return w.Lost(h) == diskLoss }
+		if len(c.missingGuarantees()) > 0 || slices.ContainsFunc(w.System().Hosts(), hasLostDisk) {
+			r.Decided = card.LatestChosen(w, "").Value + " has been chosen."
+		}
+	}
+	return r
+}
+
+// proposerWait returns the wait of a proposer for the replies of its current phase.
+func (c *cluster) proposerWait(w *engine.World, id engine.NodeID) progress.Wait {
+	p := w.Node(id).(proposer)
+	wait := progress.Wait{Node: string(id), Goal: "get its quorum", Reply: promiseNoun, Otherwise: "It will time out and try a higher ballot."}
+	if !c.retry {
+		wait.Otherwise = "It never retries."
+	}
+	reply, quorum := kindPromise, c.quorum1
+	if p.phase == accepting {
+		reply, quorum, wait.Reply = kindAccepted, c.quorum2, voteNoun
+	}
+	end, delivered := w.Drain(func(m *engine.Message) bool {
+		isAnsweredAnyway := m.Kind == kindPrepare && c.acceptance.Answer == ballot.Always
+		return (m.From == id || m.To == id) && (m.Key == p.tried.String() || isAnsweredAnyway)
+	})
+	counted := p.replies
+	if p.phase == accepting && c.countOnce {
+		counted = p.knownVoters()
+	}
+	wait.Coming = c.listNewReplies(delivered, id, reply, counted)
+	wait.Missing = countMissing(p.counted(), quorum)
+	if p.phase == accepting && !c.quorumOfVotes {
+		wait.Missing = 1
+	}
+	reached := end.Node(id).(proposer).phase
+	wait.CanFinish = reached > p.phase
+	if reached != done && c.needsQuorums() {
+		wait.Obstacle = c.describeShortfall(w, id)
+	}
+	return wait
+}
+
+// listNewReplies returns the senders of the replies that a node would count besides those that it has.
+func (c *cluster) listNewReplies(delivered []*engine.Message, to engine.NodeID, kind string, counted set) (senders []string) {
+	for _, m := range delivered {
+		sender := c.acceptors.Bit(m.From)
+		if m.To == to && m.Kind == kind && (counted&sender == 0 || !c.countOnce) {
+			counted |= sender
+			senders = append(senders, string(m.From))
+		}
+	}
+	return senders
+}
+
+// countMissing returns how many members s lacks for a quorum, or 0 if size alone does not make one.
+func countMissing(s set, quorum sets.System) int {
+	if least, bySize := quorum.Least(); bySize {
+		return max(0, least-s.Size())
+	}
+	return 0
+}
+
+// learnerWaits returns the waits of the running learners for the votes of the ballots in Phase 2.
+func (c *cluster) learnerWaits(w *engine.World) (waits []progress.Wait) {
+	for _, id := range c.learners {
+		l := w.Node(id).(learner)
+		if !w.Up(id) || l.learnt != "" {
+			continue
+		}
+		wait := progress.Wait{Node: string(id), Goal: "learn the value", Otherwise: "Only the votes of another ballot can tell it."}
+		end, delivered := drainVotes(w)
+		wait.CanFinish = end.Node(id).(learner).learnt != ""
+		// Votes of different ballots do not add up, and one on the learner's own host is never in flight.
+		if vote, isSole := l.findSoleVote(delivered); isSole && c.needsQuorums() && len(w.System().Hosts()) == len(w.System().Nodes()) && c.directLearners.Bit(id) != 0 {
+			heard := l.tallyOf(vote).voters
+			wait.Goal, wait.Reply = "learn "+vote.Value, voteNoun
+			wait.Missing, wait.Coming = countMissing(heard, c.quorum2), c.listNewReplies(delivered, id, kindAccepted, heard)
+		}
+		waits = append(waits, wait)
+	}
+	return waits
+}
+
+// drainVotes delivers the messages of Phase 2 and of learning, lower ballots first, so that no ballot
+// preempts another.
+func drainVotes(w *engine.World) (end *engine.World, delivered []*engine.Message) {
+	end = w
+	for _, n := range ballotsInFlight(w) {
+		next, more := end.Drain(func(m *engine.Message) bool {
+			return m.Kind == kindLearn || m.Key == n && (m.Kind == kindAccept || m.Kind == kindAccepted)
+		})
+		end, delivered = next, append(delivered, more...)
+	}
+	return end, delivered
+}
+
+// ballotsInFlight returns the keys of the messages in flight, in ascending order of their ballots.
+func ballotsInFlight(w *engine.World) (keys []string) {
+	for _, e := range w.Flight() {
+		keys = append(keys, e.Key)
+	}
+	slices.SortFunc(keys, func(a, b string) int { return ballot.Parse(a).Compare(ballot.Parse(b)) })
+	return slices.Compact(keys)
+}
+
+// findSoleVote returns the vote that the learner has heard of or that is delivered, if there is just one.
+func (l learner) findSoleVote(delivered []*engine.Message) (Vote, bool) {
+	var all []Vote
+	for _, t := range l.tallies {
+		all = append(all, t.vote)
+	}
+	for _, m := range delivered {
+		if accepted, ok := m.Body.(Accepted); ok {
+			all = append(all, Vote{Ballot: accepted.N, Value: accepted.Value})
+		}
+	}
+	if len(slices.Compact(all)) != 1 {
+		return Vote{}, false
+	}
+	return all[0], true
+}
+
+// needsQuorums reports whether a ballot needs replies from real quorums, which it does unless a rule of
+// counting is switched off.
+func (c *cluster) needsQuorums() bool {
+	return c.countOnce && c.freshPromises && c.countPerBallot && c.quorumOfVotes
+}
+
+// isBlocked reports whether no ballot can get a value chosen, neither a new one nor one in progress, and
+// no proposer can finish.
+func (c *cluster) isBlocked(w *engine.World) bool {
+	askers := c.runningProposers(w)
+	if len(askers) == 0 {
+		askers = []engine.NodeID{""}
+	}
+	if !c.needsQuorums() || slices.ContainsFunc(askers, func(id engine.NodeID) bool { return c.canGetValueChosen(w, id) }) {
+		return false
+	}
+	end := w
+	for _, n := range ballotsInFlight(w) {
+		end, _ = end.Drain(func(m *engine.Message) bool { return m.Key == n })
+	}
+	return end.Facts().Count(votes.Chosen) == w.Facts().Count(votes.Chosen) && len(c.activeProposers(end)) == len(c.activeProposers(w))
+}
+
+// canGetValueChosen reports whether a new ballot of a proposer, or of any if id is "", can get a quorum
+// of votes. The votes need not get back to it.
+func (c *cluster) canGetValueChosen(w *engine.World, id engine.NodeID) bool {
+	linked := c.runningAcceptors(w)
+	voters := linked
+	if id != "" {
+		linked = c.acceptors.Linked(w, id)
+		for _, a := range c.acceptors {
+			if w.Cut(w.System().HostOf(id), w.System().HostOf(a)) {
+				voters &^= c.acceptors.Bit(a)
+			}
+		}
+	}
+	return (!c.prepareFirst || c.quorum1.Has(linked)) && c.quorum2.Has(voters)
+}
+
+func (c *cluster) runningProposers(w *engine.World) []engine.NodeID {
+	return slices.DeleteFunc(slices.Clone(c.proposers), func(id engine.NodeID) bool { return !w.Up(id) })
+}
+
+func (c *cluster) runningAcceptors(w *engine.World) (up set) {
+	for _, id := range c.acceptors {
+		if w.Up(id) {
+			up |= c.acceptors.Bit(id)
+		}
+	}
+	return up
+}
+
+// describeShortfall says why a new ballot of a proposer cannot get its quorums, or returns "" if it can.
+func (c *cluster) describeShortfall(w *engine.World, id engine.NodeID) string {
+	return cmp.Or(c.describeLack(c.runningAcceptors(w), ""), c.describeLack(c.acceptors.Linked(w, id), id))
+}
+
+// describeLack says which quorum the available acceptors are not, or returns "" if they are both.
+func (c *cluster) describeLack(available set, asker engine.NodeID) string {
+	quorum, name := c.quorum2, "Phase 2 quorum"
+	lacksPromises := c.prepareFirst && !c.quorum1.Has(available)
+	if lacksPromises && countMissing(available, c.quorum1) >= countMissing(available, c.quorum2) {
+		quorum, name = c.quorum1, "Phase 1 quorum"
+	}
+	if quorum.Has(available) {
+		return ""
+	}
+	if c.quorum1.String() == c.quorum2.String() {
+		name = "quorum"
+	}
+	lack := progress.Shortfall{
+		Asker: string(asker), Available: c.acceptors.Words(available), Down: c.acceptors.Words(c.acceptors.All() &^ available),
+		Missing: countMissing(available, quorum), Rule: "that leaves no " + name,
+	}
+	if least, bySize := quorum.Least(); bySize {
+		lack.Rule = fmt.Sprintf("a %s is %d", name, least)
+	}
+	return lack.String()
+}
+
+// describeCapacity says which proposers can get quorums for a new ballot.
+func (c *cluster) describeCapacity(w *engine.World) string {
+	up, running := c.runningAcceptors(w), c.runningProposers(w)
+	if lack := c.describeLack(up, ""); lack != "" {
+		return lack
+	}
+	var able, unable []engine.NodeID
+	for _, id := range running {
+		if c.describeShortfall(w, id) == "" {
+			able = append(able, id)
+		} else {
+			unable = append(unable, id)
+		}
+	}
+	switch {
+	case len(running) == 0:
+		return "No proposer is up to start a ballot."
+	case able == nil:
+		return c.describeShortfall(w, unable[0])
+	case unable != nil:
+		return fmt.Sprintf("%s can reach a quorum, but %s cannot.", prose.List(able), prose.List(unable))
+	case len(w.Cuts()) > 0 || up == c.acceptors.All():
+		return prose.List(able) + " can reach a quorum."
+	}
+	return fmt.Sprintf("%s %s up, which is a quorum.", prose.List(c.acceptors.List(up)), prose.Plural(up.Size(), "is", "are"))
+}
+
+// DescribeLoss implements [progress.LossSource].
+func (p proposer) DescribeLoss(m *engine.Message) string {
+	switch {
+	case m.Kind == kindNack:
+		return fmt.Sprintf("A Nack only helps %s to pick its next ballot, so no quorum depends on it.", m.To)
+	case m.Key != p.tried.String() || p.phase == idle:
+		return fmt.Sprintf("%s is not running ballot %s, so it does not need this reply.", m.To, m.Key)
+	case p.phase == done, p.phase == accepting && m.Kind == kindPromise:
+		return fmt.Sprintf("%s already has its quorum, so it does not need this reply.", m.To)
+	}
+	return ""
+}
+
+// DescribeLoss implements [progress.LossSource].
+func (a acceptor) DescribeLoss(m *engine.Message) string {
+	if c := a.c.acceptance; c.CheckPromise && ballot.Parse(m.Key).Less(a.promised) {
+		return fmt.Sprintf("%s has promised %s, so it would have refused anyway.", m.To, a.promised)
+	}
+	return ""
+}
+
+// DescribeLoss implements [progress.LossSource].
+func (l learner) DescribeLoss(m *engine.Message) string {
+	if l.learnt == "" {
+		return ""
+	}
+	return fmt.Sprintf("%s has already learned %s, so it does not need this message.", m.To, l.learnt)
+}

@@ -1,0 +1,91 @@
+package quorum
+
+import (
+	"fmt"
+	"slices"
+
+	"synod/engine"
+	"synod/internal/progress"
+	"synod/internal/prose"
+	"synod/quorum/ring"
+)
+
+// shortfall is the number of replicas that can respond, which is less than the number needed.
+type shortfall struct {
+	have, need int
+	progress.Shortfall
+}
+
+// findShortfall returns how far the best coordinator that a client can reach is from a quorum for op,
+// or nil if it has one.
+func (s *settings) findShortfall(w *engine.World, v view, op operation) (best *shortfall) {
+	for _, id := range s.shape.Nodes {
+		if !slices.ContainsFunc(s.clients, func(c engine.NodeID) bool { return w.Connected(c, id) }) {
+			continue
+		}
+		lack := s.shortfallAt(w, v, id, op)
+		if lack == nil {
+			return nil
+		}
+		if best == nil || lack.have >= best.have {
+			best = lack
+		}
+	}
+	if best != nil || len(s.clients) == 0 {
+		return best
+	}
+	best = &shortfall{need: s.quorumSize(&op)}
+	best.Down, best.Rule = prose.Strings(s.shape.Nodes), "no client reaches a coordinator"
+	if slices.ContainsFunc(s.shape.Nodes, w.Up) {
+		best.Asker = string(s.clients[0])
+	}
+	return best
+}
+
+// shortfallAt returns how far a coordinator is from a quorum for a new request like op, or nil if it
+// has one. Crashes are blamed before cut links.
+func (s *settings) shortfallAt(w *engine.World, v view, coordinator engine.NodeID, op operation) *shortfall {
+	op = operation{key: op.key, write: op.write, level: op.level, centre: s.shape.Centre(coordinator)}
+	lack := s.shortfallAmong(v, op, func(id engine.NodeID) bool { return w.Connected(coordinator, id) })
+	if lack == nil {
+		return nil
+	}
+	lack.Asker = string(coordinator)
+	if crashed := s.shortfallAmong(v, op, w.Up); crashed != nil {
+		lack.Shortfall = crashed.Shortfall
+	}
+	return lack
+}
+
+// shortfallAmong returns the first requirement of op that the available nodes cannot meet, or nil.
+func (s *settings) shortfallAmong(v view, op operation, isAvailable func(engine.NodeID) bool) *shortfall {
+	absent := slices.DeleteFunc(slices.Clone(s.shape.Nodes), isAvailable)
+	op.seats = s.seatsWithout(absent, v, op.key)
+	for _, x := range s.requirements(&op) {
+		countsHints := op.write && s.standIn == HintStandsIn && (x.class == ofHints || !s.hintsDontCount && x.class != ofPrimary)
+		if countsHints || s.requirementProgress(&op, x) != failed {
+			continue
+		}
+		lack := &shortfall{have: s.countOutstanding(&op, x), need: x.count}
+		lack.Missing, lack.Rule = lack.need-lack.have, fmt.Sprintf("%s = %d", x.name, x.count)
+		isIgnored := func(seat ring.Seat) bool { return !s.seatCounts(x, seat) }
+		lack.Available = prose.Strings(nodesOf(slices.DeleteFunc(slices.Clone(op.seats), isIgnored)))
+		replicas := nodesOf(slices.DeleteFunc(slices.Clone(s.primarySeats(op.key, v)), isIgnored))
+		if len(replicas) < len(s.shape.Nodes) {
+			lack.Among = "the replicas that count for " + op.key
+		}
+		lack.Down = prose.Strings(slices.DeleteFunc(replicas, isAvailable))
+		slices.Sort(lack.Available)
+		slices.Sort(lack.Down)
+		return lack
+	}
+	return nil
+}
+
+// seatsWithout returns the seats that a coordinator can use once it suspects the absent nodes.
+func (s *settings) seatsWithout(absent []engine.NodeID, v view, key string) []ring.Seat {
+	if s.standIn == FallbackStandsIn && len(absent) > 0 {
+		return s.shape.Active(key, s.n, v.members, absent)
+	}
+	return slices.DeleteFunc(slices.Clone(s.primarySeats(key, v)), func(seat ring.Seat) bool { return slices.Contains(absent, seat.Node) })
+}

@@ -1,0 +1,258 @@
+package quorum
+
+import (
+	"fmt"
+	"slices"
+
+	"synod/engine"
+	"synod/internal/progress"
+	"synod/internal/prose"
+)
+
+// This file declares what coordinators and clients wait for. To see what can still arrive, it plays one
+// request to its end with the real handlers, so the answer holds for every kind of quorum.
+
+// Progress implements [progress.Source].
+func (r replica) Progress(w *engine.World) progress.Report {
+	view := r.latestView(w)
+	write, read := r.typicalOperations(w)
+	report := progress.Report{Capacity: r.describeCapacity(w, view, write, read), IsBlocked: r.isBlocked(w, view, write, read)}
+	for _, id := range r.shape.Nodes {
+		coordinator := w.Node(id).(replica)
+		for _, op := range coordinator.ops {
+			if op.phase != answered {
+				report.Waits = append(report.Waits, coordinator.quorumWait(w, op))
+			}
+		}
+	}
+	for _, c := range r.waitingClients(w) {
+		report.Waits = append(report.Waits, c.resultWait(w))
+	}
+	return report
+}
+
+func (s *settings) waitingClients(w *engine.World) (waiting []client) {
+	for _, id := range s.clients {
+		if c := w.Node(id).(client); c.pending.id != "" {
+			waiting = append(waiting, c)
+		}
+	}
+	return waiting
+}
+
+// playRequest delivers the messages of a request, and fires the named timers of the replicas whenever none
+// is left. Replies from nodes that cannot be asked again come last, since a read may need a second round.
+func (s *settings) playRequest(w *engine.World, id string, timers ...string) (end *engine.World, delivered []*engine.Message) {
+	for {
+		next, first := w.Drain(func(m *engine.Message) bool { return m.Key == id && w.Connected(m.From, m.To) })
+		next, last := next.Drain(func(m *engine.Message) bool { return m.Key == id })
+		delivered = slices.Concat(delivered, first, last)
+		w = s.fireFirst(next, timers)
+		if w == nil {
+			return next, delivered
+		}
+	}
+}
+
+// fireFirst returns the state after the first of the timers that a replica can fire, or nil.
+func (s *settings) fireFirst(w *engine.World, timers []string) *engine.World {
+	for _, timer := range timers {
+		for _, id := range s.shape.Nodes {
+			if !slices.ContainsFunc(w.Timers(id), func(t engine.Timer) bool { return t.Name == timer }) {
+				continue
+			}
+			if next, _, err := w.Take(engine.Choice{Verb: engine.FireTimer, From: id, Kind: timer}); err == nil {
+				return next
+			}
+		}
+	}
+	return nil
+}
+
+// canSucceed reports whether the client of a request can still be told that it succeeded.
+func (s *settings) canSucceed(w *engine.World, id string) bool {
+	_, delivered := s.playRequest(w, id, flushTimer, speculateTimer, timeoutTimer)
+	return slices.ContainsFunc(delivered, func(m *engine.Message) bool {
+		return m.Kind == putOK{}.Kind() || m.Kind == getOK{}.Kind()
+	})
+}
+
+// quorumWait returns the wait of a coordinator for the responses to op.
+func (r replica) quorumWait(w *engine.World, op operation) progress.Wait {
+	wait := progress.Wait{Node: string(r.id), ID: op.id, Goal: "get its read quorum", Reply: progress.Noun{One: "reply", Many: "replies"}}
+	wait.Otherwise = fmt.Sprintf("%s's get will fail.", op.client())
+	if op.write {
+		wait.Goal, wait.Reply = "get its write quorum", progress.Noun{One: "ack", Many: "acks"}
+		wait.Otherwise = "It will time out, but the write is not undone."
+	}
+	stages := r.projectResponses(w, op)
+	final := &stages[len(stages)-1].op
+	wait.CanFinish = r.quorumProgress(final) == met
+	x := r.firstUnmet(&op)
+	if !wait.CanFinish {
+		x = r.firstUnmet(final)
+	}
+	wait.Missing = max(0, x.count-r.countReceived(&op, x))
+	for i, stage := range stages[1:] {
+		if r.countReceived(&stage.op, x) > r.countReceived(&stages[i].op, x) {
+			wait.Coming = append(wait.Coming, string(stage.from))
+		}
+	}
+	if x.name != "R" && x.name != "W" {
+		wait.Goal = "meet " + x.name
+	}
+	switch {
+	case wait.Missing == 0: // it has enough digests, and waits for the value
+		wait.Reply = progress.Noun{}
+	case wait.CanFinish:
+	case r.canSucceed(w, op.id):
+		wait.CanFinish, wait.Goal = true, "answer "+string(op.client())
+		wait.Reply, wait.Missing = progress.Noun{}, 0 // hints, its own disk or empty replies settle it
+	default:
+		if lack := r.shortfallAt(w, r.view, r.id, op); lack != nil {
+			wait.Obstacle = lack.String()
+		}
+	}
+	return wait
+}
+
+// projection is an operation after a response that has yet to arrive.
+type projection struct {
+	op   operation
+	from engine.NodeID
+}
+
+// projectResponses returns op as it is, and after each response that can still arrive.
+func (r replica) projectResponses(w *engine.World, op operation) []projection {
+	stages := []projection{{op: op}}
+	add := func(x response) {
+		if r.countReplicas {
+			op.responses = op.responses.addOnce(x)
+		} else {
+			op.responses = op.responses.insert(x)
+		}
+		stages = append(stages, projection{op, x.from})
+	}
+	for _, ack := range r.pendingAcks { // a node's messages to itself are never in flight
+		if ack.id == string(r.id)+" "+op.id {
+			add(response{from: r.id, seat: ack.seat, durable: true})
+		}
+	}
+	_, delivered := r.playRequest(w, op.id, flushTimer, speculateTimer)
+	for _, m := range delivered {
+		if x, counts := r.toResponse(&op, m); counts && m.To == r.id {
+			add(x)
+		}
+	}
+	return stages
+}
+
+// toResponse returns a message as a response, and whether op takes it in its current phase.
+func (r replica) toResponse(op *operation, m *engine.Message) (response, bool) {
+	switch body := m.Body.(type) {
+	case putAck:
+		return response{from: m.From, seat: body.seat, durable: !body.inMemory}, true
+	case getReply:
+		x := response{from: m.From, seat: body.seat, object: body.object, durable: true}
+		return x, op.phase == asking || len(responses{x}.upToDate(r.Scheme, op.object)) > 0
+	case digestReply:
+		return response{from: m.From, seat: body.seat, digest: body.digest, durable: true}, op.phase == asking && !op.needsFull
+	case repairAck:
+		return response{from: m.From, seat: body.seat, object: op.object, durable: true}, op.phase == repairing
+	}
+	return response{}, false
+}
+
+// resultWait returns the wait of a client for the result of its request.
+func (c client) resultWait(w *engine.World) progress.Wait {
+	wait := progress.Wait{Node: string(c.id), ID: c.pending.id, CanFinish: c.canSucceed(w, c.pending.id), Otherwise: "The get will fail."}
+	wait.Goal = fmt.Sprintf("finish its %s via %s", c.pending.name, c.pending.via)
+	if c.pending.isWrite() {
+		wait.Otherwise = "A timeout will not tell it whether the write took effect."
+	}
+	return wait
+}
+
+// isBlocked reports whether neither a request in progress, nor a new one like write or read, can succeed.
+func (s *settings) isBlocked(w *engine.World, v view, write, read operation) bool {
+	reads := s.findShortfall(w, v, read)
+	if reads == nil || s.findShortfall(w, v, write) == nil {
+		return false
+	}
+	if reads.have > 0 && !s.countsNotFound(&read) { // fewer than R empty replies may end a read
+		return false
+	}
+	return !slices.ContainsFunc(s.waitingClients(w), func(c client) bool { return s.canSucceed(w, c.pending.id) })
+}
+
+// describeCapacity says whether new requests like write and read can get their quorums, and through
+// which nodes.
+func (s *settings) describeCapacity(w *engine.World, v view, write, read operation) string {
+	writes, reads := s.findShortfall(w, v, write), s.findShortfall(w, v, read)
+	switch {
+	case writes != nil && reads != nil && reads.need < writes.need:
+		return reads.String()
+	case writes != nil && reads != nil:
+		return writes.String()
+	case writes != nil:
+		return "New writes get no quorum. " + writes.String()
+	case reads != nil:
+		return "New reads get no quorum. " + reads.String()
+	}
+	var able, stranded []engine.NodeID
+	for _, id := range s.shape.Nodes {
+		if w.Up(id) && s.shortfallAt(w, v, id, write) == nil && s.shortfallAt(w, v, id, read) == nil {
+			able = append(able, id)
+		}
+	}
+	for _, c := range s.clients {
+		if !slices.ContainsFunc(able, func(id engine.NodeID) bool { return w.Connected(c, id) }) {
+			stranded = append(stranded, c)
+		}
+	}
+	if able == nil {
+		return "No one node can get both a read and a write quorum."
+	}
+	text := "Reads and writes can get a quorum via " + prose.ListWith(able, "or")
+	if stranded != nil {
+		text += ", which " + prose.List(stranded) + " cannot reach"
+	}
+	return text + "."
+}
+
+// DescribeLoss implements [progress.LossSource].
+func (r replica) DescribeLoss(m *engine.Message) string {
+	var missed entry
+	switch body := m.Body.(type) {
+	case put:
+		missed = entry{key: body.key, seat: body.seat, object: body.object}
+	case repairPut:
+		missed = entry{key: body.key, seat: body.seat, object: body.object}
+	case swap:
+		missed = entry{key: body.key, object: body.object}
+	case handoff, handoffAck:
+		return "A hint is kept until its handoff is acknowledged."
+	case putAck, repairAck, getReply, digestReply:
+		return r.describeLateResponse(m)
+	default:
+		return ""
+	}
+	held := r.store.lookup(missed.key, missed.seat)
+	if r.reconcile(held, missed.object).Equal(held) {
+		return fmt.Sprintf("%s would have kept what it has.", r.id)
+	}
+	return fmt.Sprintf("%s misses this write until it is repaired.", r.id)
+}
+
+// describeLateResponse says why a coordinator does not need a response, or returns "" if it may.
+func (r replica) describeLateResponse(m *engine.Message) string {
+	switch i := r.findOp(m.Key); {
+	case i < 0:
+		return fmt.Sprintf("%s is done with this request, so it does not need the response.", r.id)
+	case r.ops[i].phase != answered:
+		return ""
+	case r.ops[i].write:
+		return fmt.Sprintf("%s already has its quorum. It waits for %s only to see whether a hint is needed.", r.id, m.From)
+	}
+	return fmt.Sprintf("%s has already answered the client. It wanted %s's reply only for read repair.", r.id, m.From)
+}
