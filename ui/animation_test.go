@@ -6,6 +6,9 @@ import (
 	"testing"
 	"time"
 
+	tea "charm.land/bubbletea/v2"
+
+	"synod/presets"
 	"synod/ui/canvas"
 	"synod/ui/internal/screen/animation"
 )
@@ -14,7 +17,7 @@ import (
 func withAnimatedGrid(t *testing.T, w, h int, do func(p *terminalProgram)) {
 	t.Helper()
 	inTerminal(t, io.Discard, func(t *testing.T) *program {
-		return openPresetWith(t, w, h, "log-basic", Options{Motion: true}).press("F")
+		return openPresetWith(t, w, h, "log-basic", Options{Motion: true}).press("F").pressUntil("l", "next: ")
 	}, do)
 }
 
@@ -168,9 +171,14 @@ func TestFinishedAnimationSchedulesNoTicks(t *testing.T) {
 	}
 }
 
-// animationFrames returns a function that shows another frame of a travelling message in a long, crowded run.
+// animationFrames returns a function that shows another frame of a travelling message in the state grid.
 func animationFrames(t testing.TB) func() {
-	m := openLongRun(t)
+	preset, _ := presets.Find("log-basic")
+	m, err := New(Options{Open: preset.Script, At: "1", NoRecord: true})
+	if err != nil {
+		t.Fatal(err)
+	}
+	m.Update(tea.WindowSizeMsg{Width: 200, Height: 60})
 	m.Update(keyMsg("F")) // the network is redrawn instead of patched
 	tick := startAnimation(m)
 	return func() {

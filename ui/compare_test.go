@@ -29,14 +29,14 @@ func TestComparePromptSuggestsTheTwin(t *testing.T) {
 
 func TestCompareRuleOnAndOff(t *testing.T) {
 	for _, size := range [][2]int{{80, 24}, {120, 40}, {200, 60}} {
-		p := openPresetWith(t, size[0], size[1], "promise-lost", Options{Layout: "study"}).stepTo(11).press("B")
+		p := openPresetWith(t, size[0], size[1], "promise-lost", Options{}).stepTo(11).press("B")
 		p.expect("beside +persist-promise").press("enter")
 		p.expect("no difference so far · other run · same steps, +persist-promise").expectNot("≠", "this run · ")
 		p.press("F", "right").expect("Is an invariant violated?", "A2 had", "All invariants", "≠ promised –", "≠ promised 2.P2")
 		p.expect("A2 crashes and forgets", "Its disk keeps its promise").press("left").expect("no difference so far")
 		p.press("right", "right", "right", "right", "right").expect("agreement: pear is", "All invariants", "★ chosen: apple")
 		p.press("z").expect("step 12, crash A2. This run: A2 crashes and forgets", "✗ violated in this run only: agreement")
-		p.press("z", "B").expect("cluster").expectNot("Is an invariant violated?")
+		p.press("z", "B").expect("ACCEPTORS").expectNot("Is an invariant violated?")
 	}
 }
 
@@ -94,13 +94,13 @@ func TestCompareRejectsBadInput(t *testing.T) {
 		"":                  "'' is not a branch",
 		"-persist-promise":  "persist-promise is already off",
 	} {
-		openPresetInStudy(t, 200, 60, "promise-lost").compareWith(words).expect(said).press("esc").expect("cluster")
+		openPreset(t, 200, 60, "promise-lost").compareWith(words).expect(said).press("esc").expect("ACCEPTORS")
 	}
 }
 
 func TestCompareZoomListsAllDifferences(t *testing.T) {
-	p := openPresetInStudy(t, 80, 24, "promise-lost").stepTo(16).press("B", "enter").expect("z lists the differences")
-	p.press("z").expect("in flight in this", "A2▸P1 accepted 1.P1 pear, A2▸L1 accepted").press("z", "B").expect("cluster")
+	p := openPreset(t, 80, 24, "promise-lost").stepTo(16).press("B", "enter").expect("z lists the differences")
+	p.press("z").expect("in flight in this", "A2▸P1 accepted 1.P1 pear, A2▸L1 accepted").press("z", "B").expect("ACCEPTORS")
 }
 
 func TestCompareFromOptions(t *testing.T) {
@@ -172,10 +172,10 @@ func TestCompareFromPlaylist(t *testing.T) {
 
 func TestCompareIgnoresClicksOnNodesOfSecondRunOnly(t *testing.T) {
 	for _, button := range []tea.MouseButton{tea.MouseLeft, tea.MouseRight} {
-		p := openPresetInStudy(t, 120, 40, "basic-paxos").compareWith("raft-basic")
+		p := openPreset(t, 120, 40, "basic-paxos").compareWith("raft-basic")
 		x, y := p.locateNode("S1")
 		p.m.Update(tea.MouseClickMsg{X: x, Y: y, Button: button})
-		p.press("esc", "esc").expect("cluster").expectNot("S1")
+		p.press("esc", "esc").expect("ACCEPTORS").expectNot("S1")
 	}
 }
 

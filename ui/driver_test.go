@@ -95,17 +95,6 @@ func openSample(t *testing.T, w, h int) *program {
 	return openFile(t, w, h, "testdata/lesson.synod", Options{})
 }
 
-// openSampleInStudy is openSample with --layout study.
-func openSampleInStudy(t *testing.T, w, h int) *program {
-	return openFile(t, w, h, "testdata/lesson.synod", Options{Layout: "study"})
-}
-
-// openPresetInStudy is openPreset with --layout study.
-func openPresetInStudy(t *testing.T, w, h int, name string) *program {
-	t.Helper()
-	return openPresetWith(t, w, h, name, Options{Layout: "study"})
-}
-
 // openFile opens a script without recording.
 func openFile(t *testing.T, w, h int, file string, o Options) *program {
 	t.Helper()
@@ -204,10 +193,20 @@ func keyMsg(name string) tea.KeyPressMsg {
 	return tea.KeyPressMsg{Code: []rune(name)[0], Text: name}
 }
 
-// press presses keys.
+// press presses keys. It repeats "right" while that only turns the pages of a text; "l" does not.
 func (p *program) press(keys ...string) *program {
+	page := func() int {
+		if r := p.m.app.runScreen.Run(); r != nil {
+			return r.View.Page
+		}
+		return 0
+	}
 	for _, k := range keys {
-		p.send(keyMsg(k))
+		for again := true; again; {
+			before := page()
+			p.send(keyMsg(k))
+			again = k == "right" && page() > before
+		}
 	}
 	return p
 }

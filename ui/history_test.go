@@ -11,7 +11,7 @@ func TestHistoryComesFirstInTheCycleOfPanels(t *testing.T) {
 }
 
 func TestHistoryStandsBesideTheNetworkInALargeWindow(t *testing.T) {
-	p := openNetwork(t, 119, 40, "half-accepted").press("G").expectNot("Can a later quorum")
+	p := openNetwork(t, 120, 36, "half-accepted").press("G").expectNot("Can a later quorum")
 	for _, size := range [][2]int{{120, 40}, {200, 60}} {
 		p.resize(size[0], size[1]).press("G").expect("ACCEPTORS", "accepted 1.P2 pear", "Can a later quorum miss pear?")
 		p.press("left", "left").expectNot("Can a later quorum", "★ chosen")
@@ -27,7 +27,7 @@ func TestClickOnAVoteGoesToItsStep(t *testing.T) {
 }
 
 func TestLocalViewHidesTheOthersInTheHistory(t *testing.T) {
-	openNetwork(t, 120, 40, "half-accepted").press("G", "F", "f").expect("can know", "accepted pear").expectNot("chosen", "promise quorum")
+	openNetwork(t, 120, 40, "half-accepted").press("G", "F", "f").expect("Only what ", "accepted pear").expectNot("chosen", "promise quorum")
 }
 
 func TestComparisonIsOnePictureAndThenTwoHistories(t *testing.T) {

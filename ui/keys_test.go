@@ -57,13 +57,13 @@ func TestNewKeyYieldsToSettings(t *testing.T) {
 	if _, err := keys.Conflict(); err != nil {
 		t.Error(err)
 	}
-	openFile(t, 120, 40, "testdata/lesson.synod", Options{Keys: keys}).press("enter").expect("I drop").press("I").expect("The network loses").press("ctrl+p").typeText("told").press("enter").expect("history of client operations")
-	openPresetWith(t, 120, 40, "stale-read", Options{Keys: Keys{"drop": {"I"}, "told": {"f9"}}}).press("f9").expect("history of client operations")
+	openFile(t, 120, 40, "testdata/lesson.synod", Options{Keys: keys}).press("enter").expect("I drop").press("I").expect("The network loses").press("ctrl+p").typeText("told").press("enter").expect("> Client operations")
+	openPresetWith(t, 120, 40, "stale-read", Options{Keys: Keys{"drop": {"I"}, "told": {"f9"}}}).press("f9").expect("> Client operations")
 }
 
 func TestPanesMentionReboundKeys(t *testing.T) {
 	p := openPresetWith(t, 80, 24, "duelling-proposers", Options{Keys: Keys{"fog": {"f7"}, "zoom": {"f8"}}}).repeat(20, "right")
-	p.clickNode("A1").press("f7").expect("what A1 can know", "… earlier steps: f8")
+	p.clickNode("A1").press("f7").expect("Only what A1 knows", "f7 see everything")
 	p = openPresetWith(t, 120, 40, "chosen-but-unknown", Options{Keys: Keys{"fog": {"f7"}}}).repeat(7, "right")
 	p.clickNode("P2").press("K").pressAndWait("enter").press("f7").expect("they differ: f7 leaves the local view")
 }

@@ -155,7 +155,7 @@ func TestPanesReturnToSameCard(t *testing.T) {
 	for _, keys := range [][]string{{}, {"right", "right", "left"}, {"enter", "enter", "left", "z", "L"}, {"R", "right"}, {"s", "down", "enter"}} {
 		p := openLesson(t, 100, 30, "L3", Options{}).press("enter", "enter", "enter", "enter", "enter")
 		before := p.cardText()
-		p.press("i").expect("timeline", "invariants", "All panes, at the same step").press(keys...).press("i")
+		p.press("i").expect("tab history", "The full run screen, at the same step").press(keys...).press("i")
 		if after := p.cardText(); after != before {
 			t.Errorf("after %v got\n%s\nwant\n%s", keys, after, before)
 		}

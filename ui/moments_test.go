@@ -25,7 +25,7 @@ func (p *program) row(y int) string {
 	return rows[min(y, len(rows)-1)]
 }
 
-func (p *program) timelineRow() string { return p.row(p.height() - 2) }
+func (p *program) timelineRow() string { return p.row(p.height() - 6) }
 
 func TestWatchingPaxosOnceShowsWhyAValueLost(t *testing.T) {
 	for seed := range uint64(3) {
@@ -34,7 +34,7 @@ func TestWatchingPaxosOnceShowsWhyAValueLost(t *testing.T) {
 			for range 400 {
 				p.wait(stillFrame)
 				for _, word := range []string{" refuse", "is chosen", "must propose"} {
-					if strings.Contains(p.row(17)+p.row(18), word) && strings.Contains(p.timelineRow(), "holding") {
+					if strings.Contains(p.row(19), word) && strings.Contains(p.timelineRow(), "holding") {
 						shown[word] += stillFrame
 					}
 				}
@@ -143,7 +143,7 @@ func TestAnyCrashOfAReplayIsOneClickAway(t *testing.T) {
 		var reached []int
 		for x, cell := range []rune(p.timelineRow()) {
 			if cell == '▼' || cell == 'w' { // as in "down"
-				reached = append(reached, p.drag(x, 22, x, 22).wait(time.Second).step())
+				reached = append(reached, p.drag(x, 18, x, 18).wait(time.Second).step())
 			}
 		}
 		if !slices.Equal(reached, crashes) {

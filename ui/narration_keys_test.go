@@ -17,7 +17,7 @@ var (
 )
 
 // panelTexts maps what narration calls a panel to a text that the panel shows.
-var panelTexts = map[string]string{"the ring": "─ ring ─", "the trees": "─ Merkle trees", "the arithmetic": "Q = n/k = "}
+var panelTexts = map[string]string{"the ring": "> Ring ─", "the trees": "> Merkle trees", "the arithmetic": "Q = n/k = "}
 
 // keyMention is a place where a script names a key.
 type keyMention struct {
@@ -84,7 +84,7 @@ func (p *program) advanceScript() {
 		p.press(p.answerKey())
 		return
 	}
-	p.press("right")
+	p.press("l")
 }
 
 // advanceToText calls advance until the screen has a text, which may be wrapped.

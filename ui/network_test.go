@@ -26,9 +26,9 @@ func TestNetworkIsTheDefaultLayout(t *testing.T) {
 		t.Fatal(err)
 	}
 	p := (&program{t: t, m: m}).resize(80, 24).press("right", "right")
-	p.expect("promised 1.P1", "A1 promises 1.P1 to P1", "▶▶ deliver P1▸A2 Prepare 1.P1").expectNot("timeline", "● propose pear")
+	p.expect("promised 1.P1", "A1 promises 1.P1 to P1", "next: P1's Prepare 1.P1 reaches A2").expectNot("timeline", "● propose pear")
 	p.expect("space play   ←→ step  x crash  d drop  n request  tab ", "? menu")
-	p.resize(120, 40).expect("● propose pear", "if taken: A2 promises").resize(200, 60).expect("● propose pear").expectNot("◉ here", "(1)")
+	p.resize(120, 40).expect("● propose pear").resize(200, 60).expect("● propose pear", "if taken: A2 promises").expectNot("◉ here", "(1)")
 }
 
 func TestEveryChoiceCanBePickedAndPreviewed(t *testing.T) {
@@ -36,7 +36,7 @@ func TestEveryChoiceCanBePickedAndPreviewed(t *testing.T) {
 	verbs, rows := map[engine.Verb]bool{}, p.m.app.CurrentRun().View.Rows
 	for i, row := range rows {
 		verbs[row.Choice.Verb] = true
-		p.expect(fmt.Sprintf("%d of %d", i+1, len(rows)), "▶▶ "+row.Choice.Verb.String(), "if taken: ").press("down")
+		p.expect(fmt.Sprintf("%d of %d", i+1, len(rows)), "next: "+string(row.Choice.From), "if taken: ").press("down")
 	}
 	if !verbs[engine.DeliverMsg] || !verbs[engine.FireTimer] || !verbs[engine.CallOp] {
 		t.Errorf("got choices of the kinds %v, want messages, timers and requests", verbs)
@@ -45,27 +45,17 @@ func TestEveryChoiceCanBePickedAndPreviewed(t *testing.T) {
 
 func TestEveryViewIsReachableFromTheNetwork(t *testing.T) {
 	for key, want := range map[string]string{
-		"F": "ballot 1.P1", "tab": "timeline", "v": "space-time", "L": "─ > log", "T": "branches · 1", "p": "in flight",
-		"f": "can know", "I": "client operations", "y": "Rule: ", "E": "ballot", "e": "3 ▸  acceptors",
+		"F": "ballot 1.P1", "tab": "History", "v": "Sequence", "L": "> Log", "T": "Branches · 1", "p": "in flight",
+		"f": "Only what ", "I": "Client operations", "y": "Rule: ", "E": "ballot", "e": "3 ▸  acceptors",
 	} {
 		p := openNetwork(t, 80, 24, "basic-paxos").press("right", "right")
 		before, back := p.screenText(), "esc"
-		if key == "F" {
-			back = key
-		}
 		if after := p.press(key).expect(want).press(back).screenText(); after != before {
 			t.Errorf("after %s and %s got\n%s\nwant\n%s", key, back, after, before)
 		}
 	}
 	p := openNetwork(t, 120, 40, "promise-lost").press("right")
-	p.press("tab", "tab", "tab").expect("> timeline").press("tab").expectNot("timeline")
 	p.press("P", "P").expect("Log layout").press("P").expect("ACCEPTORS").press("B", "enter").expect("other run · ")
-}
-
-func TestStudyLayoutHasNetworkWhereItFits(t *testing.T) {
-	p := openPresetWith(t, 120, 40, "basic-paxos", Options{Layout: "study"}).press("right", "right")
-	p.expect("promised 1.P1", "next · ", "invariants", "timeline").press("F").expect("ballots", "ballot 1.P1").press("F", "P", "P", "P").expect("timeline")
-	p.resize(200, 60).expect("ACCEPTORS", "space-time").resize(80, 24).expect("█")
 }
 
 func TestCrashNeverHitsAnUnnamedNode(t *testing.T) {
@@ -134,9 +124,7 @@ func TestNetworkLayoutHasRoomForEveryScenario(t *testing.T) {
 			if q := p.session().Question(); q != nil {
 				entries = []*script.Entry{q}
 			}
-			for _, line := range runview.ScriptLines(entries) {
-				p.expectWrapped(line)
-			}
+			p.expectOnPages(runview.ScriptLines(entries))
 			p.press("right")
 		}
 	}
@@ -162,4 +150,41 @@ func TestCaptionHasNeitherSourceNorRepeatedResult(t *testing.T) {
 
 func TestCompactCardWithADecisionStillNamesItsSide(t *testing.T) {
 	openPresetWith(t, 80, 24, "sloppy-quorum", Options{Layout: "network"}).stepTo(3).expect("side 1  kept for dev2")
+}
+
+// expectOnPages turns to the last page of the text, and checks that the pages have each paragraph in full.
+func (p *program) expectOnPages(paragraphs []string) {
+	p.t.Helper()
+	read := p.readPages()
+	squeeze := strings.NewReplacer(" ", "", "\n", "", "│", "", "@", "").Replace
+	for _, paragraph := range paragraphs {
+		if !strings.Contains(squeeze(read), squeeze(paragraph)) {
+			p.t.Fatalf("want %q, got:\n%s", paragraph, read)
+		}
+	}
+}
+
+// textRows returns the three rows of text below the timeline.
+func (p *program) textRows() string {
+	h := p.height()
+	return p.row(h-5) + p.row(h-4) + p.row(h-3)
+}
+
+// selectNode zooms the details, from the network, and selects the node with a title.
+func (p *program) selectNode(title string) *program {
+	p.t.Helper()
+	return p.press("shift+tab", "z").pressUntil("down", title)
+}
+
+// readPages turns to the last page of the text, and returns all that it has shown.
+func (p *program) readPages() string {
+	p.m.Tell("")
+	if !strings.Contains(p.screenText(), " read on (") {
+		return p.screenText()
+	}
+	read := p.textRows()
+	for strings.Contains(p.screenText(), " read on (") {
+		read += p.press("l").textRows()
+	}
+	return read
 }

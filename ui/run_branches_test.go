@@ -10,11 +10,12 @@ import (
 	"synod/internal/testenv"
 	"synod/presets"
 	"synod/ui/run"
+	"synod/ui/show"
 )
 
 // openThreeBranches opens a run in which b leaves a at step 8, and c leaves b at step 9.
 func openThreeBranches(t *testing.T, w, h int) *program {
-	p := openPresetInStudy(t, w, h, "promise-lost").stepTo(16)
+	p := openPreset(t, w, h, "promise-lost").stepTo(16)
 	for range 8 {
 		p.press("left")
 	}
@@ -23,26 +24,26 @@ func openThreeBranches(t *testing.T, w, h int) *program {
 }
 
 func TestTreeListsAndVisitsBranches(t *testing.T) {
-	p := openThreeBranches(t, 120, 40).expect("timeline · 3 branches · T shows the tree").press("T")
-	p.expect("branches · 3", "a  from the start, 16 steps", "ends: ✗ agreement violated at step 16",
+	p := openThreeBranches(t, 120, 40).press("T")
+	p.expect("Branches · 3", "a  from the start, 16 steps", "ends: ✗ agreement violated at step 16",
 		"b  forks from a at step 8, 2 steps", "takes deliver A2▸P2 promise 2.P2, where a has deliver P2▸A3 prepare",
 		">     c  forks from b at step 9, 1 step · ◉ here, step 10")
-	p.press("up", "up", "up").expect("> a  from").press("enter").expect("cluster", "step 16 of 16 · branch a")
+	p.press("up", "up", "up").expect("> a  from").press("enter").expect("ACCEPTORS", "step 16 of 16", "branch a")
 	p.press("T", "down", "B").expect("other run · branch b").press("z").expect("step 9: this run takes deliver P2▸A3 prepare 2.P2; the other run, deliver")
-	p.press("z", "esc").expect("cluster")
-	openPresetInStudy(t, 80, 24, "promise-lost").press("T").expect("branches · 1", "from the start, 0 steps").press("esc").expect("cluster")
+	p.press("z", "esc").expect("ACCEPTORS")
+	openPreset(t, 80, 24, "promise-lost").press("T").expect("Branches · 1", "from the start, 0 steps").press("esc").expect("ACCEPTORS")
 }
 
 func TestTreeCountsHiddenBranches(t *testing.T) {
-	p := openThreeBranches(t, 80, 24).press("T").expect("1 more branch · ↑ ↓")
-	p.press("z").expect("a  from the start", "c  forks from b").expectNot("more branch ·")
+	p := openThreeBranches(t, 76, 14).press("T").expect("more branch")
+	p.resize(80, 24).expect("a  from the start", "c  forks from b").expectNot("more branch ·")
 }
 
 func TestPruningAsksFirst(t *testing.T) {
-	p := openThreeBranches(t, 120, 40).press("T", "up", "X").expect("prune branches b c, 3 steps?").submit("n").expect("branches · 3", "Nothing was removed.")
-	p.press("X").submit("y").expect("branches · 1", "Branch b is removed. It stays in the recording.", "step 8 of 16")
+	p := openThreeBranches(t, 120, 40).press("T", "up", "X").expect("prune branches b c, 3 steps?").submit("n").expect("Branches · 3", "Nothing was removed.")
+	p.press("X").submit("y").expect("Branches · 1", "Branch b is removed. It stays in the recording.", "step 8 of 16")
 	p.press("X").expect("Branch a cannot be removed: all others start from it.")
-	p.press("esc", ":").submit("deliver P1>A3 prepare").expect("step 9 of 9 · branch d")
+	p.press("esc", ":").submit("deliver P1>A3 prepare").expect("step 9 of 9", "branch d")
 }
 
 func TestPrunedBranchIsNotSuggestedForComparison(t *testing.T) {
@@ -93,9 +94,9 @@ func TestRecordingKeepsPrunedBranch(t *testing.T) {
 }
 
 func TestOriginalBranchIsReachableAfterRewindingPastFork(t *testing.T) {
-	p := openThreeBranches(t, 120, 40).press("g").expect("step 0 of 10 · branch c")
-	p.press("]").expect("of 16 · branch a").press("g", "]").expect("of 10 · branch b")
-	p.press("g", "[").expect("step 0 of 16 · branch a").press("G").expect("step 16 of 16 · branch a")
+	p := openThreeBranches(t, 120, 40).press("g").expect("step 0 of 10", "branch c")
+	p.press("]").expect("of 16", "branch a").press("g", "]").expect("of 10", "branch b")
+	p.press("g", "[").expect("step 0 of 16", "branch a").press("G").expect("step 16 of 16", "branch a")
 }
 
 // expectOneCurrentBranch checks that the status line, the timeline, the tree and G agree on the current
@@ -106,11 +107,11 @@ func (p *program) expectOneCurrentBranch() {
 	at, line, b := r.Time.Cursor(), r.Time.Line(), r.Time.CurrentBranch()
 	last := line[len(line)-1]
 	position := fmt.Sprintf("step %d of %d", at.Step, r.View.Outline().End)
-	if len(r.Time.Branches()) > 1 {
-		position += " · branch " + b.Name
+	if len(r.Time.Branches()) > 1 && show.Violations(at) == nil { // a violation takes its room
+		p.expect("branch " + b.Name)
 	}
 	p.expect(position)
-	_, selected, _ := strings.Cut(p.press("T").screenText(), "\n│ >")
+	_, selected, _ := strings.Cut(p.press("T").screenText(), "\n >")
 	if row, _, _ := strings.Cut(selected, "\n"); !strings.HasPrefix(strings.TrimSpace(row), b.Name+"  ") || !strings.Contains(row, "◉ here") {
 		p.t.Fatalf("got the tree at %q, want it at branch %s:\n%s", row, b.Name, p.screenText())
 	}
@@ -151,7 +152,7 @@ func (p *program) walkTree(random *rand.Rand, presses int) {
 func TestRandomWalksAgreeOnCurrentBranch(t *testing.T) {
 	for seed := range testenv.Pick(3, 12) {
 		random := rand.New(rand.NewPCG(uint64(seed), 5))
-		p := openPresetInStudy(t, 120, 40, "promise-lost").stepTo(5)
+		p := openPreset(t, 120, 40, "promise-lost").stepTo(5)
 		p.walkTree(random, 25)
 		s := p.press("g").session()
 		s.Finish()
@@ -159,11 +160,11 @@ func TestRandomWalksAgreeOnCurrentBranch(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		reopened := start(t, 120, 40, Options{Layout: "study", Open: recording, NoRecord: true, At: run.AtEnd})
+		reopened := start(t, 120, 40, Options{Open: recording, NoRecord: true, At: run.AtEnd})
 		if got, want := reopened.session().Time.CurrentBranch().Tip().ID(), s.Time.CurrentBranch().Tip().ID(); got != want {
 			t.Errorf("seed %d: reopened on the run to %s, want %s", seed, got, want)
 		}
 		reopened.walkTree(random, 8)
-		start(t, 120, 40, Options{Layout: "study", Open: recording, NoRecord: true}).walkTree(random, 15)
+		start(t, 120, 40, Options{Open: recording, NoRecord: true}).walkTree(random, 15)
 	}
 }

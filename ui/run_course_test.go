@@ -113,7 +113,7 @@ func TestExerciseReportsUnreachableGoal(t *testing.T) {
 func TestExerciseCountsOnlyUserSteps(t *testing.T) {
 	p := openLessonInPanes(t, 80, 24, "L5", Options{}).press("enter")
 	p.m.Tell(p.session().PlayTo(run.AtEnd))
-	p.expect("Your turn: Get pear chosen", "lesson L5", "L1 accepted ○○").press("right", "right", "right").expect("step 8 of 11", "does not count. home goes back").expectNot("steps so far")
+	p.expect("Your turn: Get pear chosen", "lesson L5", "L1 has learned nothing").press("right", "right", "right").expect("step 8 of 11", "does not count. home goes back").expectNot("steps so far")
 	p.press("home").expect("step 6 of 11", "Your turn: Get pear chosen")
 	p.press(":").submit("deliver P1>A2 accept").press("3").expect("step 7 of", "1 step so far").expectNot("does not count")
 	p.press("home", "right").expect("1 step so far").press("right").expect("does not count")
@@ -137,11 +137,12 @@ func TestLessonNarrationFitsSmallWindow(t *testing.T) {
 					p.press("home")
 				}
 				open, at := p.session().Question(), p.session().Time.Cursor()
+				text := p.readPages()
 				for _, e := range p.session().Says() {
 					if e == open {
 						break
 					}
-					read[e] = read[e] || e.Kind != script.Narrate || strings.Contains(plain(p.screenText()), plain(e.Text))
+					read[e] = read[e] || e.Kind != script.Narrate || strings.Contains(plain(text), plain(e.Text))
 				}
 				if open != nil {
 					p.press(rightAnswerKey(open))
@@ -172,7 +173,7 @@ func TestQuestionFitsSmallestWindow(t *testing.T) {
 }
 
 func TestReopenedSolutionIsNotCountedAgain(t *testing.T) {
-	openLessonInPanes(t, 80, 24, "L1", Options{Layout: "study"})
+	openLessonInPanes(t, 80, 24, "L1", Options{})
 	l, _ := presets.FindLesson("L1")
 	text, _, _ := strings.Cut(l.Exercise().Print(), "mark begin\n")
 	text += "mark begin\n"
@@ -183,8 +184,8 @@ func TestReopenedSolutionIsNotCountedAgain(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	p := start(t, 80, 24, Options{Layout: "study", Open: s, Name: "mine", At: run.AtEnd})
-	p.expect("Reached in 4 steps", "7  N1 restarts").expectNot("enter: lesson L2")
+	p := start(t, 80, 24, Options{Open: s, Name: "mine", At: run.AtEnd})
+	p.expect("Reached in 4 steps", "N1 restarts").expectNot("enter: lesson L2")
 	if len(savedProgress(t).Lessons) != 0 {
 		t.Errorf("saved progress = %+v, want no solved lesson", savedProgress(t))
 	}

@@ -3,9 +3,7 @@ package ui
 import (
 	"fmt"
 	"maps"
-	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 	"testing"
 
@@ -15,7 +13,6 @@ import (
 	"synod/engine/script"
 	"synod/internal/testenv"
 	"synod/presets"
-	"synod/ui/canvas"
 	"synod/ui/pane"
 	"synod/ui/run"
 )
@@ -55,10 +52,7 @@ func openCrowded(t *testing.T, name string, w, h int, o Options) *program {
 var (
 	sweepSizes     = [][2]int{{76, 20}, {80, 24}, {100, 30}, {120, 40}, {200, 60}}
 	presenterSizes = [][2]int{{64, 20}, {80, 24}, {120, 40}}
-	viewKeys       = []string{"", "z", "v", "L", "p", "tab", "T", "f", "ctrl+p", "?"}
-	choicesTitle   = regexp.MustCompile(`next [·.] (\d+) choices?(?:, (\d+) blocked)?`)
-	messageCount   = regexp.MustCompile(`[+×]\d+\b`)                       // stands for messages that are not drawn
-	omittedCount   = regexp.MustCompile(`[….] ([\d,]+) (more|above)( ·)?`) // a count of text lines is followed by a key
+	viewKeys       = []string{"", "z", "v", "L", "p", "tab", "tab", "tab", "z", "T", "f", "ctrl+p", "?"}
 )
 
 func TestCrowdedRunsFit(t *testing.T) {
@@ -107,118 +101,6 @@ func (p *program) countCorners(of rune) (n int) {
 		}
 	}
 	return n
-}
-
-// expectAllChoicesCounted checks that each choice is either visible or counted.
-func (p *program) expectAllChoicesCounted(where string, r canvas.Rect) {
-	p.t.Helper()
-	if r.H < 2 || p.m.app.CurrentRun().View.Covered != 0 || len(p.session().Rows()) == 0 {
-		return
-	}
-	if r.Y+r.H > p.height() || r.X+r.W > p.width() {
-		p.t.Errorf("%s: the choices at %v exceed the window:\n%s", where, r, p.screenText())
-		return
-	}
-	seen, more, title := map[any]bool{}, 0, 0
-	for y := r.Y; y < r.Y+r.H; y++ {
-		line := ""
-		for x := r.X; x < r.X+r.W; x++ {
-			if t, ok := p.m.app.canvas.At(x, y).(pane.RowTarget); ok {
-				seen[t] = true
-			}
-			text, _ := p.m.app.canvas.Cell(x, y)
-			line += text
-		}
-		if n := choicesTitle.FindStringSubmatch(line); y == r.Y && n != nil {
-			can, _ := strconv.Atoi(n[1])
-			not, _ := strconv.Atoi(n[2])
-			title = can + not
-		}
-		more += sumOmitted(line)
-	}
-	all := len(p.session().Rows())
-	if title != all {
-		p.t.Errorf("%s: the title counts %d choices, want %d:\n%s", where, title, all, p.screenText())
-	}
-	if len(seen)+more != all {
-		p.t.Errorf("%s: %d choices are visible and %d counted, want %d in all:\n%s", where, len(seen), more, all, p.screenText())
-	}
-}
-
-// sumOmitted adds up the counts of omitted items in a row.
-func sumOmitted(line string) (n int) {
-	for _, m := range omittedCount.FindAllStringSubmatch(line, -1) {
-		if k, _ := strconv.Atoi(strings.ReplaceAll(m[1], ",", "")); m[3] == "" {
-			n += k
-		}
-	}
-	return n
-}
-
-// expectAllNodesCounted checks that the picture has a count if it omits a node or a message.
-func (p *program) expectAllNodesCounted(where string, r canvas.Rect) {
-	p.t.Helper()
-	if r.H < 2 {
-		return
-	}
-	nodes, rows, more := map[any]canvas.Rect{}, map[any]bool{}, 0
-	for y := r.Y; y < r.Y+r.H; y++ {
-		line := ""
-		for x := r.X; x < r.X+r.W; x++ {
-			switch t := p.m.app.canvas.At(x, y).(type) {
-			case pane.NodeTarget:
-				b, known := nodes[t]
-				if !known {
-					b = canvas.Rect{X: x, Y: y}
-				}
-				b.X, b.W, b.H = min(b.X, x), max(b.W, x), max(b.H, y)
-				nodes[t] = b
-			case pane.RowTarget:
-				rows[t] = true
-			}
-			text, _ := p.m.app.canvas.Cell(x, y)
-			line += text
-		}
-		more += sumOmitted(line)
-		more += len(messageCount.FindAllString(line, -1))
-	}
-	for id, b := range nodes {
-		p.expectWholeBox(where, id, b)
-	}
-	all := len(p.session().Time.Cursor().World.System().Hosts()) // nodes on one host are drawn as one
-	if len(nodes) < all && more == 0 {
-		p.t.Errorf("%s: %d of %d nodes are visible, and the rest are not counted:\n%s", where, len(nodes), all, p.screenText())
-	}
-	wires := 0
-	for _, row := range p.session().Rows() {
-		if row.Choice.Verb == engine.DeliverMsg {
-			wires++
-		}
-	}
-	if len(rows) < wires && more == 0 {
-		p.t.Errorf("%s: %d of %d messages are visible, and the rest are not counted:\n%s", where, len(rows), wires, p.screenText())
-	}
-}
-
-// expectWholeBox checks that a node's box, if it has one, has four corners. W and H of b are its last
-// column and row.
-func (p *program) expectWholeBox(where string, id any, b canvas.Rect) {
-	p.t.Helper()
-	corner := func(x, y int) bool {
-		text, _ := p.m.app.canvas.Cell(x, y)
-		return p.m.app.canvas.At(x, y) == id && text != "" && strings.Contains("╭╮╰╯┏┓┗┛╔╗╚╝┌┐└┘", text)
-	}
-	n := 0
-	for _, y := range []int{b.Y, b.H} {
-		for _, x := range []int{b.X, b.W} {
-			if corner(x, y) {
-				n++
-			}
-		}
-	}
-	if n != 4 && corner(b.X, b.Y) { // otherwise it has no box
-		p.t.Errorf("%s: the box of %v is not whole:\n%s", where, id, p.screenText())
-	}
 }
 
 // TestScreens compares frames with those in testdata/screens, of a preset or of one of crowdedScripts:
@@ -277,21 +159,16 @@ func TestEveryScenarioFits(t *testing.T) {
 	}
 }
 
-// expectFit checks that the frame fits the window, that no box is drawn over another, and that
-// whatever is omitted is counted.
+// expectFit checks that the frame fits the window, and that no box is drawn over another.
 func (p *program) expectFit(where string) {
 	p.t.Helper()
 	p.expectValidFrame()
 	if p.m.app.overlay != nil {
 		return
 	}
-	choices, picture := p.m.app.runScreen.PaneRects()
 	boxes := []string{"╔╗╚╝", "╭╮╰╯"}
-	if p.m.app.runScreen.ShowsNetwork() { // its links have corners too; package network checks its cards
+	if p.m.app.runScreen.ShowsNetwork() || p.m.app.runScreen.ShowsHistory() { // its links have corners too; package network checks its cards
 		boxes = nil
-	}
-	if picture.H > 0 && !strings.Contains(p.screenText(), "─ space-time") { // the diagram's bars start with a heavy corner
-		boxes = append(boxes, "┏┓┗┛")
 	}
 	for _, box := range boxes {
 		corners := []rune(box)
@@ -303,6 +180,4 @@ func (p *program) expectFit(where string) {
 			}
 		}
 	}
-	p.expectAllChoicesCounted(where, choices)
-	p.expectAllNodesCounted(where, picture)
 }

@@ -15,27 +15,25 @@ import (
 )
 
 func TestKeysResizePanes(t *testing.T) {
-	p := openSampleInStudy(t, 150, 44).repeat(3, "right")
-	x0, y0 := p.locate("─ > next")
-	if x, _ := p.repeat(3, "shift+right").locate("─ > next"); x != x0+6 {
-		t.Errorf("the choices start at column %d, want %d", x, x0+6)
+	p := openSample(t, 180, 50).repeat(3, "right")
+	x0, _ := p.locate("╭─ History")
+	_, y0 := p.locate("╭─ What can")
+	expectBorders := func(wantX, wantY int) {
+		t.Helper()
+		x, _ := p.locate("╭─ History")
+		if _, y := p.locate("╭─ What can"); x != wantX || y != wantY {
+			t.Errorf("got the borders at column %d and row %d, want %d and %d", x, y, wantX, wantY)
+		}
 	}
-	if x, _ := p.repeat(40, "shift+left").locate("─ > next"); x != layout.MinPictureWidth+1 {
-		t.Errorf("picture width = %d, want the minimum, %d", x-1, layout.MinPictureWidth)
-	}
-	p.expect("The border cannot move further.").repeat(2, "shift+up")
-	if _, y := p.locate("─ > next"); y != y0-2 {
-		t.Errorf("the choices start at row %d, want %d", y, y0-2)
-	}
-	if x, y := p.press("Z").expect("back in their places").locate("─ > next"); x != x0 || y != y0 {
-		t.Errorf("after the reset the choices are at %d,%d, want %d,%d", x, y, x0, y0)
-	}
-	small := openSampleInStudy(t, 80, 24).repeat(3, "right")
-	_, y0 = small.locate("─ > next")
-	if _, y := small.repeat(2, "shift+up").locate("─ > next"); y >= y0 {
-		t.Errorf("the choices start at row %d, want above %d", y, y0)
-	}
-	small.press("z", "shift+up").expect("This pane has no border to move.")
+	p.repeat(3, "shift+right").repeat(2, "shift+up")
+	expectBorders(x0+6, y0+2)
+	p.repeat(20, "shift+left").expect("The border cannot move further.")
+	expectBorders(84, y0+2)
+	p.press("Z").expect("back in their places")
+	expectBorders(x0, y0)
+	p.drag(x0, 5, x0-4, 5).drag(40, y0, 40, y0+3)
+	expectBorders(x0-4, y0+3)
+	p.resize(80, 24).press("shift+up").expect("This pane has no border to move.")
 }
 
 // countNodeMoves takes steps and counts how often each node changes its row.
@@ -68,26 +66,6 @@ func TestNodesRarelyMoveBetweenSteps(t *testing.T) {
 			}
 		}
 	}
-}
-
-func TestLongNarrationDoesNotMovePicture(t *testing.T) {
-	p := openPresetInStudy(t, 120, 40, "votes-ignored")
-	for range 11 {
-		p.press("right")
-	}
-	p.expect("step 11 of 14", "can ‘agreement’ be violated from here?")
-	_, top := p.locate("─ cluster")
-	_, end := p.locate("─ invariants")
-	p.press("right").expect("step 12 of 14", "✗ an unsafe proposal (P2c)", "─ timeline")
-	_, topNow := p.locate("─ cluster")
-	if _, endNow := p.locate("─ invariants"); topNow != top || endNow != end {
-		t.Errorf("the picture is in rows %d to %d, want %d to %d", topNow, endNow, top, end)
-	}
-}
-
-func TestChoicesRegainRowsAfterQuestion(t *testing.T) {
-	p := openPresetInStudy(t, 80, 24, "chosen-but-unknown").repeat(9, "right").expect("3) An error", "○ script … 10 more")
-	p.repeat(3, "right").expect("step 12 of 16", "> deliver P2▸A1 Prepare 2.P2", " more")
 }
 
 func TestResizeKeysDoNothingInTinyWindow(t *testing.T) {
@@ -154,18 +132,6 @@ func TestLogIsDrawnInSlotColumns(t *testing.T) {
 	p.expect("slot 1 ", "slot 2 ", "★ fruit=pear")
 }
 
-func TestPictureAndDiagramShareTallWindow(t *testing.T) {
-	for _, name := range []string{"raft-figure-8", "sloppy-quorum", "seen-tail", "naive-paxos"} {
-		p := openPresetInStudy(t, 160, 50, name)
-		for p.session().Player.Upcoming() != nil {
-			p.press("right").expect("─ space-time · time runs down")
-			if !strings.Contains(p.screenText(), "╭") {
-				t.Errorf("%s has no frames at step %d:\n%s", name, p.session().Time.Cursor().Step, p.screenText())
-			}
-		}
-	}
-}
-
 func TestLongMessageKeepsSenderAndReceiver(t *testing.T) {
 	openPresetWith(t, 64, 20, "raft-figure-8", Options{Layout: "presenter"}).press("F").repeat(11, "right").expect("◂ S5 ", "◂ S1 ")
 	openPresetWith(t, 64, 20, "reconfiguration", Options{Layout: "presenter"}).press("F").repeat(12, "right").expect("c2 ", "◂ S1 reply: soup")
@@ -175,7 +141,7 @@ func TestLongMessageKeepsSenderAndReceiver(t *testing.T) {
 func TestSmallPicturesDropBoxesBeforeFacts(t *testing.T) {
 	openPresetWith(t, 64, 20, "raft-figure-8", Options{Layout: "presenter"}).press("F").repeat(11, "right").expect("→ index", " S5  ┃", "leads term 5")
 	openPresetWith(t, 64, 20, "sloppy-quorum", Options{Layout: "presenter"}).press("F").repeat(5, "right").expect("for dev2", "for dev3").expectNot("…")
-	openPresetWith(t, 80, 24, "raft-figure-8", Options{Layout: "study"}).press("F").repeat(8, "right").expect(" S4  │", " S5  │", "vote for me, term 5").expectNot("(z)")
+	openPresetWith(t, 80, 24, "raft-figure-8", Options{}).press("F").repeat(8, "right").expect(" S4  │", " S5  │", "vote for me, term 5").expectNot("(z)")
 }
 
 func TestAllHostsFitAt80By24(t *testing.T) {
@@ -206,12 +172,6 @@ func TestVotesAreNeverTruncated(t *testing.T) {
 	}
 }
 
-func TestZoomShowsOmittedLines(t *testing.T) {
-	p := openPresetInStudy(t, 80, 24, "read-repair").press("right", "right")
-	p.expect("more · z").expectNot("NO-STALE-AFTER-ACK")
-	p.press("z").expect("no stale read", "monotonic writes", "dev2 counts its own ack for").expectNot("more · z")
-}
-
 func TestSmallWindowShowsAllAnswers(t *testing.T) {
 	p := openPreset(t, 80, 24, "quorum-read-write")
 	for range 18 {
@@ -230,14 +190,6 @@ func TestTooSmallWindowSaysSoAndRecovers(t *testing.T) {
 	p.expect("a small lesson")
 	p.m.Update(tea.WindowSizeMsg{})
 	p.m.View()
-}
-
-func TestEverySizeShowsThePanes(t *testing.T) {
-	for w := layout.MinStudyW; w < 220; w += testenv.Pick(39, 13) {
-		for h := layout.MinStudyH; h < 70; h += testenv.Pick(15, 5) {
-			openSampleInStudy(t, w, h).press("right", "right").expect("what just happened", "next ·", "step 2 of 9", "? menu")
-		}
-	}
 }
 
 func TestASCIIModeDrawsOnlyASCII(t *testing.T) {

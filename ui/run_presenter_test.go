@@ -60,20 +60,20 @@ func TestPresenterShowsWholeNarrationWithoutFaintText(t *testing.T) {
 }
 
 func TestLayoutKeyCycles(t *testing.T) {
-	p := openSampleInStudy(t, 80, 24).repeat(3, "right")
-	p.expect("timeline").press("P").expectNot("timeline").expect("━━━━").press("P").expect("log").expectNot("timeline").press("P").expect("timeline")
-	openSampleInStudy(t, 40, 10).press("P").expect("too small")
+	p := openSample(t, 80, 24).repeat(3, "right")
+	p.expect("tab history").press("P").expectNot("tab history").expect("━━━━").press("P").expect("> Log").press("P").expect("tab history")
+	openSample(t, 40, 10).press("P").expect("too small")
 }
 
 func TestCoverRevealsPartByPart(t *testing.T) {
-	p := openPresetWith(t, 80, 24, "chosen-but-unknown", Options{Layout: "study"}).press("C").repeat(7, "right")
-	p.expect("What just happened, and why?", "Which properties", "if taken: what will happen?", "what does the observer know").expectNot("A2 accepts", "★ chosen", "Pear is chosen", "· chosen")
-	p.press("b").expect("A2 accepts pear in 1.P1.").expectNot("★ pear")
-	p.press("b").expect("★ pear").expectNot("✓ agreement")
-	p.press("b").expect("✓ agreement").expect("if taken: what")
+	p := openPresetWith(t, 200, 60, "chosen-but-unknown", Options{}).press("C").repeat(7, "right")
+	p.expect("What just happened, and why?", "Which properties", "if taken: what will happen?").expectNot("A2 accepts", "★ chosen", "Pear is chosen", "· chosen")
+	p.press("b").expect("A1 and A2 have accepted it").expectNot("★ pear")
+	p.press("b").expect("★ pear").expectNot("agreement ✓")
+	p.press("b").expect("agreement ✓").expect("if taken: what")
 	p.press("b").expect("if taken: L1").press("b").expect("Nothing is covered here")
 	p.press("right").expect("What just happened, and why?")
-	p = openPresetWith(t, 120, 40, "chosen-but-unknown", Options{Layout: "study"}).press("C").repeat(7, "right").expectNot("a7 chosen", "[chosen]")
+	p = openPresetWith(t, 120, 40, "chosen-but-unknown", Options{}).press("C").repeat(7, "right").expectNot("a7 chosen", "[chosen]")
 	p.press("C").expect("Nothing is covered any more").expectNot("What just happened, and why?  ·")
 }
 
@@ -186,14 +186,14 @@ func TestPresenterCrashAsksForNode(t *testing.T) {
 func TestFogAndComparisonHavePresenterForm(t *testing.T) {
 	for _, size := range [][2]int{{64, 20}, {80, 24}, {120, 40}} {
 		p := openPresetWith(t, size[0], size[1], "chosen-but-unknown", Options{Layout: "presenter"}).repeat(11, "right").press("f")
-		p.expect("what A2 can know · ? marks what it last heard", "A2 promises 2.P2 to P2, and reports its vote: pear in 1.P1.", "hidden: what only the observer knows")
+		p.expect("what A2 can know · ? marks what it last heard", "A2 promises 2.P2 to P2, and reports its vote: pear in 1.P1.", "╌ ? ╮")
 		p.expectNot("★", "what happened to A2", "? menu").press("left").expect("A2 is not involved in this step and cannot know about it.").press("f").expect("★")
 		p = openPresetWith(t, size[0], size[1], "promise-lost", Options{Layout: "presenter"}).compareWith("+persist-promise").repeat(15, "pgdown")
 		p.expect("━ this run · ", "━ other run · ", "✗ refused", "forgot its")
 		p.expectNot("? menu").press("z").expect("other run A2 does not accept pear in 1.P1.", "now ≠     ✗ violated in this run only", "first     step 12, crash A2.", "keeps its").press("z", "B").expectNot("beside")
 	}
 	p := openPreset(t, 120, 40, "chosen-but-unknown").stepTo(11)
-	p.press("P", "P", "f").expect("what A2 can know").press("f", "P", "P", "T").expect("branches · 1").press("P").compareWith("b").press("esc", "T").expect("branches · 1")
+	p.press("P", "P", "f").expect("Only what A2 knows").press("f", "P", "P", "T").expect("Branches · 1").press("P").compareWith("b").press("esc", "T").expect("Branches · 1")
 }
 
 func TestPresenterShowsViolationOnceAndZooms(t *testing.T) {

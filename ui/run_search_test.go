@@ -42,7 +42,7 @@ func TestFollowUpCounterexampleCanBeVisited(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	p := start(t, 160, 50, Options{Layout: "study", Open: s, Name: "nearest", NoRecord: true})
+	p := start(t, 160, 50, Options{Open: s, Name: "nearest", NoRecord: true})
 	for range 9 {
 		p.press("right")
 	}
@@ -53,29 +53,28 @@ func TestFollowUpCounterexampleCanBeVisited(t *testing.T) {
 		t.Fatal("the answer starts no follow-up search")
 	}
 	p.deliverResult(cmd)
-	p.expect("any one of these: ask=all (in 14 steps)", "w  With ask=all: YES, in 14 steps", "enter: step through it")
+	p.expect("any one of these: ask=all (in 14 steps)", "With ask=all: YES, in 14 steps", "enter steps through it")
 	p.press("enter").expect("With ask=all")
 	for range 14 {
 		p.press("right")
 	}
-	p.expect("‘monotonic reads’ is violated since step")
+	p.expect("‘monotonic reads’ violated: ")
 	p.press("home").expect("step 9 of 9", "With ask=all").expectNot("is broken since", "walk it")
 }
 
 func TestCheckFindsCounterexample(t *testing.T) {
-	p := openPresetInStudy(t, 120, 40, "promise-lost").press("enter", "enter", "enter")
-	p.expect("w  can ‘agreement’ be violated from here?")
-	p.pressAndWait("w").expect("YES, counterexample in 13 steps: ", "enter: step through it")
+	p := openPreset(t, 120, 40, "promise-lost").press("enter", "enter", "enter")
+	p.pressAndWait("w").expect("YES, counterexample in 13 steps: ", "enter steps through it")
 	p.press("enter").expect("steps through the run that the model checker found", "step 3 of 16").expectNot("walk it")
 	for range 13 {
 		p.press("right")
 	}
-	p.expect("✗ agreement: pear is chosen")
+	p.expect("✗ agreement violated")
 }
 
 func TestCheckReportsNoViolation(t *testing.T) {
-	p := openPresetInStudy(t, 120, 40, "first-steps")
-	p.pressAndWait("w").expect("No: it holds in all ", "any loss, duplication, reordering")
+	p := openPreset(t, 120, 40, "first-steps")
+	p.pressAndWait("w").expect("No: it holds in all ").expectWrapped("any loss, duplication, reordering")
 }
 
 func TestStepCancelsSearch(t *testing.T) {
@@ -88,8 +87,8 @@ func TestStepCancelsSearch(t *testing.T) {
 }
 
 func TestReachabilityPrompt(t *testing.T) {
-	p := openPresetInStudy(t, 120, 40, "basic-paxos").press("W").typeText(`chosen() == "pear"`)
-	p.pressAndWait("enter").expect("YES, in 7 steps", "enter: step through it")
+	p := openPreset(t, 120, 40, "basic-paxos").press("W").typeText(`chosen() == "pear"`)
+	p.pressAndWait("enter").expect("YES, in 7 steps", "enter steps through it")
 	p.press("W").submit("chosn()").expect("unknown")
 }
 
@@ -99,8 +98,8 @@ func TestLivenessCounterexampleLoops(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	p := start(t, 120, 40, Options{Layout: "study", Open: s, Name: "x", NoRecord: true}).press("D").typeText(`up("c1")and crashed("c1")`)
-	p.pressAndWait("enter").expect("NO, counterexample: ", "enter: step through it")
+	p := start(t, 120, 40, Options{Open: s, Name: "x", NoRecord: true}).press("D").typeText(`up("c1")and crashed("c1")`)
+	p.pressAndWait("enter").expect("NO, counterexample: ", "enter steps through it")
 	p.press("enter")
 	for range 6 {
 		p.press("right")
@@ -138,12 +137,12 @@ func TestWhyNamesPromisedBallot(t *testing.T) {
 }
 
 func TestSearchReportsWhatBlocksProgress(t *testing.T) {
-	p := openPresetInStudy(t, 120, 40, "basic-paxos")
+	p := openPreset(t, 120, 40, "basic-paxos")
 	for _, line := range []string{"call P1 propose pear", "crash A2", "crash A3"} {
 		p.press(":").submit(line)
 	}
 	p.press("W").typeText(`chosen()=="pear"`)
-	p.pressAndWait("enter").expect("YES, in 7 steps", "enter: step through it", "What blocks progress: P1 needs 2 of A1, A2, A3 up", "A2,")
+	p.pressAndWait("enter").expect("YES, in 7 steps", "enter steps through it", "What blocks progress: P1 needs 2 of A1, A2, A3 up", "A2,")
 }
 
 func TestNeverExcludesStepsFromSearch(t *testing.T) {

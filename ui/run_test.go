@@ -16,9 +16,9 @@ import (
 )
 
 func TestStepsFollowTheScript(t *testing.T) {
-	p := openSampleInStudy(t, 120, 40)
-	p.expect("a small lesson", "First, a ballot without rivals", "P1 wants pear", "step 0 of 9", "> call    P1 propose pear")
-	p.press("enter").expect("step 1 of 9", "> deliver P1▸A1 Prepare 1.P1")
+	p := openSample(t, 120, 40)
+	p.expect("a small lesson", "First, a ballot without rivals", "P1 wants pear", "step 0 of 9", "next: P1 calls propose(pear)")
+	p.press("enter").expect("step 1 of 9", "next: P1's Prepare 1.P1 reaches A1")
 	p.press("right", "space").expect("step 3 of 9", "Two of three have the message.")
 	p.press("left").expect("step 2 of 9").expectNot("Two of three have the message.")
 	p.press("right").expect("step 3 of 9", "Two of three have the message.")
@@ -26,15 +26,15 @@ func TestStepsFollowTheScript(t *testing.T) {
 
 func TestQuestionBlocksUntilAnswered(t *testing.T) {
 	p := openSample(t, 120, 40).press("enter", "enter", "enter", "enter")
-	p.expect("How many promises does P1 need?", "if taken: answer the question first").expectNot("majority")
+	p.expect("How many promises does P1 need?").expectNot("majority")
 	p.press("enter").expect("step 4 of 9", "A question is open")
 	p.press("3").expect("Not quite", "Two of three acceptors are a majority.")
 	p.press("enter").expect("step 5 of 9")
 }
 
 func TestHomeReturnsToScriptAfterOtherChoice(t *testing.T) {
-	p := openSampleInStudy(t, 120, 40).press("enter", "enter")
-	p.press("down", "down").expect("> deliver A1▸P1 Promise 1.P1").press("enter")
+	p := openSample(t, 120, 40).press("enter", "enter")
+	p.press("down", "down").expect("next: A1's Promise 1.P1 reaches P1").press("enter")
 	p.expect("step 3", "off the script")
 	p.press("home").expect("step 2 of 9", "Back at the script").expectNot("off the script")
 	p.press("enter").expect("Two of three have the message.", "branch b")
@@ -50,18 +50,16 @@ func TestOtherChoiceAfterGoingBackBranches(t *testing.T) {
 }
 
 func TestFaultKeysActOnSelection(t *testing.T) {
-	p := openSampleInStudy(t, 120, 40).press("right")
+	p := openSample(t, 120, 40).press("right")
 	p.press("d").expect("The network loses Prepare 1.P1", "off the script")
-	p.press("left", "tab", "down", "down").expect("A1 · acceptor")
-	p.press("x").expect("✗ down").press("x").expectNot("✗ down")
-	p.press("left").press("tab", "tab", "c").expect("c cut link P1–")
+	p.press("left", "x", "1").expect("✗ down").press("x", "1").expectNot("✗ down")
+	p.press("left").press("up", "up", "up", "up", "up", "up", "c").expect("c cut link P1–")
 	p.press("c").expect("is cut", "so this is free play now").press("s").expect("Back at the script")
 }
 
 func TestBlockedChoicesSayWhy(t *testing.T) {
-	p := openSampleInStudy(t, 150, 44).press("enter", "s", "tab", "down", "down", "x").expect("✗ down")
-	p.press("tab", "tab")
-	p.expect("> next", "blocked").expect("(A1 is down)").press("pgdown").press("enter").expect("Blocked: A1 is down")
+	p := openSample(t, 150, 44).press("enter", "s", "x", "1").expect("✗ down")
+	p.press("pgdown").expect("later: P1's Prepare", "blocked: A1 is down").press("enter").expect("Blocked: A1 is down")
 }
 
 func TestCommandPromptRunsScriptLines(t *testing.T) {
@@ -87,24 +85,24 @@ func TestFindGoesFromMatchToMatch(t *testing.T) {
 }
 
 func TestGuidedScriptOffersOneChoice(t *testing.T) {
-	p := openFile(t, 150, 44, "testdata/guided.synod", Options{Layout: "study"})
-	p.expect("next · 1 choice", "> call    P1 propose pear").expectNot("P2 propose")
+	p := openFile(t, 150, 44, "testdata/guided.synod", Options{})
+	p.expect("next: P1 calls propose(pear)").expectNot("P2 calls")
 	p.press("x", "1").expect("A1 crashes", "The scenario does not include this fault").press("home")
-	p.press("enter").expect("Now you can lose a message", "next · 1 choice").press("d")
-	p.expect("The network loses Prepare 1.P1", "off the script").press("home").expect("next · 1 choice")
-	p.press("s").expect("Free play", "call    P2 propose apple").press("s").expect("next · 1 choice")
+	p.press("enter").expect("Now you can lose a message").expectNot("P2 calls").press("d")
+	p.expect("The network loses Prepare 1.P1", "off the script").press("home").expectNot("P2 calls")
+	p.press("s").expect("Free play", "P2 calls propose(apple)").press("s").expectNot("P2 calls")
 	p.press("enter").expect("step 2", "The script goes back here").press("enter").expect("And again.", "step 1").expectNot("Now you can lose")
-	p.press("enter").expect("The script ends here").expect("P2 propose apple")
+	p.press("enter").expect("The script ends here").expect("P2 calls propose(apple)")
 }
 
 func TestCrashTargetsSelectedNodeOrSaysWhyNot(t *testing.T) {
-	p := openPresetInStudy(t, 120, 40, "chosen-but-unknown").press("right", "tab").pressUntil("down", "A2 · acceptor")
-	p.press("right", "right", "x").expect("▼ down")
+	p := openPreset(t, 120, 40, "chosen-but-unknown").press("right").selectNode("A2 · acceptor")
+	p.press("right", "right", "x").expect("A2 down")
 	if at := p.session().Time.Cursor(); at.Choice.Line() != "crash A2" {
 		t.Errorf("x took %s, want crash A2", at.Choice.Line())
 	}
 	p.press("down", "x", "down", "x").expect("so this is free play now")
-	q := openLessonInPanes(t, 120, 40, "L1", Options{Layout: "study", NoRecord: true}).press(")", "i", "i", "tab").pressUntil("down", "C1 · client")
+	q := openLessonInPanes(t, 120, 40, "L1", Options{NoRecord: true}).press(")", "i", "i").selectNode("C1 · client")
 	q.press("x").expect("C1 is a client, and clients do not crash")
 }
 
@@ -115,18 +113,18 @@ func TestLostQuorumIsReported(t *testing.T) {
 }
 
 func TestWaitingForATimerIsAChoice(t *testing.T) {
-	p := openPresetInStudy(t, 200, 60, "fixed-pause").press("right").expect("wait    20")
+	p := openPreset(t, 200, 60, "fixed-pause").press("right").expect("time passes")
 	for range 40 {
 		p.press("right")
 	}
 	p.expect("Four ballots, and no decision")
-	p.press(":").submit("wait 10").expect("All clocks advance by 10 ticks", "may fire now", "fire    P1 retry")
+	p.press(":").submit("wait 10").expect("All clocks advance by 10 ticks", "may fire now", "P1's retry timer fires")
 }
 
 // "No stale read is violated" would read as its opposite.
 func TestViolationIsNamedPositively(t *testing.T) {
-	p := openPresetWith(t, 120, 40, "stale-read", Options{Layout: "study"}).repeat(12, "right").press("right")
-	p.expect("✗ a stale read since step", "✗ a stale read: ").expectNot("no stale read")
+	p := openPresetWith(t, 120, 40, "stale-read", Options{}).repeat(12, "right").press("right")
+	p.press("shift+tab", "z").expect("✗ a stale read since step", "✗ a stale read: ").expectNot("no stale read")
 	for _, preset := range samplePresets(t, 8) {
 		w, err := preset.Script.World(presets.Protocols())
 		if err != nil {
@@ -172,16 +170,16 @@ func TestUnknownProtocolIsFullyDisplayed(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	m, err := newModel(Options{Open: s, Name: "lock", NoRecord: true, Layout: "study"}, engine.Registry{enginetest.Lock()})
+	m, err := newModel(Options{Open: s, Name: "lock", NoRecord: true}, engine.Registry{enginetest.Lock()})
 	if err != nil {
 		t.Fatal(err)
 	}
 	m.Update(tea.WindowSizeMsg{Width: 120, Height: 40})
 	p := &program{t: t, m: m}
-	p.expect("A lock", "rule off: one-holder", "one holder", "call    c1 lock")
-	p.press("enter").expect("ask", "deliver c1▸K").press("enter").expect("★ granted to c1")
+	p.expect("A lock", "rule off: one-holder", "c1 calls lock()")
+	p.press("enter").expect("c1's ask reaches K").press("enter").expect("★ granted to c1")
 	p.press("p").expect("held by c1").press("esc")
-	p.pressAndWait("w").expect("YES, counterexample in 2 steps").press("enter", "right", "right").expect("✗ ‘one holder’ is violated")
+	p.pressAndWait("w").expect("YES, counterexample in 2 steps").press("enter", "right", "right").expect("✗ ‘one holder’ violated")
 }
 
 func TestPlayingFollowsSpeedAndStopsAtQuestion(t *testing.T) {
@@ -251,9 +249,9 @@ func TestUntilStopsWhereExpressionHolds(t *testing.T) {
 
 func TestWatchedExpressionsAreShown(t *testing.T) {
 	for _, size := range [][2]int{{80, 24}, {120, 40}, {200, 60}} {
-		p := openSampleInStudy(t, size[0], size[1])
+		p := openSample(t, size[0], size[1])
 		p.press(":").submit("watch flight()").expect("= flight() = 0").expectNot("= 0 *")
-		p.press("right").expect("= flight() = 3 *").press("right").expect("= flight() = 3", "agreement")
+		p.press("right").expect("= flight() = 3 *").press("right").expect("= flight() = 3")
 		p.press(":").submit(`watch field("A1", "promised")`).expect(`= field("A1", "promised") = "1.P1" *`)
 		p.press("left", "left").expect("= flight() = 0").press("right", "right")
 		p.press(":").submit("watch").expect("1. flight()", `2. field("A1", "promised")`)
@@ -278,7 +276,7 @@ func TestBreakpointsStopPlaying(t *testing.T) {
 }
 
 func TestSeekToStepsOfSelectedNode(t *testing.T) {
-	p := openSampleInStudy(t, 120, 40).press("tab").pressUntil("down", "A3 · acceptor")
+	p := openSample(t, 120, 40).selectNode("A3 · acceptor")
 	p.press("}").expect("A question is open").press("2", "}").expect("A3 takes part (", "A3 · acceptor")
 	at := p.session().Time.Cursor()
 	p.press("right", "right").pressUntil("down", "A3 · acceptor").press("{")
@@ -289,7 +287,7 @@ func TestSeekToStepsOfSelectedNode(t *testing.T) {
 }
 
 func TestWatchesAndBreakpointsAreNotRecorded(t *testing.T) {
-	p := openSampleInStudy(t, 120, 40).press("right")
+	p := openSample(t, 120, 40).press("right")
 	want := p.session().Record.Text()
 	p.runCommands("watch flight()").expect("= flight() = 3")
 	p.runCommands("break node A1").expect("1. node A1")

@@ -22,9 +22,9 @@ import (
 )
 
 func TestRuleCardExplainsAndTogglesRule(t *testing.T) {
-	p := openPresetWith(t, 120, 40, "chosen-but-unknown", Options{Layout: "study"}).repeat(6, "right")
-	p.expect("y: the rule").press("y").expect("Rule: ", "Paxos Made Simple §2.2", "With it off:", "> on", "changes step ")
-	p.press("esc").expect("timeline").expectNot("With it off:")
+	p := openPresetWith(t, 120, 40, "chosen-but-unknown", Options{}).repeat(6, "right")
+	p.press("y").expect("Rule: ", "Paxos Made Simple §2.2", "With it off:", "> on", "changes step ")
+	p.press("esc").expect("tab history").expectNot("With it off:")
 	const id = "prepare-first"
 	p.press("y").expect("quorum-of-votes · it takes a quorum of votes", "same phase")
 	p.selectRule(id).press("enter").expect("off: "+id, "Changed: "+id+" is now off. This is a new run of the same steps")
@@ -43,9 +43,9 @@ func (p *program) selectRule(id string) *program {
 }
 
 func TestEnablingRuleRemovesViolation(t *testing.T) {
-	p := openPresetWith(t, 120, 40, "promise-lost", Options{Layout: "study"}).repeat(60, "right")
+	p := openPresetWith(t, 120, 40, "promise-lost", Options{}).repeat(60, "right")
 	p.expect("✗ agreement", "rule off: persist-promise").press("e").submit("+persist-promise")
-	p.expect("persist-promise is now on. This is a new run of the same steps.", "✓ agreement").expectNot("rule off:", "✗ agreement")
+	p.expect("persist-promise is now on. This is a new run of the same steps.", "agreement ✓").expectNot("rule off:", "✗ agreement")
 	expectRecordingReplays(t, p.session())
 	p.press("R").expect("Started over", "rule off: persist-promise").repeat(60, "right").expect("✗ agreement")
 }
@@ -96,9 +96,9 @@ func TestLongChangeHintIsTruncatedWithCount(t *testing.T) {
 }
 
 func TestChangePromptCompletesRules(t *testing.T) {
-	p := openPresetWith(t, 120, 40, "basic-paxos", Options{Layout: "study"}).press("e", "-", "a", "d", "tab")
+	p := openPresetWith(t, 120, 40, "basic-paxos", Options{}).press("e", "-", "a", "d", "tab")
 	p.expect("change -adopt-highest-vote").press("space", "n", "e", "t", "w", "tab").expect("network=bag")
-	p.press("esc").expect("timeline")
+	p.press("esc").expect("tab history")
 }
 
 func TestHomeReturnsFromVariant(t *testing.T) {
@@ -180,10 +180,10 @@ func TestCustomNodeNamesAreShownAndAccepted(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	p := start(t, 150, 44, Options{Layout: "study", Open: s, NoRecord: true}).stepTo(14)
-	p.expect("─ db-eu-2 ", "db-eu-2 (A2) · acceptor", "db-eu-2 accepts pear in 1.P1", "a broken promise (P1a): db-eu-2 accepted pear", "deliver web-us▸db-eu-2 Accept 2.web-us")
+	p := start(t, 150, 44, Options{Open: s, NoRecord: true}).stepTo(14)
+	p.expect("─ db-eu-2 ", "db-eu-2 (A2) · acceptor", "a broken promise (P1a): db-eu-2 accepted pear", "web-us's Accept 2.web-us apple reaches db-eu-2")
 	p.press("V").expect("db-eu-1", "web-us").press("V")
-	p.press("s").runCommands("crash db-eu-1").expect("▼ down", "db-eu-1 crashes")
+	p.press("s").runCommands("crash db-eu-1").expect("db-eu-1 down", "db-eu-1 crashes")
 	if log := p.session().Record.Text(); !strings.Contains(log, "\ncrash A1 ") || !strings.Contains(log, "A1: db-eu-1") {
 		t.Errorf("want only canonical names in the recording's steps, got\n%s", log)
 	}

@@ -9,12 +9,11 @@ import (
 )
 
 func TestViewKeysToggle(t *testing.T) {
-	p := openSampleInStudy(t, 80, 24).press("right", "right")
-	p.press("v").expect("space-time").press("v").expect("cluster")
-	p.press("L").expect("log", "A1 promises 1.P1").press("L").expect("cluster")
-	p.press("p").expect("ballot 1.P1").press("p").expect("rounds without a decision").press("p").expect("quorum arithmetic").press("esc").expect("cluster")
-	p.press("tab").expect("> cluster", "A1 · acceptor").press("tab").expect("> timeline").press("z").expectNot("next ·").press("z")
-	p.press("?", "left").expect("Glossary", " more ─").press(slices.Repeat([]string{"down"}, 60)...).expect("Quit at once").expectNot(" more ─").press("esc").expect("cluster")
+	p := openSample(t, 80, 24).press("right", "right")
+	p.press("v").expect("> Sequence").press("v").expect("ACCEPTORS")
+	p.press("L").expect("> Log", "A1 promises 1.P1").press("L").expect("ACCEPTORS")
+	p.press("p").expect("ballot 1.P1").press("p").expect("Rounds without a decision").press("p").expect("Quorum arithmetic").press("esc").expect("ACCEPTORS")
+	p.press("?", "left").expect("Glossary", " more ─").press(slices.Repeat([]string{"down"}, 60)...).expect("Quit at once").expectNot(" more ─").press("esc").expect("ACCEPTORS")
 }
 
 // A letter within a word is not a mark.
@@ -29,30 +28,21 @@ func TestFogShowsOnlyWhatNodeKnows(t *testing.T) {
 	for _, size := range [][2]int{{80, 24}, {120, 40}, {200, 60}} {
 		p := openPreset(t, size[0], size[1], "chosen-but-unknown").stepTo(11)
 		p.expect("★ pear").press("f")
-		p.expect("what A2 can know", "said ", "2.P2")
-		p.expectNot("★", "✗ down", "agreement", "P1 starts ballot", "next ·")
-		p.press("left").expect("what A2 can know", "A2 is not involved in this step and cannot know about it.").expectNot("2.P2")
-		p.press("up").expect("what A1 can know", "said ", "pear").press("f").expect("★ pear")
-	}
-}
-
-func TestLiftingFogRestoresFocus(t *testing.T) {
-	for _, size := range [][2]int{{80, 24}, {120, 40}} {
-		p := openPresetInStudy(t, size[0], size[1], "promise-lost").stepTo(5).expect("> next ·").press("f")
-		p.expect("what P1 sees of this step", "concludes", "depends on is switched off.")
-		p.press("f").expect("> next ·").press("f", "esc").expect("> next ·").press("tab", "f", "f").expect("> cluster")
-		p.press("f", "o").expect("─ space-time · time runs right").press("esc").expect("cluster").press("o")
+		p.expect("Only what A2 knows", "said ", "2.P2")
+		p.expectNot("★", "✗ down", "agreement", "P1 starts ballot", "next:", "happen next")
+		p.press("left").expect("Only what A2 knows", "A2 is not involved in this step and cannot know about it.").expectNot("2.P2")
+		p.press("up").expect("Only what A1 knows", "said ", "pear").press("f").expect("★ pear")
 	}
 }
 
 func TestFogBlocksHiddenChoices(t *testing.T) {
-	p := openPresetInStudy(t, 120, 40, "chosen-but-unknown").stepTo(5).press("f", "enter")
-	p.expect("The local view hides the choices", "step 5 of").press("d", "u", "c").expect("step 5 of").press("right").expect("step 6 of").press("esc").expect("cluster")
+	p := openPreset(t, 120, 40, "chosen-but-unknown").stepTo(5).press("f", "enter")
+	p.expect("The local view hides the choices", "step 5 of").press("d", "u", "c").expect("step 5 of").press("right").expect("step 6 of").press("esc").expect("ACCEPTORS")
 }
 
 func TestFogForgetsMessagesAfterCrash(t *testing.T) {
-	p := openPresetInStudy(t, 120, 40, "promise-lost").stepTo(12)
-	p.press("f").expect("what A2 can know", "It has forgotten", "✗ down").expectNot("said Prepare", "said Accept")
+	p := openPreset(t, 120, 40, "promise-lost").stepTo(12)
+	p.press("f").expect("Only what A2 knows", "✗ down").expectNot("said Prepare", "said Accept").press("tab", "tab", "z").expect("It has forgotten")
 }
 
 func TestFogWorksForEveryProtocol(t *testing.T) {
@@ -64,30 +54,30 @@ func TestFogWorksForEveryProtocol(t *testing.T) {
 		seen[set.Script.Head.Protocol] = true
 		p := start(t, 120, 40, Options{Open: set.Script, Name: set.Name, NoRecord: true, At: run.AtEnd}).press("f")
 		for range p.session().Time.Cursor().World.System().Nodes() {
-			p.press("down").expect(" can know").expectNot("★")
+			p.press("down").expect("Only what ").expectNot("★")
 		}
 	}
 }
 
 func TestFogComparesIndistinguishableStates(t *testing.T) {
 	for _, size := range [][2]int{{80, 24}, {120, 40}} {
-		p := openPresetInStudy(t, size[0], size[1], "chosen-but-unknown").stepTo(7)
+		p := openPreset(t, size[0], size[1], "chosen-but-unknown").stepTo(7)
 		p.clickNode("P2").press("K").pressAndWait("enter").expect("both states side by side")
 		p.press("f").expect("this state", "a state that P2 cannot distinguish", "to P2", "the two are indistinguishable", "they differ: f leaves the local view").expectNot("★", "≠")
-		p.press("f").expect("pear★").press("B").expect("cluster")
-		p.press("f").expect("this state").press("right").expect("cluster", "step 8 of")
+		p.press("f").expect("pear★").press("B").expect("ACCEPTORS")
+		p.press("f").expect("this state").press("right").expect("ACCEPTORS", "step 8 of")
 	}
 }
 
 func TestDiagramShowsCausesAndVectorClocks(t *testing.T) {
-	p := openSampleInStudy(t, 120, 40).press("right", "right", "right", "right", "2", "right", "right", "right")
-	p.expect("chosen: pear").press("a").expect("> space-time · time runs down · causes")
+	p := openSample(t, 120, 40).press("right", "right", "right", "right", "2", "right", "right", "right")
+	p.expect("chosen: pear").press("a").expect("> Sequence · time runs down · causes")
 	p.expect("step 7: → 5 before it · ← 0 after it · 1 concurrent with it", "↑ ↓ select another step")
-	p.press("up").expect("6 at A1 and 7 at A2 are concurrent: 6 is event 2 at A1, but 7 knows", "7 is event 2 at A2, but 6 knows of only 1 there.")
+	p.press("up").expect("6 at A1 and 7 at A2 are concurrent: 6 is event 2 at A1, but 7 knows").expectWrapped("7 is event 2 at A2, but 6 knows of only 1 there.")
 	p.press("up", "up").expect("4 at P1, then 5 at P1, whose message arrives in 7 at A2, so the first", "could have led to the last.")
 	p.press("V").expect("vector clocks", "[2 0 1 0 0 0 0]", "[3 0 1 2 0 0 0]").expectNot("promise 1.P1")
 	p.press("enter").expect("step 4 of 9").press("V").expect("(n) = the step that sent it").expectNot("[2 0 1 0 0 0 0]")
-	p.press("a").expect("step 4: → 2 before it").press("v").expect("cluster").press("v").expect("· causes")
+	p.press("a").expect("step 4: → 2 before it").press("v").expect("ACCEPTORS").press("v").expect("· causes")
 }
 
 func TestDiagramDrawsOperationAsBar(t *testing.T) {
@@ -101,12 +91,12 @@ func TestDiagramDrawsOperationAsBar(t *testing.T) {
 }
 
 func TestDiagramRotatesAndZooms(t *testing.T) {
-	p := openSampleInStudy(t, 120, 40).press("right", "right", "right", "right", "2", "right", "right", "right")
+	p := openSample(t, 120, 40).press("right", "right", "right", "right", "2", "right", "right", "right")
 	p.press("v", "o").expect("time runs right · (n) = the step that sent it", "◉ >")
-	p.press("-").expect("> space-time · time runs right · 1 step a mark", "● step  ◉ here").expectNot("◉ >")
+	p.press("-").expect("> Sequence · time runs right · 1 step a mark", "● step  ◉ here").expectNot("◉ >")
 	p.press("o").expect("time runs down · 1 step a mark").press("-", "-", "-").expect("100 steps a mark")
 	p.press("=", "=", "+").expect("time runs down · (n) = the step").press("-", "up", "up", "enter").expect("step 5 of 9")
-	p.press("v").expect("cluster").press("v").expect("1 step a mark")
+	p.press("v").expect("ACCEPTORS").press("v").expect("1 step a mark")
 }
 
 func TestDiagramOptionsSurviveChange(t *testing.T) {
@@ -122,17 +112,16 @@ func TestHistoryListsOperationsAndResponses(t *testing.T) {
 	}
 }
 
-func TestHistoryZoomsAndExplainsItself(t *testing.T) {
-	openPreset(t, 80, 24, "stale-read").press("I").stepTo(3).expect("1 more · z").press("z").expect("Dynamo §4.5").expectNot("more · z").press("z", "?", "?").expect("Each line is a client operation").press("esc", "esc").expectNot("was told")
+func TestClientOperationsExplainThemselves(t *testing.T) {
+	openPreset(t, 80, 24, "stale-read").press("I").stepTo(3).press("?", "?").expect("Each line is a client operation").press("esc", "esc").expectNot("was told")
 }
 
 func TestEveryViewHasItsOwnPresenterFormAndAnExplanation(t *testing.T) {
 	keyOfFrame := map[string]string{}
 	for _, key := range []string{"esc", "v", "L", "p", "T"} {
-		p := openPresetInStudy(t, 120, 40, "chosen-but-unknown").stepTo(7).press(key)
-		x, y := p.locate("─ timeline")
-		p.rightClick(x+5, y-8).press("?").expect("help: ", "The marks here").press("esc")
-		frame := p.press("P").expectNot("╭─ timeline").screenText()
+		p := openPreset(t, 120, 40, "chosen-but-unknown").stepTo(7).press(key)
+		p.rightClick(5, 12).press("?").expect("help: ", "The marks here").press("esc")
+		frame := p.press("P").screenText()
 		if other, seen := keyOfFrame[frame]; seen {
 			t.Errorf("keys %s and %s give the same presenter frame:\n%s", key, other, frame)
 		}

@@ -13,54 +13,54 @@ import (
 
 // Each test in this file is a whole session, from the first key to the last.
 func TestStoryFirstFiveMinutes(t *testing.T) {
-	p := start(t, 80, 24, Options{Layout: "study", NoRecord: true, First: true}).expect("> Play").press("down", "down", "down", "enter").expect("> first-steps")
-	p.press("enter").expect("First steps", "step 0 of 11", "next · 1 choice")
+	p := start(t, 80, 24, Options{NoRecord: true, First: true}).expect("> Play").press("down", "down", "down", "enter").expect("> first-steps")
+	p.press("enter").expect("First steps", "step 0 of 11", "→ read on")
 	for p.session().Player.Upcoming() != nil {
 		if q := p.session().Question(); q != nil {
 			p.press(p.answerKey()).expect("· right")
 		}
 		p.press("enter")
 	}
-	p.expect("✓ agreement", "The script ends here. space lets the cluster run on")
+	p.expect("agreement ✓", "The script ends here. space lets the cluster run on")
 	p.press("left", "left", "left").press("s").expect("Free play").press("d").expect("The network loses")
-	p.press("tab", "x").expect("crashes", "A3 down").press("home").expect("Back at the script")
+	p.press("x", "3").expect("A3 crashes").press("home").expect("Back at the script")
 	p.press("q").expect("> first-steps")
 }
 
 func TestStoryBackoffEndsLivelock(t *testing.T) {
-	p := openPresetInStudy(t, 120, 40, "duelling-proposers").stepTo(12).expect("P2 has promises for 1.P2 from a quorum")
+	p := openPreset(t, 120, 40, "duelling-proposers").stepTo(12).expect("Nobody tells P1")
 	p.press("home")
 	for p.session().Time.Cursor().Name != "duel" {
 		p.press("right")
 	}
-	p.expect("promised 2.P2", "· agreement").expectNot("★ chosen")
+	p.expect("promised 2.P2").expectNot("★ chosen")
 	p.press("e").submit("backoff=aimd").expect("backoff is now aimd, not none. This is a new run of the same steps", "Left out, since it is not possible here:")
-	p.press("G").expect("★ apple").repeat(9, "down").expectNot("fire    P1 retry").expect("wait    ")
+	p.press("G").expect("★ apple").press("shift+tab").expectNot("P1's retry timer").expect("time passes")
 	p.runCommands(`until learnt("L1") != ""`).expect(`learnt("L1") != "" holds here`, "★ apple")
 }
 
 func TestStoryLostPromiseBreaksAgreement(t *testing.T) {
-	p := openPresetInStudy(t, 80, 24, "promise-lost").expect("rule off: persist-promise")
+	p := openPreset(t, 80, 24, "promise-lost").expect("rule off: persist-promise")
 	for p.session().Time.Cursor().Step < 12 { // playing pauses at each chapter
 		p.playUntilPaused()
 	}
-	p.expect("✗ ‘promises only rise’ is violated", "A2 crashes and forgets that it promised 2.P2.")
+	p.expect("✗ ‘promises only rise’ violated", "A2 crashes and forgets that it promised 2.P2.")
 	p.runCommands(`until broken("PROMISE-MONO")`).expect("It is already true here").runCommands(`until broken("AGREE")`)
-	p.expect("Ask P2 what it promised", "A question is open").press("2").expect("· right").runCommands(`until broken("AGREE")`).expect("✗ a broken promise (P1a)", "★ chosen: pear in 1.P1")
-	p.runCommands(`until broken("AGREE")`).expect(`Stopped: broken("AGREE") holds here`, "✗ agreement is violated")
+	p.expect("Ask P2 what it promised", "A question is open").press("2").expect("· right").runCommands(`until broken("AGREE")`).expect("Pear is chosen in 1.P1")
+	p.runCommands(`until broken("AGREE")`).expect(`Stopped: broken("AGREE") holds here`, "✗ agreement violated")
 	for p.session().Time.Next() != nil || p.session().AtScript() {
 		p.press("right")
 	}
-	p.expect("✗ agreement is violated: pear is chosen in 1.P1 (A1, A2), and apple in")
+	p.press("y").expect("✗ pear is chosen in 1.P1 (A1, A2), and apple in").press("esc")
 	for range 4 {
 		p.press("left")
 	}
-	p.expect("12 A2 crashes").press("y").expect("> OFF persist-promise", "changes this step", "This step would be: A2 crashes. Its disk keeps its promise of 2.P2.")
-	p.press("enter").expect("persist-promise is now on").repeat(8, "right").expect("✓ agreement").expectNot("✗")
+	p.expect("A2 crashes").press("y").expect("> OFF persist-promise", "changes this step", "This step would be: A2 crashes. Its disk keeps its promise of 2.P2.")
+	p.press("enter").expect("persist-promise is now on").repeat(8, "right").expect("agreement ✓").expectNot("violat")
 }
 
 func TestStoryNameAndCompareBranches(t *testing.T) {
-	p := openPresetInStudy(t, 80, 24, "promise-lost").stepTo(16)
+	p := openPreset(t, 80, 24, "promise-lost").stepTo(16)
 	p.press("m").submit("two-chosen").repeat(5, "left")
 	p.press("s").runCommands("deliver P1>A3 prepare").press("m").submit("no-crash")
 	p.press("T").expect("named two-chosen", "named no-crash", "✗ agreement violated at step 16")
@@ -71,7 +71,7 @@ func TestStoryNameAndCompareBranches(t *testing.T) {
 }
 
 func TestStoryPartitionCreatesSiblings(t *testing.T) {
-	p := openPresetInStudy(t, 120, 40, "concurrent-siblings").press("s")
+	p := openPreset(t, 120, 40, "concurrent-siblings").press("s")
 	p.runCommands("partition dev1 c1 | dev2 dev3 c2").expect("partitioned into dev1 c1 | dev2 dev3 c2")
 	p.runCommands("call c1 put lunch soup", "call c2 put lunch pasta via dev2")
 	p.takeChoice("deliver c1>dev1").takeChoice("deliver c2>dev2").takeChoice("deliver dev2>dev3 put").takeChoice("deliver dev3>dev2").takeChoice("deliver dev2>c2").expect("c2's put(lunch, pasta) via dev2 returns ok")
@@ -85,14 +85,14 @@ func TestStoryPartitionCreatesSiblings(t *testing.T) {
 			t.Errorf("%s holds %s, want stew", n, got)
 		}
 	}
-	p.expect("✓ no stale read", "✓ siblings occur")
+	p.press("shift+tab", "z").expect("✓ no stale read", "✓ siblings occur")
 }
 
 func TestStoryPredictFiveReplies(t *testing.T) {
-	p := openPresetWith(t, 80, 24, "chosen-but-unknown", Options{Layout: "study"}).repeat(10, "right").press("Q").expect("Predict each step")
-	p.expect("if taken: → asks what will happen.").expectNot("if taken: A2 promises")
+	p := openPresetWith(t, 80, 24, "chosen-but-unknown", Options{}).repeat(10, "right").press("Q").expect("Predict each step")
+	p.press("down", "up").expect("if taken: → asks what will happen.").expectNot("if taken: A2 promises")
 	p.press("right").expect("What will A2 do?", "A2 promises 2.P2 to P2, and reports its vote: pear in 1.P1.", "step 10 of")
-	p.press(p.answerKey()).expect("11 A2 promises 2.P2 to P2", "✓ Right; predicted 1 of 1", "2.P2 is higher than its last promise")
+	p.press(p.answerKey()).expect("A2 promises 2.P2 to P2", "✓ Right; predicted 1 of 1", "2.P2 is higher than its last promise")
 	for range 3 {
 		p.press("right").press(p.answerKey())
 	}
@@ -108,8 +108,8 @@ func TestStoryPredictFiveReplies(t *testing.T) {
 // After one choice is made impossible, the replay says where and why.
 func TestStorySaveAndEditRecording(t *testing.T) {
 	t.Chdir(t.TempDir())
-	p := openPresetInStudy(t, 80, 24, "duelling-proposers").stepTo(8).press("s", "tab", "x").expect("A2 crashes")
-	p.repeat(5, "left").expect("step 4 of 9").press("tab", "tab").press("down", "down", "enter").expect("branch b")
+	p := openPreset(t, 80, 24, "duelling-proposers").stepTo(8).press("s", "x", "2").expect("A2 crashes")
+	p.repeat(5, "left").expect("step 4 of 9").press("down", "down", "enter").expect("branch b")
 	p.press("r", "ctrl+u").submit("mine.synod").expect("Saved. To watch it: synod replay mine.synod")
 	src, err := os.ReadFile("mine.synod")
 	if err != nil {
@@ -164,17 +164,17 @@ func TestStoryLectureWithClicker(t *testing.T) {
 }
 
 func TestStoryWhatOneNodeCannotKnow(t *testing.T) {
-	p := openPresetInStudy(t, 80, 24, "chosen-but-unknown").stepTo(7).expect("★ chosen: pear").press("tab").pressUntil("down", "P2 · proposer")
-	p.press("f").expect("what P2 can know", "said nothing yet").expectNot("★").press("f")
-	p.pressUntil("down", "P2 · proposer").press("K").pressAndWait("enter").expect("both states side by side").press("f")
+	p := openPreset(t, 80, 24, "chosen-but-unknown").stepTo(7).expect("★ pear chosen").selectNode("P2 · proposer")
+	p.press("f").expect("Only what P2 knows", "P2 is not involved").expectNot("★").press("f")
+	p.press("K").pressAndWait("enter").expect("both states side by side").press("f")
 	p.expect("this state", "a state that P2 cannot distinguish").expectNot("★", "≠").press("f").expect("pear★")
-	p.press("B").expect("cluster")
+	p.press("B").expect("ACCEPTORS")
 }
 
 func TestStoryFindAndCompareCounterexample(t *testing.T) {
-	p := openPresetInStudy(t, 120, 40, "promise-lost").stepTo(3).expect("w  can ‘agreement’ be violated from here?")
-	p.pressAndWait("w").expect("YES, counterexample in 13 steps: ", "enter: step through it").press("enter").expect("steps through the run that the model checker found")
-	p.repeat(13, "right").expect("✗ agreement: pear is chosen").compareWith("+persist-promise")
+	p := openPreset(t, 120, 40, "promise-lost").stepTo(3)
+	p.pressAndWait("w").expect("YES, counterexample in 13 steps: ", "enter steps through it").press("enter").expect("steps through the run that the model checker found")
+	p.repeat(13, "right").expect("✗ agreement violated").compareWith("+persist-promise")
 	p.expect("same steps, +persist-promise", "✗ Agreement violated").press("z").expect("✗ violated in this run only: agreement").press("z", "B")
 	p.press("Y", "ctrl+u").submit("diagram to " + filepath.Join(t.TempDir(), "notes.txt")).expect("The diagram is in")
 }

@@ -301,7 +301,7 @@ func TestAppWorksByTouch(t *testing.T) {
 	}
 	tap("First steps").waitForText("→ step")
 	tap("→ step").waitForText("step 1 of")
-	tap("▶▶ deliver").waitForText("step 2 of")
+	tap("next: ").waitForText("step 2 of")
 	s.checkClean()
 }
 

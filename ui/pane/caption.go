@@ -88,7 +88,7 @@ func (v *View) momentCaption(t stepText) caption {
 		first := slices.IndexFunc(t.events, func(e event) bool { return e.kind == show.Violated })
 		c.events = t.events[first+1:] // the verdict tells the outcomes before it
 		c.ink = canvas.Danger
-	case strings.HasPrefix(m.Headline, "★") && show.Violations(v.Point) == nil:
+	case m.IsDecision() && show.Violations(v.Point) == nil:
 		c.ink = canvas.Good
 	}
 	return c
@@ -116,22 +116,7 @@ func newRunningCaption(v *View, w int) *whatContent {
 	c, content := v.captionText(false), &whatContent{}
 	content.blocks[stepBlock].lines = wrapLine(v.formatHeadline(c), w, false)
 	content.blocks[reasonBlock].lines = wrapReason(c.Why, w)
-	content.reason = c.Why
 	return content
-}
-
-// dropLastSentences shortens the reason by whole sentences until the content fits in h lines, since
-// nobody opens the rest of a caption that is about to be replaced.
-func (wc *whatContent) dropLastSentences(w, h int) {
-	reason := &wc.blocks[reasonBlock]
-	for len(reason.lines) > 0 && len(wc.blocks[stepBlock].lines)+len(reason.lines) > h {
-		end := strings.LastIndex(wc.reason, ". ")
-		if end < 0 {
-			return
-		}
-		wc.reason = wc.reason[:end+1]
-		reason.lines = wrapReason(wc.reason, w)
-	}
 }
 
 // wrapReason wraps a caption's reason. Each sentence starts a line, unless that takes more lines.

@@ -22,7 +22,7 @@ func Document(c *canvas.Canvas, doc engine.Doc, v *View) {
 		}
 		p.drawBlock(b)
 	}
-	p.drawOverflowHint(v.keyForMore(OnLog, "panels"))
+	p.drawOverflowHint(v.keyForMore(OnCluster, "panels"))
 }
 
 // docWriter draws the blocks of a document.

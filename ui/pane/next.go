@@ -2,7 +2,6 @@ package pane
 
 import (
 	"slices"
-	"strconv"
 	"strings"
 
 	"synod/engine"
@@ -53,7 +52,7 @@ func Next(c *canvas.Canvas, v *View) {
 	for i, l := range preview[:below] {
 		x := l.draw(c, &p, y+i)
 		if left := len(preview) - below; left > 0 && i == below-1 {
-			hint := v.overflowHint(left)
+			hint := " " + moreText(left)
 			c.Text(min(x, w-canvas.Width(hint)), y+i, hint, canvas.Select)
 		}
 	}
@@ -74,7 +73,7 @@ func drawNextSideBySide(c *canvas.Canvas, p *palette, v *View) {
 	for y, l := range preview[:n] {
 		x := l.draw(right, p, y)
 		if left := len(preview) - n; left > 0 && y == n-1 {
-			hint := v.overflowHint(left)
+			hint := " " + moreText(left)
 			right.Text(min(x, w-at-3-canvas.Width(hint)), y, hint, canvas.Select)
 		}
 	}
@@ -195,9 +194,6 @@ func (v *View) firstRow(h, n int) int {
 	return *first
 }
 
-// verbWidth is the width of the verb column in the list of choices.
-const verbWidth = 8
-
 func drawChoice(c *canvas.Canvas, p *palette, v *View, i, y, width int) {
 	r := &v.Rows[i]
 	c.Blank(canvas.Rect{Y: y, W: width, H: 1}) // make the whole row clickable
@@ -209,34 +205,15 @@ func drawChoice(c *canvas.Canvas, p *palette, v *View, i, y, width int) {
 		st = canvas.Select.Bold()
 		c.Text(0, y, ">", st)
 	}
-	verb, rest, _ := strings.Cut(v.ChoiceText(r.Choice), " ")
+	prefix := ""
 	if r.Blocked != "" {
-		verb = "blocked"
+		prefix = "later: "
 	}
-	rest += rowSuffix(r)
-	x := 2 + max(verbWidth, len(verb)+1)
+	text := prefix + v.describeRow(r, width-2-len(prefix))
 	if r.Scripted {
-		width = drawScriptMark(c, y, width, x+canvas.Width(rest))
+		width = drawScriptMark(c, y, width, 2+canvas.Width(text))
 	}
-	if r.Blocked != "" && x+canvas.Width(rest) > width {
-		rest = strings.TrimSuffix(rest, rowSuffix(r)) + " …"
-	}
-	p.drawText(c, 2, y, width-2, verb, st)
-	p.drawText(c, x, y, width-x, rest, st)
-}
-
-// rowSuffix returns the text after a row's choice: why it is blocked, an ellipsis for a prompt, or
-// the number of copies.
-func rowSuffix(r *Row) string {
-	switch {
-	case r.Blocked != "":
-		return " (" + r.Blocked + ")"
-	case r.Prompt:
-		return " …"
-	case r.Copies > 1:
-		return " ×" + strconv.Itoa(r.Copies)
-	}
-	return ""
+	p.drawText(c, 2, y, width-2, text, st)
 }
 
 // drawScriptMark marks the script's next choice at the right of a row whose text ends at end, and

@@ -32,6 +32,8 @@ func narrationLines(v *View, w int) (earlier, answered, asked []line) {
 			return earlier, answered, l
 		case e.Kind == script.Try && v.Trials[e] == "":
 			return earlier, answered, l
+		case v.Terse && (e.Kind == script.Ask || e.Kind == script.Try): // what precedes it has been read
+			earlier, answered = nil, l
 		case e.Kind == script.Ask:
 			earlier, answered = append(earlier, answered...), l
 		case answered != nil:

@@ -1,8 +1,9 @@
 package pane
 
 import (
-	"fmt"
-	"slices"
+	"cmp"
+	"strconv"
+	"strings"
 
 	"synod/engine"
 	"synod/ui/canvas"
@@ -10,26 +11,20 @@ import (
 )
 
 // Selection is Next for a screen whose picture shows the choices. It draws the watches, and then the
-// model checker's answer or else the selected choice with its preview. A preview that does not fit
-// below the choice is abridged beside it.
+// model checker's answer or else the selected choice. The choice's preview follows if it fits.
 func Selection(c *canvas.Canvas, v *View) {
 	w, h := c.Size()
-	if watches := min(WatchesHeight(v, w), h-1); watches > 0 {
-		flowWatches(c.In(canvas.Rect{W: w, H: watches}), v, w)
-		c, h = c.In(canvas.Rect{Y: watches, W: w, H: h - watches}), h-watches
-	}
+	y := min(WatchesHeight(v, w), h)
+	flowWatches(c.In(canvas.Rect{W: w, H: y}), v, w)
 	lines, hues := selectionLines(v, w), newPalette(v.World.System())
-	if preview := selectionPreview(v, w); len(lines) > h && len(preview) > 0 && v.Row() != nil {
-		lines = lines[:len(lines)-len(preview)]
-		addEffect(&lines[len(lines)-1], v, w)
+	if spare := h - y - len(lines); spare > 0 && len(selectionPreview(v, w)) <= spare {
+		lines = append(lines, selectionPreview(v, w)...)
 	}
-	lines = lines[:min(h, len(lines))]
-	for i, l := range lines {
-		on := c
-		if l.mark == selectionMark {
-			on = c.Aim(RowTarget(v.Selected))
-		}
-		l.draw(on, &hues, h-len(lines)+i)
+	if v.Asked == nil && v.Row() != nil {
+		c = c.Aim(RowTarget(v.Selected))
+	}
+	for i, l := range lines[:min(h-y, len(lines))] {
+		l.draw(c, &hues, y+i)
 	}
 }
 
@@ -40,80 +35,29 @@ func SelectionHeight(v *View, w int) (all, must int) {
 	return all, all - len(selectionPreview(v, w))
 }
 
-const (
-	selectionMark   = "▶▶"
-	selectionIndent = 4
-)
-
-func (v *View) offersFoundRun() bool { return v.Asked != nil && v.Asked.Run }
-
-func selectionLines(v *View, w int) (lines []line) {
-	if v.Asked != nil {
-		answer := line{mark: " " + v.keyOf("check"), style: canvas.Select.Bold(), x: selectionIndent, text: v.Asked.Question + " " + v.Asked.Answer, ink: canvas.Plain.Bold()}
+func selectionLines(v *View, w int) []line {
+	switch {
+	case v.Asked != nil:
+		answer := line{text: v.Asked.Question + " " + v.Asked.Answer, ink: canvas.Plain.Bold()}
 		if v.Asked.Run {
 			answer.text, answer.ink = answer.text+" · "+v.keyOf("take")+" steps through it", canvas.Danger.Bold()
-			return wrapLine(answer, w, false)
 		}
-		lines = wrapLine(answer, w, false)
-	}
-	switch {
-	case v.Row() == nil && lines != nil:
-		return lines
+		return wrapLine(answer, w, false)
 	case v.Row() == nil:
-		return []line{{x: selectionIndent, text: describeNoChoices(v), ink: canvas.Muted}}
+		return []line{{text: describeNoChoices(v), ink: canvas.Muted}}
 	}
-	return slices.Concat(lines, []line{choiceLine(v, w)}, selectionPreview(v, w))
-}
-
-// choiceLine returns the selected choice, with its position and its key at the right if they fit.
-func choiceLine(v *View, w int) line {
-	row := v.Row()
-	l := line{at: 1, mark: selectionMark, style: canvas.Select.Bold(), x: selectionIndent, text: v.ChoiceText(row.Choice), ink: canvas.Plain.Bold()}
-	key, position := v.keyOf("take"), fmt.Sprintf("%d of %d", v.Selected+1, len(v.Rows))
+	row, mark := v.Row(), "next: "
 	if row.Blocked != "" {
-		l.ink, key = canvas.Muted, ""
-	} else {
-		l.text += rowSuffix(row)
+		mark = "later: "
 	}
-	if row.Scripted {
-		position = "next in the script · " + position
-	}
-	if at := l.x + canvas.Width(l.text) + 2; at+canvas.Width(key) <= w {
-		l.beside = &line{at: at, mark: key, style: canvas.Select.Bold()}
-		if x := w - canvas.Width(position); x > at+canvas.Width(key) {
-			l.beside.x, l.beside.text, l.beside.ink = x, position, canvas.Muted
-		}
-	}
-	return l
-}
-
-// addEffect puts the selected choice's effect on its line, in place of its key and position, unless the
-// effect is hidden or too little of it would fit.
-func addEffect(l *line, v *View, w int) {
-	const minWidth = 30
-	x := l.x + canvas.Width(l.text) + 1
-	if v.Preview == nil || v.Row().Blocked != "" || v.Quiz || v.isCovered(CoverPreview) || v.awaitsAnswer() || w-x-2 < minWidth {
-		return
-	}
-	effect := v.selectedPreview().text
-	if canvas.Width(effect) > w-x-2 {
-		if v.Point.Parent == nil { // at the start, the key helps more than half a sentence
-			return
-		}
-		effect = truncateAtWord(effect, w-x-3) + "…"
-	}
-	l.beside = &line{at: x, mark: "→", style: canvas.Frame, x: x + 2, text: effect}
+	return []line{{mark: mark, style: canvas.Muted, x: len(mark), text: v.describeRow(row, w-len(mark))}}
 }
 
 func selectionPreview(v *View, w int) []line {
-	if v.offersFoundRun() {
+	if v.Asked != nil {
 		return nil
 	}
-	lines := slices.Clone(previewLines(v, w-selectionIndent))
-	for i := range lines {
-		lines[i].x += selectionIndent
-	}
-	return lines
+	return previewLines(v, w)
 }
 
 // ChoiceText formats a choice at the cursor, with a message named as in the picture.
@@ -123,4 +67,70 @@ func (v *View) ChoiceText(c engine.Choice) string {
 		return c.Verb.String() + " " + show.OnScreen(v.World.System(), string(c.From)+"▸"+string(c.To)) + " " + label
 	}
 	return show.Choice(p, c)
+}
+
+// describeRow returns a possible step as a sentence without its full stop. If that is wider than w, a
+// message or a request has only its name.
+func (v *View) describeRow(row *Row, w int) string {
+	p, c := v.World.Protocol(), row.Choice
+	name, whole := c.Kind, c.Kind
+	switch {
+	case c.Verb.OfMessage():
+		if kind := p.Kind(c.Kind); kind != nil {
+			name = cmp.Or(kind.Name, name)
+		}
+		label, _ := v.messageLabel(v.World, c)
+		whole = cmp.Or(label, p.Named(strings.TrimSpace(name+" "+c.Key)))
+	case row.Prompt:
+		whole += "(…)"
+	case c.Verb == engine.CallOp:
+		whole += "(" + strings.Join(p.NamedCall(c.Kind, c.Args()), ", ") + ")"
+	}
+	if row.Copies > 1 {
+		whole += " ×" + strconv.Itoa(row.Copies)
+	}
+	text := describeChoice(p, c, whole)
+	if canvas.Width(text) > w {
+		text = describeChoice(p, c, name)
+	}
+	return show.Clean(text)
+}
+
+// describeChoice puts a choice into words. subject is its message, timer or request.
+func describeChoice(p *engine.Protocol, c engine.Choice, subject string) string {
+	from, to := p.NodeName(c.From), p.NodeName(c.To)
+	link := "the link between " + from + " and " + to
+	if c.N == engine.OneWay {
+		link = "the link from " + from + " to " + to
+	}
+	switch c.Verb {
+	case engine.DeliverMsg:
+		return from + "'s " + subject + " reaches " + to
+	case engine.DropMsg:
+		return from + "'s " + subject + " to " + to + " is lost"
+	case engine.DupMsg:
+		return from + "'s " + subject + " to " + to + " is duplicated"
+	case engine.CrashHost:
+		return from + " crashes"
+	case engine.RestartHost:
+		return from + " restarts"
+	case engine.FireTimer:
+		return from + "'s " + subject + " timer fires"
+	case engine.CallOp:
+		return from + " calls " + subject
+	case engine.CutLink:
+		return link + " is cut"
+	case engine.HealLink:
+		if c.From == "" {
+			return "the network heals"
+		}
+		return link + " heals"
+	case engine.PartitionHosts:
+		return "the network splits into {" + strings.ReplaceAll(p.Named(c.Key), " | ", "} and {") + "}"
+	case engine.AdvanceClock:
+		return from + "'s clock jumps"
+	case engine.Wait:
+		return "time passes"
+	}
+	return "the scenario assumes a new state"
 }

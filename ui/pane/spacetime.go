@@ -227,9 +227,9 @@ type Space struct {
 
 // SpaceTitle returns the title of the sequence diagram, which names its options.
 func SpaceTitle(s Space) string {
-	text := "space-time · time runs down"
+	text := "Sequence · time runs down"
 	if s.Right {
-		text = "space-time · time runs right"
+		text = "Sequence · time runs right"
 	}
 	switch {
 	case s.Zoom > 0:

@@ -81,6 +81,7 @@ type View struct {
 	Moment  *moments.Moment
 	Running bool
 	Terse   bool // the description is a picture's caption: it has no step number, and repeats no outcome
+	Page    int  // the page of a Terse description that is shown, from 0; see Pages
 
 	// Label, if set, names messages as the picture does, and reports whether one is routine.
 	Label func(m *engine.Message) (label string, routine bool)

@@ -8,14 +8,18 @@ import (
 )
 
 // What draws the "what just happened" pane: the narration at the cursor, the step in one sentence,
-// its outcomes, the reason and its citation. At the start it shows the scenario's summary.
+// its outcomes, the reason and its citation. At the start it shows the scenario's summary. If v is
+// Terse, an author's note replaces the step's description, and long text is divided into Pages.
 func What(c *canvas.Canvas, v *View) {
 	w, h := c.Size()
 	p := newPalette(v.World.System())
 	a := cachedWhatContent(v, w)
 	y := 0
-	if v.Running {
-		a.dropLastSentences(w, h)
+	if pages := a.pagesFor(v, w, h); pages != nil {
+		for y, l := range pages[min(v.Page, len(pages)-1)] {
+			l.draw(c, &p, y)
+		}
+		return
 	}
 	blocks := a.allocateLines(h)
 	last, unseen := hiddenBlocks(blocks)
@@ -133,9 +137,9 @@ const (
 type whatContent struct {
 	blocks [blockCount]block
 	cite   string
-	reason string // the text of the reason block, while the run moves
-	lesson bool   // the narration comes first, as in a lesson
-	end    int    // the x after the last line drawn
+	pages  byWidth[[][]line] // by height
+	lesson bool              // the narration comes first, as in a lesson
+	end    int               // the x after the last line drawn
 }
 
 // defaultPriority is the order in which blocks get space. Narration is low, because it is long and
@@ -199,7 +203,14 @@ func newWhatContent(v *View, w int) *whatContent {
 	if v.isCovered(CoverSentence) {
 		a.blocks[narrationBlock].lines, a.blocks[answeredBlock].lines, a.blocks[questionBlock].lines = nil, nil, nil // they would reveal the step
 	}
-	t := v.captionText(len(a.blocks[narrationBlock].lines) > 0)
+	switch {
+	case !v.Terse || v.isCovered(CoverSentence):
+	case v.Quiz: // the step's description answers the prediction
+		a.blocks[narrationBlock].lines = nil
+	case v.hasNote():
+		return a
+	}
+	t := v.captionText(!v.Terse && len(a.blocks[narrationBlock].lines) > 0)
 	a.blocks[stepBlock].lines = wrapLine(v.formatHeadline(t), w, false)
 	x := v.captionIndent()
 	for _, e := range t.events {

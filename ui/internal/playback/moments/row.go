@@ -5,8 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/charmbracelet/x/ansi"
-
 	"synod/engine/script"
 	"synod/engine/timeline"
 	"synod/ui/internal/playback/explain"
@@ -99,9 +97,9 @@ func (m *Moment) Class() Class {
 		return Fault
 	case m.Kind == explain.Recovery:
 		return Recovery
-	case m.isDecision() && !m.Routine:
+	case m.IsDecision() && !m.Routine:
 		return Decision
-	case m.isDecision():
+	case m.IsDecision():
 		return Repetition
 	case m.Mark == "" || m.Routine:
 		return unlabelled
@@ -111,8 +109,8 @@ func (m *Moment) Class() Class {
 	return Event
 }
 
-// isDecision reports whether m is a decided fact, or a rule that declares a decision's symbol in its mark.
-func (m *Moment) isDecision() bool {
+// IsDecision reports whether m is a decided fact, or a rule that declares a decision's symbol in its mark.
+func (m *Moment) IsDecision() bool {
 	return m.Kind == explain.Decided || strings.HasPrefix(m.Mark, symbols[Decision])
 }
 
@@ -123,8 +121,6 @@ type Label struct {
 	Class    Class
 	Step     int
 	Moment   *Moment // nil for a fork
-
-	truncated bool
 }
 
 // Row is a run laid out in one row of cells. Steps are spread evenly, except that labels push their
@@ -140,8 +136,8 @@ const (
 	// minGrowingSpan is the Span of a run that has just begun. It grows by half when the run reaches
 	// it, so that the labels stay in place in between.
 	minGrowingSpan = 48
-	// shortLabelWidth is the width to which a label is cut in a narrow row.
-	shortLabelWidth = 14
+	// wordGap is the track between two labels in words, which would otherwise read as one.
+	wordGap = 3
 )
 
 // Span returns the step at the right end of the outline's row.
@@ -165,7 +161,7 @@ func (o *Outline) LayOut(width int) Row {
 	for class := range unlabelled {
 		for i, l := range r.Labels {
 			switch {
-			case l.Class != class:
+			case l.Class != class, class == Note:
 			case class == Fork:
 				l.Text += o.Leaving[l.Step]
 				l.Width = textwidth.Cells(l.Text)
@@ -184,11 +180,9 @@ func (o *Outline) LayOut(width int) Row {
 			}
 		}
 	}
-	for i, l := range r.Labels { // what room is left goes to the words that were truncated or left out
-		if l.truncated || l.Class == Note {
-			l.Text, l.truncated = strings.Join(strings.Fields(l.Moment.Mark), " "), false
-			l.Width = textwidth.Cells(l.Text)
-			r.tryReplace(i, l)
+	for i, l := range r.Labels { // a chapter's title is long, so it gets only the room that is left
+		if l.Class == Note {
+			r.tryReplace(i, r.inWords(l))
 		}
 	}
 	return r
@@ -202,13 +196,6 @@ func (r *Row) repeatsViolation(i int) bool {
 // inWords returns the label with its moment's words instead of a symbol.
 func (r *Row) inWords(l Label) Label {
 	l.Text = strings.Join(strings.Fields(l.Moment.Mark), " ")
-	if limit := max(shortLabelWidth, r.Width/6); textwidth.Cells(l.Text) > limit {
-		l.Text = ansi.Truncate(l.Text, limit, "")
-		if end := strings.LastIndexByte(l.Text, ' '); end > 0 {
-			l.Text = strings.TrimRight(l.Text[:end], ",;:.")
-		}
-		l.Text, l.truncated = l.Text+"…", true
-	}
 	l.Width = textwidth.Cells(l.Text)
 	return l
 }
@@ -251,8 +238,8 @@ func (r *Row) evenColumn(step int) int { return min(step, r.Span) * (r.Width - 1
 // gapBetween returns the cells of track that must stay between two neighbouring labels.
 func gapBetween(a, b *Label) int {
 	switch {
-	case a.Class == Repetition || b.Class == Repetition:
-		return 3
+	case a.Class == Repetition || b.Class == Repetition, a.Width > 1 && b.Width > 1:
+		return wordGap
 	case a.Class > Recovery || b.Class > Recovery:
 		return 2
 	case a.Width > 1 || b.Width > 1:
@@ -293,18 +280,18 @@ func (r *Row) place(labels []Label) (shift int) {
 
 // tryReplace is tryLabels with another label at index i.
 func (r *Row) tryReplace(i int, l Label) bool {
-	return r.tryLabels(slices.Replace(slices.Clone(r.Labels), i, i+1, l), l)
+	return r.tryLabels(slices.Replace(slices.Clone(r.Labels), i, i+1, l))
 }
 
-// tryLabels adopts the labels if they fit, and reports whether it did. Whole words may push the others far
-// aside, but a new label that is truncated only a little.
-func (r *Row) tryLabels(labels []Label, added Label) bool {
-	tolerance := r.Width / 2
-	if added.truncated {
-		tolerance = r.Width / 10
+// tryLabels adopts the labels if they fit near their steps and leave much of the row to the track. It
+// reports whether it did.
+func (r *Row) tryLabels(labels []Label) bool {
+	words := 0
+	for i := range labels {
+		words += labels[i].Width - 1
 	}
-	tolerance = max(tolerance, r.place(r.Labels))
-	if r.place(labels) > tolerance {
+	tolerance := max(r.Width/2, r.place(r.Labels))
+	if words > r.Width*3/5 || r.place(labels) > tolerance {
 		return false
 	}
 	r.Labels = labels
@@ -322,7 +309,7 @@ func (r *Row) tryInsert(l Label) bool {
 			return false
 		}
 	}
-	return r.tryLabels(slices.Insert(slices.Clone(r.Labels), i, l), l)
+	return r.tryLabels(slices.Insert(slices.Clone(r.Labels), i, l))
 }
 
 // stretch is the track between two labels: so many cells from x, for so many steps from step.

@@ -7,6 +7,7 @@ import (
 	"synod/engine"
 	"synod/engine/timeline"
 	"synod/ui/canvas"
+	"synod/ui/internal/picture"
 	"synod/ui/internal/picture/history"
 	"synod/ui/internal/picture/network"
 	"synod/ui/internal/picture/network/terminal"
@@ -250,10 +251,10 @@ func countFlaws(start *engine.World) int {
 func (c *Comparison) choosePictures(f *runview.Frame, r canvas.Rect) pictureKind {
 	left, right := c.view.View[0].World.System(), c.view.View[1].World.System()
 	hasSameNodes := left.Protocol().Name == right.Protocol().Name && slices.Equal(left.NodeNames(), right.NodeNames())
-	switch {
-	case f.Grid && f.HasHistory && c.HasHistories():
+	switch kind := picture.Choose(f.Grid, c.view.View[0].Point, c.view.View[1].Point); {
+	case kind == picture.History && c.HasHistories():
 		return histories
-	case f.Grid:
+	case kind == picture.StateGrid:
 		return stateGrids
 	case hasSameNodes && c.validAt == nil && !c.HasHistories() && r.W/2 < minRunWidth && c.view.Question == nil && c.view.View[0].Covered == 0:
 		return differences

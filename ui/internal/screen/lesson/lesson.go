@@ -29,7 +29,7 @@ import (
 const (
 	msgSearching     = "The model checker is trying every order …"
 	msgOptions       = "Here:" // followed by what the keys do
-	msgAllPanes      = "All panes, at the same step. {begin} returns to the card."
+	msgAllPanes      = "The full run screen, at the same step. {begin} returns to the card."
 	msgOutOfReach    = "The goal is out of reach from here. {back} goes back to where it was not."
 	msgCrashFirst    = "Your turn: press {crash/restart}, or click on %s, to crash it."
 	msgLastLesson    = "That was the last lesson of this track."

@@ -10,7 +10,6 @@ import (
 	"synod/ui/internal/screen/compare"
 	"synod/ui/internal/screen/runview"
 	"synod/ui/internal/widget/prompt"
-	"synod/ui/pane"
 	"synod/ui/show"
 )
 
@@ -29,7 +28,7 @@ func (s *Screen) toggleTree() tea.Cmd {
 }
 
 func (s *Screen) isTreeFocused() bool {
-	return s.mainView == treeView && s.run.View.Focus == pane.OnLog
+	return s.mainView == treeView
 }
 
 // undo takes back the user's last fault or request. A cluster that was running runs on, but a script
@@ -139,6 +138,6 @@ func (s *Screen) ShowPairing(p *runview.Pairing) {
 func (s *Screen) showComparison(c *compare.Comparison, name string) {
 	s.run.AskGuest(nil)
 	s.mode, s.mainView, s.zoomed = c, pictureView, false
-	s.run.LastCompared, s.run.View.Focus, s.run.View.Scroll = name, pane.OnNext, 0
+	s.run.LastCompared, s.run.View.Scroll = name, 0
 	s.host.SetStatus(msgComparisonKeys)
 }

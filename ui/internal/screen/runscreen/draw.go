@@ -5,6 +5,7 @@ import (
 
 	"synod/engine"
 	"synod/ui/canvas"
+	"synod/ui/internal/picture"
 	"synod/ui/internal/screen/runview"
 	"synod/ui/internal/widget/keymap"
 	"synod/ui/pane"
@@ -36,7 +37,6 @@ func (s *Screen) drawPlan(c *canvas.Canvas) *frame {
 	w, h := c.Size()
 	f := &frame{shared: &s.shared, Frame: p.newFrame(c, w, h, s.run), keys: s.Keys(), position: s.playlist.Position()}
 	f.Expand = s.host.Expand
-	f.DrawPicture = f.drawPicture
 	if p.isSummary {
 		f.RunNames = p.slide.runNames
 	}
@@ -47,21 +47,12 @@ func (s *Screen) drawPlan(c *canvas.Canvas) *frame {
 	default:
 		p.mode.DrawPanes(f.Frame)
 	}
-	unframed := p.view
-	if p.form == networkForm {
-		unframed.Node = ""
-		if s.run.Running || p.following {
-			unframed.Rows = nil
-		}
-	}
-	if p.view.ForViewer || p.isSummary {
-		unframed.Rows = nil
+	v := p.visibleView(s.run)
+	if p.view.ForViewer || p.isSummary || s.isAnimation || p.form == networkForm && (s.run.Running || p.following) {
+		v.Rows = nil
 	}
 	for _, placed := range p.panes {
-		f.drawPlaced(placed, &unframed)
-	}
-	if p.form == panesForm && p.mode == nil && p.shows == gridPicture {
-		f.drawLegend()
+		f.drawPlaced(placed, v)
 	}
 	if p.Header.H > 0 {
 		f.drawStatusLine(c.In(p.Header))
@@ -69,28 +60,28 @@ func (s *Screen) drawPlan(c *canvas.Canvas) *frame {
 	return f
 }
 
-func (f *frame) drawPlaced(p placedPane, unframed *pane.View) {
+func (f *frame) drawPlaced(p placedPane, v *pane.View) {
 	switch p.edge {
 	case bare:
-		p.draw(f, f.Canvas.In(p.rect), unframed)
+		p.draw(f, f.Canvas.In(p.rect), v)
 	case padded:
-		p.draw(f, f.Padded(p.rect), unframed)
+		p.draw(f, f.Padded(p.rect), v)
 	default:
 		title := p.title
 		if p.name != nil {
 			title = p.name(f)
 		}
-		f.DrawPane(p.rect, title, p.edge == focused, func(c *canvas.Canvas, v *pane.View) { p.draw(f, c, v) })
+		f.DrawPane(p.rect, title, p.edge == focused, func(c *canvas.Canvas, _ *pane.View) { p.draw(f, c, v) })
 	}
 }
 
 // drawPicture draws the network, the history or the state grid.
 func (f *frame) drawPicture(c *canvas.Canvas, v *pane.View) {
-	if f.plan.shows == historyPicture {
+	if f.plan.shows == picture.History {
 		f.drawHistory(c, v)
 		return
 	}
-	if f.plan.shows != networkPicture {
+	if f.plan.shows != picture.Network {
 		pane.Cluster(c, v)
 		return
 	}
@@ -113,27 +104,12 @@ func (f *frame) drawHistory(c *canvas.Canvas, v *pane.View) {
 	f.run.DrawHistory(c, f.run.HistoryView(v, f.History), selected)
 }
 
-func (f *frame) historyTitle() string {
-	return f.run.History(f.run.HistoryView(f.View, f.History)).Title()
-}
-
 func (f *frame) pictureTitle() string {
-	if f.plan.shows == historyPicture {
-		return f.historyTitle()
+	title := pictureTitles[f.plan.shows]
+	if f.plan.shows == picture.StateGrid {
+		title += "   " + pane.Legend(f.View, f.plan.Main.W-len(title)-12)
 	}
-	title := "cluster"
-	if lastStep := pane.After(f.View, f.plan.Main.W*2/5); lastStep != "" && f.View.Label == nil {
-		title += " · " + lastStep
-	}
-	return title
-}
-
-// drawLegend draws the state grid's legend at the right of its title.
-func (f *frame) drawLegend() {
-	r := f.plan.Main
-	if legend := pane.Legend(f.View, r.W-canvas.Width(f.pictureTitle())-12); legend != "" {
-		f.Canvas.Text(r.X+r.W-canvas.Width(legend)-4, r.Y, " "+legend+" ", canvas.Plain)
-	}
+	return strings.TrimSpace(title)
 }
 
 // drawSyncStatus tells a follower how far the lecture is, at the right.

@@ -10,9 +10,8 @@ import (
 
 	"synod/engine"
 	"synod/ui/canvas"
-	"synod/ui/internal/screen/runview"
+	"synod/ui/internal/picture"
 	"synod/ui/internal/widget/keymap"
-	"synod/ui/pane"
 	"synod/ui/show"
 )
 
@@ -24,8 +23,6 @@ var (
 	marksText string // per line a mark, a space and its meaning
 )
 
-var focusTopics = map[pane.Focus]string{pane.OnNext: "next", pane.OnCluster: "cluster", pane.OnTimeline: "timeline", pane.OnLog: "log"}
-
 // topicTitles are the titles of the topics whose pane has another name on the screen.
 var topicTitles = map[string]string{"cluster": "state grid", "properties": "invariants", "what": "what just happened"}
 
@@ -33,7 +30,7 @@ var topicTitles = map[string]string{"cluster": "state grid", "properties": "inva
 func sectionLines(text, topic string) []string {
 	_, section, _ := strings.Cut(text, "== "+topic+"\n")
 	section, _, _ = strings.Cut(section, "\n== ")
-	return strings.Split(strings.TrimSpace(section), "\n")
+	return strings.FieldsFunc(section, func(r rune) bool { return r == '\n' })
 }
 
 // MarkReference returns the plain-text reference of all panes and their marks, with the default keys.
@@ -60,10 +57,7 @@ type explainer struct{ *shared }
 // explainFocus replaces the overlay with an explanation of the focused pane.
 func (e *explainer) explainFocus() tea.Cmd {
 	e.redrawWithoutOverlay()
-	topic := focusTopics[e.run.View.Focus]
-	if topic == "cluster" || topic == "next" && e.plan.form == networkForm {
-		topic = e.mainTopic()
-	}
+	topic := e.topicOf(e.plan.currentView(e.run))
 	return e.showExplanation(topic, e.explainPane(topic))
 }
 
@@ -87,37 +81,24 @@ func (e *explainer) redrawWithoutOverlay() {
 	e.host.Redraw()
 }
 
-// showExplanation opens a page with the text, or with the mode's own description if it has one.
+// showExplanation opens a page with the text.
 func (e *explainer) showExplanation(topic string, text []string) tea.Cmd {
-	if mode, ok := e.plan.mode.(runview.DescribedMode); ok {
-		topic, text = "this table", []string{mode.Description()}
-	}
 	return e.openPage("help: "+cmp.Or(topicTitles[topic], topic)+" · any key closes", text, nil)
 }
 
-// topicAt returns the topic of the pane at a cell.
-func (e *explainer) topicAt(x, y int) string {
-	l := e.plan
-	for _, p := range []struct {
-		rect  canvas.Rect
-		topic string
-	}{{l.Choices, "next"}, {l.Node, "cluster"}, {l.Timeline, "timeline"}, {l.Properties, "properties"}, {l.Narration, "what"}, {l.Below, "log"}} {
-		if p.rect.Contains(x, y) {
-			return p.topic
-		}
-	}
-	return e.mainTopic()
-}
+func (e *explainer) topicAt(x, y int) string { return e.topicOf(e.plan.paneAt(x, y)) }
 
-// mainTopic returns the topic of the main pane.
-func (e *explainer) mainTopic() string {
-	switch e.plan.shows {
-	case networkPicture:
-		return "network"
-	case historyPicture:
-		return "history"
+// topicOf returns the topic of a pane. One that has none is explained with the picture.
+func (e *explainer) topicOf(kind *paneKind) string {
+	switch {
+	case kind != pictureView && kind.topic != "":
+		return kind.topic
+	case e.plan.shows == picture.StateGrid:
+		return pictureView.topic
+	case e.plan.shows == picture.History:
+		return historyView.topic
 	}
-	return e.plan.mainView.topic
+	return "network"
 }
 
 // explainPane returns paragraphs on what a pane is, what is selected in it, and the marks that it shows now.

@@ -32,7 +32,7 @@ func (s *Screen) showFoundRun(found *script.Script, step int) {
 // restoreSuspended discards a found run in favour of the run that waits for it.
 func (s *Screen) restoreSuspended() {
 	if s.suspended != nil {
-		s.run, s.suspended, s.mode = s.suspended, nil, nil
+		s.run, s.suspended, s.mode, s.local = s.suspended, nil, nil, false
 	}
 }
 

@@ -31,7 +31,7 @@ func (s *Screen) MenuState() overlay.MenuState {
 	if mode, ok := s.mode.(runview.KeyedMode); ok {
 		own, _ := mode.Keys()
 		first = append(first, own.Actions()...)
-	} else if s.mode != nil {
+	} else if s.local || s.isOutsideViews() {
 		first = append(first, "close")
 	}
 	return overlay.MenuState{Basics: slices.Concat(first, basicActions), Values: s.settingValues(), Unavailable: s.unavailableActions()}

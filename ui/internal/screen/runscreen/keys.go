@@ -4,7 +4,6 @@ import (
 	"synod/engine"
 	"synod/ui/internal/screen/runview"
 	"synod/ui/internal/widget/keymap"
-	"synod/ui/internal/widget/layout"
 	"synod/ui/run"
 )
 
@@ -99,12 +98,12 @@ func (s *Screen) baseBindings() keymap.Table {
 
 		keymap.New(keymap.View, "grid", "F", "History, or the network", s.toggleGrid).Yielding(),
 		keymap.New(keymap.View, "space-time", "v", "Sequence diagram", keymap.With(s.toggleView, diagramView)),
-		keymap.New(keymap.View, "pane", "tab", "Next view", keymap.With(s.selection.cycleFocus, 1)).InFooter(8).WithFooterText(s.selection.paneFooterText),
-		keymap.New(keymap.View, "pane before", "shift+tab", "Previous view", keymap.With(s.selection.cycleFocus, -1)),
+		keymap.New(keymap.View, "pane", "tab", "Next view", keymap.With(s.showNextView, 1)).InFooter(8).WithFooterText(s.nextViewName),
+		keymap.New(keymap.View, "pane before", "shift+tab", "Previous view", keymap.With(s.showNextView, -1)),
 		keymap.New(keymap.View, "rule", "y", "Why? This step's rule", s.setup.showRuleCard).ChangesRun(),
 		keymap.New(keymap.View, "beside", "B", "Compare with another run", s.promptComparison),
 		keymap.New(keymap.View, "fog", "f", "One node's local view", s.ToggleFog),
-		keymap.New(keymap.View, "told", "I", "Client operations", keymap.With[runview.Mode](s.toggleMode, historyMode{})).Yielding(),
+		keymap.New(keymap.View, "told", "I", "Client operations", keymap.With(s.toggleView, operationsView)).Yielding(),
 		keymap.New(keymap.View, "log", "L", "Log of all steps", keymap.With(s.toggleView, logView)),
 		keymap.New(keymap.View, "panels", "p", "Other tables", s.showNextPanel),
 		keymap.New(keymap.View, "zoom", "z", "Zoom this pane", s.toggleZoom),
@@ -115,11 +114,11 @@ func (s *Screen) baseBindings() keymap.Table {
 		keymap.New(keymap.View, "branch before", "[", "Previous branch", keymap.With(s.switchBranch, -1)),
 		keymap.New(keymap.View, "branch after", "]", "Next branch", keymap.With(s.switchBranch, 1)),
 		keymap.New(keymap.View, "prune", "X", "Remove a branch…", s.promptPrune).ChangesRun(),
-		keymap.New(keymap.View, "causes", "a", "Diagram: causes", s.diagram.toggleCauses),
-		keymap.New(keymap.View, "clocks", "V", "Diagram: vector clocks", s.diagram.toggleClocks),
-		keymap.New(keymap.View, "turn", "o", "Diagram: rotate", s.diagram.rotateDiagram),
-		keymap.New(keymap.View, "nearer", "+ =", "Diagram: zoom in", keymap.With(s.diagram.zoomDiagram, 1)),
-		keymap.New(keymap.View, "further", "-", "Diagram: zoom out", keymap.With(s.diagram.zoomDiagram, -1)),
+		keymap.New(keymap.View, "causes", "a", "Diagram: causes", keymap.With(s.changeDiagram, toggleCauses)),
+		keymap.New(keymap.View, "clocks", "V", "Diagram: vector clocks", keymap.With(s.changeDiagram, toggleClocks)),
+		keymap.New(keymap.View, "turn", "o", "Diagram: rotate", keymap.With(s.changeDiagram, rotateDiagram)),
+		keymap.New(keymap.View, "nearer", "+ =", "Diagram: zoom in", keymap.With(s.changeDiagram, zoomIn)),
+		keymap.New(keymap.View, "further", "-", "Diagram: zoom out", keymap.With(s.changeDiagram, zoomOut)),
 
 		keymap.New(keymap.Check, "check", "w", "Model-check from here", s.searches.checkInvariant).InFooterIf(2, func() bool { return s.run.Trial() != nil }).ChangesRun(),
 		keymap.New(keymap.Check, "every run", "D", "Check liveness…", s.searches.promptLiveness).Yielding().ChangesRun(),
@@ -153,7 +152,7 @@ func (s *Screen) baseBindings() keymap.Table {
 		keymap.New(keymap.More, "commands", "ctrl+p", "Search the menu…", keymap.Global),
 		keymap.New(keymap.More, "begin", "i", "Start screen, or the lesson", keymap.Global),
 		keymap.New(keymap.More, "mouse", "M", "Turn the mouse off or on", keymap.Global),
-		keymap.New(keymap.More, "close", "esc", "Close what is open", s.closeInnermost).InFooterIf(2, s.hidesNetwork).WithFooterWord("back"),
+		keymap.New(keymap.More, "close", "esc", "Close what is open", s.closeInnermost).InFooterIf(2, s.isOutsideViews).WithFooterWord("back"),
 		keymap.New(keymap.More, "page up", "pgup ctrl+u", "Page up", keymap.With(s.selection.movePage, -10)),
 		keymap.New(keymap.More, "page down", "pgdown ctrl+d", "Page down", keymap.With(s.selection.movePage, 10)),
 		keymap.New(keymap.More, "wider", "shift+right", "Make the picture wider", keymap.With(s.widenPicture, 2)),
@@ -197,10 +196,4 @@ func (s *Screen) homeBinding(title string, do keymap.Handler) keymap.Binding {
 		return b.WithFooterWord("lecture")
 	}
 	return b
-}
-
-// hidesNetwork reports whether something that esc closes has replaced the network layout's picture.
-func (s *Screen) hidesNetwork() bool {
-	p := s.plan
-	return p.layoutMode == layout.Network && (p.panesOpen || p.mode != nil || p.mainView != pictureView)
 }

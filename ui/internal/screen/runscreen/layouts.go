@@ -3,42 +3,29 @@ package runscreen
 import (
 	tea "charm.land/bubbletea/v2"
 
-	"synod/ui/canvas"
+	"synod/ui/internal/picture"
 	"synod/ui/internal/widget/layout"
 )
 
 // This file has the keys that choose a layout and move its borders, and what the shell asks about the plan.
 
-// IsForOneUser reports whether the layout is the network or all panes, and not one for a lecture.
+// IsForOneUser reports whether the layout is the frame, and not one for a lecture.
 func (s *Screen) IsForOneUser() bool { return s.layoutMode == s.homeLayout }
 
 // IsPresenting reports whether the user has chosen the presenter layout.
 func (s *Screen) IsPresenting() bool { return s.isPresenting() }
 
 // MinSize returns the smallest window for the layout.
-func (s *Screen) MinSize() (w, h int) { return s.minSize(s.host.Size()) }
+func (s *Screen) MinSize() (w, h int) { return layout.MinPresenterW, layout.MinPresenterH }
 
 // ShowsNetwork reports whether the picture is the network.
-func (s *Screen) ShowsNetwork() bool { return s.plan.shows == networkPicture }
+func (s *Screen) ShowsNetwork() bool { return s.plan.shows == picture.Network }
 
 // ShowsHistory reports whether the picture is the history.
-func (s *Screen) ShowsHistory() bool { return s.plan.shows == historyPicture }
+func (s *Screen) ShowsHistory() bool { return s.plan.shows == picture.History }
 
 // ChosenHistory returns the name of the history that the user has chosen, or "".
 func (s *Screen) ChosenHistory() string { return s.history }
-
-// PaneRects returns where the choices and the state grid are among the usual panes. A rectangle is empty
-// if that pane is not shown.
-func (s *Screen) PaneRects() (choices, picture canvas.Rect) {
-	p := s.plan
-	if p.mode != nil || p.form == networkForm {
-		return choices, picture
-	}
-	if p.shows == gridPicture {
-		picture = p.Main
-	}
-	return p.Choices, picture
-}
 
 // ControlRows returns how many rows at the bottom of the window are of use only with a keyboard.
 func (s *Screen) ControlRows() int {
@@ -49,7 +36,7 @@ func (s *Screen) ControlRows() int {
 	return h - s.plan.Bar.Status.Y
 }
 
-// cycleLayout goes from the network or all panes to the presenter layout, the log and back. A mode
+// cycleLayout goes from the frame to the presenter layout, the log and back. A mode
 // has no log, so there that layout is skipped.
 func (s *Screen) cycleLayout() tea.Cmd {
 	next, status := s.homeLayout, msgHomeLayout
@@ -67,9 +54,11 @@ func (s *Screen) cycleLayout() tea.Cmd {
 }
 
 func (s *Screen) setLayoutMode(mode layout.Mode) {
-	s.layoutMode, s.zoomed, s.panesOpen = mode, false, false
+	s.layoutMode, s.zoomed = mode, false
 	if mode == layout.Study {
 		s.homeLayout = mode
+	} else if s.mainView == detailsView || mode == layout.LogOnly {
+		s.mainView = pictureView
 	}
 	if s.run != nil {
 		s.run.SetCover(s.presenter.coveredParts())
@@ -77,24 +66,25 @@ func (s *Screen) setLayoutMode(mode layout.Mode) {
 	s.host.SetHighContrast(s.IsPresenting())
 }
 
-func (s *Screen) widenPicture(by int) tea.Cmd {
-	return s.changeOffsets(func(o *layout.Offsets) { o.WidenPicture(by) })
-}
+func (s *Screen) widenPicture(by int) tea.Cmd { return s.moveBorder(layout.Offsets{W: by}) }
 
+// growPane makes the focused pane taller.
 func (s *Screen) growPane(by int) tea.Cmd {
-	return s.changeOffsets(func(o *layout.Offsets) { o.GrowPane(s.run.View.Focus, s.plan.Boxed, by) })
+	if s.inOwnPane {
+		by = -by
+	}
+	return s.moveBorder(layout.Offsets{H: by})
 }
 
-// changeOffsets moves a border, and says so if it cannot move at all.
-func (s *Screen) changeOffsets(change func(*layout.Offsets)) tea.Cmd {
-	if !s.plan.movableBorders {
+// moveBorder enlarges the main pane, and says so if it cannot.
+func (s *Screen) moveBorder(by layout.Offsets) tea.Cmd {
+	s.setOffsets(s.offsets)
+	before := s.offsets
+	s.setOffsets(layout.Offsets{W: before.W + by.W, H: before.H + by.H})
+	switch {
+	case s.plan.division.Side.H == 0:
 		s.host.SetStatus(msgNoBorders)
-		return nil
-	}
-	before, wanted := s.offsets, s.offsets
-	change(&wanted)
-	s.setOffsets(wanted)
-	if s.offsets == before {
+	case s.offsets == before:
 		s.host.SetStatus(msgBorderAtLimit)
 	}
 	return nil
@@ -104,7 +94,7 @@ func (s *Screen) changeOffsets(change func(*layout.Offsets)) tea.Cmd {
 func (s *Screen) setOffsets(wanted layout.Offsets) {
 	s.offsets = wanted
 	s.PrepareFrame()
-	s.offsets = s.plan.Offsets
+	s.offsets = s.plan.division.Offsets
 }
 
 // resetArrangement puts the borders and the nodes back in their default places.

@@ -7,9 +7,9 @@ import "synod/ui/run"
 
 // Stepping and playlists.
 const (
-	msgScriptOver     = "The script ends here. {play} lets the cluster run on; {take} takes the selected step."
-	msgRecordingOver  = "The recording ends here. {play} lets the cluster run on; {start} goes to the start."
-	msgAtEnd          = "The run ends here. {play} lets the cluster run on; {take} takes the selected step."
+	msgScriptOver     = "The script ends here. {play} lets the cluster run on; {start} goes to the start."
+	msgRecordingOver  = "The recording ends here. {play} runs on; {start} goes to the start."
+	msgAtEnd          = "The run ends here. {play} lets the cluster run on; {start} goes to the start."
 	msgFreePlay       = "Free play: {play} runs the cluster from here. {script} returns to the script."
 	msgAlreadyFree    = "This is already free play: there is no script."
 	msgNewCluster     = "New cluster: %s."
@@ -76,7 +76,9 @@ const (
 	msgNoSystem              = "This run models no particular system; {names} switches to a system's terms, if there are any."
 	msgComparisonKeys        = "{forward} moves both runs, {zoom} lists the differences, {beside} closes."
 	msgTreeKeys              = "{select above} {select} select a branch, {take} goes there, {beside} shows it beside this run, {prune} prunes it, {tree} closes."
-	msgFog                   = "What %s can know: its own state, and the messages it received and sent. {select above} {select}: another node, {fog}: leave the local view."
+	msgView                  = "%s. {close} goes back."
+	msgDetailsKeys           = "Details. {select above} {select} select, {take} takes a step, {zoom} shows more, {close} goes back."
+	msgNodeKeys              = "{select above} {select} select a node, {page down} scrolls, {close} goes back."
 	msgFogHidesChoices       = "The local view hides the choices: {forward} continues, {fog} leaves it."
 	msgIndistinguishable     = "%s cannot distinguish these two states. {fog} shows the difference, {beside} closes."
 	msgNoBorders             = "This pane has no border to move."

@@ -29,11 +29,13 @@ func (m *mouse) click(at tea.Mouse, target canvas.Target) tea.Cmd {
 	if c, ok := m.plan.mode.(*compare.Comparison); ok && c.IsInSecondPicture(at.X, at.Y) {
 		return nil // only the first run takes steps
 	}
+	_, isCard := target.(network.Target)
 	target = m.resolveTarget(target)
-	if m.plan.layers.readOnly && m.changesRun(at, target) {
+	opensMenu := at.Button == tea.MouseRight || m.hasOnlyMenu(target, isCard)
+	if m.plan.layers.readOnly && (opensMenu || m.changesRun(at, target)) {
 		return nil
 	}
-	if at.Button == tea.MouseRight || m.hasOnlyMenu(target) {
+	if opensMenu {
 		return m.openMenu(at, target)
 	}
 	r := m.run
@@ -61,7 +63,7 @@ func (m *mouse) click(at tea.Mouse, target canvas.Target) tea.Cmd {
 			return m.screen.setup.showRuleCard()
 		}
 	case nil:
-		if border := m.plan.BorderAt(at.X, at.Y); border != nil && m.plan.movableBorders {
+		if border := m.plan.division.BorderAt(at.X, at.Y); border != (layout.Offsets{}) {
 			m.dragBorder(border, at)
 		} else if m.plan.Narration.Contains(at.X, at.Y) && !r.Running {
 			return m.screen.setup.showRuleCard()
@@ -73,20 +75,18 @@ func (m *mouse) click(at tea.Mouse, target canvas.Target) tea.Cmd {
 // changesRun reports whether a click would change the run, or open a menu that does.
 func (m *mouse) changesRun(at tea.Mouse, target canvas.Target) bool {
 	switch target.(type) {
-	case pane.PointTarget:
+	case pane.PointTarget, pane.NodeTarget:
 		return false
-	case pane.NodeTarget:
-		return at.Button == tea.MouseRight || m.hasOnlyMenu(target)
 	case nil:
 		return at.Button == tea.MouseLeft && m.plan.Narration.Contains(at.X, at.Y) // the rule card has switches
 	}
 	return true
 }
 
-func (m *mouse) hasOnlyMenu(target canvas.Target) bool {
+func (m *mouse) hasOnlyMenu(target canvas.Target, isCard bool) bool {
 	switch t := target.(type) {
 	case pane.NodeTarget:
-		return m.plan.form == networkForm
+		return m.plan.form == networkForm && isCard && !m.plan.local
 	case pane.RowTarget:
 		return m.run.Running
 	case network.Target:
@@ -104,15 +104,15 @@ func (m *mouse) jumpTo(p *timeline.Point) tea.Cmd {
 
 // scroll seeks when the mouse is over the timeline or the small diagram, and elsewhere moves in the pane under it.
 func (m *mouse) scroll(at tea.Mouse, by int) {
-	switch r, l := m.run, m.plan; {
-	case l.Timeline.Contains(at.X, at.Y), m.plan.form == networkForm && l.Below.Contains(at.X, at.Y):
-		m.seekAhead(r.Time.Cursor().Step + by)
-	case l.Choices.Contains(at.X, at.Y), m.plan.form == networkForm && m.plan.mainView == pictureView:
-		r.MoveChoice(by)
-	case l.Main.Contains(at.X, at.Y) && m.plan.mainView == pictureView:
-		r.CycleNode(by)
-	default:
+	switch under := m.plan.paneAt(at.X, at.Y); {
+	case m.plan.Timeline.Contains(at.X, at.Y), under == recentStepsPane:
+		m.seekAhead(m.run.Time.Cursor().Step + by)
+	case under == nodePane, m.plan.local:
+		m.run.CycleNode(by)
+	case under == m.plan.mainView && m.run.View.Focus == pane.OnLog:
 		m.screen.selection.scrollView(by)
+	default:
+		m.run.MoveChoice(by)
 	}
 }
 
@@ -126,12 +126,10 @@ func (m *mouse) startDrag(onMove func(at tea.Mouse)) {
 }
 
 // dragBorder moves a border with the mouse, as far as the layout allows.
-func (m *mouse) dragBorder(border *layout.Border, from tea.Mouse) {
-	initial := m.plan.Offsets
+func (m *mouse) dragBorder(direction layout.Offsets, from tea.Mouse) {
+	initial := m.plan.division.Offsets
 	m.startDrag(func(at tea.Mouse) {
-		wanted := initial
-		wanted.Drag(border, at.X-from.X, at.Y-from.Y)
-		m.screen.setOffsets(wanted)
+		m.screen.setOffsets(layout.Offsets{W: initial.W + direction.W*(at.X-from.X), H: initial.H + direction.H*(at.Y-from.Y)})
 	})
 }
 

@@ -13,8 +13,7 @@ type paneKind struct {
 	title string                // in a frame
 	name  func(f *frame) string // replaces a title that changes
 	draw  func(f *frame, c *canvas.Canvas, v *pane.View)
-	topic string     // its section in panes.txt and marks.txt
-	focus pane.Focus // that directs the keys to it in the main pane
+	topic string // its section in panes.txt and marks.txt
 
 	// showsSteps means that it lists the steps of the run. It scrolls by steps instead of rows, and stays
 	// in the main pane when the configuration changes.
@@ -38,36 +37,45 @@ const (
 	focused      // a frame that is marked
 )
 
-// The views, which the main pane can show.
+// The views, among which the user chooses.
 var (
-	pictureView = &paneKind{name: (*frame).pictureTitle, draw: (*frame).drawPicture, topic: "cluster", focus: pane.OnCluster}
-	logView     = &paneKind{title: "log", draw: plainly(pane.Log), topic: "log", focus: pane.OnLog, showsSteps: true}
+	pictureView = &paneKind{name: (*frame).pictureTitle, draw: (*frame).drawPicture, topic: "cluster"}
+	historyView = &paneKind{title: "History", draw: (*frame).drawHistory, topic: "history"}
 	diagramView = &paneKind{
-		name: func(f *frame) string { return pane.SpaceTitle(f.View.Space) },
-		draw: plainly(pane.SpaceTime), topic: "log", focus: pane.OnLog, showsSteps: true,
+		title: "Sequence", name: func(f *frame) string { return pane.SpaceTitle(f.View.Space) },
+		draw: plainly(pane.SpaceTime), topic: "log", showsSteps: true,
 	}
-	treeView = &paneKind{
-		name: func(f *frame) string { return fmt.Sprintf("branches · %d", len(f.run.Time.Branches())) },
-		draw: plainly(pane.Branches), topic: "log", focus: pane.OnLog,
+	detailsView = &paneKind{
+		title: "Details", name: func(*frame) string { return "What can happen next" },
+		draw: func(f *frame, c *canvas.Canvas, _ *pane.View) { pane.Next(c, f.View) }, topic: "next",
 	}
-	panelView = newPanelPane(func(p *plan) int { return p.panel })
+	logView        = &paneKind{title: "Log", draw: plainly(pane.Log), topic: "log", showsSteps: true}
+	operationsView = &paneKind{title: "Client operations", draw: plainly(drawOperations), topic: "operations"}
+	treeView       = &paneKind{
+		title: "Branches", name: func(f *frame) string { return fmt.Sprintf("Branches · %d", len(f.run.Time.Branches())) },
+		draw: plainly(pane.Branches), topic: "log",
+	}
+	panelView = &paneKind{
+		name: func(f *frame) string { return f.plan.panelTitle(f.run) },
+		draw: func(f *frame, c *canvas.Canvas, v *pane.View) { pane.Document(c, f.run.Panel(f.plan.panel), v) }, topic: "log",
+	}
 )
 
 // The other panes.
 var (
-	firstPanelPane = newPanelPane(func(*plan) int { return 0 })
-	historyPane    = &paneKind{name: (*frame).historyTitle, draw: (*frame).drawHistory}
-	nodePane       = &paneKind{name: func(f *frame) string { return f.run.NodeTitle() }, draw: plainly(pane.Node)}
-	choicesPane    = &paneKind{name: func(f *frame) string { return pane.NextTitle(f.View) }, draw: plainly(pane.Next)}
-	timelinePane   = &paneKind{name: func(f *frame) string { return f.run.TimelineTitle() }, draw: plainly(pane.Timeline), focus: pane.OnTimeline}
-	invariantsPane = &paneKind{title: "invariants", draw: plainly(pane.Properties)}
-	narrationPane  = &paneKind{title: "what just happened, and why · {rule}: the rule", draw: plainly(pane.What)}
+	nodePane        = &paneKind{name: func(f *frame) string { return f.run.NodeTitle() }, draw: plainly(pane.Node), topic: "next"}
+	guaranteesPane  = &paneKind{title: "Guarantees", draw: plainly(pane.Guarantees), topic: "properties"}
+	invariantsPane  = &paneKind{title: "All invariants", draw: func(_ *frame, c *canvas.Canvas, v *pane.View) { pane.Properties(c, onlyChoice(*v)) }, topic: "properties"}
+	recentStepsPane = &paneKind{title: "Sequence", draw: plainly(pane.Recent), topic: "log"}
+	localStepsPane  = &paneKind{name: func(f *frame) string { return "What happened to " + f.run.NodeName(f.View.Node) }, draw: plainly(pane.Seen), topic: "log"}
 
-	recentStepsPane  = &paneKind{draw: plainly(pane.Recent)}
-	selectionPane    = &paneKind{draw: plainly(pane.Selection)}
-	answerPane       = &paneKind{draw: func(_ *frame, c *canvas.Canvas, v *pane.View) { pane.Selection(c, withoutChoices(*v)) }}
-	momentsPane      = &paneKind{draw: (*frame).drawMomentList}
-	timelineRow      = &paneKind{draw: (*frame).drawTimelineRow}
+	narrationPane    = &paneKind{draw: plainly(pane.What), topic: "what"}
+	localTextPane    = &paneKind{draw: plainly(pane.WhatSeen), topic: "what"}
+	localStagePane   = &paneKind{draw: plainly(pane.SeenStage), topic: "what"}
+	watchesPane      = &paneKind{draw: plainly(pane.Selection)}
+	answerPane       = &paneKind{draw: func(_ *frame, c *canvas.Canvas, v *pane.View) { pane.Selection(c, withoutWatches(*v)) }}
+	selectionPane    = &paneKind{draw: func(_ *frame, c *canvas.Canvas, v *pane.View) { pane.Selection(c, onlyChoice(*v)) }, topic: "next"}
+	timelineRow      = &paneKind{draw: (*frame).drawTimelineRow, topic: "timeline"}
 	bannerPane       = &paneKind{draw: func(f *frame, c *canvas.Canvas, _ *pane.View) { f.plan.banner.draw(c, &f.bannerBar) }}
 	actionPane       = &paneKind{draw: (*frame).drawAction}
 	captionPane      = &paneKind{draw: (*frame).drawCaption}
@@ -86,11 +94,13 @@ func plainly(draw func(*canvas.Canvas, *pane.View)) func(*frame, *canvas.Canvas,
 	return func(_ *frame, c *canvas.Canvas, v *pane.View) { draw(c, v) }
 }
 
-// newPanelPane returns the pane of one of the protocol's panels.
-func newPanelPane(index func(*plan) int) *paneKind {
-	return &paneKind{
-		name:  func(f *frame) string { return f.View.World.System().Panels()[index(f.plan)].Title },
-		draw:  func(f *frame, c *canvas.Canvas, v *pane.View) { pane.Document(c, f.run.Panel(index(f.plan)), v) },
-		topic: "log", focus: pane.OnLog,
-	}
+func withoutWatches(v pane.View) *pane.View {
+	v.Watches = nil
+	return &v
+}
+
+// onlyChoice returns v without the watches and the model checker's answer, which have their own rows.
+func onlyChoice(v pane.View) *pane.View {
+	v.Watches, v.Asked = nil, nil
+	return &v
 }

@@ -31,16 +31,21 @@ func (s *shared) Pause() {
 	}
 }
 
-func (s *shared) togglePlaying() tea.Cmd {
+func (s *Screen) togglePlaying() tea.Cmd {
 	s.playing, s.task, s.scheduled = !s.playing, nil, nil
 	s.run.Pace.Release()
 	if s.playing {
 		s.scheduled = s.findReplay()
 	}
-	if s.playing && s.scheduled == nil && !s.run.RunOnIfUnscripted() {
+	if s.playing && s.scheduled == nil && !s.playPage() && !s.run.RunOnIfUnscripted() {
 		s.playStep()
 	}
 	return nil
+}
+
+// playPage turns the page, if a script plays slowly enough to be read, and reports whether it did.
+func (s *Screen) playPage() bool {
+	return !s.config.NoHold && s.run.AtScript() && !s.run.Timed() && s.turnPage(1)
 }
 
 // playStep takes one step and keeps playing, unless there is something to read or to do.
@@ -60,7 +65,7 @@ func (s *shared) isTimeHeld() bool {
 }
 
 // scheduleTick makes sure that a tick is on its way exactly if the run is moving.
-func (s *shared) scheduleTick() tea.Cmd {
+func (s *Screen) scheduleTick() tea.Cmd {
 	r := s.run
 	r.Running = s.playing && r.Timed()
 	held, _ := s.heldMoment()
@@ -76,7 +81,7 @@ func (s *shared) scheduleTick() tea.Cmd {
 	case idle: // one more tick removes the message
 		return s.clock.Schedule(noticeLifetime)
 	case !r.Running && !s.config.NoHold:
-		return s.clock.Schedule(r.Pace.StepInterval(r.View.Speed))
+		return s.clock.Schedule(r.Pace.StepInterval(r.View.Speed) / time.Duration(max(1, s.countPages())))
 	case !r.Running:
 		return s.clock.Schedule(time.Duration(float64(time.Second) / r.View.Speed))
 	case s.config.Env.Motion:
@@ -86,7 +91,7 @@ func (s *shared) scheduleTick() tea.Cmd {
 }
 
 // onTick advances the run by the time that has passed.
-func (s *shared) onTick(elapsed time.Duration) {
+func (s *Screen) onTick(elapsed time.Duration) {
 	r := s.run
 	switch {
 	case s.task != nil:
@@ -96,6 +101,8 @@ func (s *shared) onTick(elapsed time.Duration) {
 		return
 	case s.scheduled != nil:
 		s.playScheduled(elapsed)
+	case s.playPage():
+		return
 	case !r.RunOnIfUnscripted():
 		s.playStep()
 		return

@@ -15,6 +15,7 @@ import (
 	"synod/ui/canvas"
 	"synod/ui/internal/course/catalog"
 	"synod/ui/internal/file/document"
+	"synod/ui/internal/picture"
 	"synod/ui/internal/playback/pace"
 	"synod/ui/internal/playback/playbook"
 	"synod/ui/internal/playback/sim"
@@ -110,7 +111,6 @@ type Screen struct {
 	challenges challenges
 	commands   commands
 	course     course
-	diagram    diagram
 	editor     editor
 	explainer  explainer
 	faults     faults
@@ -144,7 +144,7 @@ func New(host Host, config Config) *Screen {
 	s.requests, s.switches = requests{all}, switches{all}
 	s.commands, s.course, s.mouse = commands{all, s}, course{all, s}, mouse{all, s}
 	s.searches, s.selection, s.setup = searches{all, s}, selection{all, s}, setup{all, s}
-	s.diagram, s.presenter = diagram{shared: all, screen: s}, presenter{shared: all, screen: s}
+	s.presenter = presenter{shared: all, screen: s}
 	s.challenges = challenges{shared: all, screen: s, books: map[string]*playbook.Playbook{}, decided: map[*playbook.Challenge]bool{}}
 	s.mainView, s.baseKeys = pictureView, host.Bind(s.baseBindings())
 	s.setLayoutMode(config.Layout)
@@ -154,7 +154,7 @@ func New(host Host, config Config) *Screen {
 // PrepareFrame decides what the screen shows.
 func (s *Screen) PrepareFrame() {
 	s.plan = decide(s.refreshSituation())
-	s.run.View, s.run.Stable.Narration = s.plan.view, s.plan.reserve
+	s.run.View, s.run.Stable.Stage = s.plan.view, s.plan.stage
 	if s.plan.hidesStatus {
 		s.host.SetStatus("")
 	}
@@ -164,7 +164,7 @@ func (s *Screen) PrepareFrame() {
 func (s *Screen) PrepareInput() {
 	last := s.plan
 	s.plan = decideMode(s.refreshSituation())
-	s.plan.Layout, s.plan.shows = last.Layout, last.shows
+	s.plan.Layout, s.plan.panes, s.plan.division, s.plan.shows = last.Layout, last.panes, last.division, last.shows
 }
 
 // refreshSituation brings the run's view up to date, and returns what the plan depends on.
@@ -183,10 +183,12 @@ func (s *Screen) refreshSituation() *situation {
 	if lecture != nil {
 		r.View.Counts = lecture.Counts()
 	}
-	_, r.InFog = s.mode.(fogMode)
+	s.local = s.local && s.mode == nil
+	r.InFog, r.View.Focus, r.View.Space = s.local, s.focus(), s.diagram
 	in := &situation{
 		viewChoices: s.viewChoices, run: s.run, config: &s.config, editing: s.editor.isOpen(), onFoundRun: s.suspended != nil,
 		brief: s.course.wantsBriefNarration(), viewed: s.viewedStep(), momentCaption: s.showsMomentCaption(), banner: s.challenges.currentBanner(),
+		hasNextScene: s.playlist.Next() != nil, isExport: s.isAnimation, keys: s.baseKeys,
 		statusRows: s.host.StatusRows(), statusIsViolation: s.statusIsViolation(), summary: s.currentSummary(),
 	}
 	in.w, in.h = s.host.Size()
@@ -241,7 +243,8 @@ func (s *Screen) begin(src *script.Script, name string) (status string, err erro
 	if s.run != nil {
 		s.run.Forget()
 	}
-	s.run, s.mainView, s.zoomed, s.panesOpen = r, pictureView, false, false
+	s.run = r
+	s.showFirstView()
 	s.Pause()
 	s.host.Canvas().Clear() // or a click before the next frame would hit the previous run's targets
 	env := s.config.Env
@@ -266,19 +269,19 @@ func (s *Screen) prepareRun(src *script.Script, name string) (*runview.Run, erro
 	if err != nil {
 		return nil, err
 	}
-	s.mode = nil
+	s.mode, s.local = nil, false
 	s.host.Activate(s)
-	r.View.Keys, r.View.Space = keymap.PaneKeys(s.host.KeyFor), s.diagram.options
+	r.View.Keys, r.View.Space = keymap.PaneKeys(s.host.KeyFor), s.diagram
 	if s.run != nil {
 		r.View.Speed, r.View.Order = s.run.View.Speed, s.run.View.Order
 	}
 	return r, nil
 }
 
-// Adopt shows a run that another screen has opened, with all panes, as the current scene of a playlist.
+// Adopt shows a run that another screen has opened, as the current scene of a playlist.
 func (s *Screen) Adopt(r *runview.Run, list catalog.Playlist) {
-	s.run, s.playlist, s.mode, s.mainView, s.zoomed = r, list, nil, pictureView, false
-	s.panesOpen = s.layoutMode == layout.Network
+	s.run, s.playlist = r, list
+	s.showFirstView()
 	s.host.Activate(s)
 	s.host.Canvas().Clear()
 }
@@ -296,12 +299,11 @@ func (s *Screen) Release() {
 // Park lets go of the run for a while, and returns the function that brings it back.
 func (s *Screen) Park() (resume func()) {
 	s.restoreSuspended()
-	r, list, layoutMode, panesOpen := s.run, s.playlist, s.layoutMode, s.panesOpen
+	r, list, layoutMode := s.run, s.playlist, s.layoutMode
 	r.Forget()
 	return func() {
 		s.setLayoutMode(layoutMode)
 		s.Adopt(r, list)
-		s.panesOpen = panesOpen
 	}
 }
 
@@ -390,7 +392,7 @@ func (s *Screen) ScreenReaderText() (text []string, selected string) {
 		}
 		text = append(text, happened...)
 	}
-	if s.plan.shows == historyPicture && !s.plan.inFog {
+	if s.plan.shows == picture.History && !s.plan.inFog {
 		text = append(text, s.run.History(s.run.HistoryView(v, s.history)).Sentences()...)
 	}
 	text = append(text, runview.ScriptLines(v.Heard())...)
@@ -408,7 +410,7 @@ func (s *Screen) ScreenReaderText() (text []string, selected string) {
 }
 
 // closeInnermost closes one thing: the search's answer, the text search, the zoom, the view or
-// mode, a challenge, or the focus and the panes that it opened.
+// mode, the selection, or a challenge.
 func (s *Screen) closeInnermost() tea.Cmd {
 	switch r := s.run; {
 	case s.task != nil:
@@ -418,16 +420,12 @@ func (s *Screen) closeInnermost() tea.Cmd {
 		r.Asked = nil
 	case r.Found != "":
 		r.Found = ""
-	case s.zoomed:
-		s.zoomed = false
-	case s.mainView != pictureView || s.mode != nil:
-		s.CloseMode()
-	case s.history != "": // the panels key has opened it
-		s.picture, s.history = noPicture, ""
-	case r.Challenge().Challenge != nil && !s.panesOpen:
+	case s.closeView():
+		return s.announceView()
+	case r.Browsing || r.NodePinned:
+		r.ResetSelection()
+	case r.Challenge().Challenge != nil:
 		s.challenges.endChallenge()
-	default:
-		r.View.Focus, r.NodePinned, s.panesOpen = pane.OnNext, false, false
 	}
 	return nil
 }

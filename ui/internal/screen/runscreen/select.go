@@ -57,8 +57,6 @@ func (s *selection) moveSelection(by int) tea.Cmd {
 	switch s.run.View.Focus {
 	case pane.OnCluster:
 		s.run.CycleNode(by)
-	case pane.OnTimeline:
-		return s.screen.switchBranch(by)
 	case pane.OnLog:
 		if s.screen.mainView == treeView {
 			s.moveInTree(by)
@@ -75,16 +73,12 @@ func (s *selection) moveSelection(by int) tea.Cmd {
 	return nil
 }
 
-// movePage is moveSelection for the page keys, which seek in the timeline and scroll the picture.
+// movePage is moveSelection for the page keys, which scroll a node instead of selecting another.
 func (s *selection) movePage(by int) tea.Cmd {
-	switch s.run.View.Focus {
-	case pane.OnTimeline:
-		s.run.Seek(s.run.Time.Cursor().Step + by)
-	case pane.OnCluster:
-		s.scrollView(by / 2)
-	default:
+	if s.run.View.Focus != pane.OnCluster {
 		return s.moveSelection(by)
 	}
+	s.scrollView(by / 2)
 	return nil
 }
 
@@ -106,29 +100,7 @@ func (s *selection) scrollView(by int) {
 
 // scrollsBySteps reports whether the focus is on a view that is scrolled by steps of the run.
 func (s *selection) scrollsBySteps() bool {
-	return s.run.View.Focus == pane.OnLog && (s.screen.mainView.showsSteps || s.screen.mainView == pictureView)
-}
-
-// cycleFocus moves the focus among the choices, the nodes, the timeline and, while it replaces the
-// picture, the main view. The network layout gives way to all panes for one round.
-func (s *selection) cycleFocus(by int) tea.Cmd {
-	n, v := 3, &s.run.View
-	if s.screen.mainView != pictureView {
-		n = 4
-	}
-	next := int(v.Focus) + by
-	switch {
-	case s.plan.form == networkForm && s.screen.mainView != pictureView:
-		next = int(pane.OnNext + pane.OnLog - v.Focus)
-	case s.plan.form == networkForm:
-		next, s.screen.panesOpen = int(pane.OnNext), true
-	case next < 0 || next >= n:
-		if s.screen.panesOpen && s.screen.mode == nil {
-			next, s.screen.panesOpen = int(pane.OnNext), false
-		}
-	}
-	v.Focus, v.Scroll, s.run.NodePinned = pane.Focus((next+n)%n), 0, false
-	return nil
+	return s.run.View.Focus == pane.OnLog && s.screen.mainView.showsSteps
 }
 
 func (s *selection) moveInTree(by int) {
@@ -143,13 +115,3 @@ func (s *selection) visitSelectedBranch() tea.Cmd {
 	s.screen.toggleView(treeView)
 	return s.Notify("branch " + b.Name)
 }
-
-func (s *selection) paneFooterText() string {
-	if s.plan.form == networkForm && s.screen.mainView == pictureView {
-		return "panes"
-	}
-	return "pane"
-}
-
-// offersSelection reports whether the key bar shows the keys that select a choice.
-func (s *selection) offersSelection() bool { return !s.run.Running && s.plan.form == networkForm }

@@ -112,8 +112,7 @@ func (s *Screen) showContrast() tea.Cmd {
 func (p *plan) hasRoomForSummary(in *situation) bool {
 	r := in.run
 	isBusy := in.editing || in.pickerRows > 0 || in.viewed != nil || r.Browsing || r.Asked != nil || r.IsCovered()
-	hasAllPanes := p.mode == nil && (p.form == panesForm || p.form == logForm)
-	return !isBusy && !hasAllPanes && p.mainView == pictureView && !p.zoomed
+	return !isBusy && p.form != logForm && p.mainView == pictureView && !p.zoomed && !p.local
 }
 
 // arrangeSummary places the summary on top, the picture below it, and then the keys of a challenge and

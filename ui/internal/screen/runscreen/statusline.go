@@ -172,8 +172,8 @@ func (f *frame) statusItems(cluster []network.StatusItem) (items []statusItem) {
 		case c.Condition == network.RuleOff:
 			item.rank, item.action = rankCondition, "rule"
 			item.yields = f.plan.form != networkForm || f.config.Follower != nil // the step is in this line too
-		case c.Condition != network.Mutated && f.plan.form != networkForm && !f.run.Timed():
-			continue // a script's other layouts have panes for this
+		case c.Condition != network.Mutated && (f.plan.local || f.plan.form != networkForm && !f.run.Timed()):
+			continue // no node knows it, and a comparison has it for each run
 		case c.Condition != network.NoCondition:
 			item.rank = rankCondition
 		case f.plan.form != networkForm:
@@ -185,7 +185,7 @@ func (f *frame) statusItems(cluster []network.StatusItem) (items []statusItem) {
 		contradicted = append(contradicted, c.Property)
 	}
 	invariant, ok := invariantItem(&f.run.View, contradicted)
-	if ok && f.plan.form == networkForm {
+	if ok && f.plan.form == networkForm && !f.plan.local {
 		items = append(items, invariant)
 	}
 	return slices.Concat(items, f.budgetItems(), f.settingItems(), f.positionItems())

@@ -13,6 +13,9 @@ import (
 // Forward takes the next step of the run or its script. Before that it asks a question that has
 // waited, or asks for a prediction. After the last step a lesson continues.
 func (s *Screen) Forward() tea.Cmd {
+	if s.turnPage(1) {
+		return s.Notify("")
+	}
 	if s.suspended != nil {
 		return s.forwardInFoundRun()
 	}
@@ -86,8 +89,13 @@ func (s *shared) statusIsViolation() bool {
 	return s.host.Status() != "" && s.host.Status() == s.run.Broke(s.run.Time.Cursor())
 }
 
-// Back goes one step back.
-func (s *Screen) Back() tea.Cmd { return s.Notify(s.run.Back()) }
+// Back goes one page of the text back, or else one step.
+func (s *Screen) Back() tea.Cmd {
+	if s.turnPage(-1) {
+		return s.Notify("")
+	}
+	return s.Notify(s.run.Back())
+}
 
 // goHome returns to the followed lecture, to the run that this one is a variant of, or to the script.
 func (s *Screen) goHome() tea.Cmd {

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"math"
 	"slices"
-	"strconv"
 
 	"synod/engine/script"
 	"synod/ui/canvas"
@@ -12,12 +11,10 @@ import (
 	"synod/ui/pane"
 )
 
-// This file draws the timeline's row and the list of key moments.
-
 // drawTimelineRow draws the timeline, and the step at its right. The room for that does not depend on
 // the cursor, so the timeline stays in place while it is dragged.
-func (f *frame) drawTimelineRow(row *canvas.Canvas, _ *pane.View) {
-	v := *f.View
+func (f *frame) drawTimelineRow(row *canvas.Canvas, visible *pane.View) {
+	v := *visible
 	outline := v.Outline()
 	if v.ForViewer || f.run.Demonstration != nil { // the label of a note would be more prominent than the note itself
 		outline.Moments = slices.DeleteFunc(slices.Clone(outline.Moments), func(m *moments.Moment) bool { return m.Note != nil && m.Note.Kind == script.Narrate })
@@ -47,30 +44,4 @@ func drawHold(c *canvas.Canvas, left float64) {
 	x := c.Text(0, 0, "holding ", canvas.Select)
 	c.HLine(x, 0, w-x, "·", canvas.Frame)
 	c.HLine(x, 0, int(math.Ceil(left*float64(w-x))), "■", canvas.Select)
-}
-
-// drawMomentList lists the latest key moments up to the cursor, the newest last. A click goes there.
-func (f *frame) drawMomentList(c *canvas.Canvas, _ *pane.View) {
-	r := f.run
-	w, h := c.Size()
-	at := r.View.Point
-	if at.Parent != nil && (r.View.Held || r.View.Covered != 0) {
-		at = at.Parent
-	}
-	c.Text(0, 0, "KEY MOMENTS", canvas.Frame)
-	list, line := r.Moments.Line(at), r.Time.Line()
-	list = list[max(0, len(list)-(h-1)):]
-	digits := len(strconv.Itoa(at.Step))
-	for i, m := range list {
-		style := canvas.Muted
-		switch class := m.Class(); {
-		case class <= moments.Fault:
-			style = canvas.Danger
-		case m.IsStop():
-			style = canvas.Plain
-		}
-		row := c.Aim(pane.PointTarget{Point: line[m.Stop]})
-		x := row.Text(0, 1+i, fmt.Sprintf("%*d ", digits, m.Stop), canvas.Frame)
-		row.TextMax(x, 1+i, w-x, m.Headline, style)
-	}
 }

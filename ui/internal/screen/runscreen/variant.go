@@ -51,10 +51,9 @@ func (s *setup) openVariant(config engine.Config) (status string, err error) {
 	old.Forget()
 	s.finishRecording()
 	r.SetCover(old.Cover())
-	r.View.Focus = old.View.Focus
 	r.Record.Start(variant.Script.Head, r.Player.At(), s.config.Env.Recorder(old.Name))
 	s.run, s.playing = r, false
-	if !s.screen.mainView.showsSteps {
+	if s.screen.mainView == panelView || s.screen.mainView == treeView {
 		s.screen.mainView = pictureView // a panel or a branch may not exist in the variant
 	}
 	r.Resume(variant, old.Session)

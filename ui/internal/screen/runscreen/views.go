@@ -1,81 +1,128 @@
 package runscreen
 
 import (
+	"fmt"
+	"strings"
+
 	tea "charm.land/bubbletea/v2"
 
-	"synod/ui/internal/screen/runview"
+	"synod/engine/timeline"
 	"synod/ui/pane"
 )
 
-// This file has the keys that choose what the main pane shows.
+// This file has the keys that choose a view. The choices themselves are in choices.go.
 
-// toggleView closes any mode and shows a view in the main pane, or the picture if that view is shown.
+// announceView names the view that a key has just chosen, and the way back.
+func (s *Screen) announceView() tea.Cmd {
+	s.run.View.Scroll = 0
+	status, closed := "", s.viewChoices
+	switch title := s.viewTitle(s.run); {
+	case s.local || s.mode != nil || !closed.closeView():
+	case s.focus() == pane.OnCluster:
+		status = msgNodeKeys
+	case s.mainView == detailsView:
+		status = msgDetailsKeys
+	case s.zoomed:
+		status = fmt.Sprintf(msgView, title+", zoomed")
+	default:
+		status = fmt.Sprintf(msgView, title)
+	}
+	s.host.SetStatus(status)
+	return nil
+}
+
+// isOutsideViews reports whether the screen shows something other than the views that one key goes through.
+func (s *Screen) isOutsideViews() bool {
+	return s.mode != nil || s.zoomed || s.mainView != pictureView && s.mainView != diagramView && s.mainView != detailsView
+}
+
+// toggleView closes any mode and shows a view, or the picture if that view is shown.
 func (s *Screen) toggleView(view *paneKind) tea.Cmd {
 	if s.mainView == view {
 		view = pictureView
 	}
-	v := &s.run.View
-	if fog, ok := s.mode.(fogMode); ok {
-		v.Focus = fog.previousFocus
-	}
-	s.mainView, s.mode = view, nil
-	v.Scroll = 0
-	if v.Focus == pane.OnLog {
-		v.Focus = pane.OnNext
-	}
-	if view == logView || view == treeView {
-		v.Focus = pane.OnLog
-	}
+	s.showView(view)
+	return s.announceView()
+}
+
+// CloseMode returns to the frame and its picture.
+func (s *Screen) CloseMode() tea.Cmd {
+	s.showView(pictureView)
+	s.run.View.Scroll = 0
 	return nil
 }
 
-// CloseMode returns to the usual panes, with the picture in the main one.
-func (s *Screen) CloseMode() tea.Cmd { return s.toggleView(pictureView) }
+func (s *Screen) showNextView(by int) tea.Cmd {
+	s.cycleViews(s.run, by)
+	return s.announceView()
+}
 
-// toggleMode opens a mode, or closes it if it is the current one.
-func (s *Screen) toggleMode(mode runview.Mode) tea.Cmd {
-	wasOpen := s.mode == mode
-	s.CloseMode()
-	if !wasOpen {
-		s.mode, s.zoomed = mode, false
-	}
-	return nil
+// nextViewName returns the key bar's word for showNextView.
+func (s *Screen) nextViewName() string {
+	next := s.viewChoices
+	next.cycleViews(s.run, 1)
+	return strings.ToLower(next.viewTitle(s.run))
 }
 
 func (s *Screen) showNextPanel() tea.Cmd {
 	if !s.cyclePanels(s.run) {
-		s.host.SetStatus(msgNoPanels)
+		return s.keepPlaying(msgNoPanels)
 	}
-	return nil
+	return s.announceView()
 }
 
-// toggleGrid switches the picture between the network and the state grid. Switching back leaves the
-// choice to the script again.
+// toggleGrid switches the picture between the network and its alternative.
 func (s *Screen) toggleGrid() tea.Cmd {
-	grid := !s.prefersGrid(s.run)
-	if s.mainView != pictureView {
-		s.toggleView(pictureView)
-		grid = true
-	}
-	s.picture, s.history = noPicture, ""
-	switch {
-	case grid == s.prefersGrid(s.run):
-	case grid:
-		s.picture = gridPicture
-	default:
-		s.picture = networkPicture
-	}
-	return nil
+	s.setGrid(s.run, s.mainView != pictureView || !s.prefersGrid(s.run))
+	s.mainView, s.inOwnPane = pictureView, false
+	return s.announceView()
 }
 
-// toggleZoom gives one pane the whole window. A list of steps also takes the focus.
+// toggleZoom gives the current view the whole window, or takes it back.
 func (s *Screen) toggleZoom() tea.Cmd {
 	s.zoomed = !s.zoomed
-	if s.zoomed && s.mainView.showsSteps {
-		s.run.View.Focus = pane.OnLog
-	}
-	return nil
+	return s.announceView()
 }
 
 // DiagramOptions returns how the user last had the sequence diagram drawn.
-func (s *Screen) DiagramOptions() pane.Space { return s.diagram.options }
+func (s *Screen) DiagramOptions() pane.Space { return s.diagram }
+
+// changeDiagram applies a change to the sequence diagram, which may then need every step of the run. A
+// diagram that has to be opened first loses its old annotations.
+func (s *Screen) changeDiagram(change func(*pane.Space)) tea.Cmd {
+	return s.afterWalk("Preparing the diagram", func(p *timeline.Point) { s.run.View.Prepare(p.Step) }, func() {
+		if s.mainView != diagramView {
+			s.toggleView(diagramView)
+			s.diagram.Causes, s.diagram.Clocks = false, false
+		}
+		change(&s.diagram)
+	})
+}
+
+func toggleCauses(o *pane.Space)  { o.Causes, o.Clocks = !o.Causes, false }
+func toggleClocks(o *pane.Space)  { o.Clocks, o.Causes = !o.Clocks, false }
+func rotateDiagram(o *pane.Space) { o.Right = !o.Right }
+func zoomIn(o *pane.Space)        { o.Zoom = max(0, o.Zoom-1) }
+func zoomOut(o *pane.Space)       { o.Zoom = min(pane.Farthest, o.Zoom+1) }
+
+// countPages returns the number of pages of the text at the cursor, which may not have been drawn yet.
+func (s *Screen) countPages() int {
+	if s.run.Running || s.host.IsAnimating() {
+		return s.plan.pages
+	}
+	in := s.refreshSituation()
+	in.statusRows = 0
+	s.run.View.Cache.Changed()
+	return decide(in).pages
+}
+
+// turnPage shows the next or the previous page of the text, and reports whether there was one.
+func (s *Screen) turnPage(by int) bool {
+	pages := s.countPages()
+	page := min(s.run.View.Page, pages-1) + by
+	if page < 0 || page >= pages {
+		return false
+	}
+	s.run.View.Page = page
+	return true
+}

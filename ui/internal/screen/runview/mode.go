@@ -7,7 +7,7 @@ import (
 	"synod/ui/pane"
 )
 
-// Mode draws a run in place of the usual panes: the fog, the client history, a comparison. The run
+// Mode draws a run in place of the frame, as a comparison does. The run
 // screen keeps its keys and its mouse handling, and draws the header and the status bar.
 type Mode interface {
 	// ArrangePanes sets the rectangles between the header and the bar of f.Layout, and DrawPanes draws in them.
@@ -25,16 +25,10 @@ type KeyedMode interface {
 	Keys() (own, clicker keymap.Table)
 }
 
-// DescribedMode is a Mode with a description, which replaces the explanation of the panes.
-type DescribedMode interface {
-	Mode
-	Description() string
-}
-
 // NarrationTarget is the click target of narration that has no rectangle of its own.
 type NarrationTarget struct{}
 
-// Frame is what a Mode draws with. Canvas, Expand and DrawPicture are nil while it arranges.
+// Frame is what a Mode draws with. Canvas and Expand are nil while it arranges.
 type Frame struct {
 	Canvas     *canvas.Canvas // of the whole window
 	W, H       int
@@ -47,8 +41,6 @@ type Frame struct {
 	History    string                   // the history that the user has chosen, or ""
 	RunNames   []string                 // under a summary, the titles of two runs, which then have no other text
 	Expand     func(text string) string // replaces each {action} with its key
-	// DrawPicture draws the network, or the state grid if the user prefers it or the canvas is too low.
-	DrawPicture func(c *canvas.Canvas, v *pane.View)
 }
 
 // DrawPane draws a titled frame, marked if it has the focus, and calls draw for its inside. It
@@ -57,15 +49,15 @@ func (f *Frame) DrawPane(r canvas.Rect, title string, focused bool, draw func(*c
 	if r.H < 2 {
 		return
 	}
-	title, style := f.Expand(title), canvas.Plain
+	title, style, border := f.Expand(title), canvas.Plain.Bold(), canvas.Frame
 	if focused {
-		title, style = "> "+title, canvas.Select.Bold()
+		title, style, border = "> "+title, canvas.Select.Bold(), canvas.Muted
 	}
 	var inside *canvas.Canvas
 	if f.Layout.Boxed {
-		inside = f.Canvas.Box(r, title, canvas.Round, canvas.Frame, style)
+		inside = f.Canvas.Box(r, title, canvas.Round, border, style)
 	} else {
-		inside = f.Canvas.Rule(r, title, canvas.Frame, style)
+		inside = f.Canvas.Rule(r, title, border, style)
 	}
 	w, h := inside.Size()
 	draw(inside.In(canvas.Rect{X: 1, W: w - 2, H: h}), f.View)
@@ -74,11 +66,4 @@ func (f *Frame) DrawPane(r canvas.Rect, title string, focused bool, draw func(*c
 // Padded returns the part of the canvas in r, less one column on each side.
 func (f *Frame) Padded(r canvas.Rect) *canvas.Canvas {
 	return f.Canvas.In(canvas.Rect{X: r.X + 1, Y: r.Y, W: r.W - 2, H: r.H})
-}
-
-// LocalView returns a copy of View that hides everything that the selected node cannot know.
-func (f *Frame) LocalView() pane.View {
-	v := *f.View
-	v.Fog, v.Rows = &pane.Fog{Node: v.Node, Sight: f.Run.SightAt(v.Point)}, nil
-	return v
 }

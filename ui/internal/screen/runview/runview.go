@@ -20,7 +20,6 @@ import (
 	"synod/ui/internal/playback/pace"
 	"synod/ui/internal/playback/playbook"
 	"synod/ui/internal/widget/keymap"
-	"synod/ui/internal/widget/layout"
 	"synod/ui/pane"
 	"synod/ui/run"
 	"synod/ui/show"
@@ -99,10 +98,13 @@ type Run struct {
 
 // Stable is the space that the panes have needed so far. It keeps them from moving between steps.
 type Stable struct {
-	Panes     pane.Still
-	Narration layout.Reserve
-	Script    Caption // the script's text in the network layout
+	Panes  pane.Still
+	Stage  StageRows
+	Script Caption // the script's text below the timeline
 }
+
+// StageRows is the most rows that the presenter's narration has needed in a window of W by H cells.
+type StageRows struct{ W, H, Rows int }
 
 // Clone returns a copy that does not change when the original grows.
 func (s Stable) Clone() Stable {
@@ -202,10 +204,13 @@ func (r *Run) listChoices() {
 		v.Rows = append(v.Rows, pane.Row(row))
 	}
 	v.Selected = max(0, slices.IndexFunc(v.Rows, func(row pane.Row) bool { return row.Scripted }))
-	if !r.Timed() {
-		return
+	next, ok := engine.Choice{}, false
+	if r.Timed() {
+		next, ok = r.Upcoming()
+	} else if taken := r.Time.Next(); taken != nil && !r.AtScript() {
+		next, ok = taken.Choice, true
 	}
-	if next, ok := r.Upcoming(); ok {
+	if ok {
 		v.Selected = slices.IndexFunc(v.Rows, func(row pane.Row) bool { return row.Choice == next && !row.Prompt })
 		if v.Selected < 0 {
 			v.Rows, v.Selected = slices.Insert(v.Rows, 0, pane.Row{Choice: next}), 0 // a loss or a request
@@ -224,6 +229,9 @@ func (r *Run) TrackCursor() {
 		r.SummaryAt = nil
 	}
 	history.Prepare(at)
+	if v.Point != at {
+		v.Page = 0
+	}
 	v.Point, v.World, v.Before, v.Step = at, at.World, nil, at.Explain()
 	if v.Step != nil {
 		v.Before = v.Step.From
@@ -288,6 +296,13 @@ func (r *Run) CycleNode(by int) {
 // SelectChoice selects a row of the choices and previews it.
 func (r *Run) SelectChoice(row int) {
 	r.View.Selected, r.Browsing = row, true
+	r.updatePreview()
+}
+
+// ResetSelection selects the step that comes next, and unpins the node.
+func (r *Run) ResetSelection() {
+	r.NodePinned = false
+	r.listChoices()
 	r.updatePreview()
 }
 

@@ -56,6 +56,12 @@ func New(host Host, s *run.Session) overlay.Overlay {
 	phase := ""
 	if step := at.Explain(); step != nil {
 		c.describeStep(protocol, step)
+		account := show.Tell(at)
+		for _, e := range account.BesideWhy() { // an author's note may have replaced them on the screen
+			if !s.Withholds() && !e.IsAside {
+				c.addText(strings.TrimSpace(e.Mark+" "+e.Text), canvas.Plain.Bold())
+			}
+		}
 		phase = show.Step(step).Phase
 	} else {
 		c.addText(show.Clean(s.Script.Head.Title), canvas.Plain.Bold())

@@ -7,50 +7,11 @@ import (
 	"synod/engine"
 	"synod/engine/timeline"
 	"synod/ui/canvas"
-	"synod/ui/internal/screen/runview"
-	"synod/ui/internal/widget/layout"
 	"synod/ui/pane"
 	"synod/ui/show"
 )
 
-// historyMode shows the client operations up to the current step, as intervals with their responses.
-type historyMode struct{}
-
-var _ runview.DescribedMode = historyMode{}
-
-func (historyMode) Description() string {
-	return "Each line is a client operation: a bar from its invocation to its response, and its result. If two bars do not overlap, the earlier operation precedes the later one in real time. If they overlap, the operations are concurrent, and either may take effect first."
-}
-
-func (historyMode) ArrangePresenter(f *runview.Frame, rows int) {
-	f.Layout.SplitPresenter(rows, pane.StageHeight(f.View, f.W, rows, layout.MinMainRows), f.Zoomed)
-}
-
-func (historyMode) DrawPresenter(f *runview.Frame) {
-	drawHistory(f.Padded(f.Layout.Main), f.View)
-	pane.Stage(f.Canvas.In(f.Layout.Narration), f.View)
-}
-
-// ArrangePanes puts the history between the narration and the choices.
-func (historyMode) ArrangePanes(f *runview.Frame) {
-	l, v := f.Layout, f.View
-	rows := l.BodyRows()
-	narration, choices := max(5, rows/5), max(5, rows/5)
-	if f.Zoomed {
-		needed, _ := pane.WhatHeight(v, f.W-4)
-		narration, choices = min(2+needed, rows/2), 0
-	}
-	l.Narration = canvas.Rect{Y: 1, W: f.W, H: narration}
-	l.Main = canvas.Rect{Y: 1 + narration, W: f.W, H: rows - narration - choices}
-	l.Choices = canvas.Rect{Y: 1 + rows - choices, W: f.W, H: choices}
-}
-
-func (historyMode) DrawPanes(f *runview.Frame) {
-	l, v := f.Layout, f.View
-	f.DrawPane(l.Narration, "what just happened", false, pane.What)
-	f.DrawPane(l.Main, "history of client operations", v.Focus == pane.OnCluster, drawHistory)
-	f.DrawPane(l.Choices, pane.NextTitle(v), v.Focus == pane.OnNext, pane.Next)
-}
+// This file draws the client operations up to the current step, as intervals with their responses.
 
 // interval is a client operation and the steps during which it is open.
 type interval struct {
@@ -84,8 +45,8 @@ func operationsUpTo(at *timeline.Point) (all []*interval) {
 	return all
 }
 
-// drawHistory draws the latest operations that fit. A covered step is left out.
-func drawHistory(c *canvas.Canvas, v *pane.View) {
+// drawOperations draws the latest operations that fit. A covered step is left out.
+func drawOperations(c *canvas.Canvas, v *pane.View) {
 	at := v.Point
 	if at.Parent != nil && v.Covered&pane.CoverSentence != 0 {
 		at = at.Parent

@@ -1,0 +1,188 @@
+package runscreen
+
+import (
+	"cmp"
+	"slices"
+
+	"synod/ui/internal/picture"
+	"synod/ui/internal/screen/compare"
+	"synod/ui/internal/screen/runview"
+	"synod/ui/internal/widget/layout"
+	"synod/ui/pane"
+	"synod/ui/show"
+)
+
+// viewChoices is how the user has chosen to look at a run. It is a value: its methods change nothing else.
+type viewChoices struct {
+	layoutMode layout.Mode
+	homeLayout layout.Mode  // Network or Study: where the layout key returns to
+	mode       runview.Mode // replaces the frame, unless it is nil
+	mainView   *paneKind
+	inOwnPane  bool // in a large window the current view has the focus in its own pane, beside the network
+	local      bool // only what the selected node can know is shown
+	panel      int  // the protocol panel that panelView shows
+	picture    pictureChoice
+	history    string // which of the protocol's histories is shown; with "", the script or the run chooses
+	diagram    pane.Space
+	zoomed     bool
+	offsets    layout.Offsets
+	captions   captionMode
+}
+
+// pictureChoice is the picture that the user has asked for.
+type pictureChoice uint8
+
+const (
+	noPicture pictureChoice = iota // the script chooses
+	networkPicture
+	gridPicture // the history, or else the state grid
+)
+
+var pictureTitles = [...]string{picture.Network: "Network", picture.History: "History", picture.StateGrid: "State grid"}
+
+// showView gives the window to a view, and closes any mode.
+func (c *viewChoices) showView(view *paneKind) {
+	c.mainView, c.mode, c.local, c.inOwnPane = view, nil, false, false
+}
+
+// showFirstView shows the view with which the layout opens a run.
+func (c *viewChoices) showFirstView() {
+	c.showView(pictureView)
+	c.zoomed = false
+	if c.layoutMode == layout.Study {
+		c.mainView, c.inOwnPane = detailsView, true
+	}
+}
+
+// setGrid chooses the picture. Where the script agrees, the choice stays with the script.
+func (c *viewChoices) setGrid(r *runview.Run, grid bool) {
+	c.picture, c.history = noPicture, ""
+	switch {
+	case grid == c.prefersGrid(r):
+	case grid:
+		c.picture = gridPicture
+	default:
+		c.picture = networkPicture
+	}
+}
+
+// currentView returns the main view, but tells the history from the other pictures.
+func (c *viewChoices) currentView(r *runview.Run) *paneKind {
+	if c.mainView == pictureView && c.prefersGrid(r) && r.Histories() != nil {
+		return historyView
+	}
+	return c.mainView
+}
+
+// viewTitle returns the name of the current view.
+func (c *viewChoices) viewTitle(r *runview.Run) string {
+	if c.mainView == panelView {
+		return c.panelTitle(r)
+	}
+	return cmp.Or(c.mainView.title, pictureTitles[picture.Choose(c.prefersGrid(r), r.Time.Cursor())])
+}
+
+func (c *viewChoices) panelTitle(r *runview.Run) string {
+	return show.Capital(r.View.World.System().Panels()[c.panel].Title)
+}
+
+// cycleViews goes to the next (by = 1) or the previous (by = -1) view. A mode has only the two pictures.
+func (c *viewChoices) cycleViews(r *runview.Run, by int) {
+	if c.mode != nil {
+		c.setGrid(r, !c.prefersGrid(r))
+		return
+	}
+	views := []*paneKind{pictureView, historyView, diagramView, detailsView}
+	if r.Histories() == nil {
+		views = slices.Delete(views, 1, 2)
+	}
+	next := pictureView
+	if i := slices.Index(views, c.currentView(r)); i >= 0 {
+		next = views[(i+by+len(views))%len(views)]
+	}
+	c.mainView, c.inOwnPane = next, next != pictureView
+	c.setGrid(r, next == historyView)
+	if next == historyView {
+		c.mainView = pictureView
+	}
+}
+
+// closeView undoes one choice on the way back to the run's own picture, and reports whether there was any.
+func (c *viewChoices) closeView() bool {
+	switch {
+	case c.zoomed:
+		c.zoomed = false
+	case c.mainView != pictureView || c.mode != nil || c.local || c.picture != noPicture:
+		c.showView(pictureView)
+		c.picture, c.history = noPicture, ""
+	default:
+		return false
+	}
+	return true
+}
+
+// focus returns what the keys that select move through: the next steps, the nodes, or the main view.
+func (c *viewChoices) focus() pane.Focus {
+	isDiagramRead := c.inOwnPane || c.zoomed || c.diagram.Causes || c.diagram.Clocks || c.diagram.Zoom > 0
+	switch view := c.mainView; {
+	case c.mode != nil:
+	case c.local, view == panelView, view == detailsView && c.zoomed:
+		return pane.OnCluster
+	case view == logView, view == treeView, view == diagramView && isDiagramRead:
+		return pane.OnLog
+	}
+	return pane.OnNext
+}
+
+// cyclePanels moves on in the cycle of the panels key: the protocol's histories, its panels, and then the
+// picture again. It reports whether there is anything in that cycle.
+func (c *viewChoices) cyclePanels(r *runview.Run) bool {
+	n, next := len(r.View.World.System().Panels()), c.nextHistory(r)
+	switch {
+	case next != "":
+		c.showView(pictureView)
+		c.picture, c.history = gridPicture, next
+	case n == 0:
+		return false
+	case c.mainView != panelView:
+		c.showView(panelView)
+		c.panel = 0
+		if c.history != "" {
+			c.picture, c.history = noPicture, ""
+		}
+	case c.panel+1 < n:
+		c.panel++
+	default:
+		c.mainView = pictureView
+	}
+	return true
+}
+
+// nextHistory returns the history that follows the main pane in the cycle of the panels key, or "".
+func (c *viewChoices) nextHistory(r *runview.Run) string {
+	names := r.Histories()
+	switch {
+	case c.mainView == panelView:
+		return ""
+	case c.history != "":
+		names = names[1+slices.Index(names, c.history):]
+	case names != nil && c.mainView == pictureView && c.prefersGrid(r):
+		shown := r.History(r.HistoryView(&r.View, "")).Title()
+		names = slices.DeleteFunc(names, func(name string) bool { return name == shown })
+	}
+	return append(names, "")[0]
+}
+
+// prefersGrid reports whether the user, or else the script or a summary, has asked for the grid. A comparison ignores
+// its two scripts, which may disagree, and prefers histories. r may be nil.
+func (c *viewChoices) prefersGrid(r *runview.Run) bool {
+	if c.picture != noPicture {
+		return c.picture == gridPicture
+	}
+	if comparison, comparing := c.mode.(*compare.Comparison); comparing {
+		return comparison.HasHistories()
+	}
+	return r != nil && (r.ShowsGrid() || r.ShowsSummary() && r.Histories() != nil)
+}
+
+func (c *viewChoices) isPresenting() bool { return c.layoutMode == layout.Presenter }

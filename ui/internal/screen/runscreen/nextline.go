@@ -1,0 +1,72 @@
+package runscreen
+
+import (
+	"fmt"
+
+	"synod/engine/timeline"
+	"synod/ui/canvas"
+	"synod/ui/internal/screen/runview"
+	"synod/ui/internal/widget/keymap"
+	"synod/ui/pane"
+)
+
+// arrangeNextLine places the line of what to do next: the keys that matter now, or else the next step.
+func (p *plan) arrangeNextLine(in *situation) {
+	if in.viewed != nil || in.isExport {
+		p.place(actionPane, p.Choices, padded)
+		return
+	}
+	if advice := p.advise(in); advice.keys != nil {
+		p.banner = advice
+	} else if !in.run.Running && !p.following {
+		p.place(selectionPane, p.Choices, padded)
+		return
+	}
+	p.place(bannerPane, p.Choices, bare)
+}
+
+// advise returns the keys that matter more than the next step does, if there are any.
+func (p *plan) advise(in *situation) banner {
+	r, v, hint := in.run, &p.view, in.keys.Hint
+	offer := func(text string, keys ...keymap.Hint) banner {
+		return banner{text: text, style: canvas.Plain.Bold(), keys: keys}
+	}
+	last := r.LastIntervention()
+	switch {
+	case p.local:
+		return offer("Only what "+r.NodeName(v.Node)+" knows.", hint("select", "another node"), hint("fog", "see everything"))
+	case v.Page+1 < p.pages:
+		return offer("", hint("forward", fmt.Sprintf("read on (%d of %d)", v.Page+1, p.pages)))
+	case p.following, r.Asks(), r.OffersWalk():
+	case r.Browsing && !r.Running:
+		return offer("", hint("take", "take this step"), hint("select", fmt.Sprintf("another (%d of %d)", v.Selected+1, len(v.Rows))), hint("close", "back"))
+	case in.editing:
+	case last.Fault != nil && isDescribed(v, last.Fault):
+		return offer("", hint("take back", last.UndoHint()), hint("beside", last.CompareHint()))
+	case r.Running:
+	case v.GoesBack():
+		return offer("", hint("forward", "rewind, and see another way that this can go"))
+	case !hasEnded(r) || in.config.Follower != nil:
+	case in.onFoundRun:
+		return offer("The end.", hint("script", "back to your run"), hint("rule", "explain this step"))
+	case r.Script.Head.Lesson.ID != "":
+		return offer("", hint("forward", "go on with the lesson"))
+	case in.hasNextScene:
+		return offer("The end.", hint("start", "watch again"), hint("next", "next scenario"), hint("rule", "explain this step"))
+	default:
+		return offer("The end.", hint("start", "watch again"), hint("play", "run on"), hint("rule", "explain this step"), hint("leave", "leave"))
+	}
+	return banner{}
+}
+
+// hasEnded reports whether the cursor is at the last step of a scenario that leaves nothing to do.
+func hasEnded(r *runview.Run) bool {
+	at := r.Time.Cursor()
+	hasTask := r.Exercising() || r.AsksLater() || r.Trial() != nil
+	return !r.Unscripted && !r.Free && !hasTask && r.Coming() == nil && at == r.Player.At() && at.Parent != nil
+}
+
+// isDescribed reports whether the text is about the step to a point. While running, that is not the last step.
+func isDescribed(v *pane.View, step *timeline.Point) bool {
+	return v.Point == step || v.Running && v.Moment != nil && v.Moment.Step == step.Step
+}

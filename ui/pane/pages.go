@@ -1,0 +1,115 @@
+package pane
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	"synod/engine/script"
+	"synod/ui/canvas"
+	"synod/ui/internal/playback/explain"
+)
+
+// Pages returns the number of pages into which What divides its text in w by h cells. It returns 0 for
+// text that has to be seen at once, such as a question with its answers.
+func Pages(v *View, w, h int) int { return len(cachedWhatContent(v, w).pagesFor(v, w, h)) }
+
+// hasNote reports whether an author has written about the step at the cursor.
+func (v *View) hasNote() bool {
+	return slices.ContainsFunc(v.Heard(), func(e *script.Entry) bool { return e.Kind == script.Narrate })
+}
+
+// needsWholeReason reports whether the reason is the point of the step. Any other reason is shortened
+// to the sentences that fit, so that stepping does not turn into reading.
+func (v *View) needsWholeReason() bool {
+	return !v.Running && v.isAtMoment() && v.Moment.Kind == explain.Violation
+}
+
+// pagesFor returns the content in pages of h lines, or nil if it is not paged.
+func (wc *whatContent) pagesFor(v *View, w, h int) [][]line {
+	hasQuestion := len(wc.blocks[questionBlock].lines)+len(wc.blocks[answeredBlock].lines) > 0
+	if !v.Terse && !v.Running || hasQuestion || h < 1 {
+		return nil
+	}
+	return wc.pages.get(h, func() [][]line {
+		var all []line
+		for _, b := range wc.blocks {
+			all = append(all, b.lines...)
+		}
+		if len(all) <= h {
+			return [][]line{all}
+		}
+		const unwrapped = 1 << 30 // at this width, each line is a paragraph
+		p := paginator{w: w, h: h}
+		for i, b := range cachedWhatContent(v, unwrapped).blocks {
+			for _, paragraph := range b.lines {
+				if i == reasonBlock && !v.needsWholeReason() {
+					p.fillPage(paragraph)
+				} else {
+					p.addParagraph(paragraph)
+				}
+			}
+		}
+		return append(p.full, p.page)
+	})
+}
+
+// paginator breaks paragraphs into pages of w by h cells, between sentences.
+type paginator struct {
+	w, h int
+	full [][]line
+	page []line
+}
+
+// sentenceEnd matches the gap between two sentences, and clauseEnd that between two parts of one.
+var (
+	sentenceEnd = regexp.MustCompile(`[.?!]["’”)]? +|[。？！]`)
+	clauseEnd   = regexp.MustCompile(`[,;:] +|[，；]`)
+)
+
+// fillPage adds as many of a paragraph's sentences as fit on the page, and returns the others.
+func (p *paginator) fillPage(paragraph line) (rest string) { return p.fillUpTo(sentenceEnd, paragraph) }
+
+func (p *paginator) fillUpTo(boundary *regexp.Regexp, paragraph line) (rest string) {
+	text := paragraph.text
+	gaps := append(boundary.FindAllStringIndex(text, p.w*p.h), []int{len(text), len(text)})
+	var fitting []line
+	rest = text
+	for _, gap := range gaps {
+		paragraph.text = text[:gap[1]]
+		lines := wrapLine(paragraph, p.w, true)
+		if len(p.page)+len(lines) > p.h {
+			break
+		}
+		fitting, rest = lines, text[gap[1]:]
+	}
+	p.page = append(p.page, fitting...)
+	return rest
+}
+
+// addParagraph adds a whole paragraph. Only a sentence that is longer than a page is broken.
+func (p *paginator) addParagraph(paragraph line) {
+	for {
+		paragraph.text = p.fillPage(paragraph)
+		if p.page == nil {
+			paragraph.text = p.fillUpTo(clauseEnd, paragraph)
+		}
+		if p.page == nil {
+			paragraph.text = p.fillLines(paragraph)
+		}
+		if paragraph.text == "" {
+			return
+		}
+		p.full, p.page = append(p.full, p.page), nil
+	}
+}
+
+// fillLines fills the page without regard to punctuation, and returns the text that is left.
+func (p *paginator) fillLines(paragraph line) (rest string) {
+	for rest = paragraph.text; rest != "" && len(p.page) < p.h; {
+		n := canvas.Fitting(rest, p.w-paragraph.x)
+		paragraph.text, rest = rest[:n], strings.TrimLeft(rest[n:], " ")
+		p.page = append(p.page, paragraph)
+	}
+	return rest
+}
