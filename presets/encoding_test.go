@@ -27,6 +27,7 @@ var derivedFields = map[string]string{
 	"lwt.coordinator.now":                        "set only during a step",
 	"paxos.proposer.source":                      "for display only",
 	"pmmc.replica.firstSlots":                    "an index of the decisions",
+	"quorum.replica.ops[].value":                 "for display only",
 	"quorum.replica.disk.lastKey":                "only speeds up the invariants",
 	"quorum.replica.disk.previous":               "only speeds up the invariants",
 	"quorum.replica.store.lastKey":               "only speeds up the invariants",

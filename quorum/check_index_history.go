@@ -51,6 +51,11 @@ type ackedPut struct {
 
 func (p *ackedPut) value() string { return p.Args[1] }
 
+// isIn reports whether the put is one of the siblings of o.
+func (p *ackedPut) isIn(o version.Object) bool {
+	return slices.ContainsFunc(o.Siblings, writeRecord{dot: p.dot, value: p.value()}.mayHaveCreated)
+}
+
 // String returns "c1's put(lunch, soup)".
 func (p *ackedPut) String() string {
 	return string(p.Client) + "'s put(" + p.Args[0] + ", " + p.value() + ")"

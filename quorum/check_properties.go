@@ -78,7 +78,7 @@ func (o *observer) checkNoStaleRead(h engine.History) engine.Verdict {
 	found := version.ParseObject(o.Scheme, read.Detail)
 	switch p := o.firstMissedPut(h, k, found); {
 	case p != nil && p.HappensBefore(read):
-		return engine.Breaks(fmt.Sprintf("%s reads %s, although %s had finished. No replica that answered the get had %s or a newer version",
+		return staleRead{read, p.Op}.breaks(fmt.Sprintf("%s reads %s, although %s had finished. The merged replies have neither %s nor a newer version",
 			read.Client, listWords(found.Live()), p, p.value()))
 	case found.Empty():
 		return engine.Verdict{}
@@ -92,8 +92,11 @@ func (o *observer) firstMissedPut(h engine.History, k *keyHistory, found version
 	if found.Empty() {
 		return firstPut(k.newest, func(p *ackedPut) bool { return !k.deletedSince(h, p.Op) })
 	}
+	isMissed := func(p *ackedPut) bool { // a truncated vector may not cover its own siblings
+		return !o.Sees(found, p.dot) && !(o.truncate > 0 && p.isIn(found))
+	}
 	for _, puts := range k.highest.All() {
-		missed = earlierPut(missed, firstPut(puts, func(p *ackedPut) bool { return !o.Sees(found, p.dot) }))
+		missed = earlierPut(missed, firstPut(puts, isMissed))
 	}
 	for _, p := range k.reused { // vectors say nothing about these, so real time decides
 		mayFollow := func(x version.Sibling) bool {
@@ -164,8 +167,8 @@ func (s *settings) describeDivergence(w *engine.World, replicas []engine.NodeID,
 	first := w.Node(replicas[0]).(replica).ownObject(key)
 	for _, id := range replicas[1:] {
 		if o := w.Node(id).(replica).ownObject(key); !o.Equal(first) {
-			return fmt.Sprintf("%s and %s have seen the same writes of %s, but %s holds %s and %s holds %s",
-				replicas[0], id, key, replicas[0], s.formatObject(w, key, first), id, s.formatObject(w, key, o))
+			return fmt.Sprintf("%s holds %s and %s holds %s, although the versions that each has received cover every write of %s",
+				replicas[0], s.formatObject(w, key, first), id, s.formatObject(w, key, o), key)
 		}
 	}
 	return ""
@@ -212,7 +215,7 @@ func (o *observer) checkNoResurrect(h engine.History) (verdict engine.Verdict) {
 			// A put may follow the delete whatever its version says. Only a context shows what a delete had seen.
 			putLater := puts.count == 1 && (op.HappensBefore(puts.last) || o.Scheme == version.LastWriter && o.mayTakeEffectLater(puts.last))
 			if x.Value != version.Deleted && !putLater && o.deleteCovers(found, x, op.Detail) {
-				return engine.Breaks(fmt.Sprintf("%s reads %s, although %s's delete(%s) had removed it. The delete was acknowledged before the get began",
+				return staleRead{read, op}.breaks(fmt.Sprintf("%s reads %s, although %s's delete(%s) had removed it. The delete was acknowledged before the get began",
 					read.Client, x.Value, op.Client, read.Args[0]))
 			}
 		}

@@ -33,7 +33,7 @@ func (o *observer) checkDurable(w *engine.World, key string) (verdict engine.Ver
 	}
 	k := o.historyOf(w, key)
 	if p := firstPut(k.newest, func(p *ackedPut) bool { return !o.writeSurvives(w, p.Op) }); p != nil {
-		return engine.Breaks(fmt.Sprintf("%s was acknowledged, but no disk holds it or a later value", p))
+		return engine.Breaks(fmt.Sprintf("%s was acknowledged, but no disk holds it or a later value%s", p, onItsWay(string(awaitingCopy(w, p)))))
 	}
 	if len(k.acked) > 0 {
 		verdict = engine.Holds()
@@ -45,8 +45,12 @@ func (o *observer) checkDurable(w *engine.World, key string) (verdict engine.Ver
 func (s *settings) someDiskHolds(w *engine.World, key string, match func(version.Sibling) bool) bool {
 	for _, id := range s.shape.Nodes {
 		r := w.Node(id).(replica)
-		for _, e := range r.store.ofKey(key) {
-			if r.isOnDisk(e) && slices.ContainsFunc(e.object.Siblings, match) {
+		disk := r.disk
+		if s.persistBeforeAck {
+			disk = r.store
+		}
+		for _, e := range disk.ofKey(key) {
+			if slices.ContainsFunc(e.object.Siblings, match) {
 				return true
 			}
 		}
@@ -174,15 +178,43 @@ func (o *observer) checkNoSilentLoss(w *engine.World, key string) (verdict engin
 		return verdict
 	}
 	k := o.historyOf(w, key)
-	for p := range o.putsToKeep(w, key, k) {
-		if !o.anyNodeHolds(w, p) {
-			return engine.Breaks(fmt.Sprintf("%s was acknowledged, but no node holds it. No client that had seen %s replaced it", p, p.value()))
-		}
+	if lost := o.lostPuts(w, key, k); lost != nil {
+		p := lost[0]
+		return engine.Breaks(fmt.Sprintf("%s was acknowledged, but no node holds it%s. No client that had seen %s replaced it",
+			p, onItsWay(string(awaitingCopy(w, p))), p.value()))
 	}
 	if len(k.acked) > 0 {
 		verdict = engine.Holds()
 	}
 	return verdict
+}
+
+// lostPuts returns the puts to keep that no node holds.
+func (o *observer) lostPuts(w *engine.World, key string, k *keyHistory) (lost []*ackedPut) {
+	for p := range o.putsToKeep(w, key, k) {
+		if !o.anyNodeHolds(w, p) {
+			lost = append(lost, p)
+		}
+	}
+	return lost
+}
+
+// awaitingCopy returns a node to which a copy of a put is in flight, or "".
+func awaitingCopy(w *engine.World, p *ackedPut) engine.NodeID {
+	for _, m := range w.Flight() {
+		if slices.ContainsFunc(entriesToStore(m.Body), func(e entry) bool { return e.key == p.Args[0] && p.isIn(e.object) }) {
+			return m.To
+		}
+	}
+	return ""
+}
+
+// onItsWay returns the clause about a copy in flight to a node, or "" without a node.
+func onItsWay(node string) string {
+	if node == "" {
+		return ""
+	}
+	return "; a copy is on its way to " + node
 }
 
 // putsToKeep yields the acknowledged puts of a key that nobody has replaced, some of them twice. To
@@ -211,8 +243,6 @@ func (o *observer) putsToKeep(w *engine.World, key string, k *keyHistory) iter.S
 // anyNodeHolds reports whether some node stores the value of put, as a replica or as a hint.
 func (s *settings) anyNodeHolds(w *engine.World, put *ackedPut) bool {
 	return slices.ContainsFunc(s.shape.Nodes, func(id engine.NodeID) bool {
-		return slices.ContainsFunc(w.Node(id).(replica).store.ofKey(put.Args[0]), func(e entry) bool {
-			return slices.ContainsFunc(e.object.Siblings, writeRecord{dot: put.dot, value: put.value()}.mayHaveCreated)
-		})
+		return slices.ContainsFunc(w.Node(id).(replica).store.ofKey(put.Args[0]), func(e entry) bool { return put.isIn(e.object) })
 	})
 }

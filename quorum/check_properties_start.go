@@ -57,7 +57,7 @@ func (o *observer) checkReadsStartValues(h engine.History, read *engine.Op, k *k
 		case slices.ContainsFunc(writes, isFound) || found.Empty() && f.Value == version.Nothing:
 			verdict = engine.Holds()
 		case len(writes) > 0:
-			return engine.Breaks(fmt.Sprintf("%s reads %s, although %s %s was acknowledged before the start. No replica that answered the get had that version or a newer one",
+			return engine.Breaks(fmt.Sprintf("%s reads %s, although %s %s was acknowledged before the start. The merged replies have neither that version nor a newer one",
 				read.Client, listWords(found.Live()), key, f.Value))
 		}
 	}

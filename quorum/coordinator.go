@@ -109,38 +109,33 @@ func (r replica) whyProgress(rule string, op *operation, from engine.NodeID, fx 
 
 // whyCounted explains a rule with the given requirement and response count.
 func (r replica) whyCounted(rule string, op *operation, from engine.NodeID, x requirement, received int, fx *engine.Effects) {
-	if fx.Explaining() {
-		whose := string(from) + "'s"
-		if from == r.id || from == "" { // the coordinator stored a hint itself
-			whose = "its own"
-		}
-		fx.Why(rule, whose, strconv.Itoa(received), strconv.Itoa(x.count), op.key, op.responses.sentenceList(),
-			valueList(op.responses.merged(r.Scheme)), op.id, formatSilent(op), x.name, string(op.client()), r.writtenValue(op),
-			r.describeCounted(op.responses), r.overlapRemark(op), waitingClause(op), op.responses.describeMerge())
+	if !fx.Explaining() {
+		return
 	}
+	whose := string(from) + "'s"
+	if from == r.id || from == "" { // the coordinator stored a hint itself
+		whose = "its own"
+	}
+	verb, mark := "put", "put "+op.value
+	if op.value == version.Deleted {
+		verb, mark = "delete", "delete"
+	}
+	fx.Why(rule, whose, strconv.Itoa(received), strconv.Itoa(x.count), op.key, op.responses.sentenceList(),
+		valueList(op.responses.merged(r.Scheme)), op.id, formatSilent(op), x.name, string(op.client()), nameWrite(op.value),
+		r.describeCounted(op.responses), r.overlapRemark(op), waitingClause(op), op.responses.describeMerge(),
+		r.countedResponses(op).sentenceList(), verb, mark)
 }
 
-// writtenValue returns the value that op writes, without the siblings that its object also has.
-func (r replica) writtenValue(op *operation) string {
-	for _, s := range op.object.Siblings {
-		if s.Dot == (version.Dot{Node: r.id, Count: op.object.Clock.At(r.id)}) {
-			return valueList(version.Object{Siblings: []version.Sibling{s}})
-		}
-	}
-	return valueList(op.object)
-}
-
-// markQuorum shows the responders of op as its write or read quorum. A read is compared with a write
+// markQuorum shows the counted responders of op as its write or read quorum. A read is compared with a write
 // that it found, or whose quorum it missed altogether; with any other it was concurrent.
 func (r replica) markQuorum(op *operation, fx *engine.Effects) {
 	if !fx.Explaining() {
 		return
 	}
-	q := engine.Quorum{Name: "write", Key: op.key, Value: r.writtenValue(op), Tint: engine.Tint{By: op.client()}}
-	for _, x := range op.responses {
-		if !slices.Contains(q.Nodes, x.from) {
-			q.Nodes = append(q.Nodes, x.from)
-		}
+	formed := &formedQuorum{operation: *op, counted: r.countedResponses(op), epoch: r.view.epoch}
+	q := engine.Quorum{Name: "write", Key: op.key, Value: op.value, Nodes: nodesOf(formed.counted.seats()), Tint: engine.Tint{By: op.client()}, Evidence: formed}
+	if op.value == version.Deleted && r.tombstones {
+		q.Value = "a tombstone"
 	}
 	if !op.write {
 		found, readers := valueNames(op.object), q.Nodes

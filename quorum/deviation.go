@@ -61,22 +61,17 @@ func (r replica) deviateOnPut(in engine.Input, m put, fx *engine.Effects) replic
 	default:
 		fx.Why("deviate-keep-both", stored, arrived)
 	}
+	next := deviatingObject(in.Deviation, held, m.object)
+	if fx.Explaining() {
+		fx.Because(merge{m.key, held, m.object, next, byDeviation})
+	}
 	if m.seat == "" {
 		fx.Fact("took", m.key, m.object.String())
 	}
-	if next := deviatingObject(in.Deviation, held, m.object); !next.Equal(held) {
+	if !next.Equal(held) {
 		r = r.writeEntry(entry{key: m.key, seat: m.seat, since: in.Now, object: next}, fx)
 	}
 	return r.acknowledgePut(in.From, m, fx)
-}
-
-// recordDeviation remembers the comparison of a step in which a replica broke its rules.
-func (h *storeHistory) recordDeviation(s *engine.Step, earlier *comparison) {
-	if s.Choice.Deviation == "" || h.compared == earlier {
-		return
-	}
-	h.deviated = h.compared
-	h.deviations++
 }
 
 // victim returns the version that a replica has dropped, or nil if it has kept both.

@@ -104,7 +104,11 @@ func (r replica) storeTimeoutHints(op *operation, silent []ring.Seat, now int64,
 }
 
 func (r replica) storeHint(op *operation, s ring.Seat, now int64, fx *engine.Effects) replica {
+	held := r.store.lookup(op.key, s.Name)
 	r = r.storeVersion(entry{key: op.key, seat: s.Name, since: now, object: op.object}, false, fx)
+	if kept := r.store.lookup(op.key, s.Name); fx.Explaining() && !kept.Equal(held) {
+		fx.Because(storedHint{op.id, s.For, kept})
+	}
 	op.responses = op.responses.addOnce(response{from: r.id, seat: s.Name, durable: true})
 	return r
 }

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"slices"
 	"strconv"
-	"strings"
 
 	"synod/engine"
 	"synod/internal/prose"
@@ -68,23 +67,25 @@ func (r replica) join(id string, fx *engine.Effects) replica {
 // onPull sends a joining node the keys that it will replicate.
 func (r replica) onPull(from engine.NodeID, m pull, fx *engine.Effects) replica {
 	next := r.view.with(from)
-	var moved []string
+	var moved []entry
 	for _, e := range r.store.list() {
+		if e.object.Empty() { // its text has no vector
+			e.object = version.Object{}
+		}
 		if e.seat == "" && r.isReplica(from, e.key, next) {
-			moved = append(moved, e.key+" "+e.object.String())
+			moved = append(moved, entry{key: e.key, object: e.object})
 		}
 	}
 	fx.Why("give", string(from), strconv.Itoa(len(moved)), prose.Count(len(moved), "key", "keys"))
-	fx.Send(from, pulled{m.id, strings.Join(moved, "; ")})
+	fx.Send(from, pulled{m.id, moved})
 	return r
 }
 
 // onPulled stores the keys from one member. The last reply completes the join.
 func (r replica) onPulled(from engine.NodeID, m pulled, now int64, fx *engine.Effects) replica {
-	for part := range strings.SplitSeq(m.entries, "; ") {
-		if key, text, _ := strings.Cut(part, " "); key != "" {
-			r = r.storeVersion(entry{key: key, since: now, object: version.ParseObject(r.Scheme, text)}, true, fx)
-		}
+	for _, e := range m.entries {
+		e.since = now
+		r = r.storeVersion(e, true, fx)
 	}
 	return r.finishTransfer(string(from), fx)
 }

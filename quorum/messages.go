@@ -1,6 +1,10 @@
 package quorum
 
-import "synod/quorum/version"
+import (
+	"synod/engine"
+	"synod/internal/prose"
+	"synod/quorum/version"
+)
 
 // Messages that serve a client request use the request's ID, such as c1.2, as their Key. Replies
 // are matched to operations by it.
@@ -230,12 +234,17 @@ func (pull) Kind() string  { return "pull" }
 func (m pull) Key() string { return m.id }
 func (pull) Text() string  { return "" }
 
-// pulled answers pull with "KEY OBJECT" entries separated by semicolons.
-type pulled struct{ id, entries string }
+// pulled answers pull with keys and their objects.
+type pulled struct {
+	id      string
+	entries []entry
+}
 
-func (pulled) Kind() string   { return "pulled" }
-func (m pulled) Key() string  { return m.id }
-func (m pulled) Text() string { return m.entries }
+func (pulled) Kind() string  { return "pulled" }
+func (m pulled) Key() string { return m.id }
+func (m pulled) Text() string {
+	return prose.JoinFunc(m.entries, "; ", func(e entry) string { return e.key + " " + e.object.String() })
+}
 
 // ringUpdate announces a view of the ring.
 type ringUpdate struct{ view view }
@@ -243,3 +252,20 @@ type ringUpdate struct{ view view }
 func (ringUpdate) Kind() string   { return "ring" }
 func (m ringUpdate) Key() string  { return "" }
 func (m ringUpdate) Text() string { return m.view.format() }
+
+// entriesToStore returns the versions that a message asks its receiver to store.
+func entriesToStore(body engine.Body) []entry {
+	switch m := body.(type) {
+	case put:
+		return []entry{{key: m.key, object: m.object}}
+	case repairPut:
+		return []entry{{key: m.key, object: m.object}}
+	case handoff:
+		return []entry{{key: m.key, object: m.object}}
+	case swap:
+		return []entry{{key: m.key, object: m.object}}
+	case pulled:
+		return m.entries
+	}
+	return nil
+}

@@ -33,6 +33,7 @@ type operation struct {
 	asked     int            // how many of the seats have been asked
 	responses responses      // acks of a put or replies to a get; while repairing, the replicas that have the result
 	object    version.Object // the object that a put writes, or the result of a get once it is known
+	value     string         // what the client of a write has sent; only for narration
 }
 
 // seatOf returns the seat that a response came from.

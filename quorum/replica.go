@@ -136,23 +136,22 @@ func (r replica) whyStored(e entry, held, next version.Object, fx *engine.Effect
 		shortValue(held), shortValue(next), valueList(e.object), valueList(next), spaceList(slices.Concat(ahead, behind)),
 	}
 	fx.Why(rule, args...)
+	basis := r.mergeBasis(held, e.object)
+	fx.Because(merge{e.key, held, e.object, next, basis})
 	r.whySharedVector(e.key, held, next, fx)
 	switch {
 	case rule == "replica-has-it" && len(behind) > 0 && !held.Has(e.object):
 		fx.Why("replica-older", args...)
 	case rule == "replica-newer" && next.Has(held) && len(next.Siblings) > len(held.Siblings):
 		fx.Why("replica-adds-sibling", args...)
-	case r.Scheme == version.LastWriter && r.compareVersions && came == had && !held.Equal(e.object) && held.Tombstone() == e.object.Tombstone():
+	case basis == byCoordinator:
 		fx.Why("name-wins-tie", came, string(next.Siblings[0].Dot.Node), next.String())
 	}
 }
 
 // whyTie explains the merge of a tombstone and a value that have the same timestamp.
 func (s *settings) whyTie(a, b version.Object, fx *engine.Effects) {
-	if !fx.Explaining() || s.Scheme != version.LastWriter || a.Empty() || b.Empty() {
-		return
-	}
-	if a.Stamp() != b.Stamp() || a.Tombstone() == b.Tombstone() {
+	if !fx.Explaining() || s.Scheme != version.LastWriter || s.timestampBasis(a, b) != byTombstone {
 		return
 	}
 	if a.Tombstone() {

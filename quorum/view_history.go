@@ -27,12 +27,32 @@ type storeHistory struct {
 // requestRecord is a put, a delete or a get.
 type requestRecord struct {
 	op          *engine.Op // as of the last step
+	past        []string   // the IDs of the kept requests that its client had made or seen the version of, and their pasts
 	coordinator engine.NodeID
-	writtenAt   int            // the step that created its version; 0 for a get
-	object      version.Object // what a put has written, or what a get has found
-	quorum      []engine.NodeID
-	parts       []part // by node
-	missed      string // for a stale get, the ID of the finished put that it has missed
+	isAnswered  bool            // the coordinator has sent its answer
+	isOrphaned  bool            // the coordinator crashed before that
+	version     *writtenVersion // the one that it has created, or nil
+	sentClock   version.Vector  // the vector with which that was sent to the replicas, or nil
+	writtenAt   int             // the step that created it
+	object      version.Object  // in the answer to the client
+	quorum      *formedQuorum   // nil until it has one
+	parts       []part          // by node
+	messages    []transmission
+	missed      *engine.Op  // for a stale get, the finished write that it has missed
+	droppedBy   *comparison // the last one that dropped its version, unless a crash has lost a copy since
+}
+
+// members returns the nodes of the request's quorum.
+func (r *requestRecord) members() []engine.NodeID {
+	if r.quorum == nil {
+		return nil
+	}
+	return nodesOf(r.quorum.counted.seats())
+}
+
+// counts reports whether a node is in the request's quorum.
+func (r *requestRecord) counts(id engine.NodeID) bool {
+	return r.quorum != nil && r.quorum.counted.hasNode(id)
 }
 
 func (r *requestRecord) key() string { return r.op.Args[0] }
@@ -43,7 +63,9 @@ type part struct {
 	step      int
 	object    version.Object // what it held after a put, or what it replied to a get
 	standsFor engine.NodeID  // the replica for which it is a fallback or keeps a hint, or ""
-	later     string         // what happened to its copy afterwards, such as "forgotten"; may be empty
+	later     string         // what happened to its copy afterwards, such as forgottenLater; may be empty
+	isHeard   bool           // a response from it has reached the coordinator
+	isLate    bool           // the first one did so when the coordinator was no longer waiting
 }
 
 // stage is how far a request to a node has come.
@@ -52,25 +74,15 @@ type stage uint8
 const (
 	notAsked stage = iota
 	asked
-	requestLost
-	nodeWasDown
 	served
 )
 
 // What can happen to a node's copy after its part in a request.
 const (
-	forgottenLater = "forgotten"
-	repairedLater  = "repaired"
+	forgottenLater = "then forgotten"
+	repairedLater  = "then repaired"
 	handedOffLater = "handed off"
 )
-
-// comparison is a replica's decision between a version that it held and one that arrived.
-type comparison struct {
-	by            engine.NodeID
-	held, arrived *writtenVersion
-	keepsHeld     bool
-	keepsArrived  bool
-}
 
 // maxRequests is the number of requests that a history keeps.
 const maxRequests = 32
@@ -100,13 +112,11 @@ func (h *storeHistory) After(s *engine.Step, next *engine.World) chartObserver {
 	after := *h
 	after.requests, after.step = slices.Clone(h.requests), next.Steps()
 	after.recordCalls(s, next)
-	for _, m := range slices.Concat(s.Local, s.Sent) {
-		after.recordSend(m)
-	}
+	after.recordVersions(s, next)
+	after.recordMerges(s, next)
 	switch s.Choice.Verb {
 	case engine.DeliverMsg:
 		after.recordDelivery(s.Taken, s.From, next)
-		after.recordDeviation(s, h.compared)
 	case engine.DropMsg:
 		after.recordDrop(s.Taken, s.From)
 	case engine.CrashHost, engine.Assume:
@@ -115,7 +125,11 @@ func (h *storeHistory) After(s *engine.Step, next *engine.World) chartObserver {
 	for _, m := range s.Local {
 		after.recordDelivery(m, s.From, next)
 	}
-	after.recordFacts(s, next)
+	for _, m := range s.Sent {
+		after.recordSend(m)
+	}
+	after.recordHints(s)
+	after.recordQuorums(s)
 	return &after
 }
 
@@ -131,7 +145,7 @@ func (h *storeHistory) recordCalls(s *engine.Step, next *engine.World) {
 		case known != nil:
 			h.edit(op.ID).op = op
 		case op.Outcome == engine.Pending && s.Choice.Verb == engine.CallOp && s.Choice.From == op.Client:
-			h.requests = append(h.requests, &requestRecord{op: op, parts: make([]part, len(h.shape.Nodes))})
+			h.requests = append(h.requests, &requestRecord{op: op, past: h.pastOf(next, op), parts: make([]part, len(h.shape.Nodes))})
 			h.key, h.current = op.Args[0], op.ID
 		}
 	}
@@ -141,60 +155,107 @@ func (h *storeHistory) recordCalls(s *engine.Step, next *engine.World) {
 	if !s.Returned() {
 		return
 	}
-	if read, missed := h.checks.findStaleRead(next.History()); missed != nil && h.find(read.ID) != nil {
-		h.edit(read.ID).missed = missed.ID
+	for _, verdict := range []engine.Verdict{h.checks.checkNoResurrect(next.History()), h.checks.checkNoStaleRead(next.History())} {
+		if x, isStale := verdict.Evidence.(staleRead); isStale && h.find(x.read.ID) != nil {
+			h.edit(x.read.ID).missed = x.missed
+		}
 	}
 }
 
-// findStaleRead returns the get that has just returned, and the finished put that it has missed, if any.
-func (o *observer) findStaleRead(h engine.History) (read *engine.Op, missed *ackedPut) {
-	if o.checkNoStaleRead(h).State != engine.Broken {
-		return nil, nil
+// pastOf returns the causal past of a request that is being called; see requestRecord.past.
+func (h *storeHistory) pastOf(w *engine.World, op *engine.Op) (past []string) {
+	known := map[string]bool{}
+	for _, r := range h.requests {
+		if r.op.Client != op.Client || r.key() != op.Args[0] {
+			continue
+		}
+		known[r.op.ID] = true
+		for _, v := range versionsIn(h.lineageOf(w, r.key()), r.object) {
+			known[v.op] = known[v.op] || r.op.Outcome == engine.OK
+		}
 	}
-	read, k := o.lastGet(h)
-	return read, o.firstMissedPut(h, k, version.ParseObject(o.Scheme, read.Detail))
+	for _, r := range slices.Backward(h.requests) {
+		if !known[r.op.ID] {
+			continue
+		}
+		past = append(past, r.op.ID)
+		for _, id := range r.past {
+			known[id] = true
+		}
+	}
+	return past
 }
 
-// isReplicaRequest reports whether m asks a replica to take part in a request.
-func isReplicaRequest(m *engine.Message) bool {
-	switch m.Body.(type) {
-	case put, remove, get, getDigest:
-		return true
+// sight is whether the writer of one version had seen another.
+type sight uint8
+
+const (
+	unrecorded sight = iota // one of them is from the start state, or too old
+	seen
+	unseen
+)
+
+// sightOf returns whether other is in the causal past of v, according to the replies that clients received.
+func (h *storeHistory) sightOf(v, other *writtenVersion) sight {
+	switch r := h.find(v.op); {
+	case r == nil || h.find(other.op) == nil:
+		return unrecorded
+	case slices.Contains(r.past, other.op):
+		return seen
 	}
-	return false
+	return unseen
 }
 
 func (h *storeHistory) recordSend(m *engine.Message) {
-	r := h.find(m.Key)
-	if r == nil {
+	if h.find(m.Key) == nil {
 		return
 	}
+	r := h.edit(m.Key)
+	r.track(m)
+	r.isAnswered = r.isAnswered || m.To == r.op.Client
 	switch body := m.Body.(type) {
 	case clientPut, clientGet:
-		h.edit(m.Key).coordinator = m.To
-	case put:
-		h.edit(m.Key).object = body.object
+		r.coordinator = m.To
+	case putOK:
+		r.object = body.object
 	case getOK:
-		h.edit(m.Key).object = body.object
+		r.object = body.object
+	case put:
+		r.sentClock = body.object.Clock
 	}
-	if isReplicaRequest(m) {
+	if l, _, _ := classifyMessage(m); l == askLeg {
 		h.advance(m.Key, m.To, part{stage: asked})
 	}
 }
 
 func (h *storeHistory) recordDrop(m *engine.Message, before *engine.World) {
-	if !isReplicaRequest(m) {
+	if h.find(m.Key) == nil {
 		return
 	}
-	loss := part{stage: requestLost, step: h.step}
-	if !before.Up(m.To) {
-		loss.stage = nodeWasDown
+	r := h.edit(m.Key)
+	t := r.track(m)
+	t.droppedAs = t.transitIn(before)
+	if l, id, _ := classifyMessage(m); l == askLeg && r.parts[h.index(id)].stage == asked {
+		r.parts[h.index(id)].step = h.step
 	}
-	h.advance(m.Key, m.To, loss)
+}
+
+// recordArrival marks a message of a request as delivered.
+func (h *storeHistory) recordArrival(m *engine.Message) {
+	if h.find(m.Key) == nil {
+		return
+	}
+	r := h.edit(m.Key)
+	r.track(m).isDelivered = true
+	if l, id, _ := classifyMessage(m); l == replyLeg && !r.parts[h.index(id)].isHeard {
+		p := &r.parts[h.index(id)]
+		p.isHeard, p.isLate = true, r.isAnswered || r.isOrphaned || r.quorum != nil
+	}
 }
 
 // recordDelivery adds a replica's reaction to a message.
 func (h *storeHistory) recordDelivery(m *engine.Message, before, after *engine.World) {
+	h.recordArrival(m)
 	r, isReplica := after.Node(m.To).(replica)
 	if !isReplica {
 		return
@@ -206,7 +267,6 @@ func (h *storeHistory) recordDelivery(m *engine.Message, before, after *engine.W
 	switch body := m.Body.(type) {
 	case put:
 		serve(r.store.lookup(body.key, body.seat), body.seat)
-		h.recordComparison(after, asBefore, entry{key: body.key, seat: body.seat, object: body.object})
 	case remove:
 		serve(version.Object{}, body.seat)
 	case get:
@@ -215,12 +275,8 @@ func (h *storeHistory) recordDelivery(m *engine.Message, before, after *engine.W
 		serve(asBefore.readObject(body.key, body.seat), body.seat)
 	case repairPut:
 		h.setLater(body.id, m.To, repairedLater)
-		h.recordComparison(after, asBefore, entry{key: body.key, seat: body.seat, object: body.object})
 	case handoff:
 		h.recordHandoff(m, body, after)
-		h.recordComparison(after, asBefore, entry{key: body.key, object: body.object})
-	case swap:
-		h.recordComparison(after, asBefore, entry{key: body.key, object: body.object})
 	}
 }
 
@@ -234,24 +290,26 @@ func (h *storeHistory) recordHandoff(m *engine.Message, body handoff, after *eng
 	}
 }
 
-// recordComparison notes how a replica, in its state before the step, has merged an entry into its store.
-// Of several siblings it picks a concurrent pair.
-func (h *storeHistory) recordComparison(after *engine.World, r replica, e entry) {
-	l := h.lineageOf(after, e.key)
-	held := versionsIn(l, r.store.lookup(e.key, e.seat))
-	arrived := slices.DeleteFunc(versionsIn(l, e.object), func(v *writtenVersion) bool { return slices.Contains(held, v) })
-	if len(held) == 0 || len(arrived) == 0 {
-		return
-	}
-	c := &comparison{by: r.id, held: held[len(held)-1], arrived: arrived[len(arrived)-1]}
-	for _, v := range held {
-		if areConcurrent(v, c.arrived) {
-			c.held = v
+// recordMerges adds the decisions that replicas have reported in a step.
+func (h *storeHistory) recordMerges(s *engine.Step, next *engine.World) {
+	for _, why := range s.Whys {
+		m, isMerge := why.Evidence.(merge)
+		if !isMerge {
+			continue
+		}
+		x := newComparison(h.lineageOf(next, m.key), why.Node, m)
+		if x == nil {
+			continue
+		}
+		h.compared, h.key = x, m.key
+		if v := x.victim(); v != nil && h.find(v.op) != nil {
+			h.edit(v.op).droppedBy = x
+		}
+		if m.basis == byDeviation {
+			h.deviated = x
+			h.deviations++
 		}
 	}
-	kept := versionsIn(l, after.Node(r.id).(replica).store.lookup(e.key, e.seat))
-	c.keepsHeld, c.keepsArrived = slices.Contains(kept, c.held), slices.Contains(kept, c.arrived)
-	h.compared, h.key = c, e.key
 }
 
 // versionsIn returns the versions that an object holds, oldest first.
@@ -269,13 +327,18 @@ func areConcurrent(a, b *writtenVersion) bool {
 	return a != b && !a.descendsFrom(b) && !b.descendsFrom(a)
 }
 
-// recordLosses marks the puts that a node had stored, and has lost in a crash.
+// recordLosses marks the puts that a node had stored, and has lost in a crash, and the requests that it
+// was coordinating.
 func (h *storeHistory) recordLosses(s *engine.Step, after *engine.World) {
 	for _, id := range h.shape.Nodes {
 		for _, r := range h.requests {
 			p := r.parts[h.index(id)]
 			if r.writtenAt > 0 && p.stage == served && h.stores(s.From, id, r) && !h.stores(after, id, r) {
 				h.setLater(r.op.ID, id, forgottenLater)
+				h.edit(r.op.ID).droppedBy = nil
+			}
+			if !r.isAnswered && !after.Up(id) && s.From.Node(id).(replica).findOp(r.op.ID) >= 0 {
+				h.edit(r.op.ID).isOrphaned = true
 			}
 		}
 	}
@@ -296,51 +359,40 @@ func (h *storeHistory) includes(w *engine.World, o version.Object, r *requestRec
 	return false
 }
 
-// recordFacts adds the versions that a step creates, its hints and its quorums.
-func (h *storeHistory) recordFacts(s *engine.Step, next *engine.World) {
+// recordVersions adds the version that a step creates.
+func (h *storeHistory) recordVersions(s *engine.Step, next *engine.World) {
 	for _, f := range s.Facts {
 		if f.Kind == "put" && h.find(parseWrite(f).op) != nil {
 			r := h.edit(parseWrite(f).op)
-			r.writtenAt, r.coordinator = h.step, f.Node
+			r.version, r.writtenAt, r.coordinator = h.lineageOf(next, f.Key).newest, h.step, f.Node
 		}
 	}
-	for _, f := range s.Facts {
-		if f.Kind == "hinted" {
-			h.recordHints(next, f.Node, f.Key)
-		}
-	}
+}
+
+// recordQuorums adds the quorums that coordinators have reported in a step, with the replies that they counted.
+func (h *storeHistory) recordQuorums(s *engine.Step) {
 	for _, q := range s.Quorums {
-		for _, r := range slices.Backward(h.requests) {
-			if h.isCountedBy(s, r, q) {
-				h.edit(r.op.ID).quorum = q.Nodes
-				break
+		formed, isNamed := q.Evidence.(*formedQuorum)
+		if !isNamed || h.find(formed.id) == nil {
+			continue
+		}
+		r := h.edit(formed.id)
+		r.quorum = formed
+		for _, x := range formed.counted.resolveDigests(formed.object) {
+			if !formed.write {
+				r.parts[h.index(x.from)].object = x.object
 			}
 		}
 	}
 }
 
-// recordHints adds the hints that a coordinator has stored for a key.
-func (h *storeHistory) recordHints(w *engine.World, id engine.NodeID, key string) {
-	for _, e := range w.Node(id).(replica).store.ofKey(key) {
-		for _, r := range h.requests {
-			if e.owner != "" && r.coordinator == id && r.key() == key && r.writtenAt > 0 && r.quorumIsOpen(h.step) && h.includes(w, e.object, r) {
-				h.advance(r.op.ID, id, part{stage: served, step: h.step, object: e.object, standsFor: e.owner})
-			}
+// recordHints adds the hints that a coordinator has stored in a step.
+func (h *storeHistory) recordHints(s *engine.Step) {
+	for _, why := range s.Whys {
+		if x, isHint := why.Evidence.(storedHint); isHint {
+			h.advance(x.request, why.Node, part{stage: served, step: h.step, object: x.object, standsFor: x.owner})
 		}
 	}
-}
-
-func (r *requestRecord) quorumIsOpen(step int) bool { return r.quorum == nil || r.writtenAt == step }
-
-// isCountedBy reports whether a quorum of a step is that of request r.
-func (h *storeHistory) isCountedBy(s *engine.Step, r *requestRecord, q engine.Quorum) bool {
-	if r.op.Client != q.Tint.By || r.key() != q.Key || q.Reads == isWriteOp(r.op) {
-		return false
-	}
-	if s.Taken != nil {
-		return s.Taken.Key == r.op.ID
-	}
-	return r.quorum == nil && s.From.Node(q.By).(replica).findOp(r.op.ID) >= 0 // a timeout has completed it with hints
 }
 
 // advance records a node's part in a request, unless that has come further before.
@@ -372,7 +424,7 @@ func (h *storeHistory) find(id string) *requestRecord {
 func (h *storeHistory) edit(id string) *requestRecord {
 	old := h.find(id)
 	r := *old
-	r.parts = slices.Clone(r.parts)
+	r.parts, r.messages = slices.Clone(r.parts), slices.Clone(r.messages)
 	h.requests[slices.Index(h.requests, old)] = &r
 	h.key, h.current = r.key(), id
 	return &r

@@ -1,14 +1,12 @@
 package quorum
 
 import (
-	"fmt"
 	"slices"
 	"strconv"
 	"strings"
 
 	"synod/engine"
 	"synod/internal/chart"
-	"synod/internal/prose"
 	"synod/quorum/version"
 )
 
@@ -19,6 +17,7 @@ type keyChart struct {
 	w       *engine.World
 	lineage lineage
 	ofKey   []*requestRecord
+	lost    []*ackedPut // according to NO-SILENT-LOSS
 }
 
 // maxColumns is the number of latest requests that the table of operations has.
@@ -32,10 +31,37 @@ func (h *storeHistory) Chart(w *engine.World, q chart.Query) *chart.Chart {
 			c.ofKey = append(c.ofKey, r)
 		}
 	}
-	if q.Name == versionsChart || q.Name == "" && c.isAboutVersions() {
-		return c.versions()
+	if c.lineage.newest != nil {
+		c.lost = h.checks.lostPuts(w, h.key, h.checks.historyOf(w, h.key))
 	}
-	return c.operations()
+	if q.Name == versionsChart || q.Name == "" && c.isAboutVersions() {
+		return c.withViolation(c.versions())
+	}
+	return c.withViolation(c.operations())
+}
+
+// withViolation makes the run's latest violation the verdict of a chart that draws none itself.
+func (c *keyChart) withViolation(out *chart.Chart) *chart.Chart {
+	if len(c.Violations) == 0 || !c.Observes() || out.IsViolation() {
+		return out
+	}
+	v := slices.MaxFunc(c.Violations, func(a, b chart.Violation) int { return a.Step - b.Step })
+	if v.Step != c.step { // its reason may no longer hold
+		v.Title += " at step " + strconv.Itoa(v.Step)
+	}
+	if out.Verdict != nil && out.Verdict[0][0].Tone != chart.Good {
+		out.Notes = slices.Insert(out.Notes, 0, out.Verdict)
+	}
+	out.Verdict = v.Verdict()
+	return out
+}
+
+// toneOf returns the colour of harm, which is a violation only if the run has violated one of the properties.
+func (c *keyChart) toneOf(properties ...string) chart.Tone {
+	if slices.ContainsFunc(c.Violations, func(v chart.Violation) bool { return slices.Contains(properties, v.ID) }) {
+		return chart.Bad
+	}
+	return chart.Lit
 }
 
 // isKnown reports whether the viewer has taken part in a request.
@@ -48,7 +74,7 @@ func (c *keyChart) isKnown(r *requestRecord) bool {
 // isAboutVersions reports whether the latest versions are in conflict, unless a stale read is more recent.
 func (c *keyChart) isAboutVersions() bool {
 	const recent = 4
-	if stale := c.staleRead(); stale != nil && stale == c.ofKey[len(c.ofKey)-1] || !c.Observes() {
+	if stale := c.staleGet(); stale != nil && stale == c.ofKey[len(c.ofKey)-1] || !c.Observes() {
 		return false
 	}
 	versions := c.latestVersions(recent)
@@ -57,7 +83,7 @@ func (c *keyChart) isAboutVersions() bool {
 			return true
 		}
 	}
-	return slices.Contains(c.Violated, "BOUNDED-SIBLINGS")
+	return c.toneOf("BOUNDED-SIBLINGS") == chart.Bad
 }
 
 // areRivals reports whether two concurrent versions are a conflict. With timestamps a put has no context,
@@ -65,16 +91,6 @@ func (c *keyChart) isAboutVersions() bool {
 func (c *keyChart) areRivals(older, newer *writtenVersion) bool {
 	a, b := c.find(older.op), c.find(newer.op)
 	return c.Scheme != version.LastWriter || a != nil && b != nil && !a.op.HappensBefore(b.op)
-}
-
-// staleRead returns the latest of the shown gets that was stale, or nil.
-func (c *keyChart) staleRead() *requestRecord {
-	for _, r := range slices.Backward(c.ofKey[max(0, len(c.ofKey)-maxColumns):]) {
-		if r.missed != "" && c.Observes() {
-			return r
-		}
-	}
-	return nil
 }
 
 // operations returns the table of the key's puts and gets.
@@ -95,7 +111,7 @@ func (c *keyChart) operations() *chart.Chart {
 		switch {
 		case r == read || r == write:
 			column.Rank = chart.Evidence
-		case r.op.ID == c.current:
+		case r.op.ID == c.current, r.version != nil && r.version.index == c.lineage.newest.index:
 			column.Rank = chart.Current
 		case i < len(c.ofKey)-maxColumns:
 			omitted++
@@ -111,7 +127,7 @@ func (c *keyChart) operations() *chart.Chart {
 		return out
 	}
 	for _, id := range overlap(write, read) {
-		if c.includes(c.w, read.parts[c.index(id)].object, write) {
+		if c.finds(read.parts[c.index(id)].object, write) {
 			t.Arrows = append(t.Arrows, chart.Arrow{Row: slices.Index(nodes, id), From: slices.Index(shown, write), To: slices.Index(shown, read), Tone: chart.Lit})
 		}
 	}
@@ -119,52 +135,10 @@ func (c *keyChart) operations() *chart.Chart {
 	if out.IsViolation() && read == c.ofKey[len(c.ofKey)-1] {
 		out.Evidence = staleEvidence(write, read)
 	}
+	if out.Verdict == nil && c.isLost(write.version) {
+		out.Verdict = c.describeLoss(write.version)
+	}
 	return out
-}
-
-// staleEvidence returns the quorums of a stale get and of the put that it has missed, and its client.
-func staleEvidence(write, read *requestRecord) (marks []chart.Mark) {
-	for i, members := range [][]engine.NodeID{write.quorum, read.quorum, overlap(write, read), {read.op.Client}} {
-		for _, id := range members {
-			marks = append(marks, chart.Mark{Node: string(id), Text: [...]string{"write quorum", "read quorum", "in both quorums", "stale read"}[i]})
-		}
-	}
-	return marks
-}
-
-// explainedRead returns a stale get, or else the latest one that has a quorum. It may be nil.
-func (c *keyChart) explainedRead() *requestRecord {
-	if stale := c.staleRead(); stale != nil {
-		return stale
-	}
-	for _, r := range slices.Backward(c.ofKey[max(0, len(c.ofKey)-maxColumns):]) {
-		if r.op.Name == "get" && r.quorum != nil {
-			return r
-		}
-	}
-	return nil
-}
-
-// writeBefore returns the put that a get has missed, or else the latest that had finished when it began.
-// Either may be nil.
-func (c *keyChart) writeBefore(read *requestRecord) *requestRecord {
-	if read == nil {
-		return nil
-	}
-	if read.missed != "" {
-		return c.find(read.missed)
-	}
-	for _, r := range slices.Backward(c.ofKey) {
-		if r.writtenAt > 0 && r.op.Outcome == engine.OK && r.op.HappensBefore(read.op) {
-			return r
-		}
-	}
-	return nil
-}
-
-// overlap returns the nodes that are in the quorums of both requests.
-func overlap(a, b *requestRecord) []engine.NodeID {
-	return slices.DeleteFunc(slices.Clone(a.quorum), func(id engine.NodeID) bool { return !slices.Contains(b.quorum, id) })
 }
 
 // involvedNodes returns the key's replicas, and the other nodes that have taken part in its requests.
@@ -197,7 +171,7 @@ func (c *keyChart) startColumn(nodes []engine.NodeID) (column chart.Column, exis
 	return column, exists && !c.dropped && len(c.ofKey) <= maxColumns
 }
 
-// head returns the client and its request, the coordinator or a concurrent write, and the outcome.
+// head returns the client and its request, then a fault, a concurrent write or the coordinator, and the outcome.
 func (c *keyChart) head(r *requestRecord, detail int) []chart.Text {
 	call := describeCall(r)
 	if r.op.Name != "put" {
@@ -219,10 +193,17 @@ func (c *keyChart) head(r *requestRecord, detail int) []chart.Text {
 		lines[2] = chart.Say(chart.Plain, "failed")
 	case r.op.Name != "get":
 		lines[2] = chart.Say(chart.Plain, "→ ok")
-	case r.missed != "" && c.Observes():
-		lines[2] = chart.Say(c.staleTone(), "→ "+strings.Join(strings.Fields(r.op.Value), ", ")+chart.Pick(detail, ": stale", ": stale", ""))
+	case r.missed != nil && c.Observes():
+		lines[2] = chart.Say(c.staleTone(r), "→ "+strings.Join(strings.Fields(r.op.Value), ", ")+chart.Pick(detail, ": stale", ": stale", ""))
 	default:
 		lines[2] = chart.Say(chart.Plain, "→ "+strings.Join(strings.Fields(r.op.Value), ", "))
+	}
+	faults := c.describeUndelivered(r, "", detail)
+	if r.isOrphaned && !c.hides(r.coordinator) {
+		faults = faults.And(chart.Plain, c.name(r.coordinator)+" crashed")
+	}
+	if len(faults) > 0 {
+		lines[1] = withRemarks(nil, faults)
 	}
 	return lines
 }
@@ -249,35 +230,15 @@ func (c *keyChart) writeDuring(read *requestRecord) *requestRecord {
 	return nil
 }
 
-// staleTone returns the colour of a stale read, which is a violation only if the run's properties say so.
-func (c *keyChart) staleTone() chart.Tone {
-	if slices.Contains(c.Violated, "NO-STALE-AFTER-ACK") {
-		return chart.Bad
-	}
-	return chart.Lit
-}
-
 // lane returns each node's part in a request, and its quorum. isExplained says that the notes are about it.
 func (c *keyChart) lane(r *requestRecord, nodes []engine.NodeID, detail int, isExplained bool) chart.Lane {
 	lane := chart.Lane{Rail: chart.Span{Owner: string(r.op.Client)}}
-	if isExplained && c.staleRead() != nil && c.staleTone() == chart.Bad {
+	if stale := c.staleGet(); isExplained && stale != nil && c.staleTone(stale) == chart.Bad {
 		lane.Rail = chart.Span{Tone: chart.Bad}
 	}
 	for _, id := range nodes {
-		p := r.parts[c.index(id)]
-		cell := chart.Cell{Step: p.step, Member: slices.Contains(r.quorum, id) && c.Viewer == ""}
-		switch {
-		case c.hides(id):
-			cell = chart.Cell{Text: chart.Say(chart.Faint, "?")}
-		case p.stage != served:
-			cell.Text = chart.Say(chart.Faint, c.describeUnserved(r, id, detail))
-		default:
-			cell.Text = c.describePart(r, p, detail, cell.Member, lane.Rail)
-		}
-		if stale := c.staleRead(); stale != nil && stale.missed == r.op.ID && p.stage == served && isAfter(p, stale.parts[c.index(id)]) {
-			cell.Text = chart.Say(chart.Faint, chart.Pick(detail, "after the get", "after the get", "too late"))
-		}
-		if write := c.writeBefore(r); isExplained && r.op.Name == "get" && cell.Member && write != nil && c.Observes() && slices.Contains(write.quorum, id) {
+		cell := c.cell(r, id, detail, lane.Rail)
+		if write := c.writeBefore(r); isExplained && r.op.Name == "get" && cell.Member && write != nil && c.Observes() && write.counts(id) {
 			cell.Text = cell.Text.And(chart.Lit, chart.Pick(detail, "in both", "in both", "in both", ""))
 		}
 		lane.Cells = append(lane.Cells, cell)
@@ -290,72 +251,77 @@ func (c *keyChart) lane(r *requestRecord, nodes []engine.NodeID, detail int, isE
 	return lane
 }
 
+// cell returns what a node stored or replied with, and what became of its messages. A member of the quorum
+// has its value on a chip of the given colour.
+func (c *keyChart) cell(r *requestRecord, id engine.NodeID, detail int, colour chart.Span) chart.Cell {
+	if c.hides(id) {
+		return chart.Cell{Text: chart.Say(chart.Faint, "?")}
+	}
+	p, undelivered := r.parts[c.index(id)], c.describeUndelivered(r, id, detail)
+	cell := chart.Cell{Step: p.step, Member: r.counts(id) && c.Viewer == ""}
+	if p.stage != served {
+		cell.Text = withRemarks(nil, undelivered)
+		if len(undelivered) == 0 && r.quorum != nil && !cell.Member && detail < 2 {
+			cell.Text = chart.Say(chart.Faint, "not asked")
+		} else if len(undelivered) == 0 {
+			cell.Text = chart.Say(chart.Faint, chart.Nothing)
+		}
+		return cell
+	}
+	value := chart.Span{Text: c.describePart(r, p, detail)}
+	switch stale := c.staleGet(); {
+	case cell.Member:
+		colour.Text, colour.Chip = value.Text, true
+		value = colour
+	case stale != nil && stale.missed.ID == r.op.ID && isAfter(p, stale.parts[c.index(id)]):
+		value = chart.Span{Text: chart.Pick(detail, "after the get", "after the get", "too late"), Tone: chart.Faint}
+	case r.op.Name == "get" && r.quorum != nil && c.Viewer == "":
+		value.Tone = chart.Faint
+	}
+	cell.Text = chart.Text{value}
+	if p.standsFor != "" {
+		cell.Text = cell.Text.And(chart.Plain, "for "+c.name(p.standsFor))
+	}
+	cell.Text = withRemarks(cell.Text, undelivered.With(c.remarkOn(r, id, detail)))
+	return cell
+}
+
+// remarkOn returns the most important other thing to say about a node that has served a request. It may be empty.
+func (c *keyChart) remarkOn(r *requestRecord, id engine.NodeID, detail int) chart.Span {
+	p, isGet := r.parts[c.index(id)], r.op.Name == "get"
+	remark := chart.Span{Tone: chart.Faint}
+	switch during := c.writeDuring(r); {
+	case p.later == forgottenLater:
+		return chart.Span{Text: chart.Pick(detail, p.later, p.later, "forgotten"), Tone: chart.Bad}
+	case p.later != "":
+		return chart.Span{Text: chart.Pick(detail, p.later, p.later, p.later, "")}
+	case during != nil && during.parts[c.index(id)].stage == served && isAfter(during.parts[c.index(id)], p):
+		remark.Text = chart.Pick(detail, "before the "+during.op.Name, "before the "+during.op.Name, "earlier")
+	case r.counts(id) || !p.isHeard || c.Viewer != "":
+	case p.isLate && r.quorum == nil:
+		remark.Text = chart.Pick(detail, "replied too late", "too late", "late")
+	case p.isLate && isGet:
+		remark.Text = chart.Pick(detail, "not awaited", "not awaited", "late")
+	case !p.isLate && r.quorum != nil:
+		remark.Text = "not counted"
+	}
+	return remark
+}
+
 // isAfter reports whether a node served one request after another.
 func isAfter(p, other part) bool { return other.stage == served && p.step > other.step }
 
-// describePart returns the version that a node stored or replied with. A member of the quorum has it on
-// a chip of the given colour.
-func (c *keyChart) describePart(r *requestRecord, p part, detail int, isMember bool, colour chart.Span) chart.Text {
-	value, remark := chart.Span{Text: c.describeObject(p.object, detail)}, ""
-	written := c.versionOf(r)
+// describePart returns the version that a node stored or replied with.
+func (c *keyChart) describePart(r *requestRecord, p part, detail int) string {
 	switch {
-	case r.op.Name == "get" && !isMember && r.quorum != nil && c.Viewer == "":
-		value.Tone, remark = chart.Faint, chart.Pick(detail, "not awaited", "too late", "late")
 	case r.op.Name == "get":
-	case written == nil || p.object.Empty():
-		value.Text = "removed"
-	case !slices.Contains(versionsIn(c.lineage, p.object), written):
-		value.Text = "keeps " + c.describeObject(p.object, chart.Details)
-	default:
-		value.Text = c.describeVersion(written, detail)
+		return c.describeObject(p.object, detail)
+	case r.op.Name == "delete" && p.object.Empty():
+		return "removed"
+	case !slices.ContainsFunc(versionsIn(c.lineage, p.object), func(v *writtenVersion) bool { return v.op == r.op.ID }):
+		return "keeps " + c.describeObject(p.object, chart.Details)
 	}
-	if isMember {
-		colour.Text, colour.Chip = value.Text, true
-		value = colour
-	}
-	text := chart.Text{value}
-	if p.standsFor != "" {
-		text = text.And(chart.Plain, "for "+c.name(p.standsFor))
-	}
-	switch {
-	case p.later == forgottenLater:
-		return text.And(chart.Bad, p.later)
-	case p.later != "":
-		return text.And(chart.Plain, chart.Pick(detail, p.later, p.later, p.later, ""))
-	}
-	return text.And(chart.Faint, remark)
-}
-
-// describeUnserved says why a node has no part in a request.
-func (c *keyChart) describeUnserved(r *requestRecord, id engine.NodeID, detail int) string {
-	isInFlight := slices.ContainsFunc(c.w.Flight(), func(e engine.Envelope) bool {
-		return e.To == id && e.Key == r.op.ID && isReplicaRequest(e.Message)
-	})
-	switch p := r.parts[c.index(id)]; {
-	case p.stage == notAsked && r.quorum != nil:
-		return chart.Pick(detail, "not asked", "not asked", chart.Nothing)
-	case p.stage == notAsked:
-		return chart.Nothing
-	case p.stage == nodeWasDown:
-		return "was down"
-	case !isInFlight:
-		return chart.Pick(detail, "message lost", "lost")
-	case !c.w.Up(id):
-		return "down"
-	case r.op.Name == "get" && r.quorum != nil:
-		return "not awaited"
-	}
-	return "in flight"
-}
-
-// versionOf returns the version that a request has written, or nil.
-func (c *keyChart) versionOf(r *requestRecord) *writtenVersion {
-	for _, v := range c.latestVersions(maxRequests) {
-		if v.op == r.op.ID {
-			return v
-		}
-	}
-	return nil
+	return c.describeVersion(r.version, detail)
 }
 
 // describeObject returns an object's one version, or the values of its siblings.
@@ -375,60 +341,6 @@ func (c *keyChart) describeVersion(v *writtenVersion, detail int) string {
 		return v.value + " t=" + strconv.Itoa(v.timestamp)
 	}
 	return v.value + " " + c.formatVector(v.vector(), v.starred, false)
-}
-
-// judgeRead says whether a get has found the put that had finished before it.
-func (c *keyChart) judgeRead(write, read *requestRecord) chart.Forms {
-	found, written := listWords(read.object.Live()), c.describeWrite(write)
-	switch {
-	case read.op.Outcome != engine.OK:
-		return nil
-	case read.missed != "":
-		return chart.Forms{
-			chart.Say(c.staleTone(), fmt.Sprintf("✗ Stale read: %s gets %s, although %s had finished.", c.name(read.op.Client), found, written)),
-			chart.Say(c.staleTone(), "✗ Stale read: "+found+"."),
-		}
-	case c.includes(c.w, read.object, write):
-		return chart.Forms{chart.Say(chart.Good, "✓ The get returns "+found+": it is not stale.")}
-	}
-	return nil
-}
-
-func (c *keyChart) describeWrite(r *requestRecord) string {
-	if r.op.Name == "delete" {
-		return "the delete"
-	}
-	return "the put of " + r.op.Args[1]
-}
-
-// explainRead says where the quorums of a put and a later get meet, or why they do not.
-func (c *keyChart) explainRead(write, read *requestRecord) []chart.Forms {
-	both, n := overlap(write, read), c.totalReplicas()
-	sum := fmt.Sprintf("%d + %d", len(write.quorum), len(read.quorum))
-	hasFallback := slices.ContainsFunc(slices.Concat(write.quorum, read.quorum), func(id engine.NodeID) bool {
-		return write.parts[c.index(id)].standsFor != "" || read.parts[c.index(id)].standsFor != ""
-	})
-	isLarge := len(write.quorum)+len(read.quorum) > n
-	var what, why string
-	switch {
-	case len(both) > 0:
-		what = prose.List(prose.FormatEach(both, c.name)) + prose.Plural(len(both), " is", " are") + " in both quorums"
-		if !slices.ContainsFunc(both, func(id engine.NodeID) bool { return c.includes(c.w, read.parts[c.index(id)].object, write) }) {
-			what += ", but did not reply with that write."
-			break
-		}
-		what += "."
-		if isLarge && !hasFallback {
-			why = fmt.Sprintf("%s > N = %d, so they must overlap.", sum, n)
-		}
-	case hasFallback:
-		what, why = "The two quorums share no node.", "A fallback node took part, and it is not one of the N replicas."
-	case !isLarge:
-		what, why = "The two quorums share no node.", fmt.Sprintf("Their sizes, %s, do not exceed N = %d.", sum, n)
-	default:
-		what = "The two quorums share no node."
-	}
-	return []chart.Forms{{chart.Say(chart.Strong, what).And(chart.Plain, why), chart.Say(chart.Strong, what)}}
 }
 
 func (c *keyChart) name(id engine.NodeID) string { return c.w.System().Protocol().NodeName(id) }

@@ -54,7 +54,7 @@ func (c *keyChart) describeNode(v *writtenVersion, shown []*writtenVersion) char
 	node := chart.Version{
 		Value:  chart.Span{Text: v.value, Owner: string(v.client), Tone: chart.Strong, Chip: true},
 		Writer: chart.Say(chart.Faint, "at the start"),
-		IsLive: !c.isReplaced(v), IsLit: v == newest || newest.descendsFrom(v),
+		IsLive: !c.isReplaced(v), IsLit: v == newest || c.replaces(newest, v),
 	}
 	for _, named := range []bool{true, false} {
 		vector := chart.Say(chart.Plain, c.formatVector(v.vector(), v.starred, named))
@@ -70,7 +70,7 @@ func (c *keyChart) describeNode(v *writtenVersion, shown []*writtenVersion) char
 		node.Step = r.writtenAt
 	}
 	for _, parent := range v.parents {
-		if i := slices.Index(shown, parent); i >= 0 {
+		if i := slices.Index(shown, parent); i >= 0 && c.replaces(v, parent) {
 			node.Parents = append(node.Parents, i)
 		}
 	}
@@ -78,6 +78,8 @@ func (c *keyChart) describeNode(v *writtenVersion, shown []*writtenVersion) char
 	switch {
 	case !c.Observes():
 		node.IsLive = true
+	case c.isLost(v) && awaitingCopy(c.w, c.lostPut(v)) != "":
+		node.Fate = chart.Say(c.lossTone(), "only in flight")
 	case c.isLost(v):
 		node.Value.Owner, node.Value.Tone = "", c.lossTone()
 		node.Value.Text, node.Fate = "✗ "+v.value, chart.Say(c.lossTone(), "lost")
@@ -87,7 +89,7 @@ func (c *keyChart) describeNode(v *writtenVersion, shown []*writtenVersion) char
 		node.Value.Chip, node.Fate = false, chart.Say(chart.Faint, "replaced")
 	case holders != "":
 		node.Fate = chart.Say(chart.Plain, "at "+holders)
-	case c.Scheme == version.LastWriter && v != newest:
+	case c.Scheme == version.LastWriter && c.describeDrop(c.find(v.op)) != "":
 		node.IsLive, node.Value.Chip, node.Fate = false, false, chart.Say(chart.Faint, "overwritten")
 	default:
 		node.Fate = chart.Say(chart.Faint, "on no node")
@@ -98,38 +100,44 @@ func (c *keyChart) describeNode(v *writtenVersion, shown []*writtenVersion) char
 	return node
 }
 
-// isReplaced reports whether a later writer had seen v.
+// replaces reports whether v was written over other. A context may also cover a version that its client
+// never saw, as when a counter is used twice.
+func (c *keyChart) replaces(v, other *writtenVersion) bool {
+	return v.descendsFrom(other) && c.sightOf(v, other) != unseen
+}
+
+// isReplaced reports whether a later version replaces v.
 func (c *keyChart) isReplaced(v *writtenVersion) bool {
-	for later := c.lineage.newest; later != v; later = later.previous {
-		if later.descendsFrom(v) {
+	for later := c.lineage.newest; later.index > v.index; later = later.previous {
+		if c.replaces(later, v) {
 			return true
 		}
 	}
 	return false
 }
 
-// isLost reports whether an acknowledged put is on no node, although no writer that had seen it replaced
-// it. With timestamps, a put that began after it had finished replaces it too.
-func (c *keyChart) isLost(v *writtenVersion) bool {
-	r := c.find(v.op)
-	if r == nil || r.op.Name != "put" || r.op.Outcome != engine.OK || c.isReplaced(v) || len(c.holders(v)) > 0 {
-		return false
+func (c *keyChart) isLost(v *writtenVersion) bool { return c.lostPut(v) != nil }
+
+// lostPut returns the put of v if NO-SILENT-LOSS finds it lost, or else nil. That property is off with
+// last-writer-wins, where a put that began after v had finished replaces it too.
+func (c *keyChart) lostPut(v *writtenVersion) *ackedPut {
+	if i := slices.IndexFunc(c.lost, func(p *ackedPut) bool { return p.ID == v.op }); i >= 0 {
+		return c.lost[i]
 	}
-	for later := c.lineage.newest; later != v; later = later.previous {
+	r := c.find(v.op)
+	if c.Scheme != version.LastWriter || r == nil || r.op.Name != "put" || r.op.Outcome != engine.OK || c.isReplaced(v) || len(c.holders(v)) > 0 {
+		return nil
+	}
+	for later := c.lineage.newest; later.index > v.index; later = later.previous {
 		if !c.areRivals(v, later) {
-			return false
+			return nil
 		}
 	}
-	return true
+	return &ackedPut{Op: r.op, dot: version.ParseDot(r.op.Detail)}
 }
 
-// lossTone returns the colour of a lost write, which is a violation only if the run's properties say so.
-func (c *keyChart) lossTone() chart.Tone {
-	if slices.Contains(c.Violated, "NO-SILENT-LOSS") || slices.Contains(c.Violated, "ACK-DURABLE") {
-		return chart.Bad
-	}
-	return chart.Lit
-}
+// lossTone returns the colour of a lost write.
+func (c *keyChart) lossTone() chart.Tone { return c.toneOf("NO-SILENT-LOSS", "ACK-DURABLE") }
 
 // holders returns the nodes that store a version.
 func (c *keyChart) holders(v *writtenVersion) []engine.NodeID {
@@ -163,114 +171,36 @@ func formatCounter(v version.Vector, starred []engine.NodeID, id engine.NodeID) 
 	return strconv.Itoa(v.At(id))
 }
 
-// describeComparison returns the counters or the timestamps of two versions, and what the replica did.
-func (c *keyChart) describeComparison(x *comparison) *chart.Comparison {
-	a, b := x.held, x.arrived
-	value := func(v *writtenVersion) chart.Text {
-		return chart.Text{{Text: c.label(v), Owner: string(v.client), Tone: chart.Strong}}
-	}
-	out := &chart.Comparison{Title: chart.Say(chart.Strong, c.name(x.by)+" compares")}
-	out.Rows = [][]chart.Text{{chart.Say(chart.Faint, "counter"), value(a), nil, value(b)}}
-	if c.Scheme == version.LastWriter {
-		out.Rows[0][0] = nil
-		out.Rows = append(out.Rows, compareRow(chart.Span{Text: "timestamp"}, strconv.Itoa(a.timestamp), strconv.Itoa(b.timestamp), cmp.Compare(a.timestamp, b.timestamp)))
-	}
-	for _, id := range c.writers {
-		if order := cmp.Compare(a.vector().At(id), b.vector().At(id)); c.Scheme != version.LastWriter {
-			out.Rows = append(out.Rows, compareRow(chart.Span{Text: c.name(id), Owner: string(id)}, formatCounter(a.vector(), a.starred, id), formatCounter(b.vector(), b.starred, id), order))
-		}
-	}
-	relation, decision := c.describeRelation(a, b), c.describeDecision(x)
-	out.Remarks = []chart.Text{chart.Say(chart.Plain, relation), chart.Say(chart.Lit, decision)}
-	summary := chart.Say(chart.Strong, c.name(x.by)+" compares "+c.label(a)+" and "+c.label(b)+".")
-	out.Summary = chart.Forms{slices.Concat(summary, out.Remarks[0], out.Remarks[1]), slices.Concat(summary, out.Remarks[1])}
-	return out
-}
-
-// label returns the value of one of the compared versions, with its writer if the other has the same.
-func (c *keyChart) label(v *writtenVersion) string {
-	if c.compared.held.value == c.compared.arrived.value && c.compared.held.client != c.compared.arrived.client && v.client != "" {
-		return c.name(v.client) + "'s " + v.value
-	}
-	return v.value
-}
-
-// compareRow returns two counters with the sign between them. The greater one is lit.
-func compareRow(name chart.Span, a, b string, order int) []chart.Text {
-	tones := [3][2]chart.Tone{{chart.Plain, chart.Lit}, {chart.Faint, chart.Faint}, {chart.Lit, chart.Plain}}[order+1]
-	sign := chart.Say(max(tones[0], tones[1]), [3]string{"<", "=", ">"}[order+1])
-	return []chart.Text{{name}, chart.Say(tones[0], a), sign, chart.Say(tones[1], b)}
-}
-
-// describeRelation says whether the writer of one version had seen the other.
-func (c *keyChart) describeRelation(a, b *writtenVersion) string {
-	if a.descendsFrom(b) {
-		a, b = b, a
-	}
-	switch {
-	case b.descendsFrom(a) && c.Scheme == version.LastWriter:
-		return "The writer of " + c.label(b) + " had seen " + c.label(a) + "."
-	case b.descendsFrom(a) && c.Scheme == version.Latest: // a may have been dropped unseen
-		return "No counter of " + c.label(b) + " is behind: its context covers " + c.label(a) + "."
-	case b.descendsFrom(a):
-		return "No counter of " + c.label(b) + " is behind: its writer had seen " + c.label(a) + "."
-	case c.Scheme == version.LastWriter:
-		return "Neither writer had seen the other value."
-	case c.truncate > 0:
-		return "Neither context covers the other version, but contexts are truncated."
-	case a.vector().Concurrent(b.vector()):
-		return "Each is ahead in one counter: neither writer had seen the other."
-	}
-	if len(a.starred)+len(b.starred) == 0 {
-		return "Neither writer had seen the other, but a counter was used twice."
-	}
-	return "Neither writer had seen the other: * skips a write."
-}
-
-// describeDecision says which of the two versions the replica has kept, and whether their vectors agree.
-func (c *keyChart) describeDecision(x *comparison) string {
-	winner, loser := x.arrived, x.held
-	if x.keepsHeld {
-		winner, loser = loser, winner
-	}
-	switch {
-	case x == c.deviated && x.victim() == nil:
-		return c.name(x.by) + " keeps both all the same."
-	case x.keepsHeld && x.keepsArrived && areConcurrent(winner, loser):
-		return "Concurrent: keep both."
-	case x.keepsHeld && x.keepsArrived:
-		return c.name(x.by) + " cannot tell, and keeps both."
-	case !x.keepsHeld && !x.keepsArrived:
-		return "A third version replaces both."
-	case !c.compareVersions:
-		return "The last to arrive wins: " + c.label(winner) + "."
-	case c.Scheme == version.LastWriter || c.Scheme == version.Latest && !winner.descendsFrom(loser):
-		return "The timestamp decides: " + c.label(loser) + " is dropped."
-	case !winner.descendsFrom(loser):
-		return c.name(x.by) + " drops " + c.label(loser) + " all the same."
-	case x.keepsHeld:
-		return "Older: ignore " + c.label(loser) + "."
-	}
-	return "Newer: " + c.label(winner) + " replaces " + c.label(loser) + "."
-}
-
 // judgeVersions names the latest write that was lost, and says why.
 func (c *keyChart) judgeVersions(shown []*writtenVersion) (verdict chart.Forms, notes []chart.Forms) {
 	for _, v := range slices.Backward(shown) {
-		if !c.isLost(v) {
-			continue
+		if c.isLost(v) {
+			why := cmp.Or(c.describeDrop(c.find(v.op)), "No writer that had seen "+v.value+" replaced it.")
+			return c.describeLoss(v), []chart.Forms{{chart.Say(chart.Plain, why)}}
 		}
-		why := "No writer that had seen " + v.value + " replaced it."
-		if i := slices.IndexFunc(shown, func(other *writtenVersion) bool { return other.timestamp > v.timestamp && len(c.holders(other)) > 0 }); i >= 0 {
-			why = shown[i].value + " has the later timestamp."
-		}
-		verdict = chart.Forms{
-			chart.Say(c.lossTone(), "✗ Lost write: "+v.value+" was acknowledged, but no node holds it."),
-			chart.Say(c.lossTone(), "✗ "+v.value+" is lost."),
-		}
-		return verdict, []chart.Forms{{chart.Say(chart.Plain, why)}}
 	}
 	return chart.Forms{chart.Say(chart.Good, "✓ None of these writes is lost.")}, nil
+}
+
+// describeLoss returns the verdict on a lost version.
+func (c *keyChart) describeLoss(v *writtenVersion) chart.Forms {
+	tone, fact := c.lossTone(), v.value+" was acknowledged, but no node holds it"
+	if node := awaitingCopy(c.w, c.lostPut(v)); node != "" {
+		return chart.Forms{chart.Say(tone, "✗ "+fact+onItsWay(c.name(node))+"."), chart.Say(tone, "✗ "+v.value+" is only in flight.")}
+	}
+	return chart.Forms{chart.Say(tone, "✗ Lost write: "+fact+"."), chart.Say(tone, "✗ "+v.value+" is lost.")}
+}
+
+// describeDrop quotes why a replica last dropped the version of a request, which may be nil, or returns "".
+func (c *keyChart) describeDrop(r *requestRecord) string {
+	if r == nil || r.droppedBy == nil {
+		return ""
+	}
+	x := r.droppedBy
+	if x.keepsHeld {
+		return c.describeWinner(x.merge.basis, x.held)
+	}
+	return c.describeWinner(x.merge.basis, x.arrived)
 }
 
 // noteForgetting says what the first replica that stores less than the true vectors has forgotten.
@@ -289,7 +219,7 @@ func (c *keyChart) noteForgetting() []chart.Forms {
 			continue
 		case c.Scheme == version.LastWriter:
 			what, why = "Replicas store only the timestamps.", "The vectors show what each writer had seen."
-		case !o.Clock.Descends(all):
+		case c.truncate > 0 && !o.Clock.Descends(all):
 			what, why = stores+".", "Truncation has dropped a counter."
 		case c.Scheme == version.Vectors && len(versions) > 1:
 			what, why = stores+" for all siblings.", "It has forgotten who had seen what."

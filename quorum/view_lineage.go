@@ -25,11 +25,12 @@ type writtenVersion struct {
 	// The version's vector is its writer's context plus its own write, the dot. With last-writer-wins,
 	// where no node keeps vectors, the observer counts the writes of each coordinator. The dot is zero
 	// if a start line does not give it.
-	context version.Vector
-	dot     version.Dot
-	starred []engine.NodeID // the counters that skip a write which the writer had not seen
+	context   version.Vector
+	dot       version.Dot
+	starred   []engine.NodeID // the counters that skip a write which the context lacks
+	reusesDot bool            // an earlier version has the same dot, as after the loss of a disk
 
-	parents  []*writtenVersion // the newest versions that its writer had seen, oldest first
+	parents  []*writtenVersion // the newest versions that it descends from, oldest first
 	previous *writtenVersion   // the version of the key that was written before it, or nil
 	index    int               // the number of those versions
 }
@@ -42,7 +43,8 @@ func (v *writtenVersion) vector() version.Vector {
 	return v.context.With(v.dot)
 }
 
-// descendsFrom reports whether the writer of v had seen other, or a version that descends from it.
+// descendsFrom reports whether the context of v covers other. That is what a replica goes by; for what
+// the writer had really seen, see sightOf.
 func (v *writtenVersion) descendsFrom(other *writtenVersion) bool {
 	if v.timestamp == 0 {
 		return v != other && other.isCoveredBy(v.context)
@@ -67,13 +69,13 @@ func (v *writtenVersion) isCoveredBy(context version.Vector) bool {
 // lineage holds all versions of one key. It is immutable, and the zero value has none.
 type lineage struct {
 	newest    *writtenVersion
-	bySibling persistent.Map[string, *writtenVersion] // by siblingKey
+	bySibling persistent.Map[string, *writtenVersion] // by siblingKey, with and without the value
 	counts    version.Vector                          // with last-writer-wins: the writes of each coordinator
 }
 
 // find returns the version that a stored object holds as the sibling x, or nil. Without dots, it is
-// the newest with that value that the object's vector covers.
-func (l lineage) find(o version.Object, x version.Sibling) *writtenVersion {
+// the newest with that value that the object's vector covers or, if truncation has left none, the newest.
+func (l lineage) find(o version.Object, x version.Sibling) (uncovered *writtenVersion) {
 	if x.Dot.Count > 0 {
 		return l.bySibling.Get(siblingKey(x.Value, x.Dot))
 	}
@@ -81,8 +83,11 @@ func (l lineage) find(o version.Object, x version.Sibling) *writtenVersion {
 		if v.value == x.Value && v.isCoveredBy(o.Clock) {
 			return v
 		}
+		if v.value == x.Value && uncovered == nil {
+			uncovered = v
+		}
 	}
-	return nil
+	return uncovered
 }
 
 // with returns the lineage with v added. id is the dot or the timestamp with which v is stored.
@@ -92,7 +97,8 @@ func (l lineage) with(v *writtenVersion, id version.Dot) lineage {
 		v.index = l.newest.index + 1
 	}
 	l.newest = v
-	l.bySibling = l.bySibling.Set(siblingKey(v.value, id), v)
+	v.reusesDot = id.Count > 0 && l.bySibling.Get(siblingKey("", id)) != nil
+	l.bySibling = l.bySibling.Set(siblingKey(v.value, id), v).Set(siblingKey("", id), v)
 	return l
 }
 
@@ -109,7 +115,7 @@ func (l lineage) newestCovered(context version.Vector) (found []*writtenVersion)
 			found = append(found, v)
 		}
 		replaced = replaced.Merge(v.context)
-		if v.dot.Count > 0 {
+		if v.dot.Count > 0 && !v.reusesDot {
 			left = left.With(version.Dot{Node: v.dot.Node, Count: v.dot.Count - 1})
 		}
 	}
@@ -212,7 +218,7 @@ func (l lineage) findReplied(op *engine.Op) *writtenVersion {
 // findShown returns the version with a value that a reply has shown, if the context covers one. If only
 // the latest sibling is kept, a context also covers those that were dropped, which may be newer.
 func (l lineage) findShown(value string, context version.Vector) []*writtenVersion {
-	if v := l.find(version.Object{Clock: context}, version.Sibling{Value: value}); v != nil {
+	if v := l.find(version.Object{Clock: context}, version.Sibling{Value: value}); v != nil && v.isCoveredBy(context) {
 		return []*writtenVersion{v}
 	}
 	return nil

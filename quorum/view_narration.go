@@ -33,6 +33,7 @@ func (r replica) whyCreated(m clientPut, stored entry, o version.Object, seats [
 	r.whyDotted(m, o, fx)
 	fx.Why(r.writeRule(m, held, o), stored.fieldID(), m.value, o.String(), held.String(), m.context.String(), strconv.FormatInt(now, 10),
 		unseen, m.key, r.sendingClause(seats), shortValue(held), valueList(o), shortValue(o), r.describeCounters(), r.raisedRemark(now))
+	fx.Because(r.ownMerge(m, held, o))
 	r.whySharedVector(m.key, held, o, fx)
 	if len(held.Siblings) > 1 && len(o.Siblings) == 1 {
 		fx.Why("siblings-merged", m.key, o.Values(), valueList(held), o.String())
@@ -146,5 +147,5 @@ func (r replica) whyRepairs(rule string, op *operation, stale []ring.Seat, fx *e
 	x := r.firstUnmet(op)
 	behind := op.responses.filter(func(a response) bool { return !a.object.Equal(op.object) })
 	fx.Why(rule, op.key, op.object.String(), targets, strconv.Itoa(x.count), x.name,
-		valueList(op.object), behind.formatReplies(), spaceList(nodesOf(stale)), verb, r.laterReadsRemark(x))
+		valueList(op.object), behind.formatReplies(), spaceList(nodesOf(stale)), verb, r.laterReadsRemark(op))
 }

@@ -57,19 +57,20 @@ func (s *settings) describeOverlap(write, read *operation) []engine.Status {
 	n := s.totalReplicas()
 	w, r := s.quorumSize(write), s.quorumSize(read)
 	sizes := fmt.Sprintf("N=%d W=%d R=%d", n, w, r)
-	primaries := intOverride(write.level, "pw", s.pw) + intOverride(read.level, "pr", s.pr)
-	inEachCentre := write.level == "EACH_QUORUM" && read.level == "LOCAL_QUORUM"
+	farRead := operation{level: read.level, centre: s.lastCentre()}
+	mustOverlap := s.overlapOf(write, &farRead).mustOverlap
 	switch {
-	case inEachCentre:
-		return []engine.Status{{Text: sizes}}
+	case mustOverlap && r+w > n:
+		return []engine.Status{{Text: sizes + " · R+W > N", Short: sizes}}
+	case mustOverlap:
 	case r+w == n: // without Unicode, ≤ is drawn as <
 		return []engine.Status{{Text: "R+W = N: may be stale", Risk: true}, {Text: sizes}}
 	case r+w < n:
 		return []engine.Status{{Text: "R+W ≤ N: may be stale", Risk: true}, {Text: sizes}}
-	case s.standIn == FallbackStandsIn && primaries <= n:
+	case s.standIn == FallbackStandsIn:
 		return []engine.Status{{Text: "sloppy quorum: may be stale", Short: "sloppy quorum", Risk: true}, {Text: sizes}}
 	}
-	return []engine.Status{{Text: sizes + " · R+W > N", Short: sizes}}
+	return []engine.Status{{Text: sizes}}
 }
 
 // quorumSize returns the number of replicas that op waits for.

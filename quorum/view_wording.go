@@ -30,27 +30,35 @@ func withTombstones(values []string) []string {
 // valueList formats an object's values without their versions.
 func valueList(o version.Object) string { return prose.List(valueNames(o)) }
 
-// overlapRemark describes whether the quorum of a read meets every write quorum. It is empty where the
-// settings alone do not decide that.
+// nameWrite returns "put of soup" or "delete".
+func nameWrite(value string) string {
+	if value == version.Deleted {
+		return "delete"
+	}
+	return "put of " + value
+}
+
+// overlapRemark describes whether the quorum of a read meets every write quorum. It is empty where R and
+// W alone do not decide that.
 func (r replica) overlapRemark(op *operation) string {
-	if op.write || op.level != "" || r.standIn == FallbackStandsIn || r.view.epoch > 0 || !r.countReplicas || !r.hintsDontCount {
+	isLarge := r.r+r.w > r.totalReplicas()
+	if op.write || op.level != "" || r.view.epoch > 0 || r.overlapOf(&operation{write: true}, op).mustOverlap != isLarge {
 		return ""
 	}
 	sum := " R + W = " + strconv.Itoa(r.r+r.w)
-	if r.r+r.w <= r.totalReplicas() {
+	if !isLarge {
 		return sum + " is not more than N, so it may have missed a finished write."
 	}
 	return sum + " > N, so this quorum overlaps every write quorum of W replicas."
 }
 
-// laterReadsRemark says that no later read can miss a repaired value, if the requirement x is a majority of
-// a strict quorum system.
-func (r replica) laterReadsRemark(x requirement) string {
-	if 2*x.count <= r.totalReplicas() || r.standIn == FallbackStandsIn {
+// laterReadsRemark says that later reads like op meet the repaired replicas, if the settings guarantee it.
+func (r replica) laterReadsRemark(op *operation) string {
+	g := r.overlapOf(&operation{level: op.level}, &operation{level: op.level, centre: r.lastCentre()})
+	if !g.mustOverlap || r.view.epoch > 0 {
 		return ""
 	}
-	count := strconv.Itoa(x.count)
-	return " " + count + " + " + count + " > N, so no later read of that many replicas can miss it."
+	return " " + g.reason + ", so every later read of that many replicas hears from one of them."
 }
 
 // raisedRemark says why the last timestamp is ahead of the clock, or is empty if it is not.

@@ -29,7 +29,7 @@ func TestPageDownShowsPaxosAndQuorumsWithContrastsInFifteenPresses(t *testing.T)
 		{"C still holds the old value"},
 		{"Predict", "Which value will the read return?"},
 		{"The get finds soup", "in both quorums"},
-		{"R + W = 4 > N = 3", "B is in both quorums"},
+		{"R + W = 4 > N = 3", "B is in both soup's write quorum and c2's read quorum"},
 		{"R + W > N", "✓ The get returns soup", "R + W ≤ N", "✗ Stale read"},
 	} {
 		p.press("pgdown").expectNot(" more · ")

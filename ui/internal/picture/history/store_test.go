@@ -15,9 +15,9 @@ import (
 func TestStaleReadShowsBothQuorums(t *testing.T) {
 	end := last(playPreset(t, "stale-read"))
 	expect(t, draw(View{At: end}), "write quorum", "read quorum", "→ soup: stale", "after the get",
-		"✗ Stale read: c2 gets soup, although the put of pasta had finished.", "Their sizes, 1 + 1, do not exceed N = 3")
+		"✗ Stale read: c2 gets soup, although the put of pasta had finished.", "share no node", "does not exceed N = 3")
 	expect(t, draw(View{At: end, Covers: true}), "read quorum", "!stale", "!Stale")
-	expect(t, draw(View{At: last(playPreset(t, "sloppy-quorum"))}), "for dev2", "A fallback node took part")
+	expect(t, draw(View{At: last(playPreset(t, "sloppy-quorum"))}), "for dev2", "counts fallback nodes")
 	expect(t, draw(View{At: last(playPreset(t, "read-repair"))}), "in both", "repaired", "2 + 2 > N = 3, so they must overlap.")
 }
 
@@ -138,8 +138,9 @@ func checkOperations(t *testing.T, line []*timeline.Point, c *chart.Chart) {
 		}
 	}
 	stale := slices.IndexFunc(at.World.System().Properties(), func(p engine.Property) bool { return p.ID == "NO-STALE-AFTER-ACK" })
-	if tally := at.Score[stale]; tally.Broken == "" && c.IsViolation() || tally.Broken != "" && tally.At == at.Step && !c.IsViolation() {
-		t.Errorf("the table shows a violation = %v, but the property says %q", c.IsViolation(), tally.Broken)
+	showsStale := c.IsViolation() && strings.Contains(c.Verdict[0].String(), "although the put of")
+	if tally := at.Score[stale]; tally.Broken == "" && showsStale || tally.Broken != "" && tally.At == at.Step && !showsStale {
+		t.Errorf("the table shows a stale read = %v, but the property says %q", showsStale, tally.Broken)
 	}
 }
 

@@ -1,0 +1,101 @@
+package quorum
+
+import (
+	"slices"
+
+	"synod/engine"
+	"synod/quorum/version"
+)
+
+// This file has the reasons that handlers record for the views; see [engine.Effects.Because].
+
+// merge is a replica's decision between the object that it held and one that arrived.
+type merge struct {
+	key                 string
+	held, arrived, kept version.Object
+	basis               basis
+}
+
+// basis is what decides a merge.
+type basis uint8
+
+const (
+	byVectors basis = iota
+	byTimestamp
+	byTombstone   // the timestamps are equal, and a tombstone wins
+	byCoordinator // the timestamps are equal, and the coordinator whose name sorts last wins
+	byValue       // the timestamps are equal, and the value that sorts last wins
+	byArrival     // the rule compare-versions is off, or both have one coordinator and timestamp
+	byDeviation
+)
+
+// mergeBasis returns what reconcile compares to decide between two objects.
+func (s *settings) mergeBasis(held, arrived version.Object) basis {
+	switch {
+	case !s.compareVersions:
+		return byArrival
+	case s.Scheme == version.LastWriter || s.decidedByTime(held, arrived):
+		return s.timestampBasis(held, arrived)
+	}
+	return byVectors
+}
+
+// timestampBasis returns byTimestamp, or what breaks a tie.
+func (s *settings) timestampBasis(a, b version.Object) basis {
+	switch {
+	case a.Empty() || b.Empty() || a.Stamp() != b.Stamp():
+		return byTimestamp
+	case s.Scheme == version.Latest:
+		return byValue
+	case a.Tombstone() != b.Tombstone():
+		return byTombstone
+	case a.Siblings[0].Dot == b.Siblings[0].Dot:
+		return byArrival
+	}
+	return byCoordinator
+}
+
+// ownMerge returns what a coordinator decides for its own copy when a put turns held into o.
+func (r replica) ownMerge(m clientPut, held, o version.Object) merge {
+	at := r.writerDot(m)
+	alone := r.Write(version.Object{}, m.context, at, m.value, r.issued).Truncate(r.truncate, at.Node)
+	x := merge{key: m.key, held: held, arrived: alone, kept: r.reconcile(held, o)}
+	switch {
+	case !r.Counts():
+		x.basis = r.mergeBasis(held, o)
+	case r.Scheme == version.Latest && (!m.context.Descends(held.Clock) || r.decidedByTime(held, o)):
+		x.basis = r.timestampBasis(held, alone)
+	}
+	return x
+}
+
+// storedHint is what a coordinator keeps of a request for a replica that it suspects.
+type storedHint struct {
+	request string
+	owner   engine.NodeID
+	object  version.Object
+}
+
+// formedQuorum is an operation at the moment at which its coordinator had enough responses.
+type formedQuorum struct {
+	operation
+	counted responses
+	epoch   int // of the coordinator's ring
+}
+
+// countedResponses returns the responses of op that count toward one of its requirements.
+func (s *settings) countedResponses(op *operation) responses {
+	return op.responses.filter(func(a response) bool {
+		alone := *op
+		alone.responses = responses{a}
+		return slices.ContainsFunc(s.requirements(op), func(x requirement) bool { return s.countReceived(&alone, x) > 0 })
+	})
+}
+
+// staleRead is the evidence of a get that has missed a finished put or delete.
+type staleRead struct{ read, missed *engine.Op }
+
+// breaks returns the violation that has this evidence.
+func (x staleRead) breaks(why string) engine.Verdict {
+	return engine.Verdict{State: engine.Broken, Why: why, Evidence: x}
+}

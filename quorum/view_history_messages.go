@@ -1,0 +1,120 @@
+package quorum
+
+import (
+	"slices"
+
+	"synod/engine"
+	"synod/internal/chart"
+)
+
+// transmission is a message of a request, with all its copies.
+type transmission struct {
+	*engine.Message
+	isDelivered bool
+	droppedAs   chart.Transit // its state when a copy was dropped
+}
+
+// leg is the part of a request's path that a message travels.
+type leg uint8
+
+const (
+	otherLeg  leg = iota
+	clientLeg     // between the client and the coordinator
+	askLeg        // from the coordinator to a replica
+	replyLeg      // and back
+	repairLeg     // a read repair or its ack
+)
+
+// classifyMessage returns the leg of a message, the replica that it concerns, if any, and its name in a history.
+func classifyMessage(m *engine.Message) (l leg, replica engine.NodeID, name string) {
+	switch m.Body.(type) {
+	case clientPut, clientGet:
+		return clientLeg, "", "request"
+	case putOK, getOK, noQuorum, refused:
+		return clientLeg, "", "answer"
+	case put, remove, get:
+		return askLeg, m.To, m.Kind
+	case getDigest:
+		return askLeg, m.To, "get"
+	case putAck:
+		return replyLeg, m.From, "ack"
+	case getReply, digestReply:
+		return replyLeg, m.From, "reply"
+	case repairPut:
+		return repairLeg, m.To, "repair"
+	case repairAck:
+		return repairLeg, m.From, "ack"
+	}
+	return otherLeg, "", ""
+}
+
+func (t transmission) is(m *engine.Message) bool {
+	return t.Choice(engine.DeliverMsg) == m.Choice(engine.DeliverMsg)
+}
+
+// track returns the record of a message, which it adds if necessary. r must come from edit.
+func (r *requestRecord) track(m *engine.Message) *transmission {
+	i := slices.IndexFunc(r.messages, func(t transmission) bool { return t.is(m) })
+	if i < 0 {
+		i = len(r.messages)
+		r.messages = append(r.messages, transmission{Message: m})
+	}
+	return &r.messages[i]
+}
+
+// transitIn returns the state in w of a message that has not been delivered.
+func (t transmission) transitIn(w *engine.World) chart.Transit {
+	switch sys := w.System(); {
+	case !slices.ContainsFunc(w.Flight(), func(e engine.Envelope) bool { return t.is(e.Message) }):
+		return chart.Lost
+	case w.Cut(sys.HostOf(t.From), sys.HostOf(t.To)):
+		return chart.CutOff
+	case !w.Up(t.To):
+		return chart.ReceiverDown
+	}
+	return chart.InFlight
+}
+
+// describeUndelivered returns a phrase for each message of a request that has not arrived: those of a
+// replica or, without one, those of the client. A member of the quorum has been heard.
+func (c *keyChart) describeUndelivered(r *requestRecord, id engine.NodeID, detail int) (phrases chart.Text) {
+	for _, t := range r.messages {
+		l, replica, name := classifyMessage(t.Message)
+		if t.isDelivered || c.Viewer != "" || l == otherLeg || replica != id || l == replyLeg && r.counts(id) {
+			continue
+		}
+		if l == askLeg {
+			name = chart.Pick(detail, name, "")
+		}
+		transit := t.transitIn(c.w)
+		phrase := transit.Describe(name, c.name(t.To))
+		switch {
+		case transit == chart.InFlight && l == clientLeg: // the head says that the client waits
+			continue
+		case transit != chart.Lost:
+		case t.droppedAs == chart.CutOff:
+			phrase.Text = "⊘ " + chart.CutOff.Describe(name, "").Text
+		case t.droppedAs == chart.ReceiverDown && l == askLeg:
+			phrase.Text = "⊘ was down"
+		case t.droppedAs == chart.ReceiverDown && l == clientLeg:
+			phrase.Text = "⊘ " + c.name(t.To) + " was down"
+		}
+		if !slices.Contains(phrases, phrase) {
+			phrases = append(phrases, phrase)
+		}
+	}
+	return phrases
+}
+
+// withRemarks returns a text followed by remarks in parentheses, or just the remarks if it is empty.
+func withRemarks(text, remarks chart.Text) chart.Text {
+	remarks = slices.Clone(remarks)
+	for i := range len(remarks) - 1 {
+		remarks[i].Text += ","
+	}
+	if len(text) > 0 && len(remarks) > 0 {
+		remarks[0].Text = "(" + remarks[0].Text
+		remarks[len(remarks)-1].Text += ")"
+	}
+	return slices.Concat(text, remarks)
+}

@@ -1,0 +1,138 @@
+package quorum
+
+import (
+	"fmt"
+	"slices"
+
+	"synod/engine"
+	"synod/internal/chart"
+	"synod/internal/prose"
+	"synod/quorum/version"
+)
+
+// This file argues why a get has found or missed the write before it.
+
+// finds reports whether o has the version of a write, or one that was written over it. An older version
+// with a later timestamp does not count.
+func (c *keyChart) finds(o version.Object, write *requestRecord) bool {
+	if o.Empty() {
+		return write.op.Name == "delete" && !c.tombstones
+	}
+	return slices.ContainsFunc(versionsIn(c.lineage, o), func(v *writtenVersion) bool {
+		return v.op == write.op.ID || c.replaces(v, write.version) || !c.areRivals(write.version, v) && v.index > write.version.index
+	})
+}
+
+// judgeRead says whether a get has found the write that had finished before it.
+func (c *keyChart) judgeRead(write, read *requestRecord) chart.Forms {
+	found := listWords(read.object.Live())
+	switch {
+	case read.op.Outcome != engine.OK:
+		return nil
+	case read.missed != nil:
+		tone := c.staleTone(read)
+		return chart.Forms{
+			chart.Say(tone, fmt.Sprintf("✗ Stale read: %s gets %s, although the %s had finished.", c.name(read.op.Client), found, nameWrite(write.version.value))),
+			chart.Say(tone, "✗ Stale read: "+found+"."),
+		}
+	case c.finds(read.object, write):
+		return chart.Forms{chart.Say(chart.Good, "✓ The get returns "+found+": it is not stale.")}
+	}
+	return nil
+}
+
+// staleTone returns the colour of a stale get, which is a violation only if the run's properties say so.
+func (c *keyChart) staleTone(read *requestRecord) chart.Tone {
+	if read.missed.Name == "delete" {
+		return c.toneOf("NO-RESURRECT")
+	}
+	return c.toneOf("NO-STALE-AFTER-ACK")
+}
+
+// explainRead says where the quorums of a write and a later get meet, and whether they had to.
+func (c *keyChart) explainRead(write, read *requestRecord) []chart.Forms {
+	if write.quorum == nil || read.quorum == nil {
+		return nil
+	}
+	g := c.overlapOf(&write.quorum.operation, &read.quorum.operation)
+	if write.quorum.epoch != read.quorum.epoch {
+		g = guarantee{reason: "their coordinators used different rings"}
+	}
+	both := overlap(write, read)
+	names := prose.List(prose.FormatEach(both, c.name)) + prose.Plural(len(both), " is", " are")
+	writeQuorum := write.version.value + "'s write quorum"
+	if write.op.Name == "delete" {
+		writeQuorum = "the delete's write quorum"
+	}
+	readQuorum := c.name(read.op.Client) + "'s read quorum"
+	what, why := names+" in both "+writeQuorum+" and "+readQuorum, ""
+	switch {
+	case len(both) == 0:
+		what, why = readQuorum+" and "+writeQuorum+" share no node", "Nothing makes them overlap: "+g.reason+"."
+	case !slices.ContainsFunc(both, func(id engine.NodeID) bool { return c.finds(read.parts[c.index(id)].object, write) }):
+		what, why = what+", but did not reply with that write", c.describeDrop(write)
+	case !c.finds(read.quorum.object, write):
+		why = "But the merge of the replies dropped that write."
+	case g.mustOverlap:
+		why = g.reason + ", so they must overlap."
+	default:
+		why = "They happen to overlap: " + g.reason + "."
+	}
+	claim := chart.Say(chart.Strong, what+".")
+	return []chart.Forms{{claim.And(chart.Plain, why), claim}}
+}
+
+// overlap returns the nodes that are in the quorums of both requests.
+func overlap(a, b *requestRecord) []engine.NodeID {
+	return slices.DeleteFunc(a.members(), func(id engine.NodeID) bool { return !b.counts(id) })
+}
+
+// staleGet returns the latest of the shown gets that was stale, or nil.
+func (c *keyChart) staleGet() *requestRecord {
+	for _, r := range slices.Backward(c.ofKey[max(0, len(c.ofKey)-maxColumns):]) {
+		if r.missed != nil && c.Observes() {
+			return r
+		}
+	}
+	return nil
+}
+
+// staleEvidence returns the quorums of a stale get and of the put that it has missed, and its client.
+func staleEvidence(write, read *requestRecord) (marks []chart.Mark) {
+	for i, members := range [][]engine.NodeID{write.members(), read.members(), overlap(write, read), {read.op.Client}} {
+		for _, id := range members {
+			marks = append(marks, chart.Mark{Node: string(id), Text: [...]string{"write quorum", "read quorum", "in both quorums", "stale read"}[i]})
+		}
+	}
+	return marks
+}
+
+// explainedRead returns a stale get, or else the latest one that has a quorum. It may be nil.
+func (c *keyChart) explainedRead() *requestRecord {
+	if stale := c.staleGet(); stale != nil {
+		return stale
+	}
+	for _, r := range slices.Backward(c.ofKey[max(0, len(c.ofKey)-maxColumns):]) {
+		if r.op.Name == "get" && r.quorum != nil {
+			return r
+		}
+	}
+	return nil
+}
+
+// writeBefore returns the put that a get has missed, or else the latest that had finished when it began.
+// Either may be nil.
+func (c *keyChart) writeBefore(read *requestRecord) *requestRecord {
+	if read == nil {
+		return nil
+	}
+	if read.missed != nil {
+		return c.find(read.missed.ID)
+	}
+	for _, r := range slices.Backward(c.ofKey) {
+		if r.writtenAt > 0 && r.op.Outcome == engine.OK && r.op.HappensBefore(read.op) {
+			return r
+		}
+	}
+	return nil
+}
