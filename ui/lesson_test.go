@@ -39,6 +39,9 @@ func TestEveryLessonCanBeCompletedCardByCard(t *testing.T) {
 					}
 				}
 				p.expectWholeCard()
+				if r.Card().Kind == run.Closing && tracks.CoreRoleAfter(l.ID) != "" {
+					p.press("enter").expect("decision 1 of").press("q")
+				}
 				if r.Card().Kind == run.Closing && tracks.After(l.ID) == "" {
 					p.press("enter").expect("That was the last lesson")
 					return
@@ -254,7 +257,7 @@ func TestLesson14MarksOneCounterPerCard(t *testing.T) {
 }
 
 func TestLastCardStartsDecideRound(t *testing.T) {
-	p := openCard(t, "L3", "! starts a Decide round")
+	p := openCard(t, "L6", "! starts a Decide exercise")
 	card := p.cardText()
 	p.press("!").expect("You are A", "decision 1 of").press("q")
 	if got := p.cardText(); got != card {
@@ -385,7 +388,7 @@ func (p *program) answerCard(right bool) *program {
 
 // exerciseChoices returns the ordinary steps or the faults of an exercise, in the order of their numbers.
 func (p *program) exerciseChoices(faults bool) []engine.Choice {
-	return scene.Ordered(p.session().Time.Cursor().World, p.reader().Choices(faults))
+	return p.reader().Numbered(faults, scene.Ordered)
 }
 
 // completeCard does what the card asks for: it answers, runs the trial, takes the next step of the
@@ -434,8 +437,9 @@ func (p *program) expectWholeCard() {
 	if c := p.reader().Card(); c.Kind != run.YourTurn || c.Diagram != "" { // below a diagram, the text has the choices
 		return
 	}
-	for _, digit := range keymap.Digits[:min(9, len(p.exerciseChoices(false)))] {
-		if !regexp.MustCompile(digit + `([◂◆‖]| [\pL♥✗]|[▲▼◀▶↖↗↘↙])`).MatchString(strings.TrimSuffix(p.cardText(), p.textBelowPicture(text[0]))) {
+	choices := p.exerciseChoices(false)
+	for i, digit := range keymap.Digits[:min(9, len(choices))] {
+		if choices[i].Verb != engine.NoVerb && !regexp.MustCompile(digit+`([◂◆‖]| [\pL♥✗]|[▲▼◀▶↖↗↘↙])`).MatchString(strings.TrimSuffix(p.cardText(), p.textBelowPicture(text[0]))) {
 			p.t.Fatalf("no choice %s in the picture:\n%s", digit, p.screenText())
 		}
 	}

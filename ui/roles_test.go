@@ -63,7 +63,7 @@ func TestRoleFromTheMenuOfARunReturnsToIt(t *testing.T) {
 }
 
 func TestRoleFromTheListOfLessonsReturnsToIt(t *testing.T) {
-	p := start(t, 80, 24, Options{NoRecord: true}).press("up").expect("The course: be the node", "> be-replica")
+	p := start(t, 80, 24, Options{NoRecord: true}).pressUntil("up", "> be-replica")
 	p.press("enter").expect("You are dev").press("q").expect("> be-replica")
 }
 

@@ -231,7 +231,7 @@ func TestLessonSaysWhatItWaitsFor(t *testing.T) {
 	p = openLessonInPanes(t, 80, 24, "L2", Options{NoRecord: true}).answerQuestion(true).pressUntil("right", "w runs the model checker")
 	p.pressAndWait("w").expect("No order of the messages").pressUntil("right", "Can apple still win?").answerQuestion(true)
 	p.press("right").expect("Three clients, three fruits", "Your turn").solveExercise("L2").press("enter").answerQuestion(true).expect("Right, but it is dangerous").expectNot("Right. Right")
-	openLessonInPanes(t, 80, 24, "L13", Options{NoRecord: true}).press(")").solveExercise("L13").press("enter").answerQuestion(true).expect("Which write is newer? R: repeat")
+	openLessonInPanes(t, 80, 24, "L13", Options{NoRecord: true}).press(")").solveExercise("L13").press("enter").answerQuestion(true).expect("Sloppy quorums. R: repeat")
 }
 
 func TestFoundRunReturnsToLessonFromEveryMode(t *testing.T) {

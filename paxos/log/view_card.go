@@ -115,7 +115,7 @@ func (a acceptor) Card() engine.Card {
 	return engine.Card{Width: 24, Rows: []engine.Row{card.Ballot("promised", "promised", a.promised), {Label: "log", Value: log}}}
 }
 
-// commandLabel returns a command as one word for a log entry.
+// commandLabel returns a command in a word or two for a log entry.
 func commandLabel(value string) string {
 	cmd := parseCommand(value)
 	switch {
@@ -123,6 +123,8 @@ func commandLabel(value string) string {
 		return cmd.opText()
 	case cmd.words[0] == opPut:
 		return card.PutLabel(cmd.arg(0), cmd.arg(1))
+	case cmd.words[0] == opCAS:
+		return opCAS + " " + cmd.arg(2)
 	}
 	return cmd.words[0]
 }

@@ -103,7 +103,9 @@ func (x *Exercise) describeChoices(all []engine.Choice, faults bool) (out []Choi
 func Choices(w *engine.World, all []engine.Choice, _ string) []string {
 	out := make([]string, len(all))
 	for i, c := range all {
-		out[i] = show.Clean(explain.Move(w, c))
+		if c.Verb != engine.NoVerb {
+			out[i] = show.Clean(explain.Move(w, c))
+		}
 	}
 	for _, row := range scene.Of(&scene.View{World: w, Press: all}).Rows {
 		for _, m := range row.Mail {

@@ -76,7 +76,9 @@ func (p *painter) illustrateCard(out *Card, c run.Card, at int, press []engine.C
 		return
 	}
 	if showsHistory(c) {
-		drawHistory(out, historyView(c.Point, c.History, &v.View))
+		view := historyView(c.Point, c.History, &v.View)
+		view.Narrated = true
+		drawHistory(out, view)
 		return
 	}
 	shapes, plan := p.drawCard(c, at, press)

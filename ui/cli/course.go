@@ -108,6 +108,9 @@ func (a *app) printCourse() error {
 		if d, done := p.Lessons[l.ID]; done {
 			how = fmt.Sprintf("done in %d, %s", d.Steps, how)
 		}
+		if role := tracks.CoreRoleAfter(l.ID); role != "" {
+			how += "; then Decide: " + role
+		}
 		rows[i] = []string{l.ID, l.Title(), how}
 	}
 	var lines []string

@@ -162,6 +162,9 @@ func (s *Session) Pace() string {
 	if n := s.Took(); n > 0 {
 		steps = show.Steps(n) + " so far"
 	}
+	if n := s.countRoutineSteps(); n > 0 {
+		steps += fmt.Sprintf(", %d of them routine", n)
+	}
 	return steps + OfPar(s.Script.Head.Lesson.Par)
 }
 

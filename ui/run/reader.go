@@ -259,7 +259,11 @@ func (r *Reader) Choices(faults bool) []engine.Choice {
 	if r.Card().Kind != YourTurn || r.Run.OutOfReach() != "" {
 		return nil
 	}
-	w, menu := r.Run.Time.Cursor().World, r.Run.Menu()
+	return r.choicesIn(r.Run.Time.Cursor().World, faults)
+}
+
+func (r *Reader) choicesIn(w *engine.World, faults bool) []engine.Choice {
+	menu := r.Run.Menu()
 	menu.NoIdle = true
 	menu.Never = append(menu.Never[:len(menu.Never):len(menu.Never)], r.Run.Script.Head.Never...)
 	if !faults {

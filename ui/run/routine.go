@@ -54,6 +54,18 @@ func (s *Session) decisionBehind(p *timeline.Point) *timeline.Point {
 	return p
 }
 
+// countRoutineSteps returns how many of the steps that count towards par were routine.
+func (s *Session) countRoutineSteps() (n int) {
+	p := s.Time.Cursor()
+	for range s.Took() {
+		if s.decisionBehind(p) != p {
+			n++
+		}
+		p = p.Parent
+	}
+	return n
+}
+
 // RoutineSteps returns the routine cards that lead to the current one. A front end plays them on the
 // way to it. In an exercise, they begin with the student's last step.
 func (r *Reader) RoutineSteps() (cards []Card) {

@@ -69,7 +69,7 @@ func (m *Mail) sortKey() int {
 // to the first row if they have no single actor.
 func (sb *builder) addLocalActions() {
 	for i, c := range sb.Press {
-		if c.Verb == engine.DeliverMsg {
+		if c.Verb == engine.DeliverMsg || c.Verb == engine.NoVerb {
 			continue
 		}
 		at := max(0, sb.rowOf(c.Actor()))

@@ -59,22 +59,13 @@ func (b *builder) writeLessonIndex(out io.Writer) error {
 		for _, l := range lessons {
 			fmt.Fprintf(&list, "<li><a href=\"lesson/%s.html\" data-lesson=\"%[1]s\"><b>%s</b><small>%s</small></a></li>\n",
 				l.ID, html.EscapeString(lessonHeading(&l)), html.EscapeString(show.Clean(l.Scenes[0].Script.Head.Summary)))
+			if role := roleplay.Find(tracks.CoreRoleAfter(l.ID)); role != nil && len(b.settings.Scenes) == 0 {
+				fmt.Fprintf(&list, "<li><a href=\"all.html#%s\"><b>Decide: %s</b><small>%s</small></a></li>\n", role.Address(), role.Title, role.Summary)
+			}
 		}
 		list.WriteString("</ul>\n")
 	}
-	if len(b.settings.Scenes) == 0 {
-		writeRoleLinks(&list)
-	}
 	return b.writePage(out, page{title: "Lessons", body: "lessons.html", scripts: []string{"start.js", "search.js"}, parts: map[string]string{"lessons": list.String()}})
-}
-
-// writeRoleLinks lists the rounds of decisions, which open in the terminal view.
-func writeRoleLinks(list *strings.Builder) {
-	list.WriteString("<h2>Be the node</h2>\n<ul class=\"list\">\n")
-	for _, role := range roleplay.Roles {
-		fmt.Fprintf(list, "<li><a href=\"all.html#%s\"><b>%s</b><small>%s</small></a></li>\n", role.Address(), role.Title, role.Summary)
-	}
-	list.WriteString("</ul>\n")
 }
 
 // lessonsIn returns the site's lessons that are in a track.

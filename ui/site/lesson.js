@@ -146,7 +146,7 @@ cardView.readData().then((/** @type {Deck} */ { id, cards, shapes, next: nextURL
 		if (card.kind === "turn") state ? renderExercise(card, state) : renderLoading()
 		if (card.kind === "solved" && state) addElement("button", "Start again", "more").onclick = () => sendAction("again")
 		const { role } = box.dataset
-		if (card.kind === "end" && role) addElement("button", `Practise it: decide as the ${role}`).onclick = () => location.href = "../all.html#be-" + role
+		if (card.kind === "end" && role) addElement("button", `Exercise: decide as the ${role}`).onclick = () => location.href = "../all.html#be-" + role
 		next.textContent = pendingPrompt(card) || (isUntried(card) ? "Try it" : card.crash ? "Crash " + card.crash : card.routine ? "Skip" : nextLabels[card.kind ?? ""] ?? "Next")
 		next.setAttribute("aria-disabled", String(pendingPrompt(card) !== ""))
 		back.textContent = card.kind === "turn" && state?.begun ? "Take back" : "Back"

@@ -93,7 +93,7 @@ func (r *repl) printCard() {
 	}
 	isNewPicture := c.Point != r.last.Point || !r.last.Grid || c.History != r.last.History
 	if c.Grid && (c.Kind == run.Telling || c.Kind == run.Reached) && isNewPicture && history.Exists(c.Point.World.System()) {
-		r.printSentences(history.View{At: c.Point, Name: c.History})
+		r.printSentences(history.View{At: c.Point, Name: c.History, Narrated: true})
 	}
 	r.last = c
 	if c.Title != "" {
@@ -129,7 +129,7 @@ func (r *repl) printCard() {
 			r.printf("Sources: %s", strings.Join(from, "; "))
 		}
 		if role := tracks.RoleAfter(r.reader.Lesson.ID); role != "" {
-			r.printf("To practise it in a Decide round, type: be %s", role)
+			r.printf("For a Decide exercise on it, type: be %s", role)
 		}
 		if l, ok := r.nextLesson(); ok {
 			r.printf(noteNext, endSentence(l.Title()))

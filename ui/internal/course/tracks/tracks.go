@@ -1,4 +1,4 @@
-// Package tracks groups the lessons of the course into tracks. A student can start with any track.
+// Package tracks groups the lessons of the course into a core, and tracks that go further.
 package tracks
 
 import (
@@ -11,15 +11,22 @@ type Track struct {
 	Name    string // the word that selects it on the command line
 	Title   string
 	Lessons []string // IDs, in order
+	Basis   []string // the lessons of the core that it builds on
 }
 
-// All returns the tracks. Each lesson is in exactly one.
+// Core returns the course of two evenings, which relies on no other lesson.
+func Core() Track {
+	return Track{"core", "The core course", strings.Fields("L1 L2 L3 L4 L5 L12 L14 L27"), nil}
+}
+
+// All returns the core, and then the tracks that go further. Each lesson is in exactly one.
 func All() []Track {
 	return []Track{
-		{"paxos", "Paxos", strings.Fields("L1 L2 L3 L4 L5 L6 L7 L8 L9 L10 L11 L17 L19 L20")},
-		{"raft", "Raft", strings.Fields("L23 L24 L25 L26")},
-		{"quorums", "Quorums and versions", strings.Fields("L12 L13 L14 L15 L16 L18 L27")},
-		{"foundations", "Foundations", strings.Fields("L21 L22")},
+		Core(),
+		{"paxos", "Going further with Paxos", strings.Fields("L6 L7 L8 L9 L10 L11 L17 L19 L20"), strings.Fields("L1 L2 L3 L4 L5")},
+		{"quorums", "Going further with quorums", strings.Fields("L13 L15 L16 L18"), strings.Fields("L12 L14")},
+		{"raft", "Going further with Raft", strings.Fields("L23 L24 L25 L26"), nil},
+		{"foundations", "Going further with foundations", strings.Fields("L21 L22"), nil},
 	}
 }
 
@@ -51,9 +58,9 @@ func After(lesson string) string {
 	return ""
 }
 
-// FirstOpen returns the first lesson of the track that is not done, or "".
+// FirstOpen returns the first lesson of the basis or the track that is not done, or "".
 func (t Track) FirstOpen(done func(lesson string) bool) string {
-	for _, id := range t.Lessons {
+	for _, id := range slices.Concat(t.Basis, t.Lessons) {
 		if !done(id) {
 			return id
 		}

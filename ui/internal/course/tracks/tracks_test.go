@@ -1,6 +1,7 @@
 package tracks_test
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -25,7 +26,7 @@ func TestEveryLessonIsInExactlyOneTrack(t *testing.T) {
 }
 
 func TestNextLessonStaysInItsTrack(t *testing.T) {
-	for lesson, want := range map[string]string{"L1": "L2", "L11": "L17", "L23": "L24", "L26": "", "L18": "L27", "L27": "", "L20": "", "L99": ""} {
+	for lesson, want := range map[string]string{"L1": "L2", "L11": "L17", "L23": "L24", "L26": "", "L5": "L12", "L12": "L14", "L14": "L27", "L18": "", "L27": "", "L20": "", "L99": ""} {
 		if got := tracks.After(lesson); got != want {
 			t.Errorf("After(%s) = %q, want %q", lesson, got, want)
 		}
@@ -46,5 +47,26 @@ func TestRaftTrackAssumesNoPaxos(t *testing.T) {
 				}
 			}
 		}
+	}
+}
+
+func TestCoreMentionsNoOtherLesson(t *testing.T) {
+	core, mention := tracks.Core().Lessons, regexp.MustCompile(`[Ll]essons?[\s>?=]+(\d+)`)
+	for _, id := range core {
+		l, _ := presets.FindLesson(id)
+		for _, scene := range l.Scenes {
+			for _, m := range mention.FindAllStringSubmatch(string(scene.Source), -1) {
+				if !slices.Contains(core, "L"+m[1]) {
+					t.Errorf("%s mentions %s, want only lessons of the core", scene.Name, m[0])
+				}
+			}
+		}
+	}
+}
+
+func TestTrackStartsWithTheCoreLessonsThatItBuildsOn(t *testing.T) {
+	quorums, _ := tracks.Find("quorums")
+	if got := quorums.FirstOpen(func(id string) bool { return id == "L12" }); got != "L14" {
+		t.Errorf("got %s after L12, want L14", got)
 	}
 }

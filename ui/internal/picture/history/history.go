@@ -64,6 +64,10 @@ type View struct {
 	Covers bool            // hide what only an observer knows
 	Asks   bool            // a question is open, so the argument and its verdict are hidden
 
+	// Narrated means that the text beside the picture makes the argument. Only a violation keeps a note, and
+	// Asks implies Covers.
+	Narrated bool
+
 	Named  []engine.NodeID // the nodes that the narration mentions
 	Speaks []string        // the keys of the columns that it mentions
 }
@@ -97,6 +101,11 @@ func Of(v View) *Picture {
 	if v.Beside != nil && slices.Equal(Names(sys), Names(v.Beside.State().System())) {
 		p.contrast()
 	}
+	if v.Narrated && p.IsViolation() {
+		p.chart.Notes = p.chart.Notes[:min(1, len(p.chart.Notes))]
+	} else if v.Narrated {
+		p.chart.Notes = nil
+	}
 	if v.Asks {
 		p.chart.Verdict, p.chart.Notes = nil, nil
 	}
@@ -110,7 +119,7 @@ func Of(v View) *Picture {
 const hueCount = 5
 
 func (v *View) chartAt(p *timeline.Point, name string) *chart.Chart {
-	q, w := chart.Query{Name: name, Viewer: string(v.Viewer), Player: string(v.Player), Covers: v.Covers}, p.State()
+	q, w := chart.Query{Name: name, Viewer: string(v.Viewer), Player: string(v.Player), Covers: v.Covers || v.Narrated && v.Asks}, p.State()
 	for _, i := range show.Violations(p) {
 		property, tally := &w.System().Properties()[i], p.Score[i]
 		q.Violated = append(q.Violated, property.ID)
@@ -124,7 +133,7 @@ func (v *View) chartAt(p *timeline.Point, name string) *chart.Chart {
 // IsOf reports whether the picture was built from v, and its run has kept its labels since.
 func (p *Picture) IsOf(v View) bool {
 	isSameState := p.At == v.At && p.Beside == v.Beside && p.sys == v.At.State().System()
-	hidesSame := p.Viewer == v.Viewer && p.Player == v.Player && p.Covers == v.Covers && p.Asks == v.Asks
+	hidesSame := p.Viewer == v.Viewer && p.Player == v.Player && p.Covers == v.Covers && p.Asks == v.Asks && p.Narrated == v.Narrated
 	return isSameState && hidesSame && p.Name == v.Name && slices.Equal(p.Named, v.Named) && slices.Equal(p.Speaks, v.Speaks)
 }
 

@@ -7,7 +7,6 @@ import (
 
 	"synod/engine"
 	"synod/ui/canvas"
-	"synod/ui/cards"
 	"synod/ui/internal/course/tracks"
 	"synod/ui/internal/screen"
 	"synod/ui/internal/widget/keymap"
@@ -47,6 +46,8 @@ func (s *Screen) options() (options []option) {
 		addEnter("next")
 	case len(s.course.missedIn(s.reader.Lesson.ID)) > 0:
 		addEnter("try again")
+	case s.nextRole() != "":
+		addEnter("Decide")
 	case lessonAfter(s.reader.Lesson.ID) != nil:
 		addEnter("next lesson")
 	}
@@ -83,10 +84,11 @@ func (s *Screen) exerciseOptions() (options []option) {
 	if s.card.faults {
 		numbers, toggle = toggle, "cancel"
 	}
-	if n := len(s.numberedChoices()); n > 0 {
-		options = append(options, option{"", numberRange(n), numbers})
+	if labels := s.choiceLabels(); len(labels) > 0 {
+		ends := slices.Compact([]string{labels[0].Key, labels[len(labels)-1].Key})
+		options = append(options, option{"", strings.Join(ends, "-"), numbers})
 	}
-	if len(s.reader.Choices(s.card.faults)) > len(keymap.Digits) {
+	if len(s.allChoices()) > len(keymap.Digits) {
 		options = append(options, option{"0", "0", "more"})
 	}
 	if len(faults) > 0 {
@@ -144,8 +146,8 @@ func (s *Screen) Buttons() (buttons []screen.Button) {
 			buttons = append(buttons, screen.Button{Key: keymap.Digits[position], Text: show.Clean(c.Entry.Answers[index].Text), Line: true})
 		}
 	case c.Kind == run.YourTurn:
-		for i, text := range cards.Choices(c.Point.World, s.numberedChoices(), s.reader.Lesson.ID) {
-			buttons = append(buttons, screen.Button{Key: keymap.Digits[i], Text: keymap.Digits[i] + ". " + text, Line: true})
+		for _, choice := range s.choiceLabels() {
+			buttons = append(buttons, screen.Button{Key: choice.Key, Text: choice.Key + ". " + choice.Text, Line: true})
 		}
 	}
 	for _, o := range s.options() {

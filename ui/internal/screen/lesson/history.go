@@ -2,7 +2,6 @@ package lesson
 
 import (
 	"synod/ui/canvas"
-	"synod/ui/cards"
 	"synod/ui/internal/picture/history"
 	"synod/ui/internal/widget/keymap"
 	"synod/ui/run"
@@ -22,14 +21,13 @@ func (s *Screen) drawHistory(c *canvas.Canvas, card run.Card, room int) (height,
 		}
 	}
 	v := s.buildView(card, s.shownIndex(), s.numberedChoices())
-	choices := cards.Choices(v.World, v.Press, s.reader.Lesson.ID)
-	choices = choices[:min(len(choices), len(keymap.Digits))]
+	choices := s.choiceLabels()
 	rows := min(maxHistoryRows, h-2-longest, room-len(choices)) // the same on every card, so that no row moves
-	view := history.View{At: card.Point, Name: card.History, Asks: v.Asks, Named: v.Named, Speaks: v.Speaks}
+	view := history.View{At: card.Point, Name: card.History, Narrated: true, Asks: v.Asks, Named: v.Named, Speaks: v.Speaks}
 	plan := history.Of(view).Place(cells.Ruler, w, rows)
 	cells.Draw(c.In(canvas.Rect{Y: 1, W: w, H: max(0, room-len(choices))}), plan, nil)
-	for i, text := range choices {
-		c.Aim(keymap.Button(keymap.Digits[i])).TextMax(1, 1+max(rows, plan.H)+i, w-1, keymap.Digits[i]+" "+text, canvas.Select)
+	for i, choice := range choices {
+		c.Aim(keymap.Button(choice.Key)).TextMax(1, 1+max(rows, plan.H)+i, w-1, choice.Key+" "+choice.Text, canvas.Select)
 	}
 	height = max(rows, plan.H) + len(choices)
 	return height, height

@@ -13,7 +13,9 @@ import (
 
 	"synod/engine"
 	"synod/engine/script"
+	"synod/engine/timeline"
 	"synod/ui/canvas"
+	"synod/ui/cards"
 	"synod/ui/internal/course/catalog"
 	"synod/ui/internal/course/tracks"
 	"synod/ui/internal/picture/network"
@@ -36,7 +38,8 @@ const (
 	msgLastMissed    = "That was the last of your missed questions."
 	msgNothingMissed = "You have no missed questions to repeat."
 	noteMissed       = "You missed %s in this lesson. Press {on} to try again."
-	noteRound        = "Practise it: %s starts a Decide round, in which you are the %s."
+	noteRound        = "%s starts a Decide exercise, in which you are the %s."
+	noteNextRound    = "Next: Decide, an exercise in which you are the %s."
 	noteNextLesson   = "Next: lesson %s, %s"
 )
 
@@ -52,10 +55,11 @@ type Screen struct {
 	networks   map[networkKey]*network.Network
 	geometries map[*run.Session]*geometry
 
-	card      cardState
-	glide     glide
-	searching bool
-	panesFrom run.Card // the card at which the run screen was opened
+	card       cardState
+	glide      glide
+	searching  bool
+	hasDecided bool     // the user has started the Decide round that follows the lesson
+	panesFrom  run.Card // the card at which the run screen was opened
 }
 
 // cardState is what the user has done on the current card.
@@ -64,6 +68,9 @@ type cardState struct {
 	faults      bool   // the number keys inject faults instead of taking ordinary steps
 	firstChoice int    // the index of the choice that has number 1
 	hint        string // the last one given
+
+	choices    []engine.Choice // cached for numberedAt
+	numberedAt *timeline.Point
 }
 
 var (
@@ -90,7 +97,7 @@ func (s *Screen) bindings() keymap.Table {
 		keymap.New(keymap.Faults, "crash/restart", "x", "Crash a node; other faults", s.toggleFaults),
 		keymap.New(keymap.Teach, "hint", "H h", "A hint for the exercise", s.showHint),
 		keymap.New(keymap.Run, "script", "home", "Start the exercise again", s.restart),
-		keymap.New(keymap.Teach, "try", "!", "A Decide round, if offered", s.startRound),
+		keymap.New(keymap.Teach, "try", "!", "A Decide exercise, if offered", s.startRound),
 		keymap.New(keymap.More, "begin", "i", "All panes, and back here", s.openPanes),
 		keymap.New(keymap.More, "close", "esc", "All lessons, at the end", s.cancelOrShowList),
 		keymap.New(keymap.More, "help", "? f1", "Menu", keymap.Global),
@@ -211,7 +218,7 @@ func (s *Screen) showNextCard() tea.Cmd {
 }
 
 // continueAfterEnd goes on from the end of a lesson or of a repeated question: to the next missed
-// question, the list, or the next lesson.
+// question, the list, a Decide round or the next lesson.
 func (s *Screen) continueAfterEnd() tea.Cmd {
 	id := s.reader.Lesson.ID
 	pending := cmp.Or(s.review, &review{remaining: s.course.missedIn(id)})
@@ -221,6 +228,8 @@ func (s *Screen) continueAfterEnd() tea.Cmd {
 	case pending.allLessons:
 		s.host.ShowList(id)
 		return s.host.Notify(msgLastMissed)
+	case s.nextRole() != "":
+		return s.playRole()
 	case next != nil:
 		return s.course.notifyError(s.course.Open(next.ID))
 	}
@@ -247,7 +256,20 @@ func (s *Screen) startRound() tea.Cmd {
 	if role == "" || s.reader.Card().Kind != run.Closing {
 		return s.remindOfOptions()
 	}
-	return s.host.PlayRole(role)
+	return s.playRole()
+}
+
+func (s *Screen) playRole() tea.Cmd {
+	s.hasDecided = true
+	return s.host.PlayRole(tracks.RoleAfter(s.reader.Lesson.ID))
+}
+
+// nextRole returns the role of the Decide round that comes before the next lesson, or "".
+func (s *Screen) nextRole() string {
+	if s.hasDecided {
+		return ""
+	}
+	return tracks.CoreRoleAfter(s.reader.Lesson.ID)
 }
 
 // pickNumber takes the numbered step in an exercise, and elsewhere gives the numbered answer.
@@ -259,7 +281,7 @@ func (s *Screen) pickNumber(n int) tea.Cmd {
 		return s.giveAnswer(n)
 	}
 	choices := s.numberedChoices()
-	if n > len(choices) {
+	if n > len(choices) || choices[n-1].Verb == engine.NoVerb {
 		return s.remindOfOptions()
 	}
 	return s.takeStep(choices[n-1])
@@ -311,7 +333,7 @@ func (s *Screen) toggleFaults() tea.Cmd {
 
 // nextChoicePage gives the number keys to the next nine choices, wrapping around.
 func (s *Screen) nextChoicePage() tea.Cmd {
-	n := len(s.reader.Choices(s.card.faults))
+	n := len(s.allChoices())
 	if n <= len(keymap.Digits) {
 		return s.remindOfOptions()
 	}
@@ -323,12 +345,33 @@ func (s *Screen) nextChoicePage() tea.Cmd {
 	return nil
 }
 
-// numberedChoices returns the steps that the number keys take, in their order.
+// allChoices returns the numbered choices of all pages.
+func (s *Screen) allChoices() []engine.Choice {
+	if s.reader.Card().Kind != run.YourTurn {
+		return nil
+	}
+	if s.card.numberedAt != s.reader.Run.Time.Cursor() {
+		s.card.numberedAt, s.card.choices = s.reader.Run.Time.Cursor(), s.reader.Numbered(s.card.faults, scene.Ordered)
+	}
+	return s.card.choices
+}
+
+// choiceLabels returns the number keys that take a step, each with that step in words.
+func (s *Screen) choiceLabels() (labels []screen.Button) {
+	for i, text := range cards.Choices(s.reader.Run.Time.Cursor().World, s.numberedChoices(), s.reader.Lesson.ID) {
+		if text != "" {
+			labels = append(labels, screen.Button{Key: keymap.Digits[i], Text: text})
+		}
+	}
+	return labels
+}
+
+// numberedChoices returns the steps that the number keys take, in their order. A free key has a zero Choice.
 func (s *Screen) numberedChoices() []engine.Choice {
 	if s.glide.isPlayingRoutine() {
 		return nil
 	}
-	all := scene.Ordered(s.reader.Run.Time.Cursor().World, s.reader.Choices(s.card.faults))
+	all := s.allChoices()
 	from := min(s.card.firstChoice, len(all))
 	return all[from:min(len(all), from+len(keymap.Digits))]
 }
@@ -352,10 +395,10 @@ func (s *Screen) showHint() tea.Cmd {
 // exercise does not offer the step.
 func (s *Screen) offerChoice(c engine.Choice) string {
 	for _, faults := range []bool{false, true} {
-		i := slices.Index(scene.Ordered(s.reader.Run.Time.Cursor().World, s.reader.Choices(faults)), c)
-		if i >= 0 {
+		i := slices.Index(s.reader.Numbered(faults, scene.Ordered), c)
+		if i >= 0 && c.Verb != engine.NoVerb {
 			page := len(keymap.Digits)
-			s.card.faults, s.card.firstChoice = faults, i-i%page
+			s.card = cardState{faults: faults, firstChoice: i - i%page, hint: s.card.hint}
 			return keymap.Digits[i%page]
 		}
 	}

@@ -76,7 +76,8 @@ func (s *Screen) drawWithChoices(c *canvas.Canvas, v *network.View) {
 func findUnlabelled(pic *network.Picture, choices []engine.Choice) (missing []int) {
 	for i, c := range choices {
 		t := targetOf(c)
-		if !slices.ContainsFunc(pic.Chips, func(chip network.Chip) bool { return chip.Labelled && chip.Target() == t }) &&
+		if c.Verb != engine.NoVerb &&
+			!slices.ContainsFunc(pic.Chips, func(chip network.Chip) bool { return chip.Labelled && chip.Target() == t }) &&
 			!slices.ContainsFunc(pic.Cards, func(card network.Card) bool { return card.Footer.Target == t }) &&
 			!slices.ContainsFunc(pic.Marks, func(m network.Mark) bool { return m.Target == t }) {
 			missing = append(missing, i)

@@ -78,8 +78,8 @@ func (s *Screen) layoutText(c run.Card, width int) []textRow {
 		}
 		s.addTask(b)
 		if c.Diagram != "" && !s.course.touch { // a diagram has no place for the numbers
-			for i, text := range cards.Choices(c.Point.World, s.numberedChoices(), s.reader.Lesson.ID) {
-				b.addParagraph(fmt.Sprintf("   %d  ", i+1), text, canvas.Plain)
+			for _, choice := range s.choiceLabels() {
+				b.addParagraph("   "+choice.Key+"  ", choice.Text, canvas.Plain)
 			}
 		}
 	case run.Reached:
@@ -88,7 +88,7 @@ func (s *Screen) layoutText(c run.Card, width int) []textRow {
 		if sources := s.reader.Lesson.Exercise().Head.Lesson.Sources; len(sources) > 0 {
 			b.addParagraph("", show.Clean("Sources: "+strings.Join(sources, " · ")), canvas.Frame)
 		}
-		if role := tracks.RoleAfter(s.reader.Lesson.ID); role != "" {
+		if role := tracks.RoleAfter(s.reader.Lesson.ID); role != "" && s.nextRole() == "" {
 			b.addParagraph("", fmt.Sprintf(noteRound, s.host.KeyFor("try"), role), canvas.Plain.Bold())
 		}
 		b.addParagraph("", s.describeWhatFollows(), canvas.Plain.Bold())
@@ -157,6 +157,9 @@ func (s *Screen) describeWhatFollows() string {
 	id := s.reader.Lesson.ID
 	if n := len(s.course.missedIn(id)); n > 0 {
 		return s.expandKeys(fmt.Sprintf(noteMissed, prose.Count(n, "question", "questions")))
+	}
+	if role := s.nextRole(); role != "" {
+		return fmt.Sprintf(noteNextRound, role)
 	}
 	if next := lessonAfter(id); next != nil {
 		return fmt.Sprintf(noteNextLesson, strings.TrimPrefix(next.ID, "L"), show.Clean(next.Title()))

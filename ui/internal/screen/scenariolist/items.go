@@ -41,8 +41,7 @@ func listItems(config Config) (items []item, selected int) {
 	protocols := presets.Protocols()
 	lessons := lessonItems(protocols)
 	if config.Offer == nil {
-		course := slices.Concat(lessons, roleItems())
-		items, selected = slices.Concat(course, presetItems(protocols), []item{freePlayItem()}), len(course)
+		items, selected = slices.Concat(lessons, presetItems(protocols), []item{freePlayItem()}), len(lessons)
 	} else {
 		items = offeredItems(config.Offer, lessons, protocols)
 	}
@@ -52,7 +51,7 @@ func listItems(config Config) (items []item, selected int) {
 	return items, selected
 }
 
-// lessonItems returns the lessons of the course by track, with the user's progress in each.
+// lessonItems returns the lessons of the course by track, with the user's progress, and the Decide rounds.
 func lessonItems(protocols engine.Registry) (items []item) {
 	progress, _ := store.ReadProgress()
 	for _, l := range catalog.LessonsByTrack() {
@@ -71,20 +70,19 @@ func lessonItems(protocols engine.Registry) (items []item) {
 			}
 			return parts
 		})
-		items = append(items, item{group: "The course: " + track.Title, name: l.ID, title: title, describe: describe, open: func(h Host) tea.Cmd { return h.OpenLesson(l.ID) }})
+		items = append(items, item{group: track.Title, name: l.ID, title: title, describe: describe, open: func(h Host) tea.Cmd { return h.OpenLesson(l.ID) }})
+		if role := roleplay.Find(tracks.CoreRoleAfter(l.ID)); role != nil {
+			items = append(items, roleItem(role, track.Title))
+		}
 	}
 	return items
 }
 
-// roleItems returns the nodes that the user can be.
-func roleItems() (items []item) {
-	for _, role := range roleplay.Roles {
-		describe := func() []string {
-			return []string{role.Title, role.Summary + ", and see what a mistake causes.", "A round has about eight decisions."}
-		}
-		items = append(items, item{group: "The course: be the node", name: role.Address(), title: role.Title, describe: describe, open: func(h Host) tea.Cmd { return h.PlayRole(role.Name) }})
+func roleItem(role *roleplay.Role, group string) item {
+	describe := func() []string {
+		return []string{role.Title, role.Summary + ", and see what a mistake causes.", "This exercise has about eight decisions."}
 	}
-	return items
+	return item{group: group, name: role.Address(), title: role.Title, describe: describe, open: func(h Host) tea.Cmd { return h.PlayRole(role.Name) }}
 }
 
 // presetItems returns the built-in scenarios. Each is parsed only when it is selected.

@@ -99,7 +99,7 @@ func (s *Screen) menuItems() []item {
 	lessons := len(catalog.Lessons())
 	items := []item{
 		{playItem, "", "No script: crash nodes, drop messages, split the network, and rewind.", s.play},
-		{"Learn", fmt.Sprintf("a course of %d lessons", lessons), "Lesson 1 takes 8 minutes and needs no prior knowledge. Your place is saved.", keymap.With(s.host.OpenLesson, "L1")},
+		{"Learn", "a course of two evenings", "Lesson 1 takes 8 minutes and needs no prior knowledge. Your place is saved.", keymap.With(s.host.OpenLesson, "L1")},
 		{"Decide", "be one of the nodes", "Be an acceptor, a proposer or a replica, and see what a mistake causes.", s.host.ShowRoles},
 		{"Browse", fmt.Sprintf("%d scenarios", len(catalog.Presets())), "Narrated runs: protocols, classic bugs, and systems such as etcd and Kafka.", keymap.With(s.host.ShowList, "")},
 		{"Replay", "your recorded runs", "Every run is recorded. Watch one again, and branch off at any step.", s.host.ShowRecordings},

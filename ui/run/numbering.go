@@ -1,0 +1,55 @@
+package run
+
+import (
+	"slices"
+
+	"synod/engine"
+	"synod/engine/timeline"
+)
+
+// numberKeys is how many choices have a key at a time. Further ones are on later pages.
+const numberKeys = 9
+
+// Numbered returns Choices by their numbers, with a zero Choice for each number that is free. A choice keeps
+// its number for as long as it is offered. New ones get the lowest free numbers, in the given order.
+func (r *Reader) Numbered(faults bool, order func(*engine.World, []engine.Choice) []engine.Choice) (numbered []engine.Choice) {
+	if len(r.Choices(faults)) == 0 {
+		return nil
+	}
+	start, at := r.Run.exercise.set.Start(), r.Run.Time.Cursor()
+	decisions := []*timeline.Point{at}
+	for at.Step > start.Step {
+		at = r.Run.decisionBehind(at).Parent
+		decisions = append(decisions, at)
+	}
+	for _, p := range slices.Backward(decisions) {
+		numbered = renumber(numbered, order(p.State(), r.choicesIn(p.State(), faults)))
+	}
+	return numbered
+}
+
+// renumber returns the numbering of the offered choices that follows an earlier one. A choice moves to an
+// earlier page if its key is free there.
+func renumber(earlier, offered []engine.Choice) []engine.Choice {
+	var free engine.Choice
+	numbered := make([]engine.Choice, len(earlier)+len(offered))
+	for i, c := range earlier {
+		if !slices.Contains(offered, c) {
+			continue
+		}
+		slot := i % numberKeys
+		for numbered[slot] != free {
+			slot += numberKeys
+		}
+		numbered[slot] = c
+	}
+	for _, c := range offered {
+		if !slices.Contains(numbered, c) {
+			numbered[slices.Index(numbered, free)] = c
+		}
+	}
+	for len(numbered) > 0 && numbered[len(numbered)-1] == free {
+		numbered = numbered[:len(numbered)-1]
+	}
+	return numbered
+}
