@@ -45,6 +45,7 @@ func Add(extra []*engine.Protocol, scenarios []Preset) error {
 		case err != nil:
 			errs = append(errs, err)
 		default:
+			parsed.BuiltIn = true
 			registered = append(registered, Preset{Name: s.Name, Source: s.Source, Script: parsed})
 		}
 	}

@@ -298,7 +298,11 @@ func readScenario(name string) ([]byte, bool) {
 
 func parsePreset(name string, source []byte) (Preset, bool) {
 	s, err := script.Parse(name+fileExt, source)
-	return Preset{name, source, s}, err == nil
+	if err != nil {
+		return Preset{}, false
+	}
+	s.BuiltIn = true
+	return Preset{name, source, s}, true
 }
 
 // Names returns the names of all scenarios in display order.

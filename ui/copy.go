@@ -43,7 +43,7 @@ type copyRequest struct {
 // parseCopyRequest parses "SUBJECT [ansi] [to FILE]".
 func parseCopyRequest(line string) (req copyRequest, problem string) {
 	words, file, hasFile := strings.Cut(line+" ", " to ")
-	req = copyRequest{subject: "screen", file: strings.TrimSpace(file)}
+	req = copyRequest{subject: "screen", file: clip.WithExtension(strings.TrimSpace(file), "txt")}
 	for _, word := range strings.Fields(words) {
 		switch {
 		case slices.Contains(copySubjects, word):

@@ -191,7 +191,7 @@ func TestNewStepsGoToCopy(t *testing.T) {
 		p.press(`"`).submit("Mine.")
 		p.runCommands("call P2 propose fig")
 		p.press("r").expect("New steps go to a copy").press("enter").expect("mine.synod has your edits too")
-		own, copied := readFile(t, "mine.synod"), readFile(t, "mine-run.synod")
+		own, copied := readFile(t, "mine.synod"), readFile(t, "mine-2.synod")
 		if !strings.Contains(own, "> Mine.") || strings.Contains(own, "fig") || !strings.Contains(copied, "fig") {
 			t.Errorf("got the file\n%s\nand the copy\n%s", own, copied)
 		}

@@ -39,19 +39,19 @@ func TestEditorTrimsAnnotatesAndExports(t *testing.T) {
 		p.press("down", "n").submit("Second remark.").press("c").submit("The end")
 		p.press("down", "e").expect("· steps ")
 		for _, key := range []string{"g", "h", "c", "l", "f"} {
-			p.press("x", key, "enter").waitFor("Exported to raft.")
+			p.press("x", key, "enter").waitFor("Exported to raft-with-servers-3.")
 		}
-		fragment, _, _ := strings.Cut(strings.Trim(readFile(t, "raft.link"), "#\n"), "@")
+		fragment, _, _ := strings.Cut(strings.Trim(readFile(t, "raft-with-servers-3.link"), "#\n"), "@")
 		carried, err := link.Read(fragment)
 		if err != nil {
 			t.Fatal(err)
 		}
-		for name, text := range map[string]string{"page": readFile(t, "raft.html"), "link": carried.Print()} {
+		for name, text := range map[string]string{"page": readFile(t, "raft-with-servers-3.html"), "link": carried.Print()} {
 			if !strings.Contains(text, "First remark.") || !strings.Contains(text, "Second remark.") || !strings.Contains(text, "The end") {
 				t.Errorf("the %s lacks a note or the chapter", name)
 			}
 		}
-		if !strings.HasPrefix(readFile(t, "raft.gif"), "GIF89a") || !strings.Contains(readFile(t, "raft.png")[:8], "PNG") {
+		if !strings.HasPrefix(readFile(t, "raft-with-servers-3.gif"), "GIF89a") || !strings.Contains(readFile(t, "raft-with-servers-3.png")[:8], "PNG") {
 			t.Error("the GIF or the figure has another format")
 		}
 	})
@@ -71,7 +71,7 @@ func TestSavedFileKeepsTrimAndAllSteps(t *testing.T) {
 	withEditor(t, func(p *program) {
 		steps := p.step()
 		p.press("g", "right", "s", "right", "right", "e", "r", "enter").expect("Saved.")
-		saved, err := run.ReadRecording("raft-run.synod")
+		saved, err := run.ReadRecording("raft-with-servers-3.synod")
 		if err != nil || saved.Choices() != steps || saved.Head.Begin != 1 || saved.Head.End != 3 {
 			t.Errorf("got %+v with the error %v, want %d steps and the trim 1 to 3", saved, err, steps)
 		}

@@ -15,13 +15,13 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"synod/ui/canvas"
+	"synod/ui/internal/file/document"
 	"synod/ui/internal/share/clip"
 	"synod/ui/internal/widget"
 	"synod/ui/internal/widget/keymap"
 	"synod/ui/internal/widget/overlay"
 	"synod/ui/internal/widget/prompt"
 	"synod/ui/show"
-	"synod/ui/store"
 )
 
 const (
@@ -64,8 +64,9 @@ func (a *app) showExportMenu() tea.Cmd {
 
 // promptExport asks for the file, and suggests one with the given extension.
 func (a *app) promptExport(extension string) tea.Cmd {
-	name := strings.TrimSuffix(filepath.Base(cmp.Or(a.CurrentRun().Name, "run")), ".synod")
-	return a.OpenPrompt(prompt.Prompt{Label: "export to ", Value: store.Free(name + "." + extension), Suggested: true, Hint: hintExport, Submit: func(file string) prompt.Result {
+	r := a.CurrentRun()
+	name := document.SuggestName(cmp.Or(r.Header().Title, r.Name), "."+extension)
+	return a.OpenPrompt(prompt.Prompt{Label: "export to ", Value: name, Suggested: true, Hint: hintExport, Submit: func(file string) prompt.Result {
 		return a.startExport(clip.WithExtension(file, extension), "picture")
 	}})
 }

@@ -101,12 +101,12 @@ func TestSavedCopyNeverOverwrites(t *testing.T) {
 	p := openPresetWith(t, 120, 40, "basic-paxos", Options{}).press("s", "enter")
 	t.Chdir(t.TempDir())
 	t.Setenv("HOME", t.TempDir())
-	p.press("r", "enter").expect("synod replay basic-paxos-run.synod")
-	p.press("r", "enter").expect("Saved basic-paxos-run.synod.")
-	p.press("r").submit("basic-paxos-run-2.synod").expect("synod replay basic-paxos-run-2.synod")
-	p.press("r", "ctrl+u").submit("basic-paxos-run.synod").expect("basic-paxos-run.synod already exists; name a new file").press("esc")
+	p.press("r", "enter").expect("synod replay basic-paxos-phase-by-phase.synod")
+	p.press("r", "enter").expect("Saved basic-paxos-phase-by-phase.synod.")
+	p.press("r").submit("basic-paxos-phase-by-phase-2.synod").expect("synod replay basic-paxos-phase-by-phase-2.synod")
+	p.press("r", "ctrl+u").submit("basic-paxos-phase-by-phase.synod").expect("basic-paxos-phase-by-phase.synod already exists; name a new file").press("esc")
 	p.press("r", "ctrl+u").submit("~/mine.synod").expect("synod replay ~/mine.synod")
-	for _, name := range []string{"basic-paxos-run-2.synod", os.Getenv("HOME") + "/mine.synod"} {
+	for _, name := range []string{"basic-paxos-phase-by-phase-2.synod", os.Getenv("HOME") + "/mine.synod"} {
 		if text, err := os.ReadFile(name); err != nil || !strings.HasPrefix(string(text), p.session().Record.Text()) {
 			t.Errorf("%s = %q, %v; want the recording, then the rest of the script", name, text, err)
 		}

@@ -6,6 +6,7 @@ import (
 	"os"
 	"slices"
 
+	"synod/ui/internal/file/document"
 	"synod/ui/internal/screen/runview"
 	"synod/ui/run"
 	"synod/ui/show"
@@ -65,7 +66,7 @@ func (a *app) noteUnsavedEdits(r *runview.Run) {
 	}
 	r.SavedEdits = r.Edits()
 	lacking, path := "saved", r.Record.Path()
-	if r.Document != nil {
+	if r.Document.Origin == document.UserFile {
 		lacking = "saved in " + r.Document.Path
 	}
 	if path == "" {
@@ -75,7 +76,7 @@ func (a *app) noteUnsavedEdits(r *runview.Run) {
 	if _, err := os.Stat(path); err != nil {
 		a.editNews = show.Clean("Your edits are not " + lacking + ", and could not be kept elsewhere.")
 	}
-	if r.Document != nil || r.Record.Path() == "" { // otherwise the usual last line names the recording
+	if r.Document.Origin == document.UserFile || r.Record.Path() == "" { // otherwise the usual last line names the recording
 		a.unsavedEdits = append(a.unsavedEdits, a.editNews)
 	}
 }

@@ -12,6 +12,8 @@ type Script struct {
 	Head      Head
 	Entries   []Entry
 	positions map[string]position // by header key, such as "params.voters"
+	// BuiltIn means that the script is part of the program, whatever file has the same name.
+	BuiltIn bool
 	// GoOn makes a player continue, with a notice, where the simulator diverges from the file.
 	GoOn bool
 	// overrides lists the overrides of the file's configuration, or is ""; see Under.

@@ -149,7 +149,7 @@ func (a *app) parseSource(src source) (*script.Script, string, error) {
 		s, err = recfile.Resolve(s)
 	}
 	if err == nil {
-		s.GoOn = a.goOn
+		s.GoOn, s.BuiltIn = a.goOn, src.preset
 		a.warnIfPresetChanged(s)
 	}
 	return s, scriptBaseName(src.name), err

@@ -266,8 +266,8 @@ func TestAppCounterexampleCanBeBranchedAndSaved(t *testing.T) {
 	if after := s.screenText(); after != before {
 		t.Errorf("the screen changed from\n%s\nto this after a reload:\n%s", before, after)
 	}
-	s.pressKeys("r").waitForText("save as promise-lost-run.synod").pressKeys("Enter").waitForText("is in your downloads")
-	file := filepath.Join(s.downloads, "promise-lost-run.synod")
+	s.pressKeys("r").waitForText("save as a-promise-lost-in-a-crash.synod").pressKeys("Enter").waitForText("is in your downloads")
+	file := filepath.Join(s.downloads, "a-promise-lost-in-a-crash.synod")
 	for end := time.Now().Add(waitTimeout); time.Now().Before(end); time.Sleep(20 * time.Millisecond) {
 		if _, err := os.Stat(file); err == nil {
 			break

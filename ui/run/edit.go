@@ -98,6 +98,19 @@ func (s *Session) recordEdit(edit script.Entry) {
 // Edits returns how many times the user has changed a note, a chapter, the trim or the header.
 func (s *Session) Edits() int { return s.edits }
 
+// Changes returns everything that has been recorded, for saving it in the file that the run came from.
+func (s *Session) Changes() recfile.Changes {
+	changes := recfile.Changes{List: s.Record.changes, Head: s.Header(), Trim: s.trimPoint}
+	line, lesson := s.Time.Line(), &s.Script.Head.Lesson
+	switch tip := line[len(line)-1]; {
+	case lesson.ID != "" || lesson.Goal != "":
+		changes.End = s.Time.Cursor()
+	case s.isOnTrimmedLine() && (s.Coming() == nil || !s.scripted[tip]):
+		changes.End = tip
+	}
+	return changes
+}
+
 // Header returns the script's header with the user's edits. Its trim may be that of another branch.
 func (s *Session) Header() script.Head {
 	h := s.Script.Head
@@ -151,16 +164,19 @@ func isAnnotation(e *script.Entry) bool { return e.Kind == script.Narrate || e.K
 
 // Annotation returns the text of kind script.Narrate or script.Chapter at the cursor, or "".
 func (s *Session) Annotation(kind script.EntryKind) string {
-	var texts []string
+	if kind == script.Chapter {
+		return strings.Join(s.paragraphsAtCursor(kind), " · ")
+	}
+	return strings.Join(s.paragraphsAtCursor(kind), "\n")
+}
+
+func (s *Session) paragraphsAtCursor(kind script.EntryKind) (paragraphs []string) {
 	for _, e := range s.notes[s.Time.Cursor()] {
 		if e.Kind == kind {
-			texts = append(texts, e.Text)
+			paragraphs = append(paragraphs, strings.Split(e.Text, "\n")...)
 		}
 	}
-	if kind == script.Chapter {
-		return strings.Join(texts, " · ")
-	}
-	return strings.Join(texts, "\n")
+	return paragraphs
 }
 
 // Annotate replaces the text of kind script.Narrate or script.Chapter at the cursor, and records
@@ -182,6 +198,7 @@ func (s *Session) Annotate(kind script.EntryKind, text string) error {
 		return err
 	}
 	s.recordEdit(edit)
+	s.Record.changes = append(s.Record.changes, recfile.Change{At: at, Entry: &e, IsEdit: true, Before: s.paragraphsAtCursor(kind)})
 	s.edited = true
 	s.notes[at] = recfile.ReplaceText(s.notes[at], &e, func(e *script.Entry) *script.Entry { return e })
 	s.refresh()

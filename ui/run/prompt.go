@@ -112,6 +112,7 @@ func (s *Session) cmdWhy(line string) (msg, problem string) {
 // addRemark attaches an entry that is not a step to the cursor, and records it.
 func (s *Session) addRemark(e script.Entry) (msg, problem string) {
 	at := s.Time.Cursor()
+	e.Line = 0 // it is not in the script
 	if isAnnotation(&e) && (s.edited || at != s.Record.at || s.trimPoint != nil) {
 		return "", s.insertAnnotation(&e)
 	}

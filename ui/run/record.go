@@ -26,11 +26,12 @@ type Recording struct {
 	reported  bool  // News has reported Wrong
 	encodeErr error // the last entry that could not be written as a script line
 
-	at       *timeline.Point // where the log ends
-	partEnds []int           // the offsets in log at which a file is full
-	part     int             // the index of the file that Disk writes
-	partText []byte          // the text of that file, unless it is the first
-	partFrom int             // the offset in log up to which partText has been filled
+	at       *timeline.Point  // where the log ends
+	changes  []recfile.Change // see Session.Changes
+	partEnds []int            // the offsets in log at which a file is full
+	part     int              // the index of the file that Disk writes
+	partText []byte           // the text of that file, unless it is the first
+	partFrom int              // the offset in log up to which partText has been filled
 }
 
 // ReadRecording parses a recording, even one that was truncated, with its earlier files and its edits.
@@ -143,16 +144,22 @@ func (r *Recording) createFile() {
 
 // Move records that the run went to point p.
 func (r *Recording) Move(p *timeline.Point) {
-	if r.out != nil {
+	if r.out != nil && p != r.at {
 		r.noteError(r.out.Move(p))
+		r.changes = append(r.changes, recfile.Change{At: p})
 		r.at = p
 	}
 }
 
 // addEntry records an entry that is not a step, such as narration or a mark.
 func (r *Recording) addEntry(e script.Entry) {
-	if r.out != nil {
-		r.noteError(r.out.Add(e))
+	if r.out == nil {
+		return
+	}
+	err := r.out.Add(e)
+	r.noteError(err)
+	if err == nil && !recfile.IsEdit(e) {
+		r.changes = append(r.changes, recfile.Change{At: r.at, Entry: &e})
 	}
 }
 

@@ -4,10 +4,8 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"strings"
 
 	"synod/engine/script"
-	"synod/presets"
 	"synod/ui/internal/file/recfile"
 )
 
@@ -34,7 +32,7 @@ func (s *Session) Snapshot() (*script.Script, error) {
 	switch {
 	case lesson.ID != "" || lesson.Goal != "":
 		end = s.Record.ID(s.Time.Cursor())
-	case s.Coming() != nil && (s.scripted[tip] || !s.isBuiltIn()):
+	case s.Coming() != nil && (s.scripted[tip] || !s.Script.BuiltIn):
 		rest, scriptEnd, err := s.recordRest()
 		if err != nil {
 			return nil, err
@@ -74,12 +72,6 @@ func (s *Session) SnapshotOfLine() (*script.Script, error) {
 }
 
 func backLine(point string) string { return "back " + point + "\n" }
-
-// isBuiltIn reports whether the script is a built-in scenario, whose steps cannot be lost.
-func (s *Session) isBuiltIn() bool {
-	p, ok := presets.Find(strings.TrimSuffix(s.Script.File, ".synod"))
-	return ok && s.Script.Head.Encoding == 0 && p.Script.Head.Title == s.Script.Head.Title
-}
 
 // parseLog returns the complete recording that has the given text so far.
 func (s *Session) parseLog(text string) (*script.Script, error) {

@@ -141,8 +141,8 @@ func followLinks(path string) (string, error) {
 	return "", &fs.PathError{Op: "open", Path: path, Err: errors.New("too many symbolic links")}
 }
 
-// Write replaces the file atomically with the output of write. After an error or cancellation, the
-// old content is intact. Special files, such as devices, are written directly.
+// Write replaces the file with the output of write, by a rename that is atomic on Unix. After an error
+// or cancellation, the old content is intact. Special files, such as devices, are written directly.
 func (t *Target) Write(ctx context.Context, write func(io.Writer) error) error {
 	return withUserPath(t.writeAtomically(ctx, write), t.Path)
 }
@@ -198,7 +198,7 @@ func withUserPath(err error, path string) error {
 	return err
 }
 
-// Replace writes a file atomically, overwriting any existing one that is not read-only.
+// Replace writes a file as Target.Write does, overwriting any existing one that is not read-only.
 func Replace(path string, write func(io.Writer) error) error {
 	return (&Target{Path: path, Force: true}).Write(context.Background(), write)
 }

@@ -1,54 +1,80 @@
-// Package document saves a run back to the file that it was opened from, and keeps the list of the files
-// that the user has saved. Edits change only the lines that they are about, so a hand-written scenario
-// keeps its comments, claims and layout.
+// Package document saves a run to the file that it was opened from, and keeps the list of the files that
+// the user has saved. Saving adds lines, and changes only those that the user has edited. It never prints
+// the file again from the run, so it cannot lose what the run lacks.
 package document
 
 import (
 	"bytes"
 	"errors"
+	"fmt"
 	"os"
 	"slices"
 
+	"synod/engine"
 	"synod/engine/script"
 	"synod/ui/internal/file/recfile"
 	"synod/ui/store"
 )
 
-// Document is a file of the user's, as it was last read or written.
+// Origin is where a run comes from.
+type Origin uint8
+
+// The origins. Only a UserFile is saved in place.
+const (
+	BuiltIn   Origin = iota // also any other run without a file of its own, such as a link or an exercise
+	Automatic               // a recording in the folder that is pruned
+	UserFile
+)
+
+// Document is the origin of a run and, for a user's file, its content.
 type Document struct {
-	Path string
+	Origin     Origin
+	Path       string
+	Unplayable error // names the line at which a UserFile stops before its end, or is nil
 
-	text   []byte
-	opened *script.Script // what the run was started with; nil once the file has been written
+	start    *engine.World
+	base     []byte          // the file as it was opened or created; every save starts from this
+	included recfile.Changes // what base already has
+	onDisk   []byte          // the file as it was last read or written
+	obstacle error           // why the file cannot be saved in place, or nil
 }
 
-// Open returns the document that a script was read from, or nil if there is no such file. The run of a
-// lesson or an exercise is the student's, and does not belong in its file.
-func Open(s *script.Script) *Document {
+// Open returns the document of a script whose initial state is start.
+func Open(s *script.Script, start *engine.World) Document {
 	info, err := os.Stat(s.File)
-	if err != nil || !info.Mode().IsRegular() || info.Size() > script.MaxFileSize || s.Head.Lesson.ID != "" || s.Head.Lesson.Goal != "" {
-		return nil
+	if s.BuiltIn || err != nil || !info.Mode().IsRegular() || s.Head.Lesson.ID != "" || s.Head.Lesson.Goal != "" {
+		return Document{}
 	}
-	text, err := os.ReadFile(s.File)
-	if err != nil {
-		return nil
+	if IsAutomatic(s.File) {
+		return Document{Origin: Automatic, Path: s.File, obstacle: errors.New("automatic recordings are deleted in time")}
 	}
-	return &Document{Path: s.File, text: text, opened: s}
+	text, _ := os.ReadFile(s.File) // without a text, Script fails
+	d := Created(s.File, text, start, recfile.Changes{Head: s.Head})
+	if stored, err := d.Script(); err != nil || printRun(stored) != printRun(s) {
+		d.obstacle = errors.New("the run is not the one in the file")
+		return d
+	}
+	_, d.Unplayable = play(script.NewPlayer(s, start))
+	return d
 }
 
-// Created returns the document for a file that has just been written.
-func Created(path, text string) *Document { return &Document{Path: path, text: []byte(text)} }
-
-// IsAt reports whether path names the document's file.
-func (d *Document) IsAt(path string) bool {
-	own, err := os.Stat(d.Path)
-	other, otherErr := os.Stat(path)
-	return path == d.Path || err == nil && otherErr == nil && os.SameFile(own, other)
+// Created returns the document of a user's file that has the given changes of a run.
+func Created(path string, text []byte, start *engine.World, included recfile.Changes) Document {
+	return Document{Origin: UserFile, Path: path, start: start, base: text, onDisk: text, included: included}
 }
 
-// Script returns the script in the file, with its edits applied.
+// printRun prints a script without the parts that depend on how it is opened.
+func printRun(s *script.Script) string {
+	bare := script.Script{Head: script.Head{Title: s.Head.Title, Protocol: s.Head.Protocol, Config: s.Head.Config}}
+	config := &bare.Head.Config
+	config.Labels, config.Menu, config.Settings = "", engine.Menu{}, nil
+	bare.Entries = slices.DeleteFunc(slices.Clone(s.Entries), func(e script.Entry) bool { return e.Kind == script.Back || e.Kind == script.Comment })
+	return fmt.Sprint(s.Head.Config.Settings) + bare.Print() // opening splits a setting into its words
+}
+
+// Script returns the script in the file.
 func (d *Document) Script() (*script.Script, error) {
-	s, _, err := recfile.Parse(d.Path, d.text)
+	s, _, err := recfile.Parse(d.Path, d.onDisk)
 	if err != nil {
 		return nil, err
 	}
@@ -57,68 +83,51 @@ func (d *Document) Script() (*script.Script, error) {
 
 // Update is the next content of a document.
 type Update struct {
-	// NeedsCopy means that the run has steps which the file does not take, because it is hand-written.
-	NeedsCopy bool
+	NeedsCopy bool   // the file is hand-written, and does not take the run's new steps
+	Renamed   string // the file's name for the current branch, if that differs from the screen's
+	IsEmpty   bool   // the file has this content already
 
 	text []byte
 }
 
-// ErrOtherRun is the error of Prepare for a run that is not the file's, such as one with other rules.
-var ErrOtherRun = errors.New("the run is not the one in the file")
-
-// Prepare returns the content that saves a snapshot of the run. A recording takes everything. A
-// hand-written file takes the title, the speed, the pauses, the trim, the marks, the notes and the chapters.
-func (d *Document) Prepare(snapshot *script.Script) (*Update, error) {
-	raw, truncated, err := recfile.Parse(d.Path, d.text)
+// Prepare returns the file with a session's changes. The error says why they can only go to a copy.
+func (d *Document) Prepare(changes recfile.Changes) (*Update, error) {
+	if d.obstacle != nil {
+		return nil, d.obstacle
+	}
+	f, err := parseFile(d.base, d.start)
 	if err != nil {
-		return nil, ErrOtherRun
+		return nil, err
 	}
-	isLog := truncated || raw.Head.Continues != "" || raw.Head.Encoding > 0 && slices.ContainsFunc(raw.Entries, recfile.IsEdit)
-	file, err := recfile.Resolve(raw)
-	if err != nil || d.opened != nil && !isSameScript(file, d.opened) {
-		return nil, ErrOtherRun
+	u, err := merge(f, d.included, changes)
+	if err != nil {
+		return nil, err
 	}
-	if isLog {
-		return &Update{text: []byte(snapshot.Print())}, nil
+	u.text = f.encode()
+	u.IsEmpty = bytes.Equal(u.text, d.onDisk)
+	if reread, err := parseFile(u.text, d.start); err != nil || !slices.Equal(reread.outline(), f.outline()) {
+		return nil, errLayout
 	}
-	text, hasNewSteps, err := editLines(d.Path, d.text, snapshot)
-	if (hasNewSteps || err != nil) && !isHandWritten(file) {
-		return &Update{text: []byte(snapshot.Print())}, nil
-	}
-	return &Update{NeedsCopy: hasNewSteps, text: text}, err
+	return u, nil
 }
 
-// isSameScript reports whether two scripts differ at most in where they begin and end.
-func isSameScript(a, b *script.Script) bool {
-	withoutBacks := func(s *script.Script) []script.Entry {
-		return slices.DeleteFunc(slices.Clone(s.Entries), func(e script.Entry) bool { return e.Kind == script.Back })
-	}
-	isSame := func(x, y script.Entry) bool { return x.Kind == y.Kind && x.Choice == y.Choice && x.Text == y.Text }
-	return a.Head.Title == b.Head.Title && slices.EqualFunc(withoutBacks(a), withoutBacks(b), isSame)
-}
+// IsAt reports whether path names the document's file.
+func (d *Document) IsAt(path string) bool { return path == d.Path || isSameFile(path, d.Path) }
 
-// isHandWritten reports whether a script has anything that a recording of it would lack.
-func isHandWritten(s *script.Script) bool {
-	unrecorded := []script.EntryKind{script.Show, script.Highlight, script.Hide, script.All, script.Until}
-	return s.Head.Encoding == 0 || s.Head.Figure != "" || s.Head.Guided || slices.ContainsFunc(s.Entries, func(e script.Entry) bool {
-		return e.Comment != "" && !recfile.IsMoveToTrim(&e) || slices.Contains(unrecorded, e.Kind)
-	})
-}
-
-// Changes reports whether an update differs from the document.
-func (d *Document) Changes(u *Update) bool { return !bytes.Equal(d.text, u.text) }
+// IsRewritten reports whether saving has changed the file since it was opened.
+func (d *Document) IsRewritten() bool { return !bytes.Equal(d.base, d.onDisk) }
 
 // HasChangedOnDisk reports whether another program has changed the file. One that is gone has nothing to lose.
 func (d *Document) HasChangedOnDisk() bool {
 	text, err := os.ReadFile(d.Path)
-	return err == nil && !bytes.Equal(text, d.text)
+	return err == nil && !bytes.Equal(text, d.onDisk)
 }
 
-// Write replaces the file atomically.
+// Write replaces the file's content.
 func (d *Document) Write(u *Update) error {
-	if err := store.Replace(d.Path, store.Text(string(u.text))); err != nil {
-		return err
+	err := store.Replace(d.Path, store.Text(string(u.text)))
+	if err == nil {
+		d.onDisk = u.text
 	}
-	d.text, d.opened = u.text, nil
-	return nil
+	return err
 }

@@ -40,7 +40,7 @@ func openFile(t *testing.T, text string) (*Document, *run.Session) {
 	if err := os.WriteFile(path, []byte(text), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	s, err := Created(path, text).Script()
+	s, err := run.ReadRecording(path)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -51,16 +51,13 @@ func openFile(t *testing.T, text string) (*Document, *run.Session) {
 	session.StartRecording("test", "mine", nil)
 	session.Begin()
 	session.PlayTo(run.AtEnd)
-	return Open(s), session
+	d := Open(s, session.Time.Start().State())
+	return &d, session
 }
 
 func save(t *testing.T, d *Document, s *run.Session) (text string, needsCopy bool) {
 	t.Helper()
-	snapshot, err := s.Snapshot()
-	if err != nil {
-		t.Fatal(err)
-	}
-	u, err := d.Prepare(snapshot)
+	u, err := d.Prepare(s.Changes())
 	if err == nil {
 		err = d.Write(u)
 	}
@@ -113,7 +110,7 @@ func TestClaimsOutliveTheirParagraph(t *testing.T) {
 func TestNoteAmongStepsOfOneLine(t *testing.T) {
 	d, s := openFile(t, scenario)
 	annotate(t, s, 2, script.Narrate, "One has it.")
-	if got, _ := save(t, d, s); !strings.Contains(got, "# deliver all prepare\ndeliver P1>A1 prepare 1.P1\n> One has it.\ndeliver P1>A2") {
+	if got, _ := save(t, d, s); !strings.Contains(got, "\ndeliver P1>A1 prepare 1.P1\n> One has it.\ndeliver all prepare\n") {
 		t.Errorf("the note is not after the first delivery:\n%s", got)
 	}
 }

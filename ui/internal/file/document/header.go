@@ -12,17 +12,9 @@ import (
 var (
 	separatorLine = regexp.MustCompile(`^\s*(-{3,}|-*[–—][-–—]*)\s*$`)
 	keyLine       = regexp.MustCompile(`^\s*"?([A-Za-z]+)"?\s*[:=]\s*(.*)$`)
+	// delimitedValue matches a key with a value after which any # starts a comment, and that comment.
+	delimitedValue = regexp.MustCompile(`^([^:=]*[:=]\s*(?:"(?:[^"\\]|\\.)*"|'(?:[^']|'')*'|[\d.]+|true|false))(\s*#.*)?$`)
 )
-
-// headerEnd returns the index of the line that ends the header, or -1.
-func (ed *lineEditor) headerEnd() int {
-	firstKey := max(0, slices.IndexFunc(ed.original, func(line string) bool { return keyOf(line) == "synod" || keyOf(line) == "protocol" }))
-	i := slices.IndexFunc(ed.original[firstKey:], separatorLine.MatchString)
-	if i < 0 {
-		return -1
-	}
-	return firstKey + i
-}
 
 // keyOf returns the key of a line of the header in lower case, or "".
 func keyOf(line string) string {
@@ -46,46 +38,50 @@ func formatKey(h *script.Head, key string) string {
 	return ""
 }
 
-// editHeader changes the editable keys that differ. A comment at the end of a line stays.
-func (ed *lineEditor) editHeader(from, to *script.Head) {
-	header := ed.original[:ed.headerEnd()]
-	protocol := max(0, slices.IndexFunc(header, func(line string) bool { return keyOf(line) == "protocol" }))
-	indent := ed.indentOf(protocol)
+// editHeader changes the editable keys in which two headers differ.
+func (f *file) editHeader(from, to *script.Head) {
 	for _, key := range editableKeys {
-		line := formatKey(to, key)
-		if line == formatKey(from, key) {
-			continue
-		}
-		at := slices.IndexFunc(header, func(line string) bool { return keyOf(line) == key && !isIndented(line, indent) })
-		switch {
-		case at >= 0:
-			ed.replaceKey(at, indent, line, from.Title)
-		case key == "title":
-			ed.insert(protocol, indent+line)
-		default:
-			ed.insert(len(header), indent+line)
+		if line := formatKey(to, key); line != formatKey(from, key) {
+			f.setKey(key, line)
 		}
 	}
 }
 
-// isIndented reports whether a line starts further right than the header's keys.
-func isIndented(line, indent string) bool {
-	rest, _ := strings.CutPrefix(line, indent)
-	return strings.HasPrefix(rest, " ") || strings.HasPrefix(rest, "\t")
-}
-
-// replaceKey puts a line, which may be "", in the place of the key at line i and its continuation lines.
-// oldTitle tells a # in the title from a comment.
-func (ed *lineEditor) replaceKey(i int, indent, line, oldTitle string) {
-	old := ed.original[i]
-	if at := text.Remark(old); at >= 0 && (keyOf(old) != "title" || !strings.Contains(oldTitle, "#")) {
-		line += old[at:]
+// setKey puts a line, which may be "", in the place of a key and its continuation lines. A comment stays.
+func (f *file) setKey(key, line string) {
+	f.keys[key] = line
+	protocol := max(0, slices.IndexFunc(f.header, func(l string) bool { return keyOf(l) == "protocol" }))
+	indent := indentOf(f.header[protocol])
+	at := slices.IndexFunc(f.header, func(l string) bool { return keyOf(l) == key && indentOf(l) == indent })
+	switch {
+	case at >= 0:
+		end := at + 1
+		for len(indentOf(f.header[end])) > len(indent) && !strings.HasPrefix(strings.TrimSpace(f.header[end]), "#") {
+			end++
+		}
+		for _, old := range f.header[at:end] {
+			line += commentOf(old)
+		}
+		f.header = slices.Delete(f.header, at, end)
+	case key == "title":
+		at = protocol
+	default:
+		at = protocol + max(0, slices.IndexFunc(f.header[protocol:], separatorLine.MatchString))
 	}
-	ed.replace(i)
 	if line != "" {
-		ed.replace(i, indent+strings.TrimSpace(line))
+		f.header = slices.Insert(f.header, at, indent+strings.TrimSpace(line))
 	}
-	for i++; isIndented(ed.original[i], indent) && !strings.HasPrefix(strings.TrimSpace(ed.original[i]), "#"); i++ {
-		ed.replace(i)
+}
+
+func indentOf(line string) string { return strings.TrimSuffix(line, strings.TrimLeft(line, " \t")) }
+
+// commentOf returns the comment at the end of a line of the header, with the space before it, or "".
+func commentOf(line string) string {
+	if m := delimitedValue.FindStringSubmatch(line); m != nil {
+		return m[2]
 	}
+	if at := text.Remark(line); at >= 0 {
+		return line[at:]
+	}
+	return ""
 }

@@ -2,14 +2,18 @@ package document
 
 import (
 	"bytes"
+	"cmp"
 	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
 	"slices"
 	"strings"
+	"unicode"
+	"unicode/utf8"
 
 	"synod/engine/script"
+	"synod/ui/internal/file/recfile"
 	"synod/ui/store"
 )
 
@@ -17,6 +21,33 @@ import (
 
 // Extension is that of a script's file.
 const Extension = ".synod"
+
+// maxNameLength is the number of characters after which a suggested name takes no further word.
+const maxNameLength = 30
+
+// SuggestName returns an unused file name with the first words of a title.
+func SuggestName(title, extension string) string {
+	name := ""
+	isSeparator := func(r rune) bool { return !unicode.In(r, unicode.Letter, unicode.Number, unicode.Mark) }
+	for word := range strings.FieldsFuncSeq(strings.ToLower(title), isSeparator) {
+		if utf8.RuneCountInString(name) < maxNameLength {
+			name += fmt.Sprintf("-%.*s", maxNameLength, word)
+		}
+	}
+	return store.Free(cmp.Or(strings.TrimPrefix(name, "-"), "run") + extension)
+}
+
+// IsAutomatic reports whether a path is in the folder of automatic recordings, which is pruned.
+func IsAutomatic(path string) bool {
+	target, _ := filepath.EvalSymlinks(path) // a new file has none
+	return isSameFile(filepath.Dir(cmp.Or(target, path)), store.Folder())
+}
+
+func isSameFile(a, b string) bool {
+	x, _ := os.Stat(a) // SameFile is false for nil
+	y, _ := os.Stat(b)
+	return os.SameFile(x, y)
+}
 
 func listFile() string { return filepath.Join(filepath.Dir(store.Folder()), "files") }
 
@@ -36,16 +67,16 @@ func Saved() []string {
 	})
 }
 
-// Remember puts a file at the top of the list, unless it is among the recordings.
+// Remember puts a file at the top of the list.
 func Remember(path string) error {
 	path, err := filepath.Abs(path)
-	if err != nil || filepath.Dir(path) == store.Folder() {
+	if err != nil {
 		return err
 	}
 	if err := os.MkdirAll(filepath.Dir(listFile()), 0o700); err != nil {
 		return err
 	}
-	others := slices.DeleteFunc(readList(), func(other string) bool { return other == path })
+	others := slices.DeleteFunc(readList(), func(other string) bool { return other == path || isSameFile(other, path) })
 	return store.Replace(listFile(), store.Text(strings.Join(append([]string{path}, others...), "\n")+"\n"))
 }
 
@@ -57,7 +88,7 @@ func Rename(path, name string) (string, error) {
 		return "", errors.New("expected a name without a folder, such as leader-fails")
 	}
 	folder := filepath.Dir(path)
-	if folder == store.Folder() {
+	if IsAutomatic(path) {
 		if isPartOfLongRecording(path) {
 			return "", errors.New("a recording in several files cannot be renamed")
 		}
@@ -67,7 +98,8 @@ func Rename(path, name string) (string, error) {
 	if renamed == path {
 		return path, nil
 	}
-	if _, err := os.Lstat(renamed); err == nil {
+	isOtherCase := strings.EqualFold(renamed, path) && isSameFile(renamed, path) // on a disk that ignores case
+	if _, err := os.Lstat(renamed); err == nil && !isOtherCase {
 		return "", fmt.Errorf("%s already exists; choose another name", name+Extension)
 	}
 	if err := os.MkdirAll(folder, 0o700); err != nil {
@@ -75,6 +107,9 @@ func Rename(path, name string) (string, error) {
 	}
 	if err := os.Rename(path, renamed); err != nil {
 		return "", fmt.Errorf("cannot rename it: %w", errors.Unwrap(err))
+	}
+	if s, err := recfile.Read(renamed); err == nil && IsAutomatic(path) {
+		_ = store.Replace(renamed, store.Text(s.Print())) // with its edits applied; on failure the log is intact
 	}
 	return renamed, Remember(renamed)
 }

@@ -25,7 +25,7 @@ import (
 var (
 	textEdit   = regexp.MustCompile(`^edit ([a-z]+\d+) (note|chapter) (".*")$`)
 	trimEdit   = regexp.MustCompile(`^edit trim (\d{1,7}) (\d{1,7})(?: ([a-z]+\d+))?$`)
-	headerEdit = regexp.MustCompile(`^edit (title|speed|pauses) (.+)$`)
+	headerEdit = regexp.MustCompile(`^edit (title|speed|pauses) (".*"|[\d.e+-]+|true|false)$`)
 )
 
 // TextEdit returns the edit that sets the text of kind script.Narrate or script.Chapter at a point.
@@ -71,7 +71,7 @@ func CheckHeader(h script.Head) (script.Head, error) {
 
 // IsEdit reports whether an entry has the form of an edit.
 func IsEdit(e script.Entry) bool {
-	return e.Kind == script.Comment && strings.HasPrefix(e.Text, "edit ")
+	return e.Kind == script.Comment && (textEdit.MatchString(e.Text) || trimEdit.MatchString(e.Text) || headerEdit.MatchString(e.Text))
 }
 
 // toTrimComment marks the move that applyEdits adds.

@@ -11,6 +11,7 @@ import (
 
 	"synod/engine/script"
 	"synod/engine/timeline"
+	"synod/ui/internal/file/document"
 	"synod/ui/internal/screen/runview"
 	"synod/ui/internal/widget/keymap"
 	"synod/ui/internal/widget/prompt"
@@ -84,8 +85,10 @@ func (e *editor) keysOver(others keymap.Table) keymap.Table {
 // isOpen reports whether the editor is open on the current run.
 func (e *editor) isOpen() bool { return e.opened && e.edited == e.run }
 
-// offersEditor reports whether the key bar shows the editor's key, which it does in the replay of a recording.
-func (e *editor) offersEditor() bool { return e.run.Replay && e.run.Script.Head.Encoding > 0 }
+// offersEditor reports whether the key bar shows the editor's key: for a user's file, and in the replay of a recording.
+func (e *editor) offersEditor() bool {
+	return e.run.Document.Origin == document.UserFile || e.run.Replay && e.run.Script.Head.Encoding > 0
+}
 
 // prepareEdit pauses, and plays the rest of the script so that the recording has all that the edits
 // apply to. Then it calls edit, if the run can be edited.

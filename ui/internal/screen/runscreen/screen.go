@@ -220,7 +220,7 @@ func (s *Screen) Open(src *script.Script, name, at string) error {
 	if status == "" && at == "" {
 		status = s.course.greetLesson()
 	}
-	s.host.SetStatus(status)
+	s.host.SetStatus(cmp.Or(status, s.describeUnplayable()))
 	return nil
 }
 
@@ -250,7 +250,7 @@ func (s *Screen) begin(src *script.Script, name string) (status string, err erro
 	env := s.config.Env
 	r.View.Speed, r.Replay = cmp.Or(s.config.Speed, 1), s.config.Replay
 	if !s.config.Browser {
-		r.Document = document.Open(src)
+		r.Document = document.Open(src, r.Time.Start().State())
 	}
 	r.StartRecording(env.Program, name, env.Recorder(name))
 	r.Quizzing = s.presenter.predicting

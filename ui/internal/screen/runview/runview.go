@@ -56,8 +56,8 @@ type Run struct {
 
 	Scenario string // the name of the built-in scenario that the script is, or ""
 
-	Document   *document.Document // the file that saving updates, or nil
-	SavedEdits int                // Edits, when the run was last saved
+	Document   document.Document // where the run comes from, or where it was last saved
+	SavedEdits int               // Edits, when the run was last saved
 
 	Stable  Stable
 	Caption Caption
@@ -144,8 +144,7 @@ func New(session *run.Session, name string, env *Env) *Run {
 		Answers: session.Answers, Tried: session.Tried, Trials: session.Trials, Counts: map[*script.Entry][]int{},
 		Cache: &pane.Cache{}, Still: &r.Stable.Panes, Speed: 1, Outline: r.outline,
 	}
-	scenario, ok := presets.Find(strings.TrimSuffix(session.Script.File, ".synod"))
-	if ok && strings.HasPrefix(session.Script.Head.Title, scenario.Script.Head.Title) {
+	if scenario, ok := presets.Find(strings.TrimSuffix(session.Script.File, ".synod")); ok && session.Script.BuiltIn {
 		r.Scenario = scenario.Name
 	}
 	r.Pace = pace.New(session, r.MessageLabel)

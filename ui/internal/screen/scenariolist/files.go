@@ -53,7 +53,7 @@ func (s *Screen) promptRename() tea.Cmd {
 		return s.host.Notify(msgNotAFile)
 	}
 	hint := hintRenameFile
-	if filepath.Dir(r.Path) == store.Folder() {
+	if document.IsAutomatic(r.Path) {
 		hint = hintRenameOfRun
 	}
 	return s.host.OpenPrompt(prompt.Prompt{Label: "rename to ", Value: r.Name, Suggested: true, Hint: hint, Submit: func(name string) prompt.Result {

@@ -114,7 +114,8 @@ var foreignExtension = regexp.MustCompile(`^[a-z][a-z0-9]{1,3}$`)
 // WithExtension returns a file name with the given extension, unless it has one of its own.
 func WithExtension(name, extension string) string {
 	own := Extension(name)
-	if _, err := FindFormat("", own); err == nil || name == "" || foreignExtension.MatchString(own) {
+	_, base := filepath.Split(name)
+	if _, err := FindFormat("", own); err == nil || base == "" || own == extension || foreignExtension.MatchString(own) {
 		return name
 	}
 	return strings.TrimSuffix(name, ".") + "." + extension

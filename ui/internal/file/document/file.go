@@ -1,0 +1,174 @@
+package document
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"synod/engine"
+	"synod/engine/script"
+	"synod/engine/text"
+	"synod/engine/timeline"
+	"synod/ui/internal/file/recfile"
+)
+
+var errLayout = errors.New("the edits do not fit between the lines of the file")
+
+// file is the lines of a script, grouped by the points that they belong to.
+type file struct {
+	source   []byte
+	head     script.Head
+	header   []string          // up to the first entry
+	keys     map[string]string // the canonical line of each editable key
+	visits   []*visit
+	at       map[*timeline.Point][]*visit
+	timeline *timeline.Timeline
+}
+
+// visit is the start of a script or one of its moves, with the entries up to the next move.
+type visit struct {
+	point  *timeline.Point
+	move   block // without lines for the start, and for each step of an "all" or "until" but the last
+	blocks []*block
+	edited map[script.EntryKind][]string // the paragraphs that the note and the chapter title will have
+}
+
+// block is an entry, or one paragraph of narration, with its lines.
+type block struct {
+	script.Entry
+	lines []string
+}
+
+func newBlock(e script.Entry) *block { return &block{e, strings.Split(e.String(), "\n")} }
+
+// play returns the events of a whole script. It fails unless every step is taken.
+func play(player *script.Player) (events []script.Event, err error) {
+	player.Timeline().EnableEviction()
+	for event, ok := player.Next(); ok; event, ok = player.Next() {
+		if event.Entry.Moves() && (event.Err != nil || event.Skipped) {
+			return nil, fmt.Errorf("line %d of the file cannot be played", event.Entry.Line)
+		}
+		events = append(events, event)
+	}
+	return events, nil
+}
+
+func parseFile(source []byte, start *engine.World) (*file, error) {
+	s, truncated, err := recfile.Parse("", source)
+	if err != nil {
+		return nil, err
+	}
+	if truncated || s.Head.Continues != "" || s.Head.Encoding > 0 && slices.ContainsFunc(s.Entries, recfile.IsEdit) {
+		return nil, errors.New("the file is the log of an automatic recording")
+	}
+	player := script.NewPlayer(s, start)
+	events, err := play(player)
+	if err != nil {
+		return nil, err
+	}
+	decoded, _ := text.Read(source) // it has been parsed
+	lines := strings.Split(strings.TrimSuffix(decoded, "\n"), "\n")
+	firstLine := func(event int) int {
+		if event == len(events) {
+			return len(lines)
+		}
+		return events[event].Entry.Line - 1
+	}
+	f := &file{source: source, head: s.Head, header: slices.Clone(lines[:firstLine(0)]), timeline: player.Timeline()}
+	f.at, f.keys = map[*timeline.Point][]*visit{}, map[string]string{}
+	for _, key := range editableKeys {
+		f.keys[key] = formatKey(&s.Head, key)
+	}
+	f.addVisit(f.timeline.Start(), &block{})
+	for i, event := range events {
+		b := &block{*event.Entry, lines[firstLine(i):firstLine(i+1)]}
+		if b.Moves() {
+			f.addVisit(event.Point, b)
+			continue
+		}
+		f.last().blocks = append(f.last().blocks, splitParagraphs(b)...)
+	}
+	if !slices.Equal(f.lines(), lines) { // then saving could lose a line
+		return nil, errLayout
+	}
+	return f, nil
+}
+
+// splitParagraphs returns a block for each paragraph of narration, and any other block as it is.
+func splitParagraphs(b *block) (blocks []*block) {
+	if b.Kind != script.Narrate {
+		return []*block{b}
+	}
+	rest := b.lines
+	for paragraph := range strings.SplitSeq(b.Text, "\n") {
+		end := len(rest)
+		if i := slices.IndexFunc(rest[min(1, end):], isParagraphBreak); i >= 0 {
+			end = i + 1
+		}
+		blocks = append(blocks, &block{script.Entry{Kind: script.Narrate, Text: paragraph}, rest[:end]})
+		rest = rest[end:]
+	}
+	return blocks
+}
+
+func isNarration(line string) bool      { return strings.HasPrefix(strings.TrimSpace(line), ">") }
+func isClaim(line string) bool          { return strings.HasPrefix(strings.TrimSpace(line), ":") }
+func isParagraphBreak(line string) bool { return strings.TrimSpace(line) == ">" }
+
+func (f *file) last() *visit { return f.visits[len(f.visits)-1] }
+
+func (f *file) addVisit(point *timeline.Point, move *block) {
+	v := &visit{point: point, move: *move, edited: map[script.EntryKind][]string{}}
+	f.visits = append(f.visits, v)
+	f.at[point] = append(f.at[point], v)
+}
+
+// lines returns the lines of the file. For text among the steps of an "all" or "until", the steps before
+// it are written out above that line, which then takes the remaining ones.
+func (f *file) lines() []string {
+	lines := slices.Clone(f.header)
+	var unwritten []string
+	for i, v := range f.visits {
+		switch {
+		case i == 0 || len(v.move.lines) > 0:
+			lines, unwritten = append(lines, v.move.lines...), nil
+		case len(v.blocks) == 0:
+			unwritten = append(unwritten, v.move.String())
+		default:
+			lines, unwritten = slices.Concat(lines, unwritten, []string{v.move.String()}), nil
+		}
+		for _, b := range v.blocks {
+			lines = append(lines, b.lines...)
+		}
+	}
+	return lines
+}
+
+// encode returns the file with its own line ending and byte order mark. UTF-16 becomes UTF-8.
+func (f *file) encode() []byte {
+	const byteOrderMark = "\ufeff"
+	content := strings.Join(f.lines(), "\n") + "\n"
+	if !utf8.Valid(f.source) || bytes.Contains(f.source, []byte("\r\n")) {
+		content = strings.ReplaceAll(content, "\n", "\r\n")
+	}
+	if bytes.HasPrefix(f.source, []byte(byteOrderMark)) {
+		content = byteOrderMark + content
+	}
+	return []byte(content)
+}
+
+// outline lists what the lines of the file should mean, for comparison with what they are read as.
+func (f *file) outline() (items []string) {
+	for _, key := range editableKeys {
+		items = append(items, f.keys[key])
+	}
+	for _, v := range f.visits {
+		items = append(items, v.point.ID(), v.point.Choice.Line(), v.point.Name)
+		items = append(items, v.paragraphs(script.Chapter)...)
+		items = append(items, v.paragraphs(script.Narrate)...)
+	}
+	return items
+}

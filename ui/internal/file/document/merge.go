@@ -1,0 +1,186 @@
+package document
+
+import (
+	"bytes"
+	"slices"
+	"strings"
+
+	"synod/engine/script"
+	"synod/engine/timeline"
+	"synod/ui/internal/file/recfile"
+)
+
+// merger repeats the changes of a session in a file.
+type merger struct {
+	*file
+	Update
+	points   map[*timeline.Point]*timeline.Point // from the session's to the file's
+	recorder *script.Recorder                    // formats new steps; nil until the first
+	recorded bytes.Buffer
+}
+
+// merge applies to f the changes that it does not include yet.
+func merge(f *file, included, changes recfile.Changes) (*Update, error) {
+	m := &merger{file: f, points: map[*timeline.Point]*timeline.Point{}}
+	oldEnd := f.last().point
+	endMarker := m.cutEnding()
+	for _, c := range changes.List[len(included.List):] {
+		if !m.apply(c) {
+			return nil, errLayout
+		}
+	}
+	for _, v := range f.visits {
+		v.writeText(script.Chapter)
+		v.writeText(script.Narrate)
+	}
+	m.mergeMarks(changes.List)
+	if changes.Trim != nil && m.reach(changes.Trim) == nil { // a trim on new steps is left to the copy
+		changes.Head.Begin, changes.Head.End = included.Head.Begin, included.Head.End
+	}
+	f.editHeader(&included.Head, &changes.Head)
+	m.moveTo(m.chooseEnd(oldEnd, changes))
+	f.last().blocks = append(f.last().blocks, endMarker...)
+	if own := m.reach(changes.End); own != nil && own.ID() != changes.End.ID() {
+		m.Renamed = own.Branch.Name
+	}
+	return &m.Update, nil
+}
+
+func (m *merger) isRecording() bool { return m.head.Encoding > 0 }
+
+// cutEnding removes the final "back" of a recording and its end marker, and returns the marker.
+func (m *merger) cutEnding() (endMarker []*block) {
+	v := m.last()
+	if n := len(v.blocks) - 1; n >= 0 && v.blocks[n].Kind == script.Comment && v.blocks[n].Text == script.End().Text {
+		v.blocks, endMarker = v.blocks[:n:n], v.blocks[n:]
+	}
+	if m.isRecording() && len(v.blocks) == 0 && slices.Equal(v.move.lines, []string{"back " + v.point.ID()}) {
+		m.visits = m.visits[:len(m.visits)-1]
+		m.at[v.point] = m.at[v.point][:len(m.at[v.point])-1]
+	}
+	return endMarker
+}
+
+// chooseEnd returns the point at which the file ends, whose line is the one that a trim applies to.
+func (m *merger) chooseEnd(end *timeline.Point, changes recfile.Changes) *timeline.Point {
+	if m.isRecording() && changes.End != nil {
+		end = m.reach(changes.End)
+	}
+	if trim := m.reach(changes.Trim); trim != nil && !trim.On(end.Line()) {
+		return trim.Branch.Tip()
+	}
+	return end
+}
+
+func (m *merger) moveTo(p *timeline.Point) {
+	if m.last().point != p {
+		m.addVisit(p, newBlock(script.Entry{Kind: script.Back, Text: p.ID()}))
+	}
+}
+
+// reach returns the file's point for one of the session. A recording gets the steps that it lacks; for a
+// hand-written file the result is then nil.
+func (m *merger) reach(p *timeline.Point) *timeline.Point {
+	if own, isKnown := m.points[p]; isKnown || p == nil {
+		return own
+	}
+	if p.Parent == nil {
+		return m.timeline.Start()
+	}
+	if parent := m.reach(p.Parent); parent != nil {
+		m.points[p] = recfile.ChildLike(parent, p)
+		if m.points[p] == nil && m.isRecording() {
+			m.points[p] = m.appendStep(parent, p)
+		}
+	}
+	return m.points[p]
+}
+
+// appendStep adds the step to a session's point at the end of the file. It returns nil if that fails.
+func (m *merger) appendStep(from, step *timeline.Point) *timeline.Point {
+	if m.recorder == nil {
+		m.recorder, _ = script.NewRecorder(&m.recorded, m.head, from) // a buffer does not fail
+	}
+	m.timeline.Jump(from)
+	to, err := m.timeline.TakeTimed(step.Choice, step.Timing)
+	if err != nil {
+		return nil
+	}
+	_ = m.recorder.Move(from)
+	m.recorded.Reset()
+	_ = m.recorder.Move(to)
+	m.moveTo(from)
+	m.addVisit(to, &block{lines: strings.Split(strings.TrimSpace(m.recorded.String()), "\n")})
+	return to
+}
+
+// apply repeats a change other than a mark, and reports whether it could.
+func (m *merger) apply(c recfile.Change) bool {
+	at, e := m.reach(c.At), c.Entry
+	switch {
+	case at == nil:
+		m.NeedsCopy = true
+		return !m.isRecording()
+	case e == nil, e.Kind == script.Unlock, e.Kind == script.Mark:
+	case !m.isRecording() && (e.Kind == script.Answered || recfile.IsUndo(*e)):
+	case e.Line > 0 && m.hasEntry(at, e):
+	case c.IsEdit:
+		isOther := func(v *visit) bool { return !slices.Equal(v.paragraphs(e.Kind), c.Before) }
+		seen := slices.DeleteFunc(slices.Clone(m.at[at]), isOther)
+		if len(seen) == 0 {
+			return false
+		}
+		shownVisit(seen).edited[e.Kind] = splitText(e.Text)
+	case e.Line > 0 || recfile.IsUndo(*e): // their place among the moves matters
+		m.moveTo(at)
+		m.last().addEntry(e)
+	default:
+		shownVisit(m.at[at]).addEntry(e)
+	}
+	return true
+}
+
+// mergeMarks gives its name in the session to each point that has, or has had, a name that the user typed
+// or that the file lacks.
+func (m *merger) mergeMarks(changes []recfile.Change) {
+	marks := slices.DeleteFunc(slices.Clone(changes), func(c recfile.Change) bool { return c.Entry == nil || c.Entry.Kind != script.Mark })
+	seen, isTyped := map[*timeline.Point][]string{}, map[string]bool{}
+	for _, c := range marks {
+		seen[c.At] = append(seen[c.At], c.Entry.Text)
+		isTyped[c.Entry.Text] = isTyped[c.Entry.Text] || c.Entry.Line == 0
+	}
+	for _, c := range marks {
+		if at := m.reach(c.At); at != nil && at.Name != c.At.Name && (isTyped[c.Entry.Text] || !m.hasEntry(at, c.Entry)) {
+			m.renamePoint(at, c.At.Name, seen[c.At])
+		}
+	}
+}
+
+// renamePoint puts a name, which may be "", in the place of the marks that the user has seen at a point.
+// The line of a mark that the file refers to stays.
+func (m *merger) renamePoint(p *timeline.Point, name string, seen []string) {
+	p.Name = name
+	for _, v := range slices.Backward(m.at[p]) {
+		for i, b := range slices.Backward(v.blocks) {
+			goesBack := func(v *visit) bool { return v.move.Kind == script.Back && v.move.Text == b.Text }
+			switch {
+			case b.Kind != script.Mark:
+				continue
+			case slices.Contains(seen, b.Text) && !slices.ContainsFunc(m.visits, goesBack) && !strings.Contains(m.head.Figure, b.Text):
+				b.rewrite(name)
+			default:
+				v.insert(i+1, script.Mark, name)
+			}
+			if name != "" {
+				return
+			}
+		}
+	}
+	m.at[p][0].insert(0, script.Mark, name)
+}
+
+// hasEntry reports whether the file has an entry of the session's script at a point.
+func (m *merger) hasEntry(p *timeline.Point, e *script.Entry) bool {
+	isEntry := func(b *block) bool { return b.Kind == e.Kind && strings.HasPrefix(e.Text+"\n", b.Text+"\n") }
+	return slices.ContainsFunc(m.at[p], func(v *visit) bool { return slices.ContainsFunc(v.blocks, isEntry) })
+}

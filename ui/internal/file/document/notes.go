@@ -1,0 +1,124 @@
+package document
+
+import (
+	"slices"
+	"strings"
+
+	"synod/engine/script"
+)
+
+// shownKinds are the entries of which the screen shows only those of one visit to a point.
+var shownKinds = []script.EntryKind{script.Narrate, script.Chapter, script.Ask, script.Try, script.Evidence}
+
+// shownVisit returns the visit whose text the screen shows: the last that has any, or else the first.
+func shownVisit(visits []*visit) *visit {
+	for _, v := range slices.Backward(visits) {
+		if len(v.edited) > 0 || slices.ContainsFunc(v.blocks, func(b *block) bool { return slices.Contains(shownKinds, b.Kind) }) {
+			return v
+		}
+	}
+	return visits[0]
+}
+
+func splitText(text string) []string {
+	return strings.FieldsFunc(text, func(r rune) bool { return r == '\n' })
+}
+
+// paragraphs returns the visit's note or its chapter titles, as edited.
+func (v *visit) paragraphs(kind script.EntryKind) []string {
+	texts, isEdited := v.edited[kind]
+	for _, b := range v.blocks {
+		if b.Kind == kind && !isEdited {
+			texts = append(texts, b.Text)
+		}
+	}
+	return texts
+}
+
+// insert adds an entry before block i, unless its text is empty.
+func (v *visit) insert(i int, kind script.EntryKind, text string) {
+	if text != "" {
+		v.blocks = slices.Insert(v.blocks, i, newBlock(script.Entry{Kind: kind, Text: text}))
+	}
+}
+
+func (v *visit) addEntry(e *script.Entry) {
+	if _, isEdited := v.edited[e.Kind]; isEdited || e.Kind == script.Narrate && e.Line == 0 {
+		v.edited[e.Kind] = append(v.paragraphs(e.Kind), splitText(e.Text)...)
+		return
+	}
+	v.blocks = append(v.blocks, splitParagraphs(newBlock(*e))...)
+	v.separateParagraphs()
+}
+
+// writeText changes the lines of those paragraphs of a note or a chapter title that have been edited.
+func (v *visit) writeText(kind script.EntryKind) {
+	want, isEdited := v.edited[kind]
+	if !isEdited {
+		return
+	}
+	old := slices.DeleteFunc(slices.Clone(v.blocks), func(b *block) bool { return b.Kind != kind })
+	at := slices.IndexFunc(v.blocks, func(b *block) bool {
+		return b.Kind != script.Evidence && b.Kind != script.Mark && b.Kind != script.Chapter
+	})
+	if at < 0 {
+		at = len(v.blocks)
+	}
+	for i, text := range want {
+		match := slices.IndexFunc(old, func(b *block) bool { return b.Text == text })
+		if match < 0 && len(old) > 0 && !slices.Contains(want[i:], old[0].Text) {
+			old[0].rewrite(text)
+			match = 0
+		}
+		if match < 0 {
+			v.insert(at, kind, text)
+			at++
+			continue
+		}
+		for _, b := range old[:match] {
+			b.rewrite("")
+		}
+		at, old = slices.Index(v.blocks, old[match])+1, old[match+1:]
+	}
+	for _, b := range old {
+		b.rewrite("")
+	}
+	v.separateParagraphs()
+}
+
+// separateParagraphs puts a line with only > between adjacent paragraphs, and nowhere else.
+func (v *visit) separateParagraphs() {
+	isInNarration := false
+	for _, b := range v.blocks {
+		switch {
+		case len(b.lines) == 0:
+			continue
+		case isParagraphBreak(b.lines[0]) && !isInNarration:
+			b.lines = b.lines[1:]
+		case b.Kind == script.Narrate && !isParagraphBreak(b.lines[0]) && isInNarration:
+			b.lines = append([]string{">"}, b.lines...)
+		}
+		isInNarration = b.Kind == script.Narrate
+	}
+}
+
+// rewrite gives a paragraph, a chapter title or a mark another text, or deletes it if that is "". Its
+// comment and its claims stay; the claims of a deleted paragraph become comments.
+func (b *block) rewrite(text string) {
+	others := slices.DeleteFunc(slices.Clone(b.lines[1:]), isNarration)
+	b.Text = text
+	if text != "" {
+		b.lines = append(newBlock(b.Entry).lines, others...)
+		return
+	}
+	b.Kind, b.lines = script.Comment, nil
+	if b.Comment != "" {
+		b.lines = []string{"# " + b.Comment}
+	}
+	for _, line := range others {
+		if isClaim(line) {
+			line = "# " + line
+		}
+		b.lines = append(b.lines, line)
+	}
+}
