@@ -15,7 +15,7 @@ import (
 // Protocol returns the protocol of the system for displaying this state: its [Protocol.Named] does not
 // change the keys and values that users have written so far, and its [Protocol.Format] knows the run.
 func (w *World) Protocol() *Protocol {
-	if w.sys.protocol.nameReplacer == nil && w.sys.protocol.format == nil {
+	if w.sys.protocol.nameReplacer == nil && w.sys.protocol.format == nil && !w.isOutsideModel {
 		return w.sys.protocol
 	}
 	p := *w.sys.protocol

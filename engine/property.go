@@ -27,7 +27,7 @@ type Verdict struct {
 	State State
 	Why   string // for Broken and Unjudged: the reason, naming the nodes and values
 	// Evidence is what a violation consists of, in a type of the protocol's own, for its views to draw.
-	// It may be nil, and must be comparable, such as a pointer.
+	// It may be nil, and must be comparable, such as a pointer. For OnFact it defaults to the fresh [Fact].
 	Evidence any
 }
 
@@ -217,7 +217,11 @@ func (p *Property) JudgeFacts(before Facts, fresh []Fact) (worst Verdict) {
 		for _, kind := range p.Reads {
 			if f.Kind == kind {
 				before.extend(base, fresh[:i])
-				worst = worseVerdict(worst, p.OnFact(before, f))
+				v := p.OnFact(before, f)
+				if v.State == Broken && v.Evidence == nil {
+					v.Evidence = f
+				}
+				worst = worseVerdict(worst, v)
 			}
 		}
 	}

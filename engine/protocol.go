@@ -343,7 +343,7 @@ func (p *Protocol) Fact(id string) *FactKind {
 func (p *Protocol) Rule(id string) *Rule {
 	for i := range p.Rules {
 		if p.Rules[i].ID == id {
-			return &p.Rules[i]
+			return p.Rules[i].in(p.world)
 		}
 	}
 	return nil

@@ -66,7 +66,8 @@ type Rule struct {
 }
 
 // Instead is a variant of one field of a rule, as an element of a linked list. It applies if an ID
-// in Without is switched off or is listed in Setup.Lacks.
+// in Without is switched off or is listed in Setup.Lacks. The ID fault-model applies in
+// [World.Protocol] once the run has had a deviation, an assumed state, or a crash that loses more than memory.
 type Instead struct {
 	Without []string
 	Field   string
@@ -261,16 +262,41 @@ func (p *Protocol) withRuleVariants(lacks []string) *Protocol {
 	q, differs := *p, false
 	q.Rules = slices.Clone(p.Rules)
 	for i := range q.Rules {
-		r := &q.Rules[i]
-		for in := r.Instead; in != nil; in = in.Next {
-			if slices.ContainsFunc(in.Without, func(id string) bool { return slices.Contains(lacks, id) }) {
-				*r.fieldByName(in.Field) = in.Text
-				differs = true
-			}
+		if q.Rules[i].applyVariants(func(id string) bool { return slices.Contains(lacks, id) }) {
+			differs = true
 		}
 	}
 	if !differs {
 		return p
 	}
 	return &q
+}
+
+// faultModel is the guarantee that a run lacks after a step for which Choice.isOutsideModel is true.
+const faultModel = "fault-model"
+
+// isOutsideModel reports whether c does what the proof of a protocol usually rules out.
+func (c Choice) isOutsideModel() bool {
+	return c.Deviation != "" || c.Verb == CrashHost && c.Kind != "" && c.Kind != Volatile || c.Verb == Assume && !c.Late()
+}
+
+// in returns the rule with the variants that apply in the state w, which may be nil.
+func (r *Rule) in(w *World) *Rule {
+	if w == nil || !w.isOutsideModel {
+		return r
+	}
+	variant := *r
+	variant.applyVariants(func(id string) bool { return id == faultModel || w.sys.Lacks(id) })
+	return &variant
+}
+
+// applyVariants applies the variants for what is lacking, and reports whether there are any.
+func (r *Rule) applyVariants(lacks func(id string) bool) (applied bool) {
+	for in := r.Instead; in != nil; in = in.Next {
+		if slices.ContainsFunc(in.Without, lacks) {
+			*r.fieldByName(in.Field) = in.Text
+			applied = true
+		}
+	}
+	return applied
 }

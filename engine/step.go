@@ -363,6 +363,7 @@ func (s *Step) World() *World {
 		sys: old.sys, slots: old.slots, hosts: old.hosts, flight: old.flight, cuts: old.cuts,
 		facts: old.facts, history: s.history, used: s.used, steps: old.steps + 1, fp: s.fp,
 		longFacts: s.longFacts, assumed: old.assumed, sent: old.sent,
+		isOutsideModel: old.isOutsideModel || s.Choice.isOutsideModel(),
 	}
 	if len(s.changed) > 0 {
 		w.slots = slices.Clone(old.slots)

@@ -23,6 +23,10 @@ type World struct {
 	longFacts *longFact
 	assumed   *assumedStep
 	sent      *sentLog
+
+	// isOutsideModel is set once a node has deviated or has lost more than its memory. It is for display
+	// only; see faultModel.
+	isOutsideModel bool
 }
 
 // slot is a node's state with its armed timers.

@@ -85,6 +85,7 @@ func (a acceptor) ignorePrepare(from engine.NodeID, m Prepare, fx *engine.Effect
 		fx.Why("ignore-prepare", m.N.String(), string(from), a.promised.String())
 		a.maybeSendNack(from, m.N, fx)
 	}
+	explainRefusal(fx, from, m, a.promised)
 	return a
 }
 
@@ -112,6 +113,7 @@ func (a acceptor) rejectAccept(from engine.NodeID, m Accept, fx *engine.Effects)
 	} else {
 		fx.Why("check-promise", m.N.String(), string(from), m.Value, a.promised.String())
 	}
+	explainRefusal(fx, from, m, a.promised)
 	a.maybeSendNack(from, m.N, fx)
 	return a
 }

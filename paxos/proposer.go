@@ -155,6 +155,7 @@ func (p proposer) resetPromises(fx *engine.Effects) proposer {
 	if !p.c.freshPromises && p.phase == preparing {
 		if p.replies != 0 {
 			fx.Why("fresh-promises", p.c.acceptors.Names(p.replies), p.tried.String())
+			because(fx, carryOver(p.replies))
 		}
 		return p
 	}
@@ -170,9 +171,11 @@ func (p proposer) onPromise(from engine.NodeID, m Promise, fx *engine.Effects) p
 		return p.onRejected(from, p.tried, m.N, fx)
 	case m.N != p.tried || p.phase == idle:
 		fx.Why("stale-promise", string(from), m.N.String(), p.tried.String())
+		because(fx, receipt{from, m, replyStale})
 		return p
 	case p.phase != preparing:
 		fx.Why("late-promise", string(from), m.N.String())
+		because(fx, receipt{from, m, replyLate})
 		return p
 	case p.replies&p.c.acceptors.Bit(from) != 0 && p.c.countOnce:
 		fx.Why("repeated-promise", string(from), m.N.String())
@@ -188,11 +191,13 @@ func (p proposer) onPromise(from engine.NodeID, m Promise, fx *engine.Effects) p
 	p.replies |= p.c.acceptors.Bit(from)
 	p.reports = p.applyOwnKeep(m.Voted, p.reports.add(p.c, m.Voted), fx)
 	p.source = p.source.Update(p.reports.voteToAdopt(p.c), m.Voted, from)
-	if !p.c.quorum1.Has(p.counted()) {
+	if p.c.quorum1.Has(p.counted()) {
+		p = p.accept(fx)
+	} else {
 		p.whyCountPromise(fx)
-		return p
 	}
-	return p.accept(fx)
+	because(fx, receipt{from, m, replyCounted})
+	return p
 }
 
 // accept is Phase 2(a): propose the value of the highest reported vote, or the client's value if

@@ -6,6 +6,7 @@ import (
 	"synod/engine"
 	"synod/internal/chart"
 	"synod/paxos/ballot"
+	"synod/paxos/votes"
 )
 
 // history is the observer that remembers what each acceptor did in each ballot. No node can read it.
@@ -17,8 +18,10 @@ type history struct {
 	current  int        // the ID of the attempt that the latest step was about
 	lastID   int
 
-	deviation  *deviation // the latest one, or nil
-	deviations int
+	deviation   *deviation // the latest one, or nil
+	deviations  int
+	hasLostDisk bool
+	otherLoss   *engine.Message // the latest lost message that has no cell, or nil
 }
 
 // attempt is one proposer's use of a ballot. A ballot has several only if a rule is switched off.
@@ -36,6 +39,8 @@ type attempt struct {
 	pickedFrom engine.NodeID // the acceptor that reported that vote
 	root       int           // the ID of the attempt whose client asked for the value
 	responses  []response    // by acceptor
+	chosenBy   set           // the quorum whose votes made the value chosen; 0 until then
+	hasCrashed bool          // the proposer crashed while it was waiting for replies
 }
 
 // response is what an acceptor did in an attempt.
@@ -43,7 +48,8 @@ type response struct {
 	promise, vote action
 	hasReport     bool // false for a promise of a start line
 	report        Vote
-	reportedFrom  int // the ID of the attempt in which the reported vote was cast
+	reportedFrom  int  // the ID of the attempt in which the reported vote was cast
+	isOlder       bool // the report is from a promise that was given to an earlier attempt, but counted in this one
 }
 
 // action is an acceptor's reaction to a Prepare or an Accept.
@@ -51,7 +57,8 @@ type action struct {
 	outcome outcome
 	step    int
 	lapse   string // what later became of a granted request, such as "forgotten"; "" if it stands
-	isHeard bool   // the proposer has received the reply
+	bound   Ballot // the promise because of which it was refused
+	reply   replyState
 }
 
 // outcome is how far a request has come.
@@ -89,6 +96,7 @@ func (a acceptor) Observe(start *engine.World) observer {
 		}
 	}
 	h.traceValue()
+	h.recordChoices(start)
 	if n := len(h.attempts); n > 0 {
 		h.current = h.attempts[n-1].id
 	}
@@ -99,13 +107,13 @@ func (a acceptor) Observe(start *engine.World) observer {
 func (h *history) After(s *engine.Step, next *engine.World) observer {
 	after := *h
 	after.attempts, after.step = slices.Clone(h.attempts), next.Steps()
-	after.record(s)
+	after.record(s, next)
 	after.dropOldAttempt(next)
 	return &after
 }
 
 // record adds a step: what the proposer did, then the messages, then what acceptors have lost.
-func (h *history) record(s *engine.Step) {
+func (h *history) record(s *engine.Step, next *engine.World) {
 	p, isProposer := s.After(s.Choice.From).(proposer)
 	if isProposer && (s.Choice.Verb == engine.CallOp || s.Choice.Verb == engine.FireTimer) {
 		h.insert(p.tried, s.Choice.From).wanted = p.clientValue
@@ -126,18 +134,64 @@ func (h *history) record(s *engine.Step) {
 	case engine.DeliverMsg:
 		h.recordDelivery(s.Taken, replies)
 	case engine.DropMsg:
-		loss := dropped
-		if !s.From.Up(s.Taken.To) {
-			loss = missed
-		}
-		h.updateRequest(s.Taken, func(a *action) { a.advance(loss, h.step) })
+		h.recordLoss(s.From, s.Taken)
+	case engine.CrashHost:
+		h.recordCrash(s.From, next)
+		h.hasLostDisk = h.hasLostDisk || s.Choice.Kind == diskLoss
 	}
 	for _, m := range s.Local {
 		h.recordDelivery(m, replies)
 	}
+	for _, m := range s.Sent {
+		h.advanceReply(m, replySent)
+	}
+	for _, why := range s.Whys {
+		h.recordEvidence(s, why)
+	}
 	h.traceValue()
+	h.recordChoices(next)
 	h.recordLapses(s)
 	h.recordDeviation(s)
+}
+
+// recordEvidence adds the reason that a handler has given for its decision.
+func (h *history) recordEvidence(s *engine.Step, why engine.Why) {
+	switch e := why.Evidence.(type) {
+	case refusal:
+		request := &engine.Message{From: e.from, To: why.Node, Body: e.request}
+		h.updateRequest(request, func(a *action) { a.bound = e.promised })
+	case receipt:
+		h.updatePromise(e.promise.N, why.Node, e.from, func(r *response) {
+			r.promise.reply = max(r.promise.reply, e.use)
+			if e.use == replyCounted { // of several promises, this one matters
+				r.hasReport, r.report, r.reportedFrom = true, e.promise.Voted, h.findVote(e.from, e.promise.Voted)
+				r.isOlder = r.promise.outcome != granted
+			}
+		})
+	case carryOver:
+		last := h.findAttempt(s.From.Node(why.Node).(proposer).tried, why.Node)
+		if last < 0 {
+			return
+		}
+		for _, k := range set(e).Members() {
+			old := h.attempts[last].responses[k]
+			h.updatePromise(s.After(why.Node).(proposer).tried, why.Node, h.c.acceptors[k], func(r *response) {
+				r.hasReport, r.report, r.reportedFrom, r.isOlder = true, old.report, old.reportedFrom, true
+			})
+		}
+	}
+}
+
+// recordChoices adds the quorum of each proposal that has become chosen.
+func (h *history) recordChoices(w *engine.World) {
+	for i, a := range h.attempts {
+		if a.chosenBy != 0 || a.value == "" || !w.Facts().Has(engine.Fact{Kind: factChosen, Key: a.ballot.String(), Value: a.value}) {
+			continue
+		}
+		chosen := *a
+		chosen.chosenBy = votes.For(h.c.acceptors, w.Facts(), a.ballot.String(), a.value)
+		h.attempts[i] = &chosen
+	}
 }
 
 // advance records an outcome, unless the request has come further before.
@@ -203,16 +257,8 @@ func (h *history) traceValue() {
 
 // recordDelivery adds the reaction to a message. replies are the messages that the step has sent.
 func (h *history) recordDelivery(m *engine.Message, replies []*engine.Message) {
-	switch body := m.Body.(type) {
-	case Prepare:
-		h.updateRequest(m, func(a *action) { a.advance(refused, h.step) })
-	case Accept:
-		h.updateRequest(m, func(a *action) { a.advance(refused, h.step) })
-	case Promise:
-		h.updatePromise(body.N, m.To, m.From, func(r *response) { r.promise.isHeard = r.promise.outcome == granted })
-	case Accepted:
-		h.updateVote(Accept(body), m.From, func(a *action, by engine.NodeID) { a.isHeard = a.isHeard || by == m.To })
-	}
+	h.updateRequest(m, func(a *action) { a.advance(refused, h.step) }) // unless a reply grants it
+	h.advanceReply(m, replyHeard)
 	for _, reply := range replies {
 		if reply.From == m.To && reply.To == m.From {
 			h.recordReply(m, reply)
@@ -229,7 +275,7 @@ func (h *history) recordReply(request, reply *engine.Message) {
 		}
 		from := h.findVote(reply.From, body.Voted)
 		h.updatePromise(body.N, reply.To, reply.From, func(r *response) {
-			if r.promise.outcome != granted {
+			if !r.hasReport {
 				r.hasReport, r.report, r.reportedFrom = true, body.Voted, from
 			}
 			r.promise.advance(granted, h.step)
@@ -276,6 +322,21 @@ func (h *history) updateRequest(m *engine.Message, change func(*action)) {
 		h.updatePromise(body.N, m.From, m.To, func(r *response) { change(&r.promise) })
 	case Accept:
 		h.updateVote(body, m.To, func(a *action, _ engine.NodeID) { change(a) })
+	}
+}
+
+// advanceReply records how far m has come, if it is a Promise or an Accepted for a proposer.
+func (h *history) advanceReply(m *engine.Message, state replyState) {
+	advance := func(a *action, proposer engine.NodeID) {
+		if a.outcome == granted && proposer == m.To {
+			a.reply = max(a.reply, state)
+		}
+	}
+	switch body := m.Body.(type) {
+	case Promise:
+		h.updatePromise(body.N, m.To, m.From, func(r *response) { advance(&r.promise, m.To) })
+	case Accepted:
+		h.updateVote(Accept(body), m.From, advance)
 	}
 }
 
@@ -364,7 +425,7 @@ func (h *history) dropOldAttempt(w *engine.World) {
 	if len(h.attempts) <= maxAttempts {
 		return
 	}
-	decisions := h.decisions(w)
+	decisions := h.decisions()
 	isNeeded := func(a *attempt) bool {
 		isRoot := h.find(func(other *attempt) bool { return other != a && other.root == a.id }) >= 0
 		isStored := slices.ContainsFunc(h.c.acceptors, func(id engine.NodeID) bool { return w.Node(id).(acceptor).voted.Ballot == a.ballot })
@@ -380,30 +441,15 @@ func (h *history) dropOldAttempt(w *engine.World) {
 	}
 }
 
-// isChosen reports whether a quorum has voted for the attempt's proposal.
-func (a *attempt) isChosen(w *engine.World) bool {
-	return a.value != "" && w.Facts().Has(engine.Fact{Kind: factChosen, Key: a.ballot.String(), Value: a.value})
-}
-
 // decisions returns the lowest attempt in which each value is chosen. There is at most one in Paxos.
-func (h *history) decisions(w *engine.World) (first []*attempt) {
+func (h *history) decisions() (first []*attempt) {
 	for _, a := range h.attempts {
 		isKnown := slices.ContainsFunc(first, func(other *attempt) bool { return other.value == a.value })
-		if !isKnown && a.isChosen(w) {
+		if !isKnown && a.chosenBy != 0 {
 			first = append(first, a)
 		}
 	}
 	return first
-}
-
-// voters returns the acceptors that have voted in the attempt.
-func (a *attempt) voters() (s set) {
-	for i, r := range a.responses {
-		if r.vote.outcome == granted {
-			s |= 1 << i
-		}
-	}
-	return s
 }
 
 // acceptorSet returns the set of the given acceptors.

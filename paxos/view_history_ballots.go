@@ -17,6 +17,8 @@ type ballotTable struct {
 	decided   []*attempt // see history.decisions; nil if the query hides them
 	path      []*attempt // the current value, from its latest proposal back to the client that asked for it
 	timeOrder [][]int    // by acceptor: the steps of its promises and votes, if they need numbers
+	cited     []*attempt // those that the argument about a violation names
+	blamed    *response  // the promise that failed to report a chosen value, or nil
 }
 
 // maxOldColumns is the number of attempts that a table has apart from those that it refers to.
@@ -29,9 +31,13 @@ func (h *history) Chart(w *engine.World, q chart.Query) *chart.Chart {
 		t.history = h.knownTo(engine.NodeID(q.Viewer))
 	}
 	if q.Observes() {
-		t.decided = h.decisions(w)
+		t.decided = h.decisions()
 	}
 	t.path = t.currentPath()
+	out := &chart.Chart{Name: "ballots", Empty: "No ballot has begun."}
+	if q.Observes() { // first, because the table keeps what the argument cites
+		out.Verdict, out.Notes, out.Evidence = t.verdict(), t.notes(), t.evidence()
+	}
 	shown, table := t.selectAttempts()
 	for k, id := range h.c.acceptors {
 		table.Rows = append(table.Rows, chart.Row{Node: string(id), Name: t.name(id), Down: !w.Up(id) && !t.hides(k)})
@@ -39,14 +45,11 @@ func (h *history) Chart(w *engine.World, q chart.Query) *chart.Chart {
 	}
 	for i, a := range shown {
 		for detail := range chart.Details {
-			table.Columns[i].Forms[detail] = chart.ColumnForm{Head: t.head(a, detail), Lanes: t.lanes(a, detail)}
+			table.Columns[i].Forms[detail] = chart.ColumnForm{Head: t.head(a, detail), Lanes: t.lanes(a, detail), Legend: t.legend(a, detail)}
 		}
 		table.Arrows = append(table.Arrows, t.arrowsTo(shown, i)...)
 	}
-	out := &chart.Chart{Name: "ballots", Table: table, Empty: "No ballot has begun."}
-	if q.Observes() {
-		out.Verdict, out.Notes, out.Evidence = t.verdict(), append(t.noteDeviation(), t.notes()...), t.evidence()
-	}
+	out.Table = table
 	return out
 }
 
@@ -62,11 +65,11 @@ func (h *history) knownTo(viewer engine.NodeID) *history {
 		}
 		for k, r := range a.responses {
 			isSelf := h.c.acceptors[k] == viewer
-			if isSelf && r.promise.outcome >= refused && r.promise.lapse == "" || isOwn && r.promise.isHeard {
-				part.responses[k] = response{promise: r.promise, hasReport: r.hasReport, report: r.report, reportedFrom: r.reportedFrom}
-				part.responses[k].promise.lapse, part.responses[k].promise.isHeard = "", true
+			if isSelf && r.promise.outcome >= refused && r.promise.lapse == "" || isOwn && r.promise.reply >= replyHeard {
+				part.responses[k] = response{promise: r.promise, hasReport: r.hasReport, report: r.report, reportedFrom: r.reportedFrom, isOlder: r.isOlder && isOwn}
+				part.responses[k].promise.lapse = ""
 			}
-			if isSelf && r.vote.outcome >= refused && r.vote.lapse == "" || isOwn && r.vote.isHeard {
+			if isSelf && r.vote.outcome >= refused && r.vote.lapse == "" || isOwn && r.vote.reply >= replyHeard {
 				part.responses[k].vote, part.value = action{outcome: r.vote.outcome, step: r.vote.step}, a.value
 			}
 		}
@@ -105,7 +108,7 @@ func (t *ballotTable) currentPath() (path []*attempt) {
 // selectAttempts returns the latest attempts and those that the picture refers to, with a table that
 // has an empty column for each.
 func (t *ballotTable) selectAttempts() (shown []*attempt, table *chart.Table) {
-	table = &chart.Table{Legend: chart.Say(chart.Faint, "A bare value is an accepted vote.")}
+	table = &chart.Table{}
 	omitted := 0
 	for i, a := range t.attempts {
 		omitted += a.omitted
@@ -122,14 +125,35 @@ func (t *ballotTable) selectAttempts() (shown []*attempt, table *chart.Table) {
 func (t *ballotTable) rank(a *attempt) chart.Rank {
 	onPath := slices.Index(t.path, a)
 	switch {
+	case slices.Contains(t.cited, a):
+		return chart.Cited
 	case a.id == t.current:
 		return chart.Current
 	case slices.ContainsFunc(a.responses, func(r response) bool { return r.promise.lapse != "" || r.vote.lapse != "" }):
 		return chart.Evidence
 	case slices.Contains(t.decided, a), onPath >= 0 && (onPath < 2 || onPath == len(t.path)-1):
 		return chart.Evidence
+	case slices.Index(t.attempts, a) == t.find(func(a *attempt) bool { return a.value != "" }): // the latest proposal
+		return chart.Evidence
 	}
 	return chart.Old
+}
+
+// legend explains what the cells of an attempt abbreviate or leave out.
+func (t *ballotTable) legend(a *attempt, detail int) (sentences []string) {
+	if detail > 0 && a.id == t.current && t.Violations == nil {
+		sentences = t.describeAwaitedVotes(a)
+	}
+	for k, r := range a.responses {
+		hasVoted := r.vote.outcome == granted
+		if hasVoted && detail >= 2 {
+			sentences = append(sentences, "A bare value is an accepted vote.")
+		}
+		if hasVoted && t.ordinal(k, r.vote, detail) != "" || a.value == "" && t.ordinal(k, r.promise, detail) != "" {
+			sentences = append(sentences, "1st, 2nd: the order in time.")
+		}
+	}
+	return sentences
 }
 
 // numberedSteps returns the sorted steps of acceptor k's promises and votes, or nil if reading its row
@@ -154,8 +178,26 @@ func (t *ballotTable) numberedSteps(attempts []*attempt, k int) (steps []int) {
 	return slices.Compact(steps)
 }
 
-// head returns the ballot, what its proposer proposes, and how it chose among different reports.
+// head returns the lines above a column. The last one says if the proposer has crashed.
 func (t *ballotTable) head(a *attempt, detail int) []chart.Text {
+	lines := t.describeProposal(a, detail)
+	if !a.hasCrashed {
+		return lines
+	}
+	crash := chart.Say(chart.Strong, "▼ "+t.name(a.proposer)+" crashed")
+	switch {
+	case len(lines) < 3:
+		return append(lines, crash)
+	case len(lines[2]) == 0 || a.wanted == a.value && lines[2][0].Tone == chart.Faint:
+		lines[2] = crash
+	default:
+		lines[2] = slices.Concat(lines[2], crash)
+	}
+	return lines
+}
+
+// describeProposal returns the ballot, what its proposer proposes, and how it chose among different reports.
+func (t *ballotTable) describeProposal(a *attempt, detail int) []chart.Text {
 	title := chart.Say(chart.Plain, chart.Pick(detail, "ballot", "ballot", "ballot", "")).With(chart.Span{Text: t.ballotName(a.ballot), Owner: string(a.proposer)})
 	if a.ballot.By == "" && a.proposer != "" {
 		title = title.And(chart.Plain, "of "+t.name(a.proposer))
@@ -186,6 +228,9 @@ func (t *ballotTable) head(a *attempt, detail int) []chart.Text {
 		return []chart.Text{title, t.markDeviation(chart.Say(chart.Bad, "proposes "+a.value), a.proposedAt, a.proposer, detail), remark}
 	}
 	if detail == chart.Details-1 && (remark == nil || remark[0].Tone != chart.Bad) {
+		if a.hasCrashed {
+			return []chart.Text{title, chart.Say(tone, verb+" "+a.value)}
+		}
 		return []chart.Text{title, chart.Say(tone, verb), chart.Say(tone, a.value)}
 	}
 	proposal := chart.Span{Text: verb + " " + a.value, Tone: tone, Chip: tone == chart.Lit && a.isAdoption()}
@@ -205,16 +250,44 @@ func (t *ballotTable) lanes(a *attempt, detail int) []chart.Lane {
 	case detail == 0, detail < chart.Details-1 && t.hasTellingPromise(a):
 		return []chart.Lane{promises, votes}
 	}
-	merged := votes
-	if !slices.ContainsFunc(a.responses, func(r response) bool { return r.vote.outcome >= dropped }) {
-		return []chart.Lane{promises}
-	}
+	merged, isInPhase2 := votes, false
 	for k, r := range a.responses {
-		if r.vote.outcome < dropped && r.promise.outcome >= refused || r.vote.outcome < refused && r.report.Cast() {
+		hasOutcome := r.vote.outcome >= dropped || t.hasFault(a, k, kindAccept)
+		isInPhase2 = isInPhase2 || hasOutcome
+		switch {
+		case !hasOutcome && (r.promise.outcome >= dropped || t.needsPromise(a, k)), r.vote.outcome < refused && r.report.Cast():
 			merged.Cells[k] = t.promiseCell(a, k, detail, false)
+		case t.needsPromise(a, k):
+			merged.Cells[k].Text = t.joinPhases(a, k, detail, merged.Cells[k].Text)
 		}
 	}
+	if !isInPhase2 {
+		return []chart.Lane{promises}
+	}
 	return []chart.Lane{merged}
+}
+
+// needsPromise reports whether acceptor k's answer to the Prepare is shown at any detail: it is blamed, or
+// has a fault that the answer to the Accept does not show.
+func (t *ballotTable) needsPromise(a *attempt, k int) bool {
+	r := &a.responses[k]
+	isOnlyFault := t.hasFault(a, k, kindPrepare) && !t.hasFault(a, k, kindAccept)
+	return r == t.blamed || t.isDeviation(r.promise.step, t.c.acceptors[k]) || isOnlyFault || t.hasFault(a, k, kindPromise)
+}
+
+// joinPhases returns acceptor k's answers to the Prepare and to the Accept as one phrase.
+func (t *ballotTable) joinPhases(a *attempt, k, detail int, vote chart.Text) chart.Text {
+	if t.hasFault(a, k, kindPrepare) {
+		detail = 1 // which names the message
+	}
+	promise := t.promiseCell(a, k, detail, false).Text
+	promise[len(promise)-1].Text += ","
+	r := a.responses[k]
+	isEssential := t.isDeviation(r.promise.step, t.c.acceptors[k]) || r.report.Cast() && t.hasFault(a, k, kindPromise)
+	for i := range promise {
+		promise[i].IsOptional = !isEssential
+	}
+	return slices.Concat(promise, vote)
 }
 
 // hasTellingPromise reports whether a promise in a explains something: it reports a vote, or should have;
@@ -222,7 +295,7 @@ func (t *ballotTable) lanes(a *attempt, detail int) []chart.Lane {
 func (t *ballotTable) hasTellingPromise(a *attempt) bool {
 	for k, r := range a.responses {
 		switch {
-		case r.promise.outcome != granted && a.quorum.Has(k), t.isDeviation(r.promise.step, t.c.acceptors[k]):
+		case r.isOlder, &a.responses[k] == t.blamed, t.isDeviation(r.promise.step, t.c.acceptors[k]):
 			return true
 		case r.promise.outcome == granted && (r.report.Cast() || t.hasVotedBelow(k, a) || r.promise.lapse != "" && r.vote.lapse == ""):
 			return true
@@ -243,8 +316,11 @@ func (t *ballotTable) promiseLane(a *attempt, detail int) chart.Lane {
 	for k := range a.responses {
 		lane.Cells = append(lane.Cells, t.promiseCell(a, k, detail, a.quorum.Has(k)))
 	}
-	if a.quorum != 0 {
+	switch {
+	case t.c.quorum1.Has(a.quorum):
 		lane.Foot = chart.Text{{Text: chart.Pick(detail, "promise quorum", "promise quorum", "promises"), Owner: string(a.proposer)}}
+	case a.quorum != 0:
+		lane.Foot = chart.Say(chart.Bad, "not a quorum")
 	}
 	return lane
 }
@@ -253,14 +329,30 @@ func (t *ballotTable) promiseLane(a *attempt, detail int) chart.Lane {
 func (t *ballotTable) promiseCell(a *attempt, k, detail int, isCounted bool) chart.Cell {
 	r := a.responses[k]
 	cell := chart.Cell{Step: r.promise.step, Member: isCounted}
+	state, receiver, isUnheard := t.findTransit(a, k, kindPromise)
 	switch {
-	case isCounted && r.promise.outcome != granted:
-		cell.Text = chart.Text{{Text: chart.Pick(detail, "an older promise", "old promise"), Tone: chart.Bad, Chip: true}}
-		return cell
+	case r.isOlder && r.promise.outcome == granted && detail == 0:
+		cell.Text = chart.Say(chart.Plain, "promised").And(chart.Bad, "but an older promise counts")
+	case r.isOlder, isCounted && r.promise.outcome != granted:
+		cell.Text = chart.Text{{Text: chart.Pick(detail, "an older promise", "old promise"), Tone: chart.Bad, Chip: isCounted}}
 	case r.promise.outcome != granted:
-		cell.Text = t.describeUngranted(r.promise, Prepare{a.ballot}, k, detail)
-		return cell
+		cell.Text = t.describeUngranted(a, k, kindPrepare, detail)
+	case detail > 0 && t.hasFault(a, k, kindPromise), detail == 1 && isUnheard && state == chart.InFlight && !r.report.Cast():
+		message := "Promise"
+		if r.report.Cast() {
+			message = chart.Pick(detail-1, "report of "+r.report.Value, "report of "+r.report.Value, "report")
+		}
+		phrase := chart.Say(chart.Plain, state.Describe(message, receiver).Text)
+		cell.Text = t.annotate(phrase, k, r.promise, chart.Span{}, detail)
+	default:
+		cell.Text = t.annotate(t.describePromise(a, k, detail, isCounted), k, r.promise, t.promiseRemark(a, k, detail), detail)
 	}
+	return cell
+}
+
+// describePromise returns acceptor k's promise with its report, where that matters.
+func (t *ballotTable) describePromise(a *attempt, k, detail int, isCounted bool) chart.Text {
+	r := a.responses[k]
 	word := chart.Span{Text: "promised", Chip: isCounted}
 	if isCounted {
 		word.Owner = string(a.proposer)
@@ -269,28 +361,36 @@ func (t *ballotTable) promiseCell(a *attempt, k, detail int, isCounted bool) cha
 	if isCounted && t.c.acceptors[k] == a.pickedFrom && a.isAdoption() && slices.Contains(t.path, a) {
 		reportTone = chart.Lit
 	}
-	report := chart.Text{}
 	switch vote := t.ballotName(r.report.Ballot) + " " + r.report.Value; {
 	case r.report.Cast() && detail == 0:
-		report = chart.Say(reportTone, "reports "+vote)
+		return chart.Text{word}.And(reportTone, "and reports "+vote)
 	case r.report.Cast():
 		word.Text = chart.Pick(detail, "", "reports "+vote, "reports "+r.report.Value, "has "+r.report.Value)
-	case !r.hasReport || !isCounted || r.promise.lapse != "" || !a.picked.Cast() && !t.hasVotedBelow(k, a):
+	case !r.hasReport || !a.quorum.Has(k) || r.promise.lapse != "" || !a.picked.Cast() && !t.hasVotedBelow(k, a):
 	case detail == 0:
-		report = chart.Say(chart.Plain, "reports no vote")
+		return chart.Text{word}.And(chart.Plain, "and reports no vote")
 	default:
 		word.Text = chart.Pick(detail, "", "reports no vote", "no vote")
 	}
-	cell.Text = slices.Concat(chart.Text{word}, report).And(chart.Strong, t.ordinal(k, r.promise, detail)).And(chart.Bad, lapseWord(r.promise, detail))
-	if !isCounted && a.quorum != 0 && r.report.Cast() && t.Viewer == "" {
-		cell.Text = cell.Text.And(chart.Faint, chart.Pick(detail, "(not counted)", "(unused)", ""))
+	return chart.Text{word}
+}
+
+// promiseRemark says why the proposer has not counted acceptor k's promise. With less detail, it does so
+// only if the promise reports a vote.
+func (t *ballotTable) promiseRemark(a *attempt, k, detail int) chart.Span {
+	switch r := a.responses[k]; {
+	case t.Viewer != "", detail > 1, detail == 1 && !r.report.Cast():
+		return chart.Span{}
+	case r.promise.reply == replyLate:
+		return chart.Span{Text: chart.Pick(detail, "(not awaited)", "(too late)"), Tone: chart.Faint}
+	case r.promise.reply == replyStale:
+		return chart.Span{Text: "(too late)", Tone: chart.Faint}
 	}
-	cell.Text = t.markDeviation(cell.Text, r.promise.step, t.c.acceptors[k], detail)
-	return cell
+	return t.replyRemark(a, k, kindPromise, detail)
 }
 
 func (t *ballotTable) voteLane(a *attempt, detail int) chart.Lane {
-	isChosen := t.Observes() && a.isChosen(t.w)
+	isChosen := t.Observes() && a.chosenBy != 0
 	colour := chart.Span{Owner: string(a.proposer)}
 	lane := chart.Lane{Rail: chart.Span{Tone: chart.Good}}
 	if isChosen && len(t.decided) > 1 {
@@ -298,10 +398,10 @@ func (t *ballotTable) voteLane(a *attempt, detail int) chart.Lane {
 	}
 	colour.Text, colour.Chip = chart.Pick(detail, "accepted ", "accepted ", "")+a.value, true
 	for k, r := range a.responses {
-		cell := chart.Cell{Step: r.vote.step, Text: t.describeUngranted(r.vote, Accept{a.ballot, a.value}, k, detail)}
+		cell := chart.Cell{Step: r.vote.step, Text: t.describeUngranted(a, k, kindAccept, detail)}
 		if r.vote.outcome == granted {
-			cell.Text, cell.Member = chart.Text{colour}.And(chart.Strong, t.ordinal(k, r.vote, detail)).And(chart.Bad, lapseWord(r.vote, detail)), isChosen
-			cell.Text = t.markDeviation(cell.Text, r.vote.step, t.c.acceptors[k], detail)
+			cell.Text = t.annotate(chart.Text{colour}, k, r.vote, t.replyRemark(a, k, kindAccepted, detail), detail)
+			cell.Member = isChosen && a.chosenBy.Has(k)
 		}
 		lane.Cells = append(lane.Cells, cell)
 	}
@@ -314,40 +414,17 @@ func (t *ballotTable) voteLane(a *attempt, detail int) chart.Lane {
 	return lane
 }
 
-// describeUngranted says why acceptor k has not promised or voted.
-func (t *ballotTable) describeUngranted(x action, request engine.Body, k, detail int) chart.Text {
-	id := t.c.acceptors[k]
-	isInFlight := slices.ContainsFunc(t.w.Flight(), func(e engine.Envelope) bool { return e.To == id && e.Body == request })
-	accept, isAccept := request.(Accept)
-	message := "Prepare"
-	if isAccept {
-		message = "Accept"
+// annotate returns the text of acceptor k's promise or vote, followed by its place in time, a remark on
+// its reply, and what went wrong with it.
+func (t *ballotTable) annotate(text chart.Text, k int, x action, remark chart.Span, detail int) chart.Text {
+	lapse := x.lapse
+	if lapse == forgotten {
+		lapse = chart.Pick(detail, "but forgot it", "(forgot)")
+	} else if lapse != "" {
+		lapse = "(" + lapse + ")"
 	}
-	switch {
-	case x.outcome == refused:
-		if isAccept && detail <= 1 {
-			return chart.Say(chart.Plain, "✗ refused "+accept.Value)
-		}
-		return chart.Say(chart.Plain, "✗ refused")
-	case t.hides(k):
-		return chart.Say(chart.Faint, "?")
-	case x.outcome == unsent:
-		return chart.Say(chart.Faint, chart.Nothing)
-	case isInFlight && !t.w.Up(id):
-		return chart.Say(chart.Faint, chart.Pick(detail, "no reply: down", "down"))
-	case isInFlight:
-		return chart.Say(chart.Faint, chart.Pick(detail, message+" in flight", message+" in flight", "in flight"))
-	case x.outcome == missed:
-		return chart.Say(chart.Faint, "was down")
-	}
-	return chart.Say(chart.Faint, chart.Pick(detail, message+" lost", message+" lost", "lost"))
-}
-
-func lapseWord(x action, detail int) string {
-	if x.lapse == forgotten {
-		return chart.Pick(detail, forgotten, "forgot")
-	}
-	return x.lapse
+	text = text.And(chart.Strong, t.ordinal(k, x, detail)).With(chart.Span{Text: lapse, Tone: chart.Bad, IsOptional: true}).With(remark)
+	return t.markDeviation(text, x.step, t.c.acceptors[k], detail)
 }
 
 // ordinal returns the place of an action in acceptor k's time order, if its row is numbered.
@@ -367,7 +444,7 @@ func (t *ballotTable) arrowsTo(shown []*attempt, i int) (arrows []chart.Arrow) {
 	a := shown[i]
 	for k, r := range a.responses {
 		from := slices.IndexFunc(shown[:i], func(source *attempt) bool { return source.id == r.reportedFrom })
-		if from < 0 || a.quorum != 0 && !a.quorum.Has(k) {
+		if from < 0 || a.quorum != 0 && !a.quorum.Has(k) || t.hasFault(a, k, kindPromise) {
 			continue
 		}
 		arrow := chart.Arrow{Row: k, From: from, To: i, Tone: chart.Faint}

@@ -69,14 +69,7 @@ func (t *ballotTable) noteDeviation() []chart.Forms {
 	default:
 		did = "proposed " + d.value + " in " + ballot + ", against the rule."
 	}
-	hasForgotten := t.find(func(a *attempt) bool {
-		for _, r := range a.responses {
-			if r.promise.lapse == forgotten || r.vote.lapse == forgotten {
-				return true
-			}
-		}
-		return false
-	}) >= 0
-	isCause := len(t.decided) > 1 && t.deviations == 1 && !hasForgotten && !t.w.System().Lacks(oneValue) && !t.c.own.isUsed()
+	t.cite(func(a *attempt) bool { return a.ballot == d.ballot })
+	isCause := len(t.decided) > 1 && t.deviations == 1 && !t.hasLostDisk && !t.w.System().Lacks(oneValue) && !t.c.own.isUsed()
 	return []chart.Forms{t.DeviationNote(string(d.node), t.name(d.node), did, isCause)}
 }

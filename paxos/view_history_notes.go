@@ -1,6 +1,7 @@
 package paxos
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -12,18 +13,21 @@ import (
 
 // This file writes the argument below the table of ballots.
 
-// verdict says which values are chosen.
+// verdict says which values are chosen, or quotes a violated property.
 func (t *ballotTable) verdict() chart.Forms {
 	values := prose.FormatEach(t.decided, func(a *attempt) string { return a.value })
-	switch len(values) {
-	case 0:
-		return chart.Forms{chart.Say(chart.Plain, "Nothing is chosen yet.")}
-	case 1:
-		if t.Violated != nil {
-			return chart.Forms{chart.Say(chart.Plain, "Only "+values[0]+" is chosen so far.")}
+	switch {
+	case len(values) < 2 && t.Violations != nil:
+		if f, isFact := t.Violations[0].Evidence.(engine.Fact); isFact {
+			t.cite(func(a *attempt) bool { return a.value == f.Value && (f.Key == "" || f.Key == a.ballot.String()) })
 		}
+		return t.Violations[0].Verdict()
+	case len(values) == 0:
+		return chart.Forms{chart.Say(chart.Plain, "Nothing is chosen yet.")}
+	case len(values) == 1:
 		return chart.Forms{chart.Say(chart.Good, "✓ Only "+values[0]+" is chosen.")}
 	}
+	t.cited = append(t.cited, t.decided...)
 	return chart.Forms{
 		chart.Say(chart.Bad, "✗ Agreement violated: one quorum chose "+strings.Join(values, ", and another ")+"."),
 		chart.Say(chart.Bad, "✗ "+prose.List(values)+" are chosen."),
@@ -35,7 +39,7 @@ func (t *ballotTable) evidence() (marks []chart.Mark) {
 	for k, id := range t.c.acceptors {
 		var values []string
 		for _, a := range t.decided {
-			if a.voters().Has(k) && len(t.decided) > 1 {
+			if a.chosenBy.Has(k) && len(t.decided) > 1 {
 				values = append(values, a.value)
 			}
 		}
@@ -46,45 +50,40 @@ func (t *ballotTable) evidence() (marks []chart.Mark) {
 	return marks
 }
 
-func (t *ballotTable) notes() []chart.Forms {
-	switch len(t.decided) {
-	case 0:
-		return slices.Concat(t.noteLapses(), t.noteReports())
-	case 1:
-		return slices.Concat(t.noteLapses(), t.noteReports(), t.noteLaterQuorums(t.decided[0]))
+// cite keeps the last attempt that matches in the table.
+func (t *ballotTable) cite(matches func(*attempt) bool) {
+	if i := t.find(matches); i >= 0 {
+		t.cited = append(t.cited, t.attempts[i])
 	}
-	return slices.Concat(t.noteLapses(), t.noteMiss(t.decided[0], t.decided[1]), t.noteReports())
 }
 
-// noteLapses names the highest promise or vote that each acceptor has lost, and explains the numbers.
+func (t *ballotTable) notes() []chart.Forms {
+	argument := t.noteReports()
+	switch {
+	case len(t.decided) == 1:
+		argument = append(argument, t.noteLaterQuorums(t.decided[0])...)
+	case len(t.decided) > 1:
+		argument = append(t.noteMiss(t.decided[0], t.decided[1]), argument...)
+	}
+	return slices.Concat(t.noteDeviation(), t.noteLapses(), argument, t.noteOtherLoss())
+}
+
+// noteLapses names the highest vote, or else promise, that each acceptor has lost.
 func (t *ballotTable) noteLapses() (notes []chart.Forms) {
 	for k, id := range t.c.acceptors {
-		i := t.find(func(a *attempt) bool { return a.responses[k].vote.lapse != "" })
-		what, x := "its vote in ", func(r response) action { return r.vote }
+		what, i := "its vote in ", t.find(func(a *attempt) bool { return a.responses[k].vote.lapse != "" })
 		if i < 0 {
-			i = t.find(func(a *attempt) bool { return a.responses[k].promise.lapse != "" })
-			what, x = "its promise of ", func(r response) action { return r.promise }
+			what, i = "its promise of ", t.find(func(a *attempt) bool { return a.responses[k].promise.lapse != "" })
 		}
-		lost := ""
-		if i >= 0 {
-			lost = what + t.ballotName(t.attempts[i].ballot)
-		}
-		order := ""
-		if t.timeOrder[k] != nil {
-			order = "Numbers such as 2nd give the time order."
-		}
-		var event string
-		switch {
-		case i >= 0 && x(t.attempts[i].responses[k]).lapse == forgotten:
-			event = t.name(id) + " crashed and forgot " + lost + "."
-		case i >= 0:
-			event = t.name(id) + " overwrote " + lost + " with a lower one."
-		case t.timeOrder[k] != nil:
-			event = t.name(id) + " acted in a lower ballot after a higher one."
-		default:
+		if i < 0 {
 			continue
 		}
-		notes = append(notes, chart.Forms{chart.Say(chart.Plain, event).And(chart.Faint, order), chart.Say(chart.Plain, event)})
+		r, lost := t.attempts[i].responses[k], what+t.ballotName(t.attempts[i].ballot)
+		event := " overwrote " + lost + " with a lower one."
+		if cmp.Or(r.vote.lapse, r.promise.lapse) == forgotten {
+			event = " crashed and forgot " + lost + "."
+		}
+		notes = append(notes, chart.Forms{chart.Say(chart.Plain, t.name(id)+event)})
 	}
 	return notes
 }
@@ -120,44 +119,62 @@ func (t *ballotTable) noteReports() []chart.Forms {
 	return []chart.Forms{{chart.Say(chart.Plain, "The highest reported ballot wins:").And(chart.Lit, order+".")}}
 }
 
-// noteMiss says why the proposer of a second chosen value did not propose the first.
+// noteMiss says why a chosen value did not reach a later proposal of another value. It blames the first
+// ballot through which that other value came.
 func (t *ballotTable) noteMiss(first, second *attempt) []chart.Forms {
-	if root := t.byID(second.root); root != nil && !root.ballot.Less(first.ballot) {
-		second = root
+	t.cited = append(t.cited, first, second)
+	for source := t.sourceOf(second); source != nil && source.ballot.Less(second.ballot) && !source.ballot.Less(first.ballot); source = t.sourceOf(source) {
+		second = source
 	}
-	both := first.voters() & second.quorum
-	proposer, hasReport := t.name(second.proposer), false
-	for _, k := range both.Members() {
-		hasReport = hasReport || second.responses[k].report.Value == first.value
-	}
-	var why string
+	t.cited = append(t.cited, second)
+	proposer, later := t.name(second.proposer), t.ballotName(second.ballot)
+	choosers := "the quorum that chose " + first.value + " " + t.formatSet(first.chosenBy)
+	promisers := "promise quorum of " + later + " " + t.formatSet(second.quorum)
+	both := first.chosenBy & second.quorum
 	switch {
 	case second.ballot == first.ballot:
-		why = "Ballot " + t.ballotName(first.ballot) + " was used for two proposals."
+		return plainNote("Ballot " + later + " was used for two proposals.")
 	case second.wanted == "":
 		return nil
 	case second.quorum == 0:
-		why = proposer + " asked for no promises, so it never heard of " + first.value + "."
+		return plainNote(proposer + " asked for no promises, so no acceptor could report " + first.value + ".")
+	case slices.ContainsFunc(second.quorum.Members(), func(k int) bool { return first.isCarriedBy(second.responses[k].report) }):
+		return plainNote(proposer + " was told of " + first.value + ", but proposed " + second.value + ".")
+	case !t.c.quorum1.Has(second.quorum):
+		return plainNote(proposer + " counted a promise twice: " + t.formatSet(second.quorum) + " is not a quorum.")
 	case both == 0:
-		why = fmt.Sprintf("%s's promise quorum (%s) has none of %s's voters.", proposer, strings.Join(t.names(second.quorum), ", "), first.value)
-	case hasReport:
-		why = proposer + " was told of " + first.value + ", but proposed " + second.value + "."
-	default:
-		k := both.Members()[0]
-		why = t.name(t.c.acceptors[k]) + " is in both quorums, but " + describeSilence(first.responses[k], second.responses[k], first.value, proposer)
+		return plainNote("The "+promisers+" does not overlap "+choosers+".", later+"'s promise quorum misses the quorum that chose "+first.value+".")
 	}
-	return []chart.Forms{{chart.Say(chart.Plain, why)}}
+	k := both.Members()[0]
+	t.blamed = &second.responses[k]
+	who, silence := t.name(t.c.acceptors[k]), describeSilence(first, second, k)
+	return plainNote(
+		who+" is in both "+choosers+" and the "+promisers+", but "+silence+".",
+		who+" chose "+first.value+" and is in "+later+"'s quorum, but "+silence+".",
+	)
 }
 
-// describeSilence says why an acceptor's promise in a later attempt did not report its vote for value.
-func describeSilence(voted, later response, value, proposer string) string {
-	switch {
-	case later.promise.outcome != granted:
-		return proposer + " counted its promise for an older ballot."
-	case later.promise.step < voted.vote.step:
-		return "accepted " + value + " after its promise to " + proposer + "."
+// plainNote returns one note in several lengths.
+func plainNote(sentences ...string) []chart.Forms {
+	var forms chart.Forms
+	for _, s := range sentences {
+		forms = append(forms, chart.Say(chart.Plain, s))
 	}
-	return "no longer reported " + value + "."
+	return []chart.Forms{forms}
+}
+
+// formatSet returns some acceptors as "(A1, A2)".
+func (t *ballotTable) formatSet(s set) string { return "(" + strings.Join(t.names(s), ", ") + ")" }
+
+// describeSilence says why acceptor k's promise in a later attempt did not report its vote in a chosen one.
+func describeSilence(chosen, later *attempt, k int) string {
+	switch r := later.responses[k]; {
+	case r.isOlder:
+		return "an older promise was counted"
+	case r.promise.step < chosen.responses[k].vote.step:
+		return "accepted " + chosen.value + " after its promise"
+	}
+	return "did not report that vote"
 }
 
 // noteLaterQuorums says whether a Phase 1 quorum of a higher ballot can miss a chosen value. It counts
@@ -180,30 +197,43 @@ func (t *ballotTable) noteLaterQuorums(chosen *attempt) []chart.Forms {
 	}
 	holders := t.holders(chosen)
 	if blind := t.blindQuorum(chosen, holders); blind != 0 {
-		return []chart.Forms{answer(chart.Bad, "Yes:", "the quorum ("+strings.Join(t.names(blind), ", ")+") need not report it.")}
+		return []chart.Forms{answer(chart.Bad, "Yes:", "the quorum "+t.formatSet(blind)+" need not report it.")}
 	}
-	meets := "each contains " + prose.ListWith(t.names(holders), "or")
-	others := t.c.acceptors.All() &^ holders
-	switch n := others.Size(); {
-	case n == 0:
-		meets = "every acceptor stores it"
-	case n > 1 && len(t.c.acceptors) > 3:
-		meets = fmt.Sprintf("%d store it; the other %d are no quorum", holders.Size(), n)
+	if t.Violations != nil { // a reassurance would seem to contradict the verdict
+		return nil
 	}
-	if off := t.w.System().Config().Off; t.w.System().Lacks(oneValue) && len(off) > 0 {
-		return []chart.Forms{answer(chart.Strong, "Not as it is:", meets+". But that is not enough with "+prose.List(off)+" off.", meets+", but a rule is off.")}
+	witnesses := chosen.chosenBy
+	meets := "each contains " + prose.ListWith(t.names(witnesses), "or") + ", which chose it."
+	if !holders.Holds(witnesses) || t.w.System().Lacks(meetingQuorums) {
+		meets = "each happens to contain " + prose.ListWith(t.names(holders), "or") + "."
 	}
-	if t.deviation != nil {
-		return []chart.Forms{answer(chart.Strong, "Not as it is:", meets+". But a rule was broken.")}
+	if doubt := t.describeDoubt(); doubt != "" {
+		return []chart.Forms{answer(chart.Strong, "Not as it is:", meets+" "+doubt, meets)}
 	}
-	if t.c.own.isUsed() {
-		return []chart.Forms{answer(chart.Strong, "Not as it is:", meets+". The rest depends on your code.")}
-	}
-	notes := []chart.Forms{answer(chart.Good, "No:", meets+".")}
-	if len(t.c.acceptors) <= 3 && others != 0 {
-		notes = append(notes, chart.Forms{t.listQuorums(holders)})
+	notes := []chart.Forms{answer(chart.Good, "No:", meets, fmt.Sprintf("each overlaps the %d that chose it.", witnesses.Size()))}
+	if len(t.c.acceptors) <= 3 {
+		notes = append(notes, chart.Forms{t.listQuorums(witnesses)})
 	}
 	return append(notes, chart.Forms{chart.Say(chart.Faint, "So the highest vote that its promises report is for "+chosen.value+".")})
+}
+
+// describeDoubt says why the proof of Paxos does not cover the run, or returns "" if it does.
+func (t *ballotTable) describeDoubt() string {
+	switch sys := t.w.System(); {
+	case sys.Lacks(meetingQuorums):
+		return "But these quorums need not overlap."
+	case sys.Lacks(oneValue):
+		return "But that is not enough with " + prose.List(sys.Config().Off) + " off."
+	case t.deviation != nil:
+		return "But a rule was broken."
+	case t.hasLostDisk:
+		return "But a disk was lost."
+	case t.w.Resting() != "":
+		return "But the run depends on " + t.w.Resting() + "."
+	case t.c.own.isUsed():
+		return "The rest depends on your code."
+	}
+	return ""
 }
 
 // holders returns the acceptors whose promise would now report a chosen value from its ballot or a
@@ -225,7 +255,7 @@ func (a *attempt) isCarriedBy(v Vote) bool { return v.Value == a.value && !v.Bal
 func (t *ballotTable) blindQuorum(chosen *attempt, holders set) set {
 	candidates := []set{t.c.acceptors.All() &^ holders}
 	for _, a := range t.attempts {
-		if a.value != "" || !chosen.ballot.Less(a.ballot) {
+		if a.value != "" || !chosen.ballot.Less(a.ballot) || !t.isRunning(a, t.w) {
 			continue
 		}
 		blind := candidates[0]

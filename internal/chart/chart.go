@@ -79,7 +79,6 @@ type Table struct {
 	Rows    []Row
 	Columns []Column
 	Arrows  []Arrow
-	Legend  Text // explains the cells of a column with less than half of its detail; may be empty
 }
 
 // Row is a node.
@@ -104,12 +103,14 @@ const (
 	Old      Rank = iota
 	Evidence      // a note or the current step refers to it
 	Current       // the last step is about it
+	Cited         // the narration, or the argument about a violation, names it
 )
 
 // ColumnForm is a column at one level of detail.
 type ColumnForm struct {
-	Head  []Text // lines
-	Lanes []Lane // from left to right, in the order of the phases
+	Head   []Text   // lines
+	Lanes  []Lane   // from left to right, in the order of the phases
+	Legend []string // sentences that explain its cells; the picture has each once
 }
 
 // Lane is a cell for each row, of which some may form a quorum.

@@ -24,6 +24,8 @@ type Span struct {
 	Tone  Tone
 	Owner string // if set, the span has this node's colour instead of that of Tone
 	Chip  bool   // the colour fills its background
+	// IsOptional lets a table leave the span out of a cell rather than fold a column.
+	IsOptional bool
 }
 
 // Text is a line of spans with a space between each two.

@@ -107,7 +107,7 @@ func Learn(before engine.Facts, fresh engine.Fact) engine.Verdict {
 			return engine.Holds()
 		}
 	}
-	return engine.Breaks(fmt.Sprintf("%s learned %s, which was never chosen", fresh.Node, fresh.Value))
+	return engine.Breaks(fmt.Sprintf("%s learned %s, which had not been chosen", fresh.Node, fresh.Value))
 }
 
 // Pairs calls judge on each pair of a Chosen fact and a fact of the given kinds in which one of the

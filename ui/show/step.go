@@ -74,7 +74,7 @@ func newNarrator(s *engine.Step) *narrator {
 }
 
 func (nr *narrator) addProtocolRules(s *engine.Step) {
-	p := s.From.System().Protocol()
+	p := s.From.Protocol()
 	for _, y := range s.Whys {
 		if r := p.Rule(y.Rule); r != nil {
 			nr.applied = append(nr.applied, appliedRule{*r, y})

@@ -194,7 +194,7 @@ func TestHistoryOfALongDuelStaysSmall(t *testing.T) {
 	if shown > 12 || shown+omitted != 150 {
 		t.Errorf("got %d columns and %d omitted, want at most 12 of 150", shown, omitted)
 	}
-	expect(t, draw(View{At: end}), "150.P1", "…14")
+	expect(t, draw(View{At: end}), "150.P1", "145 earlier")
 }
 
 // BenchmarkStep adds one step to the history of a running store and lays it out, early and late in a run.

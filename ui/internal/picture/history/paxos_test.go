@@ -17,7 +17,7 @@ import (
 func TestAdoptionLeadsFromTheVoteToTheProposal(t *testing.T) {
 	end := last(playPreset(t, "half-accepted"))
 	expect(t, draw(View{At: end}), "adopts pear", "wanted apple", "accepted pear ━━━━━▶┏━ reports 1.P1 pear", "promise quorum",
-		"Can a later quorum miss pear? No: each contains A1 or A2.", "(A1, A2) (A1, A3) (A2, A3)")
+		"Can a later quorum miss pear? No: each contains A1 or A2, which chose it.", "(A1, A2) (A1, A3) (A2, A3)")
 	var lit []string
 	for _, e := range Of(View{At: end}).Place(cells.Ruler, 80, 16).Placed {
 		if e.Tone == scene.Lit {
@@ -31,15 +31,15 @@ func TestAdoptionLeadsFromTheVoteToTheProposal(t *testing.T) {
 
 func TestTwoChosenValuesAreRedWithTheirCause(t *testing.T) {
 	for name, texts := range map[string][]string{
-		"promise-lost":       {"promised 1st forgot", "pear 2nd", "A2 is in both quorums, but accepted pear after its promise to P2", "A2 crashed and forgot its promise of 2.P2"},
-		"disk-replaced":      {"A1 crashed and forgot its vote in 1.P1", "no longer reported pear"},
+		"promise-lost":       {"promised 1st (forgot)", "pear 2nd", "A2 is in both the quorum that chose pear (A1, A2) and the promise quorum of 2.P2 (A2, A3), but accepted pear after its promise", "A2 crashed and forgot its promise of 2.P2"},
+		"disk-replaced":      {"A1 crashed and forgot its vote in 1.P1", "did not report that vote"},
 		"votes-ignored":      {"ignores", "was told of"},
-		"quorums-that-miss":  {"has none of"},
+		"quorums-that-miss":  {"does not overlap the quorum that chose"},
 		"most-frequent-wins": {"Reported: 1.P2 apple > 1.P1 pear. P3 takes pear instead"},
 		"number-used-twice":  {"was used for two proposals"},
 	} {
 		line := playPreset(t, name)
-		at := line[slices.IndexFunc(line, func(p *timeline.Point) bool { return Of(View{At: p}).IsViolation() })]
+		at := line[slices.IndexFunc(line, func(p *timeline.Point) bool { return Of(View{At: p}).Evidence() != nil })]
 		expect(t, draw(View{At: at}), append(texts, "✗ Agreement violated")...)
 		for _, e := range Of(View{At: at}).Place(cells.Ruler, 80, 16).Placed {
 			if e.Tone == scene.Good {
@@ -61,16 +61,16 @@ deliver P1>A2 accept
 
 func TestAnswerAboutLaterQuorumsFollowsTheConfiguration(t *testing.T) {
 	for _, c := range []struct{ header, more, want string }{
-		{"", "", "No: each contains A1 or A2."},
+		{"", "", "No: each contains A1 or A2, which chose it."},
 		{"", "crash A1 lose=disk", "Yes: the quorum (A1, A3) need not report it."},
 		{"params: quorum1=2 quorum2=2 acceptors=4\n", "", "Yes: the quorum (A3, A4) need not report it."},
 		{"off: [persist-vote]\n", "", "not enough with persist-vote off"},
-		{"params: acceptors=5 quorum1=2 quorum2=4\n", "deliver P1>A3 accept\ndeliver P1>A4 accept", "No: each contains A1, A2, A3 or A4."},
+		{"params: acceptors=5 quorum1=2 quorum2=4\n", "deliver P1>A3 accept\ndeliver P1>A4 accept", "No: each contains A1, A2, A3 or A4, which chose it."},
 	} {
 		expect(t, draw(View{At: last(playScript(t, "synod: 1\nprotocol: paxos\n"+c.header+"---"+chosenByTwo+c.more))}), c.want)
 	}
 	fromStart := playScript(t, "synod: 1\nprotocol: paxos\nparams: acceptors=5\nstart:\n  - A1 voted 1.P1 fig\n  - A2 voted 1.P1 fig\n  - A4 voted 1.P1 fig\n---\n")
-	expect(t, draw(View{At: fromStart[0]}), "★ fig is chosen", "No: 3 store it; the other 2 are no quorum.")
+	expect(t, draw(View{At: fromStart[0]}), "★ fig is chosen", "No: each contains A1, A2 or A4, which chose it.")
 }
 
 func TestLocalViewAndCoverHideWhatTheNodeCannotKnow(t *testing.T) {
@@ -86,7 +86,7 @@ func TestLocalViewAndCoverHideWhatTheNodeCannotKnow(t *testing.T) {
 
 func TestSentencesTellTheTable(t *testing.T) {
 	text := strings.Join(Of(View{At: last(playPreset(t, "half-accepted"))}).Sentences(), "\n")
-	expect(t, text, "ballot 1.P2, adopts pear, its client wanted apple. A1: promised reports 1.P1 pear;", "promise quorum (A1, A2).", "★ pear is chosen (A1, A2).")
+	expect(t, text, "ballot 1.P2, adopts pear, its client wanted apple. A1: promised and reports 1.P1 pear;", "promise quorum (A1, A2).", "★ pear is chosen (A1, A2).")
 }
 
 func TestBallotsAgreeWithRandomRuns(t *testing.T) {
@@ -114,7 +114,7 @@ func TestBallotsAgreeWithRandomRuns(t *testing.T) {
 			checkLayout(t, View{At: last(line)}, 80, 16)
 			isSafe := slices.ContainsFunc(c.Notes, func(f chart.Forms) bool { return strings.Contains(f[0].String(), "? No:") })
 			wasProvedSafe = len(line) > 1 && last(line).Choice.Kind != "disk" && (wasProvedSafe || isSafe)
-			if wasProvedSafe && c.IsViolation() && s.Menu.Losses == nil {
+			if wasProvedSafe && c.Evidence != nil && s.Menu.Losses == nil {
 				t.Error("a second value is chosen, although the history said that no quorum could miss the first")
 			}
 		})
@@ -136,7 +136,8 @@ func checkVotes(t *testing.T, line []*timeline.Point, table *chart.Table) {
 				switch {
 				case isVote:
 					drawn[engine.Fact{Kind: "vote", Node: id, Key: column.Key, Value: value}] = true
-					drawn[engine.Fact{Kind: "chosen", Key: column.Key, Value: value}] = cell.Member
+					chosen := engine.Fact{Kind: "chosen", Key: column.Key, Value: value}
+					drawn[chosen] = drawn[chosen] || cell.Member
 				case cell.Text[0].Text == "promised":
 					drawn[engine.Fact{Kind: "promise", Node: id, Key: column.Key}] = true
 				}

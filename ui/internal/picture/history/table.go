@@ -3,6 +3,7 @@ package history
 import (
 	"slices"
 	"strconv"
+	"strings"
 
 	"synod/engine"
 	"synod/internal/chart"
@@ -22,15 +23,34 @@ type tableLayout struct {
 
 // slot is the place of a column, or of several that are folded into one.
 type slot struct {
-	column int // -1 if folded
-	folded int // the number of columns that it stands for
+	column int      // -1 if folded
+	label  []string // if folded: the lines that count its columns
 	detail int
 	x, w   int
 }
 
 // detailSteps are the levels of detail of old columns and of the others, in the order in which they are
 // tried.
-var detailSteps = [][2]int{{0, 0}, {1, 1}, {2, 1}, {2, 2}, {3, 2}, {3, 3}}
+var detailSteps = [][2]int{{0, 0}, {1, 1}, {2, 1}, {2, 2}, {3, 2}, {3, 3}, {bare, 3}, {bare, bare}}
+
+// bare is the least level of detail without its optional spans.
+const bare = chart.Details
+
+// formAt returns a column at a level of detail, which may be bare.
+func formAt(c *chart.Column, detail int) chart.ColumnForm {
+	if detail < bare {
+		return c.Forms[detail]
+	}
+	form := c.Forms[bare-1]
+	form.Lanes = slices.Clone(form.Lanes)
+	for i, lane := range form.Lanes {
+		form.Lanes[i].Cells = slices.Clone(lane.Cells)
+		for k, cell := range lane.Cells {
+			form.Lanes[i].Cells[k].Text = slices.DeleteFunc(slices.Clone(cell.Text), func(s chart.Span) bool { return s.IsOptional })
+		}
+	}
+	return form
+}
 
 func (s *sheet) placeTable() {
 	l := &tableLayout{sheet: s, Table: s.chart.Table}
@@ -54,11 +74,19 @@ func (s *sheet) placeTable() {
 			}
 		}
 	}
-	notes := s.argument()
-	if l.Legend != nil && slices.ContainsFunc(l.slots, func(sl slot) bool { return sl.detail >= 2 }) {
-		notes = append(slices.Clip(notes), chart.Forms{l.Legend})
+	s.placeNotes(append(slices.Clip(s.argument()), chart.Forms{l.legend()}), l.footY+s.r.Line)
+}
+
+// legend returns the explanations of the cells that are drawn.
+func (l *tableLayout) legend() chart.Text {
+	var sentences []string
+	for _, sl := range l.slots {
+		if sl.column >= 0 {
+			sentences = append(sentences, formAt(&l.Columns[sl.column], sl.detail).Legend...)
+		}
 	}
-	s.placeNotes(notes, l.footY+s.r.Line)
+	slices.Sort(sentences)
+	return chart.Say(chart.Faint, strings.Join(slices.Compact(sentences), " "))
 }
 
 func rowName(row chart.Row) chart.Text {
@@ -86,11 +114,12 @@ func (l *tableLayout) fitColumns() {
 	}
 	slices.SortStableFunc(order, func(a, b int) int { return int(l.rank(a)) - int(l.rank(b)) })
 	for n := range max(1, len(order)) {
-		steps := detailSteps
-		if n > 0 && l.rank(order[n]) == chart.Old {
-			steps = steps[:len(steps)-1]
-		}
-		for _, details := range steps {
+		for _, details := range detailSteps {
+			// Folding a single column saves little, because its label needs room too.
+			canFold := len(order) > 2 && l.rank(order[n]) == chart.Old
+			if canFold && (details[1] == bare || details[1] == bare-1 && n > 0) {
+				break
+			}
 			if l.arrange(order[:n], details) {
 				return
 			}
@@ -101,7 +130,7 @@ func (l *tableLayout) fitColumns() {
 func (l *tableLayout) rank(column int) chart.Rank {
 	c := &l.Columns[column]
 	if slices.Contains(l.Speaks, c.Key) {
-		return chart.Current
+		return chart.Cited
 	}
 	return c.Rank
 }
@@ -115,7 +144,7 @@ func (l *tableLayout) arrange(folded []int, details [2]int) bool {
 	hidden := 0
 	fold := func() {
 		if hidden > 0 {
-			l.slots = append(l.slots, slot{column: -1, folded: hidden, w: l.width(foldedHead(hidden))})
+			l.slots = append(l.slots, l.foldedSlot(hidden, details[1]))
 		}
 		hidden = 0
 	}
@@ -127,9 +156,9 @@ func (l *tableLayout) arrange(folded []int, details [2]int) bool {
 		}
 		fold()
 		sl := slot{column: i, detail: details[min(1, l.rank(i))]}
-		sl.w = l.columnWidth(l.Columns[i].Forms[sl.detail], sl.detail)
+		sl.w = l.columnWidth(formAt(&l.Columns[i], sl.detail), sl.detail)
 		if l.twin != nil {
-			sl.w = max(sl.w, l.columnWidth(l.twin.Columns[i].Forms[sl.detail], sl.detail))
+			sl.w = max(sl.w, l.columnWidth(formAt(&l.twin.Columns[i], sl.detail), sl.detail))
 		}
 		l.slots = append(l.slots, sl)
 	}
@@ -147,7 +176,17 @@ func (l *tableLayout) arrange(folded []int, details [2]int) bool {
 	return spare >= 0 && (gap >= minGap || len(l.slots) < 2)
 }
 
-func foldedHead(columns int) chart.Text { return chart.Say(chart.Faint, "…"+strconv.Itoa(columns)) }
+// foldedSlot returns the next slot, for some folded columns. With the least detail its label has two lines.
+func (l *tableLayout) foldedSlot(columns, detail int) slot {
+	label := []string{strconv.Itoa(columns), "earlier"}
+	if len(l.slots) > 0 {
+		label[1] = "more"
+	}
+	if detail < chart.Details-1 {
+		label = []string{strings.Join(label, " ")}
+	}
+	return slot{column: -1, label: label, w: max(l.r.Say(label[0]), l.r.Say(label[len(label)-1]))}
+}
 
 func (l *tableLayout) columnWidth(form chart.ColumnForm, detail int) (w int) {
 	for i, lane := range form.Lanes {
@@ -212,11 +251,13 @@ func (l *tableLayout) fitRows() {
 
 func (l *tableLayout) placeSlot(sl slot) {
 	if sl.column < 0 {
-		l.write(sl.x, 0, foldedHead(sl.folded), nowhere)
+		for i, line := range sl.label {
+			l.write(sl.x, i*l.r.Line, chart.Say(chart.Faint, line), nowhere)
+		}
 		return
 	}
 	c := &l.Columns[sl.column]
-	form, model := c.Forms[sl.detail], scene.Placed{Row: -1, Col: sl.column, Key: c.Key}
+	form, model := formAt(c, sl.detail), scene.Placed{Row: -1, Col: sl.column, Key: c.Key}
 	widest := 0
 	for _, line := range form.Head {
 		widest = max(widest, l.width(line))
@@ -278,26 +319,38 @@ func (l *tableLayout) isCrossed(row, column int) bool {
 	return slices.ContainsFunc(l.Arrows, func(a chart.Arrow) bool { return a.Row == row && a.From < column && column < a.To })
 }
 
-// placeArrow places an arrow in the gaps that the cells of its row leave. With the least detail, only the
-// lit path has arrows.
+// placeArrow places an unbroken arrow between its two cells, so that it cannot seem to start at another.
+// If a cell is in its way, it goes around that or is left out. With the least detail, only the lit path
+// has arrows.
 func (l *tableLayout) placeArrow(a chart.Arrow) {
 	to := slices.IndexFunc(l.slots, func(sl slot) bool { return sl.column == a.To })
 	from := slices.IndexFunc(l.slots, func(sl slot) bool { return sl.column == a.From })
-	if to < 0 || from < 0 || a.Tone == chart.Faint && l.slots[to].detail == chart.Details-1 {
+	if to < 0 || from < 0 || a.Tone == chart.Faint && l.slots[to].detail >= chart.Details-1 {
 		return
 	}
-	y, unit := l.rowY[a.Row], l.r.Sign
-	x := l.slots[from].x
-	for _, taken := range l.occupied[a.Row] {
-		isTarget := taken[0] >= l.slots[to].x
-		start, end := x+unit, taken[0]-2*unit
-		switch {
-		case isTarget:
-			l.stroke(min(start, taken[0]-unit), y, taken[0]-unit, y, chart.Span{Tone: a.Tone}, "▶")
-			return
-		case taken[0] >= l.slots[from].x+l.slots[from].w && end > start:
-			l.stroke(start, y, end, y, chart.Span{Tone: a.Tone}, "")
-		}
-		x = max(x, taken[1])
+	row := l.occupied[a.Row]
+	firstFrom := func(x int) int { return slices.IndexFunc(row, func(taken [2]int) bool { return taken[0] >= x }) }
+	source, target := firstFrom(l.slots[from].x+l.slots[from].w)-1, firstFrom(l.slots[to].x)
+	if source < 0 || target <= source {
+		return
 	}
+	y, unit, colour := l.rowY[a.Row], l.r.Sign, chart.Span{Tone: a.Tone}
+	start, tip := row[source][1], row[target][0]-unit
+	if target == source+1 {
+		l.stroke(min(start+unit, tip), y, tip, y, colour, "▶")
+		return
+	}
+	hasBlankLines := len(l.rowY) > 1 && l.rowY[1]-l.rowY[0] > l.r.Line
+	if a.Tone == chart.Faint || !hasBlankLines {
+		return
+	}
+	aside := y + l.r.Line
+	if a.Row == len(l.Rows)-1 {
+		aside = y - l.r.Line
+	}
+	l.stroke(start, y, start+unit, y, colour, "")
+	l.stroke(start+unit, y, start+unit, aside, colour, "")
+	l.stroke(start+unit, aside, tip-unit, aside, colour, "")
+	l.stroke(tip-unit, aside, tip-unit, y, colour, "")
+	l.stroke(tip-unit, y, tip, y, colour, "▶")
 }

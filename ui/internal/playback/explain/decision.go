@@ -30,7 +30,7 @@ func Decisions(s *engine.Step) (out []Decision) {
 	}
 	sys := s.From.System()
 	for _, why := range s.Whys {
-		rule := sys.Protocol().Rule(why.Rule)
+		rule := s.From.Protocol().Rule(why.Rule)
 		if rule == nil || rule.Decision == "" && rule.Refusal == "" {
 			continue
 		}

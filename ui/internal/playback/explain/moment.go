@@ -256,7 +256,7 @@ func (f momentFinder) fillFact(template string, kind *engine.FactKind, i int) st
 func (f momentFinder) findRule() (Moment, bool) {
 	for _, prominent := range []bool{true, false} {
 		for _, why := range f.step.Whys {
-			rule := f.sys.Protocol().Rule(why.Rule)
+			rule := f.step.From.Protocol().Rule(why.Rule)
 			if rule != nil && rule.Headline != "" && rule.Prominent == prominent {
 				return f.describeRule(rule, why), true
 			}

@@ -1,0 +1,153 @@
+package paxos
+
+import (
+	"slices"
+
+	"synod/engine"
+	"synod/internal/chart"
+	"synod/internal/prose"
+)
+
+// This file records and describes lost and undelivered messages, and crashes of proposers.
+
+// recordLoss adds a message that the network has dropped in the state w.
+func (h *history) recordLoss(w *engine.World, m *engine.Message) {
+	loss := dropped
+	if !w.Up(m.To) {
+		loss = missed
+	}
+	h.updateRequest(m, func(a *action) { a.advance(loss, h.step) })
+	h.advanceReply(m, replyDropped)
+	if m.Kind == kindNack || h.c.learners.Index(m.To) >= 0 {
+		h.otherLoss = m
+	}
+}
+
+// recordCrash adds the ballots that a crash has ended, and the messages that FIFO links have lost in it.
+func (h *history) recordCrash(before, after *engine.World) {
+	if before.InFlight() != after.InFlight() {
+		for _, e := range before.Flight() {
+			if !slices.Contains(after.Flight(), e) {
+				h.recordLoss(after, e.Message)
+			}
+		}
+	}
+	for i, a := range h.attempts {
+		if h.isRunning(a, before) && !after.Up(a.proposer) {
+			h.edit(i).hasCrashed = true
+		}
+	}
+}
+
+// isRunning reports whether the proposer of a is waiting for replies in it.
+func (h *history) isRunning(a *attempt, w *engine.World) bool {
+	p, _ := w.Node(a.proposer).(proposer)
+	isWaiting := p.phase == preparing || p.phase == accepting
+	return isWaiting && p.tried == a.ballot && h.attempts[h.findAttempt(a.ballot, a.proposer)] == a
+}
+
+// findTransit returns the state of a message of attempt a that has not arrived, and its receiver. It
+// returns false if there is no such message, or if the view hides it.
+func (t *ballotTable) findTransit(a *attempt, k int, kind string) (state chart.Transit, receiver string, found bool) {
+	x := a.responses[k].promise
+	isPhase2 := kind == kindAccept || kind == kindAccepted
+	if isPhase2 {
+		x = a.responses[k].vote
+	}
+	from, to := a.proposer, t.c.acceptors[k]
+	isSent, isDropped := x.outcome == sent, x.outcome == dropped || x.outcome == missed
+	if kind == kindPromise || kind == kindAccepted {
+		from, to = to, from
+		isSent, isDropped = x.reply == replySent, x.reply == replyDropped
+	}
+	if t.Viewer != "" || !isSent && !isDropped {
+		return 0, "", false
+	}
+	key, sys := a.ballot.String(), t.w.System()
+	isInFlight := slices.ContainsFunc(t.w.Flight(), func(e engine.Envelope) bool {
+		return e.From == from && e.To == to && e.Kind == kind && e.Key == key && (!isPhase2 || e.Text == a.value)
+	})
+	switch {
+	case !isInFlight:
+		state = chart.Lost
+	case !t.w.Up(to):
+		state = chart.ReceiverDown
+	case t.w.Cut(sys.HostOf(from), sys.HostOf(to)):
+		state = chart.CutOff
+	}
+	return state, t.name(to), isInFlight || isDropped
+}
+
+// hasFault reports whether a message of one of the kinds is lost or cut off.
+func (t *ballotTable) hasFault(a *attempt, k int, kinds ...string) bool {
+	return slices.ContainsFunc(kinds, func(kind string) bool {
+		state, _, found := t.findTransit(a, k, kind)
+		return found && (state == chart.Lost || state == chart.CutOff)
+	})
+}
+
+// describeUngranted says why acceptor k has not granted the request of the given kind.
+func (t *ballotTable) describeUngranted(a *attempt, k int, kind string, detail int) chart.Text {
+	x, message, refusal := a.responses[k].promise, "Prepare", "✗ refused"
+	if kind == kindAccept {
+		x, message = a.responses[k].vote, "Accept"
+		refusal += chart.Pick(detail, " "+a.value, " "+a.value, "")
+	}
+	state, _, found := t.findTransit(a, k, kind)
+	switch {
+	case x.outcome == refused && x.bound == a.ballot && a.responses[k].vote.outcome == granted:
+		return chart.Say(chart.Faint, chart.Pick(detail, "Prepare came late", "Prepare came late", "too late"))
+	case x.outcome == refused && detail == 0 && a.ballot.Less(x.bound):
+		return chart.Say(chart.Plain, refusal+": promised "+t.ballotName(x.bound))
+	case x.outcome == refused:
+		return chart.Say(chart.Plain, refusal)
+	case t.hides(k):
+		return chart.Say(chart.Faint, "?")
+	case !found:
+		return chart.Say(chart.Faint, chart.Nothing)
+	case state == chart.ReceiverDown:
+		return chart.Say(chart.Faint, chart.Pick(detail, "no reply: down", "down"))
+	case state == chart.Lost && x.outcome == missed:
+		return chart.Say(chart.Faint, "was down")
+	}
+	return chart.Text{state.Describe(chart.Pick(detail, message, message, ""), "")}
+}
+
+// replyRemark returns the words that follow a promise or a vote whose reply has not arrived. With less
+// detail, a vote has them only for a fault.
+func (t *ballotTable) replyRemark(a *attempt, k int, kind string, detail int) chart.Span {
+	state, receiver, found := t.findTransit(a, k, kind)
+	message := "reply"
+	switch {
+	case !found, detail > 0 && kind == kindAccepted && !t.hasFault(a, k, kind):
+		return chart.Span{}
+	case detail > 0 && kind == kindPromise: // it follows the report
+		message = ""
+	}
+	remark := state.Describe(message, receiver)
+	remark.Text, remark.IsOptional = "("+remark.Text+")", true
+	return remark
+}
+
+// noteOtherLoss names the latest lost message that has no cell.
+func (t *ballotTable) noteOtherLoss() []chart.Forms {
+	m := t.otherLoss
+	if m == nil {
+		return nil
+	}
+	return plainNote("⊘ The " + t.w.System().Protocol().Kind(m.Kind).Name + " from " + t.name(m.From) + " to " + t.name(m.To) + " was lost.")
+}
+
+// describeAwaitedVotes names the votes that are in flight to the proposer of a running attempt.
+func (t *ballotTable) describeAwaitedVotes(a *attempt) []string {
+	var senders set
+	for k := range a.responses {
+		if state, _, found := t.findTransit(a, k, kindAccepted); found && state == chart.InFlight {
+			senders |= 1 << k
+		}
+	}
+	if senders == 0 || !t.isRunning(a, t.w) {
+		return nil
+	}
+	return []string{"In flight to " + t.name(a.proposer) + ": Accepted from " + prose.List(t.names(senders)) + "."}
+}

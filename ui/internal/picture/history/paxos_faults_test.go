@@ -1,0 +1,38 @@
+package history
+
+import (
+	"strings"
+	"testing"
+)
+
+func TestEveryFaultLeavesItsMarkInTheBallots(t *testing.T) {
+	const promised = "call P1 propose pear; deliver P1>A1; "
+	const reported = chosenByTwo + "call P2 propose fig; deliver P2>A1; "
+	for _, c := range []struct{ header, steps, want string }{
+		{"", promised, "A1 promised (reply in flight)"},
+		{"", promised + "drop P1>A2", "A2 ⊘ Prepare lost"},
+		{"", promised + "drop A1>P1", "A1 promised (⊘ reply lost)"},
+		{"", promised + "partition P1", "A1 promised (reply cut off) A2 Prepare cut off"},
+		{"", promised + "crash P1; restart P1", "▼ P1 crashed"},
+		{"network: fifo\n", promised + "crash A1", "promised (⊘ reply lost)"},
+		{"", chosenByTwo + "drop A1>P1", "accepted pear (⊘ reply lost)"},
+		{"", chosenByTwo + "drop A1>L1", "The Accepted from A1 to L1 was lost."},
+		{"", reported + "drop A1>P2; until flight() == 0", "⊘ report of pear lost"},
+	} {
+		line := playScript(t, "synod: 1\nprotocol: paxos\n"+c.header+"---\n"+strings.ReplaceAll(c.steps, "; ", "\n"))
+		expect(t, draw(View{At: last(line)}), c.want)
+	}
+}
+
+func TestArrowGoesAroundTheCellsInItsWay(t *testing.T) {
+	v := View{At: playPreset(t, "five-servers-livelock")[40]}
+	expect(t, draw(v), "s1 X ━┓ ⊘ lost ┏▶┏━ reports X", "!lost ━", "!lost ─")
+	expect(t, drawIn(v, 80, 10), "reports X", "!▶")
+}
+
+func TestNarrowTableKeepsBothChosenValues(t *testing.T) {
+	for _, name := range []string{"promise-lost", "disk-replaced"} {
+		picture := drawIn(View{At: last(playPreset(t, name))}, 39, 13)
+		expect(t, picture, "★ chosen ★ chosen", "!2nd")
+	}
+}

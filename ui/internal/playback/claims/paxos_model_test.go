@@ -1,0 +1,133 @@
+package claims
+
+import (
+	"slices"
+
+	"synod/engine"
+	"synod/paxos"
+	"synod/paxos/ballot"
+	"synod/paxos/members"
+	"synod/quorum/sets"
+)
+
+// paxosModel reconstructs a run of Paxos from its messages. It reads no fact, rule or evidence.
+type paxosModel struct {
+	acceptors        members.Group
+	quorum1, quorum2 sets.System
+
+	sent, delivered, dropped []paxosEvent
+	voters                   map[paxos.Vote]sets.Set
+	chosenBy                 map[paxos.Vote]sets.Set // the first quorum of voters
+	starts                   map[string]int          // by ballot: how often it was started
+	running                  map[engine.NodeID]string
+	crashedIn                map[string]bool // by ballot
+	safe                     paxos.Vote      // what the history has said that no later quorum can miss
+}
+
+// paxosEvent is a message with the step in which it was sent, delivered or dropped.
+type paxosEvent struct {
+	*engine.Message
+	step int
+}
+
+func newPaxosModel(start *engine.World) *paxosModel {
+	cfg := start.System().Config()
+	m := &paxosModel{
+		acceptors: members.Named("A", cfg.Int("acceptors")),
+		voters:    map[paxos.Vote]sets.Set{}, chosenBy: map[paxos.Vote]sets.Set{},
+		starts: map[string]int{}, running: map[engine.NodeID]string{}, crashedIn: map[string]bool{},
+	}
+	m.quorum1, _ = members.Quorums(cfg, "quorum1", "A", len(m.acceptors))
+	m.quorum2, _ = members.Quorums(cfg, "quorum2", "A", len(m.acceptors))
+	return m
+}
+
+func (m *paxosModel) record(f *frame) {
+	s, step := f.step, f.at.Step
+	messages := slices.Concat(s.Local, s.Sent)
+	switch s.Choice.Verb {
+	case engine.DupMsg:
+		return
+	case engine.DeliverMsg:
+		m.delivered = append(m.delivered, paxosEvent{s.Taken, step})
+	case engine.DropMsg:
+		m.dropped = append(m.dropped, paxosEvent{s.Taken, step})
+	case engine.CallOp, engine.FireTimer:
+		m.running[s.Choice.From] = messages[0].Key
+		m.starts[messages[0].Key]++
+	case engine.CrashHost:
+		for _, id := range f.world.System().NodesOn(engine.HostID(s.Choice.From)) {
+			if s.From.History().Pending(id) != nil {
+				m.crashedIn[m.running[id]] = true
+			}
+		}
+	}
+	for _, local := range s.Local {
+		m.delivered = append(m.delivered, paxosEvent{local, step})
+	}
+	for _, message := range messages {
+		m.sent = append(m.sent, paxosEvent{message, step})
+		if message.Kind == "accepted" {
+			v := paxosVote(message.Key, message.Text)
+			m.voters[v] |= m.acceptors.Bit(message.From)
+			if m.chosenBy[v] == 0 && m.quorum2.Has(m.voters[v]) {
+				m.chosenBy[v] = m.voters[v]
+			}
+		}
+	}
+}
+
+func paxosVote(b, value string) paxos.Vote { return paxos.Vote{Ballot: ballot.Parse(b), Value: value} }
+
+// choices returns the chosen proposals that match, lowest first.
+func (m *paxosModel) choices(matches func(paxos.Vote) bool) (found []paxos.Vote) {
+	for v := range m.chosenBy {
+		if matches(v) {
+			found = append(found, v)
+		}
+	}
+	slices.SortFunc(found, paxos.Vote.Compare)
+	return found
+}
+
+// firstChoice returns the lowest chosen proposal of a value, or the zero Vote.
+func (m *paxosModel) firstChoice(value string) paxos.Vote {
+	return append(m.choices(func(v paxos.Vote) bool { return v.Value == value }), paxos.Vote{})[0]
+}
+
+// paxosFilter selects the messages of a kind between a proposer and an acceptor. An empty ballot or
+// acceptor matches any.
+type paxosFilter struct{ kind, ballot, acceptor string }
+
+func (p paxosFilter) matches(m *engine.Message) bool {
+	isOfAcceptor := p.acceptor == "" || string(m.From) == p.acceptor || string(m.To) == p.acceptor
+	return m.Kind == p.kind && (p.ballot == "" || m.Key == p.ballot) && isOfAcceptor && m.To[0] != 'L'
+}
+
+func (p paxosFilter) in(events []paxosEvent) (found []paxosEvent) {
+	for _, e := range events {
+		if p.matches(e.Message) {
+			found = append(found, e)
+		}
+	}
+	return found
+}
+
+// transit returns the words for the states of the matching messages that have not arrived.
+func (m *paxosModel) transit(w *engine.World, p paxosFilter) (states []string) {
+	for _, e := range w.Flight() {
+		switch sys := w.System(); {
+		case !p.matches(e.Message):
+		case !w.Up(e.To):
+			states = append(states, "down")
+		case w.Cut(sys.HostOf(e.From), sys.HostOf(e.To)):
+			states = append(states, "cut off")
+		default:
+			states = append(states, "in flight")
+		}
+	}
+	if p.in(m.dropped) != nil {
+		states = append(states, "lost")
+	}
+	return states
+}
