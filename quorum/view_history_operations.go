@@ -131,7 +131,7 @@ func (c *keyChart) operations() *chart.Chart {
 			t.Arrows = append(t.Arrows, chart.Arrow{Row: slices.Index(nodes, id), From: slices.Index(shown, write), To: slices.Index(shown, read), Tone: chart.Lit})
 		}
 	}
-	out.Verdict, out.Notes = c.judgeRead(write, read), c.explainRead(write, read)
+	out.Verdict, out.Notes = c.judgeRead(write, read), append(c.noteDeviation(), c.explainRead(write, read)...)
 	if out.IsViolation() && read == c.ofKey[len(c.ofKey)-1] {
 		out.Evidence = staleEvidence(write, read)
 	}

@@ -28,14 +28,14 @@ func (p *program) skipToLowerAccept() *program {
 func TestUnsafeAcceptPlaysToTwoChosenValues(t *testing.T) {
 	useTempDataFolder(t)
 	synctest.Test(t, func(t *testing.T) {
-		p := startScreen(t, 80, 24, Options{}).click("Decide").expect("Be a replica").press("1").expect("decision 1 of 8")
+		p := startScreen(t, 80, 24, Options{}).click("Decide").expect("Be a replica").press("1").expect("decision 1 of 9")
 		p.skipToLowerAccept().expect("You see only what reaches you", "1  Accept it", "1-2 decide").expectNot("chosen")
 		p.press("1").waitFor("Watch what the network makes of it").waitFor("Your decision leads to two chosen values")
-		p.expect("Agreement violated", "The cause: you (A", "◀ you")
+		p.expect("You (A", "Right answer:", "Harm: ", "◀ you")
 		path := p.session().Record.Path()
 		expectRecordingReplays(t, p.session())
 		p.press("left").expect("1  Accept it").press("2").expect("✓ Right.")
-		p.press("q").expect("> Play")
+		p.press("q").expect("You missed these cases").press("esc").expect("> Play")
 		recording, err := run.ReadRecording(path)
 		if err != nil || !strings.Contains(recording.Print(), "deviate=accept") {
 			t.Errorf("the recording %s lacks the decision: %v", filepath.Base(path), err)
@@ -64,7 +64,7 @@ func TestRoleFromTheMenuOfARunReturnsToIt(t *testing.T) {
 
 func TestRoleFromTheListOfLessonsReturnsToIt(t *testing.T) {
 	p := start(t, 80, 24, Options{NoRecord: true}).pressUntil("up", "> be-replica")
-	p.press("enter").expect("You are dev").press("q").expect("> be-replica")
+	p.press("enter").expect("You hold ").press("q").expect("> be-replica")
 }
 
 func TestAddressOpensRound(t *testing.T) {

@@ -355,7 +355,7 @@ func TestAppRoundWorksByTouch(t *testing.T) {
 		}
 		r.tapText("Next")
 	}
-	r.waitForText("leads to a lost write", "The cause: you")
+	r.waitForText("leads to a lost write", "Harm:")
 	r.tapText("Take back")
 	r.waitForText("You see only")
 	r.tapText("Leave")

@@ -45,7 +45,7 @@ func (r *repl) execRoundLine(line string) {
 	option, err := strconv.Atoi(line)
 	switch isOpen := d.Outcome == roleplay.Open; {
 	case line == "stop", line == "" && !isOpen && r.round.IsLast():
-		r.printf("%s", strings.TrimSuffix("The round is over: "+r.round.Score(), ": ")+".")
+		r.printf("%s", strings.Join(r.round.Result(), " "))
 		r.closeRound()
 	case line == "help":
 		r.printf("%s", msgHowRole)
@@ -81,7 +81,7 @@ func (r *repl) closeRound() {
 // printDecision prints the user's local view, the question and the options.
 func (r *repl) printDecision() {
 	d := r.round.Current
-	r.printf("%s. You are %s.", show.Capital(r.round.Position()), d.You)
+	r.printf("%s. You are %s.", show.Capital(r.round.Position()), d.Name())
 	for _, sentence := range network.New(d.States()...).Describe(d.NetworkView()) {
 		r.printf("%s", sentence)
 	}
@@ -103,13 +103,18 @@ func (r *repl) decide(option int) {
 	}
 	d.Run.Seek(d.Run.End())
 	for _, p := range d.Run.Time.Line()[d.Taken.Step:] {
-		r.printf("Step %d: %s", p.Step, show.Step(p.Explain()).Did)
+		r.printf("Step %d: %s", p.Step, d.DescribeStep(p))
 	}
 	if d.Outcome == roleplay.Harmful {
-		r.printSentences(d.HistoryView())
+		for _, sentence := range d.History().Sentences() {
+			r.printf("%s", sentence)
+		}
 	}
-	headline, explanation := d.Verdict()
-	r.printf("%s %s", headline, explanation)
+	headline, proof := d.Verdict()
+	r.printf("%s", headline)
+	for _, part := range proof {
+		r.printf("%s", part)
+	}
 	if d.OffersHarm() {
 		r.printf("Enter shows a situation in which it does harm.")
 	}

@@ -39,6 +39,13 @@ var acceptorSituations = []*situation{
 		rule: "A promise rules out only lower ballots, and {P.ballot} is the very ballot that you promised.",
 	},
 	{
+		name:  "second vote, for another value",
+		setup: ballot("P", "XZ") + votes("P", "Z") + ballot("Q", "XY") + promiseOf("Q", "Z") + votes("Q", "X") + lines("drop {Q}>{Y} accept"), door: "{Q}>{Z} accept",
+		question: "You have voted for {P.value}. {Q} asks you to accept {Q.value} in ballot {Q.ballot}. What do you do?",
+		answers:  mayAccept, stalls: "{Q}",
+		rule: "Only your promise binds you, not your earlier vote. {Q} has made sure that {P.value} cannot be chosen below {Q.ballot}.",
+	},
+	{
 		name:  "Accept without a Prepare",
 		setup: ballot("P", "Z") + ballot("Q", "XY") + votes("Q", "X") + lines("drop {Q}>{Z} prepare", "drop {Q}>{Y} accept"), door: "{Q}>{Z} accept",
 		question: "{Q} asks you to accept {Q.value} in ballot {Q.ballot}. You have seen no Prepare for it. What do you do?",

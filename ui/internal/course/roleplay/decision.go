@@ -13,7 +13,6 @@ import (
 	"synod/engine/timeline"
 	"synod/ui/ask"
 	"synod/ui/run"
-	"synod/ui/show"
 )
 
 // Outcome is what a decision has led to.
@@ -48,7 +47,7 @@ type Decision struct {
 	given       answer
 	attempts    int
 	isMissed    bool   // the first attempt was not right
-	evidence    string // what the model checker has found
+	evidence    string // the bounds of a search without a finding, or why it stopped
 	hasDeviated bool   // some attempt broke a rule
 	isTracked   bool   // the run is being recorded
 }
@@ -72,9 +71,9 @@ func newDecision(role *Role, s *situation, v variation, protocols engine.Registr
 	if d.Delivery, err = d.resolve("deliver " + s.door); err != nil {
 		return nil, err
 	}
-	d.You, d.Question = d.Delivery.To, d.words.Replace(s.question)
+	d.You, d.Question = d.Delivery.To, d.format(s.question)
 	for _, a := range s.answers {
-		a.text, a.deviation = d.words.Replace(a.text), d.words.Replace(a.deviation)
+		a.text, a.deviation = d.format(a.text), d.words.Replace(a.deviation)
 		d.answers = append(d.answers, a)
 	}
 	if s.sortsAnswers {
@@ -95,16 +94,40 @@ func (d *Decision) resolve(line string) (engine.Choice, error) {
 	return d.Run.Time.Cursor().World.Resolve(c)
 }
 
-// stall delivers every message in flight, and then lets the proposer time out.
-func (d *Decision) stall() error {
-	for w := d.Run.Time.Cursor().World; w.InFlight() > 0; w = d.Run.Time.Cursor().World {
-		d.Run.Take(w.Flight()[0].Choice(engine.DeliverMsg))
-	}
-	timeout, err := d.resolve("fire " + d.stalls + " retry")
+// take takes the step that a line with placeholders names.
+func (d *Decision) take(line string) error {
+	c, err := d.resolve(line)
 	if err == nil {
-		d.Run.Take(timeout)
+		d.Run.Take(c)
 	}
 	return err
+}
+
+// drainNetwork delivers every message in flight, and drops those that cannot arrive.
+func (d *Decision) drainNetwork() {
+	for w := d.Run.Time.Cursor().World; w.InFlight() > 0; w = d.Run.Time.Cursor().World {
+		c := w.Flight()[0].Choice(engine.DeliverMsg)
+		if w.Legal(c) != nil {
+			c.Verb = engine.DropMsg
+		}
+		d.Run.Take(c)
+	}
+}
+
+// stall notes that the step at the cursor is the user's refusal, and runs on until the proposer times out.
+func (d *Decision) stall() error {
+	if err := d.Run.Annotate(script.Narrate, d.describeRefusal()); err != nil {
+		return err
+	}
+	d.drainNetwork()
+	return d.take("fire " + d.stalls + " retry")
+}
+
+// readBack runs the role's read, after everything in flight has arrived.
+func (d *Decision) readBack() error {
+	d.drainNetwork()
+	defer d.drainNetwork()
+	return d.take(d.role.read)
 }
 
 // Decide takes the step for an option, counted from 0, and leaves the cursor there. Before the first step
@@ -162,13 +185,13 @@ type Finding struct {
 // Search returns the search for the shortest violation after the user's step, with every node correct from
 // then on. It may run on another goroutine. rest is as in explore.Options.
 func (d *Decision) Search(ctx context.Context, rest func()) func() Finding {
-	from, here, harm, premise := d.Taken, d.Taken.World, d.role.harm, d.role.premise
+	from, here := d.Taken, d.Taken.World
 	about := ask.About{Property: ask.Property(here.System(), "")}
 	w, beginErr := about.Begin(here, ask.MenuAt(d.Run.Script.Head, here))
 	options := explore.Options{MaxStates: maxStates, Reduce: about.Reductions(), Rest: rest}
 	return func() Finding {
 		undecided := func(why string) Finding {
-			return Finding{from: from, outcome: Undecided, evidence: "The model checker could not tell whether it does harm here: " + why + "."}
+			return Finding{from: from, outcome: Undecided, evidence: why}
 		}
 		if beginErr != nil {
 			return undecided(beginErr.Error())
@@ -180,13 +203,13 @@ func (d *Decision) Search(ctx context.Context, rest func()) func() Finding {
 		case report.Broken == nil && !report.Exhausted:
 			return undecided(report.Stopped)
 		case report.Broken == nil:
-			return Finding{from: from, outcome: Harmless, evidence: "The model checker finds no run to " + harm + " (" + ask.Bounds(w, report) + ")."}
+			return Finding{from: from, outcome: Harmless, evidence: ask.Bounds(w, report)}
 		}
 		steps, err := ask.Run(here, report.Trace)
 		if err != nil {
 			return undecided(err.Error())
 		}
-		return Finding{from, Harmful, steps, "It took " + show.Steps(len(steps)) + " after yours, " + premise + "."}
+		return Finding{from: from, outcome: Harmful, steps: steps}
 	}
 }
 
@@ -200,6 +223,11 @@ func (d *Decision) Conclude(f Finding) bool {
 	for _, c := range f.steps {
 		d.Run.Take(c)
 	}
+	if d.Outcome == Harmful && d.role.read != "" {
+		if err := d.readBack(); err != nil {
+			d.Outcome, d.evidence = Undecided, err.Error()
+		}
+	}
 	d.Run.Seek(d.Taken.Step)
 	return true
 }
@@ -207,27 +235,3 @@ func (d *Decision) Conclude(f Finding) bool {
 // OffersHarm reports whether the user has made a mistake that is harmless here, and harmful in the next
 // situation.
 func (d *Decision) OffersHarm() bool { return d.isMissed && d.harmfulTwin != nil && d.hasDeviated }
-
-// Verdict returns the judgement of the decision in a few words, and its explanation.
-func (d *Decision) Verdict() (headline, explanation string) {
-	rule := d.words.Replace(d.rule)
-	switch d.Outcome {
-	case Right:
-		return "✓ Right.", rule
-	case Needless:
-		cost := "To " + d.stalls + " it looks like a lost message: it has no quorum, times out and starts over. "
-		if d.words.Replace(d.stalls) == string(d.You) {
-			cost = "Without a quorum you time out and start over. "
-		}
-		return "Safe, but it costs progress.", d.words.Replace(cost) + rule
-	case Searching:
-		return "✗ That breaks a rule.", "The model checker now plays the network, and looks for " + d.role.harm + "."
-	case Harmful:
-		return "✗ Your decision leads to " + d.role.harm + ".", rule + " " + d.evidence
-	case Harmless:
-		return "✗ That breaks a rule, but does not lead to " + d.role.harm + " here.", d.evidence + " " + d.words.Replace(d.escape)
-	case Undecided:
-		return "✗ That breaks a rule.", rule + " " + d.evidence
-	}
-	return "", ""
-}

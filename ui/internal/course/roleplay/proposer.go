@@ -3,10 +3,10 @@ package roleplay
 // The user is the proposer with the highest ballot, and the message at the door completes its quorum.
 
 const (
-	askOneReport = "Your client wants {Q.value}. You have a quorum of promises for {Q.ballot}: {X} reports {P.value} in {P.ballot}, and {Z} reports no vote."
+	askOneReport = "Your client wants {Q.value}. This Promise completes your quorum for {Q.ballot}: {X} reports {P.value} in {P.ballot}, and {Z} reports no vote."
 	ruleAdopt    = "{P.value} may be chosen, now or later, with votes that you have not heard of. One report is enough: you must adopt it."
 
-	askTwoReports = "Your client wants {R.value}. You have a quorum of promises for {R.ballot}: {X} reports {P.value} in {P.ballot}, and {Y} reports {Q.value} in {Q.ballot}."
+	askTwoReports = "Your client wants {R.value}. This Promise completes your quorum for {R.ballot}: {X} reports {P.value} in {P.ballot}, and {Y} reports {Q.value} in {Q.ballot}."
 	ruleHighest   = "The highest reported ballot decides, and {Q.ballot} is above {P.ballot}. If a value is chosen, it is {Q.value}."
 )
 
@@ -35,7 +35,7 @@ var proposerSituations = []*situation{
 	{
 		name: "no report", setup: ballot("P", "XY") + votes("P", "Y") + ballot("Q", "X") + lines("drop {Q}>{Y} prepare") + promiseOf("Q", "Z"),
 		door:     "{Z}>{Q} promise",
-		question: "Your client wants {Q.value}. {X} and {Z} promise {Q.ballot}, and neither reports a vote. {Y} has not answered.",
+		question: "Your client wants {Q.value}. {X} has promised {Q.ballot}, and {Z}'s Promise arrives. Neither reports a vote. {Y} has not answered.",
 		answers:  []answer{{text: "Wait for {Y}, which may have voted", refuses: true}, {text: "Propose {Q.value}"}}, stalls: "{Q}",
 		rule: "A quorum has not voted below {Q.ballot}, and never will. So nothing can be chosen there, whatever {Y} did.",
 	},
@@ -61,13 +61,13 @@ var proposerSituations = []*situation{
 	{
 		name: "the highest report is not the most frequent", proposers: 3, acceptors: 5,
 		setup: ballot("P", "XYZ") + votes("P", "XY") + ballot("Q", "ZVW") + votes("Q", "ZVW") + ballot("R", "XY") + promiseOf("R", "Z"), door: "{Z}>{R} promise",
-		question: "Your client wants {R.value}. You have a quorum of promises for {R.ballot}: {X} and {Y} report {P.value} in {P.ballot}, and {Z} reports {Q.value} in {Q.ballot}.",
+		question: "Your client wants {R.value}. This Promise completes your quorum for {R.ballot}: {X} and {Y} report {P.value} in {P.ballot}, and {Z} reports {Q.value} in {Q.ballot}.",
 		answers:  adoptQ, sortsAnswers: true, rule: "The highest reported ballot decides, not the number of reports: {Q.ballot} is above {P.ballot}.",
 	},
 	{
 		name: "the highest report is the most frequent", proposers: 3, acceptors: 5,
 		setup: ballot("P", "XYZ") + votes("P", "X") + ballot("Q", "ZVW") + votes("Q", "ZVW") + ballot("R", "XV") + promiseOf("R", "Z"), door: "{Z}>{R} promise",
-		question: "Your client wants {R.value}. You have a quorum of promises for {R.ballot}: {X} reports {P.value} in {P.ballot}, and {V} and {Z} report {Q.value} in {Q.ballot}.",
+		question: "Your client wants {R.value}. This Promise completes your quorum for {R.ballot}: {X} reports {P.value} in {P.ballot}, and {V} and {Z} report {Q.value} in {Q.ballot}.",
 		answers:  adoptQ, sortsAnswers: true, rule: ruleHighest,
 	},
 }

@@ -2,7 +2,7 @@ package roleplay
 
 // The user is the replica {Z}, and acknowledges the put whatever it stores.
 
-const escapeFalseConflict = "Keeping too much is safe, but hands clients a conflict that is none."
+const escapeFalseConflict = "Clients get a false conflict to resolve."
 
 // replicaAnswers returns the three things that a replica can do with a put. Those not named are deviations.
 func replicaAnswers(right ...string) []answer {
@@ -21,36 +21,57 @@ func replicaAnswers(right ...string) []answer {
 	return answers
 }
 
-// firstWrite returns the steps in which {a} is written through {X} and one other replica.
-func firstWrite(other string) string {
-	return lines("deliver {X}>"+other+" put", "deliver "+other+">{X}", "deliver {X}>c1")
+// startPut returns the steps in which a client's put reaches its coordinator.
+func startPut(client, value, coordinator string) string {
+	return lines("call "+client+" put lunch "+value+" via "+coordinator, "deliver "+client+">"+coordinator)
 }
 
+// finishPut returns the steps in which one other replica acknowledges a put.
+func finishPut(client, coordinator, other string) string {
+	return lines("deliver "+coordinator+">"+other+" put", "deliver "+other+">"+coordinator, "deliver "+coordinator+">"+client)
+}
+
+// A write that the user can lose never reaches the third replica. Otherwise it could still come back.
 var (
-	putA = lines("call c1 put lunch {a} via {X}", "deliver c1>{X}")
-	putB = lines("call c2 put lunch {b} via {Y}", "deliver c2>{Y}")
+	putA = startPut("c1", "{a}", "{X}")
+	ackA = lines("drop {X}>{Y} put") + finishPut("c1", "{X}", "{Z}")
+	putB = startPut("c2", "{b}", "{Y}") + lines("drop {Y}>{X} put")
 	getA = lines("call c2 get lunch via {Y}", "deliver c2>{Y}", "drop {Y}>{Z} get", "deliver {Y}>{X}", "deliver {X}>{Y}", "deliver {Y}>c2")
 )
 
+const ruleConcurrent = " are each ahead in one counter, so the writes are concurrent."
+
 var replicaSituations = []*situation{
 	{
-		name: "newer version", setup: putA + firstWrite("{Z}") + lines("drop {X}>{Y} put") + getA + putB, door: "{Y}>{Z} put",
+		name: "newer version", setup: putA + ackA + getA + putB, door: "{Y}>{Z} put",
 		question: "You hold {a} {X.vector}. {Y} sends you {b} {XY.vector}. What do you do?", answers: replicaAnswers("replace"),
-		rule: "{XY.vector} is ahead of {X.vector} in one counter and behind in none: the writer of {b} had seen {a}.", escape: escapeFalseConflict,
+		rule: "{XY.vector} is ahead of {X.vector} in one counter and behind in none, so {b} is newer.", escape: escapeFalseConflict,
 	},
 	{
-		name: "older version", setup: putA + firstWrite("{Y}") + getA + putB + lines("deliver {Y}>{Z} put", "deliver {Z}>{Y}", "deliver {Y}>c2"), door: "{X}>{Z} put",
+		name: "older version", setup: putA + finishPut("c1", "{X}", "{Y}") + getA + putB + finishPut("c2", "{Y}", "{Z}"), door: "{X}>{Z} put",
 		question: "You hold {b} {XY.vector}. {X} sends you {a} {X.vector}. What do you do?", answers: replicaAnswers("ignore"),
 		rule: "{X.vector} is behind {XY.vector} in one counter and ahead in none: {a} is older, although it arrives later.", escape: escapeFalseConflict,
 	},
 	{
-		name: "concurrent version", setup: putA + firstWrite("{Z}") + putB, door: "{Y}>{Z} put",
+		name: "concurrent version", setup: putA + ackA + putB, door: "{Y}>{Z} put",
 		question: "You hold {a} {X.vector}. {Y} sends you {b} {Y.vector}. What do you do?", answers: replicaAnswers("keep-both"),
-		rule: "{X.vector} and {Y.vector} are each ahead in one counter. The writes are concurrent, so neither may replace the other.",
+		rule: "{X.vector} and {Y.vector}" + ruleConcurrent,
 	},
 	{
-		name: "equal version", setup: putA + lines("dup {X}>{Z} put") + firstWrite("{Z}"), door: "{X}>{Z} put",
+		name: "concurrent version with a smaller sum", isLopsided: true,
+		setup: startPut("c1", "{c}", "{X}") + ackA + putA + ackA + putB, door: "{Y}>{Z} put",
+		question: "You hold {a} {XX.vector}. {Y} sends you {b} {Y.vector}. What do you do?", answers: replicaAnswers("keep-both"),
+		rule: "{XX.vector} and {Y.vector}" + ruleConcurrent + " By how much does not matter.",
+	},
+	{
+		name: "concurrent version with a larger sum", isLopsided: true,
+		setup: putA + ackA + startPut("c2", "{c}", "{Y}") + lines("drop {Y}>{Z} put") + finishPut("c2", "{Y}", "{X}") + putB, door: "{Y}>{Z} put",
+		question: "You hold {a} {X.vector}. {Y} sends you {b} {YY.vector}. What do you do?", answers: replicaAnswers("keep-both"),
+		rule: "{X.vector} and {YY.vector}" + ruleConcurrent + " By how much does not matter.",
+	},
+	{
+		name: "equal version", setup: putA + lines("dup {X}>{Z} put") + ackA, door: "{X}>{Z} put",
 		question: "You hold {a} {X.vector}. {X} sends you {a} {X.vector}. What do you do?", answers: replicaAnswers("replace", "ignore"),
-		rule: "Equal vectors mean the same write, sent twice. Replacing and ignoring come to the same.", escape: escapeFalseConflict,
+		rule: "Equal vectors mean the same write, sent twice.", escape: escapeFalseConflict,
 	},
 }

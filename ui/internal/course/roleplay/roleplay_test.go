@@ -63,7 +63,8 @@ func TestEveryOptionHasItsConsequence(t *testing.T) {
 	forEachVariation(t, func(t *testing.T, d *Decision) {
 		for option, a := range d.answers {
 			decide(t, d, option)
-			headline, explanation := d.Verdict()
+			headline, proof := d.Verdict()
+			explanation := strings.Join(proof, " ")
 			if text := d.Question + a.text + headline + explanation; strings.Contains(text, "{") {
 				t.Errorf("a placeholder is left in %q", text)
 			}
@@ -101,7 +102,7 @@ func expectAccusationReplays(t *testing.T, d *Decision) {
 		}
 	}
 	text := strings.Join(history.Of(history.View{At: player.At(), Player: d.You}).Sentences(), "\n")
-	if show.Violations(player.At()) == nil || !strings.Contains(text, "The cause: you ("+string(d.You)+")") {
+	if show.Violations(player.At()) == nil || !strings.Contains(text, "The cause: you ("+d.Name()+")") {
 		t.Errorf("%q: the replay has no violation that the user has caused:\n%s", d.given.text, text)
 	}
 }
@@ -135,7 +136,7 @@ func TestQuestionsQuoteTheStoredAndArrivingVectors(t *testing.T) {
 		for _, part := range strings.Split(d.Question, "[")[1:] {
 			vector, _, _ := strings.Cut(part, "]")
 			counters := strings.Fields(vector)
-			named := "dev1:" + counters[0] + " dev2:" + counters[1] + " dev3:" + counters[2]
+			named := "A:" + counters[0] + " B:" + counters[1] + " C:" + counters[2]
 			if !strings.Contains(text, "["+vector+"]") && !strings.Contains(text, named) {
 				t.Errorf("%s\nNo version has the vector [%s]:\n%s", d.Question, vector, text)
 			}

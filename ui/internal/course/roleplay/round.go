@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"slices"
+	"strings"
 
 	"synod/engine"
 )
@@ -21,32 +22,29 @@ type Role struct {
 
 	property   string // the invariant that a mistake may violate
 	harm       string // its violation, as in "leads to …"
-	premise    string // what a counterexample assumes
+	read       string // the request that shows the harm to a client, or ""
 	situations []*situation
 	vary       func(*rand.Rand, *situation) variation
 }
 
 const (
-	everyNodeCorrect = "with every node correct"
-	oneDiskLost      = "and one lost disk, which a write with two acks should survive"
-
-	ballotOrder = "Ballots are ordered by round, then by name: 7.P2 < 8.P1 < 8.P2."
-	vectorOrder = "A version vector counts the writes through [dev1 dev2 dev3]."
+	ballotOrder = "Ballots are ordered by number, then by name: 7.P2 < 8.P1 < 8.P2."
+	vectorOrder = "A version vector counts the writes through [A B C]."
 )
 
 // Roles lists the roles in the order of the course.
 var Roles = []*Role{
 	{
 		Name: "acceptor", Title: "Be an acceptor", Protocol: "paxos", Summary: "Promise, accept or refuse", Notation: ballotOrder,
-		property: "AGREE", harm: "two chosen values", premise: everyNodeCorrect, situations: acceptorSituations, vary: varyPaxos,
+		property: "AGREE", harm: "two chosen values", situations: acceptorSituations, vary: varyPaxos,
 	},
 	{
 		Name: "proposer", Title: "Be a proposer", Protocol: "paxos", Summary: "Pick the value to propose", Notation: ballotOrder,
-		property: "AGREE", harm: "two chosen values", premise: everyNodeCorrect, situations: proposerSituations, vary: varyPaxos,
+		property: "AGREE", harm: "two chosen values", situations: proposerSituations, vary: varyPaxos,
 	},
 	{
 		Name: "replica", Title: "Be a replica", Protocol: "quorum", Summary: "Replace, ignore or keep both", Notation: vectorOrder,
-		property: "NO-SILENT-LOSS", harm: "a lost write", premise: oneDiskLost, situations: replicaSituations, vary: varyStore,
+		property: "NO-SILENT-LOSS", harm: "a lost write", read: "call c1 get lunch via {Z}", situations: replicaSituations, vary: varyStore,
 	},
 }
 
@@ -63,7 +61,7 @@ func Find(name string) *Role {
 // Address returns the role's name in the list of lessons and in a URL.
 func (r *Role) Address() string { return "be-" + r.Name }
 
-// roundLength is the number of decisions in a round without mistakes.
+// roundLength is the least number of decisions in a round. Every kind of situation comes at least once.
 const roundLength = 8
 
 // Round is a series of decisions in one role. A kind of situation that the user gets wrong returns.
@@ -76,6 +74,7 @@ type Round struct {
 	queue     []*situation // after Current
 	number    int          // of Current, from 1
 	right     int          // among the decisions before Current
+	missed    []string     // the kinds of those that were not right
 }
 
 // NewRound returns a round at its first decision. Equal seeds give equal rounds.
@@ -84,6 +83,7 @@ func NewRound(role *Role, seed uint64, protocols engine.Registry) (*Round, error
 	for len(r.queue) < roundLength {
 		r.queue = append(r.queue, shuffled(r.random, role.situations...)...)
 	}
+	r.queue = r.queue[:max(roundLength, len(role.situations))]
 	return r, r.Next()
 }
 
@@ -112,6 +112,7 @@ func (r *Round) Next() error {
 		return err
 	}
 	r.right, _ = r.count()
+	r.missed = r.Missed()
 	r.Current, r.queue = next, queue[1:]
 	r.number++
 	return nil
@@ -142,4 +143,24 @@ func (r *Round) Score() string {
 		return ""
 	}
 	return fmt.Sprintf("%d of %d right", right, made)
+}
+
+// Missed returns the kinds of situation that the user got wrong at the first attempt.
+func (r *Round) Missed() []string {
+	if d := r.Current; d != nil && d.isMissed && !slices.Contains(r.missed, d.name) {
+		return append(slices.Clip(r.missed), d.name)
+	}
+	return r.missed
+}
+
+// Result returns the sentences that end a round: the score, and what was missed.
+func (r *Round) Result() []string {
+	if r.Score() == "" {
+		return []string{"The exercise is over."}
+	}
+	result := []string{"The exercise is over: " + r.Score() + "."}
+	if missed := r.Missed(); missed != nil {
+		result = append(result, "You missed these cases: "+strings.Join(missed, "; ")+".")
+	}
+	return result
 }

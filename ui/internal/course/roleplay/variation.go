@@ -66,25 +66,29 @@ func varyPaxos(random *rand.Rand, s *situation) (v variation) {
 
 // storeHeader lets the search destroy one disk, which a write with two acks must survive.
 const storeHeader = `params: {nodes: 3, clients: 2, n: 3, r: 2, w: 2, versions: dotted, repair: none}
+names: {dev1: A, dev2: B, dev3: C}
 check:
   fire: false
   crashes: 1
   losses: [disk]
 properties: [NO-SILENT-LOSS]`
 
-// varyStore picks the replicas {X}, {Y} and {Z}, and the values {a} and {b}. Up to two earlier writes, which
-// both clients have read, raise the counters. {X.vector} is that of one more write through {X}, and
+// varyStore picks the replicas {X}, {Y} and {Z}, and the values {a}, {b} and {c}. An earlier write, which
+// both clients have read, may raise a counter. {X.vector} is that of one more write through {X}, and
 // {XY.vector} that of one through {X} and then one through {Y}.
-func varyStore(random *rand.Rand, _ *situation) (v variation) {
+func varyStore(random *rand.Rand, s *situation) (v variation) {
 	nodes, order := numbered("dev", 3), shuffled(random, 0, 1, 2)
 	values := shuffled(random, "soup", "pasta", "rice", "salad", "curry")
 	v.header = storeHeader
-	v.bind("X Y Z a b", []string{nodes[order[0]], nodes[order[1]], nodes[order[2]], values[0], values[1]})
+	v.bind("X Y Z a b c", []string{nodes[order[0]], nodes[order[1]], nodes[order[2]], values[0], values[1], values[4]})
 	var counters [3]int
-	for i := range random.IntN(3) {
-		via := random.IntN(3)
+	via := random.IntN(3)
+	if s.isLopsided {
+		via = order[2]
+	}
+	if random.IntN(3) > 0 {
 		counters[via]++
-		v.prelude += lines("call c1 put lunch "+values[2+i]+" via "+nodes[via], settle, "call c1 get lunch", settle, "call c2 get lunch", settle)
+		v.prelude = lines("call c1 put lunch "+values[2]+" via "+nodes[via], settle, "call c1 get lunch", settle, "call c2 get lunch", settle)
 	}
 	vectorAfter := func(writers ...int) string {
 		vector := counters
@@ -94,5 +98,6 @@ func varyStore(random *rand.Rand, _ *situation) (v variation) {
 		return fmt.Sprint(vector)
 	}
 	v.bind("X.vector Y.vector XY.vector", []string{vectorAfter(order[0]), vectorAfter(order[1]), vectorAfter(order[0], order[1])})
+	v.bind("XX.vector YY.vector", []string{vectorAfter(order[0], order[0]), vectorAfter(order[1], order[1])})
 	return v
 }

@@ -24,12 +24,23 @@ func (d *Decision) NetworkView() *network.View {
 		v.At, v.World = nil, d.Door.World // without the marks of the last step
 		v.Eyes = &scene.Eyes{Node: d.You, Sight: timeline.NewEye(d.You).At(d.Door)}
 		v.Next, v.AtDoor = d.Delivery, true
+	} else if d.given.refuses { // the marks would show a lost message
+		v.At, v.World = nil, v.At.World
 	}
 	return v
 }
 
-// HistoryView returns the history at the cursor, which marks the user's decision.
-func (d *Decision) HistoryView() history.View {
-	at := d.Run.Time.Cursor()
-	return history.View{At: at, Name: history.Names(at.World.System())[0], Player: d.You}
+// HasHistory reports whether the history can show the decision. It would draw a refusal as a lost message.
+func (d *Decision) HasHistory() bool { return d.Outcome != Open && !d.given.refuses }
+
+// History returns the history at the cursor, which marks the user's decision. It has no text below it, because
+// Verdict quotes that.
+func (d *Decision) History() *history.Picture {
+	picture := d.historyAt(d.Run.Time.Cursor())
+	picture.Chart().Verdict, picture.Chart().Notes = nil, nil
+	return picture
+}
+
+func (d *Decision) historyAt(at *timeline.Point) *history.Picture {
+	return history.Of(history.View{At: at, Name: history.Names(at.World.System())[0], Player: d.You})
 }

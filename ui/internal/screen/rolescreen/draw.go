@@ -6,7 +6,6 @@ import (
 	"synod/engine"
 	"synod/ui/canvas"
 	"synod/ui/internal/course/roleplay"
-	"synod/ui/internal/picture/history"
 	"synod/ui/internal/picture/network"
 	"synod/ui/internal/picture/network/terminal"
 	"synod/ui/internal/screen"
@@ -43,7 +42,7 @@ func (s *Screen) paragraphs() []widget.Paragraph {
 	if !s.isDecided() {
 		return []widget.Paragraph{{Text: s.round.Role.Notation, Style: canvas.Plain}, {Text: d.Question, Style: canvas.Plain.Bold()}}
 	}
-	headline, explanation := d.Verdict()
+	headline, proof := d.Verdict()
 	style := canvas.Danger.Bold()
 	switch d.Outcome {
 	case roleplay.Right:
@@ -52,17 +51,21 @@ func (s *Screen) paragraphs() []widget.Paragraph {
 		style = canvas.Fresh.Bold()
 	}
 	if s.isUnfolding() {
-		explanation = show.Step(s.run.Time.Cursor().Explain()).Did
+		proof = []string{d.DescribeStep(s.run.Time.Cursor())}
 	}
 	if s.isUnfolding() && d.Outcome == roleplay.Harmful {
 		headline = "✗ That breaks a rule. Watch what the network makes of it."
 	}
-	return []widget.Paragraph{{Text: headline, Style: style}, {Text: explanation, Style: canvas.Plain}}
+	paragraphs := []widget.Paragraph{{Text: headline, Style: style}}
+	for _, part := range proof {
+		paragraphs = append(paragraphs, widget.Paragraph{Text: part, Style: canvas.Plain})
+	}
+	return paragraphs
 }
 
 // title returns who the user is, and what the picture shows.
 func (s *Screen) title() (who, what string) {
-	who = "You are " + string(s.round.Current.You) + "."
+	who = "You are " + s.round.Current.Name() + "."
 	if !s.isDecided() {
 		return who, "You see only what reaches you."
 	}
@@ -101,7 +104,7 @@ func (s *Screen) Draw(window *canvas.Canvas) {
 	lines := widget.WrapParagraphs(s.paragraphs(), min(w-2, maxTextWidth))
 	picture := canvas.Rect{Y: top, W: w, H: min(maxPictureRows, bar.Status.Y-top-max(textRows, len(lines)+len(options)))}
 	if s.showsHistory() {
-		cells.Draw(c.In(picture), s.history().Place(cells.Ruler, w, picture.H), nil)
+		cells.Draw(c.In(picture), s.round.Current.History().Place(cells.Ruler, w, picture.H), nil)
 	} else {
 		terminal.Draw(c.In(picture), s.network.Layout(s.networkView(), w, picture.H))
 	}
@@ -130,15 +133,11 @@ func (s *Screen) Buttons() (buttons []screen.Button) {
 	return append(buttons, screen.Button{Key: "q", Text: "Leave"})
 }
 
-func (s *Screen) history() *history.Picture {
-	return s.run.History(s.round.Current.HistoryView())
-}
-
 func (s *Screen) networkView() *network.View {
 	v := s.round.Current.NetworkView()
 	v.Box, v.ASCII = s.env.BoxLinks, s.env.ASCII
 	v.Highlight = []engine.NodeID{s.round.Current.You}
-	if s.env.Motion && s.isPlaying {
+	if s.env.Motion && s.isPlaying && v.At != nil {
 		v.Remaining = max(0, 1-float64(s.shownFor)/float64(glideTime))
 	}
 	return v
@@ -149,7 +148,7 @@ func (s *Screen) ScreenReaderText() (text []string, selected string) {
 	who, what := s.title()
 	text = []string{s.host.Status(), who + " " + what}
 	if s.showsHistory() {
-		text = append(text, s.history().Sentences()...)
+		text = append(text, s.round.Current.History().Sentences()...)
 	} else if !s.isDecided() {
 		text = append(text, s.network.Describe(s.networkView())...)
 	}

@@ -13,6 +13,7 @@ import (
 	"synod/ui/internal/screen"
 	"synod/ui/internal/screen/runview"
 	"synod/ui/internal/widget/keymap"
+	"synod/ui/internal/widget/overlay"
 	"synod/ui/run"
 	"synod/ui/show"
 )
@@ -78,7 +79,7 @@ func (s *Screen) bindings(options int) keymap.Table {
 		keymap.NewNumbered(keymap.Teach, "answer", options, "Decide", s.decide).InFooterIf(3, func() bool { return !s.isDecided() }).WithFooterWord("decide"),
 		keymap.New(keymap.Run, "on", "enter space right", "Skip ahead; the next decision", s.advance).InFooterIf(3, s.isDecided).WithFooterText(s.describeAdvance),
 		keymap.New(keymap.Run, "back", "left h", "Take the decision back", s.takeBack).InFooterIf(4, s.isDecided).WithFooterWord("take back"),
-		keymap.New(keymap.View, "grid", "F", "History, or the network", s.swapPicture).InFooterIf(5, s.isDecided).WithFooterText(s.describeSwap),
+		keymap.New(keymap.View, "grid", "F", "History, or the network", s.swapPicture).InFooterIf(5, s.hasHistory).WithFooterText(s.describeSwap),
 		keymap.New(keymap.More, "help", "? f1", "Menu", keymap.Global),
 		keymap.New(keymap.More, "commands", "ctrl+p", "Search the menu…", keymap.Global),
 		keymap.New(keymap.More, "suspend", "ctrl+z", "Suspend", keymap.Global),
@@ -97,6 +98,8 @@ func (s *Screen) Role() *roleplay.Role { return s.round.Role }
 func (s *Screen) Run() *runview.Run { return s.run }
 
 func (s *Screen) isDecided() bool { return s.round.Current.Outcome != roleplay.Open }
+
+func (s *Screen) hasHistory() bool { return s.round.Current.HasHistory() }
 
 // isAtEnd reports whether the consequence has no further step.
 func (s *Screen) isAtEnd() bool { return s.run.Time.Next() == nil }
@@ -160,8 +163,7 @@ func (s *Screen) advance() tea.Cmd {
 		s.run.Seek(s.run.End())
 		return nil
 	case s.round.IsLast():
-		s.leave()
-		return s.host.Notify("The round is over: " + s.round.Score() + ".")
+		return s.leave()
 	}
 	if err := s.round.Next(); err != nil {
 		return s.host.Notify(show.Clean(err.Error()))
@@ -187,7 +189,7 @@ func (s *Screen) swapPicture() tea.Cmd {
 	if !s.isDecided() {
 		return s.host.Notify(msgDecideFirst)
 	}
-	s.isSwapped = !s.isSwapped
+	s.isSwapped = !s.isSwapped && s.hasHistory()
 	return nil
 }
 
@@ -198,9 +200,17 @@ func (s *Screen) describeSwap() string {
 	return "history"
 }
 
+// leave returns to where the user came from, and shows the result there.
 func (s *Screen) leave() tea.Cmd {
 	s.Close()
-	return s.back()
+	back, result := s.back(), s.round.Result()
+	switch {
+	case s.round.Missed() != nil:
+		s.host.OpenOverlay(&overlay.Page{Title: s.round.Role.Title, Text: overlay.Prose(s.host.Expand, result)})
+	case s.round.Score() != "":
+		s.host.SetStatus(result[0])
+	}
+	return back
 }
 
 // Close cancels the search, and finishes the recording of the current decision.

@@ -1,0 +1,101 @@
+package roleplay
+
+import (
+	"strings"
+
+	"synod/engine"
+	"synod/engine/timeline"
+	"synod/internal/prose"
+	"synod/ui/show"
+)
+
+// format fills in the placeholders of a text for the user.
+func (d *Decision) format(text string) string {
+	return d.Door.World.Protocol().Named(d.words.Replace(text))
+}
+
+// Name returns the name under which the user's node is shown.
+func (d *Decision) Name() string { return d.Door.World.Protocol().NodeName(d.You) }
+
+// DescribeStep returns the sentence for a step of the consequence.
+func (d *Decision) DescribeStep(p *timeline.Point) string {
+	if p == d.Taken && d.given.refuses {
+		return d.describeRefusal()
+	}
+	return show.Step(p.Explain()).Did
+}
+
+// isWaiting reports whether a refusal holds up the user's own ballot.
+func (d *Decision) isWaiting() bool { return d.words.Replace(d.stalls) == string(d.You) }
+
+func (d *Decision) describeRefusal() string {
+	if d.isWaiting() {
+		return "You chose to wait, although you already had a quorum."
+	}
+	return d.format("You refused the " + show.Capital(d.Delivery.Kind) + " from " + d.stalls + ".")
+}
+
+// Verdict returns the judgement of the decision in a few words, and its proof. For a mistake, that is the
+// decision, the rule with the right answer, and the harm.
+func (d *Decision) Verdict() (headline string, proof []string) {
+	var harm string
+	switch d.Outcome {
+	case Open:
+		return "", nil
+	case Right:
+		return "✓ Right.", []string{d.format(d.rule)}
+	case Searching:
+		return "✗ That breaks a rule.", []string{"The model checker now plays the network, and looks for " + d.role.harm + "."}
+	case Needless:
+		return "Safe, but it costs progress.", []string{d.describeRefusal(), d.describeRule(), "Cost: " + d.describeCost()}
+	case Harmful:
+		headline, harm = "✗ Your decision leads to "+d.role.harm+".", "Harm: "+d.describeHarm()
+	case Harmless:
+		headline = "✗ That breaks a rule, but does not lead to " + d.role.harm + " here."
+		harm = d.format(d.escape) + " Checked: " + d.evidence + "."
+	case Undecided:
+		headline, harm = "✗ That breaks a rule.", "The model checker could not tell whether it does harm here: "+d.evidence+"."
+	}
+	return headline, []string{d.describeDeviation(), d.describeRule(), harm}
+}
+
+// describeDeviation quotes the history's note on the user's step, without its label.
+func (d *Decision) describeDeviation() string {
+	note := d.historyAt(d.Taken).Chart().Notes[0].At(0)
+	return show.Capital(note[len(note)-1].Text)
+}
+
+func (d *Decision) describeRule() string {
+	var right []string
+	for _, a := range d.answers {
+		if a.deviation == "" && !a.refuses {
+			right = append(right, strings.ToLower(a.text[:1])+a.text[1:])
+		}
+	}
+	return "Rule: " + d.format(d.rule) + " Right answer: " + strings.Join(right, ", or ") + "."
+}
+
+func (d *Decision) describeCost() string {
+	if d.isWaiting() {
+		return d.format("{Y} may never answer. Here you time out and start over.")
+	}
+	return d.format(d.stalls + " needed you for its quorum, so it times out and starts over.")
+}
+
+// describeHarm quotes the crashes that the counterexample needs, the violated property, and the read.
+func (d *Decision) describeHarm() string {
+	var sentences []string
+	steps := d.Run.Time.Line()[d.Taken.Step:]
+	for _, p := range steps {
+		if p.Choice.Verb == engine.CrashHost {
+			sentences = append(sentences, d.DescribeStep(p))
+		}
+	}
+	end := steps[len(steps)-1]
+	if d.role.read == "" {
+		return strings.Join(append(sentences, end.Score[show.Violations(end)[0]].Broken+"."), " ")
+	}
+	verdict := strings.TrimPrefix(d.historyAt(end).Chart().Verdict.At(0).String(), "✗ ")
+	returned := prose.ListWith(strings.Fields(end.World.History().Last().Value), "and")
+	return strings.Join(append(sentences, verdict, "A get returns only "+returned+"."), " ")
+}
