@@ -33,14 +33,16 @@ func builtInEntry(t *testing.T, name string) Scene {
 	return entryOf(t, name, string(p.Source))
 }
 
-// recordedEntry returns a recording of free play in which the user rewinds and crashes a node.
-func recordedEntry(t *testing.T, protocol string) Scene {
+// recordedEntry returns a recording of free play in which the user rewinds and crashes a node, and
+// later presses any further keys.
+func recordedEntry(t *testing.T, protocol string, keys ...string) Scene {
 	useTempDataFolder(t)
 	o := clusterOptions(t, protocol, Options{})
 	o.NoRecord = false
 	p := start(t, 80, 24, o)
 	p.session().Advance(8 * time.Second)
 	p.press("left", "left", "left", "x", "2").session().Advance(8 * time.Second)
+	p.press(keys...).session().Advance(4 * time.Second)
 	path := p.session().Record.Path()
 	p.quit()
 	text, err := os.ReadFile(path)
@@ -135,4 +137,12 @@ func TestPredictionComesBeforeTheProposerHasFoundItsValue(t *testing.T) {
 func TestSummaryAddsTheNetworkInALargeWindow(t *testing.T) {
 	p := present(t, 80, 24, builtInEntry(t, "present-short-1")).pressUntil("pgdown", "Paxos is safe because").expectNot("ACCEPTORS")
 	p.resize(120, 40).expect("adopts pear", "ACCEPTORS")
+}
+
+func TestClickerLeavesOutAnUndoneFault(t *testing.T) {
+	p := present(t, 80, 24, recordedEntry(t, "paxos", "backspace"), builtInEntry(t, "present-short-2"))
+	for run, presses := p.session(), 0; p.session() == run && presses < 30; presses++ {
+		p.expectNot("✗ down").press("pgdown")
+	}
+	p.expect("A read after a missed write")
 }

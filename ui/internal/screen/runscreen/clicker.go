@@ -6,6 +6,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
+	"synod/ui/internal/file/recfile"
 	"synod/ui/internal/playback/action"
 )
 
@@ -157,10 +158,23 @@ func (s *Screen) advanceToStop() tea.Cmd {
 		return s.challenges.openChallenges()
 	case r.Challenge().HasMove && !r.IsReplaying():
 		return s.challenges.takeMove()
+	case s.clickerState().isAtStart && r.Coming() != nil && slices.ContainsFunc(r.Script.Entries, recfile.IsUndo):
+		return s.skipUndoneSteps()
 	case s.clicksByMoments():
 		return s.moveWithinEntry(s.nextMoment)
 	}
 	return s.advanceOneStep()
+}
+
+// skipUndoneSteps goes to the first stop of the line on which a recording ends.
+func (s *Screen) skipUndoneSteps() tea.Cmd {
+	from := s.run.Time.Cursor().Step
+	return s.playToEnd(func() {
+		if s.run.Coming() == nil {
+			s.run.Seek(from)
+			s.advanceToStop()
+		}
+	})
 }
 
 func (s *Screen) retreatToStop() tea.Cmd {
