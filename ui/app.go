@@ -57,6 +57,10 @@ type app struct {
 
 	darkBackground, sixteenColors, highContrast, mouseOff bool
 
+	// Reporting base keys changes how a terminal sends all text, so they are requested only once the
+	// user has pressed a non-Latin letter.
+	offersBaseKeys, wantsBaseKeys bool
+
 	lecture  *broadcast.Lecture // nil unless others follow this screen
 	follower *follower.Follower // nil unless this screen follows a lecture
 

@@ -7,7 +7,6 @@ import (
 	"runtime"
 	"sync/atomic"
 	"syscall"
-	"time"
 
 	tea "charm.land/bubbletea/v2"
 	"github.com/charmbracelet/colorprofile"
@@ -50,12 +49,13 @@ func runInTerminal(m tea.Model, options ...tea.ProgramOption) error {
 		ended.CompareAndSwap(nil, &by)
 		go p.Quit() // Quit waits for the program, which may be waiting for the input that calls this
 	}
-	options = append(options, tea.WithoutSignalHandler(), tea.WithFilter(resumeAfterSuspend))
+	options = append(options, tea.WithoutSignalHandler())
 	if runtime.GOOS != "windows" && term.IsTerminal(int(os.Stdin.Fd())) {
 		options = append(options, tea.WithInput(watchedInput{os.Stdin, func() { end(Ended{sighup}) }}))
 	}
 	p = tea.NewProgram(m, options...)
 	defer OnSignal(end)()
+	defer handleSuspend(p)()
 	defer saveWindowTitle()()
 	_, err := p.Run()
 	switch by := ended.Load(); {
@@ -75,16 +75,6 @@ func saveWindowTitle() (restore func()) {
 	const push, pop = "\x1b[22;0t", "\x1b[23;0t" // XTWINOPS; a terminal without them ignores both
 	os.Stdout.WriteString(push)
 	return func() { os.Stdout.WriteString(pop) }
-}
-
-// resumeAfterSuspend is a message filter that sends SIGCONT shortly after a suspend. Without job
-// control the process is not stopped and would wait for that signal forever. A process that really
-// was stopped gets the signal after it has resumed, where it does no harm.
-func resumeAfterSuspend(_ tea.Model, msg tea.Msg) tea.Msg {
-	if _, ok := msg.(tea.SuspendMsg); ok {
-		time.AfterFunc(300*time.Millisecond, sendSIGCONT)
-	}
-	return msg
 }
 
 // watchedInput is a terminal's input that reports when it fails or ends. Under nohup or in a

@@ -18,9 +18,11 @@ import (
 )
 
 const (
-	msgPasteOnRun  = "What you pasted was ignored. To run it as commands, press {say it} first."
-	msgPasteOnList = "What you pasted was ignored. To search for it, press {filter} first."
-	msgNotShared   = "Others cannot follow for now: %s. synod tries again with the next step."
+	msgPasteOnRun   = "What you pasted was ignored. To run it as commands, press {say it} first."
+	msgPasteOnList  = "What you pasted was ignored. To search for it, press {filter} first."
+	msgSwitchLayout = "Your keyboard layout is %s. Switch to a Latin one for the shortcuts."
+	msgPressAgain   = "Your keyboard layout is %s. Press the key again to use its shortcut."
+	msgNotShared    = "Others cannot follow for now: %s. synod tries again with the next step."
 )
 
 // update handles one message and, if it may have changed anything, animates and publishes the result.
@@ -91,7 +93,12 @@ func (a *app) dispatchMessage(msg tea.Msg) (cmd tea.Cmd, handled bool) {
 	case tea.ColorProfileMsg:
 		a.sixteenColors = msg.Profile == colorprofile.ANSI
 		a.applyTheme()
+	case tea.KeyboardEnhancementsMsg:
+		a.offersBaseKeys = msg.SupportsKeyDisambiguation()
 	case tea.KeyPressMsg:
+		if msg.Code >= tea.KeyLeftShift && msg.Code <= tea.KeyIsoLevel5Shift || msg.Code == tea.KeyCapsLock {
+			return nil, false // a modifier alone
+		}
 		cmd = a.handleKey(msg)
 	case tea.PasteMsg:
 		cmd = a.handlePaste(msg.Content)
@@ -134,6 +141,9 @@ func (a *app) handleKey(msg tea.KeyPressMsg) tea.Cmd {
 	if a.isTooSmall() {
 		a.overlay = nil // it is not visible
 	}
+	if _, takesText := a.overlay.(overlay.Paster); !takesText && !a.prompts.IsOpen() {
+		msg = a.Keys().Shortcut(msg)
+	}
 	switch key := msg.String(); {
 	case key == "ctrl+c":
 		return tea.Interrupt
@@ -152,6 +162,13 @@ func (a *app) runKey(key string) tea.Cmd {
 	if b := a.front.Keys().Lookup(key); b != nil {
 		a.status = ""
 		return b.Run(key)
+	}
+	if script := keymap.NonLatinScript(key); script != "" {
+		a.status = fmt.Sprintf(msgSwitchLayout, script)
+		if a.offersBaseKeys && !a.wantsBaseKeys {
+			a.status, a.wantsBaseKeys = fmt.Sprintf(msgPressAgain, script), true
+		}
+		return nil
 	}
 	if s, ok := a.front.(screen.UnboundKeyHandler); ok {
 		return s.HandleUnboundKey()

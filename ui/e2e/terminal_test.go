@@ -173,6 +173,8 @@ func TestResizeAdaptsLayout(t *testing.T) {
 func TestSuspendAndResume(t *testing.T) {
 	x := openTerminal(t, 100, 30).runCommand("synod open stale-read").waitForText("step 0 of").press("Right").waitForText("step 1 of")
 	x.press("C-z").waitForText("Stopped").requireRestored()
+	x.runCommand("clear; fg").waitForText("step 1 of").signalChild(syscall.SIGTSTP)
+	x.waitForText("Stopped").requireRestored()
 	x.runCommand("fg").waitForText("step 1 of").press("Right").waitForText("step 2 of").press("q").waitForText("ready>").requireRestored()
 }
 

@@ -57,6 +57,8 @@ func Key(key, code string, ctrl, alt, shift, meta bool) (k tea.KeyPressMsg, ours
 	case alt && !ctrl && unicode.IsLetter(r):
 		k.Code = r
 		return k, true
+	case r > unicode.MaxASCII && len(code) == len("KeyA") && strings.HasPrefix(code, "Key"):
+		return tea.KeyPressMsg{Code: r, Text: key, Mod: k.Mod & tea.ModShift, BaseCode: unicode.ToLower(rune(code[3]))}, true
 	}
 	return tea.KeyPressMsg{Code: r, Text: key}, true
 }

@@ -83,7 +83,7 @@ func (m *MainMenu) HandleKey(h Host, msg tea.KeyPressMsg) tea.Cmd {
 		m.TypeKey(h, msg)
 		return nil
 	}
-	return m.press(h, msg.String())
+	return m.press(h, h.Keys().Shortcut(msg).String())
 }
 
 func (m *MainMenu) press(h Host, key string) tea.Cmd {
