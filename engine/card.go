@@ -78,7 +78,7 @@ type Log struct {
 	At func(index int) Entry
 
 	Match  []Counter // a leader's match index for each follower
-	Chosen string    // a kind of fact whose key is an index; such indexes are marked as committed
+	Chosen string    // a kind of fact whose key is an index; the entries with its value are marked as committed
 }
 
 // Entry is an entry of a [Log].
@@ -87,6 +87,9 @@ type Entry struct {
 	Tint      Tint   // its term or ballot
 	Committed bool   // as far as this node knows
 	Note      string // a short remark below it, such as what the promises reported for its slot
+	// Value is the entry as the facts of kind Log.Chosen record it. Without it, the entry is compared
+	// with those that other nodes know to be committed.
+	Value string
 }
 
 // Version is a stored value with its version vector. Siblings are consecutive rows. Either field may

@@ -57,7 +57,7 @@ func (s server) cardWith(reported func(slot int) string) engine.Card {
 // leader shows what the promises have reported, and what it therefore proposes.
 func (s server) cardEntry(slot int, reported func(slot int) string) engine.Entry {
 	if value, known := s.log.valueAt(slot); known {
-		return engine.Entry{Text: commandLabel(value), Committed: true}
+		return engine.Entry{Text: commandLabel(value), Value: value, Committed: true}
 	}
 	vote := s.reports.At(slot)
 	isProposed := func(value string) bool {
@@ -65,11 +65,11 @@ func (s server) cardEntry(slot int, reported func(slot int) string) engine.Entry
 	}
 	switch {
 	case vote.Cast() && isProposed(vote.Value):
-		return engine.Entry{Text: commandLabel(vote.Value), Tint: engine.Tint(s.tried), Note: reported(slot)}
+		return engine.Entry{Text: commandLabel(vote.Value), Value: vote.Value, Tint: engine.Tint(s.tried), Note: reported(slot)}
 	case vote.Cast():
 		return engine.Entry{Note: reported(slot) + " " + commandLabel(vote.Value)}
 	case isProposed(noOp):
-		return engine.Entry{Text: commandLabel(noOp), Tint: engine.Tint(s.tried), Note: "no report"}
+		return engine.Entry{Text: commandLabel(noOp), Value: noOp, Tint: engine.Tint(s.tried), Note: "no report"}
 	}
 	return engine.Entry{}
 }
@@ -108,7 +108,7 @@ func (s server) describeReport(w *engine.World, slot int) string {
 func (a acceptor) Card() engine.Card {
 	log := engine.Log{First: a.truncated + 1, Last: max(a.truncated, a.votes.Last()), Chosen: factChosen, At: func(slot int) engine.Entry {
 		if v := a.votes.Get(slot); v.Cast() {
-			return engine.Entry{Text: commandLabel(v.Value), Tint: engine.Tint(v.Ballot)}
+			return engine.Entry{Text: commandLabel(v.Value), Value: v.Value, Tint: engine.Tint(v.Ballot)}
 		}
 		return engine.Entry{}
 	}}

@@ -53,7 +53,7 @@ func (cm commander) Card() (c engine.Card) {
 func (a acceptor) Card() engine.Card {
 	log := engine.Log{First: 1, Last: a.accepted.Last(), Chosen: factChosen, At: func(slot int) engine.Entry {
 		v := a.accepted.Get(slot)
-		return engine.Entry{Text: parseCommand(v.Value).Op, Tint: engine.Tint(v.Ballot)}
+		return engine.Entry{Text: parseCommand(v.Value).Op, Value: v.Value, Tint: engine.Tint(v.Ballot)}
 	}}
 	return engine.Card{Width: 16, Rows: []engine.Row{card.Ballot("ballot", "ballot_num", a.ballot), {Label: "log", Value: log}}}
 }

@@ -30,7 +30,7 @@ func (p peer) Card() engine.Card {
 	}
 	c.Rows = append(c.Rows, engine.Row{Label: "log", Value: engine.Log{First: 1, Last: len(p.history), Chosen: factDelivered, At: func(index int) engine.Entry {
 		t := p.history[index-1]
-		return engine.Entry{Text: txnLabel(t.value), Tint: engine.Tint{Round: t.epoch}, Committed: index <= p.committed}
+		return engine.Entry{Text: txnLabel(t.value), Value: t.String(), Tint: engine.Tint{Round: t.epoch}, Committed: index <= p.committed}
 	}}})
 	return c
 }

@@ -75,7 +75,7 @@ func TestBoxLinesConnect(t *testing.T) {
 }
 
 func TestUICharactersHaveGlyphs(t *testing.T) {
-	const drawn = "─│╭╮╰╯┌┐└┘├┤┬┴┼━┃┏┓┗┛╌╎═║╔╗╚╝●○◉◆◇◈★✓✗▼▲╳▸◂→←↑↓⇒■□…·•×–—█░▏▁▂▃▄▅▆▇“”‘’§≥≤≠α∞╱╲⊲éäöüß"
+	const drawn = "─│╭╮╰╯┌┐└┘├┤┬┴┼━┃┏┓┗┛╌╎═║╔╗╚╝●○◉◆◇◈★☆✓✗▼▲╳▸◂→←↑↓⇒■□…·•×–—█░▏▁▂▃▄▅▆▇“”‘’§≥≤≠α∞╱╲⊲éäöüß"
 	for _, r := range drawn {
 		if raster.Lacks(string(r), false) || raster.Lacks(string(r), true) {
 			t.Errorf("%c is drawn as a box", r)

@@ -43,6 +43,8 @@ type cardLook struct {
 	edge  Style
 	name  Style
 	state Span
+
+	unmarkedState string // the state without its crown or cross; empty if it has neither
 }
 
 // addCards adds the cards to the picture. A footer is a mark on a card's bottom edge.
@@ -78,14 +80,14 @@ func (f *frame) addCards(contents []*content, fits []fitted, footers []Mark) {
 
 // lookOfCard returns the look of a card. A card that is down is never the brightest thing on screen.
 func (f *frame) lookOfCard(c *content) cardLook {
-	look := cardLook{Light, cmp.Or(c.hue, Muted), c.hue | Bold, Span{c.state, Muted}}
+	look := cardLook{Light, cmp.Or(c.hue, Muted), c.hue | Bold, Span{c.state, Muted}, ""}
 	switch {
 	case c.unknown:
 		look.frame, look.edge, look.name = Unknown, Faint, Muted|Bold
 	case c.down:
-		look = cardLook{Crashed, Faint, Muted, Span{downState, Danger | Bold}}
+		look = cardLook{Crashed, Faint, Muted, Span{downState, Danger | Bold}, "down"}
 	case c.leads:
-		look = cardLook{Heavy, c.hue, c.hue | Filled | Bold, Span{leaderMark + c.state, c.hue | Bold}}
+		look = cardLook{Heavy, c.hue, c.hue | Filled | Bold, Span{leaderMark + c.state, c.hue | Bold}, c.state}
 	case c.hue != Plain && c.host.group == f.peers:
 		look.state.Style = c.hue | Bold
 	}

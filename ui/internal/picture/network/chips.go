@@ -97,7 +97,7 @@ func (f *frame) newDrafts() (drafts []*chipDraft) {
 
 // placeUrgentLabel labels a message that the user can choose, or that had a berth in the last frame.
 func (f *frame) placeUrgentLabel(d *chipDraft, berth track) {
-	if d.tier > numberedTier && (berth == nil || d.progress < 0) {
+	if d.tier > numberedTier && (berth == nil || d.progress < 0 || f.areSeparated(d.from, d.to)) {
 		return
 	}
 	d.look = f.currentLook(d)
@@ -187,7 +187,7 @@ func (f *frame) namedForms(look *messageLook, r *Route, limit int) (named []labe
 			return named
 		}
 	}
-	if whole.width() <= limit {
+	if whole.width() <= limit && !f.areSeparated(r.from, r.to) {
 		return nil
 	}
 	return named

@@ -88,8 +88,8 @@ func (f *frame) placeChoice(c engine.Choice, lines []Line, footers []Mark) {
 	x, y := f.plan.area.W/2, 0
 	switch {
 	case c.Verb == engine.PartitionHosts && c == f.Next && f.plan.shape == rowShape:
-		f.sides, x = f.sidesOfChoice(c), f.plan.gutter.X+f.plan.gutter.W/2
-		f.markSides(Select)
+		x = f.plan.gutter.X + f.plan.gutter.W/2
+		f.markSides(f.sidesOfChoice(c), Select)
 	case c.Verb == engine.PartitionHosts && c == f.Next:
 		if b := f.borderOf(f.sidesOfChoice(c)); b != nil && len(b.walls) > 0 {
 			f.addWall(b, Select, nil)

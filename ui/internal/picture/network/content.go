@@ -46,8 +46,10 @@ type row struct {
 	inline   bool
 	priority int // on a card of several nodes, the rows of the lowest come first
 
-	spoken string // the value in words
-	chosen bool   // its vote is chosen
+	spoken  string // the value in words
+	chosen  bool   // its vote is chosen
+	empty   bool   // it has no value, or counts nothing
+	isTally bool   // its short form needs no label
 }
 
 // optionalRank is the rank of a row that is shown only if there is room to spare.
@@ -174,7 +176,7 @@ func demote(rows []row) {
 	for i := range rows {
 		rows[i].priority = 1
 		switch r := &rows[i]; {
-		case r.spoken == "none" || r.kind == countRow && strings.HasPrefix(r.spoken, "0"):
+		case r.empty:
 			r.rank += 2
 		case r.kind != countRow:
 			r.rank++

@@ -171,7 +171,7 @@ func (r *row) format(f form, pad int) Line {
 	switch {
 	case value == nil:
 		return Line{r.label}
-	case r.label.Text == "" || f == bareForm && r.kind != siblingRow:
+	case r.label.Text == "" || f == bareForm && r.kind != siblingRow || f == shortForm && r.isTally:
 		return value
 	}
 	return slices.Concat(Line{r.label, {spaces(pad-Width(r.label.Text)) + " ", Plain}}, value)

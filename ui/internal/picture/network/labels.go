@@ -235,9 +235,14 @@ func pointAlong(r *Route, body Line, tip ...Span) Line {
 	return append(tip, body...)
 }
 
-// formatLabel returns the filled label of a message in flight. The names in ends follow its arrowhead.
+// formatLabel returns the label of a message in flight. The names in ends follow its arrowhead. It is
+// filled, except for a reply between rows, where both directions share a lane.
 func (f *frame) formatLabel(d *chipDraft, form labelForm, ends string) Line {
-	body := formatBody(form, d.look.hue|Filled|Bold, d.look.payloadHue|Filled|Bold)
+	weight := Filled | Bold
+	if d.route.Port != nil && d.look.reply {
+		weight = Bold
+	}
+	body := formatBody(form, d.look.hue|weight, d.look.payloadHue|weight)
 	tip := Line{{arrowFor(d.route.heading(), f.ASCII), d.look.hue | Bold | Arrow}}
 	if d.number > 0 {
 		body = slices.Insert(body, 0, Span{itoa(d.number), Select | Filled | Bold})

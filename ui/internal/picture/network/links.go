@@ -106,6 +106,9 @@ func (f *frame) addIdleLink(r *Route) {
 	}
 }
 
+// maxBrightLinks is the number of links that a busy card keeps in its colour while nothing travels on them.
+const maxBrightLinks = 3
+
 // idleStyle returns the style of a link at rest. A trunk and its lanes have the colour of their card, by
 // which the eye follows them through crossings.
 func (f *frame) idleStyle(r *Route, broken bool) Style {
@@ -117,13 +120,20 @@ func (f *frame) idleStyle(r *Route, broken bool) Style {
 		return Faint
 	}
 	if isHub(a.group, b.group) {
-		a = b
+		a, b = b, a
+	}
+	isInUse := slices.ContainsFunc(f.traffic, func(m message) bool { return m.from == a && m.to == b || m.from == b && m.to == a })
+	if !isInUse && (len(b.group.hosts) > maxBrightLinks || !f.contents[a.index].campaigns) {
+		return Faint
 	}
 	return cmp.Or(f.hues[a.nodes[0]], Faint)
 }
 
 // lightLink draws a part of a route in a colour.
 func (f *frame) lightLink(r *Route, path Path, style Style, weight Weight) {
+	if f.areSeparated(r.from, r.to) && weight != Selected {
+		return
+	}
 	part := *r
 	part.Path = path
 	if r.Port != nil && style != Good && style != Select {

@@ -30,7 +30,17 @@ type logEntry struct {
 	engine.Entry
 	hue     Style
 	changed bool // by the last step
+	fate    entryFate
 }
+
+// entryFate is how an entry compares with the one that is committed at its index.
+type entryFate uint8
+
+const (
+	openEntry entryFate = iota // nothing is committed there
+	committedEntry
+	conflictingEntry
+)
 
 func readLogTail(l engine.Log) *logTail {
 	first := max(l.First, l.Last-maxLogEntries+1)

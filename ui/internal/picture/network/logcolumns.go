@@ -47,6 +47,11 @@ func (f *frame) newLogColumns(contents []*content) *logColumns {
 		t.lines = 2
 	}
 	t.inline = least < framedHeight
+	for _, c := range t.cards {
+		for i := range c.log.entries {
+			c.log.entries[i].fate = t.judgeEntry(c.log, c.log.first+i)
+		}
+	}
 	t.fitColumns(f.plan.heading.W)
 	return t
 }
@@ -118,7 +123,7 @@ func newFold(first, last int) logColumn {
 	column := logColumn{first: first, last: last, folded: true}
 	column.width = Width(column.title()) + 1
 	if first == 1 {
-		column.width += 2 // for a star, and a cell after it
+		column.width += 2 // for the index at which a short log ends
 	}
 	return column
 }
@@ -182,24 +187,37 @@ func (t *logColumns) entryText(e engine.Entry) string {
 	return truncateText(e.Text, maxEntryWidth)
 }
 
-// formatEntry returns the cell of an index. An entry that the host knows to be committed is filled.
+// formatEntry returns the cell of an index. The star of a committed entry is hollow until the host knows.
 func (t *logColumns) formatEntry(c *content, index int) Line {
 	e := c.log.at(index)
-	cell := Line{{" " + t.entryText(e.Entry) + " ", e.hue}}
+	cell := Line{{" ", Plain}, {t.entryText(e.Entry), e.hue}, {" ", Plain}}
+	if ballot := t.ballotText(e.Entry); ballot != "" && t.lines == 1 {
+		cell[1].Text += " " + ballot
+		cell[2].Text = ""
+	}
+	if e.changed {
+		cell[1].Style |= Bold | Underlined
+	}
 	switch {
 	case index > c.log.last():
 		cell = nil
 	case index <= c.log.compacted || index < c.log.first:
-		cell[0] = Span{" … ", Muted}
+		cell = Line{{" … ", Muted}}
 	case e.Text == "":
-		cell[0] = Span{" empty ", Muted}
+		cell = Line{{" empty ", Muted}}
+	case e.fate == conflictingEntry:
+		cell[1].Style, cell[2] = Danger|Bold, Span{"≠", Danger | Bold}
+		if !t.inline && c.log.at(index-1).fate != conflictingEntry {
+			cell[2].Text = " ≠ " + t.committedWord() + " "
+		}
+	case e.fate == openEntry:
+		cell[1].Style |= Bold
+	case t.hidesOutcome(): // only an observer sees stars
+		cell[2] = Span{"✓", Good}
 	case e.Committed:
-		cell[0].Style |= Filled
-	case e.changed:
-		cell = Line{{" ", Plain}, {t.entryText(e.Entry), e.hue | Bold | Underlined}, {" ", Plain}}
-	}
-	if ballot := t.ballotText(e.Entry); ballot != "" && t.lines == 1 {
-		cell = append(cell, Span{ballot, e.hue})
+		cell[2] = Span{"★", Good}
+	default:
+		cell[2] = Span{"☆", Good}
 	}
 	if t.inline {
 		cell = append(cell, t.formatRemark(c.log, index)...)
@@ -268,51 +286,61 @@ func (t *logColumns) formatLog(c *content) []Line {
 	return lines
 }
 
-// isCommitted reports whether an observer can see that an index is committed.
-func (t *logColumns) isCommitted(index int) bool {
-	return !t.hidesOutcome() && slices.ContainsFunc(t.cards, func(c *content) bool {
-		for range t.World.Facts().With(c.log.chosen, itoa(index)) {
-			return true
-		}
-		return index <= c.log.compacted || c.log.at(index).Committed
-	})
-}
-
-// isFoldCommitted reports whether the last indexes of a column are committed. It checks no more than a log
-// shows.
-func (t *logColumns) isFoldCommitted(column logColumn) bool {
-	for index := max(column.first, column.last-maxLogEntries); index <= column.last; index++ {
-		if !t.isCommitted(index) {
-			return false
+// judgeEntry compares an entry with the one that an observer knows to be committed at its index.
+func (t *logColumns) judgeEntry(log *logTail, index int) (fate entryFate) {
+	e := log.at(index).Entry
+	if e.Value != "" && !t.hidesOutcome() {
+		for fact := range t.World.Facts().With(log.chosen, itoa(index)) {
+			if fact.Value == e.Value {
+				return committedEntry
+			}
+			fate = conflictingEntry
 		}
 	}
-	return true
+	if fate != openEntry || e.Text == "" || t.hidesOutcome() && !e.Committed {
+		return fate
+	}
+	for _, c := range t.cards {
+		if known := c.log.at(index).Entry; known.Committed {
+			if !conflicts(e, known) {
+				return committedEntry
+			}
+			fate = conflictingEntry
+		}
+	}
+	return fate
 }
 
-// addHeading writes the indexes above the cards, with a star on those that are committed. The gutter
-// explains the marks.
+func (t *logColumns) committedWord() string {
+	if t.hasBallots() {
+		return "chosen"
+	}
+	return "committed"
+}
+
+// addHeading writes the indexes above the cards. The gutter explains the marks.
 func (t *logColumns) addHeading() {
 	if t.columns == nil {
 		return
 	}
 	var line Line
-	x, hasStar := 0, false
+	x := 0
 	for _, column := range t.columns {
 		title := Span{" " + column.title(), Plain}
-		if (!column.folded || column.first == 1) && t.isFoldCommitted(column) {
-			title, hasStar = Span{title.Text + "★", Good | Bold}, true
-		}
 		line = append(line, Span{spaces(x - line.Width()), Plain}, title)
 		x += column.width
 	}
 	box := t.plan.heading
 	t.addMark(Mark{Text: Text{box.X, box.Y, line.truncate(box.W)}})
 	axis := Line{{t.axisName(), Muted}}
-	for _, key := range []Line{slices.Concat(t.formatKey(hasStar), axis), axis} {
-		if x := box.X - key.Width(); x > t.plan.gutter.X && t.addMark(Mark{Text: Text{x, box.Y, key}}) {
-			return
+	var key Line
+	for _, item := range t.formatKey() {
+		if x := box.X - axis.Width() - key.Width() - item.Width(); x > t.plan.gutter.X && t.room.isFree(x, box.Y, box.X-x) {
+			key = append(key, item...)
 		}
 	}
+	key = append(key, axis...)
+	t.addMark(Mark{Text: Text{box.X - key.Width(), box.Y, key}})
 }
 
 // axisName returns the protocol's word for a position in the log.
@@ -323,20 +351,20 @@ func (t *logColumns) axisName() string {
 	return "index"
 }
 
-// formatKey returns the words for the marks.
-func (t *logColumns) formatKey(hasStar bool) (key Line) {
-	word, termWord := "committed", ""
-	if t.hasBallots() {
-		word = "chosen"
-	}
-	if hasStar {
-		key = Line{{"★", Good | Bold}, {" " + word + "  ", Muted}}
-	}
+// formatKey returns the words for the marks, the most important first.
+func (t *logColumns) formatKey() (items []Line) {
+	hasStar, termWord := false, ""
 	for _, c := range t.cards {
+		hasStar = hasStar || slices.ContainsFunc(c.log.entries, func(e logEntry) bool { return e.fate == committedEntry })
 		termWord = cmp.Or(termWord, c.termWord)
 	}
-	if termWord != "" {
-		key = append(key, Span{t.termMark(1), Plain}, Span{" " + termWord + "  ", Muted})
+	if hasStar && t.hidesOutcome() {
+		items = []Line{{{"✓", Good}, {" " + t.committedWord() + "  ", Muted}}}
+	} else if hasStar {
+		items = []Line{{{"★", Good}, {" " + t.committedWord() + " ", Muted}}, {{"☆", Good}, {" but unaware  ", Muted}}}
 	}
-	return append(key, Span{" ", Plain})
+	if termWord != "" {
+		items = append(items, Line{{t.termMark(1), Plain}, {" " + termWord + "  ", Muted}})
+	}
+	return items
 }

@@ -244,7 +244,7 @@ func TestSmallRunningClustersKeepTheirMainFields(t *testing.T) {
 	for _, tt := range []struct{ protocol, fault, want string }{
 		{"paxos", "crash P2", "accepted 1.P1 pear★"},
 		{"abd", "crash S3", "timestamp 1.W1"},
-		{"raft", "partition S2", "votes S2 1 of 3"},
+		{"raft", "partition S2", "has 1, needs 3"},
 		{"multi-paxos", "crash S3", "promised 1.S1"},
 	} {
 		p := presets.Protocols().Find(tt.protocol)

@@ -70,12 +70,10 @@ func (n *Network) sidesOf(cuts cutMatrix) []byte {
 
 // addPartition adds the wall between the sides, and marks the cut links within a side.
 func (f *frame) addPartition() {
-	if !slices.Contains(f.cuts.cut, true) {
+	if f.sides == nil {
 		return
 	}
-	f.sides = f.sidesOf(f.cuts)
 	if f.plan.shape == rowShape {
-		f.markSides(Danger)
 		for _, link := range f.loneCuts(f.sides) {
 			f.addIdleLink(f.route(link[0], link[1]))
 		}
@@ -87,13 +85,6 @@ func (f *frame) addPartition() {
 		route := f.route(link[0], link[1])
 		f.addIdleLink(route)
 		f.addCutMark(route, route.Path.index(0.5))
-	}
-}
-
-// markSides has the cards in rows show their sides, if there are several.
-func (f *frame) markSides(style Style) {
-	if slices.Max(f.sides) > 1 {
-		f.sideStyle = style
 	}
 }
 

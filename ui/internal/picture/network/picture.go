@@ -13,8 +13,8 @@ type Picture struct {
 	W, H  int
 	Box   bool   // links must not be drawn with braille
 	Links []Link // in ascending order of weight
-	Walls []Wall
 	Cards []Card
+	Walls []Wall
 	Marks []Mark
 	Chips []Chip
 }

@@ -1,6 +1,7 @@
 package network
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 )
@@ -137,7 +138,7 @@ func (r *rowCard) addRight(e *edge, line Line) bool {
 func (r *rowCard) formatState() (line Line) {
 	words, role := Line{r.look.state}, r.describeRole(r.c.host)
 	if !r.plan.slots[r.c.host.index].framed { // the tab has the marks
-		words[0].Text = strings.TrimPrefix(strings.TrimPrefix(words[0].Text, leaderMark), refusedMark+" ")
+		words[0].Text = cmp.Or(r.look.unmarkedState, words[0].Text)
 	}
 	switch {
 	case r.c.badge != "" && !r.c.down:
@@ -174,18 +175,6 @@ func (f *frame) describeRole(h *host) Span {
 		return Span{sanitize(f.sys.Role(h.nodes[0]).Label()), Muted}
 	}
 	return Span{}
-}
-
-// formatSide returns the mark of the host's side of a partition, or nil.
-func (r *rowCard) formatSide() Line {
-	if r.sideStyle == Plain || r.sides[r.c.host.index] == 0 {
-		return nil
-	}
-	side, style := int(r.sides[r.c.host.index]), r.sideStyle|Bold
-	if side%2 == 0 {
-		style |= Filled
-	}
-	return Line{{" side " + itoa(side) + " ", style}}
 }
 
 // drawFramed fills a card that has a frame.
@@ -308,7 +297,9 @@ func (r *rowCard) drawLog(y, end int, bottom *edge) {
 // drawFoot fills the bottom edge: a choice or the note, the side of a partition, and else the timer.
 func (r *rowCard) drawFoot(bottom edge, showsHidden bool) {
 	hasFooter := r.placeFooter(&bottom)
-	r.addRight(&bottom, r.formatSide())
+	if full, brief := r.rowSides.formatMark(r.c.host); !r.addRight(&bottom, full) {
+		r.addRight(&bottom, brief)
+	}
 	if showsHidden {
 		bottom.add(r.card, Muted, " "+itoa(r.card.Hidden)+" more ", "…")
 	}
@@ -382,18 +373,15 @@ func (r *rowCard) drawCompact() {
 	}
 }
 
-// addCompactSide marks a compact card with its side of a partition. The word "side" gives way to the rows,
+// addCompactSide marks a compact card with its side of a partition. The full mark gives way to the rows,
 // unless they have a line of their own.
 func (r *rowCard) addCompactSide(head *edge, showsLog bool) {
-	side := r.formatSide()
-	if side == nil {
+	full, brief := r.rowSides.formatMark(r.c.host)
+	isWide := !showsLog && minClientWidth+full.Width() <= head.right-head.left
+	if (r.card.H > 1 || isWide) && r.addRight(head, full) {
 		return
 	}
-	isWide := !showsLog && r.c.host.group.nameWidth()+minClientWidth < head.right-r.card.X
-	if (r.card.H > 1 || isWide) && r.addRight(head, side) {
-		return
-	}
-	r.addRight(head, Line{{strings.TrimPrefix(side[0].Text, " side"), side[0].Style}})
+	r.addRight(head, brief)
 }
 
 // urgentFooter returns the choice or the notable decision that a compact card shows in place of its rows,

@@ -72,7 +72,7 @@ func appendText(out *row, text string, hue Style, remark bool) {
 	case remark:
 		span, spoken = Span{" " + text, Muted}, " "+text
 	case text == "-":
-		span, spoken = Span{"–", Muted}, "none"
+		span, spoken, out.empty = Span{"–", Muted}, "none", true
 	case hue != Plain:
 		span.Style |= Bold
 	}
@@ -110,14 +110,14 @@ func (r *reader) formatCount(out *row, c engine.Count, hue Style) {
 	case need <= maxPips:
 		pips = Line{{strings.Repeat("●", min(have, need)), hue}, {strings.Repeat("○", max(0, need-have)), Muted}}
 	}
-	out.kind, out.spoken = countRow, numbers
+	out.kind, out.spoken, out.empty = countRow, numbers, have == 0
 	out.values = [forms]Line{pips, pips, pips, pips}
-	if need > 0 && need <= maxPips && !out.inline && !r.Asks {
+	if need > 0 && need <= 2 && !out.inline && !r.Asks { // "2 of 3" would look like a majority
 		out.values[fullForm] = append(slices.Clip(pips), Span{" " + numbers, Muted})
 	}
 }
 
-// formatTally is formatCount with the names of the nodes in the fuller forms.
+// formatTally is formatCount with the names of the nodes in the full form, and in words in the short one.
 func (r *reader) formatTally(out *row, t engine.Replies, hue Style) {
 	have := len(t.Nodes)
 	r.formatCount(out, engine.Count{Have: have, Need: t.Need}, hue)
@@ -130,8 +130,9 @@ func (r *reader) formatTally(out *row, t engine.Replies, hue Style) {
 		names = append(names, Span{name, hue | Filled | Bold}, Span{" ", Unbroken})
 	}
 	if have > 0 && have < t.Need && t.Need <= maxPips && !r.Asks {
-		out.values[fullForm] = append(slices.Clip(names), Span{out.spoken, Muted})
-		out.values[shortForm] = append(names, Span{strings.Repeat("○", t.Need-have), Muted})
+		tally := "has " + itoa(have) + ", needs " + itoa(t.Need)
+		out.values[fullForm] = append(names, Span{"· " + tally, Plain})
+		out.values[shortForm], out.isTally = Line{{tally, Plain}}, true
 	}
 }
 

@@ -30,8 +30,8 @@ func linesOf(pic *network.Picture, host engine.HostID) string {
 func TestSplitVoteShowsTalliesAndWhoIsDenied(t *testing.T) {
 	r := play(t, fiveServersHeader, "fire S2 election", "fire S3 election", "deliver S2>S4 vote", "deliver S4>S2 voted", "deliver S3>S4 vote")
 	pic := r.net.Layout(r.view(), 80, 17)
-	wantText(t, linesOf(pic, "S2"), "S2 candidate · term 1", "votes S2 S4 2 of 3", "━━━━━━━━━━")
-	wantText(t, linesOf(pic, "S3"), "votes S3 1 of 3")
+	wantText(t, linesOf(pic, "S2"), "S2 candidate · term 1", "has 2, needs 3", "━━━━━━━━━━")
+	wantText(t, linesOf(pic, "S3"), "has 1, needs 3")
 	wantText(t, linesOf(pic, "S4"), "voted for S2", "✗ denies S3: has voted for S2", "◀ S4▸S3: ✗ vote denied")
 	wantText(t, linesOf(pic, "S5"), "S2: RequestVote term 1 ▶", "S3: RequestVote term 1 ▶")
 }
@@ -58,11 +58,12 @@ func TestNewLeaderShowsWhatWasReported(t *testing.T) {
 	wantText(t, linesOf(pic, "S2"), "1.S1", "slot 1: no-op", "quorum")
 }
 
-func TestPartitionMarksSidesLanesAndBothLeaders(t *testing.T) {
+func TestPartitionShowsLineAndBothLeaders(t *testing.T) {
 	r := play(t, raftHeader, append(raftElection[:3:3], "partition S1", "fire S2 election", "deliver S2>S3 vote", "deliver S3>S2 voted")...)
 	pic := r.net.Layout(r.view(), 80, 17)
-	wantText(t, linesOf(pic, "S1"), "♛ leader · term 1", "side 1", "✂")
-	wantText(t, linesOf(pic, "S2"), "♛ leader · term 2", "side 2", "✂")
+	wantText(t, linesOf(pic, "S1"), "♛ leader · term 1")
+	wantText(t, linesOf(pic, "S2"), "♛ leader · term 2")
+	wantText(t, r.rowsScreen(), "━ partition ━")
 	wantText(t, statusText(r.net, r.view()), "S1 and S2 think they lead")
 }
 

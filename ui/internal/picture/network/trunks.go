@@ -26,6 +26,7 @@ type trunkLink struct {
 	owner, peer *host
 	trunk       int
 	back        bool
+	severed     bool // a partition is in the way, so it is only the lane in front of its sender
 }
 
 // routeOf returns the way that a message takes.
@@ -88,6 +89,9 @@ func (f *frame) assignTrunks(contents []*content) {
 	count := len(f.trunks)
 	maps.DeleteFunc(f.trunks, func(h *host, trunk int) bool { return trunk >= count && !slices.Contains(busy, h) })
 	for _, h := range owners {
+		if f.isTrunkTaken(f.trunks[h], h) { // a partition has ended
+			delete(f.trunks, h)
+		}
 		f.trunkOf(h)
 	}
 	f.plan.trunks = f.trunks
@@ -103,8 +107,7 @@ func (f *frame) trunkOf(h *host) int {
 	}
 	trunk, known := f.trunks[h]
 	if !known {
-		taken := slices.Collect(maps.Values(f.trunks))
-		for slices.Contains(taken, trunk) {
+		for f.isTrunkTaken(trunk, h) {
 			trunk++
 		}
 		f.trunks[h] = trunk
@@ -112,11 +115,22 @@ func (f *frame) trunkOf(h *host) int {
 	return trunk
 }
 
+// isTrunkTaken reports whether another host has a trunk. Hosts with a wall between them can have the same.
+func (f *frame) isTrunkTaken(trunk int, h *host) bool {
+	for other, taken := range f.trunks {
+		isBehindWall := f.areSeparated(h, other) && f.rowSides.wallRows != nil
+		if other != h && taken == trunk && !isBehindWall {
+			return true
+		}
+	}
+	return false
+}
+
 // trunkRoute returns the route between two hosts on the trunk of one of them.
 func (f *frame) trunkRoute(from, to, owner *host) *Route {
-	link := trunkLink{owner, to, f.trunkOf(owner), from != owner}
-	if link.back {
-		link.peer = from
+	link := trunkLink{owner, to, f.trunkOf(owner), from != owner, f.areSeparated(from, to)}
+	if link.back || link.severed {
+		link.owner, link.peer, link.back = to, from, true
 	}
 	if f.isClientGroup(link.peer.group) {
 		return f.plan.route(from, to)
@@ -169,7 +183,11 @@ func (p *plan) newTrunkRoute(link trunkLink) *Route {
 	x, port, y := p.trunkColumn(link.trunk), laneRow(source, max(0, link.trunk)), laneRow(target, link.trunk)
 	r := newSquareRoute(itoa(link.trunk), cell{source.X, port}, cell{x, port}, cell{x, y}, cell{target.X, y})
 	r.Port = straight(cell{x, port}.centre(), cell{source.X, port}.centre())
-	if link.trunk == clientTrunk {
+	if link.severed {
+		r = newSquareRoute(r.Trunk, cell{x, y}, cell{target.X, y})
+		r.Port = r.Path
+	}
+	if link.trunk == clientTrunk || link.severed {
 		r.Port = r.Port[:1]
 	}
 	r.setLanes(x, target.X, x-p.gutter.X, append([]int{y}, otherRows(target, y)...)...)
@@ -237,7 +255,7 @@ func (f *frame) trunkStyle(r *Route, other Style) Style {
 		other = Muted
 	}
 	owner := r.from
-	if r.leftwards {
+	if r.leftwards && !f.areSeparated(r.from, r.to) {
 		owner = r.to
 	}
 	return cmp.Or(f.contents[owner.index].hue, other)
@@ -246,6 +264,9 @@ func (f *frame) trunkStyle(r *Route, other Style) Style {
 // senderPrefixes returns what a label between rows may start with, the fullest first: its sender, and for
 // a reply also its receiver, unless that has the first trunk or is the only client.
 func (f *frame) senderPrefixes(r *Route) []string {
+	if f.areSeparated(r.from, r.to) { // its lane does not lead to its receiver
+		return []string{"to " + r.to.name + ":"}
+	}
 	isAmbiguous := f.trunks[r.to] > 0
 	if f.isClientGroup(r.to.group) {
 		isAmbiguous = len(r.to.group.hosts) > 1
@@ -256,10 +277,10 @@ func (f *frame) senderPrefixes(r *Route) []string {
 	return []string{r.from.name + ":"}
 }
 
-// addCutLanes puts scissors on each link between rows that is cut, in front of the card.
+// addCutLanes puts scissors on each link between rows that is cut within a side, in front of the card.
 func (f *frame) addCutLanes() {
 	for _, l := range f.pic.Links {
-		if l.Weight == Idle && l.Square && (f.cuts.has(l.from, l.to) || f.cuts.has(l.to, l.from)) {
+		if l.Weight == Idle && l.Square && !f.areSeparated(l.from, l.to) && (f.cuts.has(l.from, l.to) || f.cuts.has(l.to, l.from)) {
 			point := len(l.Path) - 6
 			if l.leftwards {
 				point = 5

@@ -159,7 +159,7 @@ type frame struct {
 
 	// The rest is only for rows.
 	trunks    map[*host]int
-	sideStyle Style // of the marks of the sides; Plain for none
+	rowSides  *rowSides // nil without a partition
 	logs      *logColumns
 	placement *engine.HashRing
 }
@@ -175,6 +175,9 @@ func (f *frame) build() {
 	f.cuts = f.cutsOf(f.World)
 	if f.Eyes != nil {
 		f.cuts = f.newCutMatrix()
+	}
+	if slices.Contains(f.cuts.cut, true) {
+		f.sides = f.sidesOf(f.cuts)
 	}
 	f.traffic = f.sortTraffic(f.readTraffic())
 	contents := f.readContents(f.View, f)
@@ -192,6 +195,7 @@ func (f *frame) build() {
 	f.addPartition()
 	f.addDecided()
 	f.addCards(contents, fits, f.addChoices())
+	f.addRowWalls()
 	f.addChips()
 	if f.plan.shape == rowShape {
 		f.addCutLanes()
@@ -208,6 +212,9 @@ func (f *frame) prepareRows(contents []*content) {
 	if f.hasHashRing {
 		f.placement = f.readPlacement(f.View)
 		f.addHashRing()
+	}
+	if f.sides != nil {
+		f.markSides(f.sides, Danger)
 	}
 	f.assignTrunks(contents)
 	f.addTrunks(contents)

@@ -46,10 +46,10 @@ func Group(pic *network.Picture, ink Palette) string {
 	for i := range pic.Links {
 		p.drawLink(&pic.Links[i])
 	}
-	p.drawWalls(pic.Walls)
 	for i := range pic.Cards {
 		p.drawCard(&pic.Cards[i])
 	}
+	p.drawWalls(pic.Walls)
 	for i := range pic.Marks {
 		p.drawMark(&pic.Marks[i])
 	}

@@ -12,11 +12,11 @@ import (
 // [network.Target].
 func Draw(c *canvas.Canvas, pic *network.Picture) {
 	drawLinks(c, pic)
-	for _, wall := range pic.Walls {
-		c.Put(wall.X, wall.Y, heavyLines[wall.Arms], Style(wall.Style))
-	}
 	for i := range pic.Cards {
 		drawCard(c, &pic.Cards[i])
+	}
+	for _, wall := range pic.Walls {
+		c.Put(wall.X, wall.Y, heavyLines[wall.Arms], Style(wall.Style))
 	}
 	for i := range pic.Marks {
 		drawMark(c, &pic.Marks[i])

@@ -1,0 +1,98 @@
+package network
+
+import (
+	"slices"
+)
+
+// This file shows a partition between rows: as a line if the rows of each side are adjacent, and else as
+// a mark on the cards that are cut off from the largest side.
+
+// rowSides is a partition between rows, or the preview of one.
+type rowSides struct {
+	of       []byte // by host; see sidesOf
+	style    Style
+	servers  []*host // from the top
+	largest  byte
+	numbered bool  // the servers are not just a majority and the rest
+	wallRows []int // nil if lines cannot separate the sides
+}
+
+// markSides has the rows show a partition.
+func (f *frame) markSides(sides []byte, style Style) {
+	s := &rowSides{of: sides, style: style}
+	s.servers = slices.DeleteFunc(slices.Clone(f.hosts), func(h *host) bool { return f.isClientGroup(h.group) })
+	slices.SortFunc(s.servers, func(a, b *host) int { return f.boxes[a.index].Y - f.boxes[b.index].Y })
+	sizes, hasRoom := map[byte]int{}, true
+	for i, h := range s.servers {
+		side := sides[h.index]
+		sizes[side]++
+		if sizes[side] > sizes[s.largest] {
+			s.largest = side
+		}
+		if i > 0 && side != sides[s.servers[i-1].index] {
+			above, y := f.plan.slots[s.servers[i-1].index], f.boxes[h.index].Y-1
+			hasRoom = hasRoom && (above.framed || !above.contains(above.X, y))
+			s.wallRows = append(s.wallRows, y)
+		}
+	}
+	s.numbered = len(sizes) > 2 || 2*sizes[s.largest] == len(s.servers)
+	if !hasRoom || len(s.wallRows) >= len(sizes) || sizes[0] > 0 {
+		s.wallRows = nil
+	}
+	f.rowSides = s
+}
+
+// formatMark returns the mark of a host's side in full and in brief, or nil if it needs none.
+func (s *rowSides) formatMark(h *host) (full, brief Line) {
+	if s == nil {
+		return nil, nil
+	}
+	side, unmarked, isServer := s.of[h.index], s.largest, slices.Contains(s.servers, h)
+	if s.wallRows != nil { // the clients are above the first line
+		unmarked = s.of[s.servers[0].index]
+	}
+	text, sign, style := "cut off", cutMark, s.style|Filled|Bold
+	switch peer := slices.IndexFunc(s.servers, func(other *host) bool { return s.of[other.index] == side }); {
+	case side == 0 || side == unmarked || isServer && s.wallRows != nil:
+		return nil, nil
+	case peer < 0:
+	case !isServer:
+		text, sign, style = "on "+s.servers[peer].name+"'s side", "▸"+s.servers[peer].name, Muted
+	case s.numbered:
+		text, sign = "side "+itoa(int(side)), itoa(int(side))
+	}
+	return Line{{" " + text + " ", style}}, Line{{" " + sign + " ", style}}
+}
+
+// addRowWalls draws the lines between the sides. Where the cards touch, a line takes the free part of the
+// upper one's bottom edge. The clients' trunk passes at the left.
+func (f *frame) addRowWalls() {
+	s, gutter := f.rowSides, f.plan.gutter
+	if s == nil {
+		return
+	}
+	for _, y := range s.wallRows {
+		name, box := Line{{" partition ", s.style | Bold}}, f.boxes[s.servers[0].index]
+		f.addMark(Mark{Text: Text{gutter.X + (gutter.W-name.Width())/2, y, name}})
+		for x := gutter.X + 1; x < box.X+box.W; x++ {
+			if !slices.ContainsFunc(f.pic.Cards, func(c Card) bool { return c.usesBottomEdge(x, y) }) {
+				f.pic.Walls = append(f.pic.Walls, Wall{x, y, Left | Right, s.style})
+			}
+		}
+	}
+}
+
+// usesBottomEdge reports whether a cell has text or the timer's bar of the card's bottom edge.
+func (c *Card) usesBottomEdge(x, y int) bool {
+	covers := func(t Text) bool { return Rect{t.X, t.Y, t.Line.Width(), 1}.contains(x, y) }
+	isTimer := x > c.X && float64(x-c.X-1) < c.Timer
+	return c.contains(x, y) && (isTimer || covers(c.Footer.Text) || slices.ContainsFunc(c.Texts, covers))
+}
+
+// areSeparated reports whether two servers in rows are on different sides of a partition.
+func (f *frame) areSeparated(a, b *host) bool {
+	if f.sides == nil || f.plan.shape != rowShape || f.isClientGroup(a.group) || f.isClientGroup(b.group) {
+		return false
+	}
+	return f.sides[a.index] != f.sides[b.index] && f.sides[a.index] != 0 && f.sides[b.index] != 0
+}

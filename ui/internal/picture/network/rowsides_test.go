@@ -1,0 +1,86 @@
+package network_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"synod/engine"
+	"synod/presets"
+	"synod/ui/internal/picture/network"
+)
+
+func TestStarIsOnlyOnTheCommittedEntry(t *testing.T) {
+	r := play(t, raftHeader, append(raftElection[:3:3], "partition S1", "fire S2 election", "deliver S2>S3 vote", "deliver S3>S2 voted",
+		"deliver S2>S3 append", "deliver S3>S2 appended")...)
+	pic := r.net.Layout(r.view(), 80, 17)
+	wantText(t, linesOf(pic, "S1"), "no-op¹ ≠ committed")
+	wantText(t, linesOf(pic, "S2"), "no-op²★")
+	wantText(t, linesOf(pic, "S3"), "no-op²☆")
+	wantNoText(t, r.rowsScreen(), "1★", "¹★", "¹☆")
+
+	covered := r.view()
+	covered.Covers = true
+	wantNoText(t, paint(r.net.Layout(covered, 80, 17), false).String(), "≠", "²☆")
+}
+
+func TestHealthyLogsHaveStarsAndNoConflict(t *testing.T) {
+	for _, name := range []string{"raft", "multi-paxos", "zab", "pmmc", "write-all"} {
+		p := presets.Protocols().Find(name)
+		c := startCluster(t, p, p.Play)
+		c.advance(25 * time.Second)
+		screen := paint(c.net.Layout(c.view(), 120, 30), false).String()
+		wantText(t, screen, "★")
+		wantNoText(t, screen, "≠")
+	}
+}
+
+func TestPartitionIsALineOrMarksTheMinority(t *testing.T) {
+	adjacent := play(t, fiveServersHeader, "partition c1 S1 S2 | S3 S4 S5")
+	wantText(t, linesOf(adjacent.net.Layout(adjacent.view(), 80, 17), "S2"), "━ partition ━")
+	wantNoText(t, adjacent.rowsScreen(), "cut off", "side")
+
+	apart := play(t, fiveServersHeader, "partition S2 S4 | c1 S1 S3 S5")
+	pic := apart.net.Layout(apart.view(), 80, 17)
+	for host, want := range map[engine.HostID]bool{"c1": false, "S1": false, "S2": true, "S3": false, "S4": true, "S5": false} {
+		if got := strings.Contains(linesOf(pic, host), "cut off"); got != want || pic.Walls != nil {
+			t.Errorf("%s is marked = %t, want %t and no line:\n%s", host, got, want, apart.rowsScreen())
+		}
+	}
+}
+
+func TestMessageDoesNotCrossThePartition(t *testing.T) {
+	r := play(t, fiveServersHeader, "fire S1 election", "partition S1")
+	v := r.view()
+	v.Next = parseChoice(t, "drop S1>S4 vote")
+	pic := r.net.Layout(v, 80, 17)
+	wantText(t, linesOf(pic, "S1"), "to S4:")
+	if slices.ContainsFunc(pic.Chips, func(c network.Chip) bool { return c.Y > pic.Walls[0].Y }) {
+		t.Errorf("got a message beyond the line:\n%s", paint(pic, false))
+	}
+}
+
+func TestOnlyRequestsAreFilledBetweenRows(t *testing.T) {
+	r := play(t, fiveServersHeader, "fire S2 election", "deliver S2>S4 vote")
+	for _, chip := range r.net.Layout(r.view(), 80, 17).Chips {
+		got := slices.ContainsFunc(chip.Line, func(s network.Span) bool { return s.Style&network.Filled != 0 })
+		if want := chip.Route.From == "S2"; got != want {
+			t.Errorf("%q is filled = %t, want %t", chip.Line, got, want)
+		}
+	}
+}
+
+func TestOnlyLinksInUseAreBrightAmongFiveAcceptors(t *testing.T) {
+	r := play(t, "protocol: paxos\nparams: {proposers: 2, acceptors: 5}", "call P1 propose pear", "drop P1>A4 prepare", "drop P1>A5 prepare")
+	var bright []engine.HostID
+	for _, l := range r.net.Layout(r.view(), 80, 17).Links {
+		if l.Style != network.Faint {
+			bright = append(bright, l.From, l.To)
+		}
+	}
+	slices.Sort(bright)
+	if got, want := slices.Compact(bright), []engine.HostID{"A1", "A2", "A3", "P1"}; !slices.Equal(got, want) {
+		t.Errorf("bright links join %v, want %v", got, want)
+	}
+}
