@@ -58,8 +58,7 @@ func (f *frame) addCards(contents []*content, fits []fitted, footers []Mark) {
 		isFramed := f.plan.slots[i].framed
 		switch row := (&rowCard{f, &card, c, look, &f.notes[i]}); {
 		case f.plan.shape == rowShape && isFramed:
-			card.Cut = false
-			row.drawFramed(&fits[i])
+			row.drawFramed(fits[i])
 		case f.plan.shape == rowShape:
 			card.Cut = false
 			row.drawCompact()

@@ -114,7 +114,7 @@ func TestLogsAreAlignedByIndex(t *testing.T) {
 		for _, card := range pic.Cards {
 			for _, t := range card.Texts {
 				isEntry := func(s network.Span) bool {
-					return strings.Contains(s.Text, "¹") || s.Text == "fig" || strings.Contains(s.Text, "=kiwi")
+					return strings.Contains(s.Text, "¹") || strings.HasPrefix(s.Text, "fig") || strings.Contains(s.Text, "=kiwi")
 				}
 				if i := slices.IndexFunc(t.Line, isEntry); i >= 0 && t.Y > card.Y {
 					starts = append(starts, t.X+t.Line[:i].Width())

@@ -21,6 +21,21 @@ type fitter struct {
 	labelWidth    int       // labels are padded to this width in the full form
 	titleRoom     int       // the width of the first line if it is in the top edge, or 0
 	wraps         wrapCache // nil if rows are not cached
+	regions       []region  // if set, rows are joined to fill these lines, and are never wrapped
+}
+
+// region is a line of a wide card, such as the free part of its top edge.
+type region struct {
+	width     int
+	separator string
+}
+
+// regionAt returns the room on a line.
+func (ft *fitter) regionAt(line int) region {
+	if line < len(ft.regions) {
+		return ft.regions[line]
+	}
+	return region{ft.width, "  "}
 }
 
 // wrapCache holds the lines of rows that do not change, for fitting the same cards into many sizes.
@@ -57,6 +72,23 @@ func (ft *fitter) fitGroup(cards []*content) []fitted {
 	return fits
 }
 
+// fitRegions fits a card into regions, in the fullest form that shows the most rows. The result has a
+// line for each region.
+func fitRegions(c *content, regions ...region) fitted {
+	ft := &fitter{width: regions[0].width, height: len(regions), regions: regions}
+	best := ft.fit(c, tightForm)
+	if best.cut {
+		best = ft.fit(c, bareForm)
+	}
+	for f := fullForm; f < best.form; f++ {
+		if fuller := ft.fit(c, f); !fuller.cut && len(fuller.rows) == len(best.rows) {
+			best = fuller
+		}
+	}
+	best.lines = append(best.lines, make([]Line, len(regions)-len(best.lines))...)
+	return best
+}
+
 // fit lays out a card's rows. If they are too many, it joins short rows, then leaves rows out by
 // rank, and truncates only the last one that remains.
 func (ft *fitter) fit(c *content, f form) fitted {
@@ -65,14 +97,17 @@ func (ft *fitter) fit(c *content, f form) fitted {
 		out.rows[i] = &c.rows[i]
 	}
 	for {
-		ft.pack(&out, false)
+		worst := leastImportant(out.rows)
+		ft.pack(&out, ft.regions != nil)
 		if len(out.lines) > ft.height && f >= tightForm {
+			if ft.regions != nil && out.rows[worst].rank <= 0 {
+				dropVectors(out.rows)
+			}
 			ft.pack(&out, true)
 		}
-		if len(out.lines) <= ft.height || len(out.rows) <= 1 {
+		if len(out.lines) <= ft.height || len(out.rows) <= 1 && (ft.regions == nil || out.rows[0].rank <= 0) {
 			break
 		}
-		worst := leastImportant(out.rows)
 		if r := out.rows[worst]; r.isMissed() {
 			out.hidden++
 			out.hidesMain = out.hidesMain || r.rank <= 0
@@ -80,15 +115,27 @@ func (ft *fitter) fit(c *content, f form) fitted {
 		out.rows = slices.Delete(out.rows, worst, worst+1)
 	}
 	if height := max(1, ft.height); len(out.lines) > height {
+		if ft.regions != nil { // the first region is the main one
+			height = 1
+		}
 		out.lines[height-1] = slices.Concat(out.lines[height-1:]...)
 		out.lines, out.cut = out.lines[:height], true
 	}
 	for i, l := range out.lines {
-		if l.Width() > ft.width {
-			out.lines[i], out.cut = l.truncate(ft.width), true
+		if width := max(0, ft.regionAt(i).width); l.Width() > width {
+			out.lines[i], out.cut = l.truncate(width), true
 		}
 	}
 	return out
+}
+
+// dropVectors reduces each sibling to its value.
+func dropVectors(rows []*row) {
+	for i, r := range rows {
+		if r.kind == siblingRow {
+			rows[i] = &row{label: r.label, kind: siblingRow, rank: r.rank}
+		}
+	}
 }
 
 // leastImportant returns the index of the row to leave out next: the last of those with the highest rank.
@@ -115,18 +162,26 @@ func (ft *fitter) pack(out *fitted, joinAll bool) {
 	}
 	for i, r := range out.rows {
 		if last := len(out.lines) - 1; last >= 0 && (r.inline || joinAll) && (last > 0 || ft.titleRoom == 0) {
-			gap := Span{"  ", Plain}
-			if out.rows[i-1].values[fullForm] == nil && out.rows[i-1].kind != siblingRow { // a heading
+			gap := Span{ft.regionAt(last).separator, Muted}
+			if out.rows[i-1].values[fullForm] == nil && out.rows[i-1].kind != siblingRow && ft.regions == nil { // a heading
 				gap.Text = " "
 			}
 			joined := slices.Concat(out.lines[last], Line{gap}, ft.formatRow(r, out.form, 0))
 			if joined.Width() > ft.width && joinAll && out.form == bareForm && r.kind == countRow {
 				joined = slices.Concat(out.lines[last], Line{gap}, r.values[bareForm])
 			}
-			if joined.Width() <= ft.width {
+			if joined.Width() <= ft.regionAt(last).width {
 				out.lines[last] = joined
 				continue
 			}
+		}
+		if ft.regions != nil {
+			line := r.format(out.form, 0)
+			for len(out.lines) < ft.height && line.Width() > ft.regionAt(len(out.lines)).width {
+				out.lines = append(out.lines, nil)
+			}
+			out.lines = append(out.lines, line)
+			continue
 		}
 		pad := 0
 		switch startsLine := i+1 < len(out.rows) && out.rows[i+1].inline; {

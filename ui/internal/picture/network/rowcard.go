@@ -16,95 +16,6 @@ const (
 	minNoteWidth = 8
 )
 
-// region is a line of a card into which rows are packed.
-type region struct {
-	width     int
-	separator string
-}
-
-// packing is the rows of a card, divided among regions.
-type packing struct {
-	rows      [][]*row // by region
-	form      form
-	hidden    int
-	hidesMain bool
-}
-
-// packRows divides rows among regions, in order. If they do not fit in any form, siblings lose their
-// vectors, and rows are left out by rank.
-func packRows(all []row, regions []region) packing {
-	rows := make([]*row, len(all))
-	for i := range all {
-		rows[i] = &all[i]
-	}
-	var p packing
-	for {
-		for p.form = fullForm; p.form <= tightForm; p.form++ {
-			if p.fill(rows, regions) {
-				return p
-			}
-		}
-		worst := leastImportant(rows)
-		if rows[worst].rank <= 0 {
-			p.form = tightForm
-			if p.fill(withoutVectors(rows), regions) {
-				return p
-			}
-		}
-		if len(rows) == 1 && rows[0].rank <= 0 {
-			p.form = bareForm
-			p.rows = make([][]*row, len(regions))
-			p.rows[0] = rows
-			return p
-		}
-		if r := rows[worst]; r.isMissed() {
-			p.hidden++
-			p.hidesMain = p.hidesMain || r.rank <= 0
-		}
-		rows = slices.Delete(rows, worst, worst+1)
-	}
-}
-
-// fill divides rows among regions in the packing's form, and reports whether they fit.
-func (p *packing) fill(rows []*row, regions []region) bool {
-	p.rows = make([][]*row, len(regions))
-	i, used := 0, 0
-	for _, r := range rows {
-		width := r.format(p.form, 0).Width()
-		for i < len(regions) && used+width > regions[i].width {
-			i, used = i+1, 0
-		}
-		if i == len(regions) {
-			return false
-		}
-		p.rows[i] = append(p.rows[i], r)
-		used += width + Width(regions[i].separator)
-	}
-	return true
-}
-
-// withoutVectors returns the rows with each sibling reduced to its value.
-func withoutVectors(rows []*row) []*row {
-	rows = slices.Clone(rows)
-	for i, r := range rows {
-		if r.kind == siblingRow {
-			rows[i] = &row{label: r.label, kind: siblingRow}
-		}
-	}
-	return rows
-}
-
-// join returns rows as one line.
-func (p *packing) join(rows []*row, separator string) (line Line) {
-	for i, r := range rows {
-		if i > 0 {
-			line = append(line, Span{separator, Muted})
-		}
-		line = append(line, r.format(p.form, 0)...)
-	}
-	return line
-}
-
 // rowCard is a card that is being drawn.
 type rowCard struct {
 	*frame
@@ -178,7 +89,7 @@ func (f *frame) describeRole(h *host) Span {
 }
 
 // drawFramed fills a card that has a frame.
-func (r *rowCard) drawFramed(fit *fitted) {
+func (r *rowCard) drawFramed(inBody fitted) {
 	card, right := r.card, r.card.X+r.card.W-1
 	title := r.nameLine(r.c.host, r.look.name)
 	if r.look.name&Filled != 0 && r.c.leads {
@@ -187,86 +98,48 @@ func (r *rowCard) drawFramed(fit *fitted) {
 	if state := r.formatState(); state != nil && title.Width()+state.Width() < card.W-2 {
 		title = slices.Concat(title, state, Line{{" ", Plain}})
 	}
-	head := region{card.W - 2 - title.Width() - len(" . "), " · "}
-	body := slices.Repeat([]region{{card.W - frameWidth, "  "}}, card.H-2)
-	var p packing
-	var inHead []*row
-	var lines []Line
-	if r.c.log != nil {
-		p = r.packBesideLog(head, body[r.logs.lines:])
-		inHead, lines = p.rows[0], p.joinLines(p.rows[1:])
-	} else {
-		p = packRows(r.c.rows, append(body, head))
-		inHead, lines = p.rows[len(body)], p.joinLines(p.rows[:len(body)])
+	inHead, fit := r.fitFramed(inBody, region{card.W - 2 - title.Width() - len(" . "), " · "})
+	card.Hidden, card.Cut = fit.hidden, fit.cut
+	if inHead != nil {
+		title = slices.Concat(title, Line{{"· ", Muted}}, greyIf(r.c.down, inHead), Line{{" ", Plain}})
 	}
-	isPackedBetter := p.hidden < fit.hidden || len(body) == 1 || fit.form == bareForm && p.form < bareForm
-	if r.c.log == nil && !isPackedBetter {
-		p, inHead, lines = packing{hidden: fit.hidden, hidesMain: fit.hidesMain}, nil, fit.lines
-		card.Cut = fit.cut
-	}
-	card.Hidden = p.hidden
-	r.drawHead(title, &p, inHead)
+	r.add(card.X+1, card.Y, right, title)
 
 	top, bottom := card.Y+1, edge{card.X + 1, right, card.Y + card.H - 1}
 	if r.c.log != nil {
-		top = bottom.y - len(lines)
+		top = bottom.y - len(fit.lines)
 		r.drawLog(card.Y+1, top, &bottom)
 	}
-	for i, line := range lines {
+	for i, line := range fit.lines {
 		r.add(card.X+2, top+i, right-1, greyIf(r.c.down, line))
 	}
-	r.drawFoot(bottom, p.hidden > 0 && (r.Time == nil || p.hidesMain))
+	r.drawFoot(bottom, fit.hidden > 0 && (r.Time == nil || fit.hidesMain))
 }
 
-// packBesideLog packs the rows of a card with a log. They use the lines below the log only if they must,
-// or for an optional row, and never instead of a remark.
-func (r *rowCard) packBesideLog(head region, spare []region) packing {
-	p := packRows(r.c.rows, []region{head})
-	if len(spare) > 0 && r.logs.formatRemarks(r.c) != nil {
-		spare = spare[1:]
-	}
-	if p.hidden > 0 || p.form == bareForm {
-		return packRows(r.c.rows, append([]region{head}, spare...))
-	}
-	for i := range r.c.rows {
-		optional := &r.c.rows[i]
-		if optional.rank == optionalRank && len(spare) > 0 && !slices.Contains(p.rows[0], optional) && optional.format(p.form, 0).Width() <= spare[0].width {
-			p.rows = append(p.rows, []*row{optional})
-			break
+// fitFramed returns the rows for the head and for the body. Rows are in the body, fitted like those of any
+// card, unless it is too small for that or has a log. Below a log, they never replace a remark.
+func (r *rowCard) fitFramed(inBody fitted, head region) (Line, fitted) {
+	body := slices.Repeat([]region{{r.card.W - frameWidth, "  "}}, r.card.H-2)
+	if r.c.log != nil {
+		spare := body[r.logs.lines:]
+		if len(spare) > 0 && r.logs.formatRemarks(r.c) != nil {
+			spare = spare[1:]
 		}
-	}
-	return p
-}
-
-// joinLines returns a line for each region of a body that has rows.
-func (p *packing) joinLines(regions [][]*row) (lines []Line) {
-	for _, rows := range regions {
-		if rows != nil {
-			lines = append(lines, p.join(rows, "  "))
+		fit := fitRegions(r.c, head)
+		if len(fit.rows) < len(r.c.rows) || fit.form == bareForm {
+			fit = fitRegions(r.c, append([]region{head}, spare...)...)
 		}
+		inHead := fit.lines[0]
+		fit.lines = slices.DeleteFunc(fit.lines[1:], func(l Line) bool { return l == nil })
+		return inHead, fit
 	}
-	return lines
-}
-
-// drawHead writes the top edge. Progress towards a quorum is at its right end.
-func (r *rowCard) drawHead(title Line, p *packing, rows []*row) {
-	var counts, others []*row
-	for _, each := range rows {
-		if each.kind == countRow {
-			counts = append(counts, each)
-		} else {
-			others = append(others, each)
-		}
+	if len(body) > 1 && inBody.hidden == 0 && inBody.form != bareForm {
+		return nil, inBody
 	}
-	if others != nil {
-		title = slices.Concat(title, Line{{"· ", Muted}}, greyIf(r.c.down, p.join(others, " · ")), Line{{" ", Plain}})
-	}
-	top := edge{r.card.X + 1 + title.Width(), r.card.X + r.card.W - 1, r.card.Y}
-	r.add(r.card.X+1, top.y, top.right, title)
-	if counts != nil {
-		line := greyIf(r.c.down, p.join(counts, " · "))
-		r.card.Cut = !r.addRight(&top, slices.Concat(Line{{" ", Plain}}, line, Line{{" ", Plain}})) || r.card.Cut
-	}
+	fit := fitRegions(r.c, append(body, head)...)
+	inHead := fit.lines[len(body)]
+	fit.lines = fit.lines[:len(body)]
+	return inHead, fit
 }
 
 // drawLog writes the log from the row y. Remarks on its entries follow it if there is a free row before
@@ -404,40 +277,34 @@ func (r *rowCard) drawCompactRows(head *edge, body region) {
 	if state != nil {
 		state = append(state, Span{" ", Plain})
 	}
-	pack := func() (p packing, first, second Line) {
-		regions := []region{{room - state.Width(), "  "}}
-		if r.c.log == nil && r.card.H > 1 {
-			regions = append(regions, body)
-		}
-		isBodyFirst := len(regions) > 1 && !r.isClientGroup(r.c.host.group)
-		if isBodyFirst {
-			slices.Reverse(regions)
-		}
-		p = packRows(r.c.rows, regions)
-		if isBodyFirst {
-			slices.Reverse(p.rows)
-		}
-		if len(regions) > 1 {
-			second = p.join(p.rows[1], "  ")
-		}
-		return p, p.join(p.rows[0], "  "), second
-	}
-	p, first, second := pack()
-	if isTight := p.form == bareForm && !r.c.down || state.Width()+first.Width() > room; isTight || p.hidesMain {
-		word, hidden := state, p.hidden
-		state = nil
-		p, first, second = pack()
-		if !isTight && p.hidden == hidden { // nothing is gained
-			state = word
-			p, first, second = pack()
+	fit := r.fitCompact(region{room - state.Width(), "  "}, body)
+	if isTight := fit.form == bareForm && !r.c.down || fit.cut || state.Width() > room; isTight || fit.hidesMain {
+		if alone := r.fitCompact(region{room, "  "}, body); isTight || alone.hidden < fit.hidden {
+			state, fit = nil, alone
 		}
 	}
-	r.card.Hidden = p.hidden
-	r.add(head.left, head.y+1, r.card.X+r.card.W, greyIf(r.c.down, second))
-	line := slices.Concat(state, greyIf(r.c.down, first))
-	if (line.Width() > room || p.form == bareForm) && r.card.Footer.Line != nil {
+	r.card.Hidden = fit.hidden
+	if len(fit.lines) > 1 {
+		r.add(head.left, head.y+1, r.card.X+r.card.W, greyIf(r.c.down, fit.lines[1]))
+	}
+	if fit.form == bareForm && r.card.Footer.Line != nil {
 		return
 	}
+	r.card.Cut = r.card.Cut || fit.cut
+	line := slices.Concat(state, greyIf(r.c.down, fit.lines[0]))
 	r.add(head.left, head.y, head.right, line)
 	head.left += min(line.Width()+1, room)
+}
+
+// fitCompact fits the rows into the lines of a compact card. A server fills its second line first.
+func (r *rowCard) fitCompact(head, body region) fitted {
+	switch {
+	case r.c.log != nil || r.card.H == 1:
+		return fitRegions(r.c, head)
+	case r.isClientGroup(r.c.host.group):
+		return fitRegions(r.c, head, body)
+	}
+	fit := fitRegions(r.c, body, head)
+	slices.Reverse(fit.lines)
+	return fit
 }
