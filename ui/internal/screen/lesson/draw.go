@@ -9,8 +9,8 @@ import (
 	"synod/ui/canvas"
 	"synod/ui/cards"
 	"synod/ui/internal/picture/history"
+	"synod/ui/internal/picture/network/terminal"
 	"synod/ui/internal/solve/problem/picture"
-	"synod/ui/internal/widget"
 	"synod/ui/internal/widget/keymap"
 	"synod/ui/pane"
 	"synod/ui/run"
@@ -94,7 +94,9 @@ func (s *Screen) drawDiagram(c *canvas.Canvas, card run.Card, room int) (height,
 		lines = slices.Delete(lines, 1, 1+extra)
 	}
 	gap := max(0, min(1, room-len(lines)))
-	widget.DrawProblem(c, 2, 1+gap, lines)
+	for y, line := range lines {
+		terminal.DrawLine(c, 2, 1+gap+y, line)
+	}
 	for _, told := range s.reader.Story().Cards {
 		if told.Diagram != "" {
 			reserved = max(reserved, gap+len(picture.OfCard(told.Card).Lines)+1)

@@ -10,12 +10,12 @@ import (
 
 	"synod/engine/script"
 	"synod/ui/canvas"
+	"synod/ui/internal/picture/network/terminal"
 	"synod/ui/internal/screen"
 	"synod/ui/internal/solve/problem/answer"
 	"synod/ui/internal/solve/problem/picture"
 	"synod/ui/internal/solve/problem/practice"
 	"synod/ui/internal/solve/textbook/notation"
-	"synod/ui/internal/widget"
 	"synod/ui/internal/widget/keymap"
 	"synod/ui/internal/widget/layout"
 )
@@ -203,7 +203,9 @@ func (s *Screen) Draw(c *canvas.Canvas) {
 	}
 	s.scroll = max(0, min(s.scroll, hidden))
 	body := c.In(canvas.Rect{X: left, Y: 1, W: width, H: height})
-	widget.DrawProblem(body, 1, 1-s.scroll, drawing.Lines)
+	for y, line := range drawing.Lines {
+		terminal.DrawLine(body, 1, 1-s.scroll+y, line)
+	}
 	for i, r := range rows {
 		target := body
 		if r.option > 0 {

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/ui/internal/picture/network"
 	"synod/ui/run"
 )
 
@@ -28,15 +29,15 @@ func comparisonOf(c run.Card) (g grid, ok bool) {
 			g.columns, counts[row] = append(g.columns, node), append(counts[row], count)
 		}
 	}
-	g.cells = make([][]Span, 2)
+	g.cells = make([]network.Line, 2)
 	var remarks [2][]string
 	for i, node := range g.columns {
 		isMarked := slices.Contains(c.Subject().Nodes, engine.NodeID(c.Point.State().System().ID(node)))
 		for row := range counts {
-			cell := Span{Text: " " + strconv.Itoa(counts[row][i]) + " "}
+			cell := network.Span{Text: " " + strconv.Itoa(counts[row][i]) + " "}
 			if isMarked {
 				order := cmp.Compare(counts[row][i], counts[1-row][i])
-				cell.Hue, g.columns[i] = hueOf(i), "▸"+node
+				cell.Style, g.columns[i] = hueOf(i), "▸"+node
 				remarks[row] = append(remarks[row], [...]string{"behind", "equal", "ahead"}[order+1]+" in "+node)
 			}
 			g.cells[row] = append(g.cells[row], cell)

@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"synod/ui/internal/picture/network"
 	"synod/ui/internal/solve/textbook/clocks"
 	"synod/ui/internal/text/textwidth"
 	"synod/ui/scene/vector"
@@ -78,12 +79,12 @@ func (p *Picture) addDiagram(d *clocks.Stamped, stamps stampLevel, atFault []int
 		p.addLine(dot, xs[i], y(e.Node), xs[i], y(e.Node), 0)
 	}
 	for i, e := range d.Events {
-		p.addLabel(xs[i], y(e.Node), labels[i], hueUnlessAtFault(0, i, atFault))
+		p.addLabel(xs[i], y(e.Node), labels[i], hueUnlessAtFault(network.Plain, i, atFault))
 	}
 }
 
 // addLabel writes a text above or below a point, or as little to the side as no arrow crosses it.
-func (p *Picture) addLabel(x, y int, text string, hue int) {
+func (p *Picture) addLabel(x, y int, text string, hue network.Style) {
 	for _, dx := range []int{0, -8, 8, -14, 14} {
 		for _, dy := range []int{-15, 15} {
 			if !p.hasArrowThrough(x+dx, y+dy, vector.Plain(text)/2+2) {
@@ -170,26 +171,26 @@ func (r *rails) put(p *Picture, stamps stampLevel, atFault []int) {
 	}
 	for row, i := range r.Order {
 		p.Lines = append(p.Lines, r.drawRow(row))
-		hue := hueUnlessAtFault(0, i, atFault)
+		hue := hueUnlessAtFault(network.Plain, i, atFault)
 		p.put(row+1, r.margin+1, r.Events[i].Name, hue)
 		p.put(row+1, actionAt, r.Events[i].Action(), hue)
 		for column, stamp := range stamps.format(r.Stamped, i) {
 			p.put(row+1, lamportAt+column*len("Lamport  "), stamp, hue)
 		}
-		if hue == FaultHue {
+		if hue == faultHue {
 			p.put(row+1, 0, " "+faultMark, hue)
 		}
 	}
 }
 
-func (r *rails) drawRow(row int) []Span {
-	cells := slices.Repeat([]Span{{Text: " "}}, r.margin)
+func (r *rails) drawRow(row int) network.Line {
+	cells := slices.Repeat(network.Line{{Text: " "}}, r.margin)
 	for _, column := range r.lane {
 		cells[column].Text = "│"
 	}
 	for send, e := range r.Events {
 		if r.row[send] < row && row <= r.last[send] {
-			cells[r.column(send)] = Span{"│", hueOf(e.Node)}
+			cells[r.column(send)] = network.Span{Text: "│", Style: hueOf(e.Node)}
 		}
 	}
 	i := r.Order[row]
@@ -197,9 +198,9 @@ func (r *rails) drawRow(row int) []Span {
 	cross := func(send int, corner string) {
 		hue, at := hueOf(r.Events[send].Node), r.column(send)
 		for c := min(lane, at); c < max(lane, at); c++ {
-			cells[c] = Span{"─", hue}
+			cells[c] = network.Span{Text: "─", Style: hue}
 		}
-		cells[at] = Span{corner, hue}
+		cells[at] = network.Span{Text: corner, Style: hue}
 	}
 	switch send := r.Sender[i]; {
 	case r.track[i] > 0:
@@ -211,6 +212,6 @@ func (r *rails) drawRow(row int) []Span {
 		cross(send, map[bool]string{true: "╯", false: "┤"}[row == r.last[send]])
 		cells[lane+1].Text = "◀"
 	}
-	cells[lane] = Span{Text: "●"}
+	cells[lane] = network.Span{Text: "●"}
 	return cells
 }

@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"synod/ui/internal/picture/network"
 	"synod/ui/internal/solve/textbook/acceptors"
 	"synod/ui/internal/solve/textbook/notation"
 	"synod/ui/internal/solve/textbook/quorums"
@@ -20,7 +21,7 @@ type grid struct {
 	corner  string
 	columns []string
 	names   []string
-	cells   [][]Span // by row; an empty text has no box
+	cells   []network.Line // by row; an empty text has no box
 	remarks []string
 	padding int // extra pixels in each box, for long texts in a wide font
 }
@@ -37,9 +38,9 @@ func drawLogs(st raftlog.State) *Picture {
 	slices.Sort(terms)
 	terms = slices.Compact(terms)
 	for _, s := range st {
-		var cells []Span
+		var cells network.Line
 		for _, term := range s.Log {
-			cells = append(cells, Span{strconv.Itoa(term), hueOf(slices.Index(terms, term))})
+			cells = append(cells, network.Span{Text: strconv.Itoa(term), Style: hueOf(slices.Index(terms, term))})
 		}
 		remark := notation.FormatStatus(s)
 		if s.Unknown {
@@ -65,10 +66,10 @@ func drawAcceptors(st acceptors.State) *Picture {
 		}
 	}
 	for i, a := range st.Acceptors {
-		cells := make([]Span, len(g.columns))
+		cells := make(network.Line, len(g.columns))
 		for _, v := range st.Proposals() {
 			if st.Voters(v).Has(i) {
-				cells[slices.Index(g.columns, st.Format(v.Ballot))] = Span{v.Value, hueOf(slices.Index(values, v.Value))}
+				cells[slices.Index(g.columns, st.Format(v.Ballot))] = network.Span{Text: v.Value, Style: hueOf(slices.Index(values, v.Value))}
 			}
 		}
 		g.cells, g.remarks = append(g.cells, cells), append(g.remarks, notation.FormatAcceptor(st.Numbering, a))
@@ -80,9 +81,9 @@ func drawAcceptors(st acceptors.State) *Picture {
 func drawVectors(s vectors.Set) *Picture {
 	g := grid{corner: "version", columns: s.Components, remarks: make([]string, len(s.Versions))}
 	for _, v := range s.Versions {
-		var cells []Span
+		var cells network.Line
 		for i, count := range v.Vector {
-			cells = append(cells, Span{strconv.Itoa(count), hueOf(i)})
+			cells = append(cells, network.Span{Text: strconv.Itoa(count), Style: hueOf(i)})
 			if i == len(g.columns) {
 				g.columns = append(g.columns, strconv.Itoa(i+1))
 			}
@@ -94,11 +95,11 @@ func drawVectors(s vectors.Set) *Picture {
 
 // drawReplicas draws each replica as a box with its votes.
 func drawReplicas(s quorums.Sizes) *Picture {
-	var cells []Span
+	var cells network.Line
 	for _, votes := range s.Weights {
-		cells = append(cells, Span{strconv.Itoa(votes), hueOf(0)})
+		cells = append(cells, network.Span{Text: strconv.Itoa(votes), Style: hueOf(0)})
 	}
-	return grid{corner: "replica", columns: s.Names, names: []string{"votes"}, cells: [][]Span{cells}, remarks: []string{notation.FormatSizes(s)}}.draw()
+	return grid{corner: "replica", columns: s.Names, names: []string{"votes"}, cells: []network.Line{cells}, remarks: []string{notation.FormatSizes(s)}}.draw()
 }
 
 // describe returns a sentence for each row, with the column and the text of each box.
@@ -132,9 +133,9 @@ func (g grid) draw() *Picture {
 				p.put(row, left+i*step+1, centre(column, " ", step-2), 0)
 				p.addText(textSmall, x+dx/2, y, column, 0)
 			} else if cells := g.cells[row-1]; i < len(cells) && cells[i].Text != "" {
-				p.put(row, left+i*step, "["+centre(cells[i].Text, " ", step-2)+"]", cells[i].Hue)
-				p.addLine(box, x+1, y-13, x+dx-1, y+13, cells[i].Hue)
-				p.addText(textMid, x+dx/2, y, cells[i].Text, cells[i].Hue)
+				p.put(row, left+i*step, "["+centre(cells[i].Text, " ", step-2)+"]", cells[i].Style)
+				p.addLine(box, x+1, y-13, x+dx-1, y+13, cells[i].Style)
+				p.addText(textMid, x+dx/2, y, cells[i].Text, cells[i].Style)
 			}
 		}
 		if row > 0 {

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"synod/internal/consistency"
+	"synod/ui/internal/picture/network"
 	"synod/ui/internal/text/textwidth"
 	"synod/ui/scene/vector"
 )
@@ -11,10 +12,10 @@ import (
 // culprits are the parts of a history that have violated an invariant, as indexes.
 type culprits struct{ clients, ops []int }
 
-// hueUnlessAtFault returns FaultHue if index is among those at fault, and else hue.
-func hueUnlessAtFault(hue, index int, atFault []int) int {
+// hueUnlessAtFault returns faultHue if index is among those at fault, and else hue.
+func hueUnlessAtFault(hue network.Style, index int, atFault []int) network.Style {
 	if slices.Contains(atFault, index) {
-		return FaultHue
+		return faultHue
 	}
 	return hue
 }
@@ -28,7 +29,7 @@ func drawHistory(h consistency.History, atFault culprits) *Picture {
 	var values []string
 	for client, name := range h.Clients {
 		y := margin + 24 + client*(rowHeight+8)
-		nameHue := hueUnlessAtFault(0, client, atFault.clients)
+		nameHue := hueUnlessAtFault(network.Plain, client, atFault.clients)
 		p.put(client, 0, name, nameHue)
 		p.addText(textLeft, margin, y-4, name, nameHue)
 		end := -1
@@ -44,7 +45,7 @@ func drawHistory(h consistency.History, atFault culprits) *Picture {
 			p.putBar(client, columns[i], columns[i][0] == end, h.Timed, o, hue)
 			p.addBar(xs[i], y, h.Timed, o, hue)
 			end = columns[i][1]
-			if hue == FaultHue {
+			if hue == faultHue {
 				p.put(client, end+2, faultMark, hue)
 				p.addText(textLeft, xs[i][1]+6, y, faultMark, hue)
 			}
@@ -53,7 +54,7 @@ func drawHistory(h consistency.History, atFault culprits) *Picture {
 	return p
 }
 
-func (p *Picture) putBar(line int, at [2]int, sharesStart, isTimed bool, o consistency.Op, hue int) {
+func (p *Picture) putBar(line int, at [2]int, sharesStart, isTimed bool, o consistency.Op, hue network.Style) {
 	if !isTimed {
 		p.put(line, at[0], o.Format(), hue)
 		return
@@ -68,7 +69,7 @@ func (p *Picture) putBar(line int, at [2]int, sharesStart, isTimed bool, o consi
 	p.put(line, at[0], start+centre(o.Format(), "-", at[1]-at[0]-1)+end, hue)
 }
 
-func (p *Picture) addBar(at [2]int, y int, isTimed bool, o consistency.Op, hue int) {
+func (p *Picture) addBar(at [2]int, y int, isTimed bool, o consistency.Op, hue network.Style) {
 	if !isTimed {
 		p.addText(textLeft, at[0], y-4, o.Format(), hue)
 		return

@@ -6,16 +6,20 @@ import (
 	"math"
 	"strings"
 
+	"synod/ui/internal/picture/network"
 	"synod/ui/scene/vector"
 )
+
+// inkIndex returns the index of the shape's colour in vector.Ink.Hues, where 0 is that of plain text.
+func (s shape) inkIndex() int { return max(0, int(s.hue.Role())-int(network.Hue0)+1) }
 
 // Elements returns the shapes as SVG elements in the colours of a palette.
 func (p *Picture) Elements(ink *vector.Ink) (elements []string) {
 	add := func(format string, args ...any) { elements = append(elements, fmt.Sprintf(format, args...)) }
 	for _, s := range p.shapes {
 		colour := ink.Bad
-		if s.hue != FaultHue {
-			colour = ink.Hues[s.hue]
+		if s.hue != faultHue {
+			colour = ink.Hues[s.inkIndex()]
 		}
 		switch s.kind {
 		case box:
@@ -62,15 +66,15 @@ func (p *Picture) TikZ(escape func(string) string) string {
 	for _, s := range p.shapes {
 		switch s.kind {
 		case box:
-			fmt.Fprintf(&b, "\\draw[hue%d, fill=hue%[1]d!14] (%d,%d) rectangle (%d,%d);\n", s.hue, s.x, s.y, s.x2, s.y2)
+			fmt.Fprintf(&b, "\\draw[hue%d, fill=hue%[1]d!14] (%d,%d) rectangle (%d,%d);\n", s.inkIndex(), s.x, s.y, s.x2, s.y2)
 		case guide, stroke, arrow:
 			look := map[shapeKind]string{guide: "opacity=0.4", stroke: "thick", arrow: "thick, -latex, shorten >=3pt"}[s.kind]
-			fmt.Fprintf(&b, "\\draw[hue%d, %s] (%d,%d) -- (%d,%d);\n", s.hue, look, s.x, s.y, s.x2, s.y2)
+			fmt.Fprintf(&b, "\\draw[hue%d, %s] (%d,%d) -- (%d,%d);\n", s.inkIndex(), look, s.x, s.y, s.x2, s.y2)
 		case dot:
-			fmt.Fprintf(&b, "\\fill[hue%d] (%d,%d) circle[radius=2.5pt];\n", s.hue, s.x, s.y)
+			fmt.Fprintf(&b, "\\fill[hue%d] (%d,%d) circle[radius=2.5pt];\n", s.inkIndex(), s.x, s.y)
 		default:
 			look := map[shapeKind]string{textLeft: ", anchor=west", textSmall: `, font=\sffamily\footnotesize`}[s.kind]
-			fmt.Fprintf(&b, "\\node[hue%d%s] at (%d,%d) {%s};\n", s.hue, look, s.x, s.y, escape(s.text))
+			fmt.Fprintf(&b, "\\node[hue%d%s] at (%d,%d) {%s};\n", s.inkIndex(), look, s.x, s.y, escape(s.text))
 		}
 	}
 	return b.String() + "\\end{tikzpicture}\n"

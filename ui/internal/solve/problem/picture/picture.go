@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"synod/ui/internal/picture/network"
 	"synod/ui/internal/solve/textbook/notation"
 	"synod/ui/internal/text/textwidth"
 	"synod/ui/scene/vector"
@@ -13,28 +14,19 @@ import (
 
 // Picture is the drawing of a problem.
 type Picture struct {
-	Lines         [][]Span
+	Lines         []network.Line
 	Width, Height int // of the shapes, in pixels
 	shapes        []shape
 }
 
-// Span is text in one colour. Hue 0 is the colour of plain text.
-type Span struct {
-	Text string
-	Hue  int
-}
-
-// hues is the number of colours besides the plain one.
-const hues = len(vector.Ink{}.Hues) - 1
-
-// FaultHue is the colour of what has violated an invariant.
-const FaultHue = -1
+// faultHue is the colour of what has violated an invariant.
+const faultHue = network.Danger | network.Bold
 
 // faultMark follows the label of what has violated an invariant, for screens without colour.
 const faultMark = "✗"
 
 // hueOf returns the colour of the i-th of several things.
-func hueOf(i int) int { return i%hues + 1 }
+func hueOf(i int) network.Style { return network.Hue0 + network.Style(i%network.Hues) }
 
 // Of draws a problem without anything that answers it.
 func Of(p *notation.Problem) *Picture {
@@ -64,24 +56,19 @@ func Solved(p *notation.Problem) *Picture {
 // Text returns the lines without colours.
 func (p *Picture) Text() []string {
 	lines := make([]string, len(p.Lines))
-	for i, spans := range p.Lines {
-		for _, s := range spans {
-			lines[i] += s.Text
-		}
-		lines[i] = strings.TrimRight(lines[i], " ")
+	for i, line := range p.Lines {
+		lines[i] = strings.TrimRight(line.String(), " ")
 	}
 	return lines
 }
 
 // put writes text at a column of a line. Columns must not decrease within a line.
-func (p *Picture) put(line, column int, text string, hue int) {
+func (p *Picture) put(line, column int, text string, hue network.Style) {
 	for len(p.Lines) <= line {
 		p.Lines = append(p.Lines, nil)
 	}
-	for _, s := range p.Lines[line] {
-		column -= textwidth.Cells(s.Text)
-	}
-	p.Lines[line] = append(p.Lines[line], Span{strings.Repeat(" ", max(column, 0)), 0}, Span{text, hue})
+	gap := strings.Repeat(" ", max(column-p.Lines[line].Width(), 0))
+	p.Lines[line] = append(p.Lines[line], network.Span{Text: gap}, network.Span{Text: text, Style: hue})
 }
 
 // addBelow adds another picture below p, after an empty line.
@@ -124,7 +111,7 @@ const (
 type shape struct {
 	kind         shapeKind
 	x, y, x2, y2 int
-	hue          int
+	hue          network.Style
 	text         string
 }
 
@@ -134,12 +121,12 @@ const (
 	rowHeight = 34
 )
 
-func (p *Picture) addLine(kind shapeKind, x, y, x2, y2, hue int) {
+func (p *Picture) addLine(kind shapeKind, x, y, x2, y2 int, hue network.Style) {
 	p.shapes = append(p.shapes, shape{kind, x, y, x2, y2, hue, ""})
 	p.Width, p.Height = max(p.Width, x+margin, x2+margin), max(p.Height, y+margin, y2+margin)
 }
 
-func (p *Picture) addText(kind shapeKind, x, y int, text string, hue int) {
+func (p *Picture) addText(kind shapeKind, x, y int, text string, hue network.Style) {
 	if text == "" {
 		return
 	}

@@ -9,6 +9,7 @@ import (
 	"synod/engine"
 	"synod/engine/timeline"
 	"synod/internal/consistency"
+	"synod/ui/internal/picture/network"
 	"synod/ui/internal/solve/textbook/clocks"
 	"synod/ui/run"
 )
@@ -84,7 +85,7 @@ func copiesOf(c run.Card) grid {
 			}
 			if !slices.Contains(g.names, row.Label) {
 				g.names = append(g.names, row.Label)
-				g.cells = append(g.cells, make([]Span, len(nodes)))
+				g.cells = append(g.cells, make(network.Line, len(nodes)))
 			}
 			g.cells[slices.Index(g.names, row.Label)][len(g.columns)].Text = row.Text
 		}
