@@ -25,7 +25,7 @@ var (
 // Progress implements [progress.Source].
 func (a acceptor) Progress(w *engine.World) progress.Report {
 	c := a.c
-	r := progress.Report{Capacity: c.describeCapacity(w), IsBlocked: c.isBlocked(w)}
+	r := progress.Report{Subject: "quorum", Capacity: c.describeCapacity(w), IsBlocked: c.isBlocked(w)}
 	for _, id := range c.activeProposers(w) {
 		r.Waits = append(r.Waits, c.proposerWait(w, id))
 	}
@@ -36,6 +36,9 @@ func (a acceptor) Progress(w *engine.World) progress.Report {
 		if len(c.missingGuarantees()) > 0 || slices.ContainsFunc(w.System().Hosts(), hasLostDisk) {
 			r.Decided = card.LatestChosen(w, "").Value + " has been chosen."
 		}
+	}
+	if end, _ := drainVotes(w); end.Facts().Count(votes.Chosen) > 0 && w.Facts().Count(votes.Chosen) == 0 {
+		r.Decidable = card.LatestChosen(end, "").Value + " can still be chosen, by the Accepts in flight."
 	}
 	return r
 }
@@ -263,7 +266,7 @@ func (c *cluster) describeCapacity(w *engine.World) string {
 func (p proposer) DescribeLoss(m *engine.Message) string {
 	switch {
 	case m.Kind == kindNack:
-		return fmt.Sprintf("A Nack only helps %s to pick its next ballot, so no quorum depends on it.", m.To)
+		return fmt.Sprintf("A Nack only helps %s to pick its next ballot.", m.To)
 	case m.Key != p.tried.String() || p.phase == idle:
 		return fmt.Sprintf("%s is not running ballot %s, so it does not need this reply.", m.To, m.Key)
 	case p.phase == done, p.phase == accepting && m.Kind == kindPromise:

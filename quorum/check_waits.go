@@ -16,7 +16,7 @@ import (
 func (r replica) Progress(w *engine.World) progress.Report {
 	view := r.latestView(w)
 	write, read := r.typicalOperations(w)
-	report := progress.Report{Capacity: r.describeCapacity(w, view, write, read), IsBlocked: r.isBlocked(w, view, write, read)}
+	report := progress.Report{Subject: "quorum", Capacity: r.describeCapacity(w, view, write, read), IsBlocked: r.isBlocked(w, view, write, read)}
 	for _, id := range r.shape.Nodes {
 		coordinator := w.Node(id).(replica)
 		for _, op := range coordinator.ops {

@@ -85,7 +85,7 @@ func TestLostMessageIsAnimated(t *testing.T) {
 	withAnimatedGrid(t, 120, 40, func(p *terminalProgram) {
 		p.sendBytes("l")
 		p.advanceClock(time.Second)
-		p.sendBytes("d")
+		p.sendBytes("dd")
 		p.expect("✗ S1 prepare").expectNot("step 2 of")
 		p.advanceClock(time.Second)
 		p.expectNot("✗ S1 prepare")

@@ -61,7 +61,7 @@ func TestEveryViewIsReachableFromTheNetwork(t *testing.T) {
 func TestCrashNeverHitsAnUnnamedNode(t *testing.T) {
 	for _, layout := range Layouts {
 		p := openPresetWith(t, 120, 40, "basic-paxos", Options{Layout: layout}).press("right", "down", "x")
-		p.expect("crash or restart:", "enter crash A1")
+		p.expect("Crash or restart which node?", "enter crash A1")
 		if p.step() != 1 {
 			t.Errorf("%s: x took a step before a node was chosen", layout)
 		}

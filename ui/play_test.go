@@ -108,17 +108,17 @@ func TestClusterTicksOnlyWhileSomethingMoves(t *testing.T) {
 func TestDropPickerHoldsTheMessagesStill(t *testing.T) {
 	withCluster(t, "paxos", manualClients(), func(p *program) {
 		p.press("d").expect("No message is in flight.")
-		p.press("n", "1", "enter", "d").wait(time.Minute).expect("drop:  1 P1▸A1 Prepare   2 P1▸A2 Prepare   3 P1▸A3 Prepare")
-		p.press("right").expect("enter drop P1▸A2 Prepare 1.P1").press("3").expect("▶ running").expectTaken("drop P1>A3 prepare")
+		p.press("n", "1", "enter", "d").wait(time.Minute).expect("Drop which message?", "1 P1▸A1 Prepare")
+		p.press("right").expect("2 P1▸A2 Prepare 1.P1").press("3").expect("▶ running").expectTaken("drop P1>A3 prepare")
 		p.press("space").expect("The network loses Prepare 1.P1")
 		selected := p.m.app.CurrentRun().SelectedChoice()
-		p.press("d").expect("‖ paused").expectTaken("drop P1>" + string(selected.To))
+		p.press("d", "d").expect("‖ paused").expectTaken("drop P1>" + string(selected.To))
 	})
 }
 
 func TestDropOnFIFOLinkOffersToCutIt(t *testing.T) {
 	withCluster(t, "paxos network=fifo", manualClients(), func(p *program) {
-		p.expectNot("% loss").press("n", "1", "enter", "d", "2").expect("A FIFO link cannot lose just one message", "cut link P1–A2")
+		p.expectNot("% loss").press("n", "1", "enter", "d", "down").expect("A FIFO link cannot lose just one message", "cut link P1–A2")
 		p.press("enter").expectTaken("cut P1 A2").expect("▶ running")
 	})
 }

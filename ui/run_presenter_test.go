@@ -178,7 +178,7 @@ func TestRestartClearsAnswersAndReveals(t *testing.T) {
 
 func TestPresenterCrashAsksForNode(t *testing.T) {
 	p := openPresetWith(t, 120, 40, "chosen-but-unknown", Options{Layout: "presenter"}).press("right", "right", "x")
-	p.expect("crash or restart:  1 A1   2 A2   3 A3   4 P1").press("2").expect("A2 crashes")
+	p.expect("1 A1   2 A2   3 A3   4 P1").press("2").expect("A2 crashes")
 	p.press("right", "left").click("A3").press("x").expect("A3 crashes")
 }
 

@@ -51,7 +51,7 @@ func TestOtherChoiceAfterGoingBackBranches(t *testing.T) {
 
 func TestFaultKeysActOnSelection(t *testing.T) {
 	p := openSample(t, 120, 40).press("right")
-	p.press("d").expect("The network loses Prepare 1.P1", "off the script")
+	p.press("d", "d").expect("The network loses Prepare 1.P1", "off the script")
 	p.press("left", "x", "1").expect("✗ down").press("x", "1").expectNot("✗ down")
 	p.press("left").press("up", "up", "up", "up", "up", "up", "c").expect("c cut link P1–")
 	p.press("c").expect("is cut", "so this is free play now").press("s").expect("Back at the script")
@@ -88,7 +88,7 @@ func TestGuidedScriptOffersOneChoice(t *testing.T) {
 	p := openFile(t, 150, 44, "testdata/guided.synod", Options{})
 	p.expect("next: P1 calls propose(pear)").expectNot("P2 calls")
 	p.press("x", "1").expect("A1 crashes", "The scenario does not include this fault").press("home")
-	p.press("enter").expect("Now you can lose a message").expectNot("P2 calls").press("d")
+	p.press("enter").expect("Now you can lose a message").expectNot("P2 calls").press("d", "d")
 	p.expect("The network loses Prepare 1.P1", "off the script").press("home").expectNot("P2 calls")
 	p.press("s").expect("Free play", "P2 calls propose(apple)").press("s").expectNot("P2 calls")
 	p.press("enter").expect("step 2", "The script goes back here").press("enter").expect("And again.", "step 1").expectNot("Now you can lose")

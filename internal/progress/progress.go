@@ -25,6 +25,8 @@ type LossSource[Message any] interface {
 // Report is what can still happen in one state.
 type Report struct {
 	Waits []Wait // the most important first
+	// Subject is what the waits cover, such as "election or commit".
+	Subject string
 	// Capacity says in sentences whether a new request can get a quorum. If it is empty, the protocol's
 	// needs say what blocks it; see engine.Need.
 	Capacity string
@@ -32,6 +34,8 @@ type Report struct {
 	IsBlocked bool
 	// Decided is a sentence about what no fault can take back, such as a chosen value. It may be empty.
 	Decided string
+	// Decidable is a sentence about what the messages in flight can decide even if no node waits for it.
+	Decidable string
 }
 
 // Wait is one attempt of a node to collect replies.

@@ -11,7 +11,8 @@ import (
 
 // Progress implements [progress.Source]: candidates wait for promises, and leaders for the votes in each
 // open slot.
-func (s server) Progress(w *engine.World) (r progress.Report) {
+func (s server) Progress(w *engine.World) progress.Report {
+	r := progress.Report{Subject: "election or commit"}
 	for _, node := range s.c.activeLeaders(w) {
 		promised, voted := node.projectReplies(w)
 		voters := node.votersFor(node.firstUnknown())

@@ -11,7 +11,8 @@ import (
 
 // Progress implements [progress.Source]: candidates wait for votes, and leaders for their last entry to
 // reach a majority.
-func (s server) Progress(w *engine.World) (r progress.Report) {
+func (s server) Progress(w *engine.World) progress.Report {
+	r := progress.Report{Subject: "election or commit"}
 	for _, id := range s.servers {
 		node := w.Node(id).(server)
 		switch {

@@ -229,5 +229,5 @@ func describeOutcomes(at *timeline.Point) (outcomes []Remark, why string) {
 		}
 		outcomes = append(outcomes, Remark{show.Clean(e.String()), tone})
 	}
-	return outcomes, show.Clean(strings.TrimSpace(account.Consequence + " " + account.Why))
+	return outcomes, show.Clean(strings.TrimSpace(account.Why + " " + account.Consequence))
 }

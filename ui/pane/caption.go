@@ -53,8 +53,12 @@ func (v *View) captionText(allActions bool) caption {
 			t.Did, t.Why = first+".", strings.TrimSpace(rest+" "+t.Rest)
 		}
 	}
-	if !v.isCovered(CoverObserver) && !v.awaitsAnswer() {
-		t.Why = strings.TrimSpace(t.consequence + " " + t.Why)
+	switch {
+	case t.consequence+t.blocked == "" || v.isCovered(CoverObserver) || v.awaitsAnswer():
+	case v.Terse:
+		t.Did, t.Why = explain.FaultHeadline(t.Sentence), t.consequence
+	default:
+		t.Why = strings.TrimSpace(t.Why + " " + t.consequence)
 	}
 	return caption{stepText: t}
 }

@@ -177,5 +177,8 @@ func Consequence(before, after *engine.World, c engine.Choice) (text string, blo
 	if found.Text == "" {
 		return "", false
 	}
+	if sys := after.System(); !found.Blocks { // the needs have the words of the label set already
+		found.Text = engine.Reword(found.Text, sys.Protocol().LabelSet(sys.Labels()).Words)
+	}
 	return Clean(OnScreenIn(after, found.Text)), found.Blocks
 }

@@ -137,3 +137,10 @@ func (n *Network) sidesOfChoice(c engine.Choice) []byte {
 	}
 	return sides
 }
+
+// addTally adds the count of replies outside the cards, since no node knows it.
+func (f *frame) addTally() {
+	if f.Tally != "" && f.Eyes == nil && !f.hidesOutcome() {
+		f.addFootnote(Line{{" " + f.displayText(f.Tally) + " ", Plain}})
+	}
+}

@@ -164,6 +164,9 @@ func checkPaxosFault(f *frame) {
 		chosen := slices.Collect(f.world.Facts().Of("chosen"))
 		f.check("chosen", len(chosen) > 0 && chosen[0].Value == m[1], "chosen: %v", chosen)
 	}
+	if strings.Contains(c.Text, "can still be chosen") {
+		futures{allows: isDelivery, isGoal: recordsFact("", "chosen")}.checkPossible(f, "can be chosen", f.world, true)
+	}
 	if claimsBlocked(f, c) {
 		chooses := func(s *engine.Step) bool { return succeeds("")(s) || recordsFact("", "chosen")(s) }
 		futures{allows: isDelivery, isGoal: chooses}.checkPossible(f, "blocked", f.world, false)
@@ -230,4 +233,49 @@ func TestStoreFaultCaptionsAreTrue(t *testing.T) {
 		newChecker: func(*engine.World) func(*frame) { return checkStoreFault },
 		claims:     []string{"can get its quorum", "can finish", "count", "blocked", "not needed"},
 	}.run(t)
+}
+
+// checkLogFault checks the claims about elections and commits.
+func checkLogFault(f *frame) {
+	m := faultCanClaim.FindStringSubmatch(faultCaption(f).Text)
+	if m == nil {
+		return
+	}
+	node := engine.NodeID(m[1])
+	kind, goal := "can lead", func(s *engine.Step) bool { return f.world.System().Role(node).Leads(s.After(node)) }
+	switch words := strings.Fields(m[3]); words[0] {
+	case "commit":
+		index, _ := strconv.Atoi(words[2])
+		kind, goal = "can commit", func(s *engine.Step) bool {
+			return slices.ContainsFunc(s.After(node).Fields(), func(field engine.Field) bool {
+				committed, _, _ := strings.Cut(field.Text, " ")
+				n, _ := strconv.Atoi(committed)
+				return field.ID == "committed" && n >= index && f.world.System().Role(node).Leads(s.From.Node(node))
+			})
+		}
+	case "decide":
+		kind, goal = "can commit", func(s *engine.Step) bool {
+			return formsQuorum(m[1])(s) && strings.HasSuffix(s.Choice.Key, "/"+words[2])
+		}
+	}
+	// A client's request would start another round.
+	inRound := func(c engine.Choice) bool {
+		return isDelivery(c) && (c.From == node || c.To == node) && !f.world.System().Role(c.From).Client
+	}
+	futures{allows: inRound, isGoal: goal}.checkPossible(f, kind, f.world, claimsPossible(m[2]))
+}
+
+func TestLogFaultCaptionsAreTrue(t *testing.T) {
+	for _, protocol := range []string{"raft", "multi-paxos"} {
+		t.Run(protocol, func(t *testing.T) {
+			sweep{
+				protocol: protocol, steps: 40,
+				request: func(_ *timeline.Point, rng *rand.Rand) string {
+					return "call c1 put x a via " + pick(rng, "S1", "S2", "S3")
+				},
+				newChecker: func(*engine.World) func(*frame) { return checkLogFault },
+				claims:     []string{"can lead", "count"},
+			}.run(t)
+		})
+	}
 }

@@ -174,16 +174,39 @@ func (f momentFinder) findFault() (Moment, bool) {
 	m.Kind, m.ID = kind, c.Verb.String()
 	m.Mark, m.plural = mark, nil
 	m.Blocked, _ = show.Consequence(f.step.From, f.at.State(), c)
-	m.Reason = strings.TrimSpace(m.Blocked + " " + m.Reason)
+	switch {
+	case declared:
+		m.Reason = strings.TrimSpace(m.Blocked + " " + m.Reason)
+	case m.Blocked != "":
+		m.Headline, m.Reason = FaultHeadline(show.Step(f.step)), m.Blocked
+	}
 	return m, true
 }
 
+// maxHeadline is the length of a headline that fits on one line of the smallest window.
+const maxHeadline = 78
+
+// FaultHeadline returns the headline of a fault whose consequence takes the place of its general reason: the
+// whole action if that fits on a line, and else its first sentence.
+func FaultHeadline(s show.Sentence) string {
+	headline := s.Lead
+	if len(headline) > maxHeadline {
+		headline, _ = cutSentence(headline)
+	}
+	return show.Clean(headline)
+}
+
 // nameMessage returns the kind of the step's message, such as "Promise".
-func (f momentFinder) nameMessage() string {
+func (f momentFinder) nameMessage() (name string) {
+	name = show.Clean(f.step.Taken.Kind)
+	defer func() { _ = recover() }() // a Chip that panics leaves that name
+	if body, ok := f.step.Taken.Body.(engine.ChipBody); ok && body.Chip().Name != "" {
+		return show.Clean(body.Chip().Name)
+	}
 	kind := f.sys.Protocol().Kind(f.step.Taken.Kind)
 	switch {
 	case kind == nil:
-		return show.Clean(f.step.Taken.Kind)
+		return name
 	case kind.Name == "" || strings.Contains(kind.Name, " "): // a description, not a name
 		return cmp.Or(kind.Short, kind.ID)
 	}

@@ -34,13 +34,13 @@ const (
 
 func TestCaptionsLookAtTheState(t *testing.T) {
 	for _, row := range []struct{ protocol, choices, want string }{
-		{"paxos", "crash A1", "which is a quorum. Its disk holds neither"},
-		{"paxos", "crash A1; crash A2", "A2 crashes. The cluster is blocked. Only A3 is up, and a quorum is 2. Restart A1 or A2."},
-		{"paxos", "call P1 propose pear; crash A1; crash A2", "A2 crashes. The cluster is blocked. Only A3 is up"},
+		{"paxos", "crash A1", "A1 crashes. Its disk holds neither"},
+		{"paxos", "crash A1; crash A2", "The cluster is blocked. Only A3 is up, and a quorum is 2. Restart A1 or A2."},
+		{"paxos", "call P1 propose pear; crash A1; crash A2", "The cluster is blocked. Only A3 is up"},
 		{"raft", "crash S1", "S1 crashes. Its term"}, // there was no leader before either
-		{"raft", raftLeader + "; crash S1", "S1 crashes. Blocked now: there is no leader"},
+		{"raft", raftLeader + "; crash S1", "Blocked now: there is no leader"},
 		{"raft", raftLeader + "; partition S1", "Blocked now: the leader of term 1, S1, is in a minority"},
-		{"raft", raftLeader + "; crash S2; crash S3", "S3 crashes. Blocked now: no majority is up"},
+		{"raft", raftLeader + "; crash S2; crash S3", "Blocked now: no majority is up"},
 		{
 			"raft", raftLeader + `; fire S2 election; deliver S2>S3 vote; deliver S3>S2 voted; deliver S2>S1 append`,
 			"S1 overwrites no-op (term 1) at index 1.",

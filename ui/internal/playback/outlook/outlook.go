@@ -121,7 +121,10 @@ func (ch *change) describeDrop() Consequence {
 	if _, step, err := ch.before.Take(m.Choice(engine.DeliverMsg)); err == nil && step.Idle() {
 		remark = cmp.Or(remark, string(m.To)+" would have ignored it.")
 	}
-	return Consequence{Text: join(cmp.Or(remark, "No quorum is waiting for it."), ch.now.Decided)}
+	if sys := ch.after.System(); sys.Role(m.From).Client || sys.Role(m.To).Client {
+		return Consequence{Text: remark}
+	}
+	return Consequence{Text: join("No "+ch.now.Subject+" depends on it.", remark, ch.now.Decided)}
 }
 
 // describeDuplicate delivers both copies, to see what the second does.
@@ -162,10 +165,18 @@ func (ch *change) describeConnectivity() Consequence {
 	}
 	for _, wait := range ch.was.Waits {
 		if !ch.after.Up(engine.NodeID(wait.Node)) {
-			return Consequence{Text: join(ch.now.Decided, wait.Node+"'s attempt to "+wait.Goal+" ends here.", ch.now.Capacity)}
+			return Consequence{Text: join(wait.Node+" was waiting to "+wait.Goal+", and that attempt is over.", cmp.Or(ch.now.Decided, ch.now.Decidable), ch.now.Capacity)}
 		}
 	}
-	return Consequence{Text: join(cmp.Or(ch.now.Decided, "No request in progress is affected."), ch.now.Capacity)}
+	if !ch.isOutage || ch.now.Decided != "" {
+		return Consequence{Text: join(ch.now.Decided, ch.now.Capacity)}
+	}
+	i := slices.IndexFunc(ch.now.Waits, func(wait progress.Wait) bool { return wait.CanFinish && wait.Obstacle == "" })
+	if i < 0 {
+		return Consequence{Text: join("No "+ch.now.Subject+" in progress loses a reply.", ch.now.Capacity)}
+	}
+	wait := &ch.now.Waits[i]
+	return Consequence{Text: join(describeWait(wait, wait), ch.now.Capacity), Wait: wait}
 }
 
 // findMostAffected returns a wait before and after the change, or nils if none has changed. One whose

@@ -90,6 +90,9 @@ func (f *frame) drawPicture(c *canvas.Canvas, v *pane.View) {
 	if f.plan.nodeCursor {
 		view.Highlight = []engine.NodeID{v.Node}
 	}
+	if v.Point == f.run.View.Point {
+		view.Tally = f.replyTally()
+	}
 	if f.isPicking() {
 		f.picker.mark(view)
 	}

@@ -1,254 +1,156 @@
 package runscreen
 
 import (
-	"fmt"
+	"cmp"
 	"slices"
-	"strings"
 
 	tea "charm.land/bubbletea/v2"
 
 	"synod/engine"
 	"synod/internal/prose"
-	"synod/ui/internal/picture/network"
+	"synod/ui/internal/playback/outlook"
 	"synod/ui/internal/widget/keymap"
 	"synod/ui/internal/widget/overlay"
 	"synod/ui/run"
 	"synod/ui/show"
 )
 
-// faults has the keys that inject faults. One acts at once only if the key bar names its target.
-// Otherwise it opens a picker. No fault pauses the run.
+// faults has the keys that inject faults. One acts at once only on a node or a link that the user has
+// selected. Otherwise it opens a picker, and a running cluster waits until that closes.
 type faults struct{ *shared }
 
-// crashOrRestart crashes or restarts the node that the user has selected, or asks for one.
-func (f *faults) crashOrRestart() tea.Cmd {
-	sys := f.run.View.World.System()
-	if f.plan.nodeCursor {
-		return f.toggleHost(sys.HostOf(f.run.View.Node))
+// ask opens the picker of an action. The action's own key confirms, unless an offer has that key.
+func (f *faults) ask(action string, p faultPicker) tea.Cmd {
+	w, ownKey := f.run.View.World, f.firstKey(action)
+	p.Actions = func() (actions []overlay.Action) {
+		for _, o := range p.offers() {
+			actions = append(actions, overlay.Action{Key: cmp.Or(o.key, "enter"), Text: o.text, Run: keymap.With(f.inject, o)})
+		}
+		return append(actions, overlay.Action{Key: ownKey, Run: actions[0].Run})
 	}
-	hosts := pickableHosts(sys, false)
-	if len(hosts) == 0 {
-		return f.keepPlaying(msgOnlyClients)
+	if !f.plan.inFog && !f.run.IsCovered() {
+		p.preview = func() (text, tally string) { return previewOffer(w, p.offers()[0]) }
+		p.Preview = func() string {
+			text, _ := p.preview()
+			return text
+		}
 	}
-	p := f.newHostPicker("crash or restart:", hosts)
-	p.Actions = func() []overlay.Action {
-		h := hosts[p.Cursor]
-		toggle := keymap.With(f.toggleHost, h)
-		return []overlay.Action{{Key: "enter", Text: f.describeToggle(h), Run: toggle}, {Key: f.firstKey("crash/restart"), Run: toggle}}
+	return f.openPicker(p.picker)
+}
+
+// inject takes an offer.
+func (f *faults) inject(o offer) tea.Cmd {
+	c := o.choice
+	nodeOn := func(host engine.NodeID) engine.NodeID {
+		return f.run.View.World.System().NodesOn(engine.HostID(host))[0]
 	}
-	return f.openPicker(p)
+	switch {
+	case o.refusal != "":
+		return f.keepPlaying(o.refusal)
+	case c.Verb == engine.CrashHost, c.Verb == engine.RestartHost:
+		return f.keepPlaying(f.run.Crash(nodeOn(c.From)))
+	case c.Verb == engine.HealLink && c.From == "":
+		return f.heal()
+	case c.Verb == engine.CutLink, c.Verb == engine.HealLink:
+		return f.keepPlaying(f.run.Cut(engine.Choice{Verb: engine.DeliverMsg, From: nodeOn(c.From), To: nodeOn(c.To)}))
+	}
+	return f.keepPlaying(f.run.Inject(c))
+}
+
+// menuItem returns the item of a context menu that takes an offer, and shows the key of an action.
+func (f *faults) menuItem(action string, o offer) keymap.Command {
+	return keymap.Command{Name: o.text, Key: f.firstKey(action), Run: keymap.With(f.inject, o)}
 }
 
 func (s *shared) firstKey(action string) string { return s.baseKeys.Find(action).FirstKey() }
 
-func (f *faults) toggleHost(h engine.HostID) tea.Cmd {
-	return f.keepPlaying(f.run.Crash(f.run.View.World.System().NodesOn(h)[0]))
-}
-
-// describeToggle returns "crash A1" or "restart A1".
-func (f *faults) describeToggle(h engine.HostID) string {
-	if f.run.View.World.HostUp(h) {
-		return "crash " + f.hostName(h)
-	}
-	return "restart " + f.hostName(h)
-}
-
-func (f *faults) crashFooterText() string {
+// crashOrRestart crashes or restarts the node that the user has selected, or asks for one.
+func (f *faults) crashOrRestart() tea.Cmd {
 	w := f.run.View.World
-	switch {
-	case f.plan.nodeCursor:
-		return f.describeToggle(w.System().HostOf(f.run.View.Node))
-	case f.isKeyBarNarrow(), !slices.ContainsFunc(w.System().Hosts(), func(h engine.HostID) bool { return !w.HostUp(h) }):
-		return "crash"
+	if f.plan.nodeCursor {
+		return f.inject(offerToggle(w, w.System().HostOf(f.run.View.Node)))
 	}
-	return "crash/restart"
+	hosts := pickableHosts(w.System(), false)
+	if len(hosts) == 0 {
+		return f.keepPlaying(msgOnlyClients)
+	}
+	return f.ask("crash/restart", pickHost(w, "Crash or restart which node?", hosts, offerToggle))
 }
 
-// wideKeyBar is the window width from which the key bar has room for longer words.
-const wideKeyBar = 100
-
-// selectedMessage returns the delivery of the selected message, or false if no message is selected.
-func (f *faults) selectedMessage() (engine.Choice, bool) {
+// selectedMessage returns the delivery of the selected message, or the zero choice if there is none.
+func (f *faults) selectedMessage() engine.Choice {
 	c := f.run.SelectedChoice()
-	if c.Verb == engine.DropMsg {
-		c.Verb = engine.DeliverMsg
+	if !c.Verb.OfMessage() || f.playing {
+		return engine.Choice{}
 	}
-	return c, c.Verb == engine.DeliverMsg && !f.playing && !f.plan.inFog
+	c.Verb = engine.DeliverMsg
+	return c
 }
 
-// faultMessage drops or duplicates the selected message, or asks for one.
+// faultMessage asks for a message to drop or duplicate.
 func (f *faults) faultMessage(fault engine.Verb) tea.Cmd {
-	if c, ok := f.selectedMessage(); ok {
-		return f.injectMessageFault(c, fault)
+	w, question := f.run.View.World, "Drop which message?"
+	if fault == engine.DupMsg {
+		question = "Duplicate which message?"
+	} else if f.hasFIFOLinks() {
+		question = questionFIFO
 	}
+	return f.askForMessage(fault.String(), question, func(c engine.Choice) offer { return offerMessageFault(w, c, fault) })
+}
+
+// askForMessage opens a picker of the messages in flight, with its cursor on the selected one.
+func (f *faults) askForMessage(action, question string, offerFor func(engine.Choice) offer) tea.Cmd {
 	if f.plan.inFog {
 		return f.Notify(msgFogHidesChoices)
 	}
-	var messages []engine.Choice
-	for _, e := range f.run.View.World.Flight() {
-		if c := e.Choice(engine.DeliverMsg); !slices.Contains(messages, c) {
-			messages = append(messages, c)
-		}
-	}
+	messages := listMessages(f.run.View.World)
 	if len(messages) == 0 {
 		return f.keepPlaying(msgNothingInFlight)
 	}
-	p := newChoicePicker(fault.String()+":", messages)
-	for _, c := range messages {
-		p.Options = append(p.Options, overlay.Option{Label: strings.Join(strings.Fields(f.describeMessage(c))[:2], " ")})
-	}
-	p.Actions = func() []overlay.Action {
-		c := messages[p.Cursor]
-		return []overlay.Action{{Key: "enter", Text: fault.String() + " " + f.describeMessage(c), Run: func() tea.Cmd { return f.injectMessageFault(c, fault) }}}
-	}
-	return f.openPicker(p)
+	p := pickMessage(question, messages, prose.FormatEach(messages, f.describeMessage), offerFor)
+	p.Cursor = max(0, slices.Index(messages, f.selectedMessage()))
+	return f.ask(action, p)
 }
 
-// describeMessage returns the ends and the label of a message: "P1▸A2 Prepare 1.P1".
+// describeMessage returns the ends of a message, and the label that it has in the picture: "P1▸A2 Prepare 1.P1".
 func (f *faults) describeMessage(c engine.Choice) string {
-	_, text, _ := strings.Cut(f.run.View.ChoiceText(c), " ")
-	return text
-}
-
-func (f *faults) dropFooterText() string {
-	if c, ok := f.selectedMessage(); ok && !f.isKeyBarNarrow() {
-		return "drop " + show.OnScreen(f.run.View.World.System(), string(c.From)+"▸"+string(c.To))
+	w := f.run.View.World
+	ends := show.OnScreen(w.System(), string(c.From)+"▸"+string(c.To))
+	for _, e := range w.Flight() {
+		if e.Choice(engine.DeliverMsg) == c {
+			label, _ := f.run.Network().Label(w, e.Message)
+			return ends + " " + label
+		}
 	}
-	return "drop"
-}
-
-func (s *shared) isKeyBarNarrow() bool {
-	w, _ := s.host.Size()
-	return w < wideKeyBar
+	return ends
 }
 
 func (s *shared) hasFIFOLinks() bool {
 	return s.run.View.World.System().Config().Network == engine.Fifo
 }
 
-// injectMessageFault drops or duplicates a message. A FIFO link loses messages only by breaking, so
-// there it offers to cut the link.
-func (f *faults) injectMessageFault(c engine.Choice, fault engine.Verb) tea.Cmd {
-	w, faulty := f.run.View.World, c
-	from, to := w.System().HostOf(c.From), w.System().HostOf(c.To)
-	faulty.Verb = fault
-	if fault != engine.DropMsg || !f.hasFIFOLinks() || w.Legal(faulty) == nil || from == to {
-		return f.keepPlaying(f.run.Lose(c, fault))
-	}
-	p := newChoicePicker(questionFIFO, []engine.Choice{c})
-	action := f.linkAction("enter", from, to)
-	p.Options = []overlay.Option{{Label: action.Text}}
-	p.Actions = func() []overlay.Action { return []overlay.Action{action} }
-	return f.openPicker(p)
-}
-
-// linkAction returns the action that cuts the link between two hosts, or heals it if it is cut.
-func (f *faults) linkAction(key string, a, b engine.HostID) overlay.Action {
-	w, verb := f.run.View.World, "cut"
-	if w.Cut(a, b) || w.Cut(b, a) {
-		verb = "heal"
-	}
-	link := engine.Choice{Verb: engine.DeliverMsg, From: w.System().NodesOn(a)[0], To: w.System().NodesOn(b)[0]}
-	return overlay.Action{Key: key, Text: fmt.Sprintf("%s link %s–%s", verb, f.hostName(a), f.hostName(b)), Run: func() tea.Cmd { return f.keepPlaying(f.run.Cut(link)) }}
-}
-
-// selectedLink returns the hosts at the ends of the selected message, or false if there are no two.
-func (f *faults) selectedLink() (from, to engine.HostID, ok bool) {
-	c, ok := f.selectedMessage()
-	if !ok {
-		return "", "", false
-	}
-	sys := f.run.View.World.System()
-	return sys.HostOf(c.From), sys.HostOf(c.To), sys.HostOf(c.From) != sys.HostOf(c.To)
-}
-
 // partition asks for one side of a partition. A lesson allows only single cuts, so there it cuts or
-// heals the link of the selected message.
+// heals the link of a message.
 func (f *faults) partition() tea.Cmd {
-	if f.plan.inFog {
-		return f.Notify(msgFogHidesChoices)
+	w := f.run.View.World
+	var message engine.Choice
+	if f.run.Browsing {
+		message = f.selectedMessage()
 	}
-	if f.run.RestrictsFaults() {
-		return f.keepPlaying(f.run.Cut(f.run.SelectedChoice()))
-	}
-	hosts := pickableHosts(f.run.View.World.System(), true)
-	p := f.newHostPicker("partition: mark one side", hosts)
-	p.Multiple = true
-	side := func() (marked []engine.HostID) {
-		for _, i := range p.Marked() {
-			marked = append(marked, hosts[i])
-		}
-		return marked
-	}
-	p.Actions = func() []overlay.Action { return f.partitionActions(side(), hosts[p.Cursor]) }
-	number := p.mark
-	p.mark = func(v *network.View) {
-		number(v)
-		if p.Marked() != nil && len(p.Marked()) < len(hosts) {
-			v.Next, v.Highlight = f.partitionChoice(side()), nil
-			for _, h := range side() {
-				v.Highlight = append(v.Highlight, engine.NodeID(h))
-			}
-		}
-	}
-	return f.openPicker(p)
-}
-
-// partitionActions returns what the partition picker can do with the marked hosts. If none is
-// marked, enter heals the network if it is cut, and else isolates the host at the cursor.
-func (f *faults) partitionActions(side []engine.HostID, cursor engine.HostID) (actions []overlay.Action) {
-	heal, ownKey := overlay.Action{Key: "h", Text: "heal all", Run: f.heal}, f.firstKey("cut/heal")
 	switch {
-	case side == nil && f.hasCuts():
-		actions = []overlay.Action{{Key: "enter", Text: heal.Text, Run: f.heal}, {Key: heal.Key, Run: f.heal}}
-	case side == nil:
-		actions = []overlay.Action{f.splitAction([]engine.HostID{cursor})}
-	case f.hasCuts():
-		actions = []overlay.Action{f.splitAction(side), heal}
-	default:
-		actions = []overlay.Action{f.splitAction(side)}
+	case f.plan.inFog:
+		return f.Notify(msgFogHidesChoices)
+	case !f.run.RestrictsFaults():
+		return f.ask("cut/heal", pickPartition(w, f.firstKey("cut/heal"), message))
+	case message.Verb == engine.DeliverMsg:
+		return f.inject(offerLinkOf(w, message))
 	}
-	if from, to, ok := f.selectedLink(); len(side) == 2 {
-		actions = append(actions, f.linkAction(ownKey, side[0], side[1]))
-	} else if ok && side == nil {
-		actions = append(actions, f.linkAction(ownKey, from, to))
-	}
-	return actions
-}
-
-// splitAction returns the action that separates some hosts from all others.
-func (f *faults) splitAction(side []engine.HostID) overlay.Action {
-	names := prose.FormatEach(side, f.hostName)
-	text := "split off " + strings.Join(names, " ")
-	if len(side) == 1 {
-		text = "isolate " + names[0]
-	}
-	return overlay.Action{Key: "enter", Text: text, Run: func() tea.Cmd {
-		if len(side) == len(f.run.View.World.System().Hosts()) {
-			return f.keepPlaying(msgOneSide)
-		}
-		return f.keepPlaying(f.run.Inject(f.partitionChoice(side)))
-	}}
-}
-
-// partitionChoice returns the partition between some hosts and all others.
-func (f *faults) partitionChoice(side []engine.HostID) engine.Choice {
-	var inside, outside []string
-	for _, h := range f.run.View.World.System().Hosts() {
-		if slices.Contains(side, h) {
-			inside = append(inside, string(h))
-		} else {
-			outside = append(outside, string(h))
-		}
-	}
-	return engine.Choice{Verb: engine.PartitionHosts, Key: strings.Join(inside, " ") + " | " + strings.Join(outside, " ")}
+	return f.askForMessage("cut/heal", "Cut or heal the link of which message?", func(c engine.Choice) offer { return offerLinkOf(w, c) })
 }
 
 func (f *faults) isolate() tea.Cmd {
-	hosts := pickableHosts(f.run.View.World.System(), true)
-	p := f.newHostPicker("isolate:", hosts)
-	p.Actions = func() []overlay.Action { return []overlay.Action{f.splitAction(hosts[p.Cursor : p.Cursor+1])} }
-	return f.openPicker(p)
+	w := f.run.View.World
+	return f.ask("isolate", pickHost(w, "Isolate which node?", pickableHosts(w.System(), true), offerIsolation))
 }
 
 func (f *faults) hasCuts() bool { return len(f.run.View.World.Cuts()) > 0 }
@@ -260,28 +162,19 @@ func (f *faults) heal() tea.Cmd {
 	return f.keepPlaying(f.run.Choose(engine.Choice{Verb: engine.HealLink}))
 }
 
-func (f *faults) partitionFooterText() string {
-	from, to, ok := f.selectedLink()
-	switch {
-	case f.run.RestrictsFaults() && ok:
-		return f.linkAction("", from, to).Text
-	case f.hasCuts():
-		return "heal"
-	}
-	return "partition"
-}
-
 // offersFault returns whether the key bar shows a fault: always, except where a lesson's fault
 // model decides.
 func (f *faults) offersFault(offered func(*run.Session) bool) func() bool {
 	return func() bool { return !f.run.RestrictsFaults() || offered(f.run.Session) }
 }
 
-// offersPartition reports whether the key bar shows the partition key. A narrow one has no room for it
-// beside the keys that select a choice or show the history, unless there is a link to heal.
-func (f *faults) offersPartition() bool {
-	if f.run.RestrictsFaults() {
-		return f.run.OffersCut()
+// replyTally returns the count of replies that the selected fault would change, or that the last step has.
+func (s *shared) replyTally() (tally string) {
+	switch at := s.run.View.Point; {
+	case s.isPicking() && s.picker.preview != nil:
+		_, tally = s.picker.preview()
+	case at.Parent != nil:
+		tally = outlook.Describe(at.Parent.State(), at.State(), at.Choice).Tally(at.State())
 	}
-	return !f.isKeyBarNarrow() || f.run.Running && !f.plan.hasHistory || f.plan.form != networkForm || f.hasCuts()
+	return tally
 }

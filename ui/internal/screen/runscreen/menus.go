@@ -72,17 +72,20 @@ func (m *mouse) nodeMenu(node engine.NodeID) (items []keymap.Command) {
 	sys := m.run.View.World.System()
 	host := sys.HostOf(node)
 	if run.CanCrash(sys, host) {
-		items = append(items, keymap.Command{Name: m.screen.faults.describeToggle(host), Key: m.firstKey("crash/restart"), Run: keymap.With(m.screen.faults.toggleHost, host)})
+		items = append(items, m.screen.faults.menuItem("crash/restart", offerToggle(m.run.View.World, host)))
 	}
 	items = slices.Concat(items, m.screen.faults.timeoutItems(host), m.screen.requests.requestItems(host))
-	isolate := m.screen.faults.splitAction([]engine.HostID{host})
-	items = append(items, keymap.Command{Name: isolate.Text, Key: m.firstKey("isolate"), Run: isolate.Run})
+	items = append(items, m.screen.faults.menuItem("isolate", offerIsolation(m.run.View.World, host)))
 	return slices.Concat(items, m.partitionItems(), m.commandsFor(nodeActions))
 }
 
 func (m *mouse) messageMenu(c engine.Choice) []keymap.Command {
 	fault := func(verb engine.Verb) keymap.Handler {
-		return func() tea.Cmd { return m.screen.faults.injectMessageFault(c, verb) }
+		o := offerMessageFault(m.run.View.World, c, verb)
+		if o.choice.Verb != verb {
+			return keymap.With(m.screen.faults.faultMessage, verb) // the picker explains what it offers instead
+		}
+		return keymap.With(m.screen.faults.inject, o)
 	}
 	items := []keymap.Command{
 		{Name: "drop", Key: m.firstKey("drop"), Run: fault(engine.DropMsg)},
@@ -97,8 +100,8 @@ func (m *mouse) messageMenu(c engine.Choice) []keymap.Command {
 }
 
 func (m *mouse) linkMenu(a, b engine.HostID) []keymap.Command {
-	link := m.screen.faults.linkAction(m.firstKey("cut/heal"), a, b)
-	return append([]keymap.Command{{Name: link.Text, Key: link.Key, Run: link.Run}}, m.partitionItems()...)
+	link := m.screen.faults.menuItem("cut/heal", offerLink(m.run.View.World, a, b))
+	return append([]keymap.Command{link}, m.partitionItems()...)
 }
 
 // partitionItems returns the menu items that split and heal the whole network.

@@ -62,7 +62,7 @@ const (
 	msgOneSide          = "A partition needs nodes on both sides."
 	msgOnlyClients      = "There are only clients here, and they do not crash."
 	msgFIFOLosesNothing = "A FIFO link cannot lose just one message. {cut/heal} cuts links."
-	questionFIFO        = "A FIFO link cannot lose just one message. Instead:"
+	questionFIFO        = "A FIFO link cannot lose just one message. Cut the link of which?"
 )
 
 // Layouts and views.

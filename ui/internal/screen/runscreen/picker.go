@@ -16,8 +16,8 @@ import (
 // picker asks for the target of a key, and numbers the candidates in the network.
 type picker struct {
 	overlay.Chooser
-	mark      func(v *network.View)
-	holdsTime bool // its candidates would move or disappear
+	mark    func(v *network.View)
+	preview func() (text, tally string) // of the selected fault; may be nil
 }
 
 // isPicking reports whether a picker is open.
@@ -26,6 +26,15 @@ func (s *shared) isPicking() bool { return s.picker != nil && s.host.IsOverlay(s
 func (s *shared) openPicker(p *picker) tea.Cmd {
 	s.picker = p
 	return s.host.OpenOverlay(p)
+}
+
+// showTargets shows the network, in which a picker numbers its candidates, unless a mode or the local view
+// has the window.
+func (c *viewChoices) showTargets() {
+	if c.mode == nil && !c.local {
+		c.showView(pictureView)
+		c.picture = networkPicture
+	}
 }
 
 // pickableHosts returns the hosts in the order of their numbers: those in the middle of the picture
@@ -47,12 +56,11 @@ func pickableHosts(sys *engine.System, withClients bool) []engine.HostID {
 
 // newHostPicker returns a picker of hosts, with its cursor on a live leader if there is one. The
 // caller sets its Actions.
-func (f *faults) newHostPicker(question string, hosts []engine.HostID) *picker {
-	w := f.run.View.World
+func newHostPicker(w *engine.World, question string, hosts []engine.HostID) *picker {
 	p, keys := &picker{}, map[engine.HostID]string{}
 	p.Question = question
 	for i, h := range slices.Backward(hosts) {
-		option := overlay.Option{Label: f.hostName(h)}
+		option := overlay.Option{Label: hostName(w, h)}
 		keys[h] = overlay.OptionKey(i)
 		if !w.HostUp(h) {
 			option = overlay.Option{Label: option.Label + " (down)", Style: canvas.Danger}
@@ -62,7 +70,10 @@ func (f *faults) newHostPicker(question string, hosts []engine.HostID) *picker {
 		p.Options = slices.Insert(p.Options, 0, option)
 	}
 	p.OptionAt = func(target canvas.Target) int {
-		node, _ := f.resolveTarget(target).(pane.NodeTarget)
+		if t, ok := target.(network.Target); ok && t.Peer == "" {
+			return slices.Index(hosts, t.Host)
+		}
+		node, _ := target.(pane.NodeTarget)
 		return slices.IndexFunc(hosts, func(h engine.HostID) bool { return slices.Contains(w.System().NodesOn(h), engine.NodeID(node)) })
 	}
 	p.mark = func(v *network.View) {
@@ -79,10 +90,9 @@ func leads(w *engine.World, h engine.HostID) bool {
 	})
 }
 
-// newChoicePicker returns a picker of messages or requests, which holds the run still. The caller
-// sets its Options and Actions.
+// newChoicePicker returns a picker of messages or requests. The caller sets its Options and Actions.
 func newChoicePicker(question string, choices []engine.Choice) *picker {
-	p := &picker{holdsTime: true}
+	p := &picker{}
 	p.Question = question
 	p.OptionAt = func(target canvas.Target) int {
 		t, ok := target.(network.Target)
@@ -101,8 +111,6 @@ func newChoicePicker(question string, choices []engine.Choice) *picker {
 	}
 	return p
 }
-
-func (s *shared) hostName(h engine.HostID) string { return s.run.NodeName(engine.NodeID(h)) }
 
 // resolveTarget translates a click on the network into the target that the same thing has in the
 // other panes. Links, and choices that have no row, stay as they are.

@@ -59,10 +59,8 @@ func (s *shared) showProgress(result action.Result, on bool) {
 	}
 }
 
-// isTimeHeld reports whether playing waits for a dialog. Only a picker of nodes lets it continue.
-func (s *shared) isTimeHeld() bool {
-	return s.host.HasDialog() && !(s.isPicking() && !s.picker.holdsTime)
-}
+// isTimeHeld reports whether playing waits for a dialog, such as a picker.
+func (s *shared) isTimeHeld() bool { return s.host.HasDialog() }
 
 // scheduleTick makes sure that a tick is on its way exactly if the run is moving.
 func (s *Screen) scheduleTick() tea.Cmd {

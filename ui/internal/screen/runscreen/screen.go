@@ -194,6 +194,7 @@ func (s *Screen) refreshSituation() *situation {
 	in.w, in.h = s.host.Size()
 	if s.isPicking() {
 		in.pickerRows = s.picker.Rows(in.w)
+		in.showTargets()
 	}
 	if in.editing { // their actions change the run
 		in.banner.keys = nil

@@ -8,7 +8,6 @@ import (
 
 	"synod/engine"
 	"synod/ui/internal/widget/keymap"
-	"synod/ui/internal/widget/overlay"
 )
 
 // listTimeouts returns the steps that fire a host's timers, except for heartbeats and the like. Those
@@ -34,7 +33,7 @@ func listTimeouts(w *engine.World, host engine.HostID) []engine.Choice {
 // timeoutItems returns the items of a node's menu that fire its timers.
 func (f *faults) timeoutItems(host engine.HostID) (items []keymap.Command) {
 	for i, fire := range listTimeouts(f.run.View.World, host) {
-		item := keymap.Command{Name: "time out now (" + fire.Kind + ")", Run: keymap.With(f.fireTimer, fire)}
+		item := keymap.Command{Name: "time out now (" + fire.Kind + ")", Run: keymap.With(f.inject, offer{choice: fire})}
 		if i == 0 {
 			item.Key = f.firstKey("time out")
 		}
@@ -43,23 +42,21 @@ func (f *faults) timeoutItems(host engine.HostID) (items []keymap.Command) {
 	return items
 }
 
-func (f *faults) fireTimer(fire engine.Choice) tea.Cmd { return f.keepPlaying(f.run.Inject(fire)) }
-
 // pickTimeout asks for a node, and fires its timer at once.
 func (f *faults) pickTimeout() tea.Cmd {
-	hosts := pickableHosts(f.run.View.World.System(), true)
-	p := f.newHostPicker("time out now:", hosts)
-	p.Cursor = max(0, slices.IndexFunc(hosts, func(h engine.HostID) bool { return len(listTimeouts(f.run.View.World, h)) > 0 }))
-	p.Actions = func() []overlay.Action {
-		host := hosts[p.Cursor]
-		fireFirst := func() tea.Cmd {
-			timeouts := listTimeouts(f.run.Time.Cursor().World, host)
-			if len(timeouts) == 0 {
-				return f.keepPlaying(fmt.Sprintf(msgNoTimeout, f.hostName(host)))
-			}
-			return f.fireTimer(timeouts[0])
-		}
-		return []overlay.Action{{Key: "enter", Text: "time out " + f.hostName(host), Run: fireFirst}}
+	w := f.run.View.World
+	hosts := pickableHosts(w.System(), true)
+	p := pickHost(w, "Time out which node?", hosts, offerTimeout)
+	p.Cursor = max(0, slices.IndexFunc(hosts, func(h engine.HostID) bool { return len(listTimeouts(w, h)) > 0 }))
+	return f.ask("time out", p)
+}
+
+func offerTimeout(w *engine.World, host engine.HostID) offer {
+	o := offer{text: "time out " + hostName(w, host)}
+	if timeouts := listTimeouts(w, host); len(timeouts) > 0 {
+		o.choice = timeouts[0]
+	} else {
+		o.refusal = fmt.Sprintf(msgNoTimeout, hostName(w, host))
 	}
-	return f.openPicker(p)
+	return o
 }

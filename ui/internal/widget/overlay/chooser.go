@@ -3,6 +3,7 @@ package overlay
 import (
 	"slices"
 	"strconv"
+	"strings"
 
 	tea "charm.land/bubbletea/v2"
 
@@ -19,6 +20,10 @@ type Chooser struct {
 	Options  []Option
 	Cursor   int  // the option that enter chooses
 	Multiple bool // a number or a click marks an option instead of choosing it
+	// OnlySelected shows just the option at the cursor, for long ones that the picture has numbered.
+	OnlySelected bool
+	// Preview, if set, returns what the first action would do.
+	Preview func() string
 	// Actions returns what can be done with the options as they are now. A number or a click performs
 	// the first one.
 	Actions func() []Action
@@ -41,8 +46,12 @@ type Action struct {
 	Run       keymap.Handler
 }
 
-// maxOptionRows is how many rows the options may take. More of them scroll with the cursor.
-const maxOptionRows = 4
+const (
+	// chooserRows is how many rows the question, the options and the preview may take. Options that do
+	// not fit scroll with the cursor.
+	chooserRows = 4
+	previewRows = 2
+)
 
 // OptionKey returns the key of an option, or "" if it has none.
 func OptionKey(option int) string {
@@ -122,25 +131,44 @@ func (ch *Chooser) Click(h Host, target canvas.Target) tea.Cmd {
 	return nil
 }
 
-// Draw draws the question and the options above a key bar of its own.
+// Draw draws the question, the options and the preview above a key bar of its own.
 func (ch *Chooser) Draw(h Host, c *canvas.Canvas) {
 	w, height := c.Size()
 	rendered, rects := ch.layOut(w)
-	rows := min(maxOptionRows, rects[len(rects)-1].Y+1)
+	top, rows := height-ch.Rows(w), ch.Rows(w)-1
+	c.Blank(canvas.Rect{Y: top, W: w, H: rows + 1})
+	if ch.Preview != nil {
+		rows -= previewRows
+		for i, line := range wrapSentences(ch.Preview(), w-2, previewRows) {
+			c.Text(1, top+rows+i, line, canvas.Plain)
+		}
+	}
 	hidden := max(0, rects[ch.Cursor].Y+1-rows)
-	c.Blank(canvas.Rect{Y: height - 1 - rows, W: w, H: rows + 1})
-	area := c.In(canvas.Rect{Y: height - 1 - rows, W: w, H: rows})
+	area := c.In(canvas.Rect{Y: top, W: w, H: rows})
 	area.Text(1, -hidden, ch.Question, canvas.Plain.Bold())
 	for i, r := range rects {
-		widget.DrawStyled(area.Aim(RowTarget(i)), r.X, r.Y-hidden, rendered[i])
+		if i == ch.Cursor || !ch.OnlySelected {
+			widget.DrawStyled(area.Aim(RowTarget(i)), r.X, r.Y-hidden, rendered[i])
+		}
 	}
 	ch.bar.Draw(c.In(canvas.Rect{Y: height - 1, W: w, H: 1}), 1, ch.hints(h))
 }
 
+// wrapSentences wraps as many whole sentences as fit in the rows.
+func wrapSentences(text string, w, rows int) []string {
+	for len(canvas.Wrap(text, w)) > rows && strings.Contains(text, ". ") {
+		text = text[:strings.LastIndex(text, ". ")+1]
+	}
+	return widget.WrapAtMost(rows, text, w, "…")
+}
+
 // Rows returns how many rows the chooser covers at the bottom of a window of that width.
 func (ch *Chooser) Rows(w int) int {
+	if ch.Preview != nil {
+		return 1 + chooserRows
+	}
 	_, rects := ch.layOut(w)
-	return 1 + min(maxOptionRows, rects[len(rects)-1].Y+1)
+	return 1 + min(chooserRows, rects[len(rects)-1].Y+1)
 }
 
 // layOut returns each option as styled text, and where it goes.
@@ -161,6 +189,15 @@ func (ch *Chooser) layOut(w int) (rendered []string, rects []canvas.Rect) {
 		}
 		rendered, widths = append(rendered, number.Render(key)+label.Render(text)), append(widths, canvas.Width(key+text))
 	}
+	if ch.OnlySelected {
+		return rendered, slices.Repeat([]canvas.Rect{{X: 1, Y: 1}}, len(rendered))
+	}
+	if ownRow := widget.Flow(widths, 1, 1, 1, w-1); ch.Preview != nil && ownRow[len(ownRow)-1].Y == 0 {
+		for i := range ownRow {
+			ownRow[i].Y = 1
+		}
+		return rendered, ownRow
+	}
 	return rendered, widget.Flow(widths, canvas.Width(ch.Question)+2, 1, 1, w-1)
 }
 
@@ -179,7 +216,7 @@ func (ch *Chooser) hints(h Host) (hints []keymap.Hint) {
 	}
 	hints = append(hints, keymap.Hint{Label: "esc", Text: "cancel", Key: "esc"})
 	if len(ch.Options) > 1 {
-		hints = append(hints, keymap.Hint{Label: keymap.JoinLabels(h.Legible("←"), h.Legible("→")), Text: "move", Key: "right"})
+		hints = append(hints, keymap.Hint{Label: keymap.JoinLabels(h.Legible("←"), h.Legible("→")), Text: "select", Key: "right"})
 	}
 	return hints
 }
@@ -190,5 +227,12 @@ func (ch *Chooser) ScreenReaderText() (text []string, selected string) {
 	for i, o := range ch.Options {
 		text = append(text, OptionKey(i)+" "+o.Label+".")
 	}
-	return text, "enter: " + ch.Actions()[0].Text
+	selected = "enter: " + ch.Actions()[0].Text
+	if ch.OnlySelected {
+		selected = ch.Options[ch.Cursor].Label + ". " + selected
+	}
+	if ch.Preview != nil {
+		selected += ". " + ch.Preview()
+	}
+	return text, selected
 }
