@@ -56,7 +56,7 @@ func newCluster(cfg engine.Config) (*cluster, error) {
 		leaseTicks:    int64(cfg.Int("lease")),
 		resource:      cfg.Bool("resource"),
 	}
-	if c.candidates == 0 || c.candidates > n {
+	if c.candidates == 0 {
 		c.candidates = n
 	}
 	if words := cfg.Words("voters"); cfg.Word("voters") != "all" {

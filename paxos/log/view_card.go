@@ -170,7 +170,7 @@ func (c *cluster) summarize(w *engine.World) []engine.Status {
 	if sys := w.System(); sys.HostOf(c.acceptors[0]) == sys.HostOf(c.servers[0]) {
 		plural = "servers"
 	}
-	blocked := card.NoQuorum(w, voters, sets.Majority(len(voters)), plural, c.servers[:c.candidates]...)
+	blocked := card.NoQuorum(w, voters, sets.Majority(len(voters)), plural, c.servers[:min(c.candidates, len(c.servers))]...)
 	return append(blocked, card.SlotsStatus(w)...)
 }
 
