@@ -25,22 +25,33 @@ var (
 // Progress implements [progress.Source].
 func (a acceptor) Progress(w *engine.World) progress.Report {
 	c := a.c
-	r := progress.Report{Subject: "quorum", Capacity: c.describeCapacity(w), IsBlocked: c.isBlocked(w)}
+	r := progress.Report{Subject: "quorum", IsBlocked: c.isBlocked(w), Decided: c.describeDecision(w)}
+	r.Capacity, r.LacksQuorum = c.describeCapacity(w)
 	for _, id := range c.activeProposers(w) {
 		r.Waits = append(r.Waits, c.proposerWait(w, id))
 	}
 	r.Waits = append(r.Waits, c.learnerWaits(w)...)
-	if chosen := card.ChosenStatus(w); len(chosen) == 1 && chosen[0].Good {
-		r.Decided = card.LatestChosen(w, "").Value + " stays chosen."
-		hasLostDisk := func(h engine.HostID) bool { return w.Lost(h) == diskLoss }
-		if len(c.missingGuarantees()) > 0 || slices.ContainsFunc(w.System().Hosts(), hasLostDisk) {
-			r.Decided = card.LatestChosen(w, "").Value + " has been chosen."
-		}
-	}
 	if end, _ := drainVotes(w); end.Facts().Count(votes.Chosen) > 0 && w.Facts().Count(votes.Chosen) == 0 {
 		r.Decidable = card.LatestChosen(end, "").Value + " can still be chosen, by the Accepts in flight."
 	}
 	return r
+}
+
+// describeDecision names the one chosen value and the learners that do not know it, or returns "".
+func (c *cluster) describeDecision(w *engine.World) string {
+	if chosen := card.ChosenStatus(w); len(chosen) != 1 || !chosen[0].Good {
+		return ""
+	}
+	state := " stays chosen"
+	hasLostDisk := func(h engine.HostID) bool { return w.Lost(h) == diskLoss }
+	if len(c.missingGuarantees()) > 0 || slices.ContainsFunc(w.System().Hosts(), hasLostDisk) {
+		state = " has been chosen"
+	}
+	ignorant := slices.DeleteFunc(slices.Clone(c.learners), func(id engine.NodeID) bool { return w.Node(id).(learner).learnt != "" })
+	if len(ignorant) > 0 {
+		state += fmt.Sprintf(", but %s %s not learned it", prose.List(ignorant), prose.Plural(len(ignorant), "has", "have"))
+	}
+	return card.LatestChosen(w, "").Value + state + "."
 }
 
 // proposerWait returns the wait of a proposer for the replies of its current phase.
@@ -97,16 +108,18 @@ func countMissing(s set, quorum sets.System) int {
 
 // learnerWaits returns the waits of the running learners for the votes of the ballots in Phase 2.
 func (c *cluster) learnerWaits(w *engine.World) (waits []progress.Wait) {
+	end, delivered := drainVotes(w)
+	// A vote from the learner's own host is never in flight, so it could not be counted.
+	isCountable := c.needsQuorums() && len(w.System().Hosts()) == len(w.System().Nodes())
 	for _, id := range c.learners {
 		l := w.Node(id).(learner)
 		if !w.Up(id) || l.learnt != "" {
 			continue
 		}
 		wait := progress.Wait{Node: string(id), Goal: "learn the value", Otherwise: "Only the votes of another ballot can tell it."}
-		end, delivered := drainVotes(w)
+		wait.IsPassive = true
 		wait.CanFinish = end.Node(id).(learner).learnt != ""
-		// Votes of different ballots do not add up, and one on the learner's own host is never in flight.
-		if vote, isSole := l.findSoleVote(delivered); isSole && c.needsQuorums() && len(w.System().Hosts()) == len(w.System().Nodes()) && c.directLearners.Bit(id) != 0 {
+		if vote, isSole := l.findSoleVote(delivered); isSole && isCountable && c.directLearners.Bit(id) != 0 {
 			heard := l.tallyOf(vote).voters
 			wait.Goal, wait.Reply = "learn "+vote.Value, voteNoun
 			wait.Missing, wait.Coming = countMissing(heard, c.quorum2), c.listNewReplies(delivered, id, kindAccepted, heard)
@@ -236,10 +249,10 @@ func (c *cluster) describeLack(available set, asker engine.NodeID) string {
 }
 
 // describeCapacity says which proposers can get quorums for a new ballot.
-func (c *cluster) describeCapacity(w *engine.World) string {
+func (c *cluster) describeCapacity(w *engine.World) (text string, lacksQuorum bool) {
 	up, running := c.runningAcceptors(w), c.runningProposers(w)
 	if lack := c.describeLack(up, ""); lack != "" {
-		return lack
+		return lack, true
 	}
 	var able, unable []engine.NodeID
 	for _, id := range running {
@@ -251,15 +264,15 @@ func (c *cluster) describeCapacity(w *engine.World) string {
 	}
 	switch {
 	case len(running) == 0:
-		return "No proposer is up to start a ballot."
+		return "No proposer is up to start a ballot.", false
 	case able == nil:
-		return c.describeShortfall(w, unable[0])
+		return c.describeShortfall(w, unable[0]), true
 	case unable != nil:
-		return fmt.Sprintf("%s can reach a quorum, but %s cannot.", prose.List(able), prose.List(unable))
+		return fmt.Sprintf("%s can reach a quorum, but %s cannot.", prose.List(able), prose.List(unable)), false
 	case len(w.Cuts()) > 0 || up == c.acceptors.All():
-		return prose.List(able) + " can reach a quorum."
+		return prose.List(able) + " can reach a quorum.", false
 	}
-	return fmt.Sprintf("%s %s up, which is a quorum.", prose.List(c.acceptors.List(up)), prose.Plural(up.Size(), "is", "are"))
+	return fmt.Sprintf("%s %s up, which is a quorum.", prose.List(c.acceptors.List(up)), prose.Plural(up.Size(), "is", "are")), false
 }
 
 // DescribeLoss implements [progress.LossSource].

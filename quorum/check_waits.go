@@ -16,7 +16,8 @@ import (
 func (r replica) Progress(w *engine.World) progress.Report {
 	view := r.latestView(w)
 	write, read := r.typicalOperations(w)
-	report := progress.Report{Subject: "quorum", Capacity: r.describeCapacity(w, view, write, read), IsBlocked: r.isBlocked(w, view, write, read)}
+	report := progress.Report{Subject: "quorum", IsBlocked: r.isBlocked(w, view, write, read)}
+	report.Capacity, report.LacksQuorum = r.describeCapacity(w, view, write, read)
 	for _, id := range r.shape.Nodes {
 		coordinator := w.Node(id).(replica)
 		for _, op := range coordinator.ops {
@@ -103,11 +104,11 @@ func (r replica) quorumWait(w *engine.World, op operation) progress.Wait {
 	}
 	switch {
 	case wait.Missing == 0: // it has enough digests, and waits for the value
-		wait.Reply = progress.Noun{}
+		wait.Reply, wait.Coming = progress.Noun{}, nil
 	case wait.CanFinish:
 	case r.canSucceed(w, op.id):
 		wait.CanFinish, wait.Goal = true, "answer "+string(op.client())
-		wait.Reply, wait.Missing = progress.Noun{}, 0 // hints, its own disk or empty replies settle it
+		wait.Reply, wait.Missing, wait.Coming = progress.Noun{}, 0, nil // hints, its own disk or empty replies settle it
 	default:
 		if lack := r.shortfallAt(w, r.view, r.id, op); lack != nil {
 			wait.Obstacle = lack.String()
@@ -187,17 +188,17 @@ func (s *settings) isBlocked(w *engine.World, v view, write, read operation) boo
 
 // describeCapacity says whether new requests like write and read can get their quorums, and through
 // which nodes.
-func (s *settings) describeCapacity(w *engine.World, v view, write, read operation) string {
+func (s *settings) describeCapacity(w *engine.World, v view, write, read operation) (text string, lacksQuorum bool) {
 	writes, reads := s.findShortfall(w, v, write), s.findShortfall(w, v, read)
 	switch {
 	case writes != nil && reads != nil && reads.need < writes.need:
-		return reads.String()
+		return reads.String(), true
 	case writes != nil && reads != nil:
-		return writes.String()
+		return writes.String(), true
 	case writes != nil:
-		return "New writes get no quorum. " + writes.String()
+		return "New writes get no quorum. " + writes.String(), false
 	case reads != nil:
-		return "New reads get no quorum. " + reads.String()
+		return "New reads get no quorum. " + reads.String(), false
 	}
 	var able, stranded []engine.NodeID
 	for _, id := range s.shape.Nodes {
@@ -211,13 +212,33 @@ func (s *settings) describeCapacity(w *engine.World, v view, write, read operati
 		}
 	}
 	if able == nil {
-		return "No one node can get both a read and a write quorum."
+		return "No one node can get both a read and a write quorum.", false
 	}
-	text := "Reads and writes can get a quorum via " + prose.ListWith(able, "or")
+	text = "Reads and writes can get a quorum via " + prose.ListWith(able, "or")
 	if stranded != nil {
 		text += ", which " + prose.List(stranded) + " cannot reach"
 	}
-	return text + "."
+	return text + "." + s.describeLag(w, v, write.key), false
+}
+
+// describeLag returns a sentence, after a space, about the running replicas that lack a version of a key
+// which another one has. It returns "" if there are none.
+func (s *settings) describeLag(w *engine.World, v view, key string) string {
+	replicas := s.replicasOf(key, v)
+	var behind []engine.NodeID
+	for _, id := range slices.Sorted(slices.Values(replicas)) {
+		held := w.Node(id).(replica).ownObject(key)
+		hasMore := func(other engine.NodeID) bool {
+			return !s.Merge(held, w.Node(other).(replica).ownObject(key)).Equal(held)
+		}
+		if w.Up(id) && slices.ContainsFunc(replicas, hasMore) {
+			behind = append(behind, id)
+		}
+	}
+	if behind == nil {
+		return ""
+	}
+	return fmt.Sprintf(" %s %s a write of %s.", prose.List(behind), prose.Plural(len(behind), "lacks", "lack"), key)
 }
 
 // DescribeLoss implements [progress.LossSource].

@@ -30,6 +30,8 @@ type Report struct {
 	// Capacity says in sentences whether a new request can get a quorum. If it is empty, the protocol's
 	// needs say what blocks it; see engine.Need.
 	Capacity string
+	// LacksQuorum is set if Capacity says why no new request can get a quorum.
+	LacksQuorum bool
 	// IsBlocked is set if no request can finish, whether it is in progress or new.
 	IsBlocked bool
 	// Decided is a sentence about what no fault can take back, such as a chosen value. It may be empty.
@@ -43,6 +45,8 @@ type Wait struct {
 	Node string
 	ID   string // tells the waits of one node apart
 	Goal string // completes "P1 can still …"
+	// IsPassive is set if the node only listens, as a learner does, so that no request depends on it.
+	IsPassive bool
 
 	Reply   Noun     // what it counts; zero if it waits for a single answer
 	Missing int      // how many more it needs; 0 if size alone does not make a quorum

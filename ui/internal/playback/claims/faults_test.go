@@ -19,12 +19,12 @@ import (
 // and judge by the facts and results that the steps record.
 
 var (
-	faultCanClaim   = regexp.MustCompile(`(\w+) (can still|can now|can no longer|still cannot) (get its quorum|get its \w+ quorum|meet|answer|learn|finish its|win this election|commit entry \d+|lead|decide slot \d+)`)
-	faultCountClaim = regexp.MustCompile(`(can still|can now|can no longer|still cannot) [^:.]+: it needs (\d+) more \w+, and (?:only )?(\d+|none) can arrive`)
+	faultCanClaim   = regexp.MustCompile(`(\w+) (can still|can now|can no longer|was already unable to) (get its quorum|get its \w+ quorum|meet|answer|learn|finish its|win this election|commit entry \d+|lead|decide slot \d+)`)
+	faultCountClaim = regexp.MustCompile(`(can still|can now|can no longer|was already unable to) [^:.]+: it needs (\d+) more \w+, and (?:only )?(\d+|none) can arrive`)
 	faultNoAttempt  = regexp.MustCompile(`No attempt by (\w+) can finish`)
 	faultOnlyUp     = regexp.MustCompile(`Only ((?:\w+\d(?:, | and )?)+) (?:is|are) up`)
 	faultUnneeded   = regexp.MustCompile(`does not need|would have (ignored|refused|kept)`)
-	faultChosen     = regexp.MustCompile(`(\w+) (?:stays|has been) chosen\.`)
+	faultChosen     = regexp.MustCompile(`(\w+) (?:stays|has been) chosen[.,]`)
 )
 
 // futures is a depth-first search of what can follow a state without faults or repairs.

@@ -17,7 +17,7 @@ func TestFaultSaysWhatItMeansHere(t *testing.T) {
 		{"paxos", promised + "drop A1>P1", "it needs 2 more promises, and 2 can arrive (A2, A3)"},
 		{"paxos", promised + "drop A1>P1; drop A2>P1", "only 1 can arrive (A3). It will time out"},
 		{"paxos", promised + "dup A1>P1", "P1 ignores the second"},
-		{"paxos", chosen + "drop A1>L1", "pear stays chosen. L1 can no longer learn pear"},
+		{"paxos", chosen + "drop A1>L1", "pear stays chosen, but L1 has not learned it. L1 can no longer learn pear"},
 		{"paxos", proposed + "crash P1", "pear can still be chosen"},
 		{"paxos", proposed + "deliver P1>A3; crash A2; crash A3", "P1 can still get its quorum"}, // A3 has voted
 		{"paxos", "call P1 propose pear; partition P1", "No attempt by P1 can finish. P1 is cut off"},
@@ -26,6 +26,7 @@ func TestFaultSaysWhatItMeansHere(t *testing.T) {
 		{"quorum", written + "drop dev1>dev2", "it needs 1 more ack, and 1 can arrive (dev3). dev2 misses this write"},
 		{"quorum", written + "drop dev1>dev2; crash dev3", "none can arrive. It will time out, but the write is not undone"},
 		{"quorum", written + "crash dev1", "c1 can no longer finish its put"},
+		{"quorum", "crash dev3;" + written + "deliver dev1>dev2; deliver dev2>dev1; restart dev3", "dev3 lacks a write of x"},
 		{"raft", "fire S1 election; drop S1>S2", "S1 can still win this election: it needs 1 more vote, and 1 can arrive (S3)"},
 		{"raft", raftLeader + "; drop S1>S2 append; drop S1>S3 append", "S1 can no longer commit entry 1 in this round"},
 		{"multi-paxos", "fire S1 lead; drop S1>A2", "it needs 1 more promise, and 1 can arrive (S3)"},

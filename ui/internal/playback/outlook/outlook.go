@@ -55,6 +55,9 @@ func Describe(before, after *engine.World, c engine.Choice) Consequence {
 	}
 	ch.was, ch.now = Of(before), Of(after)
 	if obstacle := ch.findNewObstacle(); obstacle != "" {
+		if was, now := ch.findMostAffected(); ch.message != nil && now != nil && now.Obstacle == "" {
+			return Consequence{Text: join(describeWait(was, now), obstacle), Blocks: true, Wait: now}
+		}
 		return Consequence{Text: join(obstacle, ch.now.Decided), Blocks: true}
 	}
 	switch c.Verb {
@@ -144,7 +147,7 @@ func (ch *change) describeDuplicate() Consequence {
 	case !slices.Equal(once.Node(deliver.To).AppendTo(nil), twice.Node(deliver.To).AppendTo(nil)):
 		return Consequence{Text: "If both copies arrive now, " + receiver + " acts on each of them."}
 	case len(second.Sent) > 0:
-		return Consequence{Text: "If both copies arrive now, " + receiver + " responds twice, but the second changes nothing there."}
+		return Consequence{Text: "If both copies arrive now, " + receiver + " responds twice, but its state is as after one."}
 	}
 	return Consequence{Text: "If both copies arrive now, " + receiver + " ignores the second, so it changes nothing."}
 }
@@ -154,29 +157,48 @@ func (ch *change) describeConnectivity() Consequence {
 	if ch.now.IsBlocked {
 		return Consequence{Text: join("The cluster is still blocked.", ch.now.Capacity, ch.now.Decided)}
 	}
+	capacity := ch.now.Capacity
+	if ch.now.LacksQuorum {
+		capacity = "New requests get no quorum. " + capacity
+	}
 	was, now := ch.findMostAffected()
 	switch {
 	case ch.was.IsBlocked && (now == nil || now.Obstacle != ""):
-		return Consequence{Text: join("The cluster is no longer blocked.", ch.now.Capacity, ch.now.Decided)}
+		return Consequence{Text: join("The cluster is no longer blocked.", capacity, ch.now.Decided)}
+	case now != nil && now.Obstacle == "" && ch.now.LacksQuorum:
+		return Consequence{Text: join(ch.now.Decided, describeWait(was, now), capacity), Wait: now}
 	case now != nil:
 		return Consequence{Text: join(ch.now.Decided, describeWait(was, now)), Wait: now}
-	case ch.now.Capacity == "":
+	case capacity == "":
 		return Consequence{}
 	}
+	c := ch.describeUnchangedWaits()
+	c.Text = join(c.Text, capacity)
+	return c
+}
+
+// describeUnchangedWaits describes the requests in progress after a change that costs or gains no reply.
+func (ch *change) describeUnchangedWaits() Consequence {
 	for _, wait := range ch.was.Waits {
-		if !ch.after.Up(engine.NodeID(wait.Node)) {
-			return Consequence{Text: join(wait.Node+" was waiting to "+wait.Goal+", and that attempt is over.", cmp.Or(ch.now.Decided, ch.now.Decidable), ch.now.Capacity)}
+		if !wait.IsPassive && !ch.after.Up(engine.NodeID(wait.Node)) {
+			return Consequence{Text: join(ch.now.Decided, ch.now.Decidable, wait.Node+"'s attempt to "+wait.Goal+" is over.")}
 		}
 	}
 	if !ch.isOutage || ch.now.Decided != "" {
-		return Consequence{Text: join(ch.now.Decided, ch.now.Capacity)}
+		return Consequence{Text: ch.now.Decided}
 	}
-	i := slices.IndexFunc(ch.now.Waits, func(wait progress.Wait) bool { return wait.CanFinish && wait.Obstacle == "" })
-	if i < 0 {
-		return Consequence{Text: join("No "+ch.now.Subject+" in progress loses a reply.", ch.now.Capacity)}
+	active := slices.DeleteFunc(slices.Clone(ch.now.Waits), func(wait progress.Wait) bool { return wait.IsPassive || wait.Obstacle != "" })
+	if len(active) == 0 {
+		return Consequence{Text: "No " + ch.now.Subject + " in progress loses a reply."}
 	}
-	wait := &ch.now.Waits[i]
-	return Consequence{Text: join(describeWait(wait, wait), ch.now.Capacity), Wait: wait}
+	wait := &active[max(0, slices.IndexFunc(active, func(wait progress.Wait) bool { return wait.CanFinish }))]
+	text := describeWait(wait, wait)
+	for _, sender := range wait.Coming {
+		if id := engine.NodeID(sender); ch.before.Up(id) && !ch.after.Up(id) {
+			return Consequence{Text: join(text, sender+" sent its "+wait.Reply.One+" before the crash."), Wait: wait}
+		}
+	}
+	return Consequence{Text: text, Wait: wait}
 }
 
 // findMostAffected returns a wait before and after the change, or nils if none has changed. One whose
@@ -221,7 +243,7 @@ func describeWait(was, now *progress.Wait) string {
 	case was.CanFinish:
 		return join(claim("can no longer"), now.Otherwise)
 	}
-	return join(claim("still cannot"), now.Otherwise)
+	return join(claim("was already unable to"), now.Otherwise)
 }
 
 // describeCount returns a clause such as ": it needs 2 more promises, and 2 can arrive (A2, A3)".

@@ -28,12 +28,15 @@ func (s *shared) openPicker(p *picker) tea.Cmd {
 	return s.host.OpenOverlay(p)
 }
 
-// showTargets shows the network, in which a picker numbers its candidates, unless a mode or the local view
-// has the window.
-func (c *viewChoices) showTargets() {
-	if c.mode == nil && !c.local {
-		c.showView(pictureView)
-		c.picture = networkPicture
+// showTargets shows the picture of the present, in which a picker numbers its candidates, unless a mode or
+// the local view has the window.
+func (in *situation) showTargets() {
+	if in.mode != nil || in.local {
+		return
+	}
+	in.showView(pictureView)
+	if in.run.Histories() != nil {
+		in.picture = networkPicture
 	}
 }
 
