@@ -255,7 +255,7 @@ func checkLogFault(f *frame) {
 		}
 	case "decide":
 		kind, goal = "can commit", func(s *engine.Step) bool {
-			return formsQuorum(m[1])(s) && strings.HasSuffix(s.Choice.Key, "/"+words[2])
+			return slices.ContainsFunc(s.Whys, func(y engine.Why) bool { return y.Node == node && y.Rule == "know-chosen" && y.Args[0] == words[2] })
 		}
 	}
 	// A client's request would start another round.
