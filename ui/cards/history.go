@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"synod/engine/timeline"
+	"synod/ui/internal/picture"
 	"synod/ui/internal/picture/history"
 	"synod/ui/run"
 	"synod/ui/scene"
@@ -15,12 +16,12 @@ const portraitHistoryWidth, landscapeHistoryWidth = 470, 780
 
 // showsHistory reports whether a card's picture is its protocol's history.
 func showsHistory(c run.Card) bool {
-	return c.Grid && c.Diagram == "" && history.Exists(c.Point.State().System())
+	return c.Diagram == "" && picture.Choose(c.Grid, c.Point) == picture.History
 }
 
-// haveHistories reports whether two runs both have a history.
+// haveHistories reports whether two runs are compared by their histories.
 func haveHistories(points [2]*timeline.Point) bool {
-	return history.Exists(points[0].State().System()) && history.Exists(points[1].State().System())
+	return picture.Choose(true, points[:]...) == picture.History
 }
 
 // historyView returns the input for the history at a point, with what v hides and mentions.

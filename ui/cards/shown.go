@@ -7,7 +7,7 @@ import (
 	"synod/engine"
 	"synod/engine/script"
 	"synod/engine/timeline"
-	"synod/ui/internal/picture/history"
+	"synod/ui/internal/picture"
 	"synod/ui/internal/picture/network"
 	"synod/ui/run"
 	"synod/ui/scene"
@@ -78,15 +78,14 @@ func (s *Shown) Card(session *run.Session, counts map[*script.Entry][]int) Card 
 // answer it.
 func (s *Shown) addPicture(session *run.Session, c *Card, asks bool) {
 	at, v := session.Time.Cursor(), scene.View{Asks: asks, Covers: asks && session.Withholds()}
-	if session.ShowsGrid() && history.Exists(at.State().System()) {
+	switch picture.Choose(session.ShowsGrid(), at) {
+	case picture.History:
 		drawHistory(c, historyView(at, session.ScriptedHistory(), &v))
-		return
-	}
-	if session.ShowsGrid() {
+	case picture.StateGrid:
 		s.drawGrid(c, at, &v)
-		return
+	default:
+		s.net.illustrate(c, &network.View{View: v, At: at, Highlight: session.Subject().Nodes})
 	}
-	s.net.illustrate(c, &network.View{View: v, At: at, Highlight: session.Subject().Nodes})
 }
 
 // drawGrid draws the state grid of a point into c. It completes v.

@@ -1,6 +1,7 @@
 package export
 
 import (
+	"synod/ui/internal/picture"
 	"synod/ui/internal/picture/history"
 	"synod/ui/scene/vector"
 )
@@ -9,7 +10,7 @@ import (
 var historyWidths = [...]int{900, 640, 430}
 
 // showsHistory reports whether a panel is drawn as its protocol's history.
-func (f *Figure) showsHistory(p *Panel) bool { return f.Grid && history.Exists(p.At.State().System()) }
+func (f *Figure) showsHistory(p *Panel) bool { return picture.Choose(f.Grid, p.At) == picture.History }
 
 // drawHistories draws the panels as histories. In a comparison, each is coloured where it differs from
 // the other.

@@ -8,9 +8,9 @@ import (
 	"synod/engine/timeline"
 	"synod/ui/canvas"
 	"synod/ui/cards"
-	"synod/ui/internal/picture/history"
+	"synod/ui/internal/picture"
 	"synod/ui/internal/picture/network/terminal"
-	"synod/ui/internal/solve/problem/picture"
+	problempicture "synod/ui/internal/solve/problem/picture"
 	"synod/ui/internal/widget/keymap"
 	"synod/ui/pane"
 	"synod/ui/run"
@@ -47,12 +47,12 @@ func (s *Screen) Draw(c *canvas.Canvas) {
 	card := s.shownCard()
 	s.drawTitle(c, card)
 	rows, draw := s.layoutText(card, textWidth(r.W)), s.drawNetwork
-	switch {
+	switch kind := picture.Choose(card.Grid, card.Point); {
 	case card.Diagram != "":
 		draw = s.drawDiagram
-	case card.Grid && history.Exists(card.Point.World.System()):
+	case kind == picture.History:
 		draw = s.drawHistory
-	case card.Grid:
+	case kind == picture.StateGrid:
 		draw = s.drawGrid
 	}
 	height, reserved := draw(c, card, r.H-2-len(rows))
@@ -89,7 +89,7 @@ func (s *Screen) drawGrid(c *canvas.Canvas, card run.Card, room int) (height, re
 // drawDiagram is drawGrid for a card with a textbook diagram. If room is short, it leaves out the
 // oldest events.
 func (s *Screen) drawDiagram(c *canvas.Canvas, card run.Card, room int) (height, reserved int) {
-	lines := picture.OfCard(card).Lines
+	lines := problempicture.OfCard(card).Lines
 	if extra := len(lines) - max(room, 1); extra > 0 {
 		lines = slices.Delete(lines, 1, 1+extra)
 	}
@@ -99,7 +99,7 @@ func (s *Screen) drawDiagram(c *canvas.Canvas, card run.Card, room int) (height,
 	}
 	for _, told := range s.reader.Story().Cards {
 		if told.Diagram != "" {
-			reserved = max(reserved, gap+len(picture.OfCard(told.Card).Lines)+1)
+			reserved = max(reserved, gap+len(problempicture.OfCard(told.Card).Lines)+1)
 		}
 	}
 	return gap + len(lines), reserved

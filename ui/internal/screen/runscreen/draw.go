@@ -22,7 +22,7 @@ type frame struct {
 
 // newFrame returns what a mode needs from the plan. c is nil while the mode is being arranged.
 func (p *plan) newFrame(c *canvas.Canvas, w, h int, r *runview.Run) *runview.Frame {
-	return &runview.Frame{Canvas: c, W: w, H: h, Layout: &p.Layout, Run: r, View: &p.view, Zoomed: p.zoomed, Grid: p.grid, HasHistory: p.hasHistory, History: p.history}
+	return &runview.Frame{Canvas: c, W: w, H: h, Layout: &p.Layout, Run: r, View: &p.view, Zoomed: p.zoomed, Grid: p.grid, History: p.history}
 }
 
 // Draw draws the plan that PrepareFrame has made.

@@ -16,6 +16,12 @@ import (
 	"synod/ui/run"
 )
 
+// mouse has the context menus.
+type mouse struct {
+	*shared
+	screen *Screen
+}
+
 // The actions in the menu of a node, after its faults and requests, and in the menu of a pane.
 var (
 	nodeActions = []string{"fog", "node before", "node next", "know"}

@@ -16,154 +16,172 @@ import (
 	"synod/ui/pane"
 )
 
-// mouse handles clicks, drags, the wheel and context menus.
-type mouse struct {
-	*shared
-	screen *Screen
-}
+// clickAction is what a click asks the screen to do.
+type clickAction uint8
 
-// click selects what is under the mouse, or takes it if it is already selected. It also starts
-// dragging a node, the timeline or a border. The right button opens a menu, and so does the left
-// one on what cannot be selected: a link, a moving message, and a node in the network layout.
-func (m *mouse) click(at tea.Mouse, target canvas.Target) tea.Cmd {
-	if c, ok := m.plan.mode.(*compare.Comparison); ok && c.IsInSecondPicture(at.X, at.Y) {
-		return nil // only the first run takes steps
+const (
+	ignoreClick clickAction = iota
+	dragBorder
+	pinNode
+	seekPoint
+
+	// These may change the run.
+	seekScript
+	openMenu
+	answerQuestion
+	selectChoice
+	takeChoice
+	explainStep // the rule card has switches
+)
+
+// interpretClick returns the action for a click on a target. The right button opens a menu, and so does
+// the left one on what cannot be selected: a link, a moving message, and a card in the frame.
+func interpretClick(p *plan, r *runview.Run, at tea.Mouse, target canvas.Target, inNetwork bool) clickAction {
+	if c, ok := p.mode.(*compare.Comparison); ok && c.IsInSecondPicture(at.X, at.Y) {
+		return ignoreClick // only the first run takes steps
 	}
-	_, isCard := target.(network.Target)
-	target = m.resolveTarget(target)
-	opensMenu := at.Button == tea.MouseRight || m.hasOnlyMenu(target, isCard)
-	if m.plan.layers.readOnly && (opensMenu || m.changesRun(at, target)) {
-		return nil
+	if at.Button == tea.MouseRight {
+		return openMenu
 	}
-	if opensMenu {
-		return m.openMenu(at, target)
-	}
-	r := m.run
 	switch t := target.(type) {
 	case pane.NodeTarget:
-		node := engine.NodeID(t)
-		m.dragNode(node)
+		if inNetwork && p.form == networkForm && !p.local {
+			return openMenu
+		}
+		return pinNode
+	case pane.PointTarget:
+		return seekPoint
+	case moments.Ahead:
+		return seekScript
+	case pane.AnswerTarget:
+		return answerQuestion
+	case pane.RowTarget:
+		switch {
+		case r.Running:
+			return openMenu
+		case r.View.Selected == int(t):
+			return takeChoice
+		}
+		return selectChoice
+	case network.Target:
+		if t.Peer != "" {
+			return openMenu
+		}
+	}
+	switch isText := target == (runview.NarrationTarget{}) || p.Narration.Contains(at.X, at.Y); {
+	case p.division.BorderAt(at.X, at.Y) != layout.Offsets{}:
+		return dragBorder
+	case isText && !r.Running && !p.local:
+		return explainStep
+	}
+	return ignoreClick
+}
+
+// Click handles a click of the mouse, which may start a drag.
+func (s *Screen) Click(at tea.Mouse, target canvas.Target) tea.Cmd {
+	_, inNetwork := target.(network.Target)
+	target = s.resolveTarget(target)
+	action := interpretClick(s.plan, s.run, at, target, inNetwork)
+	if s.plan.layers.readOnly && action >= seekScript {
+		return nil
+	}
+	switch r := s.run; action {
+	case dragBorder:
+		s.dragBorder(s.plan.division.BorderAt(at.X, at.Y), at)
+	case pinNode:
+		node := engine.NodeID(target.(pane.NodeTarget))
+		s.dragNode(node)
 		r.NodePinned = !r.NodePinned || r.View.Node != node // a second click unpins it
 		r.View.Node = node
-	case pane.PointTarget:
-		m.dragTimeline(at.Y)
-		return m.jumpTo(t.Point)
-	case moments.Ahead:
-		m.dragTimeline(at.Y)
-		return m.seekAhead(int(t))
-	case pane.AnswerTarget:
-		return m.screen.course.answerQuestion(int(t))
-	case pane.RowTarget:
-		if r.View.Selected == int(t) {
-			return m.screen.selection.takeSelected()
-		}
-		r.SelectChoice(int(t))
-	case runview.NarrationTarget:
-		if !r.Running {
-			return m.screen.setup.showRuleCard()
-		}
-	case nil:
-		if border := m.plan.division.BorderAt(at.X, at.Y); border != (layout.Offsets{}) {
-			m.dragBorder(border, at)
-		} else if m.plan.Narration.Contains(at.X, at.Y) && !r.Running {
-			return m.screen.setup.showRuleCard()
-		}
+	case seekPoint:
+		s.dragTimeline(at.Y)
+		return s.jumpTo(target.(pane.PointTarget).Point)
+	case seekScript:
+		s.dragTimeline(at.Y)
+		return s.seekAhead(int(target.(moments.Ahead)))
+	case openMenu:
+		return s.mouse.openMenu(at, target)
+	case answerQuestion:
+		return s.course.answerQuestion(int(target.(pane.AnswerTarget)))
+	case selectChoice:
+		r.SelectChoice(int(target.(pane.RowTarget)))
+	case takeChoice:
+		return s.takeSelected()
+	case explainStep:
+		return s.setup.showRuleCard()
 	}
 	return nil
 }
 
-// changesRun reports whether a click would change the run, or open a menu that does.
-func (m *mouse) changesRun(at tea.Mouse, target canvas.Target) bool {
-	switch target.(type) {
-	case pane.PointTarget, pane.NodeTarget:
-		return false
-	case nil:
-		return at.Button == tea.MouseLeft && m.plan.Narration.Contains(at.X, at.Y) // the rule card has switches
+func (s *shared) jumpTo(p *timeline.Point) tea.Cmd {
+	if !p.On(s.run.Time.Line()) {
+		s.run.Visit(p.Branch)
 	}
-	return true
+	return s.seekStep(p.Step)
 }
 
-func (m *mouse) hasOnlyMenu(target canvas.Target, isCard bool) bool {
-	switch t := target.(type) {
-	case pane.NodeTarget:
-		return m.plan.form == networkForm && isCard && !m.plan.local
-	case pane.RowTarget:
-		return m.run.Running
-	case network.Target:
-		return t.Peer != ""
-	}
-	return false
-}
-
-func (m *mouse) jumpTo(p *timeline.Point) tea.Cmd {
-	if !p.On(m.run.Time.Line()) {
-		m.run.Visit(p.Branch)
-	}
-	return m.seekStep(p.Step)
-}
-
-// scroll seeks when the mouse is over the timeline or the small diagram, and elsewhere moves in the pane under it.
-func (m *mouse) scroll(at tea.Mouse, by int) {
-	switch under := m.plan.paneAt(at.X, at.Y); {
-	case m.plan.Timeline.Contains(at.X, at.Y), under == recentStepsPane:
-		m.seekAhead(m.run.Time.Cursor().Step + by)
-	case under == nodePane, m.plan.local:
-		m.run.CycleNode(by)
-	case under == m.plan.mainView && m.run.View.Focus == pane.OnLog:
-		m.screen.selection.scrollView(by)
+// Scroll seeks when the mouse is over the timeline or the small diagram, and elsewhere moves in the pane under it.
+func (s *Screen) Scroll(at tea.Mouse, by int) {
+	switch under := s.plan.paneAt(at.X, at.Y); {
+	case s.plan.Timeline.Contains(at.X, at.Y), under == recentStepsPane:
+		s.seekAhead(s.run.Time.Cursor().Step + by)
+	case under == nodePane, s.plan.local:
+		s.run.CycleNode(by)
+	case under == panelView, under == s.plan.mainView && s.run.View.Focus == pane.OnLog:
+		s.selection().scroll(by)
 	default:
-		m.run.MoveChoice(by)
+		s.run.MoveChoice(by)
 	}
 }
 
 // startDrag calls onMove for each move of the mouse, as long as the screen has a run.
-func (m *mouse) startDrag(onMove func(at tea.Mouse)) {
-	m.host.StartDrag(func(at tea.Mouse) {
-		if m.run != nil {
+func (s *shared) startDrag(onMove func(at tea.Mouse)) {
+	s.host.StartDrag(func(at tea.Mouse) {
+		if s.run != nil {
 			onMove(at)
 		}
 	})
 }
 
 // dragBorder moves a border with the mouse, as far as the layout allows.
-func (m *mouse) dragBorder(direction layout.Offsets, from tea.Mouse) {
-	initial := m.plan.division.Offsets
-	m.startDrag(func(at tea.Mouse) {
-		m.screen.setOffsets(layout.Offsets{W: initial.W + direction.W*(at.X-from.X), H: initial.H + direction.H*(at.Y-from.Y)})
+func (s *Screen) dragBorder(direction layout.Offsets, from tea.Mouse) {
+	initial := s.plan.division.Offsets
+	s.startDrag(func(at tea.Mouse) {
+		s.setOffsets(layout.Offsets{W: initial.W + direction.W*(at.X-from.X), H: initial.H + direction.H*(at.Y-from.Y)})
 	})
 }
 
 // dragNode moves a node to the place of each node that the mouse passes.
-func (m *mouse) dragNode(node engine.NodeID) {
+func (s *shared) dragNode(node engine.NodeID) {
 	over := node
-	m.startDrag(func(at tea.Mouse) {
-		t, ok := m.host.Canvas().At(at.X, at.Y).(pane.NodeTarget) // the cards of the network stay in place
+	s.startDrag(func(at tea.Mouse) {
+		t, ok := s.host.Canvas().At(at.X, at.Y).(pane.NodeTarget) // the cards of the network stay in place
 		if !ok || engine.NodeID(t) == over {
 			return
 		}
 		over = engine.NodeID(t)
-		if over == node || !m.run.View.Arrange(node, over) {
+		if over == node || !s.run.View.Arrange(node, over) {
 			return
 		}
-		m.host.SetStatus(fmt.Sprintf(msgNodeMoved, node))
-		m.run.View.Cache.Changed()
-		m.host.Redraw() // so that the click targets match the new order
+		s.host.SetStatus(fmt.Sprintf(msgNodeMoved, node))
+		s.run.View.Cache.Changed()
+		s.host.Redraw() // so that the click targets match the new order
 	})
 }
 
 // dragTimeline goes to each point on row y of the timeline that the mouse comes near.
-func (m *mouse) dragTimeline(y int) {
-	m.startDrag(func(at tea.Mouse) {
+func (s *shared) dragTimeline(y int) {
+	s.startDrag(func(at tea.Mouse) {
 		for _, dx := range [...]int{0, 1, -1, 2, -2} {
-			switch t := m.host.Canvas().At(at.X+dx, y).(type) {
+			switch t := s.host.Canvas().At(at.X+dx, y).(type) {
 			case pane.PointTarget:
-				m.jumpTo(t.Point)
+				s.jumpTo(t.Point)
 			case moments.Ahead:
-				m.seekAhead(int(t))
+				s.seekAhead(int(t))
 			default:
 				continue
 			}
-			m.host.Redraw()
+			s.host.Redraw()
 			return
 		}
 	})

@@ -12,7 +12,6 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"synod/engine/script"
-	"synod/ui/canvas"
 	"synod/ui/internal/course/catalog"
 	"synod/ui/internal/file/document"
 	"synod/ui/internal/picture"
@@ -118,7 +117,6 @@ type Screen struct {
 	presenter  presenter
 	requests   requests
 	searches   searches
-	selection  selection
 	setup      setup
 	switches   switches
 }
@@ -143,7 +141,7 @@ func New(host Host, config Config) *Screen {
 	s.editor, s.explainer, s.faults = editor{shared: all}, explainer{all}, faults{all}
 	s.requests, s.switches = requests{all}, switches{all}
 	s.commands, s.course, s.mouse = commands{all, s}, course{all, s}, mouse{all, s}
-	s.searches, s.selection, s.setup = searches{all, s}, selection{all, s}, setup{all, s}
+	s.searches, s.setup = searches{all, s}, setup{all, s}
 	s.presenter = presenter{shared: all, screen: s}
 	s.challenges = challenges{shared: all, screen: s, books: map[string]*playbook.Playbook{}, decided: map[*playbook.Challenge]bool{}}
 	s.mainView, s.baseKeys = pictureView, host.Bind(s.baseBindings())
@@ -439,12 +437,6 @@ func (s *Screen) leave() tea.Cmd {
 	}
 	return s.host.Leave(r.Name)
 }
-
-// Click handles a click of the mouse.
-func (s *Screen) Click(at tea.Mouse, target canvas.Target) tea.Cmd { return s.mouse.click(at, target) }
-
-// Scroll handles the mouse wheel.
-func (s *Screen) Scroll(at tea.Mouse, by int) { s.mouse.scroll(at, by) }
 
 // Explain replaces the overlay with an explanation of the focused pane.
 func (s *Screen) Explain() tea.Cmd { return s.explainer.explainFocus() }

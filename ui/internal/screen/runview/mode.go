@@ -30,17 +30,16 @@ type NarrationTarget struct{}
 
 // Frame is what a Mode draws with. Canvas and Expand are nil while it arranges.
 type Frame struct {
-	Canvas     *canvas.Canvas // of the whole window
-	W, H       int
-	Layout     *layout.Layout
-	Run        *Run
-	View       *pane.View
-	Zoomed     bool
-	Grid       bool                     // the user prefers the state grid to the network
-	HasHistory bool                     // the grid is a history
-	History    string                   // the history that the user has chosen, or ""
-	RunNames   []string                 // under a summary, the titles of two runs, which then have no other text
-	Expand     func(text string) string // replaces each {action} with its key
+	Canvas   *canvas.Canvas // of the whole window
+	W, H     int
+	Layout   *layout.Layout
+	Run      *Run
+	View     *pane.View
+	Zoomed   bool
+	Grid     bool                     // the user prefers the history or the state grid to the network
+	History  string                   // the history that the user has chosen, or ""
+	RunNames []string                 // under a summary, the titles of two runs, which then have no other text
+	Expand   func(text string) string // replaces each {action} with its key
 }
 
 // DrawPane draws a titled frame, marked if it has the focus, and calls draw for its inside. It
