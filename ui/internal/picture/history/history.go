@@ -61,6 +61,7 @@ type View struct {
 	Name   string          // one of Names; "" selects the one that explains the latest events
 	Viewer engine.NodeID   // the node whose local view this is, or ""
 	Player engine.NodeID   // the node whose decisions the user makes, or ""
+	Terse  bool            // there is other text below the picture, so its own is kept to two lines
 	Covers bool            // hide what only an observer knows
 	Asks   bool            // a question is open, so the argument and its verdict are hidden
 
@@ -133,7 +134,7 @@ func (v *View) chartAt(p *timeline.Point, name string) *chart.Chart {
 // IsOf reports whether the picture was built from v, and its run has kept its labels since.
 func (p *Picture) IsOf(v View) bool {
 	isSameState := p.At == v.At && p.Beside == v.Beside && p.sys == v.At.State().System()
-	hidesSame := p.Viewer == v.Viewer && p.Player == v.Player && p.Covers == v.Covers && p.Asks == v.Asks && p.Narrated == v.Narrated
+	hidesSame := p.Viewer == v.Viewer && p.Player == v.Player && p.Terse == v.Terse && p.Covers == v.Covers && p.Asks == v.Asks && p.Narrated == v.Narrated
 	return isSameState && hidesSame && p.Name == v.Name && slices.Equal(p.Named, v.Named) && slices.Equal(p.Speaks, v.Speaks)
 }
 

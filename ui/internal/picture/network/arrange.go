@@ -272,13 +272,17 @@ func (g *group) lossAt(s slot, wraps wrapCache) (cost float64) {
 			hidden = costHidden
 		}
 	}
-	missingLines, missingColumns := float64(max(0, g.linesHint-height)), float64(max(0, g.widthHint*2/3-width))
+	lines := g.linesHint
+	if lines == 0 && g.unknownRun { // rows that share a line while they are empty will each need one
+		lines = len(g.samples[0].rows)
+	}
+	missingLines, missingColumns := float64(max(0, lines-height)), float64(max(0, g.widthHint*2/3-width))
 	if g.role.Sink {
 		missingColumns = 0
 	}
 	cost = cost/float64(len(g.samples)) + cut + hidden
 	if g.unknownRun {
-		share := missingLines / float64(max(1, g.linesHint))
+		share := missingLines / float64(max(1, lines))
 		return cost + costHiddenAll*share*(1+4*share) + costWrapped*missingColumns
 	}
 	return cost + costNarrow*missingLines

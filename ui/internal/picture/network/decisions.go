@@ -80,6 +80,9 @@ func (f *frame) readNotes() []cardNote {
 // newDecisionNote returns the note for a decision. A routine one is quiet, and highlights nothing.
 func newDecisionNote(d explain.Decision, step *engine.Step) cardNote {
 	note := cardNote{texts: []string{sanitize(d.Text)}, style: Plain | Bold, step: step, refusal: d.Refusal, notable: d.Notable}
+	if _, outcome, found := strings.Cut(note.texts[0], ": "); found && !d.Refusal {
+		note.texts = append(note.texts, outcome) // on a narrow card, the reason gives way
+	}
 	if d.Notable {
 		note.style, note.compared = Plain|Filled|Bold, d.Compared
 	}

@@ -19,7 +19,7 @@ import (
 	"synod/ui/store"
 )
 
-// course runs a lesson with all panes or in a lecture: its aim, questions, hints and recap. Package
+// course runs a lesson on the run screen or in a lecture: its aim, questions, hints and recap. Package
 // lesson shows the same lesson as cards.
 type course struct {
 	*shared

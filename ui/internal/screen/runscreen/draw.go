@@ -104,7 +104,9 @@ func (f *frame) drawHistory(c *canvas.Canvas, v *pane.View) {
 	if f.plan.nodeCursor {
 		selected = v.Node
 	}
-	f.run.DrawHistory(c, f.run.HistoryView(v, f.History), selected)
+	view := f.run.HistoryView(v, f.History)
+	view.Terse = v.Terse && !f.plan.zoomed && !f.plan.isSummary
+	f.run.DrawHistory(c, view, selected)
 }
 
 func (f *frame) pictureTitle() string {

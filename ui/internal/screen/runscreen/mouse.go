@@ -37,9 +37,6 @@ const (
 // interpretClick returns the action for a click on a target. The right button opens a menu, and so does
 // the left one on what cannot be selected: a link, a moving message, and a card in the frame.
 func interpretClick(p *plan, r *runview.Run, at tea.Mouse, target canvas.Target, inNetwork bool) clickAction {
-	if c, ok := p.mode.(*compare.Comparison); ok && c.IsInSecondPicture(at.X, at.Y) {
-		return ignoreClick // only the first run takes steps
-	}
 	if at.Button == tea.MouseRight {
 		return openMenu
 	}
@@ -79,6 +76,9 @@ func interpretClick(p *plan, r *runview.Run, at tea.Mouse, target canvas.Target,
 
 // Click handles a click of the mouse, which may start a drag.
 func (s *Screen) Click(at tea.Mouse, target canvas.Target) tea.Cmd {
+	if c, ok := s.mode.(*compare.Comparison); ok && c.IsInSecondPicture(at.X, at.Y) {
+		return nil // only the first run takes steps
+	}
 	_, inNetwork := target.(network.Target)
 	target = s.resolveTarget(target)
 	action := interpretClick(s.plan, s.run, at, target, inNetwork)
