@@ -6,12 +6,12 @@ import (
 	"synod/engine/script"
 	"synod/ui/canvas"
 	"synod/ui/internal/picture"
+	"synod/ui/internal/playback/explain"
 	"synod/ui/internal/playback/pace"
 	"synod/ui/internal/screen/runview"
 	"synod/ui/internal/widget/keymap"
 	"synod/ui/internal/widget/layout"
 	"synod/ui/pane"
-	"synod/ui/show"
 )
 
 // This file decides what the screen shows. The function decide maps a situation to a plan, and drawing,
@@ -160,9 +160,6 @@ func (p *plan) describeStep(in *situation) {
 	if !p.grid || p.hasHistory { // the state grid has its own names for messages
 		v.Label = r.MessageLabel
 	}
-	if v.Terse && in.onFoundRun && show.NewViolation(v.Point) >= 0 {
-		v.Script = nil // the violation is the point of such a run, not its closing note
-	}
 	v.ForViewer = in.viewed != nil && p.mode == nil && !p.local && (v.Terse || v.Far)
 	switch {
 	case v.ForViewer:
@@ -176,6 +173,10 @@ func (p *plan) describeStep(in *situation) {
 		v.Moment, v.Running = r.Moments.Caption(v.Point), true
 	case v.Terse || r.Timed(): // a lecturer's script is about each step's own action
 		v.Moment = r.Moments.At(v.Point)
+	}
+	if v.Terse && in.onFoundRun && v.Moment != nil && v.Moment.Kind == explain.Violation && len(r.Says()) > 0 {
+		// The closing note of a counterexample does not say what went wrong.
+		v.Script = append([]*script.Entry{{Kind: script.Narrate, Text: v.Moment.Headline}}, r.Says()...)
 	}
 }
 
