@@ -9,7 +9,7 @@ import (
 )
 
 func TestClickSelectsAndSecondClickTakes(t *testing.T) {
-	p := openSample(t, 200, 60).press("right", "right")
+	p := openSample(t, 200, 60).press("right", "right", "shift+tab")
 	p.clickNode("A3").press("esc").expect("A3 · acceptor")
 	x, y := p.locate("Prepare 1.P1 ▶─")
 	p.m.Update(tea.MouseClickMsg{X: x, Y: y, Button: tea.MouseLeft})
@@ -20,9 +20,10 @@ func TestClickSelectsAndSecondClickTakes(t *testing.T) {
 }
 
 func TestClickedNodeStaysSelectedUntilSecondClick(t *testing.T) {
-	p := openPreset(t, 200, 60, "basic-paxos").press("right", "F")
+	p := openPreset(t, 200, 60, "basic-paxos").press("right", "shift+tab")
 	for _, want := range []string{"A3", "A1"} {
-		p.clickNode("A3").press("right").expect(want + " · acceptor").press("left")
+		x, y := p.locate("   A3   ") // its lane of the sequence diagram
+		p.drag(x+3, y, x+3, y).press("right").expect(want + " · acceptor").press("left")
 	}
 }
 

@@ -84,7 +84,7 @@ func (v *View) momentCaption(t stepText) caption {
 		t.Why = strings.TrimSpace(strings.TrimPrefix(m.Reason, m.Blocked))
 	}
 	t.events = slices.DeleteFunc(slices.Clone(t.events), func(e event) bool {
-		return e.isOwn || e.kind == show.Concluded && m.Kind == explain.Decided
+		return e.isOwn || e.kind == show.Concluded && (m.Kind == explain.Decided || v.Terse && m.IsDecision())
 	})
 	c := caption{stepText: t}
 	switch {

@@ -1,7 +1,6 @@
 package pane
 
 import (
-	"cmp"
 	"slices"
 
 	"synod/engine"
@@ -12,6 +11,9 @@ import (
 
 // maxGuarantees is how many properties Guarantees lists.
 const maxGuarantees = 3
+
+// maxStatementLength is the length beyond which a property's name is plainer than its statement.
+const maxStatementLength = 72
 
 // Guarantees draws the few properties that the protocol is for, with their status. Properties draws all.
 func Guarantees(c *canvas.Canvas, v *View) {
@@ -35,7 +37,9 @@ func Guarantees(c *canvas.Canvas, v *View) {
 			l.style = canvas.Good
 		}
 		names = append(names, l)
-		l.text = cmp.Or(properties[i].Statement, l.text)
+		if statement := properties[i].Statement; statement != "" && len(statement) <= maxStatementLength {
+			l.text = statement
+		}
 		statements = append(statements, wrapLine(l, w, false)...)
 	}
 	switch {

@@ -115,6 +115,9 @@ func describeChoice(p *engine.Protocol, c engine.Choice, subject string) string 
 	case engine.RestartHost:
 		return from + " restarts"
 	case engine.FireTimer:
+		if c.Kind == "timeout" {
+			return from + " times out"
+		}
 		return from + "'s " + subject + " timer fires"
 	case engine.CallOp:
 		return from + " calls " + subject

@@ -105,7 +105,7 @@ func (p *Picture) argument() []chart.Forms {
 // room for.
 func (s *sheet) fitNotes(notes []chart.Forms, room int) []chart.Text {
 	w := s.w - 2*s.r.Margin
-	if s.Terse && len(notes) > 0 { // the first note is never left out for that
+	if s.Terse && len(notes) > 0 && !s.IsViolation() { // neither evidence nor the first note is left out
 		const terseLines = 2
 		shortest := notes[0][len(notes[0])-1]
 		room = min(room, max(terseLines, len(s.wrap(shortest, w))))

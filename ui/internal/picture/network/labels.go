@@ -173,7 +173,12 @@ func (n *Network) addForms(look *messageLook, chip *engine.Chip) {
 		}
 	}
 	for _, payload := range payloads {
-		add("", truncateText(payload, maxLabelWidth/2))
+		if len(chip.Versions) < 2 || Width(payload) <= maxLabelWidth/2 {
+			add("", truncateText(payload, maxLabelWidth/2))
+		}
+	}
+	if len(chip.Versions) > 1 { // half a list would look like fewer siblings
+		add("", itoa(len(chip.Versions))+" siblings")
 	}
 	for i := 0; i < len(texts) && payloads == nil; i++ {
 		add(texts[i], "")

@@ -1,6 +1,9 @@
 package runscreen
 
 import (
+	"slices"
+
+	"synod/engine/script"
 	"synod/ui/canvas"
 	"synod/ui/internal/widget/layout"
 	"synod/ui/pane"
@@ -50,7 +53,7 @@ func (p *plan) measureText(in *situation, w int) (text *paneKind, rows, needed i
 	if !turnsPages { // the script's longest note has its rows from the start, if the picture can spare them
 		least, _ := in.run.Network().Heights(in.w)
 		spare := layout.Frame(in.w, in.h, 0, 1).Main.H - least
-		rows = max(rows, min(r.Stable.Script.Measure(r.Script, w, pane.CaptionMost), spare))
+		rows = max(rows, min(r.Stable.Script.Measure(r.Script, w, measureLongestNote), spare))
 	}
 	switch {
 	case p.local:
@@ -77,6 +80,15 @@ func (p *plan) measureText(in *situation, w int) (text *paneKind, rows, needed i
 		}
 	}
 	return text, max(rows, needed), needed
+}
+
+// measureLongestNote returns the most rows that a script's text takes at one step.
+func measureLongestNote(s *script.Script, w int) int {
+	rows := pane.CaptionMost(s, w)
+	if slices.ContainsFunc(s.Entries, func(e script.Entry) bool { return e.Kind == script.Chapter }) {
+		rows++
+	}
+	return rows
 }
 
 // arrangeViews shows the current view in an area, and as many of the others as have room beside it.
@@ -147,7 +159,7 @@ func (p *plan) placeView(view *paneKind, r canvas.Rect, e edge) {
 	case view == detailsView && p.local:
 		p.place(nodePane, r, e)
 	case view == detailsView:
-		next, node, guarantees := layout.SplitDetails(r)
+		next, node, guarantees := layout.SplitDetails(r, e == focused || p.nodeCursor || p.layoutMode == layout.Study)
 		p.place(detailsView, next, e)
 		p.place(nodePane, node, framed)
 		p.place(guaranteesPane, guarantees, framed)

@@ -12,14 +12,23 @@ import (
 	"synod/ui/run"
 )
 
-// playCluster returns a paused cluster with automatic clients.
-func playCluster(t *testing.T, config string) *runview.Run {
+// openRun returns the start of a scenario, or else of a cluster with automatic clients.
+func openRun(t *testing.T, config string) *runview.Run {
+	env := &runview.Env{Protocols: presets.Protocols(), NoRecord: true}
+	if preset, ok := presets.Find(config); ok {
+		r, err := runview.Open(preset.Script, config, env)
+		if err != nil {
+			t.Fatal(err)
+		}
+		r.Begin()
+		return r
+	}
 	protocol, overrides, _ := strings.Cut(config, " ")
 	session, err := run.Play(protocol, overrides, 1, presets.Protocols())
 	if err != nil {
 		t.Fatal(err)
 	}
-	r := runview.New(session, protocol, &runview.Env{Protocols: presets.Protocols(), NoRecord: true})
+	r := runview.New(session, protocol, env)
 	r.Sim.Clients, r.Unscripted = true, true
 	r.RunOn()
 	return r
@@ -61,9 +70,11 @@ func TestLargerWindowNeverShowsLess(t *testing.T) {
 			sizes = append(sizes, [2]int{w, h})
 		}
 	}
-	for _, config := range []string{"paxos", "paxos acceptors=5", "quorum", "raft", "multi-paxos"} {
-		r := playCluster(t, config)
-		for range testenv.Pick(4, 12) {
+	configs := []string{"paxos", "paxos acceptors=5", "quorum", "raft", "multi-paxos"}
+	configs = append(configs, testenv.Pick(nil, []string{"quorum n=5", "basic-paxos", "concurrent-siblings", "sloppy-quorum", "raft-figure-8", "log-basic"})...)
+	for _, config := range configs {
+		r := openRun(t, config)
+		for range testenv.Pick(4, 8) {
 			for range testenv.Pick(9, 5) {
 				r.Step()
 			}

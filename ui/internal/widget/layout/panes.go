@@ -80,14 +80,15 @@ func (p Panes) BorderAt(x, y int) (direction Offsets) {
 
 // SplitDetails divides r among the next steps, the selected node and the guarantees. The node is left
 // out if there is room for only two.
-func SplitDetails(r canvas.Rect) (next, node, guarantees canvas.Rect) {
+func SplitDetails(r canvas.Rect, withNode bool) (next, node, guarantees canvas.Rect) {
 	const minColumnW, guaranteesH = 38, 3 + boxRows
-	if r.H < minDetailsH+guaranteesH || r.W >= 3*minColumnW {
+	if r.H < minDetailsH+guaranteesH || r.W >= 3*minColumnW || !withNode {
 		next, guarantees = CutRight(r, max(minColumnW, r.W*3/10))
 	} else {
 		next, guarantees = CutBottom(r, guaranteesH)
 	}
 	switch {
+	case !withNode:
 	case next.W >= 2*minColumnW:
 		next, node = CutRight(next, next.W*9/20)
 	case next.H >= 2*minDetailsH:
