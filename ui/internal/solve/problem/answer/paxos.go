@@ -108,8 +108,19 @@ func collect(states []acceptors.State, f func(acceptors.State) string) (results 
 // Choice explains what is chosen.
 func Choice(st acceptors.State, reach acceptors.Reachability) Section {
 	s := Section{Question: "What is chosen?", Answer: reach.Chosen + "."}
+	if votes := st.MajorityVotes(); len(votes) > 1 {
+		s.Answer = prose.List(prose.FormatEach(votes, func(v acceptors.Vote) string { return v.Value })) + ", which Paxos does not allow."
+		for _, v := range votes {
+			s.Details = append(s.Details, fmt.Sprintf("A majority, %s, accepted %s in ballot %s.", st.List(st.Voters(v)), v.Value, st.Format(v.Ballot)))
+		}
+		return s
+	}
 	if v, ok := st.MajorityVote(); ok {
 		s.Details = []string{fmt.Sprintf("A majority, %s, accepted it in one ballot, %s.", st.List(st.Voters(v)), st.Format(v.Ballot))}
+		return s
+	}
+	if reach.Chosen != "" && st.IsTrace() {
+		s.Details = []string{"It is decided, and only a chosen value can be. If the trace can occur, its majority includes " + prose.ListWith(verdict.Pick(st.Names(), st.Unknown().Members()), "or") + ", whose votes are not given."}
 		return s
 	}
 	if reach.Chosen != "" {

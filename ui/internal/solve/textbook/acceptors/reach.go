@@ -85,6 +85,12 @@ func (st State) reachTrace(r Reachability) Reachability {
 	case r.Violation != nil:
 	case st.Unknown() != 0 && (r.First.Rule == RuleHighestVote || r.First.Rule == RuleLearnChosen):
 		r.Verdict = verdict.Undecided // a vote in a row that is not given may allow it
+		if decisions := st.Entries(Decide); r.Chosen == "" && decisions != nil {
+			isOther := func(e Entry) bool { return e.Value != decisions[0].Value }
+			if !slices.ContainsFunc(decisions, isOther) {
+				r.Chosen = decisions[0].Value
+			}
+		}
 	default:
 		r.Violation = r.First.Violation
 	}

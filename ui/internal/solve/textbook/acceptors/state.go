@@ -164,14 +164,24 @@ func (st State) Votes() (votes []Vote) {
 	return votes
 }
 
-// MajorityVote returns the first proposal that a majority is known to have accepted, if there is one.
+// MajorityVote returns the first of MajorityVotes, if there is one.
 func (st State) MajorityVote() (Vote, bool) {
-	for _, v := range st.Proposals() {
-		if st.Voters(v).Size() >= st.Majority() {
-			return v, true
-		}
+	if votes := st.MajorityVotes(); votes != nil {
+		return votes[0], true
 	}
 	return Vote{}, false
+}
+
+// MajorityVotes returns the first proposal of each value that a majority is known to have accepted. Only
+// an impossible state has several.
+func (st State) MajorityVotes() (votes []Vote) {
+	for _, v := range st.Proposals() {
+		isKnown := slices.ContainsFunc(votes, func(other Vote) bool { return other.Value == v.Value })
+		if !isKnown && st.Voters(v).Size() >= st.Majority() {
+			votes = append(votes, v)
+		}
+	}
+	return votes
 }
 
 // Forced returns the values of the highest votes in a quorum. There is none if the proposer is free

@@ -299,14 +299,34 @@ func (r *paxosReader) unifyRows() error {
 	return nil
 }
 
-// spellValue returns the value of an entry. That of "a1v1" is v1 if another entry is "accept(1, v1)".
+// spellValue returns the value of an entry. That of "a1v1" is v1 if another entry is "accept(1, v1)". That
+// of "a1vanilla" is vanilla, unless another entry shows that the figure writes a v before its values.
 func (r *paxosReader) spellValue(e traceEntry) string {
+	if !e.hadV {
+		return e.Value
+	}
+	isWord := e.mayBeWord()
 	for _, row := range r.rows {
-		if e.hadV && slices.ContainsFunc(row.entries, func(other traceEntry) bool { return strings.EqualFold(other.Value, "v"+e.Value) }) {
-			return "v" + e.Value
+		for _, other := range row.entries {
+			if strings.EqualFold(other.Value, "v"+e.Value) {
+				return "v" + e.Value
+			}
+			if other.hadV && !other.mayBeWord() || !other.hadV && other.Value == e.Value {
+				isWord = false
+			}
 		}
 	}
+	if isWord {
+		return "v" + e.Value
+	}
 	return e.Value
+}
+
+var wordWithV = compile(`^v[aeiou]\p{Ll}`)
+
+// mayBeWord reports whether the v before the entry's value reads as its first letter.
+func (e traceEntry) mayBeWord() bool {
+	return !strings.Contains(e.Text, "=") && wordWithV().MatchString("v"+e.Value)
 }
 
 // buildAcceptor returns the acceptor that a row describes.
