@@ -27,6 +27,7 @@ type Expr struct {
 	reads       *engine.Reads
 	keys        []keyReference
 	operations  []operationReference
+	compared    []comparedText
 	needsRun    bool // uses held or broken, which a single state cannot answer
 	countsSteps bool // uses steps, which depends on the path to a state
 }
@@ -68,6 +69,7 @@ func compileExpr(expression string, sys *engine.System, strict bool, more ...exp
 		needsRun: usesVerdicts(tree), countsSteps: usesIdentifier(tree, "steps"),
 	}
 	if strict {
+		x.compared = findComparedTexts(tree, sys)
 		if x.keys, x.operations, err = checkReferences(tree, sys); err != nil {
 			return nil, err
 		}
@@ -164,6 +166,7 @@ func (x *Expr) EvalAt(p *timeline.Point) (any, error) {
 }
 
 func (x *Expr) evalIn(v *view) (any, error) {
+	v.compared = x.compared
 	machine := vm.VM{MemoryBudget: evalBudget}
 	out, err := machine.Run(x.program, newEnv(v, exprFunctions()))
 	if err != nil {

@@ -111,7 +111,7 @@ func nearestOfForm(sys *engine.System, word string, form engine.Form) string {
 // canContain reports whether some text of a form may contain part, or start or end with it,
 // according to the operator. It does not compare numbers.
 func canContain(sys *engine.System, form engine.Form, operator, part string) bool {
-	test := map[string]func(string, string) bool{"contains": strings.Contains, "startsWith": strings.HasPrefix, "endsWith": strings.HasSuffix}[operator]
+	test := textOperators[operator]
 	part = digitRun.ReplaceAllString(part, "0")
 	return slices.ContainsFunc(examplesOf(sys, form, "0"), func(example string) bool {
 		return strings.Contains(example, "VALUE") || test(digitRun.ReplaceAllString(example, "0"), part)
@@ -124,4 +124,9 @@ func isNumericForm(form engine.Form) bool {
 		rest := strings.ReplaceAll(string(a), string(engine.Number), "")
 		return rest == string(a) || strings.Contains(rest, "{")
 	})
+}
+
+// isRankedForm reports whether the texts of a form have a number that orders them, as ballots do.
+func isRankedForm(form engine.Form) bool {
+	return strings.Contains(string(form), string(engine.Number))
 }

@@ -13,11 +13,12 @@ import (
 
 // view is the read-only context in which an expression is evaluated.
 type view struct {
-	w       *engine.World
-	point   *timeline.Point // nil for a state outside a run
-	moment  *Moment         // nil except for a Condition
-	trusted bool            // skip the validation of arguments, as for the protocols' own conditions
-	budget  int             // remaining work; see spend
+	w        *engine.World
+	point    *timeline.Point // nil for a state outside a run
+	moment   *Moment         // nil except for a Condition
+	trusted  bool            // skip the validation of arguments, as for the protocols' own conditions
+	budget   int             // remaining work; see spend
+	compared []comparedText  // see checkSpelling
 }
 
 // evalBudget is the most facts, messages and operations that one evaluation may examine.
@@ -137,7 +138,7 @@ func bindFunction[T any](v *view, f function) func(args ...string) (T, error) {
 		if err != nil {
 			return none, err
 		}
-		return out.(T), nil
+		return out.(T), v.checkSpelling(f.name, args, out)
 	}
 }
 

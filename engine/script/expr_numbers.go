@@ -19,14 +19,33 @@ import (
 
 // The names of the conversions. They contain a space, so users cannot write them.
 const (
-	firstNumberName = "first number"
-	asNumberName    = "as number"
-	asOrderedName   = "as ordered number"
+	firstNumberName  = "first number"
+	asNumberName     = "as number"
+	asOrderedName    = "as ordered number"
+	compareRanksName = "compare ranks"
 )
 
 // bindConversions adds the conversions to an environment.
 func bindConversions(env map[string]any) {
 	env[firstNumberName], env[asNumberName], env[asOrderedName] = firstNumber, asNumber, asOrderedNumber
+	env[compareRanksName] = compareRanks
+}
+
+// compareRanks orders texts such as ballots: "-" < "9.P2" < "10.P1" < "10.P2". It ignores the words that
+// only one of them has, so that a vote compares with a ballot by its own ballot.
+func compareRanks(a, b string) int {
+	if a != "" && b != "" {
+		x, y := strings.Split(a, " "), strings.Split(b, " ")
+		n := min(len(x), len(y))
+		a, b = strings.Join(x[:n], " "), strings.Join(y[:n], " ")
+	}
+	switch {
+	case a == b:
+		return 0
+	case a != "-" && (b == "-" || naturalGreater(a, b)):
+		return 1
+	}
+	return -1
 }
 
 // firstNumber returns the value of a numeric field, such as 2 for "2 of 3".
@@ -77,6 +96,12 @@ func (r *operandRewriter) Visit(node *ast.Node) {
 	}
 	left, right := r.isNumericField(n.Left), r.isNumericField(n.Right)
 	betweenFields := left && right && n.Operator != "==" && n.Operator != "!=" && n.Operator != "+"
+	isRanked := isRankedForm(r.declaredForm(n.Left)) || isRankedForm(r.declaredForm(n.Right))
+	if !betweenFields && isRanked && strings.ContainsAny(n.Operator, "<>") && isText(n.Left) && isText(n.Right) {
+		n.Left = &ast.CallNode{Callee: &ast.IdentifierNode{Value: compareRanksName}, Arguments: []ast.Node{n.Left, n.Right}}
+		n.Right = &ast.IntegerNode{}
+		return
+	}
 	if betweenFields || isNumber(n.Right) {
 		r.convert(&n.Left, conversion)
 	}

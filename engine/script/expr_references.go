@@ -312,6 +312,9 @@ func (c *referenceChecker) checkComparison(n *ast.BinaryNode) {
 	case "==", "!=":
 		c.checkResult(n.Left, n.Right)
 		c.checkResult(n.Right, n.Left)
+	case "<", "<=", ">", ">=":
+		c.checkBound(n.Left, n.Right)
+		c.checkBound(n.Right, n.Left)
 	case "in":
 		c.checkResult(n.Left, n.Right)
 		if calleeName(n.Right) == "leaders" {
@@ -323,6 +326,23 @@ func (c *referenceChecker) checkComparison(n *ast.BinaryNode) {
 			if form != "" && !canContain(c.sys, form+"|"+engine.Form(none), n.Operator, s.Value) {
 				c.failAt(s, "%s never %s '%s'; it is %s", what, operatorPhrases[n.Operator], abbreviate(s.Value), describeForm(c.sys, form))
 			}
+		}
+	}
+}
+
+// checkBound rejects a text that cannot be ordered among the ballots or counters that a call returns. A
+// prefix can, such as a round, unless the screen shows a whole ballot like that.
+func (c *referenceChecker) checkBound(call, other ast.Node) {
+	form, none, what := c.resultForm(call)
+	for _, s := range c.literalsOf(other) {
+		if !isRankedForm(form) || s.Value == none || form.Matches(c.sys, s.Value) {
+			continue
+		}
+		examples := examplesOf(c.sys, form, digitRun.FindString(s.Value))
+		isPrefix := slices.ContainsFunc(examples, func(e string) bool { return strings.HasPrefix(e, s.Value) })
+		isShown := slices.ContainsFunc(examples, func(e string) bool { return c.sys.Protocol().Named(e) == s.Value })
+		if !isPrefix || isShown {
+			c.failAt(s, "%s cannot be compared with '%s'; expected %s", what, abbreviate(s.Value), nearestOfForm(c.sys, s.Value, form))
 		}
 	}
 }

@@ -125,7 +125,7 @@ func (c *invarianceChecker) visitOperator(n *ast.BinaryNode) bool {
 		return isText && !numberInText.MatchString(text.Value)
 	case "==", "!=", "in":
 		return c.fixConstant(n.Left) || c.fixConstant(n.Right) || areComparable(n.Left, n.Right)
-	case "<", "<=", ">", ">=": // text is ordered by its digits: "10" < "9"
+	case "<", "<=", ">", ">=": // a text may be ordered by its digits: "10" < "9"
 		_, left := n.Left.(*ast.IntegerNode)
 		_, right := n.Right.(*ast.IntegerNode)
 		return left && c.fixConstant(n.Left) || right && c.fixConstant(n.Right)

@@ -1,0 +1,133 @@
+package script
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/expr-lang/expr/ast"
+
+	"synod/engine"
+)
+
+// The screen shows some values in another notation than expressions have: the siblings "a b" as "a, b",
+// or a node under its display name. A comparison with that spelling would be false where the user sees
+// that it is true, so the evaluation fails in such a state.
+
+// comparedText is a literal that an expression compares with the result of a call.
+type comparedText struct {
+	function string
+	args     []string // dynamicArg matches any
+	operator string
+	text     string
+}
+
+// textOperators are the operators that test for a part of a text.
+var textOperators = map[string]func(text, part string) bool{
+	"contains": strings.Contains, "startsWith": strings.HasPrefix, "endsWith": strings.HasSuffix,
+}
+
+// findComparedTexts returns the comparisons that the schema cannot check.
+func findComparedTexts(root ast.Node, sys *engine.System) (found []comparedText) {
+	c := &referenceChecker{sys: sys, elements: elementSources(root)}
+	for _, n := range collectNodes[*ast.BinaryNode](root) {
+		switch n.Operator {
+		case "==", "!=", "in":
+			found = slices.Concat(found, c.comparedTexts(n.Left, "==", n.Right), c.comparedTexts(n.Right, "==", n.Left))
+		case "contains", "startsWith", "endsWith":
+			found = append(found, c.comparedTexts(n.Left, n.Operator, n.Right)...)
+		}
+	}
+	return found
+}
+
+func (c *referenceChecker) comparedTexts(operand ast.Node, operator string, other ast.Node) (found []comparedText) {
+	if element, ok := operand.(*ast.PointerNode); ok {
+		operand = c.elements[element]
+	}
+	f := findFunction(exprFunctions(), calleeName(operand))
+	if form, _, _ := c.resultForm(operand); f == nil || form != "" && !strings.Contains(string(form), string(engine.AnyText)) {
+		return nil
+	}
+	var args []string
+	for i, a := range operand.(*ast.CallNode).Arguments {
+		args = append(args, dynamicArg)
+		if s, ok := a.(*ast.StringNode); ok {
+			args[i] = resolveName(c.sys, f.args[i], s.Value)
+		}
+	}
+	for _, s := range c.literalsOf(other) {
+		if operator == "==" || !engine.IsWord(s.Value) || strings.Contains(s.Value, ":") { // a part that is a word may be a user's value
+			found = append(found, comparedText{f.name, args, operator, s.Value})
+		}
+	}
+	return found
+}
+
+func (c comparedText) matches(value string) bool {
+	if test := textOperators[c.operator]; test != nil {
+		return test(value, c.text)
+	}
+	return value == c.text
+}
+
+// checkSpelling returns an error if the result of a call is compared with a text that only its displayed
+// form matches.
+func (v *view) checkSpelling(function string, args []string, result any) error {
+	for _, c := range v.compared {
+		if c.function != function || !slices.EqualFunc(c.args, args, func(a, b string) bool { return a == b || a == dynamicArg }) {
+			continue
+		}
+		values, _ := result.([]string)
+		if text, ok := result.(string); ok {
+			values = []string{text}
+		}
+		for _, value := range values {
+			if !c.matches(value) && slices.ContainsFunc(v.displayedForms(function, args, value), c.matches) {
+				return fmt.Errorf("%q is the screen's spelling; in expressions, %s() has that value as %q", c.text, function, value)
+			}
+		}
+	}
+	return nil
+}
+
+// displayedForms returns the ways in which the screen shows a value that a call has returned.
+func (v *view) displayedForms(function string, args []string, value string) []string {
+	p, forms := v.w.Protocol(), []string{value}
+	switch function {
+	case "field":
+		forms = append(forms, p.Format("field", args[1], value))
+		if value == "-" {
+			forms = append(forms, "–")
+		}
+	case "result":
+		if op, _ := v.findOperation(args[0]); op != nil && op.Outcome == engine.OK {
+			card, _ := v.w.Card(op.Client)
+			forms = append(forms, card.Request().Response(op))
+		}
+	case "says":
+		for _, e := range v.w.Flight() {
+			if e.Text == value {
+				forms = append(forms, p.Format("message "+e.Kind, e.Key, value))
+			}
+		}
+	case "chosen", "learnt":
+		forms = append(forms, formatFactValue(p, function, "", value))
+	case "fact", "facts", "values":
+		forms = append(forms, formatFactValue(p, args[0], strings.Join(args[1:], ""), value))
+	default:
+		return nil
+	}
+	for _, form := range forms {
+		forms = append(forms, p.Named(form))
+	}
+	return forms
+}
+
+func formatFactValue(p *engine.Protocol, kind, key, value string) string {
+	value = p.Format("fact "+kind, key, value)
+	if k := p.Fact(kind); k != nil && k.FormatValue != nil && value != "" {
+		return k.FormatValue(value)
+	}
+	return value
+}
