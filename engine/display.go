@@ -65,6 +65,9 @@ func (s *Step) Narrate(y Why, template string) string {
 		case "node", "ballot":
 			return p.Named(text), true
 		}
+		if p.nameReplacer == nil && p.format == nil {
+			return text, true
+		}
 		key := ""
 		if at := slices.Index(kinds, "key"); at >= 0 && at < len(y.Args) {
 			key = y.Args[at]
@@ -97,6 +100,9 @@ func (sys *System) newUserWords() *HistoryFold[persistent.Map[string, bool]] {
 	return &HistoryFold[persistent.Map[string, bool]]{Add: add}
 }
 
+// userArgNames are the names of the arguments that hold a key or a value.
+var userArgNames = []string{"key", "value", "old", "new", "lock", "message", "op", "word"}
+
 // keysAndValues returns the arguments of an operation that are declared as its key or its value.
 func (sys *System) keysAndValues(op *Op) (words []string) {
 	n, known := sys.byNode[op.Client]
@@ -105,7 +111,7 @@ func (sys *System) keysAndValues(op *Op) (words []string) {
 	}
 	spec := sys.roles[n].findCall(op.Name)
 	for i := 0; spec != nil && i < min(len(op.Args), len(spec.Args)); i++ {
-		if name := spec.Args[i].Name; name == "key" || name == "value" {
+		if slices.Contains(userArgNames, spec.Args[i].Name) {
 			words = append(words, op.Args[i])
 		}
 	}
@@ -131,7 +137,17 @@ func (w *World) isInUserWord(text string, at int) bool {
 	isWordRune := func(r rune) bool { return isAlphanumeric(r) || strings.ContainsRune(wordSigns, r) }
 	from := len(strings.TrimRightFunc(text[:at], isWordRune))
 	to := len(text) - len(strings.TrimLeftFunc(text[at:], isWordRune))
-	word := text[from:to]
-	bare := strings.TrimRight(word, ".:") // without the punctuation of the sentence
-	return w.isUserWord(bare) || bare != word && w.isUserWord(word)
+	if _, count, _ := strings.Cut(text[from:to], ":"); count != "" && strings.Trim(count, "0123456789") == "" {
+		return w.isUserWord(text[from:to]) // else it is a node's counter
+	}
+	// The word may be one part of put:key:value or of a path, and may end a sentence.
+	isSeparator := func(i int) bool { return i < from || i == to || text[i] == ':' || text[i] == '/' || text[i:to] == "." }
+	for start := from; start <= at; start++ {
+		for end := at + 1; end <= to && isSeparator(start-1); end++ {
+			if isSeparator(end) && w.isUserWord(text[start:end]) {
+				return true
+			}
+		}
+	}
+	return false
 }

@@ -12,6 +12,11 @@ import (
 // words directly after a dot are left unchanged.
 func Reword(text string, words []OwnWord) string { return newWordReplacer(words).replace(text) }
 
+// Reword is like the function [Reword], but leaves the keys and values of the run up to w as they are.
+func (w *World) Reword(text string, words []OwnWord) string {
+	return newWordReplacer(words).in(w).replace(text)
+}
+
 // wordReplacer is a list of whole-word replacements, prepared for matching.
 type wordReplacer struct {
 	forms         []OwnWord           // each replacement as given, and capitalized

@@ -33,8 +33,8 @@ type Rule struct {
 
 	// Args declares the arguments in order, so that each is displayed as what it is. A key, a value or
 	// a text stays as it is. A node or a ballot, which may be a phrase with several, gets display names.
-	// Any other word is a form of Setup.Format, such as "version". Without Args, names are replaced in
-	// the whole sentence.
+	// A phrase gets them except in the run's keys and values, as does the whole sentence without Args. Any
+	// other word is a form of Setup.Format, such as "version".
 	Args string
 
 	// Decision is a few words for the edge of the node's card, with the values that it compared:

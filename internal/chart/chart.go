@@ -26,8 +26,6 @@ type Query struct {
 	Viewer string // if set, the chart has only what this node knows
 	Player string // the node whose decisions the user makes, or ""
 	Covers bool   // leave out what only an observer knows
-	// Violated has the IDs of the properties that the run has violated. Only these are drawn as violations.
-	Violated []string
 	// Violations has the promised properties that the run has violated, the most important first. Only
 	// these are drawn as violations.
 	Violations []Violation

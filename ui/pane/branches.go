@@ -130,7 +130,7 @@ func describeOutcome(b *timeline.Branch) string {
 		for f := range tip.State().Facts().Of(k.ID) {
 			listed++
 			if listed <= maxOutcomeFacts {
-				parts = append(parts, k.Glyph+" "+strings.TrimPrefix(show.Fact(sys.Protocol(), f), k.Glyph+" "))
+				parts = append(parts, k.Glyph+" "+strings.TrimPrefix(show.Fact(tip.State().Protocol(), f), k.Glyph+" "))
 			}
 		}
 	}

@@ -153,7 +153,7 @@ func (b *Beside) firstDifferenceLines(w int) []line {
 }
 
 // First describes in one sentence where the two runs first differ.
-func (b *Beside) First() string { return show.OnScreen(b.View[0].World.System(), b.describeFirst()) }
+func (b *Beside) First() string { return show.OnScreenIn(b.View[0].World, b.describeFirst()) }
 
 func (b *Beside) describeFirst() string {
 	f := b.Beat.First
@@ -222,7 +222,7 @@ func (b *Beside) stepLines(w int) (out []line) {
 func (b *Beside) describeIdleSecond() string {
 	switch {
 	case b.Beat.Missed != nil:
-		return "Nothing: " + show.OnScreen(b.View[1].World.System(), refusalReason(b.Beat.Missed)) + "."
+		return "Nothing: " + show.OnScreenIn(b.View[1].World, refusalReason(b.Beat.Missed)) + "."
 	case b.Over > 0 || !b.Beat.Still:
 		return ""
 	case b.Beat.Ended:
@@ -242,7 +242,7 @@ func (b *Beside) stateDifferenceLines(w int) []line {
 	}
 	text := strings.Join(all, " · ")
 	if len(b.View[0].World.System().Nodes()) == len(b.View[1].World.System().Nodes()) { // else it may list the nodes of one side
-		text = show.OnScreen(b.View[0].World.System(), text)
+		text = show.OnScreenIn(b.View[0].World, text)
 	}
 	return labelledLines("now "+apartMark, canvas.Fresh.Bold(), text, canvas.Plain, w)
 }

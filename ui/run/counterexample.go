@@ -44,7 +44,7 @@ func (r *Reader) explainViolation(c *Card) {
 	}
 	how := simplifyViolation(events[i].Text, c.Point.State().History())
 	c.Text = Did(c.Point)
-	c.Verdict = show.Clean(fmt.Sprintf(noteVerdict, events[i].Name, show.OnScreen(sys, how)))
+	c.Verdict = show.Clean(fmt.Sprintf(noteVerdict, events[i].Name, show.OnScreenIn(c.Point.State(), how)))
 	paragraph := r.parent.paragraphAfterTrial()
 	subjects := []string{how, c.Text, "highlight " + string(c.Point.Choice.Actor())}
 	if strings.HasPrefix(paragraph.subject, "highlight ") {

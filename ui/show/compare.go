@@ -39,7 +39,7 @@ func Compare(sides [2]Side) Comparison {
 			continue
 		}
 		for i := range sides {
-			c.Answers[i].Why = OnScreen(sides[i].world().System(), c.Answers[i].Why)
+			c.Answers[i].Why = OnScreenIn(sides[i].world(), c.Answers[i].Why)
 		}
 		return c
 	}

@@ -109,7 +109,7 @@ func describeOutcome(w *engine.World, op *engine.Op) string {
 		shown.Value = declaredRequest(w, op.Client).Response(op)
 		op = &shown
 	}
-	return nameHosts(w.System(), Outcome(w.Protocol(), op))
+	return nameHosts(w, Outcome(w.Protocol(), op))
 }
 
 // declaredRequest returns how a client's card shows its responses.

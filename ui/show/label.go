@@ -2,6 +2,7 @@ package show
 
 import (
 	"cmp"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -88,27 +89,54 @@ func Usage(spec *engine.CallSpec) string {
 // OnScreen returns a sentence with the names that the picture has: a node that shares its host goes
 // by the host's name, and the user's names replace IDs.
 func OnScreen(sys *engine.System, text string) string {
-	return sys.Protocol().Named(nameHosts(sys, text))
+	if hosts := hostWords(sys, text); hosts != nil {
+		text = engine.Reword(text, hosts)
+	}
+	return sys.Protocol().Named(text)
 }
 
 // Fill returns a template of a rule that the step applies, as the screen shows it.
 func Fill(s *engine.Step, why engine.Why, template string) string {
 	sys := s.From.System()
-	if rule := sys.Protocol().Rule(why.Rule); rule != nil && rule.Args != "" {
-		return s.Narrate(why, template)
+	rule := sys.Protocol().Rule(why.Rule)
+	why.Node = engine.NodeID(OnScreen(sys, string(why.Node))) // even if a value has the same name
+	if rule == nil || rule.Args == "" {
+		text := why.Fill(template)
+		if OnScreen(sys, text) == text { // saves building the next state
+			return text
+		}
+		return OnScreenIn(s.World(), text)
 	}
-	return OnScreen(sys, why.Fill(template))
+	kinds := strings.Fields(rule.Args)
+	why.Args = slices.Clone(why.Args)
+	for i, arg := range why.Args[:min(len(kinds), len(why.Args))] {
+		switch hosts := hostWords(sys, arg); {
+		case hosts == nil:
+		case kinds[i] == "node":
+			why.Args[i] = engine.Reword(arg, hosts)
+		case kinds[i] == "phrase":
+			why.Args[i] = s.World().Reword(arg, hosts)
+		}
+	}
+	return s.Narrate(why, template)
 }
 
 // OnScreenIn is OnScreen for a sentence about the state w, whose keys and values stay as they are.
 func OnScreenIn(w *engine.World, text string) string {
-	return w.Protocol().Named(nameHosts(w.System(), text))
+	return w.Protocol().Named(nameHosts(w, text))
 }
 
-// nameHosts replaces the ID of each node that has no name of its own on the screen by its host's.
+// nameHosts applies hostWords to a sentence about the state w, except to its keys and values.
+func nameHosts(w *engine.World, text string) string {
+	if hosts := hostWords(w.System(), text); hosts != nil {
+		return w.Reword(text, hosts)
+	}
+	return text
+}
+
+// hostWords returns the host's ID for each node in text that has no name of its own on the screen.
 // An ID without a digit may be an ordinary word, such as "a" or "leader", and stays.
-func nameHosts(sys *engine.System, text string) string {
-	var hosts []engine.OwnWord
+func hostWords(sys *engine.System, text string) (hosts []engine.OwnWord) {
 	for _, n := range sys.Nodes() {
 		id := string(n.ID)
 		isNumbered := strings.ContainsAny(id, "0123456789")
@@ -116,10 +144,7 @@ func nameHosts(sys *engine.System, text string) string {
 			hosts = append(hosts, engine.OwnWord{Plain: id, Own: string(n.Host)})
 		}
 	}
-	if hosts == nil {
-		return text
-	}
-	return engine.Reword(text, hosts)
+	return hosts
 }
 
 // messageName names a message in a sentence, as its chip does: "Accept 1.P1 pear".

@@ -99,6 +99,16 @@ func TestScreenShowsWhatIsTrue(t *testing.T) {
 			}, []string{"C:1", "set B"},
 		},
 		{
+			"a value that is the ID of a node on a host", "protocol: multi-paxos",
+			"fire S1 lead; settle; call c1 put seat A2 via S1; settle; call c2 get seat via S1; settle",
+			[]string{"put seat A2", "from S1: A2", "S2 accepts"}, []string{"put seat S2", "seat, S2", "S1: S2", "returns S2", "A2 accepts"},
+		},
+		{
+			"rules that declare no arguments", "protocol: caspaxos\nnames: {P2: Ann, A1: Bob}",
+			"call P1 cas nothing P2; settle; call P1 read; settle",
+			[]string{"returns P2", "Bob accepts"}, []string{" Ann"},
+		},
+		{
 			"one name for a server", "protocol: paxos\nparams: hosts=true\nnames: {S1: Athens}",
 			"call Athens propose P2; deliver Athens>S2 prepare 1.Athens; settle",
 			[]string{"call Athens propose P2", "Athens▸S3 prepare 1.Athens", "S2 accepts P2 in 1.Athens", "chosen: P2 in 1.Athens"}, []string{"P1", "A2", "S1"},

@@ -133,7 +133,7 @@ func Breaks(w *engine.World, score engine.Score) (lines []string) {
 func violationEvents(w *engine.World, score engine.Score) (out []Event) {
 	for i, p := range w.System().Properties() {
 		if t := score[i]; t.Broken != "" && t.At == w.Steps() {
-			e := Event{Kind: Violated, Mark: Mark(engine.Broken), Name: p.Name, Breach: p.Breach, Text: nameHosts(w.System(), t.Broken)}
+			e := Event{Kind: Violated, Mark: Mark(engine.Broken), Name: p.Name, Breach: p.Breach, Text: nameHosts(w, t.Broken)}
 			e.IsAside = !isPromised(w.System(), &p)
 			out = append(out, e)
 		}

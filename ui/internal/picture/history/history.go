@@ -123,7 +123,6 @@ func (v *View) chartAt(p *timeline.Point, name string) *chart.Chart {
 	q, w := chart.Query{Name: name, Viewer: string(v.Viewer), Player: string(v.Player), Covers: v.Covers || v.Narrated && v.Asks}, p.State()
 	for _, i := range show.Violations(p) {
 		property, tally := &w.System().Properties()[i], p.Score[i]
-		q.Violated = append(q.Violated, property.ID)
 		q.Violations = append(q.Violations, chart.Violation{
 			ID: property.ID, Title: show.Capital(property.Broke()), Why: tally.Broken, Step: tally.At, Evidence: tally.Evidence,
 		})
