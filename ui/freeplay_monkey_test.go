@@ -46,7 +46,7 @@ type monkey struct {
 }
 
 var (
-	monkeyKeys     = strings.Fields("x x x d d c c n n enter enter enter 1 2 3 4 5 space space left right right up down ; ' ' ^ | & % ~ @ < > u esc esc esc")
+	monkeyKeys     = strings.Fields("x x x d d c c n n enter enter enter 1 2 3 4 5 space space left right right up down ; ' ' ^ | & % ~ @ < > u backspace backspace B B esc esc esc")
 	monkeyCommands = []string{"heal", "wait 5", "back 3", "deliver all", "drop all", "dup all", "mark m1", "back m1", "> 水 <b>", "break flight() > 9", "unbreak"}
 )
 

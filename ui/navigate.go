@@ -175,10 +175,10 @@ func (a *app) Leave(name string) tea.Cmd {
 	return a.ShowList(name)
 }
 
-func (a *app) PlayCluster(s *script.Script, slow *playbook.Slowdown) tea.Cmd {
+func (a *app) PlayCluster(s *script.Script, slow *playbook.Slowdown, clients bool) tea.Cmd {
 	a.CloseScreens()
 	a.runScreen.SetPlaylist(catalog.Playlist{})
-	simulation := Simulation{Seed: RandomSeed(), Clients: true}
+	simulation := Simulation{Seed: RandomSeed(), Clients: clients}
 	simulation.AvoidSplitVote(s, a.env.Protocols)
 	settings := simulation.settings()
 	settings.Slow = slow

@@ -101,7 +101,8 @@ func TestClusterTicksOnlyWhileSomethingMoves(t *testing.T) {
 		p.press("esc").expect("▶ running").expectTicking(true)
 		p.waitFor("Can you change that?").expectTicking(false)
 		p.press("n", "2").submit("late").expect("▶ running").expectTicking(true).waitFor("P2's propose(late) returns")
-		p.press("R").expect("step 0", "▶ running").waitFor("chosen")
+		p.press("R").expect("late is the first proposal", "▶ running").waitFor("late chosen")
+		p.press("R").expect("step 0")
 	})
 }
 
@@ -168,7 +169,7 @@ func TestFaultsWorkByMouse(t *testing.T) {
 	withCluster(t, "paxos", Options{Motion: true, Play: &Simulation{Seed: 1}}, func(p *program) {
 		p.clickNode("A2").click("crash A2").expectTaken("crash A2").expectNot("‖ paused")
 		p.click("x crash").clickNode("A2").expectTaken("restart A2")
-		p.clickNode("P1").click("request: propose").press("enter").wait(time.Second / 2)
+		p.clickNode("P1").click("propose…").press("enter").wait(time.Second / 2)
 		p.click("Prepare 1.P1").click("d drop ").expectTaken("drop P1>").expect("▶ running")
 		p.clickNode("A3").click("isolate A3").expectTaken("partition A3 |")
 		p.press("c").click("enter heal all").expectTaken("heal")

@@ -75,7 +75,7 @@ func (s *Session) candidateLines() []string {
 	for _, name := range sys.Protocol().LabelNames() {
 		lines = append(lines, "labels "+name)
 	}
-	lines = append(lines, "break property", "break when ")
+	lines = append(lines, "break property", "break when ", "undo")
 	lines = append(lines, s.debug.completions()...)
 	return append(lines, s.backLines()...)
 }

@@ -47,9 +47,10 @@ func (s *Session) execLine(line string) (msg, problem string) {
 	case script.Choose:
 		e.Choice = s.Time.Cursor().World.Spell(e.Choice)
 		if e.Choice.Verb == engine.CallOp && s.isBusy(e.Choice.From) {
-			if msg, err = s.Request(e.Choice); err == nil {
-				return msg, ""
+			if msg, err = s.Request(e.Choice); err != nil {
+				return "", show.Clean(err.Error())
 			}
+			return msg, ""
 		}
 		if err := s.Time.Cursor().World.Legal(e.Choice); err != nil {
 			return "", show.Clean(err.Error())

@@ -2,6 +2,7 @@ package run
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"slices"
 
@@ -30,16 +31,13 @@ func (s *Session) Requests() (requests []Request) {
 	sys := w.System()
 	nodes := slices.Clone(sys.Nodes())
 	slices.SortStableFunc(nodes, func(a, b engine.NodeSpec) int { return clientRank(sys, a.ID) - clientRank(sys, b.ID) })
-	var queued []engine.Choice
-	for _, q := range s.queued {
-		queued = append(queued, q.choice)
-	}
+	queued := s.Queued()
 	for _, n := range nodes {
 		specs, busy := sys.CallSpecs(n.ID), s.isBusy(n.ID)
 		for i := range specs {
 			c := engine.Choice{Verb: engine.CallOp, From: n.ID, Kind: specs[i].Name}
 			c = withDummyArgs(c, &specs[i])
-			if busy && !isRefused(w, c, &specs[i]) || w.Legal(c) == nil {
+			if busy && findRefusal(w, c) == "" || w.Legal(c) == nil {
 				requests = append(requests, Request{s.Sim.Suggest(n.ID, &specs[i], queued...), &specs[i], busy})
 			}
 		}
@@ -47,9 +45,22 @@ func (s *Session) Requests() (requests []Request) {
 	return requests
 }
 
-// isRefused reports whether a node would refuse a call even if it were idle.
-func isRefused(w *engine.World, c engine.Choice, spec *engine.CallSpec) bool {
-	return spec.Refuse != nil && spec.Refuse(w.Node(c.From), c.Args()) != ""
+// findRefusal returns why a node would refuse a call even if it were idle, or "".
+func findRefusal(w *engine.World, c engine.Choice) string {
+	for _, spec := range w.System().CallSpecs(c.From) {
+		if spec.Name == c.Kind && spec.Refuse != nil {
+			return spec.Refuse(w.Node(c.From), c.Args())
+		}
+	}
+	return ""
+}
+
+// Queued returns the user's calls that wait for their clients, oldest first.
+func (s *Session) Queued() (calls []engine.Choice) {
+	for _, q := range s.queued {
+		calls = append(calls, q.choice)
+	}
+	return calls
 }
 
 func clientRank(sys *engine.System, node engine.NodeID) int {
@@ -74,6 +85,9 @@ func (s *Session) Request(c engine.Choice) (msg string, err error) {
 		return "", err
 	}
 	if s.isBusy(c.From) {
+		if reason := findRefusal(w, c); reason != "" {
+			return "", errors.New(reason)
+		}
 		s.queued = append(s.queued, queuedRequest{c, s.Time.Cursor().Step})
 		return fmt.Sprintf(msgQueued, w.System().Protocol().NodeName(c.From)), nil
 	}

@@ -23,6 +23,8 @@ type View struct {
 	// Time places the messages and timers of a run in simulated time. Without it, messages rest on
 	// their links.
 	Time *sim.Frame
+	// Queued has the calls that wait for their clients, oldest first.
+	Queued []engine.Choice
 	// Running is set while simulated time passes: routine messages become symbols, and nothing is
 	// marked as new.
 	Running bool
@@ -172,6 +174,7 @@ func (f *frame) build() {
 	}
 	f.recent = f.readRecentSteps()
 	f.notes = f.readNotes()
+	f.noteQueued()
 	f.noteViolation()
 	f.cuts = f.cutsOf(f.World)
 	if f.Eyes != nil {

@@ -137,7 +137,7 @@ func (s *Sim) Adopt(t timeline.Timing) { s.Seed, s.Latency = t.Seed, latencyOf(t
 
 // timingAfter returns the timing of a step that follows the cursor after delay. The delay is rounded
 // down, so a step at the present moment never overtakes an event that is still due.
-func (s *Sim) timingAfter(delay time.Duration) timeline.Timing {
+func (s *Settings) timingAfter(delay time.Duration) timeline.Timing {
 	latency := min(max(s.Latency, MinLatency), MaxLatency)
 	return timeline.Timing{Delay: delay.Milliseconds(), Latency: latency.Milliseconds(), Seed: s.Seed}
 }

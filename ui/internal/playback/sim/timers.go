@@ -93,8 +93,13 @@ func (sc *schedule) startCountdown(node engine.NodeID, t engine.Timer, spec engi
 }
 
 func hasLeader(w *engine.World) bool {
-	return slices.ContainsFunc(w.System().Nodes(), func(n engine.NodeSpec) bool {
-		role := w.System().Role(n.ID)
-		return role.Leads != nil && role.Leads(w.Node(n.ID))
-	})
+	return slices.ContainsFunc(w.System().Nodes(), func(n engine.NodeSpec) bool { return isLeader(w, n.ID) })
+}
+
+func isLeader(w *engine.World, id engine.NodeID) bool {
+	if w.Node(id) == nil {
+		return false
+	}
+	leads := w.System().Role(id).Leads
+	return leads != nil && leads(w.Node(id))
 }

@@ -170,6 +170,10 @@ func (c *Comparison) drawRuns(f *runview.Frame, r canvas.Rect) {
 		c.drawNamedRuns(f, r)
 		return
 	}
+	if c.showsOutcome() && f.RunNames == nil && (kind == histories || !c.HasHistories()) {
+		c.currentOutcome().DrawPanes(f)
+		return
+	}
 	view := c.view
 	sideBySide := kind != networks || r.W/2 >= minRunWidth || r.W/2 >= minLowRunWidth && r.H < minStackedHeight
 	switch kind {

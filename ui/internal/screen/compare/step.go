@@ -7,6 +7,7 @@ import (
 
 	"synod/engine/script"
 	"synod/engine/timeline"
+	"synod/ui/internal/playback/whatif"
 	"synod/ui/internal/widget/keymap"
 )
 
@@ -27,8 +28,10 @@ const (
 // pause is how far the comparison has come while the first run is at one point.
 type pause struct {
 	at        *timeline.Point
-	lag       int  // the steps that the second run has yet to take
-	narrating bool // the narration of a moment is shown, before the runs are compared
+	lag       int      // the steps that the second run has yet to take
+	narrating bool     // the narration of a moment is shown, before the runs are compared
+	playsOn   bool     // the user has stepped on to the outcome
+	outcome   *Outcome // nil until it is needed
 }
 
 // currentPause returns the pause at the first run's cursor.
@@ -74,7 +77,7 @@ func (c *Comparison) stepBoth(m move, stepFirst keymap.Handler) tea.Cmd {
 	}
 	if !r.AtScript() && r.Time.Next() == nil {
 		c.updateView()
-		if c.stepSecondAlone(by) {
+		if c.stepSecondAlone(by) || m != nextClick && c.stepToOutcome(by) {
 			return c.host.Notify("")
 		}
 	}
@@ -187,4 +190,38 @@ func (c *Comparison) stepSecondAlone(by int) bool {
 	c.view.Over, beat.Right = beyond, steps[from+beyond]
 	c.showBeat(&beat)
 	return true
+}
+
+// lacksOutcome reports whether the first run has no further step, while a request is still open in a
+// second run that repeats its steps under other settings.
+func (c *Comparison) lacksOutcome() bool {
+	r, right := c.host.Run(), c.view.Beat.Right.State()
+	isRepeated := c.second.Run == nil && c.validAt == nil && c.pinned == nil && right.Protocol().Name == r.View.World.Protocol().Name
+	isAtEnd := !r.Running && !r.AtScript() && r.Time.Next() == nil && c.view.Question == nil && !r.IsCovered() && r.Concluded() == nil
+	return isRepeated && isAtEnd && len(right.History().AllPending()) > 0
+}
+
+// showsOutcome reports whether both runs are shown played out. That waits for another step forward
+// where it would hide the script's text, and where it covers only the beginning of a long run.
+func (c *Comparison) showsOutcome() bool {
+	r := c.host.Run()
+	hasText := slices.ContainsFunc(r.Script.Entries, func(e script.Entry) bool { return e.Kind == script.Narrate })
+	return c.lacksOutcome() && (c.currentPause().playsOn || !hasText && r.Time.Cursor().Step <= whatif.MaxRequestSteps)
+}
+
+// stepToOutcome moves between the last step and the outcome, and reports whether it did.
+func (c *Comparison) stepToOutcome(by int) bool {
+	was := c.showsOutcome()
+	c.currentPause().playsOn = by > 0
+	return c.showsOutcome() != was
+}
+
+// currentOutcome returns both runs played out from the first one's cursor.
+func (c *Comparison) currentOutcome() *Outcome {
+	r, now := c.host.Run(), c.currentPause()
+	if now.outcome == nil {
+		start := c.second.Pairs.At(r.Time.Start()).Right
+		now.outcome = NewOutcome(whatif.WithSettings(r.Sim, start, now.at, c.second.Words), now.at)
+	}
+	return now.outcome
 }

@@ -5,8 +5,10 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
+	"synod/engine"
 	"synod/engine/timeline"
 	"synod/ui/internal/course/catalog"
+	"synod/ui/internal/playback/whatif"
 	"synod/ui/internal/screen/compare"
 	"synod/ui/internal/screen/runview"
 	"synod/ui/internal/widget/prompt"
@@ -35,6 +37,9 @@ func (s *Screen) isTreeFocused() bool {
 // waits for the user.
 func (s *Screen) undo() tea.Cmd {
 	before := s.run.Time.Cursor()
+	if p := s.run.LastIntervention().Point; p == nil || p.Choice.Verb == engine.CallOp {
+		s.run.LateProposal = nil
+	}
 	status := s.run.Undo()
 	if s.run.Time.Cursor() != before && (s.run.IsReplaying() || !s.run.Timed()) {
 		return s.Notify(status)
@@ -79,8 +84,8 @@ func describeBranches(branches []*timeline.Branch) string {
 	return text + ", " + show.Steps(steps)
 }
 
-// promptComparison asks what to put beside the run. In the tree it takes the selected branch, and at
-// the end of a demonstration its contrast.
+// promptComparison asks what to put beside the run. In the tree it takes the selected branch, at
+// the end of a demonstration its contrast, and after a fault the run without it.
 func (s *Screen) promptComparison() tea.Cmd {
 	s.Pause()
 	r := s.run
@@ -93,12 +98,24 @@ func (s *Screen) promptComparison() tea.Cmd {
 		}
 		return nil
 	}
+	if last := r.LastIntervention(); last.Fault != nil && s.outcome() == nil && !r.Asks() {
+		at, hint := r.Time.Cursor(), s.Keys().Hint
+		s.showComparison(compare.NewOutcome(whatif.WithoutFault(r.Sim, last.Fault, at), at,
+			hint("take back", last.UndoHint()), hint("beside", "compare with a setting or a run")), r.LastCompared)
+		return s.Notify("")
+	}
 	return s.host.OpenPrompt(prompt.Prompt{Label: "beside ", Value: r.Guess(r.LastCompared), Suggested: true, Hint: hintCompare, Submit: func(words string) prompt.Result {
 		if err := s.Compare(&catalog.Beside{Words: words}); err != nil {
 			return prompt.Reject(err)
 		}
 		return prompt.Result{Status: s.host.Status()}
 	}})
+}
+
+// outcome returns the comparison with the run without a fault, or nil if that is not on the screen.
+func (s *Screen) outcome() *compare.Outcome {
+	o, _ := s.mode.(*compare.Outcome)
+	return o
 }
 
 // Compare puts a second run beside the current one. It does nothing if other is nil.
@@ -135,7 +152,7 @@ func (s *Screen) ShowPairing(p *runview.Pairing) {
 	}
 }
 
-func (s *Screen) showComparison(c *compare.Comparison, name string) {
+func (s *Screen) showComparison(c runview.Mode, name string) {
 	s.run.AskGuest(nil)
 	s.mode, s.mainView, s.zoomed = c, pictureView, false
 	s.run.LastCompared, s.run.View.Scroll = name, 0

@@ -6,6 +6,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
+	"synod/engine"
 	"synod/ui/internal/widget/prompt"
 )
 
@@ -37,6 +38,9 @@ func (c *commands) runCommand(line string) prompt.Result {
 	status, problem := c.run.Say(line)
 	if problem == "" && (status != "" || c.run.Time.Cursor().Step < before.Step) { // there is something to look at
 		c.Pause()
+	}
+	if call, err := engine.ParseChoice(line); problem == "" && err == nil && call.Verb == engine.CallOp {
+		status = putUserFirst(c.run, before.State().Spell(call), status)
 	}
 	return prompt.Result{Status: status, Problem: problem}
 }

@@ -8,6 +8,7 @@ import (
 	"synod/ui/internal/screen/runview"
 	"synod/ui/internal/widget/keymap"
 	"synod/ui/pane"
+	"synod/ui/show"
 )
 
 // arrangeNextLine places the line of what to do next: the keys that matter now, or else the next step.
@@ -41,8 +42,13 @@ func (p *plan) advise(in *situation) banner {
 	case r.Browsing && !r.Running:
 		return offer("", hint("take", "take this step"), hint("select", fmt.Sprintf("another (%d of %d)", v.Selected+1, len(v.Rows))), hint("close", "back"))
 	case in.editing:
-	case last.Fault != nil && isDescribed(v, last.Fault):
+	case last.Fault != nil && (isDescribed(v, last.Fault) || r.Running && in.banner.text == "" || show.NewViolation(v.Point) >= 0):
 		return offer("", hint("take back", last.UndoHint()), hint("beside", last.CompareHint()))
+	case r.LateProposal != nil && r.Running:
+		return offer("Your proposal came too late.", hint("reset", "start over with it"))
+	case awaitsFirstRequest(r):
+		common, _ := splitCommon(v.World.System(), r.Requests())
+		return offer("The cluster waits for you.", hint("client", nameOperations(common)), hint("clients", "automatic clients"))
 	case r.Running:
 	case v.GoesBack():
 		return offer("", hint("forward", "rewind, and see another way that this can go"))

@@ -57,7 +57,7 @@ func (rq *requests) pickRequest(requests, rare []run.Request) tea.Cmd {
 		choices, options = append(choices, engine.Choice{}), append(options, overlay.Option{Label: "more…"})
 		actions = append(actions, overlay.Action{Key: "enter", Text: "other requests", Run: func() tea.Cmd { return rq.pickRequest(rare, nil) }})
 	}
-	p := newChoicePicker("request:", choices)
+	p := newChoicePicker(nameOperations(requests)+":", choices)
 	p.Options, p.Cursor = options, max(0, slices.IndexFunc(requests, func(r run.Request) bool { return !r.Busy }))
 	p.Actions = func() []overlay.Action { return actions[p.Cursor : p.Cursor+1] }
 	return rq.openPicker(p)
@@ -71,7 +71,7 @@ func (rq *requests) requestItems(host engine.HostID) (items []keymap.Command) {
 	var addressed []run.Request
 	for _, r := range rq.run.Requests() {
 		if sys.HostOf(r.Choice.From) == host {
-			items = append(items, keymap.Command{Name: "request: " + r.Choice.Kind, Run: keymap.With(rq.promptRequest, r)})
+			items = append(items, keymap.Command{Name: r.Choice.Kind + "…", Run: keymap.With(rq.promptRequest, r)})
 		} else if r.Spec.Via != nil {
 			servers := r.Spec.Via(w.Node(r.Choice.From))
 			if i := slices.IndexFunc(servers, func(id engine.NodeID) bool { return sys.HostOf(id) == host }); i >= 0 {
@@ -98,18 +98,24 @@ func (rq *requests) describeRequest(r run.Request) string {
 	return rq.run.NodeName(r.Choice.From) + " " + r.Choice.Kind
 }
 
-// promptRequest asks for the arguments of a request, if it has any, and sends it.
+// promptRequest asks for the arguments of a request, if it has any, and sends it. It goes to the suggested
+// server unless the user types another.
 func (rq *requests) promptRequest(r run.Request) tea.Cmd {
 	protocol := rq.run.View.World.System().Protocol()
+	_, server := r.Choice.SplitVia()
 	send := func(args string) prompt.Result {
 		c, err := engine.ParseChoice("call " + string(r.Choice.From) + " " + r.Choice.Kind + " " + args)
 		if err != nil {
 			return prompt.Reject(err)
 		}
+		if _, typed := c.SplitVia(); typed == "" && server != "" && rq.run.View.World.System().Knows(c) == nil {
+			c = withServer(c, server)
+		}
 		status, err := rq.run.Request(c)
 		if err != nil {
 			return prompt.Reject(err)
 		}
+		status = putUserFirst(rq.run, c, status)
 		rq.keepPlaying(status)
 		return prompt.Result{Status: status}
 	}

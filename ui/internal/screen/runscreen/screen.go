@@ -168,6 +168,9 @@ func (s *Screen) PrepareInput() {
 // refreshSituation brings the run's view up to date, and returns what the plan depends on.
 func (s *Screen) refreshSituation() *situation {
 	r, follower, lecture := s.run, s.config.Follower, s.config.Lecture
+	if o := s.outcome(); o != nil && (!o.IsFor(r.Time.Cursor()) || s.playing || s.isPicking()) {
+		s.CloseMode()
+	}
 	if comparison, ok := s.mode.(*compare.Comparison); ok && comparison.IsStale() {
 		s.CloseMode()
 	} else if !ok {
@@ -376,6 +379,8 @@ func (s *Screen) ScreenReaderText() (text []string, selected string) {
 	v := &s.run.View
 	text = []string{s.host.Status()}
 	switch p := s.plan; {
+	case s.outcome() != nil:
+		return append(text, s.outcome().Sentences()...), ""
 	case p.isSummary && p.mode != nil: // the banner and the script have only the first run's summary
 		text = append(text, p.slide.text)
 	case p.following:

@@ -27,12 +27,13 @@ func (s *setup) openSetup() tea.Cmd {
 	actions := []form.Action{
 		{Label: "replay these steps", Help: helpReplaySteps, Apply: s.replayWith},
 		{Label: "new cluster", Help: helpNewCluster, Apply: s.startClusterWith},
+		form.IdleAction(s.startClusterWith),
 	}
 	var network *sim.Settings
 	switch {
 	case s.run.Unscripted:
 		network = &s.run.Sim.Settings
-		slices.Reverse(actions)
+		slices.Reverse(actions[:2])
 	case s.run.Script.Head.Lesson.ID != "":
 		actions = actions[:1]
 	}
@@ -73,6 +74,10 @@ func (s *setup) startClusterWith(changes form.Changes) prompt.Result {
 		return prompt.Result{Problem: problem}
 	}
 	s.playing = runs
+	s.run.Sim.Clients = s.run.Sim.Clients && !changes.Idle
+	if change == "" && changes.Idle {
+		return prompt.Result{}
+	}
 	if change == "" {
 		return prompt.Result{Status: msgSameCluster}
 	}

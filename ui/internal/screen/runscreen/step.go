@@ -118,7 +118,12 @@ func (s *Screen) restart() tea.Cmd {
 	case s.run.SetUpFor != nil:
 		return s.challenges.setUpChallenge(s.run.SetUpFor)
 	case s.run.Unscripted:
-		return s.keepPlaying(cmp.Or(s.setup.replaceCluster(s.run.Source), msgRestarted))
+		late := s.run.LateProposal
+		status := s.setup.replaceCluster(s.run.Source)
+		if status == "" && late != nil {
+			status = proposeFirst(s.run, *late)
+		}
+		return s.keepPlaying(cmp.Or(status, msgRestarted))
 	}
 	return s.reopenOriginal("", msgRestarted)
 }

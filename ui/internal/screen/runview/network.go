@@ -118,7 +118,7 @@ func (r *Run) NetworkView(v *pane.View) *network.View {
 		for i := 0; !r.env.Motion && r.Running && i < len(frame.Messages); i++ {
 			frame.Messages[i].Progress = 0.5
 		}
-		view.Time, view.Running = &frame, r.Running
+		view.Time, view.Running, view.Queued = &frame, r.Running, r.Queued()
 	}
 	return view
 }

@@ -73,6 +73,9 @@ type Run struct {
 	Browsing   bool    // the user has moved the selection since the last step
 	Gliding    float64 // the part of the network's animation of the last step that is still to come
 
+	HasOwnRequest bool           // the user has made a request by hand
+	LateProposal  *engine.Choice // the latest one, if it came too late to win; starting over repeats it
+
 	Source   *script.Script      // of an unscripted cluster: its header, and any steps that set it up
 	SetUpFor *playbook.Challenge // the challenge that the cluster was set up for, or nil
 

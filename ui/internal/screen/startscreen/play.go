@@ -45,19 +45,22 @@ func (s *Screen) selectProtocol(entry int) {
 	}
 }
 
-func (s *Screen) play() tea.Cmd {
-	if s.protocol == len(s.featured) {
-		return s.openOtherProtocols(s.playDefaults)
-	}
-	return s.playDefaults(s.featured[s.protocol].Protocol)
-}
+func (s *Screen) play() tea.Cmd { return s.playSelected(form.Changes{}) }
 
-func (s *Screen) playDefaults(protocol string) tea.Cmd {
-	result := s.playWith(protocol, form.Changes{})
-	if result.Problem != "" {
-		return s.host.Notify(result.Problem)
+func (s *Screen) playIdle() tea.Cmd { return s.playSelected(form.Changes{Idle: true}) }
+
+func (s *Screen) playSelected(changes form.Changes) tea.Cmd {
+	start := func(protocol string) tea.Cmd {
+		result := s.playWith(protocol, changes)
+		if result.Problem != "" {
+			return s.host.Notify(result.Problem)
+		}
+		return result.Cmd
 	}
-	return result.Cmd
+	if s.protocol == len(s.featured) {
+		return s.openOtherProtocols(start)
+	}
+	return start(s.featured[s.protocol].Protocol)
 }
 
 func (s *Screen) playWith(protocol string, changes form.Changes) prompt.Result {
@@ -65,7 +68,7 @@ func (s *Screen) playWith(protocol string, changes form.Changes) prompt.Result {
 	if err != nil {
 		return prompt.Reject(err)
 	}
-	return prompt.Result{Cmd: s.host.PlayCluster(s.preview.run.Script, changes.Slow)}
+	return prompt.Result{Cmd: s.host.PlayCluster(s.preview.run.Script, changes.Slow, !changes.Idle)}
 }
 
 // openSetup opens the setup form of the selected protocol.
@@ -84,7 +87,7 @@ func (s *Screen) openSetupOf(protocol string) tea.Cmd {
 	}
 	play := func(changes form.Changes) prompt.Result { return s.playWith(protocol, changes) }
 	action := form.Action{Label: "new cluster", Help: "Run a cluster with these settings.", Apply: play}
-	return s.host.OpenOverlay(form.New(s.host, s.preview.system(), &s.preview.run.Sim.Settings, action))
+	return s.host.OpenOverlay(form.New(s.host, s.preview.system(), &s.preview.run.Sim.Settings, action, form.IdleAction(play)))
 }
 
 // openOtherProtocols opens a menu of the protocols that are not featured and need no external program.

@@ -28,7 +28,7 @@ type Host interface {
 	screen.Host
 	OpenLesson(id string) tea.Cmd
 	// PlayCluster runs the unscripted cluster that a script's header describes. slow may be nil.
-	PlayCluster(s *script.Script, slow *playbook.Slowdown) tea.Cmd
+	PlayCluster(s *script.Script, slow *playbook.Slowdown, clients bool) tea.Cmd
 	ShowRecordings() tea.Cmd
 	OpenLecture(l catalog.Lecture) tea.Cmd
 	// ShowRoles opens the menu of the nodes that the user can be.
@@ -146,6 +146,7 @@ func DefaultKeys() keymap.Table { return new(Screen).bindings() }
 func (s *Screen) bindings() keymap.Table {
 	return keymap.Table{
 		keymap.New(keymap.Run, "open", "enter space", "Open the selected item", s.openSelected).InFooter(3).WithFooterText(func() string { return strings.ToLower(s.items[s.selected].name) }),
+		keymap.New(keymap.Run, "client", "n", "An idle cluster, for your requests", s.playIdle).InFooterIf(3, s.isPlaySelected).WithFooterWord("idle cluster").Yielding(),
 		keymap.New(keymap.Run, "select above", "up k", "Select the one above", keymap.With(s.moveSelection, -1)),
 		keymap.New(keymap.Run, "select", "down j", "Select the one below", keymap.With(s.moveSelection, 1)).InFooter(4).WithFooterPartner("select above"),
 		keymap.New(keymap.Run, "previous value", "left h", "Previous protocol", keymap.With(s.moveProtocol, -1)),

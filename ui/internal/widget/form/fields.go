@@ -1,6 +1,7 @@
 package form
 
 import (
+	"fmt"
 	"slices"
 	"strconv"
 	"strings"
@@ -124,6 +125,29 @@ func (f *Form) adjustField(by int) {
 		f.raiseNumbers(changed.named)
 	}
 	f.updateConsequence()
+}
+
+// typeDigit sets the focused number. A digit continues the one before if the range has room for both.
+func (f *Form) typeDigit(digit int) {
+	if f.focus >= len(f.fields) || f.fields[f.focus].number == nil {
+		return
+	}
+	field := &f.fields[f.focus]
+	if f.typed == 0 {
+		f.untyped = slices.Clone(f.fields)
+	}
+	copy(f.fields, f.untyped) // the 1 of 12 must not leave the quorums at 1
+	f.typed = 10*f.typed + digit
+	f.updateConsequence()
+	if f.typed < field.number.Min || f.typed > field.number.Max {
+		f.consequence = playbook.Consequence{Say: fmt.Sprintf("%s cannot be %d; expected %d to %d.", field.number.Name, f.typed, field.number.Min, field.number.Max), Warn: true}
+		f.typed = 0
+		return
+	}
+	f.adjustField(f.typed - field.value)
+	if 10*f.typed > field.number.Max {
+		f.typed = 0
+	}
 }
 
 // keepQuorumsPossible keeps R and W at most N, and N at most the size of the cluster, which is the

@@ -3,6 +3,7 @@
 package form
 
 import (
+	"strconv"
 	"strings"
 
 	tea "charm.land/bubbletea/v2"
@@ -25,7 +26,9 @@ type Form struct {
 	book    *playbook.Playbook
 	fields  []field
 	actions []Action
-	focus   int // counts all rows
+	focus   int     // counts all rows
+	typed   int     // the number whose digits have just been typed, or 0
+	untyped []field // the fields before its first digit
 
 	consequence playbook.Consequence // of the current values, or what is wrong with them
 	bar         keymap.KeyBar
@@ -43,10 +46,19 @@ type Action struct {
 	Apply       func(Changes) prompt.Result
 }
 
+// IdleAction returns the action that starts a cluster without automatic clients.
+func IdleAction(start func(Changes) prompt.Result) Action {
+	return Action{"idle cluster", "A new cluster without automatic clients: it waits for your own requests.", func(c Changes) prompt.Result {
+		c.Idle = true
+		return start(c)
+	}}
+}
+
 // Changes is what the user has set.
 type Changes struct {
 	Overrides string             // of the configuration, such as "r=1 -read-index"
 	Slow      *playbook.Slowdown // the one that is switched on, or nil
+	Idle      bool               // a new cluster has no automatic clients
 }
 
 // target is the click target of a row, or of an arrow that changes its value.
@@ -66,9 +78,14 @@ func New(host Host, sys *engine.System, network *sim.Settings, actions ...Action
 	return f
 }
 
-// HandleKey moves the focus, changes a value or performs an action. Typing continues at the prompt
-// for raw settings.
+// HandleKey moves the focus, changes a value or performs an action. Digits set the focused number,
+// and other text continues at the prompt for raw settings.
 func (f *Form) HandleKey(h overlay.Host, msg tea.KeyPressMsg) tea.Cmd {
+	if digit, err := strconv.Atoi(msg.Text); err == nil {
+		f.typeDigit(digit)
+		return nil
+	}
+	f.typed = 0
 	if msg.Text != "" && msg.Text != " " {
 		return f.promptRawSettings(msg.Text)
 	}
@@ -101,7 +118,7 @@ func (f *Form) press(h overlay.Host, key string) tea.Cmd {
 // Scroll moves the focus, wrapping around.
 func (f *Form) Scroll(by int) {
 	rows := f.moreRow() + 1
-	f.focus = ((f.focus+by)%rows + rows) % rows
+	f.focus, f.typed = ((f.focus+by)%rows+rows)%rows, 0
 }
 
 func (f *Form) moreRow() int { return len(f.fields) + len(f.actions) }
@@ -121,7 +138,7 @@ func (f *Form) submit(h overlay.Host) tea.Cmd {
 	if f.focus == f.moreRow() {
 		return f.promptRawSettings("")
 	}
-	result := f.focusedAction().Apply(Changes{f.formatOverrides(), f.selectedSlowdown()})
+	result := f.focusedAction().Apply(Changes{Overrides: f.formatOverrides(), Slow: f.selectedSlowdown()})
 	if result.Problem != "" {
 		f.consequence = playbook.Consequence{Say: result.Problem, Warn: true}
 		return nil
@@ -140,7 +157,7 @@ func (f *Form) Click(h overlay.Host, clicked canvas.Target) tea.Cmd {
 		if t.row < 0 {
 			return nil
 		}
-		f.focus = t.row
+		f.focus, f.typed = t.row, 0
 		if t.row >= len(f.fields) {
 			return f.submit(h)
 		}
@@ -162,7 +179,9 @@ func (f *Form) promptRawSettings(text string) tea.Cmd {
 		text = changes + " " + text
 	}
 	f.host.CloseOverlay()
-	apply := func(line string) prompt.Result { return f.actions[0].Apply(Changes{line, f.selectedSlowdown()}) }
+	apply := func(line string) prompt.Result {
+		return f.actions[0].Apply(Changes{Overrides: line, Slow: f.selectedSlowdown()})
+	}
 	return f.host.OpenPrompt(Prompt(f.sys, text, apply))
 }
 

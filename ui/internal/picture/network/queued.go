@@ -1,0 +1,22 @@
+package network
+
+import (
+	"slices"
+	"strings"
+
+	"synod/engine"
+)
+
+// noteQueued writes each host's next queued request on its card, unless that shows a notable decision.
+func (f *frame) noteQueued() {
+	for _, call := range slices.Backward(f.Queued) {
+		h := f.byID[call.From]
+		if h == nil || f.notes[h.index].notable {
+			continue
+		}
+		args, _ := engine.SplitVia(call.Args())
+		words := append([]string{call.Kind}, args...)
+		texts := []string{sanitize("next: " + strings.Join(words, " ")), sanitize("next: " + words[len(words)-1]), "queued"}
+		f.notes[h.index] = cardNote{texts: texts, style: Select | Bold}
+	}
+}

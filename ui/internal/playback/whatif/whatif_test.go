@@ -1,0 +1,139 @@
+package whatif_test
+
+import (
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"synod/engine"
+	"synod/presets"
+	"synod/ui/internal/playback/whatif"
+	"synod/ui/run"
+)
+
+// play starts a cluster from a protocol's name and its overrides.
+func play(t testing.TB, config string, seed uint64) *run.Session {
+	t.Helper()
+	name, overrides, _ := strings.Cut(config, " ")
+	s, err := run.Play(name, overrides, seed, presets.Protocols())
+	if err != nil {
+		t.Fatal(err)
+	}
+	s.Begin()
+	s.Hushed = true
+	return s
+}
+
+// do runs commands that are separated by semicolons. A duration lets that time pass.
+func do(t testing.TB, s *run.Session, commands string) {
+	t.Helper()
+	for line := range strings.SplitSeq(commands, "; ") {
+		if d, err := time.ParseDuration(line); err == nil {
+			s.Elapse(d)
+		} else if _, problem := s.Say(line); problem != "" {
+			t.Fatalf("%s: %s", line, problem)
+		}
+	}
+}
+
+func compare(s *run.Session) *whatif.Comparison {
+	return whatif.WithoutFault(s.Sim, s.LastIntervention().Fault, s.Time.Cursor())
+}
+
+func TestSentenceNamesTheOutcome(t *testing.T) {
+	const promised = "call P1 propose pear; 1400ms; "
+	for _, c := range []struct{ config, commands, want string }{
+		{"paxos", "crash A1", "your crash has affected no request"},
+		{"paxos", promised + "drop A1>P1", "your drop did not change the outcome. Either way, pear is chosen."},
+		{"paxos", promised + "drop A1>P1; drop A2>P1", "your drop cost a retry, but the result is the same. With it, P1 has an extra timeout"},
+		{"paxos", promised + "drop A1>P1; drop A2>P1; 30s", "your drop cost a retry"},
+		{"paxos", promised + "crash A1; crash A2", "P1's propose(pear) is blocked. Without it, that request returns pear."},
+		{"paxos", promised + "crash P1; 9s; call P2 propose fig", "fig is chosen instead of pear"},
+		{"paxos", promised + "partition L1", "With it, L1 still waits to learn"},
+		{"quorum", "crash C; call c1 put k v via A", "did not change the outcome. Either way, c1's put(k, v) succeeds."},
+		{"quorum", "crash B; crash C; call c1 put k v via A", "changed the outcome: c1's put(k, v) gets no result. Without it, that request succeeds."},
+		{"quorum r=1 w=1", "crash C; call c1 put k v via A; 5s; restart C; call c2 get k via C", "your crash changed the outcome: a stale read."},
+	} {
+		for seed := range uint64(5) {
+			s := play(t, c.config, seed)
+			s.Sim.Clients = false
+			do(t, s, c.commands)
+			at, got := s.Time.Cursor(), compare(s)
+			if text := got.Headline + " " + got.Detail; !strings.Contains(text, c.want) {
+				t.Errorf("%s, seed %d: got %q, want %q", c.commands, seed, text, c.want)
+			}
+			if s.Time.Cursor() != at || len(at.Children()) > 0 || len(s.Time.Branches()) > 1 {
+				t.Fatalf("%s: the comparison has changed the user's run", c.commands)
+			}
+		}
+	}
+}
+
+func TestRunThatReachesTheBoundIsNotFinished(t *testing.T) {
+	s := play(t, "paxos", 1)
+	s.Sim.Clients, s.Sim.Loss = false, 1
+	do(t, s, "call P1 propose pear; crash A1")
+	if got := compare(s); got.Differs || !strings.Contains(got.Headline, "not finished after 80") {
+		t.Errorf("got %q, want no verdict", got.Headline)
+	}
+}
+
+func TestDroppingAnIgnoredMessageChangesNothing(t *testing.T) {
+	for _, config := range []string{"paxos", "paxos acceptors=5", "quorum", "raft", "multi-paxos"} {
+		dropped := 0
+		for seed := range uint64(3) {
+			s := play(t, config, seed)
+			for range 50 {
+				next, _ := s.Upcoming()
+				if _, step, err := s.Time.Cursor().World.Take(next); err == nil && next.Verb == engine.DeliverMsg && step.Idle() {
+					s.Lose(next, engine.DropMsg)
+					s.Elapse(time.Duration(seed) * 4 * time.Second)
+					wantSameEnd(t, config+": "+next.Line(), compare(s))
+					s.Undo()
+					dropped++
+				}
+				s.Forward()
+			}
+		}
+		if dropped == 0 {
+			t.Errorf("%s: no message was ignored, want some", config)
+		}
+	}
+}
+
+func wantSameEnd(t *testing.T, name string, c *whatif.Comparison) {
+	t.Helper()
+	end := c.Steps[len(c.Steps)-1]
+	differs := func(n engine.NodeSpec) bool {
+		return !slices.Equal(end[0].State().Node(n.ID).Fields(), end[1].State().Node(n.ID).Fields())
+	}
+	if c.Differs || strings.Contains(c.Headline, "retry") || slices.ContainsFunc(end[0].State().System().Nodes(), differs) {
+		t.Errorf("%s: the nodes or the outcomes differ: %s", name, c.Headline)
+	}
+}
+
+func TestEveryProtocolComparesRandomFaults(t *testing.T) {
+	random := rand.New(rand.NewPCG(1, 2))
+	for _, p := range presets.Protocols() {
+		if p.Outside {
+			continue
+		}
+		s := play(t, p.Name, 1)
+		for range 4 {
+			for range 1 + random.IntN(12) {
+				s.Forward()
+			}
+			menu := s.Menu()
+			faults := slices.DeleteFunc(s.Time.Cursor().World.Enabled(&menu, nil), func(c engine.Choice) bool { return c.Verb == engine.DeliverMsg || c.Verb == engine.CallOp })
+			fault := faults[random.IntN(len(faults))]
+			s.Choose(fault)
+			c := compare(s)
+			t.Logf("%s, %s: %s %s", p.Name, fault.Line(), c.Headline, c.Detail)
+			if !strings.HasPrefix(c.Headline, "In this run, ") || c.Steps[0][0] != c.Steps[0][1].Parent {
+				t.Errorf("%s, %s: got %q, want a comparison that starts at a fault", p.Name, fault.Line(), c.Headline)
+			}
+		}
+	}
+}
