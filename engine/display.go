@@ -87,8 +87,9 @@ func (p *Protocol) NamedCall(name string, args []string) []string {
 	return args
 }
 
-// newUserWords returns a summary of the keys and values in the operations that have returned.
-func (sys *System) newUserWords() *HistoryFold[persistent.Map[string, bool]] {
+// newUserWords returns a test for the keys and values of the operations that have returned. A field
+// of the fold's generic type would be compiled again in every package that imports this one.
+func (sys *System) newUserWords() func(History, string) bool {
 	add := func(words persistent.Map[string, bool], h History) persistent.Map[string, bool] {
 		for _, word := range sys.keysAndValues(h.Last()) {
 			if !words.Get(word) {
@@ -97,7 +98,8 @@ func (sys *System) newUserWords() *HistoryFold[persistent.Map[string, bool]] {
 		}
 		return words
 	}
-	return &HistoryFold[persistent.Map[string, bool]]{Add: add}
+	fold := &HistoryFold[persistent.Map[string, bool]]{Add: add}
+	return func(h History, word string) bool { return fold.Over(h).Get(word) }
 }
 
 // userArgNames are the names of the arguments that hold a key or a value.
@@ -125,7 +127,7 @@ func (w *World) isUserWord(word string) bool {
 	}
 	isInitial := func(f First) bool { return f.Key == word || f.Value == word }
 	return slices.ContainsFunc(w.history.pending, isArgument) || slices.ContainsFunc(w.history.First(), isInitial) ||
-		w.sys.userWords.Over(w.history).Get(word)
+		w.sys.userWords(w.history, word)
 }
 
 // isInUserWord reports whether text[at] is part of a key or a value of the run up to w, which may be

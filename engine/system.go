@@ -3,8 +3,6 @@ package engine
 import (
 	"fmt"
 	"slices"
-
-	"synod/internal/persistent"
 	"synod/internal/prose"
 )
 
@@ -25,7 +23,7 @@ type System struct {
 	roles      []*Role // by node index
 	readsClock []bool  // by host index: some role on the host reads the clock
 	properties []Property
-	userWords  *HistoryFold[persistent.Map[string, bool]] // for display; see World.isUserWord
+	userWords  func(h History, word string) bool // for display; see World.isUserWord
 }
 
 const maxNodes = 64
