@@ -159,3 +159,22 @@ func TestUndecidedSearchKeepsResultBelowDefaultLimit(t *testing.T) {
 		t.Errorf("exhausted = %v, and in the last stage %v within %v; want false, and true within %v", r.Exhausted, last.Report.Exhausted, last.Menu.Bounds, want)
 	}
 }
+
+func TestLowestBoundsAreSearchedFirst(t *testing.T) {
+	var menu engine.Menu
+	for _, limit := range []string{"ballots", "retries", "heartbeats"} {
+		menu.Bounds = append(menu.Bounds, engine.Bound{Limit: limit, N: 1, Default: true})
+	}
+	setup := enginetest.Setup{Network: engine.SentSet, Settings: "servers=2", Calls: "c1 put x 1", Menu: menu}
+	ctx, stop := context.WithCancel(context.Background())
+	defer stop()
+	o := Options{Reduce: allReductions, Early: func(Early) { stop() }, limits: stageLimits{direct: 10, randomOnly: 10, perStage: 4_000}}
+	r, err := Search(ctx, setup.World(t, presets.Protocols().Find("multi-paxos")), o)
+	if err != nil {
+		t.Fatal(err)
+	}
+	want := []engine.Bound{menu.Bounds[0], {Limit: "retries"}, {Limit: "heartbeats"}}
+	if first := r.Early[0]; r.Exhausted || !first.Report.Exhausted || !slices.Equal(first.Menu.Bounds, want) {
+		t.Errorf("exhausted = %v, and in the first stage %v within %v; want false, and true within %v", r.Exhausted, first.Report.Exhausted, first.Menu.Bounds, want)
+	}
+}

@@ -47,7 +47,7 @@ const (
 )
 
 // searchInStages implements Search when Options.Early is set. If the search takes long, it first
-// tries cheaper ones and passes their results to Early: random runs; then searches under the RPC
+// tries cheaper ones and passes their results to Early: the lowest bounds; random runs; then searches under the RPC
 // reduction, without faults and then with one more at a time; then, if the menu leaves a limit of
 // the protocol open, searches with growing bounds, or else one below a default limit. If the full search
 // stops before it knows as much, the report includes what the stages found.
@@ -85,7 +85,17 @@ func runStages(ctx context.Context, w *engine.World, o Options, emit func(Early)
 	if err != nil || known.Stop == 0 || ctx.Err() != nil {
 		return known, err
 	}
-	found, err := searchRandomly(ctx, w, o, max(randomTimeout(w), time.Since(began)))
+	timeout := max(randomTimeout(w), time.Since(began))
+	lowest := o
+	lowest.Reduce.needs = &needs{} // so that it has no effect on the later state counts
+	found, err := searchWithin(ctx, w, lowest, lowerDefaultsFully(w), o.limits.perStage/2, emit)
+	if err != nil {
+		return nil, err
+	}
+	if found != nil {
+		return searchLarge(ctx, w, o, known, found, emit)
+	}
+	found, err = searchRandomly(ctx, w, o, timeout)
 	switch {
 	case err != nil:
 		return nil, err
@@ -125,7 +135,7 @@ func searchLarge(ctx context.Context, w *engine.World, o Options, known, found *
 	}
 	if found == nil {
 		var err error
-		if found, err = searchBelowDefaultLimit(ctx, w, large, emit); err != nil {
+		if found, err = searchWithin(ctx, w, o, lowerOneDefault(w), o.limits.perRound/2, emit); err != nil {
 			return nil, err
 		}
 	}
@@ -211,21 +221,17 @@ func searchWithGrowingBounds(ctx context.Context, w *engine.World, o Options, em
 	return nil, nil
 }
 
-// searchBelowDefaultLimit searches with one default limit lowered, so that a question which is too large
-// has a partial answer. It returns the report if it has a run, and nil otherwise.
-func searchBelowDefaultLimit(ctx context.Context, w *engine.World, o Options, emit func(Early)) (*Report, error) {
+// searchWithin searches up to a number of states with lower bounds, so that a question which is too
+// large has a partial answer. It returns the report if it has a run, and nil otherwise.
+func searchWithin(ctx context.Context, w *engine.World, o Options, bounds []engine.Bound, states int, emit func(Early)) (*Report, error) {
 	menu := w.System().Config().Menu
-	i := slices.IndexFunc(menu.Bounds, func(b engine.Bound) bool {
-		isMain := b.Limit == w.System().Protocol().Limits[0].Name // nothing happens without a ballot
-		return b.Default && (b.N > 1 || b.N == 1 && !isMain)
-	})
-	if i < 0 {
+	if slices.Equal(bounds, menu.Bounds) {
 		return nil, nil
 	}
-	menu.Bounds = slices.Clone(menu.Bounds)
-	menu.Bounds[i] = engine.Bound{Limit: menu.Bounds[i].Limit, N: menu.Bounds[i].N - 1}
-	r, err := searchUpTo(ctx, w.Offering(menu), o, o.limits.perRound/2)
-	if err != nil || r.Stop != 0 && !r.hasRun() {
+	menu.Bounds = bounds
+	o.Reduce.large = o.Reduce.Unobserved
+	r, err := searchUpTo(ctx, w.Offering(menu), o, states)
+	if err != nil || !r.hasRun() && (r.Stop != 0 || r.Vacuous()) {
 		return nil, err
 	}
 	emit(Early{Report: r, Menu: menu})
@@ -233,6 +239,37 @@ func searchBelowDefaultLimit(ctx context.Context, w *engine.World, o Options, em
 		return nil, nil
 	}
 	return r, nil
+}
+
+// lowerDefaultsFully returns the menu's bounds with each default at its lowest: one more ballot or term
+// than the start state has used, and no retry, heartbeat or the like.
+func lowerDefaultsFully(w *engine.World) []engine.Bound {
+	bounds := slices.Clone(w.System().Config().Menu.Bounds)
+	for rank, l := range w.System().Protocol().Limits {
+		spare := l.Default
+		if rank == 0 { // nothing happens without a ballot
+			spare--
+		}
+		for i, b := range bounds {
+			if b.Default && b.Limit == l.Name && spare > 0 {
+				bounds[i] = engine.Bound{Limit: b.Limit, N: max(0, b.N-spare)}
+			}
+		}
+	}
+	return bounds
+}
+
+// lowerOneDefault returns the menu's bounds with the first default that allows it lowered by one.
+func lowerOneDefault(w *engine.World) []engine.Bound {
+	bounds := slices.Clone(w.System().Config().Menu.Bounds)
+	for i, b := range bounds {
+		isMain := b.Limit == w.System().Protocol().Limits[0].Name
+		if b.Default && (b.N > 1 || b.N == 1 && !isMain) {
+			bounds[i] = engine.Bound{Limit: b.Limit, N: b.N - 1}
+			break
+		}
+	}
+	return bounds
 }
 
 // lowestBounds returns a bound just below the default for each limit that has a default, but no
@@ -355,6 +392,6 @@ func searchRandomly(ctx context.Context, w *engine.World, o Options, timeout tim
 	}
 	return &Report{
 		Workers: 1, Network: network, Broken: found.Broken, Why: why, Found: found.Met, Trace: found.Trace, Length: len(found.Trace),
-		pool: newPool(w, nil, 0, 0, Reductions{}), start: w,
+		start: w,
 	}, nil
 }

@@ -16,7 +16,7 @@ func Sofar(e explore.Early) string {
 	if e.Part() {
 		return phrase("early-part", withFaults(e.Menu), formatSteps(e.Report.Whole))
 	}
-	return phrase("early-no", strings.Join(append([]string{withFaults(e.Menu)}, formatLimits(e.Report.Blocking)...), ", "))
+	return phrase("early-no", strings.Join(append([]string{withFaults(e.Menu)}, formatLimits(e.Menu.Bounds)...), ", "))
 }
 
 // stageNotes comments on the quick preliminary searches: that one was overturned, that the run they
