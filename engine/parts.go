@@ -252,6 +252,13 @@ func (fs Facts) And(fresh []Fact) Facts {
 	return fs
 }
 
+// Pending is like And, but does not index the facts, which is cheaper for a set that is read once and
+// not extended. It is exported for the model checker.
+func (fs Facts) Pending(fresh []Fact) Facts {
+	fs.fresh = fresh
+	return fs
+}
+
 // Tell applies the result of a step to the history. It returns the new history, the change in the
 // fingerprint and whether an operation returned. It is exported for the model checker.
 func (h History) Tell(o *Local) (next History, delta uint64, returned bool) {

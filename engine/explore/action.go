@@ -43,20 +43,25 @@ func (wk *worker) actionsFor(r row, host int, localID uint32) *actionList {
 	if wk.situation == 0 && !uncached && int(localID) < len(wk.actions) && wk.actions[localID].complete {
 		return &wk.actions[localID]
 	}
-	list := &wk.uncachedActions
+	var slot *actionList
 	if !uncached {
-		list = wk.actionListSlot(localID)
+		slot = wk.actionListSlot(localID)
+		if slot.complete {
+			return slot
+		}
 	}
-	if list.complete && !uncached {
-		return list
-	}
+	list := &wk.uncachedActions
 	list.actions, list.noOps = list.actions[:0], 0
 	if wk.pool.omit.mergesHost(host) {
 		list.complete = wk.listMergedActions(r, host, localID, list)
 	} else {
 		list.complete = wk.listDeliveries(r, localID, nil, list) && wk.listOwnChoices(r, host, localID, nil, list)
 	}
-	return list
+	if uncached {
+		return list
+	}
+	*slot = actionList{slices.Clone(list.actions), list.noOps, list.complete}
+	return slot
 }
 
 // actionListSlot returns the cache entry for a local state in the current situation. It may be
@@ -69,7 +74,7 @@ func (wk *worker) actionListSlot(localID uint32) *actionList {
 		return *wk.actionsBySituation.put(localID, wk.situation, &actionList{})
 	}
 	for int(localID) >= len(wk.actions) {
-		wk.actions = append(wk.actions, actionList{})
+		wk.actions = appendDoubling(wk.actions, actionList{})
 	}
 	return &wk.actions[localID]
 }
@@ -411,12 +416,12 @@ type factStep struct {
 func (wk *worker) computeFacts(facts, recorded uint32) uint32 {
 	p, key := wk.pool, [2]uint32{facts, recorded}
 	p.factStepsMu.Lock()
-	step, known := p.factSteps[key]
+	step, known := p.factSteps.get(facts, recorded)
 	p.factStepsMu.Unlock()
 	if !known {
-		step = wk.checkFacts(facts, *p.recorded.at(recorded))
+		checked := wk.checkFacts(facts, *p.recorded.at(recorded))
 		p.factStepsMu.Lock()
-		p.factSteps[key] = step
+		step = p.factSteps.put(facts, recorded, checked)
 		p.factStepsMu.Unlock()
 	}
 	wk.factsTerm(max(facts, step.next))
@@ -431,11 +436,11 @@ func (wk *worker) computeFacts(facts, recorded uint32) uint32 {
 func (wk *worker) checkFacts(facts uint32, recorded []engine.Fact) factStep {
 	p := wk.pool
 	known := p.facts.at(facts).facts()
-	fresh, delta := wk.learnFacts(known, recorded)
+	fresh, _ := wk.learnFacts(known, recorded)
 	if len(fresh) == 0 {
 		return factStep{next: facts}
 	}
-	step := factStep{next: wk.internFacts(facts, fresh, delta)}
+	step := factStep{next: wk.internFacts(facts, fresh)}
 	for i, prop := range p.props {
 		if prop.OnFact == nil {
 			continue

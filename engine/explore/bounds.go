@@ -53,11 +53,11 @@ const maxRaise = 1 << 16
 // rounds below it.
 func (r *Report) Unblocking(b engine.Bound) int {
 	lowest := b.N + 1
-	if r.pool == nil {
+	if r.covered.hosts == nil {
 		return lowest
 	}
-	lab, menu := engine.NewLab(r.start), r.pool.menu
-	for _, h := range *r.pool.hosts.vals.Load() {
+	lab, menu := engine.NewLab(r.start), r.start.System().Config().Menu
+	for _, h := range r.covered.hosts {
 		allowed := func(n int) int {
 			menu.Bounds = []engine.Bound{{Limit: b.Limit, N: n}}
 			return len(lab.Choices(h.host, h.value, &menu))

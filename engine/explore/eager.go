@@ -25,21 +25,21 @@ func mayEcho(p *pool, w *engine.World) bool {
 
 // echo is a step that leaves its host unchanged and sends messages.
 type echo struct {
-	choice engine.Choice
+	choice *engine.Choice
 	*effect
 }
 
 // echoesOf returns the steps that are echoes in a local state, provided that their facts are known.
 func (wk *worker) echoesOf(localID uint32) []echo {
 	for int(localID) >= len(wk.echoes) {
-		wk.echoes = append(wk.echoes, nil)
+		wk.echoes = appendDoubling(wk.echoes, nil)
 	}
 	if wk.echoes[localID] != nil {
 		return wk.echoes[localID]
 	}
 	p := wk.pool
 	local, echoes := *p.locals.at(localID), []echo{}
-	consider := func(c engine.Choice, e *effect, err error) {
+	consider := func(c *engine.Choice, e *effect, err error) {
 		switch {
 		case err != nil:
 			wk.err = err
@@ -49,12 +49,12 @@ func (wk *worker) echoesOf(localID uint32) []echo {
 	}
 	for _, id := range p.inboxes.at(local.inbox).packets {
 		e, err := wk.deliveryEffect(local.value, id)
-		consider(p.packets.at(id).queue[0].Choice(engine.DeliverMsg), e, err)
+		consider(p.packets.at(id).delivery, e, err)
 	}
 	for i, c := range p.hosts.at(local.value).choices {
 		if c.Verb == engine.FireTimer && !wk.mayBeBanned(c) {
 			e, err := wk.choiceEffect(local.value, i)
-			consider(c, e, err)
+			consider(&p.hosts.at(local.value).choices[i], e, err)
 		}
 	}
 	wk.echoes[localID] = echoes

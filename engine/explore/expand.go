@@ -25,7 +25,7 @@ type worker struct {
 	localTerms         []uint64             // by local state
 	actions            []actionList         // by local state
 	actionsBySituation pairMap[*actionList] // by local state and situation, unless that is 0
-	uncachedActions    actionList           // scratch list for conditional bans and traces
+	uncachedActions    actionList           // scratch list; not copied for conditional bans and traces
 	factsAfter         pairGrid             // fact set, by fact set and recorded facts
 	factStops          map[[2]uint32]uint64
 	factTerms          []uint64 // by fact set
@@ -35,13 +35,14 @@ type worker struct {
 	crashDeltas        [][]uint64    // by environment; see fewerCrashDeltas
 
 	// What Reductions.Unobserved omits.
-	obsolete   obsoleteLog
-	silent     silentSearch
-	factReads  factReads
-	termOfFact map[engine.Fact]uint64
-	echoes     [][]echo      // by local state
-	echoed     []*echo       // the result of takeEchoes
-	settled    pairMap[bool] // by history and environment
+	obsolete    obsoleteLog
+	silent      silentSearch
+	factReads   factReads
+	hashedFacts map[engine.Fact]*hashedFact
+	topFacts    []*hashedFact // scratch space of internFacts
+	echoes      [][]echo      // by local state
+	echoed      []*echo       // the result of takeEchoes
+	settled     pairMap[bool] // by history and environment
 
 	// The row being expanded.
 	tag       uint8        // the tag of its successors' level
@@ -98,7 +99,8 @@ func newWorker(s *search, w *engine.World, o *Options) *worker {
 	}
 	wk.commute = p.net != engine.Fifo && wk.symmetry == nil && !wk.conditionalBans && !p.omit.messages && !p.delay.hosts && len(p.reads.SendOrders) == 0
 	wk.factReads = factReads{onRead: wk.noteFactRead, onNeed: wk.noteFactNeed}
-	wk.termOfFact = map[engine.Fact]uint64{}
+	wk.silent.outcomes = map[outcome]bool{}
+	wk.hashedFacts = map[engine.Fact]*hashedFact{}
 	for _, prop := range p.props {
 		if prop.OnWorld != nil {
 			wk.hasStateProperty, wk.ignoresNetwork = true, wk.ignoresNetwork && prop.AtRest

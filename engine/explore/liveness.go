@@ -170,6 +170,7 @@ const firstCycleCheck = 1 << 16
 func (ls *livenessSearch) checkLiveness(ctx context.Context) (r *Report, err error) {
 	defer recoverPanic(&err)
 	r = ls.report
+	defer func() { ls.report.covered = ls.pool.coverage() }()
 	ls.control.began = time.Now()
 	defer ls.startMonitor(ctx)()
 	ls.checkLimits(ctx) // honor a canceled context, however small the search

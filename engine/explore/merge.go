@@ -72,7 +72,8 @@ const (
 func (wk *worker) listMergedActions(r row, host int, localID uint32, list *actionList) bool {
 	s := &wk.silent
 	s.number++
-	s.runs, s.outcomes = s.runs[:0], map[outcome]bool{}
+	s.runs = s.runs[:0]
+	clear(s.outcomes)
 	s.add(silentRun{value: wk.pool.locals.at(localID).value})
 	for i := 0; i < len(s.runs); i++ {
 		if len(s.runs) > maxSilentRuns || s.runs[i].steps > maxSilentSteps {

@@ -121,7 +121,7 @@ func newSearchFor(w *engine.World, o Options, props []*engine.Property, stopOnBr
 		s.pool.omitUnreadSinks()
 		s.pool.reduceCalls(w, &o)
 	}
-	s.report = &Report{Workers: o.Workers, Network: w.System().Config().Network, about: o.Property, pool: s.pool, start: w}
+	s.report = &Report{Workers: o.Workers, Network: w.System().Config().Network, about: o.Property, stopOnBreak: stopOnBreak, start: w}
 	s.report.reached = o.Reduce.needs.reached
 	for i, p := range props {
 		if slices.Contains(o.Exercised, p.ID) {
@@ -357,11 +357,12 @@ type Report struct {
 
 	Course *Course // the result of Eventually; nil for other searches
 
-	about   string
-	hit     *hit
-	reached uint64
-	pool    *pool
-	start   *engine.World
+	about       string
+	hit         *hit
+	reached     uint64
+	stopOnBreak uint64 // see pool
+	covered     coverage
+	start       *engine.World
 }
 
 // Collision returns the probability that two states share a fingerprint, in which case one of them
@@ -381,12 +382,13 @@ func (r *Report) Passed() bool {
 }
 
 // Vacuous reports whether no step exercised any of the invariants being checked.
-func (r *Report) Vacuous() bool { return len(r.Idle) > 0 && r.reached&r.pool.stopOnBreak == 0 }
+func (r *Report) Vacuous() bool { return len(r.Idle) > 0 && r.reached&r.stopOnBreak == 0 }
 
 // finishReport translates the search's bit sets into the report and reconstructs the trace.
 func (s *search) finishReport() error {
 	r := s.report
 	r.States, r.Reduced, r.Together = s.visited.len(), s.usedReductions(), s.pool.reduced.rpc.Load()
+	r.covered = s.pool.coverage()
 	r.Slow, r.Advised = s.pool.delay.links, s.pool.reduced.advisory.Load()
 	for i, p := range s.pool.props {
 		switch tested := r.reached>>i&1 != 0; {

@@ -78,7 +78,9 @@ func (p *pool) initialFactSet(known engine.Facts) factSet {
 	order := factOrderTerm(&p.reads, known)
 	set := factSet{facts: func() engine.Facts { return known }, term: known.Term() + order, order: order}
 	for _, kind := range p.sys.Protocol().Facts {
-		set.added = slices.AppendSeq(set.added, known.Of(kind.ID))
+		for f := range known.Of(kind.ID) {
+			set.added = append(set.added, newHashedFact(f))
+		}
 	}
 	return set
 }
@@ -191,11 +193,19 @@ func (t *internTable[K, V]) intern(key K, create func() V) uint32 {
 	if id, ok := t.ids[key]; ok {
 		return id
 	}
-	vals := append(*t.vals.Load(), create())
+	vals := appendDoubling(*t.vals.Load(), create())
 	id := uint32(len(vals) - 1)
 	t.ids[key] = id
 	t.vals.Store(&vals)
 	return id
+}
+
+// appendDoubling is append, but doubles a large slice too, so that tables are copied less often.
+func appendDoubling[V any](list []V, v V) []V {
+	if len(list) == cap(list) {
+		list = append(make([]V, 0, 2*len(list)+8), list...)
+	}
+	return append(list, v)
 }
 
 // add stores a value without a key and returns its ID.
@@ -238,7 +248,8 @@ type packet struct {
 	queue    []*engine.Message // a single message, except on FIFO links
 	from, to int               // host indexes
 	term     uint64
-	ordered  bool // see readsSendOrder
+	ordered  bool           // see readsSendOrder
+	delivery *engine.Choice // of the first message
 }
 
 // factSet is an interned set of recorded facts. It extends the set parent, which has a lower ID, by
@@ -249,23 +260,46 @@ type factSet struct {
 	term   uint64
 	order  uint64 // the part of term that is from factOrderTerm
 	parent uint32
-	added  []engine.Fact
+	added  []*hashedFact
 
 	isTopLayer bool // added holds the facts that may be forgotten; see internFacts
 }
 
-// internFactSet completes a set whose added facts have terms that sum to delta, and returns its ID.
-func (p *pool) internFactSet(set factSet, delta uint64) uint32 {
+// hashedFact is a fact with its term of the fingerprint. Fact sets share them.
+type hashedFact struct {
+	engine.Fact
+	term uint64
+}
+
+func newHashedFact(f engine.Fact) *hashedFact {
+	return &hashedFact{f, engine.Facts{}.And([]engine.Fact{f}).Term()}
+}
+
+func withFacts(facts engine.Facts, added []*hashedFact) engine.Facts {
+	for _, f := range added {
+		facts = facts.And([]engine.Fact{f.Fact})
+	}
+	return facts
+}
+
+// internFactSet completes a set and returns its ID. It copies the added facts if the set is new.
+func (p *pool) internFactSet(set factSet) uint32 {
 	if len(set.added) == 0 {
 		return set.parent
 	}
-	parent, added := *p.facts.at(set.parent), set.added
-	set.facts = sync.OnceValue(func() engine.Facts { return parent.facts().And(added) })
+	parent := p.facts.at(set.parent)
 	if len(p.reads.FactOrders) > 0 {
-		set.order = factOrderTerm(&p.reads, set.facts())
+		set.order = factOrderTerm(&p.reads, withFacts(parent.facts(), set.added))
 	}
-	set.term = parent.term - parent.order + delta + set.order
-	return p.facts.intern(set.term, func() factSet { return set })
+	set.term = parent.term - parent.order + set.order
+	for _, f := range set.added {
+		set.term += f.term
+	}
+	return p.facts.intern(set.term, func() factSet {
+		below, added := parent.facts, slices.Clone(set.added)
+		set.added, set.facts = added, sync.OnceValue(func() engine.Facts { return withFacts(below(), added) })
+		return set
+	})
 }
 
 // historyValue is an interned history of client operations.
@@ -304,7 +338,7 @@ type pool struct {
 	reduced reductionUse
 
 	factStepsMu sync.Mutex
-	factSteps   map[[2]uint32]factStep // by fact set and recorded facts
+	factSteps   pairMap[factStep] // by fact set and recorded facts
 
 	hosts        *internTable[string, hostValue]
 	packets      *internTable[string, packet]
@@ -327,7 +361,6 @@ func newPool(w *engine.World, props []*engine.Property, stopOnBreak, stopOnReach
 		recorded: newInternTable[string, []engine.Fact](), facts: newInternTable[uint64, factSet](),
 		histories: newInternTable[uint64, historyValue](), envs: newInternTable[string, envState](), cuts: newInternTable[string, struct{}](), clientEvents: newInternTable[struct{}, engine.Local](),
 	}
-	p.factSteps = map[[2]uint32]factStep{}
 	for _, c := range p.menu.Calls {
 		p.calls = append(p.calls, sys.OfferedAs(&p.menu, c)...)
 	}
@@ -359,7 +392,7 @@ func (p *pool) internPacket(queue []*engine.Message, scratch []byte) (uint32, []
 	}
 	id := p.packets.intern(string(b), func() packet {
 		from, to := p.sys.Ends(queue[0])
-		pk := packet{queue, from, to, queue[0].Term(), p.readsSendOrder(queue[0])}
+		pk := packet{queue, from, to, queue[0].Term(), p.readsSendOrder(queue[0]), new(queue[0].Choice(engine.DeliverMsg))}
 		if p.net == engine.Fifo {
 			pk.term = engine.LinkTerm(queue)
 		}

@@ -19,7 +19,7 @@ type symmetry struct {
 	packets   termCache
 	facts     termCache
 	envs      termCache
-	byFact    map[engine.Fact][]uint64
+	byFact    map[*hashedFact][]uint64
 	base      []uint64 // by renaming: the fingerprint of the row being expanded
 	sums      []uint64 // by renaming: that of the successor
 }
@@ -35,7 +35,7 @@ func newSymmetry(p *pool) *symmetry {
 		return nil
 	}
 	swaps := slices.DeleteFunc(slices.Clone(renamings), func(r engine.Renaming) bool { return countMoved(r) != 2 })
-	return &symmetry{pool: p, renamings: renamings, swaps: swaps, byFact: map[engine.Fact][]uint64{}, base: make([]uint64, len(renamings)), sums: make([]uint64, len(renamings))}
+	return &symmetry{pool: p, renamings: renamings, swaps: swaps, byFact: map[*hashedFact][]uint64{}, base: make([]uint64, len(renamings)), sums: make([]uint64, len(renamings))}
 }
 
 func countMoved(r engine.Renaming) (moved int) {
@@ -76,7 +76,7 @@ func (t *termCache) get(id uint32) ([]uint64, bool) {
 
 func (t *termCache) put(id uint32, list []uint64) {
 	for len(*t) <= int(id) {
-		*t = append(*t, nil)
+		*t = appendDoubling(*t, nil)
 	}
 	(*t)[id] = list
 }
@@ -122,11 +122,11 @@ func (s *symmetry) factSetTerms(id uint32) []uint64 {
 	return terms
 }
 
-func (s *symmetry) factTerms(f engine.Fact) []uint64 {
+func (s *symmetry) factTerms(f *hashedFact) []uint64 {
 	if s.byFact[f] == nil {
 		terms := make([]uint64, len(s.renamings))
 		for i, renaming := range s.renamings {
-			terms[i] = s.pool.sys.FactTermUnder(renaming, f)
+			terms[i] = s.pool.sys.FactTermUnder(renaming, f.Fact)
 		}
 		s.byFact[f] = terms
 	}

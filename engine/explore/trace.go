@@ -36,7 +36,7 @@ func (f *stepFinder) considerMove(wk *worker, r row, mv *move, at int, s *stepRe
 	}
 	choices, length := append(mv.after.choices(wk.pool), wk.choicesOf(r, mv)...), mv.length(wk.pool)
 	for _, e := range echoed {
-		choices = append(choices, e.choice)
+		choices = append(choices, *e.choice)
 	}
 	if f.row != nil && cmp.Or(cmp.Compare(f.length, length), slices.CompareFunc(f.choices, choices, compareChoices)) <= 0 {
 		return

@@ -81,50 +81,44 @@ func (wk *worker) judgeFacts(prop *engine.Property, before engine.Facts, fresh [
 	return v
 }
 
-// internFacts returns the ID of the fact set that results from adding fresh facts, whose terms sum
-// to delta, to the set id, and forgetting those that are no longer needed. The facts that may be
-// forgotten lie on top of a set of all others, so that forgetting one rebuilds only that layer.
-func (wk *worker) internFacts(id uint32, fresh []engine.Fact, delta uint64) uint32 {
+// internFacts returns the ID of the fact set that results from adding fresh facts to the set id, and
+// forgetting those that are no longer needed. The facts that may be forgotten lie on top of a set of
+// all others, so that forgetting one rebuilds only that layer.
+func (wk *worker) internFacts(id uint32, fresh []engine.Fact) uint32 {
 	p := wk.pool
-	if len(p.omit.someFacts) == 0 {
-		return p.internFactSet(factSet{parent: id, added: fresh}, delta)
-	}
-	old := *p.facts.at(id)
-	base, top := factSet{parent: id}, factSet{isTopLayer: true}
+	old := p.facts.at(id)
+	base, top := factSet{parent: id}, factSet{isTopLayer: true, added: wk.topFacts[:0]}
 	if old.isTopLayer {
-		base.parent, top.added = old.parent, slices.Clone(old.added)
+		base.parent, top.added = old.parent, append(top.added, old.added...)
 	}
 	for _, f := range fresh {
-		if slices.Contains(p.omit.keptFacts, f.Kind) {
-			base.added = append(base.added, f)
+		if len(p.omit.someFacts) == 0 || slices.Contains(p.omit.keptFacts, f.Kind) {
+			base.added = append(base.added, wk.hashFact(f))
 		} else {
-			top.added = append(top.added, f)
+			top.added = append(top.added, wk.hashFact(f))
 		}
 	}
-	all := old.facts().And(fresh)
-	top.added = slices.DeleteFunc(top.added, func(f engine.Fact) bool {
-		isNeeded := func(prop *engine.Property) bool { return prop.Needs != nil && prop.Needs(all, f) }
+	all := old.facts().Pending(fresh)
+	top.added = slices.DeleteFunc(top.added, func(f *hashedFact) bool {
+		isNeeded := func(prop *engine.Property) bool { return prop.Needs != nil && prop.Needs(all, f.Fact) }
 		if slices.ContainsFunc(p.props, isNeeded) {
 			return false
 		}
 		p.noteOmittedFact(f.Kind)
 		return true
 	})
-	top.parent = p.internFactSet(base, wk.sumOfTerms(base.added))
-	return p.internFactSet(top, wk.sumOfTerms(top.added))
+	wk.topFacts = top.added
+	top.parent = p.internFactSet(base)
+	return p.internFactSet(top)
 }
 
-// sumOfTerms returns what facts add to a fingerprint.
-func (wk *worker) sumOfTerms(facts []engine.Fact) (sum uint64) {
-	for _, f := range facts {
-		term, known := wk.termOfFact[f]
-		if !known {
-			term = engine.Facts{}.And([]engine.Fact{f}).Term()
-			wk.termOfFact[f] = term
-		}
-		sum += term
+func (wk *worker) hashFact(f engine.Fact) *hashedFact {
+	hashed := wk.hashedFacts[f]
+	if hashed == nil {
+		hashed = newHashedFact(f)
+		wk.hashedFacts[f] = hashed
 	}
-	return sum
+	return hashed
 }
 
 // watchFacts returns facts as a property, a goal or Derive may see them.
@@ -163,8 +157,10 @@ func (wk *worker) withoutUnreadFacts(seen []engine.Fact) (kept []engine.Fact) {
 
 // noteOmittedFact remembers that a step has recorded a fact of a kind that the search omits.
 func (p *pool) noteOmittedFact(kind string) {
-	p.reduced.omittedFacts.Store(kind, true)
-	p.reduced.facts.Store(true)
+	if _, noted := p.reduced.omittedFacts.Load(kind); !noted {
+		p.reduced.omittedFacts.Store(kind, true)
+		p.reduced.facts.Store(true)
+	}
 }
 
 // checkUnreadFacts returns the error that restarts the search if something has read a kind of fact

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"runtime"
+	"runtime/debug"
 	"slices"
 	"time"
 
@@ -86,6 +87,10 @@ type searchPlan struct {
 	skippedSteps int                          // see searchStart.skippedSteps
 }
 
+// searchGCPercent makes collections rare, since a search keeps most of what it allocates. Garbage
+// counts towards --max-memory, at which the search collects it.
+const searchGCPercent = 400
+
 // runCheck runs synod check for a property, --invariant, --goal or --unknown.
 func (a *app) runCheck(arg string, sf *searchFlags) error {
 	if err := sf.validate(); err != nil {
@@ -107,6 +112,7 @@ func (a *app) runCheck(arg string, sf *searchFlags) error {
 	defer stop()
 	ctx, sf.stopEarly = context.WithCancelCause(ctx)
 	defer sf.stopEarly(nil)
+	defer debug.SetGCPercent(debug.SetGCPercent(searchGCPercent))
 	start := heapBytes()
 	began := time.Now()
 	r, err := a.runSearch(ctx, plan)
