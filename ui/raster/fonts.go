@@ -2,6 +2,7 @@ package raster
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/binary"
 	"fmt"
 	"io/fs"
@@ -9,12 +10,15 @@ import (
 	"path/filepath"
 	"regexp"
 	"slices"
+	"strings"
 	"sync"
 	"unicode"
 
 	"github.com/adrg/xdg"
 	"golang.org/x/image/font/sfnt"
 	"golang.org/x/image/math/fixed"
+
+	"synod/internal/prose"
 )
 
 // Fonts supplies the characters that the embedded fonts lack, such as Chinese ones. The zero value
@@ -24,19 +28,27 @@ type Fonts struct {
 	loaded    []*sfnt.Font
 	installed []string // the font files, best first; nil until they are needed
 	missing   []rune
+	unshaped  []string // the scripts that have been drawn without the shaping that they need
 }
 
 // NewFonts returns fonts that try a TrueType or OpenType file, unless path is "", and then the installed ones.
+// FILE#FACE selects the face of a collection whose name contains FACE.
 func NewFonts(path string) (*Fonts, error) {
 	if path == "" {
 		return &Fonts{}, nil
 	}
-	loaded, err := loadFont(path)
+	face := ""
+	if _, err := os.Stat(path); err != nil && strings.Contains(path, "#") {
+		i := strings.LastIndex(path, "#")
+		path, face = path[:i], path[i+1:]
+	}
+	loaded, err := loadFont(path, face)
 	return &Fonts{loaded: []*sfnt.Font{loaded}}, err
 }
 
-// loadFont reads a font, or the first of a collection.
-func loadFont(path string) (*sfnt.Font, error) {
+// loadFont reads a font, or the named face of a collection. Without a name, that is the face for the
+// user's region or else the first.
+func loadFont(path, name string) (*sfnt.Font, error) {
 	info, err := os.Stat(path)
 	if err != nil || !info.Mode().IsRegular() {
 		return nil, fmt.Errorf("there is no file '%s'; expected a .ttf, .otf or .ttc file", path)
@@ -45,23 +57,43 @@ func loadFont(path string) (*sfnt.Font, error) {
 	if err != nil {
 		return nil, err
 	}
-	face, err := sfnt.Parse(extractFirstFont(data))
-	if err != nil {
-		return nil, fmt.Errorf("'%s' is not a font that synod can read; expected a .ttf, .otf or .ttc file with outlines", path)
+	var first *sfnt.Font
+	var names []string
+	for i := range maxFaces {
+		face, err := sfnt.Parse(extractFont(data, i))
+		if err != nil {
+			break
+		}
+		own, _ := face.Name(nil, sfnt.NameIDFull) // a face may have none
+		if strings.Contains(strings.ToUpper(own), strings.ToUpper(cmp.Or(name, " "+cjkRegion()))) {
+			return face, nil
+		}
+		first, names = cmp.Or(first, face), append(names, own)
 	}
-	return face, nil
+	switch {
+	case first == nil:
+		return nil, fmt.Errorf("'%s' is not a font that synod can read; expected a .ttf, .otf or .ttc file with outlines", path)
+	case name != "":
+		return nil, fmt.Errorf("'%s' has no face '%s'; expected a part of one of these names: %s", path, name, strings.Join(names, ", "))
+	}
+	return first, nil
 }
 
-// extractFirstFont returns the first font of a file with its tables aligned, or nil if it is damaged.
+// maxFaces limits the faces of a collection that are examined.
+const maxFaces = 100
+
+// extractFont returns font i of a file with its tables aligned, or nil if it is missing or damaged.
 // Package sfnt insists on that alignment, which widely installed fonts such as WenQuanYi lack.
-func extractFirstFont(file []byte) []byte {
+func extractFont(file []byte, i int) []byte {
 	const headerSize, recordSize, alignment = 12, 16, 4
 	slice := func(from, length uint32) []byte {
 		return file[min(uint64(from), uint64(len(file))):min(uint64(from)+uint64(length), uint64(len(file)))]
 	}
 	start := uint32(0)
-	if bytes.HasPrefix(file, []byte("ttcf")) && len(file) >= headerSize+4 {
-		start = binary.BigEndian.Uint32(file[headerSize:])
+	if bytes.HasPrefix(file, []byte("ttcf")) && len(file) >= headerSize+4*(i+1) && uint32(i) < binary.BigEndian.Uint32(file[8:]) {
+		start = binary.BigEndian.Uint32(file[headerSize+4*i:])
+	} else if i > 0 {
+		return nil
 	}
 	header := slice(start, headerSize)
 	if len(header) < headerSize {
@@ -78,16 +110,24 @@ func extractFirstFont(file []byte) []byte {
 	return font
 }
 
-// Warning names the characters that no font had, and the remedy. It is "" if there were none.
+// Warning names the characters that no font had or that need shaping, and the remedy. It is "" if there were none.
 func (f *Fonts) Warning() string {
 	if f == nil {
 		return ""
 	}
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	if len(f.missing) == 0 {
-		return ""
+	var warnings []string
+	if f.unshaped != nil {
+		warnings = append(warnings, "the picture does not order or join "+prose.List(f.unshaped)+" letters correctly; export HTML, which does")
 	}
+	if f.missing != nil {
+		warnings = append(warnings, f.describeMissing())
+	}
+	return strings.Join(warnings, "; ")
+}
+
+func (f *Fonts) describeMissing() string {
 	const mostNamed = 6
 	named := string(f.missing[:min(mostNamed, len(f.missing))])
 	if len(f.missing) > mostNamed {
@@ -116,7 +156,7 @@ func (f *Fonts) find(r rune) *sfnt.Font {
 		if !mayHaveOutline(path, r) {
 			continue
 		}
-		if face, err := loadFont(path); err == nil && hasOutline(face, r) {
+		if face, err := loadFont(path, ""); err == nil && hasOutline(face, r) {
 			f.loaded = append(f.loaded, face)
 			return face
 		}
@@ -167,6 +207,8 @@ func listInstalledFonts() []string {
 		_ = filepath.WalkDir(dir+string(filepath.Separator), func(path string, _ fs.DirEntry, _ error) error { // a folder may be missing
 			switch name := filepath.Base(path); {
 			case !fontFile.MatchString(name) || placeholderFont.MatchString(name):
+			case preferredFont.MatchString(name) && strings.Contains(strings.ToUpper(name), cjkRegion()+"-"):
+				preferred = slices.Insert(preferred, 0, path)
 			case preferredFont.MatchString(name):
 				preferred = append(preferred, path)
 			default:

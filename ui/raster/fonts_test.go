@@ -2,6 +2,7 @@ package raster
 
 import (
 	"bytes"
+	"encoding/binary"
 	"os"
 	"path/filepath"
 	"strings"
@@ -9,6 +10,7 @@ import (
 
 	"github.com/adrg/xdg"
 	"golang.org/x/image/font/gofont/goregular"
+	"golang.org/x/image/font/sfnt"
 
 	"synod/ui/canvas"
 )
@@ -85,11 +87,57 @@ func TestInstalledFontDrawsCJK(t *testing.T) {
 	}
 }
 
-func FuzzExtractFirstFont(f *testing.F) {
+func TestWarningRecommendsPageForShapedScripts(t *testing.T) {
+	useFontFolders(t)
+	fonts := &Fonts{}
+	drawBoth(t, fonts, "م")
+	if got := fonts.Warning(); !strings.Contains(got, "Arabic") || !strings.Contains(got, "HTML") {
+		t.Errorf("got the warning %q, want one that names the script and the page", got)
+	}
+}
+
+// writeCollection writes a collection of copies of a Go font, one for each region, named like "Go Sans JP".
+func writeCollection(t *testing.T, regions ...string) string {
+	file := binary.BigEndian.AppendUint32([]byte("ttcf\x00\x01\x00\x00"), uint32(len(regions)))
+	file = append(file, make([]byte, 4*len(regions))...)
+	for i, region := range regions {
+		face := bytes.ReplaceAll(goregular.TTF, []byte("Go Regular"), []byte("Go Sans "+region))
+		for table := range int(binary.BigEndian.Uint16(face[4:])) {
+			offset := face[12+16*table+8:]
+			binary.BigEndian.PutUint32(offset, binary.BigEndian.Uint32(offset)+uint32(len(file)))
+		}
+		binary.BigEndian.PutUint32(file[12+4*i:], uint32(len(file)))
+		file = append(file, face...)
+	}
+	path := filepath.Join(t.TempDir(), "go.ttc")
+	if err := os.WriteFile(path, file, 0o600); err != nil {
+		t.Fatal(err)
+	}
+	return path
+}
+
+func TestFaceIsNamedOrFollowsLocale(t *testing.T) {
+	path := writeCollection(t, "JP", "KR", "SC")
+	for _, c := range []struct{ locale, face, want string }{{"C", "", "SC"}, {"ko_KR.UTF-8", "", "KR"}, {"C", "#jp", "JP"}} {
+		t.Setenv("LC_ALL", c.locale)
+		fonts, err := NewFonts(path + c.face)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got, _ := fonts.find('a').Name(nil, sfnt.NameIDFull); got != "Go Sans "+c.want {
+			t.Errorf("%+v: got the face %q", c, got)
+		}
+	}
+	if _, err := NewFonts(path + "#TC"); err == nil || !strings.Contains(err.Error(), "Go Sans KR") {
+		t.Errorf("got the error %v, want one that lists the faces", err)
+	}
+}
+
+func FuzzExtractFont(f *testing.F) {
 	f.Add(goregular.TTF[:400])
 	f.Add([]byte("ttcf\x00\x01\x00\x00\x00\x00\x00\x01\xff\xff\xff\xff"))
 	f.Fuzz(func(t *testing.T, file []byte) {
-		if got := len(extractFirstFont(file)); got > 4*len(file) {
+		if got := max(len(extractFont(file, 0)), len(extractFont(file, 1))); got > 4*len(file) {
 			t.Errorf("a file of %d bytes grows to %d", len(file), got)
 		}
 	})

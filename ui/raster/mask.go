@@ -70,6 +70,7 @@ func (m *maskCache) maskFor(g *canvas.Glyph) []uint8 {
 
 func (m *maskCache) renderMask(c maskKey) []uint8 {
 	a := image.NewAlpha(image.Rect(0, 0, int(c.width)*glyph.W*m.scale, glyph.H*m.scale))
+	m.fallback.noteScripts(c.text)
 	switch shape := glyph.Of(c.text); {
 	case shape != nil:
 		m.fillPath(a, shape)

@@ -38,6 +38,7 @@ const outlineEm = 1000
 
 // outlineText returns the shape of a text element's content, stretched to its textLength.
 func (f *svgFonts) outlineText(e *element, text string) (shape []polyline) {
+	f.fallback.noteScripts(text)
 	weight := 0
 	if e.attrs["font-weight"] == "700" {
 		weight = 1
