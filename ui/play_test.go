@@ -220,12 +220,14 @@ func recordCluster(t testing.TB, protocol string, d time.Duration) *script.Scrip
 }
 
 func TestReplayKeepsRecordedTiming(t *testing.T) {
-	recording, half := recordCluster(t, "raft", 20*time.Second), recordCluster(t, "raft", 10*time.Second).Choices()
+	recording := recordCluster(t, "raft", 20*time.Second)
+	const frame = time.Second / 5 // a wait for a caption shifts the frames
+	least, most := recordCluster(t, "raft", 10*time.Second-frame).Choices(), recordCluster(t, "raft", 10*time.Second+frame).Choices()
 	synctest.Test(t, func(t *testing.T) {
 		p := start(t, 120, 40, Options{Open: recording, Replay: true, NoRecord: true, Layout: "network"}).wait(10 * time.Second)
 		p.expect("▶ replaying")
-		if p.step() != half {
-			t.Errorf("after 10 s the replay is at step %d, want %d", p.step(), half)
+		if p.step() < least || p.step() > most {
+			t.Errorf("after 10 s the replay is at step %d, want %d to %d", p.step(), least, most)
 		}
 		p.waitFor("The recording ends here").press("space").wait(5 * time.Second).expect("▶ running")
 	})

@@ -4,20 +4,23 @@ import (
 	"strings"
 	"time"
 
+	"synod/ui/internal/playback/explain"
 	"synod/ui/internal/playback/moments"
 )
 
 // captionTrack chooses the automatic captions of a schedule, so that each stays long enough to be read.
-// A caption that would have to give way too early is not shown at all.
+// A caption that would have to give way too early is not shown at all, unless it is essential: then the
+// picture waits for it.
 type captionTrack struct {
-	shown    *moments.Moment // or nil
-	from     int             // the first step that has it
-	unread   time.Duration   // how much longer it must stay
-	previous *moments.Moment // the one before, which stays instead if shown is withdrawn
-	waiting  *moments.Moment // the next, or nil
+	shown       *moments.Moment // or nil
+	isEssential bool            // shown is never withdrawn
+	from        int             // the first step that has it
+	unread      time.Duration   // how much longer it must stay
+	previous    *moments.Moment // the one before, which stays instead if shown is withdrawn
+	waiting     *moments.Moment // the next, or nil
 }
 
-// mayChange reports whether the caption of step i may yet be withdrawn.
+// mayChange reports whether step i may yet lose its caption, or get a longer hold.
 func (t *captionTrack) mayChange(i int) bool { return t.unread > 0 && t.from <= i }
 
 // assign sets the caption of the newest of the steps, and holds the picture for it if it is a stop or the
@@ -32,12 +35,15 @@ func (t *captionTrack) assign(steps []*Step, pauses, isLast bool) {
 	case m.IsStop() && pauses:
 		t.replace(steps, shorten(m, m.Hold()))
 		st.Holds[0] = max(st.Holds[0], t.unread)
-	case t.unread > 0 && urgencyOf(m) > urgencyOf(t.shown):
+	case hasEssentialMoment(st):
+		t.replace(steps, shorten(m, 0))
+		t.isEssential = true
+	case t.unread > 0 && !t.isEssential && urgencyOf(m) > urgencyOf(t.shown):
 		t.replace(steps, shorten(m, 0))
 	case t.waiting == nil || urgencyOf(m) >= urgencyOf(t.waiting):
 		t.waiting = m
 	}
-	if t.waiting != nil && (t.unread <= 0 || isLast && urgencyOf(t.waiting) >= urgencyOf(t.shown)) {
+	if t.waiting != nil && (t.unread <= 0 || isLast && !t.isEssential && urgencyOf(t.waiting) >= urgencyOf(t.shown)) {
 		t.replace(steps, shorten(t.waiting, 0))
 	}
 	st.Caption = t.shown
@@ -49,7 +55,9 @@ func (t *captionTrack) assign(steps []*Step, pauses, isLast bool) {
 
 // replace shows another caption, or none, from the newest step on.
 func (t *captionTrack) replace(steps []*Step, caption *moments.Moment) {
-	if t.unread > 0 {
+	if t.unread > 0 && t.isEssential {
+		steps[t.from].Holds[0] += t.unread
+	} else if t.unread > 0 {
 		for _, st := range steps[t.from:] {
 			st.Caption = t.previous
 		}
@@ -61,14 +69,24 @@ func (t *captionTrack) replace(steps []*Step, caption *moments.Moment) {
 	}
 }
 
-// urgencyOf ranks key moments: the caption of a higher one does not wait for that of a lower one.
+// hasEssentialMoment reports whether a clip would lose its point without the caption of a step: a violation,
+// a deliberate fault, a decision, or a rule that its protocol declares prominent, such as an adoption.
+func hasEssentialMoment(st *Step) bool {
+	switch m := st.Moment; {
+	case st.Action != "":
+		return true
+	case m.Routine:
+		return false
+	case m.Class() <= moments.Decision, m.Kind == explain.Fault && !st.isTimed():
+		return true
+	}
+	rule := st.Point.State().Protocol().Rule(st.Moment.ID)
+	return rule != nil && rule.Prominent
+}
+
+// urgencyOf ranks the other key moments: the caption of a higher one does not wait for that of a lower one.
 func urgencyOf(m *moments.Moment) int {
-	switch {
-	case m.Class() == moments.Violation:
-		return 3
-	case m.Class() <= moments.Decision:
-		return 2
-	case m.IsStop():
+	if m.IsStop() {
 		return 1
 	}
 	return 0

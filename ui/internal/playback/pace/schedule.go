@@ -26,6 +26,7 @@ type Schedule struct {
 
 	steps      []*Step
 	isComplete bool
+	motion     time.Duration // the length of the steps without any pause
 	captions   captionTrack
 	action     string
 	actionLeft time.Duration
@@ -36,6 +37,7 @@ const ToEnd = math.MaxInt
 
 const (
 	untimedStep = time.Second
+	maxIdle     = time.Second
 	actionTime  = 2500 * time.Millisecond // how long a fault's key is shown
 )
 
@@ -111,6 +113,12 @@ func (s *Schedule) Length() (length time.Duration) {
 	return length
 }
 
+// Pauses returns the part of the length for which the picture stands still, so that a text can be read.
+func (s *Schedule) Pauses() time.Duration {
+	length := s.Length() // it plans the steps
+	return length - s.motion
+}
+
 // planStep adds the next step.
 func (s *Schedule) planStep() {
 	moves := s.first + len(s.steps)
@@ -126,9 +134,12 @@ func (s *Schedule) planStep() {
 	s.reader.findMoment(st, next)
 	st.Holds = readingTimes(st.Text)
 	if next != nil && next.isTimed() {
-		st.Travel = s.scale(time.Duration(next.Point.Timing.Delay) * time.Millisecond)
+		st.delay = time.Duration(next.Point.Timing.Delay) * time.Millisecond
+		st.Travel = s.scale(s.cutIdleTime(st))
+		s.motion += st.Travel
 	} else {
 		st.Holds[0] = max(st.Holds[0], s.scale(untimedStep))
+		s.motion += s.scale(untimedStep)
 	}
 	s.steps = append(s.steps, st)
 	s.captions.assign(s.steps, s.pauses, s.isComplete)
@@ -140,6 +151,15 @@ func (s *Schedule) planStep() {
 		st.Action = s.action
 	}
 	s.actionLeft -= st.Length()
+}
+
+// cutIdleTime returns the simulated time that is shown after a step. A schedule that is faster than normal or
+// has no pauses shows at most maxIdle of a stretch without messages.
+func (s *Schedule) cutIdleTime(st *Step) time.Duration {
+	if s.pauses && s.speed <= 1 || st.Point.State().InFlight() > 0 {
+		return st.delay
+	}
+	return min(st.delay, maxIdle)
 }
 
 // scale returns how long d lasts at the schedule's speed, in the milliseconds that every format can hold.

@@ -28,6 +28,7 @@ type Step struct {
 	// Travel is the time after that in which the cluster runs on to the next step.
 	Travel time.Duration
 
+	delay     time.Duration   // the simulated time that passes during Travel
 	isForward bool            // the move is a step, not a "back"
 	latest    *moments.Moment // the last key moment up to Point
 }

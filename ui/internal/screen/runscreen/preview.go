@@ -119,8 +119,11 @@ func (e *editor) describeEdit() string {
 		length = fmt.Sprintf("Lasts %.1f s · outside", p.length.Seconds())
 	}
 	pauses := "on"
-	if h.NoPauses {
+	switch {
+	case h.NoPauses:
 		pauses = "off"
+	case p != nil && p.player != nil:
+		pauses = fmt.Sprintf("%.0f s", p.player.Schedule.Pauses().Seconds())
 	}
 	return fmt.Sprintf("%s · %s · {slower}{faster} %s · {holds} pauses %s · {title} title", length, e.describeTrim(), formatSpeed(cmp.Or(h.Speed, 1)), pauses)
 }

@@ -1,0 +1,66 @@
+package pace
+
+import (
+	"regexp"
+	"testing"
+	"time"
+
+	"synod/engine/script"
+	"synod/presets"
+	"synod/ui/internal/playback/moments"
+	"synod/ui/run"
+)
+
+// recordCrash returns a cluster in which a host crashes after 14 seconds.
+func recordCrash(t *testing.T, protocol, host string, seed uint64) *run.Session {
+	t.Helper()
+	s, err := run.Play(protocol, "", seed, presets.Protocols())
+	if err != nil {
+		t.Fatal(err)
+	}
+	s.StartRecording("test", protocol, nil)
+	if protocol == "quorum" {
+		s.Say("call c1 put lunch soup via A")
+		s.Say("call c2 put lunch pasta via B")
+	}
+	s.Advance(14 * time.Second)
+	s.Say("crash " + host)
+	s.Advance(8 * time.Second)
+	return s
+}
+
+func TestShortClipKeepsEssentialCaptions(t *testing.T) {
+	essential, seen := regexp.MustCompile(`crashes|must propose|is chosen|concurrent`), map[string]bool{}
+	for protocol, host := range map[string]string{"paxos": "A3", "quorum": "C"} {
+		for seed := range uint64(6) {
+			steps := scheduleOf(t, recordCrash(t, protocol, host, seed), script.Head{Speed: float64(1 + seed%3), NoPauses: true}).Steps()
+			shown := map[int]time.Duration{}
+			for _, st := range steps {
+				if st.Caption != nil {
+					shown[st.Caption.Stop] += st.Length()
+				}
+			}
+			for _, st := range steps {
+				m := st.Moment
+				if m == nil || !m.IsStop() || !essential.MatchString(m.Headline) {
+					continue
+				}
+				seen[essential.FindString(m.Headline)] = true
+				if got, want := shown[m.Stop], moments.ReadingTime(m.Headline); got < want {
+					t.Errorf("%s, seed %d: %q is shown for %v, want %v", protocol, seed, m.Headline, got, want)
+				}
+			}
+		}
+	}
+	if len(seen) < 4 {
+		t.Errorf("the runs have only %v, want a fault, an adoption, a choice and a conflict", seen)
+	}
+}
+
+func TestIdleTimeIsCutOnlyFromShortenedClips(t *testing.T) {
+	s := recordCrash(t, "paxos", "A3", 4)
+	whole, short := scheduleOf(t, s, script.Head{}), scheduleOf(t, s, script.Head{NoPauses: true})
+	if moving := whole.Length() - whole.Pauses(); moving < 19*time.Second || short.Length() > moving-2*time.Second {
+		t.Errorf("the run moves for %v, and lasts %v without pauses; want about 20 s, and less", moving, short.Length())
+	}
+}
