@@ -21,6 +21,15 @@ func TestFileThatStopsEarlyWarnsAndIsNeverChanged(t *testing.T) {
 	})
 }
 
+func TestPromptOffersCopyOfReadOnlyFile(t *testing.T) {
+	withOwnFile(t, commentedRecording, func(p *program) {
+		if err := os.Chmod("mine.synod", 0o400); err != nil {
+			t.Error(err)
+		}
+		p.press("r").expect("mine-2.synod", "the file is not writable")
+	})
+}
+
 func TestDetourIsSavedAfterTheRecording(t *testing.T) {
 	withOwnFile(t, commentedRecording, func(p *program) {
 		p.press("right", "m", "ctrl+u").submit("other").runCommands("crash A1").press("r", "enter").expect("Saved mine.synod.", "is b there")

@@ -95,6 +95,9 @@ func (d *Document) Prepare(changes recfile.Changes) (*Update, error) {
 	if d.obstacle != nil {
 		return nil, d.obstacle
 	}
+	if target := (store.Target{Path: d.Path, Force: true}); target.Check() != nil {
+		return nil, errors.New("the file is not writable")
+	}
 	f, err := parseFile(d.base, d.start)
 	if err != nil {
 		return nil, err
