@@ -81,7 +81,7 @@ func (j *exportJob) prepareOutput() (estimate int64, err error) {
 	switch {
 	case fm == nil:
 		return 0, j.prepareLink(r)
-	case fm.Name == "png" || fm.Name == "svg":
+	case fm.IsImage():
 		return 0, j.prepareStill(r)
 	}
 	c, err := clip.Of(r)
@@ -138,7 +138,7 @@ func (j *exportJob) prepareStill(r *plain.Run) error {
 
 func (j *exportJob) prepareFilm(r *plain.Run, s export.Stretch) (estimate int64, err error) {
 	o := j.look
-	o.Open, o.Motion = r.Script, j.format.Animated
+	o.Open, o.Motion, o.Image = r.Script, j.format.Animated, j.format.IsImage()
 	film, err := Film(o, j.w, j.h, s)
 	if err != nil {
 		return 0, err

@@ -43,11 +43,11 @@ func (a *app) showExportMenu() tea.Cmd {
 		linkText = "needs a site that you host; send the page instead"
 	}
 	items := []keymap.Command{
+		item("f", "figure   this step as a picture for a slide", "png"),
 		item("g", "GIF      an animation for slides and chats", "gif"),
 		item("h", "HTML     a page that plays the run, also on a phone", "html"),
 		item("c", "cast     a recording for asciinema", "cast"),
 		item("l", "link     "+linkText, clip.LinkFormat),
-		item("f", "figure   this step as a picture for a slide", "png"),
 	}
 	if a.options.inBrowser() {
 		a.status = msgExportInBrowser

@@ -45,7 +45,7 @@ func TestMenuNeedsOnlyArrowsAndEnter(t *testing.T) {
 	p.selectInMenu("Faster").expect("speed 2×").press("esc")
 	p.selectInMenu("History").press("enter").expectNot("ACCEPTORS")
 	p.selectInMenu("Save").press("enter").expect(".synod").press("esc")
-	p.selectInMenu("Export a GIF").press("enter", "enter").expect(".gif")
+	p.selectInMenu("Export a GIF").press("enter", "enter").expect(".png")
 }
 
 func TestMenuRunsEveryAction(t *testing.T) {

@@ -30,6 +30,7 @@ type Options struct {
 	ASCII    bool
 	NoColor  bool
 	NoMouse  bool
+	Image    bool          // Film draws an image for a viewer, without controls
 	Motion   bool          // animate steps, and move the messages of a running cluster
 	Playlist []Scene       // the scenes to go through
 	Scene    int           // the index of Open in Playlist

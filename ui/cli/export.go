@@ -74,7 +74,7 @@ func (a *app) exportCommand() *cobra.Command {
 	f.StringVar(&e.theme, "theme", "dark", "colours: "+strings.Join(canvas.Themes(), ", "))
 	f.Float64Var(&e.speed, "speed", 1, "a multiple of the run's own speed; above 1, there are no pauses at key moments")
 	f.BoolVar(&e.noHold, "no-hold", false, "do not pause at key moments")
-	f.StringVar(&e.fontFile, "font", "", "png and gif: a TrueType or OpenType file for characters that the embedded font lacks")
+	f.StringVar(&e.fontFile, "font", "", "png and gif: a TrueType or OpenType file for characters that the embedded font lacks; FILE#FACE selects a face")
 	f.BoolVar(&e.play, "play", false, "html: embed the whole program, so that the run can be continued")
 	f.StringVar(&e.site, "site", "", linkFormat+": the URL of a site made by synod site; by default, the site setting")
 	addLinksFlag(cmd, &e.links)
@@ -263,7 +263,7 @@ func (a *app) exportWriter(ctx context.Context, fm *clip.Format, e *exportFlags,
 	case fm.Still && !s.One:
 		return nil, usageErrorf("--steps %s: %s shows one step; name one, such as --steps %d", e.steps, fm.Name, r.End.Step)
 	}
-	f, err := a.buildFilm(e, r, s, fm.Animated)
+	f, err := a.buildFilm(e, r, s, fm)
 	if err != nil {
 		return nil, err
 	}
@@ -307,9 +307,9 @@ func (e *exportFlags) rejectFlags(why string, flags ...string) error {
 // maxScreenCells limits each dimension of --size.
 const maxScreenCells = 500
 
-// buildFilm validates the screen flags and returns the animation of range s. With motion, steps in
+// buildFilm validates the screen flags and returns the animation of range s. If fm is animated, steps in
 // simulated time take their recorded time, and messages move between them.
-func (a *app) buildFilm(e *exportFlags, r *plain.Run, s export.Stretch, motion bool) (*export.Film, error) {
+func (a *app) buildFilm(e *exportFlags, r *plain.Run, s export.Stretch, fm *clip.Format) (*export.Film, error) {
 	w, h, err := e.parseSize()
 	if err != nil {
 		return nil, err
@@ -330,7 +330,7 @@ func (a *app) buildFilm(e *exportFlags, r *plain.Run, s export.Stretch, motion b
 	if err := renderBudget.checkRange(r, s); err != nil {
 		return nil, err
 	}
-	f, err := ui.Film(ui.Options{Open: r.Script, Beside: a.screen.beside, Layout: e.layout, Colours: theme, ASCII: a.ascii, Speed: e.speed, NoHold: e.noHold, Motion: motion, BoxLinks: e.links == "box"}, w, h, s)
+	f, err := ui.Film(ui.Options{Open: r.Script, Beside: a.screen.beside, Layout: e.layout, Colours: theme, ASCII: a.ascii, Speed: e.speed, NoHold: e.noHold, Motion: fm.Animated, Image: fm.IsImage(), BoxLinks: e.links == "box"}, w, h, s)
 	if err == nil {
 		f.Run, f.Fonts = r, e.fonts
 	}

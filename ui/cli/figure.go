@@ -50,7 +50,7 @@ func (a *app) exportFigure(fm *clip.Format, kind *made.Kind, e *exportFlags, r *
 	switch {
 	case e.view != "":
 		f.Grid = e.view == gridView
-	case e.messages && history.Exists(r.Start.System()): // a history has no messages
+	case e.messages && (steps == "" || history.Exists(r.Start.System())): // a history has no messages
 		f.Grid = false
 	}
 	f.Bare, f.Messages, f.Dark, f.ASCII = e.bare, e.messages, e.theme == "dark" && e.given("theme"), a.ascii

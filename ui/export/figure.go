@@ -2,6 +2,7 @@ package export
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/xml"
 	"errors"
 	"fmt"
@@ -221,7 +222,7 @@ const Chapters = "chapters"
 // FigureOf returns a figure of r. steps is a comma-separated list of steps, marks or chapter titles
 // (a panel each), a range such as 3..12 (a sequence diagram), or Chapters (a panel for the end of
 // each chapter). Empty means the key steps: those that the header names, or else the first violation, or
-// else the last. The key steps show the history if the protocol has one. Of other steps, several show the
+// else the last. The key steps show the history or the state grid. Of other steps, several show the
 // grid, and a single one the picture that the terminal shows.
 func FigureOf(r *plain.Run, steps string) (f *Figure, err error) {
 	f = &Figure{Run: r}
@@ -268,6 +269,8 @@ func scriptedPicture(r *plain.Run, at *timeline.Point) (word string) {
 	return word
 }
 
+// addNamedPanels adds a panel for each name, with the note there as its caption. The narration of a built-in
+// scenario is too long for several panels.
 func (f *Figure) addNamedPanels(m *momentIndex, names []string) error {
 	for _, name := range names {
 		p, err := m.findEndpoint(strings.TrimSpace(name))
@@ -275,6 +278,9 @@ func (f *Figure) addNamedPanels(m *momentIndex, names []string) error {
 			return err
 		}
 		f.addPanel(m, p)
+		if last := &f.Panels[len(f.Panels)-1]; last.showsStep && (len(names) == 1 || !f.Run.Script.BuiltIn) {
+			last.note = cmp.Or(noteAt(f.Run, last.At), last.note)
+		}
 	}
 	return nil
 }

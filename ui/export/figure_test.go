@@ -59,7 +59,7 @@ func svgWords(t *testing.T, svg string) (words []string) {
 func TestFigureNamesViolations(t *testing.T) {
 	for steps, times := range map[string]int{"11": 1, "10": 0, "3,12": 1, "11,12": 1} {
 		_, svg := renderFigure(t, "stale-read", steps, func(f *export.Figure) { f.Grid = false })
-		if text := strings.Join(svgWords(t, svg), " "); strings.Count(text, "a stale read") != times {
+		if text := strings.Join(svgWords(t, svg), " "); strings.Count(text, "a stale read ") != times { // the note has "a stale read."
 			t.Errorf("steps %s: want the stale read %d times in: %s", steps, times, text)
 		}
 	}
@@ -241,7 +241,7 @@ func TestDefaultFigureShowsKeyStep(t *testing.T) {
 }
 
 func TestDefaultFigureIsASlideWithItsArgument(t *testing.T) {
-	for name, want := range map[string]string{"promise-lost": "A2 crashed and forgot its promise", "sloppy-quorum": "A fallback node took part"} {
+	for name, want := range map[string]string{"promise-lost": "A2 crashed and forgot its promise", "sloppy-quorum": "a sloppy quorum also counts fallback nodes"} {
 		_, svg := renderFigure(t, name, "", func(*export.Figure) {})
 		var width, height int
 		_, err := fmt.Sscanf(svg[strings.Index(svg, "viewBox"):], `viewBox="0 0 %d %d`, &width, &height)

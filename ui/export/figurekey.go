@@ -7,10 +7,13 @@ import (
 	"strconv"
 	"strings"
 
+	"synod/engine"
+	"synod/engine/script"
 	"synod/engine/timeline"
 	"synod/internal/prose"
 	"synod/ui/internal/picture/history"
 	"synod/ui/internal/playback/explain"
+	"synod/ui/plain"
 	"synod/ui/show"
 )
 
@@ -21,7 +24,8 @@ func (f *Figure) addKeyPanels(m *momentIndex) error {
 	if err != nil {
 		return fmt.Errorf("in the header's figure: %w", err)
 	}
-	if word == "" && history.Exists(m.run.Start.System()) {
+	hasGrid := slices.ContainsFunc(m.run.Start.Protocol().Roles, func(r engine.Role) bool { return r.Strip != nil })
+	if word == "" && (history.Exists(m.run.Start.System()) || hasGrid) { // a network is too fine for a slide
 		word = "grid"
 	}
 	f.setPicture(cmp.Or(word, scriptedPicture(m.run, points[0])))
@@ -30,6 +34,9 @@ func (f *Figure) addKeyPanels(m *momentIndex) error {
 		p := Panel{At: at, Since: since, showsStep: at.Parent != nil}
 		if at.Parent != nil && (len(points) > 1 || !f.showsHistory(&p)) {
 			p.note = "Step " + strconv.Itoa(at.Step) + ": " + describeStep(at)
+		}
+		if !m.run.Script.BuiltIn { // a scenario's narration leads on to its next step, and its summary is the caption
+			p.note = cmp.Or(noteAt(m.run, at), p.note)
 		}
 		f.Panels, since = append(f.Panels, p), at
 	}
@@ -75,6 +82,22 @@ func keyPoint(m *momentIndex) *timeline.Point {
 		return m.run.End
 	}
 	return m.points[first]
+}
+
+// noteAt returns the author's narration about a point, or "". What follows a later chapter title is about
+// that chapter, unless it is all there is.
+func noteAt(r *plain.Run, at *timeline.Point) string {
+	var paragraphs []string
+	for _, ev := range r.Events {
+		switch e := ev.Entry; {
+		case e == nil:
+		case paragraphs != nil && (e.Moves() || e.Kind == script.Chapter):
+			return strings.Join(paragraphs, " ")
+		case ev.Point == at && e.Kind == script.Narrate:
+			paragraphs = append(paragraphs, strings.Split(e.Text, "\n")...)
+		}
+	}
+	return strings.Join(paragraphs, " ")
 }
 
 // maxCaptionLength is the length in bytes to which the description of a step is shortened.

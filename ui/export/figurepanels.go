@@ -24,7 +24,7 @@ const slideWidth, slideHeight = 1280, 660
 const minCompactWidth = 260
 
 // minSingleWidth keeps the text above a single narrow panel to a few lines.
-const minSingleWidth = 620
+const minSingleWidth = 740
 
 // titleAndLegendHeight is what a figure adds to the height of its panels.
 const titleAndLegendHeight = 4 * lineHeight

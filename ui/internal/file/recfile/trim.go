@@ -43,7 +43,7 @@ func Cut(played *script.Script, events []script.Event, line []*timeline.Point, b
 			byStep[step] = append(byStep[step], *e)
 		}
 	}
-	s := &script.Script{File: played.File, Head: played.Head, GoOn: played.GoOn, Entries: slices.Concat(byStep...)}
+	s := &script.Script{File: played.File, BuiltIn: played.BuiltIn, Head: played.Head, GoOn: played.GoOn, Entries: slices.Concat(byStep...)}
 	s.Head.Begin, s.Head.End = begin, 0
 	s.Head.Figure = ""
 	if s.CutOff() {

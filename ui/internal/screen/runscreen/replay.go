@@ -18,10 +18,12 @@ type replay struct {
 	player *pace.Player // nil if the trim is empty
 }
 
-// ShowFrame draws the run at a player's position, for an animation whose maker advances it. From now on
-// no control is shown, since the viewer cannot use one.
+// HideControls leaves out the selection and the next step from now on, for the viewer of an export.
+func (s *shared) HideControls() { s.isAnimation = true }
+
+// ShowFrame draws the run at a player's position, for an animation whose maker advances it.
 func (s *shared) ShowFrame(player *pace.Player) {
-	s.isAnimation, s.playing, s.scheduled = true, true, player
+	s.playing, s.scheduled = true, player
 	s.run.Running = s.run.Timed()
 	s.run.Gliding = player.Schedule.Glide(player.Position())
 }

@@ -87,14 +87,14 @@ func (c Content) String() string {
 	return prose.List(names)
 }
 
-// content returns what the clip has.
-func (c *Clip) content() (has Content) {
+// content returns what the clip has. If isStill, the text of the last step does not count, since it is drawn.
+func (c *Clip) content(isStill bool) (has Content) {
 	moment, line := 0, c.Run.Line()
 	for _, ev := range c.Run.Events {
 		if ev.Entry.Moves() {
 			moment++
 		}
-		if moment < c.Stretch.First || moment > c.Stretch.Last {
+		if moment < c.Stretch.First || moment > c.Stretch.Last || isStill && moment == c.Stretch.Last {
 			continue
 		}
 		has |= contentOf(ev.Entry)
@@ -109,7 +109,7 @@ func (c *Clip) content() (has Content) {
 // named step leaves out nothing.
 func (c *Clip) Omitted(fm *Format) string {
 	var parts []string
-	if lost := c.content() &^ fm.Holds; lost != 0 && !c.Stretch.One {
+	if lost := c.content(fm.Still) &^ fm.Holds; lost != 0 && !c.Stretch.One {
 		parts = append(parts, fm.Name+" leaves out "+lost.String()+"; gif and html do not")
 	}
 	if c.cutBranches {

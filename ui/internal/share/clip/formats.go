@@ -30,6 +30,9 @@ type Format struct {
 	MaxLength  int     // the most characters that its consumer accepts; 0 means no limit
 }
 
+// IsImage reports whether the format is a picture that does not move.
+func (f *Format) IsImage() bool { return f.Name == "png" || f.Name == "svg" }
+
 // RunOptions are the flags that the formats of a run itself depend on.
 type RunOptions struct{ ASCII, Messages bool }
 

@@ -32,7 +32,7 @@ func Link(r *plain.Run, contents link.Contents) (fragment, omitted string, err e
 		return "", "", err
 	}
 	const text = Notes | Chapters | Questions
-	has := c.content() &^ Branches
+	has := c.content(false) &^ Branches
 	contents.Run = c.Run.Script
 	fragment, lost, err := encodeLink(contents, has)
 	if err != nil || lost != 0 {
