@@ -118,3 +118,16 @@ func TestKeyBarEntriesKeepTheirPlaces(t *testing.T) {
 		}
 	}
 }
+
+func TestEscapeReturnsFromEveryViewAndMode(t *testing.T) {
+	want := openPreset(t, 80, 24, "basic-paxos").stepTo(3).press("esc").screenText()
+	for key := range strings.FieldsSeq("tab F v L p z T I f a V o + P C Q") {
+		p := openPreset(t, 80, 24, "basic-paxos").stepTo(2).press(key, "esc")
+		if p.session().Quizzing {
+			t.Fatalf("after %s and esc, steps are still predicted", key)
+		}
+		if got := p.stepTo(3).press("?", "esc").screenText(); got != want {
+			t.Errorf("after %s and esc got\n%s\nwant\n%s", key, got, want)
+		}
+	}
+}

@@ -60,7 +60,7 @@ func TestPresenterShowsWholeNarrationWithoutFaintText(t *testing.T) {
 }
 
 func TestLayoutKeyCycles(t *testing.T) {
-	p := openSample(t, 80, 24).repeat(3, "right")
+	p := openPreset(t, 80, 24, "basic-paxos").repeat(3, "right")
 	p.expect("next: ").press("P").expectNot("next: ", "? menu").expect("━━━━").press("P").expect("> Log").press("P").expect("ACCEPTORS", "? menu")
 	openSample(t, 40, 10).press("P").expect("too small")
 }

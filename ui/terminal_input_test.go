@@ -21,23 +21,23 @@ func TestNamedThemePaintsItsBackground(t *testing.T) {
 func TestNonLatinLayout(t *testing.T) {
 	const (
 		hasKittyProtocol = "\x1b[?5u"
-		letterOnL        = "\x1b[1076::108;;1076u" // д
+		letterOnComma    = "\x1b[1073::44;;1073u" // б
 		shift            = "\x1b[57441;2u"
 		capitalOnPeriod  = "\x1b[1102:1070:46;2;1070u" // Ю
 	)
 	open := func(t *testing.T) *program { return openPreset(t, 80, 24, "basic-paxos") }
 	inTerminal(t, io.Discard, open, func(p *terminalProgram) {
-		p.sendBytes("д")
+		p.sendBytes("б")
 		p.expect("layout is Cyrillic. Switch", "step 0")
-		p.sendBytes(hasKittyProtocol + "д")
+		p.sendBytes(hasKittyProtocol + "б")
 		if !p.expect("Press the key again").m.View().KeyboardEnhancements.ReportAllKeysAsEscapeCodes {
 			p.t.Error("the terminal is not asked for base keys")
 		}
-		p.sendBytes(letterOnL + shift)
-		p.expect("step 1").expectNot("does nothing")
+		p.sendBytes(letterOnComma + shift)
+		p.expect("speed 0.5×").expectNot("does nothing")
 		p.sendBytes(capitalOnPeriod)
-		p.expect("speed 2×")
-		p.sendBytes("?/" + letterOnL)
-		p.expect("> д").press("esc")
+		p.expect("speed 1×")
+		p.sendBytes("?/" + letterOnComma)
+		p.expect("> б").press("esc")
 	})
 }

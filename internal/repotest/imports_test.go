@@ -66,7 +66,7 @@ var packages = map[string]importRule{
 	"ui/own":                         {inside: []string{"engine/maelstrom"}},
 	"ui/raster":                      {[]string{"ui/canvas", "ui/glyph"}, []string{"golang.org/x/image/", "github.com/go-fonts/dejavu/", "github.com/adrg/xdg"}},
 	"ui": {[]string{"engine", "engine/", "internal/persistent", "presets", "ui/"}, []string{
-		"charm.land/", "github.com/charmbracelet/", "github.com/spf13/cobra", "github.com/adrg/xdg", "golang.org/x/term",
+		"charm.land/", "github.com/charmbracelet/", "github.com/spf13/cobra", "github.com/adrg/xdg", "golang.org/x/sys/unix", "golang.org/x/term",
 	}},
 }
 

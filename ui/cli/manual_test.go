@@ -14,7 +14,6 @@ import (
 	"unicode"
 
 	"github.com/adrg/xdg"
-	"github.com/goccy/go-yaml"
 
 	"synod/docs"
 	"synod/presets"
@@ -162,7 +161,7 @@ func TestReadmesAnimationLastsAtMostThirtySeconds(t *testing.T) {
 // The site's manual includes the references that the pages leave to commands.
 func TestSitesManualIncludesCommandOutput(t *testing.T) {
 	want := map[string]string{
-		"commands.html": "Run and explore:", "settings.html": "step forward", "views.html": "STATE GRID",
+		"commands.html": "Run and explore:", "settings.html": "Step forward", "views.html": "STATE GRID",
 		"scenarios.html": "a YAML header, a line ---", "differences.html": "Apache ZooKeeper (protocol: zab",
 		"paxos-model.html": "The proposer skips Phase 1", "quorum-model.html": "A delete makes replicas forget", "raft-bugs.html": "A server votes for every candidate",
 	}

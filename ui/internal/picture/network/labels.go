@@ -241,10 +241,10 @@ func pointAlong(r *Route, body Line, tip ...Span) Line {
 }
 
 // formatLabel returns the label of a message in flight. The names in ends follow its arrowhead. It is
-// filled, except for a reply between rows, where both directions share a lane.
+// filled, except between rows if it is a reply or cannot arrive.
 func (f *frame) formatLabel(d *chipDraft, form labelForm, ends string) Line {
 	weight := Filled | Bold
-	if d.route.Port != nil && d.look.reply {
+	if d.route.Port != nil && d.look.reply || f.areSeparated(d.from, d.to) {
 		weight = Bold
 	}
 	body := formatBody(form, d.look.hue|weight, d.look.payloadHue|weight)

@@ -68,6 +68,7 @@ func (s *Screen) unavailableActions() map[string]string {
 	add(r.RestrictsFaults() && !r.OffersCut(), "not allowed here", "cut/heal", "isolate")
 	add(s.plan.inFog, "not in the local view", "drop", "dup", "cut/heal", "take")
 	add(len(pane.Tree(r.Time)) < 2, "there is one branch", "branch before", "branch after", "prune")
+	add(r.Script.Choices() == 0 && !r.CanGoHome(), "there is no script", "script", "sandbox")
 	add(!r.Asks(), "no question is open", "answer")
 	add(!r.IsCovered(), "nothing is hidden", "show")
 	add(r.Found == "", "no search is open", "match before")

@@ -414,7 +414,7 @@ func (s *Screen) ScreenReaderText() (text []string, selected string) {
 }
 
 // closeInnermost closes one thing: the search's answer, the text search, the zoom, the view or
-// mode, the selection, or a challenge.
+// mode, the selection, a challenge, or what the user has switched on for a class.
 func (s *Screen) closeInnermost() tea.Cmd {
 	switch r := s.run; {
 	case s.task != nil:
@@ -430,6 +430,13 @@ func (s *Screen) closeInnermost() tea.Cmd {
 		r.ResetSelection()
 	case r.Challenge().Challenge != nil:
 		s.challenges.endChallenge()
+	case s.isLecturing(): // some clickers send esc
+	case s.presenter.predicting:
+		return s.presenter.togglePredicting()
+	case s.presenter.covering:
+		return s.presenter.toggleCover()
+	case s.layoutMode != s.config.Layout && !s.IsForOneUser():
+		s.setLayoutMode(s.config.Layout)
 	}
 	return nil
 }

@@ -181,13 +181,16 @@ func (m *MainMenu) selection() keymap.Command {
 
 func (m *MainMenu) drawSections(c *canvas.Canvas) {
 	w, _ := c.Size()
-	x, gap := 1, w/(menuWidth-2) // a narrow window has no room for gaps
+	x, padding := 1, " "
+	if w < menuWidth-2 {
+		x, padding = 0, ""
+	}
 	for i, section := range m.sections {
 		style := canvas.Plain
 		if i == m.section {
 			style = canvas.Select.Bold().Reverse()
 		}
-		x = c.Aim(sectionTarget(i)).Text(x, 0, " "+section.title+" ", style) + gap
+		x = c.Aim(sectionTarget(i)).Text(x, 0, padding+section.title+padding, style) + 1
 	}
 }
 
