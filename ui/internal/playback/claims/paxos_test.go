@@ -151,8 +151,8 @@ var paxosClaims = []paxosClaim{
 	newPaxosClaim("never promised", "@ promises @ to @. It has never promised anything", func(m *paxosModel, _ *frame, g []string) bool {
 		return len(paxosFilter{"promise", "", paxosAcceptor(g[1])}.in(m.sent)) == 1
 	}),
-	newPaxosClaim("promises from a quorum", "from a quorum (*)", func(m *paxosModel, f *frame, g []string) bool {
-		return m.quorum1.Has(paxosSet(g[1]))
+	newPaxosClaim("promises from a quorum", "promises for @ from a quorum (*)", func(m *paxosModel, _ *frame, g []string) bool {
+		return m.quorum1.Has(paxosSet(g[2]))
 	}),
 	newPaxosClaim("promise quorum", ". promise quorum (*)", func(m *paxosModel, _ *frame, g []string) bool { return m.quorum1.Has(paxosSet(g[1])) }),
 	newPaxosClaim("must overlap", "quorums overlap", (*paxosModel).mustOverlap),
@@ -207,8 +207,9 @@ func (m *paxosModel) mayNotReport(f *frame, chosen paxos.Vote) (s sets.Set) {
 		}
 	}
 	for _, e := range (paxosFilter{kind: "promise"}).in(m.sent) {
-		isRunning := m.running[e.To] == e.Key && f.world.History().Pending(e.To) != nil
-		if isRunning && chosen.Ballot.Less(ballot.Parse(e.Key)) && lacks(e.Text) {
+		mayCount := m.running[e.To] == e.Key || f.world.System().Lacks("fresh-promises")
+		isRunning := mayCount && f.world.History().Pending(e.To) != nil
+		if isRunning && chosen.Ballot.Less(ballot.Parse(m.running[e.To])) && lacks(e.Text) {
 			s |= m.acceptors.Bit(e.From)
 		}
 	}
