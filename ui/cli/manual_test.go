@@ -284,7 +284,7 @@ func TestManualMentionsEveryPublicName(t *testing.T) {
 			mentions("set of names", l.Name)
 		}
 	}
-	help := mustRun(t, "--help") // the manual points to it
+	help := mustRun(t, "help", "all") // the manual points to it
 	for _, name := range allCommandNames() {
 		if !strings.Contains(help, " "+name+" ") {
 			mentions("command", name)

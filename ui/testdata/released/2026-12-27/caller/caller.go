@@ -12,6 +12,7 @@ import (
 	"synod/ui/talk"
 )
 
+// Use only has to compile.
 func Use(s *run.Session, v *pane.View, o *talk.Options) []any {
 	played, _ := s.Autoplay()
 	elapsed, _ := s.Elapse(1)
