@@ -8,6 +8,7 @@ import (
 	"synod/engine"
 	"synod/engine/script"
 	"synod/engine/timeline"
+	"synod/ui/internal/file/recfile"
 )
 
 // AtEnd is the argument of PlayTo that means the end of the script.
@@ -67,8 +68,9 @@ func (s *Session) Shown(pane string) bool {
 // PlayFrom is like PlayTo, but an empty at means the step at which the script's header says to
 // begin.
 func (s *Session) PlayFrom(at string) (msg string) {
-	if at == "" && s.trim != (trimRange{}) && slices.ContainsFunc(s.Script.Entries, func(e script.Entry) bool { return e.Kind == script.Back }) {
-		msg = s.PlayTo(AtEnd) // the trim applies to the line on which the script ends
+	showsOneLine := s.trim != (trimRange{}) || recfile.ShowsOneLine(s.Script)
+	if at == "" && showsOneLine && slices.ContainsFunc(s.Script.Entries, func(e script.Entry) bool { return e.Kind == script.Back }) {
+		msg = s.PlayTo(AtEnd) // a trim or an undo keeps the line on which the script ends
 		s.Seek(s.trim.begin)
 		s.follows = false
 		return msg

@@ -100,3 +100,17 @@ func TestRecordingThatEndsInAnUndoStaysUndone(t *testing.T) {
 		t.Errorf("want the crash only on a side branch, got:\n%s", reopened.Record.Text())
 	}
 }
+
+func TestReopenedRecordingStepsAlongTheKeptBranch(t *testing.T) {
+	c := play(t, "paxos", 1)
+	c.forwardTo(3)
+	c.do("crash A1")
+	c.Undo()
+	c.forwardTo(9)
+	reopened := openText(t, c.Record.Text())
+	reopened.PlayFrom("")
+	reopened.forwardTo(4)
+	if reopened.End() != 9 || !reopened.world().Up("A1") {
+		t.Errorf("step 4 of %d is %s, want the run of 9 steps without the crash", reopened.End(), reopened.Time.Cursor().Choice.Line())
+	}
+}

@@ -137,3 +137,27 @@ func TestEveryProtocolComparesRandomFaults(t *testing.T) {
 		}
 	}
 }
+
+func TestRunWithTheFaultIsWhatTheUserWillSee(t *testing.T) {
+	scenario, _ := presets.Find("basic-paxos")
+	scripted, err := run.Open(scenario.Script, presets.Protocols())
+	if err != nil {
+		t.Fatal(err)
+	}
+	scripted.PlayTo("3")
+	free := play(t, "paxos", 4)
+	do(t, free, "3s")
+	free.Sim.Clients = false
+	for name, s := range map[string]*run.Session{"scenario": scripted, "free play": free} {
+		s.Crash("A2")
+		steps := compare(s).Steps
+		want := steps[len(steps)-1][1]
+		s.RunOnIfUnscripted()
+		for range want.Step - s.Time.Cursor().Step {
+			s.Forward()
+		}
+		if got := s.Time.Cursor(); got.World.Fingerprint() != want.World.Fingerprint() || len(steps) < 5 {
+			t.Errorf("%s: step %d is %s, want %s", name, got.Step, got.Choice.Line(), want.Choice.Line())
+		}
+	}
+}
