@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"synod/engine"
+	"synod/engine/timeline"
 	"synod/presets"
 	"synod/ui/internal/playback/whatif"
 	"synod/ui/run"
@@ -86,15 +87,19 @@ func TestDroppingAnIgnoredMessageChangesNothing(t *testing.T) {
 		for seed := range uint64(3) {
 			s := play(t, config, seed)
 			for range 50 {
-				next, _ := s.Upcoming()
-				if _, step, err := s.Time.Cursor().World.Take(next); err == nil && next.Verb == engine.DeliverMsg && step.Idle() {
-					s.Lose(next, engine.DropMsg)
-					s.Elapse(time.Duration(seed) * 4 * time.Second)
-					wantSameEnd(t, config+": "+next.Line(), compare(s))
-					s.Undo()
+				s.Forward()
+			}
+			for _, p := range s.Time.Cursor().Line()[1:] {
+				if p.Choice.Verb != engine.DeliverMsg || !p.Explain().Idle() {
+					continue
+				}
+				s.Jump(p.Up(p.Step - p.Parent.World.SentAt(p.Choice))) // an early drop shifts the most steps
+				s.Lose(p.Choice, engine.DropMsg)
+				s.Elapse(time.Duration(seed) * 4 * time.Second)
+				if c := compare(s); isIgnored(c, p.Choice) {
+					wantSameEnd(t, config+": "+p.Choice.Line(), c)
 					dropped++
 				}
-				s.Forward()
 			}
 		}
 		if dropped == 0 {
@@ -103,8 +108,20 @@ func TestDroppingAnIgnoredMessageChangesNothing(t *testing.T) {
 	}
 }
 
+// isIgnored reports whether a delivery has no effect in the run without the fault.
+func isIgnored(c *whatif.Comparison, delivery engine.Choice) bool {
+	i := slices.IndexFunc(c.Steps, func(at [2]*timeline.Point) bool { return at[0].Choice == delivery })
+	return i >= 0 && c.Steps[i][0].Explain().Idle()
+}
+
 func wantSameEnd(t *testing.T, name string, c *whatif.Comparison) {
 	t.Helper()
+	for i, at := range c.Steps[1:] {
+		if at[1] != c.Steps[i][1] && at[0].Choice != at[1].Choice {
+			t.Errorf("%s: without the drop, got %s, want %s", name, at[0].Choice.Line(), at[1].Choice.Line())
+			return
+		}
+	}
 	end := c.Steps[len(c.Steps)-1]
 	differs := func(n engine.NodeSpec) bool {
 		return !slices.Equal(end[0].State().Node(n.ID).Fields(), end[1].State().Node(n.ID).Fields())
