@@ -32,7 +32,7 @@ func TestPromptOffersCopyOfReadOnlyFile(t *testing.T) {
 
 func TestDetourIsSavedAfterTheRecording(t *testing.T) {
 	withOwnFile(t, commentedRecording, func(p *program) {
-		p.press("right", "m", "ctrl+u").submit("other").runCommands("crash A1").press("r", "enter").expect("Saved mine.synod.", "is b there")
+		p.press("right", "m", "ctrl+u").submit("other").runCommands("crash A1").press("r", "enter").expect("Saved mine.synod.", `this is branch "b"`)
 		want := strings.NewReplacer("begun", "other", "# the end of the recording\n", "back a1\ncrash A1  #").Replace(commentedRecording)
 		if got := readFile(t, "mine.synod"); !strings.HasPrefix(got, want) {
 			t.Errorf("got\n%s\nwant it to start with\n%s", got, want)

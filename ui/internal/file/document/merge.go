@@ -159,6 +159,9 @@ func (m *merger) mergeMarks(changes []recfile.Change) {
 // renamePoint puts a name, which may be "", in the place of the marks that the user has seen at a point.
 // The line of a mark that the file refers to stays.
 func (m *merger) renamePoint(p *timeline.Point, name string, seen []string) {
+	if p.Name == "" { // its marks, if any, have moved on to other points
+		seen = nil
+	}
 	p.Name = name
 	for _, v := range slices.Backward(m.at[p]) {
 		for i, b := range slices.Backward(v.blocks) {

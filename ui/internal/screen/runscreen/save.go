@@ -24,7 +24,7 @@ const (
 	msgSaved         = "Saved %s."
 	msgSavedCopy     = "Saved. To watch it: synod replay %s"
 	msgSavedEdits    = " It has your edits, but not the new steps: {record} saves them in a copy."
-	msgBranchRenamed = " Its branches keep their names, so this one is %s there."
+	msgBranchRenamed = " In the file, this is branch %q."
 	msgDownloaded    = "%s is in your downloads. Drop it on this page to continue the run."
 	msgUnplayable    = "This run is incomplete: %s. For the reason: synod run %s"
 )
