@@ -66,9 +66,9 @@ func TestSetupTakesDigitsAndStartsAnIdleCluster(t *testing.T) {
 func TestCompareAndUndoAFault(t *testing.T) {
 	experiment(t, "paxos", Simulation{Seed: 1}, func(p *program) {
 		p.runCommands("call P1 propose mine", "crash A1", "crash A2")
-		p.press("B").expect("Without the crash", "With A2 crashed").expectWrapped("P1's propose(mine) is blocked")
+		p.press("B").expect("Without the crash", "With the crash of A2").expectWrapped("P1's propose(mine) is blocked")
 		p.press("g", "right").expect("step 1 of").press("B").expect("beside").press("esc")
-		p.press("backspace").expect("Undone: crash A2").expectNot("Without the crash")
+		p.press("backspace").expect("Undone: the crash of A2").expectNot("Without the crash")
 		p.press("B").expect("did not change the outcome").press("space").expectNot("Without the crash").waitFor("mine chosen")
 	})
 }

@@ -59,7 +59,7 @@ func laterOf(a, b *timeline.Point) *timeline.Point {
 // Undo takes back the LastIntervention. The cursor returns to the step before it, from where the
 // script or the scheduler goes on. The undone steps stay in the tree and in the recording.
 func (s *Session) Undo() string {
-	last, protocol := s.LastIntervention(), s.Time.Cursor().World.Protocol()
+	last, w := s.LastIntervention(), s.Time.Cursor().World
 	if last.Noun == "" {
 		return msgNothingToUndo
 	}
@@ -67,7 +67,7 @@ func (s *Session) Undo() string {
 	if last.Point == nil {
 		request := s.queued[len(s.queued)-1].choice
 		s.queued = s.queued[:len(s.queued)-1]
-		return fmt.Sprintf(msgUndone, show.Choice(protocol, request))
+		return fmt.Sprintf(msgUndone, show.Clean(whatif.Describe(w, request)))
 	}
 	undone := last.Point
 	if s.forced[undone.Parent] && undone.Parent.Choice.Verb == engine.Wait {
@@ -77,15 +77,14 @@ func (s *Session) Undo() string {
 	s.Record.Move(s.lineEnd())
 	s.Time.Jump(undone.Parent)
 	s.recordUndo()
-	choice := last.Point.Choice
-	choice.Text = ""
+	what := show.Clean(whatif.Describe(w, last.Point.Choice))
 	if s.rejoinScript(undone) {
-		return fmt.Sprintf(msgUndoneScript, show.Choice(protocol, choice))
+		return fmt.Sprintf(msgUndoneScript, what)
 	}
 	if s.scripted[undone] || undone.Timing.Timed() && !s.Timed() {
 		s.RunOn()
 	}
-	return fmt.Sprintf(msgUndone, show.Choice(protocol, choice))
+	return fmt.Sprintf(msgUndone, what)
 }
 
 func (s *Session) lineEnd() *timeline.Point {

@@ -2,6 +2,9 @@
 package whatif
 
 import (
+	"cmp"
+	"strings"
+
 	"synod/engine"
 	"synod/engine/timeline"
 )
@@ -21,6 +24,31 @@ var nouns = map[engine.Verb]string{
 
 // Noun returns the name of an intervention that takes the choice c.
 func Noun(c engine.Choice) string { return nouns[c.Verb] }
+
+// Describe returns a phrase such as "the drop of P1's Prepare to A1".
+func Describe(w *engine.World, c engine.Choice) string {
+	protocol, phrase := w.Protocol(), "the "+Noun(c)
+	switch {
+	case c.Verb == engine.CallOp:
+		return nameRequest(w, &engine.Op{Client: c.From, Name: c.Kind, Args: c.Args()})
+	case c.Verb.OfMessage():
+		return phrase + " of " + protocol.NodeName(c.From) + "'s " + nameKind(protocol, c.Kind) + " to " + protocol.NodeName(c.To)
+	case c.To != "":
+		return phrase + " between " + protocol.NodeName(c.From) + " and " + protocol.NodeName(c.To)
+	case c.From != "":
+		return phrase + " of " + protocol.NodeName(c.From)
+	}
+	return phrase
+}
+
+// nameKind returns the name of a kind of message, or its short name if that name is a whole phrase.
+func nameKind(p *engine.Protocol, id string) string {
+	kind := cmp.Or(p.Kind(id), &engine.Kind{})
+	if strings.Contains(kind.Name, " ") {
+		return cmp.Or(kind.Short, id)
+	}
+	return cmp.Or(kind.Name, id)
+}
 
 // UndoHint describes what the undo key does, or returns "" if it does nothing.
 func (i Intervention) UndoHint() string {

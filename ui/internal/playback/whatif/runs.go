@@ -41,7 +41,7 @@ func WithoutFault(s *sim.Sim, fault, to *timeline.Point) *Comparison {
 	slices.Reverse(runs.sides[:])
 	noun := Noun(fault.Choice)
 	c := runs.compare("your " + noun)
-	c.Titles = [2]string{"Without the " + noun, "With " + describeFault(fault)}
+	c.Titles = [2]string{"Without the " + noun, "With " + Describe(to.World, fault.Choice)}
 	return c
 }
 

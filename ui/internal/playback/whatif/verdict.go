@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"synod/engine"
-	"synod/engine/timeline"
 	"synod/internal/progress"
 	"synod/internal/prose"
 	"synod/ui/internal/playback/outlook"
@@ -208,23 +207,4 @@ func (s *side) listTimeouts() (nodes []engine.NodeID) {
 		}
 	}
 	return nodes
-}
-
-// describeFault returns a phrase such as "A1 crashed".
-func describeFault(p *timeline.Point) string {
-	c, protocol := p.Choice, p.State().Protocol()
-	from := protocol.NodeName(c.From)
-	switch c.Verb {
-	case engine.DropMsg:
-		name := c.Kind
-		if kind := protocol.Kind(c.Kind); kind != nil && strings.EqualFold(kind.Name, kind.Short) {
-			name = cmp.Or(kind.Name, name)
-		} else if kind != nil {
-			name = cmp.Or(kind.Short, name)
-		}
-		return from + "'s " + name + " to " + protocol.NodeName(c.To) + " dropped"
-	case engine.CrashHost:
-		return from + " crashed"
-	}
-	return "the " + Noun(c)
 }

@@ -108,7 +108,7 @@ func (o *Outcome) drawRun(f *runview.Frame, c *canvas.Canvas, i int) {
 	if i == 1 && o.runs.Differs {
 		style = canvas.Danger
 	}
-	c.TextMax(1, 0, w-2, o.runs.Titles[i], style.Bold())
+	c.TextMax(1, 0, w-1, o.runs.Titles[i], style.Bold())
 	points := o.runs.Steps[o.step]
 	if history.Exists(points[i].State().System()) {
 		name := f.Run.History(history.View{At: points[1], Name: f.History}).Title()
