@@ -78,7 +78,7 @@ func (c *cluster) summarize(w *engine.World) []engine.Status {
 	}
 	lacksQuorum := items != nil
 	if lacksQuorum && !c.isBlocked(w) {
-		items[0] = engine.Status{Text: "new ballots have " + items[0].Text, Short: "no quorum for new ballots", Risk: true}
+		items[0] = engine.Status{Text: "no quorum for new ballots", Risk: true}
 	}
 	items = append(items, card.DisjointQuorums(c.quorum1, c.quorum2)...)
 	items = append(items, card.ChosenStatus(w)...)

@@ -121,13 +121,28 @@ func (ch *change) describeDrop() Consequence {
 	if hasCopy {
 		return Consequence{}
 	}
-	if _, step, err := ch.before.Take(m.Choice(engine.DeliverMsg)); err == nil && step.Idle() {
-		remark = cmp.Or(remark, string(m.To)+" would have ignored it.")
-	}
+	remark = cmp.Or(remark, describeRejection(ch.before, m))
 	if sys := ch.after.System(); sys.Role(m.From).Client || sys.Role(m.To).Client {
 		return Consequence{Text: remark}
 	}
 	return Consequence{Text: join("No "+ch.now.Subject+" depends on it.", remark, ch.now.Decided)}
+}
+
+// describeRejection says that the receiver of a message would refuse or ignore it in w, or returns "".
+func describeRejection(w *engine.World, m *engine.Message) string {
+	step, err := w.Explain(m.Choice(engine.DeliverMsg))
+	if err != nil {
+		return ""
+	}
+	for _, why := range step.Whys {
+		if rule := w.System().Protocol().Rule(why.Rule); rule != nil && rule.Refusal != "" && why.Node == m.To {
+			return string(m.To) + " would have refused it."
+		}
+	}
+	if step.Idle() {
+		return string(m.To) + " would have ignored it."
+	}
+	return ""
 }
 
 // describeDuplicate delivers both copies, to see what the second does.
