@@ -124,9 +124,23 @@ func (c *cluster) learnerWaits(w *engine.World) (waits []progress.Wait) {
 			wait.Goal, wait.Reply = "learn "+vote.Value, voteNoun
 			wait.Missing, wait.Coming = countMissing(heard, c.quorum2), c.listNewReplies(delivered, id, kindAccepted, heard)
 		}
+		if !wait.CanFinish && c.isCutOff(w, id) {
+			wait.Obstacle = string(id) + " is cut off from every quorum, so it cannot learn from a new ballot. Choosing a value does not need it."
+		}
 		waits = append(waits, wait)
 	}
 	return waits
+}
+
+// isCutOff reports whether cut links keep the votes of every quorum from a learner that counts votes.
+func (c *cluster) isCutOff(w *engine.World, id engine.NodeID) bool {
+	var heard set
+	for _, a := range c.acceptors {
+		if !w.Cut(w.System().HostOf(a), w.System().HostOf(id)) {
+			heard |= c.acceptors.Bit(a)
+		}
+	}
+	return c.needsQuorums() && c.directLearners.Bit(id) != 0 && !c.quorum2.Has(heard)
 }
 
 // drainVotes delivers the messages of Phase 2 and of learning, lower ballots first, so that no ballot

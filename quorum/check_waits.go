@@ -73,10 +73,10 @@ func (s *settings) fireFirst(w *engine.World, timers []string) *engine.World {
 // canSucceed reports whether the client of a request can still be told that it succeeded.
 func (s *settings) canSucceed(w *engine.World, id string) bool {
 	_, delivered := s.playRequest(w, id, flushTimer, speculateTimer, timeoutTimer)
-	return slices.ContainsFunc(delivered, func(m *engine.Message) bool {
-		return m.Kind == putOK{}.Kind() || m.Kind == getOK{}.Kind()
-	})
+	return slices.ContainsFunc(delivered, isSuccess)
 }
+
+func isSuccess(m *engine.Message) bool { return m.Kind == putOK{}.Kind() || m.Kind == getOK{}.Kind() }
 
 // quorumWait returns the wait of a coordinator for the responses to op.
 func (r replica) quorumWait(w *engine.World, op operation) progress.Wait {
@@ -168,6 +168,10 @@ func (r replica) toResponse(op *operation, m *engine.Message) (response, bool) {
 func (c client) resultWait(w *engine.World) progress.Wait {
 	wait := progress.Wait{Node: string(c.id), ID: c.pending.id, CanFinish: c.canSucceed(w, c.pending.id), Otherwise: "The get will fail."}
 	wait.Goal = fmt.Sprintf("finish its %s via %s", c.pending.name, c.pending.via)
+	isResult := func(e engine.Envelope) bool { return e.Key == c.pending.id && isSuccess(e.Message) }
+	if wait.CanFinish && slices.ContainsFunc(w.Flight(), isResult) {
+		wait.Goal += ": the result is already on its way"
+	}
 	if c.pending.isWrite() {
 		wait.Otherwise = "A timeout will not tell it whether the write took effect."
 	}

@@ -23,7 +23,7 @@ var (
 	faultCountClaim = regexp.MustCompile(`(can still|can now|can no longer|was already unable to) [^:.]+: it needs (\d+) more \w+, and (?:only )?(\d+|none) can arrive`)
 	faultNoAttempt  = regexp.MustCompile(`No attempt by (\w+) can finish`)
 	faultOnlyUp     = regexp.MustCompile(`Only ((?:\w+\d(?:, | and )?)+) (?:is|are) up`)
-	faultUnneeded   = regexp.MustCompile(`does not need|would have (ignored|refused|kept)`)
+	faultUnneeded   = regexp.MustCompile(`does not need th|would have (ignored|refused|kept)`)
 	faultChosen     = regexp.MustCompile(`(\w+) (?:stays|has been) chosen[.,]`)
 )
 

@@ -123,6 +123,11 @@ func (ch *change) describeDrop() Consequence {
 	}
 	remark = cmp.Or(remark, describeRejection(ch.before, m))
 	if sys := ch.after.System(); sys.Role(m.From).Client || sys.Role(m.To).Client {
+		for _, wait := range ch.now.Waits {
+			if wait.ID == m.Key && sys.Role(engine.NodeID(wait.Node)).Client {
+				return Consequence{Text: join(remark, describeWait(&wait, &wait)), Wait: &wait}
+			}
+		}
 		return Consequence{Text: remark}
 	}
 	return Consequence{Text: join("No "+ch.now.Subject+" depends on it.", remark, ch.now.Decided)}
@@ -178,7 +183,7 @@ func (ch *change) describeConnectivity() Consequence {
 	}
 	was, now := ch.findMostAffected()
 	switch {
-	case ch.was.IsBlocked && (now == nil || now.Obstacle != ""):
+	case ch.was.IsBlocked && (now == nil || now.IsPassive || now.Obstacle != ""):
 		return Consequence{Text: join("The cluster is no longer blocked.", capacity, ch.now.Decided)}
 	case now != nil && now.Obstacle == "" && ch.now.LacksQuorum:
 		return Consequence{Text: join(ch.now.Decided, describeWait(was, now), capacity), Wait: now}
@@ -247,12 +252,16 @@ func findWait(r progress.Report, wait *progress.Wait) *progress.Wait {
 func describeWait(was, now *progress.Wait) string {
 	claim := func(can string) string { return now.Node + " " + can + " " + now.Goal + describeCount(now) + "." }
 	switch {
+	case now.Obstacle != "" && now.IsPassive:
+		return now.Obstacle
 	case now.Obstacle != "":
 		return join("No attempt by "+now.Node+" can finish.", now.Obstacle)
 	case now.CanFinish && was.CanFinish:
 		return claim("can still")
 	case now.CanFinish:
 		return claim("can now")
+	case was.Obstacle != "" && now.IsPassive:
+		return now.Node + " is connected to a quorum again."
 	case was.Obstacle != "":
 		return join(now.Node+" reaches a quorum again, but too late for this attempt.", now.Otherwise)
 	case was.CanFinish:
