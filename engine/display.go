@@ -139,9 +139,6 @@ func (w *World) isInUserWord(text string, at int) bool {
 	isWordRune := func(r rune) bool { return isAlphanumeric(r) || strings.ContainsRune(wordSigns, r) }
 	from := len(strings.TrimRightFunc(text[:at], isWordRune))
 	to := len(text) - len(strings.TrimLeftFunc(text[at:], isWordRune))
-	if _, count, _ := strings.Cut(text[from:to], ":"); count != "" && strings.Trim(count, "0123456789") == "" {
-		return w.isUserWord(text[from:to]) // else it is a node's counter
-	}
 	// The word may be one part of put:key:value or of a path, and may end a sentence.
 	isSeparator := func(i int) bool { return i < from || i == to || text[i] == ':' || text[i] == '/' || text[i:to] == "." }
 	for start := from; start <= at; start++ {

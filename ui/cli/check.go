@@ -275,6 +275,9 @@ func (p *searchPlan) selectSearch(ss *searchStart, sf *searchFlags) error {
 		if r, p.about.Unrepaired, err = p.about.Reach(ctx, w, o); err == nil && !r.Found {
 			p.about.Unmet = ask.Unmet(w, p.about.Goal)
 		}
+		if problem := (*script.Error)(nil); errors.As(err, &problem) {
+			return r, usageErrorf("--%s: %s", flag, problem.Problem)
+		}
 		return r, err
 	}
 	if sf.unknown != "" {
