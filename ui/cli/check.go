@@ -276,7 +276,7 @@ func (p *searchPlan) selectSearch(ss *searchStart, sf *searchFlags) error {
 			p.about.Unmet = ask.Unmet(w, p.about.Goal)
 		}
 		if problem := (*script.Error)(nil); errors.As(err, &problem) {
-			return r, usageErrorf("--%s: %s", flag, problem.Problem)
+			return r, usageErrorf("cannot evaluate the expression: %s", problem.Problem)
 		}
 		return r, err
 	}
