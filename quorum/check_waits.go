@@ -70,10 +70,35 @@ func (s *settings) fireFirst(w *engine.World, timers []string) *engine.World {
 	return nil
 }
 
+// findSuccess reports whether a request can still succeed at its coordinator, and whether the client can
+// be told so. Empty replies may end a read early, for better or worse, so it also tries them first and last.
+func (s *settings) findSuccess(w *engine.World, id string) (isSent, arrives bool) {
+	starts := []*engine.World{w}
+	for _, emptyFirst := range []bool{true, false} {
+		start, _ := w.Drain(func(m *engine.Message) bool {
+			reply, isReply := m.Body.(getReply)
+			return m.Key == id && !isSuccess(m) && (!isReply || reply.object.Empty() == emptyFirst)
+		})
+		starts = append(starts, start)
+	}
+	for _, start := range starts {
+		end, delivered := s.playRequest(start, id, flushTimer, speculateTimer, timeoutTimer)
+		if slices.ContainsFunc(delivered, isSuccess) {
+			return true, true
+		}
+		isSent = isSent || isResultInFlight(end, id)
+	}
+	return isSent, false
+}
+
 // canSucceed reports whether the client of a request can still be told that it succeeded.
 func (s *settings) canSucceed(w *engine.World, id string) bool {
-	_, delivered := s.playRequest(w, id, flushTimer, speculateTimer, timeoutTimer)
-	return slices.ContainsFunc(delivered, isSuccess)
+	_, arrives := s.findSuccess(w, id)
+	return arrives
+}
+
+func isResultInFlight(w *engine.World, id string) bool {
+	return slices.ContainsFunc(w.Flight(), func(e engine.Envelope) bool { return e.Key == id && isSuccess(e.Message) })
 }
 
 func isSuccess(m *engine.Message) bool { return m.Kind == putOK{}.Kind() || m.Kind == getOK{}.Kind() }
@@ -85,6 +110,8 @@ func (r replica) quorumWait(w *engine.World, op operation) progress.Wait {
 	if op.write {
 		wait.Goal, wait.Reply = "get its write quorum", progress.Noun{One: "ack", Many: "acks"}
 		wait.Otherwise = "It will time out, but the write is not undone."
+	} else if !r.countsNotFound(&op) {
+		wait.Reply = progress.Noun{One: "value", Many: "values"}
 	}
 	stages := r.projectResponses(w, op)
 	final := &stages[len(stages)-1].op
@@ -102,12 +129,12 @@ func (r replica) quorumWait(w *engine.World, op operation) progress.Wait {
 	if x.name != "R" && x.name != "W" {
 		wait.Goal = "meet " + x.name
 	}
-	switch {
+	switch canAnswer, _ := r.findSuccess(w, op.id); {
 	case wait.Missing == 0: // it has enough digests, and waits for the value
 		wait.Reply, wait.Coming = progress.Noun{}, nil
 	case wait.CanFinish:
-	case r.canSucceed(w, op.id):
-		wait.CanFinish, wait.Goal = true, "answer "+string(op.client())
+	case canAnswer:
+		wait.CanFinish, wait.Goal = true, "complete "+string(op.client())+"'s request"
 		wait.Reply, wait.Missing, wait.Coming = progress.Noun{}, 0, nil // hints, its own disk or empty replies settle it
 	default:
 		if lack := r.shortfallAt(w, r.view, r.id, op); lack != nil {
@@ -168,8 +195,7 @@ func (r replica) toResponse(op *operation, m *engine.Message) (response, bool) {
 func (c client) resultWait(w *engine.World) progress.Wait {
 	wait := progress.Wait{Node: string(c.id), ID: c.pending.id, CanFinish: c.canSucceed(w, c.pending.id), Otherwise: "The get will fail."}
 	wait.Goal = fmt.Sprintf("finish its %s via %s", c.pending.name, c.pending.via)
-	isResult := func(e engine.Envelope) bool { return e.Key == c.pending.id && isSuccess(e.Message) }
-	if wait.CanFinish && slices.ContainsFunc(w.Flight(), isResult) {
+	if wait.CanFinish && isResultInFlight(w, c.pending.id) {
 		wait.Goal += ": the result is already on its way"
 	}
 	if c.pending.isWrite() {

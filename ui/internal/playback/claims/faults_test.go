@@ -19,7 +19,7 @@ import (
 // and judge by the facts and results that the steps record.
 
 var (
-	faultCanClaim   = regexp.MustCompile(`(\w+) (can still|can now|can no longer|was already unable to) (get its quorum|get its \w+ quorum|meet|answer|learn|finish its|win this election|commit entry \d+|lead|decide slot \d+)`)
+	faultCanClaim   = regexp.MustCompile(`(\w+) (can still|can now|can no longer|was already unable to) (get its quorum|get its \w+ quorum|meet|complete|learn|finish its|win this election|commit entry \d+|lead|decide slot \d+)`)
 	faultCountClaim = regexp.MustCompile(`(can still|can now|can no longer|was already unable to) [^:.]+: it needs (\d+) more \w+, and (?:only )?(\d+|none) can arrive`)
 	faultNoAttempt  = regexp.MustCompile(`No attempt by (\w+) can finish`)
 	faultOnlyUp     = regexp.MustCompile(`Only ((?:\w+\d(?:, | and )?)+) (?:is|are) up`)
