@@ -109,8 +109,8 @@ func TestClusterTicksOnlyWhileSomethingMoves(t *testing.T) {
 func TestDropPickerHoldsTheMessagesStill(t *testing.T) {
 	withCluster(t, "paxos", manualClients(), func(p *program) {
 		p.press("d").expect("No message is in flight.")
-		p.press("n", "1", "enter", "d").wait(time.Minute).expect("Drop which message?", "1 P1▸A1 Prepare")
-		p.press("right").expect("2 P1▸A2 Prepare 1.P1").press("3").expect("▶ running").expectTaken("drop P1>A3 prepare")
+		p.press("n", "1", "enter", "d").wait(time.Minute).expect("Drop which message?", "1 P1's Prepare 1.P1 to A1")
+		p.press("right").expect("2 P1's Prepare 1.P1 to A2").press("3").expect("▶ running").expectTaken("drop P1>A3 prepare")
 		p.press("space").expect("The network loses Prepare 1.P1")
 		selected := p.m.app.CurrentRun().SelectedChoice()
 		p.press("d", "d").expect("‖ paused").expectTaken("drop P1>" + string(selected.To))

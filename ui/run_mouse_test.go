@@ -89,7 +89,7 @@ func TestDragTimeline(t *testing.T) {
 func TestContextMenus(t *testing.T) {
 	p := openSample(t, 200, 60).repeat(3, "right")
 	x, y := p.locate("Prepare 1.P1 reaches A3")
-	p.rightClick(x+2, y).expect("╭─ P1▸A3 Prepare 1.P1 ─", "d drop", "cut link P1–A3", "what is this?")
+	p.rightClick(x+2, y).expect("╭─ P1's Prepare 1.P1 to A3", "d drop", "cut link P1–A3", "what is this?")
 	dx, dy := p.locate("> d drop")
 	p.m.Update(tea.MouseClickMsg{X: dx, Y: dy, Button: tea.MouseLeft})
 	p.expect("The network loses Prepare 1.P1")

@@ -12,7 +12,6 @@ import (
 	"synod/ui/internal/widget/keymap"
 	"synod/ui/internal/widget/overlay"
 	"synod/ui/run"
-	"synod/ui/show"
 )
 
 // faults has the keys that inject faults. One acts at once only on a node or a link that the user has
@@ -112,17 +111,16 @@ func (f *faults) askForMessage(action, question string, offerFor func(engine.Cho
 	return f.ask(action, p)
 }
 
-// describeMessage returns the ends of a message, and the label that it has in the picture: "P1▸A2 Prepare 1.P1".
+// describeMessage returns a message with the label that it has in the picture: "P1's Prepare 1.P1 to A2".
 func (f *faults) describeMessage(c engine.Choice) string {
 	w := f.run.View.World
-	ends := show.OnScreen(w.System(), string(c.From)+"▸"+string(c.To))
+	label := c.Kind
 	for _, e := range w.Flight() {
 		if e.Choice(engine.DeliverMsg) == c {
-			label, _ := f.run.Network().Label(w, e.Message)
-			return ends + " " + label
+			label, _ = f.run.Network().Label(w, e.Message)
 		}
 	}
-	return ends
+	return hostName(w, w.System().HostOf(c.From)) + "'s " + label + " to " + hostName(w, w.System().HostOf(c.To))
 }
 
 func (s *shared) hasFIFOLinks() bool {
