@@ -21,8 +21,8 @@ const (
 	framedHeight, airyHeight = 3, 5
 	// oneLineHead is the width of what precedes the log on a card of one line.
 	oneLineHead = 24
-	// smallRowsHeight is the most that rows may take of an 80x24 terminal.
-	smallRowsHeight = 17
+	// smallRowsWidth by smallRowsHeight is the most that rows may take of an 80x24 terminal.
+	smallRowsWidth, smallRowsHeight = 80, 17
 )
 
 // clientPlace is where the clients are.
@@ -172,6 +172,11 @@ func (s *rowStack) fill() {
 	s.widenGap()
 	if s.gap > 0 {
 		s.grow(everyGroup, s.wantedHeight)
+		for _, g := range s.groups { // a frame must not cost a client one of its two lines
+			if s.isClientGroup(g) && s.heights[g] == framedHeight && s.wantedHeight(g) > framedHeight {
+				s.heights[g]--
+			}
+		}
 		s.grow(s.isMainGroup, func(*group) int { return airyHeight })
 		s.widenGap()
 	}
@@ -187,12 +192,27 @@ func (s *rowStack) serverLines() (lines int) {
 	return lines
 }
 
-// arrangeRows returns the arrangement in rows that shows the most of the servers, and reports whether
-// any fits.
+// arrangeRows returns the best arrangement in rows, and reports whether any fits.
 func (a *arranger) arrangeRows() (c arrangement, fits bool) {
-	var best *rowStack
+	var small *rowStack
+	if a.w >= smallRowsWidth && a.h >= smallRowsHeight {
+		small = (&arranger{Network: a.Network, w: smallRowsWidth, h: smallRowsHeight}).chooseStack(nil)
+	}
+	best := a.chooseStack(small)
+	if best == nil {
+		return c, false
+	}
+	return best.place(), true
+}
+
+// chooseStack returns the stack that shows the most of the servers, or nil if none fits. The clients keep
+// the room that they have in the stack of a small window, unless that is nil.
+func (a *arranger) chooseStack(small *rowStack) (best *rowStack) {
 	for clients := range clientPlaces {
 		s := a.newRowStack(clients)
+		if small != nil && !s.keepClientRoom(small) {
+			continue
+		}
 		shared, _, _ := s.sharedLines()
 		if a.w < minRowsWidth || s.height() > a.h || clients == gutterClients && (len(shared) != 1 || !a.hasLogs()) {
 			continue
@@ -202,10 +222,26 @@ func (a *arranger) arrangeRows() (c arrangement, fits bool) {
 			best = s
 		}
 	}
-	if best == nil {
-		return c, false
+	return best
+}
+
+// keepClientRoom gives the clients' cards as much room as they have in another stack, and reports whether
+// that is possible.
+func (s *rowStack) keepClientRoom(other *rowStack) bool {
+	if s.clients != stackedClients {
+		return s.clients <= other.clients
 	}
-	return best.place(), true
+	_, width, across := other.sharedLines()
+	for _, g := range s.groups {
+		switch {
+		case !s.isClientGroup(g):
+		case other.isStacked(g):
+			s.heights[g] = min(other.heights[g], framedHeight-1)
+		case s.cardWidth < width/across: // a second line makes up for the width
+			s.heights[g] = min(s.wantedHeight(g)-2, framedHeight-1)
+		}
+	}
+	return true
 }
 
 // place returns the stack's arrangement, in the middle of the picture.

@@ -18,8 +18,8 @@ const (
 	bareNotation                  // [1 0 0]
 )
 
-// typicalValueWidth is the room that a card keeps for the value before a vector.
-const typicalValueWidth = 6
+// The room that a card keeps for the value or the label before a vector.
+const typicalValueWidth, typicalLabelWidth = 6, 7
 
 // noteWriters adds the components of a vector to the sorted list of the run's components.
 func (n *Network) noteWriters(v engine.Version) {
@@ -37,6 +37,8 @@ func (n *Network) notationFor(p *plan) notation {
 		need := width
 		if g.role.Hub {
 			need += typicalValueWidth + 1
+		} else if p.shape == rowShape { // a row does not wrap after its label
+			need += typicalLabelWidth + 1
 		}
 		if g.innerOf(p.slots[g.hosts[0].index]).W < need {
 			return bareNotation
