@@ -45,7 +45,7 @@ var packages = map[string]importRule{
 	"quorum/staleness":               {[]string{"engine", "engine/text"}, []string{"gonum.org/v1/gonum/"}},
 	"presets":                        {inside: []string{"engine", "engine/", "presets/internal/foundations/", "paxos", "paxos/", "quorum", "quorum/"}},
 	"ui/cli":                         {[]string{"docs", "engine", "engine/", "presets", "ui", "ui/"}, []string{"github.com/spf13/cobra", "github.com/spf13/pflag", "golang.org/x/term", "github.com/aymanbagabas/go-udiff"}},
-	"ui/cards":                       {inside: []string{"engine", "engine/", "presets", "ui/internal/playback/", "ui/internal/picture/", "ui/internal/file/", "ui/link", "ui/internal/solve/", "ui/run", "ui/scene", "ui/scene/vector", "ui/show", "ui/store"}},
+	"ui/cards":                       {inside: []string{"engine", "engine/", "presets", "ui/internal/playback/", "ui/internal/picture", "ui/internal/picture/", "ui/internal/file/", "ui/link", "ui/internal/solve/", "ui/run", "ui/scene", "ui/scene/vector", "ui/show", "ui/store"}},
 	"ui/config":                      {[]string{"engine", "engine/pairs", "engine/text"}, []string{"github.com/goccy/go-yaml", "github.com/adrg/xdg"}},
 	"ui/glyph":                       {},
 	"ui/licenses":                    {},

@@ -90,21 +90,6 @@ func WhatHeight(v *View, w int) (all, must int) {
 	return all, must
 }
 
-// TaughtHeight returns the number of lines that a student must read at the cursor, at width w: a
-// question with its explanation, or a lesson's narration, plus one for the overflow hint. It
-// returns 0 if there is neither.
-func TaughtHeight(v *View, w int) int {
-	a := cachedWhatContent(v, w)
-	taught := len(a.blocks[answeredBlock].lines)
-	if taught == 0 && a.lesson {
-		taught = len(a.blocks[narrationBlock].lines)
-	}
-	if taught == 0 && !v.hasOpenQuestion() {
-		return 0
-	}
-	return taught + len(a.blocks[questionBlock].lines) + 1
-}
-
 // citationFitsInline reports whether the citation fits after the last line.
 func (wc *whatContent) citationFitsInline(w int) bool {
 	for i := blockCount - 1; i >= 0; i-- {

@@ -48,7 +48,7 @@ func (s *Screen) drawPlan(c *canvas.Canvas) *frame {
 		p.mode.DrawPanes(f.Frame)
 	}
 	v := p.visibleView(s.run)
-	if p.view.ForViewer || p.isSummary || s.isAnimation || p.form == networkForm && (s.run.Running || p.following) {
+	if p.view.ForViewer || p.isSummary || s.isAnimation || p.form == frameForm && (s.run.Running || p.following) {
 		v.Rows = nil
 	}
 	for _, placed := range p.panes {

@@ -30,7 +30,7 @@ func (s *Screen) ChosenHistory() string { return s.history }
 // ControlRows returns how many rows at the bottom of the window are of use only with a keyboard.
 func (s *Screen) ControlRows() int {
 	_, h := s.host.Size()
-	if s.plan.form == networkForm {
+	if s.plan.form == frameForm {
 		return h - s.plan.Choices.Y
 	}
 	return h - s.plan.Bar.Status.Y

@@ -16,8 +16,8 @@ import (
 	"synod/ui/run"
 )
 
-// mouse has the context menus.
-type mouse struct {
+// contextMenus builds the menu for what is under the mouse.
+type contextMenus struct {
 	*shared
 	screen *Screen
 }
@@ -25,13 +25,11 @@ type mouse struct {
 // The actions in the menu of a node, after its faults and requests, and in the menu of a pane.
 var (
 	nodeActions = []string{"fog", "node before", "node next", "know"}
-	paneActions = []string{"zoom", "taller", "lower", "wider", "narrower", "tidy", "copy"}
-	// networkActions replace paneActions in the network layout, which has no borders to move.
-	networkActions = []string{"try", "change", "grid", "space-time", "pane", "copy"}
+	paneActions = []string{"try", "change", "grid", "space-time", "pane", "zoom", "copy"}
 )
 
 // openMenu lists what can be done with the thing under the mouse. A running cluster waits meanwhile.
-func (m *mouse) openMenu(at tea.Mouse, target canvas.Target) tea.Cmd {
+func (m *contextMenus) openMenu(at tea.Mouse, target canvas.Target) tea.Cmd {
 	m.host.SetStatus("")
 	r, menu := m.run, &overlay.Menu{Title: "here", X: at.X, Y: at.Y}
 	switch t := target.(type) {
@@ -54,16 +52,13 @@ func (m *mouse) openMenu(at tea.Mouse, target canvas.Target) tea.Cmd {
 		menu.Items = []keymap.Command{{Name: "go there", Run: keymap.With(m.jumpTo, t.Point)}}
 	default:
 		menu.Items = m.commandsFor(paneActions)
-		if m.plan.form == networkForm {
-			menu.Items = m.commandsFor(networkActions)
-		}
 	}
 	menu.Items = append(menu.Items, keymap.Command{Name: "what is this?", Key: "?", Run: keymap.With(m.screen.explainer.explainCell, at)})
 	return m.host.OpenOverlay(menu)
 }
 
 // commandsFor returns the commands of the named actions.
-func (m *mouse) commandsFor(actions []string) (items []keymap.Command) {
+func (m *contextMenus) commandsFor(actions []string) (items []keymap.Command) {
 	for _, action := range actions {
 		if b := m.screen.Keys().Find(action); b != nil {
 			item := b.Command()
@@ -74,7 +69,7 @@ func (m *mouse) commandsFor(actions []string) (items []keymap.Command) {
 	return items
 }
 
-func (m *mouse) nodeMenu(node engine.NodeID) (items []keymap.Command) {
+func (m *contextMenus) nodeMenu(node engine.NodeID) (items []keymap.Command) {
 	sys := m.run.View.World.System()
 	host := sys.HostOf(node)
 	if run.CanCrash(sys, host) {
@@ -85,7 +80,7 @@ func (m *mouse) nodeMenu(node engine.NodeID) (items []keymap.Command) {
 	return slices.Concat(items, m.partitionItems(), m.commandsFor(nodeActions))
 }
 
-func (m *mouse) messageMenu(c engine.Choice) []keymap.Command {
+func (m *contextMenus) messageMenu(c engine.Choice) []keymap.Command {
 	fault := func(verb engine.Verb) keymap.Handler {
 		o := offerMessageFault(m.run.View.World, c, verb)
 		if o.choice.Verb != verb {
@@ -105,13 +100,13 @@ func (m *mouse) messageMenu(c engine.Choice) []keymap.Command {
 	return items
 }
 
-func (m *mouse) linkMenu(a, b engine.HostID) []keymap.Command {
+func (m *contextMenus) linkMenu(a, b engine.HostID) []keymap.Command {
 	link := m.screen.faults.menuItem("cut/heal", offerLink(m.run.View.World, a, b))
 	return append([]keymap.Command{link}, m.partitionItems()...)
 }
 
 // partitionItems returns the menu items that split and heal the whole network.
-func (m *mouse) partitionItems() []keymap.Command {
+func (m *contextMenus) partitionItems() []keymap.Command {
 	items := []keymap.Command{{Name: "partition…", Run: m.screen.faults.partition}}
 	if m.screen.faults.hasCuts() {
 		items = append(items, keymap.Command{Name: "heal all", Key: m.firstKey("heal"), Run: m.screen.faults.heal})

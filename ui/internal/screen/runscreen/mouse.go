@@ -42,7 +42,7 @@ func interpretClick(p *plan, r *runview.Run, at tea.Mouse, target canvas.Target,
 	}
 	switch t := target.(type) {
 	case pane.NodeTarget:
-		if inNetwork && p.form == networkForm && !p.local {
+		if inNetwork && p.form == frameForm && !p.local {
 			return openMenu
 		}
 		return pinNode
@@ -100,7 +100,7 @@ func (s *Screen) Click(at tea.Mouse, target canvas.Target) tea.Cmd {
 		s.dragTimeline(at.Y)
 		return s.seekAhead(int(target.(moments.Ahead)))
 	case openMenu:
-		return s.mouse.openMenu(at, target)
+		return s.menus.openMenu(at, target)
 	case answerQuestion:
 		return s.course.answerQuestion(int(target.(pane.AnswerTarget)))
 	case selectChoice:

@@ -68,8 +68,8 @@ type plan struct {
 type screenForm uint8
 
 const (
-	networkForm   screenForm = iota // the frame: the views, the timeline and the text
-	panesForm                       // the panes of a mode
+	frameForm     screenForm = iota // the frame: the views, the timeline and the text
+	modeForm                        // the panes of a mode
 	presenterForm                   // only the narration and the picture
 	logForm
 )
@@ -89,7 +89,7 @@ func decide(in *situation) *plan {
 	case p.mode != nil:
 		p.Layout = layout.Empty(in.w, in.h)
 		p.mode.ArrangePanes(p.newFrame(nil, in.w, in.h, r))
-	case p.form == networkForm:
+	case p.form == frameForm:
 		p.arrangeFrame(in)
 	default:
 		p.Layout = layout.Layout{Header: canvas.Rect{W: in.w, H: 1}, Main: canvas.Rect{Y: 1, W: in.w, H: in.h - 2}, Bar: layout.OneRowBar(in.w, in.h)}
@@ -106,7 +106,7 @@ func decideMode(in *situation) *plan {
 	p.inFog, p.hasHistory = p.hidesObserver(), r.Histories() != nil
 	p.following = in.banner.ofChallenge && !r.Browsing && r.Asked == nil
 	p.nodeCursor = r.NodePinned || r.View.Focus == pane.OnCluster
-	p.hidesStatus = in.statusIsViolation && (p.form == networkForm || p.form == presenterForm)
+	p.hidesStatus = in.statusIsViolation && (p.form == frameForm || p.form == presenterForm)
 	if in.summary != nil && p.hasRoomForSummary(in) {
 		p.slide, p.isSummary = in.summary, true
 	}
@@ -126,9 +126,9 @@ func (c *viewChoices) chooseForm(w, h int) screenForm {
 	case c.isPresenting(), w < layout.MinStudyW, h < layout.MinStudyH:
 		return presenterForm
 	case c.mode == nil:
-		return networkForm
+		return frameForm
 	}
-	return panesForm
+	return modeForm
 }
 
 // choosePicture returns the picture of the main pane.
@@ -154,7 +154,7 @@ const minBigLetterRows = 22
 func (p *plan) describeStep(in *situation) {
 	r, v := in.run, &p.view
 	*v = r.View
-	v.Terse, v.Far, v.Brief = p.form == networkForm, p.form == presenterForm, in.brief
+	v.Terse, v.Far, v.Brief = p.form == frameForm, p.form == presenterForm, in.brief
 	v.Big = v.Far && in.h >= minBigLetterRows && !p.zoomed && !in.config.ASCII
 	v.Lines, v.Label, v.Subject, v.Moment, v.Running = false, nil, script.Subject{}, nil, false
 	if !p.grid || p.hasHistory { // the state grid has its own names for messages

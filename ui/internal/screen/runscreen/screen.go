@@ -113,7 +113,7 @@ type Screen struct {
 	editor     editor
 	explainer  explainer
 	faults     faults
-	mouse      mouse
+	menus      contextMenus
 	presenter  presenter
 	requests   requests
 	searches   searches
@@ -140,7 +140,7 @@ func New(host Host, config Config) *Screen {
 	all := &s.shared
 	s.editor, s.explainer, s.faults = editor{shared: all}, explainer{all}, faults{all}
 	s.requests, s.switches = requests{all}, switches{all}
-	s.commands, s.course, s.mouse = commands{all, s}, course{all, s}, mouse{all, s}
+	s.commands, s.course, s.menus = commands{all, s}, course{all, s}, contextMenus{all, s}
 	s.searches, s.setup = searches{all, s}, setup{all, s}
 	s.presenter = presenter{shared: all, screen: s}
 	s.challenges = challenges{shared: all, screen: s, books: map[string]*playbook.Playbook{}, decided: map[*playbook.Challenge]bool{}}

@@ -108,11 +108,11 @@ func (s *searches) onAnswer(msg run.Answered) tea.Cmd {
 		s.host.SetStatus(err.Error())
 		return nil
 	}
-	if s.plan.form == networkForm { // the answer there says how to step through a run
+	if s.plan.form == frameForm { // the answer there says how to step through a run
 		notes = slices.DeleteFunc(notes, func(note string) bool { return note == run.MsgWalk })
 	}
 	status := strings.Join(notes, " ")
-	if !s.plan.Boxed && s.plan.form != networkForm { // the pane with the answer may not be shown
+	if !s.plan.Boxed && s.plan.form != frameForm { // the pane with the answer may not be shown
 		if status != "" {
 			status = " · " + status
 		}
@@ -132,7 +132,7 @@ func (s *searches) onFollowUp(msg run.Further) {
 	}
 	switch {
 	case !s.run.OffersWalk():
-	case s.plan.form == networkForm: // it shows the answer, and how to step through the run
+	case s.plan.form == frameForm: // it shows the answer, and how to step through the run
 		status = strings.TrimSuffix(strings.TrimSpace(strings.Replace(status, s.run.Inquiry().Answer, "", 1)), " .")
 	default:
 		status += " " + run.MsgWalk

@@ -126,7 +126,7 @@ func (p *plan) arrangeSummary(in *situation) {
 	switch {
 	case p.isPresenting():
 		p.Bar.Keys.H = 0
-	case p.form == networkForm:
+	case p.form == frameForm:
 		bottom--
 		p.Timeline = canvas.Rect{Y: bottom, W: in.w, H: 1}
 		p.place(timelineRow, p.Timeline, bare)

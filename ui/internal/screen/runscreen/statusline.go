@@ -143,7 +143,7 @@ func (f *frame) playbackBadge(cluster []network.StatusItem) (string, canvas.Styl
 	}
 	isMoving := f.playing && !f.isTimeHeld()
 	switch step := f.plan.viewed; {
-	case step != nil && step.Action != "" && f.plan.form != networkForm: // the network has a row for it
+	case step != nil && step.Action != "" && f.plan.form != frameForm: // the network has a row for it
 		return " " + step.Action + " ", canvas.Danger.Bold().Reverse()
 	case f.isAnimation:
 		return "", canvas.Plain
@@ -171,12 +171,12 @@ func (f *frame) statusItems(cluster []network.StatusItem) (items []statusItem) {
 		switch {
 		case c.Condition == network.RuleOff:
 			item.rank, item.action = rankCondition, "rule"
-			item.yields = f.plan.form != networkForm || f.config.Follower != nil // the step is in this line too
-		case c.Condition != network.Mutated && (f.plan.local || f.plan.form != networkForm && !f.run.Timed()):
+			item.yields = f.plan.form != frameForm || f.config.Follower != nil // the step is in this line too
+		case c.Condition != network.Mutated && (f.plan.local || f.plan.form != frameForm && !f.run.Timed()):
 			continue // no node knows it, and a comparison has it for each run
 		case c.Condition != network.NoCondition:
 			item.rank = rankCondition
-		case f.plan.form != networkForm:
+		case f.plan.form != frameForm:
 			continue
 		case c.Short == nil, f.run.View.Point.Parent == nil && !f.run.Timed(): // a script opens with its title
 			item.rank = rankDetail
@@ -185,7 +185,7 @@ func (f *frame) statusItems(cluster []network.StatusItem) (items []statusItem) {
 		contradicted = append(contradicted, c.Property)
 	}
 	invariant, ok := invariantItem(&f.run.View, contradicted)
-	if ok && f.plan.form == networkForm && !f.plan.local {
+	if ok && f.plan.form == frameForm && !f.plan.local {
 		items = append(items, invariant)
 	}
 	return slices.Concat(items, f.budgetItems(), f.settingItems(), f.positionItems())
@@ -276,7 +276,7 @@ func (f *frame) positionItems() (items []statusItem) {
 		}
 	}
 	add(cmp.Or(f.config.Follower.SyncStatus(), f.config.Lecture.AudienceStatus()), rankAlarm)
-	if f.plan.form != networkForm || f.config.Follower != nil { // there it is beside the timeline, but it also says how far behind a follower is
+	if f.plan.form != frameForm || f.config.Follower != nil { // there it is beside the timeline, but it also says how far behind a follower is
 		add(describePosition(v.Point.Step, r.End(), r.Timed()), rankPosition)
 	}
 	if len(r.Time.Branches()) > 1 {
