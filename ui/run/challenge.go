@@ -15,7 +15,7 @@ import (
 const (
 	noteGoalMet         = "✓ Done. %s"
 	noteGoalUnreachable = "✗ It cannot be done: %s"
-	noteDemoLeft        = "The run has left the demonstration: %s"
+	noteDemoLeft        = "The run has left the scenario: %s"
 	noteWatch           = "None for now: let the cluster run."
 )
 

@@ -103,7 +103,7 @@ func (s *Screen) menuItems() []item {
 		{"Decide", "be one of the nodes", "Be an acceptor, a proposer or a replica, and see what a mistake causes.", s.host.ShowRoles},
 		{"Browse", fmt.Sprintf("%d scenarios", len(catalog.Presets())), "Narrated runs: protocols, classic bugs, and systems such as etcd and Kafka.", keymap.With(s.host.ShowList, "")},
 		{"Replay", "your recorded runs", "Every run is recorded. Watch one again, and branch off at any step.", s.host.ShowRecordings},
-		{"Present", "demonstrations for a class", "A lecture for a projector. Page down, or a clicker, is the only key you need.", s.openLectures},
+		{"Present", "lectures for a class", "A lecture for a projector. Page down, or a clicker, is the only key you need.", s.openLectures},
 	}
 	if s.config.Env.NoRecord {
 		return slices.DeleteFunc(items, func(it item) bool { return it.name == "Replay" })
