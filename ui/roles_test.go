@@ -20,7 +20,7 @@ func (p *program) skipToLowerAccept() *program {
 	for !strings.Contains(p.screenText(), "crashed and restarted") {
 		p.expectValidFrame()
 		p.press("2").wait(time.Minute)
-		p.press("enter")
+		p.press("enter").expectNot("not saved")
 	}
 	return p
 }

@@ -219,6 +219,7 @@ func (s *Screen) Close() {
 	s.pause()
 	if s.isOpen {
 		s.isOpen = false
+		s.run.SavedEdits = s.run.Edits() // the note on a refusal is not the user's edit
 		s.host.FinishRun(s.run)
 	}
 }
