@@ -226,7 +226,7 @@ func TestAppLessonSurvivesReload(t *testing.T) {
 		s.pressKeys("1", "2", "3", "x") // on a question, one of these is right; one card asks for a crash
 	}
 	s.waitForText("your turn", "1 Request").pressKeys("1").waitForText("1 step so far").pressKeys("1").waitForText("2 steps so far").reload().waitForText("2 steps so far")
-	s.pressKeys("1").waitForText("3 steps so far").pressKeys("1").waitForText("Solved in 4 steps").reload().waitForText("Solved in 4 steps").pressKeys("q").waitForText("lessons done")
+	s.pressKeys("2").waitForText("3 steps so far").pressKeys("1").waitForText("Solved in 4 steps").reload().waitForText("Solved in 4 steps").pressKeys("q").waitForText("lessons done")
 	s.checkClean()
 }
 
