@@ -133,7 +133,7 @@ func (s *Screen) baseBindings() keymap.Table {
 		keymap.New(keymap.Teach, "review", "U", "Repeat missed questions", keymap.Global).ChangesRun(),
 		keymap.New(keymap.Teach, "predict", "Q", "Predict each step", s.presenter.togglePredicting),
 		keymap.New(keymap.Teach, "layout", "P", "Layout: presenter, log, usual", s.cycleLayout),
-		keymap.New(keymap.Teach, "caption", "O", "Presenter's narration", s.presenter.toggleCaptions),
+		keymap.New(keymap.Teach, "caption", "O", "Presenter's narration", s.toggleCaptions),
 		keymap.New(keymap.Teach, "cover", "C", "Hide each step's outcome", s.presenter.toggleCover),
 		keymap.New(keymap.Teach, "show", "b", "Reveal the next part", s.presenter.revealNext).InFooterIf(1, func() bool { return s.run.IsCovered() }),
 		keymap.New(keymap.Teach, "previous", "(", "Previous scenario", keymap.With(s.moveInPlaylist, -1)).ChangesRun(),
@@ -171,7 +171,7 @@ func (s *Screen) clickerBindings() keymap.Table {
 	return keymap.Table{
 		keymap.New(keymap.Run, "on", "pgdown", "Clicker: forward, next scene", s.Advance).ChangesRun(),
 		keymap.New(keymap.Run, "back", "pgup", "Clicker: back", s.Retreat),
-		keymap.New(keymap.View, "reveal", ". b", "Clicker: reveal, or blank", s.presenter.revealOrBlank).ChangesRun(),
+		keymap.New(keymap.View, "reveal", ". b", "Clicker: reveal, or blank", s.revealOrBlank).ChangesRun(),
 	}
 }
 

@@ -61,7 +61,7 @@ func (s *Screen) setLayoutMode(mode layout.Mode) {
 		s.mainView = pictureView
 	}
 	if s.run != nil {
-		s.run.SetCover(s.presenter.coveredParts())
+		s.run.SetCover(s.presenter.coveredParts(s.IsPresenting()))
 	}
 	s.host.SetHighContrast(s.IsPresenting())
 }

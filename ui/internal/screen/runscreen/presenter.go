@@ -8,10 +8,9 @@ import (
 	"synod/ui/pane"
 )
 
-// presenter has the keys for a class: captions, the cover and predictions.
+// presenter has the keys for a class: the cover and predictions.
 type presenter struct {
 	*shared
-	screen     *Screen
 	covering   bool // each step is hidden at first
 	predicting bool // each step is to be predicted first
 }
@@ -25,24 +24,24 @@ const (
 	captionsNever
 )
 
-func (p *presenter) toggleCaptions() tea.Cmd {
-	p.screen.PrepareFrame()
-	w, h := p.host.Size()
+func (s *Screen) toggleCaptions() tea.Cmd {
+	s.PrepareFrame()
+	w, h := s.host.Size()
 	switch {
-	case !p.screen.IsPresenting():
-		return p.Notify(msgCaptionsInPane)
-	case p.plan.captions == captionsAlways || p.screen.drawPlan(canvas.New(w, h, p.host.Canvas().Theme(), p.config.ASCII)).hasCaption:
-		p.screen.captions = captionsNever
-		return p.Notify(msgCaptionsOff)
+	case !s.IsPresenting():
+		return s.Notify(msgCaptionsInPane)
+	case s.plan.captions == captionsAlways || s.drawPlan(canvas.New(w, h, s.host.Canvas().Theme(), s.config.ASCII)).hasCaption:
+		s.captions = captionsNever
+		return s.Notify(msgCaptionsOff)
 	}
-	p.screen.captions = captionsAlways
-	return p.Notify(msgCaptionsOn)
+	s.captions = captionsAlways
+	return s.Notify(msgCaptionsOn)
 }
 
 // toggleCover turns on or off that each new step is hidden until the presenter reveals it.
 func (p *presenter) toggleCover() tea.Cmd {
 	p.covering = !p.covering
-	p.run.SetCover(p.coveredParts())
+	p.run.SetCover(p.coveredParts(p.plan.isPresenting()))
 	if p.covering {
 		return p.Notify(msgCoverOn)
 	}
@@ -50,11 +49,11 @@ func (p *presenter) toggleCover() tea.Cmd {
 }
 
 // coveredParts returns what each step hides at first: those parts that the layout shows.
-func (p *presenter) coveredParts() pane.Cover {
+func (p *presenter) coveredParts(isPresenting bool) pane.Cover {
 	switch {
 	case !p.covering:
 		return 0
-	case p.screen.IsPresenting():
+	case isPresenting:
 		return pane.CoverSentence | pane.CoverObserver
 	}
 	return pane.CoverAll
@@ -68,12 +67,12 @@ func (p *presenter) revealNext() tea.Cmd {
 }
 
 // revealOrBlank reveals the next covered part or the answer. With neither, it blanks the screen.
-func (p *presenter) revealOrBlank() tea.Cmd {
-	p.Notify("")
-	if p.run.RevealNext() || p.screen.RevealAnswer() {
+func (s *Screen) revealOrBlank() tea.Cmd {
+	s.Notify("")
+	if s.run.RevealNext() || s.RevealAnswer() {
 		return nil
 	}
-	return p.host.OpenOverlay(overlay.Blank{})
+	return s.host.OpenOverlay(overlay.Blank{})
 }
 
 // togglePredicting turns on or off that the user predicts each step before it is taken.

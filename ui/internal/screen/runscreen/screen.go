@@ -142,7 +142,7 @@ func New(host Host, config Config) *Screen {
 	s.requests, s.switches = requests{all}, switches{all}
 	s.commands, s.course, s.menus = commands{all, s}, course{all, s}, contextMenus{all, s}
 	s.searches, s.setup = searches{all, s}, setup{all, s}
-	s.presenter = presenter{shared: all, screen: s}
+	s.presenter = presenter{shared: all}
 	s.challenges = challenges{shared: all, screen: s, books: map[string]*playbook.Playbook{}, decided: map[*playbook.Challenge]bool{}}
 	s.mainView, s.baseKeys = pictureView, host.Bind(s.baseBindings())
 	s.setLayoutMode(config.Layout)
@@ -257,7 +257,7 @@ func (s *Screen) begin(src *script.Script, name string) (status string, err erro
 	r.StartRecording(env.Program, name, env.Recorder(name))
 	r.Quizzing = s.presenter.predicting
 	r.Demonstration = s.findDemonstration(src, name)
-	r.SetCover(s.presenter.coveredParts())
+	r.SetCover(s.presenter.coveredParts(s.IsPresenting()))
 	if !env.NoRecord {
 		r.KeepProgress()
 	}
