@@ -203,7 +203,7 @@ func screenLines(screen string) []string {
 func TestAppURLTracksStep(t *testing.T) {
 	s := newAppPage(t).navigate("all.html").waitForText("> Play").pressKeys("i").waitForText("> first-steps", "? menu").pressKeys("Enter").waitForText("step 0 of")
 	for i := 1; i <= 4; i++ {
-		s.pressKeys("ArrowRight").waitForText(fmt.Sprintf("step %d of", i))
+		s.pressKeys("Enter").waitForText(fmt.Sprintf("step %d of", i))
 	}
 	for end := time.Now().Add(waitTimeout); s.eval("location.hash") != "#first-steps@4"; time.Sleep(10 * time.Millisecond) {
 		if time.Now().After(end) {
@@ -259,7 +259,7 @@ func TestAppOpensRunLinks(t *testing.T) {
 func TestAppCounterexampleCanBeBranchedAndSaved(t *testing.T) {
 	s := newAppPage(t).navigate("all.html#promise-lost").waitForText("step 0 of").pressKeys("w").waitForText("YES, counterexample in 16 steps").pressKeys("Enter")
 	s.pressUntil("step 16 of 16", "ArrowRight").pressKeys("ArrowLeft", "ArrowLeft").clickText("x crash").pressKeys("3").waitForText("✗ down")
-	s.pressKeys("T").waitForText("branches")
+	s.pressKeys("T").waitForText("Branches")
 	s.pressKeys("T")
 	before := s.screenText()
 	s.reload().waitForText("✗ down")
@@ -300,7 +300,14 @@ func TestAppWorksByTouch(t *testing.T) {
 		t.Errorf("focused element = %q, want typing", field)
 	}
 	tap("First steps").waitForText("→ step")
+	readOn := func() {
+		if strings.Contains(s.screenText(), "read on") {
+			tap("read on").waitForText("next: ")
+		}
+	}
+	readOn()
 	tap("→ step").waitForText("step 1 of")
+	readOn()
 	tap("next: ").waitForText("step 2 of")
 	s.checkClean()
 }
@@ -327,7 +334,7 @@ func TestAppLessonWorksByTouch(t *testing.T) {
 func TestAppReportsFullStorage(t *testing.T) {
 	s := newAppPage(t).navigate("all.html#first-steps").waitForText("step 0 of")
 	s.eval(`(() => { for (let n = 1 << 22; n > 0; n >>= 1) try { localStorage.setItem("full" + n, "x".repeat(n)) } catch {} })()`)
-	s.pressKeys("ArrowRight").waitForText("✗ not recorded", "No space left")
+	s.pressKeys("Enter").waitForText("✗ not recorded", "No space left")
 	s.checkClean()
 }
 
@@ -338,7 +345,7 @@ func TestSingleFileAppNeedsNoServer(t *testing.T) {
 		t.Fatalf("%v: %s", err, out)
 	}
 	s.server = "file://" + file
-	s.navigate("").waitForText("step 0 of", "Chosen, and nobody knows").pressKeys("ArrowRight").waitForText("step 1 of").pressKeys("s", "x", "1").waitForText("✗ down")
+	s.navigate("").waitForText("step 0 of", "Chosen, and nobody knows").pressKeys("Enter").waitForText("step 1 of").pressKeys("s", "x", "1").waitForText("✗ down")
 	s.checkClean()
 }
 

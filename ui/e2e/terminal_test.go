@@ -136,7 +136,7 @@ func TestRunCanBeDrivenAndSavedByKeyboard(t *testing.T) {
 	x := openTerminal(t, 120, 40).runCommand("synod").waitForText("> Play").press("i").waitForText("duelling-proposers", "? menu")
 	x.press("/").typeText("duelling").waitUntilGone("first-steps").press("Enter", "Enter").waitForText("step 0 of")
 	for i := 1; i <= 6; i++ {
-		x.press("Right").waitForText(fmt.Sprintf("step %d of", i))
+		x.press("Enter").waitForText(fmt.Sprintf("step %d of", i))
 	}
 	x.press("x", "2").waitForText("✗ down", "step 7 of", "● rec")
 	for i := 6; i >= 2; i-- {
@@ -153,10 +153,10 @@ func TestRunCanBeDrivenAndSavedByKeyboard(t *testing.T) {
 }
 
 func TestResizeAdaptsLayout(t *testing.T) {
-	fills := func(w, h int) func(string) bool { // the timeline is the last row but one, and spans the screen
+	fills := func(w, h int) func(string) bool { // the timeline is the sixth row from the bottom, and spans the screen
 		return func(screen string) bool {
 			rows := strings.Split(screen, "\n")
-			return len(rows) >= h && strings.Contains(rows[h-2], "step 0 of") && len([]rune(rows[h-2])) >= w-1
+			return len(rows) >= h && strings.Contains(rows[h-6], "step 0 of") && len([]rune(rows[h-6])) >= w-1
 		}
 	}
 	x := openTerminal(t, 120, 40).runCommand("synod open stale-read").waitUntil("the screen is not 120×40", fills(120, 40))
@@ -165,17 +165,17 @@ func TestResizeAdaptsLayout(t *testing.T) {
 	x.runTmux("resize-window", "-t", "e2e", "-x", "50", "-y", "10")
 	x.waitForText("too small", "50×10", "48×14")
 	x.runTmux("resize-window", "-t", "e2e", "-x", "200", "-y", "60")
-	x.waitUntil("the screen is not 200×60", fills(200, 60)).press("Right").waitForText("step 1 of")
+	x.waitUntil("the screen is not 200×60", fills(200, 60)).press("Enter").waitForText("step 1 of")
 	x.runTmux("resize-window", "-t", "e2e", "-x", "40", "-y", "10")
 	x.waitForText("too small").press("q").waitForText("ready>").requireRestored()
 }
 
 func TestSuspendAndResume(t *testing.T) {
-	x := openTerminal(t, 100, 30).runCommand("synod open stale-read").waitForText("step 0 of").press("Right").waitForText("step 1 of")
+	x := openTerminal(t, 100, 30).runCommand("synod open stale-read").waitForText("step 0 of").press("Enter").waitForText("step 1 of")
 	x.press("C-z").waitForText("Stopped").requireRestored()
 	x.runCommand("clear; fg").waitForText("step 1 of").signalChild(syscall.SIGTSTP)
 	x.waitForText("Stopped").requireRestored()
-	x.runCommand("fg").waitForText("step 1 of").press("Right").waitForText("step 2 of").press("q").waitForText("ready>").requireRestored()
+	x.runCommand("fg").waitForText("step 1 of").press("Enter").waitForText("step 2 of").press("q").waitForText("ready>").requireRestored()
 }
 
 func TestSignalsRestoreTheTerminal(t *testing.T) {
@@ -218,12 +218,12 @@ func (term *terminal) signalChild(signal syscall.Signal) {
 }
 
 func TestKilledRunCanBeResumed(t *testing.T) {
-	x := openTerminal(t, 100, 30).runCommand("clear; synod open stale-read").waitForText("step 0 of").press("Right", "Right", "Right").waitForText("step 3 of")
+	x := openTerminal(t, 100, 30).runCommand("clear; synod open stale-read").waitForText("step 0 of").press("Enter", "Enter", "Enter").waitForText("step 3 of")
 	end := x.waitForMatch(`step 3 of (\d+)`)
 	x.press("P", "P").waitForText("Log layout")
 	x.signalChild(syscall.SIGKILL)
-	x.waitForText("Killed").runCommand("reset; stty sane; clear; synod open --last").waitForText("step 3 of "+end, " log ")
-	x.press("Right").waitForText("step 4 of " + end).press("Left")
+	x.waitForText("Killed").runCommand("reset; stty sane; clear; synod open --last").waitForText("step 3 of "+end, " Log ")
+	x.press("Enter").waitForText("step 4 of " + end).press("Left")
 	x.press("Left").waitForText("step 2 of").press("q").waitForText("ready>").requireRestored()
 }
 
@@ -234,7 +234,7 @@ func TestCtrlCExitsWith130(t *testing.T) {
 
 func TestASCIIModeDrawsOnlyASCII(t *testing.T) {
 	x := openTerminal(t, 120, 40).runCommand("clear; synod open stale-read --ascii").waitForText("left/right step", "step 0 of")
-	x.press("Right", "Right", "v").waitForText("space-time")
+	x.press("Enter", "Enter", "v").waitForText("Sequence")
 	for _, r := range x.screenText() {
 		if r > '~' {
 			t.Fatalf("%q on an ASCII screen:\n%s", r, x.screenText())
@@ -243,7 +243,7 @@ func TestASCIIModeDrawsOnlyASCII(t *testing.T) {
 }
 
 func TestNoColorKeepsOnlyBold(t *testing.T) {
-	x := openTerminal(t, 120, 40).runCommand("clear; NO_COLOR=yes synod open stale-read").waitForText("step 0 of").press("Right").waitForText("step 1 of")
+	x := openTerminal(t, 120, 40).runCommand("clear; NO_COLOR=yes synod open stale-read").waitForText("step 0 of").press("Enter").waitForText("step 1 of")
 	cells := x.runTmux("capture-pane", "-e", "-p", "-t", "e2e")
 	if found := regexp.MustCompile(`\x1b\[([0-9]+;)*[34][0-8](;[0-9]+)*m`).FindString(cells); found != "" {
 		t.Errorf("found the colour %q despite NO_COLOR", found)
@@ -255,7 +255,7 @@ func TestNoColorKeepsOnlyBold(t *testing.T) {
 
 // The Linux console has 16 colours, and its fonts lack most symbols.
 func TestLinuxConsoleUses16ColoursAndASCII(t *testing.T) {
-	x := openTerminal(t, 120, 40).runCommand("clear; env -u TMUX -u COLORTERM TERM=linux synod open stale-read").waitForText("step 0 of").press("Right").waitForText("step 1 of", "left/right step")
+	x := openTerminal(t, 120, 40).runCommand("clear; env -u TMUX -u COLORTERM TERM=linux synod open stale-read").waitForText("step 0 of").press("Enter").waitForText("step 1 of", "left/right step")
 	cells := x.runTmux("capture-pane", "-e", "-p", "-t", "e2e")
 	if found := regexp.MustCompile(`\x1b\[([0-9]+;)*[34]8;[0-9;]*m`).FindString(cells); found != "" {
 		t.Errorf("a colour that the console does not have: %q", found)
