@@ -15,6 +15,8 @@ import (
 
 	"github.com/adrg/xdg"
 
+	"github.com/goccy/go-yaml"
+
 	"synod/docs"
 	"synod/presets"
 	"synod/ui/config"
