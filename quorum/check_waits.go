@@ -168,7 +168,7 @@ func (r replica) projectResponses(w *engine.World, op operation) []projection {
 	}
 	_, delivered := r.playRequest(w, op.id, flushTimer, speculateTimer)
 	for _, m := range delivered {
-		if x, counts := r.toResponse(&op, m); counts && m.To == r.id {
+		if x, counts := r.toResponse(&op, m); counts && m.To == r.id && r.findOpAsking(op.id, x) >= 0 {
 			add(x)
 		}
 	}
