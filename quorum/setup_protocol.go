@@ -2,6 +2,7 @@ package quorum
 
 import (
 	_ "embed"
+	"slices"
 	"strings"
 
 	"synod/engine"
@@ -44,6 +45,7 @@ func Protocol() *engine.Protocol {
 		Build:  build,
 
 		StartIDs: startLineIDs,
+		PinStart: pinStartLines,
 	}
 }
 
@@ -76,18 +78,18 @@ func build(cfg engine.Config) (engine.Setup, error) {
 		Settled:     isSettled,
 		Clockless:   !s.Stamps() && s.reap != ReapAfterTime && s.hintWindow == 0,
 	}
-	var st startState
+	st := startState{settings: s, names: withLetterNames(engine.Config{Names: slices.Clone(cfg.Names)}).Names}
 	for _, id := range s.shape.Nodes {
 		st.replicas = append(st.replicas, replica{settings: s, id: id, view: s.start})
 	}
 	for _, id := range s.clients {
 		st.clients = append(st.clients, client{settings: s, id: id})
 	}
-	if err := st.parse(s, cfg.Start); err != nil {
+	if err := st.parse(cfg.Start); err != nil {
 		return engine.Setup{}, err
 	}
 	setup.Facts, setup.Stamped = st.facts, int64(s.startTimestamp)
-	st.declareInitialValues(s, &setup)
+	st.declareInitialValues(&setup)
 	for _, r := range st.replicas {
 		setup.Nodes = append(setup.Nodes, engine.NodeSpec{ID: r.id, Role: "replica", Node: r})
 	}

@@ -1,6 +1,7 @@
 package quorum
 
 import (
+	"cmp"
 	"fmt"
 	"regexp"
 	"slices"
@@ -12,6 +13,10 @@ import (
 
 // startState is the initial state under construction from a scenario's start lines.
 type startState struct {
+	*settings
+	names    []engine.Name             // the display names, and then A, B, C and so on
+	versions map[string][]typedVersion // by key: those of all lines, and the contexts
+	written  []*writtenVersion
 	replicas []replica
 	clients  []client
 	keys     []string // the keys that some node stores
@@ -25,7 +30,7 @@ type keyDot struct {
 	dot version.Dot
 }
 
-const startLineHelp = "a line such as 'dev2 holds lunch soup {dev2:1}', 'dev5 suspects dev2 dev3' or 'c1 saw lunch {dev2:1}'"
+const startLineHelp = "a line such as 'dev2 holds lunch soup [0 1 0]', 'dev5 suspects dev2 dev3' or 'c1 saw lunch [0 1 0]'"
 
 // dotNode matches the node of a dot or of a vector's first entry.
 var dotNode = regexp.MustCompile(`[@{][^\s:]+`)
@@ -35,10 +40,10 @@ func startLineIDs(line string, id func(string) string) string {
 	words := strings.Fields(line)
 	isInVector := false
 	for i, word := range words {
-		switch node, count, _ := strings.Cut(word, ":"); {
+		switch node, count, isCounter := strings.Cut(word, ":"); {
 		case i == 0, words[1] == "suspects":
 			words[i] = id(word)
-		case isInVector:
+		case isInVector && isCounter:
 			words[i] = id(node) + ":" + count
 		default:
 			words[i] = dotNode.ReplaceAllStringFunc(word, func(dot string) string { return dot[:1] + id(dot[1:]) })
@@ -50,36 +55,56 @@ func startLineIDs(line string, id func(string) string) string {
 
 // parse applies the start lines. It does not check that the state is reachable, because scenarios
 // also use it to show impossible states.
-func (st *startState) parse(s *settings, lines []string) error {
+func (st *startState) parse(lines []string) error {
+	st.collectVersions(lines)
 	for _, line := range lines {
-		if problem := st.parseLine(s, strings.Fields(line)); problem != "" {
+		text, isPinned := strings.CutSuffix(line, asRecorded)
+		if problem := st.parseLine(strings.Fields(text), isPinned); problem != "" {
 			return &engine.ConfigError{Key: "start", Item: line, Err: fmt.Errorf("'%s': %s", line, problem)}
 		}
 	}
 	for _, x := range st.dots {
-		st.reserveDot(s, x)
+		st.reserveDot(x)
 	}
-	s.observeStart(st.replicas)
-	if s.reap == ReapAfterTime {
-		st.setStoredSince(int64(max(0, s.startTimestamp-1)))
+	st.observeStart(st.written)
+	if st.reap == ReapAfterTime {
+		st.setStoredSince(int64(max(0, st.startTimestamp-1)))
 	}
 	return nil
 }
 
+// collectVersions fills st.versions. parseLine reports the problems.
+func (st *startState) collectVersions(lines []string) {
+	st.versions = map[string][]typedVersion{}
+	for _, line := range lines {
+		words := strings.Fields(line)
+		if len(words) < 4 {
+			continue
+		}
+		key, text := words[2], strings.Join(words[3:], " ")
+		versions, _ := st.parseVersions(text)
+		if words[1] == "saw" {
+			context, _ := st.parseContext(text)
+			versions = []typedVersion{{Object: version.Object{Clock: context}}}
+		}
+		st.versions[key] = append(st.versions[key], versions...)
+	}
+}
+
 // reserveDot advances the counter of the writer of x so that the dot is never issued again, even if
 // the writer does not store that version.
-func (st *startState) reserveDot(s *settings, x keyDot) {
+func (st *startState) reserveDot(x keyDot) {
 	for i, r := range st.replicas {
 		switch {
 		case r.id != x.dot.Node:
-		case s.Scheme == version.LastWriter:
+		case st.Scheme == version.LastWriter:
 			st.replicas[i].issued = max(r.issued, x.dot.Count)
 		case r.writeCounter(x.key) < x.dot.Count:
 			st.replicas[i].droppedCounters = r.droppedCounters.With(version.Dot{Node: engine.NodeID(x.key), Count: x.dot.Count})
 		}
 	}
 	for i, c := range st.clients {
-		if key := engine.NodeID(x.key); s.Scheme == version.Clients && c.id == x.dot.Node && c.counts.At(key) < x.dot.Count {
+		if key := engine.NodeID(x.key); st.Scheme == version.Clients && c.id == x.dot.Node && c.counts.At(key) < x.dot.Count {
 			st.clients[i].counts = c.counts.With(version.Dot{Node: key, Count: x.dot.Count})
 		}
 	}
@@ -99,15 +124,15 @@ func (st *startState) setStoredSince(now int64) {
 	}
 }
 
-func (st *startState) parseLine(s *settings, words []string) (problem string) {
+func (st *startState) parseLine(words []string, isPinned bool) (problem string) {
 	if len(words) < 3 {
 		return "expected " + startLineHelp
 	}
 	i := slices.IndexFunc(st.replicas, func(r replica) bool { return r.id == engine.NodeID(words[0]) })
 	j := slices.IndexFunc(st.clients, func(c client) bool { return c.id == engine.NodeID(words[0]) })
-	switch verb := words[1]; {
+	switch verb, text := words[1], strings.Join(words[3:], " "); {
 	case i >= 0 && verb == "holds" && len(words) > 3:
-		return st.addObject(s, i, words[2], strings.Join(words[3:], " "))
+		return st.addVersions(i, words[2], text, isPinned)
 	case i >= 0 && verb == "suspects":
 		if problem := validateSuspect(st.replicas[i], words[2:]); problem != "" {
 			return problem
@@ -116,7 +141,12 @@ func (st *startState) parseLine(s *settings, words []string) (problem string) {
 			st.replicas[i] = st.replicas[i].suspect([]engine.NodeID{engine.NodeID(n)}, "", &engine.Effects{})
 		}
 	case j >= 0 && verb == "saw" && len(words) > 3:
-		clock := version.ParseVector(strings.Join(words[3:], " "))
+		clock, problem := st.parseContext(text)
+		if isPinned {
+			clock = version.ParseVector(text)
+		} else if problem != "" {
+			return problem
+		}
 		st.clients[j].contexts = st.clients[j].contexts.Set(words[2], clock)
 		for _, dot := range clock {
 			st.dots = append(st.dots, keyDot{words[2], dot})
@@ -127,15 +157,44 @@ func (st *startState) parseLine(s *settings, words []string) (problem string) {
 	return ""
 }
 
-// addObject puts a version on the disk of replica i, and records the writes in its vector as made
-// and as seen by that replica.
-func (st *startState) addObject(s *settings, i int, key, text string) (problem string) {
-	o := version.ParseObject(s.Scheme, text)
-	if o.String() != text || o.Empty() || !s.isWellFormed(o) {
-		return "'" + text + "' is not a version; expected one such as " + s.exampleObject()
+// addVersions merges the versions of a line into what replica i holds, or with isPinned replaces that.
+func (st *startState) addVersions(i int, key, text string, isPinned bool) (problem string) {
+	versions, problem := st.parseVersions(text)
+	for _, v := range versions {
+		problem = cmp.Or(problem, st.assignDot(key, v))
 	}
+	if problem != "" {
+		return problem
+	}
+	o, problem := st.combine(versions)
+	held := st.replicas[i].ownObject(key)
+	stored := st.Merge(held, o)
+	switch {
+	case problem != "":
+		return problem
+	case isPinned:
+		stored = o
+	case !stored.Has(o):
+		return "the node already holds " + st.formatObject(nil, key, held) + ", and would drop this version; expected a concurrent or a newer one"
+	}
+	for _, v := range versions {
+		own := v.Object
+		if v.isStarred { // its context ends before the first sibling of its coordinator
+			own.Siblings = o.Siblings
+		}
+		for _, x := range v.Siblings {
+			st.written = append(st.written, startVersion(entry{key: key, object: own}, x))
+		}
+	}
+	st.addObject(i, key, o, stored)
+	return ""
+}
+
+// addObject puts stored on the disk of replica i, and records the writes in the vector of o as made
+// and as seen by that replica.
+func (st *startState) addObject(i int, key string, o, stored version.Object) {
 	r := st.replicas[i]
-	r.store = r.store.with(entry{key: key, object: o})
+	r.store = r.store.with(entry{key: key, object: stored})
 	if !r.persistBeforeAck {
 		r.disk = r.store
 	}
@@ -145,37 +204,36 @@ func (st *startState) addObject(s *settings, i int, key, text string) (problem s
 	}
 	st.facts = append(st.facts, engine.Fact{Kind: "took", Node: r.id, Key: key, Value: o.String()})
 	for _, x := range o.Siblings {
-		s.startWrites = append(s.startWrites, startWrite{key, x, o.Clock})
+		st.startWrites = append(st.startWrites, startWrite{key, x, o.Clock})
 	}
 	writes := o.Clock
-	if s.Scheme == version.LastWriter {
+	if st.Scheme == version.LastWriter {
 		writes = []version.Dot{o.Siblings[0].Dot}
 	}
 	for _, dot := range writes {
 		st.recordWrite(key, dot, o)
 		st.dots = append(st.dots, keyDot{key, dot})
 	}
-	if s.Stamps() {
-		s.startTimestamp = max(s.startTimestamp, o.Stamp())
+	if st.Stamps() {
+		st.startTimestamp = max(st.startTimestamp, o.Stamp())
 	}
-	return ""
 }
 
 // declareInitialValues tells the history checkers what a first read of each key may return: any
 // stored value, or nothing if some replica lacks the key. One value replaced another if merging the
 // two keeps only the first.
-func (st *startState) declareInitialValues(s *settings, setup *engine.Setup) {
+func (st *startState) declareInitialValues(setup *engine.Setup) {
 	for _, key := range st.keys {
 		var held []version.Object
 		var by []engine.NodeID
 		for _, r := range st.replicas {
-			if o := r.ownObject(key); !o.Empty() || s.isReplica(r.id, key, s.start) {
+			if o := r.ownObject(key); !o.Empty() || st.isReplica(r.id, key, st.start) {
 				held, by = append(held, o), append(by, r.id)
 			}
 		}
 		for _, o := range held {
 			for _, p := range held {
-				kept := s.Merge(o, p)
+				kept := st.Merge(o, p)
 				for _, value := range o.Each() {
 					for _, older := range p.Each() {
 						if slices.Contains(kept.Each(), value) && !slices.Contains(kept.Each(), older) {
@@ -221,14 +279,4 @@ func (s *settings) isWellFormed(o version.Object) bool {
 	return len(o.Clock) > 0 && !slices.ContainsFunc(o.Siblings, func(x version.Sibling) bool {
 		return s.Scheme != version.Vectors && x.Dot.Count == 0
 	})
-}
-
-func (s *settings) exampleObject() string {
-	switch s.Scheme {
-	case version.LastWriter:
-		return "soup@dev2:1"
-	case version.Latest:
-		return "soup@1 {dev2:1}"
-	}
-	return "soup {dev2:1}"
 }

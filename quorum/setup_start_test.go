@@ -121,5 +121,5 @@ func TestAcknowledgedStartValueMustSurvive(t *testing.T) {
 
 func FuzzStart(f *testing.F) {
 	enginetest.FuzzStart(f, quorum.Protocol(), enginetest.Setup{},
-		"dev1 holds k v {dev1:1}", "dev1 holds k v {dev1:1}\nk v was acknowledged", "k v was acknowledged", "dev2 suspects dev1", "c1 saw k {dev1:1}\nwas acknowledged")
+		"dev1 holds k v {dev1:1}", "dev1 holds k v {dev1:1}\nk v was acknowledged", "k v was acknowledged", "dev2 suspects dev1", "dev1 holds k a [1 0 0] and b [2* 0 0]\nc1 saw k ([A,1])", "c1 saw k {dev1:1}\nwas acknowledged")
 }

@@ -269,17 +269,8 @@ func (o *lineageObserver) repliedValues(w *engine.World, op *engine.Op) []string
 	return strings.Fields(op.Value)
 }
 
-// observeStart adds the versions that the replicas hold at the start, ancestors first. A start line
-// gives one vector for all siblings, so each gets that vector without the dots of the others.
-func (s *settings) observeStart(replicas []replica) {
-	var versions []*writtenVersion
-	for _, r := range replicas {
-		for _, e := range r.store.list() {
-			for _, x := range e.object.Siblings {
-				versions = append(versions, startVersion(e, x))
-			}
-		}
-	}
+// observeStart adds the versions of the start lines, ancestors first.
+func (s *settings) observeStart(versions []*writtenVersion) {
 	slices.SortStableFunc(versions, func(a, b *writtenVersion) int {
 		return cmp.Or(cmp.Compare(a.timestamp, b.timestamp), cmp.Compare(countWrites(a.vector()), countWrites(b.vector())))
 	})
@@ -297,7 +288,8 @@ func (s *settings) observeStart(replicas []replica) {
 	}
 }
 
-// startVersion returns the sibling x of an entry of the start state.
+// startVersion returns the sibling x of an entry of the start state. It gets the entry's vector without
+// the dots of the other siblings.
 func startVersion(e entry, x version.Sibling) *writtenVersion {
 	v := &writtenVersion{key: e.key, value: x.Value, coordinator: x.Dot.Node, dot: x.Dot}
 	if e.object.Clock == nil {

@@ -17,7 +17,7 @@ import (
 // tellsSiblingsApart reports whether replicas decide as if each sibling had its own vector. Otherwise
 // they have only the one that they store, and the screen shows that.
 func (s *settings) tellsSiblingsApart() bool {
-	return (s.Scheme == version.Dotted || s.Scheme == version.Clients) && s.truncate == 0
+	return s.hasDots() && s.truncate == 0
 }
 
 // ownVectors returns each sibling of o with the vector that it was written with. It returns nil if the

@@ -146,6 +146,9 @@ func (p *Player) Next() (Event, bool) {
 	p.next++
 	p.timeline.Jump(p.at)
 	ev := Event{Entry: e}
+	if p.next == 1 {
+		ev.Notice = p.script.notice
+	}
 	ev.Err = p.playEntry(e, &ev)
 	p.at = p.timeline.Cursor()
 	ev.Point = p.at

@@ -18,6 +18,7 @@ type Script struct {
 	GoOn bool
 	// overrides lists the overrides of the file's configuration, or is ""; see Under.
 	overrides string
+	notice    string // a player reports it with the first entry; may be empty
 }
 
 // Choices returns the number of Choose entries.

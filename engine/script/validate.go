@@ -106,6 +106,7 @@ func (s *Script) buildWorld(protocols engine.Registry, errs *errorList) *engine.
 		p = protocols.Find(near[0]) // so that the rest is checked too
 	}
 	s.Head.Protocol = p.Name // it may be written in upper case
+	s.pinStartLines(p)
 	cfg := s.Head.Config
 	cfg.Menu = s.fullyUnlockedMenu()
 	w, err := engine.New(p, cfg)

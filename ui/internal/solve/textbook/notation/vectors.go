@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"synod/engine/text"
+	"synod/internal/vectortext"
 	"synod/ui/internal/solve/textbook/vectors"
 )
 
@@ -14,10 +15,7 @@ const componentPattern = `\pL[\pL\pN_']*\s*[,:=]\s*\d+`
 
 var (
 	mapsTo      = strings.NewReplacer("->", ": ", "=>", ": ", "↦", ":")
-	anyBracket  = compile(`[()\[\]{}<>]`)
 	byPosition  = compile(`^\s*\d+(?:\s*[,;\s]\s*\d+)+\s*$`)
-	byName      = compile(`^[\s,;]*(?:` + componentPattern + `\b[\s,;]*)+$`)
-	component   = compile(componentPattern)
 	onePair     = compile(`^[(\[{<]\s*` + componentPattern + `\s*[)\]}>]$`)
 	labelBefore = compile(`(?:(\pL[\pL\pN_']*(?: \d+)?(?:\([\pL\pN_']+\))?)\s*[:=]|^\s*\(?(\pL(?:\pL?_?\d+)?'?)[).]?|\b(\pL{1,2}\d+)|(?:^|\s)\(?(\pL)\))\s*$`)
 )
@@ -67,26 +65,25 @@ func findGroups(s string) (groups []span) {
 
 // readVector reads a list of numbers, or of names with numbers. It reports false for any other text.
 func (r *vectorReader) readVector(s string, row *vectorRow) (ok bool, err error) {
-	inside := anyBracket().ReplaceAllString(s, " ")
-	switch {
-	case byPosition().MatchString(inside) && len(anyBracket().FindAllString(s, -1)) <= 2:
-		for _, count := range number().FindAllString(inside, -1) {
-			row.counts = append(row.counts, atoi(count))
-		}
-	case byName().MatchString(inside) || strings.TrimSpace(inside) == "" && row.name != "":
-		row.isNamed = true
-		var seen spellings
-		for i, pair := range component().FindAllString(inside, -1) {
-			name := word().FindString(pair)
-			if seen.index(name) != i {
-				return false, row.errorf("the vector counts %s twice; expected each node once, without a separate dot", name)
-			}
-			at := r.components.index(name)
-			row.counts = append(row.counts, make([]int, max(0, at+1-len(row.counts)))...)
-			row.counts[at] = atoi(number().FindString(pair[len(name):]))
-		}
-	default:
+	counters, ok := vectortext.Parse(s)
+	isNumber := len(counters) == 1 && counters[0].Name == ""
+	if !ok || isNumber || len(counters) == 0 && row.name == "" {
 		return false, nil
+	}
+	row.isNamed = len(counters) == 0 || counters[0].Name != ""
+	var seen spellings
+	for i, c := range counters {
+		at := i
+		switch {
+		case c.IsStarred:
+			return false, row.errorf("a star marks a dot; expected a plain vector")
+		case row.isNamed && seen.index(c.Name) != i:
+			return false, row.errorf("the vector counts %s twice; expected each node once, without a separate dot", c.Name)
+		case row.isNamed:
+			at = r.components.index(c.Name)
+		}
+		row.counts = append(row.counts, make([]int, max(0, at+1-len(row.counts)))...)
+		row.counts[at] = c.Count
 	}
 	return true, nil
 }
