@@ -146,6 +146,8 @@ func (r replica) whyRepairs(rule string, op *operation, stale []ring.Seat, fx *e
 	}
 	x := r.firstUnmet(op)
 	behind := op.responses.filter(func(a response) bool { return !a.object.Equal(op.object) })
+	example := behind[0].object
+	alike := behind.filter(func(a response) bool { return a.object.Equal(example) })
 	fx.Why(rule, op.key, op.object.String(), targets, strconv.Itoa(x.count), x.name,
-		valueList(op.object), behind.formatReplies(), spaceList(nodesOf(stale)), verb, r.laterReadsRemark(op))
+		valueList(op.object), alike.sentenceList(), spaceList(nodesOf(stale)), verb, r.laterReadsRemark(op), example.String())
 }

@@ -125,17 +125,12 @@ func (s *settings) format(w *engine.World, form, key, text string) string {
 		return s.formatLeadingObject(w, key, text)
 	case "vector", "message client-put", "fact put":
 		return s.formatContexts(text)
-	case "replies":
-		return formatItems(text, func(reply string) string {
-			nodes, object, _ := strings.Cut(reply, repliedWith)
-			return nodes + repliedWith + s.formatLeadingObject(w, key, object)
-		})
 	case "field":
 		return s.formatField(w, key, text)
 	case "message getreply", "message put-ok", "message get-ok":
 		return s.formatLeadingObject(w, keyOfRequest(w, key), text)
 	case "message put", "message repairput", "message reap", "message swap", "message pulled":
-		return formatItems(text, func(entry string) string {
+		return prose.JoinFunc(strings.Split(text, "; "), "; ", func(entry string) string {
 			key, object, _ := strings.Cut(entry, " ")
 			return key + " " + s.formatLeadingObject(w, key, object)
 		})
@@ -144,11 +139,6 @@ func (s *settings) format(w *engine.World, form, key, text string) string {
 		return request + " " + s.formatLeadingObject(w, key, object)
 	}
 	return text
-}
-
-// formatItems applies format to each of the items that semicolons separate.
-func formatItems(text string, format func(string) string) string {
-	return prose.JoinFunc(strings.Split(text, "; "), "; ", format)
 }
 
 // formatField formats a replica's entry, or a client's contexts or counts.

@@ -17,7 +17,6 @@ func TestTextsAreFormattedByTheirForm(t *testing.T) {
 		{"", "message put", "lunch soup {dev2:1} for dev3", "lunch soup [0 1 0] for dev3"},
 		{"", "message pulled", "a x {dev1:1}; b y {dev2:1}", "a x [1 0 0]; b y [0 1 0]"},
 		{"", "version", "12:30@dev1:1 x/y@dev2:1 {dev1:1 dev2:1}", "12:30 and x/y (one vector: [1 1 0])"},
-		{"", "replies", "dev1 replied with nothing; dev2 replied with x {dev2:1}", "dev1 replied with nothing; dev2 replied with x [0 1 0]"},
 		{"", "field", "soup {gone:4}", "soup [0 0 0 gone:4]"},
 		{"", "value", "soup {dev2:1}", "soup {dev2:1}"},
 		{"nodes=9 spares=1", "vector", "{dev10:2 dev2:1}", "[0 1 0 0 0 0 0 0 0 2]"},
@@ -37,7 +36,7 @@ func FuzzNotation(f *testing.F) {
 	f.Add("jam@5 {dev1:1}", uint8(4))
 	f.Fuzz(func(t *testing.T, text string, scheme uint8) {
 		s := &settings{Scheme: version.Scheme(int(scheme) % len(version.Words)), writers: ring.Names(3)}
-		for _, form := range []string{"version", "vector", "replies", "field", "message put", "fact repaired"} {
+		for _, form := range []string{"version", "vector", "field", "message put", "fact repaired"} {
 			got := s.format(nil, form, "k", text)
 			if !strings.ContainsAny(text, "{@") && got != text {
 				t.Errorf("%q has no version, but is displayed as %q", text, got)

@@ -161,21 +161,6 @@ func formatSilent(op *operation) string {
 	return prose.List(names)
 }
 
-// repliedWith separates the nodes from their object in the form "replies" of rules.txt.
-const repliedWith = " replied with "
-
-// formatReplies describes what each responder holds, naming those with equal replies together.
-func (rs responses) formatReplies() string {
-	var parts []string
-	for i, x := range rs {
-		same := func(y response) bool { return y.object.Equal(x.object) }
-		if !slices.ContainsFunc(rs[:i], same) {
-			parts = append(parts, rs.filter(same).sentenceList()+repliedWith+x.object.String())
-		}
-	}
-	return strings.Join(parts, "; ")
-}
-
 // writersAhead returns the nodes whose counter is higher in v than in o.
 func writersAhead(v, o version.Vector) (nodes []engine.NodeID) {
 	for _, d := range v.Ahead(o) {
