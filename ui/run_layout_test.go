@@ -140,7 +140,7 @@ func TestLongMessageKeepsSenderAndReceiver(t *testing.T) {
 
 func TestSmallPicturesDropBoxesBeforeFacts(t *testing.T) {
 	openPresetWith(t, 64, 20, "raft-figure-8", Options{Layout: "presenter"}).press("F").repeat(11, "right").expect("→ index", " S5  ┃", "leads term 5")
-	openPresetWith(t, 64, 20, "sloppy-quorum", Options{Layout: "presenter"}).press("F").repeat(5, "right").expect("for dev2", "for dev3").expectNot("…")
+	openPresetWith(t, 64, 20, "sloppy-quorum", Options{Layout: "presenter"}).press("F").repeat(5, "right").expect("for B", "for C").expectNot("…")
 	openPresetWith(t, 80, 24, "raft-figure-8", Options{}).press("F").repeat(8, "right").expect(" S4  │", " S5  │", "vote for me, term 5").expectNot("(z)")
 }
 
@@ -148,7 +148,7 @@ func TestAllHostsFitAt80By24(t *testing.T) {
 	for name, steps := range map[string]int{"sloppy-quorum": 9, "unseen-tail": 5, "last-in-sync": 8, "fast-collision": 8, "leader-change": 10} {
 		p := openPresetWith(t, 80, 24, name, Options{}).repeat(steps, "right").expectNot("(z)")
 		for _, h := range p.session().Time.Cursor().World.System().Hosts() {
-			p.expect(string(h))
+			p.expect(p.session().Time.Cursor().World.Protocol().Named(string(h)))
 		}
 	}
 }
@@ -178,7 +178,7 @@ func TestSmallWindowShowsAllAnswers(t *testing.T) {
 		p.press("right")
 	}
 	p.expect("step 18 of", "What does c1 know", "1) it failed", "2) it is done", "3) nothing: it may take effect")
-	p.expect("dev1", "dev2", "dev3", "dev4", "dev5", "c1", "c2")
+	p.expect("A  ", "B  ", "C  ", "D  ", "E  ", "c1", "c2")
 }
 
 func TestTooSmallWindowSaysSoAndRecovers(t *testing.T) {

@@ -72,14 +72,14 @@ func TestStoryNameAndCompareBranches(t *testing.T) {
 
 func TestStoryPartitionCreatesSiblings(t *testing.T) {
 	p := openPreset(t, 120, 40, "concurrent-siblings").press("s")
-	p.runCommands("partition dev1 c1 | dev2 dev3 c2").expect("partitioned into dev1 c1 | dev2 dev3 c2")
-	p.runCommands("call c1 put lunch soup", "call c2 put lunch pasta via dev2")
-	p.takeChoice("deliver c1>dev1").takeChoice("deliver c2>dev2").takeChoice("deliver dev2>dev3 put").takeChoice("deliver dev3>dev2").takeChoice("deliver dev2>c2").expect("c2's put(lunch, pasta) via dev2 returns ok")
-	p.repeat(2, "pgdown").expect("blocked: the link dev2>dev1 is cut")
-	p.runCommands("heal").expectNot("blocked").takeChoice("deliver dev1>dev3 put").expect("siblings", "pasta", "soup")
-	p.runCommands("call c2 get lunch via dev3").takeChoice("deliver c2>dev3").takeChoice("deliver dev3>dev1 get").takeChoice("deliver dev1>dev3").takeChoice("deliver dev3>c2")
-	p.expect("c2's get of lunch returns pasta and soup").runCommands("call c2 put lunch stew via dev3").takeChoice("deliver c2>dev3").expect("stew")
-	p.takeChoice("deliver dev3>dev1 put c2.3").takeChoice("deliver dev3>dev2 put c2.3").takeChoice("deliver dev1>dev2 put").takeChoice("deliver dev2>dev1 put")
+	p.runCommands("partition A c1 | B C c2").expect("partitioned into A c1 | B C c2")
+	p.runCommands("call c1 put lunch soup", "call c2 put lunch pasta via B")
+	p.takeChoice("deliver c1>A").takeChoice("deliver c2>B").takeChoice("deliver B>C put").takeChoice("deliver C>B").takeChoice("deliver B>c2").expect("c2's put(lunch, pasta) via B returns ok")
+	p.repeat(2, "pgdown").expect("blocked: the link B>A is cut")
+	p.runCommands("heal").expectNot("blocked").takeChoice("deliver A>C put").expect("siblings", "pasta", "soup")
+	p.runCommands("call c2 get lunch via C").takeChoice("deliver c2>C").takeChoice("deliver C>A get").takeChoice("deliver A>C").takeChoice("deliver C>c2")
+	p.expect("c2's get of lunch returns pasta and soup").runCommands("call c2 put lunch stew via C").takeChoice("deliver c2>C").expect("stew")
+	p.takeChoice("deliver C>A put c2.3").takeChoice("deliver C>B put c2.3").takeChoice("deliver A>B put").takeChoice("deliver B>A put")
 	for _, n := range []engine.NodeID{"dev1", "dev2", "dev3"} {
 		if got := p.session().Time.Cursor().World.Node(n).Fields()[0].Text; !strings.HasPrefix(got, "stew") {
 			t.Errorf("%s holds %s, want stew", n, got)

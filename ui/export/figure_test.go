@@ -102,8 +102,8 @@ func TestFigureOfRangeIsTimeDiagram(t *testing.T) {
 			t.Errorf("%q is missing: %s", want, text)
 		}
 	}
-	if strings.Contains(text, "dev2") {
-		t.Errorf("the figure shows the uninvolved dev2: %s", text)
+	if strings.Contains(text, " B ") {
+		t.Errorf("the figure shows the uninvolved B: %s", text)
 	}
 }
 
@@ -279,7 +279,7 @@ func TestPanelsUseNamesAndVectorsOfPicture(t *testing.T) {
 	if got := figureText(t, "stale-leader-read", "4,9,14", func(*export.Figure) {}); regexp.MustCompile(`\bA[123]\b|result of c1`).MatchString(got) {
 		t.Errorf("the captions name what is not drawn: %q", got)
 	}
-	if got := figureText(t, "concurrent-siblings", "7,15,23", func(*export.Figure) {}); strings.Contains(got, "lost") || !strings.Contains(got, "[dev1:2 dev2:1 dev3:0]") {
+	if got := figureText(t, "concurrent-siblings", "7,15,23", func(*export.Figure) {}); strings.Contains(got, "lost") || !strings.Contains(got, "[A:2 B:1 C:0]") {
 		t.Errorf("got %q, want vectors, and no merged sibling called lost", got)
 	}
 }

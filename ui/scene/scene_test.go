@@ -193,7 +193,7 @@ func (r *playedRun) drawLastStep(w int) string {
 func TestPictureShowsExpectedSymbols(t *testing.T) {
 	for name, signs := range map[string][]string{
 		"duelling-proposers": {"█ apple", "[pear]", "★ apple", "→ higher"},
-		"sibling-dropped":    {"░█ jam", "·milk·", "dev1:1 / dev3:1"}, // no host holds milk any more
+		"sibling-dropped":    {"░█ jam", "·milk·", "A:1  / C:1"}, // no host holds milk any more
 		"lock-with-tokens":   {"D1", "░█ fig", "lock✓"},
 		"promise-lost":       {"║ pear", "║ apple"},
 		"two-phase-commit":   {"abort"},

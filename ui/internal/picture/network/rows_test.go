@@ -115,9 +115,9 @@ func TestHashRingShowsWhatMovesToANewNode(t *testing.T) {
 	scenario, _ := presets.Find("virtual-nodes")
 	r := playScript(t, scenario.Script)
 	pic := r.net.Layout(r.view(), 80, 17)
-	wantText(t, paint(pic, false).String(), "17% moved to dev6")
+	wantText(t, paint(pic, false).String(), "17% moved to F")
 	if !slices.ContainsFunc(pic.Links, func(l network.Link) bool { return !l.Square && l.Style == network.Good }) {
-		t.Error("got no lit arc, want those of dev6")
+		t.Error("got no lit arc, want those of F")
 	}
 }
 
