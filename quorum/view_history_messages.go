@@ -91,6 +91,8 @@ func (c *keyChart) describeUndelivered(r *requestRecord, id engine.NodeID, detai
 		switch {
 		case transit == chart.InFlight && l == clientLeg: // the head says that the client waits
 			continue
+		case transit == chart.InFlight && l == replyLeg && r.quorum != nil && detail > 0: // nobody waits for it
+			continue
 		case transit != chart.Lost:
 		case t.droppedAs == chart.CutOff:
 			phrase.Text = "⊘ " + chart.CutOff.Describe(name, "").Text

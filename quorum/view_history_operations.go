@@ -109,6 +109,8 @@ func (c *keyChart) operations() *chart.Chart {
 	for i, r := range c.ofKey {
 		column := chart.Column{Key: r.op.ID, Omitted: omitted}
 		switch {
+		case (r == read || r == write) && read == c.staleGet():
+			column.Rank = chart.Cited
 		case r == read || r == write:
 			column.Rank = chart.Evidence
 		case r.op.ID == c.current, r.version != nil && r.version.index == c.lineage.newest.index:
@@ -282,7 +284,9 @@ func (c *keyChart) cell(r *requestRecord, id engine.NodeID, detail int, colour c
 	if p.standsFor != "" {
 		cell.Text = cell.Text.And(chart.Plain, "for "+c.name(p.standsFor))
 	}
-	cell.Text = withRemarks(cell.Text, undelivered.With(c.remarkOn(r, id, detail)))
+	remark := c.remarkOn(r, id, detail)
+	remark.IsOptional = len(undelivered) == 0 && remark.Tone != chart.Bad
+	cell.Text = withRemarks(cell.Text, undelivered.With(remark))
 	return cell
 }
 

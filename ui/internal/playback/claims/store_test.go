@@ -274,7 +274,7 @@ var (
 func (o *storeOracle) checkOverlap(f *frame, c *chart.Chart) {
 	var pair []*storeRequest
 	for _, column := range c.Table.Columns {
-		if column.Rank == chart.Evidence {
+		if column.Rank == chart.Evidence || column.Rank == chart.Cited {
 			pair = append(pair, o.requests[column.Key])
 		}
 	}
