@@ -25,8 +25,10 @@ deliver dev2>dev3 put c2.1 (k v@dev2:1)  #272898f671d40d69
 deliver dev3>dev2 putack c2.1  #96ae732b8eb1bb8b
 `
 
-func TestRecordingOfATimestampTiePlaysOnAndSaysSo(t *testing.T) {
-	s, err := script.Parse("tie.synod", []byte(tieRecording))
+// playRecording plays a file to its end, and returns the player and its notices.
+func playRecording(t *testing.T, text string) (p *script.Player, notices string) {
+	t.Helper()
+	s, err := script.Parse("recording.synod", []byte(text))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -34,15 +36,45 @@ func TestRecordingOfATimestampTiePlaysOnAndSaysSo(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	var notices string
-	p := script.NewPlayer(s, w)
+	p = script.NewPlayer(s, w)
 	for ev, more := p.Next(); more; ev, more = p.Next() {
 		if ev.Err != nil {
 			t.Fatal(ev.Err)
 		}
 		notices += ev.Notice
 	}
+	return p, notices
+}
+
+func TestRecordingOfATimestampTiePlaysOnAndSaysSo(t *testing.T) {
+	_, notices := playRecording(t, tieRecording)
 	if want := "step 6: a rule was corrected after this was recorded (tombstone-wins-tie)"; !strings.Contains(notices, want) {
 		t.Errorf("notices = %q, want %q", notices, want)
 	}
+}
+
+// misreadRecording has the fingerprint of release f43080c2, which discarded x and misread both contexts.
+const misreadRecording = `synod: 1
+protocol: quorum
+start:
+  - dev1 holds k x {dev1:1}
+  - dev1 holds k y {dev2:1}
+  - c1 saw k [A:1 B:0 C:0]
+encoding: 5
+---
+assume c2 saw k [0 1 0]
+call c2 put k z via dev1
+deliver c2>dev1  #7e8cd35e5df2b3be
+`
+
+func TestRecordingKeepsTheOldReadingOfItsStartLines(t *testing.T) {
+	p, notices := playRecording(t, misreadRecording)
+	if want := "keeps its old reading"; !strings.Contains(notices, want) {
+		t.Errorf("notices = %q, want %q", notices, want)
+	}
+	var saved strings.Builder
+	if _, err := script.NewRecorder(&saved, p.Script().Head, p.At()); err != nil {
+		t.Fatal(err)
+	}
+	playRecording(t, saved.String()) // with today's encoding
 }
