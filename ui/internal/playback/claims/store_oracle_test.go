@@ -19,12 +19,13 @@ type storeOracle struct {
 	requests map[string]*storeRequest // by ID, and by the value of a put
 	// shown has the values that each client has written or received. past adds their causal past, and
 	// errs towards more: any delete may have written a tombstone.
-	shown, past  map[engine.NodeID]map[string]bool
-	deletesPast  map[string]bool
-	received     map[engine.NodeID]map[string]bool // the values that have reached each node
-	dots         map[string]bool
-	hasReusedDot bool
-	matches      map[string][]storeMatch // by line; most lines stay for many steps
+	shown, past    map[engine.NodeID]map[string]bool
+	deletesPast    map[string]bool
+	received       map[engine.NodeID]map[string]bool // the values that have reached each node
+	dots           map[string]bool
+	hasReusedDot   bool
+	hasTimerQuorum bool                    // a timer has completed a quorum, and no message tells whose
+	matches        map[string][]storeMatch // by line; most lines stay for many steps
 }
 
 // storeRequest is a put, a delete or a get.
@@ -102,6 +103,7 @@ func (o *storeOracle) follow(f *frame) {
 			r.isOrphaned = true
 		}
 	}
+	o.hasTimerQuorum = o.hasTimerQuorum || o.subject(f) == nil && len(s.Quorums) > 0
 	if r := o.subject(f); r != nil && len(s.Quorums) == 1 {
 		r.quorum = s.Quorums[0].Nodes
 		for _, m := range r.delivered {

@@ -281,7 +281,7 @@ func (o *storeOracle) checkOverlap(f *frame, c *chart.Chart) {
 	for _, note := range c.Notes {
 		text := note[0].String()
 		m := storeOverlap.FindStringSubmatch(text)
-		if m == nil || pair[0].quorum == nil { // a timeout has completed the write
+		if m == nil || o.hasTimerQuorum && (pair[0].quorum == nil || pair[1].quorum == nil) {
 			continue
 		}
 		write, read := pair[0], pair[1]
@@ -292,7 +292,7 @@ func (o *storeOracle) checkOverlap(f *frame, c *chart.Chart) {
 			}
 		}
 		f.check("in both quorums", slices.Equal(storeNode.FindAllString(m[1], -1), both) && write.op.HappensBefore(read.op), "want %v", both)
-		f.check("read has a quorum", read.quorum != nil || o.cfg.Word("stand-in") == "fallback", "got %q", text)
+		f.check("read has a quorum", read.quorum != nil, "got %q", text)
 		f.check("quorums named", strings.Contains(text, "write quorum") && strings.Contains(text, "read quorum"), "got %q", text)
 		if strings.Contains(text, "must overlap") {
 			f.check("must overlap", !o.mayBeDisjoint(write, read), "the settings allow disjoint quorums")
