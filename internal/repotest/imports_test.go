@@ -36,7 +36,7 @@ var packages = map[string]importRule{
 	"engine/maelstrom":               {inside: []string{"engine", "engine/history", "internal/persistent"}},
 	"engine/maelstrom/maelstromtest": {inside: []string{"engine/maelstrom"}},
 	"paxos":                          {inside: []string{"engine", "quorum/sets", "quorum/arithmetic", "paxos/", "internal/chart", "internal/progress", "internal/persistent"}},
-	"quorum":                         {inside: []string{"engine", "quorum/", "internal/chart", "internal/progress", "internal/persistent"}},
+	"quorum":                         {inside: []string{"engine", "quorum/", "internal/chart", "internal/vectortext", "internal/progress", "internal/persistent"}},
 	"quorum/ring":                    {inside: []string{"engine"}, outside: []string{"github.com/cespare/xxhash"}},
 	"quorum/merkle":                  {inside: []string{"quorum/version"}},
 	"quorum/sets":                    {},
@@ -56,6 +56,7 @@ var packages = map[string]importRule{
 	"ui/site":                        {[]string{"engine/script", "ui/internal/course/", "presets", "ui", "ui/cards", "ui/internal/share/", "ui/internal/text/", "ui/licenses", "ui/link", "ui/made", "ui/manual", "ui/run", "ui/show", "ui/web/rest"}, []string{"github.com/go-fonts/dejavu/"}},
 	"ui/web":                         {[]string{"engine/script", "presets", "ui", "ui/canvas", "ui/internal/file/", "ui/web/rest"}, []string{"charm.land/"}},
 	"internal/prose":                 {},
+	"internal/vectortext":            {},
 	"internal/relay":                 {},
 	"ui/run":                         {inside: []string{"ui/internal/playback/", "ui/internal/file/", "engine", "engine/", "presets", "ui/ask", "ui/show", "ui/store"}},
 	"ui/talk":                        {inside: []string{"engine", "engine/script", "engine/timeline", "ui/internal/playback/", "ui/internal/course/", "presets", "ui/canvas", "ui/internal/picture/", "ui/internal/solve/", "ui/run", "ui/show", "ui/store"}},
@@ -110,7 +111,7 @@ var forTests = []string{"internal/testenv", "engine/enginetest", "engine/explore
 // pure lists the pure package trees, nondeterministic the exceptions that use random sources or
 // goroutines, and impureImports what pure packages may not import.
 var (
-	pure = []string{"engine", "paxos", "quorum", "presets", "internal/chart", "internal/progress", "internal/prose", "paxos/internal/formula", "presets/internal/foundations/clocks", "presets/internal/foundations/replicas",
+	pure = []string{"engine", "paxos", "quorum", "presets", "internal/chart", "internal/progress", "internal/prose", "internal/vectortext", "paxos/internal/formula", "presets/internal/foundations/clocks", "presets/internal/foundations/replicas",
 		"ui/internal/solve/textbook/sat", "ui/internal/solve/textbook/raftlog", "ui/internal/solve/textbook/acceptors", "internal/consistency", "ui/internal/solve/textbook/clocks",
 		"ui/internal/solve/textbook/vectors", "ui/internal/solve/textbook/quorums"}
 	nondeterministic = []string{"engine/explore", "quorum/staleness", "engine/maelstrom/maelstromtest"}

@@ -6,7 +6,6 @@ import (
 	"regexp"
 	"strconv"
 	"strings"
-	"sync"
 )
 
 // Counter is one component of a vector.
@@ -22,9 +21,7 @@ const Opening = "([{<"
 var (
 	arrows   = strings.NewReplacer("->", ":", "=>", ":", "↦", ":")
 	brackets = strings.NewReplacer("(", " ", ")", " ", "[", " ", "]", " ", "{", " ", "}", " ", "<", " ", ">", " ")
-	counter  = sync.OnceValue(func() *regexp.Regexp {
-		return regexp.MustCompile(`^(?:(\pL[\pL\pN_']*)\s*[,:=]\s*)?(\d+)(\*?)([\s,;]+|$)`)
-	})
+	counter  = regexp.MustCompile(`^(?:(\pL[\pL\pN_']*)\s*[,:=]\s*)?(\d+)(\*?)([\s,;]+|$)`)
 )
 
 // Parse returns the counters of a vector, which names either all of them or none. The brackets are
@@ -34,7 +31,7 @@ func Parse(text string) (counters []Counter, ok bool) {
 	inside := brackets.Replace(text)
 	isFlat := strings.Count(inside, " ")-strings.Count(text, " ") <= 2 // at most one pair of brackets
 	for rest := strings.TrimSpace(inside); rest != ""; {
-		m := counter().FindStringSubmatch(rest)
+		m := counter.FindStringSubmatch(rest)
 		if m == nil || len(counters) > 0 && (counters[0].Name == "") != (m[1] == "") {
 			return nil, false
 		}
