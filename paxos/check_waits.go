@@ -125,7 +125,7 @@ func (c *cluster) learnerWaits(w *engine.World) (waits []progress.Wait) {
 			wait.Missing, wait.Coming = countMissing(heard, c.quorum2), c.listNewReplies(delivered, id, kindAccepted, heard)
 		}
 		if !wait.CanFinish && c.isCutOff(w, id) {
-			wait.Obstacle = string(id) + " is cut off from every quorum, so it cannot learn from a new ballot. Choosing a value does not need it."
+			wait.Obstacle = string(id) + " is cut off from every quorum, so it cannot learn from a new ballot. A value can be chosen without any learner."
 		}
 		waits = append(waits, wait)
 	}
@@ -282,9 +282,9 @@ func (c *cluster) describeCapacity(w *engine.World) (text string, lacksQuorum bo
 	case able == nil:
 		return c.describeShortfall(w, unable[0]), true
 	case unable != nil:
-		return fmt.Sprintf("%s can reach a quorum, but %s cannot.", prose.List(able), prose.List(unable)), false
+		return fmt.Sprintf("A quorum is connected to %s, but not to %s.", prose.List(able), prose.ListWith(unable, "or")), false
 	case len(w.Cuts()) > 0 || up == c.acceptors.All():
-		return prose.List(able) + " can reach a quorum.", false
+		return prose.List(able) + prose.Plural(len(able), " is", " are") + " connected to a quorum.", false
 	}
 	return fmt.Sprintf("%s %s up, which is a quorum.", prose.List(c.acceptors.List(up)), prose.Plural(up.Size(), "is", "are")), false
 }

@@ -196,12 +196,40 @@ func (c client) resultWait(w *engine.World) progress.Wait {
 	wait := progress.Wait{Node: string(c.id), ID: c.pending.id, CanFinish: c.canSucceed(w, c.pending.id), Otherwise: "The get will fail."}
 	wait.Goal = fmt.Sprintf("finish its %s via %s", c.pending.name, c.pending.via)
 	if wait.CanFinish && isResultInFlight(w, c.pending.id) {
-		wait.Goal += ": the result is already on its way"
+		wait.Goal = fmt.Sprintf("finish its %s: the result was sent earlier, and is on its way", c.pending.name)
 	}
 	if c.pending.isWrite() {
 		wait.Otherwise = "A timeout will not tell it whether the write took effect."
 	}
+	if !wait.CanFinish {
+		wait.Goal += c.describeHindrance(w)
+	}
 	return wait
+}
+
+// describeHindrance returns a clause about the outage that is in the way of the client's request, or "".
+func (c client) describeHindrance(w *engine.World) string {
+	if why := unreachableReason(w, c.id, c.pending.via); why != "" {
+		return ": " + why
+	}
+	call := w.History().Pending(c.id)
+	if call == nil {
+		return ""
+	}
+	options, _ := c.parseCall(call.Name, call.Args)
+	op := operation{key: c.pending.key, write: c.pending.isWrite(), level: options.level}
+	if lack := c.shortfallAt(w, c.latestView(w), c.pending.via, op); lack != nil {
+		return fmt.Sprintf(": %s reaches %s, and needs %d", c.pending.via, prose.Count(lack.have, "replica", "replicas"), lack.need)
+	}
+	return ""
+}
+
+// DescribeLoss implements [progress.LossSource].
+func (c client) DescribeLoss(m *engine.Message) string {
+	if _, isError := m.Body.(noQuorum); isError {
+		return fmt.Sprintf("%s had given up, because too few replicas replied.", m.From)
+	}
+	return ""
 }
 
 // isBlocked reports whether neither a request in progress, nor a new one like write or read, can succeed.

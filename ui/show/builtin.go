@@ -7,6 +7,7 @@ import (
 
 	"synod/engine"
 	"synod/internal/prose"
+	"synod/ui/internal/playback/outlook"
 )
 
 //go:embed words.txt
@@ -63,7 +64,11 @@ func (nr *narrator) describeMessageFault(s *engine.Step) {
 	case countCopies(s) > 1:
 		id = "drop-copy"
 	}
-	nr.addPhrase(id, c.To, string(c.From), messageName(sys.Protocol(), s.Taken), string(sys.HostOf(c.From)), string(sys.HostOf(c.To)))
+	name := messageName(sys.Protocol(), s.Taken)
+	if outlook.IsErrorReply(sys, s.Taken) {
+		name = "the error reply ‘" + name + "’"
+	}
+	nr.addPhrase(id, c.To, string(c.From), name, string(sys.HostOf(c.From)), string(sys.HostOf(c.To)))
 }
 
 // countCopies returns how many copies of the step's message were in flight before it.

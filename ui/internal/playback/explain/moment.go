@@ -8,6 +8,7 @@ import (
 	"synod/engine"
 	"synod/engine/timeline"
 	"synod/internal/prose"
+	"synod/ui/internal/playback/outlook"
 	"synod/ui/show"
 )
 
@@ -198,6 +199,9 @@ func FaultHeadline(s show.Sentence) string {
 
 // nameMessage returns the kind of the step's message, such as "Promise".
 func (f momentFinder) nameMessage() (name string) {
+	if outlook.IsErrorReply(f.sys, f.step.Taken) {
+		return "error reply"
+	}
 	name = show.Clean(f.step.Taken.Kind)
 	defer func() { _ = recover() }() // a Chip that panics leaves that name
 	if body, ok := f.step.Taken.Body.(engine.ChipBody); ok && body.Chip().Name != "" {

@@ -78,6 +78,13 @@ func findDeliverable(w *engine.World, c engine.Choice) *engine.Message {
 	return step.Taken
 }
 
+// IsErrorReply reports whether a message tells a client that its request has failed.
+func IsErrorReply(sys *engine.System, m *engine.Message) (isError bool) {
+	defer func() { _ = recover() }() // a Chip that panics declares nothing
+	body, ok := m.Body.(engine.ChipBody)
+	return ok && sys.Role(m.To).Client && body.Chip().Denied
+}
+
 // change is a fault or a repair, with the reports before and after it.
 type change struct {
 	before, after *engine.World
