@@ -214,9 +214,13 @@ func (ch *change) describeUnchangedWaits() Consequence {
 	if !ch.isOutage || ch.now.Decided != "" {
 		return Consequence{Text: ch.now.Decided}
 	}
-	active := slices.DeleteFunc(slices.Clone(ch.now.Waits), func(wait progress.Wait) bool { return wait.IsPassive || wait.Obstacle != "" })
+	active := slices.DeleteFunc(slices.Clone(ch.now.Waits), func(wait progress.Wait) bool { return wait.IsPassive })
 	if len(active) == 0 {
-		return Consequence{Text: "No " + ch.now.Subject + " in progress loses a reply."}
+		return Consequence{Text: "No node is waiting for any " + ch.now.Subject + " now."}
+	}
+	active = slices.DeleteFunc(active, func(wait progress.Wait) bool { return wait.Obstacle != "" })
+	if len(active) == 0 {
+		return Consequence{}
 	}
 	wait := &active[max(0, slices.IndexFunc(active, func(wait progress.Wait) bool { return wait.CanFinish }))]
 	text := describeWait(wait, wait)
