@@ -118,8 +118,12 @@ func (a *app) DrawStatusBar(c *canvas.Canvas, bar layout.Bar) {
 		lines := a.statusLines()
 		widget.DrawRows(c, bar.Status.Y-len(lines)+1, lines, canvas.Select.Bold())
 	}
-	if bar.Keys.H > 0 && (a.status == "" || bar.HasTwoRows()) {
-		a.keyBar.DrawFooter(c.In(bar.Keys), a.front.Keys())
+	switch {
+	case bar.Keys.H == 0:
+	case bar.HasTwoRows():
+		a.keyBar.DrawFooter(c.In(bar.Keys), c.In(bar.Status), a.front.Keys())
+	case a.status == "":
+		a.keyBar.DrawFooter(c.In(bar.Keys), nil, a.front.Keys())
 	}
 }
 

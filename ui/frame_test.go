@@ -69,7 +69,7 @@ func TestNoStepOfAScenarioHasCutTextOrMovesTheRows(t *testing.T) {
 		p := openPreset(t, 80, 24, preset.Name)
 		for n := 0; n < 400 && p.m.app.overlay == nil; n++ {
 			p.m.Tell("")
-			screen := strings.ReplaceAll(p.screenText(), "milk+flour+eggs+b…", "") // this value is longer than its link
+			screen := p.screenText()
 			hasQuestion := slices.ContainsFunc(p.session().Says(), func(e *script.Entry) bool { return e.Kind == script.Ask })
 			if cutText.MatchString(screen) || !hasQuestion && !strings.Contains(p.timelineRow(), " step ") {
 				t.Errorf("%s has cut text or a moved timeline:\n%s", preset.Name, screen)
@@ -84,4 +84,39 @@ func TestNoStepOfAScenarioHasCutTextOrMovesTheRows(t *testing.T) {
 			p.expect("The end.")
 		}
 	}
+}
+
+func TestKeyBarKeepsItsEntriesAt80Columns(t *testing.T) {
+	const entries = "←→ step  x crash  d drop  n request  tab "
+	withOwnFile(t, commentedScenario, func(p *program) {
+		p.resize(80, 24).expect(entries, "_ edit  r save")
+		p.press("G").expect(entries, "The end.", "_ edit  r save")
+		p.press("_").expect("esc done")
+	})
+	p := openPreset(t, 80, 24, "basic-paxos").stepTo(2)
+	p.runCommands("crash A3").expect(entries, "B compare with the run without it", "home script")
+	p.press("B").expect(entries, "esc back")
+}
+
+func TestLongValueIsWholeIfItsLinkHasRoom(t *testing.T) {
+	p := openPreset(t, 80, 24, "shopping-cart").press("G", "left")
+	p.expect("◂ milk+flour+eggs+bacon", "Database's ok (2 siblings) reaches").expectNot("…")
+}
+
+func TestViolationBeforeAQuestionIsOnTheFirstPage(t *testing.T) {
+	p := openPreset(t, 80, 24, "votes-ignored").press("G")
+	p.expect("✗ agreement is violated", "→ a question about this step")
+	p.press("shift+tab").expect("✗ Violated: No two different values are chosen.")
+}
+
+func TestStaleReadInAPartitionKeepsTheQuorumSizes(t *testing.T) {
+	withSmallCluster(t, "quorum r=1 w=1", Options{Play: &Simulation{Seed: 1}}, func(p *program) {
+		p.press("c", "1", "4", "enter", "n", "1", "enter").waitFor("→ ok")
+		p.press("n", "4", "enter").waitFor("✗ stale read").expect("N=3 W=1 R=1", "━ partition ━")
+	})
+}
+
+func TestMenuLeavesNoPartOfTheCaption(t *testing.T) {
+	p := openPreset(t, 80, 24, "half-accepted").press("G").expect("ready for either")
+	p.press("?").expectNot("ready for either", "The end.")
 }

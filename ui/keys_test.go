@@ -118,10 +118,10 @@ func TestTransientFooterKeysDoNotMoveOthers(t *testing.T) {
 	}
 	p := openPreset(t, 120, 40, "chosen-but-unknown").press("right")
 	usual := foot(p)
-	from := strings.Index(usual, "forward")
+	from := strings.Index(usual, "tab ")
 	for key, word := range map[string]string{"C": "b show", "s": "home script"} {
 		line := foot(p.press(key))
-		if !strings.Contains(line, word+" ") || strings.Index(line, "forward") != from || strings.Index(line, word) < from {
+		if !strings.Contains(line, word+" ") || strings.Index(line, "tab ") != from || strings.Index(line, word) < from {
 			t.Errorf("%s moves the keys:\n%s\n%s", key, usual, line)
 		}
 		p.press(key)

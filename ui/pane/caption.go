@@ -47,6 +47,10 @@ func (v *View) captionText(allActions bool) caption {
 	if v.showsMomentAtRest(allActions) {
 		return v.momentCaption(t)
 	}
+	if v.Terse && slices.ContainsFunc(t.events, func(e event) bool { return e.kind == show.Violated }) {
+		// A milestone would read as good news, and push the violation onto a second page.
+		t.events = slices.DeleteFunc(t.events, func(e event) bool { return e.kind == show.Concluded })
+	}
 	if t.Lead != "" && !allActions && !v.Brief {
 		t.Did, t.Why = t.Lead, t.Rest
 		if first, rest, found := strings.Cut(t.Lead, ". "); found && v.Terse {

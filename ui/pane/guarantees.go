@@ -40,6 +40,9 @@ func Guarantees(c *canvas.Canvas, v *View) {
 		if statement := properties[i].Statement; statement != "" && len(statement) <= maxStatementLength {
 			l.text = statement
 		}
+		if state == engine.Broken {
+			l.text = "Violated: " + l.text
+		}
 		statements = append(statements, wrapLine(l, w, false)...)
 	}
 	switch {

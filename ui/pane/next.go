@@ -113,7 +113,7 @@ func newPreview(v *View, w int) []line {
 	case v.isCovered(CoverPreview):
 		return wrapLine(line{text: v.coverText(coverPreview), ink: canvas.Select}, w, false)
 	case v.AsksLater:
-		return wrapLine(line{text: "if taken: " + v.keyOf("forward") + " asks first.", ink: canvas.Muted}, w, false)
+		return wrapLine(line{text: "A question comes first: " + v.keyOf("forward") + " shows it.", ink: canvas.Muted}, w, false)
 	case v.hasOpenQuestion():
 		return wrapLine(line{text: "if taken: answer the question first, by its number.", ink: canvas.Muted}, w, false)
 	}

@@ -62,5 +62,8 @@ func (a *arranger) searchHeights() (least, ideal int) {
 func (n *Network) Label(w *engine.World, m *engine.Message) (label string, routine bool) {
 	n.useNamesOf(w)
 	look := n.lookOf(m)
+	if look.forms[0].nameless { // a sentence needs the name
+		return look.name + " (" + look.labels[0] + ")", look.quiet
+	}
 	return look.labels[0], look.quiet
 }

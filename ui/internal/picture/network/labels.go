@@ -174,8 +174,11 @@ func (n *Network) addForms(look *messageLook, chip *engine.Chip) {
 	}
 	for _, payload := range payloads {
 		if len(chip.Versions) < 2 || Width(payload) <= maxLabelWidth/2 {
-			add("", truncateText(payload, maxLabelWidth/2))
+			add("", payload)
 		}
+	}
+	if len(chip.Versions) < 2 && payloads != nil { // only for a link that carries no payload whole
+		add("", truncateText(payloads[len(payloads)-1], maxLabelWidth/2))
 	}
 	if len(chip.Versions) > 1 { // half a list would look like fewer siblings
 		add("", itoa(len(chip.Versions))+" siblings")

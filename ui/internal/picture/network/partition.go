@@ -122,18 +122,43 @@ func (f *frame) addWall(b *border, style Style, name Line) {
 	if b == nil {
 		return
 	}
-	named, width := name == nil, name.Width()
 	for _, wall := range b.walls {
 		wall.Style = style
 		f.pic.Walls = append(f.pic.Walls, wall)
+	}
+	if name != nil && !f.nameWall(b, name, true) {
+		f.nameWall(b, name, false)
+	}
+}
+
+// nameWall writes a name on a border, and reports whether there was room. Along a level stretch, the name
+// cannot be mistaken for a heading or a part of a label.
+func (f *frame) nameWall(b *border, name Line, onlyLevel bool) bool {
+	width := name.Width()
+	for _, wall := range b.walls {
 		x := max(2, wall.X)
 		if wall.Arms&(Left|Right) == 0 {
 			x -= width / 2
 		}
-		if !named && f.room.isFree(x-1, wall.Y, width+2) && !f.coversLane(Rect{x, wall.Y, width, 1}) {
-			named = f.addMark(Mark{Text: Text{x, wall.Y, name}})
+		if onlyLevel && !b.isLevel(x-1, wall.Y, width+2) {
+			continue
+		}
+		if f.room.isFree(x-1, wall.Y, width+2) && !f.coversLane(Rect{x, wall.Y, width, 1}) {
+			return f.addMark(Mark{Text: Text{x, wall.Y, name}})
 		}
 	}
+	return false
+}
+
+// isLevel reports whether the border runs through width cells from (x, y).
+func (b *border) isLevel(x, y, width int) bool {
+	count := 0
+	for _, wall := range b.walls {
+		if wall.Y == y && x <= wall.X && wall.X < x+width {
+			count++
+		}
+	}
+	return count == width
 }
 
 // coversLane reports whether a text would lie on the lane of a link that is not cut.

@@ -12,6 +12,7 @@ import (
 	"synod/ui/internal/screen/runview"
 	"synod/ui/internal/widget"
 	"synod/ui/internal/widget/keymap"
+	"synod/ui/internal/widget/layout"
 )
 
 // Outcome shows two runs that have been played out, and the sentence that compares them. It has a cursor
@@ -56,6 +57,7 @@ func (o *Outcome) move(by int) tea.Cmd {
 // ArrangePanes takes all rows between the header and the key bar.
 func (o *Outcome) ArrangePanes(f *runview.Frame) {
 	f.Layout.Main = canvas.Rect{Y: 1, W: f.W, H: f.H - 2}
+	f.Layout.Bar = layout.TwoRowBar(f.W, f.H)
 }
 
 // ArrangePresenter takes the top rows.

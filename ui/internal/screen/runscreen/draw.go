@@ -28,7 +28,11 @@ func (p *plan) newFrame(c *canvas.Canvas, w, h int, r *runview.Run) *runview.Fra
 // Draw draws the plan that PrepareFrame has made.
 func (s *Screen) Draw(c *canvas.Canvas) {
 	s.drawPlan(c)
-	s.host.DrawStatusBar(c, s.plan.Bar)
+	bar := s.plan.Bar
+	if s.isAnimation {
+		bar.Keys.H = 0
+	}
+	s.host.DrawStatusBar(c, bar)
 }
 
 // drawPlan draws all but the status bar.

@@ -85,9 +85,9 @@ func (e *editor) keysOver(others keymap.Table) keymap.Table {
 // isOpen reports whether the editor is open on the current run.
 func (e *editor) isOpen() bool { return e.opened && e.edited == e.run }
 
-// offersEditor reports whether the key bar shows the editor's key: for a user's file, and in the replay of a recording.
-func (e *editor) offersEditor() bool {
-	return e.run.Document.Origin == document.UserFile || e.run.Replay && e.run.Script.Head.Encoding > 0
+// offersEditor reports whether the keys to edit and save are shown: for a user's file, and in the replay of a recording.
+func offersEditor(r *runview.Run) bool {
+	return r.Document.Origin == document.UserFile || r.Replay && r.Script.Head.Encoding > 0
 }
 
 // prepareEdit pauses, and plays the rest of the script so that the recording has all that the edits

@@ -50,6 +50,8 @@ func (p *plan) advise(in *situation) banner {
 		common, _ := splitCommon(v.World.System(), r.Requests())
 		return offer("The cluster waits for you.", hint("client", nameOperations(common)), hint("clients", "automatic clients"))
 	case r.Running:
+	case r.AsksLater():
+		return offer("", hint("forward", "a question about this step"))
 	case v.GoesBack():
 		return offer("", hint("forward", "rewind, and see another way that this can go"))
 	case !hasEnded(r) || in.config.Follower != nil:
@@ -59,6 +61,8 @@ func (p *plan) advise(in *situation) banner {
 		return offer("", hint("forward", "go on with the lesson"))
 	case in.hasNextScene:
 		return offer("The end.", hint("start", "watch again"), hint("next", "next scenario"), hint("rule", "explain this step"))
+	case offersEditor(r): // the keys to edit and save need the rest of the line
+		return offer("The end.", hint("start", "watch again"), hint("play", "run on"), hint("leave", "leave"))
 	default:
 		return offer("The end.", hint("start", "watch again"), hint("play", "run on"), hint("rule", "explain this step"), hint("leave", "leave"))
 	}

@@ -196,7 +196,7 @@ func (f *frame) settingItems() (items []statusItem) {
 	r := f.run
 	add := func(differs bool, text, action string) {
 		if differs {
-			item := textItem(text, network.Plain, rankPosition)
+			item := textItem(text, network.Plain, rankCluster) // so it never displaces the quorum sizes
 			item.action = action
 			items = append(items, item)
 		}

@@ -23,7 +23,8 @@ func (f *frame) drawTimelineRow(row *canvas.Canvas, visible *pane.View) {
 	reserved := len(describePosition(outline.Span(), outline.Span(), false))
 	pane.Timeline(row.In(canvas.Rect{X: 1, W: f.W - reserved - 3, H: 1}), &v)
 	if held, left := f.heldMoment(); held != nil {
-		drawHold(row.Aim(f.buttonFor("holds")).In(canvas.Rect{X: f.W - 1 - reserved, W: reserved, H: 1}), left)
+		countdown := fmt.Sprintf(" resumes in %.0fs", math.Ceil(left*held.Hold().Seconds()))
+		row.Aim(f.buttonFor("holds")).Text(f.W-1-len(countdown), 0, countdown, canvas.Select)
 		return
 	}
 	position := describePosition(v.Point.Step, outline.End, outline.Growing && f.run.Timed())
@@ -36,12 +37,4 @@ func describePosition(step, end int, growing bool) string {
 		return fmt.Sprintf("step %d", step)
 	}
 	return fmt.Sprintf("step %d of %d", step, end)
-}
-
-// drawHold says that the picture stands still on purpose, with a bar for the time that is left.
-func drawHold(c *canvas.Canvas, left float64) {
-	w, _ := c.Size()
-	x := c.Text(0, 0, "holding ", canvas.Select)
-	c.HLine(x, 0, w-x, "·", canvas.Frame)
-	c.HLine(x, 0, int(math.Ceil(left*float64(w-x))), "■", canvas.Select)
 }

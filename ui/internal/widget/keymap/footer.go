@@ -102,26 +102,51 @@ func (k *KeyBar) render(h Hint) string {
 	return k.rendered[id]
 }
 
-// DrawFooter draws as many of a table's keys that matter now as fit on a row, with the menu's key last.
-func (k *KeyBar) DrawFooter(c *canvas.Canvas, t Table) {
-	var left, right []Hint
+// DrawFooter draws a table's keys that matter now on a row, with the menu's key last. Transient keys that
+// do not fit beside the permanent ones go to the free end of the row above. If above is nil, or the
+// permanent keys do not all fit anyway, they replace the last of those.
+func (k *KeyBar) DrawFooter(row, above *canvas.Canvas, t Table) {
+	var permanent, transient, right []Hint
 	if b := t.Find("help"); b != nil {
 		right = []Hint{newHint(b, nil, "menu")}
 	}
 	for _, b := range t.footerBindings() {
 		if b.footerSlot <= LastTransientSlot {
-			right = slices.Insert(right, 0, t.hintFor(b))
+			transient = slices.Insert(transient, 0, t.hintFor(b))
 		} else {
-			left = append(left, t.hintFor(b))
+			permanent = append(permanent, t.hintFor(b))
 		}
 	}
-	end, _ := c.Size()
-	end++ // the last hint needs a gap of only one cell
-	for _, h := range right {
-		end -= h.Width()
+	w, _ := row.Size()
+	spare := w - totalWidth(permanent) - totalWidth(right)
+	if above == nil || spare < 0 || totalWidth(transient) <= spare {
+		right = append(transient, right...)
+	} else {
+		k.drawAfterText(above, transient)
 	}
-	k.Draw(c.In(canvas.Rect{W: end - 2, H: 1}), 1, left)
-	k.Draw(c, end, right)
+	x := w + 1 - totalWidth(right) // the last hint needs a gap of only one cell
+	k.Draw(row.In(canvas.Rect{W: x - 2, H: 1}), 1, permanent)
+	k.Draw(row, x, right)
+}
+
+// drawAfterText draws hints at the right end of a row. It leaves out the first ones rather than cover text.
+func (k *KeyBar) drawAfterText(row *canvas.Canvas, hints []Hint) {
+	const gap = 2
+	w, _ := row.Size()
+	for ; len(hints) > 0; hints = hints[1:] {
+		x := w + 1 - totalWidth(hints)
+		if x >= gap && row.In(canvas.Rect{X: x - gap, W: w - x + gap, H: 1}).Empty(0) {
+			k.Draw(row, x, hints)
+			return
+		}
+	}
+}
+
+func totalWidth(hints []Hint) (width int) {
+	for _, h := range hints {
+		width += h.Width()
+	}
+	return width
 }
 
 // footerBindings returns the bindings that the footer shows now, in the order of their slots.

@@ -10,6 +10,7 @@ import (
 	"synod/ui/canvas"
 	"synod/ui/internal/widget"
 	"synod/ui/internal/widget/keymap"
+	"synod/ui/internal/widget/layout"
 	"synod/ui/pane"
 )
 
@@ -149,6 +150,9 @@ const (
 func (m *MainMenu) Draw(h Host, window *canvas.Canvas) {
 	w, height := window.Size()
 	widget.Dim(window)
+	frame := layout.Frame(w, height, layout.TextRows, 1)
+	window.Blank(frame.Narration) // the rest of a caption would read as a part of the menu
+	window.Blank(frame.Choices)
 	m.drawKeyBar(h, window.In(canvas.Rect{Y: height - 1, W: w, H: 1}))
 	area := window.Aim(keymap.Button("")).In(canvas.Rect{W: w, H: height - 1})
 	c, box := widget.CenterBox(area, "Menu", menuWidth, max(menuHeight, min(height-10, 31)))
