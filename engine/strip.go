@@ -73,11 +73,6 @@ type Strip struct {
 	Apart bool
 }
 
-// OnAxis reports whether the role has a Strip with a named axis and takes part in agreement on it.
-//
-// Deprecated: Nothing uses it. Read Role.Strip instead.
-func (r *Role) OnAxis() bool { return r.Strip != nil && r.Strip.Axis != "" && !r.Strip.Apart }
-
 // Sole is the key of the single column of a Strip without an Axis.
 const Sole = "sole"
 

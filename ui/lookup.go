@@ -19,9 +19,6 @@ func Meant(all []show.Meaning, words string) (own, said []show.Meaning) {
 	return glossary.Match(all, words)
 }
 
-// MeaningsOf returns both results of Meant as one list.
-func MeaningsOf(all []show.Meaning, words string) []show.Meaning { return glossary.Search(all, words) }
-
 // WordsIn splits a text into lower-case words. A hyphenated word yields its parts and each adjacent
 // pair joined, so that "handover" finds "hand-over".
 func WordsIn(text string) []string { return textsearch.Tokenize(text) }

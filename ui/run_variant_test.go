@@ -208,7 +208,7 @@ func TestCustomNodeNamesReplaceIDsInAllOutput(t *testing.T) {
 		}
 		var out strings.Builder
 		for what, err := range map[string]error{
-			"plain text": r.Text(&out, plain.Options{}), "Mermaid": export.Mermaid(&out, r, export.Whole(r)), "ShiViz": export.ShiViz(&out, r, export.Whole(r)),
+			"plain text": r.Text(&out, plain.Options{}), "Mermaid": export.Diagram{Run: r, Stretch: export.Whole(r)}.Mermaid(&out), "ShiViz": export.ShiViz(&out, r, export.Whole(r)),
 			"SVG": export.Picture{Line: r.Line(), From: 1, To: r.End.Step}.SVG(&out), "handout": export.Handout{Runs: []*plain.Run{r}}.Write(&out),
 			"figure": writeFigure(&out, r),
 		} {

@@ -78,11 +78,6 @@ func readSingleRegister(op *engine.Op, write string) (Access, bool) {
 	return Access{}, false
 }
 
-// MaxOps was the largest number of operations that was checked.
-//
-// Deprecated: Histories of any length are checked.
-const MaxOps = 40
-
 // checkedOp is an operation that constrains a history: a write that may have taken effect, or a
 // read that returned.
 type checkedOp struct {

@@ -237,11 +237,6 @@ func (t *Timeline) Mark(name string) error {
 // MarkSyntax describes the valid names of points, for error messages.
 const MarkSyntax = "up to 24 letters, digits, _ or -, starting with a letter; names like a7 are reserved for steps"
 
-// Marks is an older wording of MarkSyntax.
-//
-// Deprecated: Use MarkSyntax.
-const Marks = "a letter and then at most 23 letters, digits, _ or -, and not a branch with a number such as a7"
-
 // IsMark reports whether name is a valid name for a point; see [MarkSyntax].
 func IsMark(name string) bool {
 	if name == "" || len(name) > 24 || !isLetter(name[0]) {

@@ -32,12 +32,6 @@ type Reading struct {
 	As    []string // sentences that explain how ambiguous input was interpreted
 }
 
-// ParseFile is like ReadFile, but returns only the distributions.
-func ParseFile(name, text string) (Legs, error) {
-	r, err := ReadFile(name, text)
-	return r.Legs, err
-}
-
 // ReadFile parses the text of a file of measured latencies: a list of numbers in ms, or a table
 // with a column of them, as exported by common tools. A line such as "W:" selects the messages that
 // the following numbers apply to; the default is all four. A # starts a comment. Input that remains

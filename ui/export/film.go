@@ -11,7 +11,6 @@ import (
 
 	"synod/internal/relay"
 	"synod/ui/canvas"
-	"synod/ui/internal/playback/moments"
 	"synod/ui/plain"
 	"synod/ui/raster"
 )
@@ -89,18 +88,6 @@ type Question struct {
 type Answer struct {
 	Text  string
 	Right bool
-}
-
-// Stays returns how long to hold a frame at speed steps per second: long enough for a first reading
-// of its narration. A higher speed does not shorten the time for reading.
-//
-// Deprecated: Each Frame has its Hold.
-func Stays(narration []string, speed float64) time.Duration {
-	hold := time.Duration(float64(time.Second) / speed)
-	for _, paragraph := range narration {
-		hold += moments.ReadingTime(paragraph)
-	}
-	return hold
 }
 
 // Text writes the frames as plain text. If there are several, a heading describes each step.

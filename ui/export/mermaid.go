@@ -24,12 +24,6 @@ type Diagram struct {
 	ASCII bool // write only ASCII; the rendered diagram is the same
 }
 
-// Mermaid writes a range of a run as a Mermaid sequence diagram. Messages appear where they are
-// delivered; chapters and narration become notes across all nodes.
-func Mermaid(out io.Writer, r *plain.Run, s Stretch) error {
-	return Diagram{Run: r, Stretch: s}.Mermaid(out)
-}
-
 // MermaidMost is the largest diagram, in characters, that Mermaid renders by default.
 const MermaidMost = 50_000
 
@@ -58,7 +52,8 @@ func (d Diagram) Fitting() int {
 	return d.To
 }
 
-// Mermaid writes the diagram in Mermaid's syntax.
+// Mermaid writes the diagram in Mermaid's syntax. Messages appear where they are delivered; chapters
+// and narration become notes across all nodes.
 func (d Diagram) Mermaid(out io.Writer) error {
 	r, s := d.Run, d.Stretch
 	m := &mermaidWriter{Writer: bufio.NewWriter(out), sys: r.Start.System(), ascii: d.ASCII}

@@ -33,12 +33,10 @@ type Page struct {
 	HTML string
 }
 
-// Pages renders the manual for a folder next to the web app's index.html. scenes lists the
+// PagesWithOutput renders the manual for a folder next to the web app's index.html. scenes lists the
 // scenarios and lessons that the app offers; if it is empty, the app offers all of them.
-func Pages(scenes []string) []Page { return PagesWithOutput(scenes, nil) }
-
-// PagesWithOutput is like Pages, but also includes the references that commands print, such as
-// the list of keys. output returns what synod prints for the given arguments.
+// output returns what synod prints for the given arguments. If it is nil, the references that
+// commands print, such as the list of keys, are left out.
 func PagesWithOutput(scenes []string, output func(args ...string) string) []Page {
 	var out []Page
 	var index strings.Builder

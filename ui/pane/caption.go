@@ -20,15 +20,6 @@ type caption struct {
 	ink canvas.Style // of the headline
 }
 
-// Notable is What for a run that moves too fast to read each step: it draws the caption of v.Moment.
-//
-// Deprecated: Set View.Running and call What.
-func Notable(c *canvas.Canvas, v *View) {
-	running := *v
-	running.Running = true
-	What(c, &running)
-}
-
 // isAtMoment reports whether the last step is part of v.Moment.
 func (v *View) isAtMoment() bool { return v.Moment != nil && v.Moment.Step == v.Point.Step }
 

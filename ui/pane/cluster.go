@@ -280,3 +280,6 @@ func (rl *runLayout) stageFor(w, h int, far bool, minSize int) sizedStage {
 	rl.stages = append(rl.stages, out)
 	return out
 }
+
+// LeastLines returns the minimum height of the current picture at width w.
+func LeastLines(v *View, w int) int { return v.currentScene().Tall(cells.Ruler, w, scene.Least) }

@@ -67,29 +67,6 @@ func (b *Beside) SideTitle(i int) string {
 	return title
 }
 
-// Compared draws the text of a comparison.
-//
-// Deprecated: Use DrawText, which also returns where the pictures go.
-func Compared(c *canvas.Canvas, b *Beside) {
-	w, h := c.Size()
-	text := b.composeText(w, w, false, false)
-	text.allocate(questionRank, rankCount, h)
-	slices.Concat(text.both, text.runs[0], text.runs[1]).draw(c, &b.View[0])
-}
-
-// QuestionHeight returns the number of lines that Question needs at width w.
-func (b *Beside) QuestionHeight(w int) int {
-	if b.Question == nil {
-		return 0
-	}
-	return len(questionLines(&b.View[0], b.Question, w))
-}
-
-// ComparedHeight returns the number of lines for Compared on a screen of height h.
-//
-// Deprecated: DrawText divides the screen itself.
-func ComparedHeight(h int) int { return 1 + canvas.LettersHigh + min(2, max(0, (h-24)/8)) }
-
 // Differences draws where two runs first differ, what the last step did in each, and how their
 // states differ now.
 func Differences(c *canvas.Canvas, b *Beside) {

@@ -32,9 +32,7 @@ var ErrTooLarge = errors.New("the figure is too large for a PNG; export fewer st
 // PaintSVG renders an SVG document and writes it as a PNG, with two pixels per unit. It supports
 // only what synod's own painters write: g, rect, circle, path and text elements with presentation
 // attributes, and colours of the form #rrggbb.
-func PaintSVG(out io.Writer, document io.Reader) error { return (*Fonts)(nil).PaintSVG(out, document) }
-
-// PaintSVG is like the function of that name, with f for characters that the embedded fonts lack.
+// f supplies the characters that the embedded fonts lack, and may be nil.
 func (f *Fonts) PaintSVG(out io.Writer, document io.Reader) error {
 	fonts, err := loadSVGFonts()
 	if err != nil {

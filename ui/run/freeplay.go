@@ -115,7 +115,7 @@ func (s *Session) ElapseUntil(d time.Duration, stop func() bool) (result action.
 	}
 }
 
-// nextTiming returns the timing of the step that PlayOn would take, or false if there is none.
+// nextTiming returns the timing of the step that Autoplay would take, or false if there is none.
 func (s *Session) nextTiming() (timeline.Timing, bool) {
 	timing, known := s.knownStep()
 	switch {

@@ -18,24 +18,7 @@ func resultOf(kind action.Kind) action.Result {
 // Messages for the user. A word in braces names an action, which the front end replaces with its
 // key or command. The exported ones are for synod's front ends.
 const (
-	// MsgBroken followed the name of a violated property.
-	//
-	// Deprecated: Use MsgBreach.
-	MsgBroken = " is broken; 'what just happened' says why."
 	MsgBreach = "; 'what just happened' says why."
-
-	// MsgHome was the result of Session.Home.
-	//
-	// Deprecated: Use MsgBackAtScript.
-	MsgHome = "Back at the script. The detour stays on its branch: {branch before} and {branch after} go there."
-	// MsgSandbox was the result of Session.Sandbox.
-	//
-	// Deprecated: Use MsgFreePlay.
-	MsgSandbox = "Sandbox: everything legal is offered. {script}: back to the script."
-	// MsgRound announced another round of a cycle.
-	//
-	// Deprecated: Use MsgCycle.
-	MsgRound = "The loop begins again, as it can for ever."
 
 	msgAtStart         = "This is the start of the run."
 	MsgAtEnd           = "The run ends here: {take} takes the selected choice."
@@ -68,7 +51,6 @@ const (
 	MsgAsk             = "A question is open: answer with its number, or go on with {forward}."
 	MsgScriptBack      = "The script goes back here: {forward} follows it."
 	MsgCycle           = "The cycle starts again. It can repeat forever."
-	msgNoMatch         = "No step contains that."
 	msgNotStuck        = "Nothing blocks progress here."
 	msgNothingAgainst  = "Nothing prevents it: you can take it now."
 	MsgWalk            = "{take}: step through it."

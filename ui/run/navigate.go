@@ -104,28 +104,6 @@ func (s *Session) findRun(name string) []*timeline.Point {
 	return nil
 }
 
-// Find moves to the first step, from the cursor on, that mentions word. Case is ignored.
-func (s *Session) Find(word string) string {
-	s.Found = word
-	if s.Matches(s.Time.Cursor()) {
-		return ""
-	}
-	return s.Match(1)
-}
-
-// Match moves to the next (by = 1) or previous (by = -1) match of Find, wrapping around.
-func (s *Session) Match(by int) string {
-	line := s.Time.Line()
-	n := len(line)
-	for i, at := 1, s.Time.Cursor().Step; i <= n; i++ {
-		if p := line[((at+by*i)%n+n)%n]; s.Matches(p) {
-			s.Seek(p.Step)
-			return ""
-		}
-	}
-	return msgNoMatch
-}
-
 // Matches reports whether the narration, description, choice or name of p contains s.Found.
 func (s *Session) Matches(p *timeline.Point) bool {
 	for _, e := range s.notes[p] {

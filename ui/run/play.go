@@ -143,12 +143,6 @@ func (s *Session) takeDefaultStep(since *timeline.Point, m engine.Menu) (action.
 	return s.takeChoice(c), true
 }
 
-// PlayOn is like Autoplay, but returns only the text of the result.
-func (s *Session) PlayOn() (msg string, on bool) {
-	result, on := s.Autoplay()
-	return result.Text, on
-}
-
 // Autoplay takes one step of autoplay: along the current line, with the script, or else the next event
 // in simulated time. It never repairs a fault, and issues requests only if Sim.Clients is set. on is
 // false if autoplay should pause, because there is something to read or to do.

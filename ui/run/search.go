@@ -36,11 +36,6 @@ type Search struct {
 	twinned bool            // twin is valid
 }
 
-// Asked is the former name of Search.
-//
-// Deprecated: Use Search.
-type Asked = Search
-
 // interimResult is what is known while a search still runs.
 type interimResult struct {
 	text string

@@ -32,7 +32,7 @@ type Session struct {
 	Patient  bool                     // defer questions until the step's outcome has been seen
 	Hushed   bool                     // an audience is predicting, so violations are not announced
 	Score    Score                    // of the predictions
-	Found    string                   // the last argument of Find
+	Found    string                   // the text that Matches looks for
 	Asked    *Search                  // the last model checker query, or nil
 	Rest     func()                   // called by searches every few states, to yield; may be nil
 

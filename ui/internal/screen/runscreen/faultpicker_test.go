@@ -44,8 +44,8 @@ func playForAnHour(b *testing.B, config string) *engine.World {
 		s.Crash("A2")
 	}
 	for s.Sim.Frame().Now < time.Hour || s.Time.Cursor().World.InFlight() < 2 {
-		if msg, on := s.PlayOn(); !on {
-			b.Fatalf("the run paused at step %d: %s", s.Time.Cursor().Step, msg)
+		if result, on := s.Autoplay(); !on {
+			b.Fatalf("the run paused at step %d: %s", s.Time.Cursor().Step, result.Text)
 		}
 	}
 	return s.Time.Cursor().World
