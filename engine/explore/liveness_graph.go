@@ -356,7 +356,7 @@ func (ls *livenessSearch) addTimeEdge(r row) {
 		local := *p.locals.at(was)
 		var id uint32
 		id, wk.scratch = p.internHost(wk.lab, h, p.hosts.at(local.value).value.Later(ticks), wk.scratch)
-		wk.setLocal(r, at, &s, int32(h), wk.transitionTo(was, id, local.inbox))
+		wk.setLocal(at, &s, int32(h), wk.transitionTo(was, id, local.inbox))
 	}
 	st := pendingEdge{label: ls.labelID(c), verb: c.Verb}
 	st.setFrom(r, at, len(wk.changes), r[rowEnv], &s)

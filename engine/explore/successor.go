@@ -192,7 +192,7 @@ func (wk *worker) applyMove(r row, mv *move) {
 	if mv.followUp != nil {
 		wk.addEffect(&s, mv.followUp)
 		was := wk.currentLocal(r, at, mv.followUpHost)
-		wk.setLocal(r, at, &s, mv.followUpHost, wk.transitionTo(was, mv.followUp.host, wk.pool.locals.at(was).inbox))
+		wk.setLocal(at, &s, mv.followUpHost, wk.transitionTo(was, mv.followUp.host, wk.pool.locals.at(was).inbox))
 		wk.sendMessages(r, at, &s, mv.followUp.sent)
 		wk.sendMessages(r, at, &s, mv.followUp.reply)
 	} else {
@@ -249,7 +249,7 @@ func (wk *worker) currentLocal(r row, since int, host int32) uint32 {
 }
 
 // setLocal applies t to the host, replacing an earlier change to it in the same step.
-func (wk *worker) setLocal(r row, since int, s *stepResult, host int32, t localTransition) {
+func (wk *worker) setLocal(since int, s *stepResult, host int32, t localTransition) {
 	s.fp += t.delta
 	for i := since; i < len(wk.changes); i++ {
 		if wk.changes[i].host == host {
@@ -265,7 +265,7 @@ func (wk *worker) sendMessages(r row, since int, s *stepResult, sent []outgoing)
 	for _, m := range sent {
 		localID := wk.currentLocal(r, since, m.to)
 		if next := wk.localAfterSend(localID, m.id); next != localID {
-			wk.setLocal(r, since, s, m.to, localTransition{next, wk.localTerm(next) - wk.localTerm(localID)})
+			wk.setLocal(since, s, m.to, localTransition{next, wk.localTerm(next) - wk.localTerm(localID)})
 		}
 	}
 }
@@ -283,7 +283,7 @@ func (wk *worker) dropCrashedLinks(r row, since int, s *stepResult, host int32) 
 			}
 		}
 		if inbox := p.internInbox(left); inbox != local.inbox {
-			wk.setLocal(r, since, s, h, wk.transitionTo(localID, local.value, inbox))
+			wk.setLocal(since, s, h, wk.transitionTo(localID, local.value, inbox))
 		}
 	}
 }

@@ -172,7 +172,7 @@ func (ck *checker) checkSite(q *claimSite) ([]Proof, error) {
 		}
 		start, err := ck.findStart(q, c)
 		if err == nil {
-			shared, err = ck.checkOrQueue(q, start, p, shared)
+			shared, err = ck.checkOrQueue(start, p, shared)
 		}
 		if err != nil {
 			return nil, ck.claimError(p, err)
@@ -187,7 +187,7 @@ func (ck *checker) checkSite(q *claimSite) ([]Proof, error) {
 }
 
 // checkOrQueue checks a claim at once or, if it is about reachability, adds it to shared.
-func (ck *checker) checkOrQueue(q *claimSite, start *searchStart, p *Proof, shared []*sharedSearch) ([]*sharedSearch, error) {
+func (ck *checker) checkOrQueue(start *searchStart, p *Proof, shared []*sharedSearch) ([]*sharedSearch, error) {
 	switch c := p.Claim(); c.Way {
 	case script.Now:
 		return shared, p.checkAtPoints(start.at)

@@ -2,6 +2,7 @@ package show
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -285,13 +286,7 @@ func compareLeaderLogs(sides [2]Side) (c Comparison, differ bool) {
 	for i := range sides {
 		held[i] = sides[i].leaderCells()
 	}
-	for _, key := range slices.Sorted(func(yield func(string) bool) {
-		for key := range held[0] {
-			if !yield(key) {
-				return
-			}
-		}
-	}) {
+	for _, key := range slices.Sorted(maps.Keys(held[0])) {
 		a, b := held[0][key], held[1][key]
 		one, two := sides[0].Call(a.Word), sides[1].Call(b.Word)
 		if b.Word == "" || one == two || one == "empty" || two == "empty" {

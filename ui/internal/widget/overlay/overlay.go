@@ -7,7 +7,6 @@ import (
 
 	"synod/ui/canvas"
 	"synod/ui/internal/widget/keymap"
-	"synod/ui/internal/widget/prompt"
 )
 
 // Overlay is drawn over the screen. While it is open it receives all keys and mouse events,
@@ -37,7 +36,6 @@ type Readable interface {
 type Host interface {
 	// CloseOverlay closes the overlay and returns nil.
 	CloseOverlay() tea.Cmd
-	OpenPrompt(p prompt.Prompt) tea.Cmd
 	SetStatus(text string)
 	// SetCursor shows the text cursor in the frame that is being drawn.
 	SetCursor(x, y int)
@@ -45,8 +43,6 @@ type Host interface {
 	Keys() keymap.Table
 	// ExplainScreen says what the symbols on the screen below mean.
 	ExplainScreen() tea.Cmd
-	// Expand replaces each {action} in text with its key.
-	Expand(text string) string
 	// Legible adapts the label of a key to the terminal's character set.
 	Legible(label string) string
 }
