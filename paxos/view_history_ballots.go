@@ -188,7 +188,7 @@ func (t *ballotTable) head(a *attempt, detail int) []chart.Text {
 	switch {
 	case len(lines) < 3:
 		return append(lines, crash)
-	case len(lines[2]) == 0 || a.wanted == a.value && lines[2][0].Tone == chart.Faint:
+	case len(lines[2]) == 0 || a.wanted == a.value && lines[2][0].Tone() == chart.Faint:
 		lines[2] = crash
 	default:
 		lines[2] = slices.Concat(lines[2], crash)
@@ -227,13 +227,16 @@ func (t *ballotTable) describeProposal(a *attempt, detail int) []chart.Text {
 	if t.isDeviation(a.proposedAt, a.proposer) {
 		return []chart.Text{title, t.markDeviation(chart.Say(chart.Bad, "proposes "+a.value), a.proposedAt, a.proposer, detail), remark}
 	}
-	if detail == chart.Details-1 && (remark == nil || remark[0].Tone != chart.Bad) {
+	if detail == chart.Details-1 && (remark == nil || remark[0].Tone() != chart.Bad) {
 		if a.hasCrashed {
 			return []chart.Text{title, chart.Say(tone, verb+" "+a.value)}
 		}
 		return []chart.Text{title, chart.Say(tone, verb), chart.Say(tone, a.value)}
 	}
-	proposal := chart.Span{Text: verb + " " + a.value, Tone: tone, Chip: tone == chart.Lit && a.isAdoption()}
+	proposal := chart.Span{Text: verb + " " + a.value, Style: tone}
+	if tone == chart.Lit && a.isAdoption() {
+		proposal.Style |= chart.Filled
+	}
 	return []chart.Text{title, {proposal}, remark}
 }
 
@@ -285,7 +288,10 @@ func (t *ballotTable) joinPhases(a *attempt, k, detail int, vote chart.Text) cha
 	r := a.responses[k]
 	isEssential := t.isDeviation(r.promise.step, t.c.acceptors[k]) || r.report.Cast() && t.hasFault(a, k, kindPromise)
 	for i := range promise {
-		promise[i].IsOptional = !isEssential
+		promise[i].Style |= chart.Optional
+		if isEssential {
+			promise[i].Style &^= chart.Optional
+		}
 	}
 	return slices.Concat(promise, vote)
 }
@@ -334,7 +340,10 @@ func (t *ballotTable) promiseCell(a *attempt, k, detail int, isCounted bool) cha
 	case r.isOlder && r.promise.outcome == granted && detail == 0:
 		cell.Text = chart.Say(chart.Plain, "promised").And(chart.Bad, "but an older promise counts")
 	case r.isOlder, isCounted && r.promise.outcome != granted:
-		cell.Text = chart.Text{{Text: chart.Pick(detail, "an older promise", "old promise"), Tone: chart.Bad, Chip: isCounted}}
+		cell.Text = chart.Text{{Text: chart.Pick(detail, "an older promise", "old promise"), Style: chart.Bad}}
+		if isCounted {
+			cell.Text[0].Style |= chart.Filled
+		}
 	case r.promise.outcome != granted:
 		cell.Text = t.describeUngranted(a, k, kindPrepare, detail)
 	case detail > 0 && t.hasFault(a, k, kindPromise), detail == 1 && isUnheard && state == chart.InFlight && !r.report.Cast():
@@ -353,9 +362,9 @@ func (t *ballotTable) promiseCell(a *attempt, k, detail int, isCounted bool) cha
 // describePromise returns acceptor k's promise with its report, where that matters.
 func (t *ballotTable) describePromise(a *attempt, k, detail int, isCounted bool) chart.Text {
 	r := a.responses[k]
-	word := chart.Span{Text: "promised", Chip: isCounted}
+	word := chart.Span{Text: "promised"}
 	if isCounted {
-		word.Owner = string(a.proposer)
+		word.Owner, word.Style = string(a.proposer), chart.Filled
 	}
 	reportTone := chart.Plain
 	if isCounted && t.c.acceptors[k] == a.pickedFrom && a.isAdoption() && slices.Contains(t.path, a) {
@@ -382,9 +391,9 @@ func (t *ballotTable) promiseRemark(a *attempt, k, detail int) chart.Span {
 	case t.Viewer != "", detail > 1, detail == 1 && !r.report.Cast():
 		return chart.Span{}
 	case r.promise.reply == replyLate:
-		return chart.Span{Text: chart.Pick(detail, "(not awaited)", "(too late)"), Tone: chart.Faint}
+		return chart.Span{Text: chart.Pick(detail, "(not awaited)", "(too late)"), Style: chart.Faint}
 	case r.promise.reply == replyStale:
-		return chart.Span{Text: "(too late)", Tone: chart.Faint}
+		return chart.Span{Text: "(too late)", Style: chart.Faint}
 	}
 	return t.replyRemark(a, k, kindPromise, detail)
 }
@@ -392,11 +401,12 @@ func (t *ballotTable) promiseRemark(a *attempt, k, detail int) chart.Span {
 func (t *ballotTable) voteLane(a *attempt, detail int) chart.Lane {
 	isChosen := t.Observes() && a.chosenBy != 0
 	colour := chart.Span{Owner: string(a.proposer)}
-	lane := chart.Lane{Rail: chart.Span{Tone: chart.Good}}
+	lane := chart.Lane{Rail: chart.Span{Style: chart.Good}}
 	if isChosen && len(t.decided) > 1 {
-		colour, lane.Rail.Tone = chart.Span{Tone: chart.Bad}, chart.Bad
+		colour, lane.Rail.Style = chart.Span{Style: chart.Bad}, chart.Bad
 	}
-	colour.Text, colour.Chip = chart.Pick(detail, "accepted ", "accepted ", "")+a.value, true
+	colour.Text = chart.Pick(detail, "accepted ", "accepted ", "") + a.value
+	colour.Style |= chart.Filled
 	for k, r := range a.responses {
 		cell := chart.Cell{Step: r.vote.step, Text: t.describeUngranted(a, k, kindAccept, detail)}
 		if r.vote.outcome == granted {
@@ -407,7 +417,7 @@ func (t *ballotTable) voteLane(a *attempt, detail int) chart.Lane {
 	}
 	switch {
 	case isChosen:
-		lane.Foot = chart.Say(lane.Rail.Tone, chart.Pick(detail, "★ "+a.value+" is chosen", "★ "+a.value+" chosen", "★ chosen"))
+		lane.Foot = chart.Say(lane.Rail.Tone(), chart.Pick(detail, "★ "+a.value+" is chosen", "★ "+a.value+" chosen", "★ chosen"))
 	case t.Observes():
 		lane.Foot = chart.Say(chart.Faint, chart.Pick(detail, "not chosen", "not chosen", "not chosen", ""))
 	}
@@ -423,7 +433,7 @@ func (t *ballotTable) annotate(text chart.Text, k int, x action, remark chart.Sp
 	} else if lapse != "" {
 		lapse = "(" + lapse + ")"
 	}
-	text = text.And(chart.Strong, t.ordinal(k, x, detail)).With(chart.Span{Text: lapse, Tone: chart.Bad, IsOptional: true}).With(remark)
+	text = text.And(chart.Strong, t.ordinal(k, x, detail)).With(chart.Span{Text: lapse, Style: chart.Bad | chart.Optional}).With(remark)
 	return t.markDeviation(text, x.step, t.c.acceptors[k], detail)
 }
 

@@ -125,7 +125,8 @@ func (t *ballotTable) replyRemark(a *attempt, k int, kind string, detail int) ch
 		message = ""
 	}
 	remark := state.Describe(message, receiver)
-	remark.Text, remark.IsOptional = "("+remark.Text+")", true
+	remark.Text = "(" + remark.Text + ")"
+	remark.Style |= chart.Optional
 	return remark
 }
 

@@ -71,7 +71,7 @@ func (c *keyChart) describeComparison(x *comparison) *chart.Comparison {
 		if a.isShared || b.isShared {
 			return chart.Say(chart.Strong, shared)
 		}
-		return chart.Text{{Text: v.label, Owner: string(v.client), Tone: chart.Strong}}
+		return chart.Text{{Text: v.label, Owner: string(v.client), Style: chart.Strong}}
 	}
 	out := &chart.Comparison{Title: chart.Say(chart.Strong, c.name(x.by)+" compares")}
 	out.Rows = [][]chart.Text{{chart.Say(chart.Faint, "counter"), heading(a, "stored"), nil, heading(b, "incoming")}}

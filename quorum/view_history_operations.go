@@ -49,7 +49,7 @@ func (c *keyChart) withViolation(out *chart.Chart) *chart.Chart {
 	if v.Step != c.step { // its reason may no longer hold
 		v.Title += " at step " + strconv.Itoa(v.Step)
 	}
-	if out.Verdict != nil && out.Verdict[0][0].Tone != chart.Good {
+	if out.Verdict != nil && out.Verdict[0][0].Tone() != chart.Good {
 		out.Notes = slices.Insert(out.Notes, 0, out.Verdict)
 	}
 	out.Verdict = v.Verdict()
@@ -179,7 +179,7 @@ func (c *keyChart) head(r *requestRecord, detail int) []chart.Text {
 	if r.op.Name != "put" {
 		call += chart.Pick(detail, " "+r.key(), "")
 	}
-	lines := []chart.Text{{{Text: c.name(r.op.Client), Owner: string(r.op.Client)}, {Text: call, Tone: chart.Strong}}, nil, nil}
+	lines := []chart.Text{{{Text: c.name(r.op.Client), Owner: string(r.op.Client)}, {Text: call, Style: chart.Strong}}, nil, nil}
 	if write := c.writeDuring(r); write != nil {
 		lines[1] = chart.Say(chart.Plain, "during "+chart.Pick(detail, describeCall(write), describeCall(write), describeCall(write), write.op.Name))
 	} else if r.coordinator != "" {
@@ -236,7 +236,7 @@ func (c *keyChart) writeDuring(read *requestRecord) *requestRecord {
 func (c *keyChart) lane(r *requestRecord, nodes []engine.NodeID, detail int, isExplained bool) chart.Lane {
 	lane := chart.Lane{Rail: chart.Span{Owner: string(r.op.Client)}}
 	if stale := c.staleGet(); isExplained && stale != nil && c.staleTone(stale) == chart.Bad {
-		lane.Rail = chart.Span{Tone: chart.Bad}
+		lane.Rail = chart.Span{Style: chart.Bad}
 	}
 	for _, id := range nodes {
 		cell := c.cell(r, id, detail, lane.Rail)
@@ -273,19 +273,22 @@ func (c *keyChart) cell(r *requestRecord, id engine.NodeID, detail int, colour c
 	value := chart.Span{Text: c.describePart(r, p, detail)}
 	switch stale := c.staleGet(); {
 	case cell.Member:
-		colour.Text, colour.Chip = value.Text, true
+		colour.Text = value.Text
+		colour.Style |= chart.Filled
 		value = colour
 	case stale != nil && stale.missed.ID == r.op.ID && isAfter(p, stale.parts[c.index(id)]):
-		value = chart.Span{Text: chart.Pick(detail, "after the get", "after the get", "too late"), Tone: chart.Faint}
+		value = chart.Span{Text: chart.Pick(detail, "after the get", "after the get", "too late"), Style: chart.Faint}
 	case r.op.Name == "get" && r.quorum != nil && c.Viewer == "":
-		value.Tone = chart.Faint
+		value.Style = chart.Faint
 	}
 	cell.Text = chart.Text{value}
 	if p.standsFor != "" {
 		cell.Text = cell.Text.And(chart.Plain, "for "+c.name(p.standsFor))
 	}
 	remark := c.remarkOn(r, id, detail)
-	remark.IsOptional = len(undelivered) == 0 && remark.Tone != chart.Bad
+	if len(undelivered) == 0 && remark.Tone() != chart.Bad {
+		remark.Style |= chart.Optional
+	}
 	cell.Text = withRemarks(cell.Text, undelivered.With(remark))
 	return cell
 }
@@ -293,10 +296,10 @@ func (c *keyChart) cell(r *requestRecord, id engine.NodeID, detail int, colour c
 // remarkOn returns the most important other thing to say about a node that has served a request. It may be empty.
 func (c *keyChart) remarkOn(r *requestRecord, id engine.NodeID, detail int) chart.Span {
 	p, isGet := r.parts[c.index(id)], r.op.Name == "get"
-	remark := chart.Span{Tone: chart.Faint}
+	remark := chart.Span{Style: chart.Faint}
 	switch during := c.writeDuring(r); {
 	case p.later == forgottenLater:
-		return chart.Span{Text: chart.Pick(detail, p.later, p.later, "forgotten"), Tone: chart.Bad}
+		return chart.Span{Text: chart.Pick(detail, p.later, p.later, "forgotten"), Style: chart.Bad}
 	case p.later != "":
 		return chart.Span{Text: chart.Pick(detail, p.later, p.later, p.later, "")}
 	case during != nil && during.parts[c.index(id)].stage == served && isAfter(during.parts[c.index(id)], p):

@@ -52,7 +52,7 @@ func (c *keyChart) versions() *chart.Chart {
 func (c *keyChart) describeNode(v *writtenVersion, shown []*writtenVersion) chart.Version {
 	newest := shown[len(shown)-1]
 	node := chart.Version{
-		Value:  chart.Span{Text: v.value, Owner: string(v.client), Tone: chart.Strong, Chip: true},
+		Value:  chart.Span{Text: v.value, Owner: string(v.client), Style: chart.Strong | chart.Filled},
 		Writer: chart.Say(chart.Faint, "at the start"),
 		IsLive: !c.isReplaced(v), IsLit: v == newest || c.replaces(newest, v),
 	}
@@ -81,16 +81,16 @@ func (c *keyChart) describeNode(v *writtenVersion, shown []*writtenVersion) char
 	case c.isLost(v) && awaitingCopy(c.w, c.lostPut(v)) != "":
 		node.Fate = chart.Say(c.lossTone(), "only in flight")
 	case c.isLost(v):
-		node.Value.Owner, node.Value.Tone = "", c.lossTone()
+		node.Value.Owner, node.Value.Style = "", c.lossTone()|chart.Filled
 		node.Value.Text, node.Fate = "✗ "+v.value, chart.Say(c.lossTone(), "lost")
 	case !node.IsLive && holders != "":
-		node.Value.Chip, node.Fate = false, chart.Say(chart.Plain, "still at "+holders)
+		node.Value.Style, node.Fate = chart.Strong, chart.Say(chart.Plain, "still at "+holders)
 	case !node.IsLive:
-		node.Value.Chip, node.Fate = false, chart.Say(chart.Faint, "replaced")
+		node.Value.Style, node.Fate = chart.Strong, chart.Say(chart.Faint, "replaced")
 	case holders != "":
 		node.Fate = chart.Say(chart.Plain, "at "+holders)
 	case c.Scheme == version.LastWriter && c.describeDrop(c.find(v.op)) != "":
-		node.IsLive, node.Value.Chip, node.Fate = false, false, chart.Say(chart.Faint, "overwritten")
+		node.IsLive, node.Value.Style, node.Fate = false, chart.Strong, chart.Say(chart.Faint, "overwritten")
 	default:
 		node.Fate = chart.Say(chart.Faint, "on no node")
 	}

@@ -67,7 +67,7 @@ type Mark struct {
 }
 
 // IsViolation reports whether the verdict is a violation.
-func (c *Chart) IsViolation() bool { return len(c.Verdict) > 0 && c.Verdict[0][0].Tone == Bad }
+func (c *Chart) IsViolation() bool { return len(c.Verdict) > 0 && c.Verdict[0][0].Tone() == Bad }
 
 // Details is the number of levels of detail of a column. Level 0 has the most.
 const Details = 4

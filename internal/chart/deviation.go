@@ -6,7 +6,7 @@ func (q Query) DeviationMark(node string, detail int) Span {
 	if node == q.Player {
 		text = Pick(detail, "◀ your decision", "◀ you")
 	}
-	return Span{Text: text, Tone: Bad}
+	return Span{Text: text, Style: Bad}
 }
 
 // DeviationNote returns the note on that step. did is the rest of a sentence that begins with the node's name.

@@ -3,30 +3,31 @@ package chart
 import (
 	"slices"
 	"strings"
+
+	"synod/internal/styled"
 )
 
 // Tone is the meaning of a colour.
-type Tone uint8
+type Tone = styled.Style
 
 // The tones.
 const (
-	Plain Tone = iota
-	Faint      // it is over, or does not matter now
-	Strong
-	Good // chosen, or proved safe
-	Bad  // a violation and its evidence
-	Lit  // the path of the current value
+	Plain  = styled.Plain
+	Faint  = styled.Muted // it is over, or does not matter now
+	Strong = styled.Bold
+	Good   = styled.Good   // chosen, or proved safe
+	Bad    = styled.Danger // a violation and its evidence
+	Lit    = styled.Fresh  // the path of the current value
+)
+
+// The attributes that a span may have besides its tone.
+const (
+	Filled   = styled.Filled
+	Optional = styled.Optional
 )
 
 // Span is some words in one colour.
-type Span struct {
-	Text  string
-	Tone  Tone
-	Owner string // if set, the span has this node's colour instead of that of Tone
-	Chip  bool   // the colour fills its background
-	// IsOptional lets a table leave the span out of a cell rather than fold a column.
-	IsOptional bool
-}
+type Span = styled.Span
 
 // Text is a line of spans with a space between each two.
 type Text []Span
@@ -35,7 +36,7 @@ type Text []Span
 func Say(tone Tone, words string) Text { return Text(nil).And(tone, words) }
 
 // And returns the text followed by words, which may be empty.
-func (t Text) And(tone Tone, words string) Text { return t.With(Span{Text: words, Tone: tone}) }
+func (t Text) And(tone Tone, words string) Text { return t.With(Span{Text: words, Style: tone}) }
 
 // With returns the text followed by s, unless s is empty.
 func (t Text) With(s Span) Text {

@@ -20,9 +20,9 @@ func (t Transit) Describe(message, receiver string) Span {
 	case CutOff:
 		return Span{Text: message + "cut off"}
 	case ReceiverDown:
-		return Span{Text: message + "waits for " + receiver + "▼", Tone: Faint}
+		return Span{Text: message + "waits for " + receiver + "▼", Style: Faint}
 	case Lost:
 		return Span{Text: "⊘ " + message + "lost"}
 	}
-	return Span{Text: message + "in flight", Tone: Faint}
+	return Span{Text: message + "in flight", Style: Faint}
 }

@@ -57,6 +57,7 @@ var packages = map[string]importRule{
 	"ui/web":                         {[]string{"engine/script", "presets", "ui", "ui/canvas", "ui/internal/file/", "ui/web/rest"}, []string{"charm.land/"}},
 	"internal/prose":                 {},
 	"internal/vectortext":            {},
+	"internal/styled":                {},
 	"internal/relay":                 {},
 	"ui/run":                         {inside: []string{"ui/internal/playback/", "ui/internal/file/", "engine", "engine/", "presets", "ui/ask", "ui/show", "ui/store"}},
 	"ui/talk":                        {inside: []string{"engine", "engine/script", "engine/timeline", "ui/internal/playback/", "ui/internal/course/", "presets", "ui/canvas", "ui/internal/picture/", "ui/internal/solve/", "ui/run", "ui/show", "ui/store"}},
@@ -103,7 +104,7 @@ func init() {
 }
 
 // forAll lists the helpers that every package may import, as far as Go allows.
-var forAll = []string{"internal/prose", "internal/relay", "ui/internal/text/textwidth"}
+var forAll = []string{"internal/prose", "internal/relay", "internal/styled", "ui/internal/text/textwidth"}
 
 // forTests lists the packages that only tests, or other such packages, may import.
 var forTests = []string{"internal/testenv", "engine/enginetest", "engine/explore/exploretest", "engine/maelstrom/maelstromtest"}
@@ -111,7 +112,7 @@ var forTests = []string{"internal/testenv", "engine/enginetest", "engine/explore
 // pure lists the pure package trees, nondeterministic the exceptions that use random sources or
 // goroutines, and impureImports what pure packages may not import.
 var (
-	pure = []string{"engine", "paxos", "quorum", "presets", "internal/chart", "internal/progress", "internal/prose", "internal/vectortext", "paxos/internal/formula", "presets/internal/foundations/clocks", "presets/internal/foundations/replicas",
+	pure = []string{"engine", "paxos", "quorum", "presets", "internal/chart", "internal/styled", "internal/progress", "internal/prose", "internal/vectortext", "paxos/internal/formula", "presets/internal/foundations/clocks", "presets/internal/foundations/replicas",
 		"ui/internal/solve/textbook/sat", "ui/internal/solve/textbook/raftlog", "ui/internal/solve/textbook/acceptors", "internal/consistency", "ui/internal/solve/textbook/clocks",
 		"ui/internal/solve/textbook/vectors", "ui/internal/solve/textbook/quorums"}
 	nondeterministic = []string{"engine/explore", "quorum/staleness", "engine/maelstrom/maelstromtest"}

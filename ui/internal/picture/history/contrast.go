@@ -83,8 +83,8 @@ func fadeCommon(a, b *chart.ColumnForm) {
 		isSameQuorum := slices.EqualFunc(lane.Cells, other.Cells, func(x, y chart.Cell) bool {
 			return x.Member == y.Member && (!x.Member || x.Text.String() == y.Text.String())
 		})
-		if isSameQuorum && lane.Rail.Tone != chart.Bad {
-			lane.Rail = chart.Span{Tone: chart.Faint}
+		if isSameQuorum && lane.Rail.Tone() != chart.Bad {
+			lane.Rail = chart.Span{Style: chart.Faint}
 		}
 		lane.Foot = fadeIfEqual(lane.Foot, other.Foot)
 		for k := range lane.Cells {
@@ -101,8 +101,9 @@ func fadeIfEqual(t, other chart.Text) chart.Text {
 	}
 	t = slices.Clone(t)
 	for i := range t {
-		if t[i].Tone != chart.Bad {
-			t[i].Tone, t[i].Owner = chart.Faint, ""
+		if t[i].Tone() != chart.Bad {
+			t[i].SetTone(chart.Faint)
+			t[i].Owner = ""
 		}
 	}
 	return t

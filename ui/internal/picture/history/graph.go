@@ -216,7 +216,7 @@ func (l *graphLayout) placeEdges(family []int, y int) {
 	if len(parents) == 0 {
 		return
 	}
-	colour := chart.Span{Tone: chart.Faint}
+	colour := chart.Span{Style: chart.Faint}
 	middle := (l.boxW - l.r.Sign) / 2
 	bus := y - l.style.edges*l.r.Line
 	for _, p := range parents {
@@ -233,9 +233,9 @@ func (l *graphLayout) placeEdges(family []int, y int) {
 
 func (l *graphLayout) pathColour(i int) chart.Span {
 	if l.Versions[i].IsLit {
-		return chart.Span{Tone: chart.Lit}
+		return chart.Span{Style: chart.Lit}
 	}
-	return chart.Span{Tone: chart.Faint}
+	return chart.Span{Style: chart.Faint}
 }
 
 // placeVersion places a version at y. Its box is heavy until it is replaced.
@@ -246,7 +246,7 @@ func (l *graphLayout) placeVersion(i, y int) {
 		l.write(x, y, slices.Concat(chart.Text{v.Value}, vector), model)
 		return
 	}
-	frame := chart.Span{Tone: chart.Faint}
+	frame := chart.Span{Style: chart.Faint}
 	if v.IsLive {
 		frame = v.Value
 	}
@@ -299,7 +299,7 @@ func (l *graphLayout) comparisonColumns() []int {
 func (l *graphLayout) placeComparison(x, height int) {
 	c, xs := l.Comparison, l.comparisonColumns()
 	w, _ := l.measureComparison()
-	l.stroke(x, 0, x, height-l.r.Line, chart.Span{Tone: chart.Faint}, "")
+	l.stroke(x, 0, x, height-l.r.Line, chart.Span{Style: chart.Faint}, "")
 	x += 2 * l.r.Sign
 	l.write(x, 0, c.Title, nowhere)
 	y := 2 * l.r.Line

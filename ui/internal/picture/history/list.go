@@ -28,14 +28,14 @@ func (l *graphLayout) placeList(w, h int) (right, bottom int) {
 			if p < first {
 				continue
 			}
-			l.stroke(xOf(p), yOf(p), xOf(p), y, chart.Span{Tone: chart.Faint}, "")
+			l.stroke(xOf(p), yOf(p), xOf(p), y, chart.Span{Style: chart.Faint}, "")
 			if tracks[p] != tracks[i] {
-				l.stroke(xOf(p), y, xOf(i), y, chart.Span{Tone: chart.Faint}, "")
+				l.stroke(xOf(p), y, xOf(i), y, chart.Span{Style: chart.Faint}, "")
 			}
 		}
-		dot := chart.Span{Text: "○", Tone: l.pathColour(i).Tone}
+		dot := chart.Span{Text: "○", Style: l.pathColour(i).Tone()}
 		if v.IsLive {
-			dot = chart.Span{Text: "●", Tone: v.Value.Tone, Owner: v.Value.Owner}
+			dot = chart.Span{Text: "●", Style: v.Value.Tone(), Owner: v.Value.Owner}
 		}
 		l.write(xOf(i), y, chart.Text{dot}, l.model(i))
 		for k, text := range l.listCells(v, detail) {
@@ -53,7 +53,7 @@ func (l *graphLayout) listCells(v *chart.Version, detail int) [4]chart.Text {
 
 // chipIndent returns the space before cell k of a version that aligns its value with those on chips.
 func (l *graphLayout) chipIndent(k int, v *chart.Version) int {
-	if k > 0 || v.Value.Chip {
+	if k > 0 || v.Value.Has(chart.Filled) {
 		return 0
 	}
 	return l.r.Sign

@@ -17,14 +17,14 @@ type sheet struct {
 	w, h int
 }
 
-var tones = [...]scene.Tone{chart.Faint: scene.Faint, chart.Strong: scene.Strong, chart.Good: scene.Good, chart.Bad: scene.Bad, chart.Lit: scene.Lit}
+var tones = map[chart.Tone]scene.Tone{chart.Faint: scene.Faint, chart.Strong: scene.Strong, chart.Good: scene.Good, chart.Bad: scene.Bad, chart.Lit: scene.Lit}
 
 func (s *sheet) spanWidth(span chart.Span) int {
 	text := show.Clean(span.Text)
 	switch {
-	case span.Chip:
+	case span.Has(chart.Filled):
 		return s.r.Text(text) + 2*s.r.Sign
-	case span.Owner != "" || span.Tone >= chart.Strong:
+	case span.Owner != "" || span.Tone() != chart.Plain && span.Tone() != chart.Faint:
 		return s.r.Text(text)
 	}
 	return s.r.Say(text)
@@ -42,9 +42,9 @@ func (s *sheet) write(x, y int, t chart.Text, model scene.Placed) (end int) {
 	end = x
 	for _, span := range t {
 		e := model
-		e.What, e.Text, e.Tone, e.Hue = scene.Phrase, show.Clean(span.Text), tones[span.Tone], s.hues[span.Owner]
+		e.What, e.Text, e.Tone, e.Hue = scene.Phrase, show.Clean(span.Text), tones[span.Tone()], s.hues[span.Owner]
 		e.X, e.Y, e.W, e.H = x, y, s.spanWidth(span), s.r.Line
-		if span.Chip {
+		if span.Has(chart.Filled) {
 			e.What = scene.Chip
 		}
 		s.plan.Placed = append(s.plan.Placed, e)
@@ -61,7 +61,7 @@ var nowhere = scene.Placed{Row: -1, Col: -1}
 // the second unless head is empty.
 func (s *sheet) stroke(x1, y1, x2, y2 int, colour chart.Span, head string) {
 	e := nowhere
-	e.What, e.Text, e.Tone, e.Hue = scene.Stroke, head, tones[colour.Tone], s.hues[colour.Owner]
+	e.What, e.Text, e.Tone, e.Hue = scene.Stroke, head, tones[colour.Tone()], s.hues[colour.Owner]
 	e.X, e.Y = min(x1, x2), min(y1, y2)
 	e.W, e.H = max(x1, x2)-e.X+s.r.Sign, max(y1, y2)-e.Y+s.r.Line
 	s.plan.Placed = append(s.plan.Placed, e)
@@ -95,7 +95,7 @@ func (s *sheet) wrap(t chart.Text, w int) (lines []chart.Text) {
 // argument returns the notes below the picture. The verdict comes first, if something has gone wrong or
 // two runs are compared.
 func (p *Picture) argument() []chart.Forms {
-	if len(p.chart.Verdict) > 0 && (p.chart.Verdict[0][0].Tone >= chart.Bad || p.Beside != nil) {
+	if len(p.chart.Verdict) > 0 && (p.chart.IsViolation() || p.chart.Verdict[0][0].Tone() == chart.Lit || p.Beside != nil) {
 		return append([]chart.Forms{p.chart.Verdict}, p.chart.Notes...)
 	}
 	return p.chart.Notes

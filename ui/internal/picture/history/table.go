@@ -46,7 +46,7 @@ func formAt(c *chart.Column, detail int) chart.ColumnForm {
 	for i, lane := range form.Lanes {
 		form.Lanes[i].Cells = slices.Clone(lane.Cells)
 		for k, cell := range lane.Cells {
-			form.Lanes[i].Cells[k].Text = slices.DeleteFunc(slices.Clone(cell.Text), func(s chart.Span) bool { return s.IsOptional })
+			form.Lanes[i].Cells[k].Text = slices.DeleteFunc(slices.Clone(cell.Text), func(s chart.Span) bool { return s.Has(chart.Optional) })
 		}
 	}
 	return form
@@ -210,7 +210,7 @@ func (l *tableLayout) railWidth(lane chart.Lane, detail int) int {
 
 // indent returns the space before a text that aligns its words with those on a chip.
 func (l *tableLayout) indent(t chart.Text, detail int) int {
-	if len(t) == 0 || t[0].Chip || detail >= 2 {
+	if len(t) == 0 || t[0].Has(chart.Filled) || detail >= 2 {
 		return 0
 	}
 	return l.r.Sign
@@ -273,7 +273,7 @@ func (l *tableLayout) placeSlot(sl slot) {
 		}
 		l.plan.Placed[len(l.plan.Placed)-1].Named = slices.Contains(l.Speaks, c.Key)
 		if from, to := end+l.r.Sign, sl.x+sl.w-l.r.Sign; len(form.Lanes) > 1 && from < to {
-			l.stroke(from, 0, to, 0, chart.Span{Tone: chart.Faint}, "") // shows that the lanes share this head
+			l.stroke(from, 0, to, 0, chart.Span{Style: chart.Faint}, "") // shows that the lanes share this head
 		}
 	}
 	x := sl.x
@@ -334,7 +334,7 @@ func (l *tableLayout) placeArrow(a chart.Arrow) {
 	if source < 0 || target <= source {
 		return
 	}
-	y, unit, colour := l.rowY[a.Row], l.r.Sign, chart.Span{Tone: a.Tone}
+	y, unit, colour := l.rowY[a.Row], l.r.Sign, chart.Span{Style: a.Tone}
 	start, tip := row[source][1], row[target][0]-unit
 	if target == source+1 {
 		l.stroke(min(start+unit, tip), y, tip, y, colour, "▶")

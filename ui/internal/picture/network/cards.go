@@ -79,14 +79,14 @@ func (f *frame) addCards(contents []*content, fits []fitted, footers []Mark) {
 
 // lookOfCard returns the look of a card. A card that is down is never the brightest thing on screen.
 func (f *frame) lookOfCard(c *content) cardLook {
-	look := cardLook{Light, cmp.Or(c.hue, Muted), c.hue | Bold, Span{c.state, Muted}, ""}
+	look := cardLook{Light, cmp.Or(c.hue, Muted), c.hue | Bold, Span{Text: c.state, Style: Muted}, ""}
 	switch {
 	case c.unknown:
 		look.frame, look.edge, look.name = Unknown, Faint, Muted|Bold
 	case c.down:
-		look = cardLook{Crashed, Faint, Muted, Span{downState, Danger | Bold}, "down"}
+		look = cardLook{Crashed, Faint, Muted, Span{Text: downState, Style: Danger | Bold}, "down"}
 	case c.leads:
-		look = cardLook{Heavy, c.hue, c.hue | Filled | Bold, Span{leaderMark + c.state, c.hue | Bold}, c.state}
+		look = cardLook{Heavy, c.hue, c.hue | Filled | Bold, Span{Text: leaderMark + c.state, Style: c.hue | Bold}, c.state}
 	case c.hue != Plain && c.host.group == f.peers:
 		look.state.Style = c.hue | Bold
 	}
@@ -98,7 +98,7 @@ func (f *frame) lookOfCard(c *content) cardLook {
 	if word := note.decided; word != "" && !c.down {
 		look.frame, look.edge = Heavy, Good
 		if c.state == "" {
-			look.state = Span{"★ " + word, Good | Bold}
+			look.state = Span{Text: "★ " + word, Style: Good | Bold}
 		}
 	}
 	if note.frame != Plain && !c.down && !c.unknown {
@@ -129,16 +129,16 @@ func actsOnHost(c engine.Choice) bool {
 func (f *frame) nameLine(h *host, style Style) Line {
 	var l Line
 	if key := f.Picks[h.id]; key != "" {
-		l = Line{{" " + sanitize(key) + " ", Select | Filled | Bold}}
+		l = Line{{Text: " " + sanitize(key) + " ", Style: Select | Filled | Bold}}
 	}
 	name := " " + h.name + " "
 	if f.byID[f.Asked] == h {
 		name += "? "
 	}
-	l = append(l, Span{name, style})
+	l = append(l, Span{Text: name, Style: style})
 	for _, item := range f.status {
 		if f.placement == nil && f.isAmong(h, item.Nodes) {
-			return append(l, Span{"◆ ", Plain})
+			return append(l, Span{Text: "◆ "})
 		}
 	}
 	return l
@@ -160,7 +160,7 @@ func (f *frame) addEdges(card *Card, c *content, look cardLook, fit *fitted) {
 	title := f.nameLine(c.host, look.name)
 	card.Cut = card.Cut || Width(c.host.name)+frameWidth > card.W
 	if f.plan.slots[c.host.index].titled && len(fit.lines) > 0 && fit.lines[0] != nil {
-		title = slices.Concat(title, Line{{" ", Plain}}, greyIf(c.down, fit.lines[0]), Line{{" ", Plain}})
+		title = slices.Concat(title, Line{{Text: " "}}, greyIf(c.down, fit.lines[0]), Line{{Text: " "}})
 	}
 	title = title.truncate(card.W - 2)
 	card.Texts = append(card.Texts, Text{card.X + 1, card.Y, title})
@@ -191,7 +191,7 @@ func (e *edge) add(card *Card, style Style, texts ...string) bool {
 	for _, text := range texts {
 		if Width(text) <= e.right-e.left {
 			e.right -= Width(text)
-			card.Texts = append(card.Texts, Text{e.right, e.y, Line{{text, style}}})
+			card.Texts = append(card.Texts, Text{e.right, e.y, Line{{Text: text, Style: style}}})
 			return true
 		}
 	}
@@ -208,21 +208,21 @@ func (f *frame) addTab(card *Card, c *content, look cardLook) {
 	} else if look.frame == Light && c.hue == Plain {
 		style = Muted | Filled
 	}
-	sign := Span{" ", style}
+	sign := Span{Text: " ", Style: style}
 	switch key := f.Picks[c.host.id]; {
 	case key != "":
-		sign = Span{sanitize(key), Select | Filled | Bold}
+		sign = Span{Text: sanitize(key), Style: Select | Filled | Bold}
 	case c.down:
-		sign = Span{"✗", Danger | Filled | Bold}
+		sign = Span{Text: "✗", Style: Danger | Filled | Bold}
 	case c.leads:
 		sign.Text = "♛"
 	}
 	width := min(c.host.group.nameWidth()+2, card.W)
-	tab := Line{sign, {c.host.name + spaces(width-Width(sign.Text)-Width(c.host.name)), style | Bold}}
+	tab := Line{sign, {Text: c.host.name + spaces(width-Width(sign.Text)-Width(c.host.name)), Style: style | Bold}}
 	card.Cut = card.Cut || tab.Width() > card.W
 	card.Texts = append(card.Texts, Text{card.X, card.Y, tab.truncate(width)})
 	for y := 1; y < card.H; y++ {
-		card.Texts = append(card.Texts, Text{card.X, card.Y + y, Line{{spaces(width-1) + "│", style.Role()}}})
+		card.Texts = append(card.Texts, Text{card.X, card.Y + y, Line{{Text: spaces(width-1) + "│", Style: style.Role()}}})
 	}
 }
 
@@ -232,7 +232,7 @@ func (f *frame) addLines(card *Card, c *content, fit *fitted) {
 	s.Rect = card.Rect
 	inner, lines := c.host.group.innerOf(s), fit.lines
 	if note := &f.notes[c.host.index]; !s.framed && note.step != nil && len(lines) > 0 {
-		lines[len(lines)-1] = Line{{note.texts[0], note.style}}.truncate(inner.W)
+		lines[len(lines)-1] = Line{{Text: note.texts[0], Style: note.style}}.truncate(inner.W)
 	}
 	for i, l := range lines {
 		if i > 0 || !s.titled {

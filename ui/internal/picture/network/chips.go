@@ -371,7 +371,7 @@ func (f *frame) addDotKey() {
 	}
 	slices.Sort(symbols)
 	if marks := strings.Join(slices.Compact(symbols), " "); marks != "" {
-		f.addFootnote(Line{{" " + marks + " other messages ", Muted}}, Line{{" " + marks + " messages ", Muted}})
+		f.addFootnote(Line{{Text: " " + marks + " other messages ", Style: Muted}}, Line{{Text: " " + marks + " messages ", Style: Muted}})
 	}
 }
 

@@ -27,14 +27,14 @@ func (f *frame) addChoices() []Mark {
 		var prefix Line
 		style := Select
 		if i < len(f.Press) {
-			prefix = Line{{itoa(i + 1), Select | Filled | Bold}}
+			prefix = Line{{Text: itoa(i + 1), Style: Select | Filled | Bold}}
 		}
 		if c == f.Next {
-			prefix, style = append(prefix, Span{nextMark, Select | Bold}), Select|Filled|Bold
+			prefix, style = append(prefix, Span{Text: nextMark, Style: Select | Bold}), Select|Filled|Bold
 		}
 		var lines []Line
 		for _, label := range f.distinctLabels(c) {
-			lines = append(lines, append(slices.Clip(prefix), Span{" " + label + " ", style}))
+			lines = append(lines, append(slices.Clip(prefix), Span{Text: " " + label + " ", Style: style}))
 		}
 		f.placeChoice(c, lines, footers)
 	}
@@ -141,6 +141,6 @@ func (n *Network) sidesOfChoice(c engine.Choice) []byte {
 // addTally adds the count of replies outside the cards, since no node knows it.
 func (f *frame) addTally() {
 	if f.Tally != "" && f.Eyes == nil && !f.hidesOutcome() {
-		f.addFootnote(Line{{" " + f.displayText(f.Tally) + " ", Plain}})
+		f.addFootnote(Line{{Text: " " + f.displayText(f.Tally) + " "}})
 	}
 }

@@ -245,7 +245,7 @@ func (a *arranger) addHeadings(c *arrangement) {
 			heading = heading[strings.LastIndex(heading, " ")+1:]
 		}
 		if Width(heading) <= s.W+2 {
-			c.headings = append(c.headings, Text{max(0, min(a.w-Width(heading), s.X+(s.W-Width(heading))/2)), max(0, top-1), Line{{heading, Muted}}})
+			c.headings = append(c.headings, Text{max(0, min(a.w-Width(heading), s.X+(s.W-Width(heading))/2)), max(0, top-1), Line{{Text: heading, Style: Muted}}})
 		}
 	}
 }

@@ -217,9 +217,9 @@ func (r *reader) buildHearsay(h *host) *content {
 			return
 		}
 		look := r.lookOf(last.Message)
-		out := row{label: Span{label, Muted}, spoken: look.labels[0]}
+		out := row{label: Span{Text: label, Style: Muted}, spoken: look.labels[0]}
 		for f := range out.values {
-			out.values[f] = Line{{look.labels[min(max(0, f-1), len(look.labels)-1)], look.hue}}
+			out.values[f] = Line{{Text: look.labels[min(max(0, f-1), len(look.labels)-1)], Style: look.hue}}
 		}
 		c.rows = append(c.rows, out)
 	}
@@ -240,7 +240,7 @@ func (r *reader) markChanges(c, other *content) {
 			continue
 		}
 		if r.Beside != nil {
-			now.label = Span{strings.TrimSpace("≠ " + now.label.Text), Select | Bold}
+			now.label = Span{Text: strings.TrimSpace("≠ " + now.label.Text), Style: Select | Bold}
 			continue
 		}
 		for f, value := range now.values {

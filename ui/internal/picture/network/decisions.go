@@ -27,13 +27,13 @@ func (note *cardNote) format(width int) Line {
 	text := ""
 	for _, text = range note.texts {
 		if Width(text)+2 <= width {
-			return Line{{" " + text + " ", note.style}}
+			return Line{{Text: " " + text + " ", Style: note.style}}
 		}
 		if Width(text) <= width {
 			break
 		}
 	}
-	return Line{{text, note.style}}
+	return Line{{Text: text, Style: note.style}}
 }
 
 // readNotes returns the note of each host: what happened to it last. Of one step, a notable decision comes
@@ -145,7 +145,7 @@ func (f *frame) areQuorumsApart() bool {
 // addSeparation says so if the quorums do not overlap.
 func (f *frame) addSeparation() {
 	if f.areQuorumsApart() {
-		f.addFootnote(Line{{" quorums do not overlap ", Danger | Filled | Bold}}, Line{{" no overlap ", Danger | Filled | Bold}})
+		f.addFootnote(Line{{Text: " quorums do not overlap ", Style: Danger | Filled | Bold}}, Line{{Text: " no overlap ", Style: Danger | Filled | Bold}})
 	}
 }
 

@@ -79,12 +79,12 @@ func (f *frame) addArrival(refused bool) {
 func (f *frame) placeArrival(m *engine.Message, refused bool) {
 	look, route := f.lookOf(m), f.routeOf(m)
 	form := f.formsFor(look, route)[0]
-	body, tip, style := formatBody(form, look.hue, look.payloadHue|Bold), Span{"▸", look.hue}, look.hue
+	body, tip, style := formatBody(form, look.hue, look.payloadHue|Bold), Span{Text: "▸", Style: look.hue}, look.hue
 	if math.Cos(route.heading()) <= -0.05 {
 		tip.Text = "◂"
 	}
 	if refused {
-		body, tip, style = formatBody(form, Danger|Bold, Danger|Bold), Span{refusedMark, Danger | Bold}, Danger
+		body, tip, style = formatBody(form, Danger|Bold, Danger|Bold), Span{Text: refusedMark, Style: Danger | Bold}, Danger
 	}
 	f.addIdleLink(route)
 	f.lightLink(route, route.Path, style, Recent)
@@ -93,7 +93,7 @@ func (f *frame) placeArrival(m *engine.Message, refused bool) {
 		return
 	}
 	if !refused {
-		tip = Span{arrowFor(route.Path.angleAt(len(route.Path)-1), f.ASCII), look.hue | Arrow}
+		tip = Span{Text: arrowFor(route.Path.angleAt(len(route.Path)-1), f.ASCII), Style: look.hue | Arrow}
 	}
 	if route.Port == nil { // between rows, the lit lane suffices
 		f.markPath(route.Path, 1, Line{tip})
@@ -152,7 +152,7 @@ func (f *frame) isRecentLoss(m *engine.Message) bool {
 func (f *frame) addLoss(m *engine.Message, progress float64) {
 	from, to, look := f.byID[m.From], f.byID[m.To], f.lookOf(m)
 	route, isCut := f.routeOf(m), f.cuts.has(from, to)
-	mark, word := Span{lostMark, Danger | Bold}, Span{"lost ", Danger}
+	mark, word := Span{Text: lostMark, Style: Danger | Bold}, Span{Text: "lost ", Style: Danger}
 	if !f.Running {
 		f.addIdleLink(route)
 	}

@@ -162,7 +162,7 @@ func (ft *fitter) pack(out *fitted, joinAll bool) {
 	}
 	for i, r := range out.rows {
 		if last := len(out.lines) - 1; last >= 0 && (r.inline || joinAll) && (last > 0 || ft.titleRoom == 0) {
-			gap := Span{ft.regionAt(last).separator, Muted}
+			gap := Span{Text: ft.regionAt(last).separator, Style: Muted}
 			if out.rows[i-1].values[fullForm] == nil && out.rows[i-1].kind != siblingRow && ft.regions == nil { // a heading
 				gap.Text = " "
 			}
@@ -229,7 +229,7 @@ func (r *row) format(f form, pad int) Line {
 	case r.label.Text == "" || f == bareForm && r.kind != siblingRow || f == shortForm && r.isTally:
 		return value
 	}
-	return slices.Concat(Line{r.label, {spaces(pad-Width(r.label.Text)) + " ", Plain}}, value)
+	return slices.Concat(Line{r.label, {Text: spaces(pad-Width(r.label.Text)) + " "}}, value)
 }
 
 // labelWidthOf returns the width to which the labels of a card are padded. Cards with joined rows or

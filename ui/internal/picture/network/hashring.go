@@ -49,18 +49,18 @@ func (f *frame) isInvolved(h *host) bool {
 func (f *frame) formatRingNode(id engine.NodeID, style Style) Span {
 	name := f.joinNames([]engine.NodeID{id}, "")
 	if f.Eyes == nil && f.byID[id] != nil && !f.World.Up(id) {
-		return Span{refusedMark + name, Danger | Bold}
+		return Span{Text: refusedMark + name, Style: Danger | Bold}
 	}
-	return Span{name, style}
+	return Span{Text: name, Style: style}
 }
 
 func (f *frame) formatRingNodes(label string, ids []engine.NodeID, style Style) Line {
 	if len(ids) == 0 {
 		return nil
 	}
-	line := Line{{label, Muted}}
+	line := Line{{Text: label, Style: Muted}}
 	for _, id := range ids {
-		line = append(line, Span{" ", Plain}, f.formatRingNode(id, style))
+		line = append(line, Span{Text: " "}, f.formatRingNode(id, style))
 	}
 	return line
 }
@@ -71,7 +71,7 @@ func (f *frame) addHashRing() {
 	if ring == nil {
 		return
 	}
-	key := Line{{"◆ " + truncateText(f.displayText(ring.Key), maxEntryWidth), Plain | Bold}}
+	key := Line{{Text: "◆ " + truncateText(f.displayText(ring.Key), maxEntryWidth), Style: Plain | Bold}}
 	if f.plan.circle.W == 0 {
 		line := slices.Concat(key, f.formatRingNodes(" →", ring.Replicas, Plain|Bold), f.formatRingNodes(" → fallback", ring.Fallbacks, Select|Bold))
 		box := f.plan.heading
@@ -82,7 +82,8 @@ func (f *frame) addHashRing() {
 	box := f.plan.circle
 	var legend []Line
 	for _, line := range []Line{
-		f.formatRingNodes("replicas", ring.Replicas, Plain|Bold), f.formatRingNodes("fallback", ring.Fallbacks, Select|Bold), {{f.displayText(ring.Note), Muted}},
+		f.formatRingNodes("replicas", ring.Replicas, Plain|Bold), f.formatRingNodes("fallback", ring.Fallbacks, Select|Bold),
+		{{Text: f.displayText(ring.Note), Style: Muted}},
 	} {
 		if line.Width() > 0 {
 			legend = append(legend, line.wrap(box.W)...)
@@ -93,7 +94,7 @@ func (f *frame) addHashRing() {
 	y := box.Y + max(0, (box.H-rows-legendRows-3)/2)
 	c := &circle{frame: f, centre: cell{box.X + box.W/2, y + 1 + rows/2}.centre(), radius: float64(2 * rows)}
 	centred := func(y int, line Line) { f.addMark(Mark{Text: Text{box.X + (box.W-line.Width()+1)/2, y, line}}) }
-	centred(y, Line{{"HASH RING", Muted}})
+	centred(y, Line{{Text: "HASH RING", Style: Muted}})
 	c.draw()
 	centred(y+1+rows/2, key)
 	y += rows + 2 + min(1, max(0, box.H-rows-2-max(legendRows, len(legend))))
@@ -140,7 +141,7 @@ func (c *circle) addLabel(at float64, text Span, target Target, important bool) 
 	}
 	if !important {
 		if !place(0, text, c.reserved) {
-			place(0, Span{"•", Muted}, c.room)
+			place(0, Span{Text: "•", Style: Muted}, c.room)
 		}
 		return
 	}
@@ -161,7 +162,7 @@ func (c *circle) draw() {
 	tokens := slices.Concat(ring.Tokens[start:], ring.Tokens[:start])
 	c.addArc(0, 0, Faint, Idle)
 	reserved := c.reserved.clone()
-	c.addLabel(ring.At, Span{"◆", Plain | Bold}, Target{}, true)
+	c.addLabel(ring.At, Span{Text: "◆", Style: Plain | Bold}, Target{}, true)
 	c.reserved = reserved // a node's name may touch the key
 	labelled := make([]bool, len(tokens))
 	next, reached := 0, ring.At

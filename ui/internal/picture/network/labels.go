@@ -223,13 +223,13 @@ func (n *Network) versionPayloads(versions []engine.Version) []string {
 // formatBody returns a label's text with its padding.
 func formatBody(form labelForm, text, payload Style) (body Line) {
 	if form.tight {
-		return Line{{form.text + " ", text}, {" " + form.payload, payload}}
+		return Line{{Text: form.text + " ", Style: text}, {Text: " " + form.payload, Style: payload}}
 	}
 	if form.text != "" {
-		body = append(body, Span{" " + form.text + " ", text})
+		body = append(body, Span{Text: " " + form.text + " ", Style: text})
 	}
 	if form.payload != "" {
-		body = append(body, Span{" " + form.payload + " ", payload})
+		body = append(body, Span{Text: " " + form.payload + " ", Style: payload})
 	}
 	return body
 }
@@ -251,9 +251,9 @@ func (f *frame) formatLabel(d *chipDraft, form labelForm, ends string) Line {
 		weight = Bold
 	}
 	body := formatBody(form, d.look.hue|weight, d.look.payloadHue|weight)
-	tip := Line{{arrowFor(d.route.heading(), f.ASCII), d.look.hue | Bold | Arrow}}
+	tip := Line{{Text: arrowFor(d.route.heading(), f.ASCII), Style: d.look.hue | Bold | Arrow}}
 	if d.number > 0 {
-		body = slices.Insert(body, 0, Span{itoa(d.number), Select | Filled | Bold})
+		body = slices.Insert(body, 0, Span{Text: itoa(d.number), Style: Select | Filled | Bold})
 	}
 	switch {
 	case d.tier == nextTier:
@@ -262,13 +262,13 @@ func (f *frame) formatLabel(d *chipDraft, form labelForm, ends string) Line {
 			tip[0].Text += tip[0].Text
 		}
 		if verb := f.Next.Verb; verb != engine.DeliverMsg {
-			body = slices.Insert(body, 0, Span{" " + verb.String() + " ", Select | Filled | Bold})
+			body = slices.Insert(body, 0, Span{Text: " " + verb.String() + " ", Style: Select | Filled | Bold})
 		}
 	case f.cuts.has(d.from, d.to):
-		tip[0] = Span{cutMark, Danger | Bold}
+		tip[0] = Span{Text: cutMark, Style: Danger | Bold}
 	}
 	if ends != "" {
-		tip = append(tip, Span{" ", Plain}, Span{ends, Plain})
+		tip = append(tip, Span{Text: " "}, Span{Text: ends})
 	}
 	return pointAlong(d.route, body, tip...)
 }
@@ -278,7 +278,7 @@ func (f *frame) formatDots(group []*chipDraft) (line Line) {
 	first := group[0]
 	for _, d := range group[:min(len(group), maxDots)] {
 		look := f.currentLook(d)
-		dot := Span{look.symbol, look.hue | Bold}
+		dot := Span{Text: look.symbol, Style: look.hue | Bold}
 		if d.tier == stuckTier {
 			dot.Style = Muted
 		} else if d.tier == nextTier {
@@ -287,10 +287,10 @@ func (f *frame) formatDots(group []*chipDraft) (line Line) {
 		line = append(line, dot)
 	}
 	if len(group) > maxDots {
-		line = append(line, Span{"…", Muted})
+		line = append(line, Span{Text: "…", Style: Muted})
 	}
 	if first.progress >= 0 {
 		return line
 	}
-	return pointAlong(first.route, line, Span{arrowFor(first.route.heading(), f.ASCII), line[0].Style | Arrow})
+	return pointAlong(first.route, line, Span{Text: arrowFor(first.route.heading(), f.ASCII), Style: line[0].Style | Arrow})
 }

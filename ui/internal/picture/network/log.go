@@ -112,10 +112,10 @@ func (r *reader) addLog(c *content, label string, tail *logTail) {
 func (r *reader) newMatchRow(match []engine.Counter) row {
 	var line Line
 	for _, m := range match {
-		line = append(line, Span{r.displayText(string(m.Node)) + ":", Muted}, Span{itoa(m.Count) + " ", Muted})
+		line = append(line, Span{Text: r.displayText(string(m.Node)) + ":", Style: Muted}, Span{Text: itoa(m.Count) + " ", Style: Muted})
 	}
 	line[len(line)-1].Text = strings.TrimSpace(line[len(line)-1].Text)
-	return row{label: Span{matchName, Muted}, values: [forms]Line{line, line, line, line}, rank: optionalRank}
+	return row{label: Span{Text: matchName, Style: Muted}, values: [forms]Line{line, line, line, line}, rank: optionalRank}
 }
 
 // conflicts reports whether two entries at one index are different commands. A vote for the same command

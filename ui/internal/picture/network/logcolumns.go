@@ -190,7 +190,7 @@ func (t *logColumns) entryText(e engine.Entry) string {
 // formatEntry returns the cell of an index. The star of a committed entry is hollow until the host knows.
 func (t *logColumns) formatEntry(c *content, index int) Line {
 	e := c.log.at(index)
-	cell := Line{{" ", Plain}, {t.entryText(e.Entry), e.hue}, {" ", Plain}}
+	cell := Line{{Text: " "}, {Text: t.entryText(e.Entry), Style: e.hue}, {Text: " "}}
 	if ballot := t.ballotText(e.Entry); ballot != "" && t.lines == 1 {
 		cell[1].Text += " " + ballot
 		cell[2].Text = ""
@@ -202,22 +202,22 @@ func (t *logColumns) formatEntry(c *content, index int) Line {
 	case index > c.log.last():
 		cell = nil
 	case index <= c.log.compacted || index < c.log.first:
-		cell = Line{{" … ", Muted}}
+		cell = Line{{Text: " … ", Style: Muted}}
 	case e.Text == "":
-		cell = Line{{" empty ", Muted}}
+		cell = Line{{Text: " empty ", Style: Muted}}
 	case e.fate == conflictingEntry:
-		cell[1].Style, cell[2] = Danger|Bold, Span{"≠", Danger | Bold}
+		cell[1].Style, cell[2] = Danger|Bold, Span{Text: "≠", Style: Danger | Bold}
 		if !t.inline && c.log.at(index-1).fate != conflictingEntry {
 			cell[2].Text = " ≠ " + t.committedWord() + " "
 		}
 	case e.fate == openEntry:
 		cell[1].Style |= Bold
 	case t.hidesOutcome(): // only an observer sees stars
-		cell[2] = Span{"✓", Good}
+		cell[2] = Span{Text: "✓", Style: Good}
 	case e.Committed:
-		cell[2] = Span{"★", Good}
+		cell[2] = Span{Text: "★", Style: Good}
 	default:
-		cell[2] = Span{"☆", Good}
+		cell[2] = Span{Text: "☆", Style: Good}
 	}
 	if t.inline {
 		cell = append(cell, t.formatRemark(c.log, index)...)
@@ -230,11 +230,11 @@ func (t *logColumns) formatEntry(c *content, index int) Line {
 func (t *logColumns) formatRemark(log *logTail, index int) Line {
 	for _, old := range log.replaced {
 		if old.index == index {
-			return Line{{" was " + strings.TrimSpace(t.entryText(old.Entry)+" "+t.ballotText(old.Entry)) + " ", Danger | Filled | Bold}}
+			return Line{{Text: " was " + strings.TrimSpace(t.entryText(old.Entry)+" "+t.ballotText(old.Entry)) + " ", Style: Danger | Filled | Bold}}
 		}
 	}
 	if note := log.at(index).Note; note != "" {
-		return Line{{" " + truncateText(note, 2*maxEntryWidth) + " ", Plain | Bold}}
+		return Line{{Text: " " + truncateText(note, 2*maxEntryWidth) + " ", Style: Plain | Bold}}
 	}
 	return nil
 }
@@ -257,7 +257,7 @@ func (t *logColumns) formatLog(c *content) []Line {
 	x := 0
 	put := func(i int, cell Line) {
 		if cell.Width() > 0 {
-			lines[i] = slices.Concat(lines[i], Line{{spaces(x - lines[i].Width()), Plain}}, greyIf(c.down, cell))
+			lines[i] = slices.Concat(lines[i], Line{{Text: spaces(x - lines[i].Width())}}, greyIf(c.down, cell))
 		}
 	}
 	for _, column := range t.columns {
@@ -266,19 +266,19 @@ func (t *logColumns) formatLog(c *content) []Line {
 			put(0, t.formatEntry(c, column.first))
 			e := c.log.at(column.first)
 			if ballot := t.ballotText(e.Entry); ballot != "" && t.lines > 1 {
-				put(1, Line{{" " + ballot, e.hue}})
+				put(1, Line{{Text: " " + ballot, Style: e.hue}})
 			}
 		case column.first == 1 && last >= 1 && last < column.last:
-			put(0, Line{{" …" + itoa(last), Muted}})
+			put(0, Line{{Text: " …" + itoa(last), Style: Muted}})
 		case last >= column.first:
-			put(0, Line{{" …", Muted}})
+			put(0, Line{{Text: " …", Style: Muted}})
 		}
 		x += column.width
 	}
 	if lines[0] == nil && c.log.last() < 1 {
-		lines[0] = Line{{" empty", Muted}}
+		lines[0] = Line{{Text: " empty", Style: Muted}}
 	} else if lines[0] == nil {
-		lines[0] = Line{{" ends at " + itoa(c.log.last()), Muted}}
+		lines[0] = Line{{Text: " ends at " + itoa(c.log.last()), Style: Muted}}
 	}
 	for i, line := range lines {
 		lines[i] = line.truncate(t.plan.heading.W)
@@ -326,13 +326,13 @@ func (t *logColumns) addHeading() {
 	var line Line
 	x := 0
 	for _, column := range t.columns {
-		title := Span{" " + column.title(), Plain}
-		line = append(line, Span{spaces(x - line.Width()), Plain}, title)
+		title := Span{Text: " " + column.title()}
+		line = append(line, Span{Text: spaces(x - line.Width())}, title)
 		x += column.width
 	}
 	box := t.plan.heading
 	t.addMark(Mark{Text: Text{box.X, box.Y, line.truncate(box.W)}})
-	axis := Line{{t.axisName(), Muted}}
+	axis := Line{{Text: t.axisName(), Style: Muted}}
 	var key Line
 	for _, item := range t.formatKey() {
 		if x := box.X - axis.Width() - key.Width() - item.Width(); x > t.plan.gutter.X && t.room.isFree(x, box.Y, box.X-x) {
@@ -359,12 +359,15 @@ func (t *logColumns) formatKey() (items []Line) {
 		termWord = cmp.Or(termWord, c.termWord)
 	}
 	if hasStar && t.hidesOutcome() {
-		items = []Line{{{"✓", Good}, {" " + t.committedWord() + "  ", Muted}}}
+		items = []Line{{{Text: "✓", Style: Good}, {Text: " " + t.committedWord() + "  ", Style: Muted}}}
 	} else if hasStar {
-		items = []Line{{{"★", Good}, {" " + t.committedWord() + " ", Muted}}, {{"☆", Good}, {" but unaware  ", Muted}}}
+		items = []Line{
+			{{Text: "★", Style: Good}, {Text: " " + t.committedWord() + " ", Style: Muted}},
+			{{Text: "☆", Style: Good}, {Text: " but unaware  ", Style: Muted}},
+		}
 	}
 	if termWord != "" {
-		items = append(items, Line{{t.termMark(1), Plain}, {" " + termWord + "  ", Muted}})
+		items = append(items, Line{{Text: t.termMark(1)}, {Text: " " + termWord + "  ", Style: Muted}})
 	}
 	return items
 }

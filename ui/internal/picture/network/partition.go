@@ -80,7 +80,7 @@ func (f *frame) addPartition() {
 		return
 	}
 	f.border = f.borderOf(f.sides)
-	f.addWall(f.border, Danger, Line{{" partition ", Danger | Bold}})
+	f.addWall(f.border, Danger, Line{{Text: " partition ", Style: Danger | Bold}})
 	for _, link := range f.loneCuts(f.sides) {
 		route := f.route(link[0], link[1])
 		f.addIdleLink(route)
@@ -104,12 +104,12 @@ func (f *frame) loneCuts(sides []byte) (links [][2]*host) {
 // addCutMark puts scissors near a point of a link, with an arrow if it is cut in one direction only.
 func (f *frame) addCutMark(route *Route, point int) {
 	from, to := route.from, route.to
-	mark := Mark{Text: Text{Line: Line{{cutMark, Danger | Bold}}}, Target: Target{Host: from.id, Peer: to.id}, Angle: route.Path.angleAt(point)}
+	mark := Mark{Text: Text{Line: Line{{Text: cutMark, Style: Danger | Bold}}}, Target: Target{Host: from.id, Peer: to.id}, Angle: route.Path.angleAt(point)}
 	if !f.cuts.has(from, to) {
 		mark.Angle += math.Pi
 	}
 	if f.cuts.has(from, to) != f.cuts.has(to, from) {
-		mark.Line = append(mark.Line, Span{arrowFor(mark.Angle, f.ASCII), Danger | Arrow})
+		mark.Line = append(mark.Line, Span{Text: arrowFor(mark.Angle, f.ASCII), Style: Danger | Arrow})
 	}
 	if at, found := f.room.findOnPath(route.Path, point, mark.Line.Width()); found {
 		mark.X, mark.Y = at.x, at.y

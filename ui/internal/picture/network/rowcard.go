@@ -53,16 +53,16 @@ func (r *rowCard) formatState() (line Line) {
 	}
 	switch {
 	case r.c.badge != "" && !r.c.down:
-		words = append(words, Span{r.c.badge, r.c.hue | Bold})
+		words = append(words, Span{Text: r.c.badge, Style: r.c.hue | Bold})
 	case r.look.state.Text == "" || role.Style.Role() == Select && !r.c.down:
 		words = slices.Insert(words, 0, role)
 	}
 	if r.c.log != nil && r.c.log.differs {
-		words = append(words, Span{"≠ log", Select | Bold})
+		words = append(words, Span{Text: "≠ log", Style: Select | Bold})
 	}
 	for _, word := range words {
 		if word.Text != "" && line != nil {
-			line = append(line, Span{" · ", Muted})
+			line = append(line, Span{Text: " · ", Style: Muted})
 		}
 		if word.Text != "" {
 			line = append(line, word)
@@ -77,13 +77,13 @@ func (f *frame) describeRole(h *host) Span {
 	isServer := func(g *group) bool { return g != h.group && !f.isClientGroup(g) }
 	switch {
 	case f.placement != nil && f.isAmong(h, f.placement.Fallbacks):
-		return Span{"fallback", Select | Bold}
+		return Span{Text: "fallback", Style: Select | Bold}
 	case f.placement != nil && f.isAmong(h, f.placement.Replicas):
-		return Span{"replica", Plain}
+		return Span{Text: "replica"}
 	case f.placement != nil && h.group == f.peers:
-		return Span{"not a replica", Muted}
+		return Span{Text: "not a replica", Style: Muted}
 	case h.group != f.peers && !f.isClientGroup(h.group) && slices.ContainsFunc(f.groups, isServer):
-		return Span{sanitize(f.sys.Role(h.nodes[0]).Label()), Muted}
+		return Span{Text: sanitize(f.sys.Role(h.nodes[0]).Label()), Style: Muted}
 	}
 	return Span{}
 }
@@ -93,15 +93,15 @@ func (r *rowCard) drawFramed(inBody fitted) {
 	card, right := r.card, r.card.X+r.card.W-1
 	title := r.nameLine(r.c.host, r.look.name)
 	if r.look.name&Filled != 0 && r.c.leads {
-		title = append(title, Span{" ", Plain})
+		title = append(title, Span{Text: " "})
 	}
 	if state := r.formatState(); state != nil && title.Width()+state.Width() < card.W-2 {
-		title = slices.Concat(title, state, Line{{" ", Plain}})
+		title = slices.Concat(title, state, Line{{Text: " "}})
 	}
 	inHead, fit := r.fitFramed(inBody, region{card.W - 2 - title.Width() - len(" . "), " · "})
 	card.Hidden, card.Cut = fit.hidden, fit.cut
 	if inHead != nil {
-		title = slices.Concat(title, Line{{"· ", Muted}}, greyIf(r.c.down, inHead), Line{{" ", Plain}})
+		title = slices.Concat(title, Line{{Text: "· ", Style: Muted}}, greyIf(r.c.down, inHead), Line{{Text: " "}})
 	}
 	r.add(card.X+1, card.Y, right, title)
 
@@ -275,7 +275,7 @@ func (r *rowCard) urgentFooter(width int) Line {
 func (r *rowCard) drawCompactRows(head *edge, body region) {
 	state, room := r.formatState(), head.right-head.left
 	if state != nil {
-		state = append(state, Span{" ", Plain})
+		state = append(state, Span{Text: " "})
 	}
 	fit := r.fitCompact(region{room - state.Width(), "  "}, body)
 	if isTight := fit.form == bareForm && !r.c.down || fit.cut || state.Width() > room; isTight || fit.hidesMain {

@@ -17,7 +17,7 @@ const (
 
 // addRow formats a declared row and appends it to a card.
 func (r *reader) addRow(c *content, w *engine.World, card *nodeCard, declared *engine.Row) {
-	out := row{label: Span{r.rowLabel(declared), Muted}, rank: declared.Rank, inline: declared.Inline}
+	out := row{label: Span{Text: r.rowLabel(declared), Style: Muted}, rank: declared.Rank, inline: declared.Inline}
 	hue := r.tintHue(declared.Tint)
 	if c.termWord == "" && declared.Value == nil && declared.Tint.Round > 0 && declared.Text == itoa(declared.Tint.Round) {
 		c.termWord = out.label.Text
@@ -60,19 +60,19 @@ func (r *reader) appendSource(out *row, from engine.NodeID) {
 		if len(value) > 0 {
 			value[len(value)-1].Style |= Filled | Bold
 		}
-		out.values[f] = append(value, Span{" ← " + name, Unbroken})
+		out.values[f] = append(value, Span{Text: " ← " + name, Style: Unbroken})
 	}
 	out.spoken += ", from " + name
 }
 
 // appendText appends a row's text, which is a remark if it follows a value.
 func appendText(out *row, text string, hue Style, remark bool) {
-	span, spoken := Span{text, hue}, text
+	span, spoken := Span{Text: text, Style: hue}, text
 	switch {
 	case remark:
-		span, spoken = Span{" " + text, Muted}, " "+text
+		span, spoken = Span{Text: " " + text, Style: Muted}, " "+text
 	case text == "-":
-		span, spoken, out.empty = Span{"–", Muted}, "none", true
+		span, spoken, out.empty = Span{Text: "–", Style: Muted}, "none", true
 	case hue != Plain:
 		span.Style |= Bold
 	}
@@ -83,11 +83,11 @@ func appendText(out *row, text string, hue Style, remark bool) {
 }
 
 func (r *reader) formatVote(out *row, w *engine.World, v engine.Vote, hue Style) {
-	ballot, value := Span{r.displayText(v.Ballot), hue | Bold}, Span{r.displayText(v.Value), Plain}
-	line := Line{ballot, {" ", Muted | Unbroken}, value}
+	ballot, value := Span{Text: r.displayText(v.Ballot), Style: hue | Bold}, Span{Text: r.displayText(v.Value)}
+	line := Line{ballot, {Text: " ", Style: Muted | Unbroken}, value}
 	out.spoken = value.Text + " in " + ballot.Text
 	if v.Chosen.Kind != "" && !r.hidesOutcome() && w.Facts().Has(v.Chosen) {
-		star := Span{"★", Good | Bold}
+		star := Span{Text: "★", Style: Good | Bold}
 		if r.hasViolation() {
 			star.Style = Danger | Bold
 		}
@@ -102,18 +102,18 @@ func (r *reader) formatCount(out *row, c engine.Count, hue Style) {
 	if need > 0 && have >= need {
 		hue = Good
 	}
-	pips := Line{{numbers, hue}}
+	pips := Line{{Text: numbers, Style: hue}}
 	switch {
 	case need <= 0:
 		numbers = itoa(have) + ", no quorum"
-		pips = Line{{strings.Repeat("●", min(have, maxPips)), hue}, {"○…", Muted}}
+		pips = Line{{Text: strings.Repeat("●", min(have, maxPips)), Style: hue}, {Text: "○…", Style: Muted}}
 	case need <= maxPips:
-		pips = Line{{strings.Repeat("●", min(have, need)), hue}, {strings.Repeat("○", max(0, need-have)), Muted}}
+		pips = Line{{Text: strings.Repeat("●", min(have, need)), Style: hue}, {Text: strings.Repeat("○", max(0, need-have)), Style: Muted}}
 	}
 	out.kind, out.spoken, out.empty = countRow, numbers, have == 0
 	out.values = [forms]Line{pips, pips, pips, pips}
 	if need > 0 && need <= 2 && !out.inline && !r.Asks { // "2 of 3" would look like a majority
-		out.values[fullForm] = append(slices.Clip(pips), Span{" " + numbers, Muted})
+		out.values[fullForm] = append(slices.Clip(pips), Span{Text: " " + numbers, Style: Muted})
 	}
 }
 
@@ -127,12 +127,12 @@ func (r *reader) formatTally(out *row, t engine.Replies, hue Style) {
 		if h := r.byID[id]; h != nil {
 			name = h.name
 		}
-		names = append(names, Span{name, hue | Filled | Bold}, Span{" ", Unbroken})
+		names = append(names, Span{Text: name, Style: hue | Filled | Bold}, Span{Text: " ", Style: Unbroken})
 	}
 	if have > 0 && have < t.Need && t.Need <= maxPips && !r.Asks {
 		tally := "has " + itoa(have) + ", needs " + itoa(t.Need)
-		out.values[fullForm] = append(names, Span{"· " + tally, Plain})
-		out.values[shortForm], out.isTally = Line{{tally, Plain}}, true
+		out.values[fullForm] = append(names, Span{Text: "· " + tally})
+		out.values[shortForm], out.isTally = Line{{Text: tally}}, true
 	}
 }
 
@@ -145,16 +145,16 @@ func (r *reader) formatVersion(out *row, w *engine.World, v engine.Version) {
 	var prefix Line
 	switch {
 	case value != "" && out.label.Text == "":
-		out.kind, out.label = siblingRow, Span{value, hue | Bold}
+		out.kind, out.label = siblingRow, Span{Text: value, Style: hue | Bold}
 	case value != "":
-		prefix, out.spoken = Line{{value, hue | Bold}}, value
+		prefix, out.spoken = Line{{Text: value, Style: hue | Bold}}, value
 	}
 	out.values = [forms]Line{prefix, prefix, prefix, prefix}
 	if len(v.Vector) == 0 {
 		return
 	}
 	if prefix != nil {
-		prefix, out.spoken = append(prefix, Span{" ", Muted}), value+" "
+		prefix, out.spoken = append(prefix, Span{Text: " ", Style: Muted}), value+" "
 	}
 	named, bare := r.formatVector(v, hue, true, r.compared), r.formatVector(v, hue, false, r.compared)
 	for f := range forms {
@@ -204,16 +204,16 @@ func (r *reader) formatRequest(out *row, c *content, w *engine.World, id engine.
 			c.state = cmp.Or(c.state, "waiting")
 		}
 		words := slices.Concat([]string{op.Name}, r.requiredArgs(id, op.Name, op.Args))
-		full, tight := Line{{call, Plain}}, Line{{r.displayText(strings.Join(words, " ")), Plain}}
+		full, tight := Line{{Text: call}}, Line{{Text: r.displayText(strings.Join(words, " "))}}
 		out.values, out.spoken = [forms]Line{full, full, tight, tight}, call
 		return
 	}
-	result := Span{r.displayText(request.Response(op)), Plain}
+	result := Span{Text: r.displayText(request.Response(op))}
 	if op.Outcome != engine.OK {
-		result = Span{cmp.Or(r.displayText(op.Value), op.Outcome.String()), Danger}
+		result = Span{Text: cmp.Or(r.displayText(op.Value), op.Outcome.String()), Style: Danger}
 	}
-	full, short := Line{{call + " → ", Muted}, result}, Line{{sanitize(op.Name) + " → ", Muted}, result}
-	out.values, out.spoken = [forms]Line{full, full, short, {{"→ ", Muted}, result}}, call+" returned "+result.Text
+	full, short := Line{{Text: call + " → ", Style: Muted}, result}, Line{{Text: sanitize(op.Name) + " → ", Style: Muted}, result}
+	out.values, out.spoken = [forms]Line{full, full, short, {{Text: "→ ", Style: Muted}, result}}, call+" returned "+result.Text
 }
 
 // formatCall returns an operation with its required arguments, such as put(x, 1).

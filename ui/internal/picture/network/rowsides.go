@@ -61,7 +61,7 @@ func (s *rowSides) formatMark(h *host) (full, brief Line) {
 	case s.numbered:
 		text, sign = "side "+itoa(int(side)), itoa(int(side))
 	}
-	return Line{{" " + text + " ", style}}, Line{{" " + sign + " ", style}}
+	return Line{{Text: " " + text + " ", Style: style}}, Line{{Text: " " + sign + " ", Style: style}}
 }
 
 // addRowWalls draws the lines between the sides. Where the cards touch, a line takes the free part of the
@@ -72,7 +72,7 @@ func (f *frame) addRowWalls() {
 		return
 	}
 	for _, y := range s.wallRows {
-		name, box := Line{{" partition ", s.style | Bold}}, f.boxes[s.servers[0].index]
+		name, box := Line{{Text: " partition ", Style: s.style | Bold}}, f.boxes[s.servers[0].index]
 		f.addMark(Mark{Text: Text{gutter.X + (gutter.W-name.Width())/2, y, name}})
 		for x := gutter.X + 1; x < box.X+box.W; x++ {
 			if !slices.ContainsFunc(f.pic.Cards, func(c Card) bool { return c.usesBottomEdge(x, y) }) {

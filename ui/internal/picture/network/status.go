@@ -66,11 +66,11 @@ func (n *Network) newStatusItem(s engine.Status) StatusItem {
 		style = Select
 	}
 	if s.Nodes != nil { // the cards show them too
-		item.Long = Line{{n.displayText(s.Text) + ": ", Muted}, {n.joinNames(s.Nodes, " "), style}}
+		item.Long = Line{{Text: n.displayText(s.Text) + ": ", Style: Muted}, {Text: n.joinNames(s.Nodes, " "), Style: style}}
 		return item
 	}
-	item.Long = Line{{mark + n.displayText(s.Text), style}}
-	item.Short = Line{{mark + n.displayText(cmp.Or(s.Short, s.Text)), style}}
+	item.Long = Line{{Text: mark + n.displayText(s.Text), Style: style}}
+	item.Short = Line{{Text: mark + n.displayText(cmp.Or(s.Short, s.Text)), Style: style}}
 	return item
 }
 
@@ -78,7 +78,7 @@ func (n *Network) newStatusItem(s engine.Status) StatusItem {
 // switched off, and the values that are mutated.
 func Departures(sys *engine.System) (items []StatusItem) {
 	add := func(c Condition, long, short string) {
-		items = append(items, StatusItem{Long: Line{{sanitize(long), Danger}}, Short: Line{{short, Danger}}, Condition: c})
+		items = append(items, StatusItem{Long: Line{{Text: sanitize(long), Style: Danger}}, Short: Line{{Text: short, Style: Danger}}, Condition: c})
 	}
 	if off := sys.Config().Off; len(off) > 0 {
 		add(RuleOff, prose.Plural(len(off), "rule", "rules")+" off: "+strings.Join(off, ", "), prose.Count(len(off), "rule", "rules")+" off")
@@ -109,11 +109,11 @@ func (n *Network) describeLeaders(v *View) Line {
 		if !n.hasLeaders() {
 			return nil
 		}
-		return Line{{"no leader", Select}}
+		return Line{{Text: "no leader", Style: Select}}
 	case 1:
-		return Line{{"leader ", Muted}, {n.joinNames(leaders, ""), Plain | Bold}}
+		return Line{{Text: "leader ", Style: Muted}, {Text: n.joinNames(leaders, ""), Style: Plain | Bold}}
 	}
-	return Line{{n.joinNames(leaders[:len(leaders)-1], ", ") + " and " + n.joinNames(leaders[len(leaders)-1:], "") + " think they lead", Select}}
+	return Line{{Text: n.joinNames(leaders[:len(leaders)-1], ", ") + " and " + n.joinNames(leaders[len(leaders)-1:], "") + " think they lead", Style: Select}}
 }
 
 func (n *Network) joinNames(ids []engine.NodeID, separator string) string {

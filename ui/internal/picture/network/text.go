@@ -8,44 +8,33 @@ import (
 
 	"github.com/charmbracelet/x/ansi"
 
+	"synod/internal/styled"
 	"synod/ui/internal/text/textwidth"
 )
 
 // Style is a colour role with attributes.
-type Style uint16
+type Style = styled.Style
 
-// The colour roles. A hue belongs to a node, a ballot or a term.
+// The colour roles and attributes that the network uses.
 const (
-	Plain Style = iota
-	Muted
-	Faint // links at rest
-	Select
-	Danger
-	Good
-	Fresh // changed in the last step
-	Hue0  // the first of Hues
+	Plain      = styled.Plain
+	Muted      = styled.Muted
+	Faint      = styled.Faint
+	Select     = styled.Select
+	Danger     = styled.Danger
+	Good       = styled.Good
+	Fresh      = styled.Fresh
+	Hue0       = styled.Hue0
+	Hues       = styled.Hues
+	Bold       = styled.Bold
+	Filled     = styled.Filled
+	Underlined = styled.Underlined
+	Unbroken   = styled.Unbroken
+	Arrow      = styled.Arrow
 )
 
-// Hues is the number of hues.
-const Hues = 5
-
-// The attributes.
-const (
-	Bold Style = 1 << (8 + iota)
-	Filled
-	Underlined
-	Unbroken // a line is not wrapped at its spaces
-	Arrow    // the text is arrowheads, which a painter may replace with rotated shapes
-)
-
-// Role returns the style without its attributes.
-func (s Style) Role() Style { return s & 0xff }
-
-// Span is text in one style. It contains no control characters.
-type Span struct {
-	Text  string
-	Style Style
-}
+// Span is text in one style. Here it contains no control characters.
+type Span = styled.Span
 
 // Line is a sequence of spans.
 type Line []Span
@@ -108,7 +97,7 @@ func (l Line) truncate(width int) Line {
 			out, width = append(out, s), width-w
 			continue
 		}
-		return append(out, Span{truncateText(s.Text+"  ", width), s.Style})
+		return append(out, Span{Text: truncateText(s.Text+"  ", width), Style: s.Style})
 	}
 	return out
 }
@@ -131,7 +120,7 @@ func (l Line) wrap(width int) []Line {
 	startLine := func(indented bool) {
 		lines, used = append(lines, make(Line, 0, spansPerLine)), 0
 		if indented {
-			add(Span{" ", Plain})
+			add(Span{Text: " "})
 		}
 	}
 	for _, word := range l.words() {
@@ -139,11 +128,11 @@ func (l Line) wrap(width int) []Line {
 		case used > 0 && used+1+w > width:
 			startLine(w < width && width >= minIndentedWidth)
 		case used > 0:
-			add(Span{" ", Plain})
+			add(Span{Text: " "})
 		}
 		for _, s := range word {
 			for head := prefixWithin(s.Text, width-used); head != s.Text && (head != "" || used > 1); head = prefixWithin(s.Text, width-used) {
-				add(Span{head, s.Style})
+				add(Span{Text: head, Style: s.Style})
 				s.Text = s.Text[len(head):]
 				startLine(true)
 			}
@@ -187,7 +176,7 @@ func (l Line) words() (words []Line) {
 				words, word = append(words, word), nil
 			}
 			if part != "" {
-				word = append(word, Span{part, s.Style})
+				word = append(word, Span{Text: part, Style: s.Style})
 			}
 		}
 	}

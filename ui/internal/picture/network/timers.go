@@ -57,7 +57,7 @@ func (t *shownTimer) style() Style {
 // format returns the timer in words, such as "election in 3 s".
 func (t *shownTimer) format() Line {
 	seconds := int((t.left + time.Second - 1) / time.Second)
-	return Line{{" " + cmp.Or(t.name, "timer") + " in " + itoa(seconds) + " s ", t.style()}}
+	return Line{{Text: " " + cmp.Or(t.name, "timer") + " in " + itoa(seconds) + " s ", Style: t.style()}}
 }
 
 // addTimer shows a host's timer in the bottom edge of its card, as a bar with its name.

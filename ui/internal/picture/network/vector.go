@@ -50,13 +50,13 @@ func (n *Network) notationFor(p *plan) notation {
 // formatVector returns the vector of a version. The components that decide a comparison are filled: those
 // in which it is ahead, and those of the nodes named in compared. Its dot has an asterisk.
 func (n *Network) formatVector(v engine.Version, hue Style, named bool, compared []string) Line {
-	line := Line{{"[", Muted}}
+	line := Line{{Text: "[", Style: Muted}}
 	for i, writer := range n.writers {
 		count, name := 0, sanitize(n.sys.Protocol().NodeName(writer))
 		if at := slices.IndexFunc(v.Vector, func(c engine.Counter) bool { return c.Node == writer }); at >= 0 {
 			count = v.Vector[at].Count
 		}
-		span := Span{itoa(count), Muted}
+		span := Span{Text: itoa(count), Style: Muted}
 		if v.Dot.Node == writer {
 			count = v.Dot.Count
 			span.Text = itoa(count) + "*"
@@ -71,11 +71,11 @@ func (n *Network) formatVector(v engine.Version, hue Style, named bool, compared
 			span.Style = hue | Bold | Filled
 		}
 		if i > 0 {
-			line = append(line, Span{" ", Unbroken})
+			line = append(line, Span{Text: " ", Style: Unbroken})
 		}
 		line = append(line, span)
 	}
-	return append(line, Span{"]", Muted})
+	return append(line, Span{Text: "]", Style: Muted})
 }
 
 // addVectorOrder names the components once, if the cards do not.
@@ -83,6 +83,6 @@ func (f *frame) addVectorOrder() {
 	if len(f.writers) == 0 || f.Early || f.notationFor(f.plan) == namedNotation {
 		return
 	}
-	order := Span{"[" + f.joinNames(f.writers, " ") + "]", Plain}
-	f.addFootnote(Line{{"vectors: ", Muted}, order}, Line{order})
+	order := Span{Text: "[" + f.joinNames(f.writers, " ") + "]"}
+	f.addFootnote(Line{{Text: "vectors: ", Style: Muted}, order}, Line{order})
 }
