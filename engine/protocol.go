@@ -37,6 +37,9 @@ type Protocol struct {
 	// PinStart, if set, returns the start lines of a recording with an earlier [EncodingVersion], rewritten
 	// one for one so that they mean what they meant then. id is as in StartIDs.
 	PinStart func(lines []string, encoding int, id func(name string) string) []string
+	// IsNoOp, if set, reports whether the value of a Cell or Fact is a log entry without a command.
+	// Headlines and comparisons call such a value "no-op".
+	IsNoOp func(value string) bool
 	// fieldLabels is set by Labelled.
 	fieldLabels []Label
 	// displayNames is set in the protocol of a system that has Config.Names.

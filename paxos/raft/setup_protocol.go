@@ -35,6 +35,7 @@ func Protocol() *engine.Protocol {
 		Facts:  factKinds(),
 		Rules:  engine.MustRules(rulesText + guarded.Rules),
 		Labels: engine.MustLabels(labelsText),
+		IsNoOp: isNoOpEntry,
 		Limits: []engine.Limit{
 			{Name: "terms", Help: "the highest term in which a server may start an election", Default: 2, Over: exceedsTerms},
 			{Name: "misses", Help: "how many clients a leader may expire, counted in its log", Default: 1, Over: exceedsExpiries},

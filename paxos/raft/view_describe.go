@@ -34,6 +34,9 @@ func (es entries) describe() string {
 	return prose.List(words)
 }
 
+// isNoOpEntry reports whether an entry, as facts and messages encode it, has no command.
+func isNoOpEntry(encoded string) bool { return strings.HasPrefix(encoded, noopValue+"@") }
+
 // describeLastEntry describes the last entry of a log's text, such as "no-op, term 2" for "x@1 -@2".
 func describeLastEntry(text string) string {
 	e := parseEntry(text[strings.LastIndexByte(text, ' ')+1:])

@@ -91,7 +91,7 @@ func (c *comparison) illustrate(out *Card, at *timeline.Point, isNew, withhold b
 	if isNew {
 		out.Outcomes = append(out.Outcomes, c.narrateSecond(at)...)
 	}
-	contrast := c.second.Compare(points[0], points[1], [2]func(string) string{c.axes[0].Called, c.axes[1].Called})
+	contrast := c.second.Compare(points[0], points[1], [2]func(string) string{c.axes[0].ShortName, c.axes[1].ShortName})
 	if contrast.Question == "" || !c.isComparedAt(at) {
 		return
 	}

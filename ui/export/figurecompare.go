@@ -46,7 +46,7 @@ func (f *Figure) isComparison() bool { return len(f.Panels) > 0 && f.Panels[0].s
 
 // comparePoints returns the two panels for a point of each run.
 func (f *Figure) comparePoints(second *run.Second, at [2]*timeline.Point) []Panel {
-	asks := second.Compare(at[0], at[1], [2]func(string) string{scene.Measure(at[0].Line()).Called, scene.Measure(at[1].Line()).Called})
+	asks := second.Compare(at[0], at[1], [2]func(string) string{scene.Measure(at[0].Line()).ShortName, scene.Measure(at[1].Line()).ShortName})
 	titles, panels := [2]string{f.Run.Script.Head.Title, second.Title}, make([]Panel, 2)
 	for i, p := range at {
 		panels[i] = Panel{At: p, Since: p.Line()[0], Title: fmt.Sprintf("%s (step %d)", titles[i], p.Step), heading: asks.Question, side: i + 1, beside: at[1-i]}

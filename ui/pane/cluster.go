@@ -242,7 +242,7 @@ func (rl *runLayout) allScenes() []*scene.Scene {
 }
 
 // Call returns the short display name of a value in this run.
-func (v *View) Call(value string) string { return v.sharedLayout().axis.Called(value) }
+func (v *View) Call(value string) string { return v.sharedLayout().axis.ShortName(value) }
 
 // Pictured returns the run from which the column widths are measured.
 func (v *View) Pictured() []*timeline.Point { return v.sharedLayout().script }

@@ -163,7 +163,7 @@ func (v *View) headlineWord(w int) *bigWord {
 	if !v.Big || !g.Kind.Big() || g.Word == "" {
 		return nil
 	}
-	out := &bigWord{text: v.sharedLayout().axis.Called(g.Word), gone: g.Kind == show.TakesAway, ink: canvas.Plain.Bold()}
+	out := &bigWord{text: v.sharedLayout().axis.ShortName(g.Word), gone: g.Kind == show.TakesAway, ink: canvas.Plain.Bold()}
 	switch g.Kind {
 	case show.Breach:
 		out.ink = canvas.Danger.Bold()

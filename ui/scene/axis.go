@@ -22,6 +22,8 @@ type Axis struct {
 	strip      *engine.Strip
 	affixesFor int // len(values) when affixes was last computed
 
+	isNoOp func(value string) bool // the protocol's IsNoOp; may be nil
+
 	valueIndex map[string]int // the first index in values of each value without its affixes
 	widest     int            // the length of the longest of those
 	recent     [2]*contents   // see contentsOf
@@ -38,6 +40,7 @@ func Measure(run []*timeline.Point) *Axis {
 
 // Add extends the axis with the columns and values of w.
 func (a *Axis) Add(w *engine.World) {
+	a.isNoOp = w.System().Protocol().IsNoOp
 	s := primaryStrip(w.System())
 	if s == nil {
 		return
@@ -247,14 +250,14 @@ func (a *Axis) finalHeading(key string) string {
 	return a.heads[key]
 }
 
-// Called returns the short display name of a value: without the affixes that all values of the run
+// ShortName returns the short display name of a value: without the affixes that all values of the run
 // share, and without its term or version number.
-func (a *Axis) Called(value string) string {
+func (a *Axis) ShortName(value string) string {
 	value = a.trimAffixes(show.Clean(value))
 	switch {
 	case value == "-":
 		return "empty"
-	case strings.HasPrefix(value, "-@"): // an entry with a term and no command
+	case a.isNoOp != nil && a.isNoOp(value):
 		return "no-op"
 	}
 	return a.trimAffixes(Unnumbered(value))

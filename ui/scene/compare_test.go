@@ -31,7 +31,7 @@ func TestCompareIsSymmetric(t *testing.T) {
 			continue
 		}
 		one, two := play(p.Script), play(twin.Script)
-		calls := [2]func(string) string{scene.Measure(one).Called, scene.Measure(two).Called}
+		calls := [2]func(string) string{scene.Measure(one).ShortName, scene.Measure(two).ShortName}
 		for _, m := range timeline.Moments(one, two) {
 			left, right := show.Side{Line: one[:m.At[0]+1], Call: calls[0]}, show.Side{Line: two[:m.At[1]+1], Call: calls[1]}
 			a, b := show.Compare([2]show.Side{left, right}), show.Compare([2]show.Side{right, left})

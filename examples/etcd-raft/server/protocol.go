@@ -59,6 +59,7 @@ func (v *Version) Protocol() *engine.Protocol {
 		Name: v.Name, Title: v.Title, Build: v.buildSetup, Rules: engine.MustRules(rules),
 		About:  v.About + " Under start a file says what is on the disks and who leads, as for the protocol raft: S1 log x@1 y@2, S1 term 4, S1 vote S2, S1 commit 1, S1 leads.",
 		Params: params,
+		IsNoOp: func(word string) bool { return strings.HasPrefix(word, "-@") }, // see Entry.Word
 		Roles: []engine.Role{{
 			ID: "server", Plural: "servers", Hub: true, Summary: []string{"role", "term", "log", "commit"},
 			Leads: func(n engine.Node) bool { return n.(server).m.leaderTerm() != 0 },
