@@ -59,7 +59,7 @@ func TestGuideFirstLectureGoesOnAfterACrash(t *testing.T) {
 	})
 }
 
-// docs/guide/lecture.md, "Asking the audience"
+// docs/guide/lecture.md, the "what if" of "Your first lecture", in a written scenario
 func TestGuideLecturerReturnsFromAWhatIf(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		p := openPresetWith(t, 80, 24, presets.All()[0].Name, Options{Layout: "presenter"}).press("pgdown", "pgdown")
