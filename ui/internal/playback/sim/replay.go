@@ -12,7 +12,7 @@ import (
 // timer that both runs have acts when it did in the original. Only the others act when they are due.
 type Replay struct {
 	Fork
-	calls []Fork // the original after each request that has yet to be repeated
+	Calls []Fork // the original after each request that has yet to be repeated
 }
 
 // NewReplay returns a replay that starts at f. Its only requests and losses are those of the original.
@@ -32,33 +32,30 @@ func (r *Replay) CatchUp(before, after *Fork) bool {
 		return !isTimed && c.Verb != engine.DeliverMsg || r.isShared(c, before) || r.isDelayed(c) || r.World().Legal(c) != nil
 	})
 	if !isTimed {
-		return ok && r.takeLike(c, after)
+		return ok && r.take(c, after.Point.Timing)
 	}
 	return ok && at < after.Now() && r.takeAt(c, at)
 }
 
-// Repeat takes the counterpart of the original's step from before to after, if it has one.
-func (r *Replay) Repeat(before, after *Fork) {
+// Repeat takes the counterpart of the original's step from before to after, and reports whether it did.
+func (r *Replay) Repeat(before, after *Fork) bool {
 	c, timing := after.Point.Choice, after.Point.Timing
 	switch {
 	case c.Verb == engine.CallOp:
-		r.calls = append(r.calls, *after)
-		r.repeatCall()
+		r.Calls = append(r.Calls, *after)
+		return r.repeatCall()
 	case c.Verb == engine.Wait && timing.Timed(): // takeAt advances the clocks
 	case c.Verb == engine.DropMsg && !before.canArrive(c) && r.canArrive(c):
 	case c.Verb == engine.FireTimer && timing.Timed() && !r.sharesTimer(c, before) && !before.schedule.isEarly(Event{c, timing}):
 	default:
-		if match, err := r.World().Match(before.World(), c); err == nil {
-			r.takeLike(match, after)
-		}
+		match, err := r.World().Match(before.World(), c)
+		return err == nil && r.takeLike(match, after)
 	}
+	return false
 }
 
 // Step takes the next step after the end of the original, and reports whether there was one.
 func (r *Replay) Step() bool { return r.repeatCall() || r.Fork.Step() }
-
-// HasCalls reports whether requests of the original are still waiting for their turn.
-func (r *Replay) HasCalls() bool { return len(r.calls) > 0 }
 
 // takeLike takes a choice at the time of the original's last step.
 func (r *Replay) takeLike(c engine.Choice, original *Fork) bool {
@@ -73,16 +70,16 @@ func (r *Replay) takeLike(c engine.Choice, original *Fork) bool {
 // repeatCall makes the next request once those that preceded it in the original have ended, so that a
 // read still follows the same writes. It reports whether the request had its turn.
 func (r *Replay) repeatCall() bool {
-	if !r.HasCalls() {
+	if len(r.Calls) == 0 {
 		return false
 	}
-	original := &r.calls[0]
+	original := &r.Calls[0]
 	for _, op := range r.World().History().AllPending() {
 		if op.Client == original.Point.Choice.From || original.World().History().Pending(op.Client) == nil {
 			return false
 		}
 	}
-	r.calls = r.calls[1:]
+	r.Calls = r.Calls[1:]
 	r.takeLike(redirect(original.Point.Choice, original.World(), r.World()), original)
 	return true
 }

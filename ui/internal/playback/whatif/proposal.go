@@ -38,7 +38,8 @@ func ExplainLate(f sim.Fork, call engine.Choice) string {
 		return ""
 	}
 	from := f.Point
-	playWhile(func() bool { return chosenValue(f.World()) == "" && f.Point.Step < from.Step+MaxRequestSteps }, f.Step)
+	for chosenValue(f.World()) == "" && f.Point.Step < from.Step+MaxRequestSteps && f.Step() {
+	}
 	switch winner := chosenValue(f.World()); {
 	case winner == "" || winner == call.Args()[0]:
 		return ""

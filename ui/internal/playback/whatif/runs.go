@@ -40,17 +40,14 @@ func WithoutFault(s *sim.Sim, fault, to *timeline.Point) *Comparison {
 	}
 	slices.Reverse(runs.sides[:])
 	noun := Noun(fault.Choice)
-	c := runs.compare("your " + noun)
-	c.Titles = [2]string{"Without the " + noun, "With " + Describe(to.World, fault.Choice)}
-	return c
+	return runs.compare("your "+noun, [2]string{"Without the " + noun, "With " + Describe(to.World, fault.Choice)})
 }
 
 // WithSettings compares the run up to a point with one that has the same requests and faults, but begins
 // at another start. change names the difference, such as "r=2".
 func WithSettings(s *sim.Sim, start, to *timeline.Point, change string) *Comparison {
-	c := playBoth(s.Fork(to.Up(to.Step)), s.Fork(start), to).compare(change)
-	c.Titles = [2]string{"This run", "With " + change}
-	return c
+	runs := playBoth(s.Fork(to.Up(to.Step)), s.Fork(start), to)
+	return runs.compare(change, [2]string{"This run", "With " + change})
 }
 
 // pair is two runs that have been played out.
@@ -69,7 +66,7 @@ type side struct {
 
 // playBoth plays the user's run from the fork own through the point to, and repeats it from other.
 func playBoth(own, other sim.Fork, to *timeline.Point) *pair {
-	original, requests, ended := playOwn(own, to, other.World().History().AllPending())
+	original, requests, ended := playOwn(own, to, other.World())
 	p := &pair{isCut: to.Step > own.Point.Step+MaxRequestSteps}
 	replay, last := sim.NewReplay(other), &original[0]
 	note := func() { p.steps = append(p.steps, [2]*timeline.Point{last.Point, replay.Point}) }
@@ -95,7 +92,7 @@ func playBoth(own, other sim.Fork, to *timeline.Point) *pair {
 	findOps := func(f *sim.Fork) []*engine.Op { return matchOps(requests, opsSince(other.World(), f.World())) }
 	isOpen := func() bool {
 		ops := findOps(&replay.Fork)
-		return isInProgress(&replay.Fork, ops) || replay.HasCalls() && slices.Contains(ops, nil)
+		return isInProgress(&replay.Fork, ops) || len(replay.Calls) > 0 && slices.Contains(ops, nil)
 	}
 	for isOpen() && step() {
 		ended = replay.Now()
@@ -106,11 +103,11 @@ func playBoth(own, other sim.Fork, to *timeline.Point) *pair {
 }
 
 // playOwn returns each position of the user's run from f through the point to, and on to the end of the
-// affected requests: the pending ones and those that were made on the way. If there are none, the next
+// affected requests: those pending in start and those made on the way. If there are none, the next
 // request of an automatic client counts. ended is when the run began to settle.
-func playOwn(f sim.Fork, to *timeline.Point, pending []*engine.Op) (run []sim.Fork, requests []*engine.Op, ended time.Duration) {
+func playOwn(f sim.Fork, to *timeline.Point, start *engine.World) (run []sim.Fork, requests []*engine.Op, ended time.Duration) {
 	from, line := f.Point, to.Line()
-	run, requests = []sim.Fork{f}, slices.Clone(pending)
+	run, requests = []sim.Fork{f}, slices.Clone(start.History().AllPending())
 	step := func() bool {
 		switch at := f.Point.Step; {
 		case at >= from.Step+maxSteps:
@@ -128,31 +125,19 @@ func playOwn(f sim.Fork, to *timeline.Point, pending []*engine.Op) (run []sim.Fo
 			requests = append(requests, &engine.Op{Client: c.From, Name: c.Kind, Args: c.Args()})
 		}
 	}
-	start := from.State()
-	if from.Parent != nil {
-		start = from.Parent.State() // a crash may end a request
+	for isInProgress(&f, matchOps(requests, opsSince(start, f.World()))) && step() {
 	}
-	playWhile(func() bool { return isInProgress(&f, matchOps(requests, opsSince(start, f.World()))) }, step)
 	f.Clients, ended = false, f.Now()
 	run[len(run)-1] = f
 	settle(&f, step, ended)
 	return run, requests, ended
 }
 
-func playWhile(condition, step func() bool) {
-	for condition() {
-		if !step() {
-			return
-		}
-	}
-}
-
 // settle lets the messages arrive that are on their way for a short while after a time.
 func settle(f *sim.Fork, step func() bool, since time.Duration) {
-	playWhile(func() bool { return !f.IsQuiet() && f.Now() < since+settleLatencies*f.Latency }, step)
+	for !f.IsQuiet() && f.Now() < since+settleLatencies*f.Latency && step() {
+	}
 }
-
-func countEnded(w *engine.World) int { return w.History().Len() - len(w.History().AllPending()) }
 
 // isInProgress reports whether one of the requests is pending and not blocked.
 func isInProgress(f *sim.Fork, ops []*engine.Op) bool {
@@ -172,8 +157,9 @@ func findObstacle(w *engine.World, op *engine.Op) string {
 
 // opsSince returns the operations in w that had not ended in the earlier state from, oldest first.
 func opsSince(from, w *engine.World) (ops []*engine.Op) {
+	ended := from.History().Len() - len(from.History().AllPending())
 	for op := range w.History().Recent() {
-		if len(ops) == w.History().Len()-countEnded(from) {
+		if len(ops) == w.History().Len()-ended {
 			break
 		}
 		ops = append(ops, op)

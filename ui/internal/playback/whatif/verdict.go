@@ -21,7 +21,7 @@ type result struct {
 
 // compare puts the most important difference between the outcomes into words. The second run is the one
 // with the cause, such as "your drop".
-func (p *pair) compare(cause string) *Comparison {
+func (p *pair) compare(cause string, titles [2]string) *Comparison {
 	base, changed := &p.sides[0], &p.sides[1]
 	with, without, isFinished := p.contrastRequests()
 	was, now := chosenValue(base.end.World()), chosenValue(changed.end.World())
@@ -38,7 +38,7 @@ func (p *pair) compare(cause string) *Comparison {
 	case was != now && isFinished:
 		difference, detail = cmp.Or(now, "nothing")+" is chosen", "Without it, "+cmp.Or(was, "nothing")+" is chosen"
 	}
-	c := &Comparison{Steps: p.steps, Differs: difference != ""}
+	c := &Comparison{Titles: titles, Steps: p.steps, Differs: difference != ""}
 	switch retry := changed.extraTimeouts(base); {
 	case c.Differs:
 		c.Headline = cause + " changed the outcome: " + difference
