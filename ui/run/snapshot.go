@@ -19,8 +19,8 @@ func (s *Session) Snapshot() (*script.Script, error) {
 		twin.PlayTo(AtEnd)
 		return twin.Snapshot()
 	}
-	line, lesson := s.Time.Line(), &s.Script.Head.Lesson
-	tip, text := line[len(line)-1], s.Record.Text()
+	lesson := &s.Script.Head.Lesson
+	tip, text := s.lineEnd(), s.Record.Text()
 	switch {
 	case s.isOnTrimmedLine():
 	case s.trimPoint != nil:
@@ -65,9 +65,8 @@ func (s *Session) SnapshotOfLine() (*script.Script, error) {
 	if err != nil || s.isOnTrimmedLine() || s.Script.Head.Lesson.Goal != "" {
 		return whole, err
 	}
-	line := s.Time.Line()
 	whole.Head.Begin, whole.Head.End = 0, 0
-	recfile.EndAt(whole, s.Record.ID(line[len(line)-1]))
+	recfile.EndAt(whole, s.Record.ID(s.lineEnd()))
 	return whole, nil
 }
 

@@ -18,7 +18,7 @@ import (
 
 const (
 	msgNothingToUndo = "Nothing to undo: no fault or request of yours leads to this step."
-	msgUndone        = "Undone: %s. The run goes on without it."
+	msgUndone        = "Undone: %s."
 	msgUndoneScript  = "Undone: %s. You are back on the script."
 )
 
@@ -26,8 +26,8 @@ const (
 // restart or a heal only if the user has broken nothing.
 func (s *Session) LastIntervention() whatif.Intervention {
 	var last, fault, repair *timeline.Point
-	for p := range s.interventions {
-		if !s.hasPassed(p) {
+	for p, isUsers := range s.interventions {
+		if !isUsers || !s.hasPassed(p) {
 			continue
 		}
 		last = laterOf(last, p)
@@ -129,7 +129,7 @@ func (s *Session) isIntervention(c engine.Choice) bool {
 	return whatif.Noun(c) != "" && (c.Verb != engine.FireTimer || s.Timed())
 }
 
-// isRecordedFault reports whether an entry of a recording injects a fault at the cursor.
+// isRecordedFault reports whether an entry of the script injects a fault at the cursor.
 func (s *Session) isRecordedFault(e *script.Entry) bool {
 	if e.Kind != script.Choose || whatif.Noun(e.Choice) == "" {
 		return false
@@ -143,20 +143,27 @@ func (s *Session) isRecordedFault(e *script.Entry) bool {
 	return err == nil && s.Sim.IsInjected(sim.Event{Choice: c, Timing: timing})
 }
 
-// playNextEntry plays the script's next entry. In a recording, it restores what the user injected
-// and undid.
+// playNextEntry plays the script's next entry. In a recording, it restores what the user injected and
+// undid. A scenario's fault is recorded as such, unless isInRecordedScenario can look it up.
 func (s *Session) playNextEntry() (event script.Event, ok bool) {
 	e, before := s.Player.Upcoming(), s.Player.At()
-	if e == nil || s.Script.Head.Encoding == 0 {
+	isRecording := s.Script.Head.Encoding > 0
+	if e == nil || !isRecording && s.Script.BuiltIn && !s.Script.Changed() {
 		return s.Player.Next()
 	}
 	s.Time.Jump(before)
 	isFault := s.isRecordedFault(e)
 	event, ok = s.Player.Next()
-	if isFault && event.Point != before && !s.isInRecordedScenario(event.Point) {
+	isFault = isFault && event.Point != before
+	switch {
+	case isFault && !isRecording:
+		s.Record.Move(event.Point)
+		s.Record.addEntry(script.Entry{Kind: script.Comment, Text: recfile.ScriptedFault, Line: e.Line})
+	case isFault && !s.scripted[event.Point] && !s.isInRecordedScenario(event.Point):
 		s.interventions[event.Point] = true
-	}
-	if recfile.IsUndo(*e) {
+	case e.Kind == script.Comment && e.Text == recfile.ScriptedFault:
+		delete(s.interventions, before)
+	case isRecording && recfile.IsUndo(*e):
 		s.Time.EndAtCursor()
 	}
 	return event, ok

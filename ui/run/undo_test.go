@@ -114,3 +114,18 @@ func TestReopenedRecordingStepsAlongTheKeptBranch(t *testing.T) {
 		t.Errorf("step 4 of %d is %s, want the run of 9 steps without the crash", reopened.End(), reopened.Time.Cursor().Choice.Line())
 	}
 }
+
+func TestReopenedRecordingSparesFaultsOfOwnScenario(t *testing.T) {
+	for _, fault := range []string{"crash A1", "drop all"} {
+		c := openText(t, "synod: 1\nprotocol: paxos\nmenu: {crashes: any, drops: any}\n---\ncall P1 propose pear\n"+fault+"\n")
+		c.PlayTo(AtEnd)
+		c.do("crash A2")
+		for range 2 { // also the recording of a recording
+			c = openText(t, c.Record.Text())
+			c.PlayTo(AtEnd)
+		}
+		c.wantUndoable("crash")
+		c.Undo()
+		c.wantUndoable("")
+	}
+}

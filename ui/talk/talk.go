@@ -10,6 +10,7 @@ import (
 	"synod/presets"
 	"synod/ui/canvas"
 	"synod/ui/internal/course/roleplay"
+	"synod/ui/internal/file/document"
 	"synod/ui/internal/playback/sim"
 	"synod/ui/run"
 	"synod/ui/show"
@@ -95,6 +96,9 @@ func (r *repl) openScript(s *script.Script, name, at string) error {
 		msg = session.PlayFrom(at)
 	}
 	r.printIntro(msg)
+	if warning := document.Open(s, session.Time.Start().State()).Warning; warning != "" {
+		r.printf("%s", warning)
+	}
 	return nil
 }
 

@@ -28,9 +28,9 @@ const (
 
 // Document is the origin of a run and, for a user's file, its content.
 type Document struct {
-	Origin     Origin
-	Path       string
-	Unplayable error // names the line at which a UserFile stops before its end, or is nil
+	Origin  Origin
+	Path    string
+	Warning string // names the line at which a UserFile stops before its end, or is ""
 
 	start    *engine.World
 	base     []byte          // the file as it was opened or created; every save starts from this
@@ -52,9 +52,9 @@ func Open(s *script.Script, start *engine.World) Document {
 	d := Created(s.File, text, start, recfile.Changes{Head: s.Head})
 	if stored, err := d.Script(); err != nil || printRun(stored) != printRun(s) {
 		d.obstacle = errors.New("the run is not the one in the file")
-		return d
+	} else if _, err := play(script.NewPlayer(s, start)); err != nil {
+		d.Warning = fmt.Sprintf("This run is incomplete: %s. For the reason: synod run %s", err, d.Path)
 	}
-	_, d.Unplayable = play(script.NewPlayer(s, start))
 	return d
 }
 

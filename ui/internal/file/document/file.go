@@ -21,8 +21,8 @@ var errLayout = errors.New("the edits do not fit between the lines of the file")
 type file struct {
 	source   []byte
 	head     script.Head
-	header   []string          // up to the first entry
-	keys     map[string]string // the canonical line of each editable key
+	header   []string // up to the first entry
+	keys     []string // see formatKeys
 	visits   []*visit
 	at       map[*timeline.Point][]*visit
 	timeline *timeline.Timeline
@@ -78,10 +78,7 @@ func parseFile(source []byte, start *engine.World) (*file, error) {
 		return events[event].Entry.Line - 1
 	}
 	f := &file{source: source, head: s.Head, header: slices.Clone(lines[:firstLine(0)]), timeline: player.Timeline()}
-	f.at, f.keys = map[*timeline.Point][]*visit{}, map[string]string{}
-	for _, key := range editableKeys {
-		f.keys[key] = formatKey(&s.Head, key)
-	}
+	f.at, f.keys = map[*timeline.Point][]*visit{}, formatKeys(&s.Head)
 	f.addVisit(f.timeline.Start(), &block{})
 	for i, event := range events {
 		b := &block{*event.Entry, lines[firstLine(i):firstLine(i+1)]}
@@ -162,9 +159,7 @@ func (f *file) encode() []byte {
 
 // outline lists what the lines of the file should mean, for comparison with what they are read as.
 func (f *file) outline() (items []string) {
-	for _, key := range editableKeys {
-		items = append(items, f.keys[key])
-	}
+	items = slices.Clone(f.keys)
 	for _, v := range f.visits {
 		items = append(items, v.point.ID(), v.point.Choice.Line(), v.point.Name)
 		items = append(items, v.paragraphs(script.Chapter)...)

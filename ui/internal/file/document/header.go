@@ -27,29 +27,30 @@ func keyOf(line string) string {
 // editableKeys are those that the editor changes.
 var editableKeys = []string{"title", "begin", "end", "speed", "pauses"}
 
-// formatKey returns the line that a header has for an editable key, or "".
-func formatKey(h *script.Head, key string) string {
+// formatKeys returns the canonical line, or "", that a header has for each of the editableKeys.
+func formatKeys(h *script.Head) []string {
 	only := script.Script{Head: script.Head{Title: h.Title, Begin: h.Begin, End: h.End, Speed: h.Speed, NoPauses: h.NoPauses}}
+	lines := make([]string, len(editableKeys))
 	for line := range strings.SplitSeq(only.Print(), "\n") {
-		if keyOf(line) == key {
-			return line
+		if i := slices.Index(editableKeys, keyOf(line)); i >= 0 {
+			lines[i] = line
 		}
 	}
-	return ""
+	return lines
 }
 
-// editHeader changes the editable keys in which two headers differ.
-func (f *file) editHeader(from, to *script.Head) {
-	for _, key := range editableKeys {
-		if line := formatKey(to, key); line != formatKey(from, key) {
-			f.setKey(key, line)
+// editHeader changes the keys in which two results of formatKeys differ.
+func (f *file) editHeader(from, to []string) {
+	for i, key := range editableKeys {
+		if to[i] != from[i] {
+			f.keys[i] = to[i]
+			f.setKey(key, to[i])
 		}
 	}
 }
 
 // setKey puts a line, which may be "", in the place of a key and its continuation lines. A comment stays.
 func (f *file) setKey(key, line string) {
-	f.keys[key] = line
 	protocol := max(0, slices.IndexFunc(f.header, func(l string) bool { return keyOf(l) == "protocol" }))
 	indent := indentOf(f.header[protocol])
 	at := slices.IndexFunc(f.header, func(l string) bool { return keyOf(l) == key && indentOf(l) == indent })

@@ -51,12 +51,9 @@ func isSameFile(a, b string) bool {
 
 func listFile() string { return filepath.Join(filepath.Dir(store.Folder()), "files") }
 
-// namedFolder holds the recordings that the user has given a name. Nothing is pruned there.
-func namedFolder() string { return filepath.Join(filepath.Dir(store.Folder()), "saved") }
-
 func readList() []string {
 	text, _ := os.ReadFile(listFile()) // without the file, nothing has been saved
-	return strings.FieldsFunc(string(text), func(r rune) bool { return r == '\n' })
+	return splitText(string(text))
 }
 
 // Saved returns the paths of the saved files that still exist, the latest first.
@@ -92,14 +89,11 @@ func Rename(path, name string) (string, error) {
 		if isPartOfLongRecording(path) {
 			return "", errors.New("a recording in several files cannot be renamed")
 		}
-		folder = namedFolder()
+		folder = filepath.Join(filepath.Dir(store.Folder()), "saved") // nothing is pruned there
 	}
 	renamed := filepath.Join(folder, name+Extension)
-	if renamed == path {
-		return path, nil
-	}
-	isOtherCase := strings.EqualFold(renamed, path) && isSameFile(renamed, path) // on a disk that ignores case
-	if _, err := os.Lstat(renamed); err == nil && !isOtherCase {
+	isItself := strings.EqualFold(renamed, path) && isSameFile(renamed, path) // also on a disk that ignores case
+	if _, err := os.Lstat(renamed); err == nil && !isItself {
 		return "", fmt.Errorf("%s already exists; choose another name", name+Extension)
 	}
 	if err := os.MkdirAll(folder, 0o700); err != nil {

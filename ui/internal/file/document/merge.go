@@ -37,7 +37,7 @@ func merge(f *file, included, changes recfile.Changes) (*Update, error) {
 	if changes.Trim != nil && m.reach(changes.Trim) == nil { // a trim on new steps is left to the copy
 		changes.Head.Begin, changes.Head.End = included.Head.Begin, included.Head.End
 	}
-	f.editHeader(&included.Head, &changes.Head)
+	f.editHeader(formatKeys(&included.Head), formatKeys(&changes.Head))
 	m.moveTo(m.chooseEnd(oldEnd, changes))
 	f.last().blocks = append(f.last().blocks, endMarker...)
 	if own := m.reach(changes.End); own != nil && own.ID() != changes.End.ID() {
@@ -122,7 +122,7 @@ func (m *merger) apply(c recfile.Change) bool {
 		m.NeedsCopy = true
 		return !m.isRecording()
 	case e == nil, e.Kind == script.Unlock, e.Kind == script.Mark:
-	case !m.isRecording() && (e.Kind == script.Answered || recfile.IsUndo(*e)):
+	case !m.isRecording() && (e.Kind == script.Answered || recfile.IsUndo(*e) || e.Text == recfile.ScriptedFault):
 	case e.Line > 0 && m.hasEntry(at, e):
 	case c.IsEdit:
 		isOther := func(v *visit) bool { return !slices.Equal(v.paragraphs(e.Kind), c.Before) }

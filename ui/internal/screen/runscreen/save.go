@@ -26,21 +26,12 @@ const (
 	msgSavedEdits    = " It has your edits, but not the new steps: {record} saves them in a copy."
 	msgBranchRenamed = " In the file, this is branch %q."
 	msgDownloaded    = "%s is in your downloads. Drop it on this page to continue the run."
-	msgUnplayable    = "This run is incomplete: %s. For the reason: synod run %s"
 )
 
 // save is one use of the key that saves.
 type save struct {
 	*shared
 	update *document.Update // what the run's own file would become; nil if the run can only be copied
-}
-
-// describeUnplayable returns a warning if the run's file does not play to its end, and otherwise "".
-func (s *shared) describeUnplayable() string {
-	if d := &s.run.Document; d.Unplayable != nil {
-		return show.Clean(fmt.Sprintf(msgUnplayable, d.Unplayable, d.Path))
-	}
-	return ""
 }
 
 // promptSave asks where to save the run. It suggests the file that was opened, if that can take it all.

@@ -222,7 +222,7 @@ func (s *Screen) Open(src *script.Script, name, at string) error {
 	if status == "" && at == "" {
 		status = s.course.greetLesson()
 	}
-	s.host.SetStatus(cmp.Or(status, s.describeUnplayable()))
+	s.host.SetStatus(cmp.Or(status, show.Clean(s.run.Document.Warning)))
 	return nil
 }
 
