@@ -237,7 +237,7 @@ func TestAppPresentsALectureAcrossAReload(t *testing.T) {
 	s.checkClean()
 }
 
-// A link opens the user's run, and a truncated link shows an error.
+// A link opens the user's run, in which a fault can be undone, and a truncated link shows an error.
 func TestAppOpensRunLinks(t *testing.T) {
 	s := newAppPage(t)
 	file := filepath.Join(s.downloads, "mine.synod")
@@ -250,6 +250,9 @@ func TestAppOpensRunLinks(t *testing.T) {
 		t.Fatalf("%v: the link is %s", err, out)
 	}
 	s.navigate("all.html"+to).waitForText("Two promises", "step 0 of").pressKeys("ArrowRight", "ArrowRight").waitForText("✗ down")
+	s.pressKeys("ArrowLeft").waitUntilShown("✗ down", false)
+	s.pressKeys("x", "Enter").waitForText("✗ down")
+	s.pressKeys("Backspace").waitForText("Undone: the crash").waitUntilShown("✗ down", false)
 	s.navigate("all.html?cut" + to[:len(to)-5]).waitForText("truncated or damaged")
 	s.checkClean()
 }
