@@ -171,6 +171,9 @@ func (p *plan) describeStep(in *situation) {
 	case p.local:
 	case in.momentCaption && in.run.Running:
 		v.Moment, v.Running = r.Moments.Caption(v.Point), true
+		if own := r.LastIntervention().Point; own != nil && v.Moment != nil && v.Moment.Step < own.Step {
+			v.Moment = r.Moments.At(own) // the user's step does not wait for an earlier caption to be read
+		}
 	case v.Terse || r.Timed(): // a lecturer's script is about each step's own action
 		v.Moment = r.Moments.At(v.Point)
 	}
