@@ -95,7 +95,7 @@ func TestKeyBarKeepsItsEntriesAt80Columns(t *testing.T) {
 	})
 	p := openPreset(t, 80, 24, "basic-paxos").stepTo(2)
 	p.runCommands("crash A3").expect(entries, "B compare with the run without it", "home script")
-	p.press("B").expect(entries, "esc back")
+	p.press("B").expect(entries+"network", "esc back").press("tab").expect("ACCEPTORS")
 }
 
 func TestLongValueIsWholeIfItsLinkHasRoom(t *testing.T) {

@@ -86,8 +86,13 @@ func (c *viewChoices) panelTitle(r *runview.Run) string {
 	return show.Capital(r.View.World.System().Panels()[c.panel].Title)
 }
 
-// cycleViews goes to the next (by = 1) or the previous (by = -1) view. A mode has only the two pictures.
+// cycleViews goes to the next (by = 1) or the previous (by = -1) view. A mode has only the two pictures,
+// and a comparison of outcomes gives way to the run.
 func (c *viewChoices) cycleViews(r *runview.Run, by int) {
+	if _, comparesOutcomes := c.mode.(*compare.Outcome); comparesOutcomes {
+		c.showView(pictureView)
+		return
+	}
 	if c.mode != nil {
 		c.setGrid(r, !c.prefersGrid(r))
 		return
