@@ -101,6 +101,7 @@ func TestKeyBarKeepsItsEntriesAt80Columns(t *testing.T) {
 func TestLongValueIsWholeIfItsLinkHasRoom(t *testing.T) {
 	p := openPreset(t, 80, 24, "shopping-cart").press("G", "left")
 	p.expect("◂ milk+flour+eggs+bacon", "Database's ok (2 siblings) reaches").expectNot("…")
+	p.press("left").expect("◀ milk+flour+eggs+bacon")
 }
 
 func TestViolationBeforeAQuestionIsOnTheFirstPage(t *testing.T) {

@@ -258,7 +258,8 @@ func (f *frame) formatLabel(d *chipDraft, form labelForm, ends string) Line {
 	switch {
 	case d.tier == nextTier:
 		tip[0].Style = Select | Bold | Arrow
-		if !form.tight {
+		fillsLane := form.nameless && d.route.lanes != nil && form.width() == d.route.lanes[0].capacity()
+		if !form.tight && !fillsLane { // a second arrowhead is not worth a part of the value
 			tip[0].Text += tip[0].Text
 		}
 		if verb := f.Next.Verb; verb != engine.DeliverMsg {

@@ -61,7 +61,6 @@ func (s *Screen) Keys() keymap.Table {
 // A key added after a release must be Yielding. One that can
 // take or remove steps, set the simulation or replace the run must say ChangesRun.
 func (s *Screen) baseBindings() keymap.Table {
-	isEditable := func() bool { return offersEditor(s.run) }
 	return keymap.Table{
 		keymap.New(keymap.Run, "play", "space", "Run or pause", s.togglePlaying).InFooter(3).WithFooterText(s.playFooterText).ChangesRun(),
 		keymap.New(keymap.Run, "forward", "right l", "Step forward", s.Forward).InFooter(4).WithFooterPartner("back").WithFooterWord("step").ChangesRun(),
@@ -141,9 +140,9 @@ func (s *Screen) baseBindings() keymap.Table {
 		keymap.New(keymap.Teach, "next", ")", "Next scenario", keymap.With(s.moveInPlaylist, 1)).ChangesRun(),
 		keymap.New(keymap.Teach, "live", "J", "Invite the audience", keymap.Global),
 
-		keymap.New(keymap.Share, "record", "r", "Save…", s.promptSave).InFooterIf(2, isEditable).WithFooterWord("save"),
+		keymap.New(keymap.Share, "record", "r", "Save…", s.promptSave).InFooterIf(2, func() bool { return offersEditor(s.run) }).WithFooterWord("save"),
 		keymap.New(keymap.Share, "export", "ctrl+x", "Export a GIF, page or link…", keymap.Global).Yielding(),
-		keymap.New(keymap.Share, "edit", "_ ctrl+e", "Trim and annotate", s.editor.openEditor).InFooterIf(2, isEditable).Yielding(),
+		keymap.New(keymap.Share, "edit", "_ ctrl+e", "Trim and annotate", s.editor.openEditor).InFooterIf(2, func() bool { return offersEditor(s.run) }).Yielding(),
 		keymap.New(keymap.Share, "note", "\"", "Add or change a note…", s.editor.promptNote).Yielding(),
 		keymap.New(keymap.Share, "mark", "m", "Name this point…", s.commands.promptMark),
 		keymap.New(keymap.Share, "copy", "Y", "Copy the screen or a picture…", keymap.Global),
