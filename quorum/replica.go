@@ -204,7 +204,7 @@ func (r replica) storeRule(held, o, next version.Object) string {
 		return "replica-later"
 	case next.Equal(o):
 		return "replica-newer"
-	case held.Clock.Descends(o.Clock) || o.Clock.Descends(held.Clock): // a version was dropped although one vector descends from the other: a dot was reused
+	case held.Clock.Descends(o.Clock) || o.Clock.Descends(held.Clock): // a version was dropped although one vector descends from the other: a counter was reused or truncated
 		return "replica-name-twice"
 	}
 	return "replica-siblings"
