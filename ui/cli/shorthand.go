@@ -43,6 +43,8 @@ func (a *app) expandShorthand(root *cobra.Command, args []string) []string {
 		return a.expandShorthand(root, slices.Insert(rest, 0, "play"))
 	case word == "play":
 		a.addParameterFlags(play, protocolOf(args[words[1]]))
+	case word == "help" && len(args) == 2 && namesOnlyProtocol(args[1]) && !slices.Contains(commandNames(root), args[1]):
+		return []string{"protocol", args[1]}
 	case word == "replay" && len(args) == 1 && opensItem:
 		a.screen.startItem = word
 		return rest
