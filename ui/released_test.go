@@ -90,11 +90,11 @@ func TestReleasedKeysKeepTheirActions(t *testing.T) {
 	}
 }
 
-// The data folder in testdata is that of a student who left in the middle of lesson 4.
-func TestReleasedProgressResumesAtTheSameCard(t *testing.T) {
+// useReleasedDataFolder makes a copy of a student's data folder the current one.
+func useReleasedDataFolder(t *testing.T, release string) {
 	useTempDataFolder(t)
 	data := filepath.Dir(store.ProgressFile())
-	if err := os.CopyFS(data, os.DirFS("testdata/released/2026-12-25")); err != nil {
+	if err := os.CopyFS(data, os.DirFS("testdata/released/"+release)); err != nil {
 		t.Fatal(err)
 	}
 	progress, err := os.ReadFile(store.ProgressFile())
@@ -105,6 +105,22 @@ func TestReleasedProgressResumesAtTheSameCard(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+}
+
+func TestReleasedProgressResumesALessonOfTheCoreCourse(t *testing.T) {
+	useReleasedDataFolder(t, "2026-12-27")
+	p := openLesson(t, 80, 24, "L27", Options{}).expect("Lesson L27")
+	if got, want := p.session().Time.Cursor().ID(), "a7"; got != want {
+		t.Errorf("resumed at point %s, want %s", got, want)
+	}
+	if missed, err := ReviewScenes(); err != nil || len(missed) != 5 {
+		t.Errorf("got %d missed questions and the error %v, want 5", len(missed), err)
+	}
+}
+
+// This student left in the middle of lesson 4.
+func TestReleasedProgressResumesAtTheSameCard(t *testing.T) {
+	useReleasedDataFolder(t, "2026-12-25")
 	p := start(t, 80, 24, Options{}).expect("> Continue  lesson 4 · 7 of 24", "The highest vote wins")
 	p.press("enter").expect("Lesson L4 · The highest vote wins")
 	p.expect("What does P3 know now?", "✗ ", "Apple is chosen.", "You know that, but P3", "Apple may or may not be chosen.")
