@@ -251,7 +251,7 @@ func TestAppOpensRunLinks(t *testing.T) {
 	}
 	s.navigate("all.html"+to).waitForText("Two promises", "step 0 of").pressKeys("ArrowRight", "ArrowRight").waitForText("✗ down")
 	s.pressKeys("ArrowLeft").waitUntilShown("✗ down", false)
-	s.pressKeys("x", "Enter").waitForText("✗ down")
+	s.pressKeys("x", "2").waitForText("╳ A2") // a crash of A1 would follow the script
 	s.pressKeys("Backspace").waitForText("Undone: the crash").waitUntilShown("✗ down", false)
 	s.navigate("all.html?cut" + to[:len(to)-5]).waitForText("truncated or damaged")
 	s.checkClean()
