@@ -2,6 +2,7 @@ package made
 
 import (
 	"regexp"
+	"slices"
 	"strings"
 
 	"synod/engine/script"
@@ -172,7 +173,7 @@ func isScreen(all []string) bool {
 		}
 		ours = ours || screenFeature.MatchString(line)
 	}
-	if len(all) > 1 && (statusLine.MatchString(all[0]) || statusLine.MatchString(all[len(all)-2])) && keyBar.MatchString(all[len(all)-1]) {
+	if slices.ContainsFunc(all, statusLine.MatchString) && keyBar.MatchString(all[len(all)-1]) {
 		across, ours = max(across, min(widest, canvas.Width(all[len(all)-1])+1)), true // it has a margin
 	}
 	return ours && across == widest && widest >= minScreenWidth
