@@ -85,7 +85,9 @@ func parseScriptWithNotes(t *testing.T) *script.Script {
 func (a *attendee) expectInSync() *attendee {
 	a.t.Helper()
 	here, there := a.session().Time.Cursor(), a.presenter.session().Time.Cursor()
-	a.expect("live · ")
+	if status, _, _ := strings.Cut(a.screenText(), "\n"); !strings.HasSuffix(status, " live") {
+		a.expect("live · ")
+	}
 	if here.ID() != there.ID() || here.World.Fingerprint() != there.World.Fingerprint() {
 		a.t.Errorf("%s is at %s, want the presenter's %s", a.name, here.ID(), there.ID())
 	}
@@ -256,7 +258,10 @@ func TestAttendeesStayInSyncUnderRandomKeys(t *testing.T) {
 			if p.session() == nil {
 				continue
 			}
-			with.receive()
+			with.receive().expectNot("cannot show the lecture")
+			if p.session().Record.Text() == "" { // an open decision
+				continue
+			}
 			if rng.IntN(8) == 0 {
 				off.receive().press("esc", "esc", "esc", "home")
 			}

@@ -121,10 +121,10 @@ func (l *Lecture) Counts() map[*script.Entry][]int {
 }
 
 // Publish sends what has changed in a run, which may be nil, and in the comparison that pairing
-// returns. A covered step is held back until it is revealed.
+// returns. A covered step is held back until it is revealed, and a run until its recording begins.
 // Of consecutive failures only the first is returned.
 func (l *Lecture) Publish(r *runview.Run, pairing func() *runview.Pairing) error {
-	if l == nil || r == nil || r.IsCovered() {
+	if l == nil || r == nil || r.IsCovered() || r.Record.Text() == "" {
 		return nil
 	}
 	newRun := l.recording != r.Record
