@@ -29,7 +29,9 @@ var screenModes = []screenMode{
 	{name: "prediction", enter: "Q", leave: "Q", isOn: func(p *program) bool { return p.session().Quizzing }},
 	{name: "local view", enter: "f", isOn: func(p *program) bool { return p.m.app.CurrentRun().InFog }},
 	{name: "client history", enter: "I", isOn: func(p *program) bool {
-		return strings.Contains(p.screenText(), "Client operations") || strings.Contains(p.screenText(), "'s propose(")
+		screen := p.screenText()
+		isUntitledList := strings.Contains(screen, "'s propose(") && !strings.Contains(screen, "ACCEPTORS") // in the presenter layout
+		return strings.Contains(screen, "Client operations") || isUntitledList
 	}},
 }
 
