@@ -60,7 +60,7 @@ var packages = map[string]importRule{
 	"internal/styled":                {},
 	"internal/relay":                 {},
 	"ui/run":                         {inside: []string{"ui/internal/playback/", "ui/internal/file/", "engine", "engine/", "presets", "ui/ask", "ui/show", "ui/store"}},
-	"ui/talk":                        {inside: []string{"engine", "engine/script", "engine/timeline", "ui/internal/playback/", "ui/internal/course/", "presets", "ui/canvas", "ui/internal/picture/", "ui/internal/solve/", "ui/run", "ui/show", "ui/store"}},
+	"ui/talk":                        {inside: []string{"engine", "engine/script", "engine/timeline", "ui/internal/playback/", "ui/internal/course/", "ui/internal/file/", "presets", "ui/canvas", "ui/internal/picture/", "ui/internal/solve/", "ui/run", "ui/show", "ui/store"}},
 	"ui/notes":                       {[]string{"engine", "engine/script", "ui/canvas", "ui/run", "ui/show", "ui/store"}, []string{"charm.land/"}},
 	"ui/scene":                       {inside: []string{"engine", "engine/timeline", "ui/internal/playback/", "ui/show"}},
 	"ui/scene/cells":                 {inside: []string{"ui/canvas", "ui/scene"}},
