@@ -57,7 +57,9 @@ func (c *referenceChecker) comparedTexts(operand ast.Node, operator string, othe
 		}
 	}
 	for _, s := range c.literalsOf(other) {
-		if operator == "==" || !engine.IsWord(s.Value) || strings.Contains(s.Value, ":") { // a part that is a word may be a user's value
+		// Words may be users' values, and expressions separate values by spaces.
+		hasNotation := slices.ContainsFunc(strings.Fields(s.Value), func(word string) bool { return !engine.IsWord(word) || strings.Contains(word, ":") })
+		if operator == "==" || hasNotation {
 			found = append(found, comparedText{f.name, args, operator, s.Value})
 		}
 	}
