@@ -182,7 +182,7 @@ func TestAppMatchesNativeScreen(t *testing.T) {
 			s.eval(fmt.Sprintf(`synod.key(%q, "", false, false, false, false)`, k.name))
 		}
 		got, want := screenLines(s.screenText()), screenLines(m.Canvas().String())
-		want[0], got[0] = strings.TrimSuffix(want[0], " · ● rec"), strings.TrimSuffix(got[0], " · ● rec")
+		want[0], got[0] = withoutRecordingMark(want[0]), withoutRecordingMark(got[0])
 		want[0], got[0] = strings.Join(strings.Fields(want[0]), " "), strings.Join(strings.Fields(got[0]), " ")
 		if got, want := strings.Join(got, "\n"), strings.Join(want, "\n"); got != want {
 			t.Fatalf("%s: got screen\n%s\nwant\n%s", name, got, want)
@@ -352,11 +352,15 @@ func TestSingleFileAppNeedsNoServer(t *testing.T) {
 	s.checkClean()
 }
 
+func withoutRecordingMark(status string) string {
+	return strings.TrimSuffix(strings.TrimSuffix(status, " ● rec"), " ·")
+}
+
 // On a phone, the list of lessons leads to a round, and its buttons to a mistake and back.
 func TestAppRoundWorksByTouch(t *testing.T) {
 	r := newPhone(t)
 	r.open("lessons.html")
-	r.tapText("Be a replica")
+	r.tapText("Decide: Be a replica")
 	for r.waitForText("You see only"); ; r.waitForText("You see only") {
 		r.tapText("Ignore it")
 		r.waitUntilShown("You see only", false)
