@@ -34,13 +34,16 @@ func (n *Network) noteWriters(v engine.Version) {
 func (n *Network) notationFor(p *plan) notation {
 	width := n.formatVector(engine.Version{}, Plain, true, nil).Width()
 	for _, g := range n.groups {
-		need := width
+		need, inner := width, g.innerOf(p.slots[g.hosts[0].index])
 		if g.role.Hub {
 			need += typicalValueWidth + 1
 		} else if p.shape == rowShape { // a row does not wrap after its label
 			need += typicalLabelWidth + 1
+			if inner.H == 1 { // its state and its other rows share the line
+				need += oneLineHead
+			}
 		}
-		if g.innerOf(p.slots[g.hosts[0].index]).W < need {
+		if inner.W < need {
 			return bareNotation
 		}
 	}
