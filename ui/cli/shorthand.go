@@ -14,7 +14,7 @@ import (
 	"synod/presets"
 )
 
-// startWords maps the items of the start screen to the commands that stand in for them if an
+// startWords maps the items of the start screen to the commands that replace them if an
 // argument follows, or if there is no terminal.
 var startWords = map[string][]string{
 	"learn":   {"course"},
