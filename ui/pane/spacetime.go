@@ -138,7 +138,7 @@ func (s *sequenceView) showsClock(i int) bool { return s.v.Space.Clocks && s.con
 // momentLook returns the style of a step: dimmed after the cursor, highlighted if selected.
 func (s *sequenceView) momentLook(m *scene.Moment) cells.Look {
 	if m == s.Next {
-		return cells.Look{Ink: canvas.Select.Bold(), Aim: RowTarget(s.v.Selected)}
+		return cells.Look{Ink: canvas.Muted, Aim: RowTarget(s.v.Selected)}
 	}
 	l := cells.Look{Name: canvas.Frame, Aim: PointTarget{s.line[m.Step]}, Ends: s.showsClock(m.Step)}
 	if m.Step > s.Here {

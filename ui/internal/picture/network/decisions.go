@@ -53,6 +53,7 @@ func (f *frame) readNotes() []cardNote {
 			settled[h.index], notes[h.index] = true, note
 		}
 	}
+	keepsRoutine := !f.Running && f.At.Choice.Verb != engine.DropMsg // they would outshine the lost message
 	for _, s := range f.recent {
 		decisions := explain.Decisions(s.Step)
 		for _, d := range decisions {
@@ -69,7 +70,7 @@ func (f *frame) readNotes() []cardNote {
 			settle(id, note)
 		}
 		for _, d := range decisions {
-			if (s.fresh || !f.Running) && f.World.Up(d.Node) {
+			if (s.fresh || keepsRoutine) && f.World.Up(d.Node) {
 				settle(d.Node, newDecisionNote(d, s.Step))
 			}
 		}
