@@ -20,7 +20,7 @@ import (
 
 var (
 	faultCanClaim   = regexp.MustCompile(`(\w+) (can still|can now|can no longer|was already unable to) (get its quorum|get its \w+ quorum|meet|complete|learn|finish its|win this election|commit entry \d+|lead|decide slot \d+)`)
-	faultCountClaim = regexp.MustCompile(`(can still|can now|can no longer|was already unable to) [^:.]+: it needs (\d+) more \w+, and (?:only )?(\d+|none) can arrive`)
+	faultCountClaim = regexp.MustCompile(`(can still|can now|can no longer|was already unable to) [^:.]+\. It needs (\d+) more \w+, and (?:only )?(\d+|none) can arrive`)
 	faultNoAttempt  = regexp.MustCompile(`No attempt by (\w+) can finish`)
 	faultOnlyUp     = regexp.MustCompile(`Only ((?:\w+\d(?:, | and )?)+) (?:is|are) up`)
 	faultUnneeded   = regexp.MustCompile(`does not need th|would have (ignored|refused|kept)`)

@@ -14,7 +14,7 @@ func TestFaultSaysWhatItMeansHere(t *testing.T) {
 	)
 	for _, row := range []struct{ protocol, choices, want string }{
 		{"paxos", proposed + "drop A3>P1", "P1 already has its quorum"},
-		{"paxos", promised + "drop A1>P1", "it needs 2 more promises, and 2 can arrive (A2, A3)"},
+		{"paxos", promised + "drop A1>P1", "It needs 2 more promises, and 2 can arrive (A2, A3)"},
 		{"paxos", promised + "drop A1>P1; drop A2>P1", "only 1 can arrive (A3). It will time out"},
 		{"paxos", promised + "dup A1>P1", "P1 ignores the second"},
 		{"paxos", chosen + "drop A1>L1", "pear stays chosen, but L1 has not learned it. L1 can no longer learn pear"},
@@ -23,16 +23,16 @@ func TestFaultSaysWhatItMeansHere(t *testing.T) {
 		{"paxos", "call P1 propose pear; partition P1", "No attempt by P1 can finish. P1 is cut off"},
 		{"paxos", "call P1 propose pear; partition P1; heal", "P1 can now get its quorum"},
 		{"paxos", "crash A1; crash A2; restart A1", "no longer blocked. A1 and A3 are up"},
-		{"quorum", written + "drop dev1>dev2", "it needs 1 more ack, and 1 can arrive (dev3). dev2 misses this write"},
+		{"quorum", written + "drop dev1>dev2", "It needs 1 more ack, and 1 can arrive (dev3). dev2 misses this write"},
 		{"quorum", written + "drop dev1>dev2; crash dev3", "none can arrive. It will time out, but the write is not undone"},
 		{"quorum", written + "crash dev1", "c1 can no longer finish its put"},
 		{"quorum", "crash dev3;" + written + "deliver dev1>dev2; deliver dev2>dev1; restart dev3", "dev3 lacks a write of x"},
 		{"quorum", "crash dev2; crash dev3; call c1 get x via dev1; drop c1>dev1", "c1 was already unable to finish its get via dev1: dev1 reaches 1 replica, and needs 2"},
 		{"paxos", "partition L1", "L1 is cut off from every quorum"},
 		{"raft", "fire S1 election; fire S2 election; drop S1>S2", "S2 would have refused it"},
-		{"raft", "fire S1 election; drop S1>S2", "S1 can still win this election: it needs 1 more vote, and 1 can arrive (S3)"},
+		{"raft", "fire S1 election; drop S1>S2", "S1 can still win this election. It needs 1 more vote, and 1 can arrive (S3)"},
 		{"raft", raftLeader + "; drop S1>S2 append; drop S1>S3 append", "S1 can no longer commit entry 1 in this round"},
-		{"multi-paxos", "fire S1 lead; drop S1>A2", "it needs 1 more promise, and 1 can arrive (S3)"},
+		{"multi-paxos", "fire S1 lead; drop S1>A2", "It needs 1 more promise, and 1 can arrive (S3)"},
 		{"multi-paxos", slotGap + "; drop S2>A3 accept 1.S2/2", "S2 can no longer decide slot 2 in this round"},
 	} {
 		if got := momentAt(t, playWithFaults(t, row.protocol, row.choices)).Reason; !strings.Contains(got, row.want) {

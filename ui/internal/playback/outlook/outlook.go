@@ -261,7 +261,7 @@ func findWait(r progress.Report, wait *progress.Wait) *progress.Wait {
 
 // describeWait says whether an attempt can finish, with the count, and what follows if it cannot.
 func describeWait(was, now *progress.Wait) string {
-	claim := func(can string) string { return now.Node + " " + can + " " + now.Goal + describeCount(now) + "." }
+	claim := func(can string) string { return join(now.Node+" "+can+" "+now.Goal+".", describeCount(now)) }
 	switch {
 	case now.Obstacle != "" && now.IsPassive:
 		return now.Obstacle
@@ -281,7 +281,7 @@ func describeWait(was, now *progress.Wait) string {
 	return join(claim("was already unable to"), now.Otherwise)
 }
 
-// describeCount returns a clause such as ": it needs 2 more promises, and 2 can arrive (A2, A3)".
+// describeCount returns a sentence such as "It needs 2 more promises, and 2 can arrive (A2, A3)."
 func describeCount(wait *progress.Wait) string {
 	if wait.Reply == (progress.Noun{}) {
 		return ""
@@ -297,7 +297,7 @@ func describeCount(wait *progress.Wait) string {
 	case !wait.CanFinish:
 		coming = "only " + coming
 	}
-	return ": it needs " + needed + ", and " + coming
+	return "It needs " + needed + ", and " + coming + "."
 }
 
 // Tally returns the count in w of the wait that a consequence is about, such as "P2 needs 2 · 3 can
