@@ -109,7 +109,7 @@ func (a acceptor) onAccept(from engine.NodeID, m Accept, fx *engine.Effects) acc
 // rejectAccept narrates why an Accept gets no vote, and sends a nack if they are enabled.
 func (a acceptor) rejectAccept(from engine.NodeID, m Accept, fx *engine.Effects) acceptor {
 	if a.promised.Less(m.N) {
-		fx.Why("not-promised", m.N.String(), string(from), m.Value, a.promised.String())
+		fx.Why("not-promised", m.N.String(), string(from), m.Value, members.Said(a.promised))
 	} else {
 		fx.Why("check-promise", m.N.String(), string(from), m.Value, a.promised.String())
 	}
@@ -180,7 +180,7 @@ func (a acceptor) onRestart(fx *engine.Effects) acceptor {
 func (a acceptor) whyDurableState(nothing, promise, vote string, fx *engine.Effects) {
 	switch {
 	case a.voted.Cast():
-		fx.Why(vote, a.promised.String(), a.voted.Value, a.voted.Ballot.String())
+		fx.Why(vote, members.Said(a.promised), a.voted.Value, a.voted.Ballot.String())
 	case a.promised != Ballot{}:
 		fx.Why(promise, a.promised.String())
 	default:

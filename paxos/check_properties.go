@@ -1,6 +1,7 @@
 package paxos
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -234,7 +235,7 @@ func (c *cluster) checkPairIntersects(facts engine.Facts, chosen, proposal engin
 		return engine.Holds()
 	}
 	return engine.Breaks(fmt.Sprintf("%s promised %s, and %s chose %s in %s: the two quorums have no acceptor in common",
-		c.acceptors.Names(promised), proposal.Key, c.acceptors.Names(chose), chosen.Value, chosen.Key))
+		cmp.Or(c.acceptors.Names(promised), "no acceptor"), proposal.Key, c.acceptors.Names(chose), chosen.Value, chosen.Key))
 }
 
 // mootProperties returns the IDs of the properties that are unreachable in this configuration.

@@ -25,7 +25,7 @@ var (
 // Progress implements [progress.Source].
 func (a acceptor) Progress(w *engine.World) progress.Report {
 	c := a.c
-	r := progress.Report{Subject: "quorum", IsBlocked: c.isBlocked(w), Decided: c.describeDecision(w)}
+	r := progress.Report{Subject: "quorum", IsBlocked: c.isBlocked(w), Decided: c.describeDecision(w), MayDecideAgain: mayChooseAgain(w)}
 	r.Capacity, r.LacksQuorum = c.describeCapacity(w)
 	for _, id := range c.activeProposers(w) {
 		r.Waits = append(r.Waits, c.proposerWait(w, id))
@@ -37,14 +37,21 @@ func (a acceptor) Progress(w *engine.World) progress.Report {
 	return r
 }
 
+// mayChooseAgain reports whether the settings, the start lines or an earlier step void the proof that
+// only one value is chosen.
+func mayChooseAgain(w *engine.World) bool {
+	sys := w.System()
+	hasLeftModel := w.Protocol().Rule("start") != sys.Protocol().Rule("start") // the state has its own variants of the rules
+	return hasLeftModel || sys.Lacks(faultModel) || sys.Lacks(oneValue)
+}
+
 // describeDecision names the one chosen value and the learners that do not know it, or returns "".
 func (c *cluster) describeDecision(w *engine.World) string {
 	if chosen := card.ChosenStatus(w); len(chosen) != 1 || !chosen[0].Good {
 		return ""
 	}
 	state := " stays chosen"
-	hasLostDisk := func(h engine.HostID) bool { return w.Lost(h) == diskLoss }
-	if len(c.missingGuarantees()) > 0 || slices.ContainsFunc(w.System().Hosts(), hasLostDisk) {
+	if mayChooseAgain(w) {
 		state = " has been chosen"
 	}
 	ignorant := slices.DeleteFunc(slices.Clone(c.learners), func(id engine.NodeID) bool { return w.Node(id).(learner).learnt != "" })
@@ -280,7 +287,8 @@ func (c *cluster) describeCapacity(w *engine.World) (text string, lacksQuorum bo
 	case len(running) == 0:
 		return "No proposer is up to start a ballot.", false
 	case able == nil:
-		return c.describeShortfall(w, unable[0]), true
+		waitingFirst := append(c.activeProposers(w), unable...)
+		return c.describeShortfall(w, waitingFirst[0]), true
 	case unable != nil:
 		return fmt.Sprintf("A quorum is connected to %s, but not to %s.", prose.List(able), prose.ListWith(unable, "or")), false
 	case len(w.Cuts()) > 0 || up == c.acceptors.All():

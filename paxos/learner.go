@@ -68,9 +68,6 @@ func (l learner) formatTallies() string {
 func (l learner) Step(in engine.Input, fx *engine.Effects) engine.Node {
 	switch in.Kind {
 	case engine.Crash:
-		if in.Loss == diskLoss { // it shares a host with an acceptor
-			return learner{c: l.c}
-		}
 		return l.onCrash(fx)
 	case engine.Restart:
 		l.whyRestart(fx)

@@ -8,6 +8,7 @@ import (
 	"synod/internal/prose"
 	"synod/paxos/ballot"
 	"synod/paxos/internal/card"
+	"synod/paxos/members"
 )
 
 // phase is the stage of a proposer's current ballot.
@@ -80,9 +81,6 @@ func (p proposer) Step(in engine.Input, fx *engine.Effects) engine.Node {
 	case engine.Fire:
 		return p.onRetryTimer(in, fx)
 	case engine.Crash:
-		if in.Loss == diskLoss { // it shares a host with an acceptor
-			return proposer{c: p.c}
-		}
 		return p.onCrash(fx)
 	case engine.Restart:
 		p.whyLastBallot("recover-proposer", fx)
@@ -238,7 +236,7 @@ func (p proposer) onRejected(from engine.NodeID, refused, promised Ballot, fx *e
 		return p
 	}
 	p.seen = ballot.Higher(p.seen, promised)
-	fx.Why("overtaken", string(from), refused.String(), promised.String(), strconv.Itoa(p.nextRound()))
+	fx.Why("overtaken", string(from), refused.String(), members.Said(promised), strconv.Itoa(p.nextRound()))
 	return p
 }
 

@@ -137,7 +137,29 @@ const (
 	soundReports   = "sound-reports"   // a quorum's promises reveal every value that may be chosen
 	soundCounts    = "sound-counts"    // a node that considers a value chosen is right
 	oneValue       = "one-value"       // at most one value is chosen
+
+	faultModel      = "fault-model"      // the proof of Paxos covers the run; see engine.Instead
+	ownHosts        = "own-hosts"        // each node has a host of its own
+	lastingMessages = "lasting-messages" // a crash loses no message in flight
+	openVoting      = "open-voting"      // only a higher promise makes an acceptor refuse to vote
 )
+
+// missingAssumptions returns what the narration usually assumes, but cannot with this header.
+func (c *cluster) missingAssumptions(cfg engine.Config, start startState) (out []string) {
+	if c.hasUnsafeVote(start) {
+		out = append(out, faultModel)
+	}
+	if cfg.Bool("hosts") {
+		out = append(out, ownHosts)
+	}
+	if cfg.Network == engine.Fifo {
+		out = append(out, lastingMessages)
+	}
+	if c.acceptance.EqualOnly {
+		out = append(out, openVoting)
+	}
+	return out
+}
 
 // missingGuarantees returns the guarantees that this configuration does not provide.
 func (c *cluster) missingGuarantees() (out []string) {

@@ -133,7 +133,7 @@ func buildSetupWith(cfg engine.Config, own Own) (engine.Setup, error) {
 		Unlike:    c.asymmetricRoles(),
 		Clockless: c.backoff == noBackoff,
 		Notes:     c.configNotes(),
-		Lacks:     c.missingGuarantees(),
+		Lacks:     append(c.missingGuarantees(), c.missingAssumptions(cfg, d)...),
 		Numbering: c.numbering(),
 
 		NamedByHost: cfg.Bool("hosts"),

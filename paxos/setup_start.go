@@ -115,3 +115,40 @@ func (st *startState) addVote(c *cluster, acceptor int, v Vote) error {
 		engine.Fact{Kind: factVote, Node: c.acceptors[acceptor], Key: v.Ballot.String(), Value: v.Value})
 	return nil
 }
+
+// hasUnsafeVote reports whether the start state has a vote below which another value is chosen, or can
+// still be chosen. Phase 1 rules that out in a real run.
+func (c *cluster) hasUnsafeVote(st startState) bool {
+	voters := map[Vote]set{}
+	for _, f := range st.facts {
+		if f.Kind != factVote {
+			continue
+		}
+		v := Vote{Ballot: ballot.Parse(f.Key), Value: f.Value}
+		voters[v] |= c.acceptors.Bit(f.Node)
+		overrules := func(later Vote) bool { return v.Ballot.Less(later.Ballot) && later.Value != v.Value }
+		if c.quorum2.Has(voters[v]) && slices.ContainsFunc(st.voted, overrules) || c.isOpenBelow(st, v.Ballot) {
+			return true
+		}
+	}
+	return false
+}
+
+// isOpenBelow reports whether a proposer can still get its quorums for a ballot below b.
+func (c *cluster) isOpenBelow(st startState, b Ballot) bool {
+	for i, id := range c.proposers {
+		for _, round := range []int{b.Round - 1, b.Round} { // one is its highest ballot below b
+			lower := c.makeBallot(round, id)
+			var willing set
+			for k, promised := range st.promised {
+				if promised.Less(lower) {
+					willing |= 1 << k
+				}
+			}
+			if round > st.tried[i].Round && lower.Less(b) && c.quorum1.Has(willing) && c.quorum2.Has(willing) {
+				return true
+			}
+		}
+	}
+	return false
+}

@@ -21,7 +21,7 @@ type history struct {
 	deviation   *deviation // the latest one, or nil
 	deviations  int
 	hasLostDisk bool
-	otherLoss   *engine.Message // the latest lost message that has no cell, or nil
+	otherLosses []lostMessages // those that have no cell
 }
 
 // attempt is one proposer's use of a ballot. A ballot has several only if a rule is switched off.

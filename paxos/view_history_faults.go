@@ -2,6 +2,7 @@ package paxos
 
 import (
 	"slices"
+	"strings"
 
 	"synod/engine"
 	"synod/internal/chart"
@@ -19,8 +20,29 @@ func (h *history) recordLoss(w *engine.World, m *engine.Message) {
 	h.updateRequest(m, func(a *action) { a.advance(loss, h.step) })
 	h.advanceReply(m, replyDropped)
 	if m.Kind == kindNack || h.c.learners.Index(m.To) >= 0 {
-		h.otherLoss = m
+		h.recordOtherLoss(m)
 	}
+}
+
+// lostMessages has the senders of the lost messages of one kind to one node, in any ballot.
+type lostMessages struct {
+	kind string
+	to   engine.NodeID
+	from []engine.NodeID
+}
+
+// recordOtherLoss adds a lost message that has no cell.
+func (h *history) recordOtherLoss(m *engine.Message) {
+	all := slices.Clone(h.otherLosses)
+	i := slices.IndexFunc(all, func(lost lostMessages) bool { return lost.kind == m.Kind && lost.to == m.To })
+	if i < 0 {
+		i = len(all)
+		all = append(all, lostMessages{kind: m.Kind, to: m.To})
+	}
+	if at, isKnown := slices.BinarySearch(all[i].from, m.From); !isKnown {
+		all[i].from = slices.Insert(slices.Clone(all[i].from), at, m.From)
+	}
+	h.otherLosses = all
 }
 
 // recordCrash adds the ballots that a crash has ended, and the messages that FIFO links have lost in it.
@@ -130,13 +152,19 @@ func (t *ballotTable) replyRemark(a *attempt, k int, kind string, detail int) ch
 	return remark
 }
 
-// noteOtherLoss names the latest lost message that has no cell.
-func (t *ballotTable) noteOtherLoss() []chart.Forms {
-	m := t.otherLoss
-	if m == nil {
+// noteOtherLosses names the lost messages that have no cell.
+func (t *ballotTable) noteOtherLosses() []chart.Forms {
+	if t.otherLosses == nil {
 		return nil
 	}
-	return plainNote("⊘ The " + t.w.System().Protocol().Kind(m.Kind).Name + " from " + t.name(m.From) + " to " + t.name(m.To) + " was lost.")
+	var phrases, receivers []string
+	for _, lost := range t.otherLosses {
+		senders := prose.List(prose.FormatEach(lost.from, t.name))
+		phrases = append(phrases, t.w.System().Protocol().Kind(lost.kind).Name+" from "+senders+" to "+t.name(lost.to))
+		receivers = append(receivers, t.name(lost.to))
+	}
+	slices.Sort(receivers)
+	return plainNote("⊘ Lost: "+strings.Join(phrases, "; ")+".", "⊘ Lost: messages to "+prose.List(slices.Compact(receivers))+".")
 }
 
 // describeAwaitedVotes names the votes that are in flight to the proposer of a running attempt.

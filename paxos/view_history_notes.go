@@ -65,7 +65,7 @@ func (t *ballotTable) notes() []chart.Forms {
 	case len(t.decided) > 1:
 		argument = append(t.noteMiss(t.decided[0], t.decided[1]), argument...)
 	}
-	return slices.Concat(t.noteDeviation(), t.noteLapses(), argument, t.noteOtherLoss())
+	return slices.Concat(t.noteDeviation(), t.noteLapses(), argument, t.noteOtherLosses())
 }
 
 // noteLapses names the highest vote, or else promise, that each acceptor has lost.
@@ -112,6 +112,9 @@ func (t *ballotTable) noteReports() []chart.Forms {
 			sign = " = "
 		}
 		order += sign + t.ballotName(v.Ballot) + " " + v.Value
+	}
+	if reports[0].Ballot == reports[1].Ballot {
+		return plainNote("The highest reported ballot has two values: " + order + ".")
 	}
 	if a.value != reports[0].Value {
 		return []chart.Forms{{chart.Say(chart.Plain, "Reported: "+order+".").And(chart.Bad, t.name(a.proposer)+" takes "+a.value+" instead.")}}
@@ -177,7 +180,7 @@ func describeSilence(chosen, later *attempt, k int) string {
 	return "did not report that vote"
 }
 
-// noteLaterQuorums says whether a Phase 1 quorum of a higher ballot can miss a chosen value. It counts
+// noteLaterQuorums returns the note on whether a Phase 1 quorum of a higher ballot can miss a chosen value. It counts
 // only the votes that are still stored, and allows for the promises that were made before them.
 func (t *ballotTable) noteLaterQuorums(chosen *attempt) []chart.Forms {
 	question := chart.Say(chart.Plain, "Can a later quorum miss "+chosen.value+"?")
@@ -217,13 +220,19 @@ func (t *ballotTable) noteLaterQuorums(chosen *attempt) []chart.Forms {
 	return append(notes, chart.Forms{chart.Say(chart.Faint, "So the highest vote that its promises report is for "+chosen.value+".")})
 }
 
+// unneededForAgreement lists the rules that only liveness or learning depends on.
+var unneededForAgreement = []string{"retry", "round-first", "quorum-of-votes", "count-per-ballot"}
+
 // describeDoubt says why the proof of Paxos does not cover the run, or returns "" if it does.
 func (t *ballotTable) describeDoubt() string {
 	switch sys := t.w.System(); {
 	case sys.Lacks(meetingQuorums):
 		return "But these quorums need not overlap."
 	case sys.Lacks(oneValue):
-		return "But that is not enough with " + prose.List(sys.Config().Off) + " off."
+		causes := slices.DeleteFunc(slices.Clone(sys.Config().Off), func(id string) bool { return slices.Contains(unneededForAgreement, id) })
+		return "But that is not enough with " + prose.List(causes) + " off."
+	case sys.Lacks(faultModel):
+		return "But the start lines have an unsafe vote."
 	case t.deviation != nil:
 		return "But a rule was broken."
 	case t.hasLostDisk:

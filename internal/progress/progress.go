@@ -36,6 +36,8 @@ type Report struct {
 	IsBlocked bool
 	// Decided is a sentence about what no fault can take back, such as a chosen value. It may be empty.
 	Decided string
+	// MayDecideAgain is set if a decision need not be final, as when a rule of safety is switched off.
+	MayDecideAgain bool
 	// Decidable is a sentence about what the messages in flight can decide even if no node waits for it.
 	Decidable string
 }
@@ -77,6 +79,8 @@ func (s Shortfall) String() string {
 		available += " of " + s.Among
 	}
 	switch {
+	case s.Asker != "" && available == "" && s.Among != "":
+		return fmt.Sprintf("%s reaches none of %s, and %s. Heal the network.", s.Asker, s.Among, s.Rule)
 	case s.Asker != "" && available == "":
 		return fmt.Sprintf("%s is cut off, and %s. Heal the network.", s.Asker, s.Rule)
 	case s.Asker != "" && available == s.Asker:

@@ -16,7 +16,7 @@ func TestEveryFaultLeavesItsMarkInTheBallots(t *testing.T) {
 		{"", promised + "crash P1; restart P1", "▼ P1 crashed"},
 		{"network: fifo\n", promised + "crash A1", "promised (⊘ reply lost)"},
 		{"", chosenByTwo + "drop A1>P1", "accepted pear (⊘ reply lost)"},
-		{"", chosenByTwo + "drop A1>L1", "The Accepted from A1 to L1 was lost."},
+		{"", chosenByTwo + "drop A1>L1", "Lost: Accepted from A1 to L1."},
 		{"", reported + "drop A1>P2; until flight() == 0", "⊘ report of pear lost"},
 	} {
 		line := playScript(t, "synod: 1\nprotocol: paxos\n"+c.header+"---\n"+strings.ReplaceAll(c.steps, "; ", "\n"))
