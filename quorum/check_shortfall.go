@@ -27,7 +27,8 @@ func (s *settings) findShortfall(w *engine.World, v view, op operation) (best *s
 		if lack == nil {
 			return nil
 		}
-		if best == nil || lack.have >= best.have {
+		isWaiting := len(w.Node(id).(replica).ops) > 0
+		if best == nil || lack.have > best.have || lack.have == best.have && isWaiting {
 			best = lack
 		}
 	}

@@ -18,6 +18,7 @@ func (r replica) Progress(w *engine.World) progress.Report {
 	write, read := r.typicalOperations(w)
 	report := progress.Report{Subject: "quorum", IsBlocked: r.isBlocked(w, view, write, read)}
 	report.Capacity, report.LacksQuorum = r.describeCapacity(w, view, write, read)
+	report.Capacity += describeLevels(write, read)
 	for _, id := range r.shape.Nodes {
 		coordinator := w.Node(id).(replica)
 		for _, op := range coordinator.ops {
@@ -244,8 +245,8 @@ func (s *settings) isBlocked(w *engine.World, v view, write, read operation) boo
 	return !slices.ContainsFunc(s.waitingClients(w), func(c client) bool { return s.canSucceed(w, c.pending.id) })
 }
 
-// describeCapacity says whether new requests like write and read can get their quorums, and through
-// which nodes.
+// describeCapacity returns sentences on whether new requests like write and read can get their quorums,
+// and through which nodes.
 func (s *settings) describeCapacity(w *engine.World, v view, write, read operation) (text string, lacksQuorum bool) {
 	writes, reads := s.findShortfall(w, v, write), s.findShortfall(w, v, read)
 	switch {
@@ -277,6 +278,22 @@ func (s *settings) describeCapacity(w *engine.World, v view, write, read operati
 		text += ", which " + prose.List(stranded) + " cannot reach"
 	}
 	return text + "." + s.describeLag(w, v, write.key), false
+}
+
+// describeLevels returns a sentence, after a space, that names the consistency levels of write and read.
+// It returns "" if both use the defaults.
+func describeLevels(write, read operation) string {
+	var levels []string
+	if write.level != "" {
+		levels = append(levels, "writes at "+write.level)
+	}
+	if read.level != "" {
+		levels = append(levels, "reads at "+read.level)
+	}
+	if levels == nil {
+		return ""
+	}
+	return " This assumes " + prose.List(levels) + "."
 }
 
 // describeLag returns a sentence, after a space, about the running replicas that lack a version of a key

@@ -123,7 +123,7 @@ func (r replica) whyCounted(rule string, op *operation, from engine.NodeID, x re
 	fx.Why(rule, whose, strconv.Itoa(received), strconv.Itoa(x.count), op.key, op.responses.sentenceList(),
 		valueList(op.responses.merged(r.Scheme)), op.id, formatSilent(op), x.name, string(op.client()), nameWrite(op.value),
 		r.describeCounted(op.responses), r.overlapRemark(op), waitingClause(op), op.responses.describeMerge(),
-		r.countedResponses(op).sentenceList(), verb, mark)
+		r.countedResponses(op).sentenceList(), verb, mark, r.listRequirements(op))
 }
 
 // markQuorum shows the counted responders of op as its write or read quorum. A read is compared with a write

@@ -195,6 +195,9 @@ func (r replica) storeRule(held, o, next version.Object) string {
 	case r.decidedByTime(held, o):
 		return "sibling-later"
 	case next.Equal(held) && !held.Equal(o) && r.Scheme == version.LastWriter:
+		if r.timestampBasis(held, o) != byTimestamp {
+			return "replica-tie"
+		}
 		return "replica-earlier"
 	case next.Equal(held):
 		return "replica-has-it"

@@ -9,7 +9,6 @@ import (
 	"synod/engine"
 	"synod/internal/prose"
 	"synod/quorum/ring"
-	"synod/quorum/sets"
 	"synod/quorum/version"
 )
 
@@ -221,12 +220,11 @@ func (s *settings) configNotes() []string {
 			notes = append(notes, fmt.Sprintf(format, args...))
 		}
 	}
-	if read, write, apart := sets.Apart(sets.Threshold(s.totalReplicas(), s.r), sets.Threshold(s.totalReplicas(), s.w)); apart {
-		add(true, "R + W = %d is not greater than N = %d. A write may reach only %s of a key, and a read only %s, so the read can miss the write.",
-			s.r+s.w, s.totalReplicas(), formatPositions(write.Members()), formatPositions(read.Members()))
-	}
-	add(s.standIn == FallbackStandsIn && s.pr+s.pw <= s.n,
-		"The quorum is sloppy: fallback nodes count like the replicas they replace, so read and write quorums need not intersect, whatever R and W are. PR + PW = %d is not greater than N = %d.", s.pr+s.pw, s.n)
+	r, w, n := s.quorumSize(&operation{}), s.quorumSize(&operation{write: true}), s.totalReplicas()
+	add(r+w <= n, "R + W = %d is not greater than N = %d. A write may reach only %d of a key's replicas, and a read only %s, so the read can miss the write.",
+		r+w, n, w, prose.Count(r, "other", "others"))
+	add(s.standIn == FallbackStandsIn && s.pr+s.pw <= n,
+		"The quorum is sloppy: fallback nodes count like the replicas they replace, so read and write quorums need not intersect, whatever R and W are. PR + PW = %d is not greater than N = %d.", s.pr+s.pw, n)
 	add(s.Scheme == version.LastWriter, "Last writer wins: the version with the higher timestamp is kept, and the other is silently lost. Timestamps come from the coordinator's own clock.")
 	add(s.Scheme == version.Latest, "There are no siblings: among concurrent versions the one with the latest timestamp is kept, and the others are silently lost. Riak calls this allow_mult = false.")
 	add(s.Scheme == version.Vectors, "These are version vectors without dots: a replica stores one vector for all siblings, so one that a client has replaced can come back beside the new value.")
@@ -235,13 +233,4 @@ func (s *settings) configNotes() []string {
 		add(true, "%d of %d preference lists, the first at partition %d, contain a node twice, so their N = %d replicas are on fewer machines.", len(short), s.shape.Partitions, short[0], s.n)
 	}
 	return notes
-}
-
-// formatPositions names the replicas at zero-based positions of a preference list: "replicas 1 and 2".
-func formatPositions(indices []int) string {
-	var numbers []string
-	for _, i := range indices {
-		numbers = append(numbers, fmt.Sprint(i+1))
-	}
-	return prose.Plural(len(numbers), "replica ", "replicas ") + prose.List(numbers)
 }

@@ -24,8 +24,9 @@ type storeHistory struct {
 	step       int // the number of the last step
 }
 
-// requestRecord is a put, a delete or a get.
+// requestRecord is a put, a delete or a get at one coordinator.
 type requestRecord struct {
+	id          string     // that of op, unless this is a duplicate that another node coordinates; see recordID
 	op          *engine.Op // as of the last step
 	past        []string   // the IDs of the kept requests that its client had made or seen the version of, and their pasts
 	coordinator engine.NodeID
@@ -143,9 +144,13 @@ func (h *storeHistory) recordCalls(s *engine.Step, next *engine.World) {
 		switch known := h.find(op.ID); {
 		case !isWriteOp(op) && op.Name != "get", known != nil && known.op.Outcome == op.Outcome:
 		case known != nil:
-			h.edit(op.ID).op = op
+			for _, r := range h.requests {
+				if r.op.ID == op.ID {
+					h.edit(r.id).op = op
+				}
+			}
 		case op.Outcome == engine.Pending && s.Choice.Verb == engine.CallOp && s.Choice.From == op.Client:
-			h.requests = append(h.requests, &requestRecord{op: op, past: h.pastOf(next, op), parts: make([]part, len(h.shape.Nodes))})
+			h.requests = append(h.requests, &requestRecord{id: op.ID, op: op, past: h.pastOf(next, op), parts: make([]part, len(h.shape.Nodes))})
 			h.key, h.current = op.Args[0], op.ID
 		}
 	}
@@ -210,12 +215,14 @@ func (h *storeHistory) recordSend(m *engine.Message) {
 	if h.find(m.Key) == nil {
 		return
 	}
-	r := h.edit(m.Key)
+	r := h.edit(h.recordIDOf(m))
 	r.track(m)
 	r.isAnswered = r.isAnswered || m.To == r.op.Client
 	switch body := m.Body.(type) {
 	case clientPut, clientGet:
-		r.coordinator = m.To
+		if r.version == nil {
+			r.coordinator = m.To
+		}
 	case putOK:
 		r.object = body.object
 	case getOK:
@@ -224,7 +231,7 @@ func (h *storeHistory) recordSend(m *engine.Message) {
 		r.sentClock = body.object.Clock
 	}
 	if l, _, _ := classifyMessage(m); l == askLeg {
-		h.advance(m.Key, m.To, part{stage: asked})
+		h.advance(h.recordIDOf(m), m.To, part{stage: asked})
 	}
 }
 
@@ -232,7 +239,7 @@ func (h *storeHistory) recordDrop(m *engine.Message, before *engine.World) {
 	if h.find(m.Key) == nil {
 		return
 	}
-	r := h.edit(m.Key)
+	r := h.edit(h.recordIDOf(m))
 	t := r.track(m)
 	t.droppedAs = t.transitIn(before)
 	if l, id, _ := classifyMessage(m); l == askLeg && r.parts[h.index(id)].stage == asked {
@@ -245,7 +252,7 @@ func (h *storeHistory) recordArrival(m *engine.Message) {
 	if h.find(m.Key) == nil {
 		return
 	}
-	r := h.edit(m.Key)
+	r := h.edit(h.recordIDOf(m))
 	r.track(m).isDelivered = true
 	if l, id, _ := classifyMessage(m); l == replyLeg && !r.parts[h.index(id)].isHeard {
 		p := &r.parts[h.index(id)]
@@ -261,7 +268,7 @@ func (h *storeHistory) recordDelivery(m *engine.Message, before, after *engine.W
 		return
 	}
 	serve := func(o version.Object, seat string) {
-		h.advance(m.Key, m.To, part{stage: served, step: h.step, object: o, standsFor: seatOwner(seat)})
+		h.advance(h.recordIDOf(m), m.To, part{stage: served, step: h.step, object: o, standsFor: seatOwner(seat)})
 	}
 	asBefore := before.Node(m.To).(replica)
 	switch body := m.Body.(type) {
@@ -284,8 +291,8 @@ func (h *storeHistory) recordDelivery(m *engine.Message, before, after *engine.W
 func (h *storeHistory) recordHandoff(m *engine.Message, body handoff, after *engine.World) {
 	for _, r := range h.requests {
 		if r.writtenAt > 0 && r.key() == body.key && r.parts[h.index(m.From)].standsFor == m.To && h.includes(after, body.object, r) {
-			h.setLater(r.op.ID, m.From, handedOffLater)
-			h.advance(r.op.ID, m.To, part{stage: served, step: h.step, object: body.object, later: "by handoff"})
+			h.setLater(r.id, m.From, handedOffLater)
+			h.advance(r.id, m.To, part{stage: served, step: h.step, object: body.object, later: "by handoff"})
 		}
 	}
 }
@@ -334,11 +341,11 @@ func (h *storeHistory) recordLosses(s *engine.Step, after *engine.World) {
 		for _, r := range h.requests {
 			p := r.parts[h.index(id)]
 			if r.writtenAt > 0 && p.stage == served && h.stores(s.From, id, r) && !h.stores(after, id, r) {
-				h.setLater(r.op.ID, id, forgottenLater)
-				h.edit(r.op.ID).droppedBy = nil
+				h.setLater(r.id, id, forgottenLater)
+				h.edit(r.id).droppedBy = nil
 			}
-			if !r.isAnswered && !after.Up(id) && s.From.Node(id).(replica).findOp(r.op.ID) >= 0 {
-				h.edit(r.op.ID).isOrphaned = true
+			if !r.isAnswered && !after.Up(id) && r.id == h.recordID(r.op.ID, id) && s.From.Node(id).(replica).findOp(r.op.ID) >= 0 {
+				h.edit(r.id).isOrphaned = true
 			}
 		}
 	}
@@ -362,10 +369,15 @@ func (h *storeHistory) includes(w *engine.World, o version.Object, r *requestRec
 // recordVersions adds the version that a step creates.
 func (h *storeHistory) recordVersions(s *engine.Step, next *engine.World) {
 	for _, f := range s.Facts {
-		if f.Kind == "put" && h.find(parseWrite(f).op) != nil {
-			r := h.edit(parseWrite(f).op)
-			r.version, r.writtenAt, r.coordinator = h.lineageOf(next, f.Key).newest, h.step, f.Node
+		if f.Kind != "put" || h.find(parseWrite(f).op) == nil {
+			continue
 		}
+		r := h.edit(h.recordID(parseWrite(f).op, f.Node))
+		if r.version != nil && r.coordinator != f.Node {
+			r = &requestRecord{id: duplicateID(r.id, f.Node), op: r.op, past: r.past, parts: make([]part, len(r.parts))}
+			h.requests = append(h.requests, r)
+		}
+		r.version, r.writtenAt, r.coordinator = h.lineageOf(next, f.Key).newest, h.step, f.Node
 	}
 }
 
@@ -376,7 +388,7 @@ func (h *storeHistory) recordQuorums(s *engine.Step) {
 		if !isNamed || h.find(formed.id) == nil {
 			continue
 		}
-		r := h.edit(formed.id)
+		r := h.edit(h.recordID(formed.id, q.By))
 		r.quorum = formed
 		for _, x := range formed.counted.resolveDigests(formed.object) {
 			if !formed.write {
@@ -390,7 +402,7 @@ func (h *storeHistory) recordQuorums(s *engine.Step) {
 func (h *storeHistory) recordHints(s *engine.Step) {
 	for _, why := range s.Whys {
 		if x, isHint := why.Evidence.(storedHint); isHint {
-			h.advance(x.request, why.Node, part{stage: served, step: h.step, object: x.object, standsFor: x.owner})
+			h.advance(h.recordID(x.request, why.Node), why.Node, part{stage: served, step: h.step, object: x.object, standsFor: x.owner})
 		}
 	}
 }
@@ -410,10 +422,33 @@ func (h *storeHistory) setLater(id string, node engine.NodeID, what string) {
 
 func (h *storeHistory) index(node engine.NodeID) int { return slices.Index(h.shape.Nodes, node) }
 
+func duplicateID(request string, coordinator engine.NodeID) string {
+	return request + " via " + string(coordinator)
+}
+
+// recordID returns the ID of the record of a request at a coordinator.
+func (h *storeHistory) recordID(request string, coordinator engine.NodeID) string {
+	if id := duplicateID(request, coordinator); h.find(id) != nil {
+		return id
+	}
+	return request
+}
+
+// recordIDOf returns the ID of the record that a message belongs to.
+func (h *storeHistory) recordIDOf(m *engine.Message) string {
+	switch m.Body.(type) {
+	case clientPut:
+		return m.Key
+	case putAck:
+		return h.recordID(m.Key, m.To)
+	}
+	return h.recordID(m.Key, m.From)
+}
+
 // find returns the request with an ID, or nil.
 func (h *storeHistory) find(id string) *requestRecord {
 	for _, r := range slices.Backward(h.requests) {
-		if r.op.ID == id {
+		if r.id == id {
 			return r
 		}
 	}

@@ -107,13 +107,13 @@ func (c *keyChart) operations() *chart.Chart {
 	}
 	omitted := 0
 	for i, r := range c.ofKey {
-		column := chart.Column{Key: r.op.ID, Omitted: omitted}
+		column := chart.Column{Key: r.id, Omitted: omitted}
 		switch {
 		case (r == read || r == write) && read == c.staleGet():
 			column.Rank = chart.Cited
 		case r == read || r == write:
 			column.Rank = chart.Evidence
-		case r.op.ID == c.current, r.version != nil && r.version.index == c.lineage.newest.index:
+		case r.id == c.current, r.version != nil && r.version.index == c.lineage.newest.index:
 			column.Rank = chart.Current
 		case i < len(c.ofKey)-maxColumns:
 			omitted++
@@ -182,6 +182,8 @@ func (c *keyChart) head(r *requestRecord, detail int) []chart.Text {
 	lines := []chart.Text{{{Text: c.name(r.op.Client), Owner: string(r.op.Client)}, {Text: call, Style: chart.Strong}}, nil, nil}
 	if write := c.writeDuring(r); write != nil {
 		lines[1] = chart.Say(chart.Plain, "during "+chart.Pick(detail, describeCall(write), describeCall(write), describeCall(write), write.op.Name))
+	} else if r.id != r.op.ID {
+		lines[1] = chart.Say(chart.Plain, "again via "+c.name(r.coordinator))
 	} else if r.coordinator != "" {
 		lines[1] = chart.Say(chart.Faint, "via "+c.name(r.coordinator))
 	}

@@ -23,7 +23,7 @@ func (c *keyChart) finds(o version.Object, write *requestRecord) bool {
 	})
 }
 
-// judgeRead says whether a get has found the write that had finished before it.
+// judgeRead returns the verdict on whether a get has found the write that had finished before it.
 func (c *keyChart) judgeRead(write, read *requestRecord) chart.Forms {
 	found := listWords(read.object.Live())
 	switch {
@@ -130,7 +130,7 @@ func (c *keyChart) writeBefore(read *requestRecord) *requestRecord {
 		return c.find(read.missed.ID)
 	}
 	for _, r := range slices.Backward(c.ofKey) {
-		if r.writtenAt > 0 && r.op.Outcome == engine.OK && r.op.HappensBefore(read.op) {
+		if r.writtenAt > 0 && r.quorum != nil && r.op.Outcome == engine.OK && r.op.HappensBefore(read.op) {
 			return r
 		}
 	}

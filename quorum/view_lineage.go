@@ -43,7 +43,7 @@ func (v *writtenVersion) vector() version.Vector {
 	return v.context.With(v.dot)
 }
 
-// descendsFrom reports whether the context of v covers other. That is what a replica goes by; for what
+// descendsFrom reports whether the context of v covers other. That is what a replica compares; for what
 // the writer had really seen, see sightOf.
 func (v *writtenVersion) descendsFrom(other *writtenVersion) bool {
 	if v.timestamp == 0 {

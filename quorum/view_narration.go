@@ -29,7 +29,7 @@ func (r replica) whyCreated(m clientPut, stored entry, o version.Object, seats [
 		return
 	}
 	held := stored.object
-	unseen := formatCounters(writersAhead(held.Clock, m.context))
+	unseen := formatCounters(writersAhead(r.untruncatedClock(held), m.context))
 	r.whyDotted(m, o, fx)
 	fx.Why(r.writeRule(m, held, o), stored.fieldID(), m.value, o.String(), held.String(), m.context.String(), strconv.FormatInt(now, 10),
 		unseen, m.key, r.sendingClause(seats), shortValue(held), valueList(o), shortValue(o), r.describeCounters(), r.raisedRemark(now))
@@ -38,6 +38,17 @@ func (r replica) whyCreated(m clientPut, stored entry, o version.Object, seats [
 	if len(held.Siblings) > 1 && len(o.Siblings) == 1 {
 		fx.Why("siblings-merged", m.key, o.Values(), valueList(held), o.String())
 	}
+}
+
+// untruncatedClock returns the vector of o, with the truncated counters that the dots of its siblings still have.
+func (r replica) untruncatedClock(o version.Object) version.Vector {
+	clock := o.Clock
+	if r.Scheme == version.Dotted {
+		for _, x := range o.Siblings {
+			clock = clock.Merge(version.Vector{x.Dot})
+		}
+	}
+	return clock
 }
 
 // whyDotted explains the new sibling of o if no plain vector describes it.
@@ -60,6 +71,8 @@ func (r replica) writeRule(m clientPut, held, object version.Object) string {
 	switch {
 	case r.Scheme == version.Latest && object.Values() != m.value:
 		return "new-earlier"
+	case m.value == version.Deleted && !object.Tombstone():
+		return "new-tombstone-sibling"
 	case m.value == version.Deleted:
 		return "new-tombstone"
 	case r.Scheme == version.LastWriter:
@@ -96,14 +109,23 @@ func (r replica) whyAsked(op *operation, fx *engine.Effects) {
 		rule = "ask-enough"
 	}
 	x := r.firstUnmet(op)
-	fx.Why(rule, op.key, r.seatList(op.seats[:op.asked]), strconv.Itoa(x.count), x.name, r.seatList(op.seats[:1]), r.seatList(op.seats[1:op.asked]))
+	fx.Why(rule, op.key, r.seatList(op.seats[:op.asked]), strconv.Itoa(x.count), x.name, r.seatList(op.seats[:1]), r.seatList(op.seats[1:op.asked]),
+		r.listRequirements(op))
 }
 
-// whyWaits explains a reply that does not complete a read.
+// whyWaits explains a response that does not complete a quorum.
 func (r replica) whyWaits(op *operation, x response, fx *engine.Effects) {
+	if !fx.Explaining() {
+		return
+	}
 	rule := "reply-counted"
-	if x.isNotFound() && !r.countsNotFound(op) {
+	switch need := r.firstUnmet(op); {
+	case !op.write && x.isNotFound() && !r.countsNotFound(op):
 		rule = "empty-reply"
+	case !r.responseCounts(op, need, x) || need.class != ofNodes && !r.seatCounts(need, op.seatOf(x)):
+		rule = "not-counted"
+	case op.write:
+		rule = "ack-counted"
 	}
 	r.whyProgress(rule, op, x.from, fx)
 }

@@ -109,6 +109,11 @@ func (r replica) sendingClause(seats []ring.Seat) string {
 	return ", and sends it to " + r.seatList(others)
 }
 
+// listRequirements returns all that op waits for, such as "W = 2 and PW = 1".
+func (s *settings) listRequirements(op *operation) string {
+	return prose.List(prose.FormatEach(s.requirements(op), func(x requirement) string { return x.name + " = " + strconv.Itoa(x.count) }))
+}
+
 // waitingClause returns " without waiting for dev3", or "" if every replica that was asked has responded.
 func waitingClause(op *operation) string {
 	if len(op.silentSeats()) == 0 {

@@ -119,7 +119,7 @@ func (r replica) countAck(i int, x response, fx *engine.Effects) replica {
 	case op.phase == answered:
 		r.whyCounted("ack-after", &op, x.from, requirement{name: "N", centre: allCentres}, len(op.responses), fx)
 	case r.quorumProgress(&op) != met:
-		r.whyProgress("ack-counted", &op, x.from, fx)
+		r.whyWaits(&op, x, fx)
 		return r.updateOp(i, op)
 	default:
 		r.ackClient(&op, x.from, fx)
