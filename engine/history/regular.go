@@ -62,7 +62,7 @@ func checkEmptyRead(ops []checkedOp, get *checkedOp) engine.Verdict {
 // checkValueIsCurrent checks that some write of a value that the read returned had not been
 // overwritten before the read. MW and WFR check its siblings.
 func checkValueIsCurrent(ops []checkedOp, get *checkedOp, value string) engine.Verdict {
-	why := "no client wrote that value"
+	why := "no earlier or concurrent write has that value, apart from any that failed"
 	for i := range ops {
 		put := &ops[i]
 		if !put.Write || put.Wrote != value || get.precedes(put) {

@@ -40,6 +40,24 @@ type Consequence struct {
 // Describe returns the consequence of the step c between two states. It is zero unless c is a fault or
 // a repair.
 func Describe(before, after *engine.World, c engine.Choice) Consequence {
+	consequence := describeStep(before, after, c)
+	if c.Verb == engine.PartitionHosts && hasOtherCuts(after, c) {
+		consequence.Text = join("Earlier cuts remain.", consequence.Text)
+	}
+	return consequence
+}
+
+// hasOtherCuts reports whether w has cut links besides those of a partition.
+func hasOtherCuts(w *engine.World, partition engine.Choice) bool {
+	healed, _, err := w.Take(engine.Choice{Verb: engine.HealLink})
+	if err != nil {
+		return false
+	}
+	alone, _, err := healed.Take(partition)
+	return err == nil && len(alone.Cuts()) < len(w.Cuts())
+}
+
+func describeStep(before, after *engine.World, c engine.Choice) Consequence {
 	ch := change{before: before, after: after}
 	switch c.Verb {
 	case engine.DropMsg, engine.DupMsg:
@@ -259,7 +277,7 @@ func findWait(r progress.Report, wait *progress.Wait) *progress.Wait {
 	return nil
 }
 
-// describeWait says whether an attempt can finish, with the count, and what follows if it cannot.
+// describeWait returns sentences on whether an attempt can finish, with the count, and what follows if it cannot.
 func describeWait(was, now *progress.Wait) string {
 	claim := func(can string) string { return join(now.Node+" "+can+" "+now.Goal+".", describeCount(now)) }
 	switch {

@@ -4,6 +4,8 @@ import (
 	"slices"
 
 	"synod/engine"
+	"synod/internal/prose"
+	"synod/ui/internal/playback/outlook"
 	"synod/ui/internal/playback/sim"
 )
 
@@ -14,38 +16,49 @@ func isProposal(sys *engine.System, node engine.NodeID) bool {
 	return !role.Client && role.Leads == nil && len(role.Calls) == 1 && len(role.Calls[0].Args) > 0 && role.Calls[0].Args[0].Name == "value"
 }
 
-// chosenValue returns the value that single-value consensus has chosen last, or "".
-func chosenValue(w *engine.World) string {
+// chosenValues returns the values that single-value consensus has chosen, sorted. There are several only
+// if agreement is violated.
+func chosenValues(w *engine.World) (values []string) {
 	sys := w.System()
 	if !slices.ContainsFunc(sys.Nodes(), func(n engine.NodeSpec) bool { return isProposal(sys, n.ID) }) {
-		return ""
+		return nil
 	}
 	for _, kind := range sys.Protocol().Facts {
 		if kind.Glyph != "★" {
 			continue
 		}
 		for fact := range w.Facts().Of(kind.ID) {
-			return fact.Value
+			values = append(values, fact.Value)
 		}
 	}
-	return ""
+	slices.Sort(values)
+	return slices.Compact(values)
+}
+
+// describeChoice returns a clause such as "fig is chosen".
+func describeChoice(values []string) string {
+	if values == nil {
+		return "nothing is chosen"
+	}
+	return prose.List(values) + prose.Plural(len(values), " is", " are") + " chosen"
 }
 
 // ExplainLate returns why a proposal that has just been made or queued at f comes too late to win. It
-// returns "" if the call is no proposal, or if no other value is chosen when the run goes on undisturbed.
+// returns "" if the call is no proposal, if a choice need not be final, or if no other value is chosen
+// when the run goes on undisturbed.
 func ExplainLate(f sim.Fork, call engine.Choice) string {
-	if !isProposal(f.World().System(), call.From) {
+	if !isProposal(f.World().System(), call.From) || outlook.Of(f.World()).MayDecideAgain {
 		return ""
 	}
 	from := f.Point
-	for chosenValue(f.World()) == "" && f.Point.Step < from.Step+MaxRequestSteps && f.Step() {
+	for chosenValues(f.World()) == nil && f.Point.Step < from.Step+MaxRequestSteps && f.Step() {
 	}
-	switch winner := chosenValue(f.World()); {
-	case winner == "" || winner == call.Args()[0]:
+	switch winners := chosenValues(f.World()); {
+	case len(winners) != 1 || winners[0] == call.Args()[0]:
 		return ""
 	case f.Point == from:
-		return winner + " is already chosen, and that is final."
+		return winners[0] + " is already chosen, and that is final."
 	default:
-		return winner + " is ahead, and is about to be chosen."
+		return winners[0] + " is ahead, and is about to be chosen."
 	}
 }

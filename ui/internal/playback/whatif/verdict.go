@@ -24,30 +24,30 @@ type result struct {
 func (p *pair) compare(cause string, titles [2]string) *Comparison {
 	base, changed := &p.sides[0], &p.sides[1]
 	with, without, isFinished := p.contrastRequests()
-	was, now := chosenValue(base.end.World()), chosenValue(changed.end.World())
+	was, now := chosenValues(base.end.World()), chosenValues(changed.end.World())
 	difference, detail := "", ""
 	switch caused, avoided := changed.violationNotIn(base), base.violationNotIn(changed); {
 	case caused != "":
 		difference, detail = caused, joinSentences(with, without)
 	case avoided != "" && isFinished:
 		difference, detail = cmp.Or(with, "it avoids a violation"), cmp.Or(without, "Without it")+": "+avoided
-	case was != now && was != "" && now != "":
-		difference = now + " is chosen instead of " + was
+	case !slices.Equal(was, now) && was != nil && now != nil:
+		difference = describeChoice(now) + " instead of " + prose.List(was)
 	case with != "" && isFinished:
 		difference, detail = with, joinSentences(without, changed.describeRemainder(base))
-	case was != now && isFinished:
-		difference, detail = cmp.Or(now, "nothing")+" is chosen", "Without it, "+cmp.Or(was, "nothing")+" is chosen"
+	case !slices.Equal(was, now) && isFinished:
+		difference, detail = describeChoice(now), "Without it, "+describeChoice(was)
 	}
 	c := &Comparison{Titles: titles, Steps: p.steps, Differs: difference != ""}
-	switch retry := changed.extraTimeouts(base); {
+	switch delay := changed.extraTimeouts(base); {
 	case c.Differs:
 		c.Headline = cause + " changed the outcome: " + difference
 	case !isFinished:
 		c.Headline, detail = "with "+cause+", "+with, without
 	case len(changed.ops) == 0:
 		c.Headline, detail = cause+" has affected no request", changed.describeRemainder(base)
-	case retry != "":
-		c.Headline, detail = cause+" cost a retry, but the result is the same", joinSentences(retry, changed.summarize())
+	case delay != "":
+		c.Headline, detail = cause+" cost a timeout, but the result is the same", joinSentences(delay, changed.summarize())
 	default:
 		c.Headline, detail = cause+" did not change the outcome", joinSentences(changed.summarize(), changed.describeRemainder(base))
 	}
@@ -88,13 +88,19 @@ func (p *pair) contrastRequests() (with, without string, isFinished bool) {
 	return with, without, with == ""
 }
 
-// nameRequest returns a name such as "c1's put(cart, milk)".
+// nameRequest returns a name such as "c1's put(cart, milk)", without the request's options.
 func nameRequest(w *engine.World, op *engine.Op) string {
 	args, _ := engine.SplitVia(op.Args)
+	for _, call := range w.System().CallSpecs(op.Client) {
+		option := slices.IndexFunc(call.Args, func(arg engine.ArgSpec) bool { return arg.Optional })
+		if call.Name == op.Name && option > 0 {
+			args = args[:min(option, len(args))]
+		}
+	}
 	return fmt.Sprintf("%s's %s(%s)", w.Protocol().NodeName(op.Client), op.Name, strings.Join(args, ", "))
 }
 
-// resultOf returns how a request stands at the end of the run. op is nil if it was not made.
+// resultOf returns the result of a request at the end of the run. op is nil if it was not made.
 func (s *side) resultOf(op *engine.Op) result {
 	w := s.end.World()
 	steps := s.end.Point.Step - s.from.Step
@@ -127,7 +133,7 @@ func describeResponse(w *engine.World, op *engine.Op) string {
 	return "returns " + request.Response(op)
 }
 
-// Requests describes the requests of one run, as they stand at one of the Steps.
+// Requests describes the requests of one run at one of the Steps.
 func (c *Comparison) Requests(step, run int) (lines []string) {
 	w := c.Steps[step][run].State()
 	for _, op := range opsSince(c.Steps[0][0].State(), w) {
@@ -139,9 +145,9 @@ func (c *Comparison) Requests(step, run int) (lines []string) {
 // summarize describes an outcome that both runs have.
 func (s *side) summarize() string {
 	w := s.end.World()
-	switch value := chosenValue(w); {
-	case value != "":
-		return "Either way, " + value + " is chosen"
+	switch values := chosenValues(w); {
+	case values != nil:
+		return "Either way, " + describeChoice(values)
 	case len(s.ops) == 1 && s.ops[0] != nil:
 		return "Either way, " + nameRequest(w, s.ops[0]) + " " + s.resultOf(s.ops[0]).text
 	}
@@ -195,7 +201,7 @@ func (s *side) extraTimeouts(other *side) string {
 			nodes = slices.Delete(nodes, i, i+1)
 		}
 	}
-	return "With it, " + s.end.World().Protocol().NodeName(nodes[len(nodes)-1]) + " has an extra timeout"
+	return "With it, " + s.end.World().Protocol().NodeName(nodes[len(nodes)-1]) + " times out more often"
 }
 
 // listTimeouts returns the node of each timeout that ends an attempt, latest first.

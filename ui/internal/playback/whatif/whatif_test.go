@@ -48,11 +48,13 @@ func TestSentenceNamesTheOutcome(t *testing.T) {
 	for _, c := range []struct{ config, commands, want string }{
 		{"paxos", "crash A1", "your crash has affected no request"},
 		{"paxos", promised + "drop A1>P1", "your drop did not change the outcome. Either way, pear is chosen."},
-		{"paxos", promised + "drop A1>P1; drop A2>P1", "your drop cost a retry, but the result is the same. With it, P1 has an extra timeout"},
-		{"paxos", promised + "drop A1>P1; drop A2>P1; 30s", "your drop cost a retry"},
+		{"paxos", promised + "drop A1>P1; drop A2>P1", "your drop cost a timeout, but the result is the same. With it, P1 times out more often"},
+		{"paxos", promised + "drop A1>P1; drop A2>P1; 30s", "your drop cost a timeout"},
 		{"paxos", promised + "crash A1; crash A2", "P1's propose(pear) is blocked. Without it, that request returns pear."},
 		{"paxos", promised + "crash P1; 9s; call P2 propose fig", "fig is chosen instead of pear"},
 		{"paxos", promised + "partition L1", "With it, L1 still waits to learn"},
+		{"paxos -adopt-highest-vote", "call P1 propose pear; 9s; call P2 propose fig; crash L1", "Either way, fig and pear are chosen."},
+		{"quorum", "crash C; call c1 put k v via A at ONE", "Either way, c1's put(k, v) succeeds."},
 		{"quorum", "crash C; call c1 put k v via A", "did not change the outcome. Either way, c1's put(k, v) succeeds."},
 		{"quorum", "crash B; crash C; call c1 put k v via A", "changed the outcome: c1's put(k, v) gets no result. Without it, that request succeeds."},
 		{"quorum r=1 w=1", "crash C; call c1 put k v via A; 5s; restart C; call c2 get k via C", "your crash changed the outcome: a stale read."},
@@ -175,6 +177,18 @@ func TestRunWithTheFaultIsWhatTheUserWillSee(t *testing.T) {
 		}
 		if got := s.Time.Cursor(); got.World.Fingerprint() != want.World.Fingerprint() || len(steps) < 5 {
 			t.Errorf("%s: step %d is %s, want %s", name, got.Step, got.Choice.Line(), want.Choice.Line())
+		}
+	}
+}
+
+func TestChoiceIsFinalOnlyWithTheRulesOfSafety(t *testing.T) {
+	for config, want := range map[string]string{"paxos": "pear is already chosen, and that is final.", "paxos -adopt-highest-vote": ""} {
+		s := play(t, config, 1)
+		s.Sim.Clients = false
+		do(t, s, "call P1 propose pear; 9s; call P2 propose fig")
+		at := s.Time.Cursor()
+		if got := whatif.ExplainLate(s.Sim.Fork(at), at.Choice); got != want {
+			t.Errorf("%s: got %q, want %q", config, got, want)
 		}
 	}
 }
