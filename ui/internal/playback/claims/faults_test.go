@@ -32,6 +32,8 @@ type futures struct {
 	allows func(c engine.Choice) bool
 	isGoal func(s *engine.Step) bool
 	seen   map[uint64]bool
+	// isRuledOut reports whether a calculation shows that the goal cannot be reached. It may be nil.
+	isRuledOut func(w *engine.World) bool
 }
 
 const maxFutures = 200
@@ -59,15 +61,18 @@ func (fs futures) reaches(w *engine.World) bool {
 }
 
 // checkPossible compares a claim that the goal can or cannot be reached from w with the search. If that
-// ends at its bound, the claim is counted separately.
+// ends at its bound, isRuledOut decides, or else the claim is counted separately.
 func (fs futures) checkPossible(f *frame, kind string, w *engine.World, claimed bool) {
 	fs.seen = map[uint64]bool{}
 	found := fs.reaches(w)
-	if !found && len(fs.seen) >= maxFutures {
+	switch {
+	case found || len(fs.seen) < maxFutures:
+		f.check(kind, found == claimed, "possible = %v, but the screen says %v", found, claimed)
+	case fs.isRuledOut != nil:
+		f.check(kind+" (by calculation)", fs.isRuledOut(w) != claimed, "the screen says possible = %v", claimed)
+	default:
 		f.check(kind+" (search stopped at its bound)", true, "")
-		return
 	}
-	f.check(kind, found == claimed, "possible = %v, but the screen says %v", found, claimed)
 }
 
 func isDelivery(c engine.Choice) bool { return c.Verb == engine.DeliverMsg }
@@ -149,7 +154,8 @@ func formsQuorum(node string) func(*engine.Step) bool {
 	}
 }
 
-func checkPaxosFault(f *frame) {
+func checkPaxosFault(f *frame, model *paxosModel) {
+	model.record(f)
 	c := faultCaption(f)
 	if m := faultCanClaim.FindStringSubmatch(c.Text); m != nil && m[3] == "learn" {
 		isVote := func(c engine.Choice) bool { return isDelivery(c) && c.Kind != "prepare" && c.Kind != "promise" }
@@ -158,7 +164,8 @@ func checkPaxosFault(f *frame) {
 		futures{allows: isDelivery, isGoal: formsQuorum(m[1])}.checkPossible(f, "can get its quorum", f.world, claimsPossible(m[2]))
 	}
 	if m := faultNoAttempt.FindStringSubmatch(c.Text); m != nil {
-		futures{allows: anyChoice, isGoal: succeeds(m[1])}.checkPossible(f, "no attempt", f.world, false)
+		cannotFinish := func(w *engine.World) bool { return !model.mayFinish(w, engine.NodeID(m[1])) }
+		futures{allows: anyChoice, isGoal: succeeds(m[1]), isRuledOut: cannotFinish}.checkPossible(f, "no attempt", f.world, false)
 	}
 	if m := faultChosen.FindStringSubmatch(c.Text); m != nil {
 		chosen := slices.Collect(f.world.Facts().Of("chosen"))
@@ -171,20 +178,26 @@ func checkPaxosFault(f *frame) {
 		chooses := func(s *engine.Step) bool { return succeeds("")(s) || recordsFact("", "chosen")(s) }
 		futures{allows: isDelivery, isGoal: chooses}.checkPossible(f, "blocked", f.world, false)
 		busy := afterCall(afterCall(f.world, "call P1 propose plum"), "call P2 propose plum")
-		futures{allows: anyChoice, isGoal: chooses}.checkPossible(f, "blocked for new ballots", busy, false)
+		cannotChoose := func(w *engine.World) bool {
+			return !slices.ContainsFunc(storeNodes(w, "proposer"), func(id engine.NodeID) bool { return w.Up(id) && model.mayWinNewBallot(w, id, false) })
+		}
+		futures{allows: anyChoice, isGoal: chooses, isRuledOut: cannotChoose}.checkPossible(f, "blocked for new ballots", busy, false)
 	}
 }
 
 func TestPaxosFaultCaptionsAreTrue(t *testing.T) {
 	quorums := []string{"1", "2", "3", "weights 2 1 1 need 3", "A1+A2 A2+A3"}
 	sweep{
-		protocol: "paxos", steps: 30,
+		protocol: "paxos", steps: 30, start: paxosStart,
 		values: map[string][]string{"quorum1": quorums, "quorum2": quorums},
 		request: func(_ *timeline.Point, rng *rand.Rand) string {
 			return pick(rng, "call P1 propose pear", "call P2 propose fig")
 		},
-		newChecker: func(*engine.World) func(*frame) { return checkPaxosFault },
-		claims:     []string{"can get its quorum", "count", "blocked", "not needed"},
+		newChecker: func(start *engine.World) func(*frame) {
+			model := newPaxosModel(start)
+			return func(f *frame) { checkPaxosFault(f, model) }
+		},
+		claims: []string{"can get its quorum", "count", "blocked", "not needed"},
 	}.run(t)
 }
 

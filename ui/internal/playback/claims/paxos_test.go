@@ -20,7 +20,7 @@ import (
 func TestPaxosSentencesAreTrue(t *testing.T) {
 	quorums := []string{"1", "2", "3", "weights 2 1 1 need 3"}
 	sweep{
-		protocol: "paxos", steps: 60, request: paxosRequest,
+		protocol: "paxos", steps: 60, request: paxosRequest, start: paxosStart,
 		values:     map[string][]string{"acceptors": {"1", "2", "4", "5"}, "quorum1": quorums, "quorum2": quorums, "pause": {"1"}},
 		newChecker: func(start *engine.World) func(*frame) { return newPaxosModel(start).check },
 		claims: []string{
@@ -28,6 +28,20 @@ func TestPaxosSentencesAreTrue(t *testing.T) {
 			"the quorum that chose", "nothing was chosen below", "a violation is shown",
 		},
 	}.run(t)
+}
+
+// paxosStart returns a few promises and votes, which no run may be able to reach.
+func paxosStart(sys *engine.System, rng *rand.Rand) (lines []string) {
+	for round := range 1 + rng.IntN(2) {
+		b := fmt.Sprintf("%d.P%d", round+1, 1+rng.IntN(sys.Config().Int("proposers")))
+		vote := "voted " + b + " " + pick(rng, "pear", "kiwi")
+		for k := range sys.Config().Int("acceptors") {
+			if rng.IntN(3) > 0 {
+				lines = append(lines, fmt.Sprintf("A%d %s", k+1, pick(rng, vote, vote, "promised "+b)))
+			}
+		}
+	}
+	return lines
 }
 
 // paxosRequest returns a proposal or, rarely, a deviation.
@@ -141,6 +155,13 @@ var paxosClaims = []paxosClaim{
 	newPaxosClaim("never changes", "chosen value never changes", func(m *paxosModel, _ *frame, _ []string) bool {
 		all := m.choices(func(paxos.Vote) bool { return true })
 		return m.choices(func(v paxos.Vote) bool { return v.Value != all[0].Value }) == nil
+	}),
+	newPaxosClaim("stays chosen", "@ stays chosen", func(m *paxosModel, f *frame, g []string) bool {
+		m.safe = m.firstChoice(g[1])
+		return m.safe.Cast() && !m.quorum1.Has(m.mayNotReport(f, m.safe))
+	}),
+	newPaxosClaim("a crash loses no message", "takes back none of the messages", func(_ *paxosModel, f *frame, _ []string) bool {
+		return f.world.InFlight() == f.step.From.InFlight()
 	}),
 	newPaxosClaim("nothing was chosen below", "promises for @ from a quorum (*), and none reports a vote. So nothing was chosen", func(m *paxosModel, _ *frame, g []string) bool {
 		return m.choices(func(v paxos.Vote) bool { return v.Ballot.Less(ballot.Parse(g[1])) }) == nil

@@ -58,6 +58,9 @@ func newStoreOracle(start *engine.World) *storeOracle {
 	for _, n := range start.System().Nodes() {
 		o.shown[n.ID], o.past[n.ID], o.received[n.ID] = map[string]bool{}, map[string]bool{}, map[string]bool{}
 	}
+	if o.cfg.Start != nil { // see storeStart
+		o.dots["dev1:1"], o.dots["c1:1"] = true, true
+	}
 	nodes := storeNodes(start, "replica")
 	o.shape = ring.New(ring.Shape{Nodes: nodes, First: len(nodes), Partitions: 64, Centres: o.cfg.Int("centres")}, 1)
 	return o
@@ -179,7 +182,7 @@ func (r *storeRequest) fates(w *engine.World, match func(*engine.Message) bool) 
 			fates = append(fates, "delivered")
 		case !slices.ContainsFunc(w.Flight(), func(e engine.Envelope) bool { return same(e.Message) }):
 			fates = append(fates, "lost")
-		case w.Blocked(m) != "":
+		case !w.Up(m.To) || w.Cut(w.System().HostOf(m.From), w.System().HostOf(m.To)):
 			fates = append(fates, "held up")
 		default:
 			fates = append(fates, "in flight")

@@ -1,6 +1,7 @@
 package claims
 
 import (
+	"cmp"
 	"fmt"
 	"math/rand/v2"
 	"regexp"
@@ -16,7 +17,7 @@ import (
 
 func TestStoreSentencesAreTrue(t *testing.T) {
 	sweep{
-		protocol: "quorum", steps: 70, request: storeCall,
+		protocol: "quorum", steps: 70, request: storeCall, start: storeStart,
 		values: map[string][]string{"nodes": {"4", "5", "6"}, "spares": {"1"}, "partitions": {"8"}, "vnodes": {"1"}, "grace": {"0"}, "warn-at": {"1"}, "refuse-at": {"2"}},
 		newChecker: func(start *engine.World) func(*frame) {
 			o := newStoreOracle(start)
@@ -31,6 +32,15 @@ func TestStoreSentencesAreTrue(t *testing.T) {
 		},
 		claims: []string{"had seen", "had not seen", "concurrent", "in both quorums", "must overlap", "lost write", "message lost", "not awaited", "stale", "violation shown"},
 	}.run(t)
+}
+
+// storeStart returns lines by which some nodes hold an old value.
+func storeStart(sys *engine.System, rng *rand.Rand) (lines []string) {
+	version := map[string]string{"lww": "old@dev1:1", "clients": "old {c1:1}", "latest": "old {dev1:1} (t=1)"}[sys.Config().Word("versions")]
+	for _, id := range []string{"dev1", "dev2", "dev3"}[rng.IntN(3):] {
+		lines = append(lines, id+" holds k "+cmp.Or(version, "old {dev1:1}"))
+	}
+	return lines
 }
 
 // storeCall returns mostly plain requests for one key, and sometimes an option or an operator's call.
@@ -210,8 +220,11 @@ func (o *storeOracle) checkOperations(f *frame) {
 	c := f.chart("operations")
 	for _, column := range c.Table.Columns {
 		r, form := o.requests[column.Key], column.Forms[0]
-		if len(r.coordinators) > 1 {
-			return // a column has one quorum
+		if column.Key == "start" {
+			continue
+		}
+		if r == nil || len(r.coordinators) > 1 {
+			return // the oracle does not tell the columns of a duplicated put apart
 		}
 		head := fmt.Sprint(form.Head)
 		if r.isOrphaned || strings.Contains(head, "crashed") {
@@ -302,7 +315,8 @@ func (o *storeOracle) checkOverlap(f *frame, c *chart.Chart) {
 		}
 		if strings.Contains(fmt.Sprint(c.Verdict), "not stale") && write.value != "" && read.op.Value != "nothing" && len(o.deletesPast) == 0 {
 			isFresh := func(v string) bool {
-				return o.requests[v].op.Outcome != engine.OK || !o.requests[v].op.HappensBefore(write.op)
+				r := o.requests[v] // nil for a start value
+				return r != nil && (r.op.Outcome != engine.OK || !r.op.HappensBefore(write.op))
 			}
 			f.check("not stale", slices.ContainsFunc(strings.Fields(read.op.Value), isFresh), "every value is older than %s", write.value)
 		}

@@ -9,12 +9,14 @@ import (
 	"maps"
 	"math/rand/v2"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
 	"synod/engine"
 	"synod/engine/enginetest"
 	"synod/engine/timeline"
+	"synod/internal/prose"
 	"synod/internal/testenv"
 	"synod/presets"
 )
@@ -29,6 +31,8 @@ type sweep struct {
 	protocol string
 	steps    int                 // the most steps of a run
 	values   map[string][]string // replaces valuesOf for some parameters; the default is always tried
+	// start returns random start lines. If it is set, some runs have them, and some have a FIFO network.
+	start func(sys *engine.System, rng *rand.Rand) []string
 	// request returns a random request, such as "call P1 propose pear". One that is illegal now is skipped.
 	request func(at *timeline.Point, rng *rand.Rand) string
 	// newChecker returns the function that checks the frame after each step of one run, in order.
@@ -50,7 +54,8 @@ func (s sweep) run(t *testing.T) {
 	tallies := map[string]*tally{}
 	count := cmp.Or(*runs, testenv.Pick(60, 1000))
 	for i := range count {
-		s.play(t, settings.draw(), rand.New(rand.NewPCG(*seed, uint64(i+1))), tallies)
+		rng := rand.New(rand.NewPCG(*seed, uint64(i+1)))
+		s.play(t, s.varyHeader(t, settings.draw(), rng), rng, tallies)
 	}
 	t.Logf("%d runs; each of %d pairs of settings occurred at least %d times", count, len(settings.pairs), settings.rounds)
 	for _, kind := range s.claims {
@@ -65,6 +70,23 @@ func (s sweep) run(t *testing.T) {
 			t.Logf("%q: %d checks", kind, c.checked)
 		}
 	}
+}
+
+// varyHeader returns an initial state with the settings of w, and a random network and start lines.
+func (s sweep) varyHeader(t *testing.T, w *engine.World, rng *rand.Rand) *engine.World {
+	if s.start == nil {
+		return w
+	}
+	cfg := w.System().Config()
+	cfg.Network = pick(rng, engine.Bag, engine.Bag, engine.Bag, engine.Fifo)
+	if rng.IntN(3) == 0 {
+		cfg.Start = s.start(w.System(), rng)
+	}
+	varied, err := engine.New(presets.Protocols().Find(s.protocol), cfg)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return varied
 }
 
 func (s sweep) play(t *testing.T, start *engine.World, rng *rand.Rand, tallies map[string]*tally) {
@@ -130,7 +152,8 @@ func formatScript(at *timeline.Point) string {
 	for _, s := range sys.Config().Settings {
 		params = append(params, s.Name+": "+strings.Join(s.Values, " "))
 	}
-	text := fmt.Sprintf("synod: 1\nprotocol: %s\nparams: {%s}\noff: [%s]\n---\n", sys.Protocol().Name, strings.Join(params, ", "), strings.Join(sys.Config().Off, ", "))
+	text := fmt.Sprintf("synod: 1\nprotocol: %s\nparams: {%s}\noff: [%s]\n", sys.Protocol().Name, strings.Join(params, ", "), strings.Join(sys.Config().Off, ", "))
+	text += fmt.Sprintf("network: %s\nstart: [%s]\n---\n", sys.Config().Network, strings.Join(prose.FormatEach(sys.Config().Start, strconv.Quote), ", "))
 	for _, p := range at.Line()[1:] {
 		text += p.Choice.Line() + "\n"
 	}

@@ -1,0 +1,107 @@
+package claims
+
+import (
+	"strings"
+	"testing"
+
+	"synod/engine"
+	"synod/engine/enginetest"
+	"synod/engine/timeline"
+	"synod/presets"
+)
+
+type setup = enginetest.Setup
+
+// example is a run with a text that one of its frames must show, and one that none may show.
+type example struct {
+	name  string
+	setup setup
+	// steps are separated by semicolons. "deliver" alone delivers all that can arrive, and with a link, the
+	// first message on it.
+	steps        string
+	want, refute string
+}
+
+func (e example) play(t *testing.T, protocol string) string {
+	line := timeline.New(e.setup.World(t, presets.Protocols().Find(protocol)))
+	shown := line.Cursor().State().System().Notes()
+	take := func(c engine.Choice) {
+		at, err := line.Take(c)
+		if err != nil {
+			t.Fatalf("%s: %v", c.Line(), err)
+		}
+		shown = append(shown, (&frame{at: at, world: at.State()}).sentences()...)
+	}
+	takeFirst := func(prefix string) bool {
+		for _, c := range line.Cursor().State().Enabled(&engine.Menu{Drops: engine.Any, Dups: engine.Any}, nil) {
+			if strings.HasPrefix(c.Line(), prefix) {
+				take(c)
+				return true
+			}
+		}
+		return false
+	}
+	for step := range strings.SplitSeq(e.steps, "; ") {
+		if step == "deliver" {
+			for takeFirst(step) {
+			}
+		} else if !takeFirst(step) {
+			take(enginetest.Choice(t, step))
+		}
+	}
+	return strings.Join(shown, "\n")
+}
+
+func checkExamples(t *testing.T, protocol string, examples []example) {
+	for _, e := range examples {
+		t.Run(e.name, func(t *testing.T) {
+			got := e.play(t, protocol)
+			if !strings.Contains(got, e.want) || e.refute != "" && strings.Contains(got, e.refute) {
+				t.Errorf("want %q and not %q, got:\n%s", e.want, e.refute, got)
+			}
+		})
+	}
+}
+
+func TestPaxosExamples(t *testing.T) {
+	const pear, fig = "call P1 propose pear; deliver", "call P2 propose fig; deliver"
+	const voting = "call P1 propose pear; deliver P1>A1; deliver P1>A2; deliver A1>P1; deliver A2>P1; deliver P1>A1; deliver P1>A2"
+	checkExamples(t, "paxos", []example{
+		{"the waiting proposer is blocked", setup{}, "call P2 propose fig; partition P1 P2 A1", "blocked. P2 reaches only A1", "P1 reaches"},
+		{"one partition", setup{}, "cut P1 A1; partition P1", "partitioned", "Earlier cuts"},
+		{"two partitions", setup{}, "partition P1; partition P2", "Earlier cuts remain. The cluster is blocked", ""},
+		{"every lost vote", setup{}, voting + "; drop A2>L1; drop A1>L1", "Lost: Accepted from A1 and A2 to L1.", ""},
+		{"a disk was lost earlier", setup{}, pear + "; crash A1 lose=disk; restart A1; crash L1", "pear has been chosen", "stays chosen"},
+		{"a safe start", setup{Start: "A1 voted 2.P2 fig, A2 promised 2.P2"}, fig + "; crash L1", "fig stays chosen", "unsafe"},
+		{"an unsafe start", setup{Start: "A3 voted 2.P2 fig"}, pear + "; crash L1", "pear has been chosen", "stays chosen"},
+		{"only rules of safety are blamed", setup{Off: "retry persist-vote"}, pear, "not enough with persist-vote off", ""},
+		{"a shared host", setup{Settings: "hosts=true"}, pear + "; crash S1 lose=disk", "Its acceptor loses its disk", "It keeps only"},
+		{"no promise", setup{Settings: "accept=equal nacks=true", Off: "prepare-first"}, pear, "has promised none", " -."},
+		{"no promise quorum", setup{Off: "prepare-first"}, pear + "; " + fig, "no acceptor promised 1.P2", ""},
+		{"its own value is the reported one", setup{Off: "adopt-highest-vote"}, pear + "; " + pear, "any other value", "can now be chosen"},
+		{"one vote is a quorum", setup{Settings: "quorum1=3 quorum2=1", Off: "quorum-of-votes"}, pear, "pear is chosen", "chooses nothing"},
+		{"one report is no majority", setup{Off: "ballots-before-counts", Start: "A1 voted 1.P1 pear"}, fig, "reported most often", "most of them"},
+	})
+}
+
+func TestStoreExamples(t *testing.T) {
+	const put, centres = "call c1 put k a via dev1", "nodes=6 centres=2"
+	const twice = "call c1 put k a via dev5; dup c1>dev5; deliver c1>dev5; call dev5 suspect dev3; deliver"
+	checkExamples(t, "quorum", []example{
+		{"the opening note", setup{Settings: "r=1"}, put, "only 2 of a key's replicas, and a read only 1 other", "replica 1"},
+		{"PR makes quorums overlap", setup{Settings: "r=1 pr=2"}, put, "R+W > N", "can miss the write"},
+		{"the waiting coordinator is blocked", setup{}, "call c1 put k a via dev2; deliver c1>dev2; crash dev1; cut dev2 dev3", "blocked. dev2 reaches", ""},
+		{"no replica is reached", setup{Settings: "nodes=5"}, put + "; deliver; partition c1 c2 dev2 dev5", "reaches none of the replicas", "is cut off"},
+		{"two coordinators", setup{Settings: "nodes=5 stand-in=fallback"}, twice, "c1 put a, again via dev4, → ok", "writer had seen"},
+		{"a remote ack", setup{Settings: centres}, put + " at LOCAL_QUORUM; deliver c1>dev1; deliver dev1>dev4; deliver dev4>dev1", "does not count towards", "counts dev4's"},
+		{"two requirements", setup{Settings: centres}, put + " at EACH_QUORUM; deliver", "in centre 2 = 2, so dev1 answers", ""},
+		{"the level of new reads", setup{}, "call c1 get k via dev1 at ALL; deliver; crash dev3", "This assumes reads at ALL", "waits for only"},
+		{"a delete leaves a sibling", setup{}, put + "; deliver; call c2 delete k via dev1; deliver", "k still has a value", "deletes k"},
+		{"a delete leaves nothing", setup{}, put + "; deliver; call c1 delete k via dev1; deliver", "deletes k", "still has a value"},
+		{"a failed put has an effect", setup{Off: "unknown-is-not-failed"}, put + "; fire c1 timeout; deliver", "via dev1 fails", "has no effect"},
+		{"a failed put is read", setup{Off: "unknown-is-not-failed"}, put + "; fire c1 timeout; deliver; call c2 get k via dev1; deliver", "regular register", "no client wrote"},
+		{"the client has given up", setup{Settings: "stand-in=hint"}, put + "; fire c1 timeout; deliver", "has already answered c1", "c1 has to wait"},
+		{"a counter starts again", setup{}, "crash dev1 lose=disk; restart dev1; " + put + "; deliver", "creates a version", "its first version"},
+		{"timestamps tie", setup{Settings: "versions=lww"}, "call c2 put k b via dev2; deliver; " + put + "; deliver", "sorts last", "wins by its timestamp"},
+	})
+}
