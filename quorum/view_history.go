@@ -176,6 +176,7 @@ func (h *storeHistory) pastOf(w *engine.World, op *engine.Op) (past []string) {
 		}
 		known[r.op.ID] = true
 		for _, v := range versionsIn(h.lineageOf(w, r.key()), r.object) {
+			v = v.asRepliedTo(w.History(), r.op)
 			known[v.op] = known[v.op] || r.op.Outcome == engine.OK
 		}
 	}

@@ -104,7 +104,7 @@ func (c *keyChart) describeRelation(a, b comparedVersion) string {
 	switch pruned := writersAhead(b.vector(), sent); {
 	case a.writtenVersion == b.writtenVersion:
 		return "They are the same version."
-	case a.op == b.op && a.op != startOp:
+	case a.op == b.op && a.op != "":
 		return "One request was handled twice."
 	case c.Scheme == version.LastWriter:
 		return [...]string{seen: "The writer of " + b.label + " had seen " + a.label + ".", unseen: "Neither writer had seen the other value."}[sight]

@@ -29,6 +29,7 @@ type writtenVersion struct {
 	dot       version.Dot
 	starred   []engine.NodeID // the counters that skip a write which the context lacks
 	reusesDot bool            // an earlier version has the same dot, as after the loss of a disk
+	twin      *writtenVersion // the latest such version that also has the same value, or nil
 
 	parents  []*writtenVersion // the newest versions that it descends from, oldest first
 	previous *writtenVersion   // the version of the key that was written before it, or nil
@@ -66,6 +67,24 @@ func (v *writtenVersion) isCoveredBy(context version.Vector) bool {
 	return context.Covers(v.dot)
 }
 
+// asRepliedTo returns which of v and its twins the reply to op has shown: not one that was requested only
+// after that reply. v may be nil.
+func (v *writtenVersion) asRepliedTo(h engine.History, op *engine.Op) *writtenVersion {
+	if v == nil || v.twin == nil {
+		return v
+	}
+	for write := range h.Recent() {
+		if write.ID != v.op {
+			continue
+		}
+		if op.HappensBefore(write) || v.twin.op == op.ID {
+			return v.twin.asRepliedTo(h, op)
+		}
+		break
+	}
+	return v
+}
+
 // lineage holds all versions of one key. It is immutable, and the zero value has none.
 type lineage struct {
 	newest    *writtenVersion
@@ -98,6 +117,9 @@ func (l lineage) with(v *writtenVersion, id version.Dot) lineage {
 	}
 	l.newest = v
 	v.reusesDot = id.Count > 0 && l.bySibling.Get(siblingKey("", id)) != nil
+	if v.reusesDot {
+		v.twin = l.bySibling.Get(siblingKey(v.value, id))
+	}
 	l.bySibling = l.bySibling.Set(siblingKey(v.value, id), v).Set(siblingKey("", id), v)
 	return l
 }
@@ -148,7 +170,8 @@ func (s *settings) lineageOf(w *engine.World, key string) lineage {
 		l := s.lineages.orStart(keys, f.Key)
 		v := &writtenVersion{key: f.Key, value: write.value, op: write.op, client: parseRequest(write.op).client, coordinator: f.Node}
 		if s.Scheme == version.LastWriter {
-			return keys.Set(f.Key, l.withTimestamped(v, write.dot, l.findReplied(s.lineages.replyBefore(w.History(), v))))
+			reply := s.lineages.replyBefore(w.History(), v)
+			return keys.Set(f.Key, l.withTimestamped(v, write.dot, l.findReplied(reply).asRepliedTo(w.History(), reply)))
 		}
 		v.context, v.dot = write.context, write.dot
 		l = s.withCounted(l, v)

@@ -87,12 +87,16 @@ func TestPaxosExamples(t *testing.T) {
 func TestStoreExamples(t *testing.T) {
 	const put, centres = "call c1 put k a via dev1", "nodes=6 centres=2"
 	const twice = "call c1 put k a via dev5; dup c1>dev5; deliver c1>dev5; call dev5 suspect dev3; deliver"
+	const twins = "call c1 delete k via dev3; deliver; crash dev3 lose=disk; restart dev3; clock dev2 +5; " +
+		"call c2 put k b via dev2; deliver; call c2 delete k via dev3; deliver; "
 	checkExamples(t, "quorum", []example{
 		{"the opening note", setup{Settings: "r=1"}, put, "only 2 of a key's replicas, and a read only 1 other", "replica 1"},
 		{"PR makes quorums overlap", setup{Settings: "r=1 pr=2"}, put, "R+W > N", "can miss the write"},
 		{"the waiting coordinator is blocked", setup{}, "call c1 put k a via dev2; deliver c1>dev2; crash dev1; cut dev2 dev3", "blocked. dev2 reaches", ""},
 		{"no replica is reached", setup{Settings: "nodes=5"}, put + "; deliver; partition c1 c2 dev2 dev5", "reaches none of the replicas", "is cut off"},
 		{"two coordinators", setup{Settings: "nodes=5 stand-in=fallback"}, twice, "c1 put a, again via dev4, → ok", "writer had seen"},
+		{"two start values", setup{Start: "dev1 holds k x {dev1:1}, dev2 holds k y {dev2:1}"}, "call c1 get k via dev1; deliver", "Concurrent", "handled twice"},
+		{"identical tombstones", setup{Settings: "versions=lww"}, twins + put + "; deliver", "a t=1 [dev1:1 dev2:0 dev3:1]", "of a had seen b"},
 		{"a remote ack", setup{Settings: centres}, put + " at LOCAL_QUORUM; deliver c1>dev1; deliver dev1>dev4; deliver dev4>dev1", "does not count towards", "counts dev4's"},
 		{"two requirements", setup{Settings: centres}, put + " at EACH_QUORUM; deliver", "in centre 2 = 2, so dev1 answers", ""},
 		{"the level of new reads", setup{}, "call c1 get k via dev1 at ALL; deliver; crash dev3", "This assumes reads at ALL", "waits for only"},
