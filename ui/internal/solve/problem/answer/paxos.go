@@ -19,6 +19,7 @@ type paxosFields struct {
 	Reachable verdict.Verdict `json:"reachable"`
 	Rule      string          `json:"rule,omitempty"`
 	First     *entryFields    `json:"first_impossible,omitempty"`
+	Conflict  []string        `json:"chosen_conflict,omitempty"`
 }
 
 type entryFields struct {
@@ -41,6 +42,9 @@ func (r *Report) solvePaxos(given acceptors.State) {
 	if reach.Chosen != "" {
 		fields.Chosen = &reach.Chosen
 	}
+	if votes := st.MajorityVotes(); len(votes) > 1 {
+		fields.Conflict = valuesOf(votes)
+	}
 	if reach.Verdict == verdict.No {
 		fields.Rule, r.isImpossible = reach.Violation.Rule, true
 	}
@@ -56,7 +60,7 @@ func (r *Report) solvePaxos(given acceptors.State) {
 			fields.Quorums = append(fields.Quorums, quorum)
 		}
 	}
-	r.fields, r.Sections = fields, []Section{Choice(st, reach), nextProposal(st), PaxosOccurrence(st, reach)}
+	r.fields, r.Sections = fields, []Section{Choice(st, reach), nextProposal(st, reach), PaxosOccurrence(st, reach)}
 	if len(given.OpenBallots()) > 0 {
 		r.addOpenValues(given, completions, fields)
 	}
@@ -105,11 +109,15 @@ func collect(states []acceptors.State, f func(acceptors.State) string) (results 
 	return results
 }
 
+func valuesOf(votes []acceptors.Vote) []string {
+	return prose.FormatEach(votes, func(v acceptors.Vote) string { return v.Value })
+}
+
 // Choice explains what is chosen.
 func Choice(st acceptors.State, reach acceptors.Reachability) Section {
 	s := Section{Question: "What is chosen?", Answer: reach.Chosen + "."}
 	if votes := st.MajorityVotes(); len(votes) > 1 {
-		s.Answer = prose.List(prose.FormatEach(votes, func(v acceptors.Vote) string { return v.Value })) + ", which Paxos does not allow."
+		s.Answer = prose.List(valuesOf(votes)) + ", which Paxos does not allow."
 		for _, v := range votes {
 			s.Details = append(s.Details, fmt.Sprintf("A majority, %s, accepted %s in ballot %s.", st.List(st.Voters(v)), v.Value, st.Format(v.Ballot)))
 		}
@@ -146,7 +154,7 @@ func Choice(st acceptors.State, reach acceptors.Reachability) Section {
 	return s
 }
 
-func nextProposal(st acceptors.State) Section {
+func nextProposal(st acceptors.State, reach acceptors.Reachability) Section {
 	s := Section{Question: "What must the next proposer propose?", Answer: "The value of the highest vote in its quorum (P2c), so it depends on the quorum:",
 		Conventions: []string{"The next ballot is above all others."}}
 	outcomes := st.Outcomes()
@@ -161,6 +169,8 @@ func nextProposal(st acceptors.State) Section {
 		s.Answer = "Any value: no quorum reports a vote."
 	case unknown == 0 && len(outcomes) == 1:
 		s.Answer = strings.Join(outcomes[0].Values, " or ") + ": that is the value of the highest vote in every quorum (P2c)."
+	case len(outcomes) == 1 && reach.Verdict != verdict.No && slices.Equal(outcomes[0].Values, []string{reach.Chosen}):
+		s.Answer = reach.Chosen + ": it is chosen, so every later ballot has that value (P2b)."
 	default:
 		for _, o := range outcomes {
 			value := strings.Join(o.Values, " or ")

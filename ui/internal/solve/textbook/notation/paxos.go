@@ -299,34 +299,40 @@ func (r *paxosReader) unifyRows() error {
 	return nil
 }
 
-// spellValue returns the value of an entry. That of "a1v1" is v1 if another entry is "accept(1, v1)". That
-// of "a1vanilla" is vanilla, unless another entry shows that the figure writes a v before its values.
-func (r *paxosReader) spellValue(e traceEntry) string {
+// The v of "a1vapple" introduces the value, and that of "a1vanilla" is its first letter. Nothing but a list of
+// words can tell them apart.
+var (
+	mayBeWordWithV = compile(`^v[aeiou]\p{Ll}`)
+	knownWordWithV = compile(`^(?:val|value|vanilla|version|violet|vote)[\d\p{Lu}]*$`)
+)
+
+// spellValue returns the value of an entry. That of "a1v1" is v1 if another entry is "accept(1, v1)". If the
+// figure leaves open whether the v belongs to a word, it notes which reading it takes.
+func (r *paxosReader) spellValue(e traceEntry, p *Problem) string {
 	if !e.hadV {
 		return e.Value
 	}
-	isWord := e.mayBeWord()
+	withV := "v" + e.Value
+	isAmbiguous := !strings.Contains(e.Text, "=") && mayBeWordWithV().MatchString(withV)
 	for _, row := range r.rows {
 		for _, other := range row.entries {
-			if strings.EqualFold(other.Value, "v"+e.Value) {
-				return "v" + e.Value
+			if strings.EqualFold(other.Value, withV) {
+				return withV
 			}
-			if other.hadV && !other.mayBeWord() || !other.hadV && other.Value == e.Value {
-				isWord = false
+			if strings.EqualFold(other.Value, e.Value) && (!other.hadV || strings.Contains(other.Text, "=")) {
+				isAmbiguous = false
 			}
 		}
 	}
-	if isWord {
-		return "v" + e.Value
+	if !isAmbiguous {
+		return e.Value
 	}
-	return e.Value
-}
-
-var wordWithV = compile(`^v[aeiou]\p{Ll}`)
-
-// mayBeWord reports whether the v before the entry's value reads as its first letter.
-func (e traceEntry) mayBeWord() bool {
-	return !strings.Contains(e.Text, "=") && wordWithV().MatchString("v"+e.Value)
+	value, alternative := e.Value, withV
+	if knownWordWithV().MatchString(withV) {
+		value, alternative = alternative, value
+	}
+	p.notef("'%s' is taken as the value %s. If you mean %s, write 'v=%[3]s'.", withV, value, alternative)
+	return value
 }
 
 // buildAcceptor returns the acceptor that a row describes.
@@ -342,7 +348,7 @@ func (r *paxosReader) buildAcceptor(row paxosRow, values *spellings, p *Problem)
 	a := acceptors.Acceptor{Name: row.name, Vote: vote(row.accepted, row.value), Promised: vote(row.promised, "").Ballot,
 		HasPromise: row.promised != "", Unknown: row.isUnknown}
 	for _, e := range row.entries {
-		e.Vote = vote(e.ballot, r.spellValue(e))
+		e.Vote = vote(e.ballot, r.spellValue(e, p))
 		if e.Value != "" && !engine.IsWord(e.Value) {
 			return a, row.errorf("%v", errUnreadable("a value of at most 24 letters and digits", e.Value))
 		}
