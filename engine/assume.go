@@ -192,7 +192,10 @@ func (s *Step) replaceNode(setup *Setup, n int) {
 // withAssumedValues returns a history in which clients may also observe the register values and
 // open operations of an assumed state.
 func (h History) withAssumedValues(setup *Setup) History {
-	start := &Setup{First: slices.Clone(h.First()), Open: slices.Concat(h.Open(), setup.Open)}
+	start := &Setup{First: slices.Clone(h.First()), Open: slices.Concat(h.Open(), setup.Open), Facts: setup.Facts}
+	if h.start != nil { // the facts are only for display; see World.isUserWord
+		start.Facts = slices.Concat(h.start.Facts, setup.Facts)
+	}
 	for _, f := range setup.First {
 		if !slices.ContainsFunc(start.First, func(g First) bool { return g.Key == f.Key && g.Value == f.Value }) {
 			start.First = append(start.First, First{Key: f.Key, Value: f.Value, Assumed: true})

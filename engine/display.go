@@ -103,18 +103,18 @@ func (sys *System) newUserWords() func(History, string) bool {
 }
 
 // userArgNames are the names of the arguments that hold a key or a value.
-var userArgNames = []string{"key", "value", "old", "new", "lock", "message", "op", "word"}
+var userArgNames = []string{"key", "value", "old", "new", "lock", "message", "op", "word", "echo", "element", "msg"}
 
-// keysAndValues returns the arguments of an operation that are declared as its key or its value.
+// keysAndValues returns the arguments of an operation that are declared as its key or its value. An
+// operation from before the start may have no client, so any role may declare it.
 func (sys *System) keysAndValues(op *Op) (words []string) {
-	n, known := sys.byNode[op.Client]
-	if !known {
-		return nil
-	}
-	spec := sys.roles[n].findCall(op.Name)
-	for i := 0; spec != nil && i < min(len(op.Args), len(spec.Args)); i++ {
-		if slices.Contains(userArgNames, spec.Args[i].Name) {
-			words = append(words, op.Args[i])
+	for r := range sys.protocol.Roles {
+		spec := sys.protocol.Roles[r].findCall(op.Name)
+		for i := 0; spec != nil && i < min(len(op.Args), len(spec.Args)); i++ {
+			isCompared := op.Name == "cas" && !spec.Args[i].Optional // elsewhere, "from" and "to" may be nodes
+			if isCompared || slices.Contains(userArgNames, spec.Args[i].Name) {
+				words = append(words, op.Args[i])
+			}
 		}
 	}
 	return words
@@ -125,9 +125,14 @@ func (w *World) isUserWord(word string) bool {
 	isArgument := func(op *Op) bool {
 		return slices.Contains(op.Args, word) && slices.Contains(w.sys.keysAndValues(op), word)
 	}
-	isInitial := func(f First) bool { return f.Key == word || f.Value == word }
-	return slices.ContainsFunc(w.history.pending, isArgument) || slices.ContainsFunc(w.history.First(), isInitial) ||
-		w.sys.userWords(w.history, word)
+	isAtStart := func(start *Setup) bool {
+		isInitial := func(f First) bool { return f.Key == word || f.Value == word }
+		isOpen := func(op Op) bool { return isArgument(&op) }
+		isProposed := func(f Fact) bool { return f.Kind == "proposed" && f.Value == word }
+		return slices.ContainsFunc(start.First, isInitial) || slices.ContainsFunc(start.Open, isOpen) || slices.ContainsFunc(start.Facts, isProposed)
+	}
+	isAssumed := w.history.start != nil && isAtStart(w.history.start)
+	return isAssumed || isAtStart(&w.sys.setup) || slices.ContainsFunc(w.history.pending, isArgument) || w.sys.userWords(w.history, word)
 }
 
 // isInUserWord reports whether text[at] is part of a key or a value of the run up to w, which may be

@@ -173,7 +173,7 @@ func rewordNeeds(needs []Need, words *wordReplacer) []Need {
 	for i := range needs {
 		n, missing := &needs[i], needs[i].Missing
 		n.Statement = words.replace(n.Statement)
-		n.Missing = func(w *World) []string { return rewordAll(missing(w), words) }
+		n.Missing = func(w *World) []string { return rewordAll(missing(w), words.in(w)) }
 	}
 	return needs
 }

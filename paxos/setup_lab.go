@@ -50,6 +50,7 @@ const (
 
 const ownRules = `
 [own-part switch]
+args: phrase phrase
 name: your own role
 source: your own program
 did: {node} deviates from the paper: {1}.

@@ -19,14 +19,17 @@ const timerName = "time"
 
 const rules = `
 [log]
+args: phrase
 name: what the program writes to standard error
 why: {node} wrote: {1}
 
 [timer]
+args: phrase
 name: what the program sends when time passes
 did: Time passes on {node}, and it sends {1}.
 
 [leads]
+args: phrase
 name: the program reports the role of a leader
 why: {node} now reports {1}.
 headline: {node} becomes {1}.

@@ -10,28 +10,28 @@ import (
 )
 
 // Progress implements [progress.Source]: candidates wait for promises, and leaders for the votes in each
-// open slot.
+// open slot. As on the screen, an acceptor goes by the name of its server.
 func (s server) Progress(w *engine.World) progress.Report {
 	r := progress.Report{Subject: "election or commit"}
 	for _, node := range s.c.activeLeaders(w) {
 		promised, voted := node.projectReplies(w)
 		voters := node.votersFor(node.firstUnknown())
 		if node.phase == preparing {
-			wait := card.MajorityWait(w, node.id, s.c.acceptors, voters, node.promised, promised)
+			wait := card.MajorityWait(w, node.id, s.c.servers, voters, node.promised, promised)
 			wait.Goal, wait.Reply = "lead in this ballot", progress.Noun{One: "promise", Many: "promises"}
 			wait.Otherwise = "Unless another server leads, it will time out and try again."
 			r.Waits = append(r.Waits, wait)
 			continue
 		}
 		for _, p := range node.proposals {
-			wait := card.MajorityWait(w, node.id, s.c.acceptors, p.voters, p.voted, voted[p.slot])
+			wait := card.MajorityWait(w, node.id, s.c.servers, p.voters, p.voted, voted[p.slot])
 			wait.ID = strconv.Itoa(p.slot)
 			wait.Goal, wait.Reply = "decide slot "+wait.ID+" in this round", progress.Noun{One: "vote", Many: "votes"}
 			wait.Otherwise = "It resends the Accept with its next heartbeat."
 			r.Waits = append(r.Waits, wait)
 		}
 		if linked := s.c.acceptors.Linked(w, node.id) & voters; isMajority(linked, voters) {
-			r.Capacity = fmt.Sprintf("The leader %s reaches a majority: %s.", node.id, s.c.acceptors.Names(linked))
+			r.Capacity = fmt.Sprintf("The leader %s reaches a majority: %s.", node.id, s.c.servers.Names(linked))
 		}
 	}
 	return r

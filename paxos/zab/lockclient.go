@@ -98,7 +98,7 @@ func (c lockClient) onCall(op engine.Op, fx *engine.Effects) lockClient {
 		return c.sendRequest(stepDelete, cmdDelete, []string{c.ownZnode.path()}, fx)
 	case opStore:
 		c.step = stepStore
-		fx.Why("use-lock", word, fencingToken(c.ownZnode))
+		fx.Why("use-lock", word, fencingToken(c.ownZnode), string(guarded.ID))
 		fx.Send(guarded.ID, guarded.Write{ID: op.ID, Token: c.ownZnode.seq, Value: word})
 		return c
 	}
@@ -233,7 +233,7 @@ func (c lockClient) reconnect(fx *engine.Effects) lockClient {
 	c.via = c.peers[(c.peers.Index(c.via)+1)%len(c.peers)]
 	switch c.step {
 	case stepStore: // the resource timed out, not the server
-		fx.Why("give-up-store")
+		fx.Why("give-up-store", string(guarded.ID))
 		return c.complete(engine.Unknown, "", fx)
 	case stepConnect:
 		fx.Why("connect-elsewhere", string(previous), string(c.via))
@@ -287,7 +287,7 @@ func (c lockClient) onWrote(m guarded.Wrote, fx *engine.Effects) lockClient {
 		fx.Why("client-late", m.ID)
 		return c
 	}
-	fx.Why("stored", m.Text())
+	fx.Why("stored", m.Text(), string(guarded.ID))
 	outcome := engine.OK
 	if !m.OK { // an earlier copy of the write may have been accepted
 		outcome, c.locked = engine.Unknown, false

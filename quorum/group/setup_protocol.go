@@ -57,12 +57,14 @@ func build(cfg engine.Config) (engine.Setup, error) {
 	if err != nil {
 		return engine.Setup{}, err
 	}
+	notation, format := recordNotation(labelSet(cfg.Labels))
 	return engine.Setup{
 		Nodes:      s.nodeSpecs(),
 		Facts:      []engine.Fact{{Kind: factLeads, Node: s.members[0], Key: "1", Value: "nothing"}},
 		Properties: s.properties(),
 		Status:     s.summarize,
-		Notation:   recordNotation(labelSet(cfg.Labels)),
+		Notation:   notation,
+		Format:     format,
 		Schema:     schema(),
 		Moot:       s.mootProperties(),
 		Needs:      s.needs(),

@@ -11,10 +11,10 @@ import (
 // recordsPattern matches consecutive records as fields and messages write them: "pear@1 fig@2".
 var recordsPattern = regexp.MustCompile(`[^\s(@]+@\d+(?: [^\s@]+@\d+)*`)
 
-// recordNotation returns the function that rewrites the records in a text as "pear, fig (epoch 1), tea
-// (epoch 2)", with the label set's word for an epoch; see [engine.Setup.Notation]. It leaves a lone
-// record alone, which is a cell of the state grid.
-func recordNotation(labels engine.LabelSet) func(string) string {
+// recordNotation returns the functions that rewrite the records in a text as "pear, fig (epoch 1), tea
+// (epoch 2)", with the label set's word for an epoch; see [engine.Setup]. The notation leaves a lone record
+// alone, which is a cell of the state grid. formatArg rewrites that too, in a rule's argument of kind "records".
+func recordNotation(labels engine.LabelSet) (notation func(string) string, formatArg func(w *engine.World, form, key, text string) string) {
 	word := engine.Reword("epoch", labels.Words)
 	format := func(match string) string {
 		var log entries
@@ -30,12 +30,19 @@ func recordNotation(labels engine.LabelSet) func(string) string {
 		}
 		return strings.Join(parts, ", ")
 	}
-	return func(text string) string {
+	notation = func(text string) string {
 		if !strings.Contains(text, "@") || !strings.Contains(text, " ") {
 			return text
 		}
 		return recordsPattern.ReplaceAllStringFunc(text, format)
 	}
+	formatArg = func(_ *engine.World, form, _, text string) string {
+		if form != "records" {
+			return text
+		}
+		return recordsPattern.ReplaceAllStringFunc(text, format)
+	}
+	return notation, formatArg
 }
 
 // clientOf returns the client that made the request with the given ID.

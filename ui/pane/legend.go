@@ -44,7 +44,7 @@ func Legend(v *View, maxWidth int) string {
 // abbreviatedKinds returns the kinds of messages in flight whose short name is not a prefix of
 // their full name.
 func (v *View) abbreviatedKinds() (kinds []*engine.Kind) {
-	p := v.World.System().Protocol()
+	p := v.World.Protocol()
 	for i := range p.Kinds {
 		k := &p.Kinds[i]
 		if k.Short != "" && !strings.HasPrefix(strings.ToLower(k.Name), strings.ToLower(k.Short)) && slices.ContainsFunc(v.World.Flight(), func(e engine.Envelope) bool { return e.Kind == k.ID }) {

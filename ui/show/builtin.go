@@ -216,7 +216,7 @@ func formatPartition(sys *engine.System, c engine.Choice) string {
 	if len(rest) > 0 {
 		parts = append(parts, prose.Join(rest, " "))
 	}
-	return strings.Join(parts, " | ")
+	return OnScreen(sys, strings.Join(parts, " | "))
 }
 
 func lossHelp(sys *engine.System, nodes []engine.NodeID, id string) string {

@@ -11,9 +11,10 @@ import (
 // Fact formats a fact with the template of its kind.
 func Fact(p *engine.Protocol, f engine.Fact) string { return p.Named(formatFact(p, f)) }
 
-// formatFact is Fact without the user's names for nodes.
+// formatFact is Fact without the user's names for the nodes in its key and its value.
 func formatFact(p *engine.Protocol, f engine.Fact) string {
 	f.Value = p.Format("fact "+f.Kind, f.Key, f.Value)
+	f.Node = engine.NodeID(p.NodeName(f.Node))
 	k := p.Fact(f.Kind)
 	if k == nil || k.Says == "" {
 		return strings.Join(slices.DeleteFunc([]string{string(f.Node), f.Kind, f.Key, f.Value},
@@ -58,8 +59,9 @@ func Milestones(s *engine.Step) []Milestone {
 			continue
 		}
 		glyph := cmp.Or(k.Glyph, OtherFact)
-		after := s.World()
-		out = append(out, Milestone{glyph, strings.TrimPrefix(OnScreenIn(after, formatFact(after.Protocol(), f)), glyph+" "), f})
+		after, named := s.World(), f
+		named.Node = engine.NodeID(OnScreen(after.System(), string(f.Node))) // even if a value has the same name
+		out = append(out, Milestone{glyph, strings.TrimPrefix(OnScreenIn(after, formatFact(after.Protocol(), named)), glyph+" "), f})
 	}
 	return out
 }

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/internal/prose"
 )
 
 // Label formats a message as its short kind, key and text: "promise 2.P2 (1.P1 pear)".
@@ -63,10 +64,13 @@ func Choice(p *engine.Protocol, c engine.Choice) string {
 
 // Line formats a choice with display names, in a form that can also be typed.
 func Line(p *engine.Protocol, c engine.Choice) string {
+	c.From, c.To = engine.NodeID(p.NodeName(c.From)), engine.NodeID(p.NodeName(c.To))
 	switch {
 	case c.Verb == engine.CallOp:
-		c.From, c.Key = engine.NodeID(p.NodeName(c.From)), strings.Join(p.NamedCall(c.Kind, c.Args()), " ")
+		c.Key = strings.Join(p.NamedCall(c.Kind, c.Args()), " ")
 		return c.Line()
+	case c.Verb == engine.PartitionHosts:
+		c.Key = prose.JoinFunc(strings.Fields(c.Key), " ", func(host string) string { return p.NodeName(engine.NodeID(host)) })
 	case c.Verb.OfMessage():
 		c.Text = p.Format("message "+c.Kind, c.Key, c.Text)
 	}
@@ -134,14 +138,14 @@ func nameHosts(w *engine.World, text string) string {
 	return text
 }
 
-// hostWords returns the host's ID for each node in text that has no name of its own on the screen.
+// hostWords returns the host's name for each node in text that has no name of its own on the screen.
 // An ID without a digit may be an ordinary word, such as "a" or "leader", and stays.
 func hostWords(sys *engine.System, text string) (hosts []engine.OwnWord) {
 	for _, n := range sys.Nodes() {
 		id := string(n.ID)
 		isNumbered := strings.ContainsAny(id, "0123456789")
 		if id != string(n.Host) && isNumbered && strings.Contains(text, id) && sys.Protocol().NodeName(n.ID) == id {
-			hosts = append(hosts, engine.OwnWord{Plain: id, Own: string(n.Host)})
+			hosts = append(hosts, engine.OwnWord{Plain: id, Own: sys.Protocol().NodeName(engine.NodeID(n.Host))})
 		}
 	}
 	return hosts

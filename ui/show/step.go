@@ -53,12 +53,21 @@ type appliedRule struct {
 	why engine.Why
 }
 
-// fill returns one of the rule's templates as the screen shows it. The simulator's own may quote a request.
+// fill returns one of the rule's templates as the screen shows it. The simulator's own may quote a request
+// or a message, but never get a bare key or value: an argument that equals an ID is that node or host.
 func (r appliedRule) fill(s *engine.Step, template string) string {
-	if r.why.Rule == "" {
-		return OnScreenIn(s.World(), r.why.Fill(template))
+	if r.why.Rule != "" {
+		return Fill(s, r.why, template)
 	}
-	return Fill(s, r.why, template)
+	sys := s.From.System()
+	named := engine.Why{Node: engine.NodeID(OnScreen(sys, string(r.why.Node)))}
+	for _, arg := range r.why.Args {
+		if s.From.Node(engine.NodeID(arg)) != nil || slices.Contains(sys.Hosts(), engine.HostID(arg)) {
+			arg = OnScreen(sys, arg)
+		}
+		named.Args = append(named.Args, arg)
+	}
+	return OnScreenIn(s.World(), named.Fill(template))
 }
 
 func newNarrator(s *engine.Step) *narrator {
@@ -104,7 +113,7 @@ func (nr *narrator) recallRefusal(at *timeline.Point, s *engine.Step) {
 	for _, r := range newNarrator(earlier).applied {
 		if r.Refusal != "" && r.why.Node == s.Taken.From {
 			reason, _, _ := strings.Cut(r.Why, ". ") // the later sentences justify the rule
-			args := []string{strconv.Itoa(sent.Step), r.why.Fill(strings.TrimSuffix(reason, "."))}
+			args := []string{strconv.Itoa(sent.Step), r.fill(earlier, strings.TrimSuffix(reason, "."))}
 			nr.applied = slices.Insert(nr.applied, 0, appliedRule{phrases.Find("recalled"), engine.Why{Node: r.why.Node, Args: args}})
 			return
 		}

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"unicode/utf8"
 
 	"synod/engine"
 	"synod/paxos/ballot"
@@ -135,7 +136,7 @@ func Entries(n int, first string) []string {
 
 // PutLabel returns the word for a put in a log: x=1, or only the value if the key is a long word.
 func PutLabel(key, value string) string {
-	if len(key) > 2 {
+	if utf8.RuneCountInString(key) > 2 {
 		return value
 	}
 	return key + "=" + value

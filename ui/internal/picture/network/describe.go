@@ -59,7 +59,7 @@ func (n *Network) describeCard(c *content) string {
 		}
 	}
 	if c.log != nil {
-		b.WriteString(separator + c.log.label + " " + c.log.describe())
+		b.WriteString(separator + c.log.label + " " + n.names.Named(c.log.describe()))
 	}
 	return c.host.name + " (" + about + ")" + b.String() + "."
 }

@@ -34,6 +34,7 @@ const (
 // leads, and the rest of the protocol's own summary.
 func (n *Network) Status(v *View) []StatusItem {
 	view := n.completeView(v)
+	n.useNamesOf(view.World)
 	var conditions, others []StatusItem
 	if line := n.describeLeaders(&view); line != nil {
 		others = append(others, StatusItem{Long: line, Short: line})

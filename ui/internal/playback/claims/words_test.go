@@ -1,6 +1,8 @@
 package claims
 
 import (
+	"fmt"
+	"maps"
 	"regexp"
 	"slices"
 	"strings"
@@ -9,95 +11,195 @@ import (
 	"synod/engine"
 	"synod/engine/script"
 	"synod/engine/timeline"
-	"synod/internal/testenv"
-	"synod/presets"
+	"synod/ui/internal/picture/network"
 	"synod/ui/internal/playback/explain"
 	"synod/ui/show"
 )
 
-// replayWithNodeWords replays a scenario with a display name for every host, and with each key and value
-// prefixed by a node's ID, as in A3++pear. It stops where that makes a step illegal.
-func replayWithNodeWords(t *testing.T, s *script.Script) (line []*timeline.Point, id string) {
-	played := playToEnd(t, s).Line()
-	start := played[0].State()
-	sys, cfg := start.System(), start.System().Config()
-	cfg.Names = nil
-	for _, host := range sys.HostNames() {
-		cfg.Names = append(cfg.Names, engine.Name{ID: host, Name: "my" + host})
-	}
-	for _, n := range sys.Nodes() {
-		if id == "" || string(n.ID) != string(n.Host) {
-			id = string(n.ID)
-		}
-	}
-	named, err := engine.New(presets.Protocols().Find(sys.Protocol().Name), cfg)
-	if err != nil {
-		return nil, id // a start line has the scenario's own names
-	}
-	run := timeline.New(named)
-	var words []engine.OwnWord
-	for _, p := range played[1:] {
-		c := p.Choice
-		if c.Verb == engine.CallOp {
-			calls := sys.Role(c.From).Calls
-			spec := calls[slices.IndexFunc(calls, func(s engine.CallSpec) bool { return s.Name == c.Kind })]
-			for i, arg := range c.Args() {
-				if i < len(spec.Args) && !spec.Args[i].Optional && plainWord.MatchString(arg) && arg != "nothing" {
-					words = append(words, engine.OwnWord{Plain: arg, Own: id + "++" + arg})
-				}
-			}
-		}
-		c.Key, c.Text = engine.Reword(c.Key, words), engine.Reword(c.Text, words)
-		if _, err := run.Take(c); err != nil {
-			break
-		}
-	}
-	return run.Line()[1:], id
+var anyWord = regexp.MustCompile(`[\pL\d]+`)
+
+func templatesOf(r *engine.Rule) []string {
+	return []string{r.Did, r.Why, r.Decision, r.Refusal, r.Compared, r.Headline, r.Reason, r.Mark}
 }
 
-var (
-	plainWord = regexp.MustCompile(`^([a-zA-Z]+|(key|value)\d)$`)
-	nodeWord  = regexp.MustCompile(`(\w+)\+\+\w+`)
-)
+// checkArgs compares the arguments of the step's rules with their declarations.
+func (f *frame) checkArgs() {
+	sys := f.world.System()
+	ids := slices.Concat(sys.NodeNames(), sys.HostNames())
+	for _, why := range f.step.Whys {
+		kinds := strings.Fields(sys.Protocol().Rule(why.Rule).Args)
+		isDeclared := len(kinds) == len(why.Args)
+		for i := 0; isDeclared && i < len(kinds); i++ {
+			hasWord := maskedWord.MatchString(why.Args[i])
+			hasNode := slices.ContainsFunc(anyWord.FindAllString(why.Args[i], -1), func(w string) bool { return slices.Contains(ids, w) })
+			switch kinds[i] {
+			case "key", "value", "text":
+				isDeclared = !hasNode
+			case "node", "ballot":
+				isDeclared = !hasWord
+			}
+		}
+		f.check("args of "+why.Rule, isDeclared, "got %q, want %q", why.Args, kinds)
+	}
+}
 
-func TestKeysAndValuesStayAsTypedInEveryProtocol(t *testing.T) {
-	tallies, scenarios := map[string]*tally{}, map[string]int{}
-	for _, name := range presets.Names() {
-		preset, _ := presets.Find(name)
-		_, rest, _ := strings.Cut(string(preset.Source), "\nprotocol: ")
-		protocol, _, _ := strings.Cut(rest, "\n")
-		scenarios[protocol]++
-		if protocol == "" || scenarios[protocol] > testenv.Pick(1, 1000) {
+// texts returns what each part of the screen shows.
+func (f *frame) texts(net *network.Network) map[string][]string {
+	p, view := f.world.Protocol(), &network.View{At: f.at}
+	texts := map[string][]string{
+		"caption": f.caption(), "status": f.status(), "history": f.history(), "cards": net.Describe(view),
+		"log": {show.Choice(p, f.at.Choice), show.Line(p, f.at.Choice)},
+	}
+	if c := f.at.Choice; c.Verb != engine.FireTimer && c.Verb != engine.Assume {
+		c.Text = ""
+		texts["commands"] = []string{show.Line(p, c)}
+	}
+	if slices.Contains([]engine.Verb{engine.CutLink, engine.HealLink, engine.PartitionHosts}, f.at.Choice.Verb) {
+		texts["faults"] = []string{show.Step(f.step).Lead}
+	}
+	for _, d := range explain.Decisions(f.step) {
+		texts["decisions"] = append(texts["decisions"], d.Text)
+	}
+	for _, node := range f.step.Changed() {
+		texts["fields"] = append(texts["fields"], show.Node(f.world, node))
+	}
+	if f.step.Taken != nil {
+		texts["labels"] = net.MessageLabels(f.step.Taken)[:1]
+	}
+	for _, why := range f.step.Whys {
+		rule := p.Rule(why.Rule)
+		for _, template := range templatesOf(rule) {
+			if !strings.Contains(engine.Why{Args: strings.Fields(rule.Args)}.Fill(template), "phrase") {
+				texts["rules"] = append(texts["rules"], show.Fill(f.step, why, template))
+			}
+		}
+	}
+	return texts
+}
+
+// typedParts know which of their words are nodes. The other parts quote a protocol's free text, in which a
+// node keeps its ID if that is also a key or a value; see engine.Rule.Args.
+var typedParts = []string{"rules", "commands", "faults"}
+
+// compareText checks a text of the unmasked run against that of the masked one, word by word.
+func (f *frame) compareText(part, got, masked string) {
+	check := func(kind string, isTrue bool) {
+		f.check(kind, isTrue, "%s: got %q, want %q", part, got, unmask(masked))
+	}
+	gotWords, maskedWords := anyWord.FindAllString(got, -1), anyWord.FindAllString(masked, -1)
+	if len(gotWords) != len(maskedWords) {
+		check("other text", f.world.Protocol().Outside) // there, a quoted mask leaves less room in a label
+		return
+	}
+	sys := f.world.System()
+	for i, word := range maskedWords {
+		switch want := unmask(word); {
+		case want != word:
+			check("keys and values", gotWords[i] == want)
+		case sys.ID(want) != want:
+			isFallback := !slices.Contains(typedParts, part) && show.OnScreen(sys, gotWords[i]) == want
+			check("display names", gotWords[i] == want || isFallback)
+		case gotWords[i] != want:
+			check("other text", false)
+		}
+	}
+}
+
+// state returns what the screen is drawn from, without display names.
+func (f *frame) state() string {
+	var parts []string
+	for _, n := range f.world.System().Nodes() {
+		for _, field := range f.world.Node(n.ID).Fields() {
+			parts = append(parts, field.ID, field.Text)
+		}
+	}
+	for _, e := range f.world.Flight() {
+		parts = append(parts, string(e.To), e.Key, e.Text)
+	}
+	for _, why := range f.step.Whys {
+		parts = append(parts, why.Args...)
+	}
+	if ring := f.world.HashRing(); ring != nil {
+		parts = append(parts, fmt.Sprint(ring.Replicas))
+	}
+	return strings.Join(parts, "\n")
+}
+
+// checkWords repeats a masked run with the unmasked words, which must make no other difference on the
+// screen. It compares the two only until a hash or the order of a word makes their states differ.
+func checkWords(line []*timeline.Point, tallies map[string]*tally) {
+	start := line[0].State()
+	twin, isSame := timeline.New(start), true
+	maskedNet, net := network.New(start), network.New(start)
+	for _, at := range line[1:] {
+		masked := &frame{at: at, step: at.Explain(), world: at.State(), tallies: tallies}
+		masked.checkArgs()
+		c := at.Choice
+		c.Key, c.Text = unmask(c.Key), unmask(c.Text)
+		next, err := twin.Take(c)
+		if err != nil || !isSame {
+			isSame = false
 			continue
 		}
-		s, err := script.Parse(name, preset.Source)
-		if err != nil {
-			t.Fatal(err)
+		f := &frame{at: next, step: next.Explain(), world: next.State(), tallies: tallies}
+		isSame = f.state() == unmask(masked.state())
+		if !isSame {
+			continue
 		}
-		line, id := replayWithNodeWords(t, s)
-		for _, at := range line {
-			f := &frame{at: at, step: at.Explain(), world: at.State(), tallies: tallies}
-			lines := append(f.sentences(), show.Choice(f.world.Protocol(), at.Choice))
-			for _, d := range explain.Decisions(f.step) {
-				lines = append(lines, d.Text)
-			}
-			for _, node := range f.step.Changed() {
-				lines = append(lines, show.Node(f.world, node))
-			}
-			for _, text := range lines {
-				for _, g := range nodeWord.FindAllStringSubmatch(text, -1) {
-					f.check(protocol, g[1] == id, "%s: got %q, want %s, in %q", name, g[0], id, text)
-				}
+		got := f.texts(net)
+		for part, want := range masked.texts(maskedNet) {
+			f.check("other text", len(got[part]) == len(want), "got %q, want %q", got[part], want)
+			for i := range min(len(want), len(got[part])) {
+				f.compareText(part, got[part][i], unquoteMasked(want[i]))
 			}
 		}
 	}
-	for protocol, c := range tallies {
-		t.Logf("%s: %d words", protocol, c.checked)
-		if c.failed > 0 {
-			t.Errorf("%s changes %d words: %s", protocol, c.failed, c.example)
+}
+
+func takesWords(p *engine.Protocol) bool {
+	hasWord := func(spec engine.CallSpec) bool { return slices.ContainsFunc(spec.Args, isWordArg) }
+	return slices.ContainsFunc(p.Roles, func(r engine.Role) bool { return slices.ContainsFunc(r.Calls, hasWord) })
+}
+
+func TestKeysAndValuesStayAsTypedInEveryProtocol(t *testing.T) {
+	forEachProtocol(t, func(t *testing.T, p *engine.Protocol) {
+		tallies := map[string]*tally{}
+		forEachMaskedRun(t, p, func(line []*timeline.Point) { checkWords(line, tallies) })
+		if tallies["display names"] == nil || takesWords(p) && tallies["keys and values"] == nil {
+			t.Error("got no display name or no value on the screen, want both")
 		}
+		for _, kind := range slices.Sorted(maps.Keys(tallies)) {
+			if c := tallies[kind]; c.failed > 0 {
+				t.Errorf("%s: %d of %d are wrong: %s", kind, c.failed, c.checked, c.example)
+			}
+		}
+	})
+}
+
+// screenAtEnd returns all texts of the last frame of a scenario.
+func screenAtEnd(t *testing.T, source string) string {
+	t.Helper()
+	s, err := script.Parse("test", []byte("synod: 1\n"+source+"\n"))
+	if err != nil {
+		t.Fatal(err)
 	}
-	if len(tallies) < 10 {
-		t.Errorf("got words in %d protocols, want at least 10", len(tallies))
+	at := playToEnd(t, s).Cursor()
+	f := &frame{at: at, step: at.Explain(), world: at.State()}
+	parts := slices.Collect(maps.Values(f.texts(network.New(f.world))))
+	return strings.Join(slices.Concat(parts...), "\n")
+}
+
+func TestValuesAndNodesOfTheSameNameAreToldApart(t *testing.T) {
+	const hosts = "protocol: paxos\nparams: {hosts: true}\n"
+	for _, c := range []struct{ source, want string }{
+		{hosts + "start: [A1 voted 1.P1 A3]\n---\ncrash S2", "accepted A3 in 1.S1"},
+		{hosts + "---\nassume A1 voted 1.P1 A3", "accepted A3 in 1.S1"},
+		{hosts + "---\ncall P1 propose A2\ndrop P1>A2 prepare", "from S1 to S2"},
+		{"protocol: multi-paxos\nstart: [A1 voted 1 1.S1 c9.1 put seat A3]\n---\nfire S2 lead\ndeliver S2>A1 prepare", "'put seat A3'"},
+		{"protocol: write-all\nlabels: hdfs\n---\ncall c1 append R2\ndeliver c1>R1 append", "R2 (generation stamp 1)"},
+	} {
+		if got := screenAtEnd(t, c.source); !strings.Contains(got, c.want) {
+			t.Errorf("%s\ngot\n%s\nwant %q in it", c.source, got, c.want)
+		}
 	}
 }
