@@ -102,5 +102,5 @@ func (c *commands) requestOrFindNext() tea.Cmd {
 	if c.run.Found != "" {
 		return c.findMatch(1)
 	}
-	return c.screen.requests.pickRequest(splitCommon(c.run.View.World.System(), c.run.Requests()))
+	return c.screen.perform(c.screen.interventions().Request())
 }

@@ -17,7 +17,7 @@ import (
 
 // clusterStatus returns the summary of the cluster, with the standing conditions first.
 func (f *frame) clusterStatus() []network.StatusItem {
-	r := f.run
+	r := f.Run
 	view := r.NetworkView(&r.View)
 	items := r.Network().Status(view)
 	if !r.Timed() || view.Covers || view.Eyes != nil || len(items) > 0 && items[0].Condition == network.Blocked {

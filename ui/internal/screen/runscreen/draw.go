@@ -1,23 +1,33 @@
 package runscreen
 
 import (
+	"cmp"
 	"strings"
 
 	"synod/engine"
 	"synod/ui/canvas"
 	"synod/ui/internal/picture"
+	"synod/ui/internal/playback/outlook"
+	"synod/ui/internal/screen/intervene"
 	"synod/ui/internal/screen/runview"
 	"synod/ui/internal/widget/keymap"
 	"synod/ui/pane"
 )
 
-// frame draws a plan once. It changes neither the screen nor the run.
+// frame draws a plan once. It changes nothing but its canvas.
 type frame struct {
-	*shared
 	*runview.Frame
-	keys       keymap.Table
-	position   string // in the playlist
-	hasCaption bool   // the script's caption has been drawn
+	plan      *plan
+	keys      keymap.Table
+	bannerBar *keymap.KeyBar
+	picker    *intervene.Picker // nil unless one is open
+	position  string            // in the playlist
+	lecture   string            // the state of the lecture that the screen follows or gives
+
+	isPlaying, isMoving  bool // a run that plays does not move behind a dialog
+	isExport, isFollower bool
+
+	hasCaption bool // the script's caption has been drawn
 }
 
 // newFrame returns what a mode needs from the plan. c is nil while the mode is being arranged.
@@ -37,10 +47,22 @@ func (s *Screen) Draw(c *canvas.Canvas) {
 
 // drawPlan draws all but the status bar.
 func (s *Screen) drawPlan(c *canvas.Canvas) *frame {
-	p := s.plan
 	w, h := c.Size()
-	f := &frame{shared: &s.shared, Frame: p.newFrame(c, w, h, s.run), keys: s.Keys(), position: s.playlist.Position()}
+	f := &frame{
+		Frame: s.plan.newFrame(c, w, h, s.run), plan: s.plan, keys: s.Keys(), bannerBar: &s.bannerBar, position: s.playlist.Position(),
+		lecture:   cmp.Or(s.config.Follower.SyncStatus(), s.config.Lecture.AudienceStatus()),
+		isPlaying: s.playing, isMoving: s.playing && !s.isTimeHeld(), isExport: s.isAnimation, isFollower: s.config.Follower != nil,
+	}
 	f.Expand = s.host.Expand
+	if s.isPicking() {
+		f.picker = s.picker
+	}
+	f.draw()
+	return f
+}
+
+func (f *frame) draw() {
+	p := f.plan
 	if p.isSummary {
 		f.RunNames = p.slide.runNames
 	}
@@ -51,17 +73,16 @@ func (s *Screen) drawPlan(c *canvas.Canvas) *frame {
 	default:
 		p.mode.DrawPanes(f.Frame)
 	}
-	v := p.visibleView(s.run)
-	if p.view.ForViewer || p.isSummary || s.isAnimation || p.form == frameForm && (s.run.Running || p.following) {
+	v := p.visibleView(f.Run)
+	if p.view.ForViewer || p.isSummary || f.isExport || p.form == frameForm && (f.Run.Running || p.following) {
 		v.Rows = nil
 	}
 	for _, placed := range p.panes {
 		f.drawPlaced(placed, v)
 	}
 	if p.Header.H > 0 {
-		f.drawStatusLine(c.In(p.Header))
+		f.drawStatusLine(f.Canvas.In(p.Header))
 	}
-	return f
 }
 
 func (f *frame) drawPlaced(p placedPane, v *pane.View) {
@@ -89,18 +110,17 @@ func (f *frame) drawPicture(c *canvas.Canvas, v *pane.View) {
 		pane.Cluster(c, v)
 		return
 	}
-	view := f.run.NetworkView(v)
+	view := f.Run.NetworkView(v)
 	view.Highlight = v.Subject.Nodes
 	if f.plan.nodeCursor {
 		view.Highlight = []engine.NodeID{v.Node}
 	}
-	if v.Point == f.run.View.Point {
-		view.Tally = f.replyTally()
+	if at := v.Point; f.picker != nil {
+		f.picker.Mark(view)
+	} else if at == f.Run.View.Point && at.Parent != nil {
+		view.Tally = outlook.Describe(at.Parent.State(), at.State(), at.Choice).Tally(at.State())
 	}
-	if f.isPicking() {
-		f.picker.mark(view)
-	}
-	f.run.DrawNetwork(c, view)
+	f.Run.DrawNetwork(c, view)
 }
 
 func (f *frame) drawHistory(c *canvas.Canvas, v *pane.View) {
@@ -108,9 +128,9 @@ func (f *frame) drawHistory(c *canvas.Canvas, v *pane.View) {
 	if f.plan.nodeCursor {
 		selected = v.Node
 	}
-	view := f.run.HistoryView(v, f.History)
+	view := f.Run.HistoryView(v, f.History)
 	view.Terse = v.Terse && !f.plan.zoomed && !f.plan.isSummary
-	f.run.DrawHistory(c, view, selected)
+	f.Run.DrawHistory(c, view, selected)
 }
 
 func (f *frame) pictureTitle() string {
@@ -123,7 +143,7 @@ func (f *frame) pictureTitle() string {
 
 // drawSyncStatus tells a follower how far the lecture is, at the right.
 func (f *frame) drawSyncStatus(c *canvas.Canvas, _ *pane.View) {
-	text := f.Expand(f.config.Follower.SyncStatus() + " · {script}: the lecture")
+	text := f.Expand(f.lecture + " · {script}: the lecture")
 	c.Text(f.W-canvas.Width(text)-1, 0, text, canvas.Select.Bold())
 }
 

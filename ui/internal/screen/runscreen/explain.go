@@ -6,11 +6,10 @@ import (
 	"slices"
 	"strings"
 
-	tea "charm.land/bubbletea/v2"
-
 	"synod/engine"
 	"synod/ui/canvas"
 	"synod/ui/internal/picture"
+	"synod/ui/internal/screen/runview"
 	"synod/ui/internal/widget/keymap"
 	"synod/ui/show"
 )
@@ -51,45 +50,37 @@ func MarkReference() string {
 	return strings.TrimSpace(b.String())
 }
 
-// explainer opens pages that explain the panes and their marks.
-type explainer struct{ *shared }
+// explainer explains the panes of a frame, and the marks that are drawn in them.
+type explainer struct {
+	plan   *plan
+	run    *runview.Run
+	canvas *canvas.Canvas
+	ascii  bool
+}
 
-// explainFocus replaces the overlay with an explanation of the focused pane.
-func (e *explainer) explainFocus() tea.Cmd {
-	e.redrawWithoutOverlay()
-	topic := e.topicOf(e.plan.currentView(e.run))
-	return e.showExplanation(topic, e.explainPane(topic))
+// explainFocus explains the focused pane.
+func (e explainer) explainFocus() (topic string, text []string) {
+	topic = e.topicOf(e.plan.currentView(e.run))
+	return topic, e.explainPane(topic)
 }
 
 // explainCell explains the mark at a cell, if there is one, and then its pane.
-func (e *explainer) explainCell(at tea.Mouse) tea.Cmd {
-	e.redrawWithoutOverlay()
-	topic := e.topicAt(at.X, at.Y)
-	text, pointed := e.explainPane(topic), markAt(e.host.Canvas(), at.X, at.Y)
+func (e explainer) explainCell(x, y int) (topic string, text []string) {
+	topic = e.topicAt(x, y)
+	text, pointed := e.explainPane(topic), markAt(e.canvas, x, y)
 	for _, line := range e.markMeanings(topic) {
 		if mark, _, _ := strings.Cut(line, " "); mark == pointed {
 			text = append([]string{"Under the mouse: " + line + "."}, text...)
 			break
 		}
 	}
-	return e.showExplanation(topic, text)
+	return topic, text
 }
 
-// redrawWithoutOverlay closes the overlay, so that the marks below it can be read from the canvas.
-func (e *explainer) redrawWithoutOverlay() {
-	e.host.CloseOverlay()
-	e.host.Redraw()
-}
-
-// showExplanation opens a page with the text.
-func (e *explainer) showExplanation(topic string, text []string) tea.Cmd {
-	return e.openPage("help: "+cmp.Or(topicTitles[topic], topic)+" · any key closes", text, nil)
-}
-
-func (e *explainer) topicAt(x, y int) string { return e.topicOf(e.plan.paneAt(x, y)) }
+func (e explainer) topicAt(x, y int) string { return e.topicOf(e.plan.paneAt(x, y)) }
 
 // topicOf returns the topic of a pane. One that has none is explained with the picture.
-func (e *explainer) topicOf(kind *paneKind) string {
+func (e explainer) topicOf(kind *paneKind) string {
 	switch {
 	case kind != pictureView && kind.topic != "":
 		return kind.topic
@@ -102,7 +93,7 @@ func (e *explainer) topicOf(kind *paneKind) string {
 }
 
 // explainPane returns paragraphs on what a pane is, what is selected in it, and the marks that it shows now.
-func (e *explainer) explainPane(topic string) []string {
+func (e explainer) explainPane(topic string) []string {
 	text, protocol := sectionLines(panesText, topic), e.run.View.World.System().Protocol()
 	if row := e.run.View.Row(); topic == "next" && row != nil {
 		text = append(text, describeChoice(protocol, row.Choice))
@@ -117,8 +108,8 @@ func (e *explainer) explainPane(topic string) []string {
 }
 
 // visibleMarkMeanings returns the lines of markMeanings whose mark is now drawn in the pane.
-func (e *explainer) visibleMarkMeanings(topic string) []string {
-	c, visible := e.host.Canvas(), map[string]bool{}
+func (e explainer) visibleMarkMeanings(topic string) []string {
+	c, visible := e.canvas, map[string]bool{}
 	w, h := c.Size()
 	for y := range h {
 		for x := range w {
@@ -135,12 +126,12 @@ func (e *explainer) visibleMarkMeanings(topic string) []string {
 
 // markMeanings returns a line "mark meaning" for each mark that a pane can show, including the
 // protocol's milestones in panes that list steps.
-func (e *explainer) markMeanings(topic string) []string {
+func (e explainer) markMeanings(topic string) []string {
 	lines := sectionLines(marksText, topic)
 	if topic == "timeline" || topic == "log" || topic == "what" {
 		lines = append(lines, milestoneMeanings(e.run.View.World.System().Protocol())...)
 	}
-	if e.config.ASCII {
+	if e.ascii {
 		for i, line := range lines {
 			mark, meaning, _ := strings.Cut(line, " ")
 			lines[i] = canvas.ASCII(mark) + " " + meaning

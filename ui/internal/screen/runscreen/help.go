@@ -1,8 +1,11 @@
 package runscreen
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
+
+	tea "charm.land/bubbletea/v2"
 
 	"synod/ui/internal/screen/runview"
 	"synod/ui/internal/widget/overlay"
@@ -62,7 +65,7 @@ func (s *Screen) unavailableActions() map[string]string {
 	add(len(r.View.World.Flight()) == 0, "nothing is in flight", "drop", "dup")
 	add(len(r.View.World.Cuts()) == 0, "no link is cut", "heal")
 	add(r.LastIntervention().Noun == "", "nothing to undo", "take back")
-	add(s.hasFIFOLinks(), "the links are reliable", "loss")
+	add(s.run.HasFIFOLinks(), "the links are reliable", "loss")
 	add(r.RestrictsFaults() && !r.OffersCrash(), "not allowed here", "crash/restart")
 	add(r.RestrictsFaults() && !r.OffersDrop(), "not allowed here", "drop")
 	add(r.RestrictsFaults() && !r.OffersCut(), "not allowed here", "cut/heal", "isolate")
@@ -79,4 +82,18 @@ func (s *Screen) unavailableActions() map[string]string {
 	add(s.config.Lecture == nil, "needs --live", "live")
 	add(len(s.setup.labelSet().Differs) == 0, "not a real system", "differs")
 	return reasons
+}
+
+// Explain replaces the overlay with an explanation of the focused pane.
+func (s *Screen) Explain() tea.Cmd { return s.openHelp(s.newExplainer().explainFocus()) }
+
+// newExplainer closes the overlay, so that the marks below it can be read from the canvas.
+func (s *Screen) newExplainer() explainer {
+	s.host.CloseOverlay()
+	s.host.Redraw()
+	return explainer{s.plan, s.run, s.host.Canvas(), s.config.ASCII}
+}
+
+func (s *Screen) openHelp(topic string, text []string) tea.Cmd {
+	return s.openPage("help: "+cmp.Or(topicTitles[topic], topic)+" · any key closes", text, nil)
 }

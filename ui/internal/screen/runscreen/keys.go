@@ -1,7 +1,7 @@
 package runscreen
 
 import (
-	"synod/engine"
+	"synod/ui/internal/screen/intervene"
 	"synod/ui/internal/screen/runview"
 	"synod/ui/internal/widget/keymap"
 	"synod/ui/run"
@@ -86,13 +86,13 @@ func (s *Screen) baseBindings() keymap.Table {
 		keymap.New(keymap.Run, "node before", "{", "This node's previous step", keymap.With(s.seekNodeStep, -1)),
 		keymap.New(keymap.Run, "node next", "}", "This node's next step", keymap.With(s.seekNodeStep, 1)).ChangesRun(),
 
-		keymap.New(keymap.Faults, "crash/restart", "x", "Crash or restart a node…", s.faults.crashOrRestart).InFooterIf(5, s.faults.offersFault((*run.Session).OffersCrash)).WithFooterWord("crash").ChangesRun(),
-		keymap.New(keymap.Faults, "drop", "d", "Drop a message…", keymap.With(s.faults.faultMessage, engine.DropMsg)).InFooterIf(6, s.faults.offersFault((*run.Session).OffersDrop)).ChangesRun(),
-		keymap.New(keymap.Faults, "dup", "u", "Duplicate a message…", keymap.With(s.faults.faultMessage, engine.DupMsg)).ChangesRun(),
-		keymap.New(keymap.Faults, "cut/heal", "c", "Partition the network…", s.faults.partition).InFooterIf(2, func() bool { return s.run.RestrictsFaults() && s.run.OffersCut() }).WithFooterWord("cut").ChangesRun(),
-		keymap.New(keymap.Faults, "isolate", "|", "Isolate a node…", s.faults.isolate).Yielding().ChangesRun(),
-		keymap.New(keymap.Faults, "heal", "&", "Heal all links", s.faults.heal).Yielding().ChangesRun(),
-		keymap.New(keymap.Faults, "time out", "*", "Time a node out…", s.faults.pickTimeout).Yielding().ChangesRun(),
+		keymap.New(keymap.Faults, "crash/restart", "x", "Crash or restart a node…", s.performing(intervene.Situation.CrashOrRestart)).InFooterIf(5, s.offersFault((*run.Session).OffersCrash)).WithFooterWord("crash").ChangesRun(),
+		keymap.New(keymap.Faults, "drop", "d", "Drop a message…", s.performing(intervene.Situation.Drop)).InFooterIf(6, s.offersFault((*run.Session).OffersDrop)).ChangesRun(),
+		keymap.New(keymap.Faults, "dup", "u", "Duplicate a message…", s.performing(intervene.Situation.Duplicate)).ChangesRun(),
+		keymap.New(keymap.Faults, "cut/heal", "c", "Partition the network…", s.performing(intervene.Situation.Partition)).InFooterIf(2, func() bool { return s.run.RestrictsFaults() && s.run.OffersCut() }).WithFooterWord("cut").ChangesRun(),
+		keymap.New(keymap.Faults, "isolate", "|", "Isolate a node…", s.performing(intervene.Situation.Isolate)).Yielding().ChangesRun(),
+		keymap.New(keymap.Faults, "heal", "&", "Heal all links", s.performing(intervene.Situation.Heal)).Yielding().ChangesRun(),
+		keymap.New(keymap.Faults, "time out", "*", "Time a node out…", s.performing(intervene.Situation.TimeOut)).Yielding().ChangesRun(),
 		keymap.New(keymap.Faults, "loss", "%", "Random loss", s.switches.cycleLoss).Yielding().ChangesRun(),
 		keymap.New(keymap.Faults, "take back", "backspace ctrl+h", "Undo your last fault or request", s.undo).Yielding().ChangesRun(),
 

@@ -7,29 +7,29 @@ import "synod/ui/run"
 
 // Stepping and playlists.
 const (
-	msgScriptOver     = "The script ends here. {play} lets the cluster run on; {start} goes to the start."
-	msgRecordingOver  = "The recording ends here. {play} runs on; {start} goes to the start."
-	msgAtEnd          = "The run ends here. {play} lets the cluster run on; {start} goes to the start."
-	msgFreePlay       = "Free play: {play} runs the cluster from here. {script} returns to the script."
-	msgAlreadyFree    = "This is already free play: there is no script."
-	msgNewCluster     = "New cluster: %s."
-	msgSwitch         = "Now: %s."
-	noteRunning       = "The cluster is running. {play} pauses it."
-	msgRestarted      = "Started over."
-	msgNoCalls        = "No client can send a request now."
-	msgQuestionPassed = "This is the step's outcome. The question is still open; {forward} skips it."
-	msgQuestionOpen   = "A question is open: answer with its number."
-	msgTrialWaits     = "The lesson waits for you: {check} runs the model checker."
-	suffixSkip        = " {next} skips it."
-	msgAtLecture      = "This is the lecture's current step. {take} starts your own branch, and {script} returns."
-	msgNoPlaylist     = "No lecture is open: synod open FILE opens one, a text file with one scenario per line."
-	msgFirstScene     = "This is the first in the list."
-	msgLectureOver    = "That was the last scenario. {leave} leaves the lecture."
-	suffixBackToDemo  = " {script} returns to the lecture."
-	msgNoMatch        = "No step contains that."
-	msgNoChange       = "That changes nothing."
-	msgSearching      = "The model checker is trying every order …"
-	msgFoundRunOver   = "{forward}: back to where you were."
+	msgScriptOver       = "The script ends here. {play} lets the cluster run on; {start} goes to the start."
+	msgRecordingOver    = "The recording ends here. {play} runs on; {start} goes to the start."
+	msgAtEnd            = "The run ends here. {play} lets the cluster run on; {start} goes to the start."
+	msgFreePlay         = "Free play: {play} runs the cluster from here. {script} returns to the script."
+	msgAlreadyFree      = "This is already free play: there is no script."
+	msgNewCluster       = "New cluster: %s."
+	msgSwitch           = "Now: %s."
+	msgFIFOLosesNothing = "A FIFO link cannot lose just one message. {cut/heal} cuts links."
+	noteRunning         = "The cluster is running. {play} pauses it."
+	msgRestarted        = "Started over."
+	msgQuestionPassed   = "This is the step's outcome. The question is still open; {forward} skips it."
+	msgQuestionOpen     = "A question is open: answer with its number."
+	msgTrialWaits       = "The lesson waits for you: {check} runs the model checker."
+	suffixSkip          = " {next} skips it."
+	msgAtLecture        = "This is the lecture's current step. {take} starts your own branch, and {script} returns."
+	msgNoPlaylist       = "No lecture is open: synod open FILE opens one, a text file with one scenario per line."
+	msgFirstScene       = "This is the first in the list."
+	msgLectureOver      = "That was the last scenario. {leave} leaves the lecture."
+	suffixBackToDemo    = " {script} returns to the lecture."
+	msgNoMatch          = "No step contains that."
+	msgNoChange         = "That changes nothing."
+	msgSearching        = "The model checker is trying every order …"
+	msgFoundRunOver     = "{forward}: back to where you were."
 )
 
 // Setup and things to try.
@@ -41,7 +41,6 @@ const (
 	suffixRunOn     = " {play} runs on."
 	msgNothingToTry = "There is no list of things to try for this run."
 	noteReplaced    = "A new cluster has replaced yours. "
-	msgNoTimeout    = "%s is not waiting for a timeout."
 )
 
 // Key moments, and work that takes a while.
@@ -53,16 +52,6 @@ const (
 	msgSeeking       = "Replaying: step %d of %d."
 	msgWalking       = "%s: step %d of %d."
 	suffixCancel     = " {close} stops."
-)
-
-// Faults.
-const (
-	msgNothingInFlight  = "No message is in flight."
-	msgNothingCut       = "No link is cut."
-	msgOneSide          = "A partition needs nodes on both sides."
-	msgOnlyClients      = "There are only clients here, and they do not crash."
-	msgFIFOLosesNothing = "A FIFO link cannot lose just one message. {cut/heal} cuts links."
-	questionFIFO        = "A FIFO link cannot lose just one message. Cut the link of which?"
 )
 
 // Layouts and views.
@@ -79,7 +68,6 @@ const (
 	msgView                  = "%s. {close} goes back."
 	msgDetailsKeys           = "Details. {select above} {select} select, {take} takes a step, {zoom} shows more, {close} goes back."
 	msgNodeKeys              = "{select above} {select} select a node, {page down} scrolls, {close} goes back."
-	msgFogHidesChoices       = "The local view hides the choices: {forward} continues, {fog} leaves it."
 	msgIndistinguishable     = "%s cannot distinguish these two states. {fog} shows the difference, {beside} closes."
 	msgNoBorders             = "This pane has no border to move."
 	msgBorderAtLimit         = "The border cannot move further."

@@ -9,6 +9,7 @@ import (
 
 	"synod/ui/internal/playback/moments"
 	"synod/ui/internal/playback/pace"
+	"synod/ui/internal/screen/runview"
 	"synod/ui/run"
 )
 
@@ -49,11 +50,11 @@ func (s *Screen) nextMoment() tea.Cmd {
 }
 
 // heldMoment returns the moment that a running cluster is holding at, or nil, and how much of the hold is left.
-func (s *shared) heldMoment() (m *moments.Moment, left float64) {
-	if !s.run.Running {
+func heldMoment(r *runview.Run) (m *moments.Moment, left float64) {
+	if !r.Running {
 		return nil, 0
 	}
-	return s.run.Pace.Holding()
+	return r.Pace.Holding()
 }
 
 // showsMomentCaption reports whether the caption is that of a key moment, because the steps follow
@@ -62,7 +63,7 @@ func (s *shared) showsMomentCaption() bool {
 	if step := s.viewedStep(); step != nil {
 		return step.Text == nil
 	}
-	held, _ := s.heldMoment()
+	held, _ := heldMoment(s.run)
 	return s.run.Running && (held == nil || held.Note == nil)
 }
 

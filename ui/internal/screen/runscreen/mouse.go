@@ -2,6 +2,7 @@ package runscreen
 
 import (
 	"fmt"
+	"slices"
 
 	tea "charm.land/bubbletea/v2"
 
@@ -80,7 +81,7 @@ func (s *Screen) Click(at tea.Mouse, target canvas.Target) tea.Cmd {
 		return nil // only the first run takes steps
 	}
 	_, inNetwork := target.(network.Target)
-	target = s.resolveTarget(target)
+	target = resolveTarget(&s.run.View, target)
 	action := interpretClick(s.plan, s.run, at, target, inNetwork)
 	if s.plan.layers.readOnly && action >= seekScript {
 		return nil
@@ -100,7 +101,7 @@ func (s *Screen) Click(at tea.Mouse, target canvas.Target) tea.Cmd {
 		s.dragTimeline(at.Y)
 		return s.seekAhead(int(target.(moments.Ahead)))
 	case openMenu:
-		return s.menus.openMenu(at, target)
+		return s.openMenu(at, target)
 	case answerQuestion:
 		return s.course.answerQuestion(int(target.(pane.AnswerTarget)))
 	case selectChoice:
@@ -185,4 +186,23 @@ func (s *shared) dragTimeline(y int) {
 			return
 		}
 	})
+}
+
+// resolveTarget translates a click on the network into the target that the same thing has in the
+// other panes. Links, and choices that have no row, stay as they are.
+func resolveTarget(v *pane.View, target canvas.Target) canvas.Target {
+	t, ok := target.(network.Target)
+	switch {
+	case !ok || t.Peer != "":
+		return target
+	case t.Host != "":
+		return pane.NodeTarget(v.World.System().NodesOn(t.Host)[0])
+	}
+	isClicked := func(row pane.Row) bool {
+		return row.Choice == t.Choice || row.Prompt && row.Choice.From == t.Choice.From && row.Choice.Kind == t.Choice.Kind
+	}
+	if i := slices.IndexFunc(v.Rows, isClicked); i >= 0 {
+		return pane.RowTarget(i)
+	}
+	return target
 }

@@ -5,6 +5,7 @@ import (
 
 	"synod/engine/timeline"
 	"synod/ui/canvas"
+	"synod/ui/internal/screen/intervene"
 	"synod/ui/internal/screen/runview"
 	"synod/ui/internal/widget/keymap"
 	"synod/ui/pane"
@@ -47,8 +48,7 @@ func (p *plan) advise(in *situation) banner {
 	case r.LateProposal != nil && r.Running:
 		return offer("Your proposal came too late.", hint("reset", "start over with it"))
 	case awaitsFirstRequest(r):
-		common, _ := splitCommon(v.World.System(), r.Requests())
-		return offer("The cluster waits for you.", hint("client", nameOperations(common)), hint("clients", "automatic clients"))
+		return offer("The cluster waits for you.", hint("client", intervene.NameRequests(r)), hint("clients", "automatic clients"))
 	case r.Running:
 	case r.AsksLater():
 		return offer("", hint("forward", "a question about this step"))

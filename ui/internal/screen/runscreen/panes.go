@@ -52,22 +52,22 @@ var (
 	logView        = &paneKind{title: "Log", draw: plainly(pane.Log), topic: "log", showsSteps: true}
 	operationsView = &paneKind{title: "Client operations", draw: plainly(drawOperations), topic: "operations"}
 	treeView       = &paneKind{
-		title: "Branches", name: func(f *frame) string { return fmt.Sprintf("Branches · %d", len(f.run.Time.Branches())) },
+		title: "Branches", name: func(f *frame) string { return fmt.Sprintf("Branches · %d", len(f.Run.Time.Branches())) },
 		draw: plainly(pane.Branches), topic: "log",
 	}
 	panelView = &paneKind{
-		name: func(f *frame) string { return f.plan.panelTitle(f.run) },
-		draw: func(f *frame, c *canvas.Canvas, v *pane.View) { pane.Document(c, f.run.Panel(f.plan.panel), v) }, topic: "log",
+		name: func(f *frame) string { return f.plan.panelTitle(f.Run) },
+		draw: func(f *frame, c *canvas.Canvas, v *pane.View) { pane.Document(c, f.Run.Panel(f.plan.panel), v) }, topic: "log",
 	}
 )
 
 // The other panes.
 var (
-	nodePane        = &paneKind{name: func(f *frame) string { return f.run.NodeTitle() }, draw: plainly(pane.Node), topic: "next"}
+	nodePane        = &paneKind{name: func(f *frame) string { return f.Run.NodeTitle() }, draw: plainly(pane.Node), topic: "next"}
 	guaranteesPane  = &paneKind{title: "Guarantees", draw: plainly(pane.Guarantees), topic: "properties"}
 	invariantsPane  = &paneKind{title: "All invariants", draw: func(_ *frame, c *canvas.Canvas, v *pane.View) { pane.Properties(c, onlyChoice(*v)) }, topic: "properties"}
 	recentStepsPane = &paneKind{title: "Sequence", draw: plainly(pane.Recent), topic: "log"}
-	localStepsPane  = &paneKind{name: func(f *frame) string { return "What happened to " + f.run.NodeName(f.View.Node) }, draw: plainly(pane.Seen), topic: "log"}
+	localStepsPane  = &paneKind{name: func(f *frame) string { return "What happened to " + f.Run.NodeName(f.View.Node) }, draw: plainly(pane.Seen), topic: "log"}
 
 	narrationPane    = &paneKind{draw: plainly(pane.What), topic: "what"}
 	localTextPane    = &paneKind{draw: plainly(pane.WhatSeen), topic: "what"}
@@ -76,7 +76,7 @@ var (
 	answerPane       = &paneKind{draw: func(_ *frame, c *canvas.Canvas, v *pane.View) { pane.Selection(c, withoutWatches(*v)) }}
 	selectionPane    = &paneKind{draw: func(_ *frame, c *canvas.Canvas, v *pane.View) { pane.Selection(c, onlyChoice(*v)) }, topic: "next"}
 	timelineRow      = &paneKind{draw: (*frame).drawTimelineRow, topic: "timeline"}
-	bannerPane       = &paneKind{draw: func(f *frame, c *canvas.Canvas, _ *pane.View) { f.plan.banner.draw(c, &f.bannerBar) }}
+	bannerPane       = &paneKind{draw: func(f *frame, c *canvas.Canvas, _ *pane.View) { f.plan.banner.draw(c, f.bannerBar) }}
 	actionPane       = &paneKind{draw: (*frame).drawAction}
 	captionPane      = &paneKind{draw: (*frame).drawCaption}
 	looseCaptionPane = &paneKind{draw: (*frame).drawLooseCaption}

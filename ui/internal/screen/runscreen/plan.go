@@ -215,3 +215,15 @@ func (p *plan) paneAt(x, y int) *paneKind {
 	}
 	return p.mainView
 }
+
+// showTargets shows the picture of the present, in which a picker numbers its candidates, unless a mode or
+// the local view has the window.
+func (in *situation) showTargets() {
+	if in.mode != nil || in.local {
+		return
+	}
+	in.showView(pictureView)
+	if in.run.Histories() != nil {
+		in.picture = networkPicture
+	}
+}

@@ -66,7 +66,7 @@ func (s *shared) isTimeHeld() bool { return s.host.HasDialog() }
 func (s *Screen) scheduleTick() tea.Cmd {
 	r := s.run
 	r.Running = s.playing && r.Timed()
-	held, _ := s.heldMoment()
+	held, _ := heldMoment(s.run)
 	isScheduled := s.playing && s.staysOnSchedule()
 	switch idle := r.Running && !isScheduled && held == nil && r.Idle(); {
 	case s.task != nil && !s.host.HasDialog(), !s.playing && s.task == nil && r.Pace.IsLookingAhead():

@@ -1,131 +1,55 @@
 package runscreen
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 
 	tea "charm.land/bubbletea/v2"
 
 	"synod/engine"
-	"synod/ui/canvas"
-	"synod/ui/internal/widget/keymap"
-	"synod/ui/internal/widget/overlay"
+	"synod/ui/internal/playback/whatif"
+	"synod/ui/internal/screen/intervene"
+	"synod/ui/internal/screen/runview"
 	"synod/ui/internal/widget/prompt"
 	"synod/ui/run"
 	"synod/ui/show"
 )
 
-// requests has the keys and menu items that send client requests.
-type requests struct{ *shared }
-
-// splitCommon separates the everyday requests from the rest. Without any, all count as common.
-func splitCommon(sys *engine.System, requests []run.Request) (common, rare []run.Request) {
-	for _, r := range requests {
-		workload := sys.Role(r.Choice.From).Workload
-		if workload.Next != nil && (workload.Calls == nil || slices.Contains(workload.Calls, r.Choice.Kind)) {
-			common = append(common, r)
-		} else {
-			rare = append(rare, r)
-		}
-	}
-	if common == nil {
-		return rare, nil
-	}
-	return common, rare
-}
-
-// pickRequest asks which of the requests to send. The rare ones are behind a last option.
-func (rq *requests) pickRequest(requests, rare []run.Request) tea.Cmd {
-	switch len(requests) + len(rare) {
-	case 0:
-		return rq.keepPlaying(msgNoCalls)
-	case 1:
-		return rq.promptRequest(requests[0])
-	}
-	var choices []engine.Choice
-	var options []overlay.Option
-	var actions []overlay.Action
-	for _, r := range requests {
-		option := overlay.Option{Label: rq.describeRequest(r)}
-		if r.Busy {
-			option.Style = canvas.Muted
-		}
-		choices, options = append(choices, r.Choice), append(options, option)
-		actions = append(actions, overlay.Action{Key: "enter", Text: option.Label, Run: keymap.With(rq.promptRequest, r)})
-	}
-	if rare != nil {
-		choices, options = append(choices, engine.Choice{}), append(options, overlay.Option{Label: "more…"})
-		actions = append(actions, overlay.Action{Key: "enter", Text: "other requests", Run: func() tea.Cmd { return rq.pickRequest(rare, nil) }})
-	}
-	p := newChoicePicker(nameOperations(requests)+":", choices)
-	p.Options, p.Cursor = options, max(0, slices.IndexFunc(requests, func(r run.Request) bool { return !r.Busy }))
-	p.Actions = func() []overlay.Action { return actions[p.Cursor : p.Cursor+1] }
-	return rq.openPicker(p)
-}
-
-// requestItems returns the items of a node's menu that send a request: those of the host's own
-// nodes, and one for the clients that can address it.
-func (rq *requests) requestItems(host engine.HostID) (items []keymap.Command) {
-	w := rq.run.View.World
-	sys := w.System()
-	var addressed []run.Request
-	for _, r := range rq.run.Requests() {
-		if sys.HostOf(r.Choice.From) == host {
-			items = append(items, keymap.Command{Name: r.Choice.Kind + "…", Run: keymap.With(rq.promptRequest, r)})
-		} else if r.Spec.Via != nil {
-			servers := r.Spec.Via(w.Node(r.Choice.From))
-			if i := slices.IndexFunc(servers, func(id engine.NodeID) bool { return sys.HostOf(id) == host }); i >= 0 {
-				r.Choice = withServer(r.Choice, servers[i])
-				addressed = append(addressed, r)
-			}
-		}
-	}
-	if addressed == nil {
-		return items
-	}
-	send := func() tea.Cmd { return rq.pickRequest(splitCommon(sys, addressed)) }
-	return slices.Insert(items, 0, keymap.Command{Name: "send a request here", Run: send})
-}
-
-// withServer returns a call that ends in "via" and the server; see engine.CallSpec.Via.
-func withServer(call engine.Choice, server engine.NodeID) engine.Choice {
-	args, _ := engine.SplitVia(call.Args())
-	call.Key = strings.Join(append(args, "via", string(server)), " ")
-	return call
-}
-
-func (rq *requests) describeRequest(r run.Request) string {
-	return rq.run.NodeName(r.Choice.From) + " " + r.Choice.Kind
-}
+const (
+	msgClientsOff    = "Automatic clients are now off; {clients} turns them on again."
+	msgTooLate       = "Too late for %s: %s {reset} starts over with %[1]s."
+	msgRestartedWith = "Started over: %s is the first proposal."
+)
 
 // promptRequest asks for the arguments of a request, if it has any, and sends it. It goes to the suggested
 // server unless the user types another.
-func (rq *requests) promptRequest(r run.Request) tea.Cmd {
-	protocol := rq.run.View.World.System().Protocol()
+func (s *Screen) promptRequest(r run.Request) tea.Cmd {
+	protocol := s.run.View.World.System().Protocol()
 	_, server := r.Choice.SplitVia()
 	send := func(args string) prompt.Result {
 		c, err := engine.ParseChoice("call " + string(r.Choice.From) + " " + r.Choice.Kind + " " + args)
 		if err != nil {
 			return prompt.Reject(err)
 		}
-		if _, typed := c.SplitVia(); typed == "" && server != "" && rq.run.View.World.System().Knows(c) == nil {
-			c = withServer(c, server)
+		if _, typed := c.SplitVia(); typed == "" && server != "" && s.run.View.World.System().Knows(c) == nil {
+			c = intervene.WithServer(c, server)
 		}
-		status, err := rq.run.Request(c)
+		status, err := s.run.Request(c)
 		if err != nil {
 			return prompt.Reject(err)
 		}
-		status = putUserFirst(rq.run, c, status)
-		rq.keepPlaying(status)
+		status = putUserFirst(s.run, c, status)
+		s.keepPlaying(status)
 		return prompt.Result{Status: status}
 	}
 	if len(r.Spec.Args) == 0 {
 		result := send("")
-		return rq.keepPlaying(result.Status + result.Problem)
+		return s.keepPlaying(result.Status + result.Problem)
 	}
 	suggested := strings.Join(protocol.NamedCall(r.Choice.Kind, r.Choice.Args()), " ")
-	return rq.host.OpenPrompt(prompt.Prompt{
-		Label: rq.describeRequest(r) + " ", Value: suggested, Suggested: true, Submit: send, Hint: requestHint(r.Spec),
+	return s.host.OpenPrompt(prompt.Prompt{
+		Label: s.run.NodeName(r.Choice.From) + " " + r.Choice.Kind + " ", Value: suggested, Suggested: true, Submit: send, Hint: requestHint(r.Spec),
 	})
 }
 
@@ -138,4 +62,36 @@ func requestHint(spec *engine.CallSpec) string {
 		return show.Usage(&brief) + " [via <node>]" + hintRequest
 	}
 	return show.Usage(spec) + " · " + spec.Help + hintRequest
+}
+
+// putUserFirst follows a request that the user has just made or queued. The first one switches the
+// automatic clients off. It returns the request's status message with that news.
+func putUserFirst(r *runview.Run, call engine.Choice, status string) string {
+	hadClients := r.Sim.Clients && !r.HasOwnRequest
+	r.Sim.Clients = r.Sim.Clients && !hadClients
+	r.HasOwnRequest, r.LateProposal = true, nil
+	r.Turn++
+	if r.Unscripted && r.SetUpFor == nil && r.Challenge().Challenge == nil {
+		if reason := whatif.ExplainLate(r.Sim.Fork(r.Time.Cursor()), call); reason != "" {
+			status, r.LateProposal = show.Clean(fmt.Sprintf(msgTooLate, call.Args()[0], reason)), &call
+		}
+	}
+	if hadClients {
+		status = strings.TrimSpace(status + " " + msgClientsOff)
+	}
+	return status
+}
+
+// proposeFirst makes a proposal that came too late in another run, at the start of a new one.
+func proposeFirst(r *runview.Run, call engine.Choice) (status string) {
+	r.Sim.Clients, r.HasOwnRequest = false, true
+	if _, err := r.Request(call); err != nil {
+		return show.Clean(err.Error())
+	}
+	return show.Clean(fmt.Sprintf(msgRestartedWith, call.Args()[0]))
+}
+
+// awaitsFirstRequest reports whether a cluster does nothing of interest until the user makes a request.
+func awaitsFirstRequest(r *runview.Run) bool {
+	return r.Unscripted && !r.Sim.Clients && r.View.World.History().Len() == 0 && (r.Running || r.Idle())
 }

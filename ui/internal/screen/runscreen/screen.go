@@ -2,7 +2,8 @@
 // the model checker. The run itself is a run.Session; this package maps keys to it and draws it.
 //
 // plan.go decides what is shown and allowed, draw.go draws that, and keys.go binds the keys. Each
-// feature, such as the editor or the challenges, is a type of its own beside Screen.
+// feature, such as the editor or the challenges, is a type of its own beside Screen. Package intervene
+// offers the faults and requests, and perform.go takes them.
 package runscreen
 
 import (
@@ -22,6 +23,7 @@ import (
 	"synod/ui/internal/screen/broadcast"
 	"synod/ui/internal/screen/compare"
 	"synod/ui/internal/screen/follower"
+	"synod/ui/internal/screen/intervene"
 	"synod/ui/internal/screen/runview"
 	"synod/ui/internal/widget/keymap"
 	"synod/ui/internal/widget/layout"
@@ -80,8 +82,7 @@ type shared struct {
 	config Config
 	plan   *plan // see Screen.PrepareFrame
 
-	baseKeys  keymap.Table // with the user's settings applied
-	bannerBar keymap.KeyBar
+	baseKeys keymap.Table // with the user's settings applied
 
 	run       *runview.Run // nil while another screen is in front
 	suspended *runview.Run // waits while run is one that the model checker found; else nil
@@ -91,7 +92,6 @@ type shared struct {
 	clock       runview.Clock
 	notice      string        // the status message at the last tick
 	noticeAge   time.Duration // for how long it has been shown
-	picker      *picker       // the last one that was opened
 	isAnimation bool          // the frames are exported; see ShowFrame
 	scheduled   *pace.Player  // what playing follows, or nil if the run sets its own pace
 	replay      replay
@@ -104,6 +104,8 @@ type Screen struct {
 	viewChoices
 	playlist    catalog.Playlist
 	savedLayout recordedLayout
+	picker      *intervene.Picker // the last one that was opened
+	bannerBar   keymap.KeyBar
 	keys        keymap.Table // the table in force, or nil
 	keyLayers   keyLayers    // that keys was built for
 
@@ -111,11 +113,7 @@ type Screen struct {
 	commands   commands
 	course     course
 	editor     editor
-	explainer  explainer
-	faults     faults
-	menus      contextMenus
 	presenter  presenter
-	requests   requests
 	searches   searches
 	setup      setup
 	switches   switches
@@ -138,9 +136,8 @@ var (
 func New(host Host, config Config) *Screen {
 	s := &Screen{shared: shared{host: host, config: config, plan: &plan{}}, playlist: config.Playlist}
 	all := &s.shared
-	s.editor, s.explainer, s.faults = editor{shared: all}, explainer{all}, faults{all}
-	s.requests, s.switches = requests{all}, switches{all}
-	s.commands, s.course, s.menus = commands{all, s}, course{all, s}, contextMenus{all, s}
+	s.editor, s.switches = editor{shared: all}, switches{all}
+	s.commands, s.course = commands{all, s}, course{all, s}
 	s.searches, s.setup = searches{all, s}, setup{all, s}
 	s.presenter = presenter{shared: all}
 	s.challenges = challenges{shared: all, screen: s, books: map[string]*playbook.Playbook{}, decided: map[*playbook.Challenge]bool{}}
@@ -449,9 +446,6 @@ func (s *Screen) leave() tea.Cmd {
 	}
 	return s.host.Leave(r.Name)
 }
-
-// Explain replaces the overlay with an explanation of the focused pane.
-func (s *Screen) Explain() tea.Cmd { return s.explainer.explainFocus() }
 
 // OpenCluster opens a script, leaves it at the given point, and lets the cluster run from there.
 func (s *Screen) OpenCluster(src *script.Script, name, at string, settings sim.Settings) error {

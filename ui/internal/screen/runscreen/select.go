@@ -5,6 +5,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
+	"synod/ui/internal/screen/intervene"
 	"synod/ui/internal/screen/runview"
 	"synod/ui/pane"
 	"synod/ui/run"
@@ -77,7 +78,7 @@ func (s *Screen) takeSelected() tea.Cmd {
 	case s.selection().scrollsBySteps() && r.View.Scroll != 0:
 		return s.seekStep(r.View.Point.Step + r.View.Scroll)
 	case s.plan.inFog:
-		return s.Notify(msgFogHidesChoices)
+		return s.perform(intervene.HiddenByFog)
 	case s.isTreeFocused():
 		r.Visit(r.View.Branch)
 		s.CloseMode()
@@ -98,7 +99,7 @@ func (s *Screen) takeSelected() tea.Cmd {
 	case row.Blocked != "":
 		return s.Notify("Blocked: " + row.Blocked)
 	case row.Prompt:
-		return s.requests.promptRequest(run.Request{Choice: r.Sim.Suggest(row.Choice.From, row.Spec), Spec: row.Spec})
+		return s.promptRequest(run.Request{Choice: r.Sim.Suggest(row.Choice.From, row.Spec), Spec: row.Spec})
 	case r.Timed() && ok && row.Choice == next: // it happens when it is due
 		r.View.Page = s.countPages() // the rest of the text is skipped
 		return s.Forward()

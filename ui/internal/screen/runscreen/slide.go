@@ -30,7 +30,7 @@ type slide struct {
 
 var slidePane = &paneKind{draw: func(f *frame, c *canvas.Canvas, _ *pane.View) { f.plan.slide.draw(c) }}
 
-var summaryNetworkPane = &paneKind{draw: func(f *frame, c *canvas.Canvas, v *pane.View) { f.run.DrawNetwork(c, f.run.NetworkView(v)) }}
+var summaryNetworkPane = &paneKind{draw: func(f *frame, c *canvas.Canvas, v *pane.View) { f.Run.DrawNetwork(c, f.Run.NetworkView(v)) }}
 
 // minSummaryNetworkRows keeps the network out of a summary in a small window.
 const minSummaryNetworkRows = 15

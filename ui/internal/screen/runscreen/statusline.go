@@ -49,7 +49,7 @@ func textItem(text string, style network.Style, rank int) statusItem {
 // cluster and the run as fits.
 func (f *frame) drawStatusLine(c *canvas.Canvas) {
 	w, _ := c.Size()
-	title := f.run.View.Title
+	title := f.Run.View.Title
 	cluster := f.clusterStatus()
 	badge, style := f.playbackBadge(cluster)
 	room := w - 4 - canvas.Width(badge) - min(1, len(badge))
@@ -75,13 +75,13 @@ func (f *frame) drawStatusLine(c *canvas.Canvas) {
 // it. That is the name of a built-in scenario or of the protocol. Any other title is truncated.
 func (f *frame) shortTitle() (short string, least int) {
 	const minTitleWidth = 14
-	p := f.run.View.World.System().Protocol()
-	title, _, _ := strings.Cut(f.run.View.Title, script.OverridesInTitle)
-	if name := f.run.Scenario; name != "" {
-		return name, min(len(name), canvas.Width(f.run.View.Title))
+	p := f.Run.View.World.System().Protocol()
+	title, _, _ := strings.Cut(f.Run.View.Title, script.OverridesInTitle)
+	if name := f.Run.Scenario; name != "" {
+		return name, min(len(name), canvas.Width(f.Run.View.Title))
 	}
 	if title != p.Title {
-		return f.run.View.Title, min(canvas.Width(f.run.View.Title), minTitleWidth)
+		return f.Run.View.Title, min(canvas.Width(f.Run.View.Title), minTitleWidth)
 	}
 	short = p.Name
 	for word := range strings.FieldsSeq(title) {
@@ -137,19 +137,18 @@ func fitStatusItems(items []statusItem, most, spare int) []statusItem {
 // playbackBadge returns the label that shows whether the run is moving, and else why not; "" for a
 // script at rest.
 func (f *frame) playbackBadge(cluster []network.StatusItem) (string, canvas.Style) {
-	r, speed := f.run, ""
+	r, speed := f.Run, ""
 	if r.View.Speed != 1 {
 		speed = formatSpeed(r.View.Speed) + " "
 	}
-	isMoving := f.playing && !f.isTimeHeld()
 	switch step := f.plan.viewed; {
 	case step != nil && step.Action != "" && f.plan.form != frameForm: // the network has a row for it
 		return " " + step.Action + " ", canvas.Danger.Bold().Reverse()
-	case f.isAnimation:
+	case f.isExport:
 		return "", canvas.Plain
-	case !isMoving && (r.Timed() || f.playing):
+	case !f.isMoving && (r.Timed() || f.isPlaying):
 		return " ‖ paused ", canvas.Select.Bold().Reverse()
-	case !isMoving:
+	case !f.isMoving:
 		return "", canvas.Plain
 	case !r.Timed():
 		return " ▶ playing " + speed, canvas.Good.Bold().Reverse()
@@ -171,20 +170,20 @@ func (f *frame) statusItems(cluster []network.StatusItem) (items []statusItem) {
 		switch {
 		case c.Condition == network.RuleOff:
 			item.rank, item.action = rankCondition, "rule"
-			item.yields = f.plan.form != frameForm || f.config.Follower != nil // the step is in this line too
-		case c.Condition != network.Mutated && (f.plan.local || f.plan.form != frameForm && !f.run.Timed()):
+			item.yields = f.plan.form != frameForm || f.isFollower // the step is in this line too
+		case c.Condition != network.Mutated && (f.plan.local || f.plan.form != frameForm && !f.Run.Timed()):
 			continue // no node knows it, and a comparison has it for each run
 		case c.Condition != network.NoCondition:
 			item.rank = rankCondition
 		case f.plan.form != frameForm:
 			continue
-		case c.Short == nil, f.run.View.Point.Parent == nil && !f.run.Timed(): // a script opens with its title
+		case c.Short == nil, f.Run.View.Point.Parent == nil && !f.Run.Timed(): // a script opens with its title
 			item.rank = rankDetail
 		}
 		items = append(items, item)
 		contradicted = append(contradicted, c.Property)
 	}
-	invariant, ok := invariantItem(&f.run.View, contradicted)
+	invariant, ok := invariantItem(&f.Run.View, contradicted)
 	if ok && f.plan.form == frameForm && !f.plan.local {
 		items = append(items, invariant)
 	}
@@ -193,7 +192,7 @@ func (f *frame) statusItems(cluster []network.StatusItem) (items []statusItem) {
 
 // settingItems returns the settings of the simulation that differ from their defaults.
 func (f *frame) settingItems() (items []statusItem) {
-	r := f.run
+	r := f.Run
 	add := func(differs bool, text, action string) {
 		if differs {
 			item := textItem(text, network.Plain, rankCluster) // so it never displaces the quorum sizes
@@ -204,10 +203,10 @@ func (f *frame) settingItems() (items []statusItem) {
 	if !r.Timed() {
 		return nil
 	}
-	add(r.View.Speed != 1 && (!f.playing || f.isTimeHeld()), "speed "+formatSpeed(r.View.Speed), "faster") // else the badge has it
+	add(r.View.Speed != 1 && !f.isMoving, "speed "+formatSpeed(r.View.Speed), "faster") // else the badge has it
 	add(r.Sim.Latency != sim.DefaultLatency, describeLatency(&r.Sim.Settings), "latency")
 	if !r.IsReplaying() {
-		add(r.Sim.Loss > 0 && !f.hasFIFOLinks(), describeLoss(&r.Sim.Settings), "loss")
+		add(r.Sim.Loss > 0 && !f.Run.HasFIFOLinks(), describeLoss(&r.Sim.Settings), "loss")
 		add(!r.Sim.Clients && r.Challenge().Challenge == nil, describeClients(&r.Sim.Settings), "clients")
 		if r.Sim.Slow != nil {
 			add(true, r.Sim.Slow.Name, "change")
@@ -254,10 +253,10 @@ func invariantItem(v *pane.View, contradicted []string) (statusItem, bool) {
 
 // budgetItems returns the faults that are left, where their number is limited.
 func (f *frame) budgetItems() (items []statusItem) {
-	if f.run.Free || f.run.Timed() {
+	if f.Run.Free || f.Run.Timed() {
 		return nil
 	}
-	crashes, drops, _, _ := f.run.View.World.FaultsLeft()
+	crashes, drops, _, _ := f.Run.View.World.FaultsLeft()
 	if crashes > 0 {
 		items = append(items, textItem("crashes left "+strconv.Itoa(crashes), network.Muted, rankDetail))
 	}
@@ -269,14 +268,14 @@ func (f *frame) budgetItems() (items []statusItem) {
 
 // positionItems returns the step and the branch, and whether the run is shared or recorded.
 func (f *frame) positionItems() (items []statusItem) {
-	r, v := f.run, &f.run.View
+	r, v := f.Run, &f.Run.View
 	add := func(text string, rank int) {
 		if text != "" {
 			items = append(items, textItem(text, network.Plain, rank))
 		}
 	}
-	add(cmp.Or(f.config.Follower.SyncStatus(), f.config.Lecture.AudienceStatus()), rankAlarm)
-	if f.plan.form != frameForm || f.config.Follower != nil { // there it is beside the timeline, but it also says how far behind a follower is
+	add(f.lecture, rankAlarm)
+	if f.plan.form != frameForm || f.isFollower { // there it is beside the timeline, but it also says how far behind a follower is
 		add(describePosition(v.Point.Step, r.End(), r.Timed()), rankPosition)
 	}
 	if len(r.Time.Branches()) > 1 {

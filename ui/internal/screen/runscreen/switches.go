@@ -47,7 +47,7 @@ func (s *switches) cycleLatency() tea.Cmd {
 }
 
 func (s *switches) cycleLoss() tea.Cmd {
-	if s.hasFIFOLinks() {
+	if s.run.HasFIFOLinks() {
 		return s.keepPlaying(msgFIFOLosesNothing)
 	}
 	s.run.Sim.Loss = nextValue(lossRates, s.run.Sim.Loss)

@@ -16,18 +16,18 @@ import (
 func (f *frame) drawTimelineRow(row *canvas.Canvas, visible *pane.View) {
 	v := *visible
 	outline := v.Outline()
-	if v.ForViewer || f.run.Demonstration != nil { // the label of a note would be more prominent than the note itself
+	if v.ForViewer || f.Run.Demonstration != nil { // the label of a note would be more prominent than the note itself
 		outline.Moments = slices.DeleteFunc(slices.Clone(outline.Moments), func(m *moments.Moment) bool { return m.Note != nil && m.Note.Kind == script.Narrate })
 	}
 	v.Outline = func() moments.Outline { return outline }
 	reserved := len(describePosition(outline.Span(), outline.Span(), false))
 	pane.Timeline(row.In(canvas.Rect{X: 1, W: f.W - reserved - 3, H: 1}), &v)
-	if held, left := f.heldMoment(); held != nil {
+	if held, left := heldMoment(f.Run); held != nil {
 		countdown := fmt.Sprintf(" resumes in %.0fs", math.Ceil(left*held.Hold().Seconds()))
 		row.Aim(f.buttonFor("holds")).Text(f.W-1-len(countdown), 0, countdown, canvas.Select)
 		return
 	}
-	position := describePosition(v.Point.Step, outline.End, outline.Growing && f.run.Timed())
+	position := describePosition(v.Point.Step, outline.End, outline.Growing && f.Run.Timed())
 	row.Text(f.W-1-len(position), 0, position, canvas.Muted)
 }
 

@@ -410,3 +410,6 @@ func ScriptLines(entries []*script.Entry) (lines []string) {
 	}
 	return lines
 }
+
+// HasFIFOLinks reports whether the links keep their order, and lose messages only by breaking.
+func (r *Run) HasFIFOLinks() bool { return r.View.World.System().Config().Network == engine.Fifo }

@@ -1,4 +1,4 @@
-package runscreen
+package intervene
 
 import (
 	"strings"
@@ -16,7 +16,7 @@ func BenchmarkFaultPreview(b *testing.B) {
 	for _, config := range []string{"paxos", "quorum", "raft servers=5", "multi-paxos servers=5"} {
 		b.Run(config, func(b *testing.B) {
 			w := playForAnHour(b, config)
-			var offers []offer
+			var offers []Offer
 			for _, message := range listMessages(w) {
 				offers = append(offers, offerMessageFault(w, message, engine.DropMsg))
 			}

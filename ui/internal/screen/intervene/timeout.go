@@ -1,13 +1,9 @@
-package runscreen
+package intervene
 
 import (
-	"fmt"
 	"slices"
 
-	tea "charm.land/bubbletea/v2"
-
 	"synod/engine"
-	"synod/ui/internal/widget/keymap"
 )
 
 // listTimeouts returns the steps that fire a host's timers, except for heartbeats and the like. Those
@@ -31,32 +27,31 @@ func listTimeouts(w *engine.World, host engine.HostID) []engine.Choice {
 }
 
 // timeoutItems returns the items of a node's menu that fire its timers.
-func (f *faults) timeoutItems(host engine.HostID) (items []keymap.Command) {
-	for i, fire := range listTimeouts(f.run.View.World, host) {
-		item := keymap.Command{Name: "time out now (" + fire.Kind + ")", Run: keymap.With(f.inject, offer{choice: fire})}
-		if i == 0 {
-			item.Key = f.firstKey("time out")
-		}
-		items = append(items, item)
+func (s Situation) timeoutItems(host engine.HostID) (items []Offer) {
+	for _, fire := range listTimeouts(s.Run.View.World, host) {
+		items = append(items, Offer{Text: "time out now (" + fire.Kind + ")", Action: Step(fire)})
+	}
+	if items != nil {
+		items[0].Key = s.firstKey("time out")
 	}
 	return items
 }
 
-// pickTimeout asks for a node, and fires its timer at once.
-func (f *faults) pickTimeout() tea.Cmd {
-	w := f.run.View.World
+// TimeOut asks for a node whose timer is to fire at once.
+func (s Situation) TimeOut() Action {
+	w := s.Run.View.World
 	hosts := pickableHosts(w.System(), true)
 	p := pickHost(w, "Time out which node?", hosts, offerTimeout)
 	p.Cursor = max(0, slices.IndexFunc(hosts, func(h engine.HostID) bool { return len(listTimeouts(w, h)) > 0 }))
-	return f.ask("time out", p)
+	return s.ask("time out", p)
 }
 
-func offerTimeout(w *engine.World, host engine.HostID) offer {
-	o := offer{text: "time out " + hostName(w, host)}
+func offerTimeout(w *engine.World, host engine.HostID) Offer {
+	o := Offer{Text: "time out " + hostName(w, host)}
 	if timeouts := listTimeouts(w, host); len(timeouts) > 0 {
-		o.choice = timeouts[0]
+		o.Action = Step(timeouts[0])
 	} else {
-		o.refusal = fmt.Sprintf(msgNoTimeout, hostName(w, host))
+		o.Action = Refusal(hostName(w, host) + " is not waiting for a timeout.")
 	}
 	return o
 }

@@ -1,4 +1,4 @@
-package runscreen
+package intervene
 
 import (
 	"cmp"
@@ -14,33 +14,25 @@ import (
 	"synod/ui/show"
 )
 
-// This file builds the pickers of the fault keys. They take a state, and offer faults as values.
+// This file builds the pickers of the fault keys.
 
-// offer is a fault or a repair that a picker or a menu offers.
-type offer struct {
-	key     string // "" for enter
-	text    string // such as "crash A1"
-	choice  engine.Choice
-	refusal string // why it cannot be taken, if it has no choice
-}
-
-// faultPicker is a picker whose selection stands for a fault.
-type faultPicker struct {
-	*picker
-	offers func() []offer // for the current selection; enter takes the first
+// choice returns the step of an offer, or the zero choice if it has none.
+func (o Offer) choice() engine.Choice {
+	step, _ := o.Action.(Step)
+	return engine.Choice(step)
 }
 
 // previewOffer says what a fault would mean in w. tally is the count of replies that it would change.
-func previewOffer(w *engine.World, o offer) (text, tally string) {
-	if o.refusal != "" {
-		return o.refusal, ""
+func previewOffer(w *engine.World, o Offer) (text, tally string) {
+	if refusal, ok := o.Action.(Refusal); ok {
+		return string(refusal), ""
 	}
-	step, err := w.Foresee(o.choice)
+	step, err := w.Foresee(o.choice())
 	if err != nil {
 		return show.Capital(show.Clean(err.Error())) + ".", ""
 	}
 	after, sentence := step.World(), show.Step(step)
-	if o.choice.Verb == engine.FireTimer {
+	if step.Choice.Verb == engine.FireTimer {
 		return "Then: " + show.Clean(sentence.Did), ""
 	}
 	text, _ = show.Consequence(w, after, step.Choice)
@@ -52,18 +44,19 @@ func hostName(w *engine.World, h engine.HostID) string {
 }
 
 // pickHost returns a picker that offers one fault for each host.
-func pickHost(w *engine.World, question string, hosts []engine.HostID, offerFor func(*engine.World, engine.HostID) offer) faultPicker {
+func pickHost(w *engine.World, question string, hosts []engine.HostID, offerFor func(*engine.World, engine.HostID) Offer) *Picker {
 	p := newHostPicker(w, question, hosts)
-	return faultPicker{p, func() []offer { return []offer{offerFor(w, hosts[p.Cursor])} }}
+	p.Offers = func() []Offer { return []Offer{offerFor(w, hosts[p.Cursor])} }
+	return p
 }
 
 // offerToggle offers to crash a host, or to restart it if it is down.
-func offerToggle(w *engine.World, h engine.HostID) offer {
-	c := engine.Choice{Verb: engine.CrashHost, From: engine.NodeID(h)}
+func offerToggle(w *engine.World, h engine.HostID) Offer {
+	c := Step{Verb: engine.CrashHost, From: engine.NodeID(h)}
 	if !w.HostUp(h) {
 		c.Verb = engine.RestartHost
 	}
-	return offer{text: c.Verb.String() + " " + hostName(w, h), choice: c}
+	return Offer{Text: c.Verb.String() + " " + hostName(w, h), Action: c}
 }
 
 // listMessages returns the deliveries of the distinct messages in flight. Those that can arrive come first.
@@ -85,45 +78,46 @@ func listMessages(w *engine.World) []engine.Choice {
 }
 
 // pickMessage returns a picker that offers one fault for each message. labels has their descriptions.
-func pickMessage(question string, messages []engine.Choice, labels []string, offerFor func(engine.Choice) offer) faultPicker {
+func pickMessage(question string, messages []engine.Choice, labels []string, offerFor func(engine.Choice) Offer) *Picker {
 	p := newChoicePicker(question, messages)
 	p.OnlySelected = true
 	for _, label := range labels {
 		p.Options = append(p.Options, overlay.Option{Label: label})
 	}
-	return faultPicker{p, func() []offer { return []offer{offerFor(messages[p.Cursor])} }}
+	p.Offers = func() []Offer { return []Offer{offerFor(messages[p.Cursor])} }
+	return p
 }
 
 // offerMessageFault offers to drop or duplicate a message. A FIFO link loses messages only by breaking, so
 // there it offers to cut the link.
-func offerMessageFault(w *engine.World, message engine.Choice, fault engine.Verb) offer {
+func offerMessageFault(w *engine.World, message engine.Choice, fault engine.Verb) Offer {
 	message.Verb = fault
 	switch {
 	case fault == engine.DupMsg:
-		return offer{text: "duplicate it", choice: message}
+		return Offer{Text: "duplicate it", Action: Step(message)}
 	case w.System().Config().Network == engine.Fifo && w.Legal(message) != nil:
 		return offerLinkOf(w, message)
 	}
-	return offer{text: "drop it", choice: message}
+	return Offer{Text: "drop it", Action: Step(message)}
 }
 
-func offerLinkOf(w *engine.World, message engine.Choice) offer {
+func offerLinkOf(w *engine.World, message engine.Choice) Offer {
 	return offerLink(w, w.System().HostOf(message.From), w.System().HostOf(message.To))
 }
 
 // offerLink offers to cut the link between two hosts, or to heal it if it is cut.
-func offerLink(w *engine.World, a, b engine.HostID) offer {
-	c := engine.Choice{Verb: engine.CutLink, From: engine.NodeID(a), To: engine.NodeID(b)}
+func offerLink(w *engine.World, a, b engine.HostID) Offer {
+	c := Step{Verb: engine.CutLink, From: engine.NodeID(a), To: engine.NodeID(b)}
 	if w.Cut(a, b) || w.Cut(b, a) {
 		c.Verb = engine.HealLink
 	}
-	return offer{text: fmt.Sprintf("%s link %s–%s", c.Verb, hostName(w, a), hostName(w, b)), choice: c}
+	return Offer{Text: fmt.Sprintf("%s link %s–%s", c.Verb, hostName(w, a), hostName(w, b)), Action: c}
 }
 
 // pickPartition returns a picker of one side of a partition. If no host is marked, enter heals the network
 // if it is cut, and else isolates the host at the cursor. linkKey cuts only the link between two marked
 // hosts, or else that of the message, which may be zero.
-func pickPartition(w *engine.World, linkKey string, message engine.Choice) faultPicker {
+func pickPartition(w *engine.World, linkKey string, message engine.Choice) *Picker {
 	hosts := pickableHosts(w.System(), true)
 	p := newHostPicker(w, "Partition: mark one side.", hosts)
 	p.Multiple = true
@@ -133,20 +127,20 @@ func pickPartition(w *engine.World, linkKey string, message engine.Choice) fault
 		}
 		return side
 	}
-	number := p.mark
-	p.mark = func(v *network.View) {
+	number := p.Mark
+	p.Mark = func(v *network.View) {
 		number(v)
 		if side := markedSide(); side != nil && len(side) < len(hosts) {
-			v.Next, v.Highlight = offerSplit(w, side).choice, nil
+			v.Next, v.Highlight = offerSplit(w, side).choice(), nil
 			for _, h := range side {
 				v.Highlight = append(v.Highlight, engine.NodeID(h))
 			}
 		}
 	}
-	return faultPicker{p, func() []offer {
+	p.Offers = func() []Offer {
 		side := markedSide()
 		offers := offerPartitions(w, side, hosts[p.Cursor])
-		var link offer
+		var link Offer
 		switch {
 		case len(side) == 2:
 			link = offerLink(w, side[0], side[1])
@@ -155,30 +149,31 @@ func pickPartition(w *engine.World, linkKey string, message engine.Choice) fault
 		default:
 			return offers
 		}
-		link.key = linkKey
+		link.Key = linkKey
 		return append(offers, link)
-	}}
+	}
+	return p
 }
 
-func offerPartitions(w *engine.World, side []engine.HostID, cursor engine.HostID) []offer {
-	heal := engine.Choice{Verb: engine.HealLink}
+func offerPartitions(w *engine.World, side []engine.HostID, cursor engine.HostID) []Offer {
+	heal := Step{Verb: engine.HealLink}
 	switch isCut := len(w.Cuts()) > 0; {
 	case side == nil && isCut:
-		return []offer{{text: "heal all", choice: heal}, {key: "h", choice: heal}}
+		return []Offer{{Text: "heal all", Action: heal}, {Key: "h", Action: heal}}
 	case side == nil:
-		return []offer{offerIsolation(w, cursor)}
+		return []Offer{offerIsolation(w, cursor)}
 	case isCut:
-		return []offer{offerSplit(w, side), {key: "h", text: "heal all", choice: heal}}
+		return []Offer{offerSplit(w, side), {Key: "h", Text: "heal all", Action: heal}}
 	}
-	return []offer{offerSplit(w, side)}
+	return []Offer{offerSplit(w, side)}
 }
 
-func offerIsolation(w *engine.World, h engine.HostID) offer { return offerSplit(w, []engine.HostID{h}) }
+func offerIsolation(w *engine.World, h engine.HostID) Offer { return offerSplit(w, []engine.HostID{h}) }
 
 // offerSplit offers to separate some hosts from all others.
-func offerSplit(w *engine.World, side []engine.HostID) offer {
+func offerSplit(w *engine.World, side []engine.HostID) Offer {
 	names := prose.JoinFunc(side, " ", func(h engine.HostID) string { return hostName(w, h) })
-	o := offer{text: prose.Plural(len(side), "isolate ", "split off ") + names}
+	o := Offer{Text: prose.Plural(len(side), "isolate ", "split off ") + names}
 	var inside, outside []string
 	for _, h := range w.System().Hosts() {
 		if slices.Contains(side, h) {
@@ -188,9 +183,9 @@ func offerSplit(w *engine.World, side []engine.HostID) offer {
 		}
 	}
 	if outside == nil {
-		o.refusal = msgOneSide
+		o.Action = onlyOneSide
 		return o
 	}
-	o.choice = engine.Choice{Verb: engine.PartitionHosts, Key: strings.Join(inside, " ") + " | " + strings.Join(outside, " ")}
+	o.Action = Step{Verb: engine.PartitionHosts, Key: strings.Join(inside, " ") + " | " + strings.Join(outside, " ")}
 	return o
 }

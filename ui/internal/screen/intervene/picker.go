@@ -1,9 +1,7 @@
-package runscreen
+package intervene
 
 import (
 	"slices"
-
-	tea "charm.land/bubbletea/v2"
 
 	"synod/engine"
 	"synod/ui/canvas"
@@ -13,31 +11,13 @@ import (
 	"synod/ui/run"
 )
 
-// picker asks for the target of a key, and numbers the candidates in the network.
-type picker struct {
+// Picker asks for the target of a key, and numbers the candidates in the network. The screen sets the
+// chooser's Actions from Offers.
+type Picker struct {
 	overlay.Chooser
-	mark    func(v *network.View)
-	preview func() (text, tally string) // of the selected fault; may be nil
-}
-
-// isPicking reports whether a picker is open.
-func (s *shared) isPicking() bool { return s.picker != nil && s.host.IsOverlay(s.picker) }
-
-func (s *shared) openPicker(p *picker) tea.Cmd {
-	s.picker = p
-	return s.host.OpenOverlay(p)
-}
-
-// showTargets shows the picture of the present, in which a picker numbers its candidates, unless a mode or
-// the local view has the window.
-func (in *situation) showTargets() {
-	if in.mode != nil || in.local {
-		return
-	}
-	in.showView(pictureView)
-	if in.run.Histories() != nil {
-		in.picture = networkPicture
-	}
+	Offers     func() []Offer // for the current selection; enter takes the first
+	ConfirmKey string         // acts like enter, unless an offer has that key
+	Mark       func(v *network.View)
 }
 
 // pickableHosts returns the hosts in the order of their numbers: those in the middle of the picture
@@ -58,9 +38,9 @@ func pickableHosts(sys *engine.System, withClients bool) []engine.HostID {
 }
 
 // newHostPicker returns a picker of hosts, with its cursor on a live leader if there is one. The
-// caller sets its Actions.
-func newHostPicker(w *engine.World, question string, hosts []engine.HostID) *picker {
-	p, keys := &picker{}, map[engine.HostID]string{}
+// caller sets its Offers.
+func newHostPicker(w *engine.World, question string, hosts []engine.HostID) *Picker {
+	p, keys := &Picker{}, map[engine.HostID]string{}
 	p.Question = question
 	for i, h := range slices.Backward(hosts) {
 		option := overlay.Option{Label: hostName(w, h)}
@@ -79,7 +59,7 @@ func newHostPicker(w *engine.World, question string, hosts []engine.HostID) *pic
 		node, _ := target.(pane.NodeTarget)
 		return slices.IndexFunc(hosts, func(h engine.HostID) bool { return slices.Contains(w.System().NodesOn(h), engine.NodeID(node)) })
 	}
-	p.mark = func(v *network.View) {
+	p.Mark = func(v *network.View) {
 		v.Picks, v.Next, v.Highlight = keys, engine.Choice{}, []engine.NodeID{engine.NodeID(hosts[p.Cursor])}
 	}
 	return p
@@ -93,9 +73,9 @@ func leads(w *engine.World, h engine.HostID) bool {
 	})
 }
 
-// newChoicePicker returns a picker of messages or requests. The caller sets its Options and Actions.
-func newChoicePicker(question string, choices []engine.Choice) *picker {
-	p := &picker{}
+// newChoicePicker returns a picker of messages or requests. The caller sets its Options and Offers.
+func newChoicePicker(question string, choices []engine.Choice) *Picker {
+	p := &Picker{}
 	p.Question = question
 	p.OptionAt = func(target canvas.Target) int {
 		t, ok := target.(network.Target)
@@ -106,31 +86,11 @@ func newChoicePicker(question string, choices []engine.Choice) *picker {
 			return c == t.Choice || c.Verb == engine.CallOp && engine.HostID(c.From) == t.Host
 		})
 	}
-	p.mark = func(v *network.View) {
+	p.Mark = func(v *network.View) {
 		v.Next = choices[p.Cursor]
 		if v.Next.Verb.OfMessage() {
 			v.Press = choices[:min(9, len(choices))]
 		}
 	}
 	return p
-}
-
-// resolveTarget translates a click on the network into the target that the same thing has in the
-// other panes. Links, and choices that have no row, stay as they are.
-func (s *shared) resolveTarget(target canvas.Target) canvas.Target {
-	t, ok := target.(network.Target)
-	v := &s.run.View
-	switch {
-	case !ok || t.Peer != "":
-		return target
-	case t.Host != "":
-		return pane.NodeTarget(v.World.System().NodesOn(t.Host)[0])
-	}
-	isClicked := func(row pane.Row) bool {
-		return row.Choice == t.Choice || row.Prompt && row.Choice.From == t.Choice.From && row.Choice.Kind == t.Choice.Kind
-	}
-	if i := slices.IndexFunc(v.Rows, isClicked); i >= 0 {
-		return pane.RowTarget(i)
-	}
-	return target
 }

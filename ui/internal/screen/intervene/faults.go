@@ -1,0 +1,129 @@
+package intervene
+
+import (
+	"slices"
+
+	"synod/engine"
+	"synod/internal/prose"
+	"synod/ui/internal/picture/network"
+)
+
+// This file has the keys that inject faults. One acts at once only on a node or a link that the user has
+// selected. Otherwise it opens a picker, and a running cluster waits until that closes.
+
+// ask completes the picker of an action: the action's own key confirms, and the selection has a preview.
+func (s Situation) ask(action string, p *Picker) *Picker {
+	p.ConfirmKey = s.firstKey(action)
+	if s.InFog || s.Run.IsCovered() {
+		return p
+	}
+	w, number := s.Run.View.World, p.Mark
+	p.Preview = func() string {
+		text, _ := previewOffer(w, p.Offers()[0])
+		return text
+	}
+	p.Mark = func(v *network.View) {
+		number(v)
+		_, v.Tally = previewOffer(w, p.Offers()[0])
+	}
+	return p
+}
+
+// CrashOrRestart crashes or restarts the node that the user has selected, or asks for one.
+func (s Situation) CrashOrRestart() Action {
+	w := s.Run.View.World
+	if s.NodeCursor {
+		return offerToggle(w, w.System().HostOf(s.Run.View.Node)).Action
+	}
+	hosts := pickableHosts(w.System(), false)
+	if len(hosts) == 0 {
+		return onlyClients
+	}
+	return s.ask("crash/restart", pickHost(w, "Crash or restart which node?", hosts, offerToggle))
+}
+
+// selectedMessage returns the delivery of the selected message, or the zero choice if there is none.
+func (s Situation) selectedMessage() engine.Choice {
+	c := s.Run.SelectedChoice()
+	if !c.Verb.OfMessage() || s.IsPlaying {
+		return engine.Choice{}
+	}
+	c.Verb = engine.DeliverMsg
+	return c
+}
+
+// Drop asks for a message to drop.
+func (s Situation) Drop() Action {
+	if s.Run.HasFIFOLinks() {
+		return s.askForMessageFault(engine.DropMsg, "A FIFO link cannot lose just one message. Cut the link of which?")
+	}
+	return s.askForMessageFault(engine.DropMsg, "Drop which message?")
+}
+
+// Duplicate asks for a message to duplicate.
+func (s Situation) Duplicate() Action {
+	return s.askForMessageFault(engine.DupMsg, "Duplicate which message?")
+}
+
+func (s Situation) askForMessageFault(fault engine.Verb, question string) Action {
+	return s.askForMessage(fault.String(), question, func(c engine.Choice) Offer { return offerMessageFault(s.Run.View.World, c, fault) })
+}
+
+// askForMessage opens a picker of the messages in flight, with its cursor on the selected one.
+func (s Situation) askForMessage(action, question string, offerFor func(engine.Choice) Offer) Action {
+	if s.InFog {
+		return HiddenByFog
+	}
+	messages := listMessages(s.Run.View.World)
+	if len(messages) == 0 {
+		return nothingInFlight
+	}
+	p := pickMessage(question, messages, prose.FormatEach(messages, s.DescribeMessage), offerFor)
+	p.Cursor = max(0, slices.Index(messages, s.selectedMessage()))
+	return s.ask(action, p)
+}
+
+// DescribeMessage returns a message with the label that it has in the picture: "P1's Prepare 1.P1 to A2".
+func (s Situation) DescribeMessage(c engine.Choice) string {
+	w := s.Run.View.World
+	label := c.Kind
+	for _, e := range w.Flight() {
+		if e.Choice(engine.DeliverMsg) == c {
+			label, _ = s.Run.Network().Label(w, e.Message)
+		}
+	}
+	return hostName(w, w.System().HostOf(c.From)) + "'s " + label + " to " + hostName(w, w.System().HostOf(c.To))
+}
+
+// Partition asks for one side of a partition. A lesson allows only single cuts, so there it cuts or
+// heals the link of a message.
+func (s Situation) Partition() Action {
+	w := s.Run.View.World
+	var message engine.Choice
+	if s.Run.Browsing {
+		message = s.selectedMessage()
+	}
+	switch {
+	case s.InFog:
+		return HiddenByFog
+	case !s.Run.RestrictsFaults():
+		return s.ask("cut/heal", pickPartition(w, s.firstKey("cut/heal"), message))
+	case message.Verb == engine.DeliverMsg:
+		return offerLinkOf(w, message).Action
+	}
+	return s.askForMessage("cut/heal", "Cut or heal the link of which message?", func(c engine.Choice) Offer { return offerLinkOf(w, c) })
+}
+
+// Isolate asks for a node to cut off from all others.
+func (s Situation) Isolate() Action {
+	w := s.Run.View.World
+	return s.ask("isolate", pickHost(w, "Isolate which node?", pickableHosts(w.System(), true), offerIsolation))
+}
+
+// Heal heals all links.
+func (s Situation) Heal() Action {
+	if len(s.Run.View.World.Cuts()) == 0 {
+		return nothingCut
+	}
+	return Step{Verb: engine.HealLink}
+}

@@ -1,0 +1,58 @@
+package intervene
+
+import (
+	"slices"
+
+	"synod/engine"
+	"synod/ui/run"
+)
+
+// NodeMenu returns the faults and requests in the context menu of a node.
+func (s Situation) NodeMenu(node engine.NodeID) (items []Offer) {
+	w := s.Run.View.World
+	host := w.System().HostOf(node)
+	if run.CanCrash(w.System(), host) {
+		items = append(items, s.withKeyOf("crash/restart", offerToggle(w, host)))
+	}
+	items = slices.Concat(items, s.timeoutItems(host), s.requestItems(host))
+	items = append(items, s.withKeyOf("isolate", offerIsolation(w, host)))
+	return append(items, s.partitionItems()...)
+}
+
+// MessageMenu returns the context menu of the message that c delivers.
+func (s Situation) MessageMenu(c engine.Choice) []Offer {
+	w := s.Run.View.World
+	drop := offerMessageFault(w, c, engine.DropMsg)
+	if drop.choice().Verb != engine.DropMsg {
+		drop.Action = s.Drop() // the picker explains what it offers instead
+	}
+	items := []Offer{
+		{Text: "drop", Key: s.firstKey("drop"), Action: drop.Action},
+		{Text: "duplicate", Key: s.firstKey("dup"), Action: offerMessageFault(w, c, engine.DupMsg).Action},
+		{Text: "deliver now", Action: Step(c)},
+	}
+	if w.System().HostOf(c.From) != w.System().HostOf(c.To) {
+		items = append(items, s.withKeyOf("cut/heal", offerLinkOf(w, c)))
+	}
+	return items
+}
+
+// LinkMenu returns the context menu of the link between two hosts.
+func (s Situation) LinkMenu(a, b engine.HostID) []Offer {
+	link := s.withKeyOf("cut/heal", offerLink(s.Run.View.World, a, b))
+	return append([]Offer{link}, s.partitionItems()...)
+}
+
+// partitionItems returns the items that split and heal the whole network.
+func (s Situation) partitionItems() []Offer {
+	items := []Offer{{Text: "partition…", Action: s.Partition()}}
+	if heal, isPossible := s.Heal().(Step); isPossible {
+		items = append(items, Offer{Text: "heal all", Key: s.firstKey("heal"), Action: heal})
+	}
+	return items
+}
+
+func (s Situation) withKeyOf(action string, o Offer) Offer {
+	o.Key = s.firstKey(action)
+	return o
+}

@@ -1,0 +1,111 @@
+package intervene
+
+import (
+	"slices"
+	"strings"
+
+	"synod/engine"
+	"synod/ui/canvas"
+	"synod/ui/internal/screen/runview"
+	"synod/ui/internal/widget/overlay"
+	"synod/ui/run"
+)
+
+// Request asks which client request to send.
+func (s Situation) Request() Action {
+	return s.pickRequest(splitCommon(s.Run.View.World.System(), s.Run.Requests()))
+}
+
+// NameRequests returns what a run's everyday requests do, such as "propose" or "put or get".
+func NameRequests(r *runview.Run) string {
+	common, _ := splitCommon(r.View.World.System(), r.Requests())
+	return nameOperations(common)
+}
+
+func nameOperations(requests []run.Request) string {
+	var names []string
+	for _, r := range requests {
+		if !slices.Contains(names, r.Choice.Kind) {
+			names = append(names, r.Choice.Kind)
+		}
+	}
+	if len(names) == 0 || len(names) > 2 {
+		return "request"
+	}
+	return strings.Join(names, " or ")
+}
+
+// splitCommon separates the everyday requests from the rest. Without any, all count as common.
+func splitCommon(sys *engine.System, requests []run.Request) (common, rare []run.Request) {
+	for _, r := range requests {
+		workload := sys.Role(r.Choice.From).Workload
+		if workload.Next != nil && (workload.Calls == nil || slices.Contains(workload.Calls, r.Choice.Kind)) {
+			common = append(common, r)
+		} else {
+			rare = append(rare, r)
+		}
+	}
+	if common == nil {
+		return rare, nil
+	}
+	return common, rare
+}
+
+// pickRequest asks which of the requests to send. The rare ones are behind a last option.
+func (s Situation) pickRequest(requests, rare []run.Request) Action {
+	switch len(requests) + len(rare) {
+	case 0:
+		return noRequests
+	case 1:
+		return Request(requests[0])
+	}
+	var choices []engine.Choice
+	var options []overlay.Option
+	var offers []Offer
+	for _, r := range requests {
+		option := overlay.Option{Label: s.Run.NodeName(r.Choice.From) + " " + r.Choice.Kind}
+		if r.Busy {
+			option.Style = canvas.Muted
+		}
+		choices, options = append(choices, r.Choice), append(options, option)
+		offers = append(offers, Offer{Text: option.Label, Action: Request(r)})
+	}
+	if rare != nil {
+		choices, options = append(choices, engine.Choice{}), append(options, overlay.Option{Label: "more…"})
+		offers = append(offers, Offer{Text: "other requests", Action: s.pickRequest(rare, nil)})
+	}
+	p := newChoicePicker(nameOperations(requests)+":", choices)
+	p.Options, p.Cursor = options, max(0, slices.IndexFunc(requests, func(r run.Request) bool { return !r.Busy }))
+	p.Offers = func() []Offer { return offers[p.Cursor : p.Cursor+1] }
+	return p
+}
+
+// requestItems returns the items of a node's menu that send a request: those of the host's own
+// nodes, and one for the clients that can address it.
+func (s Situation) requestItems(host engine.HostID) (items []Offer) {
+	w := s.Run.View.World
+	sys := w.System()
+	var addressed []run.Request
+	for _, r := range s.Run.Requests() {
+		if sys.HostOf(r.Choice.From) == host {
+			items = append(items, Offer{Text: r.Choice.Kind + "…", Action: Request(r)})
+		} else if r.Spec.Via != nil {
+			servers := r.Spec.Via(w.Node(r.Choice.From))
+			if i := slices.IndexFunc(servers, func(id engine.NodeID) bool { return sys.HostOf(id) == host }); i >= 0 {
+				r.Choice = WithServer(r.Choice, servers[i])
+				addressed = append(addressed, r)
+			}
+		}
+	}
+	if addressed == nil {
+		return items
+	}
+	return slices.Insert(items, 0, Offer{Text: "send a request here", Action: s.pickRequest(splitCommon(sys, addressed))})
+}
+
+// WithServer returns a call that ends in "via" and the server; see engine.CallSpec.Via.
+func WithServer(call engine.Choice, server engine.NodeID) engine.Choice {
+	args, _ := engine.SplitVia(call.Args())
+	call.Key = strings.Join(append(args, "via", string(server)), " ")
+	return call
+}

@@ -1,0 +1,123 @@
+package runscreen
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+
+	tea "charm.land/bubbletea/v2"
+
+	"synod/engine"
+	"synod/ui/canvas"
+	"synod/ui/internal/picture/network"
+	"synod/ui/internal/screen/intervene"
+	"synod/ui/internal/screen/runview"
+	"synod/ui/internal/widget/keymap"
+	"synod/ui/internal/widget/overlay"
+	"synod/ui/pane"
+	"synod/ui/run"
+)
+
+// This file performs the actions that package intervene returns.
+
+func (s *Screen) interventions() intervene.Situation {
+	return intervene.Situation{Run: s.run, Keys: s.baseKeys, IsPlaying: s.playing, InFog: s.plan.inFog, NodeCursor: s.plan.nodeCursor}
+}
+
+// performing returns the handler of a key whose action depends on the situation.
+func (s *Screen) performing(choose func(intervene.Situation) intervene.Action) keymap.Handler {
+	return func() tea.Cmd { return s.perform(choose(s.interventions())) }
+}
+
+func (s *Screen) perform(action intervene.Action) tea.Cmd {
+	switch a := action.(type) {
+	case intervene.Refusal:
+		return s.keepPlaying(string(a))
+	case intervene.Step:
+		return s.keepPlaying(takeStep(s.run, engine.Choice(a)))
+	case intervene.Request:
+		return s.promptRequest(run.Request(a))
+	case *intervene.Picker:
+		return s.openPicker(a)
+	}
+	return nil
+}
+
+// takeStep takes a fault, a repair or a delivery, and returns the status message.
+func takeStep(r *runview.Run, c engine.Choice) string {
+	nodeOn := func(host engine.NodeID) engine.NodeID { return r.View.World.System().NodesOn(engine.HostID(host))[0] }
+	switch {
+	case c.Verb == engine.CrashHost, c.Verb == engine.RestartHost:
+		return r.Crash(nodeOn(c.From))
+	case c.Verb == engine.DeliverMsg, c.Verb == engine.HealLink && c.From == "":
+		return r.Choose(c)
+	case c.Verb == engine.CutLink, c.Verb == engine.HealLink:
+		return r.Cut(engine.Choice{Verb: engine.DeliverMsg, From: nodeOn(c.From), To: nodeOn(c.To)})
+	}
+	return r.Inject(c)
+}
+
+func (s *Screen) openPicker(p *intervene.Picker) tea.Cmd {
+	p.Actions = func() (actions []overlay.Action) {
+		for _, o := range p.Offers() {
+			actions = append(actions, overlay.Action{Key: cmp.Or(o.Key, "enter"), Text: o.Text, Run: keymap.With(s.perform, o.Action)})
+		}
+		return append(actions, overlay.Action{Key: cmp.Or(p.ConfirmKey, "enter"), Run: actions[0].Run})
+	}
+	s.picker = p
+	return s.host.OpenOverlay(p)
+}
+
+// isPicking reports whether a picker is open.
+func (s *Screen) isPicking() bool { return s.picker != nil && s.host.IsOverlay(s.picker) }
+
+// offersFault returns whether the key bar shows a fault: always, except where a lesson's fault
+// model decides.
+func (s *Screen) offersFault(offered func(*run.Session) bool) func() bool {
+	return func() bool { return !s.run.RestrictsFaults() || offered(s.run.Session) }
+}
+
+// openMenu lists what can be done with the thing under the mouse. A running cluster waits meanwhile.
+func (s *Screen) openMenu(at tea.Mouse, target canvas.Target) tea.Cmd {
+	s.host.SetStatus("")
+	r, offers, menu := s.run, s.interventions(), &overlay.Menu{Title: "here", X: at.X, Y: at.Y}
+	switch t := target.(type) {
+	case pane.NodeTarget:
+		r.View.Node = engine.NodeID(t)
+		menu.Title, menu.Items = r.NodeName(r.View.Node), s.menuItems(offers.NodeMenu(r.View.Node), "fog", "node before", "node next", "know")
+	case pane.RowTarget:
+		r.SelectChoice(int(t))
+		s.PrepareInput() // the selection takes the key from a challenge
+		menu.Items = s.menuItems(nil, "take")
+		if c := r.SelectedChoice(); c.Verb == engine.DeliverMsg {
+			menu.Title, menu.Items = offers.DescribeMessage(c), s.menuItems(offers.MessageMenu(c))
+		}
+	case network.Target:
+		if t.Peer != "" {
+			menu.Title, menu.Items = "link", s.menuItems(offers.LinkMenu(t.Host, t.Peer))
+		}
+	case pane.PointTarget:
+		menu.Title = fmt.Sprintf("step %d", t.Step)
+		menu.Items = []keymap.Command{{Name: "go there", Run: keymap.With(s.jumpTo, t.Point)}}
+	default:
+		menu.Items = s.menuItems(nil, "try", "change", "grid", "space-time", "pane", "zoom", "copy")
+	}
+	explain := func() tea.Cmd { return s.openHelp(s.newExplainer().explainCell(at.X, at.Y)) }
+	menu.Items = append(menu.Items, keymap.Command{Name: "what is this?", Key: "?", Run: explain})
+	return s.host.OpenOverlay(menu)
+}
+
+// menuItems returns the items for some offers, followed by those for the named actions of the key table.
+func (s *Screen) menuItems(offers []intervene.Offer, actions ...string) (items []keymap.Command) {
+	for _, o := range offers {
+		items = append(items, keymap.Command{Name: o.Text, Key: o.Key, Run: keymap.With(s.perform, o.Action)})
+	}
+	for _, action := range actions {
+		if b := s.Keys().Find(action); b != nil {
+			item := b.Command()
+			item.Name = strings.ToLower(item.Name) // like the other items
+			items = append(items, item)
+		}
+	}
+	return items
+}
