@@ -1,6 +1,7 @@
 package keymap
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 
@@ -9,24 +10,14 @@ import (
 	"synod/ui/show"
 )
 
+var keyLabels = map[string]string{"right": "→", "left": "←", "up": "↑", "down": "↓", "pgdown": "pgdn"}
+
 // Label returns how a key is shown to the user: "→" for "right".
 func Label(key string) string {
 	if plain, shifted := strings.CutPrefix(key, "shift+"); shifted {
 		return "shift+" + Label(plain)
 	}
-	switch key {
-	case "right":
-		return "→"
-	case "left":
-		return "←"
-	case "up":
-		return "↑"
-	case "down":
-		return "↓"
-	case "pgdown":
-		return "pgdn"
-	}
-	return key
+	return cmp.Or(keyLabels[key], key)
 }
 
 // Expand replaces each {action} in text with keyFor(action). Braces stay where that is empty.

@@ -4,9 +4,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"synod/ui/canvas"
-	"synod/ui/internal/widget"
 	"synod/ui/internal/widget/keymap"
-	"synod/ui/pane"
 	"synod/ui/show"
 )
 
@@ -64,12 +62,9 @@ func (m *Menu) Draw(h Host, c *canvas.Canvas) {
 	r.X, r.Y = max(0, min(m.X+1, maxW-r.W)), max(0, min(m.Y+1, maxH-r.H))
 	c.Blank(r)
 	inside := c.Box(r, show.Clean(m.Title), canvas.Round, canvas.Frame, canvas.Select.Bold())
-	first := pane.First(m.Selected, r.H-2, len(m.Items))
-	for i := first; i < len(m.Items); i++ {
-		item := m.Items[i]
-		row := inside.Aim(RowTarget(i)).In(canvas.Rect{Y: i - first, W: r.W - 2, H: 1})
-		style := widget.StartListRow(row, i == m.Selected)
+	list := Picker[keymap.Command]{Matches: m.Items, Selected: m.Selected}
+	list.DrawRows(inside, func(row *canvas.Canvas, item *keymap.Command, style canvas.Style) {
 		row.Text(2, 0, h.Legible(keymap.Label(item.Key)), canvas.Select.Bold())
 		row.Text(2+keyWidth, 0, show.Clean(item.Name), style)
-	}
+	})
 }

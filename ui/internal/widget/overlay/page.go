@@ -12,35 +12,20 @@ import (
 	"synod/ui/internal/widget/keymap"
 )
 
-// scrollBox is a centred box whose content may be taller than the window. A click closes it.
-type scrollBox struct{ view viewport.Model }
-
-func (s *scrollBox) Scroll(by int)                         { s.view.SetYOffset(s.view.YOffset() + by) }
-func (s *scrollBox) Click(h Host, _ canvas.Target) tea.Cmd { return h.CloseOverlay() }
-
-// drawBox draws the visible part of styled lines in a box of at most w cells, with a count of the
-// lines below it.
-func (s *scrollBox) drawBox(c *canvas.Canvas, title string, w int, lines []string) {
-	inside, r := widget.CenterBox(c, title, w, len(lines)+2)
-	s.view.SetWidth(r.W - 3)
-	s.view.SetHeight(r.H - 2)
-	s.view.SetContentLines(lines)
-	s.Scroll(0) // the window may have grown
-	widget.DrawStyled(inside, 1, 0, s.view.View())
-	if below := len(lines) - s.view.Height() - s.view.YOffset(); below > 0 {
-		hint := fmt.Sprintf(" ↓ more lines: %d ", below)
-		c.Text(r.X+r.W-2-canvas.Width(hint), r.Y+r.H-1, hint, canvas.Select.Bold())
-	}
-}
-
 // Page is scrollable text. A key that neither scrolls nor is in Keys closes it.
 type Page struct {
 	Title string
 	Text  []widget.Paragraph
 	Keys  map[string]keymap.Handler // by key, or by an action of the screen below; they close the page first
 
-	scrollBox
+	view viewport.Model
 }
+
+// Scroll moves the text.
+func (p *Page) Scroll(by int) { p.view.SetYOffset(p.view.YOffset() + by) }
+
+// Click closes the page.
+func (p *Page) Click(h Host, _ canvas.Target) tea.Cmd { return h.CloseOverlay() }
 
 // Prose returns plain text for a Page: the parts separated by blank lines, with their {action}
 // placeholders replaced by expand.
@@ -82,5 +67,14 @@ func (p *Page) Draw(_ Host, c *canvas.Canvas) {
 	for _, line := range widget.WrapParagraphs(p.Text, w-4) {
 		lines = append(lines, widget.Style(line.Style).MarginLeft(line.Indent).Render(line.Text))
 	}
-	p.drawBox(c, p.Title, w, lines)
+	inside, r := widget.CenterBox(c, p.Title, w, len(lines)+2)
+	p.view.SetWidth(r.W - 3)
+	p.view.SetHeight(r.H - 2)
+	p.view.SetContentLines(lines)
+	p.Scroll(0) // the window may have grown
+	widget.DrawStyled(inside, 1, 0, p.view.View())
+	if below := len(lines) - p.view.Height() - p.view.YOffset(); below > 0 {
+		hint := fmt.Sprintf(" ↓ more lines: %d ", below)
+		c.Text(r.X+r.W-2-canvas.Width(hint), r.Y+r.H-1, hint, canvas.Select.Bold())
+	}
 }
