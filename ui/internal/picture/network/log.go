@@ -45,6 +45,7 @@ const (
 func readLogTail(l engine.Log) *logTail {
 	first := max(l.First, l.Last-maxLogEntries+1)
 	tail := &logTail{first: first, compacted: max(0, l.First-1), match: l.Match, chosen: l.Chosen}
+	tail.entries = make([]logEntry, 0, max(0, l.Last-first+1))
 	for index := first; index <= l.Last; index++ {
 		tail.entries = append(tail.entries, logEntry{Entry: l.At(index)})
 	}

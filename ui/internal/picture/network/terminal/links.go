@@ -2,6 +2,7 @@ package terminal
 
 import (
 	"math"
+	"slices"
 
 	"synod/ui/canvas"
 	"synod/ui/internal/picture/network"
@@ -32,7 +33,7 @@ type linkCell struct {
 	dots   uint8
 	arms   network.Arms
 	weight network.Weight
-	trunk  string // of the link that has drawn the arms
+	trunk  uint16 // of the link that has drawn the arms; a number keeps the cells small
 }
 
 // linkPainter draws links in ascending order of weight, and merges those that share a cell.
@@ -41,14 +42,20 @@ type linkPainter struct {
 	cells []linkCell
 
 	link   *network.Link
+	trunk  uint16 // the number of the link's trunk
 	canvas *canvas.Canvas
 	style  canvas.Style
 }
 
 func drawLinks(c *canvas.Canvas, pic *network.Picture) {
 	p := &linkPainter{w: pic.W, h: pic.H, cells: make([]linkCell, pic.W*pic.H)}
+	trunks := []string{""}
 	for i := range pic.Links {
 		l := &pic.Links[i]
+		if !slices.Contains(trunks, l.Trunk) {
+			trunks = append(trunks, l.Trunk)
+		}
+		p.trunk = uint16(slices.Index(trunks, l.Trunk))
 		p.link, p.canvas, p.style = l, c, Style(l.Style)
 		if l.From != "" {
 			p.canvas = c.Aim(network.Target{Host: l.From, Peer: l.To})
@@ -76,7 +83,7 @@ func (p *linkPainter) claimCell(x, y int) *linkCell {
 	if cell.weight < p.link.Weight {
 		lighter := *cell
 		*cell = linkCell{weight: p.link.Weight}
-		if p.link.Square && lighter.trunk == p.link.Trunk { // a junction keeps its shape
+		if p.link.Square && lighter.trunk == p.trunk { // a junction keeps its shape
 			cell.arms, cell.trunk = lighter.arms, lighter.trunk
 		}
 	}
@@ -134,12 +141,12 @@ func (p *linkPainter) addArms(x, y int, arms network.Arms) {
 	switch {
 	case cell == nil:
 		return
-	case cell.trunk == p.link.Trunk:
+	case cell.trunk == p.trunk:
 		arms |= cell.arms
 	case !isTrunk && arms == vertical && cell.arms&^vertical != 0:
 		return
 	}
-	cell.arms, cell.trunk = arms, p.link.Trunk
+	cell.arms, cell.trunk = arms, p.trunk
 	text := lightLines[arms]
 	switch {
 	case arms&vertical != 0:
@@ -157,7 +164,7 @@ func (p *linkPainter) hasOtherTrunk(x, y int) bool {
 		return false
 	}
 	cell := &p.cells[y*p.w+x]
-	return cell.trunk != p.link.Trunk && cell.arms&(network.Up|network.Down) != 0
+	return cell.trunk != p.trunk && cell.arms&(network.Up|network.Down) != 0
 }
 
 // drawSlopes draws a slanting link without braille: strokes where it is steep or level, and dots in
