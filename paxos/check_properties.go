@@ -26,11 +26,11 @@ func (c *cluster) properties() []engine.Property {
 // safetyProperties returns the invariants, which must hold in every state.
 func (c *cluster) safetyProperties() []engine.Property {
 	return []engine.Property{
-		{ID: "AGREE", Name: "agreement", Source: pms, Statement: "No two different values are chosen.",
+		{ID: "AGREE", Name: "agreement", Source: pms, Statement: "At most one value is chosen.",
 			Reads: []string{factChosen}, OnFact: votes.Agree(c.acceptors)},
-		{ID: "VALID", Name: "validity", Source: pms, Statement: "Only a value that a client requested is chosen.",
+		{ID: "VALID", Name: "validity", Source: pms, Statement: "Only a proposed value is chosen.",
 			Reads: []string{factChosen}, OnFact: votes.Valid},
-		{ID: "LEARN", Name: "learned is chosen", Short: "learnt", Source: pms, Statement: "No node learns a value that was not chosen.",
+		{ID: "LEARN", Name: "learned is chosen", Short: "learnt", Source: pms, Statement: "Only a chosen value is learned.",
 			Reads: []string{factLearnt}, Listeners: 1, OnFact: votes.Learn},
 		{ID: "LEARN-AGREE", Name: "learners agree", Source: pms, Statement: "No two nodes learn different values.",
 			Reads: []string{factLearnt}, Listeners: 2, OnFact: checkLearnersAgree},

@@ -38,7 +38,7 @@ func (a acceptor) Card() engine.Card { return card.Acceptor(a.promised, a.voted)
 // Card shows the value that the learner has learnt, or else the ballot that is closest to a quorum.
 func (l learner) Card() engine.Card {
 	c := engine.Card{Width: 12, Lines: 2, Rows: []engine.Row{card.Text("learned", "learnt", l.learnt)}}
-	if l.learnt != "" {
+	if l.learnt != "" || len(l.tallies) == 0 {
 		return c
 	}
 	var best tally

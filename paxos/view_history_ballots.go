@@ -213,7 +213,7 @@ func (t *ballotTable) describeProposal(a *attempt, detail int) []chart.Text {
 	case a.value == "":
 		return []chart.Text{title}
 	case a.isAdoption() && a.wanted != a.value:
-		verb, remark = "adopts", chart.Say(chart.Faint, chart.Pick(detail, "its client wanted ", "wanted ")+a.wanted)
+		verb, remark = "adopts", chart.Say(chart.Faint, chart.Pick(detail, "although its client wanted ", "although it wanted ", "wanted ")+a.wanted)
 	case a.isAdoption():
 		verb = "adopts"
 	case a.picked.Cast():

@@ -14,9 +14,9 @@ func withPromisesInFlight(t *testing.T, test func(p *program)) {
 
 func TestDroppingPromisesShowsHowManyCanBeLost(t *testing.T) {
 	withPromisesInFlight(t, func(p *program) {
-		p.press("d").expect("Drop which message?", "Then: P1 can still get its quorum", "P1 needs 2 · 3 can still arrive")
-		p.press("3").expectTaken("drop A3>P1").expect("P1 can still get its quorum", "P1 needs 2 · 2 can still arrive", "Promise lost")
-		p.press("d").expect("Then: P1 can no longer get its quorum")
+		p.press("d").expect("Drop which message?", "If you drop it: P1 can still get its quorum")
+		p.press("3").expectTaken("drop A3>P1").expect("P1 can still get its quorum", "P1 needs 2 promises; 2 can still arrive", "Promise lost")
+		p.press("d").expect("If you drop it: P1 can no longer get its quorum")
 		p.press("d").expect("‖ paused").expectWrapped("It will time out and try a higher ballot.")
 	})
 }
@@ -31,7 +31,7 @@ func TestEveryFaultKeyPausesPreviewsAndConfirms(t *testing.T) {
 	for key, taken := range map[string]string{"x": "crash A1", "d": "drop P1>A1", "u": "dup P1>A1", "c": "partition A1 |", "|": "partition A1 |", "*": "fire P1 retry"} {
 		withCluster(t, "paxos", manualClients(), func(p *program) {
 			before := p.press("n", "1", "enter").step()
-			p.press(key).wait(time.Minute).expect("‖ paused", "Then: ").press("esc").expect("▶ running")
+			p.press(key).wait(time.Minute).expect("‖ paused", "If you ").press("esc").expect("▶ running")
 			if p.step() != before {
 				t.Errorf("%s, then esc: got step %d, want %d", key, p.step(), before)
 			}

@@ -16,7 +16,7 @@ func TestTabGoesThroughTheViews(t *testing.T) {
 	first := p.expect("tab history").screenText()
 	p.press("tab").expect("ballot 1.P1", "History. esc goes back.", "tab sequence").expectNot("ACCEPTORS")
 	p.press("tab").expect("> Sequence", "tab details")
-	p.press("tab").expect("> What can happen next", "A1 · acceptor", "No two different values are chosen.", "tab network").expectNot("P1a")
+	p.press("tab").expect("> What can happen next", "A1 · acceptor", "At most one value is chosen.", "tab network").expectNot("P1a")
 	p.press("z").expect("P1a").press("esc")
 	if got := p.press("tab").screenText(); got != first {
 		t.Errorf("after four views got\n%s\nwant\n%s", got, first)
@@ -62,10 +62,7 @@ func TestNextLineNamesTheStepThatFollowsAfterRewinding(t *testing.T) {
 // Only a question may move the timeline, because its answers have to be seen together.
 func TestNoStepOfAScenarioHasCutTextOrMovesTheRows(t *testing.T) {
 	cutText := regexp.MustCompile(`[\pL\pN.,;:)\]]…|… \d+ (more|line)`)
-	all := slices.DeleteFunc(slices.Clone(presets.All()), func(p presets.Preset) bool {
-		return p.Script.Head.Protocol != "paxos" && p.Script.Head.Protocol != "quorum"
-	})
-	for _, preset := range testenv.Sample(t, all, 30) {
+	for _, preset := range testenv.Sample(t, paxosAndStoreScenarios(), 30) {
 		p := openPreset(t, 80, 24, preset.Name)
 		for n := 0; n < 400 && p.m.app.overlay == nil; n++ {
 			p.m.Tell("")
@@ -84,6 +81,27 @@ func TestNoStepOfAScenarioHasCutTextOrMovesTheRows(t *testing.T) {
 			p.expect("The end.")
 		}
 	}
+}
+
+func TestPresenterLayoutHasNoCutTextAt80Columns(t *testing.T) {
+	cutText := regexp.MustCompile(`… \d+ (more|line)`)
+	openPreset(t, 80, 24, "stale-read").stepTo(11).press("P").expect("a stale read: c2 reads soup").expectNot("…")
+	for _, preset := range testenv.Sample(t, paxosAndStoreScenarios(), 30) {
+		p := openPreset(t, 80, 24, preset.Name).press("P")
+		for n := 0; n < 400 && p.m.app.overlay == nil && p.session().Coming() != nil; n++ {
+			p.advanceScript()
+			if screen := p.screenText(); cutText.MatchString(screen) {
+				t.Errorf("%s has cut text:\n%s", preset.Name, screen)
+				break
+			}
+		}
+	}
+}
+
+func paxosAndStoreScenarios() []presets.Preset {
+	return slices.DeleteFunc(slices.Clone(presets.All()), func(p presets.Preset) bool {
+		return p.Script.Head.Protocol != "paxos" && p.Script.Head.Protocol != "quorum"
+	})
 }
 
 func TestKeyBarKeepsItsEntriesAt80Columns(t *testing.T) {
@@ -107,7 +125,7 @@ func TestLongValueIsWholeIfItsLinkHasRoom(t *testing.T) {
 func TestViolationBeforeAQuestionIsOnTheFirstPage(t *testing.T) {
 	p := openPreset(t, 80, 24, "votes-ignored").press("G")
 	p.expect("✗ agreement is violated", "→ a question about this step")
-	p.press("shift+tab").expect("✗ Violated: No two different values are chosen.")
+	p.press("shift+tab").expect("✗ Violated: At most one value is chosen.")
 }
 
 func TestStaleReadInAPartitionKeepsTheQuorumSizes(t *testing.T) {
@@ -118,6 +136,54 @@ func TestStaleReadInAPartitionKeepsTheQuorumSizes(t *testing.T) {
 }
 
 func TestMenuLeavesNoPartOfTheCaption(t *testing.T) {
-	p := openPreset(t, 80, 24, "half-accepted").press("G").expect("ready for either")
-	p.press("?").expectNot("ready for either", "The end.")
+	p := openPreset(t, 80, 24, "half-accepted").press("G").expect("can still take effect")
+	p.press("?").expectNot("can still take effect", "The end.")
+}
+
+func TestOwnDropIsNotBlamedOnTheNetwork(t *testing.T) {
+	p := openPreset(t, 80, 24, "basic-paxos").stepTo(1).runCommands("deliver P1>A3", "deliver P1>A2", "deliver P1>A1")
+	p.press("d", "1").expect("You dropped A1's Promise. P1 can still get its quorum.", "Neither A1 nor P1 is told").expectNot("◀◀")
+	p.press("u", "1").expect("You duplicated A2's Promise to P1.")
+
+	withOwnFile(t, "synod: 1\nprotocol: paxos\n---\ncall P1 propose pear\ndrop P1>A1\n", func(p *program) {
+		p.press("G").expect("The network loses Prepare").expectNot("You dropped")
+	})
+}
+
+func TestScenarioShowsBranchesOnceTheUserMakesOne(t *testing.T) {
+	p := openPreset(t, 100, 24, "half-accepted").press("G").expect("The end.").expectNot("┳", "◆", "branch b")
+	p.press("left").runCommands("crash A3").expect("┳", "branch c")
+}
+
+func TestComparisonOfOutcomesKeepsTheQuorumSizes(t *testing.T) {
+	openPreset(t, 80, 24, "stale-read").stepTo(2).press("d", "1", "B").expect("Without the drop", "N=3 W=1 R=1")
+}
+
+func TestViolationIsToldOnceAndWholeInEachView(t *testing.T) {
+	p := openPreset(t, 80, 24, "stale-read").stepTo(11)
+	p.press("tab").expect("✗ a stale read", "share no node").expectNot("✗ Stale read:")
+	p.press("z").expect("✗ Stale read:").press("z")
+	p.press("tab").expect("nor a newer version").expectNot("…")
+}
+
+func TestSequencePaneHasLabelsOnTheirArrows(t *testing.T) {
+	p := openPreset(t, 140, 37, "basic-paxos").runCommands("call P2 propose fig", "deliver P2>A1")
+	p.expect("├─ Prepare 1.P2 ─")
+	p.runCommands("call P1 propose pear").expect("├─ Prepare 1.P2 ─")
+}
+
+func TestShortenedPromiseKeepsItsOwnBallot(t *testing.T) {
+	p := openPreset(t, 80, 24, "basic-paxos").runCommands("call P2 propose fig", "deliver P2>A1", "deliver P2>A2", "deliver A1>P2", "deliver A2>P2",
+		"deliver P2>A2 accept", "fire P2 retry", "deliver P2>A2 prepare", "drop A2>P2 promise")
+	p.expect("⊘ Promise 2.P2").expectNot("Promise 1.P2 fig")
+}
+
+func TestDropNeverHealsAFIFOLink(t *testing.T) {
+	withOwnFile(t, "synod: 1\nprotocol: paxos\nnetwork: fifo\n---\ncut P1 A1\ncall P1 propose pear\n", func(p *program) {
+		p.press("G", "d", "1").expect("Its link is already cut.", "step 2")
+	})
+}
+
+func TestNextLineNamesTheServerOfARequest(t *testing.T) {
+	openPreset(t, 80, 24, "stale-read").stepTo(8).expect("next: c2 calls get(lunch) via C")
 }

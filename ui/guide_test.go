@@ -72,7 +72,7 @@ func TestGuideLecturerReturnsFromAWhatIf(t *testing.T) {
 func TestGuideEditorJumpsToTheFaults(t *testing.T) {
 	onEachSeed(t, "paxos", "", true, func(p *program) {
 		p.waitFor("Prepare").press("d", "1", "x", "2").wait(10 * time.Second)
-		p.press("_").pressUntil(";", "A2 crashes").press(";").expect("The network loses")
+		p.press("_").pressUntil(";", "A2 crashes").press(";").expect("You dropped")
 		p.press("s").expectNot("not trimmed")
 		p.press("n").submit("Two acceptors are still a majority.").expect("still a majority")
 		p.press("t").submit("A minority fails").press("x", "h").expect("a-minority-fails.html")

@@ -19,7 +19,7 @@ func TestHistoryStandsBesideTheNetworkInALargeWindow(t *testing.T) {
 }
 
 func TestClickOnAVoteGoesToItsStep(t *testing.T) {
-	p := openNetwork(t, 80, 24, "promise-lost").press("G", "F").expect("Agreement violated")
+	p := openNetwork(t, 80, 24, "promise-lost").press("G", "F").expect("agreement violated", "A2 crashed and forgot its promise")
 	p.click("accepted pear")
 	if got, want := p.m.app.CurrentRun().View.Point.Choice.Line(), "deliver P1>A1 accept 1.P1 (pear)"; got != want {
 		t.Errorf("the click led to %q, want %q", got, want)

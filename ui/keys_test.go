@@ -25,7 +25,7 @@ func TestReboundKeysWorkAndAreShown(t *testing.T) {
 	p := openFile(t, 120, 40, "testdata/lesson.synod", Options{Keys: keys})
 	p.expect("←/f5 step").press("right").expect("The key right does nothing here", "step 0")
 	p.m.Update(keyMsg("enter"))
-	p.expect("D drop").press("D", "D").expect("The network loses")
+	p.expect("D drop").press("D", "D").expect("You dropped")
 	p.press("?").expect("D  Drop a message").press("/").typeText("branch").expect("f6  Next branch", "[  Previous branch")
 }
 
@@ -57,7 +57,7 @@ func TestNewKeyYieldsToSettings(t *testing.T) {
 	if _, err := keys.Conflict(); err != nil {
 		t.Error(err)
 	}
-	openFile(t, 120, 40, "testdata/lesson.synod", Options{Keys: keys}).press("enter").expect("I drop").press("I", "I").expect("The network loses").press("ctrl+p").typeText("told").press("enter").expect("> Client operations")
+	openFile(t, 120, 40, "testdata/lesson.synod", Options{Keys: keys}).press("enter").expect("I drop").press("I", "I").expect("You dropped").press("ctrl+p").typeText("told").press("enter").expect("> Client operations")
 	openPresetWith(t, 120, 40, "stale-read", Options{Keys: Keys{"drop": {"I"}, "told": {"f9"}}}).press("f9").expect("> Client operations")
 }
 

@@ -11,7 +11,7 @@ import (
 	"synod/internal/testenv"
 )
 
-var selectedMenuRow = regexp.MustCompile(`│> [^│]*`)
+var selectedMenuRow = regexp.MustCompile(`│ *▸ [^│]*`)
 
 func (p *program) menuSelection() string { return selectedMenuRow.FindString(p.screenText()) }
 

@@ -109,9 +109,9 @@ func TestClusterTicksOnlyWhileSomethingMoves(t *testing.T) {
 func TestDropPickerHoldsTheMessagesStill(t *testing.T) {
 	withCluster(t, "paxos", manualClients(), func(p *program) {
 		p.press("d").expect("No message is in flight.")
-		p.press("n", "1", "enter", "d").wait(time.Minute).expect("Drop which message?", "1 P1's Prepare 1.P1 to A1")
-		p.press("right").expect("2 P1's Prepare 1.P1 to A2").press("3").expect("▶ running").expectTaken("drop P1>A3 prepare")
-		p.press("space").expect("The network loses Prepare 1.P1")
+		p.press("n", "1", "enter", "d").wait(time.Minute).expect("Drop which message?", "1  P1's Prepare 1.P1 to A1")
+		p.press("right").expect("2  P1's Prepare 1.P1 to A2").press("3").expect("▶ running").expectTaken("drop P1>A3 prepare")
+		p.press("space").expect("You dropped P1's Prepare")
 		selected := p.m.app.CurrentRun().SelectedChoice()
 		p.press("d", "d").expect("‖ paused").expectTaken("drop P1>" + string(selected.To))
 	})
@@ -339,25 +339,27 @@ func TestRunningClusterWritesLittle(t *testing.T) {
 // BenchmarkRunningFrame measures a tick of a running cluster with its 200×60 frame, from step 10,000
 // on. The target is 4 ms.
 func BenchmarkRunningFrame(b *testing.B) {
-	for _, protocol := range []string{"raft", "multi-paxos", "quorum"} {
-		b.Run(protocol, func(b *testing.B) {
-			m, err := New(clusterOptions(b, protocol, Options{Motion: true}))
-			if err != nil {
-				b.Fatal(err)
-			}
-			r := m.app.CurrentRun()
-			for r.Time.Cursor().Step < 10_000 {
-				r.Advance(time.Second)
-			}
-			m.Update(tea.WindowSizeMsg{Width: 200, Height: 60})
-			m.View()
-			b.ReportAllocs()
-			for b.Loop() {
-				r.Advance(time.Second / 20)
-				m.app.Invalidate()
-				m.app.afterUpdate()
+	for _, protocol := range []string{"paxos", "raft", "multi-paxos", "quorum"} {
+		for _, size := range []tea.WindowSizeMsg{{Width: 80, Height: 24}, {Width: 120, Height: 40}, {Width: 200, Height: 60}} {
+			b.Run(fmt.Sprintf("%s/%dx%d", protocol, size.Width, size.Height), func(b *testing.B) {
+				m, err := New(clusterOptions(b, protocol, Options{Motion: true}))
+				if err != nil {
+					b.Fatal(err)
+				}
+				r := m.app.CurrentRun()
+				for protocol != "paxos" && r.Time.Cursor().Step < 10_000 { // Paxos is idle once it has chosen
+					r.Advance(time.Second)
+				}
+				m.Update(size)
 				m.View()
-			}
-		})
+				b.ReportAllocs()
+				for b.Loop() {
+					r.Advance(time.Second / 20)
+					m.app.Invalidate()
+					m.app.afterUpdate()
+					m.View()
+				}
+			})
+		}
 	}
 }

@@ -127,7 +127,7 @@ func median(of []int) int {
 func TestLogIsDrawnInSlotColumns(t *testing.T) {
 	p := openPreset(t, 200, 60, "log-basic").press("F")
 	for p.session().Player.Upcoming() != nil {
-		p.press("right").expect(" S1  ", " S2  ", " S3  ")
+		p.press("right").expect("S1  ", "S2  ", "S3  ")
 	}
 	p.expect("slot 1 ", "slot 2 ", "★ fruit=pear")
 }

@@ -22,7 +22,7 @@ func TestClickSelectsAndSecondClickTakes(t *testing.T) {
 func TestClickedNodeStaysSelectedUntilSecondClick(t *testing.T) {
 	p := openPreset(t, 200, 60, "basic-paxos").press("right", "shift+tab")
 	for _, want := range []string{"A3", "A1"} {
-		x, y := p.locate("   A3   ") // its lane of the sequence diagram
+		x, y := p.locate("   A3 ") // its lane of the sequence diagram
 		p.drag(x+3, y, x+3, y).press("right").expect(want + " · acceptor").press("left")
 	}
 }
@@ -92,7 +92,7 @@ func TestContextMenus(t *testing.T) {
 	p.rightClick(x+2, y).expect("╭─ P1's Prepare 1.P1 to A3", "d drop", "cut link P1–A3", "what is this?")
 	dx, dy := p.locate("> d drop")
 	p.m.Update(tea.MouseClickMsg{X: dx, Y: dy, Button: tea.MouseLeft})
-	p.expect("The network loses Prepare 1.P1")
+	p.expect("You dropped P1's Prepare")
 	x, y = p.locateNode("A1")
 	p.rightClick(x, y).expect("╭─ A1 ─", "x crash A1", "isolate A1").press("x").expect("A1 crashes")
 	p.rightClick(1, 54).expect("─ step 0 ─").press("enter").expect("step 0 of")

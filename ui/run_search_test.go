@@ -111,7 +111,7 @@ func TestLivenessCounterexampleLoops(t *testing.T) {
 
 func TestKnowledgePrompt(t *testing.T) {
 	p := openPreset(t, 120, 40, "chosen-but-unknown")
-	p.stepTo(7).expect("★ chosen: pear in 1.P1").clickNode("P2").press("K").expect("what P2 cannot know")
+	p.stepTo(7).expect("chosen: pear in 1.P1").clickNode("P2").press("K").expect("what P2 cannot know")
 	p.pressAndWait("enter").expect("NO: after another run of 0 steps everything looks the same to P2")
 }
 

@@ -38,7 +38,7 @@ func TestHomeReturnsToScriptAfterOtherChoice(t *testing.T) {
 	p.expect("step 3", "off the script")
 	p.press("home").expect("step 2 of 9", "Back at the script").expectNot("off the script")
 	p.press("enter").expect("Two of three have the message.", "branch b")
-	p.press("[").expect("branch a", "off the script", "P1 counts promises for 1.P1: 1 of 2")
+	p.press("[").expect("branch a", "off the script", "P1 counts promises for 1.P1, and has 1 of 2")
 	p.press("]").expect("branch b").expectNot("off the script")
 }
 
@@ -51,7 +51,7 @@ func TestOtherChoiceAfterGoingBackBranches(t *testing.T) {
 
 func TestFaultKeysActOnSelection(t *testing.T) {
 	p := openSample(t, 120, 40).press("right")
-	p.press("d", "d").expect("The network loses Prepare 1.P1", "off the script")
+	p.press("d", "d").expect("You dropped P1's Prepare", "off the script")
 	p.press("left", "x", "1").expect("✗ down").press("x", "1").expectNot("✗ down")
 	p.press("left").press("up", "up", "up", "up", "up", "up", "c").expect("c cut link P1–")
 	p.press("c").expect("is cut", "so this is free play now").press("s").expect("Back at the script")
@@ -89,7 +89,7 @@ func TestGuidedScriptOffersOneChoice(t *testing.T) {
 	p.expect("next: P1 calls propose(pear)").expectNot("P2 calls")
 	p.press("x", "1").expect("A1 crashes", "The scenario does not include this fault").press("home")
 	p.press("enter").expect("Now you can lose a message").expectNot("P2 calls").press("d", "d")
-	p.expect("The network loses Prepare 1.P1", "off the script").press("home").expectNot("P2 calls")
+	p.expect("You dropped P1's Prepare", "off the script").press("home").expectNot("P2 calls")
 	p.press("s").expect("Free play", "P2 calls propose(apple)").press("s").expectNot("P2 calls")
 	p.press("enter").expect("step 2", "The script goes back here").press("enter").expect("And again.", "step 1").expectNot("Now you can lose")
 	p.press("enter").expect("The script ends here").expect("P2 calls propose(apple)")
@@ -240,7 +240,7 @@ func TestPlayingStopsAtChapter(t *testing.T) {
 func TestUntilStopsWhereExpressionHolds(t *testing.T) {
 	p := openSample(t, 120, 40)
 	p.press(":").submit(`until chosen() == "pear"`).expect("A question is open").press("2")
-	p.press(":").submit(`until chosen() == "pear"`).expect(`chosen() == "pear" holds here (`, "★ chosen: pear")
+	p.press(":").submit(`until chosen() == "pear"`).expect(`chosen() == "pear" holds here (`, "chosen: pear")
 	p.press(":").submit(`until chosen() == "pear"`).expect("It is already true here")
 	p.press(":").submit("until ").expect("until what?").press("esc")
 	p.press(":").submit("until chosn()").expect("column 7").press("esc")
@@ -271,7 +271,7 @@ func TestBreakpointsStopPlaying(t *testing.T) {
 	p.press(":").submit("break").expect("1. kind accept")
 	p.press(":").submit("unbreak 1").expectNot("1. kind accept")
 	p.press(":").submit(`break chosen() != ""`).expect(`1. when chosen() != ""`)
-	p.playUntilPaused().expect("Stopped at breakpoint 1", "★ chosen: pear")
+	p.playUntilPaused().expect("Stopped at breakpoint 1", "chosen: pear")
 	p.press(":").submit("unbreak").expect("does not stop when an invariant is violated").press(":").submit("break property").expect("Playback stops when")
 }
 

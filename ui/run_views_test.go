@@ -83,7 +83,7 @@ func TestDiagramShowsCausesAndVectorClocks(t *testing.T) {
 func TestDiagramDrawsOperationAsBar(t *testing.T) {
 	preset, _ := presets.Find("basic-paxos")
 	p := start(t, 120, 40, Options{Open: preset.Script, NoRecord: true}).press("v", "right").expect("1  ┏● propose pear")
-	p.press("right").expect("2  ┃│(1)─ Prepare 1.P1")
+	p.press("right").expect("2  ┃├(1)─ Prepare 1.P1")
 	for range 10 {
 		p.press("right")
 	}

@@ -15,9 +15,10 @@ const (
 	Plain  = styled.Plain
 	Faint  = styled.Muted // it is over, or does not matter now
 	Strong = styled.Bold
-	Good   = styled.Good   // chosen, or proved safe
-	Bad    = styled.Danger // a violation and its evidence
-	Lit    = styled.Fresh  // the path of the current value
+	Good   = styled.Good                 // chosen, or proved safe
+	Bad    = styled.Danger               // a violation and its evidence
+	Fault  = styled.Danger | styled.Bold // a lost message, in the colour that it has in the network
+	Lit    = styled.Fresh                // the path of the current value
 )
 
 // The attributes that a span may have besides its tone.

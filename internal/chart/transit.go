@@ -22,7 +22,7 @@ func (t Transit) Describe(message, receiver string) Span {
 	case ReceiverDown:
 		return Span{Text: message + "waits for " + receiver + "▼", Style: Faint}
 	case Lost:
-		return Span{Text: "⊘ " + message + "lost"}
+		return Span{Text: "⊘ " + message + "lost", Style: Fault}
 	}
 	return Span{Text: message + "in flight", Style: Faint}
 }

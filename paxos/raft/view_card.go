@@ -181,6 +181,9 @@ func (m appendEntries) Chip() engine.Chip {
 	carried := commandLabel(m.entries[0].value)
 	if len(m.entries) > 1 {
 		carried = "entries " + itoa(m.prevLog.index+1) + "–" + itoa(m.prevLog.index+len(m.entries))
+		if both := commandLabel(m.entries[0].value) + ", " + commandLabel(m.entries[1].value); len(m.entries) == 2 && len(both) <= len(carried) {
+			carried = both
+		}
 	}
 	for _, after := range previous {
 		chip.Payload = append(chip.Payload, carried+" "+after)

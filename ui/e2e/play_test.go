@@ -58,7 +58,7 @@ func TestPaxosIsBrokenRewoundSavedAndReplayed(t *testing.T) {
 		x.runCommand("synod play --no-clients --seed 1 --speed 8").waitForText("○ idle", "clients off").press("Space").waitForText("‖ paused")
 		x.press("n", "1").typeText("pear").press("Enter", "n").waitForText("propose:").press("2").typeText("apple").press("Enter")
 		x.waitForText("1.P1", "1.P2", "pear", "apple").press("x", "2").waitForText("✗ down")
-		x.press("Up").waitForText(" reaches ", "if taken").press("d", "d").waitForText("The network loses Prepare")
+		x.press("Up").waitForText(" reaches ", "if taken").press("d", "d").waitForText("You dropped P1's Prepare")
 		x.press("c", "4").waitForText("enter isolate P1").press("Enter").waitForText("partition", "step 5")
 		x.press("Space").waitForText("apple chosen").press("Space").waitForText("‖ paused")
 		x.press("g").waitForText("step 0 of").waitUntilGone("✗ down").press("Right", "Right", "Right").waitForText("step 3 of", "✗ down")

@@ -118,14 +118,15 @@ func newRunningCaption(v *View, w int) *whatContent {
 	return content
 }
 
-// wrapReason wraps a caption's reason. Each sentence starts a line, unless that takes more lines.
+// wrapReason wraps a caption's reason. Each sentence starts a line, unless that takes extra room.
 func wrapReason(reason string, w int) []line {
+	const usualReasonLines = 2
 	flowing := wrapLine(line{text: reason}, w, false)
 	var bySentence []line
 	for sentence := range strings.SplitAfterSeq(reason, ". ") {
 		bySentence = append(bySentence, wrapLine(line{text: strings.TrimSpace(sentence)}, w, false)...)
 	}
-	if len(bySentence) <= len(flowing) {
+	if len(bySentence) <= max(len(flowing), usualReasonLines) {
 		return bySentence
 	}
 	return flowing

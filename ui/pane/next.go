@@ -48,7 +48,7 @@ func Next(c *canvas.Canvas, v *View) {
 		list-- // a blank line in between
 	}
 	drawChoices(c.In(canvas.Rect{X: 0, Y: 0, W: w, H: list}), &p, v)
-	y := h - below
+	y := min(h-below, len(v.Rows)+1)
 	for i, l := range preview[:below] {
 		x := l.draw(c, &p, y+i)
 		if left := len(preview) - below; left > 0 && i == below-1 {
@@ -56,7 +56,7 @@ func Next(c *canvas.Canvas, v *View) {
 			c.Text(min(x, w-canvas.Width(hint)), y+i, hint, canvas.Select)
 		}
 	}
-	drawPhase(c, v, h-1, preview, below)
+	drawPhase(c, v, y+below-1, preview, below)
 }
 
 // sideBySideWidth is the width from which the preview is drawn beside the list instead of below it.

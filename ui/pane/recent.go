@@ -6,6 +6,7 @@ import (
 	"synod/engine"
 	"synod/engine/timeline"
 	"synod/ui/canvas"
+	"synod/ui/scene"
 	"synod/ui/show"
 )
 
@@ -13,38 +14,54 @@ import (
 // not depend on the length of the run.
 const maxLookBack = 200
 
-// Recent draws the steps up to the cursor as an upright sequence diagram, followed by the selected
-// choice. Routine steps in simulated time, such as heartbeats, are left out.
+// Recent draws the steps up to the cursor as an upright sequence diagram. Routine steps in simulated time,
+// such as heartbeats, are left out.
 func Recent(c *canvas.Canvas, v *View) {
 	plain := *v
 	plain.Space, plain.Focus = Space{}, OnNext
 	s := newSequenceView(&plain)
 	s.Terse = true
-	if row := v.Row(); row != nil {
-		next := s.takeMoment(v.World, row.Choice)
-		s.Next = &next
-	}
 	room, first := s.On(c)-s.Now(), v.Point
 	var worlds []*engine.World
+	s.Moments = make([]scene.Moment, 0, max(0, room))
 	for p := v.Point; p.Parent != nil && p.Parent.World != nil && v.Point.Step-p.Step < maxLookBack; p = p.Parent {
-		if (p != v.Point || s.Next == nil) && v.isRoutine(p) {
+		if v.isRoutine(p) {
 			continue
 		}
 		m := s.momentAt(p.Step)
 		room -= s.Long(&m)
-		if room < 0 && s.Moments != nil {
+		if room < 0 && len(s.Moments) > 0 {
 			break
 		}
 		s.Moments, worlds, first = append(s.Moments, m), append(worlds, p.World), p.Parent
 	}
 	worlds = append(worlds, first.World)
-	if s.Moments != nil {
+	if len(s.Moments) > 0 {
 		s.Here = s.Moments[0].Step
 	}
 	slices.Reverse(s.Moments)
 	slices.Reverse(worlds)
 	s.Lasting(worlds)
+	s.Bars = slices.DeleteFunc(s.Bars, func(b scene.Bar) bool { return b.What == scene.Asks })
+	if first.Parent == nil { // later, lanes would come and go as the steps scroll
+		s.dropUnusedLanes()
+	}
 	s.Draw()
+}
+
+// dropUnusedLanes removes the lanes that have no event, except those of which quorums consist.
+func (s *sequenceView) dropUnusedLanes() {
+	var members scene.Moment
+	for i, lane := range s.Lanes {
+		if slices.ContainsFunc(lane.Nodes, func(id engine.NodeID) bool { return s.sys.Role(id).Hub }) {
+			members.Dots = append(members.Dots, scene.Dot{Lane: i})
+		}
+	}
+	if len(members.Dots) < len(s.Lanes) {
+		s.Next = &members // Keep spares the lanes of the next step
+		s.Keep(0)
+		s.Next, s.Hidden = nil, 0
+	}
 }
 
 // isRoutine reports whether a step in simulated time is of no interest: it has no outcome, and it is

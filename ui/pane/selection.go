@@ -7,6 +7,7 @@ import (
 
 	"synod/engine"
 	"synod/ui/canvas"
+	"synod/ui/internal/playback/explain"
 	"synod/ui/show"
 )
 
@@ -35,6 +36,9 @@ func SelectionHeight(v *View, w int) (all, must int) {
 	return all, all - len(selectionPreview(v, w))
 }
 
+// maxMessageSentence is the width beyond which a label with its evidence no longer reads as a sentence's subject.
+const maxMessageSentence = 52
+
 func selectionLines(v *View, w int) []line {
 	switch {
 	case v.Asked != nil:
@@ -49,6 +53,9 @@ func selectionLines(v *View, w int) []line {
 	row, mark := v.Row(), "next: "
 	if row.Blocked != "" {
 		mark = "later: "
+	}
+	if row.Choice.Verb.OfMessage() {
+		w = min(w, maxMessageSentence)
 	}
 	return []line{{mark: mark, style: canvas.Muted, x: len(mark), text: v.describeRow(row, w-len(mark))}}
 }
@@ -84,7 +91,7 @@ func (v *View) describeRow(row *Row, w int) string {
 	case row.Prompt:
 		whole += "(…)"
 	case c.Verb == engine.CallOp:
-		whole += "(" + strings.Join(p.NamedCall(c.Kind, c.Args()), ", ") + ")"
+		whole = explain.FormatCall(v.World.System(), c)
 	}
 	if row.Copies > 1 {
 		whole += " ×" + strconv.Itoa(row.Copies)

@@ -159,7 +159,7 @@ func (s *sequenceView) momentLook(m *scene.Moment) cells.Look {
 // laneLook returns the style of a lane's name.
 func (s *sequenceView) laneLook(l *scene.Strand) cells.Look {
 	look := cells.Look{Name: canvas.Hue(l.Hue - 1).Bold(), Aim: NodeTarget(l.Nodes[0])}
-	if slices.Contains(l.Nodes, s.v.Node) {
+	if slices.Contains(l.Nodes, s.v.Node) && !s.Terse {
 		look.Name = look.Name.Underline()
 	}
 	return look

@@ -77,6 +77,9 @@ func (s *sequenceView) appendParcels(f *footer, head string, all []scene.Parcel,
 		x += canvas.Width(text)
 	}
 	for i, p := range all {
+		if s.v.Label != nil {
+			p.Text, _ = s.v.Label(p.First)
+		}
 		text, lead := p.Ends+" "+p.Text+" ("+strconv.Itoa(p.Sent)+")", ""
 		if p.Why != why {
 			lead = p.Why + ": "

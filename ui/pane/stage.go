@@ -79,9 +79,11 @@ func stageLines(v *View, w, h int) []stageLine {
 		return out
 	}
 	if o := v.headlineWord(w); o != nil && len(asking) == 0 {
-		out = append(out, o.withCaption(v, w-1, h/4)...)
-		add(after)
-		return out
+		if word := o.withCaption(v, w-1, h/4); word != nil {
+			out = append(out, word...)
+			add(after)
+			return out
+		}
 	}
 	for _, l := range a.blocks[outcomeBlock].lines {
 		out = append(out, stageLine{line: line{x: 1, text: l.text, ink: l.ink.Bold().Reverse()}, band: true})
@@ -181,23 +183,24 @@ func (v *View) headlineWord(w int) *bigWord {
 }
 
 // withCaption returns the lines that show the word, with the step's outcomes beside it and, if
-// there is space, the reason. maxLines limits how far that text may extend below the word.
+// there is space, the reason. maxLines limits how far that text may extend below the word. Only whole
+// sentences are shown, and it returns nil if not even the first fits.
 func (bw *bigWord) withCaption(v *View, w, maxLines int) []stageLine {
 	x, t := bw.width+5, v.captionText(true)
-	var text []line
+	page := paginator{w: w, h: max(canvas.LettersHigh, min(maxLines, maxCaptionLines))}
 	events := slices.Clone(t.events) // the event that the word is about goes first
 	slices.SortStableFunc(events, func(a, b event) int { return strings.Index(gistMarks, b.glyph) - strings.Index(gistMarks, a.glyph) })
+	var paragraphs []line
 	for _, e := range events {
-		text = append(text, wrapLine(line{x: x, text: e.glyph + " " + e.text, ink: e.style}, w, false)...)
+		paragraphs = append(paragraphs, line{x: x, text: e.glyph + " " + e.text, ink: e.style})
 	}
-	if t.blocked != "" {
-		text = append(text, wrapLine(line{x: x, text: t.blocked, ink: canvas.Danger}, w, false)...)
+	for _, paragraph := range append(paragraphs, line{x: x, text: t.blocked, ink: canvas.Danger}) {
+		if paragraph.text != "" && page.fillPage(paragraph) != "" && page.page == nil {
+			return nil
+		}
 	}
-	maxLines = max(canvas.LettersHigh, min(maxLines, maxCaptionLines))
-	if len(text) > maxLines {
-		text = v.truncateLines(text, maxLines, w)
-	}
-	if why := wrapLine(line{x: x, text: t.Why}, w, false); len(text)+len(why) <= max(canvas.LettersHigh, maxLines) {
+	text := page.page
+	if why := wrapLine(line{x: x, text: t.Why}, w, false); len(text)+len(why) <= page.h {
 		text = append(text, why...)
 	}
 	out := make([]stageLine, max(canvas.LettersHigh, len(text)))

@@ -63,7 +63,7 @@ func (t *timelineView) drawTrack(c *canvas.Canvas) {
 	cursor, end := t.row.Column(t.v.Point.Step), t.row.Column(t.row.End)
 	for x := range t.row.Width {
 		step := t.row.StepAt(x)
-		glyph, style := "━", canvas.Plain
+		glyph, style := "━", canvas.Frame
 		switch {
 		case x > end || !t.isInRange(step):
 			glyph, style = "╌", canvas.Faint
@@ -74,7 +74,7 @@ func (t *timelineView) drawTrack(c *canvas.Canvas) {
 	}
 }
 
-// drawLabels draws the words and symbols over the track. The one at the cursor is highlighted.
+// drawLabels draws the words and symbols over the track. The one at the cursor is bold.
 func (t *timelineView) drawLabels(c *canvas.Canvas) {
 	if t.v.Fog != nil {
 		return // no node knows them
@@ -88,7 +88,7 @@ func (t *timelineView) drawLabels(c *canvas.Canvas) {
 		style := labelStyle(&l, &hues)
 		switch {
 		case l.Step == t.v.Point.Step:
-			style = canvas.Select.Bold().Reverse()
+			style = style.Bold()
 		case !t.isInRange(l.Step):
 			style = canvas.Muted
 		}
@@ -119,7 +119,7 @@ func labelStyle(l *moments.Label, hues *palette) canvas.Style {
 	case moments.Recovery, moments.Decision, moments.Repetition:
 		return canvas.Good
 	case moments.Fork, moments.Note:
-		return canvas.Select
+		return canvas.Muted
 	}
 	style, _ := hues.mentionedStyle(l.Text)
 	if style == canvas.Plain && l.Moment.Kind == explain.Declared && len(l.Moment.Nodes) > 0 {

@@ -48,6 +48,9 @@ func (s *Session) LastIntervention() whatif.Intervention {
 	return found
 }
 
+// IsScripted reports whether the script has taken the step to p.
+func (s *Session) IsScripted(p *timeline.Point) bool { return s.scripted[p] }
+
 // laterOf returns the later of two points on one line. The first may be nil.
 func laterOf(a, b *timeline.Point) *timeline.Point {
 	if a != nil && a.Step > b.Step {

@@ -545,3 +545,15 @@ func (t *Time) renumberLanes(to []int) {
 	}
 	t.Bars = slices.DeleteFunc(t.Bars, func(b Bar) bool { return b.Lane < 0 && b.What != Cuts })
 }
+
+// AreUnconnected reports whether two lanes are of one role whose nodes send nothing to each other, so that no
+// label needs room between them.
+func (t *Time) AreUnconnected(a, b int) bool {
+	if t.builder == nil || len(t.Lanes[a].Nodes) != 1 || len(t.Lanes[b].Nodes) != 1 {
+		return false
+	}
+	sys := t.builder.sys
+	role := sys.Role(t.Lanes[a].Nodes[0])
+	mayTalk := role.Peers || !role.Client && sys.Protocol().Layout == engine.Ring
+	return role.ID == sys.Role(t.Lanes[b].Nodes[0]).ID && !mayTalk
+}

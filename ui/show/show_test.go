@@ -91,7 +91,7 @@ func TestBuiltInStepDescriptions(t *testing.T) {
 		{"call a put pear", "A client asks a to put pear.", ""},
 		{"call a put pear\ndeliver a>c", "c receives t k pear from a.", ""},
 		{"call a put pear\ndup a>c\ndeliver a>c\ndeliver a>c", "c receives t k pear from a, and nothing changes.", ""},
-		{"call a put pear\ndrop a>c", "The network loses t k pear on its way from a to c.", "Neither of them is told of the loss."},
+		{"call a put pear\ndrop a>c", "The network loses t k pear on its way from a to c.", "Neither a nor c is told: a lost message looks like a slow one."},
 		{"call a put pear\ndup a>c", "The network duplicates t k pear from a to c.", "Both are in flight"},
 		{"fire a later", "a's later timer fires: think again.", ""},
 		{"crash c", "c crashes.", "it had nothing in memory to lose."},

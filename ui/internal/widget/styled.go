@@ -26,7 +26,7 @@ func Style(s canvas.Style) lipgloss.Style {
 
 // NewHelp returns a Bubbles help view in the screen's colours.
 func NewHelp() help.Model {
-	return help.Model{Styles: help.Styles{ShortKey: Style(canvas.Select.Bold()), ShortDesc: Style(canvas.Plain)}}
+	return help.Model{Styles: help.Styles{ShortKey: Style(canvas.Select.Bold()), ShortDesc: Style(canvas.Muted)}}
 }
 
 // DrawStyled draws one or more lines that were rendered with styles from Style. It returns the

@@ -51,9 +51,10 @@ type Look struct {
 
 // Sizes in cells.
 const (
-	minLaneGap     = 5 // minimum distance between lanes, if time runs down
-	margin         = 6 // to the right of the last lane
-	minPitch       = 2 // minimum distance between lanes, if time runs right
+	minLaneGap     = 5  // minimum distance between lanes, if time runs down
+	labelGap       = 22 // the distance at which most labels fit on their arrows
+	margin         = 6  // to the right of the last lane
+	minPitch       = 2  // minimum distance between lanes, if time runs right
 	maxPitch       = 5
 	maxZoomedPitch = 9
 	minStepWidth   = 5 // minimum width of a step, if time runs right
@@ -89,13 +90,26 @@ func (d *Diagram) Long(m *scene.Moment) int {
 	case d.Cell > 0:
 		return d.Cell
 	case !d.Right:
-		return 1 + len(m.Notes)
+		long := 1
+		for _, n := range m.Notes {
+			long += len(d.wrapNote(n.Text))
+		}
+		return long
 	}
 	long := d.labelWidth(m.Text, maxLabelWidth)
 	for _, n := range m.Notes {
 		long += d.labelWidth(n.Text, maxNoteWidth)
 	}
 	return long
+}
+
+// wrapNote returns the lines of a note, if time runs down.
+func (d *Diagram) wrapNote(text string) []string {
+	if d.c == nil || text == "" {
+		return []string{text}
+	}
+	w, _ := d.c.Size()
+	return canvas.Wrap(text, max(maxLabelWidth, w-d.edge-2))
 }
 
 // Now returns the number of cells that the cursor and the selected next step take on the time axis.
@@ -172,14 +186,7 @@ func (d *Diagram) layOut() {
 		}
 		d.Keep(d.maxLanes)
 	}
-	for i := range d.Lanes {
-		if d.Right {
-			_, h := d.c.Size()
-			d.lane = append(d.lane, min(2, max(1, h-len(d.Lanes)*d.pitch))+i*d.pitch)
-			continue
-		}
-		d.lane = append(d.lane, d.edge+2+i*(w-d.edge-2-margin)/max(1, len(d.Lanes)-1))
-	}
+	d.placeLanes(w)
 	at := 0
 	take := func(long int, aim canvas.Target) {
 		on := d.c
@@ -211,8 +218,46 @@ func (d *Diagram) layOut() {
 	d.start = append(d.start, at)
 }
 
+// placeLanes spreads the lanes over a width. If time runs down and labels would not fit between all
+// lanes, those that exchange no messages move together.
+func (d *Diagram) placeLanes(w int) {
+	if d.Right {
+		_, h := d.c.Size()
+		for i := range d.Lanes {
+			d.lane = append(d.lane, min(2, max(1, h-len(d.Lanes)*d.pitch))+i*d.pitch)
+		}
+		return
+	}
+	gaps := make([]int, len(d.Lanes)) // after each lane; 0 for an equal share of the spare room
+	spare, shares := w-d.edge-2-margin, len(d.Lanes)-1
+	if d.Terse && shares > 0 {
+		spare += max(0, margin-canvas.Width(d.Lanes[shares].Name))
+	}
+	isTight := d.Cell == 0 && spare < shares*labelGap
+	for i := 0; isTight && i+1 < len(d.Lanes); i++ {
+		if gap := max(canvas.Width(d.Lanes[i].Name), canvas.Width(d.Lanes[i+1].Name)) + 2; d.AreUnconnected(i, i+1) && shares > 1 && gap < spare/shares {
+			gaps[i], spare, shares = gap, spare-gap, shares-1
+		}
+	}
+	extra := 0
+	if narrow := len(d.Lanes) - 1 - shares; narrow > 0 {
+		extra = max(0, spare-shares*labelGap) / narrow
+		spare -= extra * narrow
+	}
+	x := d.edge + 2
+	for _, gap := range gaps {
+		d.lane = append(d.lane, x)
+		if gap > 0 {
+			x += gap + extra
+		} else if shares > 0 {
+			share := spare / shares
+			x, spare, shares = x+share, spare-share, shares-1
+		}
+	}
+}
+
 // transposed maps line glyphs to their counterparts for time running right.
-var transposed = map[string]string{"│": "─", "║": "═", "┃": "━", "╎": "╌", "─": "│", "━": "┃", "╌": "╎", "▸": "↓", "◂": "↑"}
+var transposed = map[string]string{"│": "─", "║": "═", "┃": "━", "╎": "╌", "─": "│", "━": "┃", "╌": "╎", "├": "┬", "┤": "┴", "▸": "↓", "◂": "↑"}
 
 // xy converts a position on the time axis and one across the lanes to canvas coordinates.
 func (d *Diagram) xy(at, across int) (x, y int) {
@@ -241,6 +286,8 @@ func (d *Diagram) drawLanes() {
 	end := h - 1
 	if d.Right {
 		end = w - d.edge
+	} else if d.Terse {
+		end = min(end, d.start[len(d.Moments)]+1)
 	}
 	for i := range d.Lanes {
 		l := &d.Lanes[i]

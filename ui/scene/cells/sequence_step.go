@@ -34,6 +34,9 @@ func (d *Diagram) drawMoment(m *scene.Moment, at int, pen string, look Look) {
 	st := look.Ink
 	if m.Arrow != nil {
 		d.drawArrow(m, at, pen, look)
+		if m.Arrow.End == scene.Lost {
+			st = look.inkOr(canvas.Danger)
+		}
 	}
 	for i := len(m.Dots) - 1; i >= 0; i-- {
 		sign := dotSymbols[m.Dots[i].Sort]
@@ -76,6 +79,11 @@ func (d *Diagram) drawMoment(m *scene.Moment, at int, pen string, look Look) {
 		long, lane := 1, d.lane[max(0, n.Lane)]
 		if d.Right {
 			long = d.labelWidth(n.Text, maxNoteWidth)
+		} else if lines := d.wrapNote(n.Text); len(lines) > 1 {
+			long, lane, n.Text = len(lines), d.edge, lines[0]
+			for i := 1; i < long; i++ {
+				d.writeBeside(at+i, 1, lane, lines[i], st)
+			}
 		}
 		d.putGlyph(at, d.writeBeside(at, long, lane, n.Text, st), n.Mark, st)
 		at += long
@@ -91,9 +99,9 @@ func direction(a, b int) int {
 func (d *Diagram) drawArrow(m *scene.Moment, at int, pen string, look Look) {
 	from, to := d.lane[m.Arrow.From], d.lane[m.Arrow.To]
 	by, st := direction(from, to), look.inkOr(canvas.Hue(m.Hue-1))
-	root, head := "┬", "▸"
+	root, head := "├", "▸"
 	if by < 0 {
-		root, head = "┴", "◂"
+		root, head = "┤", "◂"
 	}
 	switch m.Arrow.End {
 	case scene.Links:
@@ -105,16 +113,14 @@ func (d *Diagram) drawArrow(m *scene.Moment, at int, pen string, look Look) {
 	}
 	for x := from + by; x != to; x += by {
 		glyph := pen
-		if pen == "─" && slices.Contains(d.lane, x) {
+		if pen == "─" && !d.Terse && slices.Contains(d.lane, x) {
 			glyph = "┼"
 		}
 		d.putGlyph(at, x, glyph, st)
 	}
-	if d.Right {
-		d.putGlyph(at, from, root, st)
-		if m.Arrow.End != scene.Arrives { // a head beside the lane would collide with text
-			by = 0
-		}
+	d.putGlyph(at, from, root, st)
+	if d.Right && m.Arrow.End != scene.Arrives { // a head beside the lane would collide with text
+		by = 0
 	}
 	d.putGlyph(at, to-by, head, st)
 	if tail := d.sentLabel(m); d.Right && tail != "" {
@@ -169,12 +175,7 @@ func (d *Diagram) labelArrow(m *scene.Moment, at int, st canvas.Style, atReceive
 	switch {
 	case atReceiver && d.writeBeyond(at, to, by, m.Text, st):
 	case n <= space:
-		gap := min(1, space-n)
-		if by < 0 {
-			write(right-gap-n-2, m.Text, n)
-		} else {
-			write(left+gap, m.Text, n)
-		}
+		write(d.findClearest(left, right-n-2, n+2), m.Text, n)
 	case d.writeBeyond(at, from, -by, m.Text, st):
 	case d.writeBeyond(at, to, by, d.setOff(m.Text, to, by), st):
 	case canvas.Width(m.Short) <= space:
@@ -182,6 +183,20 @@ func (d *Diagram) labelArrow(m *scene.Moment, at int, st canvas.Style, atReceive
 	case space > 3:
 		write(left, m.Text, space)
 	}
+}
+
+// findClearest returns the column from first to last at which a label of some width hides the fewest
+// lanes. If it can, it leaves a cell of the arrow's shaft before the label.
+func (d *Diagram) findClearest(first, last, width int) (best int) {
+	fewest := len(d.lane) + 1
+	for x := first; x <= last; x++ {
+		from, _ := slices.BinarySearch(d.lane, x)
+		to, _ := slices.BinarySearch(d.lane, x+width)
+		if hidden := to - from; hidden < fewest || hidden == fewest && x == first+1 {
+			best, fewest = x, hidden
+		}
+	}
+	return best
 }
 
 // writeBeyond writes text next to a lane on the side by, and reports whether it fits there.

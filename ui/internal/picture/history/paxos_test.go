@@ -86,7 +86,7 @@ func TestLocalViewAndCoverHideWhatTheNodeCannotKnow(t *testing.T) {
 
 func TestSentencesTellTheTable(t *testing.T) {
 	text := strings.Join(Of(View{At: last(playPreset(t, "half-accepted"))}).Sentences(), "\n")
-	expect(t, text, "ballot 1.P2, adopts pear, its client wanted apple. A1: promised and reports 1.P1 pear;", "promise quorum (A1, A2).", "★ pear is chosen (A1, A2).")
+	expect(t, text, "ballot 1.P2, adopts pear, although its client wanted apple. A1: promised and reports 1.P1 pear;", "promise quorum (A1, A2).", "★ pear is chosen (A1, A2).")
 }
 
 func TestBallotsAgreeWithRandomRuns(t *testing.T) {

@@ -17,7 +17,7 @@ type sheet struct {
 	w, h int
 }
 
-var tones = map[chart.Tone]scene.Tone{chart.Faint: scene.Faint, chart.Strong: scene.Strong, chart.Good: scene.Good, chart.Bad: scene.Bad, chart.Lit: scene.Lit}
+var tones = map[chart.Tone]scene.Tone{chart.Faint: scene.Faint, chart.Strong: scene.Strong, chart.Good: scene.Good, chart.Bad: scene.Bad, chart.Fault: scene.Bad, chart.Lit: scene.Lit}
 
 func (s *sheet) spanWidth(span chart.Span) int {
 	text := show.Clean(span.Text)
@@ -93,8 +93,11 @@ func (s *sheet) wrap(t chart.Text, w int) (lines []chart.Text) {
 }
 
 // argument returns the notes below the picture. The verdict comes first, if something has gone wrong or
-// two runs are compared.
+// two runs are compared. In a terse picture, the status line names a violation, and the notes say why.
 func (p *Picture) argument() []chart.Forms {
+	if p.Terse && p.IsViolation() && len(p.chart.Notes) > 0 {
+		return p.chart.Notes
+	}
 	if len(p.chart.Verdict) > 0 && (p.chart.IsViolation() || p.chart.Verdict[0][0].Tone() == chart.Lit || p.Beside != nil) {
 		return append([]chart.Forms{p.chart.Verdict}, p.chart.Notes...)
 	}
@@ -105,7 +108,7 @@ func (p *Picture) argument() []chart.Forms {
 // room for.
 func (s *sheet) fitNotes(notes []chart.Forms, room int) []chart.Text {
 	w := s.w - 2*s.r.Margin
-	if s.Terse && len(notes) > 0 && !s.IsViolation() { // neither evidence nor the first note is left out
+	if s.Terse && len(notes) > 0 { // the first note is never left out
 		const terseLines = 2
 		shortest := notes[0][len(notes[0])-1]
 		room = min(room, max(terseLines, len(s.wrap(shortest, w))))

@@ -15,6 +15,7 @@ type tableLayout struct {
 	*sheet
 	*chart.Table
 	slots []slot
+	headY int
 	rowY  []int
 	footY int
 
@@ -62,7 +63,7 @@ func (s *sheet) placeTable() {
 		s.write(s.r.Margin, l.rowY[k], rowName(row), name)
 	}
 	if len(l.Columns) == 0 {
-		s.write(l.left(), 0, chart.Say(chart.Faint, s.chart.Empty), nowhere)
+		s.write(l.left(), l.headY, chart.Say(chart.Faint, s.chart.Empty), nowhere)
 	}
 	for _, sl := range l.slots {
 		l.placeSlot(sl)
@@ -228,15 +229,18 @@ func (l *tableLayout) laneWidth(lane chart.Lane, detail int) int {
 const headLines = 3
 
 // spacing is the blank lines of a table.
-type spacing struct{ belowHead, betweenRows, aboveFoot, forNotes int }
+type spacing struct{ aboveHead, belowHead, betweenRows, aboveFoot, forNotes int }
 
 // spacings are tried in order. forNotes is the room that must remain for the argument.
-var spacings = []spacing{{1, 1, 1, 5}, {0, 1, 1, 4}, {0, 1, 0, 3}, {1, 0, 1, 3}, {0, 0, 0, 0}}
+var spacings = []spacing{{1, 1, 1, 1, 5}, {0, 1, 1, 1, 5}, {0, 0, 1, 1, 4}, {0, 0, 1, 0, 3}, {0, 1, 0, 1, 3}, {}}
 
 func (l *tableLayout) fitRows() {
 	for _, sp := range spacings {
-		l.rowY = l.rowY[:0]
-		line := headLines + sp.belowHead
+		if sp.aboveHead > 0 && !l.Terse { // only then is the status line right above it
+			continue
+		}
+		l.headY, l.rowY = sp.aboveHead*l.r.Line, l.rowY[:0]
+		line := sp.aboveHead + headLines + sp.belowHead
 		for range l.Rows {
 			l.rowY = append(l.rowY, line*l.r.Line)
 			line += 1 + sp.betweenRows
@@ -252,7 +256,7 @@ func (l *tableLayout) fitRows() {
 func (l *tableLayout) placeSlot(sl slot) {
 	if sl.column < 0 {
 		for i, line := range sl.label {
-			l.write(sl.x, i*l.r.Line, chart.Say(chart.Faint, line), nowhere)
+			l.write(sl.x, l.headY+i*l.r.Line, chart.Say(chart.Faint, line), nowhere)
 		}
 		return
 	}
@@ -267,13 +271,13 @@ func (l *tableLayout) placeSlot(sl slot) {
 		offset = min(l.railWidth(form.Lanes[0], sl.detail), sl.w-widest)
 	}
 	for i, line := range form.Head {
-		end := l.write(sl.x+offset, i*l.r.Line, line, model)
+		end := l.write(sl.x+offset, l.headY+i*l.r.Line, line, model)
 		if i > 0 || len(line) == 0 {
 			continue
 		}
 		l.plan.Placed[len(l.plan.Placed)-1].Named = slices.Contains(l.Speaks, c.Key)
 		if from, to := end+l.r.Sign, sl.x+sl.w-l.r.Sign; len(form.Lanes) > 1 && from < to {
-			l.stroke(from, 0, to, 0, chart.Span{Style: chart.Faint}, "") // shows that the lanes share this head
+			l.stroke(from, l.headY, to, l.headY, chart.Span{Style: chart.Faint}, "") // shows that the lanes share this head
 		}
 	}
 	x := sl.x

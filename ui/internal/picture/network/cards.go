@@ -92,7 +92,10 @@ func (f *frame) lookOfCard(c *content) cardLook {
 	}
 	highlighted := slices.ContainsFunc(f.Highlight, func(id engine.NodeID) bool { return f.byID[id] == c.host })
 	if last := f.lastChoice(); look.frame == Light && f.byID[last.Actor()] == c.host && actsOnHost(last) {
-		look.frame, look.edge, look.name = Heavy, c.hue, look.name|Filled
+		look.edge = c.hue
+		if f.plan.shape != rowShape || !f.hasLeaders() { // there, it would look like another leader
+			look.frame, look.name = Heavy, look.name|Filled
+		}
 	}
 	note := &f.notes[c.host.index]
 	if word := note.decided; word != "" && !c.down {

@@ -123,6 +123,8 @@ func (f *frame) deservesLabel(d *chipDraft, repeats bool) bool {
 		return false
 	case f.Running && (d.look.quiet && !f.isAwaited(d) || d.progress < 0 || f.cuts.has(d.from, d.to)):
 		return false
+	case f.Time != nil && d.route.Port != nil && f.isBackground(d):
+		return false
 	case d.route.lanes != nil:
 		return true
 	case d.route.Square && d.to.group.role.Sink, f.isCrowded() && (repeats || !f.isOfKeyMoment(d.Message)):
@@ -134,6 +136,20 @@ func (f *frame) deservesLabel(d *chipDraft, repeats bool) bool {
 		other := c.Messages[0]
 		return other.From == d.From && other.Sent == d.Sent && f.lookOf(other.Message).labels[0] == d.look.labels[0]
 	})
+}
+
+// isBackground reports whether a message between rows remains a symbol when the cluster is paused. Those
+// are an earlier heartbeat, a second message on a lane, and all but one of a cut-off sender's.
+func (f *frame) isBackground(d *chipDraft) bool {
+	if f.areSeparated(d.from, d.to) {
+		isOfSender := func(c Chip) bool { return c.Route.from == d.from }
+		return f.leavesMajority(d.from, d.to) || slices.ContainsFunc(f.pic.Chips, isOfSender)
+	}
+	if f.Running || int(d.Sent) == f.World.Steps() {
+		return false
+	}
+	sharesLane := func(c Chip) bool { return c.Route == d.route || c.Route.from == d.to && c.Route.to == d.from }
+	return d.look.quiet && !f.isAwaited(d) || slices.ContainsFunc(f.pic.Chips, sharesLane)
 }
 
 // hasSameLabel reports whether a message's link already shows its label, as after a retransmission.

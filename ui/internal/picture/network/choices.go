@@ -140,7 +140,12 @@ func (n *Network) sidesOfChoice(c engine.Choice) []byte {
 
 // addTally adds the count of replies outside the cards, since no node knows it.
 func (f *frame) addTally() {
-	if f.Tally != "" && f.Eyes == nil && !f.hidesOutcome() {
-		f.addFootnote(Line{{Text: " " + f.displayText(f.Tally) + " "}})
+	if len(f.Tally) == 0 || f.Eyes != nil || f.hidesOutcome() {
+		return
 	}
+	var forms []Line
+	for _, text := range f.Tally {
+		forms = append(forms, Line{{Text: " " + f.displayText(text) + " ", Style: Select | Bold}})
+	}
+	f.addFootnote(forms...)
 }

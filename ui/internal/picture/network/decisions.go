@@ -50,6 +50,12 @@ func (f *frame) readNotes() []cardNote {
 	settled := make([]bool, len(f.hosts))
 	settle := func(id engine.NodeID, note cardNote) {
 		if h := f.byID[id]; !settled[h.index] && (f.Eyes == nil || f.byID[f.Eyes.Node] == h) {
+			if !f.Running && note.step != nil && note.step != f.recent[0].Step && !note.refusal {
+				if f.plan.shape == rowShape { // it would seem to be about the card's current tally
+					return
+				}
+				note.style, note.compared = Muted, nil // at rest, only the last step stands out
+			}
 			settled[h.index], notes[h.index] = true, note
 		}
 	}

@@ -147,22 +147,33 @@ func (f *frame) isRecentLoss(m *engine.Message) bool {
 	return f.Time.Losses[len(f.Time.Losses)-1].Choice(engine.DropMsg) == m.Choice(engine.DropMsg)
 }
 
-// addLoss marks the place at which a message was lost. It has its label if it had one in flight and there
-// is room.
+// addLoss marks the place at which a message was lost. It has its label if the last step lost it, or if
+// the loss was unexpected.
 func (f *frame) addLoss(m *engine.Message, progress float64) {
 	from, to, look := f.byID[m.From], f.byID[m.To], f.lookOf(m)
 	route, isCut := f.routeOf(m), f.cuts.has(from, to)
 	mark, word := Span{Text: lostMark, Style: Danger | Bold}, Span{Text: "lost ", Style: Danger}
+	isNews := f.lastChoice().Verb == engine.DropMsg && len(f.recent) > 0 && f.recent[0].Taken.Same(m)
 	if !f.Running {
 		f.addIdleLink(route)
+	}
+	if isNews {
+		f.lightLink(route, f.passablePart(route), look.hue, Recent)
 	}
 	isToDownRow := route.Port != nil && !f.World.HostUp(to.id)
 	if f.Running && isToDownRow && look.reply { // its trunk is gone
 		return
 	}
-	if !f.Running || route.lanes != nil && !look.quiet && !isCut && !isToDownRow {
+	if !isNews && f.leavesMajority(from, to) { // a mark on its sender's lane would suggest that the sender is cut off
+		return
+	}
+	if isNews || (!f.Running || route.lanes != nil) && !look.quiet && !isCut && !isToDownRow {
 		for _, form := range f.formsFor(look, route) {
-			if !form.tight && f.placeStopped(m, pointAlong(route, append(formatBody(form, Plain, Plain), word), mark), progress) {
+			body := formatBody(form, Danger, Danger)
+			if !form.tight && f.placeStopped(m, pointAlong(route, append(slices.Clip(body), word), mark), progress) {
+				return
+			}
+			if f.placeStopped(m, pointAlong(route, body, mark), progress) { // the word gives way before the evidence
 				return
 			}
 		}

@@ -167,9 +167,13 @@ func (n *Network) addForms(look *messageLook, chip *engine.Chip) {
 		texts = append(texts, chip.Details...)
 	}
 	texts = append(texts, chip.Name, short)
-	for _, payload := range payloads {
+	for i, payload := range payloads {
+		// Without the details, the ballot of a reported vote would read as the message's own.
+		needsDetails := chip.Details != nil && i < len(payloads)-1 && strings.HasPrefix(payload, itoa(chip.PayloadTint.Round)+".")
 		for _, text := range texts {
-			add(text, payload)
+			if !needsDetails || text != chip.Name && text != short {
+				add(text, payload)
+			}
 		}
 	}
 	for _, payload := range payloads {
@@ -247,7 +251,8 @@ func pointAlong(r *Route, body Line, tip ...Span) Line {
 // filled, except between rows if it is a reply or cannot arrive.
 func (f *frame) formatLabel(d *chipDraft, form labelForm, ends string) Line {
 	weight := Filled | Bold
-	if d.route.Port != nil && d.look.reply || f.areSeparated(d.from, d.to) {
+	isUnselected := d.number > 0 && d.tier != nextTier && f.Next.Verb.OfMessage()
+	if d.route.Port != nil && d.look.reply || f.areSeparated(d.from, d.to) || isUnselected {
 		weight = Bold
 	}
 	body := formatBody(form, d.look.hue|weight, d.look.payloadHue|weight)
@@ -256,14 +261,14 @@ func (f *frame) formatLabel(d *chipDraft, form labelForm, ends string) Line {
 		body = slices.Insert(body, 0, Span{Text: itoa(d.number), Style: Select | Filled | Bold})
 	}
 	switch {
-	case d.tier == nextTier:
+	case d.tier == nextTier && !(f.Next.Verb == engine.DropMsg && f.cuts.has(d.from, d.to)):
 		tip[0].Style = Select | Bold | Arrow
 		fillsLane := form.nameless && d.route.lanes != nil && form.width() == d.route.lanes[0].capacity()
 		if !form.tight && !fillsLane { // a second arrowhead is not worth a part of the value
 			tip[0].Text += tip[0].Text
 		}
 		if verb := f.Next.Verb; verb != engine.DeliverMsg {
-			body = slices.Insert(body, 0, Span{Text: " " + verb.String() + " ", Style: Select | Filled | Bold})
+			body = slices.Insert(body, 0, Span{Text: " " + verb.String() + ":", Style: Select | Filled | Bold})
 		}
 	case f.cuts.has(d.from, d.to):
 		tip[0] = Span{Text: cutMark, Style: Danger | Bold}

@@ -25,7 +25,7 @@ func (f *frame) addMark(m Mark) bool {
 }
 
 // addFootnote adds a line about the whole network, near the middle of its bottom edge. Of several forms,
-// it takes the first that keeps out of a triangle's channel, or else the last.
+// it takes the first that is below the links of columns or outside a triangle's channel, or else the last.
 func (f *frame) addFootnote(forms ...Line) {
 	if f.plan.shape == rowShape {
 		f.addGutterNote(forms)
@@ -39,7 +39,12 @@ func (f *frame) addFootnote(forms ...Line) {
 		accept := func(r Rect) bool {
 			return f.plan.area.encloses(r) && (i == len(forms)-1 || r.Y >= f.plan.channel.Y+f.plan.channel.H)
 		}
-		if at, found := f.room.findNear(f.plan.area.W/2, bottom, line.Width(), accept); found {
+		isBelowLinks := func(r Rect) bool { return r.Y >= bottom-1 && accept(r) }
+		at, found := f.room.findNear(f.plan.area.W/2, bottom, line.Width(), isBelowLinks)
+		if !found && (i == len(forms)-1 || f.plan.shape != columnShape) {
+			at, found = f.room.findNear(f.plan.area.W/2, bottom, line.Width(), accept)
+		}
+		if found {
 			f.addMark(Mark{Text: Text{at.x, at.y, line}})
 			return
 		}

@@ -187,6 +187,11 @@ func (t *logColumns) entryText(e engine.Entry) string {
 	return truncateText(e.Text, maxEntryWidth)
 }
 
+// namesConflict reports whether the entry at an index is the first of some that conflict, and says so in words.
+func (t *logColumns) namesConflict(log *logTail, index int) bool {
+	return !t.inline && log.at(index).fate == conflictingEntry && log.at(index-1).fate != conflictingEntry
+}
+
 // formatEntry returns the cell of an index. The star of a committed entry is hollow until the host knows.
 func (t *logColumns) formatEntry(c *content, index int) Line {
 	e := c.log.at(index)
@@ -207,7 +212,7 @@ func (t *logColumns) formatEntry(c *content, index int) Line {
 		cell = Line{{Text: " empty ", Style: Muted}}
 	case e.fate == conflictingEntry:
 		cell[1].Style, cell[2] = Danger|Bold, Span{Text: "≠", Style: Danger | Bold}
-		if !t.inline && c.log.at(index-1).fate != conflictingEntry {
+		if t.namesConflict(c.log, index) {
 			cell[2].Text = " ≠ " + t.committedWord() + " "
 		}
 	case e.fate == openEntry:
@@ -257,14 +262,18 @@ func (t *logColumns) formatLog(c *content) []Line {
 	x := 0
 	put := func(i int, cell Line) {
 		if cell.Width() > 0 {
-			lines[i] = slices.Concat(lines[i], Line{{Text: spaces(x - lines[i].Width())}}, greyIf(c.down, cell))
+			lines[i] = append(lines[i], Span{Text: spaces(x - lines[i].Width())})
+			lines[i] = append(lines[i], greyIf(c.down, cell)...)
 		}
 	}
 	for _, column := range t.columns {
 		switch last := c.log.last(); {
 		case !column.folded:
-			put(0, t.formatEntry(c, column.first))
-			e := c.log.at(column.first)
+			cell, e := t.formatEntry(c, column.first), c.log.at(column.first)
+			if column.first == last && t.namesConflict(c.log, last) && x+cell.Width()+len("entry") <= t.plan.heading.W {
+				cell = append(cell, Span{Text: "entry", Style: Danger | Bold}) // the rest of the row is free
+			}
+			put(0, cell)
 			if ballot := t.ballotText(e.Entry); ballot != "" && t.lines > 1 {
 				put(1, Line{{Text: " " + ballot, Style: e.hue}})
 			}
@@ -363,7 +372,7 @@ func (t *logColumns) formatKey() (items []Line) {
 	} else if hasStar {
 		items = []Line{
 			{{Text: "★", Style: Good}, {Text: " " + t.committedWord() + " ", Style: Muted}},
-			{{Text: "☆", Style: Good}, {Text: " but unaware  ", Style: Muted}},
+			{{Text: "(", Style: Muted}, {Text: "☆", Style: Good}, {Text: " not told)  ", Style: Muted}},
 		}
 	}
 	if termWord != "" {

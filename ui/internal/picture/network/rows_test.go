@@ -63,7 +63,7 @@ func TestPartitionShowsLineAndBothLeaders(t *testing.T) {
 	pic := r.net.Layout(r.view(), 80, 17)
 	wantText(t, linesOf(pic, "S1"), "♛ leader · term 1")
 	wantText(t, linesOf(pic, "S2"), "♛ leader · term 2")
-	wantText(t, r.rowsScreen(), "━ partition ━")
+	wantText(t, r.rowsScreen(), "━ partition: S1 cut off ━")
 	wantText(t, statusText(r.net, r.view()), "S1 and S2 think they lead")
 }
 

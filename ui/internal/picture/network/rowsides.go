@@ -2,6 +2,7 @@ package network
 
 import (
 	"slices"
+	"strings"
 )
 
 // This file shows a partition between rows: as a line if the rows of each side are adjacent, and else as
@@ -72,7 +73,7 @@ func (f *frame) addRowWalls() {
 		return
 	}
 	for _, y := range s.wallRows {
-		name, box := Line{{Text: " partition ", Style: s.style | Bold}}, f.boxes[s.servers[0].index]
+		name, box := Line{{Text: s.describeWall(gutter.W - 4), Style: s.style | Bold}}, f.boxes[s.servers[0].index]
 		f.addMark(Mark{Text: Text{gutter.X + (gutter.W-name.Width())/2, y, name}})
 		for x := gutter.X + 1; x < box.X+box.W; x++ {
 			if !slices.ContainsFunc(f.pic.Cards, func(c Card) bool { return c.usesBottomEdge(x, y) }) {
@@ -80,6 +81,21 @@ func (f *frame) addRowWalls() {
 			}
 		}
 	}
+}
+
+// describeWall returns the label of a line between the sides, with those that it cuts off if they fit in
+// a width.
+func (s *rowSides) describeWall(width int) string {
+	var minority []string
+	for _, h := range s.servers {
+		if s.of[h.index] != s.largest {
+			minority = append(minority, h.name)
+		}
+	}
+	if text := " partition: " + strings.Join(minority, " ") + " cut off "; !s.numbered && Width(text) <= width {
+		return text
+	}
+	return " partition "
 }
 
 // usesBottomEdge reports whether a cell has text or the timer's bar of the card's bottom edge.
@@ -95,4 +111,9 @@ func (f *frame) areSeparated(a, b *host) bool {
 		return false
 	}
 	return f.sides[a.index] != f.sides[b.index] && f.sides[a.index] != 0 && f.sides[b.index] != 0
+}
+
+// leavesMajority reports whether a link leads from the largest side of a partition between rows to another.
+func (f *frame) leavesMajority(from, to *host) bool {
+	return f.areSeparated(from, to) && f.rowSides.of[from.index] == f.rowSides.largest
 }

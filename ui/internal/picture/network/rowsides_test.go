@@ -38,8 +38,9 @@ func TestHealthyLogsHaveStarsAndNoConflict(t *testing.T) {
 
 func TestPartitionIsALineOrMarksTheMinority(t *testing.T) {
 	adjacent := play(t, fiveServersHeader, "partition c1 S1 S2 | S3 S4 S5")
-	wantText(t, linesOf(adjacent.net.Layout(adjacent.view(), 80, 17), "S2"), "━ partition ━")
-	wantNoText(t, adjacent.rowsScreen(), "cut off", "side")
+	wantText(t, linesOf(adjacent.net.Layout(adjacent.view(), 80, 17), "S2"), " partition: S1 S2 cut off ")
+	wantNoText(t, linesOf(adjacent.net.Layout(adjacent.view(), 80, 17), "S1"), "cut off")
+	wantNoText(t, adjacent.rowsScreen(), "side")
 
 	apart := play(t, fiveServersHeader, "partition S2 S4 | c1 S1 S3 S5")
 	pic := apart.net.Layout(apart.view(), 80, 17)
@@ -80,7 +81,7 @@ func TestOnlyLinksInUseAreBrightAmongFiveAcceptors(t *testing.T) {
 		}
 	}
 	slices.Sort(bright)
-	if got, want := slices.Compact(bright), []engine.HostID{"A1", "A2", "A3", "P1"}; !slices.Equal(got, want) {
+	if got, want := slices.Compact(bright), []engine.HostID{"A1", "A2", "A3", "A5", "P1"}; !slices.Equal(got, want) { // the last step is on the link to A5
 		t.Errorf("bright links join %v, want %v", got, want)
 	}
 }

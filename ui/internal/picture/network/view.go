@@ -34,7 +34,7 @@ type View struct {
 	Highlight []engine.NodeID          // nodes or hosts that are selected, or that a lesson points at
 	AtFault   []engine.NodeID          // the nodes that have violated an invariant
 	Picks     map[engine.HostID]string // the key that picks each host, while a picker is open
-	Tally     string                   // an observer's count of the replies that can still arrive
+	Tally     []string                 // an observer's count of the replies that can still arrive, longest form first
 
 	Box   bool // draw links with box characters, not braille
 	ASCII bool // use only symbols that remain readable in ASCII; implies Box

@@ -42,6 +42,7 @@ type Moment struct {
 	IsDeclared bool
 
 	plural *pluralForm // nil if it does not merge
+	own    *ownForm    // nil unless it is a message's fault
 }
 
 // pluralForm is the wording of a moment for several nodes, in which {node} is still to be filled.
@@ -154,6 +155,9 @@ func (f momentFinder) findFault() (Moment, bool) {
 		mark = "cut"
 	case engine.PartitionHosts:
 		mark = "partition"
+		if side := c.Groups()[0]; len(side) == 1 {
+			mark = displayText(f.sys, string(side[0])) + " cut off"
+		}
 	case engine.HealLink:
 		kind, mark = Recovery, "healed"
 	case engine.DropMsg, engine.DupMsg:
@@ -174,7 +178,11 @@ func (f momentFinder) findFault() (Moment, bool) {
 	}
 	m.Kind, m.ID = kind, c.Verb.String()
 	m.Mark, m.plural = mark, nil
-	m.Blocked, _ = show.Consequence(f.step.From, f.at.State(), c)
+	consequence, blocks := show.Consequence(f.step.From, f.at.State(), c)
+	m.Blocked = consequence
+	if c.Verb.OfMessage() && !declared {
+		m.own = f.describeOwnFault(consequence, blocks)
+	}
 	switch {
 	case declared:
 		m.Reason = strings.TrimSpace(m.Blocked + " " + m.Reason)

@@ -19,11 +19,7 @@ func Move(w *engine.World, c engine.Choice) string {
 		verb := map[engine.Verb]string{engine.DeliverMsg: "Deliver", engine.DropMsg: "Drop", engine.DupMsg: "Duplicate"}[c.Verb]
 		return fmt.Sprintf("%s the %s from %s to %s", verb, nameMessage(w, c), from, to)
 	case engine.CallOp:
-		args, options := sys.Protocol().NamedCall(c.Kind, c.Args()), ""
-		if i := len(args) - 2; i >= 0 && args[i] == "via" {
-			args, options = args[:i], " via "+args[i+1]
-		}
-		return fmt.Sprintf("Let %s call %s(%s)%s", from, c.Kind, strings.Join(args, ", "), options)
+		return fmt.Sprintf("Let %s call %s", from, FormatCall(sys, c))
 	case engine.FireTimer:
 		return fmt.Sprintf("Let the %s timer of %s expire", c.Kind, from)
 	case engine.CrashHost:
@@ -32,6 +28,16 @@ func Move(w *engine.World, c engine.Choice) string {
 		}
 	}
 	return show.Capital(show.Choice(sys.Protocol(), c))
+}
+
+// FormatCall returns a call such as "put(lunch, soup) via A".
+func FormatCall(sys *engine.System, c engine.Choice) string {
+	args, via := engine.SplitVia(sys.Protocol().NamedCall(c.Kind, c.Args()))
+	text := c.Kind + "(" + strings.Join(args, ", ") + ")"
+	if via != "" {
+		text += " via " + string(via)
+	}
+	return text
 }
 
 // nameMessage returns "message", with the kind that c takes if other kinds are on the same link.

@@ -19,6 +19,19 @@ type Outline struct {
 	End     int            // the last step that is known
 	Growing bool           // more steps will follow, so the row leaves room for them
 	Range   [2]int         // the first and last step of a selection, outside which it is dimmed; a last of 0 is open
+
+	isNarrated bool
+}
+
+// SetNarrated leaves out the symbols for what the narration of a script tells: its forks, the marks that
+// it rewinds to, and chapters that have no room for their titles.
+func (o *Outline) SetNarrated(s *script.Script) {
+	isScriptsMark := func(m *Moment) bool {
+		isSame := func(e script.Entry) bool { return e.Kind == script.Mark && e.Text == m.Note.Text }
+		return m.Note != nil && m.Note.Kind == script.Mark && slices.ContainsFunc(s.Entries, isSame)
+	}
+	o.Moments = slices.DeleteFunc(slices.Clone(o.Moments), isScriptsMark)
+	o.Forks, o.isNarrated = nil, true
 }
 
 // Outline returns the outline of a timeline's current run, with the names of its points as notes.
@@ -130,6 +143,8 @@ type Row struct {
 	End    int     // the last step that is known
 	Span   int     // the step at the right end; at least End
 	Labels []Label // from left to right
+
+	trial []Label // reused by newTrial
 }
 
 const (
@@ -185,6 +200,10 @@ func (o *Outline) LayOut(width int) Row {
 			r.tryReplace(i, r.inWords(l))
 		}
 	}
+	if o.isNarrated {
+		r.Labels = slices.DeleteFunc(r.Labels, func(l Label) bool { return l.Text == symbols[Note] && l.Moment.Note.Kind == script.Chapter })
+		r.place(r.Labels)
+	}
 	return r
 }
 
@@ -219,6 +238,7 @@ func (r *Row) collectLabels(o *Outline) (essential, optional []Label) {
 			*best = l
 		}
 	}
+	demoteMiddleDecisions(optional)
 	for _, step := range o.Forks {
 		essential = append(essential, Label{Width: 1, Text: symbols[Fork], Class: Fork, Step: step})
 	}
@@ -230,6 +250,20 @@ func (r *Row) collectLabels(o *Outline) (essential, optional []Label) {
 		essential = slices.CompactFunc(essential, func(a, b Label) bool { return r.evenColumn(a.Step) == r.evenColumn(b.Step) })
 	}
 	return essential, optional
+}
+
+// demoteMiddleDecisions makes a repetition of each decision between the first and the last, which would
+// otherwise crowd out the events that explain them.
+func demoteMiddleDecisions(labels []Label) {
+	var decisions []*Label
+	for i := range labels {
+		if labels[i].Class == Decision {
+			decisions = append(decisions, &labels[i])
+		}
+	}
+	for i := 1; i < len(decisions)-1; i++ {
+		decisions[i].Class = Repetition
+	}
 }
 
 // evenColumn returns the column of a step if there were no labels.
@@ -278,9 +312,15 @@ func (r *Row) place(labels []Label) (shift int) {
 	return shift
 }
 
+// newTrial returns a copy of the labels, with room for one more. It is valid until the next call.
+func (r *Row) newTrial() []Label {
+	r.trial = slices.Grow(r.trial[:0], len(r.Labels)+1)
+	return append(r.trial, r.Labels...)
+}
+
 // tryReplace is tryLabels with another label at index i.
 func (r *Row) tryReplace(i int, l Label) bool {
-	return r.tryLabels(slices.Replace(slices.Clone(r.Labels), i, i+1, l))
+	return r.tryLabels(slices.Replace(r.newTrial(), i, i+1, l))
 }
 
 // tryLabels adopts the labels if they fit near their steps and leave much of the row to the track. It
@@ -290,11 +330,10 @@ func (r *Row) tryLabels(labels []Label) bool {
 	for i := range labels {
 		words += labels[i].Width - 1
 	}
-	tolerance := max(r.Width/2, r.place(r.Labels))
-	if words > r.Width*3/5 || r.place(labels) > tolerance {
+	if words > r.Width/2 || r.place(labels) > max(r.Width/2, r.place(r.Labels)) {
 		return false
 	}
-	r.Labels = labels
+	r.Labels, r.trial = labels, r.Labels
 	return true
 }
 
@@ -309,7 +348,7 @@ func (r *Row) tryInsert(l Label) bool {
 			return false
 		}
 	}
-	return r.tryLabels(slices.Insert(slices.Clone(r.Labels), i, l))
+	return r.tryLabels(slices.Insert(r.newTrial(), i, l))
 }
 
 // stretch is the track between two labels: so many cells from x, for so many steps from step.

@@ -318,17 +318,17 @@ func describeCount(wait *progress.Wait) string {
 	return "It needs " + needed + ", and " + coming + "."
 }
 
-// Tally returns the count in w of the wait that a consequence is about, such as "P2 needs 2 · 3 can
-// still arrive", or "" if it has none.
-func (c Consequence) Tally(w *engine.World) string {
-	if c.Wait == nil {
-		return ""
-	}
-	wait := findWait(Of(w), c.Wait)
+// Tally returns the count of the wait that a consequence is about, in several lengths, such as
+// "P2 needs 2 promises; 2 can still arrive". It returns nil if there is none.
+func (c Consequence) Tally() []string {
+	wait := c.Wait
 	if wait == nil || wait.Missing == 0 {
-		return ""
+		return nil
 	}
-	return fmt.Sprintf("%s needs %d · %d can still arrive", wait.Node, wait.Missing, len(wait.Coming))
+	return []string{
+		fmt.Sprintf("%s needs %s; %d can still arrive", wait.Node, prose.Count(wait.Missing, wait.Reply.One, wait.Reply.Many), len(wait.Coming)),
+		fmt.Sprintf("%s needs %d; %d can arrive", wait.Node, wait.Missing, len(wait.Coming)),
+	}
 }
 
 // join joins the sentences that are not empty.

@@ -10,6 +10,7 @@ import (
 	"synod/engine/timeline"
 	"synod/ui/internal/playback/moments"
 	"synod/ui/internal/playback/sim"
+	"synod/ui/internal/playback/whatif"
 	"synod/ui/show"
 )
 
@@ -118,8 +119,13 @@ func (r *stepReader) describeFault(p *timeline.Point) string {
 	}
 	c.Text, c.N = "", 0
 	action := p.State().Protocol().Named(c.Line())
-	if c.Verb == engine.FireTimer {
-		action = "time out" + strings.TrimPrefix(action, c.Verb.String())
+	switch {
+	case c.Verb == engine.FireTimer:
+		action = "time out " + p.State().Protocol().NodeName(c.From)
+	case c.Verb == engine.DropMsg:
+		action = "drop " + whatif.NameMessage(p.State(), c)
+	case c.Verb == engine.DupMsg:
+		action = "duplicate " + whatif.NameMessage(p.State(), c)
 	}
 	return key + "  " + show.Clean(action)
 }

@@ -32,13 +32,19 @@ func Describe(w *engine.World, c engine.Choice) string {
 	case c.Verb == engine.CallOp:
 		return nameRequest(w, &engine.Op{Client: c.From, Name: c.Kind, Args: c.Args()})
 	case c.Verb.OfMessage():
-		return phrase + " of " + protocol.NodeName(c.From) + "'s " + nameKind(protocol, c.Kind) + " to " + protocol.NodeName(c.To)
+		return phrase + " of " + NameMessage(w, c)
 	case c.To != "":
 		return phrase + " between " + protocol.NodeName(c.From) + " and " + protocol.NodeName(c.To)
 	case c.From != "":
 		return phrase + " of " + protocol.NodeName(c.From)
 	}
 	return phrase
+}
+
+// NameMessage returns the message that a choice acts on, such as "P1's Prepare to A1".
+func NameMessage(w *engine.World, c engine.Choice) string {
+	protocol := w.Protocol()
+	return protocol.NodeName(c.From) + "'s " + nameKind(protocol, c.Kind) + " to " + protocol.NodeName(c.To)
 }
 
 // nameKind returns the name of a kind of message, or its short name if that name is a whole phrase.

@@ -142,7 +142,7 @@ func (c *Comparison) DrawPanes(f *runview.Frame) {
 	c.updateView()
 	l, v := f.Layout, f.View
 	f.DrawPane(l.Choices, pane.NextTitle(v)+" in this run", v.Focus == pane.OnNext, pane.Next)
-	f.DrawPane(l.Timeline, f.Run.TimelineTitle(), v.Focus == pane.OnTimeline, pane.Timeline)
+	f.DrawPane(l.Timeline, "Timeline", v.Focus == pane.OnTimeline, pane.Timeline)
 	c.drawRuns(f, l.Main)
 }
 

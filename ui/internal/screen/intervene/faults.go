@@ -1,11 +1,12 @@
 package intervene
 
 import (
+	"cmp"
 	"slices"
 
 	"synod/engine"
-	"synod/internal/prose"
-	"synod/ui/internal/picture/network"
+	"synod/ui/internal/widget/keymap"
+	"synod/ui/internal/widget/overlay"
 )
 
 // This file has the keys that inject faults. One acts at once only on a node or a link that the user has
@@ -14,17 +15,8 @@ import (
 // ask completes the picker of an action: the action's own key confirms, and the selection has a preview.
 func (s Situation) ask(action string, p *Picker) *Picker {
 	p.ConfirmKey = s.firstKey(action)
-	if s.InFog || s.Run.IsCovered() {
-		return p
-	}
-	w, number := s.Run.View.World, p.Mark
-	p.Preview = func() string {
-		text, _ := previewOffer(w, p.Offers()[0])
-		return text
-	}
-	p.Mark = func(v *network.View) {
-		number(v)
-		_, v.Tally = previewOffer(w, p.Offers()[0])
+	if w := s.Run.View.World; !s.InFog && !s.Run.IsCovered() {
+		p.Preview = func() string { return previewOffer(w, p.Offers()[0]) }
 	}
 	return p
 }
@@ -78,9 +70,23 @@ func (s Situation) askForMessage(action, question string, offerFor func(engine.C
 	if len(messages) == 0 {
 		return nothingInFlight
 	}
-	p := pickMessage(question, messages, prose.FormatEach(messages, s.DescribeMessage), offerFor)
-	p.Cursor = max(0, slices.Index(messages, s.selectedMessage()))
+	selected := cmp.Or(s.selectedMessage(), messages[0])
+	sortByNodes(s.Run.View.World.System(), messages[:min(len(messages), len(keymap.Digits))])
+	p := newChoicePicker(question, messages)
+	p.OnlySelected = true
+	for _, message := range messages {
+		p.Options = append(p.Options, overlay.Option{Label: s.DescribeMessage(message)})
+	}
+	p.Offers = func() []Offer { return []Offer{offerFor(messages[p.Cursor])} }
+	p.Cursor = max(0, slices.Index(messages, selected))
 	return s.ask(action, p)
+}
+
+// sortByNodes orders messages as their nodes are drawn, so that their numbers run down the picture.
+func sortByNodes(sys *engine.System, messages []engine.Choice) {
+	slices.SortStableFunc(messages, func(a, b engine.Choice) int {
+		return cmp.Or(sys.HostIndex(a.From)-sys.HostIndex(b.From), sys.HostIndex(a.To)-sys.HostIndex(b.To))
+	})
 }
 
 // DescribeMessage returns a message with the label that it has in the picture: "P1's Prepare 1.P1 to A2".
@@ -126,4 +132,13 @@ func (s Situation) Heal() Action {
 		return nothingCut
 	}
 	return Step{Verb: engine.HealLink}
+}
+
+// TimeOut asks for a node whose timer is to fire at once.
+func (s Situation) TimeOut() Action {
+	w := s.Run.View.World
+	hosts := pickableHosts(w.System(), true)
+	p := pickHost(w, "Time out which node?", hosts, offerTimeout)
+	p.Cursor = max(0, slices.IndexFunc(hosts, func(h engine.HostID) bool { return len(listTimeouts(w, h)) > 0 }))
+	return s.ask("time out", p)
 }

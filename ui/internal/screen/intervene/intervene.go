@@ -40,7 +40,7 @@ func (Refusal) isAction() {}
 
 // Offer is an action as a picker or a menu shows it.
 type Offer struct {
-	Key    string // in a picker, "" stands for enter
+	Key    string // may be empty
 	Text   string // such as "crash A1"
 	Action Action
 }
@@ -52,6 +52,7 @@ const (
 
 	nothingInFlight Refusal = "No message is in flight."
 	nothingCut      Refusal = "No link is cut."
+	alreadyCut      Refusal = "Its link is already cut."
 	onlyOneSide     Refusal = "A partition needs nodes on both sides."
 	onlyClients     Refusal = "There are only clients here, and they do not crash."
 	noRequests      Refusal = "No client can send a request now."

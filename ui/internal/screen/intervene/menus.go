@@ -56,3 +56,14 @@ func (s Situation) withKeyOf(action string, o Offer) Offer {
 	o.Key = s.firstKey(action)
 	return o
 }
+
+// timeoutItems returns the items of a node's menu that fire its timers.
+func (s Situation) timeoutItems(host engine.HostID) (items []Offer) {
+	for _, fire := range listTimeouts(s.Run.View.World, host) {
+		items = append(items, Offer{Text: "time out now (" + fire.Kind + ")", Action: Step(fire)})
+	}
+	if items != nil {
+		items[0].Key = s.firstKey("time out")
+	}
+	return items
+}

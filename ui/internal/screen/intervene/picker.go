@@ -91,6 +91,9 @@ func newChoicePicker(question string, choices []engine.Choice) *Picker {
 		if v.Next.Verb.OfMessage() {
 			v.Press = choices[:min(9, len(choices))]
 		}
+		if v.Press != nil && v.At != nil { // the marks of the last step would compete with the numbers
+			v.World, v.At = v.At.State(), nil
+		}
 	}
 	return p
 }

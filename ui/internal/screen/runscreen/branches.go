@@ -112,12 +112,6 @@ func (s *Screen) promptComparison() tea.Cmd {
 	}})
 }
 
-// outcome returns the comparison with the run without a fault, or nil if that is not on the screen.
-func (s *Screen) outcome() *compare.Outcome {
-	o, _ := s.mode.(*compare.Outcome)
-	return o
-}
-
 // Compare puts a second run beside the current one. It does nothing if other is nil.
 func (s *Screen) Compare(other *catalog.Beside) error {
 	if other == nil {

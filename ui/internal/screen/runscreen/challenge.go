@@ -35,7 +35,7 @@ type challenges struct {
 
 // bindings returns the keys that belong to a challenge while its banner is shown.
 func (ch *challenges) bindings() keymap.Table {
-	return keymap.Table{ch.takeBinding("Take the suggested move", ch.takeMove)}
+	return keymap.Table{keymap.New(keymap.Run, "take", "enter", "Take the suggested move", ch.takeMove).ChangesRun()}
 }
 
 // listChallenges returns the things to try with the run's protocol.

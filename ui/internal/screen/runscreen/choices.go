@@ -89,7 +89,7 @@ func (c *viewChoices) panelTitle(r *runview.Run) string {
 // cycleViews goes to the next (by = 1) or the previous (by = -1) view. A mode has only the two pictures,
 // and a comparison of outcomes gives way to the run.
 func (c *viewChoices) cycleViews(r *runview.Run, by int) {
-	if _, comparesOutcomes := c.mode.(*compare.Outcome); comparesOutcomes {
+	if c.outcome() != nil {
 		c.showView(pictureView)
 		return
 	}
@@ -190,4 +190,11 @@ func (c *viewChoices) prefersGrid(r *runview.Run) bool {
 	return r != nil && (r.ShowsGrid() || r.ShowsSummary() && r.Histories() != nil)
 }
 
-func (c *viewChoices) isPresenting() bool { return c.layoutMode == layout.Presenter }
+// IsPresenting reports whether the user has chosen the presenter layout.
+func (c *viewChoices) IsPresenting() bool { return c.layoutMode == layout.Presenter }
+
+// outcome returns the comparison with the run without a fault, or nil if that is not on the screen.
+func (c *viewChoices) outcome() *compare.Outcome {
+	o, _ := c.mode.(*compare.Outcome)
+	return o
+}

@@ -18,6 +18,9 @@ import (
 // clusterStatus returns the summary of the cluster, with the standing conditions first.
 func (f *frame) clusterStatus() []network.StatusItem {
 	r := f.Run
+	if f.plan.outcome() != nil { // the two runs share only their settings
+		return r.Network().Status(&network.View{At: r.Time.Start()})
+	}
 	view := r.NetworkView(&r.View)
 	items := r.Network().Status(view)
 	if !r.Timed() || view.Covers || view.Eyes != nil || len(items) > 0 && items[0].Condition == network.Blocked {

@@ -2,6 +2,7 @@ package runscreen
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 
 	"synod/engine"
@@ -51,7 +52,7 @@ func (s *Screen) drawPlan(c *canvas.Canvas) *frame {
 	f := &frame{
 		Frame: s.plan.newFrame(c, w, h, s.run), plan: s.plan, keys: s.Keys(), bannerBar: &s.bannerBar, position: s.playlist.Position(),
 		lecture:   cmp.Or(s.config.Follower.SyncStatus(), s.config.Lecture.AudienceStatus()),
-		isPlaying: s.playing, isMoving: s.playing && !s.isTimeHeld(), isExport: s.isAnimation, isFollower: s.config.Follower != nil,
+		isPlaying: s.playing, isMoving: s.playing && !s.host.HasDialog(), isExport: s.isAnimation, isFollower: s.config.Follower != nil,
 	}
 	f.Expand = s.host.Expand
 	if s.isPicking() {
@@ -74,7 +75,7 @@ func (f *frame) draw() {
 		p.mode.DrawPanes(f.Frame)
 	}
 	v := p.visibleView(f.Run)
-	if p.view.ForViewer || p.isSummary || f.isExport || p.form == frameForm && (f.Run.Running || p.following) {
+	if p.view.ForViewer || p.isSummary || p.hidesNext || f.isExport || p.form == frameForm && (f.Run.Running || p.following) {
 		v.Rows = nil
 	}
 	for _, placed := range p.panes {
@@ -118,7 +119,7 @@ func (f *frame) drawPicture(c *canvas.Canvas, v *pane.View) {
 	if at := v.Point; f.picker != nil {
 		f.picker.Mark(view)
 	} else if at == f.Run.View.Point && at.Parent != nil {
-		view.Tally = outlook.Describe(at.Parent.State(), at.State(), at.Choice).Tally(at.State())
+		view.Tally = outlook.Describe(at.Parent.State(), at.State(), at.Choice).Tally()
 	}
 	f.Run.DrawNetwork(c, view)
 }
@@ -139,6 +140,25 @@ func (f *frame) pictureTitle() string {
 		title += "   " + pane.Legend(f.View, f.plan.Main.W-len(title)-12)
 	}
 	return strings.TrimSpace(title)
+}
+
+// drawNextSteps draws what can happen next and, if the last row is free, the keys that choose among it.
+func (f *frame) drawNextSteps(c *canvas.Canvas, _ *pane.View) {
+	pane.Next(c, f.View)
+	w, h := c.Size()
+	if row := c.In(canvas.Rect{Y: h - 1, W: w, H: 1}); row.Empty(0) && len(f.View.Rows) > 0 && !f.isExport {
+		f.bannerBar.Draw(row, 0, []keymap.Hint{f.keys.Hint("select", "select"), f.keys.Hint("take", "take this step")})
+	}
+}
+
+// guaranteesTitle says that no guarantee is violated, which the marks of those not yet exercised leave open.
+func (f *frame) guaranteesTitle() string {
+	v := f.View
+	isInDoubt := func(t engine.Tally) bool { return t.State() == engine.Broken || t.State() == engine.Unjudged }
+	if v.Held || v.Covered != 0 || len(v.Point.Score) == 0 || slices.ContainsFunc(v.Point.Score, isInDoubt) {
+		return "Guarantees"
+	}
+	return "Guarantees · none violated"
 }
 
 // drawSyncStatus tells a follower how far the lecture is, at the right.

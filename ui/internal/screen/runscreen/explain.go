@@ -92,12 +92,9 @@ func (e explainer) topicOf(kind *paneKind) string {
 	return "network"
 }
 
-// explainPane returns paragraphs on what a pane is, what is selected in it, and the marks that it shows now.
+// explainPane returns paragraphs on what a pane is, and on the marks that it shows now.
 func (e explainer) explainPane(topic string) []string {
 	text, protocol := sectionLines(panesText, topic), e.run.View.World.System().Protocol()
-	if row := e.run.View.Row(); topic == "next" && row != nil {
-		text = append(text, describeChoice(protocol, row.Choice))
-	}
 	if kinds := describeMessageKinds(protocol); topic != "timeline" && topic != "properties" && e.run.View.Label == nil && kinds != "" {
 		text = append(text, kinds)
 	}
@@ -167,19 +164,6 @@ func markAt(c *canvas.Canvas, x, y int) string {
 		return ""
 	}
 	return textAt(x)
-}
-
-// describeChoice returns the selected choice as a line of the language, and for a delivery also in words.
-func describeChoice(p *engine.Protocol, c engine.Choice) string {
-	text := "Selected: " + c.Line()
-	if kind := p.Kind(c.Kind); c.Verb == engine.DeliverMsg && kind != nil {
-		text += ", that is " + kind.Name
-		if kind.Phase != "" {
-			text += ", " + kind.Phase
-		}
-		text += ", from " + p.NodeName(c.From) + " to " + p.NodeName(c.To) + "."
-	}
-	return show.Clean(text)
 }
 
 // describeMessageKinds spells out the short names of a protocol's messages; "" if it has none.

@@ -50,16 +50,3 @@ func (s *Screen) forwardInFoundRun() tea.Cmd {
 	}
 	return s.stepForward(func(action.Result) string { return msgFoundRunOver })
 }
-
-func (s *Screen) goHomeFromFoundRun() tea.Cmd {
-	s.leaveFoundRun()
-	if s.config.Follower.HasStarted() {
-		return s.config.Follower.CatchUp()
-	}
-	return nil
-}
-
-func (s *Screen) restartFromFoundRun() tea.Cmd {
-	s.leaveFoundRun()
-	return s.restart()
-}

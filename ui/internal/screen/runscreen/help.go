@@ -2,7 +2,6 @@ package runscreen
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 
 	tea "charm.land/bubbletea/v2"
@@ -41,11 +40,11 @@ func (s *Screen) MenuState() overlay.MenuState {
 }
 
 func (s *Screen) settingValues() map[string]string {
-	r, onOff := s.run, map[bool]string{true: "on", false: "off"}
+	r, values := s.run, switchValues(s.run)
 	return map[string]string{
-		"slower": "speed " + formatSpeed(r.View.Speed), "faster": "speed " + formatSpeed(r.View.Speed),
-		"latency": fmt.Sprintf("%.3g s", r.Sim.Latency.Seconds()), "loss": fmt.Sprintf("%.3g%%", 100*r.Sim.Loss),
-		"clients": onOff[r.Sim.Clients], "holds": onOff[!s.config.NoHold], "fog": onOff[s.plan.inFog],
+		"slower": "speed " + values["speed"], "faster": "speed " + values["speed"],
+		"latency": values["latency"], "loss": values["loss"],
+		"clients": values["clients"], "holds": onOff[!s.config.NoHold], "fog": onOff[s.plan.inFog],
 		"cover": onOff[s.presenter.covering], "predict": onOff[s.presenter.predicting],
 		"causes": onOff[r.View.Space.Causes], "clocks": onOff[r.View.Space.Clocks],
 	}

@@ -9,9 +9,9 @@ import (
 
 // keyLayers says which keys lie over the base table.
 type keyLayers struct {
-	mode                         runview.Mode
-	clicker, foundRun, challenge bool
-	readOnly                     bool // the editor is open, so no key may change the run
+	mode               runview.Mode
+	clicker, challenge bool
+	readOnly           bool // the editor is open, so no key may change the run
 }
 
 // DefaultKeys returns the run screen's key table for reference. Its actions cannot be run.
@@ -21,7 +21,7 @@ func DefaultKeys() keymap.Table { return new(Screen).baseBindings() }
 func DefaultClickerKeys() keymap.Table { return new(Screen).clickerBindings() }
 
 // Keys returns the key table that the plan allows. From the bottom up, its layers are the base table,
-// the keys of a challenge, the clicker's, those of a found run, those of the mode, and the editor's.
+// the keys of a challenge, the clicker's, those of the mode, and the editor's.
 func (s *Screen) Keys() keymap.Table {
 	layers := s.plan.layers
 	if s.keys != nil && s.keyLayers == layers {
@@ -42,10 +42,6 @@ func (s *Screen) Keys() keymap.Table {
 		addLayer(s.host.Bind(s.challenges.bindings()), nil)
 	}
 	addLayer(nil, s.clickerBindings())
-	if layers.foundRun {
-		own, clicker := s.foundRunBindings()
-		addLayer(s.host.Bind(own), clicker)
-	}
 	if mode, ok := layers.mode.(runview.KeyedMode); ok {
 		own, clicker := mode.Keys()
 		addLayer(s.host.Bind(own), clicker)
@@ -74,14 +70,14 @@ func (s *Screen) baseBindings() keymap.Table {
 		keymap.New(keymap.Run, "holds", "^", "Hold at key moments", s.switches.toggleHolds).Yielding(),
 		keymap.New(keymap.Run, "reset", "R", "Start over", s.restart).ChangesRun(),
 		keymap.New(keymap.Run, "sandbox", "s", "Free play: leave the script", s.toggleFreePlay).ChangesRun(),
-		s.homeBinding("Back to the script", s.goHome),
+		s.homeBinding(),
 		keymap.New(keymap.Run, "moment before", ";", "Previous key moment", s.previousMoment).Yielding(),
 		keymap.New(keymap.Run, "moment next", "'", "Next key moment", s.nextMoment).Yielding().ChangesRun(),
 		keymap.New(keymap.Run, "start", "g", "Go to the start", keymap.With(s.seekStep, 0)),
 		keymap.New(keymap.Run, "end", "G end", "Go to the end", s.seekEnd).ChangesRun(),
 		keymap.New(keymap.Run, "select above", "up k", "Select the one above", keymap.With(s.moveSelection, -1)),
 		keymap.New(keymap.Run, "select", "down j", "Select the one below", keymap.With(s.moveSelection, 1)),
-		s.takeBinding("Take the selected step", s.takeSelected),
+		keymap.New(keymap.Run, "take", "enter", "Take the selected step", s.takeSelected).ChangesRun(),
 		keymap.New(keymap.Run, "say it", ":", "Type a command…", s.commands.promptCommand).ChangesRun(),
 		keymap.New(keymap.Run, "node before", "{", "This node's previous step", keymap.With(s.seekNodeStep, -1)),
 		keymap.New(keymap.Run, "node next", "}", "This node's next step", keymap.With(s.seekNodeStep, 1)).ChangesRun(),
@@ -91,7 +87,7 @@ func (s *Screen) baseBindings() keymap.Table {
 		keymap.New(keymap.Faults, "dup", "u", "Duplicate a message…", s.performing(intervene.Situation.Duplicate)).ChangesRun(),
 		keymap.New(keymap.Faults, "cut/heal", "c", "Partition the network…", s.performing(intervene.Situation.Partition)).InFooterIf(2, func() bool { return s.run.RestrictsFaults() && s.run.OffersCut() }).WithFooterWord("cut").ChangesRun(),
 		keymap.New(keymap.Faults, "isolate", "|", "Isolate a node…", s.performing(intervene.Situation.Isolate)).Yielding().ChangesRun(),
-		keymap.New(keymap.Faults, "heal", "&", "Heal all links", s.performing(intervene.Situation.Heal)).Yielding().ChangesRun(),
+		keymap.New(keymap.Faults, "heal", "&", "Heal all links", s.performing(intervene.Situation.Heal)).InFooterIf(2, func() bool { return s.run.Timed() && len(s.run.View.World.Cuts()) > 0 }).Yielding().ChangesRun(),
 		keymap.New(keymap.Faults, "time out", "*", "Time a node out…", s.performing(intervene.Situation.TimeOut)).Yielding().ChangesRun(),
 		keymap.New(keymap.Faults, "loss", "%", "Random loss", s.switches.cycleLoss).Yielding().ChangesRun(),
 		keymap.New(keymap.Faults, "take back", "backspace ctrl+h", "Undo your last fault or request", s.undo).Yielding().ChangesRun(),
@@ -175,23 +171,8 @@ func (s *Screen) clickerBindings() keymap.Table {
 	}
 }
 
-// foundRunBindings returns the keys that lead from a found run back to the suspended one.
-func (s *Screen) foundRunBindings() (own, clicker keymap.Table) {
-	own = keymap.Table{
-		keymap.New(keymap.Run, "forward", "right l", "Step forward, then return", s.Forward).InFooter(4).WithFooterPartner("back").WithFooterWord("step").ChangesRun(),
-		s.homeBinding("Back to where you were", s.goHomeFromFoundRun),
-		keymap.New(keymap.Run, "reset", "R", "Return and start over", s.restartFromFoundRun).ChangesRun(),
-	}
-	clicker = keymap.Table{keymap.New(keymap.Run, "on", "pgdown", "Clicker: forward, then return", s.Advance).ChangesRun()}
-	return own, clicker
-}
-
-func (s *shared) takeBinding(title string, do keymap.Handler) keymap.Binding {
-	return keymap.New(keymap.Run, "take", "enter", title, do).ChangesRun()
-}
-
-func (s *Screen) homeBinding(title string, do keymap.Handler) keymap.Binding {
-	b := keymap.New(keymap.Run, "script", "home", title, do).InFooterIf(2, func() bool { return s.run.CanGoHome() }).ChangesRun()
+func (s *Screen) homeBinding() keymap.Binding {
+	b := keymap.New(keymap.Run, "script", "home", "Back to the script", s.goHome).InFooterIf(2, func() bool { return s.run.CanGoHome() }).ChangesRun()
 	if s.config.Follower != nil {
 		return b.WithFooterWord("lecture")
 	}

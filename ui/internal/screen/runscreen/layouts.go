@@ -12,9 +12,6 @@ import (
 // IsForOneUser reports whether the layout is the frame, and not one for a lecture.
 func (s *Screen) IsForOneUser() bool { return s.layoutMode == s.homeLayout }
 
-// IsPresenting reports whether the user has chosen the presenter layout.
-func (s *Screen) IsPresenting() bool { return s.isPresenting() }
-
 // MinSize returns the smallest window for the layout.
 func (s *Screen) MinSize() (w, h int) { return layout.MinPresenterW, layout.MinPresenterH }
 

@@ -19,7 +19,7 @@ func (p *plan) arrangeNextLine(in *situation) {
 		return
 	}
 	if advice := p.advise(in); advice.keys != nil {
-		p.banner = advice
+		p.banner, p.hidesNext = advice, !in.run.Browsing && p.mainView != detailsView
 	} else if !in.run.Running && !p.following {
 		p.place(selectionPane, p.Choices, padded)
 		return
@@ -62,9 +62,9 @@ func (p *plan) advise(in *situation) banner {
 	case in.hasNextScene:
 		return offer("The end.", hint("start", "watch again"), hint("next", "next scenario"), hint("rule", "explain this step"))
 	case offersEditor(r): // the keys to edit and save need the rest of the line
-		return offer("The end.", hint("start", "watch again"), hint("play", "run on"), hint("leave", "leave"))
+		return offer("The end.", hint("start", "watch again"), hint("leave", "leave"))
 	default:
-		return offer("The end.", hint("start", "watch again"), hint("play", "run on"), hint("rule", "explain this step"), hint("leave", "leave"))
+		return offer("The end.", hint("start", "watch again"), hint("rule", "explain this step"), hint("leave", "leave"))
 	}
 	return banner{}
 }

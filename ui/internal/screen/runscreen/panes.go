@@ -47,7 +47,7 @@ var (
 	}
 	detailsView = &paneKind{
 		title: "Details", name: func(*frame) string { return "What can happen next" },
-		draw: func(f *frame, c *canvas.Canvas, _ *pane.View) { pane.Next(c, f.View) }, topic: "next",
+		draw: (*frame).drawNextSteps, topic: "next",
 	}
 	logView        = &paneKind{title: "Log", draw: plainly(pane.Log), topic: "log", showsSteps: true}
 	operationsView = &paneKind{title: "Client operations", draw: plainly(drawOperations), topic: "operations"}
@@ -64,7 +64,7 @@ var (
 // The other panes.
 var (
 	nodePane        = &paneKind{name: func(f *frame) string { return f.Run.NodeTitle() }, draw: plainly(pane.Node), topic: "next"}
-	guaranteesPane  = &paneKind{title: "Guarantees", draw: plainly(pane.Guarantees), topic: "properties"}
+	guaranteesPane  = &paneKind{name: (*frame).guaranteesTitle, draw: plainly(pane.Guarantees), topic: "properties"}
 	invariantsPane  = &paneKind{title: "All invariants", draw: func(_ *frame, c *canvas.Canvas, v *pane.View) { pane.Properties(c, onlyChoice(*v)) }, topic: "properties"}
 	recentStepsPane = &paneKind{title: "Sequence", draw: plainly(pane.Recent), topic: "log"}
 	localStepsPane  = &paneKind{name: func(f *frame) string { return "What happened to " + f.Run.NodeName(f.View.Node) }, draw: plainly(pane.Seen), topic: "log"}

@@ -58,11 +58,10 @@ func takeStep(r *runview.Run, c engine.Choice) string {
 }
 
 func (s *Screen) openPicker(p *intervene.Picker) tea.Cmd {
-	p.Actions = func() (actions []overlay.Action) {
-		for _, o := range p.Offers() {
-			actions = append(actions, overlay.Action{Key: cmp.Or(o.Key, "enter"), Text: o.Text, Run: keymap.With(s.perform, o.Action)})
-		}
-		return append(actions, overlay.Action{Key: cmp.Or(p.ConfirmKey, "enter"), Run: actions[0].Run})
+	p.Actions = func() []keymap.Command {
+		actions := s.menuItems(p.Offers())
+		actions[0].Key = "enter"
+		return append(actions, keymap.Command{Key: cmp.Or(p.ConfirmKey, "enter"), Run: actions[0].Run})
 	}
 	s.picker = p
 	return s.host.OpenOverlay(p)

@@ -7,6 +7,7 @@ import (
 	"synod/ui/canvas"
 	"synod/ui/internal/picture"
 	"synod/ui/internal/playback/explain"
+	"synod/ui/internal/playback/moments"
 	"synod/ui/internal/playback/pace"
 	"synod/ui/internal/screen/runview"
 	"synod/ui/internal/widget/keymap"
@@ -61,6 +62,7 @@ type plan struct {
 	inFog       bool // what only an outside observer knows is hidden
 	following   bool // the banner of a challenge replaces the choices
 	nodeCursor  bool // a node is selected; otherwise the only cursor is that of the choices
+	hidesNext   bool // no text says what the next step is, so the picture does not mark it
 	hidesStatus bool // the narration shows the same violation, with its reason
 }
 
@@ -114,7 +116,7 @@ func decideMode(in *situation) *plan {
 		p.captions = captionsAlways
 	}
 	enterIsTaken := p.inFog || r.View.Focus == pane.OnLog && (p.mainView == treeView || r.View.Scroll != 0)
-	p.layers = keyLayers{mode: p.mode, clicker: p.isPresenting(), foundRun: in.onFoundRun, challenge: p.following && !enterIsTaken, readOnly: in.editing}
+	p.layers = keyLayers{mode: p.mode, clicker: p.IsPresenting(), challenge: p.following && !enterIsTaken, readOnly: in.editing}
 	return p
 }
 
@@ -123,7 +125,7 @@ func (c *viewChoices) chooseForm(w, h int) screenForm {
 	switch {
 	case c.layoutMode == layout.LogOnly && c.mode == nil && c.mainView == pictureView && !c.local:
 		return logForm
-	case c.isPresenting(), w < layout.MinStudyW, h < layout.MinStudyH:
+	case c.IsPresenting(), w < layout.MinStudyW, h < layout.MinStudyH:
 		return presenterForm
 	case c.mode == nil:
 		return frameForm
@@ -138,7 +140,7 @@ func (p *plan) choosePicture(in *situation) picture.Kind {
 		return picture.None
 	}
 	kind := picture.Choose(p.grid, p.view.Point)
-	if kind == picture.Network && isPlaced && p.form == presenterForm && !p.isPresenting() {
+	if kind == picture.Network && isPlaced && p.form == presenterForm && !p.IsPresenting() {
 		if least, _ := in.run.Network().Heights(p.Main.W); p.Main.H < least {
 			return picture.StateGrid // a window that is too small for the frame may have no room for cards
 		}
@@ -177,10 +179,24 @@ func (p *plan) describeStep(in *situation) {
 	case v.Terse || r.Timed(): // a lecturer's script is about each step's own action
 		v.Moment = r.Moments.At(v.Point)
 	}
+	if v.Terse && !v.ForViewer && in.isOwnFault(v.Moment) {
+		own := *v.Moment
+		own.Moment, v.Moment = own.ForInjector(), &own
+	}
 	if v.Terse && in.onFoundRun && v.Moment != nil && v.Moment.Kind == explain.Violation && len(r.Says()) > 0 {
 		// The closing note of a counterexample does not say what went wrong.
 		v.Script = append([]*script.Entry{{Kind: script.Narrate, Text: v.Moment.Headline}}, r.Says()...)
 	}
+}
+
+// isOwnFault reports whether a moment, which may be nil, is the last fault that the user at the keyboard
+// has injected.
+func (in *situation) isOwnFault(m *moments.Moment) bool {
+	if m == nil || m.Kind != explain.Fault || in.isExport || in.config.Follower.InSync() {
+		return false
+	}
+	last := in.run.LastIntervention()
+	return last.Fault != nil && last.Fault.Step == m.Step && !in.run.IsScripted(last.Fault)
 }
 
 // place adds a pane, unless the layout has no room for it.

@@ -59,9 +59,6 @@ func (s *shared) showProgress(result action.Result, on bool) {
 	}
 }
 
-// isTimeHeld reports whether playing waits for a dialog, such as a picker.
-func (s *shared) isTimeHeld() bool { return s.host.HasDialog() }
-
 // scheduleTick makes sure that a tick is on its way exactly if the run is moving.
 func (s *Screen) scheduleTick() tea.Cmd {
 	r := s.run
@@ -71,7 +68,7 @@ func (s *Screen) scheduleTick() tea.Cmd {
 	switch idle := r.Running && !isScheduled && held == nil && r.Idle(); {
 	case s.task != nil && !s.host.HasDialog(), !s.playing && s.task == nil && r.Pace.IsLookingAhead():
 		return s.clock.Schedule(taskPause)
-	case !s.playing || s.isTimeHeld() || idle && s.host.Status() == "":
+	case !s.playing || s.host.HasDialog() || idle && s.host.Status() == "":
 		s.clock.Stop()
 		return nil
 	case isScheduled:

@@ -41,7 +41,7 @@ func (s *Screen) toggleCaptions() tea.Cmd {
 // toggleCover turns on or off that each new step is hidden until the presenter reveals it.
 func (p *presenter) toggleCover() tea.Cmd {
 	p.covering = !p.covering
-	p.run.SetCover(p.coveredParts(p.plan.isPresenting()))
+	p.run.SetCover(p.coveredParts(p.plan.IsPresenting()))
 	if p.covering {
 		return p.Notify(msgCoverOn)
 	}

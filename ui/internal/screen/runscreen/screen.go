@@ -312,11 +312,9 @@ func (s *Screen) Close() {
 	s.restoreSuspended()
 	if s.run != nil {
 		s.run.Forget()
-		s.finishRecording()
+		s.host.FinishRun(s.run)
 	}
 }
-
-func (s *shared) finishRecording() { s.host.FinishRun(s.run) }
 
 // Update handles ticks and the results of searches.
 func (s *Screen) Update(msg tea.Msg) (cmd tea.Cmd, handled bool) {

@@ -124,7 +124,7 @@ func (p *plan) arrangeSummary(in *situation) {
 		p.Header.H = 0
 	}
 	switch {
-	case p.isPresenting():
+	case p.IsPresenting():
 		p.Bar.Keys.H = 0
 	case p.form == frameForm:
 		bottom--

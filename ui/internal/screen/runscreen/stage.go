@@ -13,7 +13,7 @@ import (
 // picture below. There are no frames and no header.
 func (p *plan) arrangePresenter(in *situation) {
 	p.Bar = layout.OneRowBar(in.w, in.h)
-	if p.isPresenting() {
+	if p.IsPresenting() {
 		p.Bar.Keys.H = 0 // a class need not see the keys
 	}
 	bannerRows := p.banner.rows(in.w)
@@ -33,7 +33,7 @@ func (p *plan) arrangePresenter(in *situation) {
 	case p.statusRows(in) > 0:
 	case follower != nil && !follower.InSync():
 		p.place(syncPane, p.Bar.Status, bare)
-	case follower == nil && p.isPresenting() && p.mode == nil:
+	case follower == nil && p.IsPresenting() && p.mode == nil:
 		p.Timeline = p.Bar.Status
 		p.place(timelineRow, p.Timeline, bare)
 	}
@@ -59,7 +59,7 @@ func (p *plan) arrangeStage(in *situation, rows int) {
 		picture.H -= spare // the network would fill the rows that a caption can have
 	}
 	showsText := reserved > 0 || picture != p.Main || r.Asks()
-	if showsText && p.isPresenting() && !r.IsCovered() && !r.Running {
+	if showsText && p.IsPresenting() && !r.IsCovered() && !r.Running {
 		p.view.Subject = r.Subject()
 	}
 	if (!p.grid || p.hasHistory) && p.mainView == pictureView {

@@ -171,11 +171,11 @@ func (f *frame) statusItems(cluster []network.StatusItem) (items []statusItem) {
 		case c.Condition == network.RuleOff:
 			item.rank, item.action = rankCondition, "rule"
 			item.yields = f.plan.form != frameForm || f.isFollower // the step is in this line too
-		case c.Condition != network.Mutated && (f.plan.local || f.plan.form != frameForm && !f.Run.Timed()):
+		case c.Condition != network.Mutated && (f.plan.local || f.plan.form != frameForm && !f.Run.Timed() && f.plan.outcome() == nil):
 			continue // no node knows it, and a comparison has it for each run
 		case c.Condition != network.NoCondition:
 			item.rank = rankCondition
-		case f.plan.form != frameForm:
+		case f.plan.form != frameForm && f.plan.outcome() == nil:
 			continue
 		case c.Short == nil, f.Run.View.Point.Parent == nil && !f.Run.Timed(): // a script opens with its title
 			item.rank = rankDetail
@@ -193,9 +193,9 @@ func (f *frame) statusItems(cluster []network.StatusItem) (items []statusItem) {
 // settingItems returns the settings of the simulation that differ from their defaults.
 func (f *frame) settingItems() (items []statusItem) {
 	r := f.Run
-	add := func(differs bool, text, action string) {
+	add := func(differs bool, name, action string) {
 		if differs {
-			item := textItem(text, network.Plain, rankCluster) // so it never displaces the quorum sizes
+			item := textItem(strings.TrimSpace(name+" "+switchValues(r)[name]), network.Plain, rankCluster) // so it never displaces the quorum sizes
 			item.action = action
 			items = append(items, item)
 		}
@@ -203,11 +203,11 @@ func (f *frame) settingItems() (items []statusItem) {
 	if !r.Timed() {
 		return nil
 	}
-	add(r.View.Speed != 1 && !f.isMoving, "speed "+formatSpeed(r.View.Speed), "faster") // else the badge has it
-	add(r.Sim.Latency != sim.DefaultLatency, describeLatency(&r.Sim.Settings), "latency")
+	add(r.View.Speed != 1 && !f.isMoving, "speed", "faster") // else the badge has it
+	add(r.Sim.Latency != sim.DefaultLatency, "latency", "latency")
 	if !r.IsReplaying() {
-		add(r.Sim.Loss > 0 && !f.Run.HasFIFOLinks(), describeLoss(&r.Sim.Settings), "loss")
-		add(!r.Sim.Clients && r.Challenge().Challenge == nil, describeClients(&r.Sim.Settings), "clients")
+		add(r.Sim.Loss > 0 && !f.Run.HasFIFOLinks(), "loss", "loss")
+		add(!r.Sim.Clients && f.isMoving && r.Challenge().Challenge == nil, "clients", "clients")
 		if r.Sim.Slow != nil {
 			add(true, r.Sim.Slow.Name, "change")
 		}
@@ -278,7 +278,7 @@ func (f *frame) positionItems() (items []statusItem) {
 	if f.plan.form != frameForm || f.isFollower { // there it is beside the timeline, but it also says how far behind a follower is
 		add(describePosition(v.Point.Step, r.End(), r.Timed()), rankPosition)
 	}
-	if len(r.Time.Branches()) > 1 {
+	if len(r.Time.Branches()) > 1 && !r.FollowsScenario() { // that narrates its own branches
 		add("branch "+r.Time.CurrentBranch().Name, rankCluster)
 		items[len(items)-1].action = "tree"
 	}

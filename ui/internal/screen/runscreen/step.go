@@ -97,11 +97,14 @@ func (s *Screen) Back() tea.Cmd {
 	return s.Notify(s.run.Back())
 }
 
-// goHome returns to the followed lecture, to the run that this one is a variant of, or to the script.
+// goHome returns to the followed lecture, to the run that this one was found or varied from, or to the script.
 func (s *Screen) goHome() tea.Cmd {
 	switch {
 	case s.config.Follower.HasStarted():
+		s.restoreSuspended()
 		return s.config.Follower.CatchUp()
+	case s.suspended != nil:
+		return s.leaveFoundRun()
 	case s.run.Unscripted && s.playlist.Current() != nil, s.isLecturing() && s.run.Demonstration == nil && !s.run.CanGoHome():
 		return s.moveInPlaylist(0)
 	case s.run.Unscripted:
@@ -114,6 +117,7 @@ func (s *Screen) goHome() tea.Cmd {
 
 // restart opens the script again from its beginning.
 func (s *Screen) restart() tea.Cmd {
+	s.restoreSuspended()
 	switch {
 	case s.run.SetUpFor != nil:
 		return s.challenges.setUpChallenge(s.run.SetUpFor)
@@ -131,7 +135,7 @@ func (s *Screen) restart() tea.Cmd {
 // reopenOriginal finishes the recording and opens the run's script, with its original settings, at
 // a point. It shows the status unless opening has something else to report.
 func (s *Screen) reopenOriginal(at, status string) tea.Cmd {
-	s.finishRecording()
+	s.host.FinishRun(s.run)
 	if err := s.Open(s.savedScript(), s.run.Name, at); err != nil {
 		return s.Notify(err.Error())
 	}

@@ -6,9 +6,9 @@ import (
 	"strconv"
 	"time"
 
-	tea "charm.land/bubbletea/v2"
+	"synod/ui/internal/screen/runview"
 
-	"synod/ui/internal/playback/sim"
+	tea "charm.land/bubbletea/v2"
 )
 
 // switches has the keys that set the pace of playback and the conditions of the simulation.
@@ -25,7 +25,7 @@ func (s *switches) toggleHolds() tea.Cmd {
 
 func (s *switches) scaleSpeed(factor float64) tea.Cmd {
 	s.run.View.Speed = max(0.125, min(32, s.run.View.Speed*factor))
-	return s.announceSwitch("speed " + formatSpeed(s.run.View.Speed))
+	return s.announceSwitch("speed")
 }
 
 func formatSpeed(speed float64) string { return strconv.FormatFloat(speed, 'g', 3, 64) + "×" }
@@ -43,7 +43,7 @@ func nextValue[T time.Duration | float64](values []T, current T) T {
 
 func (s *switches) cycleLatency() tea.Cmd {
 	s.run.Sim.Latency = nextValue(latencies, s.run.Sim.Latency)
-	return s.announceSwitch(describeLatency(&s.run.Sim.Settings))
+	return s.announceSwitch("latency")
 }
 
 func (s *switches) cycleLoss() tea.Cmd {
@@ -51,31 +51,28 @@ func (s *switches) cycleLoss() tea.Cmd {
 		return s.keepPlaying(msgFIFOLosesNothing)
 	}
 	s.run.Sim.Loss = nextValue(lossRates, s.run.Sim.Loss)
-	return s.announceSwitch(describeLoss(&s.run.Sim.Settings))
+	return s.announceSwitch("loss")
 }
 
 func (s *switches) toggleClients() tea.Cmd {
 	s.run.Sim.Clients = !s.run.Sim.Clients
-	return s.announceSwitch(describeClients(&s.run.Sim.Settings))
+	return s.announceSwitch("clients")
 }
 
 // announceSwitch reports the new value of a switch.
-func (s *switches) announceSwitch(value string) tea.Cmd {
-	s.host.SetStatus(fmt.Sprintf(msgSwitch, value))
+func (s *switches) announceSwitch(name string) tea.Cmd {
+	s.host.SetStatus(fmt.Sprintf(msgSwitch, name+" "+switchValues(s.run)[name]))
 	return nil
 }
 
-func describeLatency(settings *sim.Settings) string {
-	return "latency " + strconv.FormatFloat(settings.Latency.Seconds(), 'g', 3, 64) + " s"
-}
+var onOff = map[bool]string{true: "on", false: "off"}
 
-func describeLoss(settings *sim.Settings) string {
-	return "loss " + strconv.FormatFloat(100*settings.Loss, 'g', 3, 64) + "%"
-}
-
-func describeClients(settings *sim.Settings) string {
-	if settings.Clients {
-		return "clients on"
+// switchValues returns the value of each switch, for its key, the menu and the status line.
+func switchValues(r *runview.Run) map[string]string {
+	return map[string]string{
+		"speed":   formatSpeed(r.View.Speed),
+		"latency": fmt.Sprintf("%.3g s", r.Sim.Latency.Seconds()),
+		"loss":    fmt.Sprintf("%.3g%%", 100*r.Sim.Loss),
+		"clients": onOff[r.Sim.Clients],
 	}
-	return "clients off"
 }

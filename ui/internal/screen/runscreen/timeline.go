@@ -19,6 +19,9 @@ func (f *frame) drawTimelineRow(row *canvas.Canvas, visible *pane.View) {
 	if v.ForViewer || f.Run.Demonstration != nil { // the label of a note would be more prominent than the note itself
 		outline.Moments = slices.DeleteFunc(slices.Clone(outline.Moments), func(m *moments.Moment) bool { return m.Note != nil && m.Note.Kind == script.Narrate })
 	}
+	if f.Run.FollowsScenario() {
+		outline.SetNarrated(f.Run.Script)
+	}
 	v.Outline = func() moments.Outline { return outline }
 	reserved := len(describePosition(outline.Span(), outline.Span(), false))
 	pane.Timeline(row.In(canvas.Rect{X: 1, W: f.W - reserved - 3, H: 1}), &v)

@@ -49,7 +49,7 @@ func (s *setup) openVariant(config engine.Config) (status string, err error) {
 		return "", err
 	}
 	old.Forget()
-	s.finishRecording()
+	s.host.FinishRun(s.run)
 	r.SetCover(old.Cover())
 	r.Record.Start(variant.Script.Head, r.Player.At(), s.config.Env.Recorder(old.Name))
 	s.run, s.playing = r, false

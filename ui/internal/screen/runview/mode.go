@@ -48,7 +48,7 @@ func (f *Frame) DrawPane(r canvas.Rect, title string, focused bool, draw func(*c
 	if r.H < 2 {
 		return
 	}
-	title, style, border := f.Expand(title), canvas.Plain.Bold(), canvas.Frame
+	title, style, border := f.Expand(title), canvas.Plain.Bold(), canvas.Faint
 	if focused {
 		title, style, border = "> "+title, canvas.Select.Bold(), canvas.Muted
 	}

@@ -3,7 +3,6 @@
 package runview
 
 import (
-	"fmt"
 	"os"
 	"slices"
 	"strconv"
@@ -108,12 +107,6 @@ type Stable struct {
 
 // StageRows is the most rows that the presenter's narration has needed in a window of W by H cells.
 type StageRows struct{ W, H, Rows int }
-
-// Clone returns a copy that does not change when the original grows.
-func (s Stable) Clone() Stable {
-	s.Panes = s.Panes.Copy()
-	return s
-}
 
 // Caption is the size of the script's text on the screen.
 type Caption struct {
@@ -336,14 +329,6 @@ func (r *Run) NodeTitle() string {
 	return name + " · " + r.View.World.System().Role(id).Label()
 }
 
-// TimelineTitle returns the title of the timeline pane.
-func (r *Run) TimelineTitle() string {
-	if n := len(r.Time.Branches()); n > 1 {
-		return fmt.Sprintf("timeline · %d branches · {tree} shows the tree", n)
-	}
-	return "timeline"
-}
-
 // cachedPanel is the protocol panel that was computed last.
 type cachedPanel struct {
 	index int
@@ -413,3 +398,9 @@ func ScriptLines(entries []*script.Entry) (lines []string) {
 
 // HasFIFOLinks reports whether the links keep their order, and lose messages only by breaking.
 func (r *Run) HasFIFOLinks() bool { return r.View.World.System().Config().Network == engine.Fifo }
+
+// FollowsScenario reports whether the run is a built-in scenario to which the user has added no step and no edit.
+func (r *Run) FollowsScenario() bool {
+	isUsers := func(b *timeline.Branch) bool { return b.Tip().Parent != nil && !r.IsScripted(b.Tip()) }
+	return r.Scenario != "" && r.Edits() == 0 && !slices.ContainsFunc(r.Time.Branches(), isUsers)
+}

@@ -26,7 +26,7 @@ type Chooser struct {
 	Preview func() string
 	// Actions returns what can be done with the options as they are now. A number or a click performs
 	// the first one.
-	Actions func() []Action
+	Actions func() []keymap.Command
 	// OptionAt returns the option that a click on the screen below stands for, or -1.
 	OptionAt func(target canvas.Target) int
 
@@ -38,12 +38,6 @@ type Option struct {
 	Label  string
 	Style  canvas.Style
 	Marked bool
-}
-
-// Action is a key that closes a Chooser.
-type Action struct {
-	Key, Text string
-	Run       keymap.Handler
 }
 
 const (
@@ -154,10 +148,14 @@ func (ch *Chooser) Draw(h Host, c *canvas.Canvas) {
 	ch.bar.Draw(c.In(canvas.Rect{Y: height - 1, W: w, H: 1}), 1, ch.hints(h))
 }
 
-// wrapSentences wraps as many whole sentences as fit in the rows.
+// wrapSentences wraps as many whole sentences as fit in the rows, each on its own row if possible.
 func wrapSentences(text string, w, rows int) []string {
 	for len(canvas.Wrap(text, w)) > rows && strings.Contains(text, ". ") {
 		text = text[:strings.LastIndex(text, ". ")+1]
+	}
+	lines := strings.Split(strings.ReplaceAll(text, ". ", ".\n"), "\n")
+	if len(lines) <= rows && !slices.ContainsFunc(lines, func(line string) bool { return canvas.Width(line) > w }) {
+		return lines
 	}
 	return widget.WrapAtMost(rows, text, w, "…")
 }
@@ -179,13 +177,14 @@ func (ch *Chooser) layOut(w int) (rendered []string, rects []canvas.Rect) {
 		if o.Marked {
 			label, edges = widget.Style(canvas.Select.Bold()), "[]"
 		}
-		if i == ch.Cursor {
-			number = widget.Style(canvas.Select.Bold().Reverse())
-			label = number
-		}
 		key, text := edges[:1], show.Clean(o.Label)+edges[1:]
 		if OptionKey(i) != "" {
 			key += OptionKey(i) + " "
+		}
+		if cursor := widget.Style(canvas.Select.Bold().Reverse()); ch.OnlySelected {
+			number, text = cursor, " "+text
+		} else if i == ch.Cursor {
+			number, label = cursor, cursor
 		}
 		rendered, widths = append(rendered, number.Render(key)+label.Render(text)), append(widths, canvas.Width(key+text))
 	}
@@ -206,17 +205,23 @@ func (ch *Chooser) hints(h Host) (hints []keymap.Hint) {
 		hint := keymap.Hint{Label: "1-" + strconv.Itoa(n), Text: "choose"}
 		if ch.Multiple {
 			hint.Text = "mark"
+		} else if ch.OnlySelected {
+			hint.Text, _, _ = strings.Cut(ch.Actions()[0].Name, " ") // its verb
 		}
 		hints = append(hints, hint)
 	}
 	for _, a := range ch.Actions() {
-		if a.Text != "" {
-			hints = append(hints, keymap.Hint{Label: a.Key, Text: show.Clean(a.Text), Key: keymap.Button(a.Key)})
+		if a.Name != "" {
+			hints = append(hints, keymap.Hint{Label: a.Key, Text: show.Clean(a.Name), Key: keymap.Button(a.Key)})
 		}
 	}
 	hints = append(hints, keymap.Hint{Label: "esc", Text: "cancel", Key: "esc"})
 	if len(ch.Options) > 1 {
-		hints = append(hints, keymap.Hint{Label: keymap.JoinLabels(h.Legible("←"), h.Legible("→")), Text: "select", Key: "right"})
+		previous, next := "←", "→"
+		if ch.OnlySelected { // the options are in the picture, one below the other
+			previous, next = "↑", "↓"
+		}
+		hints = append(hints, keymap.Hint{Label: keymap.JoinLabels(h.Legible(previous), h.Legible(next)), Text: "another", Key: "right"})
 	}
 	return hints
 }
@@ -227,7 +232,7 @@ func (ch *Chooser) ScreenReaderText() (text []string, selected string) {
 	for i, o := range ch.Options {
 		text = append(text, OptionKey(i)+" "+o.Label+".")
 	}
-	selected = "enter: " + ch.Actions()[0].Text
+	selected = "enter: " + ch.Actions()[0].Name
 	if ch.OnlySelected {
 		selected = ch.Options[ch.Cursor].Label + ". " + selected
 	}

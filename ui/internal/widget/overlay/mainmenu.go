@@ -143,7 +143,8 @@ func closeAndRun(h Host, action string, run keymap.Handler) tea.Cmd {
 // The size of the menu, and the columns of a row.
 const (
 	menuWidth, menuHeight   = 72, 20
-	nameColumn, valueColumn = 12, 47
+	menuChromeRows          = 7 // the box, the sections, two rules and the sentence
+	nameColumn, valueColumn = 13, 47
 )
 
 // Draw dims the screen, and draws the menu and its key bar over it.
@@ -155,9 +156,9 @@ func (m *MainMenu) Draw(h Host, window *canvas.Canvas) {
 	window.Blank(frame.Choices)
 	m.drawKeyBar(h, window.In(canvas.Rect{Y: height - 1, W: w, H: 1}))
 	area := window.Aim(keymap.Button("")).In(canvas.Rect{W: w, H: height - 1})
-	c, box := widget.CenterBox(area, "Menu", menuWidth, max(menuHeight, min(height-10, 31)))
-	w, height = c.Size()
-	rows := height - 5
+	box := m.placeBox(w, height-1)
+	c, _ := widget.CenterBox(area.In(box), "Menu", box.W, box.H)
+	w, rows := box.W-2, box.H-menuChromeRows
 	if m.searching {
 		m.DrawInput(h, c, box)
 	} else {
@@ -174,6 +175,17 @@ func (m *MainMenu) Draw(h Host, window *canvas.Canvas) {
 	for i, line := range canvas.Wrap(m.selection().Help, w-4) {
 		c.Text(2, 3+rows+i, line, canvas.Plain)
 	}
+}
+
+// placeBox returns the menu's box in an area. Its top is the same for all sections, and it ends after
+// the rows of the current one.
+func (m *MainMenu) placeBox(w, h int) canvas.Rect {
+	box := canvas.Rect{W: min(w, menuWidth), H: min(h, max(menuHeight, min(h-9, 31)))}
+	box.X, box.Y = (w-box.W)/2, (h-box.H+1)/2
+	if !m.searching {
+		box.H = min(box.H, len(m.Matches)+menuChromeRows)
+	}
+	return box
 }
 
 func (m *MainMenu) selection() keymap.Command {
@@ -203,7 +215,12 @@ func (m *MainMenu) drawRow(h Host, row *canvas.Canvas, cmd *keymap.Command, styl
 	if m.state.Unavailable[cmd.Action] != "" {
 		style, keyStyle = canvas.Frame, canvas.Frame
 	}
-	row.Text(max(1, nameColumn-1-canvas.Width(key)), 0, key, keyStyle)
+	x := max(2, nameColumn-1-canvas.Width(key))
+	if cmd == &m.Matches[m.Selected] { // the cursor goes beside the key, where ">" would be taken for one
+		widget.ClearRow(row)
+		row.Text(x-2, 0, "▸", canvas.Select.Bold())
+	}
+	row.Text(x, 0, key, keyStyle)
 	end := row.Text(nameColumn+1, 0, cmd.Name, style)
 	row.Text(max(valueColumn, end+2), 0, m.describeState(cmd.Action), canvas.Muted)
 }

@@ -9,12 +9,10 @@ import (
 	"synod/engine"
 	"synod/internal/prose"
 	"synod/ui/internal/picture/network"
-	"synod/ui/internal/playback/outlook"
-	"synod/ui/internal/widget/overlay"
 	"synod/ui/show"
 )
 
-// This file builds the pickers of the fault keys.
+// This file finds the faults that a state allows, and words them as offers.
 
 // choice returns the step of an offer, or the zero choice if it has none.
 func (o Offer) choice() engine.Choice {
@@ -22,21 +20,18 @@ func (o Offer) choice() engine.Choice {
 	return engine.Choice(step)
 }
 
-// previewOffer says what a fault would mean in w. tally is the count of replies that it would change.
-func previewOffer(w *engine.World, o Offer) (text, tally string) {
+// previewOffer says what a fault would mean in w.
+func previewOffer(w *engine.World, o Offer) string {
 	if refusal, ok := o.Action.(Refusal); ok {
-		return string(refusal), ""
+		return string(refusal)
 	}
 	step, err := w.Foresee(o.choice())
 	if err != nil {
-		return show.Capital(show.Clean(err.Error())) + ".", ""
+		return show.Capital(show.Clean(err.Error())) + "."
 	}
-	after, sentence := step.World(), show.Step(step)
-	if step.Choice.Verb == engine.FireTimer {
-		return "Then: " + show.Clean(sentence.Did), ""
-	}
-	text, _ = show.Consequence(w, after, step.Choice)
-	return "Then: " + cmp.Or(text, show.Clean(sentence.Did+" "+sentence.Why)), outlook.Describe(w, after, step.Choice).Tally(w)
+	consequence, _ := show.Consequence(w, step.World(), step.Choice)
+	sentence := show.Step(step)
+	return "If you " + o.Text + ": " + cmp.Or(consequence, show.Clean(sentence.Did+" "+sentence.Why))
 }
 
 func hostName(w *engine.World, h engine.HostID) string {
@@ -77,17 +72,6 @@ func listMessages(w *engine.World) []engine.Choice {
 	return append(arriving, stuck...)
 }
 
-// pickMessage returns a picker that offers one fault for each message. labels has their descriptions.
-func pickMessage(question string, messages []engine.Choice, labels []string, offerFor func(engine.Choice) Offer) *Picker {
-	p := newChoicePicker(question, messages)
-	p.OnlySelected = true
-	for _, label := range labels {
-		p.Options = append(p.Options, overlay.Option{Label: label})
-	}
-	p.Offers = func() []Offer { return []Offer{offerFor(messages[p.Cursor])} }
-	return p
-}
-
 // offerMessageFault offers to drop or duplicate a message. A FIFO link loses messages only by breaking, so
 // there it offers to cut the link.
 func offerMessageFault(w *engine.World, message engine.Choice, fault engine.Verb) Offer {
@@ -96,7 +80,11 @@ func offerMessageFault(w *engine.World, message engine.Choice, fault engine.Verb
 	case fault == engine.DupMsg:
 		return Offer{Text: "duplicate it", Action: Step(message)}
 	case w.System().Config().Network == engine.Fifo && w.Legal(message) != nil:
-		return offerLinkOf(w, message)
+		cut := offerLinkOf(w, message)
+		if cut.choice().Verb == engine.HealLink {
+			return Offer{Text: "cut its link", Action: alreadyCut}
+		}
+		return cut
 	}
 	return Offer{Text: "drop it", Action: Step(message)}
 }
@@ -187,5 +175,35 @@ func offerSplit(w *engine.World, side []engine.HostID) Offer {
 		return o
 	}
 	o.Action = Step{Verb: engine.PartitionHosts, Key: strings.Join(inside, " ") + " | " + strings.Join(outside, " ")}
+	return o
+}
+
+// listTimeouts returns the steps that fire a host's timers, except for heartbeats and the like. Those
+// whose remaining time is drawn come first.
+func listTimeouts(w *engine.World, host engine.HostID) []engine.Choice {
+	var drawn, others []engine.Choice
+	for _, node := range w.System().NodesOn(host) {
+		role := w.System().Role(node)
+		for _, timer := range w.Timers(node) {
+			fire := engine.Choice{Verb: engine.FireTimer, From: node, Kind: timer.Name}
+			switch spec := role.Timer(timer.Name); {
+			case spec.Periodic || w.Legal(fire) != nil:
+			case spec.Bar:
+				drawn = append(drawn, fire)
+			default:
+				others = append(others, fire)
+			}
+		}
+	}
+	return append(drawn, others...)
+}
+
+func offerTimeout(w *engine.World, host engine.HostID) Offer {
+	o := Offer{Text: "time out " + hostName(w, host)}
+	if timeouts := listTimeouts(w, host); len(timeouts) > 0 {
+		o.Action = Step(timeouts[0])
+	} else {
+		o.Action = Refusal(hostName(w, host) + " is not waiting for a timeout.")
+	}
 	return o
 }

@@ -1,0 +1,40 @@
+package explain
+
+import (
+	"fmt"
+	"strings"
+
+	"synod/engine"
+	"synod/ui/show"
+)
+
+// ownForm is the wording of a fault for the user who has injected it.
+type ownForm struct{ headline, reason string }
+
+// ForInjector returns the moment of a fault as it is told to the user who has injected it. The usual
+// wording blames the network for a lost or duplicated message.
+func (m Moment) ForInjector() Moment {
+	if m.own != nil {
+		m.Headline, m.Reason, m.IsDeclared = m.own.headline, m.own.reason, true
+	}
+	return m
+}
+
+// describeOwnFault words a drop or a duplicate. The headline takes the verdict of its consequence too, if
+// that fits on the line.
+func (f momentFinder) describeOwnFault(consequence string, blocks bool) *ownForm {
+	c, verb := f.step.Choice, "dropped"
+	if c.Verb == engine.DupMsg {
+		verb = "duplicated"
+	}
+	name := f.sys.Protocol().NodeName
+	action := show.Clean(fmt.Sprintf("You %s %s's %s", verb, name(c.From), f.nameMessage()))
+	headline := action + " to " + show.Clean(name(c.To)) + "."
+	if verdict, rest := cutSentence(consequence); verdict != "" && !blocks && len(headline+verdict) < maxHeadline {
+		if strings.HasPrefix(verdict, name(c.To)+" ") { // "to P2. P2" would read as a ballot
+			headline = action + "."
+		}
+		headline, consequence = headline+" "+verdict, rest
+	}
+	return &ownForm{headline, strings.TrimSpace(consequence + " " + show.Clean(show.Step(f.step).Why))}
+}
