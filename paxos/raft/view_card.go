@@ -2,6 +2,7 @@ package raft
 
 import (
 	"strings"
+	"unicode/utf8"
 
 	"synod/engine"
 	"synod/paxos/internal/card"
@@ -181,7 +182,7 @@ func (m appendEntries) Chip() engine.Chip {
 	carried := commandLabel(m.entries[0].value)
 	if len(m.entries) > 1 {
 		carried = "entries " + itoa(m.prevLog.index+1) + "–" + itoa(m.prevLog.index+len(m.entries))
-		if both := commandLabel(m.entries[0].value) + ", " + commandLabel(m.entries[1].value); len(m.entries) == 2 && len(both) <= len(carried) {
+		if both := commandLabel(m.entries[0].value) + ", " + commandLabel(m.entries[1].value); len(m.entries) == 2 && utf8.RuneCountInString(both) <= len(carried) {
 			carried = both
 		}
 	}

@@ -96,16 +96,16 @@ func (v *View) describeRow(row *Row, w int) string {
 	if row.Copies > 1 {
 		whole += " ×" + strconv.Itoa(row.Copies)
 	}
-	text := describeChoice(p, c, whole)
+	text := describeChoice(v.World.System(), c, whole)
 	if canvas.Width(text) > w {
-		text = describeChoice(p, c, name)
+		text = describeChoice(v.World.System(), c, name)
 	}
 	return show.Clean(text)
 }
 
 // describeChoice puts a choice into words. subject is its message, timer or request.
-func describeChoice(p *engine.Protocol, c engine.Choice, subject string) string {
-	from, to := p.NodeName(c.From), p.NodeName(c.To)
+func describeChoice(sys *engine.System, c engine.Choice, subject string) string {
+	from, to := show.OnScreen(sys, string(c.From)), show.OnScreen(sys, string(c.To))
 	link := "the link between " + from + " and " + to
 	if c.N == engine.OneWay {
 		link = "the link from " + from + " to " + to
@@ -136,7 +136,7 @@ func describeChoice(p *engine.Protocol, c engine.Choice, subject string) string 
 		}
 		return link + " heals"
 	case engine.PartitionHosts:
-		return "the network splits into {" + strings.ReplaceAll(p.Named(c.Key), " | ", "} and {") + "}"
+		return "the network splits into {" + strings.ReplaceAll(show.OnScreen(sys, c.Key), " | ", "} and {") + "}"
 	case engine.AdvanceClock:
 		return from + "'s clock jumps"
 	case engine.Wait:

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+	"unicode/utf8"
 
 	"synod/engine"
 	"synod/engine/timeline"
@@ -199,7 +200,7 @@ const maxHeadline = 78
 // whole action if that fits on a line, and else its first sentence.
 func FaultHeadline(s show.Sentence) string {
 	headline := s.Lead
-	if len(headline) > maxHeadline {
+	if utf8.RuneCountInString(headline) > maxHeadline {
 		headline, _ = cutSentence(headline)
 	}
 	return show.Clean(headline)
@@ -264,7 +265,7 @@ func (f momentFinder) fillFact(template string, kind *engine.FactKind, i int) st
 	return show.Braces(template, func(name string) (string, bool) {
 		switch {
 		case name == "node":
-			return string(fact.Node), true
+			return show.OnScreen(f.sys, string(fact.Node)), true
 		case name == "key":
 			return fact.Key, true
 		case name == "value" && kind.FormatValue != nil:
@@ -281,7 +282,7 @@ func (f momentFinder) fillFact(template string, kind *engine.FactKind, i int) st
 			return "", true
 		case name == "quorum" && kind.Quorum != nil:
 			names := prose.Strings(kind.Quorum(f.step.From.Facts().And(f.step.Facts[:i]), fact))
-			return prose.List(names), true
+			return show.OnScreen(f.sys, prose.List(names)), true
 		}
 		return "", false
 	})
