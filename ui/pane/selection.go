@@ -89,7 +89,7 @@ func (v *View) describeRow(row *Row, w int) string {
 		label, _ := v.messageLabel(v.World, c)
 		whole = cmp.Or(label, p.Named(strings.TrimSpace(name+" "+c.Key)))
 	case row.Prompt:
-		whole += "(…)"
+		whole += " with what you type"
 	case c.Verb == engine.CallOp:
 		whole = explain.FormatCall(v.World.System(), c)
 	}

@@ -89,7 +89,8 @@ func (f *frame) placeArrival(m *engine.Message, refused bool) {
 	f.addIdleLink(route)
 	f.lightLink(route, route.Path, style, Recent)
 	isLabelled := route.lanes != nil || !route.Square && (!f.Running || !f.isCrowded() || f.isOfKeyMoment(m)) && (refused || !f.Running && !f.isAnswered(m))
-	if isLabelled && f.placeStopped(m, pointAlong(route, body, tip), 1) {
+	isRoutine := route.Port != nil && f.Time != nil && !refused && f.isAnswered(m) && !f.isOfKeyMoment(m) // its reply has the lane
+	if isLabelled && !isRoutine && f.placeStopped(m, pointAlong(route, body, tip), 1) {
 		return
 	}
 	if !refused {

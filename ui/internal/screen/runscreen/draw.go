@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 
+	"synod/ui/internal/picture/history"
+
 	"synod/engine"
 	"synod/ui/canvas"
 	"synod/ui/internal/picture"
@@ -129,9 +131,17 @@ func (f *frame) drawHistory(c *canvas.Canvas, v *pane.View) {
 	if f.plan.nodeCursor {
 		selected = v.Node
 	}
+	f.Run.DrawHistory(c, f.historyView(v), selected)
+}
+
+func (f *frame) historyView(v *pane.View) history.View {
 	view := f.Run.HistoryView(v, f.History)
 	view.Terse = v.Terse && !f.plan.zoomed && !f.plan.isSummary
-	f.Run.DrawHistory(c, view, selected)
+	return view
+}
+
+func (f *frame) historyTitle() string {
+	return "History of " + f.Run.History(f.historyView(f.plan.visibleView(f.Run))).Title()
 }
 
 func (f *frame) pictureTitle() string {

@@ -40,7 +40,7 @@ const (
 // The views, among which the user chooses.
 var (
 	pictureView = &paneKind{name: (*frame).pictureTitle, draw: (*frame).drawPicture, topic: "cluster"}
-	historyView = &paneKind{title: "History", draw: (*frame).drawHistory, topic: "history"}
+	historyView = &paneKind{title: "History", name: (*frame).historyTitle, draw: (*frame).drawHistory, topic: "history"}
 	diagramView = &paneKind{
 		title: "Sequence", name: func(f *frame) string { return pane.SpaceTitle(f.View.Space) },
 		draw: plainly(pane.SpaceTime), topic: "log", showsSteps: true,
