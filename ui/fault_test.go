@@ -1,6 +1,7 @@
 package ui
 
 import (
+	"strings"
 	"testing"
 	"time"
 )
@@ -51,5 +52,16 @@ func TestFlexiblePaxosIsNotBlockedWhilePhase2CanFinish(t *testing.T) {
 		p.press("space").runCommands("call P1 propose pear", "deliver P1>A1", "deliver P1>A2", "deliver P1>A3")
 		p.runCommands("deliver A1>P1", "deliver A2>P1", "deliver A3>P1").press("x", "1")
 		p.expect("P1 can still get its quorum", "no quorum for new ballots").expectNot("blocked")
+	})
+}
+
+func TestRunWithoutThePartitionDoesNotSearchForALeader(t *testing.T) {
+	withCluster(t, "raft servers=5", Options{NoHold: true}, func(p *program) {
+		p.wait(25*time.Second).press("c", "enter").wait(40 * time.Second).press("B").expect("Without the partition").expectNot("no leader")
+		for line := range strings.SplitSeq(p.screenText(), "\n") {
+			if without, _, isRow := strings.Cut(line, "│"); isRow && strings.Contains(without, "fails") {
+				t.Errorf("a request fails without the partition:\n%s", p.screenText())
+			}
+		}
 	})
 }

@@ -7,6 +7,7 @@ import (
 
 	"synod/engine"
 	"synod/internal/prose"
+	"synod/ui/scene"
 	"synod/ui/show"
 )
 
@@ -51,6 +52,18 @@ func (n *Network) Status(v *View) []StatusItem {
 	conditions = append(conditions, Departures(n.sys)...)
 	slices.SortStableFunc(conditions, func(a, b StatusItem) int { return cmp.Compare(a.Condition, b.Condition) })
 	return append(conditions, others...)
+}
+
+// Settings returns the items of the status that hold throughout the runs from a start, such as the sizes
+// of the quorums.
+func (n *Network) Settings(start *engine.World) []StatusItem {
+	items := Departures(n.sys)
+	for _, s := range n.declaredStatus(&View{View: scene.View{World: start}}) {
+		if !s.Blocks && !s.Good && !s.Warn && s.Nodes == nil && !n.hasLeaders() {
+			items = append(items, n.newStatusItem(s))
+		}
+	}
+	return items
 }
 
 func (n *Network) newStatusItem(s engine.Status) StatusItem {

@@ -80,14 +80,17 @@ func (r *Replay) repeatCall() bool {
 		}
 	}
 	r.Calls = r.Calls[1:]
-	r.takeLike(redirect(original.Point.Choice, original.World(), r.World()), original)
+	r.takeLike(r.redirect(original), original)
 	return true
 }
 
-// redirect returns a call that went to the leader in the state from, addressed to the leader in to.
-func redirect(call engine.Choice, from, to *engine.World) engine.Choice {
+// redirect returns the original's last call. It is addressed to this run's leader if it went to the
+// original's, or if its client was looking for a leader after a failure that this run does not have.
+func (r *Replay) redirect(original *Fork) engine.Choice {
+	call, to := original.Point.Choice, r.World()
+	isSearch := original.hasFailed(call.From) && !r.hasFailed(call.From)
 	args, server := engine.SplitVia(call.Args())
-	if !isLeader(from, server) || isLeader(to, server) {
+	if server == "" || !isLeader(original.World(), server) && !isSearch || isLeader(to, server) {
 		return call
 	}
 	for _, n := range to.System().Nodes() {
@@ -96,6 +99,16 @@ func redirect(call engine.Choice, from, to *engine.World) engine.Choice {
 		}
 	}
 	return call
+}
+
+// hasFailed reports whether a client's last finished request did not succeed.
+func (f *Fork) hasFailed(client engine.NodeID) bool {
+	for op := range f.World().History().Recent() {
+		if op.Client == client && op.Outcome != engine.Pending {
+			return op.Outcome != engine.OK
+		}
+	}
+	return false
 }
 
 // canArrive reports whether the receiver of a message is up and its link is not cut.

@@ -19,7 +19,7 @@ import (
 func (f *frame) clusterStatus() []network.StatusItem {
 	r := f.Run
 	if f.plan.outcome() != nil { // the two runs share only their settings
-		return r.Network().Status(&network.View{At: r.Time.Start()})
+		return r.Network().Settings(r.Time.Start().State())
 	}
 	view := r.NetworkView(&r.View)
 	items := r.Network().Status(view)
