@@ -15,10 +15,10 @@ type border struct {
 // maxBorders bounds the cache of borders.
 const maxBorders = 16
 
-// borderOf returns the border between the sides, or nil if there is only one.
+// borderOf returns the border between the sides, or nil if there is only one or no line can part them.
 func (f *frame) borderOf(sides []byte) *border {
 	p := f.plan
-	if slices.Max(sides) < 2 {
+	if slices.Max(sides) < 2 || f.areInterleaved(sides) {
 		return nil
 	}
 	if b := p.borders[string(sides)]; b != nil {

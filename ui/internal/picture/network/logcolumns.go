@@ -277,8 +277,8 @@ func (t *logColumns) formatLog(c *content) []Line {
 			if ballot := t.ballotText(e.Entry); ballot != "" && t.lines > 1 {
 				put(1, Line{{Text: " " + ballot, Style: e.hue}})
 			}
-		case column.first == 1 && last >= 1 && last < column.last:
-			put(0, Line{{Text: " …" + itoa(last), Style: Muted}})
+		case column.first == 1 && last >= 1 && last <= column.last:
+			put(0, Line{{Text: " ends at " + itoa(last), Style: Muted}})
 		case last >= column.first:
 			put(0, Line{{Text: " …", Style: Muted}})
 		}

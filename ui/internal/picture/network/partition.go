@@ -80,11 +80,50 @@ func (f *frame) addPartition() {
 		return
 	}
 	f.border = f.borderOf(f.sides)
+	if f.areInterleaved(f.sides) {
+		f.noteSides()
+	}
 	f.addWall(f.border, Danger, Line{{Text: " partition ", Style: Danger | Bold}})
 	for _, link := range f.loneCuts(f.sides) {
 		route := f.route(link[0], link[1])
 		f.addIdleLink(route)
 		f.addCutMark(route, route.Path.index(0.5))
+	}
+}
+
+// areInterleaved reports whether the sides alternate within a column, so that a wall would be a maze.
+func (f *frame) areInterleaved(sides []byte) bool {
+	const maxWallsInColumn = 2
+	hasEdges := !slices.ContainsFunc(f.plan.slots, func(s slot) bool { return !s.framed }) // for the marks
+	return f.plan.shape == columnShape && hasEdges && slices.ContainsFunc(f.groups, func(g *group) bool {
+		walls := 0
+		for i, h := range g.hosts[1:] {
+			if sides[h.index] != sides[g.hosts[i].index] {
+				walls++
+			}
+		}
+		return walls > maxWallsInColumn
+	})
+}
+
+// noteSides marks the cards that are cut off from the side with the most quorum members. The mark
+// gives way only to a notable decision or a violation.
+func (f *frame) noteSides() {
+	var sizes [256]int
+	for _, h := range f.hosts {
+		if h.group.role.Hub {
+			sizes[f.sides[h.index]]++
+		}
+	}
+	largest := byte(slices.Index(sizes[:], slices.Max(sizes[:])))
+	for i, side := range f.sides {
+		text := "cut off"
+		if slices.Max(f.sides) > 2 {
+			text = "side " + itoa(int(side))
+		}
+		if note := &f.notes[i]; side != 0 && side != largest && !note.notable && note.frame != Danger {
+			*note = cardNote{texts: []string{cutMark + " " + text, text}, style: Danger | Filled | Bold}
+		}
 	}
 }
 

@@ -89,7 +89,8 @@ func (f *frame) assignTrunks(contents []*content) {
 	count := len(f.trunks)
 	maps.DeleteFunc(f.trunks, func(h *host, trunk int) bool { return trunk >= count && !slices.Contains(busy, h) })
 	for _, h := range owners {
-		if f.isTrunkTaken(f.trunks[h], h) { // a partition has ended
+		canMoveIn := f.sides != nil && !slices.Contains(busy, h) && !f.isTrunkTaken(0, h) // a wall may hide the other lanes
+		if canMoveIn || f.isTrunkTaken(f.trunks[h], h) {                                  // or a partition has ended
 			delete(f.trunks, h)
 		}
 		f.trunkOf(h)

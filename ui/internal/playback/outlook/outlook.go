@@ -327,7 +327,7 @@ func (c Consequence) Tally() []string {
 	}
 	return []string{
 		fmt.Sprintf("%s needs %s; %d can still arrive", wait.Node, prose.Count(wait.Missing, wait.Reply.One, wait.Reply.Many), len(wait.Coming)),
-		fmt.Sprintf("%s needs %d; %d can arrive", wait.Node, wait.Missing, len(wait.Coming)),
+		fmt.Sprintf("%s needs %d more; %d can come", wait.Node, wait.Missing, len(wait.Coming)),
 	}
 }
 
