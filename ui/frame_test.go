@@ -187,3 +187,27 @@ func TestDropNeverHealsAFIFOLink(t *testing.T) {
 func TestNextLineNamesTheServerOfARequest(t *testing.T) {
 	openPreset(t, 80, 24, "stale-read").stepTo(8).expect("next: c2 calls get(lunch) via C")
 }
+
+func TestEscapeRestoresTheNames(t *testing.T) {
+	openPreset(t, 80, 24, "promise-lost").press("t").expect("PRIESTS", "esc goes back").press("t", "esc").expect("ACCEPTORS", "promised")
+}
+
+func TestGuaranteesStayPlainAtAViolation(t *testing.T) {
+	p := openPreset(t, 80, 24, "promise-lost").press("G").expectNot("◆").press("shift+tab")
+	p.expect("✗ Violated: At most one value is chosen.", "✓ Only a proposed value is chosen.").expectNot("P1a")
+	p.press("y").expect("step 12 would be: A2 crashes")
+}
+
+func TestInterleavedPartitionMarksTheCards(t *testing.T) {
+	const run = "synod: 1\nprotocol: paxos\nparams: {acceptors: 5}\n---\npartition P1 A1 A3 | P2 A2 A4 A5 L1\n"
+	withOwnFile(t, run, func(p *program) {
+		screen := p.resize(80, 24).press("G").expectNot("┃").screenText()
+		if got := strings.Count(screen, "✂ cut off"); got != 3 {
+			t.Errorf("%d cards are marked as cut off, want 3:\n%s", got, screen)
+		}
+	})
+}
+
+func TestFocusedHistoryShowsAsMuchAsInASmallWindow(t *testing.T) {
+	openPreset(t, 120, 40, "half-accepted").press("G", "tab").expect("ACCEPTORS", "1.P1 pear", "wanted apple", "promise quorum").expectNot("Sequence")
+}

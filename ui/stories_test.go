@@ -55,7 +55,7 @@ func TestStoryLostPromiseBreaksAgreement(t *testing.T) {
 	for range 4 {
 		p.press("left")
 	}
-	p.expect("A2 crashes").press("y").expect("> OFF persist-promise", "changes this step", "This step would be: A2 crashes. Its disk keeps its promise of 2.P2.")
+	p.expect("A2 crashes").press("y").expect("> OFF persist-promise", "changes this step", "would be: A2 crashes. Its disk keeps its promise of 2.P2.")
 	p.press("enter").expect("persist-promise is now on").repeat(8, "right").expect("agreement ✓").expectNot("violat")
 }
 

@@ -56,16 +56,18 @@ func Guarantees(c *canvas.Canvas, v *View) {
 	}
 }
 
-// listGuarantees returns the indexes of the violated properties, of the one that the run is about, and
-// then of the first that the protocol declares, which are its main ones.
+// listGuarantees returns the indexes of the most important violated property, of the one that the run is
+// about, and then of the first that the protocol declares, which are its main ones.
 func listGuarantees(at *timeline.Point) []int {
-	sys, indexes := at.State().System(), show.Violations(at)
-	violated := len(indexes)
+	sys, violations := at.State().System(), show.Violations(at)
+	first := min(1, len(violations))
+	indexes := slices.Clone(violations[:first])
 	for i, p := range sys.Properties() {
+		isUnpromised := at.Score[i].Broken != "" && !slices.Contains(violations, i)
 		switch {
-		case p.Sometimes || p.Off != "" || at.Score[i].Broken != "":
+		case p.Sometimes || p.Off != "" || isUnpromised || slices.Contains(indexes, i):
 		case p.ID == sys.Config().About:
-			indexes = slices.Insert(indexes, violated, i)
+			indexes = slices.Insert(indexes, first, i)
 		case !p.Lemma:
 			indexes = append(indexes, i)
 		}

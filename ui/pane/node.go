@@ -268,7 +268,7 @@ func (s *sheet) drawFieldIDs(a *nodeInfo) {
 			pairs = append(pairs, strconv.Quote(f.id)+" for "+f.name)
 		}
 	}
-	if len(pairs) > 0 {
+	if len(pairs) > 0 && (!s.v.Terse || s.v.Focus == OnCluster) { // in the frame, it is one level down
 		s.addPadding()
 		s.writeWrapped(0, "in field(), write "+strings.Join(pairs, ", "), canvas.Frame)
 	}

@@ -201,7 +201,7 @@ func (o *Outline) LayOut(width int) Row {
 		}
 	}
 	if o.isNarrated {
-		r.Labels = slices.DeleteFunc(r.Labels, func(l Label) bool { return l.Text == symbols[Note] && l.Moment.Note.Kind == script.Chapter })
+		r.Labels = slices.DeleteFunc(r.Labels, func(l Label) bool { return l.Text == symbols[Note] && l.Moment.Note.Kind != script.Mark })
 		r.place(r.Labels)
 	}
 	return r

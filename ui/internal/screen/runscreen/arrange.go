@@ -113,6 +113,9 @@ func (p *plan) arrangeViews(in *situation, area canvas.Rect) {
 	if p.inOwnPane {
 		focus, p.grid = p.currentView(in.run), false
 	}
+	if focus == historyView && first.W < min(d.Side.W, layout.MinStudyW) { // in half the width it would show less than in a small window
+		hasTwo = false
+	}
 	place := func(view *paneKind, r canvas.Rect) {
 		if view == focus && !in.isExport {
 			p.placeView(view, r, focused)

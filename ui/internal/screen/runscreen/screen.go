@@ -425,6 +425,9 @@ func (s *Screen) closeInnermost() tea.Cmd {
 		r.ResetSelection()
 	case r.Challenge().Challenge != nil:
 		s.challenges.endChallenge()
+	case r.FormerLabels != nil:
+		r.Relabel(*r.FormerLabels)
+		r.FormerLabels = nil
 	case s.isLecturing(): // some clickers send esc
 	case s.presenter.predicting:
 		return s.presenter.togglePredicting()

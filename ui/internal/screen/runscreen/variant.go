@@ -1,6 +1,7 @@
 package runscreen
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -82,8 +83,11 @@ func (s *setup) cycleLabels() tea.Cmd {
 	if len(sets) == 1 {
 		return s.Notify(msgOneLabelSet)
 	}
+	if s.run.FormerLabels == nil {
+		s.run.FormerLabels = new(sys.Labels())
+	}
 	status, problem := s.run.Relabel(sets[(slices.Index(sets, sys.Labels())+1)%len(sets)])
-	return s.Notify(status + problem)
+	return s.Notify(cmp.Or(problem, status+" {close} goes back."))
 }
 
 func (s *setup) labelSet() engine.LabelSet {

@@ -61,11 +61,12 @@ type Run struct {
 	Stable  Stable
 	Caption Caption
 
-	NodePinned   bool   // the user clicked the selected node, so it stays selected
-	InFog        bool   // the selected node's local view is shown, so it stays selected
-	OutOfSync    bool   // the screen follows a lecture and is not at the presenter's step
-	LastCompared string // what the user last put beside this run
-	Origin       string // for a variant with other settings, the point at which the original was left
+	NodePinned   bool    // the user clicked the selected node, so it stays selected
+	InFog        bool    // the selected node's local view is shown, so it stays selected
+	OutOfSync    bool    // the screen follows a lecture and is not at the presenter's step
+	LastCompared string  // what the user last put beside this run
+	FormerLabels *string // the label set before the user chose another, or nil
+	Origin       string  // for a variant with other settings, the point at which the original was left
 
 	Unscripted bool    // it is a cluster that has run by itself from the start
 	Running    bool    // simulated time is passing, so nothing is selected

@@ -188,9 +188,9 @@ func (c *card) describeSelected() []widget.Paragraph {
 		return []widget.Paragraph{{Text: msgNoSwitches, Style: canvas.Plain}}
 	}
 	s := &c.switches[c.selected]
-	text := []widget.Paragraph{{Text: "With it off: " + s.rule.Off, Style: canvas.Plain}}
+	text := []widget.Paragraph{{Text: widget.AsSentence(s.rule.Name) + " With it off: " + s.rule.Off, Style: canvas.Plain}}
 	if s.effect.Step != nil && s.effect.At > 0 {
-		text = append(text, widget.Paragraph{Text: "This step would be: " + show.Step(s.effect.Step).Did, Style: canvas.Plain})
+		text = append(text, widget.Paragraph{Text: "Switched, step " + strconv.Itoa(s.effect.At) + " would be: " + show.Step(s.effect.Step).Did, Style: canvas.Plain})
 	}
 	return append(text, widget.Paragraph{Text: s.rule.Source, Style: canvas.Frame})
 }
