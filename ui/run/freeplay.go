@@ -78,7 +78,8 @@ func (s *Session) Timed() bool {
 // acts.
 func (s *Session) Idle() bool {
 	_, known := s.knownStep()
-	return !known && s.Sim.Idle()
+	_, isDue := s.dueRequest()
+	return !known && !isDue && s.Sim.Idle()
 }
 
 // untimedDelay is the time that Advance takes for a step without a timing, in milliseconds.
@@ -126,6 +127,9 @@ func (s *Session) nextTiming() (timeline.Timing, bool) {
 	case !s.Timed():
 		s.RunOn()
 	}
+	if _, isDue := s.dueRequest(); isDue {
+		return timeline.Timing{}, true
+	}
 	e, scheduled, err := s.Sim.Next()
 	return e.Timing, scheduled || err != nil
 }
@@ -136,6 +140,9 @@ func (s *Session) isBoundByExercise() bool { return s.Exercising() && !s.Timed()
 
 // takeScheduled takes the scheduler's next event, and reports whether it could.
 func (s *Session) takeScheduled() (msg string, ok bool) {
+	if _, isDue := s.dueRequest(); isDue {
+		return s.issueQueued(), true
+	}
 	e, scheduled, err := s.Sim.Next()
 	switch {
 	case err != nil:
@@ -163,6 +170,9 @@ func (s *Session) Upcoming() (engine.Choice, bool) {
 	_, known := s.knownStep()
 	switch next := s.Time.Next(); {
 	case !known && s.Timed():
+		if call, isDue := s.dueRequest(); isDue {
+			return call, true
+		}
 		e, scheduled, _ := s.Sim.Next()
 		return e.Choice, scheduled
 	case s.AtScript() && (s.follows || next == nil):

@@ -97,6 +97,17 @@ func (s *Session) Request(c engine.Choice) (msg string, err error) {
 	return s.Choose(c), nil
 }
 
+// dueRequest returns a queued call whose client is up and idle. One is left over when the user's own
+// step, or a violation, ends the operation before it.
+func (s *Session) dueRequest() (engine.Choice, bool) {
+	for _, q := range s.queued {
+		if s.Time.Cursor().World.Up(q.choice.From) && !s.isBusy(q.choice.From) {
+			return q.choice, true
+		}
+	}
+	return engine.Choice{}, false
+}
+
 // issueQueued takes the queued calls whose clients have become idle. It returns a violation, or why
 // a call was not possible.
 func (s *Session) issueQueued() (msg string) {
