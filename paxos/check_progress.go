@@ -65,7 +65,7 @@ func (c *cluster) diagnosePreemption(w *engine.World) []string {
 }
 
 // describeWaits returns, with retry switched off, a status item for each proposer that waits for
-// replies. One with no message in flight waits for ever.
+// replies. One with no message in flight waits for ever, which blocks the cluster only if all do.
 func (c *cluster) describeWaits(w *engine.World) (items []engine.Status) {
 	if c.retry {
 		return nil
@@ -83,9 +83,14 @@ func (c *cluster) describeWaits(w *engine.World) (items []engine.Status) {
 		item := engine.Status{Text: fmt.Sprintf("%s waits for %s", id, silent)}
 		if !canHear {
 			item.Short = fmt.Sprintf("%s waits for ever for %s", id, silent)
-			item.Text, item.Blocks = item.Short+": it never retries", true
+			item.Text, item.Risk = item.Short+": it never retries", true
 		}
 		items = append(items, item)
+	}
+	if !slices.ContainsFunc(items, func(item engine.Status) bool { return !item.Risk }) {
+		for i := range items {
+			items[i].Risk, items[i].Blocks = false, true
+		}
 	}
 	return items
 }

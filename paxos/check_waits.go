@@ -243,11 +243,11 @@ func (c *cluster) runningAcceptors(w *engine.World) (up set) {
 
 // describeShortfall says why a new ballot of a proposer cannot get its quorums, or returns "" if it can.
 func (c *cluster) describeShortfall(w *engine.World, id engine.NodeID) string {
-	return cmp.Or(c.describeLack(c.runningAcceptors(w), ""), c.describeLack(c.acceptors.Linked(w, id), id))
+	return cmp.Or(c.describeLack(w, c.runningAcceptors(w), ""), c.describeLack(w, c.acceptors.Linked(w, id), id))
 }
 
 // describeLack says which quorum the available acceptors are not, or returns "" if they are both.
-func (c *cluster) describeLack(available set, asker engine.NodeID) string {
+func (c *cluster) describeLack(w *engine.World, available set, asker engine.NodeID) string {
 	quorum, name := c.quorum2, "Phase 2 quorum"
 	lacksPromises := c.prepareFirst && !c.quorum1.Has(available)
 	if lacksPromises && countMissing(available, c.quorum1) >= countMissing(available, c.quorum2) {
@@ -261,7 +261,7 @@ func (c *cluster) describeLack(available set, asker engine.NodeID) string {
 	}
 	lack := progress.Shortfall{
 		Asker: string(asker), Available: c.acceptors.Words(available), Down: c.acceptors.Words(c.acceptors.All() &^ available),
-		Missing: countMissing(available, quorum), Rule: "that leaves no " + name,
+		Missing: countMissing(available, quorum), Rule: "that leaves no " + name, HasCuts: len(w.Cuts()) > 0,
 	}
 	if least, bySize := quorum.Least(); bySize {
 		lack.Rule = fmt.Sprintf("a %s is %d", name, least)
@@ -272,7 +272,7 @@ func (c *cluster) describeLack(available set, asker engine.NodeID) string {
 // describeCapacity says which proposers can get quorums for a new ballot.
 func (c *cluster) describeCapacity(w *engine.World) (text string, lacksQuorum bool) {
 	up, running := c.runningAcceptors(w), c.runningProposers(w)
-	if lack := c.describeLack(up, ""); lack != "" {
+	if lack := c.describeLack(w, up, ""); lack != "" {
 		return lack, true
 	}
 	var able, unable []engine.NodeID

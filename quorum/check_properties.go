@@ -18,7 +18,7 @@ func (s *settings) properties() []engine.Property {
 			Statement: "A get that starts after a put was acknowledged returns that version or a newer one, in the store's own version order.",
 			Source:    "Gifford 1979; Dynamo §4.5", OnHistory: o.checkNoStaleRead},
 		o.forEachKey(engine.Property{ID: "CONVERGE", Name: "replicas converge", Short: "converge",
-			Statement: "Once every replica of a key has received every write of it, directly or by repair, they all hold the same value. A key that a replica has reaped or removed is exempt.",
+			Statement: "Replicas agree once all have received every write and purged none.",
 			Source:    "Shapiro et al. 2011, strong eventual consistency"}, o.checkConvergence),
 		o.durableProperty(),
 		o.boundedSiblingsProperty(),

@@ -14,7 +14,7 @@ import (
 func (o *observer) durableProperty() engine.Property {
 	return o.forEachKey(engine.Property{
 		ID: "ACK-DURABLE", Name: "acknowledged writes survive",
-		Statement: "Once a put is acknowledged, some disk holds its value or a possibly later one, unless the key has since been deleted.",
+		Statement: "An acknowledged put stays on a disk until a possibly later write wins.",
 		Source:    "the store's guarantee, as Kafka and HDFS state it",
 	}, o.checkDurable)
 }

@@ -12,7 +12,8 @@ import (
 
 // shortfall is the number of replicas that can respond, which is less than the number needed.
 type shortfall struct {
-	have, need int
+	have, need  int
+	hasFallback bool // have includes a node that is no replica of the key
 	progress.Shortfall
 }
 
@@ -20,7 +21,7 @@ type shortfall struct {
 // or nil if it has one.
 func (s *settings) findShortfall(w *engine.World, v view, op operation) (best *shortfall) {
 	for _, id := range s.shape.Nodes {
-		if !slices.ContainsFunc(s.clients, func(c engine.NodeID) bool { return w.Connected(c, id) }) {
+		if !s.hasClient(w, id) {
 			continue
 		}
 		lack := s.shortfallAt(w, v, id, op)
@@ -43,6 +44,11 @@ func (s *settings) findShortfall(w *engine.World, v view, op operation) (best *s
 	return best
 }
 
+// hasClient reports whether any client can reach a node.
+func (s *settings) hasClient(w *engine.World, id engine.NodeID) bool {
+	return slices.ContainsFunc(s.clients, func(c engine.NodeID) bool { return w.Connected(c, id) })
+}
+
 // shortfallAt returns how far a coordinator is from a quorum for a new request like op, or nil if it
 // has one. Crashes are blamed before cut links.
 func (s *settings) shortfallAt(w *engine.World, v view, coordinator engine.NodeID, op operation) *shortfall {
@@ -54,6 +60,7 @@ func (s *settings) shortfallAt(w *engine.World, v view, coordinator engine.NodeI
 	lack.Asker = string(coordinator)
 	if crashed := s.shortfallAmong(v, op, w.Up); crashed != nil {
 		lack.Shortfall = crashed.Shortfall
+		lack.HasCuts = len(w.Cuts()) > 0
 	}
 	return lack
 }
@@ -72,8 +79,9 @@ func (s *settings) shortfallAmong(v view, op operation, isAvailable func(engine.
 		isIgnored := func(seat ring.Seat) bool { return !s.seatCounts(x, seat) }
 		lack.Available = prose.Strings(nodesOf(slices.DeleteFunc(slices.Clone(op.seats), isIgnored)))
 		replicas := nodesOf(slices.DeleteFunc(slices.Clone(s.primarySeats(op.key, v)), isIgnored))
+		lack.hasFallback = slices.ContainsFunc(lack.Available, func(id string) bool { return !slices.Contains(replicas, engine.NodeID(id)) })
 		if len(replicas) < len(s.shape.Nodes) {
-			lack.Among = "the replicas that count for " + op.key
+			lack.Among = "the nodes that count for " + op.key
 		}
 		lack.Down = prose.Strings(slices.DeleteFunc(replicas, isAvailable))
 		slices.Sort(lack.Available)

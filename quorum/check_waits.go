@@ -203,7 +203,7 @@ func (c client) resultWait(w *engine.World) progress.Wait {
 		wait.Otherwise = "A timeout will not tell it whether the write took effect."
 	}
 	if !wait.CanFinish {
-		wait.Goal += c.describeHindrance(w)
+		wait.Hindrance = c.describeHindrance(w)
 	}
 	return wait
 }
@@ -261,7 +261,7 @@ func (s *settings) describeCapacity(w *engine.World, v view, write, read operati
 	}
 	var able, stranded []engine.NodeID
 	for _, id := range s.shape.Nodes {
-		if w.Up(id) && s.shortfallAt(w, v, id, write) == nil && s.shortfallAt(w, v, id, read) == nil {
+		if s.hasClient(w, id) && s.shortfallAt(w, v, id, write) == nil && s.shortfallAt(w, v, id, read) == nil {
 			able = append(able, id)
 		}
 	}

@@ -46,7 +46,7 @@ type comparedVersion struct {
 	label    string
 	clock    version.Vector
 	stars    []engine.NodeID
-	isShared bool // the vector also stands for other siblings
+	isShared bool // the vector also stands for other siblings, kept or dropped
 }
 
 // side returns v, which is a version of the object o, as it is compared with other.
@@ -56,7 +56,7 @@ func (c *keyChart) side(v, other *writtenVersion, o version.Object) comparedVers
 		side.label = c.name(v.client) + "'s " + v.value
 	}
 	if !c.tellsSiblingsApart() {
-		side.clock, side.isShared = o.Clock, len(o.Siblings) > 1
+		side.clock, side.isShared = o.Clock, len(o.Siblings) > 1 || !v.vector().Descends(o.Clock)
 	}
 	if side.isShared {
 		side.stars = nil
@@ -73,7 +73,11 @@ func (c *keyChart) describeComparison(x *comparison) *chart.Comparison {
 		}
 		return chart.Text{{Text: v.label, Owner: string(v.client), Style: chart.Strong}}
 	}
-	out := &chart.Comparison{Title: chart.Say(chart.Strong, c.name(x.by)+" compares")}
+	title := c.name(x.by) + " compares"
+	if x.merge.basis == byArrival && !c.compareVersions {
+		title = c.name(x.by) + " does not compare"
+	}
+	out := &chart.Comparison{Title: chart.Say(chart.Strong, title)}
 	out.Rows = [][]chart.Text{{chart.Say(chart.Faint, "counter"), heading(a, "stored"), nil, heading(b, "incoming")}}
 	if c.Scheme == version.LastWriter {
 		out.Rows[0][0] = nil
@@ -85,7 +89,7 @@ func (c *keyChart) describeComparison(x *comparison) *chart.Comparison {
 		}
 	}
 	out.Remarks = []chart.Text{chart.Say(chart.Plain, c.describeRelation(a, b)), chart.Say(chart.Lit, c.describeDecision(x, a, b))}
-	summary := chart.Say(chart.Strong, c.name(x.by)+" compares "+a.label+" and "+b.label+".")
+	summary := chart.Say(chart.Strong, title+" "+a.label+" and "+b.label+".")
 	out.Summary = chart.Forms{slices.Concat(summary, out.Remarks[0], out.Remarks[1]), slices.Concat(summary, out.Remarks[1])}
 	return out
 }
@@ -106,6 +110,8 @@ func (c *keyChart) describeRelation(a, b comparedVersion) string {
 		return "They are the same version."
 	case a.op == b.op && a.op != "":
 		return "One request was handled twice."
+	case c.Scheme == version.LastWriter && sight == seen && !b.descendsFrom(a.writtenVersion):
+		return "The writer of " + b.label + " knew of " + a.label + ", but not from its last reply."
 	case c.Scheme == version.LastWriter:
 		return [...]string{seen: "The writer of " + b.label + " had seen " + a.label + ".", unseen: "Neither writer had seen the other value."}[sight]
 	case b.reusesDot:
@@ -132,6 +138,8 @@ func (c *keyChart) describeRelation(a, b comparedVersion) string {
 		return "Each is ahead in one counter: neither " + neither + "."
 	case len(a.stars)+len(b.stars) > 0:
 		return "Neither " + neither + ": * skips a write."
+	case a.isShared || b.isShared:
+		return "Neither " + neither + ", but one vector covers both."
 	}
 	return "Neither " + neither + "."
 }
@@ -149,7 +157,7 @@ func (c *keyChart) describeDecision(x *comparison, held, arrived comparedVersion
 		return name + " keeps both all the same."
 	case basis == byDeviation:
 		return name + " drops " + loser.label + " all the same."
-	case keepsBoth && looksConcurrent && areConcurrent(x.held, x.arrived):
+	case keepsBoth && basis != byArrival && looksConcurrent && areConcurrent(x.held, x.arrived):
 		return "Concurrent: keep both."
 	case keepsBoth && x.merge.arrived.Has(x.merge.held):
 		return "The incoming version has both."

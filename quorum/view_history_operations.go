@@ -133,7 +133,11 @@ func (c *keyChart) operations() *chart.Chart {
 			t.Arrows = append(t.Arrows, chart.Arrow{Row: slices.Index(nodes, id), From: slices.Index(shown, write), To: slices.Index(shown, read), Tone: chart.Lit})
 		}
 	}
-	out.Verdict, out.Notes = c.judgeRead(write, read), append(c.noteDeviation(), c.explainRead(write, read)...)
+	argument := c.explainRead(write, read)
+	out.Verdict, out.Notes = c.judgeRead(write, read), append(c.noteDeviation(), argument...)
+	if argument != nil && read.missed == nil {
+		t.Argued = []int{slices.Index(shown, write), slices.Index(shown, read)}
+	}
 	if out.IsViolation() && read == c.ofKey[len(c.ofKey)-1] {
 		out.Evidence = staleEvidence(write, read)
 	}

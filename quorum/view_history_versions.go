@@ -221,6 +221,8 @@ func (c *keyChart) noteForgetting() []chart.Forms {
 			what, why = "Replicas store only the timestamps.", "The vectors show what each writer had seen."
 		case c.truncate > 0 && !o.Clock.Descends(all):
 			what, why = stores+".", "Truncation has dropped a counter."
+		case c.Scheme == version.Latest && !all.Descends(o.Clock):
+			what, why = c.name(id)+" stores "+c.formatVector(o.Clock, nil, false)+".", "That also covers the dropped writes."
 		case c.Scheme == version.Vectors && len(versions) > 1:
 			what, why = stores+" for all siblings.", "It has forgotten who had seen what."
 		default:

@@ -35,7 +35,7 @@ func (r replica) whyCreated(m clientPut, stored entry, o version.Object, seats [
 		unseen, m.key, r.sendingClause(seats), shortValue(held), valueList(o), shortValue(o), r.describeCounters(), r.raisedRemark(now))
 	fx.Because(r.ownMerge(m, held, o))
 	r.whySharedVector(m.key, held, o, fx)
-	if len(held.Siblings) > 1 && len(o.Siblings) == 1 {
+	if len(held.Siblings) > 1 && len(o.Siblings) == 1 && m.context.Descends(held.Clock) {
 		fx.Why("siblings-merged", m.key, o.Values(), valueList(held), o.String())
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"synod/engine"
+	"synod/internal/prose"
 )
 
 // summarize reports why the store is blocked or may be stale, N, W and R, the replicas of the key in
@@ -109,6 +110,10 @@ func (s *settings) missingQuorum(w *engine.World, v view, write, read operation)
 	}
 	item.Text = fmt.Sprintf("%s: %d of %d replicas %s, %d needed", name, lack.have, s.totalReplicas(), state, lack.need)
 	item.Short = fmt.Sprintf("%s: %d of %d %s", name, lack.have, s.totalReplicas(), state)
+	if lack.hasFallback {
+		item.Short = fmt.Sprintf("%s: %s %s", name, prose.Count(lack.have, "node", "nodes"), state)
+		item.Text = fmt.Sprintf("%s, %d needed", item.Short, lack.need)
+	}
 	return []engine.Status{item}
 }
 

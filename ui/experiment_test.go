@@ -28,7 +28,7 @@ func TestOwnProposalBeatsTheAutomaticClients(t *testing.T) {
 }
 
 func TestLateProposalCanStartOver(t *testing.T) {
-	for wait, reason := range map[time.Duration]string{3500 * time.Millisecond: "is ahead", 20 * time.Second: "is already chosen"} {
+	for wait, reason := range map[time.Duration]string{3500 * time.Millisecond: "will be chosen", 20 * time.Second: "is already chosen"} {
 		experiment(t, "paxos", Simulation{Seed: 1, Clients: true}, func(p *program) {
 			p.wait(wait).press("n", "1").submit("mine").expect("Too late for mine", reason)
 			p.press("R").waitFor("mine chosen")

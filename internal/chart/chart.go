@@ -77,6 +77,7 @@ type Table struct {
 	Rows    []Row
 	Columns []Column
 	Arrows  []Arrow
+	Argued  []int // the columns without which the chart's last note would mislead
 }
 
 // Row is a node.

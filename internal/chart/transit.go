@@ -20,7 +20,7 @@ func (t Transit) Describe(message, receiver string) Span {
 	case CutOff:
 		return Span{Text: message + "cut off"}
 	case ReceiverDown:
-		return Span{Text: message + "waits for " + receiver + "▼", Style: Faint}
+		return Span{Text: message + "sent to " + receiver + "▼", Style: Faint}
 	case Lost:
 		return Span{Text: "⊘ " + message + "lost", Style: Fault}
 	}

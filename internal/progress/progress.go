@@ -55,6 +55,7 @@ type Wait struct {
 	Coming  []string // the sender of each reply that can still arrive and would count
 
 	CanFinish bool   // enough can still arrive
+	Hindrance string // a clause after Goal, such as ": A is down"; may be empty
 	Otherwise string // a sentence: what follows if too few arrive
 	Obstacle  string // sentences: why no attempt of this node can finish; "" if one can
 }
@@ -69,6 +70,7 @@ type Shortfall struct {
 	Down      []string
 	Among     string // the nodes that count, if not all do
 	Missing   int    // how many of Down have to restart; 0 if it matters which
+	HasCuts   bool   // some links are cut, so a restart may not be enough
 	Rule      string // such as "a quorum is 2"
 }
 
@@ -98,6 +100,8 @@ func (s Shortfall) suggestRestart() string {
 	switch {
 	case len(s.Down) < max(1, s.Missing):
 		return ""
+	case s.HasCuts:
+		return " Some links are also cut."
 	case s.Missing == 1:
 		return " Restart " + prose.ListWith(s.Down, "or") + "."
 	case s.Missing == 0 || s.Missing == len(s.Down):

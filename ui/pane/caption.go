@@ -78,6 +78,9 @@ func (v *View) momentCaption(t stepText) caption {
 	if t.blocked != "" || slices.ContainsFunc(t.events, func(e event) bool { return e.kind == show.Blocked }) { // it has a line of its own
 		t.Why = strings.TrimSpace(strings.TrimPrefix(m.Reason, m.Blocked))
 	}
+	if m.Blocked != "" && t.Why != "" && m.Step < v.Point.Step { // the cards have moved on since the fault
+		t.Why = "At step " + strconv.Itoa(m.Step) + ": " + t.Why
+	}
 	t.events = slices.DeleteFunc(slices.Clone(t.events), func(e event) bool {
 		return e.isOwn || e.kind == show.Concluded && (m.Kind == explain.Decided || v.Terse && m.IsDecision())
 	})

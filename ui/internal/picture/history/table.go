@@ -75,7 +75,15 @@ func (s *sheet) placeTable() {
 			}
 		}
 	}
-	s.placeNotes(append(slices.Clip(s.argument()), chart.Forms{l.legend()}), l.footY+s.r.Line)
+	notes := s.argument()
+	if len(notes) > 0 && slices.ContainsFunc(l.Argued, l.isFolded) {
+		notes = notes[:len(notes)-1]
+	}
+	s.placeNotes(append(slices.Clip(notes), chart.Forms{l.legend()}), l.footY+s.r.Line)
+}
+
+func (l *tableLayout) isFolded(column int) bool {
+	return !slices.ContainsFunc(l.slots, func(sl slot) bool { return sl.column == column })
 }
 
 // legend returns the explanations of the cells that are drawn.

@@ -93,7 +93,7 @@ func TestStoreExamples(t *testing.T) {
 		{"the opening note", setup{Settings: "r=1"}, put, "only 2 of a key's replicas, and a read only 1 other", "replica 1"},
 		{"PR makes quorums overlap", setup{Settings: "r=1 pr=2"}, put, "R+W > N", "can miss the write"},
 		{"the waiting coordinator is blocked", setup{}, "call c1 put k a via dev2; deliver c1>dev2; crash dev1; cut dev2 dev3", "blocked. dev2 reaches", ""},
-		{"no replica is reached", setup{Settings: "nodes=5"}, put + "; deliver; partition c1 c2 dev2 dev5", "reaches none of the replicas", "is cut off"},
+		{"no replica is reached", setup{Settings: "nodes=5"}, put + "; deliver; partition c1 c2 dev2 dev5", "reaches none of the nodes", "is cut off"},
 		{"two coordinators", setup{Settings: "nodes=5 stand-in=fallback"}, twice, "c1 put a, again via dev4, → ok", "writer had seen"},
 		{"two start values", setup{Start: "dev1 holds k x {dev1:1}, dev2 holds k y {dev2:1}"}, "call c1 get k via dev1; deliver", "Concurrent", "handled twice"},
 		{"identical tombstones", setup{Settings: "versions=lww"}, twins + put + "; deliver", "a t=1 [dev1:1 dev2:0 dev3:1]", "of a had seen b"},

@@ -81,7 +81,7 @@ func (m *paxosModel) check(f *frame) {
 	}
 }
 
-var paxosTransit = strings.NewReplacer("was down", "lost", "waits for", "down")
+var paxosTransit = strings.NewReplacer("was down", "lost", "sent to", "down")
 
 // checkColumn compares the cells of a ballot with its messages.
 func (m *paxosModel) checkColumn(f *frame, column chart.Column) {

@@ -72,6 +72,13 @@ func describeStep(before, after *engine.World, c engine.Choice) Consequence {
 		return Consequence{}
 	}
 	ch.was, ch.now = Of(before), Of(after)
+	for i := range ch.now.Waits {
+		wait := &ch.now.Waits[i]
+		// An outage is the cause only if it has just ended the wait, or was in the way before.
+		if was := findWait(ch.was, wait); was != nil && was.Hindrance != wait.Hindrance && !(was.CanFinish && ch.isOutage) {
+			wait.Hindrance = ""
+		}
+	}
 	if obstacle := ch.findNewObstacle(); obstacle != "" {
 		if was, now := ch.findMostAffected(); ch.message != nil && now != nil && now.Obstacle == "" {
 			return Consequence{Text: join(describeWait(was, now), obstacle), Blocks: true, Wait: now}
@@ -279,7 +286,8 @@ func findWait(r progress.Report, wait *progress.Wait) *progress.Wait {
 
 // describeWait returns sentences on whether an attempt can finish, with the count, and what follows if it cannot.
 func describeWait(was, now *progress.Wait) string {
-	claim := func(can string) string { return join(now.Node+" "+can+" "+now.Goal+".", describeCount(now)) }
+	goal := now.Goal + now.Hindrance
+	claim := func(can string) string { return join(now.Node+" "+can+" "+goal+".", describeCount(now)) }
 	switch {
 	case now.Obstacle != "" && now.IsPassive:
 		return now.Obstacle

@@ -59,6 +59,6 @@ func ExplainLate(f sim.Fork, call engine.Choice) string {
 	case f.Point == from:
 		return winners[0] + " is already chosen, and that is final."
 	default:
-		return winners[0] + " is ahead, and is about to be chosen."
+		return winners[0] + " will be chosen unless you intervene."
 	}
 }

@@ -178,7 +178,7 @@ func (s *side) describeRemainder(other *side) string {
 	for _, wait := range now.Waits {
 		waitsAnyway := slices.ContainsFunc(was.Waits, func(o progress.Wait) bool { return o.Node == wait.Node })
 		if !wait.CanFinish && !waitsAnyway {
-			return show.OnScreenIn(w, joinSentences("With it, "+wait.Node+" still waits to "+wait.Goal, wait.Obstacle))
+			return show.OnScreenIn(w, joinSentences("With it, "+wait.Node+" still waits to "+wait.Goal+wait.Hindrance, wait.Obstacle))
 		}
 	}
 	isWrong := func(item engine.Status) bool { return item.Warn || item.Blocks }
