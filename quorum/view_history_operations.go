@@ -189,7 +189,11 @@ func (c *keyChart) head(r *requestRecord, detail int) []chart.Text {
 	} else if r.id != r.op.ID {
 		lines[1] = chart.Say(chart.Plain, "again via "+c.name(r.coordinator))
 	} else if r.coordinator != "" {
-		lines[1] = chart.Say(chart.Faint, "via "+c.name(r.coordinator))
+		route := c.name(r.coordinator)
+		if _, asked := engine.SplitVia(r.op.Args); asked != "" && asked != r.coordinator { // it was forwarded
+			route = c.name(asked) + "→" + route
+		}
+		lines[1] = chart.Say(chart.Faint, "via "+route)
 	}
 	switch {
 	case c.hides(r.op.Client):

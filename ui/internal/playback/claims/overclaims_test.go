@@ -24,6 +24,7 @@ func TestStoreClaimsNoMoreThanTheRunShows(t *testing.T) {
 		{"truncated vectors", setup{Settings: "truncate=1"}, "call c1 put k a via dev2; deliver; " + again, "vectors are concurrent", "writes are concurrent"},
 		{"the drop is the cause", setup{}, put + "deliver c1>dev1; deliver dev1>dev2; deliver dev2>dev1; crash dev2; crash dev3; drop dev1>c1", "no longer finish its put via dev1.", ""},
 		{"siblings arrive uncompared", setup{Off: "compare-versions"}, rivals, "The incoming version has both", ""},
+		{"a forwarded put", setup{Settings: "nodes=5"}, "call c1 put lunch a via dev1; deliver", "via dev1→dev2", ""},
 		{"a lost request", setup{}, put + "drop c1>dev1; fire c1 timeout", "For all c1 knows", "may already hold"},
 		{"a crash after the loss", setup{}, put + "drop c1>dev1; crash dev1", "already unable to finish its put via dev1.", ""},
 		{"a tombstone without a context", setup{}, put + "deliver c1>dev1; call c2 delete k via dev2; deliver", "tombstone", "cannot bring"},
