@@ -258,6 +258,9 @@ func (t *ballotTable) lanes(a *attempt, detail int) []chart.Lane {
 		hasOutcome := r.vote.outcome >= dropped || t.hasFault(a, k, kindAccept)
 		isInPhase2 = isInPhase2 || hasOutcome
 		switch {
+		case r.vote.outcome < refused && r.report.Cast() && t.hasFault(a, k, kindAccept): // neither hides the other
+			merged.Cells[k] = t.promiseCell(a, k, detail, false)
+			merged.Cells[k].Text = slices.Concat(merged.Cells[k].Text, t.describeUngranted(a, k, kindAccept, 0))
 		case !hasOutcome && (r.promise.outcome >= dropped || t.needsPromise(a, k)), r.vote.outcome < refused && r.report.Cast():
 			merged.Cells[k] = t.promiseCell(a, k, detail, false)
 		case t.needsPromise(a, k):
@@ -351,7 +354,7 @@ func (t *ballotTable) promiseCell(a *attempt, k, detail int, isCounted bool) cha
 		if r.report.Cast() {
 			message = chart.Pick(detail-1, "report of "+r.report.Value, "report of "+r.report.Value, "report")
 		}
-		phrase := chart.Say(chart.Plain, state.Describe(message, receiver).Text)
+		phrase := chart.Text{state.Describe(message, receiver)}
 		cell.Text = t.annotate(phrase, k, r.promise, chart.Span{}, detail)
 	default:
 		cell.Text = t.annotate(t.describePromise(a, k, detail, isCounted), k, r.promise, t.promiseRemark(a, k, detail), detail)

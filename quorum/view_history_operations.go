@@ -109,12 +109,12 @@ func (c *keyChart) operations() *chart.Chart {
 	for i, r := range c.ofKey {
 		column := chart.Column{Key: r.id, Omitted: omitted}
 		switch {
-		case (r == read || r == write) && read == c.staleGet():
+		case (r == read || r == write) && read != nil && (read == c.staleGet() || read.missed != nil):
 			column.Rank = chart.Cited
-		case r == read || r == write:
-			column.Rank = chart.Evidence
 		case r.id == c.current, r.version != nil && r.version.index == c.lineage.newest.index:
 			column.Rank = chart.Current
+		case r == read || r == write:
+			column.Rank = chart.Evidence
 		case i < len(c.ofKey)-maxColumns:
 			omitted++
 			continue

@@ -47,10 +47,23 @@ func formAt(c *chart.Column, detail int) chart.ColumnForm {
 	for i, lane := range form.Lanes {
 		form.Lanes[i].Cells = slices.Clone(lane.Cells)
 		for k, cell := range lane.Cells {
-			form.Lanes[i].Cells[k].Text = slices.DeleteFunc(slices.Clone(cell.Text), func(s chart.Span) bool { return s.Has(chart.Optional) })
+			form.Lanes[i].Cells[k].Text = withoutOptional(cell.Text)
 		}
 	}
 	return form
+}
+
+// withoutOptional returns a text without its optional spans. A lost message keeps its symbol.
+func withoutOptional(text chart.Text) (kept chart.Text) {
+	for _, span := range text {
+		switch {
+		case !span.Has(chart.Optional):
+			kept = append(kept, span)
+		case span.Tone() == chart.Fault:
+			kept = kept.And(chart.Fault, "⊘")
+		}
+	}
+	return kept
 }
 
 func (s *sheet) placeTable() {

@@ -283,11 +283,11 @@ var (
 	storeNode    = regexp.MustCompile(`dev\d`)
 )
 
-// checkOverlap checks the note on the quorums of the two columns that the table ranks as evidence.
+// checkOverlap checks the note on the quorums of the two columns that the table argues about.
 func (o *storeOracle) checkOverlap(f *frame, c *chart.Chart) {
 	var pair []*storeRequest
-	for _, column := range c.Table.Columns {
-		if column.Rank == chart.Evidence || column.Rank == chart.Cited {
+	for i, column := range c.Table.Columns {
+		if slices.Contains(c.Table.Argued, i) || column.Rank == chart.Cited {
 			pair = append(pair, o.requests[column.Key])
 		}
 	}
