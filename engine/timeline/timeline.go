@@ -234,6 +234,9 @@ func (t *Timeline) Mark(name string) error {
 	return nil
 }
 
+// HasMarks reports whether any point has a name.
+func (t *Timeline) HasMarks() bool { return len(t.names) > 0 }
+
 // MarkSyntax describes the valid names of points, for error messages.
 const MarkSyntax = "up to 24 letters, digits, _ or -, starting with a letter; names like a7 are reserved for steps"
 

@@ -7,6 +7,7 @@ import (
 	"synod/engine"
 	"synod/engine/timeline"
 	"synod/ui/canvas"
+	"synod/ui/internal/playback/moments"
 	"synod/ui/scene"
 	"synod/ui/show"
 )
@@ -26,6 +27,7 @@ type Cache struct {
 	nodeFacts nodeFactCache
 	layout    runLayout
 	scene     sceneCache
+	row       moments.RowCache
 }
 
 // sceneCache holds the last scene. It outlasts Cache.Changed, because a running cluster has many

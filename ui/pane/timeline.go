@@ -17,7 +17,11 @@ func Timeline(c *canvas.Canvas, v *View) {
 		return
 	}
 	t := timelineView{v: v, line: v.Timeline.Line(), outline: v.outline()}
-	t.row = t.outline.LayOut(w)
+	if v.Cache != nil {
+		t.row = v.Cache.row.LayOut(&t.outline, w)
+	} else {
+		t.row = t.outline.LayOut(w)
+	}
 	t.drawTrack(c)
 	t.drawLabels(c)
 	t.drawCursor(c)

@@ -179,7 +179,10 @@ func (n *Network) declaredStatus(v *View) (items []engine.Status) {
 			items = []engine.Status{{Text: engine.Panicked(why), Warn: true}}
 		}
 	}()
-	return slices.DeleteFunc(slices.Clone(v.World.Status()), func(s engine.Status) bool { return (s.Good || s.Warn) && v.hidesOutcome() })
+	if n.statusOf != v.World {
+		n.lastStatus, n.statusOf = v.World.Status(), v.World
+	}
+	return slices.DeleteFunc(slices.Clone(n.lastStatus), func(s engine.Status) bool { return (s.Good || s.Warn) && v.hidesOutcome() })
 }
 
 // hidesOutcome reports whether what only an observer knows is hidden.

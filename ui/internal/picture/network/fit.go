@@ -166,12 +166,12 @@ func (ft *fitter) pack(out *fitted, joinAll bool) {
 			if out.rows[i-1].values[fullForm] == nil && out.rows[i-1].kind != siblingRow && ft.regions == nil { // a heading
 				gap.Text = " "
 			}
-			joined := slices.Concat(out.lines[last], Line{gap}, ft.formatRow(r, out.form, 0))
-			if joined.Width() > ft.width && joinAll && out.form == bareForm && r.kind == countRow {
-				joined = slices.Concat(out.lines[last], Line{gap}, r.values[bareForm])
+			used, next := out.lines[last].Width()+Width(gap.Text), ft.formatRow(r, out.form, 0)
+			if used+next.Width() > ft.width && joinAll && out.form == bareForm && r.kind == countRow {
+				next = r.values[bareForm]
 			}
-			if joined.Width() <= ft.regionAt(last).width {
-				out.lines[last] = joined
+			if used+next.Width() <= ft.regionAt(last).width {
+				out.lines[last] = slices.Concat(out.lines[last], Line{gap}, next)
 				continue
 			}
 		}

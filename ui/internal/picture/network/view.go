@@ -74,6 +74,8 @@ type Network struct {
 	replacements map[*engine.Step][]oldEntry      // a cache of findReplaced
 	tracker      *explain.Tracker
 	evidence     evidenceCache
+	lastStatus   []engine.Status // of statusOf
+	statusOf     *engine.World
 }
 
 // host is the constant part of a card.

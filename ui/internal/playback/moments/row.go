@@ -2,6 +2,7 @@ package moments
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"strings"
 
@@ -44,6 +45,9 @@ func (x *Index) Outline(t *timeline.Timeline) Outline {
 			o.Forks = append(o.Forks, b.Fork.Step)
 			o.Leaving[b.Fork.Step] = leavingBranches(t, b.Fork, line)
 		}
+	}
+	if !t.HasMarks() {
+		return o
 	}
 	var names []*Moment
 	for _, p := range line {
@@ -165,6 +169,25 @@ func (o *Outline) Span() int {
 		span += span / 2
 	}
 	return span
+}
+
+// RowCache keeps the last row, because a running cluster has many frames for each step. The zero value is
+// ready to use.
+type RowCache struct {
+	outline Outline
+	row     Row
+}
+
+// LayOut returns o.LayOut(width). The caller must not modify o afterwards.
+func (c *RowCache) LayOut(o *Outline, width int) Row {
+	last := &c.outline
+	hasSameForks := slices.Equal(o.Forks, last.Forks) && maps.Equal(o.Leaving, last.Leaving)
+	hasSameLabels := hasSameForks && o.isNarrated == last.isNarrated && slices.Equal(o.Moments, last.Moments)
+	if !hasSameLabels || width != c.row.Width || o.Span() != c.row.Span {
+		c.outline, c.row = *o, o.LayOut(width)
+	}
+	c.row.End = o.End
+	return c.row
 }
 
 // LayOut returns the outline as a row of that width.
