@@ -129,7 +129,8 @@ func (c *Comparison) ArrangePanes(f *runview.Frame) {
 	l := f.Layout
 	rows := l.BodyRows()
 	if l.Boxed && !c.inFog && !f.Zoomed { // both would show what the node cannot know
-		side, height := layout.SideColumnWidth(f.W), 5+layout.ExtraTimelineRows(f.H)
+		side := max(42, min(66, f.W*35/100))
+		height := 5 + min(2, max(0, (f.H-40)/8)) // a tall window shows more branches
 		rows -= height
 		l.Timeline = canvas.Rect{Y: 1 + rows, W: f.W - side, H: height}
 		l.Choices = canvas.Rect{X: f.W - side, Y: 1 + rows, W: side, H: height}

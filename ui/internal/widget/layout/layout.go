@@ -68,12 +68,6 @@ type Layout struct {
 // FitsBoxes reports whether a window is large enough for boxes around the panes.
 func FitsBoxes(w, h int) bool { return w >= 108 && h >= 34 }
 
-// SideColumnWidth returns the default width of the column beside the picture.
-func SideColumnWidth(w int) int { return max(42, min(66, w*35/100)) }
-
-// ExtraTimelineRows returns how many more rows the timeline gets in a tall window.
-func ExtraTimelineRows(h int) int { return min(2, max(0, (h-40)/8)) }
-
 // Empty returns a layout with only the header and the bar.
 func Empty(w, h int) Layout {
 	l := Layout{Header: canvas.Rect{W: w, H: 1}, Bar: OneRowBar(w, h), Boxed: FitsBoxes(w, h)}
