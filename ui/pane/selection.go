@@ -89,7 +89,7 @@ func (v *View) describeRow(row *Row, w int) string {
 		label, _ := v.messageLabel(v.World, c)
 		whole = cmp.Or(label, p.Named(strings.TrimSpace(name+" "+c.Key)))
 	case row.Prompt:
-		whole += " with what you type"
+		whole += "(" + strings.Join(nameRequiredArgs(row.Spec), ", ") + ")"
 	case c.Verb == engine.CallOp:
 		whole = explain.FormatCall(v.World.System(), c)
 	}
@@ -101,6 +101,14 @@ func (v *View) describeRow(row *Row, w int) string {
 		text = describeChoice(v.World.System(), c, name)
 	}
 	return show.Clean(text)
+}
+
+// nameRequiredArgs returns placeholders such as "your key" for what the user has to type. spec may be nil.
+func nameRequiredArgs(spec *engine.CallSpec) (names []string) {
+	for i := 0; spec != nil && i < len(spec.Args) && !spec.Args[i].Optional; i++ {
+		names = append(names, "your "+spec.Args[i].Name)
+	}
+	return names
 }
 
 // describeChoice puts a choice into words. subject is its message, timer or request.
