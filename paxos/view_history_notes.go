@@ -205,15 +205,18 @@ func (t *ballotTable) noteLaterQuorums(chosen *attempt) []chart.Forms {
 	if t.Violations != nil { // a reassurance would seem to contradict the verdict
 		return nil
 	}
-	witnesses := chosen.chosenBy
-	meets := "each contains " + prose.ListWith(t.names(witnesses), "or") + ", which chose it."
+	witnesses, chose := chosen.chosenBy, "chose it"
+	if t.find(func(a *attempt) bool { return a != chosen && a.chosenBy != 0 }) >= 0 {
+		chose += " in " + t.ballotName(chosen.ballot)
+	}
+	meets := "each contains " + prose.ListWith(t.names(witnesses), "or") + ", which " + chose + "."
 	if !holders.Holds(witnesses) || t.w.System().Lacks(meetingQuorums) {
 		meets = "each happens to contain " + prose.ListWith(t.names(holders), "or") + "."
 	}
 	if doubt := t.describeDoubt(); doubt != "" {
 		return []chart.Forms{answer(chart.Strong, "Not as it is:", meets+" "+doubt, meets)}
 	}
-	notes := []chart.Forms{answer(chart.Good, "No:", meets, fmt.Sprintf("each overlaps the %d that chose it.", witnesses.Size()))}
+	notes := []chart.Forms{answer(chart.Good, "No:", meets, fmt.Sprintf("each overlaps the %d that %s.", witnesses.Size(), chose))}
 	if len(t.c.acceptors) <= 3 {
 		notes = append(notes, chart.Forms{t.listQuorums(witnesses)})
 	}

@@ -144,10 +144,14 @@ func (c *keyChart) holders(v *writtenVersion) []engine.NodeID {
 	return slices.DeleteFunc(slices.Clone(c.shape.Nodes), func(id engine.NodeID) bool { return !slices.Contains(c.heldBy(id), v) })
 }
 
-// heldBy returns the versions of the key that a node stores, for itself or for others.
+// heldBy returns the distinct versions of the key that a node stores, for itself or for others.
 func (c *keyChart) heldBy(id engine.NodeID) (versions []*writtenVersion) {
 	for _, e := range c.w.Node(id).(replica).store.ofKey(c.key) {
-		versions = append(versions, versionsIn(c.lineage, e.object)...)
+		for _, v := range versionsIn(c.lineage, e.object) {
+			if !slices.Contains(versions, v) {
+				versions = append(versions, v)
+			}
+		}
 	}
 	return versions
 }

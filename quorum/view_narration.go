@@ -164,7 +164,7 @@ func (r replica) whyRepairs(rule string, op *operation, stale []ring.Seat, fx *e
 	case targets == "":
 		verb, targets = "applies", "its own copy"
 	case ring.Seated(stale, r.id):
-		targets += ", and updates its own copy"
+		targets += ", and to itself"
 	}
 	x := r.firstUnmet(op)
 	behind := op.responses.filter(func(a response) bool { return !a.object.Equal(op.object) })

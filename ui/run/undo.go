@@ -80,7 +80,7 @@ func (s *Session) Undo() string {
 	s.Record.Move(s.lineEnd())
 	s.Time.Jump(undone.Parent)
 	s.recordUndo()
-	what := show.Clean(whatif.Describe(w, last.Point.Choice))
+	what := show.Clean(whatif.Describe(last.Point.Parent.State(), last.Point.Choice))
 	if s.rejoinScript(undone) {
 		return fmt.Sprintf(msgUndoneScript, what)
 	}

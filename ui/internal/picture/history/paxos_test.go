@@ -62,6 +62,7 @@ deliver P1>A2 accept
 func TestAnswerAboutLaterQuorumsFollowsTheConfiguration(t *testing.T) {
 	for _, c := range []struct{ header, more, want string }{
 		{"", "", "No: each contains A1 or A2, which chose it."},
+		{"", "call P2 propose fig\nuntil flight() == 0", "each contains A1 or A2, which chose it in 1.P1."},
 		{"", "crash A1 lose=disk", "Yes: the quorum (A1, A3) need not report it."},
 		{"params: quorum1=2 quorum2=2 acceptors=4\n", "", "Yes: the quorum (A3, A4) need not report it."},
 		{"off: [persist-vote]\n", "", "not enough with persist-vote off"},

@@ -8,6 +8,7 @@ func TestPaxosClaimsNoMoreThanTheRunShows(t *testing.T) {
 		{"every acceptor has replied", setup{Settings: "nacks=true"}, late + "; fire P1 retry", "0 promises", "whether more replies"},
 		{"every acceptor has refused", setup{Settings: "nacks=true"}, late, "was refused", "may still vote"},
 		{"a restart would not help", setup{}, "partition A1; crash A1; crash A2", "also cut", "Restart A1"},
+		{"an accept is the first promise", setup{}, "call P1 propose pear; drop P1>A3; deliver", "had promised nothing", "has promised nothing"},
 		{"an equal ballot is promised", setup{Settings: "answer=or-equal"}, late, "promises no ballot below", "only ballots above"},
 	})
 }
@@ -36,6 +37,9 @@ func TestStoreClaimsNoMoreThanTheRunShows(t *testing.T) {
 		{"a stored vector differs from the version's", latest, rivals, "also covers the dropped writes", ""},
 		{"a client's version leaves a sibling", setup{Settings: "versions=clients"}, rivals + "; " + again, "concurrent", "resolves the siblings"},
 		{"an unacknowledged write", setup{Settings: "versions=lww"}, unanswered + again, "knew of a, but", "of c had seen a"},
+		{"a client's tombstone leaves a sibling", setup{Settings: "versions=clients"}, put + "deliver; call c2 delete k via dev1; deliver", "writes a tombstone", "deletes k"},
+		{"a hint beside the same version", setup{Settings: "versions=lww stand-in=hint"}, put + "deliver c1>dev1; fire dev1 timeout", "dev1 has a", "has a, a"},
+		{"a put overtakes the repair", setup{}, "call c2 get k via dev1; deliver c2>dev1; deliver dev1>dev3; " + put + "deliver c1>dev1; deliver dev1>dev2 put; deliver", "and to itself", "updates its own copy"},
 		{"no comparison", setup{Off: "compare-versions"}, rivals, "dev3 does not compare", "dev3 compares"},
 	})
 }

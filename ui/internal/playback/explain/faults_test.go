@@ -28,6 +28,7 @@ func TestFaultSaysWhatItMeansHere(t *testing.T) {
 		{"quorum", written + "crash dev1", "c1 can no longer finish its put"},
 		{"quorum", "crash dev3;" + written + "deliver dev1>dev2; deliver dev2>dev1; restart dev3", "dev3 lacks a write of x"},
 		{"quorum", "crash dev2; crash dev3; call c1 get x via dev1; drop c1>dev1", "c1 was already unable to finish its get via dev1: dev1 reaches 1 replica, and needs 2"},
+		{"paxos", "crash P1; call P2 propose fig; partition P2; crash P2", "P2's attempt to get its quorum is over. No proposer is up"},
 		{"paxos", "partition L1", "L1 is cut off from every quorum"},
 		{"raft", "fire S1 election; fire S2 election; drop S1>S2", "S2 would have refused it"},
 		{"raft", "fire S1 election; drop S1>S2", "S1 can still win this election. It needs 1 more vote, and 1 can arrive (S3)"},

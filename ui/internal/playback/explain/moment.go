@@ -165,9 +165,9 @@ func (f momentFinder) findFault() (Moment, bool) {
 		if f.isExpectedLoss() {
 			return Moment{}, false
 		}
-		mark = f.nameMessage() + " lost"
+		mark = NameKind(f.sys, f.step.Taken) + " lost"
 		if c.Verb == engine.DupMsg {
-			mark = f.nameMessage() + " twice"
+			mark = NameKind(f.sys, f.step.Taken) + " twice"
 		}
 	case engine.Assume:
 	default:
@@ -206,17 +206,17 @@ func FaultHeadline(s show.Sentence) string {
 	return show.Clean(headline)
 }
 
-// nameMessage returns the kind of the step's message, such as "Promise".
-func (f momentFinder) nameMessage() (name string) {
-	if outlook.IsErrorReply(f.sys, f.step.Taken) {
+// NameKind returns the kind of a message as captions name it, such as "Promise".
+func NameKind(sys *engine.System, m *engine.Message) (name string) {
+	if outlook.IsErrorReply(sys, m) {
 		return "error reply"
 	}
-	name = show.Clean(f.step.Taken.Kind)
+	name = show.Clean(m.Kind)
 	defer func() { _ = recover() }() // a Chip that panics leaves that name
-	if body, ok := f.step.Taken.Body.(engine.ChipBody); ok && body.Chip().Name != "" {
+	if body, ok := m.Body.(engine.ChipBody); ok && body.Chip().Name != "" {
 		return show.Clean(body.Chip().Name)
 	}
-	kind := f.sys.Protocol().Kind(f.step.Taken.Kind)
+	kind := sys.Protocol().Kind(m.Kind)
 	switch {
 	case kind == nil:
 		return name

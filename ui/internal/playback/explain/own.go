@@ -28,7 +28,7 @@ func (f momentFinder) describeOwnFault(consequence string, blocks bool) *ownForm
 		verb = "duplicated"
 	}
 	name := f.sys.Protocol().NodeName
-	action := show.Clean(fmt.Sprintf("You %s %s's %s", verb, name(c.From), f.nameMessage()))
+	action := show.Clean(fmt.Sprintf("You %s %s's %s", verb, name(c.From), NameKind(f.sys, f.step.Taken)))
 	headline := action + " to " + show.Clean(name(c.To)) + "."
 	if verdict, rest := cutSentence(consequence); verdict != "" && !blocks && len(headline+verdict) < maxHeadline {
 		if strings.HasPrefix(verdict, name(c.To)+" ") { // "to P2. P2" would read as a ballot

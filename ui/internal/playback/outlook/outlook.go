@@ -215,7 +215,7 @@ func (ch *change) describeConnectivity() Consequence {
 	}
 	was, now := ch.findMostAffected()
 	switch {
-	case ch.was.IsBlocked && (now == nil || now.IsPassive || now.Obstacle != ""):
+	case ch.was.IsBlocked && !ch.isOutage && (now == nil || now.IsPassive || now.Obstacle != ""):
 		return Consequence{Text: join("The cluster is no longer blocked.", capacity, ch.now.Decided)}
 	case now != nil && now.Obstacle == "" && ch.now.LacksQuorum:
 		return Consequence{Text: join(ch.now.Decided, describeWait(was, now), capacity), Wait: now}

@@ -123,9 +123,9 @@ func (r *stepReader) describeFault(p *timeline.Point) string {
 	case c.Verb == engine.FireTimer:
 		action = "time out " + p.State().Protocol().NodeName(c.From)
 	case c.Verb == engine.DropMsg:
-		action = "drop " + whatif.NameMessage(p.State(), c)
+		action = "drop " + whatif.NameMessage(p.Parent.State(), p.Choice)
 	case c.Verb == engine.DupMsg:
-		action = "duplicate " + whatif.NameMessage(p.State(), c)
+		action = "duplicate " + whatif.NameMessage(p.Parent.State(), p.Choice)
 	}
 	return key + "  " + show.Clean(action)
 }

@@ -171,7 +171,7 @@ challenges:
   - title: Can you make two writes conflict?
     offer: outcome("c2.2") == "ok" && fact("siblings") == ""
     setup: *bothHaveRead
-    task: Clients read before they write. Can you make two writes conflict?
+    task: Can you make two writes conflict?
     goal: fact("siblings") != ""
     recap: "These are siblings: neither write had seen the other, so no vector is above the other and the replicas keep both."
     rule: A put replaces only the versions that its client has seen.

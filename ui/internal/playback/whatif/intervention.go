@@ -2,11 +2,9 @@
 package whatif
 
 import (
-	"cmp"
-	"strings"
-
 	"synod/engine"
 	"synod/engine/timeline"
+	"synod/ui/internal/playback/explain"
 )
 
 // Intervention is the user's last fault or request on the way to a point.
@@ -25,7 +23,7 @@ var nouns = map[engine.Verb]string{
 // Noun returns the name of an intervention that takes the choice c.
 func Noun(c engine.Choice) string { return nouns[c.Verb] }
 
-// Describe returns a phrase such as "the drop of P1's Prepare to A1".
+// Describe returns a phrase such as "the drop of P1's Prepare to A1". w is the state before c.
 func Describe(w *engine.World, c engine.Choice) string {
 	protocol, phrase := w.Protocol(), "the "+Noun(c)
 	switch {
@@ -41,19 +39,13 @@ func Describe(w *engine.World, c engine.Choice) string {
 	return phrase
 }
 
-// NameMessage returns the message that a choice acts on, such as "P1's Prepare to A1".
+// NameMessage returns the message that a choice in w acts on, such as "P1's Prepare to A1".
 func NameMessage(w *engine.World, c engine.Choice) string {
-	protocol := w.Protocol()
-	return protocol.NodeName(c.From) + "'s " + nameKind(protocol, c.Kind) + " to " + protocol.NodeName(c.To)
-}
-
-// nameKind returns the name of a kind of message, or its short name if that name is a whole phrase.
-func nameKind(p *engine.Protocol, id string) string {
-	kind := cmp.Or(p.Kind(id), &engine.Kind{})
-	if strings.Contains(kind.Name, " ") {
-		return cmp.Or(kind.Short, id)
+	protocol, kind := w.Protocol(), c.Kind
+	if _, step, err := w.Take(c); err == nil {
+		kind = explain.NameKind(w.System(), step.Taken)
 	}
-	return cmp.Or(kind.Name, id)
+	return protocol.NodeName(c.From) + "'s " + kind + " to " + protocol.NodeName(c.To)
 }
 
 // UndoHint describes what the undo key does, or returns "" if it does nothing.

@@ -40,7 +40,7 @@ func WithoutFault(s *sim.Sim, fault, to *timeline.Point) *Comparison {
 	}
 	slices.Reverse(runs.sides[:])
 	noun := Noun(fault.Choice)
-	return runs.compare("your "+noun, [2]string{"Without the " + noun, "With " + Describe(to.World, fault.Choice)})
+	return runs.compare("your "+noun, [2]string{"Without the " + noun, "With " + Describe(fault.Parent.State(), fault.Choice)})
 }
 
 // WithSettings compares the run up to a point with one that has the same requests and faults, but begins

@@ -192,3 +192,14 @@ func TestChoiceIsFinalOnlyWithTheRulesOfSafety(t *testing.T) {
 		}
 	}
 }
+
+func TestUndoNamesTheMessageAsTheCaptionDoes(t *testing.T) {
+	for _, fault := range []string{"drop", "dup"} {
+		s := play(t, "quorum", 1)
+		s.Sim.Clients = false
+		do(t, s, "call c1 put k v via A; "+fault+" c1>A")
+		if got, want := s.Undo(), "c1's put to A"; !strings.Contains(got, want) {
+			t.Errorf("%s: got %q, want %q", fault, got, want)
+		}
+	}
+}
