@@ -211,3 +211,8 @@ func TestInterleavedPartitionMarksTheCards(t *testing.T) {
 func TestFocusedHistoryShowsAsMuchAsInASmallWindow(t *testing.T) {
 	openPreset(t, 120, 40, "half-accepted").press("G", "tab").expect("ACCEPTORS", "1.P1 pear", "wanted apple", "promise quorum").expectNot("Sequence")
 }
+
+func TestPickerCoversNoTargetInThePresenterLayout(t *testing.T) {
+	p := openPreset(t, 80, 24, "basic-paxos").runCommands("call P2 propose fig").press("P", "d")
+	p.expect("Drop which message?", "1 Prepare", "2 Prepare", "3 Prepare").press("esc").expect("starts ballot")
+}

@@ -26,6 +26,9 @@ func (p *plan) arrangePresenter(in *situation) {
 		p.SplitPresenter(rows, pane.SeenStageHeight(p.visibleView(in.run), in.w), p.zoomed)
 		p.place(pictureView, p.Main, bare)
 		p.place(localStagePane, p.Narration, bare)
+	case in.pickerRows > 1: // the narration gives up its rows, so that the picker covers no target
+		p.Main = canvas.Rect{W: in.w, H: min(rows, in.h-in.pickerRows)}
+		p.place(pictureView, p.Main, bare)
 	default:
 		p.arrangeStage(in, rows)
 	}
