@@ -10,7 +10,7 @@ import (
 )
 
 // Progress implements [progress.Source]: candidates wait for promises, and leaders for the votes in each
-// open slot. As on the screen, an acceptor goes by the name of its server.
+// open slot. As on the screen, an acceptor is named after its server.
 func (s server) Progress(w *engine.World) progress.Report {
 	r := progress.Report{Subject: "election or commit"}
 	for _, node := range s.c.activeLeaders(w) {

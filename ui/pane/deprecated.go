@@ -131,3 +131,8 @@ func (v *View) maxHeights(w int, s *scene.Scene) *heights {
 	}
 	return k
 }
+
+// Copy returns an independent copy.
+//
+// Deprecated: Assign the value.
+func (s Still) Copy() Still { return s }

@@ -140,9 +140,6 @@ type Still struct {
 	row int // the first visible row of the Next pane
 }
 
-// Copy returns an independent copy.
-func (s Still) Copy() Still { return s }
-
 // Nodes returns all nodes in the user's order.
 func (v *View) Nodes() []engine.NodeID {
 	var out []engine.NodeID

@@ -80,13 +80,13 @@ func (r *Replay) repeatCall() bool {
 		}
 	}
 	r.Calls = r.Calls[1:]
-	r.takeLike(r.redirect(original), original)
+	r.takeLike(r.redirectCall(original), original)
 	return true
 }
 
-// redirect returns the original's last call. It is addressed to this run's leader if it went to the
+// redirectCall returns the original's last call. It is addressed to this run's leader if it went to the
 // original's, or if its client was looking for a leader after a failure that this run does not have.
-func (r *Replay) redirect(original *Fork) engine.Choice {
+func (r *Replay) redirectCall(original *Fork) engine.Choice {
 	call, to := original.Point.Choice, r.World()
 	isSearch := original.hasFailed(call.From) && !r.hasFailed(call.From)
 	args, server := engine.SplitVia(call.Args())

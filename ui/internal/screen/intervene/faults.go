@@ -12,8 +12,8 @@ import (
 // This file has the keys that inject faults. One acts at once only on a node or a link that the user has
 // selected. Otherwise it opens a picker, and a running cluster waits until that closes.
 
-// ask completes the picker of an action: the action's own key confirms, and the selection has a preview.
-func (s Situation) ask(action string, p *Picker) *Picker {
+// completePicker completes the picker of an action: the action's own key confirms, and the selection has a preview.
+func (s Situation) completePicker(action string, p *Picker) *Picker {
 	p.ConfirmKey = s.firstKey(action)
 	if w := s.Run.View.World; !s.InFog && !s.Run.IsCovered() {
 		p.Preview = func() string { return previewOffer(w, p.Offers()[0]) }
@@ -31,7 +31,7 @@ func (s Situation) CrashOrRestart() Action {
 	if len(hosts) == 0 {
 		return onlyClients
 	}
-	return s.ask("crash/restart", pickHost(w, "Crash or restart which node?", hosts, offerToggle))
+	return s.completePicker("crash/restart", pickHost(w, "Crash or restart which node?", hosts, offerToggle))
 }
 
 // selectedMessage returns the delivery of the selected message, or the zero choice if there is none.
@@ -79,7 +79,7 @@ func (s Situation) askForMessage(action, question string, offerFor func(engine.C
 	}
 	p.Offers = func() []Offer { return []Offer{offerFor(messages[p.Cursor])} }
 	p.Cursor = max(0, slices.Index(messages, selected))
-	return s.ask(action, p)
+	return s.completePicker(action, p)
 }
 
 // sortByNodes orders messages as their nodes are drawn, so that their numbers run down the picture.
@@ -113,7 +113,7 @@ func (s Situation) Partition() Action {
 	case s.InFog:
 		return HiddenByFog
 	case !s.Run.RestrictsFaults():
-		return s.ask("cut/heal", pickPartition(w, s.firstKey("cut/heal"), message))
+		return s.completePicker("cut/heal", pickPartition(w, s.firstKey("cut/heal"), message))
 	case message.Verb == engine.DeliverMsg:
 		return offerLinkOf(w, message).Action
 	}
@@ -123,7 +123,7 @@ func (s Situation) Partition() Action {
 // Isolate asks for a node to cut off from all others.
 func (s Situation) Isolate() Action {
 	w := s.Run.View.World
-	return s.ask("isolate", pickHost(w, "Isolate which node?", pickableHosts(w.System(), true), offerIsolation))
+	return s.completePicker("isolate", pickHost(w, "Isolate which node?", pickableHosts(w.System(), true), offerIsolation))
 }
 
 // Heal heals all links.
@@ -140,5 +140,5 @@ func (s Situation) TimeOut() Action {
 	hosts := pickableHosts(w.System(), true)
 	p := pickHost(w, "Time out which node?", hosts, offerTimeout)
 	p.Cursor = max(0, slices.IndexFunc(hosts, func(h engine.HostID) bool { return len(listTimeouts(w, h)) > 0 }))
-	return s.ask("time out", p)
+	return s.completePicker("time out", p)
 }

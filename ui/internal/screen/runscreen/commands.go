@@ -102,5 +102,5 @@ func (c *commands) requestOrFindNext() tea.Cmd {
 	if c.run.Found != "" {
 		return c.findMatch(1)
 	}
-	return c.screen.perform(c.screen.interventions().Request())
+	return c.screen.perform(c.screen.interventionSituation().Request())
 }

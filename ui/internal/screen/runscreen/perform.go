@@ -20,13 +20,13 @@ import (
 
 // This file performs the actions that package intervene returns.
 
-func (s *Screen) interventions() intervene.Situation {
+func (s *Screen) interventionSituation() intervene.Situation {
 	return intervene.Situation{Run: s.run, Keys: s.baseKeys, IsPlaying: s.playing, InFog: s.plan.inFog, NodeCursor: s.plan.nodeCursor}
 }
 
-// performing returns the handler of a key whose action depends on the situation.
-func (s *Screen) performing(choose func(intervene.Situation) intervene.Action) keymap.Handler {
-	return func() tea.Cmd { return s.perform(choose(s.interventions())) }
+// interventionHandler returns the handler of a key whose action depends on the situation.
+func (s *Screen) interventionHandler(choose func(intervene.Situation) intervene.Action) keymap.Handler {
+	return func() tea.Cmd { return s.perform(choose(s.interventionSituation())) }
 }
 
 func (s *Screen) perform(action intervene.Action) tea.Cmd {
@@ -79,7 +79,7 @@ func (s *Screen) offersFault(offered func(*run.Session) bool) func() bool {
 // openMenu lists what can be done with the thing under the mouse. A running cluster waits meanwhile.
 func (s *Screen) openMenu(at tea.Mouse, target canvas.Target) tea.Cmd {
 	s.host.SetStatus("")
-	r, offers, menu := s.run, s.interventions(), &overlay.Menu{Title: "here", X: at.X, Y: at.Y}
+	r, offers, menu := s.run, s.interventionSituation(), &overlay.Menu{Title: "here", X: at.X, Y: at.Y}
 	switch t := target.(type) {
 	case pane.NodeTarget:
 		r.View.Node = engine.NodeID(t)
