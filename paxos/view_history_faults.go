@@ -86,12 +86,17 @@ func (t *ballotTable) findTransit(a *attempt, k int, kind string) (state chart.T
 		return 0, "", false
 	}
 	key, sys := a.ballot.String(), t.w.System()
-	isInFlight := slices.ContainsFunc(t.w.Flight(), func(e engine.Envelope) bool {
+	flight := t.w.Flight()
+	i := slices.IndexFunc(flight, func(e engine.Envelope) bool {
 		return e.From == from && e.To == to && e.Kind == kind && e.Key == key && (!isPhase2 || e.Text == a.value)
 	})
+	isInFlight := i >= 0
+
 	switch {
 	case !isInFlight:
 		state = chart.Lost
+	case slices.Contains(t.Delayed, flight[i].Line()):
+		state = chart.Delayed
 	case !t.w.Up(to):
 		state = chart.ReceiverDown
 	case t.w.Cut(sys.HostOf(from), sys.HostOf(to)):
@@ -100,11 +105,11 @@ func (t *ballotTable) findTransit(a *attempt, k int, kind string) (state chart.T
 	return state, t.name(to), isInFlight || isDropped
 }
 
-// hasFault reports whether a message of one of the kinds is lost or cut off.
+// hasFault reports whether a message of one of the kinds is lost, cut off or delayed.
 func (t *ballotTable) hasFault(a *attempt, k int, kinds ...string) bool {
 	return slices.ContainsFunc(kinds, func(kind string) bool {
 		state, _, found := t.findTransit(a, k, kind)
-		return found && (state == chart.Lost || state == chart.CutOff)
+		return found && (state == chart.Lost || state == chart.CutOff || state == chart.Delayed)
 	})
 }
 

@@ -87,6 +87,9 @@ func (c *keyChart) describeUndelivered(r *requestRecord, id engine.NodeID, detai
 			name = chart.Pick(detail, name, "")
 		}
 		transit := t.transitIn(c.w)
+		if slices.Contains(c.Delayed, t.Line()) {
+			transit = chart.Delayed
+		}
 		phrase := transit.Describe(name, c.name(t.To))
 		switch {
 		case transit == chart.InFlight && l == clientLeg: // the head says that the client waits

@@ -28,8 +28,9 @@ func (l *lineParser) errorf(col int, format string, args ...any) error {
 
 // parseKeywordLine parses line index i, which should start with a keyword or a verb, into e.
 func (p *parser) parseKeywordLine(e *Entry, i int) error {
-	full, comment := cutComment(p.lines[i], startsWithWord(p.lines[i], "expect", "until"), p.s.Head.Encoding > 0)
-	if touchesValue(full, p.lines[i][len(full):]) {
+	line := e.timing.cutInstructions(p.lines[i])
+	full, comment := cutComment(line, startsWithWord(line, "expect", "until"), p.s.Head.Encoding > 0)
+	if touchesValue(full, line[len(full):]) {
 		return p.errorf(i+1, utf8.RuneCountInString(full)+1, "a value cannot contain '#'; if it starts a comment, put a space before it")
 	}
 	e.Comment = comment
@@ -119,9 +120,7 @@ func (l *lineParser) cutFingerprint(indent int) (string, error) {
 	}
 	l.e.Print, l.e.Printed = n, true
 	if rest := strings.TrimSpace(text[at+1+len(digits):]); rest != "" {
-		var ok bool
-		l.e.timing, ok = parseTiming(rest)
-		if !ok {
+		if !l.e.timing.parse(rest) {
 			return "", l.errorf(indent+len(text)-len(rest)+1, "unexpected '%s'; expected the time since the previous step, such as +0.35s or +0.35s seed=7 latency=1s", abbreviate(rest))
 		}
 	}

@@ -86,6 +86,7 @@ func (e *Entry) writeTo(b *strings.Builder) {
 		if e.Printed {
 			fmt.Fprintf(b, "  #%016x%s", e.Print, e.timing)
 		}
+		b.WriteString(e.timing.formatInstructions())
 	case Narrate:
 		e.printNarration(b)
 		return

@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"synod/engine"
 	"synod/engine/timeline"
 )
 
@@ -14,10 +15,41 @@ import (
 //	+0.35s seed=7 latency=1s
 //
 // The seed and the latency are written only where they differ from those of the previous step. In
-// other lines, Latency is 0.
+// other lines, Latency is 0. So are the instructions to the scheduler, as a comment, which every
+// release can read:
+//
+//	# scheduler: keyed[clients=on&loss=0] delayed[P1>A2:accept:3f2a91c0]
 type stepTiming struct {
 	timeline.Timing
-	present bool
+	present         bool
+	hasInstructions bool // the line sets Keyed and Delayed
+}
+
+// instructionsPattern matches a step, its instructions to the scheduler, and any further comment.
+var instructionsPattern = regexp.MustCompile(`^(.*\S)\s+# scheduler: keyed\[(\S*)\] delayed\[(\S*)\](\s+# .*)?$`)
+
+// cutInstructions parses the instructions to the scheduler, and returns the line without them.
+func (t *stepTiming) cutInstructions(line string) string {
+	if !strings.Contains(line, "# scheduler: ") || !startsWithWord(line, engine.Verbs()...) {
+		return line
+	}
+	m := instructionsPattern.FindStringSubmatch(line)
+	if m == nil || recordedMessage.MatchString(line) {
+		return line
+	}
+
+	t.hasInstructions = true
+	t.Keyed = m[2]
+	t.Delayed = m[3]
+	return m[1] + m[4]
+}
+
+// formatInstructions returns the comment that cutInstructions parses, or "".
+func (t stepTiming) formatInstructions() string {
+	if !t.hasInstructions {
+		return ""
+	}
+	return formatComment("scheduler: keyed[" + t.Keyed + "] delayed[" + t.Delayed + "]")
 }
 
 // defaultLatency, in milliseconds, applies if a file's first timed step names none.
@@ -27,19 +59,19 @@ const secondsPattern = `(\d{1,9})(?:\.(\d{1,3}))?s`
 
 var timingPattern = regexp.MustCompile(`^\+` + secondsPattern + `(?:\s+seed=(\d+)\s+latency=` + secondsPattern + `)?$`)
 
-// parseTiming parses the text after a fingerprint, and reports whether it is a valid timing.
-func parseTiming(text string) (t stepTiming, ok bool) {
+// parse parses the text after a fingerprint, and reports whether it is a valid timing.
+func (t *stepTiming) parse(text string) bool {
 	m := timingPattern.FindStringSubmatch(text)
 	if m == nil {
-		return t, false
+		return false
 	}
 	t.present, t.Delay = true, toMilliseconds(m[1], m[2])
 	if m[3] == "" {
-		return t, true
+		return true
 	}
 	seed, err := strconv.ParseUint(m[3], 10, 64)
 	t.Seed, t.Latency = seed, toMilliseconds(m[4], m[5])
-	return t, err == nil && t.Timed()
+	return err == nil && t.Timed()
 }
 
 // toMilliseconds converts the digits before and after the decimal point of a number of seconds.
@@ -70,13 +102,19 @@ func timingOf(p *timeline.Point) stepTiming {
 	if t.Seed == before.Seed && t.Latency == before.Latency {
 		t.Seed, t.Latency = 0, 0
 	}
-	return stepTiming{t, p.Timing.Timed()}
+	hasNewInstructions := t.Keyed != before.Keyed || t.Delayed != before.Delayed
+	return stepTiming{t, p.Timing.Timed(), hasNewInstructions}
 }
 
 // Timing returns the timing of the entry's step if it is taken at the point from. It is zero unless
-// the step was recorded in simulated time.
+// the step was recorded in simulated time, or under instructions to the scheduler.
 func (e *Entry) Timing(from *timeline.Point) timeline.Timing {
 	t := e.timing.Timing
+	if !e.timing.hasInstructions {
+		t.Keyed = from.Timing.Keyed
+		t.Delayed = from.Timing.Delayed
+	}
+
 	if e.timing.present && !t.Timed() {
 		t.Seed, t.Latency = from.Timing.Seed, from.Timing.Latency
 		if !t.Timed() {

@@ -30,6 +30,11 @@ type Timing struct {
 	Delay   int64  // milliseconds since the previous step
 	Latency int64  // the nominal latency, in milliseconds, of the messages that the step sends
 	Seed    uint64 // determines the step's random durations
+
+	// Keyed and Delayed are the user's standing instructions to the scheduler, in its notation: to draw
+	// durations by the identity of their events, and to keep some messages back. They change no state, but
+	// they tell branches apart. A step outside simulated time may have them too.
+	Keyed, Delayed string
 }
 
 // Timed reports whether the step was taken in simulated time.

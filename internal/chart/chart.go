@@ -26,6 +26,8 @@ type Query struct {
 	Viewer string // if set, the chart has only what this node knows
 	Player string // the node whose decisions the user makes, or ""
 	Covers bool   // leave out what only an observer knows
+	// Delayed has the lines of the messages that the user keeps back.
+	Delayed []string
 	// Violations has the promised properties that the run has violated, the most important first. Only
 	// these are drawn as violations.
 	Violations []Violation

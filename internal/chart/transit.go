@@ -9,6 +9,7 @@ const (
 	CutOff                      // it is in flight on a link that is cut
 	ReceiverDown                // it is in flight to a node that is down
 	Lost                        // no copy of it is in flight
+	Delayed                     // it is in flight, and the user keeps it back
 )
 
 // Describe returns a phrase such as "⊘ Promise lost". With less detail, the caller may leave message empty.
@@ -21,6 +22,8 @@ func (t Transit) Describe(message, receiver string) Span {
 		return Span{Text: message + "cut off"}
 	case ReceiverDown:
 		return Span{Text: message + "sent to " + receiver + "▼", Style: Faint}
+	case Delayed:
+		return Span{Text: "‖ " + message + "delayed", Style: Strong}
 	case Lost:
 		return Span{Text: "⊘ " + message + "lost", Style: Fault}
 	}
