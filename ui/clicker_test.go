@@ -146,3 +146,54 @@ func TestClickerLeavesOutAnUndoneFault(t *testing.T) {
 	}
 	p.expect("A read after a missed write")
 }
+
+func TestClassicFiguresStopAtEveryNoteWithinTwentyPresses(t *testing.T) {
+	figures := 0
+	for _, preset := range presets.All() {
+		if preset.Script.Head.Group != "Classic figures" {
+			continue
+		}
+		figures++
+
+		p := present(t, 80, 24, builtInEntry(t, preset.Name), builtInEntry(t, "first-steps"))
+		var words []string
+		var stops []int
+		for run := p.session(); p.session() == run && len(stops) < 100; p.press("pgdown") {
+			words = append(words, strings.Fields(strings.ReplaceAll(p.screenText(), "┃", ""))...)
+			stops = append(stops, run.Time.Cursor().Step)
+		}
+		if len(stops) > 20 {
+			t.Errorf("%s takes %d presses, want at most 20: %v", preset.Name, len(stops), stops)
+		}
+
+		shown := strings.Join(words, " ")
+		for _, e := range preset.Script.Entries {
+			if e.Kind == script.Narrate && !strings.Contains(shown, strings.Join(strings.Fields(e.Text), " ")) {
+				t.Errorf("%s never shows %q", preset.Name, e.Text)
+			}
+		}
+
+		var back []int
+		for range stops {
+			back = append(back, p.press("pgup").session().Time.Cursor().Step)
+		}
+		slices.Reverse(back)
+		if got, want := slices.Compact(back), slices.Compact(stops); !slices.Equal(got, want) {
+			t.Errorf("%s: page up stops at %v, want %v", preset.Name, got, want)
+		}
+	}
+	if figures == 0 {
+		t.Error("found no classic figure")
+	}
+}
+
+func TestAuthorsNotesOutrankGeneratedText(t *testing.T) {
+	const generated = "Neither S3 nor P3 is told"
+	p := present(t, 80, 24, builtInEntry(t, "mit-commit-point"), builtInEntry(t, "first-steps"))
+	p.pressUntil("pgdown", "but in different ballots").expectNot(generated)
+	p.press("O").expectWrapped(generated).press("O")
+
+	if summary := p.clickToEnd(t)[0]; !strings.HasPrefix(summary, " Y is chosen.") {
+		t.Errorf("got the summary\n%s\nwant the last note as its heading", summary)
+	}
+}

@@ -104,3 +104,21 @@ func (p *presenter) pollFollowers(q *script.Entry, followers []*attendee) {
 		}
 	}
 }
+
+func TestStudentsVoteOnABuiltInPrediction(t *testing.T) {
+	entry := builtInEntry(t, "present-short-1")
+	p := startLecture(t, Options{Open: entry.Script, Name: entry.Name, Layout: "presenter"})
+	p.press("esc").pressUntil("pgdown", "Predict")
+
+	student := p.join("ann")
+	student.receive().expect("1) fig", "2) pear").press("1").expect("You answered")
+	p.m.Update(broadcast.AudienceMsg{})
+	p.expect("1 of 1 have answered").press("pgdown").expectNot("· right")
+	if got := p.latestCard().Counts; !slices.Equal(got, []int{1, 0}) {
+		t.Errorf("got the votes %v, want one for fig", got)
+	}
+
+	p.press("pgdown").expect("pear · right")
+	student.receive().expect("fig · wrong", "pear · right")
+	p.press("pgdown").expect("P2 must propose pear")
+}

@@ -29,15 +29,15 @@ func TestQuestionWaitsUntilViolationIsSeen(t *testing.T) {
 
 func TestPresenterShowsOnlyNarrationAndPicture(t *testing.T) {
 	for _, size := range [][2]int{{80, 24}, {64, 20}} {
-		p := openPresetWith(t, size[0], size[1], "chosen-but-unknown", Options{Layout: "presenter"}).repeat(7, "pgdown")
+		p := openPresetWith(t, size[0], size[1], "chosen-but-unknown", Options{Layout: "presenter"}).repeat(7, "right")
 		p.expect("7  A2 accepts pear in 1.P1.", "★ chosen: pear in 1.P1", "┏ A2 ", "pear★", "step 7 of").expectNot("╭─ timeline", "? menu")
-		p.press("pgup").expect("6  A1 accepts pear in 1.P1.")
+		p.press("left").expect("6  A1 accepts pear in 1.P1.")
 	}
 }
 
 func TestPresenterShowsWholeNarrationWithoutFaintText(t *testing.T) {
 	for _, preset := range samplePresets(t, 40) {
-		p := start(t, 64, 20, Options{Open: preset.Script, Name: preset.Name, NoRecord: true, Layout: "presenter"})
+		p := start(t, 64, 20, Options{Open: preset.Script, Name: preset.Name, NoRecord: true, Layout: "presenter"}).press("O")
 		for range 12 {
 			p.press("right")
 			screen := p.screenText()
@@ -132,7 +132,7 @@ func TestClickerRevealsAndBlanks(t *testing.T) {
 
 func TestClickerShowsAnswerBeforeAdvancing(t *testing.T) {
 	for _, key := range []string{".", "pgdown"} {
-		p := openPresetWith(t, 80, 24, "first-steps", Options{Layout: "presenter"}).repeat(5, "pgdown")
+		p := openPresetWith(t, 80, 24, "first-steps", Options{Layout: "presenter"}).repeat(4, "pgdown")
 		p.expect("5  P1 has promises", "1) The third machine").expectNot("· right", "Another ballot needs")
 		p.press(key).expect("5  P1 has promises", "2) Any two majorities share a machine · right", "Another ballot needs").expectNot("1) The third machine")
 		p.press("pgdown").expect("6  A1 accepts pear")
@@ -154,12 +154,10 @@ func TestClickerAdvancesOffScript(t *testing.T) {
 	}
 }
 
-func TestCaptionsAppearOnRequestOrIfThereIsRoom(t *testing.T) {
-	p := openPresetWith(t, 80, 24, "first-steps", Options{Layout: "presenter"}).press("pgdown").expectNot("numbered attempt")
+func TestNotesAppearUnlessHiddenOrCovered(t *testing.T) {
+	p := openPresetWith(t, 80, 24, "first-steps", Options{Layout: "presenter"}).press("pgdown").expect("numbered attempt")
+	p.press("O").expectNot("numbered attempt").expect("O shows it")
 	p.press("O").expect("numbered attempt", "O hides it").press("pgdown").expect("2  A1 promises", "A1 has promised")
-	p.press("O").expectNot("A1 has promised:").expect("O shows it")
-	p = openPresetWith(t, 120, 40, "first-steps", Options{Layout: "presenter"}).press("pgdown").expect("numbered attempt")
-	p.press("O").expectNot("numbered attempt").press("O").expect("numbered attempt")
 	p = openPresetWith(t, 120, 40, "first-steps", Options{Layout: "presenter"}).press("C", "pgdown").expectNot("numbered attempt")
 	p.press(".", ".").expect("numbered attempt")
 	openPresetWith(t, 120, 40, "first-steps", Options{}).press("O").expect("always shown in this layout")

@@ -94,7 +94,7 @@ func TestStudentsFollowLiveLecture(t *testing.T) {
 	ann.server = "http://" + proxy.Addr().String() + "/"
 	advanceTo := func(step int) {
 		t.Helper()
-		x.press("NPage").waitForText(fmt.Sprintf(" %d  ", step))
+		x.press("Right").waitForText(fmt.Sprintf(" %d  ", step))
 	}
 	ann.navigate("all.html").waitForText("live · step 0 of")
 	for step := 1; step <= 4; step++ {

@@ -136,3 +136,24 @@ func (v *View) maxHeights(w int, s *scene.Scene) *heights {
 //
 // Deprecated: Assign the value.
 func (s Still) Copy() Still { return s }
+
+// Caption draws the narration at the cursor for a projector, unless anything is covered. Lines that
+// do not fit are counted.
+//
+// Deprecated: Use Stage, which includes the narration.
+func Caption(c *canvas.Canvas, v *View) {
+	w, h := c.Size()
+	p := newPalette(v.World.System())
+	lines := captionLines(v, w)
+	for y, l := range lines[:min(h, len(lines))] {
+		l.draw(c, &p, y)
+	}
+	if left := len(lines) - h; left > 0 && h > 0 {
+		drawRightAligned(c, h-1, " "+moreText(left), canvas.Select.Bold())
+	}
+}
+
+// CaptionHeight returns the number of lines that Caption needs at width w.
+//
+// Deprecated: Use StageHeight.
+func CaptionHeight(v *View, w int) int { return len(captionLines(v, w)) }

@@ -52,7 +52,7 @@ func entryLines(v *View, e *script.Entry, w int) []line {
 		return wrapLine(line{text: cleanParagraphs(e.Text), ink: canvas.Select.Bold()}, w, false)
 	case script.Narrate:
 		if v.ForViewer {
-			return wrapLine(line{mark: "┃", style: canvas.Select.Bold(), x: 2, text: cleanParagraphs(e.Text), ink: canvas.Plain.Bold()}, w, true)
+			return boldQuoteLines(e.Text, w)
 		}
 		return quoteLines(e.Text, w)
 	case script.Evidence:
@@ -122,6 +122,11 @@ func (v *View) awaitsAnswer() bool { return v.AsksLater || v.hasOpenQuestion() }
 // quoteLines renders narration with a bar at its left.
 func quoteLines(text string, w int) []line {
 	return wrapLine(line{mark: "│", style: canvas.Select, x: 2, text: cleanParagraphs(text)}, w, true)
+}
+
+// boldQuoteLines is quoteLines for narration that is the main text on the screen.
+func boldQuoteLines(text string, w int) []line {
+	return wrapLine(line{mark: "┃", style: canvas.Select.Bold(), x: 2, text: cleanParagraphs(text), ink: canvas.Plain.Bold()}, w, true)
 }
 
 // questionLines renders a question with its numbered answers and, once it is answered, the solution

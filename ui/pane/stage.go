@@ -10,7 +10,7 @@ import (
 )
 
 // Stage is What for a projector: the step in one sentence, its outcomes on bands across the screen,
-// and the reason if there is space. Narration is left to the speaker.
+// and the author's note. A step without a note gets its generated reason, if there is space.
 func Stage(c *canvas.Canvas, v *View) {
 	w, h := c.Size()
 	p := newPalette(v.World.System())
@@ -59,39 +59,74 @@ type stageLine struct {
 // alone.
 const maxQuestionLines = 9
 
-// stageLines returns the content of the Stage pane. It includes the step's reason only if that fits
-// in h lines and no question is shown.
+// stageLines returns the content of the Stage pane. The author's note and question come first:
+// the step's reason appears only without them, and only if it fits in h lines.
 func stageLines(v *View, w, h int) []stageLine {
-	a, out := cachedWhatContent(v, w-2), titleLines(v, w)
-	add := func(lines []line) {
-		for _, l := range lines {
-			out = append(out, stageLine{line: l})
-		}
+	content := cachedWhatContent(v, w-2)
+	asking, after, isOpen := v.stageQuestion(content, w-2)
+	note := stageNoteLines(v, min(w-2, maxNoteWidth))
+	if isOpen && !v.Held { // the audience has seen the step, with its note, before this question
+		note = nil
 	}
-	asking, after, isOpen := v.stageQuestion(a, w-2)
-	if v.ForViewer && !v.Running {
-		add(a.blocks[narrationBlock].lines)
-	} else if did := sentenceLines(v, w); len(asking)+len(did) <= maxQuestionLines || len(asking) == 0 {
-		add(did)
+
+	out := titleLines(v, w)
+	sentence := sentenceLines(v, w, len(note) == 0)
+	switch {
+	case v.ForViewer && !v.Running:
+		out = appendLines(out, content.blocks[narrationBlock].lines)
+	case len(asking) == 0, len(sentence)+len(note)+len(asking) <= maxQuestionLines:
+		out = appendLines(out, sentence)
 	}
 	if isOpen {
-		add(asking)
-		return out
+		return appendLines(out, note, asking)
 	}
-	if o := v.headlineWord(w); o != nil && len(asking) == 0 {
-		if word := o.withCaption(v, w-1, h/4); word != nil {
-			out = append(out, word...)
-			add(after)
-			return out
+
+	if word := v.headlineWord(w); word != nil && len(asking) == 0 {
+		letters := word.withCaption(v, w-1, h/4, len(note) == 0)
+		fits := len(note) == 0 || len(out)+len(letters)+len(note)+len(after) <= h
+		if letters != nil && fits {
+			return appendLines(append(out, letters...), note, after)
 		}
 	}
-	for _, l := range a.blocks[outcomeBlock].lines {
+
+	for _, l := range content.blocks[outcomeBlock].lines {
 		out = append(out, stageLine{line: line{x: 1, text: l.text, ink: l.ink.Bold().Reverse()}, band: true})
 	}
-	add(asking)
-	add(after)
-	if reason := a.blocks[reasonBlock].lines; len(asking) == 0 && len(out)+len(reason) <= h {
-		add(reason)
+	out = appendLines(out, asking, note, after)
+
+	reason := content.blocks[reasonBlock].lines
+	if len(asking)+len(note) == 0 && len(out)+len(reason) <= h {
+		out = appendLines(out, reason)
+	}
+	return out
+}
+
+func appendLines(out []stageLine, paragraphs ...[]line) []stageLine {
+	for _, l := range slices.Concat(paragraphs...) {
+		out = append(out, stageLine{line: l})
+	}
+	return out
+}
+
+// maxNoteWidth keeps a note readable in a wide window.
+const maxNoteWidth = 100
+
+// stageNoteLines renders the narration at the cursor that the audience has yet to read: what follows
+// the last answered question, up to the open one.
+func stageNoteLines(v *View, w int) (out []line) {
+	if v.Covered != 0 || v.ForViewer { // a viewer gets the note in place of the step
+		return nil
+	}
+
+	for _, e := range v.Heard() {
+		switch {
+		case e.Kind == script.Narrate:
+			out = append(out, boldQuoteLines(e.Text, w)...)
+		case e.Kind == script.Ask && v.Answers[e] != 0:
+			out = nil
+		case e.Kind == script.Try && v.Trials[e] == "":
+			return out // what follows may give the result away
+		}
 	}
 	return out
 }
@@ -116,13 +151,18 @@ func titleLines(v *View, w int) (out []stageLine) {
 	return out
 }
 
-// sentenceLines renders the description of the last step, or at the start the title, in bold.
-func sentenceLines(v *View, w int) []line {
+// sentenceLines renders the description of the last step, or at the start the title.
+func sentenceLines(v *View, w int, isBold bool) []line {
 	t := caption{stepText: stepText{Sentence: show.Sentence{Did: show.Clean(v.Title)}}}
 	if v.Point.Parent != nil {
 		t = v.captionText(true)
 	}
-	return wrapLine(v.formatHeadline(t), w-2, false)
+
+	sentence := v.formatHeadline(t)
+	if !isBold {
+		sentence.ink = t.ink
+	}
+	return wrapLine(sentence, w-2, false)
 }
 
 func bandLines(l line, w int) []stageLine {
@@ -183,9 +223,9 @@ func (v *View) headlineWord(w int) *bigWord {
 }
 
 // withCaption returns the lines that show the word, with the step's outcomes beside it and, if
-// there is space, the reason. maxLines limits how far that text may extend below the word. Only whole
+// wanted, a reason that fits. maxLines limits how far that text may extend below the word. Only whole
 // sentences are shown, and it returns nil if not even the first fits.
-func (bw *bigWord) withCaption(v *View, w, maxLines int) []stageLine {
+func (bw *bigWord) withCaption(v *View, w, maxLines int, withReason bool) []stageLine {
 	x, t := bw.width+5, v.captionText(true)
 	page := paginator{w: w, h: max(canvas.LettersHigh, min(maxLines, maxCaptionLines))}
 	events := slices.Clone(t.events) // the event that the word is about goes first
@@ -200,7 +240,7 @@ func (bw *bigWord) withCaption(v *View, w, maxLines int) []stageLine {
 		}
 	}
 	text := page.page
-	if why := wrapLine(line{x: x, text: t.Why}, w, false); len(text)+len(why) <= page.h {
+	if why := wrapLine(line{x: x, text: t.Why}, w, false); withReason && len(text)+len(why) <= page.h {
 		text = append(text, why...)
 	}
 	out := make([]stageLine, max(canvas.LettersHigh, len(text)))
@@ -210,23 +250,6 @@ func (bw *bigWord) withCaption(v *View, w, maxLines int) []stageLine {
 	out[0].word = bw
 	return out
 }
-
-// Caption draws the narration at the cursor for a projector, unless anything is covered. Lines that
-// do not fit are counted.
-func Caption(c *canvas.Canvas, v *View) {
-	w, h := c.Size()
-	p := newPalette(v.World.System())
-	lines := captionLines(v, w)
-	for y, l := range lines[:min(h, len(lines))] {
-		l.draw(c, &p, y)
-	}
-	if left := len(lines) - h; left > 0 && h > 0 {
-		drawRightAligned(c, h-1, " "+moreText(left), canvas.Select.Bold())
-	}
-}
-
-// CaptionHeight returns the number of lines that Caption needs at width w.
-func CaptionHeight(v *View, w int) int { return len(captionLines(v, w)) }
 
 func captionLines(v *View, w int) (out []line) {
 	if v.Covered != 0 {

@@ -128,7 +128,12 @@ func playOut(protocol string, c *playbook.Challenge, protocols engine.Registry) 
 	}
 	source.File, source.Head.Begin = "", r.begin
 	source.Head.Encoding = 0 // it is no recording: its faults belong to the script
-	source.Entries = insertNarration(source.Entries, r.narrate(demonstration))
+
+	notes, err := r.narrate(demonstration, undecided+1)
+	if err != nil {
+		return Scene{}, err
+	}
+	source.Entries = insertNarration(source.Entries, notes)
 	return Scene{Script: source, Demonstration: demonstration}, nil
 }
 
@@ -213,27 +218,34 @@ func (r *rehearsal) findStops(predictStep, decidingStep int) []int {
 	return slices.Compact(stops)
 }
 
-// narrate returns the text for the stops that have a new hint, the prediction or the summary.
-func (r *rehearsal) narrate(d *playbook.Demonstration) map[int]string {
-	texts, shown := map[int]string{}, ""
+// narrate returns the entries for the stops that have a new hint, the prediction or the summary.
+func (r *rehearsal) narrate(d *playbook.Demonstration, decidingStep int) (map[int]script.Entry, error) {
+	notes := map[int]script.Entry{}
+	shown := ""
 	for _, step := range d.Stops {
-		if r.looks[step] != shown {
-			shown = r.looks[step]
-			texts[step] = shown
+		// A note replaces the step's reason, and that of the deciding step explains the answer.
+		keepsReason := step == decidingStep && !slices.Contains(r.moves, step)
+		if r.looks[step] != shown && !keepsReason {
+			notes[step] = script.Entry{Kind: script.Narrate, Text: r.looks[step]}
 		}
+		shown = r.looks[step]
 	}
+
 	end := r.Time.Cursor()
-	named := end.World.System().Protocol().Named
-	texts[d.PredictStep], texts[end.Step] = "Predict: "+named(d.Predict.Question), named(d.Recap)
-	return texts
+	protocol := end.World.System().Protocol()
+	notes[end.Step] = script.Entry{Kind: script.Narrate, Text: protocol.Named(d.Recap)}
+
+	question, err := d.Predict.Entry(protocol)
+	notes[d.PredictStep] = question
+	return notes, err
 }
 
-// insertNarration returns the entries of one line of steps, with each text after the step that it is keyed by.
-func insertNarration(entries []script.Entry, texts map[int]string) (narrated []script.Entry) {
+// insertNarration returns the entries of one line of steps, with each note after the step that it is keyed by.
+func insertNarration(entries []script.Entry, notes map[int]script.Entry) (narrated []script.Entry) {
 	step := 0
 	narrate := func() {
-		if texts[step] != "" {
-			narrated = append(narrated, script.Entry{Kind: script.Narrate, Text: texts[step]})
+		if notes[step].Text != "" {
+			narrated = append(narrated, notes[step])
 		}
 	}
 	narrate()

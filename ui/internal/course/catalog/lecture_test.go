@@ -3,8 +3,10 @@ package catalog
 import (
 	"testing"
 
+	"synod/engine/explore"
 	"synod/engine/script"
 	"synod/presets"
+	"synod/ui/proof"
 	"synod/ui/run"
 )
 
@@ -29,6 +31,27 @@ func TestRecordingOfLectureHasNothingToUndo(t *testing.T) {
 		}
 		if got := play(recording).LastIntervention().Noun; got != "" {
 			t.Errorf("%s: last intervention = %q, want none", scene.Name, got)
+		}
+	}
+}
+
+func TestEveryPredictionHasProvedAnswers(t *testing.T) {
+	for _, lecture := range Lectures() {
+		list, err := lecture.Playlist(presets.Protocols())
+		if err != nil {
+			t.Fatal(err)
+		}
+
+		for _, scene := range list.Scenes {
+			proofs, err := proof.Questions(t.Context(), scene.Script, presets.Protocols(), explore.Options{})
+			if err != nil || len(proofs) < 2 {
+				t.Errorf("%s: got %d answers (%v), want at least 2", scene.Name, len(proofs), err)
+			}
+			for _, p := range proofs {
+				if p.Verdict() != proof.Proved {
+					t.Errorf("%s: answer %q is %v, want proved", scene.Name, p.Said(), p.Verdict())
+				}
+			}
 		}
 	}
 }

@@ -41,8 +41,25 @@ type Challenge struct {
 // Prediction is what a lecture asks its audience before the deciding step of a demonstration.
 type Prediction struct {
 	Question string
+	Answers  string // in the scenario language, each with the claim that proves it right or wrong
 	Decided  string // the condition that first holds after that step
 	Hinted   string // if set, first holds after an earlier step that shows the answer; the question comes before it
+}
+
+// Entry returns the prediction as a question of a script, with the protocol's names for its nodes.
+func (p *Prediction) Entry(protocol *engine.Protocol) (script.Entry, error) {
+	text := fmt.Sprintf("synod: %d\nprotocol: %s\n---\n? Predict: %s\n%s", script.LanguageVersion, protocol.Name, p.Question, p.Answers)
+	parsed, err := script.Parse("prediction", []byte(text))
+	if err != nil {
+		return script.Entry{}, err
+	}
+
+	question := parsed.Entries[0]
+	question.Text = protocol.Named(question.Text)
+	for i, answer := range question.Answers {
+		question.Answers[i].Text = protocol.Named(answer.Text)
+	}
+	return question, nil
 }
 
 // Contrast is the same steps under other settings, which a demonstration shows beside its summary.

@@ -12,6 +12,11 @@ challenges:
     recap: "S1 ran Phase 1 once, for all slots. After that, each command took one round trip: Accept and Accepted."
     predict:
       question: The second command is about to reach S1. Must S1 run Phase 1 again?
+      answers: |
+        - Yes, once for each slot
+        : later field("S1", "tried") != "1.S1"
+        + No, it sends Accept at once
+        : next field("A1", "slot 2") == "1.S1 put lunch fig"
       decided: len(facts("free")) >= 2
     lost:
       - when: field("S2", "tried") != "-" || field("S3", "tried") != "-" || crashed("S1")
@@ -52,6 +57,11 @@ challenges:
     recap: "S3 had never seen pear, but S2's promise reported it. A new leader proposes every reported value again, so a chosen command survives a leader change."
     predict:
       question: S3 has never seen pear, and S2's promise is about to arrive. What will S3 propose in slot 1?
+      answers: |
+        + pear
+        : next field("A3", "slot 1") contains "pear"
+        - A no-op
+        : next field("A3", "slot 1") contains "no-op"
       decided: len(facts("bound")) > 0
     rule: In each slot, a new leader must propose the value of the highest vote that the promises report.
     hints:
@@ -83,6 +93,13 @@ challenges:
     recap: "No promise reported a vote in slot 1, so nothing was chosen there. S3 filled the gap with a no-op, and only then could it execute fig in slot 2."
     predict:
       question: Neither S2 nor S3 has voted in slot 1, and fig is waiting in slot 2. What will S3 propose in slot 1?
+      answers: |
+        - pear
+        : next field("A3", "slot 1") contains "pear"
+        - fig
+        : next field("A3", "slot 1") contains "fig"
+        + A no-op
+        : next field("A3", "slot 1") contains "no-op"
       decided: field("S3", "role") == "leads"
     lost:
       - when: chosen("1") != "" && chosen("1") != "no-op"

@@ -28,6 +28,11 @@ challenges:
     recap: 'A value is chosen at last. A duel is a livelock: Paxos stays safe, but it decides only when one proposer is left alone.'
     predict:
       question: P1's Accepts are about to arrive, later than P2's Prepare. What will the acceptors do?
+      answers: |
+        - Accept pear
+        : later field("A1", "voted") == "1.P1 pear" || field("A2", "voted") == "1.P1 pear" || field("A3", "voted") == "1.P1 pear"
+        + Refuse pear
+        : later !inflight("P1", "A1", "accept") && !inflight("P1", "A2", "accept") && !inflight("P1", "A3", "accept") && field("A1", "voted") == "-" && field("A2", "voted") == "-" && field("A3", "voted") == "-"
       decided: len(facts("free")) >= 2 && !(inflight("P1", "A1", "accept") && inflight("P1", "A2", "accept") && inflight("P1", "A3", "accept"))
     lost:
       - when: chosen() != ""
@@ -62,6 +67,11 @@ challenges:
     recap: "P2 had to propose pear. Paxos is safe because quorums overlap, a promise blocks lower ballots, and a proposer adopts the highest reported vote."
     predict:
       question: P2 wants fig, and two promises are on their way to it. Which value will P2 propose?
+      answers: |
+        - fig
+        : later field("P2", "accepting") == "fig"
+        + pear
+        : later field("P2", "accepting") == "pear"
       hinted: inflight("A3", "P2", "promise") && !inflight("A2", "P2", "promise")
       decided: field("P2", "accepting") != "-"
     contrast:

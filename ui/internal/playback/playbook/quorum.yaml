@@ -28,6 +28,13 @@ challenges:
     recap: "Neither write had seen the other, so neither vector is above the other. The replicas keep both as siblings, and a read returns both."
     predict:
       question: Neither write has seen the other, and they are about to meet at a replica. Which value will it keep?
+      answers: |
+        - Only soup
+        : next !(field("dev3", "lunch") contains "rice")
+        - Only rice
+        : next !(field("dev3", "lunch") contains "soup")
+        + Both
+        : next field("dev3", "lunch") contains "rice" && field("dev3", "lunch") contains "soup"
       decided: fact("siblings") != ""
     contrast:
       with: versions=lww
@@ -63,6 +70,11 @@ challenges:
     recap: "The last put had seen both siblings, so its vector is above both and it replaced them. Only a client can merge."
     predict:
       question: c1's put carries the context of both siblings. How many values will its coordinator keep?
+      answers: |
+        + One: stew
+        : next field("dev1", "lunch") matches "^stew[^ ]* [{]"
+        - Three: rice, soup and stew
+        : next field("dev1", "lunch") contains "rice"
       decided: field("dev1", "lunch") matches "^[^ ]+ [{]"
     rule: A put replaces the versions that its client has seen.
     hints:
@@ -83,6 +95,13 @@ challenges:
     recap: "The coordinator saw an older version in dev3's reply, and sent it the newer one. Without a read, dev3 would have stayed behind."
     predict:
       question: The coordinator has seen dev3's old value. What will it do about it?
+      answers: |
+        - Nothing, until the next write
+        : next !inflight("dev2", "dev3", "repairput")
+        + Send soup to dev3
+        : later field("dev3", "lunch") startsWith "soup"
+        - Fail the read
+        : later outcome("c2.1") in ["failed", "unknown"]
       decided: inflight("dev2", "dev3", "repairput")
     rule: After a read, the coordinator sends the newest version to the replicas that replied with less.
     hints:
@@ -113,6 +132,13 @@ challenges:
     recap: "The read missed a finished write. R + W = 2 ≤ N = 3, so the read and write quorums need not overlap. Next, try R = W = 2."
     predict:
       question: c2 reads through dev3, and R = 1. Which value will the read return?
+      answers: |
+        + pear
+        : later result("c2.1") == "pear"
+        - soup
+        : later result("c2.1") == "soup"
+        - Both, as siblings
+        : later result("c2.1") contains "pear" && result("c2.1") contains "soup"
       decided: inflight("dev3", "c2")
     rule: A read returns once R replicas have replied, and the coordinator's own reply comes first.
     hints: &staleRead
@@ -132,6 +158,13 @@ challenges:
     recap: "The read returned the latest write. R + W = 4 > N = 3, so the read and write quorums overlap: one of any two replies has the write."
     predict:
       question: c2 reads through dev3, which still holds pear, and R = 2. Which value will the read return?
+      answers: |
+        - pear
+        : later result("c2.1") == "pear"
+        + soup
+        : later result("c2.1") == "soup"
+        - Both, as siblings
+        : later result("c2.1") contains "pear" && result("c2.1") contains "soup"
       decided: inflight("dev3", "c2")
     contrast:
       with: r=1 w=1
@@ -149,6 +182,11 @@ challenges:
     recap: "The fallback node kept the write as a hint, handed it to its owner after the restart, and dropped its own copy."
     predict:
       question: dev3 is down, so its copy has gone to dev5. What will dev5 do with it?
+      answers: |
+        - Discard it
+        : next fact("hinted") == ""
+        + Keep it until dev3 is back
+        : later fact("handed") != "" && field("dev5", "store") == "-"
       decided: fact("hinted") != ""
     rule: In a sloppy quorum, the next node on the ring takes the place of a suspected replica.
     hints:

@@ -20,7 +20,14 @@ challenges:
     goal: field("S2", "role") startsWith "candidate, 2" && field("S3", "role") startsWith "candidate, 2" && flight() == 0
     recap: "The vote is split 2 to 2, and a majority is 3, so this term has no leader. Random timeouts make another tie unlikely."
     predict:
-      question: Two candidates want the votes of S4 and S5, and a majority is 3. Who will win?
+      question: S4 will hear from S2 first, and S5 from S3. A majority is 3. Who will win?
+      answers: |
+        - S2
+        : later field("S2", "role") startsWith "leads"
+        - S3
+        : later field("S3", "role") startsWith "leads"
+        + Neither
+        : later flight() == 0 && len(facts("leads")) == 1
       decided: field("S4", "term") == 2 || field("S5", "term") == 2
     lost:
       - when: len(facts("leads")) > 1
@@ -51,6 +58,13 @@ challenges:
     recap: "The new leader has overwritten S1's entry 3. It was never committed, and the client was never told that it was."
     predict:
       question: The new leader's entry 3 is about to reach S1. What will happen to S1's own entry 3?
+      answers: |
+        + It is deleted
+        : next !(field("S1", "log") contains "fig")
+        - It stays
+        : next field("S1", "log") contains "pear@1 fig@1"
+        - It moves to index 4
+        : next field("S1", "log") contains "@2 fig"
       decided: field("S1", "log") matches "^[^ ]+@1 [^ ]+@1 [^ ]+@([2-9]|[1-9][0-9])"
     lost:
       - when: fact("committed", "3") endsWith "@1"

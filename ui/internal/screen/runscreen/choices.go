@@ -26,7 +26,7 @@ type viewChoices struct {
 	diagram    pane.Space
 	zoomed     bool
 	offsets    layout.Offsets
-	captions   captionMode
+	hidesNotes bool // the presenter layout leaves the script's narration to the speaker
 }
 
 // pictureChoice is the picture that the user has asked for.

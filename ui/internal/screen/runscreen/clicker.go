@@ -11,8 +11,8 @@ import (
 )
 
 // This file has page down and page up. Every entry of a lecture is a series of stops, then its summary
-// and its contrast if it has them. The stops are the steps of a scenario, the key moments of a recording,
-// or those that a demonstration lists.
+// and its contrast if it has them. The stops are the notes and decisive steps of a scenario (stops.go),
+// the key moments of a recording, or those that a demonstration lists.
 
 // clickerState is all that the meaning of a press depends on.
 type clickerState struct {
@@ -152,6 +152,9 @@ func (s *Screen) advanceToStop() tea.Cmd {
 	case s.suspended != nil:
 		return s.forwardInFoundRun()
 	case next < len(stops):
+		if s.askPendingQuestion() || s.revealPoll() {
+			return s.Notify("")
+		}
 		r.Home() // the current line may be a detour
 		return s.seekAhead(stops[next])
 	case r.Concluded() != nil:
@@ -163,7 +166,18 @@ func (s *Screen) advanceToStop() tea.Cmd {
 	case s.clicksByMoments():
 		return s.moveWithinEntry(s.nextMoment)
 	}
-	return s.advanceOneStep()
+	return s.advanceInScript()
+}
+
+// revealPoll shows the votes on a demonstration's prediction, or after them the right answer, and reports
+// whether it did. If no student has voted, it leaves the answer to the next step.
+func (s *Screen) revealPoll() bool {
+	lecture := s.config.Lecture
+	question := s.run.Question()
+	if lecture.Counts()[question] != nil {
+		return s.run.Tell()
+	}
+	return lecture.ShowVotes(question)
 }
 
 // skipUndoneSteps goes to the first stop of the line on which a recording ends.
@@ -187,6 +201,8 @@ func (s *Screen) retreatToStop() tea.Cmd {
 		return s.Notify(msgFirstScene)
 	case s.clicksByMoments():
 		return s.moveWithinEntry(s.previousMoment)
+	case s.clicksByNotes():
+		return s.retreatToNote()
 	}
 	return s.Back()
 }
@@ -208,8 +224,8 @@ func (s *Screen) moveWithinEntry(move func() tea.Cmd) tea.Cmd {
 	return cmd
 }
 
-// advanceOneStep reveals a question and its answer before passing it, and takes default steps off the script.
-func (s *Screen) advanceOneStep() tea.Cmd {
+// advanceInScript reveals a question and its answer before passing it, and takes default steps off the script.
+func (s *Screen) advanceInScript() tea.Cmd {
 	r := s.run
 	if s.askPendingQuestion() || r.IsCovered() && r.Question() != nil && r.RevealNext() || s.RevealAnswer() {
 		return s.Notify("")
@@ -221,6 +237,9 @@ func (s *Screen) advanceOneStep() tea.Cmd {
 	}
 	if s.isSceneOver() && s.playlist.Next() != nil {
 		return s.moveInPlaylist(1)
+	}
+	if s.clicksByNotes() && !s.isAtQuestion() && !s.isSceneOver() {
+		return s.advanceToNote()
 	}
 	return s.stepForward(func(end action.Result) string {
 		if s.followsEntry() { // the next press shows what follows

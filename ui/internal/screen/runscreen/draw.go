@@ -29,8 +29,6 @@ type frame struct {
 
 	isPlaying, isMoving  bool // a run that plays does not move behind a dialog
 	isExport, isFollower bool
-
-	hasCaption bool // the script's caption has been drawn
 }
 
 // newFrame returns what a mode needs from the plan. c is nil while the mode is being arranged.
@@ -49,7 +47,7 @@ func (s *Screen) Draw(c *canvas.Canvas) {
 }
 
 // drawPlan draws all but the status bar.
-func (s *Screen) drawPlan(c *canvas.Canvas) *frame {
+func (s *Screen) drawPlan(c *canvas.Canvas) {
 	w, h := c.Size()
 	f := &frame{
 		Frame: s.plan.newFrame(c, w, h, s.run), plan: s.plan, keys: s.Keys(), bannerBar: &s.bannerBar, position: s.playlist.Position(),
@@ -61,7 +59,6 @@ func (s *Screen) drawPlan(c *canvas.Canvas) *frame {
 		f.picker = s.picker
 	}
 	f.draw()
-	return f
 }
 
 func (f *frame) draw() {
@@ -175,29 +172,6 @@ func (f *frame) guaranteesTitle() string {
 func (f *frame) drawSyncStatus(c *canvas.Canvas, _ *pane.View) {
 	text := f.Expand(f.lecture + " · {script}: the lecture")
 	c.Text(f.W-canvas.Width(text)-1, 0, text, canvas.Select.Bold())
-}
-
-func (f *frame) drawCaption(c *canvas.Canvas, v *pane.View) {
-	f.hasCaption = pane.CaptionHeight(v, captionWidth(f.W)) > 0
-	pane.Caption(c, v)
-}
-
-// drawLooseCaption draws the caption in the lowest rows that the picture has left empty, if there is also
-// one to spare above and below.
-func (f *frame) drawLooseCaption(c *canvas.Canvas, v *pane.View) {
-	_, h := c.Size()
-	_, top := c.Origin()
-	needed, empty := pane.CaptionHeight(v, captionWidth(f.W)), 0
-	for y := h - 1; y >= 0 && needed > 0; y-- {
-		empty++
-		if !f.Canvas.Empty(top + y) {
-			empty = 0
-		}
-		if empty == needed+2 {
-			f.drawCaption(c.In(canvas.Rect{X: 1, Y: y + 1, W: captionWidth(f.W), H: needed}), v)
-			return
-		}
-	}
 }
 
 // drawAction shows a viewer the fault that the user has just injected, with its key.

@@ -69,19 +69,17 @@ var (
 	recentStepsPane = &paneKind{title: "Sequence", draw: plainly(pane.Recent), topic: "log"}
 	localStepsPane  = &paneKind{name: func(f *frame) string { return "What happened to " + f.Run.NodeName(f.View.Node) }, draw: plainly(pane.Seen), topic: "log"}
 
-	narrationPane    = &paneKind{draw: plainly(pane.What), topic: "what"}
-	localTextPane    = &paneKind{draw: plainly(pane.WhatSeen), topic: "what"}
-	localStagePane   = &paneKind{draw: plainly(pane.SeenStage), topic: "what"}
-	watchesPane      = &paneKind{draw: plainly(pane.Selection)}
-	answerPane       = &paneKind{draw: func(_ *frame, c *canvas.Canvas, v *pane.View) { pane.Selection(c, withoutWatches(*v)) }}
-	selectionPane    = &paneKind{draw: func(_ *frame, c *canvas.Canvas, v *pane.View) { pane.Selection(c, onlyChoice(*v)) }, topic: "next"}
-	timelineRow      = &paneKind{draw: (*frame).drawTimelineRow, topic: "timeline"}
-	bannerPane       = &paneKind{draw: func(f *frame, c *canvas.Canvas, _ *pane.View) { f.plan.banner.draw(c, f.bannerBar) }}
-	actionPane       = &paneKind{draw: (*frame).drawAction}
-	captionPane      = &paneKind{draw: (*frame).drawCaption}
-	looseCaptionPane = &paneKind{draw: (*frame).drawLooseCaption}
-	syncPane         = &paneKind{draw: (*frame).drawSyncStatus}
-	stagePane        = &paneKind{draw: func(f *frame, c *canvas.Canvas, v *pane.View) {
+	narrationPane  = &paneKind{draw: plainly(pane.What), topic: "what"}
+	localTextPane  = &paneKind{draw: plainly(pane.WhatSeen), topic: "what"}
+	localStagePane = &paneKind{draw: plainly(pane.SeenStage), topic: "what"}
+	watchesPane    = &paneKind{draw: plainly(pane.Selection)}
+	answerPane     = &paneKind{draw: func(_ *frame, c *canvas.Canvas, v *pane.View) { pane.Selection(c, withoutWatches(*v)) }}
+	selectionPane  = &paneKind{draw: func(_ *frame, c *canvas.Canvas, v *pane.View) { pane.Selection(c, onlyChoice(*v)) }, topic: "next"}
+	timelineRow    = &paneKind{draw: (*frame).drawTimelineRow, topic: "timeline"}
+	bannerPane     = &paneKind{draw: func(f *frame, c *canvas.Canvas, _ *pane.View) { f.plan.banner.draw(c, f.bannerBar) }}
+	actionPane     = &paneKind{draw: (*frame).drawAction}
+	syncPane       = &paneKind{draw: (*frame).drawSyncStatus}
+	stagePane      = &paneKind{draw: func(f *frame, c *canvas.Canvas, v *pane.View) {
 		pane.Stage(c, v)
 		runview.DrawCondition(c, f.clusterStatus())
 		w, h := c.Size()

@@ -3,7 +3,6 @@ package runscreen
 import (
 	tea "charm.land/bubbletea/v2"
 
-	"synod/ui/canvas"
 	"synod/ui/internal/widget/overlay"
 	"synod/ui/pane"
 )
@@ -15,26 +14,16 @@ type presenter struct {
 	predicting bool // each step is to be predicted first
 }
 
-// captionMode is when the presenter layout shows the script's text.
-type captionMode uint8
-
-const (
-	captionsIfRoom captionMode = iota // only in rows that the picture leaves empty
-	captionsAlways                    // the picture gives up rows for them
-	captionsNever
-)
-
+// toggleCaptions switches the presenter layout between the author's notes and the generated reasons.
 func (s *Screen) toggleCaptions() tea.Cmd {
-	s.PrepareFrame()
-	w, h := s.host.Size()
-	switch {
-	case !s.IsPresenting():
+	if !s.IsPresenting() {
 		return s.Notify(msgCaptionsInPane)
-	case s.plan.captions == captionsAlways || s.drawPlan(canvas.New(w, h, s.host.Canvas().Theme(), s.config.ASCII)).hasCaption:
-		s.captions = captionsNever
+	}
+
+	s.hidesNotes = !s.hidesNotes
+	if s.hidesNotes {
 		return s.Notify(msgCaptionsOff)
 	}
-	s.captions = captionsAlways
 	return s.Notify(msgCaptionsOn)
 }
 

@@ -20,7 +20,7 @@ import (
 )
 
 // This file has the frames of a lecture at which its own text replaces the step's narration: the
-// summary and the contrast, and a demonstration's opening and prediction.
+// summary and the contrast, and a demonstration's opening.
 
 // slide is the text of such a frame.
 type slide struct {
@@ -35,20 +35,15 @@ var summaryNetworkPane = &paneKind{draw: func(f *frame, c *canvas.Canvas, v *pan
 // minSummaryNetworkRows keeps the network out of a summary in a small window.
 const minSummaryNetworkRows = 15
 
-// stageSlide returns the opening or the prediction of a lecture's demonstration at the cursor, or nil.
-// There, the step's narration would be beside the point, or give the answer away.
-func stageSlide(r *runview.Run) *slide {
-	d, at := r.Demonstration, r.Time.Cursor()
-	if d == nil || r.Left() != at || r.Running {
+// openingSlide returns the opening of a lecture's demonstration, if that is at the cursor, or nil.
+// It replaces the last step of the setup, which is beside the point.
+func openingSlide(r *runview.Run) *slide {
+	d := r.Demonstration
+	at := r.Time.Cursor()
+	if d == nil || r.Left() != at || r.Running || at.Step != d.Stops[0] {
 		return nil
 	}
-	switch {
-	case r.AwaitsPrediction():
-		return &slide{title: "Predict", text: at.World.Protocol().Named(d.Predict.Question)}
-	case at.Step == d.Stops[0]:
-		return &slide{title: d.Title, text: r.Annotation(script.Narrate)}
-	}
-	return nil
+	return &slide{title: d.Title, text: r.Annotation(script.Narrate)}
 }
 
 // currentSummary returns the summary of the entry that ends at the cursor. It returns nil in a
@@ -72,13 +67,23 @@ func (s *Screen) currentSummary() *slide {
 	return &slide{c.Title, named(c.Contrast.Recap), []string{c.Contrast.Before, c.Contrast.After}}
 }
 
-// closingSlide returns the title and the summary of a script. A note at the cursor replaces a missing summary.
+// closingSlide returns the note with which a script ends, headed by its first sentence. Only a script
+// without one ends on its title, because a title may describe an earlier state of the run.
 func closingSlide(r *runview.Run) *slide {
-	text := r.Annotation(script.Narrate)
-	if summary := r.Script.Head.Summary; summary != "" {
-		text = widget.AsSentence(summary)
+	note := show.Clean(strings.ReplaceAll(r.Annotation(script.Narrate), "\n", " "))
+	if note != "" {
+		heading, rest, hasMore := strings.Cut(note, ". ")
+		if hasMore {
+			heading += "."
+		}
+		return &slide{title: heading, text: rest}
 	}
-	return &slide{title: cmp.Or(r.View.Title, show.Clean(r.Name)), text: show.Clean(strings.ReplaceAll(text, "\n", " "))}
+
+	closing := &slide{title: cmp.Or(r.View.Title, show.Clean(r.Name))}
+	if summary := r.Script.Head.Summary; summary != "" {
+		closing.text = show.Clean(widget.AsSentence(strings.ReplaceAll(summary, "\n", " ")))
+	}
+	return closing
 }
 
 func showsContrast(comparison *compare.Comparison, contrast *playbook.Contrast) bool {
@@ -157,17 +162,27 @@ func (p *plan) placeSummaryPictures(r *runview.Run) {
 	p.place(pictureView, p.Main, bare)
 }
 
-func (s *slide) wrap(windowW int) []string { return canvas.Wrap(s.text, captionWidth(windowW)) }
+func (s *slide) wrap(windowW int) (title, text []string) {
+	w := captionWidth(windowW)
+	return canvas.Wrap(s.title, w), canvas.Wrap(s.text, w)
+}
 
 // rows returns the height of the title, the text and a blank row.
-func (s *slide) rows(windowW int) int { return len(s.wrap(windowW)) + 2 }
+func (s *slide) rows(windowW int) int {
+	title, text := s.wrap(windowW)
+	return len(title) + len(text) + 1
+}
 
 func (s *slide) draw(c *canvas.Canvas) {
 	w, _ := c.Size()
+	title, text := s.wrap(w)
+
 	band := canvas.Select.Bold().Reverse()
-	c.HLine(0, 0, w, " ", band)
-	c.TextMax(1, 0, w-2, s.title, band)
-	for i, line := range s.wrap(w) {
-		c.Text(1, 1+i, line, canvas.Plain.Bold())
+	for y, line := range title {
+		c.HLine(0, y, w, " ", band)
+		c.Text(1, y, line, band)
+	}
+	for i, line := range text {
+		c.Text(1, len(title)+i, line, canvas.Plain.Bold())
 	}
 }

@@ -1,6 +1,9 @@
 package runscreen
 
 import (
+	"slices"
+
+	"synod/engine/script"
 	"synod/ui/canvas"
 	"synod/ui/internal/screen/runview"
 	"synod/ui/internal/widget/layout"
@@ -42,44 +45,47 @@ func (p *plan) arrangePresenter(in *situation) {
 	}
 }
 
-// arrangeStage divides so many rows of the presenter's form between the narration, the main view and the
-// script's caption. The caption's rows are the same at every step, so that the picture does not move.
+// arrangeStage divides so many rows of the presenter's form between the narration and the main view.
 func (p *plan) arrangeStage(in *situation, rows int) {
-	r, captionW := in.run, captionWidth(in.w)
-	longest, reserved := r.Caption.Measure(r.Script, captionW, pane.CaptionMost), 0
-	if p.captions == captionsAlways && !p.zoomed {
-		reserved = min(longest, rows/4)
-	}
-	rows -= reserved
-	narration, idealPicture := p.measureStage(in, rows)
-	p.slide = stageSlide(r)
+	r := in.run
+	p.chooseStageText(r)
+
+	narration := p.measureStage(in, rows)
+	textPane := stagePane
+	p.slide = openingSlide(r)
 	if p.slide != nil {
 		narration = max(narration, p.slide.rows(in.w)-1)
+		textPane = slidePane
 	}
 	p.SplitPresenter(rows, narration, p.zoomed)
-	picture, e := p.Main, padded
-	if spare := longest + 2; p.captions == captionsIfRoom && !p.zoomed && longest > 0 && picture.H-spare >= idealPicture {
-		picture.H -= spare // the network would fill the rows that a caption can have
-	}
-	showsText := reserved > 0 || picture != p.Main || r.Asks()
-	if showsText && p.IsPresenting() && !r.IsCovered() && !r.Running {
-		p.view.Subject = r.Subject()
-	}
+
+	e := padded
 	if (!p.grid || p.hasHistory) && p.mainView == pictureView {
 		e = bare
 	}
-	p.place(p.mainView, picture, e)
-	if p.slide != nil { // it has the script's text too
-		p.place(slidePane, p.Narration, bare)
+	p.place(p.mainView, p.Main, e)
+	p.place(textPane, p.Narration, bare)
+}
+
+// chooseStageText decides how much of the author's text the stage shows, and highlights its subject.
+func (p *plan) chooseStageText(r *runview.Run) {
+	v := &p.view
+
+	// A window that is too small for the frame has no rows for notes either.
+	showsNotes := p.IsPresenting() && !p.hidesNotes && !p.zoomed
+	if !showsNotes && !v.ForViewer {
+		isNote := func(e *script.Entry) bool { return e.Kind == script.Narrate }
+		v.Script = slices.DeleteFunc(slices.Clone(v.Script), isNote)
+	}
+	if r.IsCovered() || r.Running {
 		return
 	}
-	p.place(stagePane, p.Narration, bare)
-	switch {
-	case p.view.ForViewer: // the stage has the script's text
-	case reserved > 0:
-		p.place(captionPane, canvas.Rect{X: 1, Y: rows, W: captionW, H: reserved}, bare)
-	case p.captions != captionsNever && !p.zoomed:
-		p.place(looseCaptionPane, p.Main, bare)
+
+	if showsNotes || (p.IsPresenting() && r.Asks()) {
+		v.Subject = r.Subject()
+	}
+	if r.AwaitsPrediction() && !r.AsksLater() { // the step's description might give the answer away
+		v.ForViewer = true
 	}
 }
 
@@ -89,19 +95,20 @@ const usualNarrationRows = 5
 // bigNarrationRows is the height of a sentence, a word in large letters, and a row below them.
 const bigNarrationRows = 2 + canvas.LettersHigh
 
-// measureStage returns how many of the rows the presenter's narration takes, and the height beyond which
-// the picture gains nothing.
-func (p *plan) measureStage(in *situation, rows int) (narration, idealPicture int) {
+// measureStage returns how many of the rows the presenter's narration takes.
+func (p *plan) measureStage(in *situation, rows int) int {
 	var minPicture int
 	if (!p.grid || p.hasHistory) && p.mainView == pictureView {
-		minPicture, idealPicture = p.pictureHeights(in, in.w)
+		minPicture, _ = p.pictureHeights(in, in.w)
 	} else {
-		minPicture, idealPicture = pane.LeastLines(&p.view, in.w-2), rows
+		minPicture = pane.LeastLines(&p.view, in.w-2)
 	}
-	narration = pane.StageHeight(&p.view, in.w, rows, minPicture)
+
+	narration := pane.StageHeight(&p.view, in.w, rows, minPicture)
 	if p.zoomed {
-		return narration, idealPicture
+		return narration
 	}
+
 	needed := narration
 	if p.view.Big {
 		needed = max(needed, bigNarrationRows)
@@ -110,7 +117,7 @@ func (p *plan) measureStage(in *situation, rows int) (narration, idealPicture in
 		p.stage = runview.StageRows{W: in.w, H: in.h, Rows: usualNarrationRows}
 	}
 	p.stage.Rows = max(p.stage.Rows, needed)
-	return max(narration, min(p.stage.Rows, in.h/4)), idealPicture
+	return max(narration, min(p.stage.Rows, in.h/4))
 }
 
 // captionWidth limits captions to 100 cells, because longer lines are hard to read.

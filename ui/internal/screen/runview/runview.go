@@ -58,8 +58,7 @@ type Run struct {
 	Document   document.Document // where the run comes from, or where it was last saved
 	SavedEdits int               // Edits, when the run was last saved
 
-	Stable  Stable
-	Caption Caption
+	Stable Stable
 
 	NodePinned   bool    // the user clicked the selected node, so it stays selected
 	InFog        bool    // the selected node's local view is shown, so it stays selected
