@@ -4,5 +4,8 @@ package ui
 
 import tea "charm.land/bubbletea/v2"
 
-// handleSuspend does nothing: this system cannot suspend a program.
-func handleSuspend(*tea.Program) (stop func()) { return func() {} }
+// runSuspendable only runs the program: this system cannot suspend one.
+func runSuspendable(p *tea.Program, _ <-chan struct{}) error {
+	_, err := p.Run()
+	return err
+}

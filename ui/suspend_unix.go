@@ -5,45 +5,88 @@ package ui
 import (
 	"os"
 	"os/signal"
-	"sync/atomic"
 	"syscall"
+	"time"
 
 	tea "charm.land/bubbletea/v2"
 	"golang.org/x/sys/unix"
 )
 
-// handleSuspend makes a program restore the terminal before SIGTSTP stops it. It must be called before
-// the program runs.
+// runSuspendable runs a program that restores the terminal before SIGTSTP stops it. It also returns if
+// ending is closed while the program is suspended.
 //
-// Bubble Tea suspends by restoring the terminal and then raising SIGTSTP itself. Go cannot return a
-// caught SIGTSTP to its default action, so that second signal is answered with SIGSTOP.
-func handleSuspend(p *tea.Program) (stop func()) {
-	var suspending atomic.Bool
-	canResume := hasJobControl()
-	tea.WithFilter(func(_ tea.Model, msg tea.Msg) tea.Msg {
-		if _, ok := msg.(tea.SuspendMsg); ok {
-			if !canResume {
-				return nil
-			}
-			suspending.Store(true)
-		}
-		return msg
-	})(p)
+// Bubble Tea's own suspension takes the terminal back on any SIGCONT. After "kill %1" the job is still in
+// the background, so that would stop it again before it could quit.
+func runSuspendable(p *tea.Program, ending <-chan struct{}) error {
 	signals := make(chan os.Signal, 1)
+	done := make(chan error, 1)
+	canResume := hasJobControl()
+
+	tea.WithFilter(func(_ tea.Model, msg tea.Msg) tea.Msg {
+		if _, ok := msg.(tea.SuspendMsg); !ok {
+			return msg
+		}
+		if !canResume || p.ReleaseTerminal() != nil {
+			return nil
+		}
+
+		if !stopUntilForeground(ending) {
+			done <- nil
+			select {} // the shell has the terminal and the caller the model, so the event loop must not go on
+		}
+		_ = p.RestoreTerminal() // a terminal that is gone ends the program through its input
+		return tea.ResumeMsg{}
+	})(p)
+
 	signal.Notify(signals, syscall.SIGTSTP)
+	defer signal.Stop(signals)
+
 	go func() {
-		for range signals {
-			if suspending.Swap(false) {
-				_ = syscall.Kill(syscall.Getpid(), syscall.SIGSTOP)
-			} else {
-				p.Send(tea.Suspend())
+		_, err := p.Run()
+		done <- err
+	}()
+	for {
+		select {
+		case <-signals:
+			go p.Send(tea.Suspend())
+		case err := <-done:
+			return err
+		}
+	}
+}
+
+// signalDelay is how long a job in the background waits for a signal that was sent together with SIGCONT.
+const signalDelay = 300 * time.Millisecond
+
+// stopUntilForeground stops the job until the shell gives it the terminal again. It reports false if
+// ending is closed first. It uses SIGSTOP, because Go cannot return a caught SIGTSTP to its default action.
+func stopUntilForeground(ending <-chan struct{}) bool {
+	continued := make(chan os.Signal, 1)
+	signal.Notify(continued, syscall.SIGCONT)
+	defer signal.Stop(continued)
+
+	for {
+		_ = syscall.Kill(0, syscall.SIGSTOP) // a process may always signal itself
+		<-continued
+
+		if isInBackground() {
+			select {
+			case <-ending:
+				return false
+			case <-continued:
+			case <-time.After(signalDelay):
 			}
 		}
-	}()
-	return func() {
-		signal.Stop(signals)
-		close(signals)
+		if !isInBackground() {
+			return true
+		}
 	}
+}
+
+func isInBackground() bool {
+	foreground, err := unix.IoctlGetInt(int(os.Stdout.Fd()), unix.TIOCGPGRP)
+	group, _ := unix.Getpgid(0)
+	return err == nil && foreground != group
 }
 
 // hasJobControl reports whether a shell could resume this process. Such a shell gives each job a

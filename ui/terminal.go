@@ -45,8 +45,11 @@ func Run(o Options) error {
 func runInTerminal(m tea.Model, options ...tea.ProgramOption) error {
 	var p *tea.Program
 	var ended atomic.Pointer[Ended]
+	ending := make(chan struct{})
 	end := func(by Ended) {
-		ended.CompareAndSwap(nil, &by)
+		if ended.CompareAndSwap(nil, &by) {
+			close(ending)
+		}
 		go p.Quit() // Quit waits for the program, which may be waiting for the input that calls this
 	}
 	options = append(options, tea.WithoutSignalHandler())
@@ -55,9 +58,8 @@ func runInTerminal(m tea.Model, options ...tea.ProgramOption) error {
 	}
 	p = tea.NewProgram(m, options...)
 	defer OnSignal(end)()
-	defer handleSuspend(p)()
 	defer saveWindowTitle()()
-	_, err := p.Run()
+	err := runSuspendable(p, ending)
 	switch by := ended.Load(); {
 	case by != nil:
 		return *by

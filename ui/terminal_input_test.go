@@ -41,3 +41,11 @@ func TestNonLatinLayout(t *testing.T) {
 		p.expect("> б").press("esc")
 	})
 }
+
+func TestCombiningMarkUsesItsBaseKey(t *testing.T) {
+	open := func(t *testing.T) *program { return openPreset(t, 80, 24, "basic-paxos") }
+	inTerminal(t, io.Discard, open, func(p *terminalProgram) {
+		p.sendBytes("\x1b[2306::120;1;2306u" + "1") // x on a Hindi keyboard
+		p.expect("crashes")
+	})
+}

@@ -15,6 +15,7 @@ import (
 	"synod/presets"
 	"synod/ui"
 	"synod/ui/internal/course/tracks"
+	"synod/ui/internal/file/document"
 	"synod/ui/run"
 	"synod/ui/show"
 )
@@ -106,6 +107,35 @@ func (a *app) addCompletions(cmd *cobra.Command) {
 	}
 }
 
+// expandForCompletion spells out the command in a shell's request for completions, whose last argument
+// is the unfinished word. It also offers the protocol's parameters, which the help leaves out.
+func (a *app) expandForCompletion(root, play *cobra.Command, args []string) []string {
+	last := max(1, len(args)-1)
+	finished := a.expandShorthand(root, args[1:last])
+
+	if words := findWords(play, finished); len(words) > 0 && finished[words[0]] == play.Name() {
+		protocol := defaultProtocol
+		if len(words) > 1 {
+			protocol = protocolOf(finished[words[1]])
+		}
+		offerParameters(play, presets.Protocols().Find(protocol))
+	}
+	return slices.Concat(args[:1], finished, args[last:])
+}
+
+func offerParameters(play *cobra.Command, p *engine.Protocol) {
+	if p == nil {
+		return
+	}
+	for _, param := range p.Params {
+		play.Flag(param.Name).Hidden = false
+	}
+}
+
+func matchingScripts(prefix string) []string {
+	return slices.DeleteFunc(matchingFiles(prefix), func(path string) bool { return filepath.Ext(path) != document.Extension })
+}
+
 // takesText reports whether a flag's value is anything but a boolean, a number or a duration.
 func takesText(f *pflag.Flag) bool {
 	return !slices.Contains([]string{"bool", "int", "int64", "uint", "uint64", "float64", "duration"}, f.Value.Type())
@@ -116,6 +146,9 @@ func (a *app) completeArguments(cmd *cobra.Command, args []string, prefix string
 		return nil, cobra.ShellCompDirectiveDefault // the command of a program
 	}
 	var all []completion
+	if !cmd.HasParent() && len(args) == 0 && prefix != "" { // without a prefix, they would bury the commands
+		all = append(all, fixedWords(playableProtocols()...), completion{words: listScenarios}, fixedWords(matchingScripts(prefix)...))
+	}
 	for _, choice := range nextChoices(cmd.Use, args) {
 		switch {
 		case isPlaceholder(choice):

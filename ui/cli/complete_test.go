@@ -45,6 +45,9 @@ func TestCompletionsFollowTheUsageLine(t *testing.T) {
 	}
 	for line, want := range map[string]string{
 		"grade L1":                         "L1 L10",
+		"basic-p":                          "basic-paxos",
+		"paxos --acc":                      "--acceptors",
+		"basic-paxos --bes":                "--beside",
 		"grade broad":                      "broadcast",
 		"open paxos-lec":                   "paxos-lecture",
 		"open mon":                         "monotonic-reads monday.txt",

@@ -37,6 +37,8 @@ func (a *app) expandShorthand(root *cobra.Command, args []string) []string {
 	lower := strings.ToLower(word)
 	opensItem := len(words) == 1 && a.hasScreen() && !slices.Contains(args, "--plain")
 	switch {
+	case args[0] == cobra.ShellCompRequestCmd, args[0] == cobra.ShellCompNoDescRequestCmd:
+		return a.expandForCompletion(root, play, args)
 	case word == "play" && len(words) == 1:
 		a.addParameterFlags(play, defaultProtocol)
 	case word == "run" && len(words) == 2 && a.hasScreen() && namesOnlyProtocol(args[words[1]]):

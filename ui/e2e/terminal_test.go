@@ -178,6 +178,12 @@ func TestSuspendAndResume(t *testing.T) {
 	x.runCommand("fg").waitForText("step 1 of").press("Enter").waitForText("step 2 of").press("q").waitForText("ready>").requireRestored()
 }
 
+func TestKillEndsSuspendedJob(t *testing.T) {
+	x := openTerminal(t, 100, 30).runCommand("set -b; synod open stale-read").waitForText("step 0 of")
+	x.press("C-z").waitForText("Stopped")
+	x.runCommand("kill %1").waitForText("Exit 143").requireRestored()
+}
+
 func TestSignalsRestoreTheTerminal(t *testing.T) {
 	for _, c := range []struct {
 		signal syscall.Signal

@@ -8,11 +8,11 @@ import (
 	tea "charm.land/bubbletea/v2"
 )
 
-// NonLatinScript returns the name of the script of a key's letter, such as "Cyrillic". It returns ""
-// for a Latin letter and for any other key.
+// NonLatinScript returns the name of the script of a key's letter, combining mark or digit, such as
+// "Cyrillic". It returns "" for a Latin letter and for any other key.
 func NonLatinScript(key string) string {
 	letter, _ := utf8.DecodeRuneInString(key)
-	if !unicode.IsLetter(letter) || unicode.In(letter, unicode.Latin, unicode.Common) {
+	if !unicode.In(letter, unicode.Letter, unicode.Mark, unicode.Digit) || unicode.In(letter, unicode.Latin, unicode.Common, unicode.Inherited) {
 		return ""
 	}
 	for name, letters := range unicode.Scripts {
