@@ -59,6 +59,7 @@ func (st *startState) parse(lines []string) error {
 	st.collectVersions(lines)
 	for _, line := range lines {
 		text, isPinned := strings.CutSuffix(line, asRecorded)
+		text = startLineIDs(text, func(name string) string { return engine.ID(st.names, name) })
 		if problem := st.parseLine(strings.Fields(text), isPinned); problem != "" {
 			return &engine.ConfigError{Key: "start", Item: line, Err: fmt.Errorf("'%s': %s", line, problem)}
 		}
@@ -131,6 +132,8 @@ func (st *startState) parseLine(words []string, isPinned bool) (problem string) 
 	i := slices.IndexFunc(st.replicas, func(r replica) bool { return r.id == engine.NodeID(words[0]) })
 	j := slices.IndexFunc(st.clients, func(c client) bool { return c.id == engine.NodeID(words[0]) })
 	switch verb, text := words[1], strings.Join(words[3:], " "); {
+	case i < 0 && j < 0:
+		return "there is no node '" + words[0] + "'; expected " + startLineHelp
 	case i >= 0 && verb == "holds" && len(words) > 3:
 		return st.addVersions(i, words[2], text, isPinned)
 	case i >= 0 && verb == "suspects":

@@ -69,3 +69,9 @@ func TestStartLinesRefuseWhatTheyCannotRead(t *testing.T) {
 		}
 	}
 }
+
+func TestStartLineMayNameReplicaByLetter(t *testing.T) {
+	if _, err := engine.New(Protocol(), engine.Config{Start: []string{"A holds lunch soup [A:1 B:0 C:0]"}}); err != nil {
+		t.Error(err)
+	}
+}
