@@ -11,6 +11,7 @@ import (
 	"synod/presets"
 	"synod/ui/internal/course/catalog"
 	"synod/ui/internal/course/roleplay"
+	"synod/ui/internal/file/recfile"
 	"synod/ui/internal/screen/rolescreen"
 	"synod/ui/internal/share/clip"
 	"synod/ui/link"
@@ -129,13 +130,17 @@ func (a *app) shareableURL() (url, omitted string, err error) {
 		return a.options.Site + "#" + a.currentAddress(), "", nil
 	}
 	played, err := plain.Play(snapshot, a.env.Protocols)
+	if err == nil {
+		played, err = clip.Kept(played)
+	}
 	if err != nil {
 		return "", "", err
 	}
 	address, omitted, err := clip.Link(played, link.Contents{})
-	if begin, end := r.Trim(); at.Parent != nil && begin == 0 && end == 0 { // a trimmed run opens at its start
+	at = recfile.PointLike(played.Line()[0], at)
+	if begin, end := r.Trim(); at != nil && at.Parent != nil && begin == 0 && end == 0 { // a trimmed run opens at its start
 		address, _, _ = strings.Cut(address, "@")
-		address += "@" + r.Record.ID(at)
+		address += "@" + at.ID()
 	}
 	return a.options.Site + "#" + address, omitted, err
 }

@@ -198,13 +198,44 @@ func TestNewStepsGoToCopy(t *testing.T) {
 	})
 }
 
-func TestLeavingSaysWhereEditsAre(t *testing.T) {
+func TestOpeningOffersUnsavedEdits(t *testing.T) {
 	withOwnFile(t, handWritten, func(p *program) {
-		p.press(`"`).submit("Mine.").m.app.CloseScreens()
-		_, path, _ := strings.Cut(strings.Join(p.m.app.unsavedEdits, ""), "Your edits are not saved in mine.synod. They are in ")
-		if !strings.Contains(readFile(t, path), "Mine.") {
-			t.Errorf("%s lacks the note", path)
+		p.press(`"`).submit("Mine.").press("R").quit()
+		if got := strings.Join(p.m.app.unsavedEdits, ""); !strings.Contains(got, "not saved in mine.synod. Open it again") {
+			t.Errorf("got %q, want a message about the edits", got)
 		}
+
+		openOwnFile(p.t, Options{}).expect("mine.synod has unsaved edits").press("esc", "right").quit()
+		openOwnFile(p.t, Options{}).press("enter").expect("Mine.").press("r", "enter").expect("Saved mine.synod.").quit()
+
+		p = openOwnFile(p.t, Options{}).expect("Mine.").expectNot("unsaved edits")
+		p.press(`"`).submit(" More.").quit()
+		writeOwnFile(t, handWritten+"# theirs\n")
+		openOwnFile(p.t, Options{}).press("enter").expect("Mine. More.").press("r").expect("the file has changed since")
+
+		openOwnFile(p.t, Options{}).press("D")
+		openOwnFile(p.t, Options{}).expectNot("unsaved edits")
+	})
+}
+
+func TestStartingOverKeepsEdits(t *testing.T) {
+	withOwnFile(t, handWritten, func(p *program) {
+		p.press("right", `"`).submit("Mine.")
+		p.press("e").submit("acceptors=5").press("left", "right").expect("A5", "Mine.")
+		p.press("R", "R", "right").expect("Mine.").press("r", "enter")
+
+		if got, want := readFile(t, "mine.synod"), strings.Replace(handWritten, "pear\n", "pear\n> Mine.\n", 1); got != want {
+			t.Errorf("got\n%s\nwant\n%s", got, want)
+		}
+	})
+
+	openPreset(t, 80, 24, "stale-read").press("right", `"`, "ctrl+u").submit("Mine.").press("R", "right").expect("Mine.")
+}
+
+func TestSavePromptRefusesNameOfExport(t *testing.T) {
+	withOwnFile(t, handWritten, func(p *program) {
+		p.press("r").submit("demo.html").expect("for a .html file, press esc and then ctrl+x")
+		p.press("ctrl+u").submit("lecture 3.1").expect(`synod replay "lecture 3.1.synod"`)
 	})
 }
 

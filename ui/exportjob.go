@@ -84,7 +84,7 @@ func (j *exportJob) prepareOutput() (estimate int64, err error) {
 	case fm.IsImage():
 		return 0, j.prepareStill(r)
 	}
-	c, err := clip.Of(r)
+	c, err := fm.ClipOf(r)
 	if err != nil {
 		return 0, err
 	}

@@ -41,7 +41,7 @@ func TestTreeCountsHiddenBranches(t *testing.T) {
 
 func TestPruningAsksFirst(t *testing.T) {
 	p := openThreeBranches(t, 120, 40).press("T", "up", "X").expect("prune branches b c, 3 steps?").submit("n").expect("Branches · 3", "Nothing was removed.")
-	p.press("X").submit("y").expect("Branches · 1", "Branch b is removed. It stays in the recording.", "step 8 of 16")
+	p.press("X").submit("y").expect("Branches · 1", "Branch b is removed. Replays and exports leave it out.", "step 8 of 16")
 	p.press("X").expect("Branch a cannot be removed: all others start from it.")
 	p.press("esc", ":").submit("deliver P1>A3 prepare").expect("step 9 of 9", "branch d")
 }

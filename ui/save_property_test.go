@@ -1,6 +1,7 @@
 package ui
 
 import (
+	"crypto/sha256"
 	"fmt"
 	"maps"
 	"math/rand/v2"
@@ -14,6 +15,9 @@ import (
 	"synod/engine/timeline"
 	"synod/internal/testenv"
 	"synod/presets"
+	"synod/ui/internal/file/recfile"
+	"synod/ui/internal/share/clip"
+	"synod/ui/plain"
 	"synod/ui/run"
 )
 
@@ -84,7 +88,7 @@ func (r *reviser) pick(options ...string) string { return options[r.random.IntN(
 
 func (r *reviser) act() {
 	s, word := r.session(), fmt.Sprint("word", r.random.IntN(1e6))
-	switch r.random.IntN(12) {
+	switch r.random.IntN(15) {
 	case 0, 1:
 		r.leftScript = r.leftScript || s.Coming() != nil
 		r.keyThenText(":", r.pick("crash A1", "crash A2", "restart A1", "call P2 propose fig"))
@@ -121,11 +125,86 @@ func (r *reviser) act() {
 		r.pressLogged("_", r.pick("s", "e", "s", "e", ">", "p"), "esc")
 	case 6:
 		r.keyThenText(":", r.pick("> ", "# ", "! ")+word)
+	case 7:
+		r.removeBranch()
+	case 8:
+		r.leftScript = true // the new run has the file's names
+		r.pressLogged("R")
+	case 9:
+		r.experiment()
 	default:
 		key := r.pick("right", "right", "right", "right", "left", "left", "g", "]", "backspace", "backspace")
 		r.leftScript = r.leftScript || key == "backspace" && s.Coming() != nil
 		r.pressLogged(key)
 	}
+}
+
+func (r *reviser) removeBranch() {
+	r.leftScript = true // a file does not give a second name to a step that is taken again
+	r.pressLogged("X")
+	if r.m.app.HasDialog() {
+		r.submit("y")
+	}
+}
+
+// experiment injects a fault, perhaps trims the run after it, and takes it back. That must change no export.
+func (r *reviser) experiment() {
+	s := r.session()
+	before := describeReplay(r.t, s)
+	from := s.Time.Cursor()
+	forks := len(from.Children())
+	if !strings.Contains(before, describePoint(from)) { // a step would keep a hidden branch again
+		return
+	}
+
+	r.leftScript = true
+	r.keyThenText(":", "crash L1")
+	if len(from.Children()) == forks {
+		return
+	}
+	r.pressLogged("right", "_", r.pick("e", "right"), "esc")
+
+	if forks > 0 && r.random.IntN(2) == 0 {
+		r.removeBranch()
+	} else {
+		r.pressLogged("backspace")
+	}
+	if after := describeReplay(r.t, s); after != before {
+		r.t.Fatalf("after %q, got the replay\n%s\nwant\n%s\nof\n%s", r.log, after, before, s.Record.Text())
+	}
+}
+
+func describePoint(p *timeline.Point) string {
+	var path strings.Builder
+	for _, step := range p.Line() {
+		fmt.Fprint(&path, step.Choice.Line(), step.Timing)
+	}
+	return fmt.Sprintf("%d %s (%.3x)", p.Step, p.Choice.Line(), sha256.Sum256([]byte(path.String())))
+}
+
+// describeReplay lists the steps that an export of the saved session has, sorted, and where it begins.
+func describeReplay(t *testing.T, s *run.Session) string {
+	t.Helper()
+	snapshot, err := s.Snapshot()
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	played, _ := plain.Play(snapshot, presets.Protocols())
+	c, err := clip.Of(played)
+	if err != nil {
+		return err.Error()
+	}
+	if c.Run.Err != nil && played.Err == nil {
+		t.Fatalf("%v in\n%s", c.Run.Err, snapshot.Print())
+	}
+
+	steps := []string{fmt.Sprint("from ", c.Stretch.First), describePoint(s.Time.Start())}
+	for _, ev := range c.Run.Events {
+		steps = append(steps, describePoint(ev.Point))
+	}
+	slices.Sort(steps)
+	return strings.Join(slices.Compact(steps), "\n")
 }
 
 var (
@@ -165,8 +244,17 @@ func describeRun(s *run.Session) (texts, names map[string]string) {
 	}
 	h := s.Header()
 	texts, names = map[string]string{"header": fmt.Sprint(h.Title, h.Begin, h.End, h.Speed, h.NoPauses)}, map[string]string{}
+
+	var branches recfile.Branches
+	for _, c := range s.Changes().List {
+		branches.Apply(c)
+	}
+
 	var visit func(p *timeline.Point, path string)
 	visit = func(p *timeline.Point, path string) {
+		if branches.IsHidden(p) && s.Script.Head.Encoding == 0 { // a hand-written file is saved without it
+			return
+		}
 		s.Jump(p)
 		texts[path] = fmt.Sprintf("mark %q, chapter %q, note %q, trim %t", p.Name, s.Annotation(script.Chapter), s.Annotation(script.Narrate), p == s.TrimPoint())
 		names[path] = p.ID()
@@ -203,12 +291,17 @@ func reviseAndReopen(t *testing.T, path string, random *rand.Rand) string {
 		if lost := r.findLostLine(before, readFile(t, path)); lost != "" || saved == nil {
 			t.Fatalf("after %q, the status is %q, and the line %q is missing in\n%s", r.log, r.m.app.status, lost, readFile(t, path))
 		}
-		hasMovedMark := strings.Count(before+strings.Join(r.log, "\n"), " begun") > 1 // a superseded line may be in the way
-		if saved[1] != path && path != "mine.synod" && !hasMovedMark {
+		hasMovedMark := strings.Count(before+strings.Join(r.log, "\n"), " begun") > 1                  // a superseded line may be in the way
+		if saved[1] != path && path != "mine.synod" && !hasMovedMark && !slices.Contains(r.log, "R") { // without edits, R opens the first file
 			t.Fatalf("after %q, got a copy of a recording that synod has written:\n%s", r.log, before)
 		}
 		path = saved[1]
 	}
+
+	if got, want := describeReplay(t, openSavedFile(t, path).session()), describeReplay(t, r.session()); got != want {
+		t.Fatalf("after %q, got the replay\n%s\nwant\n%s\nof\n%s", r.log, got, want, readFile(t, path))
+	}
+
 	wantTexts, wantNames := describeRun(r.session())
 	texts, names := describeRun(openSavedFile(t, path).session())
 	if r.leftScript { // the screen has named the detour before the rest of the script

@@ -3,7 +3,6 @@ package ui
 import (
 	"cmp"
 	"errors"
-	"os"
 	"slices"
 
 	"synod/ui/internal/file/document"
@@ -58,27 +57,56 @@ func (a *app) FinishRun(r *runview.Run) {
 	}
 }
 
-// noteUnsavedEdits tells the user where the edits of a run are, unless they are saved. Those of a run
-// that is not being recorded go to the temporary folder.
+// noteUnsavedEdits tells the user where the edits of a run are, unless they are saved.
 func (a *app) noteUnsavedEdits(r *runview.Run) {
-	if r.Edits() == r.SavedEdits || a.options.inBrowser() || r.Record.Wrong != nil { // Finish reports a failed recording
+	if !r.HasUnsavedEdits() || a.options.inBrowser() || r.Record.Wrong != nil { // Finish reports a failed recording
 		return
 	}
-	r.SavedEdits = r.Edits()
-	lacking, path := "saved", r.Record.Path()
-	if r.Document.Origin == document.UserFile {
-		lacking = "saved in " + r.Document.Path
+
+	isOwnFile := r.Document.Origin == document.UserFile
+	news := "Your edits are not saved"
+	if isOwnFile {
+		news += " in " + r.Document.Path
 	}
-	if path == "" {
-		path, _ = store.Rescue(r.Record.Whole())
+
+	// A recording has the script only as far as it was played, so it may lack the edits of a draft.
+	isRecorded := r.Record.Path() != "" && !r.IsDraft
+	switch {
+	case isOwnFile && !a.options.NoRecord && storeDraft(r) == nil:
+		news += ". Open it again to restore them."
+	case isRecorded:
+		news += ". They are in " + r.Record.Path()
+	default:
+		news += rescueEdits(r)
 	}
-	a.editNews = show.Clean("Your edits are not " + lacking + ". They are in " + path)
-	if _, err := os.Stat(path); err != nil {
-		a.editNews = show.Clean("Your edits are not " + lacking + ", and could not be kept elsewhere.")
-	}
-	if r.Document.Origin == document.UserFile || r.Record.Path() == "" { // otherwise the usual last line names the recording
+
+	r.MarkSaved()
+	a.editNews = show.Clean(news)
+	if isOwnFile || !isRecorded { // otherwise the usual last line names the recording
 		a.unsavedEdits = append(a.unsavedEdits, a.editNews)
 	}
+}
+
+func storeDraft(r *runview.Run) error {
+	draft, err := r.Draft()
+	if err != nil {
+		return err
+	}
+	return draft.Store()
+}
+
+// rescueEdits writes a run to the temporary folder, and returns the end of the message about its edits.
+func rescueEdits(r *runview.Run) string {
+	text := r.Record.Whole()
+	if snapshot, err := r.Snapshot(); err == nil {
+		text = snapshot.Print()
+	}
+
+	path, err := store.Rescue(text)
+	if err != nil {
+		return ", and could not be kept elsewhere."
+	}
+	return ". They are in " + path
 }
 
 // takeStorageNews returns the next unreported message that saving has failed or works again, or "".

@@ -42,6 +42,20 @@ func (ix *pointIndex) add(p *timeline.Point) {
 		ix.branchOf[p] = i
 		return
 	}
+
+	// A step that was pruned and is taken again has a new point, but the file still has the old one.
+	for j, b := range ix.branches {
+		k := p.Step - b.first
+		if k < 0 || k >= len(b.points) {
+			continue
+		}
+		if old := b.points[k]; old.Choice == p.Choice && old.Timing == p.Timing && ix.branchOf[old.Parent] == i {
+			b.points[k] = p
+			ix.branchOf[p] = j
+			return
+		}
+	}
+
 	ix.branchOf[p] = len(ix.branches)
 	ix.branches = append(ix.branches, indexedBranch{p.Step, []*timeline.Point{p}})
 }

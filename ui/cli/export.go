@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"io"
+	"regexp"
 	"runtime/debug"
 	"slices"
 	"strconv"
@@ -122,14 +123,14 @@ func (a *app) runExport(arg string, e *exportFlags) error {
 	if e.drawsSequenceFigure() && !e.given("labels") {
 		source.Head.Config.Labels = engine.Plain // a real system's message names are mostly abbreviations
 	}
-	if fm.Name != "json" { // it is the document of synod run, which plays the file as it is
+	if !fm.AllBranches { // it is the document of synod run, which plays the file as it is
 		recfile.EndAt(source, "")
 	}
 	r, err := playToShow(source)
 	if err := cmp.Or(err, a.loadBeside(e.beside)); err != nil {
 		return err
 	}
-	c, err := selectClip(r, e.steps, e.layout == figureLayout)
+	c, err := selectClip(fm, r, e.steps, e.layout == figureLayout)
 	if err != nil {
 		return err
 	}
@@ -172,11 +173,20 @@ func (a *app) warnOfMissingCharacters(fonts *raster.Fonts) {
 	}
 }
 
+var pointName = regexp.MustCompile(`\b[a-z]{1,2}\d+\b`)
+
 // selectClip returns the part of r that --steps names or, without it, the part that r is trimmed to.
 // A figure reads --steps itself.
-func selectClip(r *plain.Run, steps string, isFigure bool) (*clip.Clip, error) {
+func selectClip(fm *clip.Format, r *plain.Run, steps string, isFigure bool) (*clip.Clip, error) {
 	if steps == "" {
-		return clip.Of(r)
+		return fm.ClipOf(r)
+	}
+
+	// The name of a point counts all branches, and a mark or a chapter may be on a hidden one.
+	if kept, err := clip.Kept(r); err == nil && !fm.AllBranches && !pointName.MatchString(steps) {
+		if _, err := export.Find(kept, steps); err == nil {
+			r = kept
+		}
 	}
 	if isFigure {
 		return &clip.Clip{Run: r}, nil

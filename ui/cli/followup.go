@@ -2,7 +2,6 @@ package cli
 
 import (
 	"context"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -15,6 +14,7 @@ import (
 	"synod/engine/explore"
 	"synod/presets"
 	"synod/ui/ask"
+	"synod/ui/internal/file/shellword"
 )
 
 // followUpTimeout bounds the extra searches that vary one assumption at a time, unless --timeout
@@ -128,14 +128,14 @@ var searchControlFlags = []string{"json", "timeout", "first", "trace", "force", 
 // rerunCommand returns the command line of cmd with the flag changes in other applied and
 // searchControlFlags dropped. It returns "" if flags cannot express the changes.
 func rerunCommand(cmd *cobra.Command, arg string, other []ask.Flag) string {
-	words, possible := append(strings.Fields(cmd.CommandPath()), shellQuote(arg)), true
+	words, possible := append(strings.Fields(cmd.CommandPath()), shellword.Quote(arg)), true
 	if arg == generatedScenarioName {
 		words = words[:len(words)-1]
 	}
 	add := func(name, value string) {
 		words = append(words, "--"+name)
 		if value != "" {
-			words = append(words, shellQuote(value))
+			words = append(words, shellword.Quote(value))
 		}
 	}
 	for _, o := range other {
@@ -197,24 +197,8 @@ func formatFlags(flags []ask.Flag) string {
 	for _, f := range flags {
 		words = append(words, "--"+f.Name)
 		if f.Value != "" {
-			words = append(words, shellQuote(f.Value))
+			words = append(words, shellword.Quote(f.Value))
 		}
 	}
 	return strings.Join(words, " ")
-}
-
-// shellSafeWord matches a word that needs no quoting.
-var shellSafeWord = regexp.MustCompile(`^[\w./=:@%+,-]+$`)
-
-// shellQuote quotes word for a shell if necessary. It prefers double quotes, which also work in the
-// Windows command prompt, unless word has characters that are special inside them. No shell
-// expands the ! of !=.
-func shellQuote(word string) string {
-	if shellSafeWord.MatchString(word) {
-		return word
-	}
-	if !strings.ContainsAny(strings.ReplaceAll(word, "!=", ""), "\"$`\\!%") {
-		return `"` + word + `"`
-	}
-	return "'" + strings.ReplaceAll(word, "'", `'\''`) + "'"
 }

@@ -14,6 +14,7 @@ import (
 	"synod/engine/explore"
 	"synod/engine/script"
 	"synod/ui/ask"
+	"synod/ui/internal/file/shellword"
 	"synod/ui/made"
 )
 
@@ -155,7 +156,7 @@ func nextFlags(r *explore.Report, goal string) string {
 	if r.Course == nil || r.Course.Unbounded == nil || r.Course.Reachable {
 		return ask.Next(r)
 	}
-	return "--goal " + shellQuote(goal)
+	return "--goal " + shellword.Quote(goal)
 }
 
 // addLiveness fills in the liveness fields and splits the trace into stem and cycle. It does

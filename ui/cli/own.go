@@ -17,6 +17,7 @@ import (
 	"synod/engine/script"
 	"synod/presets"
 	"synod/ui"
+	"synod/ui/internal/file/shellword"
 	"synod/ui/own"
 )
 
@@ -305,7 +306,7 @@ func (a *app) programCommandSuffix() string {
 	}
 	words := []string{" --"}
 	for _, w := range a.programCommand {
-		words = append(words, shellQuote(w))
+		words = append(words, shellword.Quote(w))
 	}
 	return fmt.Sprint(strings.Join(words, " "))
 }

@@ -14,6 +14,7 @@ import (
 	"synod/engine/script"
 	"synod/internal/prose"
 	"synod/ui/ask"
+	"synod/ui/internal/file/shellword"
 	"synod/ui/made"
 	"synod/ui/plain"
 	"synod/ui/show"
@@ -249,5 +250,5 @@ func (a *app) formatWalkCounterexample(r *explore.WalkReport, file *script.Scrip
 	if !trace.isFile() {
 		return append(out, "", "To get all of it, run this command again with --trace FILE, or with more time.")
 	}
-	return append(out, "", "To shrink it: synod shrink "+shellQuote(trace.path)+a.programCommandSuffix())
+	return append(out, "", "To shrink it: synod shrink "+shellword.Quote(trace.path)+a.programCommandSuffix())
 }

@@ -160,6 +160,7 @@ func (s *Session) takeStep(c engine.Choice, timing timeline.Timing) (msg string,
 		s.exercise.set.Take(p)
 	}
 	s.Record.createFile()
+	s.keepSteps(p)
 	s.Record.Move(p)
 	s.refresh()
 	return s.Broke(p), true

@@ -50,10 +50,12 @@ func (s *Session) SetTrim(begin, end int) {
 	if end <= begin {
 		end = 0
 	}
+	s.kept.trims = append(s.kept.trims, formerTrim{s.trim, s.trimPoint})
 	s.trim, s.trimPoint = trimRange{begin, end}, nil
 	if line := s.Time.Line(); s.trim != (trimRange{}) {
 		s.trimPoint = line[min(max(begin, end), len(line)-1)]
 	}
+	s.keepSteps(s.trimPoint)
 	s.recordEdit(s.trimEdit())
 }
 
@@ -78,6 +80,7 @@ func (s *Session) trackTrim() {
 		}
 		s.trimPoint = at.Up(max(0, at.Step-step))
 	}
+	s.dropHiddenTrim()
 	if s.edits == 0 && !s.droppedTrim && !s.isOnTrimmedLine() {
 		s.droppedTrim = true
 		s.Record.addEntry(recfile.TrimEdit(0, 0, ""))
@@ -95,14 +98,14 @@ func (s *Session) recordEdit(edit script.Entry) {
 	s.Turn++
 }
 
-// Edits returns how many times the user has changed a note, a chapter, the trim or the header.
+// Edits returns how many times the user has changed a note, a chapter, a mark, the trim or the header.
 func (s *Session) Edits() int { return s.edits }
 
 // Changes returns everything that has been recorded, for saving it in the file that the run came from.
 func (s *Session) Changes() recfile.Changes {
 	changes := recfile.Changes{List: s.Record.changes, Head: s.Header(), Trim: s.trimPoint}
-	line, lesson := s.Time.Line(), &s.Script.Head.Lesson
-	switch tip := line[len(line)-1]; {
+	lesson := &s.Script.Head.Lesson
+	switch tip := s.keptEnd(); {
 	case lesson.ID != "" || lesson.Goal != "":
 		changes.End = s.Time.Cursor()
 	case s.isOnTrimmedLine() && (s.Coming() == nil || !s.scripted[tip]):
@@ -197,6 +200,7 @@ func (s *Session) Annotate(kind script.EntryKind, text string) error {
 	if _, err := script.ParseEntry(edit.String()); err != nil {
 		return err
 	}
+	s.keepSteps(at)
 	s.recordEdit(edit)
 	s.Record.changes = append(s.Record.changes, recfile.Change{At: at, Entry: &e, IsEdit: true, Before: s.paragraphsAtCursor(kind)})
 	s.edited = true
@@ -216,4 +220,15 @@ func (s *Session) insertAnnotation(e *script.Entry) (problem string) {
 		return show.Clean(err.Error())
 	}
 	return ""
+}
+
+// ownAnnotations returns the notes and chapter titles that the user has written, by point.
+func (s *Session) ownAnnotations() map[*timeline.Point][]script.Entry {
+	own := map[*timeline.Point][]script.Entry{}
+	for _, c := range s.Record.changes {
+		if c.IsEdit && slices.Contains(s.notes[c.At], c.Entry) {
+			own[c.At] = append(own[c.At], *c.Entry)
+		}
+	}
+	return own
 }

@@ -19,7 +19,12 @@ func (s *Session) Back() string {
 
 // Jump moves the cursor to any point of the tree.
 func (s *Session) Jump(p *timeline.Point) {
+	changesLine := !p.On(s.Time.Line())
 	s.Time.Jump(p)
+	if changesLine {
+		s.selectKeptLine()
+	}
+
 	s.follows = s.scripted[p]
 	if from, line := s.runsOnFrom, s.Time.Line(); from != nil && from.On(line[:len(line)-1]) && !line[from.Step+1].Timing.Timed() {
 		s.runsOnFrom = nil // the user picked an untimed continuation, such as a counterexample
@@ -42,7 +47,7 @@ func (s *Session) Branch(by int) string {
 	}
 	to := all[((slices.Index(all, s.Time.CurrentBranch())+by)%n+n)%n]
 	s.Visit(to)
-	return "branch " + to.Name
+	return s.describeBranch(to)
 }
 
 // Visit makes the run to the tip of branch b the current one. The cursor goes to where it last was in
@@ -72,13 +77,16 @@ func (s *Session) Keeps(b *timeline.Branch) string {
 	return ""
 }
 
-// Prune removes branch b and its descendants from the tree. They stay in the recording.
+// Prune removes branch b and its descendants from the tree. The recording has them as removed.
 func (s *Session) Prune(b *timeline.Branch) string {
 	s.Forget()
 	gone := s.Time.With(b)
 	if err := s.Time.Prune(b); err != nil {
 		return err.Error()
 	}
+	s.recordRemoval(b)
+	s.selectKeptLine()
+
 	if q := s.Asked; q != nil && (slices.Contains(gone, q.at.Branch) || slices.Contains(gone, q.from.Branch)) {
 		s.Asked = nil
 	}
@@ -87,7 +95,7 @@ func (s *Session) Prune(b *timeline.Branch) string {
 	}
 	s.follows = s.scripted[s.Time.Cursor()]
 	s.refresh()
-	return "Branch " + b.Name + " is removed. It stays in the recording."
+	return "Branch " + b.Name + " is removed. Replays and exports leave it out."
 }
 
 // findRun returns the run to the tip of the named branch or to the named point, or nil if there is

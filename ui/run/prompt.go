@@ -114,7 +114,10 @@ func (s *Session) cmdWhy(line string) (msg, problem string) {
 func (s *Session) addRemark(e script.Entry) (msg, problem string) {
 	at := s.Time.Cursor()
 	e.Line = 0 // it is not in the script
-	if isAnnotation(&e) && (s.edited || at != s.Record.at || s.trimPoint != nil) {
+
+	// After a move back, a line of narration would replace the earlier ones.
+	isRevisited := len(at.Children()) > 0 && len(s.notes[at]) > 0
+	if isAnnotation(&e) && (s.edited || isRevisited || at != s.Record.at || s.trimPoint != nil) {
 		return "", s.insertAnnotation(&e)
 	}
 	if isAnnotation(&e) {
@@ -167,9 +170,8 @@ func (s *Session) cmdMark(name string) (msg, problem string) {
 	if err := s.Time.Mark(name); err != nil {
 		return "", show.Clean(err.Error())
 	}
-	s.Record.createFile()
 	s.Record.Move(s.Time.Cursor())
-	s.Record.addEntry(script.Entry{Kind: script.Mark, Text: name})
+	s.recordEdit(script.Entry{Kind: script.Mark, Text: name})
 	return "This point is called " + name + "; {say it} back " + name + " goes there.", ""
 }
 

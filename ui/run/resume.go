@@ -193,6 +193,7 @@ func (s *Session) retakeEntry(e *script.Entry) bool {
 		} else if _, problem := s.cmdBack(*e); problem != "" {
 			return false
 		}
+		s.Record.Move(s.Time.Cursor()) // a status applies to the branch that was last visited
 	case script.Answered:
 		if !s.Pose() && s.Question() == nil {
 			s.Solved() // the question follows the exercise
@@ -204,6 +205,8 @@ func (s *Session) retakeEntry(e *script.Entry) bool {
 	case script.Comment:
 		if recfile.IsUndo(*e) {
 			s.recordUndo()
+		} else if recfile.IsStatus(*e) {
+			s.Record.addEntry(*e)
 		}
 	case script.Mark:
 		if s.Time.Find(e.Text) == nil {

@@ -68,9 +68,10 @@ func (s *Session) Shown(pane string) bool {
 // PlayFrom is like PlayTo, but an empty at means the step at which the script's header says to
 // begin.
 func (s *Session) PlayFrom(at string) (msg string) {
-	showsOneLine := s.trim != (trimRange{}) || recfile.ShowsOneLine(s.Script)
+	showsOneLine := s.trim != (trimRange{}) || recfile.HidesBranches(s.Script)
 	if at == "" && showsOneLine && slices.ContainsFunc(s.Script.Entries, func(e script.Entry) bool { return e.Kind == script.Back }) {
 		msg = s.PlayTo(AtEnd) // a trim or an undo keeps the line on which the script ends
+		s.selectLine(s.branches().KeptEnd(s.lineEnd()))
 		s.Seek(s.trim.begin)
 		s.follows = false
 		return msg

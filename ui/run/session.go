@@ -36,6 +36,8 @@ type Session struct {
 	Asked    *Search                  // the last model checker query, or nil
 	Rest     func()                   // called by searches every few states, to yield; may be nil
 
+	kept keptState
+
 	notes         map[*timeline.Point][]*script.Entry // the narration and questions at each point
 	scripted      map[*timeline.Point]bool            // the points that the script has visited
 	shown         map[string]*script.Entry            // revealed panes, with the question that was open before each

@@ -20,7 +20,7 @@ func (s *Session) Snapshot() (*script.Script, error) {
 		return twin.Snapshot()
 	}
 	lesson := &s.Script.Head.Lesson
-	tip, text := s.lineEnd(), s.Record.Text()
+	tip, text := s.keptEnd(), s.Record.Text()
 	switch {
 	case s.isOnTrimmedLine():
 	case s.trimPoint != nil:
@@ -59,14 +59,21 @@ func (s *Session) Snapshot() (*script.Script, error) {
 }
 
 // SnapshotOfLine is Snapshot for an export of what the user sees: it ends on the current line, and
-// leaves out a trim that belongs to another.
+// leaves out a trim that belongs to another. If the cursor is on an undone branch, it keeps that.
 func (s *Session) SnapshotOfLine() (*script.Script, error) {
 	whole, err := s.Snapshot()
-	if err != nil || s.isOnTrimmedLine() || s.Script.Head.Lesson.Goal != "" {
+	if err != nil || s.Script.Head.Lesson.Goal != "" {
 		return whole, err
 	}
-	whole.Head.Begin, whole.Head.End = 0, 0
-	recfile.EndAt(whole, s.Record.ID(s.lineEnd()))
+
+	if s.branches().IsHidden(s.Time.Cursor()) {
+		recfile.EndAt(whole, s.Record.ID(s.lineEnd()))
+		whole.Entries = append(whole.Entries, recfile.Kept.Entry())
+	}
+	if !s.isOnTrimmedLine() {
+		whole.Head.Begin, whole.Head.End = 0, 0
+		recfile.EndAt(whole, s.Record.ID(s.lineEnd()))
+	}
 	return whole, nil
 }
 

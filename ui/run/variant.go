@@ -77,6 +77,12 @@ func (s *Session) Under(cfg engine.Config, protocols engine.Registry) (*Variant,
 		v.addEntry(script.Entry{Kind: script.Mark, Text: names})
 	}
 	choices, names, here := s.plannedChoices()
+
+	// The user's notes stay at their steps. An author's were checked only for the old configuration.
+	line := s.Time.Line()
+	notes := s.ownAnnotations()
+	v.addEntries(notes[line[0]])
+
 	var missing []string
 	from := s.Time.Start().World // tracks the original run
 	for i, c := range choices {
@@ -102,6 +108,9 @@ func (s *Session) Under(cfg engine.Config, protocols engine.Registry) (*Variant,
 		if names[i] != "" {
 			v.addEntry(script.Entry{Kind: script.Mark, Text: names[i]})
 		}
+		if i+1 < len(line) {
+			v.addEntries(notes[line[i+1]])
+		}
 		if w, _, err = w.Take(full); err != nil {
 			return nil, err
 		}
@@ -116,6 +125,12 @@ func (s *Session) Under(cfg engine.Config, protocols engine.Registry) (*Variant,
 func (v *Variant) addEntry(e script.Entry) {
 	e.Line = len(v.Script.Entries) + 1
 	v.Script.Entries = append(v.Script.Entries, e)
+}
+
+func (v *Variant) addEntries(entries []script.Entry) {
+	for _, e := range entries {
+		v.addEntry(e)
+	}
 }
 
 func (v *Variant) addNarration(text string) {

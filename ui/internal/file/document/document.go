@@ -74,7 +74,11 @@ func printRun(s *script.Script) string {
 
 // Script returns the script in the file.
 func (d *Document) Script() (*script.Script, error) {
-	s, _, err := recfile.Parse(d.Path, d.onDisk)
+	return parseScript(d.Path, d.onDisk)
+}
+
+func parseScript(path string, text []byte) (*script.Script, error) {
+	s, _, err := recfile.Parse(path, text)
 	if err != nil {
 		return nil, err
 	}
@@ -87,7 +91,8 @@ type Update struct {
 	Renamed   string // the file's name for the current branch, if that differs from the screen's
 	IsEmpty   bool   // the file has this content already
 
-	text []byte
+	text       []byte
+	lacksEdits bool // a note, a mark or the trim is on the steps that need a copy
 }
 
 // Prepare returns the file with a session's changes. The error says why they can only go to a copy.
@@ -98,6 +103,11 @@ func (d *Document) Prepare(changes recfile.Changes) (*Update, error) {
 	if target := (store.Target{Path: d.Path, Force: true}); target.Check() != nil {
 		return nil, errors.New("the file is not writable")
 	}
+	return d.withChanges(changes)
+}
+
+// withChanges returns the document's text with a session's changes, if that reads back as the same run.
+func (d *Document) withChanges(changes recfile.Changes) (*Update, error) {
 	f, err := parseFile(d.base, d.start)
 	if err != nil {
 		return nil, err
@@ -106,12 +116,17 @@ func (d *Document) Prepare(changes recfile.Changes) (*Update, error) {
 	if err != nil {
 		return nil, err
 	}
-	u.text = f.encode()
-	u.IsEmpty = bytes.Equal(u.text, d.onDisk)
-	if reread, err := parseFile(u.text, d.start); err != nil || !slices.Equal(reread.outline(), f.outline()) {
-		return nil, errLayout
+
+	// After some of its steps, a "deliver all" may match their replies too. Then it has to be spelt out.
+	for _, spellsOut := range []bool{false, true} {
+		f.spellsOut = spellsOut
+		u.text = f.encode()
+		u.IsEmpty = bytes.Equal(u.text, d.onDisk)
+		if reread, err := parseFile(u.text, d.start); err == nil && slices.Equal(reread.outline(), f.outline()) {
+			return u, nil
+		}
 	}
-	return u, nil
+	return nil, errLayout
 }
 
 // IsAt reports whether path names the document's file.

@@ -178,3 +178,23 @@ func TestRandomEditsOfScenariosSaveInPlace(t *testing.T) {
 		}
 	}
 }
+
+func TestNoteInsideDeliverAllIsSavedInPlace(t *testing.T) {
+	d, s := openFile(t, "synod: 1\nprotocol: paxos\n---\ncall P1 propose x\ndeliver all\n")
+	annotate(t, s, 2, script.Narrate, "One has it.")
+
+	want := "# deliver all\ndeliver P1>A1 prepare 1.P1\n> One has it.\ndeliver P1>A2 prepare 1.P1\ndeliver P1>A3 prepare 1.P1\n"
+	if got, _ := save(t, d, s); !strings.HasSuffix(got, want) {
+		t.Errorf("got\n%s\nwant it to end with\n%s", got, want)
+	}
+}
+
+func TestEachLineKeepsItsEnding(t *testing.T) {
+	const before, after = "synod: 1\nprotocol: paxos\r\n---\ncall P1 propose x\n", "deliver all\r\ndeliver all\ndeliver all"
+	d, s := openFile(t, before+after)
+	annotate(t, s, 1, script.Narrate, "New.")
+
+	if got, _ := save(t, d, s); got != before+"> New.\n"+after {
+		t.Errorf("got %q, want only one more line", got)
+	}
+}

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 	"unicode/utf8"
@@ -26,6 +27,8 @@ type file struct {
 	visits   []*visit
 	at       map[*timeline.Point][]*visit
 	timeline *timeline.Timeline
+
+	spellsOut bool // see lines
 }
 
 // visit is the start of a script or one of its moves, with the entries up to the next move.
@@ -124,19 +127,33 @@ func (f *file) addVisit(point *timeline.Point, move *block) {
 }
 
 // lines returns the lines of the file. For text among the steps of an "all" or "until", the steps before
-// it are written out above that line, which then takes the remaining ones.
+// it are written out above that line, which then takes the remaining ones. With spellsOut, those are
+// written out too, and the line becomes a comment above them all.
 func (f *file) lines() []string {
 	lines := slices.Clone(f.header)
 	var unwritten []string
+	splitAt := -1 // the index of the first step that is written out for the coming line
+
 	for i, v := range f.visits {
-		switch {
-		case i == 0 || len(v.move.lines) > 0:
-			lines, unwritten = append(lines, v.move.lines...), nil
+		switch hasLine := i == 0 || len(v.move.lines) > 0; {
+		case hasLine && splitAt >= 0 && f.spellsOut:
+			lines = slices.Insert(lines, splitAt, "# "+v.move.lines[0])
+			lines = slices.Concat(lines, unwritten, []string{v.move.String()}, v.move.lines[1:])
+			splitAt = -1
+		case hasLine:
+			lines = append(lines, v.move.lines...)
+			splitAt = -1
 		case len(v.blocks) == 0:
 			unwritten = append(unwritten, v.move.String())
+			continue
 		default:
-			lines, unwritten = slices.Concat(lines, unwritten, []string{v.move.String()}), nil
+			if splitAt < 0 {
+				splitAt = len(lines)
+			}
+			lines = slices.Concat(lines, unwritten, []string{v.move.String()})
 		}
+
+		unwritten = nil
 		for _, b := range v.blocks {
 			lines = append(lines, b.lines...)
 		}
@@ -144,17 +161,49 @@ func (f *file) lines() []string {
 	return lines
 }
 
-// encode returns the file with its own line ending and byte order mark. UTF-16 becomes UTF-8.
+// sourceLine matches a line and its ending.
+var sourceLine = regexp.MustCompile(`([^\r\n]*)(\r{0,2}\n|\r)`)
+
+// encode returns the file with its byte order mark. Each old line keeps its ending, and new ones get the
+// most common. UTF-16 becomes UTF-8.
 func (f *file) encode() []byte {
+	if !utf8.Valid(f.source) {
+		return []byte(strings.Join(f.lines(), "\r\n") + "\r\n")
+	}
+
 	const byteOrderMark = "\ufeff"
-	content := strings.Join(f.lines(), "\n") + "\n"
-	if !utf8.Valid(f.source) || bytes.Contains(f.source, []byte("\r\n")) {
-		content = strings.ReplaceAll(content, "\n", "\r\n")
+	var content bytes.Buffer
+	source, hasMark := strings.CutPrefix(string(f.source), byteOrderMark)
+	if hasMark {
+		content.WriteString(byteOrderMark)
 	}
-	if bytes.HasPrefix(f.source, []byte(byteOrderMark)) {
-		content = byteOrderMark + content
+
+	endings := map[string][]string{} // of the lines with one text, in order
+	counts := map[string]int{}
+	usual := "\n"
+	for _, m := range sourceLine.FindAllStringSubmatch(source, -1) {
+		ending := m[2]
+		endings[m[1]] = append(endings[m[1]], ending)
+		counts[ending]++
+		if counts[ending] > counts[usual] {
+			usual = ending
+		}
 	}
-	return []byte(content)
+
+	unterminated := source[strings.LastIndexAny(source, "\r\n")+1:]
+	lines := f.lines()
+	for i, line := range lines {
+		content.WriteString(line)
+		switch own := endings[line]; {
+		case i == len(lines)-1 && line != "" && line == unterminated:
+		case len(own) > 0:
+			content.WriteString(own[0])
+			endings[line] = own[1:]
+		default:
+			content.WriteString(usual)
+		}
+	}
+	return content.Bytes()
 }
 
 // outline lists what the lines of the file should mean, for comparison with what they are read as.

@@ -2,6 +2,7 @@ package document
 
 import (
 	"bytes"
+	"cmp"
 	"slices"
 	"strings"
 
@@ -17,6 +18,10 @@ type merger struct {
 	points   map[*timeline.Point]*timeline.Point // from the session's to the file's
 	recorder *script.Recorder                    // formats new steps; nil until the first
 	recorded bytes.Buffer
+
+	stored        recfile.Branches // of the file; empty if the session has hidden nothing
+	branches      recfile.Branches // of the session
+	reached, left *timeline.Point  // the ends of the session's latest move
 }
 
 // merge applies to f the changes that it does not include yet.
@@ -24,17 +29,28 @@ func merge(f *file, included, changes recfile.Changes) (*Update, error) {
 	m := &merger{file: f, points: map[*timeline.Point]*timeline.Point{}}
 	oldEnd := f.last().point
 	endMarker := m.cutEnding()
-	for _, c := range changes.List[len(included.List):] {
-		if !m.apply(c) {
+	for _, c := range changes.List {
+		m.branches.Apply(c)
+	}
+
+	for i, c := range changes.List {
+		if c.Entry == nil {
+			m.left = m.reached
+			m.reached = c.At
+		}
+		if i >= len(included.List) && !m.apply(c) {
 			return nil, errLayout
 		}
 	}
+	m.keepRepeatedSteps(changes.List)
+
 	for _, v := range f.visits {
 		v.writeText(script.Chapter)
 		v.writeText(script.Narrate)
 	}
 	m.mergeMarks(changes.List)
 	if changes.Trim != nil && m.reach(changes.Trim) == nil { // a trim on new steps is left to the copy
+		m.lacksEdits = true
 		changes.Head.Begin, changes.Head.End = included.Head.Begin, included.Head.End
 	}
 	f.editHeader(formatKeys(&included.Head), formatKeys(&changes.Head))
@@ -63,9 +79,14 @@ func (m *merger) cutEnding() (endMarker []*block) {
 
 // chooseEnd returns the point at which the file ends, whose line is the one that a trim applies to.
 func (m *merger) chooseEnd(end *timeline.Point, changes recfile.Changes) *timeline.Point {
-	if m.isRecording() && changes.End != nil {
-		end = m.reach(changes.End)
+	hasNewOpenTrim := changes.Trim != nil && changes.Head.End == 0 && changes.Head.Begin != m.head.Begin
+	if m.isRecording() || hasNewOpenTrim {
+		end = cmp.Or(m.reach(changes.End), end)
 	}
+	if m.stored.IsHidden(end) {
+		end = m.stored.KeptEnd(end)
+	}
+
 	if trim := m.reach(changes.Trim); trim != nil && !trim.On(end.Line()) {
 		return trim.Branch.Tip()
 	}
@@ -110,7 +131,7 @@ func (m *merger) appendStep(from, step *timeline.Point) *timeline.Point {
 	m.recorded.Reset()
 	_ = m.recorder.Move(to)
 	m.moveTo(from)
-	m.addVisit(to, &block{lines: strings.Split(strings.TrimSpace(m.recorded.String()), "\n")})
+	m.addVisit(to, &block{Entry: script.Entry{Kind: script.Choose}, lines: strings.Split(strings.TrimSpace(m.recorded.String()), "\n")})
 	return to
 }
 
@@ -119,10 +140,13 @@ func (m *merger) apply(c recfile.Change) bool {
 	at, e := m.reach(c.At), c.Entry
 	switch {
 	case at == nil:
-		m.NeedsCopy = true
+		if !m.branches.IsHidden(c.At) {
+			m.NeedsCopy = true
+			m.lacksEdits = m.lacksEdits || (e != nil && e.Kind != script.Comment)
+		}
 		return !m.isRecording()
 	case e == nil, e.Kind == script.Unlock, e.Kind == script.Mark:
-	case !m.isRecording() && (e.Kind == script.Answered || recfile.IsUndo(*e) || e.Text == recfile.ScriptedFault):
+	case !m.isRecording() && (e.Kind == script.Answered || recfile.IsStatus(*e) || e.Text == recfile.ScriptedFault):
 	case e.Line > 0 && m.hasEntry(at, e):
 	case c.IsEdit:
 		isOther := func(v *visit) bool { return !slices.Equal(v.paragraphs(e.Kind), c.Before) }
@@ -131,13 +155,44 @@ func (m *merger) apply(c recfile.Change) bool {
 			return false
 		}
 		shownVisit(seen).edited[e.Kind] = splitText(e.Text)
-	case e.Line > 0 || recfile.IsUndo(*e): // their place among the moves matters
+	case recfile.IsStatus(*e):
+		if left := m.reach(m.left); left != nil && e.Text != recfile.Kept.Entry().Text {
+			m.moveTo(left)
+		}
+		fallthrough
+	case e.Line > 0: // their place among the moves matters
 		m.moveTo(at)
 		m.last().addEntry(e)
 	default:
 		shownVisit(m.at[at]).addEntry(e)
 	}
 	return true
+}
+
+// keepRepeatedSteps marks the hidden steps that the session has taken again as kept. The file has their
+// lines already, so nothing else would say that.
+func (m *merger) keepRepeatedSteps(changes []recfile.Change) {
+	first := slices.IndexFunc(changes, func(c recfile.Change) bool { return c.Entry != nil && recfile.IsStatus(*c.Entry) })
+	if first < 0 || !m.isRecording() {
+		return
+	}
+
+	stored := &m.stored
+	for _, v := range m.visits {
+		stored.Add(&v.move.Entry, v.point)
+		for _, b := range v.blocks {
+			stored.Add(&b.Entry, v.point)
+		}
+	}
+
+	kept := recfile.Kept.Entry()
+	for _, c := range slices.Backward(changes[first:]) {
+		if own := m.reach(c.At); stored.IsHidden(own) && !m.branches.IsHidden(c.At) {
+			m.moveTo(own)
+			m.last().addEntry(&kept)
+			stored.Add(&kept, own)
+		}
+	}
 }
 
 // mergeMarks gives its name in the session to each point that has, or has had, a name that the user typed

@@ -25,7 +25,7 @@ type point struct {
 	arrival      script.Entry // the step that leads here
 	branch, step int
 	visits       []*visit
-	undone       int // the number of children when the user last returned here with an undo
+	undone       int // the number of children when the user last returned here from a branch that is now hidden
 }
 
 func (p *point) id() string { return timeline.BranchName(p.branch) + strconv.Itoa(p.step) }
@@ -82,7 +82,7 @@ func (o *outline) add(e script.Entry) {
 		return
 	case e.Kind == script.Choose:
 		o.moveTo(o.childOf(at, e))
-	case IsUndo(e):
+	case hidesBranch(e):
 		at.undone = len(at.children)
 	case e.Kind == script.Mark:
 		o.byName[e.Text] = at
@@ -160,7 +160,7 @@ func EndAt(s *script.Script, id string) {
 }
 
 // tipToward returns the end of the line through p: that through last if p leads there, and otherwise
-// that of p's branch.
+// that of p's branch. It stops before steps that may be hidden; Branches.KeptEnd goes on from there.
 func (p *point) tipToward(last *point) *point {
 	if p.leadsTo(last) {
 		p = last

@@ -39,7 +39,7 @@ func Cut(played *script.Script, events []script.Event, line []*timeline.Point, b
 		isRepeated := e.Kind == script.Choose && byStep[step] != nil
 		isEndMark := e.Kind == script.Comment && e.Text == script.End().Text
 		isNeeded := e.Kind == script.Choose || e.Kind == script.Mark || e.Kind == script.Unlock
-		if e.Kind != script.Back && !isRepeated && !isEndMark && !IsUndo(*e) && (isNeeded || step >= begin) {
+		if e.Kind != script.Back && !isRepeated && !isEndMark && !IsStatus(*e) && (isNeeded || step >= begin) {
 			byStep[step] = append(byStep[step], *e)
 		}
 	}

@@ -1,10 +1,6 @@
 package recfile
 
-import (
-	"slices"
-
-	"synod/engine/script"
-)
+import "synod/engine/script"
 
 // undoComment follows the "back" with which the user undid an intervention. It is a comment, so that
 // every release can read the file.
@@ -18,9 +14,3 @@ func IsUndo(e script.Entry) bool { return e.Kind == script.Comment && e.Text == 
 
 // ScriptedFault is the comment after a fault that came from a scenario, and cannot be undone.
 const ScriptedFault = "this fault is part of the scenario"
-
-// ShowsOneLine reports whether replays and exports of s show only the line on which it ends, as they do
-// after a trim or an undo.
-func ShowsOneLine(s *script.Script) bool {
-	return IsTrimmed(&s.Head) || s.Head.Lesson.ID == "" && slices.ContainsFunc(s.Entries, IsUndo)
-}

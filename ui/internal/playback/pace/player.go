@@ -118,7 +118,12 @@ func (p *Player) takeStep() (result action.Result, on bool) {
 	p.at = Position{Step: p.at.Step + 1}
 	want := p.Step().Point
 	on = true
-	if next := s.Time.Next(); s.Replay && (s.AtScript() || next != nil && next == p.find(want)) {
+
+	// A script that was played in advance may end at a point that the schedule only passes through.
+	next := s.Time.Next()
+	passesEnd := s.Coming() == nil && next == s.Player.At() && p.Schedule.Step(p.at.Step+1) != nil
+	isNext := next != nil && next == p.find(want) && !passesEnd
+	if s.Replay && (s.AtScript() || isNext) {
 		result, on = s.Autoplay()
 	}
 	p.jumpTo(want)

@@ -47,10 +47,13 @@ func NewSchedule(s *script.Script, start *engine.World, first, last int) *Schedu
 	return &Schedule{reader: newStepReader(s, start), first: first, last: last, speed: cmp.Or(s.Head.Speed, 1), pauses: !s.Head.NoPauses}
 }
 
-// ScheduleOf returns the schedule of the trimmed part of a script, as exports show it. It fails if that
+// ScheduleOf returns the schedule of the kept and trimmed part of a script, as exports show it. It fails if that
 // part is empty.
 func ScheduleOf(s *script.Script, start *engine.World) (*Schedule, error) {
-	if !recfile.ShowsOneLine(s) {
+	if recfile.HidesBranches(s) {
+		s = recfile.Shown(s, playAll(script.NewPlayer(s, start)))
+	}
+	if !recfile.IsTrimmed(&s.Head) {
 		return NewSchedule(s, start, 0, ToEnd), nil
 	}
 	player := script.NewPlayer(s, start)
@@ -59,16 +62,20 @@ func ScheduleOf(s *script.Script, start *engine.World) (*Schedule, error) {
 		begin, end, err := recfile.TrimmedSteps(&s.Head, s.Choices())
 		return NewSchedule(s, start, begin, end), err
 	}
-	player.Timeline().EnableEviction()
-	var events []script.Event
-	for event, ok := player.Next(); ok; event, ok = player.Next() {
-		events = append(events, event)
-	}
+	events := playAll(player)
 	begin, end, err := recfile.TrimmedSteps(&s.Head, player.At().Step)
 	if err != nil {
 		return nil, err
 	}
 	return NewSchedule(recfile.Cut(s, events, player.At().Line(), begin, end), start, begin, end), nil
+}
+
+func playAll(player *script.Player) (events []script.Event) {
+	player.Timeline().EnableEviction()
+	for event, ok := player.Next(); ok; event, ok = player.Next() {
+		events = append(events, event)
+	}
+	return events
 }
 
 // AtSpeed returns a copy of a script for a viewer who plays it at a multiple of its own speed; 0 means 1.

@@ -7,8 +7,8 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"synod/engine/script"
 	"synod/ui/internal/file/document"
+	"synod/ui/internal/file/shellword"
 	"synod/ui/internal/share/clip"
 	"synod/ui/internal/widget/keymap"
 	"synod/ui/internal/widget/overlay"
@@ -21,6 +21,7 @@ const (
 	hintSaveInPlace  = "enter updates this file. Another name saves a copy."
 	hintSaveSteps    = "New steps go to a copy, because %s is hand-written. Edits go to both."
 	hintSaveCopy     = "This saves a copy, because %s."
+	msgExportName    = "this saves a .synod file; for a .%s file, press esc and then {export}"
 	msgSaved         = "Saved %s."
 	msgSavedCopy     = "Saved. To watch it: synod replay %s"
 	msgSavedEdits    = " It has your edits, but not the new steps: {record} saves them in a copy."
@@ -69,6 +70,8 @@ func (s *save) promptFile(suggestion, hint string) tea.Cmd {
 			return prompt.Result{Problem: "a file needs a name"}
 		case document.IsAutomatic(path):
 			return prompt.Result{Problem: "old files in that folder are deleted; name a file in another folder"}
+		case clip.IsExportName(path) && !s.run.Document.IsAt(path):
+			return prompt.Result{Problem: s.host.Expand(fmt.Sprintf(msgExportName, clip.Extension(path)))}
 		case s.update == nil || !s.run.Document.IsAt(path):
 			return s.writeCopy(file)
 		case s.run.Document.HasChangedOnDisk():
@@ -118,7 +121,7 @@ func (s *save) writeCopy(file string) prompt.Result {
 	if err := s.host.SaveFile(file, text); err != nil {
 		return prompt.Reject(err)
 	}
-	status := fmt.Sprintf(msgSavedCopy, file)
+	status := fmt.Sprintf(msgSavedCopy, shellword.QuotePath(file))
 	if d := &s.run.Document; s.update != nil && s.update.NeedsCopy && !s.update.IsEmpty {
 		outcome := " has your edits too."
 		if d.HasChangedOnDisk() {
@@ -129,9 +132,10 @@ func (s *save) writeCopy(file string) prompt.Result {
 		status = "Saved " + file + ". " + show.Clean(d.Path) + outcome
 	}
 	if s.config.Browser {
-		s.run.SavedEdits = s.run.Edits()
+		s.run.MarkSaved()
 		return prompt.Result{Status: fmt.Sprintf(msgDownloaded, file)}
 	}
+	s.discardDraft()
 	s.run.Document = document.Created(store.Typed(file), []byte(text), s.run.Time.Start().State(), s.run.Changes())
 	s.noteSaved()
 	return prompt.Result{Status: status}
@@ -139,19 +143,16 @@ func (s *save) writeCopy(file string) prompt.Result {
 
 // noteSaved notes that the run's document has all its edits, and lists it under Replay.
 func (s *save) noteSaved() {
-	s.run.SavedEdits = s.run.Edits()
+	s.discardDraft()
+	s.run.MarkSaved()
 	if !s.config.Env.NoRecord {
 		_ = document.Remember(s.run.Document.Path) // the file is saved, even if the list lacks it
 	}
 }
 
-// savedScript returns the script that the run was opened with, as the user has last saved it.
-func (s *shared) savedScript() *script.Script {
-	first, d := s.run.First(), &s.run.Document
-	if d.Path == first.File && d.IsRewritten() {
-		if saved, err := d.Script(); err == nil {
-			return saved
-		}
+// discardDraft deletes the stored draft that the run began with.
+func (s *save) discardDraft() {
+	if s.run.IsDraft && !s.config.Env.NoRecord {
+		_ = s.run.Document.DiscardDraft() // otherwise it is offered once more
 	}
-	return first
 }

@@ -207,8 +207,16 @@ func (s *shared) Run() *runview.Run { return s.run }
 func (s *shared) Notify(text string) tea.Cmd { return s.host.Notify(text) }
 
 // Open shows a script and starts recording. The run starts at a step, a mark or a point, or at
-// the beginning if at is empty.
+// the beginning if at is empty. It offers the unsaved edits of a user's file.
 func (s *Screen) Open(src *script.Script, name, at string) error {
+	err := s.open(src, name, at)
+	if err == nil {
+		s.offerDraft(at)
+	}
+	return err
+}
+
+func (s *Screen) open(src *script.Script, name, at string) error {
 	status, err := s.begin(src, name)
 	if err != nil {
 		return err
@@ -450,7 +458,7 @@ func (s *Screen) leave() tea.Cmd {
 
 // OpenCluster opens a script, leaves it at the given point, and lets the cluster run from there.
 func (s *Screen) OpenCluster(src *script.Script, name, at string, settings sim.Settings) error {
-	if err := s.Open(src, name, at); err != nil {
+	if err := s.open(src, name, at); err != nil {
 		return err
 	}
 	r := s.run

@@ -115,34 +115,6 @@ func (s *Screen) goHome() tea.Cmd {
 	return s.Notify(s.run.Home())
 }
 
-// restart opens the script again from its beginning.
-func (s *Screen) restart() tea.Cmd {
-	s.restoreSuspended()
-	switch {
-	case s.run.SetUpFor != nil:
-		return s.challenges.setUpChallenge(s.run.SetUpFor)
-	case s.run.Unscripted:
-		late := s.run.LateProposal
-		status := s.setup.replaceCluster(s.run.Source)
-		if status == "" && late != nil {
-			status = proposeFirst(s.run, *late)
-		}
-		return s.keepPlaying(cmp.Or(status, msgRestarted))
-	}
-	return s.reopenOriginal("", msgRestarted)
-}
-
-// reopenOriginal finishes the recording and opens the run's script, with its original settings, at
-// a point. It shows the status unless opening has something else to report.
-func (s *Screen) reopenOriginal(at, status string) tea.Cmd {
-	s.host.FinishRun(s.run)
-	if err := s.Open(s.savedScript(), s.run.Name, at); err != nil {
-		return s.Notify(err.Error())
-	}
-	s.host.SetStatus(cmp.Or(s.host.Status(), status))
-	return nil
-}
-
 // toggleFreePlay leaves the script for free play, or returns to it.
 func (s *Screen) toggleFreePlay() tea.Cmd {
 	if s.run.Unscripted {

@@ -45,6 +45,10 @@ func (s *setup) openVariant(config engine.Config) (status string, err error) {
 	if variant.Change == "" {
 		return msgNoChange, nil
 	}
+	original, err := s.editedOriginal()
+	if err != nil {
+		return "", err
+	}
 	r, err := s.screen.prepareRun(variant.Script, old.Name)
 	if err != nil {
 		return "", err
@@ -58,6 +62,7 @@ func (s *setup) openVariant(config engine.Config) (status string, err error) {
 		s.screen.mainView = pictureView // a panel or a branch may not exist in the variant
 	}
 	r.Resume(variant, old.Session)
+	r.Original = original
 	r.Origin = old.Origin
 	if r.Origin == "" && old.First().Choices() > 0 {
 		r.Origin = old.Left().ID()

@@ -57,6 +57,8 @@ type Run struct {
 
 	Document   document.Document // where the run comes from, or where it was last saved
 	SavedEdits int               // Edits, when the run was last saved
+	IsDraft    bool              // it began with the unsaved edits of an earlier run
+	Original   *document.Draft   // for a variant, the edited document that it was made from; else nil
 
 	Stable Stable
 

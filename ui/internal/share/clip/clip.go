@@ -24,10 +24,35 @@ type Clip struct {
 	thinned     int  // the steps that have no card on the page
 }
 
-// Of returns the part of r between the begin and the end of its header.
+// Kept returns r without its undone and removed branches.
+func Kept(r *plain.Run) (*plain.Run, error) {
+	if !recfile.HidesBranches(r.Script) {
+		return r, nil
+	}
+	return plain.Play(recfile.Shown(r.Script, r.Events), presets.Protocols())
+}
+
+// Of returns what a replay of r shows: its kept branches, or else its trim.
 func Of(r *plain.Run) (*Clip, error) {
+	kept, err := Kept(r)
+	if err != nil {
+		return nil, err
+	}
+	return trim(kept)
+}
+
+// ClipOf returns the part of r that the format exports.
+func (f *Format) ClipOf(r *plain.Run) (*Clip, error) {
+	if f.AllBranches {
+		return trim(r)
+	}
+	return Of(r)
+}
+
+// trim returns the part of r between the begin and the end of its header.
+func trim(r *plain.Run) (*Clip, error) {
 	h := &r.Script.Head
-	if !recfile.ShowsOneLine(r.Script) || r.End.Step == 0 {
+	if !recfile.IsTrimmed(h) || r.End.Step == 0 {
 		return &Clip{Run: r, Stretch: export.Whole(r)}, nil
 	}
 	begin, end, err := recfile.TrimmedSteps(h, r.End.Step)
@@ -39,7 +64,7 @@ func Of(r *plain.Run) (*Clip, error) {
 		return nil, err
 	}
 	stretch := export.Stretch{First: begin, Last: end, From: begin + 1, To: end}
-	return &Clip{Run: cut, Stretch: stretch, cutBranches: hasBranches(r) && recfile.IsTrimmed(h)}, nil
+	return &Clip{Run: cut, Stretch: stretch, cutBranches: hasBranches(r)}, nil
 }
 
 func hasBranches(r *plain.Run) bool {

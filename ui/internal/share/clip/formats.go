@@ -16,18 +16,19 @@ import (
 // Format describes one format of synod export. It writes either the run itself (WriteRun) or
 // its screens (WriteFilm). A format with both uses the screen when --steps names a single moment.
 type Format struct {
-	Name       string
-	Extension  string // the file extension, if it differs from name
-	WriteRun   func(out io.Writer, r *plain.Run, s export.Stretch, o RunOptions) error
-	WriteFilm  func(f *export.Film, out io.Writer) error
-	Still      bool // shows a single moment, by default the last
-	Timed      bool // takes --speed
-	Animated   bool // can have frames between steps
-	Binary     bool
-	FullStates bool    // writes the whole state at each step
-	Holds      Content // what it keeps of a run, besides the steps
-	Cards      bool    // shows the cards of the site, unless a look of the screen is asked for
-	MaxLength  int     // the most characters that its consumer accepts; 0 means no limit
+	Name        string
+	Extension   string // the file extension, if it differs from name
+	WriteRun    func(out io.Writer, r *plain.Run, s export.Stretch, o RunOptions) error
+	WriteFilm   func(f *export.Film, out io.Writer) error
+	Still       bool // shows a single moment, by default the last
+	Timed       bool // takes --speed
+	Animated    bool // can have frames between steps
+	Binary      bool
+	FullStates  bool    // writes the whole state at each step
+	AllBranches bool    // also writes the undone and removed ones, as synod run does
+	Holds       Content // what it keeps of a run, besides the steps
+	Cards       bool    // shows the cards of the site, unless a look of the screen is asked for
+	MaxLength   int     // the most characters that its consumer accepts; 0 means no limit
 }
 
 // IsImage reports whether the format is a picture that does not move.
@@ -59,7 +60,7 @@ var Formats = []Format{
 	{Name: "itf", Extension: "itf.json", FullStates: true, WriteRun: func(out io.Writer, r *plain.Run, s export.Stretch, o RunOptions) error {
 		return export.ITF(JSONWriter(out, o.ASCII), r, s)
 	}},
-	{Name: "json", Holds: Notes | Chapters | Questions | Branches, WriteRun: func(out io.Writer, r *plain.Run, s export.Stretch, o RunOptions) error {
+	{Name: "json", AllBranches: true, Holds: Notes | Chapters | Questions | Branches, WriteRun: func(out io.Writer, r *plain.Run, s export.Stretch, o RunOptions) error {
 		return export.JSON(JSONWriter(out, o.ASCII), r, s)
 	}},
 }
@@ -101,6 +102,12 @@ func Extension(name string) string {
 		return "itf.json"
 	}
 	return strings.TrimPrefix(filepath.Ext(name), ".")
+}
+
+// IsExportName reports whether a file name has the extension of an export.
+func IsExportName(name string) bool {
+	_, err := FindFormat("", Extension(name))
+	return err == nil || Extension(name) == LinkFormat
 }
 
 // JSONWriter returns out, wrapped to escape non-ASCII characters if ascii is set.

@@ -1,0 +1,131 @@
+package document
+
+import (
+	"bytes"
+	"cmp"
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+
+	"synod/engine"
+	"synod/engine/script"
+	"synod/ui/internal/file/recfile"
+	"synod/ui/store"
+)
+
+// Draft is a document with the edits of a run. It outlives that run: the next one starts from it, in this
+// process or, if it is stored, in a later one.
+type Draft struct {
+	Document Document // for a run of Script
+	IsSaved  bool     // the user has saved all of its edits
+}
+
+// Run is what a draft needs of a session.
+type Run interface {
+	Changes() recfile.Changes
+	Snapshot() (*script.Script, error)
+}
+
+var (
+	errDraftDiffers  = errors.New("the file cannot take these edits")
+	errDraftOutdated = errors.New("the file has changed since these edits")
+)
+
+// Draft returns the document with the edits of a run, which began with a script in the state start.
+func (d *Document) Draft(r Run, opened *script.Script, start *engine.World) (*Draft, error) {
+	next := *d
+	if d.Origin != UserFile || d.obstacle != nil {
+		next.start = start
+		next.base = []byte(opened.Print())
+		next.included = recfile.Changes{Head: opened.Head}
+	}
+
+	if u, err := next.withChanges(r.Changes()); err == nil && !u.lacksEdits {
+		next.base = u.text
+		return &Draft{Document: next}, nil
+	}
+
+	// Only a recording can have edits at steps that a hand-written script lacks.
+	snapshot, err := r.Snapshot()
+	if err != nil {
+		return nil, err
+	}
+	next.base = []byte(snapshot.Print())
+	next.obstacle = cmp.Or(next.obstacle, errDraftDiffers)
+	return &Draft{Document: next}, nil
+}
+
+// Script returns the edited script, and prepares the Document for a new run of it.
+func (dr *Draft) Script() (*script.Script, error) {
+	d := &dr.Document
+	s, err := parseScript(d.Path, d.base)
+	if err == nil {
+		d.included = recfile.Changes{Head: s.Head}
+	}
+	return s, err
+}
+
+// A stored draft is the edited script after one comment. That has the digest of the content that it may
+// replace, or copyOnly.
+const (
+	draftComment = "# unsaved edits of "
+	copyOnly     = "a copy"
+)
+
+func digest(content []byte) string { return fmt.Sprintf("%x", sha256.Sum256(content)) }
+
+// draftPath returns where the draft of a user's file is stored.
+func (d *Document) draftPath() string {
+	path, _ := filepath.Abs(d.Path)          // the file has been opened, so there is a working directory
+	target, _ := filepath.EvalSymlinks(path) // a deleted file has none
+	return filepath.Join(filepath.Dir(store.Folder()), "drafts", digest([]byte(cmp.Or(target, path)))+Extension)
+}
+
+// Store keeps the draft of a user's file for FindDraft, in place of an earlier one.
+func (dr *Draft) Store() error {
+	d := &dr.Document
+	if err := os.MkdirAll(filepath.Dir(d.draftPath()), 0o700); err != nil {
+		return err
+	}
+
+	replaces := digest(d.onDisk)
+	if d.obstacle != nil {
+		replaces = copyOnly
+	}
+	return store.Replace(d.draftPath(), store.Text(draftComment+replaces+"\n"+string(d.base)))
+}
+
+// FindDraft returns the stored draft of a user's file, or nil if there is none that differs from it.
+func (d *Document) FindDraft() *Draft {
+	if d.Origin != UserFile {
+		return nil
+	}
+
+	stored, err := os.ReadFile(d.draftPath())
+	comment, text, _ := bytes.Cut(stored, []byte("\n"))
+	if err != nil || bytes.Equal(text, d.onDisk) {
+		return nil
+	}
+
+	next := *d
+	next.base = text
+	switch strings.TrimPrefix(string(comment), draftComment) {
+	case digest(d.onDisk):
+	case copyOnly:
+		next.obstacle = errDraftDiffers
+	default:
+		next.obstacle = errDraftOutdated
+	}
+	return &Draft{Document: next}
+}
+
+// DiscardDraft deletes the stored draft, if there is one.
+func (d *Document) DiscardDraft() error {
+	if err := os.Remove(d.draftPath()); !os.IsNotExist(err) {
+		return err
+	}
+	return nil
+}

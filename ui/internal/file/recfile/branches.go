@@ -1,0 +1,177 @@
+package recfile
+
+import (
+	"slices"
+
+	"synod/engine"
+	"synod/engine/script"
+	"synod/engine/timeline"
+)
+
+// A branch is kept, undone or removed. Replays and exports show only what is kept. A recording has all
+// steps, and says what became of them in comments, so that every release can read it:
+//
+//	crash A1
+//	deliver P1>A2 prepare
+//	back 2
+//	# undo: the run goes on from here
+//
+// That comment, or the one for a removal, hides the branch that the move before it has left. It names no
+// point, because the names change when a run is merged into a file. A later step on a hidden branch
+// keeps it again, and so does keptComment. Going there only to look does not.
+const (
+	removedComment = "removed: the branch that the last move left"
+	keptComment    = "kept: the steps that lead here"
+)
+
+// Status is what has become of a step.
+type Status uint8
+
+// The statuses.
+const (
+	Kept Status = iota
+	Undone
+	Removed
+)
+
+var statusComments = []string{Kept: keptComment, Undone: undoComment, Removed: removedComment}
+
+// String returns the status as a word.
+func (s Status) String() string { return []string{"kept", "undone", "removed"}[s] }
+
+// Entry returns the comment that gives a branch the status.
+func (s Status) Entry() script.Entry {
+	return script.Entry{Kind: script.Comment, Text: statusComments[s]}
+}
+
+// IsStatus reports whether e changes the status of a branch.
+func IsStatus(e script.Entry) bool {
+	return e.Kind == script.Comment && slices.Contains(statusComments, e.Text)
+}
+
+func hidesBranch(e script.Entry) bool { return IsStatus(e) && e.Text != keptComment }
+
+// HidesBranches reports whether s has an undone or a removed branch. A lesson shows all that the student did.
+func HidesBranches(s *script.Script) bool {
+	return s.Head.Lesson.ID == "" && slices.ContainsFunc(s.Entries, hidesBranch)
+}
+
+// Branches follows a recording, and knows the status of each of its steps. The zero value is ready.
+type Branches struct {
+	hidden  map[*timeline.Point]*Status // the points that one comment has hidden share a pointer
+	visited []*timeline.Point
+}
+
+// Status returns the status of the step to p. It is Kept for nil.
+func (b *Branches) Status(p *timeline.Point) Status {
+	if status := b.hidden[p]; status != nil {
+		return *status
+	}
+	return Kept
+}
+
+// IsHidden reports whether the step to p is undone or removed. Then so are all that follow it.
+func (b *Branches) IsHidden(p *timeline.Point) bool { return b.hidden[p] != nil }
+
+// Add takes note of an entry, after which the recording is at a point.
+func (b *Branches) Add(e *script.Entry, at *timeline.Point) {
+	if e.Moves() {
+		b.visited = append(b.visited, at)
+	}
+
+	switch {
+	case hidesBranch(*e):
+		status := Status(slices.Index(statusComments, e.Text))
+		b.hide(b.findLeftBranch(at), &status)
+	case e.Kind == script.Choose, IsStatus(*e):
+		b.keep(at)
+	}
+}
+
+// Apply is Add for a change of a session. It reads a move as the recorder writes it.
+func (b *Branches) Apply(c Change) {
+	if c.Entry != nil {
+		b.Add(c.Entry, c.At)
+		return
+	}
+
+	isNextStep := len(b.visited) > 0 && c.At.Parent == b.visited[len(b.visited)-1]
+	if isNextStep || !b.IsHidden(c.At) {
+		b.keep(c.At)
+	}
+	b.visited = append(b.visited, c.At)
+}
+
+// findLeftBranch returns the step after a fork beyond which the recording has last been, or nil.
+func (b *Branches) findLeftBranch(fork *timeline.Point) *timeline.Point {
+	var rejected *timeline.Point
+	for _, p := range slices.Backward(b.visited) {
+		isOnRejectedLine := rejected != nil && p == rejected.Parent
+		if p.Step > fork.Step && !isOnRejectedLine {
+			if first := p.Up(p.Step - fork.Step - 1); first.Parent == fork {
+				return first
+			}
+		}
+		rejected = p
+	}
+	return nil
+}
+
+func (b *Branches) hide(first *timeline.Point, status *Status) {
+	if first == nil {
+		return
+	}
+	if b.hidden == nil {
+		b.hidden = map[*timeline.Point]*Status{}
+	}
+
+	walkSubtree(first, func(p *timeline.Point) {
+		if !b.IsHidden(p) || *status == Removed {
+			b.hidden[p] = status
+		}
+	})
+}
+
+// keep keeps the steps up to p. Those that were undone together with it come back too, as they do on the
+// timeline. A wait is the exception, because every fault at one instant starts with the same one.
+func (b *Branches) keep(p *timeline.Point) {
+	if status := b.hidden[p]; b.Status(p) == Undone && p.Choice.Verb != engine.Wait {
+		walkSubtree(p, func(later *timeline.Point) {
+			if b.hidden[later] == status {
+				delete(b.hidden, later)
+			}
+		})
+	}
+
+	delete(b.hidden, p)
+	for p = p.Parent; b.IsHidden(p); p = p.Parent {
+		delete(b.hidden, p)
+	}
+}
+
+func walkSubtree(root *timeline.Point, visit func(*timeline.Point)) {
+	for stack := []*timeline.Point{root}; len(stack) > 0; {
+		last := len(stack) - 1
+		visit(stack[last])
+		stack = append(stack[:last], stack[last].Children()...)
+	}
+}
+
+// KeptEnd returns the end of the kept line through p or, if p is hidden, through the point at which its
+// branch forks. Of several such lines, it takes the one that the recording has last been on.
+func (b *Branches) KeptEnd(p *timeline.Point) *timeline.Point {
+	for b.IsHidden(p) {
+		p = p.Parent
+	}
+
+	isAhead := map[*timeline.Point]bool{}
+	walkSubtree(p, func(later *timeline.Point) { isAhead[later] = !b.IsHidden(later) })
+
+	isKept := func(child *timeline.Point) bool { return isAhead[child] }
+	for _, end := range slices.Backward(b.visited) {
+		if isAhead[end] && !slices.ContainsFunc(end.Children(), isKept) {
+			return end
+		}
+	}
+	return p
+}

@@ -1,0 +1,133 @@
+package recfile
+
+import (
+	"slices"
+	"strconv"
+
+	"synod/engine/script"
+	"synod/engine/timeline"
+)
+
+// Shown returns a played script as if its undone and removed steps had never been taken, and a trim
+// among them had never been set. Its points may have other names.
+func Shown(played *script.Script, events []script.Event) *script.Script {
+	events = slices.DeleteFunc(slices.Clone(events), func(ev script.Event) bool { return ev.Skipped })
+
+	var branches Branches
+	for _, ev := range events {
+		branches.Add(ev.Entry, ev.Point)
+	}
+
+	line := events[len(events)-1].Point.Line()
+	w := newKeptWriter(line[0])
+	for _, ev := range events {
+		if branches.IsHidden(ev.Point) || IsStatus(*ev.Entry) {
+			w.skip()
+		} else {
+			w.add(ev)
+		}
+	}
+	w.moveTo(branches.KeptEnd(line[len(line)-1]))
+
+	s := &script.Script{File: played.File, BuiltIn: played.BuiltIn, Head: played.Head, GoOn: played.GoOn, Entries: w.entries}
+	trimStep := min(max(s.Head.Begin, s.Head.End), len(line)-1)
+	if branches.IsHidden(line[trimStep]) {
+		s.Head.Begin = 0
+		s.Head.End = 0
+	}
+	if s.CutOff() && !played.CutOff() {
+		s.Entries = append(s.Entries, script.End())
+	}
+	return s
+}
+
+// keptWriter writes the kept events of a script. Moves among known points may only be the
+// way to a hidden step or back from it, so they wait until something new follows.
+type keptWriter struct {
+	entries  []script.Entry
+	at       *timeline.Point // where the entries end
+	waiting  []script.Event
+	isDetour bool // something was skipped since the last entry
+
+	branchOf map[*timeline.Point]int // as the entries number them
+	tips     []*timeline.Point
+}
+
+func newKeptWriter(start *timeline.Point) *keptWriter {
+	return &keptWriter{at: start, branchOf: map[*timeline.Point]int{start: 0}, tips: []*timeline.Point{start}}
+}
+
+func (w *keptWriter) skip() {
+	w.isDetour = true
+	w.waiting = nil
+}
+
+func (w *keptWriter) add(ev script.Event) {
+	_, isKnown := w.branchOf[ev.Point]
+	isRepeated := isKnown && ev.Entry.Moves()
+	isEndMark := ev.Entry.Kind == script.Comment && ev.Entry.Text == script.End().Text
+
+	switch {
+	case isRepeated && w.isDetour, isEndMark:
+	case isRepeated:
+		w.waiting = append(w.waiting, ev)
+	default:
+		for _, next := range append(w.waiting, ev) {
+			w.write(next)
+		}
+		w.waiting = nil
+		w.isDetour = false
+	}
+}
+
+func (w *keptWriter) write(ev script.Event) {
+	switch e := ev.Entry; {
+	case e.Kind == script.Back && (e.Text != "" || w.at.Up(e.N) != ev.Point):
+		w.moveTo(ev.Point)
+		return
+	case e.Kind == script.Back:
+	case e.Kind == script.Choose && ev.Err == nil:
+		w.moveTo(ev.Point.Parent)
+		w.number(ev.Point)
+	default:
+		w.moveTo(ev.Point)
+	}
+
+	w.entries = append(w.entries, *ev.Entry)
+	w.at = ev.Point
+}
+
+// number assigns a new point to its branch.
+func (w *keptWriter) number(p *timeline.Point) {
+	if _, isKnown := w.branchOf[p]; isKnown {
+		return
+	}
+
+	branch := w.branchOf[p.Parent]
+	if w.tips[branch] != p.Parent {
+		branch = len(w.tips)
+		w.tips = append(w.tips, nil)
+	}
+	w.branchOf[p] = branch
+	w.tips[branch] = p
+}
+
+func (w *keptWriter) moveTo(p *timeline.Point) {
+	if branch, isKnown := w.branchOf[p]; isKnown && p != w.at {
+		w.entries = append(w.entries, script.Entry{Kind: script.Back, Text: timeline.BranchName(branch) + strconv.Itoa(p.Step)})
+		w.at = p
+	}
+}
+
+// PointLike returns the point that is reached from start by the same steps as a point of another
+// timeline, or nil.
+func PointLike(start, other *timeline.Point) *timeline.Point {
+	p := start
+	for _, step := range other.Line()[1:] {
+		p = ChildLike(p, step)
+		if p == nil {
+			return nil
+		}
+	}
+	return p
+}

@@ -1,0 +1,31 @@
+// Package shellword quotes file names and other arguments in the commands that synod suggests.
+package shellword
+
+import (
+	"regexp"
+	"strings"
+)
+
+// safeWord matches a word that needs no quoting.
+var safeWord = regexp.MustCompile(`^[\w./=:@%+,-]+$`)
+
+// Quote quotes word for a shell if necessary. It prefers double quotes, which also work in the
+// Windows command prompt, unless word has characters that are special inside them. No shell
+// expands the ! of !=.
+func Quote(word string) string {
+	if safeWord.MatchString(word) {
+		return word
+	}
+	if !strings.ContainsAny(strings.ReplaceAll(word, "!=", ""), "\"$`\\!%") {
+		return `"` + word + `"`
+	}
+	return "'" + strings.ReplaceAll(word, "'", `'\''`) + "'"
+}
+
+// QuotePath is Quote for a path, whose leading ~/ the shell has to expand.
+func QuotePath(path string) string {
+	if rest, isAtHome := strings.CutPrefix(path, "~/"); isAtHome {
+		return "~/" + Quote(rest)
+	}
+	return Quote(path)
+}

@@ -1,0 +1,97 @@
+package run
+
+import (
+	"fmt"
+	"slices"
+
+	"synod/engine/timeline"
+	"synod/ui/internal/file/recfile"
+)
+
+// keptState is what the session has derived from its recording about undone and removed branches. The
+// recording is the only source, so the screen cannot disagree with a file or an export.
+type keptState struct {
+	branches recfile.Branches
+	applied  int          // the number of changes that branches has seen
+	trims    []formerTrim // those that the user has replaced, the oldest first
+}
+
+type formerTrim struct {
+	steps trimRange
+	point *timeline.Point
+}
+
+// branches returns the status of the steps.
+func (s *Session) branches() *recfile.Branches {
+	k := &s.kept
+	for ; k.applied < len(s.Record.changes); k.applied++ {
+		k.branches.Apply(s.Record.changes[k.applied])
+	}
+	return &k.branches
+}
+
+// keepSteps makes the steps up to p part of replays again, because the user works on them. p may be nil.
+func (s *Session) keepSteps(p *timeline.Point) {
+	if s.branches().IsHidden(p) {
+		s.Record.Move(p)
+		s.Record.addEntry(recfile.Kept.Entry())
+	}
+}
+
+// recordRemoval records that a branch is removed.
+func (s *Session) recordRemoval(b *timeline.Branch) {
+	s.Record.Move(b.Tip())
+	s.Record.Move(b.Fork)
+	s.Record.addEntry(recfile.Removed.Entry())
+}
+
+// keptEnd returns the end of the current line or, if that is hidden, of the kept one that it forks from.
+func (s *Session) keptEnd() *timeline.Point {
+	end := s.lineEnd()
+	if s.branches().IsHidden(end) {
+		return s.branches().KeptEnd(end)
+	}
+	return end
+}
+
+// selectKeptLine makes the current line one without hidden steps, unless the cursor is on such a step.
+func (s *Session) selectKeptLine() {
+	if at := s.Time.Cursor(); !s.branches().IsHidden(at) && s.keptEnd() != s.lineEnd() {
+		s.selectLine(s.keptEnd())
+		s.Time.Jump(at)
+	}
+}
+
+func (s *Session) selectLine(end *timeline.Point) {
+	s.Time.Jump(end)
+	s.Time.EndAtCursor()
+}
+
+// dropHiddenTrim replaces a trim on a hidden branch with the one that it had replaced, if any.
+func (s *Session) dropHiddenTrim() {
+	if !s.branches().IsHidden(s.trimPoint) {
+		return
+	}
+
+	var restored formerTrim
+	for _, former := range s.kept.trims {
+		if !s.branches().IsHidden(former.point) {
+			restored = former
+		}
+	}
+
+	s.trim = restored.steps
+	s.trimPoint = restored.point
+	s.Record.addEntry(s.trimEdit())
+}
+
+// describeBranch returns the name of a branch, and says which of its steps replays leave out.
+func (s *Session) describeBranch(b *timeline.Branch) string {
+	first := slices.IndexFunc(b.Points, s.branches().IsHidden)
+	if first < 0 {
+		return "branch " + b.Name
+	}
+
+	p := b.Points[first]
+	return fmt.Sprintf("branch %s · %s from step %d on; a new step or a note there keeps it", b.Name, s.branches().Status(p), p.Step)
+}
