@@ -39,8 +39,8 @@ func TestLateProposalCanStartOver(t *testing.T) {
 func TestQueuedRequestIsCheckedShownAndUndone(t *testing.T) {
 	experiment(t, "paxos", Simulation{Seed: 1}, func(p *program) {
 		p.press("n", "1").submit("tea").press("n", "1").submit("ice cream").expect("'cream' is not a round")
-		p.press("ctrl+u").submit("ice").expect("next: propose ice")
-		p.press("backspace").expectNot("next: propose ice").expectTaken("call P1 propose tea")
+		p.press("ctrl+u").submit("ice").expect("then: propose ice")
+		p.press("backspace").expectNot("then: propose ice").expectTaken("call P1 propose tea")
 	})
 }
 
@@ -66,10 +66,10 @@ func TestSetupTakesDigitsAndStartsAnIdleCluster(t *testing.T) {
 func TestCompareAndUndoAFault(t *testing.T) {
 	experiment(t, "paxos", Simulation{Seed: 1}, func(p *program) {
 		p.runCommands("call P1 propose mine", "crash A1", "crash A2")
-		p.press("B").expect("Without the crash", "With the crash of A2").expectWrapped("P1's propose(mine) is blocked")
+		p.press("B").expect("Without your faults", "With your 2 faults", "2  the crash of A2  enough together").expectWrapped("P1's propose(mine) is blocked")
 		p.press("g", "right").expect("step 1 of").press("B").expect("beside").press("esc")
-		p.press("backspace").expect("Undone: the crash of A2").expectNot("Without the crash")
-		p.press("B").expect("did not change the outcome").press("space").expectNot("Without the crash").waitFor("mine chosen")
+		p.press("backspace").expect("Undone: the crash of A2").expectNot("Without your")
+		p.press("B").expect("did not change the outcome").press("space").expectNot("Without your").waitFor("mine chosen")
 	})
 }
 
@@ -122,6 +122,51 @@ func BenchmarkCompareAfterAnHour(b *testing.B) {
 				}
 			})
 		}
+	}
+}
+
+// BenchmarkFaultAfterAnHour measures from the first fault of a run to the frame after the next step, and
+// then B after six faults. The targets are 100 ms and one second.
+func BenchmarkFaultAfterAnHour(b *testing.B) {
+	for config, nodes := range map[string][]engine.NodeID{"quorum": {"dev1", "dev2"}, "raft": {"S1", "S2", "S3"}, "multi-paxos": {"S1", "S2"}} {
+		m, err := New(clusterOptions(b, config, Options{}))
+		if err != nil {
+			b.Fatal(err)
+		}
+		m.Update(tea.WindowSizeMsg{Width: 80, Height: 24})
+		s := m.app.CurrentRun().Session
+		elapse(b, s, time.Hour)
+		m.Update(keyMsg("space"))
+		m.View()
+
+		b.Run(config+"/fault", func(b *testing.B) {
+			at := s.Time.Cursor()
+			for b.Loop() {
+				s.Sim.Seed++ // or the table of draws would be reused
+				s.Crash(nodes[0])
+				m.Update(keyMsg("right"))
+				m.View()
+				s.Jump(at)
+			}
+		})
+
+		for range 6 - len(nodes) {
+			for len(s.Time.Cursor().World.Flight()) == 0 {
+				s.Step()
+			}
+			s.Choose(s.Time.Cursor().World.Flight()[0].Choice(engine.DupMsg))
+			elapse(b, s, time.Second)
+		}
+		for _, node := range nodes {
+			s.Crash(node)
+		}
+		b.Run(config+"/six faults", func(b *testing.B) {
+			for b.Loop() {
+				m.Update(keyMsg("B"))
+				m.View()
+				m.Update(keyMsg("esc"))
+			}
+		})
 	}
 }
 

@@ -105,14 +105,14 @@ func paxosAndStoreScenarios() []presets.Preset {
 }
 
 func TestKeyBarKeepsItsEntriesAt80Columns(t *testing.T) {
-	const entries = "←→ step  x crash  d drop  n request  tab "
+	const entries = "←→ step  x crash  d drop  # delay  n request  tab "
 	withOwnFile(t, commentedScenario, func(p *program) {
 		p.resize(80, 24).expect(entries, "_ edit  r save")
 		p.press("G").expect(entries, "The end.", "_ edit  r save")
 		p.press("_").expect("esc done")
 	})
 	p := openPreset(t, 80, 24, "basic-paxos").stepTo(2)
-	p.runCommands("crash A3").expect(entries, "B compare with the run without it", "home script")
+	p.runCommands("crash A3").expect(entries, "B compare", "home script")
 	p.press("B").expect(entries+"network", "esc back").press("tab").expect("ACCEPTORS")
 }
 
@@ -156,7 +156,7 @@ func TestScenarioShowsBranchesOnceTheUserMakesOne(t *testing.T) {
 }
 
 func TestComparisonOfOutcomesKeepsTheQuorumSizes(t *testing.T) {
-	openPreset(t, 80, 24, "stale-read").stepTo(2).press("d", "1", "B").expect("Without the drop", "N=3 W=1 R=1")
+	openPreset(t, 80, 24, "stale-read").stepTo(2).press("d", "1", "B").expect("Without your drop", "N=3 W=1 R=1")
 }
 
 func TestViolationIsToldOnceAndWholeInEachView(t *testing.T) {

@@ -31,6 +31,7 @@ func TestRandomInputInFreePlay(t *testing.T) {
 				for range testenv.Pick(100, 200) {
 					m.act()
 					m.expectValidFrame()
+					m.expectNextIsWhatForwardTakes()
 				}
 				m.pressEscape()
 				expectRecordingReplays(t, m.session())
@@ -46,7 +47,7 @@ type monkey struct {
 }
 
 var (
-	monkeyKeys     = strings.Fields("x x x d d c c n n enter enter enter 1 2 3 4 5 space space left right right up down ; ' ' ^ | & % ~ @ < > u backspace backspace B B esc esc esc")
+	monkeyKeys     = strings.Fields("x x x d d # # # c c n n enter enter enter 1 2 3 4 5 space space left right right up down ; ' ' ^ | & % ~ @ < > u backspace backspace B B esc esc esc")
 	monkeyCommands = []string{"heal", "wait 5", "back 3", "deliver all", "drop all", "dup all", "mark m1", "back m1", "> 水 <b>", "break flight() > 9", "unbreak"}
 )
 
@@ -63,7 +64,7 @@ func newMonkey(t *testing.T, protocol string, seed uint64) *monkey {
 func (m *monkey) pressLiveKey() {
 	table := m.keys()
 	b := &table[m.random.IntN(len(table))]
-	if b.Action != "quit" && b.Action != "suspend" {
+	if b.Action != "quit" && b.Action != "suspend" && len(b.Keys()) > 0 {
 		m.press(m.pick(b.Keys()))
 	}
 }

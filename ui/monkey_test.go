@@ -40,6 +40,7 @@ func TestRandomKeysOnEveryPreset(t *testing.T) {
 				}
 				p.m.View()
 				expectLegalChoices(t, p.session())
+				p.expectNextIsWhatForwardTakes()
 			}
 			expectRecordingReplays(t, p.session())
 		})

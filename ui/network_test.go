@@ -27,16 +27,16 @@ func TestNetworkIsTheDefaultLayout(t *testing.T) {
 	}
 	p := (&program{t: t, m: m}).resize(80, 24).press("right", "right")
 	p.expect("promised 1.P1", "A1 promises 1.P1 to P1", "next: P1's Prepare 1.P1 reaches A2").expectNot("timeline", "● propose pear")
-	p.expect("space play   ←→ step  x crash  d drop  n request  tab ", "? menu")
+	p.expect("space play   ←→ step  x crash  d drop  # delay  n request  tab ", "? menu")
 	p.resize(120, 40).expect("● propose pear").resize(200, 60).expect("● propose pear", "if taken: A2 promises").expectNot("◉ here", "(1)")
 }
 
 func TestEveryChoiceCanBePickedAndPreviewed(t *testing.T) {
-	p := openNetwork(t, 80, 24, "basic-paxos").press("right").repeat(20, "up")
+	p := openNetwork(t, 80, 24, "basic-paxos").press("right").press("pgup")
 	verbs, rows := map[engine.Verb]bool{}, p.m.app.CurrentRun().View.Rows
 	for i, row := range rows {
 		verbs[row.Choice.Verb] = true
-		p.expect(fmt.Sprintf("%d of %d", i+1, len(rows)), "next: "+string(row.Choice.From), "if taken: ").press("down")
+		p.expect(fmt.Sprintf("%d of %d", i+1, len(rows)), ": "+string(row.Choice.From), "if taken: ").press("down")
 	}
 	if !verbs[engine.DeliverMsg] || !verbs[engine.FireTimer] || !verbs[engine.CallOp] {
 		t.Errorf("got choices of the kinds %v, want messages, timers and requests", verbs)

@@ -268,7 +268,7 @@ func TestScenarioRunsOnFromAnyStep(t *testing.T) {
 		p.press("home").expect("Back at the script", "step 1 of").expectNot("▶ running")
 
 		p = openPresetWith(t, 120, 40, "basic-paxos", Options{Layout: "network"}).press("space", "x", "1")
-		p.waitFor("○ idle").expect("chosen")
+		p.waitFor("The what-if ends here").press("space").waitFor("○ idle").expect("chosen")
 		if p.world().Up("A1") {
 			t.Error("A1 has restarted by itself")
 		}

@@ -126,11 +126,6 @@ func TestLectureGoesOnAfterAPageIsLoadedAgain(t *testing.T) {
 	}
 }
 
-func TestEndOfADetourNamesTheWayBack(t *testing.T) {
-	p := startForLecture(t).repeat(3, "pgdown").press("x", "4").pressUntil("pgdown", "the cluster is idle")
-	p.expectWrapped("home returns to the lecture.")
-}
-
 func TestLectureIsExportedWithItsNarration(t *testing.T) {
 	whole, err := startForLecture(t).repeat(2, "pgdown").session().SnapshotOfLine()
 	if err != nil {

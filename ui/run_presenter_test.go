@@ -177,7 +177,7 @@ func TestRestartClearsAnswersAndReveals(t *testing.T) {
 func TestPresenterCrashAsksForNode(t *testing.T) {
 	p := openPresetWith(t, 120, 40, "chosen-but-unknown", Options{Layout: "presenter"}).press("right", "right", "x")
 	p.expect("1 A1   2 A2   3 A3   4 P1").press("2").expect("A2 crashes")
-	p.press("right", "left").click("A3").press("x").expect("A3 crashes")
+	p.clickNode("A3").press("x").expect("A3 crashes")
 }
 
 // The tree of branches has none, and switches to all panes.

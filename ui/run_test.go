@@ -34,7 +34,7 @@ func TestQuestionBlocksUntilAnswered(t *testing.T) {
 
 func TestHomeReturnsToScriptAfterOtherChoice(t *testing.T) {
 	p := openSample(t, 120, 40).press("enter", "enter")
-	p.press("down", "down").expect("next: A1's Promise 1.P1 reaches P1").press("enter")
+	p.press("down", "down").expect("selected: A1's Promise 1.P1 reaches P1").press("enter")
 	p.expect("step 3", "off the script")
 	p.press("home").expect("step 2 of 9", "Back at the script").expectNot("off the script")
 	p.press("enter").expect("Two of three have the message.", "branch b")
@@ -51,10 +51,10 @@ func TestOtherChoiceAfterGoingBackBranches(t *testing.T) {
 
 func TestFaultKeysActOnSelection(t *testing.T) {
 	p := openSample(t, 120, 40).press("right")
-	p.press("d", "d").expect("You dropped P1's Prepare", "off the script")
+	p.press("d", "d").expect("You dropped P1's Prepare", "what-if")
 	p.press("left", "x", "1").expect("✗ down").press("x", "1").expectNot("✗ down")
-	p.press("left").press("up", "up", "up", "up", "up", "up", "c").expect("c cut link P1–")
-	p.press("c").expect("is cut", "so this is free play now").press("s").expect("Back at the script")
+	p.press("left").press("pgup", "c").expect("c cut link P1–")
+	p.press("c").expect("is cut", "what-if").press("home").expect("Back at the script")
 }
 
 func TestBlockedChoicesSayWhy(t *testing.T) {
@@ -87,9 +87,9 @@ func TestFindGoesFromMatchToMatch(t *testing.T) {
 func TestGuidedScriptOffersOneChoice(t *testing.T) {
 	p := openFile(t, 150, 44, "testdata/guided.synod", Options{})
 	p.expect("next: P1 calls propose(pear)").expectNot("P2 calls")
-	p.press("x", "1").expect("A1 crashes", "The scenario does not include this fault").press("home")
+	p.press("x", "1").expect("A1 crashes", "what-if").press("home")
 	p.press("enter").expect("Now you can lose a message").expectNot("P2 calls").press("d", "d")
-	p.expect("You dropped P1's Prepare", "off the script").press("home").expectNot("P2 calls")
+	p.expect("You dropped P1's Prepare", "what-if").press("home").expectNot("P2 calls")
 	p.press("s").expect("Free play", "P2 calls propose(apple)").press("s").expectNot("P2 calls")
 	p.press("enter").expect("step 2", "The script goes back here").press("enter").expect("And again.", "step 1").expectNot("Now you can lose")
 	p.press("enter").expect("The script ends here").expect("P2 calls propose(apple)")
@@ -101,7 +101,7 @@ func TestCrashTargetsSelectedNodeOrSaysWhyNot(t *testing.T) {
 	if at := p.session().Time.Cursor(); at.Choice.Line() != "crash A2" {
 		t.Errorf("x took %s, want crash A2", at.Choice.Line())
 	}
-	p.press("down", "x", "down", "x").expect("so this is free play now")
+	p.press("down", "x", "down", "x").expect("what-if")
 	q := openLessonInPanes(t, 120, 40, "L1", Options{NoRecord: true}).press(")", "i", "i").selectNode("C1 · client")
 	q.press("x").expect("C1 is a client, and clients do not crash")
 }
@@ -146,7 +146,7 @@ func TestPredictionCanBeSkipped(t *testing.T) {
 
 func TestPredictionOffScriptIsAskedOnce(t *testing.T) {
 	p := openPresetWith(t, 80, 24, "basic-paxos", Options{}).press("right", "s", "down", "enter").expect("step 2 of 2", "free play")
-	p.press("Q", "up", "up", "enter").expect("What will", "step 2 of 2").press("enter").expect("step 3 of 3")
+	p.press("Q", "pgup", "enter").expect("What will", "step 2 of 2").press("enter").expect("step 3 of 3")
 }
 
 func TestPlaylistMovesBetweenScenes(t *testing.T) {

@@ -49,7 +49,7 @@ var packages = map[string]importRule{
 	"ui/config":                      {[]string{"engine", "engine/pairs", "engine/text"}, []string{"github.com/goccy/go-yaml", "github.com/adrg/xdg"}},
 	"ui/glyph":                       {},
 	"ui/licenses":                    {},
-	"ui/link":                        {inside: []string{"engine/script", "engine/timeline"}},
+	"ui/link":                        {inside: []string{"ui/internal/file/recfile", "engine/script", "engine/timeline"}},
 	"ui/live":                        {},
 	"ui/live/server":                 {[]string{"ui/live"}, []string{"golang.org/x/net/netutil"}},
 	"ui/manual":                      {[]string{"docs", "presets", "ui/licenses"}, []string{"github.com/yuin/goldmark"}},

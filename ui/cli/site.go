@@ -19,6 +19,7 @@ import (
 	"synod/presets"
 	"synod/ui"
 	"synod/ui/canvas"
+	"synod/ui/internal/file/recfile"
 	"synod/ui/internal/share/clip"
 	"synod/ui/made"
 	"synod/ui/site"
@@ -121,7 +122,9 @@ func siteScene(s ui.Scene) site.Scene {
 	}
 	shown := *s.Script
 	shown.Head.Comments = nil
-	shown.Entries = slices.DeleteFunc(slices.Clone(s.Script.Entries), func(e script.Entry) bool { return e.Kind == script.Note || e.Kind == script.Comment })
+	shown.Entries = slices.DeleteFunc(slices.Clone(s.Script.Entries), func(e script.Entry) bool {
+		return e.Kind == script.Note || (e.Kind == script.Comment && !recfile.IsOfInputs(e))
+	})
 	for i := range shown.Entries {
 		shown.Entries[i] = shown.Entries[i].WithoutComments()
 	}

@@ -16,6 +16,7 @@ import (
 
 	"synod/engine/script"
 	"synod/engine/timeline"
+	"synod/ui/internal/file/recfile"
 )
 
 // Most is the maximum length of a link, in characters. Some programs truncate longer URLs.
@@ -100,7 +101,7 @@ func (c Contents) printSteps(s *script.Script, x extras) string {
 		out.Head.Summary = h.Summary
 	}
 	for _, e := range s.Entries {
-		if slices.Contains(kinds, e.Kind) {
+		if slices.Contains(kinds, e.Kind) || recfile.IsPending(e) {
 			// A timing follows a fingerprint. Zeros take no room, and without an encoding are not compared.
 			e.Print = 0
 			e.Printed = x.timing && e.Timing(&timeline.Point{}).Timed()

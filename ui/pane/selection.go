@@ -51,8 +51,11 @@ func selectionLines(v *View, w int) []line {
 		return []line{{text: describeNoChoices(v), ink: canvas.Muted}}
 	}
 	row, mark := v.Row(), "next: "
-	if row.Blocked != "" {
+	switch {
+	case row.Blocked != "":
 		mark = "later: "
+	case v.IsSelection:
+		mark = "selected: "
 	}
 	if row.Choice.Verb.OfMessage() {
 		w = min(w, maxMessageSentence)

@@ -1,7 +1,6 @@
 package run
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 
@@ -9,6 +8,7 @@ import (
 	"synod/engine/script"
 	"synod/engine/timeline"
 	"synod/ui/internal/playback/playbook"
+	"synod/ui/internal/playback/sim"
 	"synod/ui/show"
 )
 
@@ -55,30 +55,13 @@ func (s *Session) SetChallenge(c *playbook.Challenge) error {
 	if err != nil {
 		return err
 	}
-	delays, err := s.compileBans(c.Delay)
+	delays, err := sim.CompileBans(c.Delay, s.Time.Start().World.System())
 	if err != nil {
 		return err
 	}
 	s.challenge = &challenge{Challenge: c, lesson: lesson, start: start, delays: delays, showsMoves: c.Guided, hadClients: s.Sim.Clients}
 	s.Sim.Clients = false
 	return nil
-}
-
-// compileBans returns a menu that bans the given lines.
-func (s *Session) compileBans(lines []string) (menu engine.Menu, err error) {
-	for _, line := range lines {
-		ban, err := engine.ParseBan(line)
-		if err != nil {
-			return engine.Menu{}, err
-		}
-		condition, err := s.compileCached(cmp.Or(ban.While, "true"))
-		if err != nil {
-			return engine.Menu{}, err
-		}
-		ban.Holds = condition.Holds
-		menu.Never = append(menu.Never, ban)
-	}
-	return menu, nil
 }
 
 // Offer returns the task with which the cluster suggests a challenge at the cursor, or false if it
@@ -128,7 +111,7 @@ func (s *Session) updateDelays() {
 		s.Sim.Delays = nil
 	default:
 		if s.slowdown.of != slow {
-			delays, _ := s.compileBans(slow.Delay)
+			delays, _ := sim.CompileBans(slow.Delay, s.Time.Start().World.System())
 			s.slowdown = slowdown{slow, delays}
 		}
 		s.Sim.Delays = &s.slowdown.delays

@@ -4,6 +4,8 @@ import (
 	"synod/engine"
 	"synod/engine/timeline"
 	"synod/ui/internal/playback/action"
+	"synod/ui/internal/playback/sim"
+	"synod/ui/internal/playback/whatif"
 	"synod/ui/show"
 )
 
@@ -34,13 +36,15 @@ func (s *Session) Menu() engine.Menu {
 		return sandboxMenu(m)
 	case s.Timed():
 		return freePlayMenu(m)
+	case s.isWhatIf():
+		return sandboxMenu(m)
 	}
 	return m
 }
 
 // isGuided reports whether only the script's next choice is offered at the cursor.
 func (s *Session) isGuided() bool {
-	return s.Script.Head.Guided && !s.Free && !s.Timed() && s.Coming() != nil && s.scripted[s.Time.Cursor()]
+	return s.Script.Head.Guided && !s.Free && !s.Timed() && !s.isWhatIf() && s.Coming() != nil && s.IsScripted(s.Time.Cursor())
 }
 
 // Rows returns the possible next steps, followed by the blocked deliveries. Faults are not listed
@@ -123,17 +127,10 @@ func (s *Session) Choose(c engine.Choice) string { return s.Take(c).Text }
 
 // Take takes choice c at the cursor. If c is the script's next choice, the script advances; any
 // other choice leaves the script. In simulated time, it is taken at the present moment.
-func (s *Session) Take(c engine.Choice) action.Result {
-	before, intervenes := s.Time.Cursor(), s.isIntervention(c)
-	result := s.takeChoice(c)
-	if at := s.Time.Cursor(); intervenes && at != before && !s.scripted[at] {
-		s.interventions[at] = true
-	}
-	return result
-}
+func (s *Session) Take(c engine.Choice) action.Result { return s.takeChoice(c, whatif.User) }
 
 // takeChoice is Take for a choice that need not be the user's.
-func (s *Session) takeChoice(c engine.Choice) action.Result {
+func (s *Session) takeChoice(c engine.Choice, author whatif.Author) action.Result {
 	c, err := s.Time.Cursor().World.Resolve(c)
 	if err != nil {
 		return action.Report(err.Error())
@@ -141,27 +138,42 @@ func (s *Session) takeChoice(c engine.Choice) action.Result {
 	if next, ok := s.scriptedChoice(); ok && next == c && s.AtScript() {
 		return s.followScript()
 	}
-	if s.Timed() {
-		return action.Report(s.injectChoice(c))
+	if next, _ := s.Inputs.Upcoming(s.Time.Cursor()); s.hasWhatIfStep() && next.Choice == c {
+		return s.takeWhatIfStep()
 	}
-	msg, _ := s.takeStep(c, timeline.Timing{})
+	if s.Timed() {
+		return action.Report(s.injectChoice(c, author))
+	}
+
+	instructions := s.Sim.Instructions()
+	instructions.Delayed = instructions.Delayed.Without(c)
+	if author == whatif.User && whatif.IsFault(c, false) && s.Time.Cursor().World.Legal(c) == nil {
+		s.prepareWhatIf()
+	}
+	msg, _ := s.takeStep(c, instructions.Apply(timeline.Timing{}), author)
 	return action.Report(msg)
 }
 
 // takeStep takes and records a step that is not the script's. It returns the violation or the error,
 // if any, and reports whether the step was taken.
-func (s *Session) takeStep(c engine.Choice, timing timeline.Timing) (msg string, ok bool) {
+func (s *Session) takeStep(c engine.Choice, timing timeline.Timing, author whatif.Author) (msg string, ok bool) {
+	looksInjected := s.Sim.IsInjected(sim.Event{Choice: c, Timing: timing})
+	if !whatif.RecordsDelays(timing, s.Inputs.PendingAt(s.Time.Cursor()).Delays) {
+		s.recordPending(s.Time.Cursor(), whatif.Pending{}) // the step releases a message at once
+	}
+
 	p, err := s.Time.TakeTimed(c, timing)
 	if err != nil {
 		return err.Error(), false
 	}
-	s.follows = s.scripted[p]
+	s.Inputs.Follows = s.IsScripted(p)
 	if s.exercise.set != nil {
 		s.exercise.set.Take(p)
 	}
 	s.Record.createFile()
 	s.keepSteps(p)
 	s.Record.Move(p)
+	s.noteAuthor(p, author, looksInjected)
 	s.refresh()
 	return s.Broke(p), true
 }

@@ -41,7 +41,7 @@ func (s *Session) isOnTrimmedLine() bool {
 	if s.trimPoint != nil {
 		return s.trimPoint.On(line)
 	}
-	return s.trim == (trimRange{}) || s.scripted[line[len(line)-1]]
+	return s.trim == (trimRange{}) || s.IsScripted(line[len(line)-1])
 }
 
 // SetTrim trims the current line, in place of any other, and records that. No step is removed. An end
@@ -108,7 +108,7 @@ func (s *Session) Changes() recfile.Changes {
 	switch tip := s.keptEnd(); {
 	case lesson.ID != "" || lesson.Goal != "":
 		changes.End = s.Time.Cursor()
-	case s.isOnTrimmedLine() && (s.Coming() == nil || !s.scripted[tip]):
+	case s.isOnTrimmedLine() && (s.Coming() == nil || !s.endsOnScript(tip)):
 		changes.End = tip
 	}
 	return changes

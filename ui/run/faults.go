@@ -11,8 +11,8 @@ import (
 
 const msgOpensSandbox = "The scenario does not include this fault, so this is free play now. {script} returns to the script."
 
-// Inject takes the fault c. If the scenario's fault model lacks it, the sandbox opens. A lesson or
-// an exercise refuses it instead, with the reason.
+// Inject takes the fault c. If the scenario's fault model lacks it, and it starts no what-if, the sandbox
+// opens. A lesson or an exercise refuses it instead, with the reason.
 func (s *Session) Inject(c engine.Choice) string {
 	w := s.Time.Cursor().World
 	if err := w.Legal(c); err != nil {
@@ -25,7 +25,7 @@ func (s *Session) Inject(c engine.Choice) string {
 		return s.Choose(full)
 	case s.RestrictsFaults(), c.Verb == engine.CrashHost && !CanCrash(w.System(), engine.HostID(c.From)):
 		return s.explainDenial(full, &menu)
-	case s.Free || s.Timed():
+	case s.Free, s.Timed(), s.isWhatIf(), s.newWhatIf() != nil:
 		return s.Choose(full)
 	}
 	s.Free = true

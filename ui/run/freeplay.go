@@ -8,6 +8,7 @@ import (
 	"synod/engine/script"
 	"synod/engine/timeline"
 	"synod/ui/internal/playback/action"
+	"synod/ui/internal/playback/whatif"
 )
 
 // Play returns a session with an unscripted cluster of the named protocol, in simulated time. All
@@ -46,7 +47,7 @@ func freePlayMenu(m engine.Menu) engine.Menu {
 // taken in simulated time before are still replayed first. From now on, points far from the
 // cursor may lose their World; see Timeline.EnableEviction.
 func (s *Session) RunOn() {
-	s.runsOnFrom, s.follows = s.Time.Cursor(), false
+	s.Inputs.RunsOnFrom, s.Inputs.Follows = s.Time.Cursor(), false
 	s.Time.EnableEviction()
 	s.Turn++
 }
@@ -56,12 +57,15 @@ func (s *Session) RunOn() {
 func (s *Session) knownStep() (timeline.Timing, bool) {
 	at, next := s.Time.Cursor(), s.Time.Next()
 	switch {
-	case s.AtScript() && (s.follows || next == nil):
+	case s.AtScript() && (s.Inputs.Follows || next == nil):
 		return s.Coming().Timing(at), true
 	case next != nil:
-		return next.Timing, next.Timing.Timed() || at != s.runsOnFrom
+		return next.Timing, next.Timing.Timed() || at != s.Inputs.RunsOnFrom
+	case s.hasWhatIfStep():
+		e, _ := s.Inputs.Upcoming(at)
+		return e.Timing, true
 	}
-	return timeline.Timing{}, s.loops[at] != nil && at != s.runsOnFrom
+	return timeline.Timing{}, s.loops[at] != nil && at != s.Inputs.RunsOnFrom
 }
 
 // Timed reports whether the run is in simulated time at the cursor, so that Sim.Frame describes it
@@ -71,7 +75,7 @@ func (s *Session) Timed() bool {
 	if timing, known := s.knownStep(); known && timing.Timed() {
 		return true
 	}
-	return at.Timing.Timed() || at == s.runsOnFrom
+	return at.Timing.Timed() || at == s.Inputs.RunsOnFrom
 }
 
 // Idle reports whether Advance would change nothing, so that a screen need not redraw until the user
@@ -148,9 +152,9 @@ func (s *Session) takeScheduled() (msg string, ok bool) {
 	case err != nil:
 		return err.Error(), false
 	case !scheduled:
-		return msgNothing, false
+		return s.describeIdle(), false
 	}
-	msg, ok = s.takeStep(e.Choice, e.Timing)
+	msg, ok = s.takeStep(e.Choice, e.Timing, whatif.Scheduler)
 	s.Time.EndAtCursor() // if the step was taken before, its branch may lead to an undone fault
 	if ok && msg == "" {
 		msg = s.issueQueued()
@@ -175,10 +179,16 @@ func (s *Session) Upcoming() (engine.Choice, bool) {
 		}
 		e, scheduled, _ := s.Sim.Next()
 		return e.Choice, scheduled
-	case s.AtScript() && (s.follows || next == nil):
+	case s.AtScript() && (s.Inputs.Follows || next == nil):
 		return s.scriptedChoice()
 	case next != nil:
 		return next.Choice, true
+	case s.hasWhatIfStep():
+		if call, isDue := s.dueRequest(); isDue {
+			return call, true
+		}
+		e, _ := s.Inputs.Upcoming(s.Time.Cursor())
+		return e.Choice, true
 	}
 	return engine.Choice{}, false
 }
@@ -197,19 +207,24 @@ func (s *Session) RunOnIfUnscripted() bool {
 	return true
 }
 
-// injectChoice takes the user's choice at the present moment. If the current line continues with the
+// injectChoice takes a choice at the present moment. If the current line continues with the
 // same choice, it steps forward instead of opening a branch.
-func (s *Session) injectChoice(c engine.Choice) (msg string) {
+func (s *Session) injectChoice(c engine.Choice, author whatif.Author) (msg string) {
 	if timing, known := s.knownStep(); known && s.Time.Next() != nil && s.Time.Next().Choice == c {
-		msg, _ = s.takeStep(c, timing)
+		msg, _ = s.takeStep(c, timing, author)
 		return msg
 	}
-	for _, e := range s.Sim.Inject(c) {
-		var taken bool
-		msg, taken = s.takeStep(e.Choice, e.Timing)
-		if taken {
-			s.forced[s.Time.Cursor()] = true
+
+	events := s.Sim.Inject(c)
+	if whatif.IsFault(c, true) && s.Time.Cursor().World.Legal(c) == nil {
+		keyed := s.keyDraws(c)
+		for i := range events {
+			events[i].Timing.Keyed = keyed
 		}
+		s.prepareWhatIf()
+	}
+	for _, e := range events {
+		msg, _ = s.takeStep(e.Choice, e.Timing, author)
 	}
 	return msg
 }

@@ -3,7 +3,9 @@ package run
 import (
 	"synod/engine"
 	"synod/engine/timeline"
+	"synod/ui/internal/playback/delay"
 	"synod/ui/internal/playback/sim"
+	"synod/ui/internal/playback/whatif"
 )
 
 // RepeatInputs gives this cluster, which has not run yet, the inputs that another one got in
@@ -15,28 +17,29 @@ func (s *Session) RepeatInputs(from *Session) (repeated, impossible int) {
 	start, after := s.Time.Cursor(), from.Sim.Fork(from.Time.Start())
 	replay := s.startReplay()
 	isOn := func() bool { return s.Time.Cursor() == start || s.Broke(s.Time.Cursor()) == "" }
+	isReserved := func(engine.Choice) bool { return false }
 	for _, p := range from.Time.Cursor().Line()[1:] {
 		before := after
 		after.MoveTo(p)
 		if !p.Timing.Timed() {
 			continue
 		}
-		for isOn() && replay.CatchUp(&before, &after) && s.takeReplayed(replay.Point) {
+		for isOn() && replay.CatchUp(&before, &after, isReserved) && s.takeReplayed(replay.Point, whatif.Scheduler) {
 			replay = s.startReplay()
 		}
 		if !isOn() {
 			break
 		}
-		at, isPossible := s.Time.Cursor(), false
+
+		author, isPossible := from.Inputs.AuthorOf(p), false
+		s.repeatDelays(p)
+		replay.Instructions = s.Sim.Instructions()
 		if p.Choice.Verb == engine.CallOp { // the replay would make it wait for other clients
 			s.Sim.Pass(s.Sim.Until(timeline.Timing{Delay: (after.Now() - replay.Now()).Milliseconds()}))
-			_, err := s.Request(p.Choice)
+			_, err := s.request(p.Choice, author)
 			isPossible = err == nil
 		} else {
-			isPossible = replay.Repeat(&before, &after) && s.takeReplayed(replay.Point)
-		}
-		if own := s.Time.Cursor(); own != at {
-			s.forced[own], s.interventions[own] = from.forced[p], from.interventions[p]
+			isPossible = replay.Repeat(&before, &after) && s.takeReplayed(replay.Point, author)
 		}
 		replay = s.startReplay()
 		if from.isInput(p) && isPossible {
@@ -53,15 +56,26 @@ func (s *Session) startReplay() *sim.Replay {
 	if s.Broke(s.Time.Cursor()) == "" {
 		s.issueQueued()
 	}
-	return sim.NewReplay(s.Sim.Fork(s.Time.Cursor()))
+	replay := sim.NewReplay(s.Sim.Fork(s.Time.Cursor()))
+	replay.Instructions = s.Sim.Instructions()
+	return replay
+}
+
+// repeatDelays delays the counterparts of the messages that another run has delayed before its step to p.
+func (s *Session) repeatDelays(p *timeline.Point) {
+	for _, delivery := range delay.Before(p) {
+		if match, err := s.Time.Cursor().World.Match(p.Parent.State(), delivery); err == nil {
+			_ = s.Delay(match) // it fails only if the message is delayed already
+		}
+	}
 }
 
 // takeReplayed takes the steps from the cursor to a point of a replay, and reports whether it could.
-func (s *Session) takeReplayed(p *timeline.Point) bool {
+func (s *Session) takeReplayed(p *timeline.Point, author whatif.Author) bool {
 	if p.Parent != s.Time.Cursor() {
-		s.takeReplayed(p.Parent)
+		s.takeReplayed(p.Parent, author)
 	}
-	_, ok := s.takeStep(p.Choice, p.Timing)
+	_, ok := s.takeStep(p.Choice, p.Timing, author)
 	return ok
 }
 
@@ -71,7 +85,7 @@ func (s *Session) isInput(p *timeline.Point) bool {
 	case engine.Wait:
 		return false
 	case engine.DeliverMsg, engine.DropMsg, engine.FireTimer:
-		return s.forced[p]
+		return s.Inputs.AuthorOf(p) == whatif.User
 	}
 	return true
 }

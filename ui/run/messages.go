@@ -9,6 +9,7 @@ var sentences = map[action.Kind]string{
 	action.ScriptGoesBack: MsgScriptBack,
 	action.CycleRestarts:  MsgCycle,
 	action.QuestionOpen:   MsgAsk,
+	action.WhatIfOver:     msgWhatIfOver,
 }
 
 func resultOf(kind action.Kind) action.Result {

@@ -25,9 +25,9 @@ func (s *Session) Jump(p *timeline.Point) {
 		s.selectKeptLine()
 	}
 
-	s.follows = s.scripted[p]
-	if from, line := s.runsOnFrom, s.Time.Line(); from != nil && from.On(line[:len(line)-1]) && !line[from.Step+1].Timing.Timed() {
-		s.runsOnFrom = nil // the user picked an untimed continuation, such as a counterexample
+	s.Inputs.Follows = s.IsScripted(p)
+	if from, line := s.Inputs.RunsOnFrom, s.Time.Line(); from != nil && from.On(line[:len(line)-1]) && !line[from.Step+1].Timing.Timed() {
+		s.Inputs.RunsOnFrom = nil // the user picked an untimed continuation, such as a counterexample
 	}
 	s.refresh()
 }
@@ -58,7 +58,7 @@ func (s *Session) Visit(b *timeline.Branch) {
 	}
 	s.lastVisited[s.Time.CurrentBranch()] = s.Time.Cursor()
 	s.Jump(b.Tip())
-	s.follows = false // the script may be about to leave this branch
+	s.Inputs.Follows = false // the script may be about to leave this branch
 	if last := s.lastVisited[b]; last != nil {
 		s.Seek(last.Step)
 	}
@@ -70,7 +70,7 @@ func (s *Session) Keeps(b *timeline.Branch) string {
 		return "Branch " + b.Name + " cannot be removed: all others start from it."
 	}
 	for _, g := range s.Time.With(b) {
-		if slices.ContainsFunc(g.Points, func(p *timeline.Point) bool { return s.scripted[p] }) {
+		if slices.ContainsFunc(g.Points, func(p *timeline.Point) bool { return s.IsScripted(p) }) {
 			return "Branch " + g.Name + " cannot be removed: it belongs to the script."
 		}
 	}
@@ -93,7 +93,7 @@ func (s *Session) Prune(b *timeline.Branch) string {
 	for _, g := range gone {
 		delete(s.lastVisited, g)
 	}
-	s.follows = s.scripted[s.Time.Cursor()]
+	s.Inputs.Follows = s.IsScripted(s.Time.Cursor())
 	s.refresh()
 	return "Branch " + b.Name + " is removed. Replays and exports leave it out."
 }

@@ -6,7 +6,9 @@ import (
 	"synod/engine"
 	"synod/engine/script"
 	"synod/engine/timeline"
+	"synod/ui/internal/file/recfile"
 	"synod/ui/internal/playback/action"
+	"synod/ui/internal/playback/whatif"
 	"synod/ui/show"
 )
 
@@ -20,11 +22,15 @@ func (s *Session) Step() action.Result {
 	case !known && s.Timed():
 		msg, _ := s.takeScheduled()
 		return action.Report(msg)
-	case s.AtScript() && (s.follows || s.Time.Next() == nil):
+	case s.AtScript() && (s.Inputs.Follows || s.Time.Next() == nil):
 		return s.followScript()
 	case s.Time.Forward():
 		s.refresh()
 		return resultOf(action.Done)
+	case s.hasWhatIfStep():
+		return s.continueWhatIf()
+	case s.isWhatIf():
+		return resultOf(action.WhatIfOver)
 	case s.loops[s.Time.Cursor()] != nil:
 		s.Seek(s.loops[s.Time.Cursor()].Step)
 		return resultOf(action.CycleRestarts)
@@ -39,7 +45,7 @@ func (s *Session) followScript() action.Result {
 	if s.Coming() == nil {
 		return resultOf(action.ScriptOver)
 	}
-	s.follows = true
+	s.Inputs.Follows = true
 	if !s.Replay {
 		s.Record.createFile()
 	}
@@ -66,7 +72,6 @@ func (s *Session) playEntry(msg string) string {
 	if !ok {
 		return msg
 	}
-	s.scripted[event.Point] = true
 	s.events = append(s.events, event)
 	s.Record.Move(event.Point)
 	s.attachTitles(event)
@@ -78,7 +83,8 @@ func (s *Session) playEntry(msg string) string {
 		s.attachNote(event)
 		s.Record.addEntry(*event.Entry)
 	case script.Comment:
-		if s.Script.Head.Encoding > 0 && event.Entry.Text != script.End().Text { // the user's comments in a recording
+		isCopied := s.Script.Head.Encoding > 0 || recfile.IsPending(*event.Entry) // a scenario's comments stay in its file
+		if isCopied && event.Entry.Text != script.End().Text {
 			s.Record.addEntry(*event.Entry)
 		}
 	case script.Back:
@@ -124,7 +130,7 @@ func (s *Session) attachNote(event script.Event) {
 // stepOnce takes one step: along the current line, with the script, or else the default step, as an
 // "until" line does. Timers take turns, counted from point since.
 func (s *Session) stepOnce(since *timeline.Point) (result action.Result, ok bool) {
-	if s.AtScript() || s.Time.Next() != nil || s.Timed() {
+	if s.AtScript() || s.Time.Next() != nil || s.Timed() || s.hasWhatIfStep() {
 		return s.Step(), true
 	}
 	return s.takeDefaultStep(since, s.Menu())
@@ -140,7 +146,7 @@ func (s *Session) takeDefaultStep(since *timeline.Point, m engine.Menu) (action.
 			return action.Report(msgNothing), false
 		}
 	}
-	return s.takeChoice(c), true
+	return s.takeChoice(c, whatif.Scheduler), true
 }
 
 // Autoplay takes one step of autoplay: along the current line, with the script, or else the next event
@@ -148,7 +154,7 @@ func (s *Session) takeDefaultStep(since *timeline.Point, m engine.Menu) (action.
 // false if autoplay should pause, because there is something to read or to do.
 func (s *Session) Autoplay() (result action.Result, on bool) {
 	switch _, known := s.knownStep(); {
-	case !s.Replay && s.Time.Cursor() != s.runsOnFrom && (s.Pose() || s.Question() != nil):
+	case !s.Replay && s.Time.Cursor() != s.Inputs.RunsOnFrom && (s.Pose() || s.Question() != nil):
 		return resultOf(action.QuestionOpen), false
 	case known && s.QuizAhead():
 		return action.Report(MsgPredict), false

@@ -33,6 +33,9 @@ func (s *Session) execLine(line string) (msg, problem string) {
 	if line == "undo" {
 		return s.Undo(), ""
 	}
+	if pattern, asked := strings.CutPrefix(line+" ", "delay "); asked {
+		return s.cmdDelay(strings.TrimSpace(pattern))
+	}
 	if name, asked := strings.CutPrefix(line, "labels "); asked {
 		return s.Relabel(strings.TrimSpace(name))
 	}

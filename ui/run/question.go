@@ -24,7 +24,7 @@ func (s *Session) Later() *script.Entry {
 	at := s.Time.Cursor()
 	q := show.Question(s.notes[at], s.Answers)
 	switch {
-	case q == nil || !s.Patient || s.Guest() != nil:
+	case q == nil || !s.Patient || s.Guest() != nil || s.isOwnWhatIf():
 		return nil
 	case s.led:
 		if q == s.posed {

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"synod/engine"
+	"synod/ui/internal/playback/whatif"
 )
 
 const msgQueued = "%s is still waiting for a response. It sends your request next."
@@ -16,12 +17,6 @@ type Request struct {
 	Choice engine.Choice // with suggested arguments
 	Spec   *engine.CallSpec
 	Busy   bool // the node waits for a response, so Session.Request would queue the call
-}
-
-// queuedRequest is a call of the user that waits until its client is idle.
-type queuedRequest struct {
-	choice engine.Choice
-	step   int // at which it was queued; going back further cancels it
 }
 
 // Requests returns the operations that can be called at the cursor, those of clients first. In
@@ -57,8 +52,8 @@ func findRefusal(w *engine.World, c engine.Choice) string {
 
 // Queued returns the user's calls that wait for their clients, oldest first.
 func (s *Session) Queued() (calls []engine.Choice) {
-	for _, q := range s.queued {
-		calls = append(calls, q.choice)
+	for _, q := range s.Inputs.Queued {
+		calls = append(calls, q.Choice)
 	}
 	return calls
 }
@@ -78,7 +73,9 @@ func (s *Session) isBusy(node engine.NodeID) bool {
 
 // Request takes the call c. In simulated time, a client that is busy takes it as soon as its pending
 // operation ends. The error says why the call is not possible.
-func (s *Session) Request(c engine.Choice) (msg string, err error) {
+func (s *Session) Request(c engine.Choice) (msg string, err error) { return s.request(c, whatif.User) }
+
+func (s *Session) request(c engine.Choice, author whatif.Author) (msg string, err error) {
 	w := s.Time.Cursor().World
 	c = w.Spell(c)
 	if err := w.System().Knows(c); err != nil {
@@ -88,21 +85,21 @@ func (s *Session) Request(c engine.Choice) (msg string, err error) {
 		if reason := findRefusal(w, c); reason != "" {
 			return "", errors.New(reason)
 		}
-		s.queued = append(s.queued, queuedRequest{c, s.Time.Cursor().Step})
+		s.Inputs.Queued = append(s.Inputs.Queued, whatif.Request{Choice: c, Step: s.Time.Cursor().Step})
 		return fmt.Sprintf(msgQueued, w.System().Protocol().NodeName(c.From)), nil
 	}
 	if err := w.Legal(c); err != nil {
 		return "", err
 	}
-	return s.Choose(c), nil
+	return s.takeChoice(c, author).Text, nil
 }
 
 // dueRequest returns a queued call whose client is up and idle. One is left over when the user's own
 // step, or a violation, ends the operation before it.
 func (s *Session) dueRequest() (engine.Choice, bool) {
-	for _, q := range s.queued {
-		if s.Time.Cursor().World.Up(q.choice.From) && !s.isBusy(q.choice.From) {
-			return q.choice, true
+	for _, q := range s.Inputs.Queued {
+		if s.Time.Cursor().World.Up(q.Choice.From) && !s.isBusy(q.Choice.From) {
+			return q.Choice, true
 		}
 	}
 	return engine.Choice{}, false
@@ -111,13 +108,13 @@ func (s *Session) dueRequest() (engine.Choice, bool) {
 // issueQueued takes the queued calls whose clients have become idle. It returns a violation, or why
 // a call was not possible.
 func (s *Session) issueQueued() (msg string) {
-	queued := s.queued
-	s.queued = nil
+	queued := s.Inputs.Queued
+	s.Inputs.Queued = nil
 	for _, q := range queued {
-		if s.isBusy(q.choice.From) {
-			s.queued = append(s.queued, q)
+		if s.isBusy(q.Choice.From) {
+			s.Inputs.Queued = append(s.Inputs.Queued, q)
 		} else {
-			msg = cmp.Or(msg, s.Choose(q.choice))
+			msg = cmp.Or(msg, s.Choose(q.Choice))
 		}
 	}
 	return msg
@@ -125,5 +122,5 @@ func (s *Session) issueQueued() (msg string) {
 
 // cancelRewoundRequests forgets the calls that were queued after the cursor.
 func (s *Session) cancelRewoundRequests() {
-	s.queued = slices.DeleteFunc(s.queued, func(q queuedRequest) bool { return q.step > s.Time.Cursor().Step })
+	s.Inputs.Queued = slices.DeleteFunc(s.Inputs.Queued, func(q whatif.Request) bool { return q.Step > s.Time.Cursor().Step })
 }

@@ -10,6 +10,7 @@ import (
 	"synod/engine/timeline"
 	"synod/presets"
 	"synod/ui/internal/file/recfile"
+	"synod/ui/internal/playback/whatif"
 )
 
 // SourceOf returns the script that a recording followed, for Session.Continue. That is file or, if
@@ -203,6 +204,9 @@ func (s *Session) retakeEntry(e *script.Entry) bool {
 			s.applyAnswer(q, e.N)
 		}
 	case script.Comment:
+		if s.readInputComment(*e, true) {
+			s.Record.addEntry(*e)
+		}
 		if recfile.IsUndo(*e) {
 			s.recordUndo()
 		} else if recfile.IsStatus(*e) {
@@ -218,15 +222,29 @@ func (s *Session) retakeEntry(e *script.Entry) bool {
 
 // retakeStep takes the step of a recording's entry, with its timing if it has one.
 func (s *Session) retakeStep(e *script.Entry) {
-	timing := e.Timing(s.Time.Cursor())
-	if known, _ := s.knownStep(); !timing.Timed() || s.AtScript() && timing == known {
-		s.Choose(e.Choice)
+	at := s.Time.Cursor()
+	timing := e.Timing(at)
+	c, err := at.World.Resolve(e.Choice)
+	if err != nil {
 		return
 	}
-	s.Sim.Adopt(timing)
-	s.Time.EnableEviction()
-	isFault := s.isRecordedFault(e)
-	if _, taken := s.takeStep(e.Choice, timing); taken && isFault && !s.scripted[s.Time.Cursor()] {
-		s.interventions[s.Time.Cursor()] = true
+	if !whatif.RecordsDelays(timing, s.Inputs.PendingAt(at).Delays) {
+		s.dropPendingDelays(at)
 	}
+
+	if next, ok := s.scriptedChoice(); ok && next == c && s.AtScript() && timing == s.Coming().Timing(at) {
+		s.followScript()
+		return
+	}
+	if timing.Timed() {
+		s.Sim.Adopt(timing)
+		s.Time.EnableEviction()
+	}
+
+	// Outside simulated time, no client makes a request by itself.
+	author := whatif.Scheduler
+	if s.isRecordedFault(e) || (c.Verb == engine.CallOp && !timing.Timed()) {
+		author = whatif.User
+	}
+	s.takeStep(c, timing, author)
 }

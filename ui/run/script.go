@@ -73,7 +73,7 @@ func (s *Session) PlayFrom(at string) (msg string) {
 		msg = s.PlayTo(AtEnd) // a trim or an undo keeps the line on which the script ends
 		s.selectLine(s.branches().KeptEnd(s.lineEnd()))
 		s.Seek(s.trim.begin)
-		s.follows = false
+		s.Inputs.Follows = false
 		return msg
 	}
 	if at == "" && s.Script.Head.Begin > 0 {
@@ -143,7 +143,7 @@ func firstCorrectAnswer(e *script.Entry) int {
 // one.
 func (s *Session) scriptedChoice() (engine.Choice, bool) {
 	at := s.Time.Cursor()
-	if !s.scripted[at] || at == s.runsOnFrom {
+	if !s.IsScripted(at) || s.leavesScriptAt(at) {
 		return engine.Choice{}, false
 	}
 	if at == s.Player.At() {
@@ -154,11 +154,11 @@ func (s *Session) scriptedChoice() (engine.Choice, bool) {
 		c, err := at.World.Resolve(e.Choice)
 		return c, err == nil
 	}
-	if next := s.Time.Next(); next != nil && s.scripted[next] {
+	if next := s.Time.Next(); next != nil && s.IsScripted(next) {
 		return next.Choice, true
 	}
 	for _, child := range at.Children() {
-		if s.scripted[child] {
+		if s.IsScripted(child) {
 			return child.Choice, true
 		}
 	}
@@ -167,32 +167,39 @@ func (s *Session) scriptedChoice() (engine.Choice, bool) {
 
 // AtScript reports whether the cursor is at the point from which the script continues.
 func (s *Session) AtScript() bool {
-	return s.Time.Cursor() == s.Player.At() && s.Player.At() != s.runsOnFrom && s.Coming() != nil
+	return s.Time.Cursor() == s.Player.At() && !s.leavesScriptAt(s.Player.At()) && s.Coming() != nil
+}
+
+// leavesScriptAt reports whether the user has left the script at p without taking a step.
+func (s *Session) leavesScriptAt(p *timeline.Point) bool {
+	return p == s.Inputs.RunsOnFrom || s.Inputs.PendingAt(p).LeavesScript
 }
 
 // Away reports whether the cursor has left a script that is not finished.
 func (s *Session) Away() bool {
-	return s.Coming() != nil && !s.scripted[s.Time.Cursor()]
+	return s.Coming() != nil && !s.IsScripted(s.Time.Cursor())
 }
 
 // Left returns the last scripted point on the way to the cursor, which may be the cursor itself.
 func (s *Session) Left() *timeline.Point {
 	p := s.Time.Cursor()
-	for p.Parent != nil && !s.scripted[p] {
+	for p.Parent != nil && !s.IsScripted(p) {
 		p = p.Parent
 	}
 	return p
 }
 
 // Wanders reports whether the user is off the script or in the sandbox, so that Home has an effect.
-func (s *Session) Wanders() bool { return s.Free || s.Away() || s.exercise.inDemo }
+func (s *Session) Wanders() bool { return s.Free || s.Away() || s.isOwnWhatIf() || s.exercise.inDemo }
 
 // Home leaves the sandbox and returns to the script's current point.
 func (s *Session) Home() string {
-	left := s.Free || s.Away()
+	left := s.Free || s.Away() || s.isOwnWhatIf()
+	s.dropPendingDelays(s.Time.Cursor())
+	s.dropPendingDelays(s.Player.At())
 	s.Free = false
 	if s.Coming() != nil {
-		s.runsOnFrom = nil
+		s.Inputs.RunsOnFrom = nil
 	}
 	s.Jump(s.Player.At())
 	if left {

@@ -274,7 +274,7 @@ func (s *Session) Walk() string {
 	s.markLoop(s.Time.Cursor(), q.loop, q.rising)
 	s.Jump(at)
 	s.Record.Move(at)
-	s.follows = false
+	s.Inputs.Follows = false
 	return msgWalking
 }
 

@@ -8,6 +8,7 @@ import (
 	"synod/engine/timeline"
 	"synod/ui/internal/playback/moments"
 	"synod/ui/internal/playback/sim"
+	"synod/ui/internal/playback/whatif"
 )
 
 // Session is an interactive run: a script that the user follows or leaves, and the tree of all
@@ -21,7 +22,8 @@ type Session struct {
 	Free   bool               // the sandbox is on: every legal choice is offered
 	Replay bool               // following the script does not create a recording file
 
-	Moments  *moments.Index // the key moments of all branches
+	Inputs   *whatif.Account // who has caused each step, and what is still to come
+	Moments  *moments.Index  // the key moments of all branches
 	Record   *Recording
 	Progress Progress
 	Answers  map[*script.Entry]int    // the answer to each question, from 1; absent: it is open
@@ -39,7 +41,6 @@ type Session struct {
 	kept keptState
 
 	notes         map[*timeline.Point][]*script.Entry // the narration and questions at each point
-	scripted      map[*timeline.Point]bool            // the points that the script has visited
 	shown         map[string]*script.Entry            // revealed panes, with the question that was open before each
 	revisited     map[*timeline.Point]bool            // points that the script has returned to and not yet narrated again
 	loops         map[*timeline.Point]*timeline.Point // maps the end of a cycle to its start
@@ -48,10 +49,7 @@ type Session struct {
 	titles        map[*timeline.Point][]string // chapter titles, by the point at which they are shown
 	pendingTitles []string                     // chapter titles not yet attached to a point
 	events        []script.Event               // the entries played so far
-	follows       bool                         // Forward prefers the script to the current line
-	runsOnFrom    *timeline.Point              // where the run leaves its untimed steps for simulated time, or nil
 	choices       []engine.Choice              // scratch buffer for Rows
-	queued        []queuedRequest
 	deferral      deferral
 	skipped       *script.Entry // the last question skipped with Pass
 	led           bool          // a presenter decides when questions are asked
@@ -61,9 +59,8 @@ type Session struct {
 	exercise      exercise
 	challenge     *challenge // nil if there is none
 	slowdown      slowdown
-	forced        map[*timeline.Point]bool // the steps that the user has taken in simulated time
-	interventions map[*timeline.Point]bool // the faults and requests of the user
 	stager        stager
+	baselines     []*timeline.Point // see playBaselines
 	trim          trimRange
 	trimPoint     *timeline.Point // see TrimPoint
 	droppedTrim   bool            // the recording has dropped the script's trim
@@ -92,31 +89,28 @@ func newSession(s *script.Script, w *engine.World) *Session {
 	notes := map[*timeline.Point][]*script.Entry{}
 	return &Session{
 		Script: player.Script(), Player: player, Time: player.Timeline(), Sim: sim.New(player.Timeline()),
-		Moments:       moments.NewIndex(notes),
-		notes:         notes,
-		scripted:      map[*timeline.Point]bool{player.At(): true},
-		shown:         map[string]*script.Entry{},
-		forced:        map[*timeline.Point]bool{},
-		interventions: map[*timeline.Point]bool{},
-		revisited:     map[*timeline.Point]bool{},
-		lastVisited:   map[*timeline.Branch]*timeline.Point{},
-		loops:         map[*timeline.Point]*timeline.Point{},
-		Answers:       map[*script.Entry]int{},
-		Tried:         map[*script.Entry]int{},
-		Passed:        map[*script.Entry]bool{},
-		titles:        map[*timeline.Point][]string{},
-		Trials:        map[*script.Entry]string{},
-		Record:        &Recording{},
-		follows:       true,
-		exercise:      exercise{paths: map[*timeline.Point]*goalPath{}, cancel: func() {}, compiled: map[string]*script.Expr{}},
-		trim:          initialTrim(&s.Head),
+		Inputs:      whatif.NewAccount(player.At()),
+		Moments:     moments.NewIndex(notes),
+		notes:       notes,
+		shown:       map[string]*script.Entry{},
+		revisited:   map[*timeline.Point]bool{},
+		lastVisited: map[*timeline.Branch]*timeline.Point{},
+		loops:       map[*timeline.Point]*timeline.Point{},
+		Answers:     map[*script.Entry]int{},
+		Tried:       map[*script.Entry]int{},
+		Passed:      map[*script.Entry]bool{},
+		titles:      map[*timeline.Point][]string{},
+		Trials:      map[*script.Entry]string{},
+		Record:      &Recording{},
+		exercise:    exercise{paths: map[*timeline.Point]*goalPath{}, cancel: func() {}, compiled: map[string]*script.Expr{}},
+		trim:        initialTrim(&s.Head),
 	}
 }
 
 // refresh updates everything that is derived from the cursor. It must be called after every change.
 func (s *Session) refresh() {
 	s.Turn++
-	if s.follows && s.AtScript() {
+	if s.Inputs.Follows && s.AtScript() {
 		s.Time.EndAtCursor() // what comes next is the script, and not an earlier continuation
 	}
 	s.Sim.NoteMove()
@@ -126,6 +120,7 @@ func (s *Session) refresh() {
 	s.updateExercise()
 	s.updateChallenge()
 	s.updateDelays()
+	s.instructScheduler()
 	if s.Asked != nil && s.Asked.at != s.Time.Cursor() {
 		s.Forget()
 	}
@@ -139,6 +134,10 @@ func (s *Session) Says() []*script.Entry {
 		return []*script.Entry{q}
 	}
 	at := s.Time.Cursor()
+	if s.isOwnWhatIf() && s.IsScripted(at) { // the author's text is not about this run any more
+		return nil
+	}
+
 	notes := s.notes[at]
 	if q := s.Later(); q != nil {
 		notes = notes[:slices.Index(notes, q)]

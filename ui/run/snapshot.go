@@ -32,16 +32,16 @@ func (s *Session) Snapshot() (*script.Script, error) {
 	switch {
 	case lesson.ID != "" || lesson.Goal != "":
 		end = s.Record.ID(s.Time.Cursor())
-	case s.Coming() != nil && (s.scripted[tip] || !s.Script.BuiltIn):
+	case s.Coming() != nil && (s.endsOnScript(tip) || !s.Script.BuiltIn):
 		rest, scriptEnd, err := s.recordRest()
 		if err != nil {
 			return nil, err
 		}
 		text += rest
-		if s.scripted[tip] {
+		if s.endsOnScript(tip) {
 			end = scriptEnd
 		}
-	case s.scripted[tip] && s.trim == (trimRange{}) && s.Script.Head.Encoding == 0:
+	case s.endsOnScript(tip) && s.trim == (trimRange{}) && s.Script.Head.Encoding == 0:
 		end = s.Record.ID(s.Player.At()) // a scenario ends where its author says
 	}
 	if end != "" {

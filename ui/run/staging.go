@@ -84,7 +84,7 @@ func (s *Session) ScriptedHistory() string { return historyName(s.scriptedPictur
 
 func (s *Session) scriptedPicture() string {
 	for p := s.Time.Cursor(); p != nil && !p.Timing.Timed(); p = p.Parent {
-		if s.scripted[p] {
+		if s.IsScripted(p) {
 			return s.stager.pictures[p]
 		}
 	}

@@ -1,17 +1,12 @@
 package run
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 
 	"synod/engine"
-	"synod/engine/script"
 	"synod/engine/timeline"
-	"synod/presets"
 	"synod/ui/internal/file/recfile"
-	"synod/ui/internal/playback/sim"
 	"synod/ui/internal/playback/whatif"
 	"synod/ui/show"
 )
@@ -24,70 +19,84 @@ const (
 
 // LastIntervention returns the user's last fault or request on the way to the cursor. Its Fault is a
 // restart or a heal only if the user has broken nothing.
-func (s *Session) LastIntervention() whatif.Intervention {
-	var last, fault, repair *timeline.Point
-	for p, isUsers := range s.interventions {
-		if !isUsers || !s.hasPassed(p) {
-			continue
-		}
-		last = laterOf(last, p)
-		switch p.Choice.Verb {
-		case engine.CallOp:
-		case engine.RestartHost, engine.HealLink:
-			repair = laterOf(repair, p)
-		default:
-			fault = laterOf(fault, p)
-		}
-	}
-	found := whatif.Intervention{Fault: cmp.Or(fault, repair)}
-	if n := len(s.queued); n > 0 && (last == nil || s.queued[n-1].step >= last.Step) {
-		found.Noun = whatif.Noun(s.queued[n-1].choice)
-	} else if last != nil {
-		found.Noun, found.Point = whatif.Noun(last.Choice), last
-	}
-	return found
-}
-
-// IsScripted reports whether the script has taken the step to p.
-func (s *Session) IsScripted(p *timeline.Point) bool { return s.scripted[p] }
-
-// laterOf returns the later of two points on one line. The first may be nil.
-func laterOf(a, b *timeline.Point) *timeline.Point {
-	if a != nil && a.Step > b.Step {
-		return a
-	}
-	return b
-}
+func (s *Session) LastIntervention() whatif.Intervention { return s.Inputs.Last(s.Time) }
 
 // Undo takes back the LastIntervention. The cursor returns to the step before it, from where the
 // script or the scheduler goes on. The undone steps stay in the tree and in the recording.
 func (s *Session) Undo() string {
-	last, w := s.LastIntervention(), s.Time.Cursor().World
+	last, at := s.LastIntervention(), s.Time.Cursor()
 	if last.Noun == "" {
 		return msgNothingToUndo
 	}
 	defer s.refresh()
-	if last.Point == nil {
-		request := s.queued[len(s.queued)-1].choice
-		s.queued = s.queued[:len(s.queued)-1]
-		return fmt.Sprintf(msgUndone, show.Clean(whatif.Describe(w, request)))
+
+	var what string
+	var undone *timeline.Point // the first step that is taken back, if any
+	switch {
+	case last.IsDelay():
+		what = whatif.DescribeDelay(last.Fault.State(), last.Delay)
+		undone = last.Carrier
+	case last.Point != nil:
+		what = whatif.Describe(last.Point.Parent.State(), last.Point.Choice)
+		undone = s.includeClockWait(last.Point)
+	default:
+		request := s.Inputs.Queued[len(s.Inputs.Queued)-1].Choice
+		s.Inputs.Queued = s.Inputs.Queued[:len(s.Inputs.Queued)-1]
+		return fmt.Sprintf(msgUndone, show.Clean(whatif.Describe(at.World, request)))
 	}
-	undone := last.Point
-	if s.forced[undone.Parent] && undone.Parent.Choice.Verb == engine.Wait {
-		undone = undone.Parent // it only brought the clocks up to date
+
+	pending := s.Inputs.PendingAt(at)
+	if undone != nil {
+		pending = s.Inputs.PendingBefore(undone)
+		s.leaveUndoneSteps(undone)
 	}
+	if last.IsDelay() {
+		pending.Delays = pending.Delays[:len(pending.Delays)-1]
+	}
+
+	if s.resumeBaseline(pending, undone) {
+		return fmt.Sprintf(msgUndoneScript, show.Clean(what))
+	}
+	return fmt.Sprintf(msgUndone, show.Clean(what))
+}
+
+// includeClockWait returns the step before p if that only brought the clocks up to date for it, and else p.
+func (s *Session) includeClockWait(p *timeline.Point) *timeline.Point {
+	wait := p.Parent
+	if wait.Choice.Verb == engine.Wait && wait.Timing.Timed() && s.Inputs.AuthorOf(wait) == whatif.User {
+		return wait
+	}
+	return p
+}
+
+// leaveUndoneSteps ends the current line before a step, and records the rest of it as undone.
+func (s *Session) leaveUndoneSteps(first *timeline.Point) {
 	s.Record.createFile()
 	s.Record.Move(s.lineEnd())
-	s.Time.Jump(undone.Parent)
+	s.Time.Jump(first.Parent)
 	s.recordUndo()
-	what := show.Clean(whatif.Describe(last.Point.Parent.State(), last.Point.Choice))
-	if s.rejoinScript(undone) {
-		return fmt.Sprintf(msgUndoneScript, what)
+}
+
+// resumeBaseline lets the run go on from the cursor after an undo, and reports whether it follows the
+// script. undone may be nil. The draws stay keyed, so that the run is the one that a comparison has shown.
+func (s *Session) resumeBaseline(pending whatif.Pending, undone *timeline.Point) bool {
+	at := s.Time.Cursor()
+	pending.LeavesScript = len(pending.Delays) > 0
+	if !pending.LeavesScript {
+		pending = whatif.Pending{Keyed: pending.Keyed}
 	}
-	if s.scripted[undone] || undone.Timing.Timed() && !s.Timed() {
+	s.setPending(at, pending)
+
+	if !pending.LeavesScript && s.rejoinScript(undone) {
+		return true
+	}
+	if undone == nil || (s.hasWhatIfStep() && !s.AtScript()) {
+		return false
+	}
+	if s.IsScripted(undone) || (undone.Timing.Timed() && !s.Timed()) {
 		s.RunOn()
 	}
-	return fmt.Sprintf(msgUndone, what)
+	return false
 }
 
 func (s *Session) lineEnd() *timeline.Point {
@@ -107,9 +116,9 @@ func (s *Session) recordUndo() {
 func (s *Session) rejoinScript(undone *timeline.Point) bool {
 	at := s.Time.Cursor()
 	findNext := func(p *timeline.Point) int {
-		return slices.IndexFunc(p.Children(), func(next *timeline.Point) bool { return s.scripted[next] && next != undone })
+		return slices.IndexFunc(p.Children(), func(next *timeline.Point) bool { return s.IsScripted(next) && next != undone })
 	}
-	if s.scripted[undone] || at == s.runsOnFrom || !s.AtScript() && findNext(at) < 0 {
+	if s.IsScripted(undone) || at == s.Inputs.RunsOnFrom || !s.AtScript() && findNext(at) < 0 {
 		return false
 	}
 	end := s.Player.At()
@@ -122,68 +131,6 @@ func (s *Session) rejoinScript(undone *timeline.Point) bool {
 	s.Time.Jump(end)
 	s.Time.EndAtCursor()
 	s.Time.Jump(at)
-	s.Free, s.follows = false, true
+	s.Free, s.Inputs.Follows = false, true
 	return true
-}
-
-// isIntervention reports whether the user's choice c at the cursor is a fault or a request, and not
-// just a choice among the steps that would happen anyway.
-func (s *Session) isIntervention(c engine.Choice) bool {
-	return whatif.Noun(c) != "" && (c.Verb != engine.FireTimer || s.Timed())
-}
-
-// isRecordedFault reports whether an entry of the script injects a fault at the cursor.
-func (s *Session) isRecordedFault(e *script.Entry) bool {
-	if e.Kind != script.Choose || whatif.Noun(e.Choice) == "" {
-		return false
-	}
-	at := s.Time.Cursor()
-	timing := e.Timing(at)
-	if timing.Timed() {
-		s.Sim.Adopt(timing)
-	}
-	c, err := at.World.Resolve(e.Choice)
-	return err == nil && s.Sim.IsInjected(sim.Event{Choice: c, Timing: timing})
-}
-
-// playNextEntry plays the script's next entry. In a recording, it restores what the user injected and
-// undid. A scenario's fault is recorded as such, unless isInRecordedScenario can look it up.
-func (s *Session) playNextEntry() (event script.Event, ok bool) {
-	e, before := s.Player.Upcoming(), s.Player.At()
-	isRecording := s.Script.Head.Encoding > 0
-	if e == nil || !isRecording && s.Script.BuiltIn && !s.Script.Changed() {
-		return s.Player.Next()
-	}
-	s.Time.Jump(before)
-	isFault := s.isRecordedFault(e)
-	event, ok = s.Player.Next()
-	isFault = isFault && event.Point != before
-	switch {
-	case isFault && !isRecording:
-		s.Record.Move(event.Point)
-		s.Record.addEntry(script.Entry{Kind: script.Comment, Text: recfile.ScriptedFault, Line: e.Line})
-	case isFault && !s.scripted[event.Point] && !s.isInRecordedScenario(event.Point):
-		s.interventions[event.Point] = true
-	case e.Kind == script.Comment && e.Text == recfile.ScriptedFault:
-		delete(s.interventions, before)
-	case isRecording && recfile.IsUndo(*e):
-		s.Time.EndAtCursor()
-	}
-	return event, ok
-}
-
-// isInRecordedScenario reports whether the built-in scenario that a recording followed leads to p.
-func (s *Session) isInRecordedScenario(p *timeline.Point) bool {
-	name, _, _ := strings.Cut(s.Script.Head.From, " ")
-	scenario, found := presets.Find(name)
-	if !found {
-		return false
-	}
-	player := script.NewPlayer(scenario.Script, s.Time.Start().World)
-	for event, ok := player.Next(); ok; event, ok = player.Next() {
-		if event.Point.Choice == p.Choice && event.Point.World.Fingerprint() == p.World.Fingerprint() {
-			return true
-		}
-	}
-	return false
 }

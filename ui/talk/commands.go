@@ -324,7 +324,7 @@ func (r *repl) printHistory(name string) {
 	case name != "" && !slices.Contains(names, name):
 		r.printf("No: there is no history '%s'; expected %s.", name, engine.Nearest(name, names))
 	default:
-		r.printSentences(history.View{At: at, Name: name, Asks: r.session.Question() != nil})
+		r.printSentences(history.View{At: at, Delayed: r.session.Sim.Instructions().Delayed, Name: name, Asks: r.session.Question() != nil})
 	}
 }
 

@@ -79,7 +79,9 @@ func (r *repl) play(rest string) {
 	r.printMessage(msg)
 	if on && s.Idle() {
 		r.printf("The cluster is idle.")
-		if reason, _ := explain.EndlessWait(s.Time.Cursor()); reason != "" && !s.Sim.PutsOffStep() {
+		if s.Sim.Instructions().Delayed != "" {
+			r.printf("Only delayed messages are left: delay releases one.")
+		} else if reason, _ := explain.EndlessWait(s.Time.Cursor()); reason != "" && !s.Sim.PutsOffStep() {
 			r.printf("%s.", reason)
 		}
 	}
@@ -174,7 +176,7 @@ func (r *repl) setLoss(rest string) {
 // printNetwork prints what the network view shows, as sentences.
 func (r *repl) printNetwork() {
 	at := r.session.Time.Cursor()
-	view := &network.View{At: at}
+	view := &network.View{At: at, Delayed: r.session.Sim.Instructions().Delayed}
 	view.Covers = r.session.Withholds()
 	for _, sentence := range network.New(at.World).Describe(view) {
 		r.printf("%s", sentence)

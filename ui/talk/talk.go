@@ -39,22 +39,23 @@ type Scene struct {
 // repl is the state of a line-oriented session. Its output never moves the cursor or relies on
 // layout.
 type repl struct {
-	opts       Options
-	session    *run.Session
-	reader     *run.Reader     // the current lesson, or nil
-	round      *roleplay.Round // the round of decisions that is under way, or nil
-	last       run.Card        // the card that was printed last
-	out        *bufio.Writer
-	printed    map[*script.Entry]bool // the entries that have been printed
-	justListed bool                   // the previous line listed the choices
-	unkept     []*run.Unkept          // what could not be saved
+	opts          Options
+	session       *run.Session
+	reader        *run.Reader     // the current lesson, or nil
+	round         *roleplay.Round // the round of decisions that is under way, or nil
+	last          run.Card        // the card that was printed last
+	out           *bufio.Writer
+	printed       map[*script.Entry]bool // the entries that have been printed
+	isInteractive bool                   // the commands come from a terminal, not from a pipe
+	justListed    bool                   // the previous line listed the choices
+	unkept        []*run.Unkept          // what could not be saved
 }
 
 // Run executes lines from in until they end, the user quits, or ended delivers an error. With
 // prompt, it prints "> " before each line. It returns what could not be saved, and an error from
 // the script, in, out or ended, or ErrHungUp.
 func Run(o Options, in io.Reader, out io.Writer, prompt bool, ended <-chan error) (unkept []*run.Unkept, err error) {
-	r := &repl{opts: o, out: bufio.NewWriter(out), printed: map[*script.Entry]bool{}}
+	r := &repl{opts: o, isInteractive: prompt, out: bufio.NewWriter(out), printed: map[*script.Entry]bool{}}
 	if err := r.openScript(o.Open, o.Name, o.At); err != nil {
 		return nil, err
 	}
@@ -88,6 +89,7 @@ func (r *repl) openScript(s *script.Script, name, at string) error {
 	}
 	r.closeRun()
 	r.session = session
+	session.Inputs.ContinuesScripts = r.isInteractive
 	r.startRecording(session, name)
 	msg := session.Begin()
 	if recording != nil {

@@ -146,7 +146,9 @@ func (m *merger) apply(c recfile.Change) bool {
 		}
 		return !m.isRecording()
 	case e == nil, e.Kind == script.Unlock, e.Kind == script.Mark:
-	case !m.isRecording() && (e.Kind == script.Answered || recfile.IsStatus(*e) || e.Text == recfile.ScriptedFault):
+	case !m.isRecording() && recfile.IsPending(*e) && e.Line == 0:
+		m.NeedsCopy = true
+	case !m.isRecording() && (e.Kind == script.Answered || recfile.IsStatus(*e) || recfile.IsAboutStep(*e)):
 	case e.Line > 0 && m.hasEntry(at, e):
 	case c.IsEdit:
 		isOther := func(v *visit) bool { return !slices.Equal(v.paragraphs(e.Kind), c.Before) }
@@ -160,7 +162,7 @@ func (m *merger) apply(c recfile.Change) bool {
 			m.moveTo(left)
 		}
 		fallthrough
-	case e.Line > 0: // their place among the moves matters
+	case e.Line > 0, recfile.IsOfInputs(*e): // their place among the moves matters
 		m.moveTo(at)
 		m.last().addEntry(e)
 	default:

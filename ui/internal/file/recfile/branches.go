@@ -96,7 +96,9 @@ func (b *Branches) Apply(c Change) {
 	}
 
 	isNextStep := len(b.visited) > 0 && c.At.Parent == b.visited[len(b.visited)-1]
-	if isNextStep || !b.IsHidden(c.At) {
+
+	// When changes are applied afterwards, an undo has also hidden the steps that were yet to be taken.
+	if isNextStep || !b.IsHidden(c.At) || !slices.Contains(b.visited, c.At) {
 		b.keep(c.At)
 	}
 	b.visited = append(b.visited, c.At)

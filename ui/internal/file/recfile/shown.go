@@ -20,7 +20,11 @@ func Shown(played *script.Script, events []script.Event) *script.Script {
 
 	line := events[len(events)-1].Point.Line()
 	w := newKeptWriter(line[0])
+	standing := findStandingDelays(events)
 	for _, ev := range events {
+		if IsPending(*ev.Entry) && standing[ev.Point] != ev.Entry {
+			continue
+		}
 		if branches.IsHidden(ev.Point) || IsStatus(*ev.Entry) {
 			w.skip()
 		} else {

@@ -11,6 +11,3 @@ func Undo() script.Entry { return script.Entry{Kind: script.Comment, Text: undoC
 
 // IsUndo reports whether e marks an undo.
 func IsUndo(e script.Entry) bool { return e.Kind == script.Comment && e.Text == undoComment }
-
-// ScriptedFault is the comment after a fault that came from a scenario, and cannot be undone.
-const ScriptedFault = "this fault is part of the scenario"

@@ -95,13 +95,15 @@ func fadeCommon(a, b *chart.ColumnForm) {
 	}
 }
 
+// fadeIfEqual returns t without its colours if the other run has it too, and else with its plain words in bold.
 func fadeIfEqual(t, other chart.Text) chart.Text {
-	if t.String() != other.String() {
-		return t
-	}
+	isEqual := t.String() == other.String()
 	t = slices.Clone(t)
 	for i := range t {
-		if t[i].Tone() != chart.Bad {
+		switch tone := t[i].Tone(); {
+		case !isEqual && tone == chart.Plain:
+			t[i].SetTone(chart.Strong)
+		case isEqual && tone != chart.Bad:
 			t[i].SetTone(chart.Faint)
 			t[i].Owner = ""
 		}

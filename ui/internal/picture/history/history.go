@@ -11,6 +11,8 @@ import (
 	"synod/engine"
 	"synod/engine/timeline"
 	"synod/internal/chart"
+	"synod/internal/prose"
+	"synod/ui/internal/playback/delay"
 	"synod/ui/scene"
 	"synod/ui/show"
 )
@@ -56,14 +58,15 @@ func Prepare(p *timeline.Point) {
 
 // View is the input from which Of builds a Picture.
 type View struct {
-	At     *timeline.Point
-	Beside *timeline.Point // a point of a second run; only what differs from it is coloured
-	Name   string          // one of Names; "" selects the one that explains the latest events
-	Viewer engine.NodeID   // the node whose local view this is, or ""
-	Player engine.NodeID   // the node whose decisions the user makes, or ""
-	Terse  bool            // there is other text below the picture, so its own is kept to two lines
-	Covers bool            // hide what only an observer knows
-	Asks   bool            // a question is open, so the argument and its verdict are hidden
+	At      *timeline.Point
+	Beside  *timeline.Point // a point of a second run; only what differs from it is coloured
+	Delayed delay.Set       // the messages that are delayed by now; if empty, those that the step to At has left delayed
+	Name    string          // one of Names; "" selects the one that explains the latest events
+	Viewer  engine.NodeID   // the node whose local view this is, or ""
+	Player  engine.NodeID   // the node whose decisions the user makes, or ""
+	Terse   bool            // there is other text below the picture, so its own is kept to two lines
+	Covers  bool            // hide what only an observer knows
+	Asks    bool            // a question is open, so the argument and its verdict are hidden
 
 	// Narrated means that the text beside the picture makes the argument. Only a violation keeps a note, and
 	// Asks implies Covers.
@@ -80,6 +83,11 @@ type Picture struct {
 	chart *chart.Chart
 	twin  *chart.Table // the second run's table, with the same columns; nil without one
 	hues  map[string]int
+
+	// By row, the numbers of the faults beside its name, and those for which it only leaves room.
+	rowMarks, twinMarks map[int]chart.Text
+	isCompared          bool         // it is one half of a comparison
+	captions            []chart.Text // by row, a line above its cells; or nil
 
 	plans []sizedPlan
 }
@@ -120,6 +128,10 @@ func Of(v View) *Picture {
 const hueCount = 5
 
 func (v *View) chartAt(p *timeline.Point, name string) *chart.Chart {
+	if !Exists(p.State().System()) {
+		return chartOfCards(p.State())
+	}
+
 	q, w := chart.Query{Name: name, Viewer: string(v.Viewer), Player: string(v.Player), Covers: v.Covers || v.Narrated && v.Asks}, p.State()
 	for _, i := range show.Violations(p) {
 		property, tally := &w.System().Properties()[i], p.Score[i]
@@ -127,12 +139,18 @@ func (v *View) chartAt(p *timeline.Point, name string) *chart.Chart {
 			ID: property.ID, Title: show.Capital(property.Broke()), Why: tally.Broken, Step: tally.At, Evidence: tally.Evidence,
 		})
 	}
+
+	delayed := delay.After(p)
+	if p == v.At && v.Delayed != "" {
+		delayed = v.Delayed
+	}
+	q.Delayed = prose.FormatEach(delayed.In(w), (*engine.Message).Line)
 	return observers.At(p).Chart(w, q)
 }
 
 // IsOf reports whether the picture was built from v, and its run has kept its labels since.
 func (p *Picture) IsOf(v View) bool {
-	isSameState := p.At == v.At && p.Beside == v.Beside && p.sys == v.At.State().System()
+	isSameState := p.At == v.At && p.Beside == v.Beside && p.Delayed == v.Delayed && p.sys == v.At.State().System()
 	hidesSame := p.Viewer == v.Viewer && p.Player == v.Player && p.Terse == v.Terse && p.Covers == v.Covers && p.Asks == v.Asks && p.Narrated == v.Narrated
 	return isSameState && hidesSame && p.Name == v.Name && slices.Equal(p.Named, v.Named) && slices.Equal(p.Speaks, v.Speaks)
 }

@@ -73,7 +73,12 @@ func (s *sheet) placeTable() {
 	l.fitRows()
 	for k, row := range l.Rows {
 		name := scene.Placed{Row: k, Col: -1, Node: engine.NodeID(row.Node), Named: slices.Contains(s.Named, engine.NodeID(row.Node))}
-		s.write(s.r.Margin, l.rowY[k], rowName(row), name)
+		text := append(rowName(row), s.rowMarks[k]...)
+		if s.captions == nil {
+			s.write(s.r.Margin, l.rowY[k], text, name)
+		} else {
+			s.write(s.r.Margin, l.rowY[k]-s.r.Line, append(text, s.captions[k]...), name)
+		}
 	}
 	if len(l.Columns) == 0 {
 		s.write(l.left(), l.headY, chart.Say(chart.Faint, s.chart.Empty), nowhere)
@@ -120,9 +125,13 @@ func rowName(row chart.Row) chart.Text {
 
 // left returns the x of the first column.
 func (l *tableLayout) left() (x int) {
-	for _, row := range l.Rows {
+	if l.captions != nil {
+		return l.r.Margin + minGap*l.r.Sign
+	}
+
+	for k, row := range l.Rows {
 		row.Down = true // a crash moves no column
-		x = max(x, l.width(rowName(row)))
+		x = max(x, l.width(slices.Concat(rowName(row), l.rowMarks[k], l.twinMarks[k])))
 	}
 	return l.r.Margin + x + l.r.Sign
 }
@@ -200,6 +209,14 @@ func (l *tableLayout) arrange(folded []int, details [2]int) bool {
 
 // foldedSlot returns the next slot, for some folded columns. With the least detail its label has two lines.
 func (l *tableLayout) foldedSlot(columns, detail int) slot {
+	if l.isCompared { // in half a window, the words would displace a column
+		count := "+" + strconv.Itoa(columns)
+		if l.chart.Name == cardsChart { // the entries have numbers
+			count = "…"
+		}
+		return slot{column: -1, label: []string{count}, w: l.r.Say(count)}
+	}
+
 	label := []string{strconv.Itoa(columns), "earlier"}
 	if len(l.slots) > 0 {
 		label[1] = "more"
@@ -256,6 +273,11 @@ type spacing struct{ aboveHead, belowHead, betweenRows, aboveFoot, forNotes int 
 var spacings = []spacing{{1, 1, 1, 1, 5}, {0, 1, 1, 1, 5}, {0, 0, 1, 1, 4}, {0, 0, 1, 0, 3}, {0, 1, 0, 1, 3}, {}}
 
 func (l *tableLayout) fitRows() {
+	if l.chart.Name == cardsChart {
+		l.fitCardRows()
+		return
+	}
+
 	for _, sp := range spacings {
 		if sp.aboveHead > 0 && !l.Terse { // only then is the status line right above it
 			continue

@@ -48,6 +48,7 @@ func (f *frame) addChips() {
 	}
 	f.addArrival(false)
 	f.addLosses()
+	f.addDelayNotes(drafts)
 	f.moveOntoLanes(drafts)
 	f.addDots(slices.DeleteFunc(drafts, func(d *chipDraft) bool { return d.placed }))
 }
@@ -95,13 +96,13 @@ func (f *frame) newDrafts() (drafts []*chipDraft) {
 	return drafts
 }
 
-// placeUrgentLabel labels a message that the user can choose, or that had a berth in the last frame.
+// placeUrgentLabel labels a message that the user can choose or has delayed, or that had a berth in the last frame.
 func (f *frame) placeUrgentLabel(d *chipDraft, berth track) {
-	if d.tier > numberedTier && (berth == nil || d.progress < 0 || f.areSeparated(d.from, d.to)) {
+	if d.tier > delayedTier && (berth == nil || d.progress < 0 || f.areSeparated(d.from, d.to)) {
 		return
 	}
 	d.look = f.currentLook(d)
-	if d.tier <= numberedTier {
+	if d.tier <= delayedTier {
 		f.placeChoiceLabel(d)
 		return
 	}
@@ -245,7 +246,7 @@ func (f *frame) placeChoiceLabel(d *chipDraft) {
 	if onSharedTrunk && d.to.group.role.Sink {
 		f.placeOnEdge(d)
 	}
-	if d.tier != nextTier && !onSharedTrunk {
+	if d.tier != nextTier && !d.isDelayed && !onSharedTrunk {
 		return
 	}
 	x, y := d.route.Path[d.route.Path.index(0.5)].Cell()

@@ -30,7 +30,10 @@ func (f *frame) addChoices() []Mark {
 			prefix = Line{{Text: itoa(i + 1), Style: Select | Filled | Bold}}
 		}
 		if c == f.Next {
-			prefix, style = append(prefix, Span{Text: nextMark, Style: Select | Bold}), Select|Filled|Bold
+			style = Select | Filled | Bold
+		}
+		if c == f.Next && !f.IsSelection {
+			prefix = append(prefix, Span{Text: nextMark, Style: Select | Bold})
 		}
 		var lines []Line
 		for _, label := range f.distinctLabels(c) {

@@ -102,7 +102,9 @@ func (f *frame) describeTraffic() (sentences []string) {
 		unnamed := 0
 		for i, m := range links[key] {
 			switch label := f.lookOf(m.Message).labels[0]; {
-			case m.tier == nextTier && f.Next.Verb == engine.DeliverMsg:
+			case m.isDelayed:
+				labels = append(labels, label+" (delayed)")
+			case m.tier == nextTier && f.Next.Verb == engine.DeliverMsg && !f.IsSelection:
 				labels = append(labels, label+" (next)")
 			case i < maxSpokenMessages:
 				labels = append(labels, label)

@@ -252,7 +252,7 @@ func pointAlong(r *Route, body Line, tip ...Span) Line {
 func (f *frame) formatLabel(d *chipDraft, form labelForm, ends string) Line {
 	weight := Filled | Bold
 	isUnselected := d.number > 0 && d.tier != nextTier && f.Next.Verb.OfMessage()
-	if d.route.Port != nil && d.look.reply || f.areSeparated(d.from, d.to) || isUnselected {
+	if d.route.Port != nil && d.look.reply || f.areSeparated(d.from, d.to) || isUnselected || (d.isDelayed && d.tier != nextTier) {
 		weight = Bold
 	}
 	body := formatBody(form, d.look.hue|weight, d.look.payloadHue|weight)
@@ -261,10 +261,14 @@ func (f *frame) formatLabel(d *chipDraft, form labelForm, ends string) Line {
 		body = slices.Insert(body, 0, Span{Text: itoa(d.number), Style: Select | Filled | Bold})
 	}
 	switch {
+	case d.isDelayed:
+		tip[0] = Span{Text: delayMark, Style: Select | Filled | Bold}
 	case d.tier == nextTier && !(f.Next.Verb == engine.DropMsg && f.cuts.has(d.from, d.to)):
 		tip[0].Style = Select | Bold | Arrow
 		fillsLane := form.nameless && d.route.lanes != nil && form.width() == d.route.lanes[0].capacity()
-		if !form.tight && !fillsLane { // a second arrowhead is not worth a part of the value
+		if f.IsSelection {
+			tip[0].Style |= Filled
+		} else if !form.tight && !fillsLane { // a second arrowhead is not worth a part of the value
 			tip[0].Text += tip[0].Text
 		}
 		if verb := f.Next.Verb; verb != engine.DeliverMsg {

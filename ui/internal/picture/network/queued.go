@@ -16,7 +16,7 @@ func (f *frame) noteQueued() {
 		}
 		args, _ := engine.SplitVia(call.Args())
 		words := append([]string{call.Kind}, args...)
-		texts := []string{sanitize("next: " + strings.Join(words, " ")), sanitize("next: " + words[len(words)-1]), "queued"}
+		texts := []string{sanitize("then: " + strings.Join(words, " ")), sanitize("then: " + words[len(words)-1]), "queued"}
 		f.notes[h.index] = cardNote{texts: texts, style: Select | Bold}
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"synod/engine"
+	"synod/ui/internal/playback/delay"
 )
 
 // tier is how important a message is. Chips are placed in this order.
@@ -13,6 +14,7 @@ type tier uint8
 const (
 	nextTier     tier = iota // the next or selected choice takes it
 	numberedTier             // it has a number key
+	delayedTier              // the user keeps it back
 	freshTier                // the last step sent it, or it moves while time runs
 	olderTier
 	stuckTier // its receiver is down or cut off, or it is obsolete
@@ -26,6 +28,8 @@ type message struct {
 	number   int     // its number key, or 0
 	rank     int     // how many more important messages rest on its link
 	progress float64 // in simulated time; negative if it rests
+
+	isDelayed bool
 }
 
 // readTraffic returns the messages in flight, in the order in which they were sent.
@@ -48,6 +52,7 @@ func (f *frame) readTraffic() (all []message) {
 		}
 	}
 	all = slices.DeleteFunc(all, func(m message) bool { return f.isHidden(m.Message) })
+	f.markDelayed(all)
 	for i, c := range f.Press {
 		if m := findMessage(all, c); m != nil && m.number == 0 {
 			m.tier, m.number = numberedTier, i+1
@@ -60,6 +65,22 @@ func (f *frame) readTraffic() (all []message) {
 		all = slices.DeleteFunc(all, func(m message) bool { return m.tier != nextTier })
 	}
 	return all
+}
+
+// markDelayed marks the messages that the user keeps back.
+func (f *frame) markDelayed(all []message) {
+	delayed := f.Delayed
+	if delayed == "" && f.At != nil {
+		delayed = delay.After(f.At)
+	}
+
+	for _, held := range delayed.In(f.World) {
+		if i := slices.IndexFunc(all, func(m message) bool { return m.Same(held) }); i >= 0 {
+			all[i].isDelayed = true
+			all[i].tier = delayedTier
+			all[i].progress = -1
+		}
+	}
 }
 
 func (f *frame) classify(e engine.Envelope, progress float64) message {
@@ -87,7 +108,10 @@ func findMessage(all []message, c engine.Choice) (found *message) {
 			continue
 		}
 		if m.Key == c.Key && m.Text == c.Text {
-			return m
+			if !m.isDelayed { // an identical message overtakes a delayed one
+				return m
+			}
+			found = m
 		}
 		if found == nil && (c.Key == "" || m.Key == c.Key) && (c.Text == "" || m.Text == c.Text) {
 			found = m

@@ -5,6 +5,7 @@ import (
 
 	"synod/engine"
 	"synod/engine/timeline"
+	"synod/ui/internal/playback/delay"
 	"synod/ui/internal/playback/explain"
 	"synod/ui/internal/playback/sim"
 	"synod/ui/scene"
@@ -23,6 +24,10 @@ type View struct {
 	// Time places the messages and timers of a run in simulated time. Without it, messages rest on
 	// their links.
 	Time *sim.Frame
+	// Delayed has the messages that the user keeps back. If it is empty, they are those of the step to At.
+	Delayed delay.Set
+	// IsSelection is set if Next is only selected, and not what stepping forward takes.
+	IsSelection bool
 	// Queued has the calls that wait for their clients, oldest first.
 	Queued []engine.Choice
 	// Running is set while simulated time passes: routine messages become symbols, and nothing is

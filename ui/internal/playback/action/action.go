@@ -14,6 +14,7 @@ const (
 	ScriptGoesBack             // the script's next entry returns to an earlier step
 	CycleRestarts              // the cursor has returned to the start of a cycle
 	QuestionOpen               // a question waits for its answer
+	WhatIfOver                 // a what-if has taken its last step
 )
 
 // Result is what an action led to.

@@ -14,6 +14,7 @@ import (
 	"synod/engine"
 	"synod/engine/script"
 	"synod/engine/timeline"
+	"synod/ui/internal/playback/delay"
 	"synod/ui/internal/playback/explain"
 	"synod/ui/show"
 )
@@ -192,6 +193,7 @@ func (x *Index) forgetNear(p *timeline.Point) {
 
 // advanceTo returns the position at p, whose parent is at this one.
 func (at position) advanceTo(p *timeline.Point) position {
+	at = at.addDelays(p.Parent, delay.Set(p.Timing.Delayed))
 	if p.Timing.Timed() {
 		at.time += time.Duration(p.Timing.Delay) * time.Millisecond
 	} else {

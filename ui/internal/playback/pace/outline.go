@@ -31,8 +31,12 @@ func (p *Pacer) Outline() moments.Outline {
 		})
 	}
 	tip := s.Time.Line()[o.End]
-	if tip != s.Player.At() {
-		o.Growing = tip.Timing.Timed() || s.Free
+	pending := s.Inputs.PendingAt(tip)
+	if pending.Delays != nil {
+		o.Moments = append(o.Moments, s.Moments.AfterDelays(tip, s.Inputs.InstructionsAt(tip).Delayed))
+	}
+	if tip != s.Player.At() || pending.LeavesScript {
+		o.Growing = tip.Timing.Timed() || s.Free || s.Inputs.IsWhatIf(tip)
 		return o
 	}
 	if s.Coming() == nil {

@@ -8,6 +8,8 @@ import (
 	"synod/engine"
 	"synod/engine/script"
 	"synod/engine/timeline"
+	"synod/ui/internal/file/recfile"
+	"synod/ui/internal/playback/delay"
 	"synod/ui/internal/playback/moments"
 	"synod/ui/internal/playback/sim"
 	"synod/ui/internal/playback/whatif"
@@ -88,6 +90,7 @@ func (r *stepReader) read(moves int) *Step {
 
 // addStep appends a step, with the text that follows it in the script.
 func (r *stepReader) addStep(st Step) {
+	var delayed string
 	for e := r.player.Upcoming(); e != nil && !e.Moves(); e = r.player.Upcoming() {
 		r.player.Next()
 		if slices.Contains([]script.EntryKind{script.Narrate, script.Chapter, script.Ask, script.Evidence}, e.Kind) {
@@ -96,6 +99,20 @@ func (r *stepReader) addStep(st Step) {
 		if e.Kind == script.Chapter {
 			st.Chapters = append(st.Chapters, show.Clean(e.Text))
 		}
+		if recfile.IsPending(*e) {
+			delayed, _ = recfile.ParsePending(*e)
+		}
+		if e.Kind == script.Comment && e.Text == recfile.ScriptedFault {
+			st.Action = ""
+		}
+	}
+
+	if next := r.player.Upcoming(); next != nil && next.Kind == script.Choose {
+		delayed = next.Timing(st.Point).Delayed
+	}
+	for _, c := range delay.Set(delayed).AddedAt(st.Point) {
+		st.latest = r.index.AfterDelays(st.Point, delay.Set(delayed))
+		st.Action = "#  delay " + show.Clean(whatif.NameMessage(st.Point.State(), c))
 	}
 	r.steps = append(r.steps, st)
 }
@@ -109,6 +126,10 @@ var faultKeys = map[engine.Verb]string{
 // describeFault returns the key and the action with which the user of a recording took the step to p,
 // or "" if that is no injected fault.
 func (r *stepReader) describeFault(p *timeline.Point) string {
+	if delay.IsRelease(p) {
+		return "#  release " + show.Clean(whatif.NameMessage(p.Parent.State(), p.Choice))
+	}
+
 	c, key := p.Choice, faultKeys[p.Choice.Verb]
 	if key == "" || r.player.Script().Head.Encoding == 0 {
 		return ""

@@ -11,15 +11,16 @@ import (
 // are in no branch. A copy of a Fork is independent of the original.
 type Fork struct {
 	Settings
-	Point *timeline.Point
+	Instructions // for the next step
+	Point        *timeline.Point
 
-	delays   *engine.Menu
+	slow     *engine.Menu
 	schedule *schedule
 }
 
 // Fork returns a fork at p with the scheduler's settings. p may be the start of another timeline.
 func (s *Sim) Fork(p *timeline.Point) Fork {
-	f := Fork{Settings: s.Settings, Point: p, delays: s.Delays}
+	f := Fork{Settings: s.Settings, Instructions: InstructionsAfter(p), Point: p, slow: s.Delays}
 	if p.Timing.Timed() {
 		f.schedule = s.scheduleAt(p)
 	} else {
@@ -28,54 +29,123 @@ func (s *Sim) Fork(p *timeline.Point) Fork {
 	return f
 }
 
+// SetConditions sets the conditions for the following steps.
+func (f *Fork) SetConditions(c Conditions) {
+	f.Clients = c.Clients
+	f.Loss = c.Loss
+	f.slow = c.Slow
+}
+
 // World returns the state at the fork's point.
 func (f *Fork) World() *engine.World { return f.schedule.world }
 
 // Now returns the time of the last step.
 func (f *Fork) Now() time.Duration { return f.schedule.now }
 
-// IsQuiet reports whether no message is on its way.
-func (f *Fork) IsQuiet() bool { return len(f.schedule.messages) == 0 }
+// present returns the schedule with the messages that are delayed by now.
+func (f *Fork) present() *schedule { return f.schedule.delaying(f.Delayed) }
+
+// IsQuiet reports whether no message is moving.
+func (f *Fork) IsQuiet() bool {
+	isQuiet := true
+	f.present().offerMessages(0, f.Now(), func(engine.Choice, time.Duration) { isQuiet = false })
+	return isQuiet
+}
 
 // MoveTo moves the fork to a successor of its point.
 func (f *Fork) MoveTo(p *timeline.Point) {
-	f.Point = p
-	if p.Timing.Timed() {
-		f.schedule = f.schedule.after(p, &engine.Step{})
-	} else {
+	switch start := f.schedule.timing; {
+	case !p.Timing.Timed():
 		f.schedule = startSchedule(p, f.timingAfter(0))
+	case !f.Point.Timing.Timed() && (start.Seed != p.Timing.Seed || start.Latency != p.Timing.Latency):
+		// The first timed step decides the draws for what is already pending.
+		f.schedule = startSchedule(f.Point, p.Timing).after(p, &engine.Step{})
+	default:
+		f.schedule = f.schedule.after(p, &engine.Step{})
 	}
+
+	f.Point = p
+	f.Instructions = InstructionsAfter(p)
 }
 
-// Step takes the scheduler's next event, and reports whether there was one.
-func (f *Fork) Step() bool {
-	c, at, ok := f.schedule.nextEvent(f.Settings, f.Now(), f.isDelayed)
-	return ok && f.takeAt(c, at)
+// Step takes the step that Sim.Next would propose, and reports whether there was one.
+func (f *Fork) Step() bool { return f.StepExcept(func(engine.Choice) bool { return false }) }
+
+// StepExcept is like Step, but leaves some choices out.
+func (f *Fork) StepExcept(isExcluded func(engine.Choice) bool) bool {
+	c, at, ok := f.nextEvent(isExcluded)
+	return ok && (f.advanceClocks(c, at) || f.takeAt(c, at))
 }
 
-// IsOver reports whether nothing is left to happen, not even a step that is put off.
+func (f *Fork) nextEvent(isExcluded func(engine.Choice) bool) (c engine.Choice, at time.Duration, ok bool) {
+	return f.present().nextEvent(f.Settings, f.Now(), func(c engine.Choice) bool {
+		return isExcluded(c) || (f.slow != nil && f.World().Bars(f.slow, c))
+	})
+}
+
+// DeliverOldest delivers the oldest message that can arrive and is not excluded, outside simulated time.
+// It reports whether there was one. No draw decides that order, so a fault cannot reshuffle it.
+func (f *Fork) DeliverOldest(isExcluded func(engine.Choice) bool) bool {
+	for _, m := range f.present().messages {
+		c := m.Choice(engine.DeliverMsg)
+		if !m.isKeptBack && !isExcluded(c) && f.take(c, timeline.Timing{}) {
+			return true
+		}
+	}
+	return false
+}
+
+// IsOver reports whether nothing is left to happen by itself, not even a step that is put off.
 func (f *Fork) IsOver() bool {
-	_, _, ok := f.schedule.nextEvent(f.Settings, f.Now(), func(engine.Choice) bool { return false })
+	_, _, ok := f.present().nextEvent(f.Settings, f.Now(), func(engine.Choice) bool { return false })
 	return !ok
 }
 
-func (f *Fork) isDelayed(c engine.Choice) bool { return f.delays != nil && f.World().Bars(f.delays, c) }
+// advanceClocks takes the wait that c needs at a time, and reports whether it needs one.
+func (f *Fork) advanceClocks(c engine.Choice, at time.Duration) bool {
+	wait, needed := f.schedule.clockWait(c, at)
+	return needed && f.take(wait, f.timingAfter(at-f.Now()))
+}
 
 // takeAt takes a choice at a time, or now if that has passed. It reports whether it could.
 func (f *Fork) takeAt(c engine.Choice, at time.Duration) bool {
-	at = max(at, f.Now())
-	if wait, needed := f.schedule.clockWait(c, at); needed {
-		f.take(wait, f.timingAfter(at-f.Now()))
-	}
-	return f.take(c, f.timingAfter(at-f.Now()))
+	return f.take(c, f.timingAfter(max(0, at-f.Now())))
 }
 
+// Inject takes a choice as the user would: at a time or, if isTimed is false, outside simulated time. It
+// reports whether that was possible.
+func (f *Fork) Inject(c engine.Choice, at time.Duration, isTimed bool) bool {
+	if f.World().Legal(c) != nil {
+		return false
+	}
+	if isTimed {
+		f.advanceClocks(c, max(at, f.Now()))
+	}
+
+	f.Delayed = f.Delayed.Without(c)
+	if isTimed {
+		return f.takeAt(c, at)
+	}
+	return f.take(c, timeline.Timing{})
+}
+
+// take takes a step under the fork's instructions, and reports whether it could.
 func (f *Fork) take(c engine.Choice, timing timeline.Timing) bool {
+	return f.Take(Event{c, f.Apply(timing)})
+}
+
+// Take takes a step exactly as it is given, and reports whether it could.
+func (f *Fork) Take(e Event) bool {
+	c, err := f.World().Resolve(e.Choice)
+	if err != nil {
+		return false
+	}
 	p, err := f.Point.Preview(c)
 	if err != nil {
 		return false
 	}
-	p.Timing = timing
+
+	p.Timing = e.Timing
 	f.MoveTo(p)
 	return true
 }

@@ -19,7 +19,7 @@ type Frame struct {
 type Message struct {
 	engine.Envelope
 	Progress float64 // from 0 at the sender to 1 at the receiver
-	Waiting  bool    // it stands still on a FIFO link that is cut or leads to a host that is down
+	Waiting  bool    // it stands still: it is delayed, or its FIFO link is blocked
 }
 
 // Timer is a timer that is running down.
@@ -42,12 +42,13 @@ const lossDisplay = 8 * Tick
 
 // Frame returns the positions of the messages and timers at the present moment.
 func (s *Sim) Frame() Frame {
-	sc := s.sync()
+	sc := s.present()
 	f := Frame{Now: sc.now + s.elapsed, Elapsed: s.elapsed, Messages: make([]Message, len(sc.messages)), Timers: make([]Timer, len(sc.timers))}
 	for i, m := range sc.messages {
 		progress := sc.progressOf(m, f.Now)
-		f.Messages[i] = Message{m.Envelope, progress, progress < 1 && progress == sc.progressOf(m, f.Now+Tick)}
-		if progress >= progressAtDoor && s.isDelayed(m.Choice(engine.DeliverMsg)) {
+		isStill := progress < 1 && progress == sc.progressOf(m, f.Now+Tick)
+		f.Messages[i] = Message{m.Envelope, progress, m.isKeptBack || isStill}
+		if progress >= progressAtDoor && s.isPutOff(m.Choice(engine.DeliverMsg)) {
 			f.Messages[i] = Message{m.Envelope, progressAtDoor, false}
 		}
 	}

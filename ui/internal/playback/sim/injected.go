@@ -4,18 +4,27 @@ import (
 	"time"
 
 	"synod/engine"
+	"synod/engine/timeline"
 )
 
 // IsInjected reports whether an event that follows the cursor is a fault that the scheduler would not
 // have chosen, whatever the loss rate was. A timer that fires early counts as one.
-func (s *Sim) IsInjected(e Event) bool {
+func (s *Sim) IsInjected(e Event) bool { return isInjected(e, s.sync) }
+
+// IsInjected is like Sim.IsInjected for the step from the fork to its successor p.
+func (f *Fork) IsInjected(p *timeline.Point) bool {
+	return isInjected(Event{p.Choice, p.Timing}, f.present)
+}
+
+// isInjected takes a function, because most steps are classified without computing their schedule.
+func isInjected(e Event, before func() *schedule) bool {
 	switch e.Choice.Verb {
 	case engine.CrashHost, engine.RestartHost, engine.DupMsg, engine.CutLink, engine.HealLink, engine.PartitionHosts:
 		return true
 	case engine.DropMsg:
-		return !e.Timing.Timed() || !s.sync().isLoss(e)
+		return !e.Timing.Timed() || !before().isLoss(e)
 	case engine.FireTimer:
-		return e.Timing.Timed() && s.sync().isEarly(e)
+		return e.Timing.Timed() && before().isEarly(e)
 	}
 	return false
 }

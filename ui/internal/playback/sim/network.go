@@ -16,6 +16,9 @@ type transit struct {
 	// advance, so the loss rate has no effect on any other random duration.
 	lostAt time.Duration
 	luck   float64
+
+	isDelayed  bool // by the user, so it neither arrives nor is lost
+	isKeptBack bool // it is delayed, or follows a delayed message on a FIFO link
 }
 
 // loss is a message that was dropped.
@@ -50,6 +53,7 @@ func undelivered(p *timeline.Point) []engine.Envelope {
 
 // scheduleMessage draws the latency of a message that is sent now.
 func (sc *schedule) scheduleMessage(e engine.Envelope) {
+	sc.seedNext(source{engine.DeliverMsg, e.From, e.To, e.Kind})
 	nominal := latencyOf(sc.timing)
 	latency := max(time.Millisecond, sc.drawBetween(nominal*8/10, nominal*13/10))
 	sc.enqueue(transit{
@@ -120,9 +124,11 @@ func sentIn(step *engine.Step) []*engine.Message {
 // Among identical messages, it is the one that is due.
 func (sc *schedule) indexOfTaken(step *engine.Step, now time.Duration) int {
 	taken, verb := -1, step.Choice.Verb
+	isTaken := func(m transit) bool { return m.Same(step.Taken) }
 	for i, m := range sc.messages {
 		switch {
-		case verb != engine.DeliverMsg && verb != engine.DropMsg || !m.Same(step.Taken):
+		case verb != engine.DeliverMsg && verb != engine.DropMsg || !isTaken(m):
+		case m.isDelayed && slices.ContainsFunc(sc.messages[i+1:], isTaken):
 		case verb == engine.DropMsg && m.lostAt == now && sc.network() == engine.Bag:
 			return i
 		case taken < 0 || m.due < sc.messages[taken].due:
@@ -139,7 +145,7 @@ func (sc *schedule) isLostSilently(m transit, verb engine.Verb) bool {
 	case engine.Fifo:
 		return (verb == engine.CrashHost || verb == engine.Assume) && sc.world.SentAt(m.Choice(engine.DeliverMsg)) < 0
 	case engine.SentSet:
-		return m.due < sc.now
+		return m.due < sc.now && !m.isDelayed
 	}
 	return false
 }
@@ -157,6 +163,7 @@ func (sc *schedule) offerMessages(lossRate float64, now time.Duration, offer fun
 	for _, m := range sc.messages {
 		cut, unlucky := sc.isCut(m), m.luck < lossRate && network != engine.Fifo
 		switch {
+		case m.isKeptBack:
 		case network == engine.Bag && unlucky && m.lostAt >= now && !cut:
 			offer(m.Choice(engine.DropMsg), m.lostAt)
 		case !cut && sc.world.Up(m.To) && (!unlucky || network == engine.Bag):
@@ -182,6 +189,8 @@ func (sc *schedule) offerMessages(lossRate float64, now time.Duration, offer fun
 func (sc *schedule) progressOf(m transit, now time.Duration) float64 {
 	limit := 1.0
 	switch {
+	case m.isKeptBack:
+		limit = progressAtCut
 	case sc.network() != engine.Fifo:
 	case sc.isCut(m):
 		limit = progressAtCut

@@ -3,16 +3,19 @@ package sim
 import (
 	"slices"
 	"strings"
+	"time"
 
 	"synod/engine"
+	"synod/ui/internal/playback/delay"
 )
 
-// Replay is a fork that repeats another run, the original, from a different state. Latencies depend on
-// step numbers, so scheduling the run again would shift unrelated messages. Instead, a message or a
-// timer that both runs have acts when it did in the original. Only the others act when they are due.
+// Replay is a fork that repeats another run, the original, from a different state. A message or a timer
+// that both runs have acts when it did in the original. Only the others act when they are due.
+//
+// Its methods take the original's next step as the forks before and after it.
 type Replay struct {
 	Fork
-	Calls []Fork // the original after each request that has yet to be repeated
+	Lag time.Duration // how far this run has fallen behind the original
 }
 
 // NewReplay returns a replay that starts at f. Its only requests and losses are those of the original.
@@ -21,72 +24,85 @@ func NewReplay(f Fork) *Replay {
 	return &Replay{Fork: f}
 }
 
-// CatchUp takes one step that only this run has, and that is due before the original's step from
-// before to after. It reports whether there was one. Without simulated time, every message is due.
-func (r *Replay) CatchUp(before, after *Fork) bool {
-	if r.repeatCall() {
-		return true
+// CatchUp takes one step that only this run has, and that is due before the original's step. It reports
+// whether there was one. Without simulated time, every message is due.
+func (r *Replay) CatchUp(before, after *Fork, isReserved func(engine.Choice) bool) bool {
+	isExcluded := func(c engine.Choice) bool {
+		return r.isShared(c, before) || isReserved(c) || r.World().Legal(c) != nil
 	}
-	isTimed := after.Point.Timing.Timed()
-	c, at, ok := r.schedule.nextEvent(r.Settings, r.Now(), func(c engine.Choice) bool {
-		return !isTimed && c.Verb != engine.DeliverMsg || r.isShared(c, before) || r.isDelayed(c) || r.World().Legal(c) != nil
-	})
-	if !isTimed {
-		return ok && r.take(c, after.Point.Timing)
+	if !after.Point.Timing.Timed() {
+		return r.DeliverOldest(isExcluded)
 	}
-	return ok && at < after.Now() && r.takeAt(c, at)
+
+	c, at, ok := r.nextEvent(isExcluded)
+	isDue := ok && at < after.Now()+r.Lag
+	return isDue && (r.advanceClocks(c, at) || r.takeAt(c, at))
 }
 
-// Repeat takes the counterpart of the original's step from before to after, and reports whether it did.
+// Repeat takes the counterpart of the original's step, and reports whether it did. That may be preceded by
+// a wait that advances the clocks.
 func (r *Replay) Repeat(before, after *Fork) bool {
-	c, timing := after.Point.Choice, after.Point.Timing
-	switch {
-	case c.Verb == engine.CallOp:
-		r.Calls = append(r.Calls, *after)
-		return r.repeatCall()
-	case c.Verb == engine.Wait && timing.Timed(): // takeAt advances the clocks
-	case c.Verb == engine.DropMsg && !before.canArrive(c) && r.canArrive(c):
-	case c.Verb == engine.FireTimer && timing.Timed() && !r.sharesTimer(c, before) && !before.schedule.isEarly(Event{c, timing}):
-	default:
-		match, err := r.World().Match(before.World(), c)
-		return err == nil && r.takeLike(match, after)
-	}
-	return false
-}
-
-// Step takes the next step after the end of the original, and reports whether there was one.
-func (r *Replay) Step() bool { return r.repeatCall() || r.Fork.Step() }
-
-// takeLike takes a choice at the time of the original's last step.
-func (r *Replay) takeLike(c engine.Choice, original *Fork) bool {
-	timing := original.Point.Timing
-	if !timing.Timed() {
-		return r.take(c, timing)
-	}
-	r.Latency = latencyOf(timing)
-	return r.takeAt(c, original.Now())
-}
-
-// repeatCall makes the next request once those that preceded it in the original have ended, so that a
-// read still follows the same writes. It reports whether the request had its turn.
-func (r *Replay) repeatCall() bool {
-	if len(r.Calls) == 0 {
-		return false
-	}
-	original := &r.Calls[0]
-	for _, op := range r.World().History().AllPending() {
-		if op.Client == original.Point.Choice.From || original.World().History().Pending(op.Client) == nil {
-			return false
+	p := after.Point
+	for _, delivery := range delay.Before(p) {
+		if match, err := r.World().Match(before.World(), delivery); err == nil {
+			r.Delayed = r.Delayed.With(match)
 		}
 	}
-	r.Calls = r.Calls[1:]
-	r.takeLike(r.redirectCall(original), original)
-	return true
+
+	c, found := r.findCounterpart(before, after)
+	if !found {
+		return false
+	}
+	if before.Delayed.Has(p.Choice) && !after.Delayed.Has(p.Choice) {
+		r.Delayed = r.Delayed.Without(c)
+	}
+	if r.keepsBack(c) {
+		return false
+	}
+
+	if !p.Timing.Timed() {
+		r.Lag = 0
+		return r.take(c, p.Timing)
+	}
+	r.Adopt(p.Timing)
+	at := max(r.Now(), after.Now()+r.Lag)
+	r.advanceClocks(c, at)
+	return r.takeAt(c, at)
 }
 
-// redirectCall returns the original's last call. It is addressed to this run's leader if it went to the
+// findCounterpart returns the choice in this run that corresponds to the original's step.
+func (r *Replay) findCounterpart(before, after *Fork) (c engine.Choice, found bool) {
+	c = after.Point.Choice
+	isScheduled := after.Point.Timing.Timed() && !before.IsInjected(after.Point)
+	switch {
+	case c.Verb == engine.CallOp:
+		c = r.RedirectCall(after)
+	case c.Verb == engine.Wait && isScheduled: // this run advances its clocks when it needs to
+		return c, false
+	case c.Verb == engine.DropMsg && !before.CanArrive(c) && r.CanArrive(c):
+		return c, false
+	case c.Verb == engine.FireTimer && isScheduled && !r.sharesTimer(c, before):
+		return c, false
+	}
+
+	c, err := r.World().Match(before.World(), c)
+	return c, err == nil && r.World().Legal(c) == nil
+}
+
+// keepsBack reports whether c acts on a message of which no copy may move.
+func (f *Fork) keepsBack(c engine.Choice) bool {
+	mayMove := func(m transit) bool { return !m.isKeptBack && m.Choice(c.Verb) == c }
+	return f.Delayed.Has(c) && !slices.ContainsFunc(f.present().messages, mayMove)
+}
+
+// IsOverdue reports whether the message that c acts on is still in flight after it was due.
+func (f *Fork) IsOverdue(c engine.Choice) bool {
+	return slices.ContainsFunc(f.schedule.messages, func(m transit) bool { return m.due < f.Now() && m.Choice(c.Verb) == c })
+}
+
+// RedirectCall returns the original's last call. It is addressed to this run's leader if it went to the
 // original's, or if its client was looking for a leader after a failure that this run does not have.
-func (r *Replay) redirectCall(original *Fork) engine.Choice {
+func (r *Replay) RedirectCall(original *Fork) engine.Choice {
 	call, to := original.Point.Choice, r.World()
 	isSearch := original.hasFailed(call.From) && !r.hasFailed(call.From)
 	args, server := engine.SplitVia(call.Args())
@@ -111,8 +127,8 @@ func (f *Fork) hasFailed(client engine.NodeID) bool {
 	return false
 }
 
-// canArrive reports whether the receiver of a message is up and its link is not cut.
-func (f *Fork) canArrive(c engine.Choice) bool {
+// CanArrive reports whether the receiver of a message is up and its link is not cut.
+func (f *Fork) CanArrive(c engine.Choice) bool {
 	w, sys := f.World(), f.World().System()
 	return w.Node(c.From) != nil && w.Node(c.To) != nil && w.Up(c.To) && !w.Cut(sys.HostOf(c.From), sys.HostOf(c.To))
 }
@@ -122,7 +138,7 @@ func (r *Replay) isShared(c engine.Choice, original *Fork) bool {
 	if c.Verb == engine.FireTimer {
 		return r.sharesTimer(c, original)
 	}
-	return original.canArrive(c) == r.canArrive(c) && slices.ContainsFunc(original.schedule.messages, func(m transit) bool {
+	return original.CanArrive(c) == r.CanArrive(c) && slices.ContainsFunc(original.schedule.messages, func(m transit) bool {
 		other := m.Choice(c.Verb)
 		return other == c || other.SameAddress(c) && r.World().SentAt(other) < 0
 	})
@@ -135,5 +151,5 @@ func (r *Replay) sharesTimer(c engine.Choice, original *Fork) bool {
 	isFired := func(t countdown) bool { return t.node == c.From && t.fires == c.Kind }
 	here, there := r.schedule.timers, original.schedule.timers
 	i, k := slices.IndexFunc(here, isFired), slices.IndexFunc(there, isFired)
-	return i >= 0 && k >= 0 && (here[i].start-there[k].start).Abs() <= maxTimerShift
+	return i >= 0 && k >= 0 && (here[i].start-r.Lag-there[k].start).Abs() <= maxTimerShift
 }

@@ -8,6 +8,7 @@ import (
 
 	"synod/engine"
 	"synod/engine/timeline"
+	"synod/ui/internal/playback/delay"
 )
 
 // schedule is a state with the due times of its messages, timers and requests. It is immutable once
@@ -23,7 +24,10 @@ type schedule struct {
 	requests []request
 	lastOps  map[engine.NodeID]*engine.Op // each client's latest returned operation
 	random   rand.PCG
+	keying   keying
 	err      error
+
+	nextTable *drawTable // a cache, for the runs whose draws become keyed with the next step
 }
 
 // startSchedule returns the schedule at the untimed point p: all messages have just been sent, and
@@ -53,7 +57,8 @@ func (sc *schedule) after(p *timeline.Point, step *engine.Step) (next *schedule)
 	if p.Choice.Verb == engine.Wait {
 		next.clockAt = min(next.now, sc.clockAt+time.Duration(p.Choice.N)*sc.clockTick())
 	}
-	next.updateMessages(sc, step)
+	next.keying = sc.keyingFor(p)
+	next.updateMessages(sc.delaying(delay.Set(p.Timing.Delayed)), step)
 	next.scheduleTimers(sc.timers, step)
 	next.noteReturns(sc.world.History().Last())
 	next.scheduleRequests(sc.requests)
@@ -80,10 +85,10 @@ func (sc *schedule) drawTicks(ticks [2]int) time.Duration {
 
 // nextEvent returns the earliest event and its time, which is not before now. Ties go to messages,
 // then timers, then requests, each in the order of their list.
-func (sc *schedule) nextEvent(s Settings, now time.Duration, isDelayed func(engine.Choice) bool) (c engine.Choice, at time.Duration, ok bool) {
+func (sc *schedule) nextEvent(s Settings, now time.Duration, isPutOff func(engine.Choice) bool) (c engine.Choice, at time.Duration, ok bool) {
 	now = now.Truncate(time.Millisecond)
 	offer := func(choice engine.Choice, due time.Duration) {
-		if (!ok || due < at) && !isDelayed(choice) {
+		if (!ok || due < at) && !isPutOff(choice) {
 			c, at, ok = choice, due, true
 		}
 	}

@@ -5,6 +5,11 @@
 // The scheduler only proposes the next choice; its caller takes it on the timeline. All due times
 // follow from the choices and timings on the path to the cursor, so rewinding and replaying a
 // recording restore them.
+//
+// For example, P1 sends three Prepares at 0 s, and the scheduler draws 0.9, 1.2 and 1.0 s for them.
+// [Sim.Next] proposes to deliver the first, with a delay of 0.9 s. If the user crashes A3 at 0.5 s
+// instead, [Sim.Inject] gives the crash that delay. Next then proposes the same delivery after 0.4 s,
+// and the loss of A3's Prepare 0.1 s later. A [Fork] plays such steps without touching the timeline.
 package sim
 
 import (
@@ -49,6 +54,9 @@ type Sim struct {
 	current     *schedule
 	elapsed     time.Duration // since the step to at
 	checkpoints map[*timeline.Point]*schedule
+
+	instructions Instructions
+	instructedAt *timeline.Point
 }
 
 // checkpointInterval is the number of steps between the schedules that are kept. Any other is
@@ -69,37 +77,41 @@ type Event struct {
 // Next returns the earliest event after the cursor, or false if nothing is scheduled. The error
 // reports a panic in the protocol's declarations.
 func (s *Sim) Next() (e Event, ok bool, err error) {
-	sc := s.sync()
-	c, at, ok := sc.nextEvent(s.Settings, sc.now+s.elapsed, s.isDelayed)
+	sc := s.present()
+	c, at, ok := sc.nextEvent(s.Settings, sc.now+s.elapsed, s.isPutOff)
 	if wait, needed := sc.clockWait(c, at); ok && needed {
 		c = wait
 	}
-	return Event{c, s.timingAfter(at - sc.now)}, ok, sc.err
+	return Event{c, s.Instructions().Apply(s.timingAfter(at - sc.now))}, ok, sc.err
 }
 
 // PutsOffStep reports whether a step that would happen by itself is kept back by Delays.
 func (s *Sim) PutsOffStep() bool {
-	sc := s.sync()
+	sc := s.present()
 	if s.Delays == nil || sc.err != nil {
 		return false
 	}
-	_, _, found := sc.nextEvent(s.Settings, sc.now+s.elapsed, func(c engine.Choice) bool { return !s.isDelayed(c) })
+	_, _, found := sc.nextEvent(s.Settings, sc.now+s.elapsed, func(c engine.Choice) bool { return !s.isPutOff(c) })
 	return found
 }
 
-// isDelayed reports whether c is put off at the cursor.
-func (s *Sim) isDelayed(c engine.Choice) bool {
+// isPutOff reports whether c is put off at the cursor.
+func (s *Sim) isPutOff(c engine.Choice) bool {
 	return s.Delays != nil && s.current.world.Bars(s.Delays, c)
 }
 
 // Inject returns the events that take the user's choice c now: c itself, preceded by a wait if it
-// needs the clocks to catch up.
-func (s *Sim) Inject(c engine.Choice) []Event {
+// needs the clocks to catch up. If c takes a delayed message, that ends the delay.
+func (s *Sim) Inject(c engine.Choice) (events []Event) {
 	sc := s.sync()
-	if wait, needed := sc.clockWait(c, sc.now+s.elapsed); needed {
-		return []Event{{wait, s.timingAfter(s.elapsed)}, {c, s.timingAfter(0)}}
+	instructions, elapsed := s.Instructions(), s.elapsed
+	if wait, needed := sc.clockWait(c, sc.now+elapsed); needed {
+		events = append(events, Event{wait, instructions.Apply(s.timingAfter(elapsed))})
+		elapsed = 0
 	}
-	return []Event{{c, s.timingAfter(s.elapsed)}}
+
+	instructions.Delayed = instructions.Delayed.Without(c)
+	return append(events, Event{c, instructions.Apply(s.timingAfter(elapsed))})
 }
 
 // Request returns the request that a node's workload would issue now, or false if it has none.
@@ -133,7 +145,7 @@ func (s *Sim) NoteMove() {
 }
 
 // Adopt takes the seed and the latency from a timed step, such as the next one of a recording.
-func (s *Sim) Adopt(t timeline.Timing) { s.Seed, s.Latency = t.Seed, latencyOf(t) }
+func (s *Settings) Adopt(t timeline.Timing) { s.Seed, s.Latency = t.Seed, latencyOf(t) }
 
 // timingAfter returns the timing of a step that follows the cursor after delay. The delay is rounded
 // down, so a step at the present moment never overtakes an event that is still due.
@@ -188,7 +200,8 @@ func (s *Sim) scheduleAt(p *timeline.Point) *schedule {
 	var step engine.Step
 	for _, p := range slices.Backward(path) {
 		sc = sc.after(p, &step)
-		if p.Step%checkpointInterval == 0 {
+		startsTable := p.Timing.Keyed != p.Parent.Timing.Keyed
+		if p.Step%checkpointInterval == 0 || startsTable {
 			s.checkpoints[p] = sc
 		}
 	}

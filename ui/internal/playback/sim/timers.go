@@ -88,6 +88,7 @@ func (sc *schedule) startCountdown(node engine.NodeID, t engine.Timer, spec engi
 	if t.At < 0 && sc.world.Steps() == 0 && !hasLeader(sc.world) {
 		c.start -= time.Duration(max(0, ticks[0]-firstTimerTicks)) * Tick
 	}
+	sc.seedNext(source{verb: engine.FireTimer, from: node, kind: t.Name})
 	c.due = c.start + sc.drawTicks(ticks)
 	return c
 }

@@ -57,6 +57,7 @@ func (sc *schedule) scheduleRequests(before []request) {
 		if i := slices.IndexFunc(before, isSame); i >= 0 {
 			r = before[i]
 		} else {
+			sc.seedNext(source{verb: engine.CallOp, from: n.ID})
 			r.due, r.random = sc.now+sc.drawTicks(cmp.Or(workload.Think, defaultThinkTicks)), int(sc.random.Uint64()>>33)
 		}
 		r.choice = sc.nextCall(n.ID, r.random, 0)

@@ -13,49 +13,99 @@ import (
 	"synod/ui/show"
 )
 
-// result is how a request has ended.
-type result struct {
-	text       string // a predicate, such as "returns fig"
-	isFinished bool   // it has ended or is blocked, so more steps would not change it
+// wording is how a verdict refers to what distinguishes the two runs.
+type wording struct {
+	cause    string // such as "your drop"
+	pronoun  string // "it" or "the faults"
+	isPlural bool
+	enough   string // such as "the crash of B is enough", or ""
 }
 
-// compare puts the most important difference between the outcomes into words. The second run is the one
-// with the cause, such as "your drop".
-func (p *pair) compare(cause string, titles [2]string) *Comparison {
-	base, changed := &p.sides[0], &p.sides[1]
-	with, without, isFinished := p.contrastRequests()
-	was, now := chosenValues(base.end.World()), chosenValues(changed.end.World())
-	difference, detail := "", ""
-	switch caused, avoided := changed.violationNotIn(base), base.violationNotIn(changed); {
-	case caused != "":
-		difference, detail = caused, joinSentences(with, without)
-	case avoided != "" && isFinished:
-		difference, detail = cmp.Or(with, "it avoids a violation"), cmp.Or(without, "Without it")+": "+avoided
-	case !slices.Equal(was, now) && was != nil && now != nil:
-		difference = describeChoice(now) + " instead of " + prose.List(was)
-	case with != "" && isFinished:
-		difference, detail = with, joinSentences(without, changed.describeRemainder(base))
-	case !slices.Equal(was, now) && isFinished:
-		difference, detail = describeChoice(now), "Without it, "+describeChoice(was)
+// describe returns the comparison with its verdict.
+func (p *pair) describe(words wording) *Comparison {
+	c := &Comparison{Steps: pairSteps(p.base.trail, p.changed.trail), runs: p}
+	d, unfinished := p.findDifference(), p.findUnfinished()
+	damage, isDamaged := p.findDamage(words.pronoun)
+	slowdown := p.describeSlowdown(words.pronoun)
+	has := " has "
+	if words.isPlural {
+		has = " have "
 	}
-	c := &Comparison{Titles: titles, Steps: p.steps, Differs: difference != ""}
-	switch delay := changed.extraTimeouts(base); {
-	case c.Differs:
-		c.Headline = cause + " changed the outcome: " + difference
-	case !isFinished:
-		c.Headline, detail = "with "+cause+", "+with, without
-	case len(changed.ops) == 0:
-		c.Headline, detail = cause+" has affected no request", changed.describeRemainder(base)
-	case delay != "":
-		c.Headline, detail = cause+" cost a timeout, but the result is the same", joinSentences(delay, changed.summarize())
+
+	switch {
+	case d.kind != noDifference:
+		c.Verdict = Changed
+		if d.request != nil {
+			without, _ := p.base.findCall(d.request.key)
+			c.Cited = []string{without.opID, d.request.opID}
+		}
+
+		c.Headline = words.cause + " changed the outcome: "
+		if words.enough != "" {
+			c.Headline = words.enough + " to change the outcome: "
+		}
+		effect, detail := p.describeDifference(d, words.pronoun)
+		c.Headline += effect
+		c.Detail = detail
+		if d.kind == otherResult {
+			c.Detail = joinSentences(detail, damage)
+		}
+	case unfinished != nil:
+		c.Verdict = Unfinished
+		c.Headline = "with " + words.cause + ", " + nameRequest(p.base.World(), unfinished.choice) + " " + p.changed.describeResult(unfinished.now)
+		c.Detail = "Without " + words.pronoun + ", that request " + p.base.describeResult(unfinished.was)
+	case len(p.changed.calls) == 0:
+		c.Verdict = NotYet
+		c.Headline = words.cause + has + "affected no request yet"
+		c.Detail = joinSentences(slowdown, p.summarize(), damage)
+	case isDamaged:
+		c.Verdict = NotYet
+		c.Headline = words.cause + has + "not changed the outcome yet"
+		c.Detail = joinSentences(p.summarize(), damage)
+	case slowdown != "":
+		c.Verdict = Slower
+		c.Headline = words.cause + " cost a timeout, but the result is the same"
+		c.Detail = joinSentences(slowdown, p.summarize())
 	default:
-		c.Headline, detail = cause+" did not change the outcome", joinSentences(changed.summarize(), changed.describeRemainder(base))
+		c.Headline = words.cause + " did not change the outcome"
+		c.Detail = joinSentences(p.summarize(), damage)
 	}
-	if p.isCut {
-		detail = joinSentences(detail, fmt.Sprintf("This covers the requests up to step %d", changed.from.Step+MaxRequestSteps))
-	}
-	c.Headline, c.Detail = show.Clean("In this run, "+c.Headline+"."), show.Clean(joinSentences(detail))
+
+	c.Headline = show.Clean("In this run, " + c.Headline + ".")
+	c.Detail = show.Clean(joinSentences(c.Detail))
 	return c
+}
+
+// describeDifference returns a clause such as "a stale read", and the sentences that follow it.
+func (p *pair) describeDifference(d difference, pronoun string) (effect, detail string) {
+	var with, without string
+	if d.request != nil {
+		with = nameRequest(p.changed.World(), d.request.choice) + " " + d.request.now.String()
+		without = "Without " + pronoun + ", that request " + d.request.was.String()
+	}
+
+	was := chosenValues(p.base.World())
+	switch {
+	case d.kind == causedViolation:
+		i := slices.IndexFunc(p.changed.World().System().Properties(), func(o engine.Property) bool { return o.ID == d.property.ID })
+		return d.property.Broke(), "With " + pronoun + ", " + p.changed.Point.Score[i].Broken
+	case d.kind == avoidedViolation:
+		return cmp.Or(with, "a violation is avoided"), joinSentences(without, "Only without "+pronoun+": "+d.property.Broke())
+	case d.kind == otherDecision && was != nil && d.chosen != nil:
+		return describeChoice(d.chosen) + " instead of " + prose.List(was), ""
+	case d.kind == otherDecision:
+		return describeChoice(d.chosen), "Without " + pronoun + ", " + describeChoice(was)
+	case was != nil && d.chosen != nil: // a value does not need its proposer to survive
+		return with, joinSentences(without, "Either way, "+describeChoice(was))
+	}
+	return with, joinSentences(without, p.describeLeader(pronoun))
+}
+
+func (s *side) describeResult(r result) string {
+	if r.state == inProgress {
+		return "is not finished after " + show.Steps(s.Point.Step-s.start().Step)
+	}
+	return r.String()
 }
 
 // joinSentences ends each text with a full stop, and leaves out the empty ones.
@@ -69,146 +119,126 @@ func joinSentences(texts ...string) string {
 	return strings.Join(sentences, " ")
 }
 
-// contrastRequests describes the first request that ends differently in the two runs, or else the first
-// that is not finished in one of them. The texts are empty if there is neither.
-func (p *pair) contrastRequests() (with, without string, isFinished bool) {
-	base, changed := &p.sides[0], &p.sides[1]
-	for i, op := range changed.ops {
-		was, now := base.resultOf(base.ops[i]), changed.resultOf(op)
-		isFinished = was.isFinished && now.isFinished
-		if isFinished && was == now || !isFinished && with != "" {
-			continue
-		}
-		op = cmp.Or(op, base.ops[i])
-		with, without = nameRequest(changed.end.World(), op)+" "+now.text, "Without it, that request "+was.text
-		if isFinished {
-			return with, without, true
-		}
-	}
-	return with, without, with == ""
-}
-
 // nameRequest returns a name such as "c1's put(cart, milk)", without the request's options.
-func nameRequest(w *engine.World, op *engine.Op) string {
-	args, _ := engine.SplitVia(op.Args)
-	for _, call := range w.System().CallSpecs(op.Client) {
-		option := slices.IndexFunc(call.Args, func(arg engine.ArgSpec) bool { return arg.Optional })
-		if call.Name == op.Name && option > 0 {
+func nameRequest(w *engine.World, c engine.Choice) string {
+	args, _ := engine.SplitVia(c.Args())
+	for _, spec := range w.System().CallSpecs(c.From) {
+		option := slices.IndexFunc(spec.Args, func(arg engine.ArgSpec) bool { return arg.Optional })
+		if spec.Name == c.Kind && option > 0 {
 			args = args[:min(option, len(args))]
 		}
 	}
-	return fmt.Sprintf("%s's %s(%s)", w.Protocol().NodeName(op.Client), op.Name, strings.Join(args, ", "))
-}
-
-// resultOf returns the result of a request at the end of the run. op is nil if it was not made.
-func (s *side) resultOf(op *engine.Op) result {
-	w := s.end.World()
-	steps := s.end.Point.Step - s.from.Step
-	switch {
-	case op == nil && steps < maxSteps:
-		return result{"is never sent", true}
-	case op != nil && op.Outcome != engine.Pending:
-		return result{describeResponse(w, op), true}
-	case op != nil && (s.end.IsOver() || findObstacle(w, op) != ""):
-		return result{"is blocked", true}
-	}
-	return result{"is not finished after " + show.Steps(steps), false}
-}
-
-func describeResponse(w *engine.World, op *engine.Op) string {
-	var request engine.Request
-	if client, ok := w.Node(op.Client).(engine.CardNode); ok {
-		request = client.Card().Request()
-	}
-	switch {
-	case op.Outcome == engine.Pending:
-		return "is pending"
-	case op.Outcome == engine.Failed:
-		return "fails"
-	case op.Outcome == engine.Unknown:
-		return "gets no result"
-	case op.Value == "" || slices.Contains(request.Writes, op.Name):
-		return "succeeds"
-	}
-	return "returns " + request.Response(op)
-}
-
-// Requests describes the requests of one run at one of the Steps.
-func (c *Comparison) Requests(step, run int) (lines []string) {
-	w := c.Steps[step][run].State()
-	for _, op := range opsSince(c.Steps[0][0].State(), w) {
-		lines = append(lines, show.Clean(nameRequest(w, op)+" "+describeResponse(w, op)))
-	}
-	return lines
+	return fmt.Sprintf("%s's %s(%s)", nameNode(w, c.From), c.Kind, strings.Join(args, ", "))
 }
 
 // summarize describes an outcome that both runs have.
-func (s *side) summarize() string {
-	w := s.end.World()
+func (p *pair) summarize() string {
+	w, requests := p.changed.World(), p.contrastRequests()
+	summary := ""
 	switch values := chosenValues(w); {
 	case values != nil:
-		return "Either way, " + describeChoice(values)
-	case len(s.ops) == 1 && s.ops[0] != nil:
-		return "Either way, " + nameRequest(w, s.ops[0]) + " " + s.resultOf(s.ops[0]).text
+		summary = "Either way, " + describeChoice(values)
+	case len(requests) == 1 && requests[0].was == requests[0].now:
+		summary = "Either way, " + nameRequest(w, requests[0].choice) + " " + requests[0].now.String()
+	case slices.ContainsFunc(requests, func(c contrast) bool { return !c.isFinished() }):
+		summary = "Where the script stops, no request has ended differently"
+	case len(requests) == 2:
+		summary = "Both requests end the same way"
+	case len(requests) > 2:
+		summary = fmt.Sprintf("All %d requests end the same way", len(requests))
 	}
-	return "Each of the " + prose.Count(len(s.ops), "request", "requests") + " ends the same way"
+
+	if violations := show.Violations(p.changed.Point); len(violations) > 0 {
+		return joinSentences(summary, "In both runs: "+w.System().Properties()[violations[0]].Broke())
+	}
+	return summary
 }
 
-// violationNotIn names a guarantee that only this run violates, or returns "".
-func (s *side) violationNotIn(other *side) string {
-	var others []string
-	for _, i := range show.Violations(other.end.Point) {
-		others = append(others, other.end.World().System().Properties()[i].ID)
-	}
-	for _, i := range show.Violations(s.end.Point) {
-		if property := &s.end.World().System().Properties()[i]; !slices.Contains(others, property.ID) {
-			return property.Broke()
+// settledWorld returns the state after the messages that are on their way have arrived. What they
+// repair is no damage.
+func (s *side) settledWorld() *engine.World {
+	r := s.Run
+	r.Clients = false
+	r.busyAt = r.Now()
+	for range maxWaitSteps {
+		if !r.isSettling() || !r.Step() {
+			break
 		}
 	}
-	return ""
+	return r.World()
 }
 
-// describeRemainder says what is wrong at the end of this run, but not of the other, or returns "".
-func (s *side) describeRemainder(other *side) string {
-	w := s.end.World()
-	now, was := outlook.Of(w), outlook.Of(other.end.World())
+// findDamage says what is wrong only at the end of the changed side, and reports whether a later request
+// may run into it.
+func (p *pair) findDamage(pronoun string) (text string, mayShow bool) {
+	w, other := p.changed.settledWorld(), p.base.settledWorld()
+	now, was := outlook.Of(w), outlook.Of(other)
+	with := "With " + pronoun + ", "
 	if now.IsBlocked && !was.IsBlocked {
-		return "With it, the cluster is blocked. " + show.OnScreenIn(w, now.Capacity)
+		return with + "the cluster is blocked. " + show.OnScreenIn(w, now.Capacity), true
 	}
+
+	for _, item := range w.Status() {
+		isAlike := func(o engine.Status) bool { return o.Warn == item.Warn && o.Blocks == item.Blocks }
+		if (item.Warn || item.Blocks) && !slices.ContainsFunc(other.Status(), isAlike) {
+			return "Only with " + pronoun + ": " + show.OnScreenIn(w, item.Text), true
+		}
+	}
+
 	for _, wait := range now.Waits {
 		waitsAnyway := slices.ContainsFunc(was.Waits, func(o progress.Wait) bool { return o.Node == wait.Node })
 		if !wait.CanFinish && !waitsAnyway {
-			return show.OnScreenIn(w, joinSentences("With it, "+wait.Node+" still waits to "+wait.Goal+wait.Hindrance, wait.Obstacle))
+			node := nameNode(w, engine.NodeID(wait.Node))
+			return joinSentences(with+node+" still waits to "+wait.Goal+wait.Hindrance, wait.Obstacle), !wait.IsPassive && wait.Obstacle != ""
 		}
 	}
-	isWrong := func(item engine.Status) bool { return item.Warn || item.Blocks }
-	status := w.Status()
-	if i := slices.IndexFunc(status, isWrong); i >= 0 && !slices.ContainsFunc(other.end.World().Status(), isWrong) {
-		return "Only with it: " + show.OnScreenIn(w, status[i].Text)
+
+	if len(p.changed.Delayed.In(w)) > len(p.base.Delayed.In(other)) {
+		return "A delayed message has yet to arrive", false
+	}
+	return "", false
+}
+
+// describeLeader names a node that leads only in the changed run, or returns "".
+func (p *pair) describeLeader(pronoun string) string {
+	leads := func(w *engine.World, id engine.NodeID) bool {
+		if w.Node(id) == nil || !w.Up(id) {
+			return false
+		}
+		role := w.System().Role(id)
+		return role.Leads != nil && role.Leads(w.Node(id))
+	}
+
+	w := p.changed.World()
+	for _, n := range w.System().Nodes() {
+		if leads(w, n.ID) && !leads(p.base.World(), n.ID) {
+			return "With " + pronoun + ", " + nameNode(w, n.ID) + " becomes the leader"
+		}
 	}
 	return ""
 }
 
-// extraTimeouts names a node that times out more often in this run than in the other, if this run has
-// more timeouts in all. Otherwise it returns "".
-func (s *side) extraTimeouts(other *side) string {
-	nodes, others := s.listTimeouts(), other.listTimeouts()
+// describeSlowdown names a new leader, or a node that times out more often, if the changed run has more
+// timeouts in all. Otherwise it returns "".
+func (p *pair) describeSlowdown(pronoun string) string {
+	nodes, others := p.changed.listTimeouts(), p.base.listTimeouts()
 	if len(nodes) <= len(others) {
 		return ""
 	}
+
 	for _, node := range others {
 		if i := slices.Index(nodes, node); i >= 0 {
 			nodes = slices.Delete(nodes, i, i+1)
 		}
 	}
-	return "With it, " + s.end.World().Protocol().NodeName(nodes[len(nodes)-1]) + " times out more often"
+	return cmp.Or(p.describeLeader(pronoun), "With "+pronoun+", "+nameNode(p.changed.World(), nodes[0])+" times out more often")
 }
 
-// listTimeouts returns the node of each timeout that ends an attempt, latest first.
+// listTimeouts returns the node of each timeout that ends an attempt.
 func (s *side) listTimeouts() (nodes []engine.NodeID) {
-	sys := s.end.World().System()
-	for p := s.end.Point; p != s.from; p = p.Parent {
-		if c := p.Choice; c.Verb == engine.FireTimer && sys.Role(c.From).Timer(c.Kind).Bar {
+	sys := s.World().System()
+	for _, v := range s.trail[1:] {
+		if c := v.point.Choice; c.Verb == engine.FireTimer && sys.Role(c.From).Timer(c.Kind).Bar {
 			nodes = append(nodes, c.From)
 		}
 	}

@@ -2,6 +2,7 @@ package compare
 
 import (
 	"fmt"
+	"strings"
 
 	tea "charm.land/bubbletea/v2"
 
@@ -13,6 +14,7 @@ import (
 	"synod/ui/internal/widget"
 	"synod/ui/internal/widget/keymap"
 	"synod/ui/internal/widget/layout"
+	"synod/ui/scene/cells"
 )
 
 // Outcome shows two runs that have been played out, and the sentence that compares them. It has a cursor
@@ -23,7 +25,8 @@ type Outcome struct {
 	step int             // an index into runs.Steps
 	bar  keymap.KeyBar
 
-	hints []keymap.Hint // what to do next
+	pictures [2]*history.Picture // of the step, or nil
+	hints    []keymap.Hint       // what to do next
 }
 
 var _ runview.KeyedMode = (*Outcome)(nil)
@@ -37,7 +40,13 @@ func NewOutcome(runs *whatif.Comparison, at *timeline.Point, hints ...keymap.Hin
 func (o *Outcome) IsFor(p *timeline.Point) bool { return o.at == p }
 
 // Sentences returns the text, for a screen reader.
-func (o *Outcome) Sentences() []string { return []string{o.runs.Headline, o.runs.Detail} }
+func (o *Outcome) Sentences() []string {
+	sentences := []string{o.runs.Headline, o.runs.Detail, o.runs.Scope}
+	for i, fault := range o.runs.Faults {
+		sentences = append(sentences, fmt.Sprintf("Fault %d is %s.", i+1, fault.Name))
+	}
+	return sentences
+}
 
 // Keys returns the keys that step through the two runs.
 func (o *Outcome) Keys() (own, clicker keymap.Table) {
@@ -50,6 +59,7 @@ func (o *Outcome) Keys() (own, clicker keymap.Table) {
 }
 
 func (o *Outcome) move(by int) tea.Cmd {
+	o.pictures = [2]*history.Picture{}
 	o.step = max(0, min(len(o.runs.Steps)-1, o.step+by))
 	return nil
 }
@@ -68,25 +78,28 @@ func (o *Outcome) ArrangePresenter(f *runview.Frame, rows int) {
 // DrawPresenter is DrawPanes.
 func (o *Outcome) DrawPresenter(f *runview.Frame) { o.DrawPanes(f) }
 
-// The least rows of the text, as in the frame of a single run, and the most of each of its two parts.
+// The least rows of the text, as in the frame of a single run, and the most of each of its parts.
 const minTextRows, maxPartRows = 3, 3
 
-// DrawPanes draws the runs side by side, and below them a rule with the step, the text and the hints.
+// maxFaultRows is the most rows of the list of faults.
+const maxFaultRows = 3
+
+// DrawPanes draws the runs side by side, and below them the faults, a rule with the step, the text and the hints.
 func (o *Outcome) DrawPanes(f *runview.Frame) {
 	c := f.Canvas.In(f.Layout.Main)
 	w, h := c.Size()
-	headline, detail := widget.WrapAtMost(maxPartRows, o.runs.Headline, w-2, ""), widget.WrapAtMost(maxPartRows, o.runs.Detail, w-2, "")
+	headline := widget.WrapAtMost(maxPartRows, o.runs.Headline, w-2, "")
+	detail := widget.WrapAtMost(maxPartRows+1, strings.TrimSpace(o.runs.Detail+" "+o.runs.Scope), w-2, "")
 	rule := max(0, h-2-max(minTextRows, len(headline)+len(detail)))
-	half := (w - 1) / 2
-	for i := range o.runs.Titles {
-		o.drawRun(f, c.In(canvas.Rect{X: i * (half + 1), W: half + i*(w-1-2*half), H: rule}), i)
-	}
-	for y := range rule {
-		c.Text(half, y, "│", canvas.Frame)
-	}
+	faultRows := min(len(o.runs.Faults), maxFaultRows, rule)
+
+	o.drawRuns(c.In(canvas.Rect{W: w, H: rule - faultRows}), f.History)
+	o.drawFaults(c.In(canvas.Rect{Y: rule - faultRows, W: w, H: faultRows}))
+
 	position := o.describePosition()
 	c.HLine(1, rule, w-2, "─", canvas.Frame)
 	c.Text(w-1-canvas.Width(position), rule, position, canvas.Muted)
+
 	for y, line := range headline {
 		c.Text(1, rule+1+y, line, canvas.Plain.Bold())
 	}
@@ -103,21 +116,53 @@ func (o *Outcome) describePosition() string {
 	return fmt.Sprintf(" both played on; your run stays at step %d", o.at.Step)
 }
 
-// drawRun draws the title of run i and its history or, if the protocol has none, its requests.
-func (o *Outcome) drawRun(f *runview.Frame, c *canvas.Canvas, i int) {
+// drawRuns draws both runs under their titles, in halves of equal width, so that they get one layout.
+func (o *Outcome) drawRuns(c *canvas.Canvas, historyName string) {
+	if o.pictures[0] == nil {
+		o.pictures = history.OfComparison(o.runs, o.step, historyName)
+	}
+
 	w, h := c.Size()
-	style := canvas.Plain
-	if i == 1 && o.runs.Differs {
-		style = canvas.Danger
+	half := (w - 1) / 2
+	for i, picture := range o.pictures {
+		x, style := i*(half+1), canvas.Plain
+		if i == 1 && o.runs.Verdict == whatif.Changed {
+			style = canvas.Danger
+		}
+		c.TextMax(x+1, 0, half-1, o.runs.Titles[i], style.Bold())
+
+		body := canvas.Rect{X: x, Y: 1, W: half, H: max(0, h-1)}
+		cells.Draw(c.In(body), picture.Place(cells.Ruler, body.W, body.H), nil)
 	}
-	c.TextMax(1, 0, w-1, o.runs.Titles[i], style.Bold())
-	points := o.runs.Steps[o.step]
-	if history.Exists(points[i].State().System()) {
-		name := f.Run.History(history.View{At: points[1], Name: f.History}).Title()
-		f.Run.DrawHistory(c.In(canvas.Rect{Y: 1, W: w, H: max(0, h-1)}), history.View{At: points[i], Name: name, Narrated: true}, "")
-		return
+	for y := range h {
+		c.Text(half, y, "│", canvas.Frame)
 	}
-	for y, line := range o.runs.Requests(o.step, i) {
-		c.TextMax(1, 2+y, w-2, line, canvas.Plain)
+}
+
+// drawFaults lists the user's faults by number, in two columns if one is too short. Those that the verdict
+// names are bold.
+func (o *Outcome) drawFaults(c *canvas.Canvas) {
+	w, h := c.Size()
+	faults := o.runs.Faults
+	if len(faults) > h {
+		w /= 2
+	}
+
+	for i, fault := range faults[:min(len(faults), 2*h)] {
+		cell := c.In(canvas.Rect{X: i / h * w, Y: i % h, W: w, H: 1})
+		if rest := len(faults) - i; i == 2*h-1 && rest > 1 {
+			cell.Text(1, 0, fmt.Sprintf("and %d more", rest), canvas.Muted)
+			break
+		}
+
+		style := canvas.Plain
+		if fault.IsEnough {
+			style = style.Bold()
+		}
+		x := cell.Text(1, 0, fmt.Sprintf(" %d ", i+1), canvas.Danger.Bold().Reverse())
+		x = cell.TextMax(x+1, 0, w-x-1, fault.Name, style)
+		if x+2+canvas.Width(fault.Remark) < w {
+			cell.Text(x+2, 0, fault.Remark, canvas.Danger)
+		}
 	}
 }

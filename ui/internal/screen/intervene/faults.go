@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"synod/engine"
+	"synod/ui/internal/playback/explain"
 	"synod/ui/internal/widget/keymap"
 	"synod/ui/internal/widget/overlay"
 )
@@ -16,7 +17,13 @@ import (
 func (s Situation) completePicker(action string, p *Picker) *Picker {
 	p.ConfirmKey = s.firstKey(action)
 	if w := s.Run.View.World; !s.InFog && !s.Run.IsCovered() {
-		p.Preview = func() string { return previewOffer(w, p.Offers()[0]) }
+		p.Preview = func() string {
+			offer := p.Offers()[0]
+			if c, isDelay := offer.Action.(Delay); isDelay {
+				return "If you delay it, it waits until you release it. " + explain.DescribeDelay(w, s.Run.Delayed(), engine.Choice(c))
+			}
+			return previewOffer(w, offer)
+		}
 	}
 	return p
 }
@@ -32,6 +39,19 @@ func (s Situation) CrashOrRestart() Action {
 		return onlyClients
 	}
 	return s.completePicker("crash/restart", pickHost(w, "Crash or restart which node?", hosts, offerToggle))
+}
+
+// LoseDisk asks for a node that is to crash and lose what it has stored.
+func (s Situation) LoseDisk() Action {
+	w := s.Run.View.World
+	hosts := slices.DeleteFunc(pickableHosts(w.System(), false), func(h engine.HostID) bool { return len(w.System().Losses(h)) < 2 })
+	if len(hosts) == 0 {
+		return noDisks
+	}
+
+	return s.completePicker("lose disk", pickHost(w, "Crash which node, and lose its disk?", hosts, func(w *engine.World, h engine.HostID) Offer {
+		return offerLosses(w, h)[0]
+	}))
 }
 
 // selectedMessage returns the delivery of the selected message, or the zero choice if there is none.
@@ -66,7 +86,11 @@ func (s Situation) askForMessage(action, question string, offerFor func(engine.C
 	if s.InFog {
 		return HiddenByFog
 	}
-	messages := listMessages(s.Run.View.World)
+	return s.askAmong(listMessages(s.Run.View.World), action, question, offerFor)
+}
+
+// askAmong is askForMessage for the given deliveries, the first few of which get numbers.
+func (s Situation) askAmong(messages []engine.Choice, action, question string, offerFor func(engine.Choice) Offer) Action {
 	if len(messages) == 0 {
 		return nothingInFlight
 	}

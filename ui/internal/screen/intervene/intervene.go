@@ -27,6 +27,8 @@ type Action interface{ isAction() }
 type (
 	// Step is a fault, a repair or a delivery to take.
 	Step engine.Choice
+	// Delay is a delivery to keep back.
+	Delay engine.Choice
 	// Request is a client request, whose arguments the user has yet to type.
 	Request run.Request
 	// Refusal says why nothing can be done.
@@ -35,6 +37,7 @@ type (
 
 func (*Picker) isAction() {}
 func (Step) isAction()    {}
+func (Delay) isAction()   {}
 func (Request) isAction() {}
 func (Refusal) isAction() {}
 
@@ -55,5 +58,6 @@ const (
 	alreadyCut      Refusal = "Its link is already cut."
 	onlyOneSide     Refusal = "A partition needs nodes on both sides."
 	onlyClients     Refusal = "There are only clients here, and they do not crash."
+	noDisks         Refusal = "No node of this protocol can lose its disk."
 	noRequests      Refusal = "No client can send a request now."
 )

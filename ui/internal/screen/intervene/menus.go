@@ -14,6 +14,9 @@ func (s Situation) NodeMenu(node engine.NodeID) (items []Offer) {
 	if run.CanCrash(w.System(), host) {
 		items = append(items, s.withKeyOf("crash/restart", offerToggle(w, host)))
 	}
+	if w.HostUp(host) {
+		items = append(items, offerLosses(w, host)...)
+	}
 	items = slices.Concat(items, s.timeoutItems(host), s.requestItems(host))
 	items = append(items, s.withKeyOf("isolate", offerIsolation(w, host)))
 	return append(items, s.partitionItems()...)
@@ -30,6 +33,7 @@ func (s Situation) MessageMenu(c engine.Choice) []Offer {
 		{Text: "drop", Key: s.firstKey("drop"), Action: drop.Action},
 		{Text: "duplicate", Key: s.firstKey("dup"), Action: offerMessageFault(w, c, engine.DupMsg).Action},
 		{Text: "deliver now", Action: Step(c)},
+		s.withKeyOf("delay", s.offerDelay(c)),
 	}
 	if w.System().HostOf(c.From) != w.System().HostOf(c.To) {
 		items = append(items, s.withKeyOf("cut/heal", offerLinkOf(w, c)))

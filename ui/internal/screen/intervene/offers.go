@@ -54,6 +54,15 @@ func offerToggle(w *engine.World, h engine.HostID) Offer {
 	return Offer{Text: c.Verb.String() + " " + hostName(w, h), Action: c}
 }
 
+// offerLosses offers each crash of a host that loses more than its memory.
+func offerLosses(w *engine.World, h engine.HostID) (offers []Offer) {
+	for _, loss := range w.System().Losses(h)[1:] {
+		crash := Step{Verb: engine.CrashHost, From: engine.NodeID(h), Kind: loss}
+		offers = append(offers, Offer{Text: "crash " + hostName(w, h) + " and lose its " + loss, Action: crash})
+	}
+	return offers
+}
+
 // listMessages returns the deliveries of the distinct messages in flight. Those that can arrive come first.
 func listMessages(w *engine.World) []engine.Choice {
 	var arriving, stuck []engine.Choice

@@ -8,7 +8,6 @@ import (
 	"synod/engine"
 	"synod/engine/timeline"
 	"synod/ui/internal/course/catalog"
-	"synod/ui/internal/playback/whatif"
 	"synod/ui/internal/screen/compare"
 	"synod/ui/internal/screen/runview"
 	"synod/ui/internal/widget/prompt"
@@ -85,7 +84,7 @@ func describeBranches(branches []*timeline.Branch) string {
 }
 
 // promptComparison asks what to put beside the run. In the tree it takes the selected branch, at
-// the end of a demonstration its contrast, and after a fault the run without it.
+// the end of a demonstration its contrast, and after faults the run without them.
 func (s *Screen) promptComparison() tea.Cmd {
 	s.Pause()
 	r := s.run
@@ -98,10 +97,7 @@ func (s *Screen) promptComparison() tea.Cmd {
 		}
 		return nil
 	}
-	if last := r.LastIntervention(); last.Fault != nil && s.outcome() == nil && !r.Asks() {
-		at, hint := r.Time.Cursor(), s.Keys().Hint
-		s.showComparison(compare.NewOutcome(whatif.WithoutFault(r.Sim, last.Fault, at), at,
-			hint("take back", last.UndoHint()), hint("beside", "compare with a setting or a run")), r.LastCompared)
+	if s.outcome() == nil && !r.Asks() && s.showExperiment() {
 		return s.Notify("")
 	}
 	return s.host.OpenPrompt(prompt.Prompt{Label: "beside ", Value: r.Guess(r.LastCompared), Suggested: true, Hint: hintCompare, Submit: func(words string) prompt.Result {

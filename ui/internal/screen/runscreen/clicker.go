@@ -100,6 +100,10 @@ func (s *Screen) clicksByMoments() bool {
 
 // Advance is Forward for a clicker.
 func (s *Screen) Advance() tea.Cmd {
+	if s.isInExperiment() {
+		return s.advanceInExperiment()
+	}
+
 	switch s.clickerState().forward() {
 	case clickStop:
 		return s.advanceToStop()
@@ -121,6 +125,10 @@ func (s *Screen) Advance() tea.Cmd {
 
 // Retreat undoes Advance.
 func (s *Screen) Retreat() tea.Cmd {
+	if s.outcome() != nil {
+		return s.CloseMode()
+	}
+
 	switch s.clickerState().back() {
 	case clickStop:
 		return s.retreatToStop()

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"synod/engine"
+	"synod/internal/prose"
 	"synod/ui/internal/picture/network"
 	"synod/ui/internal/playback/explain"
 	"synod/ui/internal/playback/sim"
@@ -23,6 +24,16 @@ func (f *frame) clusterStatus() []network.StatusItem {
 	}
 	view := r.NetworkView(&r.View)
 	items := r.Network().Status(view)
+	delayed := len(r.Delayed().In(r.View.World))
+	if delayed > 0 && view.Eyes == nil {
+		item := conditionItem(network.AtRisk, network.Select, prose.Count(delayed, "message", "messages")+" delayed", fmt.Sprintf("%d delayed", delayed))
+		isBlocked := len(items) > 0 && items[0].Condition == network.Blocked
+		if isBlocked {
+			return slices.Insert(items, 1, item)
+		}
+		return slices.Insert(items, 0, item)
+	}
+
 	if !r.Timed() || view.Covers || view.Eyes != nil || len(items) > 0 && items[0].Condition == network.Blocked {
 		return items
 	}

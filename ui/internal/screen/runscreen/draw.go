@@ -117,6 +117,7 @@ func (f *frame) drawPicture(c *canvas.Canvas, v *pane.View) {
 	}
 	if at := v.Point; f.picker != nil {
 		f.picker.Mark(view)
+		view.IsSelection = true
 	} else if at == f.Run.View.Point && at.Parent != nil {
 		view.Tally = outlook.Describe(at.Parent.State(), at.State(), at.Choice).Tally()
 	}

@@ -6,13 +6,14 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
+	"synod/ui/internal/screen/intervene"
 	"synod/ui/internal/screen/runview"
 	"synod/ui/internal/widget/overlay"
 	"synod/ui/pane"
 )
 
 // basicActions is the first section of the menu.
-var basicActions = []string{"play", "forward", "back", "crash/restart", "drop", "client", "take back", "try", "change", "record", "help", "leave"}
+var basicActions = []string{"play", "forward", "back", "crash/restart", "drop", "delay", "client", "take back", "try", "change", "record", "help", "leave"}
 
 // MenuState returns what the menu shows besides the key table. Its first section begins with the
 // actions of the current mode.
@@ -61,14 +62,17 @@ func (s *Screen) unavailableActions() map[string]string {
 		}
 	}
 	add(r.View.Point.Step == 0, "this is the start", "back", "start", "moment before", "node before")
-	add(len(r.View.World.Flight()) == 0, "nothing is in flight", "drop", "dup")
+	add(len(r.View.World.Flight()) == 0, "nothing is in flight", "drop", "delay", "dup")
 	add(len(r.View.World.Cuts()) == 0, "no link is cut", "heal")
 	add(r.LastIntervention().Noun == "", "nothing to undo", "take back")
 	add(s.run.HasFIFOLinks(), "the links are reliable", "loss")
 	add(r.RestrictsFaults() && !r.OffersCrash(), "not allowed here", "crash/restart")
 	add(r.RestrictsFaults() && !r.OffersDrop(), "not allowed here", "drop")
 	add(r.RestrictsFaults() && !r.OffersCut(), "not allowed here", "cut/heal", "isolate")
-	add(s.plan.inFog, "not in the local view", "drop", "dup", "cut/heal", "take")
+	add(r.RestrictsFaults(), "not allowed here", "delay")
+	_, lacksDisks := s.interventionSituation().LoseDisk().(intervene.Refusal)
+	add(lacksDisks, "not in this protocol", "lose disk")
+	add(s.plan.inFog, "not in the local view", "drop", "delay", "dup", "cut/heal", "take")
 	add(len(pane.Tree(r.Time)) < 2, "there is one branch", "branch before", "branch after", "prune")
 	add(r.Script.Choices() == 0 && !r.CanGoHome(), "there is no script", "script", "sandbox")
 	add(!r.Asks(), "no question is open", "answer")

@@ -84,11 +84,13 @@ func (s *Screen) baseBindings() keymap.Table {
 
 		keymap.New(keymap.Faults, "crash/restart", "x", "Crash or restart a node…", s.interventionHandler(intervene.Situation.CrashOrRestart)).InFooterIf(5, s.offersFault((*run.Session).OffersCrash)).WithFooterWord("crash").ChangesRun(),
 		keymap.New(keymap.Faults, "drop", "d", "Drop a message…", s.interventionHandler(intervene.Situation.Drop)).InFooterIf(6, s.offersFault((*run.Session).OffersDrop)).ChangesRun(),
+		keymap.New(keymap.Faults, "delay", "#", "Delay or release a message…", s.interventionHandler(intervene.Situation.DelayOrRelease)).InFooterIf(6, func() bool { return !s.run.RestrictsFaults() }).Yielding().ChangesRun(),
 		keymap.New(keymap.Faults, "dup", "u", "Duplicate a message…", s.interventionHandler(intervene.Situation.Duplicate)).ChangesRun(),
 		keymap.New(keymap.Faults, "cut/heal", "c", "Partition the network…", s.interventionHandler(intervene.Situation.Partition)).InFooterIf(2, func() bool { return s.run.RestrictsFaults() && s.run.OffersCut() }).WithFooterWord("cut").ChangesRun(),
 		keymap.New(keymap.Faults, "isolate", "|", "Isolate a node…", s.interventionHandler(intervene.Situation.Isolate)).Yielding().ChangesRun(),
 		keymap.New(keymap.Faults, "heal", "&", "Heal all links", s.interventionHandler(intervene.Situation.Heal)).InFooterIf(2, func() bool { return s.run.Timed() && len(s.run.View.World.Cuts()) > 0 }).Yielding().ChangesRun(),
 		keymap.New(keymap.Faults, "time out", "*", "Time a node out…", s.interventionHandler(intervene.Situation.TimeOut)).Yielding().ChangesRun(),
+		keymap.New(keymap.Faults, "lose disk", "", "Crash a node and lose its disk…", s.interventionHandler(intervene.Situation.LoseDisk)).Yielding().ChangesRun(),
 		keymap.New(keymap.Faults, "loss", "%", "Random loss", s.switches.cycleLoss).Yielding().ChangesRun(),
 		keymap.New(keymap.Faults, "take back", "backspace ctrl+h", "Undo your last fault or request", s.undo).Yielding().ChangesRun(),
 
@@ -150,7 +152,7 @@ func (s *Screen) baseBindings() keymap.Table {
 		keymap.New(keymap.More, "mouse", "M", "Turn the mouse off or on", keymap.Global),
 		keymap.New(keymap.More, "close", "esc", "Close what is open", s.closeInnermost).InFooterIf(1, s.isOutsideViews).WithFooterWord("back"),
 		keymap.New(keymap.More, "page up", "pgup ctrl+u", "Page up", keymap.With(s.moveSelection, -10)),
-		keymap.New(keymap.More, "page down", "pgdown ctrl+d", "Page down", keymap.With(s.moveSelection, 10)),
+		keymap.New(keymap.More, "page down", "pgdown ctrl+d", "Page down", s.pageDown),
 		keymap.New(keymap.More, "wider", "shift+right", "Make the picture wider", keymap.With(s.widenPicture, 2)),
 		keymap.New(keymap.More, "narrower", "shift+left", "Make the picture narrower", keymap.With(s.widenPicture, -2)),
 		keymap.New(keymap.More, "taller", "shift+up", "Make this pane taller", keymap.With(s.growPane, 1)),

@@ -2,9 +2,12 @@ package runscreen
 
 import (
 	"fmt"
+	"slices"
 
+	"synod/engine"
 	"synod/engine/timeline"
 	"synod/ui/canvas"
+	"synod/ui/internal/playback/sim"
 	"synod/ui/internal/screen/intervene"
 	"synod/ui/internal/screen/runview"
 	"synod/ui/internal/widget/keymap"
@@ -21,7 +24,7 @@ func (p *plan) arrangeNextLine(in *situation) {
 	if advice := p.advise(in); advice.keys != nil {
 		p.banner, p.hidesNext = advice, !in.run.Browsing && p.mainView != detailsView
 	} else if !in.run.Running && !p.following {
-		p.place(selectionPane, p.Choices, padded)
+		p.place(nextStepPane, p.Choices, padded)
 		return
 	}
 	p.place(bannerPane, p.Choices, bare)
@@ -43,6 +46,16 @@ func (p *plan) advise(in *situation) banner {
 	case r.Browsing && !r.Running:
 		return offer("", hint("take", "take this step"), hint("select", fmt.Sprintf("another (%d of %d)", v.Selected+1, len(v.Rows))), hint("close", "back"))
 	case in.editing:
+	case last.IsDelay() && isDescribed(v, last.Fault):
+		return offer("", hint("delay", "release it"), hint("take back", last.UndoHint()), hint("beside", "compare"))
+	case r.Delayed() != "" && r.Timed() && r.Idle():
+		return offer("Only delayed messages are left.", hint("delay", "release"), hint("client", "request"), hint("beside", "compare"))
+	case r.IsInWhatIf() && last.Fault == v.Point && r.IsReplaying() && !r.AtScript():
+		return offer("What if?", hint("forward", "the script goes on"), hint("take back", "undo"), hint("beside", "compare"))
+	case r.IsInWhatIf() && !r.IsReplaying() && !r.Running && r.HidesSelection():
+		return offer("The what-if ends here.", hint("beside", "compare"), hint("take back", last.UndoHint()))
+	case r.Running && describeTimerWait(r) != "":
+		return offer(describeTimerWait(r), hint("forward", "skip the wait"))
 	case last.Fault != nil && (isDescribed(v, last.Fault) || r.Running && in.banner.text == "" || show.NewViolation(v.Point) >= 0):
 		return offer("", hint("take back", last.UndoHint()), hint("beside", last.CompareHint()))
 	case r.LateProposal != nil && r.Running:
@@ -54,6 +67,8 @@ func (p *plan) advise(in *situation) banner {
 		return offer("", hint("forward", "a question about this step"))
 	case v.GoesBack():
 		return offer("", hint("forward", "rewind, and see another way that this can go"))
+	case r.HidesSelection() && !hasEnded(r) && r.Asked == nil:
+		return offer("Nothing is pending.", hint("client", intervene.NameRequests(r)), hint("select", "other steps"))
 	case !hasEnded(r) || in.config.Follower != nil:
 	case in.onFoundRun:
 		return offer("The end.", hint("script", "back to your run"), hint("rule", "explain this step"))
@@ -79,4 +94,38 @@ func hasEnded(r *runview.Run) bool {
 // isDescribed reports whether the text is about the step to a point. While running, that is not the last step.
 func isDescribed(v *pane.View, step *timeline.Point) bool {
 	return v.Point == step || v.Running && v.Moment != nil && v.Moment.Step == step.Step
+}
+
+// describeTimerWait returns a sentence if a request is pending, no message moves, and a timeout comes next.
+func describeTimerWait(r *runview.Run) string {
+	w := r.View.World
+	next, _ := r.Upcoming()
+	isTimeout := next.Verb == engine.FireTimer && !w.System().Role(next.From).Timer(next.Kind).Periodic
+	if !isTimeout || len(w.History().AllPending()) == 0 {
+		return ""
+	}
+	if slices.ContainsFunc(r.Sim.Frame().Messages, func(m sim.Message) bool { return !m.Waiting }) {
+		return ""
+	}
+	return "No message is moving: the run waits for " + show.OnScreen(w.System(), string(next.From)) + "'s timer."
+}
+
+// drawNextStep draws the selected step and, where they fit, the keys that act on the selection.
+func (f *frame) drawNextStep(c *canvas.Canvas, v *pane.View) {
+	selectionPane.draw(f, c, v)
+
+	var keys []keymap.Hint
+	if v.IsSelection && v.Row() != nil && v.Row().Blocked == "" {
+		keys = append(keys, f.keys.Hint("take", "take it"))
+	}
+	if len(v.Rows) > 1 {
+		keys = append(keys, f.keys.Hint("select", "another"))
+	}
+
+	// They follow the text directly, because the key bar overflows into the right end of this row.
+	end, _ := c.Size()
+	for end > 0 && c.In(canvas.Rect{X: end - 1, W: 1, H: 1}).Empty(0) {
+		end--
+	}
+	f.bannerBar.Draw(c, end+2, keys)
 }

@@ -74,6 +74,7 @@ var (
 	localStagePane = &paneKind{draw: plainly(pane.SeenStage), topic: "what"}
 	watchesPane    = &paneKind{draw: plainly(pane.Selection)}
 	answerPane     = &paneKind{draw: func(_ *frame, c *canvas.Canvas, v *pane.View) { pane.Selection(c, withoutWatches(*v)) }}
+	nextStepPane   = &paneKind{draw: (*frame).drawNextStep}
 	selectionPane  = &paneKind{draw: func(_ *frame, c *canvas.Canvas, v *pane.View) { pane.Selection(c, onlyChoice(*v)) }, topic: "next"}
 	timelineRow    = &paneKind{draw: (*frame).drawTimelineRow, topic: "timeline"}
 	bannerPane     = &paneKind{draw: func(f *frame, c *canvas.Canvas, _ *pane.View) { f.plan.banner.draw(c, f.bannerBar) }}

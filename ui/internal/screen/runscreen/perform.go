@@ -16,6 +16,7 @@ import (
 	"synod/ui/internal/widget/overlay"
 	"synod/ui/pane"
 	"synod/ui/run"
+	"synod/ui/show"
 )
 
 // This file performs the actions that package intervene returns.
@@ -30,11 +31,21 @@ func (s *Screen) interventionHandler(choose func(intervene.Situation) intervene.
 }
 
 func (s *Screen) perform(action intervene.Action) tea.Cmd {
+	if _, isRefused := action.(intervene.Refusal); !isRefused && s.plan.isSummary {
+		s.CloseMode() // a contrast sums the script up, and would hide what the user does next
+	}
+
 	switch a := action.(type) {
 	case intervene.Refusal:
 		return s.keepPlaying(string(a))
 	case intervene.Step:
 		return s.keepPlaying(takeStep(s.run, engine.Choice(a)))
+	case intervene.Delay:
+		if err := s.run.Delay(engine.Choice(a)); err != nil {
+			return s.keepPlaying(show.Capital(err.Error()) + ".")
+		}
+		s.run.View.Page = 0
+		return s.keepPlaying("")
 	case intervene.Request:
 		return s.promptRequest(run.Request(a))
 	case *intervene.Picker:
@@ -47,7 +58,7 @@ func (s *Screen) perform(action intervene.Action) tea.Cmd {
 func takeStep(r *runview.Run, c engine.Choice) string {
 	nodeOn := func(host engine.NodeID) engine.NodeID { return r.View.World.System().NodesOn(engine.HostID(host))[0] }
 	switch {
-	case c.Verb == engine.CrashHost, c.Verb == engine.RestartHost:
+	case c.Verb == engine.CrashHost && c.Kind == "", c.Verb == engine.RestartHost:
 		return r.Crash(nodeOn(c.From))
 	case c.Verb == engine.DeliverMsg, c.Verb == engine.HealLink && c.From == "":
 		return r.Choose(c)

@@ -176,6 +176,9 @@ func (p *plan) describeStep(in *situation) {
 	case v.Terse || r.Timed(): // a lecturer's script is about each step's own action
 		v.Moment = r.Moments.At(v.Point)
 	}
+	if hasJustDelayed := r.Delayed().AddedAt(v.Point) != nil; hasJustDelayed && !p.local {
+		v.Moment = r.Moments.AfterDelays(v.Point, r.Delayed())
+	}
 	if v.Terse && !v.ForViewer && in.isOwnFault(v.Moment) {
 		own := *v.Moment
 		own.Moment, v.Moment = own.ForInjector(), &own
@@ -193,7 +196,10 @@ func (in *situation) isOwnFault(m *moments.Moment) bool {
 		return false
 	}
 	last := in.run.LastIntervention()
-	return last.Fault != nil && last.Fault.Step == m.Step && !in.run.IsScripted(last.Fault)
+	if last.Fault == nil || last.Fault.Step != m.Step {
+		return false
+	}
+	return !in.run.IsScripted(last.Fault) || in.run.Inputs.PendingAt(last.Fault).LeavesScript
 }
 
 // place adds a pane, unless the layout has no room for it.

@@ -152,7 +152,7 @@ func (f *frame) playbackBadge(cluster []network.StatusItem) (string, canvas.Styl
 		return "", canvas.Plain
 	case !r.Timed():
 		return " ▶ playing " + speed, canvas.Good.Bold().Reverse()
-	case r.IsReplaying():
+	case r.IsReplaying() && !r.IsInWhatIf():
 		return " ▶ replaying " + speed, canvas.Good.Bold().Reverse()
 	case len(cluster) > 0 && cluster[0].Condition == network.Blocked:
 		return " ■ blocked " + speed, canvas.Danger.Bold().Reverse()
@@ -253,7 +253,7 @@ func invariantItem(v *pane.View, contradicted []string) (statusItem, bool) {
 
 // budgetItems returns the faults that are left, where their number is limited.
 func (f *frame) budgetItems() (items []statusItem) {
-	if f.Run.Free || f.Run.Timed() {
+	if f.Run.Free || f.Run.Timed() || f.Run.IsInWhatIf() {
 		return nil
 	}
 	crashes, drops, _, _ := f.Run.View.World.FaultsLeft()
@@ -286,6 +286,8 @@ func (f *frame) positionItems() (items []statusItem) {
 		add(v.Point.Name, rankDetail)
 	}
 	switch {
+	case r.IsInWhatIf():
+		items = append(items, textItem("what-if", network.Select|network.Bold, rankAlarm))
 	case r.Timed():
 	case r.Free:
 		add("free play", rankCluster)

@@ -137,6 +137,8 @@ func (s *shared) seekStep(step int) tea.Cmd {
 func (s *Screen) seekEnd() tea.Cmd {
 	r := s.run
 	switch {
+	case r.Time.Next() == nil && r.IsInWhatIf() && !r.AtScript():
+		return s.playWhatIfToEnd()
 	case r.Time.Next() != nil || !r.AtScript() || s.config.Follower.HasStarted():
 		return s.seekStep(math.MaxInt)
 	case r.Script.Head.Lesson.ID != "":

@@ -24,13 +24,17 @@ func (f *frame) drawTimelineRow(row *canvas.Canvas, visible *pane.View) {
 	}
 	v.Outline = func() moments.Outline { return outline }
 	reserved := len(describePosition(outline.Span(), outline.Span(), false))
-	pane.Timeline(row.In(canvas.Rect{X: 1, W: f.W - reserved - 3, H: 1}), &v)
+	x := 1
+	if f.Run.IsInWhatIf() && f.plan.Header.H == 0 { // otherwise the status line says so
+		x = 1 + row.Text(x, 0, " what-if ", canvas.Select.Bold().Reverse())
+	}
+	pane.Timeline(row.In(canvas.Rect{X: x, W: f.W - reserved - 2 - x, H: 1}), &v)
 	if held, left := heldMoment(f.Run); held != nil {
 		countdown := fmt.Sprintf(" resumes in %.0fs", math.Ceil(left*held.Hold().Seconds()))
 		row.Aim(f.buttonFor("holds")).Text(f.W-1-len(countdown), 0, countdown, canvas.Select)
 		return
 	}
-	position := describePosition(v.Point.Step, outline.End, outline.Growing && f.Run.Timed())
+	position := describePosition(v.Point.Step, outline.End, outline.Growing && (f.Run.Timed() || f.Run.IsInWhatIf()))
 	row.Text(f.W-1-len(position), 0, position, canvas.Muted)
 }
 

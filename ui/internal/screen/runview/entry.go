@@ -32,5 +32,5 @@ func (r *Run) EndsOnHistory() bool {
 
 // ShowsSummary reports whether a summary replaces the step at the cursor.
 func (r *Run) ShowsSummary() bool {
-	return r.Concluded() != nil || r.SummaryAt == r.Time.Cursor() && !r.Running
+	return r.Concluded() != nil || (r.SummaryAt == r.Time.Cursor() && !r.Running && !r.Inputs.PendingAt(r.SummaryAt).LeavesScript)
 }

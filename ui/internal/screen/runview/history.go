@@ -27,6 +27,9 @@ func (r *Run) HistoryView(v *pane.View, name string) history.View {
 	if v.Covered&pane.CoverSentence != 0 && v.Point.Parent != nil {
 		view.At = v.Point.Parent
 	}
+	if view.At == r.Time.Cursor() {
+		view.Delayed = r.Delayed()
+	}
 	if v.Fog != nil {
 		view.Viewer = v.Fog.Node
 	}

@@ -98,8 +98,12 @@ func (r *Run) NetworkView(v *pane.View) *network.View {
 			view.Spare = r.isNeverTaken
 		}
 	}
-	if v.Row() != nil && !r.Running {
+	if v.Point == r.Time.Cursor() {
+		view.Delayed = r.Delayed()
+	}
+	if v.Row() != nil && !r.Running && !r.HidesSelection() {
 		view.Next = r.previewed
+		view.IsSelection = v.IsSelection
 	}
 	if v.Covered&pane.CoverSentence != 0 && v.Before != nil {
 		view.At, view.Next, view.Asked = v.Point.Parent, v.Point.Choice, show.Actor(v.World.System(), v.Point.Choice)

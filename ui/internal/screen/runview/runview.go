@@ -15,6 +15,7 @@ import (
 	"synod/ui/internal/file/document"
 	"synod/ui/internal/picture/history"
 	"synod/ui/internal/picture/network"
+	"synod/ui/internal/playback/delay"
 	"synod/ui/internal/playback/moments"
 	"synod/ui/internal/playback/pace"
 	"synod/ui/internal/playback/playbook"
@@ -136,6 +137,7 @@ func Open(s *script.Script, name string, env *Env) (*Run, error) {
 // New returns a view of a run that is under way.
 func New(session *run.Session, name string, env *Env) *Run {
 	session.Rest = env.Yield
+	session.Inputs.ContinuesScripts = true
 	r := &Run{Session: session, Name: name, env: env}
 	r.View = pane.View{
 		Title: show.Clean(session.Script.Head.Title), Player: session.Player, Timeline: session.Time,
@@ -201,13 +203,7 @@ func (r *Run) listChoices() {
 		v.Rows = append(v.Rows, pane.Row(row))
 	}
 	v.Selected = max(0, slices.IndexFunc(v.Rows, func(row pane.Row) bool { return row.Scripted }))
-	next, ok := engine.Choice{}, false
-	if r.Timed() {
-		next, ok = r.Upcoming()
-	} else if taken := r.Time.Next(); taken != nil && !r.AtScript() {
-		next, ok = taken.Choice, true
-	}
-	if ok {
+	if next, ok := r.Upcoming(); ok {
 		v.Selected = slices.IndexFunc(v.Rows, func(row pane.Row) bool { return row.Choice == next && !row.Prompt })
 		if v.Selected < 0 {
 			v.Rows, v.Selected = slices.Insert(v.Rows, 0, pane.Row{Choice: next}), 0 // a loss or a request
@@ -242,6 +238,8 @@ func (r *Run) updatePreview() {
 	v := &r.View
 	v.Preview, r.previewed = nil, r.SelectedChoice()
 	row := v.Row()
+	next, hasNext := r.Upcoming()
+	v.IsSelection = !hasNext || row == nil || row.Prompt || row.Choice != next
 	if row == nil || row.Blocked != "" {
 		return
 	}
@@ -303,12 +301,31 @@ func (r *Run) ResetSelection() {
 	r.updatePreview()
 }
 
-// MoveChoice moves the selection among the choices and stops at both ends.
+// MoveChoice moves the selection among the choices. A move by one wraps around, and a longer one stops at
+// the end. In an idle cluster, the first move down only shows the selection.
 func (r *Run) MoveChoice(by int) {
-	if n := len(r.View.Rows); n > 0 {
-		r.SelectChoice(max(0, min(n-1, r.View.Selected+by)))
+	n, row := len(r.View.Rows), r.View.Selected+by
+	switch {
+	case n == 0:
+	case by == 1 && r.HidesSelection():
+		r.SelectChoice(r.View.Selected)
+	case by == 1 || by == -1:
+		r.SelectChoice((row + n) % n)
+	default:
+		r.SelectChoice(max(0, min(n-1, row)))
 	}
 }
+
+// HidesSelection reports whether a cluster has nothing to do by itself, and the user has selected no step.
+func (r *Run) HidesSelection() bool {
+	return r.View.IsSelection && !r.Browsing && (r.Timed() || r.IsInWhatIf())
+}
+
+// IsInWhatIf reports whether the script goes on, or has gone on, after a fault of the user.
+func (r *Run) IsInWhatIf() bool { return r.Inputs.IsWhatIf(r.Time.Cursor()) && !r.Free }
+
+// Delayed returns the messages that the user keeps back at the cursor.
+func (r *Run) Delayed() delay.Set { return r.Sim.Instructions().Delayed }
 
 // SelectedChoice returns the selected choice, or the zero Choice if there is none.
 func (r *Run) SelectedChoice() (c engine.Choice) {
@@ -365,7 +382,7 @@ func (r *Run) Concluded() *playbook.Challenge {
 	case r.Running:
 	case status.IsJustMet && status.Guided:
 		return status.Challenge
-	case r.Demonstration != nil && r.Coming() == nil && r.Time.Cursor() == r.Player.At():
+	case r.Demonstration != nil && r.Coming() == nil && r.Time.Cursor() == r.Player.At() && !r.IsInWhatIf():
 		return r.Demonstration.Challenge
 	}
 	return nil
@@ -404,5 +421,5 @@ func (r *Run) HasFIFOLinks() bool { return r.View.World.System().Config().Networ
 // FollowsScenario reports whether the run is a built-in scenario to which the user has added no step and no edit.
 func (r *Run) FollowsScenario() bool {
 	isUsers := func(b *timeline.Branch) bool { return b.Tip().Parent != nil && !r.IsScripted(b.Tip()) }
-	return r.Scenario != "" && r.Edits() == 0 && !slices.ContainsFunc(r.Time.Branches(), isUsers)
+	return r.Scenario != "" && r.Edits() == 0 && !r.IsInWhatIf() && !slices.ContainsFunc(r.Time.Branches(), isUsers)
 }

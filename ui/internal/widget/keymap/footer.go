@@ -119,6 +119,11 @@ func (k *KeyBar) DrawFooter(row, above *canvas.Canvas, t Table) {
 	}
 	w, _ := row.Size()
 	spare := w - totalWidth(permanent) - totalWidth(right)
+	if spare == -1 { // a key is worth more than the right margin
+		w++
+		spare++
+	}
+
 	if above == nil || spare < 0 || totalWidth(transient) <= spare {
 		right = append(transient, right...)
 	} else {

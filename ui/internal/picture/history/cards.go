@@ -1,0 +1,167 @@
+package history
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"synod/engine"
+	"synod/internal/chart"
+	"synod/ui/show"
+)
+
+// cardsChart is the name of the chart that stands in for a history where a protocol has none.
+const cardsChart = "state"
+
+// maxLogColumns is the number of entries at the end of the logs that such a chart has.
+const maxLogColumns = 12
+
+// logKeyPrefix begins the key of each column of a log.
+const logKeyPrefix = "c "
+
+// chartOfCards returns the servers' cards as a table: what each is, its first few values, and its log.
+func chartOfCards(w *engine.World) *chart.Chart {
+	sys := w.System()
+	t := cardTable{Table: &chart.Table{}}
+	isServer := func(id engine.NodeID) bool { return !sys.Role(id).Client }
+	for _, host := range sys.Hosts() {
+		if slices.ContainsFunc(sys.NodesOn(host), isServer) {
+			t.Rows = append(t.Rows, chart.Row{Node: string(host), Name: show.OnScreen(sys, string(host)), Down: !w.HostUp(host)})
+		}
+	}
+
+	for k, row := range t.Rows {
+		for _, id := range sys.NodesOn(engine.HostID(row.Node)) {
+			t.addNode(k, w, id)
+		}
+	}
+	slices.SortFunc(t.Columns, func(a, b chart.Column) int { return cmp.Compare(a.Key, b.Key) })
+	return &chart.Chart{Name: cardsChart, Table: t.Table}
+}
+
+// cardTable is a chart of cards under construction. The keys of its columns sort from left to right.
+type cardTable struct{ *chart.Table }
+
+func (t cardTable) addNode(k int, w *engine.World, id engine.NodeID) {
+	node, hasCard := w.Node(id).(engine.CardNode)
+	if !hasCard {
+		for _, field := range w.Protocol().Shown(w.Node(id).Fields()) {
+			t.setCell(k, "b "+field.ID, w.Protocol().FieldName(field.ID), chart.Old, chart.Say(chart.Plain, field.Text))
+		}
+		return
+	}
+
+	card := node.Card()
+	state := chart.Say(chart.Plain, card.State)
+	if !w.Up(id) {
+		state = chart.Say(chart.Fault, "down")
+	}
+	t.setCell(k, "a", "", chart.Cited, state)
+
+	// Beside a log there is room for one value, which is the term or the ballot.
+	hasLog := slices.ContainsFunc(card.Rows, func(r engine.Row) bool { _, isLog := r.Value.(engine.Log); return isLog })
+	for i, row := range card.Rows {
+		text := row.Text
+		switch value := row.Value.(type) {
+		case engine.Log:
+			t.addLog(k, value)
+			continue
+		case engine.Vote:
+			text = value.Ballot + " " + value.Value
+		case engine.Version:
+			text = value.Value
+		}
+		if !hasLog || i == 0 {
+			t.setCell(k, "b "+row.Label, row.Label, chart.Evidence, chart.Say(chart.Plain, show.OnScreenIn(w, text)))
+		}
+	}
+}
+
+func (t cardTable) addLog(k int, log engine.Log) {
+	for index := max(log.First, log.Last-maxLogColumns+1); index <= log.Last; index++ {
+		entry := log.At(index)
+		text := chart.Say(chart.Plain, entry.Text)
+		if entry.Text != "" && !entry.Committed {
+			text = chart.Say(chart.Plain, "("+entry.Text+")")
+		}
+
+		key := fmt.Sprintf("%s%09d", logKeyPrefix, index)
+		if column := t.setCell(k, key, strconv.Itoa(index), chart.Old, text); column != nil && !entry.Committed {
+			for detail := range column.Forms {
+				column.Forms[detail].Legend = []string{"( ) not known to be committed"}
+			}
+		}
+	}
+}
+
+// setCell writes a text in row k of a column, which it adds if necessary and returns. It ignores an empty text.
+func (t cardTable) setCell(k int, key, head string, rank chart.Rank, text chart.Text) *chart.Column {
+	if len(text) == 0 {
+		return nil
+	}
+
+	i := slices.IndexFunc(t.Columns, func(c chart.Column) bool { return c.Key == key })
+	if i < 0 {
+		i = len(t.Columns)
+		t.Columns = append(t.Columns, chart.Column{Key: key, Rank: rank})
+	}
+
+	column := &t.Columns[i]
+	for detail := range column.Forms {
+		form := &column.Forms[detail]
+		if form.Lanes == nil {
+			form.Head = []chart.Text{chart.Say(chart.Faint, head)}
+			form.Lanes = []chart.Lane{{Cells: make([]chart.Cell, len(t.Rows))}}
+		}
+		form.Lanes[0].Cells[k].Text = text
+	}
+	return column
+}
+
+// moveStateToCaptions gives the logs the whole width, and the other values a line above each. That needs two
+// lines for each node, so a larger cluster keeps one.
+func (p *Picture) moveStateToCaptions() {
+	const maxRows = 5
+	t := p.chart.Table
+	firstLog := slices.IndexFunc(t.Columns, func(c chart.Column) bool { return strings.HasPrefix(c.Key, logKeyPrefix) })
+	if firstLog < 0 || len(t.Rows) > maxRows {
+		return
+	}
+
+	p.captions = make([]chart.Text, len(t.Rows))
+	for _, column := range t.Columns[:firstLog] {
+		form := column.Forms[0]
+		for _, lane := range form.Lanes {
+			for k, cell := range lane.Cells {
+				if cell.Text == nil {
+					continue
+				}
+				if p.captions[k] != nil {
+					p.captions[k] = p.captions[k].And(chart.Faint, "·")
+				}
+				p.captions[k] = slices.Concat(p.captions[k], form.Head[0], cell.Text)
+			}
+		}
+	}
+	t.Columns = t.Columns[firstLog:]
+}
+
+// fitCardRows is fitRows for a chart of cards, which has one line of heads and no feet.
+func (l *tableLayout) fitCardRows() {
+	const noteLines = 4
+	lines := 1
+	if l.captions != nil {
+		lines = 2
+	}
+	stride := lines
+	if (len(l.Rows)*(lines+1)+noteLines)*l.r.Line <= l.h {
+		stride++
+	}
+
+	for k := range l.Rows {
+		l.footY = (lines + k*stride) * l.r.Line
+		l.rowY = append(l.rowY, l.footY)
+	}
+}

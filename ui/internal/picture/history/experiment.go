@@ -1,0 +1,158 @@
+package history
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strconv"
+
+	"synod/engine"
+	"synod/internal/chart"
+	"synod/ui/internal/playback/delay"
+	"synod/ui/internal/playback/whatif"
+)
+
+// OfComparison returns the pictures of both runs of a comparison at one of its steps. They have the same
+// rows and columns. Only what differs is bright, and the second has the numbers of the user's faults.
+// name selects a history, as in View.
+func OfComparison(c *whatif.Comparison, step int, name string) (sides [2]*Picture) {
+	points := c.Steps[step]
+	for i := range sides {
+		sides[i] = Of(View{At: points[i], Beside: points[1-i], Name: name})
+		sides[i].isCompared = true
+
+		// The comparison has a text of its own.
+		content := sides[i].chart
+		content.Notes = nil
+		content.Verdict = content.Verdict[max(0, len(content.Verdict)-1):]
+		if content.Name == cardsChart {
+			content.Notes = listRequests(c.Requests(step), i)
+			sides[i].moveStateToCaptions()
+		}
+	}
+
+	without, with := sides[0], sides[1]
+	if with.twin == nil {
+		return sides
+	}
+	without.twin = with.chart.Table
+	with.twin = without.chart.Table
+
+	rankColumns(without.chart.Table, with.chart.Table, c.Cited)
+	for i, fault := range slices.Backward(c.Faults) {
+		if fault.Before.Step < points[1].Step {
+			with.markFault(fault, chart.Span{Text: strconv.Itoa(i + 1), Style: chart.Fault | chart.Filled})
+		}
+	}
+	without.twinMarks = with.rowMarks
+	return sides
+}
+
+// rankColumns has both tables fold the same columns. The request that the verdict is about is folded last,
+// along with the evidence of a violation.
+func rankColumns(a, b *chart.Table, cited []string) {
+	for i := range a.Columns {
+		rank := max(a.Columns[i].Rank, b.Columns[i].Rank)
+		if slices.Contains(cited, a.Columns[i].Key) {
+			rank = chart.Cited
+		}
+		a.Columns[i].Rank = rank
+		b.Columns[i].Rank = rank
+	}
+}
+
+// listRequests returns a note for each request of one run, those that differ first.
+func listRequests(requests []whatif.RequestRow, run int) []chart.Forms {
+	const maxRequests = 3
+	var differing, equal []chart.Forms
+	for _, r := range requests {
+		text := r.Name + " " + cmp.Or(r.Results[run], "is not sent yet")
+		switch {
+		case r.Results[0] != r.Results[1]:
+			differing = append(differing, chart.Forms{chart.Say(chart.Strong, text)})
+		case r.Results[0] != "":
+			equal = append(equal, chart.Forms{chart.Say(chart.Faint, text)})
+		}
+	}
+
+	notes := append(differing, equal...)
+	if len(notes) > maxRequests {
+		rest := fmt.Sprintf("and %d more requests", len(notes)-maxRequests+1)
+		notes = append(notes[:maxRequests-1], chart.Forms{chart.Say(chart.Faint, rest)})
+	}
+	return notes
+}
+
+// markFault puts a fault's number into the cell of its message, or else beside the nodes that it concerns.
+func (p *Picture) markFault(fault whatif.Fault, number chart.Span) {
+	c := fault.Choice
+	if c.Verb.OfMessage() && p.markMessage(fault, number) {
+		return
+	}
+
+	rows := p.chart.Table.Rows
+	for _, id := range fault.Nodes() {
+		isOfNode := func(r chart.Row) bool {
+			return r.Node == string(id) || p.sys.HostIndex(engine.NodeID(r.Node)) == p.sys.HostIndex(id)
+		}
+		k := slices.IndexFunc(rows, isOfNode)
+		if k < 0 {
+			continue
+		}
+
+		if p.rowMarks == nil {
+			p.rowMarks = map[int]chart.Text{}
+		}
+		p.rowMarks[k] = slices.Insert(p.rowMarks[k], 0, number)
+		if c.Verb.OfMessage() {
+			return
+		}
+	}
+}
+
+// markMessage numbers the cell of a fault's message, and reports whether it has one. That is the cell whose
+// text changes if the message is delayed.
+func (p *Picture) markMessage(fault whatif.Fault, number chart.Span) (isMarked bool) {
+	view := View{At: fault.Before}
+	plain := view.chartAt(view.At, p.chart.Name).Table
+	view.Delayed = delay.After(view.At).With(fault.Choice)
+	delayed := view.chartAt(view.At, p.chart.Name).Table
+	if plain == nil || len(plain.Columns) != len(delayed.Columns) {
+		return false
+	}
+
+	columns := p.chart.Table.Columns
+	for i := range plain.Columns {
+		lane, k, differs := findChangedCell(&plain.Columns[i].Forms[0], &delayed.Columns[i].Forms[0])
+		own := slices.IndexFunc(columns, func(c chart.Column) bool { return c.Key == plain.Columns[i].Key })
+		if !differs || own < 0 {
+			continue
+		}
+		row := slices.IndexFunc(p.chart.Table.Rows, func(r chart.Row) bool { return r.Node == plain.Rows[k].Node })
+
+		for _, form := range columns[own].Forms {
+			if n := len(form.Lanes); n > 0 && row >= 0 {
+				cell := &form.Lanes[min(lane, n-1)].Cells[row]
+				cell.Text = slices.Concat(chart.Text{number}, cell.Text)
+				isMarked = true
+			}
+		}
+
+		// The column of a fault is folded after those that merely differ.
+		columns[own].Rank = max(columns[own].Rank, chart.Current)
+		p.twin.Columns[own].Rank = columns[own].Rank
+		return isMarked
+	}
+	return false
+}
+
+func findChangedCell(a, b *chart.ColumnForm) (lane, row int, found bool) {
+	for lane := range min(len(a.Lanes), len(b.Lanes)) {
+		for row, cell := range a.Lanes[lane].Cells {
+			if cell.Text.String() != b.Lanes[lane].Cells[row].Text.String() {
+				return lane, row, true
+			}
+		}
+	}
+	return 0, 0, false
+}

@@ -1,0 +1,115 @@
+// Package delay keeps track of the messages that the user has delayed.
+//
+// A delay is no step, and changes no state. Instead, every later step lists the message in its
+// timeline.Timing, until one delivers or drops it:
+//
+//	step 7  deliver A3>P1 promise
+//	step 8  deliver P1>A1 accept   Delayed: P1>A2:accept:…   the user delayed it at step 7
+//	step 9  deliver P1>A2 accept                             and has released it
+//
+// So a delay belongs to one branch, and whatever can read a run can read its delays.
+package delay
+
+import (
+	"fmt"
+	"hash/fnv"
+	"net/url"
+	"slices"
+	"strings"
+
+	"synod/engine"
+	"synod/engine/timeline"
+)
+
+// Set is a set of messages, in the notation of Timing.Delayed. Of several identical messages in flight,
+// it contains only the oldest.
+type Set string
+
+// identify returns the name of the message that c acts on. It is part of the file format. The key and
+// the text are hashed, because they may be long and may contain anything.
+func identify(c engine.Choice) string {
+	hash := fnv.New32a()
+	hash.Write([]byte(c.Key + "\x00" + c.Text))
+	return fmt.Sprintf("%s>%s:%s:%08x", c.From, c.To, url.QueryEscape(c.Kind), hash.Sum32())
+}
+
+func (s Set) names() []string {
+	if s == "" {
+		return nil
+	}
+	return strings.Split(string(s), ",")
+}
+
+// Has reports whether the set contains the message that c acts on.
+func (s Set) Has(c engine.Choice) bool {
+	return s != "" && c.Verb.OfMessage() && slices.Contains(s.names(), identify(c))
+}
+
+// With returns the set with the message that c acts on.
+func (s Set) With(c engine.Choice) Set {
+	if s.Has(c) {
+		return s
+	}
+	return Set(strings.Join(append(s.names(), identify(c)), ","))
+}
+
+// Without returns the set without the message that c delivers or drops, if it does either.
+func (s Set) Without(c engine.Choice) Set {
+	if !s.Has(c) || c.Verb == engine.DupMsg {
+		return s
+	}
+	taken := identify(c)
+	rest := slices.DeleteFunc(s.names(), func(name string) bool { return name == taken })
+	return Set(strings.Join(rest, ","))
+}
+
+// In returns the messages of the set that are in flight in w, in the order in which they were delayed.
+func (s Set) In(w *engine.World) (messages []*engine.Message) {
+	for _, name := range s.names() {
+		for _, e := range w.Flight() {
+			if identify(e.Choice(engine.DeliverMsg)) == name {
+				messages = append(messages, e.Message)
+				break
+			}
+		}
+	}
+	return messages
+}
+
+// AddedAt returns the deliveries of the messages in the set that the user has delayed at p, rather than
+// before the step to it.
+func (s Set) AddedAt(p *timeline.Point) (added []engine.Choice) {
+	earlier := Set(p.Timing.Delayed)
+	if s == earlier {
+		return nil
+	}
+
+	for _, m := range s.In(p.State()) {
+		if c := m.Choice(engine.DeliverMsg); !earlier.Has(c) {
+			added = append(added, c)
+		}
+	}
+	return added
+}
+
+// After returns the messages that the step to p leaves delayed. A crash may have emptied their link.
+func After(p *timeline.Point) (left Set) {
+	if p.Timing.Delayed == "" {
+		return ""
+	}
+	for _, m := range Set(p.Timing.Delayed).In(p.State()) {
+		left = left.With(m.Choice(engine.DeliverMsg))
+	}
+	return left
+}
+
+// Before returns the deliveries that were delayed between the step to p and the one before it.
+func Before(p *timeline.Point) []engine.Choice { return Set(p.Timing.Delayed).AddedAt(p.Parent) }
+
+// IsRelease reports whether the step to p delivers a delayed message, and not just an identical one.
+func IsRelease(p *timeline.Point) bool {
+	if p.Choice.Verb != engine.DeliverMsg {
+		return false
+	}
+	return Set(p.Parent.Timing.Delayed).Has(p.Choice) && !Set(p.Timing.Delayed).Has(p.Choice)
+}

@@ -1,0 +1,247 @@
+package whatif
+
+import (
+	"cmp"
+	"fmt"
+	"math/bits"
+	"slices"
+	"strconv"
+
+	"synod/engine"
+	"synod/engine/timeline"
+	"synod/internal/prose"
+	"synod/ui/internal/playback/sim"
+)
+
+const (
+	// maxNamedFaults is the most faults whose subsets are tried.
+	maxNamedFaults = 6
+	// maxNamingSteps bounds the steps of all those subsets together, so that the answer comes within a second.
+	maxNamingSteps = 12_000
+	// maxFurtherRequests is how many more requests automatic clients make while damage remains.
+	maxFurtherRequests = 6
+	// electionTime is long enough for a cluster to notice that its leader is gone, and to elect another.
+	electionTime = 150 * sim.Tick
+)
+
+// Verdict classifies the result of a comparison.
+type Verdict uint8
+
+// The verdicts.
+const (
+	Unchanged  Verdict = iota
+	Slower             // the outcome is the same, after more timeouts
+	NotYet             // the outcome is the same, but damage remains or no request has been made
+	Unfinished         // a run has reached its bound
+	Changed
+)
+
+// Comparison is a run without and with some faults or a change of settings, both played to one horizon.
+type Comparison struct {
+	Titles   [2]string
+	Steps    [][2]*timeline.Point // where the runs are at the same time, from where they part to their ends
+	Faults   []Fault
+	Verdict  Verdict
+	Headline string // one sentence that compares the outcomes
+	Detail   string
+	Scope    string // what is covered, skipped or kept on both sides; may be empty
+	// Cited has the ID of the request that ends differently, in each run in which it is made.
+	Cited []string
+
+	runs *pair
+}
+
+// Compare compares the user's run with the one that has none of the user's recent faults. It returns nil if
+// no fault leads to the cursor, and does not change the timeline.
+func (a *Account) Compare(s *sim.Sim, t *timeline.Timeline) *Comparison {
+	if a.Last(t).Fault == nil {
+		return nil
+	}
+	x := newExperiment(a, s, t)
+	if x.faults == nil {
+		return nil
+	}
+
+	p := &pair{base: x.rerun(func(int) bool { return false }), changed: x.own}
+	p.playOut(x.firstHorizon())
+	p.playWhileDamaged()
+
+	words := wording{cause: "your " + cmp.Or(Noun(x.faults[0].Choice), delayNoun), pronoun: "it"}
+	titles := [2]string{"Without " + words.cause, "With " + words.cause}
+	if n := len(x.faults); n > 1 {
+		words = wording{cause: fmt.Sprintf("your %d faults", n), pronoun: "the faults", isPlural: true}
+		titles = [2]string{"Without your faults", "With " + words.cause}
+		words.enough = x.nameEnough(p)
+	}
+
+	c := p.describe(words)
+	c.Titles = titles
+	c.Faults = x.faults
+	c.Scope = joinSentences(describeSkipped(x.own.skipped), p.describePlayingOn(), x.describeScope())
+	return c
+}
+
+// WithSettings compares the run up to a point with one that has the same requests and faults, but begins
+// at another start. change names the difference, such as "r=2".
+func WithSettings(s *sim.Sim, start, to *timeline.Point, change string) *Comparison {
+	line := to.Line()[:min(to.Step, MaxRequestSteps)+1]
+	var steps []sim.Event
+	for _, p := range line[1:] {
+		steps = append(steps, sim.Event{Choice: p.Choice, Timing: p.Timing})
+	}
+
+	// The user's run serves as the script of both sides.
+	x := &experiment{line: line, origin: *NewRun(s.Fork(line[0]), steps), present: s.Settings, isCut: to.Step > MaxRequestSteps}
+	x.own = x.newSide()
+	x.origin.Fork = s.Fork(start)
+	x.origin.SetConditions(sim.Conditions{})
+	p := &pair{base: x.own, changed: x.newSide()}
+	p.playOut(horizon{position: len(steps), playsOn: true})
+
+	c := p.describe(wording{cause: change, pronoun: "it"})
+	c.Titles = [2]string{"This run", "With " + change}
+	c.Scope = x.describeScope()
+	return c
+}
+
+// firstHorizon returns the nearest horizon at which the user's faults can have had an effect.
+func (x *experiment) firstHorizon() horizon {
+	own := x.own
+	h := horizon{position: own.moment.position + MaxRequestSteps, requests: len(own.calls), playsOn: own.phase == free}
+	if own.phase != free {
+		return h
+	}
+	h.until = x.end.time
+
+	lastFault := x.faults[len(x.faults)-1].Before
+	ops := own.World().History()
+	isTested := len(ops.AllPending()) > 0 || ops.Len() > lastFault.State().History().Len()
+	if !isTested && x.after.Clients {
+		h.requests++
+	}
+
+	hasLeaders := slices.ContainsFunc(own.World().Protocol().Roles, func(r engine.Role) bool { return r.Leads != nil })
+	if hasLeaders {
+		h.atLeast = own.trail[lastFault.Step-x.line[0].Step].at.time + electionTime
+	}
+	return h
+}
+
+// pair is the two sides of a comparison.
+type pair struct {
+	base, changed *side
+	horizon       horizon
+}
+
+// playOut plays both sides to a horizon. If a script's endings differ, it plays both on.
+func (p *pair) playOut(h horizon) {
+	p.changed.playTo(h)
+	if p.changed.script != nil {
+		h.playsOn = h.playsOn || p.changed.differs
+		h.requests = max(h.requests, len(p.changed.calls))
+	}
+	p.base.playTo(h)
+	p.horizon = h
+}
+
+// playWhileDamaged moves the horizon over further requests, until the damage shows or is repaired.
+func (p *pair) playWhileDamaged() {
+	for range maxFurtherRequests {
+		hasRoom := len(p.changed.trail) < len(p.changed.of.line)+MaxRequestSteps/2
+		if !p.changed.Clients || !hasRoom || p.findDifference().kind != noDifference {
+			return
+		}
+		if _, isDamaged := p.findDamage("it"); !isDamaged {
+			return
+		}
+
+		h := p.horizon
+		h.requests++
+		p.playOut(h)
+	}
+}
+
+// nameEnough marks a smallest set of the faults that is enough for the difference between the sides, and
+// returns it as the start of a clause. It returns "" if it has found none.
+func (x *experiment) nameEnough(p *pair) string {
+	d := p.findDifference()
+	if d.kind == noDifference || !x.isReproduced || len(x.faults) > maxNamedFaults {
+		return ""
+	}
+
+	subset := x.findSmallestSubset(d, p.horizon)
+	var numbers []string
+	for i := range x.faults {
+		if fault := &x.faults[i]; subset>>i&1 == 1 {
+			fault.IsEnough = true
+			fault.Remark = prose.Plural(bits.OnesCount(subset), "enough by itself", "enough together")
+			numbers = append(numbers, strconv.Itoa(i+1))
+		}
+	}
+
+	switch len(numbers) {
+	case 0:
+		return ""
+	case 1:
+		return x.faults[bits.TrailingZeros(subset)].Name + " is enough"
+	}
+	return "faults " + prose.List(numbers) + " together are enough"
+}
+
+// findSmallestSubset returns a smallest set of faults, a bit for each, whose run has the difference d. It
+// returns 0 if that takes too many steps. A fault can cancel another's effect, so removing them one by
+// one would not do.
+func (x *experiment) findSmallestSubset(d difference, h horizon) uint {
+	all := uint(1)<<len(x.faults) - 1
+	steps := 0
+	for size := 1; size < len(x.faults); size++ {
+		for subset := range all {
+			if bits.OnesCount(subset) != size {
+				continue
+			}
+			if steps > maxNamingSteps {
+				return 0
+			}
+
+			s := x.rerun(func(fault int) bool { return subset>>fault&1 == 1 })
+			for !s.lacksFault && s.hasRoom() && s.advance(h) {
+			}
+			if !s.lacksFault && d.holdsIn(s) {
+				return subset
+			}
+			steps += len(s.trail)
+		}
+	}
+	return all
+}
+
+// describeScope says which part of the user's run the comparison covers, unless that is all of it.
+func (x *experiment) describeScope() string {
+	var sentences []string
+	if x.hasOlderFaults {
+		sentences = append(sentences, fmt.Sprintf("This covers your faults from step %d on; older ones are on both sides", x.line[0].Step+1))
+	}
+	if x.isCut {
+		sentences = append(sentences, fmt.Sprintf("This covers the requests up to step %d", x.tip().Step))
+	} else if x.own.phase == following {
+		sentences = append(sentences, fmt.Sprintf("This covers the script up to step %d", x.own.script.after(x.own.moment.position).Point.Step))
+	}
+	if x.isHandPicked {
+		sentences = append(sentences, "Both sides have the deliveries that you picked")
+	}
+	return joinSentences(sentences...)
+}
+
+// describePlayingOn returns a sentence if playing on has changed the script's own result, and else "".
+func (p *pair) describePlayingOn() string {
+	s := p.base
+	if s.script == nil || s.phase != free {
+		return ""
+	}
+
+	end := s.script.after(s.moment.position)
+	if slices.Equal(chosenValues(end.World()), chosenValues(s.World())) && slices.Equal(violatedAt(end.Point), violatedAt(s.Point)) {
+		return ""
+	}
+	return "The script stops before this result; both sides were played beyond its end"
+}

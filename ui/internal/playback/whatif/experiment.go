@@ -1,0 +1,263 @@
+package whatif
+
+import (
+	"cmp"
+	"math"
+	"slices"
+
+	"synod/engine"
+	"synod/engine/timeline"
+	"synod/ui/internal/playback/delay"
+	"synod/ui/internal/playback/sim"
+	"synod/ui/show"
+)
+
+// Fault is one of the user's faults, together with its repair.
+type Fault struct {
+	Name   string          // such as "the drop of A's put to B"
+	Remark string          // such as "enough by itself"; may be empty
+	Choice engine.Choice   // for a delay, the delivery
+	Before *timeline.Point // where the user has injected it
+	// IsEnough is set if it belongs to a smallest set of the faults that reproduces the difference.
+	IsEnough bool
+}
+
+// Nodes returns the nodes that the fault concerns. The receiver of a message comes before its sender.
+func (f Fault) Nodes() []engine.NodeID {
+	if f.Choice.Verb == engine.PartitionHosts {
+		return smallestSide(f.Choice)
+	}
+	return slices.DeleteFunc([]engine.NodeID{f.Choice.To, f.Choice.From}, func(id engine.NodeID) bool { return id == "" })
+}
+
+// input is something that the user has done, and that other runs can repeat.
+type input struct {
+	at            moment
+	choice        engine.Choice
+	kind          inputKind
+	before, after *sim.Fork // the user's run
+	faults        []int     // it is repeated along with any of these, or always if there are none
+}
+
+type inputKind uint8
+
+const (
+	plainInput inputKind = iota // a request, a repair, or a step that the user has picked
+	faultInput
+	delayInput
+	queuedInput
+)
+
+// experiment is the part of the user's run that a comparison covers.
+type experiment struct {
+	account *Account
+	line    []*timeline.Point // from the step before the first covered fault
+	origin  Run               // at line[0]
+	present sim.Settings
+	after   sim.Conditions // what applies after the line
+	during  sim.Conditions
+	// isExplicit is set if no conditions reproduce the line, as when the user has changed them on the way.
+	// Its requests and losses then count as inputs.
+	isExplicit bool
+
+	hasOlderFaults bool // they stay on both sides
+	isCut          bool // the user's run goes on after the line
+
+	own          *side  // the user's run
+	end          moment // of the line
+	faults       []Fault
+	inputs       []input
+	isHandPicked bool // the user has chosen some deliveries
+	isReproduced bool
+}
+
+// newExperiment returns the experiment around the user's last fault on the way to the cursor.
+func newExperiment(a *Account, s *sim.Sim, t *timeline.Timeline) *experiment {
+	x := &experiment{account: a, present: s.Settings, after: s.Conditions()}
+	x.selectLine(t)
+	x.findOrigin(s)
+
+	// The first conditions are those with which the run would go on after an undo.
+	recorded := sim.ParseConditions(x.tip().Timing.Keyed, x.origin.World().System())
+	x.readLine()
+	for _, x.during = range []sim.Conditions{x.after, recorded} {
+		if x.reproduce() {
+			return x
+		}
+	}
+
+	x.isExplicit = true
+	x.during = sim.Conditions{Slow: recorded.Slow}
+	x.readLine()
+	x.reproduce()
+	return x
+}
+
+func (x *experiment) tip() *timeline.Point { return x.line[len(x.line)-1] }
+
+// selectLine covers MaxRequestSteps before and after the last fault. That includes steps after the
+// cursor, since playing on takes them.
+func (x *experiment) selectLine(t *timeline.Timeline) {
+	a, line := x.account, t.Line()
+	lastFault := a.Last(t).Fault.Step
+	end := min(len(line)-1, lastFault+MaxRequestSteps)
+	x.isCut = end < len(line)-1
+
+	first := end
+	if a.pending[line[end]].Start == nil {
+		for _, p := range a.ownSteps(line[:end+1]) {
+			s := a.steps[p]
+			isFault := s.author == User && IsFault(p.Choice, p.Timing.Timed())
+			switch {
+			case !isFault && s.delays == nil && s.start == nil && p.Timing.Keyed == p.Parent.Timing.Keyed:
+			case p.Step < lastFault-MaxRequestSteps:
+				x.hasOlderFaults = true
+			default:
+				first = min(first, p.Step-1)
+			}
+		}
+	}
+	x.line = slices.Clone(line[first : end+1])
+}
+
+// findOrigin sets the run from which all sides start.
+func (x *experiment) findOrigin(s *sim.Sim) {
+	a, from := x.account, x.line[0]
+	pending := a.pending[from]
+	if len(x.line) > 1 {
+		pending = a.PendingBefore(x.line[1])
+	}
+
+	x.origin = newFreeRun(s.Fork(from))
+	if r := cmp.Or(pending.Start, a.steps[from].run); r != nil && r.phase != free && a.IsWhatIf(x.tip()) {
+		x.origin = *r
+	}
+	x.origin.Keyed = cmp.Or(x.origin.Keyed, pending.Keyed)
+}
+
+// readLine plays the user's side to the end of the line, and collects its inputs and faults.
+func (x *experiment) readLine() {
+	a := x.account
+	x.own = x.newSide()
+	x.faults, x.inputs = nil, nil
+	own := x.own
+
+	for _, p := range x.line[1:] {
+		x.addDelays(a.steps[p].delays)
+		before := own.Fork
+		isInput := x.isInput(&before, p)
+		isScripted := own.follow(p, isInput)
+		own.extendTrail()
+
+		isClockWait := p.Choice.Verb == engine.Wait && p.Timing.Timed()
+		if isInput && !isScripted && !isClockWait {
+			after := own.Fork
+			x.addStep(input{at: own.moment, choice: p.Choice, before: &before, after: &after})
+		}
+	}
+
+	x.end = own.moment
+	own.isPastLine = true
+	if x.isCut {
+		return
+	}
+	own.Keyed = a.InstructionsAt(x.tip()).Keyed
+	x.addDelays(a.pending[x.tip()].Delays)
+	for _, request := range a.Queued {
+		own.inputs = append(own.inputs, input{at: x.end, choice: request.Choice, kind: queuedInput})
+	}
+	x.inputs = append(x.inputs, own.inputs...)
+}
+
+// isInput reports whether other runs have to be given the step to p, unless their script has it.
+func (x *experiment) isInput(before *sim.Fork, p *timeline.Point) bool {
+	c := p.Choice
+	isLoss := c.Verb == engine.DropMsg && before.CanArrive(c)
+	switch {
+	case x.account.AuthorOf(p) == User, !p.Timing.Timed(), delay.IsRelease(p):
+		return true
+	case x.account.AuthorOf(p) == Script && before.IsInjected(p):
+		return true
+	}
+	return x.isExplicit && (c.Verb == engine.CallOp || isLoss)
+}
+
+// addDelays adds the delays at the end of the user's side.
+func (x *experiment) addDelays(deliveries []engine.Choice) {
+	before := x.own.Fork
+	for _, c := range deliveries {
+		in := input{at: x.own.moment, choice: c, kind: delayInput, before: &before}
+		x.addFault(in, DescribeDelay(before.World(), c))
+	}
+	x.own.delayAll(deliveries)
+}
+
+func (x *experiment) addFault(in input, name string) {
+	in.faults = []int{len(x.faults)}
+	x.faults = append(x.faults, Fault{Name: show.Clean(name), Choice: in.choice, Before: in.before.Point})
+	x.inputs = append(x.inputs, in)
+}
+
+// addStep adds an input that is a step. A repair goes with the faults that it ends. If it ends none of the
+// user's, it changes the script, and is a fault of its own.
+func (x *experiment) addStep(in input) {
+	p := in.after.Point
+	in.faults = x.findEnded(p)
+	isOwn := x.account.AuthorOf(p) == User
+	endsFault := in.faults != nil || (isRepair(p.Choice) && x.hasOlderFaults)
+
+	if isOwn && IsFault(p.Choice, p.Timing.Timed()) && !endsFault {
+		in.kind = faultInput
+		x.addFault(in, Describe(in.before.World(), p.Choice))
+		return
+	}
+	if isOwn && p.Choice.Verb == engine.DeliverMsg && !endsFault {
+		x.isHandPicked = true
+	}
+	if p.Choice.Verb == engine.HealLink && len(x.origin.World().Cuts()) > 0 {
+		in.faults = nil // it also heals links that are cut on both sides
+	}
+	x.inputs = append(x.inputs, in)
+}
+
+// findEnded returns the indexes of the faults that the step to p repairs or releases.
+func (x *experiment) findEnded(p *timeline.Point) (ended []int) {
+	c := p.Choice
+	for i, fault := range slices.Backward(x.faults) {
+		f := fault.Choice
+		switch {
+		case c.Verb == engine.RestartHost && f.Verb == engine.CrashHost && f.From == c.From:
+			return []int{i}
+		case f == c && delay.IsRelease(p):
+			return []int{i}
+		case c.Verb == engine.HealLink && (f.Verb == engine.CutLink || f.Verb == engine.PartitionHosts):
+			ended = append(ended, i)
+		}
+	}
+	return ended
+}
+
+// rerun returns a side at the origin that has only some of the faults.
+func (x *experiment) rerun(has func(fault int) bool) *side {
+	s := x.newSide()
+	for _, in := range x.inputs {
+		if in.faults == nil || slices.ContainsFunc(in.faults, has) {
+			s.inputs = append(s.inputs, in)
+		}
+	}
+	return s
+}
+
+// reproduce reports whether the baseline with all inputs takes the steps of the line.
+func (x *experiment) reproduce() bool {
+	s := x.rerun(func(int) bool { return true })
+	endless := horizon{position: math.MaxInt, requests: math.MaxInt, playsOn: true, until: math.MaxInt64}
+
+	x.isReproduced = true
+	for x.isReproduced && s.Point.Step < x.tip().Step {
+		hasMoved := s.advance(endless)
+		i := s.Point.Step - x.line[0].Step
+		x.isReproduced = hasMoved && i < len(x.line) && s.Point.Choice == x.line[i].Choice
+	}
+	return x.isReproduced
+}

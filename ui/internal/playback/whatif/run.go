@@ -1,0 +1,219 @@
+package whatif
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"synod/engine"
+	"synod/engine/timeline"
+	"synod/ui/internal/playback/sim"
+)
+
+const (
+	// MaxRequestSteps is how far a comparison follows a run beyond a fault, and how far it then plays on.
+	MaxRequestSteps = 400
+	// maxWaitSteps is how long an input waits for the requests before it.
+	maxWaitSteps = 200
+	// settleLatencies is how many latencies a run goes on after its requests have ended, so that slower
+	// nodes catch up.
+	settleLatencies = 3
+)
+
+// Run is a position in a run, together with what its baseline does next. A copy is independent of the original.
+type Run struct {
+	sim.Replay
+	script *baseline // nil if the baseline is the scheduler
+	phase  phase
+
+	moment moment        // of the last step
+	epoch  time.Duration // from when moment.time counts
+	busyAt time.Duration // when a request was last in progress
+	waited int           // steps since the script's last input
+
+	calls   []call
+	crashed []engine.NodeID   // the hosts that are down because of the user
+	skipped []*timeline.Point // the script's inputs that were left out
+	differs bool              // it has ended otherwise than the script
+}
+
+// phase is how far a run has got with its script.
+type phase uint8
+
+const (
+	free phase = iota // the script is over, or there is none
+	following
+	playingOn // scripts deliver bare quorums, so an ending that differs may just be premature
+)
+
+// moment is when something happens, in terms that mean the same in runs with different faults.
+type moment struct {
+	position int           // the steps of the script so far
+	time     time.Duration // since the last of them
+	ordinal  int           // the baseline's steps at exactly that time so far
+}
+
+func (m moment) isAfter(o moment) bool {
+	return cmp.Or(m.position-o.position, cmp.Compare(m.time, o.time), m.ordinal-o.ordinal) > 0
+}
+
+// call is a request of a run.
+type call struct {
+	key    callKey
+	choice engine.Choice
+	opID   string // "" if it could not be made
+}
+
+// callKey identifies a request across runs. One of its fields is set.
+type callKey struct {
+	scriptStep int    // where the script makes it
+	inputStep  int    // where the user has made it
+	opID       string // for one that was already pending, or that an automatic client makes
+}
+
+// newFreeRun returns the run that the scheduler plays from a fork.
+func newFreeRun(from sim.Fork) Run {
+	return Run{Replay: sim.Replay{Fork: from}, epoch: from.Now(), busyAt: from.Now()}
+}
+
+// continueScript takes the next step of a what-if, and reports whether there was one. If not, the run is
+// free from then on.
+func (r *Run) continueScript() bool {
+	if r.phase == following {
+		if r.followScript() {
+			r.noteStep()
+			r.busyAt = r.Now()
+			return true
+		}
+
+		// A fault at the very end of a script has not had any time to show.
+		r.differs = r.moment.position == 0 || !r.endsLikeScript()
+		r.phase = playingOn
+		r.waited = 0
+	}
+
+	if r.phase == playingOn && r.differs && r.waited < maxWaitSteps {
+		r.waited++
+		isBusy := slices.ContainsFunc(r.World().History().AllPending(), r.isInProgress)
+		if (isBusy || r.isSettling()) && r.stepFreely(isBusy) {
+			return true
+		}
+	}
+	r.phase = free
+	return false
+}
+
+// stepFreely takes the scheduler's next step, and reports whether there was one.
+func (r *Run) stepFreely(isBusy bool) bool {
+	if !r.Step() {
+		return false
+	}
+
+	r.noteStep()
+	if c := r.Point.Choice; c.Verb == engine.CallOp {
+		r.noteCall(callKey{}, c, true)
+	}
+	if isBusy {
+		r.busyAt = r.Now()
+	}
+	return true
+}
+
+// follow moves to p, a step that the user's run has taken. It reports whether that is the what-if's own
+// next step. Any other is an input if isInput is set, and else the scheduler's.
+func (r *Run) follow(p *timeline.Point, isInput bool) (isScripted bool) {
+	r.Keyed = p.Timing.Keyed
+	next := *r
+	switch {
+	case !next.continueScript():
+		*r = next
+	case isSameStep(next.Point, p):
+		*r = next
+		r.Point = p
+		return true
+	}
+
+	r.MoveTo(p)
+	key := callKey{}
+	if isInput {
+		key.inputStep = p.Step
+		r.noteInput(p.Choice)
+	} else {
+		r.noteStep()
+	}
+	if p.Choice.Verb == engine.CallOp {
+		r.noteCall(key, p.Choice, true)
+	}
+	r.busyAt = r.Now()
+	return false
+}
+
+func isSameStep(a, b *timeline.Point) bool { return a.Choice == b.Choice && a.Timing == b.Timing }
+
+// delayAll delays some messages.
+func (r *Run) delayAll(deliveries []engine.Choice) {
+	for _, c := range deliveries {
+		r.Delayed = r.Delayed.With(c)
+	}
+}
+
+// noteTime moves the moment to the time of the last step.
+func (r *Run) noteTime() {
+	if !r.Point.Timing.Timed() {
+		r.epoch = 0 // as the scheduler's time does
+	}
+	if now := r.Now() - r.epoch; now != r.moment.time {
+		r.moment.time = now
+		r.moment.ordinal = 0
+	}
+}
+
+// noteStep must be called after each step of the baseline.
+func (r *Run) noteStep() {
+	r.noteTime()
+	r.moment.ordinal++
+}
+
+// noteInput must be called after each step of the user.
+func (r *Run) noteInput(c engine.Choice) {
+	r.noteTime()
+	r.busyAt = r.Now()
+	r.waited = 0
+
+	switch c.Verb {
+	case engine.CrashHost:
+		r.crashed = append(slices.Clip(r.crashed), c.From)
+	case engine.RestartHost:
+		r.crashed = slices.DeleteFunc(slices.Clone(r.crashed), func(host engine.NodeID) bool { return host == c.From })
+	}
+}
+
+// noteCall adds a request, which the last step has made unless it was impossible.
+func (r *Run) noteCall(key callKey, c engine.Choice, isMade bool) {
+	made := call{key: key, choice: c}
+	if isMade {
+		ops := r.World().History()
+		if op := cmp.Or(ops.Pending(c.From), ops.Last()); op != nil { // a call may return at once
+			made.opID = op.ID
+		}
+	}
+	if key == (callKey{}) {
+		made.key.opID = made.opID
+	}
+	r.calls = append(slices.Clip(r.calls), made)
+}
+
+// isBehind reports whether a request is in progress whose client is idle in another run.
+func (r *Run) isBehind(other *sim.Fork) bool {
+	return slices.ContainsFunc(r.World().History().AllPending(), func(op *engine.Op) bool {
+		return other.World().History().Pending(op.Client) == nil && r.isInProgress(op)
+	})
+}
+
+// isInProgress reports whether a pending request is not blocked.
+func (r *Run) isInProgress(op *engine.Op) bool { return !r.IsQuiet() || !isObstructed(r.World(), op) }
+
+// isSettling reports whether messages are still on their way shortly after the last request has ended.
+func (r *Run) isSettling() bool {
+	return !r.IsQuiet() && r.Now() < r.busyAt+settleLatencies*r.Latency
+}

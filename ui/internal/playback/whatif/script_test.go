@@ -1,0 +1,273 @@
+package whatif_test
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"synod/engine"
+	"synod/engine/script"
+	"synod/engine/timeline"
+	"synod/presets"
+	"synod/ui/internal/playback/delay"
+	"synod/ui/internal/playback/whatif"
+	"synod/ui/link"
+	"synod/ui/run"
+)
+
+func openScenario(t *testing.T, name, at string) *run.Session {
+	t.Helper()
+	p, _ := presets.Find(name)
+	s := open(t, p.Script, name)
+	s.PlayTo(at)
+	return s
+}
+
+func parse(t *testing.T, text string) *script.Script {
+	t.Helper()
+	source, err := script.Parse("own.synod", []byte(text))
+	if err != nil {
+		t.Fatal(err)
+	}
+	return source
+}
+
+func snapshot(t *testing.T, s *run.Session) *script.Script {
+	t.Helper()
+	saved, err := s.Snapshot()
+	if err != nil {
+		t.Fatal(err)
+	}
+	return parse(t, saved.Print())
+}
+
+func playOut(s *run.Session) *timeline.Point {
+	for s.IsReplaying() {
+		s.Step()
+	}
+	return s.Time.Cursor()
+}
+
+func wantVerdict(t *testing.T, s *run.Session, verdict whatif.Verdict, texts ...string) {
+	t.Helper()
+	c := s.CompareWithoutFaults()
+	got := c.Headline + " " + c.Detail + " " + c.Scope
+	if c.Verdict != verdict || slices.ContainsFunc(texts, func(text string) bool { return !strings.Contains(got, text) }) {
+		t.Errorf("got verdict %d, %q; want %d with %q", c.Verdict, got, verdict, texts)
+	}
+}
+
+func TestScriptIsTheBaseline(t *testing.T) {
+	s := openScenario(t, "promise-lost", "5")
+	s.Crash("P2")
+	wantVerdict(t, s, whatif.Changed, "Only without it: agreement is violated", "Skipped from the script: P2's propose(apple)")
+
+	s = openScenario(t, "stale-read", "5")
+	do(t, s, "crash C")
+	wantVerdict(t, s, whatif.Changed, "Only without it: a stale read")
+}
+
+func TestUsersCrashOutlastsAScriptedRestart(t *testing.T) {
+	s := openScenario(t, "promise-lost", "1")
+	s.Crash("A2")
+	if end := playOut(s); end.World.Up("A2") || end.World.History().Len() != 2 {
+		t.Errorf("A2 is up: %t, with %d requests; want it down, and both proposals", end.World.Up("A2"), end.World.History().Len())
+	}
+	if got := s.Inputs.DescribeSkipped(s.Time.Cursor(), false); !strings.Contains(got, "the restart of A2") {
+		t.Errorf("got %q, want the restart of A2", got)
+	}
+}
+
+func TestFaultLeavesTheScriptInTheSandboxAndInAPipe(t *testing.T) {
+	for name, leave := range map[string]func(*run.Session){
+		"sandbox": func(s *run.Session) { s.Sandbox() },
+		"pipe":    func(s *run.Session) { s.Inputs.ContinuesScripts = false },
+	} {
+		s := openScenario(t, "promise-lost", "5")
+		leave(s)
+		s.Crash("A3")
+		if next, ok := s.Upcoming(); ok {
+			t.Errorf("%s: got %s next, want no step", name, next.Line())
+		}
+	}
+}
+
+func TestRecordingWithItsFaultsIsTheBaselineOfANewOne(t *testing.T) {
+	live := play(t, "quorum", 1)
+	live.Sim.Clients = false
+	do(t, live, "crash C; call c1 put k v via A; 6s; call c1 put k w via A; 6s")
+
+	s := open(t, snapshot(t, live), "")
+	s.PlayTo("1")
+	wantVerdict(t, s, whatif.NotYet, "your crash", "Both requests")
+	do(t, s, "crash B")
+	wantVerdict(t, s, whatif.Changed, "your crash changed the outcome: c1's put(k, v) gets no result")
+
+	// The rest of the what-if is still to come after saving.
+	forward(s, 3)
+	reopened := open(t, snapshot(t, s), "")
+	reopened.PlayTo(run.AtEnd)
+	wantSameRun(t, "reopened", playOut(reopened), playOut(s))
+}
+
+func TestWhatIfGoesOnAfterResuming(t *testing.T) {
+	for _, fault := range []string{"crash A3", "delay P1>A1"} {
+		for _, steps := range []int{0, 4} {
+			s := openScenario(t, "promise-lost", "1")
+			do(t, s, fault)
+			forward(s, steps)
+
+			resumed := openScenario(t, "promise-lost", "")
+			resumed.Continue(parse(t, s.Record.Whole()))
+			wantSameRun(t, fault, playOut(resumed), playOut(s))
+		}
+	}
+}
+
+func TestSavedRequestCanBeUndone(t *testing.T) {
+	live := play(t, "paxos", 1)
+	live.Sim.Clients = false
+	do(t, live, "call P1 propose tea; 2s")
+
+	s := open(t, snapshot(t, live), "")
+	s.PlayTo(run.AtEnd)
+	if got, want := s.Undo(), "Undone: P1's propose(tea)."; got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
+func TestAutomaticClientsRunIntoTheDamage(t *testing.T) {
+	s := play(t, "quorum r=1 w=1", 2)
+	forward(s, 2)
+	flight := s.Time.Cursor().World.Flight()
+	for _, e := range flight {
+		if e.Kind == "put" {
+			s.Choose(e.Choice(engine.DropMsg))
+		}
+	}
+	wantVerdict(t, s, whatif.Changed, "a stale read")
+}
+
+func TestOldFaultsStayOnBothSides(t *testing.T) {
+	s := play(t, "quorum", 1)
+	do(t, s, "crash C")
+	forward(s, 2*whatif.MaxRequestSteps)
+	do(t, s, "crash B")
+
+	wantVerdict(t, s, whatif.Changed, "your crash", "older ones are on both sides")
+	if without, _ := ends(s.CompareWithoutFaults()); without.World.Up("dev3") || !without.World.Up("dev2") {
+		t.Error("want C down and B up without the recent fault")
+	}
+}
+
+// A replay recomputes keyed draws, within the table and beyond it, so these figures are file format.
+func TestKeyedDrawsArePinned(t *testing.T) {
+	for config, want := range map[string]string{
+		"quorum": "clients=true&loss=0 12m36.476s acf9c3981b321af6",
+		"raft":   "clients=true&loss=0 3m7.884s 54ae9833af76e8a3",
+	} {
+		s := play(t, config, 7)
+		forward(s, 5)
+		s.Choose(s.Time.Cursor().World.Flight()[0].Choice(engine.DropMsg))
+		forward(s, 1000)
+
+		at := s.Time.Cursor()
+		if got := fmt.Sprintf("%s %v %016x", at.Timing.Keyed, s.Sim.Frame().Now, at.World.Fingerprint()); got != want {
+			t.Errorf("%s: got %q, want %q", config, got, want)
+		}
+
+		// Beyond the table, a further fault moves nothing either.
+		end := playTo(s, at.Step+50)
+		s.Jump(at)
+		do(t, s, "partition c1; heal")
+		if got := playTo(s, end.Step+2); got.Choice != end.Choice || got.Timing != end.Timing {
+			t.Errorf("%s: after a cut without effect, got %s, want %s", config, got.Choice.Line(), end.Choice.Line())
+		}
+	}
+}
+
+func TestDelayedMessageWaitsInEveryProtocolAndNetwork(t *testing.T) {
+	configs := []string{"paxos network=set", "paxos network=fifo", "raft network=set", "quorum network=fifo"}
+	for _, p := range presets.Protocols() {
+		if !p.Outside {
+			configs = append(configs, p.Name)
+		}
+	}
+
+	for _, config := range configs {
+		s := play(t, config, 1)
+		s.Sim.Loss = 0.1
+		for len(s.Sim.Frame().Messages) == 0 {
+			s.Step()
+		}
+		delivery := s.Sim.Frame().Messages[0].Choice(engine.DeliverMsg)
+		if err := s.Delay(delivery); err != nil {
+			t.Fatal(err)
+		}
+
+		forward(s, 60)
+		if m := s.Sim.Frame().Messages[0]; m.Choice(engine.DeliverMsg) != delivery || !m.Waiting {
+			t.Fatalf("%s: the oldest message is %s, want %s at rest", config, m.Line(), delivery.Line())
+		}
+		s.Choose(delivery)
+		if got := s.Time.Cursor().Choice; got != delivery || s.Sim.Instructions().Delayed != "" {
+			t.Errorf("%s: got %s, want the release of %s", config, got.Line(), delivery.Line())
+		}
+	}
+}
+
+func TestDelaySurvivesSavingTrimmingAndLinks(t *testing.T) {
+	const own = "synod: 1\nprotocol: paxos\n---\ncall P1 propose pear\ndeliver all\ndeliver all\n"
+	for name, begin := range map[string]func() *run.Session{
+		"cluster":  func() *run.Session { s := play(t, "paxos", 1); do(t, s, "call P1 propose pear"); return s },
+		"scenario": func() *run.Session { return openScenario(t, "basic-paxos", "1") },
+		"own file": func() *run.Session { s := open(t, parse(t, own), ""); s.PlayTo("1"); return s },
+	} {
+		for _, steps := range []int{0, 3} {
+			s := begin()
+			do(t, s, "delay P1>A2")
+			forward(s, steps)
+			s.SetTrim(s.Time.Cursor().Step, 0)
+
+			saved := snapshot(t, s)
+			address, err := link.Contents{Run: saved}.Encode()
+			if err != nil {
+				t.Fatal(err)
+			}
+			linked, err := link.Read(address)
+			if err != nil {
+				t.Fatal(err)
+			}
+
+			for _, source := range []*script.Script{saved, linked} {
+				reopened := open(t, source, "")
+				reopened.PlayTo(run.AtEnd)
+				if got, want := reopened.Sim.Instructions().Delayed, delay.Set("P1>A2:prepare:4000275b"); got != want {
+					t.Errorf("%s, %d steps: got %q delayed, want %q, from:\n%s", name, steps, got, want, source.Print())
+				}
+			}
+		}
+	}
+}
+
+func FuzzCommentsAboutInputs(f *testing.F) {
+	f.Add("clients=true&loss=0.1&slow=deliver+A1%3E%2A", "P1>A2:prepare:4000275b", "what-if: steps left in the script: 1")
+	f.Add("loss=NaN", ",", "scheduler: delayed[P1>A3:prepare:4000275b] what-if: steps left in the script: 999999999")
+	f.Fuzz(func(t *testing.T, keyed, delayed, comment string) {
+		s := play(t, "paxos", 1)
+		do(t, s, "call P1 propose pear; crash A1")
+		steps, _, _ := strings.Cut(s.Record.Text(), "# scheduler:")
+		source, err := script.Parse("fuzz", fmt.Appendf(nil, "%s# scheduler: keyed[%s] delayed[%s]\n# %s\n", steps, keyed, delayed, comment))
+		if err != nil {
+			return
+		}
+
+		s = open(t, source, "")
+		s.PlayTo(run.AtEnd)
+		if c := s.CompareWithoutFaults(); c != nil {
+			_, with := ends(c)
+			wantSameRun(t, "playing on", playTo(s, with.Step), with)
+		}
+	})
+}

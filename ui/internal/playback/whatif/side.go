@@ -1,0 +1,254 @@
+package whatif
+
+import (
+	"cmp"
+	"slices"
+	"sort"
+	"strings"
+	"time"
+
+	"synod/engine"
+	"synod/engine/timeline"
+	"synod/ui/internal/playback/outlook"
+)
+
+// side is one run of an experiment: its baseline, with some of the user's inputs.
+type side struct {
+	Run
+	of     *experiment
+	inputs []input // still to come
+	trail  []visit
+
+	isPastLine  bool // it has got as far as the user's run
+	lacksFault  bool // one of its faults was impossible
+	inputWaited int  // steps for which the next input has waited
+}
+
+// visit is a point of a side, and when the side was there.
+type visit struct {
+	point *timeline.Point
+	at    moment
+}
+
+// horizon is how far all sides of an experiment are played.
+type horizon struct {
+	position int           // the steps of the script
+	playsOn  bool          // the scheduler goes on after the script
+	requests int           // so many have ended or are blocked
+	until    time.Duration // as in a moment; a further request ends the run earlier
+	atLeast  time.Duration // likewise, but whatever the clients do
+}
+
+func (x *experiment) newSide() *side {
+	s := &side{Run: x.origin, of: x}
+	s.calls = nil
+	for _, op := range s.World().History().AllPending() {
+		c := engine.Choice{Verb: engine.CallOp, From: op.Client, Kind: op.Name, Key: strings.Join(op.Args, " ")}
+		s.calls = append(s.calls, call{callKey{opID: op.ID}, c, op.ID})
+	}
+	s.extendTrail()
+	return s
+}
+
+func (s *side) extendTrail() { s.trail = append(s.trail, visit{s.Point, s.moment}) }
+
+// start returns the point at which the sides part.
+func (s *side) start() *timeline.Point { return s.trail[0].point }
+
+// hasRoom reports whether the side may take another step. One without a crash sends more messages in the
+// same time, so it may need more steps than the user's run.
+func (s *side) hasRoom() bool {
+	scripted := s.moment.position - s.trail[0].at.position
+	return len(s.trail) <= 2*max(len(s.of.line), scripted)+MaxRequestSteps
+}
+
+// playTo plays the side up to a horizon. It can be called again with a later one.
+func (s *side) playTo(h horizon) {
+	for s.hasRoom() && s.advance(h) {
+	}
+}
+
+// advance takes the next input or the baseline's next step, whichever comes first. It reports false at
+// the horizon.
+func (s *side) advance(h horizon) bool {
+	next, hasStep, isNeeded := s.peek(h)
+	if len(s.inputs) > 0 {
+		in := &s.inputs[0]
+		isDue := !hasStep || next.moment.isAfter(in.at)
+		if isDue && (!hasStep || !s.waitsFor(in)) {
+			s.takeInput(in)
+			return true
+		}
+		isNeeded = true
+	}
+
+	// The conditions change at the end of the line, and with them perhaps the next step.
+	if !s.isPastLine && (!hasStep || next.moment.isAfter(s.of.end)) {
+		s.isPastLine = true
+		return true
+	}
+	if !hasStep || !isNeeded {
+		return false
+	}
+
+	s.Run = next
+	s.extendTrail()
+	return true
+}
+
+// peek returns the side after the baseline's next step, and whether that step is before the horizon.
+func (s *side) peek(h horizon) (next Run, hasStep, isNeeded bool) {
+	next = s.Run
+	if next.continueScript() {
+		return next, true, next.moment.position <= h.position
+	}
+	s.Run = next
+	s.applyConditions()
+
+	next = s.Run
+	isBusy := s.isBusy(h.requests)
+	hasStep = next.stepFreely(isBusy)
+	isRequest := next.Point.Choice.Verb == engine.CallOp
+	goesOn := s.isSettling() || next.moment.time <= h.until
+	return next, hasStep, h.playsOn && (isBusy || next.moment.time < h.atLeast || (goesOn && !isRequest))
+}
+
+// applyConditions gives the scheduler the settings that it has in the user's run at this moment.
+func (s *side) applyConditions() {
+	x := s.of
+	if s.isPastLine {
+		s.Settings = x.present
+		s.SetConditions(x.after)
+		s.Clients = s.Clients || (x.during.Clients && len(s.calls) < len(x.own.calls))
+		return
+	}
+
+	s.SetConditions(x.during)
+	trail := x.own.trail
+	i := sort.Search(len(trail)-1, func(i int) bool { return trail[i].at.isAfter(s.moment) })
+	if timing := trail[i].point.Timing; timing.Timed() {
+		s.Adopt(timing)
+	}
+}
+
+// isBusy reports whether one of the first n requests is in progress, or has yet to be made.
+func (s *side) isBusy(n int) bool {
+	pending := s.World().History().AllPending()
+	if s.Clients && len(s.calls) < n {
+		isStuck := len(pending) > 0 && !slices.ContainsFunc(pending, s.isInProgress) && outlook.Of(s.World()).IsBlocked
+		return !isStuck
+	}
+
+	return slices.ContainsFunc(pending, func(op *engine.Op) bool {
+		i := slices.IndexFunc(s.calls, func(c call) bool { return c.opID == op.ID })
+		isCovered := i < n || s.calls[i].key.opID == ""
+		return isCovered && s.isInProgress(op)
+	})
+}
+
+// waitsFor reports whether a request that is due must wait for those that preceded it in the user's run.
+func (s *side) waitsFor(in *input) bool {
+	if in.choice.Verb != engine.CallOp || s.inputWaited >= maxWaitSteps {
+		return false
+	}
+
+	mustWait := s.World().History().Pending(in.choice.From) != nil
+	if in.kind != queuedInput {
+		mustWait = s.isBehind(in.before)
+	}
+	if mustWait {
+		s.inputWaited++
+	}
+	return mustWait
+}
+
+// takeInput repeats the next input. One that is impossible is skipped, and never replaced by another.
+func (s *side) takeInput(in *input) {
+	if s.catchUpByHand(in) {
+		return
+	}
+	if s.inputWaited > 0 && s.phase == free {
+		s.epoch = max(s.epoch, s.Now()-in.at.time) // later inputs keep their distance from this one
+	}
+	s.inputs = s.inputs[1:]
+	s.inputWaited = 0
+
+	isTaken := false
+	switch in.kind {
+	case delayInput:
+		match, err := s.World().Match(in.before.World(), in.choice)
+		if s.World().SentAt(in.choice) >= 0 { // Match refuses a message whose receiver is down
+			match, err = in.choice, nil
+		}
+		if err != nil {
+			s.lacksFault = true
+			return
+		}
+		s.Delayed = s.Delayed.With(match)
+		return
+	case queuedInput:
+		isTaken = s.Inject(in.choice, s.Now(), true)
+		s.noteCall(callKey{inputStep: -1 - len(s.inputs)}, in.choice, isTaken)
+	default:
+		isTaken = s.repeatStep(in)
+	}
+
+	if isTaken {
+		s.noteInput(in.choice)
+		s.extendTrail()
+	} else if in.kind == faultInput {
+		s.lacksFault = true
+	}
+}
+
+// catchUpByHand delivers a message that the user's run lacks, if the user has picked every step of that run.
+// Otherwise a dropped message would not arrive without the drop either.
+func (s *side) catchUpByHand(in *input) bool {
+	isByHand := s.script == nil && in.after != nil && !in.after.Point.Timing.Timed()
+	if !isByHand || !s.CatchUp(in.before, in.after, func(engine.Choice) bool { return false }) {
+		return false
+	}
+	s.extendTrail()
+	return true
+}
+
+// repeatStep takes the counterpart of a step of the user, and reports whether it could.
+func (s *side) repeatStep(in *input) bool {
+	c, p := in.choice, in.after.Point
+	if c.Verb == engine.CallOp {
+		c = s.RedirectCall(in.after)
+	}
+	if p.Timing.Timed() && s.phase == free {
+		s.Adopt(p.Timing)
+	}
+	s.Keyed = cmp.Or(s.Keyed, p.Timing.Keyed)
+
+	match, err := s.World().Match(in.before.World(), c)
+	isTaken := err == nil && s.Inject(match, s.epoch+in.at.time, p.Timing.Timed())
+	if c.Verb == engine.CallOp {
+		s.noteCall(callKey{inputStep: p.Step}, c, isTaken)
+	}
+	return isTaken
+}
+
+// pairSteps returns where two sides are at the same moments.
+func pairSteps(left, right []visit) (steps [][2]*timeline.Point) {
+	for {
+		steps = append(steps, [2]*timeline.Point{left[0].point, right[0].point})
+		movesLeft, movesRight := len(left) > 1, len(right) > 1
+		if movesLeft && movesRight {
+			movesLeft = !left[1].at.isAfter(right[1].at)
+			movesRight = !right[1].at.isAfter(left[1].at)
+		}
+
+		if !movesLeft && !movesRight {
+			return steps
+		}
+		if movesLeft {
+			left = left[1:]
+		}
+		if movesRight {
+			right = right[1:]
+		}
+	}
+}

@@ -1,0 +1,160 @@
+package run
+
+import (
+	"cmp"
+	"slices"
+
+	"synod/engine"
+	"synod/engine/script"
+	"synod/engine/timeline"
+	"synod/ui/internal/playback/action"
+	"synod/ui/internal/playback/sim"
+	"synod/ui/internal/playback/whatif"
+)
+
+const msgWhatIfOver = "The what-if ends here. {script} returns to the script."
+
+// isWhatIf reports whether the cursor is in a script that goes on after the user's fault, or beyond its end.
+func (s *Session) isWhatIf() bool { return !s.Free && s.Inputs.IsWhatIf(s.Time.Cursor()) }
+
+// isOwnWhatIf is like isWhatIf, but excludes one that the open recording contains.
+func (s *Session) isOwnWhatIf() bool {
+	at := s.Time.Cursor()
+	return s.isWhatIf() && (!s.IsScripted(at) || s.Inputs.PendingAt(at).LeavesScript)
+}
+
+// hasWhatIfStep reports whether the current line ends at the cursor, and a what-if goes on from there.
+func (s *Session) hasWhatIfStep() bool {
+	if !s.isWhatIf() || s.Time.Next() != nil {
+		return false
+	}
+	_, ok := s.Inputs.Upcoming(s.Time.Cursor())
+	return ok
+}
+
+// continueWhatIf takes a queued request that is due, or else the next step of the what-if.
+func (s *Session) continueWhatIf() action.Result {
+	if _, isDue := s.dueRequest(); isDue {
+		return action.Report(s.issueQueued())
+	}
+	return s.takeWhatIfStep()
+}
+
+func (s *Session) takeWhatIfStep() action.Result {
+	e, _ := s.Inputs.Upcoming(s.Time.Cursor())
+	msg, _ := s.takeStep(e.Choice, e.Timing, whatif.Script)
+	msg = cmp.Or(msg, s.Inputs.DescribeSkipped(s.Time.Cursor(), true))
+	if msg == "" && !s.hasWhatIfStep() {
+		return resultOf(action.WhatIfOver)
+	}
+	return action.Report(msg)
+}
+
+// newWhatIf returns the what-if that a fault at the cursor would begin, or nil.
+func (s *Session) newWhatIf() *whatif.Run {
+	at, lesson := s.Time.Cursor(), &s.Script.Head.Lesson
+	isOnScript := s.IsScripted(at) && !s.Free && !s.leavesScriptAt(at)
+	hasTask := lesson.ID != "" || lesson.Goal != "" || s.isInChallenge()
+	if !s.Inputs.ContinuesScripts || !isOnScript || hasTask {
+		return nil
+	}
+
+	// At the end of a recording, the user goes on with the recorded experiment.
+	steps := s.scriptAfter(at)
+	if len(steps) == 0 && (s.Script.Head.Encoding > 0 || at.Parent == nil) {
+		return nil
+	}
+	return whatif.NewRun(s.Sim.Fork(at), steps)
+}
+
+// prepareWhatIf makes the next step, which is a fault, the beginning of a what-if if it leaves a script.
+func (s *Session) prepareWhatIf() {
+	if start := s.newWhatIf(); start != nil {
+		pending := s.Inputs.PendingAt(s.Time.Cursor())
+		pending.Start = start
+		s.Inputs.SetPending(s.Time.Cursor(), pending)
+	}
+}
+
+// scriptAfter returns the steps that the script takes after p, until it goes back, ends or is trimmed.
+func (s *Session) scriptAfter(p *timeline.Point) (steps []sim.Event) {
+	from, toPlayer := p, s.Player.At().Line()
+	for next := s.nextScripted(p, toPlayer); next != nil; next = s.nextScripted(p, toPlayer) {
+		steps = append(steps, sim.Event{Choice: next.Choice, Timing: next.Timing})
+		p = next
+	}
+	if p == s.Player.At() {
+		steps = append(steps, s.unplayedSteps()...)
+	}
+
+	if left := s.trim.end - from.Step; s.trim.end > 0 && left >= 0 {
+		return steps[:min(left, len(steps))]
+	}
+	return steps
+}
+
+// nextScripted returns the step that the script has already taken after p, or nil. It prefers the current
+// line, and then the one on which the script goes on.
+func (s *Session) nextScripted(p *timeline.Point, toPlayer []*timeline.Point) *timeline.Point {
+	if p == s.Player.At() && s.Player.Left() > 0 {
+		return nil
+	}
+	for _, line := range [][]*timeline.Point{s.Time.Line(), toPlayer} {
+		if p.On(line[:len(line)-1]) && s.IsScripted(line[p.Step+1]) {
+			return line[p.Step+1]
+		}
+	}
+
+	i := slices.IndexFunc(p.Children(), s.IsScripted)
+	if i < 0 || p == s.Player.At() {
+		return nil
+	}
+	return p.Children()[i]
+}
+
+// unplayedSteps returns the steps that the player has yet to take before it goes back or ends.
+func (s *Session) unplayedSteps() (steps []sim.Event) {
+	entries := s.Player.Script().Entries
+	for len(entries) > 0 && &entries[0] != s.Coming() {
+		entries = entries[1:]
+	}
+
+	previous := &timeline.Point{Timing: s.Player.At().Timing}
+	for i := 0; i < len(entries) && len(steps) < s.Player.Left(); i++ {
+		if e := &entries[i]; e.Kind == script.Choose {
+			previous.Timing = e.Timing(previous)
+			steps = append(steps, sim.Event{Choice: e.Choice, Timing: previous.Timing})
+		}
+	}
+	return steps
+}
+
+// keyDraws returns Timing.Keyed for a fault at the cursor. External programs are not run ahead to fill the
+// table, and the moves of a demonstration are its script.
+func (s *Session) keyDraws(fault engine.Choice) string {
+	keyed, status := s.Sim.Instructions().Keyed, s.Challenge()
+	isDemonstrated := status.HasMove && status.Guided && status.Move.Verb == fault.Verb
+	if keyed != "" || isDemonstrated || s.Time.Cursor().World.Protocol().Outside {
+		return keyed
+	}
+	return s.Sim.Conditions().String()
+}
+
+// CompareWithoutFaults compares the run with the one that has none of the user's recent faults. It returns
+// nil if no fault of the user leads to the cursor.
+func (s *Session) CompareWithoutFaults() *whatif.Comparison {
+	at, last := s.Time.Cursor(), s.LastIntervention()
+	if last.Fault == nil {
+		return nil
+	}
+
+	// Playing on takes a recording's further steps, so they belong to the experiment.
+	if end := s.Player.At(); s.lineEnd() == end && !s.leavesScriptAt(end) {
+		for s.Player.Left() > 0 && s.Player.At().Step <= last.Fault.Step+whatif.MaxRequestSteps {
+			s.playEntry("")
+		}
+		s.playUntilStep()
+		s.Seek(at.Step)
+	}
+	return s.Inputs.Compare(s.Sim, s.Time)
+}
