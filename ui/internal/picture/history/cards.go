@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/engine/timeline"
 	"synod/internal/chart"
 	"synod/ui/show"
 )
@@ -15,16 +16,17 @@ import (
 // cardsChart is the name of the chart that stands in for a history where a protocol has none.
 const cardsChart = "state"
 
-// maxLogColumns is the number of entries at the end of the logs that such a chart has.
-const maxLogColumns = 12
+// logMargin is how many entries such a chart has before and after the end of the shorter run's logs.
+const logMargin = 12
 
 // logKeyPrefix begins the key of each column of a log.
 const logKeyPrefix = "c "
 
-// chartOfCards returns the servers' cards as a table: what each is, its first few values, and its log.
-func chartOfCards(w *engine.World) *chart.Chart {
+// chartOfCards returns the servers' cards as a table: what each is, its first few values, and its log
+// around an index.
+func chartOfCards(w *engine.World, around int) *chart.Chart {
 	sys := w.System()
-	t := cardTable{Table: &chart.Table{}}
+	t := cardTable{Table: &chart.Table{}, around: around}
 	isServer := func(id engine.NodeID) bool { return !sys.Role(id).Client }
 	for _, host := range sys.Hosts() {
 		if slices.ContainsFunc(sys.NodesOn(host), isServer) {
@@ -42,7 +44,27 @@ func chartOfCards(w *engine.World) *chart.Chart {
 }
 
 // cardTable is a chart of cards under construction. The keys of its columns sort from left to right.
-type cardTable struct{ *chart.Table }
+type cardTable struct {
+	*chart.Table
+	around int
+}
+
+// findLogEnd returns the last index of the longest log at p.
+func findLogEnd(p *timeline.Point) (last int) {
+	w := p.State()
+	for _, n := range w.System().Nodes() {
+		node, hasCard := w.Node(n.ID).(engine.CardNode)
+		if !hasCard {
+			continue
+		}
+		for _, row := range node.Card().Rows {
+			if log, isLog := row.Value.(engine.Log); isLog {
+				last = max(last, log.Last)
+			}
+		}
+	}
+	return last
+}
 
 func (t cardTable) addNode(k int, w *engine.World, id engine.NodeID) {
 	node, hasCard := w.Node(id).(engine.CardNode)
@@ -80,7 +102,7 @@ func (t cardTable) addNode(k int, w *engine.World, id engine.NodeID) {
 }
 
 func (t cardTable) addLog(k int, log engine.Log) {
-	for index := max(log.First, log.Last-maxLogColumns+1); index <= log.Last; index++ {
+	for index := max(log.First, t.around-logMargin); index <= min(log.Last, t.around+logMargin); index++ {
 		entry := log.At(index)
 		text := chart.Say(chart.Plain, entry.Text)
 		if entry.Text != "" && !entry.Committed {

@@ -39,6 +39,14 @@ func OfComparison(c *whatif.Comparison, step int, name string) (sides [2]*Pictur
 	with.twin = without.chart.Table
 
 	rankColumns(without.chart.Table, with.chart.Table, c.Cited)
+	with.focus = findFirstDifference(without.chart.Table, with.chart.Table)
+	without.focus = with.focus
+	for _, side := range sides {
+		if columns := side.chart.Table.Columns; len(columns) > 0 {
+			columns[side.focus].Rank = max(columns[side.focus].Rank, chart.Evidence)
+		}
+	}
+
 	for i, fault := range slices.Backward(c.Faults) {
 		if fault.Before.Step < points[1].Step {
 			with.markFault(fault, chart.Span{Text: strconv.Itoa(i + 1), Style: chart.Fault | chart.Filled})
@@ -53,12 +61,30 @@ func OfComparison(c *whatif.Comparison, step int, name string) (sides [2]*Pictur
 func rankColumns(a, b *chart.Table, cited []string) {
 	for i := range a.Columns {
 		rank := max(a.Columns[i].Rank, b.Columns[i].Rank)
+		if rank == chart.Current { // the last step is an arbitrary one here
+			rank = chart.Evidence
+		}
 		if slices.Contains(cited, a.Columns[i].Key) {
 			rank = chart.Cited
 		}
 		a.Columns[i].Rank = rank
 		b.Columns[i].Rank = rank
 	}
+}
+
+// findFirstDifference returns the first column that both tables have with different contents, or else the
+// last one that both have.
+func findFirstDifference(a, b *chart.Table) (column int) {
+	for i := range a.Columns {
+		if a.Columns[i].Forms[0].Lanes == nil || b.Columns[i].Forms[0].Lanes == nil {
+			continue
+		}
+		column = i
+		if describeColumn(a, &a.Columns[i]) != describeColumn(b, &b.Columns[i]) {
+			break
+		}
+	}
+	return column
 }
 
 // listRequests returns a note for each request of one run, those that differ first.

@@ -6,6 +6,7 @@
 package history
 
 import (
+	"cmp"
 	"slices"
 
 	"synod/engine"
@@ -87,6 +88,7 @@ type Picture struct {
 	// By row, the numbers of the faults beside its name, and those for which it only leaves room.
 	rowMarks, twinMarks map[int]chart.Text
 	isCompared          bool         // it is one half of a comparison
+	focus               int          // in a comparison, the column at which the runs part
 	captions            []chart.Text // by row, a line above its cells; or nil
 
 	plans []sizedPlan
@@ -129,7 +131,7 @@ const hueCount = 5
 
 func (v *View) chartAt(p *timeline.Point, name string) *chart.Chart {
 	if !Exists(p.State().System()) {
-		return chartOfCards(p.State())
+		return chartOfCards(p.State(), min(findLogEnd(v.At), findLogEnd(cmp.Or(v.Beside, v.At))))
 	}
 
 	q, w := chart.Query{Name: name, Viewer: string(v.Viewer), Player: string(v.Player), Covers: v.Covers || v.Narrated && v.Asks}, p.State()

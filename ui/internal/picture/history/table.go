@@ -143,6 +143,10 @@ func (l *tableLayout) fitColumns() {
 	for i := range order {
 		order[i] = i
 	}
+	if l.isCompared { // far from where the runs part, they have little in common
+		distance := func(i int) int { return max(i-l.focus, l.focus-i) }
+		slices.SortStableFunc(order, func(a, b int) int { return distance(b) - distance(a) })
+	}
 	slices.SortStableFunc(order, func(a, b int) int { return int(l.rank(a)) - int(l.rank(b)) })
 	for n := range max(1, len(order)) {
 		for _, details := range detailSteps {
