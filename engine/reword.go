@@ -162,10 +162,27 @@ func (s Setup) withLabelWords(set LabelSet) Setup {
 			p.Source = own // otherwise keep it: consistency properties have sources of their own
 		}
 	}
+	s.Status = rewordStatus(s.Status, words)
 	s.Needs = rewordNeeds(s.Needs, words)
 	s.Notes = rewordAll(s.Notes, words)
 	s.Panels = rewordPanels(s.Panels, words, false)
 	return s
+}
+
+// rewordStatus returns a summary with the replacements, or nil if there is none.
+func rewordStatus(status func(*World) []Status, words *wordReplacer) func(*World) []Status {
+	if status == nil {
+		return nil
+	}
+	return func(w *World) []Status {
+		items := slices.Clone(status(w))
+		inState := words.in(w)
+		for i := range items {
+			items[i].Text = inState.replace(items[i].Text)
+			items[i].Short = inState.replace(items[i].Short)
+		}
+		return items
+	}
 }
 
 func rewordNeeds(needs []Need, words *wordReplacer) []Need {

@@ -220,7 +220,7 @@ func (t *ballotTable) noteLaterQuorums(chosen *attempt) []chart.Forms {
 	if len(t.c.acceptors) <= 3 {
 		notes = append(notes, chart.Forms{t.listQuorums(witnesses)})
 	}
-	return append(notes, chart.Forms{chart.Say(chart.Faint, "So the highest vote that its promises report is for "+chosen.value+".")})
+	return append(notes, chart.Forms{chart.Say(chart.Faint, "By induction, every later ballot adopts "+chosen.value+", the highest reported vote.")})
 }
 
 // unneededForAgreement lists the rules that only liveness or learning depends on.

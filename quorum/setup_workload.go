@@ -1,6 +1,7 @@
 package quorum
 
 import (
+	"cmp"
 	"slices"
 
 	"synod/engine"
@@ -83,16 +84,22 @@ func (c client) plainCoordinators(w *engine.World) (nodes []engine.NodeID) {
 
 // currentKey returns the key of the latest request or of the start state, so that clients continue
 // with the key that the user is watching.
-func currentKey(h engine.History) string {
+func currentKey(h engine.History) string { return cmp.Or(latestKey(h), "lunch") }
+
+// takesKey reports whether the first argument of a call is a key.
+func takesKey(call string) bool { return call == "put" || call == "get" || call == "delete" }
+
+// latestKey returns the key of the latest request, or else the first initial one, or else "".
+func latestKey(h engine.History) string {
 	for op := range h.Recent() {
-		if op.Name == "put" || op.Name == "get" || op.Name == "delete" {
+		if takesKey(op.Name) {
 			return op.Args[0]
 		}
 	}
 	if first := h.First(); len(first) > 0 {
 		return first[0].Key
 	}
-	return "lunch"
+	return ""
 }
 
 // clockTick slows the clocks so that the default grace period outlasts several requests.

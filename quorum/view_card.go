@@ -1,10 +1,14 @@
 package quorum
 
 import (
+	"cmp"
+	"slices"
 	"strconv"
 	"strings"
 
 	"synod/engine"
+	"synod/internal/prose"
+	"synod/internal/subject"
 	"synod/quorum/version"
 )
 
@@ -18,7 +22,7 @@ func (s *settings) observedCard(w *engine.World, id engine.NodeID) engine.Card {
 		return r.cardIn(w)
 	}
 	request := engine.Request{Format: func(op *engine.Op) string { return s.formatResponse(w, op) }}
-	return w.Node(id).(client).cardWith(request)
+	return w.Node(id).(client).cardWith(request, s.keyInUse(w))
 }
 
 // Card shows what the replica stores, without what only an observer knows.
@@ -27,13 +31,12 @@ func (r replica) Card() engine.Card { return r.cardIn(nil) }
 // cardIn shows the replica's keys with their versions, and the quorums that it is waiting for. w may be nil.
 func (r replica) cardIn(w *engine.World) engine.Card {
 	store := r.store.list()
-	c := engine.Card{Width: r.vectorWidth(), Lines: 4, State: r.cardState(store)}
-	for i, e := range store[:min(len(store), maxCardKeys)] {
-		c.Rows = append(c.Rows, r.entryRows(w, e, i, len(store) == 1)...)
+	c := engine.Card{Width: r.vectorWidth(), Lines: 4, State: r.cardState(nil)}
+	if w == nil || r.store.ofKey(r.keyInUse(w)) != nil { // the edge names no key, so it speaks only of that in use
+		c.State = r.cardState(store)
 	}
-	if more := len(store) - maxCardKeys; more > 0 {
-		c.Rows = append(c.Rows, engine.Row{Label: "and " + strconv.Itoa(more) + " more", Rank: maxCardKeys})
-	}
+
+	c.Rows = r.storeRows(w, len(store) == 1)
 	if len(store) == 0 {
 		c.Rows = []engine.Row{{Label: "empty", Rank: 1}}
 	}
@@ -47,6 +50,55 @@ func (r replica) cardIn(w *engine.World) engine.Card {
 		c.Rows = append(c.Rows, engine.Row{Label: "suspects", Field: "down", Text: spaceList(r.suspects), Rank: 1})
 	}
 	return c
+}
+
+// storeRows returns the rows of the key in use, which are the last to be left out, and of the first other
+// keys. w may be nil.
+func (r replica) storeRows(w *engine.World, hasOneEntry bool) (rows []engine.Row) {
+	inUse := ""
+	if w != nil {
+		inUse = r.keyInUse(w)
+	}
+
+	others := 0
+	for key, seats := range r.store.byKey.All() {
+		inUse = cmp.Or(inUse, key)
+		rank := 0
+		if key != inUse {
+			others++
+			rank = others
+		}
+		if rank >= maxCardKeys {
+			continue
+		}
+
+		for _, e := range r.mergeHints(seats) {
+			for _, row := range r.entryRows(w, e, rank, hasOneEntry && key == inUse) {
+				row.Field = subject.KeyField(key)
+				rows = append(rows, row)
+			}
+		}
+	}
+
+	if more := others - (maxCardKeys - 1); more > 0 {
+		rows = append(rows, engine.Row{Label: prose.Count(more, "more key", "more keys"), Rank: maxCardKeys})
+	}
+	return rows
+}
+
+// mergeHints returns the entries of one key for display: equal hints become one that lists their owners.
+func (r replica) mergeHints(seats []entry) (merged []entry) {
+	for _, e := range seats {
+		i := slices.IndexFunc(merged, func(o entry) bool {
+			return o.owner != "" && e.owner != "" && o.object.Equal(e.object) && r.isOnDisk(o) == r.isOnDisk(e)
+		})
+		if i < 0 {
+			merged = append(merged, e)
+		} else {
+			merged[i].owner += " " + e.owner
+		}
+	}
+	return merged
 }
 
 // cardState returns the words in the card's top edge: the node's place in the ring, or what is
@@ -124,10 +176,10 @@ func (r replica) quorumRow(op *operation) engine.Row {
 
 // Card shows the client's request and its causal context.
 func (c client) Card() engine.Card {
-	return c.cardWith(engine.Request{Writes: []string{"put", "delete"}, Lists: []string{"get"}})
+	return c.cardWith(engine.Request{Writes: []string{"put", "delete"}, Lists: []string{"get"}}, "")
 }
 
-func (c client) cardWith(request engine.Request) engine.Card {
+func (c client) cardWith(request engine.Request, inUse string) engine.Card {
 	out := engine.Card{Width: 22, Lines: 2, Rows: []engine.Row{{Value: request}}}
 	contexts := c.listContexts()
 	if len(contexts) == 0 && c.Scheme != version.LastWriter {
@@ -135,10 +187,15 @@ func (c client) cardWith(request engine.Request) engine.Card {
 	}
 	for _, k := range contexts[:min(len(contexts), maxCardKeys)] {
 		label := "context"
-		if len(contexts) > 1 {
+		rank := 0
+		isOfOtherKey := k.key != "" && inUse != "" && k.key != inUse
+		if len(contexts) > 1 || isOfOtherKey {
 			label = k.key
 		}
-		out.Rows = append(out.Rows, engine.Row{Label: label, Value: engine.Version{Vector: counters(k.clock, c.writers)}})
+		if isOfOtherKey {
+			rank = 1
+		}
+		out.Rows = append(out.Rows, engine.Row{Label: label, Value: engine.Version{Vector: counters(k.clock, c.writers)}, Rank: rank})
 	}
 	return out
 }

@@ -21,7 +21,7 @@ func (s *settings) hashRing() func(*engine.World) engine.HashRing {
 
 // placeKey returns the place of the key in use on the newest ring.
 func (s *settings) placeKey(w *engine.World) engine.HashRing {
-	key, v := currentKey(w.History()), s.latestView(w)
+	key, v := s.keyInUse(w), s.latestView(w)
 	placed := engine.HashRing{Key: key, Fallbacks: s.fallbacksOf(w, key)}
 	for _, seat := range s.primarySeats(key, v) {
 		placed.Replicas = append(placed.Replicas, seat.Node)
@@ -35,6 +35,9 @@ func (s *settings) placeKey(w *engine.World) engine.HashRing {
 	if newest := v.members[len(v.members)-1]; s.hasJoined(newest) {
 		shares := s.shape.Shares(v.members, 0)
 		placed.Note = fmt.Sprintf("%.0f%% moved to %s", 100*shares[len(shares)-1].Ring, newest)
+	}
+	if key == "" {
+		placed.Replicas = nil
 	}
 	return placed
 }

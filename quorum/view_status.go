@@ -1,6 +1,7 @@
 package quorum
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -15,11 +16,15 @@ func (s *settings) summarize(w *engine.World) []engine.Status {
 	write, read := s.typicalOperations(w)
 	items := s.missingQuorum(w, view, write, read)
 	items = append(items, s.describeOverlap(&write, &read)...)
-	if differing := s.differingKey(w, view); differing != "" {
-		items = append(items, engine.Status{Text: "replicas differ on " + differing, Short: "replicas differ", Warn: true, Property: "CONVERGE"})
+	if differing := s.differingKey(w, view, write.key); differing != "" {
+		item := engine.Status{Text: "replicas differ on " + differing, Warn: true, Property: "CONVERGE"}
+		if differing == write.key { // without its key, the item reads as being about the key in use
+			item.Short = "replicas differ"
+		}
+		items = append(items, item)
 	}
 	replicas := s.replicasOf(write.key, view)
-	if len(replicas) < len(s.shape.Nodes) {
+	if len(replicas) < len(s.shape.Nodes) && s.keyInUse(w) != "" {
 		items = append(items, engine.Status{Text: "replicas of " + write.key, Nodes: replicas})
 	}
 	return items
@@ -31,7 +36,7 @@ const maxScannedCalls = 32
 // typicalOperations returns a write and a read of the key in use, with the consistency levels of the
 // latest ones.
 func (s *settings) typicalOperations(w *engine.World) (write, read operation) {
-	key := currentKey(w.History())
+	key := cmp.Or(s.keyInUse(w), currentKey(w.History()))
 	write, read = operation{key: key, write: true}, operation{key: key}
 	var calls []*engine.Op
 	for op := range w.History().Recent() {
@@ -117,20 +122,25 @@ func (s *settings) missingQuorum(w *engine.World, v view, write, read operation)
 	return []engine.Status{item}
 }
 
-// differingKey returns a stored key whose replicas do not all hold the same object, or "".
-func (s *settings) differingKey(w *engine.World, v view) string {
+// differingKey returns a stored key whose replicas do not all hold the same object, or "". It prefers
+// the key in use.
+func (s *settings) differingKey(w *engine.World, v view, inUse string) (differing string) {
 	for _, id := range s.shape.Nodes {
 		for _, e := range w.Node(id).(replica).store.list() {
+			if differing != "" && e.key != inUse {
+				continue
+			}
+
 			replicas := s.replicasOf(e.key, v)
 			if !slices.Contains(replicas, id) || e.seat != "" {
 				e.object = w.Node(replicas[0]).(replica).ownObject(e.key)
 			}
 			for _, other := range replicas {
 				if !w.Node(other).(replica).ownObject(e.key).Equal(e.object) {
-					return e.key
+					differing = e.key
 				}
 			}
 		}
 	}
-	return ""
+	return differing
 }

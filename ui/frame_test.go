@@ -202,8 +202,8 @@ func TestInterleavedPartitionMarksTheCards(t *testing.T) {
 	const run = "synod: 1\nprotocol: paxos\nparams: {acceptors: 5}\n---\npartition P1 A1 A3 | P2 A2 A4 A5 L1\n"
 	withOwnFile(t, run, func(p *program) {
 		screen := p.resize(80, 24).press("G").expectNot("┃").screenText()
-		if got := strings.Count(screen, "✂ cut off"); got != 3 {
-			t.Errorf("%d cards are marked as cut off, want 3:\n%s", got, screen)
+		if got := strings.Count(screen, "✂ side A1 A3"); got != 3 {
+			t.Errorf("%d cards are marked with A1's side, want 3:\n%s", got, screen)
 		}
 	})
 }

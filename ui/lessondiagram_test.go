@@ -22,7 +22,7 @@ func TestLessonHistoryMarksTheStaleReadAndShowsTheCopies(t *testing.T) {
 }
 
 func TestLessonGivesNoStarToAStaleReplica(t *testing.T) {
-	openCard(t, "L13", "This time the read quorum").expect("━ read quorum ━").expectNot("★")
+	openCard(t, "L13", "This time the read quorum").expect("━ c2's read quorum ━").expectNot("★")
 }
 
 func TestLessonOnSloppyQuorumsShowsTheHashRing(t *testing.T) {

@@ -2,9 +2,19 @@ package journal
 
 import (
 	"synod/engine"
+	"synod/internal/subject"
 	"synod/paxos/ballot"
 	"synod/paxos/internal/card"
 )
+
+// Vocabulary implements [subject.Speaker].
+func (journalnode) Vocabulary(labels string) subject.Vocabulary {
+	words := subject.Vocabulary{Leader: "active NameNode", Term: "epoch", Index: "txid", Committed: "finalized"}
+	if labels == "hdfs" {
+		words.System = "HDFS"
+	}
+	return words
+}
 
 func epochRow(label, field string, epoch int) engine.Row {
 	return engine.Row{Label: label, Field: field, Text: itoa(epoch), Tint: engine.Tint{Round: epoch}}
@@ -53,7 +63,7 @@ func (j journalnode) Card() engine.Card {
 	if j.segments.Len() > 0 {
 		newest := j.segments.newest()
 		log.Last = newest.lastTxID()
-		c.Rows = append(c.Rows, card.Ranked(2, card.Text("segment", "", newest.String())))
+		c.Rows = append(c.Rows, card.Ranked(subject.OptionalRank, card.Text("segment", "", newest.String())))
 	}
 	if len(j.recoveries) > 0 {
 		c.Rows = append(c.Rows, card.Ranked(1, card.Text("accepted", "accepted", j.recoveries[len(j.recoveries)-1].String())))
@@ -67,7 +77,7 @@ func (j journalnode) Card() engine.Card {
 func (ss segments) entryAt(tx int) engine.Entry {
 	for _, s := range ss.Below(tx + 1) {
 		if s.first <= tx && tx <= s.lastTxID() {
-			return engine.Entry{Text: itoa(tx), Tint: engine.Tint{Round: s.epochs[tx-s.first]}, Committed: s.finalized}
+			return engine.Entry{Text: "tx" + itoa(tx), Tint: engine.Tint{Round: s.epochs[tx-s.first]}, Committed: s.finalized}
 		}
 	}
 	return engine.Entry{}

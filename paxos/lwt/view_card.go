@@ -2,6 +2,7 @@ package lwt
 
 import (
 	"synod/engine"
+	"synod/internal/subject"
 	"synod/paxos/internal/card"
 )
 
@@ -94,3 +95,11 @@ func (m Write) Chip() engine.Chip { return namedChip("Write", m.N, m.Value) }
 
 // Chip shows the timestamp.
 func (m Written) Chip() engine.Chip { return namedChip("Written", m.N, "") }
+
+// Vocabulary implements [subject.Speaker]. Every label set is a version of Cassandra.
+func (replica) Vocabulary(labels string) subject.Vocabulary {
+	if labels == engine.Plain {
+		return subject.Vocabulary{}
+	}
+	return subject.Vocabulary{System: "Cassandra"}
+}

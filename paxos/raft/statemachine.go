@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"synod/engine"
+	shown "synod/internal/subject"
 	"synod/paxos/guarded"
 	"synod/paxos/internal/command"
 )
@@ -20,6 +21,8 @@ type stateMachine interface {
 	trackedClients() []engine.NodeID
 	// table returns the state for a panel.
 	table() engine.Table
+	// service returns what clients care about, for the picture.
+	service() shown.Service
 	// String summarizes the state for the user; appendTo encodes it.
 	String() string
 	appendTo(b []byte) []byte

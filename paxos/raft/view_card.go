@@ -101,12 +101,12 @@ func (c client) Card() engine.Card {
 	case c.locked:
 		return card.Client(card.Text("has lock, token", "", itoa(c.createRevision)))
 	case c.message != "":
-		return card.Client(card.Text("message", "message", c.message))
+		return card.Client(card.Text("received", "message", c.message))
 	}
 	return card.Client()
 }
 
-// commandLabel returns a command as one word, such as no-op, x=1 or lock.
+// commandLabel returns a command in a word or two, such as no-op, x=1 or lock c1.
 func commandLabel(value string) string {
 	switch cmd := parseCommand(value); {
 	case value == noopValue:
@@ -119,6 +119,14 @@ func commandLabel(value string) string {
 		return card.PutLabel(cmd[1], cmd[2])
 	case cmd[0] == opPublish:
 		return cmd[1]
+	case cmd[0] == opLock:
+		return "lock " + leaseClient(cmd.arg(1))
+	case cmd[0] == entryRevoke:
+		return "revoke " + leaseClient(cmd[1])
+	case cmd[0] == entryConsumerGone:
+		return cmd[1] + " gone"
+	case cmd[0] == opConsume, cmd[0] == opAck, cmd[0] == opNack:
+		return cmd[0] + " " + cmd[1]
 	default:
 		return cmd[0]
 	}

@@ -118,3 +118,32 @@ func describeRequest(id string, fx *engine.Effects) string {
 	}
 	return string(clientOf(id)) + "'s request"
 }
+
+// explainRequest returns a sentence, without its full stop, about what a request needs or does.
+func explainRequest(op string) string {
+	switch op {
+	case opGet:
+		return "A read adds nothing to the log. Here only the leader answers it"
+	case opPeek:
+		return "This read is answered from the local copy, which may be stale"
+	case opGrant:
+		return "The keys that are attached to a lease are deleted when it expires"
+	case opLock:
+		return "The request creates a key with the client's lease. The oldest key holds the lock"
+	case opUnlock, entryDelete:
+		return "Deleting its key releases the lock"
+	case opPublish:
+		return "The publisher gets its confirm once the message is committed"
+	case opConsume:
+		return "The subscription goes through the log, like every change of the queue"
+	case opAck:
+		return "The message stays in the queue until the acknowledgement is committed"
+	case opNack:
+		return "The message returns to the queue once this request is committed"
+	case opTransfer:
+		return "Only the leader can hand over its leadership"
+	case opAdd, opRemove, opAddLearner, opPromote:
+		return "A change of membership goes through the leader's log"
+	}
+	return "A write goes through the leader's log, and is answered once it is committed"
+}

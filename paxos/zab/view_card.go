@@ -1,6 +1,7 @@
 package zab
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -28,9 +29,11 @@ func (p peer) Card() engine.Card {
 	case p.leader != "" && p.acceptedEpoch == p.currentEpoch:
 		c.Rows = append(c.Rows, engine.Row{Label: "leader", Text: string(p.leader), Inline: true, Rank: 1})
 	}
+
+	created := p.createdNames()
 	c.Rows = append(c.Rows, engine.Row{Label: "log", Value: engine.Log{First: 1, Last: len(p.history), Chosen: factDelivered, At: func(index int) engine.Entry {
 		t := p.history[index-1]
-		return engine.Entry{Text: txnLabel(t.value), Value: t.String(), Tint: engine.Tint{Round: t.epoch}, Committed: index <= p.committed}
+		return engine.Entry{Text: cmp.Or(created[index], p.entryLabel(t)), Value: t.String(), Tint: engine.Tint{Round: t.epoch}, Committed: index <= p.committed}
 	}}})
 	return c
 }
@@ -57,7 +60,7 @@ func (c lockClient) Card() engine.Card {
 	out := card.Client()
 	out.Lines = 2
 	if c.ownZnode.seq > 0 {
-		out.Rows = append(out.Rows, card.Text("znode", "", "lock-"+itoa(c.ownZnode.seq)))
+		out.Rows = append(out.Rows, card.Text("znode", "", c.ownZnode.shortName()))
 	}
 	if c.locked {
 		out.State = "has lock"
@@ -127,6 +130,9 @@ func (watchEvent) Chip() engine.Chip  { return engine.Chip{Name: "NodeDeleted"} 
 func (m clientRequest) Chip() engine.Chip {
 	if m.op == opWrite {
 		return engine.Chip{Name: m.op, Details: []string{m.value}}
+	}
+	if words := command.Split(m.value); m.op == opExists || m.op == cmdDelete {
+		return engine.Chip{Name: m.op, Details: []string{shortZnodeName(words[len(words)-1])}}
 	}
 	return engine.Chip{Name: m.op}
 }

@@ -63,6 +63,7 @@ func build(cfg engine.Config) (engine.Setup, error) {
 		Facts:      []engine.Fact{{Kind: factLeads, Node: s.members[0], Key: "1", Value: "nothing"}},
 		Properties: s.properties(),
 		Status:     s.summarize,
+		Card:       s.observedCard,
 		Notation:   notation,
 		Format:     format,
 		Schema:     schema(),

@@ -4,23 +4,42 @@ import (
 	"strconv"
 
 	"synod/engine"
+	"synod/internal/subject"
 )
 
-func epochRow(field string, epoch int) engine.Row {
-	return engine.Row{Label: "epoch", Field: field, Text: strconv.Itoa(epoch), Tint: engine.Tint{Round: epoch}}
+func epochRow(epoch int) engine.Row {
+	return engine.Row{Label: "epoch", Field: "epoch", Text: strconv.Itoa(epoch), Tint: engine.Tint{Round: epoch}}
+}
+
+// observedCard implements [engine.Setup.Card].
+func (s *settings) observedCard(w *engine.World, id engine.NodeID) engine.Card {
+	if m, isMember := w.Node(id).(member); isMember {
+		return m.cardBeside(w.Node(s.authority).(authority).conf)
+	}
+	return w.Node(id).(engine.CardNode).Card()
 }
 
 // Card shows the member's role and epoch, the ISR if it leads, and its log.
-func (m member) Card() engine.Card {
-	c := engine.Card{State: m.stateWord(), Width: 22, Lines: 3, Rows: []engine.Row{epochRow("epoch", m.epoch)}}
+func (m member) Card() engine.Card { return m.cardBeside(config{}) }
+
+// cardBeside returns the member's card. What only repeats the authority's decision is optional.
+func (m member) cardBeside(decided config) engine.Card {
+	rank := func(isRepeated bool) int {
+		if isRepeated {
+			return subject.OptionalRank
+		}
+		return 1
+	}
+
+	c := engine.Card{State: m.stateWord(), Width: 22, Lines: 2, Rows: []engine.Row{epochRow(m.epoch)}}
 	if !m.flushBeforeAck {
 		c.Rows = append(c.Rows, engine.Row{Label: "on disk", Field: "flushed", Text: strconv.Itoa(m.flushed), Inline: true, Rank: 1})
 	}
 	if m.isLeader() {
 		c.Tint = engine.Tint{Round: m.epoch}
-		c.Rows = append(c.Rows, engine.Row{Label: "in sync", Field: "in-sync", Text: m.formatSet(m.conf.inSync), Rank: 1})
-	} else if m.conf.leader != "" {
-		c.Rows = append(c.Rows, engine.Row{Label: "leader", Text: string(m.conf.leader), Inline: m.flushBeforeAck, Rank: 2})
+		c.Rows = append(c.Rows, engine.Row{Label: "in sync", Field: "in-sync", Text: m.formatSet(m.conf.inSync), Rank: rank(m.conf.inSync == decided.inSync)})
+	} else if m.conf.leader != "" && !m.chain {
+		c.Rows = append(c.Rows, engine.Row{Label: "leader", Field: "leader", Text: string(m.conf.leader), Inline: m.flushBeforeAck, Rank: rank(m.conf.leader == decided.leader)})
 	}
 	c.Rows = append(c.Rows, engine.Row{Label: "log", Value: engine.Log{First: 1, Last: len(m.log), At: func(index int) engine.Entry {
 		r := m.log[index-1]
@@ -43,16 +62,20 @@ func (m member) stateWord() string {
 		return "no leader"
 	case !m.aligned:
 		return "aligning"
+	case m.isInChain():
+		return "after " + string(m.predecessor())
+	case m.chain:
+		return "catching up"
 	}
 	return "follower"
 }
 
 // Card shows the configuration that the authority has decided.
 func (a authority) Card() engine.Card {
-	c := engine.Card{Width: 20, Lines: 2, Rows: []engine.Row{
-		epochRow("", a.conf.epoch),
+	c := engine.Card{Width: 20, Lines: 1, Rows: []engine.Row{
+		epochRow(a.conf.epoch),
 		{Label: "leader", Field: "leader", Text: leaderName(a.conf.leader), Inline: true},
-		{Label: "in sync", Field: "in-sync", Text: a.formatSet(a.conf.inSync)},
+		{Label: "in sync", Field: "in-sync", Text: a.formatSet(a.conf.inSync), Inline: true},
 	}}
 	c.Rows[0].Rank = 1
 	if a.eligible != 0 {
@@ -78,12 +101,17 @@ func errorChip(name, detail string) engine.Chip {
 	return engine.Chip{Name: name, Details: []string{detail}, Denied: true}
 }
 
-// describe returns the value of a single record, or else the number of records.
+// describe returns the values of one or two records, or else the first and the last.
 func (es entries) describe() string {
-	if len(es) == 1 {
+	switch len(es) {
+	case 0:
+		return "nothing"
+	case 1:
 		return es[0].value
+	case 2:
+		return es[0].value + ", " + es[1].value
 	}
-	return strconv.Itoa(len(es)) + " records"
+	return es[0].value + " … " + es[len(es)-1].value
 }
 
 func (m position) Chip() engine.Chip {
@@ -101,7 +129,7 @@ func (m position) Chip() engine.Chip {
 func (m records) Chip() engine.Chip {
 	switch {
 	case len(m.log) == 0:
-		return engine.Chip{Name: "empty batch", Tint: engine.Tint{Round: m.epoch}, Quiet: true}
+		return engine.Chip{Name: "records", Payload: []string{"(none)"}, Tint: engine.Tint{Round: m.epoch}, Quiet: true}
 	case m.push:
 		return payloadChip("push", m.epoch, m.log.describe())
 	}
@@ -113,7 +141,15 @@ func (m whereEnds) Chip() engine.Chip {
 }
 
 func (m assign) Chip() engine.Chip {
-	return epochChip("config", m.epoch, "leader "+leaderName(m.leader)+", ISR "+m.formatSet(m.inSync), "leader "+leaderName(m.leader))
+	inSync := m.formatSet(m.inSync)
+	leader := "leader " + leaderName(m.leader)
+	switch {
+	case m.chain:
+		return epochChip("config", m.epoch, inSync)
+	case m.push:
+		return epochChip("config", m.epoch, leader)
+	}
+	return epochChip("config", m.epoch, leader+", ISR "+inSync, leader)
 }
 
 func (m epochEnd) Chip() engine.Chip {

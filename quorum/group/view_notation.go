@@ -13,7 +13,8 @@ var recordsPattern = regexp.MustCompile(`[^\s(@]+@\d+(?: [^\s@]+@\d+)*`)
 
 // recordNotation returns the functions that rewrite the records in a text as "pear, fig (epoch 1), tea
 // (epoch 2)", with the label set's word for an epoch; see [engine.Setup]. The notation leaves a lone record
-// alone, which is a cell of the state grid. formatArg rewrites that too, in a rule's argument of kind "records".
+// alone, which is a cell of the state grid. formatArg rewrites that too, in a rule's argument of kind "records",
+// and puts a phrase into the label set's words.
 func recordNotation(labels engine.LabelSet) (notation func(string) string, formatArg func(w *engine.World, form, key, text string) string) {
 	word := engine.Reword("epoch", labels.Words)
 	format := func(match string) string {
@@ -36,7 +37,10 @@ func recordNotation(labels engine.LabelSet) (notation func(string) string, forma
 		}
 		return recordsPattern.ReplaceAllStringFunc(text, format)
 	}
-	formatArg = func(_ *engine.World, form, _, text string) string {
+	formatArg = func(w *engine.World, form, _, text string) string {
+		if form == "phrase" {
+			return w.Reword(text, labelSet(w.System().Labels()).Words)
+		}
 		if form != "records" {
 			return text
 		}

@@ -22,7 +22,7 @@ func (s *settings) summarize(w *engine.World) (items []engine.Status) {
 	if n := w.Facts().Count(factAcked); n > 0 {
 		items = append(items, engine.Status{Text: strconv.Itoa(n) + " acknowledged", Short: strconv.Itoa(n) + " acked", Good: true})
 	}
-	return items
+	return append(items, s.inSyncItem(w)...)
 }
 
 // findObstacle returns why no leader can acknowledge an append, in two lengths, or "" if one can.

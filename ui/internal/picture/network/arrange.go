@@ -16,6 +16,7 @@ type planKey struct {
 type plan struct {
 	planKey
 	arrangement
+	subjectRoom
 	boxes []Rect // by host: the card, to which links attach
 
 	routes      map[[2]*host]*Route
@@ -35,7 +36,10 @@ type arrangement struct {
 	shape    shape
 	area     Rect    // of the cards and links; it starts at the top left
 	gutter   Rect    // before the cards in rows
-	heading  Rect    // of the logs, above the cards in rows
+	heading  Rect    // of the logs or the version table, above the cards in rows
+	banner   Rect    // above the heading, for a position in the logs or for the hash ring as a line
+	service  slot    // above the rows; empty if there is none
+	rail     Rect    // at the right of the rows; empty if there is none
 	circle   Rect    // of the hash ring; empty if there is no room
 	channel  Rect    // between the two rows of a triangle
 	overhead bool    // the lanes to the hub run above its cards, because the gap before them is narrow
@@ -83,7 +87,7 @@ func (n *Network) planFor(key planKey) *plan {
 	}
 	a := &arranger{Network: n, w: key.w, h: key.h}
 	p := &plan{
-		planKey: key, arrangement: a.chooseBest().arrangement, peers: n.peers,
+		planKey: key, arrangement: a.chooseBest().arrangement, subjectRoom: n.extras, peers: n.peers,
 		routes: map[[2]*host]*Route{}, tracks: map[trackKey][]track{}, borders: map[string]*border{}, trunkRoutes: map[trunkLink]*Route{},
 	}
 	for _, s := range p.slots {

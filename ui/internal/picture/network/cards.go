@@ -25,7 +25,11 @@ func (f *frame) fitCards(contents []*content) []fitted {
 			}
 		}
 		ft := g.newFitter(f.plan.slots[g.hosts[0].index])
-		for i, fit := range ft.fitGroup(cards) {
+		groupFits := make([]fitted, len(cards))
+		if f.plan.shape != rowShape || !f.isTableGroup(g) {
+			groupFits = ft.fitGroup(cards)
+		}
+		for i, fit := range groupFits {
 			index := g.hosts[i].index
 			if ft.width < minInnerWidth {
 				fit = fitted{hidden: len(cards[i].rows)}
@@ -57,6 +61,8 @@ func (f *frame) addCards(contents []*content, fits []fitted, footers []Mark) {
 		card := Card{Host: c.host.id, Rect: box, Frame: look.frame, Style: look.edge, Hidden: fits[i].hidden, Cut: fits[i].cut, Footer: footers[i]}
 		isFramed := f.plan.slots[i].framed
 		switch row := (&rowCard{f, &card, c, look, &f.notes[i]}); {
+		case f.table != nil && f.isTableGroup(c.host.group):
+			row.drawTableRow()
 		case f.plan.shape == rowShape && isFramed:
 			row.drawFramed(fits[i])
 		case f.plan.shape == rowShape:
@@ -68,6 +74,7 @@ func (f *frame) addCards(contents []*content, fits []fitted, footers []Mark) {
 			f.addLines(&card, c, &fits[i])
 		default:
 			f.addTab(&card, c, look)
+			f.addTabBar(&card, c, look)
 			f.addLines(&card, c, &fits[i])
 		}
 		if c.log != nil && f.plan.shape != rowShape {
@@ -77,7 +84,7 @@ func (f *frame) addCards(contents []*content, fits []fitted, footers []Mark) {
 	}
 }
 
-// lookOfCard returns the look of a card. A card that is down is never the brightest thing on screen.
+// lookOfCard returns the look of a card. A card that is down is bright only at the step of its crash.
 func (f *frame) lookOfCard(c *content) cardLook {
 	look := cardLook{Light, cmp.Or(c.hue, Muted), c.hue | Bold, Span{Text: c.state, Style: Muted}, ""}
 	switch {
@@ -85,6 +92,10 @@ func (f *frame) lookOfCard(c *content) cardLook {
 		look.frame, look.edge, look.name = Unknown, Faint, Muted|Bold
 	case c.down:
 		look = cardLook{Crashed, Faint, Muted, Span{Text: downState, Style: Danger | Bold}, "down"}
+		if last := f.lastChoice(); last.Verb == engine.CrashHost && f.byID[last.From] == c.host {
+			look.edge = Danger
+			look.name = Danger | Filled | Bold
+		}
 	case c.leads:
 		look = cardLook{Heavy, c.hue, c.hue | Filled | Bold, Span{Text: leaderMark + c.state, Style: c.hue | Bold}, c.state}
 	case c.hue != Plain && c.host.group == f.peers:
@@ -140,7 +151,7 @@ func (f *frame) nameLine(h *host, style Style) Line {
 	}
 	l = append(l, Span{Text: name, Style: style})
 	for _, item := range f.status {
-		if f.placement == nil && f.isAmong(h, item.Nodes) {
+		if f.placement == nil && f.plan.rail.W == 0 && f.isAmong(h, item.Nodes) {
 			return append(l, Span{Text: "◆ "})
 		}
 	}
@@ -205,12 +216,7 @@ func (e *edge) add(card *Card, style Style, texts ...string) bool {
 // shows the key that picks it, or whether it leads or is down.
 func (f *frame) addTab(card *Card, c *content, look cardLook) {
 	card.Frame = NoFrame
-	style := look.name.Role() | Filled
-	if (look.edge == Good || look.edge == Danger) && style != Select|Filled {
-		style = look.edge | Filled
-	} else if look.frame == Light && c.hue == Plain {
-		style = Muted | Filled
-	}
+	style := look.tabColour(c) | Filled
 	sign := Span{Text: " ", Style: style}
 	switch key := f.Picks[c.host.id]; {
 	case key != "":
@@ -224,8 +230,24 @@ func (f *frame) addTab(card *Card, c *content, look cardLook) {
 	tab := Line{sign, {Text: c.host.name + spaces(width-Width(sign.Text)-Width(c.host.name)), Style: style | Bold}}
 	card.Cut = card.Cut || tab.Width() > card.W
 	card.Texts = append(card.Texts, Text{card.X, card.Y, tab.truncate(width)})
+}
+
+// tabColour returns the colour of the name on a card without a frame.
+func (look cardLook) tabColour(c *content) Style {
+	switch {
+	case (look.edge == Good || look.edge == Danger) && look.name.Role() != Select:
+		return look.edge
+	case look.frame == Light && c.hue == Plain:
+		return Muted
+	}
+	return look.name.Role()
+}
+
+// addTabBar continues the tab down its card.
+func (f *frame) addTabBar(card *Card, c *content, look cardLook) {
+	width := min(c.host.group.nameWidth()+2, card.W)
 	for y := 1; y < card.H; y++ {
-		card.Texts = append(card.Texts, Text{card.X, card.Y + y, Line{{Text: spaces(width-1) + "│", Style: style.Role()}}})
+		card.Texts = append(card.Texts, Text{card.X, card.Y + y, Line{{Text: spaces(width-1) + "│", Style: look.tabColour(c)}}})
 	}
 }
 

@@ -50,7 +50,12 @@ func (f *frame) addChips() {
 	f.addLosses()
 	f.addDelayNotes(drafts)
 	f.moveOntoLanes(drafts)
-	f.addDots(slices.DeleteFunc(drafts, func(d *chipDraft) bool { return d.placed }))
+
+	drafts = slices.DeleteFunc(drafts, func(d *chipDraft) bool { return d.placed })
+	if f.countsMessages() {
+		drafts = f.addCounts(drafts)
+	}
+	f.addDots(drafts)
 }
 
 // addSlotRanges gives one label to the resting messages of one kind that a link carries for many slots.
@@ -123,6 +128,8 @@ func (f *frame) deservesLabel(d *chipDraft, repeats bool) bool {
 	case d.route.Port != nil && (f.hasSameLabel(d) || f.isOnDeadTrunk(d)):
 		return false
 	case f.Running && (d.look.quiet && !f.isAwaited(d) || d.progress < 0 || f.cuts.has(d.from, d.to)):
+		return false
+	case f.isOverdue(d):
 		return false
 	case f.Time != nil && d.route.Port != nil && f.isBackground(d):
 		return false
@@ -221,7 +228,8 @@ func (f *frame) placeLabel(d *chipDraft) {
 }
 
 func (f *frame) placeOnTrack(d *chipDraft, line Line) {
-	if t, i := f.findPlace(d.route, line.Width(), f.fractionOf(&d.message)); t != nil {
+	t, i := f.findPlace(d.route, line.Width(), f.fractionOf(&d.message))
+	if t != nil && !(d.tier == olderTier && isBesideLane(d.route, t)) {
 		f.commitLabel(d, line, t, i)
 	}
 }
@@ -368,16 +376,15 @@ func (f *frame) addDots(drafts []*chipDraft) {
 		if f.placeDots(group) || len(f.pic.Chips) == 0 {
 			continue
 		}
-		chip := &f.pic.Chips[max(0, slices.IndexFunc(f.pic.Chips, func(c Chip) bool { return c.Route == group[0].route }))]
 		for _, d := range group {
-			chip.Messages = append(chip.Messages, d.Envelope)
+			f.joinChip(d)
 		}
 	}
 }
 
 // addDotKey explains the symbols of the messages that have no label, if the view asks for that.
 func (f *frame) addDotKey() {
-	if !f.NamesDots {
+	if !f.NamesDots || f.countsMessages() {
 		return
 	}
 	var symbols []string

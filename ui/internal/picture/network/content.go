@@ -7,6 +7,7 @@ import (
 
 	"synod/engine"
 	"synod/engine/timeline"
+	"synod/internal/subject"
 )
 
 // content is what a host's card says in one state, before it is fitted into a size.
@@ -46,6 +47,10 @@ type row struct {
 	inline   bool
 	priority int // on a card of several nodes, the rows of the lowest come first
 
+	key          string // the stored key that it belongs to, or ""
+	isKeyHeading bool   // it names that key
+	counters     int    // the number of components of the vector with which its value starts
+
 	spoken  string // the value in words
 	chosen  bool   // its vote is chosen
 	empty   bool   // it has no value, or counts nothing
@@ -53,7 +58,7 @@ type row struct {
 }
 
 // optionalRank is the rank of a row that is shown only if there is room to spare.
-const optionalRank = 100
+const optionalRank = subject.OptionalRank
 
 type rowKind uint8
 
@@ -63,6 +68,9 @@ const (
 	siblingRow // its label is the stored value
 	vectorRow
 )
+
+// isVersion reports whether the row is a stored value or a vector.
+func (r *row) isVersion() bool { return r.kind == siblingRow || r.kind == vectorRow }
 
 // reader builds the contents of the cards in one state.
 type reader struct {
@@ -232,11 +240,13 @@ func (r *reader) buildHearsay(h *host) *content {
 func (r *reader) markChanges(c, other *content) {
 	if c.log != nil {
 		c.log.markChanges(other.log)
-		c.log.differs = r.Beside != nil && other.log != nil && c.log.describe() != other.log.describe()
+		c.log.differs = r.Beside != nil && other.log != nil && c.log.describe("") != other.log.describe("")
 	}
 	for i := range c.rows {
 		now := &c.rows[i]
-		if slices.ContainsFunc(other.rows, func(old row) bool { return old.label.Text == now.label.Text && old.spoken == now.spoken }) {
+		if slices.ContainsFunc(other.rows, func(old row) bool {
+			return old.key == now.key && old.label.Text == now.label.Text && old.spoken == now.spoken
+		}) {
 			continue
 		}
 		if r.Beside != nil {

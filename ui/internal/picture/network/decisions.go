@@ -18,6 +18,7 @@ type cardNote struct {
 	frame            Style        // lights the frame; Plain for none
 	compared         []string     // the values to highlight
 	step             *engine.Step // the step of the decision; nil for a quorum
+	key              string       // the key of a quorum in a store
 	refusal, notable bool
 	decided          string // the word for the fact that the host's quorum has just decided, such as "chosen"
 }
@@ -50,11 +51,12 @@ func (f *frame) readNotes() []cardNote {
 	settled := make([]bool, len(f.hosts))
 	settle := func(id engine.NodeID, note cardNote) {
 		if h := f.byID[id]; !settled[h.index] && (f.Eyes == nil || f.byID[f.Eyes.Node] == h) {
-			if !f.Running && note.step != nil && note.step != f.recent[0].Step && !note.refusal {
-				if f.plan.shape == rowShape { // it would seem to be about the card's current tally
+			if !f.Running && note.step != nil && note.step != f.recent[0].Step {
+				if f.plan.shape == rowShape && !note.refusal { // it would seem to be about the card's current tally
 					return
 				}
 				note.style, note.compared = Muted, nil // at rest, only the last step stands out
+				note.frame = Plain
 			}
 			settled[h.index], notes[h.index] = true, note
 		}
@@ -100,15 +102,22 @@ func newDecisionNote(d explain.Decision, step *engine.Step) cardNote {
 	return note
 }
 
-// newNotableNote is newDecisionNote for a notable decision. In rows, where many cards decide at once, only
-// the newest refusal is filled, and the frames keep their colours.
+// newNotableNote is newDecisionNote for a notable decision. Only the newest refusal is filled, and only until
+// a crash. In rows, where many cards decide at once, the frames keep their colours.
 func (f *frame) newNotableNote(d explain.Decision, s recentStep) cardNote {
 	note := newDecisionNote(d, s.Step)
-	if f.plan.shape == rowShape && d.Refusal {
+	if !d.Refusal {
+		return note
+	}
+
+	newest := slices.IndexFunc(f.recent, func(r recentStep) bool { return r.Choice.Verb == engine.CrashHost || explain.Refused(r.Step) })
+	isOld := newest >= 0 && f.recent[newest].Step != s.Step
+	if isOld {
+		note.style = Danger
+		note.compared = nil
+	}
+	if isOld || f.plan.shape == rowShape {
 		note.frame = Plain
-		if newest := slices.IndexFunc(f.recent, func(r recentStep) bool { return explain.Refused(r.Step) }); newest >= 0 && f.recent[newest].Step != s.Step {
-			note.style, note.compared = Danger|Bold, nil
-		}
 	}
 	return note
 }
@@ -130,8 +139,7 @@ func (f *frame) noteQuorums(notes []cardNote) {
 		if q == nil {
 			continue
 		}
-		name := f.displayText(q.Name)
-		note := cardNote{texts: []string{name + " quorum", name}, style: f.tintHue(q.Tint)}
+		note := cardNote{texts: f.nameQuorum(q), key: q.Key, style: f.tintHue(q.Tint)}
 		if f.areQuorumsApart() {
 			note.style |= Filled | Bold
 		}
@@ -140,8 +148,24 @@ func (f *frame) noteQuorums(notes []cardNote) {
 		}
 	}
 	for _, id := range f.overlap.Both() {
-		notes[f.byID[id].index] = cardNote{texts: []string{"in both quorums", "in both"}, style: Select | Bold}
+		notes[f.byID[id].index] = cardNote{texts: []string{"in both quorums", "in both"}, key: f.overlap.Read.Key, style: Select | Bold}
 	}
+}
+
+// nameQuorum returns the marks of a quorum, longest first. That of a client's request names the request.
+func (f *frame) nameQuorum(q *engine.Quorum) []string {
+	name := f.displayText(q.Name)
+	texts := []string{name + " quorum", name}
+	if isOfRequest := q.Key != "" && q.Tint.By != "" && q.Tint.Round == 0; !isOfRequest {
+		return texts
+	}
+
+	owned := f.displayText(string(q.Tint.By)) + "'s " + name
+	texts = []string{owned + " quorum", texts[0], name}
+	if !q.Reads && q.Value != "" {
+		texts = slices.Insert(texts, 0, name+" quorum of "+sanitize(q.Value))
+	}
+	return texts
 }
 
 // areQuorumsApart reports whether a read quorum has missed the write quorum before it.

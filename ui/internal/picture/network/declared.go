@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/internal/subject"
 )
 
 // This file reads what a protocol declares, and fills in what it leaves out. A panic in the
@@ -53,6 +54,7 @@ func (n *Network) declaredCard(w *engine.World, id engine.NodeID) (card engine.C
 				l.Match = nil
 			}
 			log = readLogTail(l)
+			log.numbers, _ = w.Node(id).(subject.Numbered)
 		}
 	}
 	return card, log
@@ -121,6 +123,15 @@ func (n *Network) declaredChip(m *engine.Message) (chip engine.Chip, kind engine
 		if strings.Contains(kind.Name, " ") || len(kind.Name) > maxNameWidth {
 			chip.Name = kind.Short
 		}
+	}
+	if name := n.words.Messages[m.Kind]; name != "" {
+		chip.Name = name
+		chip.Short = name
+	}
+
+	chip.Details = slices.Clone(chip.Details)
+	for i, detail := range chip.Details {
+		chip.Details[i] = n.ownWords(n.namesOf, detail)
 	}
 	return chip, kind
 }

@@ -1,6 +1,7 @@
 package network
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -59,7 +60,7 @@ func (n *Network) describeCard(c *content) string {
 		}
 	}
 	if c.log != nil {
-		b.WriteString(separator + c.log.label + " " + n.names.Named(c.log.describe()))
+		b.WriteString(separator + c.log.label + " " + n.names.Named(c.log.describe(cmp.Or(n.words.Term, c.termWord, "term"))))
 	}
 	return c.host.name + " (" + about + ")" + b.String() + "."
 }

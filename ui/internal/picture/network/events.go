@@ -65,7 +65,8 @@ func (f *frame) addArrival(refused bool) {
 		}
 		from, to := f.byID[s.Taken.From], f.byID[s.Taken.To]
 		note := &f.notes[to.index]
-		isShown := note.step == s.Step && (note.refusal || note.notable && s.fresh) || s.fresh && !f.Running
+		isShown := note.step == s.Step && ((note.refusal && f.Running) || (note.notable && s.fresh))
+		isShown = isShown || (s.fresh && !f.Running)
 		if from == to || !isShown {
 			continue
 		}

@@ -112,7 +112,7 @@ func (ft *fitter) fit(c *content, f form) fitted {
 			out.hidden++
 			out.hidesMain = out.hidesMain || r.rank <= 0
 		}
-		out.rows = slices.Delete(out.rows, worst, worst+1)
+		out.rows = withoutRow(out.rows, worst)
 	}
 	if height := max(1, ft.height); len(out.lines) > height {
 		if ft.regions != nil { // the first region is the main one
@@ -127,6 +127,22 @@ func (ft *fitter) fit(c *content, f form) fitted {
 		}
 	}
 	return out
+}
+
+// withoutRow leaves a row out. A version of a ranked key takes the whole key with it, and a heading never
+// stays without a version.
+func withoutRow(rows []*row, index int) []*row {
+	gone := rows[index]
+	rows = slices.Delete(rows, index, index+1)
+	if gone.key == "" || !gone.isVersion() {
+		return rows
+	}
+
+	hasSibling := slices.ContainsFunc(rows, func(r *row) bool { return r.key == gone.key && r.isVersion() })
+	if gone.rank <= 0 && hasSibling {
+		return rows
+	}
+	return slices.DeleteFunc(rows, func(r *row) bool { return r.key == gone.key })
 }
 
 // dropVectors reduces each sibling to its value.
@@ -161,7 +177,9 @@ func (ft *fitter) pack(out *fitted, joinAll bool) {
 		}
 	}
 	for i, r := range out.rows {
-		if last := len(out.lines) - 1; last >= 0 && (r.inline || joinAll) && (last > 0 || ft.titleRoom == 0) {
+		// A key starts a line, so that it never follows the value of another.
+		mayJoin := r.inline || (joinAll && !r.isKeyHeading)
+		if last := len(out.lines) - 1; last >= 0 && mayJoin && (last > 0 || ft.titleRoom == 0) {
 			gap := Span{Text: ft.regionAt(last).separator, Style: Muted}
 			if out.rows[i-1].values[fullForm] == nil && out.rows[i-1].kind != siblingRow && ft.regions == nil { // a heading
 				gap.Text = " "
@@ -194,7 +212,7 @@ func (ft *fitter) pack(out *fitted, joinAll bool) {
 		out.lines, out.wrapped = append(out.lines, lines...), out.wrapped || len(lines) > 1
 		out.cut = out.cut || len(lines) > 1 && r.format(out.form, pad).longestWord() > ft.width
 	}
-	if ft.titleRoom > 0 && len(out.lines) > 0 && out.lines[0].Width() > ft.titleRoom {
+	if ft.titleRoom > 0 && len(out.lines) > 0 && (out.lines[0].Width() > ft.titleRoom || out.rows[0].key != "") {
 		out.lines = slices.Insert(out.lines, 0, nil)
 	}
 }
@@ -224,7 +242,7 @@ func (ft *fitter) formatRow(r *row, f form, pad int) Line {
 func (r *row) format(f form, pad int) Line {
 	value := r.values[f]
 	switch {
-	case value == nil:
+	case value == nil, f == bareForm && r.isKeyHeading:
 		return Line{r.label}
 	case r.label.Text == "" || f == bareForm && r.kind != siblingRow || f == shortForm && r.isTally:
 		return value

@@ -1,6 +1,7 @@
 package network
 
 import (
+	"cmp"
 	"math"
 	"slices"
 
@@ -34,6 +35,9 @@ func (n *Network) readPlacement(v *View) (ring *engine.HashRing) {
 	}
 	return ring
 }
+
+// fallbackWord returns the name for a node that holds a key in place of a replica.
+func (n *Network) fallbackWord() string { return cmp.Or(n.words.Fallback, "fallback") }
 
 // isAmong reports whether one of the nodes is on a host.
 func (n *Network) isAmong(h *host, ids []engine.NodeID) bool {
@@ -72,9 +76,12 @@ func (f *frame) addHashRing() {
 		return
 	}
 	key := Line{{Text: "◆ " + truncateText(f.displayText(ring.Key), maxEntryWidth), Style: Plain | Bold}}
+	if ring.Key == "" {
+		key = Line{{Text: "no key yet", Style: Muted}}
+	}
 	if f.plan.circle.W == 0 {
-		line := slices.Concat(key, f.formatRingNodes(" →", ring.Replicas, Plain|Bold), f.formatRingNodes(" → fallback", ring.Fallbacks, Select|Bold))
-		box := f.plan.heading
+		line := slices.Concat(key, f.formatRingNodes(" →", ring.Replicas, Plain|Bold), f.formatRingNodes(" → "+f.fallbackWord(), ring.Fallbacks, Select|Bold))
+		box := f.plan.banner
 		x := max(f.plan.gutter.X+1, min(box.X, f.plan.w-line.Width()))
 		f.addMark(Mark{Text: Text{x, box.Y, line.truncate(f.plan.w - x)}})
 		return
@@ -82,7 +89,7 @@ func (f *frame) addHashRing() {
 	box := f.plan.circle
 	var legend []Line
 	for _, line := range []Line{
-		f.formatRingNodes("replicas", ring.Replicas, Plain|Bold), f.formatRingNodes("fallback", ring.Fallbacks, Select|Bold),
+		f.formatRingNodes("replicas", ring.Replicas, Plain|Bold), f.formatRingNodes(f.fallbackWord(), ring.Fallbacks, Select|Bold),
 		{{Text: f.displayText(ring.Note), Style: Muted}},
 	} {
 		if line.Width() > 0 {
@@ -162,7 +169,9 @@ func (c *circle) draw() {
 	tokens := slices.Concat(ring.Tokens[start:], ring.Tokens[:start])
 	c.addArc(0, 0, Faint, Idle)
 	reserved := c.reserved.clone()
-	c.addLabel(ring.At, Span{Text: "◆", Style: Plain | Bold}, Target{}, true)
+	if ring.Key != "" {
+		c.addLabel(ring.At, Span{Text: "◆", Style: Plain | Bold}, Target{}, true)
+	}
 	c.reserved = reserved // a node's name may touch the key
 	labelled := make([]bool, len(tokens))
 	next, reached := 0, ring.At

@@ -248,11 +248,12 @@ func pointAlong(r *Route, body Line, tip ...Span) Line {
 }
 
 // formatLabel returns the label of a message in flight. The names in ends follow its arrowhead. It is
-// filled, except between rows if it is a reply or cannot arrive.
+// filled, except between rows if it is a reply or cannot arrive, and if it is out of focus.
 func (f *frame) formatLabel(d *chipDraft, form labelForm, ends string) Line {
 	weight := Filled | Bold
 	isUnselected := d.number > 0 && d.tier != nextTier && f.Next.Verb.OfMessage()
-	if d.route.Port != nil && d.look.reply || f.areSeparated(d.from, d.to) || isUnselected || (d.isDelayed && d.tier != nextTier) {
+	standsBack := f.isOutOfFocus(d) || (d.isDelayed && d.tier != nextTier)
+	if d.route.Port != nil && d.look.reply || f.areSeparated(d.from, d.to) || isUnselected || standsBack {
 		weight = Bold
 	}
 	body := formatBody(form, d.look.hue|weight, d.look.payloadHue|weight)
@@ -281,6 +282,14 @@ func (f *frame) formatLabel(d *chipDraft, form labelForm, ends string) Line {
 		tip = append(tip, Span{Text: " "}, Span{Text: ends})
 	}
 	return pointAlong(d.route, body, tip...)
+}
+
+// calmTraffic is the number of messages in flight up to which all labels are equally bright.
+const calmTraffic = 6
+
+// isOutOfFocus reports whether a message of an earlier step stands back, because the picture is crowded.
+func (f *frame) isOutOfFocus(d *chipDraft) bool {
+	return !f.Running && d.tier == olderTier && len(f.traffic) > calmTraffic
 }
 
 // formatDots returns one dot for each message. Resting ones also get an arrowhead.

@@ -28,7 +28,7 @@ func (f *frame) addMark(m Mark) bool {
 // it takes the first that is below the links of columns or outside a triangle's channel, or else the last.
 func (f *frame) addFootnote(forms ...Line) {
 	if f.plan.shape == rowShape {
-		f.addGutterNote(forms)
+		f.addGutterNote(forms, false)
 		return
 	}
 	bottom := 0
@@ -52,20 +52,31 @@ func (f *frame) addFootnote(forms ...Line) {
 }
 
 // addGutterNote adds a line about the whole network below the rows, or else in the gutter, on the lowest
-// row that is not a lane.
-func (f *frame) addGutterNote(forms []Line) {
+// row that has none of the first lanes or, with avoidsLinks, no link at all. It reports whether there was room.
+func (f *frame) addGutterNote(forms []Line, avoidsLinks bool) bool {
 	gutter := f.plan.gutter
 	for y := gutter.H - 1; y >= 0; y-- {
 		isLane := slices.ContainsFunc(f.boxes, func(box Rect) bool {
-			return box.contains(box.X, y) && (y == laneRow(box, 0) || y == laneRow(box, clientTrunk))
+			return box.contains(box.X, y) && (y == f.plan.laneRow(box, 0) || y == f.plan.laneRow(box, clientTrunk))
 		})
+		if avoidsLinks {
+			isLane = slices.ContainsFunc(f.pic.Links, func(l Link) bool { return l.Port != nil && l.endsInRow(y) })
+		}
 		for _, line := range forms {
 			x := gutter.X + gutter.W - 1 - line.Width()
 			if !isLane && x >= gutter.X && f.addMark(Mark{Text: Text{x, y, line}}) {
-				return
+				return true
 			}
 		}
 	}
+	return false
+}
+
+// endsInRow reports whether a route starts or ends in a row of the picture.
+func (r *Route) endsInRow(y int) bool {
+	_, first := r.Path[0].Cell()
+	_, last := r.Path[len(r.Path)-1].Cell()
+	return y == first || y == last
 }
 
 // addLinks adds the links that are shown at rest.

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/internal/subject"
 )
 
 // logTail is the end of a log.
@@ -16,8 +17,9 @@ type logTail struct {
 	match     []engine.Counter
 	chosen    string // the kind of the facts that say which indexes are committed
 	label     string
-	differs   bool       // from the log in the compared run
-	replaced  []oldEntry // in the last moments, by index
+	numbers   subject.Numbered // nil if an entry's number is its index
+	differs   bool             // from the log in the compared run
+	replaced  []oldEntry       // in the last moments, by index
 }
 
 // oldEntry is an entry that a log no longer has.
@@ -58,6 +60,22 @@ func (t *logTail) last() int {
 		return 0
 	}
 	return t.first + len(t.entries) - 1
+}
+
+// numberAt returns the number by which texts refer to the entry at an index, or "" if it has none.
+func (t *logTail) numberAt(index int) string {
+	if t.numbers == nil {
+		return itoa(index)
+	}
+	return t.numbers.EntryNumber(index)
+}
+
+// describeEnd names the last entry. In a log of offsets, "ends at" would mean the offset after it.
+func (t *logTail) describeEnd() string {
+	if t.numbers == nil {
+		return "ends at " + itoa(t.last())
+	}
+	return "up to " + t.numberAt(t.last())
 }
 
 // end returns the last index that the log has something to show for.
@@ -169,11 +187,11 @@ func (t *logTail) markChanges(other *logTail) {
 const maxSpokenEntries = 8
 
 // describe returns the last entries in words.
-func (t *logTail) describe() string {
+func (t *logTail) describe(termWord string) string {
 	var parts []string
 	first := max(t.first, t.last()-maxSpokenEntries+1)
 	if first > 1 {
-		parts = append(parts, "entries up to "+itoa(first-1))
+		parts = append(parts, "entries up to "+t.numberAt(first-1))
 	}
 	for index := first; index <= t.last(); index++ {
 		e := t.at(index)
@@ -181,7 +199,7 @@ func (t *logTail) describe() string {
 		if e.Tint.By != "" {
 			notes = append(notes, "ballot "+itoa(e.Tint.Round)+"."+string(e.Tint.By))
 		} else if e.Tint.Round > 0 {
-			notes = append(notes, "term "+itoa(e.Tint.Round))
+			notes = append(notes, termWord+" "+itoa(e.Tint.Round))
 		}
 		if e.Committed {
 			notes = append(notes, "committed")

@@ -85,7 +85,7 @@ func (t *logColumns) fitColumns(width int) {
 			continue
 		}
 		tried := slices.Insert(slices.Clone(shown), at, t.newColumn(index))
-		columns := withFolds(tried, last)
+		columns := t.withFolds(tried, last)
 		if columns[0].folded && totalWidth(columns) > width+1 && i < important {
 			columns = columns[1:]
 		}
@@ -98,16 +98,16 @@ func (t *logColumns) fitColumns(width int) {
 }
 
 // withFolds returns the columns with a fold for each range of indexes up to last that they leave out.
-func withFolds(shown []logColumn, last int) (columns []logColumn) {
+func (t *logColumns) withFolds(shown []logColumn, last int) (columns []logColumn) {
 	next := 1
 	for _, column := range shown {
 		if column.first > next {
-			columns = append(columns, newFold(next, column.first-1))
+			columns = append(columns, t.newFold(next, column.first-1))
 		}
 		columns, next = append(columns, column), column.last+1
 	}
 	if next <= last {
-		columns = append(columns, newFold(next, last))
+		columns = append(columns, t.newFold(next, last))
 	}
 	return columns
 }
@@ -119,28 +119,43 @@ func totalWidth(columns []logColumn) (width int) {
 	return width
 }
 
-func newFold(first, last int) logColumn {
+func (t *logColumns) newFold(first, last int) logColumn {
 	column := logColumn{first: first, last: last, folded: true}
-	column.width = Width(column.title()) + 1
+	column.width = Width(t.titleOf(column)) + 1
 	if first == 1 {
 		column.width += 2 // for the index at which a short log ends
 	}
 	return column
 }
 
-func (c logColumn) title() string {
+func (t *logColumns) titleOf(c logColumn) string {
 	switch {
 	case c.folded && c.first > 1:
 		return "…"
 	case c.first == c.last:
-		return itoa(c.first)
+		return t.numberAt(c.first)
 	}
-	return itoa(c.first) + "–" + itoa(c.last)
+	return t.numberAt(c.first) + "–" + t.numberAt(c.last)
+}
+
+// numberAt returns the number of the entries at an index. Logs that have diverged may have several, such
+// as "1.2/2.1", and each entry then repeats its own.
+func (t *logColumns) numberAt(index int) string {
+	numbers := make([]string, 0, 2)
+	for _, c := range t.cards {
+		if c.log.numbers == nil {
+			return itoa(index)
+		}
+		if number := c.log.numberAt(index); number != "" && !slices.Contains(numbers, number) {
+			numbers = append(numbers, number)
+		}
+	}
+	return strings.Join(numbers, "/")
 }
 
 // newColumn returns the column of an index, with a cell between it and the next.
 func (t *logColumns) newColumn(index int) logColumn {
-	width := minColumnWidth
+	width := max(minColumnWidth, Width(t.numberAt(index))+1)
 	for _, c := range t.cards {
 		e := c.log.at(index)
 		width = max(width, t.formatEntry(c, index).Width(), Width(t.ballotText(e.Entry))+2, t.formatRemark(c.log, index).Width()-1)
@@ -199,6 +214,9 @@ func (t *logColumns) formatEntry(c *content, index int) Line {
 	if ballot := t.ballotText(e.Entry); ballot != "" && t.lines == 1 {
 		cell[1].Text += " " + ballot
 		cell[2].Text = ""
+	}
+	if c.log.numbers != nil && c.log.numberAt(index) != t.numberAt(index) {
+		cell[1].Text = truncateText(e.Text, maxEntryWidth) + " " + c.log.numberAt(index)
 	}
 	if e.changed {
 		cell[1].Style |= Bold | Underlined
@@ -278,7 +296,7 @@ func (t *logColumns) formatLog(c *content) []Line {
 				put(1, Line{{Text: " " + ballot, Style: e.hue}})
 			}
 		case column.first == 1 && last >= 1 && last <= column.last:
-			put(0, Line{{Text: " ends at " + itoa(last), Style: Muted}})
+			put(0, Line{{Text: " " + c.log.describeEnd(), Style: Muted}})
 		case last >= column.first:
 			put(0, Line{{Text: " …", Style: Muted}})
 		}
@@ -287,7 +305,7 @@ func (t *logColumns) formatLog(c *content) []Line {
 	if lines[0] == nil && c.log.last() < 1 {
 		lines[0] = Line{{Text: " empty", Style: Muted}}
 	} else if lines[0] == nil {
-		lines[0] = Line{{Text: " ends at " + itoa(c.log.last()), Style: Muted}}
+		lines[0] = Line{{Text: " " + c.log.describeEnd(), Style: Muted}}
 	}
 	for i, line := range lines {
 		lines[i] = line.truncate(t.plan.heading.W)
@@ -324,7 +342,7 @@ func (t *logColumns) committedWord() string {
 	if t.hasBallots() {
 		return "chosen"
 	}
-	return "committed"
+	return cmp.Or(t.words.Committed, "committed")
 }
 
 // addHeading writes the indexes above the cards. The gutter explains the marks.
@@ -335,25 +353,33 @@ func (t *logColumns) addHeading() {
 	var line Line
 	x := 0
 	for _, column := range t.columns {
-		title := Span{Text: " " + column.title()}
+		title := Span{Text: " " + t.titleOf(column)}
 		line = append(line, Span{Text: spaces(x - line.Width())}, title)
 		x += column.width
 	}
 	box := t.plan.heading
 	t.addMark(Mark{Text: Text{box.X, box.Y, line.truncate(box.W)}})
 	axis := Line{{Text: t.axisName(), Style: Muted}}
-	var key Line
+	var key, rest Line
 	for _, item := range t.formatKey() {
 		if x := box.X - axis.Width() - key.Width() - item.Width(); x > t.plan.gutter.X && t.room.isFree(x, box.Y, box.X-x) {
 			key = append(key, item...)
+		} else {
+			rest = append(rest, item...)
 		}
 	}
 	key = append(key, axis...)
 	t.addMark(Mark{Text: Text{box.X - key.Width(), box.Y, key}})
+	if rest != nil && x+rest.Width() <= box.W {
+		t.addMark(Mark{Text: Text{box.X + box.W + 1 - rest.Width(), box.Y, rest}})
+	}
 }
 
 // axisName returns the protocol's word for a position in the log.
 func (t *logColumns) axisName() string {
+	if t.words.Index != "" {
+		return t.words.Index
+	}
 	if strip := t.cards[0].host.group.role.Strip; strip != nil && strip.Axis != "" {
 		return sanitize(strip.Axis)
 	}
@@ -362,17 +388,19 @@ func (t *logColumns) axisName() string {
 
 // formatKey returns the words for the marks, the most important first.
 func (t *logColumns) formatKey() (items []Line) {
-	hasStar, termWord := false, ""
+	hasStar, termWord := false, t.words.Term
+	hasHollowStar := false
 	for _, c := range t.cards {
+		hasHollowStar = hasHollowStar || slices.ContainsFunc(c.log.entries, func(e logEntry) bool { return e.fate == committedEntry && !e.Committed })
 		hasStar = hasStar || slices.ContainsFunc(c.log.entries, func(e logEntry) bool { return e.fate == committedEntry })
 		termWord = cmp.Or(termWord, c.termWord)
 	}
 	if hasStar && t.hidesOutcome() {
 		items = []Line{{{Text: "✓", Style: Good}, {Text: " " + t.committedWord() + "  ", Style: Muted}}}
 	} else if hasStar {
-		items = []Line{
-			{{Text: "★", Style: Good}, {Text: " " + t.committedWord() + " ", Style: Muted}},
-			{{Text: "(", Style: Muted}, {Text: "☆", Style: Good}, {Text: " not told)  ", Style: Muted}},
+		items = []Line{{{Text: "★", Style: Good}, {Text: " " + t.committedWord() + " ", Style: Muted}}}
+		if hasHollowStar {
+			items = append(items, Line{{Text: "(", Style: Muted}, {Text: "☆", Style: Good}, {Text: " not told)  ", Style: Muted}})
 		}
 	}
 	if termWord != "" {

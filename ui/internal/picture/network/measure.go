@@ -54,6 +54,7 @@ func NewWithout(hidden Hidden, worlds ...*engine.World) *Network {
 		plans: map[planKey]*plan{}, losses: map[lossKey]float64{}, lines: map[lossKey][3]int{},
 		layouts: map[[2]int]rated{}, looks: map[*engine.Message]*messageLook{}, tracker: &explain.Tracker{},
 	}
+	n.words = explain.Vocabulary(n.sys)
 	n.buildGroups()
 	n.assignHues()
 	var samples []*engine.World
@@ -70,6 +71,7 @@ func NewWithout(hidden Hidden, worlds ...*engine.World) *Network {
 		n.noteTraffic(w)
 	}
 	n.hasHashRing = n.peers != nil && n.readPlacement(&View{View: scene.View{World: worlds[0]}}) != nil
+	n.measureSubject(samples)
 	seen := map[string]bool{}
 	for _, w := range samples {
 		for _, c := range n.readContents(&View{View: scene.View{World: w}}, nil) {

@@ -3,6 +3,7 @@ package network
 import (
 	"math"
 	"slices"
+	"strings"
 
 	"synod/engine"
 )
@@ -106,23 +107,29 @@ func (f *frame) areInterleaved(sides []byte) bool {
 	})
 }
 
-// noteSides marks the cards that are cut off from the side with the most quorum members. The mark
-// gives way only to a notable decision or a violation.
+// noteSides marks each card with its side, which is named after its quorum members. The mark gives way only
+// to a notable decision of the last step, or to a violation.
 func (f *frame) noteSides() {
-	var sizes [256]int
+	members := map[byte][]string{}
 	for _, h := range f.hosts {
-		if h.group.role.Hub {
-			sizes[f.sides[h.index]]++
+		if side := f.sides[h.index]; h.group.role.Hub {
+			members[side] = append(members[side], h.name)
 		}
 	}
-	largest := byte(slices.Index(sizes[:], slices.Max(sizes[:])))
+
 	for i, side := range f.sides {
-		text := "cut off"
-		if slices.Max(f.sides) > 2 {
-			text = "side " + itoa(int(side))
+		note := &f.notes[i]
+		if side == 0 || (note.notable && note.style != Muted) || note.frame == Danger {
+			continue
 		}
-		if note := &f.notes[i]; side != 0 && side != largest && !note.notable && note.frame != Danger {
-			*note = cardNote{texts: []string{cutMark + " " + text, text}, style: Danger | Filled | Bold}
+
+		texts := []string{cutMark + " cut off", cutMark}
+		if names := members[side]; names != nil {
+			texts = []string{cutMark + " side " + strings.Join(names, " "), "with " + names[0]}
+		}
+		*note = cardNote{texts: texts, style: Danger | Bold}
+		if side%2 == 0 {
+			note.style |= Filled
 		}
 	}
 }

@@ -51,6 +51,10 @@ func (r *rowCard) formatState() (line Line) {
 	if !r.plan.slots[r.c.host.index].framed { // the tab has the marks
 		words[0].Text = cmp.Or(r.look.unmarkedState, words[0].Text)
 	}
+	isOfOtherKey := r.table != nil && len(r.subject.Store.Keys) > 0 && !r.table.leadsWith(r.subject.Store.Keys[0])
+	if isOfOtherKey && r.isTableGroup(r.c.host.group) && !r.c.down { // the state and the role are about the key in use
+		return nil
+	}
 	switch {
 	case r.c.badge != "" && !r.c.down:
 		words = append(words, Span{Text: r.c.badge, Style: r.c.hue | Bold})
@@ -77,11 +81,12 @@ func (f *frame) describeRole(h *host) Span {
 	isServer := func(g *group) bool { return g != h.group && !f.isClientGroup(g) }
 	switch {
 	case f.placement != nil && f.isAmong(h, f.placement.Fallbacks):
-		return Span{Text: "fallback", Style: Select | Bold}
+		return Span{Text: f.fallbackWord(), Style: Select | Bold}
 	case f.placement != nil && f.isAmong(h, f.placement.Replicas):
 		return Span{Text: "replica"}
-	case f.placement != nil && h.group == f.peers:
+	case f.placement != nil && f.placement.Replicas != nil && h.group == f.peers:
 		return Span{Text: "not a replica", Style: Muted}
+	case f.sys.Role(h.nodes[0]).Label() == h.name:
 	case h.group != f.peers && !f.isClientGroup(h.group) && slices.ContainsFunc(f.groups, isServer):
 		return Span{Text: sanitize(f.sys.Role(h.nodes[0]).Label()), Style: Muted}
 	}
@@ -232,6 +237,9 @@ func (r *rowCard) drawCompact() {
 	}
 	r.addCompactSide(&head, showsLog)
 	r.drawCompactRows(&head, body)
+	if !r.isClientGroup(r.c.host.group) || slices.ContainsFunc(card.Texts, func(t Text) bool { return t.Y > card.Y }) {
+		r.addTabBar(card, r.c, r.look)
+	}
 	if showsLog {
 		r.add(r.plan.heading.X, card.Y+card.H-1, right, r.logs.formatLog(r.c)[0])
 	}
@@ -296,13 +304,16 @@ func (r *rowCard) drawCompactRows(head *edge, body region) {
 	head.left += min(line.Width()+1, room)
 }
 
-// fitCompact fits the rows into the lines of a compact card. A server fills its second line first.
+// fitCompact fits the rows into the lines of a compact card. A server that needs both fills its second first.
 func (r *rowCard) fitCompact(head, body region) fitted {
 	switch {
 	case r.c.log != nil || r.card.H == 1:
 		return fitRegions(r.c, head)
 	case r.isClientGroup(r.c.host.group):
 		return fitRegions(r.c, head, body)
+	}
+	if fit := fitRegions(r.c, head); len(fit.rows) == len(r.c.rows) && fit.form < bareForm {
+		return fit
 	}
 	fit := fitRegions(r.c, body, head)
 	slices.Reverse(fit.lines)

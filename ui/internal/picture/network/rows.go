@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/internal/subject"
 )
 
 const (
@@ -18,6 +19,9 @@ const (
 // addRow formats a declared row and appends it to a card.
 func (r *reader) addRow(c *content, w *engine.World, card *nodeCard, declared *engine.Row) {
 	out := row{label: Span{Text: r.rowLabel(declared), Style: Muted}, rank: declared.Rank, inline: declared.Inline}
+	out.key = subject.KeyOf(declared.Field)
+	out.isKeyHeading = out.key != "" && declared.Value == nil && declared.Label != ""
+
 	hue := r.tintHue(declared.Tint)
 	if c.termWord == "" && declared.Value == nil && declared.Tint.Round > 0 && declared.Text == itoa(declared.Tint.Round) {
 		c.termWord = out.label.Text
@@ -155,6 +159,8 @@ func (r *reader) formatVersion(out *row, w *engine.World, v engine.Version) {
 	}
 	if prefix != nil {
 		prefix, out.spoken = append(prefix, Span{Text: " ", Style: Muted}), value+" "
+	} else {
+		out.counters = len(r.writers)
 	}
 	named, bare := r.formatVector(v, hue, true, r.compared), r.formatVector(v, hue, false, r.compared)
 	for f := range forms {
@@ -210,7 +216,7 @@ func (r *reader) formatRequest(out *row, c *content, w *engine.World, id engine.
 	}
 	result := Span{Text: r.displayText(request.Response(op))}
 	if op.Outcome != engine.OK {
-		result = Span{Text: cmp.Or(r.displayText(op.Value), op.Outcome.String()), Style: Danger}
+		result = Span{Text: cmp.Or(r.displayText(r.ownWords(w, op.Value)), op.Outcome.String()), Style: Danger}
 	}
 	full, short := Line{{Text: call + " → ", Style: Muted}, result}, Line{{Text: sanitize(op.Name) + " → ", Style: Muted}, result}
 	out.values, out.spoken = [forms]Line{full, full, short, {{Text: "→ ", Style: Muted}, result}}, call+" returned "+result.Text

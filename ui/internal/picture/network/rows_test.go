@@ -100,7 +100,7 @@ func TestHashRingShowsReplicasAndFallback(t *testing.T) {
 	pic := r.net.Layout(r.view(), 80, 17)
 	wantText(t, paint(pic, false).String(), "HASH RING", "◆ lunch", "replicas B ✗C D", "fallback E")
 	wantText(t, linesOf(pic, "dev1"), "not a replica")
-	wantText(t, linesOf(pic, "dev5"), "E fallback · hint for C", "soup")
+	wantText(t, linesOf(pic, "dev5"), "fallback · hint for C", "soup")
 	wantText(t, paint(r.net.Layout(r.view(), 56, 33), false).String(), "◆ lunch → B ✗C D → fallback E")
 
 	isBraille := func(r rune) bool { return r > 0x2800 && r <= 0x28ff }

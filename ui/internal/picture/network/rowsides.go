@@ -6,7 +6,7 @@ import (
 )
 
 // This file shows a partition between rows: as a line if the rows of each side are adjacent, and else as
-// a mark on the cards that are cut off from the largest side.
+// a mark of its side on each card.
 
 // rowSides is a partition between rows, or the preview of one.
 type rowSides struct {
@@ -32,7 +32,7 @@ func (f *frame) markSides(sides []byte, style Style) {
 		}
 		if i > 0 && side != sides[s.servers[i-1].index] {
 			above, y := f.plan.slots[s.servers[i-1].index], f.boxes[h.index].Y-1
-			hasRoom = hasRoom && (above.framed || !above.contains(above.X, y))
+			hasRoom = hasRoom && (above.H >= framedHeight || !above.contains(above.X, y))
 			s.wallRows = append(s.wallRows, y)
 		}
 	}
@@ -54,16 +54,33 @@ func (s *rowSides) formatMark(h *host) (full, brief Line) {
 	}
 	text, sign, style := "cut off", cutMark, s.style|Filled|Bold
 	switch peer := slices.IndexFunc(s.servers, func(other *host) bool { return s.of[other.index] == side }); {
-	case side == 0 || side == unmarked || isServer && s.wallRows != nil:
+	case side == 0, isServer && s.wallRows != nil, side == unmarked && (s.wallRows != nil || s.isWhole()):
 		return nil, nil
 	case peer < 0:
 	case !isServer:
 		text, sign, style = "on "+s.servers[peer].name+"'s side", "▸"+s.servers[peer].name, Muted
-	case s.numbered:
-		text, sign = "side "+itoa(int(side)), itoa(int(side))
+	default:
+		text = cutMark + " side " + strings.Join(s.namesOn(side), " ")
+		sign = "▸" + s.servers[peer].name
+		if side == s.largest {
+			style = s.style
+		}
 	}
 	return Line{{Text: " " + text + " ", Style: style}}, Line{{Text: " " + sign + " ", Style: style}}
 }
+
+// namesOn returns the names of the servers on a side.
+func (s *rowSides) namesOn(side byte) (names []string) {
+	for _, h := range s.servers {
+		if s.of[h.index] == side {
+			names = append(names, h.name)
+		}
+	}
+	return names
+}
+
+// isWhole reports whether all servers are on one side.
+func (s *rowSides) isWhole() bool { return len(s.namesOn(s.largest)) == len(s.servers) }
 
 // addRowWalls draws the lines between the sides. Where the cards touch, a line takes the free part of the
 // upper one's bottom edge. The clients' trunk passes at the left.

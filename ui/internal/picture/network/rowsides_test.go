@@ -2,7 +2,6 @@ package network_test
 
 import (
 	"slices"
-	"strings"
 	"testing"
 	"time"
 
@@ -36,7 +35,7 @@ func TestHealthyLogsHaveStarsAndNoConflict(t *testing.T) {
 	}
 }
 
-func TestPartitionIsALineOrMarksTheMinority(t *testing.T) {
+func TestPartitionIsALineOrNamesTheSides(t *testing.T) {
 	adjacent := play(t, fiveServersHeader, "partition c1 S1 S2 | S3 S4 S5")
 	wantText(t, linesOf(adjacent.net.Layout(adjacent.view(), 80, 17), "S2"), " partition: S1 S2 cut off ")
 	wantNoText(t, linesOf(adjacent.net.Layout(adjacent.view(), 80, 17), "S1"), "cut off")
@@ -44,10 +43,19 @@ func TestPartitionIsALineOrMarksTheMinority(t *testing.T) {
 
 	apart := play(t, fiveServersHeader, "partition S2 S4 | c1 S1 S3 S5")
 	pic := apart.net.Layout(apart.view(), 80, 17)
-	for host, want := range map[engine.HostID]bool{"c1": false, "S1": false, "S2": true, "S3": false, "S4": true, "S5": false} {
-		if got := strings.Contains(linesOf(pic, host), "cut off"); got != want || pic.Walls != nil {
-			t.Errorf("%s is marked = %t, want %t and no line:\n%s", host, got, want, apart.rowsScreen())
-		}
+	for host, want := range map[engine.HostID]string{"c1": "on S1's side", "S1": "side S1 S3 S5", "S2": "side S2 S4", "S4": "side S2 S4", "S5": "side S1 S3 S5"} {
+		wantText(t, linesOf(pic, host), want)
+	}
+	if pic.Walls != nil {
+		t.Errorf("got a line, want none:\n%s", apart.rowsScreen())
+	}
+}
+
+func TestInterleavedAcceptorsNameTheirSides(t *testing.T) {
+	r := play(t, "protocol: paxos\nparams: {proposers: 2, acceptors: 5}", "partition A1 A3 A4")
+	pic := r.net.Layout(r.view(), 80, 17)
+	for host, want := range map[engine.HostID]string{"P1": "side A2 A5", "A2": "side A2 A5", "A3": "side A1 A3 A4"} {
+		wantText(t, cardOf(pic, host).Footer.Line.String(), want)
 	}
 }
 

@@ -12,6 +12,8 @@ import "slices"
 const (
 	// minRowsWidth is the width of the narrowest picture that has rows.
 	minRowsWidth = 30
+	// minRailScreen is the width below which the status line alone lists a set of rows.
+	minRailScreen = 54
 	// maxGutter and maxRowWidth are the widths of the gutter and of a card on a wide screen.
 	maxGutter, maxRowWidth = 48, 84
 	// minClientWidth is the width that a client needs on a line that it shares.
@@ -39,7 +41,8 @@ const (
 type rowStack struct {
 	*arranger
 	left, gutter, cardWidth, ringWidth int
-	headed                             bool // it has a line for the indexes or for the hash ring
+	headed                             bool // it has a line for the indexes or the keys
+	banner, service, rail              int  // the heights of the first two, and the width of the third
 	clients                            clientPlace
 	heights                            map[*group]int
 	gap                                int
@@ -59,11 +62,17 @@ func (a *arranger) newRowStack(clients clientPlace) *rowStack {
 	if a.hasHashRing && a.w >= minCircleScreen && a.h >= minCircleHeight {
 		s.ringWidth = min(max(minCircleWidth, a.w*27/100), maxCircleWidth)
 	}
-	width := a.w - s.ringWidth
+	if a.w >= minRailScreen {
+		s.rail = a.extras.railWidth
+	}
+	width := a.w - s.ringWidth - s.rail
 	s.gutter = min(width*42/100, maxGutter)
 	s.cardWidth = min(width-s.gutter, maxRowWidth)
 	s.left = (width - s.gutter - s.cardWidth) / 2
-	s.headed = a.hasLogs() || a.hasHashRing && s.ringWidth == 0
+	s.headed = a.hasLogs() || a.extras.hasTable
+	if a.hasHashRing && s.ringWidth == 0 {
+		s.banner = 1
+	}
 	for _, g := range a.groups {
 		s.heights[g] = 1
 	}
@@ -102,11 +111,23 @@ func (s *rowStack) height() int {
 			lines += len(g.hosts) * (s.heights[g] + s.gap)
 		}
 	}
-	return lines - s.gap
+	return lines - s.gap + s.banner + s.service - s.lastDivider()
+}
+
+// lastDivider returns 1 if the last row of a table gives up its divider, and else 0. Beside a hash ring
+// the rows are narrow, and need that line for their remarks.
+func (s *rowStack) lastDivider() int {
+	if s.extras.hasTable && s.heights[s.peers] >= framedHeight && s.gap == 0 && s.ringWidth == 0 {
+		return 1
+	}
+	return 0
 }
 
 // wantedHeight returns the height at which a group's cards leave nothing out.
 func (s *rowStack) wantedHeight(g *group) int {
+	if s.isTableGroup(g) {
+		return g.tableHeight()
+	}
 	if !g.hasLog {
 		_, most, reserved := s.linesAt(g, s.cardWidth)
 		if g.unknownRun {
@@ -121,7 +142,9 @@ func (s *rowStack) wantedHeight(g *group) int {
 	for _, c := range g.samples {
 		width := c.titleWidth()
 		for i := range c.rows {
-			width += c.rows[i].format(shortForm, 0).Width() + len(" · ") - 1
+			if r := &c.rows[i]; r.rank < optionalRank {
+				width += r.format(shortForm, 0).Width() + len(" · ") - 1
+			}
 		}
 		extra = max(extra, (width-1)/s.cardWidth)
 	}
@@ -132,7 +155,12 @@ func (s *rowStack) wantedHeight(g *group) int {
 }
 
 // usefulHeight returns the part of the wanted height that matters more than the clients' cards.
-func (s *rowStack) usefulHeight(g *group) int { return min(s.wantedHeight(g), airyHeight+1) }
+func (s *rowStack) usefulHeight(g *group) int {
+	if isAuxiliary := !s.isMainGroup(g) && !g.role.Hub; isAuxiliary {
+		return framedHeight - 1
+	}
+	return min(s.wantedHeight(g), airyHeight+1)
+}
 
 // grow adds a line to the cards of the chosen groups in turn, while they fit and are below a limit.
 func (s *rowStack) grow(chosen func(*group) bool, limit func(*group) int) {
@@ -160,11 +188,39 @@ func (s *rowStack) widenGap() {
 	}
 }
 
+// reserve sets one of the stack's heights if there is room.
+func (s *rowStack) reserve(height *int, lines int) {
+	if s.height()+lines-*height <= s.h {
+		*height = lines
+	}
+}
+
+// reserveSubject makes room for the whole subject, whether it fits or not.
+func (s *rowStack) reserveSubject() {
+	if s.extras.serviceLines > 0 {
+		s.service = s.extras.serviceLines + 2
+	}
+	if s.extras.hasPosition {
+		s.banner = 1
+	}
+}
+
 // fill hands out the lines: first for frames, then for what the cards hold, and last for space.
 func (s *rowStack) fill() {
 	isServer := func(g *group) bool { return !s.isClientGroup(g) }
 	everyGroup := func(*group) bool { return true }
+
+	s.grow(s.isMainGroup, func(*group) int { return framedHeight - 1 })
+	s.reserve(&s.service, s.extras.serviceLines)
+	s.grow(func(g *group) bool { return g.hasLog }, func(*group) int { return framedHeight })
 	s.grow(s.isMainGroup, func(*group) int { return framedHeight })
+	if s.service > 0 {
+		s.reserve(&s.service, s.service+2)
+	}
+	if s.extras.hasPosition && s.clients != gutterClients {
+		s.reserve(&s.banner, 1)
+	}
+
 	s.grow(isServer, func(*group) int { return framedHeight })
 	s.grow(isServer, s.usefulHeight)
 	s.grow(everyGroup, func(g *group) int { return min(s.wantedHeight(g)-2, framedHeight-1) })
@@ -177,13 +233,18 @@ func (s *rowStack) fill() {
 				s.heights[g]--
 			}
 		}
+		if s.extras.hasTable { // its dividers part the rows
+			s.grow(s.isMainGroup, func(*group) int { return framedHeight + 1 })
+			return
+		}
 		s.grow(s.isMainGroup, func(*group) int { return airyHeight })
 		s.widenGap()
 	}
 }
 
-// serverLines returns the number of useful lines on the cards of the servers.
+// serverLines returns the number of useful lines on the cards of the servers and in the subject.
 func (s *rowStack) serverLines() (lines int) {
+	lines = s.service + s.banner
 	for _, g := range s.groups {
 		if !s.isClientGroup(g) {
 			lines += len(g.hosts) * min(s.heights[g], s.usefulHeight(g))
@@ -248,6 +309,10 @@ func (s *rowStack) keepClientRoom(other *rowStack) bool {
 func (s *rowStack) place() arrangement {
 	c := arrangement{slots: make([]slot, len(s.hosts)), shape: rowShape, gutter: Rect{X: s.left, W: s.gutter, H: s.h}}
 	x, y := s.left+s.gutter, (s.h-s.height())/2
+	c.service = slot{Rect: Rect{s.left, y, s.gutter + s.cardWidth, s.service}, framed: s.service > s.extras.serviceLines}
+	c.rail = Rect{x + s.cardWidth, 0, s.rail, s.h}
+	y += s.service
+
 	clients, width, across := s.sharedLines()
 	for i, h := range clients {
 		c.slots[h.index] = slot{Rect: Rect{s.left + 1 + i%across*(width/across), y + i/across, width/across - 1, 1}}
@@ -262,21 +327,28 @@ func (s *rowStack) place() arrangement {
 		}
 		c.circle = Rect{x + s.cardWidth + 1, top, s.ringWidth - 1, s.h - top}
 	}
-	stack := func(isClient bool) {
+	firstLog := slices.IndexFunc(s.groups, func(g *group) bool { return g.hasLog })
+	stack := func(aboveHeading bool) {
 		for _, g := range s.groups {
-			for i := 0; i < len(g.hosts) && s.isStacked(g) && s.isClientGroup(g) == isClient; i++ {
-				c.slots[g.hosts[i].index] = slot{Rect: Rect{x, y, s.cardWidth, s.heights[g]}, framed: s.heights[g] >= framedHeight}
+			isAbove := s.isClientGroup(g) || (g.index < firstLog && s.clients != gutterClients)
+			for i := 0; i < len(g.hosts) && s.isStacked(g) && isAbove == aboveHeading; i++ {
+				c.slots[g.hosts[i].index] = slot{Rect: Rect{x, y, s.cardWidth, s.heights[g]}, framed: s.heights[g] >= framedHeight && !s.isTableGroup(g)}
 				y += s.heights[g] + s.gap
 			}
 		}
 	}
 	stack(true)
+	c.banner = Rect{x + 1, y, s.cardWidth - 1, s.banner}
+	y += s.banner
 	if s.headed {
 		indent := s.logIndent()
 		c.heading = Rect{x + indent, y, s.cardWidth - indent - 1, 1}
 		y++
 	}
 	stack(false)
+	if s.extras.hasTable {
+		c.slots[s.peers.hosts[len(s.peers.hosts)-1].index].H -= s.lastDivider()
+	}
 	return c
 }
 
@@ -304,6 +376,7 @@ func (a *arranger) rowHeights() (least, ideal int) {
 		s.heights[g] = s.wantedHeight(g)
 	}
 	s.gap = 1
+	s.reserveSubject()
 	ideal = min(s.height(), maxHeight)
 	s = a.newRowStack(adjacentClients)
 	for limit := maxCardLines + 2; limit >= 1; limit-- {
@@ -314,6 +387,19 @@ func (a *arranger) rowHeights() (least, ideal int) {
 		if least <= smallHeight || least <= smallRowsHeight && limit <= framedHeight {
 			break
 		}
+	}
+	if a.extras != (subjectRoom{}) || a.words.System != "" { // these cards are worth the rows that long notes would take
+		for _, g := range a.groups {
+			if g.hasLog {
+				s.heights[g] = max(s.heights[g], framedHeight)
+			}
+			if a.isClientGroup(g) {
+				s.heights[g] = 1
+			}
+		}
+		s.reserveSubject()
+		s.clients = stackedClients
+		least = max(least, min(s.height(), smallRowsHeight))
 	}
 	if s.ringWidth > 0 {
 		least = max(least, minCircleHeight+1)
@@ -329,5 +415,5 @@ func (n *Network) hasLogs() bool {
 // hasBallots reports whether the entries of the logs belong to ballots, whose leaders have a colour each,
 // and not to terms.
 func (n *Network) hasBallots() bool {
-	return slices.ContainsFunc(n.groups, func(g *group) bool { return g.role.Hue && g.role.Leads != nil && !g.role.Client })
+	return n.words.Term == "" && slices.ContainsFunc(n.groups, func(g *group) bool { return g.role.Hue && g.role.Leads != nil && !g.role.Client })
 }

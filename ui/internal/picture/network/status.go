@@ -7,6 +7,7 @@ import (
 
 	"synod/engine"
 	"synod/internal/prose"
+	"synod/ui/internal/playback/explain"
 	"synod/ui/scene"
 	"synod/ui/show"
 )
@@ -94,7 +95,9 @@ func Departures(sys *engine.System) (items []StatusItem) {
 	add := func(c Condition, long, short string) {
 		items = append(items, StatusItem{Long: Line{{Text: sanitize(long), Style: Danger}}, Short: Line{{Text: short, Style: Danger}}, Condition: c})
 	}
-	if off := sys.Config().Off; len(off) > 0 {
+	absent := explain.Vocabulary(sys).AbsentRules
+	off := slices.DeleteFunc(slices.Clone(sys.Config().Off), func(rule string) bool { return slices.Contains(absent, rule) })
+	if len(off) > 0 {
 		add(RuleOff, prose.Plural(len(off), "rule", "rules")+" off: "+strings.Join(off, ", "), prose.Count(len(off), "rule", "rules")+" off")
 	}
 	var mutated []string
@@ -118,16 +121,23 @@ func (n *Network) describeLeaders(v *View) Line {
 			leaders = append(leaders, node.ID)
 		}
 	}
+
+	word := cmp.Or(n.words.Leader, "leader")
 	switch len(leaders) {
 	case 0:
 		if !n.hasLeaders() {
 			return nil
 		}
-		return Line{{Text: "no leader", Style: Select}}
+		return Line{{Text: "no " + word, Style: Select}}
 	case 1:
-		return Line{{Text: "leader ", Style: Muted}, {Text: n.joinNames(leaders, ""), Style: Plain | Bold}}
+		return Line{{Text: word + " ", Style: Muted}, {Text: n.joinNames(leaders, ""), Style: Plain | Bold}}
 	}
-	return Line{{Text: n.joinNames(leaders[:len(leaders)-1], ", ") + " and " + n.joinNames(leaders[len(leaders)-1:], "") + " think they lead", Style: Select}}
+
+	claim := " think they lead"
+	if n.words.Leader != "" {
+		claim = " act as " + word
+	}
+	return Line{{Text: n.joinNames(leaders[:len(leaders)-1], ", ") + " and " + n.joinNames(leaders[len(leaders)-1:], "") + claim, Style: Select}}
 }
 
 func (n *Network) joinNames(ids []engine.NodeID, separator string) string {

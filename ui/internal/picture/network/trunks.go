@@ -26,6 +26,7 @@ type trunkLink struct {
 	owner, peer *host
 	trunk       int
 	back        bool
+	chained     bool // it is a link of a chain
 	severed     bool // a partition is in the way, so it is only the lane in front of its sender
 }
 
@@ -66,12 +67,15 @@ func (f *frame) ownerOf(m *engine.Message) *host {
 func (f *frame) assignTrunks(contents []*content) {
 	var owners []*host
 	for _, c := range contents {
-		if isBroadcasting(c) {
+		if isBroadcasting(c) && !f.hasChain {
 			owners = append(owners, c.host)
 		}
 	}
 	var busy []*host
 	for _, m := range f.traffic {
+		if f.areChained(m.from, m.to) {
+			continue
+		}
 		owners = append(owners, f.ownerOf(m.Message))
 		if m.progress >= 0 {
 			busy = append(busy, f.ownerOf(m.Message))
@@ -81,7 +85,10 @@ func (f *frame) assignTrunks(contents []*content) {
 	f.trunks = map[*host]int{}
 	maps.Copy(f.trunks, f.plan.trunks)
 	for _, s := range f.recent {
-		if s.Taken != nil && (s.fresh || f.notes[f.byID[s.Taken.To].index].step == s.Step) {
+		if s.Taken == nil || f.areChained(f.byID[s.Taken.From], f.byID[s.Taken.To]) {
+			continue
+		}
+		if s.fresh || f.notes[f.byID[s.Taken.To].index].step == s.Step {
 			owners = append(owners, f.ownerOf(s.Taken))
 		}
 	}
@@ -118,6 +125,9 @@ func (f *frame) trunkOf(h *host) int {
 
 // isTrunkTaken reports whether another host has a trunk. Hosts with a wall between them can have the same.
 func (f *frame) isTrunkTaken(trunk int, h *host) bool {
+	if f.hasChain && trunk == 0 {
+		return true
+	}
 	for other, taken := range f.trunks {
 		isBehindWall := f.areSeparated(h, other) && f.rowSides.wallRows != nil
 		if other != h && taken == trunk && !isBehindWall {
@@ -129,7 +139,13 @@ func (f *frame) isTrunkTaken(trunk int, h *host) bool {
 
 // trunkRoute returns the route between two hosts on the trunk of one of them.
 func (f *frame) trunkRoute(from, to, owner *host) *Route {
-	link := trunkLink{owner, to, f.trunkOf(owner), from != owner, f.areSeparated(from, to)}
+	link := trunkLink{owner: from, peer: to, chained: f.areChained(from, to), severed: f.areSeparated(from, to)}
+	if link.chained {
+		link.back = f.boxes[from.index].Y > f.boxes[to.index].Y
+	} else {
+		link.trunk = f.trunkOf(owner)
+		link.back = from != owner
+	}
 	if link.back || link.severed {
 		link.owner, link.peer, link.back = to, from, true
 	}
@@ -146,8 +162,16 @@ func (f *frame) trunkRoute(from, to, owner *host) *Route {
 }
 
 // laneRow returns the row in which a trunk meets a card. The first trunk has the middle row, and the
-// clients have the one above.
-func laneRow(box Rect, trunk int) int { return box.Y + ((box.H-1)/2+trunk+box.H)%box.H }
+// clients have the one above. In a table, the first has the row of the name, and the clients the one below.
+func (p *plan) laneRow(box Rect, trunk int) int {
+	if p.hasTable && box.Y > p.heading.Y {
+		return box.Y + abs(trunk)%box.H
+	}
+	if p.hasChain && trunk > 0 { // the chain leaves by the bottom row
+		trunk++
+	}
+	return box.Y + ((box.H-1)/2+trunk+box.H)%box.H
+}
 
 // trunkColumn returns the column of a trunk. The later ones run between the first.
 func (p *plan) trunkColumn(trunk int) int {
@@ -181,14 +205,17 @@ func (f *frame) lanePath(r *Route) Path {
 
 func (p *plan) newTrunkRoute(link trunkLink) *Route {
 	source, target := p.boxes[link.owner.index], p.boxes[link.peer.index]
-	x, port, y := p.trunkColumn(link.trunk), laneRow(source, max(0, link.trunk)), laneRow(target, link.trunk)
+	x, port, y := p.trunkColumn(link.trunk), p.laneRow(source, max(0, link.trunk)), p.laneRow(target, link.trunk)
+	if link.chained {
+		port = source.Y + source.H - 1
+	}
 	r := newSquareRoute(itoa(link.trunk), cell{source.X, port}, cell{x, port}, cell{x, y}, cell{target.X, y})
 	r.Port = straight(cell{x, port}.centre(), cell{source.X, port}.centre())
 	if link.severed {
 		r = newSquareRoute(r.Trunk, cell{x, y}, cell{target.X, y})
 		r.Port = r.Path
 	}
-	if link.trunk == clientTrunk || link.severed {
+	if link.trunk == clientTrunk || link.severed || link.chained {
 		r.Port = r.Port[:1]
 	}
 	r.setLanes(x, target.X, x-p.gutter.X, append([]int{y}, otherRows(target, y)...)...)
@@ -227,15 +254,22 @@ func (f *frame) isMisleading(r *Route, at cell, width int) bool {
 		box = f.boxes[r.from.index]
 	}
 	for _, trunk := range f.trunks {
-		if laneRow(box, trunk) == at.y {
+		if f.plan.laneRow(box, trunk) == at.y {
 			return true
 		}
 	}
 	return false
 }
 
-// addTrunks draws the lanes from each host that broadcasts to those that it addresses.
+// addTrunks draws the declared links, or else the lanes from each host that broadcasts to those that it addresses.
 func (f *frame) addTrunks(contents []*content) {
+	if f.subject.Links != nil {
+		for _, link := range f.links {
+			f.addIdleLink(f.trunkRoute(link[0], link[1], link[0]))
+		}
+		return
+	}
+
 	for _, c := range contents {
 		if !isBroadcasting(c) || f.isClientGroup(c.host.group) || f.hidden.has(string(c.host.id)) {
 			continue
@@ -252,6 +286,9 @@ func (f *frame) addTrunks(contents []*content) {
 // trunkStyle returns the style of a link between rows: the colour of the trunk's owner, by which the eye
 // follows it, or else the given one. A denial does not turn a whole trunk red.
 func (f *frame) trunkStyle(r *Route, other Style) Style {
+	if f.areChained(r.from, r.to) {
+		return Hue0
+	}
 	if other == Danger {
 		other = Muted
 	}
@@ -281,7 +318,7 @@ func (f *frame) senderPrefixes(r *Route) []string {
 // addCutLanes puts scissors on each link between rows that is cut within a side, in front of the card.
 func (f *frame) addCutLanes() {
 	for _, l := range f.pic.Links {
-		if l.Weight == Idle && l.Square && !f.areSeparated(l.from, l.to) && (f.cuts.has(l.from, l.to) || f.cuts.has(l.to, l.from)) {
+		if l.Weight == Idle && l.Port != nil && !f.areSeparated(l.from, l.to) && (f.cuts.has(l.from, l.to) || f.cuts.has(l.to, l.from)) {
 			point := len(l.Path) - 6
 			if l.leftwards {
 				point = 5

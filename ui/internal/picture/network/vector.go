@@ -32,6 +32,10 @@ func (n *Network) noteWriters(v engine.Version) {
 
 // notationFor returns the notation of a plan: with names if all cards have room for them.
 func (n *Network) notationFor(p *plan) notation {
+	if p.shape == rowShape && n.extras.hasTable { // its heading has the names
+		return bareNotation
+	}
+
 	width := n.formatVector(engine.Version{}, Plain, true, nil).Width()
 	for _, g := range n.groups {
 		need, inner := width, g.innerOf(p.slots[g.hosts[0].index])
@@ -83,7 +87,7 @@ func (n *Network) formatVector(v engine.Version, hue Style, named bool, compared
 
 // addVectorOrder names the components once, if the cards do not.
 func (f *frame) addVectorOrder() {
-	if len(f.writers) == 0 || f.Early || f.notationFor(f.plan) == namedNotation {
+	if len(f.writers) == 0 || f.Early || f.table.namesCounters() || f.notationFor(f.plan) == namedNotation {
 		return
 	}
 	order := Span{Text: "[" + f.joinNames(f.writers, " ") + "]"}

@@ -5,6 +5,7 @@ import (
 
 	"synod/engine"
 	"synod/engine/timeline"
+	"synod/internal/subject"
 	"synod/ui/internal/playback/delay"
 	"synod/ui/internal/playback/explain"
 	"synod/ui/internal/playback/sim"
@@ -65,6 +66,8 @@ type Network struct {
 	peers       *group   // the hosts that send messages to each other; may be nil
 	hues        map[engine.NodeID]Style
 	hasHashRing bool
+	words       subject.Vocabulary
+	extras      subjectRoom
 	// writers are the components of the version vectors so far.
 	writers []engine.NodeID
 	// talks holds the pairs of groups that exchange messages in the measured states.
@@ -81,6 +84,8 @@ type Network struct {
 	evidence     evidenceCache
 	lastStatus   []engine.Status // of statusOf
 	statusOf     *engine.World
+	lastSubject  subject.Subject // of subjectState
+	subjectState *engine.World
 }
 
 // host is the constant part of a card.
@@ -172,6 +177,10 @@ type frame struct {
 	rowSides  *rowSides // nil without a partition
 	logs      *logColumns
 	placement *engine.HashRing
+	subject   subject.Subject
+	table     *versionTable // nil without a store
+	links     [][2]*host    // those that the subject declares
+	hasChain  bool
 }
 
 func (f *frame) build() {
@@ -210,6 +219,7 @@ func (f *frame) build() {
 	f.addChips()
 	if f.plan.shape == rowShape {
 		f.addCutLanes()
+		f.addChainArrows()
 	}
 	f.addDotKey()
 	f.addTally()
@@ -218,9 +228,20 @@ func (f *frame) build() {
 
 // prepareRows adds what surrounds the cards in rows.
 func (f *frame) prepareRows(contents []*content) {
+	f.subject = f.subjectOf(f.World)
+	f.addService()
+	f.addRail()
+	f.readLinks()
+	if f.extras.hasTable {
+		f.table = f.newVersionTable()
+		f.table.addHeading()
+	}
+
 	f.noteReplaced(contents)
 	f.logs = f.newLogColumns(contents)
 	f.logs.addHeading()
+	f.logs.addPosition()
+
 	if f.hasHashRing {
 		f.placement = f.readPlacement(f.View)
 		f.addHashRing()

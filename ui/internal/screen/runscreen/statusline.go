@@ -38,6 +38,12 @@ const (
 
 const statusSeparator = " · "
 
+// minTitleWidth is the room that a truncated title needs.
+const minTitleWidth = 14
+
+// maxRuleListWidth is the width beyond which the rules that are off would crowd out a real system's state.
+const maxRuleListWidth = 32
+
 // positionWidth is the room for a separator and "step 100 of 100".
 const positionWidth = 18
 
@@ -54,12 +60,26 @@ func (f *frame) drawStatusLine(c *canvas.Canvas) {
 	badge, style := f.playbackBadge(cluster)
 	room := w - 4 - canvas.Width(badge) - min(1, len(badge))
 	short, least := f.shortTitle()
+	system := f.Run.Network().SystemName()
+	if system != "" {
+		title = system + statusSeparator + title
+		short = system + statusSeparator + short
+		least = max(least, canvas.Width(system))
+	}
+
 	all := f.statusItems(cluster)
 	items := fitStatusItems(all, room-least, room-canvas.Width(title))
 	if canvas.Width(title) > room-statusWidth(items) {
 		title = short
 		items = fitStatusItems(all, room-least, room-canvas.Width(short))
 	}
+	if system != "" && canvas.Width(title) > room-statusWidth(items) {
+		title = system
+		if room-statusWidth(items) >= canvas.Width(system+statusSeparator)+minTitleWidth {
+			title += statusSeparator + f.Run.View.Title
+		}
+	}
+
 	x := c.TextMax(1, 0, room-statusWidth(items), title, canvas.Plain.Bold())
 	c.Aim(f.buttonFor("play")).Text(x+1, 0, badge, style)
 	x = w - 1 - statusWidth(items)
@@ -74,7 +94,6 @@ func (f *frame) drawStatusLine(c *canvas.Canvas) {
 // shortTitle returns what replaces a title that does not fit, and the room that the status must leave for
 // it. That is the name of a built-in scenario or of the protocol. Any other title is truncated.
 func (f *frame) shortTitle() (short string, least int) {
-	const minTitleWidth = 14
 	p := f.Run.View.World.System().Protocol()
 	title, _, _ := strings.Cut(f.Run.View.Title, script.OverridesInTitle)
 	if name := f.Run.Scenario; name != "" {
@@ -170,6 +189,9 @@ func (f *frame) statusItems(cluster []network.StatusItem) (items []statusItem) {
 		switch {
 		case c.Condition == network.RuleOff:
 			item.rank, item.action = rankCondition, "rule"
+			if f.Run.Network().SystemName() != "" && c.Long.Width() > maxRuleListWidth {
+				item.long = c.Short
+			}
 			item.yields = f.plan.form != frameForm || f.isFollower // the step is in this line too
 		case c.Condition != network.Mutated && (f.plan.local || f.plan.form != frameForm && !f.Run.Timed() && f.plan.outcome() == nil):
 			continue // no node knows it, and a comparison has it for each run

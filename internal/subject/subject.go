@@ -1,0 +1,118 @@
+// Package subject is the vocabulary in which a protocol declares what its picture is about: the lock or
+// the queue behind a log, the links that are in use, the key of a store, and the words of a real system.
+// All of it is for display. Texts name nodes by their IDs.
+//
+// A set of nodes, such as an in-sync set, is declared in engine.Status.Nodes.
+package subject
+
+import "strings"
+
+// Source is implemented by a node of a protocol that declares its subject. State is *engine.World.
+type Source[State any] interface {
+	// Subject describes the whole cluster. It must not depend on the state of the receiver.
+	Subject(now State) Subject
+}
+
+// Subject is what the picture of one state shows besides cards and messages. All fields are optional. A
+// pointer is nil either in all states of a run or in none, so that the picture can reserve its room.
+type Subject struct {
+	Service  *Service
+	Links    *Links
+	Position *Position
+	Store    *Store
+}
+
+// MaxLines is the number of lines that a service may have, and MaxItems the number of items that a line
+// needs to list.
+const MaxLines, MaxItems = 2, 8
+
+// Service is the state that clients care about, such as a lock and its waiters.
+type Service struct {
+	Title string
+	Node  string // whose copy it is; "" if every server is down
+	Lines []Line
+}
+
+// Line is a labelled list, such as the ready messages of a queue.
+type Line struct {
+	Label string
+	Items []Item
+	More  int // the number of items that are not listed
+}
+
+// Item is a thing with an optional remark.
+type Item struct{ Text, Remark string }
+
+// Add lists an item, or only counts it if the line is full.
+func (l *Line) Add(text, remark string) {
+	if len(l.Items) == MaxItems {
+		l.More++
+		return
+	}
+	l.Items = append(l.Items, Item{text, remark})
+}
+
+// Links are the links that a system uses at rest. Any other appears only while a message is on it.
+type Links struct {
+	Pairs   [][2]string // sender and receiver
+	IsChain bool        // each receiver is the next sender
+}
+
+// Position is a boundary between two entries of a node's log, such as a high watermark.
+type Position struct {
+	Node  string   // "" if no node has one now
+	After int      // the index of the last entry before it, as in engine.Log
+	Texts []string // longest first
+}
+
+// Store is the keys of a replicated store.
+type Store struct {
+	// Keys starts with the key in use, and is empty before there is one. A card has rows for each of
+	// them that its node holds; see KeyField.
+	Keys []string
+	More int // the number of other keys that some node holds
+}
+
+// OptionalRank is the engine.Row.Rank of a row that repeats what the picture shows elsewhere. It appears
+// only if there is room to spare, and is not counted as left out.
+const OptionalRank = 100
+
+// keyPrefix has a space, so that no key is mistaken for another field.
+const keyPrefix = "key "
+
+// KeyField returns the engine.Row.Field of all rows that show a stored key. They stay together.
+func KeyField(key string) string { return keyPrefix + key }
+
+// KeyOf is the inverse of KeyField. It returns "" for any other field.
+func KeyOf(field string) string {
+	if key, isKey := strings.CutPrefix(field, keyPrefix); isKey {
+		return key
+	}
+	return ""
+}
+
+// Keyed is implemented by the body of a message that reads or writes one key of a store.
+type Keyed interface{ StoredKey() string }
+
+// Numbered is implemented by a node whose log is not numbered from 1.
+type Numbered interface {
+	// EntryNumber returns the number by which texts refer to the entry at an index of its engine.Log, or
+	// "" if that depends on an entry that the node lacks.
+	EntryNumber(index int) string
+}
+
+// Speaker is implemented by a node of a protocol whose pictures have words of their own.
+type Speaker interface {
+	// Vocabulary returns the words that go with a label set.
+	Vocabulary(labels string) Vocabulary
+}
+
+// Vocabulary is a system's own words for what the picture itself writes. All fields are optional.
+type Vocabulary struct {
+	System string // the name of the real system, which leads the title
+
+	Leader, Term, Index, Committed, Fallback string // replace these words
+
+	Messages    map[string]string // by kind: replaces a name that is too long or too cryptic for a label
+	AbsentRules []string          // the rules that the system never had, which do not count as switched off
+}

@@ -1,0 +1,124 @@
+package raft
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"synod/engine"
+	"synod/internal/prose"
+	shown "synod/internal/subject"
+)
+
+var vocabularies = map[string]shown.Vocabulary{
+	"etcd": {System: "etcd", Messages: map[string]string{
+		"append": "MsgApp", "appended": "MsgAppResp", "confirm": "MsgHeartbeat", "confirmed": "MsgHeartbeatResp", "client-lock": "Txn lock",
+	}},
+	"rabbitmq": {System: "RabbitMQ", Messages: map[string]string{
+		"append": "append", "vote": "request_vote", "pre-vote": "pre_vote", "done": "reply",
+	}},
+}
+
+// Vocabulary implements [shown.Speaker].
+func (server) Vocabulary(labels string) shown.Vocabulary { return vocabularies[labels] }
+
+// Subject implements [shown.Source].
+func (s server) Subject(w *engine.World) shown.Subject {
+	if s.initialState == nil {
+		return shown.Subject{}
+	}
+
+	serving := s.servingServer(w)
+	service := serving.state.service()
+	service.Node = string(serving.id)
+	return shown.Subject{Service: &service}
+}
+
+// servingServer returns the running leader of the highest term, or else the running server that has
+// committed the most. If all are down, the result has no ID and an empty state machine.
+func (c *cluster) servingServer(w *engine.World) (best server) {
+	ledTerm := func(s server) int {
+		if s.role == leader {
+			return s.term
+		}
+		return 0
+	}
+
+	best.state = c.initialState
+	for _, id := range c.servers {
+		s := w.Node(id).(server)
+		isBetter := best.id == "" || cmp.Or(ledTerm(s)-ledTerm(best), s.commitIndex-best.commitIndex) > 0
+		if w.Up(id) && isBetter {
+			best = s
+		}
+	}
+	return best
+}
+
+func (q queue) service() shown.Service {
+	ready := shown.Line{Label: "ready"}
+	unacked := shown.Line{Label: "unacknowledged"}
+	for _, m := range q.messages {
+		switch {
+		case m.consumer != "" && m.deliveries > 1:
+			unacked.Add(m.value, "to "+string(m.consumer)+", delivery "+itoa(m.deliveries))
+		case m.consumer != "":
+			unacked.Add(m.value, "to "+string(m.consumer))
+		case m.deliveries > 0:
+			ready.Add(m.value, "requeued after "+prose.Count(m.deliveries, "delivery", "deliveries"))
+		default:
+			ready.Add(m.value, "")
+		}
+	}
+	return shown.Service{Title: "The quorum queue", Lines: []shown.Line{ready, unacked}}
+}
+
+func (kv kvStore) service() shown.Service {
+	locks := kv.lockLine()
+	lockKeys := len(locks.Items) + locks.More
+
+	keys := shown.Line{Label: "keys"}
+	for _, p := range kv.pairs.All() {
+		if len(keys.Items) == shown.MaxItems {
+			break
+		}
+		if p.lease == "" {
+			keys.Add(p.key+" = "+p.value, "")
+		}
+	}
+	keys.More = kv.pairs.Len() - lockKeys - len(keys.Items)
+
+	service := shown.Service{Title: "The store, revision " + itoa(kv.revision), Lines: []shown.Line{keys}}
+	if lockKeys > 0 {
+		service.Lines = append(service.Lines, locks)
+	}
+	return service
+}
+
+// lockLine lists the holders of locks and their waiters, oldest first.
+func (kv kvStore) lockLine() shown.Line {
+	var claims []keyValue
+	for key := range kv.lockKeys.All() {
+		if p := kv.get(key); p.lease != "" {
+			claims = append(claims, p)
+		}
+	}
+	slices.SortFunc(claims, func(a, b keyValue) int { return a.createRevision - b.createRevision })
+
+	line := shown.Line{Label: "lock"}
+	for _, p := range claims {
+		name, _, _ := strings.Cut(p.key, "/")
+		if kv.lockOwner(name).key == p.key {
+			line.Add(leaseClient(p.lease)+" holds "+name, "since revision "+itoa(p.createRevision))
+		} else {
+			line.Add(leaseClient(p.lease), "waits for "+name)
+		}
+	}
+	return line
+}
+
+// leaseClient returns the client after which a lease is named.
+func leaseClient(leaseID string) string {
+	client, _, _ := strings.Cut(leaseID, "-")
+	return client
+}

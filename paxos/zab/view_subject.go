@@ -1,0 +1,160 @@
+package zab
+
+import (
+	"cmp"
+	"path"
+	"slices"
+
+	"synod/engine"
+	"synod/internal/subject"
+	"synod/paxos/internal/command"
+)
+
+// Vocabulary implements [subject.Speaker].
+func (peer) Vocabulary(labels string) subject.Vocabulary {
+	words := subject.Vocabulary{Index: "zxid", Term: "epoch"}
+	if labels == "zookeeper" {
+		words.System = "ZooKeeper"
+	}
+	return words
+}
+
+// EntryNumber implements [subject.Numbered].
+func (p peer) EntryNumber(index int) string {
+	if index < 1 || index > len(p.history) {
+		return ""
+	}
+	return p.history[index-1].zxid.String()
+}
+
+// Subject implements [subject.Source].
+func (p peer) Subject(w *engine.World) subject.Subject {
+	shown := p.servingPeer(w)
+	service := subject.Service{Title: "The znode", Lines: []subject.Line{{Label: "data"}}}
+	switch {
+	case p.hasTree:
+		service = p.lockService(w, shown.currentTree())
+	case shown.committed > 0:
+		last := shown.history[shown.committed-1]
+		service.Lines[0].Add(last.value, "set by zxid "+last.zxid.String())
+	}
+
+	service.Node = string(shown.id)
+	return subject.Subject{Service: &service}
+}
+
+// servingPeer returns the running leader of the highest epoch, or else the running peer that has delivered
+// the most. If all are down, the result has no ID and no history.
+func (c *cluster) servingPeer(w *engine.World) peer {
+	ledEpoch := func(p peer) int {
+		if isEstablishedLeader(p) {
+			return p.epoch
+		}
+		return 0
+	}
+
+	best := peer{cluster: c}
+	for _, id := range c.peers {
+		p := w.Node(id).(peer)
+		isBetter := best.id == "" || cmp.Or(ledEpoch(p)-ledEpoch(best), p.committed-best.committed) > 0
+		if w.Up(id) && isBetter {
+			best = p
+		}
+	}
+	return best
+}
+
+// lockService lists the holder of each lock in a tree, and the waiters.
+func (c *cluster) lockService(w *engine.World, t dataTree) subject.Service {
+	title := "The lock"
+	hasSeveral := len(t.lastSeq) > 1
+	switch {
+	case hasSeveral:
+		title = "The locks"
+	case len(t.lastSeq) == 1:
+		title += " " + t.lastSeq[0].lock
+	}
+
+	holders := subject.Line{Label: "held by"}
+	waiters := subject.Line{Label: "waiting"}
+	for i, n := range t.nodes {
+		name := n.shortName()
+		if hasSeveral {
+			name = n.lock + "/" + name
+		}
+
+		if isLowest := i == 0 || t.nodes[i-1].lock != n.lock; isLowest {
+			holders.Add(sessionOwner(n.session), "("+name+")")
+		} else {
+			waiters.Add(sessionOwner(n.session), "("+name+")"+c.describeWatch(w, n))
+		}
+	}
+	return subject.Service{Title: title, Lines: []subject.Line{holders, waiters}}
+}
+
+// describeWatch returns " watches lock-1" if the owner of a znode has set that watch on the server that
+// it is connected to, or else "".
+func (c *cluster) describeWatch(w *engine.World, n znode) string {
+	owner, isClient := w.Node(engine.NodeID(sessionOwner(n.session))).(lockClient)
+	if !isClient || owner.ownZnode.path() != n.path() || !slices.Contains(c.peers, owner.via) {
+		return ""
+	}
+
+	for _, set := range w.Node(owner.via).(peer).watches {
+		if set.client == owner.id && set.path == owner.watchedPath {
+			return " watches " + shortZnodeName(set.path)
+		}
+	}
+	return ""
+}
+
+// shortName returns the znode's name without its client's prefix.
+func (n znode) shortName() string { return "lock-" + itoa(n.seq) }
+
+// shortZnodeName returns "lock-2" for /door/c1-lock-2. The path of a lock itself stays as it is.
+func shortZnodeName(full string) string {
+	if n := parseZnode("", path.Base(full)); n.seq > 0 {
+		return n.shortName()
+	}
+	return full
+}
+
+// maxReplayed bounds the delivered transactions that a card applies again to name the znodes in its log.
+const maxReplayed = 48
+
+// createdNames returns the name of the znode that each create in the history makes, by index. The number
+// depends on all earlier transactions, so in a long history only the undelivered ones are named.
+func (p peer) createdNames() map[int]string {
+	if !p.hasTree {
+		return nil
+	}
+
+	tree := p.initialTree()
+	from := 0
+	if p.committed > maxReplayed {
+		tree = p.currentTree()
+		from = p.committed
+	}
+
+	names := map[int]string{}
+	for i := from; i < min(len(p.history), p.committed+maxReplayed); i++ {
+		after, result := tree.apply(p.history[i])
+		if len(after.nodes) > len(tree.nodes) {
+			names[i+1] = shortZnodeName(result)
+		}
+		tree = after
+	}
+	return names
+}
+
+// entryLabel returns a transaction with what it acts on, such as "del lock-1" or "close c2".
+func (c *cluster) entryLabel(t txn) string {
+	words := append(command.Split(t.value), "", "")
+	switch {
+	case !c.hasTree:
+		return t.value
+	case words[0] == cmdDelete:
+		return "del " + shortZnodeName(words[2])
+	}
+	return words[0] + " " + sessionOwner(words[1])
+}

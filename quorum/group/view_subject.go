@@ -1,0 +1,122 @@
+package group
+
+import (
+	"strconv"
+
+	"synod/engine"
+	"synod/internal/subject"
+)
+
+// kafkaOnlyRules are the rules that no other system has.
+var kafkaOnlyRules = []string{"eligible-leaders"}
+
+var vocabularies = map[string]subject.Vocabulary{
+	"kafka": {System: "Kafka", Term: "epoch", Messages: map[string]string{
+		"append": "Produce", "records": "records", "where-ends": "epoch end?", "epoch-end": "epoch ends",
+	}},
+	"gfs": {System: "GFS", Leader: "primary", Committed: "on all", AbsentRules: kafkaOnlyRules},
+	"hdfs": {
+		System: "HDFS", Leader: "first datanode", Committed: "acked", AbsentRules: kafkaOnlyRules,
+		Messages: map[string]string{"recruit": "add a datanode", "alter": "update pipeline", "config": "pipeline", "heartbeat": "block report"},
+	},
+	"rabbitmq-mirrored": {
+		System: "RabbitMQ", Index: "position", Committed: "confirmed", AbsentRules: kafkaOnlyRules,
+		Messages: map[string]string{"push": "copy", "ack": "ack", "config": "view", "heartbeat": "node up"},
+	},
+}
+
+// Vocabulary implements [subject.Speaker].
+func (member) Vocabulary(labels string) subject.Vocabulary { return vocabularies[labels] }
+
+// EntryNumber implements [subject.Numbered]: offsets start at 0.
+func (member) EntryNumber(index int) string { return strconv.Itoa(index - 1) }
+
+// Subject implements [subject.Source].
+func (m member) Subject(w *engine.World) subject.Subject {
+	switch {
+	case m.chain:
+		return subject.Subject{Links: m.chainLinks(w)}
+	case m.inPlace:
+		return subject.Subject{Links: m.primaryLinks(w)}
+	case m.push:
+		return subject.Subject{}
+	}
+	return subject.Subject{Position: m.highWatermark(w)}
+}
+
+// newestLeader returns the running leader with the latest configuration, and whether there is one.
+func (s *settings) newestLeader(w *engine.World) (newest member, found bool) {
+	for _, id := range s.members {
+		m := w.Node(id).(member)
+		if w.Up(id) && m.isLeader() && m.conf.isNewerThan(newest.conf) {
+			newest = m
+			found = true
+		}
+	}
+	return newest, found
+}
+
+// chainLinks returns the chain that its head is using, or else the one that the authority has decided.
+func (s *settings) chainLinks(w *engine.World) *subject.Links {
+	head, found := s.newestLeader(w)
+	if !found {
+		head = member{settings: s, conf: w.Node(s.authority).(authority).conf}
+	}
+
+	links := &subject.Links{IsChain: true}
+	if head.conf.leader == "" {
+		return links
+	}
+	order := head.chainOrder()
+	for i, next := range order[1:] {
+		links.Pairs = append(links.Pairs, [2]string{string(order[i]), string(next)})
+	}
+	return links
+}
+
+// primaryLinks returns the links from each leader to the members that it writes to.
+func (s *settings) primaryLinks(w *engine.World) *subject.Links {
+	links := &subject.Links{}
+	for _, id := range s.members {
+		m := w.Node(id).(member)
+		if !w.Up(id) || !m.isLeader() {
+			continue
+		}
+		for _, other := range s.idsOf(m.conf.inSync &^ s.setOf(id)) {
+			links.Pairs = append(links.Pairs, [2]string{string(id), string(other)})
+		}
+	}
+	return links
+}
+
+// highWatermark returns the end of what the newest leader lets clients read.
+func (s *settings) highWatermark(w *engine.World) *subject.Position {
+	leader, found := s.newestLeader(w)
+	if !found {
+		return &subject.Position{}
+	}
+
+	name := string(leader.id) + "'s high watermark " + strconv.Itoa(leader.committed)
+	meaning := ": reads stop here"
+	if leader.committed == 0 {
+		meaning = ": nothing to read"
+	}
+	return &subject.Position{Node: string(leader.id), After: leader.committed, Texts: []string{name + meaning, name}}
+}
+
+// inSyncItem returns the authority's in-sync set for the status, or nil if the links show it.
+func (s *settings) inSyncItem(w *engine.World) []engine.Status {
+	if s.chain || s.inPlace {
+		return nil
+	}
+
+	name := "ISR"
+	if s.push {
+		name = "synced"
+	}
+	nodes := s.idsOf(w.Node(s.authority).(authority).conf.inSync)
+	if nodes == nil {
+		return nil
+	}
+	return []engine.Status{{Text: name, Nodes: nodes}}
+}

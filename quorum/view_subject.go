@@ -1,0 +1,71 @@
+package quorum
+
+import (
+	"slices"
+
+	"synod/engine"
+	"synod/internal/subject"
+)
+
+var vocabularies = map[string]subject.Vocabulary{
+	"riak":      {System: "Riak", Messages: map[string]string{"getreply": "reply", "putack": "ack (dw)"}},
+	"cassandra": {System: "Cassandra", Fallback: "has hint"},
+}
+
+// Vocabulary implements [subject.Speaker].
+func (replica) Vocabulary(labels string) subject.Vocabulary { return vocabularies[labels] }
+
+// Subject implements [subject.Source].
+func (r replica) Subject(w *engine.World) subject.Subject {
+	inUse := r.keyInUse(w)
+	if inUse == "" {
+		return subject.Subject{Store: &subject.Store{}}
+	}
+
+	var others []string
+	for _, id := range r.shape.Nodes {
+		for key := range w.Node(id).(replica).store.byKey.All() {
+			if key != inUse {
+				others = append(others, key)
+			}
+		}
+	}
+	slices.Sort(others)
+	others = slices.Compact(others)
+
+	listed := min(len(others), maxCardKeys-1)
+	keys := append([]string{inUse}, others[:listed]...)
+	return subject.Subject{Store: &subject.Store{Keys: keys, More: len(others) - listed}}
+}
+
+// keyInUse returns the key of the latest request. Before the first, it returns a stored key, or else that
+// of the first request in the fault model, or else "".
+func (s *settings) keyInUse(w *engine.World) string {
+	if key := latestKey(w.History()); key != "" {
+		return key
+	}
+
+	for _, id := range s.shape.Nodes {
+		for key := range w.Node(id).(replica).store.byKey.All() {
+			return key
+		}
+	}
+
+	for _, call := range w.System().Config().Menu.Calls {
+		if args := call.Args(); takesKey(call.Kind) && len(args) > 0 {
+			return args[0]
+		}
+	}
+	return ""
+}
+
+func (m clientPut) StoredKey() string { return m.key }
+func (m clientGet) StoredKey() string { return m.key }
+func (m put) StoredKey() string       { return m.key }
+func (m get) StoredKey() string       { return m.key }
+func (m getDigest) StoredKey() string { return m.key }
+func (m repairPut) StoredKey() string { return m.key }
+func (m remove) StoredKey() string    { return m.key }
+func (m reap) StoredKey() string      { return m.key }
+func (m handoff) StoredKey() string   { return m.key }
+func (m swap) StoredKey() string      { return m.key }

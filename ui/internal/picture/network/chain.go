@@ -1,0 +1,48 @@
+package network
+
+import (
+	"slices"
+
+	"synod/engine"
+)
+
+// This file draws the links that a protocol declares. Those of a chain share the first trunk: each leaves
+// its sender at the bottom, and enters the next card in the middle.
+
+// readLinks finds the declared links. A chain that does not run downwards would overlap itself, so its
+// hosts get a trunk each.
+func (f *frame) readLinks() {
+	declared := f.subject.Links
+	if declared == nil || f.Eyes != nil {
+		return
+	}
+
+	f.hasChain = declared.IsChain
+	for _, pair := range declared.Pairs {
+		from, to := f.byID[engine.NodeID(pair[0])], f.byID[engine.NodeID(pair[1])]
+		if f.hidden.has(pair[0]) || f.hidden.has(pair[1]) {
+			continue
+		}
+		f.links = append(f.links, [2]*host{from, to})
+
+		box := f.boxes[from.index]
+		f.hasChain = f.hasChain && box.H > 1 && box.Y < f.boxes[to.index].Y
+	}
+}
+
+// areChained reports whether two hosts are neighbours in a chain.
+func (f *frame) areChained(a, b *host) bool {
+	return f.hasChain && (slices.Contains(f.links, [2]*host{a, b}) || slices.Contains(f.links, [2]*host{b, a}))
+}
+
+// addChainArrows shows the direction of each link of a chain on which nothing travels.
+func (f *frame) addChainArrows() {
+	for _, link := range f.links {
+		box := f.boxes[link[1].index]
+		y := f.plan.laneRow(box, 0)
+		left := f.firstLaneColumn()
+		if f.hasChain && !f.cuts.has(link[0], link[1]) && f.room.isFree(left, y, box.X-left) {
+			f.addMark(Mark{Text: Text{box.X - 1, y, Line{{Text: "▸", Style: Hue0}}}})
+		}
+	}
+}

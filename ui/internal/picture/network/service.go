@@ -1,0 +1,106 @@
+package network
+
+import (
+	"slices"
+
+	"synod/internal/subject"
+)
+
+// This file draws the service above the rows. It loses its frame when room is short.
+//
+//	╭ The quorum queue ──────────── as S2 has applied it ╮
+//	│ ready           m2 · m3                            │
+//	│ unacknowledged  m1 to c2                           │
+//	╰────────────────────────────────────────────────────╯
+
+// addService draws the state that clients care about. It would give away the answer to an open question,
+// and a local view does not reach it.
+func (f *frame) addService() {
+	box := f.plan.service
+	service := f.subject.Service
+	if box.H == 0 || service == nil || f.hidesOutcome() {
+		return
+	}
+
+	title := Span{Text: " " + f.displayText(service.Title) + " ", Style: Plain | Bold}
+	source := Span{Text: " every server is down ", Style: Muted}
+	var lines []subject.Line
+	if service.Node != "" {
+		source.Text = " as " + f.displayText(service.Node) + " has applied it "
+		lines = service.Lines
+	}
+
+	inner := Rect{box.X + 1, box.Y, box.W - 2, box.H}
+	sourceX := box.X + box.W - 1 - Width(source.Text)
+	f.addMark(Mark{Text: Text{sourceX, box.Y, Line{source}}})
+	if box.framed {
+		right, bottom := box.X+box.W-1, box.Y+box.H-1
+		f.addRule("service", Muted, cell{box.X, box.Y}, cell{right, box.Y}, cell{right, bottom}, cell{box.X, bottom}, cell{box.X, box.Y})
+		f.addMark(Mark{Text: Text{inner.X, box.Y, Line{title}.truncate(sourceX - inner.X)}})
+		inner = Rect{box.X + 2, box.Y + 1, box.W - frameWidth, box.H - 2}
+	}
+
+	labelWidth := 0
+	for _, line := range lines {
+		labelWidth = max(labelWidth, Width(line.Label))
+	}
+	for i, line := range lines {
+		width := inner.W
+		if inner.Y+i == box.Y {
+			width = sourceX - inner.X
+		}
+		if i < inner.H {
+			f.addMark(Mark{Text: Text{inner.X, inner.Y + i, f.formatServiceLine(line, labelWidth, width)}})
+		}
+	}
+
+	f.room.take(box.Rect)
+	f.reserved.take(box.Rect)
+}
+
+// formatServiceLine returns the label and the items that fit into a width.
+func (f *frame) formatServiceLine(line subject.Line, labelWidth, width int) Line {
+	label := Line{{Text: line.Label + spaces(labelWidth+2-Width(line.Label)), Style: Muted}}
+	if len(line.Items) == 0 {
+		return append(label, Span{Text: "none", Style: Muted}).truncate(width)
+	}
+
+	items := make([]Line, len(line.Items))
+	for i, item := range line.Items {
+		items[i] = Line{{Text: f.displayText(item.Text), Style: Good | Bold}}
+		if item.Remark != "" {
+			items[i] = append(items[i], Span{Text: " " + f.displayText(item.Remark)})
+		}
+	}
+	list, _ := joinWithin(items, " · ", line.More, width-label.Width())
+	return slices.Concat(label, list).truncate(width)
+}
+
+// joinWithin joins as many whole items as fit into a width, and counts the rest together with more
+// items that the caller has left out. It also returns that count.
+func joinWithin(items []Line, separator string, more, width int) (line Line, hidden int) {
+	for shown := len(items); shown >= 0; shown-- {
+		parts := items[:shown:shown]
+		hidden = more + len(items) - shown
+		if hidden > 0 {
+			parts = append(parts, Line{{Text: itoa(hidden) + " more", Style: Muted}})
+		}
+
+		line = nil
+		for i, part := range parts {
+			if i > 0 {
+				line = append(line, Span{Text: separator, Style: Muted})
+			}
+			line = append(line, part...)
+		}
+		if line.Width() <= width {
+			break
+		}
+	}
+	return line, hidden
+}
+
+// addRule draws a line through corners that is not a link. Rules of the same name join.
+func (f *frame) addRule(name string, style Style, corners ...cell) {
+	f.pic.Links = append(f.pic.Links, Link{Route: *newSquareRoute(name, corners...), Style: style, Weight: Idle})
+}

@@ -1,0 +1,82 @@
+package network
+
+import (
+	"slices"
+
+	"synod/engine"
+	"synod/internal/subject"
+)
+
+// This file reads the declarations of package subject.
+
+// subjectRoom is what the rows reserve for the subject of a run.
+type subjectRoom struct {
+	serviceLines int
+	railWidth    int
+	hasPosition  bool
+	hasTable     bool
+	hasChain     bool
+}
+
+// SystemName returns the name of the real system that the run shows, or "".
+func (n *Network) SystemName() string { return n.words.System }
+
+// subjectOf returns what the protocol declares about a state.
+func (n *Network) subjectOf(w *engine.World) subject.Subject {
+	if n.subjectState == w {
+		return n.lastSubject
+	}
+
+	n.subjectState = w
+	n.lastSubject = subject.Subject{}
+	for _, node := range w.System().Nodes() {
+		if source, declares := node.Node.(subject.Source[*engine.World]); declares {
+			n.lastSubject = source.Subject(w)
+			break
+		}
+	}
+	return n.lastSubject
+}
+
+// measureSubject reserves room for what the states declare.
+func (n *Network) measureSubject(samples []*engine.World) {
+	first := n.subjectOf(samples[0])
+	n.extras.hasPosition = first.Position != nil
+	n.extras.hasChain = first.Links != nil && first.Links.IsChain
+	n.extras.hasTable = first.Store != nil && n.peers != nil
+
+	if first.Service != nil {
+		for _, w := range samples {
+			n.extras.serviceLines = max(n.extras.serviceLines, len(n.subjectOf(w).Service.Lines))
+		}
+		if len(samples) == 1 {
+			n.extras.serviceLines = subject.MaxLines
+		}
+	}
+
+	if n.hasLogs() {
+		start := &View{}
+		start.World = samples[0]
+		if set := findNodeSet(n.declaredStatus(start)); set != nil {
+			n.extras.railWidth = min(Width(set.Text), maxEntryWidth) + 1
+		}
+	}
+}
+
+// findNodeSet returns the first item of a status that lists nodes, or nil.
+func findNodeSet(status []engine.Status) *engine.Status {
+	i := slices.IndexFunc(status, func(item engine.Status) bool { return item.Nodes != nil })
+	if i < 0 {
+		return nil
+	}
+	return &status[i]
+}
+
+// ownWords returns a protocol's phrase in the words of the label set. Keys and values stay as they are.
+func (n *Network) ownWords(w *engine.World, phrase string) string {
+	words := n.sys.Protocol().LabelSet(n.sys.Labels()).Words
+	if len(words) == 0 || phrase == "" {
+		return phrase
+	}
+	return w.Reword(phrase, words)
+}

@@ -1,0 +1,144 @@
+package network_test
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"synod/engine"
+	"synod/internal/testenv"
+	"synod/presets"
+	"synod/ui/internal/picture/network"
+	"synod/ui/internal/playback/explain"
+	"synod/ui/show"
+)
+
+func playScenario(t *testing.T, name string) *playedRun {
+	t.Helper()
+	scenario, _ := presets.Find(name)
+	return playScript(t, scenario.Script)
+}
+
+// viewAt returns the view of a step on the way to the run's last point.
+func (r *playedRun) viewAt(step int) *network.View {
+	p := r.last
+	for p.Step > step {
+		p = p.Parent
+	}
+	return &network.View{At: p}
+}
+
+func TestRealSystemsShowTheirSubject(t *testing.T) {
+	for _, c := range []struct {
+		scenario string
+		step     int
+		want     []string
+	}{
+		{"lock-in-line", 25, []string{"The lock /door", "held by  c1 (lock-1)", "c2 (lock-2) watches lock-1", "zxid 1.1", "lock-3¹"}},
+		{"etcd-wait-is-over", 8, []string{"c1 holds door", "c2 waits for door"}},
+		{"etcd-leader-loss", 22, []string{"as S2 has applied it", "fruit = pear"}},
+		{"rmq-redelivery", 21, []string{"ready           m1 requeued", "unacknowledged  none"}},
+		{"in-sync-all", 8, []string{"▼ R1's high watermark 0", " ISR\n", "offset 0"}},
+		{"clock-skew", 0, []string{"◆ tea", "replicas A B C"}},
+	} {
+		r := playScenario(t, c.scenario)
+		v := r.viewAt(c.step)
+		wantText(t, paint(r.net.Layout(v, 80, 17), false).String(), c.want...)
+
+		v.Covers = true
+		wantNoText(t, paint(r.net.Layout(v, 80, 17), false).String(), "applied it", "held by", "requeued", "watermark")
+	}
+}
+
+func TestPipelineIsAChain(t *testing.T) {
+	r := playScenario(t, "hdfs-pipeline-recovery")
+	var got [][2]engine.HostID
+	for _, link := range r.net.Layout(r.viewAt(0), 80, 17).Links {
+		got = append(got, [2]engine.HostID{link.From, link.To})
+	}
+	if want := [][2]engine.HostID{{"DN1", "DN2"}, {"DN2", "DN3"}}; !slices.Equal(got, want) {
+		t.Errorf("got the links %v, want %v", got, want)
+	}
+}
+
+// foreignTerms has the words of the shared models and of other systems, by protocol and label set.
+var foreignTerms = map[string]string{
+	"write-all kafka":             `authority|members?|primary|configuration|the group|stamp|controller controller`,
+	"write-all gfs":               `authority|members?|leaders?|leads|followers?|epochs?|ISR|in.sync|configuration|the group|master master`,
+	"write-all hdfs":              `authority|members?|leaders?|leads|followers?|epochs?|ISR|in.sync|configuration|the group|chain`,
+	"write-all rabbitmq-mirrored": `authority|members?|followers?|epochs?|ISR|in.sync|offsets?|records?|configuration|the group`,
+	"journal hdfs":                `leaders?|ballots?|acceptors?|terms?|slots?`,
+	"zab zookeeper":               `peers?|terms?|ballots?|index|slots?`,
+	"raft etcd":                   `servers?|AppendEntries|RequestVote|matchIndex|nextIndex|epochs?`,
+	"raft rabbitmq":               `servers?|AppendEntries|RequestVote|matchIndex|nextIndex|epochs?|accepts writes`,
+	"quorum riak":                 `preference lists?|leaders?|digests?|mutations?`,
+	"quorum cassandra":            `vnodes?|preflists?|siblings?|vectors?|leaders?|sloppy|fallback|context`,
+}
+
+var ruleIDPattern = regexp.MustCompile(`[Rr]ules? (off: )?[a-z-]+(, [a-z]+-[a-z-]+)*`)
+
+func TestRealSystemsUseTheirOwnTerms(t *testing.T) {
+	perSystem := testenv.Pick(1, len(presets.All()))
+	played := map[string]int{}
+	for _, scenario := range presets.All() {
+		system := scenario.Script.Head.Protocol + " " + scenario.Script.Head.Config.Labels
+		if foreignTerms[system] == "" || played[system] == perSystem {
+			continue
+		}
+		played[system]++
+
+		r := playScript(t, scenario.Script)
+		if r.net.SystemName() == "" {
+			t.Errorf("%s names no system", scenario.Name)
+		}
+		foreign := regexp.MustCompile(`(?i)\b(` + foreignTerms[system] + `)\b`)
+		for _, p := range r.points {
+			v := &network.View{At: p}
+			account := show.Tell(p)
+			moment, _ := explain.MomentAt(p)
+			texts := strings.Split(paint(r.net.Layout(v, 80, 17), false).String(), "\n")
+			texts = append(texts, statusText(r.net, v), account.Did, account.Why, account.Consequence, moment.Headline, moment.Reason, moment.Mark)
+			for _, text := range texts {
+				if term := foreign.FindString(ruleIDPattern.ReplaceAllString(text, "")); term != "" {
+					t.Errorf("%s, step %d: got %q in: %s", scenario.Name, p.Step, term, text)
+				}
+			}
+		}
+	}
+	if len(played) != len(foreignTerms) {
+		t.Errorf("got scenarios of %d systems, want %d", len(played), len(foreignTerms))
+	}
+}
+
+func TestRuleThatASystemLacksIsNotOff(t *testing.T) {
+	r := playScenario(t, "gfs-record-append")
+	wantNoText(t, statusText(r.net, r.view()), "off")
+}
+
+func TestCaptionOfAGetIsAboutReading(t *testing.T) {
+	why := show.Tell(playScenario(t, "etcd-leader-loss").viewAt(22).At).Why
+	wantText(t, why, "read")
+	wantNoText(t, why, "accepts writes")
+}
+
+func TestCrashOutshinesEarlierRefusals(t *testing.T) {
+	p := presets.Protocols().Find("paxos")
+	c := startCluster(t, p, withSetting(p.Play, "acceptors", "5"))
+	c.sim.Clients = false
+	for _, line := range []string{"call P1 propose fig", "call P2 propose pear", "deliver P2>A1", "deliver P1>A1", "crash A3"} {
+		c.inject(line)
+		c.advance(time.Millisecond)
+	}
+
+	v := c.view()
+	v.Running = false
+	pic := c.net.Layout(v, 80, 17)
+	wantText(t, linesOf(pic, "A1"), "✗ 1.P1 < 1.P2")
+	for _, card := range pic.Cards {
+		if got, want := card.Style == network.Danger, card.Host == "A3"; got != want {
+			t.Errorf("%s is red = %t, want %t", card.Host, got, want)
+		}
+	}
+}
