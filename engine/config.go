@@ -89,6 +89,9 @@ type Config struct {
 	Labels   string   // name of the label set to display; "" means Plain
 	Names    []Name   // display names of nodes and hosts
 	Heard    []string // recorded answers of external programs; see Keeper
+	// PlayNames displays the nodes under the names of Protocol.Play if Names is empty. It is the choice of
+	// a front end, and no part of a header, so files and recordings do not change with it.
+	PlayNames bool
 	// Mutations replace values that the protocol computes; see Protocol.Mutable.
 	Mutations []Mutation
 	params    []Param

@@ -52,7 +52,12 @@ func (p *Protocol) fitNames(names []Name, nodes []NodeSpec) []Name {
 
 // forConfig returns the protocol with the rule variants and display names of one configuration.
 func (p *Protocol) forConfig(cfg Config, setup Setup) *Protocol {
-	return p.withRuleVariants(slices.Concat(cfg.Off, setup.Lacks)).withDisplayNames(cfg.Names, setup)
+	names := cfg.Names
+	if len(names) == 0 && cfg.PlayNames {
+		names = p.fitNames(p.Play.Names, setup.Nodes)
+	}
+
+	return p.withRuleVariants(slices.Concat(cfg.Off, setup.Lacks)).withDisplayNames(names, setup)
 }
 
 // withDisplayNames returns a copy of the protocol that uses the display names and the setup's notation.
@@ -183,7 +188,7 @@ func compareLongerFirst(a, b OwnWord) int { return len(b.Plain) - len(a.Plain) }
 // Nearest is like the function [Nearest] for node or host IDs, and also considers their display
 // names.
 func (sys *System) Nearest(word string, ids []string) string {
-	if len(sys.cfg.Names) == 0 {
+	if len(sys.protocol.displayNames) == 0 {
 		return Nearest(word, ids)
 	}
 	names := make([]string, len(ids))
@@ -208,8 +213,18 @@ func ID(names []Name, word string) string {
 }
 
 // ID returns the ID of the node or host whose display name is word, or word itself if there is
-// none.
-func (sys *System) ID(word string) string { return ID(sys.cfg.Names, word) }
+// none. A cluster without names also knows those of free play.
+func (sys *System) ID(word string) string {
+	if len(sys.cfg.Names) > 0 {
+		return ID(sys.cfg.Names, word)
+	}
+
+	id := ID(sys.declared.Play.Names, word)
+	if id != word && sys.HostIndex(NodeID(word)) < 0 && sys.HostIndex(NodeID(id)) >= 0 {
+		return id
+	}
+	return word
+}
 
 // normalizeIDs replaces display names, and IDs in the wrong case, with the node and host IDs.
 func (sys *System) normalizeIDs(c Choice) Choice {

@@ -28,7 +28,7 @@ func (r *Refusal) Error() string {
 // withDisplayNames rewrites a *Refusal to use display names. Other errors are returned unchanged.
 func (sys *System) withDisplayNames(err error) error {
 	r, ok := err.(*Refusal)
-	if !ok || len(sys.cfg.Names) == 0 || r.names != nil {
+	if !ok || len(sys.protocol.displayNames) == 0 || r.names != nil {
 		return err
 	}
 	return &Refusal{r.Choice, sys.protocol.namedAsWritten(r.Reason), sys.protocol}

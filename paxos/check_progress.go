@@ -50,18 +50,28 @@ func (c *cluster) diagnoseQuorum(w *engine.World) []string {
 func (c *cluster) diagnosePreemption(w *engine.World) []string {
 	var out []string
 	for _, id := range c.activeProposers(w) {
-		tried := w.Node(id).(proposer).tried
-		var lost set
-		for _, a := range c.acceptors {
-			if tried.Less(w.Node(a).(acceptor).promised) && votes.Of(w.Facts(), a, tried.String()) == nil {
-				lost |= c.acceptors.Bit(a)
-			}
-		}
-		if !c.quorum2.Has(c.acceptors.All() &^ lost) {
+		if lost := c.findPreempting(w, id); lost != 0 {
+			tried := w.Node(id).(proposer).tried
 			out = append(out, fmt.Sprintf("ballot %s of %s is preempted: %s promised %s", tried, id, c.acceptors.Names(lost), c.highestPromise(w, lost)))
 		}
 	}
 	return out
+}
+
+// findPreempting returns the acceptors that have promised a higher ballot instead of voting in that of a
+// proposer. It returns none if the others are still a quorum.
+func (c *cluster) findPreempting(w *engine.World, id engine.NodeID) (lost set) {
+	tried := w.Node(id).(proposer).tried
+	for _, a := range c.acceptors {
+		if tried.Less(w.Node(a).(acceptor).promised) && votes.Of(w.Facts(), a, tried.String()) == nil {
+			lost |= c.acceptors.Bit(a)
+		}
+	}
+
+	if c.quorum2.Has(c.acceptors.All() &^ lost) {
+		return 0
+	}
+	return lost
 }
 
 // describeWaits returns, with retry switched off, a status item for each proposer that waits for

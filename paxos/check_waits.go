@@ -26,8 +26,13 @@ var (
 func (a acceptor) Progress(w *engine.World) progress.Report {
 	c := a.c
 	r := progress.Report{Subject: "quorum", IsBlocked: c.isBlocked(w), Decided: c.describeDecision(w), MayDecideAgain: mayChooseAgain(w)}
-	r.Capacity, r.LacksQuorum = c.describeCapacity(w)
-	for _, id := range c.activeProposers(w) {
+	c.describeCapacity(w, &r)
+
+	highestFirst := c.activeProposers(w)
+	slices.SortStableFunc(highestFirst, func(a, b engine.NodeID) int {
+		return w.Node(b).(proposer).tried.Compare(w.Node(a).(proposer).tried)
+	})
+	for _, id := range highestFirst {
 		r.Waits = append(r.Waits, c.proposerWait(w, id))
 	}
 	r.Waits = append(r.Waits, c.learnerWaits(w)...)
@@ -56,7 +61,7 @@ func (c *cluster) describeDecision(w *engine.World) string {
 	}
 	ignorant := slices.DeleteFunc(slices.Clone(c.learners), func(id engine.NodeID) bool { return w.Node(id).(learner).learnt != "" })
 	if len(ignorant) > 0 {
-		state += fmt.Sprintf(", but %s %s not learned it", prose.List(ignorant), prose.Plural(len(ignorant), "has", "have"))
+		state += fmt.Sprintf(", but %s %s not learned it", prose.List(card.Names(w, ignorant)), prose.Plural(len(ignorant), "has", "have"))
 	}
 	return card.LatestChosen(w, "").Value + state + "."
 }
@@ -87,8 +92,16 @@ func (c *cluster) proposerWait(w *engine.World, id engine.NodeID) progress.Wait 
 	}
 	reached := end.Node(id).(proposer).phase
 	wait.CanFinish = reached > p.phase
-	if reached != done && c.needsQuorums() {
-		wait.Obstacle = c.describeShortfall(w, id)
+	wait.IsRival = true
+	if reached == done || !c.needsQuorums() {
+		return wait
+	}
+
+	if lack := c.findShortfall(w, id); lack != nil {
+		wait.Obstacle = lack.String()
+	}
+	if lost := c.findPreempting(w, id); lost != 0 && c.acceptance.CheckPromise {
+		wait.Preempted = card.DescribePreemption(w, id, c.acceptors.List(lost))
 	}
 	return wait
 }
@@ -132,7 +145,7 @@ func (c *cluster) learnerWaits(w *engine.World) (waits []progress.Wait) {
 			wait.Missing, wait.Coming = countMissing(heard, c.quorum2), c.listNewReplies(delivered, id, kindAccepted, heard)
 		}
 		if !wait.CanFinish && c.isCutOff(w, id) {
-			wait.Obstacle = string(id) + " is cut off from every quorum, so it cannot learn from a new ballot. A value can be chosen without any learner."
+			wait.Obstacle = card.Name(w, id) + " is cut off from every quorum, so it cannot learn from a new ballot. A value can be chosen without any learner."
 		}
 		waits = append(waits, wait)
 	}
@@ -241,87 +254,96 @@ func (c *cluster) runningAcceptors(w *engine.World) (up set) {
 	return up
 }
 
-// describeShortfall says why a new ballot of a proposer cannot get its quorums, or returns "" if it can.
-func (c *cluster) describeShortfall(w *engine.World, id engine.NodeID) string {
-	return cmp.Or(c.describeLack(w, c.runningAcceptors(w), ""), c.describeLack(w, c.acceptors.Linked(w, id), id))
+// findShortfall returns why a new ballot of a proposer cannot get its quorums, or nil if it can.
+func (c *cluster) findShortfall(w *engine.World, id engine.NodeID) *progress.Shortfall {
+	return cmp.Or(c.findLack(w, c.runningAcceptors(w), ""), c.findLack(w, c.acceptors.Linked(w, id), id))
 }
 
-// describeLack says which quorum the available acceptors are not, or returns "" if they are both.
-func (c *cluster) describeLack(w *engine.World, available set, asker engine.NodeID) string {
+// findLack returns which quorum the available acceptors are not, or nil if they are both.
+func (c *cluster) findLack(w *engine.World, available set, asker engine.NodeID) *progress.Shortfall {
 	quorum, name := c.quorum2, "Phase 2 quorum"
 	lacksPromises := c.prepareFirst && !c.quorum1.Has(available)
 	if lacksPromises && countMissing(available, c.quorum1) >= countMissing(available, c.quorum2) {
 		quorum, name = c.quorum1, "Phase 1 quorum"
 	}
 	if quorum.Has(available) {
-		return ""
+		return nil
 	}
 	if c.quorum1.String() == c.quorum2.String() {
 		name = "quorum"
 	}
 	lack := progress.Shortfall{
-		Asker: string(asker), Available: c.acceptors.Words(available), Down: c.acceptors.Words(c.acceptors.All() &^ available),
+		Asker: card.Name(w, asker), Available: card.Names(w, c.acceptors.List(available)),
+		Down:    card.Names(w, c.acceptors.List(c.acceptors.All()&^available)),
 		Missing: countMissing(available, quorum), Rule: "that leaves no " + name, HasCuts: len(w.Cuts()) > 0,
 	}
 	if least, bySize := quorum.Least(); bySize {
 		lack.Rule = fmt.Sprintf("a %s is %d", name, least)
 	}
-	return lack.String()
+	return &lack
 }
 
-// describeCapacity says which proposers can get quorums for a new ballot.
-func (c *cluster) describeCapacity(w *engine.World) (text string, lacksQuorum bool) {
-	up, running := c.runningAcceptors(w), c.runningProposers(w)
-	if lack := c.describeLack(w, up, ""); lack != "" {
-		return lack, true
+// describeCapacity sets the capacity of a report: which proposers can get quorums for a new ballot.
+func (c *cluster) describeCapacity(w *engine.World, r *progress.Report) {
+	up := c.runningAcceptors(w)
+	if lack := c.findLack(w, up, ""); lack != nil {
+		r.Capacity = lack.String()
+		r.LacksQuorum = true
+		return
 	}
+
 	var able, unable []engine.NodeID
-	for _, id := range running {
-		if c.describeShortfall(w, id) == "" {
+	for _, id := range c.runningProposers(w) {
+		if c.findShortfall(w, id) == nil {
 			able = append(able, id)
 		} else {
 			unable = append(unable, id)
 		}
 	}
+
+	list := func(ids []engine.NodeID) string { return prose.List(card.Names(w, ids)) }
 	switch {
-	case len(running) == 0:
-		return "No proposer is up to start a ballot.", false
+	case able == nil && unable == nil:
+		r.Capacity = "No proposer is up to start a ballot."
 	case able == nil:
 		waitingFirst := append(c.activeProposers(w), unable...)
-		return c.describeShortfall(w, waitingFirst[0]), true
+		r.Capacity = c.findShortfall(w, waitingFirst[0]).ForCluster()
+		r.LacksQuorum = true
 	case unable != nil:
-		return fmt.Sprintf("A quorum is connected to %s, but not to %s.", prose.List(able), prose.ListWith(unable, "or")), false
+		r.Capacity = fmt.Sprintf("%s can reach a quorum, but %s cannot.", list(able), list(unable))
+		r.CapacityFirst = true
 	case len(w.Cuts()) > 0 || up == c.acceptors.All():
-		return prose.List(able) + prose.Plural(len(able), " is", " are") + " connected to a quorum.", false
+		r.Capacity = list(able) + prose.Plural(len(able), " is", " are") + " connected to a quorum."
+	default:
+		r.Capacity = fmt.Sprintf("%s %s up, which is a quorum.", list(c.acceptors.List(up)), prose.Plural(up.Size(), "is", "are"))
 	}
-	return fmt.Sprintf("%s %s up, which is a quorum.", prose.List(c.acceptors.List(up)), prose.Plural(up.Size(), "is", "are")), false
 }
 
 // DescribeLoss implements [progress.LossSource].
-func (p proposer) DescribeLoss(m *engine.Message) string {
+func (p proposer) DescribeLoss(w *engine.World, m *engine.Message) string {
 	switch {
 	case m.Kind == kindNack:
-		return fmt.Sprintf("A Nack only helps %s to pick its next ballot.", m.To)
+		return fmt.Sprintf("A Nack only helps %s to pick its next ballot.", card.Name(w, m.To))
 	case m.Key != p.tried.String() || p.phase == idle:
-		return fmt.Sprintf("%s is not running ballot %s, so it does not need this reply.", m.To, m.Key)
+		return fmt.Sprintf("%s is not running ballot %s, so it does not need this reply.", card.Name(w, m.To), w.System().Protocol().Named(m.Key))
 	case p.phase == done, p.phase == accepting && m.Kind == kindPromise:
-		return fmt.Sprintf("%s already has its quorum, so it does not need this reply.", m.To)
+		return fmt.Sprintf("%s already has its quorum, so it does not need this reply.", card.Name(w, m.To))
 	}
 	return ""
 }
 
 // DescribeLoss implements [progress.LossSource].
-func (a acceptor) DescribeLoss(m *engine.Message) string {
+func (a acceptor) DescribeLoss(w *engine.World, m *engine.Message) string {
 	if c := a.c.acceptance; c.CheckPromise && ballot.Parse(m.Key).Less(a.promised) {
-		return fmt.Sprintf("%s has promised %s, so it would have refused anyway.", m.To, a.promised)
+		return fmt.Sprintf("%s has promised %s, so it would have refused anyway.", card.Name(w, m.To), w.System().Protocol().Named(a.promised.String()))
 	}
 	return ""
 }
 
 // DescribeLoss implements [progress.LossSource].
-func (l learner) DescribeLoss(m *engine.Message) string {
+func (l learner) DescribeLoss(w *engine.World, m *engine.Message) string {
 	if l.learnt == "" {
 		return ""
 	}
-	return fmt.Sprintf("%s has already learned %s, so it does not need this message.", m.To, l.learnt)
+	return fmt.Sprintf("%s has already learned %s, so it does not need this message.", card.Name(w, m.To), l.learnt)
 }

@@ -12,9 +12,26 @@ import (
 
 // shortfall is the number of replicas that can respond, which is less than the number needed.
 type shortfall struct {
-	have, need  int
-	hasFallback bool // have includes a node that is no replica of the key
-	progress.Shortfall
+	have, need         int
+	hasFallback        bool // have includes a node that is no replica of the key
+	progress.Shortfall      // with IDs, until named is called
+}
+
+// named returns the shortfall with display names, for a sentence.
+func (lack *shortfall) named(w *engine.World) progress.Shortfall {
+	named := lack.Shortfall
+	named.Asker = displayName(w, lack.Asker)
+	named.Available = displayNames(w, lack.Available)
+	named.Down = displayNames(w, lack.Down)
+	return named
+}
+
+func displayName[ID ~string](w *engine.World, id ID) string {
+	return w.System().Protocol().NodeName(engine.NodeID(id))
+}
+
+func displayNames[ID ~string](w *engine.World, ids []ID) []string {
+	return prose.FormatEach(ids, func(id ID) string { return displayName(w, id) })
 }
 
 // findShortfall returns how far the best coordinator that a client can reach is from a quorum for op,

@@ -17,7 +17,7 @@ func (r replica) Progress(w *engine.World) progress.Report {
 	view := r.latestView(w)
 	write, read := r.typicalOperations(w)
 	report := progress.Report{Subject: "quorum", IsBlocked: r.isBlocked(w, view, write, read)}
-	report.Capacity, report.LacksQuorum = r.describeCapacity(w, view, write, read)
+	r.describeCapacity(w, view, write, read, &report)
 	report.Capacity += describeLevels(write, read)
 	for _, id := range r.shape.Nodes {
 		coordinator := w.Node(id).(replica)
@@ -107,7 +107,7 @@ func isSuccess(m *engine.Message) bool { return m.Kind == putOK{}.Kind() || m.Ki
 // quorumWait returns the wait of a coordinator for the responses to op.
 func (r replica) quorumWait(w *engine.World, op operation) progress.Wait {
 	wait := progress.Wait{Node: string(r.id), ID: op.id, Goal: "get its read quorum", Reply: progress.Noun{One: "reply", Many: "replies"}}
-	wait.Otherwise = fmt.Sprintf("%s's get will fail.", op.client())
+	wait.Otherwise = fmt.Sprintf("%s's get will fail.", displayName(w, op.client()))
 	if op.write {
 		wait.Goal, wait.Reply = "get its write quorum", progress.Noun{One: "ack", Many: "acks"}
 		wait.Otherwise = "It will time out, but the write is not undone."
@@ -135,11 +135,11 @@ func (r replica) quorumWait(w *engine.World, op operation) progress.Wait {
 		wait.Reply, wait.Coming = progress.Noun{}, nil
 	case wait.CanFinish:
 	case canAnswer:
-		wait.CanFinish, wait.Goal = true, "complete "+string(op.client())+"'s request"
+		wait.CanFinish, wait.Goal = true, "complete "+displayName(w, op.client())+"'s request"
 		wait.Reply, wait.Missing, wait.Coming = progress.Noun{}, 0, nil // hints, its own disk or empty replies settle it
 	default:
 		if lack := r.shortfallAt(w, r.view, r.id, op); lack != nil {
-			wait.Obstacle = lack.String()
+			wait.Obstacle = lack.named(w).String()
 		}
 	}
 	return wait
@@ -195,7 +195,7 @@ func (r replica) toResponse(op *operation, m *engine.Message) (response, bool) {
 // resultWait returns the wait of a client for the result of its request.
 func (c client) resultWait(w *engine.World) progress.Wait {
 	wait := progress.Wait{Node: string(c.id), ID: c.pending.id, CanFinish: c.canSucceed(w, c.pending.id), Otherwise: "The get will fail."}
-	wait.Goal = fmt.Sprintf("finish its %s via %s", c.pending.name, c.pending.via)
+	wait.Goal = fmt.Sprintf("finish its %s via %s", c.pending.name, displayName(w, c.pending.via))
 	if wait.CanFinish && isResultInFlight(w, c.pending.id) {
 		wait.Goal = fmt.Sprintf("finish its %s: the result was sent earlier, and is on its way", c.pending.name)
 	}
@@ -211,7 +211,7 @@ func (c client) resultWait(w *engine.World) progress.Wait {
 // describeHindrance returns a clause about the outage that is in the way of the client's request, or "".
 func (c client) describeHindrance(w *engine.World) string {
 	if why := unreachableReason(w, c.id, c.pending.via); why != "" {
-		return ": " + why
+		return ": " + w.System().Protocol().Named(why) // it has no key or value
 	}
 	call := w.History().Pending(c.id)
 	if call == nil {
@@ -220,15 +220,15 @@ func (c client) describeHindrance(w *engine.World) string {
 	options, _ := c.parseCall(call.Name, call.Args)
 	op := operation{key: c.pending.key, write: c.pending.isWrite(), level: options.level}
 	if lack := c.shortfallAt(w, c.latestView(w), c.pending.via, op); lack != nil {
-		return fmt.Sprintf(": %s reaches %s, and needs %d", c.pending.via, prose.Count(lack.have, "replica", "replicas"), lack.need)
+		return fmt.Sprintf(": %s reaches %s, and needs %d", displayName(w, c.pending.via), prose.Count(lack.have, "replica", "replicas"), lack.need)
 	}
 	return ""
 }
 
 // DescribeLoss implements [progress.LossSource].
-func (c client) DescribeLoss(m *engine.Message) string {
+func (c client) DescribeLoss(w *engine.World, m *engine.Message) string {
 	if _, isError := m.Body.(noQuorum); isError {
-		return fmt.Sprintf("%s had given up, because too few replicas replied.", m.From)
+		return fmt.Sprintf("%s had given up, because too few replicas replied.", displayName(w, m.From))
 	}
 	return ""
 }
@@ -245,39 +245,58 @@ func (s *settings) isBlocked(w *engine.World, v view, write, read operation) boo
 	return !slices.ContainsFunc(s.waitingClients(w), func(c client) bool { return s.canSucceed(w, c.pending.id) })
 }
 
-// describeCapacity returns sentences on whether new requests like write and read can get their quorums,
-// and through which nodes.
-func (s *settings) describeCapacity(w *engine.World, v view, write, read operation) (text string, lacksQuorum bool) {
-	writes, reads := s.findShortfall(w, v, write), s.findShortfall(w, v, read)
+// describeCapacity sets the capacity of a report: whether new requests like write and read can get their
+// quorums, and through which nodes.
+func (s *settings) describeCapacity(w *engine.World, v view, write, read operation, r *progress.Report) {
+	writes := s.findShortfall(w, v, write)
+	reads := s.findShortfall(w, v, read)
+	r.LacksQuorum = writes != nil && reads != nil
+	r.CapacityFirst = (writes == nil) != (reads == nil)
+
 	switch {
-	case writes != nil && reads != nil && reads.need < writes.need:
-		return reads.String(), true
-	case writes != nil && reads != nil:
-		return writes.String(), true
+	case r.LacksQuorum && reads.need < writes.need:
+		r.Capacity = reads.named(w).ForCluster()
+	case r.LacksQuorum:
+		r.Capacity = writes.named(w).ForCluster()
 	case writes != nil:
-		return "New writes get no quorum. " + writes.String(), false
+		r.Capacity = "New writes get no quorum. " + writes.named(w).ForCluster()
 	case reads != nil:
-		return "New reads get no quorum. " + reads.String(), false
+		r.Capacity = "New reads get no quorum. " + reads.named(w).ForCluster()
+	default:
+		r.Capacity, r.CapacityFirst = s.describeCoordinators(w, v, write, read)
 	}
-	var able, stranded []engine.NodeID
+}
+
+// describeCoordinators says through which nodes requests like write and read can get their quorums, and
+// reports whether cut links leave out a client or a running node.
+func (s *settings) describeCoordinators(w *engine.World, v view, write, read operation) (text string, isDivided bool) {
+	var able, unable, stranded []engine.NodeID
 	for _, id := range s.shape.Nodes {
-		if s.hasClient(w, id) && s.shortfallAt(w, v, id, write) == nil && s.shortfallAt(w, v, id, read) == nil {
+		switch {
+		case s.hasClient(w, id) && s.shortfallAt(w, v, id, write) == nil && s.shortfallAt(w, v, id, read) == nil:
 			able = append(able, id)
-		}
-	}
-	for _, c := range s.clients {
-		if !slices.ContainsFunc(able, func(id engine.NodeID) bool { return w.Connected(c, id) }) {
-			stranded = append(stranded, c)
+		case w.Up(id):
+			unable = append(unable, id)
 		}
 	}
 	if able == nil {
-		return "No one node can get both a read and a write quorum.", false
+		return "No one node can get both a read and a write quorum.", true
 	}
-	text = "Reads and writes can get a quorum via " + prose.ListWith(able, "or")
-	if stranded != nil {
-		text += ", which " + prose.List(stranded) + " cannot reach"
+
+	for _, c := range s.clients {
+		if w.Up(c) && !slices.ContainsFunc(able, func(id engine.NodeID) bool { return w.Connected(c, id) }) {
+			stranded = append(stranded, c)
+		}
 	}
-	return text + "." + s.describeLag(w, v, write.key), false
+
+	text = "Reads and writes can get a quorum via " + prose.ListWith(displayNames(w, able), "or")
+	switch {
+	case stranded != nil:
+		text += ", which " + prose.List(displayNames(w, stranded)) + " cannot reach"
+	case unable != nil:
+		text += ", but not via " + prose.ListWith(displayNames(w, unable), "or")
+	}
+	return text + "." + s.describeLag(w, v, write.key), stranded != nil || unable != nil
 }
 
 // describeLevels returns a sentence, after a space, that names the consistency levels of write and read.
@@ -313,11 +332,11 @@ func (s *settings) describeLag(w *engine.World, v view, key string) string {
 	if behind == nil {
 		return ""
 	}
-	return fmt.Sprintf(" %s %s a write of %s.", prose.List(behind), prose.Plural(len(behind), "lacks", "lack"), key)
+	return fmt.Sprintf(" %s %s a write of %s.", prose.List(displayNames(w, behind)), prose.Plural(len(behind), "lacks", "lack"), key)
 }
 
 // DescribeLoss implements [progress.LossSource].
-func (r replica) DescribeLoss(m *engine.Message) string {
+func (r replica) DescribeLoss(w *engine.World, m *engine.Message) string {
 	var missed entry
 	switch body := m.Body.(type) {
 	case put:
@@ -329,26 +348,26 @@ func (r replica) DescribeLoss(m *engine.Message) string {
 	case handoff, handoffAck:
 		return "A hint is kept until its handoff is acknowledged."
 	case putAck, repairAck, getReply, digestReply:
-		return r.describeLateResponse(m)
+		return r.describeLateResponse(w, m)
 	default:
 		return ""
 	}
 	held := r.store.lookup(missed.key, missed.seat)
 	if r.reconcile(held, missed.object).Equal(held) {
-		return fmt.Sprintf("%s would have kept what it has.", r.id)
+		return fmt.Sprintf("%s would have kept what it has.", displayName(w, r.id))
 	}
-	return fmt.Sprintf("%s misses this write until it is repaired.", r.id)
+	return fmt.Sprintf("%s misses this write until it is repaired.", displayName(w, r.id))
 }
 
 // describeLateResponse says why a coordinator does not need a response, or returns "" if it may.
-func (r replica) describeLateResponse(m *engine.Message) string {
+func (r replica) describeLateResponse(w *engine.World, m *engine.Message) string {
 	switch i := r.findOp(m.Key); {
 	case i < 0:
-		return fmt.Sprintf("%s is done with this request, so it does not need the response.", r.id)
+		return fmt.Sprintf("%s is done with this request, so it does not need the response.", displayName(w, r.id))
 	case r.ops[i].phase != answered:
 		return ""
 	case r.ops[i].write:
-		return fmt.Sprintf("%s already has its quorum. It waits for %s only to see whether a hint is needed.", r.id, m.From)
+		return fmt.Sprintf("%s already has its quorum. It waits for %s only to see whether a hint is needed.", displayName(w, r.id), displayName(w, m.From))
 	}
-	return fmt.Sprintf("%s has already answered the client. It wanted %s's reply only for read repair.", r.id, m.From)
+	return fmt.Sprintf("%s has already answered the client. It wanted %s's reply only for read repair.", displayName(w, r.id), displayName(w, m.From))
 }

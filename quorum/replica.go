@@ -142,8 +142,6 @@ func (r replica) whyStored(e entry, held, next version.Object, fx *engine.Effect
 	switch {
 	case rule == "replica-has-it" && len(behind) > 0 && !held.Has(e.object):
 		fx.Why("replica-older", args...)
-	case rule == "replica-newer" && next.Has(held) && len(next.Siblings) > len(held.Siblings):
-		fx.Why("replica-adds-sibling", args...)
 	case basis == byCoordinator:
 		fx.Why("name-wins-tie", came, string(next.Siblings[0].Dot.Node), next.String())
 	}
@@ -205,12 +203,20 @@ func (r replica) storeRule(held, o, next version.Object) string {
 		return "replica-first"
 	case next.Equal(o) && r.Scheme == version.LastWriter:
 		return "replica-later"
+	case next.Equal(o) && len(next.Siblings) > 1 && !held.Has(next) && sharesSibling(held, next):
+		// The merged vector descends from the stored one, but the write that is new here does not.
+		return "replica-adds-sibling"
 	case next.Equal(o):
 		return "replica-newer"
 	case held.Clock.Descends(o.Clock) || o.Clock.Descends(held.Clock): // a version was dropped although one vector descends from the other: a counter was reused or truncated
 		return "replica-name-twice"
 	}
 	return "replica-siblings"
+}
+
+// sharesSibling reports whether some version is in both objects.
+func sharesSibling(a, b version.Object) bool {
+	return slices.ContainsFunc(a.Siblings, func(x version.Sibling) bool { return slices.Contains(b.Siblings, x) })
 }
 
 // flushTimer makes a replica write its in-memory data to disk.

@@ -129,6 +129,14 @@ func (st *startState) parseLine(words []string, isPinned bool) (problem string) 
 	if len(words) < 3 {
 		return "expected " + startLineHelp
 	}
+
+	// The letters name the replicas even if the header gives no names.
+	for i := range words {
+		if id := engine.ID(st.names, words[i]); (i == 0 || words[1] == "suspects") && slices.Contains(st.shape.Nodes, engine.NodeID(id)) {
+			words[i] = id
+		}
+	}
+
 	i := slices.IndexFunc(st.replicas, func(r replica) bool { return r.id == engine.NodeID(words[0]) })
 	j := slices.IndexFunc(st.clients, func(c client) bool { return c.id == engine.NodeID(words[0]) })
 	switch verb, text := words[1], strings.Join(words[3:], " "); {
@@ -154,6 +162,8 @@ func (st *startState) parseLine(words []string, isPinned bool) (problem string) 
 		for _, dot := range clock {
 			st.dots = append(st.dots, keyDot{words[2], dot})
 		}
+	case i < 0 && j < 0:
+		return "there is no node '" + words[0] + "'; expected " + startLineHelp
 	default:
 		return "expected " + startLineHelp
 	}

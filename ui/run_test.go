@@ -109,7 +109,7 @@ func TestCrashTargetsSelectedNodeOrSaysWhyNot(t *testing.T) {
 func TestLostQuorumIsReported(t *testing.T) {
 	p := openPreset(t, 80, 24, "basic-paxos").press("right").runCommands("crash A1").expectNot("is blocked")
 	p.runCommands("crash A2").expect("The cluster is blocked. Only A3 is up, and a quorum is 2.")
-	openPreset(t, 80, 24, "raft-basic").runCommands("crash S1", "crash S2").expect("Blocked now: ")
+	openPreset(t, 80, 24, "raft-basic").runCommands("crash S1", "crash S2").expect("The cluster is blocked. Only S3 is up")
 }
 
 func TestWaitingForATimerIsAChoice(t *testing.T) {

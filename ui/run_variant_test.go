@@ -73,8 +73,8 @@ func TestChangePromptReconfiguresCluster(t *testing.T) {
 func TestRuleCardWorksByMouse(t *testing.T) {
 	p := openPresetWith(t, 80, 24, "basic-paxos", Options{}).repeat(3, "right")
 	p.click("A2 promises 1.P1 to P1.").expect("With it off:")
-	p.click("check-promise").expect("> on  check-promise")
-	p.click("check-promise").expect("check-promise is now off")
+	p.click("persist-tried").expect("> on  persist-tried")
+	p.click("persist-tried").expect("persist-tried is now off")
 	p.click("A2 promises 1.P1 to P1.").expect("With it off:").click("the rule, its source").expectNot("With it off:")
 }
 

@@ -51,7 +51,7 @@ func TestStoryLostPromiseBreaksAgreement(t *testing.T) {
 	for p.session().Time.Next() != nil || p.session().AtScript() {
 		p.press("right")
 	}
-	p.press("y").expect("✗ pear is chosen in 1.P1 (A1, A2), and apple in").press("esc")
+	p.press("y").expect("Agreement violated: pear is chosen in 1.P1 (A1, A2), and apple in").press("esc")
 	for range 4 {
 		p.press("left")
 	}

@@ -173,7 +173,7 @@ func resolveName(sys *engine.System, kind argKind, word string) string {
 		return sys.ID(word)
 	}
 	if caller, nth, ok := strings.Cut(word, "."); ok {
-		return sys.ID(caller) + "." + nth
+		return engine.ID(sys.Config().Names, caller) + "." + nth
 	}
 	return word
 }

@@ -10,6 +10,7 @@ import (
 
 	"synod/engine"
 	"synod/engine/timeline"
+	"synod/internal/prose"
 )
 
 // One line can be a shorthand for several steps: 'deliver all prepare', 'until chosen() != ""'. A
@@ -44,7 +45,7 @@ func (s *Script) expandMultiSteps(w *engine.World) *Script {
 			}
 			entries, taken = entries[:0], taken+len(steps)
 			for _, c := range steps {
-				entries = append(entries, Entry{Kind: Choose, Line: e.Line, Choice: c})
+				entries = append(entries, Entry{Kind: Choose, Line: e.Line, Choice: c, isOfUntil: e.Kind == Until})
 			}
 		}
 		out.appendEntries(entries)
@@ -206,7 +207,31 @@ func (p *Player) summarizeSteps(steps []engine.Choice, w *engine.World) string {
 	if len(waiting) > 0 {
 		summary += "; timers that never fired: " + strings.Join(waiting[:min(len(waiting), maxNamedTimers)], ", ")
 	}
+	if stuck := w.Waiting(); len(stuck) > 0 {
+		summary += fmt.Sprintf("; %s in flight cannot arrive, the first because %s", prose.Count(len(stuck), "message", "messages"), stuck[0].Reason)
+	}
 	return w.System().Protocol().Named(summary)
+}
+
+// blameUntil returns a clause for the error of a heal or a restart that an earlier "until" line has
+// already taken, or "". Default steps include repairs, which the author may not expect.
+func (p *Player) blameUntil(failed *Entry) string {
+	verb := failed.Choice.Verb
+	if verb != engine.HealLink && verb != engine.RestartHost {
+		return ""
+	}
+
+	host := p.at.World.System().ID(string(failed.Choice.From))
+	for _, e := range slices.Backward(p.script.Entries[:p.next-1]) {
+		isSameRepair := e.Kind == Choose && e.Choice.Verb == verb && (verb == engine.HealLink || string(e.Choice.From) == host)
+		switch {
+		case isSameRepair && e.isOfUntil:
+			return fmt.Sprintf("; 'until' in line %d has already taken the step '%s'", e.Line, e.Choice.Line())
+		case isSameRepair, e.Kind == Back:
+			return ""
+		}
+	}
+	return ""
 }
 
 // stepCategory groups steps for summarizeSteps: a delivery by its message kind, anything else by

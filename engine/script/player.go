@@ -203,7 +203,7 @@ func (p *Player) playChoice(e *Entry, ev *Event) error {
 		ev.Notice = fmt.Sprintf("line %d: step %d is left out: %s", e.Line, p.at.Step+1, err)
 		return nil
 	case err != nil:
-		return p.stepError(e, fmt.Sprintf("step %d: %s%s", p.at.Step+1, err, p.divergenceAdvice(e)))
+		return p.stepError(e, fmt.Sprintf("step %d: %s%s", p.at.Step+1, err, p.blameUntil(e)+p.divergenceAdvice(e)))
 	}
 	p.points.add(q)
 	delete(p.shown, q)

@@ -131,6 +131,7 @@ type Entry struct {
 	timing     stepTiming // Choose: the recorded timing
 	col        int        // Expect, Until: column of the expression; 0 means as in canonical form
 	claimLines []int      // Ask, Narrate: the line of each claim
+	isOfUntil  bool       // Choose: it is one of the steps that an "until" line has taken
 	expandErr  error      // All, Until: why it could not be expanded into steps
 }
 

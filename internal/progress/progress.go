@@ -1,6 +1,6 @@
 // Package progress is the vocabulary in which a protocol declares who waits for what, and whether it
 // can still arrive. "Can" always means: without a restart, a heal or a further fault. All of it is an
-// observer's knowledge. Texts name nodes by their IDs.
+// observer's knowledge. Texts have the nodes' display names; only Wait.Node and Wait.Coming are IDs.
 package progress
 
 import (
@@ -15,11 +15,26 @@ type Source[State any] interface {
 	Progress(now State) Report
 }
 
-// LossSource is implemented by a node that can say what it misses with a message. Message is
-// *engine.Message.
-type LossSource[Message any] interface {
+// SurpriseSource is implemented by a node of a protocol that allows outcomes which its users may not
+// expect. State is *engine.World.
+type SurpriseSource[State any] interface {
+	// FindSurprise returns the surprise in the step between two states, or the zero Surprise. It is
+	// called for every step, so it has to dismiss an ordinary one quickly.
+	FindSurprise(before, after State) Surprise
+}
+
+// Surprise is an outcome that is worth pointing out although it need not violate any promised property.
+type Surprise struct {
+	Mark     string // a word or two for a timeline; equal in surprises of the same kind
+	Headline string // a sentence: what has happened
+	Reason   string // sentences: why it can happen
+}
+
+// LossSource is implemented by a node that can say what it misses with a message. State is
+// *engine.World, and Message is *engine.Message.
+type LossSource[State, Message any] interface {
 	// DescribeLoss returns a sentence about a lost message to this node, or "" if the waits say all.
-	DescribeLoss(m Message) string
+	DescribeLoss(now State, m Message) string
 }
 
 // Report is what can still happen in one state.
@@ -30,6 +45,9 @@ type Report struct {
 	// Capacity says in sentences whether a new request can get a quorum. If it is empty, the protocol's
 	// needs say what blocks it; see engine.Need.
 	Capacity string
+	// CapacityFirst is set if Capacity matters more than any one attempt: it tells the sides of a partition
+	// apart, or says who can lead.
+	CapacityFirst bool
 	// LacksQuorum is set if Capacity says why no new request can get a quorum.
 	LacksQuorum bool
 	// IsBlocked is set if no request can finish, whether it is in progress or new.
@@ -49,6 +67,8 @@ type Wait struct {
 	Goal string // completes "P1 can still …"
 	// IsPassive is set if the node only listens, as a learner does, so that no request depends on it.
 	IsPassive bool
+	// IsRival is set if it competes with the other such attempts, as ballots do, so one winner is enough.
+	IsRival bool
 
 	Reply   Noun     // what it counts; zero if it waits for a single answer
 	Missing int      // how many more it needs; 0 if size alone does not make a quorum
@@ -58,12 +78,16 @@ type Wait struct {
 	Hindrance string // a clause after Goal, such as ": A is down"; may be empty
 	Otherwise string // a sentence: what follows if too few arrive
 	Obstacle  string // sentences: why no attempt of this node can finish; "" if one can
+	Preempted string // a sentence: why this attempt will lose even with its replies; may be empty
 }
+
+// CanWin reports whether the attempt can get its replies, and would gain something by them.
+func (w *Wait) CanWin() bool { return w.CanFinish && w.Preempted == "" }
 
 // Noun is a word in the singular and the plural.
 type Noun struct{ One, Many string }
 
-// Shortfall is a lack of nodes for a quorum.
+// Shortfall is a lack of nodes for a quorum. It has their display names.
 type Shortfall struct {
 	Asker     string   // the node that is cut off from the others; "" if too few are up
 	Available []string // the nodes that are up, or that Asker reaches
@@ -74,7 +98,16 @@ type Shortfall struct {
 	Rule      string // such as "a quorum is 2"
 }
 
-// String returns the obstacle and its remedy: "Only A3 is up, and a quorum is 2. Restart A1 or A2."
+// ForCluster is String for a shortfall that no other node can make up for. Only then does the network
+// have to be healed.
+func (s Shortfall) ForCluster() string {
+	if s.Asker == "" {
+		return s.String()
+	}
+	return s.String() + " Heal the network."
+}
+
+// String returns the obstacle of one node: "Only A3 is up, and a quorum is 2. Restart A1 or A2."
 func (s Shortfall) String() string {
 	available := prose.List(s.Available)
 	if available != "" && s.Among != "" {
@@ -82,13 +115,13 @@ func (s Shortfall) String() string {
 	}
 	switch {
 	case s.Asker != "" && available == "" && s.Among != "":
-		return fmt.Sprintf("%s reaches none of %s, and %s. Heal the network.", s.Asker, s.Among, s.Rule)
+		return fmt.Sprintf("%s reaches none of %s, and %s.", s.Asker, s.Among, s.Rule)
 	case s.Asker != "" && available == "":
-		return fmt.Sprintf("%s is cut off, and %s. Heal the network.", s.Asker, s.Rule)
+		return fmt.Sprintf("%s is cut off, and %s.", s.Asker, s.Rule)
 	case s.Asker != "" && available == s.Asker:
-		return fmt.Sprintf("%s reaches only itself, and %s. Heal the network.", s.Asker, s.Rule)
+		return fmt.Sprintf("%s reaches only itself, and %s.", s.Asker, s.Rule)
 	case s.Asker != "":
-		return fmt.Sprintf("%s reaches only %s, and %s. Heal the network.", s.Asker, available, s.Rule)
+		return fmt.Sprintf("%s reaches only %s, and %s.", s.Asker, available, s.Rule)
 	case available == "":
 		return fmt.Sprintf("%s %s down, and %s.%s", prose.List(s.Down), prose.Plural(len(s.Down), "is", "are"), s.Rule, s.suggestRestart())
 	}

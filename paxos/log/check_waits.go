@@ -1,40 +1,93 @@
 package log
 
 import (
-	"fmt"
+	"slices"
 	"strconv"
 
 	"synod/engine"
 	"synod/internal/progress"
 	"synod/paxos/internal/card"
+	"synod/paxos/members"
 )
 
 // Progress implements [progress.Source]: candidates wait for promises, and leaders for the votes in each
-// open slot. As on the screen, an acceptor is named after its server.
+// open slot.
 func (s server) Progress(w *engine.World) progress.Report {
 	r := progress.Report{Subject: "election or commit"}
-	for _, node := range s.c.activeLeaders(w) {
-		promised, voted := node.projectReplies(w)
-		voters := node.votersFor(node.firstUnknown())
-		if node.phase == preparing {
-			wait := card.MajorityWait(w, node.id, s.c.servers, voters, node.promised, promised)
-			wait.Goal, wait.Reply = "lead in this ballot", progress.Noun{One: "promise", Many: "promises"}
-			wait.Otherwise = "Unless another server leads, it will time out and try again."
-			r.Waits = append(r.Waits, wait)
-			continue
-		}
-		for _, p := range node.proposals {
-			wait := card.MajorityWait(w, node.id, s.c.servers, p.voters, p.voted, voted[p.slot])
-			wait.ID = strconv.Itoa(p.slot)
-			wait.Goal, wait.Reply = "decide slot "+wait.ID+" in this round", progress.Noun{One: "vote", Many: "votes"}
-			wait.Otherwise = "It resends the Accept with its next heartbeat."
-			r.Waits = append(r.Waits, wait)
-		}
-		if linked := s.c.acceptors.Linked(w, node.id) & voters; isMajority(linked, voters) {
-			r.Capacity = fmt.Sprintf("The leader %s reaches a majority: %s.", node.id, s.c.servers.Names(linked))
+	active := s.c.activeLeaders(w)
+	slices.SortFunc(active, func(a, b server) int { return b.tried.Compare(a.tried) })
+	for _, node := range active {
+		r.Waits = append(r.Waits, node.listWaits(w)...)
+	}
+
+	leadership := card.Leadership{World: w, Members: s.c.shownAcceptors(), Epoch: "ballot"}
+	for _, id := range s.c.servers {
+		if w.Up(id) {
+			leadership.Contenders = append(leadership.Contenders, w.Node(id).(server).asContender(w))
 		}
 	}
+	leadership.Describe(&r)
 	return r
+}
+
+// shownAcceptors returns the acceptors as the picture has them: as their servers, if they share hosts.
+func (c *cluster) shownAcceptors() members.Group {
+	if c.shareHosts {
+		return c.servers
+	}
+	return c.acceptors
+}
+
+// listWaits returns the waits of a candidate or a leader.
+func (s server) listWaits(w *engine.World) (waits []progress.Wait) {
+	promised, voted := s.projectReplies(w)
+	if s.phase == preparing {
+		voters := s.votersFor(s.firstUnknown())
+		wait := card.MajorityWait(w, s.id, s.c.shownAcceptors(), voters, s.promised, promised)
+		wait.Goal = "lead in this ballot"
+		wait.Reply = progress.Noun{One: "promise", Many: "promises"}
+		wait.Otherwise = "Unless another server leads, it will time out and try again."
+		wait.IsRival = true
+		if lost := voters & s.findOutbidding(w); !isMajority(voters&^lost, voters) {
+			wait.Preempted = card.DescribePreemption(w, s.id, s.c.shownAcceptors().List(lost))
+		}
+		return []progress.Wait{wait}
+	}
+
+	for _, p := range s.proposals {
+		wait := card.MajorityWait(w, s.id, s.c.shownAcceptors(), p.voters, p.voted, voted[p.slot])
+		wait.ID = strconv.Itoa(p.slot)
+		wait.Goal = "decide slot " + wait.ID + " in this round"
+		for range w.Facts().With(factChosen, wait.ID) {
+			wait.Goal = "confirm slot " + wait.ID + ", which is already chosen, in this round"
+		}
+		wait.Reply = progress.Noun{One: "vote", Many: "votes"}
+		wait.Otherwise = "It resends the Accept with its next heartbeat."
+		waits = append(waits, wait)
+	}
+	return waits
+}
+
+// findOutbidding returns the acceptors that would refuse the server's ballot for a higher one.
+func (s server) findOutbidding(w *engine.World) (lost set) {
+	for _, id := range s.c.acceptors {
+		if s.c.acceptance.CheckPromise && s.tried.Less(w.Node(id).(acceptor).promised) {
+			lost |= s.c.acceptors.Bit(id)
+		}
+	}
+	return lost
+}
+
+// asContender returns what the server can do as a leader or as a candidate.
+func (s server) asContender(w *engine.World) card.Contender {
+	voters := s.votersFor(s.firstUnknown())
+	reached := s.c.acceptors.Linked(w, s.id) & voters
+
+	return card.Contender{
+		ID: s.id, Voters: voters, Reached: reached, Leads: s.phase == leading,
+		IsOutdated:  !isMajority(reached&^s.findOutbidding(w), voters),
+		IsElectable: s.c.servers.Index(s.id) < s.c.candidates && isMajority(reached, voters),
+	}
 }
 
 // projectReplies returns the acceptors whose promises, and whose votes by slot, can still reach the

@@ -2,6 +2,7 @@ package raft
 
 import (
 	"fmt"
+	"slices"
 
 	"synod/engine"
 	"synod/internal/progress"
@@ -13,22 +14,41 @@ import (
 // reach a majority.
 func (s server) Progress(w *engine.World) progress.Report {
 	r := progress.Report{Subject: "election or commit"}
+	leadership := card.Leadership{World: w, Members: s.servers, Epoch: "term"}
 	for _, id := range s.servers {
-		node := w.Node(id).(server)
-		switch {
-		case !isRunning(w, id) || node.role == follower:
+		if !isRunning(w, id) {
 			continue
+		}
+
+		node := w.Node(id).(server)
+		leadership.Contenders = append(leadership.Contenders, node.asContender(w))
+		switch {
+		case node.role == follower:
 		case node.role != leader:
 			r.Waits = append(r.Waits, node.electionWait(w))
-			continue
 		case node.commitIndex < len(node.log) && node.log.termAt(len(node.log)) == node.term:
 			r.Waits = append(r.Waits, node.commitWait(w))
 		}
-		if reached, _ := s.reachableVoters(w, node); node.hasQuorum(reached) {
-			r.Capacity = fmt.Sprintf("The leader %s reaches a majority: %s.", id, node.memberNames(reached))
-		}
+	}
+
+	// A server that has panicked is up but does not count, which only the needs can explain.
+	if !slices.ContainsFunc(s.servers, func(id engine.NodeID) bool { return w.Up(id) && !isRunning(w, id) }) {
+		leadership.Describe(&r)
 	}
 	return r
+}
+
+// asContender returns what the server can do as a leader or as a candidate.
+func (s server) asContender(w *engine.World) card.Contender {
+	reached, supporters := s.reachableVoters(w, s)
+	campaigns, _ := s.mayCampaign()
+	hasLaterTerm := func(id engine.NodeID) bool { return w.Node(id).(server).term > s.term }
+
+	return card.Contender{
+		ID: s.id, Voters: s.config, Reached: reached, Leads: s.role == leader,
+		IsOutdated:  slices.ContainsFunc(s.servers.List(reached&s.config), hasLaterTerm),
+		IsElectable: campaigns && s.hasQuorum(supporters),
+	}
 }
 
 func (s server) electionWait(w *engine.World) progress.Wait {
@@ -46,6 +66,7 @@ func (s server) electionWait(w *engine.World) progress.Wait {
 	if s.role == preCandidate {
 		wait.Goal = "win this pre-vote"
 	}
+	wait.IsRival = true
 	wait.Otherwise = "Unless another server wins, it will time out and try again."
 	return wait
 }
@@ -86,9 +107,9 @@ func (s server) countReplies(w *engine.World, counted, coming sets.Set, canFinis
 }
 
 // DescribeLoss implements [progress.LossSource].
-func (s server) DescribeLoss(m *engine.Message) string {
+func (s server) DescribeLoss(w *engine.World, m *engine.Message) string {
 	if body, ok := m.Body.(appendEntries); ok && body.term >= s.term {
-		return fmt.Sprintf("%s can catch up with a later AppendEntries.", s.id)
+		return fmt.Sprintf("%s can catch up with a later AppendEntries.", card.Name(w, s.id))
 	}
 	return ""
 }

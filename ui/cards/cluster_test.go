@@ -58,14 +58,18 @@ func TestClusterReplacesLostLeader(t *testing.T) {
 	}
 }
 
-func TestBlockedWarningEndsWithElection(t *testing.T) {
+func TestOnlyLostMajorityIsWarnedOf(t *testing.T) {
 	c := resumeDemo(t, 0)
-	c.Act("host", leadersOf(c)[0])
-	for _, want := range []bool{true, false} {
+	leader := leadersOf(c)[0]
+	followers := slices.DeleteFunc([]string{"S1", "S2", "S3"}, func(id string) bool { return id == leader })
+
+	// The last action restarts the first server.
+	for i, host := range []string{leader, followers[0], followers[1], leader} {
+		c.Act("host", host)
+		want := i == 2
 		if notes := fmt.Sprint(c.Frame(false).Notes); strings.Contains(notes, toneWarning) != want {
-			t.Errorf("with the leaders %v, got the notes %s; want a warning: %t", leadersOf(c), notes, want)
+			t.Errorf("after %d actions, got the notes %s; want a warning: %t", i+1, notes, want)
 		}
-		c.Advance(time.Minute)
 	}
 }
 

@@ -224,7 +224,7 @@ func describeOutcomes(at *timeline.Point) (outcomes []Remark, why string) {
 		switch {
 		case e.IsAside:
 			tone = ""
-		case e.Mark == "★" && show.Violations(at) == nil:
+		case e.IsDecision && show.Violations(at) == nil:
 			tone = toneGood
 		}
 		outcomes = append(outcomes, Remark{show.Clean(e.String()), tone})

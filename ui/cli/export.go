@@ -123,6 +123,9 @@ func (a *app) runExport(arg string, e *exportFlags) error {
 	if e.drawsSequenceFigure() && !e.given("labels") {
 		source.Head.Config.Labels = engine.Plain // a real system's message names are mostly abbreviations
 	}
+	if fm.WriteFilm != nil && e.to.isFile() { // a picture has the names of the screen
+		usePlayNames(source)
+	}
 	if !fm.AllBranches { // it is the document of synod run, which plays the file as it is
 		recfile.EndAt(source, "")
 	}

@@ -101,7 +101,7 @@ func (a *app) playCluster(arg string, flags playFlags) error {
 	}
 	a.screen.plain = a.screen.plain || !a.hasScreen()
 	if a.screen.plain && presets.Protocols().Find(arg) != nil {
-		s.Head.Config.Names = nil // programs read this output, and know the nodes by their IDs
+		s.Head.Config.Names = nil // programs know the nodes by their IDs; a terminal gets the names from usePlayNames
 	}
 	return a.presentScript(s, name)
 }

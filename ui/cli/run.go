@@ -59,6 +59,9 @@ func (a *app) runCommand() *cobra.Command {
 		if asJSON {
 			return a.playJSON(s)
 		}
+		if isTerminal(a.out) {
+			usePlayNames(s)
+		}
 		return a.playPlain(s, plain.Options{ASCII: a.ascii, Why: why})
 	})
 	cmd.Flags().BoolVar(&asJSON, "json", false, "print the result as JSON")

@@ -123,6 +123,11 @@ func (a *app) presentScript(s *script.Script, name string) error {
 	if err := a.screen.validate(); err != nil {
 		return err
 	}
+	if isTerminal(a.out) {
+		usePlayNames(s)
+		usePlayNames(a.screen.source)
+	}
+
 	switch {
 	case a.usesLineMode():
 		return ui.Talk(ui.Options{Open: s, Source: a.screen.source, Name: name, Playlist: a.screen.playlist, Scene: a.screen.scene, At: a.screen.at, Program: "synod " + versionString(), NoRecord: a.screen.noRecord, ASCII: a.ascii, Play: a.screen.play}, a.in, a.out, isTerminal(a.in))

@@ -10,6 +10,7 @@ import (
 	"synod/engine/timeline"
 	"synod/ui/run"
 	"synod/ui/scene"
+	"synod/ui/show"
 )
 
 // Compare puts beside each panel the corresponding state of a second run, below the question that
@@ -50,7 +51,7 @@ func (f *Figure) comparePoints(second *run.Second, at [2]*timeline.Point) []Pane
 	titles, panels := [2]string{f.Run.Script.Head.Title, second.Title}, make([]Panel, 2)
 	for i, p := range at {
 		panels[i] = Panel{At: p, Since: p.Line()[0], Title: fmt.Sprintf("%s (step %d)", titles[i], p.Step), heading: asks.Question, side: i + 1, beside: at[1-i]}
-		if a := asks.Answers[i]; asks.Question != "" && !strings.HasPrefix(a.Word, "✗") { // the panel names its violations itself
+		if a := asks.Answers[i]; asks.Question != "" && a.Kind != show.Breach { // the panel names its violations itself
 			panels[i].note = "Answer: " + strings.TrimPrefix(a.Word, "✓ ") + ". " + newVocabulary(p).reword(strings.TrimPrefix(a.Why, "★ "))
 		}
 	}

@@ -8,6 +8,7 @@ import (
 	"synod/engine"
 	"synod/engine/timeline"
 	"synod/ui/internal/picture/network"
+	"synod/ui/internal/playback/outlook"
 	"synod/ui/scene"
 	"synod/ui/scene/vector"
 	"synod/ui/show"
@@ -62,7 +63,7 @@ func relabelSequence(t *scene.Time) {
 		}
 		words := newVocabulary(m.Point)
 		for _, s := range show.Milestones(m.Point.Explain()) {
-			if s.Glyph == "★" && m.Star != "" {
+			if outlook.IsDecision(last.Protocol().Fact(s.Fact.Kind)) && m.Star != "" {
 				m.Star = words.reword(s.Fact.Value)
 			}
 		}

@@ -235,7 +235,7 @@ func newStepText(p *timeline.Point) stepText {
 		if show.Violations(p) != nil {
 			ev.style = canvas.Plain.Bold() // a decision after a violation is no success
 		}
-		ev.isOwn = e.Kind == show.Concluded && e.Node != "" && e.Mark != "★"
+		ev.isOwn = e.Kind == show.Concluded && e.Node != "" && !e.IsDecision
 		switch e.Kind {
 		case show.Answered:
 			ev.glyph, ev.style = "⇒", canvas.Plain.Bold() // on this screen → is a message arrow

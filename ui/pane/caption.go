@@ -44,8 +44,8 @@ func (v *View) captionText(allActions bool) caption {
 	}
 	if t.Lead != "" && !allActions && !v.Brief {
 		t.Did, t.Why = t.Lead, t.Rest
-		if first, rest, found := strings.Cut(t.Lead, ". "); found && v.Terse {
-			t.Did, t.Why = first+".", strings.TrimSpace(rest+" "+t.Rest)
+		if v.Terse {
+			t.Did, t.Why = explain.SplitNarration(t.Sentence)
 		}
 	}
 	switch {

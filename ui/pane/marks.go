@@ -32,7 +32,7 @@ func markOf(p *timeline.Point) mark {
 	case p.Choice.Verb == engine.Assume:
 		return assumedMark
 	case len(show.Breaks(p.State(), p.Score)) > 0:
-		return mark{"✗", "violated", canvas.Danger.Bold()}
+		return violationMark
 	}
 	if k := newMilestone(p); k != nil {
 		return mark{k.Glyph, k.ID, canvas.Good.Bold()}
@@ -110,3 +110,5 @@ func drawLegendLine(c *canvas.Canvas, x, y int, marks []mark) {
 		x = c.Text(x+1, y, m.means, canvas.Frame) + 2
 	}
 }
+
+var violationMark = mark{"✗", "violated", canvas.Danger.Bold()}

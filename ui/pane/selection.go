@@ -136,7 +136,7 @@ func describeChoice(sys *engine.System, c engine.Choice, subject string) string 
 		if c.Kind == "timeout" {
 			return from + " times out"
 		}
-		return from + "'s " + subject + " timer fires"
+		return from + "'s " + sys.Protocol().Named(subject) + " timer fires" // as in suspect-NODE
 	case engine.CallOp:
 		return from + " calls " + subject
 	case engine.CutLink:

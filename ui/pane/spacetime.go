@@ -298,7 +298,7 @@ func (s *sequenceView) importance(n *stepMark) int {
 	switch m := &n.mark; {
 	case n.p == s.v.Point:
 		return 5
-	case m.glyph == "✗":
+	case *m == violationMark:
 		return 4
 	case m.style == canvas.Good.Bold():
 		return 3

@@ -11,6 +11,7 @@ import (
 	"synod/engine/script"
 	"synod/engine/timeline"
 	"synod/ui/canvas"
+	"synod/ui/internal/playback/explain"
 	"synod/ui/show"
 )
 
@@ -156,36 +157,50 @@ func (t *textPrinter) printProblems(ev *script.Event) {
 }
 
 func (t *textPrinter) printStep(ev *script.Event) {
-	if ev.Err != nil {
-		return
+	switch {
+	case ev.Err != nil:
+	case t.Why:
+		t.printStory(ev)
+	default:
+		t.printAction(ev)
 	}
+}
+
+// printAction prints what a step did, and its outcomes.
+func (t *textPrinter) printAction(ev *script.Event) {
 	account := show.Tell(ev.Point)
 	if account.Step == nil {
 		return
 	}
-	events := account.Events
-	if t.Why {
-		t.printLine("%4s  %s", pointLabel(ev.Point), account.Lead)
-		t.printReason(&account)
-		events = account.BesideWhy()
-	} else {
-		t.printLine("%4s  %s", pointLabel(ev.Point), account.Did)
-	}
-	if comparison := show.Refusal(account.Step); comparison != "" && !t.Why {
+
+	t.printLine("%4s  %s", pointLabel(ev.Point), account.Did)
+	if comparison := show.Refusal(account.Step); comparison != "" {
 		t.printLine("      refused: %s", comparison)
 	}
-	for _, e := range events {
+	for _, e := range account.Events {
 		t.printLine("      %s", e)
 	}
 }
 
-func (t *textPrinter) printReason(account *show.Account) {
-	t.printLine("        %s", account.Step.Choice.Line())
-	if account.Rest != "" {
-		t.printWrapped("        ", account.Rest)
+// printStory prints a step's caption, the reasons of its rules, and its outcomes.
+func (t *textPrinter) printStory(ev *script.Event) {
+	story := explain.StoryAt(ev.Point)
+	if story.Step == nil {
+		return
 	}
-	if cite := account.Cite(); cite != "" {
+
+	t.printLine("%4s  %s", pointLabel(ev.Point), story.Headline)
+	t.printLine("        %s", story.Step.Choice.Line())
+	for _, paragraph := range []string{story.Reason, story.Details} {
+		if paragraph != "" {
+			t.printWrapped("        ", paragraph)
+		}
+	}
+	if cite := story.Cite(); cite != "" {
 		t.printLine("        %s", cite)
+	}
+	for _, e := range story.Events {
+		t.printLine("      %s", e)
 	}
 }
 

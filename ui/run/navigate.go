@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"synod/engine/timeline"
-	"synod/ui/show"
+	"synod/ui/internal/playback/explain"
 )
 
 // Back moves the cursor one step back. The step is kept, so Forward returns to it.
@@ -112,19 +112,25 @@ func (s *Session) findRun(name string) []*timeline.Point {
 	return nil
 }
 
-// Matches reports whether the narration, description, choice or name of p contains s.Found.
+// Matches reports whether the narration, caption, description, choice or name of p contains s.Found.
 func (s *Session) Matches(p *timeline.Point) bool {
 	for _, e := range s.notes[p] {
 		if s.containsQuery(e.Text) {
 			return true
 		}
 	}
-	step := p.Explain()
-	if step == nil {
+
+	moment, _ := explain.MomentAt(p)
+	story := moment.Story(p)
+	if story.Step == nil {
 		return false
 	}
-	sentence := show.Step(step)
-	return s.containsQuery(sentence.Did) || s.containsQuery(sentence.Why) || s.containsQuery(p.Choice.Line()) || s.containsQuery(p.Name)
+
+	texts := []string{story.Caption(), story.Did, story.Why, story.Details, moment.Headline, moment.Mark, p.Choice.Line(), p.Name}
+	for _, e := range story.Events {
+		texts = append(texts, e.String())
+	}
+	return slices.ContainsFunc(texts, s.containsQuery)
 }
 
 func (s *Session) containsQuery(text string) bool {

@@ -269,12 +269,17 @@ func (s *Session) replayStep(w *engine.World, p *timeline.Point) (step *engine.S
 	return step, c == p.Choice && outlineOf(step) == s.outlines[p]
 }
 
-// outlineOf returns a step's narration and the messages that it sends, or "" for nil.
+// outlineOf returns the fields that a step changes, the messages that it sends and the results that it
+// returns, or "" for nil. Its narration does not count, since a switch may change only the wording.
 func outlineOf(step *engine.Step) string {
 	if step == nil {
 		return ""
 	}
-	lines := []string{"did " + show.Step(step).Did}
+
+	lines := show.Outcomes(step.From, step.World())
+	for _, change := range show.Changes(step) {
+		lines = append(lines, string(change.Node)+" "+change.Field.ID+" "+change.Field.Text)
+	}
 	for _, m := range step.Sent {
 		lines = append(lines, m.Line())
 	}

@@ -9,6 +9,7 @@ import (
 
 	"synod/engine"
 	"synod/engine/timeline"
+	"synod/ui/internal/playback/outlook"
 	"synod/ui/show"
 )
 
@@ -221,7 +222,7 @@ func (t *Time) addOutcomes(m *Moment, a show.Account) {
 	}
 	m.MarkRefusal(show.Refusal(a.Step))
 	for _, s := range show.Milestones(a.Step) {
-		if s.Glyph == "★" {
+		if outlook.IsDecision(a.Step.From.Protocol().Fact(s.Fact.Kind)) {
 			m.Star = t.builder.cleanText(s.Fact.Value)
 		}
 	}
@@ -232,7 +233,7 @@ func (t *Time) addOutcomes(m *Moment, a show.Account) {
 		if e.Kind != show.Blocked { // would give away what a class is asked: who can still decide
 			text := strings.TrimPrefix(e.String(), e.Mark+" ")
 			n := t.Note(e.Mark, text, cmp.Or(e.Node, a.Step.Choice.Actor()))
-			n.Good, n.Bad = e.Mark == "★" || e.Mark == "✓", e.Kind == show.Violated && !e.IsAside
+			n.Good, n.Bad = e.IsDecision || e.Mark == "✓", e.Kind == show.Violated && !e.IsAside
 			m.Notes = append(m.Notes, n)
 		}
 	}

@@ -17,8 +17,8 @@ type Account struct {
 	Sentence              // what the step did, and why
 	Step     *engine.Step // nil at the start of a run
 	Events   []Event      // its outcomes, in reading order
-	// Consequence is what a fault or a repair means for the requests in progress, unless a Blocked event
-	// says so. Only an observer knows it.
+	// Consequence is what a fault or a repair means, or what is surprising in the step, unless a Blocked
+	// event says so. Only an observer knows it.
 	Consequence string
 }
 
@@ -32,6 +32,8 @@ type Event struct {
 	Node   engine.NodeID // where it happened; empty if at no single node
 	// IsAside marks the violation of a lemma, or of a property that the configuration does not promise.
 	IsAside bool
+	// IsDecision marks a milestone that decides a value.
+	IsDecision bool
 }
 
 // Broke returns a short label for a violation, or "" if e is not one.
@@ -47,7 +49,7 @@ func (e *Event) Broke() string {
 
 // isOwn reports whether e is a node's own conclusion other than a decision. The step's sentence tells
 // that already.
-func (e *Event) isOwn() bool { return e.Kind == Concluded && e.Node != "" && e.Mark != "★" }
+func (e *Event) isOwn() bool { return e.Kind == Concluded && e.Node != "" && !e.IsDecision }
 
 // EventKind classifies an Event.
 type EventKind uint8
@@ -83,7 +85,7 @@ func (e Event) What() string { return cmp.Or(e.Breach, e.Name) }
 // Climax reports whether the step that led to at decided a value or violated an invariant.
 func Climax(at *timeline.Point) bool {
 	a := Tell(at)
-	return slices.ContainsFunc(a.Events, func(e Event) bool { return e.Kind == Violated && !e.IsAside || e.Mark == "★" })
+	return slices.ContainsFunc(a.Events, func(e Event) bool { return (e.Kind == Violated && !e.IsAside) || e.IsDecision })
 }
 
 // IsNotable reports whether the step that led to at deserves a sentence while a cluster runs, whatever
@@ -114,7 +116,7 @@ func Tell(at *timeline.Point) Account {
 	n.recallRefusal(at, s)
 	a := Account{Sentence: n.buildSentence(s), Step: s}
 	for _, m := range Milestones(s) {
-		a.addEvent(Event{Kind: Concluded, Mark: m.Glyph, Text: m.Text, Node: m.Fact.Node})
+		a.addEvent(Event{Kind: Concluded, Mark: m.Glyph, Text: m.Text, Node: m.Fact.Node, IsDecision: m.isDecision(w.System())})
 	}
 	if n.lost != "" {
 		a.addEvent(Event{Kind: Forgotten, Mark: "▼", Text: OnScreenIn(w, n.lost)})
@@ -123,10 +125,10 @@ func Tell(at *timeline.Point) Account {
 		a.addEvent(Event{Kind: Answered, Mark: "→", Text: describeOutcome(w, op), Node: op.Client})
 	}
 	a.Events = append(a.Events, violationEvents(w, at.Score)...)
-	if text, blocks := Consequence(s.From, w, s.Choice); blocks {
-		a.addEvent(Event{Kind: Blocked, Text: text})
+	if found := outlook.Describe(s.From, w, s.Choice); found.Blocks {
+		a.addEvent(Event{Kind: Blocked, Text: Clean(found.Text)})
 	} else {
-		a.Consequence = text
+		a.Consequence = Clean(found.Text)
 	}
 	return a
 }
@@ -167,18 +169,14 @@ func Happened(at *timeline.Point) (sentences []string) {
 	return sentences
 }
 
-// Consequence says what the fault or repair c means for the requests in progress, and reports whether it
-// blocks the cluster. The text is empty for any other step, and if the protocol declares too little.
+// Consequence says what the step c means, the most important first, and reports whether it blocks the
+// cluster. The text is empty unless c is a fault, a repair or a surprise, and if the protocol declares too
+// little. Unlike that of an Account, it includes the violation that a crash causes at once.
 func Consequence(before, after *engine.World, c engine.Choice) (text string, blocks bool) {
 	if before == nil {
 		return "", false
 	}
+
 	found := outlook.Describe(before, after, c)
-	if found.Text == "" {
-		return "", false
-	}
-	if sys := after.System(); !found.Blocks { // the needs have the words of the label set already
-		found.Text = engine.Reword(found.Text, sys.Protocol().LabelSet(sys.Labels()).Words)
-	}
-	return Clean(OnScreenIn(after, found.Text)), found.Blocks
+	return Clean(strings.TrimSpace(foreseeViolation(before, c) + " " + found.Text)), found.Blocks
 }

@@ -9,6 +9,7 @@ import (
 
 	"synod/engine"
 	"synod/engine/timeline"
+	"synod/ui/internal/playback/outlook"
 )
 
 // Side is one of two compared runs, from its start to its current step.
@@ -214,11 +215,11 @@ func (s *Side) decidedValues() map[string]Gist {
 	all, f := map[string]Gist{}, gistFinder{&Account{}, s.world(), s.world().System()}
 	p := f.sys.Protocol()
 	for _, k := range p.Facts {
-		if k.Glyph != "★" {
+		if !outlook.IsDecision(&k) {
 			continue
 		}
 		for x := range s.world().Facts().Of(k.ID) {
-			g := f.milestoneGist(Settles, Milestone{k.Glyph, strings.TrimPrefix(Fact(p, x), "★ "), x})
+			g := f.milestoneGist(Settles, Milestone{k.Glyph, strings.TrimPrefix(Fact(p, x), k.Glyph+" "), x})
 			if name := s.Call(p.Named(g.Word)); name != "empty" && name != "" {
 				g.Node = ""
 				all[name] = g

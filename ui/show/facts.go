@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/ui/internal/playback/outlook"
 )
 
 // Fact formats a fact with the template of its kind.
@@ -48,6 +49,10 @@ type Milestone struct {
 
 // String returns the symbol and the text: "★ chosen: pear in 1.P1".
 func (m Milestone) String() string { return m.Glyph + " " + m.Text }
+
+func (m Milestone) isDecision(sys *engine.System) bool {
+	return outlook.IsDecision(sys.Protocol().Fact(m.Fact.Kind))
+}
 
 // Milestones returns the facts recorded by a step whose kinds are declared as milestones.
 func Milestones(s *engine.Step) []Milestone {

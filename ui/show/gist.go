@@ -119,7 +119,7 @@ func isNoOp(g Gist) bool { return strings.HasPrefix(g.Held, "-") }
 // It prefers any other value to a no-op.
 func (f *gistFinder) findDecision() (g Gist, ok bool) {
 	for _, m := range Milestones(f.Step) {
-		if m.Glyph != "★" {
+		if !m.isDecision(f.sys) {
 			continue
 		}
 		if next := f.milestoneGist(Settles, m); !ok || isNoOp(g) || !isNoOp(next) {

@@ -8,6 +8,7 @@ import (
 
 	"synod/engine"
 	"synod/internal/prose"
+	"synod/ui/internal/playback/outlook"
 )
 
 // Label formats a message as its short kind, key and text: "promise 2.P2 (1.P1 pear)".
@@ -93,7 +94,7 @@ func Usage(spec *engine.CallSpec) string {
 // OnScreen returns a sentence with the names that the picture has: a node that shares its host goes
 // by the host's name, and the user's names replace IDs.
 func OnScreen(sys *engine.System, text string) string {
-	if hosts := hostWords(sys, text); hosts != nil {
+	if hosts := outlook.HostWords(sys, text); hosts != nil {
 		text = engine.Reword(text, hosts)
 	}
 	return sys.Protocol().Named(text)
@@ -114,7 +115,7 @@ func Fill(s *engine.Step, why engine.Why, template string) string {
 	kinds := strings.Fields(rule.Args)
 	why.Args = slices.Clone(why.Args)
 	for i, arg := range why.Args[:min(len(kinds), len(why.Args))] {
-		switch hosts := hostWords(sys, arg); {
+		switch hosts := outlook.HostWords(sys, arg); {
 		case hosts == nil:
 		case kinds[i] == "node":
 			why.Args[i] = engine.Reword(arg, hosts)
@@ -130,25 +131,12 @@ func OnScreenIn(w *engine.World, text string) string {
 	return w.Protocol().Named(nameHosts(w, text))
 }
 
-// nameHosts applies hostWords to a sentence about the state w, except to its keys and values.
+// nameHosts applies outlook.HostWords to a sentence about the state w, except to its keys and values.
 func nameHosts(w *engine.World, text string) string {
-	if hosts := hostWords(w.System(), text); hosts != nil {
+	if hosts := outlook.HostWords(w.System(), text); hosts != nil {
 		return w.Reword(text, hosts)
 	}
 	return text
-}
-
-// hostWords returns the host's name for each node in text that has no name of its own on the screen.
-// An ID without a digit may be an ordinary word, such as "a" or "leader", and stays.
-func hostWords(sys *engine.System, text string) (hosts []engine.OwnWord) {
-	for _, n := range sys.Nodes() {
-		id := string(n.ID)
-		isNumbered := strings.ContainsAny(id, "0123456789")
-		if id != string(n.Host) && isNumbered && strings.Contains(text, id) && sys.Protocol().NodeName(n.ID) == id {
-			hosts = append(hosts, engine.OwnWord{Plain: id, Own: sys.Protocol().NodeName(engine.NodeID(n.Host))})
-		}
-	}
-	return hosts
 }
 
 // messageName names a message in a sentence, as its chip does: "Accept 1.P1 pear".

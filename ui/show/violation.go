@@ -45,3 +45,27 @@ func NewViolation(at *timeline.Point) int {
 	}
 	return -1
 }
+
+// foreseeViolation returns a sentence about the promised property that a crash in w violates at once, or
+// "". No other fault changes a node.
+func foreseeViolation(w *engine.World, c engine.Choice) string {
+	if c.Verb != engine.CrashHost {
+		return ""
+	}
+	step, err := w.Foresee(c)
+	if err != nil {
+		return ""
+	}
+
+	after := step.World()
+	for _, p := range w.System().Properties() {
+		verdict := step.Verdict(&p, after)
+		if verdict.State != engine.Broken || !isPromised(w.System(), &p) {
+			continue
+		}
+		if wasViolated := p.OnWorld != nil && p.OnWorld(w).State == engine.Broken; !wasViolated {
+			return Capital(p.Broke()) + ": " + nameHosts(after, verdict.Why) + "."
+		}
+	}
+	return ""
+}

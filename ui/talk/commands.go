@@ -12,6 +12,7 @@ import (
 	"synod/engine/script"
 	"synod/presets"
 	"synod/ui/internal/picture/history"
+	"synod/ui/internal/playback/explain"
 	"synod/ui/run"
 	"synod/ui/show"
 )
@@ -281,19 +282,26 @@ func (r *repl) answerQuestion(rest string) {
 }
 
 func (r *repl) printReason() {
-	step := r.session.Time.Cursor().Explain()
-	if step == nil {
+	story := explain.StoryAt(r.session.Time.Cursor())
+	if story.Step == nil {
 		r.printf("Nothing has happened yet.")
 		return
 	}
-	sentence := show.Step(step)
-	if sentence.Why != "" {
-		r.printf("%s", sentence.Why)
+
+	paragraphs := []string{story.Caption(), story.Details}
+	if r.session.Withholds() { // the outcome is the answer to an open question
+		paragraphs = []string{story.Why}
 	}
-	if cite := sentence.Cite(); cite != "" {
+	for _, paragraph := range paragraphs {
+		if paragraph != "" {
+			r.printf("%s", paragraph)
+		}
+	}
+
+	switch cite := story.Cite(); {
+	case cite != "":
 		r.printf("Source: %s.", cite)
-	}
-	if sentence.Why == "" && sentence.Cite() == "" {
+	case story.Why == "":
 		r.printf("No rule of the protocol applies to it.")
 	}
 }

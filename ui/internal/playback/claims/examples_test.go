@@ -69,7 +69,7 @@ func TestPaxosExamples(t *testing.T) {
 	checkExamples(t, "paxos", []example{
 		{"the waiting proposer is blocked", setup{}, "call P2 propose fig; partition P1 P2 A1", "blocked. P2 reaches only A1", "P1 reaches"},
 		{"one partition", setup{}, "cut P1 A1; partition P1", "partitioned", "Earlier cuts"},
-		{"two partitions", setup{}, "partition P1; partition P2", "Earlier cuts remain. The cluster is blocked", ""},
+		{"two partitions", setup{}, "partition P1; partition P2", "Heal the network. Earlier cuts remain.", ""},
 		{"every lost vote", setup{}, voting + "; drop A2>L1; drop A1>L1", "Lost: Accepted from A1 and A2 to L1.", ""},
 		{"a disk was lost earlier", setup{}, pear + "; crash A1 lose=disk; restart A1; crash L1", "pear has been chosen", "stays chosen"},
 		{"a safe start", setup{Start: "A1 voted 2.P2 fig, A2 promised 2.P2"}, fig + "; crash L1", "fig stays chosen", "unsafe"},

@@ -19,7 +19,7 @@ import (
 // and judge by the facts and results that the steps record.
 
 var (
-	faultCanClaim   = regexp.MustCompile(`(\w+) (can still|can now|can no longer|was already unable to) (get its quorum|get its \w+ quorum|meet|complete|learn|finish its|win this election|commit entry \d+|lead|decide slot \d+)`)
+	faultCanClaim   = regexp.MustCompile(`(\w+) (can still|can now|can no longer|was already unable to) (get its quorum|get its \w+ quorum|meet|complete|learn|finish its|win this election|commit entry \d+|lead|(?:decide|confirm) slot \d+)`)
 	faultCountClaim = regexp.MustCompile(`(can still|can now|can no longer|was already unable to) [^:.]+\. It needs (\d+) more \w+, and (?:only )?(\d+|none) can arrive`)
 	faultNoAttempt  = regexp.MustCompile(`No attempt by (\w+) can finish`)
 	faultOnlyUp     = regexp.MustCompile(`Only ((?:\w+\d(?:, | and )?)+) (?:is|are) up`)
@@ -104,7 +104,7 @@ func faultCaption(f *frame) outlook.Consequence {
 	if c.Text == "" {
 		return c
 	}
-	f.check("shown", slices.Contains(show.Happened(f.at), show.OnScreenIn(f.world, c.Text)), "plain mode lacks %q", c.Text)
+	f.check("shown", slices.Contains(show.Happened(f.at), c.Text), "plain mode lacks %q", c.Text)
 	if m := faultCountClaim.FindStringSubmatch(c.Text); m != nil {
 		needed, _ := strconv.Atoi(m[2])
 		coming, _ := strconv.Atoi(m[3])
@@ -112,9 +112,10 @@ func faultCaption(f *frame) outlook.Consequence {
 	}
 	if m := faultOnlyUp.FindStringSubmatch(c.Text); m != nil {
 		named := strings.Fields(strings.NewReplacer(",", "", " and", "").Replace(m[1]))
-		role := f.world.System().Role(engine.NodeID(named[0]))
-		for _, n := range f.world.System().Nodes() {
-			f.check("only up", n.Role != role.ID || f.world.Up(n.ID) == slices.Contains(named, string(n.ID)), "%s: wrong about %s", m[0], n.ID)
+		sys := f.world.System()
+		role := sys.Role(engine.NodeID(f.findNode(named[0], "acceptor")))
+		for _, n := range sys.Nodes() {
+			f.check("only up", n.Role != role.ID || f.world.Up(n.ID) == slices.Contains(named, outlook.Name(sys, n.ID)), "%s: wrong about %s", m[0], n.ID)
 		}
 	}
 	if faultUnneeded.MatchString(c.Text) {
@@ -123,6 +124,16 @@ func faultCaption(f *frame) outlook.Consequence {
 		f.check("not needed", !isUsed, "the message would have had an effect")
 	}
 	return c
+}
+
+// findNode returns the ID of the node of a role that a caption calls name, or else name.
+func (f *frame) findNode(name, role string) string {
+	for _, id := range storeNodes(f.world, role) {
+		if outlook.Name(f.world.System(), id) == name {
+			return string(id)
+		}
+	}
+	return name
 }
 
 func claimsPossible(words string) bool { return words == "can still" || words == "can now" }
@@ -159,13 +170,14 @@ func checkPaxosFault(f *frame, model *paxosModel) {
 	c := faultCaption(f)
 	if m := faultCanClaim.FindStringSubmatch(c.Text); m != nil && m[3] == "learn" {
 		isVote := func(c engine.Choice) bool { return isDelivery(c) && c.Kind != "prepare" && c.Kind != "promise" }
-		futures{allows: isVote, isGoal: recordsFact(m[1], "learnt")}.checkPossible(f, "can learn", f.world, claimsPossible(m[2]))
+		futures{allows: isVote, isGoal: recordsFact(f.findNode(m[1], "learner"), "learnt")}.checkPossible(f, "can learn", f.world, claimsPossible(m[2]))
 	} else if m != nil {
-		futures{allows: isDelivery, isGoal: formsQuorum(m[1])}.checkPossible(f, "can get its quorum", f.world, claimsPossible(m[2]))
+		futures{allows: isDelivery, isGoal: formsQuorum(f.findNode(m[1], "proposer"))}.checkPossible(f, "can get its quorum", f.world, claimsPossible(m[2]))
 	}
 	if m := faultNoAttempt.FindStringSubmatch(c.Text); m != nil {
-		cannotFinish := func(w *engine.World) bool { return !model.mayFinish(w, engine.NodeID(m[1])) }
-		futures{allows: anyChoice, isGoal: succeeds(m[1]), isRuledOut: cannotFinish}.checkPossible(f, "no attempt", f.world, false)
+		proposer := f.findNode(m[1], "proposer")
+		cannotFinish := func(w *engine.World) bool { return !model.mayFinish(w, engine.NodeID(proposer)) }
+		futures{allows: anyChoice, isGoal: succeeds(proposer), isRuledOut: cannotFinish}.checkPossible(f, "no attempt", f.world, false)
 	}
 	if m := faultChosen.FindStringSubmatch(c.Text); m != nil {
 		chosen := slices.Collect(f.world.Facts().Of("chosen"))
@@ -266,7 +278,7 @@ func checkLogFault(f *frame) {
 				return field.ID == "committed" && n >= index && f.world.System().Role(node).Leads(s.From.Node(node))
 			})
 		}
-	case "decide":
+	case "decide", "confirm":
 		kind, goal = "can commit", func(s *engine.Step) bool {
 			return slices.ContainsFunc(s.Whys, func(y engine.Why) bool { return y.Node == node && y.Rule == "know-chosen" && y.Args[0] == words[2] })
 		}

@@ -20,7 +20,7 @@ func TestStoreClaimsNoMoreThanTheRunShows(t *testing.T) {
 	sloppy, latest := setup{Settings: "nodes=5 stand-in=fallback"}, setup{Settings: "versions=latest"}
 	checkExamples(t, "quorum", []example{
 		{"a restart would not help", setup{}, "partition dev1; crash dev1; crash dev2", "also cut", "Restart dev1"},
-		{"a second crash", setup{Settings: "w=3 r=1"}, "crash dev2; " + put + "crash dev3", "already unable", "reaches 2 replicas"},
+		{"a second crash", setup{Settings: "w=3 r=1"}, "crash dev2; " + put + "crash dev3", "Only dev1 is up, and W = 3", "reaches 2 replicas"},
 		{"a failure is reported", setup{Off: "unknown-is-not-failed"}, put + "drop c1>dev1; fire c1 timeout", "For all c1 knows", ""},
 		{"truncated vectors", setup{Settings: "truncate=1"}, "call c1 put k a via dev2; deliver; " + again, "vectors are concurrent", "writes are concurrent"},
 		{"the drop is the cause", setup{}, put + "deliver c1>dev1; deliver dev1>dev2; deliver dev2>dev1; crash dev2; crash dev3; drop dev1>c1", "no longer finish its put via dev1.", ""},

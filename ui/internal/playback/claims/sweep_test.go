@@ -28,9 +28,11 @@ var (
 
 // sweep is a batch of random runs of one protocol.
 type sweep struct {
-	protocol string
-	steps    int                 // the most steps of a run
-	values   map[string][]string // replaces valuesOf for some parameters; the default is always tried
+	protocol  string
+	steps     int                 // the most steps of a run
+	values    map[string][]string // replaces valuesOf for some parameters; the default is always tried
+	longRuns  int                 // the runs of the long test, if not the usual number
+	playNames bool                // nodes are displayed as in free play
 	// start returns random start lines. If it is set, some runs have them, and some have a FIFO network.
 	start func(sys *engine.System, rng *rand.Rand) []string
 	// request returns a random request, such as "call P1 propose pear". One that is illegal now is skipped.
@@ -52,7 +54,7 @@ func (s sweep) run(t *testing.T) {
 	t.Helper()
 	settings := newPairwise(presets.Protocols().Find(s.protocol), s.values)
 	tallies := map[string]*tally{}
-	count := cmp.Or(*runs, testenv.Pick(60, 1000))
+	count := cmp.Or(*runs, testenv.Pick(60, cmp.Or(s.longRuns, 1000)))
 	for i := range count {
 		rng := rand.New(rand.NewPCG(*seed, uint64(i+1)))
 		s.play(t, s.varyHeader(t, settings.draw(), rng), rng, tallies)
@@ -74,14 +76,19 @@ func (s sweep) run(t *testing.T) {
 
 // varyHeader returns an initial state with the settings of w, and a random network and start lines.
 func (s sweep) varyHeader(t *testing.T, w *engine.World, rng *rand.Rand) *engine.World {
-	if s.start == nil {
+	if s.start == nil && !s.playNames {
 		return w
 	}
+
 	cfg := w.System().Config()
-	cfg.Network = pick(rng, engine.Bag, engine.Bag, engine.Bag, engine.Fifo)
-	if rng.IntN(3) == 0 {
-		cfg.Start = s.start(w.System(), rng)
+	cfg.PlayNames = s.playNames
+	if s.start != nil {
+		cfg.Network = pick(rng, engine.Bag, engine.Bag, engine.Bag, engine.Fifo)
+		if rng.IntN(3) == 0 {
+			cfg.Start = s.start(w.System(), rng)
+		}
 	}
+
 	varied, err := engine.New(presets.Protocols().Find(s.protocol), cfg)
 	if err != nil {
 		t.Fatal(err)

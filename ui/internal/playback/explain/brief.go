@@ -22,25 +22,25 @@ func Brief(p *timeline.Point) string {
 		i := slices.IndexFunc(sys.Properties(), func(property engine.Property) bool { return property.ID == m.ID })
 		return "✗ " + strings.ToLower(nameViolation(&sys.Properties()[i]))
 	case p.Choice.Verb == engine.CrashHost:
-		return displayText(sys, string(p.Choice.From)) + " crashed"
+		return nameNode(sys, p.Choice.From) + " crashed"
 	case m.Kind == Fault:
 		return m.Mark
 	}
 	for _, fact := range p.Explain().Facts {
 		if kind := sys.Protocol().Fact(fact.Kind); kind != nil && kind.Decision != "" {
-			return show.Clean(show.OnScreenIn(p.State(), subjectOf(fact, kind)+" "+kind.Decision))
+			return show.Clean(subjectOf(p.State(), fact, kind) + " " + kind.Decision)
 		}
 	}
 	return ""
 }
 
 // subjectOf returns what a decision is about: its value if that is meant to be shown, or else its node.
-func subjectOf(fact engine.Fact, kind *engine.FactKind) string {
+func subjectOf(w *engine.World, fact engine.Fact, kind *engine.FactKind) string {
 	switch {
 	case kind.FormatValue != nil:
-		return kind.FormatValue(fact.Value)
+		return show.OnScreenIn(w, kind.FormatValue(fact.Value))
 	case kind.Done != "":
-		return fact.Value
+		return show.OnScreenIn(w, fact.Value)
 	}
-	return string(fact.Node)
+	return nameNode(w.System(), fact.Node)
 }

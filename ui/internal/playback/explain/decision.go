@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/ui/internal/playback/outlook"
 	"synod/ui/show"
 )
 
@@ -68,4 +69,5 @@ func newDecision(s *engine.Step, rule *engine.Rule, why engine.Why) Decision {
 // refuses.
 func Refused(s *engine.Step) bool { return s != nil && show.Refusal(s) != "" }
 
-func displayText(sys *engine.System, text string) string { return show.Clean(show.OnScreen(sys, text)) }
+// nameNode returns the name that the picture has for a node or a host.
+func nameNode(sys *engine.System, id engine.NodeID) string { return show.Clean(outlook.Name(sys, id)) }

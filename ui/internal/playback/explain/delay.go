@@ -14,7 +14,7 @@ import (
 func DelayMoment(w *engine.World, earlier delay.Set, c engine.Choice) Moment {
 	sys := w.System()
 	kind := NameKind(sys, delay.Set("").With(c).In(w)[0])
-	message := show.Clean(show.OnScreen(sys, string(c.From)) + "'s " + kind + " to " + show.OnScreen(sys, string(c.To)))
+	message := nameNode(sys, c.From) + "'s " + show.Clean(kind) + " to " + nameNode(sys, c.To)
 	reason := DescribeDelay(w, earlier, c)
 
 	return Moment{
@@ -49,7 +49,11 @@ func DescribeDelay(w *engine.World, earlier delay.Set, c engine.Choice) string {
 	if wait == nil {
 		return lesson
 	}
-	node := show.OnScreen(sys, wait.Node)
+	if wait.Preempted != "" {
+		return show.Clean(wait.Preempted + " " + lesson)
+	}
+
+	node := nameNode(sys, engine.NodeID(wait.Node))
 	if wait.CanFinish {
 		return show.Clean("Meanwhile, " + node + " can still " + wait.Goal + ". " + lesson)
 	}

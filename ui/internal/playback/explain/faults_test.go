@@ -20,7 +20,7 @@ func TestFaultSaysWhatItMeansHere(t *testing.T) {
 		{"paxos", chosen + "drop A1>L1", "pear stays chosen, but L1 has not learned it. L1 can no longer learn pear"},
 		{"paxos", proposed + "crash P1", "pear can still be chosen"},
 		{"paxos", proposed + "deliver P1>A3; crash A2; crash A3", "P1 can still get its quorum"}, // A3 has voted
-		{"paxos", "call P1 propose pear; partition P1", "No attempt by P1 can finish. P1 is cut off"},
+		{"paxos", "call P1 propose pear; partition P1", "P2 can reach a quorum, but P1 cannot."},
 		{"paxos", "call P1 propose pear; partition P1; heal", "P1 can now get its quorum"},
 		{"paxos", "crash A1; crash A2; restart A1", "no longer blocked. A1 and A3 are up"},
 		{"quorum", written + "drop dev1>dev2", "It needs 1 more ack, and 1 can arrive (dev3). dev2 misses this write"},
@@ -30,11 +30,16 @@ func TestFaultSaysWhatItMeansHere(t *testing.T) {
 		{"quorum", "crash dev2; crash dev3; call c1 get x via dev1; drop c1>dev1", "c1 was already unable to finish its get via dev1: dev1 reaches 1 replica, and needs 2"},
 		{"paxos", "crash P1; call P2 propose fig; partition P2; crash P2", "P2's attempt to get its quorum is over. No proposer is up"},
 		{"paxos", "partition L1", "L1 is cut off from every quorum"},
+		{"paxos", promised + "call P2 propose fig; deliver P2>A1; deliver P2>A2; drop A3>P1", "P1's ballot is already preempted: A1 and A2 have promised a higher one. P2 can still"},
+		{"paxos", "call P1 propose pear; call P2 propose fig; crash A3", "P2 can still get its quorum"},
+		{"quorum", written + "partition dev3 c2", "via dev1 or dev2, which c2 cannot reach. dev2 and dev3 lack"},
+		{"quorum", written + "deliver dev1>dev2; deliver dev2>dev1; deliver dev1>c1; crash dev2 lose=disk", "write of a has 1 copy left (dev1), fewer than W = 2"},
+		{"raft", raftLeader + "; partition S3", "The leader S1 reaches a majority (S1, S2), so it can commit. S3 is cut off"},
 		{"raft", "fire S1 election; fire S2 election; drop S1>S2", "S2 would have refused it"},
 		{"raft", "fire S1 election; drop S1>S2", "S1 can still win this election. It needs 1 more vote, and 1 can arrive (S3)"},
 		{"raft", raftLeader + "; drop S1>S2 append; drop S1>S3 append", "S1 can no longer commit entry 1 in this round"},
 		{"multi-paxos", "fire S1 lead; drop S1>A2", "It needs 1 more promise, and 1 can arrive (S3)"},
-		{"multi-paxos", slotGap + "; drop S2>A3 accept 1.S2/2", "S2 can no longer decide slot 2 in this round"},
+		{"multi-paxos", slotGap + "; drop S2>A3 accept 1.S2/2", "S2 can no longer confirm slot 2, which is already chosen, in this round"},
 	} {
 		if got := momentAt(t, playWithFaults(t, row.protocol, row.choices)).Reason; !strings.Contains(got, row.want) {
 			t.Errorf("%s, %s:\ngot  %q\nwant %q in it", row.protocol, row.choices, got, row.want)

@@ -23,7 +23,7 @@ const (
 	Recovery       // a restart or a healed link
 	Decided        // a fact, such as a chosen value
 	Refusal        // a rule with a headline that refuses a message
-	Declared       // any other rule with a headline
+	Declared       // a surprise, or any other rule with a headline
 	Failure        // a request that failed, or whose outcome is unknown
 	Response       // a request that succeeded
 	Request        // a call or a timeout without a headline
@@ -59,7 +59,11 @@ func MomentAt(p *timeline.Point) (Moment, bool) {
 		return Moment{}, false
 	}
 	f := momentFinder{p, s, s.From.System()}
-	for _, find := range []func() (Moment, bool){f.findViolation, f.findFault, f.findDeclaredFact, f.findRule, f.findMilestone, f.findResponse, f.findRequest} {
+	byImportance := []func() (Moment, bool){
+		f.findViolation, f.findFault, f.findSurprise, f.findRoleChange,
+		f.findDeclaredFact, f.findRule, f.findMilestone, f.findResponse, f.findRequest,
+	}
+	for _, find := range byImportance {
 		m, found := find()
 		if found {
 			return m, true
@@ -112,7 +116,68 @@ func (f momentFinder) findViolation() (Moment, bool) {
 	verdict, rest := cutSentence(show.Clean(show.OnScreenIn(f.at.State(), f.at.Score[i].Broken)) + ".")
 	m.Headline = nameViolation(property) + ": " + verdict
 	m.Reason = cmp.Or(rest, show.Clean(show.Step(f.step).Did))
+	if change, found := f.findRoleChange(); found {
+		m.Reason = strings.TrimSpace(rest + " " + change.Headline)
+	}
 	return m, true
+}
+
+func (f momentFinder) findSurprise() (Moment, bool) {
+	surprise := outlook.FindSurprise(f.step.From, f.at.State())
+	if surprise.Headline == "" {
+		return Moment{}, false
+	}
+
+	return Moment{
+		Kind: Declared, ID: surprise.Mark, Mark: surprise.Mark, Nodes: f.actingNode(), IsDeclared: true,
+		Headline: show.Clean(surprise.Headline), Reason: show.Clean(surprise.Reason),
+	}, true
+}
+
+// findRoleChange finds the prominent rule of a node that gains or loses the lead. The cause comes before
+// its effects: a leader steps down for a higher term, and only then lets its log be overwritten.
+func (f momentFinder) findRoleChange() (Moment, bool) {
+	for i, why := range f.step.Whys {
+		rule := f.step.From.Protocol().Rule(why.Rule)
+		if rule == nil || !rule.Prominent || rule.Headline == "" {
+			continue
+		}
+		wasLeader := outlook.Leads(f.step.From, why.Node)
+		if wasLeader == outlook.Leads(f.at.State(), why.Node) {
+			continue
+		}
+
+		m := f.describeRule(rule, why)
+		if m.plural != nil { // what several nodes do together is a follower's work
+			continue
+		}
+		if wasLeader {
+			m.Reason = strings.Join(append([]string{m.Reason}, f.listHeadlinesExcept(i)...), " ")
+		}
+		return m, true
+	}
+
+	// A leader that campaigns again, or meets another one in its own term, has no rule for giving up.
+	headline := outlook.DescribeLostLeader(f.step.From, f.at.State())
+	if headline == "" {
+		return Moment{}, false
+	}
+	m, declared := f.findRule()
+	if !declared {
+		m = f.describeStep()
+	}
+	reason := strings.TrimSpace(m.Headline + " " + m.Reason)
+	return Moment{Kind: Declared, ID: m.ID, Mark: m.Mark, Nodes: m.Nodes, IsDeclared: true, Headline: show.Clean(headline), Reason: reason}, true
+}
+
+// listHeadlinesExcept returns the headlines of the step's rules other than the one at an index.
+func (f momentFinder) listHeadlinesExcept(skipped int) (headlines []string) {
+	for i, why := range f.step.Whys {
+		if rule := f.step.From.Protocol().Rule(why.Rule); i != skipped && rule != nil && rule.Headline != "" {
+			headlines = append(headlines, f.describeRule(rule, why).Headline)
+		}
+	}
+	return headlines
 }
 
 // nameViolation returns "Stale read" or "Agreement violated".
@@ -147,7 +212,7 @@ func (f momentFinder) actingNode() []engine.NodeID {
 func (f momentFinder) findFault() (Moment, bool) {
 	c := f.step.Choice
 	kind, mark := Fault, ""
-	switch host := displayText(f.sys, string(c.From)); c.Verb {
+	switch host := nameNode(f.sys, c.From); c.Verb {
 	case engine.CrashHost:
 		mark = host + " down"
 	case engine.RestartHost:
@@ -157,7 +222,7 @@ func (f momentFinder) findFault() (Moment, bool) {
 	case engine.PartitionHosts:
 		mark = "partition"
 		if side := c.Groups()[0]; len(side) == 1 {
-			mark = displayText(f.sys, string(side[0])) + " cut off"
+			mark = nameNode(f.sys, engine.NodeID(side[0])) + " cut off"
 		}
 	case engine.HealLink:
 		kind, mark = Recovery, "healed"
@@ -179,10 +244,10 @@ func (f momentFinder) findFault() (Moment, bool) {
 	}
 	m.Kind, m.ID = kind, c.Verb.String()
 	m.Mark, m.plural = mark, nil
-	consequence, blocks := show.Consequence(f.step.From, f.at.State(), c)
-	m.Blocked = consequence
+	consequence := outlook.Describe(f.step.From, f.at.State(), c)
+	m.Blocked = show.Clean(consequence.Text)
 	if c.Verb.OfMessage() && !declared {
-		m.own = f.describeOwnFault(consequence, blocks)
+		m.own = f.describeOwnFault(m.Blocked, consequence.Blocks)
 	}
 	switch {
 	case declared:
@@ -243,9 +308,8 @@ func (f momentFinder) isExpectedLoss() (expected bool) {
 
 // describeStep returns a moment whose headline is the first sentence of the step's narration.
 func (f momentFinder) describeStep() Moment {
-	sentence := show.Step(f.step)
-	headline, rest := cutSentence(sentence.Lead)
-	return Moment{Headline: show.Clean(headline), Reason: show.Clean(strings.TrimSpace(rest + " " + sentence.Rest)), Nodes: f.actingNode()}
+	headline, reason := SplitNarration(show.Step(f.step))
+	return Moment{Headline: show.Clean(headline), Reason: show.Clean(reason), Nodes: f.actingNode()}
 }
 
 // findDeclaredFact finds the step's last fact with a headline, which brings the others with it.
@@ -269,7 +333,7 @@ func (f momentFinder) fillFact(template string, kind *engine.FactKind, i int) st
 	return show.Braces(template, func(name string) (string, bool) {
 		switch {
 		case name == "node":
-			return show.OnScreen(f.sys, string(fact.Node)), true
+			return nameNode(f.sys, fact.Node), true
 		case name == "key":
 			return fact.Key, true
 		case name == "value" && kind.FormatValue != nil:
@@ -285,8 +349,8 @@ func (f momentFinder) fillFact(template string, kind *engine.FactKind, i int) st
 			}
 			return "", true
 		case name == "quorum" && kind.Quorum != nil:
-			names := prose.Strings(kind.Quorum(f.step.From.Facts().And(f.step.Facts[:i]), fact))
-			return show.OnScreen(f.sys, prose.List(names)), true
+			members := kind.Quorum(f.step.From.Facts().And(f.step.Facts[:i]), fact)
+			return prose.List(prose.FormatEach(members, func(id engine.NodeID) string { return nameNode(f.sys, id) })), true
 		}
 		return "", false
 	})
@@ -319,7 +383,7 @@ func (f momentFinder) describeRule(rule *engine.Rule, why engine.Why) Moment {
 		m.Kind = Refusal
 	}
 	if chooseAlternative(rule.Headline, plural) != rule.Headline {
-		name := displayText(f.sys, string(why.Node))
+		name := nameNode(f.sys, why.Node)
 		why.Node = nodesPlaceholder
 		m.plural = &pluralForm{fill(rule.Headline, plural), fill(reason, plural), []string{name}}
 	}

@@ -13,7 +13,7 @@ import (
 // Move returns an instruction to take a choice in w, such as "Deliver the message from A2 to P2".
 func Move(w *engine.World, c engine.Choice) string {
 	sys := w.System()
-	from, to := show.OnScreen(sys, string(c.From)), show.OnScreen(sys, string(c.To))
+	from, to := nameNode(sys, c.From), nameNode(sys, c.To)
 	switch c.Verb {
 	case engine.DeliverMsg, engine.DropMsg, engine.DupMsg:
 		verb := map[engine.Verb]string{engine.DeliverMsg: "Deliver", engine.DropMsg: "Drop", engine.DupMsg: "Duplicate"}[c.Verb]
@@ -21,7 +21,7 @@ func Move(w *engine.World, c engine.Choice) string {
 	case engine.CallOp:
 		return fmt.Sprintf("Let %s call %s", from, FormatCall(sys, c))
 	case engine.FireTimer:
-		return fmt.Sprintf("Let the %s timer of %s expire", c.Kind, from)
+		return fmt.Sprintf("Let the %s timer of %s expire", sys.Protocol().Named(c.Kind), from)
 	case engine.CrashHost:
 		if c.Kind != "" {
 			return fmt.Sprintf("Crash %s so that it loses its %s", from, c.Kind)

@@ -27,9 +27,9 @@ func (f momentFinder) describeOwnFault(consequence string, blocks bool) *ownForm
 	if c.Verb == engine.DupMsg {
 		verb = "duplicated"
 	}
-	name := f.sys.Protocol().NodeName
+	name := func(id engine.NodeID) string { return nameNode(f.sys, id) }
 	action := show.Clean(fmt.Sprintf("You %s %s's %s", verb, name(c.From), NameKind(f.sys, f.step.Taken)))
-	headline := action + " to " + show.Clean(name(c.To)) + "."
+	headline := action + " to " + name(c.To) + "."
 	if verdict, rest := cutSentence(consequence); verdict != "" && !blocks && len(headline+verdict) < maxHeadline {
 		if strings.HasPrefix(verdict, name(c.To)+" ") { // "to P2. P2" would read as a ballot
 			headline = action + "."

@@ -37,10 +37,10 @@ func TestCaptionsLookAtTheState(t *testing.T) {
 		{"paxos", "crash A1", "A1 crashes. Its disk holds neither"},
 		{"paxos", "crash A1; crash A2", "The cluster is blocked. Only A3 is up, and a quorum is 2. Restart A1 or A2."},
 		{"paxos", "call P1 propose pear; crash A1; crash A2", "The cluster is blocked. Only A3 is up"},
-		{"raft", "crash S1", "S1 crashes. Its term"}, // there was no leader before either
-		{"raft", raftLeader + "; crash S1", "Blocked now: there is no leader"},
-		{"raft", raftLeader + "; partition S1", "Blocked now: the leader of term 1, S1, is in a minority"},
-		{"raft", raftLeader + "; crash S2; crash S3", "Blocked now: no majority is up"},
+		{"raft", "crash S1", "S1 crashes. S2 and S3 are a majority"}, // there was no leader before either
+		{"raft", raftLeader + "; crash S1", "S1 is no longer the leader. S2 and S3 are a majority"},
+		{"raft", raftLeader + "; partition S1", "S1 still acts as leader, but cannot commit"},
+		{"raft", raftLeader + "; crash S2; crash S3", "The cluster is blocked. Only S1 is up"},
 		{
 			"raft", raftLeader + `; fire S2 election; deliver S2>S3 vote; deliver S3>S2 voted; deliver S2>S1 append`,
 			"S1 overwrites no-op (term 1) at index 1.",

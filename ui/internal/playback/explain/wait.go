@@ -3,7 +3,6 @@ package explain
 import (
 	"synod/engine"
 	"synod/engine/timeline"
-	"synod/ui/show"
 )
 
 // EndlessWait explains why a request is pending at p, for a cluster in which nothing is left to
@@ -12,7 +11,7 @@ func EndlessWait(p *timeline.Point) (long, short string) {
 	w := p.World
 	for _, op := range w.History().AllPending() {
 		if w.Up(op.Client) && isWaitingSinceLoss(p, op) {
-			short = show.OnScreen(w.System(), string(op.Client)) + " waits for a lost message"
+			short = nameNode(w.System(), op.Client) + " waits for a lost message"
 			return short + "; nothing resends it", short
 		}
 	}

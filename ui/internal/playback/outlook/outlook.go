@@ -1,16 +1,22 @@
-// Package outlook says what a fault or a repair means for the requests in progress. It compares the
-// waits that the protocol declares before and after the step; see package progress.
+// Package outlook says what a step means, above all a fault or a repair. It compares what the protocol
+// declares before and after the step; see package progress.
+//
+// Captions and previews share one order of importance:
+//
+//  1. a violation (which package show adds), a surprise, or a loss of safety;
+//  2. a change of role or outcome: a lost leader, a blocked cluster;
+//  3. what each side can still do;
+//  4. the leading attempt;
+//  5. the rest.
 package outlook
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"strings"
 
 	"synod/engine"
 	"synod/internal/progress"
-	"synod/internal/prose"
 )
 
 // Of returns the protocol's report on a state. It is zero if the protocol declares no waits.
@@ -30,21 +36,45 @@ func findSource(w *engine.World) progress.Source[*engine.World] {
 	return nil
 }
 
-// Consequence is what a fault or a repair means. Its texts name nodes by their IDs.
+// Consequence is what a step means. Its texts have the names of the picture.
 type Consequence struct {
 	Text   string         // sentences, the most important first; may be empty
 	Blocks bool           // the cluster is blocked from now on
 	Wait   *progress.Wait // the wait that Text is about, after the step; may be nil
+
+	waiter string // the name of Wait.Node
 }
 
-// Describe returns the consequence of the step c between two states. It is zero unless c is a fault or
-// a repair.
+// Describe returns the consequence of the step c between two states. It is zero unless c is a fault, a
+// repair or a surprise.
 func Describe(before, after *engine.World, c engine.Choice) Consequence {
 	consequence := describeStep(before, after, c)
 	if c.Verb == engine.PartitionHosts && hasOtherCuts(after, c) {
-		consequence.Text = join("Earlier cuts remain.", consequence.Text)
+		consequence.Text = join(consequence.Text, "Earlier cuts remain.")
 	}
+	if !consequence.Blocks || findSource(after) != nil { // the needs have the words of the label set already
+		consequence.Text = relabel(after, consequence.Text)
+	}
+	if consequence.Wait != nil {
+		consequence.waiter = Name(after.System(), engine.NodeID(consequence.Wait.Node))
+	}
+
+	surprise := FindSurprise(before, after)
+	consequence.Text = join(surprise.Headline, surprise.Reason, consequence.Text)
 	return consequence
+}
+
+// FindSurprise returns what the protocol finds surprising in the step between two states. It is usually zero.
+func FindSurprise(before, after *engine.World) progress.Surprise {
+	for _, spec := range after.System().Nodes() {
+		if source, ok := spec.Node.(progress.SurpriseSource[*engine.World]); ok {
+			surprise := source.FindSurprise(before, after)
+			surprise.Headline = relabel(after, surprise.Headline)
+			surprise.Reason = relabel(after, surprise.Reason)
+			return surprise
+		}
+	}
+	return progress.Surprise{}
 }
 
 // hasOtherCuts reports whether w has cut links besides those of a partition.
@@ -81,9 +111,9 @@ func describeStep(before, after *engine.World, c engine.Choice) Consequence {
 	}
 	if obstacle := ch.findNewObstacle(); obstacle != "" {
 		if was, now := ch.findMostAffected(); ch.message != nil && now != nil && now.Obstacle == "" {
-			return Consequence{Text: join(describeWait(was, now), obstacle), Blocks: true, Wait: now}
+			return Consequence{Text: join(ch.describeWait(was, now), obstacle), Blocks: true, Wait: now}
 		}
-		return Consequence{Text: join(obstacle, ch.now.Decided), Blocks: true}
+		return Consequence{Text: join(obstacle, DescribeLostLeader(before, after), ch.now.Decided), Blocks: true}
 	}
 	switch c.Verb {
 	case engine.DropMsg:
@@ -91,7 +121,10 @@ func describeStep(before, after *engine.World, c engine.Choice) Consequence {
 	case engine.DupMsg:
 		return ch.describeDuplicate()
 	}
-	return ch.describeConnectivity()
+
+	consequence := ch.describeConnectivity()
+	consequence.Text = join(DescribeLostLeader(before, after), consequence.Text)
+	return consequence
 }
 
 // findDeliverable returns the message that c names, or nil if it could not have arrived anyway.
@@ -102,6 +135,10 @@ func findDeliverable(w *engine.World, c engine.Choice) *engine.Message {
 	}
 	return step.Taken
 }
+
+// IsDecision reports whether facts of a kind decide a value. A protocol declares that by their glyph, and
+// nothing else needs to know which one.
+func IsDecision(kind *engine.FactKind) bool { return kind != nil && kind.Glyph == "★" }
 
 // IsErrorReply reports whether a message tells a client that its request has failed.
 func IsErrorReply(sys *engine.System, m *engine.Message) (isError bool) {
@@ -130,13 +167,13 @@ func (ch *change) findNewObstacle() string {
 		was, now := need.Missing(ch.before), need.Missing(ch.after)
 		i := slices.IndexFunc(now, func(line string) bool { return !slices.Contains(was, line) })
 		if i >= 0 && len(now) > len(was) { // otherwise the same obstacle only reads differently
-			return "Blocked now: " + now[i] + "."
+			return "Blocked now: " + ch.nameAll(now[i]) + "."
 		}
 	}
 	blocks := func(item engine.Status) bool { return item.Blocks }
 	status := ch.after.Status() // a quorum may be lost while no node is waiting for one
 	if i := slices.IndexFunc(status, blocks); i >= 0 && !slices.ContainsFunc(ch.before.Status(), blocks) {
-		return "Blocked now: " + status[i].Text + "."
+		return "Blocked now: " + ch.nameAll(status[i].Text) + "."
 	}
 	return ""
 }
@@ -144,11 +181,11 @@ func (ch *change) findNewObstacle() string {
 func (ch *change) describeDrop() Consequence {
 	m, remark := ch.message, ""
 	hasCopy := slices.ContainsFunc(ch.after.Flight(), func(e engine.Envelope) bool { return e.Same(m) })
-	if receiver, ok := ch.after.Node(m.To).(progress.LossSource[*engine.Message]); ok && !hasCopy {
-		remark = receiver.DescribeLoss(m)
+	if receiver, ok := ch.after.Node(m.To).(progress.LossSource[*engine.World, *engine.Message]); ok && !hasCopy {
+		remark = receiver.DescribeLoss(ch.after, m)
 	}
 	if was, now := ch.findMostAffected(); now != nil {
-		return Consequence{Text: join(ch.now.Decided, describeWait(was, now), remark), Wait: now}
+		return Consequence{Text: join(ch.now.Decided, ch.describeWait(was, now), ch.mentionWinner(now), remark), Wait: now}
 	}
 	if hasCopy {
 		return Consequence{}
@@ -157,12 +194,23 @@ func (ch *change) describeDrop() Consequence {
 	if sys := ch.after.System(); sys.Role(m.From).Client || sys.Role(m.To).Client {
 		for _, wait := range ch.now.Waits {
 			if wait.ID == m.Key && sys.Role(engine.NodeID(wait.Node)).Client {
-				return Consequence{Text: join(remark, describeWait(&wait, &wait)), Wait: &wait}
+				return Consequence{Text: join(remark, ch.describeWait(&wait, &wait)), Wait: &wait}
 			}
 		}
-		return Consequence{Text: remark}
+		return Consequence{Text: cmp.Or(remark, ch.describeClientLoss())}
 	}
 	return Consequence{Text: join("No "+ch.now.Subject+" depends on it.", remark, ch.now.Decided)}
+}
+
+// describeClientLoss says what a client that declares no wait makes of a lost request or response.
+func (ch *change) describeClientLoss() string {
+	m := ch.message
+	for _, id := range []engine.NodeID{m.From, m.To} {
+		if op := ch.after.History().Pending(id); op != nil {
+			return ch.name(string(id)) + " goes on waiting, and cannot tell whether its " + op.Name + " has been carried out."
+		}
+	}
+	return ""
 }
 
 // describeRejection says that the receiver of a message would refuse or ignore it in w, or returns "".
@@ -173,20 +221,20 @@ func describeRejection(w *engine.World, m *engine.Message) string {
 	}
 	for _, why := range step.Whys {
 		if rule := w.System().Protocol().Rule(why.Rule); rule != nil && rule.Refusal != "" && why.Node == m.To {
-			return string(m.To) + " would have refused it."
+			return Name(w.System(), m.To) + " would have refused it."
 		}
 	}
 	if step.Idle() {
-		return string(m.To) + " would have ignored it."
+		return Name(w.System(), m.To) + " would have ignored it."
 	}
 	return ""
 }
 
 // describeDuplicate delivers both copies, to see what the second does.
 func (ch *change) describeDuplicate() Consequence {
-	deliver, receiver := ch.message.Choice(engine.DeliverMsg), string(ch.message.To)
+	deliver, receiver := ch.message.Choice(engine.DeliverMsg), ch.name(string(ch.message.To))
 	if was, now := ch.findMostAffected(); now != nil {
-		return Consequence{Text: join("Both copies can count.", describeWait(was, now)), Wait: now}
+		return Consequence{Text: join("Both copies can count.", ch.describeWait(was, now)), Wait: now}
 	}
 	once, _, err := ch.after.Take(deliver)
 	if err != nil {
@@ -204,6 +252,23 @@ func (ch *change) describeDuplicate() Consequence {
 	return Consequence{Text: "If both copies arrive now, " + receiver + " ignores the second, so it changes nothing."}
 }
 
+// DescribeLostLeader says that a node has stopped leading in the step between two states, or returns "". A
+// protocol that declares no waits is left to say so in its own words.
+func DescribeLostLeader(before, after *engine.World) string {
+	for _, node := range after.System().Nodes() {
+		if Leads(before, node.ID) && !Leads(after, node.ID) && findSource(after) != nil {
+			return Name(after.System(), node.ID) + relabel(after, " is no longer the leader.")
+		}
+	}
+	return ""
+}
+
+// Leads reports whether a node is up, and believes that it is the leader.
+func Leads(w *engine.World, id engine.NodeID) bool {
+	leads := w.System().Role(id).Leads
+	return leads != nil && w.Up(id) && leads(w.Node(id))
+}
+
 // describeConnectivity describes a crash, a restart or a change of the links.
 func (ch *change) describeConnectivity() Consequence {
 	if ch.now.IsBlocked {
@@ -213,19 +278,32 @@ func (ch *change) describeConnectivity() Consequence {
 	if ch.now.LacksQuorum {
 		capacity = "New requests get no quorum. " + capacity
 	}
-	was, now := ch.findMostAffected()
+
+	was, now := ch.findLeading()
+	isUnblocked := ch.was.IsBlocked && !ch.isOutage
+	hasNoAttempt := now == nil || now.IsPassive || now.Obstacle != ""
 	switch {
-	case ch.was.IsBlocked && !ch.isOutage && (now == nil || now.IsPassive || now.Obstacle != ""):
+	case isUnblocked && (hasNoAttempt || ch.now.CapacityFirst):
 		return Consequence{Text: join("The cluster is no longer blocked.", capacity, ch.now.Decided)}
+	case ch.now.CapacityFirst && (hasNoAttempt || !(was.CanWin() || now.CanWin())): // Capacity has named who is stuck
+		return Consequence{Text: join(ch.now.Decided, capacity)}
+	case ch.now.CapacityFirst:
+		return Consequence{Text: join(ch.now.Decided, capacity, ch.describeWait(was, now)), Wait: now}
 	case now != nil && now.Obstacle == "" && ch.now.LacksQuorum:
-		return Consequence{Text: join(ch.now.Decided, describeWait(was, now), capacity), Wait: now}
+		return Consequence{Text: join(ch.now.Decided, capacity, ch.describeWait(was, now)), Wait: now}
+	case !hasNoAttempt && !now.CanWin(): // one lost attempt must not look like a blocked cluster
+		return Consequence{Text: join(ch.now.Decided, ch.describeWait(was, now), capacity), Wait: now}
 	case now != nil:
-		return Consequence{Text: join(ch.now.Decided, describeWait(was, now)), Wait: now}
+		return Consequence{Text: join(ch.now.Decided, ch.describeWait(was, now)), Wait: now}
 	case capacity == "":
 		return Consequence{}
 	}
 	c := ch.describeUnchangedWaits()
-	c.Text = join(c.Text, capacity)
+	if ch.now.LacksQuorum && c.Wait != nil {
+		c.Text = join(capacity, c.Text)
+	} else {
+		c.Text = join(c.Text, capacity)
+	}
 	return c
 }
 
@@ -233,110 +311,26 @@ func (ch *change) describeConnectivity() Consequence {
 func (ch *change) describeUnchangedWaits() Consequence {
 	for _, wait := range ch.was.Waits {
 		if !wait.IsPassive && !ch.after.Up(engine.NodeID(wait.Node)) {
-			return Consequence{Text: join(ch.now.Decided, ch.now.Decidable, wait.Node+"'s attempt to "+wait.Goal+" is over.")}
+			wait.CanFinish = false
+			over := ch.name(wait.Node) + "'s attempt to " + wait.Goal + " is over."
+			return Consequence{Text: join(ch.now.Decided, ch.now.Decidable, ch.mentionWinner(&wait), over)}
 		}
 	}
 	if !ch.isOutage || ch.now.Decided != "" {
 		return Consequence{Text: ch.now.Decided}
 	}
-	active := slices.DeleteFunc(slices.Clone(ch.now.Waits), func(wait progress.Wait) bool { return wait.IsPassive })
-	if len(active) == 0 {
-		return Consequence{Text: "No node is waiting for any " + ch.now.Subject + " now."}
-	}
-	active = slices.DeleteFunc(active, func(wait progress.Wait) bool { return wait.Obstacle != "" })
+	active := slices.DeleteFunc(slices.Clone(ch.now.Waits), func(wait progress.Wait) bool { return wait.IsPassive || wait.Obstacle != "" })
 	if len(active) == 0 {
 		return Consequence{}
 	}
-	wait := &active[max(0, slices.IndexFunc(active, func(wait progress.Wait) bool { return wait.CanFinish }))]
-	text := describeWait(wait, wait)
+	wait := &active[max(0, slices.IndexFunc(active, func(wait progress.Wait) bool { return wait.CanWin() }))]
+	text := ch.describeWait(wait, wait)
 	for _, sender := range wait.Coming {
 		if id := engine.NodeID(sender); ch.before.Up(id) && !ch.after.Up(id) {
-			return Consequence{Text: join(text, sender+" sent its "+wait.Reply.One+" before the crash."), Wait: wait}
+			return Consequence{Text: join(text, ch.name(sender)+" sent its "+wait.Reply.One+" before the crash."), Wait: wait}
 		}
 	}
 	return Consequence{Text: text, Wait: wait}
-}
-
-// findMostAffected returns a wait before and after the change, or nils if none has changed. One whose
-// outcome has changed comes before one that only has other replies coming.
-func (ch *change) findMostAffected() (was, now *progress.Wait) {
-	for i := range ch.now.Waits {
-		b := &ch.now.Waits[i]
-		a := findWait(ch.was, b)
-		switch {
-		case a == nil:
-		case a.CanFinish != b.CanFinish || (a.Obstacle == "") != (b.Obstacle == ""):
-			return a, b
-		case now == nil && len(a.Coming) != len(b.Coming):
-			was, now = a, b
-		}
-	}
-	return was, now
-}
-
-// findWait returns the same attempt in another report, or nil.
-func findWait(r progress.Report, wait *progress.Wait) *progress.Wait {
-	for i, other := range r.Waits {
-		if other.Node == wait.Node && other.ID == wait.ID {
-			return &r.Waits[i]
-		}
-	}
-	return nil
-}
-
-// describeWait returns sentences on whether an attempt can finish, with the count, and what follows if it cannot.
-func describeWait(was, now *progress.Wait) string {
-	goal := now.Goal + now.Hindrance
-	claim := func(can string) string { return join(now.Node+" "+can+" "+goal+".", describeCount(now)) }
-	switch {
-	case now.Obstacle != "" && now.IsPassive:
-		return now.Obstacle
-	case now.Obstacle != "":
-		return join("No attempt by "+now.Node+" can finish.", now.Obstacle)
-	case now.CanFinish && was.CanFinish:
-		return claim("can still")
-	case now.CanFinish:
-		return claim("can now")
-	case was.Obstacle != "" && now.IsPassive:
-		return now.Node + " is connected to a quorum again."
-	case was.Obstacle != "":
-		return join(now.Node+" reaches a quorum again, but too late for this attempt.", now.Otherwise)
-	case was.CanFinish:
-		return join(claim("can no longer"), now.Otherwise)
-	}
-	return join(claim("was already unable to"), now.Otherwise)
-}
-
-// describeCount returns a sentence such as "It needs 2 more promises, and 2 can arrive (A2, A3)."
-func describeCount(wait *progress.Wait) string {
-	if wait.Reply == (progress.Noun{}) {
-		return ""
-	}
-	needed := "a quorum of " + wait.Reply.Many
-	if wait.Missing > 0 {
-		needed = prose.Count(wait.Missing, "more "+wait.Reply.One, "more "+wait.Reply.Many)
-	}
-	coming := fmt.Sprintf("%d can arrive (%s)", len(wait.Coming), strings.Join(slices.Sorted(slices.Values(wait.Coming)), ", "))
-	switch {
-	case len(wait.Coming) == 0:
-		coming = "none can arrive"
-	case !wait.CanFinish:
-		coming = "only " + coming
-	}
-	return "It needs " + needed + ", and " + coming + "."
-}
-
-// Tally returns the count of the wait that a consequence is about, in several lengths, such as
-// "P2 needs 2 promises; 2 can still arrive". It returns nil if there is none.
-func (c Consequence) Tally() []string {
-	wait := c.Wait
-	if wait == nil || wait.Missing == 0 {
-		return nil
-	}
-	return []string{
-		fmt.Sprintf("%s needs %s; %d can still arrive", wait.Node, prose.Count(wait.Missing, wait.Reply.One, wait.Reply.Many), len(wait.Coming)),
-		fmt.Sprintf("%s needs %d more; %d can come", wait.Node, wait.Missing, len(wait.Coming)),
-	}
 }
 
 // join joins the sentences that are not empty.

@@ -175,7 +175,7 @@ func (p *pair) findDamage(pronoun string) (text string, mayShow bool) {
 	now, was := outlook.Of(w), outlook.Of(other)
 	with := "With " + pronoun + ", "
 	if now.IsBlocked && !was.IsBlocked {
-		return with + "the cluster is blocked. " + show.OnScreenIn(w, now.Capacity), true
+		return with + "the cluster is blocked. " + now.Capacity, true
 	}
 
 	for _, item := range w.Status() {

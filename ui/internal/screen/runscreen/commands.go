@@ -1,12 +1,13 @@
 package runscreen
 
 import (
-	"fmt"
 	"strings"
 
 	tea "charm.land/bubbletea/v2"
 
 	"synod/engine"
+	"synod/engine/script"
+	"synod/engine/timeline"
 	"synod/ui/internal/widget/prompt"
 )
 
@@ -42,7 +43,22 @@ func (c *commands) runCommand(line string) prompt.Result {
 	if call, err := engine.ParseChoice(line); problem == "" && err == nil && call.Verb == engine.CallOp {
 		status = putUserFirst(c.run, before.State().Spell(call), status)
 	}
-	return prompt.Result{Status: status, Problem: problem}
+	return prompt.Result{Status: status, Problem: problem, EndsBatch: isFalseExpectation(line, before)}
+}
+
+// isFalseExpectation reports whether a line is a valid expectation that does not hold at a point.
+func isFalseExpectation(line string, at *timeline.Point) bool {
+	e, err := script.ParseEntry(line)
+	if err != nil || e.Kind != script.Expect {
+		return false
+	}
+	x, err := script.Compile(e.Text, at.State().System())
+	if err != nil {
+		return false
+	}
+
+	holds, err := x.HoldsAt(at)
+	return err == nil && !holds
 }
 
 // promptMark asks for a name for the current point.
@@ -58,7 +74,7 @@ func (c *commands) promptFind() tea.Cmd {
 			return prompt.Result{}
 		}
 		c.run.Found = text
-		if c.run.Matches(c.run.Time.Cursor()) {
+		if showsQuery(c.run.Session, c.run.Time.Cursor()) {
 			return prompt.Result{}
 		}
 		c.findMatch(1)
@@ -71,30 +87,6 @@ func (c *commands) findPrevious() tea.Cmd {
 		return c.promptFind()
 	}
 	return c.findMatch(-1)
-}
-
-// findMatch is Session.Match, in the background if the match is far away.
-func (c *commands) findMatch(by int) tea.Cmd {
-	const stride = 25
-	r := c.run
-	line, from, searched := r.Time.Line(), r.Time.Cursor().Step, 0
-	return c.startTask(task{
-		advance: func() (status string, done bool) {
-			for range min(stride, len(line)-searched) {
-				searched++
-				p := line[(from+by*searched+len(line))%len(line)]
-				if r.Matches(p) {
-					r.Seek(p.Step)
-					return "", true
-				}
-			}
-			if searched == len(line) {
-				return msgNoMatch, true
-			}
-			return "", false
-		},
-		progress: func() string { return fmt.Sprintf(msgWalking, "Searching", searched, len(line)) },
-	})
 }
 
 // requestOrFindNext asks for a client request. During a text search the same key goes to the next match.

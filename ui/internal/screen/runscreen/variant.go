@@ -10,6 +10,7 @@ import (
 	"synod/engine"
 	"synod/engine/script"
 	"synod/ui/canvas"
+	"synod/ui/internal/playback/explain"
 	"synod/ui/internal/widget"
 	"synod/ui/internal/widget/overlay"
 	"synod/ui/internal/widget/rulecard"
@@ -19,7 +20,12 @@ import (
 
 func (s *setup) showRuleCard() tea.Cmd {
 	s.Notify("")
-	return s.host.OpenOverlay(rulecard.New(s, s.run.Session))
+
+	var shown explain.Moment
+	if m := s.run.View.Moment; m != nil && m.Step == s.run.Time.Cursor().Step {
+		shown = m.Moment
+	}
+	return s.host.OpenOverlay(rulecard.New(s, s.run.Session, shown))
 }
 
 // ToggleRule replays the run with a rule switched the other way.

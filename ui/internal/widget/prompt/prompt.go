@@ -34,6 +34,8 @@ type Result struct {
 	Status  string // for the status bar, once the prompt has closed
 	Problem string // why the line is rejected; empty if it is accepted
 	Cmd     tea.Cmd
+	// EndsBatch makes Status a problem among pasted lines, because those that follow assume another result.
+	EndsBatch bool
 }
 
 // Reject returns the Result that shows an error.
@@ -149,8 +151,8 @@ func (e *Editor) submitLine(s *session) Result {
 	text := strings.TrimSpace(s.input.String())
 	e.addToHistory(s.Label, text)
 	result := s.Submit(text)
-	if s.batch.total > 0 && strings.HasPrefix(text, "expect") && strings.HasPrefix(result.Status, "✗") {
-		result.Problem = result.Status // the following lines assume that the expectation holds
+	if s.batch.total > 0 && result.EndsBatch {
+		result.Problem = result.Status
 	}
 	s.problem = ""
 	if result.Problem != "" {

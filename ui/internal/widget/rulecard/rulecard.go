@@ -11,6 +11,7 @@ import (
 
 	"synod/engine"
 	"synod/ui/canvas"
+	"synod/ui/internal/playback/explain"
 	"synod/ui/internal/widget"
 	"synod/ui/internal/widget/overlay"
 	"synod/ui/pane"
@@ -48,21 +49,17 @@ type ruleSwitch struct {
 	effect    run.Otherwise // the first step that would differ if it were toggled
 }
 
-// New returns the card for the step at the session's cursor.
-func New(host Host, s *run.Session) overlay.Overlay {
+// New returns the card for the step at the session's cursor. shown is the key moment that the screen has for
+// that step, or zero.
+func New(host Host, s *run.Session, shown explain.Moment) overlay.Overlay {
 	at := s.Time.Cursor()
 	sys := at.World.System()
 	protocol, config, c := sys.Protocol(), sys.Config(), &card{host: host, session: s}
 	phase := ""
-	if step := at.Explain(); step != nil {
-		c.describeStep(protocol, step)
-		account := show.Tell(at)
-		for _, e := range account.BesideWhy() { // an author's note may have replaced them on the screen
-			if !s.Withholds() && !e.IsAside {
-				c.addText(strings.TrimSpace(e.Mark+" "+e.Text), canvas.Plain.Bold())
-			}
-		}
-		phase = show.Step(step).Phase
+	if story := shown.Story(at); story.Step != nil {
+		c.describeStep(&story)
+		c.describeRules(protocol, &story)
+		phase = story.Phase
 	} else {
 		c.addText(show.Clean(s.Script.Head.Title), canvas.Plain.Bold())
 	}
@@ -110,13 +107,28 @@ func (c *card) addText(text string, style canvas.Style) {
 	}
 }
 
-// describeStep adds what the step did and why, the rules that it applied, and their source.
-func (c *card) describeStep(p *engine.Protocol, step *engine.Step) {
-	narration := show.Step(step)
-	c.addText(narration.Did, canvas.Plain.Bold())
-	c.addText(narration.Why, canvas.Plain)
+// describeStep adds the step's caption, and then what that leaves out.
+func (c *card) describeStep(story *explain.Story) {
+	if c.session.Withholds() { // the outcome is the answer to an open question
+		c.addText(story.Did, canvas.Plain.Bold())
+		c.addText(story.Why, canvas.Plain)
+		return
+	}
+
+	c.addText(story.Headline, canvas.Plain.Bold())
+	c.addText(story.Reason, canvas.Plain)
+	c.addText(story.Details, canvas.Plain)
+	for _, e := range story.Events {
+		if !e.IsAside && !strings.Contains(story.Caption(), e.Text) {
+			c.addText(strings.TrimSpace(e.Mark+" "+e.Text), canvas.Plain.Bold())
+		}
+	}
+}
+
+// describeRules adds the rules that the step applied, and their source.
+func (c *card) describeRules(p *engine.Protocol, story *explain.Story) {
 	var names []string
-	for _, why := range step.Whys {
+	for _, why := range story.Step.Whys {
 		if r := p.Rule(why.Rule); r != nil && !slices.Contains(names, r.Name) && r.Name != "" {
 			names = append(names, r.Name)
 		}
@@ -124,7 +136,7 @@ func (c *card) describeStep(p *engine.Protocol, step *engine.Step) {
 	if len(names) > 0 {
 		c.addText("Rule: "+strings.Join(names, "; ")+".", canvas.Select.Bold())
 	}
-	c.addText(narration.Cite(), canvas.Plain)
+	c.addText(story.Cite(), canvas.Plain)
 }
 
 func (c *card) HandleKey(h overlay.Host, msg tea.KeyPressMsg) tea.Cmd {

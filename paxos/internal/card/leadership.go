@@ -1,0 +1,135 @@
+package card
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"synod/engine"
+	"synod/internal/progress"
+	"synod/internal/prose"
+	"synod/paxos/members"
+	"synod/quorum/sets"
+)
+
+// Contender is a running server of a protocol with a leader, as an observer sees it.
+type Contender struct {
+	ID      engine.NodeID
+	Voters  sets.Set // its configuration
+	Reached sets.Set // the members that it can exchange messages with
+	Leads   bool     // it believes that it is the leader
+	// IsOutdated is set if a higher term or ballot among the members that it reaches will stop it.
+	IsOutdated bool
+	// IsElectable is set if it may campaign, and a majority would then support it.
+	IsElectable bool
+}
+
+func (c Contender) hasMajority() bool { return 2*(c.Reached&c.Voters).Size() > c.Voters.Size() }
+
+func (c Contender) canCommit() bool { return c.Leads && c.hasMajority() && !c.IsOutdated }
+
+// Leadership is who leads a cluster, and who could.
+type Leadership struct {
+	World      *engine.World
+	Members    members.Group // what the sets of the contenders refer to
+	Contenders []Contender
+	Epoch      string // "term" or "ballot"
+}
+
+// Describe sets the capacity of a report that has its waits: what each side of the cluster can still do.
+// It leaves it to the protocol's needs to explain a majority that cannot elect anyone.
+func (l Leadership) Describe(r *progress.Report) {
+	if !slices.ContainsFunc(l.Contenders, Contender.hasMajority) {
+		r.Capacity = l.describeNoMajority()
+		r.LacksQuorum = true
+		r.IsBlocked = !slices.ContainsFunc(r.Waits, func(wait progress.Wait) bool { return wait.CanFinish && !wait.IsRival })
+		return
+	}
+
+	serving, ability := l.findServing()
+	if serving == nil {
+		return
+	}
+
+	// The loss of the only leader is the news. Beside its successor, an old leader is a detail.
+	sentences := append(l.describeFormerLeaders(), ability)
+	if serving[0].canCommit() {
+		sentences = append([]string{ability}, l.describeFormerLeaders()...)
+	}
+	r.Capacity = strings.Join(append(sentences, l.describeStranded(serving)...), " ")
+	r.CapacityFirst = true
+}
+
+// describeNoMajority returns the shortfall of the server that is closest to a majority.
+func (l Leadership) describeNoMajority() string {
+	if len(l.Contenders) == 0 {
+		return "No server is running."
+	}
+
+	best := slices.MaxFunc(l.Contenders, func(a, b Contender) int { return a.Reached.Size() - b.Reached.Size() })
+	lack := findShortfall(l.World, best.ID, l.Members, best.Voters)
+	if lack.Asker != "" {
+		return "No server reaches a majority. " + lack.ForCluster()
+	}
+	return lack.String()
+}
+
+// findServing returns the leader that can commit, or else the servers that could be elected, with a
+// sentence that says so. It returns nil if there are neither.
+func (l Leadership) findServing() (serving []Contender, ability string) {
+	if i := slices.IndexFunc(l.Contenders, Contender.canCommit); i >= 0 {
+		leader := l.Contenders[i]
+		majority := strings.Join(Names(l.World, l.Members.List(leader.Reached&leader.Voters)), ", ")
+		return []Contender{leader}, fmt.Sprintf("The leader %s reaches a majority (%s), so it can commit.", Name(l.World, leader.ID), majority)
+	}
+
+	var electors sets.Set
+	for _, c := range l.Contenders {
+		if c.IsElectable {
+			serving = append(serving, c)
+			electors |= c.Reached & c.Voters
+		}
+	}
+	names := Names(l.World, l.Members.List(electors))
+	return serving, fmt.Sprintf("%s %s a majority, and can elect a leader.", prose.List(names), prose.Plural(len(names), "is", "are"))
+}
+
+// describeFormerLeaders returns a sentence for each server that leads only in its own view.
+func (l Leadership) describeFormerLeaders() (sentences []string) {
+	for _, c := range l.Contenders {
+		name := Name(l.World, c.ID)
+		switch {
+		case !c.Leads:
+		case !c.hasMajority():
+			sentences = append(sentences, name+" still acts as leader, but cannot commit new entries without a majority.")
+		case c.IsOutdated:
+			sentences = append(sentences, name+" acts as leader only until it hears of the higher "+l.Epoch+".")
+		}
+	}
+	return sentences
+}
+
+// describeStranded returns a sentence about the followers and clients that reach none of the serving
+// servers, if there are any.
+func (l Leadership) describeStranded(serving []Contender) []string {
+	w := l.World
+
+	var stranded []string
+	for _, node := range w.System().Nodes() {
+		isFollower := slices.ContainsFunc(l.Contenders, func(c Contender) bool { return c.ID == node.ID && !c.Leads })
+		isClient := w.System().Role(node.ID).Client && w.Up(node.ID)
+		isServed := slices.ContainsFunc(serving, func(c Contender) bool { return w.Connected(node.ID, c.ID) })
+		if (isFollower || isClient) && !isServed {
+			stranded = append(stranded, Name(w, node.ID))
+		}
+	}
+	if stranded == nil {
+		return nil
+	}
+
+	from := "any possible leader"
+	if serving[0].canCommit() {
+		from = Name(w, serving[0].ID)
+	}
+	return []string{fmt.Sprintf("%s %s cut off from %s.", prose.List(stranded), prose.Plural(len(stranded), "is", "are"), from)}
+}

@@ -1,0 +1,197 @@
+package quorum
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"synod/engine"
+	"synod/internal/progress"
+	"synod/internal/prose"
+	"synod/quorum/version"
+)
+
+// This file finds what the store allows and its users rarely expect. None of it is a verdict: a property
+// is violated only if the configuration promises it.
+
+// maxRecalledOps bounds the operations that a step is compared with, so that steps do not get slower as a
+// run grows.
+const maxRecalledOps = 256
+
+// FindSurprise implements [progress.SurpriseSource].
+func (r replica) FindSurprise(before, after *engine.World) progress.Surprise {
+	for _, id := range r.shape.Nodes {
+		if before.Up(id) && !after.Up(id) {
+			return r.findLostCopy(before, after, id)
+		}
+	}
+
+	op, previous := after.History().Last(), before.History().Last()
+	hasReturned := op != nil && (previous == nil || previous.ID != op.ID)
+	switch {
+	case !hasReturned || op.Outcome != engine.OK:
+	case op.Name == "put":
+		return r.findHollowAck(after, op)
+	case op.Name == "get":
+		isOtherKey := func(other *engine.Op) bool { return other.Args[0] != op.Args[0] }
+		earlier := slices.DeleteFunc(recallOps(before), isOtherKey)
+		return cmp.Or(r.findBackwardRead(after, op, earlier), findUnknownPutRead(after, op, earlier))
+	}
+	return progress.Surprise{}
+}
+
+// recallOps returns the latest reads and writes, newest first.
+func recallOps(w *engine.World) (ops []*engine.Op) {
+	for op := range w.History().Recent() {
+		if len(ops) == maxRecalledOps {
+			break
+		}
+		if op.Name == "get" || isWriteOp(op) {
+			ops = append(ops, op)
+		}
+	}
+	return ops
+}
+
+// findBackwardRead finds that a get lacks a version which a get before it has returned. earlier has the
+// other operations on its key.
+func (s *settings) findBackwardRead(w *engine.World, read *engine.Op, earlier []*engine.Op) progress.Surprise {
+	const mark = "older read"
+	found := version.ParseObject(s.Scheme, read.Detail)
+	reader := displayName(w, read.Client)
+
+	// The property MR is about one client. Versions also compare the last reads of different clients.
+	if old, value := s.findMissedRead(read, found, earlier); old != nil {
+		reason := "The put of " + value + " had not succeeded, so a read quorum can miss every replica that has it."
+		hadSucceeded := func(put *engine.Op) bool { return put.Outcome == engine.OK && put.HappensBefore(read) }
+		if puts := putsOfValue(earlier, value); puts == nil || slices.ContainsFunc(puts, hadSucceeded) {
+			reason = "A get sees only the replicas that answer first, and none of those had " + value + "."
+		}
+		headline := fmt.Sprintf("The read goes back in time: %s gets %s after %s got %s.", reader, listWords(found.Live()), displayName(w, old.Client), value)
+		return progress.Surprise{Mark: mark, Headline: headline, Reason: reason}
+	}
+
+	for _, p := range w.System().AllProperties() {
+		if p.ID == "MR" && p.OnHistory(w.History()).State == engine.Broken {
+			return progress.Surprise{
+				Mark:     mark,
+				Headline: fmt.Sprintf("The read goes back in time: %s gets %s after a later value.", reader, listWords(found.Live())),
+				Reason:   "A get returns what wins among its replies, whatever the client has read before.",
+			}
+		}
+	}
+	return progress.Surprise{}
+}
+
+// findMissedRead returns the last get of some client before read, with one of its values that found
+// neither has nor supersedes. It returns nil if there is none.
+func (s *settings) findMissedRead(read *engine.Op, found version.Object, earlier []*engine.Op) (old *engine.Op, value string) {
+	if s.truncate > 0 || slices.ContainsFunc(earlier, isDelete) {
+		return nil, "" // a truncated vector or a purged tombstone no longer shows what it has replaced
+	}
+
+	var compared []engine.NodeID
+	for _, old := range earlier {
+		if old.Name != "get" || old.Outcome != engine.OK || !old.HappensBefore(read) || slices.Contains(compared, old.Client) {
+			continue
+		}
+		compared = append(compared, old.Client)
+
+		for _, value := range s.Merge(found, version.ParseObject(s.Scheme, old.Detail)).Each() {
+			if value != version.Nothing && !slices.Contains(found.Each(), value) {
+				return old, value
+			}
+		}
+	}
+	return nil, ""
+}
+
+func isDelete(op *engine.Op) bool { return op.Name == "delete" }
+
+func putsOfValue(ops []*engine.Op, value string) (puts []*engine.Op) {
+	for _, op := range ops {
+		if op.Name == "put" && op.Args[1] == value {
+			puts = append(puts, op)
+		}
+	}
+	return puts
+}
+
+// findUnknownPutRead finds that a get is the first to return a value since its put ended without a result.
+func findUnknownPutRead(w *engine.World, read *engine.Op, earlier []*engine.Op) progress.Surprise {
+	for value := range strings.FieldsSeq(read.Value) {
+		puts := putsOfValue(earlier, value)
+		isInitial := slices.ContainsFunc(w.History().First(), func(f engine.First) bool { return f.Key == read.Args[0] && f.Value == value })
+		if puts == nil || isInitial || slices.ContainsFunc(puts, func(put *engine.Op) bool { return put.Outcome != engine.Unknown }) {
+			continue
+		}
+
+		hasShownIt := func(op *engine.Op) bool {
+			return op.Name == "get" && op.ReturnIndex() > puts[0].ReturnIndex() && slices.Contains(strings.Fields(op.Value), value)
+		}
+		if !slices.ContainsFunc(earlier, hasShownIt) {
+			return progress.Surprise{
+				Mark:     "unacked read",
+				Headline: fmt.Sprintf("%s reads %s, although %s's put of it was never acknowledged.", displayName(w, read.Client), value, displayName(w, puts[0].Client)),
+				Reason:   "A put with an unknown outcome is not rolled back: the replicas that stored it keep it.",
+			}
+		}
+	}
+	return progress.Surprise{}
+}
+
+// findLostCopy finds that a crash has left an acknowledged put with fewer copies than its quorum.
+func (s *settings) findLostCopy(before, after *engine.World, crashed engine.NodeID) progress.Surprise {
+	for _, put := range recallOps(after) {
+		if put.Name != "put" || put.Outcome != engine.OK {
+			continue
+		}
+
+		left := s.findCopies(after, put)
+		if len(left) < s.copiesPromised(put) && len(left) < len(s.findCopies(before, put)) {
+			return s.describeFewCopies(after, put, left, displayName(after, crashed)+" has lost its copy")
+		}
+	}
+	return progress.Surprise{}
+}
+
+// findHollowAck finds that a put has fewer copies than its quorum by the time that its client is told.
+func (s *settings) findHollowAck(w *engine.World, put *engine.Op) progress.Surprise {
+	left := s.findCopies(w, put)
+	areAcksCopies := s.countReplicas && s.standIn == NobodyStandsIn && s.truncate == 0
+	if !areAcksCopies || len(left) >= s.copiesPromised(put) || slices.ContainsFunc(recallOps(w), isDelete) {
+		return progress.Surprise{}
+	}
+	return s.describeFewCopies(w, put, left, "A replica has lost it since sending its ack")
+}
+
+// copiesPromised returns the size of a put's write quorum.
+func (s *settings) copiesPromised(put *engine.Op) int {
+	options, _ := s.parseCall(put.Name, put.Args)
+	return s.quorumSize(&operation{key: put.Args[0], write: true, level: options.level})
+}
+
+// findCopies returns the nodes, up or down, that hold an acknowledged put or a version that replaces it.
+func (s *settings) findCopies(w *engine.World, put *engine.Op) (holders []engine.NodeID) {
+	dot := version.ParseDot(put.Detail)
+	for _, id := range s.shape.Nodes {
+		if slices.ContainsFunc(w.Node(id).(replica).store.ofKey(put.Args[0]), func(e entry) bool { return s.Sees(e.object, dot) }) {
+			holders = append(holders, id)
+		}
+	}
+	return holders
+}
+
+func (s *settings) describeFewCopies(w *engine.World, put *engine.Op, left []engine.NodeID, cause string) progress.Surprise {
+	copies := "no copy left"
+	if left != nil {
+		copies = fmt.Sprintf("%s left (%s)", prose.Count(len(left), "copy", "copies"), prose.Join(displayNames(w, left), ", "))
+	}
+
+	return progress.Surprise{
+		Mark:     "copy lost",
+		Headline: fmt.Sprintf("The acknowledged write of %s has %s, fewer than W = %d.", put.Args[1], copies, s.copiesPromised(put)),
+		Reason:   cause + ", and W counts only the acks at the time of the write.",
+	}
+}

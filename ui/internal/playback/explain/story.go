@@ -1,0 +1,74 @@
+package explain
+
+import (
+	"slices"
+	"strings"
+
+	"synod/engine/timeline"
+	"synod/ui/show"
+)
+
+// Story is the one account of a step: its caption, and then what the caption leaves out. The rule card,
+// "why" in plain mode, --why and the text search all read it, so none of them can contradict the screen.
+type Story struct {
+	show.Account
+	Headline, Reason string // the caption
+	Details          string // the sentences of the step's rules that the caption does not have
+}
+
+// StoryAt returns the story of the step that led to p. Its Step is nil at the start of a run.
+func StoryAt(p *timeline.Point) Story {
+	m, _ := MomentAt(p)
+	return m.Story(p)
+}
+
+// Story returns the story of the step that led to p, given its key moment as the screen shows it: it may be
+// merged with earlier ones, worded for the user, or zero.
+func (m Moment) Story(p *timeline.Point) Story {
+	s := Story{Account: show.Tell(p)}
+	if s.Step == nil {
+		return s
+	}
+
+	consequence := s.Consequence
+	isBlocked := func(e show.Event) bool { return e.Kind == show.Blocked }
+	if i := slices.IndexFunc(s.Events, isBlocked); i >= 0 {
+		consequence = s.Events[i].Text
+	}
+	s.Events = slices.DeleteFunc(s.BesideWhy(), isBlocked)
+
+	switch {
+	case m.Headline != "" && (m.IsDeclared || m.Kind == Violation):
+		s.Headline, s.Reason = m.Headline, m.Reason
+	case consequence != "":
+		s.Headline, s.Reason = FaultHeadline(s.Sentence), consequence
+	default:
+		s.Headline, s.Reason = SplitNarration(s.Sentence)
+	}
+
+	s.Details = omitSaid(s.Caption(), s.Lead, s.Rest, consequence)
+	return s
+}
+
+// Caption returns the headline and its reason.
+func (s *Story) Caption() string { return strings.TrimSpace(s.Headline + " " + s.Reason) }
+
+// SplitNarration returns the caption of a step that is no key moment: its first sentence, and the others.
+func SplitNarration(s show.Sentence) (headline, reason string) {
+	headline, rest := cutSentence(s.Lead)
+	return headline, strings.TrimSpace(rest + " " + s.Rest)
+}
+
+// omitSaid joins the sentences of the texts, except those that occur in said.
+func omitSaid(said string, texts ...string) string {
+	var fresh []string
+	for _, text := range texts {
+		for sentence := range strings.SplitAfterSeq(text, ". ") {
+			sentence = strings.TrimSpace(sentence)
+			if !strings.Contains(said, strings.TrimSuffix(sentence, ".")) {
+				fresh = append(fresh, sentence)
+			}
+		}
+	}
+	return strings.Join(fresh, " ")
+}

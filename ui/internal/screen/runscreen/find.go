@@ -1,0 +1,133 @@
+package runscreen
+
+import (
+	"fmt"
+	"strings"
+
+	tea "charm.land/bubbletea/v2"
+
+	"synod/engine/script"
+	"synod/engine/timeline"
+	"synod/ui/run"
+)
+
+// findMatch goes to the next (by = 1) or the previous (by = -1) step with the text that the user is looking
+// for, in the background if it is far away. The steps that the script has yet to play follow the last one.
+func (c *commands) findMatch(by int) tea.Cmd {
+	const stride = 25
+	r := c.run
+	search := &textSearch{run: r.Session, line: r.Time.Line(), from: r.Time.Cursor().Step, by: by}
+
+	isLed := c.plan.layers.readOnly || c.config.Follower.HasStarted()
+	if !isLed && !r.Quizzing && r.Coming() != nil && r.Player.At().On(search.line) {
+		search.ahead = script.NewPlayer(r.Script, r.Time.Start().State())
+	}
+
+	return c.startTask(task{
+		advance: func() (status string, done bool) {
+			for i := 0; i < stride && !done; i++ {
+				status, done = search.advance()
+			}
+			return status, done
+		},
+		progress: func() string { return fmt.Sprintf(msgWalking, "Searching", search.searched, len(search.line)) },
+	})
+}
+
+// textSearch goes once round a run.
+type textSearch struct {
+	run      *run.Session
+	line     []*timeline.Point
+	from, by int
+	searched int // points of line
+
+	// ahead plays the script on a timeline of its own, so that a search without a match changes nothing. It
+	// is nil once there is nothing more to find there.
+	ahead       *script.Player
+	hasCaughtUp bool // ahead has reached the run's own place in the script
+	moves       int  // how far ahead it is since then
+	isFound     bool // the match is that many moves ahead
+}
+
+// advance looks at one step, or takes one towards the match.
+func (s *textSearch) advance() (status string, done bool) {
+	isAtEnd := s.searched == len(s.line) || (s.by > 0 && s.from+s.searched == len(s.line)-1)
+	switch {
+	case s.isFound:
+		s.run.Jump(s.run.Player.At())
+		s.run.Follow()
+		s.moves--
+		return "", s.moves == 0
+	case isAtEnd && s.ahead != nil:
+		s.lookAhead()
+		return "", false
+	case s.searched == len(s.line):
+		return msgNoMatch, true
+	}
+
+	s.searched++
+	p := s.line[(s.from+s.by*s.searched+len(s.line))%len(s.line)]
+	if !showsQuery(s.run, p) {
+		return "", false
+	}
+	s.run.Seek(p.Step)
+	return "", true
+}
+
+// lookAhead plays one more entry of the script.
+func (s *textSearch) lookAhead() {
+	next := s.ahead.Upcoming()
+	s.hasCaughtUp = s.hasCaughtUp || next == s.run.Player.Upcoming()
+
+	event, ok := s.ahead.Next()
+	if !ok || s.isStudentsTurn(event) {
+		s.ahead = nil
+		return
+	}
+	if !s.hasCaughtUp {
+		return
+	}
+
+	if next.Moves() {
+		s.moves++
+	}
+	switch next.Kind {
+	case script.Choose:
+		s.isFound = event.Err == nil && s.run.Matches(event.Point)
+	case script.Narrate, script.Ask, script.Chapter, script.Evidence, script.Mark:
+		s.isFound = s.moves > 0 && containsQuery(s.run, next.Text)
+	}
+}
+
+// isStudentsTurn reports whether a lesson waits at an entry, so that what follows must not be given away.
+func (s *textSearch) isStudentsTurn(event script.Event) bool {
+	lesson, e := &s.run.Script.Head.Lesson, event.Entry
+	isPassed := !s.hasCaughtUp && event.Point.Step != s.run.Player.At().Step
+	if lesson.ID == "" || isPassed {
+		return false
+	}
+
+	switch e.Kind {
+	case script.Ask:
+		return s.run.Answers[e] == 0
+	case script.Try:
+		return s.run.Trials[e] == ""
+	}
+	return e.Kind == script.Mark && e.Text == lesson.Begins
+}
+
+// showsQuery reports whether a step of the run has the text that the user is looking for. Its caption may
+// merge it with earlier steps, or address the user who has caused it.
+func showsQuery(r *run.Session, p *timeline.Point) bool {
+	if m := r.Moments.At(p); m != nil && m.Step == p.Step {
+		isOwn := !r.IsScripted(p)
+		if containsQuery(r, m.Headline+" "+m.Reason) || (isOwn && containsQuery(r, m.ForInjector().Headline)) {
+			return true
+		}
+	}
+	return r.Matches(p)
+}
+
+func containsQuery(r *run.Session, text string) bool {
+	return strings.Contains(strings.ToLower(text), strings.ToLower(r.Found))
+}
