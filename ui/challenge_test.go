@@ -133,7 +133,7 @@ func TestCommonRequestsComeFirst(t *testing.T) {
 func TestEveryLayoutShowsTheChallenge(t *testing.T) {
 	for _, layout := range []string{"presenter", "study"} {
 		withCluster(t, "paxos", Options{Layout: layout}, func(p *program) {
-			p.press("!", "2").expectWrapped("Take one of the two voters away.").expect("crash A1").press("enter").expectTaken("crash A1")
+			p.press("!", "2").expectWrapped("Crash one of the two voters.").expect("crash A1").press("enter").expectTaken("crash A1")
 			p.press("enter").waitFor("P2 had to propose pear.")
 		})
 	}

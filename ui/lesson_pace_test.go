@@ -91,7 +91,7 @@ func TestExercisePlaysRoutineStepsAsOneAnimation(t *testing.T) {
 
 func TestCardsLeaveOutWhatIsNotIntroduced(t *testing.T) {
 	openCard(t, "L14", "Two writers").expect("c1").expectNot("context")
-	openCard(t, "L14", "is called its context").expect("context [A:1 B:1 C:0]").expectNot("quorum")
+	openCard(t, "L14", "c1 gets both siblings").expect("context [A:1 B:1 C:0]").expectNot("quorum")
 	openCard(t, "L14", "clock skew").expect("clock 5", "clock 9")
 	openCard(t, "L23", "no leader yet").expect("S1", "S2", "S3").expectNot("c1", "log")
 	openCard(t, "L23", "is a follower again").expect("other messages")

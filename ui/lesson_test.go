@@ -237,7 +237,7 @@ func openCard(t *testing.T, lesson, text string) *program {
 
 func TestCardsShowWhatTheirTextIsAbout(t *testing.T) {
 	openCard(t, "L3", "P2 wants apple and starts").expect("┏ P2 ", "╭ P1 ", "╭ A1 ")
-	openCard(t, "L4", "In 1.P2: only apple").expect("▸1.P2").expectNot("▸1.P1", "ACCEPTORS").press("enter").expect("▸1.P1").expectNot("▸1.P2")
+	openCard(t, "L4", "Case 2: can another value").expect("▸1.P2").expectNot("▸1.P1", "ACCEPTORS").press("enter").expect("▸1.P1").expectNot("▸1.P2")
 	openCard(t, "L13", "What will c2 be told?").expect("put acks ●○")
 	openCard(t, "L14", "C keeps both values").expect("┃ pasta [A:0 B:1 C:0]", "┃ soup  [A:1 B:0 C:0]", "concurrent: keep both")
 }

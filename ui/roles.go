@@ -51,8 +51,17 @@ func (a *app) PlayRole(name string) tea.Cmd {
 			return nil
 		}
 	}
+
+	decisions := rolescreen.New(a, &a.env, round, a.options.hasTouch(), back)
+	if front, ok := a.front.(*lesson.Screen); ok && front.IsAtEnd() {
+		decisions.ContinueWith(front.DescribeWhatFollows(), func() tea.Cmd {
+			a.ShowLesson(front)
+			return front.ContinueAfterEnd()
+		})
+	}
+
 	a.status = ""
-	a.Activate(rolescreen.New(a, &a.env, round, a.options.hasTouch(), back))
+	a.Activate(decisions)
 	a.canvas.Clear()
 	return nil
 }

@@ -35,7 +35,7 @@ func TestUnsafeAcceptPlaysToTwoChosenValues(t *testing.T) {
 		path := p.session().Record.Path()
 		expectRecordingReplays(t, p.session())
 		p.press("left").expect("1  Accept it").press("2").expect("✓ Right.")
-		p.press("q").expect("You missed these cases").press("esc").expect("> Play")
+		p.press("q").expect("it still binds you after a restart").press("esc").expect("> Play")
 		recording, err := run.ReadRecording(path)
 		if err != nil || !strings.Contains(recording.Print(), "deviate=accept") {
 			t.Errorf("the recording %s lacks the decision: %v", filepath.Base(path), err)
@@ -54,7 +54,9 @@ func TestRoleFromTheMenuOfARunReturnsToIt(t *testing.T) {
 				p.press("1", "F").wait(time.Minute).expectValidFrame()
 				p.press("enter")
 			}
-			p.press("esc")
+			if strings.Contains(p.press("esc").screenText(), "what to remember") { // the answers are right only by chance
+				p.press("esc")
+			}
 			if p.session() != before {
 				t.Errorf("%s: esc does not return to the run:\n%s", protocol, p.screenText())
 			}

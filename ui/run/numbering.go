@@ -23,9 +23,28 @@ func (r *Reader) Numbered(faults bool, order func(*engine.World, []engine.Choice
 		decisions = append(decisions, at)
 	}
 	for _, p := range slices.Backward(decisions) {
-		numbered = renumber(numbered, order(p.State(), r.choicesIn(p.State(), faults)))
+		w := p.State()
+		offered := order(w, r.choicesIn(w, faults))
+
+		// A message that no longer has an effect is still drawn. If its number passed straight to
+		// another step, the user would take that step by mistake.
+		numbered = renumber(numbered, append(stillInFlight(w, numbered), offered...))
+		numbered = keepOffered(numbered, offered)
 	}
 	return numbered
+}
+
+// stillInFlight returns the choices whose message is in flight in w.
+func stillInFlight(w *engine.World, choices []engine.Choice) (inFlight []engine.Choice) {
+	for _, c := range choices {
+		if !c.Verb.OfMessage() {
+			continue
+		}
+		if _, err := w.Resolve(c); err == nil {
+			inFlight = append(inFlight, c)
+		}
+	}
+	return inFlight
 }
 
 // renumber returns the numbering of the offered choices that follows an earlier one. A choice moves to an
@@ -48,6 +67,18 @@ func renumber(earlier, offered []engine.Choice) []engine.Choice {
 			numbered[slices.Index(numbered, free)] = c
 		}
 	}
+	return numbered
+}
+
+// keepOffered frees the numbers of the choices that are not offered, and drops free numbers from the end.
+func keepOffered(numbered, offered []engine.Choice) []engine.Choice {
+	var free engine.Choice
+	for i, c := range numbered {
+		if !slices.Contains(offered, c) {
+			numbered[i] = free
+		}
+	}
+
 	for len(numbered) > 0 && numbered[len(numbered)-1] == free {
 		numbered = numbered[:len(numbered)-1]
 	}

@@ -14,7 +14,7 @@ func TestBeingAReplica(t *testing.T) {
 	for _, want := range []string{
 		"No: write be and one of acceptor, proposer or replica", "Decision 1 of 8. You are ", "No: type a number from 1 to 3",
 		"Your decision leads to a lost write", "Right answer: keep both", "Right.",
-		"The exercise is over: 2 of 6 right. You missed these cases: ", "newer version", "Step 0 of",
+		"The exercise is over: 2 of 6 right. Here is what to remember", "is newer. Replace yours", "Step 0 of",
 	} {
 		if !strings.Contains(out, want) {
 			t.Errorf("the output lacks %q:\n%s", want, out)

@@ -203,7 +203,7 @@ func (d *Decision) Search(ctx context.Context, rest func()) func() Finding {
 		case report.Broken == nil && !report.Exhausted:
 			return undecided(report.Stopped)
 		case report.Broken == nil:
-			return Finding{from: from, outcome: Harmless, evidence: ask.Bounds(w, report)}
+			return Finding{from: from, outcome: Harmless}
 		}
 		steps, err := ask.Run(here, report.Trace)
 		if err != nil {

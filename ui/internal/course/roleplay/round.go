@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"slices"
-	"strings"
 
 	"synod/engine"
 )
@@ -22,6 +21,7 @@ type Role struct {
 
 	property   string // the invariant that a mistake may violate
 	harm       string // its violation, as in "leads to …"
+	scope      string // the runs in which the model checker looks for the harm
 	read       string // the request that shows the harm to a client, or ""
 	situations []*situation
 	vary       func(*rand.Rand, *situation) variation
@@ -36,15 +36,16 @@ const (
 var Roles = []*Role{
 	{
 		Name: "acceptor", Title: "Be an acceptor", Protocol: "paxos", Summary: "Promise, accept or refuse", Notation: ballotOrder,
-		property: "AGREE", harm: "two chosen values", situations: acceptorSituations, vary: varyPaxos,
+		property: "AGREE", harm: "two chosen values", situations: acceptorSituations, vary: varyPaxos, scope: paxosScope,
 	},
 	{
 		Name: "proposer", Title: "Be a proposer", Protocol: "paxos", Summary: "Pick the value to propose", Notation: ballotOrder,
-		property: "AGREE", harm: "two chosen values", situations: proposerSituations, vary: varyPaxos,
+		property: "AGREE", harm: "two chosen values", situations: proposerSituations, vary: varyPaxos, scope: paxosScope,
 	},
 	{
 		Name: "replica", Title: "Be a replica", Protocol: "quorum", Summary: "Replace, ignore or keep both", Notation: vectorOrder,
 		property: "NO-SILENT-LOSS", harm: "a lost write", read: "call c1 get lunch via {Z}", situations: replicaSituations, vary: varyStore,
+		scope: storeScope,
 	},
 }
 
@@ -74,7 +75,7 @@ type Round struct {
 	queue     []*situation // after Current
 	number    int          // of Current, from 1
 	right     int          // among the decisions before Current
-	missed    []string     // the kinds of those that were not right
+	missed    []string     // the principles of those that were not right
 }
 
 // NewRound returns a round at its first decision. Equal seeds give equal rounds.
@@ -145,22 +146,24 @@ func (r *Round) Score() string {
 	return fmt.Sprintf("%d of %d right", right, made)
 }
 
-// Missed returns the kinds of situation that the user got wrong at the first attempt.
+// Missed returns the principles that the user got wrong at the first attempt, each once.
 func (r *Round) Missed() []string {
-	if d := r.Current; d != nil && d.isMissed && !slices.Contains(r.missed, d.name) {
-		return append(slices.Clip(r.missed), d.name)
+	if d := r.Current; d != nil && d.isMissed && !slices.Contains(r.missed, d.principle) {
+		return append(slices.Clip(r.missed), d.principle)
 	}
 	return r.missed
 }
 
-// Result returns the sentences that end a round: the score, and what was missed.
+// Result returns the paragraphs that end a round: the score, and each rule that was missed.
 func (r *Round) Result() []string {
 	if r.Score() == "" {
 		return []string{"The exercise is over."}
 	}
+
 	result := []string{"The exercise is over: " + r.Score() + "."}
 	if missed := r.Missed(); missed != nil {
-		result = append(result, "You missed these cases: "+strings.Join(missed, "; ")+".")
+		result = append(result, "Here is what to remember from your mistakes.")
+		result = append(result, missed...)
 	}
 	return result
 }

@@ -4,7 +4,8 @@ import "strings"
 
 // situation is a kind of decision. Its texts have placeholders, which a variation fills in.
 type situation struct {
-	name                 string // as the list of missed decisions has it
+	name                 string // identifies it in tests and errors
+	principle            string // the general rule that it tests, for the end of a round
 	isLopsided           bool   // its vectors must differ in their sums and their largest counters
 	proposers, acceptors int    // if there are more than 2 and 3
 	setup                string // lines of a script

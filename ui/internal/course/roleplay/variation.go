@@ -43,6 +43,9 @@ check:
   limits: {ballots: %d}
 properties: [AGREE]`
 
+// paxosScope puts the bounds of paxosHeader into words.
+const paxosScope = "ballot numbers up to {limit}, and no crashes or new requests"
+
 // varyPaxos picks the acceptors {X}, {Y}, {Z}, {V} and {W}, and the proposers {P}, {Q} and {R}. Those use the
 // ascending ballots {P.ballot} and so on, for the values {P.value}. The search allows one round above them.
 func varyPaxos(random *rand.Rand, s *situation) (v variation) {
@@ -61,6 +64,7 @@ func varyPaxos(random *rand.Rand, s *situation) (v variation) {
 		v.bind(strings.ReplaceAll("# #.round #.ballot #.value", "#", name), []string{id, strconv.Itoa(round), fmt.Sprintf("%d.%s", round, id), values[i]})
 	}
 	v.header = fmt.Sprintf(paxosHeader, len(proposers), acceptors, round+1)
+	v.bind("limit", []string{strconv.Itoa(round + 1)})
 	return v
 }
 
@@ -72,6 +76,9 @@ check:
   crashes: 1
   losses: [disk]
 properties: [NO-SILENT-LOSS]`
+
+// storeScope puts the bounds of storeHeader into words.
+const storeScope = "at most one crash, and no timeouts or new requests"
 
 // varyStore picks the replicas {X}, {Y} and {Z}, and the values {a}, {b} and {c}. An earlier write, which
 // both clients have read, may raise a counter. {X.vector} is that of one more write through {X}, and

@@ -52,7 +52,7 @@ func (d *Decision) Verdict() (headline string, proof []string) {
 		headline, harm = "✗ Your decision leads to "+d.role.harm+".", "Harm: "+d.describeHarm()
 	case Harmless:
 		headline = "✗ That breaks a rule, but does not lead to " + d.role.harm + " here."
-		harm = d.format(d.escape) + " Checked: " + d.evidence + "."
+		harm = d.format(d.escape + " The model checker tried every run with " + d.role.scope + ".")
 	case Undecided:
 		headline, harm = "✗ That breaks a rule.", "The model checker could not tell whether it does harm here: "+d.evidence+"."
 	}

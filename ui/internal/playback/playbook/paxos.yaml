@@ -64,7 +64,7 @@ challenges:
       until flight() == 0
     essential: true
     goal: len(facts("chosen")) > 1 && values("chosen") == ["pear"]
-    recap: "P2 had to propose pear. Paxos is safe because quorums overlap, a promise blocks lower ballots, and a proposer adopts the highest reported vote."
+    recap: "P2 had to propose pear. Paxos is safe because quorums overlap, a promise blocks lower ballots, and a proposer adopts the value from the highest reported ballot."
     predict:
       question: P2 wants fig, and two promises are on their way to it. Which value will P2 propose?
       answers: |
@@ -85,10 +85,10 @@ challenges:
       - when: outcome("P2.1") != ""
         look: Watch the promises, and the votes that they report.
       - when: up("A1") && up("A2")
-        look: A1 and A2 have chosen pear, and A3 has heard nothing. Take one of the two voters away.
+        look: A1 and A2 have chosen pear, and A3 has heard nothing. Crash one of the two voters.
         move: crash A1
       - when: "true"
-        look: One vote for pear is left. Let P2 propose another value.
+        look: One acceptor that voted for pear is still up. Let P2 propose another value.
         move: call P2 propose fig
 
   - title: Can you change the chosen value?

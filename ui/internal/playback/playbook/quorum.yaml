@@ -25,7 +25,7 @@ challenges:
       call c2 get lunch via dev2
       until flight() == 0
     goal: fact("siblings") != "" && flight() == 0 && field("c1", "told") startsWith "get"
-    recap: "Neither write had seen the other, so neither vector is above the other. The replicas keep both as siblings, and a read returns both."
+    recap: "Neither write had seen the other, so neither version is newer. The replicas keep both as siblings, and a read returns both."
     predict:
       question: Neither write has seen the other, and they are about to meet at a replica. Which value will it keep?
       answers: |
@@ -67,7 +67,7 @@ challenges:
       call c2 put lunch rice via dev2
       until flight() == 0
     goal: flight() == 0 && field("dev1", "lunch") matches "^[^ ]+ [{]"
-    recap: "The last put had seen both siblings, so its vector is above both and it replaced them. Only a client can merge."
+    recap: "The last put had seen both siblings, so its version is newer and replaces both. Only a client can merge."
     predict:
       question: c1's put carries the context of both siblings. How many values will its coordinator keep?
       answers: |
@@ -118,10 +118,10 @@ challenges:
         move: call c1 put lunch soup via dev1
       - &restart
         when: crashed("dev3")
-        look: The write has succeeded without dev3. Bring it back.
+        look: The write has succeeded without dev3. Restart dev3.
         move: restart dev3
       - when: "true"
-        look: dev3 still holds the old value, and nothing tells it. Read the key.
+        look: dev3 still holds the old value, and does not know that it missed a write. Read the key.
         move: call c2 get lunch via dev2
 
   - title: Stale read with R = W = 1
@@ -155,7 +155,7 @@ challenges:
     essential: true
     setup: *written
     goal: field("c2", "told") matches "^get.*soup"
-    recap: "The read returned the latest write. R + W = 4 > N = 3, so the read and write quorums overlap: one of any two replies has the write."
+    recap: "The read returned the latest write. R + W = 4 > N = 3, so the read and write quorums overlap: any two replies include one with soup."
     predict:
       question: c2 reads through dev3, which still holds pear, and R = 2. Which value will the read return?
       answers: |

@@ -42,6 +42,8 @@ type Course struct {
 	touch bool
 	// places has the lessons left since the program started, so that they resume even with NoRecord.
 	places map[string]savedPlace
+	// isReviewed is set once the open lesson has asked its missed questions again. It does so only once.
+	isReviewed bool
 }
 
 type savedPlace struct {
@@ -148,6 +150,8 @@ func (c *Course) showReader(reader *run.Reader, status string, review *review) {
 	if !c.env.NoRecord {
 		reader.Seed, _ = store.Seed() // without one, the answers are in the default order
 	}
+	c.isReviewed = false
+
 	s := &Screen{host: c.host, course: c, reader: reader, review: review, runs: map[*run.Session]*runview.Run{}, networks: map[networkKey]*network.Network{}, geometries: map[*run.Session]*geometry{}}
 	s.keys = c.host.Bind(s.bindings())
 	c.host.SetStatus(status)
@@ -199,9 +203,16 @@ func (c *Course) askAgain(missed []catalog.Scene, allLessons bool) tea.Cmd {
 	return nil
 }
 
-// missedIn returns the missed questions of one lesson.
+// returnFromReview reopens a lesson at its last card, where the user left it for the review.
+func (c *Course) returnFromReview(id string) tea.Cmd {
+	err := c.Open(id)
+	c.isReviewed = true
+	return c.notifyError(err)
+}
+
+// missedIn returns the missed questions that the open lesson has yet to ask again.
 func (c *Course) missedIn(id string) []catalog.Scene {
-	if c.env.NoRecord {
+	if c.env.NoRecord || c.isReviewed {
 		return nil
 	}
 	missed, err := catalog.MissedQuestions()

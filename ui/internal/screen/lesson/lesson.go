@@ -35,6 +35,7 @@ const (
 	msgOutOfReach    = "The goal is out of reach from here. {back} goes back to where it was not."
 	msgCrashFirst    = "Your turn: press {crash/restart}, or click on %s, to crash it."
 	msgLastLesson    = "That was the last lesson of this track."
+	msgCoreDone      = "That was the last lesson of the core course. {close} lists further tracks."
 	msgLastMissed    = "That was the last of your missed questions."
 	msgNothingMissed = "You have no missed questions to repeat."
 	noteMissed       = "You missed %s in this lesson. Press {on} to try again."
@@ -205,7 +206,7 @@ func (s *Screen) showNextCard() tea.Cmd {
 	case err != nil:
 		return s.course.notifyError(err)
 	case over:
-		return s.continueAfterEnd()
+		return s.ContinueAfterEnd()
 	case waits == "":
 		status = "" // it would hide the keys
 	}
@@ -217,9 +218,12 @@ func (s *Screen) showNextCard() tea.Cmd {
 	return s.startAnimation(before, s.reader.RoutineSteps())
 }
 
-// continueAfterEnd goes on from the end of a lesson or of a repeated question: to the next missed
+// IsAtEnd reports whether the lesson shows its last card.
+func (s *Screen) IsAtEnd() bool { return s.reader.Card().Kind == run.Closing }
+
+// ContinueAfterEnd goes on from the end of a lesson or of a repeated question: to the next missed
 // question, the list, a Decide round or the next lesson.
-func (s *Screen) continueAfterEnd() tea.Cmd {
+func (s *Screen) ContinueAfterEnd() tea.Cmd {
 	id := s.reader.Lesson.ID
 	pending := cmp.Or(s.review, &review{remaining: s.course.missedIn(id)})
 	switch next := lessonAfter(id); {
@@ -228,12 +232,15 @@ func (s *Screen) continueAfterEnd() tea.Cmd {
 	case pending.allLessons:
 		s.host.ShowList(id)
 		return s.host.Notify(msgLastMissed)
+	case s.review != nil && (s.nextRole() != "" || next == nil):
+		// The last card introduces Decide, or ends the track.
+		return s.course.returnFromReview(id)
 	case s.nextRole() != "":
 		return s.playRole()
 	case next != nil:
 		return s.course.notifyError(s.course.Open(next.ID))
 	}
-	return s.host.Notify(msgLastLesson)
+	return s.host.Notify(s.DescribeWhatFollows())
 }
 
 func (s *Screen) goBack() tea.Cmd {

@@ -2,6 +2,7 @@ package lesson
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"synod/engine/script"
@@ -91,7 +92,7 @@ func (s *Screen) layoutText(c run.Card, width int) []textRow {
 		if role := tracks.RoleAfter(s.reader.Lesson.ID); role != "" && s.nextRole() == "" {
 			b.addParagraph("", fmt.Sprintf(noteRound, s.host.KeyFor("try"), role), canvas.Plain.Bold())
 		}
-		b.addParagraph("", s.describeWhatFollows(), canvas.Plain.Bold())
+		b.addParagraph("", s.DescribeWhatFollows(), canvas.Plain.Bold())
 	}
 	return b.rows
 }
@@ -152,8 +153,8 @@ func (s *Screen) addGoal(b *textBlock) {
 	b.addParagraph("  ", strings.Join(parts, "  "), canvas.Plain)
 }
 
-// describeWhatFollows announces the missed questions or the next lesson, for the last card.
-func (s *Screen) describeWhatFollows() string {
+// DescribeWhatFollows announces the missed questions or the next lesson, for the last card.
+func (s *Screen) DescribeWhatFollows() string {
 	id := s.reader.Lesson.ID
 	if n := len(s.course.missedIn(id)); n > 0 {
 		return s.expandKeys(fmt.Sprintf(noteMissed, prose.Count(n, "question", "questions")))
@@ -163,6 +164,9 @@ func (s *Screen) describeWhatFollows() string {
 	}
 	if next := lessonAfter(id); next != nil {
 		return fmt.Sprintf(noteNextLesson, strings.TrimPrefix(next.ID, "L"), show.Clean(next.Title()))
+	}
+	if slices.Contains(tracks.Core().Lessons, id) {
+		return s.expandKeys(msgCoreDone)
 	}
 	return msgLastLesson
 }

@@ -95,6 +95,16 @@ func (s *Screen) Draw(window *canvas.Canvas) {
 	windowW, h := window.Size()
 	bar, w := layout.Empty(windowW, h).Bar, min(windowW, maxWidth)
 	c := window.In(canvas.Rect{X: (windowW - w) / 2, W: w, H: bar.Status.Y})
+	if s.isOver {
+		s.drawClosingCard(c)
+	} else {
+		s.drawDecision(c)
+	}
+	s.host.DrawStatusBar(window, bar)
+}
+
+func (s *Screen) drawDecision(c *canvas.Canvas) {
+	w, h := c.Size()
 	top := s.drawTitle(c, w)
 
 	var options []string
@@ -102,7 +112,7 @@ func (s *Screen) Draw(window *canvas.Canvas) {
 		options = s.round.Current.Options
 	}
 	lines := widget.WrapParagraphs(s.paragraphs(), min(w-2, maxTextWidth))
-	picture := canvas.Rect{Y: top, W: w, H: min(maxPictureRows, bar.Status.Y-top-max(textRows, len(lines)+len(options)))}
+	picture := canvas.Rect{Y: top, W: w, H: min(maxPictureRows, h-top-max(textRows, len(lines)+len(options)))}
 	if s.showsHistory() {
 		cells.Draw(c.In(picture), s.round.Current.History().Place(cells.Ruler, w, picture.H), nil)
 	} else {
@@ -118,17 +128,19 @@ func (s *Screen) Draw(window *canvas.Canvas) {
 		row.Text(3, y+i, keymap.Digits[i]+"  ", canvas.Select.Bold())
 		row.Text(6, y+i, option, canvas.Plain)
 	}
-	s.host.DrawStatusBar(window, bar)
 }
 
 // Buttons returns the options or, after a decision, the ways to go on.
 func (s *Screen) Buttons() (buttons []screen.Button) {
 	if s.isDecided() {
-		buttons = []screen.Button{{Key: "enter", Text: show.Capital(s.describeAdvance())}, {Key: "left", Text: "Take back"}}
+		buttons = []screen.Button{{Key: "enter", Text: show.Capital(s.describeAdvance())}}
 	} else {
 		for i, option := range s.round.Current.Options {
 			buttons = append(buttons, screen.Button{Key: keymap.Digits[i], Text: option, Line: true})
 		}
+	}
+	if s.canTakeBack() {
+		buttons = append(buttons, screen.Button{Key: "left", Text: "Take back"})
 	}
 	return append(buttons, screen.Button{Key: "q", Text: "Leave"})
 }
@@ -145,6 +157,13 @@ func (s *Screen) networkView() *network.View {
 
 // ScreenReaderText returns the picture and the text in sentences.
 func (s *Screen) ScreenReaderText() (text []string, selected string) {
+	if s.isOver {
+		for _, p := range s.closingParagraphs() {
+			text = append(text, p.Text)
+		}
+		return text, ""
+	}
+
 	who, what := s.title()
 	text = []string{s.host.Status(), who + " " + what}
 	if s.showsHistory() {

@@ -13,7 +13,6 @@ import (
 	"synod/ui/internal/screen"
 	"synod/ui/internal/screen/runview"
 	"synod/ui/internal/widget/keymap"
-	"synod/ui/internal/widget/overlay"
 	"synod/ui/run"
 	"synod/ui/show"
 )
@@ -45,6 +44,10 @@ type Screen struct {
 	keys  keymap.Table
 	round *roleplay.Round
 
+	isOver     bool           // the closing card is shown
+	sequel     string         // announces what follows the round, or is ""
+	openSequel keymap.Handler // leaves the closing card
+
 	run     *runview.Run // of the current decision
 	network *network.Network
 	isOpen  bool // the run has not been finished
@@ -66,7 +69,7 @@ var (
 
 // New returns the screen for a round. back returns to where the user came from.
 func New(host Host, env *runview.Env, round *roleplay.Round, touch bool, back keymap.Handler) *Screen {
-	s := &Screen{host: host, env: env, touch: touch, back: back, round: round, stopSearch: func() {}}
+	s := &Screen{host: host, env: env, touch: touch, back: back, openSequel: back, round: round, stopSearch: func() {}}
 	s.showDecision()
 	return s
 }
@@ -78,7 +81,7 @@ func (s *Screen) bindings(options int) keymap.Table {
 	return keymap.Table{
 		keymap.NewNumbered(keymap.Teach, "answer", options, "Decide", s.decide).InFooterIf(3, func() bool { return !s.isDecided() }).WithFooterWord("decide"),
 		keymap.New(keymap.Run, "on", "enter space right", "Skip ahead; the next decision", s.advance).InFooterIf(3, s.isDecided).WithFooterText(s.describeAdvance),
-		keymap.New(keymap.Run, "back", "left h", "Take the decision back", s.takeBack).InFooterIf(4, s.isDecided).WithFooterWord("take back"),
+		keymap.New(keymap.Run, "back", "left h", "Take the decision back", s.takeBack).InFooterIf(4, s.canTakeBack).WithFooterWord("take back"),
 		keymap.New(keymap.View, "grid", "F", "History, or the network", s.swapPicture).InFooterIf(5, s.hasHistory).WithFooterText(s.describeSwap),
 		keymap.New(keymap.More, "help", "? f1", "Menu", keymap.Global),
 		keymap.New(keymap.More, "commands", "ctrl+p", "Search the menu…", keymap.Global),
@@ -97,9 +100,11 @@ func (s *Screen) Role() *roleplay.Role { return s.round.Role }
 // Run returns the run of the current decision.
 func (s *Screen) Run() *runview.Run { return s.run }
 
-func (s *Screen) isDecided() bool { return s.round.Current.Outcome != roleplay.Open }
+func (s *Screen) isDecided() bool { return s.isOver || s.round.Current.Outcome != roleplay.Open }
 
-func (s *Screen) hasHistory() bool { return s.round.Current.HasHistory() }
+func (s *Screen) canTakeBack() bool { return !s.isOver && s.isDecided() }
+
+func (s *Screen) hasHistory() bool { return !s.isOver && s.round.Current.HasHistory() }
 
 // isAtEnd reports whether the consequence has no further step.
 func (s *Screen) isAtEnd() bool { return s.run.Time.Next() == nil }
@@ -139,6 +144,10 @@ func (s *Screen) pause() {
 }
 
 func (s *Screen) takeBack() tea.Cmd {
+	if s.isOver {
+		return nil
+	}
+
 	s.stopSearch()
 	s.pause()
 	s.round.Current.TakeBack()
@@ -154,6 +163,8 @@ func (s *Screen) isUnfolding() bool {
 
 func (s *Screen) advance() tea.Cmd {
 	switch {
+	case s.isOver:
+		return s.openSequel()
 	case !s.isDecided():
 		return s.host.Notify(msgDecideFirst)
 	case s.round.Current.Outcome == roleplay.Searching:
@@ -163,7 +174,7 @@ func (s *Screen) advance() tea.Cmd {
 		s.run.Seek(s.run.End())
 		return nil
 	case s.round.IsLast():
-		return s.leave()
+		return s.showClosingCard()
 	}
 	if err := s.round.Next(); err != nil {
 		return s.host.Notify(show.Clean(err.Error()))
@@ -175,6 +186,8 @@ func (s *Screen) advance() tea.Cmd {
 
 func (s *Screen) describeAdvance() string {
 	switch {
+	case s.isOver:
+		return "continue"
 	case s.isUnfolding() || s.round.Current.Outcome == roleplay.Searching:
 		return "skip ahead"
 	case s.round.IsLast():
@@ -200,19 +213,6 @@ func (s *Screen) describeSwap() string {
 	return "history"
 }
 
-// leave returns to where the user came from, and shows the result there.
-func (s *Screen) leave() tea.Cmd {
-	s.Close()
-	back, result := s.back(), s.round.Result()
-	switch {
-	case s.round.Missed() != nil:
-		s.host.OpenOverlay(&overlay.Page{Title: s.round.Role.Title, Text: overlay.Prose(s.host.Expand, result)})
-	case s.round.Score() != "":
-		s.host.SetStatus(result[0])
-	}
-	return back
-}
-
 // Close cancels the search, and finishes the recording of the current decision.
 func (s *Screen) Close() {
 	s.stopSearch()
@@ -228,7 +228,7 @@ func (s *Screen) Close() {
 func (s *Screen) Update(msg tea.Msg) (cmd tea.Cmd, handled bool) {
 	d := s.round.Current
 	if finding, ok := msg.(roleplay.Finding); ok {
-		if d.Conclude(finding) {
+		if !s.isOver && d.Conclude(finding) {
 			s.isPlaying = true
 			s.host.SetStatus("")
 		}

@@ -1,0 +1,67 @@
+package rolescreen
+
+import (
+	tea "charm.land/bubbletea/v2"
+
+	"synod/ui/canvas"
+	"synod/ui/internal/widget"
+	"synod/ui/internal/widget/keymap"
+)
+
+// This file has the card that ends a round: the score, the rules that were missed, and what comes next.
+
+// ContinueWith makes the closing card announce what follows the round, and lead there.
+func (s *Screen) ContinueWith(announcement string, open keymap.Handler) {
+	s.sequel = announcement
+	s.openSequel = open
+}
+
+func (s *Screen) showClosingCard() tea.Cmd {
+	s.Close()
+	s.isOver = true
+	return s.host.Notify("")
+}
+
+// leave returns to where the user came from. A user who gives up after a mistake sees its rule first.
+func (s *Screen) leave() tea.Cmd {
+	if !s.isOver && s.round.Missed() != nil {
+		return s.showClosingCard()
+	}
+
+	s.Close()
+	cmd := s.back()
+	if !s.isOver && s.round.Score() != "" {
+		s.host.SetStatus(s.round.Result()[0])
+	}
+	return cmd
+}
+
+func (s *Screen) closingParagraphs() (paragraphs []widget.Paragraph) {
+	for _, text := range s.round.Result() {
+		paragraphs = append(paragraphs, widget.Paragraph{Text: text, Style: canvas.Plain})
+	}
+	paragraphs[0].Style = canvas.Plain.Bold()
+
+	if s.sequel != "" {
+		paragraphs = append(paragraphs, widget.Paragraph{Text: s.sequel, Style: canvas.Plain.Bold()})
+	}
+	return paragraphs
+}
+
+// drawClosingCard draws the role's title and the paragraphs, with blank rows between them if all fit.
+func (s *Screen) drawClosingCard(c *canvas.Canvas) {
+	w, h := c.Size()
+	w = min(w-2, maxTextWidth)
+	paragraphs := s.closingParagraphs()
+
+	gap := 0
+	if len(widget.WrapParagraphs(paragraphs, w))+len(paragraphs) < h {
+		gap = 1
+	}
+
+	c.Text(1, 0, "Decide · "+s.round.Role.Title, canvas.Plain.Bold())
+	y := 1
+	for i := range paragraphs {
+		y = widget.DrawLines(c, y+gap, widget.WrapParagraphs(paragraphs[i:i+1], w))
+	}
+}
