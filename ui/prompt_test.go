@@ -124,7 +124,7 @@ func TestPastedLinesRunOneByOne(t *testing.T) {
 	const two = "deliver P1>A1\r\n\r\n# a remark\r\n  deliver P1>A2"
 	for _, text := range []string{two, two + "\n", "```\n" + two + "\n```\n"} {
 		p := openSample(t, 120, 40).press("right", ":").paste(text).expect("All 2 lines are done", "step 3")
-		p.press("enter").expect("step 3").expectNot("lines were taken")
+		p.press("enter").expect("step 3").expectNot("lines are done")
 		p.press(":", "up").expect(": deliver P1>A2").press("up").expect(": deliver P1>A1")
 	}
 	p := openSample(t, 120, 40).press("right", ":").typeText("A1").press("home").paste("deliver P1>A2\ndeliver P1>").expect("step 3")

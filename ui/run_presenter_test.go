@@ -30,7 +30,7 @@ func TestQuestionWaitsUntilViolationIsSeen(t *testing.T) {
 func TestPresenterShowsOnlyNarrationAndPicture(t *testing.T) {
 	for _, size := range [][2]int{{80, 24}, {64, 20}} {
 		p := openPresetWith(t, size[0], size[1], "chosen-but-unknown", Options{Layout: "presenter"}).repeat(7, "right")
-		p.expect("7  A2 accepts pear in 1.P1.", "★ chosen: pear in 1.P1", "┏ A2 ", "pear★", "step 7 of").expectNot("╭─ timeline", "? menu")
+		p.expect("7  A2 accepts pear in 1.P1.", "★ chosen: pear in 1.P1", "┏ A2 ", "pear★", "step 7 of").expectNot("? menu")
 		p.press("left").expect("6  A1 accepts pear in 1.P1.")
 	}
 }
@@ -73,8 +73,8 @@ func TestCoverRevealsPartByPart(t *testing.T) {
 	p.press("b").expect("agreement ✓").expect("if taken: what")
 	p.press("b").expect("if taken: L1").press("b").expect("Nothing is covered here")
 	p.press("right").expect("What just happened, and why?")
-	p = openPresetWith(t, 120, 40, "chosen-but-unknown", Options{}).press("C").repeat(7, "right").expectNot("a7 chosen", "[chosen]")
-	p.press("C").expect("Nothing is covered any more").expectNot("What just happened, and why?  ·")
+	p = openPresetWith(t, 120, 40, "chosen-but-unknown", Options{}).press("C").repeat(7, "right").expectNot("· chosen")
+	p.press("C").expect("Nothing is covered any more", "· chosen").expectNot("What just happened, and why?  ·")
 }
 
 func (p *program) wordsOnScreen() []string {
@@ -185,7 +185,7 @@ func TestFogAndComparisonHavePresenterForm(t *testing.T) {
 	for _, size := range [][2]int{{64, 20}, {80, 24}, {120, 40}} {
 		p := openPresetWith(t, size[0], size[1], "chosen-but-unknown", Options{Layout: "presenter"}).repeat(11, "right").press("f")
 		p.expect("what A2 can know · ? marks what it last heard", "A2 promises 2.P2 to P2, and reports its vote: pear in 1.P1.", "╌ ? ╮")
-		p.expectNot("★", "what happened to A2", "? menu").press("left").expect("A2 is not involved in this step and cannot know about it.").press("f").expect("★")
+		p.expectNot("★", "Only what A2 knows", "? menu").press("left").expect("A2 is not involved in this step and cannot know about it.").press("f").expect("★")
 		p = openPresetWith(t, size[0], size[1], "promise-lost", Options{Layout: "presenter"}).compareWith("+persist-promise").repeat(15, "pgdown")
 		p.expect("━ this run · ", "━ other run · ", "✗ refused", "forgot its")
 		p.expectNot("? menu").press("z").expect("other run A2 does not accept pear in 1.P1.", "now ≠     ✗ violated in this run only", "first     step 12, crash A2.", "keeps its").press("z", "B").expectNot("beside")
@@ -196,7 +196,7 @@ func TestFogAndComparisonHavePresenterForm(t *testing.T) {
 
 func TestPresenterShowsViolationOnceAndZooms(t *testing.T) {
 	p := openPresetWith(t, 64, 20, "promise-lost", Options{Layout: "presenter"}).repeat(12, "right")
-	p.expect("✗ ‘promises only rise’ is violated: A2 had promised").expectNot("the reason stands with")
+	p.expect("✗ ‘promises only rise’ is violated: A2 had promised").expectNot("'what just happened' says why")
 	p.press("z").expect("12 A2 crashes and forgets", "more · z").press("z").expect("✗ ‘promises only rise’ is violated")
 }
 

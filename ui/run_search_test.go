@@ -59,13 +59,13 @@ func TestFollowUpCounterexampleCanBeVisited(t *testing.T) {
 		p.press("right")
 	}
 	p.expect("‘monotonic reads’ violated: ")
-	p.press("home").expect("step 9 of 9", "With ask=all").expectNot("is broken since", "walk it")
+	p.press("home").expect("step 9 of 9", "With ask=all").expectNot("‘monotonic reads’ violated: ", "enter steps through it")
 }
 
 func TestCheckFindsCounterexample(t *testing.T) {
 	p := openPreset(t, 120, 40, "promise-lost").press("enter", "enter", "enter")
 	p.pressAndWait("w").expect("YES, counterexample in 13 steps: ", "enter steps through it")
-	p.press("enter").expect("steps through the run that the model checker found", "step 3 of 16").expectNot("walk it")
+	p.press("enter").expect("steps through the run that the model checker found", "step 3 of 16").expectNot("enter steps through it")
 	for range 13 {
 		p.press("right")
 	}

@@ -42,7 +42,9 @@ func TestFogBlocksHiddenChoices(t *testing.T) {
 
 func TestFogForgetsMessagesAfterCrash(t *testing.T) {
 	p := openPreset(t, 120, 40, "promise-lost").stepTo(12)
-	p.press("f").expect("Only what A2 knows", "✗ down").expectNot("said Prepare", "said Accept").press("tab", "tab", "z").expect("It has forgotten")
+	p.press("f").expect("Only what A2 knows", "✗ down").expectNot(" said ")
+	p.press("left").expect(" said ")
+	p.press("right", "tab", "tab", "z").expect("It has forgotten")
 }
 
 func TestFogWorksForEveryProtocol(t *testing.T) {

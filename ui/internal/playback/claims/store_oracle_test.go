@@ -34,7 +34,8 @@ type storeRequest struct {
 	value           string          // of a put
 	shown, past     map[string]bool // of its client, at the call
 	sent, delivered []*engine.Message
-	coordinators    []engine.NodeID // more than one only if a duplicate was forwarded elsewhere
+	inTime          []*engine.Message // those delivered before the coordinator answered
+	coordinators    []engine.NodeID   // more than one only if a duplicate was forwarded elsewhere
 	isAnswered      bool
 	quorum          []engine.NodeID // as the network view shows it
 	awaited         []engine.NodeID // the nodes whose responses had arrived by then
@@ -159,6 +160,9 @@ func (o *storeOracle) send(m *engine.Message) {
 func (o *storeOracle) deliver(m *engine.Message, returns bool) {
 	if r := o.requests[m.Key]; r != nil {
 		r.delivered = append(r.delivered, m)
+		if !r.isAnswered {
+			r.inTime = append(r.inTime, m)
+		}
 	}
 	for _, v := range storeValue.FindAllString(m.Text, -1) {
 		o.received[m.To][v] = true

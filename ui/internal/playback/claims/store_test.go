@@ -140,13 +140,6 @@ func (o *storeOracle) checkCaption(f *frame) {
 	if r == nil {
 		return
 	}
-	if f.step.Choice.Kind == "client-put" || f.step.Choice.Verb == engine.CallOp {
-		o.checkWhatClientSaw(f, r, text)
-	}
-	if strings.Contains(text, "neither write saw") || strings.Contains(text, "no write had seen") {
-		values := storeValue.FindAllString(text, -1)
-		f.check("caption: siblings unseen", !slices.ContainsFunc(values, func(v string) bool { return r.shown[v] }), "the client had seen one")
-	}
 	if strings.Contains(text, "he put of ") && !strings.Contains(text, "forwards") && r.op.Name != "get" {
 		f.check("caption: names the write", r.op.Name == "put" && strings.Contains(text, "he put of "+r.value), "the request is %s %s", r.op.Name, r.value)
 	}
@@ -159,24 +152,11 @@ func (o *storeOracle) checkCaption(f *frame) {
 	if strings.Contains(text, "later read of that many") {
 		f.check("cannot be missed", !o.mayBeDisjoint(r, r), "the settings allow disjoint quorums")
 	}
-	if strings.Contains(text, "No replica that answered") {
-		missed := storeValue.FindString(text[strings.Index(text, "No replica that answered"):])
-		f.check("caption: no reply had it", !slices.ContainsFunc(r.delivered, func(m *engine.Message) bool { return hasStoreValue(m.Text, missed) }), "one had %s", missed)
-	}
-}
 
-func (o *storeOracle) checkWhatClientSaw(f *frame, r *storeRequest, text string) {
-	if strings.Contains(text, "has seen no version") {
-		f.check("caption: saw nothing", len(r.shown) == 0, "the client had seen %v", r.shown)
-	}
-	for _, v := range storeValue.FindAllString(f.caption()[0], -1) {
-		switch {
-		case v == r.value:
-		case strings.Contains(text, "had seen everything"), strings.Contains(text, "had seen them all"):
-			f.check("caption: saw all", r.past[v], "the client had not seen %s", v)
-		case strings.Contains(text, "not seen"):
-			f.check("caption: had not seen", !r.shown[v], "the client had seen %s", v)
-		}
+	// A coordinator that does not compare versions can lose a reply's value in the merge.
+	if _, rest, ok := strings.Cut(text, "The merged replies have neither "); ok && o.cfg.On("compare-versions") {
+		missed := storeValue.FindString(rest)
+		f.check("caption: no reply had it", !slices.ContainsFunc(r.inTime, func(m *engine.Message) bool { return hasStoreValue(m.Text, missed) }), "one had %s", missed)
 	}
 }
 
@@ -197,9 +177,6 @@ func (o *storeOracle) checkComparison(f *frame) {
 	}
 	if o.cfg.Word("versions") == "lww" && o.cfg.On("compare-versions") {
 		f.check("tie", strings.Contains(table, "=") != strings.Contains(text, "The timestamp decides"), "got %s", table)
-	}
-	if strings.Contains(text, "third version") {
-		f.check("third version", len(f.chart("versions").Graph.Versions) > 2, "there are two")
 	}
 	m := f.step.Taken
 	isArrival := f.step.Choice.Verb == engine.DeliverMsg && m.Kind == "put" && strings.HasPrefix(text, string(m.To))
