@@ -26,7 +26,7 @@ const logKeyPrefix = "c "
 // around an index.
 func chartOfCards(w *engine.World, around int) *chart.Chart {
 	sys := w.System()
-	t := cardTable{Table: &chart.Table{}, around: around}
+	t := cardTable{Table: &chart.Table{}, around: around, isCommitted: map[[2]int]bool{}}
 	isServer := func(id engine.NodeID) bool { return !sys.Role(id).Client }
 	for _, host := range sys.Hosts() {
 		if slices.ContainsFunc(sys.NodesOn(host), isServer) {
@@ -46,7 +46,8 @@ func chartOfCards(w *engine.World, around int) *chart.Chart {
 // cardTable is a chart of cards under construction. The keys of its columns sort from left to right.
 type cardTable struct {
 	*chart.Table
-	around int
+	around      int
+	isCommitted map[[2]int]bool // by row and index; a host may have a log for each of its roles
 }
 
 // findLogEnd returns the last index of the longest log at p.
@@ -104,6 +105,11 @@ func (t cardTable) addNode(k int, w *engine.World, id engine.NodeID) {
 func (t cardTable) addLog(k int, log engine.Log) {
 	for index := max(log.First, t.around-logMargin); index <= min(log.Last, t.around+logMargin); index++ {
 		entry := log.At(index)
+		if t.isCommitted[[2]int{k, index}] {
+			continue
+		}
+		t.isCommitted[[2]int{k, index}] = entry.Committed
+
 		text := chart.Say(chart.Plain, entry.Text)
 		if entry.Text != "" && !entry.Committed {
 			text = chart.Say(chart.Plain, "("+entry.Text+")")

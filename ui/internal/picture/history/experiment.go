@@ -17,6 +17,10 @@ import (
 // name selects a history, as in View.
 func OfComparison(c *whatif.Comparison, step int, name string) (sides [2]*Picture) {
 	points := c.Steps[step]
+	if name == "" {
+		name = chooseHistory(c)
+	}
+
 	for i := range sides {
 		sides[i] = Of(View{At: points[i], Beside: points[1-i], Name: name})
 		sides[i].isCompared = true
@@ -54,6 +58,27 @@ func OfComparison(c *whatif.Comparison, step int, name string) (sides [2]*Pictur
 	}
 	without.twinMarks = with.rowMarks
 	return sides
+}
+
+// chooseHistory returns the name of the history that shows a comparison best. Only a table has the results
+// of requests and the places of faults, so a graph is chosen only for a violation.
+func chooseHistory(c *whatif.Comparison) string {
+	ends := c.Steps[len(c.Steps)-1]
+	view := View{At: ends[1]}
+	without, with := view.chartAt(ends[0], ""), view.chartAt(ends[1], "")
+	switch {
+	case with.IsViolation() && !without.IsViolation():
+		return with.Name
+	case without.IsViolation() && !with.IsViolation():
+		return without.Name
+	}
+
+	for _, name := range Names(view.At.State().System()) {
+		if view.chartAt(view.At, name).Table != nil {
+			return name
+		}
+	}
+	return ""
 }
 
 // rankColumns has both tables fold the same columns. The request that the verdict is about is folded last,

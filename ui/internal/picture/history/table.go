@@ -48,10 +48,15 @@ func formAt(c *chart.Column, detail int) chart.ColumnForm {
 		form.Lanes[i].Cells = slices.Clone(lane.Cells)
 		for k, cell := range lane.Cells {
 			form.Lanes[i].Cells[k].Text = withoutOptional(cell.Text)
+			if slices.ContainsFunc(cell.Text, isOptionalLoss) {
+				form.Legend = append(slices.Clip(form.Legend), "⊘ marks a lost message.")
+			}
 		}
 	}
 	return form
 }
+
+func isOptionalLoss(s chart.Span) bool { return s.Has(chart.Optional) && s.Tone() == chart.Fault }
 
 // withoutOptional returns a text without its optional spans. A lost message keeps its symbol.
 func withoutOptional(text chart.Text) (kept chart.Text) {
@@ -59,7 +64,7 @@ func withoutOptional(text chart.Text) (kept chart.Text) {
 		switch {
 		case !span.Has(chart.Optional):
 			kept = append(kept, span)
-		case span.Tone() == chart.Fault:
+		case isOptionalLoss(span):
 			kept = kept.And(chart.Fault, "⊘")
 		}
 	}
@@ -153,6 +158,9 @@ func (l *tableLayout) fitColumns() {
 			// Folding a single column saves little, because its label needs room too.
 			canFold := len(order) > 2 && l.rank(order[n]) == chart.Old
 			if canFold && (details[1] == bare || details[1] == bare-1 && n > 0) {
+				break
+			}
+			if l.isCompared && details[1] == bare && len(order)-n > 2 { // two columns in words say more
 				break
 			}
 			if l.arrange(order[:n], details) {

@@ -56,6 +56,7 @@ func TestSentenceNamesTheOutcome(t *testing.T) {
 		{"quorum r=1 w=1", "crash C; call c1 put k v via A; 5s; restart C; call c2 get k via C", "your crash changed the outcome: a stale read."},
 		{"quorum r=1 w=1", "call c1 put k v via A; 1400ms; drop A>B; drop A>C; 5s; call c2 get k via B", "the drop of A's put to B is enough to change the outcome: a stale read."},
 		{"quorum r=1 w=1", "call c1 put k v via A; 1400ms; delay A>B; 5s; call c2 get k via B", "your delay changed the outcome: a stale read."},
+		{"abd", "call W1 write pear; 9s; crash S1; crash S2; call W1 write tea", "W1's write(tea) gets no result"},
 		{"paxos", "call P1 propose pear; 3s; crash P1", "Either way, pear is chosen."},
 	} {
 		for seed := range uint64(5) {
