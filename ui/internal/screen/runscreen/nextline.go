@@ -30,58 +30,98 @@ func (p *plan) arrangeNextLine(in *situation) {
 	p.place(bannerPane, p.Choices, bare)
 }
 
+// offer returns the banner of a piece of advice.
+func offer(text string, keys ...keymap.Hint) banner {
+	return banner{text: text, style: canvas.Plain.Bold(), keys: keys}
+}
+
 // advise returns the keys that matter more than the next step does, if there are any.
 func (p *plan) advise(in *situation) banner {
 	r, v, hint := in.run, &p.view, in.keys.Hint
-	offer := func(text string, keys ...keymap.Hint) banner {
-		return banner{text: text, style: canvas.Plain.Bold(), keys: keys}
-	}
-	last := r.LastIntervention()
 	switch {
 	case p.local:
 		return offer("Only what "+r.NodeName(v.Node)+" knows.", hint("select", "another node"), hint("fog", "see everything"))
 	case v.Page+1 < p.pages:
 		return offer("", hint("forward", fmt.Sprintf("read on (%d of %d)", v.Page+1, p.pages)))
-	case p.following, r.Asks(), r.OffersWalk():
+	case p.following, r.Asks(), r.OffersWalk(): // each of these names its own keys
+		return banner{}
 	case r.Browsing && !r.Running:
 		return offer("", hint("take", "take this step"), hint("select", fmt.Sprintf("another (%d of %d)", v.Selected+1, len(v.Rows))), hint("close", "back"))
 	case in.editing:
-	case last.IsDelay() && isDescribed(v, last.Fault):
-		return offer("", hint("delay", "release it"), hint("take back", last.UndoHint()), hint("beside", "compare"))
+		return banner{}
+	}
+
+	if advice := adviseOnFaults(in, v); advice.keys != nil {
+		return advice
+	}
+	return adviseOnRun(in, v)
+}
+
+// adviseOnFaults returns the keys that go on with the user's experiment, if they matter now.
+func adviseOnFaults(in *situation, v *pane.View) banner {
+	r, hint := in.run, in.keys.Hint
+	last := r.LastIntervention()
+	undo, compare := hint("take back", last.UndoHint()), hint("beside", "compare")
+
+	isFaultShown := last.Fault != nil && isDescribed(v, last.Fault)
+	isLineFree := r.Running && in.banner.text == ""
+	scriptGoesOn := r.IsInWhatIf() && r.IsReplaying() && !r.AtScript()
+	isWhatIfOver := r.IsInWhatIf() && !r.IsReplaying() && r.HidesSelection()
+
+	switch {
+	case isFaultShown && last.IsDelay():
+		return offer("", hint("delay", "release it"), undo, compare)
 	case r.Delayed() != "" && r.Timed() && r.Idle():
-		return offer("Only delayed messages are left.", hint("delay", "release"), hint("client", "request"), hint("beside", "compare"))
-	case r.IsInWhatIf() && last.Fault == v.Point && r.IsReplaying() && !r.AtScript():
-		return offer("What if?", hint("forward", "the script goes on"), hint("take back", "undo"), hint("beside", "compare"))
-	case r.IsInWhatIf() && !r.IsReplaying() && !r.Running && r.HidesSelection():
-		return offer("The what-if ends here.", hint("beside", "compare"), hint("take back", last.UndoHint()))
+		return offer("Only delayed messages are left.", hint("delay", "release"), hint("client", "request"), compare)
+	case scriptGoesOn && last.Fault == v.Point:
+		return offer("What if?", hint("forward", "the script goes on"), hint("take back", "undo"), compare)
+	case isWhatIfOver && !r.Running:
+		return offer("The what-if ends here.", compare, undo)
 	case r.Running && describeTimerWait(r) != "":
 		return offer(describeTimerWait(r), hint("forward", "skip the wait"))
-	case last.Fault != nil && (isDescribed(v, last.Fault) || r.Running && in.banner.text == "" || show.NewViolation(v.Point) >= 0):
-		return offer("", hint("take back", last.UndoHint()), hint("beside", last.CompareHint()))
+	case last.Fault != nil && (isFaultShown || isLineFree || show.NewViolation(v.Point) >= 0):
+		return offer("", undo, hint("beside", last.CompareHint()))
+	}
+	return banner{}
+}
+
+// adviseOnRun returns the keys for a run that waits for the user, or has ended.
+func adviseOnRun(in *situation, v *pane.View) banner {
+	r, hint := in.run, in.keys.Hint
+	switch {
 	case r.LateProposal != nil && r.Running:
 		return offer("Your proposal came too late.", hint("reset", "start over with it"))
 	case awaitsFirstRequest(r):
 		return offer("The cluster waits for you.", hint("client", intervene.NameRequests(r)), hint("clients", "automatic clients"))
 	case r.Running:
+		return banner{}
 	case r.AsksLater():
 		return offer("", hint("forward", "a question about this step"))
 	case v.GoesBack():
 		return offer("", hint("forward", "rewind, and see another way that this can go"))
-	case r.HidesSelection() && !hasEnded(r) && r.Asked == nil:
+	case hasEnded(r) && in.config.Follower == nil:
+		return adviseAtEnd(in)
+	case !hasEnded(r) && r.HidesSelection() && r.Asked == nil:
 		return offer("Nothing is pending.", hint("client", intervene.NameRequests(r)), hint("select", "other steps"))
-	case !hasEnded(r) || in.config.Follower != nil:
-	case in.onFoundRun:
-		return offer("The end.", hint("script", "back to your run"), hint("rule", "explain this step"))
-	case r.Script.Head.Lesson.ID != "":
-		return offer("", hint("forward", "go on with the lesson"))
-	case in.hasNextScene:
-		return offer("The end.", hint("start", "watch again"), hint("next", "next scenario"), hint("rule", "explain this step"))
-	case offersEditor(r): // the keys to edit and save need the rest of the line
-		return offer("The end.", hint("start", "watch again"), hint("leave", "leave"))
-	default:
-		return offer("The end.", hint("start", "watch again"), hint("rule", "explain this step"), hint("leave", "leave"))
 	}
 	return banner{}
+}
+
+// adviseAtEnd returns the ways on from the last step of a script.
+func adviseAtEnd(in *situation) banner {
+	hint := in.keys.Hint
+	again, why := hint("start", "watch again"), hint("rule", "explain this step")
+	switch {
+	case in.onFoundRun:
+		return offer("The end.", hint("script", "back to your run"), why)
+	case in.run.Script.Head.Lesson.ID != "":
+		return offer("", hint("forward", "go on with the lesson"))
+	case in.hasNextScene:
+		return offer("The end.", again, hint("next", "next scenario"), why)
+	case offersEditor(in.run): // the keys to edit and save need the rest of the line
+		return offer("The end.", again, hint("leave", "leave"))
+	}
+	return offer("The end.", again, why, hint("leave", "leave"))
 }
 
 // hasEnded reports whether the cursor is at the last step of a scenario that leaves nothing to do.

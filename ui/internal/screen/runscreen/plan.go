@@ -153,39 +153,67 @@ const minBigLetterRows = 22
 func (p *plan) describeStep(in *situation) {
 	r, v := in.run, &p.view
 	*v = r.View
-	v.Terse, v.Far, v.Brief = p.form == frameForm, p.form == presenterForm, in.brief
+	v.Terse = p.form == frameForm
+	v.Far = p.form == presenterForm
+	v.Brief = in.brief
 	v.Big = v.Far && in.h >= minBigLetterRows && !p.zoomed && !in.config.ASCII
-	v.Lines, v.Label, v.Subject, v.Moment, v.Running = false, nil, script.Subject{}, nil, false
+
+	// The view still has the choices of the previous frame.
+	v.Lines = false
+	v.Subject = script.Subject{}
+	v.Label = nil
 	if !p.grid || p.hasHistory { // the state grid has its own names for messages
 		v.Label = r.MessageLabel
 	}
-	v.ForViewer = in.viewed != nil && p.mode == nil && !p.local && (v.Terse || v.Far)
-	switch {
-	case v.ForViewer:
-		v.Moment, v.Running = in.viewed.Caption, in.momentCaption
-	case !v.Terse && !v.Far:
-		if p.following {
-			v.Goal = p.banner.describe()
-		}
-	case p.local:
-	case in.momentCaption && in.run.Running:
-		v.Moment, v.Running = r.Moments.Caption(v.Point), true
-		if own := r.LastIntervention().Point; own != nil && v.Moment != nil && v.Moment.Step < own.Step {
-			v.Moment = r.Moments.At(own) // the user's step does not wait for an earlier caption to be read
-		}
-	case v.Terse || r.Timed(): // a lecturer's script is about each step's own action
-		v.Moment = r.Moments.At(v.Point)
+
+	hasCaption := v.Terse || v.Far
+	v.ForViewer = hasCaption && in.viewed != nil && p.mode == nil && !p.local
+	if !hasCaption && p.following {
+		v.Goal = p.banner.describe()
 	}
+
+	v.Moment, v.Running = p.chooseMoment(in)
 	if hasJustDelayed := r.Delayed().AddedAt(v.Point) != nil; hasJustDelayed && !p.local {
 		v.Moment = r.Moments.AfterDelays(v.Point, r.Delayed())
 	}
-	if v.Terse && !v.ForViewer && in.isOwnFault(v.Moment) {
-		own := *v.Moment
-		own.Moment, v.Moment = own.ForInjector(), &own
+	if v.Terse && v.Moment != nil {
+		p.adaptMoment(in)
 	}
-	if v.Terse && in.onFoundRun && v.Moment != nil && v.Moment.Kind == explain.Violation && len(r.Says()) > 0 {
-		// The closing note of a counterexample does not say what went wrong.
-		v.Script = append([]*script.Entry{{Kind: script.Narrate, Text: v.Moment.Headline}}, r.Says()...)
+}
+
+// chooseMoment returns the key moment for the caption, or nil, and whether it replaces the step's own text.
+func (p *plan) chooseMoment(in *situation) (m *moments.Moment, replacesStep bool) {
+	r, v := in.run, &p.view
+	switch {
+	case v.ForViewer:
+		return in.viewed.Caption, in.momentCaption
+	case p.local, !v.Terse && !v.Far:
+		return nil, false
+	case in.momentCaption && r.Running:
+		m = r.Moments.Caption(v.Point)
+		if own := r.LastIntervention().Point; own != nil && m != nil && m.Step < own.Step {
+			m = r.Moments.At(own) // the user's step does not wait for an earlier caption to be read
+		}
+		return m, true
+	case v.Terse || r.Timed():
+		return r.Moments.At(v.Point), false
+	}
+	return nil, false // a lecturer's script is about each step's own action
+}
+
+// adaptMoment words the frame's key moment for the user who has caused it, or who has had it found.
+func (p *plan) adaptMoment(in *situation) {
+	v := &p.view
+	if !v.ForViewer && in.isOwnFault(v.Moment) {
+		own := *v.Moment
+		own.Moment = own.ForInjector()
+		v.Moment = &own
+	}
+
+	// The closing note of a counterexample does not say what went wrong.
+	endsCounterexample := in.onFoundRun && v.Moment.Kind == explain.Violation
+	if endsCounterexample && len(in.run.Says()) > 0 {
+		v.Script = append([]*script.Entry{{Kind: script.Narrate, Text: v.Moment.Headline}}, in.run.Says()...)
 	}
 }
 
