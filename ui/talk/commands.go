@@ -117,6 +117,7 @@ func (r *repl) runAction(do func() string) {
 
 // printStep prints the last step and its outcomes.
 func (r *repl) printStep() {
+	r.printRecordedDelays(r.session.Time.Cursor())
 	for _, msg := range show.Happened(r.session.Time.Cursor()) {
 		r.printf("%s", msg)
 	}

@@ -7,9 +7,11 @@ import (
 
 	"synod/engine/timeline"
 	"synod/ui/internal/picture/network"
+	"synod/ui/internal/playback/delay"
 	"synod/ui/internal/playback/explain"
 	"synod/ui/internal/playback/moments"
 	"synod/ui/internal/playback/sim"
+	"synod/ui/internal/playback/whatif"
 	"synod/ui/show"
 )
 
@@ -99,6 +101,10 @@ type momentFeed struct {
 func (f *momentFeed) printSince(before *timeline.Point) {
 	line, last := f.session.Time.Line(), f.session.Time.Cursor().Step
 	for i := before.Step + 1; i <= last; i++ {
+		if delay.Before(line[i]) != nil {
+			f.flush()
+			f.printRecordedDelays(line[i])
+		}
 		if p := line[i]; p.Timing.Timed() {
 			f.addStep(p)
 			continue
@@ -180,5 +186,16 @@ func (r *repl) printNetwork() {
 	view.Covers = r.session.Withholds()
 	for _, sentence := range network.New(at.World).Describe(view) {
 		r.printf("%s", sentence)
+	}
+}
+
+// printRecordedDelays names the messages that a recording delays before its step to p. The user's own
+// delays have had their answer.
+func (r *repl) printRecordedDelays(p *timeline.Point) {
+	if p.Parent == nil || !r.session.IsScripted(p) {
+		return
+	}
+	for _, c := range delay.Before(p) {
+		r.printf("%s is delayed.", whatif.NameMessage(p.Parent.State(), c))
 	}
 }

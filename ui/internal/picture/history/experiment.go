@@ -82,11 +82,11 @@ func chooseHistory(c *whatif.Comparison) string {
 }
 
 // rankColumns has both tables fold the same columns. The request that the verdict is about is folded last,
-// along with the evidence of a violation.
+// or else the evidence of a violation.
 func rankColumns(a, b *chart.Table, cited []string) {
 	for i := range a.Columns {
 		rank := max(a.Columns[i].Rank, b.Columns[i].Rank)
-		if rank == chart.Current { // the last step is an arbitrary one here
+		if rank == chart.Current || (rank == chart.Cited && cited != nil) { // the last step is an arbitrary one here
 			rank = chart.Evidence
 		}
 		if slices.Contains(cited, a.Columns[i].Key) {

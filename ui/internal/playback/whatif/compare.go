@@ -11,6 +11,7 @@ import (
 	"synod/engine/timeline"
 	"synod/internal/prose"
 	"synod/ui/internal/playback/sim"
+	"synod/ui/show"
 )
 
 const (
@@ -77,7 +78,7 @@ func (a *Account) Compare(s *sim.Sim, t *timeline.Timeline) *Comparison {
 	c := p.describe(words)
 	c.Titles = titles
 	c.Faults = x.faults
-	c.Scope = joinSentences(describeSkipped(x.own.skipped), p.describePlayingOn(), x.describeScope())
+	c.Scope = joinSentences(describeSkipped(x.own.skipped), x.describeScriptedOutage(), p.describePlayingOn(), x.describeScope())
 	return c
 }
 
@@ -140,6 +141,9 @@ func (p *pair) playOut(h horizon) {
 		h.playsOn = h.playsOn || p.changed.differs
 		h.requests = max(h.requests, len(p.changed.calls))
 	}
+	if p.changed.phase == following { // it has run out of room
+		h.position = p.changed.moment.position
+	}
 	p.base.playTo(h)
 	p.horizon = h
 }
@@ -183,6 +187,11 @@ func (x *experiment) nameEnough(p *pair) string {
 	case 0:
 		return ""
 	case 1:
+		for i := bits.Len(subset); i < len(x.faults); i++ {
+			if isEnough, _ := x.trySubset(1<<i, d, p.horizon); isEnough {
+				x.faults[i].Remark = "also enough"
+			}
+		}
 		return x.faults[bits.TrailingZeros(subset)].Name + " is enough"
 	}
 	return "faults " + prose.List(numbers) + " together are enough"
@@ -203,16 +212,34 @@ func (x *experiment) findSmallestSubset(d difference, h horizon) uint {
 				return 0
 			}
 
-			s := x.rerun(func(fault int) bool { return subset>>fault&1 == 1 })
-			for !s.lacksFault && s.hasRoom() && s.advance(h) {
-			}
-			if !s.lacksFault && d.holdsIn(s) {
+			isEnough, cost := x.trySubset(subset, d, h)
+			if isEnough {
 				return subset
 			}
-			steps += len(s.trail)
+			steps += cost
 		}
 	}
 	return all
+}
+
+// trySubset reports whether all faults of a set are possible without the others, and give the difference d.
+func (x *experiment) trySubset(subset uint, d difference, h horizon) (isEnough bool, steps int) {
+	s := x.rerun(func(fault int) bool { return subset>>fault&1 == 1 })
+	for !s.lacksFault && s.hasRoom() && s.advance(h) {
+	}
+	return !s.lacksFault && d.holdsIn(s), len(s.trail)
+}
+
+// describeScriptedOutage names the first crash or cut that the script adds to the user's faults, or returns "".
+// The user has not seen it yet, and would take its effect for that of their own.
+func (x *experiment) describeScriptedOutage() string {
+	for _, v := range x.own.trail[len(x.line):] {
+		switch c := v.point.Choice; c.Verb {
+		case engine.CrashHost, engine.CutLink, engine.PartitionHosts:
+			return show.Clean("On both sides, the script adds " + Describe(v.point.Parent.State(), c))
+		}
+	}
+	return ""
 }
 
 // describeScope says which part of the user's run the comparison covers, unless that is all of it.

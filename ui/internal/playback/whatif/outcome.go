@@ -24,6 +24,7 @@ const (
 	inProgress resultState = iota
 	succeeded
 	failed
+	retried
 	unanswered
 	blocked
 	delayed
@@ -38,6 +39,7 @@ func (r result) String() string {
 	return [...]string{
 		inProgress: "is pending", succeeded: "succeeds", failed: "fails", unanswered: "gets no result",
 		blocked: "is blocked", delayed: "waits for your delayed message", neverSent: "is never sent",
+		retried: "needs a retry",
 	}[r.state]
 }
 
@@ -48,7 +50,7 @@ func resultOf(end *sim.Fork, op *engine.Op) result {
 		return result{state: neverSent}
 	case op.Outcome != engine.Pending:
 		return responseTo(end.World(), op)
-	case isObstructed(end.World(), op), outlook.Of(end.World()).IsBlocked:
+	case isObstructed(end.World(), op), isBlocked(end.World()):
 		return result{state: blocked}
 	case !end.IsOver():
 		return result{state: inProgress}
@@ -76,6 +78,11 @@ func responseTo(w *engine.World, op *engine.Op) result {
 		return result{state: succeeded}
 	}
 	return result{succeeded, request.Response(op)}
+}
+
+// isBlocked reports whether the cluster cannot make progress without a repair.
+func isBlocked(w *engine.World) bool {
+	return outlook.Of(w).IsBlocked || slices.ContainsFunc(w.Status(), func(item engine.Status) bool { return item.Blocks })
 }
 
 // isObstructed reports whether no attempt at a pending request can finish.
@@ -117,7 +124,22 @@ func (s *side) findOp(key callKey, w *engine.World) *engine.Op {
 	return nil
 }
 
-func (s *side) resultOf(key callKey) result { return resultOf(&s.Fork, s.findOp(key, s.World())) }
+// resultOf returns the result of a request at the end of the side.
+func (s *side) resultOf(key callKey) result {
+	r := resultOf(&s.Fork, s.findOp(key, s.World()))
+	if r.state != failed {
+		return r
+	}
+
+	// An automatic client may send it again, and then its value shows up although it has failed.
+	c, _ := s.findCall(key)
+	later := s.calls[slices.Index(s.calls, c)+1:]
+	i := slices.IndexFunc(later, func(next call) bool { return next.choice.From == c.choice.From })
+	if i >= 0 && later[i].key.opID != "" && isSameRequest(later[i].choice, c.choice) {
+		r.state = retried
+	}
+	return r
+}
 
 // violatedAt returns the IDs of the guarantees that are violated at p, the most important first.
 func violatedAt(p *timeline.Point) (ids []string) {
@@ -198,10 +220,11 @@ const (
 	otherResult
 )
 
-// findUnfinished returns a request that has not ended although its side was played on, or nil.
+// findUnfinished returns a request that has not ended although its side was played on, or has ended on
+// one side only. It returns nil if there is none.
 func (p *pair) findUnfinished() *contrast {
 	for _, c := range p.contrastRequests() {
-		if !c.isFinished() && p.horizon.playsOn {
+		if !c.isFinished() && (p.horizon.playsOn || c.was != c.now) {
 			return &c
 		}
 	}
@@ -243,7 +266,9 @@ func (d difference) holdsIn(s *side) bool {
 	case causedViolation:
 		return slices.Contains(violatedAt(s.Point), d.property.ID)
 	case avoidedViolation:
-		return hasSameResult && !slices.Contains(violatedAt(s.Point), d.property.ID)
+		if d.request == nil { // otherwise the verdict is about that request
+			return !slices.Contains(violatedAt(s.Point), d.property.ID)
+		}
 	case otherDecision:
 		return slices.Equal(chosenValues(s.World()), d.chosen)
 	}

@@ -24,7 +24,7 @@ func chosenValues(w *engine.World) (values []string) {
 		return nil
 	}
 	for _, kind := range sys.Protocol().Facts {
-		if kind.Decision == "" {
+		if !outlook.IsDecision(&kind) {
 			continue
 		}
 		for fact := range w.Facts().Of(kind.ID) {

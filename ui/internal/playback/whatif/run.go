@@ -15,6 +15,8 @@ const (
 	MaxRequestSteps = 400
 	// maxWaitSteps is how long an input waits for the requests before it.
 	maxWaitSteps = 200
+	// maxBlockedSteps replaces it in a blocked cluster, where a request can only time out.
+	maxBlockedSteps = 30
 	// settleLatencies is how many latencies a run goes on after its requests have ended, so that slower
 	// nodes catch up.
 	settleLatencies = 3
@@ -92,7 +94,7 @@ func (r *Run) continueScript() bool {
 		r.waited = 0
 	}
 
-	if r.phase == playingOn && r.differs && r.waited < maxWaitSteps {
+	if r.phase == playingOn && r.differs && r.mayWait() {
 		r.waited++
 		isBusy := slices.ContainsFunc(r.World().History().AllPending(), r.isInProgress)
 		if (isBusy || r.isSettling()) && r.stepFreely(isBusy) {
@@ -201,6 +203,11 @@ func (r *Run) noteCall(key callKey, c engine.Choice, isMade bool) {
 		made.key.opID = made.opID
 	}
 	r.calls = append(slices.Clip(r.calls), made)
+}
+
+// mayWait reports whether the run has steps left in which to wait for a request.
+func (r *Run) mayWait() bool {
+	return r.waited < maxBlockedSteps || (r.waited < maxWaitSteps && !isBlocked(r.World()))
 }
 
 // isBehind reports whether a request is in progress whose client is idle in another run.

@@ -99,7 +99,7 @@ func (r *Run) catchUp(before, after *sim.Fork) bool {
 // reports whether it did. Without this wait, a read would overtake the write that it is meant to follow.
 // Messages that the script never delivers are slow, not lost, and this is when they arrive.
 func (r *Run) waitFor(original *sim.Fork) bool {
-	if r.waited >= maxWaitSteps || !r.isBehind(original) {
+	if !r.mayWait() || !r.isBehind(original) {
 		return false
 	}
 	r.waited++

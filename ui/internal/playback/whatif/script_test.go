@@ -271,3 +271,21 @@ func FuzzCommentsAboutInputs(f *testing.F) {
 		}
 	})
 }
+
+func TestVerdictsOfWhatIfsWithSeveralFaults(t *testing.T) {
+	s := openScenario(t, "leader-change", "10")
+	do(t, s, "crash S2; crash S3")
+	wantVerdict(t, s, whatif.Changed, "is blocked")
+
+	// The headline is about the put, and one fault is enough for that, whatever becomes of the violation.
+	s = openScenario(t, "stale-read", "1")
+	do(t, s, "drop c1>A; crash A")
+	wantVerdict(t, s, whatif.Changed, "the drop of c1's put to A is enough")
+	if got := s.CompareWithoutFaults().Faults[1].Remark; got != "also enough" {
+		t.Errorf("got the remark %q on the crash, want that it is also enough", got)
+	}
+
+	s = openScenario(t, "promise-lost", "1")
+	do(t, s, "crash L1")
+	wantVerdict(t, s, whatif.Unchanged, "the script adds the crash of A2")
+}

@@ -9,7 +9,6 @@ import (
 
 	"synod/engine"
 	"synod/engine/timeline"
-	"synod/ui/internal/playback/outlook"
 )
 
 // side is one run of an experiment: its baseline, with some of the user's inputs.
@@ -59,7 +58,11 @@ func (s *side) start() *timeline.Point { return s.trail[0].point }
 // same time, so it may need more steps than the user's run.
 func (s *side) hasRoom() bool {
 	scripted := s.moment.position - s.trail[0].at.position
-	return len(s.trail) <= 2*max(len(s.of.line), scripted)+MaxRequestSteps
+	room := 2*max(len(s.of.line), scripted) + MaxRequestSteps
+	if s.script != nil { // each of its inputs may have to wait
+		room += MaxRequestSteps
+	}
+	return len(s.trail) <= room
 }
 
 // playTo plays the side up to a horizon. It can be called again with a later one.
@@ -135,7 +138,7 @@ func (s *side) applyConditions() {
 func (s *side) isBusy(n int) bool {
 	pending := s.World().History().AllPending()
 	if s.Clients && len(s.calls) < n {
-		isStuck := len(pending) > 0 && !slices.ContainsFunc(pending, s.isInProgress) && outlook.Of(s.World()).IsBlocked
+		isStuck := len(pending) > 0 && !slices.ContainsFunc(pending, s.isInProgress) && isBlocked(s.World())
 		return !isStuck
 	}
 

@@ -35,7 +35,7 @@ func (p *pair) describe(words wording) *Comparison {
 	switch {
 	case d.kind != noDifference:
 		c.Verdict = Changed
-		if d.request != nil {
+		if d.request != nil && d.kind != causedViolation {
 			without, _ := p.base.findCall(d.request.key)
 			c.Cited = []string{without.opID, d.request.opID}
 		}
@@ -53,7 +53,10 @@ func (p *pair) describe(words wording) *Comparison {
 	case unfinished != nil:
 		c.Verdict = Unfinished
 		c.Headline = "with " + words.cause + ", " + nameRequest(p.base.World(), unfinished.choice) + " " + p.changed.describeResult(unfinished.now)
-		c.Detail = "Without " + words.pronoun + ", that request " + p.base.describeResult(unfinished.was)
+		c.Detail = joinSentences("Without "+words.pronoun+", that request "+p.base.describeResult(unfinished.was), damage)
+	case len(p.changed.calls) == 0 && p.changed.script != nil && !isDamaged:
+		c.Headline = words.cause + has + "affected no request and no guarantee"
+		c.Detail = joinSentences(slowdown, p.summarize(), damage)
 	case len(p.changed.calls) == 0:
 		c.Verdict = NotYet
 		c.Headline = words.cause + has + "affected no request yet"
@@ -212,7 +215,7 @@ func (p *pair) describeLeader(pronoun string) string {
 	w := p.changed.World()
 	for _, n := range w.System().Nodes() {
 		if leads(w, n.ID) && !leads(p.base.World(), n.ID) {
-			return "With " + pronoun + ", " + nameNode(w, n.ID) + " becomes the leader"
+			return "With " + pronoun + ", " + nameNode(w, n.ID) + " leads at the end"
 		}
 	}
 	return ""
