@@ -146,25 +146,32 @@ func (a *app) renderForCopy(req copyRequest) string {
 	return strings.TrimRight(text, "\n ") + "\n"
 }
 
-// drawStandalone draws the picture, or the diagram from the first step to the last, on a new canvas.
+// maxCopiedTextRows is the room for the text above a copied picture.
+const maxCopiedTextRows = 60
+
+// drawStandalone draws the view with its text, or the diagram from the first step to the last, on a new canvas.
 func (a *app) drawStandalone(r *runview.Run, subject string) *canvas.Canvas {
 	w, h := a.Size()
-	v, draw, rows := r.View, pane.Cluster, max(12, h-4)
-	if a.runScreen.ShowsNetwork() {
-		draw = func(c *canvas.Canvas, v *pane.View) { r.DrawNetwork(c, r.NetworkView(v)) }
-		_, rows = r.Network().Heights(max(layout.MinStudyW, w-2))
+	newCanvas := func(rows int) *canvas.Canvas {
+		return canvas.New(max(layout.MinStudyW, w-2), min(rows, 4000), a.options.chooseTheme(a.darkBackground), a.options.ASCII)
 	}
-	if a.runScreen.ShowsHistory() {
-		draw = func(c *canvas.Canvas, v *pane.View) {
-			r.DrawHistory(c, r.HistoryView(v, a.runScreen.ChosenHistory()), "")
-		}
-	}
+
 	if subject == "diagram" {
-		v.Scroll, draw, rows = 0, pane.SpaceTime, 8+3*len(r.Time.Line())
+		v := r.View
+		v.Scroll = 0
+		v.Lines, v.Cache, v.Still = false, &pane.Cache{}, &pane.Still{} // those of the screen are for another size
+		c := newCanvas(8 + 3*len(r.Time.Line()))
+		pane.SpaceTime(c, &v)
+		return c
 	}
-	v.Lines, v.Cache, v.Still = false, &pane.Cache{}, &pane.Still{} // those of the screen are for another size
-	c := canvas.New(max(layout.MinStudyW, w-2), min(rows, 4000), a.options.chooseTheme(a.darkBackground), a.options.ASCII)
-	draw(c, &v)
+
+	shown := a.runScreen.Exhibit()
+	if shown == nil { // a lesson's card is all picture and text
+		return a.canvas
+	}
+	rows := max(layout.MinStudyH, h)
+	c := newCanvas(maxCopiedTextRows + rows)
+	shown.Draw(c, rows)
 	return c
 }
 

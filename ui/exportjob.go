@@ -7,11 +7,13 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"slices"
 	"strings"
 
 	"synod/engine/script"
 	"synod/presets"
 	"synod/ui/export"
+	"synod/ui/internal/picture/exhibit"
 	"synod/ui/internal/share/clip"
 	"synod/ui/link"
 	"synod/ui/made"
@@ -65,19 +67,56 @@ func (a *app) newExportJob(file, subject string) (*exportJob, error) {
 	if err := j.target.Check(); err != nil {
 		return nil, err
 	}
+
+	j.fonts = &raster.Fonts{}
+	if shown := a.runScreen.Exhibit(); shown != nil && j.format != nil && j.format.IsImage() {
+		switch subject {
+		case "picture":
+			return j, j.prepareFigure(shown)
+		case "screen":
+			j.prepareScreenshot(a, shown)
+			return j, nil
+		}
+	}
+
 	j.snapshot, err = r.SnapshotOfLine()
 	return j, err
+}
+
+// prepareFigure lays out what the screen shows. That reads the run, so only the pixels are left to the background.
+func (j *exportJob) prepareFigure(shown *exhibit.Exhibit) error {
+	var figure strings.Builder
+	err := export.Slide(&figure, shown)
+
+	j.content = store.Text(figure.String())
+	if j.format.Binary {
+		j.content = func(out io.Writer) error { return j.fonts.PaintSVG(out, strings.NewReader(figure.String())) }
+	}
+	return err
+}
+
+// prepareScreenshot takes a picture of the run screen without its controls.
+func (j *exportJob) prepareScreenshot(a *app, shown *exhibit.Exhibit) {
+	frame := &export.Frame{Step: shown.Panels[0].At.Step, Branch: shown.Panels[0].At.Branch.Name, Did: shown.Headline}
+	a.runScreen.Shoot(&frame.Shot)
+
+	film := &export.Film{Title: shown.Title, W: frame.W, H: frame.H, Theme: j.look.Colours, ASCII: j.look.ASCII, Fonts: j.fonts, Count: 1}
+	film.Frames = slices.Values([]*export.Frame{frame})
+	j.content = func(out io.Writer) error { return j.format.WriteFilm(film, out) }
 }
 
 // prepareOutput plays the snapshot and decides what to write. It returns the estimated size of a long
 // animation, or 0.
 func (j *exportJob) prepareOutput() (estimate int64, err error) {
+	if j.content != nil {
+		return 0, nil
+	}
+
 	r, err := plain.Play(j.snapshot, presets.Protocols())
 	if err != nil {
 		return 0, err
 	}
 	fm := j.format
-	j.fonts = &raster.Fonts{}
 	switch {
 	case fm == nil:
 		return 0, j.prepareLink(r)
@@ -112,7 +151,7 @@ func (j *exportJob) prepareLink(r *plain.Run) error {
 	return err
 }
 
-// prepareStill prepares the screen or a figure of the cursor's state, or a diagram of the trimmed run.
+// prepareStill prepares a diagram of the trimmed run or, outside the run screen, an image of the cursor's state.
 func (j *exportJob) prepareStill(r *plain.Run) error {
 	steps := j.cursor
 	switch h := &r.Script.Head; j.subject {

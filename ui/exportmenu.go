@@ -43,7 +43,7 @@ func (a *app) showExportMenu() tea.Cmd {
 		linkText = "needs a site that you host; send the page instead"
 	}
 	items := []keymap.Command{
-		item("f", "figure   this step as a picture for a slide", "png"),
+		item("f", "figure   this view as a picture for a slide", "png"),
 		item("g", "GIF      an animation for slides and chats", "gif"),
 		item("h", "HTML     a page that plays the run, also on a phone", "html"),
 		item("c", "cast     a recording for asciinema", "cast"),

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"testing/synctest"
 
 	"synod/engine/script"
 	"synod/presets"
@@ -60,6 +61,7 @@ func TestFaultThatIsTakenBackLeavesReplayAsItWas(t *testing.T) {
 		"undo on the way":  "right right x 1 right backspace",
 		"undo with a trim": "G left x 1 right _ e esc backspace G",
 		"a look at it":     "G x 1 backspace [ ] G",
+		"a delay":          "right # 1 right right backspace",
 		"removal":          "G left x 1 right X y enter",
 		"two removals":     "G left x 1 right X y enter x 1 right left left x 2 backspace ] X y enter",
 	} {
@@ -86,4 +88,21 @@ func TestWorkOnUndoneBranchKeepsIt(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestSavedLectureReplaysTheWhatIfThatWasKept(t *testing.T) {
+	t.Chdir(t.TempDir())
+	entry := builtInEntry(t, "present-quorum-1")
+	p := start(t, 80, 24, Options{Open: entry.Script, Name: entry.Name, Layout: "presenter", NoRecord: true})
+
+	p.press("pgdown", "x", "3").pressUntil("pgdown", "export this").press("pgdown")
+	p.press("x", "2").pressUntil("pgdown", "export this").press("backspace", "r").submit("mine")
+
+	replay := strings.Join(listReplay(t), "\n")
+	if !strings.Contains(replay, "crash dev3") || strings.Contains(replay, "crash dev2") {
+		t.Errorf("got\n%s\nwant the first crash, and not the undone one", replay)
+	}
+	synctest.Test(t, func(t *testing.T) {
+		openOwnFile(t, Options{Replay: true, Speed: 4}).waitFor("✗ down").waitFor("ends here").expectNot("✗ down")
+	})
 }

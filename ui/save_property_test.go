@@ -88,6 +88,8 @@ func (r *reviser) pick(options ...string) string { return options[r.random.IntN(
 
 func (r *reviser) act() {
 	s, word := r.session(), fmt.Sprint("word", r.random.IntN(1e6))
+	hadTrim := s.TrimPoint() != nil
+
 	switch r.random.IntN(15) {
 	case 0, 1:
 		r.leftScript = r.leftScript || s.Coming() != nil
@@ -137,6 +139,10 @@ func (r *reviser) act() {
 		r.leftScript = r.leftScript || key == "backspace" && s.Coming() != nil
 		r.pressLogged(key)
 	}
+
+	if hadTrim && s.TrimPoint() == nil && slices.Contains(r.log, "backspace") { // it was undone with its branch
+		r.replaced = append(r.replaced, "begin end")
+	}
 }
 
 func (r *reviser) removeBranch() {
@@ -159,7 +165,7 @@ func (r *reviser) experiment() {
 
 	r.leftScript = true
 	r.keyThenText(":", "crash L1")
-	if len(from.Children()) == forks {
+	if len(from.Children()) == forks || s.LastIntervention().Point != s.Time.Cursor() { // it is not a new fault
 		return
 	}
 	r.pressLogged("right", "_", r.pick("e", "right"), "esc")

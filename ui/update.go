@@ -241,7 +241,7 @@ func (a *app) handleWheel(at tea.Mouse) {
 
 // publishRun sends the current run to the audience, if there is one.
 func (a *app) publishRun() {
-	if err := a.lecture.Publish(a.CurrentRun(), a.runScreen.Pairing); err != nil {
+	if err := a.lecture.Publish(a.CurrentRun(), a.runScreen); err != nil {
 		a.status = fmt.Sprintf(msgNotShared, err)
 	}
 }

@@ -1,13 +1,13 @@
 package cards
 
 import (
-	"cmp"
 	"slices"
 	"strconv"
 	"strings"
 	"time"
 
 	"synod/engine/script"
+	"synod/ui/internal/playback/explain"
 	"synod/ui/internal/playback/moments"
 	"synod/ui/internal/playback/pace"
 	"synod/ui/run"
@@ -31,9 +31,21 @@ func (sc *Scenario) addGuidance() {
 		if !sc.isAuthored(c) && sc.isKeyMoment(i) {
 			step := sc.timings[i].step
 			c.Text = pace.CaptionText(step.Moment)
-			c.Title = cmp.Or(c.Title, strings.Join(step.Chapters, " · "))
+			if c.Title == "" && step.Chapters != nil { // a generated chapter is the moment's headline
+				c.Title = strings.Join(step.Chapters, " · ")
+				c.Text = withoutHeading(c.Text, c.Title)
+			}
 		}
 	}
+}
+
+func withoutHeading(text, heading string) string {
+	return strings.TrimSpace(strings.TrimPrefix(text, heading+"."))
+}
+
+// statesViolation reports whether the caption of card i is the verdict on a violation.
+func (sc *Scenario) statesViolation(i int) bool {
+	return !sc.isAuthored(&sc.cards[i]) && sc.isKeyMoment(i) && sc.timings[i].step.Moment.Kind == explain.Violation
 }
 
 // isKeyMoment reports whether card i is at a key moment that is worth a caption. In narrated steps

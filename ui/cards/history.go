@@ -5,10 +5,10 @@ import (
 
 	"synod/engine/timeline"
 	"synod/ui/internal/picture"
+	"synod/ui/internal/picture/exhibit"
 	"synod/ui/internal/picture/history"
 	"synod/ui/run"
 	"synod/ui/scene"
-	"synod/ui/scene/vector"
 )
 
 // The widths of a history on an upright and on a wide screen.
@@ -38,13 +38,6 @@ func drawHistory(out *Card, v history.View) {
 }
 
 func paintHistory(picture *history.Picture, width int) Drawing {
-	plan := picture.Place(vector.Ruler, width, history.Unlimited)
-	w := &vector.Writer{Ink: ink}
-	w.Add(`<g transform="translate(0 %d)">`, historyPadding)
-	w.Draw(plan)
-	w.Add(`</g>`)
-	return Drawing{Shapes: []string{strings.Join(splitLines(w.String()), "")}, Wide: max(width, plan.W), High: plan.H + 2*historyPadding}
+	d := exhibit.PaintHistory(picture, ink, width)
+	return Drawing{Shapes: []string{d.Elements}, Wide: d.W, High: d.H}
 }
-
-// historyPadding is the room above and below a history for the outlines of its chips.
-const historyPadding = 6

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/ui/internal/picture/exhibit"
 	"synod/ui/internal/picture/network"
 	"synod/ui/internal/picture/network/svg"
 	"synod/ui/scene"
@@ -23,7 +24,7 @@ var (
 )
 
 // palette is ink with a colour for the selection.
-var palette = svg.Palette{Ink: ink, Select: "var(--select)"}
+var palette = exhibit.PagePalette
 
 // networkPainter draws the network view of one run, for a phone and for a laptop.
 type networkPainter struct {

@@ -8,6 +8,7 @@ import (
 
 	"synod/engine"
 	"synod/engine/timeline"
+	"synod/ui/internal/picture/exhibit"
 	"synod/ui/internal/picture/network/svg"
 	"synod/ui/internal/solve/problem/picture"
 	"synod/ui/run"
@@ -24,10 +25,7 @@ const (
 )
 
 // ink is a palette of CSS variables, so that pictures follow the page's light or dark mode.
-var ink = &vector.Ink{
-	Paper: "var(--paper)", Black: "var(--black)", Faint: "var(--faint)", Frame: "var(--frame)", Shut: "var(--shut)", Good: "var(--good)", Bad: "var(--bad)",
-	Hues: [6]string{"var(--black)", "var(--h1)", "var(--h2)", "var(--h3)", "var(--h4)", "var(--h5)"},
-}
+var ink = exhibit.PagePalette.Ink
 
 // Looks returns the CSS that defines the colours of the pictures.
 func Looks() string {

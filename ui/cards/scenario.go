@@ -152,6 +152,7 @@ func (sc *Scenario) illustrate(out *Card, i int, withhold bool) {
 	}
 	v := NetworkView(c, stateView(c))
 	v.Asks, v.Covers = withhold, withhold
+	v.Awaited = sc.comingChoices(i)
 	if next := sc.cards[min(i+1, len(sc.cards)-1)].Point; next.Parent == at && !withhold && sc.showsCursor() {
 		v.Next = next.Choice
 	}
@@ -173,10 +174,22 @@ func (sc *Scenario) illustrate(out *Card, i int, withhold bool) {
 	}
 	if !withhold {
 		out.Outcomes, out.Why = describeOutcomes(at)
+		if verdict := slices.IndexFunc(out.Outcomes, func(r Remark) bool { return r.Tone == toneBad }); verdict >= 0 && sc.statesViolation(i) {
+			out.Outcomes = slices.Delete(out.Outcomes, verdict, verdict+1)
+		}
 	}
 	if i == len(sc.cards)-1 && sc.problem != "" {
 		out.Outcomes = append(out.Outcomes, Remark{"The run stops early: " + sc.problem, toneBad})
 	}
+}
+
+// comingChoices returns the steps of the few cards after card i.
+func (sc *Scenario) comingChoices(i int) (choices []engine.Choice) {
+	const lookAhead = 8
+	for _, c := range sc.cards[i+1 : min(i+1+lookAhead, len(sc.cards))] {
+		choices = append(choices, c.Point.Choice)
+	}
+	return choices
 }
 
 // showsCursor reports whether pictures mark the next step, for the reader to tap. Exports and recordings

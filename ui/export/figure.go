@@ -14,6 +14,7 @@ import (
 	"synod/engine/script"
 	"synod/engine/timeline"
 	"synod/internal/prose"
+	"synod/ui/internal/picture/exhibit"
 	"synod/ui/plain"
 	"synod/ui/raster"
 	"synod/ui/scene"
@@ -52,6 +53,7 @@ type Panel struct {
 	note      string          // follows the title in regular type
 	side      int             // in a comparison: 1 or 2
 	beside    *timeline.Point // in a comparison: the other run's point
+	shown     *exhibit.Panel  // what a screen shows; nil if the figure chooses that
 }
 
 // Figure dimensions, in SVG units.

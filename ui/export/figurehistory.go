@@ -27,6 +27,10 @@ func (f *Figure) drawHistories(panels []*Panel, ink *vector.Ink, _ *legend) (dra
 
 // historyOf returns a panel's history. Of more than two panels, only the last has the argument.
 func (f *Figure) historyOf(p *Panel) *history.Picture {
+	if p.shown != nil {
+		return p.shown.History
+	}
+
 	isBrief := len(f.Panels) > 2 && p.At != f.Panels[len(f.Panels)-1].At
 	return history.Of(history.View{At: p.At, Beside: p.beside, Name: f.history, Covers: p.asks, Asks: p.asks || isBrief})
 }

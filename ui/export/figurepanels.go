@@ -140,10 +140,10 @@ func (f *Figure) drawCaption(p *Panel, width int, ink *vector.Ink) drawing {
 		c.addText(p.Title, ink.Black, true)
 		c.addText(p.note, ink.Black, false)
 	}
-	if !f.Bare && !(f.showsHistory(p) && f.historyOf(p).IsViolation()) { // else the picture says it
+	if !f.Bare && p.shown == nil && !(f.showsHistory(p) && f.historyOf(p).IsViolation()) { // else the text or the picture says it
 		c.addText(describeViolations(p.At, cmp.Or(p.Since, p.At.Parent)), ink.Bad, true)
 	}
-	if p.side > 0 {
+	if p.side > 0 || (p.shown != nil && p.shown.Network == nil) {
 		c.addText(show.Alterations(p.At.State().System()), ink.Bad, true)
 	}
 	if c.height > 0 {
@@ -213,6 +213,10 @@ func (f *Figure) drawNetworks(panels []*Panel, ink *vector.Ink, _ *legend) (draw
 }
 
 func (f *Figure) networkView(p *Panel) *network.View {
+	if p.shown != nil {
+		return p.shown.View
+	}
+
 	v := &network.View{View: scene.View{World: p.At.State(), Asks: p.asks, Covers: p.asks}, FreshOnly: !f.Messages}
 	if p.showsStep {
 		v.World, v.At = nil, p.At

@@ -27,7 +27,7 @@ type Event struct {
 	// then, the recording marks every answer as correct.
 	Right map[int]string `json:"right,omitempty"`
 	// Card is the same state rendered for pages that do not run the program. It is sent in a
-	// separate feed.
+	// separate feed. In the main feed, it has only the text of a conclusion that the presenter shows.
 	Card json.RawMessage `json:"card,omitempty"`
 }
 

@@ -59,14 +59,15 @@
 		if (!card.sides) drawPicture(card, card.shapes)
 		byId("picture").style.display = card.sides ? "none" : ""
 		box.replaceChildren()
+		for (const { text, tone } of card.status ?? []) addElement("p", text, "outcome " + tone)
 		if (card.title) addElement("h2", card.title)
 		if (card.kind === "ask") renderQuestion(card, current.ask > 0)
 		else if (card.text) addElement("p", card.text, "task")
+		for (const text of card.says ?? []) addElement("p", text)
 		if (card.sides) {
 			const sides = addElement("div", "", "sides")
 			for (const side of card.sides) renderSide(side, sides)
 		}
-		for (const text of card.says ?? []) addElement("p", text)
 		announce([...box.querySelectorAll("h2, p, button")].map(part => part.textContent).join(" "))
 	}
 

@@ -45,6 +45,43 @@ func Shown(played *script.Script, events []script.Event) *script.Script {
 	return s
 }
 
+// CutForReplay is like Cut, but a trim without an end keeps a script's what-ifs, with all other branches
+// after its start. Every entry of a lecture that opens after its setup has such a trim.
+func CutForReplay(played *script.Script, events []script.Event, line []*timeline.Point, begin, end int) *script.Script {
+	hasWhatIf := slices.ContainsFunc(played.Entries, func(e script.Entry) bool {
+		_, beginsWhatIf := ParseWhatIf(e)
+		return beginsWhatIf
+	})
+	s := Cut(played, events, line, begin, end)
+	if played.Head.End > 0 || !hasWhatIf {
+		return s
+	}
+
+	isAfterStart := map[*timeline.Point]bool{}
+	walkSubtree(line[begin], func(p *timeline.Point) { isAfterStart[p] = true })
+
+	w := newKeptWriter(line[0])
+	for _, ev := range events {
+		_, isKnown := w.branchOf[ev.Point]
+		switch {
+		case ev.Skipped:
+		case isAfterStart[ev.Point], ev.Point.On(line) && !isKnown:
+			w.add(ev)
+		case ev.Point == w.at && (ev.Entry.Kind == script.Unlock || IsAboutStep(*ev.Entry)):
+			w.write(ev)
+		default:
+			w.skip()
+		}
+	}
+	w.moveTo(line[end])
+
+	s.Entries = w.entries
+	if s.CutOff() {
+		s.Entries = append(s.Entries, script.End())
+	}
+	return s
+}
+
 // keptWriter writes the kept events of a script. Moves among known points may only be the
 // way to a hidden step or back from it, so they wait until something new follows.
 type keptWriter struct {

@@ -90,6 +90,7 @@ func (f *frame) classify(e engine.Envelope, progress float64) message {
 	case f.Running && progress >= 0, fresh && !f.Running:
 		m.tier = freshTier
 	case f.NamesDots && len(f.World.Flight()) == 1: // a lesson's only message keeps its label
+	case slices.Contains(f.Awaited, e.Choice(engine.DropMsg)), slices.Contains(f.Awaited, e.Choice(engine.DeliverMsg)):
 	case blocked && progress < 0, f.Spare != nil && f.Spare(e.Message):
 		m.tier = stuckTier
 	}

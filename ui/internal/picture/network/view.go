@@ -31,6 +31,8 @@ type View struct {
 	IsSelection bool
 	// Queued has the calls that wait for their clients, oldest first.
 	Queued []engine.Choice
+	// Awaited has the steps that a page is about to describe. Their messages keep a label even if they are blocked.
+	Awaited []engine.Choice
 	// Running is set while simulated time passes: routine messages become symbols, and nothing is
 	// marked as new.
 	Running bool

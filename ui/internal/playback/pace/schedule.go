@@ -67,7 +67,7 @@ func ScheduleOf(s *script.Script, start *engine.World) (*Schedule, error) {
 	if err != nil {
 		return nil, err
 	}
-	return NewSchedule(recfile.Cut(s, events, player.At().Line(), begin, end), start, begin, end), nil
+	return NewSchedule(recfile.CutForReplay(s, events, player.At().Line(), begin, end), start, begin, ToEnd), nil
 }
 
 func playAll(player *script.Player) (events []script.Event) {

@@ -4,7 +4,6 @@ package broadcast
 
 import (
 	"cmp"
-	"encoding/json"
 	"fmt"
 	"reflect"
 	"regexp"
@@ -17,6 +16,7 @@ import (
 	"synod/engine"
 	"synod/engine/script"
 	"synod/ui/cards"
+	"synod/ui/internal/picture/exhibit"
 	"synod/ui/internal/screen/runview"
 	"synod/ui/live"
 	"synod/ui/run"
@@ -36,6 +36,7 @@ type Lecture struct {
 	config Config
 
 	lastEvent  live.Event // without its text, for detecting changes
+	lastView   string     // the key of the exhibit
 	lastCard   live.Event
 	lastNumber int  // of the latest poll, counted over all runs
 	failing    bool // the last write to the feed failed
@@ -120,10 +121,16 @@ func (l *Lecture) Counts() map[*script.Entry][]int {
 	return l.counts
 }
 
-// Publish sends what has changed in a run, which may be nil, and in the comparison that pairing
-// returns. A covered step is held back until it is revealed, and a run until its recording begins.
+// Projector is the presenter's screen. Either method returns nil if it shows no such thing.
+type Projector interface {
+	Pairing() *runview.Pairing
+	Exhibit() *exhibit.Exhibit
+}
+
+// Publish sends what has changed in a run, which may be nil, and in the projector's view of
+// it. A covered step is held back until it is revealed, and a run until its recording begins.
 // Of consecutive failures only the first is returned.
-func (l *Lecture) Publish(r *runview.Run, pairing func() *runview.Pairing) error {
+func (l *Lecture) Publish(r *runview.Run, projector Projector) error {
 	if l == nil || r == nil || r.IsCovered() || r.Record.Text() == "" {
 		return nil
 	}
@@ -140,22 +147,31 @@ func (l *Lecture) Publish(r *runview.Run, pairing func() *runview.Pairing) error
 		}
 		event.Told = append(event.Told, live.Told{Answer: r.Answers[q], Counts: l.counts[q]})
 	}
-	pair := pairing()
+
+	shown := projector.Exhibit()
+	viewKey := ""
+	if shown != nil {
+		viewKey = shown.Key()
+		event.Card = describeConclusion(shown)
+	}
+
+	pair := projector.Pairing()
 	event.Beside = l.describePairing(r, pair)
 	event.Ask, event.Asked = l.updatePoll(r), r.Question() != nil
 	event.Seen = event.Asked && !r.Withholds()
 	text := l.takeUnsentText(r)
-	if text == "" && reflect.DeepEqual(event, l.lastEvent) {
+	if text == "" && viewKey == l.lastView && reflect.DeepEqual(event, l.lastEvent) {
 		return nil
 	}
 	l.lastEvent = event
+	l.lastView = viewKey
 	event.Text = text
 	if newRun {
 		event.Run = cmp.Or(r.Name, "run")
 	}
 	event.Right = l.takeRevealedAnswers(r)
 	err := l.config.Feed.Put(event)
-	l.publishCard(r, pair, event.Ask)
+	l.publishCard(r, shown, pair, event.Ask)
 	wasFailing := l.failing
 	l.failing = err != nil
 	if wasFailing {
@@ -217,27 +233,6 @@ func (l *Lecture) takeRevealedAnswers(r *runview.Run) map[int]string {
 		unmasked[i], l.revealed[q] = q.String(), true
 	}
 	return unmasked
-}
-
-// publishCard sends the current step as a self-contained card, for pages that do not run the program.
-func (l *Lecture) publishCard(r *runview.Run, pair *runview.Pairing, poll int) {
-	if l.config.Cards == nil {
-		return
-	}
-	if l.cards == nil {
-		l.cards = cards.Show(r.Session)
-	}
-	first := l.cards.Card(r.Session, l.counts)
-	var shown any = first
-	if pair != nil {
-		shown = l.cards.Compare(first, r.Session, cards.Pair{Second: pair.Second, At: pair.Right, Asks: pair.Question != nil, Contrast: pair.Contrast})
-	}
-	card, err := json.Marshal(shown)
-	if err != nil {
-		panic(err) // a card holds only strings and numbers
-	}
-	l.lastCard = live.Event{Run: cmp.Or(r.Name, "run"), At: l.lastEvent.At, Ask: poll, Card: card}
-	_ = l.config.Cards.Put(l.lastCard) // this feed is in memory and cannot fail
 }
 
 // Close tells the audience that the lecture is over.

@@ -171,7 +171,7 @@ func (c *Comparison) drawRuns(f *runview.Frame, r canvas.Rect) {
 		c.drawNamedRuns(f, r)
 		return
 	}
-	if c.showsOutcome() && f.RunNames == nil && (kind == histories || !c.HasHistories()) {
+	if c.drawsOutcome(f, kind) {
 		c.currentOutcome().DrawPanes(f)
 		return
 	}
@@ -210,6 +210,11 @@ func (c *Comparison) drawRuns(f *runview.Frame, r canvas.Rect) {
 		}
 	}
 	c.secondPicture = pictures[1]
+}
+
+// drawsOutcome reports whether the runs are shown played out, instead of at the cursor.
+func (c *Comparison) drawsOutcome(f *runview.Frame, kind pictureKind) bool {
+	return c.showsOutcome() && f.RunNames == nil && (kind == histories || !c.HasHistories())
 }
 
 // drawNamedRuns draws the two histories side by side, with nothing but their names.

@@ -4,6 +4,7 @@ package follower
 
 import (
 	"cmp"
+	"encoding/json"
 	"fmt"
 	"slices"
 	"strconv"
@@ -98,7 +99,7 @@ func (f *Follower) CatchUp() tea.Cmd {
 	if err := f.seekPresenter(); err != nil {
 		return f.host.Notify(fmt.Sprintf(msgCannotShow, show.Clean(err.Error())))
 	}
-	f.host.SetStatus("")
+	f.host.SetStatus(f.describeConclusion())
 	if branched {
 		f.host.SetStatus(msgBranchKept)
 	}
@@ -121,6 +122,15 @@ func (f *Follower) CatchUp() tea.Cmd {
 		return f.host.Notify(fmt.Sprintf(msgCannotShow, show.Clean(err.Error())))
 	}
 	return nil
+}
+
+// describeConclusion returns the beginning of the summary or the verdict that the presenter shows, or "".
+func (f *Follower) describeConclusion() string {
+	var card cards.Card
+	if json.Unmarshal(f.lecture.Card, &card) != nil {
+		return ""
+	}
+	return show.Clean(strings.Join(append([]string{card.Title}, card.Says[:min(1, len(card.Says))]...), " · "))
 }
 
 // seekPresenter moves the mirror to the presenter's point. It opens the recording again if another

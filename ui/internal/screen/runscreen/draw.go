@@ -5,11 +5,11 @@ import (
 	"slices"
 	"strings"
 
-	"synod/ui/internal/picture/history"
-
 	"synod/engine"
 	"synod/ui/canvas"
 	"synod/ui/internal/picture"
+	"synod/ui/internal/picture/history"
+	"synod/ui/internal/picture/network"
 	"synod/ui/internal/playback/outlook"
 	"synod/ui/internal/screen/intervene"
 	"synod/ui/internal/screen/runview"
@@ -110,6 +110,10 @@ func (f *frame) drawPicture(c *canvas.Canvas, v *pane.View) {
 		pane.Cluster(c, v)
 		return
 	}
+	f.Run.DrawNetwork(c, f.networkView(v))
+}
+
+func (f *frame) networkView(v *pane.View) *network.View {
 	view := f.Run.NetworkView(v)
 	view.Highlight = v.Subject.Nodes
 	if f.plan.nodeCursor {
@@ -121,7 +125,7 @@ func (f *frame) drawPicture(c *canvas.Canvas, v *pane.View) {
 	} else if at == f.Run.View.Point && at.Parent != nil {
 		view.Tally = outlook.Describe(at.Parent.State(), at.State(), at.Choice).Tally()
 	}
-	f.Run.DrawNetwork(c, view)
+	return view
 }
 
 func (f *frame) drawHistory(c *canvas.Canvas, v *pane.View) {

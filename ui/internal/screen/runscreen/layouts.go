@@ -21,9 +21,6 @@ func (s *Screen) ShowsNetwork() bool { return s.plan.shows == picture.Network }
 // ShowsHistory reports whether the picture is the history.
 func (s *Screen) ShowsHistory() bool { return s.plan.shows == picture.History }
 
-// ChosenHistory returns the name of the history that the user has chosen, or "".
-func (s *Screen) ChosenHistory() string { return s.history }
-
 // ControlRows returns how many rows at the bottom of the window are of use only with a keyboard.
 func (s *Screen) ControlRows() int {
 	_, h := s.host.Size()

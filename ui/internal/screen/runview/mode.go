@@ -2,6 +2,7 @@ package runview
 
 import (
 	"synod/ui/canvas"
+	"synod/ui/internal/picture/exhibit"
 	"synod/ui/internal/widget/keymap"
 	"synod/ui/internal/widget/layout"
 	"synod/ui/pane"
@@ -16,6 +17,8 @@ type Mode interface {
 	// ArrangePresenter and DrawPresenter do the same without frames on the top rows, for a projector or a very small window.
 	ArrangePresenter(f *Frame, rows int)
 	DrawPresenter(f *Frame)
+	// Exhibit describes what those draw.
+	Exhibit(f *Frame) *exhibit.Exhibit
 }
 
 // KeyedMode is a Mode with keys of its own, which take precedence over those of the run screen.

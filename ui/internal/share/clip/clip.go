@@ -3,7 +3,6 @@
 package clip
 
 import (
-	"slices"
 	"strings"
 
 	"synod/engine/script"
@@ -59,17 +58,20 @@ func trim(r *plain.Run) (*Clip, error) {
 	if err != nil {
 		return nil, err
 	}
-	cut, err := plain.Play(recfile.Cut(r.Script, r.Events, r.Line(), begin, end), presets.Protocols())
+	cut, err := plain.Play(recfile.CutForReplay(r.Script, r.Events, r.Line(), begin, end), presets.Protocols())
 	if err != nil {
 		return nil, err
 	}
-	stretch := export.Stretch{First: begin, Last: end, From: begin + 1, To: end}
-	return &Clip{Run: cut, Stretch: stretch, cutBranches: hasBranches(r)}, nil
+	stretch := export.Stretch{First: begin, Last: export.Whole(cut).Last, From: begin + 1, To: end}
+	return &Clip{Run: cut, Stretch: stretch, cutBranches: countBranches(cut) < countBranches(r)}, nil
 }
 
-func hasBranches(r *plain.Run) bool {
-	line := r.Line()
-	return slices.ContainsFunc(r.Events, func(ev script.Event) bool { return !ev.Point.On(line) })
+func countBranches(r *plain.Run) int {
+	branches := map[*timeline.Branch]bool{}
+	for _, ev := range r.Events {
+		branches[ev.Point.Branch] = true
+	}
+	return len(branches)
 }
 
 // Content is a set of the things that a run has besides the steps of its main line.

@@ -1,0 +1,143 @@
+// Package exhibit describes what the screen shows of a run, without its controls and for any size. The
+// figure, the copied picture and a follower's phone all draw this one description, so none of them chooses
+// a view or a text of its own.
+package exhibit
+
+import (
+	"fmt"
+
+	"synod/engine"
+	"synod/engine/timeline"
+	"synod/ui/canvas"
+	"synod/ui/internal/picture/history"
+	"synod/ui/internal/picture/network"
+	"synod/ui/internal/picture/network/terminal"
+	"synod/ui/scene/cells"
+)
+
+// Exhibit is a view of a run, or of two that are compared, with its text.
+type Exhibit struct {
+	Title    string // of the run
+	Notice   string // says that the run has left its script; else ""
+	Headline string
+	Text     []string // the paragraphs after the headline
+	Question string   // the one that is open, or ""
+	Panels   []Panel  // one for each run
+
+	IsConclusion bool // the text is about the whole run, and not about its last step
+}
+
+// Panel is the picture of one run. A painter uses Draw unless it knows one of the forms below that.
+type Panel struct {
+	Title, Text string // in a comparison: the run's name, and its answer
+	At          *timeline.Point
+
+	Draw func(c *canvas.Canvas)
+
+	History    *history.Picture
+	Network    *network.Network
+	View       *network.View // of Network
+	IsGrid     bool          // the state grid
+	IsSequence bool          // the sequence diagram of the steps up to At
+}
+
+// OfHistory returns the panel of a history.
+func OfHistory(p *history.Picture) Panel {
+	return Panel{At: p.At, History: p, Draw: func(c *canvas.Canvas) {
+		w, h := c.Size()
+		cells.Draw(c, p.Place(cells.Ruler, w, h), nil)
+	}}
+}
+
+// OfNetwork returns the panel of a network at a point. Nothing in it moves or is selected.
+func OfNetwork(at *timeline.Point, net *network.Network, v network.View) Panel {
+	v.Remaining = 0
+	if v.Asked == "" {
+		v.Next = engine.Choice{}
+	}
+	if v.Running {
+		v.Running = false
+		v.Time = nil
+	}
+
+	return Panel{At: at, Network: net, View: &v, Draw: func(c *canvas.Canvas) {
+		w, h := c.Size()
+		_, ideal := net.Heights(w)
+		terminal.Draw(c, net.Layout(&v, w, min(h, ideal)))
+	}}
+}
+
+// SetText sets the headline and the paragraphs after it. Empty ones do not count.
+func (e *Exhibit) SetText(paragraphs ...string) {
+	e.Headline = ""
+	e.Text = nil
+	for _, text := range paragraphs {
+		if e.Headline == "" {
+			e.Headline = text
+		} else if text != "" {
+			e.Text = append(e.Text, text)
+		}
+	}
+}
+
+// Key returns a text that changes when the user chooses another view of one step.
+func (e *Exhibit) Key() string {
+	key := fmt.Sprint(e.Notice, e.Headline, e.Text, e.Question)
+	for i := range e.Panels {
+		p := &e.Panels[i]
+		key += fmt.Sprintf("%s %s %p", p.Title, p.Text, p.At)
+
+		switch {
+		case p.History != nil:
+			key += p.History.Title() + string(p.History.Viewer)
+		case p.Network == nil || p.View.Eyes != nil:
+			key += p.drawCells(Columns).String()
+		}
+	}
+	return key
+}
+
+// Columns and rows are the size of a panel in cells, where nothing else decides it.
+const Columns, rows = 100, 30
+
+func (p *Panel) drawCells(columns int) *canvas.Canvas {
+	c := canvas.New(columns, rows, canvas.Light(), false)
+	p.Draw(c)
+	return c
+}
+
+// Draw draws the text, and below it the panels side by side in so many rows.
+func (e *Exhibit) Draw(c *canvas.Canvas, panelRows int) {
+	top := drawParagraphs(c, 0, canvas.Select, e.Notice)
+	top = drawParagraphs(c, top, canvas.Plain.Bold(), e.Headline)
+	top = drawParagraphs(c, top, canvas.Plain, e.Text...)
+	top = drawParagraphs(c, top, canvas.Plain.Bold(), e.Question) + 1
+
+	w, h := c.Size()
+	w /= len(e.Panels)
+	captionEnd := top
+	for i, p := range e.Panels {
+		side := c.In(canvas.Rect{X: i * w, W: w, H: h})
+		y := drawParagraphs(side, top, canvas.Plain.Bold(), p.Title)
+		captionEnd = max(captionEnd, drawParagraphs(side, y, canvas.Plain, p.Text))
+	}
+
+	for i, p := range e.Panels {
+		p.Draw(c.In(canvas.Rect{X: i * w, Y: captionEnd, W: w, H: panelRows}))
+	}
+}
+
+// drawParagraphs draws wrapped texts from row y on, and returns the row after them.
+func drawParagraphs(c *canvas.Canvas, y int, style canvas.Style, texts ...string) int {
+	w, _ := c.Size()
+	for _, text := range texts {
+		if text == "" {
+			continue
+		}
+		for _, line := range canvas.Wrap(text, w-2) {
+			c.Text(1, y, line, style)
+			y++
+		}
+	}
+	return y
+}

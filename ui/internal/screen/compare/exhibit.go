@@ -1,0 +1,72 @@
+package compare
+
+import (
+	"cmp"
+
+	"synod/ui/canvas"
+	"synod/ui/internal/picture/exhibit"
+	"synod/ui/internal/picture/history"
+	"synod/ui/internal/screen/runview"
+	"synod/ui/pane"
+	"synod/ui/show"
+)
+
+// Exhibit describes both runs, the verdict and the faults.
+func (o *Outcome) Exhibit(f *runview.Frame) *exhibit.Exhibit {
+	e := &exhibit.Exhibit{IsConclusion: true}
+	e.SetText(o.Sentences()...)
+
+	for i, picture := range history.OfComparison(o.runs, o.step, f.History) {
+		panel := exhibit.OfHistory(picture)
+		panel.Title = o.runs.Titles[i]
+		e.Panels = append(e.Panels, panel)
+	}
+	return e
+}
+
+// Exhibit describes both runs at the cursor, with what they answer differently.
+func (c *Comparison) Exhibit(f *runview.Frame) *exhibit.Exhibit {
+	c.updateView()
+	kind := c.choosePictures(f, f.Layout.Main)
+	if c.drawsOutcome(f, kind) {
+		return c.currentOutcome().Exhibit(f)
+	}
+
+	contrast := c.Pairing().Contrast
+	e := &exhibit.Exhibit{Headline: cmp.Or(c.view.Says, contrast.Question)}
+	for i, answer := range contrast.Answers {
+		panel := c.describeRun(f, i, kind)
+		panel.Title = c.view.SideTitle(i)
+
+		switch {
+		case f.RunNames != nil:
+			panel.Title = f.RunNames[i]
+		case c.inFog:
+		case contrast.Question != "":
+			panel.Text = "Answer: " + answer.Word + ". " + answer.Why
+		case c.view.View[i].Covered == 0:
+			panel.Text = show.Clean(show.Tell(panel.At).Did)
+		}
+		e.Panels = append(e.Panels, panel)
+	}
+	return e
+}
+
+// describeRun returns the picture of run i. A list of differences only stands in for networks that do not fit.
+func (c *Comparison) describeRun(f *runview.Frame, i int, kind pictureKind) exhibit.Panel {
+	v := c.view.View[i]
+	v.Rows = nil
+	v.Cache = &pane.Cache{}
+	v.Still = &pane.Still{}
+	if c.inFog {
+		v.Fog = &pane.Fog{Node: v.Node}
+	}
+
+	switch kind {
+	case histories:
+		return exhibit.OfHistory(f.Run.History(c.historyView(f, i)))
+	case stateGrids:
+		return exhibit.Panel{At: v.Point, IsGrid: !c.inFog && !v.Held, Draw: func(on *canvas.Canvas) { pane.Cluster(on, &v) }}
+	}
+	return exhibit.OfNetwork(v.Point, c.networkOf(i), *f.Run.NetworkView(&v))
+}

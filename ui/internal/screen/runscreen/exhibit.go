@@ -1,0 +1,106 @@
+package runscreen
+
+import (
+	"cmp"
+
+	"synod/ui/canvas"
+	"synod/ui/internal/picture"
+	"synod/ui/internal/picture/exhibit"
+	"synod/ui/pane"
+	"synod/ui/show"
+)
+
+const noticeWhatIf = "What-if: this run has left the script"
+
+// Exhibit describes what the screen shows, from the same plan as its next frame. It returns nil while
+// another screen is in front.
+func (s *Screen) Exhibit() *exhibit.Exhibit {
+	r := s.run
+	if r == nil {
+		return nil
+	}
+
+	defer r.View.Cache.Changed() // the text may change before the next frame, as when a poll opens
+	in := s.refreshSituation()
+	p := decide(in)
+	f := &frame{Frame: p.newFrame(nil, in.w, in.h, r), plan: p, isExport: true}
+	f.Expand = s.host.Expand
+	if p.isSummary {
+		f.RunNames = p.slide.runNames
+	}
+
+	e := f.describeView()
+	e.Title = r.View.Title
+	if p.slide != nil {
+		e.SetText(p.slide.title, p.slide.text)
+		e.IsConclusion = p.isSummary
+	}
+	if q := r.Question(); q != nil && !e.IsConclusion {
+		e.Question = show.Clean(q.Text)
+	}
+	if r.IsInWhatIf() || r.Away() || s.isInExperiment() {
+		e.Notice = noticeWhatIf
+	}
+	return e
+}
+
+// describeView returns the mode, or else the main view with the step's text.
+func (f *frame) describeView() *exhibit.Exhibit {
+	p := f.plan
+	if p.mode != nil {
+		return p.mode.Exhibit(f.Frame)
+	}
+
+	// The screen's caches are for its own size.
+	p.view.Cache = &pane.Cache{}
+	p.view.Still = &pane.Still{}
+	v := p.visibleView(f.Run)
+	v.Rows = nil
+
+	e := &exhibit.Exhibit{Panels: []exhibit.Panel{f.describeMainPane(v)}}
+	if p.local { // the step's description would tell what the node cannot know
+		e.SetText("What " + f.Run.NodeName(v.Node) + " knows")
+	} else {
+		e.SetText(pane.Paragraphs(v)...)
+	}
+	return e
+}
+
+func (f *frame) describeMainPane(v *pane.View) exhibit.Panel {
+	p := f.plan
+	kind := p.mainView
+	switch {
+	case p.form == logForm:
+		kind = logView
+	case kind == pictureView:
+		p.shows = cmp.Or(p.shows, picture.Choose(p.grid, v.Point))
+	}
+
+	switch {
+	case kind == historyView, kind == pictureView && p.shows == picture.History:
+		return exhibit.OfHistory(f.Run.History(f.Run.HistoryView(v, f.History)))
+	case kind == pictureView && p.shows == picture.Network:
+		return exhibit.OfNetwork(v.Point, f.Run.Network(), *f.networkView(v))
+	}
+
+	// A figure's own grid and diagram neither hide nor annotate anything.
+	isPlain := !p.local && !v.Held && v.Covered == 0 && v.Scroll == 0
+	return exhibit.Panel{
+		At:         v.Point,
+		Draw:       func(c *canvas.Canvas) { kind.draw(f, c, v) },
+		IsGrid:     isPlain && kind == pictureView,
+		IsSequence: isPlain && kind == diagramView && !v.Space.Causes && !v.Space.Clocks && v.Space.Zoom == 0,
+	}
+}
+
+// Shoot captures the screen without its controls.
+func (s *Screen) Shoot(into *canvas.Shot) {
+	defer func(was bool) { s.isAnimation = was }(s.isAnimation)
+	s.isAnimation = true
+	s.PrepareFrame()
+
+	w, h := s.host.Size()
+	c := canvas.New(w, h, s.host.Canvas().Theme(), s.config.ASCII)
+	s.drawPlan(c)
+	c.Shoot(into)
+}
