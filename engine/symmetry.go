@@ -1,6 +1,9 @@
 package engine
 
-import "slices"
+import (
+	"slices"
+	"strings"
+)
 
 // Renamer is a node that stores the IDs of nodes of an Alike role. Rename returns a copy with each
 // stored ID mapped through to. Symmetry reduction needs it.
@@ -51,8 +54,11 @@ func (sys *System) isNamedInCalls(role string) bool {
 			return r != nil && r.ID == role
 		})
 	}
-	m := &sys.cfg.Menu
-	return slices.ContainsFunc(m.Calls, func(c Choice) bool { return slices.ContainsFunc(sys.OfferedAs(m, c), namesRole) })
+
+	// Routes count even without Menu.AnyVia: the client then picks one node, which makes that node special.
+	return slices.ContainsFunc(sys.cfg.Menu.Calls, func(c Choice) bool {
+		return namesRole(c) || slices.ContainsFunc(sys.Routes(c), namesRole)
+	})
 }
 
 // Sink reports whether Role.Sink applies to the node in this configuration. It is exported for the
@@ -201,12 +207,19 @@ func (l *Lab) Even(r Renaming, i int, h Host, c Choice, m *Message, result *Loca
 	return want == got
 }
 
-// renameChoice applies r to a choice that acts on a single host or node.
+// renameChoice applies r to a choice that acts on a single host or node, and to the route of a call.
 func (sys *System) renameChoice(r Renaming, c Choice) Choice {
 	if h, ok := sys.byHost[HostID(c.From)]; ok && (c.Verb == CrashHost || c.Verb == RestartHost || c.Verb == AdvanceClock) {
 		c.From = NodeID(sys.hosts[r[h]])
 		return c
 	}
-	c.From = sys.nodeRenamer(r)(c.From)
+
+	rename := sys.nodeRenamer(r)
+	if _, via := c.SplitVia(); via != "" {
+		args := slices.Clone(c.Args())
+		args[viaIndex(args)+1] = string(rename(via))
+		c.Key = strings.Join(args, " ")
+	}
+	c.From = rename(c.From)
 	return c
 }

@@ -11,7 +11,7 @@ import (
 // reduceCalls turns on those that are sound for a search from w.
 func (p *pool) reduceCalls(w *engine.World, o *Options) {
 	alikeRoutes, settled := w.CallReductions()
-	if alikeRoutes && o.Reduce.Symmetry {
+	if alikeRoutes && o.Reduce.Symmetry && p.renamings == nil { // a renamed state needs all routes
 		p.mirrored = p.mirroredRoutes()
 	}
 	if readsOnlyHistory(p, o) {

@@ -94,7 +94,7 @@ func newWorker(s *search, w *engine.World, o *Options) *worker {
 	p := s.pool
 	wk := &worker{
 		pool: p, control: &s.control, visited: s.visited, lab: engine.NewLab(w), checker: o.checker, factStops: map[[2]uint32]uint64{},
-		symmetry: maybeNewSymmetry(p, o.Reduce), goal: newGoal(p, o), sight: o.Sight, bans: newBanStates(p), conditionalBans: hasConditionalBans(&p.menu),
+		symmetry: newSymmetry(p), goal: newGoal(p, o), sight: o.Sight, bans: newBanStates(p), conditionalBans: hasConditionalBans(&p.menu),
 		ignoresNetwork: true, verdictCache: map[string]uint64{},
 	}
 	wk.commute = p.net != engine.Fifo && wk.symmetry == nil && !wk.conditionalBans && !p.omit.messages && !p.delay.hosts && len(p.reads.SendOrders) == 0

@@ -13,7 +13,8 @@ import (
 // it. (A cut link could prevent the later delivery, but a shortest run cuts none unless the question
 // reads the links.)
 //
-// A move of n steps leads n levels down, so the first run that is found is still the shortest.
+// A move of n steps leads n levels down, so the first run that is found is still the shortest. A search
+// with eager echoes has given that up, so there every move leads one level down.
 
 // silentRun is a sequence of silent steps of one host.
 type silentRun struct {

@@ -139,6 +139,9 @@ func (s *search) withinLimits(wk *worker, n int) bool {
 	if wk.err != nil {
 		s.control.stopped.Store(true) // stop the other workers too
 	}
+	if limit := s.opts.stopAt; limit > 0 && s.visited.len() > limit {
+		s.control.stop(stateLimit(limit))
+	}
 	if s.opts.Rest != nil {
 		s.opts.Rest()
 	}

@@ -407,7 +407,8 @@ func (s *search) runOnce(ctx context.Context) (*Report, error) {
 		return nil, s.diagnoseBadTrace(ctx, err)
 	}
 	mayEndInRestart := s.pool.delay.hosts && s.workers[0].hasStateProperty
-	if s.report.hit != nil && (s.pool.reduced.echoes.Load() || mayEndInRestart) {
+	skippedLevels := s.pool.omit.echoes && (s.pool.reduced.merged.Load() || s.pool.delay.hosts) // see applyMove
+	if s.report.hit != nil && (s.pool.reduced.echoes.Load() || skippedLevels || mayEndInRestart) {
 		return s.report, s.shrinkTrace(ctx)
 	}
 	return s.report, nil

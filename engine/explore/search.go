@@ -38,6 +38,10 @@ type Options struct {
 	// level), and MaxMemory the heap growth in bytes. Zero means no limit.
 	Depth, MaxStates int
 	MaxMemory        uint64
+	// Budget, if not zero, asks for a verdict within this many states. The search uses the reductions
+	// for large searches from the start, and stops in the middle of a level. Its only other stage, if
+	// Early is set, is the random runs.
+	Budget int
 	// Workers is the number of goroutines that share each level. Zero means GOMAXPROCS.
 	Workers int
 	Reduce  Reductions
@@ -56,6 +60,7 @@ type Options struct {
 	Rest func()
 
 	checker     determinismChecker // each worker's initial checker
+	stopAt      int                // ends the search as soon as it has more states; 0 means no limit
 	maxFactSets int                // ends the search after the level that reaches it; 0 means no limit
 	limits      stageLimits        // of the preliminary stages; zero means the defaults
 }
@@ -67,6 +72,9 @@ type Options struct {
 // An error means invalid options or a faulty protocol. If ctx ends, Search returns a report whose
 // Stop field gives the cause.
 func Search(ctx context.Context, w *engine.World, o Options) (*Report, error) {
+	if o.Budget > 0 {
+		return searchOnBudget(ctx, w, o)
+	}
 	if o.Early != nil {
 		return searchInStages(ctx, w, o)
 	}
@@ -119,6 +127,9 @@ func newSearchFor(w *engine.World, o Options, props []*engine.Property, stopOnBr
 		s.pool.omit.echoes = mayEcho(s.pool, w)
 		s.pool.omit.history = mayOmitHistory(s.pool, w, &o)
 		s.pool.omitUnreadSinks()
+	}
+	s.pool.renamings = s.pool.soundRenamings(w)
+	if o.Reduce.large {
 		s.pool.reduceCalls(w, &o)
 	}
 	s.report = &Report{Workers: o.Workers, Network: w.System().Config().Network, about: o.Property, stopOnBreak: stopOnBreak, start: w}

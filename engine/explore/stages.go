@@ -71,6 +71,42 @@ func searchInStages(ctx context.Context, w *engine.World, o Options) (*Report, e
 	return r, err
 }
 
+// searchOnBudget implements Search when Options.Budget is set. Once it has a run, it spends the same
+// number of states on a search for the shortest.
+func searchOnBudget(ctx context.Context, w *engine.World, o Options) (*Report, error) {
+	onEarly := o.Early
+	o.Early = nil
+	o.stopAt = o.Budget
+	o.Budget = 0
+
+	large := o
+	large.Reduce.large = o.Reduce.Unobserved
+	r, err := Search(ctx, w, large)
+	if err != nil {
+		return nil, err
+	}
+
+	if r.Stop == StopStates && !r.hasRun() && onEarly != nil {
+		found, err := searchRandomly(ctx, w, o, randomTimeout(w))
+		if err != nil || found == nil {
+			return r, err
+		}
+		r.adoptRun(found)
+	}
+	if !r.Longer {
+		return r, nil
+	}
+
+	if onEarly != nil {
+		onEarly(Early{Report: r, Menu: w.System().Config().Menu})
+	}
+	shortest, err := Search(ctx, w, o)
+	if err != nil || shortest.hasRun() {
+		return shortest, err
+	}
+	return r, nil
+}
+
 // runStages runs the stages of searchInStages and passes each preliminary result to emit.
 func runStages(ctx context.Context, w *engine.World, o Options, emit func(Early)) (*Report, error) {
 	if o.Sight != nil || o.Depth > 0 || o.MaxStates > 0 && o.MaxStates <= o.limits.direct {

@@ -319,6 +319,8 @@ type envState struct {
 
 // pool interns the parts of all states of a search. The workers share it.
 type pool struct {
+	renamings []engine.Renaming // of symmetry reduction; nil without it
+
 	sys         *engine.System
 	menu        engine.Menu
 	calls       []engine.Choice    // every call that the menu offers

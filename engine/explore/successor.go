@@ -219,6 +219,9 @@ func (wk *worker) applyMove(r row, mv *move) {
 	succ := &wk.pending[wk.numPending]
 	succ.setFrom(r, at, len(wk.changes), mv.env.env, &s)
 	succ.parent, succ.delay = wk.parent, uint32(mv.length(wk.pool)-1)
+	if wk.pool.omit.echoes {
+		succ.delay = 0 // the run will not be the shortest anyway, and postponed rows include duplicates
+	}
 	wk.queueSuccessor(r, succ, s.stopMask)
 }
 

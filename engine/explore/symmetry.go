@@ -30,7 +30,7 @@ type termCache [][]uint64
 // newSymmetry returns nil if no nodes are interchangeable, or if an order is part of the fingerprint:
 // on a FIFO network, or because the question reads it.
 func newSymmetry(p *pool) *symmetry {
-	renamings := p.sys.Renamings()
+	renamings := p.renamings
 	if renamings == nil || p.net == engine.Fifo || len(p.reads.FactOrders)+len(p.reads.SendOrders) > 0 {
 		return nil
 	}
@@ -47,11 +47,47 @@ func countMoved(r engine.Renaming) (moved int) {
 	return moved
 }
 
-func maybeNewSymmetry(p *pool, r Reductions) *symmetry {
-	if !r.Symmetry {
+// soundRenamings returns the renamings that a search from w may use, or nil.
+//
+// Symmetric peers, such as Raft's servers, need more care than acceptors. Clients' calls name them, and
+// neither the client history nor the body of a request is renamed. So the search must omit the history,
+// and start before any request was made. Later states are rarely symmetric anyway.
+func (p *pool) soundRenamings(w *engine.World) []engine.Renaming {
+	isSymmetricPeer := func(r engine.Role) bool { return r.Alike && r.Peers }
+	switch {
+	case !p.reduce.Symmetry:
+		return nil
+	case !slices.ContainsFunc(p.sys.Protocol().Roles, isSymmetricPeer):
+		return p.sys.Renamings()
+	case !p.omit.history || w.Steps() > 0:
 		return nil
 	}
-	return newSymmetry(p)
+
+	specific := p.menu
+	specific.Calls = slices.DeleteFunc(slices.Clone(p.menu.Calls), p.treatsRoutesAlike)
+	return w.Offering(specific).System().Renamings()
+}
+
+// treatsRoutesAlike reports whether a call may go to each node of one role, and names no other
+// symmetric node. A renaming then maps each of its routes to another.
+func (p *pool) treatsRoutesAlike(call engine.Choice) bool {
+	isNode := func(word string) bool { return p.sys.Role(engine.NodeID(word)) != nil }
+	routes := p.sys.OfferedAs(&p.menu, call)
+	if len(routes) < 2 || p.sys.Role(call.From).Alike || slices.ContainsFunc(call.Args(), isNode) {
+		return false
+	}
+
+	var targets, wholeRole []engine.NodeID
+	for _, route := range routes {
+		_, via := route.SplitVia()
+		targets = append(targets, via)
+	}
+	for _, n := range p.sys.Nodes() {
+		if n.Role == p.sys.Role(targets[0]).ID {
+			wholeRole = append(wholeRole, n.ID)
+		}
+	}
+	return slices.Equal(targets, wholeRole)
 }
 
 // getOrCompute returns the terms of a part, calling term for each renaming if they are not cached.

@@ -107,7 +107,7 @@ func roleSpecs() []engine.Role {
 				{Name: timerTimeout, Ticks: [2]int{80, 80}, Bar: true, Help: "give up waiting for a reply"},
 				{Name: timerKeepAlive, Ticks: [2]int{30, 30}, Help: "renew the lease"},
 			}},
-		{ID: "server", Plural: "servers", Suspends: suspendsExpiry, Column: 1, Peers: true, Hub: true, Clock: true, Summary: []string{"term", "log", "committed", "role"}, Timers: serverTimers, Strip: logStrip(), Says: serverCaption,
+		{ID: "server", Plural: "servers", Suspends: suspendsExpiry, Column: 1, Peers: true, Alike: true, Hub: true, Clock: true, Summary: []string{"term", "log", "committed", "role"}, Timers: serverTimers, Strip: logStrip(), Says: serverCaption,
 			Early: isEarly,
 			Leads: func(n engine.Node) bool { return n.(server).role == leader }},
 		{ID: "resource", Plural: "resources", Column: 2, Says: guarded.Says()},
@@ -169,6 +169,7 @@ func buildSetup(cfg engine.Config) (engine.Setup, error) {
 		Moot:       c.mootProperties(),
 		ClockTick:  c.clockTick(),
 		Numbering:  c.numbering(),
+		Unlike:     c.asymmetricRoles(cfg),
 		Clockless:  !c.leaseReads && c.ttl == 0,
 		Panels:     []engine.Panel{{ID: "logs", Title: "logs, server by server", Draw: c.drawLogs}},
 	}

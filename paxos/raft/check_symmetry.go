@@ -1,0 +1,51 @@
+package raft
+
+import (
+	"slices"
+
+	"synod/engine"
+	"synod/quorum/sets"
+)
+
+// asymmetricRoles returns the role of the servers, unless they differ only in their names. Membership
+// entries, mutations and start lines name servers, a witness is special, and the clients of leases
+// fall back on the first server.
+func (c *cluster) asymmetricRoles(cfg engine.Config) []string {
+	if c.reconfigurable || c.mutations != nil || len(cfg.Start) > 0 || c.witnesses != 0 || c.machine != machineLast {
+		return []string{"server"}
+	}
+	return nil
+}
+
+// Rename implements engine.Renamer. The configuration stays, since it consists of all servers.
+func (s server) Rename(to func(engine.NodeID) engine.NodeID) engine.Node {
+	for _, id := range []*engine.NodeID{&s.id, &s.votedFor, &s.leaderID, &s.transferee} {
+		*id = to(*id)
+	}
+	for _, set := range []*sets.Set{&s.votes, &s.refusals, &s.recentlyActive, &s.paused} {
+		*set = s.servers.Rename(*set, to)
+	}
+	s.nextIndex = s.renameIndexes(s.nextIndex, to)
+	s.matchIndex = s.renameIndexes(s.matchIndex, to)
+
+	s.pending = slices.Clone(s.pending)
+	for i := range s.pending {
+		s.pending[i].acks = s.servers.Rename(s.pending[i].acks, to)
+	}
+	return s
+}
+
+// renameIndexes returns a leader's indexes, each at the position of its renamed server.
+func (c *cluster) renameIndexes(indexes []int, to func(engine.NodeID) engine.NodeID) []int {
+	renamed := slices.Clone(indexes)
+	for i, index := range indexes {
+		renamed[c.servers.Index(to(c.servers[i]))] = index
+	}
+	return renamed
+}
+
+// Rename implements engine.Renamer.
+func (c client) Rename(to func(engine.NodeID) engine.NodeID) engine.Node {
+	c.pending.via = to(c.pending.via)
+	return c
+}
