@@ -87,6 +87,8 @@ type About struct {
 	At         *timeline.Point // where the query is asked; may be nil
 	Menu       *engine.Menu    // has the calls of the fault model, including those already made; may be nil
 	Exercise   bool            // Goal is asked in an exercise; see About.Reach
+
+	growth growth // set by Case.Grow
 }
 
 // AboutInvariant returns the query whether an expression can be false.
@@ -100,7 +102,7 @@ func Say(r *explore.Report, w *engine.World, a About) Answer {
 		return a.livenessAnswer(r, w)
 	}
 	bounds := Bounds(w, r)
-	return Answer{
+	answer := Answer{
 		Question:  a.formatQuestion(),
 		Short:     a.verdict(r, w, bounds),
 		Statement: a.statement(r, w, bounds),
@@ -109,6 +111,7 @@ func Say(r *explore.Report, w *engine.World, a About) Answer {
 		More:      reportNotes(r, w, a),
 		Cost:      a.describeCost(r),
 	}
+	return a.growth.reword(answer, r, w)
 }
 
 // Reaching reports whether the query is about reachability rather than an invariant.

@@ -23,7 +23,7 @@ import (
 func (a *app) checkCommand() *cobra.Command {
 	sf, questions, all := &searchFlags{}, false, false
 	var cmd *cobra.Command
-	cmd = newCommand("check NAME|FILE|- [flags]", cobra.MaximumNArgs(1), func(args []string) error {
+	cmd = newCommand("check PROTOCOL|NAME|FILE|- [flags]", cobra.MaximumNArgs(1), func(args []string) error {
 		switch {
 		case questions:
 			if err := rejectNonProofFlags(cmd); err != nil {
@@ -85,6 +85,9 @@ type searchPlan struct {
 	script       *script.Script               // the file; nil for a liveness check
 	isAtMark     bool                         // see searchStart.isAtMark
 	skippedSteps int                          // see searchStart.skippedSteps
+	scriptCalls  []engine.Choice              // see searchStart.scriptCalls
+	isGrown      bool                         // the question grew within a budget, which follow-up searches would exceed
+	hasLarger    bool                         // it did not reach its full size
 }
 
 // searchGCPercent makes collections rare, since a search keeps most of what it allocates. Garbage
@@ -97,10 +100,12 @@ func (a *app) runCheck(arg string, sf *searchFlags) error {
 		return err
 	}
 	sf.checksProperty = sf.goal == "" && sf.invariant == "" && sf.unknown == ""
+	sf.isCluster = a.namesCluster(arg)
 	ss, err := a.loadSearchStart(arg, sf)
 	if err != nil {
 		return err
 	}
+	ss.supplyCalls(sf)
 	plan, err := a.planSearch(ss, sf)
 	if err != nil {
 		return err
@@ -144,7 +149,7 @@ func (a *app) runCheck(arg string, sf *searchFlags) error {
 
 // planSearch builds the start state and options of a search from the flags.
 func (a *app) planSearch(ss *searchStart, sf *searchFlags) (*searchPlan, error) {
-	plan := &searchPlan{from: ss.world, at: ss.at, before: ss.before, script: ss.script, isAtMark: ss.isAtMark, skippedSteps: ss.skippedSteps}
+	plan := &searchPlan{from: ss.world, at: ss.at, before: ss.before, script: ss.script, isAtMark: ss.isAtMark, skippedSteps: ss.skippedSteps, scriptCalls: ss.scriptCalls}
 	plan.expect = func(r *explore.Report) string {
 		switch {
 		case r.Broken != nil:
@@ -244,6 +249,11 @@ func (sf *searchFlags) query(ss *searchStart) (about ask.About) {
 // selectSearch sets p.search to an invariant check, a goal search or a knowledge search, and
 // compiles the expression that it needs.
 func (p *searchPlan) selectSearch(ss *searchStart, sf *searchFlags) error {
+	isInvariant := sf.checksProperty && !p.about.Reaching() && (sf.property == "" || p.about.Property != nil)
+	if sf.isCluster && isInvariant && !sf.setsBounds() && !ss.hasBounds {
+		p.search = p.grow
+		return nil
+	}
 	if p.about.Goal == "" {
 		p.search = func(ctx context.Context, w *engine.World, o explore.Options) (*explore.Report, error) {
 			return ask.Break(ctx, ss.at, p.about.Property, w, o)

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -96,6 +97,7 @@ func (a *app) printAnswer(ctx context.Context, r *explore.Report, plan *searchPl
 		doc := newChecked(r, answer, plan.about, f.run)
 		doc.Assumed, doc.Unchecked = plan.world.Assumed(), len(plan.world.System().Config().Start) > 0
 		doc.Changes = plan.changesOf(f.run)
+		doc.Notes = append(doc.Notes, plan.scriptNotes(r, sf)...)
 		doc.addLiveness(r)
 		if limits, _ := ask.Limits(r, plan.world); len(limits) > 0 {
 			doc.Next = formatFlags(limits)
@@ -146,8 +148,19 @@ func (p *searchPlan) nextSteps(r *explore.Report, sf *searchFlags) (lines []stri
 	if command := p.suggestCalls(r, sf); command != "" {
 		lines = append(lines, "No client makes a call in this model. With the usual ones: "+command)
 	}
-	if note := p.noteScriptedViolation(r, sf); note != "" {
+	if p.hasLarger {
+		lines = append(lines, "To search on: "+sf.rerunCommand([]ask.Flag{{Name: "timeout", Value: "5m"}}))
+	}
+	return append(lines, p.scriptNotes(r, sf)...)
+}
+
+// scriptNotes says what the search took from the file's steps, and whether those contradict its verdict.
+func (p *searchPlan) scriptNotes(r *explore.Report, sf *searchFlags) (lines []string) {
+	if note := cmp.Or(p.noteScriptedViolation(r, sf), p.noteScriptedGoal(r, sf)); note != "" {
 		lines = append(lines, note)
+	}
+	if len(p.scriptCalls) > 0 {
+		lines = append(lines, "The header lists no calls, so the search uses the script's first: "+prose.JoinFunc(p.scriptCalls, ", ", engine.Choice.Line)+".")
 	}
 	return lines
 }

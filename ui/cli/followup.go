@@ -24,7 +24,7 @@ var followUpTimeout = 5 * time.Second
 // findSensitivity repeats a completed search that found nothing, relaxing one assumption at a time,
 // to learn which would change the answer. It does nothing for other results or with --first.
 func (p *searchPlan) findSensitivity(ctx context.Context, r *explore.Report, sf *searchFlags) (h ask.Hanging) {
-	if sf.first || r.Broken != nil || r.Found || r.Refuted() || !r.Exhausted {
+	if sf.first || p.isGrown || r.Broken != nil || r.Found || r.Refuted() || !r.Exhausted {
 		return h
 	}
 	ctx, stop := context.WithTimeout(ctx, max(followUpTimeout, sf.timeout))
@@ -37,7 +37,7 @@ func (p *searchPlan) findSensitivity(ctx context.Context, r *explore.Report, sf 
 // trySmallerModels runs reduced versions of a search that stopped before it had an answer. It does
 // nothing for other results or with --first.
 func (p *searchPlan) trySmallerModels(r *explore.Report, sf *searchFlags) (s ask.Smaller) {
-	if sf.first || r.Exhausted || r.Broken != nil || r.Found || r.Unjudged != "" {
+	if sf.first || p.isGrown || r.Exhausted || r.Broken != nil || r.Found || r.Unjudged != "" {
 		return s
 	}
 	if _, decided := ask.Limits(r, p.world); decided || sf.depth > 0 && r.Stop == explore.StopDepth {
@@ -115,6 +115,39 @@ func (p *searchPlan) noteScriptedViolation(r *explore.Report, sf *searchFlags) s
 		}
 	}
 	return note
+}
+
+// noteScriptedGoal returns a remark if the search does not reach its goal, although the file's own run
+// does so from the same state. Otherwise it returns "".
+func (p *searchPlan) noteScriptedGoal(r *explore.Report, sf *searchFlags) string {
+	if p.script == nil || p.options.Goal == nil || sf.unknown != "" || r.Found {
+		return ""
+	}
+	played, err := playScript(p.script)
+	if err != nil {
+		return ""
+	}
+
+	line := played.Line()
+	if p.at.Step >= len(line) || line[p.at.Step].State().Fingerprint() != p.at.World.Fingerprint() {
+		return "" // the search starts on another branch, or after an assumption
+	}
+	for _, at := range line[p.at.Step:] {
+		if holds, err := p.options.Goal(at.State()); err != nil || !holds {
+			continue
+		}
+
+		verb := "reaches"
+		if sf.invariant != "" {
+			verb = "violates"
+		}
+		note := "The file's own run " + verb + " it at step " + strconv.Itoa(at.Step)
+		if r.Exhausted {
+			note += ", with steps that are outside these bounds"
+		}
+		return note + "."
+	}
+	return ""
 }
 
 // baseCase returns the original search, for follow-up searches to vary.

@@ -23,8 +23,10 @@ type searchStart struct {
 	at           *timeline.Point // the point of that state in the run
 	before       []engine.Choice // the steps from start to world
 	menu         engine.Menu
-	isAtMark     bool // the search starts at checkMark because --at was not given
-	skippedSteps int  // the steps in a user's file that the search ignores because --at was not given
+	scriptCalls  []engine.Choice // the calls of menu, if they were taken from the script's steps
+	hasBounds    bool            // --with sets bounds of the search
+	isAtMark     bool            // the search starts at checkMark because --at was not given
+	skippedSteps int             // the steps in a user's file that the search ignores because --at was not given
 }
 
 // checkMark is the mark at which the check of a scenario's invariants starts by default. It lets a
@@ -34,7 +36,7 @@ const checkMark = "check-start"
 // loadSearchStart loads the script that arg names and applies the flags. A search starts at --at,
 // or by default at the start of a scenario and the end of a recording.
 func (a *app) loadSearchStart(arg string, sf *searchFlags) (*searchStart, error) {
-	s, _, err := a.loadScript(arg)
+	s, err := a.loadSearchScript(arg, sf)
 	if err != nil {
 		return nil, err
 	}
@@ -46,7 +48,7 @@ func (a *app) loadSearchStart(arg string, sf *searchFlags) (*searchStart, error)
 	if s.Changed() { // the expectations were written for other settings
 		s.Entries = slices.DeleteFunc(slices.Clone(s.Entries), func(e script.Entry) bool { return e.Kind == script.Expect })
 	}
-	ss := &searchStart{script: s}
+	ss := &searchStart{script: s, hasBounds: len(bounds) > 0}
 	if ss.start, err = s.World(presets.Protocols()); err != nil {
 		return nil, err
 	}

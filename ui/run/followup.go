@@ -31,7 +31,7 @@ type Further struct {
 // to LearnMore.
 func (s *Session) GoFurther(a Answered) func() Further {
 	r, q := a.Report, a.Of
-	if a.err != nil || r.Broken != nil || r.Found || r.Refuted() {
+	if a.err != nil || a.hasLarger || r.Broken != nil || r.Found || r.Refuted() {
 		return nil
 	}
 	c := *q.asked

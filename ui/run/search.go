@@ -11,6 +11,8 @@ import (
 	"synod/engine/script"
 	"synod/engine/timeline"
 	"synod/ui/ask"
+	"synod/ui/internal/playback/workload"
+	"synod/ui/show"
 )
 
 // Search is a model checker query, asked at a point. It is either running or answered.
@@ -29,6 +31,8 @@ type Search struct {
 	loop     int             // length of the cycle at the end of run
 
 	rising string // the numbers that are higher after each round of the cycle, such as "terms"; may be empty
+
+	hasLarger bool // the answer is about less than the whole question
 
 	other *Elsewhere // a run found under another configuration, or nil
 
@@ -49,22 +53,61 @@ type Answered struct {
 	run        []engine.Choice
 	unrepaired *explore.Report // the result without restarts and heals, if that was searched too
 	unmet      string          // the comparisons in the goal that never held
+	grown      *ask.Case       // the question that Report is about, if it grew
+	hasLarger  bool            // see Search.hasLarger
 	took       time.Duration
 	err        error
 }
+
+const msgSearchOn = "w searches on."
 
 // searchMemory is the memory limit of an interactive search, in bytes.
 const searchMemory = 2 << 30
 
 // CanBreak starts a safety query: can the scenario's invariant be violated from the cursor? Run the
 // returned search in the background and pass its result to Learn.
+//
+// The question grows from the smallest useful one until a budget of states is spent. If it is asked
+// again at the same point, there is no budget. Lessons and files with a check section have their own question.
 func (s *Session) CanBreak() (search func() Answered, err error) {
 	here := s.Time.Cursor()
 	p := ask.Property(here.World.System(), "")
-	return s.startQuery(here, ask.About{Property: p}, func(ctx context.Context, w *engine.World, o explore.Options) (r, _ *explore.Report, err error) {
-		r, err = ask.Break(ctx, here, p, w, o)
-		return r, nil, err
+	head := &s.Script.Head
+	hasOwnQuestion := head.Check != nil || head.Lesson.ID != "" || head.Lesson.Goal != ""
+	isFixed := hasOwnQuestion || (p != nil && p.Sometimes) || here.World.System().Protocol().Outside
+	searchesOn := s.Asked != nil && s.Asked.at == here && s.Asked.answer != nil && s.Asked.hasLarger
+	addsCalls := s.Timed() && len(head.Config.Menu.Calls) == 0
+
+	var grown *ask.Case
+	var isLargest bool
+	var q *Search
+	find, err := s.startQuery(here, ask.About{Property: p}, func(ctx context.Context, w *engine.World, o explore.Options) (r, _ *explore.Report, err error) {
+		if isFixed || searchesOn {
+			r, err = ask.Break(ctx, here, p, w, o)
+			lacksCalls := addsCalls && len(workload.Missing(w, w.System().Config().Menu.Calls)) > 0
+			if err != nil || isFixed || !r.Exhausted || !lacksCalls {
+				return r, nil, err
+			}
+		} else {
+			o.Budget = workload.StateBudget
+		}
+
+		grown = new(*q.asked)
+		grown.Options = o
+		isLargest, err = grown.Grow(ctx, addsCalls)
+		return grown.Report, nil, err
 	})
+	if err != nil {
+		return nil, err
+	}
+
+	q = s.Asked
+	return func() Answered {
+		answered := find()
+		answered.grown = grown
+		answered.hasLarger = grown != nil && !isLargest && !searchesOn
+		return answered
+	}, nil
 }
 
 // CanReach is like CanBreak, but asks whether a state that satisfies goal is reachable.
@@ -173,8 +216,18 @@ func (s *Session) Learn(a Answered) (answer ask.Answer, more []string, err error
 		return answer, nil, a.err
 	}
 	q := a.Of
+	q.hasLarger = a.hasLarger
+	if a.grown != nil {
+		q.asked = a.grown
+		q.about = a.grown.About
+		q.world = a.grown.World
+	}
+
 	q.about.Took, q.about.Unrepaired, q.about.Unmet = a.took, a.unrepaired, a.unmet
 	answer = ask.Say(a.Report, q.world, q.about)
+	if q.hasLarger {
+		answer.Short += " " + msgSearchOn
+	}
 	q.answer, q.run = &answer, a.run
 	if a.Report.Course != nil {
 		q.loop, q.rising = a.Report.Course.Loop, a.Report.Course.Renumbered
@@ -233,6 +286,9 @@ func (s *Session) Inquiry() *Inquiry {
 	case q.interim.Load() != nil:
 		early := q.interim.Load()
 		v.Answer, v.Run = early.text, len(early.run) > 0
+		if far != nil && !v.Run {
+			v.Answer += " " + show.Count(far.States) + " states (esc: stop)"
+		}
 	case far != nil:
 		v.Answer = ask.Searching(*far)
 	default:
