@@ -40,7 +40,8 @@ type app struct {
 	undelivered []screen.Delivery // results that wait for their screen to come to the front
 
 	unpark    func() // brings back the run that waits behind the start screen; nil if there is none
-	fromStart bool   // the user came to the screen in front from the start screen, not from the list
+	listPlace scenariolist.Place
+	fromStart bool // the user came to the screen in front from the start screen, not from the list
 
 	overlay overlay.Overlay // nil if none is open
 	prompts *prompt.Editor

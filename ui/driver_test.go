@@ -412,13 +412,6 @@ func (p *program) keys() keymap.Table {
 
 func (p *program) screenText() string { return p.m.Canvas().String() }
 
-// selectedName returns the first word of the selected row of a list.
-func (p *program) selectedName() string {
-	_, row, _ := strings.Cut(p.screenText(), "  > ")
-	name, _, _ := strings.Cut(row, " ")
-	return name
-}
-
 // expect stops the test unless the screen has every text.
 func (p *program) expect(texts ...string) *program {
 	p.t.Helper()

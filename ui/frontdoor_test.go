@@ -10,17 +10,11 @@ import (
 )
 
 func TestBrowseStartsWithADozenScenarios(t *testing.T) {
-	p := startScreen(t, 120, 60, Options{NoRecord: true}).click("Browse").expect(catalog.StartGroup)
-	scenarios := catalog.BrowseOrder()
-	for _, scenario := range scenarios[:12] {
-		if group := catalog.BrowseGroup(scenario); group != catalog.StartGroup {
-			t.Errorf("%s is listed under %q, want %q", scenario.Name, group, catalog.StartGroup)
-		}
-		p.expect("> " + scenario.Name).press("down")
+	p := startScreen(t, 120, 60, Options{NoRecord: true}).click("Browse").expect("1 of 12")
+	for _, scenario := range catalog.BrowseOrder()[:12] {
+		p.expect("> Start here", "> "+scenario.Script.Head.Title).press("down")
 	}
-	if next := scenarios[12]; catalog.BrowseGroup(next) == catalog.StartGroup {
-		t.Errorf("%s is a thirteenth scenario under %q", next.Name, catalog.StartGroup)
-	}
+	p.expect("> Paxos")
 }
 
 func TestMoreProtocolsListsTheWrongOnesLast(t *testing.T) {

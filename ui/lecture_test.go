@@ -120,7 +120,7 @@ func TestAttendeeCanLeaveAndReturn(t *testing.T) {
 	p.press("right")
 	l.receive().expect("✗ down", "1 step behind", "home lecture").press("home")
 	l.expectInSync().expectNot("✗ down")
-	l.press("s", "x", "1", "q").expect("away from the lecture", "> first-steps").press("home")
+	l.press("s", "x", "1", "q").expect("away from the lecture", "synod first-steps").press("home")
 	l.expectInSync()
 	l.m.Update(Followed{Lost: true})
 	l.expect("connection lost").press("?", "down").expect("Menu")

@@ -25,7 +25,7 @@ func TestVisitAndAddressRoundTrip(t *testing.T) {
 		t.Errorf("unknown address: got error %v, want an error and an unchanged screen", err)
 	}
 	p.m.Visit("chosen-but-unknown@3")
-	p.press("x", "1", "left", "q").expect("> chosen-but-unknown")
+	p.press("x", "1", "left", "q").expect("synod chosen-but-unknown")
 }
 
 func TestResumeRestoresRunAndBranches(t *testing.T) {

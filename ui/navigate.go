@@ -140,9 +140,27 @@ func (a *app) ShowRecordings() tea.Cmd      { return a.showList("", true) }
 
 func (a *app) showList(name string, recordings bool) tea.Cmd {
 	o := &a.options
-	config := scenariolist.Config{Offer: toCatalog(o.Offer), Recordings: recordings, NoRecord: o.NoRecord, Browser: o.inBrowser(), Follower: a.follower}
+	config := scenariolist.Config{Offer: toCatalog(o.Offer), Recordings: recordings, NoRecord: o.NoRecord, Browser: o.inBrowser(), Follower: a.follower, Place: &a.listPlace}
 	a.fromStart = recordings
 	return a.switchTo(func() screen.Screen { return scenariolist.New(a, config, name) })
+}
+
+func (a *app) ShowSearch() tea.Cmd {
+	a.ShowList("")
+	return a.front.(*scenariolist.Screen).PromptSearch()
+}
+
+func (a *app) TryChallenge(protocol string, index int) tea.Cmd {
+	cluster, err := run.Play(protocol, "", 0, a.env.Protocols)
+	if err != nil {
+		return a.Notify(show.Clean(err.Error()))
+	}
+
+	a.PlayCluster(cluster.Script, nil, true)
+	if a.front != a.runScreen {
+		return nil
+	}
+	return a.runScreen.TryChallenge(index)
 }
 
 func (a *app) ShowStart() tea.Cmd {

@@ -65,8 +65,8 @@ func TestRoleFromTheMenuOfARunReturnsToIt(t *testing.T) {
 }
 
 func TestRoleFromTheListOfLessonsReturnsToIt(t *testing.T) {
-	p := start(t, 80, 24, Options{NoRecord: true}).pressUntil("up", "> be-replica")
-	p.press("enter").expect("You hold ").press("q").expect("> be-replica")
+	p := start(t, 80, 24, Options{NoRecord: true}).press("shift+tab").pressUntil("down", "> "+roleplay.Find("be-replica").Title)
+	p.press("enter").expect("You hold ").press("q").expect("> " + roleplay.Find("be-replica").Title)
 }
 
 func TestAddressOpensRound(t *testing.T) {

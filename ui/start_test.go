@@ -23,7 +23,7 @@ func TestStartScreenLeadsEverywhere(t *testing.T) {
 		if size[0] >= 80 {
 			p.expect("promised", "Promise")
 		}
-		p.click("Browse").expect("> first-steps").press("esc").expect("> Play")
+		p.click("Browse").expect("synod first-steps").press("esc").expect("> Play")
 		p.click("Replay").expect("No run is recorded yet").press("esc").expect("> Play")
 	}
 	p := startScreen(t, 80, 24, Options{}).press("down", "enter").expect("Lesson L1 · One voter is not enough")

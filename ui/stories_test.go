@@ -13,7 +13,7 @@ import (
 
 // Each test in this file is a whole session, from the first key to the last.
 func TestStoryFirstFiveMinutes(t *testing.T) {
-	p := start(t, 80, 24, Options{NoRecord: true, First: true}).expect("> Play").press("down", "down", "down", "enter").expect("> first-steps")
+	p := start(t, 80, 24, Options{NoRecord: true, First: true}).expect("> Play").press("down", "down", "down", "enter").expect("synod first-steps")
 	p.press("enter").expect("First steps", "step 0 of 11", "→ read on")
 	for p.session().Player.Upcoming() != nil {
 		if q := p.session().Question(); q != nil {
@@ -24,7 +24,7 @@ func TestStoryFirstFiveMinutes(t *testing.T) {
 	p.expect("agreement ✓", "The script ends here. space lets the cluster run on")
 	p.press("left", "left", "left").press("s").expect("Free play").press("d", "d").expect("You dropped")
 	p.press("x", "3").expect("A3 crashes").press("home").expect("Back at the script")
-	p.press("q").expect("> first-steps")
+	p.press("q").expect("synod first-steps")
 }
 
 func TestStoryBackoffEndsLivelock(t *testing.T) {

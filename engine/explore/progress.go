@@ -139,13 +139,22 @@ func (s *search) withinLimits(wk *worker, n int) bool {
 	if wk.err != nil {
 		s.control.stopped.Store(true) // stop the other workers too
 	}
-	if limit := s.opts.stopAt; limit > 0 && s.visited.len() > limit {
-		s.control.stop(stateLimit(limit))
+	if limit := s.opts.stopAt; limit > 0 && s.cost() > limit {
+		s.control.stop(stateLimit(s.visited.len()))
 	}
 	if s.opts.Rest != nil {
 		s.opts.Rest()
 	}
 	return !s.control.stopped.Load()
+}
+
+// cost returns the work so far, in states. Usually the states share a few host values and fact sets. Where
+// they do not, those take most of the time, since each needs the protocol's own code.
+func (s *search) cost() int {
+	const perHostValue, perFactSet = 20, 5
+	hostValues := len(*s.pool.hosts.vals.Load())
+	factSets := len(*s.pool.facts.vals.Load())
+	return max(s.visited.len(), perHostValue*hostValues, perFactSet*factSets)
 }
 
 // heapBytes returns the size of the heap's objects, including uncollected garbage.

@@ -40,7 +40,7 @@ type Options struct {
 	MaxMemory        uint64
 	// Budget, if not zero, asks for a verdict within this many states. The search uses the reductions
 	// for large searches from the start, and stops in the middle of a level. Its only other stage, if
-	// Early is set, is the random runs.
+	// Early is set, is the random runs. It stops sooner if its states are unusually slow to compute.
 	Budget int
 	// Workers is the number of goroutines that share each level. Zero means GOMAXPROCS.
 	Workers int
@@ -60,7 +60,7 @@ type Options struct {
 	Rest func()
 
 	checker     determinismChecker // each worker's initial checker
-	stopAt      int                // ends the search as soon as it has more states; 0 means no limit
+	stopAt      int                // ends the search as soon as its cost is higher; 0 means no limit
 	maxFactSets int                // ends the search after the level that reaches it; 0 means no limit
 	limits      stageLimits        // of the preliminary stages; zero means the defaults
 }

@@ -36,7 +36,7 @@ func newStrip() *engine.Strip {
 func (c *cluster) drawFormula(*engine.World, engine.NodeID) engine.Doc {
 	n := len(c.nodes)
 	q := max(1, n/c.divisor)
-	doc := engine.Doc{engine.Text{{Text: fmt.Sprintf("Q = n/k = %d/%d is %d. With R = W = %d:", n, c.divisor, q, q)}}}
+	doc := engine.Doc{engine.Text{{Text: fmt.Sprintf("Q = n/k = %d/%d is %d in whole nodes; k is a free parameter. With R = W = %d:", n, c.divisor, q, q)}}}
 	return append(doc, arithmetic.Question{
 		Reads: sets.Threshold(n, q), Writes: sets.Threshold(n, q), P: 0.01, Workload: arithmetic.Workload{Reads: 0.5},
 		Names: func(i int) string { return string(c.nodes[i]) },

@@ -123,12 +123,14 @@ func (g *grower) searchRung(ctx context.Context, q rung) (*attempt, error) {
 		}
 
 		g.hasWalked = true
-		a, err = g.searchUpTo(ctx, g.whole, 1, func(explore.Early) {})
-		if err != nil {
+		walked, err := g.searchUpTo(ctx, g.whole, 1, func(explore.Early) {})
+		switch {
+		case err != nil:
 			return nil, err
-		}
-		if a.report.Broken != nil {
+		case walked.report.Broken != nil: // look for a shorter run
 			return g.searchUpTo(ctx, g.whole, growthProbe, g.notify)
+		case g.left <= a.report.States:
+			return a, nil
 		}
 	}
 	return g.searchUpTo(ctx, q, g.left, nil)
@@ -167,7 +169,7 @@ func (g *grower) isUseful(ctx context.Context, a *attempt) bool {
 	r, err := explore.Search(ctx, a.world, explore.Options{
 		Goal:   func(w *engine.World) (bool, error) { return w.History().Len() >= operations, nil },
 		Reads:  &engine.Reads{History: true},
-		Reduce: g.Options.Reduce, Budget: growthProbe, Rest: g.Options.Rest,
+		Reduce: g.Options.Reduce, Budget: max(growthProbe, a.report.States), Rest: g.Options.Rest,
 	})
 	return err == nil && r.Found
 }

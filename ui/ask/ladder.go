@@ -11,9 +11,11 @@ import (
 
 // rung is one of the questions that Grow asks in turn.
 type rung struct {
-	menu       engine.Menu // has only the calls that are still to be made
-	property   *engine.Property
-	candidates []engine.NodeID // if set, no other node starts an election
+	menu        engine.Menu // has only the calls that are still to be made
+	property    *engine.Property
+	candidates  []engine.NodeID // if set, no other node starts an election
+	rivals      []engine.NodeID // the candidates and the leader
+	isSeparated bool            // the rivals cannot reach each other
 }
 
 // ladder returns ever larger questions, of which the last is the query's own. The first has the fewest
@@ -49,7 +51,15 @@ func (c *Case) ladder(addCalls bool) (rungs []rung) {
 	withLimits := whole
 	withLimits.property = small.property
 
-	rungs = []rung{small.narrowed(w), withFaults.narrowed(w), withFaults, withLimits, whole}
+	// Proposers compete only if their calls overlap. Elections overlap the calls anyway, and a read has
+	// something to miss only after a write.
+	p := w.System().Protocol()
+	ordered := small.narrowed(w)
+	if addCalls && len(ordered.menu.Calls) > 1 && (workload.HasLeaders(p) || !workload.HasBallots(p)) {
+		ordered.menu.InOrder = true
+	}
+
+	rungs = []rung{ordered.separated(w), ordered, small.narrowed(w), withFaults.narrowed(w), withFaults, withLimits, whole}
 	slices.Reverse(rungs) // so that the last of equal questions stays
 	rungs = slices.CompactFunc(rungs, func(a, b rung) bool {
 		return a.property == b.property && a.describe(w) == b.describe(w) &&
@@ -118,6 +128,7 @@ func (q rung) narrowed(w *engine.World) rung {
 
 	sys := w.System()
 	q.candidates = candidates
+	q.rivals = rivals
 	q.menu.Never = slices.Clone(q.menu.Never)
 	for _, n := range sys.Nodes() {
 		if n.Role == sys.Role(elections[0].From).ID && !slices.Contains(candidates, n.ID) {
@@ -131,6 +142,29 @@ func (q rung) narrowed(w *engine.World) rung {
 			if _, via := route.SplitVia(); via == rivals[i%rivalCount] {
 				q.menu.Calls[i] = route
 			}
+		}
+	}
+	return q
+}
+
+// separated returns q without messages between the hosts of its rivals. They then compete through the
+// other nodes only, where their quorums overlap.
+func (q rung) separated(w *engine.World) rung {
+	sys := w.System()
+	isThird := func(n engine.NodeSpec) bool {
+		return n.Role == sys.Role(q.rivals[0]).ID && !slices.Contains(q.rivals, n.ID)
+	}
+	if q.rivals == nil || !slices.ContainsFunc(sys.Nodes(), isThird) {
+		return q
+	}
+
+	q.isSeparated = true
+	q.menu.Never = slices.Clone(q.menu.Never)
+	for _, a := range sys.NodesOn(sys.HostOf(q.rivals[0])) {
+		for _, b := range sys.NodesOn(sys.HostOf(q.rivals[1])) {
+			q.menu.Never = append(q.menu.Never,
+				engine.Ban{Choice: engine.Choice{Verb: engine.DeliverMsg, From: a, To: b}},
+				engine.Ban{Choice: engine.Choice{Verb: engine.DeliverMsg, From: b, To: a}})
 		}
 	}
 	return q
@@ -164,6 +198,10 @@ func (q rung) describe(w *engine.World) string {
 		parts[0] = phrase("requests", prose.Count(n, "request", "requests"), strings.Join(slices.Compact(names), ", "))
 	}
 
+	if q.menu.InOrder {
+		parts[0] = phrase("in-turn", parts[0])
+	}
+
 	p := w.System().Protocol()
 	for _, b := range q.menu.Bounds {
 		if b.Limit == p.Limits[0].Name {
@@ -172,6 +210,9 @@ func (q rung) describe(w *engine.World) string {
 	}
 	if q.candidates != nil {
 		parts = append(parts, phrase("only-candidates", prose.JoinFunc(q.candidates, " or ", p.NodeName)))
+	}
+	if q.isSeparated {
+		parts = append(parts, phrase("separated", p.NodeName(q.rivals[0]), p.NodeName(q.rivals[1])))
 	}
 	if q.menu.Crashes == 0 {
 		parts = append(parts, formatBudget(0, "crash"))

@@ -8,6 +8,7 @@ import (
 	"synod/engine/explore"
 	"synod/engine/script"
 	"synod/presets"
+	"synod/ui/ask"
 	"synod/ui/internal/playback/workload"
 	"synod/ui/run"
 )
@@ -31,12 +32,29 @@ func (a *app) loadSearchScript(arg string, sf *searchFlags) (*script.Script, err
 	if err != nil {
 		return nil, err
 	}
-	session.Script.Head.Config.Names = nil // flags and traces know the nodes by their IDs
+
+	cfg := &session.Script.Head.Config
+	cfg.Names = nil // flags and traces know the nodes by their IDs
+
+	// What free play watches for, such as siblings, need not happen with so few calls.
+	sys := session.Time.Start().World.System()
+	cfg.Promised = slices.DeleteFunc(slices.Clone(cfg.Promised), func(id string) bool { return ask.Property(sys, id).Sometimes })
 	return session.Script, nil
 }
 
-// maxScriptCalls is how many of a script's calls a search takes over. Each multiplies the states.
-const maxScriptCalls = 3
+// countScriptCalls returns how many of the script's calls a search takes over. Each multiplies the
+// states, so there are more only if the script's own run shows that there is a counterexample to find.
+func (ss *searchStart) countScriptCalls(sf *searchFlags) int {
+	const usually, withViolation = 3, 4
+	played, err := playScript(ss.script)
+	if err != nil || !sf.checksProperty {
+		return usually
+	}
+	if broken, _ := ask.Violated(played.End, ask.Property(ss.world.System(), sf.property)); broken == nil {
+		return usually
+	}
+	return withViolation
+}
 
 // supplyCalls gives a search from the start some calls, if it has none: those of a useful question for a
 // cluster, and otherwise the script's first ones. A check section stays as it is.
@@ -50,8 +68,9 @@ func (ss *searchStart) supplyCalls(sf *searchFlags) {
 		return
 	}
 
+	limit := ss.countScriptCalls(sf)
 	for _, e := range ss.script.Entries {
-		if e.Kind == script.Choose && e.Choice.Verb == engine.CallOp && len(ss.scriptCalls) < maxScriptCalls {
+		if e.Kind == script.Choose && e.Choice.Verb == engine.CallOp && len(ss.scriptCalls) < limit {
 			// Under --with, the client may not exist.
 			if _, err := ss.world.Under(engine.Menu{Calls: []engine.Choice{e.Choice}}); err == nil {
 				ss.scriptCalls = append(ss.scriptCalls, e.Choice)

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -22,7 +23,7 @@ func (a *app) glossaryCommand() *cobra.Command {
 		var lines []string
 		switch {
 		case len(terms)+len(mentions)+len(more) == 0:
-			return usageErrorf("no term, definition or scenario contains '%s'; %s", words, buildScenarioIndex().suggestQuery(ui.Wanted(words)))
+			return usageErrorf("no term, definition or scenario contains '%s'; %s", words, cmp.Or(suggestEntry(words), "synod list shows all scenarios"))
 		case len(terms) == 0:
 			lines = formatDefinitions(mentions)
 		default:

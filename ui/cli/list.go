@@ -10,6 +10,7 @@ import (
 	"synod/engine"
 	"synod/presets"
 	"synod/ui"
+	"synod/ui/internal/course/catalog"
 	"synod/ui/plain"
 	"synod/ui/show"
 )
@@ -91,7 +92,7 @@ func (a *app) listMatches(words string, asJSON bool) error {
 	all := slices.Concat(named, others)
 	switch {
 	case len(all) == 0:
-		return usageErrorf("no scenario matches '%s'; %s", words, scenarios.suggestQuery(wanted))
+		return a.listNearest(words, asJSON)
 	case asJSON:
 		return a.printJSON(newScenarioListing(all))
 	}
@@ -99,10 +100,36 @@ func (a *app) listMatches(words string, asJSON bool) error {
 	if what := uncoveredTopic(wanted); what != "" {
 		lines = append([]string{"There is no scenario about '" + what + "' yet. The closest come first:", ""}, lines...)
 	}
-	if len(named) > 0 && len(others) > 0 {
+
+	ranked := catalog.Search(words)
+	if len(named) == 0 {
+		lines = append(lines, a.formatEntries("The best matches:", ranked)...)
+	} else {
+		ranked = slices.DeleteFunc(ranked, func(e catalog.Entry) bool { return e.Kind == catalog.ScenarioEntry || !e.IsClose })
+		if more := a.formatEntries("Lessons and things to try", ranked); more != nil {
+			lines = slices.Concat(lines, []string{""}, more)
+		}
+	}
+
+	if len(others) > 0 {
 		lines = append(lines, "", "Matches in the text:", "")
 	}
 	return a.printLines(append(lines, a.formatByGroup(others, all)...)...)
+}
+
+// listNearest prints what comes nearest to words that no scenario has all of, and fails.
+func (a *app) listNearest(words string, asJSON bool) error {
+	nearest := catalog.Search(words)
+	if len(nearest) == 0 {
+		return usageErrorf("no scenario matches '%s'; synod list shows all scenarios", words)
+	}
+
+	if !asJSON {
+		if err := a.printLines(a.formatEntries("The nearest:", nearest)...); err != nil {
+			return err
+		}
+	}
+	return usageErrorf("no scenario matches all of '%s'; the nearest is %s", words, nearest[0].Command())
 }
 
 // printList prints all scenarios.

@@ -104,7 +104,7 @@ func readError(arg string, err error) error {
 	case errors.Is(err, fs.ErrNotExist) && isName:
 		near := engine.Nearest(arg, presetNames())
 		if !strings.HasSuffix(near, "?") {
-			near += "; synod list shows them"
+			return usageErrorf("there is no scenario or file '%s'; %s", arg, cmp.Or(suggestEntry(arg), "synod list shows them"))
 		}
 		return usageErrorf("there is no scenario or file '%s'; expected %s", arg, near)
 	case errors.Is(err, fs.ErrNotExist):

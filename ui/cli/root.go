@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	_ "embed" // for go:embed
 	"errors"
 	"io"
@@ -187,6 +188,8 @@ func unknownCommandError(root *cobra.Command, args []string) error {
 		advice = "for a running cluster, write synod play " + last
 	case namesScript(last):
 		advice = "to open that scenario, write synod open " + last
+	default:
+		advice = cmp.Or(suggestEntry(strings.Join(args, " ")), advice)
 	}
 	return usageErrorf("there is no command '%s'; %s", word, advice)
 }
@@ -213,18 +216,4 @@ func unknownFlag(err error) string {
 		return unknown.GetSpecifiedName()
 	}
 	return ""
-}
-
-// suggestFlag returns a usage error that names the flag or parameter nearest to an unknown one.
-func suggestFlag(cmd *cobra.Command, err error, params []engine.Param) error {
-	if len(unknownFlag(err)) < 2 {
-		return usageErrorf("%s (%s --help lists the flags)", err, cmd.CommandPath())
-	}
-	var names []string
-	cmd.Flags().VisitAll(func(f *pflag.Flag) {
-		if len(f.Name) > 1 && (!f.Hidden || findParam(params, f.Name) != nil) {
-			names = append(names, "--"+f.Name)
-		}
-	})
-	return usageErrorf("%s; expected %s (see %s --help)", err, engine.Nearest("--"+unknownFlag(err), names), cmd.CommandPath())
 }

@@ -3,11 +3,9 @@ package cli
 import (
 	"cmp"
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 
-	"synod/engine"
 	"synod/presets"
 	"synod/ui"
 	"synod/ui/internal/course/catalog"
@@ -100,42 +98,26 @@ func uncoveredTopic(wanted []string) string {
 	return ""
 }
 
-// suggestQuery returns advice for a query without matches. It corrects typos and drops words until
-// some scenario matches.
-func (idx scenarioIndex) suggestQuery(wanted []string) string {
-	var known, try []string
-	for _, w := range wanted {
-		if idx.findMatches([]string{w}) == nil {
-			if known == nil {
-				known = idx.wordsByFrequency()
-			}
-			meant := engine.Closest(w, known)
-			i := slices.IndexFunc(meant, func(m string) bool { return len(w) >= minTypoLength && m[0] == w[0] })
-			if i < 0 {
-				continue
-			}
-			w = meant[i]
-		}
-		if more := append(slices.Clone(try), w); idx.findMatches(more) != nil {
-			try = more
-		}
+// maxNearest is the number of ranked entries that synod list prints.
+const maxNearest = 5
+
+// formatEntries returns a heading and the first entries, each with its command; nil if there is none.
+func (a *app) formatEntries(heading string, entries []catalog.Entry) []string {
+	var rows [][]string
+	for _, e := range entries[:min(len(entries), maxNearest)] {
+		rows = append(rows, []string{"  " + e.Command(), e.Title})
 	}
-	if try == nil {
-		return "synod list shows all scenarios"
+	if rows == nil {
+		return nil
 	}
-	return "try synod list " + strings.Join(try, " ")
+	return append([]string{heading}, a.formatTable(nil, rows)...)
 }
 
-// minTypoLength is the length of the shortest word that suggestQuery corrects.
-const minTypoLength = 5
-
-// wordsByFrequency returns the words of all scenarios, the most frequent first.
-func (idx scenarioIndex) wordsByFrequency() []string {
-	times := map[string]int{}
-	for _, d := range idx.documents {
-		for _, w := range d.Words[textsearch.InText] {
-			times[w]++
-		}
+// suggestEntry returns advice that names the best match for words, or "" if none is close.
+func suggestEntry(words string) string {
+	found := catalog.Search(words)
+	if len(found) == 0 || !found[0].IsClose {
+		return ""
 	}
-	return slices.SortedFunc(maps.Keys(times), func(a, b string) int { return cmp.Or(times[b]-times[a], cmp.Compare(a, b)) })
+	return "for '" + found[0].Title + "', write " + found[0].Command()
 }

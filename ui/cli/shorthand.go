@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"os"
 	"slices"
 	"strings"
@@ -12,6 +13,7 @@ import (
 	"synod/engine/script"
 	"synod/internal/prose"
 	"synod/presets"
+	"synod/ui/internal/playback/playbook"
 )
 
 // startWords maps the items of the start screen to the commands that replace them if an
@@ -32,6 +34,7 @@ func (a *app) expandShorthand(root *cobra.Command, args []string) []string {
 	if len(words) == 0 {
 		return args
 	}
+	args = resolveAlias(args, words)
 	word, rest := args[words[0]], slices.Delete(slices.Clone(args), words[0], words[0]+1)
 	source, _ := cutPoint(word)
 	lower := strings.ToLower(word)
@@ -51,6 +54,8 @@ func (a *app) expandShorthand(root *cobra.Command, args []string) []string {
 		a.screen.startItem = word
 		return rest
 	case slices.Contains(commandNames(root), word):
+	case protocolCalled(word) != "":
+		return a.expandShorthand(root, slices.Concat([]string{"play", word}, rest))
 	case presets.Protocols().Find(lower) != nil:
 		a.addParameterFlags(play, lower)
 		return slices.Concat([]string{"play", lower}, rest)
@@ -63,6 +68,28 @@ func (a *app) expandShorthand(root *cobra.Command, args []string) []string {
 		return slices.Concat(startWords[lower], rest)
 	}
 	return args
+}
+
+// resolveAlias replaces another word for a protocol, after a command that takes one, with its name.
+func resolveAlias(args []string, words []int) []string {
+	if len(words) < 2 || !slices.Contains([]string{"play", "check", "protocol"}, args[words[0]]) {
+		return args
+	}
+
+	args = slices.Clone(args)
+	args[words[1]] = cmp.Or(protocolCalled(args[words[1]]), args[words[1]])
+	return args
+}
+
+// protocolCalled returns the protocol for which word is an alias, or "". A protocol, scenario or file of
+// that name has priority.
+func protocolCalled(word string) string {
+	for _, l := range playbook.Listings() {
+		if slices.Contains(l.Aliases, strings.ToLower(word)) && presets.Protocols().Find(word) == nil && !namesScript(word) && !isRegularFile(word+scriptExt) {
+			return l.Protocol
+		}
+	}
+	return ""
 }
 
 // findWords returns the indexes of the arguments that are neither flags nor their values.

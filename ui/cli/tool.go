@@ -206,16 +206,33 @@ func (a *app) runTool(t *engine.Tool, flags []*toolFlag, asJSON bool) error {
 	if err != nil {
 		return err
 	}
+
+	mayWantCluster := presets.Protocols().Find(t.Name) != nil && !asJSON && isTerminal(a.out)
+	if mayWantCluster && len(settings) == 0 && !answer.Stopped {
+		return a.printToolSummary(t, answer.Doc)
+	}
 	if err := a.printTool(t, answer, asJSON); err != nil {
 		return err
 	}
-	if presets.Protocols().Find(t.Name) != nil && !asJSON && isTerminal(a.out) {
+	if mayWantCluster {
 		fmt.Fprintln(a.errs, "\n"+calculatorHint(t.Name))
 	}
 	if answer.Stopped {
 		return cmp.Or(signalError(ctx), ui.ErrInterrupted)
 	}
 	return nil
+}
+
+// printToolSummary prints the way to the cluster, and the first parts of a calculator's answer, on one screen.
+func (a *app) printToolSummary(t *engine.Tool, doc engine.Doc) error {
+	const maxLines = 18 // of 24, with the two hints and the shell's prompts
+	for len(doc) > 1 && strings.Count(pane.Print(doc, a.textWidth(), a.ascii), "\n") > maxLines {
+		doc = doc[:len(doc)-1]
+	}
+
+	lines := []string{"For a running cluster, write synod play " + t.Name + ". This is the calculator.", ""}
+	lines = append(lines, strings.Split(pane.Print(doc, a.textWidth(), a.ascii), "\n")...)
+	return a.printLines(append(lines, "Any setting gives the full report; see synod "+t.Name+" --help.")...)
 }
 
 // calculatorHint points from a calculator to the protocol of the same name.

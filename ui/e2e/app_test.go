@@ -201,7 +201,7 @@ func screenLines(screen string) []string {
 }
 
 func TestAppURLTracksStep(t *testing.T) {
-	s := newAppPage(t).navigate("all.html").waitForText("> Play").pressKeys("i").waitForText("> first-steps", "? menu").pressKeys("Enter").waitForText("step 0 of")
+	s := newAppPage(t).navigate("all.html").waitForText("> Play").pressKeys("i").waitForText("synod first-steps", "? menu").pressKeys("Enter").waitForText("step 0 of")
 	for i := 1; i <= 4; i++ {
 		s.pressKeys("Enter").waitForText(fmt.Sprintf("step %d of", i))
 	}
@@ -280,7 +280,7 @@ func TestAppCounterexampleCanBeBranchedAndSaved(t *testing.T) {
 	if out, err2 := exec.Command(program, "run", file).CombinedOutput(); err != nil || err2 != nil || !strings.Contains(string(out), "A3") {
 		t.Errorf("the download does not replay the crash of A3: %v, %v: %s", err, err2, out)
 	}
-	s.navigate("all.html?again").waitForText("> first-steps")
+	s.navigate("all.html?again").waitForText("synod first-steps")
 	s.eval(fmt.Sprintf(`(() => { const d = new DataTransfer(); d.items.add(new File([%q], "mine.synod")); document.body.dispatchEvent(new DragEvent("drop", { dataTransfer: d, bubbles: true })) })()`, text))
 	s.waitForText("✗ down")
 	s.checkClean()

@@ -1,45 +1,100 @@
 package catalog
 
 import (
+	"cmp"
 	"slices"
+	"strings"
 
 	"synod/presets"
 )
 
-// StartGroup is the heading of the scenarios that Browse lists first.
-const StartGroup = "Start here"
+// The topics that select scenarios from the others.
+const (
+	StartTopic   = "Start here"
+	ArticleTopic = "Source article"
+)
 
-// startScenarios are the scenarios of StartGroup, in reading order.
-var startScenarios = []string{
-	"first-steps", "basic-paxos", "chosen-but-unknown", "duelling-proposers", "promise-lost",
-	"two-of-three", "stale-read", "concurrent-siblings", "read-repair", "sloppy-quorum",
-	"log-basic", "raft-basic",
+// section is a heading within a topic.
+type section struct {
+	heading   string
+	scenarios string // their names, in reading order; if empty, those whose group is the heading
 }
 
-// BrowseGroup returns the heading under which Browse lists a scenario.
-func BrowseGroup(p presets.Preset) string {
-	if slices.Contains(startScenarios, p.Name) {
-		return StartGroup
+// articleSections follow the order of the article with which synod began.
+var articleSections = []section{
+	{"Section 2: consistent hashing", "ring-tour virtual-nodes"},
+	{"Sections 3.1 and 4.1: its quorums", "naive-quorum naive-quorum-half naive-quorum-crossed naive-quorum-right"},
+	{"Sections 3.2 and 4.2: its Paxos", "naive-paxos naive-vote naive-vote-stuck naive-paxos-right"},
+	{"Section 5: applications", "fenced-writer gfs-stale-replica one-after-quorum sloppy-quorum lock-in-line etcd-lock in-sync-all rmq-confirms"},
+	{"Section 8: how the two differ", "quorums-or-paxos quorums-or-paxos-log"},
+}
+
+var topics = []struct {
+	name     string
+	sections []section
+}{
+	{StartTopic, []section{{StartTopic, `first-steps basic-paxos chosen-but-unknown duelling-proposers promise-lost
+		two-of-three stale-read concurrent-siblings read-repair sloppy-quorum log-basic raft-basic`}}},
+	{"Paxos", groups("Paxos", "Paxos: mistakes", "Paxos: family", "Two-phase commit")},
+	{"Quorums", groups("Quorum store", "Quorum: mistakes", "Write-all groups")},
+	{"Logs and Raft", groups("Paxos: logs", "Raft")},
+	{"Real systems", groups("Riak", "Cassandra", "Kafka", "GFS", "HDFS", "ZooKeeper", "etcd", "RabbitMQ")},
+	{ArticleTopic, articleSections},
+	{"Classic figures", groups("Classic figures")},
+}
+
+func groups(names ...string) (sections []section) {
+	for _, name := range names {
+		sections = append(sections, section{heading: name})
 	}
-	return p.Script.Head.Group
+	return sections
 }
 
-// BrowseOrder returns Presets with StartGroup before the other built-in groups. Scenarios that a
-// program has added stay first.
-func BrowseOrder() []presets.Preset {
+// Listed is a scenario at one of its places in the browser.
+type Listed struct {
+	presets.Preset
+	Topic, Heading string
+}
+
+// BrowseOrder returns the scenarios by topic. Those of StartTopic and ArticleTopic appear in their own
+// group too. A group that a program has added is a topic of its own, and comes first.
+func BrowseOrder() []Listed {
 	all := Presets()
-	indexOf := func(name string) int {
-		return slices.IndexFunc(all, func(p presets.Preset) bool { return p.Name == name })
-	}
-	firstBuiltIn := indexOf(startScenarios[0])
-	ordered := slices.Clone(all[:firstBuiltIn])
-	for _, name := range startScenarios {
-		ordered = append(ordered, all[indexOf(name)])
-	}
-	for _, p := range all[firstBuiltIn:] {
-		if BrowseGroup(p) != StartGroup {
-			ordered = append(ordered, p)
+	var builtIn, added []Listed
+	for _, topic := range topics {
+		for _, s := range topic.sections {
+			for _, p := range s.selectFrom(all) {
+				builtIn = append(builtIn, Listed{p, topic.name, s.heading})
+			}
 		}
 	}
-	return ordered
+
+	for _, p := range all {
+		if !slices.ContainsFunc(builtIn, func(l Listed) bool { return l.Name == p.Name }) {
+			group := cmp.Or(p.Script.Head.Group, "Scenarios")
+			added = append(added, Listed{p, group, group})
+		}
+	}
+	return append(added, builtIn...)
+}
+
+func (s section) selectFrom(all []presets.Preset) (selected []presets.Preset) {
+	if s.scenarios == "" {
+		return slices.DeleteFunc(slices.Clone(all), func(p presets.Preset) bool { return p.Script.Head.Group != s.heading })
+	}
+
+	for name := range strings.FieldsSeq(s.scenarios) {
+		selected = append(selected, all[slices.IndexFunc(all, func(p presets.Preset) bool { return p.Name == name })])
+	}
+	return selected
+}
+
+// ArticleSection returns the part of the source article that a scenario shows, or "".
+func ArticleSection(name string) string {
+	for _, s := range articleSections {
+		if slices.Contains(strings.Fields(s.scenarios), name) {
+			return s.heading
+		}
+	}
+	return ""
 }

@@ -21,6 +21,9 @@ func ScenarioDocument(name string, s *script.Script) textsearch.Document {
 	if h.Config.Labels != "" && p != nil {
 		group += " " + h.Config.Labels + " " + p.LabelSet(h.Config.Labels).Title
 	}
+	if ArticleSection(name) != "" {
+		group += " " + ArticleTopic
+	}
 	d := textsearch.NewDocument(name+" "+h.Title+" "+h.Summary, group, searchableText(s, p))
 	for _, saying := range sayings() {
 		position := slices.Index(saying.Scenarios, name)

@@ -1,6 +1,17 @@
 - {protocol: paxos, name: Paxos}
-- {protocol: quorum, name: quorum store}
+- {protocol: quorum, name: quorum store, aliases: [store, dynamo]}
 - {protocol: raft, name: Raft}
 - {protocol: multi-paxos, name: Multi-Paxos}
-- {protocol: naive-paxos, warning: wrong on purpose}
-- {protocol: naive-quorum, warning: wrong on purpose}
+- {protocol: pmmc, title: Moderately Complex Paxos, about: Multi-Paxos with scouts and commanders}
+- {protocol: fast-paxos, about: "one message delay fewer, with larger quorums"}
+- {protocol: caspaxos, about: a compare-and-set register without a log}
+- {protocol: lightweight-transactions, about: "Cassandra's conditional writes, with Paxos"}
+- {protocol: abd, about: atomic reads and writes without consensus}
+- {protocol: two-phase-commit, about: "all databases commit, or none does"}
+- {protocol: write-all, title: Primary-backup, about: "writes go to an in-sync set, as in Kafka"}
+- {protocol: journal, about: an edit log that fences its old writer}
+- {protocol: zab, title: Zab, about: ZooKeeper's ordered broadcast}
+- {protocol: clocks, about: Lamport and vector clocks order events}
+- {protocol: replicas, about: what each consistency model lets clients see}
+- {protocol: naive-paxos, title: The article's Paxos, warning: "wrong on purpose: no ballots, no promises"}
+- {protocol: naive-quorum, title: The article's store, warning: "wrong on purpose: no acks, no versions"}

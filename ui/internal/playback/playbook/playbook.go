@@ -25,8 +25,11 @@ type Playbook struct {
 // Listing is how the start screen lists a protocol.
 type Listing struct {
 	Protocol string
-	Name     string // its short name; a protocol without one is listed under "more"
-	Warning  string // follows its title
+	Name     string   // its short name; a protocol without one is listed under "more"
+	Aliases  []string // other words for it on the command line
+	Title    string   // replaces a long title under "more"
+	About    string   // what it is, in half a line
+	Warning  string   // replaces About, and puts it last
 }
 
 // Of returns the playbook of a protocol, which is empty if it has none.
@@ -36,7 +39,7 @@ func Of(protocol string) *Playbook {
 	return &book
 }
 
-// Listings returns the protocols that the start screen features or warns about, in its order.
+// Listings returns how the start screen lists the built-in protocols, in its order.
 func Listings() (listings []Listing) {
 	decode("listings", &listings)
 	return listings

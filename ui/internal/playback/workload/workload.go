@@ -11,7 +11,7 @@ import (
 )
 
 // StateBudget is the number of states after which a growing question ends. It takes about ten seconds.
-const StateBudget = 400_000
+const StateBudget = 600_000
 
 // keyArg is the name of the argument that selects what an operation reads or writes.
 const keyArg = "key"

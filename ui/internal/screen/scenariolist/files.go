@@ -89,7 +89,7 @@ func (s *Screen) confirmDelete() tea.Cmd {
 // reload lists the items again, and selects the file at path or else stays at the same row.
 func (s *Screen) reload(path string) {
 	row := s.selected
-	s.all, _ = listItems(s.config)
+	s.all = listItems(s.config)
 	s.setFilter(s.filter)
 	if i := slices.IndexFunc(s.items, func(it item) bool { return it.recording != nil && it.recording.Path == path }); i >= 0 {
 		row = i

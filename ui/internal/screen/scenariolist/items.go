@@ -21,34 +21,45 @@ import (
 	"synod/ui/store"
 )
 
-// maxRecordings is how many recent recordings are listed below the scenarios.
+// maxRecordings is how many recent recordings are listed beside the scenarios.
 const maxRecordings = 5
+
+// The topics besides those of the built-in scenarios.
+const (
+	lessonTopic  = "Learn"
+	runsTopic    = "Your runs"
+	offerTopic   = "Scenarios"
+	resultsTopic = "Results"
+)
 
 // item is something that can be opened from the list.
 type item struct {
-	group, name, title string
-	family             string          // a scenario's own group, by which the filter finds it too
-	recording          *recording      // nil for anything else
-	describe           func() []string // paragraphs; for a script they start with title, summary and length
-	open               func(Host) tea.Cmd
+	topic, group, name, title string
+	label                     string          // what its row shows before the title, such as a lesson's ID; may be empty
+	command                   string          // how to open it from a shell; may be empty
+	preview                   *preview        // nil if it has no picture
+	isIndexed                 bool            // catalog.Search finds it by its name
+	recording                 *recording      // nil for anything else
+	describe                  func() []string // paragraphs, starting with the title and a summary
+	open                      func(Host) tea.Cmd
 }
 
-// listItems returns the items of the list and the index to select at first.
-func listItems(config Config) (items []item, selected int) {
+// listItems returns the items of the list.
+func listItems(config Config) (items []item) {
 	if config.Recordings {
-		return append(savedItems(), recordingItems(math.MaxInt, true)...), 0
+		return append(savedItems(), recordingItems(math.MaxInt, true)...)
 	}
 	protocols := presets.Protocols()
 	lessons := lessonItems(protocols)
 	if config.Offer == nil {
-		items, selected = slices.Concat(lessons, presetItems(protocols), []item{freePlayItem()}), len(lessons)
+		items = append(presetItems(protocols), lessons...)
 	} else {
 		items = offeredItems(config.Offer, lessons, protocols)
 	}
 	if !config.NoRecord {
-		items = append(items, recordingItems(maxRecordings, false)...)
+		items = slices.Concat(items, savedItems(), recordingItems(maxRecordings, false))
 	}
-	return items, selected
+	return items
 }
 
 // lessonItems returns the lessons of the course by track, with the user's progress, and the Decide rounds.
@@ -70,7 +81,10 @@ func lessonItems(protocols engine.Registry) (items []item) {
 			}
 			return parts
 		})
-		items = append(items, item{group: track.Title, name: l.ID, title: title, describe: describe, open: func(h Host) tea.Cmd { return h.OpenLesson(l.ID) }})
+		items = append(items, item{
+			topic: lessonTopic, group: track.Title, name: l.ID, label: l.ID, title: title, command: "synod course " + l.ID, isIndexed: true,
+			describe: describe, open: func(h Host) tea.Cmd { return h.OpenLesson(l.ID) },
+		})
 		if role := roleplay.Find(tracks.CoreRoleAfter(l.ID)); role != nil {
 			items = append(items, roleItem(role, track.Title))
 		}
@@ -82,7 +96,7 @@ func roleItem(role *roleplay.Role, group string) item {
 	describe := func() []string {
 		return []string{role.Title, role.Summary + ", and see what a mistake causes.", "This exercise has about eight decisions."}
 	}
-	return item{group: group, name: role.Address(), title: role.Title, describe: describe, open: func(h Host) tea.Cmd { return h.PlayRole(role.Name) }}
+	return item{topic: lessonTopic, group: group, name: role.Address(), title: role.Title, describe: describe, open: func(h Host) tea.Cmd { return h.PlayRole(role.Name) }}
 }
 
 // presetItems returns the built-in scenarios. Each is parsed only when it is selected.
@@ -93,10 +107,16 @@ func presetItems(protocols engine.Registry) (items []item) {
 			return whole.Script
 		})
 		items = append(items, item{
-			group: show.Clean(catalog.BrowseGroup(p)), name: p.Name, title: show.Clean(p.Script.Head.Title),
-			family:   p.Script.Head.Group,
-			describe: sync.OnceValue(func() []string { return describeScript(load(), protocols) }),
-			open:     func(h Host) tea.Cmd { return showError(h, h.OpenScript(load(), p.Name, "")) },
+			topic: show.Clean(p.Topic), group: show.Clean(p.Heading), name: p.Name, title: show.Clean(p.Script.Head.Title),
+			command: "synod " + p.Name, preview: &preview{load: load}, isIndexed: true,
+			describe: sync.OnceValue(func() []string {
+				parts := describeScript(load(), protocols)
+				if p.Topic == catalog.ArticleTopic {
+					parts[1] = p.Heading + ". " + parts[1]
+				}
+				return parts
+			}),
+			open: func(h Host) tea.Cmd { return showError(h, h.OpenScript(load(), p.Name, "")) },
 		})
 	}
 	return items
@@ -106,12 +126,15 @@ func presetItems(protocols engine.Registry) (items []item) {
 func offeredItems(scenes []catalog.Scene, lessons []item, protocols engine.Registry) (items []item) {
 	for i, scene := range scenes {
 		if at := slices.IndexFunc(lessons, func(it item) bool { return it.name == scene.Name }); at >= 0 {
-			items = append(items, lessons[at])
+			lesson := lessons[at]
+			lesson.topic = offerTopic
+			items = append(items, lesson)
 			continue
 		}
 		head := &scene.Script.Head
 		items = append(items, item{
-			group: show.Clean(cmp.Or(head.Group, "Scenarios")), name: scene.Name, title: show.Clean(head.Title),
+			topic: offerTopic, group: show.Clean(cmp.Or(head.Group, offerTopic)), name: scene.Name, title: show.Clean(cmp.Or(head.Title, scene.Name)),
+			preview:  &preview{load: func() *script.Script { return scene.Script }},
 			describe: func() []string { return describeScript(scene.Script, protocols) },
 			open:     func(h Host) tea.Cmd { return h.OpenPlaylist(catalog.Playlist{Scenes: scenes, Index: i}) },
 		})
@@ -172,7 +195,7 @@ func describeProperty(s *script.Script, protocols engine.Registry) string {
 		case p.Sometimes:
 			return "It shows: " + p.Statement
 		default:
-			return "It is about " + p.Name + ": " + p.Statement
+			return "The invariant: " + p.Statement
 		}
 	}
 	return ""

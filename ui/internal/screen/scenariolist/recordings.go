@@ -28,12 +28,12 @@ type recording struct {
 	summary *summary // nil until the file has been read
 }
 
-// summary describes a recording. It holds no states, except the one of the preview.
+// summary describes a recording. It holds no states.
 type summary struct {
 	title    string
 	headline string // such as "41 steps · A2 crashed · fig chosen · 2 branches"
 	text     string // the notes, chapters and key moments, which the filter searches too
-	preview  *timeline.Point
+	step     int    // the key step, which the preview shows
 }
 
 // recordingItems returns the latest recordings, to be replayed from their start or else continued at
@@ -73,7 +73,8 @@ func recordingItem(file store.Recording, replay bool) item {
 		purpose = "It plays from the start. You can trim, annotate and export it, or branch off at any step."
 	}
 	return item{
-		group: "Your last runs", name: r.Name, title: when, recording: r,
+		topic: runsTopic, group: "Your last runs", name: r.Name, title: when, recording: r,
+		preview: &preview{load: r.readScript, recording: r},
 		describe: func() []string {
 			parts := []string{"The run of " + when, purpose, "It is saved in " + show.Clean(r.Path)}
 			if s := r.summary; s != nil {
@@ -100,8 +101,8 @@ type summarized struct {
 	summary *summary
 }
 
-// AfterUpdate summarizes the next recording in the background, starting at the selected one.
-func (s *Screen) AfterUpdate() tea.Cmd {
+// summarizeNext summarizes the next recording in the background, starting at the selected one.
+func (s *Screen) summarizeNext() tea.Cmd {
 	candidates := slices.Concat(s.items[min(s.selected, len(s.items)):], s.all)
 	i := slices.IndexFunc(candidates, func(it item) bool { return it.recording != nil && it.recording.summary == nil })
 	if i < 0 || s.isSummarizing {
@@ -112,21 +113,25 @@ func (s *Screen) AfterUpdate() tea.Cmd {
 	return screen.Background(s, func() summarized { return summarized{r, summarizeRecording(r.Path)} })
 }
 
-// Update takes the summary of a recording, which may make it match the filter.
-func (s *Screen) Update(msg tea.Msg) (cmd tea.Cmd, handled bool) {
-	done, ok := msg.(summarized)
-	if !ok {
-		return nil, false
-	}
+// storeSummary takes the summary of a recording, which may make it match the filter.
+func (s *Screen) storeSummary(done summarized) {
 	done.of.summary, s.isSummarizing = done.summary, false
 	if selected := s.selectedItem(); s.filter != "" {
 		s.setFilter(s.filter)
 		isSelected := func(it item) bool {
-			return selected != nil && it.name == selected.name && it.recording == selected.recording
+			return selected != nil && it.name == selected.name && it.title == selected.title && it.recording == selected.recording
 		}
 		s.selected = max(0, slices.IndexFunc(s.items, isSelected))
 	}
-	return nil, true
+}
+
+// readScript returns the recording's script, or nil if it is damaged.
+func (r *recording) readScript() *script.Script {
+	s, err := run.ReadRecording(r.Path)
+	if err != nil {
+		return nil
+	}
+	return s
 }
 
 const (
@@ -177,7 +182,7 @@ func summarizeRecording(path string) *summary {
 	}
 	return &summary{
 		title: show.Clean(cmp.Or(s.Head.Title, w.System().Protocol().Title)), headline: strings.Join(append(parts, counts...), " · "),
-		text: text, preview: &timeline.Point{World: key.State(), Step: key.Step},
+		text: text, step: key.Step,
 	}
 }
 

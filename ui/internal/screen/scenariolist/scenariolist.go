@@ -12,13 +12,9 @@ import (
 	"synod/ui/internal/course/catalog"
 	"synod/ui/internal/screen"
 	"synod/ui/internal/screen/follower"
-	"synod/ui/internal/text/textsearch"
 	"synod/ui/internal/widget/keymap"
 	"synod/ui/internal/widget/layout"
-	"synod/ui/internal/widget/prompt"
 )
-
-const hintFilter = "part of a name, a title, a group, or of what happened in a run"
 
 // Host is what the list needs from the shell.
 type Host interface {
@@ -32,6 +28,8 @@ type Host interface {
 	ReplayScript(s *script.Script, name string) error
 	// ContinueRecording opens a recorded run where it ended, with the rest of its scenario.
 	ContinueRecording(s *script.Script, name string) error
+	// TryChallenge starts a thing to try, by its index in the protocol's playbook.
+	TryChallenge(protocol string, index int) tea.Cmd
 	ShowStart() tea.Cmd
 }
 
@@ -42,7 +40,12 @@ type Config struct {
 	NoRecord   bool               // omit the recent recordings
 	Browser    bool               // the list cannot be left
 	Follower   *follower.Follower // nil unless a lecture is followed
+	Place      *Place             // outlives the screen
 }
+
+// Place is where in the list an item was last opened. The list returns there, since a scenario may be
+// in several topics, or one of several results.
+type Place struct{ name, topic, filter string }
 
 // Screen is the scenario list.
 type Screen struct {
@@ -55,7 +58,9 @@ type Screen struct {
 	items    []item // those that match the filter
 	selected int    // index into items
 
-	isSummarizing bool // a recording is being read in the background
+	isSummarizing bool    // a recording is being read in the background
+	isPreviewing  bool    // so is a picture
+	picture       picture // the latest one
 }
 
 var (
@@ -72,12 +77,34 @@ func New(host Host, config Config, selectName string) *Screen {
 	if config.Browser {
 		s.keys = slices.DeleteFunc(s.keys, func(b keymap.Binding) bool { return b.Action == "leave" })
 	}
-	s.all, s.selected = listItems(config)
-	s.items = s.all
-	if i := slices.IndexFunc(s.items, func(it item) bool { return it.name == selectName }); i >= 0 {
-		s.selected = i
+	s.all = listItems(config)
+
+	var place Place
+	if config.Place.name == selectName {
+		place = *config.Place
 	}
+	s.setFilter(place.filter)
+	s.selected = max(0, slices.IndexFunc(s.items, func(it item) bool {
+		return it.name == selectName && (place.topic == "" || it.topic == place.topic)
+	}))
 	return s
+}
+
+// AfterUpdate starts the background work that the list still needs.
+func (s *Screen) AfterUpdate() tea.Cmd { return tea.Batch(s.summarizeNext(), s.previewSelected()) }
+
+// Update takes the results of the background work.
+func (s *Screen) Update(msg tea.Msg) (cmd tea.Cmd, handled bool) {
+	switch done := msg.(type) {
+	case summarized:
+		s.storeSummary(done)
+	case picture:
+		s.picture = done
+		s.isPreviewing = false
+	default:
+		return nil, false
+	}
+	return nil, true
 }
 
 // DefaultKeys returns the list's key table for reference. Its actions cannot be run.
@@ -87,14 +114,14 @@ func (s *Screen) bindings() keymap.Table {
 	return keymap.Table{
 		keymap.New(keymap.Run, "open", "enter right l", "Open the selected scenario", s.openSelected).InFooter(3),
 		keymap.New(keymap.Run, "select above", "up k", "Select the one above", keymap.With(s.moveSelection, -1)),
-		keymap.New(keymap.Run, "select", "down j", "Select the one below", keymap.With(s.moveSelection, 1)).InFooter(4),
+		keymap.New(keymap.Run, "select", "down j", "Select the one below", keymap.With(s.moveSelection, 1)).InFooter(4).WithFooterPartner("select above"),
 		keymap.New(keymap.More, "page up", "pgup ctrl+u", "Page up", keymap.With(s.moveSelection, -5)),
 		keymap.New(keymap.More, "page down", "pgdown ctrl+d", "Page down", keymap.With(s.moveSelection, 5)),
-		keymap.New(keymap.Run, "group", "tab", "Next group", keymap.With(s.cycleGroup, 1)).InFooter(6),
-		keymap.New(keymap.Run, "group before", "shift+tab", "Previous group", keymap.With(s.cycleGroup, -1)),
+		keymap.New(keymap.Run, "group", "tab", "Next topic", keymap.With(s.cycleTopic, 1)).InFooter(5).WithFooterWord("topic"),
+		keymap.New(keymap.Run, "group before", "shift+tab", "Previous topic", keymap.With(s.cycleTopic, -1)),
 		keymap.NewWithKey(keymap.Run, "start", "g home", "Go to the start", s.selectFirst),
 		keymap.New(keymap.Run, "end", "G end", "Go to the end", s.selectLast),
-		keymap.New(keymap.View, "filter", "/", "Filter the list", s.promptFilter).InFooter(5),
+		keymap.New(keymap.View, "filter", "/", "Search…", s.PromptSearch).InFooter(5).WithFooterWord("search"),
 		keymap.New(keymap.Share, "rename", "r", "Rename the run or file", s.promptRename).InFooterIf(6, s.hasSelectedFile).Yielding(),
 		keymap.New(keymap.Share, "delete", "d delete", "Delete the run or file", s.confirmDelete).InFooterIf(6, s.hasSelectedFile).Yielding(),
 		keymap.New(keymap.Teach, "review", "U", "Repeat missed questions", keymap.Global),
@@ -103,7 +130,7 @@ func (s *Screen) bindings() keymap.Table {
 		keymap.New(keymap.More, "help", "? f1", "Menu", keymap.Global),
 		keymap.New(keymap.More, "words", "E", "Glossary", keymap.Global),
 		keymap.New(keymap.More, "mouse", "M", "Turn the mouse off or on", keymap.Global),
-		keymap.New(keymap.More, "close", "esc", "Clear the filter, or go back", s.clearFilter).InFooterIf(7, s.hasStartScreen).WithFooterWord("back"),
+		keymap.New(keymap.More, "close", "esc", "End the search, or go back", s.clearFilter).InFooterIf(7, s.hasStartScreen).WithFooterWord("back"),
 		keymap.New(keymap.More, "suspend", "ctrl+z", "Suspend", keymap.Global),
 		keymap.New(keymap.More, "leave", "q", "Quit", func() tea.Cmd { return tea.Quit }).InFooter(8),
 		keymap.New(keymap.More, "quit", "ctrl+c", "Quit at once", keymap.Global),
@@ -126,6 +153,11 @@ func (s *Screen) ScreenReaderText() (text []string, selected string) {
 
 // Click selects an item, or opens it if it is already selected.
 func (s *Screen) Click(at tea.Mouse, target canvas.Target) tea.Cmd {
+	if first, ok := target.(topicTarget); ok && at.Button == tea.MouseLeft {
+		s.setFilter("")
+		return s.moveSelection(int(first))
+	}
+
 	i, ok := target.(itemTarget)
 	switch {
 	case !ok || at.Button != tea.MouseLeft:
@@ -163,54 +195,38 @@ func (s *Screen) selectFirst(key string) tea.Cmd {
 
 func (s *Screen) selectLast() tea.Cmd { return s.moveSelection(len(s.items)) }
 
-// cycleGroup selects the first item of the next or previous group, wrapping around.
-func (s *Screen) cycleGroup(by int) tea.Cmd {
-	var starts []int
-	current := 0
-	for from := 0; from < len(s.items); from = s.groupEnd(from) {
-		if from <= s.selected {
-			current = len(starts)
-		}
-		starts = append(starts, from)
+// cycleTopic selects the first item of the next or previous topic, wrapping around. In a list with one
+// topic, it goes by groups. It ends a search.
+func (s *Screen) cycleTopic(by int) tea.Cmd {
+	if s.filter != "" {
+		s.setFilter("")
+		return nil
+	}
+
+	starts := s.topicStarts()
+	if len(starts) == 1 {
+		starts = startsOf(s.all, func(it item) string { return it.group })
 	}
 	if n := len(starts); n > 0 {
-		s.selected = starts[(current+by+n)%n]
+		next, _ := slices.BinarySearch(starts, s.selected+1)
+		s.selected = starts[(next-1+by+n)%n]
 	}
 	return nil
 }
 
-// groupEnd returns the index after the last item of item i's group.
-func (s *Screen) groupEnd(i int) int {
-	group := s.items[i].group
-	for i < len(s.items) && s.items[i].group == group {
-		i++
-	}
-	return i
+// topicStarts returns the index of each topic's first item, among all items.
+func (s *Screen) topicStarts() []int {
+	return startsOf(s.all, func(it item) string { return it.topic })
 }
 
-func (s *Screen) promptFilter() tea.Cmd {
-	return s.host.OpenPrompt(prompt.Prompt{
-		Label: "/", Value: s.filter, Hint: hintFilter, OnChange: s.setFilter,
-		Submit: func(filter string) prompt.Result {
-			s.setFilter(filter)
-			return prompt.Result{}
-		},
-	})
-}
-
-// setFilter shows only the items whose group, name, title and summary contain every word of the filter.
-func (s *Screen) setFilter(filter string) {
-	s.filter, s.items, s.selected = filter, nil, 0
-	words := textsearch.Fields(filter)
-	for _, it := range s.all {
-		text := it.group + " " + it.family + " " + it.name + " " + it.title
-		if r := it.recording; r != nil && r.summary != nil {
-			text += " " + r.summary.title + " " + r.summary.headline + r.summary.text
-		}
-		if textsearch.ContainsAll(text, words) {
-			s.items = append(s.items, it)
+// startsOf returns the indexes at which the key of the items changes.
+func startsOf(items []item, key func(item) string) (starts []int) {
+	for i, it := range items {
+		if i == 0 || key(it) != key(items[i-1]) {
+			starts = append(starts, i)
 		}
 	}
+	return starts
 }
 
 // hasStartScreen reports whether the list leads back to the start screen. A selection of scenarios or
@@ -231,5 +247,6 @@ func (s *Screen) openSelected() tea.Cmd {
 	if it == nil {
 		return nil
 	}
+	*s.config.Place = Place{it.name, it.topic, s.filter}
 	return it.open(s.host)
 }

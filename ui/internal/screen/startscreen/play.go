@@ -1,6 +1,8 @@
 package startscreen
 
 import (
+	"cmp"
+	"fmt"
 	"slices"
 
 	tea "charm.land/bubbletea/v2"
@@ -93,6 +95,7 @@ func (s *Screen) openSetupOf(protocol string) tea.Cmd {
 // openOtherProtocols opens a menu of the protocols that are not featured and need no external program.
 // Those with a warning come last.
 func (s *Screen) openOtherProtocols(choose func(protocol string) tea.Cmd) tea.Cmd {
+	const titleWidth = 24
 	listings := playbook.Listings()
 	w, h := s.host.Size()
 	area := s.arrange(w, h).menu
@@ -106,12 +109,11 @@ func (s *Screen) openOtherProtocols(choose func(protocol string) tea.Cmd) tea.Cm
 		if p.Outside || listing.Name != "" {
 			continue
 		}
-		item := keymap.Command{Name: p.Title, Run: keymap.With(choose, p.Name)}
+		item := keymap.Command{Name: fmt.Sprintf("%-*s  %s", titleWidth, cmp.Or(listing.Title, p.Title), cmp.Or(listing.Warning, listing.About)), Run: keymap.With(choose, p.Name)}
 		if listing.Warning == "" {
 			menu.Items = append(menu.Items, item)
 			continue
 		}
-		item.Name += " (" + listing.Warning + ")"
 		withWarning = append(withWarning, item)
 	}
 	menu.Items = append(menu.Items, withWarning...)

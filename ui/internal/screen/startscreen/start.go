@@ -30,6 +30,8 @@ type Host interface {
 	// PlayCluster runs the unscripted cluster that a script's header describes. slow may be nil.
 	PlayCluster(s *script.Script, slow *playbook.Slowdown, clients bool) tea.Cmd
 	ShowRecordings() tea.Cmd
+	// ShowSearch shows the scenarios, with the prompt for a search.
+	ShowSearch() tea.Cmd
 	OpenLecture(l catalog.Lecture) tea.Cmd
 	// ShowRoles opens the menu of the nodes that the user can be.
 	ShowRoles() tea.Cmd
@@ -154,7 +156,7 @@ func (s *Screen) bindings() keymap.Table {
 		keymap.New(keymap.Run, "change", "e", "Setup: nodes, quorums, rules…", s.openSetup).InFooterIf(6, s.isPlaySelected).WithFooterWord("setup").Yielding(),
 		keymap.New(keymap.Run, "next field", "tab", "Setup: next field", s.openSetup),
 		keymap.New(keymap.Run, "previous field", "shift+tab", "Setup: previous field", s.openSetup),
-		keymap.New(keymap.Run, "browse", "i /", "List all scenarios", func() tea.Cmd { return s.host.ShowList("") }),
+		keymap.NewWithKey(keymap.Run, "browse", "i /", "List or search the scenarios", s.browse),
 		keymap.New(keymap.Run, "on", "pgdown", "Clicker: present a lecture", s.presentFirstLecture).Yielding(),
 		keymap.New(keymap.More, "commands", "ctrl+p", "Search the menu…", keymap.Global),
 		keymap.New(keymap.More, "help", "? f1", "Menu", keymap.Global),
@@ -226,6 +228,13 @@ func (s *Screen) moveSelection(by int) tea.Cmd {
 	s.selected = max(0, min(len(s.items)-1, s.selected+by))
 	s.preview.wake()
 	return nil
+}
+
+func (s *Screen) browse(key string) tea.Cmd {
+	if key == "/" {
+		return s.host.ShowSearch()
+	}
+	return s.host.ShowList("")
 }
 
 func (s *Screen) goBack() tea.Cmd {

@@ -22,6 +22,7 @@ const (
 type Document struct {
 	Words   [InText + 1][]string // by Scope, from Tokenize
 	Phrases []Phrase
+	Related []string // further words, which only Index.Rank considers
 }
 
 // Phrase is a common name for a topic, and a document's position among those about that topic.
@@ -46,6 +47,9 @@ type Match struct {
 
 // unranked sorts after every real rank.
 const unranked = 1 << 20
+
+// positionBits is the number of a rank's low bits that hold the document's position.
+const positionBits = 10
 
 // IsIncidental reports whether only the document's text matches.
 func (m Match) IsIncidental() bool { return m.Scope == InText && m.Rank == unranked }
@@ -78,7 +82,7 @@ func matchPhrases(phrases []Phrase, keywords []string) (left []string, rank int)
 			continue
 		}
 		others := slices.DeleteFunc(slices.Clone(keywords), func(w string) bool { return Matches(p.Text, w) })
-		if r := len(others)<<10 + p.Position; r < rank {
+		if r := len(others)<<positionBits + p.Position; r < rank {
 			left, rank = others, r
 		}
 	}

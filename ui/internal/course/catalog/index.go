@@ -1,0 +1,92 @@
+package catalog
+
+import (
+	"slices"
+	"strings"
+	"sync"
+
+	"synod/engine/script"
+	"synod/presets"
+	"synod/ui/internal/playback/playbook"
+	"synod/ui/internal/text/textsearch"
+)
+
+// EntryKind is the kind of thing that a search has found.
+type EntryKind uint8
+
+// The kinds of entries.
+const (
+	ScenarioEntry EntryKind = iota
+	LessonEntry
+	ChallengeEntry
+)
+
+// Entry is a scenario, a lesson or a thing to try.
+type Entry struct {
+	Kind      EntryKind
+	Name      string // of the scenario, the lesson, or the protocol of the thing to try
+	Title     string
+	Challenge int  // its index in the protocol's playbook
+	IsClose   bool // see textsearch.Hit.IsClose
+}
+
+// Command returns how to open the entry from a shell.
+func (e Entry) Command() string {
+	switch e.Kind {
+	case LessonEntry:
+		return "synod course " + e.Name
+	case ChallengeEntry:
+		return "synod play " + e.Name + ", then !"
+	}
+	return "synod open " + e.Name
+}
+
+// Search returns the entries that match a query or come near, the best first.
+func Search(query string) (found []Entry) {
+	entries, index := searchIndex()
+	for _, hit := range index.Rank(query) {
+		e := entries[hit.Index]
+		e.IsClose = hit.IsClose()
+		found = append(found, e)
+	}
+	return found
+}
+
+// searchIndex parses everything that can be found, so it waits for the first search.
+var searchIndex = sync.OnceValues(func() (entries []Entry, index *textsearch.Index) {
+	var documents []textsearch.Document
+	for _, p := range presets.All() {
+		entries = append(entries, Entry{Name: p.Name, Title: p.Script.Head.Title})
+		documents = append(documents, withRules(ScenarioDocument(p.Name, p.Script), &p.Script.Head))
+	}
+
+	for _, l := range course() {
+		entries = append(entries, Entry{Kind: LessonEntry, Name: l.ID, Title: l.Title()})
+		documents = append(documents, LessonDocument(l))
+	}
+
+	for _, p := range presets.Protocols() {
+		for i, c := range playbook.Of(p.Name).Challenges {
+			text := strings.Join([]string{c.Task, c.Recap, c.Rule, c.Predict.Question}, "\n")
+			entries = append(entries, Entry{Kind: ChallengeEntry, Name: p.Name, Title: c.Title, Challenge: i})
+			documents = append(documents, textsearch.NewDocument(c.Title, p.Title, text))
+		}
+	}
+	return entries, textsearch.NewIndex(documents)
+})
+
+// withRules returns a scenario's document with the descriptions of the rules that it switches off. They
+// say in other words what the scenario is about.
+func withRules(d textsearch.Document, head *script.Head) textsearch.Document {
+	p := presets.Protocols().Find(head.Protocol)
+	if p == nil {
+		return d
+	}
+
+	for _, rule := range p.Rules {
+		if slices.Contains(head.Config.Off, rule.ID) {
+			d.Related = append(d.Related, textsearch.Tokenize(rule.ID+" "+rule.Name+" "+rule.Off)...)
+		}
+	}
+	return d
+}

@@ -1,0 +1,76 @@
+package catalog_test
+
+import (
+	"os"
+	"slices"
+	"strings"
+	"testing"
+
+	"synod/presets"
+	"synod/ui/internal/course/catalog"
+)
+
+// The thresholds lie a little below the measured results, since any change to a narration moves the ranks.
+func TestLearnersQuestionsFindAFittingEntry(t *testing.T) {
+	for file, want := range map[string]int{"tuning": 39, "held-out": 12, "held-out-2": 15} {
+		t.Run(file, func(t *testing.T) {
+			text, err := os.ReadFile("testdata/" + file + ".txt")
+			if err != nil {
+				t.Fatal(err)
+			}
+
+			answered := 0
+			for line := range strings.Lines(string(text)) {
+				if strings.HasPrefix(line, "#") {
+					continue
+				}
+				question, fitting, _ := strings.Cut(line, ": ")
+				found := catalog.Search(question)
+				found = found[:min(3, len(found))]
+				if slices.ContainsFunc(found, func(e catalog.Entry) bool { return slices.Contains(strings.Fields(fitting), e.Name) }) {
+					answered++
+				} else {
+					t.Logf("%s: got %v", question, found)
+				}
+			}
+			t.Logf("%d questions answered", answered)
+			if answered < want {
+				t.Errorf("got a fitting entry among the first three for %d questions, want %d", answered, want)
+			}
+		})
+	}
+}
+
+func TestSearchCoversLessonsAndThingsToTry(t *testing.T) {
+	for query, want := range map[string]string{
+		"deposed leader uncommitted entry": "synod play raft, then !",
+		"one voter is not enough":          "synod course L1",
+		"stale read":                       "synod open stale-read",
+	} {
+		if got := catalog.Search(query)[0].Command(); got != want {
+			t.Errorf("%s: got %s, want %s", query, got, want)
+		}
+	}
+	for _, query := range []string{"", "?", "xyzzy", "第二"} {
+		if got := catalog.Search(query); got != nil {
+			t.Errorf("%q: got %v, want nothing", query, got)
+		}
+	}
+}
+
+func TestEveryScenarioIsInOneOfSevenTopics(t *testing.T) {
+	var topics, names []string
+	for _, s := range catalog.BrowseOrder() {
+		topics = append(topics, s.Topic)
+		names = append(names, s.Name)
+	}
+	topics = slices.Compact(topics)
+	if len(topics) != 7 {
+		t.Errorf("got the topics %q, want seven", topics)
+	}
+	for _, p := range presets.Cards() {
+		if !slices.Contains(names, p.Name) {
+			t.Errorf("%s is in no topic", p.Name)
+		}
+	}
+}

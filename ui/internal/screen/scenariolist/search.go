@@ -1,0 +1,105 @@
+package scenariolist
+
+import (
+	"slices"
+	"strings"
+
+	tea "charm.land/bubbletea/v2"
+
+	"synod/presets"
+	"synod/ui/internal/course/catalog"
+	"synod/ui/internal/text/textsearch"
+	"synod/ui/internal/widget/prompt"
+)
+
+const hintSearch = "a question, a name, or what happened in one of your runs"
+
+// PromptSearch asks for a query, and shows its results while it is typed.
+func (s *Screen) PromptSearch() tea.Cmd {
+	return s.host.OpenPrompt(prompt.Prompt{
+		Label: "/", Value: s.filter, Suggested: true, Hint: hintSearch, OnChange: s.setFilter,
+		Submit: func(filter string) prompt.Result {
+			s.setFilter(filter)
+			return prompt.Result{}
+		},
+	})
+}
+
+// setFilter shows the results of a query, or everything if it is empty. The catalog's entries are ranked.
+// Any other item must contain every word, and follows the close matches.
+func (s *Screen) setFilter(filter string) {
+	s.filter = strings.TrimSpace(filter)
+	s.items = s.all
+	s.selected = 0
+	if s.filter == "" {
+		return
+	}
+
+	var closeMatches, own, others []item
+	candidates := s.all
+	if s.hasCatalog() {
+		closeMatches, others = s.searchCatalog()
+		candidates = append(slices.DeleteFunc(slices.Clone(s.all), func(it item) bool { return it.isIndexed }), freePlayItem())
+	}
+	for _, it := range candidates {
+		if textsearch.ContainsAll(it.searchableText(), textsearch.Fields(filter)) {
+			own = append(own, it)
+		}
+	}
+
+	s.items = slices.Concat(closeMatches, own, others)
+	for i := range s.items {
+		s.items[i].topic = resultsTopic
+	}
+}
+
+// hasCatalog reports whether the list has the built-in scenarios and lessons.
+func (s *Screen) hasCatalog() bool { return s.config.Offer == nil && !s.config.Recordings }
+
+// searchCatalog returns the items that catalog.Search finds. One whose name was typed comes first.
+func (s *Screen) searchCatalog() (closeMatches, others []item) {
+	for _, e := range catalog.Search(s.filter) {
+		it, ok := s.itemOf(e)
+		switch {
+		case !ok:
+		case it.isIndexed && strings.EqualFold(it.name, s.filter):
+			closeMatches = slices.Insert(closeMatches, 0, it)
+		case e.IsClose:
+			closeMatches = append(closeMatches, it)
+		default:
+			others = append(others, it)
+		}
+	}
+	return closeMatches, others
+}
+
+func (s *Screen) itemOf(e catalog.Entry) (item, bool) {
+	if e.Kind == catalog.ChallengeEntry {
+		return challengeItem(e), true
+	}
+	for _, it := range s.all {
+		if it.isIndexed && it.name == e.Name {
+			return it, true
+		}
+	}
+	return item{}, false
+}
+
+func challengeItem(e catalog.Entry) item {
+	protocol := presets.Protocols().Find(e.Name).Title
+	return item{
+		group: protocol, name: e.Name, label: "Try:", title: e.Title, command: e.Command(),
+		describe: func() []string {
+			return []string{e.Title, protocol + ": a thing to try on a running cluster, with hints."}
+		},
+		open: func(h Host) tea.Cmd { return h.TryChallenge(e.Name, e.Challenge) },
+	}
+}
+
+func (it *item) searchableText() string {
+	text := it.group + " " + it.name + " " + it.title
+	if r := it.recording; r != nil && r.summary != nil {
+		text += " " + r.summary.title + " " + r.summary.headline + r.summary.text
+	}
+	return text
+}
