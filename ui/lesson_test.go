@@ -148,7 +148,7 @@ func TestProgressWithoutPlacesIsStillRead(t *testing.T) {
 	if err := os.WriteFile(store.ProgressFile(), []byte(old), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	start(t, 120, 40, Options{}).press("g", "enter").expect("Lesson L1 · One voter", "1 of ").press("enter", "q")
+	start(t, 120, 40, Options{}).click("Learn").press("enter").expect("Lesson L1 · One voter", "1 of ").press("enter", "q")
 	if k := savedProgress(t); k.Lessons["L1"].Steps != 4 || len(k.Missed) != 1 || k.Last != "L1" || k.Seed == "" {
 		t.Errorf("saved progress = %+v, want the old result and missed question, plus a last lesson and a seed", k)
 	}

@@ -49,7 +49,7 @@ func TestEveryProtocolCanBePlayedFromStartScreen(t *testing.T) {
 	for i := range featured {
 		play(append(slices.Repeat([]string{"right"}, i), "enter")...)
 	}
-	p.press("left", "enter").expect("Paxos as popularly described (wrong on purpose)").press("esc", "right")
+	p.press("left", "enter").expect("wrong on purpose", "ZooKeeper's ordered broadcast").press("esc", "right")
 	playable := len(presets.Protocols()) - 1 // all but that of external programs
 	for i := range playable - featured {
 		play(slices.Concat([]string{"left", "enter"}, slices.Repeat([]string{"down"}, i), []string{"enter"})...)

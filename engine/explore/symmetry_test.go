@@ -99,9 +99,9 @@ func TestRaftSymmetryIsOffWhereServersDiffer(t *testing.T) {
 	}
 }
 
-// BenchmarkRaftLastStage runs the last stage of a check of three servers, with one call and one crash.
+// BenchmarkRaftLastStage runs the last stage of a check of three servers, with one call and two terms.
 func BenchmarkRaftLastStage(b *testing.B) {
-	w := raftStart(b, enginetest.Setup{Calls: "c1 append a", Menu: engine.Menu{Crashes: 1}}, 2)
+	w := raftStart(b, enginetest.Setup{Calls: "c1 append a"}, 2)
 	for _, name := range []string{"symmetry", "none"} {
 		b.Run(name, func(b *testing.B) {
 			o := largeOptions("SMS")

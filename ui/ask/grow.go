@@ -6,6 +6,7 @@ import (
 	"synod/engine"
 	"synod/engine/explore"
 	"synod/internal/prose"
+	"synod/ui/internal/playback/workload"
 	"synod/ui/show"
 )
 
@@ -49,13 +50,16 @@ func (c *Case) Grow(ctx context.Context, addCalls bool) (isLargest bool, err err
 		case a.report.Broken != nil:
 			c.adopt(a, growth{})
 			return true, nil
-		case !a.report.Exhausted && best == nil:
+		case !a.report.Exhausted && (best == nil || a.report.Unjudged != ""):
 			c.adopt(a, growth{covered: a.describe(c.At.World)})
 			return false, nil
 		case !a.report.Exhausted:
 			c.adopt(best, growth{covered: best.describe(c.At.World), tried: c.describeLarger(q, best.rung)})
 			return false, nil
 		case i == len(rungs)-1:
+			if addCalls && best == nil && !g.isUseful(ctx, a) {
+				a.report.MarkUnjudged(phrase("too-small"))
+			}
 			best = a
 		case g.isUseful(ctx, a):
 			best = a
@@ -161,7 +165,7 @@ func (g *grower) searchUpTo(ctx context.Context, q rung, budget int, onEarly fun
 // isUseful reports whether a completed search has exercised the invariant, and all its calls can be made.
 // Low limits may leave a client waiting for ever, and its next value would then compete with nothing.
 func (g *grower) isUseful(ctx context.Context, a *attempt) bool {
-	if a.report.Vacuous() {
+	if a.report.Vacuous() || !workload.Suffices(a.world, a.menu.Calls) {
 		return false
 	}
 

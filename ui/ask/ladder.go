@@ -39,14 +39,6 @@ func (c *Case) ladder(addCalls bool) (rungs []rung) {
 		small.property = mainInvariant(w.System())
 	}
 	small.menu.Bounds = lowestUsefulBounds(w, whole.menu.Bounds)
-	for _, f := range menuFaults {
-		*f.n(&small.menu) = 0
-	}
-
-	withFaults := small
-	withFaults.menu = whole.menu
-	withFaults.menu.Calls = small.menu.Calls
-	withFaults.menu.Bounds = small.menu.Bounds
 
 	withLimits := whole
 	withLimits.property = small.property
@@ -59,7 +51,12 @@ func (c *Case) ladder(addCalls bool) (rungs []rung) {
 		ordered.menu.InOrder = true
 	}
 
-	rungs = []rung{ordered.separated(w), ordered, small.narrowed(w), withFaults.narrowed(w), withFaults, withLimits, whole}
+	faultless := ordered.separated(w)
+	for _, f := range menuFaults {
+		*f.n(&faultless.menu) = 0
+	}
+
+	rungs = []rung{faultless, ordered.separated(w), ordered, small.narrowed(w), small, withLimits, whole}
 	slices.Reverse(rungs) // so that the last of equal questions stays
 	rungs = slices.CompactFunc(rungs, func(a, b rung) bool {
 		return a.property == b.property && a.describe(w) == b.describe(w) &&

@@ -133,7 +133,7 @@ func (term *terminal) requireRestored() *terminal {
 }
 
 func TestRunCanBeDrivenAndSavedByKeyboard(t *testing.T) {
-	x := openTerminal(t, 120, 40).runCommand("synod").waitForText("> Play").press("i").waitForText("duelling-proposers", "? menu")
+	x := openTerminal(t, 120, 40).runCommand("synod").waitForText("> Play").press("i").waitForText("Duelling proposers", "? menu")
 	x.press("/").typeText("duelling").waitUntilGone("first-steps").press("Enter", "Enter").waitForText("step 0 of")
 	for i := 1; i <= 6; i++ {
 		x.press("Enter").waitForText(fmt.Sprintf("step %d of", i))
@@ -144,7 +144,7 @@ func TestRunCanBeDrivenAndSavedByKeyboard(t *testing.T) {
 	}
 	x.press("Down", "Enter").waitForText("step 3 of")
 	x.press("r", "C-u").typeText("mine.synod").press("Enter").waitForText("synod replay mine.synod")
-	x.press("q").waitForText("synod duelling-proposers").press("G").waitForText("Your last runs").press("q").waitForText("ready>").requireRestored()
+	x.press("q").waitForText("synod duelling-proposers").press("Tab", "G").waitForText("Your last runs").press("q").waitForText("ready>").requireRestored()
 	x.runCommand("clear; synod run mine.synod > out; echo status $?").waitForText("status 0")
 	out, err := os.ReadFile(filepath.Join(x.home, "out"))
 	if err != nil || !strings.Contains(string(out), "crashes") {

@@ -57,3 +57,16 @@ func TestUnfinishedQuestionSaysWhatWasTried(t *testing.T) {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }
+
+func TestSecondCheckSearchesOnWithoutABudget(t *testing.T) {
+	c := play(t, "paxos -adopt-highest-vote", 1)
+	search, _ := c.CanBreak()
+	c.Asked.cancel() // stands for a budget that is spent
+	if answer, _, err := c.Learn(search()); err != nil || !strings.HasSuffix(answer.Short, msgSearchOn) {
+		t.Fatalf("got %q, %v; want an offer to search on", answer.Short, err)
+	}
+
+	if msg := c.walkToAnswer(c.CanBreak()); !strings.HasPrefix(msg, "✗") || c.Asked.asked.Menu.Crashes != 1 {
+		t.Errorf("the second search ends with %q, want a violation in the whole question", msg)
+	}
+}

@@ -11,7 +11,7 @@ import (
 )
 
 // StateBudget is the number of states after which a growing question ends. It takes about ten seconds.
-const StateBudget = 600_000
+const StateBudget = 1_200_000
 
 // keyArg is the name of the argument that selects what an operation reads or writes.
 const keyArg = "key"
@@ -50,6 +50,18 @@ func Missing(w *engine.World, calls []engine.Choice) []engine.Choice {
 		}
 	}
 	return planned[given:]
+}
+
+// Suffices reports whether the calls and the pending operations are enough to compete. One is enough if
+// the protocol has nothing else to call, as with a single transaction to commit.
+func Suffices(w *engine.World, calls []engine.Choice) bool {
+	var operations []engine.CallSpec
+	for _, role := range w.System().Protocol().Roles {
+		operations = append(operations, role.Calls...)
+	}
+
+	hasNoChoice := len(operations) <= 1 && !slices.ContainsFunc(operations, isWrite)
+	return hasNoChoice || len(calls)+len(w.History().AllPending()) >= 2
 }
 
 // isWrite reports whether an operation takes a value.
