@@ -192,7 +192,10 @@ func (q rung) describe(w *engine.World) string {
 	}
 	parts := []string{phrase("no-calls")}
 	if n := len(names); n > 0 {
-		parts[0] = phrase("requests", prose.Count(n, "request", "requests"), strings.Join(slices.Compact(names), ", "))
+		parts[0] = prose.Count(n, "request", "requests")
+	}
+	if names != nil && q.candidates == nil { // with both, the sentence would not fit a small window
+		parts[0] = phrase("requests", parts[0], strings.Join(slices.Compact(names), ", "))
 	}
 
 	if q.menu.InOrder {

@@ -31,8 +31,8 @@ type Further struct {
 // to LearnMore.
 func (s *Session) GoFurther(a Answered) func() Further {
 	r, q := a.Report, a.Of
-	triedSmaller := a.err == nil && a.grown != nil && (a.hasLarger || !r.Exhausted)
-	if a.err != nil || triedSmaller || r.Broken != nil || r.Found || r.Refuted() {
+	triedSmaller := a.err == nil && a.grown != nil && !r.Exhausted
+	if a.err != nil || a.awaitsRepeat || triedSmaller || r.Broken != nil || r.Found || r.Refuted() {
 		return nil
 	}
 	c := *q.asked

@@ -32,7 +32,7 @@ type Search struct {
 
 	rising string // the numbers that are higher after each round of the cycle, such as "terms"; may be empty
 
-	hasLarger bool // the answer is about less than the whole question
+	awaitsRepeat bool // any further search, even a follow-up, waits until the user asks again
 
 	other *Elsewhere // a run found under another configuration, or nil
 
@@ -48,15 +48,16 @@ type interimResult struct {
 
 // Answered is the result of a search. Pass it to Session.Learn.
 type Answered struct {
-	Of         *Search
-	Report     *explore.Report
-	run        []engine.Choice
-	unrepaired *explore.Report // the result without restarts and heals, if that was searched too
-	unmet      string          // the comparisons in the goal that never held
-	grown      *ask.Case       // the question that Report is about, if it grew
-	hasLarger  bool            // see Search.hasLarger
-	took       time.Duration
-	err        error
+	Of           *Search
+	Report       *explore.Report
+	run          []engine.Choice
+	unrepaired   *explore.Report // the result without restarts and heals, if that was searched too
+	unmet        string          // the comparisons in the goal that never held
+	grown        *ask.Case       // the question that Report is about, if it grew
+	hasLarger    bool            // Report is about less than the whole question
+	awaitsRepeat bool            // see Search.awaitsRepeat
+	took         time.Duration
+	err          error
 }
 
 const msgSearchOn = "w searches on."
@@ -75,7 +76,7 @@ func (s *Session) CanBreak() (search func() Answered, err error) {
 	head := &s.Script.Head
 	hasOwnQuestion := head.Check != nil || head.Lesson.ID != "" || head.Lesson.Goal != ""
 	isFixed := hasOwnQuestion || (p != nil && p.Sometimes) || here.World.System().Protocol().Outside
-	searchesOn := s.Asked != nil && s.Asked.at == here && s.Asked.answer != nil && s.Asked.hasLarger
+	searchesOn := s.Asked != nil && s.Asked.at == here && s.Asked.answer != nil && s.Asked.awaitsRepeat
 	addsCalls := s.Timed() && len(head.Config.Menu.Calls) == 0
 
 	var grown *ask.Case
@@ -106,6 +107,10 @@ func (s *Session) CanBreak() (search func() Answered, err error) {
 		answered := find()
 		answered.grown = grown
 		answered.hasLarger = grown != nil && !isLargest && !searchesOn
+
+		// In free play, a follow-up would replace the only sentence that says what was covered.
+		holds := answered.err == nil && answered.Report.Exhausted
+		answered.awaitsRepeat = answered.hasLarger || (grown != nil && addsCalls && holds && !searchesOn)
 		return answered
 	}, nil
 }
@@ -216,7 +221,7 @@ func (s *Session) Learn(a Answered) (answer ask.Answer, more []string, err error
 		return answer, nil, a.err
 	}
 	q := a.Of
-	q.hasLarger = a.hasLarger
+	q.awaitsRepeat = a.awaitsRepeat
 	if a.grown != nil {
 		q.asked = a.grown
 		q.about = a.grown.About
@@ -225,7 +230,7 @@ func (s *Session) Learn(a Answered) (answer ask.Answer, more []string, err error
 
 	q.about.Took, q.about.Unrepaired, q.about.Unmet = a.took, a.unrepaired, a.unmet
 	answer = ask.Say(a.Report, q.world, q.about)
-	if q.hasLarger {
+	if a.hasLarger {
 		answer.Short += " " + msgSearchOn
 	}
 	q.answer, q.run = &answer, a.run
