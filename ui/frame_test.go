@@ -55,7 +55,7 @@ func TestLongNoteBecomesPagesOfWholeSentences(t *testing.T) {
 }
 
 func TestNextLineNamesTheStepThatFollowsAfterRewinding(t *testing.T) {
-	p := openPreset(t, 80, 24, "basic-paxos").stepTo(2).runCommands("crash A3").expect("backspace undo the crash", "B compare")
+	p := openPreset(t, 80, 24, "basic-paxos").stepTo(2).runCommands("crash A3").expect("backspace undo", "B compare")
 	p.runCommands("crash A2").runCommands("deliver A1>P1").runCommands("crash P2").press("left").expect("next: P2 crashes")
 }
 

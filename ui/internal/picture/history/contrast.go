@@ -3,6 +3,7 @@ package history
 import (
 	"slices"
 
+	"synod/engine"
 	"synod/internal/chart"
 )
 
@@ -18,10 +19,24 @@ func (p *Picture) contrast() {
 		own, other = p.chartAt(p.At, name), p.chartAt(p.Beside, name)
 		p.chart = own
 	}
-	if own.Table == nil || len(own.Table.Rows) != len(other.Table.Rows) {
+	if own.Table == nil {
 		return
 	}
-	alignColumns(own.Table, other.Table)
+
+	// The alignment depends on which table comes first, and both halves need the same one.
+	first, second := own.Table, other.Table
+	if p.isSecond {
+		first, second = second, first
+	}
+	if slices.Equal(p.sys.Hosts(), p.Beside.State().System().Hosts()) {
+		p.addMissingRows(first, second)
+		p.addMissingRows(second, first)
+	}
+	if len(first.Rows) != len(second.Rows) {
+		return
+	}
+	alignColumns(first, second)
+
 	p.twin = other.Table
 	for i := range own.Table.Columns {
 		a, b := &own.Table.Columns[i], &other.Table.Columns[i]
@@ -31,6 +46,42 @@ func (p *Picture) contrast() {
 		}
 		for detail := range a.Forms {
 			fadeCommon(&a.Forms[detail], &b.Forms[detail])
+		}
+	}
+}
+
+// addMissingRows adds to t an empty row for each node that only the other table has.
+func (p *Picture) addMissingRows(t, other *chart.Table) {
+	position := func(r chart.Row) int { return p.sys.HostIndex(engine.NodeID(r.Node)) }
+	for _, row := range other.Rows {
+		if slices.ContainsFunc(t.Rows, func(r chart.Row) bool { return r.Node == row.Node }) {
+			continue
+		}
+
+		k := slices.IndexFunc(t.Rows, func(r chart.Row) bool { return position(r) > position(row) })
+		if k < 0 {
+			k = len(t.Rows)
+		}
+		row.Down = p.At.State().Node(engine.NodeID(row.Node)) != nil && !p.At.State().Up(engine.NodeID(row.Node))
+		insertRow(t, k, row)
+	}
+}
+
+func insertRow(t *chart.Table, k int, row chart.Row) {
+	t.Rows = slices.Insert(t.Rows, k, row)
+	for i := range t.Columns {
+		for detail := range t.Columns[i].Forms {
+			form := &t.Columns[i].Forms[detail]
+			form.Lanes = slices.Clone(form.Lanes) // forms may share their lanes
+			for n, lane := range form.Lanes {
+				form.Lanes[n].Cells = slices.Insert(slices.Clone(lane.Cells), k, chart.Cell{Text: chart.Say(chart.Faint, chart.Nothing)})
+			}
+		}
+	}
+
+	for i := range t.Arrows {
+		if t.Arrows[i].Row >= k {
+			t.Arrows[i].Row++
 		}
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"strconv"
 
 	"synod/engine"
+	"synod/engine/timeline"
 	"synod/internal/chart"
 	"synod/ui/internal/playback/delay"
 	"synod/ui/internal/playback/whatif"
@@ -21,14 +22,23 @@ func OfComparison(c *whatif.Comparison, step int, name string) (sides [2]*Pictur
 		name = chooseHistory(c)
 	}
 
+	if step == len(c.Steps)-1 && c.Cited != nil {
+		for i := range points {
+			points[i] = rewindToRequest(points[i], c.Steps[0][i], name, c.Cited[i])
+		}
+	}
+
 	for i := range sides {
-		sides[i] = Of(View{At: points[i], Beside: points[1-i], Name: name})
+		sides[i] = Of(View{At: points[i], Beside: points[1-i], Name: name, isSecond: i == 1})
 		sides[i].isCompared = true
 
 		// The comparison has a text of its own.
 		content := sides[i].chart
 		content.Notes = nil
 		content.Verdict = content.Verdict[max(0, len(content.Verdict)-1):]
+		if points[i] != c.Steps[step][i] {
+			content.Notes = []chart.Forms{{chart.Say(chart.Faint, "Later requests are not shown.")}}
+		}
 		if content.Name == cardsChart {
 			content.Notes = listRequests(c.Requests(step), i)
 			sides[i].moveStateToCaptions()
@@ -44,6 +54,11 @@ func OfComparison(c *whatif.Comparison, step int, name string) (sides [2]*Pictur
 
 	rankColumns(without.chart.Table, with.chart.Table, c.Cited)
 	with.focus = findFirstDifference(without.chart.Table, with.chart.Table)
+	for i, column := range with.chart.Table.Columns {
+		if column.Rank == chart.Cited && with.chart.Name != cardsChart { // a violation shows in the last of them
+			with.focus = i
+		}
+	}
 	without.focus = with.focus
 	for _, side := range sides {
 		if columns := side.chart.Table.Columns; len(columns) > 0 {
@@ -58,6 +73,29 @@ func OfComparison(c *whatif.Comparison, step int, name string) (sides [2]*Pictur
 	}
 	without.twinMarks = with.rowMarks
 	return sides
+}
+
+// rewindToRequest returns the last point of a run whose history has a column for a request. Later requests,
+// above all for another key, may have displaced it. If there is none, it returns end.
+func rewindToRequest(end, start *timeline.Point, name, opID string) *timeline.Point {
+	candidates := []*timeline.Point{end}
+	for p := end; p.Step > start.Step && Exists(p.State().System()); p = p.Parent {
+		if p.Choice.Verb == engine.CallOp {
+			candidates = append(candidates, p.Parent)
+		}
+	}
+
+	for _, p := range candidates {
+		isPending := slices.ContainsFunc(p.State().History().AllPending(), func(op *engine.Op) bool { return op.ID == opID })
+		if isPending && p != end {
+			break
+		}
+		view := View{At: p}
+		if t := view.chartAt(p, name).Table; t != nil && hasKey(t.Columns, opID) {
+			return p
+		}
+	}
+	return end
 }
 
 // chooseHistory returns the name of the history that shows a comparison best. Only a table has the results
@@ -84,10 +122,14 @@ func chooseHistory(c *whatif.Comparison) string {
 // rankColumns has both tables fold the same columns. The request that the verdict is about is folded last,
 // or else the evidence of a violation.
 func rankColumns(a, b *chart.Table, cited []string) {
+	decisive := []int{slices.IndexFunc(a.Columns, isDecision), slices.IndexFunc(b.Columns, isDecision)}
 	for i := range a.Columns {
 		rank := max(a.Columns[i].Rank, b.Columns[i].Rank)
 		if rank == chart.Current || (rank == chart.Cited && cited != nil) { // the last step is an arbitrary one here
 			rank = chart.Evidence
+		}
+		if slices.Contains(decisive, i) {
+			rank = max(rank, chart.Current)
 		}
 		if slices.Contains(cited, a.Columns[i].Key) {
 			rank = chart.Cited
@@ -95,6 +137,11 @@ func rankColumns(a, b *chart.Table, cited []string) {
 		a.Columns[i].Rank = rank
 		b.Columns[i].Rank = rank
 	}
+}
+
+// isDecision reports whether a column ends in a decision that the other run does not have there.
+func isDecision(c chart.Column) bool {
+	return slices.ContainsFunc(c.Forms[0].Lanes, func(l chart.Lane) bool { return len(l.Foot) > 0 && l.Foot[0].Tone() == chart.Good })
 }
 
 // findFirstDifference returns the first column that both tables have with different contents, or else the

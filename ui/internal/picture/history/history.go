@@ -75,6 +75,8 @@ type View struct {
 
 	Named  []engine.NodeID // the nodes that the narration mentions
 	Speaks []string        // the keys of the columns that it mentions
+
+	isSecond bool // it is the right half of a comparison
 }
 
 // Picture is a history that is ready to be placed.

@@ -245,6 +245,9 @@ func (x *experiment) describeScriptedOutage() string {
 // describeScope says which part of the user's run the comparison covers, unless that is all of it.
 func (x *experiment) describeScope() string {
 	var sentences []string
+	if x.own.withheld != "" {
+		sentences = append(sentences, show.Clean("The script itself keeps "+x.own.withheld+" from arriving in time"))
+	}
 	if x.hasOlderFaults {
 		sentences = append(sentences, fmt.Sprintf("This covers your faults from step %d on; older ones are on both sides", x.line[0].Step+1))
 	}

@@ -195,6 +195,14 @@ func (p *pair) contrastRequests() (all []contrast) {
 	return all
 }
 
+// haveOtherWorkloads reports whether the automatic clients go on to send different requests on the two sides.
+func (p *pair) haveOtherWorkloads() bool {
+	return slices.ContainsFunc(p.base.calls, func(c call) bool {
+		other, found := p.changed.findCall(c.key)
+		return found && !isSameRequest(c.choice, other.choice)
+	})
+}
+
 // isSameRequest reports whether two calls are equal, whatever their servers.
 func isSameRequest(a, b engine.Choice) bool {
 	a, _ = a.SplitVia()

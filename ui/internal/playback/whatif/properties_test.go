@@ -11,16 +11,20 @@ import (
 	"synod/engine"
 	"synod/engine/script"
 	"synod/engine/timeline"
+	"synod/internal/chart"
 	"synod/internal/prose"
 	"synod/internal/testenv"
 	"synod/presets"
+	"synod/ui/internal/picture/history"
+	"synod/ui/internal/playback/delay"
 	"synod/ui/internal/playback/whatif"
 	"synod/ui/run"
+	"synod/ui/scene/cells"
 )
 
 var seeds = flag.Uint64("seeds", 0, "experiments for each protocol and scenario; 0 selects a few")
 
-var mainProtocols = []string{"paxos", "quorum", "quorum r=1 w=1", "raft", "multi-paxos"}
+var mainProtocols = []string{"paxos", "quorum", "quorum r=1 w=1 nodes=5", "raft", "multi-paxos"}
 
 func open(t testing.TB, source *script.Script, name string) *run.Session {
 	t.Helper()
@@ -88,12 +92,14 @@ func injectFaults(s *run.Session, random *rand.Rand, n int) {
 		if len(faults) == 0 {
 			continue
 		}
-		if c := faults[random.IntN(len(faults))]; verb != engine.DeliverMsg || s.Delay(c) != nil {
+		if c := faults[random.IntN(len(faults))]; verb != engine.DeliverMsg || delay.After(s.Time.Cursor()).Has(c) {
 			s.Choose(c)
+		} else if s.Delay(c) != nil {
+			continue
 		}
 		n--
 		if s.LastIntervention().Fault != nil {
-			forward(s, random.IntN(5))
+			forward(s, random.IntN(5)*random.IntN(5))
 		}
 	}
 }
@@ -127,6 +133,24 @@ func ends(c *whatif.Comparison) (without, with *timeline.Point) {
 	return last[0], last[1]
 }
 
+// wantOneLayout checks that both pictures of a comparison have the same rows and columns.
+func wantOneLayout(t *testing.T, c *whatif.Comparison) {
+	t.Helper()
+	for _, step := range []int{0, len(c.Steps) / 2, len(c.Steps) - 1} {
+		var layouts [2][]string
+		for i, side := range history.OfComparison(c, step, "") {
+			side.Place(cells.Ruler, 39, 14)
+			if table := side.Chart().Table; table != nil {
+				rows := prose.FormatEach(table.Rows, func(r chart.Row) string { return r.Node })
+				layouts[i] = append(rows, prose.FormatEach(table.Columns, func(c chart.Column) string { return c.Key })...)
+			}
+		}
+		if !slices.Equal(layouts[0], layouts[1]) {
+			t.Errorf("step %d: got the rows and columns %q, want the same on both sides", step, layouts)
+		}
+	}
+}
+
 func TestSidesEndAsPlayingOnAndUndoingDo(t *testing.T) {
 	forEachRun(t, func(t *testing.T, begin func() *run.Session, random *rand.Rand) {
 		s := begin()
@@ -136,6 +160,7 @@ func TestSidesEndAsPlayingOnAndUndoingDo(t *testing.T) {
 			return
 		}
 		t.Log(prose.FormatEach(c.Faults, func(f whatif.Fault) string { return f.Name }), c.Headline, c.Detail, c.Scope)
+		wantOneLayout(t, c)
 		without, with := ends(c)
 		wantSameRun(t, "playing on", playTo(s, with.Step), with)
 

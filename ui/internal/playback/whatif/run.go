@@ -33,10 +33,11 @@ type Run struct {
 	busyAt time.Duration // when a request was last in progress
 	waited int           // steps since the script's last input
 
-	calls   []call
-	crashed []engine.NodeID   // the hosts that are down because of the user
-	skipped []*timeline.Point // the script's inputs that were left out
-	differs bool              // it has ended otherwise than the script
+	calls    []call
+	crashed  []engine.NodeID   // the hosts that are down because of the user
+	skipped  []*timeline.Point // the script's inputs that were left out
+	withheld string            // a message that the script kept back while a request timed out, or ""
+	differs  bool              // it has ended otherwise than the script
 }
 
 // phase is how far a run has got with its script.

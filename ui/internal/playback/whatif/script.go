@@ -107,7 +107,26 @@ func (r *Run) waitFor(original *sim.Fork) bool {
 	if !r.Point.Timing.Timed() && r.DeliverOldest(r.isReserved) {
 		return true
 	}
-	return r.StepExcept(r.isReserved)
+	if !r.StepExcept(r.isReserved) {
+		return false
+	}
+
+	if r.Point.Choice.Verb == engine.FireTimer && r.withheld == "" {
+		r.withheld = r.nameWithheld(r.Point.Choice.From)
+	}
+	return true
+}
+
+// nameWithheld names a message from or to a node that could arrive if the script did not keep it for later,
+// or returns "". Unless the user is told, the node's timeout looks like the effect of the faults alone.
+func (r *Run) nameWithheld(node engine.NodeID) string {
+	for _, m := range r.World().Flight() {
+		c := m.Choice(engine.DeliverMsg)
+		if (c.From == node || c.To == node) && r.CanArrive(c) && r.isReserved(c) {
+			return NameMessage(r.World(), c)
+		}
+	}
+	return ""
 }
 
 // repeat takes the script's next step, and reports true, or else skips it.

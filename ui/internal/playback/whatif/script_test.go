@@ -285,6 +285,10 @@ func TestVerdictsOfWhatIfsWithSeveralFaults(t *testing.T) {
 		t.Errorf("got the remark %q on the crash, want that it is also enough", got)
 	}
 
+	s = openScenario(t, "concurrent-siblings", "3")
+	do(t, s, "crash C")
+	wantVerdict(t, s, whatif.Changed, "The script itself keeps A's put to B from arriving")
+
 	s = openScenario(t, "promise-lost", "1")
 	do(t, s, "crash L1")
 	wantVerdict(t, s, whatif.Unchanged, "the script adds the crash of A2")

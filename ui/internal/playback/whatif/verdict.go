@@ -60,7 +60,10 @@ func (p *pair) describe(words wording) *Comparison {
 	case len(p.changed.calls) == 0:
 		c.Verdict = NotYet
 		c.Headline = words.cause + has + "affected no request yet"
-		c.Detail = joinSentences(slowdown, p.summarize(), damage)
+		c.Detail = joinSentences(cmp.Or(damage, slowdown), p.summarize())
+		if isBlocked(p.changed.World()) && !isBlocked(p.base.World()) {
+			c.Headline = words.cause + has + "blocked the cluster, but affected no request yet"
+		}
 	case isDamaged:
 		c.Verdict = NotYet
 		c.Headline = words.cause + has + "not changed the outcome yet"
@@ -101,7 +104,18 @@ func (p *pair) describeDifference(d difference, pronoun string) (effect, detail 
 	case was != nil && d.chosen != nil: // a value does not need its proposer to survive
 		return with, joinSentences(without, "Either way, "+describeChoice(was))
 	}
-	return with, joinSentences(without, p.describeLeader(pronoun))
+	return with, joinSentences(without, cmp.Or(p.describeLeader(pronoun), p.describeChangedRead(d.request.key)))
+}
+
+// describeChangedRead names a request, apart from the given one, that returns another value. It returns "" if
+// there is none.
+func (p *pair) describeChangedRead(except callKey) string {
+	for _, c := range p.contrastRequests() {
+		if c.key != except && c.was.value != "" && c.now.value != "" && c.was != c.now {
+			return "Also, " + nameRequest(p.changed.World(), c.choice) + " " + c.now.String() + " instead of " + c.was.value
+		}
+	}
+	return ""
 }
 
 func (s *side) describeResult(r result) string {
@@ -145,6 +159,8 @@ func (p *pair) summarize() string {
 		summary = "Either way, " + nameRequest(w, requests[0].choice) + " " + requests[0].now.String()
 	case slices.ContainsFunc(requests, func(c contrast) bool { return !c.isFinished() }):
 		summary = "Where the script stops, no request has ended differently"
+	case p.haveOtherWorkloads():
+		summary = "The requests that both runs share end the same way; later, the automatic clients send different ones"
 	case len(requests) == 2:
 		summary = "Both requests end the same way"
 	case len(requests) > 2:
@@ -202,7 +218,7 @@ func (p *pair) findDamage(pronoun string) (text string, mayShow bool) {
 	return "", false
 }
 
-// describeLeader names a node that leads only in the changed run, or returns "".
+// describeLeader names the leaders of the changed run, or returns "" if they lead in the other one too.
 func (p *pair) describeLeader(pronoun string) string {
 	leads := func(w *engine.World, id engine.NodeID) bool {
 		if w.Node(id) == nil || !w.Up(id) {
@@ -213,12 +229,19 @@ func (p *pair) describeLeader(pronoun string) string {
 	}
 
 	w := p.changed.World()
+	var leaders []string
+	hasNewLeader := false
 	for _, n := range w.System().Nodes() {
-		if leads(w, n.ID) && !leads(p.base.World(), n.ID) {
-			return "With " + pronoun + ", " + nameNode(w, n.ID) + " leads at the end"
+		if leads(w, n.ID) {
+			leaders = append(leaders, nameNode(w, n.ID))
+			hasNewLeader = hasNewLeader || !leads(p.base.World(), n.ID)
 		}
 	}
-	return ""
+
+	if !hasNewLeader {
+		return ""
+	}
+	return "With " + pronoun + ", " + prose.List(leaders) + prose.Plural(len(leaders), " leads", " each claim to lead") + " at the end"
 }
 
 // describeSlowdown names a new leader, or a node that times out more often, if the changed run has more
