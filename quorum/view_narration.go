@@ -132,7 +132,7 @@ func (r replica) whyWaits(op *operation, x response, fx *engine.Effects) {
 
 // whyKeyDiffers explains why anti-entropy sends a key to a peer, which has the given keys.
 func (r replica) whyKeyDiffers(key string, peer engine.NodeID, theirs []merkle.Key, fx *engine.Effects) {
-	own, reason := r.ownObject(key), "The two digests of this key differ"
+	own, reason := r.ownObject(key), "The two hashes of this key differ"
 	switch {
 	case own.Empty():
 		reason = "Only " + string(peer) + " holds this key"

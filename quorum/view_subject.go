@@ -8,7 +8,7 @@ import (
 )
 
 var vocabularies = map[string]subject.Vocabulary{
-	"riak":      {System: "Riak", Messages: map[string]string{"getreply": "reply", "putack": "ack (dw)"}},
+	"riak":      {System: "Riak", Messages: map[string]string{"getreply": "reply", "putack": "ack (dw)", "reap": "reap"}},
 	"cassandra": {System: "Cassandra", Fallback: "has hint"},
 }
 

@@ -26,7 +26,9 @@ func (f *frame) fitCards(contents []*content) []fitted {
 		}
 		ft := g.newFitter(f.plan.slots[g.hosts[0].index])
 		groupFits := make([]fitted, len(cards))
-		if f.plan.shape != rowShape || !f.isTableGroup(g) {
+		// In rows, a card with a log or without a frame fits its rows as it is drawn.
+		lacksLog := slices.ContainsFunc(cards, func(c *content) bool { return c.log == nil })
+		if f.plan.shape != rowShape || (lacksLog && f.plan.slots[g.hosts[0].index].framed) {
 			groupFits = ft.fitGroup(cards)
 		}
 		for i, fit := range groupFits {

@@ -71,7 +71,7 @@ func (f *frame) readNotes() []cardNote {
 		}
 		for _, id := range f.newMembers(s.Step) {
 			note := notes[f.byID[id].index]
-			if slices.Contains(f.overlap.Both(), id) {
+			if slices.Contains(f.overlap.Both(), id) && f.lastChoice().Verb != engine.CrashHost {
 				note.style, note.frame = Select|Filled|Bold, Select
 				note.compared = strings.Fields(f.displayText(f.overlap.Read.Value))
 			}

@@ -84,6 +84,7 @@ func (p *plan) obstruction(path Path, left, right *host) (cost float64) {
 // straight returns the points of a horizontal or vertical line.
 func straight(from, to Point) (path Path) {
 	steps := math.Round(max(math.Abs(to.X-from.X), math.Abs(to.Y-from.Y)))
+	path = make(Path, 0, int(steps)+1)
 	for i := range int(steps) {
 		path = append(path, Point{from.X + (to.X-from.X)*float64(i)/steps, from.Y + (to.Y-from.Y)*float64(i)/steps})
 	}

@@ -283,7 +283,11 @@ func (r *rowCard) urgentFooter(width int) Line {
 func (r *rowCard) drawCompactRows(head *edge, body region) {
 	state, room := r.formatState(), head.right-head.left
 	if state != nil {
-		state = append(state, Span{Text: " "})
+		separator := Span{Text: " "}
+		if strings.Contains(r.c.state, " ") { // a phrase would run into the first row
+			separator = Span{Text: " · ", Style: Muted}
+		}
+		state = append(state, separator)
 	}
 	fit := r.fitCompact(region{room - state.Width(), "  "}, body)
 	if isTight := fit.form == bareForm && !r.c.down || fit.cut || state.Width() > room; isTight || fit.hidesMain {

@@ -56,14 +56,14 @@ func (s *rowSides) formatMark(h *host) (full, brief Line) {
 	switch peer := slices.IndexFunc(s.servers, func(other *host) bool { return s.of[other.index] == side }); {
 	case side == 0, isServer && s.wallRows != nil, side == unmarked && (s.wallRows != nil || s.isWhole()):
 		return nil, nil
-	case peer < 0:
+	case peer < 0, isServer && len(s.namesOn(side)) == 1:
 	case !isServer:
 		text, sign, style = "on "+s.servers[peer].name+"'s side", "▸"+s.servers[peer].name, Muted
 	default:
 		text = cutMark + " side " + strings.Join(s.namesOn(side), " ")
 		sign = "▸" + s.servers[peer].name
 		if side == s.largest {
-			style = s.style
+			style = Muted
 		}
 	}
 	return Line{{Text: " " + text + " ", Style: style}}, Line{{Text: " " + sign + " ", Style: style}}
