@@ -2,6 +2,7 @@
 package tracks
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 )
@@ -66,4 +67,21 @@ func (t Track) FirstOpen(done func(lesson string) bool) string {
 		}
 	}
 	return ""
+}
+
+// DescribeProgress counts the lessons that are done, which are the keys of done. It counts against the
+// core until the student has done a lesson outside it.
+func DescribeProgress[Result any](done map[string]Result) string {
+	total := 0
+	for _, t := range All() {
+		total += len(t.Lessons)
+	}
+
+	core := Core().Lessons
+	for id := range done {
+		if !slices.Contains(core, id) {
+			return fmt.Sprintf("%d of %d lessons done", len(done), total)
+		}
+	}
+	return fmt.Sprintf("%d of %d core lessons done", len(done), len(core))
 }

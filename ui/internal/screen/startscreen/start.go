@@ -13,6 +13,7 @@ import (
 	"synod/presets"
 	"synod/ui/canvas"
 	"synod/ui/internal/course/catalog"
+	"synod/ui/internal/course/tracks"
 	"synod/ui/internal/playback/playbook"
 	"synod/ui/internal/screen"
 	"synod/ui/internal/screen/runview"
@@ -98,7 +99,6 @@ func HasSavedPlace() bool {
 }
 
 func (s *Screen) menuItems() []item {
-	lessons := len(catalog.Lessons())
 	items := []item{
 		{playItem, "", "No script: crash nodes, drop messages, split the network, and rewind.", s.play},
 		{"Learn", "a course of two evenings", "Lesson 1 takes 8 minutes and needs no prior knowledge. Your place is saved.", keymap.With(s.host.OpenLesson, "L1")},
@@ -114,7 +114,7 @@ func (s *Screen) menuItems() []item {
 		return items
 	}
 	progress, _ := store.ReadProgress()
-	items[1] = item{"Learn", fmt.Sprintf("%d of %d lessons done", len(progress.Lessons), lessons), "The list of all lessons.", keymap.With(s.host.ShowList, progress.Last)}
+	items[1] = item{"Learn", tracks.DescribeProgress(progress.Lessons), "The list of all lessons.", keymap.With(s.host.ShowList, progress.Last)}
 	return slices.Insert(items, 0, continueItem(progress.Last, progress.Places[progress.Last], keymap.With(s.host.OpenLesson, progress.Last)))
 }
 
