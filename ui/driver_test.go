@@ -211,13 +211,13 @@ func (p *program) press(keys ...string) *program {
 	return p
 }
 
-// repeat presses keys n times. A press that only asks or passes a question does not count.
+// repeat presses keys n times. A press that only asks a question does not count.
 func (p *program) repeat(n int, keys ...string) *program {
 	for range n {
 		r := p.m.app.runScreen.Run()
 		asks := r != nil && r.AsksLater()
 		p.press(keys...)
-		if asks || strings.HasPrefix(p.m.app.status, "This came of the step.") {
+		if asks {
 			p.press(keys...)
 		}
 	}
