@@ -52,7 +52,7 @@ func OfComparison(c *whatif.Comparison, step int, name string) (sides [2]*Pictur
 	without.twin = with.chart.Table
 	with.twin = without.chart.Table
 
-	rankColumns(without.chart.Table, with.chart.Table, c.Cited)
+	rankColumns(without.chart.Table, with.chart.Table, c.Cited, with.IsViolation())
 	with.focus = findFirstDifference(without.chart.Table, with.chart.Table)
 	for i, column := range with.chart.Table.Columns {
 		if column.Rank == chart.Cited && with.chart.Name != cardsChart { // a violation shows in the last of them
@@ -120,12 +120,12 @@ func chooseHistory(c *whatif.Comparison) string {
 }
 
 // rankColumns has both tables fold the same columns. The request that the verdict is about is folded last,
-// or else the evidence of a violation.
-func rankColumns(a, b *chart.Table, cited []string) {
+// along with the evidence of a violation in the second.
+func rankColumns(a, b *chart.Table, cited []string, isViolation bool) {
 	decisive := []int{slices.IndexFunc(a.Columns, isDecision), slices.IndexFunc(b.Columns, isDecision)}
 	for i := range a.Columns {
 		rank := max(a.Columns[i].Rank, b.Columns[i].Rank)
-		if rank == chart.Current || (rank == chart.Cited && cited != nil) { // the last step is an arbitrary one here
+		if rank == chart.Current || (rank == chart.Cited && cited != nil && !isViolation) { // the last step is an arbitrary one here
 			rank = chart.Evidence
 		}
 		if slices.Contains(decisive, i) {
@@ -159,26 +159,31 @@ func findFirstDifference(a, b *chart.Table) (column int) {
 	return column
 }
 
-// listRequests returns a note for each request of one run, those that differ first.
+// listRequests returns a note for each request of one run, in order. Of many, it prefers those that differ.
 func listRequests(requests []whatif.RequestRow, run int) []chart.Forms {
 	const maxRequests = 3
-	var differing, equal []chart.Forms
+	var all, differing []chart.Forms
 	for _, r := range requests {
 		text := r.Name + " " + cmp.Or(r.Results[run], "is not sent yet")
 		switch {
 		case r.Results[0] != r.Results[1]:
-			differing = append(differing, chart.Forms{chart.Say(chart.Strong, text)})
+			all = append(all, chart.Forms{chart.Say(chart.Strong, text)})
+			differing = append(differing, all[len(all)-1])
 		case r.Results[0] != "":
-			equal = append(equal, chart.Forms{chart.Say(chart.Faint, text)})
+			all = append(all, chart.Forms{chart.Say(chart.Faint, text)})
 		}
 	}
 
-	notes := append(differing, equal...)
-	if len(notes) > maxRequests {
-		rest := fmt.Sprintf("and %d more requests", len(notes)-maxRequests+1)
-		notes = append(notes[:maxRequests-1], chart.Forms{chart.Say(chart.Faint, rest)})
+	if len(all) <= maxRequests {
+		return all
 	}
-	return notes
+	shown := differing
+	if shown == nil {
+		shown = all
+	}
+	shown = shown[:min(len(shown), maxRequests-1)]
+	rest := fmt.Sprintf("and %d other requests", len(all)-len(shown))
+	return append(shown, chart.Forms{chart.Say(chart.Faint, rest)})
 }
 
 // markFault puts a fault's number into the cell of its message, or else beside the nodes that it concerns.

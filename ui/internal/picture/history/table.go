@@ -99,6 +99,10 @@ func (s *sheet) placeTable() {
 		}
 	}
 	notes := s.argument()
+	hidesColumns := slices.ContainsFunc(l.slots, func(sl slot) bool { return sl.column < 0 })
+	if l.isCompared && hidesColumns && !l.IsViolation() { // the verdict may be about one of those
+		notes = s.chart.Notes
+	}
 	if len(notes) > 0 && slices.ContainsFunc(l.Argued, l.isFolded) {
 		notes = notes[:len(notes)-1]
 	}

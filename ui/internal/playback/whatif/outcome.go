@@ -39,7 +39,7 @@ func (r result) String() string {
 	return [...]string{
 		inProgress: "is pending", succeeded: "succeeds", failed: "fails", unanswered: "gets no result",
 		blocked: "is blocked", delayed: "waits for your delayed message", neverSent: "is never sent",
-		retried: "needs a retry",
+		retried: "fails, and is sent again",
 	}[r.state]
 }
 
@@ -255,6 +255,7 @@ func (p *pair) findDifference() difference {
 	switch {
 	case caused != nil:
 		d.kind, d.property = causedViolation, caused
+		d.request = p.findViolator(caused)
 	case avoided != nil && isConclusive:
 		d.kind, d.property = avoidedViolation, avoided
 	case isOtherValue && was != nil && d.chosen != nil:
@@ -265,6 +266,29 @@ func (p *pair) findDifference() difference {
 		d.kind = otherDecision
 	}
 	return d
+}
+
+// tallyOf returns the status of a property at the end of the side.
+func (s *side) tallyOf(property *engine.Property) engine.Tally {
+	i := slices.IndexFunc(s.World().System().Properties(), func(o engine.Property) bool { return o.ID == property.ID })
+	return s.Point.Score[i]
+}
+
+// findViolator returns the request whose response has violated a property on the changed side, or nil.
+func (p *pair) findViolator(property *engine.Property) *contrast {
+	end := p.changed.Point
+	at := end.Up(end.Step - p.changed.tallyOf(property).At)
+	last := at.State().History().Last()
+	if last == nil || at.Parent == nil || at.State().History().Pending(last.Client) != nil || at.Choice.To != last.Client {
+		return nil
+	}
+
+	for _, c := range p.contrastRequests() {
+		if c.opID == last.ID && c.isFinished() && c.was != c.now {
+			return &c
+		}
+	}
+	return nil
 }
 
 // holdsIn reports whether a side has the same difference from the baseline.

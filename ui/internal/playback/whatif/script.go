@@ -8,6 +8,7 @@ import (
 	"synod/engine"
 	"synod/engine/timeline"
 	"synod/internal/prose"
+	"synod/ui/internal/playback/outlook"
 	"synod/ui/internal/playback/sim"
 	"synod/ui/show"
 )
@@ -70,7 +71,10 @@ func (r *Run) followScript() bool {
 	for r.script.after(r.moment.position+1) != nil {
 		before, after := r.script.after(r.moment.position), r.script.after(r.moment.position+1)
 		isInput := after.Point.Choice.Verb == engine.CallOp || before.IsInjected(after.Point)
-		if r.catchUp(before, after) || (isInput && r.waitFor(before)) {
+
+		// A step outside simulated time restarts all timers, so it must not interrupt a wait for one.
+		waitsForTimer := isInput && r.Point.Timing.Timed() && !after.Point.Timing.Timed()
+		if (!waitsForTimer && r.catchUp(before, after)) || (isInput && r.waitFor(before)) {
 			return true
 		}
 
@@ -84,7 +88,14 @@ func (r *Run) followScript() bool {
 	return r.waitFor(r.script.after(r.moment.position))
 }
 
-func (r *Run) isReserved(c engine.Choice) bool { return r.script.reserves(r.moment.position, c) }
+// isReserved reports whether c takes a message that the script keeps for later. A retransmission may arrive.
+func (r *Run) isReserved(c engine.Choice) bool {
+	if !r.script.reserves(r.moment.position, c) {
+		return false
+	}
+	c.Verb = engine.DeliverMsg
+	return r.World().Twins()[c] < 2
+}
 
 // maxCatchUpSteps bounds the steps at one moment, since two nodes may answer each other for ever.
 const maxCatchUpSteps = 12
@@ -171,7 +182,8 @@ func (r *Run) isMoot(c engine.Choice) bool {
 	return false
 }
 
-// endsLikeScript reports whether the run has the results, the decision and the violations of its script.
+// endsLikeScript reports whether the run has the results, the decision and the violations of its script,
+// and no further attempt that is stuck.
 func (r *Run) endsLikeScript() bool {
 	start, end := r.script.after(0), r.script.after(r.moment.position)
 	hasSameResult := func(own, scripted *engine.Op) bool {
@@ -185,7 +197,18 @@ func (r *Run) endsLikeScript() bool {
 
 	return slices.EqualFunc(listOps(&r.Fork), listOps(end), hasSameResult) &&
 		slices.Equal(chosenValues(r.World()), chosenValues(end.World())) &&
-		slices.Equal(violatedAt(r.Point), violatedAt(end.Point))
+		slices.Equal(violatedAt(r.Point), violatedAt(end.Point)) &&
+		countStuckAttempts(r.World()) <= countStuckAttempts(end.World())
+}
+
+// countStuckAttempts returns the number of attempts that can only end in a timeout.
+func countStuckAttempts(w *engine.World) (n int) {
+	for _, wait := range outlook.Of(w).Waits {
+		if !wait.CanFinish && !wait.IsPassive {
+			n++
+		}
+	}
+	return n
 }
 
 // describeSkipped returns a sentence that names inputs of a script, or "" if there are none.

@@ -293,3 +293,13 @@ func TestVerdictsOfWhatIfsWithSeveralFaults(t *testing.T) {
 	do(t, s, "crash L1")
 	wantVerdict(t, s, whatif.Unchanged, "the script adds the crash of A2")
 }
+
+func TestWaitLetsClientsRetry(t *testing.T) {
+	s := openScenario(t, "leader-change", "5")
+	do(t, s, "crash S2; drop S1>A2")
+
+	end := playOut(s)
+	if got := end.World.History().Last(); got.Value != "fig" || end.Step > 200 {
+		t.Errorf("got the read of %q by step %d, want fig within 200 steps", got.Value, end.Step)
+	}
+}

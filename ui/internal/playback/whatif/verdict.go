@@ -35,7 +35,7 @@ func (p *pair) describe(words wording) *Comparison {
 	switch {
 	case d.kind != noDifference:
 		c.Verdict = Changed
-		if d.request != nil && d.kind != causedViolation {
+		if d.request != nil {
 			without, _ := p.base.findCall(d.request.key)
 			c.Cited = []string{without.opID, d.request.opID}
 		}
@@ -93,8 +93,10 @@ func (p *pair) describeDifference(d difference, pronoun string) (effect, detail 
 	was := chosenValues(p.base.World())
 	switch {
 	case d.kind == causedViolation:
-		i := slices.IndexFunc(p.changed.World().System().Properties(), func(o engine.Property) bool { return o.ID == d.property.ID })
-		return d.property.Broke(), "With " + pronoun + ", " + p.changed.Point.Score[i].Broken
+		if d.request != nil {
+			return d.property.Broke(), joinSentences("With "+pronoun+", "+with, without)
+		}
+		return d.property.Broke(), "With " + pronoun + ", " + p.changed.tallyOf(d.property).Broken
 	case d.kind == avoidedViolation:
 		return cmp.Or(with, "a violation is avoided"), joinSentences(without, "Only without "+pronoun+": "+d.property.Broke())
 	case d.kind == otherDecision && was != nil && d.chosen != nil:
@@ -104,18 +106,24 @@ func (p *pair) describeDifference(d difference, pronoun string) (effect, detail 
 	case was != nil && d.chosen != nil: // a value does not need its proposer to survive
 		return with, joinSentences(without, "Either way, "+describeChoice(was))
 	}
-	return with, joinSentences(without, cmp.Or(p.describeLeader(pronoun), p.describeChangedRead(d.request.key)))
+	return with, joinSentences(without, cmp.Or(p.describeLeader(pronoun), p.describeOtherResults(d.request.key)))
 }
 
-// describeChangedRead names a request, apart from the given one, that returns another value. It returns "" if
-// there is none.
-func (p *pair) describeChangedRead(except callKey) string {
-	for _, c := range p.contrastRequests() {
-		if c.key != except && c.was.value != "" && c.now.value != "" && c.was != c.now {
-			return "Also, " + nameRequest(p.changed.World(), c.choice) + " " + c.now.String() + " instead of " + c.was.value
-		}
+// describeOtherResults names the next request, apart from the given one, that ends differently, and counts
+// the rest. It returns "" if there is none.
+func (p *pair) describeOtherResults(except callKey) string {
+	others := slices.DeleteFunc(p.contrastRequests(), func(c contrast) bool {
+		return c.key == except || !c.isFinished() || c.was == c.now
+	})
+	if len(others) == 0 {
+		return ""
 	}
-	return ""
+
+	text := "Also changed: " + nameRequest(p.changed.World(), others[0].choice) + " " + others[0].now.String()
+	if len(others) > 1 {
+		text += ", and " + prose.Count(len(others)-1, "more request", "more requests")
+	}
+	return text
 }
 
 func (s *side) describeResult(r result) string {
