@@ -147,7 +147,7 @@ func (t *ballotTable) legend(a *attempt, detail int) (sentences []string) {
 	for k, r := range a.responses {
 		hasVoted := r.vote.outcome == granted
 		if hasVoted && detail >= 2 {
-			sentences = append(sentences, `A cell with only a value means "accepted".`)
+			sentences = append(sentences, `A value alone means "accepted".`)
 		}
 		if hasVoted && t.ordinal(k, r.vote, detail) != "" || a.value == "" && t.ordinal(k, r.promise, detail) != "" {
 			sentences = append(sentences, "1st, 2nd: the order in time.")

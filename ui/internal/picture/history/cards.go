@@ -10,6 +10,7 @@ import (
 	"synod/engine"
 	"synod/engine/timeline"
 	"synod/internal/chart"
+	"synod/internal/subject"
 	"synod/ui/show"
 )
 
@@ -77,7 +78,8 @@ func (t cardTable) addNode(k int, w *engine.World, id engine.NodeID) {
 	}
 
 	card := node.Card()
-	state := chart.Say(chart.Plain, card.State)
+	words := w.Protocol().LabelSet(w.System().Labels()).Words
+	state := chart.Say(chart.Plain, engine.Reword(card.State, words))
 	if !w.Up(id) {
 		state = chart.Say(chart.Fault, "down")
 	}
@@ -89,7 +91,8 @@ func (t cardTable) addNode(k int, w *engine.World, id engine.NodeID) {
 		text := row.Text
 		switch value := row.Value.(type) {
 		case engine.Log:
-			t.addLog(k, value)
+			numbers, _ := node.(subject.Numbered)
+			t.addLog(k, value, numbers)
 			continue
 		case engine.Vote:
 			text = value.Ballot + " " + value.Value
@@ -97,12 +100,13 @@ func (t cardTable) addNode(k int, w *engine.World, id engine.NodeID) {
 			text = value.Value
 		}
 		if !hasLog || i == 0 {
-			t.setCell(k, "b "+row.Label, row.Label, chart.Evidence, chart.Say(chart.Plain, show.OnScreenIn(w, text)))
+			t.setCell(k, "b "+row.Label, w.Reword(row.Label, words), chart.Evidence, chart.Say(chart.Plain, show.OnScreenIn(w, text)))
 		}
 	}
 }
 
-func (t cardTable) addLog(k int, log engine.Log) {
+// addLog adds the entries of a log. numbers is nil if they are numbered by their indexes.
+func (t cardTable) addLog(k int, log engine.Log, numbers subject.Numbered) {
 	for index := max(log.First, t.around-logMargin); index <= min(log.Last, t.around+logMargin); index++ {
 		entry := log.At(index)
 		if t.isCommitted[[2]int{k, index}] {
@@ -115,8 +119,14 @@ func (t cardTable) addLog(k int, log engine.Log) {
 			text = chart.Say(chart.Plain, "("+entry.Text+")")
 		}
 
-		key := fmt.Sprintf("%s%09d", logKeyPrefix, index)
-		if column := t.setCell(k, key, strconv.Itoa(index), chart.Old, text); column != nil && !entry.Committed {
+		number := strconv.Itoa(index)
+		if numbers != nil {
+			number = numbers.EntryNumber(index)
+		}
+
+		// Logs that have diverged may have different numbers at one index, and each gets a column.
+		key := fmt.Sprintf("%s%09d %s", logKeyPrefix, index, number)
+		if column := t.setCell(k, key, number, chart.Old, text); column != nil && !entry.Committed {
 			for detail := range column.Forms {
 				column.Forms[detail].Legend = []string{"( ) not known to be committed"}
 			}

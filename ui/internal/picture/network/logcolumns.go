@@ -368,6 +368,9 @@ func (t *logColumns) addHeading() {
 			rest = append(rest, item...)
 		}
 	}
+	if key != nil && !strings.HasSuffix(key[len(key)-1].Text, "  ") {
+		key = append(key, Span{Text: " "})
+	}
 	key = append(key, axis...)
 	t.addMark(Mark{Text: Text{box.X - key.Width(), box.Y, key}})
 	if rest != nil && x+rest.Width() <= box.W {

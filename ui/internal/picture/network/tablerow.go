@@ -172,6 +172,7 @@ func (t *tableRow) takeRoom(first int, forms []Line) (text Text, found bool) {
 		start = column.x + column.width + keyGap
 	}
 
+	isNarrow := t.table.right-start < minRemarkWidth/2
 	for _, limit := range [2]int{t.textLines(), t.card.H} {
 		for _, form := range forms {
 			for line := first; line < limit; line++ {
@@ -181,7 +182,7 @@ func (t *tableRow) takeRoom(first int, forms []Line) (text Text, found bool) {
 				}
 
 				x := min(max(start, free), t.table.right-form.Width())
-				if isNarrow := t.table.right-start < minRemarkWidth/2; isNarrow { // aligning would waste most of a free line
+				if isNarrow || (line > 0 && t.plan.circle.W > 0) { // aligning would waste most of a free line
 					x = min(x, free)
 				}
 				if x >= free {
