@@ -3,8 +3,10 @@ package ui
 import (
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 
+	"synod/engine/script"
 	"synod/ui/show"
 )
 
@@ -89,4 +91,20 @@ func TestSurprisingReadsArePointedOut(t *testing.T) {
 func TestValueDoesNotRenameNode(t *testing.T) {
 	p := openOwnScript(t, "protocol: quorum\nnames: {dev1: A, dev2: B, dev3: C}\n---\ncall c1 put owner dev2 via A\ndeliver c1>A\ncrash C\n")
 	p.press("G").expect("1 can arrive (B)")
+}
+
+func TestLetterNamesSurviveStartingOver(t *testing.T) {
+	own, err := script.Parse("own.synod", []byte("synod: 1\n"+readOfUnknownPut))
+	if err != nil {
+		t.Fatal(err)
+	}
+	own.Head.Config.PlayNames = true
+
+	p := start(t, 80, 24, Options{Open: own, Name: "own", NoRecord: true})
+	p.press("right").expect("c1 asks A to set k").press("m").submit("here")
+	p.press("R", "right").expect("c1 asks A to set k")
+
+	if text := p.session().Record.Text(); strings.Contains(text, "names:") || !strings.Contains(text, "via dev1") {
+		t.Errorf("got the recording\n%s\nwant IDs and no names", text)
+	}
 }

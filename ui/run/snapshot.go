@@ -88,6 +88,8 @@ func (s *Session) parseLog(text string) (*script.Script, error) {
 	if err != nil {
 		return nil, err
 	}
+
+	log.Head.Config.PlayNames = s.Script.Head.Config.PlayNames // no header holds it
 	return recfile.Resolve(log)
 }
 

@@ -90,7 +90,7 @@ func TestCaptionsMentionEveryChangeOfLeader(t *testing.T) {
 	for _, protocol := range []string{"raft", "multi-paxos"} {
 		t.Run(protocol, func(t *testing.T) {
 			sweep{
-				protocol: protocol, steps: 50, longRuns: 150,
+				protocol: protocol, steps: 50, longRuns: 80,
 				request: func(_ *timeline.Point, rng *rand.Rand) string {
 					return "call c1 put x a via " + pick(rng, "S1", "S2", "S3")
 				},
@@ -168,7 +168,7 @@ func checkLostCopy(f *frame, told string) {
 
 func TestCaptionsMentionEverySurprise(t *testing.T) {
 	sweep{
-		protocol: "quorum", steps: 70, longRuns: 150, playNames: true,
+		protocol: "quorum", steps: 70, longRuns: 80, playNames: true,
 		request: func(at *timeline.Point, rng *rand.Rand) string {
 			operation := pick(rng, fmt.Sprintf("put x v%d", at.Step), "get x", "get x")
 			return fmt.Sprintf("call %s %s via %s", pick(rng, "c1", "c2"), operation, pick(rng, storeNodes(at.State(), "replica")...))

@@ -80,6 +80,7 @@ func (s *Screen) openDraft(draft *document.Draft, at string) error {
 
 	old := s.run
 	edited.Head.Config.Labels = old.First().Head.Config.Labels
+	edited.Head.Config.PlayNames = old.First().Head.Config.PlayNames
 	if err := s.open(edited, old.Name, at); err != nil {
 		return err
 	}
@@ -125,6 +126,7 @@ func (s *shared) savedScript() *script.Script {
 	first, d := s.run.First(), &s.run.Document
 	if d.Path == first.File && d.IsRewritten() {
 		if saved, err := d.Script(); err == nil {
+			saved.Head.Config.PlayNames = first.Head.Config.PlayNames
 			return saved
 		}
 	}
