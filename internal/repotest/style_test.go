@@ -10,6 +10,7 @@ import (
 	"testing"
 )
 
+// maxFunction limits the lines of code in a function. Blank lines and comments are free, since they help the reader.
 const maxFunction = 80
 
 func TestFunctionsAreShort(t *testing.T) {
@@ -20,10 +21,27 @@ func TestFunctionsAreShort(t *testing.T) {
 				continue
 			}
 			from, to := fset.Position(f.Pos()), fset.Position(f.End())
-			if n := to.Line - from.Line + 1; n > maxFunction {
-				t.Errorf("%s: %s has %d lines, want at most %d", from, f.Name.Name, n, maxFunction)
+			if n := countCodeLines(string(s.text[from.Offset:to.Offset])); n > maxFunction {
+				t.Errorf("%s: %s has %d lines of code, want at most %d", from, f.Name.Name, n, maxFunction)
 			}
 		}
+	}
+}
+
+func countCodeLines(text string) (n int) {
+	for line := range strings.Lines(text) {
+		line = strings.TrimSpace(line)
+		if line != "" && !strings.HasPrefix(line, "//") {
+			n++
+		}
+	}
+	return n
+}
+
+func TestBlankLinesAndCommentsAreNotCode(t *testing.T) {
+	const function = "func f() {\n\ta() // why\n\n\t// Why.\n\tb()\n}"
+	if got := countCodeLines(function); got != 4 {
+		t.Errorf("got %d lines of code, want 4", got)
 	}
 }
 

@@ -31,6 +31,7 @@ func TestMain(m *testing.M) {
 type source struct {
 	name, pkg string // the file's path; its package's path in the module, "." for the root
 	file      *ast.File
+	text      []byte
 }
 
 var fset = token.NewFileSet()
@@ -52,7 +53,7 @@ func sources(t *testing.T) []source {
 		if err != nil {
 			t.Fatal(err)
 		}
-		out = append(out, source{name, path.Dir(name), f})
+		out = append(out, source{name, path.Dir(name), f, text})
 	})
 	parsedSources = out
 	return out
