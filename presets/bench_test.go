@@ -1,4 +1,4 @@
-package presets
+package presets_test
 
 import (
 	"bytes"
@@ -11,6 +11,7 @@ import (
 	"synod/engine"
 	"synod/engine/script"
 	"synod/engine/timeline"
+	"synod/presets"
 )
 
 // benchHeaders are five-node clusters for benchmarks. They name the same properties as the
@@ -28,7 +29,7 @@ func benchStart(tb testing.TB, protocol string) (*script.Script, *engine.World) 
 	if err != nil {
 		tb.Fatal(err)
 	}
-	w, err := s.World(Protocols())
+	w, err := s.World(presets.Protocols())
 	if err != nil {
 		tb.Fatal(err)
 	}
@@ -88,7 +89,7 @@ func recordingWithRetries(tb testing.TB, protocol, network string, steps int) []
 	if err != nil {
 		tb.Fatal(err)
 	}
-	w, err := s.World(Protocols())
+	w, err := s.World(presets.Protocols())
 	if err != nil {
 		tb.Fatal(err)
 	}
@@ -143,7 +144,7 @@ func replayRecording(tb testing.TB, file []byte) *timeline.Timeline {
 	if err != nil {
 		tb.Fatal(err)
 	}
-	w, err := s.World(Protocols())
+	w, err := s.World(presets.Protocols())
 	if err != nil {
 		tb.Fatal(err)
 	}

@@ -1,4 +1,4 @@
-package presets
+package presets_test
 
 import (
 	"math/rand"
@@ -9,6 +9,7 @@ import (
 
 	"synod/engine"
 	"synod/engine/enginetest"
+	"synod/presets"
 )
 
 // longWorkload describes runs of any length of one protocol.
@@ -66,7 +67,7 @@ type longRun struct {
 func newLongRun(tb testing.TB, workload longWorkload) *longRun {
 	tb.Helper()
 	setup := enginetest.Setup{Settings: workload.settings, Off: workload.off, Before: workload.before, Network: workload.network, OnBag: workload.network == engine.Bag}
-	w := setup.World(tb, Protocols().Find(workload.protocol))
+	w := setup.World(tb, presets.Protocols().Find(workload.protocol))
 	return &longRun{tb: tb, workload: workload, world: w, score: make(engine.Score, len(w.System().Properties()))}
 }
 

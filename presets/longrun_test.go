@@ -1,4 +1,4 @@
-package presets
+package presets_test
 
 import (
 	"fmt"

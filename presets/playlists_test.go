@@ -1,18 +1,21 @@
-package presets
+package presets_test
 
 import (
+	"path/filepath"
 	"strings"
 	"testing"
+
+	"synod/presets"
 )
 
 // Each built-in playlist names existing scenarios with a duration each, and the durations add up to
 // the 90 minutes in its title.
 func TestPlaylistsFillNinetyMinutes(t *testing.T) {
-	files, err := playlistFiles.ReadDir("playlists")
-	if err != nil || len(files) != len(Playlists()) {
-		t.Fatalf("%d files, %d playlists, %v", len(files), len(Playlists()), err)
+	files, err := filepath.Glob("playlists/*.txt")
+	if err != nil || len(files) != len(presets.Playlists()) {
+		t.Fatalf("%d files, %d playlists, %v", len(files), len(presets.Playlists()), err)
 	}
-	for _, p := range Playlists() {
+	for _, p := range presets.Playlists() {
 		minutes := 0
 		for line := range strings.Lines(string(p.Text)) {
 			name, note, _ := strings.Cut(line, "#")
@@ -20,7 +23,7 @@ func TestPlaylistsFillNinetyMinutes(t *testing.T) {
 			if name == "" {
 				continue
 			}
-			if _, ok := Find(name); !ok {
+			if _, ok := presets.Find(name); !ok {
 				t.Errorf("%s: there is no %s", p.Name, name)
 			}
 			n := 0

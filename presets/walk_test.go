@@ -1,4 +1,4 @@
-package presets
+package presets_test
 
 import (
 	"bytes"
@@ -13,6 +13,7 @@ import (
 	"synod/engine/script"
 	"synod/engine/timeline"
 	"synod/internal/testenv"
+	"synod/presets"
 )
 
 // walkSteps is the total number of random steps over all scenarios:
@@ -32,7 +33,7 @@ const (
 //
 //synod:release
 func TestRandomWalksOverAllPresets(t *testing.T) {
-	all := All()
+	all := presets.All()
 	if len(all) == 0 {
 		t.Fatal("there are no presets")
 	}
@@ -60,7 +61,7 @@ type walker struct {
 
 func newWalker(t *testing.T, s *script.Script) *walker {
 	t.Helper()
-	w, err := s.World(Protocols())
+	w, err := s.World(presets.Protocols())
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -1,4 +1,4 @@
-package persistent
+package persistent_test
 
 import (
 	"maps"
@@ -7,11 +7,13 @@ import (
 	"strconv"
 	"sync"
 	"testing"
+
+	"synod/internal/persistent"
 )
 
 func TestEveryVersionOfAMapMatchesABuiltInMap(t *testing.T) {
 	rng := rand.New(rand.NewSource(1))
-	versions, models := []Map[int, int]{{}}, []map[int]int{{}}
+	versions, models := []persistent.Map[int, int]{{}}, []map[int]int{{}}
 	for step := range 1500 {
 		from := max(0, len(versions)-1-rng.Intn(2))
 		m, model, key := versions[from], maps.Clone(models[from]), rng.Intn(400)
@@ -49,12 +51,12 @@ func TestEveryVersionOfAMapMatchesABuiltInMap(t *testing.T) {
 func TestAppendingChangesNoEarlierVersion(t *testing.T) {
 	type version struct {
 		list, wantList []int
-		text           Text
+		text           persistent.Text
 		wantText       string
 	}
 	extend := func(v version, item int) version {
 		word := " " + strconv.Itoa(item)
-		return version{Append(v.list, item), append(slices.Clone(v.wantList), item), v.text.Append(word), v.wantText + word}
+		return version{persistent.Append(v.list, item), append(slices.Clone(v.wantList), item), v.text.Append(word), v.wantText + word}
 	}
 	var start version
 	for range 200 {
@@ -84,11 +86,11 @@ func TestAppendingChangesNoEarlierVersion(t *testing.T) {
 
 func TestAppendingTheSameItemAgainCopiesNothing(t *testing.T) {
 	var list []int
-	var text Text
+	var text persistent.Text
 	for range 1000 {
-		list, text = Append(list, 1), text.Append("x")
+		list, text = persistent.Append(list, 1), text.Append("x")
 	}
-	if got := testing.AllocsPerRun(10, func() { Append(list, 2); text.Append("y") }); got > 0 {
+	if got := testing.AllocsPerRun(10, func() { persistent.Append(list, 2); text.Append("y") }); got > 0 {
 		t.Errorf("allocations = %v, want 0", got)
 	}
 }

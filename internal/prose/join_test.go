@@ -1,6 +1,10 @@
-package prose
+package prose_test
 
-import "testing"
+import (
+	"testing"
+
+	"synod/internal/prose"
+)
 
 func TestListPutsTheConjunctionLast(t *testing.T) {
 	for want, words := range map[string][]string{
@@ -9,7 +13,7 @@ func TestListPutsTheConjunctionLast(t *testing.T) {
 		"a and b":    {"a", "b"},
 		"a, b and c": {"a", "b", "c"},
 	} {
-		if got := List(words); got != want {
+		if got := prose.List(words); got != want {
 			t.Errorf("List(%q) = %q, want %q", words, got, want)
 		}
 	}

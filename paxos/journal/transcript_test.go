@@ -1,4 +1,4 @@
-package journal
+package journal_test
 
 import (
 	"testing"
@@ -6,12 +6,13 @@ import (
 	"synod/engine"
 	"synod/engine/enginetest"
 	"synod/internal/testenv"
+	"synod/paxos/journal"
 )
 
 // Every rule must be applied in a transcript or in a random run.
 func TestTranscripts(t *testing.T) {
-	enginetest.Transcripts(t, Protocol(), "testdata", checkRandomRuns(t))
-	enginetest.Phases(t, Protocol())
+	enginetest.Transcripts(t, journal.Protocol(), "testdata", checkRandomRuns(t))
+	enginetest.Phases(t, journal.Protocol())
 }
 
 const coreProperties = "AGREE ACK-DURABLE P1a PROMISE-MONO ONE-LEADER-PER-EPOCH SOME-DURABLE SOME-DECIDED"
@@ -55,13 +56,13 @@ func checkRandomRuns(t *testing.T) enginetest.Said {
 		{Settings: "fencing=kill namenodes=3", Promised: coreProperties + " NO-STALE-AFTER-ACK"},
 	} {
 		s.Menu, s.Calls = engine.Menu{Crashes: 4, Cuts: 1, Drops: 3, Dups: 3}, mixedCalls
-		enginetest.Random{Runs: testenv.Pick(5, 25), Steps: 250, Again: 12, Look: testenv.Pick(10, 1)}.Hold(t, Protocol(), s, seed, rules)
+		enginetest.Random{Runs: testenv.Pick(5, 25), Steps: 250, Again: 12, Look: testenv.Pick(10, 1)}.Hold(t, journal.Protocol(), s, seed, rules)
 	}
 	return rules
 }
 
 func FuzzStart(f *testing.F) {
-	enginetest.FuzzStart(f, Protocol(), enginetest.Setup{Settings: "begin=standby"},
+	enginetest.FuzzStart(f, journal.Protocol(), enginetest.Setup{Settings: "begin=standby"},
 		"JN1 has 1-4 epoch 1", "JN1 has 1 epoch 1\nJN1 accepted 1 epoch 2", "JN1 finalized 1-4 epoch 1\nJN1 has 5 epoch 2", "JN1 promised 3", "NN1 wrote 1-4 epoch 1",
 		"JN1 has 4-1 epoch 1", "JN9 has 1-4 epoch 1", "JN1 promised -1", "JN1 accepted 1-4 epoch 2", "")
 }

@@ -1,4 +1,4 @@
-package members
+package members_test
 
 import (
 	"slices"
@@ -6,11 +6,12 @@ import (
 	"testing"
 
 	"synod/engine"
+	"synod/paxos/members"
 	"synod/quorum/sets"
 )
 
 func TestGroupConvertsBetweenSetsAndNames(t *testing.T) {
-	g := Named("A", 4)
+	g := members.Named("A", 4)
 	s := g.Bit("A1") | g.Bit("A3")
 	if g.Names(s) != "A1, A3" || s != sets.Of(0, 2) || g.Bit("P1") != 0 {
 		t.Errorf("got set %b named %q and Bit(P1) = %b, want 101, \"A1, A3\" and 0", s, g.Names(s), g.Bit("P1"))
@@ -25,7 +26,7 @@ func TestGroupConvertsBetweenSetsAndNames(t *testing.T) {
 }
 
 func TestCountAndMissingDescribeQuorums(t *testing.T) {
-	g := Named("A", 4)
+	g := members.Named("A", 4)
 	rows, err := sets.Parse([]string{"rows", "2x2"}, 4, "A")
 	if err != nil {
 		t.Fatal(err)
@@ -40,8 +41,8 @@ func TestCountAndMissingDescribeQuorums(t *testing.T) {
 		{rows, sets.Of(0, 1), "2 (quorum)", ""},
 		{rows, sets.Of(0, 2), "2 (no quorum)", "P1 needs a quorum (rows 2x2) up and reachable for Phase 1; A2, A4 are down or unreachable"},
 	} {
-		if Count(c.s, c.q) != c.count {
-			t.Errorf("Count(%v, %s) = %q, want %q", c.s.Members(), c.q, Count(c.s, c.q), c.count)
+		if members.Count(c.s, c.q) != c.count {
+			t.Errorf("Count(%v, %s) = %q, want %q", c.s.Members(), c.q, members.Count(c.s, c.q), c.count)
 		}
 		if got := strings.Join(g.Missing("P1", c.s, c.q, "for Phase 1"), ""); got != c.missing {
 			t.Errorf("Missing(%v, %s) = %q, want %q", c.s.Members(), c.q, got, c.missing)

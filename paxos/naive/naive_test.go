@@ -1,9 +1,10 @@
-package naive
+package naive_test
 
 import (
 	"testing"
 
 	"synod/engine/enginetest"
+	"synod/paxos/naive"
 )
 
-func TestTranscripts(t *testing.T) { enginetest.Transcripts(t, Protocol(), "testdata") }
+func TestTranscripts(t *testing.T) { enginetest.Transcripts(t, naive.Protocol(), "testdata") }

@@ -1,4 +1,4 @@
-package pmmc
+package pmmc_test
 
 import (
 	"maps"
@@ -6,15 +6,16 @@ import (
 
 	"synod/engine"
 	"synod/engine/enginetest"
+	"synod/paxos/pmmc"
 )
 
-func TestTranscripts(t *testing.T) { enginetest.Transcripts(t, Protocol(), "testdata") }
+func TestTranscripts(t *testing.T) { enginetest.Transcripts(t, pmmc.Protocol(), "testdata") }
 
 // With f = 1, becoming active costs 6 messages and one command costs 16: 2 request, 4 propose, 3
 // p2a, 3 p2b, 2 decision and 2 response. A replica learns the decision four delays after it
 // proposes.
 func TestCostOfOneCommand(t *testing.T) {
-	w := enginetest.Setup{Before: "fire L1 scout"}.World(t, Protocol())
+	w := enginetest.Setup{Before: "fire L1 scout"}.World(t, pmmc.Protocol())
 	cost := enginetest.Deliver(t, w)
 	if want := map[string]int{"p1a": 3, "p1b": 3}; !maps.Equal(cost.Kinds, want) {
 		t.Errorf("scouting: got %v, want %v", cost.Kinds, want)

@@ -1,4 +1,4 @@
-package merkle
+package merkle_test
 
 import (
 	"fmt"
@@ -8,30 +8,31 @@ import (
 	"pgregory.net/rapid"
 
 	"synod/internal/testenv"
+	"synod/quorum/merkle"
 )
 
 // Descending from the root finds the same keys as comparing all of them, and visits only segments
 // that differ.
 func TestDescentFindsDifferingKeys(t *testing.T) {
 	testenv.CheckProperty(t, func(t *rapid.T) {
-		draw := func(name string) []Key {
+		draw := func(name string) []merkle.Key {
 			held := map[string]string{}
 			for range rapid.IntRange(0, 12).Draw(t, name) {
 				held[fmt.Sprint("k", rapid.IntRange(0, 20).Draw(t, "key"))] = fmt.Sprint(rapid.IntRange(0, 2).Draw(t, "digest"))
 			}
-			var keys []Key
+			var keys []merkle.Key
 			for k, d := range held {
-				keys = append(keys, Key{k, d})
+				keys = append(keys, merkle.Key{k, d})
 			}
 			return keys
 		}
 		one, other := draw("one"), draw("other")
-		a, b := Of(one), Of(other)
+		a, b := merkle.Of(one), merkle.Of(other)
 		var got []string
 		if a.Root() != b.Root() {
-			for _, bucket := range Differ(a.Buckets(), b.Buckets()) {
-				for _, s := range Differ(a.Bucket(bucket), b.Bucket(bucket)) {
-					unlike := Unlike(a[bucket*Width+s], b[bucket*Width+s])
+			for _, bucket := range merkle.Differ(a.Buckets(), b.Buckets()) {
+				for _, s := range merkle.Differ(a.Bucket(bucket), b.Bucket(bucket)) {
+					unlike := merkle.Unlike(a[bucket*merkle.Width+s], b[bucket*merkle.Width+s])
 					if len(unlike) == 0 {
 						t.Fatalf("segment %d.%d differs in no key", bucket, s)
 					}
@@ -39,7 +40,7 @@ func TestDescentFindsDifferingKeys(t *testing.T) {
 				}
 			}
 		}
-		want := Unlike(one, other)
+		want := merkle.Unlike(one, other)
 		slices.Sort(got)
 		if !slices.Equal(got, want) {
 			t.Fatalf("differing keys = %v, want %v", got, want)
@@ -48,7 +49,7 @@ func TestDescentFindsDifferingKeys(t *testing.T) {
 }
 
 func TestEmptyTreeHasNoHash(t *testing.T) {
-	var empty Tree
+	var empty merkle.Tree
 	if empty.Root() != "-" {
 		t.Errorf("root of an empty tree = %q, want \"-\"", empty.Root())
 	}

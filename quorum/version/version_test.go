@@ -1,4 +1,4 @@
-package version
+package version_test
 
 import (
 	"fmt"
@@ -10,11 +10,12 @@ import (
 
 	"synod/engine"
 	"synod/internal/testenv"
+	"synod/quorum/version"
 )
 
 func ExampleVector() {
-	seen := Vector{}.Bump("dev1").Bump("dev1")
-	other := Vector{}.Bump("dev2")
+	seen := version.Vector{}.Bump("dev1").Bump("dev1")
+	other := version.Vector{}.Bump("dev2")
 	fmt.Println(seen, other, seen.Concurrent(other), seen.Merge(other))
 	// Output: {dev1:2} {dev2:1} true {dev1:2 dev2:1}
 }
@@ -29,7 +30,7 @@ func TestVectorOrderAndMerge(t *testing.T) {
 		{"{dev1:2 dev2:1}", "{dev1:1 dev2:2}", "concurrent", "{dev1:2 dev2:2}"},
 		{"{dev1:1 dev3:1}", "{dev2:4}", "concurrent", "{dev1:1 dev2:4 dev3:1}"},
 	} {
-		a, b := ParseVector(row.a), ParseVector(row.b)
+		a, b := version.ParseVector(row.a), version.ParseVector(row.b)
 		if got := relation(a, b); got != row.relation {
 			t.Errorf("%s and %s: %s, want %s", a, b, got, row.relation)
 		}
@@ -39,7 +40,7 @@ func TestVectorOrderAndMerge(t *testing.T) {
 	}
 }
 
-func relation(a, b Vector) string {
+func relation(a, b version.Vector) string {
 	switch {
 	case a.Concurrent(b):
 		return "concurrent"
@@ -54,13 +55,13 @@ func relation(a, b Vector) string {
 // The example of the DVVSet readme: v1 and v2 are blind writes, and v3 has seen v1. Only dots let
 // the server tell that v3 replaces v1 and not v2.
 func TestThreeWritesAtOneServer(t *testing.T) {
-	for scheme, want := range map[Scheme]string{
-		Dotted:  "v2@A:2 v3 {A:3}",
-		Vectors: "v1 v2 v3 {A:3}",
+	for scheme, want := range map[version.Scheme]string{
+		version.Dotted:  "v2@A:2 v3 {A:3}",
+		version.Vectors: "v1 v2 v3 {A:3}",
 	} {
-		first := scheme.Write(Object{}, nil, Dot{Node: "A"}, "v1", 0)
-		second := scheme.Write(first, nil, Dot{Node: "A"}, "v2", 0)
-		third := scheme.Write(second, first.Clock, Dot{Node: "A"}, "v3", 0)
+		first := scheme.Write(version.Object{}, nil, version.Dot{Node: "A"}, "v1", 0)
+		second := scheme.Write(first, nil, version.Dot{Node: "A"}, "v2", 0)
+		third := scheme.Write(second, first.Clock, version.Dot{Node: "A"}, "v3", 0)
 		if got := third.String(); got != want {
 			t.Errorf("%s: %s, want %s", scheme, got, want)
 		}
@@ -70,14 +71,14 @@ func TestThreeWritesAtOneServer(t *testing.T) {
 // Client-side counters keep the same two siblings: c1 writes v1, c2 writes v2, and c1 writes v3
 // over v1.
 func TestThreeWritesOfTwoClients(t *testing.T) {
-	v1 := Clients.Write(Object{}, nil, Dot{"c1", 1}, "v1", 0)
-	v2 := Clients.Write(Object{}, nil, Dot{"c2", 1}, "v2", 0)
-	v3 := Clients.Write(Object{}, v1.Clock, Dot{"c1", 2}, "v3", 0)
-	if got := Clients.Merge(Clients.Merge(v1, v2), v3).String(); got != "v2@c2:1 v3@c1:2 {c1:2 c2:1}" {
+	v1 := version.Clients.Write(version.Object{}, nil, version.Dot{"c1", 1}, "v1", 0)
+	v2 := version.Clients.Write(version.Object{}, nil, version.Dot{"c2", 1}, "v2", 0)
+	v3 := version.Clients.Write(version.Object{}, v1.Clock, version.Dot{"c1", 2}, "v3", 0)
+	if got := version.Clients.Merge(version.Clients.Merge(v1, v2), v3).String(); got != "v2@c2:1 v3@c1:2 {c1:2 c2:1}" {
 		t.Errorf("merge of all three = %s, want v2@c2:1 v3@c1:2 {c1:2 c2:1}", got)
 	}
-	again := Clients.Write(Object{}, nil, Dot{"c1", 1}, "again", 0)
-	if got := Clients.Merge(v1, again).Values(); got != "v1" {
+	again := version.Clients.Write(version.Object{}, nil, version.Dot{"c1", 1}, "again", 0)
+	if got := version.Clients.Merge(v1, again).Values(); got != "v1" {
 		t.Errorf("merge of two writes with the same dot = %s, want v1", got)
 	}
 }
@@ -85,15 +86,15 @@ func TestThreeWritesOfTwoClients(t *testing.T) {
 // Two clients each write with the context of their own last put. Plain vectors add a sibling with
 // each put, while dots keep two.
 func TestSiblingExplosion(t *testing.T) {
-	for scheme, want := range map[Scheme][]string{
-		Dotted:  {"a1", "a1 b1", "a2 b1", "a2 b2", "a3 b2", "a3 b3"},
-		Vectors: {"a1", "a1 b1", "a1 a2 b1", "a1 a2 b1 b2", "a1 a2 a3 b1 b2", "a1 a2 a3 b1 b2 b3"},
+	for scheme, want := range map[version.Scheme][]string{
+		version.Dotted:  {"a1", "a1 b1", "a2 b1", "a2 b2", "a3 b2", "a3 b3"},
+		version.Vectors: {"a1", "a1 b1", "a1 a2 b1", "a1 a2 b1 b2", "a1 a2 a3 b1 b2", "a1 a2 a3 b1 b2 b3"},
 	} {
-		var held Object
-		contexts := make([]Vector, 2)
+		var held version.Object
+		contexts := make([]version.Vector, 2)
 		for i, values := range want {
 			writer := i % 2
-			held = scheme.Write(held, contexts[writer], Dot{Node: "S"}, fmt.Sprintf("%c%d", 'a'+writer, i/2+1), 0)
+			held = scheme.Write(held, contexts[writer], version.Dot{Node: "S"}, fmt.Sprintf("%c%d", 'a'+writer, i/2+1), 0)
 			contexts[writer] = held.Clock
 			if held.Values() != values {
 				t.Errorf("%s, put %d: %s, want %s", scheme, i+1, held.Values(), values)
@@ -105,10 +106,10 @@ func TestSiblingExplosion(t *testing.T) {
 // Without dots, equal vectors can have different siblings: a replica that merges b before c never
 // keeps the a that b replaced.
 func TestPlainVectorsDependOnMergeOrder(t *testing.T) {
-	for scheme, same := range map[Scheme]bool{Vectors: false, Dotted: true} {
-		a := scheme.Write(Object{}, nil, Dot{Node: "X"}, "a", 0)
-		b := scheme.Write(Object{}, a.Clock, Dot{Node: "Y"}, "b", 0)
-		c := scheme.Write(Object{}, nil, Dot{Node: "Z"}, "c", 0)
+	for scheme, same := range map[version.Scheme]bool{version.Vectors: false, version.Dotted: true} {
+		a := scheme.Write(version.Object{}, nil, version.Dot{Node: "X"}, "a", 0)
+		b := scheme.Write(version.Object{}, a.Clock, version.Dot{Node: "Y"}, "b", 0)
+		c := scheme.Write(version.Object{}, nil, version.Dot{Node: "Z"}, "c", 0)
 		one, other := scheme.Merge(scheme.Merge(a, c), b), scheme.Merge(scheme.Merge(b, c), a)
 		if one.Equal(other) != same || one.Clock.String() != other.Clock.String() {
 			t.Errorf("%s: merge orders give %s and %s, want equal vectors, and equal objects = %v", scheme, one, other, same)
@@ -121,37 +122,37 @@ func TestPlainVectorsDependOnMergeOrder(t *testing.T) {
 
 // With Latest, timestamps decide only between concurrent writes.
 func TestLatestKeepsOneSibling(t *testing.T) {
-	early := Latest.Write(Object{}, nil, Dot{Node: "A"}, "early", 1)
-	late := Latest.Write(Object{}, nil, Dot{Node: "B"}, "late", 2)
-	over := Latest.Write(late, late.Clock, Dot{Node: "B"}, "over", 1)
+	early := version.Latest.Write(version.Object{}, nil, version.Dot{Node: "A"}, "early", 1)
+	late := version.Latest.Write(version.Object{}, nil, version.Dot{Node: "B"}, "late", 2)
+	over := version.Latest.Write(late, late.Clock, version.Dot{Node: "B"}, "over", 1)
 	for _, row := range []struct {
 		what string
-		got  Object
+		got  version.Object
 		want string
 	}{
-		{"concurrent", Latest.Merge(early, late), "late@2 {A:1 B:1}"},
-		{"blind write with a slow clock", Latest.Write(late, nil, Dot{Node: "B"}, "lost", 1), "late@2 {B:2}"},
-		{"causally later write with a slow clock", Latest.Merge(late, over), "over@1 {B:2}"},
-		{"at the same time", Latest.Merge(early, Latest.Write(Object{}, nil, Dot{Node: "B"}, "zest", 1)), "zest@1 {A:1 B:1}"},
+		{"concurrent", version.Latest.Merge(early, late), "late@2 {A:1 B:1}"},
+		{"blind write with a slow clock", version.Latest.Write(late, nil, version.Dot{Node: "B"}, "lost", 1), "late@2 {B:2}"},
+		{"causally later write with a slow clock", version.Latest.Merge(late, over), "over@1 {B:2}"},
+		{"at the same time", version.Latest.Merge(early, version.Latest.Write(version.Object{}, nil, version.Dot{Node: "B"}, "zest", 1)), "zest@1 {A:1 B:1}"},
 	} {
 		if row.got.String() != row.want {
 			t.Errorf("%s: %s, want %s", row.what, row.got, row.want)
 		}
 	}
 	// With a slow clock, replicas that have seen the same writes differ until they merge.
-	one, other := Latest.Merge(Latest.Merge(late, early), over), Latest.Merge(Latest.Merge(over, early), late)
-	if one.Values() != "late" || other.Values() != "over" || Latest.Merge(one, other).String() != "late@2 {A:1 B:2}" {
-		t.Errorf("got %s and %s, merged %s; want late and over, merged late@2 {A:1 B:2}", one, other, Latest.Merge(one, other))
+	one, other := version.Latest.Merge(version.Latest.Merge(late, early), over), version.Latest.Merge(version.Latest.Merge(over, early), late)
+	if one.Values() != "late" || other.Values() != "over" || version.Latest.Merge(one, other).String() != "late@2 {A:1 B:2}" {
+		t.Errorf("got %s and %s, merged %s; want late and over, merged late@2 {A:1 B:2}", one, other, version.Latest.Merge(one, other))
 	}
 }
 
 // Replicas that have seen the same writes are equal, regardless of order, duplicates and
 // intermediate merges.
 func TestMergeIsOrderIndependent(t *testing.T) {
-	for _, scheme := range []Scheme{Dotted, LastWriter, Latest} {
+	for _, scheme := range []version.Scheme{version.Dotted, version.LastWriter, version.Latest} {
 		testenv.CheckProperty(t, func(t *rapid.T) {
 			versions := drawVersions(t, scheme)
-			var forward, shuffled Object
+			var forward, shuffled version.Object
 			for _, v := range versions {
 				forward = scheme.Merge(forward, v)
 			}
@@ -161,7 +162,7 @@ func TestMergeIsOrderIndependent(t *testing.T) {
 			if !forward.Equal(shuffled) {
 				t.Fatalf("%v: %s one way, %s the other", versions, forward, shuffled)
 			}
-			if again := ParseObject(scheme, forward.String()); !again.Equal(forward) {
+			if again := version.ParseObject(scheme, forward.String()); !again.Equal(forward) {
 				t.Fatalf("%s reads back as %s", forward, again)
 			}
 		})
@@ -170,23 +171,23 @@ func TestMergeIsOrderIndependent(t *testing.T) {
 
 // drawVersions returns the objects that three replicas store during a random run of writes and
 // merges.
-func drawVersions(t *rapid.T, scheme Scheme) []Object {
-	held := make([]Object, 3)
-	versions := []Object{{}}
+func drawVersions(t *rapid.T, scheme version.Scheme) []version.Object {
+	held := make([]version.Object, 3)
+	versions := []version.Object{{}}
 	for i := range rapid.IntRange(1, 8).Draw(t, "steps") {
 		at := rapid.IntRange(0, 2).Draw(t, "replica")
 		seen := rapid.SampledFrom(versions).Draw(t, "seen")
 		if rapid.Bool().Draw(t, "merge") {
 			held[at] = scheme.Merge(held[at], seen)
 		} else {
-			held[at] = scheme.Write(held[at], seen.Clock, Dot{engine.NodeID("dev" + fmt.Sprint(at+1)), i + 1}, fmt.Sprint("v", i), i+1)
+			held[at] = scheme.Write(held[at], seen.Clock, version.Dot{engine.NodeID("dev" + fmt.Sprint(at+1)), i + 1}, fmt.Sprint("v", i), i+1)
 		}
 		versions = append(versions, held[at])
 	}
 	return versions
 }
 
-func indices(of []Object) []int {
+func indices(of []version.Object) []int {
 	out := make([]int, len(of))
 	for i := range out {
 		out[i] = i
@@ -236,7 +237,7 @@ func (e events) values() string {
 	}
 	slices.Sort(values)
 	if len(values) == 0 {
-		return Nothing
+		return version.Nothing
 	}
 	return strings.Join(values, " ")
 }
@@ -245,24 +246,24 @@ func (e events) values() string {
 // sometimes more.
 func TestSchemesMatchCausalHistories(t *testing.T) {
 	more := 0
-	for _, scheme := range []Scheme{Dotted, Clients, Vectors} {
+	for _, scheme := range []version.Scheme{version.Dotted, version.Clients, version.Vectors} {
 		testenv.CheckProperty(t, func(t *rapid.T) {
-			held, model := make([]Object, 3), make([]events, 3)
-			saw, sawModel, counts := make([]Vector, 3), make([]events, 3), make([]int, 3)
+			held, model := make([]version.Object, 3), make([]events, 3)
+			saw, sawModel, counts := make([]version.Vector, 3), make([]events, 3), make([]int, 3)
 			for i := range rapid.IntRange(1, 40).Draw(t, "steps") {
 				at, other := rapid.IntRange(0, 2).Draw(t, "replica"), rapid.IntRange(0, 2).Draw(t, "other")
 				client := rapid.IntRange(0, 2).Draw(t, "client")
 				switch rapid.SampledFrom([]string{"put", "get", "merge"}).Draw(t, "what") {
 				case "put":
-					dot := Dot{Node: engine.NodeID(fmt.Sprint("dev", at))}
-					if scheme == Clients {
+					dot := version.Dot{Node: engine.NodeID(fmt.Sprint("dev", at))}
+					if scheme == version.Clients {
 						counts[client]++
-						dot = Dot{engine.NodeID(fmt.Sprint("c", client)), counts[client]}
+						dot = version.Dot{engine.NodeID(fmt.Sprint("c", client)), counts[client]}
 					}
 					e := &event{fmt.Sprintf("v%02d", i), sawModel[client].withHistory()}
 					held[at] = scheme.Merge(held[at], scheme.Write(held[at], saw[client], dot, e.value, 0))
 					model[at] = union(model[at], events{e: true}).heads()
-					if scheme == Clients { // a client has seen its own writes
+					if scheme == version.Clients { // a client has seen its own writes
 						saw[client], sawModel[client] = saw[client].With(dot), union(sawModel[client], events{e: true})
 					}
 				case "get":
@@ -272,10 +273,10 @@ func TestSchemesMatchCausalHistories(t *testing.T) {
 					model[at] = union(model[at], model[other]).heads()
 				}
 				got, want := held[at].Values(), model[at].values()
-				if scheme != Vectors && got != want {
+				if scheme != version.Vectors && got != want {
 					t.Fatalf("%s: step %d: %s, want %s", scheme, i, held[at], want)
 				}
-				if scheme == Vectors {
+				if scheme == version.Vectors {
 					for e := range model[at] {
 						if !strings.Contains(got, e.value) {
 							t.Fatalf("%s: step %d: %s, want %s", scheme, i, held[at], want)
@@ -306,22 +307,22 @@ func union(a, b events) events {
 
 // After truncation, a replaced value can come back as a sibling.
 func TestTruncationRevivesReplacedValue(t *testing.T) {
-	old := Dotted.Write(Object{}, nil, Dot{Node: "A"}, "old", 0)
-	next := Dotted.Write(old, old.Clock, Dot{Node: "B"}, "next", 0)
-	if got := Dotted.Merge(next, old).Values(); got != "next" {
+	old := version.Dotted.Write(version.Object{}, nil, version.Dot{Node: "A"}, "old", 0)
+	next := version.Dotted.Write(old, old.Clock, version.Dot{Node: "B"}, "next", 0)
+	if got := version.Dotted.Merge(next, old).Values(); got != "next" {
 		t.Errorf("merge without truncation = %s, want next", got)
 	}
-	if got := Dotted.Merge(next.Truncate(1, "B"), old).Values(); got != "next old" {
+	if got := version.Dotted.Merge(next.Truncate(1, "B"), old).Values(); got != "next old" {
 		t.Errorf("merge after truncation = %s, want next old", got)
 	}
-	long := ParseObject(Dotted, "x@D:1 {A:3 B:1 C:2 D:1}")
+	long := version.ParseObject(version.Dotted, "x@D:1 {A:3 B:1 C:2 D:1}")
 	if got := long.Truncate(2, "D").String(); got != "x@D:1 {A:3 D:1}" {
 		t.Errorf("Truncate(2, D) = %s, want x@D:1 {A:3 D:1}", got)
 	}
 }
 
 func ExampleVector_Ahead() {
-	a, b := ParseVector("{dev1:2 dev2:1}"), ParseVector("{dev1:1 dev3:1}")
+	a, b := version.ParseVector("{dev1:2 dev2:1}"), version.ParseVector("{dev1:1 dev3:1}")
 	fmt.Println(a.Ahead(b), b.Ahead(a))
 	// Output: [dev1:2 dev2:1] [dev3:1]
 }
@@ -331,12 +332,12 @@ func FuzzParseObject(f *testing.F) {
 		f.Add(text)
 	}
 	f.Fuzz(func(t *testing.T, text string) {
-		for m := range Scheme(len(Words)) {
-			o := ParseObject(m, text)
-			if !slices.IsSortedFunc(o.Clock, func(a, b Dot) int { return strings.Compare(string(a.Node), string(b.Node)) }) {
+		for m := range version.Scheme(len(version.Words)) {
+			o := version.ParseObject(m, text)
+			if !slices.IsSortedFunc(o.Clock, func(a, b version.Dot) int { return strings.Compare(string(a.Node), string(b.Node)) }) {
 				t.Errorf("%q: the vector of %s is not in order", text, o)
 			}
-			ParseObject(m, o.String())
+			version.ParseObject(m, o.String())
 		}
 	})
 }

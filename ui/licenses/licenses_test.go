@@ -1,4 +1,4 @@
-package licenses
+package licenses_test
 
 import (
 	"flag"
@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"synod/internal/testenv"
+	"synod/ui/licenses"
 )
 
 var update = flag.Bool("update", false, "regenerate licenses.txt")
@@ -98,7 +99,7 @@ func TestNoticesMatchLinkedModules(t *testing.T) {
 		fmt.Fprintf(&b, "\n%s\n%s\n\n%s\n", strings.Repeat("=", 78), strings.Join(modulesByText[text], "\n"), text)
 	}
 	switch {
-	case b.String() == Text:
+	case b.String() == licenses.Text:
 	case *update:
 		if err := os.WriteFile("licenses.txt", []byte(b.String()), 0o644); err != nil {
 			t.Error(err)

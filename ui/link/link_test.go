@@ -1,4 +1,4 @@
-package link
+package link_test
 
 import (
 	"errors"
@@ -10,6 +10,7 @@ import (
 
 	"synod/engine/script"
 	"synod/presets"
+	"synod/ui/link"
 )
 
 func stepLines(s *script.Script) (all []string) {
@@ -24,12 +25,12 @@ func stepLines(s *script.Script) (all []string) {
 // Every scenario fits in a link, and decodes to the same steps and configuration.
 func TestEveryScenarioRoundTrips(t *testing.T) {
 	for _, p := range presets.All() {
-		l, err := Of(p.Script)
+		l, err := link.Of(p.Script)
 		if err != nil {
 			t.Errorf("%s: %v", p.Name, err)
 			continue
 		}
-		got, err := Read(l)
+		got, err := link.Read(l)
 		if err != nil {
 			t.Errorf("%s: %v", p.Name, err)
 			continue
@@ -37,7 +38,7 @@ func TestEveryScenarioRoundTrips(t *testing.T) {
 		if !slices.Equal(stepLines(got), stepLines(p.Script)) || fmt.Sprint(got.Head.Config) != fmt.Sprint(p.Script.Head.Config) {
 			t.Errorf("%s: the decoded steps or configuration differ from the original", p.Name)
 		}
-		if strings.Trim(l, "=ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_") != "" || !Is(l) {
+		if strings.Trim(l, "=ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_") != "" || !link.Is(l) {
 			t.Errorf("%s: link %q is not a URL-safe run link", p.Name, l)
 		}
 	}
@@ -52,11 +53,11 @@ func TestLinkOmitsNotesAndRejectsLongOrDamagedInput(t *testing.T) {
 		}
 		return s
 	}
-	l, err := Of(parse("> Look at A1.\n! Only I know.\ncrash A1\n"))
+	l, err := link.Of(parse("> Look at A1.\n! Only I know.\ncrash A1\n"))
 	if err != nil {
 		t.Fatal(err)
 	}
-	s, err := Read(l)
+	s, err := link.Read(l)
 	if text := s.Print(); err != nil || !strings.Contains(text, "> Look at A1.") || strings.Contains(text, "Only I") {
 		t.Errorf("decoded script = %q, %v; want the narration without the speaker note", text, err)
 	}
@@ -64,11 +65,11 @@ func TestLinkOmitsNotesAndRejectsLongOrDamagedInput(t *testing.T) {
 	for i := range 3000 {
 		long += fmt.Sprintf("crash A%d\nmark m-%x\nback %d\n", 1+i%3, rng.Uint32(), 1+rng.IntN(9))
 	}
-	if _, err := Of(parse(long)); !errors.Is(err, ErrLong) {
+	if _, err := link.Of(parse(long)); !errors.Is(err, link.ErrLong) {
 		t.Errorf("Of(long run) = %v, want ErrLong", err)
 	}
 	for _, damaged := range []string{l[:len(l)-4], l + "AAAA", strings.Replace(l, "=", "=A", 1), "run1=", "run1=%%", "run2=AAAA", "run3=AAAA", strings.Replace(l, "run1", "run2", 1)} {
-		if _, err := Read(damaged); err == nil || strings.Contains(err.Error(), "\n") {
+		if _, err := link.Read(damaged); err == nil || strings.Contains(err.Error(), "\n") {
 			t.Errorf("Read(%q) = %v, want a one-line error", damaged, err)
 		}
 	}
@@ -77,13 +78,13 @@ func TestLinkOmitsNotesAndRejectsLongOrDamagedInput(t *testing.T) {
 func TestComparisonRoundTrips(t *testing.T) {
 	raft, _ := presets.Find("raft-old-entry")
 	paxos, _ := presets.Find("paxos-old-entry")
-	for _, want := range []Contents{{raft.Script, "mine.synod", paxos.Script}, {raft.Script, "servers=3 -persist-vote", nil}} {
+	for _, want := range []link.Contents{{raft.Script, "mine.synod", paxos.Script}, {raft.Script, "servers=3 -persist-vote", nil}} {
 		l, err := want.Encode()
 		if err != nil {
 			t.Fatal(err)
 		}
-		got, err := Decode(l)
-		if err != nil || !Is(l) || got.Beside != want.Beside || got.Run.Head.Compare != raft.Script.Head.Compare || (got.Second == nil) != (want.Second == nil) {
+		got, err := link.Decode(l)
+		if err != nil || !link.Is(l) || got.Beside != want.Beside || got.Run.Head.Compare != raft.Script.Head.Compare || (got.Second == nil) != (want.Second == nil) {
 			t.Fatalf("got %+v, %v; want %+v", got, err, want)
 		}
 		if got.Second != nil && !slices.Equal(stepLines(got.Second), stepLines(want.Second)) {
@@ -94,8 +95,8 @@ func TestComparisonRoundTrips(t *testing.T) {
 
 // A link that was once shared must decode forever.
 func TestOldLinkStillDecodes(t *testing.T) {
-	const link = "run1=uzJCD_iQ8nxYJBZjRAKkPEApAWKxhzLIaKwRjZySDFFTEiTrOhpywTK6oyEXOCMbcYGzckZqUSoXIAAA__8"
-	s, err := Read(link)
+	const shared = "run1=uzJCD_iQ8nxYJBZjRAKkPEApAWKxhzLIaKwRjZySDFFTEiTrOhpywTK6oyEXOCMbcYGzckZqUSoXIAAA__8"
+	s, err := link.Read(shared)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -107,15 +108,15 @@ func TestOldLinkStillDecodes(t *testing.T) {
 func FuzzRead(f *testing.F) {
 	for _, name := range []string{"first-steps", "promise-lost", "lock-with-tokens"} {
 		if p, ok := presets.Find(name); ok {
-			l, _ := Of(p.Script)
-			f.Add(strings.TrimPrefix(l, prefix))
-			l, _ = Contents{p.Script, name, p.Script}.Encode()
-			f.Add(strings.TrimPrefix(l, comparisonPrefix))
+			l, _ := link.Of(p.Script)
+			f.Add(strings.TrimPrefix(l, "run1="))
+			l, _ = link.Contents{p.Script, name, p.Script}.Encode()
+			f.Add(strings.TrimPrefix(l, "run2="))
 		}
 	}
 	f.Fuzz(func(t *testing.T, data string) {
-		for _, version := range []string{prefix, comparisonPrefix} {
-			if _, err := Read(version + data); err != nil && strings.Contains(err.Error(), "\n") {
+		for _, version := range []string{"run1=", "run2="} {
+			if _, err := link.Read(version + data); err != nil && strings.Contains(err.Error(), "\n") {
 				t.Errorf("error = %q, want one line", err)
 			}
 		}
@@ -134,11 +135,11 @@ func FuzzOf(f *testing.F) {
 		if err != nil {
 			return
 		}
-		l, err := Of(s)
+		l, err := link.Of(s)
 		if err != nil {
 			return
 		}
-		if again, err := Read(l); err != nil || !slices.Equal(stepLines(again), stepLines(s)) {
+		if again, err := link.Read(l); err != nil || !slices.Equal(stepLines(again), stepLines(s)) {
 			t.Errorf("round trip changed the steps (error: %v) of:\n%s", err, s.Print())
 		}
 	})

@@ -1,4 +1,4 @@
-package link
+package link_test
 
 import (
 	"cmp"
@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"synod/engine/script"
+	"synod/ui/link"
 )
 
 func TestReleasedLinksStillDecode(t *testing.T) {
@@ -34,7 +35,7 @@ func checkReleasedLinks(t *testing.T, release string, recordings ...string) {
 		}
 		_, fragment, _ := strings.Cut(links[i], "#")
 		fragment, _, _ = strings.Cut(fragment, "@") // the step to open at
-		got, err := Read(fragment)
+		got, err := link.Read(fragment)
 		if err != nil {
 			t.Fatalf("%s: %v", name, err)
 		}

@@ -1,4 +1,4 @@
-package manual
+package manual_test
 
 import (
 	"io/fs"
@@ -9,13 +9,14 @@ import (
 	"testing"
 
 	"synod/docs"
+	"synod/ui/manual"
 )
 
 // Every link points to an existing page and heading, and no page loads anything from another
 // origin.
 func TestLinksResolve(t *testing.T) {
 	pages := map[string]string{}
-	for _, p := range Pages(nil) {
+	for _, p := range manual.Pages(nil) {
 		pages[p.Name] = p.HTML
 	}
 	if len(pages) != len(docs.Pages)+2 {
@@ -61,7 +62,7 @@ func TestReleasedLinksResolve(t *testing.T) {
 		t.Fatal(err)
 	}
 	pages := map[string]string{}
-	for _, p := range Pages(nil) {
+	for _, p := range manual.Pages(nil) {
 		pages[p.Name] = p.HTML
 	}
 	for _, link := range strings.Fields(string(links)) {
@@ -73,7 +74,7 @@ func TestReleasedLinksResolve(t *testing.T) {
 
 func TestOnlyOfferedScenariosAreLinked(t *testing.T) {
 	links := 0
-	for _, p := range Pages([]string{"first-steps"}) {
+	for _, p := range manual.Pages([]string{"first-steps"}) {
 		for _, found := range regexp.MustCompile(`="\.\./(?:index|all)\.html#([a-z0-9-]+)`).FindAllStringSubmatch(p.HTML, -1) {
 			links++
 			if found[1] != "first-steps" {

@@ -1,4 +1,4 @@
-package talk
+package talk_test
 
 import (
 	"os"
@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"synod/ui/run"
+	"synod/ui/talk"
 )
 
 func TestOpeningNamesTheLineThatCannotBePlayed(t *testing.T) {
@@ -19,7 +20,7 @@ func TestOpeningNamesTheLineThatCannotBePlayed(t *testing.T) {
 		t.Fatal(err)
 	}
 	var out strings.Builder
-	_, err = Run(Options{Open: s, NoRecord: true}, strings.NewReader(""), &out, false, nil)
+	_, err = talk.Run(talk.Options{Open: s, NoRecord: true}, strings.NewReader(""), &out, false, nil)
 	if want := "line 5 of the file cannot be played"; err != nil || !strings.Contains(out.String(), want) {
 		t.Errorf("got %v and %q, want %q", err, &out, want)
 	}

@@ -1,4 +1,4 @@
-package talk
+package talk_test
 
 import (
 	"strings"
@@ -7,6 +7,7 @@ import (
 	"synod/internal/testenv"
 	"synod/presets"
 	"synod/ui/run"
+	"synod/ui/talk"
 )
 
 // transcript returns the output for a scenario and the given input lines.
@@ -18,7 +19,7 @@ func transcript(t *testing.T, name string, lines ...string) string {
 	}
 	var out strings.Builder
 	in := strings.NewReader(strings.Join(lines, "\n") + "\n")
-	if _, err := Run(Options{Open: p.Script, Name: name, NoRecord: true, ASCII: true}, in, &out, false, nil); err != nil {
+	if _, err := talk.Run(talk.Options{Open: p.Script, Name: name, NoRecord: true, ASCII: true}, in, &out, false, nil); err != nil {
 		t.Fatal(err)
 	}
 	return out.String()
@@ -83,7 +84,7 @@ func FuzzTalk(f *testing.F) {
 			return
 		}
 		var out strings.Builder
-		_, err := Run(Options{Open: p.Script, NoRecord: true, ASCII: true}, strings.NewReader(lines), &out, false, nil)
+		_, err := talk.Run(talk.Options{Open: p.Script, NoRecord: true, ASCII: true}, strings.NewReader(lines), &out, false, nil)
 		for _, r := range out.String() {
 			if r != '\n' && (r < ' ' || r > '~') {
 				t.Fatalf("input %q printed the unprintable %q", lines, r)

@@ -1,10 +1,11 @@
-package command
+package command_test
 
 import (
 	"slices"
 	"testing"
 
 	"synod/engine"
+	"synod/paxos/internal/command"
 )
 
 func FuzzSplitUndoesJoin(f *testing.F) {
@@ -15,7 +16,7 @@ func FuzzSplitUndoesJoin(f *testing.F) {
 			t.Skipf("the key %q or the value %q is not a word, so no command can hold it", key, value)
 		}
 		want := []string{"put", key, value}
-		if got := Split(Join(want...)); !slices.Equal(got, want) {
+		if got := command.Split(command.Join(want...)); !slices.Equal(got, want) {
 			t.Errorf("got %q, want %q", got, want)
 		}
 	})

@@ -1,55 +1,57 @@
-package formula
+package formula_test
 
 import (
 	"strings"
 	"testing"
+
+	"synod/paxos/internal/formula"
 )
 
-const colour Kind = "a colour"
+const colour formula.Kind = "a colour"
 
-func constant(name string, kind Kind, value int) Variable[int] {
-	return Variable[int]{name, kind, func(int) int { return value }}
+func constant(name string, kind formula.Kind, value int) formula.Variable[int] {
+	return formula.Variable[int]{name, kind, func(int) int { return value }}
 }
 
 // testScope has the environment itself as n.
-var testScope = Scope[int]{
-	Variables: []Variable[int]{
-		{"n", Number, func(n int) int { return n }},
-		constant("term", Term, 3), constant("msg.term", Term, 5), constant("msg.ok", Bool, 1), constant("$x", Number, 2),
-		constant("none", Set, 0), constant("self", Set, 0b001), constant("voters", Set, 0b011), constant("acks", Set, 0b110),
+var testScope = formula.Scope[int]{
+	Variables: []formula.Variable[int]{
+		{"n", formula.Number, func(n int) int { return n }},
+		constant("term", formula.Term, 3), constant("msg.term", formula.Term, 5), constant("msg.ok", formula.Bool, 1), constant("$x", formula.Number, 2),
+		constant("none", formula.Set, 0), constant("self", formula.Set, 0b001), constant("voters", formula.Set, 0b011), constant("acks", formula.Set, 0b110),
 		constant("red", colour, 1), constant("paint", colour, 1),
 	},
-	Functions: []Function[int]{{"termAt", Term, func(_, index int) int { return 10 * index }}},
+	Functions: []formula.Function[int]{{"termAt", formula.Term, func(_, index int) int { return 10 * index }}},
 }
 
 func TestFormulasEvaluate(t *testing.T) {
 	for _, c := range []struct {
 		text  string
-		kind  Kind
+		kind  formula.Kind
 		want  int
 		mixes bool
 	}{
-		{"n / 2 + n % 4 * $x - -1", Number, 10, false},
-		{"min(n, 3) + max(n, 3)", Number, 10, false},
-		{"msg.ok and not (n < 7) and n <= 7 && n >= 7", Bool, 1, false},
-		{"n > 7 or n != 7 || !msg.ok or false", Bool, 0, false},
-		{"paint == red ? 1 : 2", Number, 1, false},
-		{"if n == 0 { self } else { none }", Set, 0, false},
-		{"voters + acks - self", Set, 0b110, false},
-		{"len(intersect(voters, acks))", Number, 1, false},
-		{"self in voters and self not in acks and none not in voters and acks not in voters", Bool, 1, false},
-		{"max(term, msg.term)", Term, 5, false},
-		{"term > 0 and 0 < term and termAt(n) != term", Bool, 1, false},
-		{"msg.ok ? 0 : term", Term, 0, false},
-		{"term - 1", Term, 2, true},
-		{"term + 1", Term, 4, true},
-		{"term == 3", Bool, 1, true},
-		{"n > term", Bool, 1, true},
-		{"termAt(term)", Term, 30, true},
-		{"n", Term, 7, true},
-		{"term", Number, 3, true},
+		{"n / 2 + n % 4 * $x - -1", formula.Number, 10, false},
+		{"min(n, 3) + max(n, 3)", formula.Number, 10, false},
+		{"msg.ok and not (n < 7) and n <= 7 && n >= 7", formula.Bool, 1, false},
+		{"n > 7 or n != 7 || !msg.ok or false", formula.Bool, 0, false},
+		{"paint == red ? 1 : 2", formula.Number, 1, false},
+		{"if n == 0 { self } else { none }", formula.Set, 0, false},
+		{"voters + acks - self", formula.Set, 0b110, false},
+		{"len(intersect(voters, acks))", formula.Number, 1, false},
+		{"self in voters and self not in acks and none not in voters and acks not in voters", formula.Bool, 1, false},
+		{"max(term, msg.term)", formula.Term, 5, false},
+		{"term > 0 and 0 < term and termAt(n) != term", formula.Bool, 1, false},
+		{"msg.ok ? 0 : term", formula.Term, 0, false},
+		{"term - 1", formula.Term, 2, true},
+		{"term + 1", formula.Term, 4, true},
+		{"term == 3", formula.Bool, 1, true},
+		{"n > term", formula.Bool, 1, true},
+		{"termAt(term)", formula.Term, 30, true},
+		{"n", formula.Term, 7, true},
+		{"term", formula.Number, 3, true},
 	} {
-		f, err := Compile(c.text, c.kind, testScope)
+		f, err := formula.Compile(c.text, c.kind, testScope)
 		if err != nil {
 			t.Errorf("%s: %v", c.text, err)
 		} else if got := f.Eval(7); got != c.want || f.MixesTerms != c.mixes {
@@ -83,7 +85,7 @@ var mistakes = [][2]string{
 
 func TestMistakesAreExplained(t *testing.T) {
 	for _, c := range mistakes {
-		if _, err := Compile(c[0], Number, testScope); err == nil || !strings.HasPrefix(err.Error(), c[1]) {
+		if _, err := formula.Compile(c[0], formula.Number, testScope); err == nil || !strings.HasPrefix(err.Error(), c[1]) {
 			t.Errorf("%.40s: got %v, want %s", c[0], err, c[1])
 		}
 	}
@@ -96,7 +98,7 @@ func FuzzCompile(f *testing.F) {
 	}
 	f.Add("self in acks ? termAt(n / 2) : max(term, 1)", -1)
 	f.Fuzz(func(t *testing.T, text string, n int) {
-		if formula, err := Compile(text, Number, testScope); err == nil {
+		if formula, err := formula.Compile(text, formula.Number, testScope); err == nil {
 			formula.Eval(n)
 		} else if !strings.Contains(text, "\n") && strings.Contains(err.Error(), "\n") {
 			t.Errorf("got an error of several lines: %v", err)

@@ -1,4 +1,4 @@
-package manualtest
+package manualtest_test
 
 import (
 	"bytes"

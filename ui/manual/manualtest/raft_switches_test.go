@@ -1,5 +1,5 @@
 // Package manualtest checks the recipes in the manual, and the schema for editors, through the command line.
-package manualtest
+package manualtest_test
 
 import (
 	"bytes"

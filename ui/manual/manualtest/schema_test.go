@@ -3,7 +3,7 @@
 // This test is not in ui/cli, whose test binary is started hundreds of times and would initialize the
 // validator each time.
 
-package manualtest
+package manualtest_test
 
 import (
 	"bytes"

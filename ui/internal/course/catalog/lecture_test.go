@@ -1,4 +1,4 @@
-package catalog
+package catalog_test
 
 import (
 	"testing"
@@ -6,12 +6,13 @@ import (
 	"synod/engine/explore"
 	"synod/engine/script"
 	"synod/presets"
+	"synod/ui/internal/course/catalog"
 	"synod/ui/proof"
 	"synod/ui/run"
 )
 
 func TestRecordingOfLectureHasNothingToUndo(t *testing.T) {
-	list, err := Lectures()[0].Playlist(presets.Protocols())
+	list, err := catalog.Lectures()[0].Playlist(presets.Protocols())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -36,7 +37,7 @@ func TestRecordingOfLectureHasNothingToUndo(t *testing.T) {
 }
 
 func TestEveryPredictionHasProvedAnswers(t *testing.T) {
-	for _, lecture := range Lectures() {
+	for _, lecture := range catalog.Lectures() {
 		list, err := lecture.Playlist(presets.Protocols())
 		if err != nil {
 			t.Fatal(err)

@@ -1,4 +1,4 @@
-package document
+package document_test
 
 import (
 	"errors"
@@ -11,6 +11,7 @@ import (
 	"synod/engine/script"
 	"synod/internal/testenv"
 	"synod/presets"
+	"synod/ui/internal/file/document"
 	"synod/ui/run"
 )
 
@@ -34,7 +35,7 @@ expect chosen() == "pear"
 `
 
 // openFile writes a file, and returns its document and a session that has played it.
-func openFile(t *testing.T, text string) (*Document, *run.Session) {
+func openFile(t *testing.T, text string) (*document.Document, *run.Session) {
 	t.Helper()
 	path := filepath.Join(t.TempDir(), "mine.synod")
 	if err := os.WriteFile(path, []byte(text), 0o600); err != nil {
@@ -51,11 +52,11 @@ func openFile(t *testing.T, text string) (*Document, *run.Session) {
 	session.StartRecording("test", "mine", nil)
 	session.Begin()
 	session.PlayTo(run.AtEnd)
-	d := Open(s, session.Time.Start().State())
+	d := document.Open(s, session.Time.Start().State())
 	return &d, session
 }
 
-func save(t *testing.T, d *Document, s *run.Session) (text string, needsCopy bool) {
+func save(t *testing.T, d *document.Document, s *run.Session) (text string, needsCopy bool) {
 	t.Helper()
 	u, err := d.Prepare(s.Changes())
 	if err == nil {

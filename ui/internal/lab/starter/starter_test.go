@@ -1,6 +1,7 @@
-package starter
+package starter_test
 
 import (
+	"os"
 	"testing"
 
 	"synod/engine"
@@ -8,18 +9,23 @@ import (
 	"synod/engine/explore"
 	"synod/engine/explore/exploretest"
 	"synod/engine/script"
+	"synod/ui/internal/lab/starter"
 )
 
-func TestRegisterKeepsTheNodeContract(t *testing.T) { enginetest.Check(t, Register()) }
+func TestRegisterKeepsTheNodeContract(t *testing.T) { enginetest.Check(t, starter.Register()) }
 
 func TestRegisterIsLinearizableOnlyIfReadsAreConfirmed(t *testing.T) {
-	s, err := script.Parse("failover.synod", []byte(scenario))
+	scenario, err := os.ReadFile("failover.synod")
+	if err != nil {
+		t.Fatal(err)
+	}
+	s, err := script.Parse("failover.synod", scenario)
 	if err != nil {
 		t.Fatal(err)
 	}
 	for _, off := range [][]string{nil, {"confirm-reads"}} {
 		calls := s.Head.Config.Menu.Calls[:3]
-		w, err := engine.New(Register(), engine.Config{Off: off, Menu: engine.Menu{Calls: calls}})
+		w, err := engine.New(starter.Register(), engine.Config{Off: off, Menu: engine.Menu{Calls: calls}})
 		if err != nil {
 			t.Fatal(err)
 		}

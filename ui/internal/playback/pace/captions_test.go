@@ -1,4 +1,4 @@
-package pace
+package pace_test
 
 import (
 	"regexp"

@@ -1,4 +1,4 @@
-package pace
+package pace_test
 
 import (
 	"slices"
@@ -9,6 +9,7 @@ import (
 	"synod/engine/script"
 	"synod/presets"
 	"synod/ui/internal/playback/moments"
+	"synod/ui/internal/playback/pace"
 	"synod/ui/run"
 )
 
@@ -29,7 +30,7 @@ func recordCluster(t *testing.T, protocol, host string) *run.Session {
 	return s
 }
 
-func scheduleOf(t *testing.T, s *run.Session, h script.Head) *Schedule {
+func scheduleOf(t *testing.T, s *run.Session, h script.Head) *pace.Schedule {
 	t.Helper()
 	if err := s.EditHeader(h); err != nil {
 		t.Fatal(err)
@@ -38,7 +39,7 @@ func scheduleOf(t *testing.T, s *run.Session, h script.Head) *Schedule {
 	if err != nil {
 		t.Fatal(err)
 	}
-	schedule, err := ScheduleOf(snapshot, s.Time.Start().State())
+	schedule, err := pace.ScheduleOf(snapshot, s.Time.Start().State())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -61,7 +62,7 @@ func TestEveryCaptionCanBeRead(t *testing.T) {
 				t.Errorf("%s at speed %g has no caption", protocol, h.Speed)
 			}
 			for caption, got := range shown {
-				if want := moments.ReadingTime(CaptionText(caption)); got < want {
+				if want := moments.ReadingTime(pace.CaptionText(caption)); got < want {
 					t.Errorf("%s at speed %g shows %q for %v, want %v", protocol, h.Speed, caption.Headline, got, want)
 				}
 			}

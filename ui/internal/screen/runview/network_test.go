@@ -1,4 +1,4 @@
-package runview
+package runview_test
 
 import (
 	"maps"
@@ -10,6 +10,7 @@ import (
 	"synod/engine/maelstrom/maelstromtest"
 	"synod/engine/script"
 	"synod/ui/internal/picture/network"
+	"synod/ui/internal/screen/runview"
 )
 
 // lopsidedBroadcast never delivers the message from n0 to n2.
@@ -28,7 +29,7 @@ func TestMessagesThatAreNeverDeliveredAreDimmed(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	r, err := Open(s, "found.run", &Env{Protocols: engine.Registry{maelstrom.Protocol(maelstromtest.Ask("once"))}, NoRecord: true})
+	r, err := runview.Open(s, "found.run", &runview.Env{Protocols: engine.Registry{maelstrom.Protocol(maelstromtest.Ask("once"))}, NoRecord: true})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -1,4 +1,4 @@
-package answer
+package answer_test
 
 import (
 	"encoding/json"
@@ -9,6 +9,8 @@ import (
 	"strings"
 	"testing"
 
+	"synod/quorum/arithmetic"
+	"synod/ui/internal/solve/problem/answer"
 	"synod/ui/internal/solve/textbook/notation"
 	"synod/ui/internal/solve/textbook/raftlog"
 )
@@ -81,12 +83,12 @@ var exams = []struct{ problem, fields, reason string }{
 	{"A: send m1, local¶B: local, recv m1", `{"name":"B.2","node":"B","action":"recv m1","lamport":2,"vector":[1,2]}],"concurrent":[["A.1","B.1"],["A.2","B.1"],["A.2","B.2"]]`, "A.2 with B.1, B.2"},
 }
 
-func solve(problem string) (*Report, error) {
+func solve(problem string) (*answer.Report, error) {
 	p, err := notation.Read([]byte(strings.ReplaceAll(problem, "¶", "\n")), "")
 	if err != nil {
 		return nil, err
 	}
-	return Solve(p)
+	return answer.Solve(p)
 }
 
 func TestExamProblemsGetTheirAnswers(t *testing.T) {
@@ -137,7 +139,7 @@ func TestRandomVectorsAgreeWithSetInclusion(t *testing.T) {
 			events[i] = (1<<a - 1) | (1<<b-1)<<4 | (1<<c-1)<<8
 			problem += fmt.Sprintf("v%d = (%d, %d, %d)¶", i, a, b, c)
 		}
-		want := vectorFields{Concurrent: [][2]string{}}
+		want := jsonAnswer{Concurrent: [][2]string{}}
 		for i, mine := range events {
 			for j, other := range events {
 				if i < j && mine&^other != 0 && other&^mine != 0 {
@@ -152,7 +154,7 @@ func TestRandomVectorsAgreeWithSetInclusion(t *testing.T) {
 		if err != nil {
 			t.Fatalf("%s: %v", problem, err)
 		}
-		if got := report.fields.(vectorFields); !slices.Equal(got.Concurrent, want.Concurrent) || !slices.Equal(got.Siblings, want.Siblings) {
+		if got := decodeAnswer(t, report); !slices.Equal(got.Concurrent, want.Concurrent) || !slices.Equal(got.Siblings, want.Siblings) {
 			t.Errorf("%s: got %+v, want %+v", problem, got, want)
 		}
 	}
@@ -184,7 +186,7 @@ func TestRandomQuorumsAgreeWithEnumeration(t *testing.T) {
 		if err != nil {
 			t.Fatalf("%s: %v", problem, err)
 		}
-		if got := report.fields.(*quorumSizeFields); got.ReadWrite.Always != readsMeet || got.WriteWrite.Always != writesMeet || *got.WritesTolerate != tolerated {
+		if got := decodeAnswer(t, report); got.ReadWrite.Always != readsMeet || got.WriteWrite.Always != writesMeet || *got.WritesTolerate != tolerated {
 			t.Errorf("%s: got %v, %v and %d, want %t, %t and %d", problem, got.ReadWrite, got.WriteWrite, *got.WritesTolerate, readsMeet, writesMeet, tolerated)
 		}
 	}
@@ -213,7 +215,7 @@ func FuzzSolve(f *testing.F) {
 		if err != nil || p.Raft.HighestTerm() > 60 {
 			return
 		}
-		r, err := Solve(p)
+		r, err := answer.Solve(p)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -221,4 +223,25 @@ func FuzzSolve(f *testing.F) {
 			t.Fatalf("got %v, want text and JSON", err)
 		}
 	})
+}
+
+// jsonAnswer has the fields of a report's JSON that the tests compare with their own results.
+type jsonAnswer struct {
+	Concurrent     [][2]string         `json:"concurrent"`
+	Siblings       []string            `json:"siblings"`
+	ReadWrite      *arithmetic.Meeting `json:"reads_meet_writes"`
+	WriteWrite     *arithmetic.Meeting `json:"writes_meet_writes"`
+	WritesTolerate *int                `json:"writes_tolerate"`
+}
+
+func decodeAnswer(t *testing.T, report *answer.Report) (fields jsonAnswer) {
+	t.Helper()
+	text, err := json.Marshal(report)
+	if err == nil {
+		err = json.Unmarshal(text, &fields)
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	return fields
 }

@@ -1,4 +1,4 @@
-package acceptors
+package acceptors_test
 
 import (
 	"fmt"
@@ -11,12 +11,13 @@ import (
 
 	"synod/internal/testenv"
 	"synod/internal/verdict"
+	"synod/ui/internal/solve/textbook/acceptors"
 )
 
 // parse reads a state such as "20x - 22y/23": a vote, and optionally a promise.
-func parse(s string) (st State) {
+func parse(s string) (st acceptors.State) {
 	for i, word := range strings.Fields(s) {
-		a := Acceptor{Name: fmt.Sprint("A", i+1)}
+		a := acceptors.Acceptor{Name: fmt.Sprint("A", i+1)}
 		vote, promise, hasPromise := strings.Cut(word, "/")
 		fmt.Sscanf(vote, "%d%s", &a.Vote.Ballot, &a.Vote.Value)
 		fmt.Sscan(promise, &a.Promised)
@@ -36,13 +37,13 @@ func TestReachOnKnownStates(t *testing.T) {
 		{state: "1x 2x 3x", mayHaveChosen: true},
 		{state: "1x 1x 2x", chosen: "x"},
 		{state: "20x - 22y 20x 18x"}, // through a ballot that left no trace
-		{state: "20x - 21y 20x 19x", rule: RuleHighestVote, needsRoom: true},
-		{state: "1x 2y 3z", rule: RuleHighestVote},
-		{state: "10x 20y 30z", rule: RuleHighestVote},
-		{state: "2x 2y -", rule: RuleOneValue},
-		{state: "1x 1x 2y", rule: RuleChosenStays, chosen: "x"},
-		{state: "2x/1 - -", rule: RuleRaisePromise},
-		{state: "2x/2 -/1 -/0", rule: RuleQuorum},
+		{state: "20x - 21y 20x 19x", rule: acceptors.RuleHighestVote, needsRoom: true},
+		{state: "1x 2y 3z", rule: acceptors.RuleHighestVote},
+		{state: "10x 20y 30z", rule: acceptors.RuleHighestVote},
+		{state: "2x 2y -", rule: acceptors.RuleOneValue},
+		{state: "1x 1x 2y", rule: acceptors.RuleChosenStays, chosen: "x"},
+		{state: "2x/1 - -", rule: acceptors.RuleRaisePromise},
+		{state: "2x/2 -/1 -/0", rule: acceptors.RuleQuorum},
 		{state: "2x/2 2x/2 3x/3 1y/3 -/3", chosen: "x"}, // A3 must have accepted ballot 2 as well
 	} {
 		got, rule := parse(c.state).Reach(), ""

@@ -1,25 +1,27 @@
-package clocks
+package clocks_test
 
 import (
 	"fmt"
 	"math/rand/v2"
 	"slices"
 	"testing"
+
+	"synod/ui/internal/solve/textbook/clocks"
 )
 
 // randomExecution returns events in the order in which they happened.
-func randomExecution(r *rand.Rand) Diagram {
-	d := Diagram{Nodes: []string{"A", "B", "C", "D"}[:2+r.IntN(3)]}
+func randomExecution(r *rand.Rand) clocks.Diagram {
+	d := clocks.Diagram{Nodes: []string{"A", "B", "C", "D"}[:2+r.IntN(3)]}
 	var sent []string
 	for i := range 14 {
-		e := Event{Node: r.IntN(len(d.Nodes)), Kind: Kind(r.IntN(3)), Message: fmt.Sprint("m", i)}
+		e := clocks.Event{Node: r.IntN(len(d.Nodes)), Kind: clocks.Kind(r.IntN(3)), Message: fmt.Sprint("m", i)}
 		switch {
-		case e.Kind == Send:
+		case e.Kind == clocks.Send:
 			sent = append(sent, e.Message)
-		case e.Kind == Receive && len(sent) > 0:
+		case e.Kind == clocks.Receive && len(sent) > 0:
 			e.Message = sent[r.IntN(len(sent))]
 		default:
-			e.Kind = Local
+			e.Kind = clocks.Local
 		}
 		d.Events = append(d.Events, e)
 	}
@@ -32,7 +34,7 @@ func TestStampsAgreeWithTheHappensBeforeGraph(t *testing.T) {
 	r := rand.New(rand.NewPCG(9, 9))
 	for range 300 {
 		d := randomExecution(r)
-		slices.SortStableFunc(d.Events, func(a, b Event) int { return a.Node - b.Node })
+		slices.SortStableFunc(d.Events, func(a, b clocks.Event) int { return a.Node - b.Node })
 		s, err := d.Stamp()
 		if err != nil {
 			t.Fatal(err)
@@ -43,7 +45,7 @@ func TestStampsAgreeWithTheHappensBeforeGraph(t *testing.T) {
 				for b, y := range d.Events {
 					chain[b][b] = 1
 					for from := range d.Events {
-						if isEdge := x.Node == y.Node && a < b || x.Kind == Send && y.Kind == Receive && x.Message == y.Message; isEdge && chain[from][a] > 0 {
+						if isEdge := x.Node == y.Node && a < b || x.Kind == clocks.Send && y.Kind == clocks.Receive && x.Message == y.Message; isEdge && chain[from][a] > 0 {
 							chain[from][b] = max(chain[from][b], chain[from][a]+1)
 						}
 					}
@@ -66,10 +68,10 @@ func TestStampsAgreeWithTheHappensBeforeGraph(t *testing.T) {
 }
 
 func TestCycleIsBlamedOnOneOfItsReceives(t *testing.T) {
-	d := Diagram{[]string{"C", "A", "B"}, []Event{
-		{0, "", Receive, "m2"}, {1, "", Local, ""}, {1, "", Receive, "m1"}, {1, "", Send, "m2"}, {2, "", Receive, "m2"}, {2, "", Send, "m1"}}}
+	d := clocks.Diagram{[]string{"C", "A", "B"}, []clocks.Event{
+		{0, "", clocks.Receive, "m2"}, {1, "", clocks.Local, ""}, {1, "", clocks.Receive, "m1"}, {1, "", clocks.Send, "m2"}, {2, "", clocks.Receive, "m2"}, {2, "", clocks.Send, "m1"}}}
 	_, err := d.Stamp()
-	if e, ok := err.(*Error); !ok || e.Event != 2 && e.Event != 4 {
+	if e, ok := err.(*clocks.Error); !ok || e.Event != 2 && e.Event != 4 {
 		t.Errorf("got %#v, want an error about event 2 or 4", err)
 	}
 }

@@ -1,9 +1,11 @@
-package notation
+package notation_test
 
 import (
 	"errors"
 	"strings"
 	"testing"
+
+	"synod/ui/internal/solve/textbook/notation"
 )
 
 // spellingsOf maps the standard form of a problem to other ways to write it. ¶ stands for a newline.
@@ -128,7 +130,7 @@ func expand(s string) []byte { return []byte(strings.ReplaceAll(s, "¶", "\n")) 
 func TestSpellingsReadAlike(t *testing.T) {
 	for standard, others := range spellingsOf {
 		for _, input := range append(others, standard) {
-			p, err := Read(expand(input), "")
+			p, err := notation.Read(expand(input), "")
 			if err != nil {
 				t.Errorf("%s: %v", input, err)
 			} else if got := strings.ReplaceAll(strings.TrimSpace(p.Format()), "\n", "¶"); !strings.EqualFold(got, standard) {
@@ -139,7 +141,7 @@ func TestSpellingsReadAlike(t *testing.T) {
 }
 
 func TestIgnoredLinesAreListed(t *testing.T) {
-	p, err := Read(expand("Quiz 2¶S1 (voted for S2): 1¶S2: 1 # slow disk¶Can S2 win?"), "")
+	p, err := notation.Read(expand("Quiz 2¶S1 (voted for S2): 1¶S2: 1 # slow disk¶Can S2 win?"), "")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -156,7 +158,7 @@ func TestTitlesAndQuestionsRemainRemarks(t *testing.T) {
 		"Servers may crash and restart.", "No server has crashed.", "S3 has crashed, so it is out.", "A cluster of three servers; a majority is 2.",
 		"Write down who S1 votes for.", "The leader has crashed. Who can be elected?", "What happens if a follower fails?", "Problem 5 servers and logs",
 	} {
-		p, err := Read(expand(remark+"¶S1: 1¶S2: 1¶S3 (down): 1"), "")
+		p, err := notation.Read(expand(remark+"¶S1: 1¶S2: 1¶S3 (down): 1"), "")
 		if err != nil || len(p.Raft) != 3 || len(p.Notes) != 1 {
 			t.Errorf("%s: got %v and %v, want 3 servers and a note", remark, p, err)
 		}
@@ -252,31 +254,31 @@ func TestUnreadableInputNamesTheLineAndTheCause(t *testing.T) {
 		{"0..10,C1: write x 1¶4..6,C2: read x 1", 1, "is not part of a name"},
 		{"A: send m1 m2¶B: recv m1", 1, "'m2' is not a process"},
 	} {
-		_, err := Read(expand(c.input), "")
-		if e := (*Error)(nil); !errors.As(err, &e) || e.Line != c.line || !strings.Contains(e.Problem, c.want) {
+		_, err := notation.Read(expand(c.input), "")
+		if e := (*notation.Error)(nil); !errors.As(err, &e) || e.Line != c.line || !strings.Contains(e.Problem, c.want) {
 			t.Errorf("%q: got %v, want an error on line %d with %q", c.input, err, c.line, c.want)
 		}
 	}
 }
 
 func TestAmbiguousInputNamesTheOtherKind(t *testing.T) {
-	for input, want := range map[string][2]Kind{
-		"e: (2, 7, 3)¶a: (4, 9, 4)":           {Vectors, Raft},
-		"S1: [1, 1, 2]¶S2: [1, 2, 2]":         {Raft, Vectors},
-		"Raft logs¶S1: [1, 1]¶S2: [1, 2]":     {Raft, ""},
-		"Vector clocks¶S1: [1, 1]¶S2: [1, 2]": {Vectors, ""},
-		"S1: 1 1 2¶S2: 1 2 2":                 {Raft, ""},
-		"A1: (1, 7)¶A2: (2, 7)":               {Paxos, Raft},
-		"A1: (5, 3, 7)¶A2: (5, -, -)":         {Paxos, Raft},
-		"Paxos¶S1: (1, 7)¶S2: (2, 7)":         {Paxos, ""},
-		"A: {A:2, B:1}¶B: {A:1, B:2}":         {Vectors, ""},
-		"N = 5¶S1: 1 1¶S2: 1":                 {Raft, ""},
-		"S1: (x, 1) (y, 2)¶S2: (x, 1) (z, 3)": {Raft, Vectors},
+	for input, want := range map[string][2]notation.Kind{
+		"e: (2, 7, 3)¶a: (4, 9, 4)":           {notation.Vectors, notation.Raft},
+		"S1: [1, 1, 2]¶S2: [1, 2, 2]":         {notation.Raft, notation.Vectors},
+		"Raft logs¶S1: [1, 1]¶S2: [1, 2]":     {notation.Raft, ""},
+		"Vector clocks¶S1: [1, 1]¶S2: [1, 2]": {notation.Vectors, ""},
+		"S1: 1 1 2¶S2: 1 2 2":                 {notation.Raft, ""},
+		"A1: (1, 7)¶A2: (2, 7)":               {notation.Paxos, notation.Raft},
+		"A1: (5, 3, 7)¶A2: (5, -, -)":         {notation.Paxos, notation.Raft},
+		"Paxos¶S1: (1, 7)¶S2: (2, 7)":         {notation.Paxos, ""},
+		"A: {A:2, B:1}¶B: {A:1, B:2}":         {notation.Vectors, ""},
+		"N = 5¶S1: 1 1¶S2: 1":                 {notation.Raft, ""},
+		"S1: (x, 1) (y, 2)¶S2: (x, 1) (z, 3)": {notation.Raft, notation.Vectors},
 	} {
-		p, err := Read(expand(input), "")
+		p, err := notation.Read(expand(input), "")
 		if err != nil {
 			t.Errorf("%s: %v", input, err)
-		} else if got := [2]Kind{p.Kind, p.Other}; got != want {
+		} else if got := [2]notation.Kind{p.Kind, p.Other}; got != want {
 			t.Errorf("%s: got the kind and the other %q, want %q", input, got, want)
 		}
 	}
@@ -289,8 +291,8 @@ func FuzzRead(f *testing.F) {
 		f.Add(expand(others[0]))
 	}
 	f.Fuzz(func(t *testing.T, input []byte) {
-		p, err := Read(input, "")
-		if e := (*Error)(nil); err != nil && (!errors.As(err, &e) || strings.Contains(err.Error(), "\n")) {
+		p, err := notation.Read(input, "")
+		if e := (*notation.Error)(nil); err != nil && (!errors.As(err, &e) || strings.Contains(err.Error(), "\n")) {
 			t.Fatalf("got %#v, want an *Error of one line", err)
 		}
 		if err == nil && (p.Format() == "\n" || len(p.Raft) > 9 || len(p.Paxos.Acceptors) > 9 || len(p.History.Ops) > 64) {

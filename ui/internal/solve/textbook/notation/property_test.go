@@ -1,4 +1,4 @@
-package notation
+package notation_test
 
 import (
 	"fmt"
@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"synod/internal/testenv"
+	"synod/ui/internal/solve/textbook/notation"
 )
 
 // A record is a row of a random problem: its name, and the text of each field.
@@ -48,8 +49,8 @@ func printRecords(r *rand.Rand, fields []field, records []record, canBeLines boo
 }
 
 // Each function returns a random problem in the standard notation, and in a random one.
-var randomProblems = map[Kind]func(r *rand.Rand) (standard, printed string){
-	Raft: func(r *rand.Rand) (standard, printed string) {
+var randomProblems = map[notation.Kind]func(r *rand.Rand) (standard, printed string){
+	notation.Raft: func(r *rand.Rand) (standard, printed string) {
 		var records []record
 		for i := range 3 {
 			log := strings.Trim(fmt.Sprint([]int{1, 1 + r.IntN(2), 2 + r.IntN(2), 3}[:1+r.IntN(4)]), "[]")
@@ -58,7 +59,7 @@ var randomProblems = map[Kind]func(r *rand.Rand) (standard, printed string){
 		}
 		return standard, printRecords(r, []field{{"log", "Log", "entries"}, {"term", "currentTerm", "Current term"}, {"commitIndex", "commit index"}}, records, true)
 	},
-	Paxos: func(r *rand.Rand) (standard, printed string) {
+	notation.Paxos: func(r *rand.Rand) (standard, printed string) {
 		var records []record
 		for i := range 3 {
 			rec := record{fmt.Sprint("S", i+1), fmt.Sprint(4 + r.IntN(3)), fmt.Sprint(1 + r.IntN(4)), oneOf(r, "2", "7", "x", "foo")}
@@ -67,7 +68,7 @@ var randomProblems = map[Kind]func(r *rand.Rand) (standard, printed string){
 		}
 		return standard, printRecords(r, []field{{"promised", "np", "n_p", "minProposal"}, {"accepted", "na", "n_a", "acceptedProposal", "accepted ballot"}, {"value", "va", "v_a", "acceptedValue"}}, records, true)
 	},
-	History: func(r *rand.Rand) (standard, printed string) {
+	notation.History: func(r *rand.Rand) (standard, printed string) {
 		var records []record
 		for i := range 3 {
 			start := r.IntN(5)
@@ -77,7 +78,7 @@ var randomProblems = map[Kind]func(r *rand.Rand) (standard, printed string){
 		}
 		return standard, printRecords(r, []field{{"op", "Operation"}, {"key", "register"}, {"value", "result"}, {"start", "call"}, {"end", "response"}}, records, false)
 	},
-	Vectors: func(r *rand.Rand) (standard, printed string) {
+	notation.Vectors: func(r *rand.Rand) (standard, printed string) {
 		pair, brackets := oneOf(r, "%s:%d", "[%s,%d]", "(%s, %d)", "%s=%d", "%s->%d", "<%s,%d>"), oneOf(r, "{}", "[]", "()", "  ")
 		for i := range 3 {
 			counts := []int{1 + r.IntN(3), 1 + r.IntN(3), 1 + r.IntN(3)}
@@ -94,7 +95,7 @@ var randomProblems = map[Kind]func(r *rand.Rand) (standard, printed string){
 		}
 		return standard, printed
 	},
-	Quorum: func(r *rand.Rand) (standard, printed string) {
+	notation.Quorum: func(r *rand.Rand) (standard, printed string) {
 		n := 1 + r.IntN(9)
 		sizes, names := []int{n, 1 + r.IntN(n), 1 + r.IntN(n)}, []field{{"N", "n", "replicas", "RF"}, {"R", "r", "NR", "read quorum"}, {"W", "w", "N_W", "write quorum size"}}
 		var parts []string
@@ -110,11 +111,11 @@ func TestAnyNotationGivesTheSameProblemOrARefusal(t *testing.T) {
 		r, rounds, refused := rand.New(rand.NewPCG(1, 2)), testenv.Pick(40, 200), 0
 		for range rounds {
 			standard, printed := random(r)
-			want, err := Read([]byte(standard), kind)
+			want, err := notation.Read([]byte(standard), kind)
 			if err != nil {
 				t.Fatalf("%s\n%v", standard, err)
 			}
-			got, err := Read([]byte(printed), "")
+			got, err := notation.Read([]byte(printed), "")
 			if err != nil {
 				refused++
 				t.Logf("%s\n%v", printed, err)

@@ -1,4 +1,4 @@
-package raftlog
+package raftlog_test
 
 import (
 	"math/rand/v2"
@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"synod/internal/testenv"
+	"synod/ui/internal/solve/textbook/raftlog"
 )
 
 func TestElectableAndSafeOnKnownStates(t *testing.T) {
@@ -46,7 +47,7 @@ func TestSafetyFlagsItsRelianceOnWholeSuffixes(t *testing.T) {
 
 // futureLeaders shortens common to the prefix that is in the logs of all leaders of the next terms. Each of them
 // may append an entry, and send its log to any followers.
-func futureLeaders(logs []Log, term, terms int, common *Log) {
+func futureLeaders(logs []raftlog.Log, term, terms int, common *raftlog.Log) {
 	for leader, log := range logs {
 		votes := 0
 		for _, other := range logs {
@@ -58,12 +59,12 @@ func futureLeaders(logs []Log, term, terms int, common *Log) {
 			continue
 		}
 		if *common == nil {
-			*common = append(Log{}, log...)
+			*common = append(raftlog.Log{}, log...)
 		}
 		*common = (*common)[:common.Shared(log)]
 		for choice := 0; terms > 1 && choice < 1<<len(logs); choice++ {
 			next := slices.Clone(logs)
-			next[leader] = slices.Concat(log, Log{term}[:choice>>leader&1])
+			next[leader] = slices.Concat(log, raftlog.Log{term}[:choice>>leader&1])
 			for s := range logs {
 				if choice>>s&1 != 0 && !next[s].HasPrefix(next[leader]) {
 					next[s] = next[leader]
@@ -78,11 +79,11 @@ func TestSafeEntriesAreThoseOfAllFutureLeaders(t *testing.T) {
 	r := rand.New(rand.NewPCG(2, 2))
 	for range testenv.Pick(60, 600) {
 		st := randomBranches(r, 3+r.IntN(3), 5, 6)
-		var logs []Log
+		var logs []raftlog.Log
 		for _, s := range st {
 			logs = append(logs, s.Log)
 		}
-		var want Log
+		var want raftlog.Log
 		futureLeaders(logs, 6, 3, &want)
 		if st.Safety().Index != len(want) {
 			t.Fatalf("%v: safe index = %d, want %d", logs, st.Safety().Index, len(want))

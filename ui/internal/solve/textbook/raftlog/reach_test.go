@@ -1,4 +1,4 @@
-package raftlog
+package raftlog_test
 
 import (
 	"fmt"
@@ -10,13 +10,14 @@ import (
 
 	"synod/internal/testenv"
 	"synod/internal/verdict"
+	"synod/ui/internal/solve/textbook/raftlog"
 )
 
 // parse reads a state such as "112 12/4 -/4* 1!": a log with one digit per entry, and optionally a
 // current term, * for the leader and ! for a server that is down.
-func parse(s string) (st State) {
+func parse(s string) (st raftlog.State) {
 	for i, word := range strings.Fields(s) {
-		server := Server{Name: fmt.Sprint("S", i+1), Leads: strings.Contains(word, "*"), Down: strings.Contains(word, "!"), Unknown: word == "?"}
+		server := raftlog.Server{Name: fmt.Sprint("S", i+1), Leads: strings.Contains(word, "*"), Down: strings.Contains(word, "!"), Unknown: word == "?"}
 		log, term, hasTerm := strings.Cut(strings.Trim(word, "*!?"), "/")
 		for _, digit := range strings.Trim(log, "-") {
 			server.Log = append(server.Log, int(digit-'0'))
@@ -39,24 +40,24 @@ func TestReachOnKnownStates(t *testing.T) {
 		{"initial", "- - -", "", ""},
 		{"one server", "1335", "", ""},
 		{"longest log is oldest", "567 58 58", "", ""},
-		{"voters are in later terms", "3 334 335", RuleMajority, ""},
-		{"figure 7", figure7, RuleMajority, ""},
+		{"voters are in later terms", "3 334 335", raftlog.RuleMajority, ""},
+		{"figure 7", figure7, raftlog.RuleMajority, ""},
 		{"figure 8c", "124/4 12/4 12/4 1/3 13/3", "", ""},
 		{"figure 8d", "13/5 13/5 13/5 13/5 13/5", "", ""},
-		{"a committed entry is missing", "12/3 12/3 13/3", RuleUpToDate, RuleUpToDate},
+		{"a committed entry is missing", "12/3 12/3 13/3", raftlog.RuleUpToDate, raftlog.RuleUpToDate},
 		{"the same with a later term to spread it", "12/4 12/4 13/4", "", ""},
-		{"no voter is left", "2 4 6", RuleMajority, RuleUpToDate},
-		{"two servers vote for each other", "12/3 13/3", RuleUpToDate, RuleUpToDate},
-		{"terms decrease", "113322 1 1", RuleTermsGrow, RuleTermsGrow},
-		{"term below the last entry", "13/2 13 13", RuleTermsGrow, RuleTermsGrow},
-		{"log matching", "113335 11223 -", RuleLogMatching, RuleLogMatching},
-		{"a term starts twice", "12 112 1", RuleOneLeader, RuleOneLeader},
-		{"the leader lacks its own entry", "12* 122 12", RuleAppendOnly, RuleAppendOnly},
-		{"a leader with a stale log", "1/3* 12/3 12/3", RuleUpToDate, RuleUpToDate},
+		{"no voter is left", "2 4 6", raftlog.RuleMajority, raftlog.RuleUpToDate},
+		{"two servers vote for each other", "12/3 13/3", raftlog.RuleUpToDate, raftlog.RuleUpToDate},
+		{"terms decrease", "113322 1 1", raftlog.RuleTermsGrow, raftlog.RuleTermsGrow},
+		{"term below the last entry", "13/2 13 13", raftlog.RuleTermsGrow, raftlog.RuleTermsGrow},
+		{"log matching", "113335 11223 -", raftlog.RuleLogMatching, raftlog.RuleLogMatching},
+		{"a term starts twice", "12 112 1", raftlog.RuleOneLeader, raftlog.RuleOneLeader},
+		{"the leader lacks its own entry", "12* 122 12", raftlog.RuleAppendOnly, raftlog.RuleAppendOnly},
+		{"a leader with a stale log", "1/3* 12/3 12/3", raftlog.RuleUpToDate, raftlog.RuleUpToDate},
 		{"other logs are unknown", "113335/7* 1166666 ? ? ?", "", ""},
 	} {
 		st := parse(c.state)
-		for want, got := range map[*string]Reachability{&c.strict: st.Reach(), &c.open: st.ReachLogs()} {
+		for want, got := range map[*string]raftlog.Reachability{&c.strict: st.Reach(), &c.open: st.ReachLogs()} {
 			rule := ""
 			if got.Violation != nil {
 				rule = got.Violation.Rule
@@ -155,18 +156,18 @@ func TestReachAgreesWithBruteForce(t *testing.T) {
 }
 
 // randomBranches returns logs that satisfy Log Matching, but that no run need reach.
-func randomBranches(r *rand.Rand, servers, terms, maxLength int) State {
-	tips := []Log{{}}
+func randomBranches(r *rand.Rand, servers, terms, maxLength int) raftlog.State {
+	tips := []raftlog.Log{{}}
 	for term := 1; term <= terms; term++ {
 		if base := tips[max(r.IntN(len(tips)), r.IntN(len(tips)))]; r.IntN(4) > 0 {
-			log := slices.Concat(base[:max(0, len(base)-r.IntN(3))], slices.Repeat(Log{term}, 1+r.IntN(4)))
+			log := slices.Concat(base[:max(0, len(base)-r.IntN(3))], slices.Repeat(raftlog.Log{term}, 1+r.IntN(4)))
 			tips = append(tips, log[:min(len(log), maxLength)])
 		}
 	}
-	st := make(State, servers)
+	st := make(raftlog.State, servers)
 	for i := range st {
 		log := tips[r.IntN(len(tips))]
-		st[i] = Server{Log: log[:max(0, len(log)-r.IntN(2))], Term: terms, HasTerm: r.IntN(2) == 0}
+		st[i] = raftlog.Server{Log: log[:max(0, len(log)-r.IntN(2))], Term: terms, HasTerm: r.IntN(2) == 0}
 	}
 	return st
 }
@@ -181,8 +182,8 @@ func TestSevenServersWithTwelveEntriesAreDecided(t *testing.T) {
 }
 
 func TestReachGivesUpOnHugeStates(t *testing.T) {
-	st := make(State, MaxServers)
-	for term := 1; term <= MaxEntries; term++ {
+	st := make(raftlog.State, raftlog.MaxServers)
+	for term := 1; term <= raftlog.MaxEntries; term++ {
 		for i := range st {
 			st[i].Log = append(st[i].Log, term)
 		}
