@@ -2,6 +2,15 @@
 // being followed, the tree of steps taken, the possible next steps, questions and exercises, model
 // checker queries, and the recording.
 //
+// Suppose that the user opens a scenario, takes four steps, drops a message, and undoes that.
+//
+//   - [Session.Step] takes each step from the script. It becomes a point of the timeline, Session.Time.
+//   - [Session.Inject] checks that the drop is allowed, and adds it as a child of step 4. The [Recording] gets
+//     its line, and Session.Inputs notes that the user has caused it.
+//   - Further steps play the rest of the script as a what-if, without the lost message; see package whatif.
+//   - [Session.Undo] asks Session.Inputs for the drop, and moves the cursor back to step 4, from where the script
+//     goes on. Nothing is deleted: the steps stay in the timeline, and the recording marks them as undone.
+//
 // Session is the run, and Reader leads through a lesson card by card. Methods that act return a
 // message for the user, which is empty if there is nothing to report. A word in braces in a
 // message, such as {forward}, names an action; the front end replaces it with its key or command.

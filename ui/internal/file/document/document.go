@@ -1,6 +1,17 @@
 // Package document saves a run to the file that it was opened from, and keeps the list of the files that
 // the user has saved. Saving adds lines, and changes only those that the user has edited. It never prints
 // the file again from the run, so it cannot lose what the run lacks.
+//
+// Suppose that the user opens a hand-written file with comments, adds a note at step 3, and saves.
+//
+//   - [Open] has kept the text of the file. The session has listed the note as a [recfile.Change].
+//   - [Document.Prepare] plays the text, to learn which lines belong to which step, and inserts the note after
+//     step 3. The comments stay as they are.
+//   - Prepare then reads its own result, and fails unless that is the intended run. Only [Document.Write]
+//     changes the file.
+//   - The user crashes a node at step 5 and saves again. This starts from the original text, and repeats both
+//     changes. A recording would get the crash as a new branch. A hand-written file takes no new steps, so the
+//     [Update] says that they need a copy.
 package document
 
 import (

@@ -2,9 +2,19 @@
 // chips on the links. It is the third picture of a [scene.View], beside the state grid and the
 // sequence diagram.
 //
+// Suppose that A1 has just answered P2's Prepare with a Promise that reports a vote for pear.
+//
+//   - A1's card got its size and place before the first frame, so nothing moves. The frame fills it with
+//     the rows that A1 declares, in a shorter form if they do not fit, and notes A1's decision on it.
+//   - The Promise declares an [engine.Chip]: a name, a ballot and a payload. These give a list of labels,
+//     from all three parts down to only "pear". The first that has room on the link to P2 is drawn. If none
+//     has, the message becomes a dot or part of a count.
+//   - If the user drops the Promise, it is no longer in the state. The next frame finds it among the recent
+//     steps, and marks it as lost on the same link.
+//
 // What it shows comes from the declarations in engine/card.go and package subject; it never parses
-// display text. The
-// layout uses a grid of character cells, and the packages terminal and svg paint the same [Picture].
+// display text. The layout uses a grid of character cells, and the packages terminal and svg paint the
+// same [Picture].
 //
 //	net := network.New(worlds...)                     // once per run
 //	pic := net.Layout(&network.View{At: point}, w, h) // once per frame
