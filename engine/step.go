@@ -59,6 +59,7 @@ const maxLocalInputs = 1000
 func (w *World) Try(c Choice, s *Step) (err error) {
 	s.reset(w, c)
 	defer s.recoverPanic(&err)
+
 	if err := s.applyChoice(c); err != nil {
 		return err
 	}
@@ -244,18 +245,28 @@ func (s *Step) setHost(h int, next hostState) {
 // finishStep applies what the nodes recorded to the history and the facts, and computes the new
 // fingerprint.
 func (s *Step) finishStep() {
-	w := s.From
 	for _, r := range s.results {
 		s.recordResult(r)
 	}
 	for _, f := range s.recorded {
 		s.recordFact(f)
 	}
+
+	s.updateFingerprint()
+	s.Whys = append(s.Whys, s.fx.whys...)
+	s.collectQuorums()
+}
+
+// updateFingerprint accounts for the nodes, the network and the fault budget. A fingerprint is the sum of the
+// hashes of a state's parts, so only the parts that the step has changed need to be hashed.
+func (s *Step) updateFingerprint() {
+	w := s.From
 	for i := range s.changed {
 		c := &s.changed[i]
 		s.scratch = c.slot.rehash(c.node, s.scratch)
 		s.fp += c.slot.hash - w.slots[c.node].hash
 	}
+
 	if w.sys.cfg.Network == Fifo {
 		s.fp += s.fifoHashDelta()
 	} else {
@@ -266,6 +277,7 @@ func (s *Step) finishStep() {
 			s.fp -= s.Taken.hash
 		}
 	}
+
 	if s.cutsChanged {
 		for _, c := range w.cuts {
 			s.fp -= hashCut(c)
@@ -274,10 +286,9 @@ func (s *Step) finishStep() {
 			s.fp += hashCut(c)
 		}
 	}
+
 	menu := &w.sys.cfg.Menu
 	s.fp += s.used.hash(menu) - w.used.hash(menu)
-	s.Whys = append(s.Whys, s.fx.whys...)
-	s.collectQuorums()
 }
 
 // Fingerprint returns the fingerprint of the state that the step leads to.

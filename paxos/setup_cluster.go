@@ -164,20 +164,31 @@ func (c *cluster) missingAssumptions(cfg engine.Config, start startState) (out [
 // missingGuarantees returns the guarantees that this configuration does not provide.
 func (c *cluster) missingGuarantees() (out []string) {
 	_, _, disjoint := sets.Apart(c.quorum1, c.quorum2)
-	a := c.acceptance
-	ballotReused := !c.persistTried || !c.uniqueBallots && (a.Answer != ballot.Strict || c.quorum1.String() != "majority")
-	reportsSound := !disjoint && !ballotReused && a.CheckPromise && (a.RaiseOnAccept || a.KeepHighestVote) &&
-		c.persistPromise && c.persistVote && c.twoBallots && c.freshPromises && c.countOnce
 	if disjoint {
 		out = append(out, meetingQuorums)
 	}
-	if !reportsSound {
+
+	// Proposers may share ballots if only one can finish Phase 1: an acceptor promises a ballot
+	// once, and any two majorities have an acceptor in common.
+	a := c.acceptance
+	hasOneOwner := c.uniqueBallots || (a.Answer == ballot.Strict && c.quorum1.String() == "majority")
+	usesBallotOnce := hasOneOwner && c.persistTried
+
+	keepsPromises := a.CheckPromise && c.persistPromise
+	keepsVotes := (a.RaiseOnAccept || a.KeepHighestVote) && c.persistVote && c.twoBallots
+	hearsQuorum := !disjoint && c.freshPromises && c.countOnce
+	hasSoundReports := usesBallotOnce && keepsPromises && keepsVotes && hearsQuorum
+	if !hasSoundReports {
 		out = append(out, soundReports)
 	}
-	if ballotReused || !c.quorumOfVotes || !c.countPerBallot || !c.countOnce {
+
+	countsVotes := c.quorumOfVotes && c.countPerBallot && c.countOnce
+	if !usesBallotOnce || !countsVotes {
 		out = append(out, soundCounts)
 	}
-	if !reportsSound || !c.prepareFirst || !c.adoptHighestVote || !c.compareBallots || !c.ballotsBeforeCounts {
+
+	followsReports := c.prepareFirst && c.adoptHighestVote && c.compareBallots && c.ballotsBeforeCounts
+	if !hasSoundReports || !followsReports {
 		out = append(out, oneValue)
 	}
 	return out

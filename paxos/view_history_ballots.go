@@ -198,46 +198,62 @@ func (t *ballotTable) head(a *attempt, detail int) []chart.Text {
 
 // describeProposal returns the ballot, what its proposer proposes, and how it chose among different reports.
 func (t *ballotTable) describeProposal(a *attempt, detail int) []chart.Text {
-	title := chart.Say(chart.Plain, chart.Pick(detail, "ballot", "ballot", "ballot", "")).With(chart.Span{Text: t.ballotName(a.ballot), Owner: string(a.proposer)})
+	name := chart.Span{Text: t.ballotName(a.ballot), Owner: string(a.proposer)}
+	title := chart.Say(chart.Plain, chart.Pick(detail, "ballot", "ballot", "ballot", "")).With(name)
 	if a.ballot.By == "" && a.proposer != "" {
 		title = title.And(chart.Plain, "of "+t.name(a.proposer))
 	}
+
+	if a.value == "" { // nothing is proposed yet
+		if a.wanted == "" {
+			return []chart.Text{title}
+		}
+		return []chart.Text{title, chart.Say(chart.Faint, "wants "+a.wanted)}
+	}
+
+	verb, remark := a.explainValue(detail)
+	if t.isDeviation(a.proposedAt, a.proposer) {
+		proposal := chart.Say(chart.Bad, "proposes "+a.value)
+		return []chart.Text{title, t.markDeviation(proposal, a.proposedAt, a.proposer, detail), remark}
+	}
+
 	tone := chart.Plain
 	if slices.Contains(t.path, a) {
 		tone = chart.Lit
 	}
-	verb, remark := "proposes", chart.Text(nil)
-	switch {
-	case a.value == "" && a.wanted != "":
-		return []chart.Text{title, chart.Say(chart.Faint, "wants "+a.wanted)}
-	case a.value == "":
-		return []chart.Text{title}
-	case a.isAdoption() && a.wanted != a.value:
-		verb, remark = "adopts", chart.Say(chart.Faint, chart.Pick(detail, "although its client wanted ", "although it wanted ", "wanted ")+a.wanted)
-	case a.isAdoption():
-		verb = "adopts"
-	case a.picked.Cast():
-		remark = chart.Say(chart.Bad, chart.Pick(detail, "ignores the reported ", "ignores ")+a.picked.Value)
-	case a.wanted == "":
-	case a.quorum == 0:
-		remark = chart.Say(chart.Bad, chart.Pick(detail, "without Phase 1", "no Phase 1"))
-	default:
-		remark = chart.Say(chart.Faint, chart.Pick(detail, "its client's value", "own value"))
-	}
-	if t.isDeviation(a.proposedAt, a.proposer) {
-		return []chart.Text{title, t.markDeviation(chart.Say(chart.Bad, "proposes "+a.value), a.proposedAt, a.proposer, detail), remark}
-	}
-	if detail == chart.Details-1 && (remark == nil || remark[0].Tone() != chart.Bad) {
+
+	// The narrowest form has room for the remark only if that points out a mistake.
+	isMistake := remark != nil && remark[0].Tone() == chart.Bad
+	if detail == chart.Details-1 && !isMistake {
 		if a.hasCrashed {
 			return []chart.Text{title, chart.Say(tone, verb+" "+a.value)}
 		}
 		return []chart.Text{title, chart.Say(tone, verb), chart.Say(tone, a.value)}
 	}
+
 	proposal := chart.Span{Text: verb + " " + a.value, Style: tone}
 	if tone == chart.Lit && a.isAdoption() {
 		proposal.Style |= chart.Filled
 	}
 	return []chart.Text{title, {proposal}, remark}
+}
+
+// explainValue returns the verb for a proposal, and a remark on where its value comes from, which may be nil.
+func (a *attempt) explainValue(detail int) (verb string, remark chart.Text) {
+	switch {
+	case a.isAdoption() && a.wanted != a.value:
+		although := chart.Pick(detail, "although its client wanted ", "although it wanted ", "wanted ")
+		return "adopts", chart.Say(chart.Faint, although+a.wanted)
+	case a.isAdoption():
+		return "adopts", nil
+	case a.picked.Cast():
+		return "proposes", chart.Say(chart.Bad, chart.Pick(detail, "ignores the reported ", "ignores ")+a.picked.Value)
+	case a.wanted == "":
+		return "proposes", nil
+	case a.quorum == 0:
+		return "proposes", chart.Say(chart.Bad, chart.Pick(detail, "without Phase 1", "no Phase 1"))
+	}
+	return "proposes", chart.Say(chart.Faint, chart.Pick(detail, "its client's value", "own value"))
 }
 
 // lanes returns the promises and the votes of an attempt. With less detail, each acceptor has only its

@@ -50,9 +50,11 @@ func (o *observer) findSuperseded(w *engine.World, e entry) (older, newer string
 			writes = append(writes, of[0])
 		}
 	}
+
 	for _, a := range writes {
 		for _, b := range writes {
-			if b.context.Covers(a.dot) && !o.returnedBefore(w.History(), b, a) { // else a has reused a dot
+			// If b returned before a began, its context covers a only because a has reused a dot.
+			if b.context.Covers(a.dot) && !o.returnedBefore(w.History(), b, a) {
 				return a.value, b.value
 			}
 		}

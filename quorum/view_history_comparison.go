@@ -97,42 +97,80 @@ func (c *keyChart) describeComparison(x *comparison) *chart.Comparison {
 // describeRelation says how the vectors of two versions relate, and what the run has recorded about
 // their writers. Counters alone do not tell what a writer had seen.
 func (c *keyChart) describeRelation(a, b comparedVersion) string {
-	if c.sightOf(a.writtenVersion, b.writtenVersion) == seen || c.sightOf(b.writtenVersion, a.writtenVersion) != seen && a.index > b.index {
+	// Let b be the later version: the one whose writer saw the other, or else the one written last.
+	aSawB := c.sightOf(a.writtenVersion, b.writtenVersion) == seen
+	bSawA := c.sightOf(b.writtenVersion, a.writtenVersion) == seen
+	if aSawB || (!bSawA && a.index > b.index) {
 		a, b = b, a
 	}
 	sight := c.sightOf(b.writtenVersion, a.writtenVersion)
-	sent := b.clock
-	if r := c.find(b.op); r != nil && r.sentClock != nil {
-		sent = r.sentClock
-	}
-	switch pruned := writersAhead(b.vector(), sent); {
+
+	switch {
 	case a.writtenVersion == b.writtenVersion:
 		return "They are the same version."
 	case a.op == b.op && a.op != "":
 		return "One request was handled twice."
-	case c.Scheme == version.LastWriter && sight == seen && !b.descendsFrom(a.writtenVersion):
-		return "The writer of " + b.label + " knew of " + a.label + ", but not from its last reply."
 	case c.Scheme == version.LastWriter:
-		return [...]string{seen: "The writer of " + b.label + " had seen " + a.label + ".", unseen: "Neither writer had seen the other value."}[sight]
-	case b.reusesDot:
-		return c.name(b.dot.Node) + "'s counter " + strconv.Itoa(b.dot.Count) + " was used twice: " + b.label + " got it again."
-	case len(pruned) > 0 && c.truncate > 0:
-		return "Truncation has dropped " + c.name(pruned[0]) + "'s counter: " + b.label + " was sent as " + c.formatVector(sent, nil, false) + "."
-	case b.descendsFrom(a.writtenVersion) && b.clock.Descends(a.clock) && sight == seen:
+		return describeWriters(a, b, sight)
+	}
+
+	return cmp.Or(c.describeFaultyVector(b), c.describeAncestry(a, b, sight), describeConcurrency(a, b, sight))
+}
+
+// describeWriters relates two versions that have only timestamps, or returns "" if the run does not tell.
+func describeWriters(a, b comparedVersion, sightOfA sight) string {
+	switch {
+	case sightOfA == seen && b.descendsFrom(a.writtenVersion):
+		return "The writer of " + b.label + " had seen " + a.label + "."
+	case sightOfA == seen:
+		return "The writer of " + b.label + " knew of " + a.label + ", but not from its last reply."
+	case sightOfA == unseen:
+		return "Neither writer had seen the other value."
+	}
+	return ""
+}
+
+// describeFaultyVector says why the vector of a version is misleading, or returns "".
+func (c *keyChart) describeFaultyVector(v comparedVersion) string {
+	if v.reusesDot {
+		return c.name(v.dot.Node) + "'s counter " + strconv.Itoa(v.dot.Count) + " was used twice: " + v.label + " got it again."
+	}
+
+	sent := v.clock
+	if r := c.find(v.op); r != nil && r.sentClock != nil {
+		sent = r.sentClock
+	}
+	if pruned := writersAhead(v.vector(), sent); len(pruned) > 0 && c.truncate > 0 {
+		return "Truncation has dropped " + c.name(pruned[0]) + "'s counter: " + v.label + " was sent as " + c.formatVector(sent, nil, false) + "."
+	}
+	return ""
+}
+
+// describeAncestry says that one version descends from the other, or why b does not although its writer
+// had seen a. Otherwise it returns "".
+func (c *keyChart) describeAncestry(a, b comparedVersion, sightOfA sight) string {
+	switch {
+	case b.descendsFrom(a.writtenVersion) && b.clock.Descends(a.clock) && sightOfA == seen:
 		return "No counter of " + b.label + " is behind: its writer had seen " + a.label + "."
 	case b.descendsFrom(a.writtenVersion):
 		return "The context of " + b.label + " covers " + a.label + "."
 	case a.descendsFrom(b.writtenVersion):
 		return "The context of " + a.label + " covers " + b.label + "."
-	case sight == seen && a.client == b.client && len(b.context) == 0:
+	case sightOfA != seen:
+		return ""
+	case a.client == b.client && len(b.context) == 0:
 		return c.name(b.client) + " wrote both, but sent no context with " + b.label + "."
-	case sight == seen:
-		return "The writer of " + b.label + " knew of " + a.label + ", but its context does not cover it."
 	}
+	return "The writer of " + b.label + " knew of " + a.label + ", but its context does not cover it."
+}
+
+// describeConcurrency relates two versions of which neither descends from the other.
+func describeConcurrency(a, b comparedVersion, sightOfA sight) string {
 	neither := "context covers the other version"
-	if sight == unseen {
+	if sightOfA == unseen {
 		neither = "writer had seen the other"
 	}
+
 	switch {
 	case a.clock.Concurrent(b.clock):
 		return "Each is ahead in one counter: neither " + neither + "."
@@ -146,35 +184,49 @@ func (c *keyChart) describeRelation(a, b comparedVersion) string {
 
 // describeDecision quotes which of the two versions the replica has kept, and on what basis.
 func (c *keyChart) describeDecision(x *comparison, held, arrived comparedVersion) string {
+	if x.victim() == nil {
+		return c.describeKeepingBoth(x, held, arrived)
+	}
+
 	winner, loser := arrived, held
 	if x.keepsHeld {
 		winner, loser = loser, winner
 	}
-	keepsBoth, name := x.victim() == nil, c.name(x.by)
-	looksConcurrent := held.clock.Concurrent(arrived.clock) || len(held.stars)+len(arrived.stars) > 0 || held.isShared || arrived.isShared
+
+	replica := c.name(x.by)
 	switch basis := x.merge.basis; {
-	case basis == byDeviation && keepsBoth:
-		return name + " keeps both all the same."
 	case basis == byDeviation:
-		return name + " drops " + loser.label + " all the same."
-	case keepsBoth && basis != byArrival && looksConcurrent && areConcurrent(x.held, x.arrived):
-		return "Concurrent: keep both."
-	case keepsBoth && x.merge.arrived.Has(x.merge.held):
-		return "The incoming version has both."
-	case keepsBoth:
-		return name + " cannot tell, and keeps both."
+		return replica + " drops " + loser.label + " all the same."
 	case !x.keepsHeld && !x.keepsArrived:
-		return name + " drops both."
+		return replica + " drops both."
 	case basis == byTimestamp:
 		return "The timestamp decides: " + loser.label + " is dropped."
 	case basis != byVectors:
 		return c.describeWinner(basis, winner.writtenVersion)
-	case !c.replaces(winner.writtenVersion, loser.writtenVersion):
-		return name + " drops " + loser.label + "."
+	case !c.replaces(winner.writtenVersion, loser.writtenVersion): // "newer" would be untrue
+		return replica + " drops " + loser.label + "."
 	case x.keepsHeld:
 		return "Older: ignore " + loser.label + "."
 	}
 	return "Newer: " + winner.label + " replaces " + loser.label + "."
+}
+
+// describeKeepingBoth says why a replica has dropped neither version. It calls them concurrent only if they
+// are, and the chart shows it.
+func (c *keyChart) describeKeepingBoth(x *comparison, held, arrived comparedVersion) string {
+	skipsWrite := len(held.stars)+len(arrived.stars) > 0
+	sharesVector := held.isShared || arrived.isShared
+	looksConcurrent := held.clock.Concurrent(arrived.clock) || skipsWrite || sharesVector
+
+	switch basis := x.merge.basis; {
+	case basis == byDeviation:
+		return c.name(x.by) + " keeps both all the same."
+	case basis != byArrival && looksConcurrent && areConcurrent(x.held, x.arrived):
+		return "Concurrent: keep both."
+	case x.merge.arrived.Has(x.merge.held):
+		return "The incoming version has both."
+	}
+	return c.name(x.by) + " cannot tell, and keeps both."
 }
 
 // describeWinner says why a version has won a merge that vectors did not decide, or else returns "".

@@ -1,6 +1,7 @@
 package quorum
 
 import (
+	"cmp"
 	"slices"
 
 	"synod/engine"
@@ -78,37 +79,56 @@ func (t transmission) transitIn(w *engine.World) chart.Transit {
 // describeUndelivered returns a phrase for each message of a request that has not arrived: those of a
 // replica or, without one, those of the client. A member of the quorum has been heard.
 func (c *keyChart) describeUndelivered(r *requestRecord, id engine.NodeID, detail int) (phrases chart.Text) {
+	if c.Viewer != "" { // a node cannot see the network
+		return nil
+	}
+
 	for _, t := range r.messages {
 		l, replica, name := classifyMessage(t.Message)
-		if t.isDelivered || c.Viewer != "" || l == otherLeg || replica != id || l == replyLeg && r.counts(id) {
+		if t.isDelivered || l == otherLeg || replica != id {
 			continue
 		}
-		if l == askLeg {
-			name = chart.Pick(detail, name, "")
+		if l == replyLeg && r.counts(id) {
+			continue
 		}
+
 		transit := t.transitIn(c.w)
 		if slices.Contains(c.Delayed, t.Line()) {
 			transit = chart.Delayed
 		}
+
+		// The head says that the client waits, and nobody waits for a reply after the quorum.
+		isLateReply := l == replyLeg && r.quorum != nil
+		goesWithoutSaying := l == clientLeg || (isLateReply && detail > 0)
+		if transit == chart.InFlight && goesWithoutSaying {
+			continue
+		}
+
+		if l == askLeg {
+			name = chart.Pick(detail, name, "")
+		}
 		phrase := transit.Describe(name, c.name(t.To))
-		switch {
-		case transit == chart.InFlight && l == clientLeg: // the head says that the client waits
-			continue
-		case transit == chart.InFlight && l == replyLeg && r.quorum != nil && detail > 0: // nobody waits for it
-			continue
-		case transit != chart.Lost:
-		case t.droppedAs == chart.CutOff:
-			phrase.Text = "⊘ " + chart.CutOff.Describe(name, "").Text
-		case t.droppedAs == chart.ReceiverDown && l == askLeg:
-			phrase.Text = "⊘ was down"
-		case t.droppedAs == chart.ReceiverDown && l == clientLeg:
-			phrase.Text = "⊘ " + c.name(t.To) + " was down"
+		if transit == chart.Lost {
+			phrase.Text = cmp.Or(c.describeOutage(t, l, name), phrase.Text)
 		}
 		if !slices.Contains(phrases, phrase) {
 			phrases = append(phrases, phrase)
 		}
 	}
 	return phrases
+}
+
+// describeOutage names the cut or the crash to which a message was lost, or returns "".
+func (c *keyChart) describeOutage(t transmission, l leg, name string) string {
+	switch {
+	case t.droppedAs == chart.CutOff:
+		return "⊘ " + chart.CutOff.Describe(name, "").Text
+	case t.droppedAs == chart.ReceiverDown && l == askLeg: // the row names the receiver
+		return "⊘ was down"
+	case t.droppedAs == chart.ReceiverDown && l == clientLeg:
+		return "⊘ " + c.name(t.To) + " was down"
+	}
+	return ""
 }
 
 // withRemarks returns a text followed by remarks in parentheses, or just the remarks if it is empty.

@@ -97,47 +97,35 @@ func (c *keyChart) areRivals(older, newer *writtenVersion) bool {
 func (c *keyChart) operations() *chart.Chart {
 	read := c.explainedRead()
 	write := c.writeBefore(read)
-	t, nodes := &chart.Table{}, c.involvedNodes()
+	nodes := c.involvedNodes()
+
+	t := &chart.Table{}
 	for _, id := range nodes {
 		t.Rows = append(t.Rows, chart.Row{Node: string(id), Name: c.name(id), Down: !c.w.Up(id) && !c.hides(id)})
 	}
-	var shown []*requestRecord
-	if start, exists := c.startColumn(nodes); exists {
-		t.Columns, shown = append(t.Columns, start), append(shown, nil)
-	}
-	omitted := 0
-	for i, r := range c.ofKey {
-		column := chart.Column{Key: r.id, Omitted: omitted}
-		switch {
-		case (r == read || r == write) && read != nil && (read == c.staleGet() || read.missed != nil):
-			column.Rank = chart.Cited
-		case r.id == c.current, r.version != nil && r.version.index == c.lineage.newest.index:
-			column.Rank = chart.Current
-		case r == read || r == write:
-			column.Rank = chart.Evidence
-		case i < len(c.ofKey)-maxColumns:
-			omitted++
-			continue
-		}
-		for detail := range chart.Details {
-			column.Forms[detail] = chart.ColumnForm{Head: c.head(r, detail), Lanes: []chart.Lane{c.lane(r, nodes, detail, r == read || r == write)}}
-		}
-		t.Columns, shown, omitted = append(t.Columns, column), append(shown, r), 0
-	}
+	shown := c.addRequestColumns(t, nodes, write, read)
+
 	out := &chart.Chart{Name: operationsChart, Table: t, Empty: "No request has been made."}
 	if write == nil || !c.Observes() {
 		return out
 	}
+
+	// An arrow shows each replica through which the write has reached the read.
+	writeColumn := slices.Index(shown, write)
+	readColumn := slices.Index(shown, read)
 	for _, id := range overlap(write, read) {
 		if c.finds(read.parts[c.index(id)].object, write) {
-			t.Arrows = append(t.Arrows, chart.Arrow{Row: slices.Index(nodes, id), From: slices.Index(shown, write), To: slices.Index(shown, read), Tone: chart.Lit})
+			t.Arrows = append(t.Arrows, chart.Arrow{Row: slices.Index(nodes, id), From: writeColumn, To: readColumn, Tone: chart.Lit})
 		}
 	}
+
 	argument := c.explainRead(write, read)
-	out.Verdict, out.Notes = c.judgeRead(write, read), append(c.noteDeviation(), argument...)
+	out.Verdict = c.judgeRead(write, read)
+	out.Notes = append(c.noteDeviation(), argument...)
 	if argument != nil && read.missed == nil {
-		t.Argued = []int{slices.Index(shown, write), slices.Index(shown, read)}
+		t.Argued = []int{writeColumn, readColumn}
 	}
+
 	if out.IsViolation() && read == c.ofKey[len(c.ofKey)-1] {
 		out.Evidence = staleEvidence(write, read)
 	}
@@ -145,6 +133,44 @@ func (c *keyChart) operations() *chart.Chart {
 		out.Verdict = c.describeLoss(write.version)
 	}
 	return out
+}
+
+// addRequestColumns adds columns for the latest requests, and for older ones that matter, such as the write
+// and the read that the chart explains. It returns the request of each column, with nil for the initial state.
+func (c *keyChart) addRequestColumns(t *chart.Table, nodes []engine.NodeID, write, read *requestRecord) (shown []*requestRecord) {
+	if start, exists := c.startColumn(nodes); exists {
+		t.Columns = append(t.Columns, start)
+		shown = append(shown, nil)
+	}
+
+	isReadStale := read != nil && (read == c.staleGet() || read.missed != nil)
+	omitted := 0 // since the previous column
+	for i, r := range c.ofKey {
+		isExplained := r == read || r == write
+		column := chart.Column{Key: r.id, Omitted: omitted}
+		switch {
+		case isExplained && isReadStale:
+			column.Rank = chart.Cited
+		case r.id == c.current, r.version != nil && r.version.index == c.lineage.newest.index:
+			column.Rank = chart.Current
+		case isExplained:
+			column.Rank = chart.Evidence
+		case i < len(c.ofKey)-maxColumns:
+			omitted++
+			continue
+		}
+
+		for detail := range chart.Details {
+			column.Forms[detail] = chart.ColumnForm{
+				Head:  c.head(r, detail),
+				Lanes: []chart.Lane{c.lane(r, nodes, detail, isExplained)},
+			}
+		}
+		t.Columns = append(t.Columns, column)
+		shown = append(shown, r)
+		omitted = 0
+	}
+	return shown
 }
 
 // involvedNodes returns the key's replicas, and the other nodes that have taken part in its requests.

@@ -54,50 +54,69 @@ func (c *keyChart) describeNode(v *writtenVersion, shown []*writtenVersion) char
 	node := chart.Version{
 		Value:  chart.Span{Text: v.value, Owner: string(v.client), Style: chart.Strong | chart.Filled},
 		Writer: chart.Say(chart.Faint, "at the start"),
-		IsLive: !c.isReplaced(v), IsLit: v == newest || c.replaces(newest, v),
+		IsLive: true,
+		IsLit:  v == newest || c.replaces(newest, v),
 	}
-	for _, named := range []bool{true, false} {
+
+	for _, named := range []bool{true, false} { // the long form, then the short one
 		vector := chart.Say(chart.Plain, c.formatVector(v.vector(), v.starred, named))
 		if v.timestamp > 0 {
 			vector = chart.Text{{Text: "t=" + strconv.Itoa(v.timestamp) + " " + vector[0].Text}}
 		}
 		node.Vector = append(node.Vector, vector)
 	}
+
 	if v.op != "" {
 		node.Writer = chart.Say(chart.Plain, c.name(v.client)+" via "+c.name(v.coordinator))
 	}
 	if r := c.find(v.op); r != nil {
 		node.Step = r.writtenAt
 	}
+
 	for _, parent := range v.parents {
 		if i := slices.Index(shown, parent); i >= 0 && c.replaces(v, parent) {
 			node.Parents = append(node.Parents, i)
 		}
 	}
+
+	if c.Observes() {
+		c.addFate(&node, v)
+	}
+	return node
+}
+
+// addFate notes what has become of a version, which only an observer of all replicas can know.
+func (c *keyChart) addFate(node *chart.Version, v *writtenVersion) {
+	node.IsLive = !c.isReplaced(v)
 	holders := strings.Join(prose.FormatEach(c.holders(v), c.name), ", ")
+
 	switch {
-	case !c.Observes():
-		node.IsLive = true
 	case c.isLost(v) && awaitingCopy(c.w, c.lostPut(v)) != "":
 		node.Fate = chart.Say(c.lossTone(), "only in flight")
 	case c.isLost(v):
-		node.Value.Owner, node.Value.Style = "", c.lossTone()|chart.Filled
-		node.Value.Text, node.Fate = "✗ "+v.value, chart.Say(c.lossTone(), "lost")
+		node.Value = chart.Span{Text: "✗ " + v.value, Style: c.lossTone() | chart.Filled}
+		node.Fate = chart.Say(c.lossTone(), "lost")
+
 	case !node.IsLive && holders != "":
-		node.Value.Style, node.Fate = chart.Strong, chart.Say(chart.Plain, "still at "+holders)
+		node.Value.Style = chart.Strong
+		node.Fate = chart.Say(chart.Plain, "still at "+holders)
 	case !node.IsLive:
-		node.Value.Style, node.Fate = chart.Strong, chart.Say(chart.Faint, "replaced")
+		node.Value.Style = chart.Strong
+		node.Fate = chart.Say(chart.Faint, "replaced")
+
 	case holders != "":
 		node.Fate = chart.Say(chart.Plain, "at "+holders)
 	case c.Scheme == version.LastWriter && c.describeDrop(c.find(v.op)) != "":
-		node.IsLive, node.Value.Style, node.Fate = false, chart.Strong, chart.Say(chart.Faint, "overwritten")
+		node.IsLive = false
+		node.Value.Style = chart.Strong
+		node.Fate = chart.Say(chart.Faint, "overwritten")
 	default:
 		node.Fate = chart.Say(chart.Faint, "on no node")
 	}
-	if x := c.deviated; x != nil && x.victim() == v && c.Observes() {
+
+	if x := c.deviated; x != nil && x.victim() == v {
 		node.Fate = node.Fate.With(c.DeviationMark(string(x.by), 0))
 	}
-	return node
 }
 
 // replaces reports whether v was written over other. A context may also cover a version that its client

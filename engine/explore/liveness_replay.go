@@ -21,7 +21,7 @@ type position struct {
 	abstract abstractState
 	isGoal   bool
 	enabled  []engine.Choice
-	owed     []engine.Choice
+	owed     []engine.Choice // the steps that a fair run cannot put off for ever
 	taken    []engine.Choice // the step, followed by the drops of merged messages
 }
 
@@ -158,14 +158,22 @@ func missesGoal(round []*position) bool {
 func leavesMessage(rounds [][]*position) bool {
 	later := slices.Concat(rounds[1:]...)
 	for _, p := range rounds[0] {
-		for _, c := range p.owed {
-			stays := func(q *position) bool {
-				return q.taken[0] != c && slices.ContainsFunc(q.view.parts.Flight, func(m *engine.Message) bool { return m.Choice(c.Verb) == c })
-			}
-			if !slices.ContainsFunc(later, func(q *position) bool { return !stays(q) }) {
+		for _, delivery := range p.owed {
+			if staysInFlight(delivery, later) {
 				return true
 			}
 		}
 	}
 	return false
+}
+
+// staysInFlight reports whether the message of a delivery is in flight at every position, and none takes it.
+func staysInFlight(delivery engine.Choice, positions []*position) bool {
+	isMessage := func(m *engine.Message) bool { return m.Choice(delivery.Verb) == delivery }
+	for _, p := range positions {
+		if p.taken[0] == delivery || !slices.ContainsFunc(p.view.parts.Flight, isMessage) {
+			return false
+		}
+	}
+	return true
 }

@@ -26,41 +26,62 @@ const (
 // numbers are likely to rise forever.
 func searchPastBounds(ctx context.Context, w *engine.World, o Options, fairness Fairness) (*Report, error) {
 	exact := func(w *engine.World, maxStates, depth int) (*Report, error) {
-		o := o
-		o.MaxStates, o.Depth = maxStates, depth
-		return searchExactly(ctx, w, o, fairness)
+		limited := o
+		limited.MaxStates = maxStates
+		limited.Depth = depth
+		return searchExactly(ctx, w, limited, fairness)
 	}
-	whole := cmp.Or(o.MaxStates, defaultLivenessStates)
-	r, err := exact(w, min(whole, firstStageStates), firstStageDepth)
+
+	// 1. A short exact search. Here and below, a stage that is exhausted has the answer.
+	wholeStates := cmp.Or(o.MaxStates, defaultLivenessStates)
+	r, err := exact(w, min(wholeStates, firstStageStates), firstStageDepth)
 	if err != nil || r.Exhausted || ctx.Err() != nil {
 		return r, err
 	}
+
 	menu := w.System().Config().Menu
 	mayRiseForever := w.System().Numbering() != nil && (r.Course.blocked || len(menu.Bounds) == 0)
 	menu.Bounds = nil
-	unbounded, abstract := w.Offering(menu), &Report{Course: &Course{}}
+	unbounded := w.Offering(menu)
+
+	// 2. The abstract search, which builds its graph only if that is likely to pay.
+	abstract := &Report{Course: &Course{}}
 	if o.Invariance != nil {
-		if abstract, err = searchAbstractly(ctx, unbounded, &o, r.Course.Fairness, mayRiseForever); err != nil || abstract.Exhausted {
+		abstract, err = searchAbstractly(ctx, unbounded, &o, r.Course.Fairness, mayRiseForever)
+		if err != nil || abstract.Exhausted {
 			return abstract, err
 		}
 	}
-	if r.Stop != 0 && (r.Stop != StopStates || whole > firstStageStates) {
-		if r, err = exact(w, whole, wholeDepth); err != nil || r.Exhausted {
+
+	// 3. The whole exact search, unless it would only repeat the first stage.
+	hasUsedAllStates := r.Stop == StopStates && wholeStates <= firstStageStates
+	if r.Stop != 0 && !hasUsedAllStates {
+		r, err = exact(w, wholeStates, wholeDepth)
+		if err != nil || r.Exhausted {
 			return r, err
 		}
 	}
-	if len(r.Course.Waits) > 0 {
+
+	// 4. The exact search without the bounds.
+	hasWaits := len(r.Course.Waits) > 0
+	if hasWaits {
 		past, err := exact(unbounded, cmp.Or(o.MaxStates, unboundedStates), unboundedDepth)
 		if err != nil || past.Exhausted {
 			return past, err
 		}
-		r.Course.Unbounded, r.Course.Reachable = past, r.Course.Reachable || past.Course.Reachable
+		r.Course.Unbounded = past
+		r.Course.Reachable = r.Course.Reachable || past.Course.Reachable
 	}
-	if !mayRiseForever && o.Invariance != nil && ctx.Err() == nil && (len(r.Course.Waits) > 0 || r.Stop == StopDepth) {
-		if abstract, err = searchAbstractly(ctx, unbounded, &o, r.Course.Fairness, true); err != nil || abstract.Exhausted {
+
+	// 5. The abstract graph, as the last resort.
+	hasSkippedGraph := o.Invariance != nil && !mayRiseForever
+	if hasSkippedGraph && ctx.Err() == nil && (hasWaits || r.Stop == StopDepth) {
+		abstract, err = searchAbstractly(ctx, unbounded, &o, r.Course.Fairness, true)
+		if err != nil || abstract.Exhausted {
 			return abstract, err
 		}
 	}
+
 	r.Course.Spurious = abstract.Course.Spurious
 	return r, nil
 }

@@ -277,32 +277,43 @@ const allProperties = "all"
 // reached. Other awaited reachability properties are included too. It fills in the default of
 // o.Property.
 func selectProperties(w *engine.World, o *Options) (props []*engine.Property, stopOnBreak, stopOnReach uint64, err error) {
-	all := w.System().AllProperties()
-	promised := w.System().Properties()
-	if o.Property == "" && o.Goal == nil {
-		o.Property = w.System().Config().About
+	sys := w.System()
+	all := sys.AllProperties()
+	promised := sys.Properties()
+
+	hasGoal := o.Goal != nil // then only the goal ends the search
+	if o.Property == "" && !hasGoal {
+		o.Property = sys.Config().About
 	}
+	checksAll := o.Property == "" || o.Property == allProperties
+
 	var ids []string
 	for i := range all {
 		p := &all[i]
 		ids = append(ids, p.ID)
-		listed := slices.ContainsFunc(promised, func(q engine.Property) bool { return q.ID == p.ID })
-		wanted := !p.Sometimes && o.Goal == nil && (p.ID == o.Property || listed && (o.Property == "" || o.Property == allProperties))
-		if !wanted && !(p.Sometimes && (listed && w.System().Awaits(p.ID) || p.ID == o.Property)) {
-			continue
-		}
+
+		isNamed := p.ID == o.Property
+		isPromised := slices.ContainsFunc(promised, func(q engine.Property) bool { return q.ID == p.ID })
+		isRequested := isNamed || (isPromised && checksAll)
+		bit := uint64(1) << len(props)
+
 		switch {
-		case wanted:
-			stopOnBreak |= 1 << len(props)
-		case p.ID == o.Property && o.Goal == nil:
-			stopOnReach |= 1 << len(props)
+		case !p.Sometimes && isRequested && !hasGoal:
+			stopOnBreak |= bit
+		case p.Sometimes && isNamed && !hasGoal:
+			stopOnReach |= bit
+		case p.Sometimes && (isNamed || (isPromised && sys.Awaits(p.ID))):
+			// It is evaluated for the report, but does not end the search.
+		default:
+			continue
 		}
 		props = append(props, p)
 	}
+
 	if len(props) > 64 {
 		return nil, 0, 0, fmt.Errorf("there are %d properties; the model checker checks at most 64 at a time", len(props))
 	}
-	if o.Property != "" && o.Property != allProperties && !slices.Contains(ids, o.Property) {
+	if !checksAll && !slices.Contains(ids, o.Property) {
 		return nil, 0, 0, fmt.Errorf("no property '%s'; expected %s", o.Property, engine.Nearest(o.Property, ids))
 	}
 	return props, stopOnBreak, stopOnReach, nil

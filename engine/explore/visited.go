@@ -60,6 +60,7 @@ func (v *visitedSet) beginLevel(level int) {
 func (v *visitedSet) beginBatch() {
 	v.mu.RLock()
 	for v.needsGrowth() {
+		// A read lock cannot be upgraded, so another worker may grow the table in between.
 		v.mu.RUnlock()
 		v.mu.Lock()
 		if v.needsGrowth() {

@@ -76,32 +76,44 @@ func findUnmatchedDelimiter(lines []string) (position, string) {
 		sign byte
 		at   position
 	}
-	var open []opened
+	var open []opened // a stack
 	partner := map[byte]byte{'[': ']', '{': '}', ']': '[', '}': '{', '"': '"', '\'': '\''}
-	for i, l := range lines {
-		for j := 0; j < len(l); j++ {
-			at := position{i + 1, utf8.RuneCountInString(l[:j]) + 1}
-			inQuotes := len(open) > 0 && (open[len(open)-1].sign == '"' || open[len(open)-1].sign == '\'')
-			switch c := l[j]; {
-			case inQuotes && c == '\\' && open[len(open)-1].sign == '"':
+	isQuote := func(c byte) bool { return c == '"' || c == '\'' }
+
+	for i, line := range lines {
+		for j := 0; j < len(line); j++ {
+			at := position{i + 1, utf8.RuneCountInString(line[:j]) + 1}
+			previous := byte(' ')
+			if j > 0 {
+				previous = line[j-1]
+			}
+			var innermost byte
+			if len(open) > 0 {
+				innermost = open[len(open)-1].sign
+			}
+
+			switch c := line[j]; {
+			case innermost == '"' && c == '\\': // YAML has escapes only in double quotes
 				j++
-			case inQuotes:
-				if c == open[len(open)-1].sign {
+			case isQuote(innermost):
+				if c == innermost {
 					open = open[:len(open)-1]
 				}
-			case c == '#' && (j == 0 || l[j-1] == ' '):
-				j = len(l)
-			case (c == '"' || c == '\'') && j > 0 && !strings.ContainsRune(" [{,", rune(l[j-1])): // a quote within a word
-			case c == '[' || c == '{' || c == '"' || c == '\'':
+			case c == '#' && previous == ' ': // the rest is a comment
+				j = len(line)
+			case isQuote(c) && !strings.ContainsRune(" [{,", rune(previous)):
+				// A quote within a word, as in "don't", opens nothing.
+			case c == '[' || c == '{' || isQuote(c):
 				open = append(open, opened{c, at})
 			case c == ']' || c == '}':
-				if len(open) == 0 || partner[open[len(open)-1].sign] != c {
+				if innermost != partner[c] {
 					return at, fmt.Sprintf("'%c' has no matching '%c'", c, partner[c])
 				}
 				open = open[:len(open)-1]
 			}
 		}
 	}
+
 	if len(open) == 0 {
 		return position{}, ""
 	}

@@ -55,27 +55,45 @@ func cutComment(line string, isExpression, inRecording bool) (code, comment stri
 
 // commentSignLength returns the length of the sign with which rest starts a comment, or 0.
 func commentSignLength(before, rest string, isExpression, inRecording bool) int {
+	if isExpression {
+		switch {
+		case rest[0] == '#':
+			return 1
+		case strings.HasPrefix(rest, "//"):
+			return 2
+		}
+		return 0
+	}
+
 	afterSpace := strings.HasSuffix(before, " ") || strings.HasSuffix(before, "\t")
 	switch {
-	case isExpression && rest[0] == '#':
-		return 1
-	case isExpression && strings.HasPrefix(rest, "//"):
-		return 2
-	case isExpression:
 	case strings.HasPrefix(rest, "# "):
 		return 1
 	case inRecording: // any other # belongs to a fingerprint, and // may be a value
+		return 0
 	case rest[0] == '#':
-		if (afterSpace || !strings.Contains(rest, ")") || startsWithWord(before, "assume")) && !fingerprintLike.MatchString(rest) && !keyBeforeText.MatchString(rest) {
-			return 1
+		mayBeMessageText := !afterSpace && strings.Contains(rest, ")") && !startsWithWord(before, "assume")
+		if mayBeMessageText || fingerprintLike.MatchString(rest) || keyBeforeText.MatchString(rest) {
+			return 0
 		}
-	case !afterSpace || isValueOfCall(before, rest):
-	case strings.HasPrefix(rest, "// "), strings.HasPrefix(rest, "-- "):
-		return 2
-	case strings.HasPrefix(rest, "//") && rest != "//" && !startsWithWord(before, "call", "assume"):
+		return 1
+	case afterSpace && startsForeignComment(before, rest):
 		return 2
 	}
 	return 0
+}
+
+// startsForeignComment reports whether rest starts a comment in the style of another language: // or --.
+func startsForeignComment(before, rest string) bool {
+	if isValueOfCall(before, rest) {
+		return false
+	}
+	if strings.HasPrefix(rest, "// ") || strings.HasPrefix(rest, "-- ") {
+		return true
+	}
+
+	// On a line that takes values, "//x" may be one.
+	return strings.HasPrefix(rest, "//") && rest != "//" && !startsWithWord(before, "call", "assume")
 }
 
 // touchesValue reports whether a # comment directly follows an argument of a call, as in "propose

@@ -77,39 +77,49 @@ type operandRewriter struct {
 
 // Visit is called for each node after its children.
 func (r *operandRewriter) Visit(node *ast.Node) {
-	if call, ok := (*node).(*ast.CallNode); ok {
-		quoteNumberArguments(call)
+	switch n := (*node).(type) {
+	case *ast.CallNode:
+		quoteNumberArguments(n)
+
+	case *ast.BinaryNode:
+		r.resolveLeader(n.Left, n.Right)
+		r.resolveLeader(n.Right, n.Left)
+
+		switch n.Operator {
+		case "==", "!=", "in":
+			r.convertOperands(n, asNumberName)
+		case "<", ">", "<=", ">=", "+", "-", "*", "/":
+			r.convertOperands(n, asOrderedName)
+		}
 	}
-	n, ok := (*node).(*ast.BinaryNode)
-	if !ok {
-		return
-	}
-	r.resolveLeader(n.Left, n.Right)
-	r.resolveLeader(n.Right, n.Left)
-	conversion := asOrderedName
-	switch n.Operator {
-	case "==", "!=", "in":
-		conversion = asNumberName
-	case "<", ">", "<=", ">=", "+", "-", "*", "/":
-	default:
-		return
-	}
-	left, right := r.isNumericField(n.Left), r.isNumericField(n.Right)
-	betweenFields := left && right && n.Operator != "==" && n.Operator != "!=" && n.Operator != "+"
+}
+
+// convertOperands wraps the operands that n uses as numbers in calls of a conversion, since fields are texts.
+func (r *operandRewriter) convertOperands(n *ast.BinaryNode, conversion string) {
+	worksOnTexts := n.Operator == "==" || n.Operator == "!=" || n.Operator == "+"
+	convertsBoth := r.isNumericField(n.Left) && r.isNumericField(n.Right) && !worksOnTexts
+
+	// Ranks, such as ballots, are not in alphabetical order: a < b becomes compare(a, b) < 0.
 	isRanked := isRankedForm(r.declaredForm(n.Left)) || isRankedForm(r.declaredForm(n.Right))
-	if !betweenFields && isRanked && strings.ContainsAny(n.Operator, "<>") && isText(n.Left) && isText(n.Right) {
+	isOrdering := strings.ContainsAny(n.Operator, "<>")
+	if !convertsBoth && isRanked && isOrdering && isText(n.Left) && isText(n.Right) {
 		n.Left = &ast.CallNode{Callee: &ast.IdentifierNode{Value: compareRanksName}, Arguments: []ast.Node{n.Left, n.Right}}
 		n.Right = &ast.IntegerNode{}
 		return
 	}
-	if betweenFields || isNumber(n.Right) {
+
+	if convertsBoth || isNumber(n.Right) {
 		r.convert(&n.Left, conversion)
 	}
-	if (betweenFields || isNumber(n.Left)) && n.Operator != "in" {
+
+	switch {
+	case n.Operator == "in":
+		if isNumber(n.Left) && n.Right.Type() == reflect.TypeFor[[]string]() {
+			convertElement := &ast.PredicateNode{Node: callOf(asNumberName, &ast.PointerNode{})}
+			n.Right = &ast.BuiltinNode{Name: "map", Arguments: []ast.Node{n.Right, convertElement}}
+		}
+	case convertsBoth || isNumber(n.Left):
 		r.convert(&n.Right, conversion)
-	}
-	if isNumber(n.Left) && n.Operator == "in" && n.Right.Type() == reflect.TypeFor[[]string]() {
-		n.Right = &ast.BuiltinNode{Name: "map", Arguments: []ast.Node{n.Right, &ast.PredicateNode{Node: callOf(asNumberName, &ast.PointerNode{})}}}
 	}
 }
 

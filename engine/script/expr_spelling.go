@@ -41,29 +41,42 @@ func findComparedTexts(root ast.Node, sys *engine.System) (found []comparedText)
 	return found
 }
 
+// comparedTexts returns the literals in other, if operand is a call whose result may be any text.
 func (c *referenceChecker) comparedTexts(operand ast.Node, operator string, other ast.Node) (found []comparedText) {
+	// In any(list, # == "x"), the call of interest is the one that makes the list.
 	if element, ok := operand.(*ast.PointerNode); ok {
 		operand = c.elements[element]
 	}
-	f := findFunction(exprFunctions(), calleeName(operand))
-	if form, _, _ := c.resultForm(operand); f == nil || form != "" && !strings.Contains(string(form), string(engine.AnyText)) {
+
+	function := findFunction(exprFunctions(), calleeName(operand))
+	form, _, _ := c.resultForm(operand)
+	isCheckedBySchema := form != "" && !strings.Contains(string(form), string(engine.AnyText))
+	if function == nil || isCheckedBySchema {
 		return nil
 	}
+
 	var args []string
-	for i, a := range operand.(*ast.CallNode).Arguments {
-		args = append(args, dynamicArg)
-		if s, ok := a.(*ast.StringNode); ok {
-			args[i] = resolveName(c.sys, f.args[i], s.Value)
+	for i, argument := range operand.(*ast.CallNode).Arguments {
+		name := dynamicArg
+		if literal, ok := argument.(*ast.StringNode); ok {
+			name = resolveName(c.sys, function.args[i], literal.Value)
 		}
+		args = append(args, name)
 	}
-	for _, s := range c.literalsOf(other) {
-		// Words may be users' values, and expressions separate values by spaces.
-		hasNotation := slices.ContainsFunc(strings.Fields(s.Value), func(word string) bool { return !engine.IsWord(word) || strings.Contains(word, ":") })
-		if operator == "==" || hasNotation {
-			found = append(found, comparedText{f.name, args, operator, s.Value})
+
+	for _, literal := range c.literalsOf(other) {
+		if operator == "==" || hasNotation(literal.Value) {
+			found = append(found, comparedText{function.name, args, operator, literal.Value})
 		}
 	}
 	return found
+}
+
+// hasNotation reports whether s is more than a list of words, which might all be a user's values.
+func hasNotation(s string) bool {
+	return slices.ContainsFunc(strings.Fields(s), func(word string) bool {
+		return !engine.IsWord(word) || strings.Contains(word, ":")
+	})
 }
 
 func (c comparedText) matches(value string) bool {

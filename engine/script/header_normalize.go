@@ -146,42 +146,67 @@ func (h *headerNormalizer) normalizeText(i int, before, value string, margin int
 		h.lines[i] = before + value
 		return h.skipIndented(i, margin)
 	}
+
 	parts := []string{value}
-	for next = i + 1; next < len(h.lines) && text.Remark(parts[len(parts)-1]) < 0 && h.isContinuation(next, margin); next++ {
+	for next = i + 1; next < len(h.lines); next++ {
+		endsInComment := text.Remark(parts[len(parts)-1]) >= 0
+		if endsInComment || !h.isContinuation(next, margin) {
+			break
+		}
 		parts = append(parts, strings.TrimFunc(h.lines[next], text.Unseen))
 	}
+
 	for len(parts) > 1 && parts[0] == "" { // the value starts on a later line
-		parts, i = parts[1:], i+1
+		parts = parts[1:]
+		i++
 		rest := strings.TrimLeftFunc(h.lines[i], text.Unseen)
-		before = normalizeIndent(h.lines[i][:len(h.lines[i])-len(rest)])
+		before = normalizeIndent(strings.TrimSuffix(h.lines[i], rest))
 	}
-	joined := strings.Join(parts, " ")
-	if !slices.Contains(proseKeys, h.key) {
-		joined = text.Plain(joined)
-	}
-	if slices.Contains(wordKeys, h.key) || kindOf(h.key) == kindList && !slices.Contains(proseKeys, h.key) && h.key != "never" {
-		joined = withYAMLComment(joined)
-	}
-	quoted, err := text.Whole(joined)
-	if slices.Contains(expressionKeys, h.key) && hasElementSign(joined) {
-		code, comment := cutComment(joined, true, false)
-		quoted = "'" + strings.ReplaceAll(code, "'", "''") + "'" + formatComment(comment)
-	}
-	if slices.Contains(proseKeys, h.key) && quoted == joined && numberSign.MatchString(joined) {
-		quoted = "'" + strings.ReplaceAll(joined, "'", "''") + "'"
-	}
+
+	joined := h.normalizeSigns(strings.Join(parts, " "))
+	quoted, err := h.quoteText(joined)
 	if err != nil {
 		h.p.addGarbled(h.p.errorf(i+1, utf8.RuneCountInString(before)+1, "%s", err))
-		quoted = "x"
+		quoted = "x" // a placeholder, so that the rest of the header can be checked
 	}
 	if len(parts) > 1 && quoted == joined && !foreignComment.MatchString(parts[len(parts)-1]) {
 		return next // YAML folds these lines in the same way
 	}
+
+	// The continuation lines become blank, so that later errors keep their line numbers.
 	h.lines[i] = before + quoted
-	for k := i + 1; k < next; k++ {
-		h.lines[k] = ""
-	}
+	clear(h.lines[i+1 : next])
 	return next
+}
+
+// normalizeSigns gives a value plain punctuation and YAML's comment sign, as far as the current key allows.
+func (h *headerNormalizer) normalizeSigns(value string) string {
+	isProse := slices.Contains(proseKeys, h.key)
+	if !isProse {
+		value = text.Plain(value)
+	}
+
+	isListOfWords := kindOf(h.key) == kindList && !isProse && h.key != "never"
+	if isListOfWords || slices.Contains(wordKeys, h.key) {
+		value = withYAMLComment(value)
+	}
+	return value
+}
+
+// quoteText quotes a value of the current key if YAML would not read all of it as text.
+func (h *headerNormalizer) quoteText(value string) (string, error) {
+	quote := func(s string) string { return "'" + strings.ReplaceAll(s, "'", "''") + "'" }
+	quoted, err := text.Whole(value)
+
+	// YAML would take the # of a predicate, or of "Exercise # 3", for the start of a comment.
+	if slices.Contains(expressionKeys, h.key) && hasElementSign(value) {
+		code, comment := cutComment(value, true, false)
+		quoted = quote(code) + formatComment(comment)
+	}
+	if slices.Contains(proseKeys, h.key) && quoted == value && numberSign.MatchString(value) {
+		quoted = quote(value)
+	}
+	return quoted, err
 }
 
 // numberSign matches text such as "Exercise # 3", whose # does not start a comment.

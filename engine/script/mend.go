@@ -104,33 +104,27 @@ const maxSuggestedLines = 3
 // suggestFix adds advice to e.Problem, and sets e.Fix if the line has exactly one possible meaning.
 func (e *Error) suggestFix(sys *engine.System, full string) {
 	full = strings.TrimSpace(blankListMarker(full))
-	line, comment := cutComment(full, strings.Contains(full, "(") && !startsWithWord(full, engine.Verbs()...), false)
+	isExpression := strings.Contains(full, "(") && !startsWithWord(full, engine.Verbs()...)
+	line, comment := cutComment(full, isExpression, false)
 	if touchesValue(line, full[len(line):]) {
 		return // the # may start a comment or belong to the value
 	}
+
 	line = strings.TrimRight(line, "; ")
-	if line == "" || len(line) > maxRewriteLength || isValidLine(full, sys) || strings.HasPrefix(e.Problem, oneStepPerLine) {
-		return // a valid line failed because of the state
-	}
-	valid := validCandidates(sys, []candidate{{line: line}})
-	near := respellings(line, vocabulary(sys))
-	if len(valid) == 0 || valid[0].guess {
-		var respelled []candidate
-		for _, l := range near {
-			respelled = append(respelled, candidate{line: l})
-		}
-		if better := validCandidates(sys, respelled); len(better) > 0 && !better[0].guess {
-			valid = better
-		}
-	}
-	if len(valid) == 0 || len(valid) > maxSuggestedLines {
-		for _, explain := range []func(*engine.System, string) bool{e.explainTimer, e.explainOutcome, e.explainSeveralSteps, e.explainInvalidCall, e.explainExpression} {
-			if explain(sys, line) {
-				break
-			}
-		}
+	if line == "" || len(line) > maxRewriteLength || strings.HasPrefix(e.Problem, oneStepPerLine) {
 		return
 	}
+	if isValidLine(full, sys) {
+		return // it failed because of the state
+	}
+
+	respelled := respellings(line, vocabulary(sys))
+	valid := findMeanings(sys, line, respelled)
+	if len(valid) == 0 || len(valid) > maxSuggestedLines {
+		e.explainMistake(sys, line)
+		return
+	}
+
 	var lines []string
 	for _, c := range valid {
 		lines = append(lines, c.line)
@@ -138,8 +132,42 @@ func (e *Error) suggestFix(sys *engine.System, full string) {
 	if len(valid) == 1 && !valid[0].guess {
 		e.Fix = lines[0] + formatComment(comment)
 	}
-	if len(valid) > 1 || !didYouMean.MatchString(e.Problem) || !slices.Contains(near, lines[0]) {
+
+	isAlreadySuggested := len(valid) == 1 && didYouMean.MatchString(e.Problem) && slices.Contains(respelled, lines[0])
+	if !isAlreadySuggested {
 		e.Problem = withoutAdvice(e.Problem) + "; write " + strings.Join(lines, " or ")
+	}
+}
+
+// findMeanings returns the valid lines that a line may stand for. Its respellings are used only if they
+// have a certain meaning, and the line itself has none.
+func findMeanings(sys *engine.System, line string, respelled []string) []candidate {
+	isCertain := func(valid []candidate) bool { return len(valid) > 0 && !valid[0].guess }
+
+	valid := validCandidates(sys, []candidate{{line: line}})
+	if isCertain(valid) {
+		return valid
+	}
+
+	var others []candidate
+	for _, l := range respelled {
+		others = append(others, candidate{line: l})
+	}
+	if better := validCandidates(sys, others); isCertain(better) {
+		return better
+	}
+	return valid
+}
+
+// explainMistake gives e the first explanation that applies to a line for which there is no suggestion.
+func (e *Error) explainMistake(sys *engine.System, line string) {
+	explanations := []func(*engine.System, string) bool{
+		e.explainTimer, e.explainOutcome, e.explainSeveralSteps, e.explainInvalidCall, e.explainExpression,
+	}
+	for _, explain := range explanations {
+		if explain(sys, line) {
+			return
+		}
 	}
 }
 

@@ -76,59 +76,72 @@ func (e *Entry) String() string {
 	return strings.TrimSuffix(b.String(), "\n")
 }
 
+// writeTo prints the entry with its final newline. Prose may take several lines, and has no trailing comment.
 func (e *Entry) writeTo(b *strings.Builder) {
 	switch e.Kind {
-	case Choose:
-		if e.ByUser {
-			b.WriteString("try ")
-		}
-		b.WriteString(e.Choice.Line())
-		if e.Printed {
-			fmt.Fprintf(b, "  #%016x%s", e.Print, e.timing)
-		}
-		b.WriteString(e.timing.formatInstructions())
 	case Narrate:
 		e.printNarration(b)
-		return
 	case Note:
 		writeWrapped(b, "!", e.Text)
-		return
 	case Ask:
 		e.printQuestion(b)
-		return
-	case All:
-		b.WriteString(e.Choice.AllLine())
-	case Until:
-		b.WriteString("until " + e.Text)
-	case Expect:
-		b.WriteString("expect " + e.Text)
-	case Mark:
-		b.WriteString("mark " + e.Text)
-	case Back:
-		b.WriteString("back " + e.backArgument())
-	case Chapter:
-		b.WriteString("== " + e.Text)
-	case Unlock:
-		b.WriteString("unlock " + e.Text)
-		if e.N != engine.Any {
-			b.WriteString(" " + strconv.Itoa(e.N))
-		}
-	case Try:
-		b.WriteString("try " + e.Text)
-	case Show:
-		b.WriteString("show " + e.Text)
-	case Highlight:
-		b.WriteString("highlight " + e.Text)
-	case Hide:
-		b.WriteString("hide " + e.Text)
-	case Answered:
-		b.WriteString("answer " + strconv.Itoa(e.N))
-	case Evidence:
-		b.WriteString("@ " + e.Text)
-	case Comment:
-		b.WriteString(strings.TrimRight("# "+e.Text, " "))
+	case Choose:
+		e.printChoice(b)
+		b.WriteString(formatComment(e.Comment) + "\n")
+	default:
+		b.WriteString(e.formatDirective() + formatComment(e.Comment) + "\n")
 	}
-	b.WriteString(formatComment(e.Comment) + "\n")
+}
+
+// printChoice prints a step, with its fingerprint and timing if it was recorded.
+func (e *Entry) printChoice(b *strings.Builder) {
+	if e.ByUser {
+		b.WriteString("try ")
+	}
+	b.WriteString(e.Choice.Line())
+
+	if e.Printed {
+		fmt.Fprintf(b, "  #%016x%s", e.Print, e.timing)
+	}
+	b.WriteString(e.timing.formatInstructions())
+}
+
+// formatDirective returns the line of an entry that is neither a single step nor prose.
+func (e *Entry) formatDirective() string {
+	switch e.Kind {
+	case All:
+		return e.Choice.AllLine()
+	case Until:
+		return "until " + e.Text
+	case Expect:
+		return "expect " + e.Text
+	case Mark:
+		return "mark " + e.Text
+	case Back:
+		return "back " + e.backArgument()
+	case Chapter:
+		return "== " + e.Text
+	case Unlock:
+		if e.N == engine.Any {
+			return "unlock " + e.Text
+		}
+		return "unlock " + e.Text + " " + strconv.Itoa(e.N)
+	case Try:
+		return "try " + e.Text
+	case Show:
+		return "show " + e.Text
+	case Highlight:
+		return "highlight " + e.Text
+	case Hide:
+		return "hide " + e.Text
+	case Answered:
+		return "answer " + strconv.Itoa(e.N)
+	case Evidence:
+		return "@ " + e.Text
+	case Comment:
+		return strings.TrimRight("# "+e.Text, " ")
+	}
+	return ""
 }
 
 func (e *Entry) backArgument() string {

@@ -79,11 +79,16 @@ func (r *Recorder) Move(to *timeline.Point) error {
 	if to.Parent == r.at {
 		return r.writeStep(to)
 	}
+
+	// A back entry can only name a point that the file has.
 	var missing []*timeline.Point
-	for ; !r.points.contains(to); to = to.Parent {
-		missing = append(missing, to)
+	ancestor := to
+	for !r.points.contains(ancestor) {
+		missing = append(missing, ancestor)
+		ancestor = ancestor.Parent
 	}
-	err := r.writeJump(to)
+
+	err := r.writeJump(ancestor)
 	for _, p := range slices.Backward(missing) {
 		err = cmp.Or(r.writeStep(p), err)
 	}

@@ -112,15 +112,19 @@ func (t *Timeline) TakeTimed(c engine.Choice, timing Timing) (*Point, error) {
 	if err != nil {
 		return nil, err
 	}
+
+	// Repeating a step follows its branch, and does not open an identical one.
 	if p := t.cursor.findChild(c, timing); p != nil {
 		t.Jump(p)
 		return p, nil
 	}
+
 	p, err := t.cursor.successor(c, &t.step)
 	if err != nil {
 		return nil, err
 	}
-	p.Choice, p.Timing = c, timing
+	p.Choice = c
+	p.Timing = timing
 	t.appendPoint(p)
 	return p, nil
 }
@@ -143,12 +147,15 @@ func (p *Point) successor(c engine.Choice, step *engine.Step) (*Point, error) {
 // appendPoint adds p as a child of the cursor and moves the cursor to it.
 func (t *Timeline) appendPoint(p *Point) {
 	at := t.cursor
+
+	// The first child continues the branch, and each further one opens its own.
 	p.Branch = at.Branch
 	if len(at.next) > 0 {
 		p.Branch = &Branch{Name: BranchName(t.opened), Fork: at, timeline: t}
 		t.opened++
 		t.branches = append(t.branches, p.Branch)
 	}
+
 	at.next = append(at.next, p)
 	p.Branch.Points = append(p.Branch.Points, p)
 	t.line = append(t.line[:p.Step], p)

@@ -113,6 +113,18 @@ func (c client) parseCall(name string, args []string) (words []string, via engin
 
 // unmetPrecondition returns why the client cannot call the operation now, or "" if it can.
 func (c client) unmetPrecondition(name string, words []string) string {
+	changesMembers := slices.Contains(membershipOps, name)
+	if changesMembers && !c.reconfigurable {
+		return "membership changes are disabled; set members: 3"
+	}
+
+	namesServer := changesMembers || name == opTransfer
+	if namesServer && !slices.Contains(c.servers, engine.NodeID(words[0])) {
+		return "there is no server " + words[0] + "; expected " + engine.Nearest(words[0], c.servers.Words(c.servers.All()))
+	}
+
+	isGuardedPut := name == opPut && len(words) > 2
+	settlesMessage := name == opAck || name == opNack
 	switch {
 	case name == opGrant && c.lease != "":
 		return "it already has a lease"
@@ -122,14 +134,12 @@ func (c client) unmetPrecondition(name string, words []string) string {
 		return "it already has a key for a lock"
 	case name == opUnlock && c.key == "":
 		return "it has no key for a lock"
-	case name == opPut && len(words) > 2 && !c.locked:
+	case isGuardedPut && !c.locked:
 		return "it has no lock"
-	case (name == opAck || name == opNack) && c.message == "":
+
+	case settlesMessage && c.message == "":
 		return "it has no message"
-	case slices.Contains(membershipOps, name) && !c.reconfigurable:
-		return "membership changes are disabled; set members: 3"
-	case (slices.Contains(membershipOps, name) || name == opTransfer) && !slices.Contains(c.servers, engine.NodeID(words[0])):
-		return "there is no server " + words[0] + "; expected " + engine.Nearest(words[0], c.servers.Words(c.servers.All()))
+
 	case name == opWrite && !c.resource:
 		return "there is nothing to write to; set resource: true"
 	case name == opWrite && c.token() == 0:

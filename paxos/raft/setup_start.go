@@ -54,41 +54,64 @@ func (c *cluster) grantStartVotes(specs []engine.NodeSpec) {
 	}
 }
 
+// applyStartLine changes the initial state of a server in specs, after a line such as "S1 term 2".
 func (c *cluster) applyStartLine(words []string, specs []engine.NodeSpec) error {
+	errMalformed := fmt.Errorf("'%s'; expected %s", strings.Join(words, " "), startLineHint)
 	if len(words) < 2 || !slices.Contains(c.servers, engine.NodeID(words[0])) {
-		return fmt.Errorf("'%s'; expected %s", strings.Join(words, " "), startLineHint)
+		return errMalformed
 	}
+
 	i := slices.IndexFunc(specs, func(s engine.NodeSpec) bool { return s.ID == engine.NodeID(words[0]) })
 	s := specs[i].Node.(server)
+	args := words[2:]
 	n, err := strconv.Atoi(words[len(words)-1])
-	switch what := words[1]; {
-	case what == "term" && len(words) == 3 && err == nil && n > 0 && n < 1000:
+	hasNumber := len(args) == 1 && err == nil && n > 0
+
+	switch keyword := words[1]; {
+	case keyword == "term" && hasNumber && n < 1000:
 		s.term = max(s.term, n)
-	case what == "snapshot" && len(words) == 3 && err == nil && n > len(s.log):
-		return fmt.Errorf("%s has no entry at index %d to compact; write a line such as '%s log x@1 y@2' before it", s.id, n, s.id)
-	case what == "snapshot" && len(words) == 3 && err == nil && n > 0:
+
+	case keyword == "snapshot" && hasNumber:
+		if n > len(s.log) {
+			return s.missingEntryError(n, "compact")
+		}
 		s = s.takeSnapshot(n).withCommitIndex(n)
-	case what == "committed" && len(words) == 3 && err == nil && n > len(s.log):
-		return fmt.Errorf("%s has no entry at index %d to commit; write a line such as '%s log x@1 y@2' before it", s.id, n, s.id)
-	case what == "committed" && len(words) == 3 && err == nil && n > 0:
+
+	case keyword == "committed" && hasNumber:
+		if n > len(s.log) {
+			return s.missingEntryError(n, "commit")
+		}
 		s = s.withCommitIndex(n)
-	case what == "leads" && s.isWitness(s.id):
-		return fmt.Errorf("%s is a witness, which cannot lead; choose another server", s.id)
-	case what == "leads" && s.state != nil && s.ttl > 0:
-		return errors.New("with a ttl there is no initial leader, because leases are timed from an election; let the server win one in the run")
-	case what == "leads" && len(words) == 2 && s.term == 0:
-		return fmt.Errorf("%s has no term to lead yet; write '%s term 1' or '%s log x@1' in a line before it", s.id, s.id, s.id)
-	case what == "leads" && len(words) == 2:
-		s, specs[i].Arm = s.asInitialLeader(), s.leaderTimers()
-	case what == "log" && len(words) > 2:
-		if s, err = s.withLog(words[2:]); err != nil {
+
+	case keyword == "leads":
+		switch {
+		case s.isWitness(s.id):
+			return fmt.Errorf("%s is a witness, which cannot lead; choose another server", s.id)
+		case s.state != nil && s.ttl > 0:
+			return errors.New("with a ttl there is no initial leader, because leases are timed from an election; let the server win one in the run")
+		case len(args) > 0:
+			return errMalformed
+		case s.term == 0:
+			return fmt.Errorf("%s has no term to lead yet; write '%s term 1' or '%s log x@1' in a line before it", s.id, s.id, s.id)
+		}
+		specs[i].Arm = s.leaderTimers()
+		s = s.asInitialLeader()
+
+	case keyword == "log" && len(args) > 0:
+		if s, err = s.withLog(args); err != nil {
 			return err
 		}
+
 	default:
-		return fmt.Errorf("'%s'; expected %s", strings.Join(words, " "), startLineHint)
+		return errMalformed
 	}
+
 	specs[i].Node = s
 	return nil
+}
+
+func (s server) missingEntryError(index int, verb string) error {
+	return fmt.Errorf("%s has no entry at index %d to %s; write a line such as '%s log x@1 y@2' before it", s.id, index, verb, s.id)
 }
 
 // withLog appends entries written as VALUE@TERM and raises the term to match.

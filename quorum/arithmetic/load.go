@@ -103,34 +103,56 @@ type loadProgram struct {
 // epsilon is the tolerance for comparisons with zero.
 const epsilon = 1e-10
 
+// solve returns the strategy with the least load.
 func (p *loadProgram) solve() (Strategy, error) {
-	load := len(p.reads) + len(p.writes)
-	t := make(tableau, p.n+2)
-	for i := range t {
-		t[i] = make([]float64, load+1+p.n+1)
-	}
-	for j, q := range append(slices.Clone(p.reads), p.writes...) {
-		read := j < len(p.reads)
-		for i := range p.n {
-			t[i][j] = p.w.nodeLoad(q, i, read)
-		}
-		if read {
-			t[p.n][j] = 1
-		} else {
-			t[p.n+1][j] = 1
-		}
-	}
-	for i := range p.n {
-		t[i][load], t[i][load+1+i] = -1, 1
-	}
-	for i := p.n; i < len(t); i++ {
-		t[i][len(t[i])-1] = 1
-	}
-	x, err := t.minimize(load, p.initialBasis())
+	loadColumn := len(p.reads) + len(p.writes)
+	solution, err := p.buildTableau(loadColumn).minimize(loadColumn, p.initialBasis())
 	if err != nil {
 		return Strategy{}, err
 	}
-	return p.w.evaluateStrategy(p.n, nonzeroShares(p.reads, x), nonzeroShares(p.writes, x[len(p.reads):])), nil
+
+	reads := nonzeroShares(p.reads, solution)
+	writes := nonzeroShares(p.writes, solution[len(p.reads):])
+	return p.w.evaluateStrategy(p.n, reads, writes), nil
+}
+
+// buildTableau returns the constraints, with one equation in each row:
+//
+//	            read shares   write shares   load   slacks   constant
+//	node i      load on i     load on i       -1    1 at i      0
+//	all reads   1 … 1         0 … 0            0      0         1
+//	all writes  0 … 0         1 … 1            0      0         1
+//
+// A slack is never negative, so the row of a node says that its load is at most the system's.
+func (p *loadProgram) buildTableau(loadColumn int) tableau {
+	firstSlack := loadColumn + 1
+	constant := firstSlack + p.n
+	t := make(tableau, p.n+2)
+	for i := range t {
+		t[i] = make([]float64, constant+1)
+	}
+
+	quorums := slices.Concat(p.reads, p.writes)
+	for node, row := range t[:p.n] {
+		for j, q := range quorums {
+			row[j] = p.w.nodeLoad(q, node, j < len(p.reads))
+		}
+		row[loadColumn] = -1
+		row[firstSlack+node] = 1
+	}
+
+	allReads := t[p.n]
+	for j := range p.reads {
+		allReads[j] = 1
+	}
+	allReads[constant] = 1
+
+	allWrites := t[p.n+1]
+	for j := range p.writes {
+		allWrites[len(p.reads)+j] = 1
+	}
+	allWrites[constant] = 1
+	return t
 }
 
 // initialBasis returns a feasible basis: always use the first read and the first write quorum.

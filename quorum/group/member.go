@@ -147,6 +147,7 @@ func (m member) onConfig(b assign, fx *engine.Effects) member {
 		fx.Why("refuse-old-life", b.number(), strconv.Itoa(b.incarnation), strconv.Itoa(m.incarnation))
 		return m
 	}
+
 	if m.unreachable != 0 && b.epoch >= m.epoch {
 		healed, apply := m.healPartition(b.config, fx)
 		if !apply {
@@ -154,31 +155,42 @@ func (m member) onConfig(b assign, fx *engine.Effects) member {
 		}
 		m = healed
 	}
+
 	if !b.config.isNewerThan(m.conf) || b.epoch < m.epoch {
 		fx.Why("config-old", b.number(), m.conf.number())
 		return m
 	}
+
 	before := m.conf
 	m.conf = b.config
-	if m.deleteStale && m.conf.inSync&m.setOf(m.id) == 0 {
+	isInSync := m.conf.inSync&m.setOf(m.id) != 0
+	if !isInSync && m.deleteStale {
 		return m.joinAsNewReplica(fx)
 	}
 	m.epoch = b.epoch
-	if m.conf.inSync&m.setOf(m.id) == 0 && !m.conf.sameNumber(before) {
+
+	// A member that was left out tells the authority that it is alive.
+	if !isInSync && !m.conf.sameNumber(before) {
 		fx.Arm(heartbeatTimer)
 		fx.Send(m.authority, heartbeat{m.epoch, m.incarnation})
 	} else if m.lease == 0 && !m.deleteStale {
 		fx.Disarm(heartbeatTimer)
 	}
+	return m.takeAssignedRole(before, fx)
+}
+
+// takeAssignedRole makes the member a leader or a follower, after its configuration has replaced before.
+func (m member) takeAssignedRole(before config, fx *engine.Effects) member {
+	isSameEpoch := before.epoch == m.conf.epoch
 	switch {
-	case m.isLeader() && (before.epoch != m.conf.epoch || before.leader != m.id):
-		return m.becomeLeader(before, fx)
-	case m.isLeader():
+	case m.isLeader() && isSameEpoch && before.leader == m.id:
 		return m.updateLeaderConfig(before, fx)
+	case m.isLeader():
+		return m.becomeLeader(before, fx)
 	case m.conf.leader == "":
 		fx.Why("config-nobody", m.conf.number())
 		return m.stepDown(fx)
-	case before.epoch == m.conf.epoch && before.leader == m.conf.leader:
+	case isSameEpoch && before.leader == m.conf.leader:
 		fx.Why("config-follower", m.conf.number(), m.formatSet(m.conf.inSync))
 		return m
 	}

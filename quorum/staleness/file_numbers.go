@@ -1,6 +1,7 @@
 package staleness
 
 import (
+	"cmp"
 	"fmt"
 	"regexp"
 	"strconv"
@@ -50,33 +51,43 @@ func (f *numberFormat) parseNumber(text string) (x float64, ok bool) {
 // detectNumberFormat returns the format that fits all cells. It fails if the cells conflict or are
 // ambiguous.
 func detectNumberFormat(cells []cell) (*numberFormat, error) {
-	var point, comma, either *cell // the first cell that needs a point, that needs a comma, and that is ambiguous
-	for i := range cells {
-		c := &cells[i]
-		if comma := strings.Contains(c.text, ","); !comma && (point != nil || !strings.Contains(c.text, ".")) {
-			continue
-		}
-		x, pointOK := decimalPoint.parseNumber(c.text)
-		y, commaOK := decimalComma.parseNumber(c.text)
-		switch {
-		case pointOK && !commaOK && point == nil:
-			point = c
-		case commaOK && !pointOK && comma == nil:
-			comma = c
-		case pointOK && commaOK && x != y && strings.Contains(c.text, ",") && either == nil:
-			either = c
-		}
-	}
+	point, comma, ambiguous := findFormatEvidence(cells)
 	switch {
 	case point != nil && comma != nil:
 		return nil, comma.errorf("has a decimal comma, and '%s' on line %d a decimal point; use a decimal point throughout", point.text, point.line)
 	case comma != nil:
 		return &decimalComma, nil
-	case point == nil && either != nil:
-		return nil, either.errorf("may be %s or %s; write it with a decimal point and no thousands separator",
-			strings.Replace(either.text, ",", ".", 1), strings.ReplaceAll(either.text, ",", ""))
+	case point == nil && ambiguous != nil:
+		asFraction := strings.Replace(ambiguous.text, ",", ".", 1)
+		asThousands := strings.ReplaceAll(ambiguous.text, ",", "")
+		return nil, ambiguous.errorf("may be %s or %s; write it with a decimal point and no thousands separator", asFraction, asThousands)
 	}
 	return &decimalPoint, nil
+}
+
+// findFormatEvidence returns the first cell that needs a decimal point ("1.5"), the first that needs a
+// decimal comma ("1,5"), and the first whose value depends on the format ("1,500"). Each may be nil.
+func findFormatEvidence(cells []cell) (point, comma, ambiguous *cell) {
+	for i := range cells {
+		c := &cells[i]
+		hasComma := strings.Contains(c.text, ",")
+		mayBeFirstPoint := point == nil && strings.Contains(c.text, ".")
+		if !hasComma && !mayBeFirstPoint {
+			continue
+		}
+
+		withPoint, pointOK := decimalPoint.parseNumber(c.text)
+		withComma, commaOK := decimalComma.parseNumber(c.text)
+		switch {
+		case pointOK && !commaOK:
+			point = cmp.Or(point, c)
+		case commaOK && !pointOK:
+			comma = cmp.Or(comma, c)
+		case pointOK && hasComma && withPoint != withComma:
+			ambiguous = cmp.Or(ambiguous, c)
+		}
+	}
+	return point, comma, ambiguous
 }
 
 // cell is one word or number of a latency file.

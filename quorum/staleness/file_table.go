@@ -242,37 +242,26 @@ func seriesFromTable(which string, rows []row, headings row, notes *parseNotes) 
 		headings = make(row, len(rows[0]))
 	}
 	rows = dropSummaryRows(rows, notes)
-	var numeric []int // indices of the numeric columns
-	for j := range rows[0] {
-		numbers, words := 0, 0
-		for _, r := range rows {
-			if r[j].isNumber() {
-				numbers++
-			} else if !r[j].isMissing() {
-				words++
+	numeric := findNumericColumns(rows)
+
+	if which == allLegs {
+		if all := seriesPerMessage(rows, headings, numeric); all != nil {
+			return all, nil
+		}
+	}
+
+	// One of several columns may only number the rows.
+	if len(numeric) > 1 {
+		for i, j := range numeric {
+			countsRows := i == 0 && isConsecutive(columnCells(rows, j))
+			if countsRows || indexHeading.MatchString(headings[j].text) {
+				notes.indexColumn = j + 1
+				numeric = slices.Delete(numeric, i, i+1)
+				break
 			}
 		}
-		if numbers > words {
-			numeric = append(numeric, j)
-		}
 	}
-	isMessage := func(j int) bool {
-		return headings[j].text != "" && strings.Trim(strings.ToUpper(headings[j].text), allLegs) == ""
-	}
-	if which == allLegs && len(numeric) > 0 && !slices.ContainsFunc(numeric, func(j int) bool { return !isMessage(j) }) {
-		var all []series
-		for _, j := range numeric {
-			all = append(all, series{strings.ToUpper(headings[j].text), columnCells(rows, j), 0})
-		}
-		return all, nil
-	}
-	for i, j := range numeric {
-		if len(numeric) > 1 && (i == 0 && isConsecutive(columnCells(rows, j)) || indexHeading.MatchString(headings[j].text)) {
-			notes.indexColumn = j + 1
-			numeric = slices.Delete(numeric, i, i+1)
-			break
-		}
-	}
+
 	switch {
 	case len(numeric) == 0:
 		return nil, rows[0][0].notANumberError()
@@ -280,13 +269,47 @@ func seriesFromTable(which string, rows []row, headings row, notes *parseNotes) 
 		return nil, &lineError{rows[0][0].line, fmt.Sprintf("%s and %s both contain numbers; keep one column of times, or label the columns W, A, R and S",
 			headings.columnName(numeric[0]), headings.columnName(numeric[1]))}
 	}
-	if err := rejectIndexColumn(headings[numeric[0]], columnCells(rows, numeric[0])); err != nil {
+
+	column := numeric[0]
+	times := columnCells(rows, column)
+	if err := rejectIndexColumn(headings[column], times); err != nil {
 		return nil, err
 	}
 	if len(rows[0]) > 1 {
-		notes.column = headings.columnName(numeric[0])
+		notes.column = headings.columnName(column)
 	}
-	return []series{{which, columnCells(rows, numeric[0]), headings.headingUnit(numeric[0])}}, nil
+	return []series{{which, times, headings.headingUnit(column)}}, nil
+}
+
+// findNumericColumns returns the indices of the columns that have more numbers than words.
+func findNumericColumns(rows []row) (columns []int) {
+	for j := range rows[0] {
+		var numbers, words int
+		for _, r := range rows {
+			if r[j].isNumber() {
+				numbers++
+			} else if !r[j].isMissing() {
+				words++
+			}
+		}
+
+		if numbers > words {
+			columns = append(columns, j)
+		}
+	}
+	return columns
+}
+
+// seriesPerMessage returns a series for each of the columns, or nil unless all their headings name messages.
+func seriesPerMessage(rows []row, headings row, columns []int) (all []series) {
+	for _, j := range columns {
+		legs := strings.ToUpper(headings[j].text)
+		if legs == "" || strings.Trim(legs, allLegs) != "" {
+			return nil
+		}
+		all = append(all, series{legs, columnCells(rows, j), 0})
+	}
+	return all
 }
 
 // columnName names column j for a message, with its heading if it has one.
