@@ -84,6 +84,7 @@ func (a *app) afterUpdate() tea.Cmd {
 // dispatchMessage passes a message to its handler. It reports false if nothing needs to be redrawn.
 func (a *app) dispatchMessage(msg tea.Msg) (cmd tea.Cmd, handled bool) {
 	switch msg := msg.(type) {
+	// What the terminal reports about itself.
 	case tea.WindowSizeMsg:
 		a.canvas.Resize(msg.Width, msg.Height)
 		cmd = a.openFirstItem()
@@ -95,27 +96,21 @@ func (a *app) dispatchMessage(msg tea.Msg) (cmd tea.Cmd, handled bool) {
 		a.applyTheme()
 	case tea.KeyboardEnhancementsMsg:
 		a.offersBaseKeys = msg.SupportsKeyDisambiguation()
+
+	// The user's input.
 	case tea.KeyPressMsg:
-		if msg.Code >= tea.KeyLeftShift && msg.Code <= tea.KeyIsoLevel5Shift || msg.Code == tea.KeyCapsLock {
-			return nil, false // a modifier alone
+		if isModifierKey(msg.Code) {
+			return nil, false
 		}
 		cmd = a.handleKey(msg)
 	case tea.PasteMsg:
 		cmd = a.handlePaste(msg.Content)
+	case tea.MouseMsg:
+		return a.dispatchMouse(msg)
+
+	// Work that was started earlier.
 	case prompt.ContinueMsg:
 		cmd = a.prompts.Continue(msg)
-	case tea.MouseClickMsg:
-		cmd = a.handleClick(msg.Mouse())
-	case tea.MouseMotionMsg:
-		if a.onDrag == nil {
-			return nil, false
-		}
-		a.onDrag(msg.Mouse())
-	case tea.MouseReleaseMsg:
-		a.onDrag = nil
-		return nil, false
-	case tea.MouseWheelMsg:
-		a.handleWheel(msg.Mouse())
 	case screen.Delivery:
 		a.undelivered = append(a.undelivered, msg)
 	case reachabilityMsg:
@@ -124,6 +119,7 @@ func (a *app) dispatchMessage(msg tea.Msg) (cmd tea.Cmd, handled bool) {
 		a.follower.Receive(msg.Lines, msg.Lost)
 	case exportTick, exportIsLarge, exportDone:
 		cmd = a.updateExport(msg)
+
 	default:
 		if s, ok := a.front.(screen.Updater); ok {
 			return s.Update(msg)
@@ -131,6 +127,30 @@ func (a *app) dispatchMessage(msg tea.Msg) (cmd tea.Cmd, handled bool) {
 		return nil, false
 	}
 	return cmd, true
+}
+
+// dispatchMouse is dispatchMessage for the mouse, whose motion matters only during a drag.
+func (a *app) dispatchMouse(msg tea.MouseMsg) (cmd tea.Cmd, handled bool) {
+	switch msg.(type) {
+	case tea.MouseClickMsg:
+		return a.handleClick(msg.Mouse()), true
+	case tea.MouseWheelMsg:
+		a.handleWheel(msg.Mouse())
+		return nil, true
+	case tea.MouseMotionMsg:
+		if a.onDrag != nil {
+			a.onDrag(msg.Mouse())
+			return nil, true
+		}
+	case tea.MouseReleaseMsg:
+		a.onDrag = nil
+	}
+	return nil, false
+}
+
+// isModifierKey reports whether a key only modifies others, as Shift does. Some terminals report such keys too.
+func isModifierKey(code rune) bool {
+	return (tea.KeyLeftShift <= code && code <= tea.KeyIsoLevel5Shift) || code == tea.KeyCapsLock
 }
 
 // handleKey passes a key to the prompt, the overlay or the screen, in that order of precedence.
@@ -141,9 +161,13 @@ func (a *app) handleKey(msg tea.KeyPressMsg) tea.Cmd {
 	if a.isTooSmall() {
 		a.overlay = nil // it is not visible
 	}
-	if _, takesText := a.overlay.(overlay.Paster); !takesText && !a.prompts.IsOpen() {
+
+	_, overlayTakesText := a.overlay.(overlay.Paster)
+	isTyping := overlayTakesText || a.prompts.IsOpen()
+	if !isTyping {
 		msg = a.Keys().Shortcut(msg)
 	}
+
 	switch key := msg.String(); {
 	case key == "ctrl+c":
 		return tea.Interrupt
@@ -163,13 +187,16 @@ func (a *app) runKey(key string) tea.Cmd {
 		a.status = ""
 		return b.Run(key)
 	}
+
 	if script := keymap.NonLatinScript(key); script != "" {
 		a.status = fmt.Sprintf(msgSwitchLayout, script)
 		if a.offersBaseKeys && !a.wantsBaseKeys {
-			a.status, a.wantsBaseKeys = fmt.Sprintf(msgPressAgain, script), true
+			a.status = fmt.Sprintf(msgPressAgain, script)
+			a.wantsBaseKeys = true
 		}
 		return nil
 	}
+
 	if s, ok := a.front.(screen.UnboundKeyHandler); ok {
 		return s.HandleUnboundKey()
 	}

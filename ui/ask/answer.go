@@ -205,45 +205,83 @@ func (a About) statement(r *explore.Report, w *engine.World, bounds string) stri
 
 // reportNotes returns the caveats and hints that follow the verdict.
 func reportNotes(r *explore.Report, w *engine.World, a About) []string {
-	var out []string
+	return slices.Concat(
+		a.causeNotes(r, w),
+		a.unboundedNotes(r, w),
+		a.exerciseNotes(r, w),
+		a.startNotes(r, w),
+		initialValueNotes(r, w, a),
+		a.unreachedNotes(r, w),
+		a.modelNotes(r, w),
+		stageNotes(r, w, a),
+		a.switchedOffNotes(r, w),
+		traceNotes(r, w),
+		a.coverageNotes(r),
+	)
+}
+
+// causeNotes returns what may explain a surprising verdict.
+func (a About) causeNotes(r *explore.Report, w *engine.World) (out []string) {
 	if a.Unmet != "" { // first, since a misspelt value explains everything else
 		out = append(out, a.Unmet)
 	}
-	if a.Unrepaired != nil && a.Unrepaired.Exhausted && !a.Unrepaired.Found {
+
+	needsRepair := a.Unrepaired != nil && a.Unrepaired.Exhausted && !a.Unrepaired.Found
+	if needsRepair {
 		out = append(out, phrase("unrepaired"))
 	}
 	if missing := goalBlockers(r, w, a); len(missing) > 0 {
 		out = append(out, phrase("stuck", strings.Join(missing, "; ")))
 	}
-	if on := w.Resting(); on != "" && r.Broken == nil {
+	if w.Resting() != "" && r.Broken == nil {
 		out = append(out, show.Resting(w))
 	}
-	out = slices.Concat(out, a.unboundedNotes(r, w), a.exerciseNotes(r, w), a.startNotes(r, w), initialValueNotes(r, w, a), a.unreachedNotes(r, w))
-	if cfg := w.System().Config(); cfg.Network == engine.Bag && cfg.Menu.Dups == 0 && a.readsFlight(w.System(), cfg.Menu) {
+	return out
+}
+
+// modelNotes returns where the model that was searched does not fit the query.
+func (a About) modelNotes(r *explore.Report, w *engine.World) (out []string) {
+	cfg := w.System().Config()
+	deliversOnce := cfg.Network == engine.Bag && cfg.Menu.Dups == 0
+	if deliversOnce && a.readsFlight(w.System(), cfg.Menu) {
 		out = append(out, phrase("of-flight"))
 	}
+
 	if len(r.Misfits) > 0 {
 		out = append(out, phrase("misfits", strings.Join(r.Misfits, "; ")))
 	}
-	out = append(out, stageNotes(r, w, a)...)
-	out = append(out, a.switchedOffNotes(r, w)...)
+	return out
+}
+
+// traceNotes returns the caveats about the run that was found.
+func traceNotes(r *explore.Report, w *engine.World) (out []string) {
 	if r.Advised && len(r.Trace) > 0 && !r.Longer {
 		out = append(out, phrase("longer-advised", advisoryKinds(w.System())))
 	}
 	if r.Together && r.Length < len(r.Trace) {
 		out = append(out, phrase("merged-length", formatSteps(r.Length)))
 	}
-	if i := slices.IndexFunc(r.Trace, func(c engine.Choice) bool { return c.Verb == engine.FireTimer }); i >= 0 {
+
+	isTimeout := func(c engine.Choice) bool { return c.Verb == engine.FireTimer }
+	if i := slices.IndexFunc(r.Trace, isTimeout); i >= 0 {
 		out = append(out, phrase("any-timer", r.Trace[i].Line()))
 	}
-	if len(r.Idle) > 0 && r.Exhausted && r.Broken == nil {
+	return out
+}
+
+// coverageNotes returns what the search has left out.
+func (a About) coverageNotes(r *explore.Report) (out []string) {
+	isSafe := r.Exhausted && r.Broken == nil
+	if isSafe && len(r.Idle) > 0 {
 		out = append(out, describeUnexercised(r))
 	}
-	if !r.Exhausted && r.Broken == nil && !r.Found && r.Unjudged == "" {
-		out = append(out, a.describeCompleteDepth(r))
-	}
-	if r.Exhausted && r.Broken == nil && !a.Reaching() && !r.Vacuous() {
+	if isSafe && !a.Reaching() && !r.Vacuous() {
 		out = append(out, phrase("no-progress"))
+	}
+
+	hasStoppedEarly := !r.Exhausted && r.Broken == nil && !r.Found && r.Unjudged == ""
+	if hasStoppedEarly {
+		out = append(out, a.describeCompleteDepth(r))
 	}
 	if len(r.Reduced) > 0 {
 		out = append(out, phrase("reduced", strings.Join(r.Reduced, "; ")))

@@ -247,29 +247,37 @@ func (c *Canvas) Encode() string {
 	return g.out.String()
 }
 
+// encodeRow writes a row with an SGR sequence for each change of style, and leaves no style active.
 func (g *grid) encodeRow(row []cell) {
-	style, pen, kept := Plain, "", 0
+	style := Plain
+	activeSGR := "" // different styles may have the same sequence
+	gapEnd := 0     // the cells before it keep the current style
+
 	for i := range row {
 		cl := &row[i]
-		if cl.width == 0 {
+		if cl.width == 0 { // the second half of a wide character
 			continue
 		}
-		if cl.style == Plain && style != Plain && i >= kept {
-			kept = i + styledGapLen(row[i:min(len(row), i+maxGap)], style)
+
+		// A short gap between words of one style is not worth two sequences.
+		if cl.style == Plain && style != Plain && i >= gapEnd {
+			gapEnd = i + styledGapLen(row[i:min(len(row), i+maxGap)], style)
 		}
-		if cl.style != style && i >= kept {
+
+		if cl.style != style && i >= gapEnd {
 			style = cl.style
-			if code := g.cachedSGR(style); code != pen {
-				if pen != "" {
+			if sgr := g.cachedSGR(style); sgr != activeSGR {
+				if activeSGR != "" {
 					g.out.WriteString(ansi.ResetStyle)
 				}
-				g.out.WriteString(code)
-				pen = code
+				g.out.WriteString(sgr)
+				activeSGR = sgr
 			}
 		}
 		g.out.WriteString(cl.text)
 	}
-	if pen != "" {
+
+	if activeSGR != "" {
 		g.out.WriteString(ansi.ResetStyle)
 	}
 }

@@ -90,13 +90,16 @@ func (a *app) exportCommand() *cobra.Command {
 }
 
 func (a *app) runExport(arg string, e *exportFlags) error {
-	if e.view != "" && !e.given("layout") {
+	if e.view != "" && !e.given("layout") { // only figures have views
 		e.layout = figureLayout
 	}
-	if e.format == linkFormat || e.format == "" && clip.Extension(e.to.path) == linkFormat {
+
+	extension := clip.Extension(e.to.path)
+	if cmp.Or(e.format, extension) == linkFormat {
 		return a.exportLink(arg, e)
 	}
-	fm, err := clip.FindFormat(e.format, clip.Extension(e.to.path))
+
+	fm, err := clip.FindFormat(e.format, extension)
 	if err != nil {
 		return usageError{err}
 	}
@@ -106,20 +109,63 @@ func (a *app) runExport(arg string, e *exportFlags) error {
 	if err := e.loadFonts(fm); err != nil {
 		return err
 	}
+
 	if e.play {
 		return a.exportPlayablePage(arg, fm, e)
 	}
 	if !e.to.isFile() && fm.Binary && isTerminal(a.out) {
 		return usageErrorf("%s cannot be shown in a terminal; name a file with -o", fm.Name)
 	}
+	return a.exportClip(arg, fm, e)
+}
+
+// exportClip plays the script that arg names, and writes the selected steps in a format.
+func (a *app) exportClip(arg string, fm *clip.Format, e *exportFlags) error {
 	source, name, err := a.loadLabelled(arg)
 	if err != nil {
 		return err
 	}
 	kind := made.Export(fm.Name)
-	if err := a.checkWritable(&e.to, kind); err != nil {
+	if err := a.checkWritable(&e.to, kind); err != nil { // before the slow part
 		return err
 	}
+
+	e.adaptScript(source, fm)
+	r, err := playToShow(source)
+	if err := cmp.Or(err, a.loadBeside(e.beside)); err != nil {
+		return err
+	}
+	isFigure := e.layout == figureLayout
+	c, err := selectClip(fm, r, e.steps, isFigure)
+	if err != nil {
+		return err
+	}
+
+	defer a.warnOfMissingCharacters(e.fonts)
+	if isFigure {
+		return a.exportFigure(fm, kind, e, c.Run)
+	}
+	if err := e.rejectFlags("it is for --layout "+figureLayout, "bare", "view"); err != nil {
+		return err
+	}
+
+	ctx, stop := interruptibleContext(0)
+	defer stop()
+	write, err := a.exportWriter(ctx, fm, e, c)
+	if err != nil {
+		return err
+	}
+	err = a.writeOutput(ctx, &e.to, kind, write)
+	a.clearProgress()
+
+	if omitted := c.Omitted(fm); err == nil && omitted != "" && !isUnchangedPreset(name, source) {
+		a.warnf("%s", omitted)
+	}
+	return err
+}
+
+// adaptScript gives a script the names and the end that it has in an export.
+func (e *exportFlags) adaptScript(source *script.Script, fm *clip.Format) {
 	if e.drawsSequenceFigure() && !e.given("labels") {
 		source.Head.Config.Labels = engine.Plain // a real system's message names are mostly abbreviations
 	}
@@ -129,33 +175,6 @@ func (a *app) runExport(arg string, e *exportFlags) error {
 	if !fm.AllBranches { // it is the document of synod run, which plays the file as it is
 		recfile.EndAt(source, "")
 	}
-	r, err := playToShow(source)
-	if err := cmp.Or(err, a.loadBeside(e.beside)); err != nil {
-		return err
-	}
-	c, err := selectClip(fm, r, e.steps, e.layout == figureLayout)
-	if err != nil {
-		return err
-	}
-	defer a.warnOfMissingCharacters(e.fonts)
-	if e.layout == figureLayout {
-		return a.exportFigure(fm, kind, e, c.Run)
-	}
-	if err := e.rejectFlags("it is for --layout "+figureLayout, "bare", "view"); err != nil {
-		return err
-	}
-	ctx, stop := interruptibleContext(0)
-	defer stop()
-	write, err := a.exportWriter(ctx, fm, e, c)
-	if err != nil {
-		return err
-	}
-	err = a.writeOutput(ctx, &e.to, kind, write)
-	a.clearProgress()
-	if omitted := c.Omitted(fm); err == nil && omitted != "" && !isUnchangedPreset(name, source) {
-		a.warnf("%s", omitted)
-	}
-	return err
 }
 
 // loadFonts reads --font, which only the formats with pixels take.
@@ -229,34 +248,22 @@ func playToShow(s *script.Script) (*plain.Run, error) {
 
 // exportWriter validates the flags for a format and returns the function that writes a clip.
 func (a *app) exportWriter(ctx context.Context, fm *clip.Format, e *exportFlags, c *clip.Clip) (func(io.Writer) error, error) {
-	r, s := c.Run, c.Stretch
-	showsRun := fm.WriteFilm == nil || fm.WriteRun != nil && !s.One
-	if !showsRun || fm.Name != "svg" {
+	// A format that can do both shows the screen for a single step, and the run for a range.
+	showsRun := fm.WriteFilm == nil || (fm.WriteRun != nil && !c.Stretch.One)
+	isSequenceDiagram := showsRun && fm.Name == "svg"
+	if !isSequenceDiagram {
 		if err := e.rejectFlags("it is for figures and sequence diagrams in svg", "messages"); err != nil {
 			return nil, err
 		}
 	}
+
 	if showsRun {
-		why := fm.Name + " shows no screen"
-		if fm.WriteFilm != nil {
-			why += " unless --steps names one step"
-		}
-		if err := e.rejectFlags(why, "size", "layout", "links", "theme", "speed", "no-hold", "beside"); err != nil {
+		if err := e.validateForRun(fm, c); err != nil {
 			return nil, err
 		}
-		if s.Away != "" {
-			return nil, usageErrorf("--steps %s: '%s' is on a side branch, and %s shows only the steps that lead to the final state", e.steps, s.Away, fm.Name)
-		}
-		if e.steps != "" && s.To < s.From {
-			return nil, usageErrorf("--steps %s: the range contains no step; the run has steps 1 to %d", e.steps, r.End.Step)
-		}
-		if fm.FullStates {
-			if err := traceBudget.checkRange(r, s); err != nil {
-				return nil, err
-			}
-		}
-		return a.runWriter(fm, r, s, clip.RunOptions{ASCII: a.ascii, Messages: e.messages}), nil
+		return a.runWriter(fm, c.Run, c.Stretch, clip.RunOptions{ASCII: a.ascii, Messages: e.messages}), nil
 	}
+
 	if !fm.Timed {
 		if err := e.rejectFlags(fm.Name+" is not animated", "speed", "no-hold"); err != nil {
 			return nil, err
@@ -265,22 +272,52 @@ func (a *app) exportWriter(ctx context.Context, fm *clip.Format, e *exportFlags,
 	if fm.Cards && !e.asksForScreen() {
 		return a.pageWriter(ctx, e, c)
 	}
+	return a.screenWriter(ctx, fm, e, c)
+}
+
+// validateForRun checks the flags of an export that shows the steps of a run, and no screen.
+func (e *exportFlags) validateForRun(fm *clip.Format, c *clip.Clip) error {
+	why := fm.Name + " shows no screen"
+	if fm.WriteFilm != nil {
+		why += " unless --steps names one step"
+	}
+	if err := e.rejectFlags(why, "size", "layout", "links", "theme", "speed", "no-hold", "beside"); err != nil {
+		return err
+	}
+
+	switch steps := c.Stretch; {
+	case steps.Away != "":
+		return usageErrorf("--steps %s: '%s' is on a side branch, and %s shows only the steps that lead to the final state", e.steps, steps.Away, fm.Name)
+	case e.steps != "" && steps.To < steps.From:
+		return usageErrorf("--steps %s: the range contains no step; the run has steps 1 to %d", e.steps, c.Run.End.Step)
+	case fm.FullStates:
+		return traceBudget.checkRange(c.Run, steps)
+	}
+	return nil
+}
+
+// screenWriter returns the function that writes a clip as pictures of the screen.
+func (a *app) screenWriter(ctx context.Context, fm *clip.Format, e *exportFlags, c *clip.Clip) (func(io.Writer) error, error) {
+	steps := c.Stretch
 	if fm.Cards {
-		if err := screenPageBudget.checkRange(r, s); err != nil {
+		if err := screenPageBudget.checkRange(c.Run, steps); err != nil {
 			return nil, err
 		}
 	}
+
 	switch {
 	case fm.Still && e.steps == "":
-		s.First = s.Last
-	case fm.Still && !s.One:
-		return nil, usageErrorf("--steps %s: %s shows one step; name one, such as --steps %d", e.steps, fm.Name, r.End.Step)
+		steps.First = steps.Last
+	case fm.Still && !steps.One:
+		return nil, usageErrorf("--steps %s: %s shows one step; name one, such as --steps %d", e.steps, fm.Name, c.Run.End.Step)
 	}
-	f, err := a.buildFilm(e, r, s, fm)
+
+	f, err := a.buildFilm(e, c.Run, steps, fm)
 	if err != nil {
 		return nil, err
 	}
 	f.Auto = !e.given("theme")
+
 	if size := clip.EstimateSize(fm, f); size > clip.LargeSize {
 		a.warnf("the file will have about %s; --steps selects a part of the run, and --size a smaller screen", clip.FormatSize(size))
 	}

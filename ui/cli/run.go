@@ -15,63 +15,91 @@ import (
 	"synod/ui/store"
 )
 
+// runFlags are the flags that only synod run has.
+type runFlags struct{ all, asJSON, why, fix bool }
+
 func (a *app) runCommand() *cobra.Command {
-	var all, asJSON, why, fix bool
-	cmd := newCommand("run NAME|FILE|PLAYLIST|- [--why] [--json] [--with WHAT] [--labels NAME] [--go-on] [--fix] [--all]", cobra.MaximumNArgs(1), func(args []string) error {
-		switch {
-		case all && len(args) > 0:
-			return usageErrorf("run takes a name or --all, not both")
-		case asJSON && why:
-			return usageErrorf("--json already includes the reasons; remove --why")
-		case all && fix:
-			return usageErrorf("--all and --fix cannot be combined")
-		case all && why:
-			return usageErrorf("--all prints one line per scenario; remove --why")
-		case all && len(a.with) > 0:
-			return usageErrorf("--with applies to a single scenario; remove --all")
-		case all && a.labels != "":
-			return usageErrorf("--all uses each file's own labels; remove --labels")
-		case all && asJSON:
-			return a.runAllJSON(allScenes())
-		case all:
-			return a.runAll(allScenes())
-		case len(args) == 0:
-			return usageErrorf("missing scenario; write synod run NAME (synod list shows the scenarios)")
-		}
-		if fix {
-			if err := a.fixFile(args[0]); err != nil {
-				return err
-			}
-		}
-		s, _, list, err := a.loadScriptOrPlaylist(args[0])
-		switch {
-		case err != nil:
+	const usage = "run NAME|FILE|PLAYLIST|- [--why] [--json] [--with WHAT] [--labels NAME] [--go-on] [--fix] [--all]"
+	var flags runFlags
+	cmd := newCommand(usage, cobra.MaximumNArgs(1), func(args []string) error {
+		if err := a.validateRunFlags(flags, args); err != nil {
 			return err
-		case len(a.bounds) > 0:
-			return usageErrorf("--with %s is a search bound, which applies only to check and walk", strings.Join(a.bounds, " "))
-		case list != nil && why:
-			return usageErrorf("a playlist prints one line per scenario; remove --why")
-		case list != nil && asJSON:
-			return a.runAllJSON(list)
-		case list != nil:
-			return a.runAll(list)
 		}
-		if asJSON {
-			return a.playJSON(s)
+
+		switch {
+		case flags.all && flags.asJSON:
+			return a.runAllJSON(allScenes())
+		case flags.all:
+			return a.runAll(allScenes())
 		}
-		if isTerminal(a.out) {
-			usePlayNames(s)
-		}
-		return a.playPlain(s, plain.Options{ASCII: a.ascii, Why: why})
+		return a.runNamed(args[0], flags)
 	})
-	cmd.Flags().BoolVar(&asJSON, "json", false, "print the result as JSON")
-	cmd.Flags().BoolVar(&all, "all", false, "run every built-in scenario and print one line for each")
-	cmd.Flags().BoolVar(&fix, "fix", false, "first apply unambiguous corrections to the file")
+
+	cmd.Flags().BoolVar(&flags.asJSON, "json", false, "print the result as JSON")
+	cmd.Flags().BoolVar(&flags.all, "all", false, "run every built-in scenario and print one line for each")
+	cmd.Flags().BoolVar(&flags.fix, "fix", false, "first apply unambiguous corrections to the file")
 	a.addGoOnFlag(cmd)
-	cmd.Flags().BoolVar(&why, "why", false, "also print the command, the reason and the source of each step")
+	cmd.Flags().BoolVar(&flags.why, "why", false, "also print the command, the reason and the source of each step")
 	a.addWithFlag(cmd)
 	a.addLabelsFlag(cmd)
 	return cmd
+}
+
+func (a *app) validateRunFlags(flags runFlags, args []string) error {
+	switch {
+	case flags.all && len(args) > 0:
+		return usageErrorf("run takes a name or --all, not both")
+	case flags.asJSON && flags.why:
+		return usageErrorf("--json already includes the reasons; remove --why")
+	case !flags.all && len(args) == 0:
+		return usageErrorf("missing scenario; write synod run NAME (synod list shows the scenarios)")
+	case !flags.all:
+		return nil
+
+	// The other flags are about a single scenario.
+	case flags.fix:
+		return usageErrorf("--all and --fix cannot be combined")
+	case flags.why:
+		return usageErrorf("--all prints one line per scenario; remove --why")
+	case len(a.with) > 0:
+		return usageErrorf("--with applies to a single scenario; remove --all")
+	case a.labels != "":
+		return usageErrorf("--all uses each file's own labels; remove --labels")
+	}
+	return nil
+}
+
+// runNamed plays the scenario, file or playlist that arg names, and prints the result.
+func (a *app) runNamed(arg string, flags runFlags) error {
+	if flags.fix {
+		if err := a.fixFile(arg); err != nil {
+			return err
+		}
+	}
+
+	s, _, playlist, err := a.loadScriptOrPlaylist(arg)
+	if err != nil {
+		return err
+	}
+	if len(a.bounds) > 0 {
+		return usageErrorf("--with %s is a search bound, which applies only to check and walk", strings.Join(a.bounds, " "))
+	}
+
+	switch {
+	case playlist != nil && flags.why:
+		return usageErrorf("a playlist prints one line per scenario; remove --why")
+	case playlist != nil && flags.asJSON:
+		return a.runAllJSON(playlist)
+	case playlist != nil:
+		return a.runAll(playlist)
+	case flags.asJSON:
+		return a.playJSON(s)
+	}
+
+	if isTerminal(a.out) {
+		usePlayNames(s)
+	}
+	return a.playPlain(s, plain.Options{ASCII: a.ascii, Why: flags.why})
 }
 
 // playScript plays s and returns an error if a step or an expectation fails.

@@ -138,46 +138,27 @@ func (a *app) presentScript(s *script.Script, name string) error {
 }
 
 func (a *app) openCommand() *cobra.Command {
+	const usage = "open NAME|PROTOCOL|FILE|FILE@STEP|PLAYLIST|- [--last] [--with WHAT] [--labels NAME] [--beside WHAT] [--live [ADDRESS]] [--plain] [--go-on]"
 	var last bool
 	var beside string
 	live := &a.screen.live
+
 	var cmd *cobra.Command
-	cmd = newCommand("open NAME|PROTOCOL|FILE|FILE@STEP|PLAYLIST|- [--last] [--with WHAT] [--labels NAME] [--beside WHAT] [--live [ADDRESS]] [--plain] [--go-on]", live.validateArgs(cobra.MaximumNArgs(1)), func(args []string) error {
+	cmd = newCommand(usage, live.validateArgs(cobra.MaximumNArgs(1)), func(args []string) error {
 		args = live.extractAddress(args)
+		if err := a.validateOpenFlags(args, last, beside); err != nil {
+			return err
+		}
+
 		switch {
-		case last && len(args) > 0:
-			return usageErrorf("open takes a name or --last, not both")
-		case last && len(a.with) > 0:
-			return usageErrorf("--with cannot be combined with --last, which continues an existing run")
-		case beside != "" && (last || !a.hasScreen()):
-			return usageErrorf("--beside needs a terminal and a scenario name")
-		case a.screen.plain && len(args) > 0 && args[0] == "-":
-			return usageErrorf("--plain reads lines from standard input; give the script as a file")
-		case live.isEnabled() && (a.screen.plain || !a.hasScreen()):
-			return usageErrorf("--live needs a terminal and cannot be combined with --plain")
 		case last:
 			return a.continueLast(cmd.Flags().Changed("layout"))
-		case len(args) == 0:
-			return usageErrorf("missing scenario; write synod open NAME, or synod open --last for the latest recording")
 		case namesOnlyProtocol(args[0]) && beside == "":
 			return a.playCluster(args[0], playFlags{})
 		}
-		a.allowDamaged = true
-		source := a.splitStartPoint(args[0])
-		s, name, list, err := a.loadScriptOrPlaylist(source)
-		if err != nil {
-			return err
-		}
-		a.screen.playlist = list
-		if list != nil && !a.hasScreen() {
-			return a.runAll(list)
-		}
-		if err := a.loadBeside(beside); err != nil {
-			return err
-		}
-		a.rememberSource(source)
-		return a.presentScript(s, name)
+		return a.openNamed(args[0], beside)
 	})
+
 	a.addPlainFlag(cmd)
 	addBesideFlag(cmd, &beside)
 	cmd.Flags().BoolVar(&last, "last", false, "continue the latest recording")
@@ -187,6 +168,46 @@ func (a *app) openCommand() *cobra.Command {
 	a.addLabelsFlag(cmd)
 	a.addScreenFlags(cmd)
 	return cmd
+}
+
+func (a *app) validateOpenFlags(args []string, last bool, beside string) error {
+	hasName := len(args) > 0
+	switch {
+	case last && hasName:
+		return usageErrorf("open takes a name or --last, not both")
+	case last && len(a.with) > 0:
+		return usageErrorf("--with cannot be combined with --last, which continues an existing run")
+	case beside != "" && (last || !a.hasScreen()):
+		return usageErrorf("--beside needs a terminal and a scenario name")
+	case a.screen.plain && hasName && args[0] == "-":
+		return usageErrorf("--plain reads lines from standard input; give the script as a file")
+	case a.screen.live.isEnabled() && (a.screen.plain || !a.hasScreen()):
+		return usageErrorf("--live needs a terminal and cannot be combined with --plain")
+	case !last && !hasName:
+		return usageErrorf("missing scenario; write synod open NAME, or synod open --last for the latest recording")
+	}
+	return nil
+}
+
+// openNamed presents the scenario, file or playlist that arg names.
+func (a *app) openNamed(arg, beside string) error {
+	a.allowDamaged = true
+	source := a.splitStartPoint(arg)
+	s, name, playlist, err := a.loadScriptOrPlaylist(source)
+	if err != nil {
+		return err
+	}
+
+	a.screen.playlist = playlist
+	if playlist != nil && !a.hasScreen() {
+		return a.runAll(playlist)
+	}
+
+	if err := a.loadBeside(beside); err != nil {
+		return err
+	}
+	a.rememberSource(source)
+	return a.presentScript(s, name)
 }
 
 func addBesideFlag(cmd *cobra.Command, what *string) {

@@ -97,23 +97,38 @@ func (sf *searchFlags) validateForNetwork(n engine.Network) error {
 
 // validate rejects out-of-range values and conflicting flags.
 func (sf *searchFlags) validate() error {
-	hasExpression := sf.goal != "" || sf.unknown != "" || sf.invariant != ""
+	hasFaultFlags := sf.bounds != [len(sf.bounds)]string{}
+	hasNegativeLimit := sf.depth < 0 || sf.maxStates < 0 || sf.workers < 0 || sf.timeout < 0 || sf.leap < 0
+
 	switch {
 	case sf.workers > maxWorkers:
 		return usageErrorf("--workers cannot be %d; expected at most %d", sf.workers, maxWorkers)
-	case sf.timed && sf.bounds != [len(sf.bounds)]string{}:
+	case sf.timed && hasFaultFlags:
 		return usageErrorf("--timed runs have no faults; remove --%s", sf.givenFaultFlags()[0])
-	case sf.depth < 0 || sf.maxStates < 0 || sf.workers < 0 || sf.timeout < 0 || sf.leap < 0:
+	case hasNegativeLimit:
 		return usageErrorf("--depth, --max-states, --workers, --leap and --timeout cannot be negative")
-	case (sf.unknown == "") != (sf.node == ""):
+	}
+	return sf.validateQuestion()
+}
+
+// validateQuestion rejects flags that ask several questions, and reductions that could change the answer.
+func (sf *searchFlags) validateQuestion() error {
+	hasGoal := sf.goal != ""
+	hasUnknown := sf.unknown != ""
+	hasInvariant := sf.invariant != ""
+	hasExpression := hasGoal || hasUnknown || hasInvariant
+
+	switch {
+	case hasUnknown != (sf.node != ""):
 		return usageErrorf("--unknown EXPR and --node NODE must be used together")
-	case sf.goal != "" && sf.unknown != "":
+	case hasGoal && hasUnknown:
 		return usageErrorf("--goal and --unknown cannot be combined")
-	case sf.invariant != "" && (sf.goal != "" || sf.unknown != ""):
+	case hasInvariant && (hasGoal || hasUnknown):
 		return usageErrorf("--invariant cannot be combined with --goal or --unknown")
 	case hasExpression && sf.property != "":
 		return usageErrorf("--property asks a different question; remove it")
-	case sf.unknown != "" && sf.rpc:
+
+	case hasUnknown && sf.rpc:
 		return usageErrorf("--rpc skips states that could look the same to the node; remove it")
 	case hasExpression && sf.symmetry:
 		return usageErrorf("--symmetry skips states in which the expression could have another value; remove it")

@@ -33,13 +33,13 @@ type searchStart struct {
 // scenario be about a state that no step of the model leads to.
 const checkMark = "check-start"
 
-// loadSearchStart loads the script that arg names and applies the flags. A search starts at --at,
-// or by default at the start of a scenario and the end of a recording.
+// loadSearchStart loads the script that arg names and applies the flags.
 func (a *app) loadSearchStart(arg string, sf *searchFlags) (*searchStart, error) {
 	s, err := a.loadSearchScript(arg, sf)
 	if err != nil {
 		return nil, err
 	}
+
 	s, bounds, err := a.applyWith(s)
 	if err != nil {
 		return nil, err
@@ -48,48 +48,70 @@ func (a *app) loadSearchStart(arg string, sf *searchFlags) (*searchStart, error)
 	if s.Changed() { // the expectations were written for other settings
 		s.Entries = slices.DeleteFunc(slices.Clone(s.Entries), func(e script.Entry) bool { return e.Kind == script.Expect })
 	}
-	ss := &searchStart{script: s, hasBounds: len(bounds) > 0}
+
+	ss := &searchStart{hasBounds: len(bounds) > 0}
 	if ss.start, err = s.World(presets.Protocols()); err != nil {
 		return nil, err
 	}
-	at := sf.at
-	if at == "" && (sf.unknown != "" || s.Head.Encoding != 0 && len(sf.off) == 0) {
-		at = ui.AtEnd
+	_, isBuiltIn := presets.Find(arg)
+	if err := ss.playToStart(s, sf, isBuiltIn); err != nil {
+		return nil, err
 	}
+	if err := ss.applyAssumptions(sf.assume); err != nil {
+		return nil, err
+	}
+
+	// The fault model is the script's, changed first by --with and then by the flags for faults.
+	menu := ask.MenuAt(s.Head, ss.world)
+	if sf.isLiveness() {
+		menu = ask.Fairly(menu)
+	}
+	menu, err = script.Bounded(menu, s.Head.Config.Menu.Calls, bounds)
+	if err != nil {
+		return nil, err
+	}
+
+	from := ss.world
+	if sf.unknown != "" { // it searches all runs that look the same to the node
+		from = ss.start
+	}
+	ss.menu, err = sf.overrideFaultModel(from, menu)
+	return ss, err
+}
+
+// playToStart plays s to where the search starts: at --at, or by default at the end of a recording, and at
+// a scenario's mark for checks or else its start.
+func (ss *searchStart) playToStart(s *script.Script, sf *searchFlags, isBuiltIn bool) error {
+	isRecording := s.Head.Encoding != 0
 	ss.script = script.NewPlayer(s, ss.start).Script() // expands multi-step lines
-	isCheckMark := func(e script.Entry) bool { return e.Kind == script.Mark && e.Text == checkMark }
-	if at == "" && sf.checksProperty && s.Head.Encoding == 0 && slices.ContainsFunc(s.Entries, isCheckMark) {
-		ss.isAtMark = ss.moveTo(checkMark) == nil // under other settings, the script may not get there
+
+	switch {
+	case sf.at != "":
+		return ss.moveTo(sf.at)
+	case sf.unknown != "", isRecording && len(sf.off) == 0:
+		return ss.moveTo(ui.AtEnd)
 	}
-	if !ss.isAtMark {
-		if err := ss.moveTo(at); err != nil {
-			return nil, err
+
+	isCheckMark := func(e script.Entry) bool { return e.Kind == script.Mark && e.Text == checkMark }
+	if sf.checksProperty && !isRecording && slices.ContainsFunc(s.Entries, isCheckMark) {
+		ss.isAtMark = ss.moveTo(checkMark) == nil // under other settings, the script may not get there
+		if ss.isAtMark {
+			return nil
 		}
 	}
-	if _, builtIn := presets.Find(arg); at == "" && !ss.isAtMark && !builtIn {
+	if err := ss.moveTo(""); err != nil {
+		return err
+	}
+
+	// The author of a file may expect its steps to count, and is told that they do not.
+	if !isBuiltIn {
 		for _, e := range ss.script.Entries {
 			if e.Kind == script.Choose {
 				ss.skippedSteps++
 			}
 		}
 	}
-	if err := ss.applyAssumptions(sf.assume); err != nil {
-		return nil, err
-	}
-	ss.menu = ask.MenuAt(s.Head, ss.world)
-	if sf.isLiveness() {
-		ss.menu = ask.Fairly(ss.menu)
-	}
-	menu, err := script.Bounded(ss.menu, s.Head.Config.Menu.Calls, bounds)
-	if err != nil {
-		return nil, err
-	}
-	from := ss.world
-	if sf.unknown != "" {
-		from = ss.start
-	}
-	ss.menu, err = sf.overrideFaultModel(from, menu)
-	return ss, err
+	return nil
 }
 
 // moveTo plays the script and moves to the point that at names. An empty at means the start.

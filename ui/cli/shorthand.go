@@ -30,44 +30,70 @@ var startWords = map[string][]string{
 // or else a protocol to play, a scenario or a file to open, or an item of the start screen.
 func (a *app) expandShorthand(root *cobra.Command, args []string) []string {
 	play, _, _ := root.Find([]string{"play"})
-	words := findWords(play, args)
+	words := findWords(play, args) // indices into args
 	if len(words) == 0 {
 		return args
 	}
+
 	args = resolveAlias(args, words)
-	word, rest := args[words[0]], slices.Delete(slices.Clone(args), words[0], words[0]+1)
-	source, _ := cutPoint(word)
-	lower := strings.ToLower(word)
-	opensItem := len(words) == 1 && a.hasScreen() && !slices.Contains(args, "--plain")
-	switch {
-	case args[0] == cobra.ShellCompRequestCmd, args[0] == cobra.ShellCompNoDescRequestCmd:
+	if args[0] == cobra.ShellCompRequestCmd || args[0] == cobra.ShellCompNoDescRequestCmd {
 		return a.expandForCompletion(root, play, args)
-	case word == "play" && len(words) == 1:
-		a.addParameterFlags(play, defaultProtocol)
-	case word == "run" && len(words) == 2 && a.hasScreen() && namesOnlyProtocol(args[words[1]]):
+	}
+
+	word := args[words[0]]
+	rest := slices.Delete(slices.Clone(args), words[0], words[0]+1)
+	opensItem := len(words) == 1 && a.hasScreen() && !slices.Contains(args, "--plain")
+	isCommand := func(name string) bool { return slices.Contains(commandNames(root), name) }
+
+	switch {
+	case word == "play": // its flags depend on the protocol
+		protocol := defaultProtocol
+		if len(words) > 1 {
+			protocol = protocolOf(args[words[1]])
+		}
+		a.addParameterFlags(play, protocol)
+		return args
+
+	case word == "run" && len(words) == 2 && a.hasScreen() && namesOnlyProtocol(args[words[1]]): // synod run raft
 		return a.expandShorthand(root, slices.Insert(rest, 0, "play"))
-	case word == "play":
-		a.addParameterFlags(play, protocolOf(args[words[1]]))
-	case word == "help" && len(args) == 2 && namesOnlyProtocol(args[1]) && !slices.Contains(commandNames(root), args[1]):
+
+	case word == "help" && len(args) == 2 && namesOnlyProtocol(args[1]) && !isCommand(args[1]): // synod help raft
 		return []string{"protocol", args[1]}
+
 	case word == "replay" && len(args) == 1 && opensItem:
 		a.screen.startItem = word
 		return rest
-	case slices.Contains(commandNames(root), word):
-	case protocolCalled(word) != "":
-		return a.expandShorthand(root, slices.Concat([]string{"play", word}, rest))
-	case presets.Protocols().Find(lower) != nil:
-		a.addParameterFlags(play, lower)
-		return slices.Concat([]string{"play", lower}, rest)
-	case namesScript(source):
-		return slices.Concat([]string{"open", word}, rest)
-	case startWords[lower] != nil && opensItem:
-		a.screen.startItem = lower
-		return rest
-	case startWords[lower] != nil:
-		return slices.Concat(startWords[lower], rest)
+
+	case isCommand(word):
+		return args
+	}
+
+	if expanded, ok := a.expandName(root, play, word, rest, opensItem); ok {
+		return expanded
 	}
 	return args
+}
+
+// expandName returns the command line for a first word that is no command, and reports whether it names anything.
+func (a *app) expandName(root, play *cobra.Command, word string, rest []string, opensItem bool) ([]string, bool) {
+	source, _ := cutPoint(word)
+	lower := strings.ToLower(word)
+
+	switch {
+	case protocolCalled(word) != "":
+		return a.expandShorthand(root, slices.Concat([]string{"play", word}, rest)), true
+	case presets.Protocols().Find(lower) != nil:
+		a.addParameterFlags(play, lower)
+		return slices.Concat([]string{"play", lower}, rest), true
+	case namesScript(source):
+		return slices.Concat([]string{"open", word}, rest), true
+	case startWords[lower] != nil && opensItem:
+		a.screen.startItem = lower
+		return rest, true
+	case startWords[lower] != nil:
+		return slices.Concat(startWords[lower], rest), true
+	}
+	return nil, false
 }
 
 // resolveAlias replaces another word for a protocol, after a command that takes one, with its name.

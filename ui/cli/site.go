@@ -117,9 +117,12 @@ func siteScene(s ui.Scene) site.Scene {
 		}
 		scene.Beside = &second
 	}
+
 	if isUnchangedPreset(s.Name, s.Script) {
 		return scene
 	}
+
+	// The script is shared with the caller, so only a copy may be changed.
 	shown := *s.Script
 	shown.Head.Comments = nil
 	shown.Entries = slices.DeleteFunc(slices.Clone(s.Script.Entries), func(e script.Entry) bool {
@@ -128,6 +131,7 @@ func siteScene(s ui.Scene) site.Scene {
 	for i := range shown.Entries {
 		shown.Entries[i] = shown.Entries[i].WithoutComments()
 	}
+
 	scene.Text = shown.Print()
 	return scene
 }

@@ -23,9 +23,13 @@ type Travel struct {
 	Hit     []Hit
 }
 
-// Again clears the screen positions, before the next frame is drawn.
+// Again prepares for the next frame, in which the panes add the screen positions again. It empties the
+// lists and keeps their memory.
 func (t *Travel) Again() {
-	t.Ways, t.Parcels, t.Walls, t.Hit = t.Ways[:0], t.Parcels[:0], t.Walls[:0], t.Hit[:0]
+	t.Ways = t.Ways[:0]
+	t.Parcels = t.Parcels[:0]
+	t.Walls = t.Walls[:0]
+	t.Hit = t.Hit[:0]
 }
 
 // Spot is the position of a cell on the screen.

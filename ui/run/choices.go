@@ -166,14 +166,17 @@ func (s *Session) takeStep(c engine.Choice, timing timeline.Timing, author whati
 	if err != nil {
 		return err.Error(), false
 	}
+
 	s.Inputs.Follows = s.IsScripted(p)
 	if s.exercise.set != nil {
 		s.exercise.set.Take(p)
 	}
+
 	s.Record.createFile()
 	s.keepSteps(p)
 	s.Record.Move(p)
 	s.noteAuthor(p, author, looksInjected)
+
 	s.refresh()
 	return s.Broke(p), true
 }

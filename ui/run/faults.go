@@ -19,17 +19,26 @@ func (s *Session) Inject(c engine.Choice) string {
 		return err.Error()
 	}
 	menu := s.Menu()
-	full, _ := w.Resolve(c)
-	switch {
-	case s.isOffered(&menu, full), c.Verb == engine.PartitionHosts && menu.Cuts == engine.Any:
-		return s.Choose(full)
-	case s.RestrictsFaults(), c.Verb == engine.CrashHost && !CanCrash(w.System(), engine.HostID(c.From)):
-		return s.explainDenial(full, &menu)
-	case s.Free, s.Timed(), s.isWhatIf(), s.newWhatIf() != nil:
-		return s.Choose(full)
+	fault, _ := w.Resolve(c) // it is legal
+
+	// A partition is a set of cuts, so a fault model with unlimited cuts allows every one.
+	isAllowedPartition := c.Verb == engine.PartitionHosts && menu.Cuts == engine.Any
+	if s.isOffered(&menu, fault) || isAllowedPartition {
+		return s.Choose(fault)
 	}
+
+	isImpossibleCrash := c.Verb == engine.CrashHost && !CanCrash(w.System(), engine.HostID(c.From))
+	if s.RestrictsFaults() || isImpossibleCrash {
+		return s.explainDenial(fault, &menu)
+	}
+
+	allowsAnyFault := s.Free || s.Timed() || s.isWhatIf() || s.newWhatIf() != nil
+	if allowsAnyFault {
+		return s.Choose(fault)
+	}
+
 	s.Free = true
-	return cmp.Or(s.Choose(full), msgOpensSandbox)
+	return cmp.Or(s.Choose(fault), msgOpensSandbox)
 }
 
 // RestrictsFaults reports whether only the faults of the script's fault model can be injected, as in

@@ -153,30 +153,47 @@ func (s *Session) takeDefaultStep(since *timeline.Point, m engine.Menu) (action.
 // in simulated time. It never repairs a fault, and issues requests only if Sim.Clients is set. on is
 // false if autoplay should pause, because there is something to read or to do.
 func (s *Session) Autoplay() (result action.Result, on bool) {
-	switch _, known := s.knownStep(); {
-	case !s.Replay && s.Time.Cursor() != s.Inputs.RunsOnFrom && (s.Pose() || s.Question() != nil):
+	result, on = s.takeAutoplayStep()
+	if !on {
+		return result, false
+	}
+
+	if why := s.pauseReason(s.Time.Cursor()); why != "" {
+		return action.Report(why), false
+	}
+	return result, !s.decidesChallenge()
+}
+
+// takeAutoplayStep takes the next step, unless the user should answer something first. It reports whether
+// the source of the step can go on.
+func (s *Session) takeAutoplayStep() (result action.Result, on bool) {
+	_, isKnown := s.knownStep()
+	stopsAtQuestion := !s.Replay && s.Time.Cursor() != s.Inputs.RunsOnFrom
+
+	switch {
+	case stopsAtQuestion && (s.Pose() || s.Question() != nil):
 		return resultOf(action.QuestionOpen), false
-	case known && s.QuizAhead():
+	case isKnown && s.QuizAhead():
 		return action.Report(MsgPredict), false
-	case known:
+
+	case isKnown:
 		result = s.Step()
 		on = result.Kind == action.Done || result.Kind == action.ScriptGoesBack || result.Kind == action.CycleRestarts
 		if on && s.atChapterStart() && !s.Replay {
 			return action.Report(msgChapter), false
 		}
-	case s.isBoundByExercise():
-		m := s.Menu()
-		m.NoRepair, m.Calls = true, nil
-		result, on = s.takeDefaultStep(s.Time.Cursor(), m)
-		on = on && result.Kind == action.Done
-	default:
-		msg, taken := s.takeScheduled()
-		result, on = action.Report(msg), taken && msg == ""
+		return result, on
+
+	case s.isBoundByExercise(): // repairs and requests are the student's task
+		menu := s.Menu()
+		menu.NoRepair = true
+		menu.Calls = nil
+		result, on = s.takeDefaultStep(s.Time.Cursor(), menu)
+		return result, on && result.Kind == action.Done
 	}
-	if why := s.pauseReason(s.Time.Cursor()); on && why != "" {
-		return action.Report(why), false
-	}
-	return result, on && !s.decidesChallenge()
+
+	msg, taken := s.takeScheduled()
+	return action.Report(msg), taken && msg == ""
 }
 
 // End returns the number of the last step that Forward can reach, including steps that the script

@@ -5,41 +5,62 @@ import "slices"
 // markDifferences flags the values, walls, phrases and messages of s that differ in o.
 func (s *Scene) markDifferences(o *Scene) {
 	for i := range s.Rows {
-		x := &s.Rows[i]
-		k := slices.IndexFunc(o.Rows, func(y Row) bool { return y.Nodes[0] == x.Nodes[0] })
+		row := &s.Rows[i]
+		k := slices.IndexFunc(o.Rows, func(other Row) bool { return other.Nodes[0] == row.Nodes[0] })
 		if k < 0 {
 			continue // a row that exists on one side only needs no marks
 		}
-		y := &o.Rows[k]
-		for j := range x.Held {
-			h := &x.Held[j]
-			h.Apart = !slices.ContainsFunc(y.Held, func(b Held) bool {
-				return s.Cols[h.Col].Key == o.Cols[b.Col].Key && h.Text == b.Text && h.Volatile == b.Volatile && h.Gone == b.Gone && h.Coming == b.Coming
-			})
+		s.markDifferentCells(row, o, &o.Rows[k])
+		row.markDifferentTexts(&o.Rows[k])
+	}
+
+	for i := range s.Cols {
+		column := &s.Cols[i]
+		var others []Settled
+		if k := slices.IndexFunc(o.Cols, func(other Column) bool { return other.Key == column.Key }); k >= 0 {
+			others = o.Cols[k].Foot
 		}
-		for j := range x.Walls {
-			w := &x.Walls[j]
-			w.Apart = !slices.ContainsFunc(y.Walls, func(b Wall) bool {
-				return s.columnKey(w.At) == o.columnKey(b.At) && w.Soft == b.Soft && w.Open == b.Open
-			})
-		}
-		for j := range x.Words {
-			if w := &x.Words[j]; !slices.ContainsFunc(y.Words, func(b Word) bool { return b.Text == w.Text }) {
-				w.Text += " " + differsMark
-			}
-		}
-		for j := range x.Mail {
-			if m := &x.Mail[j]; m.Text != "" && !slices.ContainsFunc(y.Mail, func(b Mail) bool { return b.Text == m.Text }) {
-				m.Text, m.Short = differsMark+m.Text, differsMark+m.Short
-			}
+
+		for j := range column.Foot {
+			f := &column.Foot[j]
+			f.Apart = !slices.ContainsFunc(others, func(other Settled) bool { return other.Text == f.Text && other.Gone == f.Gone })
 		}
 	}
-	for i := range s.Cols {
-		c := &s.Cols[i]
-		k := slices.IndexFunc(o.Cols, func(d Column) bool { return d.Key == c.Key })
-		for j := range c.Foot {
-			f := &c.Foot[j]
-			f.Apart = k < 0 || !slices.ContainsFunc(o.Cols[k].Foot, func(b Settled) bool { return b.Text == f.Text && b.Gone == f.Gone })
+}
+
+// markDifferentCells flags the values and walls of a row that its counterpart in o lacks. It compares columns
+// by key, because the scenes may number them differently.
+func (s *Scene) markDifferentCells(row *Row, o *Scene, counterpart *Row) {
+	for i := range row.Held {
+		h := &row.Held[i]
+		h.Apart = !slices.ContainsFunc(counterpart.Held, func(other Held) bool {
+			isSameValue := s.Cols[h.Col].Key == o.Cols[other.Col].Key && h.Text == other.Text
+			return isSameValue && h.Volatile == other.Volatile && h.Gone == other.Gone && h.Coming == other.Coming
+		})
+	}
+
+	for i := range row.Walls {
+		w := &row.Walls[i]
+		w.Apart = !slices.ContainsFunc(counterpart.Walls, func(other Wall) bool {
+			return s.columnKey(w.At) == o.columnKey(other.At) && w.Soft == other.Soft && w.Open == other.Open
+		})
+	}
+}
+
+// markDifferentTexts adds a mark to the phrases and messages of a row that its counterpart lacks.
+func (r *Row) markDifferentTexts(counterpart *Row) {
+	for i := range r.Words {
+		w := &r.Words[i]
+		if !slices.ContainsFunc(counterpart.Words, func(other Word) bool { return other.Text == w.Text }) {
+			w.Text += " " + differsMark
+		}
+	}
+
+	for i := range r.Mail {
+		m := &r.Mail[i]
+		if m.Text != "" && !slices.ContainsFunc(counterpart.Mail, func(other Mail) bool { return other.Text == m.Text }) {
+			m.Text = differsMark + m.Text
+			m.Short = differsMark + m.Short
 		}
 	}
 }

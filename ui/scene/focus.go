@@ -23,21 +23,50 @@ func (sb *builder) addRejectedOrLost(x *Row) {
 
 // isFocus reports whether t is what the last step is about.
 func (s *Scene) isFocus(t *Placed) bool {
-	g := &s.focus
-	here := t.Row >= 0 && slices.Contains(s.Rows[t.Row].Nodes, g.Node)
+	gist := &s.focus
+	isInRow := t.Row >= 0 && slices.Contains(s.Rows[t.Row].Nodes, gist.Node)
+
 	switch {
-	case g.Kind == show.OnlyTime:
+	case gist.Kind == show.OnlyTime:
 		return false
-	case g.Kind == show.MovesWall:
-		return here && t.What == Edge && t.New
-	case g.From != "":
-		return here && (t.What == Edge || t.What == Value && t.Col >= 0 && t.Key == g.From)
-	case s.focusHasColumn(g) && (g.Node == "" || g.Kind == show.Settles):
-		return t.Key == g.Key && (t.What == Join || (t.What == Value && !t.Held.Coming || t.What == Star) && t.Text == s.focusValue)
-	case s.focusHasColumn(g) && s.Rows[s.rowOf(g.Node)].occupiesColumn(s.columnIndex(g.Key)):
-		return here && t.What == Value && t.Key == g.Key
+	case gist.Kind == show.MovesWall:
+		return isInRow && t.What == Edge && t.New
+	case gist.From != "":
+		isSource := t.What == Value && t.Col >= 0 && t.Key == gist.From
+		return isInRow && (t.What == Edge || isSource)
 	}
-	return here && (t.What == Frame || t.What == Lane || t.What == Name || t.What == Saying && !s.Rows[t.Row].Lies)
+
+	if s.focusHasColumn(gist) {
+		isAboutAllRows := gist.Node == "" || gist.Kind == show.Settles
+		if isAboutAllRows {
+			return t.Key == gist.Key && s.showsFocusValue(t)
+		}
+		if s.Rows[s.rowOf(gist.Node)].occupiesColumn(s.columnIndex(gist.Key)) {
+			return isInRow && t.What == Value && t.Key == gist.Key
+		}
+	}
+
+	// There is no value to point at, so the node itself is the focus.
+	switch t.What {
+	case Frame, Lane, Name:
+		return isInRow
+	case Saying:
+		return isInRow && !s.Rows[t.Row].Lies
+	}
+	return false
+}
+
+// showsFocusValue reports whether t is a stored copy of the value in focus, its star, or a line that joins copies.
+func (s *Scene) showsFocusValue(t *Placed) bool {
+	switch t.What {
+	case Join:
+		return true
+	case Value:
+		return !t.Held.Coming && t.Text == s.focusValue
+	case Star:
+		return t.Text == s.focusValue
+	}
+	return false
 }
 
 // isNamed reports whether t heads or frames a row or column that the narration mentions.

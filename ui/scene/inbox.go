@@ -11,44 +11,63 @@ import (
 // fillInboxes adds each message in flight to the row of its receiver: the selected one first, then
 // those with a number key, then those that the last step sent, then the rest, newest first.
 func (sb *builder) fillInboxes() {
-	spare := make([]int, len(sb.s.Rows))
+	spare := make([]int, len(sb.s.Rows)) // for each row, the messages that are only counted
 	flight := sb.World.Flight()
 	for k, e := range flight {
-		from, to := sb.rowOf(e.From), sb.rowOf(e.To)
-		if from == to || from < 0 || to < 0 {
-			continue // the message does not leave its host
-		}
-		if slices.Contains(sb.Omit, e.Kind) {
+		from := sb.rowOf(e.From)
+		to := sb.rowOf(e.To)
+		isBetweenRows := from != to && from >= 0 && to >= 0
+		if !isBetweenRows || slices.Contains(sb.Omit, e.Kind) {
 			continue
 		}
-		x, fresh := &sb.s.Rows[to], sb.Before != nil && int(e.Sent) == sb.World.Steps()
-		number := sb.keyNumber(e.Choice(engine.DeliverMsg))
-		if sb.Spare != nil && number == 0 && !fresh && x.Up && sb.Spare(e.Message) {
+
+		receiver := &sb.s.Rows[to]
+		delivery := e.Choice(engine.DeliverMsg)
+		number := sb.keyNumber(delivery)
+		isNew := sb.Before != nil && int(e.Sent) == sb.World.Steps()
+		mustShow := number != 0 || isNew || !receiver.Up
+		if !mustShow && sb.Spare != nil && sb.Spare(e.Message) {
 			spare[to]++
 			continue
 		}
+
+		sender := sb.s.Rows[from].Name
 		full, short := sb.messageLabel(e.Message)
-		one := Mail{
-			Text: sb.s.Rows[from].Name + " " + full, Short: sb.s.Rows[from].Name + " " + short, Number: number, New: fresh, Message: e.Message,
-			Next: e.Choice(engine.DeliverMsg) == sb.Next, Stuck: !x.Up || sb.World.Cut(sb.sys.HostOf(e.From), sb.sys.HostOf(e.To)), Choice: e.Choice(engine.DeliverMsg), age: len(flight) - k,
-		}
-		switch duplicate := slices.IndexFunc(x.Mail, func(o Mail) bool { return o.Text == one.Text && o.Number == one.Number }); {
-		case duplicate < 0:
-			x.Mail = append(x.Mail, one)
-		case one.Next || !x.Mail[duplicate].Next:
-			one.Twins = x.Mail[duplicate].Twins + 1
-			x.Mail[duplicate] = one
-		default:
-			x.Mail[duplicate].Twins++
-		}
+		receiver.addMail(Mail{
+			Text:    sender + " " + full,
+			Short:   sender + " " + short,
+			Number:  number,
+			New:     isNew,
+			Message: e.Message,
+			Next:    delivery == sb.Next,
+			Stuck:   !receiver.Up || sb.World.Cut(sb.sys.HostOf(e.From), sb.sys.HostOf(e.To)),
+			Choice:  delivery,
+			age:     len(flight) - k,
+		})
 	}
 	sb.addLocalActions()
+
 	for i := range sb.s.Rows {
-		x := &sb.s.Rows[i]
-		slices.SortStableFunc(x.Mail, func(a, b Mail) int { return a.sortKey() - b.sortKey() })
+		row := &sb.s.Rows[i]
+		slices.SortStableFunc(row.Mail, func(a, b Mail) int { return a.sortKey() - b.sortKey() })
 		if spare[i] > 0 {
-			x.Mail = append(x.Mail, Mail{Spare: spare[i]})
+			row.Mail = append(row.Mail, Mail{Spare: spare[i]})
 		}
+	}
+}
+
+// addMail adds a message to the row. Messages that look the same share an entry: that of the selected one,
+// or else of the newest.
+func (r *Row) addMail(m Mail) {
+	twin := slices.IndexFunc(r.Mail, func(other Mail) bool { return other.Text == m.Text && other.Number == m.Number })
+	switch {
+	case twin < 0:
+		r.Mail = append(r.Mail, m)
+	case r.Mail[twin].Next && !m.Next:
+		r.Mail[twin].Twins++
+	default:
+		m.Twins = r.Mail[twin].Twins + 1
+		r.Mail[twin] = m
 	}
 }
 

@@ -5,45 +5,59 @@ import "slices"
 // Signs returns the legend of a scene: each symbol that occurs in it, with its meaning, least
 // obvious first.
 func (s *Scene) Signs() (out []string) {
-	var wall, soft, open, coming, volatile, gone, known, fresh, settled, beside bool
-	for i := range s.Rows {
-		for _, w := range s.Rows[i].Walls {
-			wall, soft, open = wall || !w.Open && !w.Soft, soft || w.Soft && !w.Open, open || w.Open
-			fresh = fresh || w.New
-		}
-		for _, h := range s.Rows[i].Held {
-			coming, volatile, gone, known = coming || h.Coming, volatile || h.Volatile && !h.Coming && !h.Gone, gone || h.Gone, known || h.Known
-			fresh = fresh || h.New
+	add := func(sign, meaning string, occurs bool) {
+		if occurs && meaning != "" {
+			out = append(out, sign+" "+meaning)
 		}
 	}
+
+	var hasStar, hasConcurrent bool
 	for i := range s.Cols {
-		settled, beside = settled || len(s.Cols[i].Foot) > 0 && !s.Cols[i].Foot[0].Gone, beside || s.Cols[i].Beside && i > 0
-	}
-	means, star := "", ""
-	if s.sys != nil {
-		if st := primaryStrip(s.sys); st != nil {
-			means, star = st.Wall, st.Settled
+		column := &s.Cols[i]
+		if len(column.Foot) > 0 && !column.Foot[0].Gone {
+			hasStar = true
 		}
-		for _, n := range s.sys.Nodes() { // another role on the same hosts may own the walls
-			if st := s.sys.Role(n.ID).Strip; means == "" && st != nil && !st.Apart {
-				means = st.Wall
-			}
+		if column.Beside && i > 0 {
+			hasConcurrent = true
 		}
 	}
-	add := func(present bool, sign, text string) {
-		if present && text != "" {
-			out = append(out, sign+" "+text)
-		}
-	}
-	add(wall, "█", means)
-	add(soft, "║", "promise in memory only")
-	add(open, "╎", "not enforced")
-	add(coming, "[ ]", "in flight")
-	add(volatile, "( )", "in memory only")
-	add(gone, "· ·", "forgotten")
-	add(settled, "★", star)
-	add(known, "✓", "known to the node")
-	add(beside, "/", "concurrent")
-	add(fresh, "*", "new")
+
+	wallMeaning, starMeaning := s.declaredMeanings()
+	add("█", wallMeaning, s.hasWall(func(w Wall) bool { return !w.Soft && !w.Open }))
+	add("║", "promise in memory only", s.hasWall(func(w Wall) bool { return w.Soft && !w.Open }))
+	add("╎", "not enforced", s.hasWall(func(w Wall) bool { return w.Open }))
+	add("[ ]", "in flight", s.hasValue(func(h Held) bool { return h.Coming }))
+	add("( )", "in memory only", s.hasValue(func(h Held) bool { return h.Volatile && !h.Coming && !h.Gone }))
+	add("· ·", "forgotten", s.hasValue(func(h Held) bool { return h.Gone }))
+	add("★", starMeaning, hasStar)
+	add("✓", "known to the node", s.hasValue(func(h Held) bool { return h.Known }))
+	add("/", "concurrent", hasConcurrent)
+	add("*", "new", s.hasWall(func(w Wall) bool { return w.New }) || s.hasValue(func(h Held) bool { return h.New }))
 	return slices.Clip(out)
+}
+
+func (s *Scene) hasWall(matches func(Wall) bool) bool {
+	return slices.ContainsFunc(s.Rows, func(r Row) bool { return slices.ContainsFunc(r.Walls, matches) })
+}
+
+func (s *Scene) hasValue(matches func(Held) bool) bool {
+	return slices.ContainsFunc(s.Rows, func(r Row) bool { return slices.ContainsFunc(r.Held, matches) })
+}
+
+// declaredMeanings returns the protocol's words for a wall and for a star. Either may be empty.
+func (s *Scene) declaredMeanings() (wall, star string) {
+	if s.sys == nil {
+		return "", ""
+	}
+	if strip := primaryStrip(s.sys); strip != nil {
+		wall = strip.Wall
+		star = strip.Settled
+	}
+
+	for _, n := range s.sys.Nodes() { // another role on the same hosts may own the walls
+		if strip := s.sys.Role(n.ID).Strip; wall == "" && strip != nil && !strip.Apart {
+			wall = strip.Wall
+		}
+	}
+	return wall, star
 }

@@ -108,27 +108,34 @@ func (a *Account) BesideWhy() []Event {
 
 // Tell returns the account of the step that led to at.
 func Tell(at *timeline.Point) Account {
-	s := at.Explain()
-	if s == nil {
+	step := at.Explain()
+	if step == nil {
 		return Account{}
 	}
-	w, n := at.State(), newNarrator(s)
-	n.recallRefusal(at, s)
-	a := Account{Sentence: n.buildSentence(s), Step: s}
-	for _, m := range Milestones(s) {
-		a.addEvent(Event{Kind: Concluded, Mark: m.Glyph, Text: m.Text, Node: m.Fact.Node, IsDecision: m.isDecision(w.System())})
+	before := step.From
+	after := at.State()
+
+	n := newNarrator(step)
+	n.recallRefusal(at, step)
+	a := Account{Sentence: n.buildSentence(step), Step: step}
+
+	for _, m := range Milestones(step) {
+		a.addEvent(Event{Kind: Concluded, Mark: m.Glyph, Text: m.Text, Node: m.Fact.Node, IsDecision: m.isDecision(after.System())})
 	}
 	if n.lost != "" {
-		a.addEvent(Event{Kind: Forgotten, Mark: "▼", Text: OnScreenIn(w, n.lost)})
+		a.addEvent(Event{Kind: Forgotten, Mark: "▼", Text: OnScreenIn(after, n.lost)})
 	}
-	for _, op := range endedOps(s.From, w) {
-		a.addEvent(Event{Kind: Answered, Mark: "→", Text: describeOutcome(w, op), Node: op.Client})
+	for _, op := range endedOps(before, after) {
+		a.addEvent(Event{Kind: Answered, Mark: "→", Text: describeOutcome(after, op), Node: op.Client})
 	}
-	a.Events = append(a.Events, violationEvents(w, at.Score)...)
-	if found := outlook.Describe(s.From, w, s.Choice); found.Blocks {
-		a.addEvent(Event{Kind: Blocked, Text: Clean(found.Text)})
+	a.Events = append(a.Events, violationEvents(after, at.Score)...)
+
+	// A blocked cluster is an event of its own. Any lesser consequence only continues the sentence.
+	consequence := outlook.Describe(before, after, step.Choice)
+	if consequence.Blocks {
+		a.addEvent(Event{Kind: Blocked, Text: Clean(consequence.Text)})
 	} else {
-		a.Consequence = Clean(found.Text)
+		a.Consequence = Clean(consequence.Text)
 	}
 	return a
 }

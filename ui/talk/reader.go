@@ -76,26 +76,15 @@ func (r *repl) printCard() {
 	r.session = r.reader.Run
 	r.reader.Keep()
 	c := r.reader.Card()
-	switch {
-	case c.Point.Parent == nil || c.Point == r.last.Point && c.Diagram == r.last.Diagram:
-	case c.Kind == run.Trying && c.Text != "", c.Kind == run.Closing: // no step leads there
-	case c.Diagram != "":
-		for _, line := range picture.DescribeCard(c) {
-			r.printf("%s", line)
-		}
-	case r.last.Point != nil:
-		for _, passed := range r.reader.RoutineSteps() {
-			if passed.Kind != run.YourTurn || passed.Point.Step > r.last.Point.Step { // else it has been printed
-				r.printf("%s", passed.Text)
-			}
-		}
-		r.printStep()
-	}
+	r.printStepsTo(c)
+
+	showsHistory := c.Grid && (c.Kind == run.Telling || c.Kind == run.Reached)
 	isNewPicture := c.Point != r.last.Point || !r.last.Grid || c.History != r.last.History
-	if c.Grid && (c.Kind == run.Telling || c.Kind == run.Reached) && isNewPicture && history.Exists(c.Point.World.System()) {
+	if showsHistory && isNewPicture && history.Exists(c.Point.World.System()) {
 		r.printSentences(history.View{At: c.Point, Name: c.History, Narrated: true})
 	}
 	r.last = c
+
 	if c.Title != "" {
 		r.printf("Chapter: %s.", c.Title)
 	}
@@ -106,23 +95,57 @@ func (r *repl) printCard() {
 		r.printf("%s", c.Verdict)
 		r.printf("%s", stripBraces(c.Explanation))
 	}
+	r.printTask(c)
+}
+
+// printStepsTo prints what has happened between the previous card and c.
+func (r *repl) printStepsTo(c run.Card) {
+	isUnchanged := c.Point == r.last.Point && c.Diagram == r.last.Diagram
+	followsNoStep := c.Point.Parent == nil || c.Kind == run.Closing || (c.Kind == run.Trying && c.Text != "")
+	if isUnchanged || followsNoStep {
+		return
+	}
+
+	switch {
+	case c.Diagram != "":
+		for _, line := range picture.DescribeCard(c) {
+			r.printf("%s", line)
+		}
+
+	case r.last.Point != nil:
+		for _, passed := range r.reader.RoutineSteps() {
+			isPrinted := passed.Kind == run.YourTurn && passed.Point.Step <= r.last.Point.Step
+			if !isPrinted {
+				r.printf("%s", passed.Text)
+			}
+		}
+		r.printStep()
+	}
+}
+
+// printTask prints what a card asks the user to do, or how that has turned out.
+func (r *repl) printTask(c run.Card) {
 	switch c.Kind {
 	case run.Asking:
 		r.printQuestion(c.Entry)
+
 	case run.Trying:
 		if msg := r.session.Trials[c.Entry]; msg != "" {
 			r.printf("%s", msg)
 			return
 		}
 		r.printf("%s", r.describeTrial(c.Entry))
+
 	case run.YourTurn:
 		if lost := r.reader.OutOfReach(); lost != "" {
 			r.printf("%s", stripBraces(lost))
 			return
 		}
 		r.printf("%s", stripBraces(r.session.Goal()))
+
 	case run.Reached:
 		r.printf("%s", strings.TrimPrefix(r.session.Goal(), "★ "))
+
 	case run.Closing:
 		r.printf("To keep: %s", c.Text)
 		if from := r.reader.Lesson.Exercise().Head.Lesson.Sources; len(from) > 0 {

@@ -26,39 +26,54 @@ const altWordLetters = "bdf"
 // Key converts a browser's keyboard event (its key, code and modifiers) to a key press. ours is
 // false if the key should be left to the browser.
 func Key(key, code string, ctrl, alt, shift, meta bool) (k tea.KeyPressMsg, ours bool) {
-	if letter, ok := strings.CutPrefix(code, "Key"); ok && alt && !ctrl {
-		letter = strings.ToLower(letter)
-		if strings.Contains(altWordLetters, letter) {
-			key = letter
-		} else if len(key) != 1 || !unicode.IsLetter(rune(key[0])) {
-			alt = false // the key types a symbol, such as @ on a Mac
-		}
+	// The code names the physical key, such as "KeyB", whatever the layout makes it type.
+	letter, isLetterKey := strings.CutPrefix(code, "Key")
+	if isLetterKey && alt && !ctrl {
+		key, alt = resolveAltKey(key, strings.ToLower(letter))
 	}
-	if shift {
-		k.Mod |= tea.ModShift
-	}
-	if ctrl {
-		k.Mod |= tea.ModCtrl
-	}
-	if alt {
-		k.Mod |= tea.ModAlt
-	}
+
+	k.Mod = combineModifiers(ctrl, alt, shift)
 	k.Code = specialKeys[key]
 	if k.Code != 0 {
 		return k, !meta
 	}
-	r, n := utf8.DecodeRuneInString(key)
+
+	r, size := utf8.DecodeRuneInString(key)
+	isCharacter := size > 0 && size == len(key) // and not a name, such as "Dead"
 	switch {
-	case n == 0 || n < len(key) || meta:
+	case !isCharacter || meta:
 		return k, false
-	case ctrl && !alt:
+	case ctrl && !alt: // both together are AltGr, which types text
 		k.Code = unicode.ToLower(r)
 		return k, strings.ContainsRune(ctrlLetters, k.Code)
 	case alt && !ctrl && unicode.IsLetter(r):
 		k.Code = r
 		return k, true
-	case r > unicode.MaxASCII && len(code) == len("KeyA") && strings.HasPrefix(code, "Key"):
-		return tea.KeyPressMsg{Code: r, Text: key, Mod: k.Mod & tea.ModShift, BaseCode: unicode.ToLower(rune(code[3]))}, true
+	case r > unicode.MaxASCII && isLetterKey && len(letter) == 1: // shortcuts work in non-Latin layouts too
+		base := unicode.ToLower(rune(letter[0]))
+		return tea.KeyPressMsg{Code: r, Text: key, Mod: k.Mod & tea.ModShift, BaseCode: base}, true
 	}
 	return tea.KeyPressMsg{Code: r, Text: key}, true
+}
+
+// resolveAltKey returns what Alt with the key of a letter means. Alt is no modifier if it only serves to type
+// a symbol, such as @ on a Mac.
+func resolveAltKey(typed, letter string) (key string, isModifier bool) {
+	if strings.Contains(altWordLetters, letter) {
+		return letter, true
+	}
+	return typed, len(typed) == 1 && unicode.IsLetter(rune(typed[0]))
+}
+
+func combineModifiers(ctrl, alt, shift bool) (mod tea.KeyMod) {
+	if shift {
+		mod |= tea.ModShift
+	}
+	if ctrl {
+		mod |= tea.ModCtrl
+	}
+	if alt {
+		mod |= tea.ModAlt
+	}
+	return mod
 }

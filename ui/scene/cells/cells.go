@@ -63,26 +63,13 @@ func (b Brush) Draw(c *canvas.Canvas, p *scene.Plan) {
 
 func (b Brush) drawElement(c *canvas.Canvas, t *scene.Placed) {
 	lit := b.Lit != nil && b.Lit(t)
+	if lit && (t.What == scene.Name || t.What == scene.Letter) { // visible without colour too
+		c.Put(t.X-1, t.Y, ">", canvas.Select.Bold())
+	}
+
 	switch t.What {
-	case scene.Frame:
-		border, st := canvas.Round, canvas.Frame
-		if lit || t.Named {
-			border, st = canvas.Heavy, canvas.Select
-		}
-		if b.Loud && t.Point {
-			border, st = canvas.Heavy, canvas.Plain.Bold()
-		}
-		c.Box(canvas.Rect{X: t.X, Y: t.Y, W: t.W, H: t.H}, "", border, st, canvas.Plain)
-	case scene.Lane:
-		side, st := "│", canvas.Frame
-		if lit || t.Named {
-			side, st = "┃", canvas.Select
-		}
-		if b.Loud && t.Point {
-			side, st = "┃", canvas.Plain.Bold()
-		}
-		c.VLine(t.X, t.Y, t.H, side, st)
-		c.VLine(t.X+t.W-1, t.Y, t.H, side, st)
+	case scene.Frame, scene.Lane:
+		b.drawOutline(c, t, lit)
 	case scene.Shut:
 		for y := range t.H {
 			c.HLine(t.X, t.Y+y, t.W, "░", canvas.Muted)
@@ -94,31 +81,55 @@ func (b Brush) drawElement(c *canvas.Canvas, t *scene.Placed) {
 	case scene.Value:
 		b.drawValue(c, t)
 	case scene.Star:
-		if t.Gone {
-			c.Text(t.X+1, t.Y, "·"+t.Text+"·", canvas.Muted)
-			return
-		}
-		x := c.Text(t.X, t.Y, "★ "+t.Text, b.emphasize(canvas.Good.Bold(), t))
-		if t.Apart {
-			c.Text(x, t.Y, " ≠", canvas.Fresh.Bold())
-		}
+		b.drawStar(c, t)
 	case scene.Name:
-		if lit {
-			c.Put(t.X-1, t.Y, ">", canvas.Select.Bold())
-		}
-		c.Text(t.X, t.Y, t.Text, b.emphasize(selectedIf(canvas.Hue(t.Hue-1).Bold(), lit || t.Named), t))
+		style := selectedIf(canvas.Hue(t.Hue-1).Bold(), lit || t.Named)
+		c.Text(t.X, t.Y, t.Text, b.emphasize(style, t))
 	case scene.Letter:
-		if lit {
-			c.Put(t.X-1, t.Y, ">", canvas.Select.Bold())
-		}
 		drawMail(c, t, lit)
 	case scene.Head:
 		c.Text(t.X, t.Y, t.Text, headStyle(t))
 	case scene.Phrase, scene.Chip:
 		drawPhrase(c, t, lit)
-	case scene.Stroke:
+	case scene.Stroke: // not drawn in cells
 	default:
 		c.Text(t.X, t.Y, t.Text, boldIf(canvas.Plain, t.New && t.What == scene.Saying))
+	}
+}
+
+// drawOutline draws the box of a Frame, or the two sides of a Lane.
+func (b Brush) drawOutline(c *canvas.Canvas, t *scene.Placed, lit bool) {
+	border := canvas.Heavy
+	side := "┃"
+	style := canvas.Frame
+	switch {
+	case b.Loud && t.Point:
+		style = canvas.Plain.Bold()
+	case lit || t.Named:
+		style = canvas.Select
+	default:
+		border = canvas.Round
+		side = "│"
+	}
+
+	if t.What == scene.Frame {
+		c.Box(canvas.Rect{X: t.X, Y: t.Y, W: t.W, H: t.H}, "", border, style, canvas.Plain)
+		return
+	}
+	c.VLine(t.X, t.Y, t.H, side, style)
+	c.VLine(t.X+t.W-1, t.Y, t.H, side, style)
+}
+
+// drawStar draws the value that is decided in a column.
+func (b Brush) drawStar(c *canvas.Canvas, t *scene.Placed) {
+	if t.Gone {
+		c.Text(t.X+1, t.Y, "·"+t.Text+"·", canvas.Muted)
+		return
+	}
+
+	end := c.Text(t.X, t.Y, "★ "+t.Text, b.emphasize(canvas.Good.Bold(), t))
+	if t.Apart {
+		c.Text(end, t.Y, " ≠", canvas.Fresh.Bold())
 	}
 }
 

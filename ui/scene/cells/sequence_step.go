@@ -31,63 +31,76 @@ func (l *Look) inkOr(st canvas.Style) canvas.Style {
 // drawMoment draws a step at position at on the time axis: its arrow, dots, label and notes. pen is
 // the glyph of the arrow's shaft.
 func (d *Diagram) drawMoment(m *scene.Moment, at int, pen string, look Look) {
-	st := look.Ink
+	labelStyle := look.Ink
 	if m.Arrow != nil {
 		d.drawArrow(m, at, pen, look)
 		if m.Arrow.End == scene.Lost {
-			st = look.inkOr(canvas.Danger)
+			labelStyle = look.inkOr(canvas.Danger)
 		}
 	}
-	for i := len(m.Dots) - 1; i >= 0; i-- {
-		sign := dotSymbols[m.Dots[i].Sort]
+
+	// Backwards, so that the first dot is on top and decides the style of the label.
+	for _, dot := range slices.Backward(m.Dots) {
+		sign := dotSymbols[dot.Sort]
 		if pen == "━" && sign.glyph == "●" {
 			sign.glyph = "○"
 		}
 		if m.Arrow == nil || m.Arrow.End == scene.Links {
-			st = look.inkOr(sign.style)
+			labelStyle = look.inkOr(sign.style)
 		}
-		d.putGlyph(at, d.lane[m.Dots[i].Lane], sign.glyph, look.inkOr(sign.style).Bold())
+		d.putGlyph(at, d.lane[dot.Lane], sign.glyph, look.inkOr(sign.style).Bold())
 	}
-	long := 1
+
+	length := 1 // of the label, along the time axis
 	if d.Right {
-		long = d.labelWidth(m.Text, maxLabelWidth)
+		length = d.labelWidth(m.Text, maxLabelWidth)
 	}
 	switch {
 	case m.Arrow != nil && !d.Right:
-		d.labelArrow(m, at, st, look.Ends)
+		d.labelArrow(m, at, labelStyle, look.Ends)
 	case m.Arrow != nil:
-		d.writeBelow(at, long, d.lane[m.Arrow.To], m.Text, st)
+		d.writeBelow(at, length, d.lane[m.Arrow.To], m.Text, labelStyle)
 	case len(m.Dots) > 0:
-		d.writeBeside(at, long, d.lane[m.Dots[0].Lane], m.Text, st)
+		d.writeBeside(at, length, d.lane[m.Dots[0].Lane], m.Text, labelStyle)
 	default:
-		d.writeBeside(at, long, d.lane[0], m.Text, st)
+		d.writeBeside(at, length, d.lane[0], m.Text, labelStyle)
 	}
-	at++
+
+	at += length
+	for _, note := range m.Notes {
+		at += d.drawNote(note, at, look)
+	}
+}
+
+// drawNote draws a note at position at, and returns its length along the time axis.
+func (d *Diagram) drawNote(note scene.Note, at int, look Look) int {
+	style := canvas.Plain.Bold()
+	switch {
+	case look.Ink == canvas.Muted:
+		style = canvas.Muted
+	case note.Bad:
+		style = canvas.Danger.Bold()
+	case note.Good:
+		style = canvas.Good.Bold()
+	}
+
+	length := 1
+	lane := d.lane[max(0, note.Lane)]
+	firstLine := note.Text
 	if d.Right {
-		at += long - 1
-	}
-	for _, n := range m.Notes {
-		st := canvas.Plain.Bold()
-		switch {
-		case look.Ink == canvas.Muted:
-			st = canvas.Muted
-		case n.Bad:
-			st = canvas.Danger.Bold()
-		case n.Good:
-			st = canvas.Good.Bold()
+		length = d.labelWidth(note.Text, maxNoteWidth)
+	} else if lines := d.wrapNote(note.Text); len(lines) > 1 {
+		length = len(lines)
+		lane = d.edge // it needs the whole width
+		firstLine = lines[0]
+		for i := 1; i < length; i++ {
+			d.writeBeside(at+i, 1, lane, lines[i], style)
 		}
-		long, lane := 1, d.lane[max(0, n.Lane)]
-		if d.Right {
-			long = d.labelWidth(n.Text, maxNoteWidth)
-		} else if lines := d.wrapNote(n.Text); len(lines) > 1 {
-			long, lane, n.Text = len(lines), d.edge, lines[0]
-			for i := 1; i < long; i++ {
-				d.writeBeside(at+i, 1, lane, lines[i], st)
-			}
-		}
-		d.putGlyph(at, d.writeBeside(at, long, lane, n.Text, st), n.Mark, st)
-		at += long
 	}
+
+	markAt := d.writeBeside(at, length, lane, firstLine, style)
+	d.putGlyph(at, markAt, note.Mark, style)
+	return length
 }
 
 // direction returns the sign of b - a.

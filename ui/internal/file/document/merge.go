@@ -137,38 +137,69 @@ func (m *merger) appendStep(from, step *timeline.Point) *timeline.Point {
 
 // apply repeats a change other than a mark, and reports whether it could.
 func (m *merger) apply(c recfile.Change) bool {
-	at, e := m.reach(c.At), c.Entry
-	switch {
-	case at == nil:
+	at := m.reach(c.At)
+	e := c.Entry
+	isHandWritten := !m.isRecording()
+
+	// A hand-written file takes no new steps. They need a copy, unless the user has taken them back.
+	if at == nil {
 		if !m.branches.IsHidden(c.At) {
 			m.NeedsCopy = true
 			m.lacksEdits = m.lacksEdits || (e != nil && e.Kind != script.Comment)
 		}
-		return !m.isRecording()
-	case e == nil, e.Kind == script.Unlock, e.Kind == script.Mark:
-	case !m.isRecording() && recfile.IsPending(*e) && e.Line == 0:
+		return isHandWritten
+	}
+	if e == nil || e.Kind == script.Unlock || e.Kind == script.Mark {
+		return true
+	}
+
+	isFromScript := e.Line > 0
+	switch {
+	case isHandWritten && recfile.IsPending(*e) && !isFromScript:
 		m.NeedsCopy = true
-	case !m.isRecording() && (e.Kind == script.Answered || recfile.IsStatus(*e) || recfile.IsAboutStep(*e)):
-	case e.Line > 0 && m.hasEntry(at, e):
+	case isHandWritten && (e.Kind == script.Answered || recfile.IsStatus(*e) || recfile.IsAboutStep(*e)):
+		// Only a recording keeps track of the session.
+	case isFromScript && m.hasEntry(at, e):
+		// Playing an entry of the file must not add it again.
 	case c.IsEdit:
-		isOther := func(v *visit) bool { return !slices.Equal(v.paragraphs(e.Kind), c.Before) }
-		seen := slices.DeleteFunc(slices.Clone(m.at[at]), isOther)
-		if len(seen) == 0 {
-			return false
-		}
-		shownVisit(seen).edited[e.Kind] = splitText(e.Text)
-	case recfile.IsStatus(*e):
+		return m.applyEdit(at, c)
+	default:
+		m.insertEntry(at, e)
+	}
+	return true
+}
+
+// applyEdit replaces paragraphs at a point. It reports false if the file lacks the text that the user has edited.
+func (m *merger) applyEdit(at *timeline.Point, c recfile.Change) bool {
+	kind := c.Entry.Kind
+	hasOtherText := func(v *visit) bool { return !slices.Equal(v.paragraphs(kind), c.Before) }
+	matching := slices.DeleteFunc(slices.Clone(m.at[at]), hasOtherText)
+	if len(matching) == 0 {
+		return false
+	}
+
+	shownVisit(matching).edited[kind] = splitText(c.Entry.Text)
+	return true
+}
+
+// insertEntry adds an entry at a point: at the end of the file if its place among the moves matters, and
+// else where the file shows that point.
+func (m *merger) insertEntry(at *timeline.Point, e *script.Entry) {
+	isStatus := recfile.IsStatus(*e)
+	dependsOnOrder := isStatus || e.Line > 0 || recfile.IsOfInputs(*e)
+	if !dependsOnOrder {
+		shownVisit(m.at[at]).addEntry(e)
+		return
+	}
+
+	// A status that hides steps applies to the branch just left, so the file has to come from there too.
+	if isStatus {
 		if left := m.reach(m.left); left != nil && e.Text != recfile.Kept.Entry().Text {
 			m.moveTo(left)
 		}
-		fallthrough
-	case e.Line > 0, recfile.IsOfInputs(*e): // their place among the moves matters
-		m.moveTo(at)
-		m.last().addEntry(e)
-	default:
-		shownVisit(m.at[at]).addEntry(e)
 	}
-	return true
+	m.moveTo(at)
+	m.last().addEntry(e)
 }
 
 // keepRepeatedSteps marks the hidden steps that the session has taken again as kept. The file has their

@@ -86,51 +86,76 @@ func (f *frame) addCards(contents []*content, fits []fitted, footers []Mark) {
 	}
 }
 
-// lookOfCard returns the look of a card. A card that is down is bright only at the step of its crash.
+// lookOfCard returns the look of a card: that of its state, with emphasis for what has just happened. Each
+// kind of emphasis overrides those before it.
 func (f *frame) lookOfCard(c *content) cardLook {
-	look := cardLook{Light, cmp.Or(c.hue, Muted), c.hue | Bold, Span{Text: c.state, Style: Muted}, ""}
+	look := f.lookOfState(c)
+	isOnCard := func(id engine.NodeID) bool { return f.byID[id] == c.host }
+	outline := func(edge Style) {
+		if !c.down && !c.unknown { // their frames say so, and must stay
+			look.frame = Heavy
+			look.edge = edge
+		}
+	}
+
+	if last := f.lastChoice(); look.frame == Light && isOnCard(last.Actor()) && actsOnHost(last) {
+		look.edge = c.hue
+		wouldLookLikeLeader := f.plan.shape == rowShape && f.hasLeaders()
+		if !wouldLookLikeLeader {
+			look.frame = Heavy
+			look.name |= Filled
+		}
+	}
+
+	note := &f.notes[c.host.index]
+	if note.decided != "" && !c.down {
+		look.frame = Heavy
+		look.edge = Good
+		if c.state == "" {
+			look.state = Span{Text: "★ " + note.decided, Style: Good | Bold}
+		}
+	}
+	if note.frame != Plain {
+		outline(note.frame)
+	}
+
+	if slices.ContainsFunc(f.AtFault, isOnCard) {
+		look.name = Danger | Filled | Bold
+		look.state.Style = Danger | Bold
+		outline(Danger)
+	}
+
+	if slices.ContainsFunc(f.Highlight, isOnCard) || isOnCard(f.Asked) {
+		look.name = Select | Filled | Bold
+		outline(Select)
+	}
+	return look
+}
+
+// lookOfState returns the look of a card without emphasis. A card that is down is bright only at the step
+// of its crash.
+func (f *frame) lookOfState(c *content) cardLook {
+	look := cardLook{frame: Light, edge: cmp.Or(c.hue, Muted), name: c.hue | Bold}
+	look.state = Span{Text: c.state, Style: Muted}
+
 	switch {
 	case c.unknown:
-		look.frame, look.edge, look.name = Unknown, Faint, Muted|Bold
+		look = cardLook{frame: Unknown, edge: Faint, name: Muted | Bold, state: look.state}
+
 	case c.down:
-		look = cardLook{Crashed, Faint, Muted, Span{Text: downState, Style: Danger | Bold}, "down"}
+		look = cardLook{frame: Crashed, edge: Faint, name: Muted, unmarkedState: "down"}
+		look.state = Span{Text: downState, Style: Danger | Bold}
 		if last := f.lastChoice(); last.Verb == engine.CrashHost && f.byID[last.From] == c.host {
 			look.edge = Danger
 			look.name = Danger | Filled | Bold
 		}
+
 	case c.leads:
-		look = cardLook{Heavy, c.hue, c.hue | Filled | Bold, Span{Text: leaderMark + c.state, Style: c.hue | Bold}, c.state}
+		look = cardLook{frame: Heavy, edge: c.hue, name: c.hue | Filled | Bold, unmarkedState: c.state}
+		look.state = Span{Text: leaderMark + c.state, Style: c.hue | Bold}
+
 	case c.hue != Plain && c.host.group == f.peers:
 		look.state.Style = c.hue | Bold
-	}
-	highlighted := slices.ContainsFunc(f.Highlight, func(id engine.NodeID) bool { return f.byID[id] == c.host })
-	if last := f.lastChoice(); look.frame == Light && f.byID[last.Actor()] == c.host && actsOnHost(last) {
-		look.edge = c.hue
-		if f.plan.shape != rowShape || !f.hasLeaders() { // there, it would look like another leader
-			look.frame, look.name = Heavy, look.name|Filled
-		}
-	}
-	note := &f.notes[c.host.index]
-	if word := note.decided; word != "" && !c.down {
-		look.frame, look.edge = Heavy, Good
-		if c.state == "" {
-			look.state = Span{Text: "★ " + word, Style: Good | Bold}
-		}
-	}
-	if note.frame != Plain && !c.down && !c.unknown {
-		look.frame, look.edge = Heavy, note.frame
-	}
-	if slices.ContainsFunc(f.AtFault, func(id engine.NodeID) bool { return f.byID[id] == c.host }) {
-		look.name, look.state.Style = Danger|Filled|Bold, Danger|Bold
-		if !c.down && !c.unknown {
-			look.frame, look.edge = Heavy, Danger
-		}
-	}
-	if highlighted || f.byID[f.Asked] == c.host {
-		look.name = Select | Filled | Bold
-		if !c.down && !c.unknown {
-			look.frame, look.edge = Heavy, Select
-		}
 	}
 	return look
 }

@@ -120,27 +120,50 @@ func (f *frame) placeUrgentLabel(d *chipDraft, berth track) {
 // deservesLabel reports whether a message should get a label if there is room. Without a lane, a repeat
 // of a label that the picture has, as in a broadcast, gets one only if repeats is set.
 func (f *frame) deservesLabel(d *chipDraft, repeats bool) bool {
-	if d.tier == stuckTier || d.progress < 0 && d.rank >= maxLinkLabels {
+	isFarBackInQueue := d.progress < 0 && d.rank >= maxLinkLabels
+	if d.tier == stuckTier || isFarBackInQueue {
 		return false
 	}
+
 	d.look = f.currentLook(d)
-	switch {
-	case d.route.Port != nil && (f.hasSameLabel(d) || f.isOnDeadTrunk(d)):
+	if f.isClutter(d) {
 		return false
-	case f.Running && (d.look.quiet && !f.isAwaited(d) || d.progress < 0 || f.cuts.has(d.from, d.to)):
-		return false
-	case f.isOverdue(d):
-		return false
-	case f.Time != nil && d.route.Port != nil && f.isBackground(d):
-		return false
-	case d.route.lanes != nil:
+	}
+	if d.route.lanes != nil { // there, the label takes no room from others
 		return true
-	case d.route.Square && d.to.group.role.Sink, f.isCrowded() && (repeats || !f.isOfKeyMoment(d.Message)):
+	}
+
+	switch {
+	case d.route.Square && d.to.group.role.Sink:
+		return false
+	case f.isCrowded() && (repeats || !f.isOfKeyMoment(d.Message)):
 		return false
 	case repeats:
 		return f.plan.isRoomy() || !f.Running
 	}
-	return !slices.ContainsFunc(f.pic.Chips, func(c Chip) bool {
+	return !f.isBroadcastLabelled(d)
+}
+
+// isClutter reports whether the label of a message would only distract, however much room there is.
+func (f *frame) isClutter(d *chipDraft) bool {
+	isBetweenRows := d.route.Port != nil
+	if isBetweenRows && (f.hasSameLabel(d) || f.isOnDeadTrunk(d)) {
+		return true
+	}
+
+	// In a moving picture, the eye can follow only a few labels.
+	if f.Running {
+		isRoutine := d.look.quiet && !f.isAwaited(d)
+		if isRoutine || d.progress < 0 || f.cuts.has(d.from, d.to) {
+			return true
+		}
+	}
+	return f.isOverdue(d) || (f.Time != nil && isBetweenRows && f.isBackground(d))
+}
+
+// isBroadcastLabelled reports whether the picture has the label of d already, from the same sender and step.
+func (f *frame) isBroadcastLabelled(d *chipDraft) bool {
+	return slices.ContainsFunc(f.pic.Chips, func(c Chip) bool {
 		other := c.Messages[0]
 		return other.From == d.From && other.Sent == d.Sent && f.lookOf(other.Message).labels[0] == d.look.labels[0]
 	})

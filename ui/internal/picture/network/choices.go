@@ -87,44 +87,70 @@ func (n *Network) choiceLabels(c engine.Choice) []string {
 
 // placeChoice puts the longest line that fits on the card or link that a choice acts on.
 func (f *frame) placeChoice(c engine.Choice, lines []Line, footers []Mark) {
-	h, other := f.byID[c.From], f.byID[c.To]
-	x, y := f.plan.area.W/2, 0
+	from := f.byID[c.From]
+	to := f.byID[c.To]
+	isSelectedPartition := c.Verb == engine.PartitionHosts && c == f.Next
+
+	x, y := f.plan.area.W/2, 0 // for a choice without a place of its own
 	switch {
-	case c.Verb == engine.PartitionHosts && c == f.Next && f.plan.shape == rowShape:
+	case isSelectedPartition && f.plan.shape == rowShape:
 		x = f.plan.gutter.X + f.plan.gutter.W/2
 		f.markSides(f.sidesOfChoice(c), Select)
-	case c.Verb == engine.PartitionHosts && c == f.Next:
+
+	case isSelectedPartition:
 		if b := f.borderOf(f.sidesOfChoice(c)); b != nil && len(b.walls) > 0 {
 			f.addWall(b, Select, nil)
 			x, y = b.walls[0].X, b.walls[0].Y
 		}
-	case h != nil && other != nil && h != other:
-		route := f.route(h, other)
+
+	case from != nil && to != nil && from != to:
+		route := f.route(from, to)
 		x, y = route.Path[route.Path.index(0.5)].Cell()
 		f.lightLink(route, route.Path, Select, Selected)
-	case h != nil:
-		box := f.boxes[h.index]
-		x, y = box.X+box.W/2, box.Y+box.H-1
-		room, hasEdge := box.W-2, f.plan.slots[h.index].framed
-		if f.plan.shape == rowShape && !hasEdge {
-			room, hasEdge = box.W-h.group.nameWidth()-3, true
-		}
-		if f.plan.shape == rowShape {
-			x = box.X
-		}
-		fits := slices.IndexFunc(lines, func(l Line) bool { return l.Width() <= room })
-		isTaken := footers[h.index].Line != nil || f.notes[h.index].notable || f.notes[h.index].frame != Plain
-		if fits >= 0 && hasEdge && !isTaken {
-			footers[h.index] = Mark{Text: Text{box.X + 1, y, lines[fits]}, Target: Target{Choice: c}}
+
+	case from != nil:
+		box := f.boxes[from.index]
+		y = box.Y + box.H - 1
+		if line, fits := f.fitFooter(from, lines); fits && footers[from.index].Line == nil {
+			footers[from.index] = Mark{Text: Text{box.X + 1, y, line}, Target: Target{Choice: c}}
 			return
 		}
+		x = box.X
+		if f.plan.shape != rowShape {
+			x += box.W / 2
+		}
 	}
+
 	for _, line := range lines {
 		if at, found := f.room.findNear(x, y, line.Width(), nil); found {
 			f.addMark(Mark{Text: Text{at.x, at.y, line}, Target: Target{Choice: c}})
 			return
 		}
 	}
+}
+
+// fitFooter returns the first line that fits on the bottom edge of a card, unless an important note is there.
+func (f *frame) fitFooter(h *host, lines []Line) (Line, bool) {
+	if note := &f.notes[h.index]; note.notable || note.frame != Plain {
+		return nil, false
+	}
+
+	room := f.boxes[h.index].W
+	switch {
+	case f.plan.slots[h.index].framed:
+		room -= 2 // the corners
+	case f.plan.shape == rowShape:
+		room -= h.group.nameWidth() + 3 // it shares the line with the name
+	default:
+		return nil, false
+	}
+
+	for _, line := range lines {
+		if line.Width() <= room {
+			return line, true
+		}
+	}
+	return nil, false
 }
 
 // sidesOfChoice returns the side of each host after a partition.

@@ -44,46 +44,68 @@ func (f *frame) readNotes() []cardNote {
 	if f.At == nil {
 		return notes
 	}
+
 	if !f.hidesOutcome() && !f.hidden.has(quorumsName) {
 		f.overlap = f.tracker.Quorums(f.At)
 	}
 	f.noteQuorums(notes)
-	settled := make([]bool, len(f.hosts))
-	settle := func(id engine.NodeID, note cardNote) {
-		if h := f.byID[id]; !settled[h.index] && (f.Eyes == nil || f.byID[f.Eyes.Node] == h) {
-			if !f.Running && note.step != nil && note.step != f.recent[0].Step {
-				if f.plan.shape == rowShape && !note.refusal { // it would seem to be about the card's current tally
-					return
-				}
-				note.style, note.compared = Muted, nil // at rest, only the last step stands out
-				note.frame = Plain
-			}
-			settled[h.index], notes[h.index] = true, note
+
+	// The steps come newest first, so a host keeps the first note that it is offered.
+	isFinal := make([]bool, len(f.hosts))
+	offer := func(id engine.NodeID, note cardNote) {
+		h := f.byID[id]
+		isVisible := f.Eyes == nil || f.byID[f.Eyes.Node] == h
+		if isFinal[h.index] || !isVisible {
+			return
+		}
+		if faded, isShown := f.fadeOldNote(note); isShown {
+			notes[h.index] = faded
+			isFinal[h.index] = true
 		}
 	}
+
 	keepsRoutine := !f.Running && f.At.Choice.Verb != engine.DropMsg // they would outshine the lost message
 	for _, s := range f.recent {
 		decisions := explain.Decisions(s.Step)
 		for _, d := range decisions {
 			if d.Notable && f.World.Up(d.Node) {
-				settle(d.Node, f.newNotableNote(d, s))
+				offer(d.Node, f.newNotableNote(d, s))
 			}
 		}
+
 		for _, id := range f.newMembers(s.Step) {
 			note := notes[f.byID[id].index]
 			if slices.Contains(f.overlap.Both(), id) && f.lastChoice().Verb != engine.CrashHost {
-				note.style, note.frame = Select|Filled|Bold, Select
+				note.style = Select | Filled | Bold
+				note.frame = Select
 				note.compared = strings.Fields(f.displayText(f.overlap.Read.Value))
 			}
-			settle(id, note)
+			offer(id, note)
 		}
+
 		for _, d := range decisions {
 			if (s.fresh || keepsRoutine) && f.World.Up(d.Node) {
-				settle(d.Node, newDecisionNote(d, s.Step))
+				offer(d.Node, newDecisionNote(d, s.Step))
 			}
 		}
 	}
 	return notes
+}
+
+// fadeOldNote mutes or hides the note of an earlier step, since only the last step stands out at rest.
+func (f *frame) fadeOldNote(note cardNote) (faded cardNote, isShown bool) {
+	isOld := note.step != nil && note.step != f.recent[0].Step
+	if f.Running || !isOld {
+		return note, true
+	}
+	if f.plan.shape == rowShape && !note.refusal { // it would seem to be about the card's current tally
+		return note, false
+	}
+
+	note.style = Muted
+	note.frame = Plain
+	note.compared = nil
+	return note, true
 }
 
 // newDecisionNote returns the note for a decision. A routine one is quiet, and highlights nothing.

@@ -152,9 +152,11 @@ func (f *frame) isRecentLoss(m *engine.Message) bool {
 // addLoss marks the place at which a message was lost. It has its label if the last step lost it, or if
 // the loss was unexpected.
 func (f *frame) addLoss(m *engine.Message, progress float64) {
-	from, to, look := f.byID[m.From], f.byID[m.To], f.lookOf(m)
-	route, isCut := f.routeOf(m), f.cuts.has(from, to)
-	mark, word := Span{Text: lostMark, Style: Danger | Bold}, Span{Text: "lost ", Style: Danger}
+	from := f.byID[m.From]
+	to := f.byID[m.To]
+	look := f.lookOf(m)
+	route := f.routeOf(m)
+
 	isNews := f.lastChoice().Verb == engine.DropMsg && len(f.recent) > 0 && f.recent[0].Taken.Same(m)
 	if !f.Running {
 		f.addIdleLink(route)
@@ -162,6 +164,7 @@ func (f *frame) addLoss(m *engine.Message, progress float64) {
 	if isNews {
 		f.lightLink(route, f.passablePart(route), look.hue, Recent)
 	}
+
 	isToDownRow := route.Port != nil && !f.World.HostUp(to.id)
 	if f.Running && isToDownRow && look.reply { // its trunk is gone
 		return
@@ -169,23 +172,39 @@ func (f *frame) addLoss(m *engine.Message, progress float64) {
 	if !isNews && f.leavesMajority(from, to) { // a mark on its sender's lane would suggest that the sender is cut off
 		return
 	}
-	if isNews || (!f.Running || route.lanes != nil) && !look.quiet && !isCut && !isToDownRow {
-		for _, form := range f.formsFor(look, route) {
-			body := formatBody(form, Danger, Danger)
-			if !form.tight && f.placeStopped(m, pointAlong(route, append(slices.Clip(body), word), mark), progress) {
-				return
-			}
-			if f.placeStopped(m, pointAlong(route, body, mark), progress) { // the word gives way before the evidence
-				return
-			}
-		}
+
+	mark := Span{Text: lostMark, Style: Danger | Bold}
+	isCut := f.cuts.has(from, to)
+	isUnexpected := !isCut && !isToDownRow
+	isReadable := !f.Running || route.lanes != nil
+	wantsLabel := isNews || (isUnexpected && isReadable && !look.quiet)
+	if wantsLabel && f.placeLossLabel(m, route, mark, progress) {
+		return
 	}
+
 	if route.Port != nil {
 		f.markPath(f.lanePath(route), progress, Line{mark})
 		return
 	}
 	if isCut {
-		progress = min(1, 2*progress)
+		progress = min(1, 2*progress) // the passable part stands for the first half of the flight
 	}
 	f.markPath(f.passablePart(route), progress, Line{mark})
+}
+
+// placeLossLabel places the longest label of a lost message that fits, and reports whether there is one.
+func (f *frame) placeLossLabel(m *engine.Message, route *Route, mark Span, progress float64) bool {
+	word := Span{Text: "lost ", Style: Danger}
+	place := func(body Line) bool { return f.placeStopped(m, pointAlong(route, body, mark), progress) }
+
+	for _, form := range f.formsFor(f.lookOf(m), route) {
+		body := formatBody(form, Danger, Danger)
+		if !form.tight && place(append(slices.Clip(body), word)) {
+			return true
+		}
+		if place(body) { // the word gives way before the evidence
+			return true
+		}
+	}
+	return false
 }

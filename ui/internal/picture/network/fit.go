@@ -169,52 +169,90 @@ func (r *row) isMissed() bool { return r.spoken != "" && r.rank < optionalRank |
 
 // pack sets the lines of a card from its rows. With joinAll, any row may continue a line.
 func (ft *fitter) pack(out *fitted, joinAll bool) {
-	out.lines, out.wrapped, out.cut = out.lines[:0], false, false
-	valueWidth := 0
+	out.lines = out.lines[:0]
+	out.wrapped = false
+	out.cut = false
+
+	siblingWidth := 0
 	for _, r := range out.rows {
 		if r.kind == siblingRow {
-			valueWidth = max(valueWidth, Width(r.label.Text))
+			siblingWidth = max(siblingWidth, Width(r.label.Text))
 		}
 	}
+
 	for i, r := range out.rows {
-		// A key starts a line, so that it never follows the value of another.
-		mayJoin := r.inline || (joinAll && !r.isKeyHeading)
-		if last := len(out.lines) - 1; last >= 0 && mayJoin && (last > 0 || ft.titleRoom == 0) {
-			gap := Span{Text: ft.regionAt(last).separator, Style: Muted}
-			if out.rows[i-1].values[fullForm] == nil && out.rows[i-1].kind != siblingRow && ft.regions == nil { // a heading
-				gap.Text = " "
-			}
-			used, next := out.lines[last].Width()+Width(gap.Text), ft.formatRow(r, out.form, 0)
-			if used+next.Width() > ft.width && joinAll && out.form == bareForm && r.kind == countRow {
-				next = r.values[bareForm]
-			}
-			if used+next.Width() <= ft.regionAt(last).width {
-				out.lines[last] = slices.Concat(out.lines[last], Line{gap}, next)
-				continue
-			}
-		}
-		if ft.regions != nil {
-			line := r.format(out.form, 0)
-			for len(out.lines) < ft.height && line.Width() > ft.regionAt(len(out.lines)).width {
-				out.lines = append(out.lines, nil)
-			}
-			out.lines = append(out.lines, line)
+		if ft.continueLine(out, i, joinAll) {
 			continue
 		}
+		if ft.regions != nil {
+			ft.appendToRegion(out, r.format(out.form, 0))
+			continue
+		}
+
+		// Rows with a line of their own are aligned by padding their labels.
+		sharesLine := r.inline || (i+1 < len(out.rows) && out.rows[i+1].inline)
 		pad := 0
-		switch startsLine := i+1 < len(out.rows) && out.rows[i+1].inline; {
+		switch {
 		case r.kind == siblingRow && !joinAll:
-			pad = valueWidth
-		case out.form == fullForm && !startsLine && !r.inline:
+			pad = siblingWidth
+		case out.form == fullForm && !sharesLine:
 			pad = ft.labelWidth
 		}
+
 		lines := ft.wrapRow(r, out.form, pad)
-		out.lines, out.wrapped = append(out.lines, lines...), out.wrapped || len(lines) > 1
-		out.cut = out.cut || len(lines) > 1 && r.format(out.form, pad).longestWord() > ft.width
+		out.lines = append(out.lines, lines...)
+		if len(lines) > 1 {
+			out.wrapped = true
+			out.cut = out.cut || r.format(out.form, pad).longestWord() > ft.width
+		}
 	}
-	if ft.titleRoom > 0 && len(out.lines) > 0 && (out.lines[0].Width() > ft.titleRoom || out.rows[0].key != "") {
+
+	// The line beside the title stays empty if the first row is too wide for it, or belongs to a key.
+	startsBesideTitle := ft.titleRoom > 0 && len(out.lines) > 0
+	if startsBesideTitle && (out.lines[0].Width() > ft.titleRoom || out.rows[0].key != "") {
 		out.lines = slices.Insert(out.lines, 0, nil)
 	}
+}
+
+// continueLine appends row i to the last line, and reports whether that was allowed and there was room.
+func (ft *fitter) continueLine(out *fitted, i int, joinAll bool) bool {
+	r := out.rows[i]
+	last := len(out.lines) - 1
+
+	// A key starts a line, so that it never follows the value of another.
+	mayJoin := r.inline || (joinAll && !r.isKeyHeading)
+	isBesideTitle := last == 0 && ft.titleRoom != 0
+	if last < 0 || !mayJoin || isBesideTitle {
+		return false
+	}
+
+	gap := Span{Text: ft.regionAt(last).separator, Style: Muted}
+	previous := out.rows[i-1]
+	followsHeading := previous.values[fullForm] == nil && previous.kind != siblingRow
+	if followsHeading && ft.regions == nil {
+		gap.Text = " "
+	}
+
+	used := out.lines[last].Width() + Width(gap.Text)
+	next := ft.formatRow(r, out.form, 0)
+	mayDropLabel := joinAll && out.form == bareForm && r.kind == countRow
+	if mayDropLabel && used+next.Width() > ft.width {
+		next = r.values[bareForm]
+	}
+	if used+next.Width() > ft.regionAt(last).width {
+		return false
+	}
+
+	out.lines[last] = slices.Concat(out.lines[last], Line{gap}, next)
+	return true
+}
+
+// appendToRegion puts a line in the next region that is wide enough, and leaves those before it empty.
+func (ft *fitter) appendToRegion(out *fitted, line Line) {
+	for len(out.lines) < ft.height && line.Width() > ft.regionAt(len(out.lines)).width {
+		out.lines = append(out.lines, nil)
+	}
+	out.lines = append(out.lines, line)
 }
 
 // wrapRow returns the lines of a row that starts a line. The caller must not modify them.

@@ -139,59 +139,83 @@ func (f *frame) currentLook(d *chipDraft) *messageLook {
 // addForms lists the labels of a chip. Its name and its details give way before its payload does.
 func (n *Network) addForms(look *messageLook, chip *engine.Chip) {
 	short := cmp.Or(chip.Short, chip.Name)
-	add := func(text, payload string) {
-		nameless := text == "" || slices.Contains(chip.Details, text)
-		evidence := payload
-		if i := slices.IndexFunc(chip.Details, func(detail string) bool { return strings.HasSuffix(text, " "+detail) }); i >= 0 {
-			evidence += chip.Details[i]
-		}
-		if chip.Denied && !strings.Contains(text, refusedMark) {
-			text = refusedMark + " " + text
-		}
-		if look.payloadHue == look.hue {
-			text, payload = strings.TrimSpace(text)+" "+payload, ""
-		}
-		form := labelForm{text: n.displayText(strings.TrimSpace(text)), payload: n.displayText(payload), evidence: evidence, nameless: nameless}
-		look.addForm(form)
-		if form.text != "" && form.payload != "" {
-			form.tight = true
-			look.addForm(form)
-		}
-	}
+	payloads := slices.Concat(n.versionPayloads(chip.Versions), chip.Payload)
+
 	var texts []string
 	for _, detail := range chip.Details {
 		texts = append(texts, chip.Name+" "+detail, short+" "+detail)
 	}
-	payloads := slices.Concat(n.versionPayloads(chip.Versions), chip.Payload)
 	if payloads == nil && len(chip.Details) > 0 && Width(short) > longNameWidth {
 		texts = append(texts, chip.Details...)
 	}
 	texts = append(texts, chip.Name, short)
+
 	for i, payload := range payloads {
 		// Without the details, the ballot of a reported vote would read as the message's own.
-		needsDetails := chip.Details != nil && i < len(payloads)-1 && strings.HasPrefix(payload, itoa(chip.PayloadTint.Round)+".")
+		isShortest := i == len(payloads)-1
+		needsDetails := chip.Details != nil && !isShortest && strings.HasPrefix(payload, itoa(chip.PayloadTint.Round)+".")
 		for _, text := range texts {
-			if !needsDetails || text != chip.Name && text != short {
-				add(text, payload)
+			hasDetails := text != chip.Name && text != short
+			if hasDetails || !needsDetails {
+				n.addLabelForm(look, chip, text, payload)
 			}
 		}
 	}
-	for _, payload := range payloads {
-		if len(chip.Versions) < 2 || Width(payload) <= maxLabelWidth/2 {
-			add("", payload)
+	n.addPayloadForms(look, chip, payloads)
+
+	if payloads == nil {
+		for _, text := range texts {
+			n.addLabelForm(look, chip, text, "")
 		}
 	}
-	if len(chip.Versions) < 2 && payloads != nil { // only for a link that carries no payload whole
-		add("", truncateText(payloads[len(payloads)-1], maxLabelWidth/2))
-	}
-	if len(chip.Versions) > 1 { // half a list would look like fewer siblings
-		add("", itoa(len(chip.Versions))+" siblings")
-	}
-	for i := 0; i < len(texts) && payloads == nil; i++ {
-		add(texts[i], "")
-	}
 	if look.forms == nil {
-		add(cmp.Or(truncateText(sanitize(chip.Name), maxLabelWidth/2), "message"), "")
+		name := truncateText(sanitize(chip.Name), maxLabelWidth/2)
+		n.addLabelForm(look, chip, cmp.Or(name, "message"), "")
+	}
+}
+
+// addPayloadForms lists the labels that have nothing but a payload.
+func (n *Network) addPayloadForms(look *messageLook, chip *engine.Chip, payloads []string) {
+	hasSiblings := len(chip.Versions) > 1
+	for _, payload := range payloads {
+		if !hasSiblings || Width(payload) <= maxLabelWidth/2 {
+			n.addLabelForm(look, chip, "", payload)
+		}
+	}
+
+	// The last resort, for a link that carries no payload whole.
+	switch {
+	case hasSiblings: // half a list would look like fewer siblings
+		n.addLabelForm(look, chip, "", itoa(len(chip.Versions))+" siblings")
+	case payloads != nil:
+		n.addLabelForm(look, chip, "", truncateText(payloads[len(payloads)-1], maxLabelWidth/2))
+	}
+}
+
+// addLabelForm lists one label of a chip, followed by its tight form if it has two parts.
+func (n *Network) addLabelForm(look *messageLook, chip *engine.Chip, text, payload string) {
+	form := labelForm{evidence: payload, nameless: text == "" || slices.Contains(chip.Details, text)}
+	for _, detail := range chip.Details {
+		if strings.HasSuffix(text, " "+detail) {
+			form.evidence += detail
+			break
+		}
+	}
+
+	if chip.Denied && !strings.Contains(text, refusedMark) {
+		text = refusedMark + " " + text
+	}
+	if look.payloadHue == look.hue { // one colour needs only one part
+		text = strings.TrimSpace(text) + " " + payload
+		payload = ""
+	}
+	form.text = n.displayText(strings.TrimSpace(text))
+	form.payload = n.displayText(payload)
+	look.addForm(form)
+
+	if form.text != "" && form.payload != "" {
+		form.tight = true
+		look.addForm(form)
 	}
 }
 
@@ -247,41 +271,54 @@ func pointAlong(r *Route, body Line, tip ...Span) Line {
 	return append(tip, body...)
 }
 
-// formatLabel returns the label of a message in flight. The names in ends follow its arrowhead. It is
-// filled, except between rows if it is a reply or cannot arrive, and if it is out of focus.
+// formatLabel returns the label of a message in flight. The names in ends follow its arrowhead.
 func (f *frame) formatLabel(d *chipDraft, form labelForm, ends string) Line {
-	weight := Filled | Bold
-	isUnselected := d.number > 0 && d.tier != nextTier && f.Next.Verb.OfMessage()
-	standsBack := f.isOutOfFocus(d) || (d.isDelayed && d.tier != nextTier)
-	if d.route.Port != nil && d.look.reply || f.areSeparated(d.from, d.to) || isUnselected || standsBack {
-		weight = Bold
-	}
+	weight := f.labelWeight(d)
 	body := formatBody(form, d.look.hue|weight, d.look.payloadHue|weight)
-	tip := Line{{Text: arrowFor(d.route.heading(), f.ASCII), Style: d.look.hue | Bold | Arrow}}
 	if d.number > 0 {
 		body = slices.Insert(body, 0, Span{Text: itoa(d.number), Style: Select | Filled | Bold})
 	}
+
+	isCut := f.cuts.has(d.from, d.to)
+	isLostToCut := isCut && f.Next.Verb == engine.DropMsg // the cut explains it better than "drop:"
+	head := Span{Text: arrowFor(d.route.heading(), f.ASCII), Style: d.look.hue | Bold | Arrow}
 	switch {
 	case d.isDelayed:
-		tip[0] = Span{Text: delayMark, Style: Select | Filled | Bold}
-	case d.tier == nextTier && !(f.Next.Verb == engine.DropMsg && f.cuts.has(d.from, d.to)):
-		tip[0].Style = Select | Bold | Arrow
+		head = Span{Text: delayMark, Style: Select | Filled | Bold}
+
+	case d.tier == nextTier && !isLostToCut:
+		head.Style = Select | Bold | Arrow
 		fillsLane := form.nameless && d.route.lanes != nil && form.width() == d.route.lanes[0].capacity()
 		if f.IsSelection {
-			tip[0].Style |= Filled
+			head.Style |= Filled
 		} else if !form.tight && !fillsLane { // a second arrowhead is not worth a part of the value
-			tip[0].Text += tip[0].Text
+			head.Text += head.Text
 		}
 		if verb := f.Next.Verb; verb != engine.DeliverMsg {
 			body = slices.Insert(body, 0, Span{Text: " " + verb.String() + ":", Style: Select | Filled | Bold})
 		}
-	case f.cuts.has(d.from, d.to):
-		tip[0] = Span{Text: cutMark, Style: Danger | Bold}
+
+	case isCut:
+		head = Span{Text: cutMark, Style: Danger | Bold}
 	}
-	if ends != "" {
-		tip = append(tip, Span{Text: " "}, Span{Text: ends})
+
+	if ends == "" {
+		return pointAlong(d.route, body, head)
 	}
-	return pointAlong(d.route, body, tip...)
+	return pointAlong(d.route, body, head, Span{Text: " "}, Span{Text: ends})
+}
+
+// labelWeight returns the style of a label without its hue. It is filled unless others should stand out.
+func (f *frame) labelWeight(d *chipDraft) Style {
+	isNext := d.tier == nextTier
+	isReplyBetweenRows := d.route.Port != nil && d.look.reply
+	isUnselected := d.number > 0 && !isNext && f.Next.Verb.OfMessage()
+	isHeldBack := d.isDelayed && !isNext
+
+	if f.isOutOfFocus(d) || isReplyBetweenRows || isUnselected || isHeldBack || f.areSeparated(d.from, d.to) {
+		return Bold
+	}
+	return Filled | Bold
 }
 
 // calmTraffic is the number of messages in flight up to which all labels are equally bright.

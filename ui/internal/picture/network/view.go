@@ -190,22 +190,27 @@ func (f *frame) build() {
 	if !f.NoStatus {
 		f.status = f.declaredStatus(f.View)
 	}
+
 	f.recent = f.readRecentSteps()
 	f.notes = f.readNotes()
 	f.noteQueued()
 	f.noteViolation()
+
 	f.cuts = f.cutsOf(f.World)
-	if f.Eyes != nil {
+	if f.Eyes != nil { // a node cannot see which links are cut
 		f.cuts = f.newCutMatrix()
 	}
 	if slices.Contains(f.cuts.cut, true) {
 		f.sides = f.sidesOf(f.cuts)
 	}
+
 	f.traffic = f.sortTraffic(f.readTraffic())
 	contents := f.readContents(f.View, f)
 	f.contents = contents
 	fits := f.fitCards(contents)
 	f.reserved = f.room.clone()
+
+	// From here on, the order matters: what is added first has the first pick of the free cells.
 	if f.plan.shape == rowShape {
 		f.prepareRows(contents)
 	} else {
@@ -216,6 +221,7 @@ func (f *frame) build() {
 	f.addVectorOrder()
 	f.addPartition()
 	f.addDecided()
+
 	f.addCards(contents, fits, f.addChoices())
 	f.addRowWalls()
 	f.addChips()
@@ -223,6 +229,7 @@ func (f *frame) build() {
 		f.addCutLanes()
 		f.addChainArrows()
 	}
+
 	f.addDotKey()
 	f.addTally()
 	slices.SortStableFunc(f.pic.Links, compareLinks)

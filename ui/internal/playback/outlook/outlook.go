@@ -1,6 +1,17 @@
 // Package outlook says what a step means, above all a fault or a repair. It compares what the protocol
 // declares before and after the step; see package progress.
 //
+// Suppose that P1 needs two promises from three acceptors, and has sent its three Prepares.
+//
+//   - The user drops the Prepare to A1. [Of] returns the protocol's report for the states before and after.
+//     Both have a wait of P1, which three replies could end before, and two now. [Describe] picks the wait
+//     that is most affected, and says that P1 can still get its quorum.
+//   - The user drops the Prepare to A2 too. Only one reply can come, so this attempt cannot finish. The
+//     cluster is not blocked, since a retry can reach every acceptor.
+//   - The user crashes A1 and A2. Now no attempt can get a quorum, and the [Consequence] has Blocks set.
+//
+// Nothing is searched: the protocol counts the replies, and this package chooses what to say about them.
+//
 // Captions and previews share one order of importance:
 //
 //  1. a violation (which package show adds), a surprise, or a loss of safety;
@@ -101,30 +112,49 @@ func describeStep(before, after *engine.World, c engine.Choice) Consequence {
 	default:
 		return Consequence{}
 	}
-	ch.was, ch.now = Of(before), Of(after)
-	for i := range ch.now.Waits {
-		wait := &ch.now.Waits[i]
-		// An outage is the cause only if it has just ended the wait, or was in the way before.
-		if was := findWait(ch.was, wait); was != nil && was.Hindrance != wait.Hindrance && !(was.CanFinish && ch.isOutage) {
-			wait.Hindrance = ""
-		}
-	}
-	if obstacle := ch.findNewObstacle(); obstacle != "" {
-		if was, now := ch.findMostAffected(); ch.message != nil && now != nil && now.Obstacle == "" {
-			return Consequence{Text: join(ch.describeWait(was, now), obstacle), Blocks: true, Wait: now}
-		}
-		return Consequence{Text: join(obstacle, DescribeLostLeader(before, after), ch.now.Decided), Blocks: true}
-	}
-	switch c.Verb {
-	case engine.DropMsg:
+
+	ch.was = Of(before)
+	ch.now = Of(after)
+	ch.clearUnrelatedHindrances()
+
+	switch obstacle := ch.findNewObstacle(); {
+	case obstacle != "":
+		return ch.describeBlocking(obstacle)
+	case c.Verb == engine.DropMsg:
 		return ch.describeDrop()
-	case engine.DupMsg:
+	case c.Verb == engine.DupMsg:
 		return ch.describeDuplicate()
 	}
 
 	consequence := ch.describeConnectivity()
 	consequence.Text = join(DescribeLostLeader(before, after), consequence.Text)
 	return consequence
+}
+
+// clearUnrelatedHindrances keeps a caption from blaming the wrong fault. An outage is the cause only if it
+// has just ended the wait, or was in the way before.
+func (ch *change) clearUnrelatedHindrances() {
+	for i := range ch.now.Waits {
+		now := &ch.now.Waits[i]
+		was := findWait(ch.was, now)
+		if was == nil {
+			continue
+		}
+
+		isCause := (ch.isOutage && was.CanFinish) || was.Hindrance == now.Hindrance
+		if !isCause {
+			now.Hindrance = ""
+		}
+	}
+}
+
+// describeBlocking describes a change that blocks the cluster. For a message, it starts with who needed it.
+func (ch *change) describeBlocking(obstacle string) Consequence {
+	was, now := ch.findMostAffected()
+	if ch.message != nil && now != nil && now.Obstacle == "" {
+		return Consequence{Text: join(ch.describeWait(was, now), obstacle), Blocks: true, Wait: now}
+	}
+	return Consequence{Text: join(obstacle, DescribeLostLeader(ch.before, ch.after), ch.now.Decided), Blocks: true}
 }
 
 // findDeliverable returns the message that c names, or nil if it could not have arrived anyway.
@@ -178,28 +208,36 @@ func (ch *change) findNewObstacle() string {
 	return ""
 }
 
+// describeDrop says who needed a lost message: a node that waits for a quorum, a client, or nobody.
 func (ch *change) describeDrop() Consequence {
-	m, remark := ch.message, ""
+	m := ch.message
 	hasCopy := slices.ContainsFunc(ch.after.Flight(), func(e engine.Envelope) bool { return e.Same(m) })
-	if receiver, ok := ch.after.Node(m.To).(progress.LossSource[*engine.World, *engine.Message]); ok && !hasCopy {
+
+	remark := "" // what the receiver misses
+	receiver, describesLoss := ch.after.Node(m.To).(progress.LossSource[*engine.World, *engine.Message])
+	if describesLoss && !hasCopy {
 		remark = receiver.DescribeLoss(ch.after, m)
 	}
+
 	if was, now := ch.findMostAffected(); now != nil {
 		return Consequence{Text: join(ch.now.Decided, ch.describeWait(was, now), ch.mentionWinner(now), remark), Wait: now}
 	}
 	if hasCopy {
 		return Consequence{}
 	}
+
 	remark = cmp.Or(remark, describeRejection(ch.before, m))
-	if sys := ch.after.System(); sys.Role(m.From).Client || sys.Role(m.To).Client {
-		for _, wait := range ch.now.Waits {
-			if wait.ID == m.Key && sys.Role(engine.NodeID(wait.Node)).Client {
-				return Consequence{Text: join(remark, ch.describeWait(&wait, &wait)), Wait: &wait}
-			}
-		}
-		return Consequence{Text: cmp.Or(remark, ch.describeClientLoss())}
+	isClient := func(id engine.NodeID) bool { return ch.after.System().Role(id).Client }
+	if !isClient(m.From) && !isClient(m.To) {
+		return Consequence{Text: join("No "+ch.now.Subject+" depends on it.", remark, ch.now.Decided)}
 	}
-	return Consequence{Text: join("No "+ch.now.Subject+" depends on it.", remark, ch.now.Decided)}
+
+	for _, wait := range ch.now.Waits {
+		if wait.ID == m.Key && isClient(engine.NodeID(wait.Node)) {
+			return Consequence{Text: join(remark, ch.describeWait(&wait, &wait)), Wait: &wait}
+		}
+	}
+	return Consequence{Text: cmp.Or(remark, ch.describeClientLoss())}
 }
 
 // describeClientLoss says what a client that declares no wait makes of a lost request or response.

@@ -166,50 +166,74 @@ func (c *Comparison) drawRuns(f *runview.Frame, r canvas.Rect) {
 		drawList(f.Padded(r), &c.view)
 		return
 	}
-	kind := c.choosePictures(f, r)
-	if f.RunNames != nil && kind == histories {
+
+	switch kind := c.choosePictures(f, r); {
+	case f.RunNames != nil && kind == histories:
 		c.drawNamedRuns(f, r)
-		return
-	}
-	if c.drawsOutcome(f, kind) {
+	case c.drawsOutcome(f, kind):
 		c.currentOutcome().DrawPanes(f)
-		return
+	default:
+		c.drawRunsAtCursor(f, r, kind)
 	}
-	view := c.view
-	sideBySide := kind != networks || r.W/2 >= minRunWidth || r.W/2 >= minLowRunWidth && r.H < minStackedHeight
-	switch kind {
-	case stateGrids:
-		sideBySide = r.W/2 >= minLowRunWidth
-	case differences:
-		view.PictureRows = minDifferingRows
-	case histories:
-		view.Mirrored = countFlaws(f.Run.Time.Start().World) > countFlaws(c.secondStart()) // the sound run is on the left
-		view.PictureRows = layout.MinHistoryRows + 2                                       // with the verdict
-		if view.Moments == 0 || c.showsViolation(f) {
-			view.Asks = show.Comparison{} // the verdicts are the answers
-		}
-	}
-	titles, pictures := view.DrawText(f.Canvas.In(r).Aim(runview.NarrationTarget{}), sideBySide)
-	if kind == stateGrids && !c.inFog {
-		pane.Alike(&c.view.View, pictures[0].W-2, pictures[0].H)
-	}
-	for i := range pictures {
+}
+
+// drawRunsAtCursor draws the text of the current step, and the two pictures in the room that it leaves.
+func (c *Comparison) drawRunsAtCursor(f *runview.Frame, r canvas.Rect, kind pictureKind) {
+	view := c.viewFor(f, kind)
+	titles, pictures := view.DrawText(f.Canvas.In(r).Aim(runview.NarrationTarget{}), fitsSideBySide(kind, r))
+	for i := range pictures { // they are relative to r
 		titles[i].Y += r.Y
 		pictures[i].Y += r.Y
 	}
+
 	switch {
-	case pictures[1].H == 0 && kind == differences:
+	case kind == stateGrids && !c.inFog:
+		pane.Alike(&c.view.View, pictures[0].W-2, pictures[0].H)
+	case kind == differences && pictures[1].H == 0: // differences need both sides
 		kind = networks
 	case kind == differences:
 		worlds := [2]*engine.World{view.View[0].World, view.View[1].World}
-		drawDiffering([2]*canvas.Canvas{f.Padded(pictures[0]), f.Padded(pictures[1])}, listDiffering(&view.View[0].Apart.Difference, worlds), f.Expand("{zoom}"))
+		sides := [2]*canvas.Canvas{f.Padded(pictures[0]), f.Padded(pictures[1])}
+		drawDiffering(sides, listDiffering(&view.View[0].Apart.Difference, worlds), f.Expand("{zoom}"))
 	}
+
 	for i := range pictures {
 		if titles[i].H > 0 {
 			c.drawRun(f, i, kind, titles[i], pictures[i])
 		}
 	}
 	c.secondPicture = pictures[1]
+}
+
+// viewFor returns a copy of the comparison's view, adjusted to a kind of picture.
+func (c *Comparison) viewFor(f *runview.Frame, kind pictureKind) pane.Beside {
+	view := c.view
+	switch kind {
+	case differences:
+		view.PictureRows = minDifferingRows
+
+	case histories:
+		// The sound run is on the left.
+		view.Mirrored = countFlaws(f.Run.Time.Start().World) > countFlaws(c.secondStart())
+		view.PictureRows = layout.MinHistoryRows + 2 // with the verdict
+		if view.Moments == 0 || c.showsViolation(f) {
+			view.Asks = show.Comparison{} // the verdicts are the answers
+		}
+	}
+	return view
+}
+
+// fitsSideBySide reports whether two pictures should share the width of r, and not its height.
+func fitsSideBySide(kind pictureKind, r canvas.Rect) bool {
+	half := r.W / 2
+	switch kind {
+	case networks:
+		isTooLowToStack := r.H < minStackedHeight
+		return half >= minRunWidth || (isTooLowToStack && half >= minLowRunWidth)
+	case stateGrids:
+		return half >= minLowRunWidth
+	}
+	return true
 }
 
 // drawsOutcome reports whether the runs are shown played out, instead of at the cursor.

@@ -94,8 +94,11 @@ func (s Situation) askAmong(messages []engine.Choice, action, question string, o
 	if len(messages) == 0 {
 		return nothingInFlight
 	}
+
+	// Chosen before sorting, while the first message is still the one that the caller prefers.
 	selected := cmp.Or(s.selectedMessage(), messages[0])
 	sortByNodes(s.Run.View.World.System(), messages[:min(len(messages), len(keymap.Digits))])
+
 	p := newChoicePicker(question, messages)
 	p.OnlySelected = true
 	for _, message := range messages {

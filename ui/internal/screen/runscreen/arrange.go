@@ -45,41 +45,55 @@ func (p *plan) arrangeFrame(in *situation) {
 	}
 }
 
-// measureText returns the one pane that speaks below the timeline, its height, and the least that it needs.
+// measureText returns the one pane of text below the timeline, its height, and the least that it needs.
 func (p *plan) measureText(in *situation, w int) (text *paneKind, rows, needed int) {
-	r, v := in.run, &p.view
-	text, rows = narrationPane, layout.TextRows
+	r := in.run
+	v := &p.view
+
+	rows = layout.TextRows
 	turnsPages := !in.config.Replay && in.config.Follower == nil && !in.editing && in.viewed == nil
 	if !turnsPages { // the script's longest note has its rows from the start, if the picture can spare them
-		least, _ := in.run.Network().Heights(in.w)
+		least, _ := r.Network().Heights(in.w)
 		spare := layout.Frame(in.w, in.h, 0, 1).Main.H - least
-		rows = max(rows, min(r.Stable.Script.Measure(r.Script, w, measureLongestNote), spare))
+		longest := r.Stable.Script.Measure(r.Script, w, measureLongestNote)
+		rows = max(rows, min(longest, spare))
 	}
+
+	showsAnswer := v.Asked != nil && (v.Asked.Run || (!r.Browsing && !r.Asks()))
+	showsSelection := r.Browsing && !r.Running && !r.Asks() && p.mainView != detailsView
 	switch {
 	case p.local:
-		text, needed = localTextPane, pane.SeenHeight(p.visibleView(r), w)
-	case v.Asked != nil && !r.Browsing && !r.Asks(), v.Asked != nil && v.Asked.Run:
+		text = localTextPane
+		needed = pane.SeenHeight(p.visibleView(r), w)
+	case showsAnswer:
 		text = answerPane
 		needed, _ = pane.SelectionHeight(withoutWatches(*v), w)
-	case r.Browsing && !r.Running && !r.Asks() && p.mainView != detailsView:
+	case showsSelection:
 		text = selectionPane
 		needed, _ = pane.SelectionHeight(onlyChoice(*v), w)
 	case v.Running:
-		return text, rows, 1
+		return narrationPane, rows, 1
 	default:
-		all, must := pane.WhatHeight(v, w)
-		p.pages, needed = pane.Pages(v, w, rows), must
-		switch {
-		case p.pages == 0:
-			needed = all
-		case p.pages == 1:
-		case turnsPages && !r.Running:
-			return text, rows, rows
-		default:
-			p.pages, needed = 1, all
-		}
+		text = narrationPane
+		p.pages, needed = paginateNarration(v, w, rows, turnsPages && !r.Running)
 	}
 	return text, max(rows, needed), needed
+}
+
+// paginateNarration returns the number of pages of a step's text, and the rows that it needs.
+func paginateNarration(v *pane.View, w, rows int, canTurnPages bool) (pages, needed int) {
+	whole, essential := pane.WhatHeight(v, w)
+	pages = pane.Pages(v, w, rows)
+
+	switch {
+	case pages == 0:
+		return 0, whole
+	case pages == 1:
+		return 1, essential
+	case canTurnPages:
+		return pages, rows
+	}
+	return 1, whole // nobody would get to see a second page
 }
 
 // measureLongestNote returns the most rows that a script's text takes at one step.
@@ -95,26 +109,30 @@ func measureLongestNote(s *script.Script, w int) int {
 func (p *plan) arrangeViews(in *situation, area canvas.Rect) {
 	isStudy := p.layoutMode == layout.Study
 	p.division = layout.Panes{Main: area}
-	if !p.zoomed && (p.mainView == pictureView || p.inOwnPane) {
+	showsSeveral := !p.zoomed && (p.mainView == pictureView || p.inOwnPane)
+	if showsSeveral {
 		usual := layout.Frame(in.w, in.h, layout.TextRows, 1).Main // so that no pane comes and goes with the text
 		p.division = layout.Divide(usual, p.offsets, !in.isExport || isStudy, in.run.Network().Heights)
 	}
+
+	// A text that is longer than usual takes its rows from the bottom of the panes.
 	d := &p.division
 	first, second, hasTwo := d.SplitSide()
 	for _, r := range []*canvas.Rect{&d.Main, &d.Side, &d.Details, &first, &second} {
 		r.H = max(0, min(r.H, area.Y+area.H-r.Y))
 	}
-	p.Main, p.Boxed = d.Main, d.Side.H > 0 || p.mainView == detailsView
+
+	p.Main = d.Main
+	p.Boxed = d.Side.H > 0 || p.mainView == detailsView
 	if d.Side.H == 0 {
 		p.placeAlone(area)
 		return
 	}
+
 	focus := pictureView
 	if p.inOwnPane {
-		focus, p.grid = p.currentView(in.run), false
-	}
-	if focus == historyView && first.W < min(d.Side.W, layout.MinStudyW) { // in half the width it would show less than in a small window
-		hasTwo = false
+		focus = p.currentView(in.run)
+		p.grid = false
 	}
 	place := func(view *paneKind, r canvas.Rect) {
 		if view == focus && !in.isExport {
@@ -125,17 +143,31 @@ func (p *plan) arrangeViews(in *situation, area canvas.Rect) {
 	}
 	place(pictureView, d.Main)
 	place(detailsView, d.Details)
-	switch {
-	case d.Details.H == 0 && (focus == detailsView || isStudy && focus == pictureView):
-		place(detailsView, d.Side)
-	case !p.hasHistory || p.grid, !hasTwo && focus == diagramView:
-		place(diagramView, d.Side)
-	case !hasTwo:
-		place(historyView, d.Side)
-	default:
-		place(historyView, first)
-		place(diagramView, second)
+
+	// In half the width, the history would show less than in a small window.
+	needsWholeSide := focus == historyView && first.W < min(d.Side.W, layout.MinStudyW)
+	if only := p.chooseSideView(focus, hasTwo && !needsWholeSide); only != nil {
+		place(only, d.Side)
+		return
 	}
+	place(historyView, first)
+	place(diagramView, second)
+}
+
+// chooseSideView returns the view that fills the side pane, or nil if the history and the diagram share it.
+func (p *plan) chooseSideView(focus *paneKind, canShare bool) *paneKind {
+	wantsDetails := focus == detailsView || (p.layoutMode == layout.Study && focus == pictureView)
+	switch {
+	case wantsDetails && p.division.Details.H == 0:
+		return detailsView
+	case !p.hasHistory || p.grid:
+		return diagramView
+	case canShare:
+		return nil
+	case focus == diagramView:
+		return diagramView
+	}
+	return historyView
 }
 
 // placeAlone gives the whole area to the current view. Zoomed, the details go one level down.

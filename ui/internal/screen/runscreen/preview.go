@@ -85,14 +85,16 @@ func (e *editor) togglePreview() tea.Cmd {
 	switch p := e.preview; {
 	case e.playing:
 		e.Pause()
-	case p == nil || p.err != nil:
-	case p.player == nil:
+	case p == nil || p.err != nil: // there is nothing to play
+	case p.player == nil: // it is still being prepared
 		p.isWanted = !p.isWanted
 	default:
-		if !p.player.FindCursor() || p.player.Schedule.Step(p.player.Position().Step+1) == nil {
+		canContinue := p.player.FindCursor() && p.player.Schedule.Step(p.player.Position().Step+1) != nil
+		if !canContinue {
 			p.player.Rewind()
 		}
-		e.playing, e.scheduled = true, p.player
+		e.playing = true
+		e.scheduled = p.player
 	}
 	return nil
 }

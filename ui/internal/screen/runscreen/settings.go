@@ -140,14 +140,18 @@ func (s *setup) repeatInputs(config engine.Config) (status string, err error) {
 func (s *setup) replaceCluster(source *script.Script) (problem string) {
 	s.screen.restoreSuspended()
 	s.screen.challenges.endChallenge()
+
 	old := s.run
 	settings := old.Sim.Settings
-	settings.Clients = settings.Clients || !old.Unscripted
+	settings.Clients = settings.Clients || !old.Unscripted // the clients take over from the script
 	err := s.screen.OpenCluster(source, old.Name, run.AtEnd, settings)
 	if err != nil {
 		return show.Clean(err.Error())
 	}
-	s.run.Unscripted, s.run.View.Speed = true, old.View.Speed
+
+	// From here on, s.run is the new run.
+	s.run.Unscripted = true
+	s.run.View.Speed = old.View.Speed
 	s.host.FinishRun(old)
 	return s.host.Status()
 }

@@ -73,8 +73,11 @@ func (s *Screen) showNextPanel() tea.Cmd {
 
 // toggleGrid switches the picture between the network and its alternative.
 func (s *Screen) toggleGrid() tea.Cmd {
-	s.setGrid(s.run, s.mainView != pictureView || !s.prefersGrid(s.run))
-	s.mainView, s.inOwnPane = pictureView, false
+	showsGrid := s.mainView == pictureView && s.prefersGrid(s.run)
+	s.setGrid(s.run, !showsGrid)
+
+	s.mainView = pictureView
+	s.inOwnPane = false
 	return s.announceView()
 }
 

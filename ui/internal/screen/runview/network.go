@@ -82,31 +82,27 @@ func (r *Run) isNeverTaken(m *engine.Message) bool {
 // of a second run.
 func (r *Run) NetworkView(v *pane.View) *network.View {
 	view := &network.View{
-		View: scene.View{Covers: v.Held || v.Covered&pane.CoverObserver != 0, Asks: v.Question() != nil},
-		At:   v.Point, Remaining: r.Gliding, Box: r.env.BoxLinks, ASCII: r.env.ASCII,
+		View:      scene.View{Covers: v.Held || v.Covered&pane.CoverObserver != 0, Asks: v.Question() != nil},
+		At:        v.Point,
+		Remaining: r.Gliding,
+		Box:       r.env.BoxLinks,
+		ASCII:     r.env.ASCII,
 	}
-	isSecond := v.Apart != nil && v.Apart.Side == 1
+	r.markMessages(view, v)
+
 	if v.Apart != nil {
 		view.Beside = v.Apart.Beside
 	}
-	if isSecond && v.Point.Choice != r.View.Point.Choice {
+	isSecond := v.Apart != nil && v.Apart.Side == 1
+	if isSecond && v.Point.Choice != r.View.Point.Choice { // the animation is of the first run's step
 		view.Remaining = 0
 	}
-	if v.World.System().Protocol().Outside && !v.Detour && !r.Timed() && v.Point != nil {
-		r.Network()
-		if r.taken[v.Point.Choice] { // shrinking leaves many messages in flight for ever
-			view.Spare = r.isNeverTaken
-		}
-	}
-	if v.Point == r.Time.Cursor() {
-		view.Delayed = r.Delayed()
-	}
-	if v.Row() != nil && !r.Running && !r.HidesSelection() {
-		view.Next = r.previewed
-		view.IsSelection = v.IsSelection
-	}
+
+	// While the user has to guess what a step does, the picture stays just before it.
 	if v.Covered&pane.CoverSentence != 0 && v.Before != nil {
-		view.At, view.Next, view.Asked = v.Point.Parent, v.Point.Choice, show.Actor(v.World.System(), v.Point.Choice)
+		view.At = v.Point.Parent
+		view.Next = v.Point.Choice
+		view.Asked = show.Actor(v.World.System(), v.Point.Choice)
 		view.Remaining = 0
 		return view
 	}
@@ -114,17 +110,50 @@ func (r *Run) NetworkView(v *pane.View) *network.View {
 		view.Eyes = &scene.Eyes{Node: v.Fog.Node, Sight: v.Fog.Sight}
 		return view
 	}
+
 	if r.AwaitsPrediction() && !r.Running { // the marks of earlier decisions may show the answer
-		view.At, view.World, view.Remaining = nil, v.World, 0
+		view.At = nil
+		view.World = v.World
+		view.Remaining = 0
 	}
 	if r.Timed() && !isSecond {
-		frame := r.Sim.Frame()
-		for i := 0; !r.env.Motion && r.Running && i < len(frame.Messages); i++ {
-			frame.Messages[i].Progress = 0.5
-		}
-		view.Time, view.Running, view.Queued = &frame, r.Running, r.Queued()
+		r.addSimulatedTime(view)
 	}
 	return view
+}
+
+// markMessages tells the view which messages are unimportant, delayed or selected.
+func (r *Run) markMessages(view *network.View, v *pane.View) {
+	// Shrinking the run of a user's program leaves many messages in flight for ever.
+	mayBeShrunk := v.World.System().Protocol().Outside && !v.Detour && !r.Timed()
+	if mayBeShrunk && v.Point != nil {
+		r.Network() // fills r.taken
+		if r.taken[v.Point.Choice] {
+			view.Spare = r.isNeverTaken
+		}
+	}
+
+	if v.Point == r.Time.Cursor() {
+		view.Delayed = r.Delayed()
+	}
+	if v.Row() != nil && !r.Running && !r.HidesSelection() {
+		view.Next = r.previewed
+		view.IsSelection = v.IsSelection
+	}
+}
+
+// addSimulatedTime gives the view the scheduler's state. With motion off, messages rest halfway along their links.
+func (r *Run) addSimulatedTime(view *network.View) {
+	frame := r.Sim.Frame()
+	if r.Running && !r.env.Motion {
+		for i := range frame.Messages {
+			frame.Messages[i].Progress = 0.5
+		}
+	}
+
+	view.Time = &frame
+	view.Running = r.Running
+	view.Queued = r.Queued()
 }
 
 // DrawNetwork fills a canvas with the network.

@@ -355,30 +355,68 @@ func isHeading(l line, rest []line) bool {
 // read as rows.
 func isProse(l line, rows []line) bool {
 	isRow := slices.ContainsFunc(rows, func(r line) bool { return r.number == l.number && r.text == l.text })
-	isBetween := len(rows) > 0 && rows[0].number <= l.number && l.number <= rows[len(rows)-1].number
-	switch first := word().FindString(l.text); {
+	switch {
 	case isRow || l.hasBars():
 		return false
-	case l.isRemark || l.name == "" && strings.EqualFold(strings.Trim(l.text, " :"), "followers"):
+	case l.isRemark:
 		return true
-	case l.name == "" && len(rows) > 0 && l.number > rows[0].number && l.continuesRow():
-		return false
-	case l.name == "" && startsWithDigit().MatchString(strings.TrimPrefix(strings.TrimSpace(l.text), first)) && (line{name: first}).hasSiblingIn(rows):
-		return false
 	case l.name == "":
-		return isSentence(l.text) || !isBetween && plainWord().MatchString(l.text) && !(line{name: first}).hasSiblingIn(rows)
-	case !label().MatchString(l.text) && bracketLabel().MatchString(l.text):
+		return isUnnamedProse(l, rows)
+	}
+	return isNamedProse(l, rows)
+}
+
+// isAmong reports whether l lies between the first and the last of the rows.
+func (l line) isAmong(rows []line) bool {
+	return len(rows) > 0 && rows[0].number <= l.number && l.number <= rows[len(rows)-1].number
+}
+
+// isUnnamedProse is isProse for a line without a label. It may be the rest of a row, or a row that lacks its colon.
+func isUnnamedProse(l line, rows []line) bool {
+	if strings.EqualFold(strings.Trim(l.text, " :"), "followers") { // a heading between logs
+		return true
+	}
+
+	followsRow := len(rows) > 0 && l.number > rows[0].number
+	if followsRow && l.continuesRow() {
+		return false
+	}
+
+	first := word().FindString(l.text)
+	rest := strings.TrimPrefix(strings.TrimSpace(l.text), first)
+	startsWithNode := line{name: first}.hasSiblingIn(rows)
+	if startsWithNode && startsWithDigit().MatchString(rest) {
+		return false
+	}
+
+	isTitle := !l.isAmong(rows) && !startsWithNode && plainWord().MatchString(l.text)
+	return isTitle || isSentence(l.text)
+}
+
+// isNamedProse is isProse for a line with a label, which may be "Question:" as well as the name of a node.
+func isNamedProse(l line, rows []line) bool {
+	isListItem := !label().MatchString(l.text) && bracketLabel().MatchString(l.text)
+	if isListItem {
 		return isSentence(l.body)
-	case isBetween || len(rows) == 0 && startsWithDigit().MatchString(l.body) || l.hasSiblingIn(rows):
+	}
+
+	// A row with a mistake must get an error, and not be skipped as prose.
+	startsWithNumber := startsWithDigit().MatchString(l.body)
+	mayBeRow := l.isAmong(rows) || l.hasSiblingIn(rows) || (len(rows) == 0 && startsWithNumber)
+	if mayBeRow || startsTrace(l.body) {
 		return false
-	case startsTrace(l.body):
-		return false
-	case opStart().MatchString(l.body) || messageWord().MatchString(l.body) || paxosWord().MatchString(l.body):
+	}
+
+	usesNotation := opStart().MatchString(l.body) || messageWord().MatchString(l.body) || paxosWord().MatchString(l.body)
+	if usesNotation {
 		return strings.HasSuffix(l.body, "?")
 	}
+
+	isHeading := strings.TrimSpace(l.body) == ""
+	isPlainSentence := isSentence(l.body) && !strings.ContainsAny(l.body, "0123456789")
 	// Names that form a series leave no doubt about a line that is not part of it.
-	return strings.TrimSpace(l.body) == "" || isSentence(l.body) && !strings.ContainsAny(l.body, "0123456789") ||
-		len(rows) > 1 && rows[0].hasSiblingIn(rows[1:]) && !startsWithDigit().MatchString(l.body)
+	isOutsideSeries := len(rows) > 1 && rows[0].hasSiblingIn(rows[1:]) && !startsWithNumber
+	return isHeading || isPlainSentence || isOutsideSeries
 }
 
 var (

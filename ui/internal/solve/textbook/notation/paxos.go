@@ -129,37 +129,25 @@ func (row *paxosRow) readState() (isEvidence bool, err error) {
 	return isEvidence, err
 }
 
-// readFields reads tokens such as "promised 22 accepted 20 x" or "value 7 ballot 3". A word after the
-// name of a field belongs to that field. Any other is part of the vote.
+// readFields reads tokens such as "promised 22 accepted 20 x" or "value 7 ballot 3".
 func (row *paxosRow) readFields(tokens []string) error {
-	var promise, ballot, value, vote []string
-	into := &vote
-	for i, token := range tokens {
-		switch {
-		case into == &value && i+1 == len(tokens): // the value may be any word
-			value = append(value, token)
-		case promiseWord().MatchString(token):
-			into = &promise
-		case valueWord().MatchString(token):
-			into = &value
-		case ballotWord().MatchString(token) && into == &promise:
-		case ballotWord().MatchString(token) || voteBallotWord().MatchString(token):
-			into = &ballot
-		case acceptWord().MatchString(token):
-			into = &vote
-		default:
-			*into, into = append(*into, token), &vote
-		}
-	}
+	promise, ballot, value, vote := groupByField(tokens)
 	if len(promise) > 1 {
 		return errUnreadable("one promise", strings.Join(promise, " "))
 	}
 	if len(ballot) > 1 || len(value) > 1 {
 		return errUnreadable("one vote", strings.Join(slices.Concat(ballot, vote, value), " "))
 	}
-	if len(ballot) == 1 && len(vote)+len(value) == 1 && ballotToken().MatchString(slices.Concat(vote, value)[0]) && ballot[0] != "-" && !ballotToken().MatchString(ballot[0]) {
-		ballot, vote = nil, append(vote, ballot[0]) // "proposal x in 3"
+
+	// In "proposal x in 3", the word that usually introduces the ballot introduces the value.
+	if others := slices.Concat(vote, value); len(ballot) == 1 && len(others) == 1 {
+		isBallot := ballot[0] == "-" || ballotToken().MatchString(ballot[0])
+		if !isBallot && ballotToken().MatchString(others[0]) {
+			vote = append(vote, ballot[0])
+			ballot = nil
+		}
 	}
+
 	if err := row.readVote(slices.Concat(ballot, vote, value)); err != nil {
 		return err
 	}
@@ -167,10 +155,36 @@ func (row *paxosRow) readFields(tokens []string) error {
 		return errUnreadable("a ballot", row.value)
 	}
 	row.isByPosition = row.isByPosition && len(vote) == 2
+
 	if len(promise) == 0 {
 		return nil
 	}
 	return row.readPromise(promise[0])
+}
+
+// groupByField gives each field the word after its name. Any other word is part of the vote.
+func groupByField(tokens []string) (promise, ballot, value, vote []string) {
+	field := &vote // gets the next word
+	for i, token := range tokens {
+		switch {
+		case field == &value && i+1 == len(tokens): // the value may be any word
+			value = append(value, token)
+		case promiseWord().MatchString(token):
+			field = &promise
+		case valueWord().MatchString(token):
+			field = &value
+		case ballotWord().MatchString(token) && field == &promise:
+			// "promised ballot 3" is still about the promise.
+		case ballotWord().MatchString(token) || voteBallotWord().MatchString(token):
+			field = &ballot
+		case acceptWord().MatchString(token):
+			field = &vote
+		default:
+			*field = append(*field, token)
+			field = &vote
+		}
+	}
+	return promise, ballot, value, vote
 }
 
 // readPositions reads a vote, or a promise and a vote, without any field names.

@@ -45,34 +45,50 @@ func readAnyKind(lines []line) (*Problem, error) {
 }
 
 // preferVectors decides between the reading as vectors and another, which may have failed.
-func preferVectors(lines []line, p *Problem, err error) (*Problem, error) {
-	r := &vectorReader{}
-	v := &Problem{Kind: Vectors}
-	vectorsErr := r.read(lines, v)
-	isTopic := hasKeyword(lines, Vectors) && !hasKeyword(lines, Raft) && !hasKeyword(lines, Paxos)
-	switch {
-	case slices.ContainsFunc(lines, hasFieldNames):
-		return p, err
-	case vectorsErr != nil && (isTopic && len(r.rows) > 0 || r.hasNamedComponents() && p == nil):
-		return nil, vectorsErr
-	case vectorsErr != nil:
-		return p, err
-	case isTopic:
-		return v, nil
-	case p == nil && (r.hasNamedComponents() || !r.hasServerNames() && !hasKeyword(lines, Raft) && !hasKeyword(lines, Paxos)):
-		return v, nil
-	case p == nil && r.isBracketed() && r.hasZero() && !hasKeyword(lines, Raft):
-		return v, nil
-	case p == nil || hasKeyword(lines, p.Kind) || !r.isBracketed():
-		return p, err
-	case r.looksLikeVectors(p):
-		if !r.hasNamedComponents() {
-			v.Other = p.Kind
-		}
-		return v, nil
+func preferVectors(lines []line, other *Problem, otherErr error) (*Problem, error) {
+	if slices.ContainsFunc(lines, hasFieldNames) {
+		return other, otherErr
 	}
-	p.Other = cmp.Or(p.Other, Vectors)
-	return p, nil
+
+	mentionsRaft := hasKeyword(lines, Raft)
+	mentionsConsensus := mentionsRaft || hasKeyword(lines, Paxos)
+	isAboutVectors := hasKeyword(lines, Vectors) && !mentionsConsensus
+
+	r := &vectorReader{}
+	vectors := &Problem{Kind: Vectors}
+	if err := r.read(lines, vectors); err != nil {
+		// An error about vectors helps only a user who meant to write some.
+		if (isAboutVectors && len(r.rows) > 0) || (r.hasNamedComponents() && other == nil) {
+			return nil, err
+		}
+		return other, otherErr
+	}
+	if isAboutVectors {
+		return vectors, nil
+	}
+
+	// Logs with a mistake can often be read as vectors, which would hide the mistake.
+	if other == nil {
+		mayBeConsensus := r.hasServerNames() || mentionsConsensus
+		hasZeroCounter := r.isBracketed() && r.hasZero() && !mentionsRaft // no entry has term 0
+		if r.hasNamedComponents() || !mayBeConsensus || hasZeroCounter {
+			return vectors, nil
+		}
+		return nil, otherErr
+	}
+
+	// Both readings work. If doubt remains, the likelier one mentions the other.
+	switch {
+	case hasKeyword(lines, other.Kind) || !r.isBracketed():
+		return other, otherErr
+	case r.looksLikeVectors(other):
+		if !r.hasNamedComponents() {
+			vectors.Other = other.Kind
+		}
+		return vectors, nil
+	}
+	other.Other = cmp.Or(other.Other, Vectors)
+	return other, nil
 }
 
 // looksLikeVectors reports whether rows that can also be read as logs or votes are more likely vectors.

@@ -164,31 +164,19 @@ func (p *Problem) checkQuorum(s skipped) error {
 
 // checkNodes refuses a sentence that names a node without a row, or gives a state that the rows lack.
 func (p *Problem) checkNodes(s skipped) error {
-	names := p.nodeNames()
-	var named []int
-	for _, w := range word().FindAllString(strings.ReplaceAll(s.words, "'s", ""), -1) {
-		if stem := strings.TrimRight(w, "0123456789"); p.Kind != Quorum && stem != w && !slices.Contains(names, w) &&
-			slices.ContainsFunc(names, func(name string) bool { return areSiblings(name, w) && strings.HasPrefix(name, stem) }) {
-			return s.errorf("'%s' has no line of its own; add one, such as '%[1]s: ?' if its state is not given", w)
-		}
-	}
-	for i, name := range names {
-		isLeader := p.Kind == Raft && p.Raft[i].Leads && leaderWord().MatchString(s.words)
-		if mentions(s.words, name) || isLeader || s.isRow && s.name == name {
-			named = append(named, i)
-		}
+	if name := p.findUnknownNode(s); name != "" {
+		return s.errorf("'%s' has no line of its own; add one, such as '%[1]s: ?' if its state is not given", name)
 	}
 	if s.isPlainQuestion() {
 		return nil
 	}
-	claim := noFault().ReplaceAllString(s.words, " ")
-	for _, m := range faultWord().FindAllStringSubmatch(claim, -1) {
-		isShown := func(i int) bool { return p.showsFault(i, m[0], m[1] != "") }
-		isOfSome := named == nil && !s.isQuestion() && faultOfSome().MatchString(claim) && !strings.EqualFold(m[0], "failure")
-		if named != nil && slices.ContainsFunc(named, func(i int) bool { return !isShown(i) }) || isOfSome && !p.showsFault(-1, m[0], m[1] != "") {
-			return s.errorf("'%s' gives the state of a node, which a sentence cannot do; %s", m[0], faultAdvice[p.Kind])
-		}
+
+	named := p.findNamedNodes(s)
+	claim := noFault().ReplaceAllString(s.words, " ") // "may crash" claims nothing
+	if fault := p.findUnshownFault(s, claim, named); fault != "" {
+		return s.errorf("'%s' gives the state of a node, which a sentence cannot do; %s", fault, faultAdvice[p.Kind])
 	}
+
 	stated := ""
 	switch {
 	case p.Kind == Paxos && named != nil:
@@ -202,6 +190,55 @@ func (p *Problem) checkNodes(s skipped) error {
 		return s.errorf("'%s' gives the state of a node, which a sentence cannot do; put it in the row, as in %s", text.Short(stated), stateExamples[p.Kind])
 	}
 	return nil
+}
+
+// findUnknownNode returns a word such as "A4" in a problem whose rows are A1 to A3, or "".
+func (p *Problem) findUnknownNode(s skipped) string {
+	if p.Kind == Quorum {
+		return ""
+	}
+
+	names := p.nodeNames()
+	for _, w := range word().FindAllString(strings.ReplaceAll(s.words, "'s", ""), -1) {
+		stem := strings.TrimRight(w, "0123456789")
+		isSameSeries := func(name string) bool { return areSiblings(name, w) && strings.HasPrefix(name, stem) }
+		if stem != w && !slices.Contains(names, w) && slices.ContainsFunc(names, isSameSeries) {
+			return w
+		}
+	}
+	return ""
+}
+
+// findNamedNodes returns the indices of the nodes that a sentence is about.
+func (p *Problem) findNamedNodes(s skipped) (named []int) {
+	for i, name := range p.nodeNames() {
+		isNamedAsLeader := p.Kind == Raft && p.Raft[i].Leads && leaderWord().MatchString(s.words)
+		isOwnRow := s.isRow && s.name == name
+		if mentions(s.words, name) || isNamedAsLeader || isOwnRow {
+			named = append(named, i)
+		}
+	}
+	return named
+}
+
+// findUnshownFault returns the word for a fault that a claim states and the rows lack, or "".
+func (p *Problem) findUnshownFault(s skipped, claim string, named []int) string {
+	const anyNode = -1
+	isAboutSomeNode := named == nil && !s.isQuestion() && faultOfSome().MatchString(claim)
+
+	for _, m := range faultWord().FindAllStringSubmatch(claim, -1) {
+		fault := m[0]
+		isDown := m[1] != ""
+		lacksFault := func(node int) bool { return !p.showsFault(node, fault, isDown) }
+
+		if slices.ContainsFunc(named, lacksFault) {
+			return fault
+		}
+		if isAboutSomeNode && !strings.EqualFold(fault, "failure") && lacksFault(anyNode) {
+			return fault
+		}
+	}
+	return ""
 }
 
 var (

@@ -170,19 +170,43 @@ func (t table) withoutEmptyColumn() table {
 // looksLikeHeader reports whether the first line names fields or nodes, and holds no data. A line of
 // nothing but indexes is left to the reader of logs.
 func (t table) looksLikeHeader() bool {
-	first, known := findColumn(t.header[0])
-	isCorner := known && first.rank == nameRank || indexHeader().MatchString(foldHeader(t.header[0])) || strings.EqualFold(t.header[0], "field") ||
-		timeHeader().MatchString(foldHeader(t.header[0])) && t.namesNodes()
-	isData := func(cell string) bool {
-		return strings.ContainsAny(cell, "=:?") || strings.ContainsAny(cell, "0123456789") && !isNumber(cell) && !t.namesNodes()
-	}
-	if slices.ContainsFunc(t.header, isData) || strings.Contains(t.text, ":") || slices.ContainsFunc(t.header[1:], isNone) && !slices.ContainsFunc(t.header[1:], isField) {
+	if t.hasDataInHeader() {
 		return false
 	}
-	if isCorner {
-		return slices.ContainsFunc(t.header, isField) || t.namesNodes() || t.findKind() != "" || len(t.header) > 2 && !slices.ContainsFunc(t.header, isNumber)
+
+	if t.hasCornerTitle() {
+		hasOnlyWords := len(t.header) > 2 && !slices.ContainsFunc(t.header, isNumber)
+		return slices.ContainsFunc(t.header, isField) || t.namesNodes() || t.findKind() != "" || hasOnlyWords
 	}
-	return t.namesSizes() || len(t.header[0]) > 1 && !slices.ContainsFunc(t.header, func(cell string) bool { return !isField(cell) && !isNameHeader(cell) })
+
+	// A single letter in the first cell is more likely a node than a field.
+	isUnknown := func(cell string) bool { return !isField(cell) && !isNameHeader(cell) }
+	hasOnlyFields := len(t.header[0]) > 1 && !slices.ContainsFunc(t.header, isUnknown)
+	return t.namesSizes() || hasOnlyFields
+}
+
+// hasDataInHeader reports whether the first line has something that only a row would have.
+func (t table) hasDataInHeader() bool {
+	isData := func(cell string) bool {
+		mixesDigitsAndText := strings.ContainsAny(cell, "0123456789") && !isNumber(cell)
+		return strings.ContainsAny(cell, "=:?") || (mixesDigitsAndText && !t.namesNodes())
+	}
+
+	rest := t.header[1:]
+	hasEmptyValue := slices.ContainsFunc(rest, isNone) && !slices.ContainsFunc(rest, isField)
+	return slices.ContainsFunc(t.header, isData) || strings.Contains(t.text, ":") || hasEmptyValue
+}
+
+// hasCornerTitle reports whether the top left cell says what the rows are: nodes, indexes, fields or times.
+func (t table) hasCornerTitle() bool {
+	corner := t.header[0]
+	if column, known := findColumn(corner); known && column.rank == nameRank {
+		return true
+	}
+
+	folded := foldHeader(corner)
+	isTimetable := timeHeader().MatchString(folded) && t.namesNodes()
+	return indexHeader().MatchString(folded) || strings.EqualFold(corner, "field") || isTimetable
 }
 
 func isNameHeader(cell string) bool {
@@ -340,15 +364,48 @@ func joinCells(meanings []column, cells []string) string {
 // applyLegend names the fields of rows such as "A1: (7, 3)" after a sentence such as "Each state is
 // (value, ballot)".
 func applyLegend(lines []line) []line {
-	var fields []string
+	var fields []string // of the latest legend
 	for i, l := range lines {
-		if m := tupleRow().FindStringSubmatch(l.text); m != nil && len(fields) > 0 && strings.Count(m[2], ",") == len(fields)-1 {
-			t := table{header: append([]string{""}, fields...)}
-			meanings, _, _ := t.classifyColumns() // all fields are known
-			lines[i].text = joinCells(meanings, splitCells(line{raw: m[1] + "," + m[2]}, ","))
-		} else if m := legend().FindStringSubmatch(l.text); m != nil && !slices.ContainsFunc(strings.Split(m[1], ","), func(w string) bool { return !isField(w) }) {
-			fields = strings.Split(m[1], ",")
+		if labelled, ok := labelTuple(l.text, fields); ok {
+			lines[i].text = labelled
+		} else if named := parseLegend(l.text); named != nil {
+			fields = named
 		}
 	}
 	return lines
+}
+
+// parseLegend returns the fields that a sentence lists in parentheses, or nil unless all are known.
+func parseLegend(sentence string) []string {
+	m := legend().FindStringSubmatch(sentence)
+	if m == nil {
+		return nil
+	}
+
+	fields := strings.Split(m[1], ",")
+	for _, field := range fields {
+		if !isField(field) {
+			return nil
+		}
+	}
+	return fields
+}
+
+// labelTuple rewrites a row as if it were in a table with the fields as its header. It reports false unless
+// the row is a name and a tuple with one value for each field.
+func labelTuple(row string, fields []string) (string, bool) {
+	m := tupleRow().FindStringSubmatch(row)
+	if m == nil {
+		return "", false
+	}
+	name := m[1]
+	values := m[2]
+	if strings.Count(values, ",")+1 != len(fields) {
+		return "", false
+	}
+
+	t := table{header: append([]string{""}, fields...)}
+	meanings, _, _ := t.classifyColumns() // all fields are known
+	cells := splitCells(line{raw: name + "," + values}, ",")
+	return joinCells(meanings, cells), true
 }

@@ -209,38 +209,67 @@ func (e *traceEntry) readValue(s string, isSpaced bool) int {
 // readArguments reads the inside of "(1)", "(1, x)", "(v=x, n=1)" or "((3, 1), x)". An Accept without
 // a ballot has that of the Prepare before it.
 func (e *traceEntry) readArguments(s string, before []traceEntry) bool {
-	if e.Event == acceptors.Prepare || !strings.HasSuffix(strings.TrimSpace(s), pairedBallot().FindString(s)) {
-		s = pairedBallot().ReplaceAllString(s, "$1.$2")
-	}
-	named := cut(&s, namedValue())
-	tokens := paxosToken().FindAllString(namedBallot().ReplaceAllString(s, " "), -1)
-	if named != nil {
-		tokens = append(tokens, named[1])
-	}
-	wanted := 2
-	if e.Event != acceptors.Accept {
-		wanted = 1
-	}
-	if len(tokens) == wanted+1 && e.Event != acceptors.Decide && proposerToken().MatchString(tokens[1]) && (named == nil || wanted == 2) {
-		tokens = append([]string{tokens[0] + "." + tokens[1]}, tokens[2:]...)
-	}
-	if len(tokens) == 0 || len(tokens) > wanted {
+	tokens, hasNamedValue := e.splitArguments(s)
+	if len(tokens) == 0 {
 		return false
 	}
-	if len(tokens) == 2 && !ballotToken().MatchString(tokens[0]) {
+	if len(tokens) == 2 && !ballotToken().MatchString(tokens[0]) { // the value came first
 		slices.Reverse(tokens)
 	}
-	if e.Event == acceptors.Decide || e.Event == acceptors.Accept && len(tokens) == 1 && (named != nil || !ballotToken().MatchString(tokens[0])) {
+
+	startsWithBallot := ballotToken().MatchString(tokens[0])
+	hasOnlyValue := len(tokens) == 1 && (hasNamedValue || !startsWithBallot)
+	switch {
+	case e.Event == acceptors.Decide:
 		e.Value = strings.Trim(tokens[0], "?")
-		for _, old := range before {
-			if old.Event == acceptors.Prepare && e.Event == acceptors.Accept {
-				e.ballot = old.ballot
+		return e.ballot != "" || e.Value != ""
+
+	case e.Event == acceptors.Accept && hasOnlyValue:
+		e.Value = strings.Trim(tokens[0], "?")
+		for _, earlier := range before {
+			if earlier.Event == acceptors.Prepare {
+				e.ballot = earlier.ballot
 			}
 		}
-		return e.ballot != "" || e.Event == acceptors.Decide && e.Value != ""
+		return e.ballot != ""
 	}
-	e.ballot, e.Value = tokens[0], strings.Trim(strings.Join(tokens[1:], ""), "?")
-	return ballotToken().MatchString(e.ballot)
+
+	e.ballot = tokens[0]
+	e.Value = strings.Trim(strings.Join(tokens[1:], ""), "?")
+	return startsWithBallot
+}
+
+// splitArguments returns one token for each argument, or none if there are too many for the event. A value
+// that is named, as in "v=x", comes last.
+func (e *traceEntry) splitArguments(s string) (tokens []string, hasNamedValue bool) {
+	// "(3, 1)" is the ballot 3.1, except at the end, where it may be a ballot and a value.
+	endsWithPair := strings.HasSuffix(strings.TrimSpace(s), pairedBallot().FindString(s))
+	if e.Event == acceptors.Prepare || !endsWithPair {
+		s = pairedBallot().ReplaceAllString(s, "$1.$2")
+	}
+
+	named := cut(&s, namedValue())
+	hasNamedValue = named != nil
+	tokens = paxosToken().FindAllString(namedBallot().ReplaceAllString(s, " "), -1)
+	if hasNamedValue {
+		tokens = append(tokens, named[1])
+	}
+
+	wanted := 1
+	if e.Event == acceptors.Accept {
+		wanted = 2
+	}
+
+	// One token too many may be the second half of the ballot, as in "3, P1, x".
+	mayHaveProposer := e.Event == acceptors.Accept || (e.Event != acceptors.Decide && !hasNamedValue)
+	if len(tokens) == wanted+1 && mayHaveProposer && proposerToken().MatchString(tokens[1]) {
+		tokens = slices.Replace(tokens, 0, 2, tokens[0]+"."+tokens[1])
+	}
+
+	if len(tokens) > wanted {
+		return nil, false
+	}
+	return tokens, hasNamedValue
 }
 
 // needsOrder reports whether the entries cannot be the fields of a state, as one promise and one vote can.

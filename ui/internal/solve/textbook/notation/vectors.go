@@ -90,40 +90,65 @@ func (r *vectorReader) readVector(s string, row *vectorRow) (ok bool, err error)
 
 // readLine reads the vectors of a line, and returns the text that is left.
 func (r *vectorReader) readLine(l line) (rest string, err error) {
-	s, from, before := mapsTo.Replace(l.text), 0, len(r.rows)
-	if strings.Contains(s, "|") && l.name != "" { // a row of a table
-		s = l.name + ": " + strings.TrimRight(mapsTo.Replace(l.body), " ,")
+	before := len(r.rows)
+	rest, err = r.readBracketed(l)
+	if err != nil || l.name == "" {
+		return rest, err
 	}
-	for _, g := range findGroups(s) {
-		row, lead := vectorRow{line: l, bracket: s[g.start]}, s[from:g.start]
-		row.name = ""
-		if m := labelBefore().FindStringSubmatch(lead); m != nil && (from == 0 || m[2] == "") {
-			row.name, lead = m[1]+m[2]+m[3]+m[4], strings.TrimSuffix(lead, m[0])
-		}
-		ok, err := r.readVector(s[g.start:g.end], &row)
-		switch {
-		case err != nil:
-			return "", err
-		case ok:
-			r.rows, rest, from = append(r.rows, row), rest+" "+lead, g.end
-		case len(number().FindAllString(s[g.start:g.end], 2)) == 2 && !isSentence(s[g.start:g.end]):
-			return "", l.errorf("'%s' is not a vector; expected a line such as %s", text.Short(s[g.start:g.end]), examples[Vectors])
-		}
-	}
-	rest += s[from:]
+
+	// The label of a line names exactly one vector.
 	switch found := r.rows[before:]; {
-	case len(found) == 1 && found[0].name == "" && l.name != "":
-		found[0].name, rest = l.name, strings.Replace(rest, l.name, "", 1)
-	case len(found) > 1 && l.name != "" && found[0].name == l.name && found[1].name == "":
+	case len(found) == 1 && found[0].name == "":
+		found[0].name = l.name
+		rest = strings.Replace(rest, l.name, "", 1)
+
+	case len(found) > 1 && found[0].name == l.name && found[1].name == "":
 		return "", l.errorf("%s has several vectors; give each its own name", l.name)
-	case len(found) == 0 && l.name != "" && !word().MatchString(l.remark):
+
+	case len(found) == 0 && !word().MatchString(l.remark): // it may lack brackets, as in "a: 1 0 2"
 		row := vectorRow{line: l}
-		if ok, err := r.readVector(mapsTo.Replace(l.body), &row); ok && len(row.counts) > 0 || err != nil {
+		ok, err := r.readVector(mapsTo.Replace(l.body), &row)
+		if err != nil || (ok && len(row.counts) > 0) {
 			r.rows = append(r.rows, row)
 			return "", err
 		}
 	}
 	return rest, nil
+}
+
+// readBracketed reads the vectors in brackets, each with the name before it, and returns the text that is left.
+func (r *vectorReader) readBracketed(l line) (rest string, err error) {
+	s := mapsTo.Replace(l.text)
+	if strings.Contains(s, "|") && l.name != "" { // a row of a table
+		s = l.name + ": " + strings.TrimRight(mapsTo.Replace(l.body), " ,")
+	}
+
+	from := 0 // the end of the previous vector
+	for _, g := range findGroups(s) {
+		lead := s[from:g.start]
+		group := s[g.start:g.end]
+		row := vectorRow{line: l, bracket: s[g.start]}
+		row.name = ""
+
+		// One of four forms of a name matches. The second, a bare letter, counts only at the start of the line.
+		if m := labelBefore().FindStringSubmatch(lead); m != nil && (from == 0 || m[2] == "") {
+			row.name = m[1] + m[2] + m[3] + m[4]
+			lead = strings.TrimSuffix(lead, m[0])
+		}
+
+		ok, err := r.readVector(group, &row)
+		switch {
+		case err != nil:
+			return "", err
+		case ok:
+			r.rows = append(r.rows, row)
+			rest += " " + lead
+			from = g.end
+		case len(number().FindAllString(group, 2)) == 2 && !isSentence(group):
+			return "", l.errorf("'%s' is not a vector; expected a line such as %s", text.Short(group), examples[Vectors])
+		}
+	}
+	return rest + s[from:], nil
 }
 
 func (r *vectorReader) read(lines []line, p *Problem) error {
