@@ -138,11 +138,11 @@ func TestRunCanBeDrivenAndSavedByKeyboard(t *testing.T) {
 	for i := 1; i <= 6; i++ {
 		x.press("Enter").waitForText(fmt.Sprintf("step %d of", i))
 	}
-	x.press("x", "2").waitForText("✗ down", "step 7 of", "● rec")
+	x.press("x", "2").waitForText("✗ down", "step 7", "what-if")
 	for i := 6; i >= 2; i-- {
 		x.press("Left").waitForText(fmt.Sprintf("step %d of", i))
 	}
-	x.press("Down", "Enter").waitForText("step 3 of")
+	x.press("Down", "Enter").waitForText("step 3")
 	x.press("r", "C-u").typeText("mine.synod").press("Enter").waitForText("synod replay mine.synod")
 	x.press("q").waitForText("synod duelling-proposers").press("Tab", "G").waitForText("Your last runs").press("q").waitForText("ready>").requireRestored()
 	x.runCommand("clear; synod run mine.synod > out; echo status $?").waitForText("status 0")

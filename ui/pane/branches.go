@@ -8,6 +8,8 @@ import (
 	"synod/engine/timeline"
 	"synod/internal/prose"
 	"synod/ui/canvas"
+	"synod/ui/internal/playback/delay"
+	"synod/ui/internal/playback/moments"
 	"synod/ui/show"
 )
 
@@ -17,13 +19,26 @@ func Branches(c *canvas.Canvas, v *View) {
 	w, h := c.Size()
 	all := Tree(v.Timeline)
 	at := max(0, slices.IndexFunc(all, func(b *timeline.Branch) bool { return b == v.Branch }))
-	tall := func(i int) int { return len(branchLines(v, all[i], w)) }
+
+	var outline moments.Outline
+	if v.Outline != nil {
+		outline = v.Outline()
+	}
+	linesOf := func(b *timeline.Branch) []line {
+		lines := branchLines(v, b, w)
+		if outline.StatusOf != nil && outline.StatusOf(b) != "" {
+			lines[0].text += " · " + outline.StatusOf(b)
+		}
+		return lines
+	}
+
+	tall := func(i int) int { return len(linesOf(all[i])) }
 	first, above := scrollWindow(len(all), at, h, tall)
 	p := newPalette(v.World.System())
 	y := -above
 	for i := first; i < len(all) && y < h; i++ {
 		aimed := c.Aim(PointTarget{all[i].Tip()})
-		for _, l := range branchLines(v, all[i], w) {
+		for _, l := range linesOf(all[i]) {
 			if y >= 0 && y < h {
 				aimed.Blank(canvas.Rect{Y: y, W: w, H: 1})
 				l.draw(aimed, &p, y)
@@ -102,10 +117,17 @@ func describeExtent(v *View, b *timeline.Branch) string {
 
 // describeFork describes the choice with which a branch forks, and the one that its parent took.
 func describeFork(b *timeline.Branch) string {
-	p := b.Fork.State().Protocol()
-	text := "takes " + show.Choice(p, b.Points[0].Choice)
+	describe := func(p *timeline.Point) string {
+		step := show.Choice(b.Fork.State().Protocol(), p.Choice)
+		if delay.Before(p) != nil { // the step itself may be the same on both branches
+			step += " after a delay"
+		}
+		return step
+	}
+
+	text := "takes " + describe(b.Points[0])
 	if older := b.Fork.Children()[0]; older.Branch == b.Fork.Branch {
-		text += ", where " + b.Fork.Branch.Name + " has " + show.Choice(p, older.Choice)
+		text += ", where " + b.Fork.Branch.Name + " has " + describe(older)
 	}
 	return text
 }

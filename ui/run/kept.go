@@ -85,13 +85,22 @@ func (s *Session) dropHiddenTrim() {
 	s.Record.addEntry(s.trimEdit())
 }
 
-// describeBranch returns the name of a branch, and says which of its steps replays leave out.
-func (s *Session) describeBranch(b *timeline.Branch) string {
+// BranchStatus says which steps of a branch replays leave out, as in "undone from step 4 on". It returns ""
+// if all are kept.
+func (s *Session) BranchStatus(b *timeline.Branch) string {
 	first := slices.IndexFunc(b.Points, s.branches().IsHidden)
 	if first < 0 {
-		return "branch " + b.Name
+		return ""
 	}
 
 	p := b.Points[first]
-	return fmt.Sprintf("branch %s · %s from step %d on; a new step or a note there keeps it", b.Name, s.branches().Status(p), p.Step)
+	return fmt.Sprintf("%s from step %d on", s.branches().Status(p), p.Step)
+}
+
+// describeBranch returns the name and the status of a branch.
+func (s *Session) describeBranch(b *timeline.Branch) string {
+	if status := s.BranchStatus(b); status != "" {
+		return "branch " + b.Name + " · " + status + "; a new step or a note there keeps it"
+	}
+	return "branch " + b.Name
 }

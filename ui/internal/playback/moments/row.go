@@ -20,6 +20,8 @@ type Outline struct {
 	End     int            // the last step that is known
 	Growing bool           // more steps will follow, so the row leaves room for them
 	Range   [2]int         // the first and last step of a selection, outside which it is dimmed; a last of 0 is open
+	// StatusOf returns words such as "undone from step 4 on", or "" for a branch that is kept. It may be nil.
+	StatusOf func(*timeline.Branch) string
 
 	isNarrated bool
 }

@@ -27,7 +27,7 @@ func (s *Screen) showExperiment() bool {
 	}
 
 	hint := s.Keys().Hint
-	hints := []keymap.Hint{hint("take back", r.LastIntervention().UndoHint()), hint("beside", "compare with another run"), hint("export", "export this")}
+	hints := []keymap.Hint{hint("take back", "undo"), hint("beside", "compare with another run"), hint("export", "export this")}
 	if s.isInExperiment() {
 		hints[1] = s.baseKeys.Hint("page down", "back to the script")
 	}

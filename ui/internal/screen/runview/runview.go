@@ -154,6 +154,7 @@ func New(session *run.Session, name string, env *Env) *Run {
 func (r *Run) outline() moments.Outline {
 	o := r.Pace.Outline()
 	o.Range[0], o.Range[1] = r.Trim()
+	o.StatusOf = r.BranchStatus
 	return o
 }
 
