@@ -11,7 +11,7 @@ func (w *World) IsEarly(c Choice) bool {
 		return false
 	}
 	maySilence := func(b Ban) bool {
-		return b.Choice.Verb == DeliverMsg || b.Choice.Verb == FireTimer && b.Choice.Kind != c.Kind
+		return b.Choice.Verb == DeliverMsg || (b.Choice.Verb == FireTimer && b.Choice.Kind != c.Kind)
 	}
 	return !slices.ContainsFunc(w.sys.cfg.Menu.Never, maySilence) && role.Early(w, c.From, c.Kind)
 }

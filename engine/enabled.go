@@ -138,7 +138,7 @@ func (w *World) appendDropsAndDups(m *Menu, out []Choice) []Choice {
 	}
 	flight := w.Flight()
 	for _, verb := range [...]Verb{DropMsg, DupMsg} {
-		if verb == DropMsg && !w.hasBudget(m, faultDrop) || verb == DupMsg && !w.hasBudget(m, faultDup) {
+		if (verb == DropMsg && !w.hasBudget(m, faultDrop)) || (verb == DupMsg && !w.hasBudget(m, faultDup)) {
 			continue
 		}
 		dupes := duplicateFinder{}

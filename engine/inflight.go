@@ -140,7 +140,7 @@ func (q *messageQueue) contains(m *Message) bool {
 // candidates returns, in send order, a superset of the messages with the given link, kind and key.
 // An empty kind or key matches any.
 func (q *messageQueue) candidates(link uint32, kind, key string) []Envelope {
-	if q.large == nil || !q.byLink && (kind == "" || key == "") {
+	if q.large == nil || (!q.byLink && (kind == "" || key == "")) {
 		return q.messages()
 	}
 	if b := q.byAddress.get(q.hashAddress(link, kind, key)); b != nil {

@@ -125,7 +125,7 @@ func (r Rest) InTurn(m *Menu, h History, c Choice) bool {
 	}
 	next := bits.TrailingZeros64(^r.used.calls)
 	open, _ := c.SplitVia()
-	if next >= len(m.Calls) || m.Calls[next] != c && m.Calls[next] != open || len(h.pending) > 0 {
+	if next >= len(m.Calls) || (m.Calls[next] != c && m.Calls[next] != open) || len(h.pending) > 0 {
 		return false
 	}
 	return next == 0 || h.Last().Outcome == OK

@@ -284,7 +284,7 @@ func (s *CallSpec) mapNodeArgs(args []string, convert func(NodeID) string) []str
 	args = slices.Clone(args)
 	for i, arg := range args[:min(len(args), len(s.Args))] {
 		inPosition := i < required || s.Via == nil // options may come in any order
-		if i > required && args[i-1] == viaWord || inPosition && slices.Contains(nodeArgNames, s.Args[i].Name) {
+		if (i > required && args[i-1] == viaWord) || (inPosition && slices.Contains(nodeArgNames, s.Args[i].Name)) {
 			args[i] = convert(NodeID(arg))
 		}
 	}
@@ -317,7 +317,7 @@ func (sys *System) findActor(c Choice) NodeID {
 	for _, id := range sys.NodesOn(HostID(c.From)) {
 		role := sys.Role(id)
 		isTimer := func(t TimerSpec) bool { return t.Name == c.Kind }
-		if c.Verb == CallOp && role.findCall(c.Kind) != nil || c.Verb == FireTimer && slices.ContainsFunc(role.Timers, isTimer) {
+		if (c.Verb == CallOp && role.findCall(c.Kind) != nil) || (c.Verb == FireTimer && slices.ContainsFunc(role.Timers, isTimer)) {
 			return id
 		}
 	}

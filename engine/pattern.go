@@ -140,7 +140,7 @@ func parsePattern(line string) (Choice, error) {
 	if err != nil {
 		return c, err
 	}
-	if c.Deviation != "" || c.Verb == PartitionHosts || c.Verb == Wait || c.Verb == HealLink && c.From != "" {
+	if c.Deviation != "" || c.Verb == PartitionHosts || c.Verb == Wait || (c.Verb == HealLink && c.From != "") {
 		return c, &SyntaxError{1, "'" + c.Line() + "' is not a step that the model checker takes", "one of deliver drop dup crash restart fire cut heal clock call"}
 	}
 	for _, id := range []*NodeID{&c.From, &c.To} {
@@ -162,14 +162,14 @@ func (c Choice) formatPattern() string {
 		return cmp.Or(id, wildcard)
 	}
 	bare := c.From == "" && c.To == "" && c.Kind == ""
-	if bare && c.Key == "" || c.Verb == HealLink {
+	if (bare && c.Key == "") || c.Verb == HealLink {
 		return c.Verb.String()
 	}
 	c.From = idOrWildcard(c.From)
 	if c.Verb.OfMessage() || c.Verb == CutLink {
 		c.To = idOrWildcard(c.To)
 	}
-	if c.Kind == "" && (c.Verb.OfMessage() && c.Key+c.Text != "" || c.Verb == CallOp && c.Key != "") {
+	if c.Kind == "" && ((c.Verb.OfMessage() && c.Key+c.Text != "") || (c.Verb == CallOp && c.Key != "")) {
 		c.Kind = wildcard
 	}
 	if c.Verb == AdvanceClock {

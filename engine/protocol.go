@@ -244,7 +244,7 @@ const AnyNode = "NODE"
 func (r *Role) Timer(name string) TimerSpec {
 	for _, t := range r.Timers {
 		prefix, hasAnyNode := strings.CutSuffix(t.Name, AnyNode)
-		if node, hasPrefix := strings.CutPrefix(name, prefix); t.Name == name || hasAnyNode && hasPrefix {
+		if node, hasPrefix := strings.CutPrefix(name, prefix); t.Name == name || (hasAnyNode && hasPrefix) {
 			t.Name, t.Help = name, strings.ReplaceAll(t.Help, AnyNode, node)
 			return t
 		}

@@ -76,7 +76,7 @@ func (r *wordReplacer) replaceWords(text string) string {
 func (r *wordReplacer) matchAt(text string, at int) *OwnWord {
 	before, _ := utf8.DecodeLastRuneInString(text[:at])
 	followsRound := r.replacesNodes && at > 1 && isDigit(text[at-2])
-	if at > 0 && (r.isWordRune(before) || before == '.' && !followsRound) {
+	if at > 0 && (r.isWordRune(before) || (before == '.' && !followsRound)) {
 		return nil
 	}
 	for i := range r.forms {
@@ -91,7 +91,7 @@ func (r *wordReplacer) matchAt(text string, at int) *OwnWord {
 
 // isWordRune reports whether c continues an adjacent word, so that there is no word boundary.
 func (r *wordReplacer) isWordRune(c rune) bool {
-	return unicode.IsLetter(c) || unicode.IsDigit(c) || isMark(c) || c == '-' || c == '_' || !r.replacesNodes && (c == '{' || c == '}')
+	return unicode.IsLetter(c) || unicode.IsDigit(c) || isMark(c) || c == '-' || c == '_' || (!r.replacesNodes && (c == '{' || c == '}'))
 }
 
 func capitalize(text string) string {

@@ -111,7 +111,7 @@ func (y Why) lookupPlaceholder(name string) (value string, known bool) {
 	}
 	n := 0
 	for i := range len(name) {
-		if !isDigit(name[i]) || n == 0 && name[i] == '0' || n > len(y.Args) {
+		if !isDigit(name[i]) || (n == 0 && name[i] == '0') || n > len(y.Args) {
 			return "", false
 		}
 		n = 10*n + int(name[i]-'0')
@@ -277,7 +277,7 @@ const faultModel = "fault-model"
 
 // isOutsideModel reports whether c does what the proof of a protocol usually rules out.
 func (c Choice) isOutsideModel() bool {
-	return c.Deviation != "" || c.Verb == CrashHost && c.Kind != "" && c.Kind != Volatile || c.Verb == Assume && !c.Late()
+	return c.Deviation != "" || (c.Verb == CrashHost && c.Kind != "" && c.Kind != Volatile) || (c.Verb == Assume && !c.Late())
 }
 
 // in returns the rule with the variants that apply in the state w, which may be nil.

@@ -58,7 +58,7 @@ func (f Form) Alternatives() (all []Form) {
 // Matches reports whether text has the form f in sys.
 func (f Form) Matches(sys *System, text string) bool {
 	return f == "" || slices.ContainsFunc(f.Alternatives(), func(a Form) bool {
-		return a == NoKey && text == "" || sys.matchesPattern(string(a), text)
+		return (a == NoKey && text == "") || sys.matchesPattern(string(a), text)
 	})
 }
 

@@ -131,7 +131,7 @@ func (w *World) matchesScreenText(m *Message, names []string, kind, typed string
 	whole := kind != m.Kind && w.sys.declared.Kind(kind) != nil
 	for _, name := range names {
 		for _, label := range []string{joinWithoutParens(name, m.Key, m.Text), w.displayedText(m.Choice(DeliverMsg), name, m.Key)} {
-			if typed == label || !whole && (strings.HasPrefix(label, typed+" ") || typed == joinWithoutParens(name, m.Text)) {
+			if typed == label || (!whole && (strings.HasPrefix(label, typed+" ") || typed == joinWithoutParens(name, m.Text))) {
 				return true
 			}
 		}

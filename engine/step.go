@@ -308,7 +308,7 @@ func (s *Step) Returned() bool { return s.returned }
 // fired, or the node disarmed it or called [Effects.Rearm].
 func (s *Step) Rearmed(id NodeID, timer string) bool {
 	c := &s.Choice
-	return c.Verb == FireTimer && c.From == id && c.Kind == timer || slices.Contains(s.fx.rearms, nodeTimer{id, timer})
+	return (c.Verb == FireTimer && c.From == id && c.Kind == timer) || slices.Contains(s.fx.rearms, nodeTimer{id, timer})
 }
 
 // Changed returns the nodes that got an input or were replaced in the step. Their state may be

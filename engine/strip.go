@@ -130,7 +130,7 @@ func (s *Strip) Has(n Node, field string) bool {
 		return true
 	}
 	for _, id := range s.Shows {
-		if field == id || strings.HasSuffix(id, " ") && strings.HasPrefix(field, id) {
+		if field == id || (strings.HasSuffix(id, " ") && strings.HasPrefix(field, id)) {
 			return true
 		}
 	}

@@ -28,7 +28,7 @@ func (t *trie[T]) set(hash uint64, value *T) *trie[T] { return t.setAtDepth(hash
 // setAtDepth is set for a subtree that is indexed by the bits of hash from shift upward.
 func (t *trie[T]) setAtDepth(hash uint64, shift uint, value *T) *trie[T] {
 	switch {
-	case t == nil || t.value != nil && t.hash == hash:
+	case t == nil || (t.value != nil && t.hash == hash):
 		if value == nil {
 			return nil
 		}

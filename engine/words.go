@@ -31,7 +31,7 @@ func isDisplayName(s string) bool {
 func isWordOf(s, signs string) bool {
 	afterLetter := false // a combining mark must follow a letter or digit
 	for _, r := range s {
-		if !isAlphanumeric(r) && !strings.ContainsRune(signs, r) || isMark(r) && !afterLetter {
+		if (!isAlphanumeric(r) && !strings.ContainsRune(signs, r)) || (isMark(r) && !afterLetter) {
 			return false
 		}
 		afterLetter = isAlphanumeric(r)

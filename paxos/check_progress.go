@@ -37,7 +37,7 @@ func (c *cluster) diagnoseQuorum(w *engine.World) []string {
 			continue
 		}
 		lacksVotes := c.acceptors.Missing(id, linked, c.quorum2, "for Phase 2")
-		if isPreparing && !wait.CanFinish || lacksVotes == nil {
+		if (isPreparing && !wait.CanFinish) || lacksVotes == nil {
 			out = append(out, c.acceptors.Missing(id, linked, c.quorum1, "for Phase 1")...)
 		}
 		out = append(out, lacksVotes...)
@@ -88,7 +88,7 @@ func (c *cluster) describeWaits(w *engine.World) (items []engine.Status) {
 		}
 		silent := c.acceptors.Names(c.recipients(quorum, p.tried) &^ p.replies)
 		canHear := slices.ContainsFunc(w.Flight(), func(e engine.Envelope) bool {
-			return e.From == id && e.Kind == request || e.To == id && e.Kind == reply
+			return (e.From == id && e.Kind == request) || (e.To == id && e.Kind == reply)
 		})
 		item := engine.Status{Text: fmt.Sprintf("%s waits for %s", id, silent)}
 		if !canHear {

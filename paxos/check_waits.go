@@ -169,7 +169,7 @@ func drainVotes(w *engine.World) (end *engine.World, delivered []*engine.Message
 	end = w
 	for _, n := range ballotsInFlight(w) {
 		next, more := end.Drain(func(m *engine.Message) bool {
-			return m.Kind == kindLearn || m.Key == n && (m.Kind == kindAccept || m.Kind == kindAccepted)
+			return m.Kind == kindLearn || (m.Key == n && (m.Kind == kindAccept || m.Kind == kindAccepted))
 		})
 		end, delivered = next, append(delivered, more...)
 	}

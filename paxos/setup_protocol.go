@@ -226,7 +226,7 @@ const maxRound = 1000
 // exceedsRoundLimit reports whether the choice starts a ballot with a round above n.
 func exceedsRoundLimit(on engine.HostView, choice engine.Choice, n int) bool {
 	p, ok := on.Node(choice.From).(proposer)
-	if !ok || choice.Verb != engine.CallOp && choice.Verb != engine.FireTimer {
+	if !ok || (choice.Verb != engine.CallOp && choice.Verb != engine.FireTimer) {
 		return false
 	}
 	round := p.nextBallot(choice.From).Round

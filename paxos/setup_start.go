@@ -77,7 +77,7 @@ func (c *cluster) parseStartLine(d *startState, words []string) error {
 // parseBallot parses a ballot in a start line and validates its round and owner.
 func (c *cluster) parseBallot(word string) (Ballot, error) {
 	b := ballot.Parse(word)
-	known := slices.Contains(c.proposers, b.By) || b.By == "" && !c.uniqueBallots
+	known := slices.Contains(c.proposers, b.By) || (b.By == "" && !c.uniqueBallots)
 	if b.String() != word || b.Round < 1 || b.Round > maxRound || !known {
 		return b, fmt.Errorf("'%s' is not a ballot; expected a round from 1 to %d and a proposer, such as 1.%s",
 			word, maxRound, c.proposers[0])
@@ -127,7 +127,7 @@ func (c *cluster) hasUnsafeVote(st startState) bool {
 		v := Vote{Ballot: ballot.Parse(f.Key), Value: f.Value}
 		voters[v] |= c.acceptors.Bit(f.Node)
 		overrules := func(later Vote) bool { return v.Ballot.Less(later.Ballot) && later.Value != v.Value }
-		if c.quorum2.Has(voters[v]) && slices.ContainsFunc(st.voted, overrules) || c.isOpenBelow(st, v.Ballot) {
+		if (c.quorum2.Has(voters[v]) && slices.ContainsFunc(st.voted, overrules)) || c.isOpenBelow(st, v.Ballot) {
 			return true
 		}
 	}

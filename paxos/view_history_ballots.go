@@ -65,11 +65,11 @@ func (h *history) knownTo(viewer engine.NodeID) *history {
 		}
 		for k, r := range a.responses {
 			isSelf := h.c.acceptors[k] == viewer
-			if isSelf && r.promise.outcome >= refused && r.promise.lapse == "" || isOwn && r.promise.reply >= replyHeard {
+			if (isSelf && r.promise.outcome >= refused && r.promise.lapse == "") || (isOwn && r.promise.reply >= replyHeard) {
 				part.responses[k] = response{promise: r.promise, hasReport: r.hasReport, report: r.report, reportedFrom: r.reportedFrom, isOlder: r.isOlder && isOwn}
 				part.responses[k].promise.lapse = ""
 			}
-			if isSelf && r.vote.outcome >= refused && r.vote.lapse == "" || isOwn && r.vote.reply >= replyHeard {
+			if (isSelf && r.vote.outcome >= refused && r.vote.lapse == "") || (isOwn && r.vote.reply >= replyHeard) {
 				part.responses[k].vote, part.value = action{outcome: r.vote.outcome, step: r.vote.step}, a.value
 			}
 		}
@@ -149,7 +149,7 @@ func (t *ballotTable) legend(a *attempt, detail int) (sentences []string) {
 		if hasVoted && detail >= 2 {
 			sentences = append(sentences, `A value alone means "accepted".`)
 		}
-		if hasVoted && t.ordinal(k, r.vote, detail) != "" || a.value == "" && t.ordinal(k, r.promise, detail) != "" {
+		if (hasVoted && t.ordinal(k, r.vote, detail) != "") || (a.value == "" && t.ordinal(k, r.promise, detail) != "") {
 			sentences = append(sentences, "1st, 2nd: the order in time.")
 		}
 	}
@@ -171,7 +171,7 @@ func (t *ballotTable) numberedSteps(attempts []*attempt, k int) (steps []int) {
 		hasLapse = hasLapse || r.promise.lapse != "" || r.vote.lapse != ""
 	}
 	steps = slices.Compact(steps)
-	if len(steps) < 2 || !hasLapse && slices.IsSorted(steps) {
+	if len(steps) < 2 || (!hasLapse && slices.IsSorted(steps)) {
 		return nil
 	}
 	slices.Sort(steps)
@@ -188,7 +188,7 @@ func (t *ballotTable) head(a *attempt, detail int) []chart.Text {
 	switch {
 	case len(lines) < 3:
 		return append(lines, crash)
-	case len(lines[2]) == 0 || a.wanted == a.value && lines[2][0].Tone() == chart.Faint:
+	case len(lines[2]) == 0 || (a.wanted == a.value && lines[2][0].Tone() == chart.Faint):
 		lines[2] = crash
 	default:
 		lines[2] = slices.Concat(lines[2], crash)
@@ -305,7 +305,7 @@ func (t *ballotTable) joinPhases(a *attempt, k, detail int, vote chart.Text) cha
 	promise := t.promiseCell(a, k, detail, false).Text
 	promise[len(promise)-1].Text += ","
 	r := a.responses[k]
-	isEssential := t.isDeviation(r.promise.step, t.c.acceptors[k]) || r.report.Cast() && t.hasFault(a, k, kindPromise)
+	isEssential := t.isDeviation(r.promise.step, t.c.acceptors[k]) || (r.report.Cast() && t.hasFault(a, k, kindPromise))
 	for i := range promise {
 		promise[i].Style |= chart.Optional
 		if isEssential {
@@ -322,7 +322,7 @@ func (t *ballotTable) hasTellingPromise(a *attempt) bool {
 		switch {
 		case r.isOlder, &a.responses[k] == t.blamed, t.isDeviation(r.promise.step, t.c.acceptors[k]):
 			return true
-		case r.promise.outcome == granted && (r.report.Cast() || t.hasVotedBelow(k, a) || r.promise.lapse != "" && r.vote.lapse == ""):
+		case r.promise.outcome == granted && (r.report.Cast() || t.hasVotedBelow(k, a) || (r.promise.lapse != "" && r.vote.lapse == "")):
 			return true
 		}
 	}
@@ -394,7 +394,7 @@ func (t *ballotTable) describePromise(a *attempt, k, detail int, isCounted bool)
 		return chart.Text{word}.And(reportTone, "and reports "+vote)
 	case r.report.Cast():
 		word.Text = chart.Pick(detail, "", "reports "+vote, "reports "+r.report.Value, "has "+r.report.Value)
-	case !r.hasReport || !a.quorum.Has(k) || r.promise.lapse != "" || !a.picked.Cast() && !t.hasVotedBelow(k, a):
+	case !r.hasReport || !a.quorum.Has(k) || r.promise.lapse != "" || (!a.picked.Cast() && !t.hasVotedBelow(k, a)):
 	case detail == 0:
 		return chart.Text{word}.And(chart.Plain, "and reports no vote")
 	default:
@@ -473,7 +473,7 @@ func (t *ballotTable) arrowsTo(shown []*attempt, i int) (arrows []chart.Arrow) {
 	a := shown[i]
 	for k, r := range a.responses {
 		from := slices.IndexFunc(shown[:i], func(source *attempt) bool { return source.id == r.reportedFrom })
-		if from < 0 || a.quorum != 0 && !a.quorum.Has(k) || t.hasFault(a, k, kindPromise) {
+		if from < 0 || (a.quorum != 0 && !a.quorum.Has(k)) || t.hasFault(a, k, kindPromise) {
 			continue
 		}
 		arrow := chart.Arrow{Row: k, From: from, To: i, Tone: chart.Faint}

@@ -82,7 +82,7 @@ func (t *ballotTable) findTransit(a *attempt, k int, kind string) (state chart.T
 		from, to = to, from
 		isSent, isDropped = x.reply == replySent, x.reply == replyDropped
 	}
-	if t.Viewer != "" || !isSent && !isDropped {
+	if t.Viewer != "" || (!isSent && !isDropped) {
 		return 0, "", false
 	}
 	key, sys := a.ballot.String(), t.w.System()

@@ -155,7 +155,7 @@ func TestAssumeValidatesMessagesAndNodes(t *testing.T) {
 			t.Fatal(err)
 		}
 		next, _, err := w.Take(c)
-		if err != nil && err.Error() != want || err == nil && want != "" {
+		if (err != nil && err.Error() != want) || (err == nil && want != "") {
 			t.Errorf("%s: got error %v, want %q", line, err, want)
 		}
 		if c.Late() && err == nil && next.InFlight() != w.InFlight()+1 {

@@ -105,7 +105,7 @@ func TestRaftLeaderStaysWhileAFollowerHearsIt(t *testing.T) {
 			t.Fatal(err)
 		}
 		r := exploretest.Search(t, w, explore.Options{Goal: x.Holds, Reads: x.Reads()})
-		if r.Found != found || !found && !r.Exhausted {
+		if r.Found != found || (!found && !r.Exhausted) {
 			t.Errorf("never %s: found = %v after %d states, want %v", line, r.Found, r.States, found)
 		}
 	}

@@ -250,7 +250,7 @@ func TestSearchResultOfEachPreset(t *testing.T) {
 		if !known || got != c {
 			t.Errorf("%q: got %+v, want %+v", p.Name, got, c)
 		}
-		if !r.Exhausted && r.Broken == nil && !r.Found || len(r.Never) > 0 && r.Exhausted {
+		if (!r.Exhausted && r.Broken == nil && !r.Found) || (len(r.Never) > 0 && r.Exhausted) {
 			t.Errorf("%s: stopped by %q, never reached %v", p.Name, r.Stopped, r.Never)
 		}
 		if run, err := explore.Bagged(w, r.Trace); err != nil {
@@ -303,7 +303,7 @@ func TestRuleTogglesMatchScenarioText(t *testing.T) {
 		}
 		p.Script.Head.Config.Off = c.off
 		r := exploretest.Search(t, searchStart(t, p), explore.Options{Property: c.property})
-		if r.Length != c.length || (r.Broken != nil) != (c.length > 0) || c.length == 0 && !r.Exhausted {
+		if r.Length != c.length || (r.Broken != nil) != (c.length > 0) || (c.length == 0 && !r.Exhausted) {
 			t.Errorf("%s, off %v: %s broken %v in %d, exhausted %v, %d worlds", c.preset, c.off, c.property, r.Broken != nil, r.Length, r.Exhausted, r.States)
 		}
 	}

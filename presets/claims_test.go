@@ -74,7 +74,7 @@ func splitSentences(paragraph string) (all []string) {
 	for i, w := range words {
 		s = append(s, w)
 		end := sentenceEnd.MatchString(w)
-		if i+1 == len(words) || end && !unicode.IsLower([]rune(strings.TrimLeft(words[i+1], `"“(`) + "x")[0]) {
+		if i+1 == len(words) || (end && !unicode.IsLower([]rune(strings.TrimLeft(words[i+1], `"“(`) + "x")[0])) {
 			all, s = append(all, strings.Join(s, " ")), nil
 		}
 	}

@@ -68,7 +68,7 @@ func TestLessonsAreComplete(t *testing.T) {
 			}
 		}
 		x := l.Exercise().Head.Lesson
-		if x.Goal == "" || x.Task == "" || len(x.Hints) != 3 && len(x.Guides) == 0 || x.Par == 0 || len(x.Solution) != x.Par || x.Recap == "" || len(x.Sources) == 0 {
+		if x.Goal == "" || x.Task == "" || (len(x.Hints) != 3 && len(x.Guides) == 0) || x.Par == 0 || len(x.Solution) != x.Par || x.Recap == "" || len(x.Sources) == 0 {
 			t.Errorf("%s: the exercise lacks something: %+v", l.ID, x)
 		}
 	}
@@ -223,7 +223,7 @@ func TestTruncatedRunIsAnErrorNotAFailure(t *testing.T) {
 			t.Fatal(err)
 		}
 		g, err := presets.GradeRun(exercise, run)
-		if g.Solved || (err == nil) != (c.wantErr == "") || err != nil && !strings.Contains(err.Error(), c.wantErr) {
+		if g.Solved || (err == nil) != (c.wantErr == "") || (err != nil && !strings.Contains(err.Error(), c.wantErr)) {
 			t.Errorf("%+v: got %+v, %v of:\n%s", c, g, err, text)
 		}
 	}

@@ -200,7 +200,7 @@ func changeEachField(v reflect.Value, path string, visit func(path string, chang
 func isConstant(of reflect.Type, f reflect.StructField, path string) bool {
 	isConfig := f.Type.Kind() == reflect.Pointer && slices.Contains([]string{"cluster", "group", "config", "settings"}, f.Type.Elem().Name())
 	isIdentity := strings.Count(path, ".") == 1 && slices.Contains([]string{"c", "id", "self", "index"}, f.Name)
-	return isConfig || isIdentity || of == reflect.TypeFor[engine.Op]() && f.Name != "ID"
+	return isConfig || isIdentity || (of == reflect.TypeFor[engine.Op]() && f.Name != "ID")
 }
 
 // changeLeaf gives a number, a flag or a string another value, and clears anything else.

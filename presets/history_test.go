@@ -33,7 +33,7 @@ func TestSearchChecksClientHistories(t *testing.T) {
 		}{{test.weak, test.calls, true}, {test.right, test.cured, false}} {
 			w := enginetest.Setup{Settings: "clients=2 repair=none " + side.settings, Menu: noTimers, Calls: side.calls}.World(t, findProtocol("quorum"))
 			r := exploretest.Search(t, w, explore.Options{Property: test.property, Reduce: explore.Reductions{RPC: true}})
-			if (r.Broken != nil) != side.broken || !side.broken && !r.Exhausted {
+			if (r.Broken != nil) != side.broken || (!side.broken && !r.Exhausted) {
 				t.Errorf("%s with %s: broken %v in %d steps, expected %v; %d worlds, stopped by %q", test.property, side.settings, r.Broken != nil, r.Length, side.broken, r.States, r.Stopped)
 			}
 			t.Logf("%s with %s: %d steps, %d worlds", test.property, side.settings, r.Length, r.States)

@@ -214,7 +214,7 @@ func TestSuggestedCorrectionsAreValid(t *testing.T) {
 		w, _ := p.Script.World(presets.Protocols())
 		var lines, offered []string
 		for _, e := range p.Script.Entries {
-			if e.Moves() && e.Kind != script.Back || e.Kind == script.Expect {
+			if (e.Moves() && e.Kind != script.Back) || e.Kind == script.Expect {
 				lines = append(lines, e.String())
 			}
 		}

@@ -18,8 +18,8 @@ func TestLabelsReferToExistingNames(t *testing.T) {
 		fields := fieldsShown(t, p.Name)
 		for _, set := range p.Labels {
 			for _, l := range set.Labels {
-				known := l.Of == "role" && p.Role(l.ID) != nil || l.Of == "kind" && p.Kind(l.ID) != nil ||
-					l.Of == "field" && slices.Contains(fields, l.ID)
+				known := (l.Of == "role" && p.Role(l.ID) != nil) || (l.Of == "kind" && p.Kind(l.ID) != nil) ||
+					(l.Of == "field" && slices.Contains(fields, l.ID))
 				if !known {
 					t.Errorf("%s, labels %s: there is no %s %s", p.Name, set.Name, l.Of, l.ID)
 				}
@@ -198,7 +198,7 @@ func TestGlossaryEntriesAreWellFormed(t *testing.T) {
 		}
 		own := 0
 		for _, term := range p.Terms {
-			if p.Role(term.ID) != nil && term.Of == "role" || p.Kind(term.ID) != nil && term.Of == "kind" {
+			if (p.Role(term.ID) != nil && term.Of == "role") || (p.Kind(term.ID) != nil && term.Of == "kind") {
 				own++
 			}
 		}

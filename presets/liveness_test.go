@@ -39,7 +39,7 @@ func randomLivenessQuery(d *rand.Rand, all []presets.Preset) *livenessQuery {
 	}
 	cfg.Promised, cfg.About, cfg.Labels = nil, "", ""
 	cfg.Settings = slices.Clone(cfg.Settings)
-	if param := proto.Params[d.IntN(len(proto.Params))]; param.Kind == engine.Bool || param.Kind == engine.Word && len(param.Choices) > 0 {
+	if param := proto.Params[d.IntN(len(proto.Params))]; param.Kind == engine.Bool || (param.Kind == engine.Word && len(param.Choices) > 0) {
 		value := append([]string{"true", "false"}, param.Choices...)[d.IntN(2+len(param.Choices))]
 		cfg.Settings = append(slices.DeleteFunc(cfg.Settings, func(s engine.Setting) bool { return s.Name == param.Name }), engine.Setting{Name: param.Name, Values: []string{value}})
 	}
@@ -192,7 +192,7 @@ func (q *livenessQuery) validateCounterexample(r *explore.Report) string {
 		w = next
 	}
 	for c, n := range due {
-		if !taken[c] && (n == worlds || c.Verb != engine.FireTimer && c.Verb != engine.Wait) {
+		if !taken[c] && (n == worlds || (c.Verb != engine.FireTimer && c.Verb != engine.Wait)) {
 			return "the loop is unfair: it never takes " + c.Line()
 		}
 	}

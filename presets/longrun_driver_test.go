@@ -137,7 +137,7 @@ func (r *longRun) runFaulty(steps int, seed int64) {
 			r.take(engine.Choice{Verb: engine.RestartHost, From: engine.NodeID(n.Host)})
 		case roll < 3:
 			r.take(engine.Choice{Verb: engine.CrashHost, From: engine.NodeID(n.Host)})
-		case roll < 8 || w.InFlight() == 0 && roll < 150:
+		case roll < 8 || (w.InFlight() == 0 && roll < 150):
 			if timers := w.Timers(n.ID); len(timers) > 0 {
 				r.take(engine.Choice{Verb: engine.FireTimer, From: n.ID, Kind: timers[rng.Intn(len(timers))].Name})
 			}

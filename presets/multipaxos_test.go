@@ -100,7 +100,7 @@ A5 voted 2 1.S4 c9.2 put x a`,
 	for _, repair := range []bool{false, true} {
 		setup.Menu = engine.Menu{NoRepair: !repair, Bounds: []engine.Bound{{Limit: "ballots", N: 2}, {Limit: "retries"}, {Limit: "heartbeats"}}}
 		r := exploretest.Search(t, setup.World(t, findProtocol("multi-paxos")), explore.Options{Goal: answered})
-		if r.Found != repair || !r.Found && !r.Exhausted {
+		if r.Found != repair || (!r.Found && !r.Exhausted) {
 			t.Errorf("repaired %v: answered %v, exhausted %v", repair, r.Found, r.Exhausted)
 		}
 	}
@@ -135,7 +135,7 @@ deliver S1>c1 reply`
 	} {
 		w := enginetest.Setup{Settings: withLogDefaults("reads=lease"), Off: test.off, Network: engine.SentSet}.World(t, findProtocol("multi-paxos"))
 		at, err := firstViolation(w, enginetest.Choices(t, fmt.Sprintf(takeOver, test.clocks)), "LIN")
-		if broken := at >= 0; broken != test.broken || test.broken && err != nil {
+		if broken := at >= 0; broken != test.broken || (test.broken && err != nil) {
 			t.Errorf("off '%s', %s: broken %v, want %v: %v", test.off, test.clocks, broken, test.broken, err)
 		}
 	}

@@ -205,7 +205,7 @@ func TestBallotsMustCompareRoundFirst(t *testing.T) {
 		setup.Off = test.off
 		setup.Start = fmt.Sprintf("A1 promised %[1]s, A2 promised %[1]s, A3 promised %[1]s", test.high)
 		r := exploretest.Search(t, setup.World(t, findProtocol("paxos")), explore.Options{Goal: chosen})
-		if r.Found != test.want || !r.Found && !r.Exhausted {
+		if r.Found != test.want || (!r.Found && !r.Exhausted) {
 			t.Errorf("off %v: chosen %v, exhausted %v", test.off, r.Found, r.Exhausted)
 		}
 	}

@@ -58,7 +58,7 @@ func TestReductionsKeepVerdicts(t *testing.T) {
 			for _, mix := range mixes {
 				reduce := explore.Reductions{Advisory: mix&1 != 0, Sinks: mix&2 != 0, RPC: mix&4 != 0, Symmetry: mix&8 != 0, Slow: mix&16 != 0}
 				r := exploretest.Search(t, w, explore.Options{Property: property, Reduce: reduce})
-				if (r.Broken != nil) != want || !want && !r.Exhausted && !r.Found {
+				if (r.Broken != nil) != want || (!want && !r.Exhausted && !r.Found) {
 					t.Errorf("%s, off %s, %s, %v: broken %v in %d steps, exhausted %v", c.settings, c.off, property, r.Reduced, r.Broken != nil, r.Length, r.Exhausted)
 				}
 			}

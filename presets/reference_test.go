@@ -153,7 +153,7 @@ func mainProperty(w *engine.World) *engine.Property {
 func trackingStep(w *engine.World, ended *int) func(*engine.World, engine.Choice) *engine.World {
 	about, first := mainProperty(w), w.Steps()
 	ends := func(v engine.Verdict) bool {
-		return v.State == engine.Broken && !about.Sometimes || v.State == engine.Held && about.Sometimes
+		return (v.State == engine.Broken && !about.Sometimes) || (v.State == engine.Held && about.Sometimes)
 	}
 	if about.OnWorld != nil && ends(about.OnWorld(w)) {
 		*ended = 0

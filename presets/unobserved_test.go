@@ -28,7 +28,7 @@ func compareWithFullSearch(t *testing.T, name string, w *engine.World, property 
 	}
 	got := exploretest.Search(t, w, o)
 	sameVerdict := (got.Broken != nil) == (full.Broken != nil) && got.Found == full.Found && len(got.Trace) == len(full.Trace)
-	sameCoverage := !full.Exhausted || got.Exhausted && slices.Equal(got.Idle, full.Idle) && slices.Equal(got.Never, full.Never)
+	sameCoverage := !full.Exhausted || (got.Exhausted && slices.Equal(got.Idle, full.Idle) && slices.Equal(got.Never, full.Never))
 	if !sameVerdict || !sameCoverage || len(got.Misfits) > 0 {
 		t.Errorf("%s, %s: got a run of %d steps, unreached %v, unexercised %v, misfits %v; want %d steps, %v, %v\n%s", name, property,
 			len(got.Trace), got.Never, got.Idle, got.Misfits, len(full.Trace), full.Never, full.Idle, enginetest.Lines(full.Trace))

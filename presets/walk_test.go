@@ -94,7 +94,7 @@ func (wk *walker) playScript(p *script.Player) *timeline.Point {
 // walk takes the given number of steps, and up to maxExtraSteps more while a property is
 // unexercised.
 func (wk *walker) walk(steps int) {
-	for steps > 0 || steps > -maxExtraSteps && slices.Contains(wk.checked, 0) {
+	for steps > 0 || (steps > -maxExtraSteps && slices.Contains(wk.checked, 0)) {
 		w, score := wk.start, make(engine.Score, len(wk.checked))
 		wk.before = w.AppendTo(wk.before[:0])
 		var trace []engine.Choice

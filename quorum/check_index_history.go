@@ -215,7 +215,7 @@ func lastPut(puts []*ackedPut) *ackedPut { return puts[len(puts)-1] }
 
 // earlierPut returns the put that returned first. Either may be nil.
 func earlierPut(a, b *ackedPut) *ackedPut {
-	if a == nil || b != nil && b.ReturnIndex() < a.ReturnIndex() {
+	if a == nil || (b != nil && b.ReturnIndex() < a.ReturnIndex()) {
 		return b
 	}
 	return a
@@ -242,6 +242,6 @@ func (k *keyHistory) putsOf(h engine.History, key, value string) valuePuts {
 
 // deletedSince reports whether a delete of the key may take effect after put.
 func (k *keyHistory) deletedSince(h engine.History, put *engine.Op) bool {
-	return k.openDelete || k.lastDelete != nil && !k.lastDelete.HappensBefore(put) ||
+	return k.openDelete || (k.lastDelete != nil && !k.lastDelete.HappensBefore(put)) ||
 		slices.ContainsFunc(h.AllPending(), func(op *engine.Op) bool { return op.Name == "delete" && op.Args[0] == put.Args[0] })
 }

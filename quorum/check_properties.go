@@ -46,7 +46,7 @@ func (s *settings) mootProperties() (ids []string) {
 	if s.Scheme == version.LastWriter {
 		ids = append(ids, "NO-SILENT-LOSS")
 	}
-	if s.repair == NoRepair || s.totalReplicas() == 1 && s.standIn == NobodyStandsIn {
+	if s.repair == NoRepair || (s.totalReplicas() == 1 && s.standIn == NobodyStandsIn) {
 		ids = append(ids, "REPAIR")
 	}
 	return ids
@@ -151,7 +151,7 @@ func (s *settings) allReplicasSaw(w *engine.World, replicas []engine.NodeID, key
 // mayDiscardWrites reports whether held, a replica's object, may fail to cover a write that was merged
 // into it. Otherwise a write that it does not cover was lost in a crash, and must arrive again.
 func (s *settings) mayDiscardWrites(held version.Object) bool {
-	return !s.compareVersions || s.truncate > 0 && len(held.Clock) >= s.truncate
+	return !s.compareVersions || (s.truncate > 0 && len(held.Clock) >= s.truncate)
 }
 
 // covers reports whether o contains or supersedes the write x, which may be a delete.
@@ -213,7 +213,7 @@ func (o *observer) checkNoResurrect(h engine.History) (verdict engine.Verdict) {
 		for _, x := range found.Siblings {
 			puts := k.putsOf(h, read.Args[0], x.Value)
 			// A put may follow the delete whatever its version says. Only a context shows what a delete had seen.
-			putLater := puts.count == 1 && (op.HappensBefore(puts.last) || o.Scheme == version.LastWriter && o.mayTakeEffectLater(puts.last))
+			putLater := puts.count == 1 && (op.HappensBefore(puts.last) || (o.Scheme == version.LastWriter && o.mayTakeEffectLater(puts.last)))
 			if x.Value != version.Deleted && !putLater && o.deleteCovers(found, x, op.Detail) {
 				return staleRead{read, op}.breaks(fmt.Sprintf("%s reads %s, although %s's delete(%s) had removed it. The delete was acknowledged before the get began",
 					read.Client, x.Value, op.Client, read.Args[0]))

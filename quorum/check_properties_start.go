@@ -54,7 +54,7 @@ func (o *observer) checkReadsStartValues(h engine.History, read *engine.Op, k *k
 		writes := o.startWritesOf(f)
 		switch {
 		case found.Empty() && k.deletedSince(h, &engine.Op{Args: []string{key}}): // an Op that precedes the whole run
-		case slices.ContainsFunc(writes, isFound) || found.Empty() && f.Value == version.Nothing:
+		case slices.ContainsFunc(writes, isFound) || (found.Empty() && f.Value == version.Nothing):
 			verdict = engine.Holds()
 		case len(writes) > 0:
 			return engine.Breaks(fmt.Sprintf("%s reads %s, although %s %s was acknowledged before the start. The merged replies have neither that version nor a newer one",

@@ -46,7 +46,7 @@ func (s *settings) findShortfall(w *engine.World, v view, op operation) (best *s
 			return nil
 		}
 		isWaiting := len(w.Node(id).(replica).ops) > 0
-		if best == nil || lack.have > best.have || lack.have == best.have && isWaiting {
+		if best == nil || lack.have > best.have || (lack.have == best.have && isWaiting) {
 			best = lack
 		}
 	}
@@ -87,7 +87,7 @@ func (s *settings) shortfallAmong(v view, op operation, isAvailable func(engine.
 	absent := slices.DeleteFunc(slices.Clone(s.shape.Nodes), isAvailable)
 	op.seats = s.seatsWithout(absent, v, op.key)
 	for _, x := range s.requirements(&op) {
-		countsHints := op.write && s.standIn == HintStandsIn && (x.class == ofHints || !s.hintsDontCount && x.class != ofPrimary)
+		countsHints := op.write && s.standIn == HintStandsIn && (x.class == ofHints || (!s.hintsDontCount && x.class != ofPrimary))
 		if countsHints || s.requirementProgress(&op, x) != failed {
 			continue
 		}

@@ -187,7 +187,7 @@ func (rs responses) addOnce(x response) responses {
 	switch {
 	case i < 0:
 		return rs.insert(x)
-	case x.durable && !rs[i].durable || x.digest == "" && rs[i].digest != "":
+	case (x.durable && !rs[i].durable) || (x.digest == "" && rs[i].digest != ""):
 		rs = slices.Clone(rs)
 		rs[i] = x
 	}

@@ -80,7 +80,7 @@ func (r replica) onDigestReply(from engine.NodeID, m digestReply, fx *engine.Eff
 // onReadResponse handles a full or digest reply according to the read's phase.
 func (r replica) onReadResponse(id string, x response, fx *engine.Effects) replica {
 	i := r.findOpAsking(id, x)
-	if i < 0 || r.ops[i].needsFull && x.digest != "" {
+	if i < 0 || (r.ops[i].needsFull && x.digest != "") {
 		fx.Why("late-answer", string(x.from), id)
 		return r
 	}

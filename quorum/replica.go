@@ -12,7 +12,7 @@ import (
 // onPut stores a version and acknowledges it. A coordinator's own put is narrated only if it loses
 // at once, because creating the version was narrated already.
 func (r replica) onPut(from engine.NodeID, m put, now int64, fx *engine.Effects) replica {
-	explain := from != r.id || fx.Explaining() && !r.reconcile(r.store.lookup(m.key, m.seat), m.object).Has(m.object)
+	explain := from != r.id || (fx.Explaining() && !r.reconcile(r.store.lookup(m.key, m.seat), m.object).Has(m.object))
 	r = r.storeVersion(entry{key: m.key, seat: m.seat, since: now, object: m.object}, explain, fx)
 	return r.acknowledgePut(from, m, fx)
 }

@@ -233,7 +233,7 @@ func TestOnlyLatestLosesWritesSilently(t *testing.T) {
 	} {
 		w := newWorld(t, "n=3 repair=none "+row.params, nil, "NO-SILENT-LOSS", "c1 put k v via dev1", "c2 put k w via dev2")
 		r := enginetest.Search{Property: "NO-SILENT-LOSS"}.Run(w)
-		if (r.Broken != "") != row.lost || !row.lost && r.Held["NO-SILENT-LOSS"] == 0 {
+		if (r.Broken != "") != row.lost || (!row.lost && r.Held["NO-SILENT-LOSS"] == 0) {
 			t.Errorf("%s: got %s, held %v; want violated = %v", row.params, r, r.Held, row.lost)
 		}
 	}
@@ -253,7 +253,7 @@ func TestSmallWriteQuorumsMayBeDisjoint(t *testing.T) {
 	}, 2) {
 		w := newWorld(t, "repair=none "+row.params, nil, "WRITES-MEET", "c1 put k v via dev1", "c2 put k w via dev3")
 		r := enginetest.Search{Property: "WRITES-MEET"}.Run(w)
-		if (r.Broken != "") != row.apart || !row.apart && r.Held["WRITES-MEET"] == 0 {
+		if (r.Broken != "") != row.apart || (!row.apart && r.Held["WRITES-MEET"] == 0) {
 			t.Errorf("%s: got %s, held %v; want violated = %v", row.params, r, r.Held, row.apart)
 		}
 	}

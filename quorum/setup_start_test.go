@@ -105,7 +105,7 @@ func TestAcknowledgedStartValueMustSurvive(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if !r.Exhausted && r.Broken == nil || r.Length != row.length {
+		if (!r.Exhausted && r.Broken == nil) || r.Length != row.length {
 			t.Errorf("%s, acknowledged %v: counterexample of %d steps, want %d; %s\n%s", row.property, row.acked, r.Length, row.length, r.Why, enginetest.Lines(r.Trace))
 		}
 	}

@@ -122,7 +122,7 @@ func (st *startState) parseVersion(text string) (v typedVersion, problem string)
 		v.Siblings = append(v.Siblings, x)
 	}
 	isComplete := st.Stamps() == (time > 0) && (v.Clock == nil) == (st.Scheme == version.LastWriter)
-	if problem == "" && (!isComplete || len(values) > 1 && st.Scheme != version.Vectors) {
+	if problem == "" && (!isComplete || (len(values) > 1 && st.Scheme != version.Vectors)) {
 		problem = malformed
 	}
 	return v, problem
@@ -205,7 +205,7 @@ func pinStartLines(lines []string, encoding int, id func(string) string) []strin
 			continue
 		}
 		place := [2]string{id(words[0]), words[2]}
-		if words[1] == "holds" && held[place] || words[1] == "saw" && !isFileContext(strings.Join(words[3:], " ")) {
+		if (words[1] == "holds" && held[place]) || (words[1] == "saw" && !isFileContext(strings.Join(words[3:], " "))) {
 			lines[i] += asRecorded
 		}
 		held[place] = true

@@ -26,7 +26,7 @@ func clientWorkload() engine.Workload {
 // isWriteNext reports whether a client follows its operation with a put: after a successful get, or
 // to repeat a put that was refused.
 func isWriteNext(last *engine.Op) bool {
-	return last.Name == "get" && last.Outcome == engine.OK || last.Name == "put" && last.Outcome == engine.Failed
+	return (last.Name == "get" && last.Outcome == engine.OK) || (last.Name == "put" && last.Outcome == engine.Failed)
 }
 
 // nextRequest returns a get of the current key, or the put that follows it. The first request to an

@@ -47,7 +47,7 @@ func randomRuns(t *testing.T) enginetest.Said {
 		score := enginetest.Random{Runs: testenv.Pick(4, 60), Steps: 150, Again: 4, Look: 50}.Play(t, w, uint64(seed)+firstSeed, rules)
 		for i, p := range w.System().Properties() {
 			// A short sample of runs may leave a property untested.
-			if state := score[i].State(); state == engine.Broken || state != engine.Held && testenv.Long() {
+			if state := score[i].State(); state == engine.Broken || (state != engine.Held && testenv.Long()) {
 				t.Errorf("%s: %s is %s, want held: %s", row.params, p.ID, state, score[i].Broken)
 			}
 		}

@@ -203,7 +203,7 @@ func (c client) cardWith(request engine.Request, inUse string) engine.Card {
 // formatResponse returns all that the reply to an operation shows its client: "ok",
 // "ok: eggs, milk" or "milk, a tombstone". The history records no tombstones.
 func (s *settings) formatResponse(w *engine.World, op *engine.Op) string {
-	if op.Outcome != engine.OK || !isWriteOp(op) && op.Name != "get" {
+	if op.Outcome != engine.OK || (!isWriteOp(op) && op.Name != "get") {
 		return op.Outcome.String()
 	}
 	values := s.lineages.repliedValues(w, op)

@@ -32,7 +32,7 @@ func newComparison(l lineage, by engine.NodeID, m merge) *comparison {
 	x := &comparison{by: by, merge: m, held: held[len(held)-1], arrived: fresh[len(fresh)-1]}
 	x.keepsArrived = slices.Contains(kept, x.arrived)
 	for _, v := range held {
-		if x.keepsArrived && areConcurrent(v, x.arrived) || !x.keepsArrived && v.descendsFrom(x.arrived) {
+		if (x.keepsArrived && areConcurrent(v, x.arrived)) || (!x.keepsArrived && v.descendsFrom(x.arrived)) {
 			x.held = v
 		}
 	}

@@ -34,7 +34,7 @@ func (h *storeHistory) Chart(w *engine.World, q chart.Query) *chart.Chart {
 	if c.lineage.newest != nil {
 		c.lost = h.checks.lostPuts(w, h.key, h.checks.historyOf(w, h.key))
 	}
-	if q.Name == versionsChart || q.Name == "" && c.isAboutVersions() {
+	if q.Name == versionsChart || (q.Name == "" && c.isAboutVersions()) {
 		return c.withViolation(c.versions())
 	}
 	return c.withViolation(c.operations())
@@ -68,13 +68,13 @@ func (c *keyChart) toneOf(properties ...string) chart.Tone {
 func (c *keyChart) isKnown(r *requestRecord) bool {
 	viewer := engine.NodeID(c.Viewer)
 	i := c.index(viewer)
-	return viewer == "" || viewer == r.op.Client || i >= 0 && r.parts[i].stage == served
+	return viewer == "" || viewer == r.op.Client || (i >= 0 && r.parts[i].stage == served)
 }
 
 // isAboutVersions reports whether the latest versions are in conflict, unless a stale read is more recent.
 func (c *keyChart) isAboutVersions() bool {
 	const recent = 4
-	if stale := c.staleGet(); stale != nil && stale == c.ofKey[len(c.ofKey)-1] || !c.Observes() {
+	if stale := c.staleGet(); (stale != nil && stale == c.ofKey[len(c.ofKey)-1]) || !c.Observes() {
 		return false
 	}
 	versions := c.latestVersions(recent)
@@ -90,7 +90,7 @@ func (c *keyChart) isAboutVersions() bool {
 // so it is one only if neither request finished before the other began.
 func (c *keyChart) areRivals(older, newer *writtenVersion) bool {
 	a, b := c.find(older.op), c.find(newer.op)
-	return c.Scheme != version.LastWriter || a != nil && b != nil && !a.op.HappensBefore(b.op)
+	return c.Scheme != version.LastWriter || (a != nil && b != nil && !a.op.HappensBefore(b.op))
 }
 
 // operations returns the table of the key's puts and gets.

@@ -19,7 +19,7 @@ func (c *keyChart) finds(o version.Object, write *requestRecord) bool {
 		return write.op.Name == "delete" && !c.tombstones
 	}
 	return slices.ContainsFunc(versionsIn(c.lineage, o), func(v *writtenVersion) bool {
-		return v.op == write.op.ID || c.replaces(v, write.version) || !c.areRivals(write.version, v) && v.index > write.version.index
+		return v.op == write.op.ID || c.replaces(v, write.version) || (!c.areRivals(write.version, v) && v.index > write.version.index)
 	})
 }
 

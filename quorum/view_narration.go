@@ -25,7 +25,7 @@ func whyDuplicate(id string, fx *engine.Effects) {
 
 // whyCreated explains the object o that a put has made of the stored entry, and where it is sent.
 func (r replica) whyCreated(m clientPut, stored entry, o version.Object, seats []ring.Seat, now int64, fx *engine.Effects) {
-	if !fx.Explaining() || m.value == version.Deleted && !r.tombstones {
+	if !fx.Explaining() || (m.value == version.Deleted && !r.tombstones) {
 		return
 	}
 	held := stored.object
@@ -122,7 +122,7 @@ func (r replica) whyWaits(op *operation, x response, fx *engine.Effects) {
 	switch need := r.firstUnmet(op); {
 	case !op.write && x.isNotFound() && !r.countsNotFound(op):
 		rule = "empty-reply"
-	case !r.responseCounts(op, need, x) || need.class != ofNodes && !r.seatCounts(need, op.seatOf(x)):
+	case !r.responseCounts(op, need, x) || (need.class != ofNodes && !r.seatCounts(need, op.seatOf(x))):
 		rule = "not-counted"
 	case op.write:
 		rule = "ack-counted"

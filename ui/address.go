@@ -125,7 +125,7 @@ func (a *app) shareableURL() (url, omitted string, err error) {
 	}
 	at := r.Time.Cursor()
 	p, isPreset := presets.Find(r.Name)
-	isKnown := r.Link != "" || isPreset && p.Script.Print() == r.Script.Print()
+	isKnown := r.Link != "" || (isPreset && p.Script.Print() == r.Script.Print())
 	if isKnown && r.Left() == at && !clip.HasEdits(snapshot, r.Script) {
 		return a.options.Site + "#" + a.currentAddress(), "", nil
 	}

@@ -68,7 +68,7 @@ func TestNoStepOfAScenarioHasCutTextOrMovesTheRows(t *testing.T) {
 			p.m.Tell("")
 			screen := p.screenText()
 			hasQuestion := slices.ContainsFunc(p.session().Says(), func(e *script.Entry) bool { return e.Kind == script.Ask })
-			if cutText.MatchString(screen) || !hasQuestion && !strings.Contains(p.timelineRow(), " step ") {
+			if cutText.MatchString(screen) || (!hasQuestion && !strings.Contains(p.timelineRow(), " step ")) {
 				t.Errorf("%s has cut text or a moved timeline:\n%s", preset.Name, screen)
 				break
 			}

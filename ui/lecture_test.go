@@ -199,7 +199,7 @@ func TestAnswerIsSentOnlyAfterItIsRevealed(t *testing.T) {
 			cards, _, _ := p.cards.From("")
 			asked++
 			for _, a := range q.Answers {
-				if sent := string(text) + string(cards); a.Because != "" && strings.Contains(sent, a.Because) || strings.Contains(sent, "- "+a.Text) || strings.Contains(string(cards), `"right":true`) {
+				if sent := string(text) + string(cards); (a.Because != "" && strings.Contains(sent, a.Because)) || strings.Contains(sent, "- "+a.Text) || strings.Contains(string(cards), `"right":true`) {
 					t.Errorf("%s: while %q is open, the feeds reveal whether %q is right", name, q.Text, a.Text)
 				}
 				if !strings.Contains(string(cards), a.Text) {
@@ -266,11 +266,11 @@ func TestAttendeesStayInSyncUnderRandomKeys(t *testing.T) {
 				off.receive().press("esc", "esc", "esc", "home")
 			}
 			for _, l := range []*attendee{with, off} {
-				if l == off && !off.m.app.follower.InSync() || l.feedPosition != with.feedPosition {
+				if (l == off && !off.m.app.follower.InSync()) || l.feedPosition != with.feedPosition {
 					continue
 				}
 				here, there := l.session().Time, p.session().Time
-				if here.Cursor().ID() != there.Cursor().ID() || here.Cursor().World.Fingerprint() != there.Cursor().World.Fingerprint() || l == with && len(here.Line()) != len(there.Line()) {
+				if here.Cursor().ID() != there.Cursor().ID() || here.Cursor().World.Fingerprint() != there.Cursor().World.Fingerprint() || (l == with && len(here.Line()) != len(there.Line())) {
 					t.Fatalf("%s: after %v %s is at %s of %d (%q), and the lecture at %s of %d", all[i].Name, done, l.name, here.Cursor().ID(), len(here.Line()), l.m.app.status, there.Cursor().ID(), len(there.Line()))
 				}
 			}

@@ -23,7 +23,7 @@ func TestLessonsAreShortAndCountedOnce(t *testing.T) {
 			previous, first := 0, map[run.CardKind]int{}
 			for first[run.Closing] == 0 {
 				at, of := p.reader().Progress()
-				if of != total || at != previous && at != previous+1 {
+				if of != total || (at != previous && at != previous+1) {
 					t.Fatalf("got card %d of %d after card %d of %d:\n%s", at, of, previous, total, p.screenText())
 				}
 				previous = at

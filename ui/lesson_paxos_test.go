@@ -28,7 +28,7 @@ func TestVerdictCardMarksTheHighlightedNode(t *testing.T) {
 			p.completeCard()
 		}
 		for at := p.reader().Card().Point; at.Parent != nil; at = at.Parent {
-			hasActed = hasActed || at.Choice.Actor() == c.node && (at.Choice.Verb == engine.CrashHost || at.Choice.Verb == engine.CallOp)
+			hasActed = hasActed || (at.Choice.Actor() == c.node && (at.Choice.Verb == engine.CrashHost || at.Choice.Verb == engine.CallOp))
 		}
 		if got := p.reader().Card().Subject().Nodes; !hasActed || !slices.Equal(got, []engine.NodeID{c.node}) {
 			t.Errorf("%s: got %v at fault, want %s, which crashes or proposes in the run (got %v)", c.lesson, got, c.node, hasActed)

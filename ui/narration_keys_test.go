@@ -120,7 +120,7 @@ func (p *program) followInstruction(m keyMention) {
 		p.press("ctrl+u").submit(input).expect("other run · ")
 	case m.key == "W" && isTyped:
 		p.press("esc").runCommands("back split").press("W", "ctrl+u").typeText(input).pressAndWait("enter").expect("No: it is false")
-	case isTyped || namesPanel && panelTexts[panel] == "":
+	case isTyped || (namesPanel && panelTexts[panel] == ""):
 		p.t.Errorf("no test checks the result of: %s %s", m.phrase, m.instruction)
 	case namesPanel && isRepeated:
 		p.pressUntil(m.key, panelTexts[panel])

@@ -33,7 +33,7 @@ func (a *app) openFirstScreen() error {
 		return nil
 	}
 	if o.Open == nil {
-		if o.First || o.Offer == nil && !o.Follows && !o.NoRecord && startscreen.HasSavedPlace() {
+		if o.First || (o.Offer == nil && !o.Follows && !o.NoRecord && startscreen.HasSavedPlace()) {
 			a.ShowStart()
 		} else {
 			a.ShowList("")
@@ -87,7 +87,7 @@ func (a *app) openFirstRun() error {
 func (a *app) openFirstLesson() bool {
 	o, scene := &a.options, a.runScreen.CurrentScene()
 	switch {
-	case o.Beside != nil || scene != nil && scene.LessonID() == "":
+	case o.Beside != nil || (scene != nil && scene.LessonID() == ""):
 		return false
 	case scene != nil && scene.Question != nil:
 		a.course.Review(toCatalog(o.Playlist[o.Scene:]))
@@ -221,7 +221,7 @@ func (a *app) ReplayScript(s *script.Script, name string) error {
 
 func (a *app) ContinueRecording(recording *script.Script, name string) error {
 	source := run.SourceOf(recording, nil, name, a.env.Protocols)
-	if source == nil || source.Head.Lesson.ID != "" && a.usesLessonCards() {
+	if source == nil || (source.Head.Lesson.ID != "" && a.usesLessonCards()) {
 		return a.OpenScript(recording, name, run.AtEnd)
 	}
 	a.CloseScreens()

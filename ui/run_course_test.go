@@ -132,7 +132,7 @@ func TestLessonNarrationFitsSmallWindow(t *testing.T) {
 				p.press(")")
 			}
 			read := map[*script.Entry]bool{}
-			for p.isOnFoundRun() || p.session().Script.Head.Title == scene.Script.Head.Title && p.session().Script.Head.Lesson.ID != "" {
+			for p.isOnFoundRun() || (p.session().Script.Head.Title == scene.Script.Head.Title && p.session().Script.Head.Lesson.ID != "") {
 				if p.isOnFoundRun() {
 					p.press("home")
 				}

@@ -136,7 +136,7 @@ func (r *reviser) act() {
 		r.experiment()
 	default:
 		key := r.pick("right", "right", "right", "right", "left", "left", "g", "]", "backspace", "backspace")
-		r.leftScript = r.leftScript || key == "backspace" && s.Coming() != nil
+		r.leftScript = r.leftScript || (key == "backspace" && s.Coming() != nil)
 		r.pressLogged(key)
 	}
 
@@ -317,7 +317,7 @@ func reviseAndReopen(t *testing.T, path string, random *rand.Rand) string {
 		maps.Copy(wantNames, oldNames)
 	}
 	for point, want := range wantTexts {
-		if name := wantNames[point]; texts[point] != want || name != "" && names[point] != name {
+		if name := wantNames[point]; texts[point] != want || (name != "" && names[point] != name) {
 			t.Fatalf("after %q, at %s: got %s with %s, want %s with %s, in\n%s", r.log, point, names[point], texts[point], name, want, readFile(t, path))
 		}
 	}

@@ -11,7 +11,7 @@ func TestNamedThemePaintsItsBackground(t *testing.T) {
 	for _, o := range []Options{{Theme: "light"}, {Theme: "auto"}, {Theme: "mono"}, {Theme: "light", NoColor: true}} {
 		want := o.Theme == "light" && !o.NoColor
 		for row := range strings.SplitSeq(openPresetWith(t, 80, 24, "basic-paxos", o).m.View().Content, "\n") {
-			if strings.Contains(row, "48;2;") != want || want && strings.Count(row, white) < strings.Count(row, "\x1b[m") {
+			if strings.Contains(row, "48;2;") != want || (want && strings.Count(row, white) < strings.Count(row, "\x1b[m")) {
 				t.Fatalf("theme %s: got row %q, want it painted = %t", o.Theme, row, want)
 			}
 		}

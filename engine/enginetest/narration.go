@@ -145,7 +145,7 @@ func (r *Reasons) Walk(t *testing.T, at Place, rng func(int) int, steps int) {
 // checkVacuityEarlier evaluates a claim's Holds condition at the earlier steps of its run.
 func (r *Reasons) checkVacuityEarlier(c claim) {
 	before, known := r.vacuity[c.Holds]
-	if r.Idle == 0 || known && before.tries == 0 {
+	if r.Idle == 0 || (known && before.tries == 0) {
 		return
 	}
 	if r.vacuity == nil {

@@ -74,7 +74,7 @@ func (s Search) exploreAll(r *Report, prints map[uint64]bool) bool {
 			}
 			next := step.World()
 			r.Steps++
-			if s.checkProperties(r, &step, next) || s.Stop != nil && s.Stop(next) {
+			if s.checkProperties(r, &step, next) || (s.Stop != nil && s.Stop(next)) {
 				r.Stopped = r.Broken == ""
 				r.Trace = append(r.traceTo(at), c)
 				return false

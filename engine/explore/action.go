@@ -107,7 +107,7 @@ func (wk *worker) listDeliveries(r row, localID uint32, after *silentRun, list *
 			return false
 		}
 		m := p.packets.at(id)
-		if wk.cuts != 0 && env.value.Cut(m.from, m.to) || len(wk.bans) > 0 && wk.isBanned(r, m.queue[0].Choice(engine.DeliverMsg)) {
+		if (wk.cuts != 0 && env.value.Cut(m.from, m.to)) || (len(wk.bans) > 0 && wk.isBanned(r, m.queue[0].Choice(engine.DeliverMsg))) {
 			continue
 		}
 		e, err := wk.deliveryEffect(value, id)
@@ -142,7 +142,7 @@ func (wk *worker) listOwnChoices(r row, host int, localID uint32, after *silentR
 	}
 	for i, c := range p.hosts.at(p.valueAfter(localID, after)).choices {
 		mergedCrash := after != nil && c.Verb == engine.CrashHost
-		if len(wk.bans) > 0 && wk.isBanned(r, c) || mergedCrash && wk.situation&situationMayCrash == 0 {
+		if (len(wk.bans) > 0 && wk.isBanned(r, c)) || (mergedCrash && wk.situation&situationMayCrash == 0) {
 			continue
 		}
 		act := action{after: after, from: -1, ref: uint32(i), verb: c.Verb, budgeted: c.Verb != engine.FireTimer && c.Verb != engine.RestartHost}

@@ -92,7 +92,7 @@ func (wk *worker) stepChecked(host uint32, c engine.Choice, step func(engine.Hos
 // interchangeable nodes, as symmetry reduction requires. m is the delivered message, or nil.
 func (wk *worker) checkSymmetry(host uint32, c engine.Choice, m *engine.Message, result *engine.Local) error {
 	s, h := wk.symmetry, wk.pool.hosts.at(host)
-	if s == nil || !wk.checker.isSampled() || wk.checker.inputs > symmetryFirstInputs && wk.checker.inputs%symmetryInputEvery != 0 && !wk.checker.checkAll {
+	if s == nil || !wk.checker.isSampled() || (wk.checker.inputs > symmetryFirstInputs && wk.checker.inputs%symmetryInputEvery != 0 && !wk.checker.checkAll) {
 		return nil
 	}
 	renaming := s.renamings[1+wk.checker.inputs%(len(s.renamings)-1)]

@@ -114,7 +114,7 @@ func (s *search) shrinkTrace(ctx context.Context) error {
 		p := s.pool.props[r.hit.property]
 		return replayUntil(s.start, run, func(step *engine.Step, next *engine.World) bool {
 			state := step.Verdict(p, next).State
-			return state == engine.Broken || p.Sometimes && state == engine.Held
+			return state == engine.Broken || (p.Sometimes && state == engine.Held)
 		})
 	})
 	r.Length, r.Longer = len(r.Trace), true

@@ -200,7 +200,7 @@ func (wk *worker) takeAction(r row, host int, localID uint32, act *action) {
 	if act.budgeted {
 		c := &wk.pool.hosts.at(wk.pool.valueAfter(localID, act.after)).choices[act.ref]
 		mv.env = wk.chargeBudget(r[rowEnv], c)
-		if mv.env.exhausted || c.Verb == engine.CallOp && !wk.pool.mayCall(r, c) || !wk.ensureEffect(localID, act) {
+		if mv.env.exhausted || (c.Verb == engine.CallOp && !wk.pool.mayCall(r, c)) || !wk.ensureEffect(localID, act) {
 			return
 		}
 	}
@@ -226,7 +226,7 @@ func (wk *worker) mergeReply(r row, mv *move) {
 	id := mv.effect.reply[0].id
 	m := p.packets.at(id)
 	local := p.locals.at(r.localStates()[m.to]) // another host's: messages within a host are never in flight
-	if wk.cuts != 0 && p.envs.at(r[rowEnv]).value.Cut(m.from, m.to) || p.net == engine.Fifo && wk.indexOfLink(p.inboxes.at(local.inbox).packets, id) >= 0 || wk.mayBeBanned(m.queue[0].Choice(engine.DeliverMsg)) {
+	if (wk.cuts != 0 && p.envs.at(r[rowEnv]).value.Cut(m.from, m.to)) || (p.net == engine.Fifo && wk.indexOfLink(p.inboxes.at(local.inbox).packets, id) >= 0) || wk.mayBeBanned(m.queue[0].Choice(engine.DeliverMsg)) {
 		return
 	}
 	e, err := wk.deliveryEffect(local.value, id)

@@ -53,7 +53,7 @@ func TestLargeReductionsKeepVerdictAndLength(t *testing.T) {
 		o := Options{Property: c.property, Reduce: allReductions}
 		o.Reduce.large = true
 		r, done := searchForVerdict(t, w, o)
-		if !done || r.hasRun() != plain.hasRun() || !r.hasRun() && !slices.Equal(r.Idle, plain.Idle) {
+		if !done || r.hasRun() != plain.hasRun() || (!r.hasRun() && !slices.Equal(r.Idle, plain.Idle)) {
 			t.Errorf("%+v: violated = %v, idle %v; want %v, idle %v", c, r.hasRun(), r.Idle, plain.hasRun(), plain.Idle)
 		}
 		for _, name := range c.uses {

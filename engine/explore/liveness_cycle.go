@@ -265,7 +265,7 @@ func (ls *livenessSearch) appendToTrace(w *engine.World, choices []engine.Choice
 		if err != nil {
 			return nil, fmt.Errorf("the counterexample cannot be replayed: %w", err)
 		}
-		if yes, err := ls.opts.Goal(next); err != nil || yes && !ls.fairness.Ends {
+		if yes, err := ls.opts.Goal(next); err != nil || (yes && !ls.fairness.Ends) {
 			return nil, cmp.Or(err, errors.New("the model checker found a run that avoids the goal, but its replay reaches it"))
 		}
 		w, ls.report.Trace = next, append(ls.report.Trace, taken...)
@@ -321,7 +321,7 @@ func (cb *cycleBuilder) buildCycle(begin uint32) {
 				}
 				owed := cb.graph.appendObligations(n, nil)
 				return slices.ContainsFunc(open, func(t uint32) bool {
-					return cb.graph.labels[label].obligation == t || !cb.graph.labels[t].strong && !slices.Contains(owed, t)
+					return cb.graph.labels[label].obligation == t || (!cb.graph.labels[t].strong && !slices.Contains(owed, t))
 				})
 			}) {
 				return
@@ -363,7 +363,7 @@ func (cb *cycleBuilder) extendPath(wanted func(state, label uint32) bool) (found
 		to, labels := cb.graph.edgesFrom(hops[i].state)
 		for j, n := range to {
 			hit := cb.inside[n] && wanted(n, labels[j])
-			if !cb.inside[n] || visited[n] && !hit {
+			if !cb.inside[n] || (visited[n] && !hit) {
 				continue
 			}
 			visited[n] = true

@@ -288,7 +288,7 @@ func (ls *livenessSearch) withheldIn(r row, timersWait bool) withheld {
 	var candidates []engine.Choice
 	key := binary.LittleEndian.AppendUint32(r.appendNetworkFreeKey(ls.pool, nil), r[rowEnv])
 	for _, e := range ls.edges {
-		if e.verb == engine.CallOp || e.verb == engine.FireTimer && !timersWait && !ls.fairness.Hasty {
+		if e.verb == engine.CallOp || (e.verb == engine.FireTimer && !timersWait && !ls.fairness.Hasty) {
 			candidates, key = append(candidates, ls.labels[e.label].choice), binary.LittleEndian.AppendUint32(key, e.label)
 		}
 	}

@@ -54,7 +54,7 @@ func (a *abstraction) searchPeriodic(ctx context.Context, start *engine.World, o
 				best = found
 			}
 		}
-		if best != nil && best.length() <= readableSteps && period <= roundTripPeriod || !a.course.Hasty { // timers that wait for messages have no period
+		if (best != nil && best.length() <= readableSteps && period <= roundTripPeriod) || !a.course.Hasty { // timers that wait for messages have no period
 			break
 		}
 	}

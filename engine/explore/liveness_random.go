@@ -67,7 +67,7 @@ func (ls *livenessSearch) terminatingPrefix(run []engine.Choice) (taken []engine
 // choicesBeforeGoal returns the choices that a fair run can take in w. It returns none if the run
 // need go no further, because it has reached the goal or the goal cannot be evaluated.
 func (ls *livenessSearch) choicesBeforeGoal(w *engine.World) []engine.Choice {
-	if yes, err := ls.opts.Goal(w); err != nil || yes && !ls.fairness.Ends {
+	if yes, err := ls.opts.Goal(w); err != nil || (yes && !ls.fairness.Ends) {
 		return nil
 	}
 	enabled, _ := ls.rules.moves(w)

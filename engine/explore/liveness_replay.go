@@ -61,7 +61,7 @@ func (a *abstraction) follow(p *position, choices []engine.Choice) (passed []*po
 			return nil, nil, nil
 		}
 		passed = append(passed, p)
-		if p, err = a.advance(p, p.enabled[i]); err != nil || p.isGoal && !a.course.Ends {
+		if p, err = a.advance(p, p.enabled[i]); err != nil || (p.isGoal && !a.course.Ends) {
 			return nil, nil, err
 		}
 	}

@@ -94,7 +94,7 @@ func searchAbstractly(ctx context.Context, w *engine.World, o *Options, fairness
 	r = &Report{States: 1, Largest: 1, Workers: 1, Network: w.System().Config().Network, Course: &Course{Fairness: fairness}}
 	a := newAbstraction(w, o, r.Course)
 	found, err := a.searchPeriodic(ctx, w, o)
-	if err != nil || found == nil && !withGraph {
+	if err != nil || (found == nil && !withGraph) {
 		return r, err
 	}
 	if found != nil && (fairness.Hasty || !withGraph) { // with hasty timers, the graph is too wide to offer a shorter one

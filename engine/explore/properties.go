@@ -50,7 +50,7 @@ func (wk *worker) noteVerdict(i int, v engine.Verdict) uint64 {
 // leastReason returns the lesser of two texts that is not empty, so that the result does not depend
 // on which worker comes first.
 func leastReason(a, b string) string {
-	if a == "" || b != "" && b < a {
+	if a == "" || (b != "" && b < a) {
 		return b
 	}
 	return a
@@ -80,7 +80,7 @@ func (wk *worker) checkState(r row, key, parent uint64) {
 	if wk.hasStateProperty {
 		wk.checkStateProperties(r, key, parent)
 	}
-	if wk.goal == nil || wk.sight != nil && !wk.matchesSight(r) {
+	if wk.goal == nil || (wk.sight != nil && !wk.matchesSight(r)) {
 		return
 	}
 	switch yes, err := wk.goal.holdsIn(wk, r); {

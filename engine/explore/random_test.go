@@ -178,7 +178,7 @@ func searchForVerdict(t *testing.T, w *engine.World, o Options) (*Report, bool) 
 func TestReductionsAgreeWithUnreducedSearch(t *testing.T) {
 	rng := rand.New(rand.NewPCG(7, 25))
 	compared, broken := 0, 0
-	for i, n := 0, sampleSize(150, 1200, 20_000); i < n || broken == 0 && i < 10*n; i++ {
+	for i, n := 0, sampleSize(150, 1200, 20_000); i < n || (broken == 0 && i < 10*n); i++ {
 		x := drawCase(t, rng)
 		if x == nil {
 			continue
@@ -213,7 +213,7 @@ func TestReductionsAgreeWithUnreducedSearch(t *testing.T) {
 			r, done := searchForVerdict(t, x.w, o)
 			switch {
 			case !done && !plain.Exhausted: // the reduced search may have to go deeper
-			case !done || r.hasRun() != plain.hasRun() || v.short && r.Length != plain.Length || len(r.Misfits) > 0,
+			case !done || r.hasRun() != plain.hasRun() || (v.short && r.Length != plain.Length) || len(r.Misfits) > 0,
 				plain.Exhausted && !v.reduce.Slow && !slices.Equal(r.Never, plain.Never):
 				t.Errorf("%s with %+v: found = %v in %d steps, unreached %v, misfits %q; want %v in %d, unreached %v\n%s\nunreduced trace:\n%s",
 					o.Property, v.reduce, r.hasRun(), r.Length, r.Never, r.Misfits, plain.hasRun(), plain.Length, plain.Never, x, enginetest.Lines(plain.Trace))

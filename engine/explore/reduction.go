@@ -261,7 +261,7 @@ type delayReduction struct {
 // goal.
 func newDelayReduction(sys *engine.System, props []*engine.Property, o *Options) delayReduction {
 	m := sys.Config().Menu
-	if m.Cuts == 0 && m.Drops == 0 && m.Crashes == 0 || !o.Reduce.Slow || o.Sight != nil || hasConditionalBans(&m) {
+	if (m.Cuts == 0 && m.Drops == 0 && m.Crashes == 0) || !o.Reduce.Slow || o.Sight != nil || hasConditionalBans(&m) {
 		return delayReduction{}
 	}
 	s := delayReduction{links: true, hosts: m.Ticks == 0, subsume: true}
@@ -286,7 +286,7 @@ func newDelayReduction(sys *engine.System, props []*engine.Property, o *Options)
 // withoutOmittedFaults returns w under a menu without the faults that are modeled as delay.
 func (d *delayReduction) withoutOmittedFaults(w *engine.World) *engine.World {
 	m := w.System().Config().Menu
-	if !d.links || m.Cuts == 0 && m.Drops == 0 {
+	if !d.links || (m.Cuts == 0 && m.Drops == 0) {
 		return w
 	}
 	m.Cuts, m.Drops = 0, 0
@@ -297,7 +297,7 @@ func (d *delayReduction) withoutOmittedFaults(w *engine.World) *engine.World {
 // the move should be taken. An unobserved crash with no restart is not.
 func (wk *worker) mergeCrashAsDelay(r row, mv *move) (taken bool) {
 	p := wk.pool
-	if e := mv.effect; e.stopMask != 0 || e.clientEvents != 0 && wk.updateHistory(r[rowHistory], e.clientEvents).history != r[rowHistory] {
+	if e := mv.effect; e.stopMask != 0 || (e.clientEvents != 0 && wk.updateHistory(r[rowHistory], e.clientEvents).history != r[rowHistory]) {
 		return true // observable by a property or a client
 	}
 	wk.mergeRestart(mv)

@@ -204,7 +204,7 @@ func TestSingleDecreePaxosHasTheKnownNumberOfStates(t *testing.T) {
 		if want := fmt.Sprint(c.states, c.steps, c.depth, c.large, true, true, c.observed); got != want {
 			t.Errorf("%+v: %s, want %s", c, got, want)
 		}
-		if large || c.states > 1000 && !testenv.Long() { // the reference implementation is slow
+		if large || (c.states > 1000 && !testenv.Long()) { // the reference implementation is slow
 			continue
 		}
 		ref := enginetest.Search{}.Run(w)

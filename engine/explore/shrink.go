@@ -113,7 +113,7 @@ func replayUntil(w *engine.World, run []engine.Choice, done func(*engine.Step, *
 	var step engine.Step
 	menu := w.System().Config().Menu
 	for _, c := range run {
-		if w.Try(c, &step) != nil && w.Try(Address(c), &step) != nil || w.Bars(&menu, step.Choice) {
+		if (w.Try(c, &step) != nil && w.Try(Address(c), &step) != nil) || w.Bars(&menu, step.Choice) {
 			continue
 		}
 		next := step.World()

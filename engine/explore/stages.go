@@ -54,7 +54,7 @@ const (
 func searchInStages(ctx context.Context, w *engine.World, o Options) (*Report, error) {
 	onEarly := o.Early
 	o.Early = nil
-	o.Reduce.Slow = o.Reduce.Slow || !o.Full && !o.Count
+	o.Reduce.Slow = o.Reduce.Slow || (!o.Full && !o.Count)
 	o.Reduce.needs = &needs{}
 	if o.limits == (stageLimits{}) {
 		o.limits = stageLimits{direct: 20_000, randomOnly: 200_000, perStage: 200_000, perRound: 1_000_000}
@@ -109,7 +109,7 @@ func searchOnBudget(ctx context.Context, w *engine.World, o Options) (*Report, e
 
 // runStages runs the stages of searchInStages and passes each preliminary result to emit.
 func runStages(ctx context.Context, w *engine.World, o Options, emit func(Early)) (*Report, error) {
-	if o.Sight != nil || o.Depth > 0 || o.MaxStates > 0 && o.MaxStates <= o.limits.direct {
+	if o.Sight != nil || o.Depth > 0 || (o.MaxStates > 0 && o.MaxStates <= o.limits.direct) {
 		return Search(ctx, w, o)
 	}
 	began, menu := time.Now(), w.System().Config().Menu
@@ -178,7 +178,7 @@ func searchLarge(ctx context.Context, w *engine.World, o Options, known, found *
 	if found == nil {
 		r, err := Search(ctx, w, large)
 		switch {
-		case err != nil || r.Exhausted || r.hasRun() && !r.Longer:
+		case err != nil || r.Exhausted || (r.hasRun() && !r.Longer):
 			return r, err
 		case !r.hasRun():
 			return mergeStopped(r, known, nil), nil
@@ -232,7 +232,7 @@ func searchWithGrowingBounds(ctx context.Context, w *engine.World, o Options, em
 		menu.Bounds = slices.Concat(menu.Bounds[:own], added)
 		r, err := searchUpTo(ctx, w.Offering(menu), o, limit)
 		switch {
-		case err != nil || r.Stop != 0 && !r.hasRun() && previous == 0:
+		case err != nil || (r.Stop != 0 && !r.hasRun() && previous == 0):
 			return nil, err
 		case r.Stop != 0 && !r.hasRun():
 			return r, nil
@@ -267,7 +267,7 @@ func searchWithin(ctx context.Context, w *engine.World, o Options, bounds []engi
 	menu.Bounds = bounds
 	o.Reduce.large = o.Reduce.Unobserved
 	r, err := searchUpTo(ctx, w.Offering(menu), o, states)
-	if err != nil || !r.hasRun() && (r.Stop != 0 || r.Vacuous()) {
+	if err != nil || (!r.hasRun() && (r.Stop != 0 || r.Vacuous())) {
 		return nil, err
 	}
 	emit(Early{Report: r, Menu: menu})
@@ -300,7 +300,7 @@ func lowerOneDefault(w *engine.World) []engine.Bound {
 	bounds := slices.Clone(w.System().Config().Menu.Bounds)
 	for i, b := range bounds {
 		isMain := b.Limit == w.System().Protocol().Limits[0].Name
-		if b.Default && (b.N > 1 || b.N == 1 && !isMain) {
+		if b.Default && (b.N > 1 || (b.N == 1 && !isMain)) {
 			bounds[i] = engine.Bound{Limit: b.Limit, N: b.N - 1}
 			break
 		}
@@ -371,7 +371,7 @@ func growingMenus(m engine.Menu) []engine.Menu {
 	}
 	all := []engine.Menu{less}
 	for i, budget := range budgets(&m) {
-		for n := 1; n <= *budget || *budget == engine.Any && n == 1; n++ {
+		for n := 1; n <= *budget || (*budget == engine.Any && n == 1); n++ {
 			*budgets(&less)[i] = n
 			all = append(all, less)
 		}
@@ -415,7 +415,7 @@ func searchRandomly(ctx context.Context, w *engine.World, o Options, timeout tim
 		return nil, nil // walks look only for violations, not for reachability
 	}
 	found, err := Walk(ctx, w, wo)
-	if err != nil || found.Broken == nil && !found.Met {
+	if err != nil || (found.Broken == nil && !found.Met) {
 		return nil, err
 	}
 	why := ""

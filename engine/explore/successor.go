@@ -203,7 +203,7 @@ func (wk *worker) applyMove(r row, mv *move) {
 		wk.onStep(r, mv, at, &s)
 		return
 	}
-	if s.stopMask == 0 && (s.fp == r.fingerprint() || wk.crashIsNoOp(r, mv, &s) || wk.prev.info != 0 && wk.siblingTakesMove(r, mv, &s)) {
+	if s.stopMask == 0 && (s.fp == r.fingerprint() || wk.crashIsNoOp(r, mv, &s) || (wk.prev.info != 0 && wk.siblingTakesMove(r, mv, &s))) {
 		wk.changes = wk.changes[:at]
 		return
 	}

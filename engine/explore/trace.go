@@ -31,7 +31,7 @@ func (f *stepFinder) considerMove(wk *worker, r row, mv *move, at int, s *stepRe
 	if wk.symmetry != nil {
 		succ.key = wk.successorKey(r, wk.changes[at:], succ.env, s.facts, s.history)
 	}
-	if succ.key != f.key || f.property >= 0 && wk.pool.props[f.property].OnWorld == nil && s.stopMask>>f.property&1 == 0 {
+	if succ.key != f.key || (f.property >= 0 && wk.pool.props[f.property].OnWorld == nil && s.stopMask>>f.property&1 == 0) {
 		return
 	}
 	choices, length := append(mv.after.choices(wk.pool), wk.choicesOf(r, mv)...), mv.length(wk.pool)

@@ -152,7 +152,7 @@ func (rw *randomWalker) takeRun(ctx context.Context) bool {
 	t := &timedRun{reached: make([]bool, len(rw.props))}
 	for n := range rw.opts.Steps {
 		c, more := rw.nextChoice(t, w, &menu)
-		if !more || n%checkEvery == checkEvery-1 && !rw.keepGoing(ctx) {
+		if !more || (n%checkEvery == checkEvery-1 && !rw.keepGoing(ctx)) {
 			return false
 		}
 		rw.err = w.Try(c, &rw.step)
@@ -165,7 +165,7 @@ func (rw *randomWalker) takeRun(ctx context.Context) bool {
 		if !rw.opts.skipScore {
 			rw.report.Score = rw.step.Judge(rw.report.Score, next)
 		}
-		if rw.checkProperties(t, next) || rw.opts.Goal != nil && rw.checkGoal(next) {
+		if rw.checkProperties(t, next) || (rw.opts.Goal != nil && rw.checkGoal(next)) {
 			return true
 		}
 		w = next
@@ -328,7 +328,7 @@ func (rw *randomWalker) scheduleEvents(t *timedRun, w *engine.World) {
 	rw.choices = slices.DeleteFunc(w.Enabled(&quiet, rw.choices[:0]), func(c engine.Choice) bool { return isSuspended(w, c) })
 	t.events = slices.DeleteFunc(t.events, func(e event) bool {
 		c := e.choice
-		return !slices.Contains(rw.choices, c) || c.Verb == engine.FireTimer && rw.step.Rearmed(c.From, c.Kind)
+		return !slices.Contains(rw.choices, c) || (c.Verb == engine.FireTimer && rw.step.Rearmed(c.From, c.Kind))
 	})
 	for _, c := range rw.choices {
 		if c.Verb == engine.HealLink || slices.ContainsFunc(t.events, func(e event) bool { return e.choice == c }) {

@@ -306,7 +306,7 @@ func hasLinearization(must, may []*engine.Op, now string) bool {
 		return !slices.ContainsFunc(must, func(o *engine.Op) bool { return o.HappensBefore(op) })
 	}
 	for i, op := range must {
-		if !first(op) || op.Name == "get" && op.Value != now {
+		if !first(op) || (op.Name == "get" && op.Value != now) {
 			continue
 		}
 		if hasLinearization(removeAt(must, i), may, valueAfter(op, now)) {

@@ -49,7 +49,7 @@ func TestInitialValues(t *testing.T) {
 				t.Logf("%s: %s", row.name, why)
 			}
 		}
-		if want := row.broken; broken != "" && broken[1:] != want || broken == "" && want != "" {
+		if want := row.broken; (broken != "" && broken[1:] != want) || (broken == "" && want != "") {
 			t.Errorf("%s: got violations%s, want %q", row.name, broken, want)
 		}
 	}

@@ -44,7 +44,7 @@ func (r Reading) checkLinearizable(fold *engine.HistoryFold[witnesses[registerSt
 		return engine.Verdict{}
 	}
 	last := r.interpret(h.Last())
-	if last == nil || last.Write && last.Outcome != engine.Failed {
+	if last == nil || (last.Write && last.Outcome != engine.Failed) {
 		return engine.Verdict{}
 	}
 	w := fold.Over(h).byKey.Get(last.Key)
@@ -132,7 +132,7 @@ func registerModel(ops []checkedOp) *model[registerState] {
 		apply: func(now registerState, o *checkedOp) (registerState, bool) {
 			switch {
 			case o.initial != nil:
-				return registerState{o.Wrote, true, o}, !now.set || now.initial != nil && !o.precedes(now.initial)
+				return registerState{o.Wrote, true, o}, !now.set || (now.initial != nil && !o.precedes(now.initial))
 			case o.Write:
 				return registerState{value: o.Wrote, set: true}, true
 			case len(o.Read) > 1:
@@ -170,7 +170,7 @@ func describeLongestOrder(ops []checkedOp) string {
 	var longest []int
 	for _, orders := range info.PartialLinearizations() {
 		for _, order := range orders {
-			if len(order) > len(longest) || len(order) == len(longest) && slices.Compare(order, longest) < 0 {
+			if len(order) > len(longest) || (len(order) == len(longest) && slices.Compare(order, longest) < 0) {
 				longest = order
 			}
 		}
@@ -193,7 +193,7 @@ func describeLongestOrder(ops []checkedOp) string {
 func describeViolation(ops []checkedOp, read *checkedOp) string {
 	get := read.ID
 	for i := len(ops) - 1; i >= 0; i-- {
-		if ops[i].ID == get || ops[i].Write && wasRead(ops, ops[i].Wrote) {
+		if ops[i].ID == get || (ops[i].Write && wasRead(ops, ops[i].Wrote)) {
 			continue
 		}
 		if rest := slices.Delete(slices.Clone(ops), i, i+1); registerModel(rest).check(rest) == notLinearizable {

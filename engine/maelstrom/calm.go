@@ -113,7 +113,7 @@ func (c *calm) run() engine.Verdict {
 			return engine.CannotJudge(c.unjudged)
 		case problem == "" && failure == "":
 			return engine.Holds()
-		case c.passTime(fires) || silence == "" && (wasBusy || len(c.queue) > 0):
+		case c.passTime(fires) || (silence == "" && (wasBusy || len(c.queue) > 0)):
 		case computing >= 0 && slices.ContainsFunc(c.reads, isPending):
 			return engine.CannotJudge(string(c.nodes[computing].id) + stillComputing)
 		case problem != "":

@@ -45,7 +45,7 @@ func (p program) isLeader() bool { return p.leadership() != "" }
 func (p program) leadership() string {
 	fields := p.reportedFields()
 	role := strings.ToLower(fieldText(fields, "role"))
-	if p.at.Ended != "" || role != "leader" && role != "primary" {
+	if p.at.Ended != "" || (role != "leader" && role != "primary") {
 		return ""
 	}
 	for _, f := range fields {

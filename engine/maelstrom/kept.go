@@ -65,12 +65,12 @@ func keptProperty(wl *workload, o options) engine.Property {
 		ID: keptID, Name: "nothing is lost", Breach: "a lost update",
 		Statement: "From any state with no message in flight, no cut link and no node down, a calm period without faults makes every acknowledged update readable.",
 		OnWorld: func(w *engine.World) engine.Verdict {
-			if !isDrained(w) || o.legacy && hasTimer(w, "node", "service") { // legacy recordings store no calm periods
+			if !isDrained(w) || (o.legacy && hasTimer(w, "node", "service")) { // legacy recordings store no calm periods
 				return engine.Verdict{}
 			}
 			c := newCalm(w, wl)
 			unreadable := slices.ContainsFunc(c.nodes, func(n calmNode) bool { return n.at.Ended != "" || n.starting })
-			if len(c.requests) == 0 || unreadable || wl.final.needsReliableNetwork && hasLostInput(w) {
+			if len(c.requests) == 0 || unreadable || (wl.final.needsReliableNetwork && hasLostInput(w)) {
 				return engine.Verdict{}
 			}
 			return c.cachedVerdict()

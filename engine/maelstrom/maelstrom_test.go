@@ -74,7 +74,7 @@ func TestSearchFindsPlantedBugs(t *testing.T) {
 			switch {
 			case row.breaks == "" && (r.Broken != nil || !r.Exhausted):
 				t.Errorf("got Exhausted = %v and violation %q, want an exhaustive search without one\n%s", r.Exhausted, r.Why, enginetest.Lines(r.Trace))
-			case row.breaks != "" && (r.Broken == nil || r.Broken.ID != row.breaks || row.steps > 0 && len(r.Trace) != row.steps):
+			case row.breaks != "" && (r.Broken == nil || r.Broken.ID != row.breaks || (row.steps > 0 && len(r.Trace) != row.steps)):
 				t.Errorf("want %s in %d steps; %s\n%s", row.breaks, row.steps, r.Why, enginetest.Lines(r.Trace))
 			}
 		})

@@ -81,7 +81,7 @@ func NewMemory(lines []string) (*Memory, error) {
 		sum, err := strconv.ParseUint(key, 16, 64)
 		word, text, _ := strings.Cut(what, " ")
 		a, known := m.answers[sum]
-		if err != nil || len(key) != 16 || !known && word != "at" {
+		if err != nil || len(key) != 16 || (!known && word != "at") {
 			return nil, fmt.Errorf("'%.40s' is not a recorded response; expected lines as synod wrote them", line)
 		}
 		text = part + text
@@ -209,7 +209,7 @@ const Unrecorded = "this was not recorded. To go on, give the program: synod own
 
 func (r recordedPrograms) Ask(to *Place, _ bool) (Answer, string) {
 	a, known := r.Recall(to)
-	if _, begins := to.Begins(); known || begins && len(r.answers) == 0 { // lets the protocol be inspected without a program
+	if _, begins := to.Begins(); known || (begins && len(r.answers) == 0) { // lets the protocol be inspected without a program
 		return a, ""
 	}
 	return a, Unrecorded

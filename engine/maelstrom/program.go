@@ -229,7 +229,7 @@ func (p program) parseOutput(line string) (m packet, problem string) {
 		}
 		m.src = string(p.id)
 		return m, ""
-	case slices.Contains(services[:2], m.dest) || !p.legacy && slices.Contains(services, m.dest):
+	case slices.Contains(services[:2], m.dest) || (!p.legacy && slices.Contains(services, m.dest)):
 		return packet{}, abbreviate(fmt.Sprintf("%s writes to %s, which is not there; add --service %s", p.id, m.dest, m.dest))
 	}
 	return packet{}, abbreviate(fmt.Sprintf("%s writes to %s, which is not there", p.id, m.dest))

@@ -67,7 +67,7 @@ func recentOp(intN func(int) int, h engine.History, match func(*engine.Op) bool)
 func (s *Requests) drawRegisterOp(intN func(int) int, h engine.History, update bool) (name, args string) {
 	includeUnsure, key := intN(4) == 0, "0"
 	written := recentOp(intN, h, func(op *engine.Op) bool {
-		return op.Name != "read" && (op.Value == "ok" || includeUnsure && op.Outcome != engine.Failed)
+		return op.Name != "read" && (op.Value == "ok" || (includeUnsure && op.Outcome != engine.Failed))
 	})
 	if written != nil {
 		key = written.Args[0]

@@ -16,7 +16,7 @@ func buildTopology(shape string, nodes []engine.NodeID) map[engine.NodeID][]engi
 		case "line":
 			return high-low == 1
 		case "grid":
-			return high-low == width || high-low == 1 && low/width == high/width
+			return high-low == width || (high-low == 1 && low/width == high/width)
 		case "tree", "tree2":
 			return (high-1)/2 == low
 		case "tree3":

@@ -155,7 +155,7 @@ func (r *trialRunner) retry(calls []engine.Choice) {
 			failed = append(slices.Clone(calls[1:]), failed...)
 		}
 		isEndless := r.stage.need == everyCall && len(r.run) > endlessSteps
-		if n == maxAttempts || n >= minAttempts && (isEndless || !hasTimer(r.w, "node")) {
+		if n == maxAttempts || (n >= minAttempts && (isEndless || !hasTimer(r.w, "node"))) {
 			op := r.lastOp(failed[len(failed)-1].From)
 			r.why = fmt.Sprintf("no %s succeeded in %d attempts; the last result of %s was %s", op.Name, n, op.Client, op.Value)
 			return
@@ -216,7 +216,7 @@ func (r *trialRunner) deliverAll() {
 	s := r.stage
 	for n := 0; n < maxDeliveries && !r.isOver() && (s.dropAllAfter == 0 || r.delivered < s.dropAllAfter); n++ {
 		i := slices.IndexFunc(r.w.Flight(), func(e engine.Envelope) bool {
-			return !r.isBetweenPrograms(e) || e.From != s.isolated && e.To != s.isolated
+			return !r.isBetweenPrograms(e) || (e.From != s.isolated && e.To != s.isolated)
 		})
 		if i < 0 {
 			return

@@ -88,7 +88,7 @@ func completeTxn(args []string, result []byte) []microOp {
 	}
 	for i, got := range list {
 		m := &all[i]
-		if len(got) != 3 || string(got[0]) != m.function() || string(got[1]) != m.key || m.isWrite && string(got[2]) != m.value {
+		if len(got) != 3 || string(got[0]) != m.function() || string(got[1]) != m.key || (m.isWrite && string(got[2]) != m.value) {
 			return nil
 		}
 		m.value = string(got[2])
@@ -167,7 +167,7 @@ func (t *transaction) traceRead(i int, all []*transaction, readCommitted bool) s
 		return ""
 	}
 	writers := slices.DeleteFunc(slices.Clone(all), func(w *transaction) bool {
-		return w == t && own == "" || !slices.Contains(w.ops, microOp{true, read.key, read.value})
+		return (w == t && own == "") || !slices.Contains(w.ops, microOp{true, read.key, read.value})
 	})
 	if len(writers) == 0 {
 		return "which no transaction had written; a key without a value must read as null"
@@ -178,7 +178,7 @@ func (t *transaction) traceRead(i int, all []*transaction, readCommitted bool) s
 		return "written by " + w.op.ID + ", which failed (G1a, aborted read)"
 	case readCommitted && w.lastWrite(read.key, len(w.ops)) != read.value:
 		return "which " + w.op.ID + " overwrote before it committed (G1b, intermediate read)"
-	case readCommitted || own == "" && t.lastWrite(read.key, len(t.ops)) != "":
+	case readCommitted || (own == "" && t.lastWrite(read.key, len(t.ops)) != ""):
 		t.readFrom = append(t.readFrom, w)
 	}
 	return ""

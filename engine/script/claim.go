@@ -75,7 +75,7 @@ func ClaimWords() []string {
 }
 
 // Searches reports whether checking the claim needs the model checker.
-func (c *Claim) Searches() bool { return c.Way >= Can && c.Way <= CannotKnow || c.Way == Will }
+func (c *Claim) Searches() bool { return (c.Way >= Can && c.Way <= CannotKnow) || c.Way == Will }
 
 // OfAllRuns reports whether the claim is a liveness claim.
 func (c *Claim) OfAllRuns() bool { return c.Way == Must || c.Way == Will }

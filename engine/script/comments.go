@@ -30,11 +30,11 @@ func commentText(s string) string {
 // comment. A comment starts with # or //, outside quotes and brackets. That leaves the # of a
 // predicate and of a message's text alone; a fingerprint is not a comment either.
 func cutComment(line string, isExpression, inRecording bool) (code, comment string) {
-	if !strings.ContainsAny(line, "#/-") || !isExpression && recordedMessage.MatchString(line) {
+	if !strings.ContainsAny(line, "#/-") || (!isExpression && recordedMessage.MatchString(line)) {
 		return line, ""
 	}
 	masked := line
-	if isExpression || strings.Count(line, `"`)%2 == 0 && !strings.ContainsAny(line, "'`") {
+	if isExpression || (strings.Count(line, `"`)%2 == 0 && !strings.ContainsAny(line, "'`")) {
 		masked = maskQuoted(line)
 	}
 	depth := 0
@@ -108,7 +108,7 @@ func touchesValue(code, comment string) bool {
 func isValueOfCall(before, rest string) bool {
 	rest, _, beforeComment := strings.Cut(rest, "#")
 	words := strings.Fields(rest)
-	return len(words[0]) == 2 && (len(words) == 1 && beforeComment || len(words) == 2 && len(strings.Fields(before)) == 3 && startsWithWord(before, "call"))
+	return len(words[0]) == 2 && ((len(words) == 1 && beforeComment) || (len(words) == 2 && len(strings.Fields(before)) == 3 && startsWithWord(before, "call")))
 }
 
 // startsWithWord reports whether the first word of a line is one of the words, in any case.

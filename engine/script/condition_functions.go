@@ -268,7 +268,7 @@ func evalLines(v *view, args []string) (any, error) {
 func evalOff(v *view, args []string) (any, error) {
 	sys := v.w.System()
 	isGuarantee := sys.Protocol().Rule(args[0]) == nil
-	return sys.Lacks(args[0]) || isGuarantee && len(v.w.Assumed()) > 0, nil
+	return sys.Lacks(args[0]) || (isGuarantee && len(v.w.Assumed()) > 0), nil
 }
 
 func evalSetting(v *view, args []string) (any, error) {

@@ -56,12 +56,12 @@ func (s *Script) HandedOut() *Script {
 	out.Entries = nil
 	begun, moved := false, false
 	for _, e := range s.Entries {
-		moved = moved || begun && e.Moves()
+		moved = moved || (begun && e.Moves())
 		offers := e.Kind == Unlock || e.Kind == Show
-		if e.Kind != Note && e.Kind != Comment && (!begun || offers && !moved) {
+		if e.Kind != Note && e.Kind != Comment && (!begun || (offers && !moved)) {
 			out.Entries = append(out.Entries, e.WithoutComments())
 		}
-		begun = begun || e.Kind == Mark && e.Text == l.Begins
+		begun = begun || (e.Kind == Mark && e.Text == l.Begins)
 	}
 	return &out
 }

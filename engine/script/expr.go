@@ -432,7 +432,7 @@ func Comparisons(expression string, sys *engine.System) []Comparison {
 		call, asks := n.Left.(*ast.CallNode)
 		_, text := n.Right.(*ast.StringNode)
 		_, number := n.Right.(*ast.IntegerNode)
-		if !asks || !text && (!number || calleeName(call) != "field") || !slices.Contains([]string{"==", "contains", "startsWith", "endsWith"}, n.Operator) || negated[n] {
+		if !asks || (!text && (!number || calleeName(call) != "field")) || !slices.Contains([]string{"==", "contains", "startsWith", "endsWith"}, n.Operator) || negated[n] {
 			continue
 		}
 		c := Comparison{Source: n.String(), Asked: call.String()}

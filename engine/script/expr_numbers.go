@@ -142,7 +142,7 @@ func callOf(name string, argument ast.Node) ast.Node {
 // isText reports whether n is a text. A call with a number as its argument has no type yet.
 func isText(n ast.Node) bool {
 	f := findFunction(exprFunctions(), calleeName(n))
-	return n.Type().Kind() == reflect.String || f != nil && f.zero == ""
+	return n.Type().Kind() == reflect.String || (f != nil && f.zero == "")
 }
 
 // isNumber reports whether n is a number or a list of numbers.

@@ -253,7 +253,7 @@ func (c *referenceChecker) checkTimer(nodes []engine.NodeSpec, timer *ast.String
 	complete := true
 	for _, n := range nodes {
 		_, declared := c.sys.Schema().Fields[n.Role]
-		complete = complete && (declared || c.sys.Protocol().Outside && len(c.sys.Role(n.ID).Timers) > 0)
+		complete = complete && (declared || (c.sys.Protocol().Outside && len(c.sys.Role(n.ID).Timers) > 0))
 		names = slices.Concat(names, timerNames(c.sys, n.ID), n.Arm)
 		role := c.sys.Role(n.ID)
 		if role.Implied != nil && role.Timer(timer.Value).Name != "" {

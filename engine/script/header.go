@@ -350,7 +350,7 @@ func (r *headerReader) commentOwner(line int, alone bool) string {
 		if at.line == 0 || r.keys[i].print(r.h) == "" {
 			continue
 		}
-		if alone && at.line > line && (best == 0 || at.line < best) || !alone && at.line <= line && at.line > best {
+		if (alone && at.line > line && (best == 0 || at.line < best)) || (!alone && at.line <= line && at.line > best) {
 			best, name = at.line, r.keys[i].name
 		}
 	}

@@ -42,7 +42,7 @@ func commentOutMetadata(lines []string) {
 		if trimmed == "" || trimmed[0] == '#' {
 			continue
 		}
-		if !inMetadata || !strings.HasPrefix(l, " ") && !strings.HasPrefix(l, "\t") && !strings.HasPrefix(l, "- ") {
+		if !inMetadata || (!strings.HasPrefix(l, " ") && !strings.HasPrefix(l, "\t") && !strings.HasPrefix(l, "- ")) {
 			inMetadata = isMetadata(lines, i)
 		}
 		switch {
@@ -60,7 +60,7 @@ func isMetadata(lines []string, i int) bool {
 	key := topLevelKey(lines[i])
 	_, value, _ := strings.Cut(normalizeKey(lines[i]), ":")
 	value = strings.TrimSpace(value)
-	return slices.Contains(metadataKeys, key) && (key != "name" || value != "" && value[0] != '{')
+	return slices.Contains(metadataKeys, key) && (key != "name" || (value != "" && value[0] != '{'))
 }
 
 // isFreeText reports whether a line cannot be meant as a setting or a step.
@@ -155,7 +155,7 @@ var foreignComment = regexp.MustCompile(`[ \t](//[ \t]*|#)(\S.*)$`)
 // expects.
 func withYAMLComment(value string) string {
 	at := foreignComment.FindStringSubmatchIndex(maskQuoted(" " + value))
-	if at == nil || text.Remark(" "+value) >= 0 && text.Remark(" "+value) <= at[0] || value[at[2]-1:at[3]-1] == "//" {
+	if at == nil || (text.Remark(" "+value) >= 0 && text.Remark(" "+value) <= at[0]) || value[at[2]-1:at[3]-1] == "//" {
 		return value
 	}
 	return value[:at[2]-1] + "# " + value[at[4]-1:]

@@ -135,7 +135,7 @@ var (
 // isStructuredItem reports whether a list item is written as a mapping. An item of hints may also
 // be plain text.
 func isStructuredItem(key, item string) bool {
-	return itemFields[key] != nil && (key != "hints" && startsWithField.MatchString(item) || startsWithGuide.MatchString(item))
+	return itemFields[key] != nil && ((key != "hints" && startsWithField.MatchString(item)) || startsWithGuide.MatchString(item))
 }
 
 // fieldPointers returns the item's fields in the order of itemFields.

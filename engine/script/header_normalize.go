@@ -243,7 +243,7 @@ func (h *headerNormalizer) isContinuation(i, margin int) bool {
 	}
 	key, value, ok := text.Pair(rest)
 	name := strings.TrimRight(key, " \t:")
-	if !ok || value != "" && !strings.HasPrefix(rest, key) {
+	if !ok || (value != "" && !strings.HasPrefix(rest, key)) {
 		return true
 	}
 	if slices.Contains(HeadKeys(), name) {

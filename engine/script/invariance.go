@@ -128,7 +128,7 @@ func (c *invarianceChecker) visitOperator(n *ast.BinaryNode) bool {
 	case "<", "<=", ">", ">=": // a text may be ordered by its digits: "10" < "9"
 		_, left := n.Left.(*ast.IntegerNode)
 		_, right := n.Right.(*ast.IntegerNode)
-		return left && c.fixConstant(n.Left) || right && c.fixConstant(n.Right)
+		return (left && c.fixConstant(n.Left)) || (right && c.fixConstant(n.Right))
 	}
 	return false
 }

@@ -245,7 +245,7 @@ func (e *Error) explainSeveralSteps(sys *engine.System, line string) bool {
 // reports whether it did.
 func (e *Error) explainInvalidCall(sys *engine.System, line string) bool {
 	words := strings.Fields(strings.TrimPrefix(line, "call "))
-	if len(words) < 2 || !strings.HasPrefix(line, "call ") && !slices.Contains(sys.Protocol().KindNames(), words[1]) {
+	if len(words) < 2 || (!strings.HasPrefix(line, "call ") && !slices.Contains(sys.Protocol().KindNames(), words[1])) {
 		return false
 	}
 	specs := sys.CallSpecs(engine.NodeID(sys.ID(words[0])))
@@ -286,7 +286,7 @@ func Meant(line string, sys *engine.System) string {
 func (e *Error) explainExpression(sys *engine.System, line string) bool {
 	word, x, _ := strings.Cut(line, " ")
 	repaired := repairExpression(x, sys)
-	if word != "expect" && word != "until" || repaired == x || !strings.Contains(repaired, "(") {
+	if (word != "expect" && word != "until") || repaired == x || !strings.Contains(repaired, "(") {
 		return false
 	}
 	if _, err := compileBool(repaired, sys); err != nil {

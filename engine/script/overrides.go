@@ -35,7 +35,7 @@ func Changed(sys *engine.System, overrides string) (engine.Config, error) {
 			cfg.Settings = withSetting(cfg.Settings, name, strings.Split(value, ","))
 		case word[0] == '+' && slices.ContainsFunc(cfg.Mutations, isNamed):
 			cfg.Mutations = slices.DeleteFunc(slices.Clone(cfg.Mutations), isNamed)
-		case word[0] == '-' && cfg.On(word[1:]) || word[0] == '+' && !cfg.On(word[1:]):
+		case (word[0] == '-' && cfg.On(word[1:])) || (word[0] == '+' && !cfg.On(word[1:])):
 			cfg = Flipped(cfg, word[1:])
 		case word[0] == '-' || word[0] == '+':
 			err = redundantSwitchError(p, word)
@@ -173,7 +173,7 @@ func isMenuOverride(p *engine.Protocol, word string) bool {
 // with other rules than its claims were written for.
 func isSwitchSatisfied(sys *engine.System, word string) bool {
 	r := sys.Protocol().Rule(word[1:])
-	return r != nil && r.Switch && (word[0] == '+' && sys.Config().On(r.ID) || word[0] == '-' && !sys.Config().On(r.ID))
+	return r != nil && r.Switch && ((word[0] == '+' && sys.Config().On(r.ID)) || (word[0] == '-' && !sys.Config().On(r.ID)))
 }
 
 // Under returns a copy of the script with overrides applied, written as in claims: NAME=VALUE,

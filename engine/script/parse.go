@@ -309,7 +309,7 @@ func (p *parser) parseProse(e Entry, kind EntryKind, i int, sign string) (_ Entr
 			continue
 		}
 		text, ok := strings.CutPrefix(strings.TrimLeft(l, " \t"), sign)
-		if !ok || sign == "=" && !isExplanation(l) {
+		if !ok || (sign == "=" && !isExplanation(l)) {
 			break
 		}
 		paras.add(collapseSpaces(text))
@@ -328,7 +328,7 @@ func (p *parser) parseQuestion(e Entry, i int) (Entry, int, error) {
 	right := 0
 	for ; i+used < len(p.lines); used++ {
 		l := strings.TrimLeft(p.lines[i+used], " \t")
-		if l == "" || l[0] != '-' && l[0] != '+' {
+		if l == "" || (l[0] != '-' && l[0] != '+') {
 			break
 		}
 		a := Answer{Text: collapseSpaces(l[1:]), Right: l[0] == '+'}
@@ -379,7 +379,7 @@ func Words() []string { return slices.Concat(engine.Verbs(), entryWords) }
 // it replaces only the leading sign, so the text keeps its quotes and dashes.
 func normalizeBodyLine(l string) string {
 	l = strings.TrimRight(l, " \t")
-	if len(l) == 0 || l[0] < utf8.RuneSelf && !strings.ContainsRune(proseSigns, rune(l[0])) && text.IsPlain(l) {
+	if len(l) == 0 || (l[0] < utf8.RuneSelf && !strings.ContainsRune(proseSigns, rune(l[0])) && text.IsPlain(l)) {
 		return l // the fast path, for most lines of a recording
 	}
 	trimmed := strings.TrimLeftFunc(l, text.Unseen)
@@ -408,7 +408,7 @@ const proseSigns = ">!?=#@+-"
 // isSeparator reports whether a line ends the header: three or more hyphens, or the dashes that a
 // word processor turns them into.
 func isSeparator(l string) bool {
-	if len(l) < len(separator) || l[0] != '-' && l[0] < utf8.RuneSelf {
+	if len(l) < len(separator) || (l[0] != '-' && l[0] < utf8.RuneSelf) {
 		return false
 	}
 	l = strings.TrimRightFunc(l, text.Unseen)

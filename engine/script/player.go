@@ -302,7 +302,7 @@ const firstTrackedEncoding = 3
 // isOutdated reports whether the run may differ from the file because a rule was corrected: a step
 // has shown it, or the file is too old to tell.
 func (p *Player) isOutdated() bool {
-	return p.corrected || p.script.Head.Encoding > 0 && p.script.Head.Encoding < firstTrackedEncoding
+	return p.corrected || (p.script.Head.Encoding > 0 && p.script.Head.Encoding < firstTrackedEncoding)
 }
 
 // isLenient reports whether play continues when the simulator diverges from the file.

@@ -18,7 +18,7 @@ func TestShowLinesWithArgumentsAreChecked(t *testing.T) {
 		"show grid now":                         "unknown picture",
 	} {
 		_, err := script.Parse("t.synod", []byte("synod: 1\nprotocol: paxos\n---\n"+line+"\n"))
-		if (err == nil) != (want == "") || err != nil && !strings.Contains(err.Error(), want) {
+		if (err == nil) != (want == "") || (err != nil && !strings.Contains(err.Error(), want)) {
 			t.Errorf("%s: got error %v, want %q", line, err, want)
 		}
 	}

@@ -236,7 +236,7 @@ func asCalls(line string, sys *engine.System) (all []string) {
 // of each of the node's operations. A word of the protocol is not taken for a value.
 func withOperationNames(line string, sys *engine.System) (all []string) {
 	words := strings.Fields(line)
-	if len(words) != 3 || words[0] != "call" || len(engine.Closest(words[2], vocabulary(sys))) > 0 && len(words[2]) > 4 || slices.Contains(vocabulary(sys), words[2]) {
+	if len(words) != 3 || words[0] != "call" || (len(engine.Closest(words[2], vocabulary(sys))) > 0 && len(words[2]) > 4) || slices.Contains(vocabulary(sys), words[2]) {
 		return nil
 	}
 	for _, spec := range sys.CallSpecs(engine.NodeID(sys.ID(words[1]))) {
@@ -339,7 +339,7 @@ func respellings(line string, known []string) (lines []string) {
 			continue
 		}
 		for _, w := range engine.Closest(word, known) {
-			if strings.EqualFold(w, word) || len(word) > 2 && slices.Equal(digitRun.FindAllString(w, -1), digitRun.FindAllString(word, -1)) {
+			if strings.EqualFold(w, word) || (len(word) > 2 && slices.Equal(digitRun.FindAllString(w, -1), digitRun.FindAllString(word, -1))) {
 				lines = append(lines, line[:at[0]]+w+line[at[1]:])
 			}
 		}

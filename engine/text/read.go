@@ -126,7 +126,7 @@ func invalidUTF8Error(src []byte) *Error {
 		if r == utf8.RuneError && n == 1 {
 			break
 		}
-		letters = letters || n > 1 && string(src[i:i+n]) != byteOrderMark
+		letters = letters || (n > 1 && string(src[i:i+n]) != byteOrderMark)
 		i += n
 	}
 	before, rest := string(src[:i]), src[i:]

@@ -23,7 +23,7 @@ func findStrayFrom(line string, from int) (col int, what string) {
 	for i, r := range line[from:] {
 		i += from
 		switch {
-		case r == '\t' || r == utf8.RuneError && line[i] == 0xef:
+		case r == '\t' || (r == utf8.RuneError && line[i] == 0xef):
 			continue
 		case r == utf8.RuneError:
 			what = fmt.Sprintf("the byte 0x%02x", line[i])
@@ -41,4 +41,4 @@ func findStrayFrom(line string, from int) (col int, what string) {
 	return 0, ""
 }
 
-func isBidiControl(r rune) bool { return r >= 0x202a && r <= 0x202e || r >= 0x2066 && r <= 0x2069 }
+func isBidiControl(r rune) bool { return (r >= 0x202a && r <= 0x202e) || (r >= 0x2066 && r <= 0x2069) }

@@ -99,7 +99,7 @@ func FuzzRead(f *testing.F) {
 		if err != nil {
 			return
 		}
-		if again, err := text.Read([]byte(s)); !utf8.ValidString(s) || strings.ContainsAny(s, "\r\ufeff") || err == nil && again != s {
+		if again, err := text.Read([]byte(s)); !utf8.ValidString(s) || strings.ContainsAny(s, "\r\ufeff") || (err == nil && again != s) {
 			t.Errorf("Read gave %q, and reading that gave %q, %v; want normalized, stable text", s, again, err)
 		}
 		for line := range strings.SplitSeq(s, "\n") {

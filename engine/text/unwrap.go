@@ -10,7 +10,7 @@ import (
 // whose first line cannot start that way. Line numbers are preserved.
 func Unwrap(s string) string {
 	s = strings.TrimLeftFunc(s, func(r rune) bool { return normalizeInvisible(r) < 0 })
-	if s == "" || s[0] < utf8.RuneSelf && !strings.ContainsRune(" \t\n>`~", rune(s[0])) {
+	if s == "" || (s[0] < utf8.RuneSelf && !strings.ContainsRune(" \t\n>`~", rune(s[0]))) {
 		return s // the common case
 	}
 	all := strings.Split(s, "\n")

@@ -15,7 +15,7 @@ import (
 // which starts with "# ", stays a comment. The error describes unbalanced quotes or an invalid
 // escape.
 func Whole(value string) (string, error) {
-	if value == "" || blockScalarHeader.MatchString(value) || value[0] == '#' && len(value) > 1 && value[1] == ' ' {
+	if value == "" || blockScalarHeader.MatchString(value) || (value[0] == '#' && len(value) > 1 && value[1] == ' ') {
 		return value, nil
 	}
 	if value[0] == '"' || value[0] == '\'' {
@@ -65,7 +65,7 @@ func isFullyQuoted(value string) (whole bool, err error) {
 		return false, fmt.Errorf("the text starts with %c but does not end with %c; put quotes on both sides, or on neither", quote, quote)
 	}
 	rest := value[end+1:]
-	if rest == "" || commentStart.MatchString(rest) && strings.TrimSpace(rest)[0] == '#' {
+	if rest == "" || (commentStart.MatchString(rest) && strings.TrimSpace(rest)[0] == '#') {
 		if quote == '"' {
 			err = checkEscapes(value[:end])
 		}

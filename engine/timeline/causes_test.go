@@ -67,7 +67,7 @@ func happensBefore(line []*timeline.Point) [][]bool {
 	for b := range line {
 		out[b] = make([]bool, len(line))
 		for a := range b {
-			out[b][a] = a == 0 || at(a) == at(b) && at(b) != ""
+			out[b][a] = a == 0 || (at(a) == at(b) && at(b) != "")
 			if s := line[b].Explain(); s != nil && s.Taken != nil {
 				i := slices.IndexFunc(s.From.Flight(), func(e engine.Envelope) bool { return e.Message == s.Taken })
 				out[b][a] = out[b][a] || int(s.From.Flight()[i].Sent) == a
@@ -78,7 +78,7 @@ func happensBefore(line []*timeline.Point) [][]bool {
 		for b := range line {
 			for m := range line {
 				for a := range line {
-					out[b][a] = out[b][a] || out[b][m] && out[m][a]
+					out[b][a] = out[b][a] || (out[b][m] && out[m][a])
 				}
 			}
 		}

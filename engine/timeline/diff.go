@@ -110,7 +110,7 @@ func diffNode(a, b *engine.World, id engine.NodeID) NodeDifference {
 
 // equalFieldText reports whether two field texts are equal, treating "-" as empty.
 func equalFieldText(a, b string) bool {
-	return a == b || (a == "" || a == "-") && (b == "" || b == "-")
+	return a == b || ((a == "" || a == "-") && (b == "" || b == "-"))
 }
 
 // fieldTexts returns the texts of fields by ID. A long log has thousands.

@@ -51,7 +51,7 @@ func TestEvictionKeepsTheWindowAndRecomputesTheRest(t *testing.T) {
 		tl.Jump(points[rapid.IntRange(0, len(points)-1).Draw(t, "cursor")])
 		for _, p := range points {
 			distance := max(p.Step-tl.Cursor().Step, tl.Cursor().Step-p.Step)
-			if p.World == nil && distance <= timeline.Window || p.World != nil && distance > 2*timeline.Window && p.Step%timeline.Window != 0 {
+			if (p.World == nil && distance <= timeline.Window) || (p.World != nil && distance > 2*timeline.Window && p.Step%timeline.Window != 0) {
 				t.Fatalf("with the cursor at %s, %s is resident: %v", tl.Cursor().ID(), p.ID(), p.World != nil)
 			}
 		}

@@ -46,7 +46,7 @@ func compareRun(t *testing.T, settings string, run uint64) (led int) {
 	menu := engine.Menu{Crashes: 2, Drops: 2}
 	for range 40 {
 		choices := slices.DeleteFunc(real.Enabled(&menu, nil), func(c engine.Choice) bool {
-			return c.Verb == engine.DupMsg || c.Kind == "heartbeat" || c.Verb == engine.FireTimer && hasPreVoteInFlight(real, string(c.From))
+			return c.Verb == engine.DupMsg || c.Kind == "heartbeat" || (c.Verb == engine.FireTimer && hasPreVoteInFlight(real, string(c.From)))
 		})
 		if len(choices) == 0 {
 			break
@@ -86,7 +86,7 @@ func compareRun(t *testing.T, settings string, run uint64) (led int) {
 // tell a late pre-vote from a current one, but the model can.
 func hasPreVoteInFlight(w *engine.World, who string) bool {
 	return slices.ContainsFunc(w.Flight(), func(e engine.Envelope) bool {
-		return e.Kind == "prevote" && string(e.From) == who || e.Kind == "prevoteresp" && string(e.To) == who
+		return (e.Kind == "prevote" && string(e.From) == who) || (e.Kind == "prevoteresp" && string(e.To) == who)
 	})
 }
 

@@ -228,7 +228,7 @@ func (s *side) drain(isolated engine.NodeID) (snapshots int) {
 			return snapshots
 		}
 		switch e := s.w.Flight()[i]; {
-		case e.From == isolated && e.To != "c1" || e.To == isolated && e.From != "c1":
+		case (e.From == isolated && e.To != "c1") || (e.To == isolated && e.From != "c1"):
 			s.take(e.Choice(engine.DropMsg))
 		case s.delays != nil && s.delays(e):
 			s.delayed = append(s.delayed, e.Choice(engine.DeliverMsg))

@@ -120,7 +120,7 @@ func (c *checker) shrink(ops opSet) opSet {
 	for _, writes := range []bool{false, true} {
 		for i, o := range slices.Backward(c.Ops) {
 			isRead := ops&c.filter(func(r Op) bool { return !r.Write && r.Key == o.Key && r.Value == o.Value }) != 0
-			if o.Write != writes || writes && isRead {
+			if o.Write != writes || (writes && isRead) {
 				continue
 			}
 			rest := ops &^ single(i)

@@ -79,7 +79,7 @@ func isLegal(h History, order []int, before func(a, b int) bool) bool {
 	values := map[string]string{"x": "0", "y": "0"}
 	for i, op := range order {
 		o := h.Ops[op]
-		if !o.Write && values[o.Key] != o.Value || slices.ContainsFunc(order[i:], func(later int) bool { return before(later, op) }) {
+		if (!o.Write && values[o.Key] != o.Value) || slices.ContainsFunc(order[i:], func(later int) bool { return before(later, op) }) {
 			return false
 		}
 		values[o.Key] = o.Value
@@ -109,9 +109,9 @@ func programOrder(h History) func(a, b int) bool {
 func isCausal(h History, ops, sources []int) bool {
 	if len(sources) < len(ops) {
 		o := h.Ops[ops[len(sources)]]
-		return (o.Write || o.Value == "0") && isCausal(h, ops, append(sources, -1)) || !o.Write && slices.ContainsFunc(ops, func(w int) bool {
+		return ((o.Write || o.Value == "0") && isCausal(h, ops, append(sources, -1))) || (!o.Write && slices.ContainsFunc(ops, func(w int) bool {
 			return h.Ops[w].Write && h.Ops[w].Key == o.Key && h.Ops[w].Value == o.Value && isCausal(h, ops, append(sources, w))
-		})
+		}))
 	}
 	var causes [MaxOps][MaxOps]bool
 	for range ops {
@@ -160,7 +160,7 @@ func TestCheckAgreesWithTheDefinitions(t *testing.T) {
 		class := ""
 		for m, got := range h.Check() {
 			class += got.Verdict.String()
-			isOrdered := func(a, b int) bool { return programOrder(h)(a, b) || m == 0 && h.Ops[a].End < h.Ops[b].Start }
+			isOrdered := func(a, b int) bool { return programOrder(h)(a, b) || (m == 0 && h.Ops[a].End < h.Ops[b].Start) }
 			switch want := verdict.Of(holds[m](all)); {
 			case got.Verdict != want:
 				t.Fatalf("%v: %v = %v, want %v", h.Ops, Model(m), got.Verdict, want)

@@ -106,7 +106,7 @@ func (h History) baseOrder(m Model) precedence {
 	p := make(precedence, len(h.Ops))
 	for i, a := range h.Ops {
 		for j, b := range h.Ops {
-			if a.Client == b.Client && j < i || m == Linearizable && h.Timed && b.End < a.Start {
+			if (a.Client == b.Client && j < i) || (m == Linearizable && h.Timed && b.End < a.Start) {
 				p[i] |= single(j)
 			}
 		}

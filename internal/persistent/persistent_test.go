@@ -30,7 +30,7 @@ func TestEveryVersionOfAMapMatchesABuiltInMap(t *testing.T) {
 		if got := maps.Collect(m.All()); !maps.Equal(got, models[i]) || m.Len() != len(keys) {
 			t.Fatalf("version %d: got %v with Len %d, want %v", i, got, m.Len(), models[i])
 		}
-		if len(keys) > 0 && m.Last() != keys[len(keys)-1] || m.Get(first) != models[i][first] {
+		if (len(keys) > 0 && m.Last() != keys[len(keys)-1]) || m.Get(first) != models[i][first] {
 			t.Fatalf("version %d: got Last %d and Get(%d) %d, want those of %v", i, m.Last(), first, m.Get(first), models[i])
 		}
 		var got []int

@@ -47,7 +47,7 @@ func keyOf(pointer any) treeKey {
 }
 
 func (k treeKey) less(other treeKey) bool {
-	return k.number < other.number || k.number == other.number && k.text < other.text
+	return k.number < other.number || (k.number == other.number && k.text < other.text)
 }
 
 // lookup returns the value of a key, or nil.

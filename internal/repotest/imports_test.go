@@ -139,7 +139,7 @@ func ruleKey(pkg string) string {
 // everything below it.
 func allowed(p string, list []string) bool {
 	return slices.ContainsFunc(list, func(a string) bool {
-		return p == a || strings.HasPrefix(p, strings.TrimSuffix(a, "/")+"/") && (strings.HasSuffix(a, "/") || strings.Contains(a, "."))
+		return p == a || (strings.HasPrefix(p, strings.TrimSuffix(a, "/")+"/") && (strings.HasSuffix(a, "/") || strings.Contains(a, ".")))
 	})
 }
 
@@ -153,7 +153,7 @@ func TestPackagesImportOnlyWhatTheyMay(t *testing.T) {
 			case path.Dir(p) == module+"/ui/internal/screen" && slices.Contains(screens, path.Base(p)) && s.pkg != "ui":
 				t.Errorf("%s imports the screen %s; only the shell may", s.name, p)
 			case first == module:
-				if own := strings.TrimPrefix(p, module+"/"); !allowed(own, r.inside) && !slices.Contains(forAll, own) || slices.Contains(forTests, own) && !slices.Contains(forTests, s.pkg) {
+				if own := strings.TrimPrefix(p, module+"/"); (!allowed(own, r.inside) && !slices.Contains(forAll, own)) || (slices.Contains(forTests, own) && !slices.Contains(forTests, s.pkg)) {
 					t.Errorf("%s: %s may not import %s", s.name, s.pkg, p)
 				}
 			case strings.Contains(first, "."):

@@ -110,7 +110,7 @@ func TestNothingNamesAMachine(t *testing.T) {
 			return
 		}
 		for i, line := range strings.Split(string(text), "\n") {
-			if strings.Contains(line, "/") && machinePath.MatchString(line) || strings.Contains(line, here) {
+			if (strings.Contains(line, "/") && machinePath.MatchString(line)) || strings.Contains(line, here) {
 				t.Errorf("%s:%d names a path of one machine: %s", name, i+1, strings.TrimSpace(line))
 			}
 		}

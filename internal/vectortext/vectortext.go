@@ -32,7 +32,7 @@ func Parse(text string) (counters []Counter, ok bool) {
 	isFlat := strings.Count(inside, " ")-strings.Count(text, " ") <= 2 // at most one pair of brackets
 	for rest := strings.TrimSpace(inside); rest != ""; {
 		m := counter.FindStringSubmatch(rest)
-		if m == nil || len(counters) > 0 && (counters[0].Name == "") != (m[1] == "") {
+		if m == nil || (len(counters) > 0 && (counters[0].Name == "") != (m[1] == "")) {
 			return nil, false
 		}
 		rest = rest[len(m[0]):]

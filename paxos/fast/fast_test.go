@@ -75,7 +75,7 @@ func TestCandidatesMatchBruteForce(t *testing.T) {
 			for ways := range sets.First(n) + 1 { // the other acceptors that vote for v
 				var s set
 				for i := range n {
-					if promised.Has(i) && voted[i] == v || !promised.Has(i) && ways.Has(i) {
+					if (promised.Has(i) && voted[i] == v) || (!promised.Has(i) && ways.Has(i)) {
 						s |= sets.Of(i)
 					}
 				}

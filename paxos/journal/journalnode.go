@@ -74,7 +74,7 @@ func (j journalnode) onGetJournalState(from engine.NodeID, fx *engine.Effects) j
 // old writer cannot extend it.
 func (j journalnode) onNewEpoch(from engine.NodeID, m newEpoch, fx *engine.Effects) journalnode {
 	again := m.epoch == j.lastPromisedEpoch
-	if m.epoch < j.lastPromisedEpoch || again && j.strictEpoch {
+	if m.epoch < j.lastPromisedEpoch || (again && j.strictEpoch) {
 		fx.Why("strict-epoch", string(from), itoa(m.epoch), itoa(j.lastPromisedEpoch))
 		return j.refuseCall(from, callID{epoch: m.epoch}, kindNewEpoch, "promised "+itoa(j.lastPromisedEpoch), fx)
 	}

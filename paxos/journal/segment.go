@@ -205,7 +205,7 @@ func parseRange(text string) (first, last int, ok bool) {
 func (rs txRanges) firstMissing(r txRange) int {
 	for tx := r.first; tx <= r.last; tx++ {
 		i := slices.IndexFunc(rs, func(o txRange) bool { return o.first <= tx && tx <= o.last })
-		if i < 0 || r.epoch != headerEpoch && rs[i].epoch != r.epoch {
+		if i < 0 || (r.epoch != headerEpoch && rs[i].epoch != r.epoch) {
 			return tx
 		}
 	}

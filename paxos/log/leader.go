@@ -130,7 +130,7 @@ func (s server) whyTakeOffice(fx *engine.Effects) {
 // firstGap returns the first slot of the window that a new leader is about to fill with a no-op.
 func (s server) firstGap() (slot int, found bool) {
 	first := s.firstUnknown()
-	if first <= s.truncatedElsewhere || len(s.queue) > 0 && !s.c.fillWithNoOps {
+	if first <= s.truncatedElsewhere || (len(s.queue) > 0 && !s.c.fillWithNoOps) {
 		return 0, false
 	}
 	for slot := first; slot < min(first+s.c.window, s.highestProposedSlot()); slot++ {

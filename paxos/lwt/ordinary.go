@@ -99,7 +99,7 @@ func (r replica) onWrite(from engine.NodeID, m Write, fx *engine.Effects) replic
 	switch {
 	case v == r.ordinary:
 		fx.Why("stored-already", m.Value, strconv.Itoa(m.N.Round))
-	case effectiveWrite(r.committed, v) != v || r.ordinary.Cast() && !isNewerWrite(v, r.ordinary):
+	case effectiveWrite(r.committed, v) != v || (r.ordinary.Cast() && !isNewerWrite(v, r.ordinary)):
 		fx.Why("older-write", m.Value, strconv.Itoa(m.N.Round), rowValue(held), strconv.Itoa(held.Ballot.Round))
 	default:
 		fx.Why("store", m.Value, strconv.Itoa(m.N.Round), rowValue(held))

@@ -110,7 +110,7 @@ func buildSetup(cfg engine.Config) (engine.Setup, error) {
 // coordinator's clock.
 func exceedsRoundLimit(on engine.HostView, choice engine.Choice, n int) bool {
 	co, ok := on.Node(choice.From).(coordinator)
-	begins := choice.Verb == engine.CallOp || choice.Verb == engine.FireTimer && choice.Kind == retryTimer
+	begins := choice.Verb == engine.CallOp || (choice.Verb == engine.FireTimer && choice.Kind == retryTimer)
 	co.now = int(on.Now())
 	return ok && begins && co.nextBallot(choice.From).Round > co.nextTimestamp()+n
 }

@@ -83,7 +83,7 @@ func (s *server) uncapCommit(leaderCommit, matched int, fx *engine.Effects) int 
 
 // faultyMisresolvesConflict reports whether faultyMerge keeps entries that conflict with m.
 func (s *server) faultyMisresolvesConflict(m appendEntries) bool {
-	return !s.compareEntries || !s.dropSuffix && s.endOfEntries(m) < len(s.log)
+	return !s.compareEntries || (!s.dropSuffix && s.endOfEntries(m) < len(s.log))
 }
 
 // endOfEntries returns the last index of m, or of the snapshot if that is higher.

@@ -33,7 +33,7 @@ func isEarly(w *engine.World, id engine.NodeID, timer string) bool {
 func (s server) isPostponedBy(other server) bool {
 	if s.mutations != nil && other.role != follower {
 		voted, resetsTimer, _ := other.simulateTimeout(s)
-		return resetsTimer && (other.role == leader || s.role == follower && voted.votedFor != other.id)
+		return resetsTimer && (other.role == leader || (s.role == follower && voted.votedFor != other.id))
 	}
 	switch other.role {
 	case leader:

@@ -26,7 +26,7 @@ func isRunning(w *engine.World, id engine.NodeID) bool {
 func (c *cluster) newestServer(w *engine.World) server {
 	newest := w.Node(c.servers[0]).(server)
 	for _, id := range c.servers[1:] {
-		if s := w.Node(id).(server); s.term > newest.term || s.term == newest.term && len(s.log) > len(newest.log) {
+		if s := w.Node(id).(server); s.term > newest.term || (s.term == newest.term && len(s.log) > len(newest.log)) {
 			newest = s
 		}
 	}

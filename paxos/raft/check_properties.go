@@ -162,7 +162,7 @@ func checkQuorumKept(id engine.NodeID, before, after engine.Node) engine.Verdict
 		return engine.Verdict{}
 	}
 	voters, heard := now.latestConfig(len(now.log)).voters, was.recentlyActive|was.servers.Bit(id)
-	if isMajority(heard, voters) || was.config.Size() == 1 && voters.Size() == 2 {
+	if isMajority(heard, voters) || (was.config.Size() == 1 && voters.Size() == 2) {
 		return engine.Holds()
 	}
 	return engine.Breaks(fmt.Sprintf("%s changes the voters to %s, but has heard only from %s", id, was.servers.Names(voters), was.servers.Names(heard)))
@@ -310,7 +310,7 @@ var factVerbs = map[string]string{factCommitted: "committed", factAcked: "acknow
 // bound: the last term that the committing server has won.
 func describeLostEntry(elected engine.Fact, log []string, committed engine.Fact, commitTerm int) string {
 	index, _ := strconv.Atoi(committed.Key)
-	if termOf(elected) <= commitTerm || index <= len(log) && log[index-1] == committed.Value {
+	if termOf(elected) <= commitTerm || (index <= len(log) && log[index-1] == committed.Value) {
 		return ""
 	}
 	return fmt.Sprintf("%s %s %s at index %s, and %s wins term %s without it",

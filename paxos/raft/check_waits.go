@@ -83,7 +83,7 @@ func (s server) commitWait(w *engine.World) progress.Wait {
 	index := len(s.log)
 	end, delivered := w.Drain(func(m *engine.Message) bool {
 		reply, isReply := m.Body.(appendEntriesReply)
-		return m.From == s.id || m.To == s.id && isReply && reply.term == s.term
+		return m.From == s.id || (m.To == s.id && isReply && reply.term == s.term)
 	})
 	var acked sets.Set
 	for _, m := range delivered {

@@ -133,7 +133,7 @@ type entryID struct{ term, index int }
 // isUpToDate reports whether a log ending at e is at least as up-to-date as one ending at o
 // (§5.4.1).
 func (e entryID) isUpToDate(o entryID) bool {
-	return e.term > o.term || e.term == o.term && e.index >= o.index
+	return e.term > o.term || (e.term == o.term && e.index >= o.index)
 }
 
 func (e entryID) String() string {

@@ -254,7 +254,7 @@ func (s server) checkMembershipChange(m clientRequest, after sets.Set, fx *engin
 	if m.op == opPromote {
 		silent = s.servers.Names(after &^ heard)
 	}
-	if m.op == opAdd && silent == "" || m.op != opAdd && isMajority(heard, after) {
+	if (m.op == opAdd && silent == "") || (m.op != opAdd && isMajority(heard, after)) {
 		return ""
 	}
 	if s.faultyChangesUnhealthyCluster(m, silent, fx) {

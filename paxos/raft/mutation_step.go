@@ -178,7 +178,7 @@ func (s *server) decideNumber(name string, correct, lo, hi int, about subject) i
 
 func (s server) evaluateNamed(name string, correct int, about subject) int {
 	for i := range s.mutations.all {
-		if m := &s.mutations.all[i]; m.Name == name || m.value == name && m.site == s.step.handler() {
+		if m := &s.mutations.all[i]; m.Name == name || (m.value == name && m.site == s.step.handler()) {
 			return s.evaluate(m, correct, about)
 		}
 	}

@@ -136,7 +136,7 @@ func isLaterRequest(id, than string) bool {
 	a, b := strings.Split(id, "."), strings.Split(than, ".")
 	for i := 1; i < len(a) && i < len(b); i++ {
 		if a[i] != b[i] {
-			return len(a[i]) > len(b[i]) || len(a[i]) == len(b[i]) && a[i] > b[i]
+			return len(a[i]) > len(b[i]) || (len(a[i]) == len(b[i]) && a[i] > b[i])
 		}
 	}
 	return len(a) > len(b)

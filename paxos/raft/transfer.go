@@ -27,7 +27,7 @@ func (s server) startTransfer(from engine.NodeID, m clientRequest, fx *engine.Ef
 
 // canLead reports whether a server may be the target of a transfer.
 func (s server) canLead(id engine.NodeID) bool {
-	return (s.isVoter(id) || !s.transferToVoter && s.isLearner(id)) && !s.isWitness(id)
+	return (s.isVoter(id) || (!s.transferToVoter && s.isLearner(id))) && !s.isWitness(id)
 }
 
 // maybeSendTimeoutNow sends TimeoutNow to the transferee once it has the whole log.

@@ -81,7 +81,7 @@ func logCell(s, current server, i int) engine.Span {
 func (c *cluster) drawState(w *engine.World, selected engine.NodeID) engine.Doc {
 	shown := w.Node(c.servers[0]).(server)
 	for _, id := range c.servers {
-		if s := w.Node(id).(server); id == selected || shown.id != selected && s.commitIndex > shown.commitIndex {
+		if s := w.Node(id).(server); id == selected || (shown.id != selected && s.commitIndex > shown.commitIndex) {
 			shown = s
 		}
 	}

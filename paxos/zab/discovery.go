@@ -129,5 +129,5 @@ func (p peer) positionText() string {
 
 // isBehind reports whether the sender of m has a later current epoch or last zxid than p.
 func (p peer) isBehind(m ackEpoch) bool {
-	return m.currentEpoch > p.currentEpoch || m.currentEpoch == p.currentEpoch && m.lastZxid.compare(p.history.lastZxid()) > 0
+	return m.currentEpoch > p.currentEpoch || (m.currentEpoch == p.currentEpoch && m.lastZxid.compare(p.history.lastZxid()) > 0)
 }

@@ -236,7 +236,7 @@ func (p peer) admitRequest(id string) (peer, bool) {
 }
 
 // isSameOrLater reports whether request ID a equals b or follows it. Both belong to one client.
-func isSameOrLater(a, b string) bool { return len(a) > len(b) || len(a) == len(b) && a >= b }
+func isSameOrLater(a, b string) bool { return len(a) > len(b) || (len(a) == len(b) && a >= b) }
 
 // deliverTo delivers the first to transactions of the history, skipping those already delivered,
 // and answers the clients that wait for them.

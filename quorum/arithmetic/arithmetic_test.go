@@ -274,7 +274,7 @@ func TestFractionRule(t *testing.T) {
 			if want := 2*p.Quorum > n; p.Meet != want || p.Quorum != int(math.Ceil(float64(n)/float64(p.K))) || p.MayFail != n-p.Quorum {
 				t.Errorf("N=%d: got %+v, want a quorum of N/K rounded up, Meet %v, and MayFail the rest", n, p, want)
 			}
-			if p.Meet != (p.K == 1 || p.K == 2 && n%2 == 1) {
+			if p.Meet != (p.K == 1 || (p.K == 2 && n%2 == 1)) {
 				t.Errorf("N=%d k=%d: Meet = %v, want %v", n, p.K, p.Meet, !p.Meet)
 			}
 		}

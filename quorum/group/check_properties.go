@@ -197,7 +197,7 @@ func checkPrimaryOrder(id engine.NodeID, before, after engine.Node) engine.Verdi
 	verdict := engine.Verdict{}
 	for offset := persistent.CommonPrefix(was.log, log); offset < len(log); offset++ {
 		r := log[offset]
-		if offset < len(was.log) && was.log[offset] == r || r.epoch == 0 {
+		if (offset < len(was.log) && was.log[offset] == r) || r.epoch == 0 {
 			continue
 		}
 		if r.epoch < latest.epoch {

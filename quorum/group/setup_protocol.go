@@ -100,7 +100,7 @@ func (s *settings) nodeSpecs() []engine.NodeSpec {
 				spec.Arm = append(spec.Arm, lagPrefix+string(other))
 			}
 		}
-		if s.deleteStale || i == 0 && s.lease > 0 {
+		if s.deleteStale || (i == 0 && s.lease > 0) {
 			spec.Arm = append(spec.Arm, heartbeatTimer)
 		}
 		specs = append(specs, spec)
@@ -212,7 +212,7 @@ func overEpochs(on engine.HostView, c engine.Choice, n int) bool {
 	case c.Verb == engine.FireTimer:
 		return a.epochPerChange || c.Kind == expireTimer || c.Kind == lostPrefix+string(a.conf.leader)
 	case c.Verb == engine.DeliverMsg:
-		return a.epochPerChange && c.Kind == "alter" || c.Kind == "locate" && a.leaseExpired(on.Now())
+		return (a.epochPerChange && c.Kind == "alter") || (c.Kind == "locate" && a.leaseExpired(on.Now()))
 	}
 	return false
 }

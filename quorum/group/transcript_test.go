@@ -77,7 +77,7 @@ func randomRuns(t *testing.T) enginetest.Said {
 		for i, p := range w.System().Properties() {
 			// With skewed clocks, leases may expire before anything is acknowledged. A short
 			// sample of runs may leave any property untested.
-			if state := score[i].State(); state == engine.Broken || state == engine.Untested && testenv.Long() && !strings.Contains(s.Settings, "lease") {
+			if state := score[i].State(); state == engine.Broken || (state == engine.Untested && testenv.Long() && !strings.Contains(s.Settings, "lease")) {
 				t.Errorf("%s, off %s: %s is %s, want held: %s", s.Settings, s.Off, p.ID, state, score[i].Broken)
 			}
 		}

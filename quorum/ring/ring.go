@@ -141,7 +141,7 @@ func (s *Shape) walkFrom(start, n int, m Members) (list []Seat, visited int) {
 		part := (start + visited) % s.Size()
 		visited++
 		node := s.Owner(part, m)
-		if node == "" || s.Kind != Riak && Seated(list, node) || perCentre[s.Centre(node)] == n {
+		if node == "" || (s.Kind != Riak && Seated(list, node)) || perCentre[s.Centre(node)] == n {
 			continue
 		}
 		perCentre[s.Centre(node)]++
@@ -168,7 +168,7 @@ func (s *Shape) Active(key string, n int, m Members, down []engine.NodeID) []Sea
 	}
 	for ; visited < s.Size() && len(missing) > 0; visited++ {
 		node := s.Owner((start+visited)%s.Size(), m)
-		if node == "" || slices.Contains(down, node) || s.Kind != Riak && Seated(list, node) || s.Centre(node) != s.Centre(missing[0].Node) {
+		if node == "" || slices.Contains(down, node) || (s.Kind != Riak && Seated(list, node)) || s.Centre(node) != s.Centre(missing[0].Node) {
 			continue
 		}
 		list = append(list, withUniqueName(list, Seat{Node: node, For: missing[0].Node, Part: missing[0].Part}))

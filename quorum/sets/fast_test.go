@@ -26,12 +26,12 @@ func TestFastApartMatchesBruteForce(t *testing.T) {
 			for _, a := range allSubsets(p.n) {
 				for _, b := range allSubsets(p.n) {
 					for _, c := range allSubsets(p.n) {
-						want = want || classic.Has(a) && fast.Has(b) && fast.Has(c) && a&b&c == 0
+						want = want || (classic.Has(a) && fast.Has(b) && fast.Has(c) && a&b&c == 0)
 					}
 				}
 			}
 			a, b, c, apart := sets.FastApart(classic, fast)
-			if apart != want || apart && (a&b&c != 0 || !classic.Has(a) || !fast.Has(b) || !fast.Has(c)) {
+			if apart != want || (apart && (a&b&c != 0 || !classic.Has(a) || !fast.Has(b) || !fast.Has(c))) {
 				t.Errorf("%s and twice %s: disjoint = %v, want %v; witnesses %v, %v, %v", p.text, q.text, apart, want, a.Members(), b.Members(), c.Members())
 			}
 		}
@@ -103,7 +103,7 @@ func TestFastFor(t *testing.T) {
 		classic := parse(t, s.text, s.n)
 		k, _ := strconv.Atoi(sets.FastFor(classic).String())
 		_, _, _, less := sets.FastApart(classic, sets.Threshold(s.n, max(1, k-1)))
-		if _, _, _, apart := sets.FastApart(classic, sets.FastFor(classic)); apart || k > 1 && !less {
+		if _, _, _, apart := sets.FastApart(classic, sets.FastFor(classic)); apart || (k > 1 && !less) {
 			t.Errorf("FastFor(%s) = %d, which is not the smallest safe size", s.text, k)
 		}
 	}

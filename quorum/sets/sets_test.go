@@ -106,11 +106,11 @@ func TestApartMatchesBruteForce(t *testing.T) {
 			want := false
 			for _, a := range allSubsets(p.n) {
 				for _, b := range allSubsets(q.n) {
-					want = want || one.Has(a) && other.Has(b) && a&b == 0
+					want = want || (one.Has(a) && other.Has(b) && a&b == 0)
 				}
 			}
 			a, b, apart := sets.Apart(one, other)
-			if apart != want || apart && (a&b != 0 || !one.Has(a) || !other.Has(b)) {
+			if apart != want || (apart && (a&b != 0 || !one.Has(a) || !other.Has(b))) {
 				t.Errorf("%s and %s: disjoint = %v, want %v; witnesses %v, %v", p.text, q.text, apart, want, a.Members(), b.Members())
 			}
 		}

@@ -235,7 +235,7 @@ func (n *parseNotes) sentences(m *numberFormat, cells []cell) (out []string) {
 	}
 	for _, c := range cells {
 		x, ok := m.parseNumber(c.text)
-		if ok && strings.Contains(c.text, ",") || ok && strings.Contains(c.text, m.thousands) {
+		if (ok && strings.Contains(c.text, ",")) || (ok && strings.Contains(c.text, m.thousands)) {
 			add("read-marks", c.text, formatMs(x))
 			break
 		}

@@ -134,7 +134,7 @@ var numberWithUnit = regexp.MustCompile(`^([-.,\d]*\d[.,]?(?:[eE][-+]?\d+)?) ?([
 func newCell(text string, line int) cell {
 	text = strings.TrimPrefix(strings.TrimSpace(text), "+")
 	c := cell{text: text, line: line}
-	if len(text) == 0 || text[len(text)-1] >= '0' && text[len(text)-1] <= '9' {
+	if len(text) == 0 || (text[len(text)-1] >= '0' && text[len(text)-1] <= '9') {
 		return c
 	}
 	if at := numberWithUnit.FindStringSubmatch(text); at != nil && unitInMs(at[2]) != 0 {

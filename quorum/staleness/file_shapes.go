@@ -106,7 +106,7 @@ func removeListMarkers(lines []line, notes *parseNotes) ([]line, error) {
 		rest := l.text[len(marker):]
 		first, _, _ := strings.Cut(rest, " ")
 		switch c := newCell(strings.TrimRight(first, ",;"), l.n); {
-		case marker == "" || strings.HasSuffix(first, ".") || !c.isNumber() && !c.isMissing():
+		case marker == "" || strings.HasSuffix(first, ".") || (!c.isNumber() && !c.isMissing()):
 		case inlineNumber.MatchString(rest):
 			return nil, (&cell{text: strings.TrimSpace(l.text), line: l.n}).errorf("looks like a numbered list; write each item on its own line")
 		default:
@@ -167,7 +167,7 @@ func rejectSummaryTable(rows []row, headings row) error {
 	case slices.ContainsFunc(rows[0], isStatistic) && len(rows[0]) > 1:
 		return first.errorf("starts a table of statistics, which are not samples; %s", expectedSamples)
 	case slices.ContainsFunc(rows, func(r row) bool { return len(r) != 2 }):
-	case len(headings) == 2 && countHeading.MatchString(headings[1].text) || bucketLabel.MatchString(first.text):
+	case (len(headings) == 2 && countHeading.MatchString(headings[1].text)) || bucketLabel.MatchString(first.text):
 		return first.errorf("starts a histogram, whose counts are not samples; %s", expectedSamples)
 	case isPercentileColumn(columnCells(rows, 0), 1) || isPercentileColumn(columnCells(rows, 0), 100):
 		return first.errorf("starts a column that looks like percentiles, which are not samples; %s", expectedSamples)
@@ -207,7 +207,7 @@ func rejectNumberedPairs(rows []row) error {
 		x, _ := decimalPoint.parseNumber(r[1].text)
 		last, sorted, previous = n, sorted && previous <= float64(n) && float64(n) <= x, x
 	}
-	if len(rows) < 2 || sorted || len(rows) == 2 && !isConsecutive(columnCells(rows, 0)) {
+	if len(rows) < 2 || sorted || (len(rows) == 2 && !isConsecutive(columnCells(rows, 0))) {
 		return nil
 	}
 	return rows[0][0].errorf("may be a time or the number of its row; write one time per line, or add column headings")

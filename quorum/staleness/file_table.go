@@ -158,7 +158,7 @@ func seriesFromList(which string, rows []row, headings row, sep rune) ([]series,
 
 // canBeHeading reports whether the cell is empty or a word, and not a number or a mistyped one.
 func (c *cell) canBeHeading() bool {
-	return c.text == "" || c.text == "#" || !c.isNumber() && !c.isMissing() && !looksNumeric.MatchString(c.text)
+	return c.text == "" || c.text == "#" || (!c.isNumber() && !c.isMissing() && !looksNumeric.MatchString(c.text))
 }
 
 var looksNumeric = regexp.MustCompile(`^-?\d|[.,]\d|(?i)^-?(inf|infinity|∞)$`)
@@ -173,7 +173,7 @@ func isTable(rows []row, headings row, sep rune) bool {
 	if sep != ' ' {
 		return len(rows) > 1 || len(headings) == width
 	}
-	return len(headings) == width || len(rows) > 2 && isConsecutive(columnCells(rows, 0))
+	return len(headings) == width || (len(rows) > 2 && isConsecutive(columnCells(rows, 0)))
 }
 
 func columnCells(rows []row, j int) []cell {

@@ -116,7 +116,7 @@ func Say(r *explore.Report, w *engine.World, a About) Answer {
 
 // Reaching reports whether the query is about reachability rather than an invariant.
 func (a About) Reaching() bool {
-	return a.Goal != "" && a.Invariant == "" || a.Property != nil && a.Property.Sometimes
+	return (a.Goal != "" && a.Invariant == "") || (a.Property != nil && a.Property.Sometimes)
 }
 
 func (a About) nodeName() string { return cmp.Or(a.Called, string(a.Node)) }
@@ -318,7 +318,7 @@ func (a About) Passed(r *explore.Report, w *engine.World) bool {
 // unreachedNotes names the reachability properties that a check of invariants did not reach.
 func (a About) unreachedNotes(r *explore.Report, w *engine.World) []string {
 	switch ids := strings.Join(r.Never, ", "); {
-	case ids == "" || r.Broken != nil || r.Found || a.Goal != "" || a.Reaching() || r.Exhausted && r.Vacuous():
+	case ids == "" || r.Broken != nil || r.Found || a.Goal != "" || a.Reaching() || (r.Exhausted && r.Vacuous()):
 		return nil
 	case !r.Exhausted:
 		return []string{phrase("not-yet", ids)}

@@ -35,7 +35,7 @@ func TestReachAlsoSearchesWithoutRepairs(t *testing.T) {
 	} {
 		w := enginetest.Setup{Before: x.before, Menu: engine.Menu{Crashes: 1}, Calls: "c1 lock, c2 lock"}.World(t, enginetest.Lock())
 		r, unrepaired, err := ask.Reach(context.Background(), w, explore.Options{Goal: x.goal})
-		if err != nil || !r.Found || (unrepaired != nil) != x.asked || x.asked && (unrepaired.Found || !unrepaired.Exhausted) {
+		if err != nil || !r.Found || (unrepaired != nil) != x.asked || (x.asked && (unrepaired.Found || !unrepaired.Exhausted)) {
 			t.Errorf("%s: got found = %v, unrepaired = %+v, error %v; want found, with a second search: %v", name, r.Found, unrepaired, err, x.asked)
 		}
 	}
@@ -111,7 +111,7 @@ func TestUnmetListsObservedValues(t *testing.T) {
 			t.Fatal(err)
 		}
 		more := ask.Say(r, w, ask.About{Goal: goal, Unmet: ask.Unmet(w, goal)}).More
-		if i := slices.IndexFunc(more, func(line string) bool { return strings.Contains(line, "never true") }); i < 0 && want != "" || i >= 0 && more[i] != want {
+		if i := slices.IndexFunc(more, func(line string) bool { return strings.Contains(line, "never true") }); (i < 0 && want != "") || (i >= 0 && more[i] != want) {
 			t.Errorf("%s: got notes %q, want %q", goal, more, want)
 		}
 	}

@@ -16,7 +16,7 @@ const noValue = "nothing"
 // whose replicas differ initially. A read that misses such a value violates nothing.
 func initialValueNotes(r *explore.Report, w *engine.World, a About) (out []string) {
 	onHistory := func(p engine.Property) bool { return p.OnHistory != nil }
-	about := a.Property != nil && onHistory(*a.Property) || a.Property == nil && slices.ContainsFunc(w.System().Properties(), onHistory)
+	about := (a.Property != nil && onHistory(*a.Property)) || (a.Property == nil && slices.ContainsFunc(w.System().Properties(), onHistory))
 	if !about || a.Goal != "" || !r.Exhausted || r.Broken != nil {
 		return nil
 	}

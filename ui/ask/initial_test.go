@@ -55,7 +55,7 @@ about: REGULAR
 		}
 		answer := ask.Say(r, w, about)
 		lines = answer.Short + "\n" + strings.Join(answer.More, "\n")
-		if !strings.Contains(lines, want) || want == "" && slices.ContainsFunc(answer.More, func(l string) bool { return strings.Contains(l, "acknowledged") }) {
+		if !strings.Contains(lines, want) || (want == "" && slices.ContainsFunc(answer.More, func(l string) bool { return strings.Contains(l, "acknowledged") })) {
 			t.Errorf("%s: got\n%s\nwant %q", start, lines, want)
 		}
 	}

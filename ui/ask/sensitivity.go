@@ -281,7 +281,7 @@ func (c *Case) moreFaults() (out []Change) {
 	sys, network := c.At.World.System(), c.World.System().Config().Network
 	for _, f := range menuFaults {
 		n := *f.n(&c.Menu) + 1
-		if n == engine.Any+1 || !f.on(network) || f.word == "tick" && !(c.Menu.Ticks > 0 && sys.Clocks()) {
+		if n == engine.Any+1 || !f.on(network) || (f.word == "tick" && !(c.Menu.Ticks > 0 && sys.Clocks())) {
 			continue
 		}
 		ch := Change{What: describeRaised(n, f.word), Flags: []Flag{{Name: f.flag, Value: strconv.Itoa(n)}}, editMenu: func(m *engine.Menu) { *f.n(m) = n }}

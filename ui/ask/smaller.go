@@ -44,7 +44,7 @@ func (c *Case) Smaller(ctx context.Context) (s Smaller) {
 			}
 		})
 		todo = open
-		if s.Run != nil || c.Options.MaxStates > 0 && c.Options.MaxStates <= worlds {
+		if s.Run != nil || (c.Options.MaxStates > 0 && c.Options.MaxStates <= worlds) {
 			break
 		}
 	}

@@ -24,7 +24,7 @@ func TestSmallerDecidesReducedQueries(t *testing.T) {
 		c := caseOf(t, row.name, row.with)
 		c.Options.MaxStates = 6_000
 		s := c.Smaller(context.Background())
-		if r := s.Into(&explore.Report{Stopped: "depth 3"}); (r.Broken != nil) != (row.want == nil) || r.Broken != nil && (!r.Longer || len(r.Trace) == 0) {
+		if r := s.Into(&explore.Report{Stopped: "depth 3"}); (r.Broken != nil) != (row.want == nil) || (r.Broken != nil && (!r.Longer || len(r.Trace) == 0)) {
 			t.Errorf("%s: got trace %v, want a trace: %v", row.name, r.Trace, row.want == nil)
 		}
 		lines := strings.Join(s.Say(c.About, func(f []ask.Flag) string { return f[0].Name + " " + f[0].Value }), "\n") + "\n"

@@ -139,7 +139,7 @@ func Unmet(w *engine.World, goal string) string {
 	ctx, stop = context.WithTimeout(context.Background(), unmetTime)
 	defer stop()
 	for i, part := range parts {
-		if met[i] || len(values[i]) == 0 || len(parts) > 1 && isReachable(ctx, w, part.Test) {
+		if met[i] || len(values[i]) == 0 || (len(parts) > 1 && isReachable(ctx, w, part.Test)) {
 			continue
 		}
 		was := values[i]

@@ -114,7 +114,7 @@ func (c *Canvas) setCell(x, y int, text string, width int, st Style) {
 	}
 	row := c.g.cells[(c.area.Y+y)*c.g.w : (c.area.Y+y+1)*c.g.w]
 	at := c.area.X + x
-	if row[at].width == 0 || at+width < len(row) && row[at+width].width == 0 {
+	if row[at].width == 0 || (at+width < len(row) && row[at+width].width == 0) {
 		eraseSplitGlyph(row, at)
 		eraseSplitGlyph(row, at+width)
 	}
@@ -201,7 +201,7 @@ func (c *Canvas) drawClipped(x, y, end int, s string, st Style) int {
 // change the direction of text.
 func isControl(cluster string) bool {
 	for _, r := range cluster {
-		if r < 0xa0 && r >= 0x7f || r == 0xfffd || r >= 0x200e && r <= 0x200f || r >= 0x2028 && r <= 0x202e || r >= 0x2066 && r <= 0x2069 {
+		if (r < 0xa0 && r >= 0x7f) || r == 0xfffd || (r >= 0x200e && r <= 0x200f) || (r >= 0x2028 && r <= 0x202e) || (r >= 0x2066 && r <= 0x2069) {
 			return true
 		}
 	}
@@ -374,5 +374,5 @@ func (c *Canvas) Is(x, y int, glyph string) bool {
 		return false
 	}
 	text := c.g.cells[y*c.g.w+x].text
-	return text == glyph || c.g.ascii && text == asciiFallback(glyph)
+	return text == glyph || (c.g.ascii && text == asciiFallback(glyph))
 }

@@ -150,7 +150,7 @@ func TestEncodeShowsWhatWasDrawn(t *testing.T) {
 				got := all[i]
 				i++
 				unseen := text == " " && st == Plain && !lined[got[1]]
-				if got[0] != text || got[1] != Dark().SGR(st) && !unseen {
+				if got[0] != text || (got[1] != Dark().SGR(st) && !unseen) {
 					t.Fatalf("%d,%d is %q in %q, and is shown as %q in %q\n%q", x, y, text, Dark().SGR(st), got[0], got[1], c.Encode())
 				}
 			}

@@ -65,7 +65,7 @@ func (c *Canvas) Letters(x, y int, s string, st Style, struck bool) int {
 		for row := range LettersHigh {
 			for k := range l[0] {
 				up, low := l[2*row][k] == '#', l[2*row+1][k] == '#'
-				up = up || struck && row == 2
+				up = up || (struck && row == 2)
 				if up || low {
 					c.Put(x+k, y+row, map[[2]bool]string{{true, true}: "█", {true, false}: "▀", {false, true}: "▄"}[[2]bool{up, low}], st)
 				}

@@ -24,7 +24,7 @@ func TestComparedScenarioShowsBothRunsAndTheirAnswers(t *testing.T) {
 	got := ""
 	for i := range cards {
 		got += fmt.Sprint(sc.Card(i).Outcomes)
-		if c := sc.Card(i); len(c.Shapes) != 2 || !strings.Contains(c.Description, paxos.Script.Head.Title) || c.Kind == Ask && c.Outcomes != nil {
+		if c := sc.Card(i); len(c.Shapes) != 2 || !strings.Contains(c.Description, paxos.Script.Head.Title) || (c.Kind == Ask && c.Outcomes != nil) {
 			t.Errorf("card %d has %d pictures and the outcomes %v; want both runs, and no outcome at a question", i, len(c.Shapes), c.Outcomes)
 		}
 	}

@@ -301,7 +301,7 @@ func (c *Cluster) describeHosts() (hosts []Host) {
 		for _, node := range sys.NodesOn(id) {
 			role := sys.Role(node)
 			h.Client = h.Client && role.Client
-			h.Leads = h.Leads || !h.Down && role.Leads != nil && role.Leads(w.Node(node))
+			h.Leads = h.Leads || (!h.Down && role.Leads != nil && role.Leads(w.Node(node)))
 		}
 		hosts = append(hosts, h)
 	}

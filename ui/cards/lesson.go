@@ -40,11 +40,11 @@ func Tell(l presets.Lesson) (*Lesson, error) {
 		if err := e.completeCard(); err != nil {
 			return nil, err
 		}
-		if r.Card().Kind == run.Reached && e.lastCard().Kind == YourGo || r.Found() && !was {
+		if (r.Card().Kind == run.Reached && e.lastCard().Kind == YourGo) || (r.Found() && !was) {
 			continue // already on the next card
 		}
 		msg := ""
-		if msg, over, err = r.Onward(); err != nil || msg != "" && !was {
+		if msg, over, err = r.Onward(); err != nil || (msg != "" && !was) {
 			return nil, fmt.Errorf("lesson %s does not go on: %s: %w", l.ID, msg, err)
 		}
 	}

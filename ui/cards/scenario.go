@@ -52,7 +52,7 @@ func OpenScenario(name string, s *script.Script) (*Scenario, error) {
 		}
 	}
 	start, end := session.Time.Start(), session.Player.At()
-	sc.cards = slices.DeleteFunc(session.Cards(), func(c run.Card) bool { return c.Kind == run.Trying || c.Text == "" && c.Entry == nil })
+	sc.cards = slices.DeleteFunc(session.Cards(), func(c run.Card) bool { return c.Kind == run.Trying || (c.Text == "" && c.Entry == nil) })
 	if len(sc.cards) == 0 || sc.cards[0].Point != start {
 		intro := run.Card{Text: cmp.Or(show.Clean(sc.head.Summary), "The start of the run."), Point: start}
 		sc.cards = slices.Insert(sc.cards, 0, intro)

@@ -61,7 +61,7 @@ func (c *Cluster) layOutTimeline(landscape bool) *timelineRow {
 // the notes are newer.
 func (c *Cluster) caption() []Remark {
 	m := c.session.Moments.Caption(c.session.Time.Cursor())
-	if m == nil || c.notes != nil && m.Step < c.notesUntil {
+	if m == nil || (c.notes != nil && m.Step < c.notesUntil) {
 		return nil
 	}
 	tone := toneHeadline

@@ -42,7 +42,7 @@ const maxUnabridgedMessages = 3
 // isMentioned reports whether the card's text names the sender of a request, or both ends of a reply.
 func isMentioned(m *engine.Message, v *scene.View) bool {
 	kind := v.World.System().Protocol().Kind(m.Kind)
-	return slices.Contains(v.Named, m.From) && (slices.Contains(v.Named, m.To) || kind != nil && !kind.Reply)
+	return slices.Contains(v.Named, m.From) && (slices.Contains(v.Named, m.To) || (kind != nil && !kind.Reply))
 }
 
 // NetworkView returns the input for drawing card c as a network, given its View.

@@ -241,7 +241,7 @@ func newChecked(r *explore.Report, answer ask.Answer, about ask.About, run []eng
 // answerWord returns "yes", "no" or "unfinished". For --unknown, finding an indistinguishable state
 // means "no": the node cannot know the value.
 func answerWord(r *explore.Report, about ask.About) string {
-	found := r.Broken != nil || r.Found || r.Course != nil && r.Course.Holds
+	found := r.Broken != nil || r.Found || (r.Course != nil && r.Course.Holds)
 	switch {
 	case !found && (!r.Exhausted || r.Unmatched):
 		return "unfinished"

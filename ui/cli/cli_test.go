@@ -114,7 +114,7 @@ func TestEveryCommandHasHelpWithExamples(t *testing.T) {
 	root := (&app{}).rootCommand()
 	for _, cmd := range root.Commands() {
 		topic := cmd.IsAdditionalHelpTopicCommand()
-		if cmd.Short == "" || cmd.Long == "" || !topic && cmd.Example == "" {
+		if cmd.Short == "" || cmd.Long == "" || (!topic && cmd.Example == "") {
 			t.Errorf("%s: incomplete help: short %q, long %q, example %q", cmd.Name(), cmd.Short, cmd.Long, cmd.Example)
 		}
 	}
@@ -123,7 +123,7 @@ func TestEveryCommandHasHelpWithExamples(t *testing.T) {
 // firstControlChar returns the first character of s that could affect a terminal, or 0.
 func firstControlChar(s string) rune {
 	for _, c := range s {
-		if c < ' ' && c != '\n' || c >= 0x7f && c < 0xa0 || c >= 0x202a && c <= 0x202e {
+		if (c < ' ' && c != '\n') || (c >= 0x7f && c < 0xa0) || (c >= 0x202a && c <= 0x202e) {
 			return c
 		}
 	}

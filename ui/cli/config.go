@@ -117,7 +117,7 @@ func (a *app) applySetting(v config.Value, userThemes map[string]*canvas.Theme) 
 	case "site":
 		f.site = v.Value
 	case "plain": // the setting applies to interactive use only, not to pipes
-		f.plain = f.plain || on && isTerminal(a.in) && isTerminal(a.out)
+		f.plain = f.plain || (on && isTerminal(a.in) && isTerminal(a.out))
 	}
 }
 

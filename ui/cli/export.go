@@ -239,7 +239,7 @@ func playToShow(s *script.Script) (*plain.Run, error) {
 	}
 	first := slices.IndexFunc(r.Events, func(ev script.Event) bool { return ev.Err != nil })
 	if slices.ContainsFunc(r.Events[first:], func(ev script.Event) bool {
-		return ev.Entry == nil || ev.Entry.Moves() || ev.Err != nil && (ev.Entry.Kind != script.Expect || ev.Skipped)
+		return ev.Entry == nil || ev.Entry.Moves() || (ev.Err != nil && (ev.Entry.Kind != script.Expect || ev.Skipped))
 	}) {
 		return r, err
 	}
@@ -326,7 +326,7 @@ func (a *app) screenWriter(ctx context.Context, fm *clip.Format, e *exportFlags,
 
 // asksForScreen reports whether a flag selects a look that only the terminal's screen has.
 func (e *exportFlags) asksForScreen() bool {
-	return e.given("size") || e.given("layout") || e.given("links") || e.theme != "dark" && e.theme != "light"
+	return e.given("size") || e.given("layout") || e.given("links") || (e.theme != "dark" && e.theme != "light")
 }
 
 // pageWriter returns the function that writes a clip as a page of cards.

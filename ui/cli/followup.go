@@ -40,7 +40,7 @@ func (p *searchPlan) trySmallerModels(r *explore.Report, sf *searchFlags) (s ask
 	if sf.first || p.isGrown || r.Exhausted || r.Broken != nil || r.Found || r.Unjudged != "" {
 		return s
 	}
-	if _, decided := ask.Limits(r, p.world); decided || sf.depth > 0 && r.Stop == explore.StopDepth {
+	if _, decided := ask.Limits(r, p.world); decided || (sf.depth > 0 && r.Stop == explore.StopDepth) {
 		return s // the answer already says as much as they could
 	}
 	if sf.timeout > 0 && p.world.System().Protocol().Outside { // programs are too slow to finish anything soon
@@ -61,7 +61,7 @@ const scenariosForCalls = 3
 // suggestCalls returns a command that repeats a search without any call with the protocol's usual
 // ones. It returns "" if the search had calls or found a run.
 func (p *searchPlan) suggestCalls(r *explore.Report, sf *searchFlags) string {
-	if len(p.menu.Calls) > 0 || p.world.History().Len() > 0 || r.Broken != nil || r.Found || r.Course != nil && r.Course.Holds {
+	if len(p.menu.Calls) > 0 || p.world.History().Len() > 0 || r.Broken != nil || r.Found || (r.Course != nil && r.Course.Holds) {
 		return ""
 	}
 	scenarios := slices.DeleteFunc(presets.Cards(), func(preset presets.Preset) bool {

@@ -27,7 +27,7 @@ import (
 // gradePrograms runs command in each student's folder and grades it on a workload. A program
 // that does not start, or reaches the time limit, does not stop the others.
 func (a *app) gradePrograms(workload string, folders, command []string, f *programGradeFlags, asJSON, asCSV bool) error {
-	if f.timeout <= 0 || f.cmd.Flags().Changed("runs") && f.runs < 1 {
+	if f.timeout <= 0 || (f.cmd.Flags().Changed("runs") && f.runs < 1) {
 		return usageErrorf("--runs and --timeout must be positive, as in --runs 200 --timeout 2m")
 	}
 	if !slices.Contains(maelstrom.Workloads(), workload) {

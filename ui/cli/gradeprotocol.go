@@ -76,7 +76,7 @@ func (a *app) gradeUserProtocol(asJSON bool, trace *outputFile) error {
 // counterexample, or nil.
 func mostSerious(results []scenarioResult) (worst *scenarioResult) {
 	for i := range results {
-		if j := &results[i]; j.run != nil && (worst == nil || j.unsafe && !worst.unsafe) {
+		if j := &results[i]; j.run != nil && (worst == nil || (j.unsafe && !worst.unsafe)) {
 			worst = j
 		}
 	}

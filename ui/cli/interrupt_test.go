@@ -31,7 +31,7 @@ func TestInterruptedToolPrintsPartialResult(t *testing.T) {
 	for _, args := range [][]string{{"staleness", "--trials", "1000000000"}, {"staleness", "--trials", "1000000000", "--json"}} {
 		var out, errs bytes.Buffer
 		status := runInterrupted(t, args, &out, &errs)
-		if status != exitInterrupted || !strings.Contains(out.String(), "Stopped early") && !strings.Contains(out.String(), `"stopped": true`) {
+		if status != exitInterrupted || (!strings.Contains(out.String(), "Stopped early") && !strings.Contains(out.String(), `"stopped": true`)) {
 			t.Errorf("%v: got status %d, want 130 and a partial result\n%s%s", args, status, &out, &errs)
 		}
 	}

@@ -114,7 +114,7 @@ func TestLabArchiveIsTheExampleLab(t *testing.T) {
 		t.Errorf("the lab differs from examples/lab: run go test ./ui/cli -run LabArchive -update")
 	}
 	for _, script := range []string{"check", "go/run", "python/run"} {
-		if info, err := os.Stat(filepath.Join(dir, script)); err != nil || info.Mode()&0o100 == 0 && runtime.GOOS != "windows" {
+		if info, err := os.Stat(filepath.Join(dir, script)); err != nil || (info.Mode()&0o100 == 0 && runtime.GOOS != "windows") {
 			t.Errorf("%s is not executable (error: %v)", script, err)
 		}
 	}

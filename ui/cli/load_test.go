@@ -30,7 +30,7 @@ func TestTruncatedRecordingPlays(t *testing.T) {
 		if strings.Contains(out.String(), "3 steps") {
 			want = "3 steps"
 		}
-		if n < len(text)-1 && want == "3 steps" || n == len(text) && want != "3 steps" {
+		if (n < len(text)-1 && want == "3 steps") || (n == len(text) && want != "3 steps") {
 			t.Errorf("cut at %q: played %s, want 3 only if the last line is complete", text[last:n], want)
 		}
 		if told := strings.Contains(errs.String(), "incomplete"); told != (n > last && n < len(text)-1) {

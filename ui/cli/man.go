@@ -16,7 +16,7 @@ import (
 func (a *app) manCommand(root *cobra.Command) *cobra.Command {
 	return newCommand("man [COMMAND]", cobra.MaximumNArgs(1), func(args []string) error {
 		about, _, err := root.Find(args)
-		if err != nil || len(args) > 0 && about == root {
+		if err != nil || (len(args) > 0 && about == root) {
 			return unknownCommandError(root, args)
 		}
 		_, err = io.WriteString(a.out, renderManPage(about))

@@ -230,7 +230,7 @@ func TestManualLinksResolve(t *testing.T) {
 				file = p.file
 			}
 			text, err := os.ReadFile(file)
-			if err != nil || heading != "" && !slices.Contains(headingAnchors(string(text)), heading) {
+			if err != nil || (heading != "" && !slices.Contains(headingAnchors(string(text)), heading)) {
 				t.Errorf("%s: broken link %s", p.file, link[1])
 			}
 		}

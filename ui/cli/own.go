@@ -65,7 +65,7 @@ func (o *ownFlags) settings(cmd *cobra.Command, changedOnly bool) (all []engine.
 		{"topology", "topology", o.topology, true}, {"service", "service", cmp.Or(o.service, defaultService, "none"), true},
 		{"isolation", "isolation", o.isolation, false}, {"client-timeouts", "timeouts", o.clientTimeouts, false},
 	} {
-		if cmd.Flags().Changed(row.flag) || row.always && !changedOnly {
+		if cmd.Flags().Changed(row.flag) || (row.always && !changedOnly) {
 			all = append(all, newSetting(row.param, row.value))
 		}
 	}

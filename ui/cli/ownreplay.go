@@ -29,7 +29,7 @@ func (a *app) judgeSkippedSteps(r *plain.Run) {
 		if ev.Skipped && ev.Entry.Kind == script.Choose {
 			skipped++
 		}
-		skipsExpectation = skipsExpectation || ev.Skipped && ev.Entry.Kind == script.Expect
+		skipsExpectation = skipsExpectation || (ev.Skipped && ev.Entry.Kind == script.Expect)
 	}
 	if skipped == 0 {
 		return

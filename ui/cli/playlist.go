@@ -184,7 +184,7 @@ var listBullet = regexp.MustCompile(`^([-*+•]|\d+[.)])\s+`)
 // stripComment removes a # comment at the start of a line or after a space, and trims the rest.
 func stripComment(line string) string {
 	line = strings.TrimFunc(line, text.Unseen)
-	if i := strings.IndexByte(line, '#'); i == 0 || i > 0 && strings.TrimRightFunc(line[:i], text.Unseen) != line[:i] {
+	if i := strings.IndexByte(line, '#'); i == 0 || (i > 0 && strings.TrimRightFunc(line[:i], text.Unseen) != line[:i]) {
 		line = line[:i]
 	}
 	return strings.TrimFunc(line, text.Unseen)
@@ -240,7 +240,7 @@ func (a *app) loadScriptOrPlaylist(arg string) (s *script.Script, name string, l
 
 // rememberSource records which file or playlist is open, so that open --last can return to it.
 func (a *app) rememberSource(arg string) {
-	if a.screen.noRecord || !a.hasScreen() && !a.usesLineMode() {
+	if a.screen.noRecord || (!a.hasScreen() && !a.usesLineMode()) {
 		return
 	}
 	if _, builtIn := presets.Find(arg); builtIn {

@@ -113,7 +113,7 @@ func (rw *referenceWriter) writeSwitches(p *engine.Protocol, all bool) {
 	all = all || !slices.ContainsFunc(p.Rules, func(r engine.Rule) bool { return r.Classic })
 	topic, shown := "", 0
 	for _, r := range p.Rules {
-		if !r.Switch || !all && !r.Classic {
+		if !r.Switch || (!all && !r.Classic) {
 			continue
 		}
 		shown++

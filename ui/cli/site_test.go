@@ -192,13 +192,13 @@ func TestSitePagesAreValidAndSelfContained(t *testing.T) {
 			where := fmt.Sprint(args[0], ": ", f.Name)
 			for _, tag := range checkValidHTML(t, where, page) {
 				for _, at := range tag.Attr {
-					loads := at.Key == "src" || tag.Data == "link" && at.Key == "href"
+					loads := at.Key == "src" || (tag.Data == "link" && at.Key == "href")
 					if !loads && at.Key != "href" {
 						continue
 					}
 					to, err := url.Parse(at.Val)
 					switch {
-					case err != nil || to.Host != "" && loads:
+					case err != nil || (to.Host != "" && loads):
 						t.Errorf("%s loads the external resource %s", where, at.Val)
 					case to.Host == "" && to.Scheme == "" && to.Path != "" && !names[filepath.ToSlash(filepath.Join(filepath.Dir(f.Name), to.Path))]:
 						t.Errorf("%s: broken link %s", where, at.Val)

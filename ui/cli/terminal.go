@@ -19,14 +19,14 @@ func (a *app) hasScreen() bool { return isTerminal(a.out) && !isDumbTerminal() }
 // usesLineMode reports whether to interact line by line, because of --plain or a dumb terminal.
 func (a *app) usesLineMode() bool {
 	only := isDumbTerminal() && isTerminal(a.in) && isTerminal(a.out)
-	return a.screen.plain || only && !a.screen.replay
+	return a.screen.plain || (only && !a.screen.replay)
 }
 
 // isDumbTerminal reports whether TERM promises no more than line output. An empty TERM is normal on
 // Windows.
 func isDumbTerminal() bool {
 	name := os.Getenv("TERM")
-	return name == "dumb" || name == "" && runtime.GOOS != "windows"
+	return name == "dumb" || (name == "" && runtime.GOOS != "windows")
 }
 
 // colourDisabled reports whether the environment turns colour off; see https://no-color.org and

@@ -169,7 +169,7 @@ func (f *File) normalizeLines(lines []string) (errs []error) {
 			continue
 		}
 		value = strings.TrimFunc(value, text.Unseen)
-		if len(value) == 1 || value != "" && !strings.ContainsRune("[{", rune(value[0])) {
+		if len(value) == 1 || (value != "" && !strings.ContainsRune("[{", rune(value[0]))) {
 			whole, err := text.Whole(value)
 			if err != nil {
 				errs = append(errs, f.errorAt(i+1, err))

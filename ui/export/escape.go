@@ -112,7 +112,7 @@ func findURL(s string) (at, end int) {
 	}
 	at, end = found[2], len(s)
 	if i := strings.IndexFunc(s[at:], func(r rune) bool {
-		return unicode.IsSpace(r) || r == '<' || r == '>' || r == '"' || r >= 0x80 && !unicode.IsLetter(r) && !unicode.IsDigit(r) && !unicode.IsMark(r)
+		return unicode.IsSpace(r) || r == '<' || r == '>' || r == '"' || (r >= 0x80 && !unicode.IsLetter(r) && !unicode.IsDigit(r) && !unicode.IsMark(r))
 	}); i >= 0 {
 		end = at + i
 	}

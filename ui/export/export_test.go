@@ -197,7 +197,7 @@ func TestNoControlCharacterIsWritten(t *testing.T) {
 	}
 	more := renderWith(t, export.Mermaid, r, export.Whole(r)) + renderWith(t, export.ShiViz, r, export.Whole(r)) + renderWith(t, export.ITF, r, export.Whole(r))
 	for _, c := range renderDiagram(t, r, 1, 100) + renderMarkdown(t, r, 1, 100) + more {
-		if c < ' ' && c != '\n' || c >= 0x7f && c < 0xa0 || c == 0x202e {
+		if (c < ' ' && c != '\n') || (c >= 0x7f && c < 0xa0) || c == 0x202e {
 			t.Fatalf("an export contains the control character %q", c)
 		}
 	}
@@ -215,7 +215,7 @@ func TestMarkdownWrapsSafely(t *testing.T) {
 				if quoted && strings.HasPrefix(rest, sign) {
 					t.Fatalf("a line begins with %s: %s", sign, line)
 				}
-				broken = broken || quoted && strings.HasPrefix(strings.ReplaceAll(rest, `\`, ""), sign)
+				broken = broken || (quoted && strings.HasPrefix(strings.ReplaceAll(rest, `\`, ""), sign))
 			}
 		}
 		if !broken {

@@ -16,7 +16,7 @@ func JSON(out io.Writer, r *plain.Run, s Stretch) error {
 			at[p.ID()] = true
 		}
 		d.Events = slices.DeleteFunc(d.Events, func(e plain.EventInfo) bool {
-			return !at[e.Point] || e.Step > 0 && e.Step < s.From
+			return !at[e.Point] || (e.Step > 0 && e.Step < s.From)
 		})
 	}
 	return plain.JSON(out, d)

@@ -208,7 +208,7 @@ func (m *mermaidWriter) writeNote(texts []string, over ...int) {
 func (m *mermaidWriter) escapeText(text string) string {
 	var b strings.Builder
 	for _, r := range show.Clean(text) {
-		if strings.ContainsRune("#;<>&\"'`%{}[]()\\$:|", r) || r == '-' || m.ascii && r >= utf8.RuneSelf {
+		if strings.ContainsRune("#;<>&\"'`%{}[]()\\$:|", r) || r == '-' || (m.ascii && r >= utf8.RuneSelf) {
 			fmt.Fprintf(&b, "#%d;", r)
 		} else {
 			b.WriteRune(r)

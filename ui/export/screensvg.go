@@ -121,7 +121,7 @@ func (s *screenSVG) addText(l *styleLayer, cells []canvas.Glyph, x, top float64)
 	for n < len(cells) {
 		g := &cells[n]
 		last := n == 0 || n+1 == len(cells) || cells[n+1].Text == " " || glyph.Of(cells[n+1].Text) != nil
-		if last && g.Text == " " || glyph.Of(g.Text) != nil || g.Width != 1 && n > 0 {
+		if (last && g.Text == " ") || glyph.Of(g.Text) != nil || (g.Width != 1 && n > 0) {
 			break
 		}
 		text += g.Text

@@ -155,7 +155,7 @@ func (l *Line) Window(cells int) (text string, cursor int) {
 
 // firstCluster returns the first grapheme cluster of text.
 func firstCluster(text string) string {
-	if len(text) < 2 || text[0] < utf8.RuneSelf && text[1] < utf8.RuneSelf {
+	if len(text) < 2 || (text[0] < utf8.RuneSelf && text[1] < utf8.RuneSelf) {
 		return text[:min(1, len(text))]
 	}
 	c, _ := ansi.FirstGraphemeCluster(text, ansi.GraphemeWidth)

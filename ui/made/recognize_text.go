@@ -33,7 +33,7 @@ func isTrace(text []byte) bool {
 	}
 	last := len(s.Entries) - 1
 	for i := range s.Entries {
-		if kind := s.Entries[i].Kind; kind != script.Choose && i < last || kind != script.Expect && i == last {
+		if kind := s.Entries[i].Kind; (kind != script.Choose && i < last) || (kind != script.Expect && i == last) {
 			return false
 		}
 	}

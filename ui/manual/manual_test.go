@@ -33,7 +33,7 @@ func TestLinksResolve(t *testing.T) {
 			if to == "../index.html" || to == "../all.html" || to == "../lesson/search.js" || strings.HasPrefix(to, "data:") {
 				continue
 			}
-			if there := pages[to]; there == "" || heading != "" && !strings.Contains(there, `id="`+heading+`"`) {
+			if there := pages[to]; there == "" || (heading != "" && !strings.Contains(there, `id="`+heading+`"`)) {
 				t.Errorf("%s: broken link %s", name, found[1])
 			}
 		}

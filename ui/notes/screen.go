@@ -98,7 +98,7 @@ func (s *Screen) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 // Look reloads the latest recording if it has changed.
 func (s *Screen) Look() {
 	path, which, written, found := latestRecording(s.decks)
-	if !found || path == s.path && written.Equal(s.written) {
+	if !found || (path == s.path && written.Equal(s.written)) {
 		return
 	}
 	if which != s.current {

@@ -62,7 +62,7 @@ func (p *Programs) askProbe(query *maelstrom.Place) (a maelstrom.Answer, answere
 		}
 	}
 	hasValue := slices.ContainsFunc(a.Out, func(line string) bool { return strings.HasPrefix(maelstrom.Words(line), "read_ok to c") })
-	if a.Ended != "" || s.diverged && hasValue {
+	if a.Ended != "" || (s.diverged && hasValue) {
 		s.proc.destroy()
 		return a, false
 	}

@@ -143,7 +143,7 @@ func (w *threadWatcher) areAsleep() bool {
 			stat := buf[:max(n, 0)]
 			fields := bytes.TrimSpace(stat[bytes.LastIndexByte(stat, ')')+1:]) // they follow the command's name
 			switch {
-			case len(fields) == 0 || i == 0 && threadCount(fields) != len(p.stats):
+			case len(fields) == 0 || (i == 0 && threadCount(fields) != len(p.stats)):
 				w.refresh()
 				return false
 			case fields[0] != 'S' && fields[0] != 'Z':

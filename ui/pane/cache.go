@@ -124,7 +124,7 @@ func (v *View) visibleStepText(p *timeline.Point) stepText {
 		return stepText{Sentence: show.Sentence{Did: t.Did}}
 	}
 	t := v.cachedStepText(p)
-	if v.Player == nil || v.Detour || !v.Terse && !v.Far { // off the script, a counterexample may end with one of them
+	if v.Player == nil || v.Detour || (!v.Terse && !v.Far) { // off the script, a counterexample may end with one of them
 		t.events = slices.Concat(t.events, t.asides)
 	}
 	if p == v.Point && v.awaitsAnswer() {
@@ -204,7 +204,7 @@ func (v *View) stepMarks(line []*timeline.Point) []stepMark {
 // the current run. Calling it for a few more steps at a time keeps a long run's first such frame quick.
 func (v *View) Prepare(step int) {
 	c, line := v.Cache, v.Timeline.Line()
-	if c == nil || c.prepared != nil && c.prepared.Step >= step && c.prepared.On(line) {
+	if c == nil || (c.prepared != nil && c.prepared.Step >= step && c.prepared.On(line)) {
 		return
 	}
 	v.stepMarks(line[:step+1])

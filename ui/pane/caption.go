@@ -33,7 +33,7 @@ func (v *View) captionText(allActions bool) caption {
 	if v.Terse {
 		c := v.Point.Choice
 		tellsResult := t.Rule != "" && c.Verb == engine.DeliverMsg && v.World.System().Role(c.To).Client
-		t.events = slices.DeleteFunc(slices.Clone(t.events), func(e event) bool { return e.isOwn || tellsResult && e.kind == show.Answered })
+		t.events = slices.DeleteFunc(slices.Clone(t.events), func(e event) bool { return e.isOwn || (tellsResult && e.kind == show.Answered) })
 	}
 	if v.showsMomentAtRest(allActions) {
 		return v.momentCaption(t)
@@ -65,7 +65,7 @@ func (v *View) showsMomentAtRest(allActions bool) bool {
 	if !v.isAtMoment() || v.Held || v.Covered != 0 || v.awaitsAnswer() || v.isAnimationTarget(v.Point) {
 		return false
 	}
-	return v.Moment.IsDeclared || v.Moment.Kind == explain.Violation && v.Terse && !allActions && !v.Brief
+	return v.Moment.IsDeclared || (v.Moment.Kind == explain.Violation && v.Terse && !allActions && !v.Brief)
 }
 
 // momentCaption returns the caption of v.Moment, with those outcomes of t that it does not tell.
@@ -82,7 +82,7 @@ func (v *View) momentCaption(t stepText) caption {
 		t.Why = "At step " + strconv.Itoa(m.Step) + ": " + t.Why
 	}
 	t.events = slices.DeleteFunc(slices.Clone(t.events), func(e event) bool {
-		return e.isOwn || e.kind == show.Concluded && (m.Kind == explain.Decided || v.Terse && m.IsDecision())
+		return e.isOwn || (e.kind == show.Concluded && (m.Kind == explain.Decided || (v.Terse && m.IsDecision())))
 	})
 	c := caption{stepText: t}
 	switch {

@@ -24,7 +24,7 @@ func Cluster(c *canvas.Canvas, v *View) {
 	}
 	plan, dropped := v.layOutScene(w, h)
 	brush := cells.Brush{Aim: v.clickTarget, Loud: v.Far, Lit: func(t *scene.Placed) bool {
-		return t.Mail != nil && t.Mail.Next || v.highlightsNode() && t.Node != "" && t.Mail == nil && slices.Contains(plan.Scene.Rows[t.Row].Nodes, v.Node)
+		return (t.Mail != nil && t.Mail.Next) || (v.highlightsNode() && t.Node != "" && t.Mail == nil && slices.Contains(plan.Scene.Rows[t.Row].Nodes, v.Node))
 	}}
 	brush.Draw(c, plan)
 	if dropped > 0 {
@@ -61,7 +61,7 @@ func (v *View) layOutScene(w, h int) (p *scene.Plan, dropped int) {
 	if v.Lines {
 		on.stage.Size = max(on.stage.Size, scene.Bare)
 	}
-	if v.Fog != nil || v.Apart != nil && v.Apart.Beside != nil { // reserve no space for other steps of the run
+	if v.Fog != nil || (v.Apart != nil && v.Apart.Beside != nil) { // reserve no space for other steps of the run
 		on.stage = scene.Stage{Size: on.stage.Size}
 	}
 	s := v.currentScene()
@@ -269,7 +269,7 @@ func (rl *runLayout) stageFor(w, h int, far bool, minSize int) sizedStage {
 	}
 	var out sizedStage
 	for size, r := range rulers {
-		if r == cells.Huge && h < minHugeHeight || size < min(minSize, len(rulers)-1) {
+		if (r == cells.Huge && h < minHugeHeight) || size < min(minSize, len(rulers)-1) {
 			continue
 		}
 		out = sizedStage{w, h, far, size, r, scene.Settle(r, w, all, high)}

@@ -266,7 +266,7 @@ func networkDifferences(d *timeline.Difference, worlds [2]*engine.World, names [
 	for i, w := range worlds {
 		var messages []string
 		for _, m := range d.Flight[i] {
-			if from, to := d.Node(m.From), d.Node(m.To); from != nil && from.Only != 0 || to != nil && to.Only != 0 {
+			if from, to := d.Node(m.From), d.Node(m.To); (from != nil && from.Only != 0) || (to != nil && to.Only != 0) {
 				continue // implied by the node being absent on the other side
 			}
 			messages = append(messages, show.Message(w.Protocol(), m))

@@ -193,7 +193,7 @@ func (a textArea) draw(c *canvas.Canvas, v *View) {
 // description serves both.
 func (b *Beside) sharesText() bool {
 	left, right := &b.View[0], &b.View[1]
-	return b.Node != "" || left.Apart.None() && left.Point.Step == right.Point.Step && left.Point.Choice == right.Point.Choice
+	return b.Node != "" || (left.Apart.None() && left.Point.Step == right.Point.Step && left.Point.Choice == right.Point.Choice)
 }
 
 // isOnePicture reports whether the two runs have been the same so far.
@@ -315,7 +315,7 @@ func (b *Beside) answerLines(i, w int, large bool) (out []stageLine) {
 		first.mark, first.x = "", wide+2
 	}
 	lines := wrapLine(first, w, false)
-	if did := v.visibleStepText(v.Point).Did; len(lines) == 0 || did != "" && strings.HasSuffix(a.Why, did) {
+	if did := v.visibleStepText(v.Point).Did; len(lines) == 0 || (did != "" && strings.HasSuffix(a.Why, did)) {
 		first.text = "" // the step's sentence follows
 		lines = []line{first}
 	}
@@ -379,7 +379,7 @@ func (b *Beside) addRun(area *textArea, i, w int) {
 		narration = quoteLines(v.Player.Script().Head.Summary, w)
 	}
 	b.addStep(area, i, w, narration == nil && b.Question == nil)
-	if b.Question != nil || b.showsAnswers() && b.Moments > 0 {
+	if b.Question != nil || (b.showsAnswers() && b.Moments > 0) {
 		rank = asideRank
 	}
 	area.add(rank, narration)

@@ -237,7 +237,7 @@ func TestClicks(t *testing.T) {
 		for x := range 80 {
 			for y := range 10 {
 				sign, _ := c.Cell(x, y)
-				hit = hit || sign == "●" && c.At(x, y) == pane.PointTarget{Point: line[2]}
+				hit = hit || (sign == "●" && c.At(x, y) == pane.PointTarget{Point: line[2]})
 			}
 		}
 		if !hit {

@@ -188,7 +188,7 @@ func (v *View) firstRow(h, n int) int {
 		return First(v.Selected, h, n)
 	}
 	first := &v.Still.row
-	if v.Selected < *first+1 && *first > 0 || v.Selected > *first+h-2 || *first > n-h {
+	if (v.Selected < *first+1 && *first > 0) || v.Selected > *first+h-2 || *first > n-h {
 		*first = First(v.Selected, h, n)
 	}
 	return *first

@@ -28,7 +28,7 @@ func (v *View) needsWholeReason() bool {
 // pagesFor returns the content in pages of h lines, or nil if it is not paged.
 func (wc *whatContent) pagesFor(v *View, w, h int) [][]line {
 	hasQuestion := len(wc.blocks[questionBlock].lines)+len(wc.blocks[answeredBlock].lines) > 0
-	if !v.Terse && !v.Running || hasQuestion || h < 1 {
+	if (!v.Terse && !v.Running) || hasQuestion || h < 1 {
 		return nil
 	}
 	return wc.pages.get(h, func() [][]line {

@@ -61,7 +61,7 @@ func (p *palette) mentionedStyle(word string) (canvas.Style, bool) {
 }
 
 func isNameByte(b byte) bool {
-	return b|0x20 >= 'a' && b|0x20 <= 'z' || b >= '0' && b <= '9' || b == '_' || b == '-'
+	return (b|0x20 >= 'a' && b|0x20 <= 'z') || (b >= '0' && b <= '9') || b == '_' || b == '-'
 }
 
 // drawText draws text in at most maxWidth cells and returns the x after it. If st has no colour,

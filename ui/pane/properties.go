@@ -324,7 +324,7 @@ func isMainPropertyDecided(v *View) bool {
 	for i, p := range v.World.System().Properties() {
 		if p.ID == v.World.System().Config().About {
 			state := v.Point.Score[i].State()
-			return state == engine.Broken || state == engine.Held && p.Sometimes
+			return state == engine.Broken || (state == engine.Held && p.Sometimes)
 		}
 	}
 	return false

@@ -192,7 +192,7 @@ const gistMarks = "★✗"
 
 // visibleGist returns the gist of the last step, or the zero Gist if that is hidden.
 func (v *View) visibleGist() show.Gist {
-	if v.hidesStep(v.Point) || v.Point.Parent == nil || v.Running && !v.isAtMoment() {
+	if v.hidesStep(v.Point) || v.Point.Parent == nil || (v.Running && !v.isAtMoment()) {
 		return show.Gist{}
 	}
 	return v.cachedGist()

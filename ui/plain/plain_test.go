@@ -120,7 +120,7 @@ func TestNoControlCharacterIsPrinted(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, c := range out.String() {
-		if c < ' ' && c != '\n' || c >= 0x7f && c < 0xa0 || c == 0x202e {
+		if (c < ' ' && c != '\n') || (c >= 0x7f && c < 0xa0) || c == 0x202e {
 			t.Fatalf("%q is printed", c)
 		}
 	}

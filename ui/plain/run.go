@@ -42,7 +42,7 @@ func Play(s *script.Script, protocols engine.Registry) (*Run, error) {
 
 func (r *Run) addEvent(ev script.Event) {
 	r.Events = append(r.Events, ev)
-	if ev.Err != nil && (r.Err == nil || r.Script.Changed() && ev.Entry.Kind != script.Expect) {
+	if ev.Err != nil && (r.Err == nil || (r.Script.Changed() && ev.Entry.Kind != script.Expect)) {
 		r.Err = ev.Err
 	}
 	switch {

@@ -174,7 +174,7 @@ func outlineStroke(lines []polyline, width float64, roundCaps bool) (area []poly
 				side := scaled((to-from)*1i, width/2/cmplx.Abs(to-from))
 				area = append(area, polyline{from - side, to - side, to + side, from + side})
 			}
-			if roundCaps || i > 0 && (i < len(line)-1 || to == line[0]) {
+			if roundCaps || (i > 0 && (i < len(line)-1 || to == line[0])) {
 				area = append(area, circle(to, width/2))
 			}
 		}

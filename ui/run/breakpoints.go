@@ -164,7 +164,7 @@ func matchNode(p *timeline.Point, id engine.NodeID) string {
 		return ""
 	}
 	m := step.Taken
-	if slices.Contains(step.Changed(), id) || p.Choice.From == id && m == nil || m != nil && m.To == id {
+	if slices.Contains(step.Changed(), id) || (p.Choice.From == id && m == nil) || (m != nil && m.To == id) {
 		return p.Choice.Line()
 	}
 	return ""

@@ -131,7 +131,7 @@ func isConditional(b engine.Ban) bool { return b.While != "" }
 // searchGoal runs one search for a goal. It returns nil if the search was inconclusive.
 func searchGoal(ctx context.Context, w *engine.World, o explore.Options) *goalPath {
 	r, err := explore.Search(ctx, w, o)
-	if err != nil || !r.Found && !r.Exhausted {
+	if err != nil || (!r.Found && !r.Exhausted) {
 		return nil
 	}
 	return &goalPath{unreachable: !r.Found, steps: r.Trace}

@@ -163,7 +163,7 @@ func (s *Session) OffersCrash() bool {
 	}
 	m := s.exercise.set.Menu()
 	crashes, _, _, _ := s.Time.Cursor().World.Offering(m).FaultsLeft()
-	return crashes != 0 || m.Crashes != 0 && !m.NoRepair // or a host can restart
+	return crashes != 0 || (m.Crashes != 0 && !m.NoRepair) // or a host can restart
 }
 
 func (s *Session) isNetworkEmpty() bool { return len(s.Time.Cursor().World.Flight()) == 0 }

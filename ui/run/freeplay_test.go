@@ -211,7 +211,7 @@ func TestKilledNodeStaysDeadAndIsReplaced(t *testing.T) {
 		} else {
 			c.wantProgress(1, 150)
 		}
-		if c.world().Up(victim) || hadLeader && len(c.leaders()) == 0 {
+		if c.world().Up(victim) || (hadLeader && len(c.leaders()) == 0) {
 			t.Errorf("%s is up: %v, leaders = %v; want it dead and replaced", victim, c.world().Up(victim), c.leaders())
 		}
 	})

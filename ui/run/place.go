@@ -160,7 +160,7 @@ func Rejoin(kept *script.Script, at store.Place, open func(presets.Preset) (*Ses
 	current, recorded := &p.Script.Head, &kept.Head
 	other := current.Protocol != recorded.Protocol || current.Config.Labels != recorded.Config.Labels || !slices.Equal(current.Config.Off, recorded.Config.Off) ||
 		!slices.Equal(current.Config.Mutations, recorded.Config.Mutations)
-	if !ok || other || digest == p.Digest() && !reflect.DeepEqual(current.Config.Settings, recorded.Config.Settings) {
+	if !ok || other || (digest == p.Digest() && !reflect.DeepEqual(current.Config.Settings, recorded.Config.Settings)) {
 		return nil, "", false // its rules or settings were changed
 	}
 	at.Scene, at.Card = name, -1
@@ -177,7 +177,7 @@ func (r *Reader) cardAtCursor() (at int) {
 			continue
 		}
 		at = i
-		if c.Kind == Asking && r.Run.Answers[c.Entry] == 0 || c.Kind == Trying && r.Run.Trials[c.Entry] == "" {
+		if (c.Kind == Asking && r.Run.Answers[c.Entry] == 0) || (c.Kind == Trying && r.Run.Trials[c.Entry] == "") {
 			break
 		}
 	}

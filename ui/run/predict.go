@@ -22,7 +22,7 @@ const maxWrongAnswers = 3
 func (s *Session) makePrediction(c engine.Choice) *script.Entry {
 	at := s.Time.Cursor()
 	step, err := at.World.Explain(c)
-	if err != nil || c.Verb != engine.DeliverMsg && c.Verb != engine.FireTimer {
+	if err != nil || (c.Verb != engine.DeliverMsg && c.Verb != engine.FireTimer) {
 		return nil
 	}
 	near, others := s.upcomingSteps(step.Choice), s.stepsWithRuleToggled(step.Choice)
@@ -293,7 +293,7 @@ func (s *Session) QuizAhead() bool {
 // nothing to ask, or if c was just asked about.
 func (s *Session) Quiz(c engine.Choice) bool {
 	at := s.Time.Cursor()
-	if p := &s.predicted; !s.Quizzing || p.at == at && p.choice == c {
+	if p := &s.predicted; !s.Quizzing || (p.at == at && p.choice == c) {
 		return false
 	}
 	e := s.makePrediction(c)

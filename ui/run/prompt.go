@@ -87,7 +87,7 @@ func (s *Session) takeAll(e script.Entry) (msg, problem string) {
 	for i, c := range steps {
 		before := s.Time.Cursor()
 		msg = s.Choose(c)
-		if s.Time.Cursor() == before || msg != "" && i+1 < len(steps) {
+		if s.Time.Cursor() == before || (msg != "" && i+1 < len(steps)) {
 			return msg, ""
 		}
 	}

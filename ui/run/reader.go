@@ -350,7 +350,7 @@ func (r *Reader) Again() error {
 
 // HasBack reports whether Back has an effect.
 func (r *Reader) HasBack() bool {
-	return !r.once && (r.parent != nil || r.Scene > 0 || r.previousStop() >= 0 || r.Card().Kind == YourTurn && r.Restarts())
+	return !r.once && (r.parent != nil || r.Scene > 0 || r.previousStop() >= 0 || (r.Card().Kind == YourTurn && r.Restarts()))
 }
 
 // Restarts reports whether the current card offers Again.

@@ -32,7 +32,7 @@ func (s *Session) Requests() (requests []Request) {
 		for i := range specs {
 			c := engine.Choice{Verb: engine.CallOp, From: n.ID, Kind: specs[i].Name}
 			c = withDummyArgs(c, &specs[i])
-			if busy && findRefusal(w, c) == "" || w.Legal(c) == nil {
+			if (busy && findRefusal(w, c) == "") || w.Legal(c) == nil {
 				requests = append(requests, Request{s.Sim.Suggest(n.ID, &specs[i], queued...), &specs[i], busy})
 			}
 		}

@@ -87,7 +87,7 @@ func recordsVariant(recording *script.Script) bool {
 
 // wasChangedFrom reports whether a recording is of file with changed settings.
 func wasChangedFrom(recording, file *script.Script) bool {
-	return overridesOf(recording, file) != "" || recordsVariant(recording) && recording.Head.Title == file.Head.Title
+	return overridesOf(recording, file) != "" || (recordsVariant(recording) && recording.Head.Title == file.Head.Title)
 }
 
 // reapplyChanges returns file as it was played in a recording with changed settings, or nil.

@@ -230,7 +230,7 @@ func (s *Session) attachTitles(event script.Event) {
 	if e.Kind == script.Chapter {
 		s.pendingTitles = append(s.pendingTitles, e.Text)
 	}
-	begins := e.Moves() && e.Kind != script.Back || e.Kind == script.Ask || e.Kind == script.Try
+	begins := (e.Moves() && e.Kind != script.Back) || e.Kind == script.Ask || e.Kind == script.Try
 	if len(s.pendingTitles) > 0 && (begins || s.Player.Upcoming() == nil) {
 		s.titles[event.Point], s.pendingTitles = append(s.titles[event.Point], s.pendingTitles...), nil
 	}

@@ -97,7 +97,7 @@ func TestHideAcceptsOnlyWhatThePictureHas(t *testing.T) {
 		"":                            "such as hide c1 log",
 	} {
 		err := script.Check("staged", []byte(stagedScript+"hide "+names+"\n"), presets.Protocols())
-		if (err == nil) != (want == "") || err != nil && !strings.Contains(err.Error(), want) {
+		if (err == nil) != (want == "") || (err != nil && !strings.Contains(err.Error(), want)) {
 			t.Errorf("hide %s: got error %v, want %q", names, err, want)
 		}
 	}

@@ -118,7 +118,7 @@ func (s *Session) rejoinScript(undone *timeline.Point) bool {
 	findNext := func(p *timeline.Point) int {
 		return slices.IndexFunc(p.Children(), func(next *timeline.Point) bool { return s.IsScripted(next) && next != undone })
 	}
-	if s.IsScripted(undone) || at == s.Inputs.RunsOnFrom || !s.AtScript() && findNext(at) < 0 {
+	if s.IsScripted(undone) || at == s.Inputs.RunsOnFrom || (!s.AtScript() && findNext(at) < 0) {
 		return false
 	}
 	end := s.Player.At()

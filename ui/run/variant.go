@@ -34,7 +34,7 @@ func (s *Session) plannedChoices() (choices []engine.Choice, names []string, her
 	for i := range s.Script.Entries {
 		e := &s.Script.Entries[i]
 		reached = reached || e == coming
-		if !reached || e.Kind != script.Choose && e.Kind != script.Back {
+		if !reached || (e.Kind != script.Choose && e.Kind != script.Back) {
 			continue
 		}
 		if e.Kind == script.Back {

@@ -217,7 +217,7 @@ func allHave(all []string, part string, has func(s, part string) bool) bool {
 // If that would make the columns wider, the name appears once, at the end of the axis.
 func (a *Axis) usesFullHeadings(s *engine.Strip) bool {
 	wide := max(len("slot")+3, a.widest)
-	return s.Compare != nil || s.InTime || len(s.Axis)+3 <= wide && len(a.keys) <= maxNamedColumns
+	return s.Compare != nil || s.InTime || (len(s.Axis)+3 <= wide && len(a.keys) <= maxNamedColumns)
 }
 
 // maxNamedColumns is the largest number of columns whose headings include the axis name.

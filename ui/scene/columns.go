@@ -19,7 +19,7 @@ func (l *layout) placeColumns() {
 		sum = even * len(widths)
 	}
 	available, fold, narrow := l.w-l.gridX-2-l.r.Edge-l.r.Sign, 0, l.r.Text(foldedHeading(max(10, l.s.earlier+len(widths))))+l.r.Edge+2*l.r.Sign
-	for ; fold < len(widths)-1 && (sum > available || fold == 1 || fold == 0 && l.s.earlier > 0 || l.size.inline && sum > available-l.r.Door && l.s.isUnusedColumn(fold)); fold++ { // folding a single column gains nothing
+	for ; fold < len(widths)-1 && (sum > available || fold == 1 || (fold == 0 && l.s.earlier > 0) || (l.size.inline && sum > available-l.r.Door && l.s.isUnusedColumn(fold))); fold++ { // folding a single column gains nothing
 		sum -= widths[fold]
 		if fold == 0 {
 			sum += narrow

@@ -12,7 +12,7 @@ import (
 // column that it was meant for or came from.
 func (sb *builder) addRejectedOrLost(x *Row) {
 	g := &sb.Point
-	if g.From == "" && !g.Lost || !slices.Contains(x.Nodes, g.Node) {
+	if (g.From == "" && !g.Lost) || !slices.Contains(x.Nodes, g.Node) {
 		return
 	}
 	h := Held{Col: sb.columnIndex(cmp.Or(g.From, g.Key)), Text: sb.axis.trimAffixes(sb.p.Named(g.Held)), New: true, Coming: !g.Lost, Gone: g.Lost, lost: g.Lost}

@@ -83,7 +83,7 @@ func (sb *builder) addWalls(x *Row, id engine.NodeID, st *engine.Strip) {
 	node := sb.World.Node(id)
 	for _, k := range marksOf(node, st) {
 		at := sb.markColumn(k)
-		if at == 0 && k.Behind || at < 0 {
+		if (at == 0 && k.Behind) || at < 0 {
 			continue // the bound covers no column yet
 		}
 		w := Wall{At: at, Was: -1, Soft: k.Volatile && !k.Behind, Open: slices.Contains(sb.sys.Config().Off, st.Rule) && st.Rule != ""}
@@ -117,7 +117,7 @@ func (sb *builder) markColumn(k engine.Mark) (at int) {
 		return sb.columnIndex(k.Key)
 	}
 	for _, c := range sb.s.Cols {
-		if by := sb.strip.Order(c.Key, k.Key); by < 0 || by == 0 && k.Behind {
+		if by := sb.strip.Order(c.Key, k.Key); by < 0 || (by == 0 && k.Behind) {
 			at++
 		}
 	}
@@ -195,7 +195,7 @@ func withEarlierResponses(w *engine.World, id engine.NodeID, text string) string
 		if op.Client != id || op.Outcome != engine.OK || len(op.Args) == 0 || op.Value == "" {
 			continue
 		}
-		if last != nil && (op.Name != last.Name || op.Args[0] != last.Args[0]) || len(responses) == maxResponses {
+		if (last != nil && (op.Name != last.Name || op.Args[0] != last.Args[0])) || len(responses) == maxResponses {
 			break
 		}
 		last = op

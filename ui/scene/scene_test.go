@@ -235,7 +235,7 @@ func TestNumberedChoicesAreAlwaysShown(t *testing.T) {
 		for _, x := range s.Place(cells.Ruler, wh[0], 5, scene.Stage{}).Placed {
 			if x.Mail != nil && x.Mail.Number > 0 && strings.HasPrefix(x.Text, fmt.Sprint(x.Mail.Number)) {
 				found[x.Mail.Number] = true
-				if on := s.Rows[x.Row]; x.Mail.Own && on.Name != "A2" || !x.Mail.Own && on.Nodes[0] != x.Mail.Message.To {
+				if on := s.Rows[x.Row]; (x.Mail.Own && on.Name != "A2") || (!x.Mail.Own && on.Nodes[0] != x.Mail.Message.To) {
 					t.Errorf("%q is in the row of %s, want the row of its actor", x.Text, on.Name)
 				}
 			}

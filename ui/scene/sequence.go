@@ -491,7 +491,7 @@ func (t *Time) Keep(limit int) {
 	var kept []Strand
 	for i, l := range t.Lanes {
 		to[i] = -1
-		if !used[i] && spare == 0 || len(kept) == limit {
+		if (!used[i] && spare == 0) || len(kept) == limit {
 			continue
 		}
 		if !used[i] {
@@ -555,6 +555,6 @@ func (t *Time) AreUnconnected(a, b int) bool {
 	}
 	sys := t.builder.sys
 	role := sys.Role(t.Lanes[a].Nodes[0])
-	mayTalk := role.Peers || !role.Client && sys.Protocol().Layout == engine.Ring
+	mayTalk := role.Peers || (!role.Client && sys.Protocol().Layout == engine.Ring)
 	return role.ID == sys.Role(t.Lanes[b].Nodes[0]).ID && !mayTalk
 }

@@ -135,7 +135,7 @@ func compareResponses(sides [2]Side) (c Comparison, differ bool) {
 		}
 		pair := [2]*engine.Op{op, others[i]}
 		others[i] = nil
-		if (Told(pair[0]) == "") == (Told(pair[1]) == "") || differ && about > last {
+		if (Told(pair[0]) == "") == (Told(pair[1]) == "") || (differ && about > last) {
 			continue
 		}
 		last, differ = about, true
@@ -204,7 +204,7 @@ func compareDecisions(sides [2]Side) (c Comparison, differ bool) {
 // display name: "b is chosen in slot 1."
 func describeDecision(value string, g Gist) string {
 	what, _, found := strings.Cut(strings.TrimPrefix(g.Text, "★ "), ": ")
-	if word, _, _ := strings.Cut(what, " "); !found || !strings.HasSuffix(word, "ed") && !strings.HasSuffix(word, "en") {
+	if word, _, _ := strings.Cut(what, " "); !found || (!strings.HasSuffix(word, "ed") && !strings.HasSuffix(word, "en")) {
 		return g.Text
 	}
 	return value + " is " + what + "."

@@ -110,7 +110,7 @@ func (f *gistFinder) findViolation() (Gist, bool) {
 
 // isSingleValue reports whether g is about one value, rather than a list or a number.
 func (g *Gist) isSingleValue() bool {
-	return g.Key != "" || g.Kind == Answers || strings.ContainsFunc(g.Value, unicode.IsLetter) && !strings.Contains(g.Value, " ") && g.Value != "nothing"
+	return g.Key != "" || g.Kind == Answers || (strings.ContainsFunc(g.Value, unicode.IsLetter) && !strings.Contains(g.Value, " ") && g.Value != "nothing")
 }
 
 func isNoOp(g Gist) bool { return strings.HasPrefix(g.Held, "-") }

@@ -16,7 +16,7 @@ func isPromised(sys *engine.System, p *engine.Property) bool {
 		promised = sys.Protocol().Play.Promised
 	}
 	isOnlyListed := len(cfg.Promised) == 1 && cfg.Promised[0] == p.ID
-	return cfg.About == p.ID || isOnlyListed || !p.Lemma && (promised == nil || slices.Contains(promised, p.ID))
+	return cfg.About == p.ID || isOnlyListed || (!p.Lemma && (promised == nil || slices.Contains(promised, p.ID)))
 }
 
 // Violations returns the indexes of the promised properties that the run up to a point has violated. The

@@ -37,7 +37,7 @@ func TestLessonPageContainsWholeLesson(t *testing.T) {
 		kinds := map[string]int{}
 		for _, c := range lesson.Cards {
 			kinds[c.Kind]++
-			if c.Text == "" && c.Kind != "solved" || action.MatchString(c.Title+c.Text) || c.High < 50 || c.High > 800 || c.Description == "" {
+			if (c.Text == "" && c.Kind != "solved") || action.MatchString(c.Title+c.Text) || c.High < 50 || c.High > 800 || c.Description == "" {
 				t.Errorf("%s: card has no text or description, has a key placeholder, or is not 50 to 800 high: %+v", l.ID, c)
 			}
 			for _, n := range c.Picture {

@@ -215,7 +215,7 @@ func TestUserFilesAreNeverLost(t *testing.T) {
 				to.Own = own
 			}
 			space := rapid.IntRange(0, 2*len(text)).Draw(r, "room")
-			free := !exists || to.Force || to.Own != nil && (holds == "" || own([]byte(holds)) == "")
+			free := !exists || to.Force || (to.Own != nil && (holds == "" || own([]byte(holds)) == ""))
 			err := to.Write(t.Context(), func(out io.Writer) error { return Text(text)(&limitedWriter{out, space}) })
 			if ok := free && space >= len(text); ok != (err == nil) {
 				r.Fatalf("turn %d: %v; it held %q", i, err, holds)

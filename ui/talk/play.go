@@ -151,7 +151,7 @@ func (f *momentFeed) flush() {
 		return
 	}
 	f.printf("Step %d: %s", m.Step, m.Headline)
-	if m.IsStop() && m.Reason != "" || m.Blocked != "" {
+	if (m.IsStop() && m.Reason != "") || m.Blocked != "" {
 		f.printf("%s", m.Reason)
 	}
 }

@@ -110,7 +110,7 @@ func (d *screenDiffer) encodeRow(out *strings.Builder, y int) {
 		}
 		x += width
 		fixedWidth := width > 1 || hasUncertainWidth(text)
-		if continues := open && (style == pen || text == " " && !showsOnBlank(style) && !showsOnBlank(pen)); fixedWidth || !continues {
+		if continues := open && (style == pen || (text == " " && !showsOnBlank(style) && !showsOnBlank(pen))); fixedWidth || !continues {
 			out.WriteString(runSeparator)
 			out.WriteString(strconv.Itoa(int(style)))
 			out.WriteString(fieldSeparator)

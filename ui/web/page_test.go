@@ -58,7 +58,7 @@ func (p *fakePage) firstDifference(c *canvas.Canvas) string {
 		for x := range w {
 			text, style := c.Cell(x, y)
 			got := p.rows[y][x]
-			if got.text != text || got.style != style && text != "" && (text != " " || showsOnBlank(got.style) || showsOnBlank(style)) {
+			if got.text != text || (got.style != style && text != "" && (text != " " || showsOnBlank(got.style) || showsOnBlank(style))) {
 				return fmt.Sprintf("cell %d,%d = %q in style %d, want %q in style %d", x, y, got.text, got.style, text, style)
 			}
 		}
@@ -123,7 +123,7 @@ func TestKeyLeavesShortcutsToBrowser(t *testing.T) {
 		{"F5", "F5", false, false, false, ""}, {"?", "Slash", false, false, true, "?"}, {"@", "KeyL", false, true, false, "@"},
 	} {
 		got, ours := Key(k.key, k.code, k.ctrl, k.alt, k.shift, false)
-		if ours != (k.want != "") || ours && got.String() != k.want {
+		if ours != (k.want != "") || (ours && got.String() != k.want) {
 			t.Errorf("Key(%+v) = %q, %t; want %q", k, got, ours, k.want)
 		}
 	}

@@ -38,7 +38,7 @@ func (p *paxos) handle(m message) {
 		p.acceptors[key] = &acceptor{}
 	}
 	switch a := p.acceptors[key]; {
-	case m.kind() == "prepare" && (ballot > a.promised || ballot == a.promised && p.bug == "same-ballot"):
+	case m.kind() == "prepare" && (ballot > a.promised || (ballot == a.promised && p.bug == "same-ballot")):
 		a.promised = ballot
 		m.reply("promise", "accepted", a.accepted, "value", a.value)
 	case m.kind() == "accept" && (ballot >= a.promised || p.bug == "no-promise"):

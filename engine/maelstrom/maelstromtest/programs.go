@@ -166,7 +166,7 @@ func onGossip(m message, resend bool) {
 // hasTimer reports whether onTimer has anything to do.
 func (n *node) hasTimer() bool {
 	_, ticks := n.server.(ticker)
-	return ticks && n.id != "" || len(n.unacked) > 0
+	return (ticks && n.id != "") || len(n.unacked) > 0
 }
 
 // onTimer gives the server a tick, and resends the unacknowledged values.
@@ -247,7 +247,7 @@ type versioned struct {
 	value any
 }
 
-func (v versioned) isNewerThan(b versioned) bool { return v.n > b.n || v.n == b.n && v.by > b.by }
+func (v versioned) isNewerThan(b versioned) bool { return v.n > b.n || (v.n == b.n && v.by > b.by) }
 
 func (v versioned) toBody(kind string) fields {
 	return fields{"type": kind, "n": v.n, "by": v.by, "value": v.value}

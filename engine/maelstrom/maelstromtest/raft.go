@@ -94,7 +94,7 @@ func (r *raft) onRequest(m message) {
 }
 
 func (r *raft) onRequestVote(m message, current bool) {
-	free := r.votedFor == "" || r.votedFor == m.src || r.bug == "vote-twice" && r.votedFor != r.id
+	free := r.votedFor == "" || r.votedFor == m.src || (r.bug == "vote-twice" && r.votedFor != r.id)
 	theirs, ours := []int{toInt(m.body["last_term"]), toInt(m.body["last_index"])}, []int{r.termAt(r.lastIndex()), r.lastIndex()}
 	switch r.bug {
 	case "longest-log":

@@ -61,7 +61,7 @@ func summarize(w *engine.World) []engine.Status {
 // Chip shows the library's name for the message, with its entries or its rejection.
 func (b messageBody) Chip() engine.Chip {
 	term, _ := strconv.Atoi(b.key)
-	chip := engine.Chip{Tint: engine.Tint{Round: term}, Quiet: strings.HasPrefix(b.kind, "heartbeat") || b.kind == "appresp" && !b.rejects}
+	chip := engine.Chip{Tint: engine.Tint{Round: term}, Quiet: strings.HasPrefix(b.kind, "heartbeat") || (b.kind == "appresp" && !b.rejects)}
 	switch {
 	case b.rejects:
 		chip.Details = []string{"rejected", "✗"}

@@ -37,7 +37,7 @@ func wantStoreVerdict(t *testing.T, violated bool, flags ...string) {
 	}
 	var out bytes.Buffer
 	status := cli.Main(slices.Concat([]string{"check", file, "--first"}, flags), nil, &out, &out)
-	if violated && !foundRun.MatchString(out.String()) || !violated && status != 0 {
+	if (violated && !foundRun.MatchString(out.String())) || (!violated && status != 0) {
 		t.Errorf("%q: got exit status %d, want violated = %v:\n%s", flags, status, violated, &out)
 	}
 }

@@ -129,7 +129,7 @@ func checkRecipes(t *testing.T, recipes []raftRecipe, golden string) {
 		fmt.Fprintf(&got, "%s: %s\n", r.name, foundRun.FindString(out))
 
 		out = r.check(t, "--with", r.control, "--max-states", r.statesWithRuleOn())
-		if foundRun.MatchString(out) || r.isLiveness() && !strings.Contains(out, "\nYes") {
+		if foundRun.MatchString(out) || (r.isLiveness() && !strings.Contains(out, "\nYes")) {
 			t.Errorf("%s: with %s, got:\n%s", r.name, r.control, out)
 		}
 	}

@@ -325,7 +325,7 @@ func (d *Diagram) drawLanes() {
 func (d *Diagram) drawLaneSegment(from, to, across int, glyph string) {
 	for at := from; at < to; at++ {
 		st := canvas.Frame
-		if d.allFuture || d.cursor >= 0 && at >= d.cursor+d.Now() {
+		if d.allFuture || (d.cursor >= 0 && at >= d.cursor+d.Now()) {
 			st = canvas.Muted
 		}
 		d.putGlyph(at, across, glyph, st)

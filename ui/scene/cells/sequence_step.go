@@ -205,7 +205,7 @@ func (d *Diagram) findClearest(first, last, width int) (best int) {
 	for x := first; x <= last; x++ {
 		from, _ := slices.BinarySearch(d.lane, x)
 		to, _ := slices.BinarySearch(d.lane, x+width)
-		if hidden := to - from; hidden < fewest || hidden == fewest && x == first+1 {
+		if hidden := to - from; hidden < fewest || (hidden == fewest && x == first+1) {
 			best, fewest = x, hidden
 		}
 	}
@@ -303,7 +303,7 @@ func (d *Diagram) drawSlanted(i int, m *scene.Moment, look Look) {
 	for i := range n {
 		x, y := interpolate(x0, x1, i, n), interpolate(y0, y1, i, n)
 		glyph := lineGlyph(interpolate(x0, x1, i+1, n)-x, interpolate(y0, y1, i+1, n)-y, i == n-1)
-		if across := x; (glyph == "─" || glyph == "│") && (!d.Right && slices.Contains(d.lane, across) || d.Right && slices.Contains(d.lane, y)) {
+		if across := x; (glyph == "─" || glyph == "│") && ((!d.Right && slices.Contains(d.lane, across)) || (d.Right && slices.Contains(d.lane, y))) {
 			glyph = "┼"
 		}
 		d.c.Put(x, y, glyph, st)

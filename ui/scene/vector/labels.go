@@ -38,7 +38,7 @@ func (d *diagram) placeLabels() {
 		if m.Star != "" {
 			settled = append(settled, &label{"★ " + m.Star, "", d.Good, true, []spot{at}})
 		}
-		hasLine := len(d.paths[i]) > 0 || m.Arrow != nil && m.Arrow.End == scene.Links // a link's line shows its ends
+		hasLine := len(d.paths[i]) > 0 || (m.Arrow != nil && m.Arrow.End == scene.Links) // a link's line shows its ends
 		if !hasLine && m.Text != "" && !d.isOperationEnd(at) && (!m.Plain || isOrdinary(m)) {
 			actions = append(actions, &label{m.Text, m.Short, d.Black, false, []spot{at}})
 		}
@@ -104,7 +104,7 @@ func (d *diagram) labelMessages() {
 // areAlike reports whether the arrows of two moments are one broadcast, or like replies to one node.
 func (d *diagram) areAlike(i, j int) bool {
 	a, b := &d.t.Moments[i], &d.t.Moments[j]
-	return a.Text == b.Text && a.Arrow.Hue == b.Arrow.Hue && (a.Arrow.Sent == b.Arrow.Sent || a.Arrow.To == b.Arrow.To && a.Arrow.From != b.Arrow.From)
+	return a.Text == b.Text && a.Arrow.Hue == b.Arrow.Hue && (a.Arrow.Sent == b.Arrow.Sent || (a.Arrow.To == b.Arrow.To && a.Arrow.From != b.Arrow.From))
 }
 
 // roomOn returns the number of gaps between lanes that the arrows of some moments cross.

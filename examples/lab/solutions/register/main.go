@@ -11,7 +11,7 @@ type stamped struct {
 }
 
 func (s stamped) isNewer(than stamped) bool {
-	return s.number > than.number || s.number == than.number && s.by > than.by
+	return s.number > than.number || (s.number == than.number && s.by > than.by)
 }
 
 func (s stamped) toBody(kind string, key any) node.Body {

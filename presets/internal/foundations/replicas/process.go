@@ -118,7 +118,7 @@ func (p process) onUpdate(m update, fx *engine.Effects) process {
 
 // isReady reports whether an update may be applied. The primary's order is always kept.
 func (p process) isReady(m update) bool {
-	return m.vector[m.writer] == p.applied[m.writer]+1 && (p.hasCausesOf(m) || !p.hasPrimary && !p.waitForCauses)
+	return m.vector[m.writer] == p.applied[m.writer]+1 && (p.hasCausesOf(m) || (!p.hasPrimary && !p.waitForCauses))
 }
 
 // hasCausesOf reports whether the copy has the writes of other processes that come before an update.

@@ -80,7 +80,7 @@ func (l Lecture) scenePrefix() string { return namePrefix + cmp.Or(l.protocol, "
 func (l Lecture) Playlist(protocols engine.Registry) (list Playlist, err error) {
 	for _, listing := range playbook.Listings() {
 		for _, c := range playbook.Of(listing.Protocol).Challenges {
-			isIncluded := listing.Protocol == l.protocol || l.protocol == "" && c.Essential
+			isIncluded := listing.Protocol == l.protocol || (l.protocol == "" && c.Essential)
 			if !c.Guided || !isIncluded {
 				continue
 			}

@@ -151,7 +151,7 @@ func (d *Decision) Decide(option int, record func(*run.Session)) error {
 		d.Outcome = Right
 	}
 	d.attempts++
-	d.isMissed = d.isMissed || d.attempts == 1 && d.Outcome != Right
+	d.isMissed = d.isMissed || (d.attempts == 1 && d.Outcome != Right)
 	if d.Outcome != Right && !d.isTracked {
 		d.isTracked = true
 		record(d.Run)

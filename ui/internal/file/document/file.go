@@ -64,7 +64,7 @@ func parseFile(source []byte, start *engine.World) (*file, error) {
 	if err != nil {
 		return nil, err
 	}
-	if truncated || s.Head.Continues != "" || s.Head.Encoding > 0 && slices.ContainsFunc(s.Entries, recfile.IsEdit) {
+	if truncated || s.Head.Continues != "" || (s.Head.Encoding > 0 && slices.ContainsFunc(s.Entries, recfile.IsEdit)) {
 		return nil, errors.New("the file is the log of an automatic recording")
 	}
 	player := script.NewPlayer(s, start)

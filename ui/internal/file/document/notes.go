@@ -43,7 +43,7 @@ func (v *visit) insert(i int, kind script.EntryKind, text string) {
 }
 
 func (v *visit) addEntry(e *script.Entry) {
-	if _, isEdited := v.edited[e.Kind]; isEdited || e.Kind == script.Narrate && e.Line == 0 {
+	if _, isEdited := v.edited[e.Kind]; isEdited || (e.Kind == script.Narrate && e.Line == 0) {
 		v.edited[e.Kind] = append(v.paragraphs(e.Kind), splitText(e.Text)...)
 		return
 	}

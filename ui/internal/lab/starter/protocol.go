@@ -240,7 +240,7 @@ func (s server) handleRequest(m message, fx *engine.Effects) server {
 		s.value = m.value
 		s.version++
 	}
-	if s.backup == "" || m.kind == "read" && !s.confirmsReads {
+	if s.backup == "" || (m.kind == "read" && !s.confirmsReads) {
 		fx.Send(m.client, m.reply("done", s.value))
 		return s
 	}

@@ -30,7 +30,7 @@ func TestRegisterIsLinearizableOnlyIfReadsAreConfirmed(t *testing.T) {
 			t.Fatal(err)
 		}
 		r := exploretest.Search(t, w, explore.Options{Workers: 1})
-		if got, want := r.Broken != nil, off != nil; got != want || !got && !r.Exhausted {
+		if got, want := r.Broken != nil, off != nil; got != want || (!got && !r.Exhausted) {
 			t.Errorf("with %v off: violated = %v (%s), exhausted = %v; want violated = %v", off, got, r.Why, r.Exhausted, want)
 		}
 	}

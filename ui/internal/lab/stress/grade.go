@@ -127,7 +127,7 @@ func (f *Finding) focusOnUnserved(ctx context.Context) {
 		w = next
 		pending := w.History().Pending(first.Client)
 		isWaiting := pending != nil && pending.ID == first.ID
-		if waited == shortRun || waited > 0 && !isWaiting {
+		if waited == shortRun || (waited > 0 && !isWaiting) {
 			f.Run = f.Run[:i+1]
 			return
 		}

@@ -152,7 +152,7 @@ func (r *runner) canFire(node engine.NodeID) bool {
 		if slices.Contains(r.clients, m.From) || slices.Contains(r.clients, m.To) {
 			return false
 		}
-		return sys.Config().Word("workload") == "kafka" || !r.isBetweenPrograms(m) && (m.From == node || m.To == node)
+		return sys.Config().Word("workload") == "kafka" || (!r.isBetweenPrograms(m) && (m.From == node || m.To == node))
 	})
 }
 
@@ -196,7 +196,7 @@ func (r *runner) judge(kept bool) {
 	all := r.w.System().Properties()
 	for i := range all {
 		p := &all[i]
-		if r.broken != nil || (p.ID == keptID) != kept || r.only != "" && p.ID != r.only {
+		if r.broken != nil || (p.ID == keptID) != kept || (r.only != "" && p.ID != r.only) {
 			continue
 		}
 		switch v := r.step.Verdict(p, r.w); v.State {
@@ -217,7 +217,7 @@ const maxDrainSteps = 2000
 // lost if the fault model allows that, and all others arrive.
 func (r *runner) finish() {
 	sys := r.w.System()
-	if r.only != "" && r.only != keptID || !slices.ContainsFunc(sys.Properties(), func(p engine.Property) bool { return p.ID == keptID }) {
+	if (r.only != "" && r.only != keptID) || !slices.ContainsFunc(sys.Properties(), func(p engine.Property) bool { return p.ID == keptID }) {
 		return
 	}
 	for n := 0; n < maxDrainSteps && len(r.flight) > 0 && !r.isOver(); n++ {

@@ -186,7 +186,7 @@ func (p *player) serve(node engine.NodeID, update bool) {
 // canArrive reports whether a message can be delivered in the current turn without being late.
 // Clients and services are always reachable.
 func (p *player) canArrive(m sentMessage) bool {
-	return !p.isBetweenPrograms(m) || m.id.cause >= p.firstID && slices.Contains(p.group, m.From) && slices.Contains(p.group, m.To)
+	return !p.isBetweenPrograms(m) || (m.id.cause >= p.firstID && slices.Contains(p.group, m.From) && slices.Contains(p.group, m.To))
 }
 
 // deliverInOrder delivers up to limit messages in the order in which they were sent.

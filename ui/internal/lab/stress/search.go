@@ -235,7 +235,7 @@ func (r *Report) Undecided(property string) string {
 		switch tally := r.Score[i]; {
 		case tally.Unjudged != "":
 			return p.ID + " could not be judged: " + tally.Unjudged
-		case tally.Held == 0 && (p.ID == property || property == "" && i == 0):
+		case tally.Held == 0 && (p.ID == property || (property == "" && i == 0)):
 			return p.ID + " was never exercised; check that the programs serve requests"
 		}
 	}

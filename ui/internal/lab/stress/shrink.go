@@ -53,7 +53,7 @@ type shrinker struct {
 }
 
 func (s *shrinker) isDone() bool {
-	return s.ctx.Err() != nil || s.tried >= maxCandidates || s.tried >= maxCandidates/3 && len(s.best.run) <= shortRun
+	return s.ctx.Err() != nil || s.tried >= maxCandidates || (s.tried >= maxCandidates/3 && len(s.best.run) <= shortRun)
 }
 
 // try plays a candidate and keeps it if it violates the property in fewer steps.

@@ -191,7 +191,7 @@ func TestEndlessRetriesFailWithAShortRun(t *testing.T) {
 		if err != nil || f == nil {
 			t.Fatalf("%s: got %+v, %v; want a failure", program, graded, err)
 		}
-		if !strings.Contains(f.Why, want) || len(f.Run) >= 60 || f.Property == nil && f.Unserved != "c1.1" {
+		if !strings.Contains(f.Why, want) || len(f.Run) >= 60 || (f.Property == nil && f.Unserved != "c1.1") {
 			t.Errorf("%s: got %q in %d steps, with the unserved request %q; want %q in fewer than 60", program, f.Why, len(f.Run), f.Unserved, want)
 		}
 	}

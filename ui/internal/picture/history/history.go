@@ -136,7 +136,7 @@ func (v *View) chartAt(p *timeline.Point, name string) *chart.Chart {
 		return chartOfCards(p.State(), min(findLogEnd(v.At), findLogEnd(cmp.Or(v.Beside, v.At))))
 	}
 
-	q, w := chart.Query{Name: name, Viewer: string(v.Viewer), Player: string(v.Player), Covers: v.Covers || v.Narrated && v.Asks}, p.State()
+	q, w := chart.Query{Name: name, Viewer: string(v.Viewer), Player: string(v.Player), Covers: v.Covers || (v.Narrated && v.Asks)}, p.State()
 	for _, i := range show.Violations(p) {
 		property, tally := &w.System().Properties()[i], p.Score[i]
 		q.Violations = append(q.Violations, chart.Violation{

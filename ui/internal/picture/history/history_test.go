@@ -167,10 +167,10 @@ deliver P2>A3 accept`
 	var columns [2][]int
 	for i, v := range []View{{At: sound, Beside: faulty}, {At: faulty, Beside: sound}} {
 		for _, e := range Of(v).Place(cells.Ruler, 60, 13).Placed {
-			if e.Text == "1.P1" && e.Y == 0 || e.Text == "1.P2" && e.Y == 0 {
+			if (e.Text == "1.P1" && e.Y == 0) || (e.Text == "1.P2" && e.Y == 0) {
 				columns[i] = append(columns[i], e.X)
 			}
-			if i == 0 && e.What == scene.Chip && (e.Hue == 0 && e.Tone == scene.Faint) != (e.Key == "1.P1" || e.Row >= 0 && !slices.Contains([]string{"pear", "accepted pear"}, e.Text)) {
+			if i == 0 && e.What == scene.Chip && (e.Hue == 0 && e.Tone == scene.Faint) != (e.Key == "1.P1" || (e.Row >= 0 && !slices.Contains([]string{"pear", "accepted pear"}, e.Text))) {
 				t.Errorf("%q in ballot %s has hue %d and tone %d, want a colour only if it differs", e.Text, e.Key, e.Hue, e.Tone)
 			}
 		}

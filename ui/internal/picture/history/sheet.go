@@ -24,7 +24,7 @@ func (s *sheet) spanWidth(span chart.Span) int {
 	switch {
 	case span.Has(chart.Filled):
 		return s.r.Text(text) + 2*s.r.Sign
-	case span.Owner != "" || span.Tone() != chart.Plain && span.Tone() != chart.Faint:
+	case span.Owner != "" || (span.Tone() != chart.Plain && span.Tone() != chart.Faint):
 		return s.r.Text(text)
 	}
 	return s.r.Say(text)

@@ -139,7 +139,7 @@ func checkOperations(t *testing.T, line []*timeline.Point, c *chart.Chart) {
 	}
 	stale := slices.IndexFunc(at.World.System().Properties(), func(p engine.Property) bool { return p.ID == "NO-STALE-AFTER-ACK" })
 	showsStale := c.IsViolation() && strings.Contains(c.Verdict[0].String(), "although the put of")
-	if tally := at.Score[stale]; tally.Broken == "" && showsStale || tally.Broken != "" && tally.At == at.Step && !showsStale {
+	if tally := at.Score[stale]; (tally.Broken == "" && showsStale) || (tally.Broken != "" && tally.At == at.Step && !showsStale) {
 		t.Errorf("the table shows a stale read = %v, but the property says %q", showsStale, tally.Broken)
 	}
 }

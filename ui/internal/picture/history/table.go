@@ -161,7 +161,7 @@ func (l *tableLayout) fitColumns() {
 		for _, details := range detailSteps {
 			// Folding a single column saves little, because its label needs room too.
 			canFold := len(order) > 2 && l.rank(order[n]) == chart.Old
-			if canFold && (details[1] == bare || details[1] == bare-1 && n > 0) {
+			if canFold && (details[1] == bare || (details[1] == bare-1 && n > 0)) {
 				break
 			}
 			if l.isCompared && details[1] == bare && len(order)-n > 2 { // two columns in words say more
@@ -388,7 +388,7 @@ func (l *tableLayout) isCrossed(row, column int) bool {
 func (l *tableLayout) placeArrow(a chart.Arrow) {
 	to := slices.IndexFunc(l.slots, func(sl slot) bool { return sl.column == a.To })
 	from := slices.IndexFunc(l.slots, func(sl slot) bool { return sl.column == a.From })
-	if to < 0 || from < 0 || a.Tone == chart.Faint && l.slots[to].detail >= chart.Details-1 {
+	if to < 0 || from < 0 || (a.Tone == chart.Faint && l.slots[to].detail >= chart.Details-1) {
 		return
 	}
 	row := l.occupied[a.Row]

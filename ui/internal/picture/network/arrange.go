@@ -151,7 +151,7 @@ func (a *arranger) chooseBest() rated {
 
 // needsRows reports whether the hosts can be neither columns nor a triangle.
 func (a *arranger) needsRows() bool {
-	return a.hasLogs() || a.peers != nil && (a.hasHashRing || !a.hasTriangle())
+	return a.hasLogs() || (a.peers != nil && (a.hasHashRing || !a.hasTriangle()))
 }
 
 // cheapestOf returns the first valid candidate with the lowest cost, or best if none costs less.
@@ -170,7 +170,7 @@ func (a *arranger) cheapestOf(candidates []arrangement, best rated) rated {
 // isValid reports whether all cards are inside the picture and apart from each other.
 func (a *arranger) isValid(c arrangement) bool {
 	for i, s := range c.slots {
-		if s.X < 0 || s.Y < 0 || s.X+s.W > a.w || s.Y+s.H > a.h || s.W < 2 || s.H < 1 || s.framed && (s.H < 3 || s.W < 8) {
+		if s.X < 0 || s.Y < 0 || s.X+s.W > a.w || s.Y+s.H > a.h || s.W < 2 || s.H < 1 || (s.framed && (s.H < 3 || s.W < 8)) {
 			return false
 		}
 		for _, other := range c.slots[:i] {

@@ -116,7 +116,7 @@ func (f *frame) chooseDivision(sides []byte) (best division) {
 func (f *frame) countCrossings(sideAt division, sides []byte) (count int) {
 	const smallCluster = 8
 	matters := func(a, b *host) bool {
-		return f.isPermanent(a, b) || len(f.hosts) <= smallCluster && (a.group == f.peers || b.group == f.peers)
+		return f.isPermanent(a, b) || (len(f.hosts) <= smallCluster && (a.group == f.peers || b.group == f.peers))
 	}
 	for i, a := range f.hosts {
 		for _, b := range f.hosts[:i] {

@@ -179,8 +179,8 @@ func (f *frame) isBackground(d *chipDraft) bool {
 	if f.Running || int(d.Sent) == f.World.Steps() {
 		return false
 	}
-	sharesLane := func(c Chip) bool { return c.Route == d.route || c.Route.from == d.to && c.Route.to == d.from }
-	return d.look.quiet && !f.isAwaited(d) || slices.ContainsFunc(f.pic.Chips, sharesLane)
+	sharesLane := func(c Chip) bool { return c.Route == d.route || (c.Route.from == d.to && c.Route.to == d.from) }
+	return (d.look.quiet && !f.isAwaited(d)) || slices.ContainsFunc(f.pic.Chips, sharesLane)
 }
 
 // hasSameLabel reports whether a message's link already shows its label, as after a retransmission.

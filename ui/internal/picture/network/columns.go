@@ -196,7 +196,7 @@ func (a *arranger) stack(c *arrangement, g *group, area Rect, style cardStyle) {
 	s := slot{Rect: area, framed: true}
 	s.H = min(max(most+2, min(reserved+2, (area.H+1)/count-1)), area.H/count)
 	switch isShort := s.H < most+2; {
-	case s.H < 3 || isShort && style == tabbedCards:
+	case s.H < 3 || (isShort && style == tabbedCards):
 		s.H, s.framed = max(1, min(most, area.H/count), min(reserved, (area.H+1)/count-1)), false
 	case isShort && style == titledCards:
 		s.titled = true

@@ -165,7 +165,7 @@ func (n *Network) hueOf(id engine.NodeID) Style {
 func (n *Network) endpointHue(m *engine.Message) Style {
 	from, to := n.sys.Role(m.From), n.sys.Role(m.To)
 	switch {
-	case from.Client || from.Hue && !to.Client:
+	case from.Client || (from.Hue && !to.Client):
 		return n.hues[m.From]
 	case to.Client || to.Hue:
 		return n.hues[m.To]

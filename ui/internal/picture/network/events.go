@@ -43,7 +43,7 @@ func (f *frame) readRecentSteps() (steps []recentStep) {
 			break
 		}
 		if step := f.tracker.Step(p); step != nil {
-			steps = append(steps, recentStep{step, p.State(), isLast || f.Running && age < flashTime})
+			steps = append(steps, recentStep{step, p.State(), isLast || (f.Running && age < flashTime)})
 		}
 		if !p.Timing.Timed() {
 			break
@@ -89,7 +89,7 @@ func (f *frame) placeArrival(m *engine.Message, refused bool) {
 	}
 	f.addIdleLink(route)
 	f.lightLink(route, route.Path, style, Recent)
-	isLabelled := route.lanes != nil || !route.Square && (!f.Running || !f.isCrowded() || f.isOfKeyMoment(m)) && (refused || !f.Running && !f.isAnswered(m))
+	isLabelled := route.lanes != nil || (!route.Square && (!f.Running || !f.isCrowded() || f.isOfKeyMoment(m)) && (refused || (!f.Running && !f.isAnswered(m))))
 	isRoutine := route.Port != nil && f.Time != nil && !refused && f.isAnswered(m) && !f.isOfKeyMoment(m) // its reply has the lane
 	if isLabelled && !isRoutine && f.placeStopped(m, pointAlong(route, body, tip), 1) {
 		return

@@ -65,7 +65,7 @@ func (ft *fitter) fitGroup(cards []*content) []fitted {
 		if !fit.cut && fit.hidden == 0 {
 			continue
 		}
-		if bare := ft.fit(cards[i], bareForm); fit.cut || bare.hidden < fit.hidden && !bare.cut {
+		if bare := ft.fit(cards[i], bareForm); fit.cut || (bare.hidden < fit.hidden && !bare.cut) {
 			fits[i] = bare
 		}
 	}
@@ -105,7 +105,7 @@ func (ft *fitter) fit(c *content, f form) fitted {
 			}
 			ft.pack(&out, true)
 		}
-		if len(out.lines) <= ft.height || len(out.rows) <= 1 && (ft.regions == nil || out.rows[0].rank <= 0) {
+		if len(out.lines) <= ft.height || (len(out.rows) <= 1 && (ft.regions == nil || out.rows[0].rank <= 0)) {
 			break
 		}
 		if r := out.rows[worst]; r.isMissed() {
@@ -165,7 +165,9 @@ func leastImportant(rows []*row) (worst int) {
 }
 
 // isMissed reports whether a card that leaves the row out should say so.
-func (r *row) isMissed() bool { return r.spoken != "" && r.rank < optionalRank || r.kind == siblingRow }
+func (r *row) isMissed() bool {
+	return (r.spoken != "" && r.rank < optionalRank) || r.kind == siblingRow
+}
 
 // pack sets the lines of a card from its rows. With joinAll, any row may continue a line.
 func (ft *fitter) pack(out *fitted, joinAll bool) {
@@ -282,7 +284,7 @@ func (r *row) format(f form, pad int) Line {
 	switch {
 	case value == nil, f == bareForm && r.isKeyHeading:
 		return Line{r.label}
-	case r.label.Text == "" || f == bareForm && r.kind != siblingRow || f == shortForm && r.isTally:
+	case r.label.Text == "" || (f == bareForm && r.kind != siblingRow) || (f == shortForm && r.isTally):
 		return value
 	}
 	return slices.Concat(Line{r.label, {Text: spaces(pad-Width(r.label.Text)) + " "}}, value)
@@ -293,7 +295,7 @@ func (r *row) format(f form, pad int) Line {
 func labelWidthOf(c *content) (width int) {
 	for i := range c.rows {
 		switch r := &c.rows[i]; {
-		case r.inline || r.kind != textRow && r.kind != countRow:
+		case r.inline || (r.kind != textRow && r.kind != countRow):
 			return -1
 		case r.values[fullForm] != nil:
 			width = max(width, Width(r.label.Text))

@@ -247,7 +247,7 @@ func findMisplacedLabel(pic *network.Picture) string {
 			x, y := at.Cell()
 			return c.X <= x && x < c.X+c.Line.Width() && max(y-c.Y, c.Y-y) <= 3
 		})
-		if c.Labelled && (touchesThirdCard(c.Text, c.Route.From, c.Route.To) || !isOnLink && !strings.Contains(c.Line.String(), "▸")) {
+		if c.Labelled && (touchesThirdCard(c.Text, c.Route.From, c.Route.To) || (!isOnLink && !strings.Contains(c.Line.String(), "▸"))) {
 			return fmt.Sprintf("%q from %s to %s is at a wrong card", c.Line, c.Route.From, c.Route.To)
 		}
 	}

@@ -33,6 +33,6 @@ func (n *Network) visibleRows(rows []engine.Row) []engine.Row {
 		return rows
 	}
 	return slices.DeleteFunc(slices.Clone(rows), func(r engine.Row) bool {
-		return n.hidden.has(r.Field) || n.hidden.has(r.Label) && n.sys.Protocol().Kind(r.Label) == nil
+		return n.hidden.has(r.Field) || (n.hidden.has(r.Label) && n.sys.Protocol().Kind(r.Label) == nil)
 	})
 }

@@ -50,7 +50,7 @@ func (r *Route) setLanes(from, to, overhang int, rows ...int) {
 
 // isHub reports whether the lanes between two columns lie in front of the cards of a, not of b.
 func isHub(a, b *group) bool {
-	return len(a.hosts) > len(b.hosts) && !b.role.Hub || a.role.Hub && (!b.role.Hub || len(a.hosts) > len(b.hosts))
+	return (len(a.hosts) > len(b.hosts) && !b.role.Hub) || (a.role.Hub && (!b.role.Hub || len(a.hosts) > len(b.hosts)))
 }
 
 // trunkOffset returns the distance of the i-th of count trunks from its card.

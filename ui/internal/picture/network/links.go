@@ -108,11 +108,11 @@ func (f *frame) isPermanent(a, b *host) bool {
 func (f *frame) addIdleLink(r *Route) {
 	a, b, isTrunk := r.from, r.to, r.Port != nil
 	if slices.ContainsFunc(f.pic.Links, func(l Link) bool {
-		return l.Weight == Idle && (l.from == a && l.to == b || l.from == b && l.to == a) && (!isTrunk || l.Trunk == r.Trunk)
+		return l.Weight == Idle && ((l.from == a && l.to == b) || (l.from == b && l.to == a)) && (!isTrunk || l.Trunk == r.Trunk)
 	}) {
 		return
 	}
-	broken := f.cuts.has(a, b) && f.cuts.has(b, a) || f.Eyes == nil && !(f.World.HostUp(a.id) && f.World.HostUp(b.id))
+	broken := (f.cuts.has(a, b) && f.cuts.has(b, a)) || (f.Eyes == nil && !(f.World.HostUp(a.id) && f.World.HostUp(b.id)))
 	f.pic.Links = append(f.pic.Links, Link{*r, f.idleStyle(r, broken), Idle, broken})
 	if isTrunk {
 		return
@@ -138,7 +138,7 @@ func (f *frame) idleStyle(r *Route, broken bool) Style {
 	if isHub(a.group, b.group) {
 		a, b = b, a
 	}
-	isInUse := slices.ContainsFunc(f.traffic, func(m message) bool { return m.from == a && m.to == b || m.from == b && m.to == a })
+	isInUse := slices.ContainsFunc(f.traffic, func(m message) bool { return (m.from == a && m.to == b) || (m.from == b && m.to == a) })
 	if !isInUse && (len(b.group.hosts) > maxBrightLinks || !f.contents[a.index].campaigns) {
 		return Faint
 	}
@@ -155,7 +155,7 @@ func (f *frame) lightLink(r *Route, path Path, style Style, weight Weight) {
 	if r.Port != nil && style != Good && style != Select {
 		style = f.trunkStyle(r, style)
 	}
-	broken := f.Eyes == nil && !f.World.HostUp(r.To) || r.Port != nil && f.cuts.has(r.from, r.to)
+	broken := (f.Eyes == nil && !f.World.HostUp(r.To)) || (r.Port != nil && f.cuts.has(r.from, r.to))
 	f.pic.Links = append(f.pic.Links, Link{part, style, weight, broken && r.Square})
 }
 

@@ -102,7 +102,7 @@ func (t *logTail) merge(other *logTail) *logTail {
 	out.chosen = cmp.Or(t.chosen, other.chosen)
 	for index := out.first; index <= last; index++ {
 		e, o := t.at(index), other.at(index)
-		if e.Text == "" || e.Note != "" && o.Text != "" || e.Text == o.Text && e.Tint == (engine.Tint{}) {
+		if e.Text == "" || (e.Note != "" && o.Text != "") || (e.Text == o.Text && e.Tint == (engine.Tint{})) {
 			o.Committed, o.Note = o.Committed || e.Committed, cmp.Or(e.Note, o.Note)
 			e = o
 		}
@@ -141,7 +141,7 @@ func (r *reader) newMatchRow(match []engine.Counter) row {
 // in another ballot is not.
 func conflicts(a, b engine.Entry) bool {
 	hasTerms := a.Tint.Round > 0 && b.Tint.Round > 0 && a.Tint.By == ""
-	return a.Text != "" && b.Text != "" && (a.Text != b.Text || hasTerms && a.Tint != b.Tint)
+	return a.Text != "" && b.Text != "" && (a.Text != b.Text || (hasTerms && a.Tint != b.Tint))
 }
 
 // noteReplaced gives each log the entries that it has lost in the recent steps.
@@ -163,7 +163,7 @@ func (f *frame) findReplaced(s recentStep, h *host) (replaced []oldEntry) {
 	r := &reader{Network: f.Network, View: &View{}}
 	before, after := r.buildContent(s.From, h, r.readNodes(s.From, h)).log, r.buildContent(s.after, h, r.readNodes(s.after, h)).log
 	for index := before.last(); before != nil && after != nil && index >= max(before.first, after.first); index-- {
-		if old := before.at(index).Entry; conflicts(old, after.at(index).Entry) || old.Text != "" && index > after.last() {
+		if old := before.at(index).Entry; conflicts(old, after.at(index).Entry) || (old.Text != "" && index > after.last()) {
 			replaced = append(replaced, oldEntry{old, index})
 		}
 	}

@@ -324,7 +324,7 @@ func (t *logColumns) judgeEntry(log *logTail, index int) (fate entryFate) {
 			fate = conflictingEntry
 		}
 	}
-	if fate != openEntry || e.Text == "" || t.hidesOutcome() && !e.Committed {
+	if fate != openEntry || e.Text == "" || (t.hidesOutcome() && !e.Committed) {
 		return fate
 	}
 	for _, c := range t.cards {

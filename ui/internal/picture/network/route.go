@@ -16,7 +16,7 @@ func (p *plan) route(from, to *host) *Route {
 	}
 	a, b := p.boxes[from.index], p.boxes[to.index]
 	areNeighbours := p.shape == columnShape && abs(from.group.index-to.group.index) == 1
-	hubIsFirst := isHub(from.group, to.group) || !isHub(to.group, from.group) && a.X > b.X
+	hubIsFirst := isHub(from.group, to.group) || (!isHub(to.group, from.group) && a.X > b.X)
 	switch {
 	case p.shape == triangleShape && from != to:
 		r = p.triangleRoute(from, to)

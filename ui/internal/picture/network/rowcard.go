@@ -58,7 +58,7 @@ func (r *rowCard) formatState() (line Line) {
 	switch {
 	case r.c.badge != "" && !r.c.down:
 		words = append(words, Span{Text: r.c.badge, Style: r.c.hue | Bold})
-	case r.look.state.Text == "" || role.Style.Role() == Select && !r.c.down:
+	case r.look.state.Text == "" || (role.Style.Role() == Select && !r.c.down):
 		words = slices.Insert(words, 0, role)
 	}
 	if r.c.log != nil && r.c.log.differs {
@@ -290,7 +290,7 @@ func (r *rowCard) drawCompactRows(head *edge, body region) {
 		state = append(state, separator)
 	}
 	fit := r.fitCompact(region{room - state.Width(), "  "}, body)
-	if isTight := fit.form == bareForm && !r.c.down || fit.cut || state.Width() > room; isTight || fit.hidesMain {
+	if isTight := (fit.form == bareForm && !r.c.down) || fit.cut || state.Width() > room; isTight || fit.hidesMain {
 		if alone := r.fitCompact(region{room, "  "}, body); isTight || alone.hidden < fit.hidden {
 			state, fit = nil, alone
 		}

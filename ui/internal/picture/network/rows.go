@@ -165,7 +165,7 @@ func (r *reader) formatVersion(out *row, w *engine.World, v engine.Version) {
 	named, bare := r.formatVector(v, hue, true, r.compared), r.formatVector(v, hue, false, r.compared)
 	for f := range forms {
 		vector := bare
-		if r.notation == namedNotation || r.notation == anyNotation && f < tightForm {
+		if r.notation == namedNotation || (r.notation == anyNotation && f < tightForm) {
 			vector = named
 		}
 		out.values[f] = slices.Concat(prefix, vector)

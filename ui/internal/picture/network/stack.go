@@ -275,7 +275,7 @@ func (a *arranger) chooseStack(small *rowStack) (best *rowStack) {
 			continue
 		}
 		shared, _, _ := s.sharedLines()
-		if a.w < minRowsWidth || s.height() > a.h || clients == gutterClients && (len(shared) != 1 || !a.hasLogs()) {
+		if a.w < minRowsWidth || s.height() > a.h || (clients == gutterClients && (len(shared) != 1 || !a.hasLogs())) {
 			continue
 		}
 		s.fill()
@@ -384,7 +384,7 @@ func (a *arranger) rowHeights() (least, ideal int) {
 			s.heights[g] = min(limit, s.wantedHeight(g))
 		}
 		least = s.height()
-		if least <= smallHeight || least <= smallRowsHeight && limit <= framedHeight {
+		if least <= smallHeight || (least <= smallRowsHeight && limit <= framedHeight) {
 			break
 		}
 	}

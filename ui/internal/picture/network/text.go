@@ -70,7 +70,7 @@ func sanitize(s string) string {
 		switch {
 		case r == '\t' || r == '\n':
 			return ' '
-		case r == utf8.RuneError || unicode.IsControl(r) || r > unicode.MaxASCII && unicode.In(r, unicode.Cf, unicode.Zl, unicode.Zp):
+		case r == utf8.RuneError || unicode.IsControl(r) || (r > unicode.MaxASCII && unicode.In(r, unicode.Cf, unicode.Zl, unicode.Zp)):
 			return -1
 		}
 		return r

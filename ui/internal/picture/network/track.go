@@ -57,7 +57,7 @@ func (p *plan) tracksFor(r *Route, width int) []track {
 func (p *plan) isClear(label Rect, from, to *host) bool {
 	for i, s := range p.slots {
 		columns, rows := label.gaps(s.Rect)
-		if columns < 0 && rows < 0 || i != from.index && i != to.index && max(columns, rows) == 0 && columns != rows {
+		if (columns < 0 && rows < 0) || (i != from.index && i != to.index && max(columns, rows) == 0 && columns != rows) {
 			return false
 		}
 	}
@@ -106,7 +106,7 @@ func splitTrack(places track, keep func(cell) bool) (runs []track) {
 	start := 0
 	for i := 0; i <= len(places); i++ {
 		kept := i < len(places) && keep(places[i])
-		if kept && (i == start || abs(places[i].x-places[i-1].x) <= maxTrackStep && abs(places[i].y-places[i-1].y) <= 1) {
+		if kept && (i == start || (abs(places[i].x-places[i-1].x) <= maxTrackStep && abs(places[i].y-places[i-1].y) <= 1)) {
 			continue
 		}
 		if i > start {

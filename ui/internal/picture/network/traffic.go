@@ -34,7 +34,7 @@ type message struct {
 
 // readTraffic returns the messages in flight, in the order in which they were sent.
 func (f *frame) readTraffic() (all []message) {
-	if f.Eyes != nil && !f.AtDoor || f.Quiet {
+	if (f.Eyes != nil && !f.AtDoor) || f.Quiet {
 		return nil
 	}
 	if f.Time == nil {
@@ -105,7 +105,7 @@ func findMessage(all []message, c engine.Choice) (found *message) {
 	}
 	for i := range all {
 		m := &all[i]
-		if m.From != c.From || m.To != c.To || c.Kind != "" && m.Kind != c.Kind {
+		if m.From != c.From || m.To != c.To || (c.Kind != "" && m.Kind != c.Kind) {
 			continue
 		}
 		if m.Key == c.Key && m.Text == c.Text {

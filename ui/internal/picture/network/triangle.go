@@ -21,7 +21,7 @@ const (
 func (a *arranger) hasTriangle() bool {
 	peers := len(a.peers.hosts)
 	others := len(a.hosts) - peers
-	return others <= 2 && (peers == 3 || peers == 2 && others > 0)
+	return others <= 2 && (peers == 3 || (peers == 2 && others > 0))
 }
 
 // triangleCandidates returns triangles with smaller and smaller cards.

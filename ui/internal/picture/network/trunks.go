@@ -47,7 +47,7 @@ func (f *frame) route(from, to *host) *Route {
 	}
 	_, fromHasTrunk := f.trunks[from]
 	_, toHasTrunk := f.trunks[to]
-	if !f.isClientGroup(from.group) && (f.isClientGroup(to.group) || toHasTrunk && !fromHasTrunk) {
+	if !f.isClientGroup(from.group) && (f.isClientGroup(to.group) || (toHasTrunk && !fromHasTrunk)) {
 		return f.trunkRoute(from, to, to)
 	}
 	return f.trunkRoute(from, to, from)
@@ -106,7 +106,7 @@ func (f *frame) assignTrunks(contents []*content) {
 }
 
 // isBroadcasting reports whether a host leads, campaigns or coordinates.
-func isBroadcasting(c *content) bool { return !c.down && (c.leads || c.hue != Plain && c.campaigns) }
+func isBroadcasting(c *content) bool { return !c.down && (c.leads || (c.hue != Plain && c.campaigns)) }
 
 // trunkOf returns the number of a host's trunk. If it has none, it gets the first that is free.
 func (f *frame) trunkOf(h *host) int {
@@ -275,7 +275,7 @@ func (f *frame) addTrunks(contents []*content) {
 			continue
 		}
 		for _, peer := range f.hosts {
-			isAddressed := peer.group.role.Hub || peer.group == c.host.group && peer.group == f.peers
+			isAddressed := peer.group.role.Hub || (peer.group == c.host.group && peer.group == f.peers)
 			if peer != c.host && isAddressed && f.isInvolved(peer) && !f.hidden.has(string(peer.id)) {
 				f.addIdleLink(f.trunkRoute(c.host, peer, c.host))
 			}

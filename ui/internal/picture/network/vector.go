@@ -74,7 +74,7 @@ func (n *Network) formatVector(v engine.Version, hue Style, named bool, compared
 		if named {
 			span.Text = name + ":" + span.Text
 		}
-		if slices.Contains(v.Ahead, writer) || count > 0 && slices.Contains(compared, name) {
+		if slices.Contains(v.Ahead, writer) || (count > 0 && slices.Contains(compared, name)) {
 			span.Style = hue | Bold | Filled
 		}
 		if i > 0 {

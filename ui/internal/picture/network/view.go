@@ -147,9 +147,9 @@ func (n *Network) completeView(v *View) View {
 // matches reports whether the measurements hold for sys. A change of the fault model makes a new
 // system with the same cards.
 func (n *Network) matches(sys *engine.System) bool {
-	return sys == n.sys || sys.Protocol().Name == n.sys.Protocol().Name && sys.Labels() == n.sys.Labels() &&
+	return sys == n.sys || (sys.Protocol().Name == n.sys.Protocol().Name && sys.Labels() == n.sys.Labels() &&
 		slices.Equal(sys.Config().Names, n.sys.Config().Names) && slices.Equal(sys.Hosts(), n.sys.Hosts()) &&
-		slices.Equal(sys.NodeNames(), n.sys.NodeNames())
+		slices.Equal(sys.NodeNames(), n.sys.NodeNames()))
 }
 
 // frame holds the working state while a Picture is laid out.

@@ -56,7 +56,7 @@ func checkExamples(t *testing.T, protocol string, examples []example) {
 	for _, e := range examples {
 		t.Run(e.name, func(t *testing.T) {
 			got := e.play(t, protocol)
-			if !strings.Contains(got, e.want) || e.refute != "" && strings.Contains(got, e.refute) {
+			if !strings.Contains(got, e.want) || (e.refute != "" && strings.Contains(got, e.refute)) {
 				t.Errorf("want %q and not %q, got:\n%s", e.want, e.refute, got)
 			}
 		})

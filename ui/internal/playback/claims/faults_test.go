@@ -40,7 +40,7 @@ const maxFutures = 200
 
 func (fs futures) reaches(w *engine.World) bool {
 	for _, c := range w.Enabled(&engine.Menu{}, nil) {
-		if c.Verb != engine.DeliverMsg && c.Verb != engine.FireTimer || !fs.allows(c) || len(fs.seen) >= maxFutures {
+		if (c.Verb != engine.DeliverMsg && c.Verb != engine.FireTimer) || !fs.allows(c) || len(fs.seen) >= maxFutures {
 			continue
 		}
 		step, err := w.Explain(c)
@@ -216,7 +216,7 @@ func TestPaxosFaultCaptionsAreTrue(t *testing.T) {
 func checkStoreFault(f *frame) {
 	c := faultCaption(f)
 	ofRequest := func(step engine.Choice) bool {
-		return step.Key == c.Wait.ID || step.Verb == engine.FireTimer && slices.Contains([]string{"flush", "speculate", "timeout"}, step.Kind)
+		return step.Key == c.Wait.ID || (step.Verb == engine.FireTimer && slices.Contains([]string{"flush", "speculate", "timeout"}, step.Kind))
 	}
 	// A quorum of replies ends a request, or starts the second round of a read.
 	hasQuorum := func(s *engine.Step) bool {

@@ -107,7 +107,7 @@ func (o *storeOracle) follow(f *frame) {
 			r.isOrphaned = true
 		}
 	}
-	o.hasTimerQuorum = o.hasTimerQuorum || o.subject(f) == nil && len(s.Quorums) > 0
+	o.hasTimerQuorum = o.hasTimerQuorum || (o.subject(f) == nil && len(s.Quorums) > 0)
 	if r := o.subject(f); r != nil && len(s.Quorums) == 1 {
 		r.quorum = s.Quorums[0].Nodes
 		for _, m := range r.delivered {
@@ -218,7 +218,7 @@ func (r *storeRequest) level() string {
 func (o *storeOracle) mayComplete(r *storeRequest, replicas [2]int) bool {
 	n, centres, total := o.cfg.Int("n"), o.cfg.Int("centres"), replicas[0]+replicas[1]
 	isWrite, standIn := r.op.Name != "get", o.cfg.Word("stand-in")
-	hasSubstitutes := standIn == "fallback" || isWrite && standIn == "hint" && !o.cfg.On("hints-are-no-replicas")
+	hasSubstitutes := standIn == "fallback" || (isWrite && standIn == "hint" && !o.cfg.On("hints-are-no-replicas"))
 	if !o.cfg.On("count-replicas") && total > 0 {
 		return true
 	}

@@ -223,7 +223,7 @@ func (o *storeOracle) checkCell(f *frame, r *storeRequest, id engine.NodeID, cel
 	check := func(kind string, isTrue bool) { f.check(kind, isTrue, "%s at %s: got %q", r.op.ID, id, text) }
 	replies := r.fates(f.world, func(m *engine.Message) bool { return m.From == id && slices.Contains(storeReplies, m.Kind) })
 	all := r.fates(f.world, func(m *engine.Message) bool {
-		return m.To == id && (slices.Contains(storeAsks, m.Kind) || m.Kind == "repairput") || m.From == id && m.Kind == "repairack"
+		return (m.To == id && (slices.Contains(storeAsks, m.Kind) || m.Kind == "repairput")) || (m.From == id && m.Kind == "repairack")
 	})
 	all = append(all, replies...)
 	for fate, words := range map[string][]string{"lost": {"lost", "⊘"}, "in flight": {"in flight"}, "held up": {"cut off", "▼", "down"}} {
@@ -271,7 +271,7 @@ func (o *storeOracle) checkOverlap(f *frame, c *chart.Chart) {
 	for _, note := range c.Notes {
 		text := note[0].String()
 		m := storeOverlap.FindStringSubmatch(text)
-		if m == nil || o.hasTimerQuorum && (pair[0].quorum == nil || pair[1].quorum == nil) {
+		if m == nil || (o.hasTimerQuorum && (pair[0].quorum == nil || pair[1].quorum == nil)) {
 			continue
 		}
 		write, read := pair[0], pair[1]

@@ -165,7 +165,7 @@ func TestKeysAndValuesStayAsTypedInEveryProtocol(t *testing.T) {
 	forEachProtocol(t, func(t *testing.T, p *engine.Protocol) {
 		tallies := map[string]*tally{}
 		forEachMaskedRun(t, p, func(line []*timeline.Point) { checkWords(line, tallies) })
-		if tallies["display names"] == nil || takesWords(p) && tallies["keys and values"] == nil {
+		if tallies["display names"] == nil || (takesWords(p) && tallies["keys and values"] == nil) {
 			t.Error("got no display name or no value on the screen, want both")
 		}
 		for _, kind := range slices.Sorted(maps.Keys(tallies)) {

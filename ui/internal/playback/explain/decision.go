@@ -32,7 +32,7 @@ func Decisions(s *engine.Step) (out []Decision) {
 	sys := s.From.System()
 	for _, why := range s.Whys {
 		rule := s.From.Protocol().Rule(why.Rule)
-		if rule == nil || rule.Decision == "" && rule.Refusal == "" {
+		if rule == nil || (rule.Decision == "" && rule.Refusal == "") {
 			continue
 		}
 		d := newDecision(s, rule, why)

@@ -277,7 +277,7 @@ func (m *Moment) isIncident() bool {
 // IsStop reports whether m is worth stopping at: it is neither routine, nor only a request or its
 // response.
 func (m *Moment) IsStop() bool {
-	return m.Note != nil || !m.Routine && m.Kind != explain.Request && m.Kind != explain.Response
+	return m.Note != nil || (!m.Routine && m.Kind != explain.Request && m.Kind != explain.Response)
 }
 
 // The bounds of a hold.

@@ -43,7 +43,7 @@ func (t *captionTrack) assign(steps []*Step, pauses, isLast bool) {
 	case t.waiting == nil || urgencyOf(m) >= urgencyOf(t.waiting):
 		t.waiting = m
 	}
-	if t.waiting != nil && (t.unread <= 0 || isLast && !t.isEssential && urgencyOf(t.waiting) >= urgencyOf(t.shown)) {
+	if t.waiting != nil && (t.unread <= 0 || (isLast && !t.isEssential && urgencyOf(t.waiting) >= urgencyOf(t.shown))) {
 		t.replace(steps, shorten(t.waiting, 0))
 	}
 	st.Caption = t.shown

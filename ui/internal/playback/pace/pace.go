@@ -119,7 +119,7 @@ func (p *Pacer) isAcknowledgementNext() bool {
 	}
 	w := p.session.Time.Cursor().World
 	kind := w.System().Protocol().Kind(next.Kind)
-	return kind != nil && kind.Reply || p.hasOnlyRoutineMessages()
+	return (kind != nil && kind.Reply) || p.hasOnlyRoutineMessages()
 }
 
 // stopAtCursor returns the note or the key moment to stop for at the cursor, or nil.

@@ -51,7 +51,7 @@ func (p *Player) FindCursor() bool {
 			p.at, p.ending, found = Position{Step: i}, action.Result{}, true
 		}
 		// Of several visits to a point, a script that is under way has made the last one so far.
-		if found && !p.session.AtScript() || point == nil && p.session.Coming() != nil {
+		if (found && !p.session.AtScript()) || (point == nil && p.session.Coming() != nil) {
 			break
 		}
 	}

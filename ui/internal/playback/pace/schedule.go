@@ -163,7 +163,7 @@ func (s *Schedule) planStep() {
 // cutIdleTime returns the simulated time that is shown after a step. A schedule that is faster than normal or
 // has no pauses shows at most maxIdle of a stretch without messages.
 func (s *Schedule) cutIdleTime(st *Step) time.Duration {
-	if s.pauses && s.speed <= 1 || st.Point.State().InFlight() > 0 {
+	if (s.pauses && s.speed <= 1) || st.Point.State().InFlight() > 0 {
 		return st.delay
 	}
 	return min(st.delay, maxIdle)

@@ -34,10 +34,10 @@ func isInjected(e Event, before func() *schedule) bool {
 func (sc *schedule) isLoss(e Event) (found bool) {
 	at := sc.now + delayOf(e.Timing)
 	sc.offerMessages(1, sc.now, func(c engine.Choice, due time.Duration) {
-		found = found || c == e.Choice && (due-at).Abs() <= time.Millisecond
+		found = found || (c == e.Choice && (due-at).Abs() <= time.Millisecond)
 	})
 	sc.offerMessages(0, sc.now, func(c engine.Choice, due time.Duration) {
-		found = found || c == e.Choice && due <= at+time.Millisecond
+		found = found || (c == e.Choice && due <= at+time.Millisecond)
 	})
 	return found
 }

@@ -90,7 +90,7 @@ func (sc *schedule) updateMessages(before *schedule, step *engine.Step) {
 		case i == taken && verb == engine.DeliverMsg:
 		case i == taken, sc.isLostSilently(m, verb):
 			sc.losses = append(slices.Clip(sc.losses), loss{m.Envelope, sc.now, before.progressOf(m, sc.now)})
-		case verb != engine.HealLink && verb != engine.RestartHost || sc.network() != engine.Fifo:
+		case (verb != engine.HealLink && verb != engine.RestartHost) || sc.network() != engine.Fifo:
 			sc.messages = append(sc.messages, m)
 		default:
 			sc.enqueue(m.resumedAt(sc.now, before.progressOf(m, sc.now)))
@@ -127,7 +127,7 @@ func (sc *schedule) indexOfTaken(step *engine.Step, now time.Duration) int {
 	isTaken := func(m transit) bool { return m.Same(step.Taken) }
 	for i, m := range sc.messages {
 		switch {
-		case verb != engine.DeliverMsg && verb != engine.DropMsg || !isTaken(m):
+		case (verb != engine.DeliverMsg && verb != engine.DropMsg) || !isTaken(m):
 		case m.isDelayed && slices.ContainsFunc(sc.messages[i+1:], isTaken):
 		case verb == engine.DropMsg && m.lostAt == now && sc.network() == engine.Bag:
 			return i

@@ -46,7 +46,7 @@ func TestCorrectProgramsSurviveFreePlay(t *testing.T) {
 				t.Errorf("%s: got add %s, want an integer", workload, op.Args[0])
 			}
 		}
-		if len(served) == 0 || workload == "lin-kv" && !served["read"] {
+		if len(served) == 0 || (workload == "lin-kv" && !served["read"]) {
 			t.Errorf("%s: the requests that succeeded are %v, want updates and reads", workload, served)
 		}
 	}

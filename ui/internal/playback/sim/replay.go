@@ -106,7 +106,7 @@ func (r *Replay) RedirectCall(original *Fork) engine.Choice {
 	call, to := original.Point.Choice, r.World()
 	isSearch := original.hasFailed(call.From) && !r.hasFailed(call.From)
 	args, server := engine.SplitVia(call.Args())
-	if server == "" || !isLeader(original.World(), server) && !isSearch || isLeader(to, server) {
+	if server == "" || (!isLeader(original.World(), server) && !isSearch) || isLeader(to, server) {
 		return call
 	}
 	for _, n := range to.System().Nodes() {
@@ -140,7 +140,7 @@ func (r *Replay) isShared(c engine.Choice, original *Fork) bool {
 	}
 	return original.CanArrive(c) == r.CanArrive(c) && slices.ContainsFunc(original.schedule.messages, func(m transit) bool {
 		other := m.Choice(c.Verb)
-		return other == c || other.SameAddress(c) && r.World().SentAt(other) < 0
+		return other == c || (other.SameAddress(c) && r.World().SentAt(other) < 0)
 	})
 }
 

@@ -31,7 +31,7 @@ func (s *Sim) Suggest(node engine.NodeID, spec *engine.CallSpec, queued ...engin
 	for random := 0; next != nil && random < suggestTries; random++ {
 		call := toCall(node, next(engine.Turn{World: w, Node: node, Last: sc.lastOps[node], Value: value, Random: random, Suggested: true}))
 		_, via := call.SplitVia()
-		if server == "" || isTaken(w, queued, node, server) && !isTaken(w, queued, node, via) {
+		if server == "" || (isTaken(w, queued, node, server) && !isTaken(w, queued, node, via)) {
 			server = via
 		}
 		switch args := call.Args(); {

@@ -32,7 +32,7 @@ func (sc *schedule) scheduleTimers(before []countdown, step *engine.Step) {
 		role := sys.Role(n.ID)
 		for _, timer := range runningTimers(w, n.ID) {
 			t := timer.Timer
-			if !w.Up(n.ID) || role.Suspends != nil && role.Suspends(w, n.ID, t.Name) {
+			if !w.Up(n.ID) || (role.Suspends != nil && role.Suspends(w, n.ID, t.Name)) {
 				continue
 			}
 			var c countdown

@@ -25,7 +25,7 @@ var defaultThinkTicks = [2]int{3, 20}
 // noteReturns updates lastOps with the operations that have returned after the operation since.
 func (sc *schedule) noteReturns(since *engine.Op) {
 	history := sc.world.History()
-	if last := history.Last(); last == nil || since != nil && last.ID == since.ID {
+	if last := history.Last(); last == nil || (since != nil && last.ID == since.ID) {
 		return
 	}
 	latest := map[engine.NodeID]*engine.Op{}
@@ -157,9 +157,9 @@ func workloadOf(p *engine.Protocol, role *engine.Role) engine.Workload {
 		if r.Workload.Next != nil {
 			return role.Workload
 		}
-		hasClients = hasClients || r.Client && len(r.Calls) > 0
+		hasClients = hasClients || (r.Client && len(r.Calls) > 0)
 	}
-	if len(role.Calls) == 0 || hasClients && !role.Client {
+	if len(role.Calls) == 0 || (hasClients && !role.Client) {
 		return engine.Workload{}
 	}
 	return engine.Workload{Think: role.Workload.Think, Next: randomRequest}

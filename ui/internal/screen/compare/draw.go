@@ -97,7 +97,7 @@ func (c *Comparison) showBeat(beat *timeline.Beat) {
 	switch {
 	case c.pinned != nil:
 		c.view.Asks, c.view.Ready = c.pinned.Contrast, [2]string{}
-	case c.view.Moments == 0 && !isSame || c.isAtMoment() && !c.currentPause().narrating:
+	case (c.view.Moments == 0 && !isSame) || (c.isAtMoment() && !c.currentPause().narrating):
 		c.view.Asks = c.contrast(p)
 	default:
 		c.view.Asks = show.Comparison{}

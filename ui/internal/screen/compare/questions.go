@@ -14,7 +14,7 @@ import (
 // has not moved on from.
 func (c *Comparison) currentQuestion() *script.Entry {
 	r := c.host.Run()
-	if c.validAt != nil || c.pinned != nil && c.pinned.Question == nil {
+	if c.validAt != nil || (c.pinned != nil && c.pinned.Question == nil) {
 		return nil
 	}
 	if q := r.Question(); q != nil {
@@ -32,7 +32,7 @@ func (c *Comparison) currentQuestion() *script.Entry {
 // was any: a question, its answer, or the comparison of a moment that narration or a question has hidden.
 func (c *Comparison) stepText(m move) bool {
 	r := c.host.Run()
-	if r.Pose() || m == nextClick && r.Asks() && c.host.RevealAnswer() {
+	if r.Pose() || (m == nextClick && r.Asks() && c.host.RevealAnswer()) {
 		return true
 	}
 	right, moment := c.locateSecond()

@@ -77,7 +77,7 @@ func (c *Comparison) stepBoth(m move, stepFirst keymap.Handler) tea.Cmd {
 	}
 	if !r.AtScript() && r.Time.Next() == nil {
 		c.updateView()
-		if c.stepSecondAlone(by) || m != nextClick && c.stepToOutcome(by) {
+		if c.stepSecondAlone(by) || (m != nextClick && c.stepToOutcome(by)) {
 			return c.host.Notify("")
 		}
 	}
@@ -206,7 +206,7 @@ func (c *Comparison) lacksOutcome() bool {
 func (c *Comparison) showsOutcome() bool {
 	r := c.host.Run()
 	hasText := slices.ContainsFunc(r.Script.Entries, func(e script.Entry) bool { return e.Kind == script.Narrate })
-	return c.lacksOutcome() && (c.currentPause().playsOn || !hasText && r.Time.Cursor().Step <= whatif.MaxRequestSteps)
+	return c.lacksOutcome() && (c.currentPause().playsOn || (!hasText && r.Time.Cursor().Step <= whatif.MaxRequestSteps))
 }
 
 // stepToOutcome moves between the last step and the outcome, and reports whether it did.

@@ -66,7 +66,7 @@ func (f *Follower) Receive(lines string, disconnected bool) {
 		return
 	}
 	event := live.Read(lines)
-	following := !f.HasStarted() && f.host.RunScreenRun() == nil || f.InSync()
+	following := (!f.HasStarted() && f.host.RunScreenRun() == nil) || f.InSync()
 	f.lecture.Add(event)
 	if event.Run != "" {
 		f.mirror, f.votes = nil, map[int]int{}

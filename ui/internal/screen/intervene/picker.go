@@ -83,7 +83,7 @@ func newChoicePicker(question string, choices []engine.Choice) *Picker {
 			return -1
 		}
 		return slices.IndexFunc(choices, func(c engine.Choice) bool {
-			return c == t.Choice || c.Verb == engine.CallOp && engine.HostID(c.From) == t.Host
+			return c == t.Choice || (c.Verb == engine.CallOp && engine.HostID(c.From) == t.Host)
 		})
 	}
 	p.Mark = func(v *network.View) {

@@ -33,7 +33,7 @@ func (s *Screen) startAnimation(before *timeline.Point, routine []run.Card) tea.
 	}
 	card := s.reader.Card()
 	endsInStep := card.Point.Parent == before && !card.Grid && card.Diagram == ""
-	if !s.course.env.Motion || len(routine) == 0 && !endsInStep {
+	if !s.course.env.Motion || (len(routine) == 0 && !endsInStep) {
 		return nil
 	}
 	s.glide = glide{routine: routine, endsInStep: endsInStep, remaining: 1}

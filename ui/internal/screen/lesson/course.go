@@ -86,7 +86,7 @@ func (c *Course) OpenRecording(s *script.Script, at store.Place) bool {
 	}
 	if progress, err := store.ReadProgress(); err == nil && !c.env.NoRecord {
 		for id, place := range progress.Places {
-			if place.Run == at.Run || place.Run == "" && id == s.Head.Lesson.ID && isLatestRecording(at.Run) {
+			if place.Run == at.Run || (place.Run == "" && id == s.Head.Lesson.ID && isLatestRecording(at.Run)) {
 				return c.Open(id) == nil
 			}
 		}

@@ -116,11 +116,11 @@ type networkKey struct {
 
 // clickNetwork crashes the host that the card asks for, or takes a step of the exercise.
 func (s *Screen) clickNetwork(t network.Target) tea.Cmd {
-	if h := s.hostToCrash(); h != "" && (t.Host == h && t.Peer == "" || t.Choice.Verb == engine.CrashHost) {
+	if h := s.hostToCrash(); h != "" && ((t.Host == h && t.Peer == "") || t.Choice.Verb == engine.CrashHost) {
 		return s.showNextCard()
 	}
 	isClicked := func(c engine.Choice) bool {
-		return targetOf(c) == t || c.Verb == engine.CrashHost && t.Peer == "" && engine.HostID(c.From) == t.Host
+		return targetOf(c) == t || (c.Verb == engine.CrashHost && t.Peer == "" && engine.HostID(c.From) == t.Host)
 	}
 	choices := s.reader.Choices(s.card.faults)
 	if i := slices.IndexFunc(choices, isClicked); i >= 0 {

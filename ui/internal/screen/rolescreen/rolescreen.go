@@ -158,7 +158,7 @@ func (s *Screen) takeBack() tea.Cmd {
 // isUnfolding reports whether the verdict waits for the consequence to play.
 func (s *Screen) isUnfolding() bool {
 	d := s.round.Current
-	return s.isDecided() && (!s.isAtEnd() || s.isPlaying && d.Outcome == roleplay.Harmful)
+	return s.isDecided() && (!s.isAtEnd() || (s.isPlaying && d.Outcome == roleplay.Harmful))
 }
 
 func (s *Screen) advance() tea.Cmd {

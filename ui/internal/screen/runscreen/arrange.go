@@ -25,7 +25,7 @@ func (p *plan) arrangeFrame(in *situation) {
 	nextRows := max(1, p.banner.rows(in.w))
 	text, rows, needed := p.measureText(in, w-2)
 	covered := max(0, max(p.statusRows(in), in.pickerRows-1)-nextRows) // rows of the text
-	isVital := text == answerPane || text == narrationPane && p.pages == 0
+	isVital := text == answerPane || (text == narrationPane && p.pages == 0)
 	switch {
 	case isVital && in.pickerRows == 0:
 		rows = max(rows, needed+covered)

@@ -50,7 +50,7 @@ func layOutNetwork(r *runview.Run, w, h int) *network.Picture {
 func findLosses(small, large *network.Picture) (losses []string) {
 	for _, card := range small.Cards {
 		i := slices.IndexFunc(large.Cards, func(c network.Card) bool { return c.Host == card.Host })
-		if i < 0 || large.Cards[i].Hidden > card.Hidden || large.Cards[i].Cut && !card.Cut && card.Hidden == 0 {
+		if i < 0 || large.Cards[i].Hidden > card.Hidden || (large.Cards[i].Cut && !card.Cut && card.Hidden == 0) {
 			losses = append(losses, "a field of "+string(card.Host))
 		}
 	}

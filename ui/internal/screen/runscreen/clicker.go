@@ -80,7 +80,7 @@ func (s *Screen) clickerState() clickerState {
 // followsEntry reports whether the cursor is on the script of something that the user presents.
 func (s *Screen) followsEntry() bool {
 	r, scene := s.run, s.playlist.Current()
-	isEntry := s.IsPresenting() || r.Demonstration != nil || scene != nil && scene.LessonID() == ""
+	isEntry := s.IsPresenting() || r.Demonstration != nil || (scene != nil && scene.LessonID() == "")
 	return isEntry && !r.Unscripted && s.suspended == nil && !s.config.Follower.HasStarted() && r.Left() == r.Time.Cursor()
 }
 
@@ -235,7 +235,7 @@ func (s *Screen) moveWithinEntry(move func() tea.Cmd) tea.Cmd {
 // advanceInScript reveals a question and its answer before passing it, and takes default steps off the script.
 func (s *Screen) advanceInScript() tea.Cmd {
 	r := s.run
-	if s.askPendingQuestion() || r.IsCovered() && r.Question() != nil && r.RevealNext() || s.RevealAnswer() {
+	if s.askPendingQuestion() || (r.IsCovered() && r.Question() != nil && r.RevealNext()) || s.RevealAnswer() {
 		return s.Notify("")
 	}
 	if at := r.Time.Cursor(); r.Left() != at && r.Time.Next() == nil && !s.config.Follower.InSync() && r.Question() == nil {

@@ -34,7 +34,7 @@ func (f *frame) clusterStatus() []network.StatusItem {
 		return slices.Insert(items, 0, item)
 	}
 
-	if !r.Timed() || view.Covers || view.Eyes != nil || len(items) > 0 && items[0].Condition == network.Blocked {
+	if !r.Timed() || view.Covers || view.Eyes != nil || (len(items) > 0 && items[0].Condition == network.Blocked) {
 		return items
 	}
 	if long, short := explain.EndlessWait(r.View.Point); long != "" && r.Idle() && !r.Sim.PutsOffStep() {

@@ -74,7 +74,7 @@ func (f *frame) draw() {
 		p.mode.DrawPanes(f.Frame)
 	}
 	v := p.visibleView(f.Run)
-	if p.view.ForViewer || p.isSummary || p.hidesNext || f.isExport || p.form == frameForm && (f.Run.Running || p.following) {
+	if p.view.ForViewer || p.isSummary || p.hidesNext || f.isExport || (p.form == frameForm && (f.Run.Running || p.following)) {
 		v.Rows = nil
 	}
 	for _, placed := range p.panes {

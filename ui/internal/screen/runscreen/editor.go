@@ -87,7 +87,7 @@ func (e *editor) isOpen() bool { return e.opened && e.edited == e.run }
 
 // offersEditor reports whether the keys to edit and save are shown: for a user's file, and in the replay of a recording.
 func offersEditor(r *runview.Run) bool {
-	return r.Document.Origin == document.UserFile || r.Replay && r.Script.Head.Encoding > 0
+	return r.Document.Origin == document.UserFile || (r.Replay && r.Script.Head.Encoding > 0)
 }
 
 // prepareEdit pauses, and plays the rest of the script so that the recording has all that the edits
@@ -237,7 +237,7 @@ func (e *editor) seekTime(d time.Duration) tea.Cmd {
 
 // showLine keeps the editor's line in the status bar, unless there is another message or the preview plays.
 func (e *editor) showLine() {
-	if status := e.host.Status(); !e.isOpen() || status != "" && status != e.line {
+	if status := e.host.Status(); !e.isOpen() || (status != "" && status != e.line) {
 		return
 	}
 	e.line = ""

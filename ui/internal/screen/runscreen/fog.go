@@ -41,7 +41,7 @@ func (s *Screen) compareIndistinguishable() tea.Cmd {
 // hidesObserver reports whether the screen hides what only an outside observer knows.
 func (c *viewChoices) hidesObserver() bool {
 	comparison, comparing := c.mode.(*compare.Comparison)
-	return c.local || comparing && comparison.InFog()
+	return c.local || (comparing && comparison.InFog())
 }
 
 // visibleView returns a copy of the plan's view. In a local view, it hides what the node cannot know.

@@ -28,7 +28,7 @@ func (s *Screen) nextMoment() tea.Cmd {
 	r := s.run
 	step, known := r.Pace.NextStop()
 	switch here := r.Time.Cursor().Step; {
-	case known || step-here > pace.MaxSearchSteps && r.Timed():
+	case known || (step-here > pace.MaxSearchSteps && r.Timed()):
 		return s.seekAhead(step)
 	case r.Asks() || r.AsksLater() || r.Quizzing || s.config.Follower.HasStarted():
 		return s.Forward()

@@ -199,7 +199,7 @@ func resolveTarget(v *pane.View, target canvas.Target) canvas.Target {
 		return pane.NodeTarget(v.World.System().NodesOn(t.Host)[0])
 	}
 	isClicked := func(row pane.Row) bool {
-		return row.Choice == t.Choice || row.Prompt && row.Choice.From == t.Choice.From && row.Choice.Kind == t.Choice.Kind
+		return row.Choice == t.Choice || (row.Prompt && row.Choice.From == t.Choice.From && row.Choice.Kind == t.Choice.Kind)
 	}
 	if i := slices.IndexFunc(v.Rows, isClicked); i >= 0 {
 		return pane.RowTarget(i)

@@ -133,7 +133,7 @@ func hasEnded(r *runview.Run) bool {
 
 // isDescribed reports whether the text is about the step to a point. While running, that is not the last step.
 func isDescribed(v *pane.View, step *timeline.Point) bool {
-	return v.Point == step || v.Running && v.Moment != nil && v.Moment.Step == step.Step
+	return v.Point == step || (v.Running && v.Moment != nil && v.Moment.Step == step.Step)
 }
 
 // describeTimerWait returns a sentence if a request is pending, no message moves, and a timeout comes next.

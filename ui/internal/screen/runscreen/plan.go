@@ -112,7 +112,7 @@ func decideMode(in *situation) *plan {
 	if in.summary != nil && p.hasRoomForSummary(in) {
 		p.slide, p.isSummary = in.summary, true
 	}
-	enterIsTaken := p.inFog || r.View.Focus == pane.OnLog && (p.mainView == treeView || r.View.Scroll != 0)
+	enterIsTaken := p.inFog || (r.View.Focus == pane.OnLog && (p.mainView == treeView || r.View.Scroll != 0))
 	p.layers = keyLayers{mode: p.mode, clicker: p.IsPresenting(), challenge: p.following && !enterIsTaken, readOnly: in.editing}
 	return p
 }

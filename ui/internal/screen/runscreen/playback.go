@@ -68,7 +68,7 @@ func (s *Screen) scheduleTick() tea.Cmd {
 	switch idle := r.Running && !isScheduled && held == nil && r.Idle(); {
 	case s.task != nil && !s.host.HasDialog(), !s.playing && s.task == nil && r.Pace.IsLookingAhead():
 		return s.clock.Schedule(taskPause)
-	case !s.playing || s.host.HasDialog() || idle && s.host.Status() == "":
+	case !s.playing || s.host.HasDialog() || (idle && s.host.Status() == ""):
 		s.clock.Stop()
 		return nil
 	case isScheduled:

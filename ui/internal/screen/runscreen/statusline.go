@@ -142,7 +142,7 @@ func fitStatusItems(items []statusItem, most, spare int) []statusItem {
 			if rank < rankInvariant {
 				limit = most
 			}
-			if width := start + item.long.Width(); item.short != nil && (width > limit || (width > spare || isTight) && rank > rankCondition || item.yields && width+positionWidth > limit) {
+			if width := start + item.long.Width(); item.short != nil && (width > limit || ((width > spare || isTight) && rank > rankCondition) || (item.yields && width+positionWidth > limit)) {
 				item.long = item.short
 			}
 			if end := start + item.long.Width(); end <= limit {
@@ -193,7 +193,7 @@ func (f *frame) statusItems(cluster []network.StatusItem) (items []statusItem) {
 				item.long = c.Short
 			}
 			item.yields = f.plan.form != frameForm || f.isFollower // the step is in this line too
-		case c.Condition != network.Mutated && (f.plan.local || f.plan.form != frameForm && !f.Run.Timed() && f.plan.outcome() == nil):
+		case c.Condition != network.Mutated && (f.plan.local || (f.plan.form != frameForm && !f.Run.Timed() && f.plan.outcome() == nil)):
 			continue // no node knows it, and a comparison has it for each run
 		case c.Condition != network.NoCondition:
 			item.rank = rankCondition

@@ -33,7 +33,7 @@ func (s *Screen) announceView() tea.Cmd {
 
 // isOutsideViews reports whether the screen shows something other than the views that one key goes through.
 func (s *Screen) isOutsideViews() bool {
-	return s.mode != nil || s.zoomed || s.mainView != pictureView && s.mainView != diagramView && s.mainView != detailsView
+	return s.mode != nil || s.zoomed || (s.mainView != pictureView && s.mainView != diagramView && s.mainView != detailsView)
 }
 
 // toggleView closes any mode and shows a view, or the picture if that view is shown.

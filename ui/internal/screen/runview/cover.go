@@ -17,7 +17,7 @@ func (r *Run) IsCovered() bool { return r.cover != 0 && r.View.Covered != 0 }
 // RevealNext shows the next hidden part of the step and reports whether there was one.
 func (r *Run) RevealNext() bool {
 	next := r.View.Covered.Topmost()
-	if next == 0 || next == pane.CoverPreview && r.Quizzing {
+	if next == 0 || (next == pane.CoverPreview && r.Quizzing) {
 		return false
 	}
 	r.revealed |= next

@@ -121,7 +121,7 @@ func (c *Clip) content(isStill bool) (has Content) {
 		if ev.Entry.Moves() {
 			moment++
 		}
-		if moment < c.Stretch.First || moment > c.Stretch.Last || isStill && moment == c.Stretch.Last {
+		if moment < c.Stretch.First || moment > c.Stretch.Last || (isStill && moment == c.Stretch.Last) {
 			continue
 		}
 		has |= contentOf(ev.Entry)

@@ -80,7 +80,7 @@ func FindFormat(name, extension string) (*Format, error) {
 		if name != "" {
 			return f.Name == name
 		}
-		return extension != "" && (f.Extension == extension || f.Extension == "" && f.Name == extension)
+		return extension != "" && (f.Extension == extension || (f.Extension == "" && f.Name == extension))
 	})
 	all := strings.Join(FormatNames(), ", ")
 	switch {

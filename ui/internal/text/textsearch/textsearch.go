@@ -120,6 +120,6 @@ const minPrefix = 4
 func containsWord(tokens []string, word string) bool {
 	root := stem(word)
 	return slices.ContainsFunc(tokens, func(t string) bool {
-		return t[0] == word[0] && (len(word) >= minPrefix && strings.HasPrefix(t, word) || stem(t) == root)
+		return t[0] == word[0] && ((len(word) >= minPrefix && strings.HasPrefix(t, word)) || stem(t) == root)
 	})
 }

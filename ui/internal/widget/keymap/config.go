@@ -26,7 +26,7 @@ type Config struct {
 // cannot do. It modifies the table. It panics if a global action does not exist.
 func (c *Config) Apply(table Table) Table {
 	table = slices.DeleteFunc(c.Overrides.rebind(table), func(b Binding) bool {
-		return b.Action == "suspend" && !c.CanSuspend || b.Action == "quit" && c.Browser
+		return (b.Action == "suspend" && !c.CanSuspend) || (b.Action == "quit" && c.Browser)
 	})
 	for i := range table {
 		b := &table[i]
@@ -131,7 +131,7 @@ func (o Overrides) rebind(table Table) Table {
 		b := &table[i]
 		keys := o.keysFor(b)
 		givesWay := b.yields && slices.Contains(taken, b.FirstKey())
-		if b.numbered || keys == nil && !givesWay {
+		if b.numbered || (keys == nil && !givesWay) {
 			continue
 		}
 		if b.Action == "quit" && !slices.Contains(keys, "ctrl+c") {

@@ -43,7 +43,7 @@ func Divide(area canvas.Rect, wanted Offsets, withDetails bool, heights func(w i
 	if p.Side.H > 0 {
 		below, minRows, idealRows = &p.Details, minDetailsH, idealDetailsH
 	}
-	if area.H < minMainH+minRows || p.Side.H > 0 && !withDetails {
+	if area.H < minMainH+minRows || (p.Side.H > 0 && !withDetails) {
 		return p
 	}
 	least, ideal := heights(p.Main.W - boxColumns)
@@ -68,7 +68,7 @@ func (p Panes) SplitSide() (first, second canvas.Rect, ok bool) {
 
 // BorderAt returns the direction in which the border of the main pane at a cell can be dragged, or zero.
 func (p Panes) BorderAt(x, y int) (direction Offsets) {
-	hasPaneBelow := p.Details.H > 0 || p.Side.H > 0 && p.Side.X == 0
+	hasPaneBelow := p.Details.H > 0 || (p.Side.H > 0 && p.Side.X == 0)
 	switch bottom := p.Main.Y + p.Main.H; {
 	case p.Side.X > 0 && (x == p.Side.X || x == p.Side.X-1) && p.Side.Contains(p.Side.X, y):
 		direction.W = 1

@@ -41,7 +41,7 @@ func (p *Page) HandleKey(h Host, msg tea.KeyPressMsg) tea.Cmd {
 		return do()
 	}
 	by := ScrollStep(msg.String())
-	if by == 0 || by > 0 && p.view.Height() > 0 && p.view.AtBottom() {
+	if by == 0 || (by > 0 && p.view.Height() > 0 && p.view.AtBottom()) {
 		return h.CloseOverlay() // a clicker has no other key to continue with
 	}
 	p.Scroll(by)

@@ -192,7 +192,7 @@ func (p *linkPainter) drawSlopes() {
 		x, y := at.Cell()
 		switch {
 		case steep && int(at.Y)&3 != 1, p.link.Broken && steep && y%2 != 0:
-		case !steep && text == "·" && (int(at.X)&3 != 0 || p.link.Broken && x%4 != 0):
+		case !steep && text == "·" && (int(at.X)&3 != 0 || (p.link.Broken && x%4 != 0)):
 		case p.claimCell(x, y) != nil:
 			p.canvas.Put(x, y, text, p.style)
 		}

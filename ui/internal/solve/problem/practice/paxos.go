@@ -153,7 +153,7 @@ func askVotesOccur(r *rand.Rand, variant int) *Question {
 		return nil
 	}
 	reach := st.Reach()
-	if reach.Verdict != wanted || wanted == verdict.No && reach.Violation.Rule != acceptors.RuleHighestVote {
+	if reach.Verdict != wanted || (wanted == verdict.No && reach.Violation.Rule != acceptors.RuleHighestVote) {
 		return nil
 	}
 	return askOccurs(paxosProblem(st), paxosIntroduction+"Ballots are whole numbers. ", wanted, answer.PaxosOccurrence(st, reach),

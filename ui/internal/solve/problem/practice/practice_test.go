@@ -46,7 +46,7 @@ func TestEveryQuestionHasOneKeyAndATrap(t *testing.T) {
 				if o.Misconception != "" {
 					traps++
 				}
-				if o.IsRight != (i == q.Key()) || o.IsRight != (o.Reason == "") || o.IsRight && o.Misconception != "" {
+				if o.IsRight != (i == q.Key()) || o.IsRight != (o.Reason == "") || (o.IsRight && o.Misconception != "") {
 					t.Errorf("%sgot the option %+v, want one key, and a reason for every other option", problem, o)
 				}
 				if o.Witness != "" && !slices.Contains(report.Witnesses, o.Witness) {

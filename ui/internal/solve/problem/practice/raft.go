@@ -119,7 +119,7 @@ func askSafe(r *rand.Rand, variant int) *Question {
 	holder := st[safety.Holder]
 	onMajority, onAll := sharedPrefix(st, holder.Log, st.Majority()), sharedPrefix(st, holder.Log, len(st))
 	// Where the key is a low option, the entries of a majority are not all safe, so that no rule of thumb works.
-	if isTooLong(st) || safety.NeedsWholeSuffix || safety.Overwriter == nil || variant%maxOptions < 2 && onMajority == safety.Index {
+	if isTooLong(st) || safety.NeedsWholeSuffix || safety.Overwriter == nil || (variant%maxOptions < 2 && onMajority == safety.Index) {
 		return nil
 	}
 	section := answer.Safety(st)

@@ -246,7 +246,7 @@ func (s *search) propose(queue []*node, n *node, proposal Vote) []*node {
 	}
 	for carriers := range subsets(later | s.Unknown()) {
 		voters := final | carriers
-		if voters == 0 || carriers.Size() > len(needed) || s.avoidChoice && voters.Size() >= s.Majority() {
+		if voters == 0 || carriers.Size() > len(needed) || (s.avoidChoice && voters.Size() >= s.Majority()) {
 			continue
 		}
 		next := node{n.votes, n.stage, n.used + 1, Round{proposal, quorum, voters}, n}

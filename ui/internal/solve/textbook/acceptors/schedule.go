@@ -79,7 +79,7 @@ func (s *scheduler) isReady(e Step) bool {
 			return v.Ballot < e.Ballot && s.owner(v.Ballot) == s.owner(e.Ballot) && s.proposed[v.Ballot] == "" && s.quorumFor(v) == 0
 		})
 	case Accept:
-		return s.proposed[e.Ballot] == e.Value || s.proposed[e.Ballot] == "" && s.quorumFor(e.Vote) != 0
+		return s.proposed[e.Ballot] == e.Value || (s.proposed[e.Ballot] == "" && s.quorumFor(e.Vote) != 0)
 	case Decide:
 		return slices.ContainsFunc(s.proposals, func(v Vote) bool { return v.Value == e.Value && s.granted[v].Size() >= s.Majority() })
 	}

@@ -48,7 +48,7 @@ func (e Entry) Reply() Reply {
 	switch {
 	case e.Event > Accept:
 		return Unstated
-	case e.Ballot > e.promised || e.Ballot == e.promised && e.Event == Accept:
+	case e.Ballot > e.promised || (e.Ballot == e.promised && e.Event == Accept):
 		return Granted
 	}
 	return Rejected

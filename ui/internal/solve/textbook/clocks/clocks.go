@@ -141,7 +141,7 @@ func (s *Stamped) causes(i int) []int {
 func (s *Stamped) explainCycle() error {
 	// Going back from any event without a timestamp ends in the cycle.
 	at := slices.Index(s.Lamport, 0)
-	for step := 0; step < len(s.Events) || s.Previous[at] >= 0 && s.Lamport[s.Previous[at]] == 0; step++ {
+	for step := 0; step < len(s.Events) || (s.Previous[at] >= 0 && s.Lamport[s.Previous[at]] == 0); step++ {
 		causes := s.causes(at)
 		at = causes[slices.IndexFunc(causes, func(cause int) bool { return s.Lamport[cause] == 0 })]
 	}

@@ -45,7 +45,7 @@ func TestStampsAgreeWithTheHappensBeforeGraph(t *testing.T) {
 				for b, y := range d.Events {
 					chain[b][b] = 1
 					for from := range d.Events {
-						if isEdge := x.Node == y.Node && a < b || x.Kind == clocks.Send && y.Kind == clocks.Receive && x.Message == y.Message; isEdge && chain[from][a] > 0 {
+						if isEdge := (x.Node == y.Node && a < b) || (x.Kind == clocks.Send && y.Kind == clocks.Receive && x.Message == y.Message); isEdge && chain[from][a] > 0 {
 							chain[from][b] = max(chain[from][b], chain[from][a]+1)
 						}
 					}
@@ -71,7 +71,7 @@ func TestCycleIsBlamedOnOneOfItsReceives(t *testing.T) {
 	d := clocks.Diagram{[]string{"C", "A", "B"}, []clocks.Event{
 		{0, "", clocks.Receive, "m2"}, {1, "", clocks.Local, ""}, {1, "", clocks.Receive, "m1"}, {1, "", clocks.Send, "m2"}, {2, "", clocks.Receive, "m2"}, {2, "", clocks.Send, "m1"}}}
 	_, err := d.Stamp()
-	if e, ok := err.(*clocks.Error); !ok || e.Event != 2 && e.Event != 4 {
+	if e, ok := err.(*clocks.Error); !ok || (e.Event != 2 && e.Event != 4) {
 		t.Errorf("got %#v, want an error about event 2 or 4", err)
 	}
 }

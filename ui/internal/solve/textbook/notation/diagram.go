@@ -55,7 +55,7 @@ func (r *diagramReader) readDirective(l line) bool {
 	}
 	matches := arrow().FindAllStringSubmatch(s, -1)
 	isSentence := l.name == "" && !slices.ContainsFunc(matches, func(m []string) bool { return !eventLabel().MatchString(m[2]) || !eventLabel().MatchString(m[3]) })
-	if len(matches) == 0 || messageWord().MatchString(s) || !isSentence && word().MatchString(arrowFiller().ReplaceAllString(arrow().ReplaceAllString(s, ""), "")) {
+	if len(matches) == 0 || messageWord().MatchString(s) || (!isSentence && word().MatchString(arrowFiller().ReplaceAllString(arrow().ReplaceAllString(s, ""), ""))) {
 		return false
 	}
 	for _, m := range matches {
@@ -115,7 +115,7 @@ func readEvent(tokens []string) (e rawEvent, rest []string, err error) {
 	}
 	args, e.peers = args[:peers], slices.DeleteFunc(slices.Clone(args[peers:]), peerWord().MatchString)
 	switch {
-	case len(args) > 1 || localWord().MatchString(verb) && len(e.peers) > 0:
+	case len(args) > 1 || (localWord().MatchString(verb) && len(e.peers) > 0):
 		return e, nil, errUnreadable("one event", strings.Join(tokens[:len(tokens)-len(rest)], " "))
 	case localWord().MatchString(verb):
 		e.Name += strings.Join(args[:min(len(args), max(0, 1-len(e.Name)))], "")
@@ -145,7 +145,7 @@ func splitArguments(tokens []string, isLocal bool) (args, rest []string) {
 				return args, tokens[i+1:]
 			}
 		case inside && isPunctuation(token), isLocal && i == 0 && strings.EqualFold(token, "event"):
-		case isPunctuation(token) || !inside && (isVerb(token) || isLabel):
+		case isPunctuation(token) || (!inside && (isVerb(token) || isLabel)):
 			return args, tokens[i:]
 		default:
 			args = append(args, token)

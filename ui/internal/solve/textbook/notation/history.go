@@ -53,7 +53,7 @@ type rawOp struct {
 }
 
 func (r *historyReader) readDirective(l line) bool {
-	if !initialWord().MatchString(l.text) || l.hasBars() || l.name != "" && opStart().MatchString(l.body) {
+	if !initialWord().MatchString(l.text) || l.hasBars() || (l.name != "" && opStart().MatchString(l.body)) {
 		return false
 	}
 	before := len(r.initial)
@@ -67,7 +67,7 @@ func (r *historyReader) readDirective(l line) bool {
 	}
 	if tokens := opToken().FindAllString(l.text, -1); len(r.initial) == before && len(tokens) > 1 {
 		last := tokens[len(tokens)-1]
-		if isNone(last) || startsWithDigit().MatchString(last) || len(tokens) <= 3 && len(last) == 1 {
+		if isNone(last) || startsWithDigit().MatchString(last) || (len(tokens) <= 3 && len(last) == 1) {
 			key := tokens[len(tokens)-2]
 			if len(key) > 1 {
 				key = ""

@@ -313,7 +313,7 @@ func checkNames(rows []line) error {
 		case fieldName().MatchString(l.name):
 			return l.errorf("'%s' is not the name of a node; remove the line, or put it in a node's row, as in 'S1 (term 4, commitIndex 2): 1 1 2' or 'A1: promised 22'", l.name)
 		case series == nil || l.hasSiblingIn(series) || roleName().MatchString(l.name):
-		case len(series) > 1 || !number().MatchString(l.name) && !roleName().MatchString(series[0].name):
+		case len(series) > 1 || (!number().MatchString(l.name) && !roleName().MatchString(series[0].name)):
 			return l.errorf("'%s' is not named like %s; if it is a node, name it as the others, and otherwise remove the line", l.name, series[0].name)
 		}
 	}
@@ -332,7 +332,7 @@ func (l line) hasBars() bool { return bars().MatchString(l.body) }
 func (l line) continuesRow() bool {
 	s := strings.TrimSpace(l.text)
 	at := opStart().FindStringIndex(s)
-	return (at != nil && at[0] == 0 || isVerb(word().FindString(s))) && !strings.ContainsAny(s[len(s)-1:], "?.:")
+	return ((at != nil && at[0] == 0) || isVerb(word().FindString(s))) && !strings.ContainsAny(s[len(s)-1:], "?.:")
 }
 
 func (l line) hasSiblingIn(rows []line) bool {
@@ -340,7 +340,7 @@ func (l line) hasSiblingIn(rows []line) bool {
 }
 
 func isSentence(s string) bool {
-	return len(plainWord().FindAllString(s, 3)) == 3 || plainWord().MatchString(s) && strings.HasSuffix(s, "?")
+	return len(plainWord().FindAllString(s, 3)) == 3 || (plainWord().MatchString(s) && strings.HasSuffix(s, "?"))
 }
 
 // isHeading reports whether a row without evidence only introduces the rows after it.
@@ -348,7 +348,7 @@ func isHeading(l line, rest []line) bool {
 	if strings.Trim(l.body+l.remark, " ,;") != "" || l.hasSiblingIn(rest) {
 		return false
 	}
-	return rest[0].hasSiblingIn(rest[1:]) || strings.HasSuffix(l.name, "s") && len(l.name) > 5
+	return rest[0].hasSiblingIn(rest[1:]) || (strings.HasSuffix(l.name, "s") && len(l.name) > 5)
 }
 
 // isProse reports whether a line is a title, a question or a remark. rows are the lines that can be

@@ -189,7 +189,7 @@ func nearestExample(kind Kind, l line) string {
 func findRows(kind Kind, lines []line) (rows []line) {
 	for _, l := range lines {
 		r := newReader(kind)
-		if l.name == "" && !l.hasBars() || r.readDirective(l) || l.isSetting(kind) {
+		if (l.name == "" && !l.hasBars()) || r.readDirective(l) || l.isSetting(kind) {
 			continue
 		}
 		withAside, _ := l.withAside(kind) // readRows reports the error

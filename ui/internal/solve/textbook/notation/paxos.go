@@ -94,13 +94,13 @@ func (r *paxosReader) readRow(l line) (isEvidence bool, err error) {
 	switch {
 	case isCertain && bareRejection().MatchString(unread+" "):
 		err = fmt.Errorf("it is not clear which message is '%s'; put that word in brackets after the message, as in 'a1X (%[1]s)'", unread)
-	case unread != "" && (isCertain || isOrdered && err != nil):
+	case unread != "" && (isCertain || (isOrdered && err != nil)):
 		err = errUnreadable("a message, 'crash' or 'reboot'", unread)
 	case (row.isTrace || row.isUnknown) && word().MatchString(downWord().ReplaceAllString(l.remark, "")):
 		err = errUnreadable("the status of an acceptor, as 'down' is", l.remark)
 	}
 	r.rows = append(r.rows, row)
-	return isEvidence || row.isTrace && startsTrace(l.body), err
+	return isEvidence || (row.isTrace && startsTrace(l.body)), err
 }
 
 // readState reads a promise and a vote.
@@ -118,7 +118,7 @@ func (row *paxosRow) readState() (isEvidence bool, err error) {
 		}
 	}
 	switch {
-	case paxosWord().MatchString(s) || slices.ContainsFunc(tokens, ballotWord().MatchString) || len(tokens) > 2 && slices.ContainsFunc(tokens, valueWord().MatchString):
+	case paxosWord().MatchString(s) || slices.ContainsFunc(tokens, ballotWord().MatchString) || (len(tokens) > 2 && slices.ContainsFunc(tokens, valueWord().MatchString)):
 		isEvidence, err = !isLogEntry, row.readFields(tokens)
 	case word().MatchString(downWord().ReplaceAllString(l.remark, "")):
 		err = errUnreadable("a promise or 'down'", l.remark)
@@ -189,7 +189,7 @@ func groupByField(tokens []string) (promise, ballot, value, vote []string) {
 
 // readPositions reads a vote, or a promise and a vote, without any field names.
 func (row *paxosRow) readPositions(tokens []string) error {
-	if len(tokens) == 3 || len(tokens) == 2 && tokens[1] == "-" && tokens[0] != "-" && tokens[0] != "0" {
+	if len(tokens) == 3 || (len(tokens) == 2 && tokens[1] == "-" && tokens[0] != "-" && tokens[0] != "0") {
 		if err := row.readPromise(tokens[0]); err != nil {
 			return err
 		}
@@ -215,7 +215,7 @@ func (row *paxosRow) readVote(tokens []string) error {
 		return nil
 	case len(tokens) > 2:
 		odd := slices.IndexFunc(tokens, otherWord().MatchString)
-		if odd < 0 || odd == 1 && ballotToken().MatchString(tokens[0]) { // that is the value
+		if odd < 0 || (odd == 1 && ballotToken().MatchString(tokens[0])) { // that is the value
 			odd = 2
 		}
 		return errUnreadable("part of one promise and one vote", tokens[odd])
@@ -290,10 +290,10 @@ func (r *paxosReader) unifyRows() error {
 	})
 	for i := range r.rows {
 		row := &r.rows[i]
-		hasState := row.accepted != "" || ballotToken().MatchString(row.promised) && row.promised != "0"
+		hasState := row.accepted != "" || (ballotToken().MatchString(row.promised) && row.promised != "0")
 		isPast := slices.ContainsFunc(row.entries, func(e traceEntry) bool { return spacedPast().MatchString(e.Text) })
 		switch {
-		case !isTrace || !row.isTrace && !hasState:
+		case !isTrace || (!row.isTrace && !hasState):
 			row.entries = nil
 			continue
 		case !row.isTrace && (row.entries == nil || isPast):
@@ -424,7 +424,7 @@ func (r *paxosReader) finish(p *Problem) (err error) {
 	for i := range st.Acceptors {
 		st.Acceptors[i].HasPromise = true
 	}
-	if open := len(st.OpenBallots()); open > maxOpenBallots || open > 0 && len(st.Ballots()) > maxBallotsWithOpen {
+	if open := len(st.OpenBallots()); open > maxOpenBallots || (open > 0 && len(st.Ballots()) > maxBallotsWithOpen) {
 		return &Error{Problem: fmt.Sprintf("too many Accepts lack a value; expected at most %d ballots such as 'a2?', among at most %d", maxOpenBallots, maxBallotsWithOpen)}
 	}
 	return nil

@@ -49,7 +49,7 @@ func statesQuorumSizes(lines []line) bool {
 	}
 	hasNodes, hasQuorum := r.sizes[0] != nil || r.weights != nil, r.sizes[1] != nil || r.sizes[2] != nil
 	_, err := recogniseRows(others)
-	return hasNodes && hasQuorum || (hasNodes || hasQuorum) && err != nil && !slices.ContainsFunc(others, func(l line) bool { return byPosition().MatchString(l.text) || topics[Vectors]().MatchString(l.text) })
+	return (hasNodes && hasQuorum) || ((hasNodes || hasQuorum) && err != nil && !slices.ContainsFunc(others, func(l line) bool { return byPosition().MatchString(l.text) || topics[Vectors]().MatchString(l.text) }))
 }
 
 // readLine reads what a line gives, and returns the rest of it.
@@ -103,7 +103,7 @@ func readSizes(lines []line, p *Problem) error {
 		switch {
 		case err != nil:
 			return err
-		case sizeLike().MatchString(rest) || !used && l.name != "" && startsWithDigit().MatchString(l.body):
+		case sizeLike().MatchString(rest) || (!used && l.name != "" && startsWithDigit().MatchString(l.body)):
 			return l.errorf("%v; expected a line such as %s", errUnreadable("a size or a list of weights", rest), examples[Quorum])
 		case !used:
 			p.noteProse(l)

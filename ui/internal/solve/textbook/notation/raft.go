@@ -68,7 +68,7 @@ func (r *raftReader) readDirective(l line) bool {
 // readIndexes reads a line of consecutive indexes above the logs.
 func (r *raftReader) readIndexes(l line) bool {
 	m := indexLine().FindStringSubmatch(l.text)
-	if m == nil || len(r.rows) > 0 || l.name != "" && strings.ContainsAny(l.name, "0123456789") {
+	if m == nil || len(r.rows) > 0 || (l.name != "" && strings.ContainsAny(l.name, "0123456789")) {
 		return false
 	}
 	indexes := number().FindAllString(m[1], -1)
@@ -105,7 +105,7 @@ func (r *raftReader) readRow(l line) (bool, error) {
 		}
 		*part = logWord().ReplaceAllString(*part, " ")
 	}
-	s.Leads = s.Leads || s.HasTerm && strings.EqualFold(l.name, "leader")
+	s.Leads = s.Leads || (s.HasTerm && strings.EqualFold(l.name, "leader"))
 	if word().MatchString(remark) {
 		return false, errUnreadable("a current term, 'leader' or 'down'", l.remark)
 	}
@@ -130,7 +130,7 @@ func readEntries(body string) (entries []rawEntry, err error) {
 		}
 		for i, m := range groups {
 			e, ok := readBracketedEntry(m[1])
-			if isNone(m[1]) || len(groups) == 1 && slices.ContainsFunc(strings.Split(m[1], ","), isNone) {
+			if isNone(m[1]) || (len(groups) == 1 && slices.ContainsFunc(strings.Split(m[1], ","), isNone)) {
 				return nil, errMissingEntry(i + max(0, slices.IndexFunc(strings.Split(m[1], ","), isNone)))
 			}
 			if !ok {

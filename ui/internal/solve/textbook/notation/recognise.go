@@ -29,7 +29,7 @@ func readAnyKind(lines []line) (*Problem, error) {
 	if err == nil {
 		p, err = readAs(kind, lines)
 	}
-	if kind == History && (err == nil || !hasKeyword(lines, Vectors)) || kind == Clocks && err == nil {
+	if (kind == History && (err == nil || !hasKeyword(lines, Vectors))) || (kind == Clocks && err == nil) {
 		return p, err
 	}
 	other := map[Kind]Kind{Raft: Paxos, Paxos: Raft}[kind]
@@ -132,7 +132,7 @@ func recogniseRows(lines []line) (Kind, error) {
 	for _, kind := range []Kind{Raft, Paxos, History, Clocks} {
 		rows, score := findRows(kind, lines), 0
 		for _, l := range rows {
-			if l.isEvidence || kind == Paxos && areAcceptors(rows) {
+			if l.isEvidence || (kind == Paxos && areAcceptors(rows)) {
 				score += 2
 			}
 		}
@@ -157,7 +157,7 @@ func recogniseRows(lines []line) (Kind, error) {
 func guessKind(lines []line) (Kind, error) {
 	for _, l := range lines {
 		switch {
-		case l.hasBars() || l.name != "" && opStart().MatchString(l.body):
+		case l.hasBars() || (l.name != "" && opStart().MatchString(l.body)):
 			return History, nil
 		case l.name == "":
 		case paxosWord().MatchString(l.body) || startsTrace(l.body):

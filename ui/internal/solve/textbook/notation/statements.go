@@ -96,7 +96,7 @@ func (p *Problem) findClusterSize(given *reference, rows int) (*reference, error
 		}
 		for _, m := range countedNodes().FindAllStringSubmatch(s.words, -1) {
 			switch {
-			case count != "" || parseCount(m[2]) <= rows || titleWord().MatchString(m[1]) || given != nil && parseCount(m[2]) <= atoi(given.node):
+			case count != "" || parseCount(m[2]) <= rows || titleWord().MatchString(m[1]) || (given != nil && parseCount(m[2]) <= atoi(given.node)):
 			case m[3] != "" || s.isQuestion():
 				return nil, s.errorf("'%s' is more than the %d rows; give the size on a line of its own, such as 'nodes: %d'", strings.TrimPrefix(m[0], m[1]), rows, parseCount(m[2]))
 			default:
@@ -147,7 +147,7 @@ func (p *Problem) checkQuorum(s skipped) error {
 	}
 	if p.Kind == Quorum {
 		for _, m := range sizeStated().FindAllStringSubmatch(s.words, -1) {
-			if !s.isQuestion() && (m[1] != "" && p.Quorum.R == 0 || m[1] == "" && p.Quorum.W == 0) {
+			if !s.isQuestion() && ((m[1] != "" && p.Quorum.R == 0) || (m[1] == "" && p.Quorum.W == 0)) {
 				return s.errorf("%v; expected a line such as %s", errUnreadable("a size", m[0]), examples[Quorum])
 			}
 		}
@@ -268,13 +268,13 @@ var article = compile(`\b[Aa] (?:(?:is|has|was|and|` + faultPattern + `)\b(\s*\p
 // mentions reports whether a sentence names a node. A is also an article.
 func mentions(words, name string) bool {
 	words = article().ReplaceAllStringFunc(words, func(s string) string {
-		if len(s) == len("A x") || strings.HasPrefix(s, "a ") && !strings.HasPrefix(s, "a is") {
+		if len(s) == len("A x") || (strings.HasPrefix(s, "a ") && !strings.HasPrefix(s, "a is")) {
 			return s[1:]
 		}
 		return s
 	})
 	spaced := " " + strings.Join(word().FindAllString(strings.ReplaceAll(words, "'s", ""), -1), " ") + " "
-	return strings.Contains(spaced, " "+name+" ") || len(name) > 1 && strings.Contains(strings.ToLower(spaced), " "+strings.ToLower(name)+" ")
+	return strings.Contains(spaced, " "+name+" ") || (len(name) > 1 && strings.Contains(strings.ToLower(spaced), " "+strings.ToLower(name)+" "))
 }
 
 func (p *Problem) nodeNames() []string {
@@ -290,6 +290,6 @@ func (p *Problem) showsFault(node int, fault string, isDown bool) bool {
 	isRestart := func(e acceptors.Entry) bool { return e.Event == acceptors.Restart }
 	return slices.ContainsFunc(servers, func(s raftlog.Server) bool { return isDown && s.Down }) ||
 		slices.ContainsFunc(rows, func(a acceptors.Acceptor) bool {
-			return isDown && a.Down || crashEntry().MatchString(fault) && slices.ContainsFunc(a.Trace, isRestart)
+			return (isDown && a.Down) || (crashEntry().MatchString(fault) && slices.ContainsFunc(a.Trace, isRestart))
 		})
 }

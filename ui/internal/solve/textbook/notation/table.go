@@ -88,7 +88,7 @@ func splitCells(l line, delimiter string) (cells []string) {
 	start, quoted := 0, false
 	for i := range len(s) + 1 {
 		quoted = quoted != (i < len(s) && s[i] == '"')
-		if i == len(s) || s[i] == delimiter[0] && !quoted && !isInBrackets(s[start:], i-start) {
+		if i == len(s) || (s[i] == delimiter[0] && !quoted && !isInBrackets(s[start:], i-start)) {
 			cells = append(cells, strings.TrimSpace(normalize(s[start:i])))
 			start = i + 1
 		}
@@ -142,7 +142,7 @@ func findTable(lines []line) (t table, found bool) {
 				cells = splitCells(line{text: strings.ReplaceAll(l.text, " ", "  ")}, delimiter)
 			}
 			isLater := len(t.rows) > 0 && !areSiblings(cells[0], t.rows[0].cells[0]) && len(cells) != len(t.rows[0].cells)
-			if len(cells) < 2 || isLater && delimiter != "|" || strings.HasSuffix(l.text, "?") && isSentence(l.text) {
+			if len(cells) < 2 || (isLater && delimiter != "|") || (strings.HasSuffix(l.text, "?") && isSentence(l.text)) {
 				break
 			}
 			t.rows = append(t.rows, tableRow{l, cells})
@@ -219,7 +219,7 @@ func (t table) namesNodes() bool {
 	names := t.header[1:]
 	isOdd := func(name string) bool {
 		isLettered := len(name) == 2 && len(names[0]) == 2 && name[0] == names[0][0] && !isField(name) // Sx, Sy
-		return !areSiblings(name, names[0]) && !isLettered || isNumber(name)
+		return (!areSiblings(name, names[0]) && !isLettered) || isNumber(name)
 	}
 	return len(names) > 1 && !t.namesSizes() && !slices.ContainsFunc(names, isOdd) &&
 		slices.ContainsFunc(names, func(name string) bool { return !isField(name) })
@@ -233,7 +233,7 @@ func (t table) namesSizes() bool {
 // transposeIfNeeded transposes a table that has a column for each node, and a row for each index or field.
 func (t table) transposeIfNeeded() table {
 	isLabel := func(row tableRow) bool {
-		return isNumber(row.cells[0]) || isField(row.cells[0]) && len(row.cells[0]) > 1
+		return isNumber(row.cells[0]) || (isField(row.cells[0]) && len(row.cells[0]) > 1)
 	}
 	if !t.namesNodes() || slices.ContainsFunc(t.rows, func(row tableRow) bool { return !isLabel(row) || len(row.cells) > len(t.header) }) {
 		return t
@@ -331,7 +331,7 @@ func (t table) toLines() (lines []line, err error) {
 		if last := len(meanings) - 1; len(row.cells) > len(meanings) && meanings[last].label == "log " {
 			row.cells = append(row.cells[:last], strings.Join(row.cells[last:], ","))
 		}
-		if len(row.cells) > len(meanings) || len(row.cells) < len(meanings) && !strings.ContainsAny(row.raw, "|,;\t") && !isNone(strings.Join(row.cells[1:], "")) {
+		if len(row.cells) > len(meanings) || (len(row.cells) < len(meanings) && !strings.ContainsAny(row.raw, "|,;\t") && !isNone(strings.Join(row.cells[1:], ""))) {
 			return nil, row.errorf("the row has %d cells, but the header in line %d has %d; separate the cells with | or commas", len(row.cells), t.number, len(meanings))
 		}
 		lines = append(lines, line{number: row.number, text: joinCells(meanings, row.cells), aside: row.aside, kind: kind})
@@ -349,7 +349,7 @@ func joinCells(meanings []column, cells []string) string {
 			name = strings.TrimSuffix(cell, ":") + ": "
 		case c.rank == entryRank && c.label == "":
 			parts[c.rank] = append(parts[c.rank], cmp.Or(cell, "-"))
-		case cell == "" || isNone(cell) && (c.label == "" || c.label == "term " || c.rank == entryRank):
+		case cell == "" || (isNone(cell) && (c.label == "" || c.label == "term " || c.rank == entryRank)):
 		case c.rank == valueRank && isHistory:
 			parts[c.rank] = append(parts[c.rank], cell)
 		case c.rank == endRank && isNone(cell):

@@ -59,7 +59,7 @@ func readTrace(s string) (entries []traceEntry, unread string) {
 		if prefix != "" && (length == 0 || e.Event > acceptors.Accept) {
 			return entries, strings.TrimSpace(prefix)
 		}
-		if length == 0 || startsWithWord(rest[length:]) && word().MatchString(rest[length-1:length]) {
+		if length == 0 || (startsWithWord(rest[length:]) && word().MatchString(rest[length-1:length])) {
 			return entries, strings.TrimRight(firstTerm().FindString(rest), ",;")
 		}
 		e.Text, e.Column = rest[:length], utf8.RuneCountInString(s)-utf8.RuneCountInString(rest)
@@ -196,7 +196,7 @@ func (e *traceEntry) readValue(s string, isSpaced bool) int {
 		return len(m[0])
 	}
 	m := spacedValue().FindStringSubmatch(s)
-	if m == nil || !isSpaced && !shortValue().MatchString(m[1]) || entryGap().MatchString(m[1]) {
+	if m == nil || (!isSpaced && !shortValue().MatchString(m[1])) || entryGap().MatchString(m[1]) {
 		return 0
 	}
 	if _, length := readEntry(strings.TrimLeft(s, ", "), nil); length > 0 {
@@ -277,7 +277,7 @@ func needsOrder(entries []traceEntry) bool {
 	var counts [acceptors.Restart + 1]int
 	for _, e := range entries {
 		counts[e.Event]++
-		if e.isMessage || e.Stated == acceptors.Rejected || e.Event == acceptors.Accept && strings.Contains(e.Text, "?") {
+		if e.isMessage || e.Stated == acceptors.Rejected || (e.Event == acceptors.Accept && strings.Contains(e.Text, "?")) {
 			return true
 		}
 	}
@@ -289,7 +289,7 @@ func needsOrder(entries []traceEntry) bool {
 func startsTrace(s string) bool {
 	entries, _ := readTrace(s)
 	return needsOrder(entries) && slices.ContainsFunc(entries, func(e traceEntry) bool {
-		return e.Event == acceptors.Prepare || e.Event == acceptors.Accept && !bareLabels().MatchString(e.Text)
+		return e.Event == acceptors.Prepare || (e.Event == acceptors.Accept && !bareLabels().MatchString(e.Text))
 	})
 }
 

@@ -42,7 +42,7 @@ func findGroups(s string) (groups []span) {
 	depth, start, afterPair := 0, 0, false
 	for i := range len(s) {
 		switch c := s[i]; {
-		case strings.IndexByte("([{", c) >= 0 || c == '<' && i+1 < len(s) && s[i+1] != ' ' && s[i+1] != '=':
+		case strings.IndexByte("([{", c) >= 0 || (c == '<' && i+1 < len(s) && s[i+1] != ' ' && s[i+1] != '='):
 			if depth == 0 {
 				start = i
 			}
@@ -67,7 +67,7 @@ func findGroups(s string) (groups []span) {
 func (r *vectorReader) readVector(s string, row *vectorRow) (ok bool, err error) {
 	counters, ok := vectortext.Parse(s)
 	isNumber := len(counters) == 1 && counters[0].Name == ""
-	if !ok || isNumber || len(counters) == 0 && row.name == "" {
+	if !ok || isNumber || (len(counters) == 0 && row.name == "") {
 		return false, nil
 	}
 	row.isNamed = len(counters) == 0 || counters[0].Name != ""

@@ -68,7 +68,7 @@ func (h *activityHeap) siftUp(i int) {
 
 func (h *activityHeap) precedes(i, j int) bool {
 	a, b := h.heap[i], h.heap[j]
-	return h.activity[a] > h.activity[b] || h.activity[a] == h.activity[b] && a < b
+	return h.activity[a] > h.activity[b] || (h.activity[a] == h.activity[b] && a < b)
 }
 
 func (h *activityHeap) swap(i, j int) {

@@ -32,7 +32,7 @@ func TestSolveAgreesWithTruthTables(t *testing.T) {
 				want = verdict.Yes
 			}
 		}
-		if got := s.Solve(1 << 30); got != want || got == verdict.Yes && !satisfies(s.Value) {
+		if got := s.Solve(1 << 30); got != want || (got == verdict.Yes && !satisfies(s.Value)) {
 			t.Fatalf("Solve(%v) = %v, want %v with a solution", clauses, got, want)
 		}
 		counts[want]++

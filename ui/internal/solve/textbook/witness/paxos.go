@@ -174,7 +174,7 @@ func (r *paxosRecorder) assignProposers() {
 		case r.needs[b] != "":
 			p = slices.Index(wants, r.needs[b])
 		default:
-			for p == previous || p < len(wants) && wants[p] == r.state.ValueOf(b) {
+			for p == previous || (p < len(wants) && wants[p] == r.state.ValueOf(b)) {
 				p++
 			}
 		}

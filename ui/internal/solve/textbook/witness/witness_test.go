@@ -270,7 +270,7 @@ func TestPaxosReachAgreesWithTheModelChecker(t *testing.T) {
 	for i := range len(rows) * len(rows) * len(rows) {
 		problem := fmt.Sprintf("A1: %s\nA2: %s\nA3: %s\n", rows[i%len(rows)], rows[i/len(rows)%len(rows)], rows[i/len(rows)/len(rows)])
 		// The solver lets any proposer want any value, but P2 wants y.
-		want := reached[problem] || !strings.Contains(problem, "P1 x") && !strings.Contains(problem, "y") && reached[strings.ReplaceAll(problem, "x", "y")]
+		want := reached[problem] || (!strings.Contains(problem, "P1 x") && !strings.Contains(problem, "y") && reached[strings.ReplaceAll(problem, "x", "y")])
 		if got := read(t, notation.Paxos, problem).Paxos.Reach().Verdict; got != verdict.Of(want) {
 			t.Fatalf("%sgot %v, want %v", problem, got, verdict.Of(want))
 		}
