@@ -40,7 +40,8 @@ func (d *Diagram) drawMoment(m *scene.Moment, at int, pen string, look Look) {
 	}
 
 	// Backwards, so that the first dot is on top and decides the style of the label.
-	for _, dot := range slices.Backward(m.Dots) {
+	for i := len(m.Dots) - 1; i >= 0; i-- {
+		dot := m.Dots[i]
 		sign := dotSymbols[dot.Sort]
 		if pen == "━" && sign.glyph == "●" {
 			sign.glyph = "○"
