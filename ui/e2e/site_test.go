@@ -194,7 +194,7 @@ func TestCounterexampleLinkOpensAtItsEnd(t *testing.T) {
 	release()
 	r.waitForStatus("step 16 of 16")
 	r.waitForStatus("rule off: persist-promise")
-	r.waitForCardText("✗ agreement")
+	r.waitForCardText("Agreement violated")
 	r.checkFits()
 	r.tapText("Back")
 	r.waitForStatus("step 15 of 16")
