@@ -164,12 +164,12 @@ func TestSystemDifferencesPage(t *testing.T) {
 	}
 	m.Update(tea.WindowSizeMsg{Width: 80, Height: 24})
 	p := &program{t: t, m: m}
-	p.expect("S differs").press("S").expect("where A shop differs", "This describes shops of 1900, unless another version", "A shop closes at night.", "│     The sign on its door", "It has")
+	p.expect("S caveats").press("S").expect("where A shop differs", "This describes shops of 1900, unless another version", "A shop closes at night.", "│     The sign on its door", "It has")
 	if _, below, _ := strings.Cut(p.screenText(), "its door"); strings.Trim(strings.Split(below, "\n")[1], "│ ") != "" {
 		t.Errorf("want a blank line between two differences, got:\n%s", p.screenText())
 	}
 	p.press("down").expectNot("at night").press("S").expect("at night")
-	p.press("esc").expectNot("at night").press("enter").expectNot("S differs")
+	p.press("esc").expectNot("at night").press("enter").expectNot("S caveats")
 }
 
 // The recording keeps the IDs.

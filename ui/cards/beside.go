@@ -11,6 +11,7 @@ import (
 	"synod/presets"
 	"synod/ui/internal/picture/history"
 	"synod/ui/internal/picture/network"
+	"synod/ui/internal/playback/explain"
 	"synod/ui/run"
 	"synod/ui/scene"
 	"synod/ui/scene/vector"
@@ -71,6 +72,7 @@ func (sc *Scenario) Compare(words string, other *script.Script) error {
 	}
 	sc.beside = &comparison{second: second}
 	for i, title := range [2]string{sc.Title(), second.Title} {
+		title = explain.TitleWithSystem(points[i][0].State().System(), title)
 		sc.beside.titles[i] = comparedTitle(title, points[i][0])
 		sc.beside.painters[i] = newComparedPainter(points[i], comparedPortraitSizes)
 		sc.beside.axes[i] = scene.Measure(points[i])

@@ -9,6 +9,7 @@ import (
 	"synod/engine/script"
 	"synod/engine/timeline"
 	"synod/presets"
+	"synod/ui/internal/playback/explain"
 	"synod/ui/internal/playback/pace"
 	"synod/ui/internal/solve/problem/picture"
 	"synod/ui/run"
@@ -70,9 +71,10 @@ func OpenScenario(name string, s *script.Script) (*Scenario, error) {
 	return sc, nil
 }
 
-// Title returns the script's title, or else its protocol's.
+// Title returns the script's title, or else its protocol's. The name of a real system comes first.
 func (sc *Scenario) Title() string {
-	return show.Clean(cmp.Or(sc.head.Title, sc.cards[0].Point.State().System().Protocol().Title))
+	sys := sc.cards[0].Point.State().System()
+	return show.Clean(explain.TitleWithSystem(sys, cmp.Or(sc.head.Title, sys.Protocol().Title)))
 }
 
 // Outline returns the cards with their text and addresses, but without pictures.

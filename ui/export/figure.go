@@ -15,6 +15,7 @@ import (
 	"synod/engine/timeline"
 	"synod/internal/prose"
 	"synod/ui/internal/picture/exhibit"
+	"synod/ui/internal/playback/explain"
 	"synod/ui/plain"
 	"synod/ui/raster"
 	"synod/ui/scene"
@@ -66,7 +67,10 @@ const (
 )
 
 // SVG writes the figure as an SVG document.
-func (f *Figure) SVG(out io.Writer) error { return f.writeScaled(out, f.Run.Script.Head.Title, false) }
+func (f *Figure) SVG(out io.Writer) error {
+	sys := f.Run.End.State().System()
+	return f.writeScaled(out, explain.TitleWithSystem(sys, f.Run.Script.Head.Title), false)
+}
 
 // PNG writes the figure as a PNG image with two pixels per SVG unit.
 func (f *Figure) PNG(out io.Writer) error {

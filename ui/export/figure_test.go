@@ -283,3 +283,10 @@ func TestPanelsUseNamesAndVectorsOfPicture(t *testing.T) {
 		t.Errorf("got %q, want vectors, and no merged sibling called lost", got)
 	}
 }
+
+func TestFigureTitleBeginsWithTheSystem(t *testing.T) {
+	const want = "Kafka · Every in-sync replica"
+	if text := figureText(t, "in-sync-all", "8", func(*export.Figure) {}); !strings.Contains(text, want) {
+		t.Errorf("got %s, want the title %q", text, want)
+	}
+}

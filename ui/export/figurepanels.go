@@ -267,6 +267,9 @@ func usedRows(pic *network.Picture) (rows int) {
 	for _, c := range pic.Cards {
 		rows = max(rows, c.Y+c.H)
 	}
+	for _, o := range pic.Outlines {
+		rows = max(rows, o.Y+o.H)
+	}
 	for _, m := range pic.Marks {
 		rows = max(rows, m.Y+1)
 	}

@@ -71,7 +71,7 @@ func (f *frame) addCards(contents []*content, fits []fitted, footers []Mark) {
 			card.Cut = false
 			row.drawCompact()
 		case isFramed:
-			f.addNote(&card, &f.notes[i])
+			f.addNote(&card, &f.notes[i], c.down && f.plan.slots[i].titled)
 			f.addEdges(&card, c, look, &fits[i])
 			f.addLines(&card, c, &fits[i])
 		default:
@@ -186,11 +186,18 @@ func (f *frame) nameLine(h *host, style Style) Line {
 }
 
 // addNote writes a decision or a quorum into the middle of the bottom edge, unless a choice is there. If
-// need be it loses its padding, and then covers the corners.
-func (f *frame) addNote(card *Card, note *cardNote) {
+// need be it loses its padding, and then covers the corners. It moves to the left if the edge must also say
+// that the host is down.
+func (f *frame) addNote(card *Card, note *cardNote, sharesEdge bool) {
 	if card.Footer.Line != nil || note.texts == nil {
 		return
 	}
+
+	if room := card.W - 2 - Width(downState); sharesEdge && note.format(room).Width() <= room {
+		card.Footer.Text = Text{card.X + 1, card.Y + card.H - 1, note.format(room)}
+		return
+	}
+
 	line := note.format(card.W - 2).truncate(card.W)
 	card.Footer.Text = Text{card.X + (card.W-line.Width())/2, card.Y + card.H - 1, line}
 }
@@ -244,6 +251,10 @@ func (e *edge) add(card *Card, style Style, texts ...string) bool {
 func (f *frame) addTab(card *Card, c *content, look cardLook) {
 	card.Frame = NoFrame
 	style := look.tabColour(c) | Filled
+	if style.Role() == Muted && f.isBystander(c.host) {
+		style = Muted
+	}
+
 	sign := Span{Text: " ", Style: style}
 	switch key := f.Picks[c.host.id]; {
 	case key != "":
@@ -256,7 +267,12 @@ func (f *frame) addTab(card *Card, c *content, look cardLook) {
 	width := min(c.host.group.nameWidth()+2, card.W)
 	tab := Line{sign, {Text: c.host.name + spaces(width-Width(sign.Text)-Width(c.host.name)), Style: style | Bold}}
 	card.Cut = card.Cut || tab.Width() > card.W
-	card.Texts = append(card.Texts, Text{card.X, card.Y, tab.truncate(width)})
+
+	text := Text{card.X, card.Y, tab.truncate(width)}
+	if isBlank := sign.Text == " " && style&Filled == 0; isBlank { // it would leave a gap in the table's edge
+		text = Text{card.X + 1, card.Y, tab[1:].truncate(width - 1)}
+	}
+	card.Texts = append(card.Texts, text)
 }
 
 // tabColour returns the colour of the name on a card without a frame.

@@ -49,6 +49,11 @@ func (f *frame) isInvolved(h *host) bool {
 	return f.placement == nil || f.isAmong(h, f.placement.Replicas) || f.isAmong(h, f.placement.Fallbacks)
 }
 
+// isBystander reports whether a host is on the hash ring, but does not store the key in use.
+func (f *frame) isBystander(h *host) bool {
+	return h.group == f.peers && !f.isInvolved(h) && f.placement.Replicas != nil
+}
+
 // formatRingNode returns a node's name, with a cross if it is down.
 func (f *frame) formatRingNode(id engine.NodeID, style Style) Span {
 	name := f.joinNames([]engine.NodeID{id}, "")

@@ -139,7 +139,7 @@ func (t *logColumns) titleOf(c logColumn) string {
 }
 
 // numberAt returns the number of the entries at an index. Logs that have diverged may have several, such
-// as "1.2/2.1", and each entry then repeats its own.
+// as "1.2 or 2.1", and each entry then repeats its own.
 func (t *logColumns) numberAt(index int) string {
 	numbers := make([]string, 0, 2)
 	for _, c := range t.cards {
@@ -150,7 +150,7 @@ func (t *logColumns) numberAt(index int) string {
 			numbers = append(numbers, number)
 		}
 	}
-	return strings.Join(numbers, "/")
+	return strings.Join(numbers, " or ")
 }
 
 // newColumn returns the column of an index, with a cell between it and the next.

@@ -10,13 +10,14 @@ import (
 // Picture is a laid-out frame. Painters draw its parts in the order of the fields. Cards, marks and
 // chips never overlap.
 type Picture struct {
-	W, H  int
-	Box   bool   // links must not be drawn with braille
-	Links []Link // in ascending order of weight
-	Cards []Card
-	Walls []Wall
-	Marks []Mark
-	Chips []Chip
+	W, H     int
+	Box      bool   // links must not be drawn with braille
+	Links    []Link // in ascending order of weight
+	Outlines []Outline
+	Cards    []Card
+	Walls    []Wall
+	Marks    []Mark
+	Chips    []Chip
 }
 
 // Target is what a click on a part of the picture refers to: a card (Host), a link (Host and Peer),

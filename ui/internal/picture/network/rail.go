@@ -78,3 +78,8 @@ func (t *logColumns) findBoundary(index int) (x int, isShown bool) {
 	}
 	return start, t.columns == nil
 }
+
+// addRule draws a line through corners that is not a link. Rules of the same name join.
+func (f *frame) addRule(name string, style Style, corners ...cell) {
+	f.pic.Links = append(f.pic.Links, Link{Route: *newSquareRoute(name, corners...), Style: style, Weight: Idle})
+}

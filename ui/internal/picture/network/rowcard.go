@@ -51,6 +51,11 @@ func (r *rowCard) formatState() (line Line) {
 	if !r.plan.slots[r.c.host.index].framed { // the tab has the marks
 		words[0].Text = cmp.Or(r.look.unmarkedState, words[0].Text)
 	}
+	isDecided := r.note.decided != "" && r.c.state == "" && !r.c.down
+	if isDecided && slices.ContainsFunc(r.c.rows, func(other row) bool { return other.label.Text == r.note.decided }) {
+		words[0].Text = "in the quorum" // the row that follows has the word, with its value
+	}
+
 	isOfOtherKey := r.table != nil && len(r.subject.Store.Keys) > 0 && !r.table.leadsWith(r.subject.Store.Keys[0])
 	if isOfOtherKey && r.isTableGroup(r.c.host.group) && !r.c.down { // the state and the role are about the key in use
 		return nil
@@ -84,7 +89,7 @@ func (f *frame) describeRole(h *host) Span {
 		return Span{Text: f.fallbackWord(), Style: Select | Bold}
 	case f.placement != nil && f.isAmong(h, f.placement.Replicas):
 		return Span{Text: "replica"}
-	case f.placement != nil && f.placement.Replicas != nil && h.group == f.peers:
+	case f.isBystander(h):
 		return Span{Text: "not a replica", Style: Muted}
 	case f.sys.Role(h.nodes[0]).Label() == h.name:
 	case h.group != f.peers && !f.isClientGroup(h.group) && slices.ContainsFunc(f.groups, isServer):
@@ -175,8 +180,10 @@ func (r *rowCard) drawLog(y, end int, bottom *edge) {
 // drawFoot fills the bottom edge: a choice or the note, the side of a partition, and else the timer.
 func (r *rowCard) drawFoot(bottom edge, showsHidden bool) {
 	hasFooter := r.placeFooter(&bottom)
-	if full, brief := r.rowSides.formatMark(r.c.host); !r.addRight(&bottom, full) {
-		r.addRight(&bottom, brief)
+	for _, form := range r.rowSides.formatMark(r.c.host) {
+		if r.addRight(&bottom, form) {
+			break
+		}
 	}
 	if showsHidden {
 		bottom.add(r.card, Muted, " "+itoa(r.card.Hidden)+" more ", "…")
@@ -237,7 +244,7 @@ func (r *rowCard) drawCompact() {
 	}
 	r.addCompactSide(&head, showsLog)
 	r.drawCompactRows(&head, body)
-	if !r.isClientGroup(r.c.host.group) || slices.ContainsFunc(card.Texts, func(t Text) bool { return t.Y > card.Y }) {
+	if showsLog || slices.ContainsFunc(card.Texts, func(t Text) bool { return t.Y > card.Y }) {
 		r.addTabBar(card, r.c, r.look)
 	}
 	if showsLog {
@@ -257,12 +264,14 @@ func (r *rowCard) drawCompact() {
 // addCompactSide marks a compact card with its side of a partition. The full mark gives way to the rows,
 // unless they have a line of their own.
 func (r *rowCard) addCompactSide(head *edge, showsLog bool) {
-	full, brief := r.rowSides.formatMark(r.c.host)
-	isWide := !showsLog && minClientWidth+full.Width() <= head.right-head.left
-	if (r.card.H > 1 || isWide) && r.addRight(head, full) {
-		return
+	forms := r.rowSides.formatMark(r.c.host)
+	for i, form := range forms {
+		isWide := !showsLog && minClientWidth+form.Width() <= head.right-head.left
+		isShortest := i == len(forms)-1
+		if (r.card.H > 1 || isWide || isShortest) && r.addRight(head, form) {
+			return
+		}
 	}
-	r.addRight(head, brief)
 }
 
 // urgentFooter returns the choice or the notable decision that a compact card shows in place of its rows,

@@ -43,30 +43,38 @@ func (f *frame) markSides(sides []byte, style Style) {
 	f.rowSides = s
 }
 
-// formatMark returns the mark of a host's side in full and in brief, or nil if it needs none.
-func (s *rowSides) formatMark(h *host) (full, brief Line) {
+// formatMark returns the forms of the mark of a host's side, longest first, or nil if it needs none.
+func (s *rowSides) formatMark(h *host) (forms []Line) {
 	if s == nil {
-		return nil, nil
+		return nil
 	}
 	side, unmarked, isServer := s.of[h.index], s.largest, slices.Contains(s.servers, h)
 	if s.wallRows != nil { // the clients are above the first line
 		unmarked = s.of[s.servers[0].index]
 	}
-	text, sign, style := "cut off", cutMark, s.style|Filled|Bold
+
+	texts := []string{"cut off", cutMark}
+	style := s.style | Filled | Bold
 	switch peer := slices.IndexFunc(s.servers, func(other *host) bool { return s.of[other.index] == side }); {
 	case side == 0, isServer && s.wallRows != nil, side == unmarked && (s.wallRows != nil || s.isWhole()):
-		return nil, nil
+		return nil
 	case peer < 0, isServer && len(s.namesOn(side)) == 1:
 	case !isServer:
-		text, sign, style = "on "+s.servers[peer].name+"'s side", "▸"+s.servers[peer].name, Muted
+		name := s.servers[peer].name
+		texts = []string{"on " + name + "'s side", "with " + name, "▸" + name}
+		style = Muted
 	default:
-		text = cutMark + " side " + strings.Join(s.namesOn(side), " ")
-		sign = "▸" + s.servers[peer].name
+		name := s.servers[peer].name
+		texts = []string{cutMark + " side " + strings.Join(s.namesOn(side), " "), name + "'s side", "▸" + name}
 		if side == s.largest {
 			style = Muted
 		}
 	}
-	return Line{{Text: " " + text + " ", Style: style}}, Line{{Text: " " + sign + " ", Style: style}}
+
+	for _, text := range texts {
+		forms = append(forms, Line{{Text: " " + text + " ", Style: style}})
+	}
+	return forms
 }
 
 // namesOn returns the names of the servers on a side.

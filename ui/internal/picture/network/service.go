@@ -34,8 +34,7 @@ func (f *frame) addService() {
 	sourceX := box.X + box.W - 1 - Width(source.Text)
 	f.addMark(Mark{Text: Text{sourceX, box.Y, Line{source}}})
 	if box.framed {
-		right, bottom := box.X+box.W-1, box.Y+box.H-1
-		f.addRule("service", Muted, cell{box.X, box.Y}, cell{right, box.Y}, cell{right, bottom}, cell{box.X, bottom}, cell{box.X, box.Y})
+		f.pic.Outlines = append(f.pic.Outlines, Outline{Rect: box.Rect})
 		f.addMark(Mark{Text: Text{inner.X, box.Y, Line{title}.truncate(sourceX - inner.X)}})
 		inner = Rect{box.X + 2, box.Y + 1, box.W - frameWidth, box.H - 2}
 	}
@@ -98,9 +97,4 @@ func joinWithin(items []Line, separator string, more, width int) (line Line, hid
 		}
 	}
 	return line, hidden
-}
-
-// addRule draws a line through corners that is not a link. Rules of the same name join.
-func (f *frame) addRule(name string, style Style, corners ...cell) {
-	f.pic.Links = append(f.pic.Links, Link{Route: *newSquareRoute(name, corners...), Style: style, Weight: Idle})
 }

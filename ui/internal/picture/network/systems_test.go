@@ -142,3 +142,33 @@ func TestCrashOutshinesEarlierRefusals(t *testing.T) {
 		}
 	}
 }
+
+func TestRowsSayEachThingOnceAndInWords(t *testing.T) {
+	for _, c := range []struct {
+		scenario string
+		step     int
+		want     string
+	}{
+		{"longest-log-wins", 10, "JN2 in the quorum · promised 3 · writer 1"},
+		{"order-lost", 9, "zxid 1.1 or 1.2"},
+	} {
+		r := playScenario(t, c.scenario)
+		wantText(t, paint(r.net.Layout(r.viewAt(c.step), 80, 17), false).String(), c.want)
+	}
+}
+
+func TestVersionTableHasOneFrame(t *testing.T) {
+	r := playScenario(t, "one-after-quorum")
+	screen := paint(r.net.Layout(r.viewAt(5), 80, 17), false).String()
+	for part, want := range map[string]int{"╭── tea ─": 1, "──╮": 1, "──┤": 4, "──╯": 1} {
+		if got := strings.Count(screen, part); got != want {
+			t.Errorf("got %q %d times, want %d:\n%s", part, got, want, screen)
+		}
+	}
+}
+
+func TestCrashedMemberOfAQuorumSaysDown(t *testing.T) {
+	r := play(t, "protocol: paxos\nparams: {proposers: 2, acceptors: 5}", "call P1 propose pear",
+		"deliver P1>A1", "deliver P1>A2", "deliver P1>A3", "deliver A1>P1", "deliver A2>P1", "deliver A3>P1", "crash A3")
+	wantText(t, linesOf(r.net.Layout(r.view(), 80, 17), "A3"), "✗ down", " promise ")
+}

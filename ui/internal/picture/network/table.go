@@ -11,9 +11,10 @@ import (
 // This file aligns the versions of a store's replicas under one heading. Each key has a column, so a key
 // and its versions are shown or left out together.
 //
-//	    cart   A B C D E       1 more key: lunch
-//	 A  eggs  [1 1 0 0 0]  2 siblings
-//	│   ham   [0 1 0 1 0]  c1's read quorum
+//	╭── cart   A B C D E ───── 1 more key: lunch ╮
+//	 A  eggs  [1 1 0 0 0]  2 siblings            │
+//	│   ham   [0 1 0 1 0]  c1's read quorum      │
+//	├────────────────────────────────────────────┤
 
 const (
 	// minValueWidth keeps the vectors from moving with every short value.
@@ -30,6 +31,7 @@ type versionTable struct {
 	left, right int // of the columns and the remarks
 	columns     []keyColumn
 	omitted     []string
+	textEnds    map[int]int // by host: the row below its last text
 }
 
 // keyColumn is the column of one key.
@@ -64,7 +66,13 @@ func (g *group) tableHeight() int {
 // another for which there would be no room.
 func (f *frame) newVersionTable() *versionTable {
 	box := f.boxes[f.peers.hosts[0].index]
-	t := &versionTable{frame: f, left: box.X + f.peers.nameWidth() + 3, right: box.X + box.W}
+	t := &versionTable{frame: f, left: box.X + f.peers.nameWidth() + 3, right: box.X + box.W - 1}
+	t.textEnds = map[int]int{}
+
+	// Beside a hash ring the rows are narrow, so the edge moves into the margin unless it lines up with a card.
+	if f.plan.circle.W > 0 && !slices.ContainsFunc(f.plan.slots, func(s slot) bool { return s.framed }) {
+		t.right++
+	}
 
 	keys := f.subject.Store.Keys
 	if f.Eyes != nil { // a node knows only of its own keys
@@ -203,17 +211,18 @@ func (t *versionTable) addHeading() {
 	y := t.plan.heading.Y
 	for _, column := range t.columns {
 		key := truncateText(sanitize(column.key), column.valueWidth)
-		line := Line{{Text: key, Style: Plain | Bold}}
+		line := Line{{Text: " "}, {Text: key, Style: Plain | Bold}}
 		gap := column.valueWidth - Width(key) + len(" [")
 		for i := 0; i < len(column.counters) && column.isNamed; i++ {
 			name := t.joinNames(t.writers[i:i+1], "")
 			line = append(line, Span{Text: spaces(gap+column.counters[i]-Width(name)) + name, Style: Muted})
 			gap = 1
 		}
-		t.addMark(Mark{Text: Text{column.x, y, line.truncate(column.width)}})
+		line = append(line.truncate(column.width+1), Span{Text: " "})
+		t.addMark(Mark{Text: Text{column.x - 1, y, line}})
 	}
 	if t.columns != nil {
-		t.addMark(Mark{Text: Text{t.left - len("key "), y, Line{{Text: "key", Style: Muted}}}})
+		t.addMark(Mark{Text: Text{t.plan.gutter.X + t.plan.gutter.W - len("key "), y, Line{{Text: "key", Style: Muted}}}})
 	}
 
 	more := t.subject.Store.More
@@ -226,8 +235,8 @@ func (t *versionTable) addHeading() {
 		texts = []string{count + ": " + sanitize(strings.Join(t.omitted, ", ")), count}
 	}
 	for _, text := range texts {
-		line := Line{{Text: " " + text, Style: Muted}}
-		for _, end := range []int{t.right, t.plan.gutter.X + t.plan.gutter.W - 1} {
+		line := Line{{Text: " " + text + " ", Style: Muted}}
+		for _, end := range []int{t.right, t.plan.gutter.X + t.plan.gutter.W - len("key ")} {
 			if t.addMark(Mark{Text: Text{end - line.Width(), y, line}}) {
 				return
 			}

@@ -1,9 +1,6 @@
 package network
 
-import (
-	"slices"
-	"strings"
-)
+import "slices"
 
 // tableRow is a replica's part of the version table, while it is drawn. Its versions come first. The
 // remarks take what is left of each line, and the last line is a divider unless they need it.
@@ -25,7 +22,12 @@ func (r *rowCard) drawTableRow() {
 		notes = append(notes, t.drawVersions(i)...)
 	}
 	t.drawRemarks(notes)
-	t.drawEdges()
+
+	lines := card.H
+	for lines > 1 && t.ends[lines-1] == r.table.left {
+		lines--
+	}
+	r.table.textEnds[r.c.host.index] = card.Y + lines
 }
 
 // tableNote is a remark on the version in a line.
@@ -96,8 +98,8 @@ func (t *tableRow) drawRemarks(notes []tableNote) {
 
 	t.drawRows(func(r *row) bool { return r.kind == countRow })
 	t.drawNote()
-	if full, brief := t.rowSides.formatMark(t.c.host); full != nil {
-		t.addRemark(0, full, brief)
+	if forms := t.rowSides.formatMark(t.c.host); forms != nil {
+		t.addRemark(0, forms...)
 	}
 	t.drawRows(func(r *row) bool { return r.kind != countRow })
 
@@ -201,19 +203,4 @@ func (t *tableRow) textLines() int {
 		return last
 	}
 	return t.card.H
-}
-
-// drawEdges draws the bar below the name, and the divider unless a partition's line takes its place.
-func (t *tableRow) drawEdges() {
-	card := t.card
-	lines := t.textLines()
-	for y := 1; y < lines; y++ {
-		t.add(card.X, card.Y+y, t.table.right, Line{{Text: "│", Style: t.look.tabColour(t.c)}})
-	}
-
-	y := card.Y + lines
-	isWall := t.rowSides != nil && slices.Contains(t.rowSides.wallRows, y)
-	if lines < card.H && !isWall {
-		t.add(card.X, y, t.table.right, Line{{Text: "╰" + strings.Repeat("─", card.W-1), Style: Faint}})
-	}
 }

@@ -130,7 +130,12 @@ func (f *frame) freeTracks(r *Route, width int) []track {
 		}
 		return runs
 	}
-	isFree := func(at cell) bool { return f.reserved.isFree(at.x, at.y, width) && !f.isMisleading(r, at, width) }
+
+	firstColumn, otherLanes := f.misleadingPlaces(r, width)
+	isFree := func(at cell) bool {
+		return at.x >= firstColumn && !slices.Contains(otherLanes, at.y) && f.reserved.isFree(at.x, at.y, width)
+	}
+
 	if f.border != nil && !f.cuts.has(from, to) {
 		side := max(f.sides[from.index], f.sides[to.index])
 		isInside := func(at cell) bool { return f.border.encloses(Rect{at.x, at.y, width, 1}, side) }

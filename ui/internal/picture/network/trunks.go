@@ -237,28 +237,23 @@ func otherRows(box Rect, y int) (rows []int) {
 	return rows
 }
 
-// isMisleading reports whether a label between rows would cover a trunk although it need not, or would seem
-// to be on the lane of another trunk.
-func (f *frame) isMisleading(r *Route, at cell, width int) bool {
+// misleadingPlaces returns where a label between rows must not be. Left of the column it would cover a trunk
+// although it need not, and in the rows it would seem to be on the lane of another trunk.
+func (f *frame) misleadingPlaces(r *Route, width int) (column int, rows []int) {
 	if r.Port == nil || r.lanes == nil {
-		return false
+		return 0, nil
 	}
-	if at.x < min(f.firstLaneColumn(), r.lanes[0].right-width) {
-		return true
-	}
-	if at.y == r.lanes[0].y {
-		return false
-	}
+
 	box := f.boxes[r.to.index]
 	if r.leftwards {
 		box = f.boxes[r.from.index]
 	}
 	for _, trunk := range f.trunks {
-		if f.plan.laneRow(box, trunk) == at.y {
-			return true
+		if y := f.plan.laneRow(box, trunk); y != r.lanes[0].y {
+			rows = append(rows, y)
 		}
 	}
-	return false
+	return min(f.firstLaneColumn(), r.lanes[0].right-width), rows
 }
 
 // addTrunks draws the declared links, or else the lanes from each host that broadcasts to those that it addresses.

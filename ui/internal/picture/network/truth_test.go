@@ -80,7 +80,7 @@ func (r *reading) keyColumns() (columns map[string]int, heading string) {
 
 	columns = map[string]int{}
 	for _, m := range r.Marks[:i] {
-		columns[m.Line[0].Text] = m.X
+		columns[m.Line[1].Text] = m.X + 1 // after the padding
 	}
 	return columns, string(r.lines[r.Marks[i].Y])
 }
@@ -153,7 +153,7 @@ func (r *reading) checkLogs() string {
 	columns := map[string][]int{}
 	x := r.Marks[i-1].X
 	for _, span := range r.Marks[i-1].Line {
-		for number := range strings.SplitSeq(strings.TrimSpace(span.Text), "/") {
+		for number := range strings.SplitSeq(strings.TrimSpace(span.Text), " or ") {
 			columns[number] = append(columns[number], x+1)
 		}
 		x += network.Width(span.Text)

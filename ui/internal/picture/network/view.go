@@ -223,6 +223,7 @@ func (f *frame) build() {
 	f.addDecided()
 
 	f.addCards(contents, fits, f.addChoices())
+	f.table.addOutline()
 	f.addRowWalls()
 	f.addChips()
 	if f.plan.shape == rowShape {

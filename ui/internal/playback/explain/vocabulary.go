@@ -1,6 +1,8 @@
 package explain
 
 import (
+	"strings"
+
 	"synod/engine"
 	"synod/internal/subject"
 )
@@ -13,4 +15,13 @@ func Vocabulary(sys *engine.System) subject.Vocabulary {
 		}
 	}
 	return subject.Vocabulary{}
+}
+
+// TitleWithSystem returns a title that begins with the name of the real system that the run shows, if any.
+func TitleWithSystem(sys *engine.System, title string) string {
+	name := Vocabulary(sys).System
+	if title == "" || strings.HasPrefix(title, name) {
+		return title
+	}
+	return name + " · " + title
 }

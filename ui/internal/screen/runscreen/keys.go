@@ -122,7 +122,8 @@ func (s *Screen) baseBindings() keymap.Table {
 		keymap.New(keymap.Check, "every run", "D", "Check liveness…", s.searches.promptLiveness).Yielding().ChangesRun(),
 		keymap.New(keymap.Check, "find world", "W", "Find a state…", s.searches.promptReachability).ChangesRun(),
 		keymap.New(keymap.Check, "know", "K", "What can this node not know?", s.searches.promptKnowledge).ChangesRun(),
-		keymap.New(keymap.Check, "differs", "S", "Where the real system differs", s.setup.showSystemDifferences).InFooterIf(2, s.setup.offersSystemDifferences),
+		keymap.New(keymap.Check, "differs", "S", "Where the real system differs", s.setup.showSystemDifferences).
+			InFooterIf(2, s.setup.offersSystemDifferences).WithFooterWord("caveats"),
 
 		keymap.New(keymap.Teach, "try", "!", "Things to try…", s.challenges.openChallenges).Yielding().ChangesRun(),
 		keymap.NewNumbered(keymap.Teach, "answer", 9, "Answer the question", s.course.answerQuestion).InFooterIf(1, func() bool { return s.run.Asks() }).ChangesRun(),

@@ -46,6 +46,9 @@ func Group(pic *network.Picture, ink Palette) string {
 	for i := range pic.Links {
 		p.drawLink(&pic.Links[i])
 	}
+	for i := range pic.Outlines {
+		p.drawOutline(&pic.Outlines[i])
+	}
 	for i := range pic.Cards {
 		p.drawCard(&pic.Cards[i])
 	}
@@ -97,6 +100,21 @@ func (p *painter) colour(s network.Style) string {
 	}
 }
 
+func (p *painter) drawOutline(o *network.Outline) {
+	left := o.X*CellWidth + CellWidth/2
+	width := (o.W - 1) * CellWidth
+	height := (o.H - 1) * CellHeight
+	if o.IsOpen { // unlike a terminal, this has room below the last line of text
+		height += CellHeight / 2
+	}
+
+	colour := p.colour(network.Muted)
+	p.add(`<rect x="%d" y="%d" width="%d" height="%d" rx="6" fill="none" stroke="%s"/>`, left, o.Y*CellHeight+CellHeight/2, width, height, colour)
+	for _, y := range o.Dividers {
+		p.add(`<path d="M%d %dh%d" stroke="%s"/>`, left, y*CellHeight+CellHeight/2, width, colour)
+	}
+}
+
 func (p *painter) drawLink(l *network.Link) {
 	look := [...]string{
 		network.Idle: `stroke-width="1"`, network.Recent: `stroke-width="1.6"`, network.Trail: `stroke-width="1.8"`,
@@ -136,15 +154,15 @@ func (p *painter) drawWalls(walls []network.Wall) {
 func (p *painter) drawCard(c *network.Card) {
 	p.add(`<g data-host="%s">`, escape(string(c.Host)))
 	x, y, w, h := c.X*CellWidth, c.Y*CellHeight, c.W*CellWidth, c.H*CellHeight
-	look := `stroke="none"`
+	look := `fill="none" pointer-events="all"` // an outline may pass behind it
 	if c.Frame != network.NoFrame {
 		x, y, w, h = x+3, y+CellHeight/2, w-6, h-CellHeight
-		look = `stroke="` + p.colour(c.Style) + `" ` + [...]string{
+		look = `fill="` + p.ink.Paper + `" stroke="` + p.colour(c.Style) + `" ` + [...]string{
 			network.Light: `stroke-width="1.2"`, network.Heavy: `stroke-width="2.6"`,
 			network.Crashed: `stroke-dasharray="4 5"`, network.Unknown: `stroke-dasharray="4 5"`,
 		}[c.Frame]
 	}
-	p.add(`<rect x="%d" y="%d" width="%d" height="%d" rx="7" fill="%s" %s/>`, x, y, w, h, p.ink.Paper, look)
+	p.add(`<rect x="%d" y="%d" width="%d" height="%d" rx="7" %s/>`, x, y, w, h, look)
 	if c.Frame == network.Crashed {
 		for _, corner := range [4][2]int{{x, y}, {x + w, y}, {x, y + h}, {x + w, y + h}} {
 			p.add(`<path d="M%d %dl10 10m0-10l-10 10" stroke="%s" stroke-width="2.4"/>`, corner[0]-5, corner[1]-5, p.ink.Bad)

@@ -13,6 +13,12 @@ import (
 func Draw(c *canvas.Canvas, pic *network.Picture) {
 	drawLinks(c, pic)
 	for i := range pic.Cards {
+		clearCard(c, &pic.Cards[i])
+	}
+	for i := range pic.Outlines {
+		drawOutline(c, &pic.Outlines[i])
+	}
+	for i := range pic.Cards {
 		drawCard(c, &pic.Cards[i])
 	}
 	for _, wall := range pic.Walls {
@@ -74,11 +80,35 @@ var frames = [...][6]string{
 	network.Unknown: {"╭", "╮", "╰", "╯", "╌", "╎"},
 }
 
-func drawCard(c *canvas.Canvas, card *network.Card) {
+// clearCard blanks the cells of a card, and makes them its target.
+func clearCard(c *canvas.Canvas, card *network.Card) {
 	c = c.Aim(network.Target{Host: card.Host})
 	for y := range card.H {
 		c.HLine(card.X, card.Y+y, card.W, " ", canvas.Plain)
 	}
+}
+
+func drawOutline(c *canvas.Canvas, o *network.Outline) {
+	right := o.X + o.W - 1
+	across := func(y int, leftEnd, rightEnd string) {
+		c.HLine(o.X, y, o.W, "─", canvas.Muted)
+		c.Put(o.X, y, leftEnd, canvas.Muted)
+		c.Put(right, y, rightEnd, canvas.Muted)
+	}
+
+	c.VLine(o.X, o.Y, o.H, "│", canvas.Muted)
+	c.VLine(right, o.Y, o.H, "│", canvas.Muted)
+	across(o.Y, "╭", "╮")
+	for _, y := range o.Dividers {
+		across(y, "├", "┤")
+	}
+	if !o.IsOpen {
+		across(o.Y+o.H-1, "╰", "╯")
+	}
+}
+
+func drawCard(c *canvas.Canvas, card *network.Card) {
+	c = c.Aim(network.Target{Host: card.Host})
 	if card.Frame != network.NoFrame {
 		drawFrame(c, card)
 	}
