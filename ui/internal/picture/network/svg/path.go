@@ -53,6 +53,12 @@ func simplify(path network.Path, emit func(network.Point)) {
 			farthest, greatest = i, distance
 		}
 	}
+
+	// A loop, such as the hash ring, has no chord to measure from.
+	if isLoop := len(path) > 2 && math.Hypot(dx, dy) < tolerance; isLoop {
+		farthest = len(path) / 2
+	}
+
 	if farthest == 0 {
 		emit(last)
 		return
