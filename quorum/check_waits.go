@@ -270,10 +270,14 @@ func (s *settings) describeCapacity(w *engine.World, v view, write, read operati
 // describeCoordinators says through which nodes requests like write and read can get their quorums, and
 // reports whether cut links leave out a client or a running node.
 func (s *settings) describeCoordinators(w *engine.World, v view, write, read operation) (text string, isDivided bool) {
+	lacksQuorum := func(id engine.NodeID) bool {
+		return s.shortfallAt(w, v, id, write) != nil || s.shortfallAt(w, v, id, read) != nil
+	}
+
 	var able, unable, stranded []engine.NodeID
 	for _, id := range s.shape.Nodes {
 		switch {
-		case s.hasClient(w, id) && s.shortfallAt(w, v, id, write) == nil && s.shortfallAt(w, v, id, read) == nil:
+		case s.hasClient(w, id) && !lacksQuorum(id):
 			able = append(able, id)
 		case w.Up(id):
 			unable = append(unable, id)
@@ -293,6 +297,8 @@ func (s *settings) describeCoordinators(w *engine.World, v view, write, read ope
 	switch {
 	case stranded != nil:
 		text += ", which " + prose.List(displayNames(w, stranded)) + " cannot reach"
+	case unable != nil && !slices.ContainsFunc(unable, lacksQuorum):
+		text += ". No client reaches " + prose.ListWith(displayNames(w, unable), "or")
 	case unable != nil:
 		text += ", but not via " + prose.ListWith(displayNames(w, unable), "or")
 	}

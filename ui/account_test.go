@@ -108,3 +108,14 @@ func TestLetterNamesSurviveStartingOver(t *testing.T) {
 		t.Errorf("got the recording\n%s\nwant IDs and no names", text)
 	}
 }
+
+func TestPartitionSaysWhomItReallyAffects(t *testing.T) {
+	experiment(t, "quorum r=1 w=1", Simulation{Seed: 1}, func(p *program) {
+		p.press("space").runCommands("partition B C").expectWrapped("No client reaches B or C.")
+		p.runCommands("heal", "crash B", "partition B").expectWrapped("so it changes nothing yet.")
+	})
+	experiment(t, "raft", Simulation{Seed: 3}, func(p *program) {
+		p.press("space").stepUntilIdle().runCommands("partition c1")
+		p.expectWrapped("c1 is cut off from " + string(p.leader()) + ". The leader")
+	})
+}

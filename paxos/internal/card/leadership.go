@@ -56,7 +56,14 @@ func (l Leadership) Describe(r *progress.Report) {
 	if serving[0].canCommit() {
 		sentences = append([]string{ability}, l.describeFormerLeaders()...)
 	}
-	r.Capacity = strings.Join(append(sentences, l.describeStranded(serving)...), " ")
+
+	// A majority is no comfort if it serves nobody.
+	if stranded, servesClient := l.describeStranded(serving); servesClient {
+		sentences = append(sentences, stranded...)
+	} else {
+		sentences = append(stranded, sentences...)
+	}
+	r.Capacity = strings.Join(sentences, " ")
 	r.CapacityFirst = true
 }
 
@@ -110,26 +117,29 @@ func (l Leadership) describeFormerLeaders() (sentences []string) {
 }
 
 // describeStranded returns a sentence about the followers and clients that reach none of the serving
-// servers, if there are any.
-func (l Leadership) describeStranded(serving []Contender) []string {
+// servers, if there are any. It reports whether some client is served, or there is none to serve.
+func (l Leadership) describeStranded(serving []Contender) (sentences []string, servesClient bool) {
 	w := l.World
 
 	var stranded []string
+	hasClient := false
 	for _, node := range w.System().Nodes() {
 		isFollower := slices.ContainsFunc(l.Contenders, func(c Contender) bool { return c.ID == node.ID && !c.Leads })
 		isClient := w.System().Role(node.ID).Client && w.Up(node.ID)
 		isServed := slices.ContainsFunc(serving, func(c Contender) bool { return w.Connected(node.ID, c.ID) })
+		hasClient = hasClient || isClient
+		servesClient = servesClient || (isClient && isServed)
 		if (isFollower || isClient) && !isServed {
 			stranded = append(stranded, Name(w, node.ID))
 		}
 	}
 	if stranded == nil {
-		return nil
+		return nil, true
 	}
 
 	from := "any possible leader"
 	if serving[0].canCommit() {
 		from = Name(w, serving[0].ID)
 	}
-	return []string{fmt.Sprintf("%s %s cut off from %s.", prose.List(stranded), prose.Plural(len(stranded), "is", "are"), from)}
+	return []string{fmt.Sprintf("%s %s cut off from %s.", prose.List(stranded), prose.Plural(len(stranded), "is", "are"), from)}, servesClient || !hasClient
 }

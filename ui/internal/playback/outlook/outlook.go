@@ -60,6 +60,10 @@ type Consequence struct {
 // repair or a surprise.
 func Describe(before, after *engine.World, c engine.Choice) Consequence {
 	consequence := describeStep(before, after, c)
+	isCut := c.Verb == engine.PartitionHosts || c.Verb == engine.CutLink
+	if isCut && cutsOnlyDownHosts(before, after) {
+		consequence.Text = join("It cuts off only what is down, so it changes nothing yet.", consequence.Text)
+	}
 	if c.Verb == engine.PartitionHosts && hasOtherCuts(after, c) {
 		consequence.Text = join(consequence.Text, "Earlier cuts remain.")
 	}
@@ -86,6 +90,15 @@ func FindSurprise(before, after *engine.World) progress.Surprise {
 		}
 	}
 	return progress.Surprise{}
+}
+
+// cutsOnlyDownHosts reports whether a step has cut links, none of which joins two running hosts or carries a
+// message that could have arrived.
+func cutsOnlyDownHosts(before, after *engine.World) bool {
+	cuts := slices.DeleteFunc(slices.Clone(after.Cuts()), func(link [2]engine.HostID) bool { return before.Cut(link[0], link[1]) })
+	isInUse := func(link [2]engine.HostID) bool { return after.HostUp(link[0]) && after.HostUp(link[1]) }
+	isStopped := func(e engine.Envelope) bool { return before.Blocked(e.Message) == "" && after.Blocked(e.Message) != "" }
+	return len(cuts) > 0 && !slices.ContainsFunc(cuts, isInUse) && !slices.ContainsFunc(after.Flight(), isStopped)
 }
 
 // hasOtherCuts reports whether w has cut links besides those of a partition.
