@@ -75,7 +75,7 @@ func (f *frame) drawStatusLine(c *canvas.Canvas) {
 	}
 	if system != "" && canvas.Width(title) > room-statusWidth(items) {
 		title = system
-		if room-statusWidth(items) >= canvas.Width(system+statusSeparator)+minTitleWidth {
+		if f.Run.Scenario == "" && room-statusWidth(items) >= canvas.Width(system+statusSeparator)+minTitleWidth {
 			title += statusSeparator + f.Run.View.Title
 		}
 	}
@@ -183,6 +183,10 @@ func (f *frame) playbackBadge(cluster []network.StatusItem) (string, canvas.Styl
 
 // statusItems returns all parts of the status line, from left to right.
 func (f *frame) statusItems(cluster []network.StatusItem) (items []statusItem) {
+	// A script opens with its title, unless a system's name and a warning leave no room for the quorum sizes.
+	isCrowded := f.Run.Network().SystemName() != "" && len(cluster) > 0 && cluster[0].Condition == network.AtRisk
+	opensWithTitle := f.Run.View.Point.Parent == nil && !f.Run.Timed() && !isCrowded
+
 	var contradicted []string
 	for _, c := range cluster {
 		item := statusItem{long: c.Long, short: c.Short, rank: rankCluster}
@@ -199,7 +203,7 @@ func (f *frame) statusItems(cluster []network.StatusItem) (items []statusItem) {
 			item.rank = rankCondition
 		case f.plan.form != frameForm && f.plan.outcome() == nil:
 			continue
-		case c.Short == nil, f.Run.View.Point.Parent == nil && !f.Run.Timed(): // a script opens with its title
+		case c.Short == nil, opensWithTitle:
 			item.rank = rankDetail
 		}
 		items = append(items, item)

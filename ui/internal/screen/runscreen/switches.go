@@ -61,6 +61,7 @@ func (s *switches) toggleClients() tea.Cmd {
 
 // announceSwitch reports the new value of a switch.
 func (s *switches) announceSwitch(name string) tea.Cmd {
+	s.run.Turn++ // another step may be next now
 	s.host.SetStatus(fmt.Sprintf(msgSwitch, name+" "+switchValues(s.run)[name]))
 	return nil
 }
