@@ -184,7 +184,7 @@ func (f *frame) playbackBadge(cluster []network.StatusItem) (string, canvas.Styl
 // statusItems returns all parts of the status line, from left to right.
 func (f *frame) statusItems(cluster []network.StatusItem) (items []statusItem) {
 	// A script opens with its title, unless a system's name and a warning leave no room for the quorum sizes.
-	isCrowded := f.Run.Network().SystemName() != "" && len(cluster) > 0 && cluster[0].Condition == network.AtRisk
+	isCrowded := f.Run.Network().SystemName() != "" && len(cluster) > 0 && cluster[0].Condition != network.NoCondition
 	opensWithTitle := f.Run.View.Point.Parent == nil && !f.Run.Timed() && !isCrowded
 
 	var contradicted []string
