@@ -14,7 +14,7 @@ import (
 	"synod/ui/show"
 )
 
-// cardsChart is the name of the chart that stands in for a history where a protocol has none.
+// cardsChart is the name of the chart that replaces a history where a protocol has none.
 const cardsChart = "state"
 
 // logMargin is how many entries such a chart has before and after the end of the shorter run's logs.

@@ -9,7 +9,7 @@ import (
 // Name returns the name that the picture has for a node or a host. Call it when a sentence is built: in a
 // finished one, a node cannot be told from a value with the same spelling.
 //
-// A node that shares its host goes by the host's name, unless the user has named it. An ID without a digit
+// A node that shares its host has the host's name, unless the user has named it. An ID without a digit
 // may be an ordinary word, such as "a" or "leader", and stays.
 func Name(sys *engine.System, id engine.NodeID) string {
 	name := sys.Protocol().NodeName(id)

@@ -37,7 +37,7 @@ type Run struct {
 	crashed  []engine.NodeID   // the hosts that are down because of the user
 	skipped  []*timeline.Point // the script's inputs that were left out
 	withheld string            // a message that the script kept back while a request timed out, or ""
-	differs  bool              // it has ended otherwise than the script
+	differs  bool              // its ending differs from the script's
 }
 
 // phase is how far a run has got with its script.

@@ -52,7 +52,7 @@ func (c *Comparison) Exhibit(f *runview.Frame) *exhibit.Exhibit {
 	return e
 }
 
-// describeRun returns the picture of run i. A list of differences only stands in for networks that do not fit.
+// describeRun returns the picture of run i. A list of differences only replaces networks that do not fit.
 func (c *Comparison) describeRun(f *runview.Frame, i int, kind pictureKind) exhibit.Panel {
 	v := c.view.View[i]
 	v.Rows = nil

@@ -196,7 +196,7 @@ func (s *Screen) selectFirst(key string) tea.Cmd {
 func (s *Screen) selectLast() tea.Cmd { return s.moveSelection(len(s.items)) }
 
 // cycleTopic selects the first item of the next or previous topic, wrapping around. In a list with one
-// topic, it goes by groups. It ends a search.
+// topic, it moves between groups. It ends a search.
 func (s *Screen) cycleTopic(by int) tea.Cmd {
 	if s.filter != "" {
 		s.setFilter("")
