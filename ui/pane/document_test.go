@@ -1,10 +1,11 @@
-package pane
+package pane_test
 
 import (
 	"strings"
 	"testing"
 
 	"synod/engine"
+	"synod/ui/pane"
 )
 
 // A document is printed in full and within the given width.
@@ -15,7 +16,7 @@ func TestPrint(t *testing.T) {
 		engine.Plot{Title: "rising", Values: []float64{1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20}, From: "0 ms", To: "9 ms"},
 	}
 	for _, width := range []int{24, 40, 80} {
-		text := Print(doc, width, false)
+		text := pane.Print(doc, width, false)
 		lines := strings.Split(strings.TrimSuffix(text, "\n"), "\n")
 		if last := lines[len(lines)-1]; !strings.HasPrefix(strings.TrimSpace(last), "0 ms") || !strings.HasSuffix(last, "9 ms") || strings.Contains(text, "more below") {
 			t.Errorf("width %d: want the text to end with the plot's axis, got:\n%s", width, text)

@@ -1,4 +1,4 @@
-package pane
+package pane_test
 
 import (
 	"strings"
@@ -6,11 +6,12 @@ import (
 
 	"synod/engine"
 	"synod/ui/canvas"
+	"synod/ui/pane"
 )
 
-func drawNode(v *View, w, h int) string {
+func drawNode(v *pane.View, w, h int) string {
 	c := canvas.New(w, h, canvas.Mono(), false)
-	Node(c, v)
+	pane.Node(c, v)
 	return c.String()
 }
 
@@ -43,12 +44,12 @@ func TestDocument(t *testing.T) {
 		engine.Bars{Title: "load", Bars: []engine.Bar{{Label: engine.Span{Text: "P1", Node: "P1"}, Value: 3}, {Label: engine.Span{Text: "P2", Node: "P2"}, Value: 1.5}}},
 	}
 	c := canvas.New(44, 34, canvas.Mono(), false)
-	Document(c, doc, v)
+	pane.Document(c, doc, v)
 	checkGolden(t, "document", c.String())
-	if got := c.At(findText(t, c, "A1")); got != NodeTarget("A1") {
+	if got := c.At(findText(t, c, "A1")); got != pane.NodeTarget("A1") {
 		t.Errorf("a click on A1 hits %v, want A1", got)
 	}
 	for w := range 40 {
-		Document(canvas.New(w, 5, canvas.Mono(), false), doc, v)
+		pane.Document(canvas.New(w, 5, canvas.Mono(), false), doc, v)
 	}
 }

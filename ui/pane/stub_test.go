@@ -1,4 +1,4 @@
-package pane
+package pane_test
 
 import (
 	"flag"
@@ -11,6 +11,7 @@ import (
 	"synod/engine"
 	"synod/internal/testenv"
 	"synod/ui/canvas"
+	"synod/ui/pane"
 )
 
 var update = flag.Bool("update", false, "regenerate the golden files")
@@ -99,9 +100,9 @@ func (sys stubSystem) world(t testing.TB) *engine.World {
 }
 
 // viewAfter takes the given choices and returns a view of the result.
-func viewAfter(t testing.TB, w *engine.World, lines ...string) *View {
+func viewAfter(t testing.TB, w *engine.World, lines ...string) *pane.View {
 	t.Helper()
-	v := &View{World: w}
+	v := &pane.View{World: w}
 	for _, l := range lines {
 		c, err := engine.ParseChoice(l)
 		if err != nil {
@@ -114,14 +115,14 @@ func viewAfter(t testing.TB, w *engine.World, lines ...string) *View {
 		v.Before, v.Step, v.World = v.World, s, s.World()
 	}
 	for _, c := range v.World.Enabled(&engine.Menu{}, nil) {
-		v.Rows = append(v.Rows, Row{Choice: c})
+		v.Rows = append(v.Rows, pane.Row{Choice: c})
 	}
 	v.Selected = -1
 	return v
 }
 
 // selectChoice selects the row of a choice.
-func (v *View) selectChoice(t testing.TB, line string) *View {
+func selectChoice(t testing.TB, v *pane.View, line string) *pane.View {
 	t.Helper()
 	for i, r := range v.Rows {
 		if r.Choice.Line() == line {
@@ -133,9 +134,9 @@ func (v *View) selectChoice(t testing.TB, line string) *View {
 	return nil
 }
 
-func drawPicture(v *View, w, h int) string {
+func drawPicture(v *pane.View, w, h int) string {
 	c := canvas.New(w, h, canvas.Mono(), false)
-	Cluster(c, v)
+	pane.Cluster(c, v)
 	return c.String()
 }
 
@@ -147,13 +148,13 @@ var (
 )
 
 // paxosRun returns a view of a Paxos-like run with a crash, a cut link and messages in flight.
-func paxosRun(t testing.TB) *View {
+func paxosRun(t testing.TB) *pane.View {
 	w := paxosLike.world(t)
 	v := viewAfter(t, w,
 		"call A1 send P1 tell 1.P1 pear", "call A1 send L1 tell 1.P1 pear", "call P2 send A1 ask 2.P2",
 		"call P1 send A3 ask 1.P1", "crash A3", "cut P1 A2", "call A2 send P2 tell 2.P2 1.P1 pear", "call A2 set 2.P2")
 	v.Node = "A2"
-	return v.selectChoice(t, "deliver A2>P2 tell 2.P2 (1.P1 pear)")
+	return selectChoice(t, v, "deliver A2>P2 tell 2.P2 (1.P1 pear)")
 }
 
 func checkGolden(t *testing.T, name, got string) {
@@ -178,13 +179,13 @@ func checkGolden(t *testing.T, name, got string) {
 
 func TestNothingIsDrawnOutside(t *testing.T) {
 	ring := viewAfter(t, ringLike.world(t), "call dev5 send c2 put-ok r1", "crash dev2", "cut dev1 c1")
-	for _, v := range []*View{paxosRun(t), ring} {
+	for _, v := range []*pane.View{paxosRun(t), ring} {
 		for w := 0; w < 90; w += 7 {
 			for h := 0; h < 30; h += testenv.Pick(3, 1) {
 				c := canvas.New(w+2, h+2, canvas.Mono(), false)
 				in := c.In(canvas.Rect{X: 1, Y: 1, W: w, H: h})
-				Cluster(in, v)
-				Node(in, v)
+				pane.Cluster(in, v)
+				pane.Node(in, v)
 				checkBorderIsBlank(t, c, w+2, h+2)
 			}
 		}
@@ -204,17 +205,6 @@ func checkBorderIsBlank(t *testing.T, c *canvas.Canvas, w, h int) {
 }
 
 // findText returns the position of text on the canvas.
-func findText(t *testing.T, c *canvas.Canvas, text string) (x, y int) {
-	t.Helper()
-	for y, line := range strings.Split(c.String(), "\n") {
-		if before, _, ok := strings.Cut(line, text); ok {
-			return canvas.Width(before), y
-		}
-	}
-	t.Fatalf("missing %q", text)
-	return 0, 0
-}
-
 func TestHostileTextStaysInItsCells(t *testing.T) {
 	k := paxosLike
 	k.fields = []engine.Field{{ID: "evil", Text: "a\x1b[2Jb\u202e世界" + strings.Repeat("x", 300)}}

@@ -1,4 +1,4 @@
-package picture
+package picture_test
 
 import (
 	"slices"
@@ -8,6 +8,7 @@ import (
 
 	"synod/engine/script"
 	"synod/presets"
+	"synod/ui/internal/solve/problem/picture"
 	"synod/ui/internal/solve/textbook/vectors"
 	"synod/ui/run"
 )
@@ -21,22 +22,26 @@ func TestRightAnswersOnPairsOfVectorsAgreeWithSolver(t *testing.T) {
 	}
 	var orders []vectors.Order
 	for _, c := range story.Cards {
-		g, ok := comparisonOf(c.Card)
-		if !ok || c.Kind != run.Asking || !strings.Contains(c.Entry.Text, "Which one is newer?") {
+		if !strings.HasPrefix(c.Diagram, "compare ") || c.Kind != run.Asking || !strings.Contains(c.Entry.Text, "Which one is newer?") {
 			continue
 		}
+		lines := picture.OfCard(c.Card).Text()
+		columns := strings.Fields(lines[0])[1:]
+		var names [2]string
 		var counts [2][]int
-		for row, cells := range g.cells {
-			for _, cell := range cells {
-				count, _ := strconv.Atoi(strings.TrimSpace(cell.Text))
+		for row, line := range lines[1:] {
+			cells := strings.Split(line, "[") // as in "rice [ 1 ][ 1 ][ 0 ]"
+			names[row] = strings.TrimSpace(cells[0])
+			for _, cell := range cells[1:] {
+				count, _ := strconv.Atoi(strings.Trim(cell, " ]"))
 				counts[row] = append(counts[row], count)
 			}
-			if vector := (vectors.Set{Components: g.columns}).Format(counts[row]); !strings.Contains(strings.ToLower(c.Entry.Text), strings.ToLower(g.names[row]+" has "+vector)) {
-				t.Errorf("got the question %q, want %s with the picture's %s", c.Entry.Text, g.names[row], vector)
+			if vector := (vectors.Set{Components: columns}).Format(counts[row]); !strings.Contains(strings.ToLower(c.Entry.Text), strings.ToLower(names[row]+" has "+vector)) {
+				t.Errorf("got the question %q, want %s with the picture's %s", c.Entry.Text, names[row], vector)
 			}
 		}
 		order := vectors.Compare(counts[0], counts[1]).Order()
-		want := map[vectors.Order]string{vectors.After: g.names[0] + " is newer", vectors.Before: g.names[1] + " is newer", vectors.Concurrent: "concurrent"}[order]
+		want := map[vectors.Order]string{vectors.After: names[0] + " is newer", vectors.Before: names[1] + " is newer", vectors.Concurrent: "concurrent"}[order]
 		right := c.Entry.Answers[slices.IndexFunc(c.Entry.Answers, func(a script.Answer) bool { return a.Right })]
 		if !strings.Contains(strings.ToLower(right.Text), want) {
 			t.Errorf("%s: got the right answer %q, want %q", c.Entry.Text, right.Text, want)

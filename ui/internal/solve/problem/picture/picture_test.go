@@ -1,10 +1,11 @@
-package picture
+package picture_test
 
 import (
 	"encoding/xml"
 	"strings"
 	"testing"
 
+	"synod/ui/internal/solve/problem/picture"
 	"synod/ui/internal/solve/textbook/notation"
 )
 
@@ -37,10 +38,10 @@ A       B       C        event
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got := "\n" + strings.Join(Of(p).Text(), "\n"); got != want {
+		if got := "\n" + strings.Join(picture.Of(p).Text(), "\n"); got != want {
 			t.Errorf("%s\ngot:%s\nwant:%s", problem, got, want)
 		}
-		if svg := Solved(p).SVG(); xml.Unmarshal([]byte(svg), new(struct{})) != nil || strings.Contains(svg, "%!") {
+		if svg := picture.Solved(p).SVG(); xml.Unmarshal([]byte(svg), new(struct{})) != nil || strings.Contains(svg, "%!") {
 			t.Errorf("%s: got\n%s\nwant well-formed SVG", problem, svg)
 		}
 	}
