@@ -149,7 +149,7 @@ func TestCaptionHasNeitherSourceNorRepeatedResult(t *testing.T) {
 }
 
 func TestCompactCardWithADecisionStillNamesItsSide(t *testing.T) {
-	openPresetWith(t, 80, 24, "sloppy-quorum", Options{Layout: "network"}).stepTo(3).expect("hint for B  put acks", "▸A", "side A E F")
+	openPresetWith(t, 80, 24, "sloppy-quorum", Options{Layout: "network"}).stepTo(3).expect("hint for B  put acks", "✂A", "side A E F")
 }
 
 // expectOnPages turns to the last page of the text, and checks that the pages have each paragraph in full.

@@ -49,6 +49,9 @@ func narrationLines(v *View, w int) (earlier, answered, asked []line) {
 func entryLines(v *View, e *script.Entry, w int) []line {
 	switch e.Kind {
 	case script.Chapter:
+		if v.Terse && v.Point.Parent != nil { // under the picture, a bare title would read as its caption
+			return wrapLine(line{text: "Next chapter: " + cleanParagraphs(e.Text), ink: canvas.Frame}, w, false)
+		}
 		return wrapLine(line{text: cleanParagraphs(e.Text), ink: canvas.Select.Bold()}, w, false)
 	case script.Narrate:
 		if v.ForViewer {

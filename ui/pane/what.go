@@ -3,6 +3,7 @@ package pane
 import (
 	"strings"
 
+	"synod/engine/script"
 	"synod/ui/canvas"
 	"synod/ui/show"
 )
@@ -211,6 +212,12 @@ func newWhatContent(v *View, w int) *whatContent {
 		} else {
 			a.cite = t.Cite()
 		}
+	}
+
+	// The next chapter is announced after the step that ends this one.
+	if v.Terse && len(v.Script) == 1 && v.Script[0].Kind == script.Chapter {
+		a.blocks[reasonBlock].lines = append(a.blocks[reasonBlock].lines, a.blocks[narrationBlock].lines...)
+		a.blocks[narrationBlock].lines = nil
 	}
 	return a
 }

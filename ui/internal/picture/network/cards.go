@@ -98,19 +98,17 @@ func (f *frame) lookOfCard(c *content) cardLook {
 		}
 	}
 
-	if last := f.lastChoice(); look.frame == Light && isOnCard(last.Actor()) && actsOnHost(last) {
-		look.edge = c.hue
-		wouldLookLikeLeader := f.plan.shape == rowShape && f.hasLeaders()
-		if !wouldLookLikeLeader {
-			look.frame = Heavy
-			look.name |= Filled
-		}
+	if look.frame == Light && f.isActor(c.host) {
+		look.name |= Filled
+		outline(c.hue)
 	}
 
 	note := &f.notes[c.host.index]
 	if note.decided != "" && !c.down {
-		look.frame = Heavy
 		look.edge = Good
+		if !f.hasFocus {
+			look.frame = Heavy
+		}
 		if c.state == "" {
 			look.state = Span{Text: "★ " + note.decided, Style: Good | Bold}
 		}
@@ -153,6 +151,10 @@ func (f *frame) lookOfState(c *content) cardLook {
 	case c.leads:
 		look = cardLook{frame: Heavy, edge: c.hue, name: c.hue | Filled | Bold, unmarkedState: c.state}
 		look.state = Span{Text: leaderMark + c.state, Style: c.hue | Bold}
+		if f.hasFocus { // its crown and its colour suffice
+			look.frame = Light
+			look.name &^= Filled
+		}
 
 	case c.hue != Plain && c.host.group == f.peers:
 		look.state.Style = c.hue | Bold
@@ -251,8 +253,11 @@ func (e *edge) add(card *Card, style Style, texts ...string) bool {
 func (f *frame) addTab(card *Card, c *content, look cardLook) {
 	card.Frame = NoFrame
 	style := look.tabColour(c) | Filled
-	if style.Role() == Muted && f.isBystander(c.host) {
+	switch {
+	case style.Role() == Muted && (f.isBystander(c.host) || (f.hasFocus && c.down)):
 		style = Muted
+	case f.hasFocus && look.name&Filled == 0 && look.edge != Danger:
+		style = c.hue
 	}
 
 	sign := Span{Text: " ", Style: style}
@@ -260,7 +265,7 @@ func (f *frame) addTab(card *Card, c *content, look cardLook) {
 	case key != "":
 		sign = Span{Text: sanitize(key), Style: Select | Filled | Bold}
 	case c.down:
-		sign = Span{Text: "✗", Style: Danger | Filled | Bold}
+		sign = Span{Text: "✗", Style: Danger | Bold | style&Filled}
 	case c.leads:
 		sign.Text = "♛"
 	}

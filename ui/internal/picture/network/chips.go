@@ -27,7 +27,8 @@ type chipDraft struct {
 }
 
 // addChips gives every message a label if there is room, and else a dot. What has just been refused
-// comes before new labels, and what has just arrived or been lost after them.
+// comes before new labels, and what has just arrived or been lost after them. Messages that are out of
+// focus get the room that is left.
 func (f *frame) addChips() {
 	drafts := f.newDrafts()
 	berths := f.plan.berths
@@ -39,23 +40,30 @@ func (f *frame) addChips() {
 	}
 	f.addArrival(true)
 	f.addSlotRanges(drafts)
-	for _, repeats := range []bool{false, true} {
-		for _, d := range drafts {
-			if !d.placed && f.deservesLabel(d, repeats) {
-				f.placeLabel(d)
-			}
-		}
-	}
+	f.placeLabels(drafts, func(d *chipDraft) bool { return !f.isOutOfFocus(&d.message) })
 	f.addArrival(false)
 	f.addLosses()
+	f.placeLabels(drafts, func(d *chipDraft) bool { return f.isOutOfFocus(&d.message) })
 	f.addDelayNotes(drafts)
 	f.moveOntoLanes(drafts)
 
 	drafts = slices.DeleteFunc(drafts, func(d *chipDraft) bool { return d.placed })
 	if f.countsMessages() {
-		drafts = f.addCounts(drafts)
+		f.addCounts(drafts)
+	} else {
+		f.addDots(drafts)
 	}
-	f.addDots(drafts)
+}
+
+// placeLabels labels the chosen messages. Each different label gets a place before any is repeated.
+func (f *frame) placeLabels(drafts []*chipDraft, isChosen func(*chipDraft) bool) {
+	for _, repeats := range []bool{false, true} {
+		for _, d := range drafts {
+			if !d.placed && isChosen(d) && f.deservesLabel(d, repeats) {
+				f.placeLabel(d)
+			}
+		}
+	}
 }
 
 // addSlotRanges gives one label to the resting messages of one kind that a link carries for many slots.
@@ -213,7 +221,7 @@ func (f *frame) formsFor(look *messageLook, r *Route) []labelForm {
 	case r.lanes == nil:
 		limit = max(22, f.plan.area.W/3)
 	case r.Port != nil:
-		limit = f.plan.gutter.W - max(minTravel, f.plan.gutter.W/6)
+		limit = f.plan.gutter.W - max(minTravel, f.plan.gutter.W/8)
 		forms = append(f.namedForms(look, r, limit), forms...)
 	}
 	for i, form := range forms {
@@ -359,6 +367,7 @@ func (f *frame) commitChip(chip Chip, drafts ...*chipDraft) {
 	f.addIdleLink(d.route)
 	way := f.passablePart(d.route)
 	switch {
+	case f.isOutOfFocus(&d.message):
 	case d.tier == nextTier:
 		f.lightLink(d.route, d.route.Path, d.look.hue, Selected)
 	case d.progress >= 0 && !d.route.Square && !d.look.quiet:

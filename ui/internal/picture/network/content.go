@@ -51,10 +51,9 @@ type row struct {
 	isKeyHeading bool   // it names that key
 	counters     int    // the number of components of the vector with which its value starts
 
-	spoken  string // the value in words
-	chosen  bool   // its vote is chosen
-	empty   bool   // it has no value, or counts nothing
-	isTally bool   // its short form needs no label
+	spoken string // the value in words
+	chosen bool   // its vote is chosen
+	empty  bool   // it has no value, or counts nothing
 }
 
 // optionalRank is the rank of a row that is shown only if there is room to spare.
@@ -90,7 +89,8 @@ func (n *Network) readContents(v *View, f *frame) []*content {
 		cards[i] = r.readNodes(v.World, h)
 	}
 	if f != nil {
-		r.notation, r.showsMatch = n.notationFor(f.plan), true
+		r.notation = n.notationFor(f.plan)
+		r.showsMatch = n.words.System == "" || f.plan.isRoomy() // it is a detail of Raft, not of a system's service
 	}
 	contents := make([]*content, len(n.hosts))
 	for i, h := range n.hosts {
@@ -162,7 +162,7 @@ func (r *reader) buildContent(w *engine.World, h *host, cards []nodeCard) *conte
 			demote(c.rows[first:])
 		}
 	}
-	if r.isClockSkewed(w, h) {
+	if r.isClockSkewed(w, h) && !h.isIdle {
 		r.addRow(c, w, &cards[0], &engine.Row{Label: "clock", Text: itoa(int(w.Clock(h.id))), Rank: 1})
 	}
 	if len(cards) > 1 { // rows that come and go follow those that stay, so that no row jumps

@@ -21,27 +21,41 @@ func (f *frame) isOverdue(d *chipDraft) bool {
 }
 
 // addCounts writes the number of such messages on each link. Those whose lane is full are counted once for
-// the whole picture. It returns the messages for which not even that has room.
-func (f *frame) addCounts(drafts []*chipDraft) []*chipDraft {
-	isPlaced := func(d *chipDraft) bool { return d.placed }
+// the whole picture.
+func (f *frame) addCounts(drafts []*chipDraft) {
 	for _, d := range drafts {
 		if !d.placed && d.route.Port != nil {
 			f.placeCount(slices.DeleteFunc(slices.Clone(drafts), func(other *chipDraft) bool { return !f.shareLane(d, other) }))
 		}
 	}
 
-	rest := slices.DeleteFunc(drafts, isPlaced)
-	if len(rest) == 0 || len(f.pic.Chips) == 0 {
-		return rest
+	for _, d := range drafts {
+		if !d.placed {
+			f.pic.Undrawn = append(f.pic.Undrawn, d.Envelope)
+		}
 	}
-	long := Line{{Text: prose.Count(len(rest), "more message", "more messages"), Style: Muted}}
-	if !f.addGutterNote([]Line{long}, true) && !f.addGutterNote([]Line{long}, false) {
-		return rest
+	if f.pic.Undrawn != nil {
+		f.addUndrawnCount()
 	}
-	for _, d := range rest {
-		f.joinChip(d)
+}
+
+// addUndrawnCount writes the number of messages without a chip, away from the links if there is room.
+func (f *frame) addUndrawnCount() {
+	count := len(f.pic.Undrawn)
+	others := prose.Count(count, "other message", "other messages")
+
+	var forms []Line
+	for _, text := range []string{others + " in flight", others, itoa(count) + " more"} {
+		forms = append(forms, Line{{Text: text, Style: Muted}})
 	}
-	return nil
+	if f.addGutterNote(forms[:2], true) || f.addGutterNote(forms, false) {
+		return
+	}
+
+	shortest := forms[len(forms)-1]
+	if at, found := f.room.findNear(f.plan.gutter.X, f.plan.h-1, shortest.Width(), nil); found {
+		f.addMark(Mark{Text: Text{at.x, at.y, shortest}})
+	}
 }
 
 // shareLane reports whether two messages are on one link, or wait in front of one sender at a partition.
@@ -55,17 +69,17 @@ func (f *frame) placeCount(group []*chipDraft) {
 	d.look = f.currentLook(d)
 
 	count := itoa(len(group))
-	texts := []string{count + " in flight"}
+	texts := []string{prose.Count(len(group), "message", "messages") + " in flight", count + " in flight"}
 	isLabelled := slices.ContainsFunc(f.pic.Chips, func(c Chip) bool { return c.Route == d.route })
 	switch {
 	case f.leavesMajority(d.from, d.to): // it would suggest that the sender is cut off
 		return
 	case f.areSeparated(d.from, d.to): // its lane does not lead to its receiver
-		texts = []string{count + " cut off"}
+		texts = []string{prose.Count(len(group), "message", "messages") + " cut off", count + " cut off"}
 	case isLabelled:
-		texts = []string{count + " more", "+" + count}
+		texts = []string{count + " more in flight"}
 	case len(group) == 1:
-		texts = []string{f.formsFor(d.look, d.route)[0].String(), d.look.name, texts[0]}
+		texts = []string{f.formsFor(d.look, d.route)[0].String(), d.look.name, count + " in flight"}
 	}
 
 	tip := Span{Text: arrowFor(d.route.heading(), f.ASCII), Style: Muted | Arrow}

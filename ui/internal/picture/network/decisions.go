@@ -48,7 +48,13 @@ func (f *frame) readNotes() []cardNote {
 	if !f.hidesOutcome() && !f.hidden.has(quorumsName) {
 		f.overlap = f.tracker.Quorums(f.At)
 	}
-	f.noteQuorums(notes)
+
+	// The overlap of quorums is the subject of the store and of Paxos. Elsewhere, old quorums would seem to be
+	// about the current request.
+	isAboutOverlap := f.extras.hasTable || (!f.hasLogs() && f.words.System == "")
+	if isAboutOverlap || f.isQuorumNews() {
+		f.noteQuorums(notes)
+	}
 
 	// The steps come newest first, so a host keeps the first note that it is offered.
 	isFinal := make([]bool, len(f.hosts))
@@ -75,7 +81,8 @@ func (f *frame) readNotes() []cardNote {
 
 		for _, id := range f.newMembers(s.Step) {
 			note := notes[f.byID[id].index]
-			if slices.Contains(f.overlap.Both(), id) && f.lastChoice().Verb != engine.CrashHost {
+			isOutshone := f.lastChoice().Verb == engine.CrashHost || (f.hasFocus && !s.fresh)
+			if slices.Contains(f.overlap.Both(), id) && !isOutshone {
 				note.style = Select | Filled | Bold
 				note.frame = Select
 				note.compared = strings.Fields(f.displayText(f.overlap.Read.Value))
@@ -98,7 +105,7 @@ func (f *frame) fadeOldNote(note cardNote) (faded cardNote, isShown bool) {
 	if f.Running || !isOld {
 		return note, true
 	}
-	if f.plan.shape == rowShape && !note.refusal { // it would seem to be about the card's current tally
+	if f.hasFocus { // it would seem to be about the card's current tally
 		return note, false
 	}
 
@@ -162,7 +169,7 @@ func (f *frame) noteQuorums(notes []cardNote) {
 			continue
 		}
 		note := cardNote{texts: f.nameQuorum(q), key: q.Key, style: f.tintHue(q.Tint)}
-		if f.areQuorumsApart() {
+		if f.areQuorumsApart() && f.isQuorumNews() {
 			note.style |= Filled | Bold
 		}
 		for _, id := range q.Nodes {
@@ -185,7 +192,7 @@ func (f *frame) nameQuorum(q *engine.Quorum) []string {
 	owned := f.displayText(string(q.Tint.By)) + "'s " + name
 	texts = []string{owned + " quorum", texts[0], name}
 	if !q.Reads && q.Value != "" {
-		texts = slices.Insert(texts, 0, name+" quorum of "+sanitize(q.Value))
+		texts = slices.Insert(texts, 0, name+" quorum: "+sanitize(q.Value))
 	}
 	return texts
 }
@@ -195,11 +202,25 @@ func (f *frame) areQuorumsApart() bool {
 	return f.overlap.Write != nil && f.overlap.Read != nil && len(f.overlap.Both()) == 0
 }
 
-// addSeparation says so if the quorums do not overlap.
+// isQuorumNews reports whether the quorums should stand out. In a picture with a focus, that lasts
+// for the step that completes one.
+func (f *frame) isQuorumNews() bool { return !f.hasFocus || f.newMembers(f.recent[0].Step) != nil }
+
+// addSeparation says so if the quorums do not overlap. That is only a risk, since a replica outside the
+// write quorum may have the value too, so it is red only beside a violation or in a small picture.
 func (f *frame) addSeparation() {
-	if f.areQuorumsApart() {
-		f.addFootnote(Line{{Text: " quorums do not overlap ", Style: Danger | Filled | Bold}}, Line{{Text: " no overlap ", Style: Danger | Filled | Bold}})
+	if !f.areQuorumsApart() {
+		return
 	}
+
+	style := Danger | Filled | Bold
+	switch {
+	case !f.isQuorumNews():
+		style = Muted
+	case f.hasFocus && !f.hasViolation():
+		style = Select
+	}
+	f.addFootnote(Line{{Text: " quorums do not overlap ", Style: style}}, Line{{Text: " no overlap ", Style: style}})
 }
 
 // addDecided lights the quorums that have just decided a fact. A violation is not drawn as a success.

@@ -25,5 +25,5 @@
 // routes links on demand (lanes.go, triangle.go, trunks.go, route.go). Each frame then fills the cards
 // (content.go, fit.go, decisions.go, cards.go, rowcard.go, logcolumns.go, table.go), adds the subject
 // (service.go, rail.go, chain.go), and gives each message a label on a track of its link, or else a count or
-// a dot (chips.go, labels.go, track.go, counts.go).
+// a dot (chips.go, labels.go, track.go, counts.go). focus.go decides what stands out.
 package network

@@ -54,7 +54,7 @@ func (f *frame) readRecentSteps() (steps []recentStep) {
 }
 
 // addArrival shows the last message that has arrived, if whether it was refused is as given. It is
-// unfilled, and at its receiver. While time runs, an arrival is shown only if it led to a notable decision.
+// at its receiver. While time runs, an arrival is shown only if it led to a notable decision.
 func (f *frame) addArrival(refused bool) {
 	if f.Eyes != nil {
 		return
@@ -77,29 +77,63 @@ func (f *frame) addArrival(refused bool) {
 	}
 }
 
+// placeArrival lights the link of a message that has arrived, and marks its end with a label or a tip.
 func (f *frame) placeArrival(m *engine.Message, refused bool) {
-	look, route := f.lookOf(m), f.routeOf(m)
+	look := f.lookOf(m)
+	route := f.routeOf(m)
 	form := f.formsFor(look, route)[0]
-	body, tip, style := formatBody(form, look.hue, look.payloadHue|Bold), Span{Text: "▸", Style: look.hue}, look.hue
+
+	weight := f.arrivalWeight()
+	body := formatBody(form, look.hue|weight, look.payloadHue|weight|Bold)
+	tip := Span{Text: "▸", Style: look.hue}
 	if math.Cos(route.heading()) <= -0.05 {
 		tip.Text = "◂"
 	}
 	if refused {
-		body, tip, style = formatBody(form, Danger|Bold, Danger|Bold), Span{Text: refusedMark, Style: Danger | Bold}, Danger
+		body = formatBody(form, Danger|Bold, Danger|Bold)
+		tip = Span{Text: refusedMark, Style: Danger | Bold}
 	}
+
 	f.addIdleLink(route)
-	f.lightLink(route, route.Path, style, Recent)
-	isLabelled := route.lanes != nil || (!route.Square && (!f.Running || !f.isCrowded() || f.isOfKeyMoment(m)) && (refused || (!f.Running && !f.isAnswered(m))))
-	isRoutine := route.Port != nil && f.Time != nil && !refused && f.isAnswered(m) && !f.isOfKeyMoment(m) // its reply has the lane
-	if isLabelled && !isRoutine && f.placeStopped(m, pointAlong(route, body, tip), 1) {
+	f.lightLink(route, route.Path, tip.Style.Role(), Recent)
+
+	if f.labelsArrival(m, route, refused) {
+		inWords := append(slices.Clip(body), Span{Text: "arrived ", Style: body[len(body)-1].Style &^ Bold})
+		if f.hasFocus && !refused && !form.tight && f.fitsLane(route, inWords) && f.placeStopped(m, pointAlong(route, inWords, tip), 1) {
+			return
+		}
+		if f.placeStopped(m, pointAlong(route, body, tip), 1) {
+			return
+		}
+	}
+
+	if route.Port != nil { // between rows, the lit lane suffices
 		return
 	}
 	if !refused {
 		tip = Span{Text: arrowFor(route.Path.angleAt(len(route.Path)-1), f.ASCII), Style: look.hue | Arrow}
 	}
-	if route.Port == nil { // between rows, the lit lane suffices
-		f.markPath(route.Path, 1, Line{tip})
+	f.markPath(route.Path, 1, Line{tip})
+}
+
+// fitsLane reports whether a label and its tip leave the trunks of a link uncovered.
+func (f *frame) fitsLane(route *Route, body Line) bool {
+	return route.lanes != nil && body.Width() < route.lanes[0].right-route.lanes[0].left
+}
+
+// labelsArrival reports whether a message that has arrived keeps its label. On a lane it takes no room from
+// others. On a curve it does, so there it must be news: a refusal, or a message that no reply stands for.
+func (f *frame) labelsArrival(m *engine.Message, route *Route, refused bool) bool {
+	switch {
+	case route.lanes != nil:
+		replyHasLane := f.Running && route.Port != nil && f.isAnswered(m)
+		return refused || !replyHasLane || f.isOfKeyMoment(m)
+	case route.Square:
+		return false
+	case f.Running:
+		return refused && (!f.isCrowded() || f.isOfKeyMoment(m))
 	}
+	return refused || !f.isAnswered(m)
 }
 
 // isOfKeyMoment reports whether the last step took or sent a message, and made a notable decision.
@@ -158,6 +192,9 @@ func (f *frame) addLoss(m *engine.Message, progress float64) {
 	route := f.routeOf(m)
 
 	isNews := f.lastChoice().Verb == engine.DropMsg && len(f.recent) > 0 && f.recent[0].Taken.Same(m)
+	if f.hasFocus && !isNews { // the timeline has the earlier losses
+		return
+	}
 	if !f.Running {
 		f.addIdleLink(route)
 	}
@@ -194,11 +231,15 @@ func (f *frame) addLoss(m *engine.Message, progress float64) {
 
 // placeLossLabel places the longest label of a lost message that fits, and reports whether there is one.
 func (f *frame) placeLossLabel(m *engine.Message, route *Route, mark Span, progress float64) bool {
-	word := Span{Text: "lost ", Style: Danger}
+	style := Danger
+	if f.hasFocus {
+		style |= Filled | Bold
+	}
+	word := Span{Text: "lost ", Style: style}
 	place := func(body Line) bool { return f.placeStopped(m, pointAlong(route, body, mark), progress) }
 
 	for _, form := range f.formsFor(f.lookOf(m), route) {
-		body := formatBody(form, Danger, Danger)
+		body := formatBody(form, style, style)
 		if !form.tight && place(append(slices.Clip(body), word)) {
 			return true
 		}

@@ -284,7 +284,7 @@ func (r *row) format(f form, pad int) Line {
 	switch {
 	case value == nil, f == bareForm && r.isKeyHeading:
 		return Line{r.label}
-	case r.label.Text == "" || (f == bareForm && r.kind != siblingRow) || (f == shortForm && r.isTally):
+	case r.label.Text == "" || (f == bareForm && r.kind != siblingRow):
 		return value
 	}
 	return slices.Concat(Line{r.label, {Text: spaces(pad-Width(r.label.Text)) + " "}}, value)

@@ -185,7 +185,7 @@ func (c *circle) draw() {
 		for i := next; i < len(tokens); i++ {
 			if at := slices.Index(ids, tokens[i].Node); at >= 0 {
 				c.addArc(reached, tokens[i].At, style, Trail)
-				c.addToken(tokens[i], style|Filled|Bold, true)
+				c.addToken(tokens[i], style|Bold, true)
 				ids, labelled[i], next, reached = slices.Delete(ids, at, at+1), true, i+1, tokens[i].At
 			}
 		}

@@ -201,6 +201,10 @@ func findOverlap(pic *network.Picture) string {
 // findDefect describes the first defect of a picture of a state, or returns "".
 func findDefect(pic *network.Picture, w *engine.World) string {
 	drawn := 0
+	count := regexp.MustCompile(fmt.Sprintf(`^%d (other|more)`, len(pic.Undrawn)))
+	if slices.ContainsFunc(pic.Marks, func(m network.Mark) bool { return count.MatchString(m.Line.String()) }) {
+		drawn = len(pic.Undrawn)
+	}
 	for _, chip := range pic.Chips {
 		drawn += len(chip.Messages)
 	}

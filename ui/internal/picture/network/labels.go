@@ -145,7 +145,7 @@ func (n *Network) addForms(look *messageLook, chip *engine.Chip) {
 	for _, detail := range chip.Details {
 		texts = append(texts, chip.Name+" "+detail, short+" "+detail)
 	}
-	if payloads == nil && len(chip.Details) > 0 && Width(short) > longNameWidth {
+	if payloads == nil && len(chip.Details) > 0 && Width(short) > longNameWidth && n.words.System == "" { // a real system is known by its messages' names
 		texts = append(texts, chip.Details...)
 	}
 	texts = append(texts, chip.Name, short)
@@ -273,15 +273,15 @@ func pointAlong(r *Route, body Line, tip ...Span) Line {
 
 // formatLabel returns the label of a message in flight. The names in ends follow its arrowhead.
 func (f *frame) formatLabel(d *chipDraft, form labelForm, ends string) Line {
-	weight := f.labelWeight(d)
-	body := formatBody(form, d.look.hue|weight, d.look.payloadHue|weight)
+	text, payload := f.labelStyles(d)
+	body := formatBody(form, text, payload)
 	if d.number > 0 {
 		body = slices.Insert(body, 0, Span{Text: itoa(d.number), Style: Select | Filled | Bold})
 	}
 
 	isCut := f.cuts.has(d.from, d.to)
 	isLostToCut := isCut && f.Next.Verb == engine.DropMsg // the cut explains it better than "drop:"
-	head := Span{Text: arrowFor(d.route.heading(), f.ASCII), Style: d.look.hue | Bold | Arrow}
+	head := Span{Text: arrowFor(d.route.heading(), f.ASCII), Style: text.Role() | Bold | Arrow}
 	switch {
 	case d.isDelayed:
 		head = Span{Text: delayMark, Style: Select | Filled | Bold}
@@ -294,7 +294,7 @@ func (f *frame) formatLabel(d *chipDraft, form labelForm, ends string) Line {
 		} else if !form.tight && !fillsLane { // a second arrowhead is not worth a part of the value
 			head.Text += head.Text
 		}
-		if verb := f.Next.Verb; verb != engine.DeliverMsg {
+		if verb := f.Next.Verb; verb != engine.DeliverMsg && (f.IsSelection || !f.hasFocus) {
 			body = slices.Insert(body, 0, Span{Text: " " + verb.String() + ":", Style: Select | Filled | Bold})
 		}
 
@@ -308,34 +308,13 @@ func (f *frame) formatLabel(d *chipDraft, form labelForm, ends string) Line {
 	return pointAlong(d.route, body, head, Span{Text: " "}, Span{Text: ends})
 }
 
-// labelWeight returns the style of a label without its hue. It is filled unless others should stand out.
-func (f *frame) labelWeight(d *chipDraft) Style {
-	isNext := d.tier == nextTier
-	isReplyBetweenRows := d.route.Port != nil && d.look.reply
-	isUnselected := d.number > 0 && !isNext && f.Next.Verb.OfMessage()
-	isHeldBack := d.isDelayed && !isNext
-
-	if f.isOutOfFocus(d) || isReplyBetweenRows || isUnselected || isHeldBack || f.areSeparated(d.from, d.to) {
-		return Bold
-	}
-	return Filled | Bold
-}
-
-// calmTraffic is the number of messages in flight up to which all labels are equally bright.
-const calmTraffic = 6
-
-// isOutOfFocus reports whether a message of an earlier step stands back, because the picture is crowded.
-func (f *frame) isOutOfFocus(d *chipDraft) bool {
-	return !f.Running && d.tier == olderTier && len(f.traffic) > calmTraffic
-}
-
 // formatDots returns one dot for each message. Resting ones also get an arrowhead.
 func (f *frame) formatDots(group []*chipDraft) (line Line) {
 	first := group[0]
 	for _, d := range group[:min(len(group), maxDots)] {
 		look := f.currentLook(d)
 		dot := Span{Text: look.symbol, Style: look.hue | Bold}
-		if d.tier == stuckTier {
+		if d.tier == stuckTier || (d.tier != nextTier && f.isOutOfFocus(&d.message)) {
 			dot.Style = Muted
 		} else if d.tier == nextTier {
 			dot.Style = Select | Bold

@@ -55,6 +55,11 @@ func (f *frame) addFootnote(forms ...Line) {
 // row that has none of the first lanes or, with avoidsLinks, no link at all. It reports whether there was room.
 func (f *frame) addGutterNote(forms []Line, avoidsLinks bool) bool {
 	gutter := f.plan.gutter
+	left := gutter.X
+	if avoidsLinks {
+		left = f.firstLaneColumn()
+	}
+
 	for y := gutter.H - 1; y >= 0; y-- {
 		isLane := slices.ContainsFunc(f.boxes, func(box Rect) bool {
 			return box.contains(box.X, y) && (y == f.plan.laneRow(box, 0) || y == f.plan.laneRow(box, clientTrunk))
@@ -64,7 +69,7 @@ func (f *frame) addGutterNote(forms []Line, avoidsLinks bool) bool {
 		}
 		for _, line := range forms {
 			x := gutter.X + gutter.W - 1 - line.Width()
-			if !isLane && x >= gutter.X && f.addMark(Mark{Text: Text{x, y, line}}) {
+			if !isLane && x >= left && f.addMark(Mark{Text: Text{x, y, line}}) {
 				return true
 			}
 		}
@@ -83,11 +88,18 @@ func (r *Route) endsInRow(y int) bool {
 func (f *frame) addLinks() {
 	for i, a := range f.hosts {
 		for _, b := range f.hosts[:i] {
-			if f.isPermanent(a, b) && !(f.cuts.has(a, b) && f.cuts.has(b, a)) {
+			isCut := f.cuts.has(a, b) && f.cuts.has(b, a)
+			if f.isPermanent(a, b) && !isCut && !f.isUnusedTrunk(a) && !f.isUnusedTrunk(b) {
 				f.addIdleLink(f.route(b, a))
 			}
 		}
 	}
+}
+
+// isUnusedTrunk reports whether a host in columns has no work, so that its links would only cross those in focus.
+func (f *frame) isUnusedTrunk(h *host) bool {
+	hasTrunk := f.plan.shape == columnShape && !h.group.role.Hub && len(h.group.hosts) > 1
+	return f.hasFocus && hasTrunk && !f.contents[h.index].campaigns
 }
 
 // isPermanent reports whether the link between two hosts is shown even if nothing travels on it.
@@ -129,6 +141,9 @@ const maxBrightLinks = 3
 // which the eye follows them through crossings.
 func (f *frame) idleStyle(r *Route, broken bool) Style {
 	a, b := r.from, r.to
+	if f.hasFocus && !f.areChained(a, b) {
+		return Faint
+	}
 	if r.Port != nil && !broken {
 		return f.trunkStyle(r, Faint)
 	}

@@ -31,6 +31,9 @@ type logColumns struct {
 	columns []logColumn
 	lines   int  // that a log takes: 2 if the ballots are below the values
 	inline  bool // the cards have no line for remarks, which therefore follow their entries
+
+	marksTerms bool   // each entry has its term as a superscript
+	lateLegend []Line // items of the legend that go into the gutter, after the messages have their places
 }
 
 // newLogColumns chooses the indexes that fit into the cards.
@@ -47,6 +50,10 @@ func (f *frame) newLogColumns(contents []*content) *logColumns {
 		t.lines = 2
 	}
 	t.inline = least < framedHeight
+
+	// Terms are the subject of Raft itself. In a real system they matter once a second one has written.
+	t.marksTerms = f.words.System == "" || t.hasEntry(func(e logEntry) bool { return e.Tint.Round > 1 })
+
 	for _, c := range t.cards {
 		for i := range c.log.entries {
 			c.log.entries[i].fate = t.judgeEntry(c.log, c.log.first+i)
@@ -196,7 +203,7 @@ func (t *logColumns) ballotText(e engine.Entry) string {
 
 // entryText returns an entry's value with its term.
 func (t *logColumns) entryText(e engine.Entry) string {
-	if e.Tint.Round > 0 && e.Tint.By == "" {
+	if t.marksTerms && e.Tint.Round > 0 && e.Tint.By == "" {
 		return truncateText(e.Text, maxEntryWidth) + t.termMark(e.Tint.Round)
 	}
 	return truncateText(e.Text, maxEntryWidth)
@@ -343,71 +350,4 @@ func (t *logColumns) committedWord() string {
 		return "chosen"
 	}
 	return cmp.Or(t.words.Committed, "committed")
-}
-
-// addHeading writes the indexes above the cards. The gutter explains the marks.
-func (t *logColumns) addHeading() {
-	if t.columns == nil {
-		return
-	}
-	var line Line
-	x := 0
-	for _, column := range t.columns {
-		title := Span{Text: " " + t.titleOf(column)}
-		line = append(line, Span{Text: spaces(x - line.Width())}, title)
-		x += column.width
-	}
-	box := t.plan.heading
-	t.addMark(Mark{Text: Text{box.X, box.Y, line.truncate(box.W)}})
-	axis := Line{{Text: t.axisName(), Style: Muted}}
-	var key, rest Line
-	for _, item := range t.formatKey() {
-		if x := box.X - axis.Width() - key.Width() - item.Width(); x > t.plan.gutter.X && t.room.isFree(x, box.Y, box.X-x) {
-			key = append(key, item...)
-		} else {
-			rest = append(rest, item...)
-		}
-	}
-	if key != nil && !strings.HasSuffix(key[len(key)-1].Text, "  ") {
-		key = append(key, Span{Text: " "})
-	}
-	key = append(key, axis...)
-	t.addMark(Mark{Text: Text{box.X - key.Width(), box.Y, key}})
-	if rest != nil && x+rest.Width() <= box.W {
-		t.addMark(Mark{Text: Text{box.X + box.W + 1 - rest.Width(), box.Y, rest}})
-	}
-}
-
-// axisName returns the protocol's word for a position in the log.
-func (t *logColumns) axisName() string {
-	if t.words.Index != "" {
-		return t.words.Index
-	}
-	if strip := t.cards[0].host.group.role.Strip; strip != nil && strip.Axis != "" {
-		return sanitize(strip.Axis)
-	}
-	return "index"
-}
-
-// formatKey returns the words for the marks, the most important first.
-func (t *logColumns) formatKey() (items []Line) {
-	hasStar, termWord := false, t.words.Term
-	hasHollowStar := false
-	for _, c := range t.cards {
-		hasHollowStar = hasHollowStar || slices.ContainsFunc(c.log.entries, func(e logEntry) bool { return e.fate == committedEntry && !e.Committed })
-		hasStar = hasStar || slices.ContainsFunc(c.log.entries, func(e logEntry) bool { return e.fate == committedEntry })
-		termWord = cmp.Or(termWord, c.termWord)
-	}
-	if hasStar && t.hidesOutcome() {
-		items = []Line{{{Text: "✓", Style: Good}, {Text: " " + t.committedWord() + "  ", Style: Muted}}}
-	} else if hasStar {
-		items = []Line{{{Text: "★", Style: Good}, {Text: " " + t.committedWord() + " ", Style: Muted}}}
-		if hasHollowStar {
-			items = append(items, Line{{Text: "(", Style: Muted}, {Text: "☆", Style: Good}, {Text: " not told)  ", Style: Muted}})
-		}
-	}
-	if termWord != "" {
-		items = append(items, Line{{Text: t.termMark(1)}, {Text: " " + termWord + "  ", Style: Muted}})
-	}
-	return items
 }

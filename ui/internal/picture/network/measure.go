@@ -72,6 +72,9 @@ func NewWithout(hidden Hidden, worlds ...*engine.World) *Network {
 	}
 	n.hasHashRing = n.peers != nil && n.readPlacement(&View{View: scene.View{World: worlds[0]}}) != nil
 	n.measureSubject(samples)
+	if n.hasHashRing && len(samples) > 1 {
+		n.markIdleHosts(samples)
+	}
 	seen := map[string]bool{}
 	for _, w := range samples {
 		for _, c := range n.readContents(&View{View: scene.View{World: w}}, nil) {
@@ -149,6 +152,17 @@ func (n *Network) noteTraffic(w *engine.World) {
 	for _, m := range flight[:min(len(flight), maxSamples)] {
 		a, b := n.byID[m.From].group, n.byID[m.To].group
 		n.talks[[2]*group{a, b}], n.talks[[2]*group{b, a}] = true, true
+	}
+}
+
+// markIdleHosts finds the nodes on a hash ring that neither store a key in use nor get a message.
+func (n *Network) markIdleHosts(samples []*engine.World) {
+	for _, h := range n.peers.hosts {
+		h.isIdle = !slices.ContainsFunc(samples, func(w *engine.World) bool {
+			ring := n.readPlacement(&View{View: scene.View{World: w}})
+			storesKey := ring != nil && (n.isAmong(h, ring.Replicas) || n.isAmong(h, ring.Fallbacks))
+			return storesKey || slices.ContainsFunc(w.Flight(), func(m engine.Envelope) bool { return n.byID[m.To] == h })
+		})
 	}
 }
 

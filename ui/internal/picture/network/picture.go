@@ -18,6 +18,8 @@ type Picture struct {
 	Walls    []Wall
 	Marks    []Mark
 	Chips    []Chip
+
+	Undrawn []engine.Envelope // the messages in flight that have no chip; one mark counts them all
 }
 
 // Target is what a click on a part of the picture refers to: a card (Host), a link (Host and Peer),

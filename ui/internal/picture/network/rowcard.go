@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+
+	"synod/internal/prose"
 )
 
 // This file draws the card of a host that has a row. Its first line, the head, has the name and the
@@ -102,7 +104,7 @@ func (f *frame) describeRole(h *host) Span {
 func (r *rowCard) drawFramed(inBody fitted) {
 	card, right := r.card, r.card.X+r.card.W-1
 	title := r.nameLine(r.c.host, r.look.name)
-	if r.look.name&Filled != 0 && r.c.leads {
+	if r.look.name&Filled != 0 && !r.c.down {
 		title = append(title, Span{Text: " "})
 	}
 	if state := r.formatState(); state != nil && title.Width()+state.Width() < card.W-2 {
@@ -129,7 +131,7 @@ func (r *rowCard) drawFramed(inBody fitted) {
 // fitFramed returns the rows for the head and for the body. Rows are in the body, fitted like those of any
 // card, unless it is too small for that or has a log. Below a log, they never replace a remark.
 func (r *rowCard) fitFramed(inBody fitted, head region) (Line, fitted) {
-	body := slices.Repeat([]region{{r.card.W - frameWidth, "  "}}, r.card.H-2)
+	body := slices.Repeat([]region{{r.card.W - frameWidth, " · "}}, r.card.H-2)
 	if r.c.log != nil {
 		spare := body[r.logs.lines:]
 		if len(spare) > 0 && r.logs.formatRemarks(r.c) != nil {
@@ -186,7 +188,7 @@ func (r *rowCard) drawFoot(bottom edge, showsHidden bool) {
 		}
 	}
 	if showsHidden {
-		bottom.add(r.card, Muted, " "+itoa(r.card.Hidden)+" more ", "…")
+		bottom.add(r.card, Muted, " "+describeHidden(r.card.Hidden)+" ", "…")
 	}
 	timer := r.findTimer(r.c.host)
 	if timer == nil || r.card.Frame == Unknown {
@@ -200,6 +202,9 @@ func (r *rowCard) drawFoot(bottom edge, showsHidden bool) {
 		r.card.Timer, r.card.TimerStyle = timer.share*float64(min(maxTimerBar, bottom.right-start)), timer.style()
 	}
 }
+
+// describeHidden returns the words for the rows that a card leaves out.
+func describeHidden(rows int) string { return prose.Count(rows, "more field", "more fields") }
 
 // placeFooter puts the card's choice, or else its note, at the left end of an edge. It reports whether it
 // did. A note gives way to the remarks on a log.
@@ -295,6 +300,9 @@ func (r *rowCard) drawCompactRows(head *edge, body region) {
 		separator := Span{Text: " "}
 		if strings.Contains(r.c.state, " ") { // a phrase would run into the first row
 			separator = Span{Text: " · ", Style: Muted}
+		}
+		if r.isClientGroup(r.c.host.group) {
+			separator = Span{Text: ": ", Style: Muted}
 		}
 		state = append(state, separator)
 	}

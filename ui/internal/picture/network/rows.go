@@ -131,12 +131,12 @@ func (r *reader) formatTally(out *row, t engine.Replies, hue Style) {
 		if h := r.byID[id]; h != nil {
 			name = h.name
 		}
-		names = append(names, Span{Text: name, Style: hue | Filled | Bold}, Span{Text: " ", Style: Unbroken})
+		names = append(names, Span{Text: name, Style: hue | Bold}, Span{Text: " ", Style: Unbroken})
 	}
 	if have > 0 && have < t.Need && t.Need <= maxPips && !r.Asks {
-		tally := "has " + itoa(have) + ", needs " + itoa(t.Need)
-		out.values[fullForm] = append(names, Span{Text: "· " + tally})
-		out.values[shortForm], out.isTally = Line{{Text: tally}}, true
+		needed := Span{Text: ", needs " + itoa(t.Need-have) + " more"}
+		out.values[fullForm] = append(names[:len(names)-1], needed)
+		out.values[shortForm] = Line{{Text: itoa(have), Style: hue | Bold}, {Text: ", needs " + itoa(t.Need)}}
 	}
 }
 

@@ -30,10 +30,10 @@ func linesOf(pic *network.Picture, host engine.HostID) string {
 func TestSplitVoteShowsTalliesAndWhoIsDenied(t *testing.T) {
 	r := play(t, fiveServersHeader, "fire S2 election", "fire S3 election", "deliver S2>S4 vote", "deliver S4>S2 voted", "deliver S3>S4 vote")
 	pic := r.net.Layout(r.view(), 80, 17)
-	wantText(t, linesOf(pic, "S2"), "S2 candidate · term 1", "has 2, needs 3", "━━━━━━━━━━")
-	wantText(t, linesOf(pic, "S3"), "has 1, needs 3")
-	wantText(t, linesOf(pic, "S4"), "voted for S2", "✗ denies S3: has voted for S2", "◀ S4▸S3: ✗ vote denied")
-	wantText(t, linesOf(pic, "S5"), "S2: RequestVote term 1 ▶", "S3: RequestVote term 1 ▶")
+	wantText(t, linesOf(pic, "S2"), "S2 candidate · term 1", "votes 2, needs 3")
+	wantText(t, linesOf(pic, "S3"), "votes 1, needs 3", "━━━━━━━━━━")
+	wantText(t, linesOf(pic, "S4"), "voted for S2", "✗ denies S3: has voted for S2", "◀ S4→S3: ✗ vote denied")
+	wantText(t, linesOf(pic, "S5"), "S3→S5: RequestVote term 1 ▶")
 }
 
 func TestOverwrittenEntryStaysBelowItsSuccessor(t *testing.T) {

@@ -53,7 +53,7 @@ func (s *rowSides) formatMark(h *host) (forms []Line) {
 		unmarked = s.of[s.servers[0].index]
 	}
 
-	texts := []string{"cut off", cutMark}
+	texts := []string{"cut off"}
 	style := s.style | Filled | Bold
 	switch peer := slices.IndexFunc(s.servers, func(other *host) bool { return s.of[other.index] == side }); {
 	case side == 0, isServer && s.wallRows != nil, side == unmarked && (s.wallRows != nil || s.isWhole()):
@@ -61,11 +61,11 @@ func (s *rowSides) formatMark(h *host) (forms []Line) {
 	case peer < 0, isServer && len(s.namesOn(side)) == 1:
 	case !isServer:
 		name := s.servers[peer].name
-		texts = []string{"on " + name + "'s side", "with " + name, "▸" + name}
+		texts = []string{"on " + name + "'s side", name + "'s side"}
 		style = Muted
 	default:
 		name := s.servers[peer].name
-		texts = []string{cutMark + " side " + strings.Join(s.namesOn(side), " "), name + "'s side", "▸" + name}
+		texts = []string{cutMark + " side " + strings.Join(s.namesOn(side), " "), name + "'s side", cutMark + name}
 		if side == s.largest {
 			style = Muted
 		}

@@ -64,32 +64,10 @@ func TestMessageDoesNotCrossThePartition(t *testing.T) {
 	v := r.view()
 	v.Next = parseChoice(t, "drop S1>S4 vote")
 	pic := r.net.Layout(v, 80, 17)
-	wantText(t, linesOf(pic, "S1"), "to S4:")
+	wantText(t, linesOf(pic, "S1"), "S1→S4:")
 	if slices.ContainsFunc(pic.Chips, func(c network.Chip) bool { return c.Y > pic.Walls[0].Y }) {
 		t.Errorf("got a message beyond the line:\n%s", paint(pic, false))
 	}
 }
 
-func TestOnlyRequestsAreFilledBetweenRows(t *testing.T) {
-	r := play(t, fiveServersHeader, "fire S2 election", "deliver S2>S4 vote")
-	for _, chip := range r.net.Layout(r.view(), 80, 17).Chips {
-		got := slices.ContainsFunc(chip.Line, func(s network.Span) bool { return s.Style&network.Filled != 0 })
-		if want := chip.Route.From == "S2"; got != want {
-			t.Errorf("%q is filled = %t, want %t", chip.Line, got, want)
-		}
-	}
-}
 
-func TestOnlyLinksInUseAreBrightAmongFiveAcceptors(t *testing.T) {
-	r := play(t, "protocol: paxos\nparams: {proposers: 2, acceptors: 5}", "call P1 propose pear", "drop P1>A4 prepare", "drop P1>A5 prepare")
-	var bright []engine.HostID
-	for _, l := range r.net.Layout(r.view(), 80, 17).Links {
-		if l.Style != network.Faint {
-			bright = append(bright, l.From, l.To)
-		}
-	}
-	slices.Sort(bright)
-	if got, want := slices.Compact(bright), []engine.HostID{"A1", "A2", "A3", "A5", "P1"}; !slices.Equal(got, want) { // the last step is on the link to A5
-		t.Errorf("bright links join %v, want %v", got, want)
-	}
-}

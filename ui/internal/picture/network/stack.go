@@ -94,7 +94,7 @@ func (s *rowStack) sharedLines() (clients []*host, width, across int) {
 	}
 	width = s.gutter + s.cardWidth + s.ringWidth
 	if s.clients == gutterClients {
-		width = s.gutter - len("index")
+		width = s.gutter - max(len("index"), Width(s.words.Index)+1)
 	}
 	return clients, width, max(1, min(len(clients), width/minClientWidth))
 }
@@ -332,8 +332,9 @@ func (s *rowStack) place() arrangement {
 		for _, g := range s.groups {
 			isAbove := s.isClientGroup(g) || (g.index < firstLog && s.clients != gutterClients)
 			for i := 0; i < len(g.hosts) && s.isStacked(g) && isAbove == aboveHeading; i++ {
-				c.slots[g.hosts[i].index] = slot{Rect: Rect{x, y, s.cardWidth, s.heights[g]}, framed: s.heights[g] >= framedHeight && !s.isTableGroup(g)}
-				y += s.heights[g] + s.gap
+				height := s.heightOf(g.hosts[i])
+				c.slots[g.hosts[i].index] = slot{Rect: Rect{x, y, s.cardWidth, height}, framed: height >= framedHeight && !s.isTableGroup(g)}
+				y += height + s.gap
 			}
 		}
 	}
@@ -347,9 +348,32 @@ func (s *rowStack) place() arrangement {
 	}
 	stack(false)
 	if s.extras.hasTable {
-		c.slots[s.peers.hosts[len(s.peers.hosts)-1].index].H -= s.lastDivider()
+		last := &c.slots[s.peers.hosts[len(s.peers.hosts)-1].index]
+		last.H = max(1, last.H-s.lastDivider())
 	}
 	return c
+}
+
+// heightOf returns the lines of a host's row. In a table that is short of room, each idle node keeps one
+// line, if that gives all the others more.
+func (s *rowStack) heightOf(h *host) int {
+	g := h.group
+	usual := s.heights[g]
+	active := len(slices.DeleteFunc(slices.Clone(g.hosts), func(h *host) bool { return h.isIdle }))
+	if !s.isTableGroup(g) || active == 0 {
+		return usual
+	}
+
+	freed := (len(g.hosts) - active) * (usual - 1)
+	spare := max(0, s.h-s.height()) / 2 // the stack is centred, so half of the free lines are below it
+	taller := min(usual+(freed+spare-s.lastDivider())/active, s.wantedHeight(g))
+	switch {
+	case freed == 0 || taller <= usual:
+		return usual
+	case h.isIdle:
+		return 1
+	}
+	return taller
 }
 
 // logIndent returns the distance of the logs from the left edge of their cards.
@@ -390,7 +414,7 @@ func (a *arranger) rowHeights() (least, ideal int) {
 	}
 	if a.extras != (subjectRoom{}) || a.words.System != "" { // these cards are worth the rows that long notes would take
 		for _, g := range a.groups {
-			if g.hasLog {
+			if g.hasLog || a.isTableGroup(g) {
 				s.heights[g] = max(s.heights[g], framedHeight)
 			}
 			if a.isClientGroup(g) {

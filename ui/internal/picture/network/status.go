@@ -18,6 +18,8 @@ type StatusItem struct {
 	// Property is the ID of a property whose check mark must not be shown beside this item.
 	Property  string
 	Condition Condition
+	// IsRoutine is set if the item only repeats what the cards show, such as a single leader.
+	IsRoutine bool
 }
 
 // Condition classifies an item that says why the cluster is blocked or may answer wrongly.
@@ -38,8 +40,10 @@ func (n *Network) Status(v *View) []StatusItem {
 	view := n.completeView(v)
 	n.useNamesOf(view.World)
 	var conditions, others []StatusItem
-	if line := n.describeLeaders(&view); line != nil {
-		others = append(others, StatusItem{Long: line, Short: line})
+	if view.Eyes == nil && n.hasLeaders() {
+		leaders := n.listLeaders(view.World)
+		line := n.describeLeaders(leaders)
+		others = append(others, StatusItem{Long: line, Short: line, IsRoutine: len(leaders) == 1})
 	}
 	for _, s := range n.declaredStatus(&view) {
 		switch item := n.newStatusItem(s); {
@@ -68,7 +72,7 @@ func (n *Network) Settings(start *engine.World) []StatusItem {
 }
 
 func (n *Network) newStatusItem(s engine.Status) StatusItem {
-	item := StatusItem{Property: s.Property}
+	item := StatusItem{Property: s.Property, IsRoutine: s.Good || s.Warn}
 	style, mark := Plain, ""
 	switch {
 	case s.Blocks:
@@ -110,24 +114,20 @@ func Departures(sys *engine.System) (items []StatusItem) {
 	return items
 }
 
-// describeLeaders returns who considers itself the leader, or nil if the protocol has no leaders.
-func (n *Network) describeLeaders(v *View) Line {
-	if v.Eyes != nil {
-		return nil
-	}
-	var leaders []engine.NodeID
+// listLeaders returns the nodes that consider themselves the leader.
+func (n *Network) listLeaders(w *engine.World) (leaders []engine.NodeID) {
 	for _, node := range n.sys.Nodes() {
-		if n.isLeader(v.World, node.ID) {
+		if n.isLeader(w, node.ID) {
 			leaders = append(leaders, node.ID)
 		}
 	}
+	return leaders
+}
 
+func (n *Network) describeLeaders(leaders []engine.NodeID) Line {
 	word := cmp.Or(n.words.Leader, "leader")
 	switch len(leaders) {
 	case 0:
-		if !n.hasLeaders() {
-			return nil
-		}
 		return Line{{Text: "no " + word, Style: Select}}
 	case 1:
 		return Line{{Text: word + " ", Style: Muted}, {Text: n.joinNames(leaders, ""), Style: Plain | Bold}}

@@ -36,7 +36,7 @@ func TestRealSystemsShowTheirSubject(t *testing.T) {
 		step     int
 		want     []string
 	}{
-		{"lock-in-line", 25, []string{"The lock /door", "held by  c1 (lock-1)", "c2 (lock-2) watches lock-1", "zxid 1.1", "lock-3¹"}},
+		{"lock-in-line", 25, []string{"The lock /door", "held by  c1 (lock-1)", "c2 (lock-2) watches lock-1", "zxid 1.1", "lock-3★"}},
 		{"etcd-wait-is-over", 8, []string{"c1 holds door", "c2 waits for door"}},
 		{"etcd-leader-loss", 22, []string{"as S2 has applied it", "fruit = pear"}},
 		{"rmq-redelivery", 21, []string{"ready           m1 requeued", "unacknowledged  none"}},
@@ -135,7 +135,7 @@ func TestCrashOutshinesEarlierRefusals(t *testing.T) {
 	v := c.view()
 	v.Running = false
 	pic := c.net.Layout(v, 80, 17)
-	wantText(t, linesOf(pic, "A1"), "✗ 1.P1 < 1.P2")
+	wantNoText(t, linesOf(pic, "A1"), "1.P1 < 1.P2")
 	for _, card := range pic.Cards {
 		if got, want := card.Style == network.Danger, card.Host == "A3"; got != want {
 			t.Errorf("%s is red = %t, want %t", card.Host, got, want)

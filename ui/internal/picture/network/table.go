@@ -221,10 +221,15 @@ func (t *versionTable) addHeading() {
 		line = append(line.truncate(column.width+1), Span{Text: " "})
 		t.addMark(Mark{Text: Text{column.x - 1, y, line}})
 	}
+
+	t.countOmittedKeys(y) // in the gutter, it takes the place of the word "key"
 	if t.columns != nil {
 		t.addMark(Mark{Text: Text{t.plan.gutter.X + t.plan.gutter.W - len("key "), y, Line{{Text: "key", Style: Muted}}}})
 	}
+}
 
+// countOmittedKeys counts the keys that have no column, at the end of the heading or else before it.
+func (t *versionTable) countOmittedKeys(y int) {
 	more := t.subject.Store.More
 	if len(t.omitted)+more == 0 {
 		return
@@ -236,7 +241,7 @@ func (t *versionTable) addHeading() {
 	}
 	for _, text := range texts {
 		line := Line{{Text: " " + text + " ", Style: Muted}}
-		for _, end := range []int{t.right, t.plan.gutter.X + t.plan.gutter.W - len("key ")} {
+		for _, end := range []int{t.right, t.plan.gutter.X + t.plan.gutter.W} {
 			if t.addMark(Mark{Text: Text{end - line.Width(), y, line}}) {
 				return
 			}

@@ -82,9 +82,9 @@ func (t *tableRow) drawRemarks(notes []tableNote) {
 	choice := t.card.Footer
 	t.card.Footer = Mark{}
 
-	isCount := func(r row) bool { return r.kind == countRow }
-	if t.card.H < framedHeight && t.plan.circle.W > 0 && slices.ContainsFunc(t.c.rows, isCount) {
-		// there is room for only the badge or the count, which implies it
+	// A short row beside a hash ring has room for only the badge or the count, which implies it.
+	isCounting := slices.ContainsFunc(t.c.rows, func(r row) bool { return r.kind == countRow })
+	if isCounting && t.card.H < framedHeight && t.plan.circle.W > 0 {
 		t.addRemark(0, Line{t.look.state})
 	} else {
 		t.addRemark(0, t.formatState())
@@ -104,7 +104,7 @@ func (t *tableRow) drawRemarks(notes []tableNote) {
 	t.drawRows(func(r *row) bool { return r.kind != countRow })
 
 	if t.card.Hidden > 0 {
-		t.tryRemark(0, Line{{Text: itoa(t.card.Hidden) + " more", Style: Muted}}, Line{{Text: "…", Style: Muted}})
+		t.tryRemark(0, Line{{Text: describeHidden(t.card.Hidden), Style: Muted}}, Line{{Text: "…", Style: Muted}})
 	}
 	if timer := t.findTimer(t.c.host); timer != nil && !t.c.unknown {
 		t.tryRemark(0, timer.format())

@@ -258,6 +258,11 @@ func (f *frame) misleadingPlaces(r *Route, width int) (column int, rows []int) {
 
 // addTrunks draws the declared links, or else the lanes from each host that broadcasts to those that it addresses.
 func (f *frame) addTrunks(contents []*content) {
+	// A second trunk would cross the first, so then only the links in use are drawn.
+	if f.hasFocus && !f.hasChain && len(f.trunks) > 1 && !slices.Contains(f.cuts.cut, true) {
+		return
+	}
+
 	if f.subject.Links != nil {
 		for _, link := range f.links {
 			f.addIdleLink(f.trunkRoute(link[0], link[1], link[0]))
@@ -294,31 +299,50 @@ func (f *frame) trunkStyle(r *Route, other Style) Style {
 	return cmp.Or(f.contents[owner.index].hue, other)
 }
 
-// senderPrefixes returns what a label between rows may start with, the fullest first: its sender, and for
-// a reply also its receiver, unless that has the first trunk or is the only client.
+// senderPrefixes returns what a label between rows may start with, the fullest first. With both ends named,
+// the reader need not trace the link.
 func (f *frame) senderPrefixes(r *Route) []string {
-	if f.areSeparated(r.from, r.to) { // its lane does not lead to its receiver
-		return []string{"to " + r.to.name + ":"}
+	both := r.from.name + "→" + r.to.name + ":"
+	farEnd := r.from.name + ":"
+	if r.leftwards { // it lies in front of its sender
+		farEnd = "to " + r.to.name + ":"
 	}
-	isAmbiguous := f.trunks[r.to] > 0
-	if f.isClientGroup(r.to.group) {
-		isAmbiguous = len(r.to.group.hosts) > 1
+
+	if Width(farEnd) >= Width(both) {
+		return []string{both}
 	}
-	if r.leftwards && isAmbiguous {
-		return []string{r.from.name + "▸" + r.to.name + ":", r.from.name + ":"}
-	}
-	return []string{r.from.name + ":"}
+	return []string{both, farEnd}
 }
 
-// addCutLanes puts scissors on each link between rows that is cut within a side, in front of the card.
+// addCutLanes marks each link between rows that is cut within a side: in words if its lane is free, and else
+// with scissors in front of the card.
 func (f *frame) addCutLanes() {
+	const scissorsInset = 5 // in dots
+
 	for _, l := range f.pic.Links {
-		if l.Weight == Idle && l.Port != nil && !f.areSeparated(l.from, l.to) && (f.cuts.has(l.from, l.to) || f.cuts.has(l.to, l.from)) {
-			point := len(l.Path) - 6
-			if l.leftwards {
-				point = 5
-			}
-			f.addCutMark(&l.Route, max(0, min(point, len(l.Path)-1)))
+		isCut := l.Port != nil && (f.cuts.has(l.from, l.to) || f.cuts.has(l.to, l.from))
+		if l.Weight != Idle || !isCut || f.areSeparated(l.from, l.to) || f.nameCutLane(&l.Route) {
+			continue
 		}
+
+		point := len(l.Path) - 1 - scissorsInset
+		if l.leftwards {
+			point = scissorsInset
+		}
+		f.addCutMark(&l.Route, max(0, min(point, len(l.Path)-1)))
 	}
+}
+
+// nameCutLane writes on its lane that a link is cut in both directions, and reports whether it did.
+func (f *frame) nameCutLane(r *Route) bool {
+	if !f.hasFocus || !f.cuts.has(r.from, r.to) || !f.cuts.has(r.to, r.from) {
+		return false
+	}
+
+	line := Line{{Text: " " + cutMark + " " + r.from.name + "–" + r.to.name + " cut ", Style: Danger | Bold}}
+	t, i := f.findPlace(r, line.Width(), restingPlace)
+	if t == nil || isBesideLane(r, t) {
+		return false
+	}
+	return f.addMark(Mark{Text: Text{t[i].x, t[i].y, line}, Target: Target{Host: r.From, Peer: r.To}})
 }

@@ -97,6 +97,8 @@ type host struct {
 	name  string
 	nodes []engine.NodeID
 	group *group
+
+	isIdle bool // it is a node of a store that takes no part in the measured run
 }
 
 // Layout lays out one frame of w by h cells.
@@ -168,6 +170,7 @@ type frame struct {
 	sides       []byte  // by host; see sidesOf
 	border      *border // nil without a partition
 	recent      []recentStep
+	hasFocus    bool // see needsFocus
 	overlap     explain.Overlap
 	notes       []cardNote // by host
 	status      []engine.Status
@@ -192,6 +195,7 @@ func (f *frame) build() {
 	}
 
 	f.recent = f.readRecentSteps()
+	f.hasFocus = f.needsFocus()
 	f.notes = f.readNotes()
 	f.noteQueued()
 	f.noteViolation()
@@ -207,6 +211,7 @@ func (f *frame) build() {
 	f.traffic = f.sortTraffic(f.readTraffic())
 	contents := f.readContents(f.View, f)
 	f.contents = contents
+	f.setAsideTraffic()
 	fits := f.fitCards(contents)
 	f.reserved = f.room.clone()
 
@@ -233,6 +238,11 @@ func (f *frame) build() {
 
 	f.addDotKey()
 	f.addTally()
+	if f.logs != nil && !f.Running {
+		for _, item := range f.logs.lateLegend {
+			f.addGutterNote([]Line{item}, true)
+		}
+	}
 	slices.SortStableFunc(f.pic.Links, compareLinks)
 }
 

@@ -205,6 +205,8 @@ func (f *frame) statusItems(cluster []network.StatusItem) (items []statusItem) {
 			continue
 		case c.Short == nil, opensWithTitle:
 			item.rank = rankDetail
+		case c.IsRoutine && f.Run.Network().SystemName() != "": // its name has already taken room from the title
+			item.rank = rankInvariant
 		}
 		items = append(items, item)
 		contradicted = append(contradicted, c.Property)

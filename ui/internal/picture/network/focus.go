@@ -1,0 +1,134 @@
+package network
+
+import (
+	"slices"
+
+	"synod/engine"
+)
+
+// This file decides what stands out in a large picture at rest. The caption is about the last step, so only
+// that step's host, messages and links are filled or coloured. Everything older stays in place, in grey.
+// A small picture has few enough parts to show them all alike.
+
+// needsFocus reports whether the picture singles out its last step.
+func (f *frame) needsFocus() bool {
+	if f.Running || f.Eyes != nil || len(f.recent) == 0 {
+		return false
+	}
+	isLarge := func(g *group) bool { return len(g.hosts) > maxBrightLinks }
+	return f.plan.shape == rowShape || f.words.System != "" || slices.ContainsFunc(f.groups, isLarge)
+}
+
+// isActor reports whether a host has taken the last step.
+func (f *frame) isActor(h *host) bool {
+	last := f.lastChoice()
+	return actsOnHost(last) && f.byID[last.Actor()] == h
+}
+
+// isNew reports whether the last step has sent a message.
+func (f *frame) isNew(m *message) bool { return int(m.Sent) == f.World.Steps() }
+
+// isOutOfFocus reports whether a message stands back: it is from an earlier step, and neither the user nor
+// the text is concerned with it.
+func (f *frame) isOutOfFocus(m *message) bool {
+	if !f.hasFocus || f.isNew(m) || m.number > 0 || m.isDelayed {
+		return false
+	}
+	if m.tier == nextTier && (f.IsSelection || f.arriving > 0) {
+		return false
+	}
+	return !slices.Contains(f.Awaited, m.Choice(engine.DropMsg)) && !slices.Contains(f.Awaited, m.Choice(engine.DeliverMsg))
+}
+
+// maxEarlierMessages is the number of earlier messages that the rows show on any trunk.
+const maxEarlierMessages = 2
+
+// setAsideTraffic takes the messages of other exchanges out of crowded rows, to be counted in one place. Each
+// exchange would need a trunk of its own, across the one that the caption is about. A large window keeps
+// them, but they get their places last.
+func (f *frame) setAsideTraffic() {
+	if !f.hasFocus || f.plan.shape != rowShape {
+		return
+	}
+
+	relevant, others := f.splitTraffic()
+	if f.plan.isRoomy() {
+		f.traffic = append(relevant, others...)
+		return
+	}
+
+	f.traffic = relevant
+	for _, m := range others {
+		f.pic.Undrawn = append(f.pic.Undrawn, m.Envelope)
+	}
+}
+
+// splitTraffic separates the messages on the trunks that the last step used from the others. While there are
+// only a few, all are relevant.
+func (f *frame) splitTraffic() (relevant, others []message) {
+	var owners []*host // of the trunks in focus
+	if taken := f.recent[0].Taken; taken != nil {
+		owners = append(owners, f.ownerOf(taken))
+	}
+	earlier := 0
+	for i := range f.traffic {
+		if m := &f.traffic[i]; f.isOutOfFocus(m) {
+			earlier++
+		} else {
+			owners = append(owners, f.ownerOf(m.Message))
+		}
+	}
+
+	// The caption of a fault is about what can still arrive, above all at a leader or a coordinator.
+	isFault := !actsOnHost(f.lastChoice())
+	isCrowded := earlier > calmTraffic
+	if earlier <= maxEarlierMessages || (isFault && !isCrowded) {
+		return f.traffic, nil
+	}
+
+	for _, m := range f.traffic {
+		owner := f.ownerOf(m.Message)
+		isOnTrunk := slices.Contains(owners, owner) || (isFault && isBroadcasting(f.contents[owner.index]))
+		isOldHeartbeat := isCrowded && f.isOutOfFocus(&m) && f.lookOf(m.Message).quiet
+		if (isOnTrunk && !isOldHeartbeat) || m.tier == nextTier {
+			relevant = append(relevant, m)
+		} else {
+			others = append(others, m)
+		}
+	}
+	return relevant, others
+}
+
+// calmTraffic is the number of messages in flight up to which a small picture fills all labels.
+const calmTraffic = 6
+
+// labelStyles returns the styles of a label's text and of its payload.
+func (f *frame) labelStyles(d *chipDraft) (text, payload Style) {
+	if f.isOutOfFocus(&d.message) {
+		return Muted, Muted
+	}
+
+	isNext := d.tier == nextTier
+	isOldInCrowd := !f.Running && d.tier == olderTier && len(f.traffic) > calmTraffic
+	isMovingReply := !f.hasFocus && d.route.Port != nil && d.look.reply
+	isUnselected := d.number > 0 && !isNext && f.Next.Verb.OfMessage()
+	isHeldBack := d.isDelayed && !isNext
+
+	weight := Filled | Bold
+	if isOldInCrowd || isMovingReply || isUnselected || isHeldBack || f.areSeparated(d.from, d.to) {
+		weight = Bold
+	}
+	return d.look.hue | weight, d.look.payloadHue | weight
+}
+
+// arrivalWeight returns the emphasis of a message that has just arrived. If the step has sent nothing, the
+// arrival is its only event.
+func (f *frame) arrivalWeight() Style {
+	switch {
+	case !f.hasFocus:
+		return Plain
+	case slices.ContainsFunc(f.traffic, func(m message) bool { return f.isNew(&m) }):
+		return Bold
+	}
+	return Filled | Bold
+}

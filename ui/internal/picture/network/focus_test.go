@@ -1,0 +1,81 @@
+package network_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"synod/engine"
+	"synod/ui/internal/picture/network"
+)
+
+const fiveAcceptorsHeader = "protocol: paxos\nparams: {proposers: 2, acceptors: 5}"
+
+// listFilled returns the texts of a picture that have a filled background.
+func listFilled(pic *network.Picture) (texts []string) {
+	add := func(line network.Line) {
+		filled := slices.DeleteFunc(slices.Clone(line), func(s network.Span) bool { return s.Style&network.Filled == 0 })
+		if text := strings.TrimSpace(filled.String()); text != "" {
+			texts = append(texts, text)
+		}
+	}
+	for _, card := range pic.Cards {
+		for _, text := range append(card.Texts, card.Footer.Text) {
+			add(text.Line)
+		}
+	}
+	for _, mark := range pic.Marks {
+		add(mark.Line)
+	}
+	for _, chip := range pic.Chips {
+		add(chip.Line)
+	}
+	return texts
+}
+
+func TestOnlyTheLastStepIsFilledInALargePicture(t *testing.T) {
+	for _, c := range []struct{ header, choices, want string }{
+		{fiveServersHeader, "fire S2 election, deliver S2>S4", "S4 | S4→S2: vote granted"},
+		{fiveServersHeader, "fire S2 election, deliver S2>S4, deliver S4>S2", "S2 | S4→S2: vote granted arrived"},
+		{fiveServersHeader, "fire S2 election, crash S3", "S3"},
+		{fiveAcceptorsHeader, "call P1 propose fig, deliver P1>A2", "A2 | Promise 1.P1"},
+		{fiveAcceptorsHeader, "call P1 propose fig, drop P1>A2", "Prepare 1.P1 lost"},
+	} {
+		r := play(t, c.header, strings.Split(c.choices, ", ")...)
+		if got := strings.Join(listFilled(r.net.Layout(r.view(), 80, 17)), " | "); got != c.want {
+			t.Errorf("after %s: filled = %q, want %q", c.choices, got, c.want)
+		}
+	}
+}
+
+func TestOnlyTheLastStepsLinkIsBrightAmongFiveAcceptors(t *testing.T) {
+	r := play(t, fiveAcceptorsHeader, "call P1 propose pear", "drop P1>A4 prepare", "drop P1>A5 prepare")
+	var bright []engine.HostID
+	for _, l := range r.net.Layout(r.view(), 80, 17).Links {
+		if l.Style != network.Faint {
+			bright = append(bright, l.From, l.To)
+		}
+	}
+	if want := []engine.HostID{"P1", "A5"}; !slices.Equal(bright, want) {
+		t.Errorf("bright links join %v, want %v", bright, want)
+	}
+}
+
+func TestOtherExchangesAreCountedUntilSelectedOrThereIsRoom(t *testing.T) {
+	r := play(t, fiveServersHeader, "fire S2 election", "fire S3 election")
+	wantText(t, r.rowsScreen(), "4 other messages in flight", "S3→S5:")
+	wantText(t, r.screen(r.view()), "S2→S5:", "S3→S5:")
+
+	v := r.view()
+	v.Next = parseChoice(t, "deliver S2>S5")
+	v.IsSelection = true
+	wantText(t, paint(r.net.Layout(v, 80, 17), false).String(), "S2→S5:")
+}
+
+func TestIdleNodesGiveTheirLinesToTheReplicas(t *testing.T) {
+	r := playScenario(t, "pw-too-late")
+	pic := r.net.Layout(r.viewAt(4), 80, 17)
+	if idle, busy := cardOf(pic, "dev1").H, cardOf(pic, "dev2").H; idle != 1 || busy != 3 {
+		t.Errorf("got %d lines for A and %d for B, want 1 and 3:\n%s", idle, busy, paint(pic, false))
+	}
+}
