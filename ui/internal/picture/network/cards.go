@@ -16,14 +16,16 @@ const (
 func (f *frame) fitCards(contents []*content) []fitted {
 	fits := make([]fitted, len(f.hosts))
 	f.boxes = f.plan.boxes
+
 	for _, g := range f.groups {
 		cards := make([]*content, len(g.hosts))
 		for i, h := range g.hosts {
 			cards[i] = contents[h.index]
-			if f.Eyes == nil && f.Beside == nil {
+			if f.Eyes == nil && f.Beside == nil { // their extra labels must not widen the cards for good
 				g.noteLabels(cards[i])
 			}
 		}
+
 		ft := g.newFitter(f.plan.slots[g.hosts[0].index])
 		groupFits := make([]fitted, len(cards))
 		// In rows, a card with a log or without a frame fits its rows as it is drawn.
@@ -31,6 +33,7 @@ func (f *frame) fitCards(contents []*content) []fitted {
 		if f.plan.shape != rowShape || (lacksLog && f.plan.slots[g.hosts[0].index].framed) {
 			groupFits = ft.fitGroup(cards)
 		}
+
 		for i, fit := range groupFits {
 			index := g.hosts[i].index
 			if ft.width < minInnerWidth {
@@ -60,6 +63,7 @@ func (f *frame) addCards(contents []*content, fits []fitted, footers []Mark) {
 		if box.W <= 0 || box.H <= 0 || f.hidden.has(string(c.host.id)) {
 			continue
 		}
+
 		card := Card{Host: c.host.id, Rect: box, Frame: look.frame, Style: look.edge, Hidden: fits[i].hidden, Cut: fits[i].cut, Footer: footers[i]}
 		isFramed := f.plan.slots[i].framed
 		switch row := (&rowCard{f, &card, c, look, &f.notes[i]}); {
@@ -79,6 +83,8 @@ func (f *frame) addCards(contents []*content, fits []fitted, footers []Mark) {
 			f.addTabBar(&card, c, look)
 			f.addLines(&card, c, &fits[i])
 		}
+
+		// Only rows can show a log.
 		if c.log != nil && f.plan.shape != rowShape {
 			card.Hidden++
 		}
@@ -174,11 +180,14 @@ func (f *frame) nameLine(h *host, style Style) Line {
 	if key := f.Picks[h.id]; key != "" {
 		l = Line{{Text: " " + sanitize(key) + " ", Style: Select | Filled | Bold}}
 	}
+
 	name := " " + h.name + " "
 	if f.byID[f.Asked] == h {
 		name += "? "
 	}
 	l = append(l, Span{Text: name, Style: style})
+
+	// The hash ring and the rail show such a list themselves.
 	for _, item := range f.status {
 		if f.placement == nil && f.plan.rail.W == 0 && f.isAmong(h, item.Nodes) {
 			return append(l, Span{Text: "◆ "})

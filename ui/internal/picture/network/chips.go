@@ -31,6 +31,8 @@ type chipDraft struct {
 // focus get the room that is left.
 func (f *frame) addChips() {
 	drafts := f.newDrafts()
+
+	// A moving label keeps the track that it had in the last frame: its berth.
 	berths := f.plan.berths
 	if f.Running {
 		f.plan.berths = map[engine.Envelope]track{}
@@ -38,6 +40,7 @@ func (f *frame) addChips() {
 	for _, d := range drafts {
 		f.placeUrgentLabel(d, berths[d.Envelope])
 	}
+
 	f.addArrival(true)
 	f.addSlotRanges(drafts)
 	f.placeLabels(drafts, func(d *chipDraft) bool { return !f.isOutOfFocus(&d.message) })
@@ -111,17 +114,22 @@ func (f *frame) newDrafts() (drafts []*chipDraft) {
 
 // placeUrgentLabel labels a message that the user can choose or has delayed, or that had a berth in the last frame.
 func (f *frame) placeUrgentLabel(d *chipDraft, berth track) {
-	if d.tier > delayedTier && (berth == nil || d.progress < 0 || f.areSeparated(d.from, d.to)) {
+	isUsers := d.tier <= delayedTier
+	keepsBerth := berth != nil && d.progress >= 0 && !f.areSeparated(d.from, d.to)
+	if !isUsers && !keepsBerth {
 		return
 	}
+
 	d.look = f.currentLook(d)
-	if d.tier <= delayedTier {
+	if isUsers {
 		f.placeChoiceLabel(d)
 		return
 	}
+
 	line := f.formatLabel(d, f.formsFor(d.look, d.route)[0], "")
-	if at := berth[berth.index(d.progress)]; f.room.isFree(at.x, at.y, line.Width()) {
-		f.commitLabel(d, line, berth, berth.index(d.progress))
+	place := berth.index(d.progress)
+	if f.room.isFree(berth[place].x, berth[place].y, line.Width()) {
+		f.commitLabel(d, line, berth, place)
 	}
 }
 
@@ -216,14 +224,16 @@ func (f *frame) isCrowded() bool { return f.looseLabels > f.plan.area.W*f.plan.a
 // formsFor returns the labels of a message from the fullest that its link carries, or else the shortest.
 // Between rows they name the sender if there is room. They depend on nothing that changes during a flight.
 func (f *frame) formsFor(look *messageLook, r *Route) []labelForm {
-	limit, forms := math.MaxInt, look.forms
+	limit := math.MaxInt
+	forms := look.forms
 	switch {
-	case r.lanes == nil:
+	case r.lanes == nil: // a long label on a curve would cover other links
 		limit = max(22, f.plan.area.W/3)
-	case r.Port != nil:
+	case r.Port != nil: // between rows, it needs some room to move
 		limit = f.plan.gutter.W - max(minTravel, f.plan.gutter.W/8)
 		forms = append(f.namedForms(look, r, limit), forms...)
 	}
+
 	for i, form := range forms {
 		if width := form.width(); width <= limit && f.plan.tracksFor(r, width) != nil {
 			return forms[i:]
@@ -265,35 +275,53 @@ func (f *frame) placeOnTrack(d *chipDraft, line Line) {
 	}
 }
 
-// placeChoiceLabel labels a message that the user can choose. Without a lane it names its receiver. The
-// selected message is labelled in any case: away from its link if need be, and then it names both ends.
+// placeChoiceLabel labels a message that the user can choose, on its link if possible. One that is selected
+// or delayed, or that has no lane of its own, is labelled in any case.
 func (f *frame) placeChoiceLabel(d *chipDraft) {
-	forms, ends := f.formsFor(d.look, d.route), ""
-	if d.route.lanes == nil && len(f.hosts) > 2 {
-		ends = d.to.name
-	}
 	onSharedTrunk := d.route.Square && d.route.lanes == nil
-	for i := 0; i < len(forms) && !d.placed && !onSharedTrunk; i++ {
-		if i < len(forms)-1 && strings.IndexFunc(forms[i].String(), unicode.IsDigit) == 0 {
-			continue // the digit would be mistaken for the key
-		}
-		f.placeOnTrack(d, f.formatLabel(d, forms[i], ends))
-		if !d.placed && ends != "" {
-			f.placeOnTrack(d, f.formatLabel(d, forms[i], ""))
-		}
-	}
-	if onSharedTrunk && d.to.group.role.Sink {
+	if !onSharedTrunk {
+		f.placeLongestForm(d)
+	} else if d.to.group.role.Sink {
 		f.placeOnEdge(d)
 	}
-	if d.tier != nextTier && !d.isDelayed && !onSharedTrunk {
-		return
+
+	needsLabel := d.tier == nextTier || d.isDelayed || onSharedTrunk
+	if needsLabel && !d.placed {
+		f.placeNearLink(d)
 	}
+}
+
+// placeLongestForm places the longest label that has room on a message's link. Curves are hard to follow, so
+// there it names its receiver if that fits.
+func (f *frame) placeLongestForm(d *chipDraft) {
+	namesReceiver := d.route.lanes == nil && len(f.hosts) > 2
+	forms := f.formsFor(d.look, d.route)
+
+	for i, form := range forms {
+		startsWithDigit := strings.IndexFunc(form.String(), unicode.IsDigit) == 0
+		if startsWithDigit && i < len(forms)-1 { // the digit would be mistaken for the key that picks it
+			continue
+		}
+
+		if !d.placed && namesReceiver {
+			f.placeOnTrack(d, f.formatLabel(d, form, d.to.name))
+		}
+		if !d.placed {
+			f.placeOnTrack(d, f.formatLabel(d, form, ""))
+		}
+	}
+}
+
+// placeNearLink places a label in the free cells nearest to the middle of its link. It names both ends.
+func (f *frame) placeNearLink(d *chipDraft) {
 	x, y := d.route.Path[d.route.Path.index(0.5)].Cell()
 	isClear := func(label Rect) bool { return f.plan.isClear(label, d.from, d.to) }
+
 	for _, form := range d.look.forms {
 		line := f.formatLabel(d, form, d.from.name+"▸"+d.to.name)
-		if at, found := f.reserved.findNear(x, y, line.Width(), isClear); found && !d.placed {
+		if at, found := f.reserved.findNear(x, y, line.Width(), isClear); found {
 			f.commitLabel(d, line, track{at}, 0)
+			return
 		}
 	}
 }
@@ -356,25 +384,36 @@ func (f *frame) commitLabel(d *chipDraft, line Line, t track, index int, others 
 
 // commitChip adds a chip for messages on one link, and lights the link.
 func (f *frame) commitChip(chip Chip, drafts ...*chipDraft) {
-	d := drafts[0]
-	for _, each := range drafts {
-		each.placed = true
-		chip.Messages = append(chip.Messages, each.Envelope)
+	for _, d := range drafts {
+		d.placed = true
+		chip.Messages = append(chip.Messages, d.Envelope)
 	}
-	chip.Route, chip.Angle = d.route, d.route.heading()
+
+	first := drafts[0]
+	chip.Route = first.route
+	chip.Angle = first.route.heading()
 	f.room.take(Rect{chip.X, chip.Y, chip.Line.Width(), 1})
 	f.pic.Chips = append(f.pic.Chips, chip)
-	f.addIdleLink(d.route)
+
+	f.addIdleLink(first.route)
+	if !f.isOutOfFocus(&first.message) {
+		f.lightTrail(first, chip.Labelled)
+	}
+}
+
+// lightTrail colours the link of a message that is next, moving or new. A routine one without a label leaves no trail.
+func (f *frame) lightTrail(d *chipDraft, isLabelled bool) {
 	way := f.passablePart(d.route)
+	isMoving := d.progress >= 0
+
 	switch {
-	case f.isOutOfFocus(&d.message):
 	case d.tier == nextTier:
 		f.lightLink(d.route, d.route.Path, d.look.hue, Selected)
-	case d.progress >= 0 && !d.route.Square && !d.look.quiet:
+	case isMoving && !d.route.Square && !d.look.quiet: // curves cross, so only the part behind it is lit
 		f.lightLink(d.route, way[:way.index(d.progress)+1], d.look.hue, Trail)
-	case d.progress >= 0 && d.route.Square && (chip.Labelled || !d.look.quiet):
+	case isMoving && d.route.Square && (isLabelled || !d.look.quiet):
 		f.lightLink(d.route, way, d.look.hue, Trail)
-	case d.tier == freshTier && d.progress < 0:
+	case !isMoving && d.tier == freshTier:
 		f.lightLink(d.route, way, d.look.hue, Trail)
 	}
 }
@@ -404,6 +443,7 @@ func (f *frame) addDots(drafts []*chipDraft) {
 		}
 		groups = append(groups, []*chipDraft{d})
 	}
+
 	for _, group := range groups {
 		if f.placeDots(group) || len(f.pic.Chips) == 0 {
 			continue
@@ -419,12 +459,14 @@ func (f *frame) addDotKey() {
 	if !f.NamesDots || f.countsMessages() {
 		return
 	}
+
 	var symbols []string
 	for _, c := range f.pic.Chips {
 		for i := 0; i < len(c.Messages) && !c.Labelled; i++ {
 			symbols = append(symbols, f.lookOf(c.Messages[i].Message).symbol)
 		}
 	}
+
 	slices.Sort(symbols)
 	if marks := strings.Join(slices.Compact(symbols), " "); marks != "" {
 		f.addFootnote(Line{{Text: " " + marks + " other messages ", Style: Muted}}, Line{{Text: " " + marks + " messages ", Style: Muted}})

@@ -20,10 +20,12 @@ func (f *frame) addChoices() []Mark {
 	if !slices.Contains(choices, f.Next) {
 		choices = append(slices.Clip(choices), f.Next)
 	}
+
 	for i, c := range choices {
-		if c.Verb == engine.NoVerb || c.Verb.OfMessage() {
+		if c.Verb == engine.NoVerb || c.Verb.OfMessage() { // a message's own label carries the mark
 			continue
 		}
+
 		var prefix Line
 		style := Select
 		if i < len(f.Press) {
@@ -35,6 +37,7 @@ func (f *frame) addChoices() []Mark {
 		if c == f.Next && !f.IsSelection {
 			prefix = append(prefix, Span{Text: nextMark, Style: Select | Bold})
 		}
+
 		var lines []Line
 		for _, label := range f.distinctLabels(c) {
 			lines = append(lines, append(slices.Clip(prefix), Span{Text: " " + label + " ", Style: style}))

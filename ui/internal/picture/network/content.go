@@ -84,24 +84,32 @@ type reader struct {
 // and highlight what its notes compare.
 func (n *Network) readContents(v *View, f *frame) []*content {
 	r := &reader{Network: n, View: v}
+
+	// All cards are read first, because every vector lists the writers of all of them.
 	cards := make([][]nodeCard, len(n.hosts))
 	for i, h := range n.hosts {
 		cards[i] = r.readNodes(v.World, h)
 	}
+
 	if f != nil {
 		r.notation = n.notationFor(f.plan)
 		r.showsMatch = n.words.System == "" || f.plan.isRoomy() // it is a detail of Raft, not of a system's service
 	}
+
 	contents := make([]*content, len(n.hosts))
 	for i, h := range n.hosts {
 		if f != nil {
 			r.compared = f.notes[i].compared
 		}
 		c := r.buildContent(v.World, h, cards[i])
-		if other := cmp.Or(v.Beside, v.Before); other != nil && !c.unknown && other.Node(h.nodes[0]) != nil && r.mayDiffer(h) {
+
+		other := cmp.Or(v.Beside, v.Before)
+		isComparable := other != nil && !c.unknown && other.Node(h.nodes[0]) != nil
+		if isComparable && r.mayDiffer(h) {
 			r.markChanges(c, r.buildContent(other, h, r.readNodes(other, h)))
 			n.useNamesOf(v.World) // the other state may lack the newest key or value
 		}
+
 		r.markCompared(c)
 		contents[i] = c
 	}
@@ -145,15 +153,14 @@ func (r *reader) buildContent(w *engine.World, h *host, cards []nodeCard) *conte
 	if cards == nil {
 		return r.buildHearsay(h)
 	}
+
 	c := &content{host: h, down: !w.HostUp(h.id)}
 	if r.sys.Role(h.nodes[0]).Hue && !r.hasLeaders() {
 		c.hue = r.hues[h.nodes[0]]
 	}
+
 	for _, card := range cards {
-		c.state, c.leads = cmp.Or(c.state, r.stateWord(card.State)), c.leads || r.isLeader(w, card.id)
-		c.hue = cmp.Or(r.tintHue(card.Tint), c.hue)
-		c.badge, c.campaigns = cmp.Or(c.badge, r.displayText(card.Badge)), c.campaigns || card.Tint != engine.Tint{}
-		c.widthHint, c.linesHint = max(c.widthHint, card.Width), max(c.linesHint, card.Lines)
+		r.mergeHead(c, w, &card)
 		first := len(c.rows)
 		for i := range card.Rows[:min(len(card.Rows), maxRows)] {
 			r.addRow(c, w, &card, &card.Rows[i])
@@ -162,13 +169,16 @@ func (r *reader) buildContent(w *engine.World, h *host, cards []nodeCard) *conte
 			demote(c.rows[first:])
 		}
 	}
+
 	if r.isClockSkewed(w, h) && !h.isIdle {
 		r.addRow(c, w, &cards[0], &engine.Row{Label: "clock", Text: itoa(int(w.Clock(h.id))), Rank: 1})
 	}
+
 	if len(cards) > 1 { // rows that come and go follow those that stay, so that no row jumps
 		order := [...]int{countRow: 1, vectorRow: 0}
 		slices.SortStableFunc(c.rows, func(a, b row) int { return cmp.Or(order[a.kind]-order[b.kind], a.priority-b.priority) })
 	}
+
 	if c.log != nil { // the log has lines of its own
 		c.linesHint = max(1, c.linesHint-1)
 	}
@@ -176,6 +186,19 @@ func (r *reader) buildContent(w *engine.World, h *host, cards []nodeCard) *conte
 		c.state = "leader"
 	}
 	return c
+}
+
+// mergeHead adds all of a node's card but its rows to its host's. The first state and badge win.
+func (r *reader) mergeHead(c *content, w *engine.World, card *nodeCard) {
+	c.state = cmp.Or(c.state, r.stateWord(card.State))
+	c.badge = cmp.Or(c.badge, r.displayText(card.Badge))
+	c.leads = c.leads || r.isLeader(w, card.id)
+
+	c.hue = cmp.Or(r.tintHue(card.Tint), c.hue)
+	c.campaigns = c.campaigns || card.Tint != engine.Tint{}
+
+	c.widthHint = max(c.widthHint, card.Width)
+	c.linesHint = max(c.linesHint, card.Lines)
 }
 
 // demote lowers the importance of the rows of a node that shares its card with a hub, such as a proposer
@@ -242,6 +265,7 @@ func (r *reader) markChanges(c, other *content) {
 		c.log.markChanges(other.log)
 		c.log.differs = r.Beside != nil && other.log != nil && c.log.describe("") != other.log.describe("")
 	}
+
 	for i := range c.rows {
 		now := &c.rows[i]
 		if slices.ContainsFunc(other.rows, func(old row) bool {
@@ -249,6 +273,8 @@ func (r *reader) markChanges(c, other *content) {
 		}) {
 			continue
 		}
+
+		// A comparison marks the label. A step brightens those parts of the value that have no colour.
 		if r.Beside != nil {
 			now.label = Span{Text: strings.TrimSpace("≠ " + now.label.Text), Style: Select | Bold}
 			continue

@@ -176,6 +176,7 @@ func (f *frame) noteQuorums(notes []cardNote) {
 			notes[f.byID[id].index] = note
 		}
 	}
+
 	for _, id := range f.overlap.Both() {
 		notes[f.byID[id].index] = cardNote{texts: []string{"in both quorums", "in both"}, key: f.overlap.Read.Key, style: Select | Bold}
 	}

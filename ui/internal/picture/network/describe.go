@@ -46,6 +46,7 @@ func (n *Network) describeCard(c *content) string {
 	if c.badge != "" && !c.down {
 		about += ", " + c.badge
 	}
+
 	var b strings.Builder
 	separator := ": "
 	for i := range c.rows {
@@ -59,6 +60,7 @@ func (n *Network) describeCard(c *content) string {
 			separator = " "
 		}
 	}
+
 	if c.log != nil {
 		b.WriteString(separator + c.log.label + " " + n.names.Named(c.log.describe(cmp.Or(n.words.Term, c.termWord, "term"))))
 	}
@@ -98,6 +100,7 @@ func (f *frame) describeTraffic() (sentences []string) {
 		}
 		links[key] = append(links[key], m)
 	}
+
 	for _, key := range order {
 		var labels []string
 		unnamed := 0
@@ -113,6 +116,7 @@ func (f *frame) describeTraffic() (sentences []string) {
 				unnamed++
 			}
 		}
+
 		if unnamed > 0 {
 			labels = append(labels, itoa(unnamed)+" more")
 		}

@@ -53,28 +53,31 @@ func (f *frame) readRecentSteps() (steps []recentStep) {
 	return steps
 }
 
-// addArrival shows the last message that has arrived, if whether it was refused is as given. It is
-// at its receiver. While time runs, an arrival is shown only if it led to a notable decision.
+// addArrival shows the last message that has arrived, at its receiver. Refusals are placed earlier than other
+// arrivals, so the caller says which kind it is placing.
 func (f *frame) addArrival(refused bool) {
-	if f.Eyes != nil {
-		return
+	i := slices.IndexFunc(f.recent, f.isShownArrival)
+	if i >= 0 && f.Eyes == nil && explain.Refused(f.recent[i].Step) == refused {
+		f.placeArrival(f.recent[i].Taken, refused)
 	}
-	for _, s := range f.recent {
-		if s.Choice.Verb != engine.DeliverMsg || s.Taken == nil || f.isHidden(s.Taken) {
-			continue
-		}
-		from, to := f.byID[s.Taken.From], f.byID[s.Taken.To]
-		note := &f.notes[to.index]
-		isShown := note.step == s.Step && ((note.refusal && f.Running) || (note.notable && s.fresh))
-		isShown = isShown || (s.fresh && !f.Running)
-		if from == to || !isShown {
-			continue
-		}
-		if explain.Refused(s.Step) == refused {
-			f.placeArrival(s.Taken, refused)
-		}
-		return
+}
+
+// isShownArrival reports whether a step delivered a message that is worth marking. At rest, the last one is.
+// While time runs, it must have led to the refusal or the notable decision that its receiver's card shows.
+func (f *frame) isShownArrival(s recentStep) bool {
+	if s.Choice.Verb != engine.DeliverMsg || s.Taken == nil || f.isHidden(s.Taken) {
+		return false
 	}
+	receiver := f.byID[s.Taken.To]
+	if f.byID[s.Taken.From] == receiver {
+		return false
+	}
+
+	if !f.Running {
+		return s.fresh
+	}
+	note := &f.notes[receiver.index]
+	return note.step == s.Step && (note.refusal || (note.notable && s.fresh))
 }
 
 // placeArrival lights the link of a message that has arrived, and marks its end with a label or a tip.

@@ -96,37 +96,53 @@ func (ft *fitter) fit(c *content, f form) fitted {
 	for i := range c.rows {
 		out.rows[i] = &c.rows[i]
 	}
+
 	for {
 		worst := leastImportant(out.rows)
 		ft.pack(&out, ft.regions != nil)
 		if len(out.lines) > ft.height && f >= tightForm {
-			if ft.regions != nil && out.rows[worst].rank <= 0 {
+			if ft.regions != nil && out.rows[worst].rank <= 0 { // only main rows are left
 				dropVectors(out.rows)
 			}
 			ft.pack(&out, true)
 		}
-		if len(out.lines) <= ft.height || (len(out.rows) <= 1 && (ft.regions == nil || out.rows[0].rank <= 0)) {
+
+		if len(out.lines) <= ft.height {
 			break
 		}
+		mustStay := len(out.rows) <= 1 && (ft.regions == nil || out.rows[0].rank <= 0)
+		if mustStay {
+			break
+		}
+
 		if r := out.rows[worst]; r.isMissed() {
 			out.hidden++
 			out.hidesMain = out.hidesMain || r.rank <= 0
 		}
 		out.rows = withoutRow(out.rows, worst)
 	}
+
+	ft.truncateLines(&out)
+	return out
+}
+
+// truncateLines joins the lines that have no room to the last that has, and cuts each line to its width.
+func (ft *fitter) truncateLines(out *fitted) {
 	if height := max(1, ft.height); len(out.lines) > height {
 		if ft.regions != nil { // the first region is the main one
 			height = 1
 		}
 		out.lines[height-1] = slices.Concat(out.lines[height-1:]...)
-		out.lines, out.cut = out.lines[:height], true
+		out.lines = out.lines[:height]
+		out.cut = true
 	}
+
 	for i, l := range out.lines {
 		if width := max(0, ft.regionAt(i).width); l.Width() > width {
-			out.lines[i], out.cut = l.truncate(width), true
+			out.lines[i] = l.truncate(width)
+			out.cut = true
 		}
 	}
-	return out
 }
 
 // withoutRow leaves a row out. A version of a ranked key takes the whole key with it, and a heading never

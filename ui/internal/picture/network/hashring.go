@@ -84,35 +84,60 @@ func (f *frame) addHashRing() {
 	if ring.Key == "" {
 		key = Line{{Text: "no key yet", Style: Muted}}
 	}
-	if f.plan.circle.W == 0 {
-		line := slices.Concat(key, f.formatRingNodes(" →", ring.Replicas, Plain|Bold), f.formatRingNodes(" → "+f.fallbackWord(), ring.Fallbacks, Select|Bold))
-		box := f.plan.banner
-		x := max(f.plan.gutter.X+1, min(box.X, f.plan.w-line.Width()))
-		f.addMark(Mark{Text: Text{x, box.Y, line.truncate(f.plan.w - x)}})
+
+	if f.plan.circle.W > 0 {
+		f.addCircle(key)
 		return
 	}
+
+	replicas := f.formatRingNodes(" →", ring.Replicas, Plain|Bold)
+	fallbacks := f.formatRingNodes(" → "+f.fallbackWord(), ring.Fallbacks, Select|Bold)
+	line := slices.Concat(key, replicas, fallbacks)
+
+	box := f.plan.banner
+	x := max(f.plan.gutter.X+1, min(box.X, f.plan.w-line.Width())) // a long line starts in the gutter
+	f.addMark(Mark{Text: Text{x, box.Y, line.truncate(f.plan.w - x)}})
+}
+
+// addCircle draws the ring with a title above it, the key in its middle and the legend below.
+func (f *frame) addCircle(key Line) {
+	const legendRows = 3
 	box := f.plan.circle
-	var legend []Line
+	addCentred := func(y int, line Line) { f.addMark(Mark{Text: Text{box.X + (box.W-line.Width()+1)/2, y, line}}) }
+
+	// A cell is twice as high as it is wide. An even diameter puts the centre in the middle of a row.
+	diameter := min((box.W-4)/2, box.H-legendRows-2) &^ 1
+	titleRow := box.Y + max(0, (box.H-diameter-legendRows-3)/2)
+	middleRow := titleRow + 1 + diameter/2
+
+	addCentred(titleRow, Line{{Text: "HASH RING", Style: Muted}})
+	c := &circle{frame: f, centre: cell{box.X + box.W/2, middleRow}.centre(), radius: float64(2 * diameter)}
+	c.draw()
+	addCentred(middleRow, key)
+
+	legend := f.formatRingLegend(box.W)
+	legendRow := titleRow + diameter + 2
+	if hasSpareRow := box.H > diameter+2+max(legendRows, len(legend)); hasSpareRow {
+		legendRow++
+	}
+	for i, line := range legend {
+		addCentred(legendRow+i, line)
+	}
+}
+
+// formatRingLegend lists the replicas, the fallbacks and the ring's note, wrapped to a width.
+func (f *frame) formatRingLegend(width int) (legend []Line) {
+	ring := f.placement
 	for _, line := range []Line{
-		f.formatRingNodes("replicas", ring.Replicas, Plain|Bold), f.formatRingNodes(f.fallbackWord(), ring.Fallbacks, Select|Bold),
+		f.formatRingNodes("replicas", ring.Replicas, Plain|Bold),
+		f.formatRingNodes(f.fallbackWord(), ring.Fallbacks, Select|Bold),
 		{{Text: f.displayText(ring.Note), Style: Muted}},
 	} {
 		if line.Width() > 0 {
-			legend = append(legend, line.wrap(box.W)...)
+			legend = append(legend, line.wrap(width)...)
 		}
 	}
-	const legendRows = 3
-	rows := min((box.W-4)/2, box.H-legendRows-2) &^ 1 // from the top of the circle to its bottom
-	y := box.Y + max(0, (box.H-rows-legendRows-3)/2)
-	c := &circle{frame: f, centre: cell{box.X + box.W/2, y + 1 + rows/2}.centre(), radius: float64(2 * rows)}
-	centred := func(y int, line Line) { f.addMark(Mark{Text: Text{box.X + (box.W-line.Width()+1)/2, y, line}}) }
-	centred(y, Line{{Text: "HASH RING", Style: Muted}})
-	c.draw()
-	centred(y+1+rows/2, key)
-	y += rows + 2 + min(1, max(0, box.H-rows-2-max(legendRows, len(legend))))
-	for i, line := range legend {
-		centred(y+i, line)
-	}
+	return legend
 }
 
 // circle is the hash ring at its place in the picture.
@@ -171,27 +196,35 @@ func (c *circle) addLabel(at float64, text Span, target Target, important bool) 
 func (c *circle) draw() {
 	ring := c.placement
 	start := max(0, slices.IndexFunc(ring.Tokens, func(t engine.Token) bool { return t.At >= ring.At }))
-	tokens := slices.Concat(ring.Tokens[start:], ring.Tokens[:start])
+	tokens := slices.Concat(ring.Tokens[start:], ring.Tokens[:start]) // clockwise from the key
 	c.addArc(0, 0, Faint, Idle)
+
 	reserved := c.reserved.clone()
 	if ring.Key != "" {
 		c.addLabel(ring.At, Span{Text: "◆", Style: Plain | Bold}, Target{}, true)
 	}
 	c.reserved = reserved // a node's name may touch the key
+
+	// The walk to the fallbacks continues where the walk to the replicas has ended.
 	labelled := make([]bool, len(tokens))
-	next, reached := 0, ring.At
+	next := 0
+	reached := ring.At
 	walk := func(ids []engine.NodeID, style Style) {
 		ids = slices.Clone(ids)
 		for i := next; i < len(tokens); i++ {
 			if at := slices.Index(ids, tokens[i].Node); at >= 0 {
 				c.addArc(reached, tokens[i].At, style, Trail)
 				c.addToken(tokens[i], style|Bold, true)
-				ids, labelled[i], next, reached = slices.Delete(ids, at, at+1), true, i+1, tokens[i].At
+				ids = slices.Delete(ids, at, at+1) // a node counts only at its first token
+				labelled[i] = true
+				next = i + 1
+				reached = tokens[i].At
 			}
 		}
 	}
 	walk(ring.Replicas, Plain)
 	walk(ring.Fallbacks, Select)
+
 	for i, t := range tokens {
 		if t.New {
 			c.addArc(tokens[(i+len(tokens)-1)%len(tokens)].At, t.At, Good, Selected)
@@ -200,6 +233,8 @@ func (c *circle) draw() {
 			c.addToken(t, Good|Bold, true)
 		}
 	}
+
+	// The other nodes get the places that are left.
 	for i, t := range tokens {
 		if !t.New && !labelled[i] {
 			c.addToken(t, Muted, false)

@@ -324,6 +324,7 @@ func (f *frame) formatDots(group []*chipDraft) (line Line) {
 	if len(group) > maxDots {
 		line = append(line, Span{Text: "…", Style: Muted})
 	}
+
 	if first.progress >= 0 {
 		return line
 	}

@@ -31,17 +31,21 @@ func (f *frame) addFootnote(forms ...Line) {
 		f.addGutterNote(forms, false)
 		return
 	}
+
 	bottom := 0
 	for _, s := range f.plan.slots {
 		bottom = max(bottom, s.Y+s.H)
 	}
+
 	for i, line := range forms {
+		isShortest := i == len(forms)-1
 		accept := func(r Rect) bool {
-			return f.plan.area.encloses(r) && (i == len(forms)-1 || r.Y >= f.plan.channel.Y+f.plan.channel.H)
+			return f.plan.area.encloses(r) && (isShortest || r.Y >= f.plan.channel.Y+f.plan.channel.H)
 		}
 		isBelowLinks := func(r Rect) bool { return r.Y >= bottom-1 && accept(r) }
+
 		at, found := f.room.findNear(f.plan.area.W/2, bottom, line.Width(), isBelowLinks)
-		if !found && (i == len(forms)-1 || f.plan.shape != columnShape) {
+		if !found && (isShortest || f.plan.shape != columnShape) {
 			at, found = f.room.findNear(f.plan.area.W/2, bottom, line.Width(), accept)
 		}
 		if found {
@@ -67,6 +71,7 @@ func (f *frame) addGutterNote(forms []Line, avoidsLinks bool) bool {
 		if avoidsLinks {
 			isLane = slices.ContainsFunc(f.pic.Links, func(l Link) bool { return l.Port != nil && l.endsInRow(y) })
 		}
+
 		for _, line := range forms {
 			x := gutter.X + gutter.W - 1 - line.Width()
 			if !isLane && x >= left && f.addMark(Mark{Text: Text{x, y, line}}) {
@@ -150,6 +155,8 @@ func (f *frame) idleStyle(r *Route, broken bool) Style {
 	if broken || f.plan.shape != columnShape || !f.isPermanent(a, b) || f.hasLeaders() {
 		return Faint
 	}
+
+	// Between columns, a link has the colour of the end that makes requests, such as a proposer.
 	if isHub(a.group, b.group) {
 		a, b = b, a
 	}

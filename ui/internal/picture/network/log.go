@@ -193,6 +193,7 @@ func (t *logTail) describe(termWord string) string {
 	if first > 1 {
 		parts = append(parts, "entries up to "+t.numberAt(first-1))
 	}
+
 	for index := first; index <= t.last(); index++ {
 		e := t.at(index)
 		var notes []string
@@ -204,6 +205,7 @@ func (t *logTail) describe(termWord string) string {
 		if e.Committed {
 			notes = append(notes, "committed")
 		}
+
 		text := cmp.Or(e.Text, "a gap")
 		if notes != nil {
 			text += " (" + strings.Join(notes, ", ") + ")"

@@ -63,45 +63,59 @@ func (f *frame) newLogColumns(contents []*content) *logColumns {
 	return t
 }
 
-// fitColumns chooses the indexes to show, and folds the others. The most important come first: those with
-// a remark, the last, the first at which the logs conflict, and then those before the last.
+// fitColumns chooses the indexes to show, and folds the others. The important ones come first, and then as
+// many before the last as fit.
 func (t *logColumns) fitColumns(width int) {
 	last := 0
-	var wanted, repeats []int
 	for _, c := range t.cards {
 		last = max(last, c.log.end())
-		for index := c.log.first; index <= c.log.end(); index++ {
-			switch remark := t.formatRemark(c.log, index); {
-			case remark == nil:
-			case slices.Equal(remark, t.formatRemark(c.log, index-1)):
-				repeats = append(repeats, index)
-			default:
-				wanted = append(wanted, index)
-			}
-		}
 	}
-	wanted = slices.Concat(wanted, repeats, []int{last, t.findConflict()})
+	wanted := append(t.listRemarked(), last, t.findConflict())
 	important := len(wanted)
 	for index := last - 1; index > last-maxLogEntries; index-- {
 		wanted = append(wanted, index)
 	}
+
+	fits := func(columns []logColumn) bool { return totalWidth(columns) <= width+1 } // the last needs no gap
 	var shown []logColumn
 	for i, index := range wanted {
 		at, isShown := slices.BinarySearchFunc(shown, index, func(c logColumn, index int) int { return c.first - index })
 		if isShown || index < 1 {
 			continue
 		}
+
+		isImportant := i < important
 		tried := slices.Insert(slices.Clone(shown), at, t.newColumn(index))
 		columns := t.withFolds(tried, last)
-		if columns[0].folded && totalWidth(columns) > width+1 && i < important {
+		if isImportant && columns[0].folded && !fits(columns) { // it may take the room of the leading fold
 			columns = columns[1:]
 		}
-		if shown == nil || totalWidth(columns) <= width+1 {
-			shown, t.columns = tried, columns
-		} else if i >= important {
+
+		if shown == nil || fits(columns) {
+			shown = tried
+			t.columns = columns
+		} else if !isImportant {
 			return
 		}
 	}
+}
+
+// listRemarked returns the indexes at which some log has a remark. Those that only repeat the remark before
+// them come last.
+func (t *logColumns) listRemarked() []int {
+	var firsts, repeats []int
+	for _, c := range t.cards {
+		for index := c.log.first; index <= c.log.end(); index++ {
+			switch remark := t.formatRemark(c.log, index); {
+			case remark == nil:
+			case slices.Equal(remark, t.formatRemark(c.log, index-1)):
+				repeats = append(repeats, index)
+			default:
+				firsts = append(firsts, index)
+			}
+		}
+	}
+	return append(firsts, repeats...)
 }
 
 // withFolds returns the columns with a fold for each range of indexes up to last that they leave out.
@@ -214,45 +228,59 @@ func (t *logColumns) namesConflict(log *logTail, index int) bool {
 	return !t.inline && log.at(index).fate == conflictingEntry && log.at(index-1).fate != conflictingEntry
 }
 
-// formatEntry returns the cell of an index. The star of a committed entry is hollow until the host knows.
-func (t *logColumns) formatEntry(c *content, index int) Line {
-	e := c.log.at(index)
-	cell := Line{{Text: " "}, {Text: t.entryText(e.Entry), Style: e.hue}, {Text: " "}}
-	if ballot := t.ballotText(e.Entry); ballot != "" && t.lines == 1 {
-		cell[1].Text += " " + ballot
-		cell[2].Text = ""
-	}
-	if c.log.numbers != nil && c.log.numberAt(index) != t.numberAt(index) {
-		cell[1].Text = truncateText(e.Text, maxEntryWidth) + " " + c.log.numberAt(index)
-	}
-	if e.changed {
-		cell[1].Style |= Bold | Underlined
-	}
+// formatEntry returns the cell of an index.
+func (t *logColumns) formatEntry(c *content, index int) (cell Line) {
 	switch {
 	case index > c.log.last():
-		cell = nil
 	case index <= c.log.compacted || index < c.log.first:
 		cell = Line{{Text: " … ", Style: Muted}}
-	case e.Text == "":
+	case c.log.at(index).Text == "":
 		cell = Line{{Text: " empty ", Style: Muted}}
-	case e.fate == conflictingEntry:
-		cell[1].Style, cell[2] = Danger|Bold, Span{Text: "≠", Style: Danger | Bold}
-		if t.namesConflict(c.log, index) {
-			cell[2].Text = " ≠ " + t.committedWord() + " "
-		}
-	case e.fate == openEntry:
-		cell[1].Style |= Bold
-	case t.hidesOutcome(): // only an observer sees stars
-		cell[2] = Span{Text: "✓", Style: Good}
-	case e.Committed:
-		cell[2] = Span{Text: "★", Style: Good}
 	default:
-		cell[2] = Span{Text: "☆", Style: Good}
+		cell = t.formatValue(c.log, index)
 	}
+
 	if t.inline {
 		cell = append(cell, t.formatRemark(c.log, index)...)
 	}
 	return cell
+}
+
+// formatValue returns an entry's value and the mark of its fate. The star of a committed entry is hollow
+// until the host knows.
+func (t *logColumns) formatValue(log *logTail, index int) Line {
+	e := log.at(index)
+	value := Span{Text: t.entryText(e.Entry), Style: e.hue}
+	mark := Span{Text: " "}
+
+	if ballot := t.ballotText(e.Entry); ballot != "" && t.lines == 1 { // there is no line for it below
+		value.Text += " " + ballot
+		mark.Text = ""
+	}
+	if differsFromHeading := log.numbers != nil && log.numberAt(index) != t.numberAt(index); differsFromHeading {
+		value.Text = truncateText(e.Text, maxEntryWidth) + " " + log.numberAt(index)
+	}
+	if e.changed {
+		value.Style |= Bold | Underlined
+	}
+
+	switch {
+	case e.fate == conflictingEntry:
+		value.Style = Danger | Bold
+		mark = Span{Text: "≠", Style: Danger | Bold}
+		if t.namesConflict(log, index) {
+			mark.Text = " ≠ " + t.committedWord() + " "
+		}
+	case e.fate == openEntry:
+		value.Style |= Bold
+	case t.hidesOutcome(): // only an observer sees stars
+		mark = Span{Text: "✓", Style: Good}
+	case e.Committed:
+		mark = Span{Text: "★", Style: Good}
+	default:
+		mark = Span{Text: "☆", Style: Good}
+	}
+	return Line{{Text: " "}, value, mark}
 }
 
 // formatRemark returns what a log says about an index: the entry that it has just replaced, or the
@@ -281,7 +309,7 @@ func (t *logColumns) formatRemarks(c *content) (remarks []Text) {
 	return remarks
 }
 
-// formatLog returns the lines of a host's log.
+// formatLog returns the lines of a host's log: its values, and below them their ballots if there is room.
 func (t *logColumns) formatLog(c *content) []Line {
 	lines := make([]Line, t.lines)
 	x := 0
@@ -291,6 +319,7 @@ func (t *logColumns) formatLog(c *content) []Line {
 			lines[i] = append(lines[i], greyIf(c.down, cell)...)
 		}
 	}
+
 	for _, column := range t.columns {
 		switch last := c.log.last(); {
 		case !column.folded:
@@ -302,18 +331,20 @@ func (t *logColumns) formatLog(c *content) []Line {
 			if ballot := t.ballotText(e.Entry); ballot != "" && t.lines > 1 {
 				put(1, Line{{Text: " " + ballot, Style: e.hue}})
 			}
-		case column.first == 1 && last >= 1 && last <= column.last:
+		case column.first == 1 && last >= 1 && last <= column.last: // the whole log is inside the leading fold
 			put(0, Line{{Text: " " + c.log.describeEnd(), Style: Muted}})
 		case last >= column.first:
 			put(0, Line{{Text: " …", Style: Muted}})
 		}
 		x += column.width
 	}
+
 	if lines[0] == nil && c.log.last() < 1 {
 		lines[0] = Line{{Text: " empty", Style: Muted}}
 	} else if lines[0] == nil {
 		lines[0] = Line{{Text: " " + c.log.describeEnd(), Style: Muted}}
 	}
+
 	for i, line := range lines {
 		lines[i] = line.truncate(t.plan.heading.W)
 	}

@@ -57,12 +57,15 @@ func NewWithout(hidden Hidden, worlds ...*engine.World) *Network {
 	n.words = explain.Vocabulary(n.sys)
 	n.buildGroups()
 	n.assignHues()
+
 	var samples []*engine.World
-	for i := 0; i < len(worlds); i += (len(worlds) + maxSamples - 1) / maxSamples {
+	stride := (len(worlds) + maxSamples - 1) / maxSamples
+	for i := 0; i < len(worlds); i += stride {
 		if w := worlds[i]; w != nil && n.matches(w.System()) {
 			samples = append(samples, w)
 		}
 	}
+
 	for _, w := range samples {
 		for _, h := range n.hosts {
 			cards := (&reader{Network: n, View: &View{}}).readNodes(w, h)
@@ -70,24 +73,32 @@ func NewWithout(hidden Hidden, worlds ...*engine.World) *Network {
 		}
 		n.noteTraffic(w)
 	}
+
 	n.hasHashRing = n.peers != nil && n.readPlacement(&View{View: scene.View{World: worlds[0]}}) != nil
 	n.measureSubject(samples)
 	if n.hasHashRing && len(samples) > 1 {
 		n.markIdleHosts(samples)
 	}
+	n.measureCards(samples)
+	return n
+}
+
+// measureCards keeps one card of each size that the states have, and derives the groups' widths from them.
+func (n *Network) measureCards(samples []*engine.World) {
 	seen := map[string]bool{}
 	for _, w := range samples {
 		for _, c := range n.readContents(&View{View: scene.View{World: w}}, nil) {
 			if key := c.sizeKey(); !seen[key] && len(c.host.group.samples) < maxSamples {
-				seen[key], c.host.group.samples = true, append(c.host.group.samples, c)
+				seen[key] = true
+				c.host.group.samples = append(c.host.group.samples, c)
 			}
 		}
 	}
+
 	for _, g := range n.groups {
 		g.unknownRun = len(samples) == 1
 		g.measure()
 	}
-	return n
 }
 
 // buildGroups creates the hosts and sorts them into groups by the column of their first role.

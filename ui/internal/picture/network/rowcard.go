@@ -49,7 +49,8 @@ func (r *rowCard) addRight(e *edge, line Line) bool {
 // formatState returns the words that follow the name: the state and a badge, or else the host's role. A
 // fallback is always named as one.
 func (r *rowCard) formatState() (line Line) {
-	words, role := Line{r.look.state}, r.describeRole(r.c.host)
+	words := Line{r.look.state}
+	role := r.describeRole(r.c.host)
 	if !r.plan.slots[r.c.host.index].framed { // the tab has the marks
 		words[0].Text = cmp.Or(r.look.unmarkedState, words[0].Text)
 	}
@@ -62,6 +63,7 @@ func (r *rowCard) formatState() (line Line) {
 	if isOfOtherKey && r.isTableGroup(r.c.host.group) && !r.c.down { // the state and the role are about the key in use
 		return nil
 	}
+
 	switch {
 	case r.c.badge != "" && !r.c.down:
 		words = append(words, Span{Text: r.c.badge, Style: r.c.hue | Bold})
@@ -71,6 +73,7 @@ func (r *rowCard) formatState() (line Line) {
 	if r.c.log != nil && r.c.log.differs {
 		words = append(words, Span{Text: "≠ log", Style: Select | Bold})
 	}
+
 	for _, word := range words {
 		if word.Text != "" && line != nil {
 			line = append(line, Span{Text: " · ", Style: Muted})
@@ -102,7 +105,9 @@ func (f *frame) describeRole(h *host) Span {
 
 // drawFramed fills a card that has a frame.
 func (r *rowCard) drawFramed(inBody fitted) {
-	card, right := r.card, r.card.X+r.card.W-1
+	card := r.card
+	right := card.X + card.W - 1
+
 	title := r.nameLine(r.c.host, r.look.name)
 	if r.look.name&Filled != 0 && !r.c.down {
 		title = append(title, Span{Text: " "})
@@ -110,14 +115,19 @@ func (r *rowCard) drawFramed(inBody fitted) {
 	if state := r.formatState(); state != nil && title.Width()+state.Width() < card.W-2 {
 		title = slices.Concat(title, state, Line{{Text: " "}})
 	}
+
+	// Some rows may follow the title in the top edge.
 	inHead, fit := r.fitFramed(inBody, region{card.W - 2 - title.Width() - len(" . "), " · "})
-	card.Hidden, card.Cut = fit.hidden, fit.cut
+	card.Hidden = fit.hidden
+	card.Cut = fit.cut
 	if inHead != nil {
 		title = slices.Concat(title, Line{{Text: "· ", Style: Muted}}, greyIf(r.c.down, inHead), Line{{Text: " "}})
 	}
 	r.add(card.X+1, card.Y, right, title)
 
-	top, bottom := card.Y+1, edge{card.X + 1, right, card.Y + card.H - 1}
+	// A log takes the top of the body, and the other rows its last lines.
+	top := card.Y + 1
+	bottom := edge{card.X + 1, right, card.Y + card.H - 1}
 	if r.c.log != nil {
 		top = bottom.y - len(fit.lines)
 		r.drawLog(card.Y+1, top, &bottom)
@@ -125,32 +135,43 @@ func (r *rowCard) drawFramed(inBody fitted) {
 	for i, line := range fit.lines {
 		r.add(card.X+2, top+i, right-1, greyIf(r.c.down, line))
 	}
+
 	r.drawFoot(bottom, fit.hidden > 0 && (r.Time == nil || fit.hidesMain))
 }
 
 // fitFramed returns the rows for the head and for the body. Rows are in the body, fitted like those of any
-// card, unless it is too small for that or has a log. Below a log, they never replace a remark.
+// card, unless it is too small for that or has a log.
 func (r *rowCard) fitFramed(inBody fitted, head region) (Line, fitted) {
 	body := slices.Repeat([]region{{r.card.W - frameWidth, " · "}}, r.card.H-2)
 	if r.c.log != nil {
-		spare := body[r.logs.lines:]
-		if len(spare) > 0 && r.logs.formatRemarks(r.c) != nil {
-			spare = spare[1:]
-		}
-		fit := fitRegions(r.c, head)
-		if len(fit.rows) < len(r.c.rows) || fit.form == bareForm {
-			fit = fitRegions(r.c, append([]region{head}, spare...)...)
-		}
-		inHead := fit.lines[0]
-		fit.lines = slices.DeleteFunc(fit.lines[1:], func(l Line) bool { return l == nil })
-		return inHead, fit
+		return r.fitAroundLog(head, body[r.logs.lines:])
 	}
-	if len(body) > 1 && inBody.hidden == 0 && inBody.form != bareForm {
+
+	bodySuffices := len(body) > 1 && inBody.hidden == 0 && inBody.form != bareForm
+	if bodySuffices {
 		return nil, inBody
 	}
+
 	fit := fitRegions(r.c, append(body, head)...)
 	inHead := fit.lines[len(body)]
 	fit.lines = fit.lines[:len(body)]
+	return inHead, fit
+}
+
+// fitAroundLog puts the rows into the head, and uses the spare lines below the log only if they do not fit
+// there with their labels. The remarks on the log keep the first spare line.
+func (r *rowCard) fitAroundLog(head region, spare []region) (Line, fitted) {
+	if len(spare) > 0 && r.logs.formatRemarks(r.c) != nil {
+		spare = spare[1:]
+	}
+
+	fit := fitRegions(r.c, head)
+	if len(fit.rows) < len(r.c.rows) || fit.form == bareForm {
+		fit = fitRegions(r.c, append([]region{head}, spare...)...)
+	}
+
+	inHead := fit.lines[0]
+	fit.lines = slices.DeleteFunc(fit.lines[1:], func(l Line) bool { return l == nil })
 	return inHead, fit
 }
 
@@ -190,10 +211,13 @@ func (r *rowCard) drawFoot(bottom edge, showsHidden bool) {
 	if showsHidden {
 		bottom.add(r.card, Muted, " "+describeHidden(r.card.Hidden)+" ", "…")
 	}
+
 	timer := r.findTimer(r.c.host)
 	if timer == nil || r.card.Frame == Unknown {
 		return
 	}
+
+	// The timer's bar starts at the left corner, so it is drawn only if nothing else is there.
 	start := bottom.left
 	if !hasFooter && start == r.card.X+1 {
 		bottom.left += minTimerBar
@@ -225,36 +249,33 @@ func (r *rowCard) placeFooter(e *edge) bool {
 	return true
 }
 
-// drawCompact fills a card of one or two lines, which has no frame.
+// drawCompact fills a card of one or two lines, which has no frame. Each part narrows the head for the next,
+// so the most important comes first.
 func (r *rowCard) drawCompact() {
 	card := r.card
-	r.addTab(card, r.c, r.look)
 	right := card.X + card.W
+	r.addTab(card, r.c, r.look)
+
 	head := edge{min(right, card.X+r.c.host.group.nameWidth()+3), right, card.Y}
-	body, showsLog := region{right - head.left, "  "}, r.c.log != nil
-	if showsLog && card.H == 1 {
+	body := region{right - head.left, "  "}
+	if r.c.log != nil && card.H == 1 { // the log has the rest of the only line
 		head.right = max(head.left, r.plan.heading.X)
 	}
-	isChoice := card.Footer.Line != nil
-	switch footer := r.urgentFooter(body.width); {
-	case footer == nil:
-	case footer.Width() <= head.right-head.left:
-		head.right -= footer.Width()
-		card.Footer.Text = Text{head.right, card.Y, footer}
-	case showsLog && r.plan.heading.X+r.logs.formatLog(r.c)[0].Width()+footer.Width() <= right:
-		card.Footer.Text = Text{right - footer.Width(), card.Y, footer}
-	case isChoice || r.note.refusal: // any other note matters less than the log
-		head.right, showsLog = right-footer.Width(), false
-		card.Footer.Text = Text{head.right, card.Y, footer}
-	}
+
+	coversLog := r.placeUrgentFooter(&head, body.width)
+	showsLog := r.c.log != nil && !coversLog
 	r.addCompactSide(&head, showsLog)
 	r.drawCompactRows(&head, body)
-	if showsLog || slices.ContainsFunc(card.Texts, func(t Text) bool { return t.Y > card.Y }) {
+
+	usesSecondLine := slices.ContainsFunc(card.Texts, func(t Text) bool { return t.Y > card.Y })
+	if showsLog || usesSecondLine {
 		r.addTabBar(card, r.c, r.look)
 	}
 	if showsLog {
 		r.add(r.plan.heading.X, card.Y+card.H-1, right, r.logs.formatLog(r.c)[0])
 	}
+
+	// A routine note and the timer get what is left.
 	if card.Footer.Line == nil && r.note.texts != nil {
 		if note := r.note.format(head.right - head.left); note.Width() <= head.right-head.left {
 			head.right -= note.Width()
@@ -264,6 +285,32 @@ func (r *rowCard) drawCompact() {
 	if timer := r.findTimer(r.c.host); timer != nil && !r.c.unknown && !r.isClientGroup(r.c.host.group) {
 		r.addRight(&head, timer.format())
 	}
+}
+
+// placeUrgentFooter puts a compact card's choice or notable decision into its head, or else after its log.
+// Failing that, a choice or a refusal takes the log's place.
+func (r *rowCard) placeUrgentFooter(head *edge, width int) (coversLog bool) {
+	isChoice := r.card.Footer.Line != nil
+	footer := r.urgentFooter(width)
+	if footer == nil {
+		return false
+	}
+
+	x := r.card.X + r.card.W - footer.Width()
+	switch {
+	case footer.Width() <= head.right-head.left:
+		head.right -= footer.Width()
+		x = head.right
+	case r.c.log != nil && r.plan.heading.X+r.logs.formatLog(r.c)[0].Width() <= x:
+	case isChoice || r.note.refusal:
+		head.right = x
+		coversLog = true
+	default:
+		return false
+	}
+
+	r.card.Footer.Text = Text{x, r.card.Y, footer}
+	return coversLog
 }
 
 // addCompactSide marks a compact card with its side of a partition. The full mark gives way to the rows,
@@ -295,7 +342,8 @@ func (r *rowCard) urgentFooter(width int) Line {
 
 // drawCompactRows writes the state and the rows of a compact card. The state gives way to the main rows.
 func (r *rowCard) drawCompactRows(head *edge, body region) {
-	state, room := r.formatState(), head.right-head.left
+	state := r.formatState()
+	room := head.right - head.left
 	if state != nil {
 		separator := Span{Text: " "}
 		if strings.Contains(r.c.state, " ") { // a phrase would run into the first row
@@ -306,19 +354,24 @@ func (r *rowCard) drawCompactRows(head *edge, body region) {
 		}
 		state = append(state, separator)
 	}
+
 	fit := r.fitCompact(region{room - state.Width(), "  "}, body)
-	if isTight := (fit.form == bareForm && !r.c.down) || fit.cut || state.Width() > room; isTight || fit.hidesMain {
+	isTight := (fit.form == bareForm && !r.c.down) || fit.cut || state.Width() > room
+	if isTight || fit.hidesMain {
 		if alone := r.fitCompact(region{room, "  "}, body); isTight || alone.hidden < fit.hidden {
-			state, fit = nil, alone
+			state = nil
+			fit = alone
 		}
 	}
+
 	r.card.Hidden = fit.hidden
 	if len(fit.lines) > 1 {
 		r.add(head.left, head.y+1, r.card.X+r.card.W, greyIf(r.c.down, fit.lines[1]))
 	}
-	if fit.form == bareForm && r.card.Footer.Line != nil {
+	if fit.form == bareForm && r.card.Footer.Line != nil { // values without labels would read as part of the footer
 		return
 	}
+
 	r.card.Cut = r.card.Cut || fit.cut
 	line := slices.Concat(state, greyIf(r.c.down, fit.lines[0]))
 	r.add(head.left, head.y, head.right, line)

@@ -23,9 +23,11 @@ func (r *reader) addRow(c *content, w *engine.World, card *nodeCard, declared *e
 	out.isKeyHeading = out.key != "" && declared.Value == nil && declared.Label != ""
 
 	hue := r.tintHue(declared.Tint)
-	if c.termWord == "" && declared.Value == nil && declared.Tint.Round > 0 && declared.Text == itoa(declared.Tint.Round) {
+	showsTerm := declared.Value == nil && declared.Tint.Round > 0 && declared.Text == itoa(declared.Tint.Round)
+	if showsTerm && c.termWord == "" { // the legend of the logs uses this label
 		c.termWord = out.label.Text
 	}
+
 	switch v := declared.Value.(type) {
 	case engine.Vote:
 		r.formatVote(&out, w, v, hue)
@@ -44,6 +46,7 @@ func (r *reader) addRow(c *content, w *engine.World, card *nodeCard, declared *e
 		r.addLog(c, out.label.Text, card.log)
 		return
 	}
+
 	if text := r.displayText(declared.Text); text != "" {
 		appendText(&out, text, hue, declared.Value != nil)
 	}
@@ -125,6 +128,7 @@ func (r *reader) formatCount(out *row, c engine.Count, hue Style) {
 func (r *reader) formatTally(out *row, t engine.Replies, hue Style) {
 	have := len(t.Nodes)
 	r.formatCount(out, engine.Count{Have: have, Need: t.Need}, hue)
+
 	var names Line
 	for _, id := range t.Nodes {
 		name := r.displayText(string(id))
@@ -133,6 +137,8 @@ func (r *reader) formatTally(out *row, t engine.Replies, hue Style) {
 		}
 		names = append(names, Span{Text: name, Style: hue | Bold}, Span{Text: " ", Style: Unbroken})
 	}
+
+	// An empty or complete tally keeps its circles, and so does one that a question is about.
 	if have > 0 && have < t.Need && t.Need <= maxPips && !r.Asks {
 		needed := Span{Text: ", needs " + itoa(t.Need-have) + " more"}
 		out.values[fullForm] = append(names[:len(names)-1], needed)
@@ -140,37 +146,51 @@ func (r *reader) formatTally(out *row, t engine.Replies, hue Style) {
 	}
 }
 
+// formatVersion writes a stored value, a version vector, or both. In a row that has no label, the value
+// takes the label's place, so that the vectors of siblings line up.
 func (r *reader) formatVersion(out *row, w *engine.World, v engine.Version) {
-	hue, value := Plain, r.displayText(v.Value)
 	out.kind = vectorRow
-	if value != "" {
+	hue := Plain
+	var beforeVector Line
+
+	if value := r.displayText(v.Value); value != "" {
 		hue = r.writerHue(w, v.Value)
+		span := Span{Text: value, Style: hue | Bold}
+		if out.label.Text == "" {
+			out.kind = siblingRow
+			out.label = span
+		} else {
+			beforeVector = Line{span}
+			out.spoken = value
+		}
 	}
-	var prefix Line
-	switch {
-	case value != "" && out.label.Text == "":
-		out.kind, out.label = siblingRow, Span{Text: value, Style: hue | Bold}
-	case value != "":
-		prefix, out.spoken = Line{{Text: value, Style: hue | Bold}}, value
+
+	out.values = [forms]Line{beforeVector, beforeVector, beforeVector, beforeVector}
+	if len(v.Vector) > 0 {
+		r.appendVector(out, v, hue)
 	}
-	out.values = [forms]Line{prefix, prefix, prefix, prefix}
-	if len(v.Vector) == 0 {
-		return
-	}
-	if prefix != nil {
-		prefix, out.spoken = append(prefix, Span{Text: " ", Style: Muted}), value+" "
+}
+
+// appendVector adds a version's vector to each form of a row: as [A:1 B:0], or as [1 0] where room is short.
+func (r *reader) appendVector(out *row, v engine.Version, hue Style) {
+	var gap Line
+	if followsValue := out.values[fullForm] != nil; followsValue {
+		gap = Line{{Text: " ", Style: Muted}}
 	} else {
 		out.counters = len(r.writers)
 	}
-	named, bare := r.formatVector(v, hue, true, r.compared), r.formatVector(v, hue, false, r.compared)
+
+	named := r.formatVector(v, hue, true, r.compared)
+	bare := r.formatVector(v, hue, false, r.compared)
 	for f := range forms {
 		vector := bare
-		if r.notation == namedNotation || (r.notation == anyNotation && f < tightForm) {
+		isWideForm := f == fullForm || f == shortForm
+		if r.notation == namedNotation || (r.notation == anyNotation && isWideForm) {
 			vector = named
 		}
-		out.values[f] = slices.Concat(prefix, vector)
+		out.values[f] = slices.Concat(out.values[f], gap, vector)
 	}
-	out.spoken += named.String()
+	out.spoken += gap.String() + named.String()
 }
 
 // writerHue returns the colour of the client that last passed a value to an operation.
@@ -204,22 +224,29 @@ func (r *reader) formatRequest(out *row, c *content, w *engine.World, id engine.
 		out.label.Text = cmp.Or(out.label.Text, "idle")
 		return
 	}
+
 	call := r.formatCall(id, op.Name, op.Args)
 	if op.Outcome == engine.Pending {
 		if r.sys.Role(id).Client {
 			c.state = cmp.Or(c.state, "waiting")
 		}
 		words := slices.Concat([]string{op.Name}, r.requiredArgs(id, op.Name, op.Args))
-		full, tight := Line{{Text: call}}, Line{{Text: r.displayText(strings.Join(words, " "))}}
-		out.values, out.spoken = [forms]Line{full, full, tight, tight}, call
+		full := Line{{Text: call}}
+		tight := Line{{Text: r.displayText(strings.Join(words, " "))}}
+		out.values = [forms]Line{full, full, tight, tight}
+		out.spoken = call
 		return
 	}
+
 	result := Span{Text: r.displayText(request.Response(op))}
 	if op.Outcome != engine.OK {
 		result = Span{Text: cmp.Or(r.displayText(r.ownWords(w, op.Value)), op.Outcome.String()), Style: Danger}
 	}
-	full, short := Line{{Text: call + " → ", Style: Muted}, result}, Line{{Text: sanitize(op.Name) + " → ", Style: Muted}, result}
-	out.values, out.spoken = [forms]Line{full, full, short, {{Text: "→ ", Style: Muted}, result}}, call+" returned "+result.Text
+	full := Line{{Text: call + " → ", Style: Muted}, result}
+	short := Line{{Text: sanitize(op.Name) + " → ", Style: Muted}, result}
+	bare := Line{{Text: "→ ", Style: Muted}, result}
+	out.values = [forms]Line{full, full, short, bare}
+	out.spoken = call + " returned " + result.Text
 }
 
 // formatCall returns an operation with its required arguments, such as put(x, 1).

@@ -23,21 +23,28 @@ func (f *frame) markSides(sides []byte, style Style) {
 	s := &rowSides{of: sides, style: style}
 	s.servers = slices.DeleteFunc(slices.Clone(f.hosts), func(h *host) bool { return f.isClientGroup(h.group) })
 	slices.SortFunc(s.servers, func(a, b *host) int { return f.boxes[a.index].Y - f.boxes[b.index].Y })
-	sizes, hasRoom := map[byte]int{}, true
+
+	sizes := map[byte]int{}
+	hasRoom := true
 	for i, h := range s.servers {
 		side := sides[h.index]
 		sizes[side]++
 		if sizes[side] > sizes[s.largest] {
 			s.largest = side
 		}
+
+		// A line takes the upper card's bottom edge, or the gap below a card that has none.
 		if i > 0 && side != sides[s.servers[i-1].index] {
 			above, y := f.plan.slots[s.servers[i-1].index], f.boxes[h.index].Y-1
 			hasRoom = hasRoom && (above.H >= framedHeight || !above.contains(above.X, y))
 			s.wallRows = append(s.wallRows, y)
 		}
 	}
+
 	s.numbered = len(sizes) > 2 || 2*sizes[s.largest] == len(s.servers)
-	if !hasRoom || len(s.wallRows) >= len(sizes) || sizes[0] > 0 {
+	areInterleaved := len(s.wallRows) >= len(sizes)
+	hasBridge := sizes[0] > 0 // a server that belongs to no single side
+	if !hasRoom || areInterleaved || hasBridge {
 		s.wallRows = nil
 	}
 	f.rowSides = s

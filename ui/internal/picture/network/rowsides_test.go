@@ -69,5 +69,3 @@ func TestMessageDoesNotCrossThePartition(t *testing.T) {
 		t.Errorf("got a message beyond the line:\n%s", paint(pic, false))
 	}
 }
-
-

@@ -65,10 +65,13 @@ func (a *arranger) newRowStack(clients clientPlace) *rowStack {
 	if a.w >= minRailScreen {
 		s.rail = a.extras.railWidth
 	}
+
+	// The gutter gets about two fifths of what is left, and the whole stack is centred.
 	width := a.w - s.ringWidth - s.rail
 	s.gutter = min(width*42/100, maxGutter)
 	s.cardWidth = min(width-s.gutter, maxRowWidth)
 	s.left = (width - s.gutter - s.cardWidth) / 2
+
 	s.headed = a.hasLogs() || a.extras.hasTable
 	if a.hasHashRing && s.ringWidth == 0 {
 		s.banner = 1
@@ -135,6 +138,8 @@ func (s *rowStack) wantedHeight(g *group) int {
 		}
 		return most + 2
 	}
+
+	// Beside a log, the rows start in the top edge, and each further width of them takes a line.
 	extra := 0
 	if g.unknownRun {
 		extra = g.linesHint - 1
@@ -148,6 +153,7 @@ func (s *rowStack) wantedHeight(g *group) int {
 		}
 		extra = max(extra, (width-1)/s.cardWidth)
 	}
+
 	if s.hasBallots() {
 		extra += 2 // for the ballots, and for what was reported
 	}
@@ -210,6 +216,7 @@ func (s *rowStack) fill() {
 	isServer := func(g *group) bool { return !s.isClientGroup(g) }
 	everyGroup := func(*group) bool { return true }
 
+	// The main cards and the subject come first.
 	s.grow(s.isMainGroup, func(*group) int { return framedHeight - 1 })
 	s.reserve(&s.service, s.extras.serviceLines)
 	s.grow(func(g *group) bool { return g.hasLog }, func(*group) int { return framedHeight })
@@ -225,6 +232,8 @@ func (s *rowStack) fill() {
 	s.grow(isServer, s.usefulHeight)
 	s.grow(everyGroup, func(g *group) int { return min(s.wantedHeight(g)-2, framedHeight-1) })
 	s.grow(isServer, s.wantedHeight)
+
+	// Only a window with room for gaps gives more.
 	s.widenGap()
 	if s.gap > 0 {
 		s.grow(everyGroup, s.wantedHeight)
@@ -305,40 +314,18 @@ func (s *rowStack) keepClientRoom(other *rowStack) bool {
 	return true
 }
 
-// place returns the stack's arrangement, in the middle of the picture.
+// place returns the stack's arrangement, in the middle of the picture. From the top, it has the service, the
+// clients, the hosts that precede the logs, the banner, the heading and the other rows.
 func (s *rowStack) place() arrangement {
 	c := arrangement{slots: make([]slot, len(s.hosts)), shape: rowShape, gutter: Rect{X: s.left, W: s.gutter, H: s.h}}
-	x, y := s.left+s.gutter, (s.h-s.height())/2
+	x := s.left + s.gutter
+	y := (s.h - s.height()) / 2
+
 	c.service = slot{Rect: Rect{s.left, y, s.gutter + s.cardWidth, s.service}, framed: s.service > s.extras.serviceLines}
 	c.rail = Rect{x + s.cardWidth, 0, s.rail, s.h}
-	y += s.service
+	y = s.placeSharedLines(&c, y+s.service)
+	y = s.placeRows(&c, y, s.isAboveHeading)
 
-	clients, width, across := s.sharedLines()
-	for i, h := range clients {
-		c.slots[h.index] = slot{Rect: Rect{s.left + 1 + i%across*(width/across), y + i/across, width/across - 1, 1}}
-	}
-	if s.clients != gutterClients {
-		y += (len(clients) + across - 1) / across
-	}
-	if s.ringWidth > 0 {
-		top := 0
-		if clients != nil {
-			top = y
-		}
-		c.circle = Rect{x + s.cardWidth + 1, top, s.ringWidth - 1, s.h - top}
-	}
-	firstLog := slices.IndexFunc(s.groups, func(g *group) bool { return g.hasLog })
-	stack := func(aboveHeading bool) {
-		for _, g := range s.groups {
-			isAbove := s.isClientGroup(g) || (g.index < firstLog && s.clients != gutterClients)
-			for i := 0; i < len(g.hosts) && s.isStacked(g) && isAbove == aboveHeading; i++ {
-				height := s.heightOf(g.hosts[i])
-				c.slots[g.hosts[i].index] = slot{Rect: Rect{x, y, s.cardWidth, height}, framed: height >= framedHeight && !s.isTableGroup(g)}
-				y += height + s.gap
-			}
-		}
-	}
-	stack(true)
 	c.banner = Rect{x + 1, y, s.cardWidth - 1, s.banner}
 	y += s.banner
 	if s.headed {
@@ -346,12 +333,56 @@ func (s *rowStack) place() arrangement {
 		c.heading = Rect{x + indent, y, s.cardWidth - indent - 1, 1}
 		y++
 	}
-	stack(false)
+
+	s.placeRows(&c, y, func(g *group) bool { return !s.isAboveHeading(g) })
 	if s.extras.hasTable {
 		last := &c.slots[s.peers.hosts[len(s.peers.hosts)-1].index]
 		last.H = max(1, last.H-s.lastDivider())
 	}
 	return c
+}
+
+// placeSharedLines places the clients that have no row from the line y, and the hash ring below them. It
+// returns the next free line.
+func (s *rowStack) placeSharedLines(c *arrangement, y int) int {
+	clients, width, across := s.sharedLines()
+	each := width / across
+	for i, h := range clients {
+		c.slots[h.index] = slot{Rect: Rect{s.left + 1 + i%across*each, y + i/across, each - 1, 1}}
+	}
+	if s.clients != gutterClients { // those share the line of the heading
+		y += (len(clients) + across - 1) / across
+	}
+
+	if s.ringWidth > 0 {
+		top := 0
+		if clients != nil {
+			top = y
+		}
+		c.circle = Rect{s.left + s.gutter + s.cardWidth + 1, top, s.ringWidth - 1, s.h - top}
+	}
+	return y
+}
+
+// placeRows places the rows of the chosen groups from the line y, and returns the next free line.
+func (s *rowStack) placeRows(c *arrangement, y int, isChosen func(*group) bool) int {
+	for _, g := range s.groups {
+		if !s.isStacked(g) || !isChosen(g) {
+			continue
+		}
+		for _, h := range g.hosts {
+			box := Rect{s.left + s.gutter, y, s.cardWidth, s.heightOf(h)}
+			c.slots[h.index] = slot{Rect: box, framed: box.H >= framedHeight && !s.isTableGroup(g)}
+			y += box.H + s.gap
+		}
+	}
+	return y
+}
+
+// isAboveHeading reports whether a group's rows come before the heading of the logs or of the table.
+func (s *rowStack) isAboveHeading(g *group) bool {
+	firstLog := slices.IndexFunc(s.groups, func(g *group) bool { return g.hasLog })
+	return s.isClientGroup(g) || (g.index < firstLog && s.clients != gutterClients)
 }
 
 // heightOf returns the lines of a host's row. In a table that is short of room, each idle node keeps one
@@ -391,8 +422,7 @@ func (s *rowStack) logIndent() int {
 	return indent
 }
 
-// rowHeights is Heights for an arrangement in rows. The least is that of the tallest cards that an
-// 80x24 terminal has room for.
+// rowHeights is Heights for an arrangement in rows. The ideal leaves nothing out, and has gaps.
 func (a *arranger) rowHeights() (least, ideal int) {
 	a.h = maxHeight
 	s := a.newRowStack(stackedClients)
@@ -402,7 +432,14 @@ func (a *arranger) rowHeights() (least, ideal int) {
 	s.gap = 1
 	s.reserveSubject()
 	ideal = min(s.height(), maxHeight)
-	s = a.newRowStack(adjacentClients)
+
+	least = a.leastRowsHeight()
+	return least, max(least, ideal)
+}
+
+// leastRowsHeight returns the height of the tallest cards that an 80x24 terminal has room for.
+func (a *arranger) leastRowsHeight() (least int) {
+	s := a.newRowStack(adjacentClients)
 	for limit := maxCardLines + 2; limit >= 1; limit-- {
 		for _, g := range a.groups {
 			s.heights[g] = min(limit, s.wantedHeight(g))
@@ -412,7 +449,9 @@ func (a *arranger) rowHeights() (least, ideal int) {
 			break
 		}
 	}
-	if a.extras != (subjectRoom{}) || a.words.System != "" { // these cards are worth the rows that long notes would take
+
+	hasSubject := a.extras != (subjectRoom{}) || a.words.System != ""
+	if hasSubject { // these cards are worth the rows that long notes would take
 		for _, g := range a.groups {
 			if g.hasLog || a.isTableGroup(g) {
 				s.heights[g] = max(s.heights[g], framedHeight)
@@ -425,10 +464,11 @@ func (a *arranger) rowHeights() (least, ideal int) {
 		s.clients = stackedClients
 		least = max(least, min(s.height(), smallRowsHeight))
 	}
+
 	if s.ringWidth > 0 {
 		least = max(least, minCircleHeight+1)
 	}
-	return least, max(least, ideal)
+	return least
 }
 
 // hasLogs reports whether the cards of some group have a log.

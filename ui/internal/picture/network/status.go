@@ -39,6 +39,7 @@ const (
 func (n *Network) Status(v *View) []StatusItem {
 	view := n.completeView(v)
 	n.useNamesOf(view.World)
+
 	var conditions, others []StatusItem
 	if view.Eyes == nil && n.hasLeaders() {
 		leaders := n.listLeaders(view.World)
@@ -54,6 +55,7 @@ func (n *Network) Status(v *View) []StatusItem {
 			others = append(others, item)
 		}
 	}
+
 	conditions = append(conditions, Departures(n.sys)...)
 	slices.SortStableFunc(conditions, func(a, b StatusItem) int { return cmp.Compare(a.Condition, b.Condition) })
 	return append(conditions, others...)
@@ -76,14 +78,17 @@ func (n *Network) newStatusItem(s engine.Status) StatusItem {
 	style, mark := Plain, ""
 	switch {
 	case s.Blocks:
-		style, item.Condition = Danger|Bold, Blocked
+		style = Danger | Bold
+		item.Condition = Blocked
 	case s.Risk:
-		style, item.Condition = Select|Bold, AtRisk
+		style = Select | Bold
+		item.Condition = AtRisk
 	case s.Good:
 		style, mark = Good|Bold, "★ "
 	case s.Warn:
 		style = Select
 	}
+
 	if s.Nodes != nil { // the cards show them too
 		item.Long = Line{{Text: n.displayText(s.Text) + ": ", Style: Muted}, {Text: n.joinNames(s.Nodes, " "), Style: style}}
 		return item
@@ -99,11 +104,14 @@ func Departures(sys *engine.System) (items []StatusItem) {
 	add := func(c Condition, long, short string) {
 		items = append(items, StatusItem{Long: Line{{Text: sanitize(long), Style: Danger}}, Short: Line{{Text: short, Style: Danger}}, Condition: c})
 	}
+
+	// A rule that the real system never had is not "off".
 	absent := explain.Vocabulary(sys).AbsentRules
 	off := slices.DeleteFunc(slices.Clone(sys.Config().Off), func(rule string) bool { return slices.Contains(absent, rule) })
 	if len(off) > 0 {
 		add(RuleOff, prose.Plural(len(off), "rule", "rules")+" off: "+strings.Join(off, ", "), prose.Count(len(off), "rule", "rules")+" off")
 	}
+
 	var mutated []string
 	for _, m := range sys.Config().Mutations {
 		mutated = append(mutated, m.Name)

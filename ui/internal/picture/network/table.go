@@ -123,6 +123,7 @@ func (t *versionTable) leadsWith(key string) bool {
 	return len(t.columns) == 0 || t.columns[0].key == key
 }
 
+// measureColumn returns the column of a key, wide enough for its versions on every replica.
 func (t *versionTable) measureColumn(key string) keyColumn {
 	column := keyColumn{key: key, valueWidth: max(minValueWidth, min(Width(key), 2*maxEntryWidth))}
 	for _, h := range t.peers.hosts {
@@ -134,6 +135,7 @@ func (t *versionTable) measureColumn(key string) keyColumn {
 		}
 	}
 
+	// The heading names the components if each can be as wide as its name.
 	room := max(0, t.right-t.left)
 	named := slices.Clone(column.counters)
 	namedWidth := column.valueWidth + len(" [")
@@ -234,11 +236,13 @@ func (t *versionTable) countOmittedKeys(y int) {
 	if len(t.omitted)+more == 0 {
 		return
 	}
+
 	count := prose.Count(len(t.omitted)+more, "more key", "more keys")
 	texts := []string{count}
 	if more == 0 {
 		texts = []string{count + ": " + sanitize(strings.Join(t.omitted, ", ")), count}
 	}
+
 	for _, text := range texts {
 		line := Line{{Text: " " + text + " ", Style: Muted}}
 		for _, end := range []int{t.right, t.plan.gutter.X + t.plan.gutter.W} {

@@ -37,6 +37,7 @@ func (f *frame) readTraffic() (all []message) {
 	if (f.Eyes != nil && !f.AtDoor) || f.Quiet {
 		return nil
 	}
+
 	if f.Time == nil {
 		for _, e := range f.World.Flight() {
 			if m := f.classify(e, -1); !f.FreshOnly || m.tier == freshTier {
@@ -52,6 +53,8 @@ func (f *frame) readTraffic() (all []message) {
 		}
 	}
 	all = slices.DeleteFunc(all, func(m message) bool { return f.isHidden(m.Message) })
+
+	// Each of these tiers overrides those before it.
 	f.markDelayed(all)
 	for i, c := range f.Press {
 		if m := findMessage(all, c); m != nil && m.number == 0 {
@@ -61,6 +64,7 @@ func (f *frame) readTraffic() (all []message) {
 	if m := findMessage(all, f.Next); m != nil {
 		m.tier = nextTier
 	}
+
 	if f.AtDoor {
 		all = slices.DeleteFunc(all, func(m message) bool { return m.tier != nextTier })
 	}
@@ -108,6 +112,7 @@ func findMessage(all []message, c engine.Choice) (found *message) {
 		if m.From != c.From || m.To != c.To || (c.Kind != "" && m.Kind != c.Kind) {
 			continue
 		}
+
 		if m.Key == c.Key && m.Text == c.Text {
 			if !m.isDelayed { // an identical message overtakes a delayed one
 				return m

@@ -65,13 +65,33 @@ func (f *frame) ownerOf(m *engine.Message) *host {
 // assignTrunks gives a trunk to each host that needs one. A host keeps the trunk that it had in the last
 // frame, so that no label jumps. One that is further out than it need be moves in when nothing moves on it.
 func (f *frame) assignTrunks(contents []*content) {
-	var owners []*host
+	owners, busy := f.listTrunkOwners(contents)
+
+	f.trunks = map[*host]int{}
+	maps.Copy(f.trunks, f.plan.trunks)
+	maps.DeleteFunc(f.trunks, func(h *host, _ int) bool { return !slices.Contains(owners, h) })
+	kept := len(f.trunks)
+	maps.DeleteFunc(f.trunks, func(h *host, trunk int) bool { return trunk >= kept && !slices.Contains(busy, h) })
+
+	for _, h := range owners {
+		// In a partition, a wall may hide all lanes but the first. After it, two hosts may have the same trunk.
+		canMoveIn := f.sides != nil && !slices.Contains(busy, h) && !f.isTrunkTaken(0, h)
+		if canMoveIn || f.isTrunkTaken(f.trunks[h], h) {
+			delete(f.trunks, h)
+		}
+		f.trunkOf(h)
+	}
+	f.plan.trunks = f.trunks
+}
+
+// listTrunkOwners returns the servers that need a trunk, with repeats, and those on whose trunk a message moves.
+func (f *frame) listTrunkOwners(contents []*content) (owners, busy []*host) {
 	for _, c := range contents {
 		if isBroadcasting(c) && !f.hasChain {
 			owners = append(owners, c.host)
 		}
 	}
-	var busy []*host
+
 	for _, m := range f.traffic {
 		if f.areChained(m.from, m.to) {
 			continue
@@ -81,9 +101,8 @@ func (f *frame) assignTrunks(contents []*content) {
 			busy = append(busy, f.ownerOf(m.Message))
 		}
 	}
-	owners = slices.DeleteFunc(owners, func(h *host) bool { return f.isClientGroup(h.group) })
-	f.trunks = map[*host]int{}
-	maps.Copy(f.trunks, f.plan.trunks)
+
+	// A message that has arrived is drawn while it is new, or while its receiver's card shows what it caused.
 	for _, s := range f.recent {
 		if s.Taken == nil || f.areChained(f.byID[s.Taken.From], f.byID[s.Taken.To]) {
 			continue
@@ -92,17 +111,7 @@ func (f *frame) assignTrunks(contents []*content) {
 			owners = append(owners, f.ownerOf(s.Taken))
 		}
 	}
-	maps.DeleteFunc(f.trunks, func(h *host, _ int) bool { return !slices.Contains(owners, h) })
-	count := len(f.trunks)
-	maps.DeleteFunc(f.trunks, func(h *host, trunk int) bool { return trunk >= count && !slices.Contains(busy, h) })
-	for _, h := range owners {
-		canMoveIn := f.sides != nil && !slices.Contains(busy, h) && !f.isTrunkTaken(0, h) // a wall may hide the other lanes
-		if canMoveIn || f.isTrunkTaken(f.trunks[h], h) {                                  // or a partition has ended
-			delete(f.trunks, h)
-		}
-		f.trunkOf(h)
-	}
-	f.plan.trunks = f.trunks
+	return slices.DeleteFunc(owners, func(h *host) bool { return f.isClientGroup(h.group) }), busy
 }
 
 // isBroadcasting reports whether a host leads, campaigns or coordinates.
@@ -146,12 +155,16 @@ func (f *frame) trunkRoute(from, to, owner *host) *Route {
 		link.trunk = f.trunkOf(owner)
 		link.back = from != owner
 	}
+
+	// A message that cannot cross a partition stays in front of its sender, as a reply does.
 	if link.back || link.severed {
-		link.owner, link.peer, link.back = to, from, true
+		link.owner, link.peer = to, from
+		link.back = true
 	}
 	if f.isClientGroup(link.peer.group) {
 		return f.plan.route(from, to)
 	}
+
 	r := f.plan.trunkRoutes[link]
 	if r == nil {
 		r = f.plan.newTrunkRoute(link)
@@ -203,21 +216,26 @@ func (f *frame) lanePath(r *Route) Path {
 	return path
 }
 
+// newTrunkRoute returns the way from the owner's card out to its trunk, along that, and in to the peer's card.
 func (p *plan) newTrunkRoute(link trunkLink) *Route {
 	source, target := p.boxes[link.owner.index], p.boxes[link.peer.index]
-	x, port, y := p.trunkColumn(link.trunk), p.laneRow(source, max(0, link.trunk)), p.laneRow(target, link.trunk)
+	x := p.trunkColumn(link.trunk)
+	port := p.laneRow(source, max(0, link.trunk)) // the row in which it leaves the owner
+	y := p.laneRow(target, link.trunk)
 	if link.chained {
 		port = source.Y + source.H - 1
 	}
+
 	r := newSquareRoute(itoa(link.trunk), cell{source.X, port}, cell{x, port}, cell{x, y}, cell{target.X, y})
 	r.Port = straight(cell{x, port}.centre(), cell{source.X, port}.centre())
 	if link.severed {
 		r = newSquareRoute(r.Trunk, cell{x, y}, cell{target.X, y})
 		r.Port = r.Path
 	}
-	if link.trunk == clientTrunk || link.severed || link.chained {
+	if link.trunk == clientTrunk || link.severed || link.chained { // no single host owns these, so none is drawn heavy
 		r.Port = r.Port[:1]
 	}
+
 	r.setLanes(x, target.X, x-p.gutter.X, append([]int{y}, otherRows(target, y)...)...)
 	if link.back {
 		return r.reversed()
