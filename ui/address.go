@@ -123,12 +123,15 @@ func (a *app) shareableURL() (url, omitted string, err error) {
 	if err != nil {
 		return "", "", err
 	}
+
 	at := r.Time.Cursor()
 	p, isPreset := presets.Find(r.Name)
 	isKnown := r.Link != "" || (isPreset && p.Script.Print() == r.Script.Print())
-	if isKnown && r.Left() == at && !clip.HasEdits(snapshot, r.Script) {
+	isOnScript := r.Left() == at
+	if isKnown && isOnScript && !clip.HasEdits(snapshot, r.Script) {
 		return a.options.Site + "#" + a.currentAddress(), "", nil
 	}
+
 	played, err := plain.Play(snapshot, a.env.Protocols)
 	if err == nil {
 		played, err = clip.Kept(played)
@@ -137,8 +140,12 @@ func (a *app) shareableURL() (url, omitted string, err error) {
 		return "", "", err
 	}
 	address, omitted, err := clip.Link(played, link.Contents{})
+
+	// Without the undone branches, the current step may have another name. A trimmed run opens at its start.
 	at = recfile.PointLike(played.Line()[0], at)
-	if begin, end := r.Trim(); at != nil && at.Parent != nil && begin == 0 && end == 0 { // a trimmed run opens at its start
+	begin, end := r.Trim()
+	isTrimmed := begin != 0 || end != 0
+	if at != nil && at.Parent != nil && !isTrimmed {
 		address, _, _ = strings.Cut(address, "@")
 		address += "@" + at.ID()
 	}

@@ -51,10 +51,12 @@ func (a *app) newExportJob(file, subject string) (*exportJob, error) {
 	if r == nil {
 		return nil, errors.New("there is no run on the screen")
 	}
+
 	j := &exportJob{cursor: r.Record.ID(r.Time.Cursor()), subject: subject, kind: clip.LinkKind("")}
 	j.look = Options{Colours: a.options.chooseTheme(a.darkBackground), ASCII: a.options.ASCII, BoxLinks: a.options.BoxLinks, Site: a.options.Site, Speed: 1}
 	w, h := a.Size()
 	j.w, j.h = max(80, min(w, 120)), max(24, min(h, 40))
+
 	var err error
 	if extension := clip.Extension(file); extension != clip.LinkFormat {
 		j.format, err = clip.FindFormat("", extension)
@@ -63,11 +65,13 @@ func (a *app) newExportJob(file, subject string) (*exportJob, error) {
 		}
 		j.kind = made.Export(j.format.Name)
 	}
+
 	j.target = &store.Target{Path: store.Typed(file), Own: j.kind.Own}
 	if err := j.target.Check(); err != nil {
 		return nil, err
 	}
 
+	// An image of the current view comes from the screen. Everything else replays a snapshot of the run.
 	j.fonts = &raster.Fonts{}
 	if shown := a.runScreen.Exhibit(); shown != nil && j.format != nil && j.format.IsImage() {
 		switch subject {

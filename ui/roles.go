@@ -39,10 +39,12 @@ func (a *app) PlayRole(name string) tea.Cmd {
 	if err != nil {
 		return a.Notify(show.Clean(err.Error()))
 	}
+
 	back := a.returnToStart
 	switch front := a.front.(type) {
 	case *runscreen.Screen:
-		a.unpark, back = front.Park(), a.resumeParkedRun
+		a.unpark = front.Park()
+		back = a.resumeParkedRun
 	case *scenariolist.Screen:
 		back = keymap.With(a.ShowList, role.Address())
 	case *lesson.Screen:

@@ -69,6 +69,7 @@ func stopUntilForeground(ending <-chan struct{}) bool {
 		_ = syscall.Kill(0, syscall.SIGSTOP) // a process may always signal itself
 		<-continued
 
+		// "kill %1" sends SIGCONT along with SIGTERM, which needs a moment to close ending.
 		if isInBackground() {
 			select {
 			case <-ending:

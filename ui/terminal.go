@@ -52,13 +52,16 @@ func runInTerminal(m tea.Model, options ...tea.ProgramOption) error {
 		}
 		go p.Quit() // Quit waits for the program, which may be waiting for the input that calls this
 	}
+
 	options = append(options, tea.WithoutSignalHandler())
 	if runtime.GOOS != "windows" && term.IsTerminal(int(os.Stdin.Fd())) {
 		options = append(options, tea.WithInput(watchedInput{os.Stdin, func() { end(Ended{sighup}) }}))
 	}
+
 	p = tea.NewProgram(m, options...)
 	defer OnSignal(end)()
 	defer saveWindowTitle()()
+
 	err := runSuspendable(p, ending)
 	switch by := ended.Load(); {
 	case by != nil:

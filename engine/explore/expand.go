@@ -97,13 +97,21 @@ func newWorker(s *search, w *engine.World, o *Options) *worker {
 		symmetry: newSymmetry(p), goal: newGoal(p, o), sight: o.Sight, bans: newBanStates(p), conditionalBans: hasConditionalBans(&p.menu),
 		ignoresNetwork: true, verdictCache: map[string]uint64{},
 	}
-	wk.commute = p.net != engine.Fifo && wk.symmetry == nil && !wk.conditionalBans && !p.omit.messages && !p.delay.hosts && len(p.reads.SendOrders) == 0
+
+	// Skipping one order of two steps is sound only if nothing can tell the orders apart, and no other
+	// reduction may skip the second order.
+	orderMatters := p.net == engine.Fifo || wk.conditionalBans || len(p.reads.SendOrders) > 0
+	hasOtherReduction := wk.symmetry != nil || p.omit.messages || p.delay.hosts
+	wk.commute = !orderMatters && !hasOtherReduction
+
 	wk.factReads = factReads{onRead: wk.noteFactRead, onNeed: wk.noteFactNeed}
 	wk.silent.outcomes = map[outcome]bool{}
 	wk.hashedFacts = map[engine.Fact]*hashedFact{}
+
 	for _, prop := range p.props {
 		if prop.OnWorld != nil {
-			wk.hasStateProperty, wk.ignoresNetwork = true, wk.ignoresNetwork && prop.AtRest
+			wk.hasStateProperty = true
+			wk.ignoresNetwork = wk.ignoresNetwork && prop.AtRest
 		}
 	}
 	return wk

@@ -406,6 +406,8 @@ func (s *search) runOnce(ctx context.Context) (*Report, error) {
 	if err := s.finishReport(); err != nil {
 		return nil, s.diagnoseBadTrace(ctx, err)
 	}
+
+	// Under some reductions, the run that was found may have steps that it does not need.
 	mayEndInRestart := s.pool.delay.hosts && s.workers[0].hasStateProperty
 	skippedLevels := s.pool.omit.echoes && (s.pool.reduced.merged.Load() || s.pool.delay.hosts) // see applyMove
 	if s.report.hit != nil && (s.pool.reduced.echoes.Load() || skippedLevels || mayEndInRestart) {

@@ -117,11 +117,16 @@ func newSearchFor(w *engine.World, o Options, props []*engine.Property, stopOnBr
 	if o.Reduce.needs == nil {
 		o.Reduce.needs = &needs{}
 	}
+
 	props = o.Reduce.needs.withoutRetired(props)
-	delay, original := newDelayReduction(w.System(), props, &o), w
+	original := w
+	delay := newDelayReduction(w.System(), props, &o)
 	w = delay.withoutOmittedFaults(w)
 	s := &search{opts: o, original: original, start: w, visited: newVisitedSet(o.Workers), pool: newPool(w, props, stopOnBreak, stopOnReach, o.Reduce)}
-	s.pool.delay, s.pool.reads = delay, declaredReads(&s.pool.menu, &o)
+
+	// The order matters: symmetry depends on what is omitted, and the reduction of calls comes after both.
+	s.pool.delay = delay
+	s.pool.reads = declaredReads(&s.pool.menu, &o)
 	s.pool.omit = newOmissions(s.pool, &o)
 	if o.Reduce.large {
 		s.pool.omit.echoes = mayEcho(s.pool, w)
@@ -132,6 +137,7 @@ func newSearchFor(w *engine.World, o Options, props []*engine.Property, stopOnBr
 	if o.Reduce.large {
 		s.pool.reduceCalls(w, &o)
 	}
+
 	s.report = &Report{Workers: o.Workers, Network: w.System().Config().Network, about: o.Property, stopOnBreak: stopOnBreak, start: w}
 	s.report.reached = o.Reduce.needs.reached
 	for i, p := range props {
@@ -139,6 +145,7 @@ func newSearchFor(w *engine.World, o Options, props []*engine.Property, stopOnBr
 			s.report.reached |= 1 << i
 		}
 	}
+
 	for range o.Workers {
 		s.workers = append(s.workers, newWorker(s, w, &o))
 	}

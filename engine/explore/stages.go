@@ -79,6 +79,7 @@ func searchOnBudget(ctx context.Context, w *engine.World, o Options) (*Report, e
 	o.stopAt = o.Budget
 	o.Budget = 0
 
+	// The reductions for large searches get further within the budget, but may find a longer run.
 	large := o
 	large.Reduce.large = o.Reduce.Unobserved
 	r, err := Search(ctx, w, large)

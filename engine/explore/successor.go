@@ -180,7 +180,7 @@ func (wk *worker) takeSimpleAction(r row, host int32, act *action, independent b
 // be skipped. While a trace or the liveness graph is being built, it passes the step to finder or
 // onStep instead.
 func (wk *worker) applyMove(r row, mv *move) {
-	at := len(wk.changes)
+	at := len(wk.changes) // truncating the changes to this length discards the step
 	s := stepResult{fp: r.fingerprint() + mv.env.delta + mv.delta, facts: r[rowFacts], history: r[rowHistory]}
 	if mv.host >= 0 {
 		wk.changes = append(wk.changes, hostChange{mv.host, mv.local})
@@ -188,6 +188,7 @@ func (wk *worker) applyMove(r row, mv *move) {
 	if wk.pool.net == engine.Fifo && mv.verb == engine.CrashHost {
 		wk.dropCrashedLinks(r, at, &s, mv.host)
 	}
+
 	wk.addEffect(&s, mv.effect)
 	if mv.followUp != nil {
 		wk.addEffect(&s, mv.followUp)
@@ -199,14 +200,18 @@ func (wk *worker) applyMove(r row, mv *move) {
 		wk.sendMessages(r, at, &s, mv.effect.reply)
 	}
 	wk.sendMessages(r, at, &s, mv.effect.sent)
+
 	if wk.onStep != nil {
 		wk.onStep(r, mv, at, &s)
 		return
 	}
+
+	// Unless it ends the search, a step is skipped if it changes nothing, or another order reaches its state.
 	if s.stopMask == 0 && (s.fp == r.fingerprint() || wk.crashIsNoOp(r, mv, &s) || (wk.prev.info != 0 && wk.siblingTakesMove(r, mv, &s))) {
 		wk.changes = wk.changes[:at]
 		return
 	}
+
 	s.stepInfo = wk.packStepInfo(s.stepInfo, mv.host, mv.followUpHost, mv.from)
 	if mv.env.env != r[rowEnv] {
 		s.stepInfo = 0
@@ -216,9 +221,11 @@ func (wk *worker) applyMove(r row, mv *move) {
 		wk.changes = wk.changes[:at]
 		return
 	}
+
 	succ := &wk.pending[wk.numPending]
 	succ.setFrom(r, at, len(wk.changes), mv.env.env, &s)
-	succ.parent, succ.delay = wk.parent, uint32(mv.length(wk.pool)-1)
+	succ.parent = wk.parent
+	succ.delay = uint32(mv.length(wk.pool) - 1)
 	if wk.pool.omit.echoes {
 		succ.delay = 0 // the run will not be the shortest anyway, and postponed rows include duplicates
 	}

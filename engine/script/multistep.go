@@ -32,9 +32,13 @@ func (s *Script) expandMultiSteps(w *engine.World) *Script {
 	if !slices.ContainsFunc(s.Entries, func(e Entry) bool { return e.isMultiStep() }) {
 		return s
 	}
+
+	// What an entry expands to depends on the state, so a player follows the script moves as it grows.
 	out, moves := *s, *s
 	out.Entries, moves.Entries = nil, nil
-	p, taken := newPlayer(&moves, w), 0
+	p := newPlayer(&moves, w)
+	taken := 0
+
 	for i, e := range s.Entries {
 		entries := []Entry{e}
 		if e.isMultiStep() {
@@ -43,12 +47,14 @@ func (s *Script) expandMultiSteps(w *engine.World) *Script {
 				e.expandErr = err
 				return out.appendEntries(append([]Entry{e}, s.Entries[i+1:]...))
 			}
-			entries, taken = entries[:0], taken+len(steps)
+			taken += len(steps)
+			entries = entries[:0]
 			for _, c := range steps {
 				entries = append(entries, Entry{Kind: Choose, Line: e.Line, Choice: c, isOfUntil: e.Kind == Until})
 			}
 		}
 		out.appendEntries(entries)
+
 		if e.Kind == Expect {
 			continue // left to the real player
 		}
@@ -198,6 +204,7 @@ func (p *Player) summarizeSteps(steps []engine.Choice, w *engine.World) string {
 		lines[i] = fmt.Sprintf("%s (%d)", line, times[line])
 	}
 	summary := strings.Join(lines[:min(len(lines), maxNamedSteps)], ", ")
+
 	var waiting []string
 	for _, c := range w.Enabled(&p.menu, nil) {
 		if line := stepCategory(c); c.Verb == engine.FireTimer && times[line] == 0 {
@@ -207,6 +214,7 @@ func (p *Player) summarizeSteps(steps []engine.Choice, w *engine.World) string {
 	if len(waiting) > 0 {
 		summary += "; timers that never fired: " + strings.Join(waiting[:min(len(waiting), maxNamedTimers)], ", ")
 	}
+
 	if stuck := w.Waiting(); len(stuck) > 0 {
 		summary += fmt.Sprintf("; %s in flight cannot arrive, the first because %s", prose.Count(len(stuck), "message", "messages"), stuck[0].Reason)
 	}

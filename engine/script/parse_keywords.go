@@ -37,16 +37,21 @@ func (p *parser) parseKeywordLine(e *Entry, i int) error {
 	if p.s.Head.Encoding == 0 && strings.HasSuffix(full, ";") {
 		full = strings.TrimRight(full, "; \t")
 	}
+
 	text := strings.TrimLeft(full, " \t")
 	word, rest, _ := strings.Cut(strings.ReplaceAll(text, "\t", " "), " ")
 	rest = strings.TrimLeft(rest, " ")
 	if lower := strings.ToLower(word); lower != word && slices.Contains(Words(), lower) {
-		word, text = lower, lower+text[len(word):]
+		text = lower + text[len(word):]
+		word = lower
 	}
-	l := &lineParser{p, e, i + 1, text, word, rest, utf8.RuneCountInString(full) - utf8.RuneCountInString(rest) + 1}
+
+	restColumn := utf8.RuneCountInString(full) - utf8.RuneCountInString(rest) + 1
+	l := &lineParser{p, e, i + 1, text, word, rest, restColumn}
 	if err := l.checkSingleEntry(); err != nil {
 		return err
 	}
+
 	switch word {
 	case "expect":
 		return l.parseExpression(Expect)
@@ -69,6 +74,7 @@ func (p *parser) parseKeywordLine(e *Entry, i int) error {
 	case "answer":
 		return l.parseAnswer()
 	}
+
 	if !slices.Contains(engine.Verbs(), word) {
 		return l.unknownWordError(utf8.RuneCountInString(full) - utf8.RuneCountInString(text) + 1)
 	}
@@ -112,13 +118,16 @@ func (l *lineParser) cutFingerprint(indent int) (string, error) {
 		return text, nil
 	}
 	at += from
+
 	digits, _, _ := strings.Cut(text[at+1:], " +")
 	digits = strings.TrimRight(digits, " ")
 	n, err := strconv.ParseUint(digits, 16, 64)
 	if err != nil || len(digits) != 16 || strings.ToLower(digits) != digits {
 		return "", l.errorf(indent+at+1, "invalid fingerprint '%s'; expected 16 lower-case hex digits, or a space after # to start a comment", abbreviate(text[at:]))
 	}
-	l.e.Print, l.e.Printed = n, true
+	l.e.Print = n
+	l.e.Printed = true
+
 	if rest := strings.TrimSpace(text[at+1+len(digits):]); rest != "" {
 		if !l.e.timing.parse(rest) {
 			return "", l.errorf(indent+len(text)-len(rest)+1, "unexpected '%s'; expected the time since the previous step, such as +0.35s or +0.35s seed=7 latency=1s", abbreviate(rest))

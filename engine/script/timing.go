@@ -38,10 +38,11 @@ func (t *stepTiming) cutInstructions(line string) string {
 		return line
 	}
 
+	before, keyed, delayed, after := m[1], m[2], m[3], m[4]
 	t.hasInstructions = true
-	t.Keyed = m[2]
-	t.Delayed = m[3]
-	return m[1] + m[4]
+	t.Keyed = keyed
+	t.Delayed = delayed
+	return before + after
 }
 
 // formatInstructions returns the comment that cutInstructions parses, or "".
@@ -109,6 +110,7 @@ func timingOf(p *timeline.Point) stepTiming {
 // Timing returns the timing of the entry's step if it is taken at the point from. It is zero unless
 // the step was recorded in simulated time, or under instructions to the scheduler.
 func (e *Entry) Timing(from *timeline.Point) timeline.Timing {
+	// A file states the instructions, the seed and the latency only where they change.
 	t := e.timing.Timing
 	if !e.timing.hasInstructions {
 		t.Keyed = from.Timing.Keyed

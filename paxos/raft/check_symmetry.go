@@ -7,11 +7,13 @@ import (
 	"synod/quorum/sets"
 )
 
-// asymmetricRoles returns the role of the servers, unless they differ only in their names. Membership
-// entries, mutations and start lines name servers, a witness is special, and the clients of leases
-// fall back on the first server.
+// asymmetricRoles returns the role of the servers, unless they differ only in their names.
 func (c *cluster) asymmetricRoles(cfg engine.Config) []string {
-	if c.reconfigurable || c.mutations != nil || len(cfg.Start) > 0 || c.witnesses != 0 || c.machine != machineLast {
+	namesServers := c.reconfigurable || c.mutations != nil || len(cfg.Start) > 0
+	hasWitness := c.witnesses != 0
+	hasOtherMachine := c.machine != machineLast // the clients of leases, for example, fall back on the first server
+
+	if namesServers || hasWitness || hasOtherMachine {
 		return []string{"server"}
 	}
 	return nil

@@ -309,7 +309,8 @@ func (a About) switchedOffNotes(r *explore.Report, w *engine.World) []string {
 // Passed reports whether a search from w shows that the invariants hold, and not vacuously. It must
 // also reach the reachability properties that the file lists.
 func (a About) Passed(r *explore.Report, w *engine.World) bool {
-	if a.Invariant != "" || a.growth.covered != "" || w.System().Config().Promised == nil {
+	checksOnlyInvariants := a.Invariant != "" || a.growth.covered != "" || w.System().Config().Promised == nil
+	if checksOnlyInvariants {
 		return r.Exhausted && r.Broken == nil && !r.Found && !r.Vacuous()
 	}
 	return r.Passed()

@@ -41,7 +41,7 @@ func (c *Case) Grow(ctx context.Context, addCalls bool) (isLargest bool, err err
 		rungs = rungs[len(rungs)-1:]
 	}
 
-	var best *attempt
+	var best *attempt // the largest useful question that was completed
 	for i, q := range rungs {
 		a, err := g.searchRung(ctx, q)
 		switch {
@@ -51,9 +51,10 @@ func (c *Case) Grow(ctx context.Context, addCalls bool) (isLargest bool, err err
 			c.adopt(a, growth{})
 			return true, nil
 		case !a.report.Exhausted && (best == nil || a.report.Unjudged != ""):
+			// There is no smaller result, or it would hide that the property could not be judged.
 			c.adopt(a, growth{covered: a.describe(c.At.World)})
 			return false, nil
-		case !a.report.Exhausted:
+		case !a.report.Exhausted: // the budget is spent
 			c.adopt(best, growth{covered: best.describe(c.At.World), tried: c.describeLarger(q, best.rung)})
 			return false, nil
 		case i == len(rungs)-1:
@@ -120,6 +121,8 @@ func (g *grower) searchRung(ctx context.Context, q rung) (*attempt, error) {
 		return g.searchUpTo(ctx, q, 0, g.Options.Early)
 	}
 
+	// The first question that outgrows a short probe may use up the budget. Before that, random runs of the
+	// whole question get one chance to find a counterexample that is too deep for the search.
 	if !g.hasWalked {
 		a, err := g.searchUpTo(ctx, q, min(growthProbe, g.left), nil)
 		if err != nil || a.report.Broken != nil || a.report.Stop != explore.StopStates {
@@ -127,13 +130,13 @@ func (g *grower) searchRung(ctx context.Context, q rung) (*attempt, error) {
 		}
 
 		g.hasWalked = true
-		walked, err := g.searchUpTo(ctx, g.whole, 1, func(explore.Early) {})
+		walked, err := g.searchUpTo(ctx, g.whole, 1, func(explore.Early) {}) // with one state, only random runs remain
 		switch {
 		case err != nil:
 			return nil, err
 		case walked.report.Broken != nil: // look for a shorter run
 			return g.searchUpTo(ctx, g.whole, growthProbe, g.notify)
-		case g.left <= a.report.States:
+		case g.left <= a.report.States: // the rest of the budget would get no further than the probe
 			return a, nil
 		}
 	}
@@ -158,7 +161,7 @@ func (g *grower) searchUpTo(ctx context.Context, q rung, budget int, onEarly fun
 		return nil, err
 	}
 
-	g.left = max(1, g.left-min(r.States, budget))
+	g.left = max(1, g.left-min(r.States, budget)) // a budget of 0 would mean no limit
 	return &attempt{q, w, r}, nil
 }
 

@@ -47,7 +47,8 @@ func (c *Case) ladder(addCalls bool) (rungs []rung) {
 	// something to miss only after a write.
 	p := w.System().Protocol()
 	ordered := small.narrowed(w)
-	if addCalls && len(ordered.menu.Calls) > 1 && (workload.HasLeaders(p) || !workload.HasBallots(p)) {
+	needsOverlap := workload.HasBallots(p) && !workload.HasLeaders(p)
+	if addCalls && len(ordered.menu.Calls) > 1 && !needsOverlap {
 		ordered.menu.InOrder = true
 	}
 
@@ -56,8 +57,13 @@ func (c *Case) ladder(addCalls bool) (rungs []rung) {
 		*f.n(&faultless.menu) = 0
 	}
 
-	rungs = []rung{faultless, ordered.separated(w), ordered, small.narrowed(w), small, withLimits, whole}
-	slices.Reverse(rungs) // so that the last of equal questions stays
+	// Each question lifts one restriction of the one before it.
+	return compactRungs(w, []rung{faultless, ordered.separated(w), ordered, small.narrowed(w), small, withLimits, whole})
+}
+
+// compactRungs keeps only the last of consecutive questions that are equal.
+func compactRungs(w *engine.World, rungs []rung) []rung {
+	slices.Reverse(rungs) // CompactFunc keeps the first
 	rungs = slices.CompactFunc(rungs, func(a, b rung) bool {
 		return a.property == b.property && a.describe(w) == b.describe(w) &&
 			slices.Equal(a.menu.Calls, b.menu.Calls) && slices.Equal(a.menu.Bounds, b.menu.Bounds)
@@ -83,9 +89,12 @@ func lowestUsefulBounds(w *engine.World, bounds []engine.Bound) []engine.Bound {
 	bounds = slices.Clone(bounds)
 	for rank, l := range p.Limits {
 		i := slices.IndexFunc(bounds, func(b engine.Bound) bool { return b.Default && b.Limit == l.Name })
+		limitsBallots := rank == 0 // by convention, a protocol declares that limit first
+
 		switch {
-		case i < 0:
-		case rank > 0:
+		case i < 0: // the user's own bound stays
+			continue
+		case !limitsBallots:
 			bounds[i].N--
 		case !workload.HasLeaders(p) || currentLeader(w) != "":
 			bounds[i].N -= l.Default - 1
@@ -126,6 +135,8 @@ func (q rung) narrowed(w *engine.World) rung {
 	sys := w.System()
 	q.candidates = candidates
 	q.rivals = rivals
+
+	// The other servers never start an election.
 	q.menu.Never = slices.Clone(q.menu.Never)
 	for _, n := range sys.Nodes() {
 		if n.Role == sys.Role(elections[0].From).ID && !slices.Contains(candidates, n.ID) {

@@ -25,6 +25,7 @@ func (sc *Scenario) addGuidance() {
 			}
 		}
 	}
+
 	sc.assignTimes()
 	for i := range sc.cards {
 		c := &sc.cards[i]

@@ -9,6 +9,7 @@ import (
 	"synod/engine/script"
 	"synod/engine/timeline"
 	"synod/presets"
+	"synod/ui/internal/picture/network"
 	"synod/ui/internal/playback/explain"
 	"synod/ui/internal/playback/pace"
 	"synod/ui/internal/solve/problem/picture"
@@ -149,39 +150,61 @@ func (sc *Scenario) precedesQuestion(i int) bool {
 func (sc *Scenario) illustrate(out *Card, i int, withhold bool) {
 	c, at := sc.cards[i], sc.cards[i].Point
 	if sc.beside != nil {
-		sc.beside.illustrate(out, at, i == 0 || sc.cards[i-1].Point != at || sc.precedesQuestion(i-1), withhold)
+		isStepNew := i == 0 || sc.cards[i-1].Point != at || sc.precedesQuestion(i-1)
+		sc.beside.illustrate(out, at, isStepNew, withhold)
 		return
 	}
-	v := NetworkView(c, stateView(c))
-	v.Asks, v.Covers = withhold, withhold
-	v.Awaited = sc.comingChoices(i)
-	if next := sc.cards[min(i+1, len(sc.cards)-1)].Point; next.Parent == at && !withhold && sc.showsCursor() {
-		v.Next = next.Choice
-	}
-	switch {
-	case c.Diagram != "":
-		drawing := picture.OfCard(c)
-		out.Shapes, out.Wide, out.High, out.Description = drawing.Elements(ink), drawing.Width, drawing.Height, sc.network.describe(v)
-	case showsHistory(c):
-		drawHistory(out, historyView(at, c.History, &v.View))
-	case c.Grid:
-		sc.drawGrid(out, v.View)
-		out.Description = sc.network.describe(v)
-	default:
-		sc.network.illustrate(out, v)
-	}
+
+	v := sc.viewOfCard(i, withhold)
+	sc.drawPicture(out, c, v)
+
 	out.Status = sc.network.summarize(v)
 	if action := sc.timings[i].step.Action; action != "" {
 		out.Status = slices.Insert(out.Status, 0, Remark{action, toneAction})
 	}
+
 	if !withhold {
 		out.Outcomes, out.Why = describeOutcomes(at)
-		if verdict := slices.IndexFunc(out.Outcomes, func(r Remark) bool { return r.Tone == toneBad }); verdict >= 0 && sc.statesViolation(i) {
+		verdict := slices.IndexFunc(out.Outcomes, func(r Remark) bool { return r.Tone == toneBad })
+		if verdict >= 0 && sc.statesViolation(i) { // the card would say it twice
 			out.Outcomes = slices.Delete(out.Outcomes, verdict, verdict+1)
 		}
 	}
 	if i == len(sc.cards)-1 && sc.problem != "" {
 		out.Outcomes = append(out.Outcomes, Remark{"The run stops early: " + sc.problem, toneBad})
+	}
+}
+
+// viewOfCard returns what the network shows on card i. With withhold, it hides what would give an answer away.
+func (sc *Scenario) viewOfCard(i int, withhold bool) *network.View {
+	c := sc.cards[i]
+	v := NetworkView(c, stateView(c))
+	v.Asks = withhold
+	v.Covers = withhold
+	v.Awaited = sc.comingChoices(i)
+
+	isStepNext := i+1 < len(sc.cards) && sc.cards[i+1].Point.Parent == c.Point
+	if isStepNext && !withhold && sc.showsCursor() {
+		v.Next = sc.cards[i+1].Point.Choice
+	}
+	return v
+}
+
+// drawPicture draws the picture that a card asks for, which is the network by default.
+func (sc *Scenario) drawPicture(out *Card, c run.Card, v *network.View) {
+	switch {
+	case c.Diagram != "":
+		drawing := picture.OfCard(c)
+		out.Shapes = drawing.Elements(ink)
+		out.Wide, out.High = drawing.Width, drawing.Height
+		out.Description = sc.network.describe(v)
+	case showsHistory(c):
+		drawHistory(out, historyView(c.Point, c.History, &v.View))
+	case c.Grid:
+		sc.drawGrid(out, v.View)
+		out.Description = sc.network.describe(v)
+	default:
+		sc.network.illustrate(out, v)
 	}
 }
 

@@ -99,6 +99,7 @@ func (a *app) runCheck(arg string, sf *searchFlags) error {
 	if err := sf.validate(); err != nil {
 		return err
 	}
+
 	sf.checksProperty = sf.goal == "" && sf.invariant == "" && sf.unknown == ""
 	sf.isCluster = a.namesCluster(arg)
 	ss, err := a.loadSearchStart(arg, sf)
@@ -113,11 +114,13 @@ func (a *app) runCheck(arg string, sf *searchFlags) error {
 	if err := a.checkWritable(&sf.trace, made.Trace("check")); err != nil {
 		return usageErrorf("%w", err)
 	}
+
 	ctx, stop := interruptibleContext(sf.timeout)
 	defer stop()
 	ctx, sf.stopEarly = context.WithCancelCause(ctx)
 	defer sf.stopEarly(nil)
 	defer debug.SetGCPercent(debug.SetGCPercent(searchGCPercent))
+
 	start := heapBytes()
 	began := time.Now()
 	r, err := a.runSearch(ctx, plan)
@@ -125,23 +128,31 @@ func (a *app) runCheck(arg string, sf *searchFlags) error {
 		return usageErrorf("%w", err)
 	}
 	end := heapBytes()
-	plan.about.Took, plan.about.Bytes = time.Since(began), end-min(start, end)
+	plan.about.Took = time.Since(began)
+	plan.about.Bytes = end - min(start, end)
 	a.clearProgress()
-	var less ask.Smaller
+
+	var smaller ask.Smaller
 	if signalError(ctx) == nil {
-		less = plan.trySmallerModels(r, sf)
+		smaller = plan.trySmallerModels(r, sf)
 	}
-	r, plan.about.Smaller = less.Into(r), len(less.Tried) > 0
+	r = smaller.Into(r)
+	plan.about.Smaller = len(smaller.Tried) > 0
 	run, err := ask.Run(plan.from, r.Trace)
 	if err != nil {
 		return err
 	}
-	written, writeErr := false, error(nil)
+
+	// The answer is printed even if its run cannot be saved.
+	var written bool
+	var writeErr error
 	if r.Broken != nil || r.Found {
 		whole := append(slices.Clone(plan.before), run...)
-		written, writeErr = a.writeTrace(sf, "check", ss.traceScript(ask.Say(r, plan.world, plan.about).Question, plan.expect(r), cmp.Or(r.Broken, plan.about.Property), whole))
+		question := ask.Say(r, plan.world, plan.about).Question
+		trace := ss.traceScript(question, plan.expect(r), cmp.Or(r.Broken, plan.about.Property), whole)
+		written, writeErr = a.writeTrace(sf, "check", trace)
 	}
-	if err := a.printAnswer(ctx, r, plan, &searchOutcome{run, written, less}, sf); err != nil {
+	if err := a.printAnswer(ctx, r, plan, &searchOutcome{run, written, smaller}, sf); err != nil {
 		return err
 	}
 	return cmp.Or(writeErr, checkExitStatus(ctx, r, plan))
@@ -161,10 +172,12 @@ func (a *app) planSearch(ss *searchStart, sf *searchFlags) (*searchPlan, error) 
 		}
 		return sf.goal
 	}
+
 	plan.about = sf.query(ss)
-	if sf.unknown != "" {
+	if sf.unknown != "" { // any run from the start may look the same to the node
 		plan.from, plan.before = ss.start, nil
 	}
+
 	plan.options = explore.Options{
 		Early:    func(e explore.Early) { a.onEarlyResult(e, sf) },
 		Property: sf.property, Depth: sf.depth, MaxStates: sf.maxStates, Workers: sf.workers, Progress: a.searchProgress(),
@@ -179,6 +192,8 @@ func (a *app) planSearch(ss *searchStart, sf *searchFlags) (*searchPlan, error) 
 	if plan.options.MaxMemory, err = parseMemoryLimit(sf.memory); err != nil {
 		return nil, err
 	}
+
+	// The question suggests a network and adapts the fault model to it, unless the flags decide that.
 	menu, network := plan.about.Place(plan.from, ss.menu)
 	if sf.net != "" || slices.Contains(sf.givenFaultFlags(), "drops") {
 		menu = ss.menu
@@ -191,6 +206,7 @@ func (a *app) planSearch(ss *searchStart, sf *searchFlags) (*searchPlan, error) 
 	if err = sf.validateForNetwork(network); err != nil {
 		return nil, err
 	}
+
 	plan.menu = menu
 	if plan.world, err = ask.From(plan.from, menu, network); err != nil {
 		return nil, usageErrorf("%w", err)
@@ -260,6 +276,7 @@ func (p *searchPlan) selectSearch(ss *searchStart, sf *searchFlags) error {
 		}
 		return nil
 	}
+
 	flag, compile := "goal", script.Test
 	switch {
 	case sf.unknown != "":
@@ -280,7 +297,9 @@ func (p *searchPlan) selectSearch(ss *searchStart, sf *searchFlags) error {
 	if err != nil {
 		return usageErrorf("--%s: %w", flag, err)
 	}
-	p.options.Goal, p.options.Reads = x.Holds, x.Reads()
+
+	p.options.Goal = x.Holds
+	p.options.Reads = x.Reads()
 	p.search = func(ctx context.Context, w *engine.World, o explore.Options) (r *explore.Report, err error) {
 		if r, p.about.Unrepaired, err = p.about.Reach(ctx, w, o); err == nil && !r.Found {
 			p.about.Unmet = ask.Unmet(w, p.about.Goal)
@@ -290,6 +309,7 @@ func (p *searchPlan) selectSearch(ss *searchStart, sf *searchFlags) error {
 		}
 		return r, err
 	}
+
 	if sf.unknown != "" {
 		p.search = func(ctx context.Context, w *engine.World, o explore.Options) (*explore.Report, error) {
 			return explore.Unknown(ctx, w, ss.world, p.about.Node, x.Eval, o)

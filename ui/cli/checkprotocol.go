@@ -60,7 +60,9 @@ func (ss *searchStart) countScriptCalls(sf *searchFlags) int {
 // cluster, and otherwise the script's first ones. A check section stays as it is.
 func (ss *searchStart) supplyCalls(sf *searchFlags) {
 	head := &ss.script.Head
-	if len(ss.menu.Calls) > 0 || len(head.Config.Menu.Calls) > 0 || head.Check != nil || len(ss.before) > 0 || sf.unknown != "" {
+	hasCalls := len(ss.menu.Calls) > 0 || len(head.Config.Menu.Calls) > 0
+	startsLater := len(ss.before) > 0
+	if hasCalls || startsLater || head.Check != nil || sf.unknown != "" {
 		return
 	}
 	if sf.isCluster {

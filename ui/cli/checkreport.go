@@ -95,7 +95,8 @@ func (a *app) printAnswer(ctx context.Context, r *explore.Report, plan *searchPl
 	answer := ask.Say(r, plan.world, plan.about)
 	if sf.asJSON {
 		doc := newChecked(r, answer, plan.about, f.run)
-		doc.Assumed, doc.Unchecked = plan.world.Assumed(), len(plan.world.System().Config().Start) > 0
+		doc.Assumed = plan.world.Assumed()
+		doc.Unchecked = len(plan.world.System().Config().Start) > 0
 		doc.Changes = plan.changesOf(f.run)
 		doc.Notes = append(doc.Notes, plan.scriptNotes(r, sf)...)
 		doc.addLiveness(r)
@@ -108,9 +109,11 @@ func (a *app) printAnswer(ctx context.Context, r *explore.Report, plan *searchPl
 		}
 		return a.printJSON(doc)
 	}
+
 	if err := a.printLines(append([]string{answer.Question, answer.Short}, plan.nextSteps(r, sf)...)...); err != nil {
 		return err
 	}
+
 	h := plan.findSensitivity(ctx, r, sf)
 	lines := f.smaller.Say(plan.about, formatFlags)
 	if line := h.Say(plan.about); line != "" {
@@ -121,6 +124,7 @@ func (a *app) printAnswer(ctx context.Context, r *explore.Report, plan *searchPl
 			lines = append(lines, "To see it: "+command)
 		}
 	}
+
 	if rpcMayHelp(r, plan, sf) {
 		lines = append(lines, "--rpc makes the search much smaller, but omits runs in which a reply is late.")
 	}
@@ -130,6 +134,7 @@ func (a *app) printAnswer(ctx context.Context, r *explore.Report, plan *searchPl
 	if plan.skippedSteps > 0 {
 		lines = append(lines, fmt.Sprintf("The search started before the file's %s. To start after them, add --at end.", prose.Count(plan.skippedSteps, "step", "steps")))
 	}
+
 	lines = slices.Concat(lines, answer.More, plan.formatRun(r, f.run))
 	if again := a.checkReproducible(plan.from, f.run, r.Broken); again != "" {
 		lines = append(lines, again)

@@ -24,20 +24,24 @@ var followUpTimeout = 5 * time.Second
 // findSensitivity repeats a completed search that found nothing, relaxing one assumption at a time,
 // to learn which would change the answer. It does nothing for other results or with --first.
 func (p *searchPlan) findSensitivity(ctx context.Context, r *explore.Report, sf *searchFlags) (h ask.Hanging) {
-	if sf.first || p.isGrown || r.Broken != nil || r.Found || r.Refuted() || !r.Exhausted {
+	hasRun := r.Broken != nil || r.Found || r.Refuted()
+	if sf.first || p.isGrown || hasRun || !r.Exhausted {
 		return h
 	}
+
 	ctx, stop := context.WithTimeout(ctx, max(followUpTimeout, sf.timeout))
 	defer stop()
 	c := p.baseCase()
-	c.Report, c.Untested = r, r.Vacuous()
+	c.Report = r
+	c.Untested = r.Vacuous()
 	return c.HangsOn(ctx)
 }
 
 // trySmallerModels runs reduced versions of a search that stopped before it had an answer. It does
 // nothing for other results or with --first.
 func (p *searchPlan) trySmallerModels(r *explore.Report, sf *searchFlags) (s ask.Smaller) {
-	if sf.first || p.isGrown || r.Exhausted || r.Broken != nil || r.Found || r.Unjudged != "" {
+	hasAnswer := r.Exhausted || r.Broken != nil || r.Found || r.Unjudged != ""
+	if sf.first || p.isGrown || hasAnswer {
 		return s
 	}
 	if _, decided := ask.Limits(r, p.world); decided || (sf.depth > 0 && r.Stop == explore.StopDepth) {
@@ -46,6 +50,7 @@ func (p *searchPlan) trySmallerModels(r *explore.Report, sf *searchFlags) (s ask
 	if sf.timeout > 0 && p.world.System().Protocol().Outside { // programs are too slow to finish anything soon
 		return s
 	}
+
 	limit := followUpTimeout
 	if sf.timeout > 0 { // a user who set a short timeout does not want to wait much longer
 		limit = min(limit, max(sf.timeout, followUpTimeout*2/5))
@@ -161,7 +166,14 @@ var searchControlFlags = []string{"json", "timeout", "first", "trace", "force", 
 // rerunCommand returns the command line of cmd with the flag changes in other applied and
 // searchControlFlags dropped. It returns "" if flags cannot express the changes.
 func rerunCommand(cmd *cobra.Command, arg string, other []ask.Flag) string {
-	words, possible := append(strings.Fields(cmd.CommandPath()), shellword.Quote(arg)), true
+	for _, o := range other {
+		removesValue := o.Gone && o.Value != ""
+		if removesValue && !cmd.Flags().Lookup(o.Name).Changed {
+			return "" // the value comes from the file
+		}
+	}
+
+	words := append(strings.Fields(cmd.CommandPath()), shellword.Quote(arg))
 	if arg == generatedScenarioName {
 		words = words[:len(words)-1]
 	}
@@ -171,15 +183,12 @@ func rerunCommand(cmd *cobra.Command, arg string, other []ask.Flag) string {
 			words = append(words, shellword.Quote(value))
 		}
 	}
-	for _, o := range other {
-		if f := cmd.Flags().Lookup(o.Name); o.Gone && o.Value != "" && !f.Changed {
-			possible = false // the value to remove comes from the file
-		}
-	}
+
 	cmd.Flags().Visit(func(f *pflag.Flag) {
 		list, several := f.Value.(pflag.SliceValue)
 		switch {
 		case slices.Contains(searchControlFlags, f.Name):
+			// It is dropped.
 		case several:
 			for _, v := range list.GetSlice() {
 				v = remainingFlagValue(f.Name, v, other)
@@ -188,6 +197,7 @@ func rerunCommand(cmd *cobra.Command, arg string, other []ask.Flag) string {
 				}
 			}
 		case slices.ContainsFunc(other, func(o ask.Flag) bool { return o.Name == f.Name }):
+			// Its new value, if any, is added below.
 		case f.Value.Type() == "bool":
 			add(f.Name, "")
 		default:
@@ -198,9 +208,6 @@ func rerunCommand(cmd *cobra.Command, arg string, other []ask.Flag) string {
 		if !o.Gone {
 			add(o.Name, o.Value)
 		}
-	}
-	if !possible {
-		return ""
 	}
 	return strings.Join(words, " ")
 }

@@ -111,7 +111,12 @@ func resolveAlias(args []string, words []int) []string {
 // that name has priority.
 func protocolCalled(word string) string {
 	for _, l := range playbook.Listings() {
-		if slices.Contains(l.Aliases, strings.ToLower(word)) && presets.Protocols().Find(word) == nil && !namesScript(word) && !isRegularFile(word+scriptExt) {
+		if !slices.Contains(l.Aliases, strings.ToLower(word)) {
+			continue
+		}
+
+		isTaken := presets.Protocols().Find(word) != nil || namesScript(word) || isRegularFile(word+scriptExt)
+		if !isTaken {
 			return l.Protocol
 		}
 	}

@@ -196,6 +196,7 @@ func (a *app) runTool(t *engine.Tool, flags []*toolFlag, asJSON bool) error {
 		}
 		settings = append(settings, s)
 	}
+
 	ctx, stop := interruptibleContext(0)
 	defer stop()
 	answer, err := t.Ask(settings, a.progressCallback(ctx, t.Name))
@@ -207,6 +208,7 @@ func (a *app) runTool(t *engine.Tool, flags []*toolFlag, asJSON bool) error {
 		return err
 	}
 
+	// A calculator may have the name of a protocol, as in "synod quorum".
 	mayWantCluster := presets.Protocols().Find(t.Name) != nil && !asJSON && isTerminal(a.out)
 	if mayWantCluster && len(settings) == 0 && !answer.Stopped {
 		return a.printToolSummary(t, answer.Doc)

@@ -134,18 +134,23 @@ func (f *Figure) arrangePanels(pictures []drawing, perRow int, ink *vector.Ink) 
 	return all.finish()
 }
 
+// drawCaption draws a panel's title and note, its violations, and how its rules differ from the usual ones.
 func (f *Figure) drawCaption(p *Panel, width int, ink *vector.Ink) drawing {
 	c := &column{Writer: &vector.Writer{Ink: ink}, width: width}
 	if !f.Bare {
 		c.addText(p.Title, ink.Black, true)
 		c.addText(p.note, ink.Black, false)
 	}
-	if !f.Bare && p.shown == nil && !(f.showsHistory(p) && f.historyOf(p).IsViolation()) { // else the text or the picture says it
+
+	// The text of a screen, or the history itself, may already state the violation.
+	omitsViolations := f.Bare || p.shown != nil || (f.showsHistory(p) && f.historyOf(p).IsViolation())
+	if !omitsViolations {
 		c.addText(describeViolations(p.At, cmp.Or(p.Since, p.At.Parent)), ink.Bad, true)
 	}
 	if p.side > 0 || (p.shown != nil && p.shown.Network == nil) {
 		c.addText(show.Alterations(p.At.State().System()), ink.Bad, true)
 	}
+
 	if c.height > 0 {
 		c.height += spaceBelow
 	}

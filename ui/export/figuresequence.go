@@ -46,36 +46,53 @@ func relabelSequence(t *scene.Time) {
 	if len(t.Moments) == 0 {
 		return
 	}
+
 	last := t.Moments[len(t.Moments)-1].Point.State() // it knows every key and value
 	net := network.New(t.Moments[0].Point.State())
 	for i := range t.Moments {
-		m := &t.Moments[i]
-		if taken := m.Point.Explain().Taken; taken != nil && m.Point.Choice.Verb.OfMessage() {
-			labels := net.MessageLabels(taken)
-			suffix := map[engine.Verb]string{engine.DropMsg: " lost", engine.DupMsg: " duplicated"}[m.Point.Choice.Verb]
-			m.Text, m.Short = show.OnScreenIn(last, labels[0])+suffix, show.OnScreenIn(last, labels[min(1, len(labels)-1)])+suffix
-		}
-		if m.Wrong != "" {
-			m.Wrong = strings.TrimPrefix(describeViolations(m.Point, m.Point.Parent), "✗ ")
-		}
-		if m.Star == "" && m.Notes == nil {
-			continue
-		}
-		words := newVocabulary(m.Point)
-		for _, s := range show.Milestones(m.Point.Explain()) {
-			if outlook.IsDecision(last.Protocol().Fact(s.Fact.Kind)) && m.Star != "" {
-				m.Star = words.reword(s.Fact.Value)
-			}
-		}
-		m.Notes = slices.Clone(m.Notes)
-		for k := range m.Notes {
-			m.Notes[k].Text = words.reword(m.Notes[k].Text)
-		}
+		relabelMessage(&t.Moments[i], net, last)
+		relabelOutcome(&t.Moments[i], last)
 	}
+
 	for i := range t.Bars {
 		if b := &t.Bars[i]; b.Text != "" {
 			b.Text = show.OnScreenIn(last, cmp.Or(labelOperation(net, t, b), b.Text))
 		}
+	}
+}
+
+// relabelMessage labels the message that a step acts on, if any. last is the final state of the diagram.
+func relabelMessage(m *scene.Moment, net *network.Network, last *engine.World) {
+	taken, verb := m.Point.Explain().Taken, m.Point.Choice.Verb
+	if taken == nil || !verb.OfMessage() {
+		return
+	}
+
+	labels := net.MessageLabels(taken) // the longest first
+	suffix := map[engine.Verb]string{engine.DropMsg: " lost", engine.DupMsg: " duplicated"}[verb]
+	m.Text = show.OnScreenIn(last, labels[0]) + suffix
+	m.Short = show.OnScreenIn(last, labels[min(1, len(labels)-1)]) + suffix
+}
+
+// relabelOutcome rewords a step's violation, its starred decision and its notes.
+func relabelOutcome(m *scene.Moment, last *engine.World) {
+	if m.Wrong != "" {
+		m.Wrong = strings.TrimPrefix(describeViolations(m.Point, m.Point.Parent), "✗ ")
+	}
+	if m.Star == "" && m.Notes == nil {
+		return
+	}
+
+	words := newVocabulary(m.Point)
+	for _, s := range show.Milestones(m.Point.Explain()) {
+		if outlook.IsDecision(last.Protocol().Fact(s.Fact.Kind)) && m.Star != "" {
+			m.Star = words.reword(s.Fact.Value)
+		}
+	}
+
+	m.Notes = slices.Clone(m.Notes)
+	for k := range m.Notes {
+		m.Notes[k].Text = words.reword(m.Notes[k].Text)
 	}
 }
 

@@ -100,9 +100,11 @@ func (c Contents) printSteps(s *script.Script, x extras) string {
 		kinds = append(kinds, script.Narrate, script.Chapter, script.Ask)
 		out.Head.Summary = h.Summary
 	}
+
 	for _, e := range s.Entries {
 		if slices.Contains(kinds, e.Kind) || recfile.IsPending(e) {
-			// A timing follows a fingerprint. Zeros take no room, and without an encoding are not compared.
+			// The syntax allows a timing only after a fingerprint, so a timed step gets the fingerprint 0. That
+			// compresses well, and is not checked, since the header names no encoding.
 			e.Print = 0
 			e.Printed = x.timing && e.Timing(&timeline.Point{}).Timed()
 			out.Entries = append(out.Entries, e)

@@ -46,15 +46,17 @@ func Branches(c *canvas.Canvas, v *View) {
 			y++
 		}
 	}
-	hidden := len(all) - first
-	for i, n := first, -above; i < len(all) && n+tall(i) <= h; i++ {
-		n += tall(i)
+
+	// A branch counts as hidden unless all its lines are visible.
+	hidden := len(all)
+	bottom := -above
+	for i := first; i < len(all) && bottom+tall(i) <= h; i++ {
+		bottom += tall(i)
 		hidden--
 	}
 	if above > 0 {
 		hidden++ // the first branch is partly scrolled off
 	}
-	hidden += first
 	if hidden > 0 && h > 1 {
 		drawRightAligned(c, h-1, " … "+prose.Count(hidden, "more branch", "more branches")+" · "+v.keyOf("select above")+" "+v.keyOf("select"), canvas.Select)
 	}

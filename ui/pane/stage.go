@@ -226,23 +226,32 @@ func (v *View) headlineWord(w int) *bigWord {
 // wanted, a reason that fits. maxLines limits how far that text may extend below the word. Only whole
 // sentences are shown, and it returns nil if not even the first fits.
 func (bw *bigWord) withCaption(v *View, w, maxLines int, withReason bool) []stageLine {
-	x, t := bw.width+5, v.captionText(true)
+	x := bw.width + 5
+	t := v.captionText(true)
 	page := paginator{w: w, h: max(canvas.LettersHigh, min(maxLines, maxCaptionLines))}
+
 	events := slices.Clone(t.events) // the event that the word is about goes first
 	slices.SortStableFunc(events, func(a, b event) int { return strings.Index(gistMarks, b.glyph) - strings.Index(gistMarks, a.glyph) })
 	var paragraphs []line
 	for _, e := range events {
 		paragraphs = append(paragraphs, line{x: x, text: e.glyph + " " + e.text, ink: e.style})
 	}
+
 	for _, paragraph := range append(paragraphs, line{x: x, text: t.blocked, ink: canvas.Danger}) {
-		if paragraph.text != "" && page.fillPage(paragraph) != "" && page.page == nil {
+		if paragraph.text == "" {
+			continue
+		}
+		overflow := page.fillPage(paragraph)
+		if overflow != "" && page.page == nil {
 			return nil
 		}
 	}
+
 	text := page.page
 	if why := wrapLine(line{x: x, text: t.Why}, w, false); withReason && len(text)+len(why) <= page.h {
 		text = append(text, why...)
 	}
+
 	out := make([]stageLine, max(canvas.LettersHigh, len(text)))
 	for i, l := range text {
 		out[i].line = l

@@ -20,7 +20,8 @@ import (
 // IsScripted reports whether the script has taken the step to p.
 func (s *Session) IsScripted(p *timeline.Point) bool { return s.Inputs.IsScripted(p) }
 
-// noteAuthor enters a step that has just been recorded in the account.
+// noteAuthor enters a step that has just been recorded in the account. A reader of the recording takes
+// the steps that look injected for the user's, so a comment is recorded wherever that guess would be wrong.
 func (s *Session) noteAuthor(p *timeline.Point, author whatif.Author, looksInjected bool) {
 	s.Inputs.Note(p, author, !s.Free)
 	if s.IsScripted(p) {
@@ -68,18 +69,25 @@ func (s *Session) playNextEntry() (event script.Event, ok bool) {
 			s.Record.Move(p)
 			s.Record.addEntry(script.Entry{Kind: script.Comment, Text: recfile.ScriptedFault, Line: e.Line})
 		}
-	case isStep && !isFault:
-		s.Inputs.NoteRecorded(p, whatif.Scheduler)
-	case isStep && s.isInRecordedScenario(p):
-		s.Inputs.NoteRecorded(p, whatif.Script)
 	case isStep:
-		s.Inputs.NoteRecorded(p, whatif.User)
+		s.Inputs.NoteRecorded(p, s.guessAuthor(p, isFault))
 	case isRecording && recfile.IsUndo(*e), e.Kind == script.Back && s.Inputs.PendingAt(p).Delays != nil:
-		s.Time.EndAtCursor()
+		s.Time.EndAtCursor() // after an undo or a delay, the old continuation no longer applies
 	case isRecording || recfile.IsPending(*e):
 		s.readInputComment(*e, false)
 	}
 	return event, ok
+}
+
+// guessAuthor returns who has caused the recorded step to p, unless a later comment says otherwise.
+func (s *Session) guessAuthor(p *timeline.Point, isFault bool) whatif.Author {
+	switch {
+	case !isFault:
+		return whatif.Scheduler
+	case s.isInRecordedScenario(p):
+		return whatif.Script
+	}
+	return whatif.User
 }
 
 // readInputComment applies an entry at the cursor if it is about the inputs, and reports whether that has
@@ -91,18 +99,10 @@ func (s *Session) readInputComment(e script.Entry, isRetaken bool) bool {
 	}
 
 	if recfile.IsPending(e) {
-		delayed, stepsLeft := recfile.ParsePending(e)
-		pending := whatif.Pending{Delays: delay.Set(delayed).AddedAt(at)}
-		if pending.Delays != nil {
-			pending.Start = s.findWhatIf(at, stepsLeft, isRetaken)
-			pending.LeavesScript = isRetaken
-			s.Time.EndAtCursor()
-		}
-		s.Inputs.SetPending(at, pending)
-		s.instructScheduler()
+		s.restorePendingDelays(e, isRetaken)
 		return true
 	}
-	if at.Parent == nil {
+	if at.Parent == nil { // the other comments are about the last step
 		return false
 	}
 
@@ -120,6 +120,22 @@ func (s *Session) readInputComment(e script.Entry, isRetaken bool) bool {
 	}
 	s.Inputs.SetAuthor(at, author)
 	return author != guess
+}
+
+// restorePendingDelays delays the messages that a recorded comment lists at the cursor.
+func (s *Session) restorePendingDelays(e script.Entry, isRetaken bool) {
+	at := s.Time.Cursor()
+	delayed, stepsLeft := recfile.ParsePending(e)
+
+	pending := whatif.Pending{Delays: delay.Set(delayed).AddedAt(at)}
+	if pending.Delays != nil {
+		pending.Start = s.findWhatIf(at, stepsLeft, isRetaken)
+		pending.LeavesScript = isRetaken
+		s.Time.EndAtCursor()
+	}
+
+	s.Inputs.SetPending(at, pending)
+	s.instructScheduler()
 }
 
 // isRecordedFault reports whether an entry of the script injects a fault at the cursor.
@@ -165,6 +181,8 @@ func (s *Session) findWhatIf(p *timeline.Point, stepsLeft int, isRetaken bool) *
 	if s.baselines == nil {
 		s.baselines = s.playBaselines()
 	}
+
+	// The right script has the same steps up to p, and enough further ones.
 	for _, twin := range s.baselines {
 		for _, step := range p.Line()[1:] {
 			if twin != nil {
@@ -211,7 +229,7 @@ func findContinuation(p *timeline.Point, length int) (steps []sim.Event, found b
 		return nil, false
 	}
 
-	ends := []*timeline.Point{p}
+	ends := []*timeline.Point{p} // one level of a breadth-first search
 	for range length {
 		var next []*timeline.Point
 		for _, end := range ends {

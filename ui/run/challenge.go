@@ -48,6 +48,7 @@ func (s *Session) SetChallenge(c *playbook.Challenge) error {
 	if c == nil {
 		return nil
 	}
+
 	start := s.Time.Cursor()
 	lesson := c.Lesson(func(condition string) string { return s.expandExpressions(condition, start) })
 	lesson.Task = s.interpolate(lesson.Task, start)
@@ -59,6 +60,7 @@ func (s *Session) SetChallenge(c *playbook.Challenge) error {
 	if err != nil {
 		return err
 	}
+
 	s.challenge = &challenge{Challenge: c, lesson: lesson, start: start, delays: delays, showsMoves: c.Guided, hadClients: s.Sim.Clients}
 	s.Sim.Clients = false
 	return nil
@@ -104,8 +106,11 @@ type slowdown struct {
 // updateDelays tells the scheduler which steps to put off: those of an open challenge, or else those
 // of Sim.Slow. A slowdown about nodes that the cluster lacks delays nothing.
 func (s *Session) updateDelays() {
-	switch c, slow := s.challenge, s.Sim.Slow; {
-	case s.isInChallenge() && !s.hasPassed(c.met.at) && !s.hasPassed(c.lost.at):
+	c, slow := s.challenge, s.Sim.Slow
+	isChallengeOpen := s.isInChallenge() && !s.hasPassed(c.met.at) && !s.hasPassed(c.lost.at)
+
+	switch {
+	case isChallengeOpen:
 		s.Sim.Delays = &c.delays
 	case slow == nil:
 		s.Sim.Delays = nil

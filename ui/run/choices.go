@@ -44,7 +44,12 @@ func (s *Session) Menu() engine.Menu {
 
 // isGuided reports whether only the script's next choice is offered at the cursor.
 func (s *Session) isGuided() bool {
-	return s.Script.Head.Guided && !s.Free && !s.Timed() && !s.isWhatIf() && s.Coming() != nil && s.IsScripted(s.Time.Cursor())
+	if !s.Script.Head.Guided {
+		return false
+	}
+
+	runsFreely := s.Free || s.Timed() || s.isWhatIf()
+	return !runsFreely && s.Coming() != nil && s.IsScripted(s.Time.Cursor())
 }
 
 // Rows returns the possible next steps, followed by the blocked deliveries. Faults are not listed
@@ -135,6 +140,8 @@ func (s *Session) takeChoice(c engine.Choice, author whatif.Author) action.Resul
 	if err != nil {
 		return action.Report(err.Error())
 	}
+
+	// Picking the step that would come anyway is no intervention.
 	if next, ok := s.scriptedChoice(); ok && next == c && s.AtScript() {
 		return s.followScript()
 	}
@@ -146,7 +153,7 @@ func (s *Session) takeChoice(c engine.Choice, author whatif.Author) action.Resul
 	}
 
 	instructions := s.Sim.Instructions()
-	instructions.Delayed = instructions.Delayed.Without(c)
+	instructions.Delayed = instructions.Delayed.Without(c) // taking a delayed message releases it
 	if author == whatif.User && whatif.IsFault(c, false) && s.Time.Cursor().World.Legal(c) == nil {
 		s.prepareWhatIf()
 	}

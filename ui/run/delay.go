@@ -60,19 +60,8 @@ func (s *Session) cmdDelay(pattern string) (msg, problem string) {
 	if err != nil {
 		return "", "expected a message, such as delay P1>A2 accept"
 	}
-	c = w.Spell(c)
-
-	var matches []engine.Choice
-	for _, m := range s.Sim.Frame().Messages {
-		delivery := m.Choice(engine.DeliverMsg)
-		fits := cmp.Or(c.Kind, m.Kind) == m.Kind && cmp.Or(c.Key, m.Key) == m.Key && cmp.Or(c.Text, m.Text) == m.Text
-		if m.From == c.From && m.To == c.To && fits && !slices.Contains(matches, delivery) {
-			matches = append(matches, delivery)
-		}
-	}
-	if len(matches) == 1 { // unlike Resolve, this also finds a message that cannot arrive now
-		c = matches[0]
-	} else if c, err = w.Resolve(c); err != nil {
+	c, err = s.resolveDelivery(w.Spell(c))
+	if err != nil {
 		return "", err.Error()
 	}
 
@@ -86,6 +75,27 @@ func (s *Session) cmdDelay(pattern string) (msg, problem string) {
 		return "", err.Error()
 	}
 	return show.Clean("You delayed " + whatif.NameMessage(w, c) + ". The same command releases it."), ""
+}
+
+// resolveDelivery returns the one delivery that fits a pattern, whose empty parts match anything. Unlike
+// World.Resolve, it also finds a message that cannot arrive now.
+func (s *Session) resolveDelivery(pattern engine.Choice) (engine.Choice, error) {
+	fits := func(wanted, actual string) bool { return wanted == "" || wanted == actual }
+
+	var matches []engine.Choice
+	for _, m := range s.Sim.Frame().Messages {
+		delivery := m.Choice(engine.DeliverMsg)
+		isOnLink := m.From == pattern.From && m.To == pattern.To
+		hasContents := fits(pattern.Kind, m.Kind) && fits(pattern.Key, m.Key) && fits(pattern.Text, m.Text)
+		if isOnLink && hasContents && !slices.Contains(matches, delivery) {
+			matches = append(matches, delivery)
+		}
+	}
+
+	if len(matches) == 1 {
+		return matches[0], nil
+	}
+	return s.Time.Cursor().World.Resolve(pattern)
 }
 
 // setPending replaces what is pending at p, and records its delays if they have changed.

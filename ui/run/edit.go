@@ -36,6 +36,8 @@ func (s *Session) Trim() (begin, end int) {
 // lines through that point. It is nil without a trim, and until the script has reached its own.
 func (s *Session) TrimPoint() *timeline.Point { return s.trimPoint }
 
+// isOnTrimmedLine reports whether the trim, if there is one, applies to the current line. One that the script
+// has not reached yet applies to the script's line.
 func (s *Session) isOnTrimmedLine() bool {
 	line := s.Time.Line()
 	if s.trimPoint != nil {
@@ -50,11 +52,16 @@ func (s *Session) SetTrim(begin, end int) {
 	if end <= begin {
 		end = 0
 	}
+
+	// The old trim returns if the new one's branch is undone.
 	s.kept.trims = append(s.kept.trims, formerTrim{s.trim, s.trimPoint})
-	s.trim, s.trimPoint = trimRange{begin, end}, nil
+
+	s.trim = trimRange{begin, end}
+	s.trimPoint = nil
 	if line := s.Time.Line(); s.trim != (trimRange{}) {
 		s.trimPoint = line[min(max(begin, end), len(line)-1)]
 	}
+
 	s.keepSteps(s.trimPoint)
 	s.recordEdit(s.trimEdit())
 }
@@ -73,18 +80,31 @@ func (s *Session) trackTrim() {
 	if s.trim == (trimRange{}) {
 		return
 	}
-	at, step := s.Player.At(), max(s.trim.begin, s.trim.end)
-	if s.trimPoint == nil && !s.Player.Turns() && (at.Step >= step || s.Coming() == nil) {
-		for at.Step < step && len(at.Children()) > 0 {
-			at = at.Children()[0]
-		}
-		s.trimPoint = at.Up(max(0, at.Step-step))
+
+	if s.trimPoint == nil {
+		s.trimPoint = s.findTrimPoint()
 	}
 	s.dropHiddenTrim()
+
 	if s.edits == 0 && !s.droppedTrim && !s.isOnTrimmedLine() {
 		s.droppedTrim = true
 		s.Record.addEntry(recfile.TrimEdit(0, 0, ""))
 	}
+}
+
+// findTrimPoint returns the last point that the script's trim names, or nil if that is not known yet. A trim
+// counts the steps of the script's final line, so the player must have no "back" ahead of it.
+func (s *Session) findTrimPoint() *timeline.Point {
+	at, step := s.Player.At(), max(s.trim.begin, s.trim.end)
+	isStillToCome := at.Step < step && s.Coming() != nil
+	if s.Player.Turns() || isStillToCome {
+		return nil
+	}
+
+	for at.Step < step && len(at.Children()) > 0 {
+		at = at.Children()[0]
+	}
+	return at.Up(max(0, at.Step-step))
 }
 
 // recordEdit writes an edit to the recording. The first also ties the script's trim to its branch.
@@ -104,6 +124,8 @@ func (s *Session) Edits() int { return s.edits }
 // Changes returns everything that has been recorded, for saving it in the file that the run came from.
 func (s *Session) Changes() recfile.Changes {
 	changes := recfile.Changes{List: s.Record.changes, Head: s.Header(), Trim: s.trimPoint}
+
+	// A student resumes at the cursor. Without an End, the file ends where it did before.
 	lesson := &s.Script.Head.Lesson
 	switch tip := s.keptEnd(); {
 	case lesson.ID != "" || lesson.Goal != "":
@@ -189,6 +211,8 @@ func (s *Session) Annotate(kind script.EntryKind, text string) error {
 	if !isAnnotation(&e) {
 		return errors.New("only narration and chapter titles can be edited")
 	}
+
+	// The text has to read back both as a line of a saved file and as an edit in the recording.
 	if text != "" {
 		parsed, err := script.ParseEntry(e.String())
 		if err != nil {
@@ -200,9 +224,11 @@ func (s *Session) Annotate(kind script.EntryKind, text string) error {
 	if _, err := script.ParseEntry(edit.String()); err != nil {
 		return err
 	}
+
 	s.keepSteps(at)
 	s.recordEdit(edit)
 	s.Record.changes = append(s.Record.changes, recfile.Change{At: at, Entry: &e, IsEdit: true, Before: s.paragraphsAtCursor(kind)})
+
 	s.edited = true
 	s.notes[at] = recfile.ReplaceText(s.notes[at], &e, func(e *script.Entry) *script.Entry { return e })
 	s.refresh()
@@ -226,7 +252,7 @@ func (s *Session) insertAnnotation(e *script.Entry) (problem string) {
 func (s *Session) ownAnnotations() map[*timeline.Point][]script.Entry {
 	own := map[*timeline.Point][]script.Entry{}
 	for _, c := range s.Record.changes {
-		if c.IsEdit && slices.Contains(s.notes[c.At], c.Entry) {
+		if c.IsEdit && slices.Contains(s.notes[c.At], c.Entry) { // no later edit has replaced it
 			own[c.At] = append(own[c.At], *c.Entry)
 		}
 	}

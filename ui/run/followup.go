@@ -30,16 +30,26 @@ type Further struct {
 // GoFurther returns the follow-up search for an answer, or nil if none is needed. Pass its result
 // to LearnMore.
 func (s *Session) GoFurther(a Answered) func() Further {
-	r, q := a.Report, a.Of
-	triedSmaller := a.err == nil && a.grown != nil && !r.Exhausted
-	if a.err != nil || a.awaitsRepeat || triedSmaller || r.Broken != nil || r.Found || r.Refuted() {
+	if a.err != nil || a.awaitsRepeat {
 		return nil
 	}
+	r, q := a.Report, a.Of
+	triedSmaller := a.grown != nil && !r.Exhausted
+	hasRun := r.Broken != nil || r.Found || r.Refuted()
+	if triedSmaller || hasRun {
+		return nil
+	}
+
 	c := *q.asked
-	c.Options.Rest, c.Report, c.Untested = s.Rest, r, r.Exhausted && r.Vacuous()
+	c.Options.Rest = s.Rest
+	c.Report = r
+	c.Untested = r.Exhausted && r.Vacuous()
+
 	return func() Further {
 		ctx, stop := context.WithTimeout(q.ctx, followUpTimeout)
 		defer stop()
+
+		// A completed search is repeated with looser bounds, and an unfinished one with tighter bounds.
 		f := Further{Of: q, report: r}
 		if r.Exhausted {
 			f.hangs = c.HangsOn(ctx)

@@ -47,7 +47,8 @@ func freePlayMenu(m engine.Menu) engine.Menu {
 // taken in simulated time before are still replayed first. From now on, points far from the
 // cursor may lose their World; see Timeline.EnableEviction.
 func (s *Session) RunOn() {
-	s.Inputs.RunsOnFrom, s.Inputs.Follows = s.Time.Cursor(), false
+	s.Inputs.RunsOnFrom = s.Time.Cursor()
+	s.Inputs.Follows = false
 	s.Time.EnableEviction()
 	s.Turn++
 }
@@ -56,16 +57,20 @@ func (s *Session) RunOn() {
 // current line. It returns false if the next step is the scheduler's.
 func (s *Session) knownStep() (timeline.Timing, bool) {
 	at, next := s.Time.Cursor(), s.Time.Next()
+	runsOnHere := at == s.Inputs.RunsOnFrom // the scheduler then replaces an untimed continuation
+
 	switch {
 	case s.AtScript() && (s.Inputs.Follows || next == nil):
 		return s.Coming().Timing(at), true
 	case next != nil:
-		return next.Timing, next.Timing.Timed() || at != s.Inputs.RunsOnFrom
+		return next.Timing, next.Timing.Timed() || !runsOnHere
 	case s.hasWhatIfStep():
 		e, _ := s.Inputs.Upcoming(at)
 		return e.Timing, true
 	}
-	return timeline.Timing{}, s.loops[at] != nil && at != s.Inputs.RunsOnFrom
+
+	restartsCycle := s.loops[at] != nil
+	return timeline.Timing{}, restartsCycle && !runsOnHere
 }
 
 // Timed reports whether the run is in simulated time at the cursor, so that Sim.Frame describes it
@@ -147,6 +152,7 @@ func (s *Session) takeScheduled() (msg string, ok bool) {
 	if _, isDue := s.dueRequest(); isDue {
 		return s.issueQueued(), true
 	}
+
 	e, scheduled, err := s.Sim.Next()
 	switch {
 	case err != nil:
@@ -154,6 +160,7 @@ func (s *Session) takeScheduled() (msg string, ok bool) {
 	case !scheduled:
 		return s.describeIdle(), false
 	}
+
 	msg, ok = s.takeStep(e.Choice, e.Timing, whatif.Scheduler)
 	s.Time.EndAtCursor() // if the step was taken before, its branch may lead to an undone fault
 	if ok && msg == "" {
@@ -215,6 +222,8 @@ func (s *Session) injectChoice(c engine.Choice, author whatif.Author) (msg strin
 		return msg
 	}
 
+	// A wait that advances the clocks may come first. From a fault on, draws are keyed, so that unrelated
+	// messages keep their latencies.
 	events := s.Sim.Inject(c)
 	if whatif.IsFault(c, true) && s.Time.Cursor().World.Legal(c) == nil {
 		keyed := s.keyDraws(c)

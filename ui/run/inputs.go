@@ -16,18 +16,24 @@ func (s *Session) RepeatInputs(from *Session) (repeated, impossible int) {
 	s.RunOn()
 	start, after := s.Time.Cursor(), from.Sim.Fork(from.Time.Start())
 	replay := s.startReplay()
-	isOn := func() bool { return s.Time.Cursor() == start || s.Broke(s.Time.Cursor()) == "" }
-	isReserved := func(engine.Choice) bool { return false }
+	hasViolation := func() bool { return s.Time.Cursor() != start && s.Broke(s.Time.Cursor()) != "" }
+	reservesNothing := func(engine.Choice) bool { return false }
+
 	for _, p := range from.Time.Cursor().Line()[1:] {
 		before := after
 		after.MoveTo(p)
 		if !p.Timing.Timed() {
 			continue
 		}
-		for isOn() && replay.CatchUp(&before, &after, isReserved) && s.takeReplayed(replay.Point, whatif.Scheduler) {
+
+		// The steps that only this cluster has, and that are due earlier, come first.
+		for !hasViolation() && replay.CatchUp(&before, &after, reservesNothing) {
+			if !s.takeReplayed(replay.Point, whatif.Scheduler) {
+				break
+			}
 			replay = s.startReplay()
 		}
-		if !isOn() {
+		if hasViolation() {
 			break
 		}
 
@@ -35,13 +41,15 @@ func (s *Session) RepeatInputs(from *Session) (repeated, impossible int) {
 		s.repeatDelays(p)
 		replay.Instructions = s.Sim.Instructions()
 		if p.Choice.Verb == engine.CallOp { // the replay would make it wait for other clients
-			s.Sim.Pass(s.Sim.Until(timeline.Timing{Delay: (after.Now() - replay.Now()).Milliseconds()}))
+			gap := after.Now() - replay.Now()
+			s.Sim.Pass(s.Sim.Until(timeline.Timing{Delay: gap.Milliseconds()}))
 			_, err := s.request(p.Choice, author)
 			isPossible = err == nil
 		} else {
 			isPossible = replay.Repeat(&before, &after) && s.takeReplayed(replay.Point, author)
 		}
 		replay = s.startReplay()
+
 		if from.isInput(p) && isPossible {
 			repeated++
 		} else if from.isInput(p) {

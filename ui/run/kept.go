@@ -21,7 +21,7 @@ type formerTrim struct {
 	point *timeline.Point
 }
 
-// branches returns the status of the steps.
+// branches returns which steps are kept, undone or removed. It first applies the changes since its last call.
 func (s *Session) branches() *recfile.Branches {
 	k := &s.kept
 	for ; k.applied < len(s.Record.changes); k.applied++ {
@@ -38,7 +38,8 @@ func (s *Session) keepSteps(p *timeline.Point) {
 	}
 }
 
-// recordRemoval records that a branch is removed.
+// recordRemoval records that a branch is removed. The comment for that names no branch: it applies to the
+// one that the recording has just come back from, so the recording visits the tip first.
 func (s *Session) recordRemoval(b *timeline.Branch) {
 	s.Record.Move(b.Tip())
 	s.Record.Move(b.Fork)

@@ -26,7 +26,10 @@ func (s *Session) Jump(p *timeline.Point) {
 	}
 
 	s.Inputs.Follows = s.IsScripted(p)
-	if from, line := s.Inputs.RunsOnFrom, s.Time.Line(); from != nil && from.On(line[:len(line)-1]) && !line[from.Step+1].Timing.Timed() {
+
+	from, line := s.Inputs.RunsOnFrom, s.Time.Line()
+	hasContinuation := from != nil && from.On(line[:len(line)-1])
+	if hasContinuation && !line[from.Step+1].Timing.Timed() {
 		s.Inputs.RunsOnFrom = nil // the user picked an untimed continuation, such as a counterexample
 	}
 	s.refresh()
@@ -45,7 +48,9 @@ func (s *Session) Branch(by int) string {
 	if n == 1 && all[0].Tip().On(s.Time.Line()) {
 		return msgOneBranch
 	}
-	to := all[((slices.Index(all, s.Time.CurrentBranch())+by)%n+n)%n]
+
+	offset := (slices.Index(all, s.Time.CurrentBranch()) + by) % n // may be negative
+	to := all[(offset+n)%n]
 	s.Visit(to)
 	return s.describeBranch(to)
 }

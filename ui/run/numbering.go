@@ -16,12 +16,15 @@ func (r *Reader) Numbered(faults bool, order func(*engine.World, []engine.Choice
 	if len(r.Choices(faults)) == 0 {
 		return nil
 	}
+
+	// No numbering is stored. It is derived from the student's decisions so far, so it survives an undo.
 	start, at := r.Run.exercise.set.Start(), r.Run.Time.Cursor()
 	decisions := []*timeline.Point{at}
 	for at.Step > start.Step {
 		at = r.Run.decisionBehind(at).Parent
 		decisions = append(decisions, at)
 	}
+
 	for _, p := range slices.Backward(decisions) {
 		w := p.State()
 		offered := order(w, r.choicesIn(w, faults))
@@ -56,12 +59,14 @@ func renumber(earlier, offered []engine.Choice) []engine.Choice {
 		if !slices.Contains(offered, c) {
 			continue
 		}
-		slot := i % numberKeys
+		slot := i % numberKeys // the same key, on the first page
 		for numbered[slot] != free {
 			slot += numberKeys
 		}
 		numbered[slot] = c
 	}
+
+	// New choices fill the gaps.
 	for _, c := range offered {
 		if !slices.Contains(numbered, c) {
 			numbered[slices.Index(numbered, free)] = c

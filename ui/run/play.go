@@ -41,10 +41,13 @@ func (s *Session) Step() action.Result {
 // Follow plays the script's next step and the narration after it.
 func (s *Session) Follow() string { return s.followScript().Text }
 
+// followScript plays the script's next move and the text after it. Its result is the first problem, or else
+// what the user should know before going on.
 func (s *Session) followScript() action.Result {
 	if s.Coming() == nil {
 		return resultOf(action.ScriptOver)
 	}
+
 	s.Inputs.Follows = true
 	if !s.Replay {
 		s.Record.createFile()
@@ -54,6 +57,7 @@ func (s *Session) followScript() action.Result {
 		msg = more
 	}
 	s.refresh()
+
 	switch next := s.Coming(); {
 	case msg != "":
 		return action.Report(msg)
@@ -72,10 +76,12 @@ func (s *Session) playEntry(msg string) string {
 	if !ok {
 		return msg
 	}
+
 	s.events = append(s.events, event)
 	s.Record.Move(event.Point)
 	s.attachTitles(event)
 	s.stage(event)
+
 	switch event.Entry.Kind {
 	case script.Show:
 		s.shown[event.Entry.Text] = show.Question(s.notes[event.Point], s.Answers)
@@ -94,6 +100,7 @@ func (s *Session) playEntry(msg string) string {
 			s.Record.addEntry(*event.Entry)
 		}
 	}
+
 	switch {
 	case msg != "":
 		return msg

@@ -26,6 +26,7 @@ func (s *Session) Say(line string) (msg, problem string) {
 	return msg, show.Clean(script.Advise(problem, line, s.Time.Cursor().World.System()))
 }
 
+// execLine runs a command of the prompt, or else a line of the script language.
 func (s *Session) execLine(line string) (msg, problem string) {
 	if rest, asked := strings.CutPrefix(line+" ", "why "); asked {
 		return s.cmdWhy(strings.TrimSpace(rest))
@@ -42,23 +43,14 @@ func (s *Session) execLine(line string) (msg, problem string) {
 	if msg, problem, handled := s.runDebugCommand(line); handled {
 		return msg, problem
 	}
+
 	e, err := script.ParseEntry(line)
 	if err != nil {
 		return "", formatLineError(err, 0)
 	}
 	switch e.Kind {
 	case script.Choose:
-		e.Choice = s.Time.Cursor().World.Spell(e.Choice)
-		if e.Choice.Verb == engine.CallOp && s.isBusy(e.Choice.From) {
-			if msg, err = s.Request(e.Choice); err != nil {
-				return "", show.Clean(err.Error())
-			}
-			return msg, ""
-		}
-		if err := s.Time.Cursor().World.Legal(e.Choice); err != nil {
-			return "", show.Clean(err.Error())
-		}
-		return s.Choose(e.Choice), ""
+		return s.cmdChoose(e.Choice)
 	case script.All:
 		e.Choice = e.Choice.ByID(s.Time.Cursor().World.System().Config().Names)
 		return s.takeAll(e)
@@ -75,6 +67,24 @@ func (s *Session) execLine(line string) (msg, problem string) {
 		return s.Answer(e.N), ""
 	}
 	return s.addRemark(e)
+}
+
+// cmdChoose takes a step that the user has typed. The call of a busy client is queued instead.
+func (s *Session) cmdChoose(c engine.Choice) (msg, problem string) {
+	w := s.Time.Cursor().World
+	c = w.Spell(c)
+	if c.Verb == engine.CallOp && s.isBusy(c.From) {
+		msg, err := s.Request(c)
+		if err != nil {
+			return "", show.Clean(err.Error())
+		}
+		return msg, ""
+	}
+
+	if err := w.Legal(c); err != nil {
+		return "", show.Clean(err.Error())
+	}
+	return s.Choose(c), ""
 }
 
 // takeAll takes each choice that an "all" line expands to, stopping at the first that produces a
@@ -120,9 +130,11 @@ func (s *Session) addRemark(e script.Entry) (msg, problem string) {
 
 	// After a move back, a line of narration would replace the earlier ones.
 	isRevisited := len(at.Children()) > 0 && len(s.notes[at]) > 0
-	if isAnnotation(&e) && (s.edited || isRevisited || at != s.Record.at || s.trimPoint != nil) {
+	needsEdit := s.edited || isRevisited || at != s.Record.at || s.trimPoint != nil
+	if isAnnotation(&e) && needsEdit {
 		return "", s.insertAnnotation(&e)
 	}
+
 	if isAnnotation(&e) {
 		s.edits++
 	}

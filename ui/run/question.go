@@ -6,6 +6,7 @@ import (
 	"unicode"
 
 	"synod/engine/script"
+	"synod/engine/timeline"
 	"synod/ui/show"
 )
 
@@ -18,29 +19,43 @@ func (s *Session) Question() *script.Entry { return show.Question(s.Says(), s.An
 // AsksLater reports whether Later returns a question.
 func (s *Session) AsksLater() bool { return s.Later() != nil }
 
-// Later returns the question at the cursor that is deferred until the step's decision or violation
-// has been seen, or nil. A question is not deferred if that outcome would give its answer away.
+// Later returns the question at the cursor if it is to be asked later, once the user has seen the step's
+// decision or violation, and else nil. A question is not deferred if that outcome would give its answer away.
 func (s *Session) Later() *script.Entry {
 	at := s.Time.Cursor()
 	q := show.Question(s.notes[at], s.Answers)
-	switch {
-	case q == nil || !s.Patient || s.Guest() != nil || s.isOwnWhatIf():
+	if q == nil || !s.Patient { // only some front ends defer questions
 		return nil
-	case s.led:
+	}
+
+	// The question of a compared run replaces this one, and in a what-if it is not asked at all.
+	if s.Guest() != nil || s.isOwnWhatIf() {
+		return nil
+	}
+
+	// For a student who follows a live lecture, every question waits until the presenter opens it.
+	if s.led {
 		if q == s.posed {
 			return nil
 		}
 		return q
-	case s.Passed[q]:
-		return nil
 	}
-	if k := &s.deferral; k.question != q {
-		*k = deferral{q, show.Climax(at) && !revealsAnswer(show.Tell(at), q)}
-	}
-	if !s.deferral.deferred {
+
+	hasSeenOutcome := s.Passed[q]
+	if hasSeenOutcome || !s.showsOutcomeFirst(at, q) {
 		return nil
 	}
 	return q
+}
+
+// showsOutcomeFirst reports whether a step has a decision or a violation that does not answer its question.
+// Every frame asks, so the result is cached.
+func (s *Session) showsOutcomeFirst(at *timeline.Point, q *script.Entry) bool {
+	if s.deferral.question != q {
+		isDeferred := show.Climax(at) && !revealsAnswer(show.Tell(at), q)
+		s.deferral = deferral{question: q, deferred: isDeferred}
+	}
+	return s.deferral.deferred
 }
 
 // deferral caches whether a question comes after the outcome of its step.

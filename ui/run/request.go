@@ -75,12 +75,14 @@ func (s *Session) isBusy(node engine.NodeID) bool {
 // operation ends. The error says why the call is not possible.
 func (s *Session) Request(c engine.Choice) (msg string, err error) { return s.request(c, whatif.User) }
 
+// request makes a call, or queues it while its client is busy.
 func (s *Session) request(c engine.Choice, author whatif.Author) (msg string, err error) {
 	w := s.Time.Cursor().World
 	c = w.Spell(c)
 	if err := w.System().Knows(c); err != nil {
 		return "", err
 	}
+
 	if s.isBusy(c.From) {
 		if reason := findRefusal(w, c); reason != "" {
 			return "", errors.New(reason)
@@ -88,6 +90,7 @@ func (s *Session) request(c engine.Choice, author whatif.Author) (msg string, er
 		s.Inputs.Queued = append(s.Inputs.Queued, whatif.Request{Choice: c, Step: s.Time.Cursor().Step})
 		return fmt.Sprintf(msgQueued, w.System().Protocol().NodeName(c.From)), nil
 	}
+
 	if err := w.Legal(c); err != nil {
 		return "", err
 	}

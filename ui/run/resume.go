@@ -188,13 +188,17 @@ func (s *Session) retakeEntry(e *script.Entry) bool {
 		before := s.Time.Cursor()
 		s.retakeStep(e)
 		return s.Time.Cursor() != before
+
 	case script.Back:
-		if next := s.Coming(); s.AtScript() && next.Kind == script.Back && s.Player.Returns() == s.backTarget(*e) {
+		next := s.Coming()
+		isScriptsOwn := s.AtScript() && next.Kind == script.Back && s.Player.Returns() == s.backTarget(*e)
+		if isScriptsOwn {
 			s.Follow()
 		} else if _, problem := s.cmdBack(*e); problem != "" {
 			return false
 		}
 		s.Record.Move(s.Time.Cursor()) // a status applies to the branch that was last visited
+
 	case script.Answered:
 		if !s.Pose() && s.Question() == nil {
 			s.Solved() // the question follows the exercise
@@ -203,6 +207,7 @@ func (s *Session) retakeEntry(e *script.Entry) bool {
 			s.Record.addEntry(*e)
 			s.applyAnswer(q, e.N)
 		}
+
 	case script.Comment:
 		if s.readInputComment(*e, true) {
 			s.Record.addEntry(*e)
@@ -212,6 +217,7 @@ func (s *Session) retakeEntry(e *script.Entry) bool {
 		} else if recfile.IsStatus(*e) {
 			s.Record.addEntry(*e)
 		}
+
 	case script.Mark:
 		if s.Time.Find(e.Text) == nil {
 			s.cmdMark(e.Text)
@@ -232,7 +238,9 @@ func (s *Session) retakeStep(e *script.Entry) {
 		s.dropPendingDelays(at)
 	}
 
-	if next, ok := s.scriptedChoice(); ok && next == c && s.AtScript() && timing == s.Coming().Timing(at) {
+	next, ok := s.scriptedChoice()
+	isScriptsOwn := ok && next == c && s.AtScript() && timing == s.Coming().Timing(at)
+	if isScriptsOwn {
 		s.followScript()
 		return
 	}

@@ -69,13 +69,15 @@ func (s *Session) Shown(pane string) bool {
 // begin.
 func (s *Session) PlayFrom(at string) (msg string) {
 	showsOneLine := s.trim != (trimRange{}) || recfile.HidesBranches(s.Script)
-	if at == "" && showsOneLine && slices.ContainsFunc(s.Script.Entries, func(e script.Entry) bool { return e.Kind == script.Back }) {
+	isBack := func(e script.Entry) bool { return e.Kind == script.Back }
+	if at == "" && showsOneLine && slices.ContainsFunc(s.Script.Entries, isBack) {
 		msg = s.PlayTo(AtEnd) // a trim or an undo keeps the line on which the script ends
 		s.selectLine(s.branches().KeptEnd(s.lineEnd()))
 		s.Seek(s.trim.begin)
 		s.Inputs.Follows = false
 		return msg
 	}
+
 	if at == "" && s.Script.Head.Begin > 0 {
 		at = strconv.Itoa(s.Script.Head.Begin)
 	}
@@ -146,6 +148,7 @@ func (s *Session) scriptedChoice() (engine.Choice, bool) {
 	if !s.IsScripted(at) || s.leavesScriptAt(at) {
 		return engine.Choice{}, false
 	}
+
 	if at == s.Player.At() {
 		e := s.Coming()
 		if e == nil || e.Kind != script.Choose {
@@ -154,6 +157,8 @@ func (s *Session) scriptedChoice() (engine.Choice, bool) {
 		c, err := at.World.Resolve(e.Choice)
 		return c, err == nil
 	}
+
+	// The script has been here before. Of its branches, the current line has priority.
 	if next := s.Time.Next(); next != nil && s.IsScripted(next) {
 		return next.Choice, true
 	}

@@ -79,12 +79,15 @@ func (s *Session) CanBreak() (search func() Answered, err error) {
 	searchesOn := s.Asked != nil && s.Asked.at == here && s.Asked.answer != nil && s.Asked.awaitsRepeat
 	addsCalls := s.Timed() && len(head.Config.Menu.Calls) == 0
 
+	// The search sets grown and isLargest in the background. It starts only after q has been set below.
 	var grown *ask.Case
 	var isLargest bool
 	var q *Search
 	find, err := s.startQuery(here, ask.About{Property: p}, func(ctx context.Context, w *engine.World, o explore.Options) (r, _ *explore.Report, err error) {
 		if isFixed || searchesOn {
 			r, err = ask.Break(ctx, here, p, w, o)
+
+			// If the invariant holds only because too few calls compete, it is checked again with more.
 			lacksCalls := addsCalls && len(workload.Missing(w, w.System().Config().Menu.Calls)) > 0
 			if err != nil || isFixed || !r.Exhausted || !lacksCalls {
 				return r, nil, err
@@ -220,6 +223,7 @@ func (s *Session) Learn(a Answered) (answer ask.Answer, more []string, err error
 		s.Asked = nil
 		return answer, nil, a.err
 	}
+
 	q := a.Of
 	q.awaitsRepeat = a.awaitsRepeat
 	if a.grown != nil {
@@ -228,16 +232,24 @@ func (s *Session) Learn(a Answered) (answer ask.Answer, more []string, err error
 		q.world = a.grown.World
 	}
 
-	q.about.Took, q.about.Unrepaired, q.about.Unmet = a.took, a.unrepaired, a.unmet
+	q.about.Took = a.took
+	q.about.Unrepaired = a.unrepaired
+	q.about.Unmet = a.unmet
 	answer = ask.Say(a.Report, q.world, q.about)
 	if a.hasLarger {
 		answer.Short += " " + msgSearchOn
 	}
-	q.answer, q.run = &answer, a.run
-	if a.Report.Course != nil {
-		q.loop, q.rising = a.Report.Course.Loop, a.Report.Course.Renumbered
+
+	q.answer = &answer
+	q.run = a.run
+	if liveness := a.Report.Course; liveness != nil {
+		q.loop = liveness.Loop
+		q.rising = liveness.Renumbered
 	}
-	q.twin, q.twinned = a.run, q.about.Node != "" && a.Report.Found
+
+	// For a question about what a node knows, the run leads to a state that looks the same to it.
+	q.twin = a.run
+	q.twinned = q.about.Node != "" && a.Report.Found
 	return answer, s.answerNotes(answer), nil
 }
 
@@ -284,13 +296,16 @@ func (s *Session) Inquiry() *Inquiry {
 	if q == nil || q.at != s.Time.Cursor() {
 		return nil
 	}
+
 	v := &Inquiry{Question: ask.Question(q.about)}
 	switch far := q.progress.Load(); {
 	case q.answer != nil:
-		v.Answer, v.Run = q.answer.Short, len(q.run) > 0 || q.other != nil
+		v.Answer = q.answer.Short
+		v.Run = len(q.run) > 0 || q.other != nil
 	case q.interim.Load() != nil:
 		early := q.interim.Load()
-		v.Answer, v.Run = early.text, len(early.run) > 0
+		v.Answer = early.text
+		v.Run = len(early.run) > 0
 		if far != nil && !v.Run {
 			v.Answer += " " + show.Count(far.States) + " states (esc: stop)"
 		}
@@ -321,6 +336,7 @@ func (s *Session) Walk() string {
 		s.Forget() // no need to look for a shorter one
 	}
 	q.run = nil // offer it only once
+
 	s.Record.createFile()
 	s.Time.Jump(at)
 	s.Record.Move(at)
@@ -332,6 +348,7 @@ func (s *Session) Walk() string {
 		}
 		s.Record.Move(p)
 	}
+
 	s.markLoop(s.Time.Cursor(), q.loop, q.rising)
 	s.Jump(at)
 	s.Record.Move(at)

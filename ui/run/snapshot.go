@@ -6,6 +6,7 @@ import (
 	"fmt"
 
 	"synod/engine/script"
+	"synod/engine/timeline"
 	"synod/ui/internal/file/recfile"
 )
 
@@ -19,20 +20,16 @@ func (s *Session) Snapshot() (*script.Script, error) {
 		twin.PlayTo(AtEnd)
 		return twin.Snapshot()
 	}
+
 	lesson := &s.Script.Head.Lesson
-	tip, text := s.keptEnd(), s.Record.Text()
-	switch {
-	case s.isOnTrimmedLine():
-	case s.trimPoint != nil:
-		tip = s.trimPoint.Branch.Tip()
-	default:
-		tip = s.Player.At()
-	}
+	text := s.Record.Text()
+	tip := s.trimmedLineEnd()
 	end := s.Record.ID(tip)
 	switch {
 	case lesson.ID != "" || lesson.Goal != "":
 		end = s.Record.ID(s.Time.Cursor())
 	case s.Coming() != nil && (s.endsOnScript(tip) || !s.Script.BuiltIn):
+		// Even off the script, a user's own one is kept whole: unlike a built-in one, it cannot be looked up later.
 		rest, scriptEnd, err := s.recordRest()
 		if err != nil {
 			return nil, err
@@ -44,6 +41,7 @@ func (s *Session) Snapshot() (*script.Script, error) {
 	case s.endsOnScript(tip) && s.trim == (trimRange{}) && s.Script.Head.Encoding == 0:
 		end = s.Record.ID(s.Player.At()) // a scenario ends where its author says
 	}
+
 	if end != "" {
 		text += backLine(end) // EndAt removes it if the recording is there already
 	}
@@ -56,6 +54,17 @@ func (s *Session) Snapshot() (*script.Script, error) {
 		whole.Head.Begin, whole.Head.End = s.trim.begin, s.trim.end
 	}
 	return whole, nil
+}
+
+// trimmedLineEnd returns the end of the line that the trim applies to. Without a trim, that is the current line.
+func (s *Session) trimmedLineEnd() *timeline.Point {
+	switch {
+	case s.isOnTrimmedLine():
+		return s.keptEnd()
+	case s.trimPoint != nil:
+		return s.trimPoint.Branch.Tip()
+	}
+	return s.Player.At() // the script has yet to reach its trim
 }
 
 // SnapshotOfLine is Snapshot for an export of what the user sees: it ends on the current line, and

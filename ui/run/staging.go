@@ -82,6 +82,8 @@ func (s *Session) ShowsGrid() bool { return isGrid(s.scriptedPicture()) }
 // or "".
 func (s *Session) ScriptedHistory() string { return historyName(s.scriptedPicture()) }
 
+// scriptedPicture returns the picture that the script asks for at its last step on the way to the cursor.
+// It returns "" once the run is in simulated time.
 func (s *Session) scriptedPicture() string {
 	for p := s.Time.Cursor(); p != nil && !p.Timing.Timed(); p = p.Parent {
 		if s.IsScripted(p) {

@@ -39,12 +39,13 @@ func (s *Session) Undo() string {
 	case last.Point != nil:
 		what = whatif.Describe(last.Point.Parent.State(), last.Point.Choice)
 		undone = s.includeClockWait(last.Point)
-	default:
+	default: // a request that is still queued
 		request := s.Inputs.Queued[len(s.Inputs.Queued)-1].Choice
 		s.Inputs.Queued = s.Inputs.Queued[:len(s.Inputs.Queued)-1]
 		return fmt.Sprintf(msgUndone, show.Clean(whatif.Describe(at.World, request)))
 	}
 
+	// Other delays at the same point stay in force.
 	pending := s.Inputs.PendingAt(at)
 	if undone != nil {
 		pending = s.Inputs.PendingBefore(undone)
@@ -72,7 +73,7 @@ func (s *Session) includeClockWait(p *timeline.Point) *timeline.Point {
 // leaveUndoneSteps ends the current line before a step, and records the rest of it as undone.
 func (s *Session) leaveUndoneSteps(first *timeline.Point) {
 	s.Record.createFile()
-	s.Record.Move(s.lineEnd())
+	s.Record.Move(s.lineEnd()) // an undo applies to the branch that the recording comes back from
 	s.Time.Jump(first.Parent)
 	s.recordUndo()
 }
@@ -93,7 +94,10 @@ func (s *Session) resumeBaseline(pending whatif.Pending, undone *timeline.Point)
 	if undone == nil || (s.hasWhatIfStep() && !s.AtScript()) {
 		return false
 	}
-	if s.IsScripted(undone) || (undone.Timing.Timed() && !s.Timed()) {
+
+	// The scheduler takes over, or the recording would repeat the fault, or a running cluster would stop.
+	hasLeftSimulatedTime := undone.Timing.Timed() && !s.Timed()
+	if s.IsScripted(undone) || hasLeftSimulatedTime {
 		s.RunOn()
 	}
 	return false
@@ -118,9 +122,11 @@ func (s *Session) rejoinScript(undone *timeline.Point) bool {
 	findNext := func(p *timeline.Point) int {
 		return slices.IndexFunc(p.Children(), func(next *timeline.Point) bool { return s.IsScripted(next) && next != undone })
 	}
-	if s.IsScripted(undone) || at == s.Inputs.RunsOnFrom || (!s.AtScript() && findNext(at) < 0) {
+	scriptGoesOn := s.AtScript() || findNext(at) >= 0
+	if !scriptGoesOn || s.IsScripted(undone) || at == s.Inputs.RunsOnFrom {
 		return false
 	}
+
 	end := s.Player.At()
 	if !at.On(end.Line()) {
 		end = at
@@ -128,9 +134,13 @@ func (s *Session) rejoinScript(undone *timeline.Point) bool {
 			end = end.Children()[findNext(end)]
 		}
 	}
+
+	// A visit to the end of the script's line makes it the current one.
 	s.Time.Jump(end)
 	s.Time.EndAtCursor()
 	s.Time.Jump(at)
-	s.Free, s.Inputs.Follows = false, true
+
+	s.Free = false
+	s.Inputs.Follows = true
 	return true
 }

@@ -70,13 +70,23 @@ func (s *Session) Under(cfg engine.Config, protocols engine.Registry) (*Variant,
 	if err != nil {
 		return nil, err
 	}
-	old := s.Time.Cursor().World.System()
+
 	v := &Variant{Script: sc, Change: change}
 	v.addNarration(variantOpening + v.Change + ".")
 	if names := s.Time.Start().Name; names != "" {
 		v.addEntry(script.Entry{Kind: script.Mark, Text: names})
 	}
-	choices, names, here := s.plannedChoices()
+	if err := s.repeatChoices(v, w); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// repeatChoices adds the counterparts of the run's choices to a variant that starts in w. Narration lists
+// those that have none.
+func (s *Session) repeatChoices(v *Variant, w *engine.World) (err error) {
+	old := s.Time.Cursor().World.System()
+	choices, names, here := s.plannedChoices() // here is the number of choices before the cursor
 
 	// The user's notes stay at their steps. An author's were checked only for the old configuration.
 	line := s.Time.Line()
@@ -91,6 +101,7 @@ func (s *Session) Under(cfg engine.Config, protocols engine.Registry) (*Variant,
 			missing = nil
 			v.here = v.Script.Choices()
 		}
+
 		full, matchErr := w.Match(from, c)
 		if next, _, err := from.Take(c); err == nil {
 			from = next
@@ -104,6 +115,7 @@ func (s *Session) Under(cfg engine.Config, protocols engine.Registry) (*Variant,
 		}
 		v.narrateMissing(missing)
 		missing = nil
+
 		v.addEntry(script.Entry{Kind: script.Choose, Choice: full})
 		if names[i] != "" {
 			v.addEntry(script.Entry{Kind: script.Mark, Text: names[i]})
@@ -112,14 +124,14 @@ func (s *Session) Under(cfg engine.Config, protocols engine.Registry) (*Variant,
 			v.addEntries(notes[line[i+1]])
 		}
 		if w, _, err = w.Take(full); err != nil {
-			return nil, err
+			return err
 		}
 	}
 	v.narrateMissing(missing)
 	if here == len(choices) {
 		v.here = v.Script.Choices()
 	}
-	return v, nil
+	return nil
 }
 
 func (v *Variant) addEntry(e script.Entry) {

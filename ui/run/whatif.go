@@ -17,10 +17,11 @@ const msgWhatIfOver = "The what-if ends here. {script} returns to the script."
 // isWhatIf reports whether the cursor is in a script that goes on after the user's fault, or beyond its end.
 func (s *Session) isWhatIf() bool { return !s.Free && s.Inputs.IsWhatIf(s.Time.Cursor()) }
 
-// isOwnWhatIf is like isWhatIf, but excludes one that the open recording contains.
+// isOwnWhatIf reports whether the cursor is in a what-if that the user has begun in this session, as opposed
+// to one that is replayed from the open file.
 func (s *Session) isOwnWhatIf() bool {
 	at := s.Time.Cursor()
-	return s.isWhatIf() && (!s.IsScripted(at) || s.Inputs.PendingAt(at).LeavesScript)
+	return s.isWhatIf() && !s.endsOnScript(at)
 }
 
 // hasWhatIfStep reports whether the current line ends at the cursor, and a what-if goes on from there.
@@ -119,6 +120,7 @@ func (s *Session) unplayedSteps() (steps []sim.Event) {
 		entries = entries[1:]
 	}
 
+	// An entry inherits parts of its timing from the step before it, for which a placeholder is enough.
 	previous := &timeline.Point{Timing: s.Player.At().Timing}
 	for i := 0; i < len(entries) && len(steps) < s.Player.Left(); i++ {
 		if e := &entries[i]; e.Kind == script.Choose {

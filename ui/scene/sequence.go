@@ -217,15 +217,18 @@ func (t *Time) addInFlight(flight []engine.Envelope, from int) {
 // addOutcomes adds the events of a step to its moment. Network faults and waits have no short
 // label, so they get the full sentence.
 func (t *Time) addOutcomes(m *Moment, a show.Account) {
-	if s := a.Step.Choice.Verb; s == engine.CutLink || s == engine.HealLink || s == engine.PartitionHosts || s == engine.Wait {
+	switch a.Step.Choice.Verb {
+	case engine.CutLink, engine.HealLink, engine.PartitionHosts, engine.Wait:
 		m.Text = strings.TrimSuffix(show.Clean(a.Did), ".")
 	}
+
 	m.MarkRefusal(show.Refusal(a.Step))
 	for _, s := range show.Milestones(a.Step) {
 		if outlook.IsDecision(a.Step.From.Protocol().Fact(s.Fact.Kind)) {
 			m.Star = t.builder.cleanText(s.Fact.Value)
 		}
 	}
+
 	for _, e := range a.Events {
 		if !e.IsAside {
 			m.Wrong = cmp.Or(m.Wrong, e.Broke())
@@ -233,7 +236,8 @@ func (t *Time) addOutcomes(m *Moment, a show.Account) {
 		if e.Kind != show.Blocked { // would give away what a class is asked: who can still decide
 			text := strings.TrimPrefix(e.String(), e.Mark+" ")
 			n := t.Note(e.Mark, text, cmp.Or(e.Node, a.Step.Choice.Actor()))
-			n.Good, n.Bad = e.IsDecision || e.Mark == "✓", e.Kind == show.Violated && !e.IsAside
+			n.Good = e.IsDecision || e.Mark == "✓"
+			n.Bad = e.Kind == show.Violated && !e.IsAside
 			m.Notes = append(m.Notes, n)
 		}
 	}

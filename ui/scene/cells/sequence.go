@@ -155,7 +155,7 @@ func (d *Diagram) Draw() {
 	for i := range d.Moments {
 		m := &d.Moments[i]
 		if d.Cell == 0 {
-			d.drawMoment(m, d.start[i], "─", d.Look(m))
+			d.drawMoment(m, d.start[i], false, d.Look(m))
 			continue
 		}
 		d.drawSlanted(i, m, d.Look(m))
@@ -423,7 +423,7 @@ func (d *Diagram) drawCursor() {
 		x = d.edge - 2
 	}
 	d.c.Text(x, y, ">", look.Ink)
-	d.drawMoment(d.Next, next, "━", look)
+	d.drawMoment(d.Next, next, true, look)
 	if a := d.Next.Arrow; a != nil && a.End != scene.Links && d.Goes != nil && !d.Right {
 		d.Goes(d.c, y, d.lane[a.From], d.lane[a.To])
 	}

@@ -28,9 +28,14 @@ func (l *Look) inkOr(st canvas.Style) canvas.Style {
 	return cmp.Or(l.Ink, st)
 }
 
-// drawMoment draws a step at position at on the time axis: its arrow, dots, label and notes. pen is
-// the glyph of the arrow's shaft.
-func (d *Diagram) drawMoment(m *scene.Moment, at int, pen string, look Look) {
+// drawMoment draws a step at position at on the time axis: its arrow, dots, label and notes. A step that is
+// yet to be taken has a heavy arrow and hollow dots.
+func (d *Diagram) drawMoment(m *scene.Moment, at int, isNext bool, look Look) {
+	pen := "─"
+	if isNext {
+		pen = "━"
+	}
+
 	labelStyle := look.Ink
 	if m.Arrow != nil {
 		d.drawArrow(m, at, pen, look)
@@ -43,7 +48,7 @@ func (d *Diagram) drawMoment(m *scene.Moment, at int, pen string, look Look) {
 	for i := len(m.Dots) - 1; i >= 0; i-- {
 		dot := m.Dots[i]
 		sign := dotSymbols[dot.Sort]
-		if pen == "━" && sign.glyph == "●" {
+		if isNext && sign.glyph == "●" {
 			sign.glyph = "○"
 		}
 		if m.Arrow == nil || m.Arrow.End == scene.Links {
@@ -52,8 +57,8 @@ func (d *Diagram) drawMoment(m *scene.Moment, at int, pen string, look Look) {
 		d.putGlyph(at, d.lane[dot.Lane], sign.glyph, look.inkOr(sign.style).Bold())
 	}
 
-	length := 1 // of the label, along the time axis
-	if d.Right {
+	length := 1  // of the label, along the time axis
+	if d.Right { // time runs to the right, and not down
 		length = d.labelWidth(m.Text, maxLabelWidth)
 	}
 	switch {

@@ -36,6 +36,7 @@ var (
 
 // Draft returns the document with the edits of a run, which began with a script in the state start.
 func (d *Document) Draft(r Run, opened *script.Script, start *engine.World) (*Draft, error) {
+	// Without a file of the user that can take the edits, the draft starts from the script as it was opened.
 	next := *d
 	if d.Origin != UserFile || d.obstacle != nil {
 		next.start = start
@@ -91,6 +92,7 @@ func (dr *Draft) Store() error {
 		return err
 	}
 
+	// The first line says which version of the file the draft may replace.
 	replaces := digest(d.onDisk)
 	if d.obstacle != nil {
 		replaces = copyOnly
@@ -114,6 +116,7 @@ func (d *Document) FindDraft() *Draft {
 	next.base = text
 	switch strings.TrimPrefix(string(comment), draftComment) {
 	case digest(d.onDisk):
+		// The file has not changed since the draft was stored.
 	case copyOnly:
 		next.obstacle = errDraftDiffers
 	default:

@@ -135,19 +135,23 @@ func (f *file) lines() []string {
 	splitAt := -1 // the index of the first step that is written out for the coming line
 
 	for i, v := range f.visits {
-		switch hasLine := i == 0 || len(v.move.lines) > 0; {
-		case hasLine && splitAt >= 0 && f.spellsOut:
+		// Of the steps of an "all" or "until", only the last has the line.
+		hasLine := i == 0 || len(v.move.lines) > 0
+		isSplit := splitAt >= 0
+
+		switch {
+		case hasLine && isSplit && f.spellsOut:
 			lines = slices.Insert(lines, splitAt, "# "+v.move.lines[0])
 			lines = slices.Concat(lines, unwritten, []string{v.move.String()}, v.move.lines[1:])
 			splitAt = -1
 		case hasLine:
 			lines = append(lines, v.move.lines...)
 			splitAt = -1
-		case len(v.blocks) == 0:
+		case len(v.blocks) == 0: // the coming line covers it, unless text follows before that
 			unwritten = append(unwritten, v.move.String())
 			continue
-		default:
-			if splitAt < 0 {
+		default: // its text needs a line to follow
+			if !isSplit {
 				splitAt = len(lines)
 			}
 			lines = slices.Concat(lines, unwritten, []string{v.move.String()})
@@ -178,24 +182,14 @@ func (f *file) encode() []byte {
 		content.WriteString(byteOrderMark)
 	}
 
-	endings := map[string][]string{} // of the lines with one text, in order
-	counts := map[string]int{}
-	usual := "\n"
-	for _, m := range sourceLine.FindAllStringSubmatch(source, -1) {
-		ending := m[2]
-		endings[m[1]] = append(endings[m[1]], ending)
-		counts[ending]++
-		if counts[ending] > counts[usual] {
-			usual = ending
-		}
-	}
-
+	endings, usual := findLineEndings(source)
 	unterminated := source[strings.LastIndexAny(source, "\r\n")+1:]
 	lines := f.lines()
 	for i, line := range lines {
 		content.WriteString(line)
 		switch own := endings[line]; {
 		case i == len(lines)-1 && line != "" && line == unterminated:
+			// The last line had no ending, and gets none.
 		case len(own) > 0:
 			content.WriteString(own[0])
 			endings[line] = own[1:]
@@ -204,6 +198,24 @@ func (f *file) encode() []byte {
 		}
 	}
 	return content.Bytes()
+}
+
+// findLineEndings returns, for each text, the endings of the lines with that text in order, and the most
+// common ending of all.
+func findLineEndings(source string) (endings map[string][]string, usual string) {
+	endings = map[string][]string{}
+	counts := map[string]int{}
+	usual = "\n"
+
+	for _, m := range sourceLine.FindAllStringSubmatch(source, -1) {
+		line, ending := m[1], m[2]
+		endings[line] = append(endings[line], ending)
+		counts[ending]++
+		if counts[ending] > counts[usual] {
+			usual = ending
+		}
+	}
+	return endings, usual
 }
 
 // outline lists what the lines of the file should mean, for comparison with what they are read as.

@@ -29,16 +29,19 @@ func merge(f *file, included, changes recfile.Changes) (*Update, error) {
 	m := &merger{file: f, points: map[*timeline.Point]*timeline.Point{}}
 	oldEnd := f.last().point
 	endMarker := m.cutEnding()
+
+	// Whether a step needs a copy depends on whether it is undone later, so the branches come first.
 	for _, c := range changes.List {
 		m.branches.Apply(c)
 	}
 
 	for i, c := range changes.List {
-		if c.Entry == nil {
+		if isMove := c.Entry == nil; isMove {
 			m.left = m.reached
 			m.reached = c.At
 		}
-		if i >= len(included.List) && !m.apply(c) {
+		isNew := i >= len(included.List)
+		if isNew && !m.apply(c) {
 			return nil, errLayout
 		}
 	}
@@ -49,13 +52,17 @@ func merge(f *file, included, changes recfile.Changes) (*Update, error) {
 		v.writeText(script.Narrate)
 	}
 	m.mergeMarks(changes.List)
+
 	if changes.Trim != nil && m.reach(changes.Trim) == nil { // a trim on new steps is left to the copy
 		m.lacksEdits = true
 		changes.Head.Begin, changes.Head.End = included.Head.Begin, included.Head.End
 	}
 	f.editHeader(formatKeys(&included.Head), formatKeys(&changes.Head))
+
 	m.moveTo(m.chooseEnd(oldEnd, changes))
 	f.last().blocks = append(f.last().blocks, endMarker...)
+
+	// The file may number its branches differently from the session.
 	if own := m.reach(changes.End); own != nil && own.ID() != changes.End.ID() {
 		m.Renamed = own.Branch.Name
 	}
@@ -79,6 +86,7 @@ func (m *merger) cutEnding() (endMarker []*block) {
 
 // chooseEnd returns the point at which the file ends, whose line is the one that a trim applies to.
 func (m *merger) chooseEnd(end *timeline.Point, changes recfile.Changes) *timeline.Point {
+	// A hand-written file ends where its author says, unless a new trim runs to the end of the user's line.
 	hasNewOpenTrim := changes.Trim != nil && changes.Head.End == 0 && changes.Head.Begin != m.head.Begin
 	if m.isRecording() || hasNewOpenTrim {
 		end = cmp.Or(m.reach(changes.End), end)
@@ -122,16 +130,21 @@ func (m *merger) appendStep(from, step *timeline.Point) *timeline.Point {
 	if m.recorder == nil {
 		m.recorder, _ = script.NewRecorder(&m.recorded, m.head, from) // a buffer does not fail
 	}
+
 	m.timeline.Jump(from)
 	to, err := m.timeline.TakeTimed(step.Choice, step.Timing)
 	if err != nil {
 		return nil
 	}
+
+	// The recorder only formats the step's line. What it writes to get to the step's parent is discarded.
 	_ = m.recorder.Move(from)
 	m.recorded.Reset()
 	_ = m.recorder.Move(to)
+	lines := strings.Split(strings.TrimSpace(m.recorded.String()), "\n")
+
 	m.moveTo(from)
-	m.addVisit(to, &block{Entry: script.Entry{Kind: script.Choose}, lines: strings.Split(strings.TrimSpace(m.recorded.String()), "\n")})
+	m.addVisit(to, &block{Entry: script.Entry{Kind: script.Choose}, lines: lines})
 	return to
 }
 
@@ -210,6 +223,7 @@ func (m *merger) keepRepeatedSteps(changes []recfile.Change) {
 		return
 	}
 
+	// This is what a reader of the file would take for hidden.
 	stored := &m.stored
 	for _, v := range m.visits {
 		stored.Add(&v.move.Entry, v.point)
@@ -218,6 +232,7 @@ func (m *merger) keepRepeatedSteps(changes []recfile.Change) {
 		}
 	}
 
+	// Keeping a step keeps those before it, so starting with the latest needs the fewest marks.
 	kept := recfile.Kept.Entry()
 	for _, c := range slices.Backward(changes[first:]) {
 		if own := m.reach(c.At); stored.IsHidden(own) && !m.branches.IsHidden(c.At) {

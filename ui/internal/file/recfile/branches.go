@@ -73,7 +73,8 @@ func (b *Branches) Status(p *timeline.Point) Status {
 // IsHidden reports whether the step to p is undone or removed. Then so are all that follow it.
 func (b *Branches) IsHidden(p *timeline.Point) bool { return b.hidden[p] != nil }
 
-// Add takes note of an entry, after which the recording is at a point.
+// Add reads the next entry of a recording, after which that is at a point. An undo or a removal hides the
+// branch that the recording has come back from. Taking a hidden step again, or marking it as kept, restores it.
 func (b *Branches) Add(e *script.Entry, at *timeline.Point) {
 	if e.Moves() {
 		b.visited = append(b.visited, at)
@@ -81,7 +82,7 @@ func (b *Branches) Add(e *script.Entry, at *timeline.Point) {
 
 	switch {
 	case hidesBranch(*e):
-		status := Status(slices.Index(statusComments, e.Text))
+		status := Status(slices.Index(statusComments, e.Text)) // the list is indexed by Status
 		b.hide(b.findLeftBranch(at), &status)
 	case e.Kind == script.Choose, IsStatus(*e):
 		b.keep(at)
@@ -98,16 +99,18 @@ func (b *Branches) Apply(c Change) {
 	isNextStep := len(b.visited) > 0 && c.At.Parent == b.visited[len(b.visited)-1]
 
 	// When changes are applied afterwards, an undo has also hidden the steps that were yet to be taken.
-	if isNextStep || !b.IsHidden(c.At) || !slices.Contains(b.visited, c.At) {
+	returnsToHiddenStep := !isNextStep && b.IsHidden(c.At) && slices.Contains(b.visited, c.At)
+	if !returnsToHiddenStep {
 		b.keep(c.At)
 	}
 	b.visited = append(b.visited, c.At)
 }
 
-// findLeftBranch returns the step after a fork beyond which the recording has last been, or nil.
+// findLeftBranch returns the child of fork whose subtree the recording has visited most recently, or nil.
 func (b *Branches) findLeftBranch(fork *timeline.Point) *timeline.Point {
 	var rejected *timeline.Point
 	for _, p := range slices.Backward(b.visited) {
+		// If a point is not below the fork, neither is its parent. That saves a walk up from each step.
 		isOnRejectedLine := rejected != nil && p == rejected.Parent
 		if p.Step > fork.Step && !isOnRejectedLine {
 			if first := p.Up(p.Step - fork.Step - 1); first.Parent == fork {
@@ -119,6 +122,7 @@ func (b *Branches) findLeftBranch(fork *timeline.Point) *timeline.Point {
 	return nil
 }
 
+// hide gives a status to first, which may be nil, and to all later steps. Only a removal overrides an earlier status.
 func (b *Branches) hide(first *timeline.Point, status *Status) {
 	if first == nil {
 		return
@@ -137,7 +141,8 @@ func (b *Branches) hide(first *timeline.Point, status *Status) {
 // keep keeps the steps up to p. Those that were undone together with it come back too, as they do on the
 // timeline. A wait is the exception, because every fault at one instant starts with the same one.
 func (b *Branches) keep(p *timeline.Point) {
-	if status := b.hidden[p]; b.Status(p) == Undone && p.Choice.Verb != engine.Wait {
+	if b.Status(p) == Undone && p.Choice.Verb != engine.Wait {
+		status := b.hidden[p] // the steps of one undo share this pointer
 		walkSubtree(p, func(later *timeline.Point) {
 			if b.hidden[later] == status {
 				delete(b.hidden, later)

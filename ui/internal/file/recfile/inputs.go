@@ -56,9 +56,10 @@ func IsPending(e script.Entry) bool {
 // ParsePending is the inverse of Pending, for an entry of which IsPending is true.
 func ParsePending(e script.Entry) (delayed string, stepsLeft int) {
 	m := pendingComment.FindStringSubmatch(e.Text)
-	e.Text = m[2]
-	stepsLeft, _ = ParseWhatIf(e)
-	return m[1], stepsLeft
+	delayed, whatIf := m[1], m[2]
+
+	stepsLeft, _ = ParseWhatIf(script.Entry{Kind: script.Comment, Text: whatIf}) // NoWhatIf if that part is missing
+	return delayed, stepsLeft
 }
 
 // IsAboutStep reports whether e says who has caused the step before it, or that a what-if begins with it.
@@ -79,11 +80,12 @@ func findStandingDelays(events []script.Event) map[*timeline.Point]*script.Entry
 		switch {
 		case IsPending(*ev.Entry):
 			standing[p] = ev.Entry
-			if delayed, _ := ParsePending(*ev.Entry); delayed == "" {
+			if delayed, _ := ParsePending(*ev.Entry); delayed == "" { // an empty list takes the delays back
 				delete(standing, p)
 			}
 		case ev.Entry.Kind == script.Choose && standing[p.Parent] != nil:
-			if delayed, _ := ParsePending(*standing[p.Parent]); strings.HasSuffix(p.Timing.Delayed, delayed) {
+			delayed, _ := ParsePending(*standing[p.Parent])
+			if isRecorded := strings.HasSuffix(p.Timing.Delayed, delayed); isRecorded {
 				delete(standing, p.Parent)
 			}
 		}

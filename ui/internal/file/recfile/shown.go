@@ -22,7 +22,8 @@ func Shown(played *script.Script, events []script.Event) *script.Script {
 	w := newKeptWriter(line[0])
 	standing := findStandingDelays(events)
 	for _, ev := range events {
-		if IsPending(*ev.Entry) && standing[ev.Point] != ev.Entry {
+		isObsoleteDelay := IsPending(*ev.Entry) && standing[ev.Point] != ev.Entry
+		if isObsoleteDelay {
 			continue
 		}
 		if branches.IsHidden(ev.Point) || IsStatus(*ev.Entry) {
@@ -39,6 +40,8 @@ func Shown(played *script.Script, events []script.Event) *script.Script {
 		s.Head.Begin = 0
 		s.Head.End = 0
 	}
+
+	// The writer drops the end marker, without which a recording looks truncated.
 	if s.CutOff() && !played.CutOff() {
 		s.Entries = append(s.Entries, script.End())
 	}
@@ -63,12 +66,15 @@ func CutForReplay(played *script.Script, events []script.Event, line []*timeline
 	w := newKeptWriter(line[0])
 	for _, ev := range events {
 		_, isKnown := w.branchOf[ev.Point]
+		leadsToStart := ev.Point.On(line) && !isKnown
+
 		switch {
 		case ev.Skipped:
-		case isAfterStart[ev.Point], ev.Point.On(line) && !isKnown:
+			continue
+		case isAfterStart[ev.Point], leadsToStart:
 			w.add(ev)
 		case ev.Point == w.at && (ev.Entry.Kind == script.Unlock || IsAboutStep(*ev.Entry)):
-			w.write(ev)
+			w.write(ev) // text before the start is left out, but these entries affect the run
 		default:
 			w.skip()
 		}
@@ -103,6 +109,8 @@ func (w *keptWriter) skip() {
 	w.waiting = nil
 }
 
+// add writes an event. A move to a point that is already written waits until something new follows it,
+// because it may only lead to a hidden branch.
 func (w *keptWriter) add(ev script.Event) {
 	_, isKnown := w.branchOf[ev.Point]
 	isRepeated := isKnown && ev.Entry.Moves()
@@ -110,6 +118,7 @@ func (w *keptWriter) add(ev script.Event) {
 
 	switch {
 	case isRepeated && w.isDetour, isEndMark:
+		// The way back from a hidden branch is not needed, and the caller ends the script.
 	case isRepeated:
 		w.waiting = append(w.waiting, ev)
 	default:
@@ -121,12 +130,15 @@ func (w *keptWriter) add(ev script.Event) {
 	}
 }
 
+// write appends an event's entry, after a move to the point at which it applies.
 func (w *keptWriter) write(ev script.Event) {
 	switch e := ev.Entry; {
 	case e.Kind == script.Back && (e.Text != "" || w.at.Up(e.N) != ev.Point):
+		// Without the hidden steps, its name or its count may lead elsewhere.
 		w.moveTo(ev.Point)
 		return
 	case e.Kind == script.Back:
+		// Its count is still right.
 	case e.Kind == script.Choose && ev.Err == nil:
 		w.moveTo(ev.Point.Parent)
 		w.number(ev.Point)
@@ -138,7 +150,8 @@ func (w *keptWriter) write(ev script.Event) {
 	w.at = ev.Point
 }
 
-// number assigns a new point to its branch.
+// number assigns a new point to the branch that a reader of the written script will give it: the parent's
+// if that ends there, and else a new one.
 func (w *keptWriter) number(p *timeline.Point) {
 	if _, isKnown := w.branchOf[p]; isKnown {
 		return

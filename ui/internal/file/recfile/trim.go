@@ -36,13 +36,20 @@ func Cut(played *script.Script, events []script.Event, line []*timeline.Point, b
 		if e == nil || !ev.Point.On(line) || step > end || ev.Skipped {
 			continue
 		}
+
 		isRepeated := e.Kind == script.Choose && byStep[step] != nil
 		isEndMark := e.Kind == script.Comment && e.Text == script.End().Text
+		isAboutBranches := e.Kind == script.Back || IsStatus(*e)
+		if isRepeated || isEndMark || isAboutBranches {
+			continue
+		}
+
 		isNeeded := e.Kind == script.Choose || e.Kind == script.Mark || e.Kind == script.Unlock
-		if e.Kind != script.Back && !isRepeated && !isEndMark && !IsStatus(*e) && (isNeeded || step >= begin) {
+		if isNeeded || step >= begin {
 			byStep[step] = append(byStep[step], *e)
 		}
 	}
+
 	s := &script.Script{File: played.File, BuiltIn: played.BuiltIn, Head: played.Head, GoOn: played.GoOn, Entries: slices.Concat(byStep...)}
 	s.Head.Begin, s.Head.End = begin, 0
 	s.Head.Figure = ""

@@ -51,8 +51,8 @@ func OfHistory(p *history.Picture) Panel {
 
 // OfNetwork returns the panel of a network at a point. Nothing in it moves or is selected.
 func OfNetwork(at *timeline.Point, net *network.Network, v network.View) Panel {
-	v.Remaining = 0
-	if v.Asked == "" {
+	v.Remaining = 0    // of the step's animation
+	if v.Asked == "" { // otherwise Next is the step to predict, and no selection
 		v.Next = engine.Choice{}
 	}
 	if v.Running {

@@ -68,6 +68,8 @@ func findLogEnd(p *timeline.Point) (last int) {
 	return last
 }
 
+// addNode fills row k with a node's card, or else with its fields. Columns are sorted by their keys, so
+// the prefixes "a" and "b" put the node's state before its values.
 func (t cardTable) addNode(k int, w *engine.World, id engine.NodeID) {
 	node, hasCard := w.Node(id).(engine.CardNode)
 	if !hasCard {
@@ -109,10 +111,13 @@ func (t cardTable) addNode(k int, w *engine.World, id engine.NodeID) {
 func (t cardTable) addLog(k int, log engine.Log, numbers subject.Numbered) {
 	for index := max(log.First, t.around-logMargin); index <= min(log.Last, t.around+logMargin); index++ {
 		entry := log.At(index)
-		if t.isCommitted[[2]int{k, index}] {
+
+		// The nodes of one host share a row, in which a committed entry wins.
+		cell := [2]int{k, index}
+		if t.isCommitted[cell] {
 			continue
 		}
-		t.isCommitted[[2]int{k, index}] = entry.Committed
+		t.isCommitted[cell] = entry.Committed
 
 		text := chart.Say(chart.Plain, entry.Text)
 		if entry.Text != "" && !entry.Committed {
@@ -189,12 +194,14 @@ func (p *Picture) moveStateToCaptions() {
 // fitCardRows is fitRows for a chart of cards, which has one line of heads and no feet.
 func (l *tableLayout) fitCardRows() {
 	const noteLines = 4
-	lines := 1
+	lines := 1 // of one row
 	if l.captions != nil {
 		lines = 2
 	}
+
 	stride := lines
-	if (len(l.Rows)*(lines+1)+noteLines)*l.r.Line <= l.h {
+	heightWithGaps := (len(l.Rows)*(lines+1) + noteLines) * l.r.Line
+	if heightWithGaps <= l.h {
 		stride++
 	}
 

@@ -11,11 +11,8 @@ import (
 // same in both.
 func (p *Picture) contrast() {
 	own, other := p.chart, p.chartAt(p.Beside, p.View.Name)
-	if own.Name != other.Name { // both sides settle on the same history
-		name := max(own.Name, other.Name)
-		if own.IsViolation() != other.IsViolation() {
-			name = map[bool]string{true: own.Name, false: other.Name}[own.IsViolation()]
-		}
+	if own.Name != other.Name {
+		name := chooseCommonHistory(own, other)
 		own, other = p.chartAt(p.At, name), p.chartAt(p.Beside, name)
 		p.chart = own
 	}
@@ -38,16 +35,34 @@ func (p *Picture) contrast() {
 	alignColumns(first, second)
 
 	p.twin = other.Table
-	for i := range own.Table.Columns {
-		a, b := &own.Table.Columns[i], &other.Table.Columns[i]
-		a.Rank, a.Omitted = max(a.Rank, b.Rank), max(a.Omitted, b.Omitted)
-		if describeColumn(own.Table, a) != describeColumn(other.Table, b) {
+	emphasizeDifferences(own.Table, other.Table)
+}
+
+// emphasizeDifferences fades what own shares with an aligned table, and has the columns that differ folded late.
+func emphasizeDifferences(own, other *chart.Table) {
+	for i := range own.Columns {
+		a, b := &own.Columns[i], &other.Columns[i]
+		a.Rank = max(a.Rank, b.Rank)
+		a.Omitted = max(a.Omitted, b.Omitted)
+		if describeColumn(own, a) != describeColumn(other, b) {
 			a.Rank = max(a.Rank, chart.Evidence)
 		}
 		for detail := range a.Forms {
 			fadeCommon(&a.Forms[detail], &b.Forms[detail])
 		}
 	}
+}
+
+// chooseCommonHistory returns the name of one of two charts, preferably one that shows a violation. Both
+// sides of a comparison call it, so the result must not depend on the order of the arguments.
+func chooseCommonHistory(a, b *chart.Chart) string {
+	switch {
+	case a.IsViolation() == b.IsViolation():
+		return max(a.Name, b.Name)
+	case a.IsViolation():
+		return a.Name
+	}
+	return b.Name
 }
 
 // addMissingRows adds to t an empty row for each node that only the other table has.
@@ -62,7 +77,8 @@ func (p *Picture) addMissingRows(t, other *chart.Table) {
 		if k < 0 {
 			k = len(t.Rows)
 		}
-		row.Down = p.At.State().Node(engine.NodeID(row.Node)) != nil && !p.At.State().Up(engine.NodeID(row.Node))
+		w, id := p.At.State(), engine.NodeID(row.Node)
+		row.Down = w.Node(id) != nil && !w.Up(id)
 		insertRow(t, k, row)
 	}
 }

@@ -22,6 +22,7 @@ func OfComparison(c *whatif.Comparison, step int, name string) (sides [2]*Pictur
 		name = chooseHistory(c)
 	}
 
+	// At the end, the request that the verdict cites has to be in the picture.
 	if step == len(c.Steps)-1 && c.Cited != nil {
 		for i := range points {
 			points[i] = rewindToRequest(points[i], c.Steps[0][i], name, c.Cited[i])
@@ -46,25 +47,14 @@ func OfComparison(c *whatif.Comparison, step int, name string) (sides [2]*Pictur
 	}
 
 	without, with := sides[0], sides[1]
-	if with.twin == nil {
+	if with.twin == nil { // they are not tables that could be aligned
 		return sides
 	}
 	without.twin = with.chart.Table
 	with.twin = without.chart.Table
 
 	rankColumns(without.chart.Table, with.chart.Table, c.Cited, with.IsViolation())
-	with.focus = findFirstDifference(without.chart.Table, with.chart.Table)
-	for i, column := range with.chart.Table.Columns {
-		if column.Rank == chart.Cited && with.chart.Name != cardsChart { // a violation shows in the last of them
-			with.focus = i
-		}
-	}
-	without.focus = with.focus
-	for _, side := range sides {
-		if columns := side.chart.Table.Columns; len(columns) > 0 {
-			columns[side.focus].Rank = max(columns[side.focus].Rank, chart.Evidence)
-		}
-	}
+	shareFocus(without, with)
 
 	for i, fault := range slices.Backward(c.Faults) {
 		if fault.Before.Step < points[1].Step {
@@ -75,9 +65,28 @@ func OfComparison(c *whatif.Comparison, step int, name string) (sides [2]*Pictur
 	return sides
 }
 
+// shareFocus gives two aligned tables the column around which they are folded: the last cited one, where a
+// violation shows, or else the first that differs.
+func shareFocus(without, with *Picture) {
+	focus := findFirstDifference(without.chart.Table, with.chart.Table)
+	for i, column := range with.chart.Table.Columns {
+		if column.Rank == chart.Cited && with.chart.Name != cardsChart {
+			focus = i
+		}
+	}
+
+	for _, side := range []*Picture{without, with} {
+		side.focus = focus
+		if columns := side.chart.Table.Columns; len(columns) > 0 {
+			columns[focus].Rank = max(columns[focus].Rank, chart.Evidence)
+		}
+	}
+}
+
 // rewindToRequest returns the last point of a run whose history has a column for a request. Later requests,
 // above all for another key, may have displaced it. If there is none, it returns end.
 func rewindToRequest(end, start *timeline.Point, name, opID string) *timeline.Point {
+	// Only a new request displaces a column, so it is enough to look just before each one, latest first.
 	candidates := []*timeline.Point{end}
 	for p := end; p.Step > start.Step && Exists(p.State().System()); p = p.Parent {
 		if p.Choice.Verb == engine.CallOp {
@@ -88,7 +97,7 @@ func rewindToRequest(end, start *timeline.Point, name, opID string) *timeline.Po
 	for _, p := range candidates {
 		isPending := slices.ContainsFunc(p.State().History().AllPending(), func(op *engine.Op) bool { return op.ID == opID })
 		if isPending && p != end {
-			break
+			break // from here on back, the column would lack the result
 		}
 		view := View{At: p}
 		if t := view.chartAt(p, name).Table; t != nil && hasKey(t.Columns, opID) {
@@ -125,7 +134,10 @@ func rankColumns(a, b *chart.Table, cited []string, isViolation bool) {
 	decisive := []int{slices.IndexFunc(a.Columns, isDecision), slices.IndexFunc(b.Columns, isDecision)}
 	for i := range a.Columns {
 		rank := max(a.Columns[i].Rank, b.Columns[i].Rank)
-		if rank == chart.Current || (rank == chart.Cited && cited != nil && !isViolation) { // the last step is an arbitrary one here
+
+		// A single history favours its last step and its own verdict, but a comparison is about neither.
+		isCitedByOtherVerdict := rank == chart.Cited && cited != nil && !isViolation
+		if rank == chart.Current || isCitedByOtherVerdict {
 			rank = chart.Evidence
 		}
 		if slices.Contains(decisive, i) {
@@ -134,6 +146,7 @@ func rankColumns(a, b *chart.Table, cited []string, isViolation bool) {
 		if slices.Contains(cited, a.Columns[i].Key) {
 			rank = chart.Cited
 		}
+
 		a.Columns[i].Rank = rank
 		b.Columns[i].Rank = rank
 	}
@@ -141,7 +154,9 @@ func rankColumns(a, b *chart.Table, cited []string, isViolation bool) {
 
 // isDecision reports whether a column ends in a decision that the other run does not have there.
 func isDecision(c chart.Column) bool {
-	return slices.ContainsFunc(c.Forms[0].Lanes, func(l chart.Lane) bool { return len(l.Foot) > 0 && l.Foot[0].Tone() == chart.Good })
+	// What both runs share has been faded, so only such a foot still has its colour.
+	hasGoodFoot := func(l chart.Lane) bool { return len(l.Foot) > 0 && l.Foot[0].Tone() == chart.Good }
+	return slices.ContainsFunc(c.Forms[0].Lanes, hasGoodFoot)
 }
 
 // findFirstDifference returns the first column that both tables have with different contents, or else the
@@ -227,19 +242,15 @@ func (p *Picture) markMessage(fault whatif.Fault, number chart.Span) (isMarked b
 	columns := p.chart.Table.Columns
 	for i := range plain.Columns {
 		lane, k, differs := findChangedCell(&plain.Columns[i].Forms[0], &delayed.Columns[i].Forms[0])
+
+		// The picture is of a later step, so it may have the column and the row elsewhere.
 		own := slices.IndexFunc(columns, func(c chart.Column) bool { return c.Key == plain.Columns[i].Key })
 		if !differs || own < 0 {
 			continue
 		}
 		row := slices.IndexFunc(p.chart.Table.Rows, func(r chart.Row) bool { return r.Node == plain.Rows[k].Node })
 
-		for _, form := range columns[own].Forms {
-			if n := len(form.Lanes); n > 0 && row >= 0 {
-				cell := &form.Lanes[min(lane, n-1)].Cells[row]
-				cell.Text = slices.Concat(chart.Text{number}, cell.Text)
-				isMarked = true
-			}
-		}
+		isMarked = row >= 0 && prependToCell(&columns[own], lane, row, number)
 
 		// The column of a fault is folded after those that merely differ.
 		columns[own].Rank = max(columns[own].Rank, chart.Current)
@@ -247,6 +258,19 @@ func (p *Picture) markMessage(fault whatif.Fault, number chart.Span) (isMarked b
 		return isMarked
 	}
 	return false
+}
+
+// prependToCell puts a span before a cell's text at every level of detail, and reports whether the column
+// has any cells. A form with fewer lanes gets it in its last one.
+func prependToCell(column *chart.Column, lane, row int, span chart.Span) (hasCells bool) {
+	for _, form := range column.Forms {
+		if n := len(form.Lanes); n > 0 {
+			cell := &form.Lanes[min(lane, n-1)].Cells[row]
+			cell.Text = slices.Concat(chart.Text{span}, cell.Text)
+			hasCells = true
+		}
+	}
+	return hasCells
 }
 
 func findChangedCell(a, b *chart.ColumnForm) (lane, row int, found bool) {

@@ -131,12 +131,16 @@ func Of(v View) *Picture {
 // hueCount is the number of colours for nodes.
 const hueCount = 5
 
+// chartAt returns the named history at p. A protocol without a history gets a table of its cards.
 func (v *View) chartAt(p *timeline.Point, name string) *chart.Chart {
 	if !Exists(p.State().System()) {
-		return chartOfCards(p.State(), min(findLogEnd(v.At), findLogEnd(cmp.Or(v.Beside, v.At))))
+		commonLogEnd := min(findLogEnd(v.At), findLogEnd(cmp.Or(v.Beside, v.At)))
+		return chartOfCards(p.State(), commonLogEnd)
 	}
 
-	q, w := chart.Query{Name: name, Viewer: string(v.Viewer), Player: string(v.Player), Covers: v.Covers || (v.Narrated && v.Asks)}, p.State()
+	w := p.State()
+	hidesOutcome := v.Covers || (v.Narrated && v.Asks)
+	q := chart.Query{Name: name, Viewer: string(v.Viewer), Player: string(v.Player), Covers: hidesOutcome}
 	for _, i := range show.Violations(p) {
 		property, tally := &w.System().Properties()[i], p.Score[i]
 		q.Violations = append(q.Violations, chart.Violation{
@@ -145,7 +149,7 @@ func (v *View) chartAt(p *timeline.Point, name string) *chart.Chart {
 	}
 
 	delayed := delay.After(p)
-	if p == v.At && v.Delayed != "" {
+	if p == v.At && v.Delayed != "" { // the view also knows the delays that no step has recorded yet
 		delayed = v.Delayed
 	}
 	q.Delayed = prose.FormatEach(delayed.In(w), (*engine.Message).Line)

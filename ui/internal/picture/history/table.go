@@ -37,11 +37,13 @@ var detailSteps = [][2]int{{0, 0}, {1, 1}, {2, 1}, {2, 2}, {3, 2}, {3, 3}, {bare
 // bare is the least level of detail without its optional spans.
 const bare = chart.Details
 
-// formAt returns a column at a level of detail, which may be bare.
+// formAt returns a column at a level of detail. The level bare is not stored: it is the briefest form
+// without its optional spans.
 func formAt(c *chart.Column, detail int) chart.ColumnForm {
 	if detail < bare {
 		return c.Forms[detail]
 	}
+
 	form := c.Forms[bare-1]
 	form.Lanes = slices.Clone(form.Lanes)
 	for i, lane := range form.Lanes {
@@ -71,11 +73,13 @@ func withoutOptional(text chart.Text) (kept chart.Text) {
 	return kept
 }
 
+// placeTable fits the table into the sheet, and places its rows' names, columns, arrows and notes.
 func (s *sheet) placeTable() {
 	l := &tableLayout{sheet: s, Table: s.chart.Table}
 	l.occupied = make([][][2]int, len(l.Rows))
 	l.fitColumns()
 	l.fitRows()
+
 	for k, row := range l.Rows {
 		name := scene.Placed{Row: k, Col: -1, Node: engine.NodeID(row.Node), Named: slices.Contains(s.Named, engine.NodeID(row.Node))}
 		text := append(rowName(row), s.rowMarks[k]...)
@@ -85,6 +89,7 @@ func (s *sheet) placeTable() {
 			s.write(s.r.Margin, l.rowY[k]-s.r.Line, append(text, s.captions[k]...), name)
 		}
 	}
+
 	if len(l.Columns) == 0 {
 		s.write(l.left(), l.headY, chart.Say(chart.Faint, s.chart.Empty), nowhere)
 	}
@@ -98,15 +103,23 @@ func (s *sheet) placeTable() {
 			}
 		}
 	}
-	notes := s.argument()
+
+	notes := append(slices.Clip(l.visibleNotes()), chart.Forms{l.legend()})
+	s.placeNotes(notes, l.footY+s.r.Line)
+}
+
+// visibleNotes returns the notes below the table, without a conclusion that rests on folded columns.
+func (l *tableLayout) visibleNotes() []chart.Forms {
+	notes := l.sheet.argument()
 	hidesColumns := slices.ContainsFunc(l.slots, func(sl slot) bool { return sl.column < 0 })
 	if l.isCompared && hidesColumns && !l.IsViolation() { // the verdict may be about one of those
-		notes = s.chart.Notes
+		notes = l.chart.Notes
 	}
+
 	if len(notes) > 0 && slices.ContainsFunc(l.Argued, l.isFolded) {
-		notes = notes[:len(notes)-1]
+		return notes[:len(notes)-1]
 	}
-	s.placeNotes(append(slices.Clip(notes), chart.Forms{l.legend()}), l.footY+s.r.Line)
+	return notes
 }
 
 func (l *tableLayout) isFolded(column int) bool {
@@ -148,30 +161,41 @@ func (l *tableLayout) left() (x int) {
 // fitColumns chooses the columns and their detail. It folds old columns before it takes from the others
 // what explains them, unless that makes room for all.
 func (l *tableLayout) fitColumns() {
-	order := make([]int, len(l.Columns)) // in which they are folded
+	order := l.foldingOrder()
+	for folded := range max(1, len(order)) {
+		for _, details := range detailSteps {
+			isBare := details[1] == bare
+			isAlmostBare := details[1] == bare-1
+
+			// Folding a single column saves little, because its label needs room too.
+			canFoldMore := len(order) > 2 && l.rank(order[folded]) == chart.Old
+			if canFoldMore && (isBare || (isAlmostBare && folded > 0)) {
+				break
+			}
+			if l.isCompared && isBare && len(order)-folded > 2 { // two columns in words say more
+				break
+			}
+
+			if l.arrange(order[:folded], details) {
+				return
+			}
+		}
+	}
+}
+
+// foldingOrder returns the indexes of the columns, the least important first.
+func (l *tableLayout) foldingOrder() []int {
+	order := make([]int, len(l.Columns))
 	for i := range order {
 		order[i] = i
 	}
+
 	if l.isCompared { // far from where the runs part, they have little in common
 		distance := func(i int) int { return max(i-l.focus, l.focus-i) }
 		slices.SortStableFunc(order, func(a, b int) int { return distance(b) - distance(a) })
 	}
 	slices.SortStableFunc(order, func(a, b int) int { return int(l.rank(a)) - int(l.rank(b)) })
-	for n := range max(1, len(order)) {
-		for _, details := range detailSteps {
-			// Folding a single column saves little, because its label needs room too.
-			canFold := len(order) > 2 && l.rank(order[n]) == chart.Old
-			if canFold && (details[1] == bare || (details[1] == bare-1 && n > 0)) {
-				break
-			}
-			if l.isCompared && details[1] == bare && len(order)-n > 2 { // two columns in words say more
-				break
-			}
-			if l.arrange(order[:n], details) {
-				return
-			}
-		}
-	}
+	return order
 }
 
 func (l *tableLayout) rank(column int) chart.Rank {
@@ -288,6 +312,7 @@ type spacing struct{ aboveHead, belowHead, betweenRows, aboveFoot, forNotes int 
 // spacings are tried in order. forNotes is the room that must remain for the argument.
 var spacings = []spacing{{1, 1, 1, 1, 5}, {0, 1, 1, 1, 5}, {0, 0, 1, 1, 4}, {0, 0, 1, 0, 3}, {0, 1, 0, 1, 3}, {}}
 
+// fitRows places the head, the rows and the foot with the first spacing that fits, or else with the last.
 func (l *tableLayout) fitRows() {
 	if l.chart.Name == cardsChart {
 		l.fitCardRows()
@@ -298,7 +323,9 @@ func (l *tableLayout) fitRows() {
 		if sp.aboveHead > 0 && !l.Terse { // only then is the status line right above it
 			continue
 		}
-		l.headY, l.rowY = sp.aboveHead*l.r.Line, l.rowY[:0]
+
+		l.headY = sp.aboveHead * l.r.Line
+		l.rowY = l.rowY[:0]
 		line := sp.aboveHead + headLines + sp.belowHead
 		for range l.Rows {
 			l.rowY = append(l.rowY, line*l.r.Line)
@@ -306,7 +333,9 @@ func (l *tableLayout) fitRows() {
 		}
 		line += sp.aboveFoot - sp.betweenRows
 		l.footY = line * l.r.Line
-		if (line+1+sp.forNotes)*l.r.Line <= l.h {
+
+		height := (line + 1 + sp.forNotes) * l.r.Line
+		if height <= l.h {
 			return
 		}
 	}

@@ -30,19 +30,24 @@ func (p *Pacer) Outline() moments.Outline {
 			return m.Note != nil && m.Note.Kind != script.Mark && m.Step >= step
 		})
 	}
+
+	// A delay at the end of the line has no step yet that would carry its moment.
 	tip := s.Time.Line()[o.End]
 	pending := s.Inputs.PendingAt(tip)
 	if pending.Delays != nil {
 		o.Moments = append(o.Moments, s.Moments.AfterDelays(tip, s.Inputs.InstructionsAt(tip).Delayed))
 	}
-	if tip != s.Player.At() || pending.LeavesScript {
+
+	isOffScript := tip != s.Player.At() || pending.LeavesScript
+	if isOffScript {
 		o.Growing = tip.Timing.Timed() || s.Free || s.Inputs.IsWhatIf(tip)
 		return o
 	}
 	if s.Coming() == nil {
-		o.Growing = o.End == 0
+		o.Growing = o.End == 0 // an empty script leaves every step to the user
 		return o
 	}
+
 	p.trackPlayer()
 	if f := p.lookahead.forecast; f != nil {
 		o.Moments = append(o.Moments, f.After(o.End)...)

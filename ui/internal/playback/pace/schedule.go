@@ -56,18 +56,23 @@ func ScheduleOf(s *script.Script, start *engine.World) (*Schedule, error) {
 	if !recfile.IsTrimmed(&s.Head) {
 		return NewSchedule(s, start, 0, ToEnd), nil
 	}
+
 	player := script.NewPlayer(s, start)
 	s = player.Script() // with one entry for each step
-	if !slices.ContainsFunc(s.Entries, func(e script.Entry) bool { return e.Kind == script.Back }) {
+	hasBranches := slices.ContainsFunc(s.Entries, func(e script.Entry) bool { return e.Kind == script.Back })
+	if !hasBranches {
 		begin, end, err := recfile.TrimmedSteps(&s.Head, s.Choices())
 		return NewSchedule(s, start, begin, end), err
 	}
+
+	// The trim counts the steps of the line on which the script ends, and only playing it finds that line.
 	events := playAll(player)
 	begin, end, err := recfile.TrimmedSteps(&s.Head, player.At().Step)
 	if err != nil {
 		return nil, err
 	}
-	return NewSchedule(recfile.CutForReplay(s, events, player.At().Line(), begin, end), start, begin, ToEnd), nil
+	trimmed := recfile.CutForReplay(s, events, player.At().Line(), begin, end)
+	return NewSchedule(trimmed, start, begin, ToEnd), nil
 }
 
 func playAll(player *script.Player) (events []script.Event) {

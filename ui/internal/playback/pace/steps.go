@@ -103,10 +103,11 @@ func (r *stepReader) addStep(st Step) {
 			delayed, _ = recfile.ParsePending(*e)
 		}
 		if e.Kind == script.Comment && e.Text == recfile.ScriptedFault {
-			st.Action = ""
+			st.Action = "" // the user has pressed no key for it
 		}
 	}
 
+	// A delay at this point is stored with the next step. Only without one does a comment have it.
 	if next := r.player.Upcoming(); next != nil && next.Kind == script.Choose {
 		delayed = next.Timing(st.Point).Delayed
 	}
@@ -131,13 +132,17 @@ func (r *stepReader) describeFault(p *timeline.Point) string {
 	}
 
 	c, key := p.Choice, faultKeys[p.Choice.Verb]
-	if key == "" || r.player.Script().Head.Encoding == 0 {
+	isRecording := r.player.Script().Head.Encoding != 0
+	if key == "" || !isRecording {
 		return ""
 	}
+
+	// The scheduler judges the step after its timeline's cursor.
 	r.player.Timeline().Jump(p.Parent)
 	if !r.sim.IsInjected(sim.Event{Choice: c, Timing: p.Timing}) {
 		return ""
 	}
+
 	c.Text, c.N = "", 0
 	action := p.State().Protocol().Named(c.Line())
 	switch {

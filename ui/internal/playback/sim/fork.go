@@ -54,10 +54,13 @@ func (f *Fork) IsQuiet() bool {
 
 // MoveTo moves the fork to a successor of its point.
 func (f *Fork) MoveTo(p *timeline.Point) {
-	switch start := f.schedule.timing; {
-	case !p.Timing.Timed():
+	current := f.schedule.timing
+	drawsDiffer := current.Seed != p.Timing.Seed || current.Latency != p.Timing.Latency
+
+	switch {
+	case !p.Timing.Timed(): // simulated time starts again after such a step
 		f.schedule = startSchedule(p, f.timingAfter(0))
-	case !f.Point.Timing.Timed() && (start.Seed != p.Timing.Seed || start.Latency != p.Timing.Latency):
+	case !f.Point.Timing.Timed() && drawsDiffer:
 		// The first timed step decides the draws for what is already pending.
 		f.schedule = startSchedule(f.Point, p.Timing).after(p, &engine.Step{})
 	default:
@@ -77,6 +80,7 @@ func (f *Fork) StepExcept(isExcluded func(engine.Choice) bool) bool {
 	return ok && (f.advanceClocks(c, at) || f.takeAt(c, at))
 }
 
+// nextEvent returns the earliest event that is neither excluded nor put off by the fork's slowdown.
 func (f *Fork) nextEvent(isExcluded func(engine.Choice) bool) (c engine.Choice, at time.Duration, ok bool) {
 	return f.present().nextEvent(f.Settings, f.Now(), func(c engine.Choice) bool {
 		return isExcluded(c) || (f.slow != nil && f.World().Bars(f.slow, c))
@@ -122,7 +126,7 @@ func (f *Fork) Inject(c engine.Choice, at time.Duration, isTimed bool) bool {
 		f.advanceClocks(c, max(at, f.Now()))
 	}
 
-	f.Delayed = f.Delayed.Without(c)
+	f.Delayed = f.Delayed.Without(c) // taking a delayed message releases it
 	if isTimed {
 		return f.takeAt(c, at)
 	}

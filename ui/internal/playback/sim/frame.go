@@ -45,23 +45,32 @@ func (s *Sim) Frame() Frame {
 	sc := s.present()
 	f := Frame{Now: sc.now + s.elapsed, Elapsed: s.elapsed, Messages: make([]Message, len(sc.messages)), Timers: make([]Timer, len(sc.timers))}
 	for i, m := range sc.messages {
-		progress := sc.progressOf(m, f.Now)
-		isStill := progress < 1 && progress == sc.progressOf(m, f.Now+Tick)
-		f.Messages[i] = Message{m.Envelope, progress, m.isKeptBack || isStill}
-		if progress >= progressAtDoor && s.isPutOff(m.Choice(engine.DeliverMsg)) {
-			f.Messages[i] = Message{m.Envelope, progressAtDoor, false}
-		}
+		f.Messages[i] = s.locateMessage(sc, m, f.Now)
 	}
+
 	for i, t := range sc.timers {
 		left := max(0, t.due-f.Now)
-		f.Timers[i] = Timer{t.node, t.Name, t.bar, float64(left) / float64(t.due-t.start), left}
+		remaining := float64(left) / float64(t.due-t.start)
+		f.Timers[i] = Timer{Node: t.node, Name: t.Name, Bar: t.bar, Remaining: remaining, Left: left}
 	}
+
 	for _, l := range sc.losses {
 		if f.Now-l.at < lossDisplay {
 			f.Losses = append(f.Losses, Loss{l.Envelope, l.progress})
 		}
 	}
 	return f
+}
+
+// locateMessage returns where a message is at the time now. One that is put off stops just before its receiver.
+func (s *Sim) locateMessage(sc *schedule, m transit, now time.Duration) Message {
+	progress := sc.progressOf(m, now)
+	if progress >= progressAtDoor && s.isPutOff(m.Choice(engine.DeliverMsg)) {
+		return Message{Envelope: m.Envelope, Progress: progressAtDoor}
+	}
+
+	isStill := progress < 1 && progress == sc.progressOf(m, now+Tick)
+	return Message{Envelope: m.Envelope, Progress: progress, Waiting: m.isKeptBack || isStill}
 }
 
 // Idle reports whether the passing of time would change nothing: no event is scheduled, and nothing

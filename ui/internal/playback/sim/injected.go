@@ -16,7 +16,8 @@ func (f *Fork) IsInjected(p *timeline.Point) bool {
 	return isInjected(Event{p.Choice, p.Timing}, f.present)
 }
 
-// isInjected takes a function, because most steps are classified without computing their schedule.
+// isInjected reports whether an event is a fault or a repair that the scheduler would not have chosen.
+// before is a function, because most steps are classified without computing their schedule.
 func isInjected(e Event, before func() *schedule) bool {
 	switch e.Choice.Verb {
 	case engine.CrashHost, engine.RestartHost, engine.DupMsg, engine.CutLink, engine.HealLink, engine.PartitionHosts:

@@ -54,14 +54,18 @@ type keying struct {
 	isUndisturbed bool // this is the run that fills the table
 }
 
-// keyingFor returns the keying with which the step to p begins. sc is the schedule before that step.
+// keyingFor returns where the step to p gets its random durations from. sc is the schedule before that step.
+// Up to the user's first fault, they come from one random sequence. From then on they are keyed: each event
+// looks its own up in a table, so that the fault does not shift those of unrelated events.
 func (sc *schedule) keyingFor(p *timeline.Point) keying {
 	k := sc.keying
-	if k.table != nil || p.Timing.Keyed == "" {
-		k.counts = slices.Clone(k.counts)
+	becomesKeyed := k.table == nil && p.Timing.Keyed != ""
+	if !becomesKeyed {
+		k.counts = slices.Clone(k.counts) // the step changes them, and sc is immutable
 		return k
 	}
 
+	// All runs that part here share one table, since filling it means playing the undisturbed run.
 	timing := timeline.Timing{Seed: p.Timing.Seed, Latency: p.Timing.Latency, Keyed: p.Timing.Keyed}
 	if sc.nextTable == nil || sc.nextTable.timing != timing {
 		sc.nextTable = newDrawTable(*sc, p.Parent, timing)
@@ -69,7 +73,8 @@ func (sc *schedule) keyingFor(p *timeline.Point) keying {
 	return keying{table: sc.nextTable}
 }
 
-// newDrawTable returns the table of the undisturbed run from p, which has the schedule start.
+// newDrawTable returns an empty table of the random draws that the run from p would make without the
+// user's faults. start is the schedule at p. lookUp fills the table by playing that run.
 func newDrawTable(start schedule, p *timeline.Point, timing timeline.Timing) *drawTable {
 	t := &drawTable{timing: timing, draws: map[identity]rand.PCG{}, indexes: map[source]int{}, stepsLeft: tableSteps}
 	start.keying = keying{table: t, isUndisturbed: true}
@@ -97,6 +102,8 @@ func (sc *schedule) seedNext(s source) {
 	}
 	k.counts[i]++
 
+	// The n-th event of a source gets the same draws in every run: the undisturbed run stores them, and
+	// the others look them up. That is why a fault does not change unrelated latencies.
 	id := identity{s, k.counts[i]}
 	if k.isUndisturbed {
 		k.table.draws[id] = sc.random
@@ -108,6 +115,7 @@ func (sc *schedule) seedNext(s source) {
 // lookUp returns the random source of an event: the one that it has in the undisturbed run, or else one
 // that depends only on the seed and its identity.
 func (t *drawTable) lookUp(id identity) rand.PCG {
+	// The undisturbed run fills the table as it goes, and is played only as far as needed.
 	random, found := t.draws[id]
 	for !found && t.stepsLeft > 0 {
 		t.stepsLeft--

@@ -56,10 +56,11 @@ func (sc *schedule) scheduleMessage(e engine.Envelope) {
 	sc.seedNext(source{engine.DeliverMsg, e.From, e.To, e.Kind})
 	nominal := latencyOf(sc.timing)
 	latency := max(time.Millisecond, sc.drawBetween(nominal*8/10, nominal*13/10))
-	sc.enqueue(transit{
-		Envelope: e, sentAt: sc.now, due: sc.now + latency,
-		lostAt: sc.now + sc.drawBetween(latency*3/10, latency*7/10), luck: float64(sc.random.Uint64()>>11) / (1 << 53),
-	})
+
+	// Whether and where it would be lost is always drawn, so that the loss rate shifts no other draw.
+	lostAt := sc.now + sc.drawBetween(latency*3/10, latency*7/10)
+	luck := float64(sc.random.Uint64()>>11) / (1 << 53) // uniform in [0, 1)
+	sc.enqueue(transit{Envelope: e, sentAt: sc.now, due: sc.now + latency, lostAt: lostAt, luck: luck})
 }
 
 // enqueue adds a message to the schedule. On a FIFO link, it arrives after its predecessors.
@@ -123,14 +124,21 @@ func sentIn(step *engine.Step) []*engine.Message {
 // indexOfTaken returns the index of the message that a step delivers or drops at the time now, or -1.
 // Among identical messages, it is the one that is due.
 func (sc *schedule) indexOfTaken(step *engine.Step, now time.Duration) int {
-	taken, verb := -1, step.Choice.Verb
+	verb := step.Choice.Verb
+	if verb != engine.DeliverMsg && verb != engine.DropMsg {
+		return -1
+	}
+
+	taken := -1
 	isTaken := func(m transit) bool { return m.Same(step.Taken) }
 	for i, m := range sc.messages {
 		switch {
-		case (verb != engine.DeliverMsg && verb != engine.DropMsg) || !isTaken(m):
+		case !isTaken(m):
+			continue
 		case m.isDelayed && slices.ContainsFunc(sc.messages[i+1:], isTaken):
+			continue // a later copy overtakes it
 		case verb == engine.DropMsg && m.lostAt == now && sc.network() == engine.Bag:
-			return i
+			return i // this is its random loss
 		case taken < 0 || m.due < sc.messages[taken].due:
 			taken = i
 		}
@@ -161,16 +169,22 @@ func (sc *schedule) offerMessages(lossRate float64, now time.Duration, offer fun
 	network := sc.network()
 	var waiting map[uint32][]*engine.Message
 	for _, m := range sc.messages {
-		cut, unlucky := sc.isCut(m), m.luck < lossRate && network != engine.Fifo
+		if m.isKeptBack {
+			continue
+		}
+		isCut := sc.isCut(m)
+		isUnlucky := m.luck < lossRate && network != engine.Fifo
+		neverArrives := isUnlucky && network != engine.Bag // that is how a network without drops loses it
+
 		switch {
-		case m.isKeptBack:
-		case network == engine.Bag && unlucky && m.lostAt >= now && !cut:
+		case network == engine.Bag && isUnlucky && m.lostAt >= now && !isCut:
 			offer(m.Choice(engine.DropMsg), m.lostAt)
-		case !cut && sc.world.Up(m.To) && (!unlucky || network == engine.Bag):
+		case !isCut && sc.world.Up(m.To) && !neverArrives:
 			offer(m.Choice(engine.DeliverMsg), m.due)
-		case network == engine.Bag && cut:
-			offer(m.Choice(engine.DropMsg), m.sentAt+((m.due-m.sentAt)/2).Truncate(time.Millisecond))
-		case network == engine.Bag:
+		case network == engine.Bag && isCut:
+			halfway := m.sentAt + ((m.due - m.sentAt) / 2).Truncate(time.Millisecond)
+			offer(m.Choice(engine.DropMsg), halfway)
+		case network == engine.Bag: // its receiver is down
 			offer(m.Choice(engine.DropMsg), m.due)
 		case network == engine.Fifo:
 			if waiting == nil {
@@ -192,6 +206,7 @@ func (sc *schedule) progressOf(m transit, now time.Duration) float64 {
 	case m.isKeptBack:
 		limit = progressAtCut
 	case sc.network() != engine.Fifo:
+		// Other networks lose a message at an obstacle, so it never waits there.
 	case sc.isCut(m):
 		limit = progressAtCut
 	case !sc.world.Up(m.To):

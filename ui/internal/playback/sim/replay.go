@@ -36,38 +36,50 @@ func (r *Replay) CatchUp(before, after *Fork, isReserved func(engine.Choice) boo
 
 	c, at, ok := r.nextEvent(isExcluded)
 	isDue := ok && at < after.Now()+r.Lag
-	return isDue && (r.advanceClocks(c, at) || r.takeAt(c, at))
+	if !isDue {
+		return false
+	}
+	return r.advanceClocks(c, at) || r.takeAt(c, at) // advancing the clocks is a step of its own
 }
 
-// Repeat takes the counterpart of the original's step, and reports whether it did. That may be preceded by
-// a wait that advances the clocks.
+// Repeat takes the counterpart of the step that leads the original run from before to after, at the same
+// time plus Lag, and reports whether it could. That may be preceded by a wait that advances the clocks.
 func (r *Replay) Repeat(before, after *Fork) bool {
 	p := after.Point
-	for _, delivery := range delay.Before(p) {
-		if match, err := r.World().Match(before.World(), delivery); err == nil {
-			r.Delayed = r.Delayed.With(match)
-		}
-	}
+
+	r.copyDelays(before.World(), delay.Before(p)) // they stand even if the step itself is impossible here
 
 	c, found := r.findCounterpart(before, after)
 	if !found {
 		return false
 	}
-	if before.Delayed.Has(p.Choice) && !after.Delayed.Has(p.Choice) {
+
+	isRelease := before.Delayed.Has(p.Choice) && !after.Delayed.Has(p.Choice)
+	if isRelease {
 		r.Delayed = r.Delayed.Without(c)
 	}
-	if r.keepsBack(c) {
+	if r.keepsBack(c) { // the user has delayed this message, but only in this run
 		return false
 	}
 
 	if !p.Timing.Timed() {
-		r.Lag = 0
+		r.Lag = 0 // simulated time starts again from zero in both runs
 		return r.take(c, p.Timing)
 	}
+
 	r.Adopt(p.Timing)
 	at := max(r.Now(), after.Now()+r.Lag)
 	r.advanceClocks(c, at)
 	return r.takeAt(c, at)
+}
+
+// copyDelays delays the counterparts of deliveries that are delayed in a state of the original run.
+func (r *Replay) copyDelays(original *engine.World, deliveries []engine.Choice) {
+	for _, delivery := range deliveries {
+		if match, err := r.World().Match(original, delivery); err == nil {
+			r.Delayed = r.Delayed.With(match)
+		}
+	}
 }
 
 // findCounterpart returns the choice in this run that corresponds to the original's step.
@@ -80,8 +92,10 @@ func (r *Replay) findCounterpart(before, after *Fork) (c engine.Choice, found bo
 	case c.Verb == engine.Wait && isScheduled: // this run advances its clocks when it needs to
 		return c, false
 	case c.Verb == engine.DropMsg && !before.CanArrive(c) && r.CanArrive(c):
+		// The message was lost to a crash or a cut that this run does not have.
 		return c, false
 	case c.Verb == engine.FireTimer && isScheduled && !r.sharesTimer(c, before):
+		// A timer that started at another time fires when it is due here.
 		return c, false
 	}
 
@@ -103,14 +117,19 @@ func (f *Fork) IsOverdue(c engine.Choice) bool {
 // RedirectCall returns the original's last call. It is addressed to this run's leader if it went to the
 // original's, or if its client was looking for a leader after a failure that this run does not have.
 func (r *Replay) RedirectCall(original *Fork) engine.Choice {
-	call, to := original.Point.Choice, r.World()
-	isSearch := original.hasFailed(call.From) && !r.hasFailed(call.From)
+	call, w := original.Point.Choice, r.World()
 	args, server := engine.SplitVia(call.Args())
-	if server == "" || (!isLeader(original.World(), server) && !isSearch) || isLeader(to, server) {
+	if server == "" || isLeader(w, server) {
 		return call
 	}
-	for _, n := range to.System().Nodes() {
-		if isLeader(to, n.ID) {
+
+	seeksLeader := original.hasFailed(call.From) && !r.hasFailed(call.From)
+	if !isLeader(original.World(), server) && !seeksLeader {
+		return call
+	}
+
+	for _, n := range w.System().Nodes() {
+		if isLeader(w, n.ID) {
 			call.Key = strings.Join(append(args, "via", string(n.ID)), " ")
 		}
 	}
@@ -138,7 +157,12 @@ func (r *Replay) isShared(c engine.Choice, original *Fork) bool {
 	if c.Verb == engine.FireTimer {
 		return r.sharesTimer(c, original)
 	}
-	return original.CanArrive(c) == r.CanArrive(c) && slices.ContainsFunc(original.schedule.messages, func(m transit) bool {
+	if original.CanArrive(c) != r.CanArrive(c) {
+		return false
+	}
+
+	// The counterpart may have other contents, unless this run has a message with those contents too.
+	return slices.ContainsFunc(original.schedule.messages, func(m transit) bool {
 		other := m.Choice(c.Verb)
 		return other == c || (other.SameAddress(c) && r.World().SentAt(other) < 0)
 	})
@@ -147,9 +171,15 @@ func (r *Replay) isShared(c engine.Choice, original *Fork) bool {
 // maxTimerShift is how far apart a timer may have started in two runs to count as the same.
 const maxTimerShift = DefaultLatency
 
+// sharesTimer reports whether the timer that c fires has started at about the same time in both runs.
 func (r *Replay) sharesTimer(c engine.Choice, original *Fork) bool {
 	isFired := func(t countdown) bool { return t.node == c.From && t.fires == c.Kind }
 	here, there := r.schedule.timers, original.schedule.timers
 	i, k := slices.IndexFunc(here, isFired), slices.IndexFunc(there, isFired)
-	return i >= 0 && k >= 0 && (here[i].start-r.Lag-there[k].start).Abs() <= maxTimerShift
+	if i < 0 || k < 0 {
+		return false
+	}
+
+	shift := here[i].start - r.Lag - there[k].start
+	return shift.Abs() <= maxTimerShift
 }

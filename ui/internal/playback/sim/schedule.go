@@ -50,6 +50,8 @@ func (sc *schedule) after(p *timeline.Point, step *engine.Step) (next *schedule)
 	next = &schedule{world: p.State(), timing: p.Timing, now: sc.now + delayOf(p.Timing), clockAt: sc.clockAt, lastOps: sc.lastOps}
 	defer next.recoverPanic()
 	next.random.Seed(p.Timing.Seed, uint64(p.Step))
+
+	// A point has only the resulting state. Repeating its step shows what it has sent and armed.
 	next.err = sc.world.Try(p.Choice, step)
 	if next.err != nil {
 		return next
@@ -57,6 +59,7 @@ func (sc *schedule) after(p *timeline.Point, step *engine.Step) (next *schedule)
 	if p.Choice.Verb == engine.Wait {
 		next.clockAt = min(next.now, sc.clockAt+time.Duration(p.Choice.N)*sc.clockTick())
 	}
+
 	next.keying = sc.keyingFor(p)
 	next.updateMessages(sc.delaying(delay.Set(p.Timing.Delayed)), step)
 	next.scheduleTimers(sc.timers, step)

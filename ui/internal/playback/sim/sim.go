@@ -79,6 +79,8 @@ type Event struct {
 func (s *Sim) Next() (e Event, ok bool, err error) {
 	sc := s.present()
 	c, at, ok := sc.nextEvent(s.Settings, sc.now+s.elapsed, s.isPutOff)
+
+	// If the event needs the hosts' clocks to catch up, that is a step of its own, and comes first.
 	if wait, needed := sc.clockWait(c, at); ok && needed {
 		c = wait
 	}
@@ -183,7 +185,7 @@ func (s *Sim) sync() *schedule {
 
 // scheduleAt computes the schedule at the timed point p from the nearest known one before it.
 func (s *Sim) scheduleAt(p *timeline.Point) *schedule {
-	var path []*timeline.Point
+	var path []*timeline.Point // from p back to the known schedule
 	var sc *schedule
 	for ; sc == nil; p = p.Parent {
 		switch {
@@ -197,10 +199,11 @@ func (s *Sim) scheduleAt(p *timeline.Point) *schedule {
 			path = append(path, p)
 		}
 	}
+
 	var step engine.Step
 	for _, p := range slices.Backward(path) {
 		sc = sc.after(p, &step)
-		startsTable := p.Timing.Keyed != p.Parent.Timing.Keyed
+		startsTable := p.Timing.Keyed != p.Parent.Timing.Keyed // a table of draws is expensive to fill again
 		if p.Step%checkpointInterval == 0 || startsTable {
 			s.checkpoints[p] = sc
 		}

@@ -52,14 +52,17 @@ func (sc *schedule) scheduleRequests(before []request) {
 		if workload.Next == nil || !w.Up(n.ID) || w.History().Pending(n.ID) != nil {
 			continue
 		}
+
 		r := request{last: sc.lastOps[n.ID], ready: sc.isReady(n.ID, workload)}
 		isSame := func(o request) bool { return o.choice.From == n.ID && o.last == r.last && o.ready == r.ready }
 		if i := slices.IndexFunc(before, isSame); i >= 0 {
 			r = before[i]
 		} else {
 			sc.seedNext(source{verb: engine.CallOp, from: n.ID})
-			r.due, r.random = sc.now+sc.drawTicks(cmp.Or(workload.Think, defaultThinkTicks)), int(sc.random.Uint64()>>33)
+			r.due = sc.now + sc.drawTicks(cmp.Or(workload.Think, defaultThinkTicks))
+			r.random = int(sc.random.Uint64() >> 33) // 31 bits fit an int on every platform
 		}
+
 		r.choice = sc.nextCall(n.ID, r.random, 0)
 		if r.choice.Kind != "" && w.Legal(r.choice) == nil {
 			sc.requests = append(sc.requests, r)

@@ -97,6 +97,7 @@ func (a *Account) NoteScripted(p *timeline.Point) {
 
 // NoteRecorded records that a recording has taken the step to p, with the best guess at its author.
 func (a *Account) NoteRecorded(p *timeline.Point, guess Author) {
+	// Note consumes the parent's pending delays. Those of another branch are set aside until it is done.
 	if pending := a.pending[p.Parent]; a.bypassesDelays(p) {
 		delete(a.pending, p.Parent)
 		defer a.SetPending(p.Parent, pending)
@@ -123,6 +124,7 @@ func RecordsDelays(timing timeline.Timing, deliveries []engine.Choice) bool {
 
 // Note records a step that has been taken. It stays in the what-if of its parent if staysInWhatIf is set.
 func (a *Account) Note(p *timeline.Point, author Author, staysInWhatIf bool) {
+	// The step takes over what was pending before it.
 	start := a.pending[p.Parent].Start
 	delete(a.pending, p.Parent)
 	a.forecast = forecast{}
@@ -131,7 +133,7 @@ func (a *Account) Note(p *timeline.Point, author Author, staysInWhatIf bool) {
 	}
 
 	s := step{author: author, delays: delay.Before(p)}
-	if a.AuthorOf(p) == User {
+	if a.AuthorOf(p) == User { // the user's step stays theirs when it is taken again
 		s.author = User
 	}
 	if staysInWhatIf {
@@ -156,24 +158,31 @@ func (s *step) continueWhatIf(before *Run, p *timeline.Point) {
 		return
 	}
 
-	// A recording that serves as the baseline may have delays of its own.
-	if undisturbed := *before; s.delays != nil && undisturbed.follow(p, true) {
-		s.delays = nil
+	// A recording that serves as the baseline may have delays of its own. If the what-if would take this
+	// step without them, they are not the user's.
+	if s.delays != nil {
+		undisturbed := *before
+		if isScripted := undisturbed.follow(p, true); isScripted {
+			s.delays = nil
+		}
 	}
 
 	after := *before
 	after.delayAll(s.delays)
-	if after.follow(p, true) {
+	if isScripted := after.follow(p, true); isScripted {
 		s.author = Script
 	}
 	s.run = &after
 }
 
+// store enters the step to p in the account, and discards the forecast, which may depend on it.
 func (a *Account) store(p *timeline.Point, s step) {
 	isOwn := s.author == User || s.delays != nil
 	if isOwn && !slices.Contains(a.own, p) {
 		a.own = append(a.own, p)
 	}
+
+	// Most steps are the scheduler's, for which the map's zero value is right.
 	if _, isKnown := a.steps[p]; isKnown || isOwn || s.isScripted || s.run != nil {
 		a.steps[p] = s
 	}
@@ -236,11 +245,15 @@ func (a *Account) DescribeSkipped(p *timeline.Point, onlyLatest bool) string {
 		return ""
 	}
 
+	// The inputs after a what-if's last step are skipped only in the forecast that finds no further step.
 	skipped := r.skipped
 	if _, goesOn := a.Upcoming(p); !goesOn && r.phase != free {
 		skipped = a.forecast.run.skipped
 	}
-	if before := a.steps[p.Parent].run; onlyLatest && before != nil && a.steps[p].start == nil {
+
+	before := a.steps[p.Parent].run
+	continuesWhatIf := before != nil && a.steps[p].start == nil
+	if onlyLatest && continuesWhatIf {
 		skipped = skipped[min(len(skipped), len(before.skipped)):]
 	}
 	return describeSkipped(skipped)

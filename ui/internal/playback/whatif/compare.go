@@ -94,6 +94,8 @@ func WithSettings(s *sim.Sim, start, to *timeline.Point, change string) *Compari
 	// The user's run serves as the script of both sides.
 	x := &experiment{line: line, origin: *NewRun(s.Fork(line[0]), steps), present: s.Settings, isCut: to.Step > MaxRequestSteps}
 	x.own = x.newSide()
+
+	// The second side follows the same script from the other start, without automatic clients or losses.
 	x.origin.Fork = s.Fork(start)
 	x.origin.SetConditions(sim.Conditions{})
 	p := &pair{base: x.own, changed: x.newSide()}
@@ -114,6 +116,7 @@ func (x *experiment) firstHorizon() horizon {
 	}
 	h.until = x.end.time
 
+	// A fault shows only in a request, so there has to be one that overlaps or follows it.
 	lastFault := x.faults[len(x.faults)-1].Before
 	ops := own.World().History()
 	isTested := len(ops.AllPending()) > 0 || ops.Len() > lastFault.State().History().Len()
@@ -121,9 +124,11 @@ func (x *experiment) firstHorizon() horizon {
 		h.requests++
 	}
 
+	// The loss of a leader shows only after an election.
 	hasLeaders := slices.ContainsFunc(own.World().Protocol().Roles, func(r engine.Role) bool { return r.Leads != nil })
 	if hasLeaders {
-		h.atLeast = own.trail[lastFault.Step-x.line[0].Step].at.time + electionTime
+		faultTime := own.trail[lastFault.Step-x.line[0].Step].at.time
+		h.atLeast = faultTime + electionTime
 	}
 	return h
 }
@@ -137,6 +142,8 @@ type pair struct {
 // playOut plays both sides to a horizon. If a script's endings differ, it plays both on.
 func (p *pair) playOut(h horizon) {
 	p.changed.playTo(h)
+
+	// The base has to cover as much as the changed side did, and no more of the script.
 	if p.changed.script != nil {
 		h.playsOn = h.playsOn || p.changed.differs
 		h.requests = max(h.requests, len(p.changed.calls))
@@ -176,7 +183,8 @@ func (x *experiment) nameEnough(p *pair) string {
 	subset := x.findSmallestSubset(d, p.horizon)
 	var numbers []string
 	for i := range x.faults {
-		if fault := &x.faults[i]; subset>>i&1 == 1 {
+		if isInSubset := subset&(1<<i) != 0; isInSubset {
+			fault := &x.faults[i]
 			fault.IsEnough = true
 			fault.Remark = prose.Plural(bits.OnesCount(subset), "enough by itself", "enough together")
 			numbers = append(numbers, strconv.Itoa(i+1))
@@ -187,12 +195,14 @@ func (x *experiment) nameEnough(p *pair) string {
 	case 0:
 		return ""
 	case 1:
-		for i := bits.Len(subset); i < len(x.faults); i++ {
+		// The search has stopped at the first fault that is enough, so the later ones are untried.
+		first := bits.TrailingZeros(subset)
+		for i := first + 1; i < len(x.faults); i++ {
 			if isEnough, _ := x.trySubset(1<<i, d, p.horizon); isEnough {
 				x.faults[i].Remark = "also enough"
 			}
 		}
-		return x.faults[bits.TrailingZeros(subset)].Name + " is enough"
+		return x.faults[first].Name + " is enough"
 	}
 	return "faults " + prose.List(numbers) + " together are enough"
 }
@@ -224,8 +234,13 @@ func (x *experiment) findSmallestSubset(d difference, h horizon) uint {
 
 // trySubset reports whether all faults of a set are possible without the others, and give the difference d.
 func (x *experiment) trySubset(subset uint, d difference, h horizon) (isEnough bool, steps int) {
-	s := x.rerun(func(fault int) bool { return subset>>fault&1 == 1 })
-	for !s.lacksFault && s.hasRoom() && s.advance(h) {
+	isInSubset := func(fault int) bool { return subset&(1<<fault) != 0 }
+	s := x.rerun(isInSubset)
+
+	for !s.lacksFault && s.hasRoom() {
+		if !s.advance(h) {
+			break
+		}
 	}
 	return !s.lacksFault && d.holdsIn(s), len(s.trail)
 }
@@ -270,7 +285,9 @@ func (p *pair) describePlayingOn() string {
 	}
 
 	end := s.script.after(s.moment.position)
-	if slices.Equal(chosenValues(end.World()), chosenValues(s.World())) && slices.Equal(violatedAt(end.Point), violatedAt(s.Point)) {
+	hasSameDecision := slices.Equal(chosenValues(end.World()), chosenValues(s.World()))
+	hasSameViolations := slices.Equal(violatedAt(end.Point), violatedAt(s.Point))
+	if hasSameDecision && hasSameViolations {
 		return ""
 	}
 	return "The script stops before this result; both sides were played beyond its end"

@@ -77,15 +77,19 @@ func newExperiment(a *Account, s *sim.Sim, t *timeline.Timeline) *experiment {
 	x.selectLine(t)
 	x.findOrigin(s)
 
-	// The first conditions are those with which the run would go on after an undo.
-	recorded := sim.ParseConditions(x.tip().Timing.Keyed, x.origin.World().System())
 	x.readLine()
-	for _, x.during = range []sim.Conditions{x.after, recorded} {
+
+	// A comparison is fair only under conditions that reproduce the user's own run. The present ones are
+	// preferred, because the run would go on with them after an undo.
+	recorded := sim.ParseConditions(x.tip().Timing.Keyed, x.origin.World().System())
+	for _, conditions := range []sim.Conditions{x.after, recorded} {
+		x.during = conditions
 		if x.reproduce() {
 			return x
 		}
 	}
 
+	// The user has changed them on the way, so each request and each loss is repeated as an input.
 	x.isExplicit = true
 	x.during = sim.Conditions{Slow: recorded.Slow}
 	x.readLine()
@@ -104,12 +108,12 @@ func (x *experiment) selectLine(t *timeline.Timeline) {
 	x.isCut = end < len(line)-1
 
 	first := end
-	if a.pending[line[end]].Start == nil {
+	startsAtEnd := a.pending[line[end]].Start != nil // then all earlier steps belong to the baseline
+	if !startsAtEnd {
 		for _, p := range a.ownSteps(line[:end+1]) {
-			s := a.steps[p]
-			isFault := s.author == User && IsFault(p.Choice, p.Timing.Timed())
 			switch {
-			case !isFault && s.delays == nil && s.start == nil && p.Timing.Keyed == p.Parent.Timing.Keyed:
+			case !a.departsFromBaseline(p):
+				continue
 			case p.Step < lastFault-MaxRequestSteps:
 				x.hasOlderFaults = true
 			default:
@@ -120,6 +124,15 @@ func (x *experiment) selectLine(t *timeline.Timeline) {
 	x.line = slices.Clone(line[first : end+1])
 }
 
+// departsFromBaseline reports whether the step to p is a fault of the user, or the first step after a delay,
+// of a what-if or with keyed draws. A comparison has to start before such a step.
+func (a *Account) departsFromBaseline(p *timeline.Point) bool {
+	s := a.steps[p]
+	isFault := s.author == User && IsFault(p.Choice, p.Timing.Timed())
+	changesDraws := p.Timing.Keyed != p.Parent.Timing.Keyed
+	return isFault || s.delays != nil || s.start != nil || changesDraws
+}
+
 // findOrigin sets the run from which all sides start.
 func (x *experiment) findOrigin(s *sim.Sim) {
 	a, from := x.account, x.line[0]
@@ -128,9 +141,12 @@ func (x *experiment) findOrigin(s *sim.Sim) {
 		pending = a.PendingBefore(x.line[1])
 	}
 
+	// The baseline is the scheduler, unless a what-if begins there or is under way.
 	x.origin = newFreeRun(s.Fork(from))
-	if r := cmp.Or(pending.Start, a.steps[from].run); r != nil && r.phase != free && a.IsWhatIf(x.tip()) {
-		x.origin = *r
+	whatIf := cmp.Or(pending.Start, a.steps[from].run)
+	followsScript := whatIf != nil && whatIf.phase != free
+	if followsScript && a.IsWhatIf(x.tip()) {
+		x.origin = *whatIf
 	}
 	x.origin.Keyed = cmp.Or(x.origin.Keyed, pending.Keyed)
 }
@@ -149,6 +165,7 @@ func (x *experiment) readLine() {
 		isScripted := own.follow(p, isInput)
 		own.extendTrail()
 
+		// Every side takes the script's steps and advances its clocks by itself.
 		isClockWait := p.Choice.Verb == engine.Wait && p.Timing.Timed()
 		if isInput && !isScripted && !isClockWait {
 			after := own.Fork
@@ -158,11 +175,17 @@ func (x *experiment) readLine() {
 
 	x.end = own.moment
 	own.isPastLine = true
-	if x.isCut {
-		return
+	if !x.isCut {
+		x.addPendingInputs()
 	}
+}
+
+// addPendingInputs adds the delays and the queued requests at the end of the line, which no step has recorded yet.
+func (x *experiment) addPendingInputs() {
+	a, own := x.account, x.own
 	own.Keyed = a.InstructionsAt(x.tip()).Keyed
 	x.addDelays(a.pending[x.tip()].Delays)
+
 	for _, request := range a.Queued {
 		own.inputs = append(own.inputs, input{at: x.end, choice: request.Choice, kind: queuedInput})
 	}
@@ -171,15 +194,19 @@ func (x *experiment) readLine() {
 
 // isInput reports whether other runs have to be given the step to p, unless their script has it.
 func (x *experiment) isInput(before *sim.Fork, p *timeline.Point) bool {
-	c := p.Choice
-	isLoss := c.Verb == engine.DropMsg && before.CanArrive(c)
-	switch {
-	case x.account.AuthorOf(p) == User, !p.Timing.Timed(), delay.IsRelease(p):
-		return true
-	case x.account.AuthorOf(p) == Script && before.IsInjected(p):
+	author := x.account.AuthorOf(p)
+	isUnscheduled := !p.Timing.Timed() || delay.IsRelease(p)
+	if author == User || isUnscheduled {
 		return true
 	}
-	return x.isExplicit && (c.Verb == engine.CallOp || isLoss)
+	if author == Script && before.IsInjected(p) {
+		return true
+	}
+
+	// Normally, the scheduler of each run repeats the automatic requests and the random losses.
+	isRequest := p.Choice.Verb == engine.CallOp
+	isRandomLoss := p.Choice.Verb == engine.DropMsg && before.CanArrive(p.Choice)
+	return x.isExplicit && (isRequest || isRandomLoss)
 }
 
 // addDelays adds the delays at the end of the user's side.

@@ -57,11 +57,14 @@ func (a *Account) ownSteps(line []*timeline.Point) (steps []*timeline.Point) {
 // heal only if the user has broken nothing.
 func (a *Account) Last(t *timeline.Timeline) Intervention {
 	at, next := t.Cursor(), t.Next()
+
+	// A delay is no step. One at the cursor is still pending, or the next step has recorded it.
 	here := a.pending[at]
 	if next != nil {
 		here = a.PendingBefore(next)
 	}
 
+	// If that delay starts a what-if, the earlier inputs belong to the baseline.
 	var last Intervention
 	if startsHere := here.Start != nil && len(here.Delays) > 0; !startsHere {
 		for _, p := range a.ownSteps(t.Line()[:at.Step+1]) {
@@ -73,6 +76,7 @@ func (a *Account) Last(t *timeline.Timeline) Intervention {
 	}
 	last.addDelays(here.Delays, at, next)
 
+	// A queued request has no step yet, but may be the most recent input.
 	if n := len(a.Queued); n > 0 {
 		request, latest := a.Queued[n-1], cmp.Or(last.Point, last.Fault)
 		if latest == nil || request.Step >= latest.Step {
@@ -82,12 +86,15 @@ func (a *Account) Last(t *timeline.Timeline) Intervention {
 	return last
 }
 
+// addDelays counts each delay at a point as a fault, and makes the last of them the intervention. carrier
+// is the next step, which records them, or nil.
 func (i *Intervention) addDelays(deliveries []engine.Choice, at, carrier *timeline.Point) {
 	for _, c := range deliveries {
 		*i = Intervention{Noun: delayNoun, Fault: at, Delay: c, Carrier: carrier, Faults: i.Faults + 1}
 	}
 }
 
+// addStep makes the user's step to p the last intervention, unless it is an ordinary step that was picked by hand.
 func (i *Intervention) addStep(p *timeline.Point) {
 	c := p.Choice
 	next := Intervention{Noun: Noun(c), Point: p, Fault: i.Fault, Faults: i.Faults}
@@ -95,12 +102,13 @@ func (i *Intervention) addStep(p *timeline.Point) {
 	case delay.IsRelease(p):
 		next.Noun = "release"
 	case c.Verb == engine.CallOp:
+		// A request can be undone, but is no fault.
 	case !IsFault(c, p.Timing.Timed()):
 		return
 	case !isRepair(c):
 		next.Fault = p
 		next.Faults++
-	case i.Faults == 0:
+	case i.Faults == 0: // a repair of what the script has broken
 		next.Fault = p
 	}
 	*i = next

@@ -95,8 +95,10 @@ func isObstructed(w *engine.World, op *engine.Op) bool {
 // opsSince returns the operations in w that had not ended in the earlier state from.
 func opsSince(from, w *engine.World) (ops []*engine.Op) {
 	ended := from.History().Len() - len(from.History().AllPending())
+	wanted := w.History().Len() - ended
+
 	for op := range w.History().Recent() {
-		if len(ops) == w.History().Len()-ended {
+		if len(ops) == wanted {
 			break
 		}
 		ops = append(ops, op)
@@ -175,10 +177,13 @@ func (p *pair) contrastRequests() (all []contrast) {
 		request := contrast{cmp.Or(other, c), p.base.resultOf(c.key), p.changed.resultOf(c.key)}
 
 		isAutomatic := c.key.opID != ""
-		isStarved := isAutomatic && len(p.changed.calls) < p.horizon.requests
 		isCovered := !isAutomatic || max(i, slices.Index(p.changed.calls, other)) < p.horizon.requests
+		// A request that the changed side lacks counts only if its clients were too stuck to get that far.
+		isStarved := isAutomatic && isCovered && len(p.changed.calls) < p.horizon.requests
+
 		switch {
-		case !found && (!isStarved || !isCovered):
+		case !found && !isStarved:
+			continue
 		case found && !isSameRequest(c.choice, other.choice):
 			// Automatic clients react to their results. Once they ask for different things, the values that they
 			// read say nothing about the faults.
@@ -188,6 +193,7 @@ func (p *pair) contrastRequests() (all []contrast) {
 				all = append(all, request)
 			}
 		case isDiverged && isAutomatic && request.was.state == request.now.state:
+			continue // at most the values differ
 		case isCovered || request.isFinished():
 			all = append(all, request)
 		}
@@ -239,6 +245,8 @@ func (p *pair) findUnfinished() *contrast {
 	return nil
 }
 
+// findDifference returns the most important difference between the sides: a violation, then another chosen
+// value, then another result of a request.
 func (p *pair) findDifference() difference {
 	d := difference{chosen: chosenValues(p.changed.World())}
 	for _, c := range p.contrastRequests() {
@@ -251,6 +259,8 @@ func (p *pair) findDifference() difference {
 	caused, avoided := p.changed.violationNotIn(p.base), p.base.violationNotIn(p.changed)
 	was := chosenValues(p.base.World())
 	isOtherValue := !slices.Equal(was, d.chosen)
+
+	// While a request is unfinished, a violation or a decision that is missing may merely be late.
 	isConclusive := d.request != nil || p.findUnfinished() == nil
 	switch {
 	case caused != nil:
@@ -279,7 +289,11 @@ func (p *pair) findViolator(property *engine.Property) *contrast {
 	end := p.changed.Point
 	at := end.Up(end.Step - p.changed.tallyOf(property).At)
 	last := at.State().History().Last()
-	if last == nil || at.Parent == nil || at.State().History().Pending(last.Client) != nil || at.Choice.To != last.Client {
+	if last == nil || at.Parent == nil {
+		return nil
+	}
+	isResponse := at.Choice.To == last.Client && at.State().History().Pending(last.Client) == nil
+	if !isResponse {
 		return nil
 	}
 
@@ -317,10 +331,12 @@ type RequestRow struct {
 func (c *Comparison) Requests(step int) (rows []RequestRow) {
 	for _, request := range c.runs.contrastRequests() {
 		row := RequestRow{Name: show.Clean(nameRequest(c.runs.base.World(), request.choice))}
+		endings := [2]result{request.was, request.now}
+
 		for i, s := range [2]*side{c.runs.base, c.runs.changed} {
 			w := c.Steps[step][i].State()
-			if step == len(c.Steps)-1 {
-				row.Results[i] = show.Clean([2]result{request.was, request.now}[i].String())
+			if isEnd := step == len(c.Steps)-1; isEnd { // only then is it known whether an open request is blocked
+				row.Results[i] = show.Clean(endings[i].String())
 			} else if op := s.findOp(request.key, w); op != nil {
 				row.Results[i] = show.Clean(responseTo(w, op).String())
 			}

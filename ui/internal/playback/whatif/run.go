@@ -95,6 +95,7 @@ func (r *Run) continueScript() bool {
 		r.waited = 0
 	}
 
+	// An ending that differs may only be late, so the scheduler gets some steps to finish the requests.
 	if r.phase == playingOn && r.differs && r.mayWait() {
 		r.waited++
 		isBusy := slices.ContainsFunc(r.World().History().AllPending(), r.isInProgress)
@@ -126,14 +127,17 @@ func (r *Run) stepFreely(isBusy bool) bool {
 // next step. Any other is an input if isInput is set, and else the scheduler's.
 func (r *Run) follow(p *timeline.Point, isInput bool) (isScripted bool) {
 	r.Keyed = p.Timing.Keyed
+
+	// The what-if's step is tried on a copy, because the user may have put another step before it.
 	next := *r
-	switch {
-	case !next.continueScript():
-		*r = next
-	case isSameStep(next.Point, p):
+	hasStep := next.continueScript()
+	if hasStep && isSameStep(next.Point, p) {
 		*r = next
 		r.Point = p
 		return true
+	}
+	if !hasStep {
+		*r = next // the script is over
 	}
 
 	r.MoveTo(p)
@@ -177,7 +181,8 @@ func (r *Run) noteStep() {
 	r.moment.ordinal++
 }
 
-// noteInput must be called after each step of the user.
+// noteInput must be called after each step of the user. It restarts the wait for requests, and tracks the
+// hosts that the user has crashed, which the script must not restart.
 func (r *Run) noteInput(c engine.Choice) {
 	r.noteTime()
 	r.busyAt = r.Now()
@@ -200,7 +205,7 @@ func (r *Run) noteCall(key callKey, c engine.Choice, isMade bool) {
 			made.opID = op.ID
 		}
 	}
-	if key == (callKey{}) {
+	if isAutomatic := key == (callKey{}); isAutomatic { // only its ID identifies it in another run
 		made.key.opID = made.opID
 	}
 	r.calls = append(slices.Clip(r.calls), made)

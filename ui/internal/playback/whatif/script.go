@@ -49,7 +49,7 @@ func (b *baseline) reserves(n int, c engine.Choice) bool {
 
 	for i := n + 1; i <= n+MaxRequestSteps && b.after(i) != nil; i++ {
 		later := b.after(i).Point.Choice
-		c.Verb = later.Verb
+		c.Verb = later.Verb // a drop or a duplication needs the message as much as a delivery does
 		if later.Verb.OfMessage() && later == c {
 			return true
 		}
@@ -60,7 +60,7 @@ func (b *baseline) reserves(n int, c engine.Choice) bool {
 // NewRun returns the run that follows a script's steps from a fork.
 func NewRun(from sim.Fork, steps []sim.Event) *Run {
 	r := newFreeRun(from)
-	r.SetConditions(sim.Conditions{})
+	r.SetConditions(sim.Conditions{}) // the script has all requests and losses
 	r.script = &baseline{steps: steps, forks: []*sim.Fork{&from}}
 	r.phase = following
 	return &r
@@ -74,17 +74,23 @@ func (r *Run) followScript() bool {
 
 		// A step outside simulated time restarts all timers, so it must not interrupt a wait for one.
 		waitsForTimer := isInput && r.Point.Timing.Timed() && !after.Point.Timing.Timed()
-		if (!waitsForTimer && r.catchUp(before, after)) || (isInput && r.waitFor(before)) {
+		if !waitsForTimer && r.catchUp(before, after) {
 			return true
 		}
 
+		// An input waits for the requests that precede it in the script, which shifts all later steps.
 		if isInput {
+			if r.waitFor(before) {
+				return true
+			}
 			r.Lag = max(r.Lag, r.Now()-after.Now())
 		}
 		if r.repeat(before, after, isInput) {
 			return true
 		}
 	}
+
+	// The script has no steps left, but requests that it had finished may still be open here.
 	return r.waitFor(r.script.after(r.moment.position))
 }
 
@@ -93,8 +99,10 @@ func (r *Run) isReserved(c engine.Choice) bool {
 	if !r.script.reserves(r.moment.position, c) {
 		return false
 	}
+
 	c.Verb = engine.DeliverMsg
-	return r.World().Twins()[c] < 2
+	copiesInFlight := r.World().Twins()[c]
+	return copiesInFlight < 2
 }
 
 // maxCatchUpSteps bounds the steps at one moment, since two nodes may answer each other for ever.

@@ -38,12 +38,13 @@ type horizon struct {
 	atLeast  time.Duration // likewise, but whatever the clients do
 }
 
+// newSide returns a side at the origin, without inputs. Its first requests are those that are pending there.
 func (x *experiment) newSide() *side {
 	s := &side{Run: x.origin, of: x}
 	s.calls = nil
 	for _, op := range s.World().History().AllPending() {
 		c := engine.Choice{Verb: engine.CallOp, From: op.Client, Kind: op.Name, Key: strings.Join(op.Args, " ")}
-		s.calls = append(s.calls, call{callKey{opID: op.ID}, c, op.ID})
+		s.calls = append(s.calls, call{key: callKey{opID: op.ID}, choice: c, opID: op.ID})
 	}
 	s.extendTrail()
 	return s
@@ -75,18 +76,21 @@ func (s *side) playTo(h horizon) {
 // the horizon.
 func (s *side) advance(h horizon) bool {
 	next, hasStep, isNeeded := s.peek(h)
+	precedesStep := func(m moment) bool { return !hasStep || next.moment.isAfter(m) }
+
 	if len(s.inputs) > 0 {
 		in := &s.inputs[0]
-		isDue := !hasStep || next.moment.isAfter(in.at)
-		if isDue && (!hasStep || !s.waitsFor(in)) {
+		isDue := precedesStep(in.at)
+		mustWait := isDue && hasStep && s.waitsFor(in)
+		if isDue && !mustWait {
 			s.takeInput(in)
 			return true
 		}
-		isNeeded = true
+		isNeeded = true // the horizon cuts off no input
 	}
 
 	// The conditions change at the end of the line, and with them perhaps the next step.
-	if !s.isPastLine && (!hasStep || next.moment.isAfter(s.of.end)) {
+	if !s.isPastLine && precedesStep(s.of.end) {
 		s.isPastLine = true
 		return true
 	}
@@ -105,15 +109,20 @@ func (s *side) peek(h horizon) (next Run, hasStep, isNeeded bool) {
 	if next.continueScript() {
 		return next, true, next.moment.position <= h.position
 	}
+
+	// The script is over, so the step is the scheduler's.
 	s.Run = next
 	s.applyConditions()
 
 	next = s.Run
 	isBusy := s.isBusy(h.requests)
 	hasStep = next.stepFreely(isBusy)
+
+	// Once the covered requests have ended, their messages may still arrive, but no further request begins.
 	isRequest := next.Point.Choice.Verb == engine.CallOp
-	goesOn := s.isSettling() || next.moment.time <= h.until
-	return next, hasStep, h.playsOn && (isBusy || next.moment.time < h.atLeast || (goesOn && !isRequest))
+	isWindingDown := !isRequest && (s.isSettling() || next.moment.time <= h.until)
+	isTooEarlyToStop := next.moment.time < h.atLeast
+	return next, hasStep, h.playsOn && (isBusy || isWindingDown || isTooEarlyToStop)
 }
 
 // applyConditions gives the scheduler the settings that it has in the user's run at this moment.
@@ -122,11 +131,16 @@ func (s *side) applyConditions() {
 	if s.isPastLine {
 		s.Settings = x.present
 		s.SetConditions(x.after)
-		s.Clients = s.Clients || (x.during.Clients && len(s.calls) < len(x.own.calls))
+
+		// Even if the user has since switched the clients off, this side gets as many requests as the user's.
+		lacksRequests := x.during.Clients && len(s.calls) < len(x.own.calls)
+		s.Clients = s.Clients || lacksRequests
 		return
 	}
 
 	s.SetConditions(x.during)
+
+	// The seed and the latency are those of the user's next step, or else of the last one.
 	trail := x.own.trail
 	i := sort.Search(len(trail)-1, func(i int) bool { return trail[i].at.isAfter(s.moment) })
 	if timing := trail[i].point.Timing; timing.Timed() {
@@ -144,7 +158,7 @@ func (s *side) isBusy(n int) bool {
 
 	return slices.ContainsFunc(pending, func(op *engine.Op) bool {
 		i := slices.IndexFunc(s.calls, func(c call) bool { return c.opID == op.ID })
-		isCovered := i < n || s.calls[i].key.opID == ""
+		isCovered := i < n || s.calls[i].key.opID == "" // those of the user and the script always count
 		return isCovered && s.isInProgress(op)
 	})
 }
@@ -170,6 +184,7 @@ func (s *side) takeInput(in *input) {
 	if s.catchUpByHand(in) {
 		return
 	}
+
 	if s.inputWaited > 0 && s.phase == free {
 		s.epoch = max(s.epoch, s.Now()-in.at.time) // later inputs keep their distance from this one
 	}
@@ -179,19 +194,12 @@ func (s *side) takeInput(in *input) {
 	isTaken := false
 	switch in.kind {
 	case delayInput:
-		match, err := s.World().Match(in.before.World(), in.choice)
-		if s.World().SentAt(in.choice) >= 0 { // Match refuses a message whose receiver is down
-			match, err = in.choice, nil
-		}
-		if err != nil {
-			s.lacksFault = true
-			return
-		}
-		s.Delayed = s.Delayed.With(match)
+		s.repeatDelay(in)
 		return
 	case queuedInput:
 		isTaken = s.Inject(in.choice, s.Now(), true)
-		s.noteCall(callKey{inputStep: -1 - len(s.inputs)}, in.choice, isTaken)
+		key := callKey{inputStep: -1 - len(s.inputs)} // it has no step, so it is counted from the end of the queue
+		s.noteCall(key, in.choice, isTaken)
 	default:
 		isTaken = s.repeatStep(in)
 	}
@@ -204,11 +212,27 @@ func (s *side) takeInput(in *input) {
 	}
 }
 
+// repeatDelay delays the counterpart of a message that the user has delayed.
+func (s *side) repeatDelay(in *input) {
+	if isInFlight := s.World().SentAt(in.choice) >= 0; isInFlight { // Match would refuse it if its receiver is down
+		s.Delayed = s.Delayed.With(in.choice)
+		return
+	}
+
+	match, err := s.World().Match(in.before.World(), in.choice)
+	if err != nil {
+		s.lacksFault = true
+		return
+	}
+	s.Delayed = s.Delayed.With(match)
+}
+
 // catchUpByHand delivers a message that the user's run lacks, if the user has picked every step of that run.
 // Otherwise a dropped message would not arrive without the drop either.
 func (s *side) catchUpByHand(in *input) bool {
 	isByHand := s.script == nil && in.after != nil && !in.after.Point.Timing.Timed()
-	if !isByHand || !s.CatchUp(in.before, in.after, func(engine.Choice) bool { return false }) {
+	reservesNothing := func(engine.Choice) bool { return false }
+	if !isByHand || !s.CatchUp(in.before, in.after, reservesNothing) {
 		return false
 	}
 	s.extendTrail()
@@ -221,6 +245,8 @@ func (s *side) repeatStep(in *input) bool {
 	if c.Verb == engine.CallOp {
 		c = s.RedirectCall(in.after)
 	}
+
+	// What follows the step has to get the same random latencies as in the user's run.
 	if p.Timing.Timed() && s.phase == free {
 		s.Adopt(p.Timing)
 	}
@@ -238,6 +264,8 @@ func (s *side) repeatStep(in *input) bool {
 func pairSteps(left, right []visit) (steps [][2]*timeline.Point) {
 	for {
 		steps = append(steps, [2]*timeline.Point{left[0].point, right[0].point})
+
+		// As in a merge, the side with the earlier next step moves. On a tie, both do.
 		movesLeft, movesRight := len(left) > 1, len(right) > 1
 		if movesLeft && movesRight {
 			movesLeft = !left[1].at.isAfter(right[1].at)

@@ -216,7 +216,9 @@ func (p *pair) findDamage(pronoun string) (text string, mayShow bool) {
 		waitsAnyway := slices.ContainsFunc(was.Waits, func(o progress.Wait) bool { return o.Node == wait.Node })
 		if !wait.CanFinish && !waitsAnyway {
 			node := nameNode(w, engine.NodeID(wait.Node))
-			return joinSentences(with+node+" still waits to "+wait.Goal+wait.Hindrance, wait.Obstacle), !wait.IsPassive && wait.Obstacle != ""
+			text = joinSentences(with+node+" still waits to "+wait.Goal+wait.Hindrance, wait.Obstacle)
+			mayShow = !wait.IsPassive && wait.Obstacle != ""
+			return text, mayShow
 		}
 	}
 
@@ -260,6 +262,7 @@ func (p *pair) describeSlowdown(pronoun string) string {
 		return ""
 	}
 
+	// Each timeout of the base cancels one of the same node. At least one remains.
 	for _, node := range others {
 		if i := slices.Index(nodes, node); i >= 0 {
 			nodes = slices.Delete(nodes, i, i+1)
@@ -272,7 +275,9 @@ func (p *pair) describeSlowdown(pronoun string) string {
 func (s *side) listTimeouts() (nodes []engine.NodeID) {
 	sys := s.World().System()
 	for _, v := range s.trail[1:] {
-		if c := v.point.Choice; c.Verb == engine.FireTimer && sys.Role(c.From).Timer(c.Kind).Bar {
+		c := v.point.Choice
+		endsAttempt := c.Verb == engine.FireTimer && sys.Role(c.From).Timer(c.Kind).Bar // only such timers are drawn as bars
+		if endsAttempt {
 			nodes = append(nodes, c.From)
 		}
 	}

@@ -39,6 +39,8 @@ func Missing(w *engine.World, calls []engine.Choice) []engine.Choice {
 		}
 	}
 
+	// A useful question has a write, and then a competing write if there are ballots, or else a read.
+	// Each planned call fills at most one of these two places.
 	given := len(planned)
 	unmatched := slices.Clone(planned)
 	for _, writes := range []bool{true, HasBallots(p)} {

@@ -134,19 +134,12 @@ func (l *Lecture) Publish(r *runview.Run, projector Projector) error {
 	if l == nil || r == nil || r.IsCovered() || r.Record.Text() == "" {
 		return nil
 	}
+
 	newRun := l.recording != r.Record
 	if newRun {
-		l.recording, l.sent, l.cards = r.Record, 0, nil
-		l.polls, l.counts, l.revealed = map[*script.Entry]int{}, map[*script.Entry][]int{}, map[*script.Entry]bool{}
+		l.startRun(r)
 	}
-	points, at := r.Time.Line(), r.Time.Cursor()
-	event := live.Event{At: r.Record.ID(at), End: r.Record.ID(points[len(points)-1]), Labels: at.World.System().Labels()}
-	for _, q := range r.Questions() {
-		if r.Answers[q] > 0 {
-			l.ShowVotes(q)
-		}
-		event.Told = append(event.Told, live.Told{Answer: r.Answers[q], Counts: l.counts[q]})
-	}
+	event := l.describePosition(r)
 
 	shown := projector.Exhibit()
 	viewKey := ""
@@ -157,14 +150,18 @@ func (l *Lecture) Publish(r *runview.Run, projector Projector) error {
 
 	pair := projector.Pairing()
 	event.Beside = l.describePairing(r, pair)
-	event.Ask, event.Asked = l.updatePoll(r), r.Question() != nil
+	event.Ask = l.updatePoll(r)
+	event.Asked = r.Question() != nil
 	event.Seen = event.Asked && !r.Withholds()
+
 	text := l.takeUnsentText(r)
 	if text == "" && viewKey == l.lastView && reflect.DeepEqual(event, l.lastEvent) {
 		return nil
 	}
 	l.lastEvent = event
 	l.lastView = viewKey
+
+	// The remaining fields are sent only once, so they are no part of the comparison above.
 	event.Text = text
 	if newRun {
 		event.Run = cmp.Or(r.Name, "run")
@@ -172,12 +169,37 @@ func (l *Lecture) Publish(r *runview.Run, projector Projector) error {
 	event.Right = l.takeRevealedAnswers(r)
 	err := l.config.Feed.Put(event)
 	l.publishCard(r, shown, pair, event.Ask)
+
 	wasFailing := l.failing
 	l.failing = err != nil
 	if wasFailing {
 		return nil
 	}
 	return err
+}
+
+// startRun forgets what has been sent about the previous run.
+func (l *Lecture) startRun(r *runview.Run) {
+	l.recording = r.Record
+	l.sent = 0
+	l.cards = nil
+	l.polls = map[*script.Entry]int{}
+	l.counts = map[*script.Entry][]int{}
+	l.revealed = map[*script.Entry]bool{}
+}
+
+// describePosition returns an event with the presenter's step and answers. An answer makes the votes public.
+func (l *Lecture) describePosition(r *runview.Run) live.Event {
+	points, at := r.Time.Line(), r.Time.Cursor()
+	event := live.Event{At: r.Record.ID(at), End: r.Record.ID(points[len(points)-1]), Labels: at.World.System().Labels()}
+
+	for _, q := range r.Questions() {
+		if r.Answers[q] > 0 {
+			l.ShowVotes(q)
+		}
+		event.Told = append(event.Told, live.Told{Answer: r.Answers[q], Counts: l.counts[q]})
+	}
+	return event
 }
 
 // updatePoll opens a poll on the script's open question and returns its number. If there is no

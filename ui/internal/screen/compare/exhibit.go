@@ -42,6 +42,7 @@ func (c *Comparison) Exhibit(f *runview.Frame) *exhibit.Exhibit {
 		case f.RunNames != nil:
 			panel.Title = f.RunNames[i]
 		case c.inFog:
+			// The text would tell more than the node knows.
 		case contrast.Question != "":
 			panel.Text = "Answer: " + answer.Word + ". " + answer.Why
 		case c.view.View[i].Covered == 0:
@@ -52,8 +53,10 @@ func (c *Comparison) Exhibit(f *runview.Frame) *exhibit.Exhibit {
 	return e
 }
 
-// describeRun returns the picture of run i. A list of differences only replaces networks that do not fit.
+// describeRun returns the picture of run i for an export. Where the screen lists differences for lack of room,
+// the export has the network.
 func (c *Comparison) describeRun(f *runview.Frame, i int, kind pictureKind) exhibit.Panel {
+	// An export offers no choices, and is drawn at another size, so it must not share the screen's caches.
 	v := c.view.View[i]
 	v.Rows = nil
 	v.Cache = &pane.Cache{}
@@ -66,7 +69,8 @@ func (c *Comparison) describeRun(f *runview.Frame, i int, kind pictureKind) exhi
 	case histories:
 		return exhibit.OfHistory(f.Run.History(c.historyView(f, i)))
 	case stateGrids:
-		return exhibit.Panel{At: v.Point, IsGrid: !c.inFog && !v.Held, Draw: func(on *canvas.Canvas) { pane.Cluster(on, &v) }}
+		hidesNothing := !c.inFog && !v.Held // only then may a figure draw a grid of its own
+		return exhibit.Panel{At: v.Point, IsGrid: hidesNothing, Draw: func(on *canvas.Canvas) { pane.Cluster(on, &v) }}
 	}
 	return exhibit.OfNetwork(v.Point, c.networkOf(i), *f.Run.NetworkView(&v))
 }

@@ -148,9 +148,11 @@ func (o *Outcome) drawFaults(c *canvas.Canvas) {
 		w /= 2
 	}
 
-	for i, fault := range faults[:min(len(faults), 2*h)] {
-		cell := c.In(canvas.Rect{X: i / h * w, Y: i % h, W: w, H: 1})
-		if rest := len(faults) - i; i == 2*h-1 && rest > 1 {
+	capacity := 2 * h
+	for i, fault := range faults[:min(len(faults), capacity)] {
+		column, row := i/h, i%h
+		cell := c.In(canvas.Rect{X: column * w, Y: row, W: w, H: 1})
+		if rest := len(faults) - i; i == capacity-1 && rest > 1 {
 			cell.Text(1, 0, fmt.Sprintf("and %d more", rest), canvas.Muted)
 			break
 		}

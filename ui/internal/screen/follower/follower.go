@@ -95,19 +95,21 @@ func (f *Follower) InSync() bool {
 
 // CatchUp goes to the presenter's step and applies their labels and revealed answers.
 func (f *Follower) CatchUp() tea.Cmd {
-	branched := f.showsMirror() && f.mirror.Left() != f.mirror.Time.Cursor()
+	hasOwnBranch := f.showsMirror() && f.mirror.Left() != f.mirror.Time.Cursor()
 	if err := f.seekPresenter(); err != nil {
 		return f.host.Notify(fmt.Sprintf(msgCannotShow, show.Clean(err.Error())))
 	}
 	f.host.SetStatus(f.describeConclusion())
-	if branched {
+	if hasOwnBranch {
 		f.host.SetStatus(msgBranchKept)
 	}
+
 	r, lecture := f.mirror, &f.lecture
 	if r.Time.Cursor().World.System().Labels() != lecture.Labels {
 		r.Relabel(lecture.Labels)
 	}
 	r.Led(lecture.Asked, lecture.Seen)
+
 	questions := r.Questions()
 	for i, result := range lecture.Told[:min(len(lecture.Told), len(questions))] {
 		r.View.Counts[questions[i]] = result.Counts
@@ -115,9 +117,10 @@ func (f *Follower) CatchUp() tea.Cmd {
 			unmaskQuestion(questions[i], revealed)
 		}
 		if result.Answer > 0 {
-			r.Settle(questions[i], cmp.Or(f.votes[i], result.Answer))
+			r.Settle(questions[i], cmp.Or(f.votes[i], result.Answer)) // the student gets feedback on their own vote
 		}
 	}
+
 	if err := f.mirrorComparison(); err != nil {
 		return f.host.Notify(fmt.Sprintf(msgCannotShow, show.Clean(err.Error())))
 	}

@@ -103,6 +103,7 @@ func (s *Screen) Draw(window *canvas.Canvas) {
 	s.host.DrawStatusBar(window, bar)
 }
 
+// drawDecision draws the title, the picture, the text and, until the user has decided, the numbered options.
 func (s *Screen) drawDecision(c *canvas.Canvas) {
 	w, h := c.Size()
 	top := s.drawTitle(c, w)
@@ -112,14 +113,18 @@ func (s *Screen) drawDecision(c *canvas.Canvas) {
 		options = s.round.Current.Options
 	}
 	lines := widget.WrapParagraphs(s.paragraphs(), min(w-2, maxTextWidth))
-	picture := canvas.Rect{Y: top, W: w, H: min(maxPictureRows, h-top-max(textRows, len(lines)+len(options)))}
+	neededRows := len(lines) + len(options)
+
+	// The text has at least textRows, so that the picture rarely changes its size.
+	picture := canvas.Rect{Y: top, W: w, H: min(maxPictureRows, h-top-max(textRows, neededRows))}
 	if s.showsHistory() {
 		cells.Draw(c.In(picture), s.round.Current.History().Place(cells.Ruler, w, picture.H), nil)
 	} else {
 		terminal.Draw(c.In(picture), s.network.Layout(s.networkView(), w, picture.H))
 	}
+
 	y := picture.Y + picture.H
-	if len(lines)+len(options) < textRows {
+	if neededRows < textRows { // there is room for a blank line
 		y++
 	}
 	y = widget.DrawLines(c, y, lines)

@@ -234,10 +234,12 @@ func (s *Screen) Update(msg tea.Msg) (cmd tea.Cmd, handled bool) {
 		}
 		return nil, true
 	}
+
 	elapsed, ok := s.clock.Receive(msg)
 	s.shownFor += elapsed
 	switch {
 	case !ok || s.shownFor < stepTime:
+		// The next step is not due.
 	case s.isAtEnd():
 		s.pause()
 	default:

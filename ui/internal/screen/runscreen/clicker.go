@@ -98,7 +98,8 @@ func (s *Screen) clicksByMoments() bool {
 	return r.Timed() && s.mode == nil && !s.config.Follower.HasStarted() && !r.Asks() && !r.AsksLater()
 }
 
-// Advance is Forward for a clicker.
+// Advance handles a clicker's forward button. It goes to the next stop of the lecture's entry, to its
+// summary or comparison, and then to the next entry.
 func (s *Screen) Advance() tea.Cmd {
 	if s.isInExperiment() {
 		return s.advanceInExperiment()
@@ -113,17 +114,19 @@ func (s *Screen) Advance() tea.Cmd {
 	case clickContrast:
 		return s.showContrast()
 	}
+
 	switch {
 	case s.playlist.Next() != nil:
 		return s.moveInPlaylist(1)
 	case len(s.playlist.Scenes) > 1:
 		return s.Notify(msgLectureOver)
 	}
+
 	end := action.Result{Kind: action.ScriptOver, Text: msgLectureOver}
 	return s.Notify(cmp.Or(s.describeUnfinished(end), s.describeResult(end)))
 }
 
-// Retreat undoes Advance.
+// Retreat handles a clicker's back button. It closes a comparison or a summary, or else goes to the previous stop.
 func (s *Screen) Retreat() tea.Cmd {
 	if s.outcome() != nil {
 		return s.CloseMode()
@@ -138,6 +141,8 @@ func (s *Screen) Retreat() tea.Cmd {
 	case clickContrast:
 		return tea.Batch(s.Notify(""), s.CloseMode())
 	}
+
+	// The stop before the start of an entry is the end of the previous one.
 	return tea.Batch(s.moveInPlaylist(-1), s.playToEnd(s.showLastFrame))
 }
 
@@ -153,11 +158,14 @@ func (s *Screen) showLastFrame() {
 	}
 }
 
+// advanceToStop goes to where a clicker pauses next: a step that the entry lists, a guided scenario's next
+// move, a key moment or a note.
 func (s *Screen) advanceToStop() tea.Cmd {
 	r, stops := s.run, s.listedStops()
 	next, _ := slices.BinarySearch(stops, r.Time.Cursor().Step+1)
+
 	switch {
-	case s.suspended != nil:
+	case s.suspended != nil: // a run of the model checker has replaced the entry
 		return s.forwardInFoundRun()
 	case next < len(stops):
 		if s.askPendingQuestion() || s.revealPoll() {
@@ -182,7 +190,7 @@ func (s *Screen) advanceToStop() tea.Cmd {
 func (s *Screen) revealPoll() bool {
 	lecture := s.config.Lecture
 	question := s.run.Question()
-	if lecture.Counts()[question] != nil {
+	if showsVotes := lecture.Counts()[question] != nil; showsVotes {
 		return s.run.Tell()
 	}
 	return lecture.ShowVotes(question)
@@ -235,14 +243,22 @@ func (s *Screen) moveWithinEntry(move func() tea.Cmd) tea.Cmd {
 // advanceInScript reveals a question and its answer before passing it, and takes default steps off the script.
 func (s *Screen) advanceInScript() tea.Cmd {
 	r := s.run
-	if s.askPendingQuestion() || (r.IsCovered() && r.Question() != nil && r.RevealNext()) || s.RevealAnswer() {
+	if s.askPendingQuestion() {
 		return s.Notify("")
 	}
-	if at := r.Time.Cursor(); r.Left() != at && r.Time.Next() == nil && !s.config.Follower.InSync() && r.Question() == nil {
+	coversQuestion := r.IsCovered() && r.Question() != nil
+	if (coversQuestion && r.RevealNext()) || s.RevealAnswer() {
+		return s.Notify("")
+	}
+
+	at := r.Time.Cursor()
+	isAtEndOfDetour := r.Left() != at && r.Time.Next() == nil
+	if isAtEndOfDetour && !s.config.Follower.InSync() && r.Question() == nil {
 		if result, _ := r.Autoplay(); r.Time.Cursor() != at {
 			return s.Notify(s.describeResult(result))
 		}
 	}
+
 	if s.isSceneOver() && s.playlist.Next() != nil {
 		return s.moveInPlaylist(1)
 	}

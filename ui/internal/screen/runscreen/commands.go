@@ -35,12 +35,17 @@ func (c *commands) runCommand(line string) prompt.Result {
 	case "quit", "exit":
 		return prompt.Result{Cmd: c.screen.leave()}
 	}
+
 	before := c.run.Time.Cursor()
 	status, problem := c.run.Say(line)
-	if problem == "" && (status != "" || c.run.Time.Cursor().Step < before.Step) { // there is something to look at
+	hasSomethingToShow := status != "" || c.run.Time.Cursor().Step < before.Step
+	if problem == "" && hasSomethingToShow {
 		c.Pause()
 	}
-	if call, err := engine.ParseChoice(line); problem == "" && err == nil && call.Verb == engine.CallOp {
+
+	call, err := engine.ParseChoice(line)
+	isRequest := err == nil && call.Verb == engine.CallOp
+	if problem == "" && isRequest {
 		status = putUserFirst(c.run, before.State().Spell(call), status)
 	}
 	return prompt.Result{Status: status, Problem: problem, EndsBatch: isFalseExpectation(line, before)}

@@ -66,6 +66,7 @@ func (f *frame) describeView() *exhibit.Exhibit {
 	return e
 }
 
+// describeMainPane returns what the main pane shows, for an export or a live lecture.
 func (f *frame) describeMainPane(v *pane.View) exhibit.Panel {
 	p := f.plan
 	kind := p.mainView
@@ -96,7 +97,7 @@ func (f *frame) describeMainPane(v *pane.View) exhibit.Panel {
 // Shoot captures the screen without its controls.
 func (s *Screen) Shoot(into *canvas.Shot) {
 	defer func(was bool) { s.isAnimation = was }(s.isAnimation)
-	s.isAnimation = true
+	s.isAnimation = true // the frames of an animation have no controls
 	s.PrepareFrame()
 
 	w, h := s.host.Size()

@@ -18,6 +18,7 @@ func (c *commands) findMatch(by int) tea.Cmd {
 	r := c.run
 	search := &textSearch{run: r.Session, line: r.Time.Line(), from: r.Time.Cursor().Step, by: by}
 
+	// A second player searches the rest of the script, so that the run itself moves only if there is a match.
 	isLed := c.plan.layers.readOnly || c.config.Follower.HasStarted()
 	if !isLed && !r.Quizzing && r.Coming() != nil && r.Player.At().On(search.line) {
 		search.ahead = script.NewPlayer(r.Script, r.Time.Start().State())
@@ -53,7 +54,7 @@ type textSearch struct {
 func (s *textSearch) advance() (status string, done bool) {
 	isAtEnd := s.searched == len(s.line) || (s.by > 0 && s.from+s.searched == len(s.line)-1)
 	switch {
-	case s.isFound:
+	case s.isFound: // in the unplayed part of the script, which the run now has to play
 		s.run.Jump(s.run.Player.At())
 		s.run.Follow()
 		s.moves--
@@ -66,7 +67,7 @@ func (s *textSearch) advance() (status string, done bool) {
 	}
 
 	s.searched++
-	p := s.line[(s.from+s.by*s.searched+len(s.line))%len(s.line)]
+	p := s.line[(s.from+s.by*s.searched+len(s.line))%len(s.line)] // wraps around in both directions
 	if !showsQuery(s.run, p) {
 		return "", false
 	}
@@ -74,7 +75,8 @@ func (s *textSearch) advance() (status string, done bool) {
 	return "", true
 }
 
-// lookAhead plays one more entry of the script.
+// lookAhead plays one more entry on the search's own player. Once that has caught up with the run's player,
+// it looks for the text, and counts the moves that the run would need to get there.
 func (s *textSearch) lookAhead() {
 	next := s.ahead.Upcoming()
 	s.hasCaughtUp = s.hasCaughtUp || next == s.run.Player.Upcoming()

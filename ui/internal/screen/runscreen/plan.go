@@ -201,7 +201,8 @@ func (p *plan) chooseMoment(in *situation) (m *moments.Moment, replacesStep bool
 	return nil, false // a lecturer's script is about each step's own action
 }
 
-// adaptMoment words the frame's key moment for the user who has caused it, or who has had it found.
+// adaptMoment adapts the caption of a key moment: it addresses the user who has injected a fault, and states
+// the violation at the end of a counterexample.
 func (p *plan) adaptMoment(in *situation) {
 	v := &p.view
 	if !v.ForViewer && in.isOwnFault(v.Moment) {

@@ -57,28 +57,36 @@ func (s *save) promptCopy(hint string) tea.Cmd {
 	return s.promptFile(document.SuggestName(cmp.Or(s.run.Header().Title, s.run.Name), document.Extension), hint)
 }
 
+// promptFile asks where to save the run.
 func (s *save) promptFile(suggestion, hint string) tea.Cmd {
 	if s.run.Record.Wrong != nil {
 		hint = s.run.Recorded()
 	}
-	return s.host.OpenPrompt(prompt.Prompt{Label: "save as ", Value: suggestion, Suggested: true, Hint: hint, Submit: func(file string) prompt.Result {
+
+	submit := func(file string) prompt.Result {
 		if file != suggestion {
 			file = clip.WithExtension(file, "synod")
 		}
-		switch path := store.Typed(file); {
-		case file == "":
-			return prompt.Result{Problem: "a file needs a name"}
-		case document.IsAutomatic(path):
-			return prompt.Result{Problem: "old files in that folder are deleted; name a file in another folder"}
-		case clip.IsExportName(path) && !s.run.Document.IsAt(path):
-			return prompt.Result{Problem: s.host.Expand(fmt.Sprintf(msgExportName, clip.Extension(path)))}
-		case s.update == nil || !s.run.Document.IsAt(path):
-			return s.writeCopy(file)
-		case s.run.Document.HasChangedOnDisk():
-			return prompt.Result{Cmd: s.askAboutChange()}
-		}
-		return s.writeInPlace()
-	}})
+		return s.writeTo(file)
+	}
+	return s.host.OpenPrompt(prompt.Prompt{Label: "save as ", Value: suggestion, Suggested: true, Hint: hint, Submit: submit})
+}
+
+// writeTo updates the run's own file in place if it can, and writes a copy under any other name.
+func (s *save) writeTo(file string) prompt.Result {
+	switch path := store.Typed(file); {
+	case file == "":
+		return prompt.Result{Problem: "a file needs a name"}
+	case document.IsAutomatic(path):
+		return prompt.Result{Problem: "old files in that folder are deleted; name a file in another folder"}
+	case clip.IsExportName(path) && !s.run.Document.IsAt(path):
+		return prompt.Result{Problem: s.host.Expand(fmt.Sprintf(msgExportName, clip.Extension(path)))}
+	case s.update == nil || !s.run.Document.IsAt(path):
+		return s.writeCopy(file)
+	case s.run.Document.HasChangedOnDisk():
+		return prompt.Result{Cmd: s.askAboutChange()}
+	}
+	return s.writeInPlace()
 }
 
 // askAboutChange asks what to do with a file that another program has changed since it was opened.
@@ -121,8 +129,11 @@ func (s *save) writeCopy(file string) prompt.Result {
 	if err := s.host.SaveFile(file, text); err != nil {
 		return prompt.Reject(err)
 	}
+
 	status := fmt.Sprintf(msgSavedCopy, shellword.QuotePath(file))
-	if d := &s.run.Document; s.update != nil && s.update.NeedsCopy && !s.update.IsEmpty {
+	editsOriginal := s.update != nil && s.update.NeedsCopy && !s.update.IsEmpty
+	if editsOriginal {
+		d := &s.run.Document
 		outcome := " has your edits too."
 		if d.HasChangedOnDisk() {
 			outcome = " has changed on disk, so only the copy has your edits."
@@ -131,10 +142,12 @@ func (s *save) writeCopy(file string) prompt.Result {
 		}
 		status = "Saved " + file + ". " + show.Clean(d.Path) + outcome
 	}
+
 	if s.config.Browser {
 		s.run.MarkSaved()
 		return prompt.Result{Status: fmt.Sprintf(msgDownloaded, file)}
 	}
+
 	s.discardDraft()
 	s.run.Document = document.Created(store.Typed(file), []byte(text), s.run.Time.Start().State(), s.run.Changes())
 	s.noteSaved()

@@ -461,8 +461,11 @@ func (s *Screen) OpenCluster(src *script.Script, name, at string, settings sim.S
 	if err := s.open(src, name, at); err != nil {
 		return err
 	}
+
 	r := s.run
-	r.Sim.Settings, r.Unscripted, s.playing = settings, src.Choices() == 0, true
+	s.playing = true
+	r.Sim.Settings = settings
+	r.Unscripted = src.Choices() == 0
 	r.Source = src
 	r.RunOn()
 	return nil

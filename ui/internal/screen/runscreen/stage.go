@@ -59,12 +59,18 @@ func (p *plan) arrangeStage(in *situation, rows int) {
 	}
 	p.SplitPresenter(rows, narration, p.zoomed)
 
-	e := padded
-	if (!p.grid || p.hasHistory) && p.mainView == pictureView {
-		e = bare
+	border := padded
+	if p.showsNetworkOrHistory() {
+		border = bare
 	}
-	p.place(p.mainView, p.Main, e)
+	p.place(p.mainView, p.Main, border)
 	p.place(textPane, p.Narration, bare)
+}
+
+// showsNetworkOrHistory reports whether the main view is a picture other than the state grid.
+func (p *plan) showsNetworkOrHistory() bool {
+	showsStateGrid := p.grid && !p.hasHistory
+	return p.mainView == pictureView && !showsStateGrid
 }
 
 // chooseStageText decides how much of the author's text the stage shows, and highlights its subject.
@@ -98,7 +104,7 @@ const bigNarrationRows = 2 + canvas.LettersHigh
 // measureStage returns how many of the rows the presenter's narration takes.
 func (p *plan) measureStage(in *situation, rows int) int {
 	var minPicture int
-	if (!p.grid || p.hasHistory) && p.mainView == pictureView {
+	if p.showsNetworkOrHistory() {
 		minPicture, _ = p.pictureHeights(in, in.w)
 	} else {
 		minPicture = pane.LeastLines(&p.view, in.w-2)
@@ -113,6 +119,9 @@ func (p *plan) measureStage(in *situation, rows int) int {
 	if p.view.Big {
 		needed = max(needed, bigNarrationRows)
 	}
+
+	// Until the window is resized, the narration keeps the most rows that it has needed, up to a quarter of the
+	// window. Otherwise the picture would jump at every step.
 	if p.stage.W != in.w || p.stage.H != in.h {
 		p.stage = runview.StageRows{W: in.w, H: in.h, Rows: usualNarrationRows}
 	}

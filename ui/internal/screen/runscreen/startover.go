@@ -45,10 +45,13 @@ func (s *Screen) restart() tea.Cmd {
 // user's edits, at a point. It shows the status unless opening has something else to report.
 func (s *Screen) reopenOriginal(at, status string) tea.Cmd {
 	draft, err := s.editedOriginal()
-	switch {
-	case draft != nil:
+	if err != nil {
+		return s.Notify(err.Error())
+	}
+
+	if draft != nil {
 		err = s.openDraft(draft, at)
-	case err == nil:
+	} else {
 		s.host.FinishRun(s.run)
 		err = s.open(s.savedScript(), s.run.Name, at)
 	}

@@ -44,6 +44,7 @@ func (s *setup) openVariant(config engine.Config) (status string, err error) {
 	if old.Unscripted {
 		return s.repeatInputs(config)
 	}
+
 	variant, err := old.Under(config, s.config.Env.Protocols)
 	if err != nil {
 		return "", err
@@ -51,6 +52,7 @@ func (s *setup) openVariant(config engine.Config) (status string, err error) {
 	if variant.Change == "" {
 		return msgNoChange, nil
 	}
+
 	original, err := s.editedOriginal()
 	if err != nil {
 		return "", err
@@ -59,14 +61,18 @@ func (s *setup) openVariant(config engine.Config) (status string, err error) {
 	if err != nil {
 		return "", err
 	}
+
+	// Nothing can fail from here on, so the old run may end.
 	old.Forget()
 	s.host.FinishRun(s.run)
 	r.SetCover(old.Cover())
 	r.Record.Start(variant.Script.Head, r.Player.At(), s.config.Env.Recorder(old.Name))
-	s.run, s.playing = r, false
+	s.run = r
+	s.playing = false
 	if s.screen.mainView == panelView || s.screen.mainView == treeView {
 		s.screen.mainView = pictureView // a panel or a branch may not exist in the variant
 	}
+
 	r.Resume(variant, old.Session)
 	r.Original = original
 	r.Origin = old.Origin

@@ -59,15 +59,17 @@ func (s *Screen) pageDown() tea.Cmd {
 	return s.moveSelection(pageRows)
 }
 
-// advanceInExperiment is Advance for a run of which isInExperiment is true.
+// advanceInExperiment handles page down after a fault in a script. Successive presses play the what-if,
+// compare it with the script, and return to the script.
 func (s *Screen) advanceInExperiment() tea.Cmd {
 	r := s.run
-	switch {
-	case s.outcome() != nil:
-	case r.IsReplaying():
-		return s.playWhatIfToStop()
-	case s.showExperiment():
-		return s.Notify("")
+	if isCompared := s.outcome() != nil; !isCompared {
+		if r.IsReplaying() {
+			return s.playWhatIfToStop()
+		}
+		if s.showExperiment() {
+			return s.Notify("")
+		}
 	}
 
 	// The script may already have been played beyond the point at which the user left it.

@@ -32,5 +32,11 @@ func (r *Run) EndsOnHistory() bool {
 
 // ShowsSummary reports whether a summary replaces the step at the cursor.
 func (r *Run) ShowsSummary() bool {
-	return r.Concluded() != nil || (r.SummaryAt == r.Time.Cursor() && !r.Running && !r.Inputs.PendingAt(r.SummaryAt).LeavesScript)
+	if r.Concluded() != nil {
+		return true
+	}
+
+	// A delay takes no step, but the summary no longer describes the run after it.
+	isPausedAtSummary := r.SummaryAt == r.Time.Cursor() && !r.Running
+	return isPausedAtSummary && !r.Inputs.PendingAt(r.SummaryAt).LeavesScript
 }

@@ -18,12 +18,18 @@ func (r *Run) Histories() []string { return history.Names(r.Time.Start().World.S
 // a second run. An empty name leaves the choice to the script, and else to the latest events.
 func (r *Run) HistoryView(v *pane.View, name string) history.View {
 	view := history.View{
-		At: v.Point, Name: name, Covers: v.Held || v.Covered&pane.CoverObserver != 0, Asks: v.Question() != nil || r.AwaitsPrediction(),
-		Named: v.Subject.Nodes, Speaks: v.Subject.Columns,
+		At:     v.Point,
+		Name:   name,
+		Covers: v.Held || v.Covered&pane.CoverObserver != 0,
+		Asks:   v.Question() != nil || r.AwaitsPrediction(),
+		Named:  v.Subject.Nodes,
+		Speaks: v.Subject.Columns,
 	}
 	if name == "" {
 		view.Name = r.ScriptedHistory()
 	}
+
+	// While the user has to guess what a step does, the history stays just before it.
 	if v.Covered&pane.CoverSentence != 0 && v.Point.Parent != nil {
 		view.At = v.Point.Parent
 	}

@@ -199,15 +199,18 @@ func (r *Run) Refresh() {
 // listChoices fills View.Rows and selects the choice that the script or the scheduler takes next.
 func (r *Run) listChoices() {
 	v, rows := &r.View, r.Rows()
-	v.Rows, r.Browsing = make([]pane.Row, 0, len(rows)+1), false
+	r.Browsing = false
+	v.Rows = make([]pane.Row, 0, len(rows)+1)
 	for _, row := range rows {
 		v.Rows = append(v.Rows, pane.Row(row))
 	}
+
 	v.Selected = max(0, slices.IndexFunc(v.Rows, func(row pane.Row) bool { return row.Scripted }))
 	if next, ok := r.Upcoming(); ok {
 		v.Selected = slices.IndexFunc(v.Rows, func(row pane.Row) bool { return row.Choice == next && !row.Prompt })
-		if v.Selected < 0 {
-			v.Rows, v.Selected = slices.Insert(v.Rows, 0, pane.Row{Choice: next}), 0 // a loss or a request
+		if v.Selected < 0 { // the scheduler's losses and requests are not among the rows
+			v.Rows = slices.Insert(v.Rows, 0, pane.Row{Choice: next})
+			v.Selected = 0
 		}
 	}
 }
@@ -237,14 +240,18 @@ func (r *Run) TrackCursor() {
 // updatePreview computes the effect of the selected choice.
 func (r *Run) updatePreview() {
 	v := &r.View
-	v.Preview, r.previewed = nil, r.SelectedChoice()
+	v.Preview = nil
+	r.previewed = r.SelectedChoice()
+
 	row := v.Row()
 	next, hasNext := r.Upcoming()
-	v.IsSelection = !hasNext || row == nil || row.Prompt || row.Choice != next
+	comesAnyway := hasNext && row != nil && !row.Prompt && row.Choice == next
+	v.IsSelection = !comesAnyway
+
 	if row == nil || row.Blocked != "" {
 		return
 	}
-	if row.Prompt {
+	if row.Prompt { // the user has yet to type the request's arguments
 		r.previewed = r.Sim.Suggest(row.Choice.From, row.Spec)
 	}
 	v.Preview, _ = v.World.Foresee(r.previewed)
@@ -319,7 +326,9 @@ func (r *Run) MoveChoice(by int) {
 
 // HidesSelection reports whether a cluster has nothing to do by itself, and the user has selected no step.
 func (r *Run) HidesSelection() bool {
-	return r.View.IsSelection && !r.Browsing && (r.Timed() || r.IsInWhatIf())
+	// IsSelection means that the selected step would not happen by itself, and Browsing that the user has picked it.
+	runsByItself := r.Timed() || r.IsInWhatIf()
+	return runsByItself && r.View.IsSelection && !r.Browsing
 }
 
 // IsInWhatIf reports whether the script goes on, or has gone on, after a fault of the user.
@@ -379,11 +388,15 @@ func (r *Run) CanGoHome() bool { return r.OutOfSync || r.Origin != "" || r.Wande
 
 // Concluded returns the demonstration whose last step the run is paused at, or nil.
 func (r *Run) Concluded() *playbook.Challenge {
-	switch status := r.Challenge(); {
-	case r.Running:
-	case status.IsJustMet && status.Guided:
+	if r.Running {
+		return nil
+	}
+	if status := r.Challenge(); status.IsJustMet && status.Guided {
 		return status.Challenge
-	case r.Demonstration != nil && r.Coming() == nil && r.Time.Cursor() == r.Player.At() && !r.IsInWhatIf():
+	}
+
+	isAtScriptEnd := r.Coming() == nil && r.Time.Cursor() == r.Player.At()
+	if r.Demonstration != nil && isAtScriptEnd && !r.IsInWhatIf() {
 		return r.Demonstration.Challenge
 	}
 	return nil

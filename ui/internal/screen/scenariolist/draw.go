@@ -50,6 +50,8 @@ func (s *Screen) drawHeader(c *canvas.Canvas) {
 	}
 }
 
+// drawBody draws the topics, the selected topic's items and a preview. The preview is below the lists, or
+// beside them in a wide window.
 func (s *Screen) drawBody(c *canvas.Canvas) {
 	w, h := c.Size()
 	list := canvas.Rect{W: w, H: min(max(minListHeight, h*3/8), h*3/5)}
@@ -127,7 +129,9 @@ func drawCursor(row *canvas.Canvas, isSelected bool) canvas.Style {
 func (s *Screen) drawPreview(window *canvas.Canvas, r canvas.Rect, it *item) {
 	const tall = 28
 	parts := it.describe()
-	c := drawFrame(window, r, parts[0], it.command)
+	title, summary, details := parts[0], parts[1:2], parts[2:]
+
+	c := drawFrame(window, r, title, it.command)
 	w, h := c.Size()
 	y := 0
 	write := func(paragraphs []string, style canvas.Style) {
@@ -139,8 +143,7 @@ func (s *Screen) drawPreview(window *canvas.Canvas, r canvas.Rect, it *item) {
 		}
 	}
 
-	write(parts[1:2], canvas.Plain)
-	details := parts[2:]
+	write(summary, canvas.Plain)
 	if h >= tall {
 		write(details, canvas.Muted)
 		details = nil
@@ -228,11 +231,13 @@ func (s *Screen) formatRow(it *item, width int) string {
 		return it.name + "  " + it.title
 	}
 
-	padding := 0
+	// The names of recordings form a column, which takes at most a fifth of the width.
+	longest := 0
 	for i := range s.all {
 		if s.all[i].recording != nil {
-			padding = max(padding, min(canvas.Width(s.all[i].name), width/5)-canvas.Width(it.name))
+			longest = max(longest, canvas.Width(s.all[i].name))
 		}
 	}
+	padding := max(0, min(longest, width/5)-canvas.Width(it.name))
 	return fmt.Sprintf("%s%*s  %-12s  %s", it.name, padding, "", it.title, it.recording.summary.headline)
 }

@@ -115,14 +115,19 @@ func (s *Screen) summarizeNext() tea.Cmd {
 
 // storeSummary takes the summary of a recording, which may make it match the filter.
 func (s *Screen) storeSummary(done summarized) {
-	done.of.summary, s.isSummarizing = done.summary, false
-	if selected := s.selectedItem(); s.filter != "" {
-		s.setFilter(s.filter)
-		isSelected := func(it item) bool {
-			return selected != nil && it.name == selected.name && it.title == selected.title && it.recording == selected.recording
-		}
-		s.selected = max(0, slices.IndexFunc(s.items, isSelected))
+	done.of.summary = done.summary
+	s.isSummarizing = false
+	if s.filter == "" {
+		return
 	}
+
+	// Filtering again resets the selection, which has to stay on its item.
+	selected := s.selectedItem()
+	s.setFilter(s.filter)
+	isSelected := func(it item) bool {
+		return selected != nil && it.name == selected.name && it.title == selected.title && it.recording == selected.recording
+	}
+	s.selected = max(0, slices.IndexFunc(s.items, isSelected))
 }
 
 // readScript returns the recording's script, or nil if it is damaged.
@@ -154,10 +159,12 @@ func summarizeRecording(path string) *summary {
 	if err != nil {
 		return &summary{title: show.Clean(s.Head.Title), headline: "cannot be played"}
 	}
+
 	player := script.NewPlayer(s, w)
 	for more := true; more && player.At().Step < maxSummarizedSteps; {
 		_, more = player.Next()
 	}
+
 	tree := player.Timeline()
 	line := tree.Line()
 	all := moments.Of(line)
@@ -166,8 +173,9 @@ func summarizeRecording(path string) *summary {
 	for _, m := range all {
 		text += " " + m.Headline
 	}
+
 	steps := s.Choices()
-	if player.Upcoming() == nil {
+	if isComplete := player.Upcoming() == nil; isComplete {
 		steps = len(line) - 1
 	}
 	parts := slices.Concat([]string{show.Steps(steps)}, events)
@@ -177,8 +185,12 @@ func summarizeRecording(path string) *summary {
 	if altered := show.Alterations(w.System()); altered != "" {
 		parts = append(parts, altered)
 	}
-	if title := s.Head.Title; title != "" && s.Head.From == "" && !strings.HasPrefix(title, w.System().Protocol().Title) {
-		parts = slices.Insert(parts, 0, show.Clean(title)) // the user's own title tells runs apart best
+
+	// The user's own title tells runs apart best.
+	title := s.Head.Title
+	isUsersTitle := title != "" && s.Head.From == "" && !strings.HasPrefix(title, w.System().Protocol().Title)
+	if isUsersTitle {
+		parts = slices.Insert(parts, 0, show.Clean(title))
 	}
 	return &summary{
 		title: show.Clean(cmp.Or(s.Head.Title, w.System().Protocol().Title)), headline: strings.Join(append(parts, counts...), " · "),

@@ -100,22 +100,28 @@ func (s *Screen) openOtherProtocols(choose func(protocol string) tea.Cmd) tea.Cm
 	w, h := s.host.Size()
 	area := s.arrange(w, h).menu
 	menu := &overlay.Menu{Title: "more protocols", X: area.X + nameWidth, Y: area.Y}
+
 	var withWarning []keymap.Command
 	for _, p := range s.config.Env.Protocols {
 		var listing playbook.Listing
 		if i := slices.IndexFunc(listings, func(l playbook.Listing) bool { return l.Protocol == p.Name }); i >= 0 {
 			listing = listings[i]
 		}
-		if p.Outside || listing.Name != "" {
+		isFeatured := listing.Name != ""
+		if p.Outside || isFeatured {
 			continue
 		}
-		item := keymap.Command{Name: fmt.Sprintf("%-*s  %s", titleWidth, cmp.Or(listing.Title, p.Title), cmp.Or(listing.Warning, listing.About)), Run: keymap.With(choose, p.Name)}
+
+		title := cmp.Or(listing.Title, p.Title)
+		remark := cmp.Or(listing.Warning, listing.About)
+		item := keymap.Command{Name: fmt.Sprintf("%-*s  %s", titleWidth, title, remark), Run: keymap.With(choose, p.Name)}
 		if listing.Warning == "" {
 			menu.Items = append(menu.Items, item)
 			continue
 		}
 		withWarning = append(withWarning, item)
 	}
+
 	menu.Items = append(menu.Items, withWarning...)
 	return s.host.OpenOverlay(menu)
 }

@@ -110,9 +110,11 @@ func (h Hit) IsClose() bool { return h.Score >= 0.42 }
 func (idx *Index) Rank(query string) (hits []Hit) {
 	keywords := Keywords(query)
 	scores := make([]float64, len(idx.documents))
-	matched := make([]int, len(idx.documents))
+	matched := make([]int, len(idx.documents)) // how many keywords each document has
 	importance := map[string]float64{}
 	total := 0.0
+
+	// A document's score is the mean strength of its matches, weighted by the importance of the keywords.
 	for _, word := range keywords {
 		strengths := idx.matchWord(word)
 		importance[word] = importanceOf(word, strengths) * idx.topicality(word)
@@ -135,7 +137,8 @@ func (idx *Index) Rank(query string) (hits []Hit) {
 		best = max(best, score)
 	}
 
-	hits = slices.DeleteFunc(hits, func(h Hit) bool { return matched[h.Index] < len(keywords) && h.Score < best*minShareOfBest })
+	isWeak := func(h Hit) bool { return matched[h.Index] < len(keywords) && h.Score < best*minShareOfBest }
+	hits = slices.DeleteFunc(hits, isWeak)
 	slices.SortStableFunc(hits, func(a, b Hit) int { return cmp.Compare(b.Score, a.Score) })
 	return hits
 }
