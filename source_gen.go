@@ -32,6 +32,7 @@ import "embed"
 //go:embed engine/script/*.txt
 //go:embed go.mod
 //go:embed go.sum
+//go:embed internal/*/*/*[^t].go
 //go:embed internal/*/*[^s]t.go
 //go:embed internal/*/*[^t].go
 //go:embed main.go
