@@ -14,15 +14,26 @@ import (
 // The condition of a rule must hold wherever its sentence is shown, and keep holding if the rule
 // says so. This is checked along every scenario and lesson, also with each rule toggled, and on
 // random walks with all faults that branch off those runs.
-func TestRuleConditionsHold(t *testing.T) {
+func TestRuleConditionsHold(t *testing.T) { checkRuleConditions(t, 1, 0) }
+
+// A condition that holds at every step says nothing about its own. Only many walks can tell.
+//
+//synod:release
+func TestNoRuleConditionIsVacuous(t *testing.T) {
+	testenv.NeedLong(t, "it takes many random walks")
+	checkRuleConditions(t, 4, 10)
+}
+
+// checkRuleConditions takes a multiple of the usual number of walks. For idle, see enginetest.Reasons.
+func checkRuleConditions(t *testing.T, multiple, idle int) {
 	all := allScripts()
 	for _, p := range testenv.Sample(t, presets.Protocols(), 3) {
 		t.Run(p.Name, func(t *testing.T) {
 			t.Parallel()
-			rc := &reasonChecker{t: t, Reasons: enginetest.Reasons{Tell: appliedRules, Idle: testenv.Pick(0, 10)}} // finding vacuous conditions needs all walks
+			rc := &reasonChecker{t: t, Reasons: enginetest.Reasons{Tell: appliedRules, Idle: idle}}
 			files := slices.DeleteFunc(slices.Clone(all), func(f presets.Preset) bool { return f.Script.Head.Protocol != p.Name })
 			walks := 3 + 30/max(1, len(files)) // more walks per file if there are few files
-			walks = testenv.Pick(2, 4*walks)
+			walks = testenv.Pick(2, multiple*walks)
 			for _, f := range testenv.Sample(t, files, 12) {
 				rc.checkScript(f, walks)
 			}

@@ -97,15 +97,19 @@ func declaredNames(n ast.Node) []*ast.Ident {
 	return nil
 }
 
-// mentions reports whether a node contains one of the identifiers or literals.
-func mentions(root ast.Node, words map[string]bool) bool {
-	for n := range ast.Preorder(root) {
-		if id, ok := n.(*ast.Ident); ok && words[id.Name] {
-			return true
+// mentions reports whether a node contains one of the identifiers or literals. testenv.CheckProperty does
+// not count, because it does the same work in every tier.
+func mentions(root ast.Node, words map[string]bool) (found bool) {
+	ast.Inspect(root, func(n ast.Node) bool {
+		switch n := n.(type) {
+		case *ast.SelectorExpr:
+			return n.Sel.Name != "CheckProperty"
+		case *ast.Ident:
+			found = found || words[n.Name]
+		case *ast.BasicLit:
+			found = found || words[n.Value]
 		}
-		if literal, ok := n.(*ast.BasicLit); ok && words[literal.Value] {
-			return true
-		}
-	}
-	return false
+		return !found
+	})
+	return found
 }

@@ -12,6 +12,8 @@ func TestTierFollowsHelpersAndVariables(t *testing.T) {
 func TestQuick() { other() }
 func TestIndirect() { sweep{}.run() }
 func TestDirect() { os.Getenv("SYNOD_LONG") }
+func TestProperty() { testenv.CheckProperty(other) }
+func TestSizedProperty() { testenv.CheckProperty(func() { print(runs) }) }
 //synod:release
 func TestLongest() { testenv.Long() }
 func (sweep) run() { print(runs) }
@@ -21,7 +23,7 @@ var runs = testenv.Pick(1, 100)
 	if err != nil {
 		t.Fatal(err)
 	}
-	if got, want := fmt.Sprint(sortTests(file.Decls)), "map[long:[TestIndirect TestDirect] release:[TestLongest]]"; got != want {
+	if got, want := fmt.Sprint(sortTests(file.Decls)), "map[long:[TestIndirect TestDirect TestSizedProperty] release:[TestLongest]]"; got != want {
 		t.Errorf("got the tiers %s, want %s", got, want)
 	}
 }
