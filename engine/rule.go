@@ -52,7 +52,7 @@ type Rule struct {
 	// Classic marks a switch that everyone should know. If a protocol has any, its reference lists the
 	// other switches only on request.
 	Classic bool
-	// Prominent makes Headline win over those of other rules in the same step. By default the first wins.
+	// Prominent makes Headline, or else Did, win over those of other rules in the same step. By default the first wins.
 	Prominent bool
 	// Recalls marks a rule about a refusal that carries no reason. The narration adds the sender's reason
 	// from the step in which it refused.

@@ -77,7 +77,7 @@ func (r replica) sendSubtree(to engine.NodeID, m tree, mine, theirs string, fx *
 // it.
 func (r replica) onSwap(from engine.NodeID, m swap, now int64, fx *engine.Effects) replica {
 	if !m.object.Empty() {
-		r = r.storeVersion(entry{key: m.key, since: now, object: m.object}, true, fx)
+		r = r.storeVersion(entry{key: m.key, since: now, object: m.object}, storeNarration{}, fx)
 	}
 	if held := r.ownObject(m.key); m.ask && !held.Equal(m.object) {
 		fx.Why("swap-back", m.key, string(from), held.String())

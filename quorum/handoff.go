@@ -105,7 +105,7 @@ func (r replica) storeTimeoutHints(op *operation, silent []ring.Seat, now int64,
 
 func (r replica) storeHint(op *operation, s ring.Seat, now int64, fx *engine.Effects) replica {
 	held := r.store.lookup(op.key, s.Name)
-	r = r.storeVersion(entry{key: op.key, seat: s.Name, since: now, object: op.object}, false, fx)
+	r = r.storeVersion(entry{key: op.key, seat: s.Name, since: now, object: op.object}, storeNarration{isSilent: true}, fx)
 	if kept := r.store.lookup(op.key, s.Name); fx.Explaining() && !kept.Equal(held) {
 		fx.Because(storedHint{op.id, s.For, kept})
 	}
@@ -178,7 +178,7 @@ func (r replica) sendHandoffs(fx *engine.Effects) replica {
 // onHandoff stores data that another node kept for this one.
 func (r replica) onHandoff(from engine.NodeID, m handoff, now int64, fx *engine.Effects) replica {
 	fx.Fact("handed", m.key, string(from)+" "+m.object.Values())
-	r = r.storeVersion(entry{key: m.key, since: now, object: m.object}, true, fx)
+	r = r.storeVersion(entry{key: m.key, since: now, object: m.object}, storeNarration{}, fx)
 	fx.Why("handoff-arrives", m.key, string(from), valueList(m.object))
 	fx.Send(from, handoffAck(m))
 	return r

@@ -85,7 +85,7 @@ func (r replica) onPull(from engine.NodeID, m pull, fx *engine.Effects) replica 
 func (r replica) onPulled(from engine.NodeID, m pulled, now int64, fx *engine.Effects) replica {
 	for _, e := range m.entries {
 		e.since = now
-		r = r.storeVersion(e, true, fx)
+		r = r.storeVersion(e, storeNarration{}, fx)
 	}
 	return r.finishTransfer(string(from), fx)
 }
@@ -177,7 +177,7 @@ func (r replica) adoptView(v view, fx *engine.Effects) replica {
 		}
 		if owners := before.newReplicas(e.key, v); len(owners) > 0 {
 			r = r.dropEntry(e.key, "")
-			r = r.storeVersion(entry{key: e.key, seat: "for " + string(owners[0]), since: e.since, object: e.object}, false, fx)
+			r = r.storeVersion(entry{key: e.key, seat: "for " + string(owners[0]), since: e.since, object: e.object}, storeNarration{isSilent: true}, fx)
 		}
 	}
 	return r

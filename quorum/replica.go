@@ -13,7 +13,8 @@ import (
 // at once, because creating the version was narrated already.
 func (r replica) onPut(from engine.NodeID, m put, now int64, fx *engine.Effects) replica {
 	explain := from != r.id || (fx.Explaining() && !r.reconcile(r.store.lookup(m.key, m.seat), m.object).Has(m.object))
-	r = r.storeVersion(entry{key: m.key, seat: m.seat, since: now, object: m.object}, explain, fx)
+	narration := storeNarration{isSilent: !explain, coordinator: from, requestID: m.id}
+	r = r.storeVersion(entry{key: m.key, seat: m.seat, since: now, object: m.object}, narration, fx)
 	return r.acknowledgePut(from, m, fx)
 }
 
@@ -29,7 +30,7 @@ func (r replica) acknowledgePut(from engine.NodeID, m put, fx *engine.Effects) r
 func (r replica) onRepairPut(from engine.NodeID, m repairPut, now int64, fx *engine.Effects) replica {
 	fx.Fact("repaired", m.key, m.id+" "+m.object.String())
 	held := r.store.lookup(m.key, m.seat)
-	r = r.storeVersion(entry{key: m.key, seat: m.seat, since: now, object: m.object}, true, fx)
+	r = r.storeVersion(entry{key: m.key, seat: m.seat, since: now, object: m.object}, storeNarration{}, fx)
 	if next := r.store.lookup(m.key, m.seat); fx.Explaining() && !next.Equal(held) {
 		fx.Why("repaired", m.key, string(from), held.String(), next.String(), valueList(held), valueList(next), spaceList(writersAhead(next.Clock, held.Clock)))
 	}
@@ -42,7 +43,7 @@ func (r replica) onRepairPut(from engine.NodeID, m repairPut, now int64, fx *eng
 func (r replica) onGet(from engine.NodeID, m get, fx *engine.Effects) replica {
 	held := r.readObject(m.key, m.seat)
 	if fx.Explaining() && from != r.id {
-		fx.Why("replica-answers", m.key, held.String(), string(from))
+		fx.Why("replica-answers", m.key, held.String(), string(from), string(parseRequest(m.id).client))
 	}
 	fx.Send(from, getReply{m.id, held, m.seat})
 	return r
@@ -64,22 +65,22 @@ func (r replica) readObject(key, seat string) version.Object {
 func (r replica) onGetDigest(from engine.NodeID, m getDigest, fx *engine.Effects) replica {
 	held := r.readObject(m.key, m.seat)
 	if fx.Explaining() {
-		fx.Why("replica-digest", m.key, held.Digest(), string(from))
+		fx.Why("replica-digest", m.key, held.Digest(), string(from), string(parseRequest(m.id).client))
 	}
 	fx.Send(from, digestReply{m.id, held.Digest(), m.seat})
 	return r
 }
 
-// storeVersion merges e into the store, and narrates that if explain is set. Merging is idempotent
-// and commutative, so late and duplicate messages are harmless.
-func (r replica) storeVersion(e entry, explain bool, fx *engine.Effects) replica {
+// storeVersion merges e into the store. Merging is idempotent and commutative, so late and duplicate
+// messages are harmless.
+func (r replica) storeVersion(e entry, narration storeNarration, fx *engine.Effects) replica {
 	held, o := r.store.lookup(e.key, e.seat), e.object
 	next := r.reconcile(held, o)
 	if e.seat == "" {
 		fx.Fact("took", e.key, o.String())
 	}
-	if explain && fx.Explaining() {
-		r.whyStored(e, held, next, fx)
+	if !narration.isSilent && fx.Explaining() {
+		r.whyStored(e, held, next, r.ackRemark(narration), fx)
 	}
 	if r.compareVersions {
 		r.whyTie(held, o, fx)
@@ -124,7 +125,7 @@ func (r replica) reconcile(held, o version.Object) version.Object {
 
 // whyStored explains how the incoming version relates to the stored one, and which vector entries
 // or timestamps decide that.
-func (r replica) whyStored(e entry, held, next version.Object, fx *engine.Effects) {
+func (r replica) whyStored(e entry, held, next version.Object, remark string, fx *engine.Effects) {
 	ahead, behind := writersAhead(e.object.Clock, held.Clock), writersAhead(held.Clock, e.object.Clock)
 	came, had := formatCounters(ahead), formatCounters(behind)
 	if r.Scheme == version.LastWriter || r.decidedByTime(held, e.object) {
@@ -133,7 +134,7 @@ func (r replica) whyStored(e entry, held, next version.Object, fx *engine.Effect
 	rule := r.storeRule(held, e.object, next)
 	args := []string{
 		e.fieldID(), e.object.String(), held.String(), next.String(), came, had, e.key,
-		shortValue(held), shortValue(next), valueList(e.object), valueList(next), spaceList(slices.Concat(ahead, behind)),
+		shortValue(held), shortValue(next), valueList(e.object), valueList(next), spaceList(slices.Concat(ahead, behind)), remark,
 	}
 	fx.Why(rule, args...)
 	basis := r.mergeBasis(held, e.object)

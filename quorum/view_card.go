@@ -15,6 +15,9 @@ import (
 // maxCardKeys is how many keys a card shows.
 const maxCardKeys = 4
 
+// maxZeroCounters is the longest vector with which a card shows an empty context. A longer one is clutter.
+const maxZeroCounters = 4
+
 // observedCard implements [engine.Setup.Card].
 func (s *settings) observedCard(w *engine.World, id engine.NodeID) engine.Card {
 	if r, isReplica := w.Node(id).(replica); isReplica {
@@ -41,8 +44,9 @@ func (r replica) cardIn(w *engine.World) engine.Card {
 		c.Rows = []engine.Row{{Label: "empty", Rank: 1}}
 	}
 	for i := range r.ops {
+		c.Badge = "coordinator" // also after its answer, while it collects late replies
 		if op := &r.ops[i]; op.phase != answered {
-			c.Badge, c.Tint = "coordinator", engine.Tint{By: op.client()}
+			c.Tint = engine.Tint{By: op.client()}
 			c.Rows = append(c.Rows, r.quorumRow(op))
 		}
 	}
@@ -182,7 +186,7 @@ func (c client) Card() engine.Card {
 func (c client) cardWith(request engine.Request, inUse string) engine.Card {
 	out := engine.Card{Width: 22, Lines: 2, Rows: []engine.Row{{Value: request}}}
 	contexts := c.listContexts()
-	if len(contexts) == 0 && c.Scheme != version.LastWriter {
+	if len(contexts) == 0 && c.Scheme != version.LastWriter && len(c.writers) <= maxZeroCounters {
 		contexts = []keyContext{{}}
 	}
 	for _, k := range contexts[:min(len(contexts), maxCardKeys)] {

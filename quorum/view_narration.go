@@ -23,6 +23,21 @@ func whyDuplicate(id string, fx *engine.Effects) {
 	fx.Why("once", id, string(parseRequest(id).client))
 }
 
+// storeNarration says how to narrate a version that is merged into the store.
+type storeNarration struct {
+	isSilent    bool          // another rule tells it
+	coordinator engine.NodeID // set if the version comes with a client's write
+	requestID   string
+}
+
+// ackRemark names the write that a replica acknowledges. It is empty unless another node coordinates one.
+func (r replica) ackRemark(n storeNarration) string {
+	if n.coordinator == "" || n.coordinator == r.id {
+		return ""
+	}
+	return " " + string(r.id) + " acks " + string(parseRequest(n.requestID).client) + "'s write to its coordinator, " + string(n.coordinator) + "."
+}
+
 // whyCreated explains the object o that a put has made of the stored entry, and where it is sent.
 func (r replica) whyCreated(m clientPut, stored entry, o version.Object, seats []ring.Seat, now int64, fx *engine.Effects) {
 	if !fx.Explaining() || (m.value == version.Deleted && !r.tombstones) {

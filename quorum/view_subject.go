@@ -8,8 +8,8 @@ import (
 )
 
 var vocabularies = map[string]subject.Vocabulary{
-	"riak":      {System: "Riak", Messages: map[string]string{"getreply": "reply", "putack": "ack (dw)", "reap": "reap"}},
-	"cassandra": {System: "Cassandra", Fallback: "has hint"},
+	"riak":      {System: "Riak", Messages: map[string]string{"getreply": "reply", "putack": "ack", "reap": "reap"}},
+	"cassandra": {System: "Cassandra", Fallback: "has hint", Messages: map[string]string{"digestreply": "digest", "put-ok": "RESULT ok"}},
 }
 
 // Vocabulary implements [subject.Speaker].

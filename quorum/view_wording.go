@@ -66,7 +66,7 @@ func (r replica) raisedRemark(now int64) string {
 	if r.issued <= int(now) {
 		return ""
 	}
-	return " " + string(r.id) + " raises it to " + strconv.Itoa(r.issued) + ", above its own earlier timestamps and those of the start state."
+	return " " + string(r.id) + " raises it to " + strconv.Itoa(r.issued) + ", above its own and any preloaded timestamps."
 }
 
 // seatName returns "dev2", or "dev5 (for dev2)" for a seat that has a name.

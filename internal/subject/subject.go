@@ -5,7 +5,10 @@
 // A set of nodes, such as an in-sync set, is declared in engine.Status.Nodes.
 package subject
 
-import "strings"
+import (
+	"cmp"
+	"strings"
+)
 
 // Source is implemented by a node of a protocol that declares its subject. State is *engine.World.
 type Source[State any] interface {
@@ -113,6 +116,14 @@ type Vocabulary struct {
 
 	Leader, Term, Index, Committed, Fallback string // replace these words
 
-	Messages    map[string]string // by kind: replaces a name that is too long or too cryptic for a label
-	AbsentRules []string          // the rules that the system never had, which do not count as switched off
+	// Messages replaces a name that is too long or too cryptic for a label. A key is a kind of message, or
+	// "kind/name" for those of its messages whose engine.Chip has that name, such as "append/heartbeat".
+	Messages map[string]string
+
+	AbsentRules []string // the rules that the system never had, which do not count as switched off
+}
+
+// MessageName returns the replacement for a message of a kind whose chip has the given name, or "".
+func (v Vocabulary) MessageName(kind, chipName string) string {
+	return cmp.Or(v.Messages[kind+"/"+chipName], v.Messages[kind])
 }

@@ -13,7 +13,7 @@ func (r Resource) Card() engine.Card {
 	if r.token > 0 {
 		token = strconv.Itoa(r.token)
 	}
-	return engine.Card{Width: 12, Rows: []engine.Row{card.Text("value", "holds", r.value), card.Text("token", "seen", token)}}
+	return engine.Card{Width: 12, Rows: []engine.Row{card.Text("value", "holds", r.value), card.Text("highest token", "seen", token)}}
 }
 
 // Chip shows the value and the fencing token.

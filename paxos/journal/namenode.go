@@ -166,7 +166,7 @@ func (n namenode) isExpectedResponse(from engine.NodeID, kind string, r callID, 
 func (n namenode) countSuccess(from engine.NodeID, fx *engine.Effects) namenode {
 	n.succeeded |= n.journalnodes.Bit(from)
 	if !n.hasQuorum() {
-		fx.Why("count-answer", string(from), phaseNames[n.phase], n.quorumProgressText(n.succeeded))
+		fx.Why("count-answer", string(from), phaseNames[n.phase], n.quorumProgressText(n.succeeded), phasePurposes[n.phase])
 		return n.stopIfQuorumLost(fx)
 	}
 	n.journalnodes.Formed(n.succeeded, fx)

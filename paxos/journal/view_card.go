@@ -24,7 +24,7 @@ func epochRow(label, field string, epoch int) engine.Row {
 func (n namenode) Card() engine.Card {
 	c := card.Client()
 	c.Width, c.Lines, c.State = 26, 3, n.stateWord()
-	c.Rows[0].Rank = 1
+	c.Rows[0] = engine.Row{Value: engine.Request{Format: formatResponse}, Rank: 1}
 	if n.epoch > 0 && n.phase != phaseGetState {
 		c.Rows = append(c.Rows, epochRow("epoch", "epoch", n.epoch))
 		if n.phase != phaseStopped && n.phase != phaseStandby {
@@ -39,12 +39,32 @@ func (n namenode) Card() engine.Card {
 	return c
 }
 
+// phasePurposes completes a sentence that begins with a NameNode's name, on why it waits for a majority.
+var phasePurposes = [...]string{
+	phaseGetState:     "is taking over as the active NameNode. It has to hear the promised epochs of a majority, to pick a higher one",
+	phaseNewEpoch:     "is taking over as the active NameNode. A majority has to promise its epoch, to fence off the previous writer",
+	phasePrepare:      "is recovering the previous writer's log. It has to see the copies of a majority, to choose the best one",
+	phaseAccept:       "is recovering the previous writer's log. A majority has to accept the copy that it has chosen",
+	phaseFinalize:     "has recovered the previous writer's log. A majority has to finalize that segment before the next one starts",
+	phaseStartSegment: "is starting a new segment of the log. A majority has to open it before any edit is written",
+	phaseJournal:      "is logging a change to the file system, which is durable only when a majority of the JournalNodes has written it",
+	phaseRoll:         "is closing its segment of the log. A majority has to finalize it before the next one starts",
+}
+
+// formatResponse says that the numbers which an edit returns are transaction IDs.
+func formatResponse(op *engine.Op) string {
+	if op.Name == opEdit && op.Value != "" {
+		return "tx" + op.Value
+	}
+	return engine.Request{}.Response(op)
+}
+
 func (n namenode) stateWord() string {
 	switch n.phase {
 	case phaseGetState, phaseNewEpoch:
-		return "new epoch"
+		return "taking over"
 	case phasePrepare, phaseAccept, phaseFinalize:
-		return "recovery"
+		return "recovering"
 	case phaseStartSegment, phaseJournal, phaseRoll:
 		return "writing"
 	case phaseFencing:
@@ -56,8 +76,8 @@ func (n namenode) stateWord() string {
 // Card shows the JournalNode's epochs, its newest segment, and its transactions by ID.
 func (j journalnode) Card() engine.Card {
 	c := engine.Card{Width: 24, Lines: 3, Rows: []engine.Row{
-		epochRow("promised", "lastPromisedEpoch", j.lastPromisedEpoch),
-		card.Inline(epochRow("writer", "lastWriterEpoch", j.lastWriterEpoch)),
+		epochRow("promised epoch", "lastPromisedEpoch", j.lastPromisedEpoch),
+		card.Ranked(subject.OptionalRank, epochRow("writer's epoch", "lastWriterEpoch", j.lastWriterEpoch)),
 	}}
 	log := engine.Log{First: 1, At: j.segments.entryAt}
 	if j.segments.Len() > 0 {
@@ -113,12 +133,14 @@ func callChip(name, short string, epoch int, details ...string) engine.Chip {
 }
 
 func (getJournalState) Chip() engine.Chip { return callChip("", "getState", 0) }
-func (m journalState) Chip() engine.Chip  { return callChip("epoch", "", 0, itoa(m.lastPromisedEpoch)) }
-func (m newEpoch) Chip() engine.Chip      { return callChip("", "", m.epoch, itoa(m.epoch)) }
-func (getJournal) Chip() engine.Chip      { return callChip("getJournal", "", 0) }
-func (m segmentData) Chip() engine.Chip   { return callChip("edits", "", 0, m.segment.String()) }
-func (fenceRequest) Chip() engine.Chip    { return callChip("fence", "", 0) }
-func (fenceResponse) Chip() engine.Chip   { return callChip("fenced", "", 0) }
+func (m journalState) Chip() engine.Chip {
+	return callChip("last epoch", "", 0, itoa(m.lastPromisedEpoch))
+}
+func (m newEpoch) Chip() engine.Chip    { return callChip("", "", m.epoch, itoa(m.epoch)) }
+func (getJournal) Chip() engine.Chip    { return callChip("getJournal", "", 0) }
+func (m segmentData) Chip() engine.Chip { return callChip("edits", "", 0, m.segment.String()) }
+func (fenceRequest) Chip() engine.Chip  { return callChip("fence", "", 0) }
+func (fenceResponse) Chip() engine.Chip { return callChip("fenced", "", 0) }
 
 func (m newEpochResponse) Chip() engine.Chip { return callChip("promised", "", m.epoch, itoa(m.epoch)) }
 func (m successResponse) Chip() engine.Chip  { return callChip(m.kind, "", m.epoch) }
@@ -130,26 +152,28 @@ func (m errorResponse) Chip() engine.Chip {
 }
 
 func (m prepareRecovery) Chip() engine.Chip {
-	return callChip("", "prepare", m.epoch, itoa(m.segment))
+	return callChip("", "prepare", m.epoch)
 }
 
 func (m segmentState) Chip() engine.Chip {
 	if m.last == 0 {
 		return callChip("no segment", "", m.epoch)
 	}
-	return callChip("segment", "", m.epoch, formatRange(m.segment, m.last))
+	return callChip("has", "", m.epoch, "tx"+formatRange(m.segment, m.last))
 }
 
 func (m acceptRecovery) Chip() engine.Chip {
-	return callChip("", "accept", m.epoch, formatRange(m.segment, m.last))
+	return callChip("", "accept", m.epoch, "tx"+formatRange(m.segment, m.last))
 }
 
 func (m finalizeLogSegment) Chip() engine.Chip {
-	return callChip("", "finalize", m.epoch, formatRange(m.segment, m.last))
+	return callChip("", "finalize", m.epoch, "tx"+formatRange(m.segment, m.last))
 }
 
-func (m startLogSegment) Chip() engine.Chip { return callChip("", "start", m.epoch, itoa(m.segment)) }
+func (m startLogSegment) Chip() engine.Chip {
+	return callChip("", "start", m.epoch, "tx"+itoa(m.segment))
+}
 
 func (m journalEdits) Chip() engine.Chip {
-	return callChip("", "", m.epoch, formatRange(m.first, m.first+m.n-1))
+	return callChip("", "", m.epoch, "tx"+formatRange(m.first, m.first+m.n-1))
 }

@@ -27,7 +27,7 @@ func (co coordinator) onPromise(from engine.NodeID, m Promise, fx *engine.Effect
 		co.readOnly |= bit
 	}
 	if !co.c.quorum.Has(co.replies) {
-		fx.Why("count-promise", co.c.formatCount(co.replies), m.N.String(), members.Said(co.accepted), members.Said(co.latestCommit))
+		fx.Why("count-promise", co.c.formatCount(co.replies), m.N.String(), members.Said(co.accepted), members.Said(co.latestCommit), co.change, string(from))
 		return co
 	}
 	card.FormPromiseQuorum(co.c.replicas, co.replies, co.ballot, ballot.Highest(co.accepted, co.latestCommit).Value, fx)
@@ -93,7 +93,7 @@ func (co coordinator) runOperation(fx *engine.Effects) coordinator {
 
 // readRow starts version 1's separate read phase.
 func (co coordinator) readRow(fx *engine.Effects) coordinator {
-	fx.Why("read-row", co.ballot.String())
+	fx.Why("read-row", co.ballot.String(), co.change)
 	co.phase, co.replies = reading, 0
 	fx.Broadcast(co.c.replicas.List(co.c.recipients(co.ballot)), Read{co.ballot})
 	return co
@@ -108,7 +108,7 @@ func (co coordinator) onRow(from engine.NodeID, m Row, fx *engine.Effects) coord
 	co.latestCommit = ballot.Highest(co.latestCommit, m.Row)
 	co = co.noteOrdinaryWrite(co.c.replicas.Bit(from), m.Plain)
 	if !co.c.quorum.Has(co.replies) {
-		fx.Why("count-row", co.c.formatCount(co.replies), co.currentRow(), string(from))
+		fx.Why("count-row", co.c.formatCount(co.replies), co.currentRow(), string(from), co.change)
 		return co
 	}
 	co.c.replicas.Formed(co.replies, fx)

@@ -111,9 +111,9 @@ func (r replica) onPropose(from engine.NodeID, m Propose, fx *engine.Effects) re
 	case m.N.Less(r.promised):
 		fx.Why("accept-unchecked", m.Value, m.N.String(), r.promised.String())
 	case m.Value == Empty:
-		fx.Why("accept-empty", m.N.String(), members.Said(r.accepted))
+		fx.Why("accept-empty", m.N.String(), members.Said(r.accepted), string(from))
 	default:
-		fx.Why("accept", m.Value, m.N.String())
+		fx.Why("accept", m.Value, m.N.String(), string(from))
 	}
 	r.accepted = Vote{Ballot: m.N, Value: m.Value}
 	r.promised = ballot.Higher(r.promised, m.N)

@@ -19,27 +19,36 @@ var phaseWords = [...]struct{ state, replies string }{
 
 // Card shows the coordinator's operation, its ballot and its progress towards a quorum.
 func (co coordinator) Card() engine.Card {
-	c := card.Client(card.Ballot("ballot", "tried", co.tried))
+	c := card.Client()
 	c.Width, c.Lines = 24, 4
 	if co.phase == idle {
 		return c
 	}
+
+	if co.phase != writing { // an ordinary write has no ballot
+		c.Rows = append(c.Rows, card.Ballot("ballot", "tried", co.tried))
+	}
 	if co.phase == proposing || co.phase == committing {
-		c.Rows = append(c.Rows, card.Ranked(1, card.Text("value", "proposal", co.value)))
+		c.Rows = append(c.Rows, card.Ranked(1, card.Text("update", "proposal", co.value)))
 	}
 	c.State = phaseWords[co.phase].state
 	c.Rows = append(c.Rows, card.Count(phaseWords[co.phase].replies, "", co.countedReplies(), co.c.quorum, co.ballot))
 	return c
 }
 
-// Card shows the replica's Paxos state and its row.
+// Card shows the replica's promise, its row, and any proposal that it has not seen committed.
 func (r replica) Card() engine.Card {
-	return engine.Card{Width: 25, Rows: []engine.Row{
+	c := engine.Card{Width: 25, Lines: 3, Rows: []engine.Row{
 		card.Ballot("promised", "promised", r.promised),
-		card.Accepted("accepted", r.accepted),
-		card.Ranked(1, card.Vote("commit", "committed", r.committed)),
 		card.Text("row", "row", r.currentRow()),
 	}}
+	if r.accepted.Cast() {
+		c.Rows = append(c.Rows, card.Accepted("accepted", r.accepted))
+	}
+	if r.committed.Cast() {
+		c.Rows = append(c.Rows, card.Ranked(subject.OptionalRank, card.Vote("commit", "committed", r.committed)))
+	}
+	return c
 }
 
 // summarize reports a missing quorum, and the latest decided update.
@@ -101,5 +110,9 @@ func (replica) Vocabulary(labels string) subject.Vocabulary {
 	if labels == engine.Plain {
 		return subject.Vocabulary{}
 	}
-	return subject.Vocabulary{System: "Cassandra"}
+	return subject.Vocabulary{System: "Cassandra", Messages: map[string]string{
+		// The verbs of a request and its response differ in only two letters.
+		"prepare": "Prepare", "promise": "Promise", "propose": "Propose", "accepted": "Accepted", "refused": "Refused",
+		"commit": "Commit", "committed": "Committed", "read": "Read", "row": "Row", "write": "Mutation", "written": "Ack",
+	}}
 }

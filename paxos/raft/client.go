@@ -169,7 +169,7 @@ func (c client) onReply(from engine.NodeID, m clientReply, fx *engine.Effects) c
 	case opPeek:
 		fx.Why("peek-done", m.value, string(from))
 	default:
-		fx.Why("told", describeResult(m.value), string(from))
+		fx.Why("told", describeResult(m.value), string(from), c.pending.name, explainResult(c.pending.name, m.value))
 	}
 	return c.applyResult(m.value, fx)
 }
@@ -222,7 +222,7 @@ func (c client) onWrote(m guarded.Wrote, fx *engine.Effects) client {
 	if !m.OK {
 		outcome, c.grants = engine.Unknown, grants{lease: c.lease}
 	}
-	fx.Why("told", m.Text(), string(guarded.ID))
+	fx.Why("told", m.Text(), string(guarded.ID), c.pending.name, "The resource is outside the cluster, and does not ask it who holds the lock")
 	return c.complete(outcome, m.Text(), fx)
 }
 

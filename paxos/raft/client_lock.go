@@ -39,7 +39,7 @@ func (c client) onLockReply(value string, fx *engine.Effects) client {
 // older keys.
 func (c client) onLockKeyCreated(value string, fx *engine.Effects) client {
 	if value == resultNoLease {
-		fx.Why("told", value, string(c.pending.via))
+		fx.Why("told", value, string(c.pending.via), c.pending.name, explainResult(c.pending.name, value))
 		return c.failExpired(value, fx)
 	}
 	mine, oldest, _ := strings.Cut(strings.TrimPrefix(value, "created in "), oldestSeparator)

@@ -72,7 +72,7 @@ func (s server) propose(value, id string, fx *engine.Effects) server {
 	s = s.storeEntries(len(s.log), entries{{term, value}}, fx)
 	s.matchIndex = withIndex(s.matchIndex, s.servers.Index(s.id), len(s.log))
 	if fx.Explaining() {
-		fx.Why("take", describeCommand(value), itoa(len(s.log)), itoa(s.term))
+		fx.Why("take", describeCommand(value), itoa(len(s.log)), itoa(s.term), effectRemark(value))
 	}
 	id = s.faultyReplyBeforeCommit(id, value, fx)
 	if id != "" {

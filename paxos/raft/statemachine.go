@@ -22,7 +22,7 @@ type stateMachine interface {
 	// table returns the state for a panel.
 	table() engine.Table
 	// service returns what clients care about, for the picture.
-	service() shown.Service
+	service(c *cluster, w *engine.World) shown.Service
 	// String summarizes the state for the user; appendTo encodes it.
 	String() string
 	appendTo(b []byte) []byte

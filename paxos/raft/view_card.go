@@ -21,6 +21,8 @@ func (s server) roleWord() string {
 		return "learner"
 	case s.role == follower && s.isWitness(s.id):
 		return "witness"
+	case s.role == follower && s.config&s.servers.Bit(s.id) == 0:
+		return "non-member"
 	}
 	return roleWords[s.role]
 }
@@ -36,7 +38,7 @@ func (s server) Card() engine.Card {
 	case s.role != follower:
 		c.Tint = engine.Tint{Round: s.term, By: s.id}
 		c.Rows = append(c.Rows, engine.Row{Label: "votes", Value: card.Tally(s.servers, s.votes, s.config), Tint: c.Tint, Inline: true})
-	case s.votedFor != "":
+	case s.votedFor != "" && s.log.termAt(len(s.log)) != s.term: // with an entry of this term, the election is over
 		vote := engine.Row{Label: "voted for", Field: "voted", Text: string(s.votedFor), Inline: true, Rank: 1}
 		if !s.heardLeader { // a candidate has its own colour only during the election
 			vote.Tint = engine.Tint{Round: s.term, By: s.votedFor}
@@ -87,7 +89,7 @@ func (s server) cardLog() engine.Log {
 		e := s.log[index-1]
 		return engine.Entry{Text: commandLabel(e.value), Value: e.String(), Tint: engine.Tint{Round: e.term}, Committed: index <= s.commitIndex}
 	}
-	if s.role == leader {
+	if s.role == leader && s.initialState == nil { // the picture of a service is about its clients
 		for _, id := range s.followers() {
 			log.Match = append(log.Match, engine.Counter{Node: id, Count: s.matchIndex[s.servers.Index(id)]})
 		}
@@ -97,13 +99,17 @@ func (s server) cardLog() engine.Log {
 
 // Card shows the client's request, and the lock or message that it holds.
 func (c client) Card() engine.Card {
+	shown := card.Client()
+	request := shown.Request()
+	shown.Rows[0].Value = engine.Request{Format: func(op *engine.Op) string { return describeResult(request.Response(op)) }}
+
 	switch {
 	case c.locked:
-		return card.Client(card.Text("has lock, token", "", itoa(c.createRevision)))
+		shown.Rows = append(shown.Rows, card.Text("has lock, token", "", itoa(c.createRevision)))
 	case c.message != "":
-		return card.Client(card.Text("received", "message", c.message))
+		shown.Rows = append(shown.Rows, card.Text("received", "message", c.message))
 	}
-	return card.Client()
+	return shown
 }
 
 // commandLabel returns a command in a word or two, such as no-op, x=1 or lock c1.
@@ -178,13 +184,15 @@ func (m requestVoteReply) Chip() engine.Chip {
 
 // Chip shows the entries, and the entry before them, which the follower must have.
 func (m appendEntries) Chip() engine.Chip {
+	if len(m.entries) == 0 {
+		return m.heartbeatChip()
+	}
+
 	var previous []string
 	if after := "after " + itoa(m.prevLog.index); m.prevLog.index > 0 {
 		previous = []string{after + ", term " + itoa(m.prevLog.term), after}
 	}
-	if len(m.entries) == 0 {
-		return quiet(termChip("heartbeat", m.term, previous...))
-	}
+
 	chip := termChip("AppendEntries", m.term)
 	chip.Short = "Append"
 	carried := commandLabel(m.entries[0].value)
@@ -199,6 +207,16 @@ func (m appendEntries) Chip() engine.Chip {
 	}
 	chip.Payload = append(chip.Payload, carried)
 	chip.PayloadTint = engine.Tint{Round: m.entries[len(m.entries)-1].term}
+	return chip
+}
+
+// heartbeatChip names the previous entry in full, because a bare term would read as the leader's.
+func (m appendEntries) heartbeatChip() engine.Chip {
+	chip := quiet(termChip("heartbeat", m.term))
+	if m.prevLog.index > 0 {
+		after := "after entry " + itoa(m.prevLog.index)
+		chip.Details = []string{after + " of term " + itoa(m.prevLog.term), after}
+	}
 	return chip
 }
 

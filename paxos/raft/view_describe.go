@@ -52,13 +52,52 @@ func describeCommand(value string) string {
 		return "no-op"
 	case !op.isLogged():
 		return describeResult(value)
+	case op[0] == opLock:
+		return leaseClient(op.arg(1)) + "'s lock(" + op.arg(0) + ")"
+	case op[0] == opConsume, op[0] == opAck, op[0] == opNack:
+		return op.arg(0) + "'s " + op[0]
+	case op[0] == entryRevoke:
+		return "the end of " + leaseClient(op.arg(0)) + "'s lease"
+	case op[0] == entryConsumerGone:
+		return "the loss of consumer " + op.arg(0)
 	}
 	return op[0] + "(" + strings.Join(op[1:], ", ") + ")"
 }
 
-// describeResult formats the value of a reply. Only a configuration changes: "members:S1+S2/S3"
-// becomes "config {S1, S2}, learners {S3}".
+// entryPurposes says what the entries of a service are for, where their names do not.
+var entryPurposes = map[string]string{
+	opLock:            "puts the client in line for the lock",
+	entryDelete:       "removes a client's key, and with it its claim to the lock",
+	entryRevoke:       "deletes the client's keys, and so frees any lock of theirs",
+	opPublish:         "adds the message to the queue",
+	opConsume:         "subscribes the consumer to the queue",
+	opAck:             "removes the message that the consumer holds",
+	opNack:            "gives the consumer's message back to the queue",
+	entryConsumerGone: "requeues any message that the consumer holds",
+}
+
+// effectRemark returns a sentence, after a space, on what an entry is for, or "" if that is obvious.
+func effectRemark(value string) string {
+	op := parseCommand(value)
+	switch {
+	case value == noopValue:
+		return " A new leader writes this empty entry to commit all earlier ones."
+	case op.isLogged() && entryPurposes[op[0]] != "":
+		return " The entry " + entryPurposes[op[0]] + "."
+	}
+	return ""
+}
+
+// amqpResults has the usual terms for the results that the history records in other words.
+var amqpResults = map[string]string{resultAcked: "ok", resultRequeued: "requeued", resultUnknownTag: "unknown delivery tag"}
+
+// describeResult formats the value of a reply. The configuration "members:S1+S2/S3" becomes
+// "config {S1, S2}, learners {S3}".
 func describeResult(value string) string {
+	if term, found := amqpResults[value]; found {
+		return term
+	}
+
 	names, isConfig := strings.CutPrefix(value, entryMembers)
 	if !isConfig {
 		return value
@@ -133,17 +172,38 @@ func explainRequest(op string) string {
 	case opUnlock, entryDelete:
 		return "Deleting its key releases the lock"
 	case opPublish:
-		return "The publisher gets its confirm once the message is committed"
+		return "The publisher gets its confirm once the message is committed, which takes a majority of the queue's members"
 	case opConsume:
-		return "The subscription goes through the log, like every change of the queue"
+		return "It subscribes as a consumer, to be sent the queue's messages. Like every change of the queue, that goes through the log"
 	case opAck:
-		return "The message stays in the queue until the acknowledgement is committed"
+		return "The consumer has processed its message, which stays in the queue until the acknowledgement is committed"
 	case opNack:
-		return "The message returns to the queue once this request is committed"
+		return "The consumer rejects the message that it holds, which returns to the queue once this request is committed"
 	case opTransfer:
 		return "Only the leader can hand over its leadership"
 	case opAdd, opRemove, opAddLearner, opPromote:
 		return "A change of membership goes through the leader's log"
 	}
 	return "A write goes through the leader's log, and is answered once it is committed"
+}
+
+// explainResult returns a sentence, without its full stop, about what a reply means to the client.
+func explainResult(op, result string) string {
+	switch {
+	case result == resultConfirmed:
+		return "The confirm says that the message is committed, so the publisher need not send it again"
+	case result == resultSubscribed:
+		return "From now on the queue delivers ready messages to this consumer"
+	case result == resultAcked:
+		return "The queue has removed the message, and will not deliver it again"
+	case result == resultRequeued:
+		return "The consumer has given its message back to the queue"
+	case result == resultNoLease:
+		return "Its lease has expired, and a key of the lock needs one"
+	case result == resultNotOwner:
+		return "The write was conditional on holding the lock, and the client's key is gone"
+	case op == opPut, op == opUnlock:
+		return "The store has applied the change. Its revision counts the changes so far"
+	}
+	return "This completes the request"
 }

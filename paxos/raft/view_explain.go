@@ -128,7 +128,7 @@ func (s *server) explainAppend(from engine.NodeID, m appendEntries, match string
 	case len(m.entries) == 0:
 		fx.Why("hear-leader", string(from), itoa(m.term))
 	default:
-		fx.Why("append", string(from), m.entries.String(), match, s.logText(), m.entries.describe())
+		fx.Why("append", string(from), m.entries.String(), match, s.logText(), m.entries.describe(), itoa(m.prevLog.index+len(m.entries)))
 	}
 }
 
@@ -198,7 +198,12 @@ func (s *server) explainAcknowledgement(from engine.NodeID, index int, fx *engin
 	if !fx.Explaining() {
 		return
 	}
-	fx.Why("count-ack", string(from), itoa(index), itoa((s.replicasOf(index) & s.config).Size()), itoa(s.config.Size()))
+
+	outcome := "Committing an entry takes a majority"
+	if index <= s.commitIndex {
+		outcome = "That much is committed already, so this ack commits nothing new"
+	}
+	fx.Why("count-ack", string(from), itoa(index), itoa((s.replicasOf(index) & s.config).Size()), itoa(s.config.Size()), outcome)
 	switch {
 	case !s.isLearner(from):
 	case s.countVoters:
@@ -211,7 +216,7 @@ func (s *server) explainAcknowledgement(from engine.NodeID, index int, fx *engin
 func (s *server) explainCommit(index int, fx *engine.Effects) {
 	if fx.Explaining() {
 		fx.Why("commit", itoa(index), s.log[index-1].String(), s.countedReplicaNames(index), describeCommand(s.log[index-1].value), itoa(s.term),
-			itoa((s.replicasOf(index) & s.config).Size()), itoa(s.config.Size()))
+			itoa((s.replicasOf(index) & s.config).Size()), itoa(s.config.Size()), effectRemark(s.log[index-1].value))
 	}
 }
 

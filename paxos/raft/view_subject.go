@@ -13,9 +13,13 @@ import (
 var vocabularies = map[string]shown.Vocabulary{
 	"etcd": {System: "etcd", Messages: map[string]string{
 		"append": "MsgApp", "appended": "MsgAppResp", "confirm": "MsgHeartbeat", "confirmed": "MsgHeartbeatResp", "client-lock": "Txn lock",
+		"append/heartbeat": "heartbeat", "voted/vote granted": "MsgVoteResp yes", "pre-voted/pre-vote granted": "MsgPreVoteResp yes",
 	}},
 	"rabbitmq": {System: "RabbitMQ", Messages: map[string]string{
 		"append": "append", "vote": "request_vote", "pre-vote": "pre_vote", "done": "reply",
+		"append/heartbeat": "heartbeat", "appended/ack": "appended", "appended/rejected": "rejected",
+		"voted/vote granted": "vote granted", "voted/vote denied": "vote denied",
+		"pre-voted/pre-vote granted": "pre_vote granted", "pre-voted/pre-vote denied": "pre_vote denied",
 	}},
 }
 
@@ -29,7 +33,7 @@ func (s server) Subject(w *engine.World) shown.Subject {
 	}
 
 	serving := s.servingServer(w)
-	service := serving.state.service()
+	service := serving.state.service(s.cluster, w)
 	service.Node = string(serving.id)
 	return shown.Subject{Service: &service}
 }
@@ -55,15 +59,15 @@ func (c *cluster) servingServer(w *engine.World) (best server) {
 	return best
 }
 
-func (q queue) service() shown.Service {
+func (q queue) service(*cluster, *engine.World) shown.Service {
 	ready := shown.Line{Label: "ready"}
 	unacked := shown.Line{Label: "unacknowledged"}
 	for _, m := range q.messages {
 		switch {
 		case m.consumer != "" && m.deliveries > 1:
-			unacked.Add(m.value, "to "+string(m.consumer)+", delivery "+itoa(m.deliveries))
+			unacked.Add(m.value, "held by "+string(m.consumer)+", delivery "+itoa(m.deliveries))
 		case m.consumer != "":
-			unacked.Add(m.value, "to "+string(m.consumer))
+			unacked.Add(m.value, "held by "+string(m.consumer))
 		case m.deliveries > 0:
 			ready.Add(m.value, "requeued after "+prose.Count(m.deliveries, "delivery", "deliveries"))
 		default:
@@ -73,11 +77,27 @@ func (q queue) service() shown.Service {
 	return shown.Service{Title: "The quorum queue", Lines: []shown.Line{ready, unacked}}
 }
 
-func (kv kvStore) service() shown.Service {
+// mistakenHolders returns the clients that act as the holder of a lock, although the store has deleted
+// their key.
+func (c *cluster) mistakenHolders(w *engine.World, store kvStore) (ids []engine.NodeID) {
+	for _, id := range c.clients {
+		holder := w.Node(id).(client)
+		isKeyDeleted := store.revision > holder.createRevision && store.get(holder.key).createRevision != holder.createRevision
+		if holder.locked && holder.pending.name != opUnlock && isKeyDeleted {
+			ids = append(ids, id)
+		}
+	}
+	return ids
+}
+
+func (kv kvStore) service(c *cluster, w *engine.World) shown.Service {
 	locks := kv.lockLine()
 	lockKeys := len(locks.Items) + locks.More
+	for _, id := range c.mistakenHolders(w, kv) {
+		locks.Add(string(id), "wrongly believes it is the holder")
+	}
 
-	keys := shown.Line{Label: "keys"}
+	keys := shown.Line{Label: "stored keys"}
 	for _, p := range kv.pairs.All() {
 		if len(keys.Items) == shown.MaxItems {
 			break
@@ -88,8 +108,12 @@ func (kv kvStore) service() shown.Service {
 	}
 	keys.More = kv.pairs.Len() - lockKeys - len(keys.Items)
 
-	service := shown.Service{Title: "The store, revision " + itoa(kv.revision), Lines: []shown.Line{keys}}
-	if lockKeys > 0 {
+	service := shown.Service{Title: "The key-value store, revision " + itoa(kv.revision)}
+	hasLocks := len(locks.Items) > 0
+	if len(keys.Items) > 0 || !hasLocks {
+		service.Lines = append(service.Lines, keys)
+	}
+	if hasLocks {
 		service.Lines = append(service.Lines, locks)
 	}
 	return service
@@ -109,7 +133,7 @@ func (kv kvStore) lockLine() shown.Line {
 	for _, p := range claims {
 		name, _, _ := strings.Cut(p.key, "/")
 		if kv.lockOwner(name).key == p.key {
-			line.Add(leaseClient(p.lease)+" holds "+name, "since revision "+itoa(p.createRevision))
+			line.Add(leaseClient(p.lease)+" holds "+name, "(token "+itoa(p.createRevision)+")")
 		} else {
 			line.Add(leaseClient(p.lease), "waits for "+name)
 		}

@@ -43,7 +43,7 @@ func (p peer) onClientRequest(from engine.NodeID, m clientRequest, fx *engine.Ef
 	case p.isLeader():
 		return p.proposeTxn(writeRequest{m.id, m.value}, fx)
 	default:
-		fx.Why("pass-on", txnLabel(m.value), string(p.leader))
+		fx.Why("pass-on", describeCommand(m.value), string(p.leader))
 		fx.Send(p.leader, writeRequest{m.id, m.value})
 	}
 	return p
@@ -187,7 +187,9 @@ func (p peer) onCommit(from engine.NodeID, m commit, fx *engine.Effects) peer {
 		fx.Why("not-mine", "commit", string(from), p.describeRole())
 		return p
 	}
-	fx.Why("deliver", m.String(), string(from))
+	if fx.Explaining() {
+		fx.Why("deliver", m.String(), string(from), p.describeZxid(m.zxid))
+	}
 	return p.deliverTo(end, fx)
 }
 

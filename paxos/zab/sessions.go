@@ -31,7 +31,7 @@ func (p peer) onTreeRequest(from engine.NodeID, m clientRequest, fx *engine.Effe
 		fx.Why("session-gone", words[0], m.id)
 		fx.Send(from, clientReply{id: m.id, value: resultSessionExpired, refused: true})
 	case m.op == opChildren:
-		fx.Why("children", words[1], joinNames(state.children(words[1])))
+		fx.Why("children", words[1], joinNames(state.children(words[1])), string(from))
 		fx.Send(from, clientReply{id: m.id, value: joinNames(state.children(words[1]))})
 	case m.op == opExists:
 		return p.answerExists(from, m.id, words[1], state, fx)
@@ -47,7 +47,7 @@ func (p peer) submitWrite(m writeRequest, fx *engine.Effects) peer {
 	if p.isLeader() {
 		return p.proposeTxn(m, fx)
 	}
-	fx.Why("pass-on", txnLabel(m.value), string(p.leader))
+	fx.Why("pass-on", describeCommand(m.value), string(p.leader))
 	fx.Send(p.leader, m)
 	return p
 }

@@ -14,20 +14,20 @@ import (
 // Card shows the peer's state, its epoch, its vote or leader, and its history.
 func (p peer) Card() engine.Card {
 	epoch := engine.Tint{Round: p.currentEpoch}
-	c := engine.Card{State: p.stateWord(), Width: 22, Lines: 2, Rows: []engine.Row{{Label: "epoch", Field: "current", Text: itoa(p.currentEpoch), Tint: epoch}}}
+	c := engine.Card{State: p.stateWord(), Width: 22, Lines: 2, Rows: []engine.Row{{Label: "epoch", Text: itoa(p.currentEpoch), Tint: epoch}}}
 	if p.acceptedEpoch != p.currentEpoch {
 		c.Rows = append(c.Rows, engine.Row{Label: "accepted", Field: "accepted", Text: itoa(p.acceptedEpoch), Tint: engine.Tint{Round: p.acceptedEpoch}, Inline: true})
 	}
 	switch {
 	case p.phase == phaseLooking && p.vote.candidate != "":
-		c.Rows = append(c.Rows, engine.Row{Label: "vote", Text: p.vote.candidate, Inline: true, Rank: 1})
+		c.Rows = append(c.Rows, engine.Row{Label: "votes for", Text: p.vote.candidate, Inline: true, Rank: 1})
 	case p.isLeader():
 		c.Tint = engine.Tint{Round: p.epoch}
 		if p.phase == phaseBroadcast && p.committed < len(p.history) {
 			c.Rows = append(c.Rows, card.Inline(card.Count("acks", "", p.peersWithLog(p.committed+1), p.quorum, ballot.Ballot(c.Tint))))
 		}
-	case p.leader != "" && p.acceptedEpoch == p.currentEpoch:
-		c.Rows = append(c.Rows, engine.Row{Label: "leader", Text: string(p.leader), Inline: true, Rank: 1})
+	case p.leader != "" && p.phase != phaseBroadcast && p.acceptedEpoch == p.currentEpoch: // later, the epoch identifies the leader
+		c.Rows = append(c.Rows, engine.Row{Label: "joins", Text: string(p.leader), Inline: true, Rank: 1})
 	}
 
 	created := p.createdNames()
@@ -42,6 +42,8 @@ func (p peer) stateWord() string {
 	switch {
 	case p.phase == phaseLooking:
 		return "looking"
+	case p.phase != phaseBroadcast && p.isLeader():
+		return "elected"
 	case p.phase == phaseSync:
 		return "syncing"
 	case p.phase != phaseBroadcast:

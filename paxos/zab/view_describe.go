@@ -1,12 +1,45 @@
 package zab
 
-import "strings"
+import (
+	"strings"
+
+	"synod/paxos/internal/command"
+)
 
 // Transactions and roles as they appear in a sentence. Fields, facts and messages have the notation
 // tea@1.2 instead.
 
 // describe returns "tea (zxid 1.2)".
-func (t txn) describe() string { return txnLabel(t.value) + " (zxid " + t.zxid.String() + ")" }
+func (t txn) describe() string { return describeCommand(t.value) + " (zxid " + t.zxid.String() + ")" }
+
+// describeCommand returns a written value, or what a command does to the data tree, and for whom.
+func describeCommand(value string) string {
+	words := command.Split(value)
+	if len(words) < 2 {
+		return value
+	}
+
+	owner := sessionOwner(words[1]) + "'s"
+	switch words[0] {
+	case cmdCreate:
+		return owner + " new znode"
+	case cmdDelete:
+		return "the deletion of " + shortZnodeName(words[len(words)-1])
+	case cmdClose:
+		return "the end of " + owner + " session"
+	case cmdOpen:
+		return owner + " new session"
+	}
+	return value
+}
+
+// describeZxid describes the transaction with a zxid, as far as the peer knows it.
+func (p peer) describeZxid(z zxid) string {
+	if length := p.lengthThrough(z); length > 0 {
+		return p.history[length-1].describe()
+	}
+	return "transaction " + z.String()
+}
 
 // describe returns one or two transactions, or else their number and the last.
 func (h history) describe() string {

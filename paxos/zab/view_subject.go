@@ -15,6 +15,7 @@ func (peer) Vocabulary(labels string) subject.Vocabulary {
 	words := subject.Vocabulary{Index: "zxid", Term: "epoch"}
 	if labels == "zookeeper" {
 		words.System = "ZooKeeper"
+		words.Messages = map[string]string{"vote": "vote", "event": "NodeDeleted", "synced": "SYNC reply", "client-exists": "exists+watch"}
 	}
 	return words
 }
@@ -89,7 +90,20 @@ func (c *cluster) lockService(w *engine.World, t dataTree) subject.Service {
 			waiters.Add(sessionOwner(n.session), "("+name+")"+c.describeWatch(w, n))
 		}
 	}
+
+	for _, id := range c.clients {
+		holder := w.Node(id).(lockClient)
+		if holder.locked && t.hasExpired(holder.ownZnode, id) {
+			holders.Add(string(id), "wrongly believes it is the holder")
+		}
+	}
 	return subject.Service{Title: title, Lines: []subject.Line{holders, waiters}}
+}
+
+// hasExpired reports whether the tree has created a client's znode, and has since ended its session.
+func (t dataTree) hasExpired(n znode, owner engine.NodeID) bool {
+	wasCreated := slices.ContainsFunc(t.lastSeq, func(last znode) bool { return last.lock == n.lock && last.seq >= n.seq })
+	return wasCreated && !t.hasSessionFor(owner)
 }
 
 // describeWatch returns " watches lock-1" if the owner of a znode has set that watch on the server that
@@ -119,25 +133,18 @@ func shortZnodeName(full string) string {
 	return full
 }
 
-// maxReplayed bounds the delivered transactions that a card applies again to name the znodes in its log.
-const maxReplayed = 48
+// maxNamed bounds the transactions, on each side of the last delivered one, whose znodes a card names.
+const maxNamed = 48
 
-// createdNames returns the name of the znode that each create in the history makes, by index. The number
-// depends on all earlier transactions, so in a long history only the undelivered ones are named.
+// createdNames returns the name of the znode that each recent create in the history makes, by index.
 func (p peer) createdNames() map[int]string {
 	if !p.hasTree {
 		return nil
 	}
 
-	tree := p.initialTree()
-	from := 0
-	if p.committed > maxReplayed {
-		tree = p.currentTree()
-		from = p.committed
-	}
-
-	names := map[int]string{}
-	for i := from; i < min(len(p.history), p.committed+maxReplayed); i++ {
+	tree := p.currentTree()
+	names := p.deliveredNames(tree)
+	for i := p.committed; i < min(len(p.history), p.committed+maxNamed); i++ {
 		after, result := tree.apply(p.history[i])
 		if len(after.nodes) > len(tree.nodes) {
 			names[i+1] = shortZnodeName(result)
@@ -145,6 +152,43 @@ func (p peer) createdNames() map[int]string {
 		tree = after
 	}
 	return names
+}
+
+// deliveredNames is createdNames for delivered transactions. It counts back from the last sequence numbers
+// in the current tree, so that a long history need not be applied again.
+func (p peer) deliveredNames(tree dataTree) map[int]string {
+	lastSeq := map[string]int{}
+	for _, last := range tree.lastSeq {
+		lastSeq[last.lock] = last.seq
+	}
+
+	names := map[int]string{}
+	for index := p.committed; index > max(0, p.committed-maxNamed); index-- {
+		words := append(command.Split(p.history[index-1].value), "", "")
+		session := words[1]
+		lock := words[2]
+		if words[0] == cmdCreate && (tree.isLive(session) || p.history[:index].leavesLive(session)) {
+			names[index] = znode{seq: lastSeq[lock]}.shortName()
+			lastSeq[lock]--
+		}
+	}
+	return names
+}
+
+// leavesLive reports whether a session is live after the transactions of h.
+func (h history) leavesLive(session string) bool {
+	owner := sessionOwner(session)
+	opening := command.Join(cmdOpen, owner)
+	closing := command.Join(cmdClose, session)
+	for _, t := range slices.Backward(h) {
+		switch {
+		case t.value == closing:
+			return false
+		case t.value == opening && session == owner+"-"+t.zxid.String():
+			return true
+		}
+	}
+	return session == initialSessionID(engine.NodeID(owner))
 }
 
 // entryLabel returns a transaction with what it acts on, such as "del lock-1" or "close c2".

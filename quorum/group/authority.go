@@ -78,7 +78,9 @@ func (a authority) onAlter(from engine.NodeID, m alter, fx *engine.Effects) auth
 		a.replyWithConfig(from, fx)
 		return a
 	}
-	fx.Why("alter", a.formatSet(m.inSync), a.formatSet(a.conf.inSync), a.conf.number())
+	if fx.Explaining() {
+		fx.Why("alter", a.formatSet(m.inSync), a.formatSet(a.conf.inSync), a.conf.number(), string(from), a.describeChange(a.conf.inSync, m.inSync))
+	}
 	for _, id := range a.idsOf(m.inSync &^ a.conf.inSync) {
 		a.recordJoin(id, a.conf.epoch, fx)
 	}
@@ -106,7 +108,7 @@ func (a authority) onLocate(from engine.NodeID, m locate, now int64, fx *engine.
 		fx.Why("grant-when-asked", string(from), string(a.conf.leader), strconv.FormatInt(a.conf.leaseExpiry, 10))
 		a = a.electLeader(now, fx)
 	}
-	fx.Why("locate", string(from), a.conf.number(), a.conf.describe(a.settings))
+	fx.Why("locate", string(from), a.conf.number(), a.conf.describe(a.settings), leaderName(a.conf.leader), a.formatSet(a.conf.inSync))
 	fx.Send(from, located{a.settings, m.id, a.conf})
 	return a
 }

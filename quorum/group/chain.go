@@ -74,7 +74,9 @@ func (m member) forwardRecords(b records, fx *engine.Effects) member {
 
 // forwardAck commits up to an ack from the successor and passes it to the predecessor.
 func (m member) forwardAck(b position, fx *engine.Effects) member {
-	fx.Why("pass-back", strconv.Itoa(b.end), string(m.predecessor()))
+	if fx.Explaining() {
+		fx.Why("pass-back", strconv.Itoa(b.end), string(m.predecessor()), m.log[:min(b.end, len(m.log))].describeExtent())
+	}
 	m = m.commitTo(b.end, fx)
 	fx.Send(m.predecessor(), position{ack: true, epoch: m.conf.epoch, end: min(b.end, len(m.log)), incarnation: m.incarnation})
 	return m

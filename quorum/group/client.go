@@ -61,7 +61,7 @@ func (c client) Step(in engine.Input, fx *engine.Effects) engine.Node {
 		fx.Why("read-done", b.text, string(in.From))
 		return c.finishCall(engine.OK, lastValue(b.log), b.text, fx)
 	case located:
-		fx.Why("locate-done", b.config.number(), b.config.describe(c.settings))
+		fx.Why("locate-done", b.config.number(), b.config.describe(c.settings), leaderName(b.config.leader), c.formatSet(b.config.inSync))
 		c.conf = b.config
 		return c.finishCall(engine.OK, leaderName(b.config.leader), b.config.describe(c.settings), fx)
 	case refused:
@@ -100,7 +100,7 @@ func (c client) onCall(op engine.Op, fx *engine.Effects) client {
 // onRefused ends a call that certainly had no effect, and caches the sender's configuration if it
 // is newer.
 func (c client) onRefused(from engine.NodeID, b refused, fx *engine.Effects) client {
-	fx.Why("client-refused", string(from), b.why)
+	fx.Why("client-refused", string(from), b.why, c.pending.name)
 	if b.config.isNewerThan(c.conf) {
 		c.conf = b.config
 	}

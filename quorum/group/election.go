@@ -56,7 +56,7 @@ func (a authority) electLeader(now int64, fx *engine.Effects) authority {
 	before := a.conf
 	leader, inSync, rule := a.pickLeader()
 	if leader == "" && before.leader == "" {
-		fx.Why(rule, "", strconv.Itoa(a.conf.epoch), a.formatSet(before.inSync), a.formatSet(a.lost), a.formatSet(before.inSync))
+		a.explainElection(rule, leader, before, fx)
 		return a
 	}
 	a = a.startEpoch(now, fx)
@@ -65,7 +65,7 @@ func (a authority) electLeader(now int64, fx *engine.Effects) authority {
 		a.eligible = a.eligibleAfter(inSync)
 		a.conf.inSync, a.lastLeader = inSync, leader
 	}
-	fx.Why(rule, string(leader), strconv.Itoa(a.conf.epoch), a.formatSet(before.inSync), a.formatSet(a.lost), a.formatSet(a.conf.inSync))
+	a.explainElection(rule, leader, before, fx)
 	fx.Fact(factElected, strconv.Itoa(a.conf.epoch), leaderName(leader))
 	return a.announceConfig(fx)
 }

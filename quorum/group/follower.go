@@ -15,7 +15,7 @@ func (m member) becomeFollower(fx *engine.Effects) member {
 		m = m.wipeLog(fx)
 	}
 	if m.chain || m.inPlace {
-		fx.Why("follow-as-is", string(m.conf.leader), m.conf.number(), m.log.String())
+		fx.Why("follow-as-is", string(m.conf.leader), m.conf.number(), m.log.String(), strconv.Itoa(m.conf.epoch))
 		m.aligned = true
 		return m
 	}
@@ -105,7 +105,9 @@ func (m member) onFetchTimer(fx *engine.Effects) member {
 		fx.Why("ask-again", string(m.conf.leader), strconv.Itoa(m.log.lastEpoch()))
 		return m.sendWhereEnds(fx)
 	}
-	fx.Why("fetch", string(m.conf.leader), strconv.Itoa(len(m.log)))
+	if fx.Explaining() {
+		fx.Why("fetch", string(m.conf.leader), strconv.Itoa(len(m.log)), m.log.describeExtent())
+	}
 	return m.sendPosition(fx)
 }
 
@@ -127,7 +129,9 @@ func (m member) onRecords(from engine.NodeID, b records, fx *engine.Effects) mem
 		if m.isInChain() {
 			rule = "take-in-chain"
 		}
-		fx.Why(rule, b.log.String(), strconv.Itoa(b.from), string(from), strconv.Itoa(len(log)))
+		if fx.Explaining() {
+			fx.Why(rule, b.log.String(), strconv.Itoa(b.from), string(from), strconv.Itoa(len(log)), b.log.describe())
+		}
 		m = m.storeLog(log, fx)
 		m.committed = min(m.committed, len(log))
 	} else {

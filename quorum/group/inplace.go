@@ -36,7 +36,7 @@ func (m member) applyInPlace(from engine.NodeID, b records, fx *engine.Effects) 
 	}
 	after := log[min(b.from+1, len(log)):]
 	m = m.storeLog(persistent.Append(persistent.Append(log[:b.from], b.log[0]), after...), fx)
-	fx.Why(rule, b.log.String(), strconv.Itoa(b.from), string(from), m.logText(len(m.log)))
+	fx.Why(rule, b.log.String(), strconv.Itoa(b.from), string(from), m.logText(len(m.log)), b.log[0].value)
 	fx.Send(from, position{ack: true, epoch: b.epoch, end: b.from + 1, incarnation: m.incarnation, single: true})
 	return m
 }
@@ -49,7 +49,7 @@ func (m member) onInPlaceAck(from engine.NodeID, b position, fx *engine.Effects)
 			m.pending[i].writtenBy |= m.setOf(from)
 		}
 	}
-	fx.Why("applied", string(from), strconv.Itoa(b.end-1))
+	m.explainInPlaceAck(from, b.end-1, fx)
 	return m.ackCompletedWrites(fx)
 }
 

@@ -17,7 +17,7 @@ func (m member) becomeLeader(before config, fx *engine.Effects) member {
 	m.aligned = true
 	m.leaderState = m.settings.newLeaderState(len(m.log))
 	m.logEnds[m.indexOf(m.id)] = len(m.log)
-	fx.Why("lead", m.conf.number(), m.log.String(), m.formatSet(m.conf.inSync))
+	fx.Why("lead", m.conf.number(), m.log.String(), m.formatSet(m.conf.inSync), strconv.Itoa(m.conf.epoch))
 	fx.Fact(factLeads, strconv.Itoa(m.conf.epoch), m.log.String())
 	if m.lease > 0 {
 		fx.Arm(heartbeatTimer)
@@ -76,12 +76,9 @@ func (m member) onPosition(from engine.NodeID, b position, fx *engine.Effects) m
 		fx.Send(from, tooFar{m.conf.epoch, len(m.log)})
 		return m
 	}
-	rule := "count-position"
-	if b.ack {
-		rule = "count-ack"
-	}
-	fx.Why(rule, string(from), strconv.Itoa(b.end), strconv.Itoa(len(m.log)))
+
 	m = m.trackPosition(i, b)
+	m.explainPosition(from, b, fx)
 	m = m.maybeExpandISR(from, fx)
 	m = m.advanceHighWatermark(fx)
 	behind := m.push && m.conf.inSync&m.setOf(from) == 0 && m.logEnds[i] < len(m.log)

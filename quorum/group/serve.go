@@ -21,7 +21,7 @@ func (m member) onClientAppend(from engine.NodeID, b clientAppend, now int64, fx
 	}
 	offset := len(m.log)
 	log := persistent.Append(m.log, record{b.value, m.conf.epoch})
-	fx.Why("append", b.value, strconv.Itoa(offset), log[offset].String())
+	m.explainAppend(from, log[offset], fx)
 	m = m.storeLog(log, fx)
 	m.logEnds = append([]int(nil), m.logEnds...)
 	m.logEnds[m.indexOf(m.id)] = len(m.log)

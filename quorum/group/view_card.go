@@ -1,9 +1,11 @@
 package group
 
 import (
+	"slices"
 	"strconv"
 
 	"synod/engine"
+	"synod/internal/prose"
 	"synod/internal/subject"
 )
 
@@ -13,34 +15,51 @@ func epochRow(epoch int) engine.Row {
 
 // observedCard implements [engine.Setup.Card].
 func (s *settings) observedCard(w *engine.World, id engine.NodeID) engine.Card {
-	if m, isMember := w.Node(id).(member); isMember {
-		return m.cardBeside(w.Node(s.authority).(authority).conf)
+	m, isMember := w.Node(id).(member)
+	if !isMember {
+		return w.Node(id).(engine.CardNode).Card()
 	}
-	return w.Node(id).(engine.CardNode).Card()
+
+	c := m.cardBeside(w.Node(s.authority).(authority).conf)
+	if m.isLeader() && m.lease > 0 {
+		c.Rows = slices.Insert(c.Rows, 1, m.leaseRow(w.Clock(engine.HostID(id))))
+	}
+	return c
+}
+
+// leaseRow shows how long a leader's lease lasts by its own clock.
+func (m member) leaseRow(now int64) engine.Row {
+	text := "expired"
+	if left := int(m.conf.leaseExpiry - now); left > 0 {
+		text = prose.Count(left, "tick", "ticks")
+	}
+	return engine.Row{Label: "lease", Text: text, Inline: true}
 }
 
 // Card shows the member's role and epoch, the ISR if it leads, and its log.
 func (m member) Card() engine.Card { return m.cardBeside(config{}) }
 
-// cardBeside returns the member's card. What only repeats the authority's decision is optional.
+// cardBeside returns the member's card, without what only repeats the authority's decision.
 func (m member) cardBeside(decided config) engine.Card {
-	rank := func(isRepeated bool) int {
-		if isRepeated {
-			return subject.OptionalRank
-		}
-		return 1
+	c := engine.Card{State: m.stateWord(), Width: 22, Lines: 2}
+	if m.epoch > 0 {
+		c.Rows = append(c.Rows, epochRow(m.epoch))
+	}
+	if unflushed := m.log[min(m.flushed, len(m.log)):]; len(unflushed) > 0 {
+		c.Rows = append(c.Rows, engine.Row{Label: "unflushed", Text: unflushed.describe(), Inline: true, Rank: 1})
 	}
 
-	c := engine.Card{State: m.stateWord(), Width: 22, Lines: 2, Rows: []engine.Row{epochRow(m.epoch)}}
-	if !m.flushBeforeAck {
-		c.Rows = append(c.Rows, engine.Row{Label: "on disk", Field: "flushed", Text: strconv.Itoa(m.flushed), Inline: true, Rank: 1})
-	}
-	if m.isLeader() {
+	followsFormerLeader := m.conf.leader != "" && m.conf.leader != m.id && m.conf.leader != decided.leader
+	switch {
+	case m.isLeader():
 		c.Tint = engine.Tint{Round: m.epoch}
-		c.Rows = append(c.Rows, engine.Row{Label: "in sync", Field: "in-sync", Text: m.formatSet(m.conf.inSync), Rank: rank(m.conf.inSync == decided.inSync)})
-	} else if m.conf.leader != "" && !m.chain {
-		c.Rows = append(c.Rows, engine.Row{Label: "leader", Field: "leader", Text: string(m.conf.leader), Inline: m.flushBeforeAck, Rank: rank(m.conf.leader == decided.leader)})
+		if m.conf.inSync != decided.inSync && !m.chain && !m.inPlace { // there, the links show the leader's set
+			c.Rows = append(c.Rows, engine.Row{Label: "in sync", Field: "in-sync", Text: m.formatSet(m.conf.inSync), Rank: 1})
+		}
+	case followsFormerLeader && !m.chain:
+		c.Rows = append(c.Rows, engine.Row{Label: "follows", Text: string(m.conf.leader), Inline: true, Rank: 1})
 	}
+
 	c.Rows = append(c.Rows, engine.Row{Label: "log", Value: engine.Log{First: 1, Last: len(m.log), At: func(index int) engine.Entry {
 		r := m.log[index-1]
 		return engine.Entry{Text: r.value, Tint: engine.Tint{Round: r.epoch}, Committed: index <= m.committed}
@@ -53,7 +72,7 @@ func (m member) stateWord() string {
 	case m.conf.epoch == 0 && m.epoch == 0:
 		return "no copy"
 	case m.conf.epoch == 0:
-		return "joining"
+		return "restarted"
 	case m.isPaused():
 		return "paused"
 	case m.isLeader():
@@ -61,7 +80,7 @@ func (m member) stateWord() string {
 	case m.conf.leader == "":
 		return "no leader"
 	case !m.aligned:
-		return "aligning"
+		return "comparing logs"
 	case m.isInChain():
 		return "after " + string(m.predecessor())
 	case m.chain:
@@ -72,12 +91,18 @@ func (m member) stateWord() string {
 
 // Card shows the configuration that the authority has decided.
 func (a authority) Card() engine.Card {
-	c := engine.Card{Width: 20, Lines: 1, Rows: []engine.Row{
-		epochRow(a.conf.epoch),
-		{Label: "leader", Field: "leader", Text: leaderName(a.conf.leader), Inline: true},
-		{Label: "in sync", Field: "in-sync", Text: a.formatSet(a.conf.inSync), Inline: true},
-	}}
+	c := engine.Card{Width: 20, Lines: 1, Rows: []engine.Row{epochRow(a.conf.epoch)}}
 	c.Rows[0].Rank = 1
+	if !a.chain { // the links show the head of a chain
+		c.Rows = append(c.Rows, engine.Row{Label: "leader", Field: "leader", Text: leaderName(a.conf.leader), Inline: true})
+	}
+
+	inSync := engine.Row{Label: "in sync", Field: "in-sync", Text: a.formatSet(a.conf.inSync), Inline: true}
+	if a.push && !a.chain && !a.inPlace { // the rail shows it, and the names of mirrors are long
+		inSync.Rank = subject.OptionalRank
+	}
+	c.Rows = append(c.Rows, inSync)
+
 	if a.eligible != 0 {
 		c.Rows = append(c.Rows, engine.Row{Label: "eligible", Field: "eligible", Text: a.formatSet(a.eligible), Rank: 1})
 	}
@@ -95,6 +120,12 @@ func epochChip(name string, epoch int, details ...string) engine.Chip {
 
 func payloadChip(name string, epoch int, payload string) engine.Chip {
 	return engine.Chip{Name: name, Payload: []string{payload}, Tint: engine.Tint{Round: epoch}}
+}
+
+// offsetDetails returns "from offset 2" and its short form.
+func offsetDetails(preposition string, offset int) []string {
+	number := strconv.Itoa(offset)
+	return []string{preposition + " offset " + number, preposition + " " + number}
 }
 
 func errorChip(name, detail string) engine.Chip {
@@ -115,12 +146,14 @@ func (es entries) describe() string {
 }
 
 func (m position) Chip() engine.Chip {
-	chip := epochChip("fetch", m.epoch, "from "+strconv.Itoa(m.end))
+	chip := epochChip("fetch", m.epoch, offsetDetails("from", m.end)...)
 	switch {
 	case m.single:
-		chip = epochChip("ack", m.epoch, "at "+strconv.Itoa(m.end-1))
+		chip = epochChip("ack", m.epoch, offsetDetails("at", m.end-1)...)
+	case m.ack && m.end == 0:
+		chip = epochChip("ack", m.epoch, "(has nothing)")
 	case m.ack:
-		chip = epochChip("ack", m.epoch, "below "+strconv.Itoa(m.end))
+		chip = epochChip("ack", m.epoch, offsetDetails("up to", m.end-1)...)
 	}
 	chip.Quiet, chip.Reply = !m.ack, true
 	return chip
@@ -129,7 +162,7 @@ func (m position) Chip() engine.Chip {
 func (m records) Chip() engine.Chip {
 	switch {
 	case len(m.log) == 0:
-		return engine.Chip{Name: "records", Payload: []string{"(none)"}, Tint: engine.Tint{Round: m.epoch}, Quiet: true}
+		return engine.Chip{Name: "empty batch", Tint: engine.Tint{Round: m.epoch}, Quiet: true}
 	case m.push:
 		return payloadChip("push", m.epoch, m.log.describe())
 	}
@@ -142,10 +175,17 @@ func (m whereEnds) Chip() engine.Chip {
 
 func (m assign) Chip() engine.Chip {
 	inSync := m.formatSet(m.inSync)
-	leader := "leader " + leaderName(m.leader)
+	leader := "leader " + string(m.leader)
+	if m.leader == "" {
+		leader = "no leader"
+	}
+
 	switch {
 	case m.chain:
 		return epochChip("config", m.epoch, inSync)
+	case m.inPlace:
+		version := "v" + strconv.Itoa(m.epoch)
+		return epochChip("config", m.epoch, version+", "+leader, version)
 	case m.push:
 		return epochChip("config", m.epoch, leader)
 	}
@@ -155,15 +195,17 @@ func (m assign) Chip() engine.Chip {
 func (m epochEnd) Chip() engine.Chip {
 	return epochChip("epoch ends", m.epoch, "at "+strconv.Itoa(m.end))
 }
-func (m tooFar) Chip() engine.Chip       { return epochChip("log ends", m.epoch, "at "+strconv.Itoa(m.end)) }
-func (m alter) Chip() engine.Chip        { return epochChip("alter ISR", m.epoch, m.formatSet(m.inSync)) }
+func (m tooFar) Chip() engine.Chip { return epochChip("log ends", m.epoch, "at "+strconv.Itoa(m.end)) }
+func (m alter) Chip() engine.Chip {
+	return epochChip("alter ISR", m.epoch, m.describeChange(m.config.inSync, m.inSync))
+}
 func (recruit) Chip() engine.Chip        { return epochChip("add replica", 0) }
 func (m discard) Chip() engine.Chip      { return epochChip("delete copy", m.epoch) }
 func (heartbeat) Chip() engine.Chip      { return engine.Chip{Name: "heartbeat", Quiet: true} }
 func (m clientAppend) Chip() engine.Chip { return payloadChip("append", 0, m.value) }
 func (clientRead) Chip() engine.Chip     { return epochChip("read", 0) }
 func (locate) Chip() engine.Chip         { return epochChip("locate", 0) }
-func (m appended) Chip() engine.Chip     { return epochChip("ok", 0, "at "+strconv.Itoa(m.offset)) }
+func (m appended) Chip() engine.Chip     { return epochChip("ok", 0, offsetDetails("at", m.offset)...) }
 func (m incomplete) Chip() engine.Chip   { return errorChip("failed", "at "+string(m.failed)) }
 func (m readOK) Chip() engine.Chip       { return payloadChip("reply", 0, m.log.describe()) }
 func (m refused) Chip() engine.Chip      { return errorChip("refused", "("+m.why+")") }

@@ -1,11 +1,13 @@
 package group
 
 import (
+	"cmp"
 	"regexp"
 	"strconv"
 	"strings"
 
 	"synod/engine"
+	"synod/internal/prose"
 )
 
 // recordsPattern matches consecutive records as fields and messages write them: "pear@1 fig@2".
@@ -72,4 +74,24 @@ func (m member) explainRole() string {
 		return "is still comparing its copy with " + string(m.conf.leader) + "'s"
 	}
 	return "follows " + string(m.conf.leader)
+}
+
+// describeExtent returns how much of a log the prefix es is: "everything up to pear".
+func (es entries) describeExtent() string {
+	if len(es) == 0 {
+		return "nothing yet"
+	}
+	return "everything up to " + es[len(es)-1].value
+}
+
+// describeChange returns what turns one in-sync set into another: "drop R2", "add R3", or both.
+func (s *settings) describeChange(from, to set) string {
+	var changes []string
+	if dropped := from &^ to; dropped != 0 {
+		changes = append(changes, "drop "+s.formatSet(dropped))
+	}
+	if added := to &^ from; added != 0 {
+		changes = append(changes, "add "+s.formatSet(added))
+	}
+	return cmp.Or(prose.List(changes), "keep "+s.formatSet(to))
 }

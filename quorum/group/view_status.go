@@ -19,10 +19,39 @@ func (s *settings) summarize(w *engine.World) (items []engine.Status) {
 		only := s.formatSet(a.conf.inSync)
 		items = append(items, engine.Status{Text: "only " + only + " is in sync: one copy of each record", Short: "only " + only + " is in sync", Risk: true})
 	}
-	if n := w.Facts().Count(factAcked); n > 0 {
+	if value := findLostRecord(w, a.conf.leader); value != "" {
+		lacks := string(a.conf.leader) + " lacks "
+		items = append(items, engine.Status{Text: lacks + "acknowledged " + value, Short: lacks + value, Warn: true})
+	} else if n := w.Facts().Count(factAcked); n > 0 {
 		items = append(items, engine.Status{Text: strconv.Itoa(n) + " acknowledged", Short: strconv.Itoa(n) + " acked", Good: true})
 	}
 	return append(items, s.inSyncItem(w)...)
+}
+
+// maxScannedAcks bounds the search for a lost record, which runs for every frame.
+const maxScannedAcks = 16
+
+// findLostRecord returns the value of a recently acknowledged record that the leader lacks, or "".
+func findLostRecord(w *engine.World, leader engine.NodeID) string {
+	if leader == "" {
+		return ""
+	}
+
+	log := w.Node(leader).(member).log
+	scanned := 0
+	for f := range w.Facts().Of(factAcked) {
+		offset, _ := strconv.Atoi(f.Key)
+		acked := parseRecord(f.Value)
+		if offset >= len(log) || log[offset] != acked {
+			return acked.value
+		}
+
+		scanned++
+		if scanned == maxScannedAcks {
+			break
+		}
+	}
+	return ""
 }
 
 // findObstacle returns why no leader can acknowledge an append, in two lengths, or "" if one can.

@@ -13,6 +13,7 @@ var kafkaOnlyRules = []string{"eligible-leaders"}
 var vocabularies = map[string]subject.Vocabulary{
 	"kafka": {System: "Kafka", Term: "epoch", Messages: map[string]string{
 		"append": "Produce", "records": "records", "where-ends": "epoch end?", "epoch-end": "epoch ends",
+		"records/empty batch": "empty batch", "appended": "ack",
 	}},
 	"gfs": {System: "GFS", Leader: "primary", Committed: "on all", AbsentRules: kafkaOnlyRules},
 	"hdfs": {
@@ -21,7 +22,10 @@ var vocabularies = map[string]subject.Vocabulary{
 	},
 	"rabbitmq-mirrored": {
 		System: "RabbitMQ", Index: "position", Committed: "confirmed", AbsentRules: kafkaOnlyRules,
-		Messages: map[string]string{"push": "copy", "ack": "ack", "config": "view", "heartbeat": "node up"},
+		Messages: map[string]string{
+			"push": "copy", "ack": "ack", "config": "new view", "heartbeat": "node up",
+			"push/empty batch": "empty batch", "where-ends": "where to resume?", "epoch-end": "resume", "alter": "mirrors:",
+		},
 	},
 }
 

@@ -108,6 +108,8 @@ type event struct {
 	style canvas.Style
 	kind  show.EventKind
 	isOwn bool // it is a node's own conclusion, which the step's sentence tells too
+
+	isOwnDecision bool // it is a decision that a node has reached, and not only an observer
 }
 
 // visibleStepText returns the description of the step that led to p, without the parts that are
@@ -236,6 +238,7 @@ func newStepText(p *timeline.Point) stepText {
 			ev.style = canvas.Plain.Bold() // a decision after a violation is no success
 		}
 		ev.isOwn = e.Kind == show.Concluded && e.Node != "" && !e.IsDecision
+		ev.isOwnDecision = e.Node != "" && e.IsDecision
 		switch e.Kind {
 		case show.Answered:
 			ev.glyph, ev.style = "⇒", canvas.Plain.Bold() // on this screen → is a message arrow

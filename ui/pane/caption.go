@@ -31,9 +31,7 @@ func (v *View) captionText(allActions bool) caption {
 	}
 	t := v.visibleStepText(v.Point)
 	if v.Terse {
-		c := v.Point.Choice
-		tellsResult := t.Rule != "" && c.Verb == engine.DeliverMsg && v.World.System().Role(c.To).Client
-		t.events = slices.DeleteFunc(slices.Clone(t.events), func(e event) bool { return e.isOwn || (tellsResult && e.kind == show.Answered) })
+		t.events = v.untoldEvents(t)
 	}
 	if v.showsMomentAtRest(allActions) {
 		return v.momentCaption(t)
@@ -56,6 +54,18 @@ func (v *View) captionText(allActions bool) caption {
 		t.Why = strings.TrimSpace(t.Why + " " + t.consequence)
 	}
 	return caption{stepText: t}
+}
+
+// untoldEvents returns the outcomes of the last step that the sentences of its rules do not tell already.
+func (v *View) untoldEvents(t stepText) []event {
+	c := v.Point.Choice
+	hasRule := t.Rule != ""
+	isClientStep := (c.Verb == engine.DeliverMsg || c.Verb == engine.FireTimer) && v.World.System().Role(c.Actor()).Client
+	tellsResult := hasRule && (isClientStep || c.Verb == engine.CallOp)
+
+	return slices.DeleteFunc(slices.Clone(t.events), func(e event) bool {
+		return e.isOwn || (hasRule && e.isOwnDecision) || (tellsResult && e.kind == show.Answered)
+	})
 }
 
 // showsMomentAtRest reports whether the caption of a paused step is that of its key moment. That has

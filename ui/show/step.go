@@ -19,7 +19,7 @@ type Sentence struct {
 	Rule   string // the ID of the first rule applied; may be empty
 
 	// Lead and Rest tell the same as Did and Why, with each reason after its own action. Lead is the
-	// first action, and Rest is its reason and the further actions with theirs.
+	// main action, and Rest is its reason and the further actions with theirs.
 	Lead, Rest string
 }
 
@@ -125,13 +125,27 @@ func (nr *narrator) addPhrase(id string, node engine.NodeID, args ...string) {
 	nr.applied = append(nr.applied, appliedRule{phrases.Find(id), engine.Why{Node: node, Args: args}})
 }
 
-// buildSentence joins the collected sentences, dropping duplicates.
+// buildSentence joins the collected sentences. A prominent rule without a headline leads: the step is
+// about a vote, and not about the change of term that precedes it.
 func (nr *narrator) buildSentence(s *engine.Step) Sentence {
+	sentence := joinRules(s, nr.applied)
+
+	main := slices.IndexFunc(nr.applied, func(r appliedRule) bool { return r.Prominent && r.Headline == "" })
+	if main > 0 {
+		reordered := joinRules(s, slices.Concat(nr.applied[main:main+1], nr.applied[:main], nr.applied[main+1:]))
+		sentence.Lead = reordered.Lead
+		sentence.Rest = reordered.Rest
+	}
+	return sentence
+}
+
+// joinRules joins the sentences of rules, dropping duplicates.
+func joinRules(s *engine.Step, applied []appliedRule) Sentence {
 	var did, why, story, phase, source []string
 	rule, lead := "", ""
-	for _, r := range nr.applied {
+	for _, r := range applied {
 		action := r.fill(s, r.Did)
-		if len(nr.applied) > 1 {
+		if len(applied) > 1 {
 			action = dropRepeats(action, did)
 		}
 		appendUnique(&did, action)

@@ -117,6 +117,7 @@ func (n *Network) declaredChip(m *engine.Message) (chip engine.Chip, kind engine
 	} else {
 		chip.Details = []string{strings.TrimSpace(m.Key + " " + m.Text), m.Text, m.Key}
 	}
+	ownName := n.words.MessageName(m.Kind, chip.Name)
 	chip.Name = cmp.Or(chip.Name, name)
 	if n.isRelabelled(m.Kind) {
 		chip.Name, chip.Short = kind.Name, kind.Short
@@ -124,9 +125,9 @@ func (n *Network) declaredChip(m *engine.Message) (chip engine.Chip, kind engine
 			chip.Name = kind.Short
 		}
 	}
-	if name := n.words.Messages[m.Kind]; name != "" {
-		chip.Name = name
-		chip.Short = name
+	if ownName != "" {
+		chip.Name = ownName
+		chip.Short = ownName
 	}
 
 	chip.Details = slices.Clone(chip.Details)

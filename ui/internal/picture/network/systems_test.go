@@ -65,16 +65,18 @@ func TestPipelineIsAChain(t *testing.T) {
 
 // foreignTerms has the words of the shared models and of other systems, by protocol and label set.
 var foreignTerms = map[string]string{
-	"write-all kafka":             `authority|members?|primary|configuration|the group|stamp|controller controller`,
-	"write-all gfs":               `authority|members?|leaders?|leads|followers?|epochs?|ISR|in.sync|configuration|the group|master master`,
-	"write-all hdfs":              `authority|members?|leaders?|leads|followers?|epochs?|ISR|in.sync|configuration|the group|chain`,
-	"write-all rabbitmq-mirrored": `authority|members?|followers?|epochs?|ISR|in.sync|offsets?|records?|configuration|the group`,
-	"journal hdfs":                `leaders?|ballots?|acceptors?|terms?|slots?`,
-	"zab zookeeper":               `peers?|terms?|ballots?|index|slots?`,
-	"raft etcd":                   `servers?|AppendEntries|RequestVote|matchIndex|nextIndex|epochs?`,
-	"raft rabbitmq":               `servers?|AppendEntries|RequestVote|matchIndex|nextIndex|epochs?|accepts writes`,
-	"quorum riak":                 `preference lists?|leaders?|digests?|mutations?`,
-	"quorum cassandra":            `vnodes?|preflists?|siblings?|vectors?|leaders?|sloppy|fallback|context`,
+	"write-all kafka":                       `authority|members?|primary|configuration|the group|stamp|controller controller`,
+	"write-all gfs":                         `authority|members?|leaders?|leads|followers?|epochs?|ISR|in.sync|configuration|the group|master master`,
+	"write-all hdfs":                        `authority|members?|leaders?|leads|followers?|epochs?|ISR|in.sync|configuration|the group|chain`,
+	"write-all rabbitmq-mirrored":           `authority|members?|followers?|epochs?|ISR|in.sync|offsets?|records?|configuration|the group`,
+	"journal hdfs":                          `leaders?|ballots?|acceptors?|terms?|slots?`,
+	"zab zookeeper":                         `peers?|terms?|ballots?|index|slots?`,
+	"raft etcd":                             `servers?|AppendEntries|RequestVote|matchIndex|nextIndex|epochs?`,
+	"raft rabbitmq":                         `servers?|AppendEntries|RequestVote|matchIndex|nextIndex|epochs?|accepts writes`,
+	"lightweight-transactions cassandra":    `acceptors?|proposers?|learners?|chosen|terms?|epochs?|slots?|vnodes?`,
+	"lightweight-transactions cassandra-v2": `acceptors?|proposers?|learners?|chosen|terms?|epochs?|slots?|vnodes?`,
+	"quorum riak":                           `preference lists?|leaders?|digests?|mutations?`,
+	"quorum cassandra":                      `vnodes?|preflists?|siblings?|vectors?|leaders?|sloppy|fallback|context`,
 }
 
 var ruleIDPattern = regexp.MustCompile(`[Rr]ules? (off: )?[a-z-]+(, [a-z]+-[a-z-]+)*`)

@@ -276,15 +276,22 @@ func NameKind(sys *engine.System, m *engine.Message) (name string) {
 	if outlook.IsErrorReply(sys, m) {
 		return "error reply"
 	}
-	words := Vocabulary(sys)
-	if own := words.Messages[m.Kind]; own != "" {
-		return own
-	}
+
 	name = show.Clean(m.Kind)
 	defer func() { _ = recover() }() // a Chip that panics leaves that name
-	if body, ok := m.Body.(engine.ChipBody); ok && body.Chip().Name != "" && words.System == "" {
-		return show.Clean(body.Chip().Name)
+	chipName := ""
+	if body, ok := m.Body.(engine.ChipBody); ok {
+		chipName = body.Chip().Name
 	}
+
+	words := Vocabulary(sys)
+	if own := words.MessageName(m.Kind, chipName); own != "" {
+		return own
+	}
+	if chipName != "" && words.System == "" {
+		return show.Clean(chipName)
+	}
+
 	kind := sys.Protocol().Kind(m.Kind)
 	switch {
 	case kind == nil:

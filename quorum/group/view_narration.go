@@ -1,0 +1,92 @@
+package group
+
+import (
+	"strconv"
+
+	"synod/engine"
+	"synod/internal/prose"
+)
+
+// This file narrates the steps whose sentences say who is waiting for whom. A remark is an optional
+// sentence, with the space that joins it to its template.
+
+// explainAppend is called before the leader stores a client's record.
+func (m member) explainAppend(client engine.NodeID, r record, fx *engine.Effects) {
+	if !fx.Explaining() {
+		return
+	}
+
+	remark := ""
+	if others := m.effectiveISR() &^ m.setOf(m.id); others != 0 && m.waitForAll {
+		remark = " " + string(client) + " has to wait until " + r.value + " has reached " + prose.List(m.idsOf(others)) + " too."
+	}
+	fx.Why("append", r.value, strconv.Itoa(len(m.log)), r.String(), string(client), remark)
+}
+
+// explainPosition is called after the leader has recorded a follower's fetch or ack.
+func (m member) explainPosition(from engine.NodeID, b position, fx *engine.Effects) {
+	if !fx.Explaining() {
+		return
+	}
+
+	rule := "count-position"
+	if b.ack {
+		rule = "count-ack"
+	}
+	reply := "no new records"
+	if b.end < len(m.log) {
+		reply = m.log[b.end:].describe()
+	}
+	fx.Why(rule, string(from), strconv.Itoa(b.end), strconv.Itoa(len(m.log)), m.log[:b.end].describeExtent(), m.uncommittedRemark(), reply)
+}
+
+// uncommittedRemark names the followers that hold up the first record that cannot be committed yet.
+func (m member) uncommittedRemark() string {
+	offset := max(m.minLogEnd(), m.committed)
+	if offset >= len(m.log) {
+		return ""
+	}
+
+	var lacking set
+	for _, id := range m.idsOf(m.effectiveISR() &^ m.setOf(m.id)) {
+		if m.logEnds[m.indexOf(id)] <= offset {
+			lacking |= m.setOf(id)
+		}
+	}
+	return m.waitingRemark(lacking, offset)
+}
+
+// explainInPlaceAck is called after the leader has counted a member that has written at an offset.
+func (m member) explainInPlaceAck(from engine.NodeID, offset int, fx *engine.Effects) {
+	if !fx.Explaining() {
+		return
+	}
+
+	var lacking set
+	for _, w := range m.pending {
+		if w.offset == offset {
+			lacking = m.conf.inSync &^ w.writtenBy
+		}
+	}
+	fx.Why("applied", string(from), strconv.Itoa(offset), m.waitingRemark(lacking, offset))
+}
+
+func (m member) waitingRemark(lacking set, offset int) string {
+	if lacking == 0 {
+		return ""
+	}
+	return " " + string(m.id) + " still waits for " + prose.List(m.idsOf(lacking)) + " to acknowledge " + m.log[offset].value + "."
+}
+
+// explainElection is called after the authority has replaced the configuration before. leader may be "".
+func (a authority) explainElection(rule string, leader engine.NodeID, before config, fx *engine.Effects) {
+	if !fx.Explaining() {
+		return
+	}
+
+	remark := ""
+	if before.leader != "" && a.lost&a.setOf(before.leader) != 0 {
+		remark = string(before.leader) + " has been silent for too long. "
+	}
+	fx.Why(rule, string(leader), strconv.Itoa(a.conf.epoch), a.formatSet(before.inSync), a.formatSet(a.lost), a.formatSet(a.conf.inSync), remark)
+}
