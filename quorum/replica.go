@@ -43,7 +43,7 @@ func (r replica) onRepairPut(from engine.NodeID, m repairPut, now int64, fx *eng
 func (r replica) onGet(from engine.NodeID, m get, fx *engine.Effects) replica {
 	held := r.readObject(m.key, m.seat)
 	if fx.Explaining() && from != r.id {
-		fx.Why("replica-answers", m.key, held.String(), string(from), string(parseRequest(m.id).client))
+		fx.Why("replica-answers", m.key, held.String(), string(from), string(parseRequest(m.id).client), r.fallbackRemark(m.seat))
 	}
 	fx.Send(from, getReply{m.id, held, m.seat})
 	return r

@@ -5,6 +5,7 @@ import (
 
 	"synod/engine"
 	"synod/internal/subject"
+	"synod/quorum/version"
 )
 
 var vocabularies = map[string]subject.Vocabulary{
@@ -44,6 +45,9 @@ func (s *settings) keyInUse(w *engine.World) string {
 	if key := latestKey(w.History()); key != "" {
 		return key
 	}
+	if key := divergentStartKey(w.System()); key != "" {
+		return key
+	}
 
 	for _, id := range s.shape.Nodes {
 		for key := range w.Node(id).(replica).store.byKey.All() {
@@ -54,6 +58,26 @@ func (s *settings) keyInUse(w *engine.World) string {
 	for _, call := range w.System().Config().Menu.Calls {
 		if args := call.Args(); takesKey(call.Kind) && len(args) > 0 {
 			return args[0]
+		}
+	}
+	return ""
+}
+
+// divergentStartKey returns a key of which two nodes hold different versions at the start, or "". A run
+// without requests is about repairing it.
+func divergentStartKey(sys *engine.System) string {
+	seen := map[string]version.Object{}
+	for _, spec := range sys.Nodes() {
+		r, isReplica := spec.Node.(replica)
+		if !isReplica {
+			continue
+		}
+
+		for _, e := range r.store.list() {
+			if other, found := seen[e.key]; found && !other.Equal(e.object) {
+				return e.key
+			}
+			seen[e.key] = e.object
 		}
 	}
 	return ""

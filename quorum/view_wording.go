@@ -69,6 +69,15 @@ func (r replica) raisedRemark(now int64) string {
 	return " " + string(r.id) + " raises it to " + strconv.Itoa(r.issued) + ", above its own and any preloaded timestamps."
 }
 
+// fallbackRemark says whose place this node takes in a seat, or is empty if the seat is its own.
+func (r replica) fallbackRemark(seat string) string {
+	owner := seatOwner(seat)
+	if owner == "" {
+		return ""
+	}
+	return string(r.id) + " is asked as a fallback for " + string(owner) + ". "
+}
+
 // seatName returns "dev2", or "dev5 (for dev2)" for a seat that has a name.
 func seatName(node engine.NodeID, seat string) string {
 	_, err := strconv.Atoi(seat)

@@ -202,6 +202,8 @@ func explainResult(op, result string) string {
 		return "Its lease has expired, and a key of the lock needs one"
 	case result == resultNotOwner:
 		return "The write was conditional on holding the lock, and the client's key is gone"
+	case op == opAdd, op == opRemove, op == opAddLearner, op == opPromote:
+		return "The new list of members has gone through the log, and majorities are now counted among its voters"
 	case op == opPut, op == opUnlock:
 		return "The store has applied the change. Its revision counts the changes so far"
 	}

@@ -8,6 +8,7 @@ import (
 	"synod/engine"
 	"synod/engine/script"
 	"synod/engine/timeline"
+	"synod/ui/internal/playback/explain"
 	"synod/ui/run"
 	"synod/ui/scene"
 	"synod/ui/show"
@@ -50,7 +51,7 @@ func (f *Figure) comparePoints(second *run.Second, at [2]*timeline.Point) []Pane
 	asks := second.Compare(at[0], at[1], [2]func(string) string{scene.Measure(at[0].Line()).ShortName, scene.Measure(at[1].Line()).ShortName})
 	titles, panels := [2]string{f.Run.Script.Head.Title, second.Title}, make([]Panel, 2)
 	for i, p := range at {
-		panels[i] = Panel{At: p, Since: p.Line()[0], Title: fmt.Sprintf("%s (step %d)", titles[i], p.Step), heading: asks.Question, side: i + 1, beside: at[1-i]}
+		panels[i] = Panel{At: p, Since: p.Line()[0], Title: fmt.Sprintf("%s (step %d)", explain.TitleWithSystem(p.State().System(), titles[i]), p.Step), heading: asks.Question, side: i + 1, beside: at[1-i]}
 		if a := asks.Answers[i]; asks.Question != "" && a.Kind != show.Breach { // the panel names its violations itself
 			panels[i].note = "Answer: " + strings.TrimPrefix(a.Word, "✓ ") + ". " + newVocabulary(p).reword(strings.TrimPrefix(a.Why, "★ "))
 		}

@@ -10,6 +10,7 @@ import (
 
 	"synod/engine"
 	"synod/ui/export"
+	"synod/ui/internal/playback/explain"
 	"synod/ui/plain"
 )
 
@@ -43,7 +44,9 @@ var Formats = []Format{
 		return export.Page{Run: r, From: s.From, To: s.To, ASCII: o.ASCII}.Markdown(out)
 	}},
 	{Name: "svg", WriteRun: func(out io.Writer, r *plain.Run, s export.Stretch, o RunOptions) error {
-		return export.Picture{Title: r.Script.Head.Title, Line: r.Line(), From: s.From, To: s.To, ASCII: o.ASCII, Messages: o.Messages}.SVG(out)
+		line := r.Line()
+		title := explain.TitleWithSystem(line[0].State().System(), r.Script.Head.Title)
+		return export.Picture{Title: title, Line: line, From: s.From, To: s.To, ASCII: o.ASCII, Messages: o.Messages}.SVG(out)
 	}, WriteFilm: (*export.Film).SVG},
 	{Name: "png", Still: true, Binary: true, WriteFilm: (*export.Film).PNG},
 	{Name: "gif", Holds: Everything, Timed: true, Animated: true, Binary: true, WriteFilm: (*export.Film).GIF},
