@@ -76,7 +76,7 @@ func (n namenode) stateWord() string {
 // Card shows the JournalNode's epochs, its newest segment, and its transactions by ID.
 func (j journalnode) Card() engine.Card {
 	c := engine.Card{Width: 24, Lines: 3, Rows: []engine.Row{
-		epochRow("promised epoch", "lastPromisedEpoch", j.lastPromisedEpoch),
+		epochRow("promised", "lastPromisedEpoch", j.lastPromisedEpoch),
 		card.Ranked(subject.OptionalRank, epochRow("writer's epoch", "lastWriterEpoch", j.lastWriterEpoch)),
 	}}
 	log := engine.Log{First: 1, At: j.segments.entryAt}
@@ -85,9 +85,16 @@ func (j journalnode) Card() engine.Card {
 		log.Last = newest.lastTxID()
 		c.Rows = append(c.Rows, card.Ranked(subject.OptionalRank, card.Text("segment", "", newest.String())))
 	}
+
+	// A vote decides the next recovery, so it is in the card's edge, where it is never left out.
 	if len(j.recoveries) > 0 {
-		c.Rows = append(c.Rows, card.Ranked(1, card.Text("accepted", "accepted", j.recoveries[len(j.recoveries)-1].String())))
+		vote := j.recoveries[len(j.recoveries)-1]
+		c.State = "accepted " + formatRange(vote.first, vote.last) + " in epoch " + itoa(vote.epoch)
+		c.Rows = append(c.Rows, card.Ranked(subject.OptionalRank, card.Text("accepted", "accepted", vote.String())))
+	} else {
+		c.Rows[0].Text = "epoch " + c.Rows[0].Text
 	}
+
 	c.Rows = append(c.Rows, engine.Row{Label: "txids", Value: log})
 	return c
 }

@@ -20,7 +20,7 @@ func TestCaptionsNameThePurposeAndWhoIsAwaited(t *testing.T) {
 		{"old-namenode-reads", 17, "NN2 is recovering the previous writer's log."},
 		{"lock-in-line", 21, "c3's new znode"},
 		{"etcd-lock", 12, "in line for the lock"},
-		{"notfound-races", 17, "A coordinates c2's get"},
+		{"hint-is-no-replica", 6, "C coordinates c2's read"},
 	} {
 		account := show.Tell(playScenario(t, c.scenario).viewAt(c.step).At)
 		wantText(t, account.Lead+" "+account.Rest, c.want)
@@ -59,7 +59,7 @@ func TestZnodesKeepTheirNamesInALongLog(t *testing.T) {
 	const rounds = 30
 	const exchange = "deliver c1>p1\ndeliver p1>c1\n"
 	round := "call c1 lock door\n" + exchange + exchange + "call c1 unlock\n" + exchange
-	r := play(t, "protocol: zab\nparams: {peers: 1, clients: 1, tree: true}\nstart: [p1 leads 1]", strings.Repeat(round, rounds))
+	r := play(t, "protocol: zab\nparams: {peers: 1, clients: 1, tree: true}", strings.Repeat(round, rounds))
 
 	screen := paint(r.net.Layout(r.view(), 120, 28), false).String()
 	wantText(t, screen, "  lock-"+strconv.Itoa(rounds))

@@ -151,7 +151,7 @@ func TestRowsSayEachThingOnceAndInWords(t *testing.T) {
 		step     int
 		want     string
 	}{
-		{"longest-log-wins", 10, "JN2 in the quorum · promised epoch 3"},
+		{"longest-log-wins", 10, "JN3 in the quorum · promised epoch 3"},
 		{"order-lost", 9, "zxid 1.1 or 1.2"},
 	} {
 		r := playScenario(t, c.scenario)
