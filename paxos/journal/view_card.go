@@ -89,7 +89,7 @@ func (j journalnode) Card() engine.Card {
 	// A vote decides the next recovery, so it is in the card's edge, where it is never left out.
 	if len(j.recoveries) > 0 {
 		vote := j.recoveries[len(j.recoveries)-1]
-		c.State = "accepted " + formatRange(vote.first, vote.last) + " in epoch " + itoa(vote.epoch)
+		c.State = "accepted " + vote.String()
 		c.Rows = append(c.Rows, card.Ranked(subject.OptionalRank, card.Text("accepted", "accepted", vote.String())))
 	} else {
 		c.Rows[0].Text = "epoch " + c.Rows[0].Text

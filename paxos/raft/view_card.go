@@ -214,8 +214,9 @@ func (m appendEntries) Chip() engine.Chip {
 func (m appendEntries) heartbeatChip() engine.Chip {
 	chip := quiet(termChip("heartbeat", m.term))
 	if m.prevLog.index > 0 {
-		after := "after entry " + itoa(m.prevLog.index)
-		chip.Details = []string{after + " of term " + itoa(m.prevLog.term), after}
+		index := itoa(m.prevLog.index)
+		entry := index + " of term " + itoa(m.prevLog.term)
+		chip.Details = []string{"after entry " + entry, "after " + entry, "after " + index}
 	}
 	return chip
 }

@@ -61,10 +61,13 @@ func (v *View) untoldEvents(t stepText) []event {
 	c := v.Point.Choice
 	hasRule := t.Rule != ""
 	isClientStep := (c.Verb == engine.DeliverMsg || c.Verb == engine.FireTimer) && v.World.System().Role(c.Actor()).Client
-	tellsResult := hasRule && (isClientStep || c.Verb == engine.CallOp)
+
+	// A protocol without headlines relies on these lines to announce its outcomes.
+	tellsOutcomes := hasRule && slices.ContainsFunc(v.World.Protocol().Rules, func(r engine.Rule) bool { return r.Headline != "" })
+	tellsResult := (hasRule && isClientStep) || (tellsOutcomes && c.Verb == engine.CallOp)
 
 	return slices.DeleteFunc(slices.Clone(t.events), func(e event) bool {
-		return e.isOwn || (hasRule && e.isOwnDecision) || (tellsResult && e.kind == show.Answered)
+		return e.isOwn || (tellsOutcomes && e.isOwnDecision) || (tellsResult && e.kind == show.Answered)
 	})
 }
 
