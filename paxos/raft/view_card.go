@@ -215,8 +215,8 @@ func (m appendEntries) heartbeatChip() engine.Chip {
 	chip := quiet(termChip("heartbeat", m.term))
 	if m.prevLog.index > 0 {
 		index := itoa(m.prevLog.index)
-		entry := index + " of term " + itoa(m.prevLog.term)
-		chip.Details = []string{"after entry " + entry, "after " + entry, "after " + index}
+		entry := index + " (term " + itoa(m.prevLog.term) + ")"
+		chip.Details = []string{"prev " + entry, "prev " + index}
 	}
 	return chip
 }
