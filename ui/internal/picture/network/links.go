@@ -123,17 +123,25 @@ func (f *frame) isPermanent(a, b *host) bool {
 
 // addIdleLink adds a route at rest, unless the picture has it.
 func (f *frame) addIdleLink(r *Route) {
-	a, b, isTrunk := r.from, r.to, r.Port != nil
-	if slices.ContainsFunc(f.pic.Links, func(l Link) bool {
-		return l.Weight == Idle && ((l.from == a && l.to == b) || (l.from == b && l.to == a)) && (!isTrunk || l.Trunk == r.Trunk)
-	}) {
+	a, b := r.from, r.to
+	isTrunk := r.Port != nil
+	servesBothWays := !f.areSeparated(a, b) // at a partition, each end has a stub of its own
+	isSame := func(l Link) bool {
+		hasSameEnds := (l.from == a && l.to == b) || (servesBothWays && l.from == b && l.to == a)
+		return l.Weight == Idle && hasSameEnds && (!isTrunk || l.Trunk == r.Trunk)
+	}
+	if slices.ContainsFunc(f.pic.Links, isSame) {
 		return
 	}
-	broken := (f.cuts.has(a, b) && f.cuts.has(b, a)) || (f.Eyes == nil && !(f.World.HostUp(a.id) && f.World.HostUp(b.id)))
+
+	isCut := f.cuts.has(a, b) && f.cuts.has(b, a)
+	hasDownEnd := f.Eyes == nil && !(f.World.HostUp(a.id) && f.World.HostUp(b.id))
+	broken := isCut || hasDownEnd
 	f.pic.Links = append(f.pic.Links, Link{*r, f.idleStyle(r, broken), Idle, broken})
 	if isTrunk {
 		return
 	}
+
 	if back := f.plan.route(b, a); back.Trunk != r.Trunk { // each direction has a lane of its own
 		f.pic.Links = append(f.pic.Links, Link{*back, Faint, Idle, broken})
 	}

@@ -69,3 +69,8 @@ func TestMessageDoesNotCrossThePartition(t *testing.T) {
 		t.Errorf("got a message beyond the line:\n%s", paint(pic, false))
 	}
 }
+
+func TestReplyLostAtAPartitionIsOnALane(t *testing.T) {
+	r := play(t, fiveServersHeader, "fire S1 election", "deliver S1>S3", "partition S1", "drop S3>S1")
+	wantText(t, linesOf(r.net.Layout(r.view(), 80, 17), "S3"), "S3→S1: vote granted lost ╌")
+}
