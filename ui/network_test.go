@@ -198,3 +198,7 @@ func TestCaptionRecallsAnEarlierViolationInItsSpareRows(t *testing.T) {
 func TestComingChapterIsNotMistakenForTheCaption(t *testing.T) {
 	openPresetWith(t, 80, 24, "hints", Options{Layout: "network"}).stepTo(6).expect("Next chapter: All three are down")
 }
+
+func TestCaptionSaysHowARunDepartsFromTheRealSystem(t *testing.T) {
+	openPresetWith(t, 200, 60, "gfs-master-does-not-wait", Options{Layout: "network"}).pressUntil("right", "With a rule off: Chunkservers accept")
+}

@@ -1,7 +1,6 @@
 package pane
 
 import (
-	"fmt"
 	"regexp"
 	"slices"
 	"strings"
@@ -9,7 +8,6 @@ import (
 	"synod/engine/script"
 	"synod/ui/canvas"
 	"synod/ui/internal/playback/explain"
-	"synod/ui/show"
 )
 
 // Pages returns the number of pages into which What divides its text in w by h cells. It returns 0 for
@@ -40,7 +38,7 @@ func (wc *whatContent) pagesFor(v *View, w, h int) [][]line {
 		}
 		if len(all) <= h {
 			p := paginator{w: w, h: h, page: all}
-			if reminder := v.recallViolation(); reminder != "" {
+			for _, reminder := range v.listReminders() {
 				p.fillPage(line{text: reminder, ink: canvas.Frame})
 			}
 			return [][]line{p.page}
@@ -58,19 +56,6 @@ func (wc *whatContent) pagesFor(v *View, w, h int) [][]line {
 		}
 		return append(p.full, p.page)
 	})
-}
-
-// recallViolation describes the violation of an earlier step, or returns "". The status line goes on naming
-// it, while the caption is about something else. It takes only rows that are left over.
-func (v *View) recallViolation() string {
-	violations := show.Violations(v.Point)
-	isHidden := v.Held || v.Covered != 0 || v.awaitsAnswer()
-	if violations == nil || isHidden || v.Running || v.ForViewer || v.hasNote() || show.NewViolation(v.Point) >= 0 {
-		return ""
-	}
-
-	tally := v.Point.Score[violations[0]]
-	return fmt.Sprintf("Violation at step %d: %s.", tally.At, show.Clean(show.OnScreenIn(v.World, tally.Broken)))
 }
 
 // paginator breaks paragraphs into pages of w by h cells, between sentences.

@@ -1,6 +1,7 @@
 package pane
 
 import (
+	"slices"
 	"strings"
 
 	"synod/engine"
@@ -25,6 +26,17 @@ func newPalette(sys *engine.System) palette {
 		}
 	}
 	return p
+}
+
+// captionPalette returns the colours of the names in a caption. Where there are leaders, the network's colours
+// stand for terms, so under it a coloured name would point at the wrong card.
+func (v *View) captionPalette() palette {
+	sys := v.World.System()
+	hasLeaders := slices.ContainsFunc(sys.Protocol().Roles, func(r engine.Role) bool { return r.Leads != nil })
+	if v.Terse && hasLeaders {
+		return palette{}
+	}
+	return newPalette(sys)
 }
 
 // styleOf returns the colour of a node, or Plain if it has none.

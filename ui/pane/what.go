@@ -13,7 +13,7 @@ import (
 // Terse, an author's note replaces the step's description, and long text is divided into Pages.
 func What(c *canvas.Canvas, v *View) {
 	w, h := c.Size()
-	p := newPalette(v.World.System())
+	p := v.captionPalette()
 	a := cachedWhatContent(v, w)
 	y := 0
 	if pages := a.pagesFor(v, w, h); pages != nil {
@@ -24,6 +24,12 @@ func What(c *canvas.Canvas, v *View) {
 	}
 	blocks := a.allocateLines(h)
 	last, unseen := hiddenBlocks(blocks)
+	if v.Terse && unseen == 0 { // below the answers, the step's sentence would read as one more
+		question := blocks[questionBlock]
+		copy(blocks[questionBlock:], blocks[stepBlock:])
+		blocks[blockCount-1] = question
+	}
+
 	for k, b := range blocks {
 		left := len(b.lines) - b.n
 		if k == last {

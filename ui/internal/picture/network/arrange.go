@@ -34,16 +34,17 @@ type arrangement struct {
 	slots    []slot // by host
 	headings []Text
 	shape    shape
-	area     Rect    // of the cards and links; it starts at the top left
-	gutter   Rect    // before the cards in rows
-	heading  Rect    // of the logs or the version table, above the cards in rows
-	banner   Rect    // above the heading, for a position in the logs or for the hash ring as a line
-	service  slot    // above the rows; empty if there is none
-	rail     Rect    // at the right of the rows; empty if there is none
-	circle   Rect    // of the hash ring; empty if there is no room
-	channel  Rect    // between the two rows of a triangle
-	overhead bool    // the lanes to the hub run above its cards, because the gap before them is narrow
-	penalty  float64 // how much worse it looks than the best kind of arrangement
+	area     Rect        // of the cards and links; it starts at the top left
+	gutter   Rect        // before the cards in rows
+	heading  Rect        // of the logs or the version table, above the cards in rows
+	banner   Rect        // above the heading, for a position in the logs or for the hash ring as a line
+	service  slot        // above the rows; empty if there is none
+	rail     Rect        // at the right of the rows; empty if there is none
+	circle   Rect        // of the hash ring; empty if there is no room
+	channel  Rect        // between the two rows of a triangle
+	clients  clientPlace // in rows
+	overhead bool        // the lanes to the hub run above its cards, because the gap before them is narrow
+	penalty  float64     // how much worse it looks than the best kind of arrangement
 }
 
 // shape is the kind of an arrangement, which decides how its links are routed.

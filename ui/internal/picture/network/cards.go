@@ -262,10 +262,11 @@ func (e *edge) add(card *Card, style Style, texts ...string) bool {
 func (f *frame) addTab(card *Card, c *content, look cardLook) {
 	card.Frame = NoFrame
 	style := look.tabColour(c) | Filled
+	sharesLine := f.isClientGroup(c.host.group) && f.plan.clients == adjacentClients && len(c.host.group.hosts) > 1 // its tab parts it from its neighbour
 	switch {
 	case style.Role() == Muted && (f.isBystander(c.host) || (f.hasFocus && c.down)):
 		style = Muted
-	case f.hasFocus && look.name&Filled == 0 && look.edge != Danger:
+	case f.hasFocus && look.name&Filled == 0 && look.edge != Danger && !sharesLine:
 		style = c.hue
 	}
 

@@ -31,7 +31,7 @@ func (f *frame) addChoices() []Mark {
 		if i < len(f.Press) {
 			prefix = Line{{Text: itoa(i + 1), Style: Select | Filled | Bold}}
 		}
-		if c == f.Next {
+		if c == f.Next && (f.IsSelection || !f.hasFocus) { // what comes next must not outshine what has happened
 			style = Select | Filled | Bold
 		}
 		if c == f.Next && !f.IsSelection {

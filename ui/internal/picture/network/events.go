@@ -106,6 +106,9 @@ func (f *frame) placeArrival(m *engine.Message, refused bool) {
 			return
 		}
 		if f.placeStopped(m, pointAlong(route, body, tip), 1) {
+			if looksInFlight := weight&Filled != 0 && !refused; looksInFlight {
+				f.addBesideLabel(f.pic.Marks[len(f.pic.Marks)-1].Text, Span{Text: "arrived at " + route.to.name, Style: look.hue})
+			}
 			return
 		}
 	}
@@ -117,6 +120,19 @@ func (f *frame) placeArrival(m *engine.Message, refused bool) {
 		tip = Span{Text: arrowFor(route.Path.angleAt(len(route.Path)-1), f.ASCII), Style: look.hue | Arrow}
 	}
 	f.markPath(route.Path, 1, Line{tip})
+}
+
+// addBesideLabel adds a few words below or above a label, if that line has no link in use.
+func (f *frame) addBesideLabel(label Text, words Span) {
+	if f.plan.shape != rowShape { // in columns, every line is a lane
+		return
+	}
+	for _, y := range []int{label.Y + 1, label.Y - 1} {
+		hasLink := slices.ContainsFunc(f.pic.Links, func(l Link) bool { return l.Port != nil && l.endsInRow(y) })
+		if !hasLink && f.addMark(Mark{Text: Text{label.X + 2, y, Line{words}}}) {
+			return
+		}
+	}
 }
 
 // fitsLane reports whether a label and its tip leave the trunks of a link uncovered.

@@ -7,7 +7,7 @@ import (
 )
 
 // This file decides what stands out in a large picture at rest. The caption is about the last step, so only
-// that step's host, messages and links are filled or coloured. Everything older stays in place, in grey.
+// that step's host, messages and links are bright. Older messages are unfilled, and between rows grey.
 // A small picture has few enough parts to show them all alike.
 
 // needsFocus reports whether the picture singles out its last step.
@@ -105,6 +105,9 @@ const calmTraffic = 6
 // labelStyles returns the styles of a label's text and of its payload.
 func (f *frame) labelStyles(d *chipDraft) (text, payload Style) {
 	if f.isOutOfFocus(&d.message) {
+		if f.plan.shape != rowShape { // there, only its colour tells whose ballot or request it belongs to
+			return d.look.hue, d.look.payloadHue
+		}
 		return Muted, Muted
 	}
 

@@ -32,8 +32,8 @@ type logColumns struct {
 	lines   int  // that a log takes: 2 if the ballots are below the values
 	inline  bool // the cards have no line for remarks, which therefore follow their entries
 
-	marksTerms bool   // each entry has its term as a superscript
-	lateLegend []Line // items of the legend that go into the gutter, after the messages have their places
+	marksTerms bool // each entry has its term as a superscript
+	headingEnd int  // the column after the last index in the heading
 }
 
 // newLogColumns chooses the indexes that fit into the cards.

@@ -28,42 +28,55 @@ func (t *logColumns) addHeading() {
 	t.addMark(Mark{Text: Text{box.X, box.Y, numbers.truncate(box.W)}})
 	t.addMark(Mark{Text: Text{box.X - axis.Width(), box.Y, axis}})
 
-	before := edge{t.plan.gutter.X + 1, box.X - axis.Width() - legendGap, box.Y}
-	after := edge{box.X + numbers.Width() + legendGap, box.X + box.W + 1, box.Y}
-	t.addLegend(before, after)
+	t.headingEnd = box.X + numbers.Width()
 }
 
-// addLegend explains the marks in one piece: below the cards, or at the far end of the heading's line. Without
-// room for that, it fills the free parts before and after the heading with the most important items,
-// and leaves the others to the gutter.
-func (t *logColumns) addLegend(before, after edge) {
-	items := t.formatLegend()
-	if items == nil {
+// addLegend explains the marks in one piece, so that no part of it reads as a message. It goes below the cards,
+// or else after the heading, into the bottom edge of the last card or before the heading. If it is too long
+// for all of these, it loses its last items.
+func (t *logColumns) addLegend() {
+	if t.columns == nil {
 		return
 	}
 
-	below := edge{t.plan.gutter.X, after.right, 0}
-	for _, box := range t.boxes {
-		below.y = max(below.y, box.Y+box.H)
-	}
-	addAtEnd := func(e edge, line Line) bool {
-		x := e.right - line.Width()
-		return x >= e.left && t.addMark(Mark{Text: Text{x, e.y, line}})
-	}
-	if whole := slices.Concat(items...); addAtEnd(below, whole) || addAtEnd(after, whole) {
-		return
-	}
+	heading := t.plan.heading
+	right := heading.X + heading.W + 1
+	lowest := slices.MaxFunc(t.boxes, func(a, b Rect) int { return a.Y - b.Y })
+	below := edge{t.plan.gutter.X, right, lowest.Y + lowest.H}
+	after := edge{t.headingEnd + legendGap, right, heading.Y}
+	before := edge{t.plan.gutter.X + 1, heading.X - Width(t.axisName()) - legendGap, heading.Y}
 
-	for _, item := range items {
-		fitsBefore := before.left+item.Width() <= before.right
-		if fitsBefore && t.addMark(Mark{Text: Text{before.left, before.y, item}}) {
-			before.left += item.Width()
-		} else if addAtEnd(after, item) {
-			after.right -= item.Width()
-		} else {
-			t.lateLegend = append(t.lateLegend, item)
+	for items := t.formatLegend(); len(items) > 0; items = items[:len(items)-1] {
+		line := slices.Concat(items...)
+		if t.addAtEnd(below, line) || t.addAtEnd(after, line) || t.addToBottomEdge(lowest, line) || t.addAtEnd(before, line) {
+			return
 		}
 	}
+}
+
+// addAtEnd adds a mark at the right end of a stretch of a line, and reports whether there was room.
+func (f *frame) addAtEnd(stretch edge, line Line) bool {
+	x := stretch.right - line.Width()
+	return x >= stretch.left && f.addMark(Mark{Text: Text{x, stretch.y, line}})
+}
+
+// addToBottomEdge writes a line into the bottom edge of the card in a box, and reports whether that was free.
+// In simulated time the edge is left to the timers, which come and go.
+func (f *frame) addToBottomEdge(box Rect, line Line) bool {
+	i := slices.IndexFunc(f.pic.Cards, func(c Card) bool { return c.Rect == box && c.Frame != NoFrame })
+	if i < 0 || f.Time != nil || line.Width() > box.W-2 {
+		return false
+	}
+
+	card := &f.pic.Cards[i]
+	text := Text{box.X + box.W - 1 - line.Width(), box.Y + box.H - 1, line}
+	for x := text.X; x < box.X+box.W; x++ {
+		if card.usesBottomEdge(x, text.Y) {
+			return false
+		}
+	}
+	card.Texts = append(card.Texts, text)
+	return true
 }
 
 // axisName returns the protocol's word for a position in the log.
@@ -90,7 +103,7 @@ func (t *logColumns) formatLegend() (items []Line) {
 	default:
 		add("★", Good, t.committedWord())
 		if t.hasEntry(func(e logEntry) bool { return e.fate == committedEntry && !e.Committed }) {
-			add("☆", Good, t.committedWord()+", not told")
+			add("☆", Good, "not told yet")
 		}
 	}
 

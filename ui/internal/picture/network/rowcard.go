@@ -373,6 +373,9 @@ func (r *rowCard) drawCompactRows(head *edge, body region) {
 	}
 
 	r.card.Cut = r.card.Cut || fit.cut
+	if state != nil && fit.lines[0] == nil { // nothing follows its separator
+		state = state[:len(state)-1]
+	}
 	line := slices.Concat(state, greyIf(r.c.down, fit.lines[0]))
 	r.add(head.left, head.y, head.right, line)
 	head.left += min(line.Width()+1, room)

@@ -52,36 +52,72 @@ func (f *frame) markSides(sides []byte, style Style) {
 
 // formatMark returns the forms of the mark of a host's side, longest first, or nil if it needs none.
 func (s *rowSides) formatMark(h *host) (forms []Line) {
-	if s == nil {
+	if s == nil || !s.needsMark(h) {
 		return nil
 	}
-	side, unmarked, isServer := s.of[h.index], s.largest, slices.Contains(s.servers, h)
-	if s.wallRows != nil { // the clients are above the first line
-		unmarked = s.of[s.servers[0].index]
-	}
 
-	texts := []string{"cut off"}
-	style := s.style | Filled | Bold
-	switch peer := slices.IndexFunc(s.servers, func(other *host) bool { return s.of[other.index] == side }); {
-	case side == 0, isServer && s.wallRows != nil, side == unmarked && (s.wallRows != nil || s.isWhole()):
-		return nil
-	case peer < 0, isServer && len(s.namesOn(side)) == 1:
-	case !isServer:
-		name := s.servers[peer].name
-		texts = []string{"on " + name + "'s side", name + "'s side"}
-		style = Muted
-	default:
-		name := s.servers[peer].name
-		texts = []string{cutMark + " side " + strings.Join(s.namesOn(side), " "), name + "'s side", cutMark + name}
-		if side == s.largest {
-			style = Muted
-		}
-	}
-
+	texts, style := s.describeSide(h)
 	for _, text := range texts {
 		forms = append(forms, Line{{Text: " " + text + " ", Style: style}})
 	}
 	return forms
+}
+
+// needsMark reports whether a host's place in the picture fails to show its side.
+func (s *rowSides) needsMark(h *host) bool {
+	side := s.of[h.index]
+	if hasNoSide := side == 0; hasNoSide {
+		return false
+	}
+
+	// Lines part the servers, and all clients are drawn above the first line.
+	if s.wallRows != nil {
+		topSide := s.of[s.servers[0].index]
+		return !slices.Contains(s.servers, h) && side != topSide
+	}
+
+	// If only clients are cut off, only they are marked.
+	return !s.isWhole() || side != s.largest
+}
+
+// describeSide returns the words for a host's side, longest first. Those of the largest side and of clients
+// are quiet.
+func (s *rowSides) describeSide(h *host) ([]string, Style) {
+	side := s.of[h.index]
+	names := s.namesOn(side)
+	isServer := slices.Contains(s.servers, h)
+	alarm := s.style | Filled | Bold
+
+	if isAlone := len(names) == 0 || (isServer && len(names) == 1); isAlone {
+		return []string{"cut off"}, alarm
+	}
+	if !isServer {
+		return s.describeReach(side), Muted
+	}
+
+	texts := []string{cutMark + " side " + strings.Join(names, " "), names[0] + "'s side", cutMark + names[0]}
+	if side == s.largest {
+		return texts, Muted
+	}
+	return texts, alarm
+}
+
+// describeReach returns the words for the servers that a client on a side can reach, longest first. It lists
+// the others if they are fewer.
+func (s *rowSides) describeReach(side byte) []string {
+	reached := s.namesOn(side)
+	var others []string
+	for _, h := range s.servers {
+		if s.of[h.index] != side {
+			others = append(others, h.name)
+		}
+	}
+
+	short := reached[0] + "'s side"
+	if len(others) < len(reached) {
+		return []string{"cannot reach " + strings.Join(others, " "), short}
+	}
+	return []string{"reaches only " + strings.Join(reached, " "), short}
 }
 
 // namesOn returns the names of the servers on a side.

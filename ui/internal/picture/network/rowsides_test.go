@@ -43,7 +43,7 @@ func TestPartitionIsALineOrNamesTheSides(t *testing.T) {
 
 	apart := play(t, fiveServersHeader, "partition S2 S4 | c1 S1 S3 S5")
 	pic := apart.net.Layout(apart.view(), 80, 17)
-	for host, want := range map[engine.HostID]string{"c1": "on S1's side", "S1": "side S1 S3 S5", "S2": "side S2 S4", "S4": "side S2 S4", "S5": "side S1 S3 S5"} {
+	for host, want := range map[engine.HostID]string{"c1": "reaches only S1", "S1": "side S1 S3 S5", "S2": "side S2 S4", "S4": "side S2 S4", "S5": "side S1 S3 S5"} {
 		wantText(t, linesOf(pic, host), want)
 	}
 	if pic.Walls != nil {

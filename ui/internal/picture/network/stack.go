@@ -128,36 +128,42 @@ func (s *rowStack) lastDivider() int {
 
 // wantedHeight returns the height at which a group's cards leave nothing out.
 func (s *rowStack) wantedHeight(g *group) int {
-	if s.isTableGroup(g) {
+	const edges = 2 // the top and the bottom of the frame
+
+	switch {
+	case s.isTableGroup(g):
 		return g.tableHeight()
-	}
-	if !g.hasLog {
-		_, most, reserved := s.linesAt(g, s.cardWidth)
-		if g.unknownRun {
-			most = reserved
-		}
-		return most + 2
+	case g.hasLog:
+		return framedHeight + min(s.linesBelowLog(g), maxCardLines-1)
 	}
 
-	// Beside a log, the rows start in the top edge, and each further width of them takes a line.
-	extra := 0
+	_, most, reserved := s.linesAt(g, s.cardWidth)
+	if g.unknownRun { // no later state was measured, so the protocol's estimate counts
+		return reserved + edges
+	}
+	return most + edges
+}
+
+// linesBelowLog returns the lines that a card needs besides its log. Its rows follow its title in the top
+// edge, and wrap from there.
+func (s *rowStack) linesBelowLog(g *group) (lines int) {
 	if g.unknownRun {
-		extra = g.linesHint - 1
+		lines = g.linesHint - 1
 	}
 	for _, c := range g.samples {
 		width := c.titleWidth()
 		for i := range c.rows {
 			if r := &c.rows[i]; r.rank < optionalRank {
-				width += r.format(shortForm, 0).Width() + len(" · ") - 1
+				width += r.format(shortForm, 0).Width() + Width(" · ")
 			}
 		}
-		extra = max(extra, (width-1)/s.cardWidth)
+		lines = max(lines, (width-1)/s.cardWidth)
 	}
 
 	if s.hasBallots() {
-		extra += 2 // for the ballots, and for what was reported
+		lines += 2 // for the ballots, and for what was reported
 	}
-	return framedHeight + min(extra, maxCardLines-1)
+	return lines
 }
 
 // usefulHeight returns the part of the wanted height that matters more than the clients' cards.
@@ -317,7 +323,7 @@ func (s *rowStack) keepClientRoom(other *rowStack) bool {
 // place returns the stack's arrangement, in the middle of the picture. From the top, it has the service, the
 // clients, the hosts that precede the logs, the banner, the heading and the other rows.
 func (s *rowStack) place() arrangement {
-	c := arrangement{slots: make([]slot, len(s.hosts)), shape: rowShape, gutter: Rect{X: s.left, W: s.gutter, H: s.h}}
+	c := arrangement{slots: make([]slot, len(s.hosts)), shape: rowShape, clients: s.clients, gutter: Rect{X: s.left, W: s.gutter, H: s.h}}
 	x := s.left + s.gutter
 	y := (s.h - s.height()) / 2
 

@@ -96,6 +96,13 @@ func TestRealSystemsUseTheirOwnTerms(t *testing.T) {
 			t.Errorf("%s names no system", scenario.Name)
 		}
 		foreign := regexp.MustCompile(`(?i)\b(` + foreignTerms[system] + `)\b`)
+		sys := r.last.State().System()
+		for _, id := range sys.Config().Off { // a caption's spare rows explain them
+			text := engine.Reword(sys.Protocol().Rule(id).Off, sys.Protocol().LabelSet(sys.Labels()).Words)
+			if term := foreign.FindString(text); term != "" && !slices.Contains(explain.Vocabulary(sys).AbsentRules, id) {
+				t.Errorf("%s, rule %s: got %q in: %s", scenario.Name, id, term, text)
+			}
+		}
 		for _, p := range r.points {
 			v := &network.View{At: p}
 			account := show.Tell(p)

@@ -56,10 +56,19 @@ func (f *frame) route(from, to *host) *Route {
 // ownerOf returns the host on whose trunk a message travels.
 func (f *frame) ownerOf(m *engine.Message) *host {
 	from, to := f.byID[m.From], f.byID[m.To]
-	if !f.isClientGroup(from.group) && (f.isClientGroup(to.group) || f.lookOf(m).reply) {
+	if !f.isClientGroup(from.group) && (f.isClientGroup(to.group) || f.lookOf(m).reply || f.isAnsweredByRequest(m)) {
 		return to
 	}
 	return from
+}
+
+// isAnsweredByRequest reports whether the last step took a message, and sent its sender a request in turn.
+// The two then share a trunk, instead of forming a loop.
+func (f *frame) isAnsweredByRequest(m *engine.Message) bool {
+	if !f.hasFocus || f.recent[0].Taken != m {
+		return false
+	}
+	return slices.ContainsFunc(f.recent[0].Sent, func(sent *engine.Message) bool { return sent.To == m.From && !f.lookOf(sent).reply })
 }
 
 // assignTrunks gives a trunk to each host that needs one. A host keeps the trunk that it had in the last

@@ -228,6 +228,9 @@ func (f *frame) build() {
 	f.addDecided()
 
 	f.addCards(contents, fits, f.addChoices())
+	if f.logs != nil {
+		f.logs.addLegend()
+	}
 	f.table.addOutline()
 	f.addRowWalls()
 	f.addChips()
@@ -238,11 +241,6 @@ func (f *frame) build() {
 
 	f.addDotKey()
 	f.addTally()
-	if f.logs != nil && !f.Running {
-		for _, item := range f.logs.lateLegend {
-			f.addGutterNote([]Line{item}, true)
-		}
-	}
 	slices.SortStableFunc(f.pic.Links, compareLinks)
 }
 

@@ -55,33 +55,14 @@ func textItem(text string, style network.Style, rank int) statusItem {
 // cluster and the run as fits.
 func (f *frame) drawStatusLine(c *canvas.Canvas) {
 	w, _ := c.Size()
-	title := f.Run.View.Title
 	cluster := f.clusterStatus()
 	badge, style := f.playbackBadge(cluster)
-	room := w - 4 - canvas.Width(badge) - min(1, len(badge))
-	short, least := f.shortTitle()
-	system := f.Run.Network().SystemName()
-	if system != "" {
-		title = system + statusSeparator + title
-		short = system + statusSeparator + short
-		least = max(least, canvas.Width(system))
-	}
-
-	all := f.statusItems(cluster)
-	items := fitStatusItems(all, room-least, room-canvas.Width(title))
-	if canvas.Width(title) > room-statusWidth(items) {
-		title = short
-		items = fitStatusItems(all, room-least, room-canvas.Width(short))
-	}
-	if system != "" && canvas.Width(title) > room-statusWidth(items) {
-		title = system
-		if f.Run.Scenario == "" && room-statusWidth(items) >= canvas.Width(system+statusSeparator)+minTitleWidth {
-			title += statusSeparator + f.Run.View.Title
-		}
-	}
+	room := w - 4 - canvas.Width(badge) - min(1, len(badge)) // without the margins and the gaps
+	title, items := f.fitTitle(f.statusItems(cluster), room)
 
 	x := c.TextMax(1, 0, room-statusWidth(items), title, canvas.Plain.Bold())
 	c.Aim(f.buttonFor("play")).Text(x+1, 0, badge, style)
+
 	x = w - 1 - statusWidth(items)
 	for i, item := range items {
 		if i > 0 {
@@ -89,6 +70,49 @@ func (f *frame) drawStatusLine(c *canvas.Canvas) {
 		}
 		x = terminal.DrawLine(c.Aim(f.buttonFor(item.action)), x, 0, item.long)
 	}
+}
+
+// fitTitle returns the fullest title that leaves room for the important items, and the items that fit beside it.
+func (f *frame) fitTitle(all []statusItem, room int) (title string, items []statusItem) {
+	short, least := f.shortTitle()
+	system := f.Run.Network().SystemName()
+	prefix := ""
+	wordings := [][]statusItem{all}
+	if system != "" {
+		prefix = system + statusSeparator
+		least = max(least, canvas.Width(system))
+		wordings = append(wordings, shortenConditions(all)) // to make up for the prefix
+	}
+
+	full := prefix + f.Run.View.Title
+	for _, title = range []string{full, prefix + short} {
+		for _, wording := range wordings {
+			items = fitStatusItems(wording, room-least, room-canvas.Width(title))
+			if canvas.Width(title) <= room-statusWidth(items) {
+				return title, items
+			}
+		}
+	}
+
+	// Neither fits. The caller truncates the title, but a system's name is not followed by a mere fragment.
+	switch {
+	case system == "":
+		return short, items
+	case f.Run.Scenario == "" && room-statusWidth(items) >= canvas.Width(prefix)+minTitleWidth:
+		return full, items
+	}
+	return system, items
+}
+
+// shortenConditions returns the items with each standing condition in its short form, such as "1 rule off".
+func shortenConditions(items []statusItem) []statusItem {
+	items = slices.Clone(items)
+	for i, item := range items {
+		if item.rank == rankCondition && item.short != nil {
+			items[i].long = item.short
+		}
+	}
+	return items
 }
 
 // shortTitle returns what replaces a title that does not fit, and the room that the status must leave for
@@ -183,8 +207,10 @@ func (f *frame) playbackBadge(cluster []network.StatusItem) (string, canvas.Styl
 
 // statusItems returns all parts of the status line, from left to right.
 func (f *frame) statusItems(cluster []network.StatusItem) (items []statusItem) {
+	system := f.Run.Network().SystemName()
+
 	// A script opens with its title, unless a system's name and a warning leave no room for the quorum sizes.
-	isCrowded := f.Run.Network().SystemName() != "" && len(cluster) > 0 && cluster[0].Condition != network.NoCondition
+	isCrowded := system != "" && len(cluster) > 0 && cluster[0].Condition != network.NoCondition
 	opensWithTitle := f.Run.View.Point.Parent == nil && !f.Run.Timed() && !isCrowded
 
 	var contradicted []string
@@ -193,7 +219,7 @@ func (f *frame) statusItems(cluster []network.StatusItem) (items []statusItem) {
 		switch {
 		case c.Condition == network.RuleOff:
 			item.rank, item.action = rankCondition, "rule"
-			if f.Run.Network().SystemName() != "" && c.Long.Width() > maxRuleListWidth {
+			if system != "" && c.Long.Width() > maxRuleListWidth {
 				item.long = c.Short
 			}
 			item.yields = f.plan.form != frameForm || f.isFollower // the step is in this line too
@@ -205,7 +231,7 @@ func (f *frame) statusItems(cluster []network.StatusItem) (items []statusItem) {
 			continue
 		case c.Short == nil, opensWithTitle:
 			item.rank = rankDetail
-		case c.IsRoutine && f.Run.Network().SystemName() != "": // its name has already taken room from the title
+		case c.IsRoutine && system != "": // its name has already taken room from the title
 			item.rank = rankInvariant
 		}
 		items = append(items, item)
