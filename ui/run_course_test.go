@@ -67,7 +67,7 @@ func TestLessonInPanesFromAimToNextLesson(t *testing.T) {
 		t.Errorf("saved result = %+v, want 4 steps", d)
 	}
 	p.press("enter").expect("Why more than half?").answerWith("like the fruit").expect("Not quite", "A node has no preference")
-	p.answerQuestion(true).expect("solved", "always share a node", "Paxos Made Simple", "enter: lesson L2")
+	p.answerQuestion(true).expect("solved", "that node votes only once", "Paxos Made Simple", "enter: lesson L2")
 	p.press("enter").expect("Three nodes, three fruits", "lesson L2", "Missed questions: 2. U asks")
 	p.press("U").expect("Does C1 know that pear is chosen?", "review, 1 more to come").answerCard(true).press("enter").expect("Why more than half?")
 	if missed := savedProgress(t).Missed; len(missed) != 1 {
