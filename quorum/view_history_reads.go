@@ -32,8 +32,8 @@ func (c *keyChart) judgeRead(write, read *requestRecord) chart.Forms {
 	case read.missed != nil:
 		tone := c.staleTone(read)
 		return chart.Forms{
-			chart.Say(tone, fmt.Sprintf("✗ Stale read: %s gets %s, although the %s had finished.", c.name(read.op.Client), found, nameWrite(write.version.value))),
-			chart.Say(tone, "✗ Stale read: "+found+"."),
+			chart.SayViolated(tone, fmt.Sprintf("Stale read: %s gets %s, although the %s had finished.", c.name(read.op.Client), found, nameWrite(write.version.value))),
+			chart.SayViolated(tone, "Stale read: "+found+"."),
 		}
 	case c.finds(read.object, write):
 		return chart.Forms{chart.Say(chart.Good, "✓ The get returns "+found+": it is not stale.")}

@@ -209,9 +209,9 @@ func (c *keyChart) judgeVersions(shown []*writtenVersion) (verdict chart.Forms, 
 func (c *keyChart) describeLoss(v *writtenVersion) chart.Forms {
 	tone, fact := c.lossTone(), v.value+" was acknowledged, but no node holds it"
 	if node := awaitingCopy(c.w, c.lostPut(v)); node != "" {
-		return chart.Forms{chart.Say(tone, "✗ "+fact+onItsWay(c.name(node))+"."), chart.Say(tone, "✗ "+v.value+" is only in flight.")}
+		return chart.Forms{chart.SayViolated(tone, fact+onItsWay(c.name(node))+"."), chart.SayViolated(tone, v.value+" is only in flight.")}
 	}
-	return chart.Forms{chart.Say(tone, "✗ Lost write: "+fact+"."), chart.Say(tone, "✗ "+v.value+" is lost.")}
+	return chart.Forms{chart.SayViolated(tone, "Lost write: "+fact+"."), chart.SayViolated(tone, v.value+" is lost.")}
 }
 
 // describeDrop quotes why a replica last dropped the version of a request, which may be nil, or returns "".

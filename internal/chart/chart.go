@@ -44,7 +44,7 @@ type Violation struct {
 
 // Verdict quotes the violation.
 func (v Violation) Verdict() Forms {
-	return Forms{Say(Bad, "✗ "+v.Title+": "+v.Why+"."), Say(Bad, "✗ "+v.Title+".")}
+	return Forms{SayViolated(Bad, v.Title+": "+v.Why+"."), SayViolated(Bad, v.Title+".")}
 }
 
 // Observes reports whether the chart may have an observer's conclusions, such as "chosen".

@@ -55,6 +55,16 @@ func (t Text) String() string {
 	return strings.Join(words, " ")
 }
 
+// SayViolated returns words after the mark of a violation.
+func SayViolated(tone Tone, words string) Text {
+	return Text{{Text: styled.Cross, Style: tone | styled.Symbol}}.And(tone, words)
+}
+
+// Words returns the text without its marks.
+func (t Text) Words() string {
+	return slices.DeleteFunc(slices.Clone(t), func(s Span) bool { return s.Has(styled.Symbol) }).String()
+}
+
 // Forms is one statement in several lengths, longest first.
 type Forms []Text
 

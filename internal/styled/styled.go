@@ -27,6 +27,7 @@ const (
 	Unbroken // a line is not wrapped at its spaces
 	Arrow    // the text is arrowheads, which a painter may replace with rotated shapes
 	Optional // a table leaves the span out of a cell rather than fold a column
+	Symbol   // the text is a mark, which a quotation in prose leaves out
 )
 
 // Role returns the style without its attributes.

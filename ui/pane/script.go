@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"synod/engine/script"
+	"synod/internal/styled"
 	"synod/ui/canvas"
 	"synod/ui/show"
 )
@@ -77,18 +78,15 @@ func goalLines(v *View, w int) []line {
 	if v.Goal == "" {
 		return nil
 	}
-	mark, text := "◇", strings.TrimPrefix(v.Goal, "★ ")
-	if text != v.Goal {
-		mark = "★"
-	}
-	out := wrapLine(line{mark: mark, style: canvas.Select.Bold(), x: 3, text: text, ink: canvas.Plain.Bold()}, w, false)
+	mark, text := styled.CutMark(v.Goal)
+	out := wrapLine(line{mark: cmp.Or(mark, "◇"), style: canvas.Select.Bold(), x: 3, text: text, ink: canvas.Plain.Bold()}, w, false)
 	var parts []line
 	for _, p := range v.Parts {
 		l := line{mark: p.Mark, style: canvas.Select, x: 2, text: p.Text}
 		switch p.Mark {
-		case "✓":
+		case styled.Check:
 			l.style, l.ink = canvas.Good.Bold(), canvas.Good
-		case "✗":
+		case styled.Cross:
 			l.style, l.ink = canvas.Danger.Bold(), canvas.Danger
 		}
 		parts = append(parts, l)

@@ -10,6 +10,7 @@ import (
 
 	"synod/engine"
 	"synod/engine/script"
+	"synod/internal/styled"
 	"synod/presets"
 	"synod/ui/internal/picture/history"
 	"synod/ui/internal/playback/explain"
@@ -123,6 +124,14 @@ func (r *repl) printStep() {
 	}
 }
 
+// printWords prints a note or a goal without a leading star, which a screen reader would spell out.
+func (r *repl) printWords(text string) {
+	if mark, words := styled.CutMark(text); mark == styled.Star {
+		text = words
+	}
+	r.printf("%s", text)
+}
+
 // printNarration prints the script's entries at the cursor that have not been printed yet, and
 // reports whether they include a question.
 func (r *repl) printNarration() (asks bool) {
@@ -148,7 +157,7 @@ func (r *repl) printNarration() (asks bool) {
 			r.printf("%s", r.describeTrial(e))
 			return asks // later entries wait for the search
 		default:
-			r.printf("%s", strings.TrimPrefix(e.Text, "★ "))
+			r.printWords(e.Text)
 		}
 	}
 	return asks

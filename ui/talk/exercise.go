@@ -17,7 +17,7 @@ func (r *repl) printGoal() {
 	if !r.session.Exercising() || r.session.Question() != nil {
 		return
 	}
-	r.printf("%s", stripBraces(strings.TrimPrefix(r.session.Goal(), "★ ")))
+	r.printWords(stripBraces(r.session.Goal()))
 	if r.session.Solved() && !r.printNarration() {
 		r.printRecap()
 	}

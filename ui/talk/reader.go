@@ -144,7 +144,7 @@ func (r *repl) printTask(c run.Card) {
 		r.printf("%s", stripBraces(r.session.Goal()))
 
 	case run.Reached:
-		r.printf("%s", strings.TrimPrefix(r.session.Goal(), "★ "))
+		r.printWords(r.session.Goal())
 
 	case run.Closing:
 		r.printf("To keep: %s", c.Text)

@@ -95,7 +95,7 @@ func (d *Decision) describeHarm() string {
 	if d.role.read == "" {
 		return strings.Join(append(sentences, end.Score[show.Violations(end)[0]].Broken+"."), " ")
 	}
-	verdict := strings.TrimPrefix(d.historyAt(end).Chart().Verdict.At(0).String(), "✗ ")
+	verdict := d.historyAt(end).Chart().Verdict.At(0).Words()
 	returned := prose.ListWith(strings.Fields(end.World.History().Last().Value), "and")
 	return strings.Join(append(sentences, verdict, "A get returns only "+returned+"."), " ")
 }

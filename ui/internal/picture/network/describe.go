@@ -17,7 +17,7 @@ func (n *Network) Describe(v *View) (sentences []string) {
 	view := n.completeView(v)
 	var status []string
 	for _, item := range n.Status(&view) {
-		status = append(status, strings.TrimPrefix(item.Long.String(), "★ "))
+		status = append(status, cmp.Or(item.words, item.Long.String()))
 	}
 	if status != nil {
 		sentences = append(sentences, "Status: "+strings.Join(status, "; ")+".")

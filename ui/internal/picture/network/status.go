@@ -14,6 +14,8 @@ import (
 
 // StatusItem is one part of the status line.
 type StatusItem struct {
+	words string // Long without its mark; may be empty if it has none
+
 	Long, Short Line // Short is empty if the item may be left out instead
 	// Property is the ID of a property whose check mark must not be shown beside this item.
 	Property  string
@@ -93,7 +95,8 @@ func (n *Network) newStatusItem(s engine.Status) StatusItem {
 		item.Long = Line{{Text: n.displayText(s.Text) + ": ", Style: Muted}, {Text: n.joinNames(s.Nodes, " "), Style: style}}
 		return item
 	}
-	item.Long = Line{{Text: mark + n.displayText(s.Text), Style: style}}
+	item.words = n.displayText(s.Text)
+	item.Long = Line{{Text: mark + item.words, Style: style}}
 	item.Short = Line{{Text: mark + n.displayText(cmp.Or(s.Short, s.Text)), Style: style}}
 	return item
 }

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/internal/styled"
 	"synod/ui/canvas"
 	"synod/ui/internal/picture"
 	"synod/ui/internal/screen/runview"
@@ -142,7 +143,9 @@ func milestoneMeanings(p *engine.Protocol) (lines []string) {
 	placeholders := strings.NewReplacer("{node}", "…", "{key}", "…", "{value}", "…")
 	for i := range p.Facts {
 		f := &p.Facts[i]
-		if glyph := cmp.Or(f.Glyph, show.OtherFact); f.Milestone && !strings.Contains("★✓✗", glyph) {
+		glyph := cmp.Or(f.Glyph, show.OtherFact)
+		isCommon := glyph == styled.Star || glyph == styled.Check || glyph == styled.Cross
+		if f.Milestone && !isCommon {
 			lines = append(lines, show.Clean(glyph+" "+strings.TrimPrefix(placeholders.Replace(f.Says), glyph+" ")))
 		}
 	}
