@@ -153,8 +153,9 @@ func (o *storeOracle) checkCaption(f *frame) {
 		f.check("cannot be missed", !o.mayBeDisjoint(r, r), "the settings allow disjoint quorums")
 	}
 
-	// A coordinator that does not compare versions can lose a reply's value in the merge.
-	if _, rest, ok := strings.Cut(text, "The merged replies have neither "); ok && o.cfg.On("compare-versions") {
+	// A node that forgets its counter gives a new write the ID of an old one. The merge then takes that write
+	// for replaced, so only in such a run can a reply have had the missing value.
+	if _, rest, ok := strings.Cut(text, "The merged replies have neither "); ok && !o.hasReusedDot {
 		missed := storeValue.FindString(rest)
 		f.check("caption: no reply had it", !slices.ContainsFunc(r.inTime, func(m *engine.Message) bool { return hasStoreValue(m.Text, missed) }), "one had %s", missed)
 	}
