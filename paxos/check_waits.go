@@ -45,9 +45,7 @@ func (a acceptor) Progress(w *engine.World) progress.Report {
 // mayChooseAgain reports whether the settings, the start lines or an earlier step void the proof that
 // only one value is chosen.
 func mayChooseAgain(w *engine.World) bool {
-	sys := w.System()
-	hasLeftModel := w.Protocol().Rule("start") != sys.Protocol().Rule("start") // the state has its own variants of the rules
-	return hasLeftModel || sys.Lacks(faultModel) || sys.Lacks(oneValue)
+	return card.HasLeftModel(w) || w.System().Lacks(faultModel) || w.System().Lacks(oneValue)
 }
 
 // describeDecision names the one chosen value and the learners that do not know it, or returns "".
@@ -336,6 +334,9 @@ func (p proposer) DescribeLoss(w *engine.World, m *engine.Message) string {
 func (a acceptor) DescribeLoss(w *engine.World, m *engine.Message) string {
 	if c := a.c.acceptance; c.CheckPromise && ballot.Parse(m.Key).Less(a.promised) {
 		return fmt.Sprintf("%s has promised %s, so it would have refused anyway.", card.Name(w, m.To), w.System().Protocol().Named(a.promised.String()))
+	}
+	if m.Kind == kindPrepare && !w.Up(m.From) {
+		return card.Name(w, m.From) + " is down, so it has abandoned that ballot."
 	}
 	return ""
 }

@@ -194,7 +194,7 @@ func (r replica) toResponse(op *operation, m *engine.Message) (response, bool) {
 
 // resultWait returns the wait of a client for the result of its request.
 func (c client) resultWait(w *engine.World) progress.Wait {
-	wait := progress.Wait{Node: string(c.id), ID: c.pending.id, CanFinish: c.canSucceed(w, c.pending.id), Otherwise: "The get will fail."}
+	wait := progress.Wait{Node: string(c.id), ID: c.pending.id, CanFinish: c.canSucceed(w, c.pending.id), Otherwise: "The get will fail, and is safe to retry."}
 	wait.Goal = fmt.Sprintf("finish its %s via %s", c.pending.name, displayName(w, c.pending.via))
 	if wait.CanFinish && isResultInFlight(w, c.pending.id) {
 		wait.Goal = fmt.Sprintf("finish its %s: the result was sent earlier, and is on its way", c.pending.name)
@@ -257,19 +257,34 @@ func (s *settings) describeCapacity(w *engine.World, v view, write, read operati
 	case r.LacksQuorum && reads.need < writes.need:
 		r.Capacity = reads.named(w).ForCluster()
 	case r.LacksQuorum:
-		r.Capacity = writes.named(w).ForCluster()
+		r.Capacity = writes.named(w).ForCluster() + s.describeIdleQuorum(w, v, write)
 	case writes != nil:
 		r.Capacity = "New writes get no quorum. " + writes.named(w).ForCluster()
 	case reads != nil:
 		r.Capacity = "New reads get no quorum. " + reads.named(w).ForCluster()
 	default:
-		r.Capacity, r.CapacityFirst = s.describeCoordinators(w, v, write, read)
+		s.describeCoordinators(w, v, write, read, r)
 	}
 }
 
-// describeCoordinators says through which nodes requests like write and read can get their quorums, and
-// reports whether cut links leave out a client or a running node.
-func (s *settings) describeCoordinators(w *engine.World, v view, write, read operation) (text string, isDivided bool) {
+// describeIdleQuorum returns a sentence, after a space, about the nodes that could get a quorum for op if a
+// client reached them. It returns "" if there are none.
+func (s *settings) describeIdleQuorum(w *engine.World, v view, op operation) string {
+	var idle []engine.NodeID
+	for _, id := range s.shape.Nodes {
+		if w.Up(id) && s.shortfallAt(w, v, id, op) == nil {
+			idle = append(idle, id)
+		}
+	}
+	if idle == nil {
+		return ""
+	}
+	return fmt.Sprintf(" %s %s a quorum, but no client.", prose.List(displayNames(w, idle)), prose.Plural(len(idle), "reaches", "reach"))
+}
+
+// describeCoordinators adds to a report through which nodes requests like write and read can get their
+// quorums, and which clients and running nodes the cut links leave out.
+func (s *settings) describeCoordinators(w *engine.World, v view, write, read operation, r *progress.Report) {
 	lacksQuorum := func(id engine.NodeID) bool {
 		return s.shortfallAt(w, v, id, write) != nil || s.shortfallAt(w, v, id, read) != nil
 	}
@@ -284,7 +299,9 @@ func (s *settings) describeCoordinators(w *engine.World, v view, write, read ope
 		}
 	}
 	if able == nil {
-		return "No one node can get both a read and a write quorum.", true
+		r.Capacity = "No one node can get both a read and a write quorum."
+		r.CapacityFirst = true
+		return
 	}
 
 	for _, c := range s.clients {
@@ -293,16 +310,19 @@ func (s *settings) describeCoordinators(w *engine.World, v view, write, read ope
 		}
 	}
 
-	text = "Reads and writes can get a quorum via " + prose.ListWith(displayNames(w, able), "or")
+	text := "Reads and writes can get a quorum via " + prose.ListWith(displayNames(w, able), "or")
 	switch {
-	case stranded != nil:
-		text += ", which " + prose.List(displayNames(w, stranded)) + " cannot reach"
 	case unable != nil && !slices.ContainsFunc(unable, lacksQuorum):
 		text += ". No client reaches " + prose.ListWith(displayNames(w, unable), "or")
 	case unable != nil:
 		text += ", but not via " + prose.ListWith(displayNames(w, unable), "or")
 	}
-	return text + "." + s.describeLag(w, v, write.key), stranded != nil || unable != nil
+	r.Capacity = text + "."
+	r.CapacityFirst = stranded != nil || unable != nil
+
+	if stranded != nil {
+		r.Stranded = prose.List(displayNames(w, stranded)) + prose.Plural(len(stranded), " is", " are") + " cut off from every quorum."
+	}
 }
 
 // describeLevels returns a sentence, after a space, that names the consistency levels of write and read.
@@ -319,26 +339,6 @@ func describeLevels(write, read operation) string {
 		return ""
 	}
 	return " This assumes " + prose.List(levels) + "."
-}
-
-// describeLag returns a sentence, after a space, about the running replicas that lack a version of a key
-// which another one has. It returns "" if there are none.
-func (s *settings) describeLag(w *engine.World, v view, key string) string {
-	replicas := s.replicasOf(key, v)
-	var behind []engine.NodeID
-	for _, id := range slices.Sorted(slices.Values(replicas)) {
-		held := w.Node(id).(replica).ownObject(key)
-		hasMore := func(other engine.NodeID) bool {
-			return !s.Merge(held, w.Node(other).(replica).ownObject(key)).Equal(held)
-		}
-		if w.Up(id) && slices.ContainsFunc(replicas, hasMore) {
-			behind = append(behind, id)
-		}
-	}
-	if behind == nil {
-		return ""
-	}
-	return fmt.Sprintf(" %s %s a write of %s.", prose.List(displayNames(w, behind)), prose.Plural(len(behind), "lacks", "lack"), key)
 }
 
 // DescribeLoss implements [progress.LossSource].

@@ -116,6 +116,6 @@ func TestPartitionSaysWhomItReallyAffects(t *testing.T) {
 	})
 	experiment(t, "raft", Simulation{Seed: 3}, func(p *program) {
 		p.press("space").stepUntilIdle().runCommands("partition c1")
-		p.expectWrapped("c1 is cut off from " + string(p.leader()) + ". The leader")
+		p.expectWrapped("c1 is cut off from the leader. The leader " + string(p.leader()))
 	})
 }

@@ -37,6 +37,25 @@ type LossSource[State, Message any] interface {
 	DescribeLoss(now State, m Message) string
 }
 
+// TimeoutSource is implemented by a client that declares no wait, and does not give up when it times out.
+type TimeoutSource interface {
+	// DescribeTimeout returns what the client does without a response. It completes "c1 …".
+	DescribeTimeout() string
+}
+
+// FateSource is implemented by a node of a protocol that can say what becomes of its data. State is
+// *engine.World.
+type FateSource[State any] interface {
+	// DescribeFate is called for a crash, a restart or a change of the links between two states.
+	DescribeFate(before, after State) Fate
+}
+
+// Fate is what an outage or a repair means for the data. Its fields are sentences, and may be empty.
+type Fate struct {
+	Risk  string // whether data is lost, or may now be missed; it matters more than any attempt
+	State string // what survives, or who has to catch up
+}
+
 // Report is what can still happen in one state.
 type Report struct {
 	Waits []Wait // the most important first
@@ -48,6 +67,10 @@ type Report struct {
 	// CapacityFirst is set if Capacity matters more than any one attempt: it tells the sides of a partition
 	// apart, or says who can lead.
 	CapacityFirst bool
+	// Stranded is a sentence about who is cut off from the side that works. It may be empty.
+	Stranded string
+	// IsLeaderStuck is set if some node acts as leader, and none can commit. That matters more than Stranded.
+	IsLeaderStuck bool
 	// LacksQuorum is set if Capacity says why no new request can get a quorum.
 	LacksQuorum bool
 	// IsBlocked is set if no request can finish, whether it is in progress or new.

@@ -199,3 +199,20 @@ func TestPropertyTestsAreSeeded(t *testing.T) {
 		}
 	})
 }
+
+// markTest matches a comparison with, or a search for, a literal that has one of the common marks.
+var markTest = regexp.MustCompile(`(?:[=!]= |case |strings\.(?:Contains|Has\w+|Cut\w*|Trim(?:Prefix|Suffix|Left)|Index|Replace\w*)\((?:[^"]*, )?)"[^"]*[★✓✗]`)
+
+func TestFrontEndsDoNotSearchOutputForMarks(t *testing.T) {
+	for _, s := range sources(t) {
+		if !strings.HasPrefix(s.pkg, "ui") || strings.HasSuffix(s.name, "_test.go") {
+			continue
+		}
+
+		for line := range strings.Lines(string(s.text)) {
+			if strings.ContainsAny(line, "★✓✗") && markTest.MatchString(line) {
+				t.Errorf("%s tests text for a mark; use a typed value: %s", s.name, strings.TrimSpace(line))
+			}
+		}
+	}
+}

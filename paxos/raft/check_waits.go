@@ -108,8 +108,35 @@ func (s server) countReplies(w *engine.World, counted, coming sets.Set, canFinis
 
 // DescribeLoss implements [progress.LossSource].
 func (s server) DescribeLoss(w *engine.World, m *engine.Message) string {
-	if body, ok := m.Body.(appendEntries); ok && body.term >= s.term {
-		return fmt.Sprintf("%s can catch up with a later AppendEntries.", card.Name(w, s.id))
+	name := card.Name(w, s.id)
+	switch body := m.Body.(type) {
+	case appendEntries:
+		if body.term >= s.term {
+			return s.describeLostAppend(w, body)
+		}
+	case appendEntriesReply:
+		isCurrentAck := s.role == leader && body.term == s.term && !body.rejected
+		if isCurrentAck && body.index > 0 && body.index <= s.commitIndex {
+			return fmt.Sprintf("%s has already committed entry %d.", name, body.index)
+		}
+	case requestVoteReply:
+		if s.role == leader && body.granted {
+			return name + " has already won its election."
+		}
 	}
 	return ""
+}
+
+// describeLostAppend says what a follower misses with an AppendEntries of the current leader.
+func (s server) describeLostAppend(w *engine.World, m appendEntries) string {
+	name := card.Name(w, s.id)
+	if len(m.entries) == 0 {
+		return "A later heartbeat makes up for it, unless " + name + "'s election timer fires first."
+	}
+
+	last := entryID{m.entries[len(m.entries)-1].term, m.prevLog.index + len(m.entries)}
+	if s.log.contains(last) {
+		return fmt.Sprintf("%s already has entry %d.", name, last.index)
+	}
+	return name + " can catch up with a later AppendEntries."
 }

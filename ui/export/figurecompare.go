@@ -3,11 +3,11 @@ package export
 import (
 	"errors"
 	"fmt"
-	"strings"
 
 	"synod/engine"
 	"synod/engine/script"
 	"synod/engine/timeline"
+	"synod/internal/styled"
 	"synod/ui/internal/playback/explain"
 	"synod/ui/run"
 	"synod/ui/scene"
@@ -53,7 +53,8 @@ func (f *Figure) comparePoints(second *run.Second, at [2]*timeline.Point) []Pane
 	for i, p := range at {
 		panels[i] = Panel{At: p, Since: p.Line()[0], Title: fmt.Sprintf("%s (step %d)", explain.TitleWithSystem(p.State().System(), titles[i]), p.Step), heading: asks.Question, side: i + 1, beside: at[1-i]}
 		if a := asks.Answers[i]; asks.Question != "" && a.Kind != show.Breach { // the panel names its violations itself
-			panels[i].note = "Answer: " + strings.TrimPrefix(a.Word, "✓ ") + ". " + newVocabulary(p).reword(strings.TrimPrefix(a.Why, "★ "))
+			_, word := styled.CutMark(a.Word)
+			panels[i].note = "Answer: " + word + ". " + newVocabulary(p).reword(a.Why)
 		}
 	}
 	return panels

@@ -159,6 +159,14 @@ func (f *Figure) drawCaption(p *Panel, width int, ink *vector.Ink) drawing {
 
 // describeViolations names the invariants that were violated after since, up to at, or returns "".
 func describeViolations(at, since *timeline.Point) string {
+	if names := listViolations(at, since); names != "" {
+		return "✗ " + names
+	}
+	return ""
+}
+
+// listViolations is describeViolations without the mark.
+func listViolations(at, since *timeline.Point) string {
 	var names []string
 	for ; at.Parent != nil && at != since; at = at.Parent {
 		if slices.EqualFunc(at.Score, at.Parent.Score, func(a, b engine.Tally) bool { return a.Broken == b.Broken }) {
@@ -170,11 +178,9 @@ func describeViolations(at, since *timeline.Point) string {
 			}
 		}
 	}
-	if names == nil {
-		return ""
-	}
+
 	slices.Reverse(names)
-	return "✗ " + strings.Join(slices.Compact(names), "; ")
+	return strings.Join(slices.Compact(names), "; ")
 }
 
 // networkWidths are the widths in cells that a figure tries for the network.

@@ -77,7 +77,7 @@ func relabelMessage(m *scene.Moment, net *network.Network, last *engine.World) {
 // relabelOutcome rewords a step's violation, its starred decision and its notes.
 func relabelOutcome(m *scene.Moment, last *engine.World) {
 	if m.Wrong != "" {
-		m.Wrong = strings.TrimPrefix(describeViolations(m.Point, m.Point.Parent), "✗ ")
+		m.Wrong = listViolations(m.Point, m.Point.Parent)
 	}
 	if m.Star == "" && m.Notes == nil {
 		return

@@ -9,6 +9,7 @@ import (
 
 	"synod/engine"
 	"synod/engine/timeline"
+	"synod/internal/styled"
 	"synod/ui/internal/playback/outlook"
 	"synod/ui/show"
 )
@@ -234,9 +235,9 @@ func (t *Time) addOutcomes(m *Moment, a show.Account) {
 			m.Wrong = cmp.Or(m.Wrong, e.Broke())
 		}
 		if e.Kind != show.Blocked { // would give away what a class is asked: who can still decide
-			text := strings.TrimPrefix(e.String(), e.Mark+" ")
+			text := e.Words()
 			n := t.Note(e.Mark, text, cmp.Or(e.Node, a.Step.Choice.Actor()))
-			n.Good = e.IsDecision || e.Mark == "✓"
+			n.Good = e.IsDecision || e.Mark == styled.Check
 			n.Bad = e.Kind == show.Violated && !e.IsAside
 			m.Notes = append(m.Notes, n)
 		}

@@ -8,6 +8,7 @@ import (
 
 	"synod/engine"
 	"synod/engine/timeline"
+	"synod/ui/internal/playback/delay"
 	"synod/ui/internal/playback/outlook"
 )
 
@@ -70,12 +71,14 @@ func (k EventKind) String() string {
 
 // String returns the event as one line: "★ chosen: pear in 1.P1", "✗ agreement: pear is chosen, and
 // fig".
-func (e Event) String() string {
-	line := e.Text
-	if e.Name != "" {
-		line = e.What() + ": " + line
+func (e Event) String() string { return strings.TrimPrefix(e.Mark+" "+e.Words(), " ") }
+
+// Words returns the line of String without the mark.
+func (e Event) Words() string {
+	if e.Name == "" {
+		return e.Text
 	}
-	return strings.TrimPrefix(e.Mark+" "+line, " ")
+	return e.What() + ": " + e.Text
 }
 
 // What returns the name of the anomaly, or else of the violated property: "a stale read",
@@ -131,7 +134,7 @@ func Tell(at *timeline.Point) Account {
 	a.Events = append(a.Events, violationEvents(after, at.Score)...)
 
 	// A blocked cluster is an event of its own. Any lesser consequence only continues the sentence.
-	consequence := outlook.Describe(before, after, step.Choice)
+	consequence := outlook.DescribeAt(at)
 	if consequence.Blocks {
 		a.addEvent(Event{Kind: Blocked, Text: Clean(consequence.Text)})
 	} else {
@@ -180,10 +183,16 @@ func Happened(at *timeline.Point) (sentences []string) {
 // cluster. The text is empty unless c is a fault, a repair or a surprise, and if the protocol declares too
 // little. Unlike that of an Account, it includes the violation that a crash causes at once.
 func Consequence(before, after *engine.World, c engine.Choice) (text string, blocks bool) {
+	return ConsequenceWithDelays(before, after, c, "")
+}
+
+// ConsequenceWithDelays is like Consequence, but does not count on the messages that the user has delayed.
+// delayed has the notation of timeline.Timing.Delayed.
+func ConsequenceWithDelays(before, after *engine.World, c engine.Choice, delayed string) (text string, blocks bool) {
 	if before == nil {
 		return "", false
 	}
 
-	found := outlook.Describe(before, after, c)
+	found := outlook.Describe(before, after, c, delay.Set(delayed).Without(c))
 	return Clean(strings.TrimSpace(foreseeViolation(before, c) + " " + found.Text)), found.Blocks
 }

@@ -106,8 +106,14 @@ func compareViolations(sides [2]Side) (c Comparison, differ bool) {
 			a.Word, a.Why = "✓ no", "All invariants hold so far."
 			continue
 		}
-		a.Gist = GistOf(at[i])
-		a.Word, a.Why = Breach.Mark()+" yes", Clean(strings.TrimPrefix(a.Text, "✗ "))
+
+		account := Tell(at[i])
+		a.Gist = account.Gist(at[i])
+		a.Word = Breach.Mark() + " yes"
+		a.Why = Clean(a.Text)
+		if k := slices.IndexFunc(account.Events, func(e Event) bool { return e.Kind == Violated && !e.IsAside }); k >= 0 {
+			a.Why = Clean(account.Events[k].Words())
+		}
 	}
 	return c, true
 }
@@ -170,7 +176,7 @@ func (s *Side) explainResponse(op *engine.Op) string {
 
 // compareDecisions looks for a value that occurs in both runs but is decided in only one.
 func compareDecisions(sides [2]Side) (c Comparison, differ bool) {
-	var all [2]map[string]Gist
+	var all [2]map[string]Answer
 	for i := range sides {
 		all[i] = sides[i].decidedValues()
 	}
@@ -190,8 +196,8 @@ func compareDecisions(sides [2]Side) (c Comparison, differ bool) {
 	value := both[0]
 	c.Question = "Is " + value + " decided?"
 	for i := range sides {
-		g, ok := all[i][value]
-		c.Answers[i] = Answer{g, describeDecision(value, g)}
+		decided, ok := all[i][value]
+		c.Answers[i] = decided
 		c.Answers[i].Word = yesNo(ok)
 		if !ok {
 			c.Answers[i] = sides[i].undecidedAnswer(value)
@@ -200,29 +206,31 @@ func compareDecisions(sides [2]Side) (c Comparison, differ bool) {
 	return c, true
 }
 
-// describeDecision rewords a decision such as "★ chosen in slot 1: c9.1 put x b" with the value's
+// describeDecision rewords a decision such as "chosen in slot 1: c9.1 put x b" with the value's
 // display name: "b is chosen in slot 1."
-func describeDecision(value string, g Gist) string {
-	what, _, found := strings.Cut(strings.TrimPrefix(g.Text, "★ "), ": ")
+func describeDecision(value string, m Milestone) string {
+	what, _, found := strings.Cut(m.Text, ": ")
 	if word, _, _ := strings.Cut(what, " "); !found || (!strings.HasSuffix(word, "ed") && !strings.HasSuffix(word, "en")) {
-		return g.Text
+		return m.Text
 	}
 	return value + " is " + what + "."
 }
 
 // decidedValues returns the decided values (facts marked ★), by display name.
-func (s *Side) decidedValues() map[string]Gist {
-	all, f := map[string]Gist{}, gistFinder{&Account{}, s.world(), s.world().System()}
+func (s *Side) decidedValues() map[string]Answer {
+	all := map[string]Answer{}
+	f := gistFinder{&Account{}, s.world(), s.world().System()}
 	p := f.sys.Protocol()
 	for _, k := range p.Facts {
 		if !outlook.IsDecision(&k) {
 			continue
 		}
 		for x := range s.world().Facts().Of(k.ID) {
-			g := f.milestoneGist(Settles, Milestone{k.Glyph, strings.TrimPrefix(Fact(p, x), k.Glyph+" "), x})
+			m := Milestone{k.Glyph, strings.TrimPrefix(Fact(p, x), k.Glyph+" "), x}
+			g := f.milestoneGist(Settles, m)
 			if name := s.Call(p.Named(g.Word)); name != "empty" && name != "" {
 				g.Node = ""
-				all[name] = g
+				all[name] = Answer{g, describeDecision(name, m)}
 			}
 		}
 	}
@@ -267,8 +275,8 @@ func (s *Side) undecidedAnswer(value string) Answer {
 
 // describeValue returns a sentence on whether value is decided, or else who holds it.
 func (s *Side) describeValue(value string) string {
-	if g, ok := s.decidedValues()[value]; ok {
-		return describeDecision(value, g)
+	if decided, ok := s.decidedValues()[value]; ok {
+		return decided.Why
 	}
 	switch who, _ := s.holdersOf(value); len(who) {
 	case 0:

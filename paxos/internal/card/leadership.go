@@ -26,7 +26,8 @@ type Contender struct {
 
 func (c Contender) hasMajority() bool { return 2*(c.Reached&c.Voters).Size() > c.Voters.Size() }
 
-func (c Contender) canCommit() bool { return c.Leads && c.hasMajority() && !c.IsOutdated }
+// CanCommit reports whether the server leads a majority that no later leader has won over.
+func (c Contender) CanCommit() bool { return c.Leads && c.hasMajority() && !c.IsOutdated }
 
 // Leadership is who leads a cluster, and who could.
 type Leadership struct {
@@ -52,17 +53,15 @@ func (l Leadership) Describe(r *progress.Report) {
 	}
 
 	// The loss of the only leader is the news. Beside its successor, an old leader is a detail.
-	sentences := append(l.describeFormerLeaders(), ability)
-	if serving[0].canCommit() {
-		sentences = append([]string{ability}, l.describeFormerLeaders()...)
+	former := l.describeFormerLeaders()
+	r.IsLeaderStuck = former != nil && !serving[0].CanCommit()
+	sentences := append([]string{ability}, former...)
+	leadsMinority := func(c Contender) bool { return c.Leads && !c.hasMajority() }
+	if r.IsLeaderStuck && slices.ContainsFunc(l.Contenders, leadsMinority) {
+		sentences = append(former, ability)
 	}
 
-	// A majority is no comfort if it serves nobody.
-	if stranded, servesClient := l.describeStranded(serving); servesClient {
-		sentences = append(sentences, stranded...)
-	} else {
-		sentences = append(stranded, sentences...)
-	}
+	r.Stranded = l.describeStranded(serving)
 	r.Capacity = strings.Join(sentences, " ")
 	r.CapacityFirst = true
 }
@@ -84,7 +83,7 @@ func (l Leadership) describeNoMajority() string {
 // findServing returns the leader that can commit, or else the servers that could be elected, with a
 // sentence that says so. It returns nil if there are neither.
 func (l Leadership) findServing() (serving []Contender, ability string) {
-	if i := slices.IndexFunc(l.Contenders, Contender.canCommit); i >= 0 {
+	if i := slices.IndexFunc(l.Contenders, Contender.CanCommit); i >= 0 {
 		leader := l.Contenders[i]
 		majority := strings.Join(Names(l.World, l.Members.List(leader.Reached&leader.Voters)), ", ")
 		return []Contender{leader}, fmt.Sprintf("The leader %s reaches a majority (%s), so it can commit.", Name(l.World, leader.ID), majority)
@@ -108,38 +107,35 @@ func (l Leadership) describeFormerLeaders() (sentences []string) {
 		switch {
 		case !c.Leads:
 		case !c.hasMajority():
-			sentences = append(sentences, name+" still acts as leader, but cannot commit new entries without a majority.")
+			sentences = append(sentences, name+" still acts as leader, but cannot commit new entries.")
 		case c.IsOutdated:
-			sentences = append(sentences, name+" acts as leader only until it hears of the higher "+l.Epoch+".")
+			sentences = append(sentences, name+" acts as leader only until it hears of a higher "+l.Epoch+".")
 		}
 	}
 	return sentences
 }
 
 // describeStranded returns a sentence about the followers and clients that reach none of the serving
-// servers, if there are any. It reports whether some client is served, or there is none to serve.
-func (l Leadership) describeStranded(serving []Contender) (sentences []string, servesClient bool) {
+// servers, or "".
+func (l Leadership) describeStranded(serving []Contender) string {
 	w := l.World
 
 	var stranded []string
-	hasClient := false
 	for _, node := range w.System().Nodes() {
 		isFollower := slices.ContainsFunc(l.Contenders, func(c Contender) bool { return c.ID == node.ID && !c.Leads })
 		isClient := w.System().Role(node.ID).Client && w.Up(node.ID)
 		isServed := slices.ContainsFunc(serving, func(c Contender) bool { return w.Connected(node.ID, c.ID) })
-		hasClient = hasClient || isClient
-		servesClient = servesClient || (isClient && isServed)
 		if (isFollower || isClient) && !isServed {
 			stranded = append(stranded, Name(w, node.ID))
 		}
 	}
 	if stranded == nil {
-		return nil, true
+		return ""
 	}
 
 	from := "any possible leader"
-	if serving[0].canCommit() {
-		from = Name(w, serving[0].ID)
+	if serving[0].CanCommit() {
+		from = "the leader"
 	}
-	return []string{fmt.Sprintf("%s %s cut off from %s.", prose.List(stranded), prose.Plural(len(stranded), "is", "are"), from)}, servesClient || !hasClient
+	return fmt.Sprintf("%s %s cut off from %s.", prose.List(stranded), prose.Plural(len(stranded), "is", "are"), from)
 }

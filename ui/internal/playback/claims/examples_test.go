@@ -69,7 +69,7 @@ func TestPaxosExamples(t *testing.T) {
 	checkExamples(t, "paxos", []example{
 		{"the waiting proposer is blocked", setup{}, "call P2 propose fig; partition P1 P2 A1", "blocked. P2 reaches only A1", "P1 reaches"},
 		{"one partition", setup{}, "cut P1 A1; partition P1", "partitioned", "Earlier cuts"},
-		{"two partitions", setup{}, "partition P1; partition P2", "Heal the network. Earlier cuts remain.", ""},
+		{"two partitions", setup{}, "partition P1; partition P2", "Earlier cuts remain. The cluster is blocked.", ""},
 		{"every lost vote", setup{}, voting + "; drop A2>L1; drop A1>L1", "Lost: Accepted from A1 and A2 to L1.", ""},
 		{"a disk was lost earlier", setup{}, pear + "; crash A1 lose=disk; restart A1; crash L1", "pear has been chosen", "stays chosen"},
 		{"a safe start", setup{Start: "A1 voted 2.P2 fig, A2 promised 2.P2"}, fig + "; crash L1", "fig stays chosen", "unsafe"},
@@ -90,6 +90,8 @@ func TestStoreExamples(t *testing.T) {
 	const twins = "call c1 delete k via dev3; deliver; crash dev3 lose=disk; restart dev3; clock dev2 +5; " +
 		"call c2 put k b via dev2; deliver; call c2 delete k via dev3; deliver; "
 	checkExamples(t, "quorum", []example{
+		{"a bystander crashes", setup{Settings: "nodes=5"}, put + "; deliver; crash dev2", "dev2 is not a replica of k", ""},
+		{"an empty replica is a quorum", setup{Settings: "r=1"}, put + "; deliver; crash dev2 lose=disk", "can miss it once dev2 is back", ""},
 		{"the opening note", setup{Settings: "r=1"}, put, "only 2 of a key's replicas, and a read only 1 other", "replica 1"},
 		{"PR makes quorums overlap", setup{Settings: "r=1 pr=2"}, put, "R+W > N", "can miss the write"},
 		{"the waiting coordinator is blocked", setup{}, "call c1 put k a via dev2; deliver c1>dev2; crash dev1; cut dev2 dev3", "blocked. dev2 reaches", ""},

@@ -100,7 +100,7 @@ func succeeds(client string) func(*engine.Step) bool {
 // faultCaption returns the consequence of the frame's step, after checking the claims that read the same
 // in all protocols.
 func faultCaption(f *frame) outlook.Consequence {
-	c := outlook.Describe(f.step.From, f.world, f.step.Choice)
+	c := outlook.DescribeAt(f.at)
 	if c.Text == "" {
 		return c
 	}

@@ -33,6 +33,8 @@ type sweep struct {
 	values    map[string][]string // replaces valuesOf for some parameters; the default is always tried
 	longRuns  int                 // the runs of the long test, if not the usual number
 	playNames bool                // nodes are displayed as in free play
+	// keepsDefaults leaves all settings and rules alone, for a claim that needs the whole proof.
+	keepsDefaults bool
 	// start returns random start lines. If it is set, some runs have them, and some have a FIFO network.
 	start func(sys *engine.System, rng *rand.Rand) []string
 	// request returns a random request, such as "call P1 propose pear". One that is illegal now is skipped.
@@ -57,7 +59,11 @@ func (s sweep) run(t *testing.T) {
 	count := cmp.Or(*runs, testenv.Pick(60, cmp.Or(s.longRuns, 1000)))
 	for i := range count {
 		rng := rand.New(rand.NewPCG(*seed, uint64(i+1)))
-		s.play(t, s.varyHeader(t, settings.draw(), rng), rng, tallies)
+		start := settings.draw()
+		if s.keepsDefaults {
+			start = setup{}.World(t, presets.Protocols().Find(s.protocol))
+		}
+		s.play(t, s.varyHeader(t, start, rng), rng, tallies)
 	}
 	t.Logf("%d runs; each of %d pairs of settings occurred at least %d times", count, len(settings.pairs), settings.rounds)
 	for _, kind := range s.claims {

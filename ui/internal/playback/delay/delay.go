@@ -76,6 +76,32 @@ func (s Set) In(w *engine.World) (messages []*engine.Message) {
 	return messages
 }
 
+// RemoveFrom returns w without the messages of the set. Until they are released, no node can tell the two
+// states apart. On a link that keeps its order, the messages behind them are removed too.
+func (s Set) RemoveFrom(w *engine.World) *engine.World {
+	if s == "" {
+		return w
+	}
+
+	isOrdered := w.System().Config().Network == engine.Fifo
+	isStalled := map[[2]engine.NodeID]bool{}
+	rest := w.On(engine.Bag)
+	for _, e := range w.Flight() {
+		drop := e.Choice(engine.DropMsg)
+		link := [2]engine.NodeID{e.From, e.To}
+		if !s.Has(drop) && !isStalled[link] {
+			continue
+		}
+
+		s = s.Without(drop)
+		isStalled[link] = isOrdered
+		if next, _, err := rest.Take(drop); err == nil {
+			rest = next
+		}
+	}
+	return rest
+}
+
 // AddedAt returns the deliveries of the messages in the set that the user has delayed at p, rather than
 // before the step to it.
 func (s Set) AddedAt(p *timeline.Point) (added []engine.Choice) {

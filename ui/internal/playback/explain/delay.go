@@ -33,19 +33,14 @@ func DescribeDelay(w *engine.World, earlier delay.Set, c engine.Choice) string {
 		return "This link keeps its order, so later messages wait behind it. " + lesson
 	}
 
-	before := w
-	for _, m := range earlier.In(w) {
-		if next, _, err := before.Take(m.Choice(engine.DropMsg)); err == nil {
-			before = next
-		}
-	}
+	before := earlier.RemoveFrom(w)
 	c.Verb = engine.DropMsg
 	after, _, err := before.Take(c)
 	if err != nil {
 		return lesson
 	}
 
-	wait := outlook.Describe(before, after, c).Wait
+	wait := outlook.Describe(before, after, c, "").Wait
 	if wait == nil {
 		return lesson
 	}

@@ -119,6 +119,9 @@ func (f momentFinder) findViolation() (Moment, bool) {
 	if change, found := f.findRoleChange(); found {
 		m.Reason = strings.TrimSpace(rest + " " + change.Headline)
 	}
+	if f.step.Choice.Verb == engine.CrashHost {
+		m.Reason = strings.TrimSpace(m.Reason + " " + show.Clean(outlook.DescribeAt(f.at).Risk))
+	}
 	return m, true
 }
 
@@ -244,7 +247,7 @@ func (f momentFinder) findFault() (Moment, bool) {
 	}
 	m.Kind, m.ID = kind, c.Verb.String()
 	m.Mark, m.plural = mark, nil
-	consequence := outlook.Describe(f.step.From, f.at.State(), c)
+	consequence := outlook.DescribeAt(f.at)
 	m.Blocked = show.Clean(consequence.Text)
 	if c.Verb.OfMessage() && !declared {
 		m.own = f.describeOwnFault(m.Blocked, consequence.Blocks)

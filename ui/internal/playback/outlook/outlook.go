@@ -22,12 +22,14 @@
 package outlook
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 
 	"synod/engine"
+	"synod/engine/timeline"
 	"synod/internal/progress"
+	"synod/internal/styled"
+	"synod/ui/internal/playback/delay"
 )
 
 // Of returns the protocol's report on a state. It is zero if the protocol declares no waits.
@@ -50,22 +52,28 @@ func findSource(w *engine.World) progress.Source[*engine.World] {
 // Consequence is what a step means. Its texts have the names of the picture.
 type Consequence struct {
 	Text   string         // sentences, the most important first; may be empty
+	Risk   string         // the sentences of Text about data that is lost or in danger
 	Blocks bool           // the cluster is blocked from now on
 	Wait   *progress.Wait // the wait that Text is about, after the step; may be nil
 
 	waiter string // the name of Wait.Node
 }
 
+// DescribeAt returns the consequence of the step that led to p, which is not the start of a run.
+func DescribeAt(p *timeline.Point) Consequence {
+	return Describe(p.Parent.State(), p.State(), p.Choice, delay.Set(p.Timing.Delayed))
+}
+
 // Describe returns the consequence of the step c between two states. It is zero unless c is a fault, a
-// repair or a surprise.
-func Describe(before, after *engine.World, c engine.Choice) Consequence {
-	consequence := describeStep(before, after, c)
+// repair or a surprise. delayed has the messages that the user is keeping back.
+func Describe(before, after *engine.World, c engine.Choice, delayed delay.Set) Consequence {
+	consequence := describeStep(before, after, c, delayed)
 	isCut := c.Verb == engine.PartitionHosts || c.Verb == engine.CutLink
 	if isCut && cutsOnlyDownHosts(before, after) {
 		consequence.Text = join("It cuts off only what is down, so it changes nothing yet.", consequence.Text)
 	}
 	if c.Verb == engine.PartitionHosts && hasOtherCuts(after, c) {
-		consequence.Text = join(consequence.Text, "Earlier cuts remain.")
+		consequence.Text = join("Earlier cuts remain.", consequence.Text) // or the groups would seem to contradict the text
 	}
 	if !consequence.Blocks || findSource(after) != nil { // the needs have the words of the label set already
 		consequence.Text = relabel(after, consequence.Text)
@@ -75,7 +83,10 @@ func Describe(before, after *engine.World, c engine.Choice) Consequence {
 	}
 
 	surprise := FindSurprise(before, after)
-	consequence.Text = join(surprise.Headline, surprise.Reason, consequence.Text)
+	if surprise.Headline != "" { // it has counted the copies already
+		consequence.Risk = ""
+	}
+	consequence.Text = join(surprise.Headline, surprise.Reason, consequence.Risk, consequence.Text)
 	return consequence
 }
 
@@ -92,26 +103,7 @@ func FindSurprise(before, after *engine.World) progress.Surprise {
 	return progress.Surprise{}
 }
 
-// cutsOnlyDownHosts reports whether a step has cut links, none of which joins two running hosts or carries a
-// message that could have arrived.
-func cutsOnlyDownHosts(before, after *engine.World) bool {
-	cuts := slices.DeleteFunc(slices.Clone(after.Cuts()), func(link [2]engine.HostID) bool { return before.Cut(link[0], link[1]) })
-	isInUse := func(link [2]engine.HostID) bool { return after.HostUp(link[0]) && after.HostUp(link[1]) }
-	isStopped := func(e engine.Envelope) bool { return before.Blocked(e.Message) == "" && after.Blocked(e.Message) != "" }
-	return len(cuts) > 0 && !slices.ContainsFunc(cuts, isInUse) && !slices.ContainsFunc(after.Flight(), isStopped)
-}
-
-// hasOtherCuts reports whether w has cut links besides those of a partition.
-func hasOtherCuts(w *engine.World, partition engine.Choice) bool {
-	healed, _, err := w.Take(engine.Choice{Verb: engine.HealLink})
-	if err != nil {
-		return false
-	}
-	alone, _, err := healed.Take(partition)
-	return err == nil && len(alone.Cuts()) < len(w.Cuts())
-}
-
-func describeStep(before, after *engine.World, c engine.Choice) Consequence {
+func describeStep(before, after *engine.World, c engine.Choice, delayed delay.Set) Consequence {
 	ch := change{before: before, after: after}
 	switch c.Verb {
 	case engine.DropMsg, engine.DupMsg:
@@ -129,19 +121,25 @@ func describeStep(before, after *engine.World, c engine.Choice) Consequence {
 	ch.was = Of(before)
 	ch.now = Of(after)
 	ch.clearUnrelatedHindrances()
-
-	switch obstacle := ch.findNewObstacle(); {
-	case obstacle != "":
-		return ch.describeBlocking(obstacle)
-	case c.Verb == engine.DropMsg:
-		return ch.describeDrop()
-	case c.Verb == engine.DupMsg:
-		return ch.describeDuplicate()
+	if delayed != "" {
+		ch.meanwhile = Of(delayed.RemoveFrom(after))
 	}
 
-	consequence := ch.describeConnectivity()
-	consequence.Text = join(DescribeLostLeader(before, after), consequence.Text)
+	consequence := ch.describe(c.Verb)
+	consequence.Wait = ch.discountDelays(consequence.Wait)
 	return consequence
+}
+
+func (ch *change) describe(verb engine.Verb) Consequence {
+	switch obstacle := ch.findNewObstacle(); {
+	case ch.message == nil:
+		return ch.describeOutageOrRepair(obstacle)
+	case obstacle != "":
+		return ch.describeBlocking(obstacle)
+	case verb == engine.DropMsg:
+		return ch.describeDrop()
+	}
+	return ch.describeDuplicate()
 }
 
 // clearUnrelatedHindrances keeps a caption from blaming the wrong fault. An outage is the cause only if it
@@ -170,18 +168,9 @@ func (ch *change) describeBlocking(obstacle string) Consequence {
 	return Consequence{Text: join(obstacle, DescribeLostLeader(ch.before, ch.after), ch.now.Decided), Blocks: true}
 }
 
-// findDeliverable returns the message that c names, or nil if it could not have arrived anyway.
-func findDeliverable(w *engine.World, c engine.Choice) *engine.Message {
-	_, step, err := w.Take(c)
-	if err != nil || w.On(engine.Bag).Blocked(step.Taken) != "" {
-		return nil
-	}
-	return step.Taken
-}
-
 // IsDecision reports whether facts of a kind decide a value. A protocol declares that by their glyph, and
 // nothing else needs to know which one.
-func IsDecision(kind *engine.FactKind) bool { return kind != nil && kind.Glyph == "★" }
+func IsDecision(kind *engine.FactKind) bool { return kind != nil && kind.Glyph == styled.Star }
 
 // IsErrorReply reports whether a message tells a client that its request has failed.
 func IsErrorReply(sys *engine.System, m *engine.Message) (isError bool) {
@@ -194,6 +183,7 @@ func IsErrorReply(sys *engine.System, m *engine.Message) (isError bool) {
 type change struct {
 	before, after *engine.World
 	was, now      progress.Report
+	meanwhile     progress.Report // now, but without the delayed messages; zero if there are none
 	message       *engine.Message // the one that is dropped or duplicated
 	isOutage      bool            // it is a crash, a cut or a partition
 }
@@ -202,7 +192,7 @@ type change struct {
 func (ch *change) findNewObstacle() string {
 	switch {
 	case ch.now.IsBlocked && !ch.was.IsBlocked:
-		return "The cluster is blocked. " + ch.now.Capacity
+		return join("The cluster is blocked.", ch.now.Capacity, ch.suggestRestart())
 	case ch.now.Capacity != "" || !ch.isOutage:
 		return ""
 	}
@@ -221,88 +211,6 @@ func (ch *change) findNewObstacle() string {
 	return ""
 }
 
-// describeDrop says who needed a lost message: a node that waits for a quorum, a client, or nobody.
-func (ch *change) describeDrop() Consequence {
-	m := ch.message
-	hasCopy := slices.ContainsFunc(ch.after.Flight(), func(e engine.Envelope) bool { return e.Same(m) })
-
-	remark := "" // what the receiver misses
-	receiver, describesLoss := ch.after.Node(m.To).(progress.LossSource[*engine.World, *engine.Message])
-	if describesLoss && !hasCopy {
-		remark = receiver.DescribeLoss(ch.after, m)
-	}
-
-	if was, now := ch.findMostAffected(); now != nil {
-		return Consequence{Text: join(ch.now.Decided, ch.describeWait(was, now), ch.mentionWinner(now), remark), Wait: now}
-	}
-	if hasCopy {
-		return Consequence{}
-	}
-
-	remark = cmp.Or(remark, describeRejection(ch.before, m))
-	isClient := func(id engine.NodeID) bool { return ch.after.System().Role(id).Client }
-	if !isClient(m.From) && !isClient(m.To) {
-		return Consequence{Text: join("No "+ch.now.Subject+" depends on it.", remark, ch.now.Decided)}
-	}
-
-	for _, wait := range ch.now.Waits {
-		if wait.ID == m.Key && isClient(engine.NodeID(wait.Node)) {
-			return Consequence{Text: join(remark, ch.describeWait(&wait, &wait)), Wait: &wait}
-		}
-	}
-	return Consequence{Text: cmp.Or(remark, ch.describeClientLoss())}
-}
-
-// describeClientLoss says what a client that declares no wait makes of a lost request or response.
-func (ch *change) describeClientLoss() string {
-	m := ch.message
-	for _, id := range []engine.NodeID{m.From, m.To} {
-		if op := ch.after.History().Pending(id); op != nil {
-			return ch.name(string(id)) + " goes on waiting, and cannot tell whether its " + op.Name + " has been carried out."
-		}
-	}
-	return ""
-}
-
-// describeRejection says that the receiver of a message would refuse or ignore it in w, or returns "".
-func describeRejection(w *engine.World, m *engine.Message) string {
-	step, err := w.Explain(m.Choice(engine.DeliverMsg))
-	if err != nil {
-		return ""
-	}
-	for _, why := range step.Whys {
-		if rule := w.System().Protocol().Rule(why.Rule); rule != nil && rule.Refusal != "" && why.Node == m.To {
-			return Name(w.System(), m.To) + " would have refused it."
-		}
-	}
-	if step.Idle() {
-		return Name(w.System(), m.To) + " would have ignored it."
-	}
-	return ""
-}
-
-// describeDuplicate delivers both copies, to see what the second does.
-func (ch *change) describeDuplicate() Consequence {
-	deliver, receiver := ch.message.Choice(engine.DeliverMsg), ch.name(string(ch.message.To))
-	if was, now := ch.findMostAffected(); now != nil {
-		return Consequence{Text: join("Both copies can count.", ch.describeWait(was, now)), Wait: now}
-	}
-	once, _, err := ch.after.Take(deliver)
-	if err != nil {
-		return Consequence{}
-	}
-	twice, second, err := once.Take(deliver)
-	switch {
-	case err != nil:
-		return Consequence{}
-	case !slices.Equal(once.Node(deliver.To).AppendTo(nil), twice.Node(deliver.To).AppendTo(nil)):
-		return Consequence{Text: "If both copies arrive now, " + receiver + " acts on each of them."}
-	case len(second.Sent) > 0:
-		return Consequence{Text: "If both copies arrive now, " + receiver + " responds twice, but its state is as after one."}
-	}
-	return Consequence{Text: "If both copies arrive now, " + receiver + " ignores the second, so it changes nothing."}
-}
-
 // DescribeLostLeader says that a node has stopped leading in the step between two states, or returns "". A
 // protocol that declares no waits is left to say so in its own words.
 func DescribeLostLeader(before, after *engine.World) string {
@@ -318,70 +226,6 @@ func DescribeLostLeader(before, after *engine.World) string {
 func Leads(w *engine.World, id engine.NodeID) bool {
 	leads := w.System().Role(id).Leads
 	return leads != nil && w.Up(id) && leads(w.Node(id))
-}
-
-// describeConnectivity describes a crash, a restart or a change of the links.
-func (ch *change) describeConnectivity() Consequence {
-	if ch.now.IsBlocked {
-		return Consequence{Text: join("The cluster is still blocked.", ch.now.Capacity, ch.now.Decided)}
-	}
-	capacity := ch.now.Capacity
-	if ch.now.LacksQuorum {
-		capacity = "New requests get no quorum. " + capacity
-	}
-
-	was, now := ch.findLeading()
-	isUnblocked := ch.was.IsBlocked && !ch.isOutage
-	hasNoAttempt := now == nil || now.IsPassive || now.Obstacle != ""
-	switch {
-	case isUnblocked && (hasNoAttempt || ch.now.CapacityFirst):
-		return Consequence{Text: join("The cluster is no longer blocked.", capacity, ch.now.Decided)}
-	case ch.now.CapacityFirst && (hasNoAttempt || !(was.CanWin() || now.CanWin())): // Capacity has named who is stuck
-		return Consequence{Text: join(ch.now.Decided, capacity)}
-	case ch.now.CapacityFirst:
-		return Consequence{Text: join(ch.now.Decided, capacity, ch.describeWait(was, now)), Wait: now}
-	case now != nil && now.Obstacle == "" && ch.now.LacksQuorum:
-		return Consequence{Text: join(ch.now.Decided, capacity, ch.describeWait(was, now)), Wait: now}
-	case !hasNoAttempt && !now.CanWin(): // one lost attempt must not look like a blocked cluster
-		return Consequence{Text: join(ch.now.Decided, ch.describeWait(was, now), capacity), Wait: now}
-	case now != nil:
-		return Consequence{Text: join(ch.now.Decided, ch.describeWait(was, now)), Wait: now}
-	case capacity == "":
-		return Consequence{}
-	}
-	c := ch.describeUnchangedWaits()
-	if ch.now.LacksQuorum && c.Wait != nil {
-		c.Text = join(capacity, c.Text)
-	} else {
-		c.Text = join(c.Text, capacity)
-	}
-	return c
-}
-
-// describeUnchangedWaits describes the requests in progress after a change that costs or gains no reply.
-func (ch *change) describeUnchangedWaits() Consequence {
-	for _, wait := range ch.was.Waits {
-		if !wait.IsPassive && !ch.after.Up(engine.NodeID(wait.Node)) {
-			wait.CanFinish = false
-			over := ch.name(wait.Node) + "'s attempt to " + wait.Goal + " is over."
-			return Consequence{Text: join(ch.now.Decided, ch.now.Decidable, ch.mentionWinner(&wait), over)}
-		}
-	}
-	if !ch.isOutage || ch.now.Decided != "" {
-		return Consequence{Text: ch.now.Decided}
-	}
-	active := slices.DeleteFunc(slices.Clone(ch.now.Waits), func(wait progress.Wait) bool { return wait.IsPassive || wait.Obstacle != "" })
-	if len(active) == 0 {
-		return Consequence{}
-	}
-	wait := &active[max(0, slices.IndexFunc(active, func(wait progress.Wait) bool { return wait.CanWin() }))]
-	text := ch.describeWait(wait, wait)
-	for _, sender := range wait.Coming {
-		if id := engine.NodeID(sender); ch.before.Up(id) && !ch.after.Up(id) {
-			return Consequence{Text: join(text, ch.name(sender)+" sent its "+wait.Reply.One+" before the crash."), Wait: wait}
-		}
-	}
-	return Consequence{Text: text, Wait: wait}
 }
 
 // join joins the sentences that are not empty.

@@ -54,10 +54,38 @@ func (ch *change) findWinner(loser *progress.Wait) *progress.Wait {
 
 // mentionWinner returns a sentence about the rival that findWinner finds, or "".
 func (ch *change) mentionWinner(loser *progress.Wait) string {
-	if winner := ch.findWinner(loser); winner != nil {
-		return ch.name(winner.Node) + " can still " + winner.Goal + "."
+	winner := ch.findWinner(loser)
+	switch {
+	case winner == nil:
+		return ""
+	case !ch.discountDelays(winner).CanFinish:
+		return ch.describeDelayed(winner)
+	}
+	return ch.name(winner.Node) + " can still " + winner.Goal + "."
+}
+
+// describeStalemate says that there are rival attempts, of which none can win, or returns "".
+func (ch *change) describeStalemate() string {
+	isRival := func(wait progress.Wait) bool { return wait.IsRival }
+	isAlive := func(wait progress.Wait) bool { return !wait.IsPassive && wait.CanWin() }
+	isUndecided := ch.now.Decided == "" && ch.now.Decidable == "" && !ch.now.CapacityFirst // which may name a leader
+	if isUndecided && slices.ContainsFunc(ch.now.Waits, isRival) && !slices.ContainsFunc(ch.now.Waits, isAlive) {
+		return "No current attempt can succeed without a retry."
 	}
 	return ""
+}
+
+// discountDelays returns a wait, which may be nil, without the replies that depend on a delayed message.
+func (ch *change) discountDelays(wait *progress.Wait) *progress.Wait {
+	if wait == nil {
+		return nil
+	}
+	return cmp.Or(findWait(ch.meanwhile, wait), wait)
+}
+
+// describeDelayed describes an attempt that can finish, but not without a delayed message.
+func (ch *change) describeDelayed(wait *progress.Wait) string {
+	return ch.name(wait.Node) + " cannot " + ch.discountDelays(wait).Goal + " until a delayed message is released."
 }
 
 // findWait returns the same attempt in another report, or nil.
@@ -74,14 +102,19 @@ func findWait(r progress.Report, wait *progress.Wait) *progress.Wait {
 func (ch *change) describeWait(was, now *progress.Wait) string {
 	node := ch.name(now.Node)
 	goal := now.Goal + now.Hindrance
-	claim := func(can string) string { return join(node+" "+can+" "+goal+".", ch.describeCount(now)) }
+	meanwhile := ch.discountDelays(now)
+	count := ch.describeCount(meanwhile)
+	claim := func(can string) string { return join(node+" "+can+" "+goal+".", count) }
+
 	switch {
 	case now.Obstacle != "" && now.IsPassive:
 		return now.Obstacle
 	case now.Obstacle != "":
 		return join("No attempt by "+node+" can finish.", now.Obstacle)
 	case now.Preempted != "":
-		return now.Preempted
+		return join(ch.describeStalemate(), now.Preempted)
+	case now.CanFinish && !meanwhile.CanFinish:
+		return join(ch.describeDelayed(now), count)
 	case now.CanFinish && was.CanFinish:
 		return claim("can still")
 	case now.CanFinish:

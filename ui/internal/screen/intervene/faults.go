@@ -22,7 +22,7 @@ func (s Situation) completePicker(action string, p *Picker) *Picker {
 			if c, isDelay := offer.Action.(Delay); isDelay {
 				return "If you delay it, it waits until you release it. " + explain.DescribeDelay(w, s.Run.Delayed(), engine.Choice(c))
 			}
-			return previewOffer(w, offer)
+			return previewOffer(w, s.Run.Delayed(), offer)
 		}
 	}
 	return p

@@ -9,6 +9,7 @@ import (
 	"synod/engine"
 	"synod/internal/prose"
 	"synod/ui/internal/picture/network"
+	"synod/ui/internal/playback/delay"
 	"synod/ui/show"
 )
 
@@ -21,7 +22,7 @@ func (o Offer) choice() engine.Choice {
 }
 
 // previewOffer says what a fault would mean in w.
-func previewOffer(w *engine.World, o Offer) string {
+func previewOffer(w *engine.World, delayed delay.Set, o Offer) string {
 	if refusal, ok := o.Action.(Refusal); ok {
 		return string(refusal)
 	}
@@ -29,7 +30,7 @@ func previewOffer(w *engine.World, o Offer) string {
 	if err != nil {
 		return show.Capital(show.Clean(err.Error())) + "."
 	}
-	consequence, _ := show.Consequence(w, step.World(), step.Choice)
+	consequence, _ := show.ConsequenceWithDelays(w, step.World(), step.Choice, string(delayed))
 	sentence := show.Step(step)
 	return "If you " + o.Text + ": " + cmp.Or(consequence, show.Clean(sentence.Did+" "+sentence.Why))
 }

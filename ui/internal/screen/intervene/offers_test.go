@@ -24,7 +24,7 @@ func BenchmarkFaultPreview(b *testing.B) {
 				offers = append(offers, offerToggle(w, host), offerIsolation(w, host))
 			}
 			for i := 0; b.Loop(); i++ {
-				previewOffer(w, offers[i%len(offers)])
+				previewOffer(w, "", offers[i%len(offers)])
 			}
 			b.ReportMetric(float64(w.Steps()), "steps")
 		})

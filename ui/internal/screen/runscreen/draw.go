@@ -123,7 +123,7 @@ func (f *frame) networkView(v *pane.View) *network.View {
 		f.picker.Mark(view)
 		view.IsSelection = true
 	} else if at == f.Run.View.Point && at.Parent != nil {
-		view.Tally = outlook.Describe(at.Parent.State(), at.State(), at.Choice).Tally()
+		view.Tally = outlook.DescribeAt(at).Tally()
 	}
 	return view
 }

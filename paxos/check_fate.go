@@ -1,0 +1,53 @@
+package paxos
+
+import (
+	"fmt"
+
+	"synod/engine"
+	"synod/internal/progress"
+	"synod/internal/prose"
+	"synod/paxos/internal/card"
+)
+
+// DescribeFate implements [progress.FateSource]: it says what follows if an acceptor has lost a vote or a
+// promise.
+func (a acceptor) DescribeFate(before, after *engine.World) progress.Fate {
+	for _, id := range a.c.acceptors {
+		was := before.Node(id).(acceptor)
+		now := after.Node(id).(acceptor)
+
+		switch {
+		case was.voted != now.voted:
+			return progress.Fate{Risk: a.c.describeLostVote(after, was.voted.Value)}
+		case now.promised.Less(was.promised):
+			return progress.Fate{Risk: "Once it restarts, " + card.Name(after, id) + " no longer refuses lower ballots, which puts agreement at risk."}
+		}
+	}
+	return progress.Fate{}
+}
+
+// describeLostVote says who still has a vote for a value and, if it is chosen, whether Phase 1 can miss it.
+func (c *cluster) describeLostVote(w *engine.World, value string) string {
+	var holders set
+	for _, id := range c.acceptors {
+		if w.Node(id).(acceptor).voted.Value == value {
+			holders |= c.acceptors.Bit(id)
+		}
+	}
+
+	names := prose.List(card.Names(w, c.acceptors.List(holders)))
+	survival := fmt.Sprintf("The vote for %s survives on %s", value, names)
+	if holders == 0 {
+		survival = "No acceptor has a vote for " + value + " now"
+	}
+
+	switch {
+	case card.LatestChosen(w, "").Value != value:
+		return survival + ". The lost vote may still be counted, which puts agreement at risk."
+	case holders == 0:
+		return survival + ", so a second value can be chosen."
+	case c.quorum1.Has(c.acceptors.All() &^ holders):
+		return fmt.Sprintf("%s survives only on %s, so a quorum can miss it and choose a second value.", value, names)
+	}
+	return survival + ", so every quorum still reports it."
+}

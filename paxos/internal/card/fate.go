@@ -1,0 +1,48 @@
+package card
+
+import (
+	"fmt"
+	"strconv"
+
+	"synod/engine"
+	"synod/internal/prose"
+)
+
+// HasLeftModel reports whether a step before w has done what proofs rule out, such as losing a disk.
+func HasLeftModel(w *engine.World) bool {
+	declared := w.System().Protocol()
+	id := declared.Rules[0].ID
+	return w.Protocol().Rule(id) != declared.Rule(id) // only such a state has its own variants of the rules
+}
+
+// IsGuaranteed reports whether a protocol's proof of a guarantee covers the run up to w. Start lines can
+// describe a state that no run reaches.
+func IsGuaranteed(w *engine.World, guarantee string) bool {
+	sys := w.System()
+	return !sys.Lacks(guarantee) && len(sys.Config().Start) == 0 && !HasLeftModel(w)
+}
+
+// HasLostLead reports whether a leader that could commit has crashed, or has lost its majority. now is the
+// same server after the fault.
+func (c Contender) HasLostLead(now Contender) bool {
+	return c.CanCommit() && !(now.Leads && now.hasMajority())
+}
+
+// ListPositions formats ascending log positions after their noun: "slot 2", "slots 1 to 4 and 6".
+func ListPositions(one, many string, positions []int) string {
+	var ranges []string
+	for rest := positions; len(rest) > 0; {
+		length := 1
+		for length < len(rest) && rest[length] == rest[0]+length {
+			length++
+		}
+
+		if length > 2 {
+			ranges = append(ranges, fmt.Sprintf("%d to %d", rest[0], rest[length-1]))
+		} else {
+			ranges = append(ranges, prose.FormatEach(rest[:length], strconv.Itoa)...)
+		}
+		rest = rest[length:]
+	}
+	return prose.Plural(len(positions), one, many) + " " + prose.List(ranges)
+}

@@ -1,0 +1,110 @@
+package log
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"synod/engine"
+	"synod/internal/progress"
+	"synod/internal/prose"
+	"synod/paxos/internal/card"
+)
+
+// DescribeFate implements [progress.FateSource]: it says what becomes of the slots of a leader that is lost,
+// and what a restarted server has missed.
+func (s server) DescribeFate(before, after *engine.World) progress.Fate {
+	if !card.IsGuaranteed(after, oneValue) {
+		return progress.Fate{}
+	}
+
+	for _, id := range s.c.servers {
+		was := before.Node(id).(server)
+		now := after.Node(id).(server)
+
+		switch {
+		case !before.Up(id) && after.Up(id):
+			return progress.Fate{State: now.describeLag(after)}
+		case was.asContender(before).HasLostLead(now.asContender(after)):
+			return progress.Fate{State: was.describeSurvival(after)}
+		}
+	}
+	return progress.Fate{}
+}
+
+// describeSurvival says what the successor of a lost leader does with the chosen slots, and with the open ones.
+func (s server) describeSurvival(w *engine.World) string {
+	chosen := listChosenSlots(w)
+	var open []int
+	for _, p := range s.proposals {
+		if !slices.Contains(chosen, p.slot) {
+			open = append(open, p.slot)
+		}
+	}
+
+	var sentences []string
+	if chosen != nil {
+		sentences = append(sentences, card.ListPositions("Slot", "Slots", chosen)+prose.Plural(len(chosen), " stays", " stay")+" chosen.")
+	}
+	if open != nil {
+		sentences = append(sentences, fmt.Sprintf("%s %s not chosen yet. A command there survives only if the next Phase 1 finds a vote for it.",
+			card.ListPositions("Slot", "Slots", open), prose.Plural(len(open), "is", "are")))
+	}
+	return strings.Join(sentences, " ")
+}
+
+// describeLag says which chosen slots the server has not learned, or returns "".
+func (s server) describeLag(w *engine.World) string {
+	missing := slices.DeleteFunc(listChosenSlots(w), s.hasLearned)
+	if len(missing) == 0 {
+		return ""
+	}
+	return fmt.Sprintf("%s has not learned what is chosen in %s, and has to catch up.", card.Name(w, s.id), listSlots(missing))
+}
+
+func (s server) hasLearned(slot int) bool {
+	_, isInLog := s.log.valueAt(slot)
+	return isInLog || slot <= s.snapshotSlot
+}
+
+// listChosenSlots returns the slots with a chosen value, in ascending order.
+func listChosenSlots(w *engine.World) (chosen []int) {
+	for fact := range w.Facts().Of(factChosen) {
+		slot, _ := strconv.Atoi(fact.Key)
+		chosen = append(chosen, slot)
+	}
+	slices.Sort(chosen)
+	return slices.Compact(chosen)
+}
+
+func listSlots(slots []int) string { return card.ListPositions("slot", "slots", slots) }
+
+// DescribeLoss implements [progress.LossSource].
+func (s server) DescribeLoss(w *engine.World, m *engine.Message) string {
+	name := card.Name(w, s.id)
+	switch body := m.Body.(type) {
+	case Decide:
+		if !s.hasLearned(body.Slot) {
+			return fmt.Sprintf("Slot %d is already chosen. %s can ask for it after a later heartbeat.", body.Slot, name)
+		}
+	case Accepted:
+		if s.hasLearned(body.Slot) {
+			return fmt.Sprintf("%s already knows that slot %d is chosen.", name, body.Slot)
+		}
+	case Promise:
+		if s.phase == leading && body.N == s.tried {
+			return name + " already has promises from a majority."
+		}
+	case Heartbeat:
+		if s.phase == following && !body.N.Less(s.seen) && !body.N.Less(s.tried) {
+			return "A later heartbeat makes up for it, unless " + name + " times out first."
+		}
+	}
+	return ""
+}
+
+// DescribeTimeout implements [progress.TimeoutSource].
+func (client) DescribeTimeout() string {
+	return "will time out, and resend the request with the same ID"
+}

@@ -1,0 +1,115 @@
+package raft
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"synod/engine"
+	"synod/internal/progress"
+	"synod/internal/prose"
+	"synod/paxos/internal/card"
+	"synod/quorum/sets"
+)
+
+// DescribeFate implements [progress.FateSource]: it says what becomes of the log of a leader that is lost,
+// and what a restarted server has missed.
+func (s server) DescribeFate(before, after *engine.World) progress.Fate {
+	if !card.IsGuaranteed(after, guaranteeOneLog) {
+		return progress.Fate{}
+	}
+
+	for _, id := range s.servers {
+		was := before.Node(id).(server)
+		now := after.Node(id).(server)
+
+		switch {
+		case !before.Up(id) && after.Up(id):
+			return progress.Fate{State: now.describeLag(after)}
+		case was.asContender(before).HasLostLead(now.asContender(after)):
+			return progress.Fate{State: was.describeSurvival(after)}
+		}
+	}
+	return progress.Fate{}
+}
+
+// describeSurvival says which entries of a lost leader every later leader will have.
+func (s server) describeSurvival(w *engine.World) string {
+	committed := card.ExtendPrefix(w, factCommitted, s.commitIndex)
+	var replicated, exposed []int
+	for index := len(s.log); index > committed; index-- {
+		if replicated != nil || s.isSafelyReplicated(w, index) {
+			replicated = append(replicated, index)
+		} else {
+			exposed = append(exposed, index)
+		}
+	}
+	slices.Reverse(replicated)
+	slices.Reverse(exposed)
+
+	var sentences []string
+	if committed > 0 {
+		sentences = append(sentences, fmt.Sprintf("Committed entries (up to %d) survive.", committed))
+	}
+	if n := len(replicated); n > 0 {
+		sentences = append(sentences, fmt.Sprintf("Uncommitted %s %s: a majority stored %s in the same term.",
+			listEntries(replicated), prose.Plural(n, "survives", "survive"), prose.Plural(n, "it", "them")))
+	}
+	if exposed != nil {
+		sentences = append(sentences, "Uncommitted "+listEntries(exposed)+" may be lost.")
+	}
+	return strings.Join(sentences, " ")
+}
+
+// isSafelyReplicated reports whether the leader needs nothing but acks to commit the entry at index. Only
+// a copy that was made in the entry's own term counts (figure 8).
+func (s server) isSafelyReplicated(w *engine.World, index int) bool {
+	var holders sets.Set
+	for _, id := range s.servers {
+		if other := w.Node(id).(server); other.term == s.term && other.log.contains(entryID{s.term, index}) {
+			holders |= s.servers.Bit(id)
+		}
+	}
+	return s.hasQuorum(holders)
+}
+
+// describeLag says which committed entries the server lacks, or else how it compares with its leader.
+func (s server) describeLag(w *engine.World) string {
+	var missing []int
+	for index := card.ExtendPrefix(w, factCommitted, s.commitIndex); index > 0 && !s.hasCommitted(w, index); index-- {
+		missing = append(missing, index)
+	}
+	if missing == nil {
+		return s.compareWithLeader(w)
+	}
+
+	slices.Reverse(missing)
+	return fmt.Sprintf("%s lacks committed %s, and has to catch up from a leader.", card.Name(w, s.id), listEntries(missing))
+}
+
+// compareWithLeader says whether the server has the whole log of a working leader that it reaches. It
+// returns "" if there is no such leader.
+func (s server) compareWithLeader(w *engine.World) string {
+	for _, id := range s.servers {
+		other := w.Node(id).(server)
+		if !w.Connected(s.id, id) || !other.asContender(w).CanCommit() {
+			continue
+		}
+
+		if s.log.contains(other.log.lastEntryID()) {
+			return card.Name(w, s.id) + " has missed no entry."
+		}
+		return fmt.Sprintf("%s lacks entry %d, and can catch up from %s.", card.Name(w, s.id), len(other.log), card.Name(w, id))
+	}
+	return ""
+}
+
+// hasCommitted reports whether the server's entry at index is the one that has been committed there.
+func (s server) hasCommitted(w *engine.World, index int) bool {
+	for fact := range w.Facts().With(factCommitted, itoa(index)) {
+		return index <= len(s.log) && s.log[index-1].String() == fact.Value
+	}
+	return false
+}
+
+func listEntries(indexes []int) string { return card.ListPositions("entry", "entries", indexes) }

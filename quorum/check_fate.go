@@ -1,0 +1,188 @@
+package quorum
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"synod/engine"
+	"synod/internal/progress"
+	"synod/internal/prose"
+	"synod/quorum/version"
+)
+
+// DescribeFate implements [progress.FateSource]. Apart from lost data, it considers the key in use.
+func (r replica) DescribeFate(before, after *engine.World) progress.Fate {
+	v := r.latestView(after)
+	write, read := r.typicalOperations(after)
+
+	var fate progress.Fate
+	if hidden := r.describeHiddenWrite(after, v, read); hidden != r.describeHiddenWrite(before, v, read) {
+		fate.Risk = hidden
+	}
+	if fate.Risk == "" && r.canDiverge(after, v, write) && !r.canDiverge(before, v, write) {
+		fate.Risk = "Both sides can accept writes, so their copies can diverge."
+	}
+	if r.findShortfall(after, v, read) == nil {
+		fate.State = r.describeLag(after, v, write.key)
+	}
+
+	for _, id := range r.shape.Nodes {
+		if before.Up(id) && !after.Up(id) {
+			fate.Risk = cmp.Or(r.describeLostValues(before, after, id), fate.Risk)
+		}
+	}
+
+	fate.Risk = cmp.Or(fate.Risk, r.describeBystander(before, after, write.key))
+	return fate
+}
+
+// describeBystander says that the only node which the clients have lost plays no part for a key, or returns "".
+func (s *settings) describeBystander(before, after *engine.World, key string) string {
+	isUnaffected := func(id engine.NodeID) bool { return !s.hasClient(before, id) || s.hasClient(after, id) }
+	lost := slices.DeleteFunc(slices.Clone(s.shape.Nodes), isUnaffected)
+	if len(lost) != 1 || key == "" || s.standIn != NobodyStandsIn {
+		return ""
+	}
+
+	id := lost[0]
+	isContacted := slices.ContainsFunc(s.waitingClients(before), func(c client) bool { return c.pending.via == id })
+	if isContacted || len(before.Node(id).(replica).store.list()) > 0 || slices.Contains(s.replicasOf(key, s.latestView(after)), id) {
+		return ""
+	}
+	return fmt.Sprintf("%s is not a replica of %s, and holds no data.", displayName(after, id), key)
+}
+
+// describeLostValues says where the values survive that a node has lost in a crash. Of several, it names
+// the one with the fewest copies. It returns "" if none is lost.
+func (s *settings) describeLostValues(before, after *engine.World, crashed engine.NodeID) (text string) {
+	fewest := len(s.shape.Nodes)
+	for _, e := range before.Node(crashed).(replica).store.list() {
+		for _, value := range listLive(e.object) {
+			holders, isReplaced := s.findHolders(after, e, value)
+			if slices.Contains(holders, crashed) || len(holders) >= fewest {
+				continue
+			}
+			fewest = len(holders)
+
+			names := prose.List(displayNames(after, holders))
+			switch {
+			case holders == nil:
+				text = fmt.Sprintf("It had the only stored copy of %s%s.", value, describeCopyInFlight(after, e.key, value))
+			case isReplaced:
+				text = fmt.Sprintf("The value %s, or a newer one, survives on %s.", value, names)
+			default:
+				text = fmt.Sprintf("The value %s survives on %s.", value, names)
+			}
+
+			if holders != nil && s.quorumSize(&operation{key: e.key}) == 1 && s.notfoundOK {
+				text += " With R = 1, a read can miss it once " + displayName(after, crashed) + " is back."
+			}
+		}
+	}
+	return text
+}
+
+// findHolders returns the nodes, up or down, that have a value of an entry or a version that replaces it.
+// It reports whether any has only the latter.
+func (s *settings) findHolders(w *engine.World, lost entry, value string) (holders []engine.NodeID, isReplaced bool) {
+	hasValue := func(e entry) bool { return isLive(e.object, value) }
+	replacesValue := func(e entry) bool { return !isLive(s.Merge(e.object, lost.object), value) }
+
+	for _, id := range s.shape.Nodes {
+		switch stored := w.Node(id).(replica).store.ofKey(lost.key); {
+		case slices.ContainsFunc(stored, hasValue):
+			holders = append(holders, id)
+		case slices.ContainsFunc(stored, replacesValue):
+			holders = append(holders, id)
+			isReplaced = true
+		}
+	}
+	return holders, isReplaced
+}
+
+func isLive(o version.Object, value string) bool { return slices.Contains(listLive(o), value) }
+
+// listLive returns the values of an object, without its tombstones.
+func listLive(o version.Object) []string {
+	return slices.DeleteFunc(o.Each(), func(value string) bool { return value == version.Nothing })
+}
+
+// describeCopyInFlight returns a clause about a put of the value that can still arrive, or "".
+func describeCopyInFlight(w *engine.World, key, value string) string {
+	for _, e := range w.Flight() {
+		if m, ok := e.Body.(put); ok && m.key == key && isLive(m.object, value) && w.Blocked(e.Message) == "" {
+			return ", but a put in flight still carries it"
+		}
+	}
+	return ""
+}
+
+// describeHiddenWrite says which coordinators get a read quorum without reaching any copy of the key's last
+// acknowledged put, or returns "".
+func (s *settings) describeHiddenWrite(w *engine.World, v view, read operation) string {
+	ops := recallOps(w)
+	i := slices.IndexFunc(ops, func(op *engine.Op) bool { return isWriteOp(op) && op.Outcome == engine.OK && op.Args[0] == read.key })
+	if i < 0 || isDelete(ops[i]) {
+		return ""
+	}
+
+	holders := s.findCopies(w, ops[i])
+	reachesCopy := func(id engine.NodeID) bool {
+		return slices.ContainsFunc(holders, func(holder engine.NodeID) bool { return w.Connected(id, holder) })
+	}
+	stale := slices.DeleteFunc(s.listCoordinators(w, v, read), reachesCopy)
+	if len(stale) == 0 || holders == nil {
+		return ""
+	}
+	return fmt.Sprintf("The acknowledged write of %s is only on %s, so a read via %s can miss it.",
+		ops[i].Args[1], prose.List(displayNames(w, holders)), prose.ListWith(displayNames(w, stale), "or"))
+}
+
+// canDiverge reports whether two coordinators that reach no node in common can each get a write quorum.
+func (s *settings) canDiverge(w *engine.World, v view, write operation) bool {
+	coordinators := s.listCoordinators(w, v, write)
+	for i, a := range coordinators {
+		for _, b := range coordinators[:i] {
+			isShared := func(id engine.NodeID) bool { return w.Connected(a, id) && w.Connected(b, id) }
+			if !slices.ContainsFunc(s.shape.Nodes, isShared) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// listCoordinators returns the nodes through which some client can get a quorum for a request like op.
+func (s *settings) listCoordinators(w *engine.World, v view, op operation) (able []engine.NodeID) {
+	for _, id := range s.shape.Nodes {
+		if s.hasClient(w, id) && s.shortfallAt(w, v, id, op) == nil {
+			able = append(able, id)
+		}
+	}
+	return able
+}
+
+// describeLag returns a sentence about the running replicas that lack a version of a key
+// which another one has, and have no put on its way. It returns "" if there are none.
+func (s *settings) describeLag(w *engine.World, v view, key string) string {
+	replicas := s.replicasOf(key, v)
+	var behind []engine.NodeID
+	for _, id := range slices.Sorted(slices.Values(replicas)) {
+		held := w.Node(id).(replica).ownObject(key)
+		hasMore := func(other engine.NodeID) bool {
+			return !s.Merge(held, w.Node(other).(replica).ownObject(key)).Equal(held)
+		}
+		bringsWrite := func(e engine.Envelope) bool {
+			m, isPut := e.Body.(put)
+			return isPut && m.key == key && e.To == id && w.Blocked(e.Message) == ""
+		}
+		if w.Up(id) && slices.ContainsFunc(replicas, hasMore) && !slices.ContainsFunc(w.Flight(), bringsWrite) {
+			behind = append(behind, id)
+		}
+	}
+	if behind == nil {
+		return ""
+	}
+	return fmt.Sprintf("%s %s a write of %s.", prose.List(displayNames(w, behind)), prose.Plural(len(behind), "lacks", "lack"), key)
+}

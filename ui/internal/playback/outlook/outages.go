@@ -1,0 +1,206 @@
+package outlook
+
+import (
+	"slices"
+
+	"synod/engine"
+	"synod/internal/progress"
+	"synod/internal/prose"
+)
+
+// This file describes a crash, a restart or a change of the links.
+
+// describeOutageOrRepair says what a crash, a restart or a change of the links means for the requests and
+// for the data. obstacle is what blocks the cluster since the change, if anything does.
+func (ch *change) describeOutageOrRepair(obstacle string) (c Consequence) {
+	if obstacle != "" {
+		c = ch.describeBlocking(obstacle)
+	} else {
+		c = ch.describeConnectivity()
+		c.Text = ch.addLostLeader(c.Text)
+	}
+
+	var fate progress.Fate
+	if source, ok := findSource(ch.after).(progress.FateSource[*engine.World]); ok {
+		fate = source.DescribeFate(ch.before, ch.after)
+	}
+	c.Risk = relabel(ch.after, fate.Risk)
+
+	// If the cluster worked without the repair, the news is who has fallen behind.
+	if !ch.isOutage && !ch.was.LacksQuorum {
+		c.Text = join(fate.State, c.Text)
+	} else {
+		c.Text = join(c.Text, fate.State)
+	}
+
+	hasStranded := len(ch.after.Cuts()) > len(ch.before.Cuts()) && ch.now.Stranded != ch.was.Stranded
+	if hasStranded && !ch.now.IsLeaderStuck {
+		c.Text = join(ch.now.Stranded, c.Text)
+	} else {
+		c.Text = join(c.Text, ch.now.Stranded)
+	}
+	return c
+}
+
+// describeConnectivity describes a crash, a restart or a change of the links.
+func (ch *change) describeConnectivity() Consequence {
+	if ch.now.IsBlocked {
+		return Consequence{Text: join("The cluster is still blocked.", ch.now.Capacity, ch.suggestRestart(), ch.now.Decided)}
+	}
+
+	capacity := ch.now.Capacity
+	if ch.now.LacksQuorum {
+		capacity = "New requests get no quorum. " + capacity
+	}
+
+	was, now := ch.findLeading()
+	isUnblocked := ch.was.IsBlocked && !ch.isOutage
+	hasNoAttempt := now == nil || now.IsPassive || now.Obstacle != ""
+	switch {
+	case isUnblocked && (hasNoAttempt || ch.now.CapacityFirst):
+		return Consequence{Text: join("The cluster is no longer blocked.", capacity, ch.now.Decided)}
+	case ch.now.CapacityFirst && (hasNoAttempt || !(was.CanWin() || now.CanWin())): // Capacity has named who is stuck
+		return Consequence{Text: join(ch.now.Decided, ch.describeLostCandidate(), capacity, ch.describeDoomedRequest(), ch.now.Decidable)}
+	case ch.now.CapacityFirst:
+		return Consequence{Text: join(ch.now.Decided, capacity, ch.describeWait(was, now)), Wait: now}
+	case now != nil && now.Obstacle == "" && ch.now.LacksQuorum:
+		return Consequence{Text: join(ch.now.Decided, capacity, ch.describeWait(was, now)), Wait: now}
+	case now != nil && ch.now.LacksQuorum:
+		return Consequence{Text: join(ch.now.Decided, capacity, ch.describeDoomedRequest(), ch.now.Decidable)}
+	case now != nil && !now.CanWin(): // one lost attempt must not look like a blocked cluster
+		return Consequence{Text: join(ch.now.Decided, ch.describeWait(was, now), capacity), Wait: now}
+	case now != nil:
+		return Consequence{Text: join(ch.now.Decided, ch.describeWait(was, now)), Wait: now}
+	case capacity == "":
+		return Consequence{}
+	}
+
+	// A client that merely waits for its result is no news, and an attempt is none without a quorum.
+	c := ch.describeUnchangedWaits()
+	if c.Wait != nil && (ch.now.LacksQuorum || c.Wait.Reply == progress.Noun{}) {
+		c.Text = join(capacity, c.Text)
+	} else {
+		c.Text = join(c.Text, capacity)
+	}
+	return c
+}
+
+// describeDoomedRequest describes a client's request that the change keeps from succeeding, or returns "".
+func (ch *change) describeDoomedRequest() string {
+	for _, now := range ch.now.Waits {
+		was := findWait(ch.was, &now)
+		isClient := ch.after.System().Role(engine.NodeID(now.Node)).Client
+		if isClient && was != nil && was.CanFinish && !now.CanFinish {
+			return ch.describeWait(was, &now)
+		}
+	}
+	return ""
+}
+
+// describeUnchangedWaits describes the requests in progress after a change that costs or gains no reply.
+func (ch *change) describeUnchangedWaits() Consequence {
+	for _, wait := range ch.was.Waits {
+		if !wait.IsPassive && !ch.after.Up(engine.NodeID(wait.Node)) {
+			wait.CanFinish = false
+			return Consequence{Text: join(ch.now.Decided, ch.now.Decidable, ch.describeEnd(&wait), ch.mentionWinner(&wait), ch.describeStalemate())}
+		}
+	}
+
+	for _, wait := range ch.now.Waits {
+		isBackInTime := wait.CanFinish && !ch.before.Up(engine.NodeID(wait.Node))
+		if isBackInTime {
+			return Consequence{Text: ch.describeWait(&progress.Wait{}, &wait), Wait: &wait}
+		}
+	}
+
+	if !ch.isOutage || ch.now.Decided != "" {
+		return Consequence{Text: ch.now.Decided}
+	}
+	active := slices.DeleteFunc(slices.Clone(ch.now.Waits), func(wait progress.Wait) bool { return wait.IsPassive || wait.Obstacle != "" })
+	if len(active) == 0 {
+		return Consequence{}
+	}
+	wait := &active[max(0, slices.IndexFunc(active, func(wait progress.Wait) bool { return wait.CanWin() }))]
+	text := join(ch.describeLostListener(), ch.describeWait(wait, wait))
+	for _, sender := range wait.Coming {
+		if id := engine.NodeID(sender); ch.before.Up(id) && !ch.after.Up(id) {
+			return Consequence{Text: join(text, ch.name(sender)+" sent its "+wait.Reply.One+" before the crash."), Wait: wait}
+		}
+	}
+	return Consequence{Text: text, Wait: wait}
+}
+
+func (ch *change) describeEnd(wait *progress.Wait) string {
+	return ch.name(wait.Node) + "'s attempt to " + wait.Goal + " is over."
+}
+
+// describeLostCandidate says that a crash has ended one of the rival attempts, or returns "".
+func (ch *change) describeLostCandidate() string {
+	for _, wait := range ch.was.Waits {
+		if wait.IsRival && wait.CanWin() && !ch.after.Up(engine.NodeID(wait.Node)) {
+			return ch.describeEnd(&wait)
+		}
+	}
+	return ""
+}
+
+// describeLostListener says that a crash has hit a host on which a node only listens, or returns "".
+func (ch *change) describeLostListener() string {
+	for _, wait := range ch.was.Waits {
+		id := engine.NodeID(wait.Node)
+		hasOwnHost := ch.after.System().HostOf(id) == engine.HostID(id)
+		if wait.IsPassive && hasOwnHost && !ch.after.Up(id) {
+			return "No quorum depends on " + ch.name(wait.Node) + ", which only listens."
+		}
+	}
+	return ""
+}
+
+// addLostLeader adds the loss of a leader to a text. It comes first, unless a successor is at work already.
+func (ch *change) addLostLeader(text string) string {
+	lost := DescribeLostLeader(ch.before, ch.after)
+	hasLeader := slices.ContainsFunc(ch.after.System().Nodes(), func(n engine.NodeSpec) bool { return Leads(ch.after, n.ID) })
+	if hasLeader && !ch.now.IsLeaderStuck && !ch.now.LacksQuorum {
+		return join(text, lost)
+	}
+	return join(lost, text)
+}
+
+// suggestRestart names the hosts whose restart would unblock a partitioned cluster without a heal, or
+// returns "". Without cut links, the protocol's capacity has named them.
+func (ch *change) suggestRestart() string {
+	if len(ch.after.Cuts()) == 0 {
+		return ""
+	}
+
+	var hosts []string
+	for _, host := range ch.after.System().Hosts() {
+		restarted, _, err := ch.after.Take(engine.Choice{Verb: engine.RestartHost, From: engine.NodeID(host)})
+		if err == nil && !Of(restarted).LacksQuorum {
+			hosts = append(hosts, ch.name(string(host)))
+		}
+	}
+	if hosts == nil {
+		return ""
+	}
+	return "Restarting " + prose.ListWith(hosts, "or") + " would be enough."
+}
+
+// cutsOnlyDownHosts reports whether a step has cut links, none of which joins two running hosts or carries a
+// message that could have arrived.
+func cutsOnlyDownHosts(before, after *engine.World) bool {
+	cuts := slices.DeleteFunc(slices.Clone(after.Cuts()), func(link [2]engine.HostID) bool { return before.Cut(link[0], link[1]) })
+	isInUse := func(link [2]engine.HostID) bool { return after.HostUp(link[0]) && after.HostUp(link[1]) }
+	isStopped := func(e engine.Envelope) bool { return before.Blocked(e.Message) == "" && after.Blocked(e.Message) != "" }
+	return len(cuts) > 0 && !slices.ContainsFunc(cuts, isInUse) && !slices.ContainsFunc(after.Flight(), isStopped)
+}
+
+// hasOtherCuts reports whether w has cut links besides those of a partition.
+func hasOtherCuts(w *engine.World, partition engine.Choice) bool {
+	healed, _, err := w.Take(engine.Choice{Verb: engine.HealLink})
+	if err != nil {
+		return false
+	}
+	alone, _, err := healed.Take(partition)
+	return err == nil && len(alone.Cuts()) < len(w.Cuts())
+}
