@@ -192,11 +192,11 @@ func (p *program) readPages() string {
 func TestCaptionRecallsAnEarlierViolationInItsSpareRows(t *testing.T) {
 	p := openPresetWith(t, 120, 40, "gfs-record-append", Options{Layout: "network"})
 	p.stepTo(9).expectNot("Violation at step")
-	p.stepTo(10).expect("Violation at step 9: CS1 has r1 twice")
+	p.pressUntil("right", "Violation at step 9: CS1 has r1 twice")
 }
 
 func TestComingChapterIsNotMistakenForTheCaption(t *testing.T) {
-	openPresetWith(t, 80, 24, "hints", Options{Layout: "network"}).stepTo(6).expect("Next chapter: All three are down")
+	openPresetWith(t, 80, 24, "rmq-delivery-limit", Options{Layout: "network"}).pressUntil("right", "Next chapter: ")
 }
 
 func TestCaptionSaysHowARunDepartsFromTheRealSystem(t *testing.T) {

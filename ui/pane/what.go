@@ -3,7 +3,6 @@ package pane
 import (
 	"strings"
 
-	"synod/engine/script"
 	"synod/ui/canvas"
 	"synod/ui/show"
 )
@@ -213,17 +212,11 @@ func newWhatContent(v *View, w int) *whatContent {
 			a.blocks[outcomeBlock].lines = append(a.blocks[outcomeBlock].lines, wrapLine(line{x: x, text: t.blocked, ink: canvas.Danger}, w, false)...)
 		}
 		a.blocks[reasonBlock].lines = wrapLine(line{x: x, text: t.Why}, w, false)
-		if v.Terse {
-			a.blocks[reasonBlock].lines = wrapReason(t.Why, w)
-		} else {
+		if !v.Terse {
 			a.cite = t.Cite()
+		} else if v.listReminders() == nil { // otherwise they need the spare row
+			a.blocks[reasonBlock].lines = wrapReason(t.Why, w)
 		}
-	}
-
-	// The next chapter is announced after the step that ends this one.
-	if v.Terse && len(v.Script) == 1 && v.Script[0].Kind == script.Chapter {
-		a.blocks[reasonBlock].lines = append(a.blocks[reasonBlock].lines, a.blocks[narrationBlock].lines...)
-		a.blocks[narrationBlock].lines = nil
 	}
 	return a
 }

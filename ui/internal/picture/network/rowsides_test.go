@@ -43,7 +43,7 @@ func TestPartitionIsALineOrNamesTheSides(t *testing.T) {
 
 	apart := play(t, fiveServersHeader, "partition S2 S4 | c1 S1 S3 S5")
 	pic := apart.net.Layout(apart.view(), 80, 17)
-	for host, want := range map[engine.HostID]string{"c1": "reaches only S1", "S1": "side S1 S3 S5", "S2": "side S2 S4", "S4": "side S2 S4", "S5": "side S1 S3 S5"} {
+	for host, want := range map[engine.HostID]string{"c1": "S1's side", "S1": "side S1 S3 S5", "S2": "side S2 S4", "S4": "side S2 S4", "S5": "side S1 S3 S5"} {
 		wantText(t, linesOf(pic, host), want)
 	}
 	if pic.Walls != nil {
@@ -73,4 +73,8 @@ func TestMessageDoesNotCrossThePartition(t *testing.T) {
 func TestReplyLostAtAPartitionIsOnALane(t *testing.T) {
 	r := play(t, fiveServersHeader, "fire S1 election", "deliver S1>S3", "partition S1", "drop S3>S1")
 	wantText(t, linesOf(r.net.Layout(r.view(), 80, 17), "S3"), "S3→S1: vote granted lost ╌")
+}
+
+func TestClientAboveThePartitionSaysWhomItCannotReach(t *testing.T) {
+	wantText(t, play(t, fiveServersHeader, "partition S1").rowsScreen(), "cannot reach S1")
 }

@@ -240,6 +240,9 @@ func (r *Row) repeatsViolation(i int) bool {
 // inWords returns the label with its moment's words instead of a symbol.
 func (r *Row) inWords(l Label) Label {
 	l.Text = strings.Join(strings.Fields(l.Moment.Mark), " ")
+	if note := l.Moment.Note; note != nil && note.Kind == script.Chapter && note.Text == l.Moment.Mark {
+		l.Text = "“" + l.Text + "”" // a title such as "c1 has a lock" would read as an event
+	}
 	l.Width = textwidth.Cells(l.Text)
 	return l
 }
