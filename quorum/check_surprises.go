@@ -93,11 +93,13 @@ func (s *settings) findMissedRead(read *engine.Op, found version.Object, earlier
 
 	var compared []engine.NodeID
 	for _, old := range earlier {
-		if old.Name != "get" || old.Outcome != engine.OK || !old.HappensBefore(read) || slices.Contains(compared, old.Client) {
+		isEarlierRead := old.Name == "get" && old.Outcome == engine.OK && old.HappensBefore(read)
+		if !isEarlierRead || slices.Contains(compared, old.Client) {
 			continue
 		}
 		compared = append(compared, old.Client)
 
+		// A merge keeps exactly the old values that found does not supersede.
 		for _, value := range s.Merge(found, version.ParseObject(s.Scheme, old.Detail)).Each() {
 			if value != version.Nothing && !slices.Contains(found.Each(), value) {
 				return old, value
@@ -123,7 +125,8 @@ func findUnknownPutRead(w *engine.World, read *engine.Op, earlier []*engine.Op) 
 	for value := range strings.FieldsSeq(read.Value) {
 		puts := putsOfValue(earlier, value)
 		isInitial := slices.ContainsFunc(w.History().First(), func(f engine.First) bool { return f.Key == read.Args[0] && f.Value == value })
-		if puts == nil || isInitial || slices.ContainsFunc(puts, func(put *engine.Op) bool { return put.Outcome != engine.Unknown }) {
+		hasResult := func(put *engine.Op) bool { return put.Outcome != engine.Unknown }
+		if puts == nil || isInitial || slices.ContainsFunc(puts, hasResult) {
 			continue
 		}
 

@@ -38,6 +38,7 @@ const maxScannedCalls = 32
 func (s *settings) typicalOperations(w *engine.World) (write, read operation) {
 	key := cmp.Or(s.keyInUse(w), currentKey(w.History()))
 	write, read = operation{key: key, write: true}, operation{key: key}
+
 	var calls []*engine.Op
 	for op := range w.History().Recent() {
 		if len(calls) == maxScannedCalls {
@@ -45,6 +46,8 @@ func (s *settings) typicalOperations(w *engine.World) (write, read operation) {
 		}
 		calls = append(calls, op)
 	}
+
+	// The oldest comes first, so that the latest level wins.
 	for _, op := range slices.Backward(calls) {
 		switch {
 		case op.Name == "get":
@@ -132,6 +135,8 @@ func (s *settings) differingKey(w *engine.World, v view, inUse string) (differin
 			}
 
 			replicas := s.replicasOf(e.key, v)
+
+			// Only the replicas' own copies count. Any other merely shows that the key exists.
 			if !slices.Contains(replicas, id) || e.seat != "" {
 				e.object = w.Node(replicas[0]).(replica).ownObject(e.key)
 			}

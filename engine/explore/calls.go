@@ -8,12 +8,17 @@ import (
 
 // Two reductions of the clients' calls, which a protocol declares in its engine.Setup.
 
-// reduceCalls turns on those that are sound for a search from w.
+// reduceCalls turns on two reductions that a protocol may declare, if they are sound for a search from w.
 func (p *pool) reduceCalls(w *engine.World, o *Options) {
 	alikeRoutes, settled := w.CallReductions()
+
+	// If all nodes handle a call alike, it need not be tried via each of them. That cannot be combined with
+	// the renaming of states, because a renamed state may need a route that was left out.
 	if alikeRoutes && o.Reduce.Symmetry && p.renamings == nil { // a renamed state needs all routes
 		p.mirrored = p.mirroredRoutes()
 	}
+
+	// A run need not go on once no further call can change the verdict on the client history.
 	if readsOnlyHistory(p, o) {
 		p.omit.settled = settled
 	}

@@ -31,9 +31,11 @@ type termCache [][]uint64
 // on a FIFO network, or because the question reads it.
 func newSymmetry(p *pool) *symmetry {
 	renamings := p.renamings
-	if renamings == nil || p.net == engine.Fifo || len(p.reads.FactOrders)+len(p.reads.SendOrders) > 0 {
+	readsOrder := len(p.reads.FactOrders) > 0 || len(p.reads.SendOrders) > 0
+	if renamings == nil || p.net == engine.Fifo || readsOrder {
 		return nil
 	}
+
 	swaps := slices.DeleteFunc(slices.Clone(renamings), func(r engine.Renaming) bool { return countMoved(r) != 2 })
 	return &symmetry{pool: p, renamings: renamings, swaps: swaps, byFact: map[*hashedFact][]uint64{}, base: make([]uint64, len(renamings)), sums: make([]uint64, len(renamings))}
 }

@@ -66,12 +66,16 @@ func (t *stepTiming) parse(text string) bool {
 	if m == nil {
 		return false
 	}
-	t.present, t.Delay = true, toMilliseconds(m[1], m[2])
-	if m[3] == "" {
+
+	t.present = true
+	t.Delay = toMilliseconds(m[1], m[2])
+	if hasSeed := m[3] != ""; !hasSeed { // "+0.35s" may be followed by "seed=7 latency=1s"
 		return true
 	}
+
 	seed, err := strconv.ParseUint(m[3], 10, 64)
-	t.Seed, t.Latency = seed, toMilliseconds(m[4], m[5])
+	t.Seed = seed
+	t.Latency = toMilliseconds(m[4], m[5])
 	return err == nil && t.Timed()
 }
 
@@ -101,10 +105,10 @@ func (t stepTiming) String() string {
 func timingOf(p *timeline.Point) stepTiming {
 	t, before := p.Timing, p.Parent.Timing
 	if t.Seed == before.Seed && t.Latency == before.Latency {
-		t.Seed, t.Latency = 0, 0
+		t.Seed, t.Latency = 0, 0 // they are written only where they change
 	}
 	hasNewInstructions := t.Keyed != before.Keyed || t.Delayed != before.Delayed
-	return stepTiming{t, p.Timing.Timed(), hasNewInstructions}
+	return stepTiming{Timing: t, present: p.Timing.Timed(), hasInstructions: hasNewInstructions}
 }
 
 // Timing returns the timing of the entry's step if it is taken at the point from. It is zero unless

@@ -175,12 +175,18 @@ func (s *Session) Autoplay() (result action.Result, on bool) {
 // the source of the step can go on.
 func (s *Session) takeAutoplayStep() (result action.Result, on bool) {
 	_, isKnown := s.knownStep()
+
+	// A replay passes over questions, and so does a run that the user has just told to leave its script.
 	stopsAtQuestion := !s.Replay && s.Time.Cursor() != s.Inputs.RunsOnFrom
+	if stopsAtQuestion {
+		hasOpenedDeferred := s.Pose()
+		if hasOpenedDeferred || s.Question() != nil {
+			return resultOf(action.QuestionOpen), false
+		}
+	}
 
 	switch {
-	case stopsAtQuestion && (s.Pose() || s.Question() != nil):
-		return resultOf(action.QuestionOpen), false
-	case isKnown && s.QuizAhead():
+	case isKnown && s.QuizAhead(): // quiz mode has opened a question about the step
 		return action.Report(MsgPredict), false
 
 	case isKnown:
@@ -199,8 +205,8 @@ func (s *Session) takeAutoplayStep() (result action.Result, on bool) {
 		return result, on && result.Kind == action.Done
 	}
 
-	msg, taken := s.takeScheduled()
-	return action.Report(msg), taken && msg == ""
+	problem, taken := s.takeScheduled()
+	return action.Report(problem), taken && problem == ""
 }
 
 // End returns the number of the last step that Forward can reach, including steps that the script

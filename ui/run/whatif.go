@@ -145,18 +145,30 @@ func (s *Session) keyDraws(fault engine.Choice) string {
 // CompareWithoutFaults compares the run with the one that has none of the user's recent faults. It returns
 // nil if no fault of the user leads to the cursor.
 func (s *Session) CompareWithoutFaults() *whatif.Comparison {
-	at, last := s.Time.Cursor(), s.LastIntervention()
+	last := s.LastIntervention()
 	if last.Fault == nil {
 		return nil
 	}
 
-	// Playing on takes a recording's further steps, so they belong to the experiment.
-	if end := s.Player.At(); s.lineEnd() == end && !s.leavesScriptAt(end) {
-		for s.Player.Left() > 0 && s.Player.At().Step <= last.Fault.Step+whatif.MaxRequestSteps {
-			s.playEntry("")
-		}
-		s.playUntilStep()
-		s.Seek(at.Step)
-	}
+	// In a reopened recording, what the user did after the fault belongs to the experiment, even if it has
+	// not been replayed yet.
+	s.playAhead(last.Fault.Step + whatif.MaxRequestSteps)
 	return s.Inputs.Compare(s.Sim, s.Time)
+}
+
+// playAhead extends the current line with the script's steps until it is past a given step, without moving the
+// cursor. It does nothing unless the script goes on from the end of that line.
+func (s *Session) playAhead(step int) {
+	end := s.lineEnd()
+	scriptGoesOn := end == s.Player.At() && !s.leavesScriptAt(end)
+	if !scriptGoesOn {
+		return
+	}
+
+	cursor := s.Time.Cursor()
+	for s.Player.Left() > 0 && s.Player.At().Step <= step {
+		s.playEntry("")
+	}
+	s.playUntilStep() // the comments after the last step say who has caused it
+	s.Seek(cursor.Step)
 }

@@ -105,6 +105,8 @@ func Fill(s *engine.Step, why engine.Why, template string) string {
 	sys := s.From.System()
 	rule := sys.Protocol().Rule(why.Rule)
 	why.Node = engine.NodeID(OnScreen(sys, string(why.Node))) // even if a value has the same name
+
+	// Unless the rule declares which arguments are nodes, IDs can only be replaced in the finished text.
 	if rule == nil || rule.Args == "" {
 		text := why.Fill(template)
 		if OnScreen(sys, text) == text { // saves building the next state
@@ -112,11 +114,13 @@ func Fill(s *engine.Step, why engine.Why, template string) string {
 		}
 		return OnScreenIn(s.World(), text)
 	}
+
 	kinds := strings.Fields(rule.Args)
 	why.Args = slices.Clone(why.Args)
 	for i, arg := range why.Args[:min(len(kinds), len(why.Args))] {
 		switch hosts := outlook.HostWords(sys, arg); {
 		case hosts == nil:
+			// No node in it goes by the name of its host.
 		case kinds[i] == "node":
 			why.Args[i] = engine.Reword(arg, hosts)
 		case kinds[i] == "phrase":

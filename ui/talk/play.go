@@ -67,9 +67,14 @@ func (r *repl) play(rest string) {
 			return
 		}
 	}
+
 	s := r.session
 	s.RunOnIfUnscripted()
-	first, passed, msg, on := s.Time.Cursor().Step, time.Duration(0), "", true
+	first := s.Time.Cursor().Step
+
+	var passed time.Duration
+	var msg string
+	on := true // until the run pauses by itself
 	feed := momentFeed{repl: r}
 	for ; on && passed < toDuration(seconds); passed += sim.Tick {
 		before := s.Time.Cursor()
@@ -77,6 +82,7 @@ func (r *repl) play(rest string) {
 		feed.printSince(before)
 	}
 	feed.flush()
+
 	r.printf("%g s and %s have passed.", passed.Seconds(), show.Steps(max(0, s.Time.Cursor().Step-first)))
 	r.printMessage(msg)
 	if on && s.Idle() {

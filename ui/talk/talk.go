@@ -79,24 +79,30 @@ func (r *repl) openScript(s *script.Script, name, at string) error {
 	if r.opts.Play == nil && r.openLesson(s, name, at) {
 		return nil
 	}
+
+	// A recording is resumed by opening the script that it was made from, and taking its steps again.
 	var recording *script.Script
 	if s == r.opts.Open && r.opts.Source != nil {
-		recording, s = s, r.opts.Source
+		recording = s
+		s = r.opts.Source
 	}
 	session, err := run.Open(s, presets.Protocols())
 	if err != nil {
 		return err
 	}
+
 	r.closeRun()
 	r.session = session
 	session.Inputs.ContinuesScripts = r.isInteractive
 	r.startRecording(session, name)
+
 	msg := session.Begin()
 	if recording != nil {
 		session.Continue(recording)
 	} else if msg == "" {
 		msg = session.PlayFrom(at)
 	}
+
 	r.printIntro(msg)
 	if warning := document.Open(s, session.Time.Start().State()).Warning; warning != "" {
 		r.printf("%s", warning)

@@ -112,6 +112,7 @@ func playOut(protocol string, c *playbook.Challenge, protocols engine.Registry) 
 	if err := r.followHints(); err != nil {
 		return Scene{}, err
 	}
+
 	demonstration := &playbook.Demonstration{Challenge: c}
 	demonstration.PredictStep, err = r.findStepBefore(cmp.Or(c.Predict.Hinted, c.Predict.Decided))
 	if err != nil {
@@ -121,15 +122,18 @@ func playOut(protocol string, c *playbook.Challenge, protocols engine.Registry) 
 	if err != nil {
 		return Scene{}, err
 	}
-	demonstration.Stops = r.findStops(demonstration.PredictStep, undecided+1)
+	decidingStep := undecided + 1
+	demonstration.Stops = r.findStops(demonstration.PredictStep, decidingStep)
+
 	source, err := r.Snapshot()
 	if err != nil {
 		return Scene{}, err
 	}
-	source.File, source.Head.Begin = "", r.begin
+	source.File = ""
+	source.Head.Begin = r.begin
 	source.Head.Encoding = 0 // it is no recording: its faults belong to the script
 
-	notes, err := r.narrate(demonstration, undecided+1)
+	notes, err := r.narrate(demonstration, decidingStep)
 	if err != nil {
 		return Scene{}, err
 	}
@@ -218,17 +222,20 @@ func (r *rehearsal) findStops(predictStep, decidingStep int) []int {
 	return slices.Compact(stops)
 }
 
-// narrate returns the entries for the stops that have a new hint, the prediction or the summary.
+// narrate returns a demonstration's text by step: each new hint on what to look at, the question that the
+// class predicts, and the recap at the end.
 func (r *rehearsal) narrate(d *playbook.Demonstration, decidingStep int) (map[int]script.Entry, error) {
 	notes := map[int]script.Entry{}
 	shown := ""
 	for _, step := range d.Stops {
-		// A note replaces the step's reason, and that of the deciding step explains the answer.
+		// A hint would hide the generated reason, which at the deciding step explains the answer. The lecturer's
+		// own moves keep their hints.
 		keepsReason := step == decidingStep && !slices.Contains(r.moves, step)
-		if r.looks[step] != shown && !keepsReason {
-			notes[step] = script.Entry{Kind: script.Narrate, Text: r.looks[step]}
+		hint := r.looks[step]
+		if hint != shown && !keepsReason {
+			notes[step] = script.Entry{Kind: script.Narrate, Text: hint}
 		}
-		shown = r.looks[step]
+		shown = hint
 	}
 
 	end := r.Time.Cursor()

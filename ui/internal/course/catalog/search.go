@@ -24,11 +24,15 @@ func ScenarioDocument(name string, s *script.Script) textsearch.Document {
 	if ArticleSection(name) != "" {
 		group += " " + ArticleTopic
 	}
+
 	d := textsearch.NewDocument(name+" "+h.Title+" "+h.Summary, group, searchableText(s, p))
 	for _, saying := range sayings() {
 		position := slices.Index(saying.Scenarios, name)
-		for i := 0; i < len(saying.Phrases) && position >= 0; i++ {
-			d.Phrases = append(d.Phrases, textsearch.Phrase{Text: saying.Phrases[i], Position: position})
+		if position < 0 {
+			continue
+		}
+		for _, text := range saying.Phrases {
+			d.Phrases = append(d.Phrases, textsearch.Phrase{Text: text, Position: position})
 		}
 	}
 	return d

@@ -49,20 +49,27 @@ const paxosScope = "ballot numbers up to {limit}, and no crashes or new requests
 // varyPaxos picks the acceptors {X}, {Y}, {Z}, {V} and {W}, and the proposers {P}, {Q} and {R}. Those use the
 // ascending ballots {P.ballot} and so on, for the values {P.value}. The search allows one round above them.
 func varyPaxos(random *rand.Rand, s *situation) (v variation) {
-	acceptors, proposers := max(3, s.acceptors), shuffled(random, numbered("P", max(2, s.proposers))...)
+	acceptors := max(3, s.acceptors)
+	proposers := shuffled(random, numbered("P", max(2, s.proposers))...)
 	values := shuffled(random, "apple", "fig", "kiwi", "pear", "plum")
 	v.bind("X Y Z V W", shuffled(random, numbered("A", acceptors)...))
-	round, isOneRound := 1+random.IntN(2), s.harmfulTwin != nil // that keeps an exhaustive search short
+
+	round := 1 + random.IntN(2)
+	isOneRound := s.harmfulTwin != nil // that keeps an exhaustive search short
 	if isOneRound {
 		slices.Sort(proposers)
 	}
+
 	for i, id := range proposers {
+		// Within a round, ballots are ordered by proposer. A lower ID needs a new round, and others may get one.
 		if i > 0 && !isOneRound && (id < proposers[i-1] || random.IntN(3) == 0) {
 			round++
 		}
-		name := "PQR"[i : i+1]
-		v.bind(strings.ReplaceAll("# #.round #.ballot #.value", "#", name), []string{id, strconv.Itoa(round), fmt.Sprintf("%d.%s", round, id), values[i]})
+
+		placeholders := fmt.Sprintf("%c %[1]c.round %[1]c.ballot %[1]c.value", "PQR"[i])
+		v.bind(placeholders, []string{id, strconv.Itoa(round), fmt.Sprintf("%d.%s", round, id), values[i]})
 	}
+
 	v.header = fmt.Sprintf(paxosHeader, len(proposers), acceptors, round+1)
 	v.bind("limit", []string{strconv.Itoa(round + 1)})
 	return v

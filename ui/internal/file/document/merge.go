@@ -30,20 +30,8 @@ func merge(f *file, included, changes recfile.Changes) (*Update, error) {
 	oldEnd := f.last().point
 	endMarker := m.cutEnding()
 
-	// Whether a step needs a copy depends on whether it is undone later, so the branches come first.
-	for _, c := range changes.List {
-		m.branches.Apply(c)
-	}
-
-	for i, c := range changes.List {
-		if isMove := c.Entry == nil; isMove {
-			m.left = m.reached
-			m.reached = c.At
-		}
-		isNew := i >= len(included.List)
-		if isNew && !m.apply(c) {
-			return nil, errLayout
-		}
+	if !m.applyAll(changes.List, len(included.List)) {
+		return nil, errLayout
 	}
 	m.keepRepeatedSteps(changes.List)
 
@@ -53,7 +41,8 @@ func merge(f *file, included, changes recfile.Changes) (*Update, error) {
 	}
 	m.mergeMarks(changes.List)
 
-	if changes.Trim != nil && m.reach(changes.Trim) == nil { // a trim on new steps is left to the copy
+	// A trim on steps that the file cannot take is saved only in a copy of the file.
+	if changes.Trim != nil && m.reach(changes.Trim) == nil {
 		m.lacksEdits = true
 		changes.Head.Begin, changes.Head.End = included.Head.Begin, included.Head.End
 	}
@@ -67,6 +56,26 @@ func merge(f *file, included, changes recfile.Changes) (*Update, error) {
 		m.Renamed = own.Branch.Name
 	}
 	return &m.Update, nil
+}
+
+// applyAll applies a session's changes, of which the file already includes the first few. It reports whether
+// it could.
+func (m *merger) applyAll(changes []recfile.Change, included int) bool {
+	// apply needs to know whether a step is undone later.
+	for _, c := range changes {
+		m.branches.Apply(c)
+	}
+
+	for i, c := range changes {
+		if isMove := c.Entry == nil; isMove { // an undo refers to where the session has come from
+			m.left = m.reached
+			m.reached = c.At
+		}
+		if i >= included && !m.apply(c) {
+			return false
+		}
+	}
+	return true
 }
 
 func (m *merger) isRecording() bool { return m.head.Encoding > 0 }

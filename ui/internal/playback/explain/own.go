@@ -27,14 +27,19 @@ func (f momentFinder) describeOwnFault(consequence string, blocks bool) *ownForm
 	if c.Verb == engine.DupMsg {
 		verb = "duplicated"
 	}
+
 	name := func(id engine.NodeID) string { return nameNode(f.sys, id) }
 	action := show.Clean(fmt.Sprintf("You %s %s's %s", verb, name(c.From), NameKind(f.sys, f.step.Taken)))
 	headline := action + " to " + name(c.To) + "."
-	if verdict, rest := cutSentence(consequence); verdict != "" && !blocks && len(headline+verdict) < maxHeadline {
+
+	verdict, rest := cutSentence(consequence)
+	fitsOnLine := len(headline+verdict) < maxHeadline
+	if verdict != "" && !blocks && fitsOnLine {
 		if strings.HasPrefix(verdict, name(c.To)+" ") { // "to P2. P2" would read as a ballot
 			headline = action + "."
 		}
-		headline, consequence = headline+" "+verdict, rest
+		headline += " " + verdict
+		consequence = rest
 	}
 	return &ownForm{headline, strings.TrimSpace(consequence + " " + show.Clean(show.Step(f.step).Why))}
 }

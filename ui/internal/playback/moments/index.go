@@ -199,6 +199,7 @@ func (at position) advanceTo(p *timeline.Point) position {
 	} else {
 		at.time += untimedStep
 	}
+
 	found, ok := explain.MomentAt(p)
 	if !ok {
 		return at
@@ -207,6 +208,13 @@ func (at position) advanceTo(p *timeline.Point) position {
 		at.latest = merged
 		return at
 	}
+	at.latest = at.newMoment(found, p)
+	return at
+}
+
+// newMoment returns the key moment that follows the latest one. Until later steps are merged into it, it
+// begins, stops and ends at p.
+func (at position) newMoment(found explain.Moment, p *timeline.Point) *Moment {
 	m := &Moment{Moment: found, First: p.Step, Stop: p.Step, Step: p.Step, Time: at.time, previous: at.latest}
 	m.isOfMessage = p.Choice.Verb == engine.DropMsg || p.Choice.Verb == engine.DupMsg
 	m.isOfLinks = p.Choice.Verb == engine.PartitionHosts || p.Choice.Verb == engine.CutLink
@@ -214,14 +222,15 @@ func (at position) advanceTo(p *timeline.Point) position {
 		m.index = m.previous.index + 1
 	}
 	m.countRepeats()
+
+	// A minor moment does not replace a caption that the user has not had time to read.
 	if !m.IsStop() && m.previous != nil {
 		shown := cmp.Or(m.previous.unread, m.previous)
 		if m.Time-shown.Time < minCaptionTime {
 			m.unread = shown
 		}
 	}
-	at.latest = m
-	return at
+	return m
 }
 
 // merge returns m extended by a like moment at a later step, or nil if the two do not merge.

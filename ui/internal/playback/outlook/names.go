@@ -19,14 +19,16 @@ func Name(sys *engine.System, id engine.NodeID) string {
 	return name
 }
 
-// HostWords returns the replacements for the nodes in an authored text that go by their hosts' names.
+// HostWords returns a replacement for each node in a text that the screen calls by the name of its host.
 func HostWords(sys *engine.System, text string) (hosts []engine.OwnWord) {
 	for _, n := range sys.Nodes() {
 		id := string(n.ID)
 		if id == string(n.Host) || !strings.Contains(text, id) {
 			continue
 		}
-		if name := Name(sys, n.ID); name != sys.Protocol().NodeName(n.ID) {
+
+		name := Name(sys, n.ID)
+		if goesByHost := name != sys.Protocol().NodeName(n.ID); goesByHost {
 			hosts = append(hosts, engine.OwnWord{Plain: id, Own: name})
 		}
 	}
