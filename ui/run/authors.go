@@ -46,14 +46,17 @@ func (s *Session) noteAuthor(p *timeline.Point, author whatif.Author, looksInjec
 	}
 }
 
-// playNextEntry plays the script's next entry. In a recording, it restores what the user injected and
-// undid. A scenario's fault is recorded as such, unless isInRecordedScenario can look it up.
+// playNextEntry plays the script's next entry, and notes who has caused it. From a recording, it also
+// restores the user's delays and undos.
 func (s *Session) playNextEntry() (event script.Event, ok bool) {
 	e, before := s.Player.Upcoming(), s.Player.At()
 	if e == nil {
 		return event, false
 	}
 	isRecording := s.Script.Head.Encoding > 0
+
+	// In the new recording, a scenario's fault would look like the user's, so it gets a comment. An unchanged
+	// built-in scenario needs none, since a reader can look its faults up.
 	canBeLookedUp := !isRecording && s.Script.BuiltIn && !s.Script.Changed()
 
 	s.Time.Jump(before)

@@ -134,12 +134,15 @@ func (s *Session) endsOnScript(tip *timeline.Point) bool {
 	return s.IsScripted(tip) && !s.Inputs.PendingAt(tip).LeavesScript
 }
 
-// instructScheduler tells the scheduler what is delayed at the cursor. Where the next step is known, that
-// step has the delays of this line.
+// instructScheduler tells the scheduler which messages are delayed at the cursor.
 func (s *Session) instructScheduler() {
 	at := s.Time.Cursor()
 	instructions := s.Inputs.InstructionsAt(at)
-	if timing, known := s.knownStep(); known && (s.Time.Next() != nil || s.AtScript()) {
+
+	// Branches may delay different messages at one point. If this line has a next step, that says which.
+	timing, known := s.knownStep()
+	isNextStepRecorded := known && (s.Time.Next() != nil || s.AtScript())
+	if isNextStepRecorded {
 		instructions.Delayed = delay.After(at)
 		for _, c := range delay.Set(timing.Delayed).AddedAt(at) {
 			instructions.Delayed = instructions.Delayed.With(c)

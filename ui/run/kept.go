@@ -63,6 +63,7 @@ func (s *Session) selectKeptLine() {
 	}
 }
 
+// selectLine makes the line that ends at a point the current one, and moves the cursor there.
 func (s *Session) selectLine(end *timeline.Point) {
 	s.Time.Jump(end)
 	s.Time.EndAtCursor()

@@ -199,15 +199,17 @@ func (s *Session) Wanders() bool { return s.Free || s.Away() || s.isOwnWhatIf() 
 
 // Home leaves the sandbox and returns to the script's current point.
 func (s *Session) Home() string {
-	left := s.Free || s.Away() || s.isOwnWhatIf()
+	wasOffScript := s.Free || s.Away() || s.isOwnWhatIf()
+
 	s.dropPendingDelays(s.Time.Cursor())
 	s.dropPendingDelays(s.Player.At())
 	s.Free = false
 	if s.Coming() != nil {
 		s.Inputs.RunsOnFrom = nil
 	}
+
 	s.Jump(s.Player.At())
-	if left {
+	if wasOffScript {
 		return MsgBackAtScript
 	}
 	return ""

@@ -75,47 +75,69 @@ func (s *Session) CanBreak() (search func() Answered, err error) {
 	p := ask.Property(here.World.System(), "")
 	head := &s.Script.Head
 	hasOwnQuestion := head.Check != nil || head.Lesson.ID != "" || head.Lesson.Goal != ""
-	isFixed := hasOwnQuestion || (p != nil && p.Sometimes) || here.World.System().Protocol().Outside
-	searchesOn := s.Asked != nil && s.Asked.at == here && s.Asked.answer != nil && s.Asked.awaitsRepeat
-	addsCalls := s.Timed() && len(head.Config.Menu.Calls) == 0
 
-	// The search sets grown and isLargest in the background. It starts only after q has been set below.
-	var grown *ask.Case
-	var isLargest bool
-	var q *Search
-	find, err := s.startQuery(here, ask.About{Property: p}, func(ctx context.Context, w *engine.World, o explore.Options) (r, _ *explore.Report, err error) {
-		if isFixed || searchesOn {
-			r, err = ask.Break(ctx, here, p, w, o)
-
-			// If the invariant holds only because too few calls compete, it is checked again with more.
-			lacksCalls := addsCalls && len(workload.Missing(w, w.System().Config().Menu.Calls)) > 0
-			if err != nil || isFixed || !r.Exhausted || !lacksCalls {
-				return r, nil, err
-			}
-		} else {
-			o.Budget = workload.StateBudget
-		}
-
-		grown = new(*q.asked)
-		grown.Options = o
-		isLargest, err = grown.Grow(ctx, addsCalls)
-		return grown.Report, nil, err
-	})
+	check := &safetyCheck{
+		at:         here,
+		property:   p,
+		isFixed:    hasOwnQuestion || (p != nil && p.Sometimes) || here.World.System().Protocol().Outside,
+		isRepeated: s.Asked != nil && s.Asked.at == here && s.Asked.answer != nil && s.Asked.awaitsRepeat,
+		addsCalls:  s.Timed() && len(head.Config.Menu.Calls) == 0,
+	}
+	find, err := s.startQuery(here, ask.About{Property: p}, check.search)
 	if err != nil {
 		return nil, err
 	}
 
-	q = s.Asked
-	return func() Answered {
-		answered := find()
-		answered.grown = grown
-		answered.hasLarger = grown != nil && !isLargest && !searchesOn
+	check.query = s.Asked // startQuery has just created it
+	return func() Answered { return check.addGrowth(find()) }, nil
+}
 
-		// In free play, a follow-up would replace the only sentence that says what was covered.
-		holds := answered.err == nil && answered.Report.Exhausted
-		answered.awaitsRepeat = answered.hasLarger || (grown != nil && addsCalls && holds && !searchesOn)
-		return answered
-	}, nil
+// safetyCheck is the background work of CanBreak.
+type safetyCheck struct {
+	query      *Search
+	at         *timeline.Point
+	property   *engine.Property
+	isFixed    bool // the question is asked as it is, and does not grow
+	isRepeated bool // the user has asked again, to search without a budget
+	addsCalls  bool // a running cluster lists no calls, so the check supplies some
+
+	grown     *ask.Case // the question that was answered, if it has grown
+	isLargest bool      // no larger question is left
+}
+
+// search checks the invariant. Its second report, which startQuery expects of a goal, is always nil.
+func (c *safetyCheck) search(ctx context.Context, w *engine.World, o explore.Options) (r, _ *explore.Report, err error) {
+	if c.isFixed || c.isRepeated {
+		r, err = ask.Break(ctx, c.at, c.property, w, o)
+		if err != nil || c.isFixed || !r.Exhausted {
+			return r, nil, err
+		}
+
+		// The invariant may hold only because too few calls compete. Then it is checked again with more.
+		lacksCalls := c.addsCalls && len(workload.Missing(w, w.System().Config().Menu.Calls)) > 0
+		if !lacksCalls {
+			return r, nil, nil
+		}
+	} else {
+		o.Budget = workload.StateBudget
+	}
+
+	c.grown = new(*c.query.asked)
+	c.grown.Options = o
+	c.isLargest, err = c.grown.Grow(ctx, c.addsCalls)
+	return c.grown.Report, nil, err
+}
+
+// addGrowth adds to an answer how far the question has grown, and whether searching on is left to the user.
+func (c *safetyCheck) addGrowth(a Answered) Answered {
+	a.grown = c.grown
+	hadBudget := c.grown != nil && !c.isRepeated
+	a.hasLarger = hadBudget && !c.isLargest
+
+	// In free play, an automatic follow-up would replace the only sentence that says what was covered.
+	holdsInFreePlay := c.addsCalls && a.err == nil && a.Report.Exhausted
+	a.awaitsRepeat = a.hasLarger || (hadBudget && holdsInFreePlay)
+	return a
 }
 
 // CanReach is like CanBreak, but asks whether a state that satisfies goal is reachable.

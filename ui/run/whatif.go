@@ -62,7 +62,9 @@ func (s *Session) newWhatIf() *whatif.Run {
 
 	// At the end of a recording, the user goes on with the recorded experiment.
 	steps := s.scriptAfter(at)
-	if len(steps) == 0 && (s.Script.Head.Encoding > 0 || at.Parent == nil) {
+	isRecording := s.Script.Head.Encoding > 0
+	isAtStart := at.Parent == nil // an empty script is nothing to compare with
+	if len(steps) == 0 && (isRecording || isAtStart) {
 		return nil
 	}
 	return whatif.NewRun(s.Sim.Fork(at), steps)
@@ -97,15 +99,17 @@ func (s *Session) scriptAfter(p *timeline.Point) (steps []sim.Event) {
 // nextScripted returns the step that the script has already taken after p, or nil. It prefers the current
 // line, and then the one on which the script goes on.
 func (s *Session) nextScripted(p *timeline.Point, toPlayer []*timeline.Point) *timeline.Point {
-	if p == s.Player.At() && s.Player.Left() > 0 {
+	if p == s.Player.At() && s.Player.Left() > 0 { // the next step is yet to be played
 		return nil
 	}
 	for _, line := range [][]*timeline.Point{s.Time.Line(), toPlayer} {
-		if p.On(line[:len(line)-1]) && s.IsScripted(line[p.Step+1]) {
+		goesOn := p.On(line[:len(line)-1])
+		if goesOn && s.IsScripted(line[p.Step+1]) {
 			return line[p.Step+1]
 		}
 	}
 
+	// p is on a side branch of the script.
 	i := slices.IndexFunc(p.Children(), s.IsScripted)
 	if i < 0 || p == s.Player.At() {
 		return nil
@@ -131,13 +135,18 @@ func (s *Session) unplayedSteps() (steps []sim.Event) {
 	return steps
 }
 
-// keyDraws returns Timing.Keyed for a fault at the cursor. External programs are not run ahead to fill the
-// table, and the moves of a demonstration are its script.
+// keyDraws returns Timing.Keyed for a fault at the cursor: the conditions of the undisturbed run, whose random
+// latencies the messages keep from the first fault on. It returns "" if they need not keep them.
 func (s *Session) keyDraws(fault engine.Choice) string {
-	keyed, status := s.Sim.Instructions().Keyed, s.Challenge()
-	isDemonstrated := status.HasMove && status.Guided && status.Move.Verb == fault.Verb
-	if keyed != "" || isDemonstrated || s.Time.Cursor().World.Protocol().Outside {
+	if keyed := s.Sim.Instructions().Keyed; keyed != "" { // an earlier fault has set them
 		return keyed
+	}
+
+	// A guided scenario's own move disturbs nothing, and external programs are not run a second time.
+	status := s.Challenge()
+	isDemonstrated := status.HasMove && status.Guided && status.Move.Verb == fault.Verb
+	if isDemonstrated || s.Time.Cursor().World.Protocol().Outside {
+		return ""
 	}
 	return s.Sim.Conditions().String()
 }

@@ -123,6 +123,8 @@ func (p *Player) takeStep() (result action.Result, on bool) {
 	next := s.Time.Next()
 	passesEnd := s.Coming() == nil && next == s.Player.At() && p.Schedule.Step(p.at.Step+1) != nil
 	isNext := next != nil && next == p.find(want) && !passesEnd
+
+	// Playing the step lets it pause the replay. Either way, the cursor ends where the schedule wants it.
 	if s.Replay && (s.AtScript() || isNext) {
 		result, on = s.Autoplay()
 	}

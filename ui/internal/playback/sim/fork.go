@@ -77,7 +77,10 @@ func (f *Fork) Step() bool { return f.StepExcept(func(engine.Choice) bool { retu
 // StepExcept is like Step, but leaves some choices out.
 func (f *Fork) StepExcept(isExcluded func(engine.Choice) bool) bool {
 	c, at, ok := f.nextEvent(isExcluded)
-	return ok && (f.advanceClocks(c, at) || f.takeAt(c, at))
+	if !ok {
+		return false
+	}
+	return f.advanceClocks(c, at) || f.takeAt(c, at) // if the clocks have to advance, c is left for the next call
 }
 
 // nextEvent returns the earliest event that is neither excluded nor put off by the fork's slowdown.
@@ -105,7 +108,8 @@ func (f *Fork) IsOver() bool {
 	return !ok
 }
 
-// advanceClocks takes the wait that c needs at a time, and reports whether it needs one.
+// advanceClocks takes a Wait step that brings the hosts' clocks up to a time, if c needs that. It reports
+// whether it did.
 func (f *Fork) advanceClocks(c engine.Choice, at time.Duration) bool {
 	wait, needed := f.schedule.clockWait(c, at)
 	return needed && f.take(wait, f.timingAfter(at-f.Now()))

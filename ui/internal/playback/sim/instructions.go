@@ -14,7 +14,7 @@ type Instructions struct {
 	Delayed delay.Set
 }
 
-// InstructionsAfter returns those that remain in force after the step to p.
+// InstructionsAfter returns the instructions that remain in force after the step to p.
 func InstructionsAfter(p *timeline.Point) Instructions {
 	return Instructions{p.Timing.Keyed, delay.After(p)}
 }
@@ -32,7 +32,8 @@ func (s *Sim) Instruct(in Instructions) {
 	s.instructedAt = s.timeline.Cursor()
 }
 
-// Instructions returns those for the step after the cursor.
+// Instructions returns the instructions for the step after the cursor. Those given with Instruct apply only
+// at the point where they were given.
 func (s *Sim) Instructions() Instructions {
 	if at := s.timeline.Cursor(); at != s.instructedAt {
 		return InstructionsAfter(at)

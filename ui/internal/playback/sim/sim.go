@@ -93,7 +93,10 @@ func (s *Sim) PutsOffStep() bool {
 	if s.Delays == nil || sc.err != nil {
 		return false
 	}
-	_, _, found := sc.nextEvent(s.Settings, sc.now+s.elapsed, func(c engine.Choice) bool { return !s.isPutOff(c) })
+
+	// nextEvent skips what its filter matches, so with this one it can only find a step that is put off.
+	mayHappen := func(c engine.Choice) bool { return !s.isPutOff(c) }
+	_, _, found := sc.nextEvent(s.Settings, sc.now+s.elapsed, mayHappen)
 	return found
 }
 

@@ -201,7 +201,7 @@ func (a *Account) PendingBefore(p *timeline.Point) Pending {
 // SetPending replaces what is pending at p.
 func (a *Account) SetPending(p *timeline.Point, pending Pending) {
 	a.pending[p] = pending
-	a.forecast = forecast{}
+	a.forecast = forecast{} // the cached next step may no longer be right
 }
 
 // InstructionsAt returns the scheduler's instructions for a new step after p.

@@ -231,7 +231,7 @@ func (x *experiment) addStep(in input) {
 	p := in.after.Point
 	in.faults = x.findEnded(p)
 	isOwn := x.account.AuthorOf(p) == User
-	endsFault := in.faults != nil || (isRepair(p.Choice) && x.hasOlderFaults)
+	endsFault := in.faults != nil || (isRepair(p.Choice) && x.hasOlderFaults) // the older ones are not listed
 
 	if isOwn && IsFault(p.Choice, p.Timing.Timed()) && !endsFault {
 		in.kind = faultInput

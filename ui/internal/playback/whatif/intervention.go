@@ -30,7 +30,15 @@ func (i Intervention) IsDelay() bool { return i.Delay.Verb == engine.DeliverMsg 
 // IsFault reports whether the user's choice c is a fault or a repair. Outside simulated time, firing a
 // timer is only a choice among the steps that would happen anyway.
 func IsFault(c engine.Choice, isTimed bool) bool {
-	return Noun(c) != "" && c.Verb != engine.CallOp && (c.Verb != engine.FireTimer || isTimed)
+	switch c.Verb {
+	case engine.CallOp:
+		return false
+	case engine.FireTimer:
+		if !isTimed {
+			return false
+		}
+	}
+	return Noun(c) != "" // only interventions have a noun
 }
 
 func isRepair(c engine.Choice) bool { return c.Verb == engine.RestartHost || c.Verb == engine.HealLink }

@@ -56,6 +56,7 @@ type moment struct {
 	ordinal  int           // the baseline's steps at exactly that time so far
 }
 
+// isAfter orders moments by the position in the script, then by time, and then by the steps at that time.
 func (m moment) isAfter(o moment) bool {
 	return cmp.Or(m.position-o.position, cmp.Compare(m.time, o.time), m.ordinal-o.ordinal) > 0
 }
@@ -167,7 +168,7 @@ func (r *Run) delayAll(deliveries []engine.Choice) {
 // noteTime moves the moment to the time of the last step.
 func (r *Run) noteTime() {
 	if !r.Point.Timing.Timed() {
-		r.epoch = 0 // as the scheduler's time does
+		r.epoch = 0 // simulated time starts again from zero after such a step
 	}
 	if now := r.Now() - r.epoch; now != r.moment.time {
 		r.moment.time = now
@@ -175,7 +176,7 @@ func (r *Run) noteTime() {
 	}
 }
 
-// noteStep must be called after each step of the baseline.
+// noteStep advances the run's moment. It must be called after each step that is not the user's.
 func (r *Run) noteStep() {
 	r.noteTime()
 	r.moment.ordinal++
@@ -211,7 +212,8 @@ func (r *Run) noteCall(key callKey, c engine.Choice, isMade bool) {
 	r.calls = append(slices.Clip(r.calls), made)
 }
 
-// mayWait reports whether the run has steps left in which to wait for a request.
+// mayWait reports whether the run has steps left in which to wait for a request. A blocked cluster gets
+// fewer, since it would only retry in vain.
 func (r *Run) mayWait() bool {
 	return r.waited < maxBlockedSteps || (r.waited < maxWaitSteps && !isBlocked(r.World()))
 }

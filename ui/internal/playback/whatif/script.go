@@ -154,8 +154,9 @@ func (r *Run) repeat(before, after *sim.Fork, isInput bool) bool {
 	undoesUsersCrash := c.Verb == engine.RestartHost && slices.Contains(r.crashed, c.From)
 	isTaken := !undoesUsersCrash && r.Repeat(before, after)
 
-	// The clocks had to advance first. That is a step of its own, and the script's step is next again.
-	if isTaken && r.Point.Parent != start.Point {
+	// If the clocks had to advance first, only that step is kept, and the script's step is next again.
+	tookTwoSteps := isTaken && r.Point.Parent != start.Point
+	if tookTwoSteps {
 		start.MoveTo(r.Point.Parent)
 		r.Replay = start
 		return true
@@ -165,7 +166,7 @@ func (r *Run) repeat(before, after *sim.Fork, isInput bool) bool {
 		r.noteCall(callKey{scriptStep: after.Point.Step}, c, isTaken)
 	}
 	if isInput && isTaken && !c.Verb.OfMessage() {
-		r.waited = 0
+		r.waited = 0 // a request, a crash or a repair changes what there is to wait for
 	}
 	if isInput && !isTaken && !r.isMoot(c) {
 		r.skipped = append(slices.Clip(r.skipped), after.Point)
