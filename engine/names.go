@@ -195,7 +195,10 @@ func (sys *System) Nearest(word string, ids []string) string {
 	for i, id := range ids {
 		names[i] = sys.protocol.NodeName(NodeID(id))
 	}
-	if near := Nearest(word, slices.Concat(names, ids)); strings.HasSuffix(near, "?") {
+
+	// A single guess, such as "'A1'?", may be a name or an ID. A list of alternatives has only the names.
+	near := Nearest(word, slices.Concat(names, ids))
+	if isSingleGuess := strings.HasSuffix(near, "?"); isSingleGuess {
 		return near
 	}
 	return Nearest(word, names)
@@ -213,14 +216,16 @@ func ID(names []Name, word string) string {
 }
 
 // ID returns the ID of the node or host whose display name is word, or word itself if there is
-// none. A cluster without names also knows those of free play.
+// none. If the configuration sets no names, the protocol's default names for free play are accepted.
 func (sys *System) ID(word string) string {
 	if len(sys.cfg.Names) > 0 {
 		return ID(sys.cfg.Names, word)
 	}
 
+	// A default name must not hide a real ID, or refer to a node that this cluster lacks.
+	exists := func(id string) bool { return sys.HostIndex(NodeID(id)) >= 0 }
 	id := ID(sys.declared.Play.Names, word)
-	if id != word && sys.HostIndex(NodeID(word)) < 0 && sys.HostIndex(NodeID(id)) >= 0 {
+	if id != word && !exists(word) && exists(id) {
 		return id
 	}
 	return word

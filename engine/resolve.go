@@ -31,7 +31,7 @@ func (sys *System) withDisplayNames(err error) error {
 	if !ok || len(sys.protocol.displayNames) == 0 || r.names != nil {
 		return err
 	}
-	return &Refusal{r.Choice, sys.protocol.namedAsWritten(r.Reason), sys.protocol}
+	return &Refusal{Choice: r.Choice, Reason: sys.protocol.namedAsWritten(r.Reason), names: sys.protocol}
 }
 
 func refusalf(c Choice, format string, args ...any) error {

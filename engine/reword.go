@@ -169,7 +169,7 @@ func (s Setup) withLabelWords(set LabelSet) Setup {
 	return s
 }
 
-// rewordStatus returns a summary with the replacements, or nil if there is none.
+// rewordStatus wraps a status function so that the words in its texts are replaced. A nil function stays nil.
 func rewordStatus(status func(*World) []Status, words *wordReplacer) func(*World) []Status {
 	if status == nil {
 		return nil

@@ -209,13 +209,14 @@ func (l *Lab) Even(r Renaming, i int, h Host, c Choice, m *Message, result *Loca
 
 // renameChoice applies r to a choice that acts on a single host or node, and to the route of a call.
 func (sys *System) renameChoice(r Renaming, c Choice) Choice {
-	if h, ok := sys.byHost[HostID(c.From)]; ok && (c.Verb == CrashHost || c.Verb == RestartHost || c.Verb == AdvanceClock) {
+	actsOnHost := c.Verb == CrashHost || c.Verb == RestartHost || c.Verb == AdvanceClock
+	if h, ok := sys.byHost[HostID(c.From)]; ok && actsOnHost {
 		c.From = NodeID(sys.hosts[r[h]])
 		return c
 	}
 
 	rename := sys.nodeRenamer(r)
-	if _, via := c.SplitVia(); via != "" {
+	if _, via := c.SplitVia(); via != "" { // Key holds a call's arguments, such as "x 1 via A"
 		args := slices.Clone(c.Args())
 		args[viaIndex(args)+1] = string(rename(via))
 		c.Key = strings.Join(args, " ")

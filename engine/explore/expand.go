@@ -90,6 +90,7 @@ type worker struct {
 // on.
 type stepFunc func(r row, mv *move, at int, s *stepResult)
 
+// newWorker returns the state of one of the goroutines that expand the states of a search.
 func newWorker(s *search, w *engine.World, o *Options) *worker {
 	p := s.pool
 	wk := &worker{
@@ -108,6 +109,7 @@ func newWorker(s *search, w *engine.World, o *Options) *worker {
 	wk.silent.outcomes = map[outcome]bool{}
 	wk.hashedFacts = map[engine.Fact]*hashedFact{}
 
+	// A property with OnWorld is checked on whole states. Unless it is AtRest, it may read the messages in flight.
 	for _, prop := range p.props {
 		if prop.OnWorld != nil {
 			wk.hasStateProperty = true

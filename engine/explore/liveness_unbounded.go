@@ -20,10 +20,10 @@ const (
 	abstractStates                    = 10_000
 )
 
-// searchPastBounds implements Eventually with Options.PastBounds. After a short exact search within
-// the bounds, it tries the abstract search without them, the whole exact search within them, and
-// the exact search without them. The abstract graph is slow to build, so it comes last unless
-// numbers are likely to rise forever.
+// searchPastBounds checks liveness where bounds, such as a highest ballot, may hide the answer. It tries five
+// searches in turn, and returns the first report that is Exhausted, which means that it has a verdict.
+// An exact search visits real states. An abstract one compares numbers such as ballots only by their order,
+// so it can find a cycle in which they rise forever, but its graph is slow to build.
 func searchPastBounds(ctx context.Context, w *engine.World, o Options, fairness Fairness) (*Report, error) {
 	exact := func(w *engine.World, maxStates, depth int) (*Report, error) {
 		limited := o
@@ -32,7 +32,7 @@ func searchPastBounds(ctx context.Context, w *engine.World, o Options, fairness 
 		return searchExactly(ctx, w, limited, fairness)
 	}
 
-	// 1. A short exact search. Here and below, a stage that is exhausted has the answer.
+	// 1. A short exact search within the bounds.
 	wholeStates := cmp.Or(o.MaxStates, defaultLivenessStates)
 	r, err := exact(w, min(wholeStates, firstStageStates), firstStageDepth)
 	if err != nil || r.Exhausted || ctx.Err() != nil {
@@ -44,7 +44,7 @@ func searchPastBounds(ctx context.Context, w *engine.World, o Options, fairness 
 	menu.Bounds = nil
 	unbounded := w.Offering(menu)
 
-	// 2. The abstract search, which builds its graph only if that is likely to pay.
+	// 2. The abstract search. Unless numbers may rise forever, it skips the graph and only tries periodic schedules.
 	abstract := &Report{Course: &Course{}}
 	if o.Invariance != nil {
 		abstract, err = searchAbstractly(ctx, unbounded, &o, r.Course.Fairness, mayRiseForever)
@@ -55,7 +55,8 @@ func searchPastBounds(ctx context.Context, w *engine.World, o Options, fairness 
 
 	// 3. The whole exact search, unless it would only repeat the first stage.
 	hasUsedAllStates := r.Stop == StopStates && wholeStates <= firstStageStates
-	if r.Stop != 0 && !hasUsedAllStates {
+	wasCutShort := r.Stop != 0
+	if wasCutShort && !hasUsedAllStates {
 		r, err = exact(w, wholeStates, wholeDepth)
 		if err != nil || r.Exhausted {
 			return r, err
@@ -63,8 +64,8 @@ func searchPastBounds(ctx context.Context, w *engine.World, o Options, fairness 
 	}
 
 	// 4. The exact search without the bounds.
-	hasWaits := len(r.Course.Waits) > 0
-	if hasWaits {
+	boundsBlockedSteps := len(r.Course.Waits) > 0
+	if boundsBlockedSteps {
 		past, err := exact(unbounded, cmp.Or(o.MaxStates, unboundedStates), unboundedDepth)
 		if err != nil || past.Exhausted {
 			return past, err
@@ -75,7 +76,7 @@ func searchPastBounds(ctx context.Context, w *engine.World, o Options, fairness 
 
 	// 5. The abstract graph, as the last resort.
 	hasSkippedGraph := o.Invariance != nil && !mayRiseForever
-	if hasSkippedGraph && ctx.Err() == nil && (hasWaits || r.Stop == StopDepth) {
+	if hasSkippedGraph && ctx.Err() == nil && (boundsBlockedSteps || r.Stop == StopDepth) {
 		abstract, err = searchAbstractly(ctx, unbounded, &o, r.Course.Fairness, true)
 		if err != nil || abstract.Exhausted {
 			return abstract, err

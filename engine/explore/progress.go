@@ -148,8 +148,8 @@ func (s *search) withinLimits(wk *worker, n int) bool {
 	return !s.control.stopped.Load()
 }
 
-// cost returns the work so far, in states. Usually the states share a few host values and fact sets. Where
-// they do not, those take most of the time, since each needs the protocol's own code.
+// cost estimates the work so far, as a number of visited states. Usually many states share a few host values
+// and fact sets. If they do not, computing those dominates the time, because each runs the protocol's own code.
 func (s *search) cost() int {
 	const perHostValue, perFactSet = 20, 5
 	hostValues := len(*s.pool.hosts.vals.Load())

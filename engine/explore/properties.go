@@ -272,10 +272,9 @@ func (wk *worker) matchesSight(r row) bool {
 // allProperties is the property ID that selects every promised property.
 const allProperties = "all"
 
-// selectProperties returns the properties that a search checks, and two bit sets over them: the
-// invariants whose violation ends the search, and the reachability properties that end it when
-// reached. Other awaited reachability properties are included too. It fills in the default of
-// o.Property.
+// selectProperties returns the properties that a search checks. Bit i of stopOnBreak is set if props[i] is an
+// invariant whose violation ends the search. Bit i of stopOnReach is set if it is a reachability property
+// (Sometimes) that ends the search once it holds. An empty o.Property is replaced with the configuration's default.
 func selectProperties(w *engine.World, o *Options) (props []*engine.Property, stopOnBreak, stopOnReach uint64, err error) {
 	sys := w.System()
 	all := sys.AllProperties()
@@ -295,6 +294,7 @@ func selectProperties(w *engine.World, o *Options) (props []*engine.Property, st
 		isNamed := p.ID == o.Property
 		isPromised := slices.ContainsFunc(promised, func(q engine.Property) bool { return q.ID == p.ID })
 		isRequested := isNamed || (isPromised && checksAll)
+		isAwaited := isPromised && sys.Awaits(p.ID)
 		bit := uint64(1) << len(props)
 
 		switch {
@@ -302,7 +302,7 @@ func selectProperties(w *engine.World, o *Options) (props []*engine.Property, st
 			stopOnBreak |= bit
 		case p.Sometimes && isNamed && !hasGoal:
 			stopOnReach |= bit
-		case p.Sometimes && (isNamed || (isPromised && sys.Awaits(p.ID))):
+		case p.Sometimes && (isNamed || isAwaited):
 			// It is evaluated for the report, but does not end the search.
 		default:
 			continue

@@ -400,20 +400,38 @@ func (s *search) runOnce(ctx context.Context) (*Report, error) {
 	if err := s.run(ctx); err != nil {
 		return nil, err
 	}
-	if n := s.pool.listenersForUnreached(s.report.reached); s.report.Exhausted && n > 0 {
-		return nil, needListeners(n)
+
+	// A reduction leaves out nodes that only listen, such as learners. If that may be why a property was never
+	// reached, the error makes the caller search again with more of them.
+	listeners := s.pool.listenersForUnreached(s.report.reached)
+	if s.report.Exhausted && listeners > 0 {
+		return nil, needListeners(listeners)
 	}
+
 	if err := s.finishReport(); err != nil {
 		return nil, s.diagnoseBadTrace(ctx, err)
 	}
 
-	// Under some reductions, the run that was found may have steps that it does not need.
-	mayEndInRestart := s.pool.delay.hosts && s.workers[0].hasStateProperty
-	skippedLevels := s.pool.omit.echoes && (s.pool.reduced.merged.Load() || s.pool.delay.hosts) // see applyMove
-	if s.report.hit != nil && (s.pool.reduced.echoes.Load() || skippedLevels || mayEndInRestart) {
+	hasFoundRun := s.report.hit != nil
+	if hasFoundRun && s.mayHaveNeedlessSteps() {
 		return s.report, s.shrinkTrace(ctx)
 	}
 	return s.report, nil
+}
+
+// mayHaveNeedlessSteps reports whether the reductions may have made the run that was found longer than necessary.
+func (s *search) mayHaveNeedlessSteps() bool {
+	// An echo is a step that only sends. A large search takes every one at once, whether the run needs it or not.
+	hasTakenEchoes := s.pool.reduced.echoes.Load()
+
+	// Such a search also counts several merged steps as one, so it may find a longer run first.
+	mergesRestarts := s.pool.delay.hosts
+	undercountsSteps := s.pool.omit.echoes && (s.pool.reduced.merged.Load() || mergesRestarts)
+
+	// A crash is merged with its restart, even if the state after the crash already decides the property.
+	mayEndInRestart := mergesRestarts && s.workers[0].hasStateProperty
+
+	return hasTakenEchoes || undercountsSteps || mayEndInRestart
 }
 
 // needListeners returns the error that restarts the search with at least n sinks of each kind.

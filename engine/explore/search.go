@@ -109,51 +109,62 @@ func newSearch(w *engine.World, o Options) (*search, error) {
 	return newSearchFor(w, o, props, stopOnBreak, stopOnReach), nil
 }
 
-// newSearchFor returns a search that checks the given properties; see selectProperties.
+// newSearchFor returns a search from w that checks props. The two bit sets say which of them end the search,
+// when they are violated and when they are reached.
 func newSearchFor(w *engine.World, o Options, props []*engine.Property, stopOnBreak, stopOnReach uint64) *search {
 	if o.Workers <= 0 {
 		o.Workers = runtime.GOMAXPROCS(0)
 	}
+
+	// A search may be restarted. In needs, it keeps what earlier attempts have found out.
 	if o.Reduce.needs == nil {
 		o.Reduce.needs = &needs{}
 	}
-
 	props = o.Reduce.needs.withoutRetired(props)
-	original := w
+
+	// Faults that look like mere delay to the properties need not be explored.
 	delay := newDelayReduction(w.System(), props, &o)
-	w = delay.withoutOmittedFaults(w)
-	s := &search{opts: o, original: original, start: w, visited: newVisitedSet(o.Workers), pool: newPool(w, props, stopOnBreak, stopOnReach, o.Reduce)}
+	start := delay.withoutOmittedFaults(w)
 
-	// The order matters: symmetry depends on what is omitted, and the reduction of calls comes after both.
+	s := &search{opts: o, original: w, start: start, visited: newVisitedSet(o.Workers)}
+	s.pool = newPool(start, props, stopOnBreak, stopOnReach, o.Reduce)
 	s.pool.delay = delay
-	s.pool.reads = declaredReads(&s.pool.menu, &o)
-	s.pool.omit = newOmissions(s.pool, &o)
-	if o.Reduce.large {
-		s.pool.omit.echoes = mayEcho(s.pool, w)
-		s.pool.omit.history = mayOmitHistory(s.pool, w, &o)
-		s.pool.omitUnreadSinks()
-	}
-	s.pool.renamings = s.pool.soundRenamings(w)
-	if o.Reduce.large {
-		s.pool.reduceCalls(w, &o)
-	}
+	s.pool.chooseReductions(start, &o)
 
-	s.report = &Report{Workers: o.Workers, Network: w.System().Config().Network, about: o.Property, stopOnBreak: stopOnBreak, start: w}
+	s.report = &Report{Workers: o.Workers, Network: start.System().Config().Network, about: o.Property, stopOnBreak: stopOnBreak, start: start}
 	s.report.reached = o.Reduce.needs.reached
 	for i, p := range props {
-		if slices.Contains(o.Exercised, p.ID) {
+		if slices.Contains(o.Exercised, p.ID) { // the run that led to w has reached it already
 			s.report.reached |= 1 << i
 		}
 	}
 
 	for range o.Workers {
-		s.workers = append(s.workers, newWorker(s, w, &o))
+		s.workers = append(s.workers, newWorker(s, start, &o))
 	}
 	if o.MaxMemory > 0 {
 		runtime.GC() // so that earlier garbage is not in the baseline
 		s.baseHeap = heapBytes()
 	}
 	return s
+}
+
+// chooseReductions turns on the state-space reductions that are sound for a search from w.
+func (p *pool) chooseReductions(w *engine.World, o *Options) {
+	// States omit what the properties and the goal do not read.
+	p.reads = declaredReads(&p.menu, o)
+	p.omit = newOmissions(p, o)
+	if o.Reduce.large {
+		p.omit.echoes = mayEcho(p, w)
+		p.omit.history = mayOmitHistory(p, w, o)
+		p.omitUnreadSinks()
+	}
+
+	// The order matters: symmetry depends on what is omitted, and the reduction of calls depends on symmetry.
+	p.renamings = p.soundRenamings(w)
+	if o.Reduce.large {
+		p.reduceCalls(w, o)
+	}
 }
 
 // run expands level after level until there is no new state, a hit, or a limit is reached.

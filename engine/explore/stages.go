@@ -74,6 +74,7 @@ func searchInStages(ctx context.Context, w *engine.World, o Options) (*Report, e
 // searchOnBudget implements Search when Options.Budget is set. Once it has a run, it spends the same
 // number of states on a search for the shortest.
 func searchOnBudget(ctx context.Context, w *engine.World, o Options) (*Report, error) {
+	// Without Early and Budget, each call of Search below is one plain search, which ends at stopAt.
 	onEarly := o.Early
 	o.Early = nil
 	o.stopAt = o.Budget
@@ -87,7 +88,9 @@ func searchOnBudget(ctx context.Context, w *engine.World, o Options) (*Report, e
 		return nil, err
 	}
 
-	if r.Stop == StopStates && !r.hasRun() && onEarly != nil {
+	// A caller that accepts early results also gets random runs, which may find what the budget did not reach.
+	isOutOfBudget := r.Stop == StopStates && !r.hasRun()
+	if isOutOfBudget && onEarly != nil {
 		found, err := searchRandomly(ctx, w, o, randomTimeout(w))
 		if err != nil || found == nil {
 			return r, err
@@ -98,6 +101,7 @@ func searchOnBudget(ctx context.Context, w *engine.World, o Options) (*Report, e
 		return r, nil
 	}
 
+	// The run may not be the shortest. The caller can show it while the search for that one goes on.
 	if onEarly != nil {
 		onEarly(Early{Report: r, Menu: w.System().Config().Menu})
 	}

@@ -176,19 +176,20 @@ func (wk *worker) takeSimpleAction(r row, host int32, act *action, independent b
 	wk.queueSuccessor(r, succ, stopMask)
 }
 
-// applyMove computes the successor that mv leads to and queues it for look-up, unless the step can
-// be skipped. While a trace or the liveness graph is being built, it passes the step to finder or
-// onStep instead.
+// applyMove computes the state that mv leads to from the state r, and queues it for a look-up in the visited set.
+// It is the inner loop of the search, so it copies no state: the hosts that change are appended to wk.changes,
+// and the rest accumulates in a stepResult.
 func (wk *worker) applyMove(r row, mv *move) {
 	at := len(wk.changes) // truncating the changes to this length discards the step
 	s := stepResult{fp: r.fingerprint() + mv.env.delta + mv.delta, facts: r[rowFacts], history: r[rowHistory]}
-	if mv.host >= 0 {
+	if mv.host >= 0 { // a link fault has no host
 		wk.changes = append(wk.changes, hostChange{mv.host, mv.local})
 	}
 	if wk.pool.net == engine.Fifo && mv.verb == engine.CrashHost {
 		wk.dropCrashedLinks(r, at, &s, mv.host)
 	}
 
+	// A reduction may have merged a second step into the move: the delivery of its reply, or a restart.
 	wk.addEffect(&s, mv.effect)
 	if mv.followUp != nil {
 		wk.addEffect(&s, mv.followUp)
@@ -201,22 +202,27 @@ func (wk *worker) applyMove(r row, mv *move) {
 	}
 	wk.sendMessages(r, at, &s, mv.effect.sent)
 
-	if wk.onStep != nil {
+	if wk.onStep != nil { // the liveness graph is being built, which needs every step
 		wk.onStep(r, mv, at, &s)
 		return
 	}
 
 	// Unless it ends the search, a step is skipped if it changes nothing, or another order reaches its state.
-	if s.stopMask == 0 && (s.fp == r.fingerprint() || wk.crashIsNoOp(r, mv, &s) || (wk.prev.info != 0 && wk.siblingTakesMove(r, mv, &s))) {
+	endsSearch := s.stopMask != 0
+	changesNothing := s.fp == r.fingerprint() || wk.crashIsNoOp(r, mv, &s)
+	mayReorder := wk.prev.info != 0
+	if !endsSearch && (changesNothing || (mayReorder && wk.siblingTakesMove(r, mv, &s))) {
 		wk.changes = wk.changes[:at]
 		return
 	}
 
+	// stepInfo tells the next step whether it can be reordered with this one. Zero forbids that.
 	s.stepInfo = wk.packStepInfo(s.stepInfo, mv.host, mv.followUpHost, mv.from)
-	if mv.env.env != r[rowEnv] {
+	if changesEnvironment := mv.env.env != r[rowEnv]; changesEnvironment {
 		s.stepInfo = 0
 	}
-	if wk.finder != nil {
+
+	if wk.finder != nil { // a trace is being rebuilt, so nothing is queued
 		wk.finder.considerMove(wk, r, mv, at, &s)
 		wk.changes = wk.changes[:at]
 		return
@@ -225,9 +231,11 @@ func (wk *worker) applyMove(r row, mv *move) {
 	succ := &wk.pending[wk.numPending]
 	succ.setFrom(r, at, len(wk.changes), mv.env.env, &s)
 	succ.parent = wk.parent
+
+	// A move of n merged steps is postponed by n-1 levels, so that the shortest run is still found first.
 	succ.delay = uint32(mv.length(wk.pool) - 1)
 	if wk.pool.omit.echoes {
-		succ.delay = 0 // the run will not be the shortest anyway, and postponed rows include duplicates
+		succ.delay = 0 // this reduction gives up the shortest run anyway, and postponed states include duplicates
 	}
 	wk.queueSuccessor(r, succ, s.stopMask)
 }

@@ -53,34 +53,44 @@ func cutComment(line string, isExpression, inRecording bool) (code, comment stri
 	return line, ""
 }
 
-// commentSignLength returns the length of the sign with which rest starts a comment, or 0.
+// commentSignLength returns the length of the comment sign (#, // or --) at the start of rest, or 0 if no comment
+// starts there. The line is before+rest.
 func commentSignLength(before, rest string, isExpression, inRecording bool) int {
 	if isExpression {
 		switch {
 		case rest[0] == '#':
-			return 1
+			return len("#")
 		case strings.HasPrefix(rest, "//"):
-			return 2
+			return len("//")
 		}
 		return 0
 	}
 
+	if strings.HasPrefix(rest, "# ") {
+		return len("#")
+	}
+	if inRecording { // any other # belongs to a fingerprint, and // may be a value
+		return 0
+	}
+
+	// Hand-written lines may also have "#comment", "// comment" or "-- comment".
 	afterSpace := strings.HasSuffix(before, " ") || strings.HasSuffix(before, "\t")
 	switch {
-	case strings.HasPrefix(rest, "# "):
-		return 1
-	case inRecording: // any other # belongs to a fingerprint, and // may be a value
+	case rest[0] == '#' && isHashOfStep(before, rest, afterSpace):
 		return 0
 	case rest[0] == '#':
-		mayBeMessageText := !afterSpace && strings.Contains(rest, ")") && !startsWithWord(before, "assume")
-		if mayBeMessageText || fingerprintLike.MatchString(rest) || keyBeforeText.MatchString(rest) {
-			return 0
-		}
-		return 1
+		return len("#")
 	case afterSpace && startsForeignComment(before, rest):
-		return 2
+		return len("//")
 	}
 	return 0
+}
+
+// isHashOfStep reports whether the # at the start of rest may belong to the step on its line: to its fingerprint,
+// to the key of its message, or to the message's text, which ends with a parenthesis.
+func isHashOfStep(before, rest string, afterSpace bool) bool {
+	mayBeMessageText := !afterSpace && strings.Contains(rest, ")") && !startsWithWord(before, "assume")
+	return mayBeMessageText || fingerprintLike.MatchString(rest) || keyBeforeText.MatchString(rest)
 }
 
 // startsForeignComment reports whether rest starts a comment in the style of another language: // or --.

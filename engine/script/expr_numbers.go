@@ -75,7 +75,8 @@ type operandRewriter struct {
 	err *Error
 }
 
-// Visit is called for each node after its children.
+// Visit rewrites one node of an expression, after its children, so that its operands can be compared: texts
+// become numbers where necessary, and a display name that is compared with leader() becomes an ID.
 func (r *operandRewriter) Visit(node *ast.Node) {
 	switch n := (*node).(type) {
 	case *ast.CallNode:
@@ -94,8 +95,10 @@ func (r *operandRewriter) Visit(node *ast.Node) {
 	}
 }
 
-// convertOperands wraps the operands that n uses as numbers in calls of a conversion, since fields are texts.
+// convertOperands wraps each operand of n that is used as a number in a call of the named conversion. All fields
+// of a node are texts, so without it a field could not be compared with 3, and "10" would be less than "9".
 func (r *operandRewriter) convertOperands(n *ast.BinaryNode, conversion string) {
+	// Two numeric fields can stay texts if the operator is defined on texts too.
 	worksOnTexts := n.Operator == "==" || n.Operator == "!=" || n.Operator == "+"
 	convertsBoth := r.isNumericField(n.Left) && r.isNumericField(n.Right) && !worksOnTexts
 
@@ -113,7 +116,7 @@ func (r *operandRewriter) convertOperands(n *ast.BinaryNode, conversion string) 
 	}
 
 	switch {
-	case n.Operator == "in":
+	case n.Operator == "in": // in "3 in list", each element of the list is converted
 		if isNumber(n.Left) && n.Right.Type() == reflect.TypeFor[[]string]() {
 			convertElement := &ast.PredicateNode{Node: callOf(asNumberName, &ast.PointerNode{})}
 			n.Right = &ast.BuiltinNode{Name: "map", Arguments: []ast.Node{n.Right, convertElement}}

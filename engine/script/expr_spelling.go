@@ -41,7 +41,9 @@ func findComparedTexts(root ast.Node, sys *engine.System) (found []comparedText)
 	return found
 }
 
-// comparedTexts returns the literals in other, if operand is a call whose result may be any text.
+// comparedTexts collects the string literals of the comparison "operand operator other". They are checked later
+// for the screen's notation, such as "a, b" where an expression has "a b". It returns nil unless operand is a call
+// whose possible results no schema lists.
 func (c *referenceChecker) comparedTexts(operand ast.Node, operator string, other ast.Node) (found []comparedText) {
 	// In any(list, # == "x"), the call of interest is the one that makes the list.
 	if element, ok := operand.(*ast.PointerNode); ok {
@@ -57,7 +59,7 @@ func (c *referenceChecker) comparedTexts(operand ast.Node, operator string, othe
 
 	var args []string
 	for i, argument := range operand.(*ast.CallNode).Arguments {
-		name := dynamicArg
+		name := dynamicArg // a computed argument may have any value
 		if literal, ok := argument.(*ast.StringNode); ok {
 			name = resolveName(c.sys, function.args[i], literal.Value)
 		}
@@ -65,14 +67,16 @@ func (c *referenceChecker) comparedTexts(operand ast.Node, operator string, othe
 	}
 
 	for _, literal := range c.literalsOf(other) {
+		// A search for plain words, as with "contains", may be for a user's values, which have no notation.
 		if operator == "==" || hasNotation(literal.Value) {
-			found = append(found, comparedText{function.name, args, operator, literal.Value})
+			found = append(found, comparedText{function: function.name, args: args, operator: operator, text: literal.Value})
 		}
 	}
 	return found
 }
 
-// hasNotation reports whether s is more than a list of words, which might all be a user's values.
+// hasNotation reports whether s has punctuation, as in "a, b" or "A:1". A text without any may consist of nothing
+// but a user's values.
 func hasNotation(s string) bool {
 	return slices.ContainsFunc(strings.Fields(s), func(word string) bool {
 		return !engine.IsWord(word) || strings.Contains(word, ":")

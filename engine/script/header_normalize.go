@@ -139,28 +139,23 @@ func normalizeKey(l string) string {
 	return text.Plain(l[:len(l)-len(value)]) + value
 }
 
-// normalizeText joins a value with its continuation lines and quotes it if necessary. It returns
-// the index of the next line.
+// normalizeText rewrites the value that starts in line i of the header so that YAML reads it as one text. before is
+// the part of that line before the value. It returns the index of the line after the value.
 func (h *headerNormalizer) normalizeText(i int, before, value string, margin int) (next int) {
 	if isBlockScalar(value) {
 		h.lines[i] = before + value
 		return h.skipIndented(i, margin)
 	}
 
-	parts := []string{value}
-	for next = i + 1; next < len(h.lines); next++ {
-		endsInComment := text.Remark(parts[len(parts)-1]) >= 0
-		if endsInComment || !h.isContinuation(next, margin) {
-			break
-		}
-		parts = append(parts, strings.TrimFunc(h.lines[next], text.Unseen))
-	}
+	parts := h.collectValueLines(i, value, margin)
+	next = i + len(parts)
 
-	for len(parts) > 1 && parts[0] == "" { // the value starts on a later line
+	// If the value starts below its key, that later line is the one to rewrite.
+	for len(parts) > 1 && parts[0] == "" {
 		parts = parts[1:]
 		i++
-		rest := strings.TrimLeftFunc(h.lines[i], text.Unseen)
-		before = normalizeIndent(strings.TrimSuffix(h.lines[i], rest))
+		unindented := strings.TrimLeftFunc(h.lines[i], text.Unseen)
+		before = normalizeIndent(strings.TrimSuffix(h.lines[i], unindented))
 	}
 
 	joined := h.normalizeSigns(strings.Join(parts, " "))
@@ -169,8 +164,10 @@ func (h *headerNormalizer) normalizeText(i int, before, value string, margin int
 		h.p.addGarbled(h.p.errorf(i+1, utf8.RuneCountInString(before)+1, "%s", err))
 		quoted = "x" // a placeholder, so that the rest of the header can be checked
 	}
-	if len(parts) > 1 && quoted == joined && !foreignComment.MatchString(parts[len(parts)-1]) {
-		return next // YAML folds these lines in the same way
+
+	yamlJoinsAlike := len(parts) > 1 && quoted == joined && !foreignComment.MatchString(parts[len(parts)-1])
+	if yamlJoinsAlike {
+		return next
 	}
 
 	// The continuation lines become blank, so that later errors keep their line numbers.
@@ -179,14 +176,28 @@ func (h *headerNormalizer) normalizeText(i int, before, value string, margin int
 	return next
 }
 
-// normalizeSigns gives a value plain punctuation and YAML's comment sign, as far as the current key allows.
+// collectValueLines returns the value in line i, followed by its trimmed continuation lines. A comment ends it.
+func (h *headerNormalizer) collectValueLines(i int, value string, margin int) []string {
+	parts := []string{value}
+	for next := i + 1; next < len(h.lines); next++ {
+		endsInComment := text.Remark(parts[len(parts)-1]) >= 0
+		if endsInComment || !h.isContinuation(next, margin) {
+			break
+		}
+		parts = append(parts, strings.TrimFunc(h.lines[next], text.Unseen))
+	}
+	return parts
+}
+
+// normalizeSigns replaces typographic punctuation in a value of the current key, unless the value is prose. In a
+// value of simple words, it also turns a // comment into YAML's #.
 func (h *headerNormalizer) normalizeSigns(value string) string {
 	isProse := slices.Contains(proseKeys, h.key)
 	if !isProse {
 		value = text.Plain(value)
 	}
 
-	isListOfWords := kindOf(h.key) == kindList && !isProse && h.key != "never"
+	isListOfWords := kindOf(h.key) == kindList && !isProse && h.key != "never" // which lists whole steps
 	if isListOfWords || slices.Contains(wordKeys, h.key) {
 		value = withYAMLComment(value)
 	}

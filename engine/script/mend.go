@@ -101,7 +101,8 @@ func isParamLine(sys *engine.System, line string) bool {
 // maxSuggestedLines is the most lines that an error offers as alternatives.
 const maxSuggestedLines = 3
 
-// suggestFix adds advice to e.Problem, and sets e.Fix if the line has exactly one possible meaning.
+// suggestFix appends to e.Problem the valid lines that the author of the invalid line full may have meant. If
+// there is only one, and it is no guess, it also becomes e.Fix.
 func (e *Error) suggestFix(sys *engine.System, full string) {
 	full = strings.TrimSpace(blankListMarker(full))
 	isExpression := strings.Contains(full, "(") && !startsWithWord(full, engine.Verbs()...)
@@ -115,7 +116,7 @@ func (e *Error) suggestFix(sys *engine.System, full string) {
 		return
 	}
 	if isValidLine(full, sys) {
-		return // it failed because of the state
+		return // the line is well formed, and has failed only in the current state
 	}
 
 	respelled := respellings(line, vocabulary(sys))
@@ -139,8 +140,8 @@ func (e *Error) suggestFix(sys *engine.System, full string) {
 	}
 }
 
-// findMeanings returns the valid lines that a line may stand for. Its respellings are used only if they
-// have a certain meaning, and the line itself has none.
+// findMeanings returns the valid lines that the author of an invalid line may have meant. respelled has the line
+// with typos corrected. Those versions are used only if they give a certain result and the line as typed does not.
 func findMeanings(sys *engine.System, line string, respelled []string) []candidate {
 	isCertain := func(valid []candidate) bool { return len(valid) > 0 && !valid[0].guess }
 

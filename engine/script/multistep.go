@@ -26,46 +26,55 @@ const maxExpandedSteps = 20_000
 // isMultiStep reports whether the entry is a shorthand for any number of steps.
 func (e *Entry) isMultiStep() bool { return e.Kind == All || e.Kind == Until }
 
-// expandMultiSteps returns the script with its multi-step entries expanded into single steps, as
-// played from w. An entry that cannot be expanded is kept, and reports its error when it is played.
+// expandMultiSteps returns the script with each "all" or "until" entry replaced by the single steps that it takes
+// when played from w. From the first error on, entries are kept as they are, so that playing them reports it.
 func (s *Script) expandMultiSteps(w *engine.World) *Script {
 	if !slices.ContainsFunc(s.Entries, func(e Entry) bool { return e.isMultiStep() }) {
 		return s
 	}
 
-	// What an entry expands to depends on the state, so a player follows the script moves as it grows.
-	out, moves := *s, *s
-	out.Entries, moves.Entries = nil, nil
-	p := newPlayer(&moves, w)
-	taken := 0
+	expanded := *s
+	expanded.Entries = nil
+
+	// What an entry expands to depends on the state, so a player rehearses a second copy as it grows.
+	rehearsal := expanded
+	p := newPlayer(&rehearsal, w)
+	stepsLeft := maxExpandedSteps
 
 	for i, e := range s.Entries {
+		rest := s.Entries[i+1:]
 		entries := []Entry{e}
 		if e.isMultiStep() {
-			steps, err := p.expandEntry(&e, maxExpandedSteps-taken)
+			steps, err := p.expandEntry(&e, stepsLeft)
 			if err != nil {
 				e.expandErr = err
-				return out.appendEntries(append([]Entry{e}, s.Entries[i+1:]...))
+				return expanded.appendEntries(append([]Entry{e}, rest...))
 			}
-			taken += len(steps)
-			entries = entries[:0]
-			for _, c := range steps {
-				entries = append(entries, Entry{Kind: Choose, Line: e.Line, Choice: c, isOfUntil: e.Kind == Until})
-			}
+			stepsLeft -= len(steps)
+			entries = e.toSingleSteps(steps)
 		}
-		out.appendEntries(entries)
+		expanded.appendEntries(entries)
 
 		if e.Kind == Expect {
-			continue // left to the real player
+			continue // it changes no state, and its failure must not end the expansion
 		}
-		moves.appendEntries(entries)
+		rehearsal.appendEntries(entries)
 		for ev, more := p.Next(); more; ev, more = p.Next() {
 			if ev.Err != nil {
-				return out.appendEntries(s.Entries[i+1:])
+				return expanded.appendEntries(rest)
 			}
 		}
 	}
-	return &out
+	return &expanded
+}
+
+// toSingleSteps returns one entry for each step that the multi-step entry e takes. They keep its line number.
+func (e *Entry) toSingleSteps(steps []engine.Choice) []Entry {
+	entries := make([]Entry, len(steps))
+	for i, c := range steps {
+		entries[i] = Entry{Kind: Choose, Line: e.Line, Choice: c, isOfUntil: e.Kind == Until}
+	}
+	return entries
 }
 
 func (s *Script) appendEntries(more []Entry) *Script {
@@ -221,8 +230,8 @@ func (p *Player) summarizeSteps(steps []engine.Choice, w *engine.World) string {
 	return w.System().Protocol().Named(summary)
 }
 
-// blameUntil returns a clause for the error of a heal or a restart that an earlier "until" line has
-// already taken, or "". Default steps include repairs, which the author may not expect.
+// blameUntil returns a hint to append to the error of a failed heal or restart, or "". An earlier "until" line may
+// have made that repair on its own, which the author does not expect.
 func (p *Player) blameUntil(failed *Entry) string {
 	verb := failed.Choice.Verb
 	if verb != engine.HealLink && verb != engine.RestartHost {
@@ -235,7 +244,7 @@ func (p *Player) blameUntil(failed *Entry) string {
 		switch {
 		case isSameRepair && e.isOfUntil:
 			return fmt.Sprintf("; 'until' in line %d has already taken the step '%s'", e.Line, e.Choice.Line())
-		case isSameRepair, e.Kind == Back:
+		case isSameRepair, e.Kind == Back: // the author wrote that repair, or earlier steps may be on another branch
 			return ""
 		}
 	}

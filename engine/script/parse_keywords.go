@@ -26,18 +26,33 @@ func (l *lineParser) errorf(col int, format string, args ...any) error {
 	return l.p.errorf(l.lineNo, col, format, args...)
 }
 
-// parseKeywordLine parses line index i, which should start with a keyword or a verb, into e.
-func (p *parser) parseKeywordLine(e *Entry, i int) error {
+// cutLineComments stores the trailing comments of line index i in e, and returns the code before them. A
+// hand-written line may end with a semicolon, which is dropped.
+func (p *parser) cutLineComments(e *Entry, i int) (string, error) {
 	line := e.timing.cutInstructions(p.lines[i])
-	full, comment := cutComment(line, startsWithWord(line, "expect", "until"), p.s.Head.Encoding > 0)
-	if touchesValue(full, line[len(full):]) {
-		return p.errorf(i+1, utf8.RuneCountInString(full)+1, "a value cannot contain '#'; if it starts a comment, put a space before it")
+	isExpression := startsWithWord(line, "expect", "until")
+	isRecording := p.s.Head.Encoding > 0
+
+	code, comment := cutComment(line, isExpression, isRecording)
+	if touchesValue(code, line[len(code):]) {
+		return "", p.errorf(i+1, utf8.RuneCountInString(code)+1, "a value cannot contain '#'; if it starts a comment, put a space before it")
 	}
 	e.Comment = comment
-	if p.s.Head.Encoding == 0 && strings.HasSuffix(full, ";") {
-		full = strings.TrimRight(full, "; \t")
+
+	if !isRecording && strings.HasSuffix(code, ";") {
+		code = strings.TrimRight(code, "; \t")
+	}
+	return code, nil
+}
+
+// parseKeywordLine parses line index i, which should start with a keyword or a verb, into e.
+func (p *parser) parseKeywordLine(e *Entry, i int) error {
+	full, err := p.cutLineComments(e, i)
+	if err != nil {
+		return err
 	}
 
+	// The first word may be in any case.
 	text := strings.TrimLeft(full, " \t")
 	word, rest, _ := strings.Cut(strings.ReplaceAll(text, "\t", " "), " ")
 	rest = strings.TrimLeft(rest, " ")

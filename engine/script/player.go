@@ -195,19 +195,24 @@ func (p *Player) wrapError(e *Entry, err error) error {
 	return p.errorf(e, "%s", err)
 }
 
+// playChoice takes the step of an entry. An impossible step is an error, except that a lenient player skips it
+// and says so in ev.
 func (p *Player) playChoice(e *Entry, ev *Event) error {
-	q, err := p.takeChoice(e)
+	reached, err := p.takeChoice(e)
 	switch {
 	case err != nil && p.isLenient():
-		p.diverged, ev.Skipped = true, true
+		p.diverged = true
+		ev.Skipped = true
 		ev.Notice = fmt.Sprintf("line %d: step %d is left out: %s", e.Line, p.at.Step+1, err)
 		return nil
 	case err != nil:
-		return p.stepError(e, fmt.Sprintf("step %d: %s%s", p.at.Step+1, err, p.blameUntil(e)+p.divergenceAdvice(e)))
+		advice := p.blameUntil(e) + p.divergenceAdvice(e)
+		return p.stepError(e, fmt.Sprintf("step %d: %s%s", p.at.Step+1, err, advice))
 	}
-	p.points.add(q)
-	delete(p.shown, q)
-	return p.checkFingerprint(e, q, ev)
+
+	p.points.add(reached)
+	delete(p.shown, reached) // in an exercise, the step now counts as the student's own
+	return p.checkFingerprint(e, reached, ev)
 }
 
 // stepError returns the error for a step that ends the run, together with the errors of later steps

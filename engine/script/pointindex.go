@@ -31,33 +31,46 @@ func (ix *pointIndex) contains(p *timeline.Point) bool {
 	return ok
 }
 
-// add records that the file has reached p from its parent.
+// add records that the file has reached p from its parent. If the parent ends a branch, p extends that branch.
+// Otherwise it starts a new one.
 func (ix *pointIndex) add(p *timeline.Point) {
 	if ix.contains(p) {
 		return
 	}
-	i := ix.branchOf[p.Parent]
-	if l := &ix.branches[i]; l.points[len(l.points)-1] == p.Parent {
-		l.points = append(l.points, p)
-		ix.branchOf[p] = i
+
+	parentBranch := ix.branchOf[p.Parent]
+	if b := &ix.branches[parentBranch]; b.points[len(b.points)-1] == p.Parent {
+		b.points = append(b.points, p)
+		ix.branchOf[p] = parentBranch
 		return
 	}
 
-	// A step that was pruned and is taken again has a new point, but the file still has the old one.
-	for j, b := range ix.branches {
-		k := p.Step - b.first
-		if k < 0 || k >= len(b.points) {
-			continue
-		}
-		if old := b.points[k]; old.Choice == p.Choice && old.Timing == p.Timing && ix.branchOf[old.Parent] == i {
-			b.points[k] = p
-			ix.branchOf[p] = j
-			return
-		}
+	// A step that was pruned from the timeline and is taken again has a new point. It takes the old one's place.
+	if branch, found := ix.findSameStep(p); found {
+		b := &ix.branches[branch]
+		b.points[p.Step-b.first] = p
+		ix.branchOf[p] = branch
+		return
 	}
 
 	ix.branchOf[p] = len(ix.branches)
-	ix.branches = append(ix.branches, indexedBranch{p.Step, []*timeline.Point{p}})
+	ix.branches = append(ix.branches, indexedBranch{first: p.Step, points: []*timeline.Point{p}})
+}
+
+// findSameStep returns the branch that already has the step to p: the same choice and timing from the same place.
+func (ix *pointIndex) findSameStep(p *timeline.Point) (branch int, found bool) {
+	for i, b := range ix.branches {
+		offset := p.Step - b.first
+		if offset < 0 || offset >= len(b.points) {
+			continue
+		}
+
+		old := b.points[offset]
+		if old.Choice == p.Choice && old.Timing == p.Timing && ix.branchOf[old.Parent] == ix.branchOf[p.Parent] {
+			return i, true
+		}
+	}
+	return 0, false
 }
 
 // idOf returns the ID of a point that the file has reached.

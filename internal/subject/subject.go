@@ -83,7 +83,8 @@ const OptionalRank = 100
 // keyPrefix has a space, so that no key is mistaken for another field.
 const keyPrefix = "key "
 
-// KeyField returns the engine.Row.Field of all rows that show a stored key. They stay together.
+// KeyField returns the engine.Row.Field that marks a card's rows as being about one key of a store. The picture
+// keeps such rows together.
 func KeyField(key string) string { return keyPrefix + key }
 
 // KeyOf is the inverse of KeyField. It returns "" for any other field.
@@ -123,7 +124,8 @@ type Vocabulary struct {
 	AbsentRules []string // the rules that the system never had, which do not count as switched off
 }
 
-// MessageName returns the replacement for a message of a kind whose chip has the given name, or "".
+// MessageName returns the system's own name for a message, or "". An entry for the kind and the label, such as
+// "append/heartbeat", wins over one for the whole kind.
 func (v Vocabulary) MessageName(kind, chipName string) string {
 	return cmp.Or(v.Messages[kind+"/"+chipName], v.Messages[kind])
 }

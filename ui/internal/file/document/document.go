@@ -106,7 +106,8 @@ type Update struct {
 	lacksEdits bool // a note, a mark or the trim is on the steps that need a copy
 }
 
-// Prepare returns the file with a session's changes. The error says why they can only go to a copy.
+// Prepare returns the file's new content with a session's changes, without writing it. An error says why the file
+// cannot be saved in place, so that the user has to save a copy.
 func (d *Document) Prepare(changes recfile.Changes) (*Update, error) {
 	if d.obstacle != nil {
 		return nil, d.obstacle
@@ -117,7 +118,8 @@ func (d *Document) Prepare(changes recfile.Changes) (*Update, error) {
 	return d.withChanges(changes)
 }
 
-// withChanges returns the document's text with a session's changes, if that reads back as the same run.
+// withChanges returns the document's text with a session's changes. To be safe, it parses the new text again, and
+// fails unless that describes the intended run.
 func (d *Document) withChanges(changes recfile.Changes) (*Update, error) {
 	f, err := parseFile(d.base, d.start)
 	if err != nil {
@@ -128,7 +130,8 @@ func (d *Document) withChanges(changes recfile.Changes) (*Update, error) {
 		return nil, err
 	}
 
-	// After some of its steps, a "deliver all" may match their replies too. Then it has to be spelt out.
+	// A note in the middle of a "deliver all" splits that line. The first attempt keeps the line for the steps after
+	// the note. It may then deliver new replies too, so the second attempt spells out every step.
 	for _, spellsOut := range []bool{false, true} {
 		f.spellsOut = spellsOut
 		u.text = f.encode()

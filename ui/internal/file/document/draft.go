@@ -34,11 +34,13 @@ var (
 	errDraftOutdated = errors.New("the file has changed since these edits")
 )
 
-// Draft returns the document with the edits of a run, which began with a script in the state start.
+// Draft returns an unsaved copy of the document that includes the user's edits in r. That run was started from the
+// script opened, in the state start.
 func (d *Document) Draft(r Run, opened *script.Script, start *engine.World) (*Draft, error) {
-	// Without a file of the user that can take the edits, the draft starts from the script as it was opened.
+	// The edits are merged into the user's own text if possible, and else into a printout of the script.
 	next := *d
-	if d.Origin != UserFile || d.obstacle != nil {
+	canSaveInPlace := d.Origin == UserFile && d.obstacle == nil
+	if !canSaveInPlace {
 		next.start = start
 		next.base = []byte(opened.Print())
 		next.included = recfile.Changes{Head: opened.Head}
@@ -49,7 +51,8 @@ func (d *Document) Draft(r Run, opened *script.Script, start *engine.World) (*Dr
 		return &Draft{Document: next}, nil
 	}
 
-	// Only a recording can have edits at steps that a hand-written script lacks.
+	// The merge has failed, or some edits are at steps that the script lacks. A recording of the run has them all,
+	// but it must not overwrite the user's file.
 	snapshot, err := r.Snapshot()
 	if err != nil {
 		return nil, err
@@ -64,7 +67,7 @@ func (dr *Draft) Script() (*script.Script, error) {
 	d := &dr.Document
 	s, err := parseScript(d.Path, d.base)
 	if err == nil {
-		d.included = recfile.Changes{Head: s.Head}
+		d.included = recfile.Changes{Head: s.Head} // the text includes none of the new run's changes yet
 	}
 	return s, err
 }

@@ -126,38 +126,44 @@ func (f *file) addVisit(point *timeline.Point, move *block) {
 	f.at[point] = append(f.at[point], v)
 }
 
-// lines returns the lines of the file. For text among the steps of an "all" or "until", the steps before
-// it are written out above that line, which then takes the remaining ones. With spellsOut, those are
-// written out too, and the line becomes a comment above them all.
+// lines returns the lines of the file.
+//
+// One line such as "deliver all" takes several steps, and only the last of them owns that line. If the user has
+// added a note after an earlier one, the line is split: the steps up to the note get lines of their own, and
+// "deliver all" follows the note to take the rest. With f.spellsOut, the rest get their own lines too, and
+// "deliver all" becomes a comment above them all.
 func (f *file) lines() []string {
-	lines := slices.Clone(f.header)
-	var unwritten []string
-	splitAt := -1 // the index of the first step that is written out for the coming line
+	const notSplit = -1
+	splitAt := notSplit   // the index in lines of the first step that has been split off
+	var implicit []string // the steps that have had no line so far
 
+	lines := slices.Clone(f.header)
 	for i, v := range f.visits {
-		// Of the steps of an "all" or "until", only the last has the line.
-		hasLine := i == 0 || len(v.move.lines) > 0
-		isSplit := splitAt >= 0
+		isImplicit := i > 0 && len(v.move.lines) == 0 // visit 0 is the start, not a step
+		hasNotes := len(v.blocks) > 0
 
 		switch {
-		case hasLine && isSplit && f.spellsOut:
-			lines = slices.Insert(lines, splitAt, "# "+v.move.lines[0])
-			lines = slices.Concat(lines, unwritten, []string{v.move.String()}, v.move.lines[1:])
-			splitAt = -1
-		case hasLine:
-			lines = append(lines, v.move.lines...)
-			splitAt = -1
-		case len(v.blocks) == 0: // the coming line covers it, unless text follows before that
-			unwritten = append(unwritten, v.move.String())
+		case isImplicit && !hasNotes:
+			implicit = append(implicit, v.move.String())
 			continue
-		default: // its text needs a line to follow
-			if !isSplit {
+
+		case isImplicit:
+			if splitAt == notSplit {
 				splitAt = len(lines)
 			}
-			lines = slices.Concat(lines, unwritten, []string{v.move.String()})
+			lines = slices.Concat(lines, implicit, []string{v.move.String()})
+
+		case splitAt != notSplit && f.spellsOut:
+			lines = slices.Insert(lines, splitAt, "# "+v.move.lines[0])
+			lines = slices.Concat(lines, implicit, []string{v.move.String()}, v.move.lines[1:])
+			splitAt = notSplit
+
+		default:
+			lines = append(lines, v.move.lines...)
+			splitAt = notSplit
 		}
 
-		unwritten = nil
+		implicit = nil
 		for _, b := range v.blocks {
 			lines = append(lines, b.lines...)
 		}
@@ -171,7 +177,7 @@ var sourceLine = regexp.MustCompile(`([^\r\n]*)(\r{0,2}\n|\r)`)
 // encode returns the file with its byte order mark. Each old line keeps its ending, and new ones get the
 // most common. UTF-16 becomes UTF-8.
 func (f *file) encode() []byte {
-	if !utf8.Valid(f.source) {
+	if isUTF16 := !utf8.Valid(f.source); isUTF16 { // such files come from Windows
 		return []byte(strings.Join(f.lines(), "\r\n") + "\r\n")
 	}
 

@@ -51,7 +51,8 @@ func IsStatus(e script.Entry) bool {
 
 func hidesBranch(e script.Entry) bool { return IsStatus(e) && e.Text != keptComment }
 
-// HidesBranches reports whether s has an undone or a removed branch. A lesson shows all that the student did.
+// HidesBranches reports whether s has an undone or a removed branch to hide. The recording of a lesson never does,
+// because it shows all that the student has tried.
 func HidesBranches(s *script.Script) bool {
 	return s.Head.Lesson.ID == "" && slices.ContainsFunc(s.Entries, hidesBranch)
 }
@@ -73,8 +74,9 @@ func (b *Branches) Status(p *timeline.Point) Status {
 // IsHidden reports whether the step to p is undone or removed. Then so are all that follow it.
 func (b *Branches) IsHidden(p *timeline.Point) bool { return b.hidden[p] != nil }
 
-// Add reads the next entry of a recording, after which that is at a point. An undo or a removal hides the
-// branch that the recording has come back from. Taking a hidden step again, or marking it as kept, restores it.
+// Add updates the statuses for the next entry of a recording. at is the recording's position after that entry.
+// A comment that says "undone" or "removed" hides the branch that the recording has just come back from.
+// Taking a hidden step again, or a comment that says "kept", restores it.
 func (b *Branches) Add(e *script.Entry, at *timeline.Point) {
 	if e.Moves() {
 		b.visited = append(b.visited, at)
@@ -83,31 +85,31 @@ func (b *Branches) Add(e *script.Entry, at *timeline.Point) {
 	switch {
 	case hidesBranch(*e):
 		status := Status(slices.Index(statusComments, e.Text)) // the list is indexed by Status
-		b.hide(b.findLeftBranch(at), &status)
+		b.hide(b.lastVisitedChild(at), &status)
 	case e.Kind == script.Choose, IsStatus(*e):
 		b.keep(at)
 	}
 }
 
-// Apply is Add for a change of a session. It reads a move as the recorder writes it.
+// Apply updates the statuses for a change of a live session, as Add does for an entry of a file. A move that takes
+// a step restores that step if it is hidden. A jump back to a hidden step does not.
 func (b *Branches) Apply(c Change) {
-	if c.Entry != nil {
+	if isMove := c.Entry == nil; !isMove {
 		b.Add(c.Entry, c.At)
 		return
 	}
 
+	// The recorder writes a move as a step if it goes one step forward, or to a point that is new.
 	isNextStep := len(b.visited) > 0 && c.At.Parent == b.visited[len(b.visited)-1]
-
-	// When changes are applied afterwards, an undo has also hidden the steps that were yet to be taken.
-	returnsToHiddenStep := !isNextStep && b.IsHidden(c.At) && slices.Contains(b.visited, c.At)
-	if !returnsToHiddenStep {
+	jumpsToHiddenStep := !isNextStep && b.IsHidden(c.At) && slices.Contains(b.visited, c.At)
+	if !jumpsToHiddenStep {
 		b.keep(c.At)
 	}
 	b.visited = append(b.visited, c.At)
 }
 
-// findLeftBranch returns the child of fork whose subtree the recording has visited most recently, or nil.
-func (b *Branches) findLeftBranch(fork *timeline.Point) *timeline.Point {
+// lastVisitedChild returns the child of fork whose subtree the recording has visited most recently, or nil.
+func (b *Branches) lastVisitedChild(fork *timeline.Point) *timeline.Point {
 	var rejected *timeline.Point
 	for _, p := range slices.Backward(b.visited) {
 		// If a point is not below the fork, neither is its parent. That saves a walk up from each step.
@@ -138,8 +140,9 @@ func (b *Branches) hide(first *timeline.Point, status *Status) {
 	})
 }
 
-// keep keeps the steps up to p. Those that were undone together with it come back too, as they do on the
-// timeline. A wait is the exception, because every fault at one instant starts with the same one.
+// keep makes p and its ancestors visible again. If p was undone, the later steps of the same undo come back too,
+// as in a redo. That does not apply if p only lets time pass: different faults at one instant all start with the
+// same wait, so repeating it does not mean that the user wants the undone fault back.
 func (b *Branches) keep(p *timeline.Point) {
 	if b.Status(p) == Undone && p.Choice.Verb != engine.Wait {
 		status := b.hidden[p] // the steps of one undo share this pointer
@@ -164,19 +167,19 @@ func walkSubtree(root *timeline.Point, visit func(*timeline.Point)) {
 	}
 }
 
-// KeptEnd returns the end of the kept line through p or, if p is hidden, through the point at which its
-// branch forks. Of several such lines, it takes the one that the recording has last been on.
+// KeptEnd returns the end of the visible line through p: the most recently visited point at or after p that has no
+// visible successor. If p is hidden, it starts from p's nearest visible ancestor.
 func (b *Branches) KeptEnd(p *timeline.Point) *timeline.Point {
 	for b.IsHidden(p) {
 		p = p.Parent
 	}
 
-	isAhead := map[*timeline.Point]bool{}
-	walkSubtree(p, func(later *timeline.Point) { isAhead[later] = !b.IsHidden(later) })
+	visibleFromP := map[*timeline.Point]bool{}
+	walkSubtree(p, func(later *timeline.Point) { visibleFromP[later] = !b.IsHidden(later) })
+	isVisible := func(q *timeline.Point) bool { return visibleFromP[q] }
 
-	isKept := func(child *timeline.Point) bool { return isAhead[child] }
 	for _, end := range slices.Backward(b.visited) {
-		if isAhead[end] && !slices.ContainsFunc(end.Children(), isKept) {
+		if isVisible(end) && !slices.ContainsFunc(end.Children(), isVisible) {
 			return end
 		}
 	}

@@ -23,7 +23,8 @@ var (
 	pendingComment = regexp.MustCompile(`^scheduler: delayed\[(\S*)\](?: (what-if: .*))?$`)
 )
 
-// WhatIf returns the comment after the step with which a what-if begins.
+// WhatIf returns the comment that marks the step before it as the start of a what-if, in which the user departs
+// from a script that still had stepsLeft steps.
 func WhatIf(stepsLeft int) script.Entry {
 	return script.Entry{Kind: script.Comment, Text: "what-if: steps left in the script: " + strconv.Itoa(stepsLeft)}
 }
@@ -48,7 +49,7 @@ func Pending(delayed string, stepsLeft int) script.Entry {
 	return script.Entry{Kind: script.Comment, Text: text}
 }
 
-// IsPending reports whether e is a result of Pending.
+// IsPending reports whether e is a comment that lists the messages that the user has delayed since the last step.
 func IsPending(e script.Entry) bool {
 	return e.Kind == script.Comment && pendingComment.MatchString(e.Text)
 }
@@ -68,27 +69,31 @@ func IsAboutStep(e script.Entry) bool {
 	return isWhatIf || (e.Kind == script.Comment && (e.Text == ScriptedFault || e.Text == OwnStep))
 }
 
-// IsOfInputs reports whether e is one of the comments in this file.
+// IsOfInputs reports whether e is a comment that records the user's input: who took a step, where a what-if
+// begins, or which messages are delayed. Unlike an author's comment, it affects a replay.
 func IsOfInputs(e script.Entry) bool { return IsAboutStep(e) || IsPending(e) }
 
-// findStandingDelays returns, by point, the results of Pending that still matter at the end of a script:
-// they have not been taken back, and no step has recorded their delays.
-func findStandingDelays(events []script.Event) map[*timeline.Point]*script.Entry {
-	standing := map[*timeline.Point]*script.Entry{}
+// findOpenDelays returns, by point, the comments about delayed messages that are still needed at the end of a
+// script. Such a comment becomes obsolete if the user releases the messages, or if the timing of a step from that
+// point records the same delays.
+func findOpenDelays(events []script.Event) map[*timeline.Point]*script.Entry {
+	open := map[*timeline.Point]*script.Entry{}
 	for _, ev := range events {
 		p := ev.Point
 		switch {
 		case IsPending(*ev.Entry):
-			standing[p] = ev.Entry
-			if delayed, _ := ParsePending(*ev.Entry); delayed == "" { // an empty list takes the delays back
-				delete(standing, p)
+			open[p] = ev.Entry
+			if delayed, _ := ParsePending(*ev.Entry); delayed == "" { // an empty list releases the messages
+				delete(open, p)
 			}
-		case ev.Entry.Kind == script.Choose && standing[p.Parent] != nil:
-			delayed, _ := ParsePending(*standing[p.Parent])
-			if isRecorded := strings.HasSuffix(p.Timing.Delayed, delayed); isRecorded {
-				delete(standing, p.Parent)
+
+		case ev.Entry.Kind == script.Choose && open[p.Parent] != nil:
+			// A step lists the newest delays last.
+			delayed, _ := ParsePending(*open[p.Parent])
+			if strings.HasSuffix(p.Timing.Delayed, delayed) {
+				delete(open, p.Parent)
 			}
 		}
 	}
-	return standing
+	return open
 }

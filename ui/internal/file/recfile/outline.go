@@ -73,7 +73,8 @@ func (o *outline) moveTo(p *point) {
 	o.visits, p.visits = append(o.visits, v), append(p.visits, v)
 }
 
-// add appends an entry. An invalid "back" goes nowhere here; playing the script reports it.
+// add appends an entry to the outline, and follows it if it is a step or a "back". An invalid "back" is no error
+// here; playing the script reports it.
 func (o *outline) add(e script.Entry) {
 	at := o.current().at
 	switch {
@@ -83,7 +84,7 @@ func (o *outline) add(e script.Entry) {
 	case e.Kind == script.Choose:
 		o.moveTo(o.childOf(at, e))
 	case hidesBranch(e):
-		at.undone = len(at.children)
+		at.undone = len(at.children) // any of the children so far may be the hidden one
 	case e.Kind == script.Mark:
 		o.byName[e.Text] = at
 	case e.Kind == script.Back && o.byName[e.Text] != nil:

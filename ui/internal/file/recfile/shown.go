@@ -8,8 +8,8 @@ import (
 	"synod/engine/timeline"
 )
 
-// Shown returns a played script as if its undone and removed steps had never been taken, and a trim
-// among them had never been set. Its points may have other names.
+// Shown returns a played script as if its undone and removed steps had never been taken. events are the results
+// of playing it. The remaining branches are numbered again, so a point such as c7 may become b7.
 func Shown(played *script.Script, events []script.Event) *script.Script {
 	events = slices.DeleteFunc(slices.Clone(events), func(ev script.Event) bool { return ev.Skipped })
 
@@ -18,25 +18,15 @@ func Shown(played *script.Script, events []script.Event) *script.Script {
 		branches.Add(ev.Entry, ev.Point)
 	}
 
-	line := events[len(events)-1].Point.Line()
-	w := newKeptWriter(line[0])
-	standing := findStandingDelays(events)
-	for _, ev := range events {
-		isObsoleteDelay := IsPending(*ev.Entry) && standing[ev.Point] != ev.Entry
-		if isObsoleteDelay {
-			continue
-		}
-		if branches.IsHidden(ev.Point) || IsStatus(*ev.Entry) {
-			w.skip()
-		} else {
-			w.add(ev)
-		}
-	}
-	w.moveTo(branches.KeptEnd(line[len(line)-1]))
-
+	lastLine := events[len(events)-1].Point.Line()
+	w := newKeptWriter(lastLine[0])
+	w.addVisible(events, &branches)
+	w.moveTo(branches.KeptEnd(lastLine[len(lastLine)-1]))
 	s := &script.Script{File: played.File, BuiltIn: played.BuiltIn, Head: played.Head, GoOn: played.GoOn, Entries: w.entries}
-	trimStep := min(max(s.Head.Begin, s.Head.End), len(line)-1)
-	if branches.IsHidden(line[trimStep]) {
+
+	// Begin and End trim the replay to a range of steps. A trim that reaches into hidden steps is dropped.
+	trimStep := min(max(s.Head.Begin, s.Head.End), len(lastLine)-1)
+	if branches.IsHidden(lastLine[trimStep]) {
 		s.Head.Begin = 0
 		s.Head.End = 0
 	}
@@ -48,44 +38,70 @@ func Shown(played *script.Script, events []script.Event) *script.Script {
 	return s
 }
 
-// CutForReplay is like Cut, but a trim without an end keeps a script's what-ifs, with all other branches
-// after its start. Every entry of a lecture that opens after its setup has such a trim.
+// addVisible writes the events, except those on hidden branches, the comments that hide or restore a branch, and
+// obsolete comments about delays.
+func (w *keptWriter) addVisible(events []script.Event, branches *Branches) {
+	openDelays := findOpenDelays(events)
+	for _, ev := range events {
+		isObsoleteDelay := IsPending(*ev.Entry) && openDelays[ev.Point] != ev.Entry
+		if isObsoleteDelay {
+			continue
+		}
+
+		if branches.IsHidden(ev.Point) || IsStatus(*ev.Entry) {
+			w.skip()
+		} else {
+			w.add(ev)
+		}
+	}
+}
+
+// CutForReplay returns a played script that opens at step begin of a line and ends at step end. Like Cut, it
+// usually keeps only that line. But if the script has what-ifs and its header sets no end, it keeps all branches
+// after begin: a lecture that merely skips its setup must not lose its what-ifs.
 func CutForReplay(played *script.Script, events []script.Event, line []*timeline.Point, begin, end int) *script.Script {
+	s := Cut(played, events, line, begin, end)
+
 	hasWhatIf := slices.ContainsFunc(played.Entries, func(e script.Entry) bool {
 		_, beginsWhatIf := ParseWhatIf(e)
 		return beginsWhatIf
 	})
-	s := Cut(played, events, line, begin, end)
 	if played.Head.End > 0 || !hasWhatIf {
 		return s
 	}
 
-	isAfterStart := map[*timeline.Point]bool{}
-	walkSubtree(line[begin], func(p *timeline.Point) { isAfterStart[p] = true })
-
 	w := newKeptWriter(line[0])
-	for _, ev := range events {
-		_, isKnown := w.branchOf[ev.Point]
-		leadsToStart := ev.Point.On(line) && !isKnown
+	w.addSubtree(events, line, begin)
+	w.moveTo(line[end])
 
-		switch {
-		case ev.Skipped:
+	s.Entries = w.entries
+	if s.CutOff() { // it lacks the end marker
+		s.Entries = append(s.Entries, script.End())
+	}
+	return s
+}
+
+// addSubtree writes the steps that lead to line[begin], and every event at or below that point.
+func (w *keptWriter) addSubtree(events []script.Event, line []*timeline.Point, begin int) {
+	isInSubtree := map[*timeline.Point]bool{}
+	walkSubtree(line[begin], func(p *timeline.Point) { isInSubtree[p] = true })
+
+	for _, ev := range events {
+		if ev.Skipped {
 			continue
-		case isAfterStart[ev.Point], leadsToStart:
+		}
+
+		_, isWritten := w.branchOf[ev.Point]
+		leadsToSubtree := ev.Point.On(line) && !isWritten
+		switch {
+		case isInSubtree[ev.Point], leadsToSubtree:
 			w.add(ev)
 		case ev.Point == w.at && (ev.Entry.Kind == script.Unlock || IsAboutStep(*ev.Entry)):
-			w.write(ev) // text before the start is left out, but these entries affect the run
+			w.write(ev) // text before the subtree is left out, but these entries affect the run
 		default:
 			w.skip()
 		}
 	}
-	w.moveTo(line[end])
-
-	s.Entries = w.entries
-	if s.CutOff() {
-		s.Entries = append(s.Entries, script.End())
-	}
-	return s
 }
 
 // keptWriter writes the kept events of a script. Moves among known points may only be the
@@ -104,6 +120,7 @@ func newKeptWriter(start *timeline.Point) *keptWriter {
 	return &keptWriter{at: start, branchOf: map[*timeline.Point]int{start: 0}, tips: []*timeline.Point{start}}
 }
 
+// skip notes that an event is left out. The moves that were waiting to be written only led to it, so they go too.
 func (w *keptWriter) skip() {
 	w.isDetour = true
 	w.waiting = nil
@@ -133,15 +150,16 @@ func (w *keptWriter) add(ev script.Event) {
 // write appends an event's entry, after a move to the point at which it applies.
 func (w *keptWriter) write(ev script.Event) {
 	switch e := ev.Entry; {
-	case e.Kind == script.Back && (e.Text != "" || w.at.Up(e.N) != ev.Point):
-		// Without the hidden steps, its name or its count may lead elsewhere.
-		w.moveTo(ev.Point)
-		return
 	case e.Kind == script.Back:
-		// Its count is still right.
+		// Without the hidden steps, "back b7" or "back 3" may lead elsewhere. Then a new jump replaces it.
+		hasRightCount := e.Text == "" && w.at.Up(e.N) == ev.Point
+		if !hasRightCount {
+			w.moveTo(ev.Point)
+			return
+		}
 	case e.Kind == script.Choose && ev.Err == nil:
 		w.moveTo(ev.Point.Parent)
-		w.number(ev.Point)
+		w.assignBranch(ev.Point)
 	default:
 		w.moveTo(ev.Point)
 	}
@@ -150,9 +168,9 @@ func (w *keptWriter) write(ev script.Event) {
 	w.at = ev.Point
 }
 
-// number assigns a new point to the branch that a reader of the written script will give it: the parent's
+// assignBranch puts a new point on the branch that a reader of the written script will give it: the parent's
 // if that ends there, and else a new one.
-func (w *keptWriter) number(p *timeline.Point) {
+func (w *keptWriter) assignBranch(p *timeline.Point) {
 	if _, isKnown := w.branchOf[p]; isKnown {
 		return
 	}
@@ -166,6 +184,7 @@ func (w *keptWriter) number(p *timeline.Point) {
 	w.tips[branch] = p
 }
 
+// moveTo writes a jump such as "back b7" to p, unless the script is there already or does not have that point.
 func (w *keptWriter) moveTo(p *timeline.Point) {
 	if branch, isKnown := w.branchOf[p]; isKnown && p != w.at {
 		w.entries = append(w.entries, script.Entry{Kind: script.Back, Text: timeline.BranchName(branch) + strconv.Itoa(p.Step)})

@@ -80,7 +80,8 @@ func (e *Exhibit) SetText(paragraphs ...string) {
 	}
 }
 
-// Key returns a text that changes when the user chooses another view of one step.
+// Key returns a text that identifies what the exhibit shows. Two exhibits of one step have different keys if the
+// user has chosen another view in between.
 func (e *Exhibit) Key() string {
 	key := fmt.Sprint(e.Notice, e.Headline, e.Text, e.Question)
 	for i := range e.Panels {
@@ -91,6 +92,7 @@ func (e *Exhibit) Key() string {
 		case p.History != nil:
 			key += p.History.Title() + string(p.History.Viewer)
 		case p.Network == nil || p.View.Eyes != nil:
+			// A custom panel, or one node's local view of the network, is identified by what it draws.
 			key += p.drawCells(Columns).String()
 		}
 	}
@@ -106,7 +108,7 @@ func (p *Panel) drawCells(columns int) *canvas.Canvas {
 	return c
 }
 
-// Draw draws the text, and below it the panels side by side in so many rows.
+// Draw draws the text, and below it the panels side by side, each panelRows high.
 func (e *Exhibit) Draw(c *canvas.Canvas, panelRows int) {
 	top := drawParagraphs(c, 0, canvas.Select, e.Notice)
 	top = drawParagraphs(c, top, canvas.Plain.Bold(), e.Headline)

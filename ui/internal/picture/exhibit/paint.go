@@ -23,7 +23,8 @@ type Drawing struct {
 	W, H     int
 }
 
-// Paint draws the panel as SVG, about so many cells wide. Only a network fills the given rows.
+// Paint draws the panel as SVG, about columns cells wide. A network is networkRows high, and any other panel as
+// high as its content.
 func (p *Panel) Paint(palette svg.Palette, columns, networkRows int) Drawing {
 	var pic *network.Picture
 	switch {
@@ -77,7 +78,7 @@ func toPicture(c *canvas.Canvas) *network.Picture {
 		for _, cell := range shot.Row(y) {
 			style := toNetworkStyle(cell.Style)
 			switch last := len(line) - 1; {
-			case cell.Width == 0:
+			case cell.Width == 0: // the second half of a wide character
 			case last >= 0 && line[last].Style == style:
 				line[last].Text += cell.Text
 			default:

@@ -44,6 +44,12 @@ func chartOfCards(w *engine.World, around int) *chart.Chart {
 	return &chart.Chart{Name: cardsChart, Table: t.Table}
 }
 
+// Columns are sorted by their keys, so these put a node's state before its values.
+const (
+	stateKey       = "a"
+	valueKeyPrefix = "b "
+)
+
 // cardTable is a chart of cards under construction. The keys of its columns sort from left to right.
 type cardTable struct {
 	*chart.Table
@@ -68,13 +74,12 @@ func findLogEnd(p *timeline.Point) (last int) {
 	return last
 }
 
-// addNode fills row k with a node's card, or else with its fields. Columns are sorted by their keys, so
-// the prefixes "a" and "b" put the node's state before its values.
+// addNode fills row k with a node's state and the values on its card. A node without a card shows its fields.
 func (t cardTable) addNode(k int, w *engine.World, id engine.NodeID) {
 	node, hasCard := w.Node(id).(engine.CardNode)
 	if !hasCard {
 		for _, field := range w.Protocol().Shown(w.Node(id).Fields()) {
-			t.setCell(k, "b "+field.ID, w.Protocol().FieldName(field.ID), chart.Old, chart.Say(chart.Plain, field.Text))
+			t.setCell(k, valueKeyPrefix+field.ID, w.Protocol().FieldName(field.ID), chart.Old, chart.Say(chart.Plain, field.Text))
 		}
 		return
 	}
@@ -85,29 +90,37 @@ func (t cardTable) addNode(k int, w *engine.World, id engine.NodeID) {
 	if !w.Up(id) {
 		state = chart.Say(chart.Fault, "down")
 	}
-	t.setCell(k, "a", "", chart.Cited, state)
+	t.setCell(k, stateKey, "", chart.Cited, state)
 
-	// Beside a log there is room for one value, which is the term or the ballot.
 	hasLog := slices.ContainsFunc(card.Rows, func(r engine.Row) bool { _, isLog := r.Value.(engine.Log); return isLog })
 	for i, row := range card.Rows {
-		text := row.Text
-		switch value := row.Value.(type) {
-		case engine.Log:
+		if log, isLog := row.Value.(engine.Log); isLog {
 			numbers, _ := node.(subject.Numbered)
-			t.addLog(k, value, numbers)
+			t.addLog(k, log, numbers)
 			continue
-		case engine.Vote:
-			text = value.Ballot + " " + value.Value
-		case engine.Version:
-			text = value.Value
 		}
+
+		// Beside a log there is room only for the first value, which is the term or the ballot.
 		if !hasLog || i == 0 {
-			t.setCell(k, "b "+row.Label, w.Reword(row.Label, words), chart.Evidence, chart.Say(chart.Plain, show.OnScreenIn(w, text)))
+			value := chart.Say(chart.Plain, show.OnScreenIn(w, formatCardValue(row)))
+			t.setCell(k, valueKeyPrefix+row.Label, w.Reword(row.Label, words), chart.Evidence, value)
 		}
 	}
 }
 
-// addLog adds the entries of a log. numbers is nil if they are numbered by their indexes.
+// formatCardValue returns the value in a row of a card as plain text.
+func formatCardValue(row engine.Row) string {
+	switch value := row.Value.(type) {
+	case engine.Vote:
+		return value.Ballot + " " + value.Value
+	case engine.Version:
+		return value.Value
+	}
+	return row.Text
+}
+
+// addLog writes into row k the entries of a log that are near the index t.around, each in its own column. An entry
+// that is not committed is in parentheses. numbers is nil unless the protocol numbers its entries in its own way.
 func (t cardTable) addLog(k int, log engine.Log, numbers subject.Numbered) {
 	for index := max(log.First, t.around-logMargin); index <= min(log.Last, t.around+logMargin); index++ {
 		entry := log.At(index)
@@ -131,7 +144,8 @@ func (t cardTable) addLog(k int, log engine.Log, numbers subject.Numbered) {
 
 		// Logs that have diverged may have different numbers at one index, and each gets a column.
 		key := fmt.Sprintf("%s%09d %s", logKeyPrefix, index, number)
-		if column := t.setCell(k, key, number, chart.Old, text); column != nil && !entry.Committed {
+		column := t.setCell(k, key, number, chart.Old, text)
+		if column != nil && !entry.Committed {
 			for detail := range column.Forms {
 				column.Forms[detail].Legend = []string{"( ) not known to be committed"}
 			}
@@ -163,8 +177,8 @@ func (t cardTable) setCell(k int, key, head string, rank chart.Rank, text chart.
 	return column
 }
 
-// moveStateToCaptions gives the logs the whole width, and the other values a line above each. That needs two
-// lines for each node, so a larger cluster keeps one.
+// moveStateToCaptions frees the table's width for the logs: the columns before them become a caption above each
+// row, such as "leader · term 2". A row then takes two lines, so a large cluster is left as it is.
 func (p *Picture) moveStateToCaptions() {
 	const maxRows = 5
 	t := p.chart.Table
@@ -175,38 +189,44 @@ func (p *Picture) moveStateToCaptions() {
 
 	p.captions = make([]chart.Text, len(t.Rows))
 	for _, column := range t.Columns[:firstLog] {
-		form := column.Forms[0]
-		for _, lane := range form.Lanes {
-			for k, cell := range lane.Cells {
-				if cell.Text == nil {
-					continue
-				}
-				if p.captions[k] != nil {
-					p.captions[k] = p.captions[k].And(chart.Faint, "·")
-				}
-				p.captions[k] = slices.Concat(p.captions[k], form.Head[0], cell.Text)
-			}
-		}
+		p.appendToCaptions(column.Forms[0])
 	}
 	t.Columns = t.Columns[firstLog:]
 }
 
-// fitCardRows is fitRows for a chart of cards, which has one line of heads and no feet.
+// appendToCaptions adds each cell of a column, after the column's heading, to the caption of its row.
+func (p *Picture) appendToCaptions(column chart.ColumnForm) {
+	for _, lane := range column.Lanes {
+		for row, cell := range lane.Cells {
+			if cell.Text == nil {
+				continue
+			}
+			if p.captions[row] != nil {
+				p.captions[row] = p.captions[row].And(chart.Faint, "·")
+			}
+			p.captions[row] = slices.Concat(p.captions[row], column.Head[0], cell.Text)
+		}
+	}
+}
+
+// fitCardRows sets the y of each row in a table of cards, below one line of headings. The rows get a blank line
+// between them if that leaves room for the notes.
 func (l *tableLayout) fitCardRows() {
 	const noteLines = 4
-	lines := 1 // of one row
+	rowLines := 1
 	if l.captions != nil {
-		lines = 2
+		rowLines = 2
 	}
 
-	stride := lines
-	heightWithGaps := (len(l.Rows)*(lines+1) + noteLines) * l.r.Line
+	stride := rowLines
+	heightWithGaps := (len(l.Rows)*(rowLines+1) + noteLines) * l.r.Line
 	if heightWithGaps <= l.h {
 		stride++
 	}
 
 	for k := range l.Rows {
-		l.footY = (lines + k*stride) * l.r.Line
-		l.rowY = append(l.rowY, l.footY)
+		y := (rowLines + k*stride) * l.r.Line
+		l.rowY = append(l.rowY, y)
+		l.footY = y // there is no footer, so the table ends with its last row
 	}
 }

@@ -7,8 +7,8 @@ import (
 	"synod/internal/chart"
 )
 
-// contrast gives the picture the same columns as the second run's, and takes the colour from what is the
-// same in both.
+// contrast prepares the picture to be shown beside that of another run, p.Beside. Both get the same kind of chart
+// with the same rows and columns, and what they have in common is faded.
 func (p *Picture) contrast() {
 	own, other := p.chart, p.chartAt(p.Beside, p.View.Name)
 	if own.Name != other.Name {
@@ -38,7 +38,8 @@ func (p *Picture) contrast() {
 	emphasizeDifferences(own.Table, other.Table)
 }
 
-// emphasizeDifferences fades what own shares with an aligned table, and has the columns that differ folded late.
+// emphasizeDifferences fades the cells of own that other has too. The tables must have the same columns. A column
+// that differs gets a higher rank, so that it stays visible longer when the width runs out.
 func emphasizeDifferences(own, other *chart.Table) {
 	for i := range own.Columns {
 		a, b := &own.Columns[i], &other.Columns[i]

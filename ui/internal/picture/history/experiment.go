@@ -13,16 +13,16 @@ import (
 	"synod/ui/internal/playback/whatif"
 )
 
-// OfComparison returns the pictures of both runs of a comparison at one of its steps. They have the same
-// rows and columns. Only what differs is bright, and the second has the numbers of the user's faults.
-// name selects a history, as in View.
+// OfComparison returns the pictures of both runs of a comparison at one of its steps: without the user's faults,
+// and with them. They have the same rows and columns, and only what differs is bright. name selects the kind of
+// history; "" chooses the best.
 func OfComparison(c *whatif.Comparison, step int, name string) (sides [2]*Picture) {
-	points := c.Steps[step]
 	if name == "" {
 		name = chooseHistory(c)
 	}
 
 	// At the end, the request that the verdict cites has to be in the picture.
+	points := c.Steps[step]
 	if step == len(c.Steps)-1 && c.Cited != nil {
 		for i := range points {
 			points[i] = rewindToRequest(points[i], c.Steps[0][i], name, c.Cited[i])
@@ -31,45 +31,57 @@ func OfComparison(c *whatif.Comparison, step int, name string) (sides [2]*Pictur
 
 	for i := range sides {
 		sides[i] = Of(View{At: points[i], Beside: points[1-i], Name: name, isSecond: i == 1})
-		sides[i].isCompared = true
-
-		// The comparison has a text of its own.
-		content := sides[i].chart
-		content.Notes = nil
-		content.Verdict = content.Verdict[max(0, len(content.Verdict)-1):]
-		if points[i] != c.Steps[step][i] {
-			content.Notes = []chart.Forms{{chart.Say(chart.Faint, "Later requests are not shown.")}}
-		}
-		if content.Name == cardsChart {
-			content.Notes = listRequests(c.Requests(step), i)
-			sides[i].moveStateToCaptions()
-		}
+		sides[i].adaptToComparison(c, step, i)
 	}
 
 	without, with := sides[0], sides[1]
-	if with.twin == nil { // they are not tables that could be aligned
-		return sides
+	if areAlignedTables := with.twin != nil; areAlignedTables {
+		pairTables(without, with, c)
 	}
+	return sides
+}
+
+// adaptToComparison makes p the picture of run 0 or 1 of a comparison at a step. The comparison explains the
+// outcome itself, so the chart drops its own notes and keeps only the last, shortest wording of its verdict.
+func (p *Picture) adaptToComparison(c *whatif.Comparison, step, run int) {
+	p.isCompared = true
+	p.chart.Notes = nil
+	p.chart.Verdict = p.chart.Verdict[max(0, len(p.chart.Verdict)-1):]
+
+	isRewound := p.At != c.Steps[step][run]
+	switch {
+	case p.chart.Name == cardsChart: // it shows only servers, so the clients' results go below it
+		p.chart.Notes = listRequests(c.Requests(step), run)
+		p.moveStateToCaptions()
+	case isRewound:
+		p.chart.Notes = []chart.Forms{{chart.Say(chart.Faint, "Later requests are not shown.")}}
+	}
+}
+
+// pairTables gives the tables of the runs without and with the user's faults the same layout, and numbers the
+// faults so far in the second.
+func pairTables(without, with *Picture, c *whatif.Comparison) {
 	without.twin = with.chart.Table
 	with.twin = without.chart.Table
 
 	rankColumns(without.chart.Table, with.chart.Table, c.Cited, with.IsViolation())
 	shareFocus(without, with)
 
+	// Each number is put in front of the others, so the last fault goes first.
 	for i, fault := range slices.Backward(c.Faults) {
-		if fault.Before.Step < points[1].Step {
+		if fault.Before.Step < with.At.Step {
 			with.markFault(fault, chart.Span{Text: strconv.Itoa(i + 1), Style: chart.Fault | chart.Filled})
 		}
 	}
-	without.twinMarks = with.rowMarks
-	return sides
+	without.twinMarks = with.rowMarks // it leaves the same room, so that the columns line up
 }
 
-// shareFocus gives two aligned tables the column around which they are folded: the last cited one, where a
-// violation shows, or else the first that differs.
+// shareFocus gives two aligned tables the same focus, the column whose neighbours are hidden last when the width
+// runs out. That is the last column that the verdict cites, or else the first in which the runs differ.
 func shareFocus(without, with *Picture) {
 	focus := findFirstDifference(without.chart.Table, with.chart.Table)
 	for i, column := range with.chart.Table.Columns {
+		// In a table of cards, the nodes' states always have this rank, whatever the verdict says.
 		if column.Rank == chart.Cited && with.chart.Name != cardsChart {
 			focus = i
 		}
@@ -83,8 +95,8 @@ func shareFocus(without, with *Picture) {
 	}
 }
 
-// rewindToRequest returns the last point of a run whose history has a column for a request. Later requests,
-// above all for another key, may have displaced it. If there is none, it returns end.
+// rewindToRequest returns the latest point between start and end at which the named history has a column for the
+// request opID, or else end. A history shows only some requests, so later ones may have displaced it.
 func rewindToRequest(end, start *timeline.Point, name, opID string) *timeline.Point {
 	// Only a new request displaces a column, so it is enough to look just before each one, latest first.
 	candidates := []*timeline.Point{end}
@@ -128,19 +140,22 @@ func chooseHistory(c *whatif.Comparison) string {
 	return ""
 }
 
-// rankColumns has both tables fold the same columns. The request that the verdict is about is folded last,
-// along with the evidence of a violation in the second.
+// rankColumns gives each column the same rank in both tables of a comparison, so that both hide the same ones when
+// the width runs out. From lowest to highest, the ranks are Old, Evidence, Current and Cited. cited has the
+// requests that the comparison's verdict is about, and isViolation says whether b shows a violation.
 func rankColumns(a, b *chart.Table, cited []string, isViolation bool) {
-	decisive := []int{slices.IndexFunc(a.Columns, isDecision), slices.IndexFunc(b.Columns, isDecision)}
+	firstDecisions := []int{slices.IndexFunc(a.Columns, isDecision), slices.IndexFunc(b.Columns, isDecision)}
 	for i := range a.Columns {
 		rank := max(a.Columns[i].Rank, b.Columns[i].Rank)
 
-		// A single history favours its last step and its own verdict, but a comparison is about neither.
-		isCitedByOtherVerdict := rank == chart.Cited && cited != nil && !isViolation
-		if rank == chart.Current || isCitedByOtherVerdict {
+		// On its own, a table favours its last step and what its own verdict cites. A comparison is about neither.
+		isCitedByOwnVerdict := rank == chart.Cited && cited != nil && !isViolation
+		if rank == chart.Current || isCitedByOwnVerdict {
 			rank = chart.Evidence
 		}
-		if slices.Contains(decisive, i) {
+
+		// It is about where the runs decide differently, and above all about the cited requests.
+		if slices.Contains(firstDecisions, i) {
 			rank = max(rank, chart.Current)
 		}
 		if slices.Contains(cited, a.Columns[i].Key) {
@@ -154,7 +169,7 @@ func rankColumns(a, b *chart.Table, cited []string, isViolation bool) {
 
 // isDecision reports whether a column ends in a decision that the other run does not have there.
 func isDecision(c chart.Column) bool {
-	// What both runs share has been faded, so only such a foot still has its colour.
+	// A decision is a footer with the tone Good. One that both runs share has been faded, and has lost that tone.
 	hasGoodFoot := func(l chart.Lane) bool { return len(l.Foot) > 0 && l.Foot[0].Tone() == chart.Good }
 	return slices.ContainsFunc(c.Forms[0].Lanes, hasGoodFoot)
 }
@@ -204,8 +219,10 @@ func listRequests(requests []whatif.RequestRow, run int) []chart.Forms {
 // markFault puts a fault's number into the cell of its message, or else beside the nodes that it concerns.
 func (p *Picture) markFault(fault whatif.Fault, number chart.Span) {
 	c := fault.Choice
-	if c.Verb.OfMessage() && p.markMessage(fault, number) {
-		return
+	if c.Verb.OfMessage() {
+		if isMarked := p.markMessage(fault, number); isMarked {
+			return
+		}
 	}
 
 	rows := p.chart.Table.Rows
@@ -222,15 +239,16 @@ func (p *Picture) markFault(fault whatif.Fault, number chart.Span) {
 			p.rowMarks = map[int]chart.Text{}
 		}
 		p.rowMarks[k] = slices.Insert(p.rowMarks[k], 0, number)
-		if c.Verb.OfMessage() {
+		if c.Verb.OfMessage() { // one of its two ends is enough
 			return
 		}
 	}
 }
 
-// markMessage numbers the cell of a fault's message, and reports whether it has one. That is the cell whose
-// text changes if the message is delayed.
+// markMessage puts a fault's number into the cell that shows its message, and reports whether there is such a cell.
 func (p *Picture) markMessage(fault whatif.Fault, number chart.Span) (isMarked bool) {
+	// Cells do not know their messages. So the table before the fault is built twice, once with the message
+	// delayed, and the cell that differs is the one.
 	view := View{At: fault.Before}
 	plain := view.chartAt(view.At, p.chart.Name).Table
 	view.Delayed = delay.After(view.At).With(fault.Choice)
@@ -239,25 +257,30 @@ func (p *Picture) markMessage(fault whatif.Fault, number chart.Span) (isMarked b
 		return false
 	}
 
-	columns := p.chart.Table.Columns
 	for i := range plain.Columns {
-		lane, k, differs := findChangedCell(&plain.Columns[i].Forms[0], &delayed.Columns[i].Forms[0])
+		lane, row, differs := findChangedCell(&plain.Columns[i].Forms[0], &delayed.Columns[i].Forms[0])
 
-		// The picture is of a later step, so it may have the column and the row elsewhere.
-		own := slices.IndexFunc(columns, func(c chart.Column) bool { return c.Key == plain.Columns[i].Key })
-		if !differs || own < 0 {
-			continue
+		// The picture is of a later step, so it may have the column elsewhere, or not at all.
+		column := slices.IndexFunc(p.chart.Table.Columns, func(c chart.Column) bool { return c.Key == plain.Columns[i].Key })
+		if differs && column >= 0 {
+			return p.markCell(column, lane, plain.Rows[row].Node, number)
 		}
-		row := slices.IndexFunc(p.chart.Table.Rows, func(r chart.Row) bool { return r.Node == plain.Rows[k].Node })
-
-		isMarked = row >= 0 && prependToCell(&columns[own], lane, row, number)
-
-		// The column of a fault is folded after those that merely differ.
-		columns[own].Rank = max(columns[own].Rank, chart.Current)
-		p.twin.Columns[own].Rank = columns[own].Rank
-		return isMarked
 	}
 	return false
+}
+
+// markCell puts a fault's number into a node's cell in a column, and reports whether there is such a cell.
+func (p *Picture) markCell(index, lane int, node string, number chart.Span) bool {
+	// In both tables, the column of a fault stays visible longer than those that merely differ.
+	column := &p.chart.Table.Columns[index]
+	column.Rank = max(column.Rank, chart.Current)
+	p.twin.Columns[index].Rank = column.Rank
+
+	row := slices.IndexFunc(p.chart.Table.Rows, func(r chart.Row) bool { return r.Node == node })
+	if row < 0 {
+		return false
+	}
+	return prependToCell(column, lane, row, number)
 }
 
 // prependToCell puts a span before a cell's text at every level of detail, and reports whether the column

@@ -139,7 +139,7 @@ func (v *View) chartAt(p *timeline.Point, name string) *chart.Chart {
 	}
 
 	w := p.State()
-	hidesOutcome := v.Covers || (v.Narrated && v.Asks)
+	hidesOutcome := v.Covers || (v.Narrated && v.Asks) // it would give away the answer to a lesson's question
 	q := chart.Query{Name: name, Viewer: string(v.Viewer), Player: string(v.Player), Covers: hidesOutcome}
 	for _, i := range show.Violations(p) {
 		property, tally := &w.System().Properties()[i], p.Score[i]
@@ -156,7 +156,8 @@ func (v *View) chartAt(p *timeline.Point, name string) *chart.Chart {
 	return observers.At(p).Chart(w, q)
 }
 
-// IsOf reports whether the picture was built from v, and its run has kept its labels since.
+// IsOf reports whether p is still the picture of v, so that it need not be built again. It compares the systems
+// too, because a point gets a new one when the user switches to other labels.
 func (p *Picture) IsOf(v View) bool {
 	isSameState := p.At == v.At && p.Beside == v.Beside && p.Delayed == v.Delayed && p.sys == v.At.State().System()
 	hidesSame := p.Viewer == v.Viewer && p.Player == v.Player && p.Terse == v.Terse && p.Covers == v.Covers && p.Asks == v.Asks && p.Narrated == v.Narrated

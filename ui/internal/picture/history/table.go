@@ -24,15 +24,20 @@ type tableLayout struct {
 
 // slot is the place of a column, or of several that are folded into one.
 type slot struct {
-	column int      // -1 if folded
+	column int      // or foldedColumns
 	label  []string // if folded: the lines that count its columns
 	detail int
 	x, w   int
 }
 
-// detailSteps are the levels of detail of old columns and of the others, in the order in which they are
-// tried.
-var detailSteps = [][2]int{{0, 0}, {1, 1}, {2, 1}, {2, 2}, {3, 2}, {3, 3}, {bare, 3}, {bare, bare}}
+// foldedColumns is the slot.column of a slot that counts hidden columns.
+const foldedColumns = -1
+
+// detailLevels has the level of detail of the columns of rank chart.Old, and of the others. 0 is the fullest.
+type detailLevels struct{ old, important int }
+
+// detailSteps are tried in order.
+var detailSteps = []detailLevels{{0, 0}, {1, 1}, {2, 1}, {2, 2}, {3, 2}, {3, 3}, {bare, 3}, {bare, bare}}
 
 // bare is the least level of detail without its optional spans.
 const bare = chart.Details
@@ -108,14 +113,17 @@ func (s *sheet) placeTable() {
 	s.placeNotes(notes, l.footY+s.r.Line)
 }
 
-// visibleNotes returns the notes below the table, without a conclusion that rests on folded columns.
+// visibleNotes returns the notes below the table. It leaves out those that refer to columns which are folded away.
 func (l *tableLayout) visibleNotes() []chart.Forms {
-	notes := l.sheet.argument()
-	hidesColumns := slices.ContainsFunc(l.slots, func(sl slot) bool { return sl.column < 0 })
-	if l.isCompared && hidesColumns && !l.IsViolation() { // the verdict may be about one of those
+	notes := l.sheet.argument() // the verdict, and then the chart's notes
+
+	// In a comparison, the verdict may be about any column. Only a violation is stated in any case.
+	hidesColumns := slices.ContainsFunc(l.slots, func(sl slot) bool { return sl.column == foldedColumns })
+	if l.isCompared && hidesColumns && !l.IsViolation() {
 		notes = l.chart.Notes
 	}
 
+	// The last note draws a conclusion from the columns in Argued, and would mislead without them.
 	if len(notes) > 0 && slices.ContainsFunc(l.Argued, l.isFolded) {
 		return notes[:len(notes)-1]
 	}
@@ -147,40 +155,45 @@ func rowName(row chart.Row) chart.Text {
 
 // left returns the x of the first column.
 func (l *tableLayout) left() (x int) {
-	if l.captions != nil {
+	if l.captions != nil { // the names are above the rows, and need no room beside them
 		return l.r.Margin + minGap*l.r.Sign
 	}
 
 	for k, row := range l.Rows {
-		row.Down = true // a crash moves no column
+		row.Down = true // leave room for the mark of a crash, so that the columns do not move when it appears
 		x = max(x, l.width(slices.Concat(rowName(row), l.rowMarks[k], l.twinMarks[k])))
 	}
 	return l.r.Margin + x + l.r.Sign
 }
 
-// fitColumns chooses the columns and their detail. It folds old columns before it takes from the others
-// what explains them, unless that makes room for all.
+// fitColumns fits the table into the width. It tries ever less detail, then folds away the least important column
+// and starts again, until the rest fits.
 func (l *tableLayout) fitColumns() {
 	order := l.foldingOrder()
 	for folded := range max(1, len(order)) {
 		for _, details := range detailSteps {
-			isBare := details[1] == bare
-			isAlmostBare := details[1] == bare-1
-
-			// Folding a single column saves little, because its label needs room too.
-			canFoldMore := len(order) > 2 && l.rank(order[folded]) == chart.Old
-			if canFoldMore && (isBare || (isAlmostBare && folded > 0)) {
+			if l.prefersFolding(order, folded, details.important) {
 				break
 			}
-			if l.isCompared && isBare && len(order)-folded > 2 { // two columns in words say more
-				break
-			}
-
-			if l.arrange(order[:folded], details) {
+			if fits := l.arrange(order[:folded], details); fits {
 				return
 			}
 		}
 	}
+}
+
+// prefersFolding reports whether folding one more column is better than shortening the important ones to a level
+// of detail. The columns order[:folded] are folded already.
+func (l *tableLayout) prefersFolding(order []int, folded, detail int) bool {
+	// In a comparison, two columns in words say more than many bare ones.
+	if l.isCompared && detail == bare && len(order)-folded > 2 {
+		return true
+	}
+
+	// The first fold saves little, because its label needs room too. To avoid it, columns may be almost bare.
+	isTooTerse := detail == bare || (detail == bare-1 && folded > 0)
+	canFoldOldColumn := len(order) > 2 && l.rank(order[folded]) == chart.Old
+	return isTooTerse && canFoldOldColumn
 }
 
 // foldingOrder returns the indexes of the columns, the least important first.
@@ -190,7 +203,7 @@ func (l *tableLayout) foldingOrder() []int {
 		order[i] = i
 	}
 
-	if l.isCompared { // far from where the runs part, they have little in common
+	if l.isCompared { // within a rank, the columns farthest from where the runs diverge go first
 		distance := func(i int) int { return max(i-l.focus, l.focus-i) }
 		slices.SortStableFunc(order, func(a, b int) int { return distance(b) - distance(a) })
 	}
@@ -210,12 +223,12 @@ func (l *tableLayout) rank(column int) chart.Rank {
 const minGap, maxGap = 2, 5
 
 // arrange sets the slots for the given folded columns and details, and reports whether they fit.
-func (l *tableLayout) arrange(folded []int, details [2]int) bool {
+func (l *tableLayout) arrange(folded []int, details detailLevels) bool {
 	l.slots = l.slots[:0]
 	hidden := 0
 	fold := func() {
 		if hidden > 0 {
-			l.slots = append(l.slots, l.foldedSlot(hidden, details[1]))
+			l.slots = append(l.slots, l.foldedSlot(hidden, details.important))
 		}
 		hidden = 0
 	}
@@ -226,7 +239,10 @@ func (l *tableLayout) arrange(folded []int, details [2]int) bool {
 			continue
 		}
 		fold()
-		sl := slot{column: i, detail: details[min(1, l.rank(i))]}
+		sl := slot{column: i, detail: details.important}
+		if l.rank(i) == chart.Old {
+			sl.detail = details.old
+		}
 		sl.w = l.columnWidth(formAt(&l.Columns[i], sl.detail), sl.detail)
 		if l.twin != nil {
 			sl.w = max(sl.w, l.columnWidth(formAt(&l.twin.Columns[i], sl.detail), sl.detail))
@@ -247,24 +263,27 @@ func (l *tableLayout) arrange(folded []int, details [2]int) bool {
 	return spare >= 0 && (gap >= minGap || len(l.slots) < 2)
 }
 
-// foldedSlot returns the next slot, for some folded columns. With the least detail its label has two lines.
+// foldedSlot returns the placeholder for a number of hidden columns. Its label is "3 earlier" at the start of the
+// table, and "3 more" elsewhere.
 func (l *tableLayout) foldedSlot(columns, detail int) slot {
 	if l.isCompared { // in half a window, the words would displace a column
 		count := "+" + strconv.Itoa(columns)
-		if l.chart.Name == cardsChart { // the entries have numbers
+		if l.chart.Name == cardsChart { // the numbers of the log entries show how many are missing
 			count = "…"
 		}
-		return slot{column: -1, label: []string{count}, w: l.r.Say(count)}
+		return slot{column: foldedColumns, label: []string{count}, w: l.r.Say(count)}
 	}
 
-	label := []string{strconv.Itoa(columns), "earlier"}
+	lines := []string{strconv.Itoa(columns), "earlier"}
 	if len(l.slots) > 0 {
-		label[1] = "more"
+		lines[1] = "more"
 	}
-	if detail < chart.Details-1 {
-		label = []string{strings.Join(label, " ")}
+	if hasRoomForOneLine := detail < chart.Details-1; hasRoomForOneLine {
+		lines = []string{strings.Join(lines, " ")}
 	}
-	return slot{column: -1, label: label, w: max(l.r.Say(label[0]), l.r.Say(label[len(label)-1]))}
+
+	width := max(l.r.Say(lines[0]), l.r.Say(lines[len(lines)-1]))
+	return slot{column: foldedColumns, label: lines, w: width}
 }
 
 func (l *tableLayout) columnWidth(form chart.ColumnForm, detail int) (w int) {
@@ -320,7 +339,7 @@ func (l *tableLayout) fitRows() {
 	}
 
 	for _, sp := range spacings {
-		if sp.aboveHead > 0 && !l.Terse { // only then is the status line right above it
+		if sp.aboveHead > 0 && !l.Terse { // only a terse picture needs a gap below the status line
 			continue
 		}
 
@@ -342,7 +361,7 @@ func (l *tableLayout) fitRows() {
 }
 
 func (l *tableLayout) placeSlot(sl slot) {
-	if sl.column < 0 {
+	if sl.column == foldedColumns {
 		for i, line := range sl.label {
 			l.write(sl.x, l.headY+i*l.r.Line, chart.Say(chart.Faint, line), nowhere)
 		}

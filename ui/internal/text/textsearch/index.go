@@ -73,8 +73,9 @@ func Find(documents []Document, keywords []string) []Match {
 	return append(found, incidental...)
 }
 
-// matchPhrases finds the phrase that best matches keywords, and returns the words that it does not
-// cover and a rank. Fewer uncovered words rank first, then the document's position.
+// matchPhrases finds the best of the phrases that occur in the keywords, and returns the keywords that it does not
+// cover. A lower rank is better: its high bits count those keywords, and its low bits hold the phrase's Position,
+// which breaks ties. If no phrase occurs, the rank is unranked.
 func matchPhrases(phrases []Phrase, keywords []string) (left []string, rank int) {
 	left, rank = keywords, unranked
 	for _, p := range phrases {

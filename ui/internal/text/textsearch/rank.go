@@ -63,14 +63,7 @@ func NewIndex(documents []Document) *Index {
 	}
 
 	for i, d := range documents {
-		title, named, all := d.Words[InTitle], d.Words[InGroup], d.Words[InText]
-		idx.addWords(i, title, titleWeight)
-		idx.addWords(i, named[len(title):], groupWeight)
-		idx.addWords(i, all[len(named):], textWeight*2/(1+float64(len(all))/averageLength))
-		idx.addWords(i, d.Related, phraseWeight)
-		for _, p := range d.Phrases {
-			idx.addWords(i, Keywords(p.Text), phraseWeight/float64(1+p.Position))
-		}
+		idx.addDocument(i, d, averageLength)
 	}
 	idx.words = slices.Sorted(maps.Keys(idx.stems))
 
@@ -83,6 +76,26 @@ func NewIndex(documents []Document) *Index {
 	return idx
 }
 
+// addDocument indexes the words of document i, each with a weight for the place where it occurs.
+func (idx *Index) addDocument(i int, d Document, averageLength float64) {
+	// The words of each scope start with those of the scope before it.
+	title := d.Words[InTitle]
+	group := d.Words[InGroup][len(title):]
+	body := d.Words[InText][len(title)+len(group):]
+	idx.addWords(i, title, titleWeight)
+	idx.addWords(i, group, groupWeight)
+
+	// A word has textWeight in a text of average length, up to twice that in a shorter one, and less in a longer.
+	relativeLength := float64(len(d.Words[InText])) / averageLength
+	idx.addWords(i, body, textWeight*2/(1+relativeLength))
+
+	idx.addWords(i, d.Related, phraseWeight)
+	for _, p := range d.Phrases { // the first document on a topic gets the most
+		idx.addWords(i, Keywords(p.Text), phraseWeight/float64(1+p.Position))
+	}
+}
+
+// addWords adds weight to the stem of each word in a document.
 func (idx *Index) addWords(document int, words []string, weight float64) {
 	for _, w := range words {
 		root, known := idx.stems[w]
@@ -104,7 +117,10 @@ type Hit struct {
 }
 
 // IsClose reports whether the document is about the query, so that it can be suggested unasked.
-func (h Hit) IsClose() bool { return h.Score >= 0.42 }
+func (h Hit) IsClose() bool {
+	const minCloseScore = 0.42
+	return h.Score >= minCloseScore
+}
 
 // Rank returns the documents that have all words of a query, and those that come near, the best first.
 func (idx *Index) Rank(query string) (hits []Hit) {
@@ -143,18 +159,19 @@ func (idx *Index) Rank(query string) (hits []Hit) {
 	return hits
 }
 
-// scorePhrases returns what a document earns if the query contains one of its phrases. A phrase that is
-// only a small part of the query earns little.
+// scorePhrases returns a document's bonus for a query that contains one of its phrases, such as "split brain". The
+// bonus is the importance of the keywords in the phrase, times their share of the query.
 func scorePhrases(phrases []Phrase, keywords []string, importance map[string]float64) (score float64) {
-	left, rank := matchPhrases(phrases, keywords)
+	uncovered, rank := matchPhrases(phrases, keywords)
 	for _, word := range keywords {
-		if !slices.Contains(left, word) {
+		if !slices.Contains(uncovered, word) {
 			score += importance[word]
 		}
 	}
+	share := 1 - float64(len(uncovered))/float64(len(keywords))
 
-	share := 1 - float64(len(left))/float64(len(keywords))
-	position := rank - len(left)<<positionBits
+	// Of several documents with the phrase, the first gets the whole bonus, the second 2/3, the third 1/2.
+	position := rank % (1 << positionBits) // the low bits of a rank
 	return score * share / (1 + float64(position)/2)
 }
 
@@ -165,15 +182,15 @@ func importanceOf(word string, strengths []float64) float64 {
 		return ofFiller
 	}
 
-	frequency := 2.0
+	frequency := 2.0 // smoothing, so that a very rare word does not outweigh all others
 	for _, strength := range strengths {
 		frequency += strength
 	}
 	return math.Log(1 + float64(len(strengths))/frequency)
 }
 
-// topicality returns less than 1 for a word that is mentioned here and there, but is no document's subject.
-// In so few documents, an everyday word may be as rare as a technical term.
+// topicality returns a factor from 0 to 1 that grows with the greatest weight that a word has in any document. It
+// tells a technical term, which some title has, from an everyday word that is just as rare in so few documents.
 func (idx *Index) topicality(word string) float64 {
 	greatest := 0.0
 	for _, form := range append([]string{word}, idx.related[stem(word)]...) {

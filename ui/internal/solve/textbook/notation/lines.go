@@ -371,7 +371,8 @@ func (l line) isAmong(rows []line) bool {
 	return len(rows) > 0 && rows[0].number <= l.number && l.number <= rows[len(rows)-1].number
 }
 
-// isUnnamedProse is isProse for a line without a label. It may be the rest of a row, or a row that lacks its colon.
+// isUnnamedProse reports whether a line without a label such as "A1:" is prose. It is not if it continues the row
+// above it, or if it is a row that lacks its colon, such as "S3 1 1 2".
 func isUnnamedProse(l line, rows []line) bool {
 	if strings.EqualFold(strings.Trim(l.text, " :"), "followers") { // a heading between logs
 		return true
@@ -393,7 +394,8 @@ func isUnnamedProse(l line, rows []line) bool {
 	return isTitle || isSentence(l.text)
 }
 
-// isNamedProse is isProse for a line with a label, which may be "Question:" as well as the name of a node.
+// isNamedProse reports whether a line with a label is prose, as in "Question: what is chosen?", and not the row of
+// a node, as in "A1: promised 3". rows are the lines that are known to be rows.
 func isNamedProse(l line, rows []line) bool {
 	isListItem := !label().MatchString(l.text) && bracketLabel().MatchString(l.text)
 	if isListItem {
@@ -414,7 +416,8 @@ func isNamedProse(l line, rows []line) bool {
 
 	isHeading := strings.TrimSpace(l.body) == ""
 	isPlainSentence := isSentence(l.body) && !strings.ContainsAny(l.body, "0123456789")
-	// Names that form a series leave no doubt about a line that is not part of it.
+
+	// If the rows are named in a series, such as S1 and S2, a label outside that series is no node.
 	isOutsideSeries := len(rows) > 1 && rows[0].hasSiblingIn(rows[1:]) && !startsWithNumber
 	return isHeading || isPlainSentence || isOutsideSeries
 }

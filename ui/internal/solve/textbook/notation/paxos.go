@@ -151,9 +151,13 @@ func (row *paxosRow) readFields(tokens []string) error {
 	if err := row.readVote(slices.Concat(ballot, vote, value)); err != nil {
 		return err
 	}
+
+	// readVote accepts either order. If it has taken the word after "value" for the ballot, the real one is invalid.
 	if len(value) == 1 && row.value != "" && row.value != value[0] {
 		return errUnreadable("a ballot", row.value)
 	}
+
+	// The order of ballot and value is a guess only if neither was named, as in "accepted 3 7".
 	row.isByPosition = row.isByPosition && len(vote) == 2
 
 	if len(promise) == 0 {

@@ -44,51 +44,61 @@ func readAnyKind(lines []line) (*Problem, error) {
 	return preferVectors(lines, p, err)
 }
 
-// preferVectors decides between the reading as vectors and another, which may have failed.
+// preferVectors returns the lines as a problem about version vectors, if that is likelier than the reading that
+// the caller has tried, such as Raft logs. other is the result of that reading, or nil if it failed with otherErr.
 func preferVectors(lines []line, other *Problem, otherErr error) (*Problem, error) {
 	if slices.ContainsFunc(lines, hasFieldNames) {
 		return other, otherErr
 	}
-
-	mentionsRaft := hasKeyword(lines, Raft)
-	mentionsConsensus := mentionsRaft || hasKeyword(lines, Paxos)
-	isAboutVectors := hasKeyword(lines, Vectors) && !mentionsConsensus
+	isAboutVectors := hasKeyword(lines, Vectors) && !mentionsConsensus(lines)
 
 	r := &vectorReader{}
 	vectors := &Problem{Kind: Vectors}
 	if err := r.read(lines, vectors); err != nil {
 		// An error about vectors helps only a user who meant to write some.
-		if (isAboutVectors && len(r.rows) > 0) || (r.hasNamedComponents() && other == nil) {
+		meantVectors := (isAboutVectors && len(r.rows) > 0) || (r.hasNamedComponents() && other == nil)
+		if meantVectors {
 			return nil, err
 		}
 		return other, otherErr
 	}
-	if isAboutVectors {
-		return vectors, nil
-	}
 
-	// Logs with a mistake can often be read as vectors, which would hide the mistake.
-	if other == nil {
-		mayBeConsensus := r.hasServerNames() || mentionsConsensus
-		hasZeroCounter := r.isBracketed() && r.hasZero() && !mentionsRaft // no entry has term 0
-		if r.hasNamedComponents() || !mayBeConsensus || hasZeroCounter {
-			return vectors, nil
-		}
-		return nil, otherErr
-	}
-
-	// Both readings work. If doubt remains, the likelier one mentions the other.
 	switch {
+	case isAboutVectors:
+		return vectors, nil
+	case other == nil && r.mayBeMistypedLogs(lines): // reading them as vectors would hide the mistake
+		return nil, otherErr
+	case other == nil:
+		return vectors, nil
 	case hasKeyword(lines, other.Kind) || !r.isBracketed():
 		return other, otherErr
-	case r.looksLikeVectors(other):
-		if !r.hasNamedComponents() {
-			vectors.Other = other.Kind
-		}
-		return vectors, nil
 	}
-	other.Other = cmp.Or(other.Other, Vectors)
-	return other, nil
+	return r.chooseLikelier(vectors, other), nil
+}
+
+func mentionsConsensus(lines []line) bool { return hasKeyword(lines, Raft) || hasKeyword(lines, Paxos) }
+
+// mayBeMistypedLogs reports whether the lines that r has read as vectors may have been meant as logs or votes.
+func (r *vectorReader) mayBeMistypedLogs(lines []line) bool {
+	hasZeroCounter := r.isBracketed() && r.hasZero() && !hasKeyword(lines, Raft) // no log entry has term 0
+	if r.hasNamedComponents() || hasZeroCounter {
+		return false
+	}
+	return r.hasServerNames() || mentionsConsensus(lines)
+}
+
+// chooseLikelier returns one of two valid readings of the same lines. If doubt remains, its field Other names the
+// kind of the second, so that the user can be told.
+func (r *vectorReader) chooseLikelier(vectors, other *Problem) *Problem {
+	if !r.looksLikeVectors(other) {
+		other.Other = cmp.Or(other.Other, Vectors)
+		return other
+	}
+
+	if !r.hasNamedComponents() { // [A:1 B:2] would leave no doubt
+		vectors.Other = other.Kind
+	}
+	return vectors
 }
 
 // looksLikeVectors reports whether rows that can also be read as logs or votes are more likely vectors.

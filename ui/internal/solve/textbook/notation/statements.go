@@ -162,7 +162,8 @@ func (p *Problem) checkQuorum(s skipped) error {
 	return nil
 }
 
-// checkNodes refuses a sentence that names a node without a row, or gives a state that the rows lack.
+// checkNodes returns an error if a sentence names a node that has no row, or says something about a node that its
+// row does not, such as "A2 is down". Sentences are skipped, so the answer would silently ignore that.
 func (p *Problem) checkNodes(s skipped) error {
 	if name := p.findUnknownNode(s); name != "" {
 		return s.errorf("'%s' has no line of its own; add one, such as '%[1]s: ?' if its state is not given", name)
@@ -176,20 +177,23 @@ func (p *Problem) checkNodes(s skipped) error {
 	if fault := p.findUnshownFault(s, claim, named); fault != "" {
 		return s.errorf("'%s' gives the state of a node, which a sentence cannot do; %s", fault, faultAdvice[p.Kind])
 	}
-
-	stated := ""
-	switch {
-	case p.Kind == Paxos && named != nil:
-		stated = voteStated().FindString(claim)
-	case p.Kind == Raft && named != nil && p.Raft.Leader() < 0:
-		stated = cmp.Or(leaderStated().FindString(claim), p.findOtherTerm(claim, named))
-	case p.Kind == Raft:
-		stated = p.findOtherTerm(claim, named)
-	}
-	if stated != "" {
-		return s.errorf("'%s' gives the state of a node, which a sentence cannot do; put it in the row, as in %s", text.Short(stated), stateExamples[p.Kind])
+	if state := p.findClaimedState(claim, named); state != "" {
+		return s.errorf("'%s' gives the state of a node, which a sentence cannot do; put it in the row, as in %s", text.Short(state), stateExamples[p.Kind])
 	}
 	return nil
+}
+
+// findClaimedState returns the words with which a claim about the named nodes gives a vote, a leader or a term, or "".
+func (p *Problem) findClaimedState(claim string, named []int) string {
+	switch {
+	case p.Kind == Paxos && named != nil:
+		return voteStated().FindString(claim)
+	case p.Kind == Raft && named != nil && p.Raft.Leader() < 0: // no row is marked as the leader
+		return cmp.Or(leaderStated().FindString(claim), p.findOtherTerm(claim, named))
+	case p.Kind == Raft:
+		return p.findOtherTerm(claim, named)
+	}
+	return ""
 }
 
 // findUnknownNode returns a word such as "A4" in a problem whose rows are A1 to A3, or "".
@@ -221,14 +225,15 @@ func (p *Problem) findNamedNodes(s skipped) (named []int) {
 	return named
 }
 
-// findUnshownFault returns the word for a fault that a claim states and the rows lack, or "".
+// findUnshownFault returns a word of a claim, such as "crashed", whose fault the rows of the named nodes do not
+// show, or "". If the claim names no node, as in "one acceptor is down", any row may show it.
 func (p *Problem) findUnshownFault(s skipped, claim string, named []int) string {
 	const anyNode = -1
 	isAboutSomeNode := named == nil && !s.isQuestion() && faultOfSome().MatchString(claim)
 
 	for _, m := range faultWord().FindAllStringSubmatch(claim, -1) {
 		fault := m[0]
-		isDown := m[1] != ""
+		isDown := m[1] != "" // the group matches the words for a node that is down
 		lacksFault := func(node int) bool { return !p.showsFault(node, fault, isDown) }
 
 		if slices.ContainsFunc(named, lacksFault) {

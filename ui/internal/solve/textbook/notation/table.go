@@ -167,8 +167,8 @@ func (t table) withoutEmptyColumn() table {
 	return t
 }
 
-// looksLikeHeader reports whether the first line names fields or nodes, and holds no data. A line of
-// nothing but indexes is left to the reader of logs.
+// looksLikeHeader reports whether the first line of a table is a header, such as "node | promised | accepted",
+// and not a row of data. A line of only numbers is not one, because the reader of logs handles such indexes.
 func (t table) looksLikeHeader() bool {
 	if t.hasDataInHeader() {
 		return false

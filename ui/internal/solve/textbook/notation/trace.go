@@ -206,8 +206,8 @@ func (e *traceEntry) readValue(s string, isSpaced bool) int {
 	return len(m[0])
 }
 
-// readArguments reads the inside of "(1)", "(1, x)", "(v=x, n=1)" or "((3, 1), x)". An Accept without
-// a ballot has that of the Prepare before it.
+// readArguments sets the entry's ballot and value from the inside of "(1)", "(1, x)", "(v=x, n=1)" or
+// "((3, 1), x)", and reports whether it could. An Accept without a ballot gets that of the last Prepare in before.
 func (e *traceEntry) readArguments(s string, before []traceEntry) bool {
 	tokens, hasNamedValue := e.splitArguments(s)
 	if len(tokens) == 0 {
@@ -248,6 +248,7 @@ func (e *traceEntry) splitArguments(s string) (tokens []string, hasNamedValue bo
 		s = pairedBallot().ReplaceAllString(s, "$1.$2")
 	}
 
+	// "v=x" is taken out of s, and its x is added at the end. Of "n=1", only the 1 remains.
 	named := cut(&s, namedValue())
 	hasNamedValue = named != nil
 	tokens = paxosToken().FindAllString(namedBallot().ReplaceAllString(s, " "), -1)
@@ -257,7 +258,7 @@ func (e *traceEntry) splitArguments(s string) (tokens []string, hasNamedValue bo
 
 	wanted := 1
 	if e.Event == acceptors.Accept {
-		wanted = 2
+		wanted = 2 // a ballot and a value
 	}
 
 	// One token too many may be the second half of the ballot, as in "3, P1, x".

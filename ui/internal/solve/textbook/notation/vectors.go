@@ -96,7 +96,7 @@ func (r *vectorReader) readLine(l line) (rest string, err error) {
 		return rest, err
 	}
 
-	// The label of a line names exactly one vector.
+	// The line has a label, such as "a:", which must name exactly one vector.
 	switch found := r.rows[before:]; {
 	case len(found) == 1 && found[0].name == "":
 		found[0].name = l.name
@@ -116,6 +116,21 @@ func (r *vectorReader) readLine(l line) (rest string, err error) {
 	return rest, nil
 }
 
+// cutVectorName removes a vector's name, such as "a =", "V1" or "(b)", from the end of the text before the vector.
+// A bare letter is a name only before the first vector of a line.
+func cutVectorName(lead string, isFirst bool) (rest, name string) {
+	m := labelBefore().FindStringSubmatch(lead)
+	if m == nil {
+		return lead, ""
+	}
+
+	assigned, bareLetter, numbered, listItem := m[1], m[2], m[3], m[4] // only one of them is not empty
+	if bareLetter != "" && !isFirst {
+		return lead, ""
+	}
+	return strings.TrimSuffix(lead, m[0]), assigned + bareLetter + numbered + listItem
+}
+
 // readBracketed reads the vectors in brackets, each with the name before it, and returns the text that is left.
 func (r *vectorReader) readBracketed(l line) (rest string, err error) {
 	s := mapsTo.Replace(l.text)
@@ -128,13 +143,8 @@ func (r *vectorReader) readBracketed(l line) (rest string, err error) {
 		lead := s[from:g.start]
 		group := s[g.start:g.end]
 		row := vectorRow{line: l, bracket: s[g.start]}
-		row.name = ""
-
-		// One of four forms of a name matches. The second, a bare letter, counts only at the start of the line.
-		if m := labelBefore().FindStringSubmatch(lead); m != nil && (from == 0 || m[2] == "") {
-			row.name = m[1] + m[2] + m[3] + m[4]
-			lead = strings.TrimSuffix(lead, m[0])
-		}
+		isFirst := from == 0
+		lead, row.name = cutVectorName(lead, isFirst)
 
 		ok, err := r.readVector(group, &row)
 		switch {
@@ -145,6 +155,7 @@ func (r *vectorReader) readBracketed(l line) (rest string, err error) {
 			rest += " " + lead
 			from = g.end
 		case len(number().FindAllString(group, 2)) == 2 && !isSentence(group):
+			// With two or more numbers it was meant as a vector. Other brackets are part of the text.
 			return "", l.errorf("'%s' is not a vector; expected a line such as %s", text.Short(group), examples[Vectors])
 		}
 	}
