@@ -25,8 +25,8 @@ type plan struct {
 	peers       *group // may be nil
 	trunkRoutes map[trunkLink]*Route
 
-	berths map[engine.Envelope]track // the track of each moving label in the last frame
-	trunks map[*host]int             // the trunks between rows in the last frame
+	keptTracks map[engine.Envelope]track // the track of each moving label in the last frame
+	trunks     map[*host]int             // the trunks between rows in the last frame
 }
 
 // arrangement is one way to place the cards.
@@ -46,6 +46,9 @@ type arrangement struct {
 	overhead bool        // the lanes to the hub run above its cards, because the gap before them is narrow
 	penalty  float64     // how much worse it looks than the best kind of arrangement
 }
+
+// hasRingCircle reports whether a hash ring is drawn as a circle beside the cards.
+func (c *arrangement) hasRingCircle() bool { return c.circle.W > 0 }
 
 // shape is the kind of an arrangement, which decides how its links are routed.
 type shape uint8
@@ -326,6 +329,12 @@ func (g *group) nameWidth() (width int) {
 	}
 	return width
 }
+
+// tabWidth returns the width of the name on a card without a frame, with one cell on either side.
+func (g *group) tabWidth() int { return g.nameWidth() + 2 }
+
+// textIndent returns how far from its left edge the text of a card without a frame starts.
+func (g *group) textIndent() int { return g.tabWidth() + 1 }
 
 // innerOf returns the area for the rows of a card. Without a frame, the name is a tab at the left.
 func (g *group) innerOf(s slot) Rect {

@@ -12,7 +12,7 @@ const (
 	leaderMark = "♛ "
 )
 
-// fitCards fits the cards into their slots, and takes their cells.
+// fitCards returns, by host, the rows of its card as they fit into its slot. It marks the cards' cells as taken.
 func (f *frame) fitCards(contents []*content) []fitted {
 	fits := make([]fitted, len(f.hosts))
 	f.boxes = f.plan.boxes
@@ -21,26 +21,39 @@ func (f *frame) fitCards(contents []*content) []fitted {
 		cards := make([]*content, len(g.hosts))
 		for i, h := range g.hosts {
 			cards[i] = contents[h.index]
-			if f.Eyes == nil && f.Beside == nil { // their extra labels must not widen the cards for good
-				g.noteLabels(cards[i])
-			}
+			f.room.take(f.boxes[h.index])
 		}
 
-		ft := g.newFitter(f.plan.slots[g.hosts[0].index])
-		groupFits := make([]fitted, len(cards))
-		// In rows, a card with a log or without a frame fits its rows as it is drawn.
-		lacksLog := slices.ContainsFunc(cards, func(c *content) bool { return c.log == nil })
-		if f.plan.shape != rowShape || (lacksLog && f.plan.slots[g.hosts[0].index].framed) {
-			groupFits = ft.fitGroup(cards)
+		for i, fit := range f.fitCardsOfGroup(g, cards) {
+			fits[g.hosts[i].index] = fit
 		}
+	}
+	return fits
+}
 
-		for i, fit := range groupFits {
-			index := g.hosts[i].index
-			if ft.width < minInnerWidth {
-				fit = fitted{hidden: len(cards[i].rows)}
-			}
-			fits[index] = fit
-			f.room.take(f.boxes[index])
+// fitCardsOfGroup fits the cards of one group, which all have the same size.
+func (f *frame) fitCardsOfGroup(g *group, cards []*content) []fitted {
+	// A group remembers its widest label for the whole run. The extra labels of a local view or of a
+	// comparison must not count.
+	if !f.isLocalView() && f.Beside == nil {
+		for _, c := range cards {
+			g.noteLabels(c)
+		}
+	}
+
+	size := f.plan.slots[g.hosts[0].index]
+	ft := g.newFitter(size)
+	fits := make([]fitted, len(cards))
+
+	allHaveLogs := !slices.ContainsFunc(cards, func(c *content) bool { return c.log == nil })
+	areFittedWhenDrawn := f.plan.shape == rowShape && (allHaveLogs || !size.framed)
+	if !areFittedWhenDrawn {
+		fits = ft.fitGroup(cards)
+	}
+
+	if ft.width < minInnerWidth { // too narrow for any row
+		for i := range fits {
+			fits[i] = fitted{hidden: len(cards[i].rows)}
 		}
 	}
 	return fits
@@ -66,7 +79,9 @@ func (f *frame) addCards(contents []*content, fits []fitted, footers []Mark) {
 
 		card := Card{Host: c.host.id, Rect: box, Frame: look.frame, Style: look.edge, Hidden: fits[i].hidden, Cut: fits[i].cut, Footer: footers[i]}
 		isFramed := f.plan.slots[i].framed
-		switch row := (&rowCard{f, &card, c, look, &f.notes[i]}); {
+		row := &rowCard{f, &card, c, look, &f.notes[i]}
+
+		switch {
 		case f.table != nil && f.isTableGroup(c.host.group):
 			row.drawTableRow()
 		case f.plan.shape == rowShape && isFramed:
@@ -75,7 +90,8 @@ func (f *frame) addCards(contents []*content, fits []fitted, footers []Mark) {
 			card.Cut = false
 			row.drawCompact()
 		case isFramed:
-			f.addNote(&card, &f.notes[i], c.down && f.plan.slots[i].titled)
+			saysDownInFooter := c.down && f.plan.slots[i].titled // its top edge has a row instead
+			f.addNote(&card, &f.notes[i], saysDownInFooter)
 			f.addEdges(&card, c, look, &fits[i])
 			f.addLines(&card, c, &fits[i])
 		default:
@@ -84,7 +100,7 @@ func (f *frame) addCards(contents []*content, fits []fitted, footers []Mark) {
 			f.addLines(&card, c, &fits[i])
 		}
 
-		// Only rows can show a log.
+		// Only the layout in rows can show a log. Elsewhere it counts as a hidden field.
 		if c.log != nil && f.plan.shape != rowShape {
 			card.Hidden++
 		}
@@ -109,6 +125,7 @@ func (f *frame) lookOfCard(c *content) cardLook {
 		outline(c.hue)
 	}
 
+	// The host is in a quorum that has just decided something, such as that a value is chosen.
 	note := &f.notes[c.host.index]
 	if note.decided != "" && !c.down {
 		look.edge = Good
@@ -162,7 +179,7 @@ func (f *frame) lookOfState(c *content) cardLook {
 			look.name &^= Filled
 		}
 
-	case c.hue != Plain && c.host.group == f.peers:
+	case c.hue != Plain && c.host.group == f.peers: // such as a candidate or a coordinator
 		look.state.Style = c.hue | Bold
 	}
 	return look
@@ -187,30 +204,33 @@ func (f *frame) nameLine(h *host, style Style) Line {
 	}
 	l = append(l, Span{Text: name, Style: style})
 
-	// The hash ring and the rail show such a list themselves.
+	// A hash ring, or a bracket beside the cards, already shows which nodes are listed.
+	isListDrawn := f.placement != nil || f.plan.rail.W != 0
 	for _, item := range f.status {
-		if f.placement == nil && f.plan.rail.W == 0 && f.isAmong(h, item.Nodes) {
+		if !isListDrawn && f.isAmong(h, item.Nodes) {
 			return append(l, Span{Text: "◆ "})
 		}
 	}
 	return l
 }
 
-// addNote writes a decision or a quorum into the middle of the bottom edge, unless a choice is there. If
-// need be it loses its padding, and then covers the corners. It moves to the left if the edge must also say
-// that the host is down.
+// addNote writes a host's note, such as "write quorum", into the middle of its card's bottom edge, unless that has
+// a footer already. With sharesEdge, it starts at the left if that leaves room to say that the host is down.
 func (f *frame) addNote(card *Card, note *cardNote, sharesEdge bool) {
 	if card.Footer.Line != nil || note.texts == nil {
 		return
 	}
+	y := card.Y + card.H - 1
+	betweenCorners := card.W - 2
 
-	if room := card.W - 2 - Width(downState); sharesEdge && note.format(room).Width() <= room {
-		card.Footer.Text = Text{card.X + 1, card.Y + card.H - 1, note.format(room)}
+	besideDown := betweenCorners - Width(downState)
+	if sharesEdge && note.format(besideDown).Width() <= besideDown {
+		card.Footer.Text = Text{card.X + 1, y, note.format(besideDown)}
 		return
 	}
 
-	line := note.format(card.W - 2).truncate(card.W)
-	card.Footer.Text = Text{card.X + (card.W-line.Width())/2, card.Y + card.H - 1, line}
+	line := note.format(betweenCorners).truncate(card.W) // a long note may cover the corners
+	card.Footer.Text = Text{card.X + (card.W-line.Width())/2, y, line}
 }
 
 // addEdges writes the name, the badge and the state into the top edge. What does not fit there goes into
@@ -261,14 +281,7 @@ func (e *edge) add(card *Card, style Style, texts ...string) bool {
 // shows the key that picks it, or whether it leads or is down.
 func (f *frame) addTab(card *Card, c *content, look cardLook) {
 	card.Frame = NoFrame
-	style := look.tabColour(c) | Filled
-	sharesLine := f.isClientGroup(c.host.group) && f.plan.clients == adjacentClients && len(c.host.group.hosts) > 1 // its tab parts it from its neighbour
-	switch {
-	case style.Role() == Muted && (f.isBystander(c.host) || (f.hasFocus && c.down)):
-		style = Muted
-	case f.hasFocus && look.name&Filled == 0 && look.edge != Danger && !sharesLine:
-		style = c.hue
-	}
+	style := f.tabStyle(c, look)
 
 	sign := Span{Text: " ", Style: style}
 	switch key := f.Picks[c.host.id]; {
@@ -279,7 +292,8 @@ func (f *frame) addTab(card *Card, c *content, look cardLook) {
 	case c.leads:
 		sign.Text = "♛"
 	}
-	width := min(c.host.group.nameWidth()+2, card.W)
+
+	width := min(c.host.group.tabWidth(), card.W)
 	tab := Line{sign, {Text: c.host.name + spaces(width-Width(sign.Text)-Width(c.host.name)), Style: style | Bold}}
 	card.Cut = card.Cut || tab.Width() > card.W
 
@@ -290,7 +304,26 @@ func (f *frame) addTab(card *Card, c *content, look cardLook) {
 	card.Texts = append(card.Texts, text)
 }
 
-// tabColour returns the colour of the name on a card without a frame.
+// tabStyle returns the style of the name on a card without a frame. It is filled unless that would draw attention
+// to a host that does not matter now.
+func (f *frame) tabStyle(c *content, look cardLook) Style {
+	colour := look.tabColour(c)
+	isInactive := f.isBystander(c.host) || (f.hasFocus && c.down)
+	if colour.Role() == Muted && isInactive {
+		return Muted
+	}
+
+	// Where clients share a line, only their filled names separate them.
+	sharesLine := f.isClientGroup(c.host.group) && f.plan.clients == adjacentClients && len(c.host.group.hosts) > 1
+	isEmphasized := look.name&Filled != 0 || look.edge == Danger
+	if f.hasFocus && !isEmphasized && !sharesLine {
+		return c.hue
+	}
+	return colour | Filled
+}
+
+// tabColour returns the colour of the name on a card without a frame. The name takes over the green or red that
+// a frame would have, unless the host is selected. It is grey for an ordinary host without a colour of its own.
 func (look cardLook) tabColour(c *content) Style {
 	switch {
 	case (look.edge == Good || look.edge == Danger) && look.name.Role() != Select:
@@ -303,7 +336,7 @@ func (look cardLook) tabColour(c *content) Style {
 
 // addTabBar continues the tab down its card.
 func (f *frame) addTabBar(card *Card, c *content, look cardLook) {
-	width := min(c.host.group.nameWidth()+2, card.W)
+	width := min(c.host.group.tabWidth(), card.W)
 	for y := 1; y < card.H; y++ {
 		card.Texts = append(card.Texts, Text{card.X, card.Y + y, Line{{Text: spaces(width-1) + "│", Style: look.tabColour(c)}}})
 	}

@@ -9,11 +9,11 @@ import (
 // This file draws the links that a protocol declares. Those of a chain share the first trunk: each leaves
 // its sender at the bottom, and enters the next card in the middle.
 
-// readLinks finds the declared links. A chain that does not run downwards would overlap itself, so its
-// hosts get a trunk each.
+// readLinks sets f.links to the pairs of visible hosts that the protocol declares as connected. It sets f.hasChain
+// if they can be drawn as a chain from each card to the next.
 func (f *frame) readLinks() {
 	declared := f.subject.Links
-	if declared == nil || f.Eyes != nil {
+	if declared == nil || f.isLocalView() {
 		return
 	}
 
@@ -25,8 +25,10 @@ func (f *frame) readLinks() {
 		}
 		f.links = append(f.links, [2]*host{from, to})
 
+		// A chain enters and leaves a card in different lines, and would overlap itself if it ever ran upwards.
 		box := f.boxes[from.index]
-		f.hasChain = f.hasChain && box.H > 1 && box.Y < f.boxes[to.index].Y
+		runsDownwards := box.Y < f.boxes[to.index].Y
+		f.hasChain = f.hasChain && box.H > 1 && runsDownwards
 	}
 }
 
@@ -39,7 +41,7 @@ func (f *frame) areChained(a, b *host) bool {
 func (f *frame) addChainArrows() {
 	for _, link := range f.links {
 		box := f.boxes[link[1].index]
-		y := f.plan.laneRow(box, 0)
+		y := f.plan.laneRow(box, firstTrunk)
 		left := f.firstLaneColumn()
 		if f.hasChain && !f.cuts.has(link[0], link[1]) && f.room.isFree(left, y, box.X-left) {
 			f.addMark(Mark{Text: Text{box.X - 1, y, Line{{Text: "▸", Style: Hue0}}}})

@@ -26,25 +26,24 @@ type chipDraft struct {
 	placed bool
 }
 
-// addChips gives every message a label if there is room, and else a dot. What has just been refused
-// comes before new labels, and what has just arrived or been lost after them. Messages that are out of
-// focus get the room that is left.
+// addChips draws the messages: each as a label if there is room, and else as a dot or as part of a count. What is
+// placed first gets the best room, so the calls are in the order of importance.
 func (f *frame) addChips() {
 	drafts := f.newDrafts()
 
-	// A moving label keeps the track that it had in the last frame: its berth.
-	berths := f.plan.berths
+	// A moving label keeps the track that it had in the last frame, so that it does not jump.
+	keptTracks := f.plan.keptTracks
 	if f.Running {
-		f.plan.berths = map[engine.Envelope]track{}
+		f.plan.keptTracks = map[engine.Envelope]track{}
 	}
 	for _, d := range drafts {
-		f.placeUrgentLabel(d, berths[d.Envelope])
+		f.placeUrgentLabel(d, keptTracks[d.Envelope])
 	}
 
-	f.addArrival(true)
+	f.addArrival(refusedArrival)
 	f.addSlotRanges(drafts)
 	f.placeLabels(drafts, func(d *chipDraft) bool { return !f.isOutOfFocus(&d.message) })
-	f.addArrival(false)
+	f.addArrival(ordinaryArrival)
 	f.addLosses()
 	f.placeLabels(drafts, func(d *chipDraft) bool { return f.isOutOfFocus(&d.message) })
 	f.addDelayNotes(drafts)
@@ -72,11 +71,11 @@ func (f *frame) placeLabels(drafts []*chipDraft, isChosen func(*chipDraft) bool)
 // addSlotRanges gives one label to the resting messages of one kind that a link carries for many slots.
 func (f *frame) addSlotRanges(drafts []*chipDraft) {
 	for i, d := range drafts {
-		if d.placed || d.progress >= 0 || d.tier == stuckTier || f.lookOf(d.Message).slot == 0 {
+		if d.placed || d.isMoving() || d.tier == stuckTier || f.lookOf(d.Message).slot == 0 {
 			continue
 		}
 		group := slices.DeleteFunc(slices.Clone(drafts[i:]), func(other *chipDraft) bool {
-			return other.placed || other.progress >= 0 || other.route != d.route || other.Kind != d.Kind || other.Sent != d.Sent
+			return other.placed || other.isMoving() || other.route != d.route || other.Kind != d.Kind || other.Sent != d.Sent
 		})
 		if len(group) <= maxLinkLabels {
 			continue
@@ -93,13 +92,13 @@ func (f *frame) addSlotRanges(drafts []*chipDraft) {
 // is free.
 func (f *frame) moveOntoLanes(drafts []*chipDraft) {
 	for _, d := range drafts {
-		berth := f.plan.berths[d.Envelope]
-		if !f.Running || berth == nil || d.route.lanes == nil || berth[0].y == d.route.lanes[0].y {
+		keptTrack := f.plan.keptTracks[d.Envelope]
+		if !f.Running || keptTrack == nil || !d.route.hasLane() || keptTrack[0].y == d.route.lanes[0].y {
 			continue
 		}
 		width := f.formsFor(d.look, d.route)[0].width()
-		if t := f.findBerth(d.route, width); len(t) >= len(berth) && t[0].y == d.route.lanes[0].y {
-			f.plan.berths[d.Envelope] = t
+		if t := f.findFlightTrack(d.route, width); len(t) >= len(keptTrack) && t[0].y == d.route.lanes[0].y {
+			f.plan.keptTracks[d.Envelope] = t
 			f.reserve(t, width)
 		}
 	}
@@ -112,57 +111,64 @@ func (f *frame) newDrafts() (drafts []*chipDraft) {
 	return drafts
 }
 
-// placeUrgentLabel labels a message that the user can choose or has delayed, or that had a berth in the last frame.
-func (f *frame) placeUrgentLabel(d *chipDraft, berth track) {
-	isUsers := d.tier <= delayedTier
-	keepsBerth := berth != nil && d.progress >= 0 && !f.areSeparated(d.from, d.to)
-	if !isUsers && !keepsBerth {
-		return
-	}
-
-	d.look = f.currentLook(d)
-	if isUsers {
+// placeUrgentLabel places the labels that come before all others: that of a message which the user can choose or
+// has delayed, and that of a moving message which had a track in the last frame. Otherwise keptTrack is nil.
+func (f *frame) placeUrgentLabel(d *chipDraft, keptTrack track) {
+	concernsUser := d.tier == nextTier || d.tier == numberedTier || d.tier == delayedTier
+	if concernsUser {
+		d.look = f.currentLook(d)
 		f.placeChoiceLabel(d)
 		return
 	}
 
+	if keptTrack == nil || !d.isMoving() || f.areSeparated(d.from, d.to) {
+		return
+	}
+	d.look = f.currentLook(d)
 	line := f.formatLabel(d, f.formsFor(d.look, d.route)[0], "")
-	place := berth.index(d.progress)
-	if f.room.isFree(berth[place].x, berth[place].y, line.Width()) {
-		f.commitLabel(d, line, berth, place)
+	place := keptTrack.index(d.progress)
+	if f.room.isFree(keptTrack[place].x, keptTrack[place].y, line.Width()) {
+		f.commitLabel(d, line, keptTrack, place)
 	}
 }
 
-// deservesLabel reports whether a message should get a label if there is room. Without a lane, a repeat
-// of a label that the picture has, as in a broadcast, gets one only if repeats is set.
+// deservesLabel reports whether a message should get a label if there is room. Labels are placed in two passes.
+// repeats is set in the second, which may repeat a label that the picture has already, as in a broadcast.
 func (f *frame) deservesLabel(d *chipDraft, repeats bool) bool {
-	isFarBackInQueue := d.progress < 0 && d.rank >= maxLinkLabels
+	isFarBackInQueue := !d.isMoving() && d.rank >= maxLinkLabels
 	if d.tier == stuckTier || isFarBackInQueue {
 		return false
 	}
 
-	d.look = f.currentLook(d)
+	d.look = f.currentLook(d) // the checks below read it
 	if f.isClutter(d) {
 		return false
 	}
-	if d.route.lanes != nil { // there, the label takes no room from others
-		return true
+
+	// On a lane, which is a line of the link's own, a label takes no room from others.
+	return d.route.hasLane() || f.deservesSharedRoom(d, repeats)
+}
+
+// deservesSharedRoom reports whether a message's label is worth room that other links and labels need too.
+// repeats allows a label that the picture has already.
+func (f *frame) deservesSharedRoom(d *chipDraft, repeats bool) bool {
+	// Right-angled links to a node that only listens, such as a learner, all run along one line.
+	if d.route.Square && d.to.group.role.Sink {
+		return false
 	}
 
-	switch {
-	case d.route.Square && d.to.group.role.Sink:
+	if repeats {
+		return !f.isCrowded() && (f.plan.isRoomy() || !f.Running)
+	}
+	if f.isCrowded() && !f.isOfKeyMoment(d.Message) {
 		return false
-	case f.isCrowded() && (repeats || !f.isOfKeyMoment(d.Message)):
-		return false
-	case repeats:
-		return f.plan.isRoomy() || !f.Running
 	}
 	return !f.isBroadcastLabelled(d)
 }
 
 // isClutter reports whether the label of a message would only distract, however much room there is.
 func (f *frame) isClutter(d *chipDraft) bool {
-	isBetweenRows := d.route.Port != nil
+	isBetweenRows := d.route.isBetweenRows()
 	if isBetweenRows && (f.hasSameLabel(d) || f.isOnDeadTrunk(d)) {
 		return true
 	}
@@ -170,7 +176,7 @@ func (f *frame) isClutter(d *chipDraft) bool {
 	// In a moving picture, the eye can follow only a few labels.
 	if f.Running {
 		isRoutine := d.look.quiet && !f.isAwaited(d)
-		if isRoutine || d.progress < 0 || f.cuts.has(d.from, d.to) {
+		if isRoutine || !d.isMoving() || f.cuts.has(d.from, d.to) {
 			return true
 		}
 	}
@@ -215,21 +221,23 @@ func (f *frame) isOnDeadTrunk(d *chipDraft) bool {
 // isAwaited reports whether a message between rows is a reply to a host that is counting replies. It is
 // then not routine.
 func (f *frame) isAwaited(d *chipDraft) bool {
-	return d.route.Port != nil && d.look.reply && slices.ContainsFunc(f.contents[d.to.index].rows, func(r row) bool { return r.kind == countRow })
+	return d.route.isBetweenRows() && d.look.reply && slices.ContainsFunc(f.contents[d.to.index].rows, func(r row) bool { return r.kind == countRow })
 }
 
 // isCrowded reports whether the links without lanes have as many labels as they can bear.
 func (f *frame) isCrowded() bool { return f.looseLabels > f.plan.area.W*f.plan.area.H/cellsPerLabel }
 
-// formsFor returns the labels of a message from the fullest that its link carries, or else the shortest.
-// Between rows they name the sender if there is room. They depend on nothing that changes during a flight.
+// formsFor returns the wordings of a message's label, longest first, from the first that fits on its link. If none
+// fits, it returns the shortest. It ignores other labels, so that the wording does not change during a flight.
 func (f *frame) formsFor(look *messageLook, r *Route) []labelForm {
+	const minCurveLimit = 22 // cells, however narrow the picture is
+
 	limit := math.MaxInt
 	forms := look.forms
 	switch {
-	case r.lanes == nil: // a long label on a curve would cover other links
-		limit = max(22, f.plan.area.W/3)
-	case r.Port != nil: // between rows, it needs some room to move
+	case !r.hasLane(): // a long label on a curve would cover other links
+		limit = max(minCurveLimit, f.plan.area.W/3)
+	case r.isBetweenRows(): // the label needs some room to move, and names its sender if that fits
 		limit = f.plan.gutter.W - max(minTravel, f.plan.gutter.W/8)
 		forms = append(f.namedForms(look, r, limit), forms...)
 	}
@@ -263,30 +271,37 @@ func (f *frame) placeLabel(d *chipDraft) {
 	line := f.formatLabel(d, f.formsFor(d.look, d.route)[0], "")
 	if !f.Running {
 		f.placeOnTrack(d, line)
-	} else if berth := f.findBerth(d.route, line.Width()); berth != nil {
-		f.commitLabel(d, line, berth, berth.index(d.progress))
+	} else if keptTrack := f.findFlightTrack(d.route, line.Width()); keptTrack != nil {
+		f.commitLabel(d, line, keptTrack, keptTrack.index(d.progress))
 	}
 }
 
+// placeOnTrack puts a label at the free place that is nearest to its message's position, if there is one.
 func (f *frame) placeOnTrack(d *chipDraft, line Line) {
-	t, i := f.findPlace(d.route, line.Width(), f.fractionOf(&d.message))
-	if t != nil && !(d.tier == olderTier && isBesideLane(d.route, t)) {
-		f.commitLabel(d, line, t, i)
+	t, place := f.findPlace(d.route, line.Width(), f.fractionOf(&d.message))
+	if t == nil {
+		return
 	}
+	if d.tier == olderTier && isBesideLane(d.route, t) { // an old message is not worth a label off its link's line
+		return
+	}
+	f.commitLabel(d, line, t, place)
 }
 
-// placeChoiceLabel labels a message that the user can choose, on its link if possible. One that is selected
-// or delayed, or that has no lane of its own, is labelled in any case.
+// placeChoiceLabel labels a message that the user can choose, on its link if possible.
 func (f *frame) placeChoiceLabel(d *chipDraft) {
-	onSharedTrunk := d.route.Square && d.route.lanes == nil
-	if !onSharedTrunk {
+	// On a line that several links share, a label would not show whose message it is.
+	isOnSharedLine := d.route.Square && !d.route.hasLane()
+	switch {
+	case !isOnSharedLine:
 		f.placeLongestForm(d)
-	} else if d.to.group.role.Sink {
+	case d.to.group.role.Sink: // many senders report to one learner, so the label goes on its sender's card
 		f.placeOnEdge(d)
 	}
 
-	needsLabel := d.tier == nextTier || d.isDelayed || onSharedTrunk
-	if needsLabel && !d.placed {
+	// The last resort is a label nearby that names both ends.
+	isSelected := d.tier == nextTier
+	if !d.placed && (isSelected || d.isDelayed || isOnSharedLine) {
 		f.placeNearLink(d)
 	}
 }
@@ -294,7 +309,7 @@ func (f *frame) placeChoiceLabel(d *chipDraft) {
 // placeLongestForm places the longest label that has room on a message's link. Curves are hard to follow, so
 // there it names its receiver if that fits.
 func (f *frame) placeLongestForm(d *chipDraft) {
-	namesReceiver := d.route.lanes == nil && len(f.hosts) > 2
+	namesReceiver := !d.route.hasLane() && len(f.hosts) > 2
 	forms := f.formsFor(d.look, d.route)
 
 	for i, form := range forms {
@@ -355,7 +370,7 @@ func (f *frame) placeOnEdge(d *chipDraft) {
 // takes moves on from its resting place, and then those that it sends move there.
 func (f *frame) fractionOf(m *message) float64 {
 	switch {
-	case m.progress >= 0:
+	case m.isMoving():
 		return m.progress
 	case m.tier == nextTier && f.arriving > 0:
 		return restingPlace + f.arriving*(1-restingPlace)
@@ -366,17 +381,17 @@ func (f *frame) fractionOf(m *message) float64 {
 }
 
 // commitLabel adds a label at a place of a track, which may stand for other messages too. While time
-// runs, the track is its berth from now on.
+// runs, the label keeps that track from now on.
 func (f *frame) commitLabel(d *chipDraft, line Line, t track, index int, others ...*chipDraft) {
 	at, width := t[index], line.Width()
 	chip := Chip{Text: Text{at.x, at.y, line}, Labelled: true, Track: t.centres(width), Progress: float64(index) / float64(max(1, len(t)-1))}
-	if f.Running && d.progress >= 0 {
-		chip.Progress, f.plan.berths[d.Envelope] = d.progress, t
+	if f.Running && d.isMoving() {
+		chip.Progress, f.plan.keptTracks[d.Envelope] = d.progress, t
 		f.reserve(t, width)
 	} else {
 		f.reserve(track{at}, width)
 	}
-	if d.route.lanes == nil {
+	if !d.route.hasLane() {
 		f.looseLabels++
 	}
 	f.commitChip(chip, append([]*chipDraft{d}, others...)...)
@@ -404,7 +419,7 @@ func (f *frame) commitChip(chip Chip, drafts ...*chipDraft) {
 // lightTrail colours the link of a message that is next, moving or new. A routine one without a label leaves no trail.
 func (f *frame) lightTrail(d *chipDraft, isLabelled bool) {
 	way := f.passablePart(d.route)
-	isMoving := d.progress >= 0
+	isMoving := d.isMoving()
 
 	switch {
 	case d.tier == nextTier:
@@ -421,37 +436,41 @@ func (f *frame) lightTrail(d *chipDraft, isLabelled bool) {
 // passablePart returns the part of a link that messages travel: all of it, or up to where it is cut.
 func (f *frame) passablePart(r *Route) Path {
 	path := r.Path
-	if f.cuts.has(r.from, r.to) && r.Port == nil {
+	if f.cuts.has(r.from, r.to) && !r.isBetweenRows() {
 		return path[:path.index(f.border.reach(path))+1]
 	}
 	return path
 }
 
-// addDots shows the messages that have no label. A moving one is alone, and those that rest on one link
-// form a row. If there is no room, they join another chip.
+// addDots shows the messages that have no label as dots. Those without room even for that are attached to a label
+// or a dot that is already drawn.
 func (f *frame) addDots(drafts []*chipDraft) {
-	var groups [][]*chipDraft
-	resting := map[*Route]int{}
-	for _, d := range drafts {
-		i, known := resting[d.route]
-		if known && d.progress < 0 {
-			groups[i] = append(groups[i], d)
-			continue
-		}
-		if d.progress < 0 {
-			resting[d.route] = len(groups)
-		}
-		groups = append(groups, []*chipDraft{d})
-	}
-
-	for _, group := range groups {
-		if f.placeDots(group) || len(f.pic.Chips) == 0 {
+	for _, group := range groupDots(drafts) {
+		isPlaced := f.placeDots(group)
+		if isPlaced || len(f.pic.Chips) == 0 {
 			continue
 		}
 		for _, d := range group {
 			f.joinChip(d)
 		}
 	}
+}
+
+// groupDots puts the messages that rest on one link into one group, and each moving message into its own.
+func groupDots(drafts []*chipDraft) (groups [][]*chipDraft) {
+	groupOfLink := map[*Route]int{}
+	for _, d := range drafts {
+		switch i, hasGroup := groupOfLink[d.route]; {
+		case d.isMoving():
+			groups = append(groups, []*chipDraft{d})
+		case hasGroup:
+			groups[i] = append(groups[i], d)
+		default:
+			groupOfLink[d.route] = len(groups)
+			groups = append(groups, []*chipDraft{d})
+		}
+	}
+	return groups
 }
 
 // addDotKey explains the symbols of the messages that have no label, if the view asks for that.
@@ -478,17 +497,17 @@ func (f *frame) placeDots(group []*chipDraft) bool {
 	d := group[0]
 	d.look = f.currentLook(d)
 	line, way, fraction := f.formatDots(group), f.passablePart(d.route), f.fractionOf(&d.message)
-	isCut := f.cuts.has(d.from, d.to) && d.route.Port == nil
-	if d.route.Port != nil {
+	isCut := f.cuts.has(d.from, d.to) && !d.route.isBetweenRows()
+	if d.route.isBetweenRows() {
 		way = f.lanePath(d.route)
 	}
 	switch {
-	case isCut && d.progress >= 0:
+	case isCut && d.isMoving():
 		fraction = min(1, 2*d.progress)
-	case isCut, d.progress < 0 && !f.World.HostUp(d.to.id):
+	case isCut, !d.isMoving() && !f.World.HostUp(d.to.id):
 		fraction = 1
 	}
-	if d.progress < 0 && d.route.lanes != nil && !isCut {
+	if !d.isMoving() && d.route.hasLane() && !isCut {
 		if t, i := f.findPlace(d.route, line.Width(), fraction); t != nil && f.room.isFree(t[i].x, t[i].y, line.Width()) {
 			f.reserve(t[i:i+1], line.Width())
 			f.commitChip(Chip{Text: Text{t[i].x, t[i].y, line}, Track: t[i : i+1].centres(line.Width())}, group...)
@@ -497,10 +516,10 @@ func (f *frame) placeDots(group []*chipDraft) bool {
 	}
 	for _, line := range []Line{line, line[:1]} {
 		at, found := f.room.findOnPath(way, way.index(fraction), line.Width())
-		if d.route.Port != nil && at.x < f.firstLaneColumn() {
+		if d.route.isBetweenRows() && at.x < f.firstLaneColumn() {
 			found = false
 		}
-		if !found && line.Width() == 1 && (d.route.Port == nil || len(f.pic.Chips) == 0) {
+		if !found && line.Width() == 1 && (!d.route.isBetweenRows() || len(f.pic.Chips) == 0) {
 			x, y := way[way.index(fraction)].Cell()
 			at, found = f.room.findNear(x, y, 1, nil)
 		}
@@ -520,7 +539,7 @@ func (f *frame) placeStopped(m *engine.Message, line Line, fraction float64) boo
 	if t == nil || !f.addMark(Mark{Text: Text{t[i].x, t[i].y, line}, Target: Target{Host: route.From, Peer: route.To}, Angle: route.heading()}) {
 		return false
 	}
-	if route.lanes == nil {
+	if !route.hasLane() {
 		f.looseLabels++
 	}
 	return true

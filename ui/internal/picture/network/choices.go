@@ -16,7 +16,7 @@ const nextMark = "▶▶"
 // edge of each host's card; the others are placed nearby.
 func (f *frame) addChoices() []Mark {
 	footers := make([]Mark, len(f.hosts))
-	choices := f.Press
+	choices := f.Press // those with number keys, from 1
 	if !slices.Contains(choices, f.Next) {
 		choices = append(slices.Clip(choices), f.Next)
 	}
@@ -88,7 +88,9 @@ func (n *Network) choiceLabels(c engine.Choice) []string {
 	return []string{verb}
 }
 
-// placeChoice puts the longest line that fits on the card or link that a choice acts on.
+// placeChoice writes the label of a choice on the card, link or partition that it acts on, and previews a selected
+// partition. lines are the label's wordings, longest first. One that fits into a card's bottom edge is not drawn
+// here, but stored in footers under the host's index.
 func (f *frame) placeChoice(c engine.Choice, lines []Line, footers []Mark) {
 	from := f.byID[c.From]
 	to := f.byID[c.To]
@@ -106,12 +108,12 @@ func (f *frame) placeChoice(c engine.Choice, lines []Line, footers []Mark) {
 			x, y = b.walls[0].X, b.walls[0].Y
 		}
 
-	case from != nil && to != nil && from != to:
+	case from != nil && to != nil && from != to: // it acts on a link
 		route := f.route(from, to)
 		x, y = route.Path[route.Path.index(0.5)].Cell()
 		f.lightLink(route, route.Path, Select, Selected)
 
-	case from != nil:
+	case from != nil: // it acts on one host
 		box := f.boxes[from.index]
 		y = box.Y + box.H - 1
 		if line, fits := f.fitFooter(from, lines); fits && footers[from.index].Line == nil {
@@ -143,7 +145,7 @@ func (f *frame) fitFooter(h *host, lines []Line) (Line, bool) {
 	case f.plan.slots[h.index].framed:
 		room -= 2 // the corners
 	case f.plan.shape == rowShape:
-		room -= h.group.nameWidth() + 3 // it shares the line with the name
+		room -= h.group.textIndent() // it shares the line with the name
 	default:
 		return nil, false
 	}
@@ -172,7 +174,7 @@ func (n *Network) sidesOfChoice(c engine.Choice) []byte {
 
 // addTally adds the count of replies outside the cards, since no node knows it.
 func (f *frame) addTally() {
-	if len(f.Tally) == 0 || f.Eyes != nil || f.hidesOutcome() {
+	if len(f.Tally) == 0 || f.isLocalView() || f.hidesOutcome() {
 		return
 	}
 	var forms []Line

@@ -56,6 +56,9 @@ type row struct {
 	empty  bool   // it has no value, or counts nothing
 }
 
+// isMain reports whether the row is among the last that a small card leaves out.
+func (r *row) isMain() bool { return r.rank <= 0 }
+
 // optionalRank is the rank of a row that is shown only if there is room to spare.
 const optionalRank = subject.OptionalRank
 
@@ -80,8 +83,8 @@ type reader struct {
 	compared   []string // the values to highlight on the card that is being read
 }
 
-// readContents returns the content of each host's card. If they are for a frame, they have its notation
-// and highlight what its notes compare.
+// readContents returns the content of each host's card. f is the frame that will show them, or nil if they are
+// only measured.
 func (n *Network) readContents(v *View, f *frame) []*content {
 	r := &reader{Network: n, View: v}
 
@@ -93,7 +96,7 @@ func (n *Network) readContents(v *View, f *frame) []*content {
 
 	if f != nil {
 		r.notation = n.notationFor(f.plan)
-		r.showsMatch = n.words.System == "" || f.plan.isRoomy() // it is a detail of Raft, not of a system's service
+		r.showsMatch = !n.isRealSystem() || f.plan.isRoomy() // a real system shows Raft's match indexes only if there is room
 	}
 
 	contents := make([]*content, len(n.hosts))
@@ -103,6 +106,7 @@ func (n *Network) readContents(v *View, f *frame) []*content {
 		}
 		c := r.buildContent(v.World, h, cards[i])
 
+		// Rows are highlighted if they differ from the other run of a comparison, or else from the previous state.
 		other := cmp.Or(v.Beside, v.Before)
 		isComparable := other != nil && !c.unknown && other.Node(h.nodes[0]) != nil
 		if isComparable && r.mayDiffer(h) {
@@ -133,7 +137,7 @@ type nodeCard struct {
 
 // readNodes returns the cards of the nodes on a host, or nothing if the local view hides them.
 func (r *reader) readNodes(w *engine.World, h *host) (cards []nodeCard) {
-	if r.Eyes != nil && r.byID[r.Eyes.Node] != h {
+	if r.isLocalView() && r.byID[r.Eyes.Node] != h {
 		return nil
 	}
 	for _, id := range h.nodes {
@@ -148,10 +152,10 @@ func (r *reader) readNodes(w *engine.World, h *host) (cards []nodeCard) {
 	return cards
 }
 
-// buildContent merges the cards of the nodes on a host.
+// buildContent merges the cards of the nodes on a host into one. cards is nil for a host outside the local view.
 func (r *reader) buildContent(w *engine.World, h *host, cards []nodeCard) *content {
 	if cards == nil {
-		return r.buildHearsay(h)
+		return r.buildUnseenCard(h)
 	}
 
 	c := &content{host: h, down: !w.HostUp(h.id)}
@@ -165,6 +169,8 @@ func (r *reader) buildContent(w *engine.World, h *host, cards []nodeCard) *conte
 		for i := range card.Rows[:min(len(card.Rows), maxRows)] {
 			r.addRow(c, w, &card, &card.Rows[i])
 		}
+
+		// On a shared card, the rows of a quorum member such as an acceptor matter more than a proposer's.
 		if len(cards) > 1 && !r.sys.Role(card.id).Hub {
 			demote(c.rows[first:])
 		}
@@ -174,9 +180,8 @@ func (r *reader) buildContent(w *engine.World, h *host, cards []nodeCard) *conte
 		r.addRow(c, w, &cards[0], &engine.Row{Label: "clock", Text: itoa(int(w.Clock(h.id))), Rank: 1})
 	}
 
-	if len(cards) > 1 { // rows that come and go follow those that stay, so that no row jumps
-		order := [...]int{countRow: 1, vectorRow: 0}
-		slices.SortStableFunc(c.rows, func(a, b row) int { return cmp.Or(order[a.kind]-order[b.kind], a.priority-b.priority) })
+	if len(cards) > 1 {
+		slices.SortStableFunc(c.rows, compareSharedRows)
 	}
 
 	if c.log != nil { // the log has lines of its own
@@ -188,7 +193,20 @@ func (r *reader) buildContent(w *engine.World, h *host, cards []nodeCard) *conte
 	return c
 }
 
-// mergeHead adds all of a node's card but its rows to its host's. The first state and badge win.
+// compareSharedRows orders the rows of several nodes on one card. Counts of replies come and go, so they are last,
+// where they move no other row.
+func compareSharedRows(a, b row) int {
+	switch {
+	case a.kind == countRow && b.kind != countRow:
+		return 1
+	case a.kind != countRow && b.kind == countRow:
+		return -1
+	}
+	return a.priority - b.priority
+}
+
+// mergeHead merges the state, the badge, the colour and the size hints of a node's card into its host's card c. If
+// the host has several nodes, the first state and the first badge win.
 func (r *reader) mergeHead(c *content, w *engine.World, card *nodeCard) {
 	c.state = cmp.Or(c.state, r.stateWord(card.State))
 	c.badge = cmp.Or(c.badge, r.displayText(card.Badge))
@@ -230,9 +248,9 @@ func (r *reader) stateWord(state string) string {
 	return r.displayText(state)
 }
 
-// buildHearsay returns the card of a host outside the local view: the last messages that the viewing
+// buildUnseenCard returns the card of a host outside the local view: the last messages that the viewing
 // node exchanged with it.
-func (r *reader) buildHearsay(h *host) *content {
+func (r *reader) buildUnseenCard(h *host) *content {
 	c := &content{host: h, unknown: true, state: "?"}
 	if r.Eyes.Sight == nil {
 		return c
@@ -259,32 +277,39 @@ func (r *reader) buildHearsay(h *host) *content {
 	return c
 }
 
-// markChanges highlights the rows that differ from those of the same card in another state.
+// markChanges highlights the rows that differ from those of the same card in another state: the previous one, or
+// that of the other run in a comparison.
 func (r *reader) markChanges(c, other *content) {
+	isComparison := r.Beside != nil
 	if c.log != nil {
 		c.log.markChanges(other.log)
-		c.log.differs = r.Beside != nil && other.log != nil && c.log.describe("") != other.log.describe("")
+		c.log.differs = isComparison && other.log != nil && c.log.describe("") != other.log.describe("")
 	}
 
 	for i := range c.rows {
 		now := &c.rows[i]
-		if slices.ContainsFunc(other.rows, func(old row) bool {
+		isSame := func(old row) bool {
 			return old.key == now.key && old.label.Text == now.label.Text && old.spoken == now.spoken
-		}) {
+		}
+		if slices.ContainsFunc(other.rows, isSame) {
 			continue
 		}
 
-		// A comparison marks the label. A step brightens those parts of the value that have no colour.
-		if r.Beside != nil {
+		if isComparison {
 			now.label = Span{Text: strings.TrimSpace("≠ " + now.label.Text), Style: Select | Bold}
-			continue
+		} else {
+			now.brightenValue()
 		}
-		for f, value := range now.values {
-			now.values[f] = slices.Clone(value)
-			for j, s := range value {
-				if s.Style == Plain && s.Text != " " {
-					now.values[f][j].Style = Fresh | Bold
-				}
+	}
+}
+
+// brightenValue marks the parts of a row's value that have no colour of their own as new.
+func (r *row) brightenValue() {
+	for f, value := range r.values {
+		r.values[f] = slices.Clone(value) // the forms may share their spans
+		for i, span := range value {
+			if span.Style == Plain && span.Text != " " {
+				r.values[f][i].Style = Fresh | Bold
 			}
 		}
 	}

@@ -11,21 +11,23 @@ import (
 // overdueSteps is the age from which a message that a script leaves in flight loses its label.
 const overdueSteps = 8
 
-// countsMessages reports whether words replace the dots.
+// countsMessages reports whether messages without a label are counted in words, such as "2 in flight", instead of
+// being drawn as dots.
 func (f *frame) countsMessages() bool { return f.plan.shape == rowShape && !f.Running }
 
 // isOverdue reports whether a message between rows has rested for so long that its label would distract
 // from the last step.
 func (f *frame) isOverdue(d *chipDraft) bool {
-	return f.Time == nil && d.route.Port != nil && d.tier == olderTier && f.World.Steps()-int(d.Sent) >= overdueSteps
+	return f.Time == nil && d.route.isBetweenRows() && d.tier == olderTier && f.World.Steps()-int(d.Sent) >= overdueSteps
 }
 
-// addCounts writes the number of such messages on each link. Those whose lane is full are counted once for
-// the whole picture.
+// addCounts writes on each link how many of its messages have no label. The messages of links without room for
+// that go into one count for the whole picture.
 func (f *frame) addCounts(drafts []*chipDraft) {
 	for _, d := range drafts {
-		if !d.placed && d.route.Port != nil {
-			f.placeCount(slices.DeleteFunc(slices.Clone(drafts), func(other *chipDraft) bool { return !f.shareLane(d, other) }))
+		if !d.placed && d.route.isBetweenRows() {
+			onSameLane := slices.DeleteFunc(slices.Clone(drafts), func(other *chipDraft) bool { return !f.shareLane(d, other) })
+			f.placeCount(onSameLane)
 		}
 	}
 
@@ -48,7 +50,12 @@ func (f *frame) addUndrawnCount() {
 	for _, text := range []string{others + " in flight", others, itoa(count) + " more"} {
 		forms = append(forms, Line{{Text: text, Style: Muted}})
 	}
-	if f.addGutterNote(forms[:2], true) || f.addGutterNote(forms, false) {
+
+	longForms := forms[:2]
+	if isPlaced := f.addGutterNote(longForms, avoidAllLinks); isPlaced {
+		return
+	}
+	if isPlaced := f.addGutterNote(forms, avoidMainLanes); isPlaced {
 		return
 	}
 
@@ -63,45 +70,52 @@ func (f *frame) shareLane(a, b *chipDraft) bool {
 	return a.route == b.route || (a.from == b.from && f.areSeparated(a.from, a.to) && f.areSeparated(b.from, b.to))
 }
 
-// placeCount counts the messages of one link, if there is room. Beside a label it says how many more there are.
+// placeCount writes the number of a group of messages on their link, in the longest wording that has room.
 func (f *frame) placeCount(group []*chipDraft) {
 	d := group[0]
 	d.look = f.currentLook(d)
-
-	count := itoa(len(group))
-	texts := []string{prose.Count(len(group), "message", "messages") + " in flight", count + " in flight"}
-	isLabelled := slices.ContainsFunc(f.pic.Chips, func(c Chip) bool { return c.Route == d.route })
-	switch {
-	case f.leavesMajority(d.from, d.to): // it would suggest that the sender is cut off
+	if f.leavesMajority(d.from, d.to) { // "cut off" in front of the sender would blame the wrong side
 		return
-	case f.areSeparated(d.from, d.to): // its lane does not lead to its receiver
-		texts = []string{prose.Count(len(group), "message", "messages") + " cut off", count + " cut off"}
-	case isLabelled:
-		texts = []string{count + " more in flight"}
-	case len(group) == 1:
-		texts = []string{f.formsFor(d.look, d.route)[0].String(), d.look.name, count + " in flight"}
 	}
 
 	tip := Span{Text: arrowFor(d.route.heading(), f.ASCII), Style: Muted | Arrow}
-	for _, text := range texts {
+	for _, text := range f.describeCount(d, len(group)) {
 		line := pointAlong(d.route, Line{{Text: " " + text + " ", Style: Muted}}, tip)
 		t, i := f.findPlace(d.route, line.Width(), f.fractionOf(&d.message))
 		if t == nil || !f.room.isFree(t[i].x, t[i].y, line.Width()) || isBesideLane(d.route, t) {
 			continue
 		}
 
-		f.reserve(t[i:i+1], line.Width())
-		f.commitChip(Chip{Text: Text{t[i].x, t[i].y, line}, Track: t[i : i+1].centres(line.Width())}, group...)
+		fixed := t[i : i+1] // a count does not move, so its track is one cell
+		f.reserve(fixed, line.Width())
+		f.commitChip(Chip{Text: Text{t[i].x, t[i].y, line}, Track: fixed.centres(line.Width())}, group...)
 		return
 	}
 }
 
-// isBesideLane reports whether a track between rows is on a spare row, where no line is drawn.
-func isBesideLane(r *Route, t track) bool {
-	return r.Port != nil && r.lanes != nil && t[0].y != r.lanes[0].y
+// describeCount returns the wordings for n messages on the link of the message d, longest first.
+func (f *frame) describeCount(d *chipDraft, n int) []string {
+	messages := prose.Count(n, "message", "messages")
+	linkHasLabel := slices.ContainsFunc(f.pic.Chips, func(c Chip) bool { return c.Route == d.route })
+
+	switch {
+	case f.areSeparated(d.from, d.to):
+		return []string{messages + " cut off", itoa(n) + " cut off"}
+	case linkHasLabel:
+		return []string{itoa(n) + " more in flight"}
+	case n == 1: // its name says more than a count
+		return []string{f.formsFor(d.look, d.route)[0].String(), d.look.name, "1 in flight"}
+	}
+	return []string{messages + " in flight", itoa(n) + " in flight"}
 }
 
-// joinChip makes a chip stand for a message too: one on its link, if there is one.
+// isBesideLane reports whether a track between rows is on a spare row, where no line is drawn.
+func isBesideLane(r *Route, t track) bool {
+	return r.isBetweenRows() && r.hasLane() && t[0].y != r.lanes[0].y
+}
+
+// joinChip attaches a message that has no room of its own to a label or a dot in the picture: one on its link if
+// possible, and else the first.
 func (f *frame) joinChip(d *chipDraft) {
 	i := slices.IndexFunc(f.pic.Chips, func(c Chip) bool { return c.Route == d.route })
 	chip := &f.pic.Chips[max(0, i)]

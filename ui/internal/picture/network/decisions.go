@@ -37,8 +37,8 @@ func (note *cardNote) format(width int) Line {
 	return Line{{Text: text, Style: note.style}}
 }
 
-// readNotes returns the note of each host: what happened to it last. Of one step, a notable decision comes
-// first, then the quorum that the step formed, and then a routine decision.
+// readNotes returns, by host, the note on its card: its latest decision, or the quorum that it is in. It also sets
+// f.overlap to the quorums that the picture shows.
 func (f *frame) readNotes() []cardNote {
 	notes := make([]cardNote, len(f.hosts))
 	if f.At == nil {
@@ -49,54 +49,75 @@ func (f *frame) readNotes() []cardNote {
 		f.overlap = f.tracker.Quorums(f.At)
 	}
 
-	// The overlap of quorums is the subject of the store and of Paxos. Elsewhere, old quorums would seem to be
-	// about the current request.
-	isAboutOverlap := f.extras.hasTable || (!f.hasLogs() && f.words.System == "")
-	if isAboutOverlap || f.isQuorumNews() {
+	// The store and plain Paxos teach the overlap of quorums, so they keep old ones on show. Elsewhere, an old
+	// quorum would seem to be about the current request.
+	isAboutOverlap := f.extras.hasTable || (!f.hasLogs() && !f.isRealSystem())
+	if isAboutOverlap || f.emphasizesQuorums() {
 		f.noteQuorums(notes)
 	}
 
-	// The steps come newest first, so a host keeps the first note that it is offered.
-	isFinal := make([]bool, len(f.hosts))
-	offer := func(id engine.NodeID, note cardNote) {
-		h := f.byID[id]
-		isVisible := f.Eyes == nil || f.byID[f.Eyes.Node] == h
-		if isFinal[h.index] || !isVisible {
-			return
-		}
-		if faded, isShown := f.fadeOldNote(note); isShown {
-			notes[h.index] = faded
-			isFinal[h.index] = true
-		}
-	}
-
-	keepsRoutine := !f.Running && f.At.Choice.Verb != engine.DropMsg // they would outshine the lost message
-	for _, s := range f.recent {
-		decisions := explain.Decisions(s.Step)
-		for _, d := range decisions {
-			if d.Notable && f.World.Up(d.Node) {
-				offer(d.Node, f.newNotableNote(d, s))
-			}
-		}
-
-		for _, id := range f.newMembers(s.Step) {
-			note := notes[f.byID[id].index]
-			isOutshone := f.lastChoice().Verb == engine.CrashHost || (f.hasFocus && !s.fresh)
-			if slices.Contains(f.overlap.Both(), id) && !isOutshone {
-				note.style = Select | Filled | Bold
-				note.frame = Select
-				note.compared = strings.Fields(f.displayText(f.overlap.Read.Value))
-			}
-			offer(id, note)
-		}
-
-		for _, d := range decisions {
-			if (s.fresh || keepsRoutine) && f.World.Up(d.Node) {
-				offer(d.Node, newDecisionNote(d, s.Step))
-			}
-		}
+	picker := notePicker{frame: f, picked: notes, isFinal: make([]bool, len(f.hosts))}
+	for _, s := range f.recent { // newest first
+		picker.offerStep(s)
 	}
 	return notes
+}
+
+// notePicker gives each host the first note that is offered for it and can be shown.
+type notePicker struct {
+	*frame
+	picked  []cardNote // by host; its quorum until it takes an offer
+	isFinal []bool     // by host: it has taken an offer
+}
+
+// offerStep offers the notes about one step, the most important first: its notable decisions, the quorum that it
+// has completed, and its routine decisions.
+func (p *notePicker) offerStep(s recentStep) {
+	decisions := explain.Decisions(s.Step)
+	for _, d := range decisions {
+		if d.Notable && p.World.Up(d.Node) {
+			p.offer(d.Node, p.newNotableNote(d, s))
+		}
+	}
+
+	for _, id := range p.newMembers(s.Step) {
+		p.offer(id, p.newMemberNote(id, s))
+	}
+
+	// Earlier routine decisions would distract from a moving picture, or from a message that was just lost.
+	showsRoutine := s.fresh || (!p.Running && p.At.Choice.Verb != engine.DropMsg)
+	for _, d := range decisions {
+		if showsRoutine && p.World.Up(d.Node) {
+			p.offer(d.Node, newDecisionNote(d, s.Step))
+		}
+	}
+}
+
+// newMemberNote returns the note of a member of the quorum that step s has completed. A node that is in both the
+// write and the read quorum is highlighted, with the value that was read, until something newer needs attention.
+func (p *notePicker) newMemberNote(id engine.NodeID, s recentStep) cardNote {
+	note := p.picked[p.byID[id].index]
+	hasNewerEvent := p.lastChoice().Verb == engine.CrashHost || (p.hasFocus && !s.fresh)
+	if slices.Contains(p.overlap.Both(), id) && !hasNewerEvent {
+		note.style = Select | Filled | Bold
+		note.frame = Select
+		note.compared = strings.Fields(p.displayText(p.overlap.Read.Value))
+	}
+	return note
+}
+
+// offer gives a note to a node's host, unless that has taken one already or is outside the local view.
+func (p *notePicker) offer(id engine.NodeID, note cardNote) {
+	h := p.byID[id]
+	isVisible := !p.isLocalView() || p.byID[p.Eyes.Node] == h
+	if p.isFinal[h.index] || !isVisible {
+		return
+	}
+
+	if faded, isShown := p.fadeOldNote(note); isShown {
+		p.picked[h.index] = faded
+		p.isFinal[h.index] = true
+	}
 }
 
 // fadeOldNote mutes or hides the note of an earlier step, since only the last step stands out at rest.
@@ -131,21 +152,24 @@ func newDecisionNote(d explain.Decision, step *engine.Step) cardNote {
 	return note
 }
 
-// newNotableNote is newDecisionNote for a notable decision. Only the newest refusal is filled, and only until
-// a crash. In rows, where many cards decide at once, the frames keep their colours.
+// newNotableNote returns the note for a notable decision of step s. A refusal loses its emphasis once another
+// refusal or a crash has followed, so that only one alarm stands out.
 func (f *frame) newNotableNote(d explain.Decision, s recentStep) cardNote {
 	note := newDecisionNote(d, s.Step)
 	if !d.Refusal {
 		return note
 	}
 
-	newest := slices.IndexFunc(f.recent, func(r recentStep) bool { return r.Choice.Verb == engine.CrashHost || explain.Refused(r.Step) })
-	isOld := newest >= 0 && f.recent[newest].Step != s.Step
-	if isOld {
+	isAlarm := func(r recentStep) bool { return r.Choice.Verb == engine.CrashHost || explain.Refused(r.Step) }
+	newestAlarm := slices.IndexFunc(f.recent, isAlarm)
+	isSuperseded := newestAlarm >= 0 && f.recent[newestAlarm].Step != s.Step
+	if isSuperseded {
 		note.style = Danger
 		note.compared = nil
 	}
-	if isOld || f.plan.shape == rowShape {
+
+	// In rows, many cards decide at once, so a refusal never colours the frame.
+	if isSuperseded || f.plan.shape == rowShape {
 		note.frame = Plain
 	}
 	return note
@@ -169,7 +193,7 @@ func (f *frame) noteQuorums(notes []cardNote) {
 			continue
 		}
 		note := cardNote{texts: f.nameQuorum(q), key: q.Key, style: f.tintHue(q.Tint)}
-		if f.areQuorumsApart() && f.isQuorumNews() {
+		if f.areQuorumsApart() && f.emphasizesQuorums() {
 			note.style |= Filled | Bold
 		}
 		for _, id := range q.Nodes {
@@ -182,16 +206,17 @@ func (f *frame) noteQuorums(notes []cardNote) {
 	}
 }
 
-// nameQuorum returns the marks of a quorum, longest first. That of a client's request names the request.
+// nameQuorum returns the wordings of a quorum's badge, longest first, such as "write quorum" and "write". For a
+// client's request to a store, longer ones come first: "write quorum: soup" and "c1's write quorum".
 func (f *frame) nameQuorum(q *engine.Quorum) []string {
 	name := f.displayText(q.Name)
-	texts := []string{name + " quorum", name}
-	if isOfRequest := q.Key != "" && q.Tint.By != "" && q.Tint.Round == 0; !isOfRequest {
-		return texts
+	client := q.Tint.By
+	hasBallot := q.Tint.Round != 0
+	if q.Key == "" || client == "" || hasBallot {
+		return []string{name + " quorum", name}
 	}
 
-	owned := f.displayText(string(q.Tint.By)) + "'s " + name
-	texts = []string{owned + " quorum", texts[0], name}
+	texts := []string{f.displayText(string(client)) + "'s " + name + " quorum", name + " quorum", name}
 	if !q.Reads && q.Value != "" {
 		texts = slices.Insert(texts, 0, name+" quorum: "+sanitize(q.Value))
 	}
@@ -203,20 +228,20 @@ func (f *frame) areQuorumsApart() bool {
 	return f.overlap.Write != nil && f.overlap.Read != nil && len(f.overlap.Both()) == 0
 }
 
-// isQuorumNews reports whether the quorums should stand out. In a picture with a focus, that lasts
-// for the step that completes one.
-func (f *frame) isQuorumNews() bool { return !f.hasFocus || f.newMembers(f.recent[0].Step) != nil }
+// emphasizesQuorums reports whether the quorums should stand out. They always do, except in a picture that highlights
+// only its last step. There, that step must have completed one.
+func (f *frame) emphasizesQuorums() bool { return !f.hasFocus || f.newMembers(f.recent[0].Step) != nil }
 
-// addSeparation says so if the quorums do not overlap. That is only a risk, since a replica outside the
+// addNoOverlapWarning adds a footnote if the quorums do not overlap. That is only a risk, since a replica outside the
 // write quorum may have the value too, so it is red only beside a violation or in a small picture.
-func (f *frame) addSeparation() {
+func (f *frame) addNoOverlapWarning() {
 	if !f.areQuorumsApart() {
 		return
 	}
 
 	style := Danger | Filled | Bold
 	switch {
-	case !f.isQuorumNews():
+	case !f.emphasizesQuorums():
 		style = Muted
 	case f.hasFocus && !f.hasViolation():
 		style = Select

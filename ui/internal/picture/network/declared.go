@@ -35,19 +35,22 @@ func (n *Network) useNamesOf(w *engine.World) {
 	}
 }
 
-// declaredCard returns a node's card, with the end of its log.
+// declaredCard returns the card that the protocol declares for a node, or a default one, and the end of its first
+// log. If the protocol's code panics, the card shows the error instead.
 func (n *Network) declaredCard(w *engine.World, id engine.NodeID) (card engine.Card, log *logTail) {
 	defer func() {
 		if why := recover(); why != nil {
 			card, log = engine.Card{Rows: []engine.Row{{Text: engine.Panicked(why)}}}, nil
 		}
 	}()
+
 	n.useNamesOf(w)
 	card, declared := w.Card(id)
 	if !declared {
 		card = defaultCard(w.Node(id), n.sys.Role(id))
 	}
 	card.Rows = n.visibleRows(card.Rows)
+
 	for _, row := range card.Rows {
 		if l, ok := row.Value.(engine.Log); ok && log == nil {
 			if n.hidden.has(matchName) {
@@ -98,43 +101,51 @@ func (n *Network) rowLabel(row *engine.Row) string {
 	return n.displayText(row.Label)
 }
 
-// declaredChip returns a message's chip with its name filled in, and its kind.
+// declaredChip returns what the protocol declares about a message's label, and about its kind. If the protocol's
+// code panics, the label is just the kind's ID.
 func (n *Network) declaredChip(m *engine.Message) (chip engine.Chip, kind engine.Kind) {
 	defer func() {
 		if recover() != nil {
 			chip = engine.Chip{Name: m.Kind}
 		}
 	}()
+
 	if k := n.sys.Protocol().Kind(m.Kind); k != nil {
 		kind = *k
-	}
-	name := kind.Name
-	if name == "" || strings.Contains(name, " ") { // a description, not a name
-		name = m.Kind
 	}
 	if body, ok := m.Body.(engine.ChipBody); ok {
 		chip = body.Chip()
 	} else {
-		chip.Details = []string{strings.TrimSpace(m.Key + " " + m.Text), m.Text, m.Key}
+		chip.Details = []string{strings.TrimSpace(m.Key + " " + m.Text), m.Text, m.Key} // longest first
 	}
-	ownName := n.words.MessageName(m.Kind, chip.Name)
-	chip.Name = cmp.Or(chip.Name, name)
-	if n.isRelabelled(m.Kind) {
-		chip.Name, chip.Short = kind.Name, kind.Short
-		if strings.Contains(kind.Name, " ") || len(kind.Name) > maxNameWidth {
-			chip.Name = kind.Short
-		}
-	}
-	if ownName != "" {
-		chip.Name = ownName
-		chip.Short = ownName
-	}
+	chip.Name, chip.Short = n.nameMessage(m.Kind, &kind, &chip)
 
 	chip.Details = slices.Clone(chip.Details)
 	for i, detail := range chip.Details {
 		chip.Details[i] = n.ownWords(n.namesOf, detail)
 	}
 	return chip, kind
+}
+
+// nameMessage returns the name and the short name for a message's label. They come from the first of these that
+// has one: the real system's vocabulary, the label set, the message's chip, and its kind.
+func (n *Network) nameMessage(kindID string, kind *engine.Kind, chip *engine.Chip) (name, short string) {
+	if own := n.words.MessageName(kindID, chip.Name); own != "" {
+		return own, own
+	}
+
+	isDescription := strings.Contains(kind.Name, " ") // a phrase is no use as a name
+	if n.isRelabelled(kindID) {
+		if isDescription || len(kind.Name) > maxNameWidth {
+			return kind.Short, kind.Short
+		}
+		return kind.Name, kind.Short
+	}
+
+	if isDescription {
+		return cmp.Or(chip.Name, kindID), chip.Short
+	}
+	return cmp.Or(chip.Name, kind.Name, kindID), chip.Short
 }
 
 // isRelabelled reports whether the label set has its own name for a kind of message.
@@ -198,4 +209,4 @@ func (n *Network) declaredStatus(v *View) (items []engine.Status) {
 }
 
 // hidesOutcome reports whether what only an observer knows is hidden.
-func (v *View) hidesOutcome() bool { return v.Covers || v.Eyes != nil }
+func (v *View) hidesOutcome() bool { return v.Covers || v.isLocalView() }

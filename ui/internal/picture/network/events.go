@@ -53,11 +53,24 @@ func (f *frame) readRecentSteps() (steps []recentStep) {
 	return steps
 }
 
-// addArrival shows the last message that has arrived, at its receiver. Refusals are placed earlier than other
-// arrivals, so the caller says which kind it is placing.
-func (f *frame) addArrival(refused bool) {
+// arrivalKind says whether the receiver of a message has refused it.
+type arrivalKind bool
+
+const (
+	ordinaryArrival arrivalKind = false
+	refusedArrival  arrivalKind = true
+)
+
+// addArrival shows the last message that has arrived, at its receiver, if it is of the given kind. The caller adds
+// the kinds separately, because a refusal gets its room before other labels do.
+func (f *frame) addArrival(kind arrivalKind) {
 	i := slices.IndexFunc(f.recent, f.isShownArrival)
-	if i >= 0 && f.Eyes == nil && explain.Refused(f.recent[i].Step) == refused {
+	if i < 0 || f.isLocalView() {
+		return
+	}
+
+	refused := explain.Refused(f.recent[i].Step)
+	if arrivalKind(refused) == kind {
 		f.placeArrival(f.recent[i].Taken, refused)
 	}
 }
@@ -84,16 +97,12 @@ func (f *frame) isShownArrival(s recentStep) bool {
 func (f *frame) placeArrival(m *engine.Message, refused bool) {
 	look := f.lookOf(m)
 	route := f.routeOf(m)
-	form := f.formsFor(look, route)[0]
 
-	weight := f.arrivalWeight()
-	body := formatBody(form, look.hue|weight, look.payloadHue|weight|Bold)
 	tip := Span{Text: "▸", Style: look.hue}
-	if math.Cos(route.heading()) <= -0.05 {
+	if headsLeft := math.Cos(route.heading()) <= -0.05; headsLeft { // an almost vertical link does not count
 		tip.Text = "◂"
 	}
 	if refused {
-		body = formatBody(form, Danger|Bold, Danger|Bold)
 		tip = Span{Text: refusedMark, Style: Danger | Bold}
 	}
 
@@ -101,25 +110,50 @@ func (f *frame) placeArrival(m *engine.Message, refused bool) {
 	f.lightLink(route, route.Path, tip.Style.Role(), Recent)
 
 	if f.labelsArrival(m, route, refused) {
-		inWords := append(slices.Clip(body), Span{Text: "arrived ", Style: body[len(body)-1].Style &^ Bold})
-		if f.hasFocus && !refused && !form.tight && f.fitsLane(route, inWords) && f.placeStopped(m, pointAlong(route, inWords, tip), 1) {
-			return
-		}
-		if f.placeStopped(m, pointAlong(route, body, tip), 1) {
-			if looksInFlight := weight&Filled != 0 && !refused; looksInFlight {
-				f.addBesideLabel(f.pic.Marks[len(f.pic.Marks)-1].Text, Span{Text: "arrived at " + route.to.name, Style: look.hue})
-			}
+		if isPlaced := f.placeArrivalLabel(m, route, tip, refused); isPlaced {
 			return
 		}
 	}
 
-	if route.Port != nil { // between rows, the lit lane suffices
+	if route.isBetweenRows() { // between rows, the lit lane suffices
 		return
 	}
 	if !refused {
 		tip = Span{Text: arrowFor(route.Path.angleAt(len(route.Path)-1), f.ASCII), Style: look.hue | Arrow}
 	}
-	f.markPath(route.Path, 1, Line{tip})
+	f.markPath(route.Path, atReceiver, Line{tip})
+}
+
+// atReceiver is the fraction of its link that a message has travelled when it arrives.
+const atReceiver = 1
+
+// placeArrivalLabel puts the label of a message that has arrived at the end of its link, and reports whether there
+// was room.
+func (f *frame) placeArrivalLabel(m *engine.Message, route *Route, tip Span, refused bool) bool {
+	look := f.lookOf(m)
+	form := f.formsFor(look, route)[0]
+	place := func(body Line) bool { return f.placeStopped(m, pointAlong(route, body, tip), atReceiver) }
+	if refused {
+		return place(formatBody(form, Danger|Bold, Danger|Bold))
+	}
+
+	// A highlighted label could be taken for a message in flight, so it says "arrived" if that fits.
+	weight := f.arrivalWeight()
+	body := formatBody(form, look.hue|weight, look.payloadHue|weight|Bold)
+	withWord := append(slices.Clip(body), Span{Text: "arrived ", Style: body[len(body)-1].Style &^ Bold})
+	if f.hasFocus && !form.tight && f.fitsLane(route, withWord) {
+		if isPlaced := place(withWord); isPlaced {
+			return true
+		}
+	}
+
+	// Otherwise, a filled label gets those words on the next line.
+	isPlaced := place(body)
+	if isPlaced && weight&Filled != 0 {
+		label := f.pic.Marks[len(f.pic.Marks)-1].Text
+		f.addBesideLabel(label, Span{Text: "arrived at " + route.to.name, Style: look.hue})
+	}
+	return isPlaced
 }
 
 // addBesideLabel adds a few words below or above a label, if that line has no link in use.
@@ -128,7 +162,7 @@ func (f *frame) addBesideLabel(label Text, words Span) {
 		return
 	}
 	for _, y := range []int{label.Y + 1, label.Y - 1} {
-		hasLink := slices.ContainsFunc(f.pic.Links, func(l Link) bool { return l.Port != nil && l.endsInRow(y) })
+		hasLink := slices.ContainsFunc(f.pic.Links, func(l Link) bool { return l.isBetweenRows() && l.endsInRow(y) })
 		if !hasLink && f.addMark(Mark{Text: Text{label.X + 2, y, Line{words}}}) {
 			return
 		}
@@ -137,19 +171,24 @@ func (f *frame) addBesideLabel(label Text, words Span) {
 
 // fitsLane reports whether a label and its tip leave the trunks of a link uncovered.
 func (f *frame) fitsLane(route *Route, body Line) bool {
-	return route.lanes != nil && body.Width() < route.lanes[0].right-route.lanes[0].left
+	return route.hasLane() && body.Width() < route.lanes[0].right-route.lanes[0].left
 }
 
-// labelsArrival reports whether a message that has arrived keeps its label. On a lane it takes no room from
-// others. On a curve it does, so there it must be news: a refusal, or a message that no reply stands for.
+// labelsArrival reports whether a message that has arrived keeps its label.
 func (f *frame) labelsArrival(m *engine.Message, route *Route, refused bool) bool {
-	switch {
-	case route.lanes != nil:
-		replyHasLane := f.Running && route.Port != nil && f.isAnswered(m)
-		return refused || !replyHasLane || f.isOfKeyMoment(m)
-	case route.Square:
+	// On a lane, which is a line of the link's own, the label is only in the way of a reply that moves back on it.
+	if route.hasLane() {
+		replyNeedsLane := f.Running && route.isBetweenRows() && f.isAnswered(m)
+		return refused || !replyNeedsLane || f.isOfKeyMoment(m)
+	}
+
+	// A right-angled link without a lane has no room for it.
+	if route.Square {
 		return false
-	case f.Running:
+	}
+
+	// On a curve it takes room from other labels, so it must show something that a reply does not.
+	if f.Running {
 		return refused && (!f.isCrowded() || f.isOfKeyMoment(m))
 	}
 	return refused || !f.isAnswered(m)
@@ -180,7 +219,7 @@ func (f *frame) markPath(path Path, fraction float64, line Line) {
 
 // addLosses marks each message that has just been lost.
 func (f *frame) addLosses() {
-	if f.Eyes != nil {
+	if f.isLocalView() {
 		return
 	}
 	if f.lastChoice().Verb == engine.DropMsg && len(f.recent) > 0 {
@@ -202,48 +241,55 @@ func (f *frame) isRecentLoss(m *engine.Message) bool {
 	return f.Time.Losses[len(f.Time.Losses)-1].Choice(engine.DropMsg) == m.Choice(engine.DropMsg)
 }
 
-// addLoss marks the place at which a message was lost. It has its label if the last step lost it, or if
-// the loss was unexpected.
+// addLoss shows a message that was lost after the fraction progress of its flight. It keeps its label if the last
+// step lost it, or if no cut link or crashed receiver explains the loss. Otherwise it gets only a mark.
 func (f *frame) addLoss(m *engine.Message, progress float64) {
 	from := f.byID[m.From]
 	to := f.byID[m.To]
 	look := f.lookOf(m)
 	route := f.routeOf(m)
 
-	isNews := f.lastChoice().Verb == engine.DropMsg && len(f.recent) > 0 && f.recent[0].Taken.Same(m)
-	if f.hasFocus && !isNews { // the timeline has the earlier losses
+	isJustLost := f.lastChoice().Verb == engine.DropMsg && len(f.recent) > 0 && f.recent[0].Taken.Same(m)
+	if f.hasFocus && !isJustLost { // the timeline has the earlier losses
 		return
 	}
+
 	if !f.Running {
 		f.addIdleLink(route)
 	}
-	if isNews {
+	if isJustLost {
 		f.lightLink(route, f.passablePart(route), look.hue, Recent)
 	}
 
-	isToDownRow := route.Port != nil && !f.World.HostUp(to.id)
-	if f.Running && isToDownRow && look.reply { // its trunk is gone
+	isToCrashedRow := route.isBetweenRows() && !f.World.HostUp(to.id)
+	if f.Running && isToCrashedRow && look.reply { // the links of the crashed requester are no longer drawn
 		return
 	}
-	if !isNews && f.leavesMajority(from, to) { // a mark on its sender's lane would suggest that the sender is cut off
+	if !isJustLost && f.leavesMajority(from, to) { // a mark in front of the sender would suggest that it is cut off
 		return
 	}
 
 	mark := Span{Text: lostMark, Style: Danger | Bold}
 	isCut := f.cuts.has(from, to)
-	isUnexpected := !isCut && !isToDownRow
-	isReadable := !f.Running || route.lanes != nil
-	wantsLabel := isNews || (isUnexpected && isReadable && !look.quiet)
-	if wantsLabel && f.placeLossLabel(m, route, mark, progress) {
-		return
+	isUnexplained := !isCut && !isToCrashedRow
+	isReadable := !f.Running || route.hasLane()
+	if isJustLost || (isUnexplained && isReadable && !look.quiet) {
+		if isPlaced := f.placeLossLabel(m, route, mark, progress); isPlaced {
+			return
+		}
 	}
+	f.placeLossMark(route, mark, progress, isCut)
+}
 
-	if route.Port != nil {
+// placeLossMark puts a mark where a message was lost, after the fraction progress of its flight.
+func (f *frame) placeLossMark(route *Route, mark Span, progress float64, isCut bool) {
+	if route.isBetweenRows() {
 		f.markPath(f.lanePath(route), progress, Line{mark})
 		return
 	}
+
 	if isCut {
-		progress = min(1, 2*progress) // the passable part stands for the first half of the flight
+		progress = min(1, 2*progress) // the way up to the cut represents the first half of the flight
 	}
 	f.markPath(f.passablePart(route), progress, Line{mark})
 }
@@ -262,7 +308,7 @@ func (f *frame) placeLossLabel(m *engine.Message, route *Route, mark Span, progr
 		if !form.tight && place(append(slices.Clip(body), word)) {
 			return true
 		}
-		if place(body) { // the word gives way before the evidence
+		if place(body) { // the word "lost" is dropped before any of the message's details
 			return true
 		}
 	}

@@ -24,6 +24,9 @@ type fitter struct {
 	regions       []region  // if set, rows are joined to fill these lines, and are never wrapped
 }
 
+// isWideCard reports whether the card is one of a layout in rows, whose lines hold several rows and never wrap.
+func (ft *fitter) isWideCard() bool { return ft.regions != nil }
+
 // region is a line of a wide card, such as the free part of its top edge.
 type region struct {
 	width     int
@@ -89,8 +92,8 @@ func fitRegions(c *content, regions ...region) fitted {
 	return best
 }
 
-// fit lays out a card's rows. If they are too many, it joins short rows, then leaves rows out by
-// rank, and truncates only the last one that remains.
+// fit lays out a card's rows in the form f. While they take too many lines, it leaves out the least important.
+// If the last one is still too long, it is truncated.
 func (ft *fitter) fit(c *content, f form) fitted {
 	out := fitted{form: f, rows: make([]*row, len(c.rows))}
 	for i := range c.rows {
@@ -99,25 +102,14 @@ func (ft *fitter) fit(c *content, f form) fitted {
 
 	for {
 		worst := leastImportant(out.rows)
-		ft.pack(&out, ft.regions != nil)
-		if len(out.lines) > ft.height && f >= tightForm {
-			if ft.regions != nil && out.rows[worst].rank <= 0 { // only main rows are left
-				dropVectors(out.rows)
-			}
-			ft.pack(&out, true)
-		}
-
-		if len(out.lines) <= ft.height {
-			break
-		}
-		mustStay := len(out.rows) <= 1 && (ft.regions == nil || out.rows[0].rank <= 0)
-		if mustStay {
+		ft.packToHeight(&out, worst)
+		if len(out.lines) <= ft.height || !ft.canDropRow(out.rows) {
 			break
 		}
 
-		if r := out.rows[worst]; r.isMissed() {
+		if r := out.rows[worst]; r.countsIfHidden() {
 			out.hidden++
-			out.hidesMain = out.hidesMain || r.rank <= 0
+			out.hidesMain = out.hidesMain || r.isMain()
 		}
 		out.rows = withoutRow(out.rows, worst)
 	}
@@ -126,10 +118,34 @@ func (ft *fitter) fit(c *content, f form) fitted {
 	return out
 }
 
-// truncateLines joins the lines that have no room to the last that has, and cuts each line to its width.
+// packToHeight sets the lines of a card from its rows. If they are too many, the two shortest forms try again with
+// several rows to a line. worst is the index of the row that would be left out next.
+func (ft *fitter) packToHeight(out *fitted, worst int) {
+	joinAll := ft.isWideCard()
+	ft.pack(out, joinAll)
+	if len(out.lines) <= ft.height || out.form == fullForm || out.form == shortForm {
+		return
+	}
+
+	// A wide card gives up its version vectors rather than a main row.
+	if ft.isWideCard() && out.rows[worst].isMain() {
+		dropVectors(out.rows)
+	}
+	joinAll = true
+	ft.pack(out, joinAll)
+}
+
+// canDropRow reports whether a card may leave out one more row. It keeps its last one, unless that is a minor row
+// on a wide card.
+func (ft *fitter) canDropRow(rows []*row) bool {
+	return len(rows) > 1 || (ft.isWideCard() && !rows[0].isMain())
+}
+
+// truncateLines forces a card's lines into its size. It appends surplus lines to the last one that fits, and then
+// cuts each line to its width.
 func (ft *fitter) truncateLines(out *fitted) {
 	if height := max(1, ft.height); len(out.lines) > height {
-		if ft.regions != nil { // the first region is the main one
+		if ft.isWideCard() { // everything goes into its first line, which is the main one
 			height = 1
 		}
 		out.lines[height-1] = slices.Concat(out.lines[height-1:]...)
@@ -145,20 +161,20 @@ func (ft *fitter) truncateLines(out *fitted) {
 	}
 }
 
-// withoutRow leaves a row out. A version of a ranked key takes the whole key with it, and a heading never
-// stays without a version.
+// withoutRow removes the row at an index. If that is a version of a stored key, the key's heading and its other
+// rows go too, unless it is a main row and the key has another version to show.
 func withoutRow(rows []*row, index int) []*row {
-	gone := rows[index]
+	removed := rows[index]
 	rows = slices.Delete(rows, index, index+1)
-	if gone.key == "" || !gone.isVersion() {
+	if removed.key == "" || !removed.isVersion() {
 		return rows
 	}
 
-	hasSibling := slices.ContainsFunc(rows, func(r *row) bool { return r.key == gone.key && r.isVersion() })
-	if gone.rank <= 0 && hasSibling {
+	hasOtherVersion := slices.ContainsFunc(rows, func(r *row) bool { return r.key == removed.key && r.isVersion() })
+	if removed.isMain() && hasOtherVersion {
 		return rows
 	}
-	return slices.DeleteFunc(rows, func(r *row) bool { return r.key == gone.key })
+	return slices.DeleteFunc(rows, func(r *row) bool { return r.key == removed.key })
 }
 
 // dropVectors reduces each sibling to its value.
@@ -180,48 +196,35 @@ func leastImportant(rows []*row) (worst int) {
 	return worst
 }
 
-// isMissed reports whether a card that leaves the row out should say so.
-func (r *row) isMissed() bool {
+// countsIfHidden reports whether a card that leaves the row out should say so.
+func (r *row) countsIfHidden() bool {
 	return (r.spoken != "" && r.rank < optionalRank) || r.kind == siblingRow
 }
 
-// pack sets the lines of a card from its rows. With joinAll, any row may continue a line.
+// pack sets the lines of a card from its rows. Usually only an inline row may share a line with the row before it.
+// With joinAll, any row may.
 func (ft *fitter) pack(out *fitted, joinAll bool) {
 	out.lines = out.lines[:0]
 	out.wrapped = false
 	out.cut = false
 
-	siblingWidth := 0
-	for _, r := range out.rows {
-		if r.kind == siblingRow {
-			siblingWidth = max(siblingWidth, Width(r.label.Text))
-		}
-	}
-
+	siblingWidth := widestSibling(out.rows)
 	for i, r := range out.rows {
-		if ft.continueLine(out, i, joinAll) {
-			continue
-		}
-		if ft.regions != nil {
-			ft.appendToRegion(out, r.format(out.form, 0))
+		if isJoined := ft.continueLine(out, i, joinAll); isJoined {
 			continue
 		}
 
 		// Rows with a line of their own are aligned by padding their labels.
 		sharesLine := r.inline || (i+1 < len(out.rows) && out.rows[i+1].inline)
-		pad := 0
 		switch {
+		case ft.isWideCard():
+			ft.appendToRegion(out, r.format(out.form, noPadding))
 		case r.kind == siblingRow && !joinAll:
-			pad = siblingWidth
+			ft.appendWrapped(out, r, siblingWidth)
 		case out.form == fullForm && !sharesLine:
-			pad = ft.labelWidth
-		}
-
-		lines := ft.wrapRow(r, out.form, pad)
-		out.lines = append(out.lines, lines...)
-		if len(lines) > 1 {
-			out.wrapped = true
-			out.cut = out.cut || r.format(out.form, pad).longestWord() > ft.width
+			ft.appendWrapped(out, r, ft.labelWidth)
+		default:
+			ft.appendWrapped(out, r, noPadding)
 		}
 	}
 
@@ -229,6 +232,29 @@ func (ft *fitter) pack(out *fitted, joinAll bool) {
 	startsBesideTitle := ft.titleRoom > 0 && len(out.lines) > 0
 	if startsBesideTitle && (out.lines[0].Width() > ft.titleRoom || out.rows[0].key != "") {
 		out.lines = slices.Insert(out.lines, 0, nil)
+	}
+}
+
+// noPadding is the label width of a row that is not aligned with others.
+const noPadding = 0
+
+// widestSibling returns the width of the longest stored value among the rows. Such a value is its row's label.
+func widestSibling(rows []*row) (width int) {
+	for _, r := range rows {
+		if r.kind == siblingRow {
+			width = max(width, Width(r.label.Text))
+		}
+	}
+	return width
+}
+
+// appendWrapped adds a row on as many new lines as it needs, and notes whether it had to wrap or to break a word.
+func (ft *fitter) appendWrapped(out *fitted, r *row, labelWidth int) {
+	lines := ft.wrapRow(r, out.form, labelWidth)
+	out.lines = append(out.lines, lines...)
+	if len(lines) > 1 {
+		out.wrapped = true
+		out.cut = out.cut || r.format(out.form, labelWidth).longestWord() > ft.width
 	}
 }
 
@@ -244,10 +270,11 @@ func (ft *fitter) continueLine(out *fitted, i int, joinAll bool) bool {
 		return false
 	}
 
+	// A row without a value is a heading for the next, so a space separates them well enough.
 	gap := Span{Text: ft.regionAt(last).separator, Style: Muted}
 	previous := out.rows[i-1]
 	followsHeading := previous.values[fullForm] == nil && previous.kind != siblingRow
-	if followsHeading && ft.regions == nil {
+	if followsHeading && !ft.isWideCard() {
 		gap.Text = " "
 	}
 
@@ -294,7 +321,8 @@ func (ft *fitter) formatRow(r *row, f form, pad int) Line {
 	return r.format(f, pad)
 }
 
-// format returns a row with its label padded to a width.
+// format returns a row's label, padded to a width, and its value in the form f. The bare form has only one of them:
+// the label for the heading of a key, and else the value. A sibling keeps both, since its label is the stored value.
 func (r *row) format(f form, pad int) Line {
 	value := r.values[f]
 	switch {

@@ -10,13 +10,14 @@ import (
 // that step's host, messages and links are bright. Older messages are unfilled, and between rows grey.
 // A small picture has few enough parts to show them all alike.
 
-// needsFocus reports whether the picture singles out its last step.
+// needsFocus reports whether the picture should highlight its last step and dim the rest. That is for a paused
+// picture with many parts: one in rows, one of a real system, or one with a large group of hosts.
 func (f *frame) needsFocus() bool {
-	if f.Running || f.Eyes != nil || len(f.recent) == 0 {
+	if f.Running || f.isLocalView() || len(f.recent) == 0 {
 		return false
 	}
 	isLarge := func(g *group) bool { return len(g.hosts) > maxBrightLinks }
-	return f.plan.shape == rowShape || f.words.System != "" || slices.ContainsFunc(f.groups, isLarge)
+	return f.plan.shape == rowShape || f.isRealSystem() || slices.ContainsFunc(f.groups, isLarge)
 }
 
 // isActor reports whether a host has taken the last step.
@@ -28,24 +29,28 @@ func (f *frame) isActor(h *host) bool {
 // isNew reports whether the last step has sent a message.
 func (f *frame) isNew(m *message) bool { return int(m.Sent) == f.World.Steps() }
 
-// isOutOfFocus reports whether a message stands back: it is from an earlier step, and neither the user nor
-// the text is concerned with it.
+// isOutOfFocus reports whether a message is dimmed: it is from an earlier step, and neither the user nor the
+// narration is concerned with it.
 func (f *frame) isOutOfFocus(m *message) bool {
-	if !f.hasFocus || f.isNew(m) || m.number > 0 || m.isDelayed {
+	if !f.hasFocus || f.isNew(m) {
 		return false
 	}
-	if m.tier == nextTier && (f.IsSelection || f.arriving > 0) {
-		return false
-	}
-	return !slices.Contains(f.Awaited, m.Choice(engine.DropMsg)) && !slices.Contains(f.Awaited, m.Choice(engine.DeliverMsg))
+
+	hasNumberKey := m.number > 0
+	isSelectedOrArriving := m.tier == nextTier && (f.IsSelection || f.arriving > 0)
+	return !hasNumberKey && !isSelectedOrArriving && !m.isDelayed && !f.isNarratedNext(m.Envelope)
+}
+
+// isNarratedNext reports whether the narration is about to describe the delivery or the loss of a message.
+func (f *frame) isNarratedNext(e engine.Envelope) bool {
+	return slices.Contains(f.Awaited, e.Choice(engine.DropMsg)) || slices.Contains(f.Awaited, e.Choice(engine.DeliverMsg))
 }
 
 // maxEarlierMessages is the number of earlier messages that the rows show on any trunk.
 const maxEarlierMessages = 2
 
-// setAsideTraffic takes the messages of other exchanges out of crowded rows, to be counted in one place. Each
-// exchange would need a trunk of its own, across the one that the caption is about. A large window keeps
-// them, but they get their places last.
+// setAsideTraffic removes the messages that have nothing to do with the last step from a picture in rows, because
+// their links would cross those that matter. They are only counted. A large window keeps them, but places them last.
 func (f *frame) setAsideTraffic() {
 	if !f.hasFocus || f.plan.shape != rowShape {
 		return
@@ -63,40 +68,45 @@ func (f *frame) setAsideTraffic() {
 	}
 }
 
-// splitTraffic separates the messages on the trunks that the last step used from the others. While there are
-// only a few, all are relevant.
+// splitTraffic separates the messages that belong with the last step from the others. A message belongs with it if
+// it has the same owner, which is the host that made the request. While there are only a few, all are relevant.
 func (f *frame) splitTraffic() (relevant, others []message) {
-	var owners []*host // of the trunks in focus
-	if taken := f.recent[0].Taken; taken != nil {
-		owners = append(owners, f.ownerOf(taken))
-	}
-	earlier := 0
-	for i := range f.traffic {
-		if m := &f.traffic[i]; f.isOutOfFocus(m) {
-			earlier++
-		} else {
-			owners = append(owners, f.ownerOf(m.Message))
-		}
-	}
-
-	// The caption of a fault is about what can still arrive, above all at a leader or a coordinator.
-	isFault := !actsOnHost(f.lastChoice())
+	activeOwners, earlier := f.findActiveOwners()
+	isAfterFault := !actsOnHost(f.lastChoice())
 	isCrowded := earlier > calmTraffic
-	if earlier <= maxEarlierMessages || (isFault && !isCrowded) {
+	if earlier <= maxEarlierMessages || (isAfterFault && !isCrowded) {
 		return f.traffic, nil
 	}
 
 	for _, m := range f.traffic {
+		// After a fault, the caption is about what can still arrive, above all at a leader or a coordinator.
 		owner := f.ownerOf(m.Message)
-		isOnTrunk := slices.Contains(owners, owner) || (isFault && isBroadcasting(f.contents[owner.index]))
+		belongs := slices.Contains(activeOwners, owner) || (isAfterFault && isBroadcasting(f.contents[owner.index]))
 		isOldHeartbeat := isCrowded && f.isOutOfFocus(&m) && f.lookOf(m.Message).quiet
-		if (isOnTrunk && !isOldHeartbeat) || m.tier == nextTier {
+
+		if (belongs && !isOldHeartbeat) || m.tier == nextTier {
 			relevant = append(relevant, m)
 		} else {
 			others = append(others, m)
 		}
 	}
 	return relevant, others
+}
+
+// findActiveOwners returns the owners of the message that the last step took and of the messages in focus. It also
+// counts the messages that are out of focus.
+func (f *frame) findActiveOwners() (owners []*host, outOfFocus int) {
+	if taken := f.recent[0].Taken; taken != nil {
+		owners = append(owners, f.ownerOf(taken))
+	}
+	for i := range f.traffic {
+		if m := &f.traffic[i]; f.isOutOfFocus(m) {
+			outOfFocus++
+		} else {
+			owners = append(owners, f.ownerOf(m.Message))
+		}
+	}
+	return owners, outOfFocus
 }
 
 // calmTraffic is the number of messages in flight up to which a small picture fills all labels.
@@ -113,7 +123,7 @@ func (f *frame) labelStyles(d *chipDraft) (text, payload Style) {
 
 	isNext := d.tier == nextTier
 	isOldInCrowd := !f.Running && d.tier == olderTier && len(f.traffic) > calmTraffic
-	isMovingReply := !f.hasFocus && d.route.Port != nil && d.look.reply
+	isMovingReply := !f.hasFocus && d.route.isBetweenRows() && d.look.reply
 	isUnselected := d.number > 0 && !isNext && f.Next.Verb.OfMessage()
 	isHeldBack := d.isDelayed && !isNext
 

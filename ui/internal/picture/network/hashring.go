@@ -30,7 +30,7 @@ func (n *Network) readPlacement(v *View) (ring *engine.HashRing) {
 	if ring == nil || len(ring.Tokens) == 0 || n.hidden.has(hashRingName) {
 		return nil
 	}
-	if v.Eyes != nil {
+	if v.isLocalView() {
 		ring.Fallbacks = nil
 	}
 	return ring
@@ -57,7 +57,7 @@ func (f *frame) isBystander(h *host) bool {
 // formatRingNode returns a node's name, with a cross if it is down.
 func (f *frame) formatRingNode(id engine.NodeID, style Style) Span {
 	name := f.joinNames([]engine.NodeID{id}, "")
-	if f.Eyes == nil && f.byID[id] != nil && !f.World.Up(id) {
+	if !f.isLocalView() && f.byID[id] != nil && !f.World.Up(id) {
 		return Span{Text: refusedMark + name, Style: Danger | Bold}
 	}
 	return Span{Text: name, Style: style}
@@ -85,7 +85,7 @@ func (f *frame) addHashRing() {
 		key = Line{{Text: "no key yet", Style: Muted}}
 	}
 
-	if f.plan.circle.W > 0 {
+	if f.plan.hasRingCircle() {
 		f.addCircle(key)
 		return
 	}
@@ -101,23 +101,29 @@ func (f *frame) addHashRing() {
 
 // addCircle draws the ring with a title above it, the key in its middle and the legend below.
 func (f *frame) addCircle(key Line) {
-	const legendRows = 3
+	const (
+		legendRows    = 3
+		extraRows     = 2 // the title, and the row in which the circle ends
+		marginColumns = 4
+	)
 	box := f.plan.circle
 	addCentred := func(y int, line Line) { f.addMark(Mark{Text: Text{box.X + (box.W-line.Width()+1)/2, y, line}}) }
 
-	// A cell is twice as high as it is wide. An even diameter puts the centre in the middle of a row.
-	diameter := min((box.W-4)/2, box.H-legendRows-2) &^ 1
-	titleRow := box.Y + max(0, (box.H-diameter-legendRows-3)/2)
+	// The diameter is in rows, each as high as two columns are wide. An even one puts the centre in the middle of a row.
+	diameter := min((box.W-marginColumns)/2, box.H-legendRows-extraRows) &^ 1
+	ringRows := diameter + extraRows
+	spareRows := box.H - (ringRows + 1 + legendRows) // with a blank row before the legend
+	titleRow := box.Y + max(0, spareRows/2)
 	middleRow := titleRow + 1 + diameter/2
 
 	addCentred(titleRow, Line{{Text: "HASH RING", Style: Muted}})
-	c := &circle{frame: f, centre: cell{box.X + box.W/2, middleRow}.centre(), radius: float64(2 * diameter)}
+	c := &circle{frame: f, centre: cell{box.X + box.W/2, middleRow}.centre(), radius: float64(2 * diameter)} // in dots, four to a row
 	c.draw()
 	addCentred(middleRow, key)
 
 	legend := f.formatRingLegend(box.W)
-	legendRow := titleRow + diameter + 2
-	if hasSpareRow := box.H > diameter+2+max(legendRows, len(legend)); hasSpareRow {
+	legendRow := titleRow + ringRows
+	if hasSpareRow := box.H > ringRows+max(legendRows, len(legend)); hasSpareRow {
 		legendRow++
 	}
 	for i, line := range legend {
@@ -191,55 +197,68 @@ func (c *circle) addLabel(at float64, text Span, target Target, important bool) 
 	}
 }
 
-// draw adds the circle. The walk from the key to its last replica is lit, and so are the walk on to a
-// fallback and the arcs that a new node has taken.
+// draw adds the hash ring with its key and its nodes. Names compete for room, so the important ones come first.
 func (c *circle) draw() {
 	ring := c.placement
 	start := max(0, slices.IndexFunc(ring.Tokens, func(t engine.Token) bool { return t.At >= ring.At }))
 	tokens := slices.Concat(ring.Tokens[start:], ring.Tokens[:start]) // clockwise from the key
-	c.addArc(0, 0, Faint, Idle)
+	c.addArc(0, 0, Faint, Idle)                                       // the whole circle
 
+	// The key reserves no margin, so that a node's name may touch it.
 	reserved := c.reserved.clone()
 	if ring.Key != "" {
 		c.addLabel(ring.At, Span{Text: "◆", Style: Plain | Bold}, Target{}, true)
 	}
-	c.reserved = reserved // a node's name may touch the key
+	c.reserved = reserved
 
-	// The walk to the fallbacks continues where the walk to the replicas has ended.
-	labelled := make([]bool, len(tokens))
-	next := 0
-	reached := ring.At
-	walk := func(ids []engine.NodeID, style Style) {
-		ids = slices.Clone(ids)
-		for i := next; i < len(tokens); i++ {
-			if at := slices.Index(ids, tokens[i].Node); at >= 0 {
-				c.addArc(reached, tokens[i].At, style, Trail)
-				c.addToken(tokens[i], style|Bold, true)
-				ids = slices.Delete(ids, at, at+1) // a node counts only at its first token
-				labelled[i] = true
-				next = i + 1
-				reached = tokens[i].At
-			}
-		}
-	}
-	walk(ring.Replicas, Plain)
-	walk(ring.Fallbacks, Select)
+	labelled := c.drawPreferenceList(tokens)
 
+	// A node that has just joined takes over the arc before each of its tokens.
 	for i, t := range tokens {
-		if t.New {
-			c.addArc(tokens[(i+len(tokens)-1)%len(tokens)].At, t.At, Good, Selected)
+		if !t.New {
+			continue
 		}
-		if t.New && !labelled[i] {
+		previous := tokens[(i+len(tokens)-1)%len(tokens)]
+		c.addArc(previous.At, t.At, Good, Selected)
+		if !labelled[i] {
 			c.addToken(t, Good|Bold, true)
 		}
 	}
 
-	// The other nodes get the places that are left.
 	for i, t := range tokens {
 		if !t.New && !labelled[i] {
 			c.addToken(t, Muted, false)
 		}
 	}
+}
+
+// drawPreferenceList highlights the clockwise walk from the key to its replicas, and from there on to its fallback
+// nodes. tokens are in that order. It returns which of them it has labelled.
+func (c *circle) drawPreferenceList(tokens []engine.Token) (labelled []bool) {
+	labelled = make([]bool, len(tokens))
+	next := 0                 // the first token that the walk has not passed
+	reached := c.placement.At // its position on the ring
+
+	walkTo := func(nodes []engine.NodeID, style Style) {
+		missing := slices.Clone(nodes)
+		for i := next; i < len(tokens); i++ {
+			at := slices.Index(missing, tokens[i].Node)
+			if at < 0 {
+				continue
+			}
+			missing = slices.Delete(missing, at, at+1) // a node counts only at its first token
+
+			c.addArc(reached, tokens[i].At, style, Trail)
+			c.addToken(tokens[i], style|Bold, true)
+			labelled[i] = true
+			next = i + 1
+			reached = tokens[i].At
+		}
+	}
+
+	walkTo(c.placement.Replicas, Plain)
+	walkTo(c.placement.Fallbacks, Select)
+	return labelled
 }
 
 func (c *circle) addToken(t engine.Token, style Style, important bool) {

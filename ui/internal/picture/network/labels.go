@@ -136,41 +136,64 @@ func (f *frame) currentLook(d *chipDraft) *messageLook {
 	return &dimmed
 }
 
-// addForms lists the labels of a chip. Its name and its details give way before its payload does.
+// addForms lists the wordings of a message's label in look, longest first. A label has a name, details such as a
+// ballot, and a payload such as a value. The payload matters most, so it is shortened last.
 func (n *Network) addForms(look *messageLook, chip *engine.Chip) {
-	short := cmp.Or(chip.Short, chip.Name)
-	payloads := slices.Concat(n.versionPayloads(chip.Versions), chip.Payload)
-
-	var texts []string
-	for _, detail := range chip.Details {
-		texts = append(texts, chip.Name+" "+detail, short+" "+detail)
+	payloads := slices.Concat(n.versionPayloads(chip.Versions), chip.Payload) // longest first
+	if payloads == nil {
+		n.addFormsWithoutPayload(look, chip)
+	} else {
+		n.addFormsWithPayload(look, chip, payloads)
+		n.addPayloadForms(look, chip, payloads)
 	}
-	if payloads == nil && len(chip.Details) > 0 && Width(short) > longNameWidth && n.words.System == "" { // a real system is known by its messages' names
+
+	if look.forms == nil { // none of them was usable
+		name := truncateText(sanitize(chip.Name), maxLabelWidth/2)
+		n.addLabelForm(look, chip, cmp.Or(name, "message"), "")
+	}
+}
+
+// namesWithDetails returns a message's name and its short name, each followed by each wording of its details.
+func namesWithDetails(chip *engine.Chip) (texts []string) {
+	for _, detail := range chip.Details {
+		texts = append(texts, chip.Name+" "+detail, cmp.Or(chip.Short, chip.Name)+" "+detail)
+	}
+	return texts
+}
+
+// addFormsWithoutPayload lists the labels of a message that carries no value, from "Prepare 1.P1" down to its name.
+func (n *Network) addFormsWithoutPayload(look *messageLook, chip *engine.Chip) {
+	short := cmp.Or(chip.Short, chip.Name)
+	texts := namesWithDetails(chip)
+
+	// A long name is dropped before the details are, except in a real system, which is known by such names.
+	if Width(short) > longNameWidth && !n.isRealSystem() {
 		texts = append(texts, chip.Details...)
 	}
-	texts = append(texts, chip.Name, short)
+
+	for _, text := range append(texts, chip.Name, short) {
+		n.addLabelForm(look, chip, text, "")
+	}
+}
+
+// addFormsWithPayload lists the labels that have a message's name and one wording of its payload.
+func (n *Network) addFormsWithPayload(look *messageLook, chip *engine.Chip, payloads []string) {
+	short := cmp.Or(chip.Short, chip.Name)
+	texts := append(namesWithDetails(chip), chip.Name, short)
 
 	for i, payload := range payloads {
-		// Without the details, the ballot of a reported vote would read as the message's own.
+		// A promise for ballot 2.P2 may report the vote "1.P1 fig". Without the details, "Promise 1.P1 fig" would
+		// seem to promise the wrong ballot.
+		startsWithBallot := strings.HasPrefix(payload, itoa(chip.PayloadTint.Round)+".")
 		isShortest := i == len(payloads)-1
-		needsDetails := chip.Details != nil && !isShortest && strings.HasPrefix(payload, itoa(chip.PayloadTint.Round)+".")
+		needsDetails := chip.Details != nil && startsWithBallot && !isShortest
+
 		for _, text := range texts {
 			hasDetails := text != chip.Name && text != short
 			if hasDetails || !needsDetails {
 				n.addLabelForm(look, chip, text, payload)
 			}
 		}
-	}
-	n.addPayloadForms(look, chip, payloads)
-
-	if payloads == nil {
-		for _, text := range texts {
-			n.addLabelForm(look, chip, text, "")
-		}
-	}
-	if look.forms == nil {
-		name := truncateText(sanitize(chip.Name), maxLabelWidth/2)
-		n.addLabelForm(look, chip, cmp.Or(name, "message"), "")
 	}
 }
 
@@ -183,7 +206,7 @@ func (n *Network) addPayloadForms(look *messageLook, chip *engine.Chip, payloads
 		}
 	}
 
-	// The last resort, for a link that carries no payload whole.
+	// The last resort is for a link that is too short for any whole payload.
 	switch {
 	case hasSiblings: // half a list would look like fewer siblings
 		n.addLabelForm(look, chip, "", itoa(len(chip.Versions))+" siblings")
@@ -192,8 +215,10 @@ func (n *Network) addPayloadForms(look *messageLook, chip *engine.Chip, payloads
 	}
 }
 
-// addLabelForm lists one label of a chip, followed by its tight form if it has two parts.
+// addLabelForm adds to look the label that consists of a text and a payload, either of which may be empty. If they
+// have different colours, it adds the label a second time, without the padding at its ends.
 func (n *Network) addLabelForm(look *messageLook, chip *engine.Chip, text, payload string) {
+	// A form's evidence is the information that it keeps besides the name: the payload and the detail, if any.
 	form := labelForm{evidence: payload, nameless: text == "" || slices.Contains(chip.Details, text)}
 	for _, detail := range chip.Details {
 		if strings.HasSuffix(text, " "+detail) {
@@ -271,7 +296,8 @@ func pointAlong(r *Route, body Line, tip ...Span) Line {
 	return append(tip, body...)
 }
 
-// formatLabel returns the label of a message in flight. The names in ends follow its arrowhead.
+// formatLabel returns the label of a message in flight: its number key, its text and an arrowhead. ends, such as
+// "P1▸A2", follows the arrowhead, and may be empty.
 func (f *frame) formatLabel(d *chipDraft, form labelForm, ends string) Line {
 	text, payload := f.labelStyles(d)
 	body := formatBody(form, text, payload)
@@ -280,24 +306,14 @@ func (f *frame) formatLabel(d *chipDraft, form labelForm, ends string) Line {
 	}
 
 	isCut := f.cuts.has(d.from, d.to)
-	isLostToCut := isCut && f.Next.Verb == engine.DropMsg // the cut explains it better than "drop:"
+	isLostToCut := isCut && f.Next.Verb == engine.DropMsg // the mark of the cut explains that best
 	head := Span{Text: arrowFor(d.route.heading(), f.ASCII), Style: text.Role() | Bold | Arrow}
 	switch {
 	case d.isDelayed:
 		head = Span{Text: delayMark, Style: Select | Filled | Bold}
-
 	case d.tier == nextTier && !isLostToCut:
-		head.Style = Select | Bold | Arrow
-		fillsLane := form.nameless && d.route.lanes != nil && form.width() == d.route.lanes[0].capacity()
-		if f.IsSelection {
-			head.Style |= Filled
-		} else if !form.tight && !fillsLane { // a second arrowhead is not worth a part of the value
-			head.Text += head.Text
-		}
-		if verb := f.Next.Verb; verb != engine.DeliverMsg && (f.IsSelection || !f.hasFocus) {
-			body = slices.Insert(body, 0, Span{Text: " " + verb.String() + ":", Style: Select | Filled | Bold})
-		}
-
+		head = f.formatNextArrow(head.Text, d.route, form)
+		body = f.prefixNextVerb(body)
 	case isCut:
 		head = Span{Text: cutMark, Style: Danger | Bold}
 	}
@@ -306,6 +322,29 @@ func (f *frame) formatLabel(d *chipDraft, form labelForm, ends string) Line {
 		return pointAlong(d.route, body, head)
 	}
 	return pointAlong(d.route, body, head, Span{Text: " "}, Span{Text: ends})
+}
+
+// formatNextArrow returns the arrowhead of the message that is taken next. It is filled if the user has selected
+// the message, and else doubled if the label has a cell to spare.
+func (f *frame) formatNextArrow(arrow string, r *Route, form labelForm) Span {
+	head := Span{Text: arrow, Style: Select | Bold | Arrow}
+	valueFillsLane := form.nameless && r.hasLane() && form.width() == r.lanes[0].capacity()
+
+	if f.IsSelection {
+		head.Style |= Filled
+	} else if !form.tight && !valueFillsLane {
+		head.Text += arrow
+	}
+	return head
+}
+
+// prefixNextVerb puts a word such as "drop:" before the label of the next message, if that is not simply delivered.
+// A picture that highlights its last step announces only what the user has selected.
+func (f *frame) prefixNextVerb(body Line) Line {
+	if f.Next.Verb == engine.DeliverMsg || (f.hasFocus && !f.IsSelection) {
+		return body
+	}
+	return slices.Insert(body, 0, Span{Text: " " + f.Next.Verb.String() + ":", Style: Select | Filled | Bold})
 }
 
 // formatDots returns one dot for each message. Resting ones also get an arrowhead.
@@ -325,7 +364,7 @@ func (f *frame) formatDots(group []*chipDraft) (line Line) {
 		line = append(line, Span{Text: "…", Style: Muted})
 	}
 
-	if first.progress >= 0 {
+	if first.isMoving() {
 		return line
 	}
 	return pointAlong(first.route, line, Span{Text: arrowFor(first.route.heading(), f.ASCII), Style: line[0].Style | Arrow})

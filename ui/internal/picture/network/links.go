@@ -24,62 +24,86 @@ func (f *frame) addMark(m Mark) bool {
 	return true
 }
 
-// addFootnote adds a line about the whole network, near the middle of its bottom edge. Of several forms,
-// it takes the first that is below the links of columns or outside a triangle's channel, or else the last.
+// addFootnote adds a remark about the whole network, near the middle of its bottom edge. forms are its wordings,
+// longest first. It prefers a shorter wording to a place among the links.
 func (f *frame) addFootnote(forms ...Line) {
 	if f.plan.shape == rowShape {
-		f.addGutterNote(forms, false)
+		f.addGutterNote(forms, avoidMainLanes)
 		return
 	}
 
-	bottom := 0
-	for _, s := range f.plan.slots {
-		bottom = max(bottom, s.Y+s.H)
-	}
-
 	for i, line := range forms {
-		isShortest := i == len(forms)-1
-		accept := func(r Rect) bool {
-			return f.plan.area.encloses(r) && (isShortest || r.Y >= f.plan.channel.Y+f.plan.channel.H)
-		}
-		isBelowLinks := func(r Rect) bool { return r.Y >= bottom-1 && accept(r) }
-
-		at, found := f.room.findNear(f.plan.area.W/2, bottom, line.Width(), isBelowLinks)
-		if !found && (isShortest || f.plan.shape != columnShape) {
-			at, found = f.room.findNear(f.plan.area.W/2, bottom, line.Width(), accept)
-		}
-		if found {
+		isLastResort := i == len(forms)-1
+		if at, found := f.findFootnotePlace(line.Width(), isLastResort); found {
 			f.addMark(Mark{Text: Text{at.x, at.y, line}})
 			return
 		}
 	}
 }
 
-// addGutterNote adds a line about the whole network below the rows, or else in the gutter, on the lowest
-// row that has none of the first lanes or, with avoidsLinks, no link at all. It reports whether there was room.
-func (f *frame) addGutterNote(forms []Line, avoidsLinks bool) bool {
+// findFootnotePlace returns free cells near the bottom centre of the picture. Only as a last resort may they be
+// where the links run: between columns of cards, or in the channel between the two rows of a triangle.
+func (f *frame) findFootnotePlace(width int, isLastResort bool) (at cell, found bool) {
+	centre := f.plan.area.W / 2
+	bottom := 0
+	for _, s := range f.plan.slots {
+		bottom = max(bottom, s.Y+s.H)
+	}
+
+	channelEnd := f.plan.channel.Y + f.plan.channel.H
+	isAllowed := func(r Rect) bool { return f.plan.area.encloses(r) && (isLastResort || r.Y >= channelEnd) }
+	isBelowCards := func(r Rect) bool { return r.Y >= bottom-1 && isAllowed(r) }
+
+	at, found = f.room.findNear(centre, bottom, width, isBelowCards)
+	mayGoHigher := isLastResort || f.plan.shape != columnShape
+	if found || !mayGoHigher {
+		return at, found
+	}
+	return f.room.findNear(centre, bottom, width, isAllowed)
+}
+
+// clearance says which links a note in the gutter keeps away from.
+type clearance uint8
+
+const (
+	avoidMainLanes clearance = iota // those of the first trunk and of the clients, even while they are not drawn
+	avoidAllLinks                   // all that are drawn so far
+)
+
+// addGutterNote writes a remark about the whole network into the gutter, the space for links at the left of the
+// cards. It takes the lowest free line and the first of the wordings that fits there, and reports whether it could.
+func (f *frame) addGutterNote(forms []Line, avoid clearance) bool {
 	gutter := f.plan.gutter
 	left := gutter.X
-	if avoidsLinks {
+	if avoid == avoidAllLinks {
 		left = f.firstLaneColumn()
 	}
 
 	for y := gutter.H - 1; y >= 0; y-- {
-		isLane := slices.ContainsFunc(f.boxes, func(box Rect) bool {
-			return box.contains(box.X, y) && (y == f.plan.laneRow(box, 0) || y == f.plan.laneRow(box, clientTrunk))
-		})
-		if avoidsLinks {
-			isLane = slices.ContainsFunc(f.pic.Links, func(l Link) bool { return l.Port != nil && l.endsInRow(y) })
+		if f.hasLinkToAvoid(y, avoid) {
+			continue
 		}
-
 		for _, line := range forms {
-			x := gutter.X + gutter.W - 1 - line.Width()
-			if !isLane && x >= left && f.addMark(Mark{Text: Text{x, y, line}}) {
+			x := gutter.X + gutter.W - 1 - line.Width() // right-aligned
+			if x < left {
+				continue
+			}
+			if isPlaced := f.addMark(Mark{Text: Text{x, y, line}}); isPlaced {
 				return true
 			}
 		}
 	}
 	return false
+}
+
+// hasLinkToAvoid reports whether line y of the gutter has a link that a note must keep away from.
+func (f *frame) hasLinkToAvoid(y int, avoid clearance) bool {
+	if avoid == avoidAllLinks {
+		return slices.ContainsFunc(f.pic.Links, func(l Link) bool { return l.isBetweenRows() && l.endsInRow(y) })
+	}
+	return slices.ContainsFunc(f.boxes, func(box Rect) bool {
+		return box.contains(box.X, y) && (y == f.plan.laneRow(box, firstTrunk) || y == f.plan.laneRow(box, clientTrunk))
+	})
 }
 
 // endsInRow reports whether a route starts or ends in a row of the picture.
@@ -94,17 +118,18 @@ func (f *frame) addLinks() {
 	for i, a := range f.hosts {
 		for _, b := range f.hosts[:i] {
 			isCut := f.cuts.has(a, b) && f.cuts.has(b, a)
-			if f.isPermanent(a, b) && !isCut && !f.isUnusedTrunk(a) && !f.isUnusedTrunk(b) {
+			if f.isPermanent(a, b) && !isCut && !f.hidesIdleLinks(a) && !f.hidesIdleLinks(b) {
 				f.addIdleLink(f.route(b, a))
 			}
 		}
 	}
 }
 
-// isUnusedTrunk reports whether a host in columns has no work, so that its links would only cross those in focus.
-func (f *frame) isUnusedTrunk(h *host) bool {
-	hasTrunk := f.plan.shape == columnShape && !h.group.role.Hub && len(h.group.hosts) > 1
-	return f.hasFocus && hasTrunk && !f.contents[h.index].campaigns
+// hidesIdleLinks reports whether the links of a host in columns are left out: it is one of several requesters, such
+// as proposers, and is working on nothing. Its links would only cross those that the last step has used.
+func (f *frame) hidesIdleLinks(h *host) bool {
+	isOneOfRequesters := !h.group.role.Hub && len(h.group.hosts) > 1
+	return f.hasFocus && f.plan.shape == columnShape && isOneOfRequesters && !f.contents[h.index].campaigns
 }
 
 // isPermanent reports whether the link between two hosts is shown even if nothing travels on it.
@@ -124,7 +149,7 @@ func (f *frame) isPermanent(a, b *host) bool {
 // addIdleLink adds a route at rest, unless the picture has it.
 func (f *frame) addIdleLink(r *Route) {
 	a, b := r.from, r.to
-	isTrunk := r.Port != nil
+	isTrunk := r.isBetweenRows()
 	servesBothWays := !f.areSeparated(a, b) // at a partition, each end has a stub of its own
 	isSame := func(l Link) bool {
 		hasSameEnds := (l.from == a && l.to == b) || (servesBothWays && l.from == b && l.to == a)
@@ -135,7 +160,7 @@ func (f *frame) addIdleLink(r *Route) {
 	}
 
 	isCut := f.cuts.has(a, b) && f.cuts.has(b, a)
-	hasDownEnd := f.Eyes == nil && !(f.World.HostUp(a.id) && f.World.HostUp(b.id))
+	hasDownEnd := !f.isLocalView() && !(f.World.HostUp(a.id) && f.World.HostUp(b.id))
 	broken := isCut || hasDownEnd
 	f.pic.Links = append(f.pic.Links, Link{*r, f.idleStyle(r, broken), Idle, broken})
 	if isTrunk {
@@ -150,29 +175,35 @@ func (f *frame) addIdleLink(r *Route) {
 // maxBrightLinks is the number of links that a busy card keeps in its colour while nothing travels on them.
 const maxBrightLinks = 3
 
-// idleStyle returns the style of a link at rest. A trunk and its lanes have the colour of their card, by
-// which the eye follows them through crossings.
+// idleStyle returns the style of a link that is not highlighted. It is faint, unless a host's colour helps the eye
+// to follow it through crossings.
 func (f *frame) idleStyle(r *Route, broken bool) Style {
-	a, b := r.from, r.to
-	if f.hasFocus && !f.areChained(a, b) {
+	isDimmed := f.hasFocus && !f.areChained(r.from, r.to)
+	switch {
+	case broken || isDimmed:
 		return Faint
-	}
-	if r.Port != nil && !broken {
+	case r.isBetweenRows():
 		return f.trunkStyle(r, Faint)
+	case f.plan.shape == columnShape && f.isPermanent(r.from, r.to) && !f.hasLeaders():
+		return f.columnLinkStyle(r.from, r.to)
 	}
-	if broken || f.plan.shape != columnShape || !f.isPermanent(a, b) || f.hasLeaders() {
-		return Faint
+	return Faint
+}
+
+// columnLinkStyle returns the style of a link between two columns. It has the colour of the end that makes
+// requests, such as a proposer, while it carries a message or, in a small cluster, while that end is at work.
+func (f *frame) columnLinkStyle(a, b *host) Style {
+	requester, server := a, b
+	if isHub(a.group, b.group) {
+		requester, server = b, a
 	}
 
-	// Between columns, a link has the colour of the end that makes requests, such as a proposer.
-	if isHub(a.group, b.group) {
-		a, b = b, a
+	hasMessage := slices.ContainsFunc(f.traffic, func(m message) bool { return (m.from == a && m.to == b) || (m.from == b && m.to == a) })
+	isSmall := len(server.group.hosts) <= maxBrightLinks
+	if hasMessage || (isSmall && f.contents[requester.index].campaigns) {
+		return cmp.Or(f.hues[requester.nodes[0]], Faint)
 	}
-	isInUse := slices.ContainsFunc(f.traffic, func(m message) bool { return (m.from == a && m.to == b) || (m.from == b && m.to == a) })
-	if !isInUse && (len(b.group.hosts) > maxBrightLinks || !f.contents[a.index].campaigns) {
-		return Faint
-	}
-	return cmp.Or(f.hues[a.nodes[0]], Faint)
+	return Faint
 }
 
 // lightLink draws a part of a route in a colour.
@@ -182,10 +213,10 @@ func (f *frame) lightLink(r *Route, path Path, style Style, weight Weight) {
 	}
 	part := *r
 	part.Path = path
-	if r.Port != nil && style != Good && style != Select {
+	if r.isBetweenRows() && style != Good && style != Select {
 		style = f.trunkStyle(r, style)
 	}
-	broken := (f.Eyes == nil && !f.World.HostUp(r.To)) || (r.Port != nil && f.cuts.has(r.from, r.to))
+	broken := (!f.isLocalView() && !f.World.HostUp(r.To)) || (r.isBetweenRows() && f.cuts.has(r.from, r.to))
 	f.pic.Links = append(f.pic.Links, Link{part, style, weight, broken && r.Square})
 }
 

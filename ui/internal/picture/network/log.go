@@ -70,7 +70,8 @@ func (t *logTail) numberAt(index int) string {
 	return t.numbers.EntryNumber(index)
 }
 
-// describeEnd names the last entry. In a log of offsets, "ends at" would mean the offset after it.
+// describeEnd returns a phrase such as "ends at 7". A log with its own numbering says "up to 7" instead, because
+// the end of a log of offsets is commonly the offset after its last entry.
 func (t *logTail) describeEnd() string {
 	if t.numbers == nil {
 		return "ends at " + itoa(t.last())

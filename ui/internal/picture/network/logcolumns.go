@@ -36,23 +36,25 @@ type logColumns struct {
 	headingEnd int  // the column after the last index in the heading
 }
 
-// newLogColumns chooses the indexes that fit into the cards.
+// newLogColumns lays out the logs of all cards as one table: how many lines a log takes, which entries are
+// committed or in conflict, and which indexes fit into the width.
 func (f *frame) newLogColumns(contents []*content) *logColumns {
 	t := &logColumns{frame: f, lines: 1}
-	least := maxRows
+	leastCardHeight := maxRows
 	for _, c := range contents {
 		if c.log != nil {
 			t.cards = append(t.cards, c)
-			least = min(least, f.boxes[c.host.index].H)
+			leastCardHeight = min(leastCardHeight, f.boxes[c.host.index].H)
 		}
 	}
-	if f.hasBallots() && least > framedHeight {
-		t.lines = 2
+
+	if f.hasBallots() && leastCardHeight > framedHeight {
+		t.lines = 2 // each entry has its ballot below its value
 	}
-	t.inline = least < framedHeight
+	t.inline = leastCardHeight < framedHeight // remarks have no line of their own, and follow their entries
 
 	// Terms are the subject of Raft itself. In a real system they matter once a second one has written.
-	t.marksTerms = f.words.System == "" || t.hasEntry(func(e logEntry) bool { return e.Tint.Round > 1 })
+	t.marksTerms = !f.isRealSystem() || t.hasEntry(func(e logEntry) bool { return e.Tint.Round > 1 })
 
 	for _, c := range t.cards {
 		for i := range c.log.entries {
@@ -63,41 +65,56 @@ func (f *frame) newLogColumns(contents []*content) *logColumns {
 	return t
 }
 
-// fitColumns chooses the indexes to show, and folds the others. The important ones come first, and then as
-// many before the last as fit.
+// fitColumns chooses the log indexes that are shown in a width. Each range of the others is folded into one narrow
+// column.
 func (t *logColumns) fitColumns(width int) {
 	last := 0
 	for _, c := range t.cards {
 		last = max(last, c.log.end())
 	}
-	wanted := append(t.listRemarked(), last, t.findConflict())
-	important := len(wanted)
-	for index := last - 1; index > last-maxLogEntries; index-- {
-		wanted = append(wanted, index)
+
+	// The important indexes are tried first. The remaining width goes to the latest entries.
+	picker := indexPicker{logs: t, width: width, last: last}
+	for _, index := range append(t.listRemarked(), last, t.findConflict()) {
+		picker.tryIndex(index, true)
 	}
-
-	fits := func(columns []logColumn) bool { return totalWidth(columns) <= width+1 } // the last needs no gap
-	var shown []logColumn
-	for i, index := range wanted {
-		at, isShown := slices.BinarySearchFunc(shown, index, func(c logColumn, index int) int { return c.first - index })
-		if isShown || index < 1 {
-			continue
-		}
-
-		isImportant := i < important
-		tried := slices.Insert(slices.Clone(shown), at, t.newColumn(index))
-		columns := t.withFolds(tried, last)
-		if isImportant && columns[0].folded && !fits(columns) { // it may take the room of the leading fold
-			columns = columns[1:]
-		}
-
-		if shown == nil || fits(columns) {
-			shown = tried
-			t.columns = columns
-		} else if !isImportant {
+	for index := last - 1; index > last-maxLogEntries; index-- {
+		if hasRoom := picker.tryIndex(index, false); !hasRoom {
 			return
 		}
 	}
+}
+
+// indexPicker adds indexes to the columns of the logs while they fit into a width.
+type indexPicker struct {
+	logs  *logColumns
+	width int
+	last  int         // the last index of the longest log
+	shown []logColumn // in order, without the folded ranges
+}
+
+// tryIndex gives a log index a column, and reports false if there is no room. The first index always gets one.
+func (p *indexPicker) tryIndex(index int, isImportant bool) bool {
+	at, isShown := slices.BinarySearchFunc(p.shown, index, func(c logColumn, index int) int { return c.first - index })
+	if isShown || index < 1 {
+		return true // there is nothing to add
+	}
+
+	fits := func(columns []logColumn) bool { return totalWidth(columns) <= p.width+1 } // the last needs no gap
+	shown := slices.Insert(slices.Clone(p.shown), at, p.logs.newColumn(index))
+	columns := p.logs.withFolds(shown, p.last)
+
+	// An important index may displace the placeholder for the start of the logs.
+	if isImportant && columns[0].folded && !fits(columns) {
+		columns = columns[1:]
+	}
+	if p.shown != nil && !fits(columns) {
+		return false
+	}
+
+	p.shown = shown
+	p.logs.columns = columns
+	return true
 }
 
 // listRemarked returns the indexes at which some log has a remark. Those that only repeat the remark before
@@ -140,15 +157,17 @@ func totalWidth(columns []logColumn) (width int) {
 	return width
 }
 
+// newFold returns the placeholder column for a range of log indexes that are not shown.
 func (t *logColumns) newFold(first, last int) logColumn {
 	column := logColumn{first: first, last: last, folded: true}
 	column.width = Width(t.titleOf(column)) + 1
 	if first == 1 {
-		column.width += 2 // for the index at which a short log ends
+		column.width += 2 // a log that ends within this range says "ends at 3" here
 	}
 	return column
 }
 
+// titleOf returns the heading of a column: its index, a range such as "1–4" for the hidden start of the logs, or "…".
 func (t *logColumns) titleOf(c logColumn) string {
 	switch {
 	case c.folded && c.first > 1:
@@ -174,14 +193,18 @@ func (t *logColumns) numberAt(index int) string {
 	return strings.Join(numbers, " or ")
 }
 
-// newColumn returns the column of an index, with a cell between it and the next.
+// newColumn returns the column of a log index, wide enough for its heading and for what any card shows there.
 func (t *logColumns) newColumn(index int) logColumn {
-	width := max(minColumnWidth, Width(t.numberAt(index))+1)
+	const padding, gap = 1, 1 // beside a text, and before the next column
+
+	width := max(minColumnWidth, padding+Width(t.numberAt(index)))
 	for _, c := range t.cards {
-		e := c.log.at(index)
-		width = max(width, t.formatEntry(c, index).Width(), Width(t.ballotText(e.Entry))+2, t.formatRemark(c.log, index).Width()-1)
+		entry := t.formatEntry(c, index).Width()
+		ballot := Width(t.ballotText(c.log.at(index).Entry)) + 2*padding
+		remark := t.formatRemark(c.log, index).Width() - gap // it may reach into the gap
+		width = max(width, entry, ballot, remark)
 	}
-	return logColumn{first: index, last: index, width: width + 1}
+	return logColumn{first: index, last: index, width: width + gap}
 }
 
 // findConflict returns the first index at which two logs hold different entries, or 0.
@@ -217,7 +240,8 @@ func (t *logColumns) ballotText(e engine.Entry) string {
 
 // entryText returns an entry's value with its term.
 func (t *logColumns) entryText(e engine.Entry) string {
-	if t.marksTerms && e.Tint.Round > 0 && e.Tint.By == "" {
+	hasTerm := e.Tint.Round > 0 && e.Tint.By == "" // a round with an owner is a ballot
+	if t.marksTerms && hasTerm {
 		return truncateText(e.Text, maxEntryWidth) + t.termMark(e.Tint.Round)
 	}
 	return truncateText(e.Text, maxEntryWidth)
@@ -231,7 +255,7 @@ func (t *logColumns) namesConflict(log *logTail, index int) bool {
 // formatEntry returns the cell of an index.
 func (t *logColumns) formatEntry(c *content, index int) (cell Line) {
 	switch {
-	case index > c.log.last():
+	case index > c.log.last(): // past the end of the log, the cell is blank
 	case index <= c.log.compacted || index < c.log.first:
 		cell = Line{{Text: " … ", Style: Muted}}
 	case c.log.at(index).Text == "":
@@ -246,8 +270,8 @@ func (t *logColumns) formatEntry(c *content, index int) (cell Line) {
 	return cell
 }
 
-// formatValue returns an entry's value and the mark of its fate. The star of a committed entry is hollow
-// until the host knows.
+// formatValue returns an entry's value with a mark: ★ if it is committed and this host knows, ☆ if it is committed
+// but this host does not know yet, ≠ if it conflicts with a committed entry, and none while it is open.
 func (t *logColumns) formatValue(log *logTail, index int) Line {
 	e := log.at(index)
 	value := Span{Text: t.entryText(e.Entry), Style: e.hue}
@@ -311,44 +335,62 @@ func (t *logColumns) formatRemarks(c *content) (remarks []Text) {
 
 // formatLog returns the lines of a host's log: its values, and below them their ballots if there is room.
 func (t *logColumns) formatLog(c *content) []Line {
+	const valueLine, ballotLine = 0, 1
 	lines := make([]Line, t.lines)
-	x := 0
-	put := func(i int, cell Line) {
+	put := func(line, x int, cell Line) {
 		if cell.Width() > 0 {
-			lines[i] = append(lines[i], Span{Text: spaces(x - lines[i].Width())})
-			lines[i] = append(lines[i], greyIf(c.down, cell)...)
+			lines[line] = append(lines[line], Span{Text: spaces(x - lines[line].Width())})
+			lines[line] = append(lines[line], greyIf(c.down, cell)...)
 		}
 	}
 
+	x := 0
 	for _, column := range t.columns {
-		switch last := c.log.last(); {
-		case !column.folded:
-			cell, e := t.formatEntry(c, column.first), c.log.at(column.first)
-			if column.first == last && t.namesConflict(c.log, last) && x+cell.Width()+len("entry") <= t.plan.heading.W {
-				cell = append(cell, Span{Text: "entry", Style: Danger | Bold}) // the rest of the row is free
+		if column.folded {
+			put(valueLine, x, Line{{Text: c.log.describeFold(column), Style: Muted}})
+		} else {
+			put(valueLine, x, t.formatEntryWithin(c, column.first, t.plan.heading.W-x))
+			e := c.log.at(column.first)
+			if ballot := t.ballotText(e.Entry); ballot != "" && len(lines) > ballotLine {
+				put(ballotLine, x, Line{{Text: " " + ballot, Style: e.hue}})
 			}
-			put(0, cell)
-			if ballot := t.ballotText(e.Entry); ballot != "" && t.lines > 1 {
-				put(1, Line{{Text: " " + ballot, Style: e.hue}})
-			}
-		case column.first == 1 && last >= 1 && last <= column.last: // the whole log is inside the leading fold
-			put(0, Line{{Text: " " + c.log.describeEnd(), Style: Muted}})
-		case last >= column.first:
-			put(0, Line{{Text: " …", Style: Muted}})
 		}
 		x += column.width
 	}
 
-	if lines[0] == nil && c.log.last() < 1 {
-		lines[0] = Line{{Text: " empty", Style: Muted}}
-	} else if lines[0] == nil {
-		lines[0] = Line{{Text: " " + c.log.describeEnd(), Style: Muted}}
+	if lines[valueLine] == nil { // the log ends before the first column
+		summary := " empty"
+		if c.log.last() >= 1 {
+			summary = " " + c.log.describeEnd()
+		}
+		lines[valueLine] = Line{{Text: summary, Style: Muted}}
 	}
 
 	for i, line := range lines {
 		lines[i] = line.truncate(t.plan.heading.W)
 	}
 	return lines
+}
+
+// describeFold returns what a log shows in the column for a range of hidden indexes, or "" if it ends before them.
+func (t *logTail) describeFold(column logColumn) string {
+	switch last := t.last(); {
+	case last < column.first:
+		return ""
+	case column.first == 1 && last <= column.last: // the whole log is hidden
+		return " " + t.describeEnd()
+	}
+	return " …"
+}
+
+// formatEntryWithin returns the cell of a log index. Nothing follows a log's last entry, so there "≠ committed"
+// becomes "≠ committed entry" if that fits into the rest of the line.
+func (t *logColumns) formatEntryWithin(c *content, index, restOfLine int) Line {
+	cell := t.formatEntry(c, index)
+	if index == c.log.last() && t.namesConflict(c.log, index) && cell.Width()+len("entry") <= restOfLine {
+		return append(cell, Span{Text: "entry", Style: Danger | Bold})
+	}
+	return cell
 }
 
 // judgeEntry compares an entry with the one that an observer knows to be committed at its index.

@@ -47,7 +47,8 @@ const (
 // show. For a run without a script, the first state is enough.
 func New(worlds ...*engine.World) *Network { return NewWithout("", worlds...) }
 
-// NewWithout is New for a picture that leaves something out.
+// NewWithout returns a Network whose pictures leave out the hidden parts. worlds are states of one run. It measures
+// an evenly spaced sample of them, so that the cards can keep their sizes throughout that run.
 func NewWithout(hidden Hidden, worlds ...*engine.World) *Network {
 	n := &Network{
 		sys: worlds[0].System(), hidden: hidden, byID: map[engine.NodeID]*host{}, talks: map[[2]*group]bool{},
@@ -66,6 +67,7 @@ func NewWithout(hidden Hidden, worlds ...*engine.World) *Network {
 		}
 	}
 
+	// The layout depends on which groups ever have a log, and on which exchange messages.
 	for _, w := range samples {
 		for _, h := range n.hosts {
 			cards := (&reader{Network: n, View: &View{}}).readNodes(w, h)
@@ -76,7 +78,7 @@ func NewWithout(hidden Hidden, worlds ...*engine.World) *Network {
 
 	n.hasHashRing = n.peers != nil && n.readPlacement(&View{View: scene.View{World: worlds[0]}}) != nil
 	n.measureSubject(samples)
-	if n.hasHashRing && len(samples) > 1 {
+	if n.hasHashRing && len(samples) > 1 { // the first state alone does not tell who stays idle
 		n.markIdleHosts(samples)
 	}
 	n.measureCards(samples)

@@ -11,34 +11,46 @@ type Outline struct {
 	IsOpen   bool  // there is no room for the bottom edge
 }
 
-// addOutline draws one frame round the table, with the heading in its top edge. A line that has text
-// is never an edge or a divider. t may be nil.
+// addOutline draws one frame round the table, with the heading in its top edge. t may be nil.
 func (t *versionTable) addOutline() {
 	if t == nil || len(t.textEnds) == 0 {
 		return
 	}
 
-	hosts := t.peers.hosts
-	last := t.boxes[hosts[len(hosts)-1].index]
-	outline := Outline{Rect: Rect{X: last.X, Y: t.plan.heading.Y, W: t.right + 1 - last.X}}
+	lastHost := t.peers.hosts[len(t.peers.hosts)-1].index
+	last := t.boxes[lastHost]
+	outline := Outline{Rect: Rect{X: last.X, Y: t.plan.heading.Y, W: t.right + 1 - last.X}, Dividers: t.findDividers()}
 
-	for i, h := range hosts[1:] {
-		above := hosts[i].index
-		y := t.boxes[h.index].Y - 1
-		isRoomy := y+1-t.boxes[above].Y >= framedHeight // else the dividers would come and go with each remark
-		isWall := t.rowSides != nil && slices.Contains(t.rowSides.wallRows, y)
-		if isRoomy && !isWall && y >= t.textEnds[above] {
-			outline.Dividers = append(outline.Dividers, y)
-		}
-	}
-
+	// The bottom edge is the last line of the last card. If the card needs that line, the edge moves below it.
+	// Without room there, the frame stays open rather than cross out text.
 	bottom := last.Y + last.H - 1
-	hasText := bottom < t.textEnds[hosts[len(hosts)-1].index]
-	if (hasText || last.H < framedHeight) && t.room.isFree(last.X, bottom+1, last.W) {
+	hasText := bottom < t.textEnds[lastHost]
+	needsLastLine := hasText || last.H < framedHeight
+	if needsLastLine && t.room.isFree(last.X, bottom+1, last.W) {
 		bottom++
 	} else {
 		outline.IsOpen = hasText
 	}
+
 	outline.H = bottom + 1 - outline.Y
 	t.pic.Outlines = append(t.pic.Outlines, outline)
+}
+
+// findDividers returns the y of each horizontal line between two replicas. There is none where text or the wall of
+// a partition is.
+func (t *versionTable) findDividers() (dividers []int) {
+	hosts := t.peers.hosts
+	for i := 1; i < len(hosts); i++ {
+		above := hosts[i-1].index
+		top := t.boxes[hosts[i].index].Y
+		y := top - 1
+
+		isTallEnough := top-t.boxes[above].Y >= framedHeight // else the divider would come and go with each remark
+		isWall := t.rowSides != nil && slices.Contains(t.rowSides.wallRows, y)
+		hasText := y < t.textEnds[above]
+		if isTallEnough && !isWall && !hasText {
+			dividers = append(dividers, y)
+		}
+	}
+	return dividers
 }

@@ -107,8 +107,11 @@ func (f *frame) areInterleaved(sides []byte) bool {
 	})
 }
 
-// noteSides marks each card with its side, which is named after its quorum members. The mark gives way only
-// to a notable decision of the last step, or to a violation.
+// noSide is the side of a client that reaches several parts of a partitioned network.
+const noSide = 0
+
+// noteSides writes on each card which side of the partition it is on, such as "side A1 A2". A side is named after
+// its quorum members. A card keeps a more urgent note: a notable decision of the last step, or a violation.
 func (f *frame) noteSides() {
 	members := map[byte][]string{}
 	for _, h := range f.hosts {
@@ -119,7 +122,9 @@ func (f *frame) noteSides() {
 
 	for i, side := range f.sides {
 		note := &f.notes[i]
-		if side == 0 || (note.notable && note.style != Muted) || note.frame == Danger {
+		isNewDecision := note.notable && note.style != Muted
+		isViolation := note.frame == Danger
+		if side == noSide || isNewDecision || isViolation {
 			continue
 		}
 
@@ -128,7 +133,7 @@ func (f *frame) noteSides() {
 			texts = []string{cutMark + " side " + strings.Join(names, " "), "with " + names[0]}
 		}
 		*note = cardNote{texts: texts, style: Danger | Bold}
-		if side%2 == 0 {
+		if side%2 == 0 { // alternate, so that two sides look different
 			note.style |= Filled
 		}
 	}
@@ -210,7 +215,7 @@ func (b *border) isLevel(x, y, width int) bool {
 // coversLane reports whether a text would lie on the lane of a link that is not cut.
 func (f *frame) coversLane(text Rect) bool {
 	for ends, r := range f.plan.routes {
-		if r.lanes == nil || f.cuts.has(ends[0], ends[1]) || !f.isPermanent(ends[0], ends[1]) {
+		if !r.hasLane() || f.cuts.has(ends[0], ends[1]) || !f.isPermanent(ends[0], ends[1]) {
 			continue
 		}
 		if l := r.lanes[0]; l.y == text.Y && l.left < text.X+text.W && text.X < l.right {

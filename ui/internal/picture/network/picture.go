@@ -78,6 +78,12 @@ type Route struct {
 	leftwards bool   // the direction of travel on the lanes
 }
 
+// isBetweenRows reports whether the route joins two cards of a layout in rows, by way of a trunk.
+func (r *Route) isBetweenRows() bool { return r.Port != nil }
+
+// hasLane reports whether the route has a horizontal stretch of its own for its labels.
+func (r *Route) hasLane() bool { return r.lanes != nil }
+
 func (r *Route) setEnds(from, to *host) { r.From, r.To, r.from, r.to = from.id, to.id, from, to }
 
 // reversed returns the route in the other direction. The caller sets its ends.

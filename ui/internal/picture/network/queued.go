@@ -9,7 +9,7 @@ import (
 
 // noteQueued writes each host's next queued request on its card, unless that shows a notable decision.
 func (f *frame) noteQueued() {
-	for _, call := range slices.Backward(f.Queued) {
+	for _, call := range slices.Backward(f.Queued) { // the oldest request is written last, and stays
 		h := f.byID[call.From]
 		if h == nil || f.notes[h.index].notable {
 			continue

@@ -8,9 +8,10 @@ import (
 
 // This file marks a set of rows, such as an in-sync set, and a position in a log.
 
-// addRail joins the cards of the nodes that the status lists, at their right.
+// addRail draws a bracket at the right of the cards of a set of nodes that the protocol's status names, such as
+// Kafka's in-sync replicas, with the set's name on top.
 func (f *frame) addRail() {
-	if f.plan.rail.W == 0 || f.Eyes != nil {
+	if f.plan.rail.W == 0 || f.isLocalView() {
 		return
 	}
 	set := findNodeSet(f.declaredStatus(f.View))
@@ -21,7 +22,7 @@ func (f *frame) addRail() {
 	var rows []int
 	for _, h := range f.hosts {
 		if f.isAmong(h, set.Nodes) {
-			rows = append(rows, f.plan.laneRow(f.boxes[h.index], 0))
+			rows = append(rows, f.plan.laneRow(f.boxes[h.index], firstTrunk))
 		}
 	}
 	if rows == nil {
@@ -37,8 +38,8 @@ func (f *frame) addRail() {
 	f.addMark(Mark{Text: Text{left + 1, top, name.truncate(f.plan.rail.W - 1)}})
 }
 
-// addPosition points from above at the boundary between two columns of the logs. A boundary inside a fold
-// is only named.
+// addPosition draws a labelled ▼ above the logs at a position that the protocol declares, such as Kafka's high
+// watermark. If the entries there are not shown, it writes only the label.
 func (t *logColumns) addPosition() {
 	position := t.subject.Position
 	box := t.plan.banner
@@ -51,6 +52,8 @@ func (t *logColumns) addPosition() {
 	if !isShown {
 		pointer.Text = " "
 	}
+
+	// Each wording, longest first, is tried at the right of the pointer and then at its left.
 	for _, text := range position.Texts {
 		name := Span{Text: " " + t.displayText(text) + " ", Style: Good}
 		if t.addMark(Mark{Text: Text{x, box.Y, Line{pointer, name}}}) {
@@ -62,8 +65,8 @@ func (t *logColumns) addPosition() {
 	}
 }
 
-// findBoundary returns the column of the picture that follows the entry at an index, and whether the logs
-// have a boundary there.
+// findBoundary returns the x between the log entry at an index and the next one. If that place is not shown, it
+// returns the left end of the logs and false.
 func (t *logColumns) findBoundary(index int) (x int, isShown bool) {
 	start := t.plan.heading.X
 	x = start
@@ -76,10 +79,12 @@ func (t *logColumns) findBoundary(index int) (x int, isShown bool) {
 			return min(x, start+t.plan.heading.W), true
 		}
 	}
-	return start, t.columns == nil
+
+	areLogsEmpty := t.columns == nil // then their left end is the right place
+	return start, areLogsEmpty
 }
 
-// addRule draws a line through corners that is not a link. Rules of the same name join.
+// addRule draws a decorative line through the given corners. Lines with the same name join where they meet.
 func (f *frame) addRule(name string, style Style, corners ...cell) {
 	f.pic.Links = append(f.pic.Links, Link{Route: *newSquareRoute(name, corners...), Style: style, Weight: Idle})
 }

@@ -46,41 +46,65 @@ func (r *rowCard) addRight(e *edge, line Line) bool {
 	return true
 }
 
-// formatState returns the words that follow the name: the state and a badge, or else the host's role. A
-// fallback is always named as one.
-func (r *rowCard) formatState() (line Line) {
-	words := Line{r.look.state}
-	role := r.describeRole(r.c.host)
-	if !r.plan.slots[r.c.host.index].framed { // the tab has the marks
-		words[0].Text = cmp.Or(r.look.unmarkedState, words[0].Text)
-	}
-	isDecided := r.note.decided != "" && r.c.state == "" && !r.c.down
-	if isDecided && slices.ContainsFunc(r.c.rows, func(other row) bool { return other.label.Text == r.note.decided }) {
-		words[0].Text = "in the quorum" // the row that follows has the word, with its value
-	}
-
-	isOfOtherKey := r.table != nil && len(r.subject.Store.Keys) > 0 && !r.table.leadsWith(r.subject.Store.Keys[0])
-	if isOfOtherKey && r.isTableGroup(r.c.host.group) && !r.c.down { // the state and the role are about the key in use
+// formatState returns the words after a host's name, such as "fallback · coordinator": its state, and its badge or
+// its role.
+func (r *rowCard) formatState() Line {
+	if r.isStateOfOtherKey() {
 		return nil
 	}
 
+	words := Line{r.formatStateWord()}
+	role := r.describeRole(r.c.host)
+	isFallback := role.Style.Role() == Select // the only role that is highlighted
 	switch {
 	case r.c.badge != "" && !r.c.down:
 		words = append(words, Span{Text: r.c.badge, Style: r.c.hue | Bold})
-	case r.look.state.Text == "" || (role.Style.Role() == Select && !r.c.down):
+	case r.look.state.Text == "" || (isFallback && !r.c.down):
 		words = slices.Insert(words, 0, role)
 	}
-	if r.c.log != nil && r.c.log.differs {
+
+	if r.c.log != nil && r.c.log.differs { // from the other run of a comparison
 		words = append(words, Span{Text: "≠ log", Style: Select | Bold})
 	}
+	return joinWithDots(words)
+}
 
+// isStateOfOtherKey reports whether a replica's state and role would mislead. They are about the key in use, but
+// the table starts with another key.
+func (r *rowCard) isStateOfOtherKey() bool {
+	if r.table == nil || !r.isTableGroup(r.c.host.group) || r.c.down {
+		return false
+	}
+	keys := r.subject.Store.Keys // the key in use is first
+	return len(keys) > 0 && !r.table.leadsWith(keys[0])
+}
+
+// formatStateWord returns a host's state, without anything that the rest of its card already shows.
+func (r *rowCard) formatStateWord() Span {
+	word := r.look.state
+	if !r.plan.slots[r.c.host.index].framed { // the crown or the cross is in front of the name
+		word.Text = cmp.Or(r.look.unmarkedState, word.Text)
+	}
+
+	// A host without a state shows its quorum's decision, such as "chosen", which may also be the label of a row.
+	showsDecision := r.note.decided != "" && r.c.state == "" && !r.c.down
+	repeatsDecision := func(other row) bool { return other.label.Text == r.note.decided }
+	if showsDecision && slices.ContainsFunc(r.c.rows, repeatsDecision) {
+		word.Text = "in the quorum"
+	}
+	return word
+}
+
+// joinWithDots joins the words that are not empty with " · ".
+func joinWithDots(words []Span) (line Line) {
 	for _, word := range words {
-		if word.Text != "" && line != nil {
+		if word.Text == "" {
+			continue
+		}
+		if line != nil {
 			line = append(line, Span{Text: " · ", Style: Muted})
 		}
-		if word.Text != "" {
-			line = append(line, word)
-		}
+		line = append(line, word)
 	}
 	return line
 }
@@ -88,7 +112,6 @@ func (r *rowCard) formatState() (line Line) {
 // describeRole returns the word for a host that has no state: its place on the hash ring, or its role if
 // the servers have several.
 func (f *frame) describeRole(h *host) Span {
-	isServer := func(g *group) bool { return g != h.group && !f.isClientGroup(g) }
 	switch {
 	case f.placement != nil && f.isAmong(h, f.placement.Fallbacks):
 		return Span{Text: f.fallbackWord(), Style: Select | Bold}
@@ -96,28 +119,28 @@ func (f *frame) describeRole(h *host) Span {
 		return Span{Text: "replica"}
 	case f.isBystander(h):
 		return Span{Text: "not a replica", Style: Muted}
-	case f.sys.Role(h.nodes[0]).Label() == h.name:
-	case h.group != f.peers && !f.isClientGroup(h.group) && slices.ContainsFunc(f.groups, isServer):
-		return Span{Text: sanitize(f.sys.Role(h.nodes[0]).Label()), Style: Muted}
+	}
+
+	role := f.sys.Role(h.nodes[0]).Label()
+	isSpecialServer := h.group != f.peers && !f.isClientGroup(h.group)
+	hasOtherServers := slices.ContainsFunc(f.groups, func(g *group) bool { return g != h.group && !f.isClientGroup(g) })
+	if isSpecialServer && hasOtherServers && role != h.name {
+		return Span{Text: sanitize(role), Style: Muted}
 	}
 	return Span{}
 }
 
-// drawFramed fills a card that has a frame.
+// drawFramed fills a card that has a frame: its title in the top edge, its log and rows inside, and its bottom
+// edge. inBody is the layout of the rows if they all go inside.
 func (r *rowCard) drawFramed(inBody fitted) {
 	card := r.card
 	right := card.X + card.W - 1
 
-	title := r.nameLine(r.c.host, r.look.name)
-	if r.look.name&Filled != 0 && !r.c.down {
-		title = append(title, Span{Text: " "})
-	}
-	if state := r.formatState(); state != nil && title.Width()+state.Width() < card.W-2 {
-		title = slices.Concat(title, state, Line{{Text: " "}})
-	}
-
 	// Some rows may follow the title in the top edge.
-	inHead, fit := r.fitFramed(inBody, region{card.W - 2 - title.Width() - len(" . "), " · "})
+	betweenCorners := card.W - 2
+	title := r.formatTitle(betweenCorners)
+	afterTitle := region{width: betweenCorners - title.Width() - Width(" · "), separator: " · "}
+	inHead, fit := r.fitFramed(inBody, afterTitle)
 	card.Hidden = fit.hidden
 	card.Cut = fit.cut
 	if inHead != nil {
@@ -136,11 +159,26 @@ func (r *rowCard) drawFramed(inBody fitted) {
 		r.add(card.X+2, top+i, right-1, greyIf(r.c.down, line))
 	}
 
-	r.drawFoot(bottom, fit.hidden > 0 && (r.Time == nil || fit.hidesMain))
+	// In simulated time the bottom edge has a timer, so hidden rows are counted only if a main one is among them.
+	countsHidden := fit.hidden > 0 && (r.Time == nil || fit.hidesMain)
+	r.drawFoot(bottom, countsHidden)
 }
 
-// fitFramed returns the rows for the head and for the body. Rows are in the body, fitted like those of any
-// card, unless it is too small for that or has a log.
+// formatTitle returns a host's name, followed by its state if both fit into a width.
+func (r *rowCard) formatTitle(width int) Line {
+	title := r.nameLine(r.c.host, r.look.name)
+	if r.look.name&Filled != 0 && !r.c.down { // the state must not touch the name's coloured background
+		title = append(title, Span{Text: " "})
+	}
+
+	if state := r.formatState(); state != nil && title.Width()+state.Width() < width {
+		return slices.Concat(title, state, Line{{Text: " "}})
+	}
+	return title
+}
+
+// fitFramed divides a card's rows between head, the free part of its top edge, and the lines inside its frame. It
+// returns both parts. inBody is the layout with all rows inside, which is kept if it shows them all with their labels.
 func (r *rowCard) fitFramed(inBody fitted, head region) (Line, fitted) {
 	body := slices.Repeat([]region{{r.card.W - frameWidth, " · "}}, r.card.H-2)
 	if r.c.log != nil {
@@ -217,13 +255,18 @@ func (r *rowCard) drawFoot(bottom edge, showsHidden bool) {
 		return
 	}
 
-	// The timer's bar starts at the left corner, so it is drawn only if nothing else is there.
-	start := bottom.left
-	if !hasFooter && start == r.card.X+1 {
+	// A timer is a text at the right, and a bar from the left corner if nothing else is there.
+	barStart := r.card.X + 1
+	hasBar := !hasFooter && bottom.left == barStart
+	if hasBar {
 		bottom.left += minTimerBar
 	}
-	if r.addRight(&bottom, timer.format()) && bottom.left > start {
-		r.card.Timer, r.card.TimerStyle = timer.share*float64(min(maxTimerBar, bottom.right-start)), timer.style()
+
+	hasText := r.addRight(&bottom, timer.format())
+	if hasText && hasBar {
+		fullLength := min(maxTimerBar, bottom.right-barStart)
+		r.card.Timer = timer.share * float64(fullLength)
+		r.card.TimerStyle = timer.style()
 	}
 }
 
@@ -249,14 +292,14 @@ func (r *rowCard) placeFooter(e *edge) bool {
 	return true
 }
 
-// drawCompact fills a card of one or two lines, which has no frame. Each part narrows the head for the next,
-// so the most important comes first.
+// drawCompact fills a card of one or two lines, which has no frame. head is the part of its first line that is
+// still free. Each item takes its room from that, so the most important is drawn first.
 func (r *rowCard) drawCompact() {
 	card := r.card
 	right := card.X + card.W
 	r.addTab(card, r.c, r.look)
 
-	head := edge{min(right, card.X+r.c.host.group.nameWidth()+3), right, card.Y}
+	head := edge{min(right, card.X+r.c.host.group.textIndent()), right, card.Y}
 	body := region{right - head.left, "  "}
 	if r.c.log != nil && card.H == 1 { // the log has the rest of the only line
 		head.right = max(head.left, r.plan.heading.X)
@@ -287,8 +330,8 @@ func (r *rowCard) drawCompact() {
 	}
 }
 
-// placeUrgentFooter puts a compact card's choice or notable decision into its head, or else after its log.
-// Failing that, a choice or a refusal takes the log's place.
+// placeUrgentFooter places a compact card's choice or notable decision, if it has one, and narrows head, the free
+// part of the card's first line. It reports whether the text has taken the place of the log.
 func (r *rowCard) placeUrgentFooter(head *edge, width int) (coversLog bool) {
 	isChoice := r.card.Footer.Line != nil
 	footer := r.urgentFooter(width)
@@ -296,31 +339,37 @@ func (r *rowCard) placeUrgentFooter(head *edge, width int) (coversLog bool) {
 		return false
 	}
 
-	x := r.card.X + r.card.W - footer.Width()
-	switch {
-	case footer.Width() <= head.right-head.left:
+	if fitsHead := footer.Width() <= head.right-head.left; fitsHead {
 		head.right -= footer.Width()
-		x = head.right
-	case r.c.log != nil && r.plan.heading.X+r.logs.formatLog(r.c)[0].Width() <= x:
-	case isChoice || r.note.refusal:
-		head.right = x
-		coversLog = true
-	default:
+		r.card.Footer.Text = Text{head.right, r.card.Y, footer}
 		return false
 	}
 
-	r.card.Footer.Text = Text{x, r.card.Y, footer}
+	// Otherwise it goes to the right end of the card. Only a choice or a refusal is worth hiding the log for.
+	x := r.card.X + r.card.W - footer.Width()
+	fitsAfterLog := r.c.log != nil && r.plan.heading.X+r.logs.formatLog(r.c)[0].Width() <= x
+	coversLog = !fitsAfterLog && (isChoice || r.note.refusal)
+	if coversLog {
+		head.right = x
+	}
+	if fitsAfterLog || coversLog {
+		r.card.Footer.Text = Text{x, r.card.Y, footer}
+	}
 	return coversLog
 }
 
-// addCompactSide marks a compact card with its side of a partition. The full mark gives way to the rows,
-// unless they have a line of their own.
+// addCompactSide writes at the right end of head which side of a partition a compact card is on. It uses the
+// shortest wording unless a longer one leaves room for the card's rows.
 func (r *rowCard) addCompactSide(head *edge, showsLog bool) {
 	forms := r.rowSides.formatMark(r.c.host)
+	hasSecondLine := r.card.H > 1
 	for i, form := range forms {
-		isWide := !showsLog && minClientWidth+form.Width() <= head.right-head.left
+		leavesRoom := hasSecondLine || (!showsLog && minClientWidth+form.Width() <= head.right-head.left)
 		isShortest := i == len(forms)-1
-		if (r.card.H > 1 || isWide || isShortest) && r.addRight(head, form) {
+		if !leavesRoom && !isShortest {
+			continue
+		}
+		if isPlaced := r.addRight(head, form); isPlaced {
 			return
 		}
 	}
@@ -340,29 +389,44 @@ func (r *rowCard) urgentFooter(width int) Line {
 	return footer.truncate(width)
 }
 
-// drawCompactRows writes the state and the rows of a compact card. The state gives way to the main rows.
-func (r *rowCard) drawCompactRows(head *edge, body region) {
-	state := r.formatState()
-	room := head.right - head.left
+// stateSeparator returns what comes between the state and the first row of a compact card.
+func (r *rowCard) stateSeparator() Span {
+	switch {
+	case r.isClientGroup(r.c.host.group):
+		return Span{Text: ": ", Style: Muted}
+	case strings.Contains(r.c.state, " "): // a phrase would run into the first row
+		return Span{Text: " · ", Style: Muted}
+	}
+	return Span{Text: " "}
+}
+
+// fitStateAndRows lays out a compact card that has room cells free in its first line. It leaves out the state if
+// that would cost the rows their labels, some of their text, or a main row.
+func (r *rowCard) fitStateAndRows(room int, body region) (state Line, rows fitted) {
+	state = r.formatState()
 	if state != nil {
-		separator := Span{Text: " "}
-		if strings.Contains(r.c.state, " ") { // a phrase would run into the first row
-			separator = Span{Text: " · ", Style: Muted}
-		}
-		if r.isClientGroup(r.c.host.group) {
-			separator = Span{Text: ": ", Style: Muted}
-		}
-		state = append(state, separator)
+		state = append(state, r.stateSeparator())
 	}
 
-	fit := r.fitCompact(region{room - state.Width(), "  "}, body)
-	isTight := (fit.form == bareForm && !r.c.down) || fit.cut || state.Width() > room
-	if isTight || fit.hidesMain {
-		if alone := r.fitCompact(region{room, "  "}, body); isTight || alone.hidden < fit.hidden {
-			state = nil
-			fit = alone
-		}
+	withState := r.fitCompact(region{room - state.Width(), "  "}, body)
+	losesLabels := withState.form == bareForm && !r.c.down // "down" matters more than labels
+	isTooTight := losesLabels || withState.cut || state.Width() > room
+	if !isTooTight && !withState.hidesMain {
+		return state, withState
 	}
+
+	withoutState := r.fitCompact(region{room, "  "}, body)
+	if isTooTight || withoutState.hidden < withState.hidden {
+		return nil, withoutState
+	}
+	return state, withState
+}
+
+// drawCompactRows writes the state and the rows of a compact card into head, the free part of its first line, and
+// into body, its second line. It narrows head by what it has written.
+func (r *rowCard) drawCompactRows(head *edge, body region) {
+	room := head.right - head.left
+	state, fit := r.fitStateAndRows(room, body)
 
 	r.card.Hidden = fit.hidden
 	if len(fit.lines) > 1 {
@@ -381,17 +445,21 @@ func (r *rowCard) drawCompactRows(head *edge, body region) {
 	head.left += min(line.Width()+1, room)
 }
 
-// fitCompact fits the rows into the lines of a compact card. A server that needs both fills its second first.
+// fitCompact fits the rows into a compact card, whose first line is head and whose second is body.
 func (r *rowCard) fitCompact(head, body region) fitted {
-	switch {
-	case r.c.log != nil || r.card.H == 1:
+	if hasOnlyHead := r.c.log != nil || r.card.H == 1; hasOnlyHead {
 		return fitRegions(r.c, head)
-	case r.isClientGroup(r.c.host.group):
+	}
+	if r.isClientGroup(r.c.host.group) {
 		return fitRegions(r.c, head, body)
 	}
-	if fit := fitRegions(r.c, head); len(fit.rows) == len(r.c.rows) && fit.form < bareForm {
+
+	// A server uses one line if all its rows fit there with their labels.
+	if fit := fitRegions(r.c, head); len(fit.rows) == len(r.c.rows) && fit.form != bareForm {
 		return fit
 	}
+
+	// Otherwise it fills its second line first, and the rest overflows into the first.
 	fit := fitRegions(r.c, body, head)
 	slices.Reverse(fit.lines)
 	return fit

@@ -36,7 +36,7 @@ func (r *reader) addRow(c *content, w *engine.World, card *nodeCard, declared *e
 	case engine.Replies:
 		r.formatTally(&out, v, cmp.Or(hue, r.hues[card.id]))
 	case engine.Version:
-		if r.Early && v.Value == "" {
+		if r.Early && v.Value == "" { // it is only a vector, and the course has not introduced those yet
 			return
 		}
 		r.formatVersion(&out, w, v)
@@ -124,7 +124,8 @@ func (r *reader) formatCount(out *row, c engine.Count, hue Style) {
 	}
 }
 
-// formatTally is formatCount with the names of the nodes in the full form, and in words in the short one.
+// formatTally writes the replies that a node has collected. While it waits for more, the full form of the row reads
+// "A1 A2, needs 1 more", and the short form "2, needs 3". Otherwise the row is a plain count.
 func (r *reader) formatTally(out *row, t engine.Replies, hue Style) {
 	have := len(t.Nodes)
 	r.formatCount(out, engine.Count{Have: have, Need: t.Need}, hue)
@@ -138,8 +139,9 @@ func (r *reader) formatTally(out *row, t engine.Replies, hue Style) {
 		names = append(names, Span{Text: name, Style: hue | Bold}, Span{Text: " ", Style: Unbroken})
 	}
 
-	// An empty or complete tally keeps its circles, and so does one that a question is about.
-	if have > 0 && have < t.Need && t.Need <= maxPips && !r.Asks {
+	// While a lesson asks a question, the words could give away the answer.
+	isWaiting := have > 0 && have < t.Need
+	if isWaiting && t.Need <= maxPips && !r.Asks {
 		needed := Span{Text: ", needs " + itoa(t.Need-have) + " more"}
 		out.values[fullForm] = append(names[:len(names)-1], needed)
 		out.values[shortForm] = Line{{Text: itoa(have), Style: hue | Bold}, {Text: ", needs " + itoa(t.Need)}}
@@ -177,7 +179,7 @@ func (r *reader) appendVector(out *row, v engine.Version, hue Style) {
 	if followsValue := out.values[fullForm] != nil; followsValue {
 		gap = Line{{Text: " ", Style: Muted}}
 	} else {
-		out.counters = len(r.writers)
+		out.counters = len(r.writers) // a table aligns the components of a vector that starts the row's value
 	}
 
 	named := r.formatVector(v, hue, true, r.compared)

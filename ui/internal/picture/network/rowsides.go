@@ -10,44 +10,57 @@ import (
 
 // rowSides is a partition between rows, or the preview of one.
 type rowSides struct {
-	of       []byte // by host; see sidesOf
-	style    Style
-	servers  []*host // from the top
-	largest  byte
-	numbered bool  // the servers are not just a majority and the rest
-	wallRows []int // nil if lines cannot separate the sides
+	of                  []byte // by host; see sidesOf
+	style               Style
+	servers             []*host // from the top
+	largest             byte
+	lacksSingleMinority bool  // the servers are not just a majority and the rest
+	wallRows            []int // nil if lines cannot separate the sides
 }
 
-// markSides has the rows show a partition.
+// markSides prepares the rows to show a partition. sides has the number of each host's side.
 func (f *frame) markSides(sides []byte, style Style) {
 	s := &rowSides{of: sides, style: style}
 	s.servers = slices.DeleteFunc(slices.Clone(f.hosts), func(h *host) bool { return f.isClientGroup(h.group) })
 	slices.SortFunc(s.servers, func(a, b *host) int { return f.boxes[a.index].Y - f.boxes[b.index].Y })
 
 	sizes := map[byte]int{}
-	hasRoom := true
-	for i, h := range s.servers {
+	for _, h := range s.servers {
 		side := sides[h.index]
 		sizes[side]++
 		if sizes[side] > sizes[s.largest] {
 			s.largest = side
 		}
-
-		// A line takes the upper card's bottom edge, or the gap below a card that has none.
-		if i > 0 && side != sides[s.servers[i-1].index] {
-			above, y := f.plan.slots[s.servers[i-1].index], f.boxes[h.index].Y-1
-			hasRoom = hasRoom && (above.H >= framedHeight || !above.contains(above.X, y))
-			s.wallRows = append(s.wallRows, y)
-		}
 	}
+	isEvenSplit := 2*sizes[s.largest] == len(s.servers)
+	s.lacksSingleMinority = len(sizes) > 2 || isEvenSplit
 
-	s.numbered = len(sizes) > 2 || 2*sizes[s.largest] == len(s.servers)
-	areInterleaved := len(s.wallRows) >= len(sizes)
-	hasBridge := sizes[0] > 0 // a server that belongs to no single side
-	if !hasRoom || areInterleaved || hasBridge {
-		s.wallRows = nil
+	// Horizontal walls can show the partition only if each side is one block of rows: n sides need n-1 walls.
+	walls, haveRoom := f.findWallRows(s)
+	if haveRoom && len(walls) < len(sizes) && sizes[noSide] == 0 {
+		s.wallRows = walls
 	}
 	f.rowSides = s
+}
+
+// findWallRows returns the y of a wall between each two neighbouring servers that are on different sides, and
+// whether all these lines are free for it.
+func (f *frame) findWallRows(s *rowSides) (rows []int, haveRoom bool) {
+	for i := 1; i < len(s.servers); i++ {
+		upper := s.servers[i-1].index
+		lower := s.servers[i].index
+		if s.of[upper] == s.of[lower] {
+			continue
+		}
+
+		// A wall replaces the upper card's bottom edge. A card that is too low to have one needs a gap below it.
+		y := f.boxes[lower].Y - 1
+		if card := f.plan.slots[upper]; card.H < framedHeight && card.contains(card.X, y) {
+			return nil, false
+		}
+		rows = append(rows, y)
+	}
+	return rows, true
 }
 
 // formatMark returns the forms of the mark of a host's side, longest first, or nil if it needs none.
@@ -66,7 +79,7 @@ func (s *rowSides) formatMark(h *host) (forms []Line) {
 // needsMark reports whether a host's place in the picture fails to show its side.
 func (s *rowSides) needsMark(h *host) bool {
 	side := s.of[h.index]
-	if hasNoSide := side == 0; hasNoSide {
+	if side == noSide {
 		return false
 	}
 
@@ -160,7 +173,7 @@ func (s *rowSides) describeWall(width int) string {
 			minority = append(minority, h.name)
 		}
 	}
-	if text := " partition: " + strings.Join(minority, " ") + " cut off "; !s.numbered && Width(text) <= width {
+	if text := " partition: " + strings.Join(minority, " ") + " cut off "; !s.lacksSingleMinority && Width(text) <= width {
 		return text
 	}
 	return " partition "

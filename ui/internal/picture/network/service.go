@@ -13,8 +13,8 @@ import (
 //	│ unacknowledged  m1 to c2                           │
 //	╰────────────────────────────────────────────────────╯
 
-// addService draws the state that clients care about. It would give away the answer to an open question,
-// and a local view does not reach it.
+// addService draws the box above the servers that shows the replicated state as clients see it, such as keys or
+// locks. It is left out in a local view, and while it would give away the answer to a question.
 func (f *frame) addService() {
 	box := f.plan.service
 	service := f.subject.Service
@@ -39,22 +39,27 @@ func (f *frame) addService() {
 		inner = Rect{box.X + 2, box.Y + 1, box.W - frameWidth, box.H - 2}
 	}
 
+	f.addServiceLines(lines, inner, cell{sourceX, box.Y})
+	f.room.take(box.Rect)
+	f.reserved.take(box.Rect)
+}
+
+// addServiceLines writes as many lines as fit into an area, with their labels aligned. A line that shares its row
+// with the remark on their source ends before that.
+func (f *frame) addServiceLines(lines []subject.Line, area Rect, source cell) {
 	labelWidth := 0
 	for _, line := range lines {
 		labelWidth = max(labelWidth, Width(line.Label))
 	}
-	for i, line := range lines {
-		width := inner.W
-		if inner.Y+i == box.Y {
-			width = sourceX - inner.X
-		}
-		if i < inner.H {
-			f.addMark(Mark{Text: Text{inner.X, inner.Y + i, f.formatServiceLine(line, labelWidth, width)}})
-		}
-	}
 
-	f.room.take(box.Rect)
-	f.reserved.take(box.Rect)
+	for i := range min(len(lines), area.H) {
+		y := area.Y + i
+		width := area.W
+		if y == source.y {
+			width = source.x - area.X
+		}
+		f.addMark(Mark{Text: Text{area.X, y, f.formatServiceLine(lines[i], labelWidth, width)}})
+	}
 }
 
 // formatServiceLine returns the label and the items that fit into a width.

@@ -56,7 +56,8 @@ func (n *Network) isClientGroup(g *group) bool {
 // isMainGroup reports whether a group's cards are the last to shrink.
 func (n *Network) isMainGroup(g *group) bool { return g == n.peers || g.hasLog || g.role.Leads != nil }
 
-// newRowStack divides the width, and gives every card one line.
+// newRowStack starts a layout in rows, with one line for every card. From the left, it divides the width among the
+// gutter for the links, the cards, and a bracket (the rail) or a hash ring if the window has room for them.
 func (a *arranger) newRowStack(clients clientPlace) *rowStack {
 	s := &rowStack{arranger: a, clients: clients, heights: map[*group]int{}}
 	if a.hasHashRing && a.w >= minCircleScreen && a.h >= minCircleHeight {
@@ -73,7 +74,7 @@ func (a *arranger) newRowStack(clients clientPlace) *rowStack {
 	s.left = (width - s.gutter - s.cardWidth) / 2
 
 	s.headed = a.hasLogs() || a.extras.hasTable
-	if a.hasHashRing && s.ringWidth == 0 {
+	if a.hasHashRing && s.ringWidth == 0 { // the ring becomes a line of text above the cards
 		s.banner = 1
 	}
 	for _, g := range a.groups {
@@ -96,7 +97,7 @@ func (s *rowStack) sharedLines() (clients []*host, width, across int) {
 		}
 	}
 	width = s.gutter + s.cardWidth + s.ringWidth
-	if s.clients == gutterClients {
+	if s.clients == gutterClients { // they are at the left of the logs' heading, which starts with this word
 		width = s.gutter - max(len("index"), Width(s.words.Index)+1)
 	}
 	return clients, width, max(1, min(len(clients), width/minClientWidth))
@@ -104,23 +105,28 @@ func (s *rowStack) sharedLines() (clients []*host, width, across int) {
 
 // height returns the number of lines that the stack takes.
 func (s *rowStack) height() int {
-	clients, _, across := s.sharedLines()
-	lines := (len(clients) + across - 1) / across
-	if s.headed && (s.clients != gutterClients || lines == 0) {
+	clients, _, perLine := s.sharedLines()
+	clientLines := (len(clients) + perLine - 1) / perLine
+	lines := s.service + clientLines + s.banner
+
+	headingSharesLine := s.clients == gutterClients && clientLines > 0
+	if s.headed && !headingSharesLine {
 		lines++
 	}
+
 	for _, g := range s.groups {
 		if s.isStacked(g) {
 			lines += len(g.hosts) * (s.heights[g] + s.gap)
 		}
 	}
-	return lines - s.gap + s.banner + s.service - s.lastDivider()
+	return lines - s.gap - s.savedDividerLines() // the last card needs no gap or divider below it
 }
 
-// lastDivider returns 1 if the last row of a table gives up its divider, and else 0. Beside a hash ring
-// the rows are narrow, and need that line for their remarks.
-func (s *rowStack) lastDivider() int {
-	if s.extras.hasTable && s.heights[s.peers] >= framedHeight && s.gap == 0 && s.ringWidth == 0 {
+// savedDividerLines returns how many lines a table saves because its last replica needs no divider below it: 1 or 0.
+func (s *rowStack) savedDividerLines() int {
+	cardsEndInDivider := s.extras.hasTable && s.heights[s.peers] >= framedHeight && s.gap == 0
+	needsLineForRemarks := s.ringWidth != 0 // beside a hash ring, the cards are narrow
+	if cardsEndInDivider && !needsLineForRemarks {
 		return 1
 	}
 	return 0
@@ -128,8 +134,6 @@ func (s *rowStack) lastDivider() int {
 
 // wantedHeight returns the height at which a group's cards leave nothing out.
 func (s *rowStack) wantedHeight(g *group) int {
-	const edges = 2 // the top and the bottom of the frame
-
 	switch {
 	case s.isTableGroup(g):
 		return g.tableHeight()
@@ -139,9 +143,9 @@ func (s *rowStack) wantedHeight(g *group) int {
 
 	_, most, reserved := s.linesAt(g, s.cardWidth)
 	if g.unknownRun { // no later state was measured, so the protocol's estimate counts
-		return reserved + edges
+		return reserved + frameLines
 	}
-	return most + edges
+	return most + frameLines
 }
 
 // linesBelowLog returns the lines that a card needs besides its log. Its rows follow its title in the top
@@ -166,7 +170,7 @@ func (s *rowStack) linesBelowLog(g *group) (lines int) {
 	return lines
 }
 
-// usefulHeight returns the part of the wanted height that matters more than the clients' cards.
+// usefulHeight returns the height up to which a group's cards grow before the clients' cards get more lines.
 func (s *rowStack) usefulHeight(g *group) int {
 	if isAuxiliary := !s.isMainGroup(g) && !g.role.Hub; isAuxiliary {
 		return framedHeight - 1
@@ -200,64 +204,86 @@ func (s *rowStack) widenGap() {
 	}
 }
 
-// reserve sets one of the stack's heights if there is room.
+// reserve sets *height, which is a field of s, to a number of lines, unless the stack would then be too high.
 func (s *rowStack) reserve(height *int, lines int) {
 	if s.height()+lines-*height <= s.h {
 		*height = lines
 	}
 }
 
-// reserveSubject makes room for the whole subject, whether it fits or not.
+// reserveSubject makes room above the cards for all that the protocol declares, whether it fits or not: the box
+// with the service's state, and the line that marks a position in the logs.
 func (s *rowStack) reserveSubject() {
 	if s.extras.serviceLines > 0 {
-		s.service = s.extras.serviceLines + 2
+		s.service = s.extras.serviceLines + frameLines
 	}
 	if s.extras.hasPosition {
 		s.banner = 1
 	}
 }
 
-// fill hands out the lines: first for frames, then for what the cards hold, and last for space.
+const (
+	// frameLines is the height of a frame's top and bottom edges together.
+	frameLines = 2
+	// compactHeight is the height of the tallest card without a frame.
+	compactHeight = framedHeight - 1
+)
+
+// upTo returns a height limit that is the same for every group.
+func upTo(height int) func(*group) int { return func(*group) int { return height } }
+
+func everyGroup(*group) bool { return true }
+
+// fill hands out the free lines in the order of importance. Each call takes only what still fits.
 func (s *rowStack) fill() {
 	isServer := func(g *group) bool { return !s.isClientGroup(g) }
-	everyGroup := func(*group) bool { return true }
+	hasLog := func(g *group) bool { return g.hasLog }
 
-	// The main cards and the subject come first.
-	s.grow(s.isMainGroup, func(*group) int { return framedHeight - 1 })
+	// First come the main cards and the service's state, and then frames for both.
+	s.grow(s.isMainGroup, upTo(compactHeight))
 	s.reserve(&s.service, s.extras.serviceLines)
-	s.grow(func(g *group) bool { return g.hasLog }, func(*group) int { return framedHeight })
-	s.grow(s.isMainGroup, func(*group) int { return framedHeight })
+	s.grow(hasLog, upTo(framedHeight))
+	s.grow(s.isMainGroup, upTo(framedHeight))
 	if s.service > 0 {
-		s.reserve(&s.service, s.service+2)
+		s.reserve(&s.service, s.service+frameLines)
 	}
 	if s.extras.hasPosition && s.clients != gutterClients {
 		s.reserve(&s.banner, 1)
 	}
 
-	s.grow(isServer, func(*group) int { return framedHeight })
+	// Next come the contents of the servers' cards. In between, a client gets a second line if it needs one.
+	s.grow(isServer, upTo(framedHeight))
 	s.grow(isServer, s.usefulHeight)
-	s.grow(everyGroup, func(g *group) int { return min(s.wantedHeight(g)-2, framedHeight-1) })
+	s.grow(everyGroup, func(g *group) int { return min(s.wantedHeight(g)-frameLines, compactHeight) })
 	s.grow(isServer, s.wantedHeight)
 
-	// Only a window with room for gaps gives more.
 	s.widenGap()
 	if s.gap > 0 {
-		s.grow(everyGroup, s.wantedHeight)
-		for _, g := range s.groups { // a frame must not cost a client one of its two lines
-			if s.isClientGroup(g) && s.heights[g] == framedHeight && s.wantedHeight(g) > framedHeight {
-				s.heights[g]--
-			}
-		}
-		if s.extras.hasTable { // its dividers part the rows
-			s.grow(s.isMainGroup, func(*group) int { return framedHeight + 1 })
-			return
-		}
-		s.grow(s.isMainGroup, func(*group) int { return airyHeight })
-		s.widenGap()
+		s.fillSpareLines()
 	}
 }
 
-// serverLines returns the number of useful lines on the cards of the servers and in the subject.
+// fillSpareLines uses the lines that a tall window has left: for the clients' frames, and then for white space.
+func (s *rowStack) fillSpareLines() {
+	s.grow(everyGroup, s.wantedHeight)
+
+	// The smallest frame holds one line of text. A client that needs two is better off without it.
+	for _, g := range s.groups {
+		if s.isClientGroup(g) && s.heights[g] == framedHeight && s.wantedHeight(g) > framedHeight {
+			s.heights[g] = compactHeight
+		}
+	}
+
+	if s.extras.hasTable { // its dividers separate the cards, so it needs less space
+		s.grow(s.isMainGroup, upTo(framedHeight+1))
+		return
+	}
+	s.grow(s.isMainGroup, upTo(airyHeight))
+	s.widenGap()
+}
+
+// serverLines returns how many lines go to the servers' cards, up to their useful height, and to the service's
+// state and the banner above them.
 func (s *rowStack) serverLines() (lines int) {
 	lines = s.service + s.banner
 	for _, g := range s.groups {
@@ -343,7 +369,7 @@ func (s *rowStack) place() arrangement {
 	s.placeRows(&c, y, func(g *group) bool { return !s.isAboveHeading(g) })
 	if s.extras.hasTable {
 		last := &c.slots[s.peers.hosts[len(s.peers.hosts)-1].index]
-		last.H = max(1, last.H-s.lastDivider())
+		last.H = max(1, last.H-s.savedDividerLines())
 	}
 	return c
 }
@@ -354,7 +380,9 @@ func (s *rowStack) placeSharedLines(c *arrangement, y int) int {
 	clients, width, across := s.sharedLines()
 	each := width / across
 	for i, h := range clients {
-		c.slots[h.index] = slot{Rect: Rect{s.left + 1 + i%across*each, y + i/across, each - 1, 1}}
+		column := i % across
+		line := i / across
+		c.slots[h.index] = slot{Rect: Rect{X: s.left + 1 + column*each, Y: y + line, W: each - 1, H: 1}}
 	}
 	if s.clients != gutterClients { // those share the line of the heading
 		y += (len(clients) + across - 1) / across
@@ -391,8 +419,8 @@ func (s *rowStack) isAboveHeading(g *group) bool {
 	return s.isClientGroup(g) || (g.index < firstLog && s.clients != gutterClients)
 }
 
-// heightOf returns the lines of a host's row. In a table that is short of room, each idle node keeps one
-// line, if that gives all the others more.
+// heightOf returns the height of a host's card. That is its group's height, except in a table with idle nodes:
+// those shrink to one line if that lets every active node grow.
 func (s *rowStack) heightOf(h *host) int {
 	g := h.group
 	usual := s.heights[g]
@@ -401,11 +429,14 @@ func (s *rowStack) heightOf(h *host) int {
 		return usual
 	}
 
-	freed := (len(g.hosts) - active) * (usual - 1)
-	spare := max(0, s.h-s.height()) / 2 // the stack is centred, so half of the free lines are below it
-	taller := min(usual+(freed+spare-s.lastDivider())/active, s.wantedHeight(g))
+	idle := len(g.hosts) - active
+	freedByIdle := idle * (usual - 1)
+	freeBelow := max(0, s.h-s.height()) / 2 // the stack is centred, so half of the free lines are below it
+	extraPerActive := (freedByIdle + freeBelow - s.savedDividerLines()) / active
+	taller := min(usual+extraPerActive, s.wantedHeight(g))
+
 	switch {
-	case freed == 0 || taller <= usual:
+	case freedByIdle == 0 || taller <= usual:
 		return usual
 	case h.isIdle:
 		return 1
@@ -428,7 +459,8 @@ func (s *rowStack) logIndent() int {
 	return indent
 }
 
-// rowHeights is Heights for an arrangement in rows. The ideal leaves nothing out, and has gaps.
+// rowHeights returns the least and the ideal height of a picture in rows. The ideal one leaves nothing out, and has
+// gaps between the cards.
 func (a *arranger) rowHeights() (least, ideal int) {
 	a.h = maxHeight
 	s := a.newRowStack(stackedClients)
@@ -443,31 +475,17 @@ func (a *arranger) rowHeights() (least, ideal int) {
 	return least, max(least, ideal)
 }
 
-// leastRowsHeight returns the height of the tallest cards that an 80x24 terminal has room for.
-func (a *arranger) leastRowsHeight() (least int) {
+// leastRowsHeight returns the least height that a picture in rows asks for. It is chosen so that the picture is as
+// complete as an 80x24 terminal allows.
+func (a *arranger) leastRowsHeight() int {
 	s := a.newRowStack(adjacentClients)
-	for limit := maxCardLines + 2; limit >= 1; limit-- {
-		for _, g := range a.groups {
-			s.heights[g] = min(limit, s.wantedHeight(g))
-		}
-		least = s.height()
-		if least <= smallHeight || (least <= smallRowsHeight && limit <= framedHeight) {
-			break
-		}
-	}
+	s.shrinkToSmallScreen()
+	least := s.height()
 
-	hasSubject := a.extras != (subjectRoom{}) || a.words.System != ""
-	if hasSubject { // these cards are worth the rows that long notes would take
-		for _, g := range a.groups {
-			if g.hasLog || a.isTableGroup(g) {
-				s.heights[g] = max(s.heights[g], framedHeight)
-			}
-			if a.isClientGroup(g) {
-				s.heights[g] = 1
-			}
-		}
-		s.reserveSubject()
-		s.clients = stackedClients
+	// A real system, or a protocol with a table or a service to show, may take more lines from the text below.
+	hasExtras := a.extras != subjectRoom{}
+	if hasExtras || a.isRealSystem() {
+		s.expandForExtras()
 		least = max(least, min(s.height(), smallRowsHeight))
 	}
 
@@ -477,13 +495,47 @@ func (a *arranger) leastRowsHeight() (least int) {
 	return least
 }
 
+// shrinkToSmallScreen lowers the tallest cards until the stack fits into the picture of an 80x24 terminal.
+func (s *rowStack) shrinkToSmallScreen() {
+	for limit := maxCardLines + frameLines; limit >= 1; limit-- {
+		for _, g := range s.groups {
+			s.heights[g] = min(limit, s.wantedHeight(g))
+		}
+
+		allowed := smallHeight
+		if limit <= framedHeight { // cards this low get slightly more room before they shrink again
+			allowed = smallRowsHeight
+		}
+		if s.height() <= allowed {
+			return
+		}
+	}
+}
+
+// expandForExtras gives each log or replica at least the height of a framed card, and each client a line of its
+// own. It also reserves the room for what the protocol shows above the cards.
+func (s *rowStack) expandForExtras() {
+	for _, g := range s.groups {
+		if g.hasLog || s.isTableGroup(g) {
+			s.heights[g] = max(s.heights[g], framedHeight)
+		}
+		if s.isClientGroup(g) {
+			s.heights[g] = 1
+		}
+	}
+	s.clients = stackedClients
+	s.reserveSubject()
+}
+
 // hasLogs reports whether the cards of some group have a log.
 func (n *Network) hasLogs() bool {
 	return slices.ContainsFunc(n.groups, func(g *group) bool { return g.hasLog })
 }
 
-// hasBallots reports whether the entries of the logs belong to ballots, whose leaders have a colour each,
-// and not to terms.
+// hasBallots reports whether log entries belong to ballots, as in Multi-Paxos, and not to terms, as in Raft.
 func (n *Network) hasBallots() bool {
-	return n.words.Term == "" && slices.ContainsFunc(n.groups, func(g *group) bool { return g.role.Hue && g.role.Leads != nil && !g.role.Client })
+	// A ballot belongs to one leader, so such a protocol gives each possible leader a colour of its own.
+	hasColouredLeaders := func(g *group) bool { return g.role.Hue && g.role.Leads != nil && !g.role.Client }
+	hasWordForTerm := n.words.Term != ""
+	return !hasWordForTerm && slices.ContainsFunc(n.groups, hasColouredLeaders)
 }

@@ -21,7 +21,8 @@ type subjectRoom struct {
 // SystemName returns the name of the real system that the run shows, or "".
 func (n *Network) SystemName() string { return n.words.System }
 
-// subjectOf returns what the protocol declares about a state.
+// subjectOf returns what the protocol wants shown of a state besides the cards, such as a service's keys. The first
+// node that implements subject.Source supplies it. The last result is cached.
 func (n *Network) subjectOf(w *engine.World) subject.Subject {
 	if n.subjectState == w {
 		return n.lastSubject
@@ -38,7 +39,11 @@ func (n *Network) subjectOf(w *engine.World) subject.Subject {
 	return n.lastSubject
 }
 
-// measureSubject reserves room for what the states declare.
+// isRealSystem reports whether the run models a product, such as Kafka, and not a textbook protocol.
+func (n *Network) isRealSystem() bool { return n.words.System != "" }
+
+// measureSubject records in n.extras what the protocol shows besides the cards in some states of a run, and how
+// much room that needs.
 func (n *Network) measureSubject(samples []*engine.World) {
 	first := n.subjectOf(samples[0])
 	n.extras.hasPosition = first.Position != nil
@@ -49,11 +54,12 @@ func (n *Network) measureSubject(samples []*engine.World) {
 		for _, w := range samples {
 			n.extras.serviceLines = max(n.extras.serviceLines, len(n.subjectOf(w).Service.Lines))
 		}
-		if len(samples) == 1 {
+		if len(samples) == 1 { // the rest of the run is unknown, so assume the most
 			n.extras.serviceLines = subject.MaxLines
 		}
 	}
 
+	// The rail is a bracket beside a set of nodes, such as the in-sync replicas. It is as wide as the set's name.
 	if n.hasLogs() {
 		start := &View{}
 		start.World = samples[0]

@@ -36,12 +36,12 @@ type versionTable struct {
 
 // keyColumn is the column of one key.
 type keyColumn struct {
-	key        string
-	x, width   int
-	valueWidth int
-	counters   []int            // the width of each component of the vectors; nil if there are none
-	versions   [][]tableVersion // by host
-	isNamed    bool             // the heading names the components
+	key           string
+	x, width      int
+	valueWidth    int
+	counterWidths []int            // the width of each component of the vectors; nil if there are none
+	versions      [][]tableVersion // by host
+	isNamed       bool             // the heading names the components
 }
 
 // isTableGroup reports whether a group's cards form a table when they are in rows.
@@ -62,32 +62,40 @@ func (g *group) tableHeight() int {
 	return min(most, maxCardLines) + 1
 }
 
-// newVersionTable chooses the keys that fit. The first is the key in use, unless the last step was about
-// another for which there would be no room.
+// newVersionTable lays out the table of a store, which has a row for each replica and a column for each key that fits.
 func (f *frame) newVersionTable() *versionTable {
 	box := f.boxes[f.peers.hosts[0].index]
-	t := &versionTable{frame: f, left: box.X + f.peers.nameWidth() + 3, right: box.X + box.W - 1}
+	t := &versionTable{frame: f, left: box.X + f.peers.textIndent(), right: box.X + box.W - 1}
 	t.textEnds = map[int]int{}
 
-	// Beside a hash ring the rows are narrow, so the edge moves into the margin unless it lines up with a card.
-	if f.plan.circle.W > 0 && !slices.ContainsFunc(f.plan.slots, func(s slot) bool { return s.framed }) {
+	// Beside a hash ring the table is narrow. It takes one more column, unless it has to line up with a card's frame.
+	hasFramedCard := slices.ContainsFunc(f.plan.slots, func(s slot) bool { return s.framed })
+	if f.plan.hasRingCircle() && !hasFramedCard {
 		t.right++
 	}
 
-	keys := f.subject.Store.Keys
-	if f.Eyes != nil { // a node knows only of its own keys
-		own := f.contents[f.byID[f.Eyes.Node].index].rows
-		keys = slices.DeleteFunc(slices.Clone(keys), func(key string) bool {
-			return !slices.ContainsFunc(own, func(r row) bool { return r.key == key })
-		})
-	}
-
+	keys := f.visibleKeys()
 	t.fitColumns(keys)
+
+	// If the key of the last step did not fit, it moves to the front.
 	if key := f.keyOfLastStep(); slices.Contains(t.omitted, key) {
 		i := slices.Index(keys, key)
-		t.fitColumns(slices.Concat(keys[i:i+1], keys[:i], keys[i+1:]))
+		t.fitColumns(slices.Concat([]string{key}, keys[:i], keys[i+1:]))
 	}
 	return t
+}
+
+// visibleKeys returns the keys of the store. A node's local view has only those that the node itself stores.
+func (f *frame) visibleKeys() []string {
+	keys := f.subject.Store.Keys
+	if !f.isLocalView() {
+		return keys
+	}
+
+	ownRows := f.contents[f.byID[f.Eyes.Node].index].rows
+	return slices.DeleteFunc(slices.Clone(keys), func(key string) bool {
+		return !slices.ContainsFunc(ownRows, func(r row) bool { return r.key == key })
+	})
 }
 
 // keyOfLastStep returns the key of the message that a run at rest has just taken, or "".
@@ -101,6 +109,8 @@ func (f *frame) keyOfLastStep() string {
 	return ""
 }
 
+// fitColumns gives the keys a column each, from the left, while that leaves room for remarks. The first key always
+// gets one, and those that do not are listed in t.omitted.
 func (t *versionTable) fitColumns(keys []string) {
 	t.columns = nil
 	t.omitted = nil
@@ -118,7 +128,8 @@ func (t *versionTable) fitColumns(keys []string) {
 	}
 }
 
-// leadsWith reports whether the first column is that of a key. The remarks seem to be about that one.
+// leadsWith reports whether the table's first column is that of a key, or there is none. A reader takes the remarks
+// beside a replica to be about the first key.
 func (t *versionTable) leadsWith(key string) bool {
 	return len(t.columns) == 0 || t.columns[0].key == key
 }
@@ -135,18 +146,8 @@ func (t *versionTable) measureColumn(key string) keyColumn {
 		}
 	}
 
-	// The heading names the components if each can be as wide as its name.
 	room := max(0, t.right-t.left)
-	named := slices.Clone(column.counters)
-	namedWidth := column.valueWidth + len(" [")
-	for i := range named {
-		named[i] = max(named[i], Width(t.joinNames(t.writers[i:i+1], "")))
-		namedWidth += named[i] + 1
-	}
-	if namedWidth <= room {
-		column.counters = named
-		column.isNamed = true
-	}
+	t.widenForWriterNames(&column, room)
 
 	column.width = column.valueWidth
 	column.versions = make([][]tableVersion, len(t.hosts))
@@ -160,16 +161,39 @@ func (t *versionTable) measureColumn(key string) keyColumn {
 	return column
 }
 
-// counterSpan returns the position of a component among the spans of a vector; see formatVector.
+// widenForWriterNames makes each component of a column's version vectors as wide as the name of its writer, so that
+// the heading can name it. It does nothing if the column would then be wider than room.
+func (t *versionTable) widenForWriterNames(column *keyColumn, room int) {
+	widths := slices.Clone(column.counterWidths)
+	total := column.valueWidth + len(" [")
+	for i := range widths {
+		widths[i] = max(widths[i], Width(t.writerName(i)))
+		total += widths[i] + 1 // a space or the closing bracket
+	}
+
+	if total <= room {
+		column.counterWidths = widths
+		column.isNamed = true
+	}
+}
+
+// writerName returns the name of the node whose writes a component of the version vectors counts.
+func (t *versionTable) writerName(component int) string {
+	return t.joinNames(t.writers[component:component+1], "")
+}
+
+// counterSpan returns the index of a component among the spans of a formatted vector: "[", "1", " ", "0", "]".
 func counterSpan(component int) int { return 1 + 2*component }
 
+// widenFor makes the column wide enough for a version: for its value, which is the row's label, and for each
+// component of its vector.
 func (column *keyColumn) widenFor(r *row) {
 	column.valueWidth = max(column.valueWidth, Width(r.label.Text))
 	for i := range r.counters {
-		if i == len(column.counters) {
-			column.counters = append(column.counters, 0)
+		if i == len(column.counterWidths) {
+			column.counterWidths = append(column.counterWidths, 0)
 		}
-		column.counters[i] = max(column.counters[i], Width(r.values[bareForm][counterSpan(i)].Text))
+		column.counterWidths[i] = max(column.counterWidths[i], Width(r.values[bareForm][counterSpan(i)].Text))
 	}
 }
 
@@ -179,24 +203,22 @@ type tableVersion struct {
 	note        Line // such as "hint for C"; may be nil
 }
 
-// readVersions returns a card's versions of the column's key. The text of a heading belongs to the version
-// after it, and any other text to the one before.
+// readVersions returns a card's versions of the column's key. The key's other rows become notes on them: the text
+// of its heading on the version after it, and any other text on the version before it.
 func (column *keyColumn) readVersions(c *content) (versions []tableVersion) {
-	var note Line
+	var headingNote Line
 	for i := range c.rows {
 		r := &c.rows[i]
+		if r.key != column.key {
+			continue
+		}
+
 		switch {
-		case r.key != column.key:
 		case r.isVersion():
-			full := slices.Concat(Line{r.label, {Text: spaces(column.valueWidth + 1 - Width(r.label.Text))}}, r.values[bareForm])
-			for component := range r.counters {
-				span := &full[2+counterSpan(component)]
-				span.Text = spaces(column.counters[component]-Width(span.Text)) + span.Text
-			}
-			versions = append(versions, tableVersion{full, Line{r.label}, note})
-			note = nil
+			versions = append(versions, tableVersion{full: column.alignVersion(r), value: Line{r.label}, note: headingNote})
+			headingNote = nil
 		case r.isKeyHeading:
-			note = r.values[fullForm]
+			headingNote = r.values[fullForm]
 		case versions != nil:
 			last := &versions[len(versions)-1]
 			if last.note != nil {
@@ -208,16 +230,32 @@ func (column *keyColumn) readVersions(c *content) (versions []tableVersion) {
 	return versions
 }
 
+// alignVersion returns a version such as "soup [1 0]", padded so that each component of its vector lines up with
+// the others in the column.
+func (column *keyColumn) alignVersion(r *row) Line {
+	value := Line{r.label, {Text: spaces(column.valueWidth + 1 - Width(r.label.Text))}}
+	line := slices.Concat(value, r.values[bareForm])
+
+	vector := line[len(value):]
+	for component := range r.counters {
+		span := &vector[counterSpan(component)]
+		span.Text = spaces(column.counterWidths[component]-Width(span.Text)) + span.Text
+	}
+	return line
+}
+
 // addHeading names the keys and the components of their vectors, and counts the keys that are left out.
 func (t *versionTable) addHeading() {
 	y := t.plan.heading.Y
 	for _, column := range t.columns {
 		key := truncateText(sanitize(column.key), column.valueWidth)
 		line := Line{{Text: " "}, {Text: key, Style: Plain | Bold}}
+
+		// Each writer's name is right-aligned above its component. The first also skips the values and the bracket.
 		gap := column.valueWidth - Width(key) + len(" [")
-		for i := 0; i < len(column.counters) && column.isNamed; i++ {
-			name := t.joinNames(t.writers[i:i+1], "")
-			line = append(line, Span{Text: spaces(gap+column.counters[i]-Width(name)) + name, Style: Muted})
+		for i := 0; i < len(column.counterWidths) && column.isNamed; i++ {
+			name := t.writerName(i)
+			line = append(line, Span{Text: spaces(gap+column.counterWidths[i]-Width(name)) + name, Style: Muted})
 			gap = 1
 		}
 		line = append(line.truncate(column.width+1), Span{Text: " "})
@@ -230,9 +268,9 @@ func (t *versionTable) addHeading() {
 	}
 }
 
-// countOmittedKeys counts the keys that have no column, at the end of the heading or else before it.
+// countOmittedKeys writes a text such as "2 more keys: x, y" in line y, at the end of the heading or else before it.
 func (t *versionTable) countOmittedKeys(y int) {
-	more := t.subject.Store.More
+	more := t.subject.Store.More // keys that the protocol only counts, and does not name
 	if len(t.omitted)+more == 0 {
 		return
 	}
@@ -255,5 +293,5 @@ func (t *versionTable) countOmittedKeys(y int) {
 
 // namesCounters reports whether the heading gives the order of the components. t may be nil.
 func (t *versionTable) namesCounters() bool {
-	return t != nil && len(t.columns) > 0 && t.columns[0].isNamed && t.columns[0].counters != nil
+	return t != nil && len(t.columns) > 0 && t.columns[0].isNamed && t.columns[0].counterWidths != nil
 }

@@ -16,15 +16,16 @@ func (r *rowCard) drawTableRow() {
 	card.Cut = false
 	r.addTab(card, r.c, r.look)
 
-	t := &tableRow{r, slices.Repeat([]int{r.table.left}, card.H)}
+	t := &tableRow{rowCard: r, ends: slices.Repeat([]int{r.table.left}, card.H)} // every line is still empty
 	var notes []tableNote
 	for i := range r.table.columns {
 		notes = append(notes, t.drawVersions(i)...)
 	}
 	t.drawRemarks(notes)
 
+	// The table draws its dividers below the last line that has text.
 	lines := card.H
-	for lines > 1 && t.ends[lines-1] == r.table.left {
+	for lines > 1 && t.isEmptyLine(lines-1) {
 		lines--
 	}
 	r.table.textEnds[r.c.host.index] = card.Y + lines
@@ -72,19 +73,25 @@ func (t *tableRow) drawVersions(index int) (notes []tableNote) {
 	return notes
 }
 
+// isEmptyLine reports whether nothing has been written in a line of the card.
+func (t *tableRow) isEmptyLine(line int) bool { return t.ends[line] == t.table.left }
+
+// write puts a text into a line of the card, and records where that line now ends.
 func (t *tableRow) write(line, x int, text Line) {
 	t.add(x, t.card.Y+line, t.table.right, text)
 	t.ends[line] = x + text.Width()
 }
 
-// drawRemarks writes all that is not a version, the most important first, and counts what has no room.
+// drawRemarks writes the rest of a replica's card beside its versions: its state, the notes on the versions, its
+// other rows and so on. The most important come first, and what finds no room is counted as hidden.
 func (t *tableRow) drawRemarks(notes []tableNote) {
+	// The footer holds a choice that the user can take. There is no bottom edge for it, so it is placed again below.
 	choice := t.card.Footer
 	t.card.Footer = Mark{}
 
-	// A short row beside a hash ring has room for only the badge or the count, which implies it.
+	// A low card beside a hash ring has no room for both a badge and a count of replies, so it drops the badge.
 	isCounting := slices.ContainsFunc(t.c.rows, func(r row) bool { return r.kind == countRow })
-	if isCounting && t.card.H < framedHeight && t.plan.circle.W > 0 {
+	if isCounting && t.card.H < framedHeight && t.plan.hasRingCircle() {
 		t.addRemark(0, Line{t.look.state})
 	} else {
 		t.addRemark(0, t.formatState())
@@ -114,7 +121,7 @@ func (t *tableRow) drawRemarks(notes []tableNote) {
 // drawRows writes the chosen rows that have a value and belong to no key.
 func (t *tableRow) drawRows(chosen func(*row) bool) {
 	for i := range t.c.rows {
-		if r := &t.c.rows[i]; r.key == "" && r.isMissed() && chosen(r) {
+		if r := &t.c.rows[i]; r.key == "" && r.countsIfHidden() && chosen(r) {
 			t.addRemark(0, greyIf(t.c.down, r.format(fullForm, 0)), greyIf(t.c.down, r.format(tightForm, 0)))
 		}
 	}
@@ -142,6 +149,7 @@ func (t *tableRow) drawNote() {
 	}
 }
 
+// addFooter makes the first wording that fits the card's clickable footer, or else counts it as hidden.
 func (t *tableRow) addFooter(target Target, forms ...Line) {
 	if text, found := t.takeRoom(0, forms); found {
 		t.card.Footer = Mark{Text: text, Target: target}
@@ -150,9 +158,13 @@ func (t *tableRow) addFooter(target Target, forms ...Line) {
 	}
 }
 
-// addRemark is tryRemark for a remark that is counted if it has no room. It may be empty.
+// addRemark writes the first wording of a remark that fits, in a line or below it. If none fits, it counts the
+// remark as hidden. It ignores an empty remark.
 func (t *tableRow) addRemark(line int, forms ...Line) {
-	if forms[0].Width() > 0 && !t.tryRemark(line, forms...) {
+	if forms[0].Width() == 0 {
+		return
+	}
+	if isPlaced := t.tryRemark(line, forms...); !isPlaced {
 		t.card.Hidden++
 	}
 }
@@ -166,28 +178,13 @@ func (t *tableRow) tryRemark(line int, forms ...Line) bool {
 	return found
 }
 
-// takeRoom returns the place of the fullest form that fits: after the columns, or else as far to the right
-// as its line allows. The divider is the last resort.
+// takeRoom reserves a place for the longest wording of a remark that fits, in the line first or below it. It uses
+// the line of the divider only if no wording fits above that.
 func (t *tableRow) takeRoom(first int, forms []Line) (text Text, found bool) {
-	start := t.table.left
-	for _, column := range t.table.columns {
-		start = column.x + column.width + keyGap
-	}
-
-	isNarrow := t.table.right-start < minRemarkWidth/2
-	for _, limit := range [2]int{t.textLines(), t.card.H} {
+	for _, lineCount := range [2]int{t.textLines(), t.card.H} {
 		for _, form := range forms {
-			for line := first; line < limit; line++ {
-				free := t.ends[line]
-				if free > t.table.left {
-					free += keyGap
-				}
-
-				x := min(max(start, free), t.table.right-form.Width())
-				if isNarrow || (line > 0 && t.plan.circle.W > 0) { // aligning would waste most of a free line
-					x = min(x, free)
-				}
-				if x >= free {
+			for line := first; line < lineCount; line++ {
+				if x, fits := t.findRemarkX(line, form.Width()); fits {
 					t.ends[line] = x + form.Width()
 					return Text{x, t.card.Y + line, form}, true
 				}
@@ -197,9 +194,36 @@ func (t *tableRow) takeRoom(first int, forms []Line) (text Text, found bool) {
 	return Text{}, false
 }
 
-// textLines returns the number of lines above the divider, if there is one.
+// findRemarkX returns where a remark of a width starts in a line, and whether it fits there. Remarks are aligned
+// after the last key's column, but a long one may start further left.
+func (t *tableRow) findRemarkX(line, width int) (x int, fits bool) {
+	leftmost := t.ends[line]
+	if leftmost > t.table.left { // it follows other text
+		leftmost += keyGap
+	}
+	rightmost := t.table.right - width
+	if rightmost < leftmost {
+		return 0, false
+	}
+
+	aligned := t.table.left
+	if n := len(t.table.columns); n > 0 {
+		last := &t.table.columns[n-1]
+		aligned = last.x + last.width + keyGap
+	}
+
+	// In a narrow table, aligning would waste most of a free line.
+	isNarrow := t.table.right-aligned < minRemarkWidth/2
+	if isNarrow || (line > 0 && t.plan.hasRingCircle()) {
+		return leftmost, true
+	}
+	return min(max(aligned, leftmost), rightmost), true
+}
+
+// textLines returns the number of the card's lines without its divider. A card that is tall enough keeps its last
+// line for the divider, as long as that line is empty.
 func (t *tableRow) textLines() int {
-	if last := t.card.H - 1; t.card.H >= framedHeight && t.ends[last] == t.table.left {
+	if last := t.card.H - 1; t.card.H >= framedHeight && t.isEmptyLine(last) {
 		return last
 	}
 	return t.card.H

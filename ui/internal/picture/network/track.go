@@ -45,7 +45,7 @@ func (p *plan) tracksFor(r *Route, width int) []track {
 	for _, l := range r.lanes {
 		tracks = append(tracks, splitTrack(l.places(width, r.leftwards), isClear)...)
 	}
-	if r.lanes == nil {
+	if !r.hasLane() {
 		tracks = splitTrack(placesOnPath(r.Path, width, isClear), isClear)
 		slices.SortStableFunc(tracks, func(a, b track) int { return len(b) - len(a) })
 	}
@@ -151,7 +151,7 @@ func (f *frame) freeTracks(r *Route, width int) []track {
 func (f *frame) findPlace(route *Route, width int, fraction float64) (best track, index int) {
 	least := math.MaxInt
 	tracks := f.freeTracks(route, width)
-	if route.lanes != nil && tracks != nil {
+	if route.hasLane() && tracks != nil {
 		return tracks[0], tracks[0].index(fraction)
 	}
 	x, y := route.Path[route.Path.index(fraction)].Cell()
@@ -165,14 +165,14 @@ func (f *frame) findPlace(route *Route, width int, fraction float64) (best track
 	return best, index
 }
 
-// findBerth returns the track that a moving label keeps for its whole flight, or nil. Without a lane it
+// findFlightTrack returns the track that a moving label keeps for its whole flight, or nil. Without a lane it
 // takes only a part of its link, because other links cross there.
-func (f *frame) findBerth(route *Route, width int) track {
+func (f *frame) findFlightTrack(route *Route, width int) track {
 	tracks := f.freeTracks(route, width)
 	switch {
 	case tracks == nil:
 		return nil
-	case route.lanes != nil:
+	case route.hasLane():
 		return tracks[0]
 	}
 	t := slices.MaxFunc(tracks, func(a, b track) int { return len(a) - len(b) })

@@ -32,33 +32,24 @@ type message struct {
 	isDelayed bool
 }
 
-// readTraffic returns the messages in flight, in the order in which they were sent.
-func (f *frame) readTraffic() (all []message) {
-	if (f.Eyes != nil && !f.AtDoor) || f.Quiet {
+// isMoving reports whether the message travels in simulated time, and does not rest on its link.
+func (m *message) isMoving() bool { return m.progress >= 0 }
+
+// readTraffic returns the messages that the picture shows, in the order in which they were sent, each with its
+// tier of importance.
+func (f *frame) readTraffic() []message {
+	// A node cannot see the network. With AtDoor, the picture has just the message that is about to arrive.
+	if f.Quiet || (f.isLocalView() && !f.AtDoor) {
 		return nil
 	}
+	all := slices.DeleteFunc(f.listInFlight(), func(m message) bool { return f.isHidden(m.Message) })
 
-	if f.Time == nil {
-		for _, e := range f.World.Flight() {
-			if m := f.classify(e, -1); !f.FreshOnly || m.tier == freshTier {
-				all = append(all, m)
-			}
-		}
-	} else {
-		for _, m := range f.Time.Messages {
-			if m.Waiting {
-				m.Progress = -1
-			}
-			all = append(all, f.classify(m.Envelope, m.Progress))
-		}
-	}
-	all = slices.DeleteFunc(all, func(m message) bool { return f.isHidden(m.Message) })
-
-	// Each of these tiers overrides those before it.
+	// Each of these tiers overrides those before it: delayed, with a number key, and next.
 	f.markDelayed(all)
 	for i, c := range f.Press {
 		if m := findMessage(all, c); m != nil && m.number == 0 {
-			m.tier, m.number = numberedTier, i+1
+			m.tier = numberedTier
+			m.number = i + 1
 		}
 	}
 	if m := findMessage(all, f.Next); m != nil {
@@ -67,6 +58,29 @@ func (f *frame) readTraffic() (all []message) {
 
 	if f.AtDoor {
 		all = slices.DeleteFunc(all, func(m message) bool { return m.tier != nextTier })
+	}
+	return all
+}
+
+// notMoving is the progress of a message that rests on its link.
+const notMoving = -1
+
+// listInFlight returns the messages in flight. They move only in simulated time, and else rest on their links.
+func (f *frame) listInFlight() (all []message) {
+	if f.Time == nil {
+		for _, e := range f.World.Flight() {
+			if m := f.classify(e, notMoving); !f.FreshOnly || m.tier == freshTier {
+				all = append(all, m)
+			}
+		}
+		return all
+	}
+
+	for _, m := range f.Time.Messages {
+		if m.Waiting {
+			m.Progress = notMoving
+		}
+		all = append(all, f.classify(m.Envelope, m.Progress))
 	}
 	return all
 }
@@ -82,20 +96,30 @@ func (f *frame) markDelayed(all []message) {
 		if i := slices.IndexFunc(all, func(m message) bool { return m.Same(held) }); i >= 0 {
 			all[i].isDelayed = true
 			all[i].tier = delayedTier
-			all[i].progress = -1
+			all[i].progress = notMoving
 		}
 	}
 }
 
+// classify returns a message with its tier of importance: fresh, older, or stuck, which gets no label.
 func (f *frame) classify(e engine.Envelope, progress float64) message {
 	m := message{Envelope: e, from: f.byID[e.From], to: f.byID[e.To], tier: olderTier, progress: progress}
-	blocked := f.cuts.has(m.from, m.to) || !f.World.HostUp(m.to.id)
-	switch fresh := int(e.Sent) == f.World.Steps() && f.Before != nil; {
-	case f.Running && progress >= 0, fresh && !f.Running:
+
+	isJustSent := f.isNew(&m) && f.Before != nil
+	if (f.Running && m.isMoving()) || (!f.Running && isJustSent) {
 		m.tier = freshTier
-	case f.NamesDots && len(f.World.Flight()) == 1: // a lesson's only message keeps its label
-	case slices.Contains(f.Awaited, e.Choice(engine.DropMsg)), slices.Contains(f.Awaited, e.Choice(engine.DeliverMsg)):
-	case blocked && progress < 0, f.Spare != nil && f.Spare(e.Message):
+		return m
+	}
+
+	// These keep their labels even if they cannot arrive.
+	isOnlyMessageOfLesson := f.NamesDots && len(f.World.Flight()) == 1
+	if isOnlyMessageOfLesson || f.isNarratedNext(e) {
+		return m
+	}
+
+	isBlocked := !m.isMoving() && (f.cuts.has(m.from, m.to) || !f.World.HostUp(m.to.id))
+	isObsolete := func() bool { return f.Spare != nil && f.Spare(e.Message) }
+	if isBlocked || isObsolete() {
 		m.tier = stuckTier
 	}
 	return m
@@ -113,13 +137,14 @@ func findMessage(all []message, c engine.Choice) (found *message) {
 			continue
 		}
 
-		if m.Key == c.Key && m.Text == c.Text {
-			if !m.isDelayed { // an identical message overtakes a delayed one
-				return m
-			}
+		isExact := m.Key == c.Key && m.Text == c.Text
+		isPartial := (c.Key == "" || m.Key == c.Key) && (c.Text == "" || m.Text == c.Text)
+		switch {
+		case isExact && !m.isDelayed:
+			return m
+		case isExact: // an identical message may follow, which overtakes this delayed one
 			found = m
-		}
-		if found == nil && (c.Key == "" || m.Key == c.Key) && (c.Text == "" || m.Text == c.Text) {
+		case isPartial && found == nil:
 			found = m
 		}
 	}
@@ -137,7 +162,7 @@ func (f *frame) sortTraffic(all []message) []message {
 	slices.SortStableFunc(all, func(a, b message) int { return int(a.tier) - int(b.tier) })
 	counts := map[[2]*host]int{}
 	for i := range all {
-		if m := &all[i]; m.progress < 0 {
+		if m := &all[i]; !m.isMoving() {
 			m.rank = counts[[2]*host{m.from, m.to}]
 			counts[[2]*host{m.from, m.to}]++
 		}

@@ -15,6 +15,8 @@ import (
 const (
 	// clientTrunk is the number of the clients' trunk.
 	clientTrunk = -1
+	// firstTrunk is the lowest number of a server's trunk.
+	firstTrunk = 0
 	// spacedTrunks is the number of trunks that have a free column between them.
 	spacedTrunks = 4
 	// minTravel is the least number of columns by which a label is narrower than the gutter.
@@ -71,29 +73,36 @@ func (f *frame) isAnsweredByRequest(m *engine.Message) bool {
 	return slices.ContainsFunc(f.recent[0].Sent, func(sent *engine.Message) bool { return sent.To == m.From && !f.lookOf(sent).reply })
 }
 
-// assignTrunks gives a trunk to each host that needs one. A host keeps the trunk that it had in the last
-// frame, so that no label jumps. One that is further out than it need be moves in when nothing moves on it.
+// assignTrunks numbers the trunks, the vertical lines on which a server's requests travel to the other rows. Low
+// numbers are preferred, but a server keeps its number from the last frame while a label moves on its trunk.
 func (f *frame) assignTrunks(contents []*content) {
 	owners, busy := f.listTrunkOwners(contents)
+	isIdle := func(h *host) bool { return !slices.Contains(busy, h) }
 
+	// Start from the last frame's trunks that are still needed.
 	f.trunks = map[*host]int{}
 	maps.Copy(f.trunks, f.plan.trunks)
 	maps.DeleteFunc(f.trunks, func(h *host, _ int) bool { return !slices.Contains(owners, h) })
-	kept := len(f.trunks)
-	maps.DeleteFunc(f.trunks, func(h *host, trunk int) bool { return trunk >= kept && !slices.Contains(busy, h) })
 
+	// If that leaves gaps in the numbers, idle trunks with high numbers are released to fill them.
+	count := len(f.trunks)
+	maps.DeleteFunc(f.trunks, func(h *host, trunk int) bool { return trunk >= count && isIdle(h) })
+
+	isPartitioned := f.sides != nil
 	for _, h := range owners {
-		// In a partition, a wall may hide all lanes but the first. After it, two hosts may have the same trunk.
-		canMoveIn := f.sides != nil && !slices.Contains(busy, h) && !f.isTrunkTaken(0, h)
-		if canMoveIn || f.isTrunkTaken(f.trunks[h], h) {
+		// A partition's wall may hide the links of all trunks but the first, so each side uses that one.
+		// After the partition has healed, those hosts collide.
+		canTakeFirst := isPartitioned && isIdle(h) && !f.isTrunkTaken(firstTrunk, h)
+		if canTakeFirst || f.isTrunkTaken(f.trunks[h], h) {
 			delete(f.trunks, h)
 		}
-		f.trunkOf(h)
+		f.trunkOf(h) // assigns the lowest free number if h has none
 	}
 	f.plan.trunks = f.trunks
 }
 
-// listTrunkOwners returns the servers that need a trunk, with repeats, and those on whose trunk a message moves.
+// listTrunkOwners returns the servers that need a trunk, the vertical line for their requests and the replies. It
+// may list one several times. busy has those on whose trunk a message is moving.
 func (f *frame) listTrunkOwners(contents []*content) (owners, busy []*host) {
 	for _, c := range contents {
 		if isBroadcasting(c) && !f.hasChain {
@@ -106,7 +115,7 @@ func (f *frame) listTrunkOwners(contents []*content) (owners, busy []*host) {
 			continue
 		}
 		owners = append(owners, f.ownerOf(m.Message))
-		if m.progress >= 0 {
+		if m.isMoving() {
 			busy = append(busy, f.ownerOf(m.Message))
 		}
 	}
@@ -141,9 +150,10 @@ func (f *frame) trunkOf(h *host) int {
 	return trunk
 }
 
-// isTrunkTaken reports whether another host has a trunk. Hosts with a wall between them can have the same.
+// isTrunkTaken reports whether a host other than h uses the trunk with this number. Hosts on different sides of a
+// partition's wall can share a number, because their lines do not meet.
 func (f *frame) isTrunkTaken(trunk int, h *host) bool {
-	if f.hasChain && trunk == 0 {
+	if f.hasChain && trunk == firstTrunk { // the links of the chain run there
 		return true
 	}
 	for other, taken := range f.trunks {
@@ -155,7 +165,8 @@ func (f *frame) isTrunkTaken(trunk int, h *host) bool {
 	return false
 }
 
-// trunkRoute returns the route between two hosts on the trunk of one of them.
+// trunkRoute returns the route between two rows along the trunk, the vertical line, of owner, which is one of them.
+// Routes are cached in the plan.
 func (f *frame) trunkRoute(from, to, owner *host) *Route {
 	link := trunkLink{owner: from, peer: to, chained: f.areChained(from, to), severed: f.areSeparated(from, to)}
 	if link.chained {
@@ -165,7 +176,8 @@ func (f *frame) trunkRoute(from, to, owner *host) *Route {
 		link.back = from != owner
 	}
 
-	// A message that cannot cross a partition stays in front of its sender, as a reply does.
+	// A reply takes the request's route backwards, so its label is in front of its sender. A message that cannot
+	// cross a partition is drawn in the same way.
 	if link.back || link.severed {
 		link.owner, link.peer = to, from
 		link.back = true
@@ -183,16 +195,21 @@ func (f *frame) trunkRoute(from, to, owner *host) *Route {
 	return r
 }
 
-// laneRow returns the row in which a trunk meets a card. The first trunk has the middle row, and the
-// clients have the one above. In a table, the first has the row of the name, and the clients the one below.
+// laneRow returns the y at which the link from a trunk meets a card. Each trunk gets another line of the card,
+// and they wrap around if there are more trunks than lines. The clients' trunk has the number -1.
 func (p *plan) laneRow(box Rect, trunk int) int {
-	if p.hasTable && box.Y > p.heading.Y {
+	// In a table, trunk 0 meets the replica's name in the first line, and all others come below it.
+	if isInTable := p.hasTable && box.Y > p.heading.Y; isInTable {
 		return box.Y + abs(trunk)%box.H
 	}
-	if p.hasChain && trunk > 0 { // the chain leaves by the bottom row
-		trunk++
+
+	// Elsewhere, trunk 0 meets the middle line, with the clients above it and the others below.
+	middle := (box.H - 1) / 2
+	line := middle + trunk
+	if p.hasChain && trunk > firstTrunk { // skip the line by which the chain leaves the card
+		line++
 	}
-	return box.Y + ((box.H-1)/2+trunk+box.H)%box.H
+	return box.Y + (line+box.H)%box.H
 }
 
 // trunkColumn returns the column of a trunk. The later ones run between the first.
@@ -225,27 +242,33 @@ func (f *frame) lanePath(r *Route) Path {
 	return path
 }
 
-// newTrunkRoute returns the way from the owner's card out to its trunk, along that, and in to the peer's card.
+// newTrunkRoute returns a route in the shape of a "[": from the owner's card left to its trunk, along that vertical
+// line, and right to the peer's card.
 func (p *plan) newTrunkRoute(link trunkLink) *Route {
-	source, target := p.boxes[link.owner.index], p.boxes[link.peer.index]
-	x := p.trunkColumn(link.trunk)
-	port := p.laneRow(source, max(0, link.trunk)) // the row in which it leaves the owner
-	y := p.laneRow(target, link.trunk)
-	if link.chained {
-		port = source.Y + source.H - 1
+	owner := p.boxes[link.owner.index]
+	peer := p.boxes[link.peer.index]
+	trunkX := p.trunkColumn(link.trunk)
+	peerY := p.laneRow(peer, link.trunk)
+	ownerY := p.laneRow(owner, max(firstTrunk, link.trunk))
+	if link.chained { // a chain leaves a card by its last line
+		ownerY = owner.Y + owner.H - 1
 	}
 
-	r := newSquareRoute(itoa(link.trunk), cell{source.X, port}, cell{x, port}, cell{x, y}, cell{target.X, y})
-	r.Port = straight(cell{x, port}.centre(), cell{source.X, port}.centre())
-	if link.severed {
-		r = newSquareRoute(r.Trunk, cell{x, y}, cell{target.X, y})
+	r := newSquareRoute(itoa(link.trunk), cell{owner.X, ownerY}, cell{trunkX, ownerY}, cell{trunkX, peerY}, cell{peer.X, peerY})
+	r.Port = straight(cell{trunkX, ownerY}.centre(), cell{owner.X, ownerY}.centre())
+	if link.severed { // a partition leaves only the last stretch
+		r = newSquareRoute(r.Trunk, cell{trunkX, peerY}, cell{peer.X, peerY})
 		r.Port = r.Path
 	}
-	if link.trunk == clientTrunk || link.severed || link.chained { // no single host owns these, so none is drawn heavy
+
+	// Port is drawn heavy, to show who owns the trunk. If no single host does, it shrinks to a point.
+	if link.trunk == clientTrunk || link.severed || link.chained {
 		r.Port = r.Port[:1]
 	}
 
-	r.setLanes(x, target.X, x-p.gutter.X, append([]int{y}, otherRows(target, y)...)...)
+	// Labels go on the last stretch, or else in front of another line of the peer's card.
+	labelRows := append([]int{peerY}, otherRows(peer, peerY)...)
+	r.setLanes(trunkX, peer.X, trunkX-p.gutter.X, labelRows...)
 	if link.back {
 		return r.reversed()
 	}
@@ -264,29 +287,36 @@ func otherRows(box Rect, y int) (rows []int) {
 	return rows
 }
 
-// misleadingPlaces returns where a label between rows must not be. Left of the column it would cover a trunk
-// although it need not, and in the rows it would seem to be on the lane of another trunk.
-func (f *frame) misleadingPlaces(r *Route, width int) (column int, rows []int) {
-	if r.Port == nil || r.lanes == nil {
+// misleadingPlaces returns where the label of a link between rows must not be: left of minX, where it would cover
+// the vertical lines of links, and in otherLanes, where it would seem to belong to another link.
+func (f *frame) misleadingPlaces(r *Route, width int) (minX int, otherLanes []int) {
+	if !r.isBetweenRows() || !r.hasLane() {
 		return 0, nil
 	}
+	ownLane := r.lanes[0]
 
-	box := f.boxes[r.to.index]
+	// The label is in front of the receiver's card, or of the sender's if it travels to the left.
+	card := f.boxes[r.to.index]
 	if r.leftwards {
-		box = f.boxes[r.from.index]
+		card = f.boxes[r.from.index]
 	}
 	for _, trunk := range f.trunks {
-		if y := f.plan.laneRow(box, trunk); y != r.lanes[0].y {
-			rows = append(rows, y)
+		if y := f.plan.laneRow(card, trunk); y != ownLane.y {
+			otherLanes = append(otherLanes, y)
 		}
 	}
-	return min(f.firstLaneColumn(), r.lanes[0].right-width), rows
+
+	minX = min(f.firstLaneColumn(), ownLane.right-width) // a long label may start as far left as it has to
+	return minX, otherLanes
 }
 
-// addTrunks draws the declared links, or else the lanes from each host that broadcasts to those that it addresses.
+// addTrunks draws the links between rows that are shown even without a message: those that the protocol declares,
+// or else those from each leader, candidate or coordinator to the servers that it addresses.
 func (f *frame) addTrunks(contents []*content) {
-	// A second trunk would cross the first, so then only the links in use are drawn.
-	if f.hasFocus && !f.hasChain && len(f.trunks) > 1 && !slices.Contains(f.cuts.cut, true) {
+	// The idle links of two senders would cross and distract from the last step. They stay only to show a cut.
+	wouldCross := len(f.trunks) > 1 && !f.hasChain
+	hasCutLink := slices.Contains(f.cuts.cut, true)
+	if f.hasFocus && wouldCross && !hasCutLink {
 		return
 	}
 
@@ -310,20 +340,21 @@ func (f *frame) addTrunks(contents []*content) {
 	}
 }
 
-// trunkStyle returns the style of a link between rows: the colour of the trunk's owner, by which the eye
-// follows it, or else the given one. A denial does not turn a whole trunk red.
-func (f *frame) trunkStyle(r *Route, other Style) Style {
+// trunkStyle returns the style of a link between rows. That is the colour of the host whose requests it carries,
+// or fallback if that host has none. All links of a chain have one colour.
+func (f *frame) trunkStyle(r *Route, fallback Style) Style {
 	if f.areChained(r.from, r.to) {
 		return Hue0
 	}
-	if other == Danger {
-		other = Muted
+	if fallback == Danger { // one refusal must not turn a line red that other links share
+		fallback = Muted
 	}
-	owner := r.from
-	if r.leftwards && !f.areSeparated(r.from, r.to) {
-		owner = r.to
+
+	requester := r.from
+	if isReply := r.leftwards && !f.areSeparated(r.from, r.to); isReply {
+		requester = r.to
 	}
-	return cmp.Or(f.contents[owner.index].hue, other)
+	return cmp.Or(f.contents[requester.index].hue, fallback)
 }
 
 // senderPrefixes returns what a label between rows may start with, the fullest first. With both ends named,
@@ -341,14 +372,17 @@ func (f *frame) senderPrefixes(r *Route) []string {
 	return []string{both, farEnd}
 }
 
-// addCutLanes marks each link between rows that is cut within a side: in words if its lane is free, and else
-// with scissors in front of the card.
+// addCutLanes marks each cut link between rows, unless a partition already separates its ends. It uses words if
+// there is room, and else scissors in front of the card.
 func (f *frame) addCutLanes() {
 	const scissorsInset = 5 // in dots
 
 	for _, l := range f.pic.Links {
-		isCut := l.Port != nil && (f.cuts.has(l.from, l.to) || f.cuts.has(l.to, l.from))
-		if l.Weight != Idle || !isCut || f.areSeparated(l.from, l.to) || f.nameCutLane(&l.Route) {
+		isCut := l.isBetweenRows() && (f.cuts.has(l.from, l.to) || f.cuts.has(l.to, l.from))
+		if l.Weight != Idle || !isCut || f.areSeparated(l.from, l.to) {
+			continue
+		}
+		if isNamed := f.nameCutLane(&l.Route); isNamed {
 			continue
 		}
 

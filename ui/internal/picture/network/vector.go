@@ -30,7 +30,8 @@ func (n *Network) noteWriters(v engine.Version) {
 	}
 }
 
-// notationFor returns the notation of a plan: with names if all cards have room for them.
+// notationFor returns how a layout writes version vectors: as [A:1 B:0] if every card has room for that, and else
+// as [1 0].
 func (n *Network) notationFor(p *plan) notation {
 	if p.shape == rowShape && n.extras.hasTable { // its heading has the names
 		return bareNotation
@@ -38,10 +39,11 @@ func (n *Network) notationFor(p *plan) notation {
 
 	width := n.formatVector(engine.Version{}, Plain, true, nil).Width()
 	for _, g := range n.groups {
-		need, inner := width, g.innerOf(p.slots[g.hosts[0].index])
-		if g.role.Hub {
+		inner := g.innerOf(p.slots[g.hosts[0].index])
+		need := width
+		if g.role.Hub { // on a replica, the vector follows a value
 			need += typicalValueWidth + 1
-		} else if p.shape == rowShape { // a row does not wrap after its label
+		} else if p.shape == rowShape { // on a client it follows a label, and in rows it cannot wrap
 			need += typicalLabelWidth + 1
 			if inner.H == 1 { // its state and its other rows share the line
 				need += oneLineHead
@@ -85,11 +87,13 @@ func (n *Network) formatVector(v engine.Version, hue Style, named bool, compared
 	return append(line, Span{Text: "]", Style: Muted})
 }
 
-// addVectorOrder names the components once, if the cards do not.
+// addVectorOrder adds a footnote such as "vectors: [A B C]" if nothing else says whose counters a vector lists.
 func (f *frame) addVectorOrder() {
-	if len(f.writers) == 0 || f.Early || f.table.namesCounters() || f.notationFor(f.plan) == namedNotation {
+	showsVectors := len(f.writers) > 0 && !f.Early // the early lessons have not introduced them
+	if !showsVectors || f.table.namesCounters() || f.notationFor(f.plan) == namedNotation {
 		return
 	}
+
 	order := Span{Text: "[" + f.joinNames(f.writers, " ") + "]"}
 	f.addFootnote(Line{{Text: "vectors: ", Style: Muted}, order}, Line{order})
 }

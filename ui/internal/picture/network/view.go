@@ -53,6 +53,9 @@ type View struct {
 	NoStatus  bool // the screen has no status line, so no card is marked as listed in it
 }
 
+// isLocalView reports whether the picture shows only what one node knows.
+func (v *View) isLocalView() bool { return v.Eyes != nil }
+
 // Network is the part of the view that is constant during a run, so that no card moves. It is not
 // safe for concurrent use.
 type Network struct {
@@ -188,6 +191,7 @@ type frame struct {
 	hasChain  bool
 }
 
+// build fills f.pic. It first reads what there is to show, and then adds the parts of the picture.
 func (f *frame) build() {
 	f.room = newRoom(f.plan.w, f.plan.h)
 	if !f.NoStatus {
@@ -201,7 +205,7 @@ func (f *frame) build() {
 	f.noteViolation()
 
 	f.cuts = f.cutsOf(f.World)
-	if f.Eyes != nil { // a node cannot see which links are cut
+	if f.isLocalView() { // a node cannot see which links are cut
 		f.cuts = f.newCutMatrix()
 	}
 	if slices.Contains(f.cuts.cut, true) {
@@ -222,7 +226,7 @@ func (f *frame) build() {
 		f.addHeadings()
 		f.addLinks()
 	}
-	f.addSeparation()
+	f.addNoOverlapWarning()
 	f.addVectorOrder()
 	f.addPartition()
 	f.addDecided()
@@ -273,7 +277,7 @@ func (f *frame) prepareRows(contents []*content) {
 
 // lastChoice returns the choice of the step whose effects are marked, or the zero value.
 func (f *frame) lastChoice() engine.Choice {
-	if f.At == nil || f.Running || f.Eyes != nil {
+	if f.At == nil || f.Running || f.isLocalView() {
 		return engine.Choice{}
 	}
 	return f.At.Choice

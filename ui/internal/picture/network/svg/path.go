@@ -47,7 +47,11 @@ func roundedPathData(path network.Path) string {
 func simplify(path network.Path, emit func(network.Point)) {
 	first, last := path[0], path[len(path)-1]
 	dx, dy := last.X-first.X, last.Y-first.Y
-	farthest, greatest := 0, tolerance*math.Hypot(dx, dy)
+
+	// Find the point farthest from the chord. The cross product is its distance times the chord's length, so the
+	// tolerance is scaled too.
+	farthest := 0 // none is beyond the tolerance
+	greatest := tolerance * math.Hypot(dx, dy)
 	for i := 1; i < len(path)-1; i++ {
 		if distance := math.Abs(dx*(path[i].Y-first.Y) - dy*(path[i].X-first.X)); distance > greatest {
 			farthest, greatest = i, distance

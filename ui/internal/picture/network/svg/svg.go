@@ -151,31 +151,50 @@ func (p *painter) drawWalls(walls []network.Wall) {
 	}
 }
 
+// drawCard draws a host's card as a group that can be clicked: its frame, its timer and its texts.
 func (p *painter) drawCard(c *network.Card) {
+	const sideInset, cornerRadius = 3, 7 // in pixels
 	p.add(`<g data-host="%s">`, escape(string(c.Host)))
+
 	x, y, w, h := c.X*CellWidth, c.Y*CellHeight, c.W*CellWidth, c.H*CellHeight
-	look := `fill="none" pointer-events="all"` // an outline may pass behind it
-	if c.Frame != network.NoFrame {
-		x, y, w, h = x+3, y+CellHeight/2, w-6, h-CellHeight
-		look = `fill="` + p.ink.Paper + `" stroke="` + p.colour(c.Style) + `" ` + [...]string{
-			network.Light: `stroke-width="1.2"`, network.Heavy: `stroke-width="2.6"`,
-			network.Crashed: `stroke-dasharray="4 5"`, network.Unknown: `stroke-dasharray="4 5"`,
-		}[c.Frame]
+	if c.Frame != network.NoFrame { // a frame runs through the middle of the first and the last line
+		x += sideInset
+		w -= 2 * sideInset
+		y += CellHeight / 2
+		h -= CellHeight
 	}
-	p.add(`<rect x="%d" y="%d" width="%d" height="%d" rx="7" %s/>`, x, y, w, h, look)
-	if c.Frame == network.Crashed {
+	p.add(`<rect x="%d" y="%d" width="%d" height="%d" rx="%d" %s/>`, x, y, w, h, cornerRadius, p.frameAttributes(c))
+
+	if c.Frame == network.Crashed { // a cross of 10 by 10 pixels on each corner
 		for _, corner := range [4][2]int{{x, y}, {x + w, y}, {x, y + h}, {x + w, y + h}} {
 			p.add(`<path d="M%d %dl10 10m0-10l-10 10" stroke="%s" stroke-width="2.4"/>`, corner[0]-5, corner[1]-5, p.ink.Bad)
 		}
 	}
-	if c.Timer > 0 {
-		p.add(`<path d="M%d %dh%s" stroke="%s" stroke-width="4"/>`, x+7, y+h, number(c.Timer*CellWidth), p.colour(c.TimerStyle))
+	if c.Timer > 0 { // a bar along the bottom edge
+		p.add(`<path d="M%d %dh%s" stroke="%s" stroke-width="4"/>`, x+cornerRadius, y+h, number(c.Timer*CellWidth), p.colour(c.TimerStyle))
 	}
+
 	for _, t := range c.Texts {
 		p.drawText(t, 0)
 	}
 	p.add(`</g>`)
 	p.drawMark(&c.Footer)
+}
+
+// frameAttributes returns the fill and the stroke of a card's rectangle.
+func (p *painter) frameAttributes(c *network.Card) string {
+	var stroke string
+	switch c.Frame {
+	case network.NoFrame: // transparent, because a table's outline may pass behind it
+		return `fill="none" pointer-events="all"`
+	case network.Light:
+		stroke = `stroke-width="1.2"`
+	case network.Heavy:
+		stroke = `stroke-width="2.6"`
+	case network.Crashed, network.Unknown:
+		stroke = `stroke-dasharray="4 5"`
+	}
+	return `fill="` + p.ink.Paper + `" stroke="` + p.colour(c.Style) + `" ` + stroke
 }
 
 func (p *painter) drawMark(m *network.Mark) {
