@@ -121,14 +121,17 @@ type Shortfall struct {
 	Rule      string // such as "a quorum is 2"
 }
 
-// ForCluster is String for a shortfall that no other node can make up for. Only then does the network
-// have to be healed.
+// ForCluster describes a shortfall that blocks the whole cluster. If a partition causes it, it advises healing the
+// network. String does not, because another node may still reach a quorum.
 func (s Shortfall) ForCluster() string {
-	if s.Asker == "" {
-		return s.String()
+	if s.isDueToPartition() {
+		return s.String() + " Heal the network."
 	}
-	return s.String() + " Heal the network."
+	return s.String()
 }
+
+// isDueToPartition reports whether cut links cause the shortfall. Only then does it matter which node asks.
+func (s Shortfall) isDueToPartition() bool { return s.Asker != "" }
 
 // String returns the obstacle of one node: "Only A3 is up, and a quorum is 2. Restart A1 or A2."
 func (s Shortfall) String() string {
@@ -136,14 +139,15 @@ func (s Shortfall) String() string {
 	if available != "" && s.Among != "" {
 		available += " of " + s.Among
 	}
+
 	switch {
-	case s.Asker != "" && available == "" && s.Among != "":
+	case s.isDueToPartition() && available == "" && s.Among != "":
 		return fmt.Sprintf("%s reaches none of %s, and %s.", s.Asker, s.Among, s.Rule)
-	case s.Asker != "" && available == "":
+	case s.isDueToPartition() && available == "":
 		return fmt.Sprintf("%s is cut off, and %s.", s.Asker, s.Rule)
-	case s.Asker != "" && available == s.Asker:
+	case s.isDueToPartition() && available == s.Asker:
 		return fmt.Sprintf("%s reaches only itself, and %s.", s.Asker, s.Rule)
-	case s.Asker != "":
+	case s.isDueToPartition():
 		return fmt.Sprintf("%s reaches only %s, and %s.", s.Asker, available, s.Rule)
 	case available == "":
 		return fmt.Sprintf("%s %s down, and %s.%s", prose.List(s.Down), prose.Plural(len(s.Down), "is", "are"), s.Rule, s.suggestRestart())

@@ -56,7 +56,7 @@ func (n *Network) describeCard(c *content) string {
 			b.WriteString(", chosen")
 		}
 		separator = "; "
-		if strings.HasSuffix(b.String(), ":") {
+		if strings.HasSuffix(b.String(), ":") { // the row is a heading for the next
 			separator = " "
 		}
 	}
@@ -90,6 +90,8 @@ func (f *frame) describeCuts() (sentences []string) {
 	return sentences
 }
 
+// describeTraffic returns one sentence for each link with messages in flight. Of many messages it names the first
+// few, any that are delayed and the next, and counts the rest.
 func (f *frame) describeTraffic() (sentences []string) {
 	var order [][2]*host
 	links := map[[2]*host][]message{}

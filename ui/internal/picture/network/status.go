@@ -43,14 +43,14 @@ func (n *Network) Status(v *View) []StatusItem {
 	n.useNamesOf(view.World)
 
 	var conditions, others []StatusItem
-	if view.Eyes == nil && n.hasLeaders() {
+	if !view.isLocalView() && n.hasLeaders() {
 		leaders := n.listLeaders(view.World)
 		line := n.describeLeaders(leaders)
 		others = append(others, StatusItem{Long: line, Short: line, IsRoutine: len(leaders) == 1})
 	}
 	for _, s := range n.declaredStatus(&view) {
 		switch item := n.newStatusItem(s); {
-		case s.Blocks && view.hidesOutcome():
+		case s.Blocks && view.hidesOutcome(): // only an observer knows that the cluster is blocked
 		case item.Condition != NoCondition:
 			conditions = append(conditions, item)
 		default:
@@ -75,6 +75,7 @@ func (n *Network) Settings(start *engine.World) []StatusItem {
 	return items
 }
 
+// newStatusItem formats one item of a protocol's status for the status line, in a long and a short wording.
 func (n *Network) newStatusItem(s engine.Status) StatusItem {
 	item := StatusItem{Property: s.Property, IsRoutine: s.Good || s.Warn}
 	style, mark := Plain, ""
@@ -91,7 +92,7 @@ func (n *Network) newStatusItem(s engine.Status) StatusItem {
 		style = Select
 	}
 
-	if s.Nodes != nil { // the cards show them too
+	if s.Nodes != nil { // a list of nodes needs no short wording, because the cards show it too
 		item.Long = Line{{Text: n.displayText(s.Text) + ": ", Style: Muted}, {Text: n.joinNames(s.Nodes, " "), Style: style}}
 		return item
 	}
