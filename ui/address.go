@@ -8,11 +8,13 @@ import (
 	"strconv"
 	"strings"
 
+	"synod/engine/script"
 	"synod/presets"
 	"synod/ui/internal/course/catalog"
 	"synod/ui/internal/course/roleplay"
 	"synod/ui/internal/file/recfile"
 	"synod/ui/internal/screen/rolescreen"
+	"synod/ui/internal/screen/runview"
 	"synod/ui/internal/share/clip"
 	"synod/ui/link"
 	"synod/ui/plain"
@@ -124,30 +126,36 @@ func (a *app) shareableURL() (url, omitted string, err error) {
 		return "", "", err
 	}
 
-	at := r.Time.Cursor()
-	p, isPreset := presets.Find(r.Name)
-	isKnown := r.Link != "" || (isPreset && p.Script.Print() == r.Script.Print())
-	isOnScript := r.Left() == at
-	if isKnown && isOnScript && !clip.HasEdits(snapshot, r.Script) {
+	preset, isPreset := presets.Find(r.Name)
+	hasAddress := r.Link != "" || (isPreset && preset.Script.Print() == r.Script.Print())
+	isOnScript := r.Left() == r.Time.Cursor()
+	if hasAddress && isOnScript && !clip.HasEdits(snapshot, r.Script) {
 		return a.options.Site + "#" + a.currentAddress(), "", nil
 	}
+	return a.encodeRunInURL(r, snapshot)
+}
 
+// encodeRunInURL returns a URL that contains a snapshot of r, without the branches that the user has undone.
+// It opens at the current step or, if the run is trimmed, at the start. omitted says what did not fit.
+func (a *app) encodeRunInURL(r *runview.Run, snapshot *script.Script) (url, omitted string, err error) {
 	played, err := plain.Play(snapshot, a.env.Protocols)
-	if err == nil {
-		played, err = clip.Kept(played)
-	}
 	if err != nil {
 		return "", "", err
 	}
-	address, omitted, err := clip.Link(played, link.Contents{})
+	kept, err := clip.Kept(played)
+	if err != nil {
+		return "", "", err
+	}
+	address, omitted, err := clip.Link(kept, link.Contents{})
 
-	// Without the undone branches, the current step may have another name. A trimmed run opens at its start.
-	at = recfile.PointLike(played.Line()[0], at)
+	// The ID of a point depends on the branches, so the cursor has to be found again among those that are kept.
+	cursor := recfile.PointLike(kept.Line()[0], r.Time.Cursor())
+	isPastStart := cursor != nil && cursor.Parent != nil
 	begin, end := r.Trim()
 	isTrimmed := begin != 0 || end != 0
-	if at != nil && at.Parent != nil && !isTrimmed {
-		address, _, _ = strings.Cut(address, "@")
-		address += "@" + at.ID()
+	if isPastStart && !isTrimmed {
+		withoutPoint, _, _ := strings.Cut(address, "@")
+		address = withoutPoint + "@" + cursor.ID()
 	}
 	return a.options.Site + "#" + address, omitted, err
 }

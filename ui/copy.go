@@ -149,24 +149,31 @@ func (a *app) renderForCopy(req copyRequest) string {
 // maxCopiedTextRows is the room for the text above a copied picture.
 const maxCopiedTextRows = 60
 
-// drawStandalone draws the view with its text, or the diagram from the first step to the last, on a new canvas.
+// drawStandalone returns a canvas with what the user wants to copy: the whole sequence diagram if subject is
+// "diagram", and otherwise the current view with its text.
 func (a *app) drawStandalone(r *runview.Run, subject string) *canvas.Canvas {
+	const margins, maxRows = 2, 4000
 	w, h := a.Size()
 	newCanvas := func(rows int) *canvas.Canvas {
-		return canvas.New(max(layout.MinStudyW, w-2), min(rows, 4000), a.options.chooseTheme(a.darkBackground), a.options.ASCII)
+		return canvas.New(max(layout.MinStudyW, w-margins), min(rows, maxRows), a.options.chooseTheme(a.darkBackground), a.options.ASCII)
 	}
 
 	if subject == "diagram" {
+		// The screen's scroll position, compact style and caches are for the screen's size.
 		v := r.View
 		v.Scroll = 0
-		v.Lines, v.Cache, v.Still = false, &pane.Cache{}, &pane.Still{} // those of the screen are for another size
-		c := newCanvas(8 + 3*len(r.Time.Line()))
+		v.Lines = false
+		v.Cache = &pane.Cache{}
+		v.Still = &pane.Still{}
+
+		const fixedRows, rowsPerStep = 8, 3
+		c := newCanvas(fixedRows + rowsPerStep*len(r.Time.Line()))
 		pane.SpaceTime(c, &v)
 		return c
 	}
 
 	shown := a.runScreen.Exhibit()
-	if shown == nil { // a lesson's card is all picture and text
+	if shown == nil { // a lesson is in front, and its screen can be copied as it is
 		return a.canvas
 	}
 	rows := max(layout.MinStudyH, h)

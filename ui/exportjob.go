@@ -55,19 +55,11 @@ func (a *app) newExportJob(file, subject string) (*exportJob, error) {
 	j := &exportJob{cursor: r.Record.ID(r.Time.Cursor()), subject: subject, kind: clip.LinkKind("")}
 	j.look = Options{Colours: a.options.chooseTheme(a.darkBackground), ASCII: a.options.ASCII, BoxLinks: a.options.BoxLinks, Site: a.options.Site, Speed: 1}
 	w, h := a.Size()
-	j.w, j.h = max(80, min(w, 120)), max(24, min(h, 40))
+	j.w = max(80, min(w, 120))
+	j.h = max(24, min(h, 40))
 
-	var err error
-	if extension := clip.Extension(file); extension != clip.LinkFormat {
-		j.format, err = clip.FindFormat("", extension)
-		if err != nil {
-			return nil, fmt.Errorf("'%s' names no format; expected an extension such as .gif, .html, .cast, .link or .png", file)
-		}
-		j.kind = made.Export(j.format.Name)
-	}
-
-	j.target = &store.Target{Path: store.Typed(file), Own: j.kind.Own}
-	if err := j.target.Check(); err != nil {
+	err := j.setTarget(file)
+	if err != nil {
 		return nil, err
 	}
 
@@ -87,7 +79,23 @@ func (a *app) newExportJob(file, subject string) (*exportJob, error) {
 	return j, err
 }
 
-// prepareFigure lays out what the screen shows. That reads the run, so only the pixels are left to the background.
+// setTarget sets the file to write, and the format that its extension names. For a link, the format stays nil.
+func (j *exportJob) setTarget(file string) error {
+	if extension := clip.Extension(file); extension != clip.LinkFormat {
+		format, err := clip.FindFormat("", extension)
+		if err != nil {
+			return fmt.Errorf("'%s' names no format; expected an extension such as .gif, .html, .cast, .link or .png", file)
+		}
+		j.format = format
+		j.kind = made.Export(format.Name)
+	}
+
+	j.target = &store.Target{Path: store.Typed(file), Own: j.kind.Own}
+	return j.target.Check()
+}
+
+// prepareFigure renders what the screen shows as SVG. It does so at once, because it reads the run, which the
+// user may change. Only the slow conversion to pixels, for a binary format, happens later in the background.
 func (j *exportJob) prepareFigure(shown *exhibit.Exhibit) error {
 	var figure strings.Builder
 	err := export.Slide(&figure, shown)

@@ -150,6 +150,7 @@ func (a *app) ShowSearch() tea.Cmd {
 	return a.front.(*scenariolist.Screen).PromptSearch()
 }
 
+// TryChallenge opens a protocol's default cluster, and starts the challenge with that index in its playbook.
 func (a *app) TryChallenge(protocol string, index int) tea.Cmd {
 	cluster, err := run.Play(protocol, "", 0, a.env.Protocols)
 	if err != nil {
@@ -157,7 +158,7 @@ func (a *app) TryChallenge(protocol string, index int) tea.Cmd {
 	}
 
 	a.PlayCluster(cluster.Script, nil, true)
-	if a.front != a.runScreen {
+	if hasOpened := a.front == a.runScreen; !hasOpened {
 		return nil
 	}
 	return a.runScreen.TryChallenge(index)

@@ -14,30 +14,11 @@ import (
 
 // runSuspendable runs a program that restores the terminal before SIGTSTP stops it. It also returns if
 // ending is closed while the program is suspended.
-//
-// Bubble Tea's own suspension takes the terminal back on any SIGCONT. After "kill %1" the job is still in
-// the background, so that would stop it again before it could quit.
 func runSuspendable(p *tea.Program, ending <-chan struct{}) error {
-	signals := make(chan os.Signal, 1)
 	done := make(chan error, 1)
-	canResume := hasJobControl()
+	interceptSuspension(p, ending, done)
 
-	tea.WithFilter(func(_ tea.Model, msg tea.Msg) tea.Msg {
-		if _, ok := msg.(tea.SuspendMsg); !ok {
-			return msg
-		}
-		if !canResume || p.ReleaseTerminal() != nil {
-			return nil
-		}
-
-		if !stopUntilForeground(ending) {
-			done <- nil
-			select {} // the shell has the terminal and the caller the model, so the event loop must not go on
-		}
-		_ = p.RestoreTerminal() // a terminal that is gone ends the program through its input
-		return tea.ResumeMsg{}
-	})(p)
-
+	signals := make(chan os.Signal, 1)
 	signal.Notify(signals, syscall.SIGTSTP)
 	defer signal.Stop(signals)
 
@@ -53,6 +34,34 @@ func runSuspendable(p *tea.Program, ending <-chan struct{}) error {
 			return err
 		}
 	}
+}
+
+// interceptSuspension replaces Bubble Tea's handling of SuspendMsg, which takes the terminal back on any SIGCONT.
+// After "kill %1" the job is still in the background, so that would stop it again before it could quit.
+// If ending is closed while the program is suspended, nil is sent to done.
+func interceptSuspension(p *tea.Program, ending <-chan struct{}, done chan<- error) {
+	canResume := hasJobControl()
+	filter := func(_ tea.Model, msg tea.Msg) tea.Msg {
+		if _, ok := msg.(tea.SuspendMsg); !ok {
+			return msg
+		}
+		if !canResume {
+			return nil
+		}
+		if err := p.ReleaseTerminal(); err != nil {
+			return nil
+		}
+
+		isResumed := stopUntilForeground(ending)
+		if !isResumed {
+			// The event loop must block for good: the shell owns the terminal, and the caller goes on to use the model.
+			done <- nil
+			select {}
+		}
+		_ = p.RestoreTerminal() // if the terminal is gone, reading from it fails and ends the program
+		return tea.ResumeMsg{}
+	}
+	tea.WithFilter(filter)(p)
 }
 
 // signalDelay is how long a job in the background waits for a signal that was sent together with SIGCONT.

@@ -57,9 +57,11 @@ func (a *app) FinishRun(r *runview.Run) {
 	}
 }
 
-// noteUnsavedEdits tells the user where the edits of a run are, unless they are saved.
+// noteUnsavedEdits keeps the unsaved edits of a run that is being closed, and tells the user where they are:
+// in a draft of the user's file, in the run's recording, or else in a temporary file.
 func (a *app) noteUnsavedEdits(r *runview.Run) {
-	if !r.HasUnsavedEdits() || a.options.inBrowser() || r.Record.Wrong != nil { // Finish reports a failed recording
+	hasRecordingFailed := r.Record.Wrong != nil // Finish reports that
+	if !r.HasUnsavedEdits() || a.options.inBrowser() || hasRecordingFailed {
 		return
 	}
 
@@ -69,20 +71,27 @@ func (a *app) noteUnsavedEdits(r *runview.Run) {
 		news += " in " + r.Document.Path
 	}
 
+	isDraftStored := false
+	if isOwnFile && !a.options.NoRecord {
+		err := storeDraft(r)
+		isDraftStored = err == nil
+	}
+
 	// A recording has the script only as far as it was played, so it may lack the edits of a draft.
 	isRecorded := r.Record.Path() != "" && !r.IsDraft
 	switch {
-	case isOwnFile && !a.options.NoRecord && storeDraft(r) == nil:
+	case isDraftStored:
 		news += ". Open it again to restore them."
 	case isRecorded:
 		news += ". They are in " + r.Record.Path()
 	default:
 		news += rescueEdits(r)
 	}
-
 	r.MarkSaved()
 	a.editNews = show.Clean(news)
-	if isOwnFile || !isRecorded { // otherwise the usual last line names the recording
+
+	// The news is repeated on exit, unless it only names the recording, whose path is printed then anyway.
+	if isOwnFile || !isRecorded {
 		a.unsavedEdits = append(a.unsavedEdits, a.editNews)
 	}
 }

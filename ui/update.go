@@ -190,6 +190,8 @@ func (a *app) runKey(key string) tea.Cmd {
 
 	if script := keymap.NonLatinScript(key); script != "" {
 		a.status = fmt.Sprintf(msgSwitchLayout, script)
+
+		// Some terminals can report the Latin letter on the same key. Once that is requested, the key will work.
 		if a.offersBaseKeys && !a.wantsBaseKeys {
 			a.status = fmt.Sprintf(msgPressAgain, script)
 			a.wantsBaseKeys = true

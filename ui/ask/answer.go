@@ -98,9 +98,10 @@ func AboutInvariant(expression string) About {
 
 // Say puts the report of a search from w into words.
 func Say(r *explore.Report, w *engine.World, a About) Answer {
-	if r.Course != nil {
+	if isLiveness := r.Course != nil; isLiveness {
 		return a.livenessAnswer(r, w)
 	}
+
 	bounds := Bounds(w, r)
 	answer := Answer{
 		Question:  a.formatQuestion(),
@@ -226,6 +227,7 @@ func (a About) causeNotes(r *explore.Report, w *engine.World) (out []string) {
 		out = append(out, a.Unmet)
 	}
 
+	// Unrepaired is the result of the same search without restarts and heals.
 	needsRepair := a.Unrepaired != nil && a.Unrepaired.Exhausted && !a.Unrepaired.Found
 	if needsRepair {
 		out = append(out, phrase("unrepaired"))
@@ -239,7 +241,8 @@ func (a About) causeNotes(r *explore.Report, w *engine.World) (out []string) {
 	return out
 }
 
-// modelNotes returns where the model that was searched does not fit the query.
+// modelNotes returns two warnings about the model, where they apply: that a query about messages in flight was
+// checked on a network without duplicates, and that some reductions proved unsound (Report.Misfits).
 func (a About) modelNotes(r *explore.Report, w *engine.World) (out []string) {
 	cfg := w.System().Config()
 	deliversOnce := cfg.Network == engine.Bag && cfg.Menu.Dups == 0
@@ -255,10 +258,15 @@ func (a About) modelNotes(r *explore.Report, w *engine.World) (out []string) {
 
 // traceNotes returns the caveats about the run that was found.
 func traceNotes(r *explore.Report, w *engine.World) (out []string) {
-	if r.Advised && len(r.Trace) > 0 && !r.Longer {
+	// The run is the shortest only among those that were searched.
+	omittedAdvisoryMessages := r.Advised
+	isCalledShortest := len(r.Trace) > 0 && !r.Longer
+	if omittedAdvisoryMessages && isCalledShortest {
 		out = append(out, phrase("longer-advised", advisoryKinds(w.System())))
 	}
-	if r.Together && r.Length < len(r.Trace) {
+
+	countsRequestAndReplyAsOne := r.Together && r.Length < len(r.Trace)
+	if countsRequestAndReplyAsOne {
 		out = append(out, phrase("merged-length", formatSteps(r.Length)))
 	}
 
@@ -306,14 +314,18 @@ func (a About) switchedOffNotes(r *explore.Report, w *engine.World) []string {
 	return []string{phrase("off-limited", prose.List(off), prose.List(formatLimits(r.Blocking)), prose.ListWith(flags, "or"))}
 }
 
-// Passed reports whether a search from w shows that the invariants hold, and not vacuously. It must
-// also reach the reachability properties that the file lists.
+// Passed reports whether a complete search from w has exercised the invariants and found no violation.
+// If the file lists reachability properties, such as "a value is chosen", the search must reach those too.
 func (a About) Passed(r *explore.Report, w *engine.World) bool {
-	checksOnlyInvariants := a.Invariant != "" || a.growth.covered != "" || w.System().Config().Promised == nil
-	if checksOnlyInvariants {
-		return r.Exhausted && r.Broken == nil && !r.Found && !r.Vacuous()
+	asksOwnInvariant := a.Invariant != ""
+	isSizedByGrow := a.growth.covered != "" // such a model may be too small to reach everything
+	listsProperties := w.System().Config().Promised != nil
+
+	needsReachability := listsProperties && !asksOwnInvariant && !isSizedByGrow
+	if needsReachability {
+		return r.Passed()
 	}
-	return r.Passed()
+	return r.Exhausted && r.Broken == nil && !r.Found && !r.Vacuous()
 }
 
 // unreachedNotes names the reachability properties that a check of invariants did not reach.

@@ -10,40 +10,40 @@ import (
 	"synod/ui/show"
 )
 
-// growthProbe is the number of states after which a growing question first tries random runs of the
-// whole one. They find most counterexamples in about a second.
+// growthProbe is the number of states after which a growing model first tries random runs of the
+// largest one. They find most counterexamples in about a second.
 const growthProbe = 30_000
 
 // growth is what Grow adds to the wording of an answer.
 type growth struct {
-	covered string // the size of the question that the report is about
+	covered string // the size of the model that the report is about
 	tried   string // that of a larger one that did not finish; may be empty
 }
 
-// attempt is the search of one rung.
+// attempt is the search of one model.
 type attempt struct {
-	rung
+	model
 	world  *engine.World
 	report *explore.Report
 }
 
-// Grow checks an invariant within Options.Budget states. It asks the smallest useful question first,
-// and then larger ones up to c's own. With addCalls, it adds the calls that a useful question needs.
-// Without a budget, it asks only the largest.
+// Grow checks an invariant on ever larger models, up to c's own, until Options.Budget states are used up.
+// Without a budget, it checks only the largest. With addCalls, it adds the client calls that are needed to
+// exercise the invariant.
 //
-// It sets c.Report to a counterexample, or else to the result of the largest question that it completed,
-// or else to that of the first, unfinished one. c then describes that question. isLargest reports whether
-// nothing is left to search.
+// Afterwards, c describes one of these models, and c.Report is its result. That is the model with a
+// counterexample, or else the largest whose search was completed, or else the one whose search was cut short.
+// isLargest reports whether nothing is left to search.
 func (c *Case) Grow(ctx context.Context, addCalls bool) (isLargest bool, err error) {
-	rungs := c.ladder(addCalls)
-	g := grower{Case: c, whole: rungs[len(rungs)-1], left: c.Options.Budget}
+	models := c.modelsBySize(addCalls)
+	g := grower{Case: c, largest: models[len(models)-1], statesLeft: c.Options.Budget}
 	if c.Options.Budget == 0 {
-		rungs = rungs[len(rungs)-1:]
+		models = models[len(models)-1:]
 	}
 
-	var best *attempt // the largest useful question that was completed
-	for i, q := range rungs {
-		a, err := g.searchRung(ctx, q)
+	var best *attempt // the largest useful model that was completed
+	for i, q := range models {
+		a, err := g.searchModel(ctx, q)
 		switch {
 		case err != nil:
 			return false, err
@@ -55,9 +55,10 @@ func (c *Case) Grow(ctx context.Context, addCalls bool) (isLargest bool, err err
 			c.adopt(a, growth{covered: a.describe(c.At.World)})
 			return false, nil
 		case !a.report.Exhausted: // the budget is spent
-			c.adopt(best, growth{covered: best.describe(c.At.World), tried: c.describeLarger(q, best.rung)})
+			c.adopt(best, growth{covered: best.describe(c.At.World), tried: c.describeLarger(q, best.model)})
 			return false, nil
-		case i == len(rungs)-1:
+		case i == len(models)-1:
+			// The largest model is reported in any case, but it proves nothing if no model was useful.
 			if addCalls && best == nil && !g.isUseful(ctx, a) {
 				a.report.MarkUnjudged(phrase("too-small"))
 			}
@@ -69,24 +70,28 @@ func (c *Case) Grow(ctx context.Context, addCalls bool) (isLargest bool, err err
 	}
 
 	c.adopt(best, growth{})
-	if addCalls { // the user has not seen these calls
+	if addCalls { // the user did not choose the calls, so the answer has to name them
 		c.About.growth.covered = best.describe(c.At.World)
 	}
 	return true, nil
 }
 
-// describeLarger says in what a question exceeds a smaller one.
-func (c *Case) describeLarger(q, smaller rung) string {
-	switch words := q.describe(c.At.World); {
-	case words != smaller.describe(c.At.World):
-		return words
-	case q.property != smaller.property:
+// describeLarger returns a phrase that tells a larger model from a smaller one. Usually its size does, as in
+// "2 requests and 1 crash". If both sizes read the same, it names what the size leaves out: the larger model
+// checks all invariants instead of one, or else it has the default bounds instead of lowered ones.
+func (c *Case) describeLarger(larger, smaller model) string {
+	size := larger.describe(c.At.World)
+	switch {
+	case size != smaller.describe(c.At.World):
+		return size
+	case larger.property != smaller.property:
 		return phrase("all-invariants")
 	}
 	return phrase("default-bounds")
 }
 
-// adopt makes c the question of an attempt.
+// adopt replaces c's model and result with those of an attempt, so that the answer and any follow-up search
+// are about the model that was really searched. words is how the answer describes its size.
 func (c *Case) adopt(a *attempt, words growth) {
 	c.Report = a.report
 	c.World = a.world
@@ -99,8 +104,9 @@ func (c *Case) adopt(a *attempt, words growth) {
 	}
 }
 
-// menuFrom returns the rung's fault model in the form that From expects.
-func (q rung) menuFrom(w *engine.World) engine.Menu {
+// menuFrom returns the fault model for a search from w. From removes the calls that the run to w has already
+// made, so these are added first. All of the model's own calls then remain.
+func (q model) menuFrom(w *engine.World) engine.Menu {
 	m := q.menu
 	m.Calls = WithCalls(w, nil, m.Calls)
 	return m
@@ -109,42 +115,56 @@ func (q rung) menuFrom(w *engine.World) engine.Menu {
 // grower is the state of Grow.
 type grower struct {
 	*Case
-	whole     rung
-	left      int // of the budget
-	hasWalked bool
+	largest            model
+	statesLeft         int // of the budget
+	hasTriedRandomRuns bool
 }
 
-// searchRung searches q with the rest of the budget. It may return a counterexample to the whole
-// question instead.
-func (g *grower) searchRung(ctx context.Context, q rung) (*attempt, error) {
-	if g.Options.Budget == 0 {
+// searchModel searches q with the rest of the budget.
+//
+// The first model that is too large for a short probe may use up the budget. Before it does, random runs of the
+// largest model get one chance to find a deep counterexample. If they do, that result is returned instead.
+func (g *grower) searchModel(ctx context.Context, q model) (*attempt, error) {
+	if isUnlimited := g.Options.Budget == 0; isUnlimited {
 		return g.searchUpTo(ctx, q, 0, g.Options.Early)
 	}
-
-	// The first question that outgrows a short probe may use up the budget. Before that, random runs of the
-	// whole question get one chance to find a counterexample that is too deep for the search.
-	if !g.hasWalked {
-		a, err := g.searchUpTo(ctx, q, min(growthProbe, g.left), nil)
-		if err != nil || a.report.Broken != nil || a.report.Stop != explore.StopStates {
-			return a, err
-		}
-
-		g.hasWalked = true
-		walked, err := g.searchUpTo(ctx, g.whole, 1, func(explore.Early) {}) // with one state, only random runs remain
-		switch {
-		case err != nil:
-			return nil, err
-		case walked.report.Broken != nil: // look for a shorter run
-			return g.searchUpTo(ctx, g.whole, growthProbe, g.notify)
-		case g.left <= a.report.States: // the rest of the budget would get no further than the probe
-			return a, nil
-		}
+	if g.hasTriedRandomRuns {
+		return g.searchUpTo(ctx, q, g.statesLeft, nil)
 	}
-	return g.searchUpTo(ctx, q, g.left, nil)
+
+	probe, err := g.searchUpTo(ctx, q, min(growthProbe, g.statesLeft), nil)
+	if err != nil {
+		return nil, err
+	}
+	isTooLarge := probe.report.Broken == nil && probe.report.Stop == explore.StopStates
+	if !isTooLarge {
+		return probe, nil
+	}
+
+	random, err := g.tryRandomRuns(ctx)
+	switch {
+	case err != nil:
+		return nil, err
+	case random.report.Broken != nil: // look for a shorter counterexample
+		return g.searchUpTo(ctx, g.largest, growthProbe, g.notify)
+	case g.statesLeft <= probe.report.States: // the rest of the budget would get no further than the probe
+		return probe, nil
+	}
+	return g.searchUpTo(ctx, q, g.statesLeft, nil)
 }
 
-// searchUpTo searches q, and charges the budget. With onEarly, the search includes random runs.
-func (g *grower) searchUpTo(ctx context.Context, q rung, budget int, onEarly func(explore.Early)) (*attempt, error) {
+// tryRandomRuns looks for a counterexample in the largest model with random runs alone.
+func (g *grower) tryRandomRuns(ctx context.Context) (*attempt, error) {
+	g.hasTriedRandomRuns = true
+
+	// A callback switches the random runs on, and a budget of one state ends the exhaustive search at once.
+	const oneState = 1
+	return g.searchUpTo(ctx, g.largest, oneState, func(explore.Early) {})
+}
+
+// searchUpTo searches at most budget states of q, and subtracts them from the states that are left. If
+// onEarly is set, the search also tries random runs, and passes it their preliminary results.
+func (g *grower) searchUpTo(ctx context.Context, q model, budget int, onEarly func(explore.Early)) (*attempt, error) {
 	w, err := From(g.At.World, q.menuFrom(g.At.World), g.World.System().Config().Network)
 	if err != nil {
 		return nil, err
@@ -161,17 +181,18 @@ func (g *grower) searchUpTo(ctx context.Context, q rung, budget int, onEarly fun
 		return nil, err
 	}
 
-	g.left = max(1, g.left-min(r.States, budget)) // a budget of 0 would mean no limit
+	g.statesLeft = max(1, g.statesLeft-min(r.States, budget)) // a budget of 0 would mean no limit
 	return &attempt{q, w, r}, nil
 }
 
-// isUseful reports whether a completed search has exercised the invariant, and all its calls can be made.
-// Low limits may leave a client waiting for ever, and its next value would then compete with nothing.
+// isUseful reports whether a completed search is worth reporting: it has exercised the invariant, and some run
+// makes all the calls. Under low limits, a client may wait for ever and never get to its second call.
 func (g *grower) isUseful(ctx context.Context, a *attempt) bool {
 	if a.report.Vacuous() || !workload.Suffices(a.world, a.menu.Calls) {
 		return false
 	}
 
+	// A second search looks for a state in which every call has been made.
 	operations := a.world.History().Len() + len(a.menu.Calls)
 	r, err := explore.Search(ctx, a.world, explore.Options{
 		Goal:   func(w *engine.World) (bool, error) { return w.History().Len() >= operations, nil },
@@ -181,7 +202,7 @@ func (g *grower) isUseful(ctx context.Context, a *attempt) bool {
 	return err == nil && r.Found
 }
 
-// announce reports a completed question as an interim result.
+// announce reports a completed model as an interim result.
 func (g *grower) announce(a *attempt) { g.notify(explore.Early{Report: a.report, Menu: a.menu}) }
 
 func (g *grower) notify(e explore.Early) {
@@ -190,10 +211,12 @@ func (g *grower) notify(e explore.Early) {
 	}
 }
 
-// reword puts the size of a grown question into its verdict, and moves the exact bounds to a note.
+// reword adapts an answer whose model was chosen by Grow. The verdict then names the size of that model, such
+// as "2 requests and no crash", and the exact bounds move to a note. Other answers are returned unchanged.
 func (g growth) reword(answer Answer, r *explore.Report, w *engine.World) Answer {
 	isVacuous := r.Exhausted && r.Vacuous()
-	if g.covered == "" || r.Broken != nil || r.Unjudged != "" || isVacuous {
+	isSizedByGrow := g.covered != ""
+	if !isSizedByGrow || r.Broken != nil || r.Unjudged != "" || isVacuous {
 		return answer
 	}
 

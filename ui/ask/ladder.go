@@ -9,8 +9,8 @@ import (
 	"synod/ui/internal/playback/workload"
 )
 
-// rung is one of the questions that Grow asks in turn.
-type rung struct {
+// model is one of the configurations that Grow checks in turn: a fault model and the property to check in it.
+type model struct {
 	menu        engine.Menu // has only the calls that are still to be made
 	property    *engine.Property
 	candidates  []engine.NodeID // if set, no other node starts an election
@@ -18,86 +18,99 @@ type rung struct {
 	isSeparated bool            // the rivals cannot reach each other
 }
 
-// ladder returns ever larger questions, of which the last is the query's own. The first has the fewest
-// useful calls, the lowest limits, no faults, and the main invariant.
-func (c *Case) ladder(addCalls bool) (rungs []rung) {
+// modelsBySize returns the models that Grow checks, from the smallest to c's own. With addCalls, it adds the client
+// calls that are needed to exercise an invariant.
+func (c *Case) modelsBySize(addCalls bool) []model {
 	w := c.At.World
-	whole := rung{menu: c.Menu, property: c.About.Property}
-	whole.menu.Calls, _ = splitCalls(w, c.Menu.Calls)
-	missing := workload.Missing(w, whole.menu.Calls)
-
-	small := whole
-	switch {
-	case addCalls:
-		small.menu.Calls = workload.Missing(w, nil)
-		whole.menu.Calls = slices.Concat(whole.menu.Calls, missing)
-	case len(missing) > 0:
-		return []rung{whole} // nothing smaller is useful
+	largest := model{menu: c.Menu, property: c.About.Property}
+	largest.menu.Calls, _ = splitCalls(w, c.Menu.Calls)
+	missingCalls := workload.Missing(w, largest.menu.Calls)
+	if len(missingCalls) > 0 && !addCalls {
+		return []model{largest} // it has too few calls already, so a smaller model would show nothing
 	}
 
-	if small.property == nil {
-		small.property = mainInvariant(w.System())
-	}
-	small.menu.Bounds = lowestUsefulBounds(w, whole.menu.Bounds)
-
-	withLimits := whole
-	withLimits.property = small.property
-
-	// Proposers compete only if their calls overlap. Elections overlap the calls anyway, and a read has
-	// something to miss only after a write.
-	p := w.System().Protocol()
-	ordered := small.narrowed(w)
-	needsOverlap := workload.HasBallots(p) && !workload.HasLeaders(p)
-	if addCalls && len(ordered.menu.Calls) > 1 && !needsOverlap {
-		ordered.menu.InOrder = true
+	if addCalls {
+		largest.menu.Calls = slices.Concat(largest.menu.Calls, missingCalls)
 	}
 
-	faultless := ordered.separated(w)
-	for _, f := range menuFaults {
-		*f.n(&faultless.menu) = 0
+	// Each model is the previous one with a further restriction.
+	oneInvariant := largest
+	if largest.property == nil {
+		oneInvariant.property = mainInvariant(w.System())
 	}
 
-	// Each question lifts one restriction of the one before it.
-	return compactRungs(w, []rung{faultless, ordered.separated(w), ordered, small.narrowed(w), small, withLimits, whole})
+	lowBounds := oneInvariant
+	lowBounds.menu.Bounds = lowestUsefulBounds(w, largest.menu.Bounds)
+	if addCalls {
+		lowBounds.menu.Calls = workload.Missing(w, nil) // only the necessary ones
+	}
+	twoRivals := lowBounds.withTwoRivals(w)
+
+	sequential := twoRivals
+	if addCalls && len(sequential.menu.Calls) > 1 && !needsConcurrentCalls(w.System().Protocol()) {
+		sequential.menu.InOrder = true
+	}
+	separated := sequential.withRivalsSeparated(w)
+
+	return compactModels(w, []model{separated.withoutFaults(), separated, sequential, twoRivals, lowBounds, oneInvariant, largest})
 }
 
-// compactRungs keeps only the last of consecutive questions that are equal.
-func compactRungs(w *engine.World, rungs []rung) []rung {
-	slices.Reverse(rungs) // CompactFunc keeps the first
-	rungs = slices.CompactFunc(rungs, func(a, b rung) bool {
+// needsConcurrentCalls reports whether a protocol's ballots compete only if client calls overlap, as those of
+// Paxos proposers do. With leaders, the elections compete however the calls are ordered.
+func needsConcurrentCalls(p *engine.Protocol) bool {
+	return workload.HasBallots(p) && !workload.HasLeaders(p)
+}
+
+// withoutFaults returns q with a budget of zero for every kind of fault.
+func (q model) withoutFaults() model {
+	for _, fault := range menuFaults {
+		budget := fault.n(&q.menu)
+		*budget = 0
+	}
+	return q
+}
+
+// compactModels keeps only the last of consecutive models that are equal.
+func compactModels(w *engine.World, models []model) []model {
+	slices.Reverse(models) // CompactFunc keeps the first
+	models = slices.CompactFunc(models, func(a, b model) bool {
 		return a.property == b.property && a.describe(w) == b.describe(w) &&
 			slices.Equal(a.menu.Calls, b.menu.Calls) && slices.Equal(a.menu.Bounds, b.menu.Bounds)
 	})
-	slices.Reverse(rungs)
-	return rungs
+	slices.Reverse(models)
+	return models
 }
 
 // mainInvariant returns the first invariant that a system promises, or nil.
 func mainInvariant(sys *engine.System) *engine.Property {
 	for _, p := range sys.Properties() {
-		if !p.Sometimes {
+		if isInvariant := !p.Sometimes; isInvariant {
 			return Property(sys, p.ID)
 		}
 	}
 	return nil
 }
 
-// lowestUsefulBounds lowers the default bounds to one more ballot for each node, and one retry, heartbeat
-// or the like fewer. A cluster without a leader keeps its default, since it needs two elections.
+// lowestUsefulBounds returns bounds with lower defaults, for a smaller search from w. Bounds that the user has
+// set stay as they are.
 func lowestUsefulBounds(w *engine.World, bounds []engine.Bound) []engine.Bound {
 	p := w.System().Protocol()
-	bounds = slices.Clone(bounds)
-	for rank, l := range p.Limits {
-		i := slices.IndexFunc(bounds, func(b engine.Bound) bool { return b.Default && b.Limit == l.Name })
-		limitsBallots := rank == 0 // by convention, a protocol declares that limit first
+	needsTwoElections := workload.HasLeaders(p) && currentLeader(w) == "" // one for a leader, one for its rival
 
-		switch {
-		case i < 0: // the user's own bound stays
+	bounds = slices.Clone(bounds)
+	for rank, limit := range p.Limits {
+		i := slices.IndexFunc(bounds, func(b engine.Bound) bool { return b.Default && b.Limit == limit.Name })
+		if i < 0 {
 			continue
-		case !limitsBallots:
+		}
+
+		limitsBallots := rank == 0 // by convention, a protocol declares that limit first
+		switch {
+		case !limitsBallots: // but retries, heartbeats or the like
 			bounds[i].N--
-		case !workload.HasLeaders(p) || currentLeader(w) != "":
-			bounds[i].N -= l.Default - 1
+		case !needsTwoElections:
+			ballotsSoFar := bounds[i].N - limit.Default
+			bounds[i].N = ballotsSoFar + 1
 		}
 	}
 	return bounds
@@ -113,51 +126,62 @@ func currentLeader(w *engine.World) engine.NodeID {
 	return ""
 }
 
-// narrowed returns q with only two rivals for the leadership, of which one may lead already. The calls
-// that name no server go to each in turn. Without elections, it returns q.
-func (q rung) narrowed(w *engine.World) rung {
+// withTwoRivals returns q restricted so that only two servers compete for the leadership. The current leader,
+// if there is one, is one of them. If there are no two such servers, it returns q.
+func (q model) withTwoRivals(w *engine.World) model {
 	const rivalCount = 2
 	elections := electionTimers(w)
-	var rivals, candidates []engine.NodeID
+
+	var rivals []engine.NodeID
 	if leader := currentLeader(w); leader != "" {
 		rivals = append(rivals, leader)
 	}
-	for _, c := range elections {
-		if len(rivals) < rivalCount && !slices.Contains(rivals, c.From) {
-			rivals = append(rivals, c.From)
-			candidates = append(candidates, c.From)
+	var candidates []engine.NodeID // the rivals that do not lead yet
+	for _, timer := range elections {
+		if len(rivals) < rivalCount && !slices.Contains(rivals, timer.From) {
+			rivals = append(rivals, timer.From)
+			candidates = append(candidates, timer.From)
 		}
 	}
 	if len(rivals) < rivalCount {
 		return q
 	}
 
-	sys := w.System()
 	q.candidates = candidates
 	q.rivals = rivals
-
-	// The other servers never start an election.
-	q.menu.Never = slices.Clone(q.menu.Never)
-	for _, n := range sys.Nodes() {
-		if n.Role == sys.Role(elections[0].From).ID && !slices.Contains(candidates, n.ID) {
-			q.menu.Never = append(q.menu.Never, engine.Ban{Choice: engine.Choice{Verb: engine.FireTimer, From: n.ID, Kind: elections[0].Kind}})
-		}
-	}
-
-	q.menu.Calls = slices.Clone(q.menu.Calls)
-	for i, call := range q.menu.Calls {
-		for _, route := range sys.Routes(call) {
-			if _, via := route.SplitVia(); via == rivals[i%rivalCount] {
-				q.menu.Calls[i] = route
-			}
-		}
-	}
+	q.menu.Never = slices.Concat(q.menu.Never, banTimerExcept(w.System(), elections[0], candidates))
+	q.menu.Calls = routeInTurn(w.System(), q.menu.Calls, rivals)
 	return q
 }
 
-// separated returns q without messages between the hosts of its rivals. They then compete through the
-// other nodes only, where their quorums overlap.
-func (q rung) separated(w *engine.World) rung {
+// banTimerExcept forbids a kind of timer on all nodes with the role of its owner, except on the allowed ones.
+func banTimerExcept(sys *engine.System, timer engine.Choice, allowed []engine.NodeID) (bans []engine.Ban) {
+	role := sys.Role(timer.From).ID
+	for _, n := range sys.Nodes() {
+		if n.Role == role && !slices.Contains(allowed, n.ID) {
+			bans = append(bans, engine.Ban{Choice: engine.Choice{Verb: engine.FireTimer, From: n.ID, Kind: timer.Kind}})
+		}
+	}
+	return bans
+}
+
+// routeInTurn returns the calls, addressed to the servers round-robin. A call that names its server keeps it.
+func routeInTurn(sys *engine.System, calls []engine.Choice, servers []engine.NodeID) []engine.Choice {
+	routed := slices.Clone(calls)
+	for i, call := range calls {
+		server := servers[i%len(servers)]
+		for _, route := range sys.Routes(call) {
+			if _, via := route.SplitVia(); via == server {
+				routed[i] = route
+			}
+		}
+	}
+	return routed
+}
+
+// withRivalsSeparated returns q without messages between the two rivals for the leadership. They then compete
+// only through the other servers, where their quorums overlap. Without rivals or a third server, it returns q.
+func (q model) withRivalsSeparated(w *engine.World) model {
 	sys := w.System()
 	isThird := func(n engine.NodeSpec) bool {
 		return n.Role == sys.Role(q.rivals[0]).ID && !slices.Contains(q.rivals, n.ID)
@@ -178,44 +202,30 @@ func (q rung) separated(w *engine.World) rung {
 	return q
 }
 
-// electionTimers returns the armed timers with which nodes try to become the leader: those that a bound
-// of no ballots excludes.
+// electionTimers returns the armed timers with which nodes try to become the leader. Protocols do not mark
+// these timers, but each starts a ballot, so they are the ones that a limit of zero ballots disables.
 func electionTimers(w *engine.World) []engine.Choice {
 	p := w.System().Protocol()
 	if !workload.HasBallots(p) {
 		return nil
 	}
 
-	others := w.Enabled(&engine.Menu{Bounds: []engine.Bound{{Limit: p.Limits[0].Name}}}, nil)
+	zeroBallots := engine.Bound{Limit: p.Limits[0].Name, N: 0} // by convention, the first limit is on ballots
+	enabledWithoutBallots := w.Enabled(&engine.Menu{Bounds: []engine.Bound{zeroBallots}}, nil)
+
 	return slices.DeleteFunc(w.Enabled(&engine.Menu{}, nil), func(c engine.Choice) bool {
-		return c.Verb != engine.FireTimer || w.System().Role(c.From).Leads == nil || slices.Contains(others, c)
+		isTimerOfPossibleLeader := c.Verb == engine.FireTimer && w.System().Role(c.From).Leads != nil
+		return !isTimerOfPossibleLeader || slices.Contains(enabledWithoutBallots, c)
 	})
 }
 
-// describe returns the size of the question in words, such as "2 requests (put, get) and no crash".
-func (q rung) describe(w *engine.World) string {
-	var names []string
-	for _, op := range w.History().AllPending() {
-		names = append(names, op.Name)
-	}
-	for _, call := range q.menu.Calls {
-		names = append(names, call.Kind)
-	}
-	parts := []string{phrase("no-calls")}
-	if n := len(names); n > 0 {
-		parts[0] = prose.Count(n, "request", "requests")
-	}
-	if names != nil && q.candidates == nil { // with both, the sentence would not fit a small window
-		parts[0] = phrase("requests", parts[0], strings.Join(slices.Compact(names), ", "))
-	}
-
-	if q.menu.InOrder {
-		parts[0] = phrase("in-turn", parts[0])
-	}
+// describe returns the size of the model in words, such as "2 requests (put, get) and no crash".
+func (q model) describe(w *engine.World) string {
+	parts := []string{q.describeRequests(w)}
 
 	p := w.System().Protocol()
 	for _, b := range q.menu.Bounds {
-		if b.Limit == p.Limits[0].Name {
+		if limitsBallots := b.Limit == p.Limits[0].Name; limitsBallots {
 			parts = append(parts, formatLimit(b.Limit, b.N))
 		}
 	}
@@ -229,4 +239,28 @@ func (q rung) describe(w *engine.World) string {
 		parts = append(parts, formatBudget(0, "crash"))
 	}
 	return prose.List(append(parts, faultWords(q.menu, Network(w))...))
+}
+
+// describeRequests counts the requests that are pending in w or still to be made, as in "2 requests (put, get)".
+func (q model) describeRequests(w *engine.World) string {
+	var names []string
+	for _, op := range w.History().AllPending() {
+		names = append(names, op.Name)
+	}
+	for _, call := range q.menu.Calls {
+		names = append(names, call.Kind)
+	}
+
+	text := phrase("no-calls")
+	if len(names) > 0 {
+		text = prose.Count(len(names), "request", "requests")
+	}
+	hasRoomForNames := q.candidates == nil // a verdict that also lists candidates would not fit a small window
+	if len(names) > 0 && hasRoomForNames {
+		text = phrase("requests", text, strings.Join(slices.Compact(names), ", "))
+	}
+	if q.menu.InOrder {
+		text = phrase("in-turn", text)
+	}
+	return text
 }

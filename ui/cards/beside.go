@@ -66,10 +66,13 @@ func (sc *Scenario) Compare(words string, other *script.Script) error {
 	if err != nil {
 		return err
 	}
-	var points [2][]*timeline.Point
+
+	var points [2][]*timeline.Point // for each of the two runs, the point that each card shows
 	for _, c := range sc.cards {
-		points[0], points[1] = append(points[0], c.Point), append(points[1], second.Counterpart(c.Point))
+		points[0] = append(points[0], c.Point)
+		points[1] = append(points[1], second.Counterpart(c.Point))
 	}
+
 	sc.beside = &comparison{second: second}
 	for i, title := range [2]string{sc.Title(), second.Title} {
 		title = explain.TitleWithSystem(points[i][0].State().System(), title)

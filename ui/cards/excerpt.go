@@ -14,30 +14,37 @@ import (
 	"synod/ui/show"
 )
 
-// addGuidance gives the cards of key moments their captions and chapters, where the author has
-// written none.
+// addGuidance gives the cards of key moments generated captions and titles, where the author has written none.
 func (sc *Scenario) addGuidance() {
-	sc.authored = map[string]bool{}
-	for _, e := range sc.session.Script.Entries {
+	sc.authored = narratedParagraphs(sc.session.Script)
+	sc.assignTimes()
+
+	for i := range sc.cards {
+		card := &sc.cards[i]
+		if sc.isAuthored(card) || !sc.isKeyMoment(i) {
+			continue
+		}
+
+		step := sc.timings[i].step
+		card.Text = pace.CaptionText(step.Moment)
+		if card.Title == "" && step.Chapters != nil {
+			card.Title = strings.Join(step.Chapters, " · ")
+			card.Text = withoutHeading(card.Text, card.Title) // the caption may begin with the same words
+		}
+	}
+}
+
+// narratedParagraphs returns the set of paragraphs in a script's narration, as cards show them.
+func narratedParagraphs(s *script.Script) map[string]bool {
+	paragraphs := map[string]bool{}
+	for _, e := range s.Entries {
 		if e.Kind == script.Narrate {
 			for paragraph := range strings.SplitSeq(e.Text, "\n") {
-				sc.authored[show.Clean(paragraph)] = true
+				paragraphs[show.Clean(paragraph)] = true
 			}
 		}
 	}
-
-	sc.assignTimes()
-	for i := range sc.cards {
-		c := &sc.cards[i]
-		if !sc.isAuthored(c) && sc.isKeyMoment(i) {
-			step := sc.timings[i].step
-			c.Text = pace.CaptionText(step.Moment)
-			if c.Title == "" && step.Chapters != nil { // a generated chapter is the moment's headline
-				c.Title = strings.Join(step.Chapters, " · ")
-				c.Text = withoutHeading(c.Text, c.Title)
-			}
-		}
-	}
+	return paragraphs
 }
 
 func withoutHeading(text, heading string) string {

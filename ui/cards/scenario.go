@@ -150,8 +150,7 @@ func (sc *Scenario) precedesQuestion(i int) bool {
 func (sc *Scenario) illustrate(out *Card, i int, withhold bool) {
 	c, at := sc.cards[i], sc.cards[i].Point
 	if sc.beside != nil {
-		isStepNew := i == 0 || sc.cards[i-1].Point != at || sc.precedesQuestion(i-1)
-		sc.beside.illustrate(out, at, isStepNew, withhold)
+		sc.beside.illustrate(out, at, sc.revealsStep(i), withhold)
 		return
 	}
 
@@ -173,6 +172,13 @@ func (sc *Scenario) illustrate(out *Card, i int, withhold bool) {
 	if i == len(sc.cards)-1 && sc.problem != "" {
 		out.Outcomes = append(out.Outcomes, Remark{"The run stops early: " + sc.problem, toneBad})
 	}
+}
+
+// revealsStep reports whether the step of card i is news to the reader: the previous card was about another
+// step, or it had to hide the outcome because a question was still to come.
+func (sc *Scenario) revealsStep(i int) bool {
+	isFirstCardOfStep := i == 0 || sc.cards[i-1].Point != sc.cards[i].Point
+	return isFirstCardOfStep || sc.precedesQuestion(i-1)
 }
 
 // viewOfCard returns what the network shows on card i. With withhold, it hides what would give an answer away.

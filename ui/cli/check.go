@@ -21,7 +21,9 @@ import (
 )
 
 func (a *app) checkCommand() *cobra.Command {
-	sf, questions, all := &searchFlags{}, false, false
+	sf := &searchFlags{}
+	var questions, all bool
+
 	var cmd *cobra.Command
 	cmd = newCommand("check PROTOCOL|NAME|FILE|- [flags]", cobra.MaximumNArgs(1), func(args []string) error {
 		switch {
@@ -35,17 +37,9 @@ func (a *app) checkCommand() *cobra.Command {
 		case len(args) == 0:
 			return usageErrorf("missing scenario; write synod check NAME (synod list shows the scenarios)")
 		}
-		sf.rerunCommand = func(other []ask.Flag) string { return rerunCommand(cmd, args[0], other) + a.programCommandSuffix() }
-		if cmd.Flags().Changed("eventually") || cmd.Flags().Changed("eventually-always") {
-			return a.checkLiveness(cmd, args[0], sf)
-		}
-		for _, name := range []string{"goal", "invariant", "unknown"} { // an empty one would select another question
-			if f := cmd.Flags().Lookup(name); f.Changed && f.Value.String() == "" {
-				return usageErrorf("--%s is empty; expected an expression", name)
-			}
-		}
-		return a.runCheck(args[0], sf)
+		return a.dispatchCheck(cmd, args[0], sf)
 	})
+
 	sf.addTo(cmd, "the scenario's main property")
 	a.addWithFlag(cmd)
 	a.addGoOnFlag(cmd)
@@ -69,6 +63,22 @@ func (a *app) checkCommand() *cobra.Command {
 	f.BoolVar(&questions, "questions", false, "prove the answers to the file's questions")
 	f.BoolVar(&all, "all", false, "with --questions: check all built-in scenarios and lessons")
 	return cmd
+}
+
+// dispatchCheck runs a liveness check or an ordinary search on the scenario that arg names, as the flags ask.
+func (a *app) dispatchCheck(cmd *cobra.Command, arg string, sf *searchFlags) error {
+	sf.rerunCommand = func(changes []ask.Flag) string { return rerunCommand(cmd, arg, changes) + a.programCommandSuffix() }
+	if cmd.Flags().Changed("eventually") || cmd.Flags().Changed("eventually-always") {
+		return a.checkLiveness(cmd, arg, sf)
+	}
+
+	// An empty expression would count as no flag at all, and the default property would be checked instead.
+	for _, name := range []string{"goal", "invariant", "unknown"} {
+		if f := cmd.Flags().Lookup(name); f.Changed && f.Value.String() == "" {
+			return usageErrorf("--%s is empty; expected an expression", name)
+		}
+	}
+	return a.runCheck(arg, sf)
 }
 
 // searchPlan is a configured search that is ready to run.
@@ -119,21 +129,38 @@ func (a *app) runCheck(arg string, sf *searchFlags) error {
 	defer stop()
 	ctx, sf.stopEarly = context.WithCancelCause(ctx)
 	defer sf.stopEarly(nil)
-	defer debug.SetGCPercent(debug.SetGCPercent(searchGCPercent))
+	usualGCPercent := debug.SetGCPercent(searchGCPercent)
+	defer debug.SetGCPercent(usualGCPercent)
 
-	start := heapBytes()
-	began := time.Now()
-	r, err := a.runSearch(ctx, plan)
+	r, err := a.runMeasuredSearch(ctx, plan)
 	if err != nil {
 		return usageErrorf("%w", err)
 	}
-	end := heapBytes()
-	plan.about.Took = time.Since(began)
-	plan.about.Bytes = end - min(start, end)
 	a.clearProgress()
+	return a.concludeCheck(ctx, r, ss, plan, sf)
+}
 
+// runMeasuredSearch runs a search, and records its duration and the growth of the heap in the plan.
+func (a *app) runMeasuredSearch(ctx context.Context, plan *searchPlan) (*explore.Report, error) {
+	heapBefore := heapBytes()
+	began := time.Now()
+	r, err := a.runSearch(ctx, plan)
+	if err != nil {
+		return nil, err
+	}
+
+	heapAfter := heapBytes()
+	plan.about.Took = time.Since(began)
+	plan.about.Bytes = heapAfter - min(heapBefore, heapAfter) // the heap may have shrunk
+	return r, nil
+}
+
+// concludeCheck saves the run that a search has found, if any, and prints the answer. The error that it returns
+// carries the exit status.
+func (a *app) concludeCheck(ctx context.Context, r *explore.Report, ss *searchStart, plan *searchPlan, sf *searchFlags) error {
+	// If the search stopped without an answer, a smaller model may still have one.
 	var smaller ask.Smaller
-	if signalError(ctx) == nil {
+	if isInterrupted := signalError(ctx) != nil; !isInterrupted {
 		smaller = plan.trySmallerModels(r, sf)
 	}
 	r = smaller.Into(r)
@@ -160,58 +187,92 @@ func (a *app) runCheck(arg string, sf *searchFlags) error {
 
 // planSearch builds the start state and options of a search from the flags.
 func (a *app) planSearch(ss *searchStart, sf *searchFlags) (*searchPlan, error) {
-	plan := &searchPlan{from: ss.world, at: ss.at, before: ss.before, script: ss.script, isAtMark: ss.isAtMark, skippedSteps: ss.skippedSteps, scriptCalls: ss.scriptCalls}
-	plan.expect = func(r *explore.Report) string {
-		switch {
-		case r.Broken != nil:
-			return `!broken("` + r.Broken.ID + `")`
-		case sf.invariant != "":
-			return sf.invariant
-		case sf.goal == "":
-			return `held("` + plan.about.Property.ID + `")`
-		}
-		return sf.goal
+	plan := &searchPlan{
+		about:        sf.query(ss),
+		from:         ss.world,
+		at:           ss.at,
+		before:       ss.before,
+		script:       ss.script,
+		isAtMark:     ss.isAtMark,
+		skippedSteps: ss.skippedSteps,
+		scriptCalls:  ss.scriptCalls,
+	}
+	plan.expect = func(r *explore.Report) string { return plan.formatExpectation(r, sf) }
+
+	// --unknown asks what a node can know, so it has to consider every run from the initial state.
+	if sf.unknown != "" {
+		plan.from = ss.start
+		plan.before = nil
 	}
 
-	plan.about = sf.query(ss)
-	if sf.unknown != "" { // any run from the start may look the same to the node
-		plan.from, plan.before = ss.start, nil
-	}
-
-	plan.options = explore.Options{
-		Early:    func(e explore.Early) { a.onEarlyResult(e, sf) },
-		Property: sf.property, Depth: sf.depth, MaxStates: sf.maxStates, Workers: sf.workers, Progress: a.searchProgress(),
-		Full: sf.full,
-	}
-	if !sf.full {
-		plan.options.Reduce = plan.about.Reductions()
-	}
-	plan.options.Reduce.RPC = sf.rpc
-	plan.options.Reduce.Symmetry = plan.options.Reduce.Symmetry || sf.symmetry
 	var err error
-	if plan.options.MaxMemory, err = parseMemoryLimit(sf.memory); err != nil {
+	if plan.options, err = a.buildSearchOptions(plan.about, sf); err != nil {
 		return nil, err
 	}
-
-	// The question suggests a network and adapts the fault model to it, unless the flags decide that.
-	menu, network := plan.about.Place(plan.from, ss.menu)
-	if sf.net != "" || slices.Contains(sf.givenFaultFlags(), "drops") {
-		menu = ss.menu
+	if err := plan.setModel(ss.menu, sf); err != nil {
+		return nil, err
 	}
+	return plan, plan.selectSearch(ss, sf)
+}
+
+// formatExpectation returns the expression that a trace file expects after its last step. It is false at the
+// end of a counterexample, so that the file fails when it is run, and true at the end of a run to a goal.
+func (p *searchPlan) formatExpectation(r *explore.Report, sf *searchFlags) string {
+	switch {
+	case r.Broken != nil:
+		return `!broken("` + r.Broken.ID + `")`
+	case sf.invariant != "":
+		return sf.invariant
+	case sf.goal != "":
+		return sf.goal
+	}
+	return `held("` + p.about.Property.ID + `")`
+}
+
+// buildSearchOptions returns the model checker's limits and reductions for a query.
+func (a *app) buildSearchOptions(query ask.About, sf *searchFlags) (o explore.Options, err error) {
+	o = explore.Options{
+		Early:     func(e explore.Early) { a.onEarlyResult(e, sf) },
+		Property:  sf.property,
+		Depth:     sf.depth,
+		MaxStates: sf.maxStates,
+		Workers:   sf.workers,
+		Progress:  a.searchProgress(),
+		Full:      sf.full,
+	}
+
+	if !sf.full {
+		o.Reduce = query.Reductions()
+	}
+	o.Reduce.RPC = sf.rpc
+	o.Reduce.Symmetry = o.Reduce.Symmetry || sf.symmetry
+
+	o.MaxMemory, err = parseMemoryLimit(sf.memory)
+	return o, err
+}
+
+// setModel sets the plan's fault model and start state. By default, the query chooses the network, and adapts
+// the given fault model to it. --net and --drops override that.
+func (p *searchPlan) setModel(given engine.Menu, sf *searchFlags) (err error) {
+	adapted, network := p.about.Place(p.from, given)
+	p.menu = adapted
+	if sf.net != "" || slices.Contains(sf.givenFaultFlags(), "drops") {
+		p.menu = given
+	}
+
 	if sf.net != "" {
 		if network, err = engine.ParseNetwork(sf.net); err != nil {
-			return nil, usageErrorf("--net: %w", err)
+			return usageErrorf("--net: %w", err)
 		}
 	}
 	if err = sf.validateForNetwork(network); err != nil {
-		return nil, err
+		return err
 	}
 
-	plan.menu = menu
-	if plan.world, err = ask.From(plan.from, menu, network); err != nil {
-		return nil, usageErrorf("%w", err)
+	if p.world, err = ask.From(p.from, p.menu, network); err != nil {
+		return usageErrorf("%w", err)
 	}
-	return plan, plan.selectSearch(ss, sf)
+	return nil
 }
 
 // shorterRunTimeout bounds the search for a shorter run once one is known, unless a flag bounds the
@@ -262,61 +323,87 @@ func (sf *searchFlags) query(ss *searchStart) (about ask.About) {
 	return about
 }
 
-// selectSearch sets p.search to an invariant check, a goal search or a knowledge search, and
-// compiles the expression that it needs.
+// selectSearch sets p.search to the kind of search that answers the query.
 func (p *searchPlan) selectSearch(ss *searchStart, sf *searchFlags) error {
-	isInvariant := sf.checksProperty && !p.about.Reaching() && (sf.property == "" || p.about.Property != nil)
-	if sf.isCluster && isInvariant && !sf.setsBounds() && !ss.hasBounds {
+	isPropertyValid := sf.property == "" || p.about.Property != nil
+	checksInvariant := sf.checksProperty && isPropertyValid && !p.about.Reaching()
+	isSizeOpen := sf.isCluster && !sf.setsBounds() && !ss.hasBounds // as in "synod check raft"
+	hasExpression := p.about.Goal != ""
+
+	switch {
+	case checksInvariant && isSizeOpen:
 		p.search = p.grow
 		return nil
-	}
-	if p.about.Goal == "" {
+	case !hasExpression:
 		p.search = func(ctx context.Context, w *engine.World, o explore.Options) (*explore.Report, error) {
 			return ask.Break(ctx, ss.at, p.about.Property, w, o)
 		}
 		return nil
-	}
-
-	flag, compile := "goal", script.Test
-	switch {
 	case sf.unknown != "":
-		flag, compile = "unknown", script.Compile
-	case sf.invariant != "":
-		x, err := script.Test(sf.invariant, p.world.System()) // for the column in the user's text
-		if err == nil {
-			err = x.CheckKeys(p.world)
-		}
-		if err != nil {
-			return usageErrorf("--invariant: %w", err)
-		}
+		return p.selectKnowledgeSearch(ss.world, sf.unknown)
 	}
-	x, err := compile(p.about.Goal, p.world.System())
-	if err == nil && sf.unknown == "" {
-		err = x.CheckKeys(p.world)
-	}
+	return p.selectGoalSearch(sf.invariant)
+}
+
+// selectKnowledgeSearch sets up the search of --unknown. It looks for a state that the node cannot tell from
+// the actual one, but in which the expression has another value.
+func (p *searchPlan) selectKnowledgeSearch(actual *engine.World, expression string) error {
+	x, err := script.Compile(p.about.Goal, p.world.System())
 	if err != nil {
-		return usageErrorf("--%s: %w", flag, err)
+		return usageErrorf("--unknown: %w", err)
 	}
 
 	p.options.Goal = x.Holds
 	p.options.Reads = x.Reads()
-	p.search = func(ctx context.Context, w *engine.World, o explore.Options) (r *explore.Report, err error) {
-		if r, p.about.Unrepaired, err = p.about.Reach(ctx, w, o); err == nil && !r.Found {
-			p.about.Unmet = ask.Unmet(w, p.about.Goal)
+	p.search = func(ctx context.Context, w *engine.World, o explore.Options) (*explore.Report, error) {
+		return explore.Unknown(ctx, w, actual, p.about.Node, x.Eval, o)
+	}
+	p.expect = func(r *explore.Report) string { return script.Is(expression, r.There) }
+	return nil
+}
+
+// selectGoalSearch sets up the search for a state in which the query's goal holds. If the user has given an
+// invariant instead, the goal is its negation.
+func (p *searchPlan) selectGoalSearch(invariant string) error {
+	// The invariant is compiled by itself first, so that an error has the column in the user's own text.
+	if invariant != "" {
+		if _, err := compileCondition(invariant, p.world); err != nil {
+			return usageErrorf("--invariant: %w", err)
 		}
-		if problem := (*script.Error)(nil); errors.As(err, &problem) {
-			return r, usageErrorf("cannot evaluate the expression: %s", problem.Problem)
-		}
-		return r, err
+	}
+	goal, err := compileCondition(p.about.Goal, p.world)
+	if err != nil {
+		return usageErrorf("--goal: %w", err)
 	}
 
-	if sf.unknown != "" {
-		p.search = func(ctx context.Context, w *engine.World, o explore.Options) (*explore.Report, error) {
-			return explore.Unknown(ctx, w, ss.world, p.about.Node, x.Eval, o)
-		}
-		p.expect = func(r *explore.Report) string { return script.Is(sf.unknown, r.There) }
-	}
+	p.options.Goal = goal.Holds
+	p.options.Reads = goal.Reads()
+	p.search = p.searchGoal
 	return nil
+}
+
+// compileCondition compiles a boolean expression, and checks the keys that it names against w.
+func compileCondition(text string, w *engine.World) (*script.Expr, error) {
+	x, err := script.Test(text, w.System())
+	if err != nil {
+		return nil, err
+	}
+	return x, x.CheckKeys(w)
+}
+
+// searchGoal searches for the query's goal, and records in p.about what helps to explain the result.
+func (p *searchPlan) searchGoal(ctx context.Context, w *engine.World, o explore.Options) (*explore.Report, error) {
+	r, withoutRepairs, err := p.about.Reach(ctx, w, o)
+	p.about.Unrepaired = withoutRepairs
+	if err == nil && !r.Found {
+		p.about.Unmet = ask.Unmet(w, p.about.Goal)
+	}
+
+	var problem *script.Error
+	if errors.As(err, &problem) {
+		return r, usageErrorf("cannot evaluate the expression: %s", problem.Problem)
+	}
+	return r, err
 }
 
 // checkExitStatus maps a search report to the command's result.

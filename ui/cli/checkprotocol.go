@@ -18,10 +18,17 @@ import (
 
 // namesCluster reports whether the argument of synod check stands for a protocol's default cluster.
 func (a *app) namesCluster(arg string) bool {
-	return a.generated == nil && namesOnlyProtocol(arg) && !isRegularFile(arg+scriptExt) && !presets.Protocols().Find(arg).Outside
+	if a.generated != nil || !namesOnlyProtocol(arg) {
+		return false
+	}
+
+	isAlsoFile := isRegularFile(arg + scriptExt)
+	needsUsersProgram := presets.Protocols().Find(arg).Outside
+	return !isAlsoFile && !needsUsersProgram
 }
 
-// loadSearchScript is loadScript that, for synod check, also accepts a protocol's name.
+// loadSearchScript returns the script that arg names. For the name of a protocol, as in "synod check raft",
+// that is a script without steps for the protocol's default cluster.
 func (a *app) loadSearchScript(arg string, sf *searchFlags) (*script.Script, error) {
 	if !sf.isCluster {
 		s, _, err := a.loadScript(arg)
@@ -36,9 +43,10 @@ func (a *app) loadSearchScript(arg string, sf *searchFlags) (*script.Script, err
 	cfg := &session.Script.Head.Config
 	cfg.Names = nil // flags and traces know the nodes by their IDs
 
-	// What free play watches for, such as siblings, need not happen with so few calls.
+	// Only the invariants are checked. The search makes too few calls to reach, for example, a state with siblings.
 	sys := session.Time.Start().World.System()
-	cfg.Promised = slices.DeleteFunc(slices.Clone(cfg.Promised), func(id string) bool { return ask.Property(sys, id).Sometimes })
+	isReachability := func(id string) bool { return ask.Property(sys, id).Sometimes }
+	cfg.Promised = slices.DeleteFunc(slices.Clone(cfg.Promised), isReachability)
 	return session.Script, nil
 }
 
@@ -56,8 +64,9 @@ func (ss *searchStart) countScriptCalls(sf *searchFlags) int {
 	return withViolation
 }
 
-// supplyCalls gives a search from the start some calls, if it has none: those of a useful question for a
-// cluster, and otherwise the script's first ones. A check section stays as it is.
+// supplyCalls adds client calls to a search from the initial state that has none, since nothing would happen
+// in it. A default cluster gets the calls that exercise its invariants, and a script its own first calls.
+// A file with a check section has chosen its model, and --unknown is about the run as it is, so they get none.
 func (ss *searchStart) supplyCalls(sf *searchFlags) {
 	head := &ss.script.Head
 	hasCalls := len(ss.menu.Calls) > 0 || len(head.Config.Menu.Calls) > 0
@@ -89,12 +98,14 @@ func (sf *searchFlags) setsBounds() bool {
 	return setsModel || sf.full || sf.depth > 0 || sf.maxStates > 0 || sf.timeout > 0
 }
 
-// grow is the search of a question that grows. The plan then describes the question that was answered.
+// grow checks ever larger models until the default budget of states is used up. It then updates the plan to
+// describe the model that the report is about.
 func (p *searchPlan) grow(ctx context.Context, _ *engine.World, o explore.Options) (*explore.Report, error) {
 	c := p.baseCase()
 	c.Options = o
 	c.Options.Budget = workload.StateBudget
-	isLargest, err := c.Grow(ctx, true)
+	const addCalls = true
+	isLargest, err := c.Grow(ctx, addCalls)
 
 	p.about = c.About
 	p.world = c.World

@@ -94,37 +94,64 @@ type searchOutcome struct {
 func (a *app) printAnswer(ctx context.Context, r *explore.Report, plan *searchPlan, f *searchOutcome, sf *searchFlags) error {
 	answer := ask.Say(r, plan.world, plan.about)
 	if sf.asJSON {
-		doc := newChecked(r, answer, plan.about, f.run)
-		doc.Assumed = plan.world.Assumed()
-		doc.Unchecked = len(plan.world.System().Config().Start) > 0
-		doc.Changes = plan.changesOf(f.run)
-		doc.Notes = append(doc.Notes, plan.scriptNotes(r, sf)...)
-		doc.addLiveness(r)
-		if limits, _ := ask.Limits(r, plan.world); len(limits) > 0 {
-			doc.Next = formatFlags(limits)
-		}
-		doc.addSensitivity(plan.findSensitivity(ctx, r, sf), sf)
-		for _, o := range f.smaller.Decided {
-			doc.Decided = append(doc.Decided, Less{With: o.What, Found: o.Found(), Worlds: o.Report.States, Command: sf.rerunCommand(o.Flags)})
-		}
-		return a.printJSON(doc)
+		return a.printAnswerJSON(ctx, answer, r, plan, f, sf)
 	}
 
 	if err := a.printLines(append([]string{answer.Question, answer.Short}, plan.nextSteps(r, sf)...)...); err != nil {
 		return err
 	}
 
-	h := plan.findSensitivity(ctx, r, sf)
-	lines := f.smaller.Say(plan.about, formatFlags)
-	if line := h.Say(plan.about); line != "" {
-		lines = append(lines, line)
+	sensitivity := plan.findSensitivity(ctx, r, sf)
+	lines := slices.Concat(
+		f.smaller.Say(plan.about, formatFlags),
+		plan.describeSensitivity(sensitivity, sf),
+		adviseOnFlags(r, plan, sf),
+		answer.More,
+		plan.formatRun(r, f.run),
+	)
+	if warning := a.checkReproducible(plan.from, f.run, r.Broken); warning != "" {
+		lines = append(lines, warning)
 	}
-	for _, o := range h.On {
-		if command := sf.rerunCommand(o.Flags); command != "" {
+	if f.written {
+		lines = append(lines, "The run is saved in "+sf.trace.path+".")
+	}
+	return a.printLines(append(lines, answer.Cost)...)
+}
+
+// printAnswerJSON prints the result of a search and of its follow-up searches as one JSON document.
+func (a *app) printAnswerJSON(ctx context.Context, answer ask.Answer, r *explore.Report, plan *searchPlan, outcome *searchOutcome, sf *searchFlags) error {
+	doc := newChecked(r, answer, plan.about, outcome.run)
+	doc.Assumed = plan.world.Assumed()
+	doc.Unchecked = len(plan.world.System().Config().Start) > 0
+	doc.Changes = plan.changesOf(outcome.run)
+	doc.Notes = append(doc.Notes, plan.scriptNotes(r, sf)...)
+	doc.addLiveness(r)
+	if limits, _ := ask.Limits(r, plan.world); len(limits) > 0 {
+		doc.Next = formatFlags(limits)
+	}
+
+	doc.addSensitivity(plan.findSensitivity(ctx, r, sf), sf)
+	for _, model := range outcome.smaller.Decided {
+		doc.Decided = append(doc.Decided, Less{With: model.What, Found: model.Found(), Worlds: model.Report.States, Command: sf.rerunCommand(model.Flags)})
+	}
+	return a.printJSON(doc)
+}
+
+// describeSensitivity names the assumptions that the verdict depends on, with a command that relaxes each.
+func (p *searchPlan) describeSensitivity(depends ask.Hanging, sf *searchFlags) (lines []string) {
+	if summary := depends.Say(p.about); summary != "" {
+		lines = append(lines, summary)
+	}
+	for _, assumption := range depends.On {
+		if command := sf.rerunCommand(assumption.Flags); command != "" {
 			lines = append(lines, "To see it: "+command)
 		}
 	}
+	return lines
+}
 
+// adviseOnFlags suggests flags that make the search smaller, or start it where the user may have expected.
+func adviseOnFlags(r *explore.Report, plan *searchPlan, sf *searchFlags) (lines []string) {
 	if rpcMayHelp(r, plan, sf) {
 		lines = append(lines, "--rpc makes the search much smaller, but omits runs in which a reply is late.")
 	}
@@ -135,14 +162,7 @@ func (a *app) printAnswer(ctx context.Context, r *explore.Report, plan *searchPl
 		lines = append(lines, fmt.Sprintf("The search started before the file's %s. To start after them, add --at end.", prose.Count(plan.skippedSteps, "step", "steps")))
 	}
 
-	lines = slices.Concat(lines, answer.More, plan.formatRun(r, f.run))
-	if again := a.checkReproducible(plan.from, f.run, r.Broken); again != "" {
-		lines = append(lines, again)
-	}
-	if f.written {
-		lines = append(lines, "The run is saved in "+sf.trace.path+".")
-	}
-	return a.printLines(append(lines, answer.Cost)...)
+	return lines
 }
 
 // nextSteps returns the advice that follows the verdict at once.

@@ -107,20 +107,20 @@ func (a *app) addCompletions(cmd *cobra.Command) {
 	}
 }
 
-// expandForCompletion spells out the command in a shell's request for completions, whose last argument
-// is the unfinished word. It also offers the protocol's parameters, which the help leaves out.
+// expandForCompletion expands the shorthand in a shell's request for completions. For example,
+// "__complete raft --no" becomes "__complete play raft --no". For synod play, it also unhides the flags of the
+// protocol's parameters, so that they are offered.
 func (a *app) expandForCompletion(root, play *cobra.Command, args []string) []string {
 	last := max(1, len(args)-1)
+	request := args[:1]
 	finished := a.expandShorthand(root, args[1:last])
+	unfinished := args[last:]
 
-	if words := findWords(play, finished); len(words) > 0 && finished[words[0]] == play.Name() {
-		protocol := defaultProtocol
-		if len(words) > 1 {
-			protocol = protocolOf(finished[words[1]])
-		}
-		offerParameters(play, presets.Protocols().Find(protocol))
+	positions := findWords(play, finished)
+	if len(positions) > 0 && finished[positions[0]] == play.Name() {
+		offerParameters(play, presets.Protocols().Find(protocolToPlay(finished, positions)))
 	}
-	return slices.Concat(args[:1], finished, args[last:])
+	return slices.Concat(request, finished, unfinished)
 }
 
 func offerParameters(play *cobra.Command, p *engine.Protocol) {
@@ -141,12 +141,18 @@ func takesText(f *pflag.Flag) bool {
 	return !slices.Contains([]string{"bool", "int", "int64", "uint", "uint64", "float64", "duration"}, f.Value.Type())
 }
 
+// completeArguments returns the shell completions of the argument that follows args and starts with prefix.
+// The command's usage line, such as "run NAME|FILE|-", says what may come there.
 func (a *app) completeArguments(cmd *cobra.Command, args []string, prefix string) ([]string, cobra.ShellCompDirective) {
-	if strings.Contains(cmd.Use, " -- ") && slices.Contains(a.args, "--") {
-		return nil, cobra.ShellCompDirectiveDefault // the command of a program
+	isInUsersCommand := strings.Contains(cmd.Use, " -- ") && slices.Contains(a.args, "--")
+	if isInUsersCommand {
+		return nil, cobra.ShellCompDirectiveDefault
 	}
+
+	// The first word may also be a protocol, a scenario or a file. Without a prefix, these would bury the commands.
 	var all []completion
-	if !cmd.HasParent() && len(args) == 0 && prefix != "" { // without a prefix, they would bury the commands
+	isFirstWord := !cmd.HasParent() && len(args) == 0
+	if isFirstWord && prefix != "" {
 		all = append(all, fixedWords(playableProtocols()...), completion{words: listScenarios}, fixedWords(matchingScripts(prefix)...))
 	}
 	for _, choice := range nextChoices(cmd.Use, args) {

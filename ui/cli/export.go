@@ -164,16 +164,22 @@ func (a *app) exportClip(arg string, fm *clip.Format, e *exportFlags) error {
 	return err
 }
 
-// adaptScript gives a script the names and the end that it has in an export.
+// adaptScript prepares a script for an export: it chooses the names of messages and nodes, and where the run ends.
 func (e *exportFlags) adaptScript(source *script.Script, fm *clip.Format) {
+	// A real system's message names are mostly abbreviations, which a figure's reader would not know.
 	if e.drawsSequenceFigure() && !e.given("labels") {
-		source.Head.Config.Labels = engine.Plain // a real system's message names are mostly abbreviations
+		source.Head.Config.Labels = engine.Plain
 	}
-	if fm.WriteFilm != nil && e.to.isFile() { // a picture has the names of the screen
-		usePlayNames(source)
+
+	savesPicture := fm.WriteFilm != nil && e.to.isFile()
+	if savesPicture {
+		usePlayNames(source) // as the screen does
 	}
-	if !fm.AllBranches { // it is the document of synod run, which plays the file as it is
-		recfile.EndAt(source, "")
+
+	// A format with all branches has to match synod run, which plays the file as it is.
+	if !fm.AllBranches {
+		const tipOfLastBranch = "" // even if the user rewound before quitting
+		recfile.EndAt(source, tipOfLastBranch)
 	}
 }
 
@@ -204,11 +210,8 @@ func selectClip(fm *clip.Format, r *plain.Run, steps string, isFigure bool) (*cl
 		return fm.ClipOf(r)
 	}
 
-	// The name of a point counts all branches, and a mark or a chapter may be on a hidden one.
-	if kept, err := clip.Kept(r); err == nil && !fm.AllBranches && !pointName.MatchString(steps) {
-		if _, err := export.Find(kept, steps); err == nil {
-			r = kept
-		}
+	if !fm.AllBranches {
+		r = dropUndoneBranches(r, steps)
 	}
 	if isFigure {
 		return &clip.Clip{Run: r}, nil
@@ -218,6 +221,22 @@ func selectClip(fm *clip.Format, r *plain.Run, steps string, isFigure bool) (*cl
 		return nil, usageErrorf("--steps %s: %w", steps, err)
 	}
 	return &clip.Clip{Run: r, Stretch: s}, nil
+}
+
+// dropUndoneBranches returns r without its undone and removed branches, unless the value of --steps needs them.
+func dropUndoneBranches(r *plain.Run, steps string) *plain.Run {
+	if pointName.MatchString(steps) {
+		return r // with fewer branches, the same name could mean another point
+	}
+
+	kept, err := clip.Kept(r)
+	if err != nil {
+		return r
+	}
+	if _, err := export.Find(kept, steps); err != nil {
+		return r // the mark or chapter may be on an undone branch
+	}
+	return kept
 }
 
 // loadAndPlay loads the script that arg names and plays it. It returns an error if the run fails.
@@ -248,8 +267,12 @@ func playToShow(s *script.Script) (*plain.Run, error) {
 
 // exportWriter validates the flags for a format and returns the function that writes a clip.
 func (a *app) exportWriter(ctx context.Context, fm *clip.Format, e *exportFlags, c *clip.Clip) (func(io.Writer) error, error) {
-	// A format that can do both shows the screen for a single step, and the run for a range.
-	showsRun := fm.WriteFilm == nil || (fm.WriteRun != nil && !c.Stretch.One)
+	// A format writes the steps of the run, or pictures of the screen. One that can do both, such as svg, shows
+	// the screen for a single step, and the run for a range.
+	canShowScreen := fm.WriteFilm != nil
+	canShowRun := fm.WriteRun != nil
+	showsRun := !canShowScreen || (canShowRun && !c.Stretch.One)
+
 	isSequenceDiagram := showsRun && fm.Name == "svg"
 	if !isSequenceDiagram {
 		if err := e.rejectFlags("it is for figures and sequence diagrams in svg", "messages"); err != nil {
@@ -306,7 +329,7 @@ func (a *app) screenWriter(ctx context.Context, fm *clip.Format, e *exportFlags,
 	}
 
 	switch {
-	case fm.Still && e.steps == "":
+	case fm.Still && e.steps == "": // a still image shows the last step by default
 		steps.First = steps.Last
 	case fm.Still && !steps.One:
 		return nil, usageErrorf("--steps %s: %s shows one step; name one, such as --steps %d", e.steps, fm.Name, c.Run.End.Step)

@@ -44,16 +44,22 @@ func (p *searchPlan) trySmallerModels(r *explore.Report, sf *searchFlags) (s ask
 	if sf.first || p.isGrown || hasAnswer {
 		return s
 	}
-	if _, decided := ask.Limits(r, p.world); decided || (sf.depth > 0 && r.Stop == explore.StopDepth) {
-		return s // the answer already says as much as they could
-	}
-	if sf.timeout > 0 && p.world.System().Protocol().Outside { // programs are too slow to finish anything soon
+
+	// If the search was complete up to some bound, a smaller model would add nothing.
+	_, isCompleteWithinLimits := ask.Limits(r, p.world)
+	isCompleteToDepth := sf.depth > 0 && r.Stop == explore.StopDepth
+	if isCompleteWithinLimits || isCompleteToDepth {
 		return s
 	}
 
+	// A user who has set a timeout does not want to wait much longer.
 	limit := followUpTimeout
-	if sf.timeout > 0 { // a user who set a short timeout does not want to wait much longer
-		limit = min(limit, max(sf.timeout, followUpTimeout*2/5))
+	if sf.timeout > 0 {
+		if runsUsersProgram := p.world.System().Protocol().Outside; runsUsersProgram {
+			return s // it is too slow to finish any search soon
+		}
+		shortestLimit := followUpTimeout * 2 / 5
+		limit = min(limit, max(sf.timeout, shortestLimit))
 	}
 	ctx, stop := interruptibleContext(limit)
 	defer stop()
@@ -169,12 +175,12 @@ func rerunCommand(cmd *cobra.Command, arg string, other []ask.Flag) string {
 	for _, o := range other {
 		removesValue := o.Gone && o.Value != ""
 		if removesValue && !cmd.Flags().Lookup(o.Name).Changed {
-			return "" // the value comes from the file
+			return "" // the value comes from the file, so there is no flag to leave out
 		}
 	}
 
 	words := append(strings.Fields(cmd.CommandPath()), shellword.Quote(arg))
-	if arg == generatedScenarioName {
+	if arg == generatedScenarioName { // the user has named no scenario
 		words = words[:len(words)-1]
 	}
 	add := func(name, value string) {
@@ -184,12 +190,13 @@ func rerunCommand(cmd *cobra.Command, arg string, other []ask.Flag) string {
 		}
 	}
 
+	// First come the flags that the user has given, and then the new ones.
 	cmd.Flags().Visit(func(f *pflag.Flag) {
-		list, several := f.Value.(pflag.SliceValue)
+		list, isRepeatable := f.Value.(pflag.SliceValue)
 		switch {
 		case slices.Contains(searchControlFlags, f.Name):
 			// It is dropped.
-		case several:
+		case isRepeatable:
 			for _, v := range list.GetSlice() {
 				v = remainingFlagValue(f.Name, v, other)
 				if v != "" {

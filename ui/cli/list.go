@@ -80,8 +80,10 @@ func (a *app) listPlaylists(args []string, asJSON bool) error {
 // listMatches prints the scenarios that match words: first by search phrase, then by name, title,
 // summary or group, and last by their text.
 func (a *app) listMatches(words string, asJSON bool) error {
-	var named, others []presets.Preset
-	scenarios, wanted := buildScenarioIndex(), ui.Wanted(words)
+	scenarios := buildScenarioIndex()
+	wanted := ui.Wanted(words)
+
+	var named, others []presets.Preset // the others only mention the words in their text
 	for _, f := range scenarios.findMatches(wanted) {
 		if f.IsIncidental() {
 			others = append(others, f.Preset)
@@ -89,6 +91,7 @@ func (a *app) listMatches(words string, asJSON bool) error {
 			named = append(named, f.Preset)
 		}
 	}
+
 	all := slices.Concat(named, others)
 	switch {
 	case len(all) == 0:
@@ -96,19 +99,16 @@ func (a *app) listMatches(words string, asJSON bool) error {
 	case asJSON:
 		return a.printJSON(newScenarioListing(all))
 	}
+
 	lines := a.formatByGroup(named, all)
 	if what := uncoveredTopic(wanted); what != "" {
 		lines = append([]string{"There is no scenario about '" + what + "' yet. The closest come first:", ""}, lines...)
 	}
 
-	ranked := catalog.Search(words)
 	if len(named) == 0 {
-		lines = append(lines, a.formatEntries("The best matches:", ranked)...)
+		lines = append(lines, a.formatEntries("The best matches:", catalog.Search(words))...)
 	} else {
-		ranked = slices.DeleteFunc(ranked, func(e catalog.Entry) bool { return e.Kind == catalog.ScenarioEntry || !e.IsClose })
-		if more := a.formatEntries("Lessons and things to try", ranked); more != nil {
-			lines = slices.Concat(lines, []string{""}, more)
-		}
+		lines = append(lines, a.formatMatchingLessons(words)...)
 	}
 
 	if len(others) > 0 {
@@ -117,7 +117,19 @@ func (a *app) listMatches(words string, asJSON bool) error {
 	return a.printLines(append(lines, a.formatByGroup(others, all)...)...)
 }
 
-// listNearest prints what comes nearest to words that no scenario has all of, and fails.
+// formatMatchingLessons returns a blank line and the lessons and things to try that match words closely, or nil.
+func (a *app) formatMatchingLessons(words string) []string {
+	matches := slices.DeleteFunc(catalog.Search(words), func(e catalog.Entry) bool {
+		return e.Kind == catalog.ScenarioEntry || !e.IsClose
+	})
+	if len(matches) == 0 {
+		return nil
+	}
+	return append([]string{""}, a.formatEntries("Lessons and things to try", matches)...)
+}
+
+// listNearest handles a search in which no scenario has all the words. It prints the partial matches, and
+// always returns a usage error.
 func (a *app) listNearest(words string, asJSON bool) error {
 	nearest := catalog.Search(words)
 	if len(nearest) == 0 {

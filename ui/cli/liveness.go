@@ -150,13 +150,14 @@ func (ss *searchStart) livenessTrace(title, goal string, r *explore.Report) *scr
 	return s
 }
 
-// nextFlags returns flags that may settle an undecided liveness question, or "". If the goal was
-// never seen, it may be unreachable.
+// nextFlags returns flags that may settle an undecided liveness check, or "". If an unbounded search never saw
+// the goal, they ask first whether the goal is reachable at all.
 func nextFlags(r *explore.Report, goal string) string {
-	if r.Course == nil || r.Course.Unbounded == nil || r.Course.Reachable {
-		return ask.Next(r)
+	liveness := r.Course
+	if liveness != nil && liveness.Unbounded != nil && !liveness.Reachable {
+		return "--goal " + shellword.Quote(goal)
 	}
-	return "--goal " + shellword.Quote(goal)
+	return ask.Next(r)
 }
 
 // addLiveness fills in the liveness fields and splits the trace into stem and cycle. It does

@@ -103,7 +103,8 @@ func readError(arg string, err error) error {
 		return usageErrorf("'%s' is a protocol; expected a scenario (see synod list %[1]s), or write synod play %[1]s for a running cluster", arg)
 	case errors.Is(err, fs.ErrNotExist) && isName:
 		near := engine.Nearest(arg, presetNames())
-		if !strings.HasSuffix(near, "?") {
+		isMisspelling := strings.HasSuffix(near, "?") // Nearest words a close match as a question
+		if !isMisspelling {
 			return usageErrorf("there is no scenario or file '%s'; %s", arg, cmp.Or(suggestEntry(arg), "synod list shows them"))
 		}
 		return usageErrorf("there is no scenario or file '%s'; expected %s", arg, near)

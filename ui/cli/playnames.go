@@ -9,10 +9,14 @@ import (
 	"synod/presets"
 )
 
-// usePlayNames has a user's own script, which may be nil, displayed with the names of free play, such as A, B
-// and C. A recording keeps its names, and so does a script whose notes call the nodes by their IDs.
+// usePlayNames makes a user's script show its nodes under the names of free play, such as A, B and C. It does
+// not if the script's text calls the nodes by their IDs, which would then match nothing in the picture.
+// Built-in scenarios and recordings keep their names too. s may be nil.
 func usePlayNames(s *script.Script) {
-	if s == nil || s.BuiltIn || s.Head.Encoding > 0 {
+	if s == nil || s.BuiltIn {
+		return
+	}
+	if isRecording := s.Head.Encoding > 0; isRecording {
 		return
 	}
 	protocol := presets.Protocols().Find(s.Head.Protocol)

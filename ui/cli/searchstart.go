@@ -72,15 +72,18 @@ func (a *app) loadSearchStart(arg string, sf *searchFlags) (*searchStart, error)
 	}
 
 	from := ss.world
-	if sf.unknown != "" { // it searches all runs that look the same to the node
+	if sf.unknown != "" { // what a node can know depends on all runs from the initial state
 		from = ss.start
 	}
 	ss.menu, err = sf.overrideFaultModel(from, menu)
 	return ss, err
 }
 
-// playToStart plays s to where the search starts: at --at, or by default at the end of a recording, and at
-// a scenario's mark for checks or else its start.
+// playToStart plays s to the point at which the search starts. That is the first of these that applies:
+//   - the point that --at names;
+//   - the end, for --unknown and for a recording whose rules are unchanged;
+//   - the script's check mark, if a property is checked;
+//   - the initial state.
 func (ss *searchStart) playToStart(s *script.Script, sf *searchFlags, isBuiltIn bool) error {
 	isRecording := s.Head.Encoding != 0
 	ss.script = script.NewPlayer(s, ss.start).Script() // expands multi-step lines
@@ -94,7 +97,8 @@ func (ss *searchStart) playToStart(s *script.Script, sf *searchFlags, isBuiltIn 
 
 	isCheckMark := func(e script.Entry) bool { return e.Kind == script.Mark && e.Text == checkMark }
 	if sf.checksProperty && !isRecording && slices.ContainsFunc(s.Entries, isCheckMark) {
-		ss.isAtMark = ss.moveTo(checkMark) == nil // under other settings, the script may not get there
+		err := ss.moveTo(checkMark) // under other settings, the script may not get there
+		ss.isAtMark = err == nil
 		if ss.isAtMark {
 			return nil
 		}

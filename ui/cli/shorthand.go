@@ -30,7 +30,7 @@ var startWords = map[string][]string{
 // or else a protocol to play, a scenario or a file to open, or an item of the start screen.
 func (a *app) expandShorthand(root *cobra.Command, args []string) []string {
 	play, _, _ := root.Find([]string{"play"})
-	words := findWords(play, args) // indices into args
+	words := findWords(play, args) // the indexes of the arguments that are not flags
 	if len(words) == 0 {
 		return args
 	}
@@ -47,11 +47,7 @@ func (a *app) expandShorthand(root *cobra.Command, args []string) []string {
 
 	switch {
 	case word == "play": // its flags depend on the protocol
-		protocol := defaultProtocol
-		if len(words) > 1 {
-			protocol = protocolOf(args[words[1]])
-		}
-		a.addParameterFlags(play, protocol)
+		a.addParameterFlags(play, protocolToPlay(args, words))
 		return args
 
 	case word == "run" && len(words) == 2 && a.hasScreen() && namesOnlyProtocol(args[words[1]]): // synod run raft
@@ -60,7 +56,7 @@ func (a *app) expandShorthand(root *cobra.Command, args []string) []string {
 	case word == "help" && len(args) == 2 && namesOnlyProtocol(args[1]) && !isCommand(args[1]): // synod help raft
 		return []string{"protocol", args[1]}
 
-	case word == "replay" && len(args) == 1 && opensItem:
+	case word == "replay" && len(args) == 1 && opensItem: // the start screen lists the recordings
 		a.screen.startItem = word
 		return rest
 
@@ -74,7 +70,18 @@ func (a *app) expandShorthand(root *cobra.Command, args []string) []string {
 	return args
 }
 
-// expandName returns the command line for a first word that is no command, and reports whether it names anything.
+// protocolToPlay returns the protocol of a "play" command line. positions are the indexes of the arguments
+// that are not flags: that of "play" itself, and that of the optional name after it.
+func protocolToPlay(args []string, positions []int) string {
+	if len(positions) < 2 {
+		return defaultProtocol
+	}
+	return protocolOf(args[positions[1]])
+}
+
+// expandName returns the command line for a first word that is not a command: "play" for a protocol or its
+// alias, and "open" for a scenario or a file. An item of the start screen is opened there if opensItem is set,
+// and otherwise becomes its equivalent command. The result is false if the word is none of these.
 func (a *app) expandName(root, play *cobra.Command, word string, rest []string, opensItem bool) ([]string, bool) {
 	source, _ := cutPoint(word)
 	lower := strings.ToLower(word)
@@ -96,14 +103,20 @@ func (a *app) expandName(root, play *cobra.Command, word string, rest []string, 
 	return nil, false
 }
 
-// resolveAlias replaces another word for a protocol, after a command that takes one, with its name.
-func resolveAlias(args []string, words []int) []string {
-	if len(words) < 2 || !slices.Contains([]string{"play", "check", "protocol"}, args[words[0]]) {
+// resolveAlias returns args with the alias of a protocol replaced by the protocol's name, if the command takes
+// one. positions are the indexes of the arguments that are not flags.
+func resolveAlias(args []string, positions []int) []string {
+	if len(positions) < 2 {
+		return args
+	}
+	command := args[positions[0]]
+	name := args[positions[1]]
+	if !slices.Contains([]string{"play", "check", "protocol"}, command) {
 		return args
 	}
 
 	args = slices.Clone(args)
-	args[words[1]] = cmp.Or(protocolCalled(args[words[1]]), args[words[1]])
+	args[positions[1]] = cmp.Or(protocolCalled(name), name)
 	return args
 }
 

@@ -126,7 +126,8 @@ func siteScene(s ui.Scene) site.Scene {
 	shown := *s.Script
 	shown.Head.Comments = nil
 	shown.Entries = slices.DeleteFunc(slices.Clone(s.Script.Entries), func(e script.Entry) bool {
-		return e.Kind == script.Note || (e.Kind == script.Comment && !recfile.IsOfInputs(e))
+		isAuthorsComment := e.Kind == script.Comment && !recfile.IsOfInputs(e) // the others record the run's inputs
+		return e.Kind == script.Note || isAuthorsComment
 	})
 	for i := range shown.Entries {
 		shown.Entries[i] = shown.Entries[i].WithoutComments()

@@ -31,7 +31,8 @@ const negation = "no-"
 func suggestFlag(cmd *cobra.Command, err error, params []engine.Param) error {
 	var names []string
 	cmd.Flags().VisitAll(func(f *pflag.Flag) {
-		if len(f.Name) > 1 && (!f.Hidden || findParam(params, f.Name) != nil) {
+		isParameter := findParam(params, f.Name) != nil // the help hides these, but they are meant to be used
+		if len(f.Name) > 1 && (!f.Hidden || isParameter) {
 			names = append(names, f.Name)
 		}
 	})
@@ -55,6 +56,8 @@ func findMeantFlag(name string, flags []string) string {
 	if len(name) < 2 {
 		return ""
 	}
+
+	// --record is close to --no-record in spelling, but means the opposite.
 	isOpposite := func(flag string) bool { return strings.HasPrefix(flag, "no") != strings.HasPrefix(name, "no") }
 	flags = slices.DeleteFunc(slices.Clone(flags), isOpposite)
 

@@ -225,7 +225,8 @@ func (a *app) runTool(t *engine.Tool, flags []*toolFlag, asJSON bool) error {
 	return nil
 }
 
-// printToolSummary prints the way to the cluster, and the first parts of a calculator's answer, on one screen.
+// printToolSummary prints as much of a calculator's answer as fits on one screen. It starts with the command
+// that runs the protocol of the same name, which the user may have meant.
 func (a *app) printToolSummary(t *engine.Tool, doc engine.Doc) error {
 	const maxLines = 18 // of 24, with the two hints and the shell's prompts
 	for len(doc) > 1 && strings.Count(pane.Print(doc, a.textWidth(), a.ascii), "\n") > maxLines {

@@ -46,15 +46,29 @@ func (f *Figure) Compare(words string, other *script.Script, protocols engine.Re
 
 func (f *Figure) isComparison() bool { return len(f.Panels) > 0 && f.Panels[0].side > 0 }
 
-// comparePoints returns the two panels for a point of each run.
+// comparePoints returns two panels, one for a point of each run. If there is a question that compares the runs,
+// it is their heading, and each panel has its run's answer.
 func (f *Figure) comparePoints(second *run.Second, at [2]*timeline.Point) []Panel {
-	asks := second.Compare(at[0], at[1], [2]func(string) string{scene.Measure(at[0].Line()).ShortName, scene.Measure(at[1].Line()).ShortName})
-	titles, panels := [2]string{f.Run.Script.Head.Title, second.Title}, make([]Panel, 2)
+	shortNames := [2]func(string) string{scene.Measure(at[0].Line()).ShortName, scene.Measure(at[1].Line()).ShortName}
+	contrast := second.Compare(at[0], at[1], shortNames)
+	titles := [2]string{f.Run.Script.Head.Title, second.Title}
+
+	panels := make([]Panel, 2)
 	for i, p := range at {
-		panels[i] = Panel{At: p, Since: p.Line()[0], Title: fmt.Sprintf("%s (step %d)", explain.TitleWithSystem(p.State().System(), titles[i]), p.Step), heading: asks.Question, side: i + 1, beside: at[1-i]}
-		if a := asks.Answers[i]; asks.Question != "" && a.Kind != show.Breach { // the panel names its violations itself
-			_, word := styled.CutMark(a.Word)
-			panels[i].note = "Answer: " + word + ". " + newVocabulary(p).reword(a.Why)
+		panels[i] = Panel{
+			At:      p,
+			Since:   p.Line()[0],
+			Title:   fmt.Sprintf("%s (step %d)", explain.TitleWithSystem(p.State().System(), titles[i]), p.Step),
+			heading: contrast.Question,
+			side:    i + 1,
+			beside:  at[1-i],
+		}
+
+		answer := contrast.Answers[i]
+		isViolation := answer.Kind == show.Breach // which the panel's caption states anyway
+		if contrast.Question != "" && !isViolation {
+			_, word := styled.CutMark(answer.Word)
+			panels[i].note = "Answer: " + word + ". " + newVocabulary(p).reword(answer.Why)
 		}
 	}
 	return panels

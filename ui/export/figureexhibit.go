@@ -55,7 +55,8 @@ func describeSource(e *exhibit.Exhibit) string {
 	return strings.Join(slices.DeleteFunc(parts, func(part string) bool { return part == "" || part == e.Headline }), " · ")
 }
 
-// drawShown draws a panel of an exhibit.
+// drawShown draws a panel that was taken from the screen. Histories, networks, grids and sequence diagrams are
+// redrawn as vector figures. Any other view is painted as the terminal shows it.
 func (f *Figure) drawShown(p *Panel, ink *vector.Ink, key *legend) drawing {
 	switch shown := p.shown; {
 	case shown.History != nil:
@@ -65,7 +66,8 @@ func (f *Figure) drawShown(p *Panel, ink *vector.Ink, key *legend) drawing {
 	case shown.IsGrid:
 		return f.drawGrids([]*Panel{p}, ink, key)[0]
 	case shown.IsSequence && p.At.Step > 0:
-		f.Time = scene.Over(p.At.Line(), max(1, p.At.Step-vector.MostSteps+1), p.At.Step)
+		firstStep := max(1, p.At.Step-vector.MostSteps+1) // only the latest steps fit
+		f.Time = scene.Over(p.At.Line(), firstStep, p.At.Step)
 		return f.drawSequence(ink, key, false)
 	}
 

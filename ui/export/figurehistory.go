@@ -25,12 +25,14 @@ func (f *Figure) drawHistories(panels []*Panel, ink *vector.Ink, _ *legend) (dra
 	return drawings
 }
 
-// historyOf returns a panel's history. Of more than two panels, only the last has the argument.
+// historyOf returns the history picture of a panel. The explanation below the picture is left out if a question
+// follows. In a figure of more than two panels, only the last one has it.
 func (f *Figure) historyOf(p *Panel) *history.Picture {
-	if p.shown != nil {
+	if isFromScreen := p.shown != nil; isFromScreen {
 		return p.shown.History
 	}
 
-	isBrief := len(f.Panels) > 2 && p.At != f.Panels[len(f.Panels)-1].At
-	return history.Of(history.View{At: p.At, Beside: p.beside, Name: f.history, Covers: p.asks, Asks: p.asks || isBrief})
+	isEarlyInSeries := len(f.Panels) > 2 && p.At != f.Panels[len(f.Panels)-1].At
+	omitsExplanation := p.asks || isEarlyInSeries
+	return history.Of(history.View{At: p.At, Beside: p.beside, Name: f.history, Covers: p.asks, Asks: omitsExplanation})
 }

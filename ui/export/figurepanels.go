@@ -143,11 +143,15 @@ func (f *Figure) drawCaption(p *Panel, width int, ink *vector.Ink) drawing {
 	}
 
 	// The text of a screen, or the history itself, may already state the violation.
-	omitsViolations := f.Bare || p.shown != nil || (f.showsHistory(p) && f.historyOf(p).IsViolation())
+	isFromScreen := p.shown != nil
+	omitsViolations := f.Bare || isFromScreen || (f.showsHistory(p) && f.historyOf(p).IsViolation())
 	if !omitsViolations {
 		c.addText(describeViolations(p.At, cmp.Or(p.Since, p.At.Parent)), ink.Bad, true)
 	}
-	if p.side > 0 || (p.shown != nil && p.shown.Network == nil) {
+
+	// Other figures name the altered rules once, above all their panels.
+	isInComparison := p.side > 0
+	if isInComparison || (isFromScreen && p.shown.Network == nil) {
 		c.addText(show.Alterations(p.At.State().System()), ink.Bad, true)
 	}
 
@@ -223,6 +227,8 @@ func (f *Figure) drawNetworks(panels []*Panel, ink *vector.Ink, _ *legend) (draw
 	return drawings
 }
 
+// networkView returns what the network picture of a panel shows: the screen's own view if the panel was taken
+// from there, and otherwise a step with its effects, or a state alone.
 func (f *Figure) networkView(p *Panel) *network.View {
 	if p.shown != nil {
 		return p.shown.View
@@ -230,7 +236,8 @@ func (f *Figure) networkView(p *Panel) *network.View {
 
 	v := &network.View{View: scene.View{World: p.At.State(), Asks: p.asks, Covers: p.asks}, FreshOnly: !f.Messages}
 	if p.showsStep {
-		v.World, v.At = nil, p.At
+		v.World = nil
+		v.At = p.At
 	}
 	return v
 }

@@ -32,10 +32,10 @@ func Branches(c *canvas.Canvas, v *View) {
 		return lines
 	}
 
-	tall := func(i int) int { return len(linesOf(all[i])) }
-	first, above := scrollWindow(len(all), at, h, tall)
+	heightOf := func(i int) int { return len(linesOf(all[i])) }
+	first, scrolledOff := scrollWindow(len(all), at, h, heightOf)
 	p := newPalette(v.World.System())
-	y := -above
+	y := -scrolledOff
 	for i := first; i < len(all) && y < h; i++ {
 		aimed := c.Aim(PointTarget{all[i].Tip()})
 		for _, l := range linesOf(all[i]) {
@@ -47,19 +47,25 @@ func Branches(c *canvas.Canvas, v *View) {
 		}
 	}
 
-	// A branch counts as hidden unless all its lines are visible.
-	hidden := len(all)
-	bottom := -above
-	for i := first; i < len(all) && bottom+tall(i) <= h; i++ {
-		bottom += tall(i)
-		hidden--
-	}
-	if above > 0 {
-		hidden++ // the first branch is partly scrolled off
-	}
+	hidden := len(all) - countWhollyVisible(len(all), first, scrolledOff, h, heightOf)
 	if hidden > 0 && h > 1 {
 		drawRightAligned(c, h-1, " … "+prose.Count(hidden, "more branch", "more branches")+" · "+v.keyOf("select above")+" "+v.keyOf("select"), canvas.Select)
 	}
+}
+
+// countWhollyVisible returns how many of n blocks have all their lines in a window of h lines. The window starts
+// in block first, of which scrolledOff lines are above it.
+func countWhollyVisible(n, first, scrolledOff, h int, heightOf func(block int) int) (visible int) {
+	y := -scrolledOff
+	for i := first; i < n && y+heightOf(i) <= h; i++ {
+		y += heightOf(i)
+		visible++
+	}
+
+	if scrolledOff > 0 {
+		visible-- // the first block lacks its top
+	}
+	return visible
 }
 
 // Tree returns the branches in depth-first order, each after its parent.

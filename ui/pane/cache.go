@@ -226,34 +226,54 @@ func (v *View) selectedPreview() previewText {
 	return a
 }
 
+// newStepText returns the description of the step that led to p, and of its outcomes. It is empty at the start.
 func newStepText(p *timeline.Point) stepText {
-	a := show.Tell(p)
-	if a.Step == nil {
+	account := show.Tell(p)
+	if account.Step == nil {
 		return stepText{}
 	}
-	t := stepText{Sentence: a.Sentence, refusal: show.Refusal(a.Step), consequence: a.Consequence}
-	for _, e := range a.BesideWhy() {
-		ev := event{glyph: e.Mark, text: e.Text, node: cmp.Or(e.Node, p.Choice.Actor()), style: canvas.Good.Bold(), kind: e.Kind}
-		if show.Violations(p) != nil {
-			ev.style = canvas.Plain.Bold() // a decision after a violation is no success
-		}
-		ev.isOwn = e.Kind == show.Concluded && e.Node != "" && !e.IsDecision
-		ev.isOwnDecision = e.Node != "" && e.IsDecision
-		switch e.Kind {
-		case show.Answered:
-			ev.glyph, ev.style = "⇒", canvas.Plain.Bold() // on this screen → is a message arrow
-		case show.Violated:
-			ev.text, ev.style = (&engine.Property{Name: e.Name, Breach: e.Breach}).Broke()+": "+e.Text, canvas.Danger.Bold()
-			if e.IsAside {
-				ev.glyph, ev.text, ev.style = "·", "‘"+e.Name+"’ no longer holds: "+e.Text, canvas.Plain
-				t.asides = append(t.asides, ev)
-				continue
-			}
-		case show.Blocked:
+
+	t := stepText{Sentence: account.Sentence, refusal: show.Refusal(account.Step), consequence: account.Consequence}
+	for _, e := range account.BesideWhy() {
+		switch {
+		case e.Kind == show.Blocked:
 			t.blocked = e.Text
-			continue
+		case e.Kind == show.Violated && e.IsAside:
+			t.asides = append(t.asides, formatEvent(e, p))
+		default:
+			t.events = append(t.events, formatEvent(e, p))
 		}
-		t.events = append(t.events, ev)
 	}
 	return t
+}
+
+// formatEvent chooses the symbol, text and style for an outcome of the step that led to p.
+func formatEvent(e show.Event, p *timeline.Point) event {
+	isKnownToNode := e.Node != "" // and not only to an observer
+	ev := event{
+		glyph:         e.Mark,
+		text:          e.Text,
+		node:          cmp.Or(e.Node, p.Choice.Actor()),
+		style:         canvas.Good.Bold(),
+		kind:          e.Kind,
+		isOwn:         isKnownToNode && e.Kind == show.Concluded && !e.IsDecision,
+		isOwnDecision: isKnownToNode && e.IsDecision,
+	}
+
+	switch {
+	case e.Kind == show.Answered:
+		ev.glyph = "⇒" // on this screen, → is a message arrow
+		ev.style = canvas.Plain.Bold()
+	case e.Kind == show.Violated && e.IsAside: // a lemma, or a property that was not promised
+		ev.glyph = "·"
+		ev.text = "‘" + e.Name + "’ no longer holds: " + e.Text
+		ev.style = canvas.Plain
+	case e.Kind == show.Violated:
+		property := engine.Property{Name: e.Name, Breach: e.Breach}
+		ev.text = property.Broke() + ": " + e.Text
+		ev.style = canvas.Danger.Bold()
+	case show.Violations(p) != nil: // a decision after a violation is no success
+		ev.style = canvas.Plain.Bold()
+	}
+	return ev
 }

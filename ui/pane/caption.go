@@ -23,12 +23,14 @@ type caption struct {
 // isAtMoment reports whether the last step is part of v.Moment.
 func (v *View) isAtMoment() bool { return v.Moment != nil && v.Moment.Step == v.Point.Step }
 
-// captionText returns the caption at the cursor. With allActions, the headline has all the step's
-// actions, because there may be no room for the reason.
+// captionText returns the caption at the cursor: that of a key moment if one applies, and else the step's own.
+// A step may take several actions. The headline has the main one, and the reason has the others. With allActions,
+// the headline has them all, for a caller that may have no room for the reason.
 func (v *View) captionText(allActions bool) caption {
 	if v.Running {
 		return v.momentCaption(stepText{})
 	}
+
 	t := v.visibleStepText(v.Point)
 	if v.Terse {
 		t.events = v.untoldEvents(t)
@@ -36,38 +38,72 @@ func (v *View) captionText(allActions bool) caption {
 	if v.showsMomentAtRest(allActions) {
 		return v.momentCaption(t)
 	}
-	if v.Terse && slices.ContainsFunc(t.events, func(e event) bool { return e.kind == show.Violated }) {
-		// A milestone would read as good news, and push the violation onto a second page.
-		t.events = slices.DeleteFunc(t.events, func(e event) bool { return e.kind == show.Concluded })
+
+	if v.Terse {
+		t.events = dropMilestonesIfViolated(t.events)
 	}
-	if t.Lead != "" && !allActions && !v.Brief {
-		t.Did, t.Why = t.Lead, t.Rest
-		if v.Terse {
-			t.Did, t.Why = explain.SplitNarration(t.Sentence)
-		}
+	if !allActions && !v.Brief {
+		v.leadWithMainAction(&t)
 	}
-	switch {
-	case t.consequence+t.blocked == "" || v.isCovered(CoverObserver) || v.awaitsAnswer():
-	case v.Terse:
-		t.Did, t.Why = explain.FaultHeadline(t.Sentence), t.consequence
-	default:
-		t.Why = strings.TrimSpace(t.Why + " " + t.consequence)
-	}
+	v.addConsequence(&t)
 	return caption{stepText: t}
 }
 
-// untoldEvents returns the outcomes of the last step that the sentences of its rules do not tell already.
-func (v *View) untoldEvents(t stepText) []event {
-	c := v.Point.Choice
-	hasRule := t.Rule != ""
-	isClientStep := (c.Verb == engine.DeliverMsg || c.Verb == engine.FireTimer) && v.World.System().Role(c.Actor()).Client
+// dropMilestonesIfViolated removes the milestones from the outcomes of a step that violates an invariant. They
+// would read as good news, and push the violation onto a second page.
+func dropMilestonesIfViolated(events []event) []event {
+	if !slices.ContainsFunc(events, func(e event) bool { return e.kind == show.Violated }) {
+		return events
+	}
+	return slices.DeleteFunc(events, func(e event) bool { return e.kind == show.Concluded })
+}
 
-	// A protocol without headlines relies on these lines to announce its outcomes.
-	tellsOutcomes := hasRule && slices.ContainsFunc(v.World.Protocol().Rules, func(r engine.Rule) bool { return r.Headline != "" })
-	tellsResult := (hasRule && isClientStep) || (tellsOutcomes && c.Verb == engine.CallOp)
+// leadWithMainAction shortens the headline (Did) to the step's main action (Lead), if it has one. The other
+// actions move to the reason (Why).
+func (v *View) leadWithMainAction(t *stepText) {
+	if t.Lead == "" {
+		return
+	}
+
+	t.Did = t.Lead
+	t.Why = t.Rest
+	if v.Terse {
+		t.Did, t.Why = explain.SplitNarration(t.Sentence)
+	}
+}
+
+// addConsequence adds what a fault means for the cluster to the step's reason. In a short caption, it replaces
+// the reason. It is left out while the presenter hides it, or while it might answer a question.
+func (v *View) addConsequence(t *stepText) {
+	hasConsequence := t.consequence != "" || t.blocked != ""
+	if !hasConsequence || v.isCovered(CoverObserver) || v.awaitsAnswer() {
+		return
+	}
+
+	if v.Terse {
+		t.Did = explain.FaultHeadline(t.Sentence)
+		t.Why = t.consequence
+		return
+	}
+	t.Why = strings.TrimSpace(t.Why + " " + t.consequence)
+}
+
+// untoldEvents returns the outcomes of the last step, without those that would repeat the step's sentence.
+// That sentence comes from the rule that the node applied, and always states the node's own conclusions.
+func (v *View) untoldEvents(t stepText) []event {
+	step := v.Point.Choice
+	hasRule := t.Rule != ""
+
+	// It states the node's decisions too, if the protocol words its rules with headlines.
+	hasHeadline := func(r engine.Rule) bool { return r.Headline != "" }
+	statesDecision := hasRule && slices.ContainsFunc(v.World.Protocol().Rules, hasHeadline)
+
+	// It states the response to a request if a client gets a reply or times out, or if a call returns at once.
+	isClientStep := (step.Verb == engine.DeliverMsg || step.Verb == engine.FireTimer) && v.World.System().Role(step.Actor()).Client
+	statesResponse := (hasRule && isClientStep) || (statesDecision && step.Verb == engine.CallOp)
 
 	return slices.DeleteFunc(slices.Clone(t.events), func(e event) bool {
-		return e.isOwn || (tellsOutcomes && e.isOwnDecision) || (tellsResult && e.kind == show.Answered)
+		return e.isOwn || (statesDecision && e.isOwnDecision) || (statesResponse && e.kind == show.Answered)
 	})
 }
 

@@ -9,32 +9,44 @@ import (
 // Paragraphs returns the text that What or Stage draws, without line breaks and questions. An author's
 // note comes first, and replaces the generated reason.
 func Paragraphs(v *View) (paragraphs []string) {
-	const unwrapped = 1 << 20
+	const unlimitedWidth = 1 << 20 // each paragraph then takes one line
 
-	uncached := *v
-	uncached.Cache = nil
-	uncached.Script = nil
-	for _, e := range v.Script {
-		switch {
-		case e.Kind == script.Ask && v.Answers[e] != 0: // what precedes it has been read
-			uncached.Script = nil
-		case e.Kind != script.Chapter && e.Kind != script.Evidence:
-			uncached.Script = append(uncached.Script, e)
-		}
-	}
-	blocks := &cachedWhatContent(&uncached, unwrapped).blocks
+	filtered := *v
+	filtered.Script = v.unreadEntries()
+	filtered.Cache = nil // it holds the text of the unfiltered view
+	blocks := &cachedWhatContent(&filtered, unlimitedWidth).blocks
 
-	lines := blocks[narrationBlock].lines
-	hasNote := len(lines) > 0
-	if !hasNote || v.Point.Parent != nil {
-		lines = slices.Concat(lines, blocks[stepBlock].lines, blocks[outcomeBlock].lines)
-	}
-	if !hasNote {
-		lines = append(lines, blocks[reasonBlock].lines...)
+	note := blocks[narrationBlock].lines
+	step := slices.Concat(blocks[stepBlock].lines, blocks[outcomeBlock].lines)
+	isBeforeFirstStep := v.Point.Parent == nil
+
+	var lines []line
+	switch {
+	case len(note) == 0:
+		lines = slices.Concat(step, blocks[reasonBlock].lines)
+	case isBeforeFirstStep:
+		lines = note
+	default:
+		lines = slices.Concat(note, step)
 	}
 
 	for _, l := range lines {
 		paragraphs = append(paragraphs, l.text)
 	}
 	return paragraphs
+}
+
+// unreadEntries returns the script's entries at the cursor that follow the last answered question, without
+// chapter titles and evidence.
+func (v *View) unreadEntries() (entries []*script.Entry) {
+	for _, e := range v.Script {
+		isAnswered := e.Kind == script.Ask && v.Answers[e] != 0
+		switch {
+		case isAnswered:
+			entries = nil
+		case e.Kind != script.Chapter && e.Kind != script.Evidence:
+			entries = append(entries, e)
+		}
+	}
+	return entries
 }

@@ -64,11 +64,13 @@ func entryLines(v *View, e *script.Entry, w int) []line {
 	case script.Ask:
 		return questionLines(v, e, w)
 	case script.Try:
+		// The instruction to run a search is shown until its result replaces it.
 		mark, text := "◇", v.Waiting
-		if v.Trials[e] != "" {
-			mark, text = "", cleanParagraphs(v.Trials[e])
+		if result := v.Trials[e]; result != "" {
+			mark = "·"
+			text = cleanParagraphs(result)
 		}
-		return wrapLine(line{mark: cmp.Or(mark, "·"), style: canvas.Select.Bold(), x: 3, text: text, ink: canvas.Plain.Bold()}, w, false)
+		return wrapLine(line{mark: mark, style: canvas.Select.Bold(), x: 3, text: text, ink: canvas.Plain.Bold()}, w, false)
 	}
 	return nil
 }

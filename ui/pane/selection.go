@@ -39,18 +39,22 @@ func SelectionHeight(v *View, w int) (all, must int) {
 // maxMessageSentence is the width beyond which a label with its evidence no longer reads as a sentence's subject.
 const maxMessageSentence = 52
 
+// selectionLines renders the model checker's answer if there is one, and otherwise the selected next step.
 func selectionLines(v *View, w int) []line {
 	switch {
 	case v.Asked != nil:
 		answer := line{text: v.Asked.Question + " " + v.Asked.Answer, ink: canvas.Plain.Bold()}
-		if v.Asked.Run {
-			answer.text, answer.ink = answer.text+" · "+v.keyOf("take")+" steps through it", canvas.Danger.Bold()
+		if hasFoundRun := v.Asked.Run; hasFoundRun {
+			answer.text += " · " + v.keyOf("take") + " steps through it"
+			answer.ink = canvas.Danger.Bold()
 		}
 		return wrapLine(answer, w, false)
 	case v.Row() == nil:
 		return []line{{text: describeNoChoices(v), ink: canvas.Muted}}
 	}
-	row, mark := v.Row(), "next: "
+
+	row := v.Row()
+	mark := "next: "
 	switch {
 	case row.Blocked != "":
 		mark = "later: "

@@ -293,21 +293,30 @@ func (s *sequenceView) pickMarks(first, per int) *zoomedMarks {
 	return g
 }
 
-// importance ranks a mark; the highest in a group of steps is shown.
+// importance ranks the mark of a step. Where several steps share a place in the diagram, the highest is shown.
 func (s *sequenceView) importance(n *stepMark) int {
+	const (
+		ordinaryStep = iota
+		lostMessage
+		otherEvent // such as a crash or a restart
+		milestone
+		violation
+		currentStep
+	)
+
 	switch m := &n.mark; {
 	case n.p == s.v.Point:
-		return 5
+		return currentStep
 	case *m == violationMark:
-		return 4
-	case m.style == canvas.Good.Bold():
-		return 3
+		return violation
+	case m.style == canvas.Good.Bold(): // each kind of milestone has its own glyph, but all have this style
+		return milestone
 	case m.glyph == "×":
-		return 1
+		return lostMessage
 	case m.style == canvas.Plain:
-		return 0
+		return ordinaryStep
 	}
-	return 2
+	return otherEvent
 }
 
 // markAt returns the mark of lane l in a moment, if it has one.

@@ -59,43 +59,64 @@ type stageLine struct {
 // alone.
 const maxQuestionLines = 9
 
-// stageLines returns the content of the Stage pane. The author's note and question come first:
-// the step's reason appears only without them, and only if it fits in h lines.
+// stageLines returns the presenter's text for a pane of w by h cells: the chapter title, the step's sentence,
+// and then either the open question or the step's outcomes.
 func stageLines(v *View, w, h int) []stageLine {
-	content := cachedWhatContent(v, w-2)
-	asking, after, isOpen := v.stageQuestion(content, w-2)
-	note := stageNoteLines(v, min(w-2, maxNoteWidth))
-	if isOpen && !v.Held { // the audience has seen the step, with its note, before this question
-		note = nil
+	const margins = 2
+	content := cachedWhatContent(v, w-margins)
+	question, afterQuestion, isOpen := v.stageQuestion(content, w-margins)
+
+	note := stageNoteLines(v, min(w-margins, maxNoteWidth))
+	if isAskedAfterStep := isOpen && !v.Held; isAskedAfterStep {
+		note = nil // the audience has read it with the step
 	}
 
 	out := titleLines(v, w)
-	sentence := sentenceLines(v, w, len(note) == 0)
+	isSentenceBold := len(note) == 0
+	sentence := sentenceLines(v, w, isSentenceBold)
+	crowdsQuestion := len(question) > 0 && len(sentence)+len(note)+len(question) > maxQuestionLines
 	switch {
-	case v.ForViewer && !v.Running:
+	case v.ForViewer && !v.Running: // the author's text replaces the sentence
 		out = appendLines(out, content.blocks[narrationBlock].lines)
-	case len(asking) == 0, len(sentence)+len(note)+len(asking) <= maxQuestionLines:
+	case !crowdsQuestion:
 		out = appendLines(out, sentence)
 	}
-	if isOpen {
-		return appendLines(out, note, asking)
-	}
 
-	if word := v.headlineWord(w); word != nil && len(asking) == 0 {
-		letters := word.withCaption(v, w-1, h/4, len(note) == 0)
-		fits := len(note) == 0 || len(out)+len(letters)+len(note)+len(after) <= h
-		if letters != nil && fits {
-			return appendLines(append(out, letters...), note, after)
+	if isOpen {
+		return appendLines(out, note, question)
+	}
+	return v.appendOutcomes(out, content, authorLines{solution: question, note: note, rest: afterQuestion}, w, h)
+}
+
+// authorLines is the script's text for a step without an open question.
+type authorLines struct {
+	solution []line // of the last question
+	note     []line
+	rest     []line // what follows the solution
+}
+
+// appendOutcomes adds a step's outcomes and the author's text to the presenter's pane of w by h cells. The main
+// outcome is in large letters if there is room. Otherwise each outcome is a highlighted band.
+func (v *View) appendOutcomes(out []stageLine, content *whatContent, author authorLines, w, h int) []stageLine {
+	hasNote := len(author.note) > 0
+	hasSolution := len(author.solution) > 0
+
+	if word := v.headlineWord(w); word != nil && !hasSolution {
+		letters := word.withCaption(v, w-1, h/4, !hasNote)
+		crowdsNote := hasNote && len(out)+len(letters)+len(author.note)+len(author.rest) > h
+		if letters != nil && !crowdsNote {
+			return appendLines(append(out, letters...), author.note, author.rest)
 		}
 	}
 
 	for _, l := range content.blocks[outcomeBlock].lines {
 		out = append(out, stageLine{line: line{x: 1, text: l.text, ink: l.ink.Bold().Reverse()}, band: true})
 	}
-	out = appendLines(out, asking, note, after)
+	out = appendLines(out, author.solution, author.note, author.rest)
 
+	// The generated reason is needed only where the author explains nothing.
 	reason := content.blocks[reasonBlock].lines
-	if len(asking)+len(note) == 0 && len(out)+len(reason) <= h {
+	if !hasSolution && !hasNote && len(out)+len(reason) <= h {
 		out = appendLines(out, reason)
 	}
 	return out
@@ -114,7 +135,8 @@ const maxNoteWidth = 100
 // stageNoteLines renders the narration at the cursor that the audience has yet to read: what follows
 // the last answered question, up to the open one.
 func stageNoteLines(v *View, w int) (out []line) {
-	if v.Covered != 0 || v.ForViewer { // a viewer gets the note in place of the step
+	// A note might give away what the presenter has covered. A viewer already sees it, in place of the step's sentence.
+	if v.Covered != 0 || v.ForViewer {
 		return nil
 	}
 
@@ -125,7 +147,7 @@ func stageNoteLines(v *View, w int) (out []line) {
 		case e.Kind == script.Ask && v.Answers[e] != 0:
 			out = nil
 		case e.Kind == script.Try && v.Trials[e] == "":
-			return out // what follows may give the result away
+			return out // the user has yet to run this search, and what follows may give its result away
 		}
 	}
 	return out
@@ -222,42 +244,51 @@ func (v *View) headlineWord(w int) *bigWord {
 	return out
 }
 
-// withCaption returns the lines that show the word, with the step's outcomes beside it and, if
-// wanted, a reason that fits. maxLines limits how far that text may extend below the word. Only whole
-// sentences are shown, and it returns nil if not even the first fits.
+// withCaption returns the lines of a word in large letters, with the step's outcomes to its right. withReason
+// adds the step's reason if it fits. The text may always be as high as the letters, and else has at most maxLines.
+// Only whole sentences are shown. If not even the first fits, the result is nil.
 func (bw *bigWord) withCaption(v *View, w, maxLines int, withReason bool) []stageLine {
-	x := bw.width + 5
+	const spaceAroundWord = 5
+	textX := bw.width + spaceAroundWord
+	textRows := max(canvas.LettersHigh, min(maxLines, maxCaptionLines))
 	t := v.captionText(true)
-	page := paginator{w: w, h: max(canvas.LettersHigh, min(maxLines, maxCaptionLines))}
 
-	events := slices.Clone(t.events) // the event that the word is about goes first
-	slices.SortStableFunc(events, func(a, b event) int { return strings.Index(gistMarks, b.glyph) - strings.Index(gistMarks, a.glyph) })
-	var paragraphs []line
-	for _, e := range events {
-		paragraphs = append(paragraphs, line{x: x, text: e.glyph + " " + e.text, ink: e.style})
-	}
-
-	for _, paragraph := range append(paragraphs, line{x: x, text: t.blocked, ink: canvas.Danger}) {
-		if paragraph.text == "" {
-			continue
-		}
-		overflow := page.fillPage(paragraph)
-		if overflow != "" && page.page == nil {
+	pages := paginator{w: w, h: textRows}
+	for _, paragraph := range t.outcomesByImportance(textX) {
+		overflow := pages.fillPage(paragraph)
+		if nothingFits := overflow != "" && pages.page == nil; nothingFits {
 			return nil
 		}
 	}
 
-	text := page.page
-	if why := wrapLine(line{x: x, text: t.Why}, w, false); withReason && len(text)+len(why) <= page.h {
-		text = append(text, why...)
+	text := pages.page
+	reason := wrapLine(line{x: textX, text: t.Why}, w, false)
+	if withReason && len(text)+len(reason) <= textRows {
+		text = append(text, reason...)
 	}
 
 	out := make([]stageLine, max(canvas.LettersHigh, len(text)))
 	for i, l := range text {
 		out[i].line = l
 	}
-	out[0].word = bw
+	out[0].word = bw // it is drawn downwards from the first line
 	return out
+}
+
+// outcomesByImportance returns a paragraph at column x for each outcome of a step, the most important first.
+// What blocks progress comes last.
+func (t *stepText) outcomesByImportance(x int) (paragraphs []line) {
+	importance := func(e event) int { return strings.Index(gistMarks, e.glyph) } // gistMarks is in ascending order
+	events := slices.Clone(t.events)
+	slices.SortStableFunc(events, func(a, b event) int { return importance(b) - importance(a) })
+
+	for _, e := range events {
+		paragraphs = append(paragraphs, line{x: x, text: e.glyph + " " + e.text, ink: e.style})
+	}
+	if t.blocked != "" {
+		paragraphs = append(paragraphs, line{x: x, text: t.blocked, ink: canvas.Danger})
+	}
+	return paragraphs
 }
 
 func captionLines(v *View, w int) (out []line) {

@@ -56,13 +56,16 @@ func Key(key, code string, ctrl, alt, shift, meta bool) (k tea.KeyPressMsg, ours
 	return tea.KeyPressMsg{Code: r, Text: key}, true
 }
 
-// resolveAltKey returns what Alt with the key of a letter means. Alt is no modifier if it only serves to type
-// a symbol, such as @ on a Mac.
-func resolveAltKey(typed, letter string) (key string, isModifier bool) {
-	if strings.Contains(altWordLetters, letter) {
-		return letter, true
+// resolveAltKey decides whether Alt with a letter key is a shortcut or types a symbol. On a Mac, Alt changes
+// the character: the key with the letter "b" types "∫", and on some layouts "l" types "@".
+func resolveAltKey(typed, letterOnKey string) (key string, isModifier bool) {
+	// The shortcuts that move or delete by word matter more than the symbols on their keys.
+	if strings.Contains(altWordLetters, letterOnKey) {
+		return letterOnKey, true
 	}
-	return typed, len(typed) == 1 && unicode.IsLetter(rune(typed[0]))
+
+	typedASCIILetter := len(typed) == 1 && unicode.IsLetter(rune(typed[0]))
+	return typed, typedASCIILetter
 }
 
 func combineModifiers(ctrl, alt, shift bool) (mod tea.KeyMod) {

@@ -127,9 +127,9 @@ type Projector interface {
 	Exhibit() *exhibit.Exhibit
 }
 
-// Publish sends what has changed in a run, which may be nil, and in the projector's view of
-// it. A covered step is held back until it is revealed, and a run until its recording begins.
-// Of consecutive failures only the first is returned.
+// Publish sends the audience what has changed in the run and on the projector. l and r may be nil.
+// Nothing is sent while the presenter hides a step's outcome, or before the run's recording begins.
+// Of consecutive failures only the first is returned, so that the presenter is told once.
 func (l *Lecture) Publish(r *runview.Run, projector Projector) error {
 	if l == nil || r == nil || r.IsCovered() || r.Record.Text() == "" {
 		return nil
@@ -139,6 +139,7 @@ func (l *Lecture) Publish(r *runview.Run, projector Projector) error {
 	if newRun {
 		l.startRun(r)
 	}
+	l.showVotesOnAnswered(r)
 	event := l.describePosition(r)
 
 	shown := projector.Exhibit()
@@ -155,7 +156,8 @@ func (l *Lecture) Publish(r *runview.Run, projector Projector) error {
 	event.Seen = event.Asked && !r.Withholds()
 
 	text := l.takeUnsentText(r)
-	if text == "" && viewKey == l.lastView && reflect.DeepEqual(event, l.lastEvent) {
+	isUnchanged := text == "" && viewKey == l.lastView && reflect.DeepEqual(event, l.lastEvent)
+	if isUnchanged {
 		return nil
 	}
 	l.lastEvent = event
@@ -169,7 +171,11 @@ func (l *Lecture) Publish(r *runview.Run, projector Projector) error {
 	event.Right = l.takeRevealedAnswers(r)
 	err := l.config.Feed.Put(event)
 	l.publishCard(r, shown, pair, event.Ask)
+	return l.suppressRepeatedFailure(err)
+}
 
+// suppressRepeatedFailure records the result of sending an event. It returns err unless the previous one failed too.
+func (l *Lecture) suppressRepeatedFailure(err error) error {
 	wasFailing := l.failing
 	l.failing = err != nil
 	if wasFailing {
@@ -188,15 +194,21 @@ func (l *Lecture) startRun(r *runview.Run) {
 	l.revealed = map[*script.Entry]bool{}
 }
 
-// describePosition returns an event with the presenter's step and answers. An answer makes the votes public.
+// showVotesOnAnswered makes the audience's votes public for every question that the presenter has answered.
+func (l *Lecture) showVotesOnAnswered(r *runview.Run) {
+	for _, q := range r.Questions() {
+		if isAnswered := r.Answers[q] > 0; isAnswered {
+			l.ShowVotes(q)
+		}
+	}
+}
+
+// describePosition returns an event with the presenter's step, and the answer and public votes of each question.
 func (l *Lecture) describePosition(r *runview.Run) live.Event {
 	points, at := r.Time.Line(), r.Time.Cursor()
 	event := live.Event{At: r.Record.ID(at), End: r.Record.ID(points[len(points)-1]), Labels: at.World.System().Labels()}
 
 	for _, q := range r.Questions() {
-		if r.Answers[q] > 0 {
-			l.ShowVotes(q)
-		}
 		event.Told = append(event.Told, live.Told{Answer: r.Answers[q], Counts: l.counts[q]})
 	}
 	return event

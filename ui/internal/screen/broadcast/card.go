@@ -33,17 +33,19 @@ func encodeCard(card any) json.RawMessage {
 	return encoded
 }
 
-// buildCard returns a cards.Card or a cards.Compared. The script's card provides the poll, and the exhibit
-// the text and the pictures.
+// buildCard returns what the audience's pages show: a cards.Card for one run, or a cards.Compared for two.
+// It starts from the script's card, which has the poll, and puts in the text and pictures of the projector.
 func (l *Lecture) buildCard(r *runview.Run, shown *exhibit.Exhibit, pair *runview.Pairing) any {
 	card := l.cards.Card(r.Session, l.counts)
 	if shown == nil {
 		return card
 	}
 
-	sizes := defaultSizes
-	if shown.Panels[0].Network != nil && !r.ShowsGrid() { // the script's card has measured the whole run
-		sizes = [2]cellSize{toCells(card.Wide, card.High), toCells(card.Landscape.Wide, card.Landscape.High)}
+	// The network keeps the size that it has on the script's card, which is measured to fit the whole run.
+	portrait, landscape := defaultSizes[0], defaultSizes[1]
+	if shown.Panels[0].Network != nil && !r.ShowsGrid() {
+		portrait = toCells(card.Wide, card.High)
+		landscape = toCells(card.Landscape.Wide, card.Landscape.High)
 	}
 
 	switch {
@@ -57,11 +59,15 @@ func (l *Lecture) buildCard(r *runview.Run, shown *exhibit.Exhibit, pair *runvie
 	}
 
 	if len(shown.Panels) == 1 {
-		illustrate(&card, &shown.Panels[0], sizes[0])
-		card.Landscape = paint(&shown.Panels[0], sizes[1])
+		illustrate(&card, &shown.Panels[0], portrait)
+		card.Landscape = paint(&shown.Panels[0], landscape)
 		return card
 	}
+	return l.buildComparedCard(card, r, shown, pair, portrait)
+}
 
+// buildComparedCard extends the card of one run to the two runs that the projector shows side by side.
+func (l *Lecture) buildComparedCard(card cards.Card, r *runview.Run, shown *exhibit.Exhibit, pair *runview.Pairing, size cellSize) cards.Compared {
 	compared := cards.Compared{Card: cards.Card{At: card.At, Title: shown.Headline, Says: shown.Text}}
 	if pair != nil && !shown.IsConclusion { // each script has its own narration and questions
 		compared = l.cards.Compare(card, r.Session, cards.Pair{Second: pair.Second, At: pair.Right, Asks: pair.Question != nil, Contrast: pair.Contrast})
@@ -70,7 +76,7 @@ func (l *Lecture) buildCard(r *runview.Run, shown *exhibit.Exhibit, pair *runvie
 	for i := range compared.Sides {
 		side := &compared.Sides[i].Card
 		side.Title = cmp.Or(side.Title, shown.Panels[i].Title)
-		illustrate(side, &shown.Panels[i], sizes[0])
+		illustrate(side, &shown.Panels[i], size)
 	}
 	return compared
 }

@@ -186,12 +186,14 @@ func (c *Comparison) drawRunsAtCursor(f *runview.Frame, r canvas.Rect, kind pict
 		pictures[i].Y += r.Y
 	}
 
+	const padding = 2
+	hasRoomForBoth := pictures[1].H != 0
 	switch {
 	case kind == stateGrids && !c.inFog:
-		pane.Alike(&c.view.View, pictures[0].W-2, pictures[0].H)
-	case kind == differences && pictures[1].H == 0: // differences need both sides
+		pane.Alike(&c.view.View, pictures[0].W-padding, pictures[0].H) // gives both grids the same scale
+	case kind == differences && !hasRoomForBoth:
 		kind = networks
-	case kind == differences:
+	case kind == differences: // both sides are drawn together, so that their rows line up
 		worlds := [2]*engine.World{view.View[0].World, view.View[1].World}
 		sides := [2]*canvas.Canvas{f.Padded(pictures[0]), f.Padded(pictures[1])}
 		drawDiffering(sides, listDiffering(&view.View[0].Apart.Difference, worlds), f.Expand("{zoom}"))
@@ -213,11 +215,16 @@ func (c *Comparison) viewFor(f *runview.Frame, kind pictureKind) pane.Beside {
 		view.PictureRows = minDifferingRows
 
 	case histories:
-		// The sound run is on the left.
+		// The run with fewer disabled rules and risky settings goes on the left.
 		view.Mirrored = countFlaws(f.Run.Time.Start().World) > countFlaws(c.secondStart())
-		view.PictureRows = layout.MinHistoryRows + 2 // with the verdict
-		if view.Moments == 0 || c.showsViolation(f) {
-			view.Asks = show.Comparison{} // the verdicts are the answers
+
+		const verdictRows = 2
+		view.PictureRows = layout.MinHistoryRows + verdictRows
+
+		// In these cases the verdicts below the histories say how the runs differ, so the text need not.
+		isAlignedByStep := view.Moments == 0
+		if isAlignedByStep || c.showsViolation(f) {
+			view.Asks = show.Comparison{}
 		}
 	}
 	return view
@@ -236,9 +243,15 @@ func fitsSideBySide(kind pictureKind, r canvas.Rect) bool {
 	return true
 }
 
-// drawsOutcome reports whether the runs are shown played out, instead of at the cursor.
+// drawsOutcome reports whether the screen shows how both runs end, instead of their states at the cursor.
 func (c *Comparison) drawsOutcome(f *runview.Frame, kind pictureKind) bool {
-	return c.showsOutcome() && f.RunNames == nil && (kind == histories || !c.HasHistories())
+	isSummarySlide := f.RunNames != nil
+	if !c.showsOutcome() || isSummarySlide {
+		return false
+	}
+
+	// The outcome takes the place of the histories, so it is hidden while another picture is shown instead of them.
+	return kind == histories || !c.HasHistories()
 }
 
 // drawNamedRuns draws the two histories side by side, with nothing but their names.

@@ -24,7 +24,8 @@ func (o *Outcome) Exhibit(f *runview.Frame) *exhibit.Exhibit {
 	return e
 }
 
-// Exhibit describes both runs at the cursor, with what they answer differently.
+// Exhibit describes both runs at the cursor, for an export or a live lecture. If a question compares the runs,
+// each panel has its run's answer, and otherwise its last step.
 func (c *Comparison) Exhibit(f *runview.Frame) *exhibit.Exhibit {
 	c.updateView()
 	kind := c.choosePictures(f, f.Layout.Main)
@@ -39,13 +40,13 @@ func (c *Comparison) Exhibit(f *runview.Frame) *exhibit.Exhibit {
 		panel.Title = c.view.SideTitle(i)
 
 		switch {
-		case f.RunNames != nil:
+		case f.RunNames != nil: // a summary slide has its own names and text
 			panel.Title = f.RunNames[i]
 		case c.inFog:
-			// The text would tell more than the node knows.
+		// In one node's local view, any text would tell more than that node knows.
 		case contrast.Question != "":
 			panel.Text = "Answer: " + answer.Word + ". " + answer.Why
-		case c.view.View[i].Covered == 0:
+		case c.view.View[i].Covered == 0: // the presenter hides no part of the step
 			panel.Text = show.Clean(show.Tell(panel.At).Did)
 		}
 		e.Panels = append(e.Panels, panel)

@@ -84,29 +84,36 @@ const minTextRows, maxPartRows = 3, 3
 // maxFaultRows is the most rows of the list of faults.
 const maxFaultRows = 3
 
-// DrawPanes draws the runs side by side, and below them the faults, a rule with the step, the text and the hints.
+// DrawPanes draws, from the top: the two runs side by side, the faults, a divider with the step, the verdict,
+// and the keys. The runs get the rows that the other parts leave.
 func (o *Outcome) DrawPanes(f *runview.Frame) {
+	const dividerRows, keyRows, margin = 1, 1, 1
 	c := f.Canvas.In(f.Layout.Main)
 	w, h := c.Size()
-	headline := widget.WrapAtMost(maxPartRows, o.runs.Headline, w-2, "")
-	detail := widget.WrapAtMost(maxPartRows+1, strings.TrimSpace(o.runs.Detail+" "+o.runs.Scope), w-2, "")
-	rule := max(0, h-2-max(minTextRows, len(headline)+len(detail)))
-	faultRows := min(len(o.runs.Faults), maxFaultRows, rule)
+	textW := w - 2*margin
 
-	o.drawRuns(c.In(canvas.Rect{W: w, H: rule - faultRows}), f.History)
-	o.drawFaults(c.In(canvas.Rect{Y: rule - faultRows, W: w, H: faultRows}))
+	headline := widget.WrapAtMost(maxPartRows, o.runs.Headline, textW, "")
+	detail := widget.WrapAtMost(maxPartRows+1, strings.TrimSpace(o.runs.Detail+" "+o.runs.Scope), textW, "")
+	textRows := max(minTextRows, len(headline)+len(detail))
+	dividerY := max(0, h-keyRows-textRows-dividerRows)
+	faultRows := min(len(o.runs.Faults), maxFaultRows, dividerY)
+	runRows := dividerY - faultRows
+
+	o.drawRuns(c.In(canvas.Rect{W: w, H: runRows}), f.History)
+	o.drawFaults(c.In(canvas.Rect{Y: runRows, W: w, H: faultRows}))
 
 	position := o.describePosition()
-	c.HLine(1, rule, w-2, "─", canvas.Frame)
-	c.Text(w-1-canvas.Width(position), rule, position, canvas.Muted)
+	c.HLine(margin, dividerY, textW, "─", canvas.Frame)
+	c.Text(w-margin-canvas.Width(position), dividerY, position, canvas.Muted)
 
-	for y, line := range headline {
-		c.Text(1, rule+1+y, line, canvas.Plain.Bold())
+	textY := dividerY + dividerRows
+	for i, line := range headline {
+		c.Text(margin, textY+i, line, canvas.Plain.Bold())
 	}
-	for y, line := range detail {
-		c.Text(1, rule+1+len(headline)+y, line, canvas.Plain)
+	for i, line := range detail {
+		c.Text(margin, textY+len(headline)+i, line, canvas.Plain)
 	}
-	o.bar.Draw(c.In(canvas.Rect{Y: h - 1, W: w, H: 1}), 1, o.hints)
+	o.bar.Draw(c.In(canvas.Rect{Y: h - keyRows, W: w, H: keyRows}), margin, o.hints)
 }
 
 func (o *Outcome) describePosition() string {

@@ -108,23 +108,31 @@ func (f *Follower) CatchUp() tea.Cmd {
 	if r.Time.Cursor().World.System().Labels() != lecture.Labels {
 		r.Relabel(lecture.Labels)
 	}
-	r.Led(lecture.Asked, lecture.Seen)
-
-	questions := r.Questions()
-	for i, result := range lecture.Told[:min(len(lecture.Told), len(questions))] {
-		r.View.Counts[questions[i]] = result.Counts
-		if revealed := lecture.Right[i]; revealed != "" {
-			unmaskQuestion(questions[i], revealed)
-		}
-		if result.Answer > 0 {
-			r.Settle(questions[i], cmp.Or(f.votes[i], result.Answer)) // the student gets feedback on their own vote
-		}
-	}
+	r.Led(lecture.Asked, lecture.Seen) // the presenter decides when a question is asked
+	f.applyPollResults()
 
 	if err := f.mirrorComparison(); err != nil {
 		return f.host.Notify(fmt.Sprintf(msgCannotShow, show.Clean(err.Error())))
 	}
 	return nil
+}
+
+// applyPollResults copies the votes and the answers that the presenter has revealed to the student's run.
+func (f *Follower) applyPollResults() {
+	questions := f.mirror.Questions()
+	results := f.lecture.Told
+
+	for i := range min(len(results), len(questions)) {
+		f.mirror.View.Counts[questions[i]] = results[i].Counts
+		if correct := f.lecture.Right[i]; correct != "" {
+			unmaskQuestion(questions[i], correct)
+		}
+
+		// A student who has voted gets the feedback on that vote, and any other the presenter's answer.
+		if isClosed := results[i].Answer > 0; isClosed {
+			f.mirror.Settle(questions[i], cmp.Or(f.votes[i], results[i].Answer))
+		}
+	}
 }
 
 // describeConclusion returns the beginning of the summary or the verdict that the presenter shows, or "".
@@ -133,7 +141,11 @@ func (f *Follower) describeConclusion() string {
 	if json.Unmarshal(f.lecture.Card, &card) != nil {
 		return ""
 	}
-	return show.Clean(strings.Join(append([]string{card.Title}, card.Says[:min(1, len(card.Says))]...), " · "))
+
+	if len(card.Says) == 0 {
+		return show.Clean(card.Title)
+	}
+	return show.Clean(card.Title + " · " + card.Says[0])
 }
 
 // seekPresenter moves the mirror to the presenter's point. It opens the recording again if another

@@ -13,8 +13,7 @@ func (s Situation) DelayOrRelease() Action {
 		return HiddenByFog
 	}
 
-	// Delayed messages come first, so that they always get a number. A lossy network also remembers the
-	// messages that have arrived; only the scheduler knows which are on their way.
+	// Only the first few messages get a number key, so the delayed ones come first.
 	var messages []engine.Choice
 	for _, m := range s.Run.Delayed().In(s.Run.View.World) {
 		messages = append(messages, m.Choice(engine.DeliverMsg))
@@ -23,12 +22,15 @@ func (s Situation) DelayOrRelease() Action {
 	if messages != nil {
 		question = "Delay or release which message?"
 	}
+
+	// The others come from the scheduler, because the state of a lossy network also has those that have arrived.
 	for _, m := range s.Run.Sim.Frame().Messages {
 		if c := m.Choice(engine.DeliverMsg); !slices.Contains(messages, c) {
 			messages = append(messages, c)
 		}
 	}
 
+	// The cursor starts on a delayed message, unless the user has selected another.
 	action := s.askAmong(messages, "delay", question, s.offerDelay)
 	if p, ok := action.(*Picker); ok && !s.Run.Browsing {
 		if i := slices.IndexFunc(messages, s.Run.Delayed().Has); i >= 0 {

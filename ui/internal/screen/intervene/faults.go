@@ -13,7 +13,8 @@ import (
 // This file has the keys that inject faults. One acts at once only on a node or a link that the user has
 // selected. Otherwise it opens a picker, and a running cluster waits until that closes.
 
-// completePicker completes the picker of an action: the action's own key confirms, and the selection has a preview.
+// completePicker lets the key that opened a picker also confirm it, and adds a preview of what the selected
+// option would do. There is no preview in a node's local view, or while the presenter hides outcomes.
 func (s Situation) completePicker(action string, p *Picker) *Picker {
 	p.ConfirmKey = s.firstKey(action)
 	if w := s.Run.View.World; !s.InFog && !s.Run.IsCovered() {
@@ -44,7 +45,8 @@ func (s Situation) CrashOrRestart() Action {
 // LoseDisk asks for a node that is to crash and lose what it has stored.
 func (s Situation) LoseDisk() Action {
 	w := s.Run.View.World
-	hosts := slices.DeleteFunc(pickableHosts(w.System(), false), func(h engine.HostID) bool { return len(w.System().Losses(h)) < 2 })
+	losesOnlyMemory := func(h engine.HostID) bool { return len(w.System().Losses(h)) < 2 } // memory is the first loss
+	hosts := slices.DeleteFunc(pickableHosts(w.System(), false), losesOnlyMemory)
 	if len(hosts) == 0 {
 		return noDisks
 	}
@@ -89,7 +91,8 @@ func (s Situation) askForMessage(action, question string, offerFor func(engine.C
 	return s.askAmong(listMessages(s.Run.View.World), action, question, offerFor)
 }
 
-// askAmong is askForMessage for the given deliveries, the first few of which get numbers.
+// askAmong opens a picker of the given messages for an action, such as "drop". The first few get number keys,
+// and are sorted by node in place. offerFor returns what the action would do to a message.
 func (s Situation) askAmong(messages []engine.Choice, action, question string, offerFor func(engine.Choice) Offer) Action {
 	if len(messages) == 0 {
 		return nothingInFlight

@@ -57,7 +57,8 @@ func offerToggle(w *engine.World, h engine.HostID) Offer {
 
 // offerLosses offers each crash of a host that loses more than its memory.
 func offerLosses(w *engine.World, h engine.HostID) (offers []Offer) {
-	for _, loss := range w.System().Losses(h)[1:] {
+	beyondMemory := w.System().Losses(h)[1:]
+	for _, loss := range beyondMemory {
 		crash := Step{Verb: engine.CrashHost, From: engine.NodeID(h), Kind: loss}
 		offers = append(offers, Offer{Text: "crash " + hostName(w, h) + " and lose its " + loss, Action: crash})
 	}

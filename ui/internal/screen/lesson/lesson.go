@@ -199,22 +199,25 @@ func (s *Screen) advance() tea.Cmd {
 // hostToCrash returns the host that the card asks the user to crash, or "".
 func (s *Screen) hostToCrash() engine.HostID { return s.reader.Card().Crash }
 
+// showNextCard goes on to the next card, and animates the steps in between. If the student has to answer or act
+// first, it says so instead.
 func (s *Screen) showNextCard() tea.Cmd {
-	before, waits := s.reader.Card().Point, s.reader.Waits()
-	status, over, err := s.reader.Onward()
+	before := s.reader.Card().Point
+	waitsForStudent := s.reader.Waits() != ""
+	status, isOver, err := s.reader.Onward()
 	switch {
 	case err != nil:
 		return s.course.notifyError(err)
-	case over:
+	case isOver:
 		return s.ContinueAfterEnd()
-	case waits == "":
-		status = "" // it would hide the keys
 	}
-	s.host.Notify(status)
+
 	s.card = cardState{}
-	if waits != "" {
+	if waitsForStudent {
+		s.host.Notify(status)
 		return nil
 	}
+	s.host.Notify("") // a status message would hide the keys
 	return s.startAnimation(before, s.reader.RoutineSteps())
 }
 
@@ -225,17 +228,20 @@ func (s *Screen) IsAtEnd() bool { return s.reader.Card().Kind == run.Closing }
 // question, the list, a Decide round or the next lesson.
 func (s *Screen) ContinueAfterEnd() tea.Cmd {
 	id := s.reader.Lesson.ID
+	isInReview := s.review != nil
+	hasDecideRound := s.nextRole() != ""
 	pending := cmp.Or(s.review, &review{remaining: s.course.missedIn(id)})
+
 	switch next := lessonAfter(id); {
 	case len(pending.remaining) > 0:
 		return s.course.askAgain(pending.remaining, pending.allLessons)
-	case pending.allLessons:
+	case pending.allLessons: // a review of the whole course is over
 		s.host.ShowList(id)
 		return s.host.Notify(msgLastMissed)
-	case s.review != nil && (s.nextRole() != "" || next == nil):
-		// The last card introduces Decide, or ends the track.
+	case isInReview && (hasDecideRound || next == nil):
+		// The lesson's last card is shown again, because it announces the round or the end of the track.
 		return s.course.returnFromReview(id)
-	case s.nextRole() != "":
+	case hasDecideRound:
 		return s.playRole()
 	case next != nil:
 		return s.course.notifyError(s.course.Open(next.ID))

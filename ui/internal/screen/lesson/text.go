@@ -59,11 +59,13 @@ func (s *Screen) ScreenReaderText() (text []string, selected string) {
 func (s *Screen) layoutText(c run.Card, width int) []textRow {
 	b := &textBlock{width: width}
 	b.addParagraph("", c.Title, canvas.Plain.Bold())
-	if s.card.hint == "" || c.Kind != run.YourTurn {
+	hintReplacesText := s.card.hint != "" && c.Kind == run.YourTurn
+	if !hintReplacesText {
 		b.addParagraph("", s.expandKeys(c.Text), canvas.Plain)
 	}
 	b.addParagraph("✗ ", c.Verdict, canvas.Danger.Bold())
 	b.addParagraph("", s.expandKeys(c.Explanation), canvas.Plain)
+
 	switch c.Kind {
 	case run.Asking:
 		s.addQuestion(b, c.Entry)
@@ -78,7 +80,7 @@ func (s *Screen) layoutText(c run.Card, width int) []textRow {
 			break
 		}
 		s.addTask(b)
-		if c.Diagram != "" && !s.course.touch { // a diagram has no place for the numbers
+		if c.Diagram != "" && !s.course.touch { // the network labels the choices with their keys, but a diagram cannot
 			for _, choice := range s.choiceLabels() {
 				b.addParagraph("   "+choice.Key+"  ", choice.Text, canvas.Plain)
 			}
@@ -86,15 +88,22 @@ func (s *Screen) layoutText(c run.Card, width int) []textRow {
 	case run.Reached:
 		b.addParagraph("★ ", s.reader.Run.Result(), canvas.Good.Bold())
 	case run.Closing:
-		if sources := s.reader.Lesson.Exercise().Head.Lesson.Sources; len(sources) > 0 {
-			b.addParagraph("", show.Clean("Sources: "+strings.Join(sources, " · ")), canvas.Frame)
-		}
-		if role := tracks.RoleAfter(s.reader.Lesson.ID); role != "" && s.nextRole() == "" {
-			b.addParagraph("", fmt.Sprintf(noteRound, s.host.KeyFor("try"), role), canvas.Plain.Bold())
-		}
-		b.addParagraph("", s.DescribeWhatFollows(), canvas.Plain.Bold())
+		s.addClosing(b)
 	}
 	return b.rows
+}
+
+// addClosing adds the end of a lesson's last card: its sources, an optional Decide round, and what comes next.
+func (s *Screen) addClosing(b *textBlock) {
+	if sources := s.reader.Lesson.Exercise().Head.Lesson.Sources; len(sources) > 0 {
+		b.addParagraph("", show.Clean("Sources: "+strings.Join(sources, " · ")), canvas.Frame)
+	}
+
+	roundFollowsAnyway := s.nextRole() != ""
+	if role := tracks.RoleAfter(s.reader.Lesson.ID); role != "" && !roundFollowsAnyway {
+		b.addParagraph("", fmt.Sprintf(noteRound, s.host.KeyFor("try"), role), canvas.Plain.Bold())
+	}
+	b.addParagraph("", s.DescribeWhatFollows(), canvas.Plain.Bold())
 }
 
 // addQuestion adds a question with its answers, and the reason below the one that was picked. Once

@@ -22,7 +22,8 @@ func (s *Screen) showClosingCard() tea.Cmd {
 	return s.host.Notify("")
 }
 
-// leave returns to where the user came from. A user who gives up after a mistake sees its rule first.
+// leave returns to where the user came from. A user who quits early after a mistake first sees the closing card,
+// which has the rule that was missed. After quitting early without one, the status bar shows the score.
 func (s *Screen) leave() tea.Cmd {
 	if !s.isOver && s.round.Missed() != nil {
 		return s.showClosingCard()

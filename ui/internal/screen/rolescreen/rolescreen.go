@@ -228,7 +228,10 @@ func (s *Screen) Close() {
 func (s *Screen) Update(msg tea.Msg) (cmd tea.Cmd, handled bool) {
 	d := s.round.Current
 	if finding, ok := msg.(roleplay.Finding); ok {
-		if !s.isOver && d.Conclude(finding) {
+		if s.isOver {
+			return nil, true
+		}
+		if isCurrent := d.Conclude(finding); isCurrent { // and not about a decision that was taken back
 			s.isPlaying = true
 			s.host.SetStatus("")
 		}

@@ -23,7 +23,7 @@ func (p *plan) arrangeFrame(in *situation) {
 		watchRows = pane.WatchesHeight(&p.view, in.w-2)
 	}
 	nextRows := max(1, p.banner.rows(in.w))
-	text, rows, needed := p.measureText(in, w-2)
+	text, rows, needed := p.chooseTextPane(in, w-2)
 	covered := max(0, max(p.statusRows(in), in.pickerRows-1)-nextRows) // rows of the text
 	isVital := text == answerPane || (text == narrationPane && p.pages == 0)
 	switch {
@@ -45,22 +45,17 @@ func (p *plan) arrangeFrame(in *situation) {
 	}
 }
 
-// measureText returns the one pane of text below the timeline, its height, and the least that it needs.
-func (p *plan) measureText(in *situation, w int) (text *paneKind, rows, needed int) {
+// chooseTextPane returns the pane of text below the timeline, the rows that it should get at width w, and the
+// fewest that it needs. If that pane is the narration, it also sets p.pages.
+func (p *plan) chooseTextPane(in *situation, w int) (text *paneKind, rows, needed int) {
 	r := in.run
 	v := &p.view
+	rows = in.usualTextRows(w)
 
-	rows = layout.TextRows
-	turnsPages := !in.config.Replay && in.config.Follower == nil && !in.editing && in.viewed == nil
-	if !turnsPages { // the script's longest note has its rows from the start, if the picture can spare them
-		least, _ := r.Network().Heights(in.w)
-		spare := layout.Frame(in.w, in.h, 0, 1).Main.H - least
-		longest := r.Stable.Script.Measure(r.Script, w, measureLongestNote)
-		rows = max(rows, min(longest, spare))
-	}
-
+	// The model checker's answer gives way to a selection or a question, unless it has found a run to step through.
 	showsAnswer := v.Asked != nil && (v.Asked.Run || (!r.Browsing && !r.Asks()))
-	showsSelection := r.Browsing && !r.Running && !r.Asks() && p.mainView != detailsView
+	isChoosingStep := r.Browsing && !r.Running && !r.Asks()
+
 	switch {
 	case p.local:
 		text = localTextPane
@@ -68,16 +63,36 @@ func (p *plan) measureText(in *situation, w int) (text *paneKind, rows, needed i
 	case showsAnswer:
 		text = answerPane
 		needed, _ = pane.SelectionHeight(withoutWatches(*v), w)
-	case showsSelection:
+	case isChoosingStep && p.mainView != detailsView: // the details list the choices themselves
 		text = selectionPane
 		needed, _ = pane.SelectionHeight(onlyChoice(*v), w)
-	case v.Running:
+	case v.Running: // only the caption of the latest key moment is shown
 		return narrationPane, rows, 1
 	default:
 		text = narrationPane
-		p.pages, needed = paginateNarration(v, w, rows, turnsPages && !r.Running)
+		p.pages, needed = paginateNarration(v, w, rows, in.canTurnPages() && !r.Running)
 	}
 	return text, max(rows, needed), needed
+}
+
+// canTurnPages reports whether the user can page through a long text. That is not possible in a replay, in a
+// followed lecture, in the editor, or while the run plays for a viewer.
+func (in *situation) canTurnPages() bool {
+	return !in.config.Replay && in.config.Follower == nil && !in.editing && in.viewed == nil
+}
+
+// usualTextRows returns the height that is reserved for text at every step. Where pages cannot be turned, it
+// makes room for the script's longest note, as far as the picture can spare the rows.
+func (in *situation) usualTextRows(textWidth int) int {
+	if in.canTurnPages() {
+		return layout.TextRows
+	}
+
+	const noTextRows, nextStepRows = 0, 1
+	available := layout.Frame(in.w, in.h, noTextRows, nextStepRows).Main.H
+	minPicture, _ := in.run.Network().Heights(in.w)
+	longestNote := in.run.Stable.Script.Measure(in.run.Script, textWidth, measureLongestNote)
+	return max(layout.TextRows, min(longestNote, available-minPicture))
 }
 
 // paginateNarration returns the number of pages of a step's text, and the rows that it needs.
@@ -86,7 +101,7 @@ func paginateNarration(v *pane.View, w, rows int, canTurnPages bool) (pages, nee
 	pages = pane.Pages(v, w, rows)
 
 	switch {
-	case pages == 0:
+	case pages == 0: // the text cannot be divided, like a question with its answers
 		return 0, whole
 	case pages == 1:
 		return 1, essential
@@ -107,30 +122,52 @@ func measureLongestNote(s *script.Script, w int) int {
 
 // arrangeViews shows the current view in an area, and as many of the others as have room beside it.
 func (p *plan) arrangeViews(in *situation, area canvas.Rect) {
-	isStudy := p.layoutMode == layout.Study
-	p.division = layout.Panes{Main: area}
-	showsSeveral := !p.zoomed && (p.mainView == pictureView || p.inOwnPane)
-	if showsSeveral {
-		usual := layout.Frame(in.w, in.h, layout.TextRows, 1).Main // so that no pane comes and goes with the text
-		p.division = layout.Divide(usual, p.offsets, !in.isExport || isStudy, in.run.Network().Heights)
-	}
+	p.division = p.divideArea(in, area)
+	panes := &p.division
+	var halves sideHalves
+	halves.history, halves.diagram, halves.fit = panes.SplitSide()
 
 	// A text that is longer than usual takes its rows from the bottom of the panes.
-	d := &p.division
-	first, second, hasTwo := d.SplitSide()
-	for _, r := range []*canvas.Rect{&d.Main, &d.Side, &d.Details, &first, &second} {
-		r.H = max(0, min(r.H, area.Y+area.H-r.Y))
+	bottom := area.Y + area.H
+	for _, r := range []*canvas.Rect{&panes.Main, &panes.Side, &panes.Details, &halves.history, &halves.diagram} {
+		r.H = max(0, min(r.H, bottom-r.Y))
 	}
 
-	p.Main = d.Main
-	p.Boxed = d.Side.H > 0 || p.mainView == detailsView
-	if d.Side.H == 0 {
+	hasSidePane := panes.Side.H > 0
+	p.Main = panes.Main
+	p.Boxed = hasSidePane || p.mainView == detailsView
+	if hasSidePane {
+		p.placeWithSidePane(in, halves)
+	} else {
 		p.placeAlone(area)
-		return
+	}
+}
+
+// sideHalves is the side pane, divided between the history and the sequence diagram.
+type sideHalves struct {
+	history, diagram canvas.Rect
+	fit              bool // the pane is large enough to be divided
+}
+
+// divideArea returns the panes of the views. A view that is shown alone gets the whole area.
+func (p *plan) divideArea(in *situation, area canvas.Rect) layout.Panes {
+	showsSeveral := !p.zoomed && (p.mainView == pictureView || p.inOwnPane)
+	if !showsSeveral {
+		return layout.Panes{Main: area}
 	}
 
+	// The division assumes the usual height of the text, so that panes do not come and go with its length.
+	const nextStepRows = 1
+	usualArea := layout.Frame(in.w, in.h, layout.TextRows, nextStepRows).Main
+	withDetails := !in.isExport || p.layoutMode == layout.Study
+	return layout.Divide(usualArea, p.offsets, withDetails, in.run.Network().Heights)
+}
+
+// placeWithSidePane places the picture, the details, and one or two views in the side pane. The view with the
+// focus gets a highlighted frame, except in an export.
+func (p *plan) placeWithSidePane(in *situation, halves sideHalves) {
 	focus := pictureView
-	if p.inOwnPane {
+	if p.inOwnPane { // the current view is beside the main pane, which then shows the network
 		focus = p.currentView(in.run)
 		p.grid = false
 	}
@@ -141,26 +178,26 @@ func (p *plan) arrangeViews(in *situation, area canvas.Rect) {
 			p.placeView(view, r, framed)
 		}
 	}
-	place(pictureView, d.Main)
-	place(detailsView, d.Details)
+	place(pictureView, p.division.Main)
+	place(detailsView, p.division.Details)
 
-	// In half the width, the history would show less than in a small window.
-	needsWholeSide := focus == historyView && first.W < min(d.Side.W, layout.MinStudyW)
-	if only := p.chooseSideView(focus, hasTwo && !needsWholeSide); only != nil {
-		place(only, d.Side)
+	// A history with the focus should be at least as wide as it is in a small window.
+	isHalfTooNarrow := focus == historyView && halves.history.W < min(p.division.Side.W, layout.MinStudyW)
+	if only := p.chooseSideView(focus, halves.fit && !isHalfTooNarrow); only != nil {
+		place(only, p.division.Side)
 		return
 	}
-	place(historyView, first)
-	place(diagramView, second)
+	place(historyView, halves.history)
+	place(diagramView, halves.diagram)
 }
 
 // chooseSideView returns the view that fills the side pane, or nil if the history and the diagram share it.
 func (p *plan) chooseSideView(focus *paneKind, canShare bool) *paneKind {
 	wantsDetails := focus == detailsView || (p.layoutMode == layout.Study && focus == pictureView)
 	switch {
-	case wantsDetails && p.division.Details.H == 0:
+	case wantsDetails && p.division.Details.H == 0: // they have no pane of their own
 		return detailsView
-	case !p.hasHistory || p.grid:
+	case !p.hasHistory || p.grid: // there is no history, or the main pane shows it already
 		return diagramView
 	case canShare:
 		return nil

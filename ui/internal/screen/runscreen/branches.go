@@ -83,8 +83,8 @@ func describeBranches(branches []*timeline.Branch) string {
 	return text + ", " + show.Steps(steps)
 }
 
-// promptComparison asks what to put beside the run. In the tree it takes the selected branch, at
-// the end of a demonstration its contrast, and after faults the run without them.
+// promptComparison asks what to put beside the run, unless there is an obvious choice: the contrasting run at
+// the end of a demonstration, the branch that is selected in the tree, or the same run without the user's faults.
 func (s *Screen) promptComparison() tea.Cmd {
 	s.Pause()
 	r := s.run
@@ -97,9 +97,14 @@ func (s *Screen) promptComparison() tea.Cmd {
 		}
 		return nil
 	}
-	if s.outcome() == nil && !r.Asks() && s.showExperiment() {
-		return s.Notify("")
+
+	// If the run without faults is shown already, the user wants another one.
+	if s.outcome() == nil && !r.Asks() {
+		if hasFaults := s.showExperiment(); hasFaults {
+			return s.Notify("")
+		}
 	}
+
 	return s.host.OpenPrompt(prompt.Prompt{Label: "beside ", Value: r.Guess(r.LastCompared), Suggested: true, Hint: hintCompare, Submit: func(words string) prompt.Result {
 		if err := s.Compare(&catalog.Beside{Words: words}); err != nil {
 			return prompt.Reject(err)

@@ -158,26 +158,24 @@ func (s *Screen) showLastFrame() {
 	}
 }
 
-// advanceToStop goes to where a clicker pauses next: a step that the entry lists, a guided scenario's next
+// advanceToStop goes to where a clicker pauses next: a step that the lecture lists, a guided scenario's next
 // move, a key moment or a note.
 func (s *Screen) advanceToStop() tea.Cmd {
-	r, stops := s.run, s.listedStops()
+	r := s.run
+	stops := s.listedStops()
 	next, _ := slices.BinarySearch(stops, r.Time.Cursor().Step+1)
+	showsFoundRun := s.suspended != nil // a run that the model checker has found
 
 	switch {
-	case s.suspended != nil: // a run of the model checker has replaced the entry
+	case showsFoundRun:
 		return s.forwardInFoundRun()
 	case next < len(stops):
-		if s.askPendingQuestion() || s.revealPoll() {
-			return s.Notify("")
-		}
-		r.Home() // the current line may be a detour
-		return s.seekAhead(stops[next])
-	case r.Concluded() != nil:
+		return s.advanceToListedStop(stops[next])
+	case r.Concluded() != nil: // the demonstration is over, so the others are offered
 		return s.challenges.openChallenges()
 	case r.Challenge().HasMove && !r.IsReplaying():
 		return s.challenges.takeMove()
-	case s.clickerState().isAtStart && r.Coming() != nil && slices.ContainsFunc(r.Script.Entries, recfile.IsUndo):
+	case s.isAtStartOfRecordingWithUndo():
 		return s.skipUndoneSteps()
 	case s.clicksByMoments():
 		return s.moveWithinEntry(s.nextMoment)
@@ -185,8 +183,27 @@ func (s *Screen) advanceToStop() tea.Cmd {
 	return s.advanceInScript()
 }
 
-// revealPoll shows the votes on a demonstration's prediction, or after them the right answer, and reports
-// whether it did. If no student has voted, it leaves the answer to the next step.
+// isAtStartOfRecordingWithUndo reports whether the script is about to play, and has steps that its author undid.
+func (s *Screen) isAtStartOfRecordingWithUndo() bool {
+	return s.clickerState().isAtStart && s.run.Coming() != nil && slices.ContainsFunc(s.run.Script.Entries, recfile.IsUndo)
+}
+
+// advanceToListedStop plays the script up to a step. If there is a question at the cursor, this press asks it or
+// reveals its result instead.
+func (s *Screen) advanceToListedStop(step int) tea.Cmd {
+	if asked := s.askPendingQuestion(); asked {
+		return s.Notify("")
+	}
+	if revealed := s.revealPoll(); revealed {
+		return s.Notify("")
+	}
+
+	s.run.Home() // the user may have left the script
+	return s.seekAhead(step)
+}
+
+// revealPoll reveals the next part of the open poll: first the votes, and on the next call the right answer.
+// It reports whether it revealed anything, which it does not if nobody has voted.
 func (s *Screen) revealPoll() bool {
 	lecture := s.config.Lecture
 	question := s.run.Question()
@@ -207,13 +224,14 @@ func (s *Screen) skipUndoneSteps() tea.Cmd {
 	})
 }
 
+// retreatToStop goes back to where a clicker paused before. If the lecture lists its stops, only those count.
 func (s *Screen) retreatToStop() tea.Cmd {
 	stops := s.listedStops()
 	next, _ := slices.BinarySearch(stops, s.run.Time.Cursor().Step)
 	switch {
 	case next > 0:
 		return s.seekStep(stops[next-1])
-	case stops != nil:
+	case stops != nil: // none of them is before the cursor
 		return s.Notify(msgFirstScene)
 	case s.clicksByMoments():
 		return s.moveWithinEntry(s.previousMoment)
@@ -240,21 +258,20 @@ func (s *Screen) moveWithinEntry(move func() tea.Cmd) tea.Cmd {
 	return cmd
 }
 
-// advanceInScript reveals a question and its answer before passing it, and takes default steps off the script.
+// advanceInScript handles a clicker's forward button in an ordinary script. It goes through a question at the
+// cursor first, and then on to the next scenario, note or step.
 func (s *Screen) advanceInScript() tea.Cmd {
 	r := s.run
-	if s.askPendingQuestion() {
-		return s.Notify("")
-	}
-	coversQuestion := r.IsCovered() && r.Question() != nil
-	if (coversQuestion && r.RevealNext()) || s.RevealAnswer() {
+	if advanced := s.advanceQuestion(); advanced {
 		return s.Notify("")
 	}
 
-	at := r.Time.Cursor()
-	isAtEndOfDetour := r.Left() != at && r.Time.Next() == nil
+	// Off the script, a clicker cannot choose among the possible steps, so it takes the default one.
+	before := r.Time.Cursor()
+	isAtEndOfDetour := r.Left() != before && r.Time.Next() == nil
 	if isAtEndOfDetour && !s.config.Follower.InSync() && r.Question() == nil {
-		if result, _ := r.Autoplay(); r.Time.Cursor() != at {
+		result, _ := r.Autoplay()
+		if r.Time.Cursor() != before {
 			return s.Notify(s.describeResult(result))
 		}
 	}
@@ -265,10 +282,26 @@ func (s *Screen) advanceInScript() tea.Cmd {
 	if s.clicksByNotes() && !s.isAtQuestion() && !s.isSceneOver() {
 		return s.advanceToNote()
 	}
-	return s.stepForward(func(end action.Result) string {
-		if s.followsEntry() { // the next press shows what follows
+
+	describeEnd := func(end action.Result) string {
+		if s.followsEntry() { // a presentation goes on after the script, so it announces no end
 			return ""
 		}
 		return s.describeResult(end)
-	})
+	}
+	return s.stepForward(describeEnd)
+}
+
+// advanceQuestion takes a question at the cursor one stage further: it asks it, uncovers a part that the
+// presenter has hidden, or reveals the answer. It reports whether it did any of these.
+func (s *Screen) advanceQuestion() bool {
+	if asked := s.askPendingQuestion(); asked {
+		return true
+	}
+	if s.run.IsCovered() && s.run.Question() != nil {
+		if uncovered := s.run.RevealNext(); uncovered {
+			return true
+		}
+	}
+	return s.RevealAnswer()
 }

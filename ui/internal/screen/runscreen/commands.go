@@ -38,15 +38,17 @@ func (c *commands) runCommand(line string) prompt.Result {
 
 	before := c.run.Time.Cursor()
 	status, problem := c.run.Say(line)
-	hasSomethingToShow := status != "" || c.run.Time.Cursor().Step < before.Step
-	if problem == "" && hasSomethingToShow {
+
+	// A cluster that kept running would replace the reply, or undo the rewind, before the user has seen it.
+	hasRewound := c.run.Time.Cursor().Step < before.Step
+	if problem == "" && (status != "" || hasRewound) {
 		c.Pause()
 	}
 
 	call, err := engine.ParseChoice(line)
 	isRequest := err == nil && call.Verb == engine.CallOp
 	if problem == "" && isRequest {
-		status = putUserFirst(c.run, before.State().Spell(call), status)
+		status = putUserFirst(c.run, before.State().Spell(call), status) // may switch the automatic clients off
 	}
 	return prompt.Result{Status: status, Problem: problem, EndsBatch: isFalseExpectation(line, before)}
 }

@@ -16,34 +16,47 @@ import (
 
 // This file finds the standing conditions that follow from the simulation rather than from the state.
 
-// clusterStatus returns the summary of the cluster, with the standing conditions first.
+// clusterStatus returns the items of the status line. What keeps the cluster from making progress comes first.
 func (f *frame) clusterStatus() []network.StatusItem {
 	r := f.Run
-	if f.plan.outcome() != nil { // the two runs share only their settings
-		return r.Network().Settings(r.Time.Start().State())
+	if comparesTwoRuns := f.plan.outcome() != nil; comparesTwoRuns {
+		return r.Network().Settings(r.Time.Start().State()) // nothing else is true of both
 	}
+
 	view := r.NetworkView(&r.View)
 	items := r.Network().Status(view)
-	delayed := len(r.Delayed().In(r.View.World))
-	if delayed > 0 && view.Eyes == nil {
+	if isLocalView := view.Eyes != nil; isLocalView {
+		return items // a single node cannot know the rest
+	}
+
+	isBlocked := len(items) > 0 && items[0].Condition == network.Blocked
+	if delayed := len(r.Delayed().In(r.View.World)); delayed > 0 {
 		item := conditionItem(network.AtRisk, network.Select, prose.Count(delayed, "message", "messages")+" delayed", fmt.Sprintf("%d delayed", delayed))
-		isBlocked := len(items) > 0 && items[0].Condition == network.Blocked
 		if isBlocked {
 			return slices.Insert(items, 1, item)
 		}
 		return slices.Insert(items, 0, item)
 	}
 
-	if !r.Timed() || view.Covers || view.Eyes != nil || (len(items) > 0 && items[0].Condition == network.Blocked) {
-		return items
-	}
-	if long, short := explain.EndlessWait(r.View.Point); long != "" && r.Idle() && !r.Sim.PutsOffStep() {
-		return slices.Insert(items, 0, conditionItem(network.Blocked, network.Danger, long, short))
-	}
-	if item, found := findShortTimeout(r.View.World, r.Sim.Latency); found {
-		return slices.Insert(items, 0, item)
+	hidesOutcome := view.Covers
+	if r.Timed() && !hidesOutcome && !isBlocked {
+		if item, found := f.findTimingProblem(); found {
+			return slices.Insert(items, 0, item)
+		}
 	}
 	return items
+}
+
+// findTimingProblem returns a status item for a wait that will never end, or else for a timeout that is too
+// short for the network's latency.
+func (f *frame) findTimingProblem() (item network.StatusItem, found bool) {
+	r := f.Run
+	long, short := explain.EndlessWait(r.View.Point)
+	waitsForEver := long != "" && r.Idle() && !r.Sim.PutsOffStep()
+	if waitsForEver {
+		return conditionItem(network.Blocked, network.Danger, long, short), true
+	}
+	return findShortTimeout(r.View.World, r.Sim.Latency)
 }
 
 func conditionItem(c network.Condition, style network.Style, long, short string) network.StatusItem {

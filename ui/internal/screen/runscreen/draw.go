@@ -113,16 +113,21 @@ func (f *frame) drawPicture(c *canvas.Canvas, v *pane.View) {
 	f.Run.DrawNetwork(c, f.networkView(v))
 }
 
+// networkView returns the network picture of v with the screen's marks: the selected node or those that the
+// narration is about, and either an open picker's options or the last step's count towards a quorum.
 func (f *frame) networkView(v *pane.View) *network.View {
 	view := f.Run.NetworkView(v)
 	view.Highlight = v.Subject.Nodes
 	if f.plan.nodeCursor {
 		view.Highlight = []engine.NodeID{v.Node}
 	}
-	if at := v.Point; f.picker != nil {
+
+	at := v.Point
+	showsCurrentStep := at == f.Run.View.Point && at.Parent != nil
+	if f.picker != nil {
 		f.picker.Mark(view)
 		view.IsSelection = true
-	} else if at == f.Run.View.Point && at.Parent != nil {
+	} else if showsCurrentStep {
 		view.Tally = outlook.DescribeAt(at).Tally()
 	}
 	return view

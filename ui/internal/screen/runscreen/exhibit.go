@@ -12,7 +12,7 @@ import (
 
 const noticeWhatIf = "What-if: this run has left the script"
 
-// Exhibit describes what the screen shows, from the same plan as its next frame. It returns nil while
+// Exhibit returns the pictures and text on the screen, for an export or a live lecture. It returns nil while
 // another screen is in front.
 func (s *Screen) Exhibit() *exhibit.Exhibit {
 	r := s.run
@@ -20,7 +20,10 @@ func (s *Screen) Exhibit() *exhibit.Exhibit {
 		return nil
 	}
 
-	defer r.View.Cache.Changed() // the text may change before the next frame, as when a poll opens
+	// The text that is cached here may be stale by the next frame, for example if a poll opens in between.
+	defer r.View.Cache.Changed()
+
+	// A frame is planned as for drawing, but without a canvas.
 	in := s.refreshSituation()
 	p := decide(in)
 	f := &frame{Frame: p.newFrame(nil, in.w, in.h, r), plan: p, isExport: true}
@@ -44,18 +47,19 @@ func (s *Screen) Exhibit() *exhibit.Exhibit {
 	return e
 }
 
-// describeView returns the mode, or else the main view with the step's text.
+// describeView returns the main view with the step's text. A mode that replaces them, such as a comparison,
+// describes itself.
 func (f *frame) describeView() *exhibit.Exhibit {
 	p := f.plan
 	if p.mode != nil {
 		return p.mode.Exhibit(f.Frame)
 	}
 
-	// The screen's caches are for its own size.
+	// An export is drawn at another size, so it must not share the screen's caches.
 	p.view.Cache = &pane.Cache{}
 	p.view.Still = &pane.Still{}
 	v := p.visibleView(f.Run)
-	v.Rows = nil
+	v.Rows = nil // it offers no next steps
 
 	e := &exhibit.Exhibit{Panels: []exhibit.Panel{f.describeMainPane(v)}}
 	if p.local { // the step's description would tell what the node cannot know
@@ -84,13 +88,15 @@ func (f *frame) describeMainPane(v *pane.View) exhibit.Panel {
 		return exhibit.OfNetwork(v.Point, f.Run.Network(), *f.networkView(v))
 	}
 
-	// A figure's own grid and diagram neither hide nor annotate anything.
-	isPlain := !p.local && !v.Held && v.Covered == 0 && v.Scroll == 0
+	// IsGrid and IsSequence allow an export to redraw the view as a vector figure. Such a figure can neither hide
+	// anything nor apply the user's options.
+	showsEverything := !p.local && !v.Held && v.Covered == 0 && v.Scroll == 0
+	hasDiagramOptions := v.Space.Causes || v.Space.Clocks || v.Space.Zoom != 0
 	return exhibit.Panel{
 		At:         v.Point,
 		Draw:       func(c *canvas.Canvas) { kind.draw(f, c, v) },
-		IsGrid:     isPlain && kind == pictureView,
-		IsSequence: isPlain && kind == diagramView && !v.Space.Causes && !v.Space.Clocks && v.Space.Zoom == 0,
+		IsGrid:     showsEverything && kind == pictureView,
+		IsSequence: showsEverything && kind == diagramView && !hasDiagramOptions,
 	}
 }
 

@@ -12,15 +12,16 @@ import (
 )
 
 // findMatch goes to the next (by = 1) or the previous (by = -1) step with the text that the user is looking
-// for, in the background if it is far away. The steps that the script has yet to play follow the last one.
+// for, in the background if it is far away. It also searches the part of the script that has not been played yet.
 func (c *commands) findMatch(by int) tea.Cmd {
 	const stride = 25
 	r := c.run
 	search := &textSearch{run: r.Session, line: r.Time.Line(), from: r.Time.Cursor().Step, by: by}
 
 	// A second player searches the rest of the script, so that the run itself moves only if there is a match.
-	isLed := c.plan.layers.readOnly || c.config.Follower.HasStarted()
-	if !isLed && !r.Quizzing && r.Coming() != nil && r.Player.At().On(search.line) {
+	mayPlayAhead := !c.plan.layers.readOnly && !c.config.Follower.HasStarted() && !r.Quizzing
+	scriptContinuesLine := r.Coming() != nil && r.Player.At().On(search.line)
+	if mayPlayAhead && scriptContinuesLine {
 		search.ahead = script.NewPlayer(r.Script, r.Time.Start().State())
 	}
 
@@ -50,19 +51,22 @@ type textSearch struct {
 	isFound     bool // the match is that many moves ahead
 }
 
-// advance looks at one step, or takes one towards the match.
+// advance does one unit of the search. It looks at the steps that have been played and, on passing the last
+// of them, at the rest of the script. After a match there, each call plays one step towards it.
 func (s *textSearch) advance() (status string, done bool) {
-	isAtEnd := s.searched == len(s.line) || (s.by > 0 && s.from+s.searched == len(s.line)-1)
+	hasSearchedAll := s.searched == len(s.line)
+	isAboutToWrap := s.by > 0 && s.from+s.searched == len(s.line)-1
+
 	switch {
-	case s.isFound: // in the unplayed part of the script, which the run now has to play
+	case s.isFound:
 		s.run.Jump(s.run.Player.At())
 		s.run.Follow()
 		s.moves--
 		return "", s.moves == 0
-	case isAtEnd && s.ahead != nil:
+	case (hasSearchedAll || isAboutToWrap) && s.ahead != nil:
 		s.lookAhead()
 		return "", false
-	case s.searched == len(s.line):
+	case hasSearchedAll:
 		return msgNoMatch, true
 	}
 
@@ -75,8 +79,8 @@ func (s *textSearch) advance() (status string, done bool) {
 	return "", true
 }
 
-// lookAhead plays one more entry on the search's own player. Once that has caught up with the run's player,
-// it looks for the text, and counts the moves that the run would need to get there.
+// lookAhead searches one more entry of the script. s.ahead replays the script from its start, so entries count
+// only once it has caught up with the run. From then on, it counts the moves that the run needs to reach a match.
 func (s *textSearch) lookAhead() {
 	next := s.ahead.Upcoming()
 	s.hasCaughtUp = s.hasCaughtUp || next == s.run.Player.Upcoming()
@@ -97,29 +101,35 @@ func (s *textSearch) lookAhead() {
 	case script.Choose:
 		s.isFound = event.Err == nil && s.run.Matches(event.Point)
 	case script.Narrate, script.Ask, script.Chapter, script.Evidence, script.Mark:
-		s.isFound = s.moves > 0 && containsQuery(s.run, next.Text)
+		isAtUnplayedStep := s.moves > 0
+		s.isFound = isAtUnplayedStep && containsQuery(s.run, next.Text)
 	}
 }
 
-// isStudentsTurn reports whether a lesson waits at an entry, so that what follows must not be given away.
+// isStudentsTurn reports whether a lesson waits for the student at an entry: at an unanswered question, at a
+// search that the student has yet to run, or at the start of the exercise. What follows must not be given away.
 func (s *textSearch) isStudentsTurn(event script.Event) bool {
-	lesson, e := &s.run.Script.Head.Lesson, event.Entry
-	isPassed := !s.hasCaughtUp && event.Point.Step != s.run.Player.At().Step
-	if lesson.ID == "" || isPassed {
+	lesson := &s.run.Script.Head.Lesson
+	isLesson := lesson.ID != ""
+	isBehindStudent := !s.hasCaughtUp && event.Point.Step != s.run.Player.At().Step
+	if !isLesson || isBehindStudent {
 		return false
 	}
 
-	switch e.Kind {
+	switch e := event.Entry; e.Kind {
 	case script.Ask:
 		return s.run.Answers[e] == 0
 	case script.Try:
 		return s.run.Trials[e] == ""
+	case script.Mark:
+		return e.Text == lesson.Begins
 	}
-	return e.Kind == script.Mark && e.Text == lesson.Begins
+	return false
 }
 
-// showsQuery reports whether a step of the run has the text that the user is looking for. Its caption may
-// merge it with earlier steps, or address the user who has caused it.
+// showsQuery reports whether the text that the user is looking for is in the description of a step, or in the
+// caption of a key moment at that step. If the user took the step, the caption may be reworded to say "you",
+// so that wording is searched too.
 func showsQuery(r *run.Session, p *timeline.Point) bool {
 	if m := r.Moments.At(p); m != nil && m.Step == p.Step {
 		isOwn := !r.IsScripted(p)

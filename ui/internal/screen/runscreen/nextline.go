@@ -15,19 +15,25 @@ import (
 	"synod/ui/show"
 )
 
-// arrangeNextLine places the line of what to do next: the keys that matter now, or else the next step.
+// arrangeNextLine fills the line above the key bar. It has the keys that matter now, or else the next step.
+// A viewer, who presses no keys, sees the recorded action there.
 func (p *plan) arrangeNextLine(in *situation) {
 	if in.viewed != nil || in.isExport {
 		p.place(actionPane, p.Choices, padded)
 		return
 	}
-	if advice := p.advise(in); advice.keys != nil {
-		p.banner, p.hidesNext = advice, !in.run.Browsing && p.mainView != detailsView
-	} else if !in.run.Running && !p.following {
+
+	switch advice := p.advise(in); {
+	case advice.keys != nil:
+		isNextStepShownElsewhere := in.run.Browsing || p.mainView == detailsView
+		p.hidesNext = !isNextStepShownElsewhere
+		p.banner = advice
+		p.place(bannerPane, p.Choices, bare)
+	case in.run.Running || p.following: // the banner of a challenge, or the invitation to one, stays
+		p.place(bannerPane, p.Choices, bare)
+	default:
 		p.place(nextStepPane, p.Choices, padded)
-		return
 	}
-	p.place(bannerPane, p.Choices, bare)
 }
 
 // offer returns the banner of a piece of advice.
@@ -57,13 +63,15 @@ func (p *plan) advise(in *situation) banner {
 	return adviseOnRun(in, v)
 }
 
-// adviseOnFaults returns the keys that go on with the user's experiment, if they matter now.
+// adviseOnFaults returns the keys that are useful after the user has injected a fault, such as undo and compare,
+// or an empty banner. A what-if is a script that goes on after such a fault. The most specific advice comes first.
 func adviseOnFaults(in *situation, v *pane.View) banner {
 	r, hint := in.run, in.keys.Hint
 	last := r.LastIntervention()
 	undo, compare := hint("take back", last.UndoHint()), hint("beside", "compare")
 
 	isFaultShown := last.Fault != nil && isDescribed(v, last.Fault)
+	hasDelayedMessages := r.Delayed() != ""
 	isLineFree := r.Running && in.banner.text == ""
 	scriptGoesOn := r.IsInWhatIf() && r.IsReplaying() && !r.AtScript()
 	isWhatIfOver := r.IsInWhatIf() && !r.IsReplaying() && r.HidesSelection()
@@ -71,7 +79,7 @@ func adviseOnFaults(in *situation, v *pane.View) banner {
 	switch {
 	case isFaultShown && last.IsDelay():
 		return offer("", hint("delay", "release it"), undo, compare)
-	case r.Delayed() != "" && r.Timed() && r.Idle():
+	case hasDelayedMessages && r.Timed() && r.Idle():
 		return offer("Only delayed messages are left.", hint("delay", "release"), hint("client", "request"), compare)
 	case scriptGoesOn && last.Fault == v.Point:
 		return offer("What if?", hint("forward", "the script goes on"), hint("take back", "undo"), compare)
@@ -162,7 +170,7 @@ func (f *frame) drawNextStep(c *canvas.Canvas, v *pane.View) {
 		keys = append(keys, f.keys.Hint("select", "another"))
 	}
 
-	// They follow the text directly, because the key bar overflows into the right end of this row.
+	// The keys go right after the last character, because the key bar may overflow into the end of this row.
 	end, _ := c.Size()
 	for end > 0 && c.In(canvas.Rect{X: end - 1, W: 1, H: 1}).Empty(0) {
 		end--

@@ -30,9 +30,10 @@ func (s *Screen) interventionHandler(choose func(intervene.Situation) intervene.
 	return func() tea.Cmd { return s.perform(choose(s.interventionSituation())) }
 }
 
+// perform carries out the user's intervention, or asks for what it still needs.
 func (s *Screen) perform(action intervene.Action) tea.Cmd {
 	if _, isRefused := action.(intervene.Refusal); !isRefused && s.plan.isSummary {
-		s.CloseMode() // a contrast sums the script up, and would hide what the user does next
+		s.CloseMode() // the comparison on a summary slide would hide the effect
 	}
 
 	switch a := action.(type) {
@@ -56,14 +57,19 @@ func (s *Screen) perform(action intervene.Action) tea.Cmd {
 
 // takeStep takes a fault, a repair or a delivery, and returns the status message.
 func takeStep(r *runview.Run, c engine.Choice) string {
+	// A fault names hosts, but Crash and Cut expect nodes.
 	nodeOn := func(host engine.NodeID) engine.NodeID { return r.View.World.System().NodesOn(engine.HostID(host))[0] }
+	isPlainCrash := c.Verb == engine.CrashHost && c.Kind == ""
+	healsAllLinks := c.Verb == engine.HealLink && c.From == ""
+
 	switch {
-	case c.Verb == engine.CrashHost && c.Kind == "", c.Verb == engine.RestartHost:
-		return r.Crash(nodeOn(c.From))
-	case c.Verb == engine.DeliverMsg, c.Verb == engine.HealLink && c.From == "":
+	case isPlainCrash, c.Verb == engine.RestartHost:
+		return r.Crash(nodeOn(c.From)) // restarts a host that is down
+	case c.Verb == engine.DeliverMsg, healsAllLinks:
 		return r.Choose(c)
 	case c.Verb == engine.CutLink, c.Verb == engine.HealLink:
-		return r.Cut(engine.Choice{Verb: engine.DeliverMsg, From: nodeOn(c.From), To: nodeOn(c.To)})
+		messageOnLink := engine.Choice{Verb: engine.DeliverMsg, From: nodeOn(c.From), To: nodeOn(c.To)}
+		return r.Cut(messageOnLink) // heals a link that is cut
 	}
 	return r.Inject(c)
 }

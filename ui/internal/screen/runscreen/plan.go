@@ -101,20 +101,49 @@ func decide(in *situation) *plan {
 	return p
 }
 
-// decideMode returns the part of a plan that needs no measuring: the form, and what the keys may do.
+// decideMode returns the part of a plan that needs no measuring: which kind of screen it is, and which keys apply.
 func decideMode(in *situation) *plan {
 	r := in.run
-	p := &plan{viewChoices: in.viewChoices, form: in.chooseForm(in.w, in.h), grid: in.prefersGrid(r), stage: r.Stable.Stage, banner: in.banner, viewed: in.viewed}
-	p.inFog, p.hasHistory = p.hidesObserver(), r.Histories() != nil
-	p.following = in.banner.ofChallenge && !r.Browsing && r.Asked == nil
-	p.nodeCursor = r.NodePinned || r.View.Focus == pane.OnCluster
-	p.hidesStatus = in.statusIsViolation && (p.form == frameForm || p.form == presenterForm)
-	if in.summary != nil && p.hasRoomForSummary(in) {
-		p.slide, p.isSummary = in.summary, true
+	p := &plan{
+		viewChoices: in.viewChoices,
+		form:        in.chooseForm(in.w, in.h),
+		grid:        in.prefersGrid(r),
+		hasHistory:  r.Histories() != nil,
+		stage:       r.Stable.Stage,
+		banner:      in.banner,
+		viewed:      in.viewed,
+		nodeCursor:  r.NodePinned || r.View.Focus == pane.OnCluster,
 	}
-	enterIsTaken := p.inFog || (r.View.Focus == pane.OnLog && (p.mainView == treeView || r.View.Scroll != 0))
-	p.layers = keyLayers{mode: p.mode, clicker: p.IsPresenting(), challenge: p.following && !enterIsTaken, readOnly: in.editing}
+	p.inFog = p.hidesObserver()
+
+	// A challenge guides the user, except while the user selects a step or queries the model checker.
+	p.following = in.banner.ofChallenge && !r.Browsing && r.Asked == nil
+
+	// A caption states a violation with its reason, so the status message need not repeat it.
+	hasCaption := p.form == frameForm || p.form == presenterForm
+	p.hidesStatus = in.statusIsViolation && hasCaption
+
+	if in.summary != nil && p.hasRoomForSummary(in) {
+		p.slide = in.summary
+		p.isSummary = true
+	}
+	p.layers = p.chooseKeyLayers(in)
 	return p
+}
+
+// chooseKeyLayers returns the sets of keys that override the usual ones. A challenge uses Enter, so its keys are
+// off where Enter has another meaning.
+func (p *plan) chooseKeyLayers(in *situation) keyLayers {
+	v := &in.run.View
+	selectsInTreeOrLog := v.Focus == pane.OnLog && (p.mainView == treeView || v.Scroll != 0)
+	isEnterTaken := p.inFog || selectsInTreeOrLog
+
+	return keyLayers{
+		mode:      p.mode,
+		clicker:   p.IsPresenting(),
+		challenge: p.following && !isEnterTaken,
+		readOnly:  in.editing,
+	}
 }
 
 // chooseForm returns the form for a window. One that is too small for the frame gets the presenter's form.
@@ -148,17 +177,31 @@ func (p *plan) choosePicture(in *situation) picture.Kind {
 // minBigLetterRows is the window height from which the presenter's form uses large letters.
 const minBigLetterRows = 22
 
-// describeStep sets how the panes put the step into words. The log and a mode use its own narration;
-// the other forms prefer the key moment that it belongs to.
+// describeStep fills p.view, which tells the panes how to word the current step, and which key moment to use
+// as its caption.
 func (p *plan) describeStep(in *situation) {
 	r, v := in.run, &p.view
 	*v = r.View
-	v.Terse = p.form == frameForm
-	v.Far = p.form == presenterForm
-	v.Brief = in.brief
+	p.setTextStyle(in)
+
+	v.Moment, v.Running = p.chooseMoment(in)
+	if hasJustDelayed := r.Delayed().AddedAt(v.Point) != nil; hasJustDelayed && !p.local {
+		v.Moment = r.Moments.AfterDelays(v.Point, r.Delayed()) // a delay takes no step, but it gets the caption
+	}
+	if p.form == frameForm && v.Moment != nil {
+		p.adaptMoment(in)
+	}
+}
+
+// setTextStyle sets the options of p.view that depend on the kind of screen.
+func (p *plan) setTextStyle(in *situation) {
+	r, v := in.run, &p.view
+	v.Terse = p.form == frameForm   // a short caption below the picture
+	v.Far = p.form == presenterForm // few words, for a projector
+	v.Brief = in.brief              // no reasons
 	v.Big = v.Far && in.h >= minBigLetterRows && !p.zoomed && !in.config.ASCII
 
-	// The view still has the choices of the previous frame.
+	// These fields still have their values from the previous frame.
 	v.Lines = false
 	v.Subject = script.Subject{}
 	v.Label = nil
@@ -171,34 +214,38 @@ func (p *plan) describeStep(in *situation) {
 	if !hasCaption && p.following {
 		v.Goal = p.banner.describe()
 	}
-
-	v.Moment, v.Running = p.chooseMoment(in)
-	if hasJustDelayed := r.Delayed().AddedAt(v.Point) != nil; hasJustDelayed && !p.local {
-		v.Moment = r.Moments.AfterDelays(v.Point, r.Delayed())
-	}
-	if v.Terse && v.Moment != nil {
-		p.adaptMoment(in)
-	}
 }
 
 // chooseMoment returns the key moment for the caption, or nil, and whether it replaces the step's own text.
+// It does so when the steps follow each other too fast to be read.
 func (p *plan) chooseMoment(in *situation) (m *moments.Moment, replacesStep bool) {
 	r, v := in.run, &p.view
+	hasCaption := p.form == frameForm || p.form == presenterForm
+	isTooFastToRead := in.momentCaption
+	presentsScript := p.form == presenterForm && !r.Timed()
+
 	switch {
-	case v.ForViewer:
-		return in.viewed.Caption, in.momentCaption
-	case p.local, !v.Terse && !v.Far:
+	case v.ForViewer: // the schedule of the replay has chosen the caption
+		return in.viewed.Caption, isTooFastToRead
+	case p.local || !hasCaption:
 		return nil, false
-	case in.momentCaption && r.Running:
-		m = r.Moments.Caption(v.Point)
-		if own := r.LastIntervention().Point; own != nil && m != nil && m.Step < own.Step {
-			m = r.Moments.At(own) // the user's step does not wait for an earlier caption to be read
-		}
-		return m, true
-	case v.Terse || r.Timed():
-		return r.Moments.At(v.Point), false
+	case isTooFastToRead && r.Running:
+		return runningCaption(r), true
+	case presentsScript: // the lecturer talks about each step by itself
+		return nil, false
 	}
-	return nil, false // a lecturer's script is about each step's own action
+	return r.Moments.At(v.Point), false
+}
+
+// runningCaption returns the key moment to show while the cluster runs, or nil. A caption stays for a while so
+// that it can be read, but a later intervention by the user replaces it at once.
+func runningCaption(r *runview.Run) *moments.Moment {
+	caption := r.Moments.Caption(r.View.Point)
+	intervention := r.LastIntervention().Point
+	if intervention != nil && caption != nil && caption.Step < intervention.Step {
+		return r.Moments.At(intervention)
+	}
+	return caption
 }
 
 // adaptMoment adapts the caption of a key moment: it addresses the user who has injected a fault, and states
@@ -228,6 +275,8 @@ func (in *situation) isOwnFault(m *moments.Moment) bool {
 	if last.Fault == nil || last.Fault.Step != m.Step {
 		return false
 	}
+
+	// A fault in the script is its author's. A delay takes no step, so the user's may be at a scripted point.
 	return !in.run.IsScripted(last.Fault) || in.run.Inputs.PendingAt(last.Fault).LeavesScript
 }
 

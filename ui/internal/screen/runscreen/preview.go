@@ -89,7 +89,8 @@ func (e *editor) togglePreview() tea.Cmd {
 	case p.player == nil: // it is still being prepared
 		p.isWanted = !p.isWanted
 	default:
-		canContinue := p.player.FindCursor() && p.player.Schedule.Step(p.player.Position().Step+1) != nil
+		isCursorInExport := p.player.FindCursor()
+		canContinue := isCursorInExport && p.player.Schedule.Step(p.player.Position().Step+1) != nil
 		if !canContinue {
 			p.player.Rewind()
 		}

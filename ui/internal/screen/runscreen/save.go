@@ -118,8 +118,8 @@ func (s *save) writeInPlace() prompt.Result {
 	return prompt.Result{Status: status}
 }
 
-// writeCopy writes a new file, which becomes the run's own. If the copy is for new steps, the edits also
-// go to the hand-written file.
+// writeCopy saves the run in a new file, to which later saves go too. A hand-written file cannot take new steps,
+// so they force a copy. In that case the other edits, such as notes, are also saved in the original.
 func (s *save) writeCopy(file string) prompt.Result {
 	snapshot, err := s.run.Snapshot()
 	if err != nil {
@@ -133,14 +133,7 @@ func (s *save) writeCopy(file string) prompt.Result {
 	status := fmt.Sprintf(msgSavedCopy, shellword.QuotePath(file))
 	editsOriginal := s.update != nil && s.update.NeedsCopy && !s.update.IsEmpty
 	if editsOriginal {
-		d := &s.run.Document
-		outcome := " has your edits too."
-		if d.HasChangedOnDisk() {
-			outcome = " has changed on disk, so only the copy has your edits."
-		} else if result := s.writeInPlace(); result.Problem != "" {
-			outcome = " lacks your edits: " + result.Problem + "."
-		}
-		status = "Saved " + file + ". " + show.Clean(d.Path) + outcome
+		status = "Saved " + file + ". " + s.saveEditsInOriginal()
 	}
 
 	if s.config.Browser {
@@ -152,6 +145,20 @@ func (s *save) writeCopy(file string) prompt.Result {
 	s.run.Document = document.Created(store.Typed(file), []byte(text), s.run.Time.Start().State(), s.run.Changes())
 	s.noteSaved()
 	return prompt.Result{Status: status}
+}
+
+// saveEditsInOriginal updates the file that the run was opened from, and returns a sentence about the result.
+func (s *save) saveEditsInOriginal() string {
+	path := show.Clean(s.run.Document.Path)
+	if s.run.Document.HasChangedOnDisk() {
+		return path + " has changed on disk, so only the copy has your edits."
+	}
+
+	result := s.writeInPlace()
+	if result.Problem != "" {
+		return path + " lacks your edits: " + result.Problem + "."
+	}
+	return path + " has your edits too."
 }
 
 // noteSaved notes that the run's document has all its edits, and lists it under Replay.

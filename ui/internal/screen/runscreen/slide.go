@@ -35,15 +35,20 @@ var summaryNetworkPane = &paneKind{draw: func(f *frame, c *canvas.Canvas, v *pan
 // minSummaryNetworkRows keeps the network out of a summary in a small window.
 const minSummaryNetworkRows = 15
 
-// openingSlide returns the opening of a lecture's demonstration, if that is at the cursor, or nil.
-// It replaces the last step of the setup, which is beside the point.
+// openingSlide returns the title slide of a lecture's demonstration while the run is paused at its first stop,
+// and otherwise nil. The steps up to there only set the scene, so the slide replaces their narration.
 func openingSlide(r *runview.Run) *slide {
-	d := r.Demonstration
-	at := r.Time.Cursor()
-	if d == nil || r.Left() != at || r.Running || at.Step != d.Stops[0] {
+	demo := r.Demonstration
+	if demo == nil || r.Running {
 		return nil
 	}
-	return &slide{title: d.Title, text: r.Annotation(script.Narrate)}
+
+	at := r.Time.Cursor()
+	isOnScript := r.Left() == at
+	if !isOnScript || at.Step != demo.Stops[0] {
+		return nil
+	}
+	return &slide{title: demo.Title, text: r.Annotation(script.Narrate)}
 }
 
 // currentSummary returns the summary of the entry that ends at the cursor. It returns nil in a

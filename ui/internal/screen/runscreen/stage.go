@@ -45,7 +45,8 @@ func (p *plan) arrangePresenter(in *situation) {
 	}
 }
 
-// arrangeStage divides so many rows of the presenter's form between the narration and the main view.
+// arrangeStage divides the rows of the presenter layout between the main view and the narration. At the start
+// of a demonstration, a title slide takes the narration's place.
 func (p *plan) arrangeStage(in *situation, rows int) {
 	r := in.run
 	p.chooseStageText(r)
@@ -54,7 +55,8 @@ func (p *plan) arrangeStage(in *situation, rows int) {
 	textPane := stagePane
 	p.slide = openingSlide(r)
 	if p.slide != nil {
-		narration = max(narration, p.slide.rows(in.w)-1)
+		withoutBlankRow := p.slide.rows(in.w) - 1
+		narration = max(narration, withoutBlankRow)
 		textPane = slidePane
 	}
 	p.SplitPresenter(rows, narration, p.zoomed)
@@ -73,11 +75,12 @@ func (p *plan) showsNetworkOrHistory() bool {
 	return p.mainView == pictureView && !showsStateGrid
 }
 
-// chooseStageText decides how much of the author's text the stage shows, and highlights its subject.
+// chooseStageText decides whether the presenter layout shows the author's notes, and whether the picture
+// highlights the nodes that the text is about.
 func (p *plan) chooseStageText(r *runview.Run) {
 	v := &p.view
 
-	// A window that is too small for the frame has no rows for notes either.
+	// This layout is also the fallback for tiny windows. Nobody is presenting then, and notes would not fit.
 	showsNotes := p.IsPresenting() && !p.hidesNotes && !p.zoomed
 	if !showsNotes && !v.ForViewer {
 		isNote := func(e *script.Entry) bool { return e.Kind == script.Narrate }
@@ -90,7 +93,9 @@ func (p *plan) chooseStageText(r *runview.Run) {
 	if showsNotes || (p.IsPresenting() && r.Asks()) {
 		v.Subject = r.Subject()
 	}
-	if r.AwaitsPrediction() && !r.AsksLater() { // the step's description might give the answer away
+
+	// The step's description might give a prediction away. ForViewer shows the author's text alone.
+	if r.AwaitsPrediction() && !r.AsksLater() {
 		v.ForViewer = true
 	}
 }

@@ -21,7 +21,8 @@ const (
 	msgEditsDiscarded   = "The unsaved edits are discarded."
 )
 
-// restart opens the script again from its beginning.
+// restart starts the run over: a challenge from its setup, a free-running cluster as a new cluster, and a script
+// from its beginning.
 func (s *Screen) restart() tea.Cmd {
 	s.restoreSuspended()
 	switch {
@@ -31,7 +32,7 @@ func (s *Screen) restart() tea.Cmd {
 	case s.run.SetUpFor != nil:
 		return s.challenges.setUpChallenge(s.run.SetUpFor)
 	case s.run.Unscripted:
-		late := s.run.LateProposal
+		late := s.run.LateProposal // a proposal of the user that came too late to win gets a head start
 		status := s.setup.replaceCluster(s.run.Source)
 		if status == "" && late != nil {
 			status = proposeFirst(s.run, *late)
@@ -63,18 +64,22 @@ func (s *Screen) reopenOriginal(at, status string) tea.Cmd {
 	return nil
 }
 
-// editedOriginal returns the document that starting over opens, or nil if that has never been edited.
+// editedOriginal returns the script with the user's edits, so that starting over keeps them. It returns nil if
+// there are none to keep, as in a lesson. A variant, which has other settings, returns the one it was made from.
 func (s *shared) editedOriginal() (*document.Draft, error) {
 	r := s.run
 	lesson := &r.Script.Head.Lesson
+	isLesson := lesson.ID != "" || lesson.Goal != ""
 	isEdited := r.Edits() > 0 || r.IsDraft
-	if r.IsVariant() || !isEdited || lesson.ID != "" || lesson.Goal != "" {
-		return r.Original, nil
+
+	if isEdited && !isLesson && !r.IsVariant() {
+		return r.Draft()
 	}
-	return r.Draft()
+	return r.Original, nil // nil unless r is a variant
 }
 
-// openDraft replaces the run with one of a draft.
+// openDraft replaces the run with a new one of an edited script, which starts at the named point. The new run
+// keeps the old one's labels and node names.
 func (s *Screen) openDraft(draft *document.Draft, at string) error {
 	edited, err := draft.Script()
 	if err != nil {
@@ -88,13 +93,14 @@ func (s *Screen) openDraft(draft *document.Draft, at string) error {
 		return err
 	}
 
+	// From here on, s.run is the new run.
 	s.run.Document = draft.Document
 	s.run.IsDraft = !draft.IsSaved
 	s.run.Replay = old.Replay
 	s.run.Demonstration = cmp.Or(s.run.Demonstration, old.Demonstration)
 
 	if !old.IsVariant() {
-		old.MarkSaved() // the new run has its edits
+		old.MarkSaved() // its edits live on in the new run, so closing it must not warn about them
 	}
 	s.host.FinishRun(old)
 	return nil

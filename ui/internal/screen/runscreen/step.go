@@ -136,10 +136,14 @@ func (s *shared) seekStep(step int) tea.Cmd {
 // cannot be skipped in that way.
 func (s *Screen) seekEnd() tea.Cmd {
 	r := s.run
+	isAtLastStep := r.Time.Next() == nil
+	scriptContinuesHere := r.AtScript()
+	followsLecture := s.config.Follower.HasStarted() // a student must not get ahead of the presenter
+
 	switch {
-	case r.Time.Next() == nil && r.IsInWhatIf() && !r.AtScript():
+	case isAtLastStep && r.IsInWhatIf() && !scriptContinuesHere:
 		return s.playWhatIfToEnd()
-	case r.Time.Next() != nil || !r.AtScript() || s.config.Follower.HasStarted():
+	case !isAtLastStep || !scriptContinuesHere || followsLecture:
 		return s.seekStep(math.MaxInt)
 	case r.Script.Head.Lesson.ID != "":
 		return s.Notify(msgLessonStepByStep)

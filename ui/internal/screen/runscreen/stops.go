@@ -16,8 +16,8 @@ import (
 // This file finds the steps of a written scenario at which a clicker stops: where the author speaks,
 // where something is decided, and after a question. The arrow keys still reach every step.
 
-// clicksByNotes reports whether a clicker skips the steps that the author passes over in silence. It does
-// not while the class is asked about each step, or in a script without any narration.
+// clicksByNotes reports whether a clicker jumps from one note of the script to the next, instead of taking single
+// steps. It does while a narrated script is presented, unless the view or a quiz needs every step.
 func (s *Screen) clicksByNotes() bool {
 	isStepByStep := s.mode != nil || s.local || s.presenter.covering || s.run.Quizzing
 	isNote := func(e script.Entry) bool { return e.Kind == script.Narrate }
@@ -58,6 +58,8 @@ func (s *Screen) isAtQuestion() bool {
 	return s.run.AsksLater() || slices.ContainsFunc(s.run.Says(), isQuestion)
 }
 
+// isAtStop reports whether a clicker pauses at the cursor: at either end of the run, off the script, where the
+// author has written something, or at a decisive step.
 func (s *Screen) isAtStop() bool {
 	r := s.run
 	step := r.Time.Cursor().Step
@@ -72,17 +74,21 @@ func (s *Screen) isAtStop() bool {
 	return authorSpeaks || s.isAtDecisiveStep()
 }
 
-// isAtDecisiveStep reports whether a key moment other than a request begins at the cursor. Lost messages do
-// not count: an author drops them to arrange a run, and has a note on those that matter.
+// isAtDecisiveStep reports whether the step at the cursor deserves a pause even without a note: it decides a
+// value, violates an invariant, or begins an important key moment.
 func (s *Screen) isAtDecisiveStep() bool {
 	at := s.run.Time.Cursor()
-	if show.Climax(at) {
+	if decidesOrViolates := show.Climax(at); decidesOrViolates {
 		return true
 	}
 
+	// Authors drop many messages only to arrange a run, and write a note on those that matter.
 	m := s.run.Moments.At(at)
-	if m == nil || m.First != at.Step || at.Choice.Verb == engine.DropMsg {
+	beginsMoment := m != nil && m.First == at.Step
+	if !beginsMoment || at.Choice.Verb == engine.DropMsg {
 		return false
 	}
-	return m.IsStop() || (m.Kind == explain.Response && !m.Routine)
+
+	isNotableResponse := m.Kind == explain.Response && !m.Routine
+	return m.IsStop() || isNotableResponse
 }

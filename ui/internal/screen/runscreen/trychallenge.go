@@ -2,9 +2,11 @@ package runscreen
 
 import tea "charm.land/bubbletea/v2"
 
-// TryChallenge starts a thing to try, by its index in the playbook of the cluster that has just been opened.
+// TryChallenge starts the challenge with that index in the playbook of a cluster that has just been opened.
 func (s *Screen) TryChallenge(index int) tea.Cmd {
 	cmd := s.challenges.startChallenge(&s.challenges.listChallenges()[index])
-	s.challenges.hasReplaced = false // the user never saw the first cluster
+
+	// The challenge may have replaced the cluster with its own. That is no news to a user who never saw the first.
+	s.challenges.hasReplaced = false
 	return cmd
 }

@@ -11,6 +11,7 @@ import (
 	"synod/engine/script"
 	"synod/ui/canvas"
 	"synod/ui/internal/playback/explain"
+	"synod/ui/internal/screen/runview"
 	"synod/ui/internal/widget"
 	"synod/ui/internal/widget/overlay"
 	"synod/ui/internal/widget/rulecard"
@@ -63,8 +64,23 @@ func (s *setup) openVariant(config engine.Config) (status string, err error) {
 	}
 
 	// Nothing can fail from here on, so the old run may end.
-	old.Forget()
-	s.host.FinishRun(s.run)
+	s.switchToVariant(r, variant)
+
+	// The variant remembers the original and where the user left its script, so that the user can return there.
+	r.Original = original
+	r.Origin = old.Origin
+	if r.Origin == "" && old.First().Choices() > 0 {
+		r.Origin = old.Left().ID()
+	}
+	return describeVariant(variant, r.Record.Path()), nil
+}
+
+// switchToVariant ends the current run, and shows r, the run of a variant, paused at the same step.
+func (s *setup) switchToVariant(r *runview.Run, variant *run.Variant) {
+	old := s.run
+	old.Forget() // cancels the model checker
+	s.host.FinishRun(old)
+
 	r.SetCover(old.Cover())
 	r.Record.Start(variant.Script.Head, r.Player.At(), s.config.Env.Recorder(old.Name))
 	s.run = r
@@ -74,12 +90,6 @@ func (s *setup) openVariant(config engine.Config) (status string, err error) {
 	}
 
 	r.Resume(variant, old.Session)
-	r.Original = original
-	r.Origin = old.Origin
-	if r.Origin == "" && old.First().Choices() > 0 {
-		r.Origin = old.Left().ID()
-	}
-	return describeVariant(variant, r.Record.Path()), nil
 }
 
 func describeVariant(v *run.Variant, recording string) string {

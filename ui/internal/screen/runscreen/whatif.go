@@ -27,27 +27,50 @@ func (s *Screen) showExperiment() bool {
 	}
 
 	hint := s.Keys().Hint
-	hints := []keymap.Hint{hint("take back", "undo"), hint("beside", "compare with another run"), hint("export", "export this")}
+	onward := hint("beside", "compare with another run")
 	if s.isInExperiment() {
-		hints[1] = s.baseKeys.Hint("page down", "back to the script")
+		onward = s.baseKeys.Hint("page down", "back to the script")
 	}
+	hints := []keymap.Hint{hint("take back", "undo"), onward, hint("export", "export this")}
+
 	s.showComparison(compare.NewOutcome(runs, r.Time.Cursor(), hints...), r.LastCompared)
 	return true
 }
 
-// isInExperiment reports whether a fault of the user has taken the run off a script that page down plays.
+// isInExperiment reports whether the user has left a script by injecting a fault. Page down then shows the
+// fault's effect and leads back to the script.
 func (s *Screen) isInExperiment() bool {
-	r, at := s.run, s.run.Time.Cursor()
-	isOffScript := !r.IsScripted(at) || r.Inputs.PendingAt(at).LeavesScript
-	isElsewhere := s.suspended != nil || s.config.Follower.HasStarted() || (s.mode != nil && s.outcome() == nil)
-	if !isOffScript || isElsewhere || r.Unscripted || r.Free {
+	r := s.run
+	at := r.Time.Cursor()
+	isFreePlay := r.Unscripted || r.Free
+	isOffScript := !r.IsScripted(at) || r.Inputs.PendingAt(at).LeavesScript // a delay leaves it without a step
+	if isFreePlay || !isOffScript {
 		return false
 	}
 
-	// After the end of a recording there is no what-if, but a lecture still has to go on.
-	fault, lesson := r.LastIntervention().Fault, &r.Script.Head.Lesson
-	isInLecture := s.playlist.Current() != nil && lesson.ID == "" && lesson.Goal == ""
-	return r.IsInWhatIf() || (isInLecture && fault != nil && fault.Step >= r.Left().Step)
+	// Page down has other uses on these screens.
+	showsFoundRun := s.suspended != nil
+	showsOtherComparison := s.mode != nil && s.outcome() == nil
+	if showsFoundRun || showsOtherComparison || s.config.Follower.HasStarted() {
+		return false
+	}
+
+	// A fault after the end of a recording starts no what-if, but a lecture still needs the way back.
+	return r.IsInWhatIf() || s.hasLeftLectureByFault()
+}
+
+// hasLeftLectureByFault reports whether the user has injected a fault since the last scripted step of a
+// lecture's scenario. Lessons and exercises do not count.
+func (s *Screen) hasLeftLectureByFault() bool {
+	lesson := &s.run.Script.Head.Lesson
+	isLesson := lesson.ID != "" || lesson.Goal != ""
+	if s.playlist.Current() == nil || isLesson {
+		return false
+	}
+
+	fault := s.run.LastIntervention().Fault
+	lastScripted := s.run.Left()
+	return fault != nil && fault.Step >= lastScripted.Step
 }
 
 // pageDown moves the selection by a page, unless the picture of a what-if has the focus.
@@ -67,38 +90,48 @@ func (s *Screen) advanceInExperiment() tea.Cmd {
 		if r.IsReplaying() {
 			return s.playWhatIfToStop()
 		}
-		if s.showExperiment() {
+		if hasFaults := s.showExperiment(); hasFaults {
 			return s.Notify("")
 		}
 	}
 
-	// The script may already have been played beyond the point at which the user left it.
-	left := r.Left()
+	// Home goes to the furthest point that the script has reached, which may be after the one where the user left it.
+	departure := r.Left()
 	r.Home()
 	r.Time.EndAtCursor()
-	r.Jump(left)
+	r.Jump(departure)
 	return tea.Batch(s.CloseMode(), s.Notify(msgBackFromWhatIf))
 }
 
-// playWhatIfToStop plays up to the next step that a class should see: a decision, a failure, a response, a
-// crash or a repair, or one with a message of its own.
+// playWhatIfToStop plays the script on after the user's fault, up to the next step that a class should see or
+// that has something to report.
 func (s *Screen) playWhatIfToStop() tea.Cmd {
 	r := s.run
 	for range pace.MaxSearchSteps {
 		result := r.Step()
-		at := r.Time.Cursor()
-		m := r.Moments.At(at)
-		isNew := m != nil && m.First == at.Step && !m.Routine
-		isStop := isNew && (m.Class() <= moments.Decision || m.Kind == explain.Failure || m.Kind == explain.Response)
-
 		if result.Kind == action.WhatIfOver {
 			return s.Notify("The what-if ends here. Page down compares it with the script.")
 		}
-		if isStop || result.Kind != action.Done || !r.IsReplaying() {
+
+		isOrdinaryStep := result.Kind == action.Done
+		if s.isAtMajorMoment() || !isOrdinaryStep || !r.IsReplaying() {
 			return s.Notify(result.Text)
 		}
 	}
 	return s.Notify("")
+}
+
+// isAtMajorMoment reports whether the step at the cursor begins a failure, a response, or a key moment that
+// is at least as important as a decision. Routine moments do not count.
+func (s *Screen) isAtMajorMoment() bool {
+	at := s.run.Time.Cursor()
+	m := s.run.Moments.At(at)
+	if m == nil || m.First != at.Step || m.Routine {
+		return false
+	}
+
+	isImportant := m.Class() <= moments.Decision // the most important class is the lowest
+	return isImportant || m.Kind == explain.Failure || m.Kind == explain.Response
 }
 
 // playWhatIfToEnd plays the rest of a what-if, in the background if that takes long.

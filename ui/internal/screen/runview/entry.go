@@ -36,7 +36,12 @@ func (r *Run) ShowsSummary() bool {
 		return true
 	}
 
-	// A delay takes no step, but the summary no longer describes the run after it.
 	isPausedAtSummary := r.SummaryAt == r.Time.Cursor() && !r.Running
-	return isPausedAtSummary && !r.Inputs.PendingAt(r.SummaryAt).LeavesScript
+	if !isPausedAtSummary {
+		return false
+	}
+
+	// Delaying a message does not move the cursor, but it makes the summary out of date.
+	hasDelayedHere := r.Inputs.PendingAt(r.SummaryAt).LeavesScript
+	return !hasDelayedHere
 }

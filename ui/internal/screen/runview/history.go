@@ -14,13 +14,14 @@ import (
 // Histories returns the names of the histories that the run's protocol has, such as "ballots".
 func (r *Run) Histories() []string { return history.Names(r.Time.Start().World.System()) }
 
-// HistoryView returns what the named history shows of v, which is View, a local view of it, or the view of
-// a second run. An empty name leaves the choice to the script, and else to the latest events.
+// HistoryView converts a view of the panes to the input of the history picture. v may also be one node's local
+// view, or that of the second run in a comparison. name selects one of the protocol's histories. If it is
+// empty, the script chooses, or else the picture does.
 func (r *Run) HistoryView(v *pane.View, name string) history.View {
 	view := history.View{
 		At:     v.Point,
 		Name:   name,
-		Covers: v.Held || v.Covered&pane.CoverObserver != 0,
+		Covers: hidesOutcome(v),
 		Asks:   v.Question() != nil || r.AwaitsPrediction(),
 		Named:  v.Subject.Nodes,
 		Speaks: v.Subject.Columns,

@@ -78,11 +78,11 @@ func (r *Run) isNeverTaken(m *engine.Message) bool {
 	return !r.taken[m.Choice(engine.DeliverMsg)] && !r.taken[m.Choice(engine.DropMsg)]
 }
 
-// NetworkView returns what the network shows of v, which is View, a local view of it, or the view
-// of a second run.
+// NetworkView converts a view of the panes to the input of the network picture. v may also be one node's local
+// view, or that of the second run in a comparison.
 func (r *Run) NetworkView(v *pane.View) *network.View {
 	view := &network.View{
-		View:      scene.View{Covers: v.Held || v.Covered&pane.CoverObserver != 0, Asks: v.Question() != nil},
+		View:      scene.View{Covers: hidesOutcome(v), Asks: v.Question() != nil},
 		At:        v.Point,
 		Remaining: r.Gliding,
 		Box:       r.env.BoxLinks,
@@ -90,31 +90,29 @@ func (r *Run) NetworkView(v *pane.View) *network.View {
 	}
 	r.markMessages(view, v)
 
-	if v.Apart != nil {
+	isCompared := v.Apart != nil
+	if isCompared {
 		view.Beside = v.Apart.Beside
 	}
-	isSecond := v.Apart != nil && v.Apart.Side == 1
-	if isSecond && v.Point.Choice != r.View.Point.Choice { // the animation is of the first run's step
-		view.Remaining = 0
+	isSecond := isCompared && v.Apart.Side == 1
+	if isSecond && v.Point.Choice != r.View.Point.Choice { // only the first run's step is animated
+		view.Remaining = noAnimation
 	}
 
-	// While the user has to guess what a step does, the picture stays just before it.
-	if v.Covered&pane.CoverSentence != 0 && v.Before != nil {
-		view.At = v.Point.Parent
-		view.Next = v.Point.Choice
-		view.Asked = show.Actor(v.World.System(), v.Point.Choice)
-		view.Remaining = 0
+	if hidesStep := v.Covered&pane.CoverSentence != 0 && v.Before != nil; hidesStep {
+		showBeforeStep(view, v)
 		return view
 	}
-	if v.Fog != nil {
+	if isLocalView := v.Fog != nil; isLocalView {
 		view.Eyes = &scene.Eyes{Node: v.Fog.Node, Sight: v.Fog.Sight}
 		return view
 	}
 
-	if r.AwaitsPrediction() && !r.Running { // the marks of earlier decisions may show the answer
+	// Before a prediction, only the bare state is drawn: the marks of earlier steps might give the answer away.
+	if r.AwaitsPrediction() && !r.Running {
 		view.At = nil
 		view.World = v.World
-		view.Remaining = 0
+		view.Remaining = noAnimation
 	}
 	if r.Timed() && !isSecond {
 		r.addSimulatedTime(view)
@@ -122,12 +120,32 @@ func (r *Run) NetworkView(v *pane.View) *network.View {
 	return view
 }
 
+// noAnimation is the value of network.View.Remaining for a picture at rest.
+const noAnimation = 0
+
+// hidesOutcome reports whether a picture must not show what the last step has brought about, because that might
+// answer an open question, or because the presenter has covered it.
+func hidesOutcome(v *pane.View) bool {
+	return v.Held || v.Covered&pane.CoverObserver != 0
+}
+
+// showBeforeStep sets the picture back to just before v's step, and marks the node that is about to act, so that
+// the user can guess what it will do.
+func showBeforeStep(view *network.View, v *pane.View) {
+	view.At = v.Point.Parent
+	view.Next = v.Point.Choice
+	view.Asked = show.Actor(v.World.System(), v.Point.Choice)
+	view.Remaining = noAnimation
+}
+
 // markMessages tells the view which messages are unimportant, delayed or selected.
 func (r *Run) markMessages(view *network.View, v *pane.View) {
-	// Shrinking the run of a user's program leaves many messages in flight for ever.
-	mayBeShrunk := v.World.System().Protocol().Outside && !v.Detour && !r.Timed()
+	// A shrunk counterexample for a user's program leaves many messages in flight that the script never delivers.
+	// They are unimportant as long as the run follows that script.
+	isUsersProgram := v.World.System().Protocol().Outside
+	mayBeShrunk := isUsersProgram && !v.Detour && !r.Timed()
 	if mayBeShrunk && v.Point != nil {
-		r.Network() // fills r.taken
+		r.Network() // also fills r.taken, the set of the script's steps
 		if r.taken[v.Point.Choice] {
 			view.Spare = r.isNeverTaken
 		}

@@ -324,11 +324,13 @@ func (r *Run) MoveChoice(by int) {
 	}
 }
 
-// HidesSelection reports whether a cluster has nothing to do by itself, and the user has selected no step.
+// HidesSelection reports whether no next step should be highlighted. Some step is always selected, but in a run
+// that advances by itself, highlighting one that it will not take would mislead, unless the user has picked it.
 func (r *Run) HidesSelection() bool {
-	// IsSelection means that the selected step would not happen by itself, and Browsing that the user has picked it.
 	runsByItself := r.Timed() || r.IsInWhatIf()
-	return runsByItself && r.View.IsSelection && !r.Browsing
+	willTakeSelected := !r.View.IsSelection
+	isPickedByUser := r.Browsing
+	return runsByItself && !willTakeSelected && !isPickedByUser
 }
 
 // IsInWhatIf reports whether the script goes on, or has gone on, after a fault of the user.

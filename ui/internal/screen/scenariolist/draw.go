@@ -53,20 +53,13 @@ func (s *Screen) drawHeader(c *canvas.Canvas) {
 // drawBody draws the topics, the selected topic's items and a preview. The preview is below the lists, or
 // beside them in a wide window.
 func (s *Screen) drawBody(c *canvas.Canvas) {
-	w, h := c.Size()
-	list := canvas.Rect{W: w, H: min(max(minListHeight, h*3/8), h*3/5)}
 	starts := s.topicStarts()
-	if len(starts) < 2 { // leave the rows that a short list does not need to the picture
-		list.H = min(list.H, 2+max(1, len(s.listRows())))
-	}
-	about := canvas.Rect{Y: list.H, W: w, H: h - list.H}
-	if w >= wideWindow {
-		list = canvas.Rect{W: listsWidth, H: h}
-		about = canvas.Rect{X: listsWidth, W: w - listsWidth, H: h}
-	}
+	hasTopics := len(starts) > 1
+	list, about := s.divideBody(c, hasTopics)
 
-	if len(starts) > 1 {
-		s.drawTopics(drawFrame(c, canvas.Rect{W: topicsWidth, H: list.H}, "Topics", ""), starts)
+	if hasTopics {
+		inside := drawFrame(c, canvas.Rect{W: topicsWidth, H: list.H}, "Topics", "")
+		s.drawTopics(inside, starts)
 		list.X += topicsWidth
 		list.W -= topicsWidth
 	}
@@ -83,21 +76,43 @@ func (s *Screen) drawBody(c *canvas.Canvas) {
 	}
 }
 
+// divideBody returns the areas of the lists and of the preview: side by side in a wide window, and else stacked.
+func (s *Screen) divideBody(c *canvas.Canvas, hasTopics bool) (lists, about canvas.Rect) {
+	w, h := c.Size()
+	if w >= wideWindow {
+		return canvas.Rect{W: listsWidth, H: h}, canvas.Rect{X: listsWidth, W: w - listsWidth, H: h}
+	}
+
+	usualRows := max(minListHeight, h*3/8)
+	mostRows := h * 3 / 5
+	rows := min(usualRows, mostRows)
+	if !hasTopics { // a single short list leaves its spare rows to the preview
+		const borderRows = 2
+		rows = min(rows, borderRows+max(1, len(s.listRows())))
+	}
+	return canvas.Rect{W: w, H: rows}, canvas.Rect{Y: rows, W: w, H: h - rows}
+}
+
 // drawFrame draws a box with a title and a remark, and returns its inside less a margin. A remark that
 // does not fit beside the title goes in the bottom edge.
 func drawFrame(c *canvas.Canvas, r canvas.Rect, title, remark string) *canvas.Canvas {
-	const edges = 9
+	const inset = 2 // the border and a margin, on each side
+	const edges = 9 // the cells of the top edge that corners, lines and spaces need
+
 	inside := c.Box(r, title, canvas.Round, canvas.Frame, canvas.Plain.Bold())
 	if remark != "" {
 		y := r.Y
 		if canvas.Width(title+remark)+edges > r.W {
 			y += r.H - 1
 		}
-		c.Text(r.X+r.W-canvas.Width(remark)-4, y, " "+remark+" ", canvas.Muted)
+		label := " " + remark + " "
+		c.Text(r.X+r.W-inset-canvas.Width(label), y, label, canvas.Muted)
 	}
-	return inside.In(canvas.Rect{X: 1, W: r.W - 4, H: r.H - 2})
+	return inside.In(canvas.Rect{X: 1, W: r.W - 2*inset, H: r.H - 2})
 }
 
+// drawTopics draws the list of topics, scrolled to the selected one. starts has the index of each topic's first
+// item. During a search, no topic is selected.
 func (s *Screen) drawTopics(c *canvas.Canvas, starts []int) {
 	w, h := c.Size()
 	selected := -1
@@ -109,9 +124,13 @@ func (s *Screen) drawTopics(c *canvas.Canvas, starts []int) {
 	first := pane.First(max(0, selected), h, len(starts))
 	for i := first; i < min(len(starts), first+h); i++ {
 		row := c.Aim(topicTarget(starts[i])).In(canvas.Rect{Y: i - first, W: w, H: 1})
-		row.TextMax(2, 0, w-2, s.all[starts[i]].topic, drawCursor(row, i == selected))
+		style := drawCursor(row, i == selected)
+		row.TextMax(cursorWidth, 0, w-cursorWidth, s.all[starts[i]].topic, style)
 	}
 }
+
+// cursorWidth is the number of cells at the start of a row that are kept for the cursor.
+const cursorWidth = 2
 
 // drawCursor clears a row, marks it if it is selected, and returns the style of its text.
 func drawCursor(row *canvas.Canvas, isSelected bool) canvas.Style {
@@ -148,14 +167,18 @@ func (s *Screen) drawPreview(window *canvas.Canvas, r canvas.Rect, it *item) {
 		write(details, canvas.Muted)
 		details = nil
 	}
-	if h > minListHeight {
+	if hasRoomForBlankRow := h > minListHeight; hasRoomForBlankRow {
 		y++
 	}
 
 	hasPicture := s.picture.of == it.preview && s.picture.at != nil
-	if hasPicture && s.picture.draw(c.In(canvas.Rect{Y: y, W: w, H: h - y})) {
-		window.Text(r.X+2, r.Y+r.H-1, fmt.Sprintf(" step %d ", s.picture.at.Step), canvas.Muted)
-		return
+	if hasPicture {
+		fits := s.picture.draw(c.In(canvas.Rect{Y: y, W: w, H: h - y}))
+		if fits {
+			bottomEdge := r.Y + r.H - 1
+			window.Text(r.X+2, bottomEdge, fmt.Sprintf(" step %d ", s.picture.at.Step), canvas.Muted)
+			return
+		}
 	}
 	write(details, canvas.Muted)
 }
@@ -184,16 +207,18 @@ type row struct {
 	isHeading bool
 }
 
-// listRows returns the rows of the selected topic. Results are in the order of their rank, without headings.
+// listRows returns the rows of the selected topic, with a heading before each group of items. Search results
+// are ordered by rank, so they have no headings.
 func (s *Screen) listRows() (rows []row) {
 	from, to := s.topicRange()
 	for i := from; i < to; i++ {
-		heading := s.items[i].topic
+		headingAbove := s.items[i].topic // the title of the box, which a first heading need not repeat
 		if i > from {
-			heading = s.items[i-1].group
+			headingAbove = s.items[i-1].group
 		}
-		if s.items[i].group != heading && s.filter == "" {
-			rows = append(rows, row{i, true})
+
+		if s.items[i].group != headingAbove && s.filter == "" {
+			rows = append(rows, row{item: i, isHeading: true})
 		}
 		rows = append(rows, row{item: i})
 	}
@@ -205,7 +230,9 @@ func (s *Screen) drawRows(c *canvas.Canvas) {
 	w, h := c.Size()
 	rows := s.listRows()
 	first := pane.First(slices.Index(rows, row{item: s.selected}), h, len(rows))
-	for y, r := range rows[first:max(first, min(first+h, len(rows)))] {
+	end := max(first, min(first+h, len(rows)))
+
+	for y, r := range rows[first:end] {
 		it := &s.items[r.item]
 		line := c.Aim(itemTarget(r.item)).In(canvas.Rect{Y: y, W: w, H: 1})
 		if r.isHeading {
@@ -213,9 +240,13 @@ func (s *Screen) drawRows(c *canvas.Canvas) {
 			continue
 		}
 
-		x := line.TextMax(2, 0, w-2, s.formatRow(it, w), drawCursor(line, r.item == s.selected))
-		if at := w - canvas.Width(it.group); s.filter != "" && at > x+1 {
-			line.Text(at, 0, it.group, canvas.Muted)
+		style := drawCursor(line, r.item == s.selected)
+		textEnd := line.TextMax(cursorWidth, 0, w-cursorWidth, s.formatRow(it, w), style)
+
+		// Search results have no headings, so each names its group at the right, if there is room.
+		groupX := w - canvas.Width(it.group)
+		if s.filter != "" && groupX > textEnd+1 {
+			line.Text(groupX, 0, it.group, canvas.Muted)
 		}
 	}
 }

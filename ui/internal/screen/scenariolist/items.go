@@ -44,6 +44,12 @@ type item struct {
 	open                      func(Host) tea.Cmd
 }
 
+// The paragraphs that describe an item start with its title and its summary.
+const (
+	titleParagraph = iota
+	summaryParagraph
+)
+
 // listItems returns the items of the list.
 func listItems(config Config) (items []item) {
 	if config.Recordings {
@@ -72,15 +78,18 @@ func lessonItems(protocols engine.Registry) (items []item) {
 		if done {
 			title += " ✓"
 		}
+
+		// The whole lesson is parsed only when it is selected.
 		describe := sync.OnceValue(func() []string {
 			whole, _ := presets.FindLesson(l.ID)
 			parts := describeScript(whole.Scenes[0].Script, protocols)
-			parts[1] = show.Clean(whole.Aim())
+			parts[summaryParagraph] = show.Clean(whole.Aim())
 			if done {
 				parts = append(parts, catalog.DescribeBestRun(best.Steps, whole.Exercise().Head.Lesson.Par))
 			}
 			return parts
 		})
+
 		items = append(items, item{
 			topic: lessonTopic, group: track.Title, name: l.ID, label: l.ID, title: title, command: "synod course " + l.ID, isIndexed: true,
 			describe: describe, open: func(h Host) tea.Cmd { return h.OpenLesson(l.ID) },
@@ -112,7 +121,7 @@ func presetItems(protocols engine.Registry) (items []item) {
 			describe: sync.OnceValue(func() []string {
 				parts := describeScript(load(), protocols)
 				if p.Topic == catalog.ArticleTopic {
-					parts[1] = p.Heading + ". " + parts[1]
+					parts[summaryParagraph] = p.Heading + ". " + parts[summaryParagraph]
 				}
 				return parts
 			}),

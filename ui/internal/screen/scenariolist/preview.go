@@ -40,7 +40,7 @@ func (s *Screen) previewSelected() tea.Cmd {
 	}
 
 	p := it.preview
-	keyStep := -1
+	keyStep := unknownStep
 	if r := p.recording; r != nil {
 		if r.summary == nil || r.summary.step == 0 { // not read yet, too long, or damaged
 			return nil
@@ -51,8 +51,11 @@ func (s *Screen) previewSelected() tea.Cmd {
 	return screen.Background(s, func() picture { return p.play(keyStep) })
 }
 
-// play returns the picture of the given step. If that is negative, it picks the step of the first question,
-// or else the last key moment up to the first violation.
+// unknownStep makes preview.play choose the step to show.
+const unknownStep = -1
+
+// play runs the item's script and returns the picture of keyStep. For unknownStep, it stops at the first
+// question, so as not to give the answer away. Without a question, it picks a key moment.
 func (p *preview) play(keyStep int) picture {
 	pic := picture{of: p}
 	s := p.load()
@@ -66,7 +69,7 @@ func (p *preview) play(keyStep int) picture {
 
 	player := script.NewPlayer(s, w)
 	for player.Upcoming() != nil && player.At().Step < maxSummarizedSteps {
-		pic.asks = keyStep < 0 && player.Upcoming().Kind == script.Ask
+		pic.asks = keyStep == unknownStep && player.Upcoming().Kind == script.Ask
 		if pic.asks {
 			break
 		}
@@ -79,7 +82,7 @@ func (p *preview) play(keyStep int) picture {
 	switch {
 	case pic.asks:
 		pic.at = player.At()
-	case keyStep >= 0:
+	case keyStep != unknownStep:
 		pic.at = line[min(keyStep, len(line)-1)]
 	default:
 		pic.at = findKeyPoint(line)
@@ -90,6 +93,7 @@ func (p *preview) play(keyStep int) picture {
 	return pic
 }
 
+// findKeyPoint returns the point that sums a run up: its first violation, its last key moment, or else its end.
 func findKeyPoint(line []*timeline.Point) *timeline.Point {
 	all := moments.Of(line)
 	if i := slices.IndexFunc(all, func(m *moments.Moment) bool { return m.Class() == moments.Violation }); i >= 0 {
@@ -101,32 +105,43 @@ func findKeyPoint(line []*timeline.Point) *timeline.Point {
 	return line[len(line)-1]
 }
 
-// draw draws the cluster and the history below it, or whichever fits. It reports whether anything did.
+// draw draws the cluster and the history below it. If only one of them fits, the history is preferred. It
+// reports whether it drew anything.
 func (p *picture) draw(c *canvas.Canvas) bool {
+	const gap = 1
 	w, h := c.Size()
 	state := p.at.State()
 	net := network.New(state)
-	least, most := net.Heights(w)
+	minRows, idealRows := net.Heights(w)
 
-	var past *scene.Plan
-	if p.history != nil && p.at.Step > 0 && h > 0 {
-		if plan := p.history.Place(cells.Ruler, w, h); plan.H <= h {
-			past = plan
-		}
+	historyPlan := p.fitHistory(w, h)
+	clusterRows := min(idealRows, h)
+	if historyPlan != nil {
+		clusterRows = min(idealRows, h-historyPlan.H-gap)
 	}
 
-	rows := min(most, h)
-	if past != nil {
-		rows = min(most, h-past.H-1)
-	}
 	y := 0
-	if rows >= least {
+	clusterFits := clusterRows >= minRows
+	if clusterFits {
 		view := &network.View{View: scene.View{World: state, Quiet: true, Covers: p.asks}}
-		terminal.Draw(c.In(canvas.Rect{W: w, H: rows}), net.Layout(view, w, rows))
-		y = rows + 1
+		terminal.Draw(c.In(canvas.Rect{W: w, H: clusterRows}), net.Layout(view, w, clusterRows))
+		y = clusterRows + gap
 	}
-	if past != nil {
-		new(cells.Brush).Draw(c.In(canvas.Rect{Y: y, W: w, H: h - y}), past)
+	if historyPlan != nil {
+		new(cells.Brush).Draw(c.In(canvas.Rect{Y: y, W: w, H: h - y}), historyPlan)
 	}
-	return y > 0 || past != nil
+	return clusterFits || historyPlan != nil
+}
+
+// fitHistory lays the history out in w by h cells. It returns nil if there is none yet, or if it does not fit.
+func (p *picture) fitHistory(w, h int) *scene.Plan {
+	if p.history == nil || p.at.Step == 0 || h <= 0 {
+		return nil
+	}
+
+	plan := p.history.Place(cells.Ruler, w, h)
+	if plan.H > h {
+		return nil
+	}
+	return plan
 }

@@ -9,6 +9,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
+	"synod/engine"
 	"synod/engine/script"
 	"synod/engine/timeline"
 	"synod/internal/prose"
@@ -78,19 +79,20 @@ func recordingItem(file store.Recording, replay bool) item {
 		describe: func() []string {
 			parts := []string{"The run of " + when, purpose, "It is saved in " + show.Clean(r.Path)}
 			if s := r.summary; s != nil {
-				parts[0] = s.title + ", " + when
-				parts = slices.Insert(parts, 1, s.headline)
+				parts[titleParagraph] = s.title + ", " + when
+				parts = slices.Insert(parts, summaryParagraph, s.headline)
 			}
 			return parts
 		},
 		open: func(h Host) tea.Cmd {
 			s, err := run.ReadRecording(r.Path)
-			if err == nil && replay {
-				err = h.ReplayScript(s, r.Name)
-			} else if err == nil {
-				err = h.ContinueRecording(s, r.Name)
+			switch {
+			case err != nil:
+				return showError(h, err)
+			case replay:
+				return showError(h, h.ReplayScript(s, r.Name))
 			}
-			return showError(h, err)
+			return showError(h, h.ContinueRecording(s, r.Name))
 		},
 	}
 }
@@ -165,13 +167,19 @@ func summarizeRecording(path string) *summary {
 		_, more = player.Next()
 	}
 
+	return summarizePlayed(s, player, w.System())
+}
+
+// summarizePlayed returns the summary of a recording that player has played, perhaps only in part. Its headline
+// reads like "41 steps · A2 crashed · fig chosen · 2 branches".
+func summarizePlayed(s *script.Script, player *script.Player, sys *engine.System) *summary {
 	tree := player.Timeline()
 	line := tree.Line()
-	all := moments.Of(line)
-	events, key := describeEvents(all, line)
-	counts, text := countContent(s)
-	for _, m := range all {
-		text += " " + m.Headline
+	keyMoments := moments.Of(line)
+	events, keyPoint := describeEvents(keyMoments, line)
+	counts, searchable := countContent(s)
+	for _, m := range keyMoments {
+		searchable += " " + m.Headline
 	}
 
 	steps := s.Choices()
@@ -182,19 +190,21 @@ func summarizeRecording(path string) *summary {
 	if n := len(tree.Branches()); n > 1 {
 		parts = append(parts, prose.Count(n, "branch", "branches"))
 	}
-	if altered := show.Alterations(w.System()); altered != "" {
+	if altered := show.Alterations(sys); altered != "" {
 		parts = append(parts, altered)
 	}
 
 	// The user's own title tells runs apart best.
 	title := s.Head.Title
-	isUsersTitle := title != "" && s.Head.From == "" && !strings.HasPrefix(title, w.System().Protocol().Title)
+	isUsersTitle := title != "" && s.Head.From == "" && !strings.HasPrefix(title, sys.Protocol().Title)
 	if isUsersTitle {
 		parts = slices.Insert(parts, 0, show.Clean(title))
 	}
 	return &summary{
-		title: show.Clean(cmp.Or(s.Head.Title, w.System().Protocol().Title)), headline: strings.Join(append(parts, counts...), " · "),
-		text: text, step: key.Step,
+		title:    show.Clean(cmp.Or(title, sys.Protocol().Title)),
+		headline: strings.Join(append(parts, counts...), " · "),
+		text:     searchable,
+		step:     keyPoint.Step,
 	}
 }
 

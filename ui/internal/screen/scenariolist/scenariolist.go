@@ -79,6 +79,7 @@ func New(host Host, config Config, selectName string) *Screen {
 	}
 	s.all = listItems(config)
 
+	// A user who comes back from an item finds the same search and topic again.
 	var place Place
 	if config.Place.name == selectName {
 		place = *config.Place
@@ -209,7 +210,8 @@ func (s *Screen) cycleTopic(by int) tea.Cmd {
 	}
 	if n := len(starts); n > 0 {
 		next, _ := slices.BinarySearch(starts, s.selected+1)
-		s.selected = starts[(next-1+by+n)%n]
+		current := next - 1
+		s.selected = starts[(current+by+n)%n]
 	}
 	return nil
 }

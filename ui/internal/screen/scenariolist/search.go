@@ -25,8 +25,8 @@ func (s *Screen) PromptSearch() tea.Cmd {
 	})
 }
 
-// setFilter shows the results of a query, or everything if it is empty. The catalog's entries are ranked.
-// Any other item must contain every word, and follows the close matches.
+// setFilter shows the results of a query, or everything if it is empty. The close matches in the catalog come
+// first. Then come the items that it does not index, such as recordings, and last its loose matches.
 func (s *Screen) setFilter(filter string) {
 	s.filter = strings.TrimSpace(filter)
 	s.items = s.all
@@ -35,19 +35,22 @@ func (s *Screen) setFilter(filter string) {
 		return
 	}
 
-	var closeMatches, own, others []item
-	candidates := s.all
+	var closeMatches, looseMatches []item
+	unindexed := s.all
 	if s.hasCatalog() {
-		closeMatches, others = s.searchCatalog()
-		candidates = append(slices.DeleteFunc(slices.Clone(s.all), func(it item) bool { return it.isIndexed }), freePlayItem())
+		closeMatches, looseMatches = s.searchCatalog()
+		unindexed = slices.DeleteFunc(slices.Clone(s.all), func(it item) bool { return it.isIndexed })
+		unindexed = append(unindexed, freePlayItem())
 	}
-	for _, it := range candidates {
+
+	var unindexedMatches []item
+	for _, it := range unindexed {
 		if textsearch.ContainsAll(it.searchableText(), textsearch.Fields(filter)) {
-			own = append(own, it)
+			unindexedMatches = append(unindexedMatches, it)
 		}
 	}
 
-	s.items = slices.Concat(closeMatches, own, others)
+	s.items = slices.Concat(closeMatches, unindexedMatches, looseMatches)
 	for i := range s.items {
 		s.items[i].topic = resultsTopic
 	}

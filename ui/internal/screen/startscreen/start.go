@@ -113,8 +113,11 @@ func (s *Screen) menuItems() []item {
 	if !HasSavedPlace() {
 		return items
 	}
+
+	// A user who has begun the course can continue it, and Learn then opens the list of lessons.
+	const learnIndex = 1
 	progress, _ := store.ReadProgress()
-	items[1] = item{"Learn", tracks.DescribeProgress(progress.Lessons), "The list of all lessons.", keymap.With(s.host.ShowList, progress.Last)}
+	items[learnIndex] = item{"Learn", tracks.DescribeProgress(progress.Lessons), "The list of all lessons.", keymap.With(s.host.ShowList, progress.Last)}
 	return slices.Insert(items, 0, continueItem(progress.Last, progress.Places[progress.Last], keymap.With(s.host.OpenLesson, progress.Last)))
 }
 

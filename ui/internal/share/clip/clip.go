@@ -31,7 +31,8 @@ func Kept(r *plain.Run) (*plain.Run, error) {
 	return plain.Play(recfile.Shown(r.Script, r.Events), presets.Protocols())
 }
 
-// Of returns what a replay of r shows: its kept branches, or else its trim.
+// Of returns what a replay of r shows: the run without its undone branches, cut to the steps that the user has
+// trimmed it to.
 func Of(r *plain.Run) (*Clip, error) {
 	kept, err := Kept(r)
 	if err != nil {
@@ -48,7 +49,7 @@ func (f *Format) ClipOf(r *plain.Run) (*Clip, error) {
 	return Of(r)
 }
 
-// trim returns the part of r between the begin and the end of its header.
+// trim returns the steps of r that the user has trimmed it to, which the script's header records, or else all of r.
 func trim(r *plain.Run) (*Clip, error) {
 	h := &r.Script.Head
 	if !recfile.IsTrimmed(h) || r.End.Step == 0 {
@@ -58,10 +59,13 @@ func trim(r *plain.Run) (*Clip, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	cut, err := plain.Play(recfile.CutForReplay(r.Script, r.Events, r.Line(), begin, end), presets.Protocols())
 	if err != nil {
 		return nil, err
 	}
+
+	// The first picture is the state after step begin, so the first step that the clip takes is the next one.
 	stretch := export.Stretch{First: begin, Last: export.Whole(cut).Last, From: begin + 1, To: end}
 	return &Clip{Run: cut, Stretch: stretch, cutBranches: countBranches(cut) < countBranches(r)}, nil
 }

@@ -102,14 +102,39 @@ func (k *KeyBar) render(h Hint) string {
 	return k.rendered[id]
 }
 
-// DrawFooter draws a table's keys that matter now on a row, with the menu's key last. Transient keys that
-// do not fit beside the permanent ones go to the free end of the row above. If above is nil, or the
-// permanent keys do not all fit anyway, they replace the last of those.
+// DrawFooter draws the key bar on a row: the permanent keys on the left, and on the right the transient keys,
+// which apply only at the moment, and the menu's key. If the row is too short, the right side covers the left.
+// Where moving the transient keys to the end of the row above avoids that, they go there. above may be nil.
 func (k *KeyBar) DrawFooter(row, above *canvas.Canvas, t Table) {
-	var permanent, transient, right []Hint
+	permanent, transient := t.splitFooterHints()
+	var right []Hint
 	if b := t.Find("help"); b != nil {
 		right = []Hint{newHint(b, nil, "menu")}
 	}
+
+	w, _ := row.Size()
+	spare := w - totalWidth(permanent) - totalWidth(right)
+	if lacksOneCell := spare == -1; lacksOneCell { // give up the right margin, and keep the key
+		w++
+		spare++
+	}
+
+	onlyPermanentFit := spare >= 0 && totalWidth(transient) > spare
+	if onlyPermanentFit && above != nil {
+		k.drawAfterText(above, transient)
+	} else {
+		right = append(transient, right...)
+	}
+
+	const gap = 2
+	rightX := w + 1 - totalWidth(right) // the width includes a gap after the last hint, where one cell is enough
+	k.Draw(row.In(canvas.Rect{W: rightX - gap, H: 1}), 1, permanent)
+	k.Draw(row, rightX, right)
+}
+
+// splitFooterHints returns the hints of the key bar. The transient ones are drawn at the right edge, so they are
+// in reverse order.
+func (t Table) splitFooterHints() (permanent, transient []Hint) {
 	for _, b := range t.footerBindings() {
 		if b.footerSlot <= LastTransientSlot {
 			transient = slices.Insert(transient, 0, t.hintFor(b))
@@ -117,21 +142,7 @@ func (k *KeyBar) DrawFooter(row, above *canvas.Canvas, t Table) {
 			permanent = append(permanent, t.hintFor(b))
 		}
 	}
-	w, _ := row.Size()
-	spare := w - totalWidth(permanent) - totalWidth(right)
-	if spare == -1 { // a key is worth more than the right margin
-		w++
-		spare++
-	}
-
-	if above == nil || spare < 0 || totalWidth(transient) <= spare {
-		right = append(transient, right...)
-	} else {
-		k.drawAfterText(above, transient)
-	}
-	x := w + 1 - totalWidth(right) // the last hint needs a gap of only one cell
-	k.Draw(row.In(canvas.Rect{W: x - 2, H: 1}), 1, permanent)
-	k.Draw(row, x, right)
+	return permanent, transient
 }
 
 // drawAfterText draws hints at the right end of a row. It leaves out the first ones rather than cover text.

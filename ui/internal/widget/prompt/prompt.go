@@ -151,9 +151,13 @@ func (e *Editor) submitLine(s *session) Result {
 	text := strings.TrimSpace(s.input.String())
 	e.addToHistory(s.Label, text)
 	result := s.Submit(text)
-	if s.batch.total > 0 && result.EndsBatch {
+
+	// Some results, such as a false expectation, are only news when typed, but must stop a paste of several lines.
+	isPasted := s.batch.total > 0
+	if isPasted && result.EndsBatch {
 		result.Problem = result.Status
 	}
+
 	s.problem = ""
 	if result.Problem != "" {
 		s.rejectLine(result.Problem)

@@ -54,7 +54,9 @@ type ruleSwitch struct {
 func New(host Host, s *run.Session, shown explain.Moment) overlay.Overlay {
 	at := s.Time.Cursor()
 	sys := at.World.System()
-	protocol, config, c := sys.Protocol(), sys.Config(), &card{host: host, session: s}
+	protocol := sys.Protocol()
+	c := &card{host: host, session: s}
+
 	phase := ""
 	if story := shown.Story(at); story.Step != nil {
 		c.describeStep(&story)
@@ -63,13 +65,31 @@ func New(host Host, s *run.Session, shown explain.Moment) overlay.Overlay {
 	} else {
 		c.addText(show.Clean(s.Script.Head.Title), canvas.Plain.Bold())
 	}
-	for i := range protocol.Rules {
-		if r := &protocol.Rules[i]; r.Switch {
-			c.switches = append(c.switches, ruleSwitch{r, config.On(r.ID), r.Phase != "" && strings.Contains(phase, r.Phase), s.Flip(r.ID, at)})
+
+	c.switches = listSwitches(s, phase)
+	return c
+}
+
+// listSwitches returns the rules that can be switched off, with those that matter most to the step at the cursor
+// first. phase is that step's phase of the protocol, or "".
+func listSwitches(s *run.Session, phase string) (switches []ruleSwitch) {
+	at := s.Time.Cursor()
+	config := at.World.System().Config()
+	rules := at.World.System().Protocol().Rules
+
+	for i := range rules {
+		if rule := &rules[i]; rule.Switch {
+			switches = append(switches, ruleSwitch{
+				rule:      rule,
+				on:        config.On(rule.ID),
+				samePhase: rule.Phase != "" && strings.Contains(phase, rule.Phase),
+				effect:    s.Flip(rule.ID, at),
+			})
 		}
 	}
-	slices.SortStableFunc(c.switches, func(a, b ruleSwitch) int { return a.sortRank(at.Step) - b.sortRank(at.Step) })
-	return c
+
+	slices.SortStableFunc(switches, func(a, b ruleSwitch) int { return a.sortRank(at.Step) - b.sortRank(at.Step) })
+	return switches
 }
 
 // sortRank orders switches: those that change the current step, those that are off, those of the
