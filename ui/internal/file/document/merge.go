@@ -42,7 +42,7 @@ func merge(f *file, included, changes recfile.Changes) (*Update, error) {
 	m.mergeMarks(changes.List)
 
 	// A trim on steps that the file cannot take is saved only in a copy of the file.
-	if changes.Trim != nil && m.reach(changes.Trim) == nil {
+	if changes.Trim != nil && m.toFilePoint(changes.Trim) == nil {
 		m.lacksEdits = true
 		changes.Head.Begin, changes.Head.End = included.Head.Begin, included.Head.End
 	}
@@ -52,7 +52,7 @@ func merge(f *file, included, changes recfile.Changes) (*Update, error) {
 	f.last().blocks = append(f.last().blocks, endMarker...)
 
 	// The file may number its branches differently from the session.
-	if own := m.reach(changes.End); own != nil && own.ID() != changes.End.ID() {
+	if own := m.toFilePoint(changes.End); own != nil && own.ID() != changes.End.ID() {
 		m.Renamed = own.Branch.Name
 	}
 	return &m.Update, nil
@@ -93,18 +93,24 @@ func (m *merger) cutEnding() (endMarker []*block) {
 	return endMarker
 }
 
-// chooseEnd returns the point at which the file ends, whose line is the one that a trim applies to.
+// chooseEnd returns the point at which the saved file ends, given the one at which it has ended so far. The choice
+// matters because the header's trim, a range of steps to replay, refers to the branch on which the file ends.
 func (m *merger) chooseEnd(end *timeline.Point, changes recfile.Changes) *timeline.Point {
-	// A hand-written file ends where its author says, unless a new trim runs to the end of the user's line.
+	// A recording ends where the session does. A hand-written file does so only if the user has just set a trim
+	// with a beginning but no end.
 	hasNewOpenTrim := changes.Trim != nil && changes.Head.End == 0 && changes.Head.Begin != m.head.Begin
 	if m.isRecording() || hasNewOpenTrim {
-		end = cmp.Or(m.reach(changes.End), end)
+		end = cmp.Or(m.toFilePoint(changes.End), end)
 	}
+
+	// It must not end on a step that was undone or removed.
 	if m.stored.IsHidden(end) {
 		end = m.stored.KeptEnd(end)
 	}
 
-	if trim := m.reach(changes.Trim); trim != nil && !trim.On(end.Line()) {
+	// It must pass through the point at which the trim was set.
+	trim := m.toFilePoint(changes.Trim)
+	if trim != nil && !trim.On(end.Line()) {
 		return trim.Branch.Tip()
 	}
 	return end
@@ -116,16 +122,16 @@ func (m *merger) moveTo(p *timeline.Point) {
 	}
 }
 
-// reach returns the file's point for one of the session. A recording gets the steps that it lacks; for a
+// toFilePoint returns the file's point for one of the session. A recording gets the steps that it lacks; for a
 // hand-written file the result is then nil.
-func (m *merger) reach(p *timeline.Point) *timeline.Point {
+func (m *merger) toFilePoint(p *timeline.Point) *timeline.Point {
 	if own, isKnown := m.points[p]; isKnown || p == nil {
 		return own
 	}
 	if p.Parent == nil {
 		return m.timeline.Start()
 	}
-	if parent := m.reach(p.Parent); parent != nil {
+	if parent := m.toFilePoint(p.Parent); parent != nil {
 		m.points[p] = recfile.ChildLike(parent, p)
 		if m.points[p] == nil && m.isRecording() {
 			m.points[p] = m.appendStep(parent, p)
@@ -134,7 +140,8 @@ func (m *merger) reach(p *timeline.Point) *timeline.Point {
 	return m.points[p]
 }
 
-// appendStep adds the step to a session's point at the end of the file. It returns nil if that fails.
+// appendStep repeats a step of the session at the file's point from, and adds its line to the end of the file. It
+// returns the file's new point, or nil if the step cannot be taken there.
 func (m *merger) appendStep(from, step *timeline.Point) *timeline.Point {
 	if m.recorder == nil {
 		m.recorder, _ = script.NewRecorder(&m.recorded, m.head, from) // a buffer does not fail
@@ -157,30 +164,30 @@ func (m *merger) appendStep(from, step *timeline.Point) *timeline.Point {
 	return to
 }
 
-// apply repeats a change other than a mark, and reports whether it could.
+// apply makes one change of the session in the file, and reports false if it fails. A change that a hand-written
+// file does not take is no failure: it sets NeedsCopy, so that the run is saved to a second file.
 func (m *merger) apply(c recfile.Change) bool {
-	at := m.reach(c.At)
-	e := c.Entry
 	isHandWritten := !m.isRecording()
 
-	// A hand-written file takes no new steps. They need a copy, unless the user has taken them back.
-	if at == nil {
-		if !m.branches.IsHidden(c.At) {
-			m.NeedsCopy = true
-			m.lacksEdits = m.lacksEdits || (e != nil && e.Kind != script.Comment)
-		}
+	at := m.toFilePoint(c.At)
+	if at == nil { // the change is at a new step, which only a recording would take
+		m.noteMissingStep(c)
 		return isHandWritten
 	}
-	if e == nil || e.Kind == script.Unlock || e.Kind == script.Mark {
+
+	// A move needs nothing but its point. Marks are merged separately, and "unlock" lines are not added.
+	e := c.Entry
+	if isMove := e == nil; isMove || e.Kind == script.Unlock || e.Kind == script.Mark {
 		return true
 	}
 
 	isFromScript := e.Line > 0
+	isUsersDelay := recfile.IsPending(*e) && !isFromScript
 	switch {
-	case isHandWritten && recfile.IsPending(*e) && !isFromScript:
+	case isHandWritten && isUsersDelay:
 		m.NeedsCopy = true
 	case isHandWritten && (e.Kind == script.Answered || recfile.IsStatus(*e) || recfile.IsAboutStep(*e)):
-		// Only a recording keeps track of the session.
+		// Only a recording keeps the user's answers, undos, and who took which step.
 	case isFromScript && m.hasEntry(at, e):
 		// Playing an entry of the file must not add it again.
 	case c.IsEdit:
@@ -189,6 +196,19 @@ func (m *merger) apply(c recfile.Change) bool {
 		m.insertEntry(at, e)
 	}
 	return true
+}
+
+// noteMissingStep records that a change is at a step which the file lacks, so that only a copy of the run can save
+// it. A step that the user has undone or removed is not worth that.
+func (m *merger) noteMissingStep(c recfile.Change) {
+	if m.branches.IsHidden(c.At) {
+		return
+	}
+
+	m.NeedsCopy = true
+	if isEdit := c.Entry != nil && c.Entry.Kind != script.Comment; isEdit {
+		m.lacksEdits = true
+	}
 }
 
 // applyEdit replaces paragraphs at a point. It reports false if the file lacks the text that the user has edited.
@@ -204,35 +224,39 @@ func (m *merger) applyEdit(at *timeline.Point, c recfile.Change) bool {
 	return true
 }
 
-// insertEntry adds an entry at a point: at the end of the file if its place among the moves matters, and
-// else where the file shows that point.
+// insertEntry adds an entry for a point to the file. A note of the user goes where the file shows that point. An
+// entry whose meaning depends on what came before it goes to the end of the file, after a jump to the point.
 func (m *merger) insertEntry(at *timeline.Point, e *script.Entry) {
-	isStatus := recfile.IsStatus(*e)
-	dependsOnOrder := isStatus || e.Line > 0 || recfile.IsOfInputs(*e)
+	isBranchStatus := recfile.IsStatus(*e) // undone, removed or kept
+	isFromScript := e.Line > 0
+	dependsOnOrder := isBranchStatus || isFromScript || recfile.IsOfInputs(*e)
 	if !dependsOnOrder {
 		shownVisit(m.at[at]).addEntry(e)
 		return
 	}
 
-	// A status that hides steps applies to the branch just left, so the file has to come from there too.
-	if isStatus {
-		if left := m.reach(m.left); left != nil && e.Text != recfile.Kept.Entry().Text {
-			m.moveTo(left)
+	// "Undone" and "removed" apply to the branch that the session has just come from, so the file visits it first.
+	if isBranchStatus {
+		cameFrom := m.toFilePoint(m.left)
+		hidesBranch := e.Text != recfile.Kept.Entry().Text
+		if cameFrom != nil && hidesBranch {
+			m.moveTo(cameFrom)
 		}
 	}
+
 	m.moveTo(at)
 	m.last().addEntry(e)
 }
 
-// keepRepeatedSteps marks the hidden steps that the session has taken again as kept. The file has their
-// lines already, so nothing else would say that.
+// keepRepeatedSteps adds a "kept" comment for steps that the user has undone and then taken again. The file has
+// their lines already and gets no new ones, so without the comment they would stay hidden when it is opened.
 func (m *merger) keepRepeatedSteps(changes []recfile.Change) {
 	first := slices.IndexFunc(changes, func(c recfile.Change) bool { return c.Entry != nil && recfile.IsStatus(*c.Entry) })
 	if first < 0 || !m.isRecording() {
 		return
 	}
 
-	// This is what a reader of the file would take for hidden.
+	// Find out which steps the file hides as it is now.
 	stored := &m.stored
 	for _, v := range m.visits {
 		stored.Add(&v.move.Entry, v.point)
@@ -244,10 +268,11 @@ func (m *merger) keepRepeatedSteps(changes []recfile.Change) {
 	// Keeping a step keeps those before it, so starting with the latest needs the fewest marks.
 	kept := recfile.Kept.Entry()
 	for _, c := range slices.Backward(changes[first:]) {
-		if own := m.reach(c.At); stored.IsHidden(own) && !m.branches.IsHidden(c.At) {
-			m.moveTo(own)
+		inFile := m.toFilePoint(c.At)
+		if isWronglyHidden := stored.IsHidden(inFile) && !m.branches.IsHidden(c.At); isWronglyHidden {
+			m.moveTo(inFile)
 			m.last().addEntry(&kept)
-			stored.Add(&kept, own)
+			stored.Add(&kept, inFile)
 		}
 	}
 }
@@ -262,7 +287,7 @@ func (m *merger) mergeMarks(changes []recfile.Change) {
 		isTyped[c.Entry.Text] = isTyped[c.Entry.Text] || c.Entry.Line == 0
 	}
 	for _, c := range marks {
-		if at := m.reach(c.At); at != nil && at.Name != c.At.Name && (isTyped[c.Entry.Text] || !m.hasEntry(at, c.Entry)) {
+		if at := m.toFilePoint(c.At); at != nil && at.Name != c.At.Name && (isTyped[c.Entry.Text] || !m.hasEntry(at, c.Entry)) {
 			m.renamePoint(at, c.At.Name, seen[c.At])
 		}
 	}
