@@ -81,7 +81,7 @@ func (r replica) onDigestReply(from engine.NodeID, m digestReply, fx *engine.Eff
 func (r replica) onReadResponse(id string, x response, fx *engine.Effects) replica {
 	i := r.findOpAsking(id, x)
 	if i < 0 || (r.ops[i].needsFull && x.digest != "") {
-		fx.Why("late-answer", string(x.from), id)
+		explainLateResponse(x.from, id, "reply", fx)
 		return r
 	}
 	op := r.ops[i]

@@ -41,7 +41,7 @@ func (r replica) repairStale(op *operation, fx *engine.Effects) {
 	r.whyTies(op.responses, fx)
 	stale := op.staleSeats(op.object)
 	if len(stale) == 0 {
-		fx.Why("nothing-to-repair", op.responses.sentenceList(), op.key, r.seatList(op.responses.seats()))
+		fx.Why("nothing-to-repair", op.responses.sentenceList(), op.key, r.seatList(op.responses.seats()), string(op.client()))
 		r.reapIfUnanimous(op, fx)
 		return
 	}
@@ -58,7 +58,7 @@ func (r replica) sendRepairs(op *operation, stale []ring.Seat, rule string, fx *
 func (r replica) onRepairAck(from engine.NodeID, m repairAck, fx *engine.Effects) replica {
 	i := r.findOp(m.id)
 	if i < 0 || r.ops[i].phase != repairing {
-		fx.Why("late-answer", string(from), m.id)
+		explainLateResponse(from, m.id, "ack", fx)
 		return r
 	}
 	return r.countRepaired(i, response{from: from, seat: m.seat, object: r.ops[i].object, durable: true}, fx)

@@ -44,8 +44,11 @@ func (r replica) cardIn(w *engine.World) engine.Card {
 		c.Rows = []engine.Row{{Label: "empty", Rank: 1}}
 	}
 	for i := range r.ops {
-		c.Badge = "coordinator" // also after its answer, while it collects late replies
-		if op := &r.ops[i]; op.phase != answered {
+		op := &r.ops[i]
+		if op.phase != answered || !op.write { // an answered read still collects replies, for read repair
+			c.Badge = "coordinator"
+		}
+		if op.phase != answered {
 			c.Tint = engine.Tint{By: op.client()}
 			c.Rows = append(c.Rows, r.quorumRow(op))
 		}

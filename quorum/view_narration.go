@@ -23,6 +23,12 @@ func whyDuplicate(id string, fx *engine.Effects) {
 	fx.Why("once", id, string(parseRequest(id).client))
 }
 
+func explainLateResponse(from engine.NodeID, id, kind string, fx *engine.Effects) {
+	if fx.Explaining() {
+		fx.Why("late-answer", string(from), id, string(parseRequest(id).client), kind)
+	}
+}
+
 // storeNarration says how to narrate a version that is merged into the store.
 type storeNarration struct {
 	isSilent    bool          // another rule tells it
@@ -125,7 +131,7 @@ func (r replica) whyAsked(op *operation, fx *engine.Effects) {
 	}
 	x := r.firstUnmet(op)
 	fx.Why(rule, op.key, r.seatList(op.seats[:op.asked]), strconv.Itoa(x.count), x.name, r.seatList(op.seats[:1]), r.seatList(op.seats[1:op.asked]),
-		r.listRequirements(op))
+		r.listRequirements(op), string(op.client()))
 }
 
 // whyWaits explains a response that does not complete a quorum.

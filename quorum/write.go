@@ -105,7 +105,7 @@ func (r replica) onPutAck(from engine.NodeID, m putAck, fx *engine.Effects) repl
 	ack := response{from: from, seat: m.seat, durable: !m.inMemory}
 	i := r.findOpAsking(m.id, ack)
 	if i < 0 {
-		fx.Why("late-answer", string(from), m.id)
+		explainLateResponse(from, m.id, "ack", fx)
 		return r
 	}
 	return r.countAck(i, ack, fx)

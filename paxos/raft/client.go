@@ -144,7 +144,7 @@ func (c client) sendRequest(id, op, args string, fx *engine.Effects) client {
 	case op == opRead:
 		fx.Why("client-read", string(c.pending.via))
 	default:
-		fx.Why("client-ask", string(c.pending.via), describeCall(op, args), explainRequest(op))
+		fx.Why("client-ask", string(c.pending.via), describeCall(op, args), explainRequest(op, args))
 	}
 	fx.Send(c.pending.via, clientRequest{id, op, args})
 	return c

@@ -39,7 +39,7 @@ func (s server) Card() engine.Card {
 		c.Tint = engine.Tint{Round: s.term, By: s.id}
 		c.Rows = append(c.Rows, engine.Row{Label: "votes", Value: card.Tally(s.servers, s.votes, s.config), Tint: c.Tint, Inline: true})
 	case s.votedFor != "" && s.log.termAt(len(s.log)) != s.term: // with an entry of this term, the election is over
-		vote := engine.Row{Label: "voted for", Field: "voted", Text: string(s.votedFor), Inline: true, Rank: 1}
+		vote := engine.Row{Label: "voted for", Text: string(s.votedFor), Inline: true, Rank: 1}
 		if !s.heardLeader { // a candidate has its own colour only during the election
 			vote.Tint = engine.Tint{Round: s.term, By: s.votedFor}
 		}

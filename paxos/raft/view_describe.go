@@ -159,7 +159,11 @@ func describeRequest(id string, fx *engine.Effects) string {
 }
 
 // explainRequest returns a sentence, without its full stop, about what a request needs or does.
-func explainRequest(op string) string {
+func explainRequest(op, args string) string {
+	if isGuarded := op == opPut && len(strings.Fields(args)) > 2; isGuarded {
+		return "The put is conditional: it takes effect only if the client's key for the lock still exists"
+	}
+
 	switch op {
 	case opGet:
 		return "A read adds nothing to the log. Here only the leader answers it"
@@ -170,7 +174,7 @@ func explainRequest(op string) string {
 	case opLock:
 		return "The request creates a key with the client's lease. The oldest key holds the lock"
 	case opUnlock, entryDelete:
-		return "Deleting its key releases the lock"
+		return "It deletes its own key for the lock, which releases the lock to the next client in line"
 	case opPublish:
 		return "The publisher gets its confirm once the message is committed, which takes a majority of the queue's members"
 	case opConsume:
@@ -182,7 +186,7 @@ func explainRequest(op string) string {
 	case opTransfer:
 		return "Only the leader can hand over its leadership"
 	case opAdd, opRemove, opAddLearner, opPromote:
-		return "A change of membership goes through the leader's log"
+		return "A change of membership goes through the leader's log, like a write, because it can change what a majority is"
 	}
 	return "A write goes through the leader's log, and is answered once it is committed"
 }

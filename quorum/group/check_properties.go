@@ -34,7 +34,7 @@ func factKinds() []engine.FactKind {
 		{ID: factCommitted, Done: "committed", Says: "{node} knows that {value} is committed, at {key}"},
 		{ID: factAcked, Done: "acknowledged", Glyph: "★", Milestone: true, Decision: "committed", Says: "acknowledged: {value} at offset {key}"},
 		{ID: factTruncated, Glyph: "✂", Milestone: true, Says: "{node} truncates its log at offset {key}, dropping {value}",
-			Headline: "{node} truncates its log at offset {key}.", Reason: "It drops {value}.", Mark: "truncate"},
+			Headline: "{node} truncates its log at offset {key}.", Reason: "It drops {value}, to be sure that it holds nothing that its leader lacks.", Mark: "truncate"},
 		{ID: factFenced, Glyph: "⊘", Milestone: true, Says: "{node} refuses {value}, which is still in epoch {key}"},
 		{ID: factServed, Done: "read", Says: "{node}, in epoch {value}, answers a read of epoch {key}"},
 		{ID: factRefused, Says: "{node} refuses the request {key}: {value}"},

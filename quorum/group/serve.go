@@ -104,11 +104,11 @@ func (m member) onClientRead(from engine.NodeID, b clientRead, now int64, fx *en
 	}
 	fx.Fact(factServed, strconv.Itoa(b.epoch), strconv.Itoa(m.epoch))
 	if m.inPlace {
-		fx.Why("read-as-is", m.logText(len(m.log)))
+		fx.Why("read-as-is", m.logText(len(m.log)), string(from))
 		fx.Send(from, readOK{b.id, m.log, m.logText(len(m.log))})
 		return m
 	}
-	fx.Why("read", m.logText(m.committed), strconv.Itoa(m.committed), strconv.Itoa(len(m.log)))
+	fx.Why("read", m.logText(m.committed), strconv.Itoa(m.committed), strconv.Itoa(len(m.log)), string(from))
 	fx.Send(from, readOK{b.id, m.log[:m.committed], m.logText(m.committed)})
 	return m
 }
