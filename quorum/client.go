@@ -214,7 +214,7 @@ func (c client) giveUp(why string, fx *engine.Effects) client {
 
 // fail ends the pending call with a failed or unknown outcome.
 func (c client) fail(rule string, outcome engine.Outcome, why string, fx *engine.Effects) client {
-	fx.Why(rule, c.pending.key, why, c.pending.name)
+	fx.Why(rule, c.pending.key, why, c.pending.name, string(c.pending.via))
 	fx.Return(c.pending.id, outcome, "", why)
 	c.lastResult = c.pending.name + " " + c.pending.key + ": " + outcome.String()
 	return c.clearPending(fx)

@@ -39,6 +39,10 @@ func (r replica) cardIn(w *engine.World) engine.Card {
 		c.State = r.cardState(store)
 	}
 
+	if c.State == "" && r.numCentres() > 1 {
+		c.State = "centre " + strconv.Itoa(r.shape.Centre(r.id)+1)
+	}
+
 	c.Rows = r.storeRows(w, len(store) == 1)
 	if len(store) == 0 {
 		c.Rows = []engine.Row{{Label: "empty", Rank: 1}}

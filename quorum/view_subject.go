@@ -1,6 +1,7 @@
 package quorum
 
 import (
+	"cmp"
 	"slices"
 
 	"synod/engine"
@@ -42,10 +43,12 @@ func (r replica) Subject(w *engine.World) subject.Subject {
 // keyInUse returns the key of the latest request. Before the first, it returns a stored key, or else that
 // of the first request in the fault model, or else "".
 func (s *settings) keyInUse(w *engine.World) string {
-	if key := latestKey(w.History()); key != "" {
-		return key
+	for op := range w.History().Recent() {
+		if takesKey(op.Name) {
+			return op.Args[0]
+		}
 	}
-	if key := divergentStartKey(w.System()); key != "" {
+	if key := cmp.Or(divergentStartKey(w.System()), latestKey(w.History())); key != "" {
 		return key
 	}
 

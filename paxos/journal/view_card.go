@@ -32,7 +32,7 @@ func (n namenode) Card() engine.Card {
 		}
 	}
 	if n.isWaiting() && n.phase != phaseFencing {
-		c.Rows = append(c.Rows, card.Inline(card.Count("replies", "answers", n.succeeded, n.quorum, ballot.Ballot(c.Tint))))
+		c.Rows = append(c.Rows, card.Inline(card.Count(n.replyWord(), "answers", n.succeeded, n.quorum, ballot.Ballot(c.Tint))))
 	} else if n.segment > 0 && n.last >= n.segment {
 		c.Rows = append(c.Rows, card.Inline(card.Text("last txid", "", itoa(n.last))))
 	}
@@ -57,6 +57,21 @@ func formatResponse(op *engine.Op) string {
 		return "tx" + op.Value
 	}
 	return engine.Request{}.Response(op)
+}
+
+// replyWord names the replies to the current call, so that a fresh count is not taken for the last one.
+func (n namenode) replyWord() string {
+	switch n.phase {
+	case phaseGetState:
+		return "epochs"
+	case phaseNewEpoch:
+		return "grants"
+	case phasePrepare:
+		return "copies"
+	case phaseAccept:
+		return "accepts"
+	}
+	return "acks"
 }
 
 func (n namenode) stateWord() string {

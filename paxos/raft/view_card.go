@@ -76,7 +76,7 @@ func (s server) copiesRow() []engine.Row {
 		index--
 	}
 	copies := card.Tally(s.servers, s.replicasOf(index), s.config)
-	return []engine.Row{{Label: commandLabel(s.log[index-1].value) + " on", Value: copies, Tint: engine.Tint{Round: s.term}, Inline: true}}
+	return []engine.Row{{Label: commandLabel(s.log[index-1].value) + " acks", Value: copies, Tint: engine.Tint{Round: s.term}, Inline: true}}
 }
 
 // maxCountedBack bounds the search for that entry, which runs for every frame.

@@ -91,7 +91,7 @@ func (m member) Step(in engine.Input, fx *engine.Effects) engine.Node {
 	case engine.Crash:
 		return m.crash(in.Loss, fx)
 	case engine.Restart:
-		fx.Why("member-back", strconv.Itoa(m.epoch), m.log.String())
+		m.explainRestart(fx)
 		fx.Arm(heartbeatTimer)
 		m.incarnation++
 		fx.Send(m.authority, heartbeat{m.epoch, m.incarnation})

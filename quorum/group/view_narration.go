@@ -90,3 +90,11 @@ func (a authority) explainElection(rule string, leader engine.NodeID, before con
 	}
 	fx.Why(rule, string(leader), strconv.Itoa(a.conf.epoch), a.formatSet(before.inSync), a.formatSet(a.lost), a.formatSet(a.conf.inSync), remark)
 }
+
+func (m member) explainRestart(fx *engine.Effects) {
+	clause := ""
+	if hasNoCopy := m.epoch == 0 && len(m.log) == 0; hasNoCopy {
+		clause = " with an empty disk"
+	}
+	fx.Why("member-back", strconv.Itoa(m.epoch), m.log.String(), clause)
+}

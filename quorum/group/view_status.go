@@ -14,15 +14,19 @@ func (s *settings) summarize(w *engine.World) (items []engine.Status) {
 	if long, short := s.findObstacle(w); long != "" {
 		items = append(items, engine.Status{Text: long, Short: short, Blocks: true})
 	}
-	a := w.Node(s.authority).(authority)
-	if len(s.members) > 1 && a.conf.inSync.Size() == 1 && s.minInSync == 1 {
-		only := s.formatSet(a.conf.inSync)
-		items = append(items, engine.Status{Text: "only " + only + " is in sync: one copy of each record", Short: "only " + only + " is in sync", Risk: true})
-	}
-	if value := findLostRecord(w, a.conf.leader); value != "" {
-		lacks := string(a.conf.leader) + " lacks "
+
+	// A loss replaces the warning that one may happen, and the count that would read as good news.
+	decided := w.Node(s.authority).(authority).conf
+	if value := findLostRecord(w, decided.leader); value != "" {
+		lacks := string(decided.leader) + " lacks "
 		items = append(items, engine.Status{Text: lacks + "acknowledged " + value, Short: lacks + value, Warn: true})
-	} else if n := w.Facts().Count(factAcked); n > 0 {
+		return append(items, s.inSyncItem(w)...)
+	}
+
+	if len(s.members) > 1 && decided.inSync.Size() == 1 && s.minInSync == 1 {
+		items = append(items, engine.Status{Text: "only " + s.formatSet(decided.inSync) + " is in sync", Risk: true})
+	}
+	if n := w.Facts().Count(factAcked); n > 0 {
 		items = append(items, engine.Status{Text: strconv.Itoa(n) + " acknowledged", Short: strconv.Itoa(n) + " acked", Good: true})
 	}
 	return append(items, s.inSyncItem(w)...)

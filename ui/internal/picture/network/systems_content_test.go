@@ -19,7 +19,7 @@ func TestCaptionsNameThePurposeAndWhoIsAwaited(t *testing.T) {
 		{"hdfs-same-stamp", 2, "c1 has to wait until tea has reached DN2 and DN3 too."},
 		{"old-namenode-reads", 17, "NN2 is recovering the previous writer's log."},
 		{"lock-in-line", 21, "c3's new znode"},
-		{"etcd-lock", 12, "in line for the lock"},
+		{"etcd-lock", 12, "the oldest key holds the lock"},
 		{"hint-is-no-replica", 6, "C coordinates c2's read"},
 	} {
 		account := show.Tell(playScenario(t, c.scenario).viewAt(c.step).At)
@@ -40,13 +40,14 @@ func TestPicturesShowTheCauseOfAnAnomaly(t *testing.T) {
 		"etcd-wait-is-over":  "c2 wrongly believes",
 		"lock-paused-holder": "c1 wrongly believes",
 		"gfs-paused-primary": "lease expired",
-		"hash-trees":         "◆ tea",
+		"two-centres":        "centre 2",
 	} {
 		r := playScenario(t, scenario)
 		wantText(t, statusText(r.net, r.view())+paintAllSteps(r), want)
 	}
 
 	wantNoText(t, paintAllSteps(playScenario(t, "lock-in-line")), "wrongly")
+	wantNoText(t, paintAllSteps(playScenario(t, "hash-trees")), "◆ milk") // the replicas differ on tea
 }
 
 func TestHeartbeatOfARealSystemIsLabelledAsOne(t *testing.T) {
