@@ -139,17 +139,24 @@ func (t *ballotTable) rank(a *attempt) chart.Rank {
 	return chart.Old
 }
 
-// legend explains what the cells of an attempt abbreviate or leave out.
+// legend explains what the cells of an attempt abbreviate or leave out. A detail of 0 is the widest form.
 func (t *ballotTable) legend(a *attempt, detail int) (sentences []string) {
-	if detail > 0 && a.id == t.current && t.Violations == nil {
+	omitsAwaitedVotes := detail > 0
+	omitsVerb := detail >= 2
+	if omitsAwaitedVotes && a.id == t.current && t.Violations == nil {
 		sentences = t.describeAwaitedVotes(a)
 	}
+
+	isInPhase1 := a.value == ""
 	for k, r := range a.responses {
 		hasVoted := r.vote.outcome == granted
-		if hasVoted && detail >= 2 {
+		if hasVoted && omitsVerb {
 			sentences = append(sentences, `A value alone means "accepted".`)
 		}
-		if (hasVoted && t.ordinal(k, r.vote, detail) != "") || (a.value == "" && t.ordinal(k, r.promise, detail) != "") {
+
+		isVoteNumbered := hasVoted && t.ordinal(k, r.vote, detail) != ""
+		isPromiseNumbered := isInPhase1 && t.ordinal(k, r.promise, detail) != ""
+		if isVoteNumbered || isPromiseNumbered {
 			sentences = append(sentences, "1st, 2nd: the order in time.")
 		}
 	}

@@ -68,24 +68,34 @@ func (h *history) isRunning(a *attempt, w *engine.World) bool {
 	return isWaiting && p.tried == a.ballot && h.attempts[h.findAttempt(a.ballot, a.proposer)] == a
 }
 
-// findTransit returns the state of a message of attempt a that has not arrived, and its receiver. It
-// returns false if there is no such message, or if the view hides it.
+// findTransit returns the state and the receiver of a message between the proposer of attempt a and the
+// k-th acceptor. It returns false unless that message was sent and has not arrived.
 func (t *ballotTable) findTransit(a *attempt, k int, kind string) (state chart.Transit, receiver string, found bool) {
-	x := a.responses[k].promise
-	isPhase2 := kind == kindAccept || kind == kindAccepted
-	if isPhase2 {
-		x = a.responses[k].vote
-	}
-	from, to := a.proposer, t.c.acceptors[k]
-	isSent, isDropped := x.outcome == sent, x.outcome == dropped || x.outcome == missed
-	if kind == kindPromise || kind == kindAccepted {
-		from, to = to, from
-		isSent, isDropped = x.reply == replySent, x.reply == replyDropped
-	}
-	if t.Viewer != "" || (!isSent && !isDropped) {
+	if isLocalView := t.Viewer != ""; isLocalView { // a node cannot see the network
 		return 0, "", false
 	}
-	key, sys := a.ballot.String(), t.w.System()
+
+	roundTrip := a.responses[k].promise
+	isPhase2 := kind == kindAccept || kind == kindAccepted
+	if isPhase2 {
+		roundTrip = a.responses[k].vote
+	}
+
+	from := a.proposer
+	to := t.c.acceptors[k]
+	isSent := roundTrip.outcome == sent
+	isDropped := roundTrip.outcome == dropped || roundTrip.outcome == missed
+	if isReply := kind == kindPromise || kind == kindAccepted; isReply {
+		from, to = to, from
+		isSent = roundTrip.reply == replySent
+		isDropped = roundTrip.reply == replyDropped
+	}
+	if !isSent && !isDropped {
+		return 0, "", false
+	}
+
+	key := a.ballot.String()
+	sys := t.w.System()
 	flight := t.w.Flight()
 	i := slices.IndexFunc(flight, func(e engine.Envelope) bool {
 		return e.From == from && e.To == to && e.Kind == kind && e.Key == key && (!isPhase2 || e.Text == a.value)

@@ -183,42 +183,58 @@ func describeSilence(chosen, later *attempt, k int) string {
 // noteLaterQuorums returns the note on whether a Phase 1 quorum of a higher ballot can miss a chosen value. It counts
 // only the votes that are still stored, and allows for the promises that were made before them.
 func (t *ballotTable) noteLaterQuorums(chosen *attempt) []chart.Forms {
-	question := chart.Say(chart.Plain, "Can a later quorum miss "+chosen.value+"?")
-	answer := func(tone chart.Tone, word string, reasons ...string) (forms chart.Forms) {
-		for _, reason := range reasons {
-			forms = append(forms, question.And(tone, word).And(chart.Plain, reason))
-		}
-		return forms
-	}
 	rival := t.find(func(a *attempt) bool {
 		return !a.ballot.Less(chosen.ballot) && a.value != "" && a.value != chosen.value
 	})
-	if rival >= 0 {
+	if rival >= 0 { // a quorum has missed it already
 		a := t.attempts[rival]
 		danger := chart.Say(chart.Bad, chosen.value+" is chosen, but ballot "+t.ballotName(a.ballot)+" proposes "+a.value+".")
 		return append([]chart.Forms{{danger}}, t.noteMiss(chosen, a)...)
 	}
+
 	holders := t.holders(chosen)
 	if blind := t.blindQuorum(chosen, holders); blind != 0 {
-		return []chart.Forms{answer(chart.Bad, "Yes:", "the quorum "+t.formatSet(blind)+" need not report it.")}
+		return []chart.Forms{answerCanMiss(chosen, chart.Bad, "Yes:", "the quorum "+t.formatSet(blind)+" need not report it.")}
 	}
+
 	if t.Violations != nil { // a reassurance would seem to contradict the verdict
 		return nil
 	}
-	witnesses, chose := chosen.chosenBy, "chose it"
-	if t.find(func(a *attempt) bool { return a != chosen && a.chosenBy != 0 }) >= 0 {
+	return t.noteOverlap(chosen, holders)
+}
+
+// answerCanMiss returns the question whether a later quorum can miss a value, with its answer. Each
+// wording of the reason, longest first, gives one form.
+func answerCanMiss(chosen *attempt, tone chart.Tone, answer string, reasons ...string) (forms chart.Forms) {
+	question := chart.Say(chart.Plain, "Can a later quorum miss "+chosen.value+"?")
+	for _, reason := range reasons {
+		forms = append(forms, question.And(tone, answer).And(chart.Plain, reason))
+	}
+	return forms
+}
+
+// noteOverlap explains why every later quorum includes one of the holders of a vote for a chosen value.
+func (t *ballotTable) noteOverlap(chosen *attempt, holders set) []chart.Forms {
+	choosers := chosen.chosenBy
+	chose := "chose it"
+	isChosenTwice := t.find(func(a *attempt) bool { return a != chosen && a.chosenBy != 0 }) >= 0
+	if isChosenTwice {
 		chose += " in " + t.ballotName(chosen.ballot)
 	}
-	meets := "each contains " + prose.ListWith(t.names(witnesses), "or") + ", which " + chose + "."
-	if !holders.Holds(witnesses) || t.w.System().Lacks(meetingQuorums) {
-		meets = "each happens to contain " + prose.ListWith(t.names(holders), "or") + "."
+
+	// The overlap is luck if a chooser has lost its vote, or if quorums need not intersect.
+	reason := "each contains " + prose.ListWith(t.names(choosers), "or") + ", which " + chose + "."
+	if !holders.Holds(choosers) || t.w.System().Lacks(meetingQuorums) {
+		reason = "each happens to contain " + prose.ListWith(t.names(holders), "or") + "."
 	}
 	if doubt := t.describeDoubt(); doubt != "" {
-		return []chart.Forms{answer(chart.Strong, "Not as it is:", meets+" "+doubt, meets)}
+		return []chart.Forms{answerCanMiss(chosen, chart.Strong, "Not as it is:", reason+" "+doubt, reason)}
 	}
-	notes := []chart.Forms{answer(chart.Good, "No:", meets, fmt.Sprintf("each overlaps the %d that %s.", witnesses.Size(), chose))}
-	if len(t.c.acceptors) <= 3 {
-		notes = append(notes, chart.Forms{t.listQuorums(witnesses)})
+
+	shortReason := fmt.Sprintf("each overlaps the %d that %s.", choosers.Size(), chose)
+	notes := []chart.Forms{answerCanMiss(chosen, chart.Good, "No:", reason, shortReason)}
+	if hasFewQuorums := len(t.c.acceptors) <= 3; hasFewQuorums {
+		notes = append(notes, chart.Forms{t.listQuorums(choosers)})
 	}
 	return append(notes, chart.Forms{chart.Say(chart.Faint, "By induction, every later ballot adopts "+chosen.value+", the highest reported vote.")})
 }

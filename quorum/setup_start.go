@@ -125,47 +125,72 @@ func (st *startState) setStoredSince(now int64) {
 	}
 }
 
+// parseLine applies a line "NODE holds KEY VERSIONS", "NODE suspects NODES" or "CLIENT saw KEY VECTOR".
 func (st *startState) parseLine(words []string, isPinned bool) (problem string) {
 	if len(words) < 3 {
 		return "expected " + startLineHelp
 	}
 
-	// The letters name the replicas even if the header gives no names.
-	for i := range words {
-		if id := engine.ID(st.names, words[i]); (i == 0 || words[1] == "suspects") && slices.Contains(st.shape.Nodes, engine.NodeID(id)) {
-			words[i] = id
-		}
+	id := st.resolveNode(words[0])
+	replicaIndex := slices.IndexFunc(st.replicas, func(r replica) bool { return r.id == id })
+	clientIndex := slices.IndexFunc(st.clients, func(c client) bool { return c.id == id })
+	isReplica := replicaIndex >= 0
+	isClient := clientIndex >= 0
+
+	verb := words[1]
+	key := words[2]
+	versions := strings.Join(words[3:], " ")
+	switch {
+	case !isReplica && !isClient:
+		return "there is no node '" + words[0] + "'; expected " + startLineHelp
+	case isReplica && verb == "holds" && versions != "":
+		return st.addVersions(replicaIndex, key, versions, isPinned)
+	case isReplica && verb == "suspects":
+		return st.addSuspects(&st.replicas[replicaIndex], words[2:])
+	case isClient && verb == "saw" && versions != "":
+		return st.addContext(&st.clients[clientIndex], key, versions, isPinned)
+	}
+	return "expected " + startLineHelp
+}
+
+// resolveNode returns the ID of the replica with a name, or else the name itself. The letters name the
+// replicas even if the header gives no names.
+func (st *startState) resolveNode(name string) engine.NodeID {
+	if id := engine.NodeID(engine.ID(st.names, name)); slices.Contains(st.shape.Nodes, id) {
+		return id
+	}
+	return engine.NodeID(name)
+}
+
+// addSuspects makes a replica believe that the named nodes are down.
+func (st *startState) addSuspects(r *replica, names []string) (problem string) {
+	var ids []string
+	for _, name := range names {
+		ids = append(ids, string(st.resolveNode(name)))
+	}
+	if problem := validateSuspect(*r, ids); problem != "" {
+		return problem
 	}
 
-	i := slices.IndexFunc(st.replicas, func(r replica) bool { return r.id == engine.NodeID(words[0]) })
-	j := slices.IndexFunc(st.clients, func(c client) bool { return c.id == engine.NodeID(words[0]) })
-	switch verb, text := words[1], strings.Join(words[3:], " "); {
-	case i < 0 && j < 0:
-		return "there is no node '" + words[0] + "'; expected " + startLineHelp
-	case i >= 0 && verb == "holds" && len(words) > 3:
-		return st.addVersions(i, words[2], text, isPinned)
-	case i >= 0 && verb == "suspects":
-		if problem := validateSuspect(st.replicas[i], words[2:]); problem != "" {
-			return problem
-		}
-		for _, n := range words[2:] {
-			st.replicas[i] = st.replicas[i].suspect([]engine.NodeID{engine.NodeID(n)}, "", &engine.Effects{})
-		}
-	case j >= 0 && verb == "saw" && len(words) > 3:
-		clock, problem := st.parseContext(text)
-		if isPinned {
-			clock = version.ParseVector(text)
-		} else if problem != "" {
-			return problem
-		}
-		st.clients[j].contexts = st.clients[j].contexts.Set(words[2], clock)
-		for _, dot := range clock {
-			st.dots = append(st.dots, keyDot{words[2], dot})
-		}
-	case i < 0 && j < 0:
-		return "there is no node '" + words[0] + "'; expected " + startLineHelp
-	default:
-		return "expected " + startLineHelp
+	for _, id := range ids {
+		*r = r.suspect([]engine.NodeID{engine.NodeID(id)}, "", &engine.Effects{})
+	}
+	return ""
+}
+
+// addContext gives a client a causal context for a key. A pinned line comes from an old recording, and is
+// read without validation, as it was then.
+func (st *startState) addContext(c *client, key, text string, isPinned bool) (problem string) {
+	clock, problem := st.parseContext(text)
+	if isPinned {
+		clock = version.ParseVector(text)
+	} else if problem != "" {
+		return problem
+	}
+
+	c.contexts = c.contexts.Set(key, clock)
+	for _, dot := range clock {
+		st.dots = append(st.dots, keyDot{key, dot})
 	}
 	return ""
 }

@@ -84,18 +84,23 @@ func (c client) plainCoordinators(w *engine.World) (nodes []engine.NodeID) {
 
 // currentKey returns the key of the latest request or of the start state, so that clients continue
 // with the key that the user is watching.
-func currentKey(h engine.History) string { return cmp.Or(latestKey(h), "lunch") }
+func currentKey(h engine.History) string { return cmp.Or(requestedKey(h), initialKey(h), "lunch") }
 
 // takesKey reports whether the first argument of a call is a key.
 func takesKey(call string) bool { return call == "put" || call == "get" || call == "delete" }
 
-// latestKey returns the key of the latest request, or else the first initial one, or else "".
-func latestKey(h engine.History) string {
+// requestedKey returns the key of the latest request, or "".
+func requestedKey(h engine.History) string {
 	for op := range h.Recent() {
 		if takesKey(op.Name) {
 			return op.Args[0]
 		}
 	}
+	return ""
+}
+
+// initialKey returns the first key that has a value at the start, or "".
+func initialKey(h engine.History) string {
 	if first := h.First(); len(first) > 0 {
 		return first[0].Key
 	}

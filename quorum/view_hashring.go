@@ -21,23 +21,28 @@ func (s *settings) hashRing() func(*engine.World) engine.HashRing {
 
 // placeKey returns the place of the key in use on the newest ring.
 func (s *settings) placeKey(w *engine.World) engine.HashRing {
-	key, v := s.keyInUse(w), s.latestView(w)
+	key := s.keyInUse(w)
+	v := s.latestView(w)
 	placed := engine.HashRing{Key: key, Fallbacks: s.fallbacksOf(w, key)}
-	for _, seat := range s.primarySeats(key, v) {
-		placed.Replicas = append(placed.Replicas, seat.Node)
+	if key != "" {
+		for _, seat := range s.primarySeats(key, v) {
+			placed.Replicas = append(placed.Replicas, seat.Node)
+		}
 	}
+
+	// A ring with too many parts to draw shows only the order of the nodes.
 	if s.shape.Size() <= maxPlacedParts {
-		placed.Tokens, placed.At = s.placeTokens(v), s.shape.KeyPosition(key)
+		placed.Tokens = s.placeTokens(v)
+		placed.At = s.shape.KeyPosition(key)
 	} else {
 		placed.Tokens, placed.At = s.orderNodes(key, v)
 		placed.Note = "not to scale"
 	}
-	if newest := v.members[len(v.members)-1]; s.hasJoined(newest) {
+
+	last := len(v.members) - 1
+	if newest := v.members[last]; s.hasJoined(newest) {
 		shares := s.shape.Shares(v.members, 0)
 		placed.Note = fmt.Sprintf("%.0f%% moved to %s", 100*shares[len(shares)-1].Ring, newest)
-	}
-	if key == "" {
-		placed.Replicas = nil
 	}
 	return placed
 }

@@ -76,8 +76,8 @@ func (t transmission) transitIn(w *engine.World) chart.Transit {
 	return chart.InFlight
 }
 
-// describeUndelivered returns a phrase for each message of a request that has not arrived: those of a
-// replica or, without one, those of the client. A member of the quorum has been heard.
+// describeUndelivered returns a phrase for each message of a request that has not arrived: those to
+// and from the replica id or, if id is "", those to and from the client.
 func (c *keyChart) describeUndelivered(r *requestRecord, id engine.NodeID, detail int) (phrases chart.Text) {
 	if c.Viewer != "" { // a node cannot see the network
 		return nil
@@ -88,7 +88,7 @@ func (c *keyChart) describeUndelivered(r *requestRecord, id engine.NodeID, detai
 		if t.isDelivered || l == otherLeg || replica != id {
 			continue
 		}
-		if l == replyLeg && r.counts(id) {
+		if l == replyLeg && r.counts(id) { // another copy of the reply has arrived
 			continue
 		}
 
@@ -97,7 +97,7 @@ func (c *keyChart) describeUndelivered(r *requestRecord, id engine.NodeID, detai
 			transit = chart.Delayed
 		}
 
-		// The head says that the client waits, and nobody waits for a reply after the quorum.
+		// The column's heading says that the client waits, and nobody waits for a reply after the quorum.
 		isLateReply := l == replyLeg && r.quorum != nil
 		goesWithoutSaying := l == clientLeg || (isLateReply && detail > 0)
 		if transit == chart.InFlight && goesWithoutSaying {

@@ -43,12 +43,10 @@ func (r replica) Subject(w *engine.World) subject.Subject {
 // keyInUse returns the key of the latest request. Before the first, it returns a stored key, or else that
 // of the first request in the fault model, or else "".
 func (s *settings) keyInUse(w *engine.World) string {
-	for op := range w.History().Recent() {
-		if takesKey(op.Name) {
-			return op.Args[0]
-		}
+	if key := requestedKey(w.History()); key != "" {
+		return key
 	}
-	if key := cmp.Or(divergentStartKey(w.System()), latestKey(w.History())); key != "" {
+	if key := cmp.Or(divergentStartKey(w.System()), initialKey(w.History())); key != "" {
 		return key
 	}
 

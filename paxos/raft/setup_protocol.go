@@ -159,6 +159,7 @@ func buildSetup(cfg engine.Config) (engine.Setup, error) {
 	if err != nil {
 		return engine.Setup{}, err
 	}
+
 	setup := engine.Setup{
 		Properties: c.properties(),
 		Status:     c.summarize,
@@ -173,30 +174,43 @@ func buildSetup(cfg engine.Config) (engine.Setup, error) {
 		Clockless:  !c.leaseReads && c.ttl == 0,
 		Panels:     []engine.Panel{{ID: "logs", Title: "logs, server by server", Draw: c.drawLogs}},
 	}
+
 	if c.reconfigurable {
 		setup.Panels = append(setup.Panels, engine.Panel{ID: "sizes", Title: "cluster sizes and fault tolerance", Draw: c.drawSizes})
 	}
 	if c.initialState != nil {
 		setup.Panels = append(setup.Panels, engine.Panel{ID: "state", Title: "the state machine", Draw: c.drawState})
 	}
-	for _, id := range c.clients {
-		setup.Nodes = append(setup.Nodes, engine.NodeSpec{ID: id, Role: "client", Node: newClient(c, id), Arm: c.initialClientTimers()})
-	}
-	for _, id := range c.servers {
-		setup.Nodes = append(setup.Nodes, engine.NodeSpec{ID: id, Role: "server", Node: server{cluster: c, id: id, state: c.initialState}.reloadConfig(), Arm: []string{timerElection}})
-	}
-	if c.resource {
-		setup.Nodes = append(setup.Nodes, engine.NodeSpec{ID: guarded.ID, Role: "resource", Node: guarded.Resource{CheckToken: c.checkToken}})
-	}
+
+	setup.Nodes = c.nodeSpecs()
 	err = c.applyStartLines(cfg.Start, setup.Nodes)
+
+	// This comes after the start lines, which replace the timers of an initial leader.
 	for i, n := range setup.Nodes {
 		if n.Role == "server" && c.mutations.usesBackground() {
 			setup.Nodes[i].Arm = append(n.Arm, timerBackground)
 		}
 	}
-	setup.Facts, setup.Timed = startFacts(setup.Nodes), timedProperties(setup.Nodes)
+
+	setup.Facts = startFacts(setup.Nodes)
+	setup.Timed = timedProperties(setup.Nodes)
 	declareInitialValues(&setup)
 	return setup, err
+}
+
+// nodeSpecs returns the nodes as they are before any start line.
+func (c *cluster) nodeSpecs() (specs []engine.NodeSpec) {
+	for _, id := range c.clients {
+		specs = append(specs, engine.NodeSpec{ID: id, Role: "client", Node: newClient(c, id), Arm: c.initialClientTimers()})
+	}
+	for _, id := range c.servers {
+		s := server{cluster: c, id: id, state: c.initialState}.reloadConfig()
+		specs = append(specs, engine.NodeSpec{ID: id, Role: "server", Node: s, Arm: []string{timerElection}})
+	}
+	if c.resource {
+		specs = append(specs, engine.NodeSpec{ID: guarded.ID, Role: "resource", Node: guarded.Resource{CheckToken: c.checkToken}})
+	}
+	return specs
 }
 
 // exceedsTerms reports whether c would start a term above n.

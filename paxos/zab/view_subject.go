@@ -164,9 +164,11 @@ func (p peer) deliveredNames(tree dataTree) map[int]string {
 
 	names := map[int]string{}
 	for index := p.committed; index > max(0, p.committed-maxNamed); index-- {
-		words := append(command.Split(p.history[index-1].value), "", "")
+		words := append(command.Split(p.history[index-1].value), "", "") // padded, since some commands are shorter
 		session := words[1]
 		lock := words[2]
+
+		// A create of an expired session has failed, and has used no number.
 		if words[0] == cmdCreate && (tree.isLive(session) || p.history[:index].leavesLive(session)) {
 			names[index] = znode{seq: lastSeq[lock]}.shortName()
 			lastSeq[lock]--

@@ -53,7 +53,8 @@ func (m member) cardBeside(decided config) engine.Card {
 	switch {
 	case m.isLeader():
 		c.Tint = engine.Tint{Round: m.epoch}
-		if m.conf.inSync != decided.inSync && !m.chain && !m.inPlace { // there, the links show the leader's set
+		linksShowSet := m.chain || m.inPlace
+		if m.conf.inSync != decided.inSync && !linksShowSet {
 			c.Rows = append(c.Rows, engine.Row{Label: "in sync", Field: "in-sync", Text: m.formatSet(m.conf.inSync), Rank: 1})
 		}
 	case followsFormerLeader && !m.chain:
@@ -91,14 +92,15 @@ func (m member) stateWord() string {
 
 // Card shows the configuration that the authority has decided.
 func (a authority) Card() engine.Card {
-	c := engine.Card{Width: 20, Lines: 1, Rows: []engine.Row{epochRow(a.conf.epoch)}}
-	c.Rows[0].Rank = 1
+	epoch := epochRow(a.conf.epoch)
+	epoch.Rank = 1 // left out first, since the members show theirs
+	c := engine.Card{Width: 20, Lines: 1, Rows: []engine.Row{epoch}}
 	if !a.chain { // the links show the head of a chain
 		c.Rows = append(c.Rows, engine.Row{Label: "leader", Field: "leader", Text: leaderName(a.conf.leader), Inline: true})
 	}
 
 	inSync := engine.Row{Label: "in sync", Field: "in-sync", Text: a.formatSet(a.conf.inSync), Inline: true}
-	if a.push && !a.chain && !a.inPlace { // the rail shows it, and the names of mirrors are long
+	if isMirrored := a.push && !a.chain && !a.inPlace; isMirrored { // the rail shows it, and the names of mirrors are long
 		inSync.Rank = subject.OptionalRank
 	}
 	c.Rows = append(c.Rows, inSync)
@@ -155,7 +157,9 @@ func (m position) Chip() engine.Chip {
 	case m.ack:
 		chip = epochChip("ack", m.epoch, offsetDetails("up to", m.end-1)...)
 	}
-	chip.Quiet, chip.Reply = !m.ack, true
+
+	chip.Quiet = !m.ack // followers fetch all the time
+	chip.Reply = true
 	return chip
 }
 

@@ -72,7 +72,7 @@ func findFormatEvidence(cells []cell) (point, comma, ambiguous *cell) {
 		c := &cells[i]
 		hasComma := strings.Contains(c.text, ",")
 		mayBeFirstPoint := point == nil && strings.Contains(c.text, ".")
-		if !hasComma && !mayBeFirstPoint {
+		if !hasComma && !mayBeFirstPoint { // it can add no evidence, and parsing is slow
 			continue
 		}
 
