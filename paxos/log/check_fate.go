@@ -97,7 +97,9 @@ func (s server) DescribeLoss(w *engine.World, m *engine.Message) string {
 			return name + " already has promises from a majority."
 		}
 	case Heartbeat:
-		if s.phase == following && !body.N.Less(s.seen) && !body.N.Less(s.tried) {
+		sender := w.Node(m.From).(server)
+		isCurrent := sender.asContender(w).CanCommit() && !body.N.Less(s.seen) && !body.N.Less(s.tried)
+		if s.phase == following && isCurrent {
 			return "A later heartbeat makes up for it, unless " + name + " times out first."
 		}
 	}

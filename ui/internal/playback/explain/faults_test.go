@@ -71,6 +71,8 @@ func TestFaultSaysWhatItMeansHere(t *testing.T) {
 		// What happens next.
 		{"paxos", promised + "call P2 propose fig; deliver P2>A1; deliver P2>A2; crash P2", "No current attempt can succeed"},
 		{"paxos", chosen + "crash L1; restart L1", "L1 can now learn pear."},
+		{"paxos", chosen + "partition A1 A2", "pear stays chosen, but L1 has not learned it. The cluster is blocked."},
+		{"raft", "fire S1 election; deliver S1>S2 vote; crash S2", "S1 can still win this election."},
 		{"paxos", promised + "crash L1", "No quorum depends on L1"},
 		{"raft", raftLeader + "; fire S2 election; deliver S2>S3 vote; deliver S3>S2 voted; crash S1", "can arrive (S3). S1 is no longer the leader. S1's term"},
 		{"raft", "crash S1; partition S2", "Restarting S1 would be enough."},

@@ -60,7 +60,8 @@ func (ch *change) describeConnectivity() Consequence {
 	case isUnblocked && (hasNoAttempt || ch.now.CapacityFirst):
 		return Consequence{Text: join("The cluster is no longer blocked.", capacity, ch.now.Decided)}
 	case ch.now.CapacityFirst && (hasNoAttempt || !(was.CanWin() || now.CanWin())): // Capacity has named who is stuck
-		return Consequence{Text: join(ch.now.Decided, ch.describeLostCandidate(), capacity, ch.describeDoomedRequest(), ch.now.Decidable)}
+		anyWinner := ch.mentionWinner(&progress.Wait{IsRival: true})
+		return Consequence{Text: join(ch.now.Decided, ch.describeLostCandidate(), capacity, anyWinner, ch.describeDoomedRequest(), ch.now.Decidable)}
 	case ch.now.CapacityFirst:
 		return Consequence{Text: join(ch.now.Decided, capacity, ch.describeWait(was, now)), Wait: now}
 	case now != nil && now.Obstacle == "" && ch.now.LacksQuorum:

@@ -165,7 +165,7 @@ func (ch *change) describeBlocking(obstacle string) Consequence {
 	if ch.message != nil && now != nil && now.Obstacle == "" {
 		return Consequence{Text: join(ch.describeWait(was, now), obstacle), Blocks: true, Wait: now}
 	}
-	return Consequence{Text: join(obstacle, DescribeLostLeader(ch.before, ch.after), ch.now.Decided), Blocks: true}
+	return Consequence{Text: join(ch.now.Decided, obstacle, DescribeLostLeader(ch.before, ch.after)), Blocks: true}
 }
 
 // IsDecision reports whether facts of a kind decide a value. A protocol declares that by their glyph, and
