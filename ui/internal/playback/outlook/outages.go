@@ -54,6 +54,7 @@ func (ch *change) describeConnectivity() Consequence {
 	}
 
 	was, now := ch.findLeading()
+	doomed := ch.describeDoomedRequest()
 	isUnblocked := ch.was.IsBlocked && !ch.isOutage
 	hasNoAttempt := now == nil || now.IsPassive || now.Obstacle != ""
 	switch {
@@ -61,13 +62,13 @@ func (ch *change) describeConnectivity() Consequence {
 		return Consequence{Text: join("The cluster is no longer blocked.", capacity, ch.now.Decided)}
 	case ch.now.CapacityFirst && (hasNoAttempt || !(was.CanWin() || now.CanWin())): // Capacity has named who is stuck
 		anyWinner := ch.mentionWinner(&progress.Wait{IsRival: true})
-		return Consequence{Text: join(ch.now.Decided, ch.describeLostCandidate(), capacity, anyWinner, ch.describeDoomedRequest(), ch.now.Decidable)}
+		return Consequence{Text: join(ch.now.Decided, ch.describeLostCandidate(), capacity, anyWinner, doomed.Text, ch.now.Decidable), Wait: doomed.Wait}
 	case ch.now.CapacityFirst:
 		return Consequence{Text: join(ch.now.Decided, capacity, ch.describeWait(was, now)), Wait: now}
 	case now != nil && now.Obstacle == "" && ch.now.LacksQuorum:
 		return Consequence{Text: join(ch.now.Decided, capacity, ch.describeWait(was, now)), Wait: now}
 	case now != nil && ch.now.LacksQuorum:
-		return Consequence{Text: join(ch.now.Decided, capacity, ch.describeDoomedRequest(), ch.now.Decidable)}
+		return Consequence{Text: join(ch.now.Decided, capacity, doomed.Text, ch.now.Decidable), Wait: doomed.Wait}
 	case now != nil && !now.CanWin(): // one lost attempt must not look like a blocked cluster
 		return Consequence{Text: join(ch.now.Decided, ch.describeWait(was, now), capacity), Wait: now}
 	case now != nil:
@@ -86,16 +87,16 @@ func (ch *change) describeConnectivity() Consequence {
 	return c
 }
 
-// describeDoomedRequest describes a client's request that the change keeps from succeeding, or returns "".
-func (ch *change) describeDoomedRequest() string {
+// describeDoomedRequest describes a client's request that the change keeps from succeeding, if there is one.
+func (ch *change) describeDoomedRequest() Consequence {
 	for _, now := range ch.now.Waits {
 		was := findWait(ch.was, &now)
 		isClient := ch.after.System().Role(engine.NodeID(now.Node)).Client
 		if isClient && was != nil && was.CanFinish && !now.CanFinish {
-			return ch.describeWait(was, &now)
+			return Consequence{Text: ch.describeWait(was, &now), Wait: &now}
 		}
 	}
-	return ""
+	return Consequence{}
 }
 
 // describeUnchangedWaits describes the requests in progress after a change that costs or gains no reply.
