@@ -264,12 +264,15 @@ func (sc *Scenario) drawGrid(out *Card, v scene.View) {
 func describeOutcomes(at *timeline.Point) (outcomes []Remark, why string) {
 	account := show.Tell(at)
 	for _, e := range account.BesideWhy() {
-		tone := map[show.EventKind]string{show.Violated: toneBad, show.Blocked: toneWarning}[e.Kind]
+		var tone string
 		switch {
-		case e.IsAside:
-			tone = ""
-		case e.IsDecision && show.Violations(at) == nil:
+		case e.IsAside: // a side remark has no colour
+		case e.IsDecision && show.Violations(at) == nil: // a decision after a violation is no success
 			tone = toneGood
+		case e.Kind == show.Violated:
+			tone = toneBad
+		case e.Kind == show.Blocked:
+			tone = toneWarning
 		}
 		outcomes = append(outcomes, Remark{show.Clean(e.String()), tone})
 	}

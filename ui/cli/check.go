@@ -251,8 +251,8 @@ func (a *app) buildSearchOptions(query ask.About, sf *searchFlags) (o explore.Op
 	return o, err
 }
 
-// setModel sets the plan's fault model and start state. By default, the query chooses the network, and adapts
-// the given fault model to it. --net and --drops override that.
+// setModel sets the plan's fault model (menu) and start state. By default, the query chooses the network, and adapts
+// the given fault model to it. With --net or --drops, the given fault model is used unchanged.
 func (p *searchPlan) setModel(given engine.Menu, sf *searchFlags) (err error) {
 	adapted, network := p.about.Place(p.from, given)
 	p.menu = adapted

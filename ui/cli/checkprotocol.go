@@ -50,9 +50,9 @@ func (a *app) loadSearchScript(arg string, sf *searchFlags) (*script.Script, err
 	return session.Script, nil
 }
 
-// countScriptCalls returns how many of the script's calls a search takes over. Each multiplies the
-// states, so there are more only if the script's own run shows that there is a counterexample to find.
-func (ss *searchStart) countScriptCalls(sf *searchFlags) int {
+// maxScriptCalls returns how many of the script's client calls a search may use. Each call multiplies the number of
+// states, so an extra one is allowed only if the script's own run violates the property that is checked.
+func (ss *searchStart) maxScriptCalls(sf *searchFlags) int {
 	const usually, withViolation = 3, 4
 	played, err := playScript(ss.script)
 	if err != nil || !sf.checksProperty {
@@ -79,7 +79,7 @@ func (ss *searchStart) supplyCalls(sf *searchFlags) {
 		return
 	}
 
-	limit := ss.countScriptCalls(sf)
+	limit := ss.maxScriptCalls(sf)
 	for _, e := range ss.script.Entries {
 		if e.Kind == script.Choose && e.Choice.Verb == engine.CallOp && len(ss.scriptCalls) < limit {
 			// Under --with, the client may not exist.

@@ -149,7 +149,8 @@ func (a *app) exportClip(arg string, fm *clip.Format, e *exportFlags) error {
 		return err
 	}
 
-	ctx, stop := interruptibleContext(0)
+	const noTimeout = 0
+	ctx, stop := interruptibleContext(noTimeout)
 	defer stop()
 	write, err := a.exportWriter(ctx, fm, e, c)
 	if err != nil {
@@ -158,6 +159,7 @@ func (a *app) exportClip(arg string, fm *clip.Format, e *exportFlags) error {
 	err = a.writeOutput(ctx, &e.to, kind, write)
 	a.clearProgress()
 
+	// Only a user's own run gets a warning about what the format leaves out, such as its notes.
 	if omitted := c.Omitted(fm); err == nil && omitted != "" && !isUnchangedPreset(name, source) {
 		a.warnf("%s", omitted)
 	}

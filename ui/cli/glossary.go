@@ -18,22 +18,30 @@ func (a *app) glossaryCommand() *cobra.Command {
 		if words == "" {
 			return a.printLines(wholeGlossary()...)
 		}
-		terms, mentions := ui.Meant(ui.Glossary(), words)
-		more := a.suggestCommands(words)
-		var lines []string
-		switch {
-		case len(terms)+len(mentions)+len(more) == 0:
-			return usageErrorf("no term, definition or scenario contains '%s'; %s", words, cmp.Or(suggestEntry(words), "synod list shows all scenarios"))
-		case len(terms) == 0:
-			lines = formatDefinitions(mentions)
-		default:
-			lines = append(formatDefinitions(terms), formatSeeAlso(mentions)...)
-		}
-		if len(lines) > 0 && len(more) > 0 {
-			lines = append(lines, "")
-		}
-		return a.printLines(append(lines, more...)...)
+		return a.lookUpTerm(words)
 	})
+}
+
+// lookUpTerm prints the definitions of the terms that match words or, if there are none, those that mention the
+// words. The commands that open related scenarios follow.
+func (a *app) lookUpTerm(words string) error {
+	terms, mentions := ui.Meant(ui.Glossary(), words)
+	commands := a.suggestCommands(words)
+
+	var lines []string
+	switch {
+	case len(terms)+len(mentions)+len(commands) == 0:
+		return usageErrorf("no term, definition or scenario contains '%s'; %s", words, cmp.Or(suggestEntry(words), "synod list shows all scenarios"))
+	case len(terms) == 0:
+		lines = formatDefinitions(mentions)
+	default:
+		lines = append(formatDefinitions(terms), formatSeeAlso(mentions)...)
+	}
+
+	if len(lines) > 0 && len(commands) > 0 {
+		lines = append(lines, "")
+	}
+	return a.printLines(append(lines, commands...)...)
 }
 
 // wholeGlossary returns the general terms, followed by the protocols' names for messages, fields

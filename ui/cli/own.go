@@ -308,5 +308,5 @@ func (a *app) programCommandSuffix() string {
 	for _, w := range a.programCommand {
 		words = append(words, shellword.Quote(w))
 	}
-	return fmt.Sprint(strings.Join(words, " "))
+	return strings.Join(words, " ")
 }

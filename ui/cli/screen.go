@@ -130,7 +130,19 @@ func (a *app) presentScript(s *script.Script, name string) error {
 
 	switch {
 	case a.usesLineMode():
-		return ui.Talk(ui.Options{Open: s, Source: a.screen.source, Name: name, Playlist: a.screen.playlist, Scene: a.screen.scene, At: a.screen.at, Program: "synod " + versionString(), NoRecord: a.screen.noRecord, ASCII: a.ascii, Play: a.screen.play}, a.in, a.out, isTerminal(a.in))
+		options := ui.Options{
+			Open:     s,
+			Source:   a.screen.source,
+			Name:     name,
+			Playlist: a.screen.playlist,
+			Scene:    a.screen.scene,
+			At:       a.screen.at,
+			Program:  "synod " + versionString(),
+			NoRecord: a.screen.noRecord,
+			ASCII:    a.ascii,
+			Play:     a.screen.play,
+		}
+		return ui.Talk(options, a.in, a.out, isTerminal(a.in))
 	case a.hasScreen():
 		return a.runScreen(s, name)
 	}

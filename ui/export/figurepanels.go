@@ -169,11 +169,12 @@ func describeViolations(at, since *timeline.Point) string {
 	return ""
 }
 
-// listViolations is describeViolations without the mark.
+// listViolations names the invariants that were violated after since, up to at, the earliest first.
 func listViolations(at, since *timeline.Point) string {
 	var names []string
 	for ; at.Parent != nil && at != since; at = at.Parent {
-		if slices.EqualFunc(at.Score, at.Parent.Score, func(a, b engine.Tally) bool { return a.Broken == b.Broken }) {
+		violatesNothingNew := slices.EqualFunc(at.Score, at.Parent.Score, func(a, b engine.Tally) bool { return a.Broken == b.Broken })
+		if violatesNothingNew {
 			continue
 		}
 		for _, e := range slices.Backward(show.Tell(at).Events) {
@@ -183,7 +184,7 @@ func listViolations(at, since *timeline.Point) string {
 		}
 	}
 
-	slices.Reverse(names)
+	slices.Reverse(names) // they were collected from the latest to the earliest
 	return strings.Join(slices.Compact(names), "; ")
 }
 

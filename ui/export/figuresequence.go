@@ -74,7 +74,8 @@ func relabelMessage(m *scene.Moment, net *network.Network, last *engine.World) {
 	m.Short = show.OnScreenIn(last, labels[min(1, len(labels)-1)]) + suffix
 }
 
-// relabelOutcome rewords a step's violation, its starred decision and its notes.
+// relabelOutcome gives a step's violation (Wrong), its decided value (Star) and its notes the words of the
+// network view. last is the final state of the diagram.
 func relabelOutcome(m *scene.Moment, last *engine.World) {
 	if m.Wrong != "" {
 		m.Wrong = listViolations(m.Point, m.Point.Parent)

@@ -16,7 +16,7 @@ import (
 func TaughtHeight(v *View, w int) int {
 	a := cachedWhatContent(v, w)
 	taught := len(a.blocks[answeredBlock].lines)
-	if taught == 0 && a.lesson {
+	if taught == 0 && a.favorsNarration {
 		taught = len(a.blocks[narrationBlock].lines)
 	}
 	if taught == 0 && !v.hasOpenQuestion() {

@@ -25,37 +25,49 @@ func (v *View) needsWholeReason() bool {
 	return !v.Running && v.isAtMoment() && v.Moment.Kind == explain.Violation
 }
 
-// pagesFor returns the content in pages of h lines, or nil if it is not paged.
+// pagesFor returns a caption in pages of h lines. It returns nil for any other text, and for a question, which
+// has to be seen together with its answers.
 func (wc *whatContent) pagesFor(v *View, w, h int) [][]line {
+	isCaption := v.Terse || v.Running
 	hasQuestion := len(wc.blocks[questionBlock].lines)+len(wc.blocks[answeredBlock].lines) > 0
-	if (!v.Terse && !v.Running) || hasQuestion || h < 1 {
+	if !isCaption || hasQuestion || h < 1 {
 		return nil
 	}
+
 	return wc.pages.get(h, func() [][]line {
 		var all []line
 		for _, b := range wc.blocks {
 			all = append(all, b.lines...)
 		}
-		if len(all) <= h {
-			p := paginator{w: w, h: h, page: all}
-			for _, reminder := range v.listReminders() {
-				p.fillPage(line{text: reminder, ink: canvas.Frame})
-			}
-			return [][]line{p.page}
+		if len(all) > h {
+			return paginateCaption(v, w, h)
 		}
-		const unwrapped = 1 << 30 // at this width, each line is a paragraph
-		p := paginator{w: w, h: h}
-		for i, b := range cachedWhatContent(v, unwrapped).blocks {
-			for _, paragraph := range b.lines {
-				if i == reasonBlock && !v.needsWholeReason() {
-					p.fillPage(paragraph)
-				} else {
-					p.addParagraph(paragraph)
-				}
-			}
+
+		// One page is enough, and reminders take the rows that are left.
+		p := paginator{w: w, h: h, page: all}
+		for _, reminder := range v.listReminders() {
+			p.fillPage(line{text: reminder, ink: canvas.Frame})
 		}
-		return append(p.full, p.page)
+		return [][]line{p.page}
 	})
+}
+
+// paginateCaption divides the caption into pages of w by h cells. An ordinary reason is not worth another page,
+// so it gets only the sentences that fit on the last one.
+func paginateCaption(v *View, w, h int) [][]line {
+	const unlimitedWidth = 1 << 30 // each paragraph then takes one line
+	p := paginator{w: w, h: h}
+
+	for i, b := range cachedWhatContent(v, unlimitedWidth).blocks {
+		for _, paragraph := range b.lines {
+			if i == reasonBlock && !v.needsWholeReason() {
+				p.fillPage(paragraph)
+			} else {
+				p.addParagraph(paragraph)
+			}
+		}
+	}
+	return append(p.full, p.page)
 }
 
 // paginator breaks paragraphs into pages of w by h cells, between sentences.

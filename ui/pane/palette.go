@@ -28,8 +28,8 @@ func newPalette(sys *engine.System) palette {
 	return p
 }
 
-// captionPalette returns the colours of the names in a caption. Where there are leaders, the network's colours
-// stand for terms, so under it a coloured name would point at the wrong card.
+// captionPalette returns the colours of the node names in the text. If a protocol has leaders, the network picture
+// colours its nodes by term. A caption below that picture gets no colours, since they would match the wrong nodes.
 func (v *View) captionPalette() palette {
 	sys := v.World.System()
 	hasLeaders := slices.ContainsFunc(sys.Protocol().Roles, func(r engine.Role) bool { return r.Leads != nil })

@@ -8,8 +8,8 @@ import (
 	"synod/ui/show"
 )
 
-// listReminders explains the alarms that the status line goes on showing while the caption is about something
-// else, the most important first. They take only rows that a generated caption leaves over.
+// listReminders returns sentences about an earlier violation and about the rules that are off. The status line
+// goes on warning of these after the caption has moved on, so the caption's spare rows explain them.
 func (v *View) listReminders() (reminders []string) {
 	hidesOutcome := v.Held || v.Covered != 0 || v.awaitsAnswer()
 	hasOtherText := v.Running || v.ForViewer || v.hasNote() || v.Point.Parent == nil
@@ -17,7 +17,9 @@ func (v *View) listReminders() (reminders []string) {
 		return nil
 	}
 
-	if violations := show.Violations(v.Point); violations != nil && show.NewViolation(v.Point) < 0 {
+	violations := show.Violations(v.Point)
+	hasOnlyEarlierViolations := violations != nil && show.NewViolation(v.Point) < 0
+	if hasOnlyEarlierViolations {
 		tally := v.Point.Score[violations[0]]
 		what := show.Clean(show.OnScreenIn(v.World, tally.Broken))
 		reminders = append(reminders, fmt.Sprintf("Violation at step %d: %s.", tally.At, what))

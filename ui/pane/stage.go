@@ -85,6 +85,8 @@ func stageLines(v *View, w, h int) []stageLine {
 	if isOpen {
 		return appendLines(out, note, question)
 	}
+
+	// The lines of a question that has been answered show its solution.
 	return v.appendOutcomes(out, content, authorLines{solution: question, note: note, rest: afterQuestion}, w, h)
 }
 
@@ -102,7 +104,9 @@ func (v *View) appendOutcomes(out []stageLine, content *whatContent, author auth
 	hasSolution := len(author.solution) > 0
 
 	if word := v.headlineWord(w); word != nil && !hasSolution {
-		letters := word.withCaption(v, w-1, h/4, !hasNote)
+		maxLines := h / 4
+		withReason := !hasNote
+		letters := word.withCaption(v, w-1, maxLines, withReason)
 		crowdsNote := hasNote && len(out)+len(letters)+len(author.note)+len(author.rest) > h
 		if letters != nil && !crowdsNote {
 			return appendLines(append(out, letters...), author.note, author.rest)
@@ -245,7 +249,7 @@ func (v *View) headlineWord(w int) *bigWord {
 }
 
 // withCaption returns the lines of a word in large letters, with the step's outcomes to its right. withReason
-// adds the step's reason if it fits. The text may always be as high as the letters, and else has at most maxLines.
+// adds the step's reason if it fits. The text has at most maxLines, or the height of the letters if that is more.
 // Only whole sentences are shown. If not even the first fits, the result is nil.
 func (bw *bigWord) withCaption(v *View, w, maxLines int, withReason bool) []stageLine {
 	const spaceAroundWord = 5

@@ -12,43 +12,56 @@ import (
 // Terse, an author's note replaces the step's description, and long text is divided into Pages.
 func What(c *canvas.Canvas, v *View) {
 	w, h := c.Size()
-	p := v.captionPalette()
-	a := cachedWhatContent(v, w)
-	y := 0
-	if pages := a.pagesFor(v, w, h); pages != nil {
+	colors := v.captionPalette()
+	content := cachedWhatContent(v, w)
+	if pages := content.pagesFor(v, w, h); pages != nil {
 		for y, l := range pages[min(v.Page, len(pages)-1)] {
-			l.draw(c, &p, y)
+			l.draw(c, &colors, y)
 		}
 		return
 	}
-	blocks := a.allocateLines(h)
-	last, unseen := hiddenBlocks(blocks)
-	if v.Terse && unseen == 0 { // below the answers, the step's sentence would read as one more
+
+	blocks := content.allocateLines(h)
+	lastVisible, linesOfHiddenBlocks := hiddenBlocks(blocks)
+
+	// A caption ends with its question. Below the answers, the step's sentence would read as one more answer.
+	if v.Terse && linesOfHiddenBlocks == 0 {
 		question := blocks[questionBlock]
-		copy(blocks[questionBlock:], blocks[stepBlock:])
+		copy(blocks[questionBlock:], blocks[questionBlock+1:])
 		blocks[blockCount-1] = question
 	}
 
-	for k, b := range blocks {
-		left := len(b.lines) - b.n
-		if k == last {
-			left += unseen
+	y := 0
+	for i, b := range blocks {
+		shown := b.lines[:b.n]
+		omitted := len(b.lines) - len(shown)
+		if i == lastVisible { // its hint also counts the blocks that got no room
+			omitted += linesOfHiddenBlocks
 		}
-		for i, l := range b.lines[:b.n] {
-			if left == 0 || i < b.n-1 {
-				a.end = l.draw(c, &p, y)
-				y++
-				continue
-			}
-			hint := " " + moreText(left) + " · " + v.keyOf("zoom")
-			l.text = truncateAtWord(l.text, w-l.x-canvas.Width(hint))
-			l.draw(c, &p, y)
-			drawRightAligned(c, y, hint, canvas.Select)
-			a.end = w
-			y++
-		}
+		content.drawBlock(c, v, &colors, y, shown, omitted)
+		y += len(shown)
 	}
-	a.drawCitation(c, y, h)
+	content.drawCitation(c, y, h)
+}
+
+// drawBlock draws lines from row top. If further lines are omitted, the last row says how many. It records in
+// wc.end the column at which that row ends, since a citation may follow there.
+func (wc *whatContent) drawBlock(c *canvas.Canvas, v *View, colors *palette, top int, lines []line, omitted int) {
+	w, _ := c.Size()
+	for i, l := range lines {
+		y := top + i
+		needsHint := omitted != 0 && i == len(lines)-1
+		if !needsHint {
+			wc.end = l.draw(c, colors, y)
+			continue
+		}
+
+		hint := " " + moreText(omitted) + " · " + v.keyOf("zoom")
+		l.text = truncateAtWord(l.text, w-l.x-canvas.Width(hint))
+		l.draw(c, colors, y)
+		drawRightAligned(c, y, hint, canvas.Select)
+		wc.end = w
+	}
 }
 
 // hiddenBlocks returns the last visible block, and the number of lines in the blocks that got no
@@ -126,11 +139,11 @@ const (
 
 // whatContent is the content of the What pane, wrapped to one width.
 type whatContent struct {
-	blocks [blockCount]block
-	cite   string
-	pages  byWidth[[][]line] // by height
-	lesson bool              // the narration comes first, as in a lesson
-	end    int               // the x after the last line drawn
+	blocks          [blockCount]block
+	cite            string
+	pages           byWidth[[][]line] // by height
+	favorsNarration bool              // the narration gets its lines before the step does, as in a lesson
+	end             int               // the x after the last line drawn
 }
 
 // defaultPriority is the order in which blocks get space. Narration is low, because it is long and
@@ -149,7 +162,7 @@ const longStep = 6
 // allocateLines distributes h lines among the blocks by priority, and returns the blocks.
 func (wc *whatContent) allocateLines(h int) [blockCount]block {
 	order := &defaultPriority
-	if wc.lesson && len(wc.blocks[answeredBlock].lines) == 0 {
+	if wc.favorsNarration && len(wc.blocks[answeredBlock].lines) == 0 {
 		order = &lessonPriority
 	}
 	// A very long description of a step leaves room for the narration.
@@ -178,47 +191,61 @@ func cachedWhatContent(v *View, w int) *whatContent {
 	return v.Cache.frame.what.get(w, func() *whatContent { return newWhatContent(v, w) })
 }
 
+// newWhatContent returns the author's text at the cursor and the generated text about the step, at width w.
 func newWhatContent(v *View, w int) *whatContent {
-	a := &whatContent{lesson: v.Player != nil && v.Player.Script().Head.Lesson.ID != ""}
-	a.lesson = a.lesson || v.Point.Timing.Timed() // narration in a running cluster is the user's note
-	a.blocks[narrationBlock].lines, a.blocks[answeredBlock].lines, a.blocks[questionBlock].lines = narrationLines(v, w)
-	if v.ForViewer {
-		return a
-	}
-	if v.Point.Parent == nil {
-		if !v.Brief {
-			a.fillStart(v, w)
-		}
-		return a
-	}
-	if v.isCovered(CoverSentence) {
-		a.blocks[narrationBlock].lines, a.blocks[answeredBlock].lines, a.blocks[questionBlock].lines = nil, nil, nil // they would reveal the step
-	}
+	isLesson := v.Player != nil && v.Player.Script().Head.Lesson.ID != ""
+	wc := &whatContent{favorsNarration: isLesson || v.Point.Timing.Timed()} // a timed run has the user's own notes
+	wc.blocks[narrationBlock].lines, wc.blocks[answeredBlock].lines, wc.blocks[questionBlock].lines = narrationLines(v, w)
+
+	isBeforeFirstStep := v.Point.Parent == nil
 	switch {
-	case !v.Terse || v.isCovered(CoverSentence):
-	case v.Quiz: // the step's description answers the prediction
-		a.blocks[narrationBlock].lines = nil
-	case v.hasNote():
-		return a
+	case v.ForViewer: // an audience sees the author's text alone
+	case isBeforeFirstStep:
+		if !v.Brief {
+			wc.fillStart(v, w)
+		}
+	case v.isCovered(CoverSentence): // the author's text would reveal what the presenter hides
+		clear(wc.blocks[:])
+		wc.fillStep(v, w)
+	case v.Terse && v.Quiz: // the user has predicted the step, and its description is the answer
+		wc.blocks[narrationBlock].lines = nil
+		wc.fillStep(v, w)
+	case v.Terse && v.hasNote(): // in a short caption, the note replaces the description
+	default:
+		wc.fillStep(v, w)
 	}
-	t := v.captionText(!v.Terse && len(a.blocks[narrationBlock].lines) > 0)
-	a.blocks[stepBlock].lines = wrapLine(v.formatHeadline(t), w, false)
-	x := v.captionIndent()
+	return wc
+}
+
+// fillStep fills in the step's sentence, its outcomes and, unless v is Brief, the explanation.
+func (wc *whatContent) fillStep(v *View, w int) {
+	// Narration may crowd the reason out, so the sentence then has to name all the step's actions.
+	allActions := !v.Terse && len(wc.blocks[narrationBlock].lines) > 0
+	t := v.captionText(allActions)
+	wc.blocks[stepBlock].lines = wrapLine(v.formatHeadline(t), w, false)
+
+	indent := v.captionIndent()
+	outcomes := &wc.blocks[outcomeBlock]
 	for _, e := range t.events {
-		a.blocks[outcomeBlock].lines = append(a.blocks[outcomeBlock].lines, wrapLine(line{x: x, text: e.glyph + " " + e.text, ink: e.style}, w, false)...)
+		outcomes.lines = append(outcomes.lines, wrapLine(line{x: indent, text: e.glyph + " " + e.text, ink: e.style}, w, false)...)
 	}
-	if !v.Brief {
-		if !v.isCovered(CoverObserver) {
-			a.blocks[outcomeBlock].lines = append(a.blocks[outcomeBlock].lines, wrapLine(line{x: x, text: t.blocked, ink: canvas.Danger}, w, false)...)
-		}
-		a.blocks[reasonBlock].lines = wrapLine(line{x: x, text: t.Why}, w, false)
-		if !v.Terse {
-			a.cite = t.Cite()
-		} else if v.listReminders() == nil { // otherwise they need the spare row
-			a.blocks[reasonBlock].lines = wrapReason(t.Why, w)
-		}
+	if v.Brief {
+		return
 	}
-	return a
+
+	if !v.isCovered(CoverObserver) { // only an observer knows what blocks progress
+		outcomes.lines = append(outcomes.lines, wrapLine(line{x: indent, text: t.blocked, ink: canvas.Danger}, w, false)...)
+	}
+
+	// A short caption starts each sentence of the reason on a new row, unless reminders need the spare rows.
+	if v.Terse && v.listReminders() == nil {
+		wc.blocks[reasonBlock].lines = wrapReason(t.Why, w)
+	} else {
+		wc.blocks[reasonBlock].lines = wrapLine(line{x: indent, text: t.Why}, w, false)
+	}
+	if !v.Terse {
+		wc.cite = t.Cite()
+	}
 }
 
 // fillStart fills in the scenario's title, summary and notes. A picture's caption has no optional text,

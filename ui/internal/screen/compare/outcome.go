@@ -147,7 +147,7 @@ func (o *Outcome) drawRuns(c *canvas.Canvas, historyName string) {
 }
 
 // drawFaults lists the user's faults by number, in two columns if one is too short. Those that the verdict
-// names are bold.
+// names as enough to change the outcome are bold.
 func (o *Outcome) drawFaults(c *canvas.Canvas) {
 	w, h := c.Size()
 	faults := o.runs.Faults
@@ -159,7 +159,8 @@ func (o *Outcome) drawFaults(c *canvas.Canvas) {
 	for i, fault := range faults[:min(len(faults), capacity)] {
 		column, row := i/h, i%h
 		cell := c.In(canvas.Rect{X: column * w, Y: row, W: w, H: 1})
-		if rest := len(faults) - i; i == capacity-1 && rest > 1 {
+		isLastCell := i == capacity-1
+		if rest := len(faults) - i; isLastCell && rest > 1 {
 			cell.Text(1, 0, fmt.Sprintf("and %d more", rest), canvas.Muted)
 			break
 		}

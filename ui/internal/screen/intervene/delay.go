@@ -23,14 +23,16 @@ func (s Situation) DelayOrRelease() Action {
 		question = "Delay or release which message?"
 	}
 
-	// The others come from the scheduler, because the state of a lossy network also has those that have arrived.
+	// The scheduler knows which other messages are in flight. The state does not, because a duplicating network
+	// keeps a message after it has arrived.
 	for _, m := range s.Run.Sim.Frame().Messages {
 		if c := m.Choice(engine.DeliverMsg); !slices.Contains(messages, c) {
 			messages = append(messages, c)
 		}
 	}
 
-	// The cursor starts on a delayed message, unless the user has selected another.
+	// The cursor starts on a delayed message, unless the user has selected another. askAmong sorts messages in
+	// place, so that one has to be found again.
 	action := s.askAmong(messages, "delay", question, s.offerDelay)
 	if p, ok := action.(*Picker); ok && !s.Run.Browsing {
 		if i := slices.IndexFunc(messages, s.Run.Delayed().Has); i >= 0 {

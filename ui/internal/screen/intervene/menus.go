@@ -26,9 +26,12 @@ func (s Situation) NodeMenu(node engine.NodeID) (items []Offer) {
 func (s Situation) MessageMenu(c engine.Choice) []Offer {
 	w := s.Run.View.World
 	drop := offerMessageFault(w, c, engine.DropMsg)
-	if drop.choice().Verb != engine.DropMsg {
-		drop.Action = s.Drop() // the picker explains what it offers instead
+
+	// A FIFO link loses messages only by breaking. There, "drop" opens the picker, which offers to cut the link.
+	if canDrop := drop.choice().Verb == engine.DropMsg; !canDrop {
+		drop.Action = s.Drop()
 	}
+
 	items := []Offer{
 		{Text: "drop", Key: s.firstKey("drop"), Action: drop.Action},
 		{Text: "duplicate", Key: s.firstKey("dup"), Action: offerMessageFault(w, c, engine.DupMsg).Action},

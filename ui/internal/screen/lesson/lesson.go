@@ -230,6 +230,8 @@ func (s *Screen) ContinueAfterEnd() tea.Cmd {
 	id := s.reader.Lesson.ID
 	isInReview := s.review != nil
 	hasDecideRound := s.nextRole() != ""
+
+	// A review that is under way goes on. Otherwise one begins, with the questions missed in this lesson, if any.
 	pending := cmp.Or(s.review, &review{remaining: s.course.missedIn(id)})
 
 	switch next := lessonAfter(id); {

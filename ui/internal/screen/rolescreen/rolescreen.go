@@ -161,6 +161,8 @@ func (s *Screen) isUnfolding() bool {
 	return s.isDecided() && (!s.isAtEnd() || (s.isPlaying && d.Outcome == roleplay.Harmful))
 }
 
+// advance handles Enter. It skips to the end of a decision's consequence, and from there goes on to the next
+// decision, the closing card, and what follows the round.
 func (s *Screen) advance() tea.Cmd {
 	switch {
 	case s.isOver:

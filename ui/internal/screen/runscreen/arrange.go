@@ -14,35 +14,52 @@ import (
 // maxTextWidth limits the frame's text, because longer lines are hard to read.
 const maxTextWidth = 120
 
-// arrangeFrame places the frame. Its rows are the same at every step, unless there is text that cannot be
-// divided into pages.
+// arrangeFrame places, from the top: the views, the watched expressions, the timeline, the text, and the line
+// with the next step. Their rows are the same at every step, unless the text cannot be divided into pages.
 func (p *plan) arrangeFrame(in *situation) {
-	w := min(in.w, maxTextWidth)
+	const padding = 2
+	textW := min(in.w, maxTextWidth)
 	watchRows := 0
-	if !p.local {
-		watchRows = pane.WatchesHeight(&p.view, in.w-2)
+	if !p.local { // a watch may show what a single node cannot know
+		watchRows = pane.WatchesHeight(&p.view, in.w-padding)
 	}
+
+	// A status message or a picker covers the line with the next step and, if it is taller, the end of the text.
 	nextRows := max(1, p.banner.rows(in.w))
-	text, rows, needed := p.chooseTextPane(in, w-2)
-	covered := max(0, max(p.statusRows(in), in.pickerRows-1)-nextRows) // rows of the text
-	isVital := text == answerPane || (text == narrationPane && p.pages == 0)
-	switch {
-	case isVital && in.pickerRows == 0:
-		rows = max(rows, needed+covered)
-	case covered > 0 && (in.pickerRows > 0 || needed+covered > rows):
-		text, rows, p.pages = nil, max(rows, covered), 0
-	}
-	p.Layout = layout.Frame(in.w, in.h, rows, nextRows)
+	pickerRowsAboveKeyBar := in.pickerRows - 1
+	coveredRows := max(0, max(p.statusRows(in), pickerRowsAboveKeyBar)-nextRows)
+	text, textRows := p.fitTextPane(in, textW-padding, coveredRows)
+
+	p.Layout = layout.Frame(in.w, in.h, textRows, nextRows)
 	area, watches := layout.CutBottom(p.Main, min(watchRows, p.Main.H/4))
 	p.arrangeViews(in, area)
 	p.place(watchesPane, watches, padded)
 	p.place(timelineRow, p.Timeline, bare)
 	if text != nil {
-		p.place(text, canvas.Rect{Y: p.Narration.Y, W: w, H: p.Narration.H - covered}, padded)
+		p.place(text, canvas.Rect{Y: p.Narration.Y, W: textW, H: p.Narration.H - coveredRows}, padded)
 	}
-	if in.pickerRows+p.statusRows(in) == 0 {
+	if in.pickerRows == 0 && p.statusRows(in) == 0 {
 		p.arrangeNextLine(in)
 	}
+}
+
+// fitTextPane returns the pane of text and its rows, of which a status message or a picker covers the last
+// coveredRows. If the text gives way to them, the pane is nil, and p.pages is reset.
+func (p *plan) fitTextPane(in *situation, w, coveredRows int) (*paneKind, int) {
+	text, rows, needed := p.chooseTextPane(in, w)
+	hasPicker := in.pickerRows > 0
+	isIndivisible := text == narrationPane && p.pages == 0 // such as a question with its answers
+	mustBeSeenWhole := text == answerPane || isIndivisible
+	wouldBeCutOff := needed+coveredRows > rows
+
+	switch {
+	case mustBeSeenWhole && !hasPicker: // the picture gives up the rows
+		return text, max(rows, needed+coveredRows)
+	case coveredRows > 0 && (hasPicker || wouldBeCutOff):
+		p.pages = 0
+		return nil, max(rows, coveredRows)
+	}
+	return text, rows
 }
 
 // chooseTextPane returns the pane of text below the timeline, the rows that it should get at width w, and the

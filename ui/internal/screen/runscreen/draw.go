@@ -20,12 +20,12 @@ import (
 // frame draws a plan once. It changes nothing but its canvas.
 type frame struct {
 	*runview.Frame
-	plan      *plan
-	keys      keymap.Table
-	bannerBar *keymap.KeyBar
-	picker    *intervene.Picker // nil unless one is open
-	position  string            // in the playlist
-	lecture   string            // the state of the lecture that the screen follows or gives
+	plan            *plan
+	keys            keymap.Table
+	bannerBar       *keymap.KeyBar
+	picker          *intervene.Picker // nil unless one is open
+	placeInPlaylist string
+	lecture         string // the state of the lecture that the screen follows or gives
 
 	isPlaying, isMoving  bool // a run that plays does not move behind a dialog
 	isExport, isFollower bool
@@ -50,9 +50,16 @@ func (s *Screen) Draw(c *canvas.Canvas) {
 func (s *Screen) drawPlan(c *canvas.Canvas) {
 	w, h := c.Size()
 	f := &frame{
-		Frame: s.plan.newFrame(c, w, h, s.run), plan: s.plan, keys: s.Keys(), bannerBar: &s.bannerBar, position: s.playlist.Position(),
-		lecture:   cmp.Or(s.config.Follower.SyncStatus(), s.config.Lecture.AudienceStatus()),
-		isPlaying: s.playing, isMoving: s.playing && !s.host.HasDialog(), isExport: s.isAnimation, isFollower: s.config.Follower != nil,
+		Frame:           s.plan.newFrame(c, w, h, s.run),
+		plan:            s.plan,
+		keys:            s.Keys(),
+		bannerBar:       &s.bannerBar,
+		placeInPlaylist: s.playlist.Position(),
+		lecture:         cmp.Or(s.config.Follower.SyncStatus(), s.config.Lecture.AudienceStatus()),
+		isPlaying:       s.playing,
+		isMoving:        s.playing && !s.host.HasDialog(),
+		isExport:        s.isAnimation,
+		isFollower:      s.config.Follower != nil,
 	}
 	f.Expand = s.host.Expand
 	if s.isPicking() {

@@ -73,6 +73,8 @@ func (f *frame) describeView() *exhibit.Exhibit {
 // describeMainPane returns what the main pane shows, for an export or a live lecture.
 func (f *frame) describeMainPane(v *pane.View) exhibit.Panel {
 	p := f.plan
+
+	// The plan names no picture in some cases, such as a window that is too small, but an export needs one.
 	kind := p.mainView
 	switch {
 	case p.form == logForm:

@@ -14,7 +14,7 @@ import (
 // findMatch goes to the next (by = 1) or the previous (by = -1) step with the text that the user is looking
 // for, in the background if it is far away. It also searches the part of the script that has not been played yet.
 func (c *commands) findMatch(by int) tea.Cmd {
-	const stride = 25
+	const stepsPerCall = 25
 	r := c.run
 	search := &textSearch{run: r.Session, line: r.Time.Line(), from: r.Time.Cursor().Step, by: by}
 
@@ -27,7 +27,7 @@ func (c *commands) findMatch(by int) tea.Cmd {
 
 	return c.startTask(task{
 		advance: func() (status string, done bool) {
-			for i := 0; i < stride && !done; i++ {
+			for i := 0; i < stepsPerCall && !done; i++ {
 				status, done = search.advance()
 			}
 			return status, done
@@ -58,7 +58,7 @@ func (s *textSearch) advance() (status string, done bool) {
 	isAboutToWrap := s.by > 0 && s.from+s.searched == len(s.line)-1
 
 	switch {
-	case s.isFound:
+	case s.isFound: // the match is s.moves ahead of where the script has stopped
 		s.run.Jump(s.run.Player.At())
 		s.run.Follow()
 		s.moves--

@@ -51,7 +51,8 @@ func (s *Screen) settingValues() map[string]string {
 	}
 }
 
-// unavailableActions returns why each action that would do nothing is not possible now.
+// unavailableActions returns why each action that would do nothing is not possible now. If several reasons
+// apply to an action, the last one wins.
 func (s *Screen) unavailableActions() map[string]string {
 	r, reasons := s.run, map[string]string{}
 	add := func(applies bool, reason string, actions ...string) {
@@ -61,6 +62,8 @@ func (s *Screen) unavailableActions() map[string]string {
 			}
 		}
 	}
+
+	// Steps and faults.
 	add(r.View.Point.Step == 0, "this is the start", "back", "start", "moment before", "node before")
 	add(len(r.View.World.Flight()) == 0, "nothing is in flight", "drop", "delay", "dup")
 	add(len(r.View.World.Cuts()) == 0, "no link is cut", "heal")
@@ -73,11 +76,15 @@ func (s *Screen) unavailableActions() map[string]string {
 	_, lacksDisks := s.interventionSituation().LoseDisk().(intervene.Refusal)
 	add(lacksDisks, "not in this protocol", "lose disk")
 	add(s.plan.inFog, "not in the local view", "drop", "delay", "dup", "cut/heal", "take")
+
+	// Branches, questions and searches.
 	add(len(pane.Tree(r.Time)) < 2, "there is one branch", "branch before", "branch after", "prune")
 	add(r.Script.Choices() == 0 && !r.CanGoHome(), "there is no script", "script", "sandbox")
 	add(!r.Asks(), "no question is open", "answer")
 	add(!r.IsCovered(), "nothing is hidden", "show")
 	add(r.Found == "", "no search is open", "match before")
+
+	// Lessons, lectures and real systems.
 	add(r.Script.Head.Lesson.Aim == "" && r.Script.Head.Lesson.Goal == "", "this is not a lesson", "lesson")
 	add(r.Script.Head.Lesson.Goal == "" && r.Challenge().Challenge == nil, "no exercise is open", "hint")
 	add(len(s.playlist.Scenes) == 0, "no lecture is open", "previous", "next")

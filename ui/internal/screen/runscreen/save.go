@@ -59,8 +59,8 @@ func (s *save) promptCopy(hint string) tea.Cmd {
 
 // promptFile asks where to save the run.
 func (s *save) promptFile(suggestion, hint string) tea.Cmd {
-	if s.run.Record.Wrong != nil {
-		hint = s.run.Recorded()
+	if hasRecordingFailed := s.run.Record.Wrong != nil; hasRecordingFailed {
+		hint = s.run.Recorded() // says what went wrong
 	}
 
 	submit := func(file string) prompt.Result {
@@ -74,6 +74,8 @@ func (s *save) promptFile(suggestion, hint string) tea.Cmd {
 
 // writeTo updates the run's own file in place if it can, and writes a copy under any other name.
 func (s *save) writeTo(file string) prompt.Result {
+	canUpdateInPlace := s.update != nil
+
 	switch path := store.Typed(file); {
 	case file == "":
 		return prompt.Result{Problem: "a file needs a name"}
@@ -81,7 +83,7 @@ func (s *save) writeTo(file string) prompt.Result {
 		return prompt.Result{Problem: "old files in that folder are deleted; name a file in another folder"}
 	case clip.IsExportName(path) && !s.run.Document.IsAt(path):
 		return prompt.Result{Problem: s.host.Expand(fmt.Sprintf(msgExportName, clip.Extension(path)))}
-	case s.update == nil || !s.run.Document.IsAt(path):
+	case !canUpdateInPlace || !s.run.Document.IsAt(path):
 		return s.writeCopy(file)
 	case s.run.Document.HasChangedOnDisk():
 		return prompt.Result{Cmd: s.askAboutChange()}

@@ -65,7 +65,8 @@ func (s *Screen) reopenOriginal(at, status string) tea.Cmd {
 }
 
 // editedOriginal returns the script with the user's edits, so that starting over keeps them. It returns nil if
-// there are none to keep, as in a lesson. A variant, which has other settings, returns the one it was made from.
+// there are none to keep, as in a lesson. For a variant, which replays a run under other settings, it
+// returns the edited script of that run.
 func (s *shared) editedOriginal() (*document.Draft, error) {
 	r := s.run
 	lesson := &r.Script.Head.Lesson
@@ -133,7 +134,8 @@ func (s *Screen) offerDraft(at string) {
 // savedScript returns the script that the run was opened with, as the user has last saved it.
 func (s *shared) savedScript() *script.Script {
 	first, d := s.run.First(), &s.run.Document
-	if d.Path == first.File && d.IsRewritten() {
+	isSavedInPlace := d.Path == first.File && d.IsRewritten()
+	if isSavedInPlace {
 		if saved, err := d.Script(); err == nil {
 			saved.Head.Config.PlayNames = first.Head.Config.PlayNames
 			return saved

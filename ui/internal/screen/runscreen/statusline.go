@@ -57,7 +57,12 @@ func (f *frame) drawStatusLine(c *canvas.Canvas) {
 	w, _ := c.Size()
 	cluster := f.clusterStatus()
 	badge, style := f.playbackBadge(cluster)
-	room := w - 4 - canvas.Width(badge) - min(1, len(badge)) // without the margins and the gaps
+
+	const margins, gapBeforeItems = 2, 2
+	room := w - margins - gapBeforeItems // for the title and the items
+	if badge != "" {
+		room -= 1 + canvas.Width(badge)
+	}
 	title, items := f.fitTitle(f.statusItems(cluster), room)
 
 	x := c.TextMax(1, 0, room-statusWidth(items), title, canvas.Plain.Bold())
@@ -72,33 +77,38 @@ func (f *frame) drawStatusLine(c *canvas.Canvas) {
 	}
 }
 
-// fitTitle returns the fullest title that leaves room for the important items, and the items that fit beside it.
+// fitTitle divides room between the title and the items. It tries the full title and then the short one. A real
+// system's name goes before the title, as in "etcd · TITLE", and conditions are shortened to make up for it.
 func (f *frame) fitTitle(all []statusItem, room int) (title string, items []statusItem) {
-	short, least := f.shortTitle()
+	short, reservedForTitle := f.shortTitle()
 	system := f.Run.Network().SystemName()
 	prefix := ""
-	wordings := [][]statusItem{all}
+	itemLists := [][]statusItem{all}
 	if system != "" {
 		prefix = system + statusSeparator
-		least = max(least, canvas.Width(system))
-		wordings = append(wordings, shortenConditions(all)) // to make up for the prefix
+		reservedForTitle = max(reservedForTitle, canvas.Width(system))
+		itemLists = append(itemLists, shortenConditions(all))
 	}
 
+	// Important items may take all but the reserved cells, so a title does not always fit beside them.
 	full := prefix + f.Run.View.Title
-	for _, title = range []string{full, prefix + short} {
-		for _, wording := range wordings {
-			items = fitStatusItems(wording, room-least, room-canvas.Width(title))
-			if canvas.Width(title) <= room-statusWidth(items) {
-				return title, items
+	for _, candidate := range []string{full, prefix + short} {
+		besideTitle := room - canvas.Width(candidate)
+		for _, list := range itemLists {
+			items = fitStatusItems(list, room-reservedForTitle, besideTitle)
+			if statusWidth(items) <= besideTitle {
+				return candidate, items
 			}
 		}
 	}
 
-	// Neither fits. The caller truncates the title, but a system's name is not followed by a mere fragment.
-	switch {
-	case system == "":
+	// Neither title fits. The items of the last attempt stay, and the caller truncates the title.
+	if system == "" {
 		return short, items
-	case f.Run.Scenario == "" && room-statusWidth(items) >= canvas.Width(prefix)+minTitleWidth:
+	}
+	isUsersRun := f.Run.Scenario == ""
+	isReadableIfTruncated := room-statusWidth(items) >= canvas.Width(prefix)+minTitleWidth
+	if isUsersRun && isReadableIfTruncated {
 		return full, items
 	}
 	return system, items
@@ -115,25 +125,33 @@ func shortenConditions(items []statusItem) []statusItem {
 	return items
 }
 
-// shortTitle returns what replaces a title that does not fit, and the room that the status must leave for
-// it. That is the name of a built-in scenario or of the protocol. Any other title is truncated.
-func (f *frame) shortTitle() (short string, least int) {
-	p := f.Run.View.World.System().Protocol()
-	title, _, _ := strings.Cut(f.Run.View.Title, script.OverridesInTitle)
+// shortTitle returns what replaces a title that does not fit, and the cells that the status must leave for it.
+// A built-in scenario or a protocol goes by its name. The user's own title stays, and is truncated later.
+func (f *frame) shortTitle() (short string, reserved int) {
+	full := f.Run.View.Title
 	if name := f.Run.Scenario; name != "" {
-		return name, min(len(name), canvas.Width(f.Run.View.Title))
+		return name, min(len(name), canvas.Width(full))
 	}
-	if title != p.Title {
-		return f.Run.View.Title, min(canvas.Width(f.Run.View.Title), minTitleWidth)
-	}
-	short = p.Name
-	for word := range strings.FieldsSeq(title) {
-		word = strings.Trim(word, "()")
-		if strings.EqualFold(word, p.Name) {
-			short = word
-		}
+
+	protocol := f.Run.View.World.System().Protocol()
+	withoutSettings, _, _ := strings.Cut(full, script.OverridesInTitle)
+	short = full
+	if withoutSettings == protocol.Title {
+		short = capitalizeAsIn(protocol.Title, protocol.Name)
 	}
 	return short, min(canvas.Width(short), minTitleWidth)
+}
+
+// capitalizeAsIn returns name as title writes it, such as "Raft" for "raft", or unchanged if title lacks it.
+func capitalizeAsIn(title, name string) string {
+	spelling := name
+	for word := range strings.FieldsSeq(title) {
+		word = strings.Trim(word, "()")
+		if strings.EqualFold(word, name) {
+			spelling = word
+		}
+	}
+	return spelling
 }
 
 // buttonFor returns the click target that presses an action's key, or nil.
@@ -180,16 +198,22 @@ func fitStatusItems(items []statusItem, most, spare int) []statusItem {
 // playbackBadge returns the label that shows whether the run is moving, and else why not; "" for a
 // script at rest.
 func (f *frame) playbackBadge(cluster []network.StatusItem) (string, canvas.Style) {
-	r, speed := f.Run, ""
+	// A viewer of a replay sees the recorded action here, except in the usual layout, which has a row for it.
+	if step := f.plan.viewed; step != nil && step.Action != "" && f.plan.form != frameForm {
+		return " " + step.Action + " ", canvas.Danger.Bold().Reverse()
+	}
+
+	r := f.Run
+	speed := ""
 	if r.View.Speed != 1 {
 		speed = formatSpeed(r.View.Speed) + " "
 	}
-	switch step := f.plan.viewed; {
-	case step != nil && step.Action != "" && f.plan.form != frameForm: // the network has a row for it
-		return " " + step.Action + " ", canvas.Danger.Bold().Reverse()
+	runsByItself := r.Timed() || f.isPlaying // a playing script stops moving while a dialog is open
+
+	switch {
 	case f.isExport:
 		return "", canvas.Plain
-	case !f.isMoving && (r.Timed() || f.isPlaying):
+	case !f.isMoving && runsByItself:
 		return " ‖ paused ", canvas.Select.Bold().Reverse()
 	case !f.isMoving:
 		return "", canvas.Plain
@@ -209,39 +233,73 @@ func (f *frame) playbackBadge(cluster []network.StatusItem) (string, canvas.Styl
 func (f *frame) statusItems(cluster []network.StatusItem) (items []statusItem) {
 	system := f.Run.Network().SystemName()
 
-	// A script opens with its title, unless a system's name and a warning leave no room for the quorum sizes.
-	isCrowded := system != "" && len(cluster) > 0 && cluster[0].Condition != network.NoCondition
-	opensWithTitle := f.Run.View.Point.Parent == nil && !f.Run.Timed() && !isCrowded
+	// At the start of a script, the title matters more than the cluster's state, such as the quorum sizes. But
+	// beside a system's name and a warning, that state would then not be shown at all.
+	isAtScriptStart := f.Run.View.Point.Parent == nil && !f.Run.Timed()
+	hasWarning := len(cluster) > 0 && cluster[0].Condition != network.NoCondition
+	isCrowded := system != "" && hasWarning
+	favorsTitle := isAtScriptStart && !isCrowded
 
-	var contradicted []string
+	var contradicted []string // the properties that must not get a check mark beside these items
 	for _, c := range cluster {
-		item := statusItem{long: c.Long, short: c.Short, rank: rankCluster}
-		switch {
-		case c.Condition == network.RuleOff:
-			item.rank, item.action = rankCondition, "rule"
-			if system != "" && c.Long.Width() > maxRuleListWidth {
-				item.long = c.Short
-			}
-			item.yields = f.plan.form != frameForm || f.isFollower // the step is in this line too
-		case c.Condition != network.Mutated && (f.plan.local || (f.plan.form != frameForm && !f.Run.Timed() && f.plan.outcome() == nil)):
-			continue // no node knows it, and a comparison has it for each run
-		case c.Condition != network.NoCondition:
-			item.rank = rankCondition
-		case f.plan.form != frameForm && f.plan.outcome() == nil:
-			continue
-		case c.Short == nil, opensWithTitle:
-			item.rank = rankDetail
-		case c.IsRoutine && system != "": // its name has already taken room from the title
-			item.rank = rankInvariant
+		if f.showsClusterItem(c.Condition) {
+			items = append(items, f.rankClusterItem(c, system != "", favorsTitle))
+			contradicted = append(contradicted, c.Property)
 		}
-		items = append(items, item)
-		contradicted = append(contradicted, c.Property)
 	}
+
 	invariant, ok := invariantItem(&f.Run.View, contradicted)
 	if ok && f.plan.form == frameForm && !f.plan.local {
 		items = append(items, invariant)
 	}
 	return slices.Concat(items, f.budgetItems(), f.settingItems(), f.positionItems())
+}
+
+// showsClusterItem reports whether the status line has the items about the cluster with that condition.
+func (f *frame) showsClusterItem(condition network.Condition) bool {
+	if altersProtocol := condition == network.RuleOff || condition == network.Mutated; altersProtocol {
+		return true
+	}
+	if f.plan.local { // no single node knows the state of the cluster
+		return false
+	}
+
+	// The usual layout and the outcome of a what-if show every item. The others only warn about a running cluster.
+	showsAll := f.plan.form == frameForm || f.plan.outcome() != nil
+	isWarning := condition != network.NoCondition
+	return showsAll || (isWarning && f.Run.Timed())
+}
+
+// rankClusterItem returns an item about the cluster with its rank, which decides what is left out of a short
+// line. namesSystem says that the line starts with a real system's name, and so has less room.
+func (f *frame) rankClusterItem(c network.StatusItem, namesSystem, favorsTitle bool) statusItem {
+	item := statusItem{long: c.Long, short: c.Short}
+	isOptional := c.Short == nil
+
+	switch {
+	case c.Condition == network.RuleOff:
+		item.rank = rankCondition
+		item.action = "rule"
+		item.yields = f.hasStepInStatusLine() // the list of rules must not crowd the step out
+		if namesSystem && c.Long.Width() > maxRuleListWidth {
+			item.long = c.Short
+		}
+	case c.Condition != network.NoCondition:
+		item.rank = rankCondition
+	case isOptional || favorsTitle:
+		item.rank = rankDetail
+	case c.IsRoutine && namesSystem:
+		item.rank = rankInvariant // the best rank that takes no room from the title
+	default:
+		item.rank = rankCluster
+	}
+	return item
+}
+
+// hasStepInStatusLine reports whether the status line says "step 3 of 9". The usual layout has that beside the
+// timeline instead. A student who follows a lecture always gets it, to see how far the presenter is ahead.
+func (f *frame) hasStepInStatusLine() bool {
+	return f.plan.form != frameForm || f.isFollower
 }
 
 // settingItems returns the settings of the simulation that differ from their defaults.
@@ -320,43 +378,54 @@ func (f *frame) budgetItems() (items []statusItem) {
 	return items
 }
 
-// positionItems returns the step and the branch, and whether the run is shared or recorded.
+// positionItems returns where the user is: in a live lecture, in the run, in the playlist and in a quiz. Last
+// comes whether the run is recorded.
 func (f *frame) positionItems() (items []statusItem) {
 	r, v := f.Run, &f.Run.View
-	add := func(text string, rank int) {
+	add := func(text string, style network.Style, rank int) {
 		if text != "" {
-			items = append(items, textItem(text, network.Plain, rank))
+			items = append(items, textItem(text, style, rank))
 		}
 	}
-	add(f.lecture, rankAlarm)
-	if f.plan.form != frameForm || f.isFollower { // there it is beside the timeline, but it also says how far behind a follower is
-		add(describePosition(v.Point.Step, r.End(), r.Timed()), rankPosition)
+
+	add(f.lecture, network.Plain, rankAlarm)
+	if f.hasStepInStatusLine() {
+		add(describePosition(v.Point.Step, r.End(), r.Timed()), network.Plain, rankPosition)
 	}
-	if len(r.Time.Branches()) > 1 && !r.FollowsScenario() { // that narrates its own branches
-		add("branch "+r.Time.CurrentBranch().Name, rankCluster)
-		items[len(items)-1].action = "tree"
+
+	// A built-in scenario explains its branches in its narration, and needs no names for them.
+	if len(r.Time.Branches()) > 1 && !r.FollowsScenario() {
+		branch := textItem("branch "+r.Time.CurrentBranch().Name, network.Plain, rankCluster)
+		branch.action = "tree"
+		items = append(items, branch)
 	}
-	if !f.plan.inFog && !v.Held && v.Covered&pane.CoverSentence == 0 {
-		add(v.Point.Name, rankDetail)
+
+	// The name of a point, such as "chosen", could give away what the screen hides.
+	hidesPartOfStep := f.plan.inFog || v.Held || v.Covered&pane.CoverSentence != 0
+	if !hidesPartOfStep {
+		add(v.Point.Name, network.Plain, rankDetail)
 	}
+
 	switch {
 	case r.IsInWhatIf():
-		items = append(items, textItem("what-if", network.Select|network.Bold, rankAlarm))
-	case r.Timed():
+		add("what-if", network.Select|network.Bold, rankAlarm)
+	case r.Timed(): // the playback badge already shows that the cluster runs by itself
 	case r.Free:
-		add("free play", rankCluster)
+		add("free play", network.Plain, rankCluster)
 	case v.Detour:
-		add("off the script", rankCluster)
+		add("off the script", network.Plain, rankCluster)
 	}
-	add(f.position, rankCluster)
+
+	add(f.placeInPlaylist, network.Plain, rankCluster)
 	if r.Score.All > 0 {
-		add(r.Score.String(), rankCluster)
+		add(r.Score.String(), network.Plain, rankCluster)
 	}
+
 	switch {
 	case r.Record.Wrong != nil:
-		items = append(items, textItem("✗ not recorded", network.Danger, rankAlarm))
+		add("✗ not recorded", network.Danger, rankAlarm)
 	case v.Record != "":
-		items = append(items, textItem("● rec", network.Muted, rankTrivia))
+		add("● rec", network.Muted, rankTrivia)
 	}
 	return items
 }

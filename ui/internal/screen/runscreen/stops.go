@@ -45,7 +45,9 @@ func (s *Screen) retreatToNote() tea.Cmd {
 
 	for skipped := 0; skipped < pace.MaxSearchSteps && !s.isAtStop(); skipped++ {
 		r.Back()
-		if s.isAtQuestion() { // the step that answers it is a stop too
+
+		// The step after a question shows its answer, so it is a stop too. The cursor has just passed it.
+		if s.isAtQuestion() {
 			return s.seekStep(r.Time.Cursor().Step + 1)
 		}
 	}

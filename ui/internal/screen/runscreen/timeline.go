@@ -11,31 +11,50 @@ import (
 	"synod/ui/pane"
 )
 
-// drawTimelineRow draws the timeline, and the step at its right. The room for that does not depend on
-// the cursor, so the timeline stays in place while it is dragged.
+// drawTimelineRow draws the timeline, and the step at its right.
 func (f *frame) drawTimelineRow(row *canvas.Canvas, visible *pane.View) {
+	const margin, gap = 1, 1
 	v := *visible
-	outline := v.Outline()
-	if v.ForViewer || f.Run.Demonstration != nil { // the label of a note would be more prominent than the note itself
-		outline.Moments = slices.DeleteFunc(slices.Clone(outline.Moments), func(m *moments.Moment) bool { return m.Note != nil && m.Note.Kind == script.Narrate })
-	}
-	if f.Run.FollowsScenario() {
-		outline.SetNarrated(f.Run.Script)
-	}
+	outline := f.simplifyOutline(&v)
 	v.Outline = func() moments.Outline { return outline }
-	reserved := len(describePosition(outline.Span(), outline.Span(), false))
-	x := 1
-	if f.Run.IsInWhatIf() && f.plan.Header.H == 0 { // otherwise the status line says so
-		x = 1 + row.Text(x, 0, " what-if ", canvas.Select.Bold().Reverse())
+
+	x := margin
+	hasStatusLine := f.plan.Header.H != 0 // which has its own label for a what-if
+	if f.Run.IsInWhatIf() && !hasStatusLine {
+		x = row.Text(x, 0, " what-if ", canvas.Select.Bold().Reverse()) + gap
 	}
-	pane.Timeline(row.In(canvas.Rect{X: x, W: f.W - reserved - 2 - x, H: 1}), &v)
-	if held, left := heldMoment(f.Run); held != nil {
-		countdown := fmt.Sprintf(" resumes in %.0fs", math.Ceil(left*held.Hold().Seconds()))
-		row.Aim(f.buttonFor("holds")).Text(f.W-1-len(countdown), 0, countdown, canvas.Select)
+
+	// Room is left for the highest step number, so that the timeline stays in place while it is dragged.
+	widestPosition := len(describePosition(outline.Span(), outline.Span(), false))
+	right := f.W - margin
+	pane.Timeline(row.In(canvas.Rect{X: x, W: right - widestPosition - gap - x, H: 1}), &v)
+
+	// While a running cluster holds at a key moment, a countdown replaces the step.
+	if held, fractionLeft := heldMoment(f.Run); held != nil {
+		countdown := fmt.Sprintf(" resumes in %.0fs", math.Ceil(fractionLeft*held.Hold().Seconds()))
+		row.Aim(f.buttonFor("holds")).Text(right-len(countdown), 0, countdown, canvas.Select)
 		return
 	}
-	position := describePosition(v.Point.Step, outline.End, outline.Growing && (f.Run.Timed() || f.Run.IsInWhatIf()))
-	row.Text(f.W-1-len(position), 0, position, canvas.Muted)
+
+	isOpenEnded := outline.Growing && (f.Run.Timed() || f.Run.IsInWhatIf())
+	position := describePosition(v.Point.Step, outline.End, isOpenEnded)
+	row.Text(right-len(position), 0, position, canvas.Muted)
+}
+
+// simplifyOutline returns the marks of the timeline, without those that would compete with the narration.
+func (f *frame) simplifyOutline(v *pane.View) moments.Outline {
+	outline := v.Outline()
+
+	// For an audience, the label of a note would be more prominent than the note itself.
+	if v.ForViewer || f.Run.Demonstration != nil {
+		isNote := func(m *moments.Moment) bool { return m.Note != nil && m.Note.Kind == script.Narrate }
+		outline.Moments = slices.DeleteFunc(slices.Clone(outline.Moments), isNote)
+	}
+
+	if f.Run.FollowsScenario() {
+		outline.SetNarrated(f.Run.Script) // leaves out the forks and marks that the script explains
+	}
+	return outline
 }
 
 // describePosition returns "step 3 of 9", or only the step at the end of a run that is growing.

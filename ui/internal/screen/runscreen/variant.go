@@ -19,6 +19,7 @@ import (
 	"synod/ui/show"
 )
 
+// showRuleCard explains the step at the cursor. The card repeats the caption if that is about this step.
 func (s *setup) showRuleCard() tea.Cmd {
 	s.Notify("")
 

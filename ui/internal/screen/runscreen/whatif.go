@@ -73,7 +73,7 @@ func (s *Screen) hasLeftLectureByFault() bool {
 	return fault != nil && fault.Step >= lastScripted.Step
 }
 
-// pageDown moves the selection by a page, unless the picture of a what-if has the focus.
+// pageDown advances a what-if whose picture has the focus, and otherwise moves the selection by a page.
 func (s *Screen) pageDown() tea.Cmd {
 	const pageRows = 10
 	if s.isInExperiment() && s.mainView == pictureView && !s.run.Browsing && !s.editor.isOpen() {
@@ -140,7 +140,8 @@ func (s *Screen) playWhatIfToEnd() tea.Cmd {
 	return s.startTask(task{
 		advance: func() (status string, done bool) {
 			if !r.IsReplaying() {
-				return r.Inputs.DescribeSkipped(r.Time.Cursor(), false), true
+				const onlyLastStep = false
+				return r.Inputs.DescribeSkipped(r.Time.Cursor(), onlyLastStep), true
 			}
 			r.Step()
 			return "", false

@@ -140,9 +140,17 @@ func New(session *run.Session, name string, env *Env) *Run {
 	session.Inputs.ContinuesScripts = true
 	r := &Run{Session: session, Name: name, env: env}
 	r.View = pane.View{
-		Title: show.Clean(session.Script.Head.Title), Player: session.Player, Timeline: session.Time,
-		Answers: session.Answers, Tried: session.Tried, Trials: session.Trials, Counts: map[*script.Entry][]int{},
-		Cache: &pane.Cache{}, Still: &r.Stable.Panes, Speed: 1, Outline: r.outline,
+		Title:    show.Clean(session.Script.Head.Title),
+		Player:   session.Player,
+		Timeline: session.Time,
+		Answers:  session.Answers,
+		Tried:    session.Tried,
+		Trials:   session.Trials,
+		Counts:   map[*script.Entry][]int{},
+		Cache:    &pane.Cache{},
+		Still:    &r.Stable.Panes,
+		Speed:    1,
+		Outline:  r.outline,
 	}
 	if scenario, ok := presets.Find(strings.TrimSuffix(session.Script.File, ".synod")); ok && session.Script.BuiltIn {
 		r.Scenario = scenario.Name
@@ -388,7 +396,8 @@ func (r *Run) SightAt(p *timeline.Point) *timeline.Sight {
 // CanGoHome reports whether the home key leads somewhere: to the script, the original run, or the lecture.
 func (r *Run) CanGoHome() bool { return r.OutOfSync || r.Origin != "" || r.Wanders() }
 
-// Concluded returns the demonstration whose last step the run is paused at, or nil.
+// Concluded returns the demonstration whose last step the run is paused at, or nil. A demonstration is a challenge
+// that either guides the user move by move, or plays as a lecture's script.
 func (r *Run) Concluded() *playbook.Challenge {
 	if r.Running {
 		return nil

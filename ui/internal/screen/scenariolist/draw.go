@@ -163,15 +163,15 @@ func (s *Screen) drawPreview(window *canvas.Canvas, r canvas.Rect, it *item) {
 	}
 
 	write(summary, canvas.Plain)
-	if h >= tall {
+	hasRoomForAll := h >= tall
+	if hasRoomForAll {
 		write(details, canvas.Muted)
-		details = nil
 	}
 	if hasRoomForBlankRow := h > minListHeight; hasRoomForBlankRow {
 		y++
 	}
 
-	hasPicture := s.picture.of == it.preview && s.picture.at != nil
+	hasPicture := s.picture.of == it.preview && s.picture.at != nil // it is computed in the background
 	if hasPicture {
 		fits := s.picture.draw(c.In(canvas.Rect{Y: y, W: w, H: h - y}))
 		if fits {
@@ -180,7 +180,10 @@ func (s *Screen) drawPreview(window *canvas.Canvas, r canvas.Rect, it *item) {
 			return
 		}
 	}
-	write(details, canvas.Muted)
+
+	if !hasRoomForAll { // the details take the place of the missing picture
+		write(details, canvas.Muted)
+	}
 }
 
 // topicRange returns the items that share the selected one's topic.

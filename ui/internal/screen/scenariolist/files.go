@@ -90,7 +90,8 @@ func (s *Screen) confirmDelete() tea.Cmd {
 func (s *Screen) reload(path string) {
 	row := s.selected
 	s.all = listItems(s.config)
-	s.setFilter(s.filter)
+	s.setFilter(s.filter) // also selects row 0, from which the selection moves below
+
 	if i := slices.IndexFunc(s.items, func(it item) bool { return it.recording != nil && it.recording.Path == path }); i >= 0 {
 		row = i
 	}

@@ -152,10 +152,10 @@ func (s *Screen) ScreenReaderText() (text []string, selected string) {
 	return []string{s.host.Status()}, selected
 }
 
-// Click selects an item, or opens it if it is already selected.
+// Click selects an item, or opens it if it is already selected. A click on a topic selects its first item.
 func (s *Screen) Click(at tea.Mouse, target canvas.Target) tea.Cmd {
 	if first, ok := target.(topicTarget); ok && at.Button == tea.MouseLeft {
-		s.setFilter("")
+		s.setFilter("") // also selects row 0
 		return s.moveSelection(int(first))
 	}
 
