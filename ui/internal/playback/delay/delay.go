@@ -85,7 +85,7 @@ func (s Set) RemoveFrom(w *engine.World) *engine.World {
 
 	isOrdered := w.System().Config().Network == engine.Fifo
 	isStalled := map[[2]engine.NodeID]bool{}
-	rest := w.On(engine.Bag)
+	rest := w.On(engine.Bag) // only this network can drop any message
 	for _, e := range w.Flight() {
 		drop := e.Choice(engine.DropMsg)
 		link := [2]engine.NodeID{e.From, e.To}
@@ -93,7 +93,7 @@ func (s Set) RemoveFrom(w *engine.World) *engine.World {
 			continue
 		}
 
-		s = s.Without(drop)
+		s = s.Without(drop) // of identical messages, only the first is delayed
 		isStalled[link] = isOrdered
 		if next, _, err := rest.Take(drop); err == nil {
 			rest = next

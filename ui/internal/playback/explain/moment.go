@@ -106,6 +106,8 @@ type momentFinder struct {
 	sys  *engine.System
 }
 
+// findViolation finds a property that the step has just violated. The first sentence of the property's own
+// explanation goes into the headline, and the rest into the reason.
 func (f momentFinder) findViolation() (Moment, bool) {
 	i := show.NewViolation(f.at)
 	if i < 0 {
@@ -115,9 +117,12 @@ func (f momentFinder) findViolation() (Moment, bool) {
 	m := Moment{Kind: Violation, ID: property.ID, Mark: "✗ violation", Nodes: f.actingNode()}
 	verdict, rest := cutSentence(show.Clean(show.OnScreenIn(f.at.State(), f.at.Score[i].Broken)) + ".")
 	m.Headline = nameViolation(property) + ": " + verdict
-	m.Reason = cmp.Or(rest, show.Clean(show.Step(f.step).Did))
+
+	// A step has only one moment, so the reason also covers a change of leader, and what a crash puts at risk.
 	if change, found := f.findRoleChange(); found {
 		m.Reason = strings.TrimSpace(rest + " " + change.Headline)
+	} else {
+		m.Reason = cmp.Or(rest, show.Clean(show.Step(f.step).Did))
 	}
 	if f.step.Choice.Verb == engine.CrashHost {
 		m.Reason = strings.TrimSpace(m.Reason + " " + show.Clean(outlook.DescribeAt(f.at).Risk))
@@ -137,8 +142,8 @@ func (f momentFinder) findSurprise() (Moment, bool) {
 	}, true
 }
 
-// findRoleChange finds the prominent rule of a node that gains or loses the lead. The cause comes before
-// its effects: a leader steps down for a higher term, and only then lets its log be overwritten.
+// findRoleChange finds the prominent rule by which a node gains or loses the lead. If it loses the lead,
+// the step's other rules, such as the overwriting of its log, are effects of that, and go into the reason.
 func (f momentFinder) findRoleChange() (Moment, bool) {
 	for i, why := range f.step.Whys {
 		rule := f.step.From.Protocol().Rule(why.Rule)
@@ -151,7 +156,7 @@ func (f momentFinder) findRoleChange() (Moment, bool) {
 		}
 
 		m := f.describeRule(rule, why)
-		if m.plural != nil { // what several nodes do together is a follower's work
+		if isFollowersRule := m.plural != nil; isFollowersRule { // only followers have headlines such as "S2 and S3 …"
 			continue
 		}
 		if wasLeader {
@@ -159,8 +164,12 @@ func (f momentFinder) findRoleChange() (Moment, bool) {
 		}
 		return m, true
 	}
+	return f.findLostLeader()
+}
 
-	// A leader that campaigns again, or meets another one in its own term, has no rule for giving up.
+// findLostLeader finds a leader that steps down without a rule for doing so, as when it campaigns again or
+// meets another leader in its own term. The step's usual caption becomes the reason.
+func (f momentFinder) findLostLeader() (Moment, bool) {
 	headline := outlook.DescribeLostLeader(f.step.From, f.at.State())
 	if headline == "" {
 		return Moment{}, false
@@ -212,51 +221,68 @@ func (f momentFinder) actingNode() []engine.NodeID {
 	return []engine.NodeID{id}
 }
 
-func (f momentFinder) findFault() (Moment, bool) {
+// classifyFault returns whether the step is a Fault or a Recovery, and its mark on the timeline. ok is
+// false if it is neither.
+func (f momentFinder) classifyFault() (kind Kind, mark string, ok bool) {
 	c := f.step.Choice
-	kind, mark := Fault, ""
 	switch host := nameNode(f.sys, c.From); c.Verb {
 	case engine.CrashHost:
-		mark = host + " down"
+		return Fault, host + " down", true
 	case engine.RestartHost:
-		kind, mark = Recovery, host+" up"
+		return Recovery, host + " up", true
 	case engine.CutLink:
-		mark = "cut"
+		return Fault, "cut", true
 	case engine.PartitionHosts:
-		mark = "partition"
 		if side := c.Groups()[0]; len(side) == 1 {
-			mark = nameNode(f.sys, engine.NodeID(side[0])) + " cut off"
+			return Fault, nameNode(f.sys, engine.NodeID(side[0])) + " cut off", true
 		}
+		return Fault, "partition", true
 	case engine.HealLink:
-		kind, mark = Recovery, "healed"
+		return Recovery, "healed", true
 	case engine.DropMsg, engine.DupMsg:
 		if f.isExpectedLoss() {
-			return Moment{}, false
+			return 0, "", false
 		}
-		mark = NameKind(f.sys, f.step.Taken) + " lost"
 		if c.Verb == engine.DupMsg {
-			mark = NameKind(f.sys, f.step.Taken) + " twice"
+			return Fault, NameKind(f.sys, f.step.Taken) + " twice", true
 		}
+		return Fault, NameKind(f.sys, f.step.Taken) + " lost", true
 	case engine.Assume:
-	default:
+		return Fault, "", true
+	}
+	return 0, "", false
+}
+
+// findFault finds a fault or a repair. Its reason starts with the consequence for the requests in progress.
+func (f momentFinder) findFault() (Moment, bool) {
+	kind, mark, ok := f.classifyFault()
+	if !ok {
 		return Moment{}, false
 	}
-	m, declared := f.findRule()
-	if !declared {
+
+	verb := f.step.Choice.Verb
+	m, hasRule := f.findRule()
+	if !hasRule {
 		m = f.describeStep()
 	}
-	m.Kind, m.ID = kind, c.Verb.String()
-	m.Mark, m.plural = mark, nil
+	m.Kind = kind
+	m.ID = verb.String()
+	m.Mark = mark
+	m.plural = nil // faults never share a headline
+
 	consequence := outlook.DescribeAt(f.at)
 	m.Blocked = show.Clean(consequence.Text)
-	if c.Verb.OfMessage() && !declared {
+	if hasRule { // the protocol's own wording is kept
+		m.Reason = strings.TrimSpace(m.Blocked + " " + m.Reason)
+		return m, true
+	}
+
+	if verb.OfMessage() {
 		m.own = f.describeOwnFault(m.Blocked, consequence.Blocks)
 	}
-	switch {
-	case declared:
-		m.Reason = strings.TrimSpace(m.Blocked + " " + m.Reason)
-	case m.Blocked != "":
-		m.Headline, m.Reason = FaultHeadline(show.Step(f.step)), m.Blocked
+	if m.Blocked != "" {
+		m.Headline = FaultHeadline(show.Step(f.step))
+		m.Reason = m.Blocked
 	}
 	return m, true
 }
@@ -274,14 +300,15 @@ func FaultHeadline(s show.Sentence) string {
 	return show.Clean(headline)
 }
 
-// NameKind returns the kind of a message as captions name it, such as "Promise".
+// NameKind returns the kind of a message as captions name it, such as "Promise". It prefers the name in the
+// label set's vocabulary, then the one on the message's chip in the picture, then the one that the protocol declares.
 func NameKind(sys *engine.System, m *engine.Message) (name string) {
 	if outlook.IsErrorReply(sys, m) {
 		return "error reply"
 	}
 
 	name = show.Clean(m.Kind)
-	defer func() { _ = recover() }() // a Chip that panics leaves that name
+	defer func() { _ = recover() }() // if the protocol's code panics, the raw kind is returned
 	chipName := ""
 	if body, ok := m.Body.(engine.ChipBody); ok {
 		chipName = body.Chip().Name
@@ -291,7 +318,8 @@ func NameKind(sys *engine.System, m *engine.Message) (name string) {
 	if own := words.MessageName(m.Kind, chipName); own != "" {
 		return own
 	}
-	if chipName != "" && words.System == "" {
+	showsRealSystem := words.System != ""
+	if chipName != "" && !showsRealSystem {
 		return show.Clean(chipName)
 	}
 
@@ -350,7 +378,7 @@ func (f momentFinder) fillFact(template string, kind *engine.FactKind, i int) st
 			return kind.FormatValue(fact.Value), true
 		case name == "value":
 			return fact.Value, true
-		case name == "again":
+		case name == "again": // the newest earlier fact of this kind, which Of yields first, may have the same value
 			for last := range f.step.From.Facts().Of(fact.Kind) {
 				if last.Value == fact.Value {
 					return " again", true
@@ -379,6 +407,8 @@ func (f momentFinder) findRule() (Moment, bool) {
 	return Moment{}, false
 }
 
+// describeRule returns the moment in which a node applies a rule. A headline with alternatives, such as
+// "{node} {refuses|refuse}", also gets a plural form, so that the moments of several nodes can merge.
 func (f momentFinder) describeRule(rule *engine.Rule, why engine.Why) Moment {
 	const singular, plural = 0, 1
 	fill := func(template string, number int) string {
@@ -392,9 +422,11 @@ func (f momentFinder) describeRule(rule *engine.Rule, why engine.Why) Moment {
 	if rule.Refusal != "" {
 		m.Kind = Refusal
 	}
-	if chooseAlternative(rule.Headline, plural) != rule.Headline {
+
+	hasAlternatives := chooseAlternative(rule.Headline, plural) != rule.Headline
+	if hasAlternatives {
 		name := nameNode(f.sys, why.Node)
-		why.Node = nodesPlaceholder
+		why.Node = nodesPlaceholder // from here on, fill leaves the names open for the merge
 		m.plural = &pluralForm{fill(rule.Headline, plural), fill(reason, plural), []string{name}}
 	}
 	return m

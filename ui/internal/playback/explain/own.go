@@ -20,8 +20,8 @@ func (m Moment) ForInjector() Moment {
 	return m
 }
 
-// describeOwnFault words a drop or a duplicate. The headline takes the verdict of its consequence too, if
-// that fits on the line.
+// describeOwnFault words a drop or a duplicate as the user's action: "You dropped A1's Promise to P1." The
+// first sentence of the consequence moves into the headline if it fits, unless the fault blocks the cluster.
 func (f momentFinder) describeOwnFault(consequence string, blocks bool) *ownForm {
 	c, verb := f.step.Choice, "dropped"
 	if c.Verb == engine.DupMsg {

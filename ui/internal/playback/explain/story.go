@@ -22,14 +22,15 @@ func StoryAt(p *timeline.Point) Story {
 	return m.Story(p)
 }
 
-// Story returns the story of the step that led to p, given its key moment as the screen shows it: it may be
-// merged with earlier ones, worded for the user, or zero.
+// Story returns the narration of the step that led to p. m is that step's key moment as the screen shows it,
+// or zero if it has none.
 func (m Moment) Story(p *timeline.Point) Story {
 	s := Story{Account: show.Tell(p)}
 	if s.Step == nil {
 		return s
 	}
 
+	// An event that says what is blocked is shown as the consequence, instead of in the list of events.
 	consequence := s.Consequence
 	isBlocked := func(e show.Event) bool { return e.Kind == show.Blocked }
 	if i := slices.IndexFunc(s.Events, isBlocked); i >= 0 {

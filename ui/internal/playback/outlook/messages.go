@@ -22,30 +22,37 @@ func findDeliverable(w *engine.World, c engine.Choice) *engine.Message {
 // describeDrop says who needed a lost message: a node that waits for a quorum, a client, or nobody.
 func (ch *change) describeDrop() Consequence {
 	m := ch.message
-	hasCopy := slices.ContainsFunc(ch.after.Flight(), func(e engine.Envelope) bool { return e.Same(m) })
+	hasCopyInFlight := slices.ContainsFunc(ch.after.Flight(), func(e engine.Envelope) bool { return e.Same(m) })
 
-	remark := "" // what the receiver misses
+	missed := "" // what the receiver misses, in the protocol's words
 	receiver, describesLoss := ch.after.Node(m.To).(progress.LossSource[*engine.World, *engine.Message])
-	if describesLoss && !hasCopy {
-		remark = receiver.DescribeLoss(ch.after, m)
+	if describesLoss && !hasCopyInFlight {
+		missed = receiver.DescribeLoss(ch.after, m)
 	}
 
-	if was, now := ch.findMostAffected(); now != nil {
-		return Consequence{Text: join(ch.now.Decided, ch.describeLostSuccess(), ch.describeWait(was, now), ch.mentionWinner(now), remark), Wait: now}
+	if oldWait, wait := ch.findMostAffected(); wait != nil {
+		text := join(ch.now.Decided, ch.describeLostSuccess(), ch.describeWait(oldWait, wait), ch.mentionWinner(wait), missed)
+		return Consequence{Text: text, Wait: wait}
 	}
-	if hasCopy {
+	if hasCopyInFlight {
 		return Consequence{}
 	}
+	return ch.describeUncountedDrop(cmp.Or(missed, describeRejection(ch.before, m)))
+}
 
-	remark = cmp.Or(remark, describeRejection(ch.before, m))
+// describeUncountedDrop describes a drop that costs no attempt a reply, so that it matters at most to a
+// client. remark is a sentence about the receiver, or "".
+func (ch *change) describeUncountedDrop(remark string) Consequence {
+	m := ch.message
 	isClient := func(id engine.NodeID) bool { return ch.after.System().Role(id).Client }
 	if !isClient(m.From) && !isClient(m.To) {
 		return Consequence{Text: join("No "+ch.now.Subject+" depends on it.", remark, ch.now.Decided)}
 	}
 
 	for _, wait := range ch.now.Waits {
-		if wait.ID == m.Key && isClient(engine.NodeID(wait.Node)) {
-			return Consequence{Text: join(remark, ch.describeWait(&wait, &wait)), Wait: &wait}
+		isForSameRequest := wait.ID == m.Key
+		if isForSameRequest && isClient(engine.NodeID(wait.Node)) {
+			return Consequence{Text: join(remark, ch.describeUnaffected(&wait)), Wait: &wait}
 		}
 	}
 	return Consequence{Text: join(ch.describeClientLoss(), remark)}

@@ -26,13 +26,15 @@ func (ch *change) describeOutageOrRepair(obstacle string) (c Consequence) {
 	}
 	c.Risk = relabel(ch.after, fate.Risk)
 
-	// If the cluster worked without the repair, the news is who has fallen behind.
-	if !ch.isOutage && !ch.was.LacksQuorum {
+	// The most important sentence goes first. After the repair of a working cluster, it is who has to catch up.
+	repairsWorkingCluster := !ch.isOutage && !ch.was.LacksQuorum
+	if repairsWorkingCluster {
 		c.Text = join(fate.State, c.Text)
 	} else {
 		c.Text = join(c.Text, fate.State)
 	}
 
+	// After a new cut, it is who is now cut off, unless the leader cannot commit, which matters more.
 	hasStranded := len(ch.after.Cuts()) > len(ch.before.Cuts()) && ch.now.Stranded != ch.was.Stranded
 	if hasStranded && !ch.now.IsLeaderStuck {
 		c.Text = join(ch.now.Stranded, c.Text)
@@ -42,7 +44,8 @@ func (ch *change) describeOutageOrRepair(obstacle string) (c Consequence) {
 	return c
 }
 
-// describeConnectivity describes a crash, a restart or a change of the links.
+// describeConnectivity describes a crash, a restart or a change of the links. It combines the capacity, which
+// says whether a new request can get a quorum, with the prospects of the attempt that is most affected.
 func (ch *change) describeConnectivity() Consequence {
 	if ch.now.IsBlocked {
 		return Consequence{Text: join("The cluster is still blocked.", ch.now.Capacity, ch.suggestRestart(), ch.now.Decided)}
@@ -53,33 +56,64 @@ func (ch *change) describeConnectivity() Consequence {
 		capacity = "New requests get no quorum. " + capacity
 	}
 
-	was, now := ch.findLeading()
-	doomed := ch.describeDoomedRequest()
+	oldWait, wait := ch.findLeading()
 	isUnblocked := ch.was.IsBlocked && !ch.isOutage
-	hasNoAttempt := now == nil || now.IsPassive || now.Obstacle != ""
 	switch {
-	case isUnblocked && (hasNoAttempt || ch.now.CapacityFirst):
+	case isUnblocked && (!isActive(wait) || ch.now.CapacityFirst):
 		return Consequence{Text: join("The cluster is no longer blocked.", capacity, ch.now.Decided)}
-	case ch.now.CapacityFirst && (hasNoAttempt || !(was.CanWin() || now.CanWin())): // Capacity has named who is stuck
-		anyWinner := ch.mentionWinner(&progress.Wait{IsRival: true})
-		return Consequence{Text: join(ch.now.Decided, ch.describeLostCandidate(), capacity, anyWinner, doomed.Text, ch.now.Decidable), Wait: doomed.Wait}
 	case ch.now.CapacityFirst:
-		return Consequence{Text: join(ch.now.Decided, capacity, ch.describeWait(was, now)), Wait: now}
-	case now != nil && now.Obstacle == "" && ch.now.LacksQuorum:
-		return Consequence{Text: join(ch.now.Decided, capacity, ch.describeWait(was, now)), Wait: now}
-	case now != nil && ch.now.LacksQuorum:
-		return Consequence{Text: join(ch.now.Decided, capacity, doomed.Text, ch.now.Decidable), Wait: doomed.Wait}
-	case now != nil && !now.CanWin(): // one lost attempt must not look like a blocked cluster
-		return Consequence{Text: join(ch.now.Decided, ch.describeWait(was, now), capacity), Wait: now}
-	case now != nil:
-		return Consequence{Text: join(ch.now.Decided, ch.describeWait(was, now)), Wait: now}
+		return ch.describeCapacityFirst(capacity, oldWait, wait)
+	case wait != nil:
+		return ch.describeAffectedAttempt(capacity, oldWait, wait)
 	case capacity == "":
 		return Consequence{}
 	}
+	return ch.addCapacity(capacity, ch.describeUnchangedWaits())
+}
 
-	// A client that merely waits for its result is no news, and an attempt is none without a quorum.
-	c := ch.describeUnchangedWaits()
-	if c.Wait != nil && (ch.now.LacksQuorum || c.Wait.Reply == progress.Noun{}) {
+// isActive reports whether a wait, which may be nil, is that of a node that does more than listen, and that
+// no obstacle stops.
+func isActive(wait *progress.Wait) bool { return wait != nil && !wait.IsPassive && wait.Obstacle == "" }
+
+// describeCapacityFirst describes a change after which capacity, the text on who can get a quorum, matters
+// more than any one attempt. oldWait and wait are the affected attempt before and after the change, or nil.
+func (ch *change) describeCapacityFirst(capacity string, oldWait, wait *progress.Wait) Consequence {
+	isContender := isActive(wait) && (oldWait.CanWin() || wait.CanWin())
+	if isContender {
+		return Consequence{Text: join(ch.now.Decided, capacity, ch.describeWait(oldWait, wait)), Wait: wait}
+	}
+
+	// The capacity already names who is stuck, so the rest is about who can win and which request fails.
+	doomed := ch.describeDoomedRequest()
+	anyLoser := &progress.Wait{IsRival: true}
+	text := join(ch.now.Decided, ch.describeLostCandidate(), capacity, ch.mentionWinner(anyLoser), doomed.Text, ch.now.Decidable)
+	return Consequence{Text: text, Wait: doomed.Wait}
+}
+
+// describeAffectedAttempt describes a change that has turned oldWait into wait. It adds capacity, the text
+// on who can get a quorum, unless all is well.
+func (ch *change) describeAffectedAttempt(capacity string, oldWait, wait *progress.Wait) Consequence {
+	if ch.now.LacksQuorum && wait.Obstacle != "" { // the obstacle would only repeat the capacity
+		doomed := ch.describeDoomedRequest()
+		return Consequence{Text: join(ch.now.Decided, capacity, doomed.Text, ch.now.Decidable), Wait: doomed.Wait}
+	}
+
+	prospects := ch.describeWait(oldWait, wait)
+	switch {
+	case ch.now.LacksQuorum:
+		return Consequence{Text: join(ch.now.Decided, capacity, prospects), Wait: wait}
+	case !wait.CanWin(): // one lost attempt must not look like a blocked cluster
+		return Consequence{Text: join(ch.now.Decided, prospects, capacity), Wait: wait}
+	}
+	return Consequence{Text: join(ch.now.Decided, prospects), Wait: wait}
+}
+
+// addCapacity adds the text on who can get a quorum to a consequence. It goes first if it matters more than
+// the consequence's wait: when there is no quorum, or a client merely waits for its result.
+func (ch *change) addCapacity(capacity string, c Consequence) Consequence {
+	awaitsSingleAnswer := c.Wait != nil && c.Wait.Reply == progress.Noun{}
+	waitsWithoutQuorum := c.Wait != nil && ch.now.LacksQuorum
+	if awaitsSingleAnswer || waitsWithoutQuorum {
 		c.Text = join(capacity, c.Text)
 	} else {
 		c.Text = join(c.Text, capacity)
@@ -101,6 +135,7 @@ func (ch *change) describeDoomedRequest() Consequence {
 
 // describeUnchangedWaits describes the requests in progress after a change that costs or gains no reply.
 func (ch *change) describeUnchangedWaits() Consequence {
+	// A crash ends the attempt of the crashed node itself.
 	for _, wait := range ch.was.Waits {
 		if !wait.IsPassive && !ch.after.Up(engine.NodeID(wait.Node)) {
 			wait.CanFinish = false
@@ -108,22 +143,34 @@ func (ch *change) describeUnchangedWaits() Consequence {
 		}
 	}
 
+	// A restarted node may still get its replies.
 	for _, wait := range ch.now.Waits {
 		isBackInTime := wait.CanFinish && !ch.before.Up(engine.NodeID(wait.Node))
 		if isBackInTime {
-			return Consequence{Text: ch.describeWait(&progress.Wait{}, &wait), Wait: &wait}
+			whileDown := &progress.Wait{CanFinish: false}
+			return Consequence{Text: ch.describeWait(whileDown, &wait), Wait: &wait}
 		}
 	}
 
 	if !ch.isOutage || ch.now.Decided != "" {
 		return Consequence{Text: ch.now.Decided}
 	}
-	active := slices.DeleteFunc(slices.Clone(ch.now.Waits), func(wait progress.Wait) bool { return wait.IsPassive || wait.Obstacle != "" })
+	return ch.describeSurvivingAttempt()
+}
+
+// describeSurvivingAttempt describes an attempt that an outage has not affected: the first that can win,
+// or else the first.
+func (ch *change) describeSurvivingAttempt() Consequence {
+	active := slices.DeleteFunc(slices.Clone(ch.now.Waits), func(wait progress.Wait) bool { return !isActive(&wait) })
 	if len(active) == 0 {
 		return Consequence{}
 	}
-	wait := &active[max(0, slices.IndexFunc(active, func(wait progress.Wait) bool { return wait.CanWin() }))]
-	text := join(ch.describeLostListener(), ch.describeWait(wait, wait))
+
+	winner := slices.IndexFunc(active, func(wait progress.Wait) bool { return wait.CanWin() })
+	wait := &active[max(0, winner)]
+	text := join(ch.describeLostListener(), ch.describeUnaffected(wait))
+
+	// It needs explaining if the reply of a node that has just crashed still counts.
 	for _, sender := range wait.Coming {
 		if id := engine.NodeID(sender); ch.before.Up(id) && !ch.after.Up(id) {
 			return Consequence{Text: join(text, ch.name(sender)+" sent its "+wait.Reply.One+" before the crash."), Wait: wait}

@@ -73,9 +73,12 @@ func Describe(before, after *engine.World, c engine.Choice, delayed delay.Set) C
 		consequence.Text = join("It cuts off only what is down, so it changes nothing yet.", consequence.Text)
 	}
 	if c.Verb == engine.PartitionHosts && hasOtherCuts(after, c) {
-		consequence.Text = join("Earlier cuts remain.", consequence.Text) // or the groups would seem to contradict the text
+		consequence.Text = join("Earlier cuts remain.", consequence.Text) // the new partition alone would not explain the text
 	}
-	if !consequence.Blocks || findSource(after) != nil { // the needs have the words of the label set already
+
+	// A protocol without progress reports words its own obstacles, and has applied the label set to them.
+	isRelabeled := consequence.Blocks && findSource(after) == nil
+	if !isRelabeled {
 		consequence.Text = relabel(after, consequence.Text)
 	}
 	if consequence.Wait != nil {
@@ -83,7 +86,7 @@ func Describe(before, after *engine.World, c engine.Choice, delayed delay.Set) C
 	}
 
 	surprise := FindSurprise(before, after)
-	if surprise.Headline != "" { // it has counted the copies already
+	if surprise.Headline != "" { // a surprise already says what has become of the data
 		consequence.Risk = ""
 	}
 	consequence.Text = join(surprise.Headline, surprise.Reason, consequence.Risk, consequence.Text)
@@ -103,6 +106,8 @@ func FindSurprise(before, after *engine.World) progress.Surprise {
 	return progress.Surprise{}
 }
 
+// describeStep compares the protocol's progress reports before and after a fault or a repair. It returns
+// zero for any other step.
 func describeStep(before, after *engine.World, c engine.Choice, delayed delay.Set) Consequence {
 	ch := change{before: before, after: after}
 	switch c.Verb {
@@ -114,6 +119,7 @@ func describeStep(before, after *engine.World, c engine.Choice, delayed delay.Se
 	case engine.CrashHost, engine.CutLink, engine.PartitionHosts:
 		ch.isOutage = true
 	case engine.RestartHost, engine.HealLink:
+		// A repair has no message, and is no outage.
 	default:
 		return Consequence{}
 	}
@@ -142,8 +148,8 @@ func (ch *change) describe(verb engine.Verb) Consequence {
 	return ch.describeDuplicate()
 }
 
-// clearUnrelatedHindrances keeps a caption from blaming the wrong fault. An outage is the cause only if it
-// has just ended the wait, or was in the way before.
+// clearUnrelatedHindrances keeps a caption from blaming the wrong fault. A wait keeps its hindrance, a clause
+// such as ": A is down", only if this outage has hit a wait that could finish, or if the clause is not new.
 func (ch *change) clearUnrelatedHindrances() {
 	for i := range ch.now.Waits {
 		now := &ch.now.Waits[i]
@@ -193,9 +199,17 @@ func (ch *change) findNewObstacle() string {
 	switch {
 	case ch.now.IsBlocked && !ch.was.IsBlocked:
 		return join("The cluster is blocked.", ch.now.Capacity, ch.suggestRestart())
-	case ch.now.Capacity != "" || !ch.isOutage:
+	case ch.now.Capacity != "": // the protocol reports on its quorums, so IsBlocked is conclusive
+		return ""
+	case !ch.isOutage:
 		return ""
 	}
+	return ch.findNewlyUnmetNeed()
+}
+
+// findNewlyUnmetNeed returns a sentence about something that the protocol needs for progress and lacks
+// since the change, or "".
+func (ch *change) findNewlyUnmetNeed() string {
 	for _, need := range ch.after.System().Needs() {
 		was, now := need.Missing(ch.before), need.Missing(ch.after)
 		i := slices.IndexFunc(now, func(line string) bool { return !slices.Contains(was, line) })
@@ -203,6 +217,7 @@ func (ch *change) findNewObstacle() string {
 			return "Blocked now: " + ch.nameAll(now[i]) + "."
 		}
 	}
+
 	blocks := func(item engine.Status) bool { return item.Blocks }
 	status := ch.after.Status() // a quorum may be lost while no node is waiting for one
 	if i := slices.IndexFunc(status, blocks); i >= 0 && !slices.ContainsFunc(ch.before.Status(), blocks) {

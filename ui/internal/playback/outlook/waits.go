@@ -68,8 +68,10 @@ func (ch *change) mentionWinner(loser *progress.Wait) string {
 func (ch *change) describeStalemate() string {
 	isRival := func(wait progress.Wait) bool { return wait.IsRival }
 	isAlive := func(wait progress.Wait) bool { return !wait.IsPassive && wait.CanWin() }
-	isUndecided := ch.now.Decided == "" && ch.now.Decidable == "" && !ch.now.CapacityFirst // which may name a leader
-	if isUndecided && slices.ContainsFunc(ch.now.Waits, isRival) && !slices.ContainsFunc(ch.now.Waits, isAlive) {
+	isUndecided := ch.now.Decided == "" && ch.now.Decidable == ""
+	mayNameLeader := ch.now.CapacityFirst // a caption that says who leads must not also claim a stalemate
+
+	if isUndecided && !mayNameLeader && slices.ContainsFunc(ch.now.Waits, isRival) && !slices.ContainsFunc(ch.now.Waits, isAlive) {
 		return "No current attempt can succeed without a retry."
 	}
 	return ""
@@ -98,12 +100,14 @@ func findWait(r progress.Report, wait *progress.Wait) *progress.Wait {
 	return nil
 }
 
-// describeWait returns sentences on whether an attempt can finish, with the count, and what follows if it cannot.
+// describeWait says whether an attempt can finish, with its count of replies, and what follows if it cannot.
+// was and now are the attempt before and after the change. An obstacle, such as a missing quorum, stops every
+// attempt of the node, so it takes precedence.
 func (ch *change) describeWait(was, now *progress.Wait) string {
 	node := ch.name(now.Node)
 	goal := now.Goal + now.Hindrance
-	meanwhile := ch.discountDelays(now)
-	count := ch.describeCount(meanwhile)
+	withoutDelayed := ch.discountDelays(now)
+	count := ch.describeCount(withoutDelayed)
 	claim := func(can string) string { return join(node+" "+can+" "+goal+".", count) }
 
 	switch {
@@ -113,7 +117,7 @@ func (ch *change) describeWait(was, now *progress.Wait) string {
 		return join("No attempt by "+node+" can finish.", now.Obstacle)
 	case now.Preempted != "":
 		return join(ch.describeStalemate(), now.Preempted)
-	case now.CanFinish && !meanwhile.CanFinish:
+	case now.CanFinish && !withoutDelayed.CanFinish:
 		return join(ch.describeDelayed(now), count)
 	case now.CanFinish && was.CanFinish:
 		return claim("can still")
@@ -128,6 +132,9 @@ func (ch *change) describeWait(was, now *progress.Wait) string {
 	}
 	return join(claim("was already unable to"), now.Otherwise)
 }
+
+// describeUnaffected is describeWait for a wait that is the same before and after the change.
+func (ch *change) describeUnaffected(wait *progress.Wait) string { return ch.describeWait(wait, wait) }
 
 // describeCount returns a sentence such as "It needs 2 more promises, and 2 can arrive (A2, A3)."
 func (ch *change) describeCount(wait *progress.Wait) string {

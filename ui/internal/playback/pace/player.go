@@ -112,24 +112,31 @@ func (p *Player) settleQuestions(phase int) {
 	}
 }
 
-// takeStep moves to the next step. A violation is no reason to stop, since it has its own caption.
-func (p *Player) takeStep() (result action.Result, on bool) {
+// takeStep moves the player and the session to the schedule's next step, and reports whether playback goes
+// on. A violation is no reason to pause, since it has its own caption.
+func (p *Player) takeStep() (result action.Result, goesOn bool) {
 	s := p.session
 	p.at = Position{Step: p.at.Step + 1}
-	want := p.Step().Point
-	on = true
+	target := p.Step().Point
 
-	// A script that was played in advance may end at a point that the schedule only passes through.
-	next := s.Time.Next()
-	passesEnd := s.Coming() == nil && next == s.Player.At() && p.Schedule.Step(p.at.Step+1) != nil
-	isNext := next != nil && next == p.find(want) && !passesEnd
-
-	// Playing the step lets it pause the replay. Either way, the cursor ends where the schedule wants it.
-	if s.Replay && (s.AtScript() || isNext) {
-		result, on = s.Autoplay()
+	// Autoplay is preferred to a jump, because it notices reasons to pause, such as a breakpoint.
+	goesOn = true
+	isOnLine := p.canAutoplayTo(target)
+	if s.Replay && (s.AtScript() || isOnLine) {
+		result, goesOn = s.Autoplay()
 	}
-	p.jumpTo(want)
-	return result, on || s.Broke(s.Time.Cursor()) != ""
+	p.jumpTo(target) // does nothing if autoplay has got there
+	return result, goesOn || s.Broke(s.Time.Cursor()) != ""
+}
+
+// canAutoplayTo reports whether a point of the schedule is the next one on the session's line. It excludes
+// the point where the script ends if the schedule only passes through it, since autoplay would stop there.
+func (p *Player) canAutoplayTo(target *timeline.Point) bool {
+	s := p.session
+	next := s.Time.Next()
+	isScriptEnd := s.Coming() == nil && next == s.Player.At()
+	wouldStopEarly := isScriptEnd && p.Schedule.Step(p.at.Step+1) != nil
+	return next != nil && next == p.find(target) && !wouldStopEarly
 }
 
 // jumpTo moves the session to a point of the schedule, and plays the script until it has that point.

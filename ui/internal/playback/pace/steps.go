@@ -88,9 +88,27 @@ func (r *stepReader) read(moves int) *Step {
 	return &st
 }
 
+// delayKey is the key with which the user delays or releases a message.
+const delayKey = "#"
+
 // addStep appends a step, with the text that follows it in the script.
 func (r *stepReader) addStep(st Step) {
-	var delayed string
+	delayed := r.readAnnotations(&st)
+
+	// The messages that are delayed here are stored with the next step. A comment lists them only if there is none.
+	if next := r.player.Upcoming(); next != nil && next.Kind == script.Choose {
+		delayed = next.Timing(st.Point).Delayed
+	}
+	for _, c := range delay.Set(delayed).AddedAt(st.Point) { // the last delay is the one that is shown
+		st.latest = r.index.AfterDelays(st.Point, delay.Set(delayed))
+		st.Action = delayKey + "  delay " + show.Clean(whatif.NameMessage(st.Point.State(), c))
+	}
+	r.steps = append(r.steps, st)
+}
+
+// readAnnotations applies the text and the comments that follow a step in the script to st. It returns the
+// delayed messages that a comment lists, or "".
+func (r *stepReader) readAnnotations(st *Step) (delayed string) {
 	for e := r.player.Upcoming(); e != nil && !e.Moves(); e = r.player.Upcoming() {
 		r.player.Next()
 		if slices.Contains([]script.EntryKind{script.Narrate, script.Chapter, script.Ask, script.Evidence}, e.Kind) {
@@ -106,16 +124,7 @@ func (r *stepReader) addStep(st Step) {
 			st.Action = "" // the user has pressed no key for it
 		}
 	}
-
-	// A delay at this point is stored with the next step. Only without one does a comment have it.
-	if next := r.player.Upcoming(); next != nil && next.Kind == script.Choose {
-		delayed = next.Timing(st.Point).Delayed
-	}
-	for _, c := range delay.Set(delayed).AddedAt(st.Point) {
-		st.latest = r.index.AfterDelays(st.Point, delay.Set(delayed))
-		st.Action = "#  delay " + show.Clean(whatif.NameMessage(st.Point.State(), c))
-	}
-	r.steps = append(r.steps, st)
+	return delayed
 }
 
 // faultKeys are the default keys with which the user injects each fault.
@@ -128,7 +137,7 @@ var faultKeys = map[engine.Verb]string{
 // or "" if that is no injected fault.
 func (r *stepReader) describeFault(p *timeline.Point) string {
 	if delay.IsRelease(p) {
-		return "#  release " + show.Clean(whatif.NameMessage(p.Parent.State(), p.Choice))
+		return delayKey + "  release " + show.Clean(whatif.NameMessage(p.Parent.State(), p.Choice))
 	}
 
 	c, key := p.Choice, faultKeys[p.Choice.Verb]
@@ -137,23 +146,29 @@ func (r *stepReader) describeFault(p *timeline.Point) string {
 		return ""
 	}
 
-	// The scheduler judges the step after its timeline's cursor.
+	// IsInjected judges an event at the cursor, so the cursor has to be just before the step.
 	r.player.Timeline().Jump(p.Parent)
 	if !r.sim.IsInjected(sim.Event{Choice: c, Timing: p.Timing}) {
 		return ""
 	}
 
-	c.Text, c.N = "", 0
-	action := p.State().Protocol().Named(c.Line())
-	switch {
-	case c.Verb == engine.FireTimer:
-		action = "time out " + p.State().Protocol().NodeName(c.From)
-	case c.Verb == engine.DropMsg:
-		action = "drop " + whatif.NameMessage(p.Parent.State(), p.Choice)
-	case c.Verb == engine.DupMsg:
-		action = "duplicate " + whatif.NameMessage(p.Parent.State(), p.Choice)
+	return key + "  " + show.Clean(nameFault(p))
+}
+
+// nameFault returns the fault that led to p as a command, such as "crash A1" or "time out P1".
+func nameFault(p *timeline.Point) string {
+	c, protocol := p.Choice, p.State().Protocol()
+	switch c.Verb {
+	case engine.FireTimer:
+		return "time out " + protocol.NodeName(c.From)
+	case engine.DropMsg:
+		return "drop " + whatif.NameMessage(p.Parent.State(), c)
+	case engine.DupMsg:
+		return "duplicate " + whatif.NameMessage(p.Parent.State(), c)
 	}
-	return key + "  " + show.Clean(action)
+
+	c.Text, c.N = "", 0 // Line would print these details too
+	return protocol.Named(c.Line())
 }
 
 // findMoment sets the key moment that is complete at a step, and the chapter that it begins in a script

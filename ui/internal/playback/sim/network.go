@@ -163,8 +163,9 @@ func (sc *schedule) isCut(m transit) bool {
 	return sc.world.Cut(sys.HostOf(m.From), sys.HostOf(m.To))
 }
 
-// offerMessages offers the event that ends each message's way. A message that is blocked on a FIFO
-// link waits instead, until the link overflows.
+// offerMessages offers the delivery or the drop of each message, with its time. What becomes of a message that
+// cannot arrive depends on the network: a Bag drops it, a SentSet never delivers it, and a FIFO link, which has
+// no random losses, queues it and drops the oldest message when it overflows.
 func (sc *schedule) offerMessages(lossRate float64, now time.Duration, offer func(engine.Choice, time.Duration)) {
 	network := sc.network()
 	var waiting map[uint32][]*engine.Message
@@ -174,10 +175,11 @@ func (sc *schedule) offerMessages(lossRate float64, now time.Duration, offer fun
 		}
 		isCut := sc.isCut(m)
 		isUnlucky := m.luck < lossRate && network != engine.Fifo
-		neverArrives := isUnlucky && network != engine.Bag // that is how a network without drops loses it
+		isDroppedAtRandom := isUnlucky && network == engine.Bag && m.lostAt >= now && !isCut
+		neverArrives := isUnlucky && network != engine.Bag
 
 		switch {
-		case network == engine.Bag && isUnlucky && m.lostAt >= now && !isCut:
+		case isDroppedAtRandom:
 			offer(m.Choice(engine.DropMsg), m.lostAt)
 		case !isCut && sc.world.Up(m.To) && !neverArrives:
 			offer(m.Choice(engine.DeliverMsg), m.due)

@@ -161,10 +161,12 @@ func (r *Replay) isShared(c engine.Choice, original *Fork) bool {
 		return false
 	}
 
-	// The counterpart may have other contents, unless this run has a message with those contents too.
+	// A fault may change a message's contents. So a message of the original with the same address counts too,
+	// unless it has an exact counterpart of its own in this run.
+	isInFlightHere := func(other engine.Choice) bool { return r.World().SentAt(other) >= 0 }
 	return slices.ContainsFunc(original.schedule.messages, func(m transit) bool {
 		other := m.Choice(c.Verb)
-		return other == c || (other.SameAddress(c) && r.World().SentAt(other) < 0)
+		return other == c || (other.SameAddress(c) && !isInFlightHere(other))
 	})
 }
 

@@ -192,8 +192,9 @@ func (s *Sim) scheduleAt(p *timeline.Point) *schedule {
 	var sc *schedule
 	for ; sc == nil; p = p.Parent {
 		switch {
-		case !p.Timing.Timed():
-			sc = startSchedule(p, path[len(path)-1].Timing)
+		case !p.Timing.Timed(): // simulated time starts here
+			firstTimed := path[len(path)-1]
+			sc = startSchedule(p, firstTimed.Timing)
 		case p == s.at:
 			sc = s.current
 		case s.checkpoints[p] != nil:

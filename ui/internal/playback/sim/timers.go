@@ -85,9 +85,12 @@ func runningTimers(w *engine.World, id engine.NodeID) (timers []countdown) {
 func (sc *schedule) startCountdown(node engine.NodeID, t engine.Timer, spec engine.TimerSpec) countdown {
 	ticks := cmp.Or(spec.Ticks, defaultTimerTicks)
 	c := countdown{Timer: t, node: node, start: sc.now, bar: spec.Bar}
-	if t.At < 0 && sc.world.Steps() == 0 && !hasLeader(sc.world) {
-		c.start -= time.Duration(max(0, ticks[0]-firstTimerTicks)) * Tick
+	hasDeadline := t.At >= 0
+	if !hasDeadline && sc.world.Steps() == 0 && !hasLeader(sc.world) {
+		shortest := ticks[0]
+		c.start -= time.Duration(max(0, shortest-firstTimerTicks)) * Tick
 	}
+
 	sc.seedNext(source{verb: engine.FireTimer, from: node, kind: t.Name})
 	c.due = c.start + sc.drawTicks(ticks)
 	return c

@@ -102,15 +102,16 @@ func (a *Account) NoteRecorded(p *timeline.Point, guess Author) {
 		delete(a.pending, p.Parent)
 		defer a.SetPending(p.Parent, pending)
 	}
-	a.Note(p, guess, true)
+	const staysInWhatIf = true
+	a.Note(p, guess, staysInWhatIf)
 
 	s := a.steps[p]
 	s.isScripted = true
 	a.store(p, s)
 }
 
-// bypassesDelays reports whether a file's step to p ignores the delays that are pending before it. They are
-// then the end of a branch of their own, which the file may return to.
+// bypassesDelays reports whether a file's step to p lacks some of the delays that are pending at its parent.
+// Those delays belong to another branch, and must stay pending in case the file returns to it.
 func (a *Account) bypassesDelays(p *timeline.Point) bool {
 	return !RecordsDelays(p.Timing, a.pending[p.Parent].Delays)
 }
@@ -151,25 +152,28 @@ func (a *Account) RestoreWhatIf(p *timeline.Point, start *Run) {
 	a.store(p, s)
 }
 
-// continueWhatIf sets the what-if after the step to p from the one before it, which may be nil.
+// continueWhatIf sets s.run to the what-if after the step to p, given the one before it, which may be nil. If
+// the what-if would have taken that step by itself, the step is credited to the script.
 func (s *step) continueWhatIf(before *Run, p *timeline.Point) {
 	s.run = before
 	if before == nil || before.phase == free {
 		return
 	}
 
+	const isInput = true // a step that the what-if would not take counts as the user's
+
 	// A recording that serves as the baseline may have delays of its own. If the what-if would take this
 	// step without them, they are not the user's.
 	if s.delays != nil {
 		undisturbed := *before
-		if isScripted := undisturbed.follow(p, true); isScripted {
+		if isScripted := undisturbed.follow(p, isInput); isScripted {
 			s.delays = nil
 		}
 	}
 
 	after := *before
 	after.delayAll(s.delays)
-	if isScripted := after.follow(p, true); isScripted {
+	if isScripted := after.follow(p, isInput); isScripted {
 		s.author = Script
 	}
 	s.run = &after
@@ -229,6 +233,7 @@ func (a *Account) Upcoming(p *timeline.Point) (sim.Event, bool) {
 		return sim.Event{}, false
 	}
 
+	// The step is tried on a copy of the what-if, and cached because every frame asks for it.
 	if f.at != p {
 		*f = forecast{at: p, run: *r}
 		f.run.Instructions = a.InstructionsAt(p)
@@ -245,7 +250,8 @@ func (a *Account) DescribeSkipped(p *timeline.Point, onlyLatest bool) string {
 		return ""
 	}
 
-	// The inputs after a what-if's last step are skipped only in the forecast that finds no further step.
+	// If all remaining inputs are impossible, no later step will record them as skipped. They are only in
+	// a.forecast, where Upcoming leaves its search for a next step.
 	skipped := r.skipped
 	if _, goesOn := a.Upcoming(p); !goesOn && r.phase != free {
 		skipped = a.forecast.run.skipped

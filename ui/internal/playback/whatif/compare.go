@@ -63,7 +63,8 @@ func (a *Account) Compare(s *sim.Sim, t *timeline.Timeline) *Comparison {
 		return nil
 	}
 
-	p := &pair{base: x.rerun(func(int) bool { return false }), changed: x.own}
+	noFaults := func(int) bool { return false }
+	p := &pair{base: x.rerun(noFaults), changed: x.own}
 	p.playOut(x.firstHorizon())
 	p.playWhileDamaged()
 
@@ -72,7 +73,7 @@ func (a *Account) Compare(s *sim.Sim, t *timeline.Timeline) *Comparison {
 	if n := len(x.faults); n > 1 {
 		words = wording{cause: fmt.Sprintf("your %d faults", n), pronoun: "the faults", isPlural: true}
 		titles = [2]string{"Without your faults", "With " + words.cause}
-		words.enough = x.nameEnough(p)
+		words.enough = x.markEnough(p)
 	}
 
 	c := p.describe(words)
@@ -107,13 +108,15 @@ func WithSettings(s *sim.Sim, start, to *timeline.Point, change string) *Compari
 	return c
 }
 
-// firstHorizon returns the nearest horizon at which the user's faults can have had an effect.
+// firstHorizon returns how far both sides must at least be played for the user's faults to show. With a script
+// under way, that is a number of its steps. Otherwise it is a number of requests and a time.
 func (x *experiment) firstHorizon() horizon {
 	own := x.own
-	h := horizon{position: own.moment.position + MaxRequestSteps, requests: len(own.calls), playsOn: own.phase == free}
-	if own.phase != free {
+	h := horizon{position: own.moment.position + MaxRequestSteps, requests: len(own.calls)}
+	if followsScript := own.phase != free; followsScript {
 		return h
 	}
+	h.playsOn = true
 	h.until = x.end.time
 
 	// A fault shows only in a request, so there has to be one that overlaps or follows it.
@@ -127,7 +130,8 @@ func (x *experiment) firstHorizon() horizon {
 	// The loss of a leader shows only after an election.
 	hasLeaders := slices.ContainsFunc(own.World().Protocol().Roles, func(r engine.Role) bool { return r.Leads != nil })
 	if hasLeaders {
-		faultTime := own.trail[lastFault.Step-x.line[0].Step].at.time
+		stepsToFault := lastFault.Step - x.line[0].Step
+		faultTime := own.trail[stepsToFault].at.time
 		h.atLeast = faultTime + electionTime
 	}
 	return h
@@ -139,30 +143,31 @@ type pair struct {
 	horizon       horizon
 }
 
-// playOut plays both sides to a horizon. If a script's endings differ, it plays both on.
+// playOut plays the changed side to a horizon, and then the base equally far. If the changed side ends unlike
+// its script, it plays beyond the script's end, so the base has to do that too.
 func (p *pair) playOut(h horizon) {
 	p.changed.playTo(h)
 
-	// The base has to cover as much as the changed side did, and no more of the script.
 	if p.changed.script != nil {
 		h.playsOn = h.playsOn || p.changed.differs
 		h.requests = max(h.requests, len(p.changed.calls))
 	}
-	if p.changed.phase == following { // it has run out of room
+	if stoppedMidScript := p.changed.phase == following; stoppedMidScript {
 		h.position = p.changed.moment.position
 	}
 	p.base.playTo(h)
 	p.horizon = h
 }
 
-// playWhileDamaged moves the horizon over further requests, until the damage shows or is repaired.
+// playWhileDamaged lets the automatic clients make further requests while the faults have left damage, such as
+// a stale replica, that has not changed any outcome yet.
 func (p *pair) playWhileDamaged() {
 	for range maxFurtherRequests {
 		hasRoom := len(p.changed.trail) < len(p.changed.of.line)+MaxRequestSteps/2
 		if !p.changed.Clients || !hasRoom || p.findDifference().kind != noDifference {
 			return
 		}
-		if _, isDamaged := p.findDamage("it"); !isDamaged {
+		if _, isDamaged := p.findDamage("it"); !isDamaged { // the text is unused, so any pronoun will do
 			return
 		}
 
@@ -172,9 +177,9 @@ func (p *pair) playWhileDamaged() {
 	}
 }
 
-// nameEnough marks a smallest set of the faults that is enough for the difference between the sides, and
-// returns it as the start of a clause. It returns "" if it has found none.
-func (x *experiment) nameEnough(p *pair) string {
+// markEnough marks a smallest set of the faults that is enough for the difference between the sides. It
+// returns a clause such as "the crash of B is enough", or "" if it has found no such set.
+func (x *experiment) markEnough(p *pair) string {
 	d := p.findDifference()
 	if d.kind == noDifference || !x.isReproduced || len(x.faults) > maxNamedFaults {
 		return ""

@@ -79,8 +79,8 @@ func newExperiment(a *Account, s *sim.Sim, t *timeline.Timeline) *experiment {
 
 	x.readLine()
 
-	// A comparison is fair only under conditions that reproduce the user's own run. The present ones are
-	// preferred, because the run would go on with them after an undo.
+	// A comparison is fair only under conditions (loss rate, automatic clients) that reproduce the user's own
+	// run. The present ones, x.after, are tried first, because the run would go on with them after an undo.
 	recorded := sim.ParseConditions(x.tip().Timing.Keyed, x.origin.World().System())
 	for _, conditions := range []sim.Conditions{x.after, recorded} {
 		x.during = conditions
@@ -89,18 +89,20 @@ func newExperiment(a *Account, s *sim.Sim, t *timeline.Timeline) *experiment {
 		}
 	}
 
-	// The user has changed them on the way, so each request and each loss is repeated as an input.
+	// Neither fits, so the user has changed them on the way. The line is read again, now with each request and
+	// each loss as an explicit input.
 	x.isExplicit = true
 	x.during = sim.Conditions{Slow: recorded.Slow}
 	x.readLine()
-	x.reproduce()
+	x.reproduce() // sets x.isReproduced
 	return x
 }
 
 func (x *experiment) tip() *timeline.Point { return x.line[len(x.line)-1] }
 
-// selectLine covers MaxRequestSteps before and after the last fault. That includes steps after the
-// cursor, since playing on takes them.
+// selectLine sets x.line to the part of the user's run that is compared. It starts just before the user first
+// departs from the baseline, and reaches at most MaxRequestSteps to either side of the last fault. It may go
+// beyond the cursor, since playing on would take those steps.
 func (x *experiment) selectLine(t *timeline.Timeline) {
 	a, line := x.account, t.Line()
 	lastFault := a.Last(t).Fault.Step
@@ -108,8 +110,8 @@ func (x *experiment) selectLine(t *timeline.Timeline) {
 	x.isCut = end < len(line)-1
 
 	first := end
-	startsAtEnd := a.pending[line[end]].Start != nil // then all earlier steps belong to the baseline
-	if !startsAtEnd {
+	whatIfStartsAtEnd := a.pending[line[end]].Start != nil // then all earlier steps belong to the baseline
+	if !whatIfStartsAtEnd {
 		for _, p := range a.ownSteps(line[:end+1]) {
 			switch {
 			case !a.departsFromBaseline(p):
@@ -124,8 +126,8 @@ func (x *experiment) selectLine(t *timeline.Timeline) {
 	x.line = slices.Clone(line[first : end+1])
 }
 
-// departsFromBaseline reports whether the step to p is a fault of the user, or the first step after a delay,
-// of a what-if or with keyed draws. A comparison has to start before such a step.
+// departsFromBaseline reports whether a comparison has to start before the step to p: the step is a fault of the
+// user, follows a delay, starts a what-if, or changes how random durations are drawn.
 func (a *Account) departsFromBaseline(p *timeline.Point) bool {
 	s := a.steps[p]
 	isFault := s.author == User && IsFault(p.Choice, p.Timing.Timed())
@@ -136,6 +138,8 @@ func (a *Account) departsFromBaseline(p *timeline.Point) bool {
 // findOrigin sets the run from which all sides start.
 func (x *experiment) findOrigin(s *sim.Sim) {
 	a, from := x.account, x.line[0]
+
+	// What the user has done at that point is still pending, unless a next step has recorded it.
 	pending := a.pending[from]
 	if len(x.line) > 1 {
 		pending = a.PendingBefore(x.line[1])
@@ -225,13 +229,14 @@ func (x *experiment) addFault(in input, name string) {
 	x.inputs = append(x.inputs, in)
 }
 
-// addStep adds an input that is a step. A repair goes with the faults that it ends. If it ends none of the
-// user's, it changes the script, and is a fault of its own.
+// addStep adds an input that is a step. A repair is tied to the faults that it ends, so that a run without
+// them omits it too. The user's repair of what the script has broken counts as a fault itself.
 func (x *experiment) addStep(in input) {
 	p := in.after.Point
 	in.faults = x.findEnded(p)
 	isOwn := x.account.AuthorOf(p) == User
-	endsFault := in.faults != nil || (isRepair(p.Choice) && x.hasOlderFaults) // the older ones are not listed
+	mayEndOlderFault := isRepair(p.Choice) && x.hasOlderFaults // findEnded knows only those on the line
+	endsFault := in.faults != nil || mayEndOlderFault
 
 	if isOwn && IsFault(p.Choice, p.Timing.Timed()) && !endsFault {
 		in.kind = faultInput
@@ -242,7 +247,7 @@ func (x *experiment) addStep(in input) {
 		x.isHandPicked = true
 	}
 	if p.Choice.Verb == engine.HealLink && len(x.origin.World().Cuts()) > 0 {
-		in.faults = nil // it also heals links that are cut on both sides
+		in.faults = nil // every run starts with cut links, so every run gets this heal
 	}
 	x.inputs = append(x.inputs, in)
 }
@@ -275,7 +280,8 @@ func (x *experiment) rerun(has func(fault int) bool) *side {
 	return s
 }
 
-// reproduce reports whether the baseline with all inputs takes the steps of the line.
+// reproduce replays the baseline with all inputs, and reports whether that takes the same steps as the user's
+// run. It also stores the answer in x.isReproduced.
 func (x *experiment) reproduce() bool {
 	s := x.rerun(func(int) bool { return true })
 	endless := horizon{position: math.MaxInt, requests: math.MaxInt, playsOn: true, until: math.MaxInt64}

@@ -97,6 +97,7 @@ func opsSince(from, w *engine.World) (ops []*engine.Op) {
 	ended := from.History().Len() - len(from.History().AllPending())
 	wanted := w.History().Len() - ended
 
+	// Recent yields the pending operations, and then the others from the last to end, so the wanted ones come first.
 	for op := range w.History().Recent() {
 		if len(ops) == wanted {
 			break
@@ -137,7 +138,7 @@ func (s *side) resultOf(key callKey) result {
 	c, _ := s.findCall(key)
 	later := s.calls[slices.Index(s.calls, c)+1:]
 	i := slices.IndexFunc(later, func(next call) bool { return next.choice.From == c.choice.From })
-	if i >= 0 && later[i].key.opID != "" && isSameRequest(later[i].choice, c.choice) {
+	if i >= 0 && later[i].isAutomatic() && isSameRequest(later[i].choice, c.choice) {
 		r.state = retried
 	}
 	return r
@@ -169,32 +170,36 @@ type contrast struct {
 
 func (c contrast) isFinished() bool { return c.was.state != inProgress && c.now.state != inProgress }
 
-// contrastRequests returns the requests within the horizon that mean the same on both sides.
+// contrastRequests returns the requests that can be compared, each with its result on both sides.
+//
+// Automatic clients react to their results, so the sides may diverge and send different requests. From then
+// on, the values that they read say nothing about the faults. Only another state does, such as a failure.
 func (p *pair) contrastRequests() (all []contrast) {
 	isDiverged := false
-	for i, c := range p.base.calls {
-		other, found := p.changed.findCall(c.key)
-		request := contrast{cmp.Or(other, c), p.base.resultOf(c.key), p.changed.resultOf(c.key)}
+	for i, inBase := range p.base.calls {
+		inChanged, isOnBothSides := p.changed.findCall(inBase.key)
+		request := contrast{call: cmp.Or(inChanged, inBase), was: p.base.resultOf(inBase.key), now: p.changed.resultOf(inBase.key)}
+		hasSameState := request.was.state == request.now.state
 
-		isAutomatic := c.key.opID != ""
-		isCovered := !isAutomatic || max(i, slices.Index(p.changed.calls, other)) < p.horizon.requests
+		// The horizon limits only the automatic requests.
+		isAutomatic := inBase.isAutomatic()
+		isWithinHorizon := !isAutomatic || max(i, slices.Index(p.changed.calls, inChanged)) < p.horizon.requests
+
 		// A request that the changed side lacks counts only if its clients were too stuck to get that far.
-		isStarved := isAutomatic && isCovered && len(p.changed.calls) < p.horizon.requests
+		isStarved := isAutomatic && isWithinHorizon && len(p.changed.calls) < p.horizon.requests
 
 		switch {
-		case !found && !isStarved:
+		case !isOnBothSides && !isStarved:
 			continue
-		case found && !isSameRequest(c.choice, other.choice):
-			// Automatic clients react to their results. Once they ask for different things, the values that they
-			// read say nothing about the faults.
+		case isOnBothSides && !isSameRequest(inBase.choice, inChanged.choice):
 			isDiverged = true
-			if request.isFinished() && request.was.state != request.now.state {
+			if request.isFinished() && !hasSameState {
 				request.was.value, request.now.value = "", ""
 				all = append(all, request)
 			}
-		case isDiverged && isAutomatic && request.was.state == request.now.state:
+		case isDiverged && isAutomatic && hasSameState:
 			continue // at most the values differ
-		case isCovered || request.isFinished():
+		case isWithinHorizon || request.isFinished():
 			all = append(all, request)
 		}
 	}
@@ -257,8 +262,9 @@ func (p *pair) findDifference() difference {
 	}
 
 	caused, avoided := p.changed.violationNotIn(p.base), p.base.violationNotIn(p.changed)
-	was := chosenValues(p.base.World())
-	isOtherValue := !slices.Equal(was, d.chosen)
+	chosenInBase := chosenValues(p.base.World())
+	isOtherValue := !slices.Equal(chosenInBase, d.chosen)
+	haveBothChosen := chosenInBase != nil && d.chosen != nil
 
 	// While a request is unfinished, a violation or a decision that is missing may merely be late.
 	isConclusive := d.request != nil || p.findUnfinished() == nil
@@ -268,11 +274,11 @@ func (p *pair) findDifference() difference {
 		d.request = p.findViolator(caused)
 	case avoided != nil && isConclusive:
 		d.kind, d.property = avoidedViolation, avoided
-	case isOtherValue && was != nil && d.chosen != nil:
+	case isOtherValue && haveBothChosen:
 		d.kind = otherDecision
 	case d.request != nil:
 		d.kind = otherResult
-	case isOtherValue && isConclusive:
+	case isOtherValue && isConclusive: // only one side has chosen, which says less than a request does
 		d.kind = otherDecision
 	}
 	return d
@@ -287,7 +293,9 @@ func (s *side) tallyOf(property *engine.Property) engine.Tally {
 // findViolator returns the request whose response has violated a property on the changed side, or nil.
 func (p *pair) findViolator(property *engine.Property) *contrast {
 	end := p.changed.Point
-	at := end.Up(end.Step - p.changed.tallyOf(property).At)
+	stepsSinceViolation := end.Step - p.changed.tallyOf(property).At
+	at := end.Up(stepsSinceViolation)
+
 	last := at.State().History().Last()
 	if last == nil || at.Parent == nil {
 		return nil

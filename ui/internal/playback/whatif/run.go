@@ -68,6 +68,10 @@ type call struct {
 	opID   string // "" if it could not be made
 }
 
+// isAutomatic reports whether an automatic client has made the request, rather than the user or the script.
+// One that was already pending where the runs part counts too.
+func (c call) isAutomatic() bool { return c.key.opID != "" }
+
 // callKey identifies a request across runs. One of its fields is set.
 type callKey struct {
 	scriptStep int    // where the script makes it
@@ -80,8 +84,8 @@ func newFreeRun(from sim.Fork) Run {
 	return Run{Replay: sim.Replay{Fork: from}, epoch: from.Now(), busyAt: from.Now()}
 }
 
-// continueScript takes the next step of a what-if, and reports whether there was one. If not, the run is
-// free from then on.
+// continueScript takes the next step of a what-if, and reports whether there was one. A what-if follows its
+// script to the end, plays on if its ending differs from the script's, and is then free of the script.
 func (r *Run) continueScript() bool {
 	if r.phase == following {
 		if r.followScript() {
@@ -90,25 +94,34 @@ func (r *Run) continueScript() bool {
 			return true
 		}
 
-		// A fault at the very end of a script has not had any time to show.
-		r.differs = r.moment.position == 0 || !r.endsLikeScript()
+		// A fault after the script's last step has had no time to show, so it is assumed to make a difference.
+		beganAtEnd := r.moment.position == 0
+		r.differs = beganAtEnd || !r.endsLikeScript()
 		r.phase = playingOn
 		r.waited = 0
 	}
 
-	// An ending that differs may only be late, so the scheduler gets some steps to finish the requests.
-	if r.phase == playingOn && r.differs && r.mayWait() {
-		r.waited++
-		isBusy := slices.ContainsFunc(r.World().History().AllPending(), r.isInProgress)
-		if (isBusy || r.isSettling()) && r.stepFreely(isBusy) {
-			return true
-		}
+	if r.phase == playingOn && r.differs && r.playOn() {
+		return true
 	}
 	r.phase = free
 	return false
 }
 
-// stepFreely takes the scheduler's next step, and reports whether there was one.
+// playOn takes a step beyond the end of the script, since a result that is missing there may only be late.
+// It reports false once the requests have ended and their messages have arrived, or it has waited too long.
+func (r *Run) playOn() bool {
+	if !r.mayWait() {
+		return false
+	}
+	r.waited++
+
+	isBusy := slices.ContainsFunc(r.World().History().AllPending(), r.isInProgress)
+	return (isBusy || r.isSettling()) && r.stepFreely(isBusy)
+}
+
+// stepFreely takes the scheduler's next step, and reports whether there was one. isBusy says whether a request
+// is in progress before that step.
 func (r *Run) stepFreely(isBusy bool) bool {
 	if !r.Step() {
 		return false
@@ -116,7 +129,8 @@ func (r *Run) stepFreely(isBusy bool) bool {
 
 	r.noteStep()
 	if c := r.Point.Choice; c.Verb == engine.CallOp {
-		r.noteCall(callKey{}, c, true)
+		const isMade = true
+		r.noteCall(callKey{}, c, isMade) // an automatic request has no key yet
 	}
 	if isBusy {
 		r.busyAt = r.Now()
@@ -124,8 +138,8 @@ func (r *Run) stepFreely(isBusy bool) bool {
 	return true
 }
 
-// follow moves to p, a step that the user's run has taken. It reports whether that is the what-if's own
-// next step. Any other is an input if isInput is set, and else the scheduler's.
+// follow moves the run to p, the next point on the user's timeline, and reports whether the what-if would have
+// taken that step by itself. If not, the step is recorded as the user's if isInput is set, or else as the scheduler's.
 func (r *Run) follow(p *timeline.Point, isInput bool) (isScripted bool) {
 	r.Keyed = p.Timing.Keyed
 
@@ -134,15 +148,22 @@ func (r *Run) follow(p *timeline.Point, isInput bool) (isScripted bool) {
 	hasStep := next.continueScript()
 	if hasStep && isSameStep(next.Point, p) {
 		*r = next
-		r.Point = p
+		r.Point = p // the trial's point is equal, but not part of the timeline
 		return true
 	}
 	if !hasStep {
 		*r = next // the script is over
 	}
 
+	r.followUnscripted(p, isInput)
+	return false
+}
+
+// followUnscripted moves the run to p by a step of the user if isInput is set, or else of the scheduler.
+func (r *Run) followUnscripted(p *timeline.Point, isInput bool) {
 	r.MoveTo(p)
-	key := callKey{}
+
+	key := callKey{} // stays zero for an automatic request
 	if isInput {
 		key.inputStep = p.Step
 		r.noteInput(p.Choice)
@@ -150,10 +171,10 @@ func (r *Run) follow(p *timeline.Point, isInput bool) (isScripted bool) {
 		r.noteStep()
 	}
 	if p.Choice.Verb == engine.CallOp {
-		r.noteCall(key, p.Choice, true)
+		const isMade = true
+		r.noteCall(key, p.Choice, isMade)
 	}
 	r.busyAt = r.Now()
-	return false
 }
 
 func isSameStep(a, b *timeline.Point) bool { return a.Choice == b.Choice && a.Timing == b.Timing }

@@ -43,7 +43,9 @@ func (b *baseline) reserves(n int, c engine.Choice) bool {
 	if !c.Verb.OfMessage() || n == len(b.steps) {
 		return false
 	}
-	if b.steps[n].Timing.Timed() { // time orders the other messages
+
+	// In simulated time, a message arrives when it is due, so the script keeps back only what is overdue.
+	if b.steps[n].Timing.Timed() {
 		return b.after(n).IsOverdue(c)
 	}
 
@@ -66,13 +68,16 @@ func NewRun(from sim.Fork, steps []sim.Event) *Run {
 	return &r
 }
 
-// followScript takes the next step on the way through the script, and reports whether there was one.
+// followScript takes one step, and reports whether there was one. Steps that only this run has come first.
+// Then, before an input (a request, a fault or a repair), come those that finish earlier requests. Last comes
+// the script's own step; if that is impossible, the loop tries the one after it.
 func (r *Run) followScript() bool {
 	for r.script.after(r.moment.position+1) != nil {
 		before, after := r.script.after(r.moment.position), r.script.after(r.moment.position+1)
 		isInput := after.Point.Choice.Verb == engine.CallOp || before.IsInjected(after.Point)
 
-		// A step outside simulated time restarts all timers, so it must not interrupt a wait for one.
+		// If only this run is in simulated time, it is waiting for a timeout. Catching up would take an
+		// untimed step, which restarts all timers.
 		waitsForTimer := isInput && r.Point.Timing.Timed() && !after.Point.Timing.Timed()
 		if !waitsForTimer && r.catchUp(before, after) {
 			return true
@@ -85,7 +90,7 @@ func (r *Run) followScript() bool {
 			}
 			r.Lag = max(r.Lag, r.Now()-after.Now())
 		}
-		if r.repeat(before, after, isInput) {
+		if r.tryScriptStep(before, after, isInput) {
 			return true
 		}
 	}
@@ -94,15 +99,17 @@ func (r *Run) followScript() bool {
 	return r.waitFor(r.script.after(r.moment.position))
 }
 
-// isReserved reports whether c takes a message that the script keeps for later. A retransmission may arrive.
+// isReserved reports whether c would take the only copy of a message that the script needs later. If there
+// are several copies, as after a retransmission, one is free to take.
 func (r *Run) isReserved(c engine.Choice) bool {
 	if !r.script.reserves(r.moment.position, c) {
 		return false
 	}
 
-	c.Verb = engine.DeliverMsg
-	copiesInFlight := r.World().Twins()[c]
-	return copiesInFlight < 2
+	delivery := c
+	delivery.Verb = engine.DeliverMsg // Twins counts the copies of a message under the choice that delivers it
+	hasSpareCopy := r.World().Twins()[delivery] >= 2
+	return !hasSpareCopy
 }
 
 // maxCatchUpSteps bounds the steps at one moment, since two nodes may answer each other for ever.
@@ -114,15 +121,15 @@ func (r *Run) catchUp(before, after *sim.Fork) bool {
 	return !isEndless && r.CatchUp(before, after, r.isReserved)
 }
 
-// waitFor takes a step towards the end of the requests that the script has finished by some point, and
-// reports whether it did. Without this wait, a read would overtake the write that it is meant to follow.
-// Messages that the script never delivers are slow, not lost, and this is when they arrive.
+// waitFor takes a step towards the end of the requests that are open here but finished in the script's run,
+// original, and reports whether it did. Without this wait, a read would overtake the write that it should follow.
 func (r *Run) waitFor(original *sim.Fork) bool {
 	if !r.mayWait() || !r.isBehind(original) {
 		return false
 	}
 	r.waited++
 
+	// Messages that the script never delivers are slow, not lost, so they arrive before any timer fires.
 	if !r.Point.Timing.Timed() && r.DeliverOldest(r.isReserved) {
 		return true
 	}
@@ -130,6 +137,7 @@ func (r *Run) waitFor(original *sim.Fork) bool {
 		return false
 	}
 
+	// The comparison will tell the user if the script has had a part in a timeout.
 	if r.Point.Choice.Verb == engine.FireTimer && r.withheld == "" {
 		r.withheld = r.nameWithheld(r.Point.Choice.From)
 	}
@@ -148,33 +156,44 @@ func (r *Run) nameWithheld(node engine.NodeID) string {
 	return ""
 }
 
-// repeat takes the script's next step, and reports true, or else skips it.
-func (r *Run) repeat(before, after *sim.Fork, isInput bool) bool {
-	c, start := after.Point.Choice, r.Replay
+// tryScriptStep moves the run by at most one step, and reports whether it has moved. It takes the script's
+// step from before to after, or skips it if it is impossible here. If the clocks have to advance first, it
+// only advances them, and the script's step remains next. isInput is set for a request, a fault or a repair.
+func (r *Run) tryScriptStep(before, after *sim.Fork, isInput bool) bool {
+	c := after.Point.Choice
+	snapshot := r.Replay // a copy of all that Repeat changes, including r.Point
 	undoesUsersCrash := c.Verb == engine.RestartHost && slices.Contains(r.crashed, c.From)
-	isTaken := !undoesUsersCrash && r.Repeat(before, after)
+	isTaken := !undoesUsersCrash && r.Replay.Repeat(before, after)
 
-	// If the clocks had to advance first, only that step is kept, and the script's step is next again.
-	tookTwoSteps := isTaken && r.Point.Parent != start.Point
-	if tookTwoSteps {
-		start.MoveTo(r.Point.Parent)
-		r.Replay = start
+	tookTwoSteps := isTaken && r.Point.Parent != snapshot.Point
+	if tookTwoSteps { // roll back, and redo only the first
+		clockStep := r.Point.Parent
+		r.Replay = snapshot
+		r.Replay.MoveTo(clockStep)
 		return true
 	}
 
+	r.passScriptStep(after.Point, isInput, isTaken)
+	return isTaken
+}
+
+// passScriptStep records that the script's step to p was taken or skipped, and makes the following one next.
+// isInput is set for a request, a fault or a repair.
+func (r *Run) passScriptStep(p *timeline.Point, isInput, isTaken bool) {
+	c := p.Choice
 	if c.Verb == engine.CallOp {
-		r.noteCall(callKey{scriptStep: after.Point.Step}, c, isTaken)
+		r.noteCall(callKey{scriptStep: p.Step}, c, isTaken)
 	}
 	if isInput && isTaken && !c.Verb.OfMessage() {
 		r.waited = 0 // a request, a crash or a repair changes what there is to wait for
 	}
 	if isInput && !isTaken && !r.isMoot(c) {
-		r.skipped = append(slices.Clip(r.skipped), after.Point)
+		r.skipped = append(slices.Clip(r.skipped), p)
 	}
 
+	// The time of a moment counts from the latest step of the script.
 	r.moment = moment{position: r.moment.position + 1}
 	r.epoch = r.Now()
-	return isTaken
 }
 
 // isMoot reports whether skipping a scripted fault makes no difference, because the user has got there first.

@@ -55,12 +55,12 @@ func (s *side) extendTrail() { s.trail = append(s.trail, visit{s.Point, s.moment
 // start returns the point at which the sides part.
 func (s *side) start() *timeline.Point { return s.trail[0].point }
 
-// hasRoom reports whether the side may take another step. One without a crash sends more messages in the
-// same time, so it may need more steps than the user's run.
+// hasRoom reports whether the side is within its budget of steps. That is twice the length of the user's run or
+// the script, since a side without a crash sends more messages in the same time, plus a margin for playing on.
 func (s *side) hasRoom() bool {
-	scripted := s.moment.position - s.trail[0].at.position
-	room := 2*max(len(s.of.line), scripted) + MaxRequestSteps
-	if s.script != nil { // each of its inputs may have to wait
+	scriptStepsPassed := s.moment.position - s.trail[0].at.position
+	room := 2*max(len(s.of.line), scriptStepsPassed) + MaxRequestSteps
+	if s.script != nil { // a script's inputs spend further steps waiting for earlier requests
 		room += MaxRequestSteps
 	}
 	return len(s.trail) <= room
@@ -72,21 +72,23 @@ func (s *side) playTo(h horizon) {
 	}
 }
 
-// advance takes the next input or the baseline's next step, whichever comes first. It reports false at
-// the horizon.
+// advance handles whichever comes first: the user's next input, the end of the user's line, or the baseline's
+// next step. It reports false at the horizon, or if nothing is left to happen.
 func (s *side) advance(h horizon) bool {
-	next, hasStep, isNeeded := s.peek(h)
+	next, hasStep, isNeeded := s.prepareStep(h)
 	precedesStep := func(m moment) bool { return !hasStep || next.moment.isAfter(m) }
 
 	if len(s.inputs) > 0 {
 		in := &s.inputs[0]
-		isDue := precedesStep(in.at)
-		mustWait := isDue && hasStep && s.waitsFor(in)
-		if isDue && !mustWait {
-			s.takeInput(in)
-			return true
+		if precedesStep(in.at) {
+			mustWait := hasStep && s.mustPostpone(in)
+			if !mustWait {
+				s.takeInput(in)
+				return true
+			}
+			s.inputWaited++
 		}
-		isNeeded = true // the horizon cuts off no input
+		isNeeded = true // while an input remains, the side goes on even beyond the horizon
 	}
 
 	// The conditions change at the end of the line, and with them perhaps the next step.
@@ -103,17 +105,22 @@ func (s *side) advance(h horizon) bool {
 	return true
 }
 
-// peek returns the side after the baseline's next step, and whether that step is before the horizon.
-func (s *side) peek(h horizon) (next Run, hasStep, isNeeded bool) {
+// prepareStep returns a copy of the run after the baseline's next step, and whether that step is needed to
+// reach the horizon. The side itself takes no step, but is handed to the scheduler if its script is over.
+func (s *side) prepareStep(h horizon) (next Run, hasStep, isNeeded bool) {
 	next = s.Run
 	if next.continueScript() {
 		return next, true, next.moment.position <= h.position
 	}
 
-	// The script is over, so the step is the scheduler's.
-	s.Run = next
+	s.Run = next // the copy has noted that the script is over
 	s.applyConditions()
+	return s.peekScheduler(h)
+}
 
+// peekScheduler returns a copy of the run after the scheduler's next step, and whether that step is needed
+// to reach the horizon.
+func (s *side) peekScheduler(h horizon) (next Run, hasStep, isNeeded bool) {
 	next = s.Run
 	isBusy := s.isBusy(h.requests)
 	hasStep = next.stepFreely(isBusy)
@@ -151,6 +158,7 @@ func (s *side) applyConditions() {
 // isBusy reports whether one of the first n requests is in progress, or has yet to be made.
 func (s *side) isBusy(n int) bool {
 	pending := s.World().History().AllPending()
+	// The automatic clients will make the missing requests, unless they are stuck in a blocked cluster.
 	if s.Clients && len(s.calls) < n {
 		isStuck := len(pending) > 0 && !slices.ContainsFunc(pending, s.isInProgress) && isBlocked(s.World())
 		return !isStuck
@@ -158,35 +166,33 @@ func (s *side) isBusy(n int) bool {
 
 	return slices.ContainsFunc(pending, func(op *engine.Op) bool {
 		i := slices.IndexFunc(s.calls, func(c call) bool { return c.opID == op.ID })
-		isCovered := i < n || s.calls[i].key.opID == "" // those of the user and the script always count
+		isCovered := i < n || !s.calls[i].isAutomatic() // those of the user and the script always count
 		return isCovered && s.isInProgress(op)
 	})
 }
 
-// waitsFor reports whether a request that is due must wait for those that preceded it in the user's run.
-func (s *side) waitsFor(in *input) bool {
+// mustPostpone reports whether an input is a request that must wait for those that preceded it in the
+// user's run. A queued request only waits until its own client is idle.
+func (s *side) mustPostpone(in *input) bool {
 	if in.choice.Verb != engine.CallOp || s.inputWaited >= maxWaitSteps {
 		return false
 	}
-
-	mustWait := s.World().History().Pending(in.choice.From) != nil
-	if in.kind != queuedInput {
-		mustWait = s.isBehind(in.before)
+	if in.kind == queuedInput {
+		return s.World().History().Pending(in.choice.From) != nil
 	}
-	if mustWait {
-		s.inputWaited++
-	}
-	return mustWait
+	return s.isBehind(in.before)
 }
 
-// takeInput repeats the next input. One that is impossible is skipped, and never replaced by another.
+// takeInput repeats in, the first of the side's remaining inputs, or skips it if it is impossible here. If a
+// message has to arrive before it, takeInput only delivers that, and the input remains next.
 func (s *side) takeInput(in *input) {
 	if s.catchUpByHand(in) {
 		return
 	}
 
+	// The times of inputs count from s.epoch. If this one is late, moving the epoch postpones the others equally.
 	if s.inputWaited > 0 && s.phase == free {
-		s.epoch = max(s.epoch, s.Now()-in.at.time) // later inputs keep their distance from this one
+		s.epoch = max(s.epoch, s.Now()-in.at.time)
 	}
 	s.inputs = s.inputs[1:]
 	s.inputWaited = 0
@@ -197,9 +203,7 @@ func (s *side) takeInput(in *input) {
 		s.repeatDelay(in)
 		return
 	case queuedInput:
-		isTaken = s.Inject(in.choice, s.Now(), true)
-		key := callKey{inputStep: -1 - len(s.inputs)} // it has no step, so it is counted from the end of the queue
-		s.noteCall(key, in.choice, isTaken)
+		isTaken = s.makeQueuedRequest(in.choice)
 	default:
 		isTaken = s.repeatStep(in)
 	}
@@ -210,6 +214,17 @@ func (s *side) takeInput(in *input) {
 	} else if in.kind == faultInput {
 		s.lacksFault = true
 	}
+}
+
+// makeQueuedRequest makes a request that is still queued in the user's run, and reports whether it could.
+func (s *side) makeQueuedRequest(c engine.Choice) bool {
+	const isTimed = true
+	isMade := s.Inject(c, s.Now(), isTimed)
+
+	// No step of the user identifies it, so it is numbered from the end of the queue: the last one is -1.
+	key := callKey{inputStep: -1 - len(s.inputs)}
+	s.noteCall(key, c, isMade)
+	return isMade
 }
 
 // repeatDelay delays the counterpart of a message that the user has delayed.
@@ -227,8 +242,9 @@ func (s *side) repeatDelay(in *input) {
 	s.Delayed = s.Delayed.With(match)
 }
 
-// catchUpByHand delivers a message that the user's run lacks, if the user has picked every step of that run.
-// Otherwise a dropped message would not arrive without the drop either.
+// catchUpByHand delivers a message that only this side has, such as one that the user has dropped, and reports
+// whether it did. It applies where the user has picked the steps by hand, since no script or scheduler would
+// deliver that message there.
 func (s *side) catchUpByHand(in *input) bool {
 	isByHand := s.script == nil && in.after != nil && !in.after.Point.Timing.Timed()
 	reservesNothing := func(engine.Choice) bool { return false }

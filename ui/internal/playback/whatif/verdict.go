@@ -35,26 +35,14 @@ func (p *pair) describe(words wording) *Comparison {
 	switch {
 	case d.kind != noDifference:
 		c.Verdict = Changed
-		if d.request != nil {
-			without, _ := p.base.findCall(d.request.key)
-			c.Cited = []string{without.opID, d.request.opID}
-		}
-
-		c.Headline = words.cause + " changed the outcome: "
-		if words.enough != "" {
-			c.Headline = words.enough + " to change the outcome: "
-		}
-		effect, detail := p.describeDifference(d, words.pronoun)
-		c.Headline += effect
-		c.Detail = detail
-		if d.kind == otherResult {
-			c.Detail = joinSentences(detail, damage)
-		}
+		c.Cited = p.citeRequest(d.request)
+		c.Headline, c.Detail = p.describeChangedOutcome(d, words, damage)
 	case unfinished != nil:
 		c.Verdict = Unfinished
 		c.Headline = "with " + words.cause + ", " + nameRequest(p.base.World(), unfinished.choice) + " " + p.changed.describeResult(unfinished.now)
 		c.Detail = joinSentences("Without "+words.pronoun+", that request "+p.base.describeResult(unfinished.was), damage)
-	case len(p.changed.calls) == 0 && p.changed.script != nil && !isDamaged:
+	case len(p.changed.calls) == 0 && p.changed.script != nil && !isDamaged: // a script without requests leaves nothing to wait for
+		c.Verdict = Unchanged
 		c.Headline = words.cause + has + "affected no request and no guarantee"
 		c.Detail = joinSentences(slowdown, p.summarize(), damage)
 	case len(p.changed.calls) == 0:
@@ -73,6 +61,7 @@ func (p *pair) describe(words wording) *Comparison {
 		c.Headline = words.cause + " cost a timeout, but the result is the same"
 		c.Detail = joinSentences(slowdown, p.summarize())
 	default:
+		c.Verdict = Unchanged
 		c.Headline = words.cause + " did not change the outcome"
 		c.Detail = joinSentences(p.summarize(), damage)
 	}
@@ -80,6 +69,29 @@ func (p *pair) describe(words wording) *Comparison {
 	c.Headline = show.Clean("In this run, " + c.Headline + ".")
 	c.Detail = show.Clean(joinSentences(c.Detail))
 	return c
+}
+
+// citeRequest returns the IDs that a request has in the base and on the changed side, or nil if it is nil.
+func (p *pair) citeRequest(request *contrast) []string {
+	if request == nil {
+		return nil
+	}
+	inBase, _ := p.base.findCall(request.key)
+	return []string{inBase.opID, request.opID}
+}
+
+// describeChangedOutcome words the verdict on sides that differ by d. damage is a sentence about what is
+// still wrong on the changed side, which may explain why a request has another result.
+func (p *pair) describeChangedOutcome(d difference, words wording, damage string) (headline, detail string) {
+	effect, detail := p.describeDifference(d, words.pronoun)
+	if d.kind == otherResult {
+		detail = joinSentences(detail, damage)
+	}
+
+	if words.enough != "" {
+		return words.enough + " to change the outcome: " + effect, detail
+	}
+	return words.cause + " changed the outcome: " + effect, detail
 }
 
 // describeDifference returns a clause such as "a stale read", and the sentences that follow it.
@@ -103,7 +115,7 @@ func (p *pair) describeDifference(d difference, pronoun string) (effect, detail 
 		return describeChoice(d.chosen) + " instead of " + prose.List(was), ""
 	case d.kind == otherDecision:
 		return describeChoice(d.chosen), "Without " + pronoun + ", " + describeChoice(was)
-	case was != nil && d.chosen != nil: // a value does not need its proposer to survive
+	case was != nil && d.chosen != nil: // a request ends differently, yet the same value is chosen
 		return with, joinSentences(without, "Either way, "+describeChoice(was))
 	}
 	return with, joinSentences(without, cmp.Or(p.describeLeader(pronoun), p.describeOtherResults(d.request.key)))
@@ -195,8 +207,8 @@ func (s *side) settledWorld() *engine.World {
 	return r.World()
 }
 
-// findDamage says what is wrong only at the end of the changed side, and reports whether a later request
-// may run into it.
+// findDamage says what is wrong only at the end of the changed side: a blocked cluster, or else a warning, a
+// stuck node or a delayed message. mayShow reports whether that can affect a later request.
 func (p *pair) findDamage(pronoun string) (text string, mayShow bool) {
 	w, other := p.changed.settledWorld(), p.base.settledWorld()
 	now, was := outlook.Of(w), outlook.Of(other)

@@ -25,33 +25,43 @@ func HasLeaders(p *engine.Protocol) bool {
 	return slices.ContainsFunc(p.Roles, func(r engine.Role) bool { return r.Leads != nil })
 }
 
-// Missing returns the calls that a useful question from w needs besides the given ones. They go to the
-// least busy clients, and name no server.
+// Missing returns the calls that the model checker needs from w, besides the given ones, for anything to go
+// wrong: a write, and then a competing write if the protocol has ballots, or else a read. They go to the least
+// busy clients, and name no server.
 func Missing(w *engine.World, calls []engine.Choice) []engine.Choice {
-	p := w.System().Protocol()
-	planned := slices.Clone(calls)
-	for _, op := range w.History().AllPending() {
-		// A pending read has begun too early to observe a write, and a leader may have replicated a
-		// pending write to every log, where nothing can compete with it.
-		c := engine.Choice{From: op.Client, Kind: op.Name, Key: strings.Join(op.Args, " ")}
-		if isWriteCall(w, c) && !HasLeaders(p) {
-			planned = append(planned, c)
-		}
+	const write, read = true, false
+	wanted := []bool{write, read}
+	if HasBallots(w.System().Protocol()) {
+		wanted = []bool{write, write}
 	}
 
-	// A useful question has a write, and then a competing write if there are ballots, or else a read.
-	// Each planned call fills at most one of these two places.
+	planned := append(slices.Clone(calls), listUsablePending(w)...)
 	given := len(planned)
+
+	// Each planned call counts for at most one of the wanted ones.
 	unmatched := slices.Clone(planned)
-	for _, writes := range []bool{true, HasBallots(p)} {
-		i := slices.IndexFunc(unmatched, func(c engine.Choice) bool { return isWriteCall(w, c) == writes })
+	for _, wantsWrite := range wanted {
+		i := slices.IndexFunc(unmatched, func(c engine.Choice) bool { return isWriteCall(w, c) == wantsWrite })
 		if i >= 0 {
 			unmatched = slices.Delete(unmatched, i, i+1)
-		} else if c, ok := newCall(w, writes, planned); ok {
+		} else if c, ok := newCall(w, wantsWrite, planned); ok {
 			planned = append(planned, c)
 		}
 	}
 	return planned[given:]
+}
+
+// listUsablePending returns the pending operations that are as good as a new call: the writes of a protocol
+// without leaders. A pending read has begun too early to have to observe a new write, and a leader may have
+// replicated a pending write to every log, where nothing can compete with it.
+func listUsablePending(w *engine.World) (writes []engine.Choice) {
+	for _, op := range w.History().AllPending() {
+		c := engine.Choice{From: op.Client, Kind: op.Name, Key: strings.Join(op.Args, " ")}
+		if isWriteCall(w, c) && !HasLeaders(w.System().Protocol()) {
+			writes = append(writes, c)
+		}
+	}
+	return writes
 }
 
 // Suffices reports whether the calls and the pending operations are enough to compete. One is enough if
@@ -75,8 +85,8 @@ func isWriteCall(w *engine.World, c engine.Choice) bool {
 	return slices.ContainsFunc(w.System().CallSpecs(c.From), func(spec engine.CallSpec) bool { return spec.Name == c.Kind && isWrite(spec) })
 }
 
-// newCall returns a write, or else a read, of the least busy node that can make one. Only the first role
-// with such an operation counts: those of later roles are administrative.
+// newCall returns a write if writes is set, or else a read, by the least busy node that can make one. Only the
+// first role with such an operation counts: those of later roles are administrative.
 func newCall(w *engine.World, writes bool, planned []engine.Choice) (c engine.Choice, ok bool) {
 	sys := w.System()
 	for _, role := range sys.Protocol().Roles {
