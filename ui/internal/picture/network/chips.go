@@ -37,7 +37,9 @@ func (f *frame) addChips() {
 		f.plan.keptTracks = map[engine.Envelope]track{}
 	}
 	for _, d := range drafts {
-		f.placeUrgentLabel(d, keptTracks[d.Envelope])
+		if !f.yieldsLane(d) {
+			f.placeUrgentLabel(d, keptTracks[d.Envelope])
+		}
 	}
 
 	f.addArrival(refusedArrival)

@@ -46,6 +46,12 @@ func (f *frame) isNarratedNext(e engine.Envelope) bool {
 	return slices.Contains(f.Awaited, e.Choice(engine.DropMsg)) || slices.Contains(f.Awaited, e.Choice(engine.DeliverMsg))
 }
 
+// yieldsLane reports whether the next message is placed only after those that the last step sent, since
+// between rows they may share its lane.
+func (f *frame) yieldsLane(d *chipDraft) bool {
+	return d.tier == nextTier && f.plan.shape == rowShape && f.isOutOfFocus(&d.message)
+}
+
 // maxEarlierMessages is the number of earlier messages that the rows show on any trunk.
 const maxEarlierMessages = 2
 

@@ -32,7 +32,7 @@ func (t *logColumns) addHeading() {
 }
 
 // addLegend explains the marks in one piece, so that no part of it reads as a message. It goes below the cards,
-// or else after the heading, into the bottom edge of the last card or before the heading. If it is too long
+// or else after the heading, before it, or into the bottom edge of the last card. If it is too long
 // for all of these, it loses its last items.
 func (t *logColumns) addLegend() {
 	if t.columns == nil {
@@ -44,11 +44,11 @@ func (t *logColumns) addLegend() {
 	lowest := slices.MaxFunc(t.boxes, func(a, b Rect) int { return a.Y - b.Y })
 	below := edge{t.plan.gutter.X, right, lowest.Y + lowest.H}
 	after := edge{t.headingEnd + legendGap, right, heading.Y}
-	before := edge{t.plan.gutter.X + 1, heading.X - Width(t.axisName()) - legendGap, heading.Y}
+	before := edge{t.plan.trunkColumn(1) + 1, heading.X - Width(t.axisName()) - legendGap, heading.Y}
 
 	for items := t.formatLegend(); len(items) > 0; items = items[:len(items)-1] {
 		line := slices.Concat(items...)
-		if t.addAtEnd(below, line) || t.addAtEnd(after, line) || t.addToBottomEdge(lowest, line) || t.addAtEnd(before, line) {
+		if t.addAtEnd(below, line) || t.addAtEnd(after, line) || t.addAtEnd(before, line) || t.addToBottomEdge(lowest, line) {
 			return
 		}
 	}
