@@ -47,6 +47,10 @@ func (f *frame) addChips() {
 	f.placeLabels(drafts, func(d *chipDraft) bool { return !f.isOutOfFocus(&d.message) })
 	f.addArrival(ordinaryArrival)
 	f.addLosses()
+
+	if i := slices.IndexFunc(drafts, f.yieldsLane); i >= 0 && !drafts[i].placed {
+		f.placeUrgentLabel(drafts[i], nil)
+	}
 	f.placeLabels(drafts, func(d *chipDraft) bool { return f.isOutOfFocus(&d.message) })
 	f.addDelayNotes(drafts)
 	f.moveOntoLanes(drafts)
@@ -56,6 +60,9 @@ func (f *frame) addChips() {
 		f.addCounts(drafts)
 	} else {
 		f.addDots(drafts)
+	}
+	if f.pic.Undrawn != nil {
+		f.addUndrawnCount()
 	}
 }
 

@@ -17,7 +17,10 @@ const nextMark = "▶▶"
 func (f *frame) addChoices() []Mark {
 	footers := make([]Mark, len(f.hosts))
 	choices := f.Press // those with number keys, from 1
-	if !slices.Contains(choices, f.Next) {
+
+	// A client's row is too short for both its result and its next request, which the text below names anyway.
+	hidesResult := f.hasFocus && f.plan.shape == rowShape && f.Next.Verb == engine.CallOp && !f.IsSelection
+	if !slices.Contains(choices, f.Next) && !hidesResult {
 		choices = append(slices.Clip(choices), f.Next)
 	}
 

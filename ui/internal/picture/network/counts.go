@@ -36,9 +36,6 @@ func (f *frame) addCounts(drafts []*chipDraft) {
 			f.pic.Undrawn = append(f.pic.Undrawn, d.Envelope)
 		}
 	}
-	if f.pic.Undrawn != nil {
-		f.addUndrawnCount()
-	}
 }
 
 // addUndrawnCount writes the number of messages without a chip, away from the links if there is room.
@@ -49,6 +46,11 @@ func (f *frame) addUndrawnCount() {
 	var forms []Line
 	for _, text := range []string{others + " in flight", others, itoa(count) + " more"} {
 		forms = append(forms, Line{{Text: text, Style: Muted}})
+	}
+
+	if f.plan.shape != rowShape {
+		f.addFootnote(forms...)
+		return
 	}
 
 	longForms := forms[:2]

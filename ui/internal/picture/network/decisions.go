@@ -126,7 +126,8 @@ func (f *frame) fadeOldNote(note cardNote) (faded cardNote, isShown bool) {
 	if f.Running || !isOld {
 		return note, true
 	}
-	if f.hasFocus { // it would seem to be about the card's current tally
+	staysFaded := note.refusal && f.plan.shape != rowShape // one caption may cover several refusals
+	if f.hasFocus && !staysFaded {                         // it would seem to be about the card's current tally
 		return note, false
 	}
 

@@ -58,7 +58,9 @@ const maxEarlierMessages = 2
 // setAsideTraffic removes the messages that have nothing to do with the last step from a picture in rows, because
 // their links would cross those that matter. They are only counted. A large window keeps them, but places them last.
 func (f *frame) setAsideTraffic() {
-	if !f.hasFocus || f.plan.shape != rowShape {
+	// In Paxos itself, the rival proposer's messages are the lesson, so its columns keep them.
+	mayFold := f.plan.shape == rowShape || (f.plan.shape == columnShape && f.isRealSystem())
+	if !f.hasFocus || !mayFold {
 		return
 	}
 

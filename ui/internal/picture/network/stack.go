@@ -287,7 +287,11 @@ func (s *rowStack) fillSpareLines() {
 func (s *rowStack) serverLines() (lines int) {
 	lines = s.service + s.banner
 	for _, g := range s.groups {
-		if !s.isClientGroup(g) {
+		switch {
+		case s.isClientGroup(g):
+		case g.hasLog && s.service > 0: // where a service is the subject, a row for each client matters more
+			lines += len(g.hosts) * min(s.heights[g], framedHeight)
+		default:
 			lines += len(g.hosts) * min(s.heights[g], s.usefulHeight(g))
 		}
 	}

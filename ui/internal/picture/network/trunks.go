@@ -310,21 +310,30 @@ func (f *frame) misleadingPlaces(r *Route, width int) (minX int, otherLanes []in
 	return minX, otherLanes
 }
 
-// addTrunks draws the links between rows that are shown even without a message: those that the protocol declares,
-// or else those from each leader, candidate or coordinator to the servers that it addresses.
+// addTrunks draws the links that the rows show even if nothing travels on them. Those of two senders would
+// cross and distract from the last step, so a picture with a focus then keeps only the links that are cut.
 func (f *frame) addTrunks(contents []*content) {
-	// The idle links of two senders would cross and distract from the last step. They stay only to show a cut.
-	wouldCross := len(f.trunks) > 1 && !f.hasChain
-	hasCutLink := slices.Contains(f.cuts.cut, true)
-	if f.hasFocus && wouldCross && !hasCutLink {
-		return
-	}
+	showsOnlyCuts := f.hasFocus && len(f.trunks) > 1 && !f.hasChain
 
-	if f.subject.Links != nil {
-		for _, link := range f.links {
-			f.addIdleLink(f.trunkRoute(link[0], link[1], link[0]))
+	var drawn [][2]*host
+	for _, link := range f.listRestingLinks(contents) {
+		from, to := link[0], link[1]
+		isCut := f.cuts.has(from, to) || f.cuts.has(to, from)
+		isRepeat := slices.Contains(drawn, [2]*host{to, from})
+		if showsOnlyCuts && (!isCut || isRepeat) {
+			continue
 		}
-		return
+
+		f.addIdleLink(f.trunkRoute(from, to, from))
+		drawn = append(drawn, link)
+	}
+}
+
+// listRestingLinks returns the declared links, or else those from each host that broadcasts to the hosts
+// that it addresses.
+func (f *frame) listRestingLinks(contents []*content) (links [][2]*host) {
+	if f.subject.Links != nil {
+		return f.links
 	}
 
 	for _, c := range contents {
@@ -334,10 +343,11 @@ func (f *frame) addTrunks(contents []*content) {
 		for _, peer := range f.hosts {
 			isAddressed := peer.group.role.Hub || (peer.group == c.host.group && peer.group == f.peers)
 			if peer != c.host && isAddressed && f.isInvolved(peer) && !f.hidden.has(string(peer.id)) {
-				f.addIdleLink(f.trunkRoute(c.host, peer, c.host))
+				links = append(links, [2]*host{c.host, peer})
 			}
 		}
 	}
+	return links
 }
 
 // trunkStyle returns the style of a link between rows. That is the colour of the host whose requests it carries,
