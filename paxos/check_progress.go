@@ -58,8 +58,8 @@ func (c *cluster) diagnosePreemption(w *engine.World) []string {
 	return out
 }
 
-// findPreempting returns the acceptors that have promised a higher ballot instead of voting in that of a
-// proposer. It returns none if the others are still a quorum.
+// findPreempting returns the acceptors that a proposer's ballot has lost: they have not voted in it, and have
+// promised a higher one. It returns none if the others are still a quorum.
 func (c *cluster) findPreempting(w *engine.World, id engine.NodeID) (lost set) {
 	tried := w.Node(id).(proposer).tried
 	for _, a := range c.acceptors {

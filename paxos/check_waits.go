@@ -36,7 +36,10 @@ func (a acceptor) Progress(w *engine.World) progress.Report {
 		r.Waits = append(r.Waits, c.proposerWait(w, id))
 	}
 	r.Waits = append(r.Waits, c.learnerWaits(w)...)
-	if end, _ := drainVotes(w); end.Facts().Count(votes.Chosen) > 0 && w.Facts().Count(votes.Chosen) == 0 {
+
+	// Look ahead: the Accepts in flight may choose the first value, even if their proposer is gone.
+	end, _ := drainVotes(w)
+	if end.Facts().Count(votes.Chosen) > 0 && w.Facts().Count(votes.Chosen) == 0 {
 		r.Decidable = card.LatestChosen(end, "").Value + " can still be chosen, by the Accepts in flight."
 	}
 	return r
@@ -67,31 +70,27 @@ func (c *cluster) describeDecision(w *engine.World) string {
 // proposerWait returns the wait of a proposer for the replies of its current phase.
 func (c *cluster) proposerWait(w *engine.World, id engine.NodeID) progress.Wait {
 	p := w.Node(id).(proposer)
-	wait := progress.Wait{Node: string(id), Goal: "get its quorum", Reply: promiseNoun, Otherwise: "It will time out and try a higher ballot."}
-	if !c.retry {
-		wait.Otherwise = "It never retries."
-	}
-	reply, quorum := kindPromise, c.quorum1
-	if p.phase == accepting {
-		reply, quorum, wait.Reply = kindAccepted, c.quorum2, voteNoun
-	}
+
+	// Look ahead, to the state in which all messages of its ballot have arrived.
 	end, delivered := w.Drain(func(m *engine.Message) bool {
+		// An acceptor that always answers also replies to the Prepare of an earlier ballot.
 		isAnsweredAnyway := m.Kind == kindPrepare && c.acceptance.Answer == ballot.Always
 		return (m.From == id || m.To == id) && (m.Key == p.tried.String() || isAnsweredAnyway)
 	})
-	counted := p.replies
-	if p.phase == accepting && c.countOnce {
-		counted = p.knownVoters()
+	finalPhase := end.Node(id).(proposer).phase
+
+	wait := c.countPhaseReplies(id, p, delivered)
+	wait.Node = string(id)
+	wait.Goal = "get its quorum"
+	wait.CanFinish = finalPhase > p.phase
+	wait.IsRival = true // ballots compete, and one winner is enough
+	wait.Otherwise = "It will time out and try a higher ballot."
+	if !c.retry {
+		wait.Otherwise = "It never retries."
 	}
-	wait.Coming = c.listNewReplies(delivered, id, reply, counted)
-	wait.Missing = countMissing(p.counted(), quorum)
-	if p.phase == accepting && !c.quorumOfVotes {
-		wait.Missing = 1
-	}
-	reached := end.Node(id).(proposer).phase
-	wait.CanFinish = reached > p.phase
-	wait.IsRival = true
-	if reached == done || !c.needsQuorums() {
+
+	// The obstacles below stop only a ballot that still needs a real quorum.
+	if finalPhase == done || !c.needsQuorums() {
 		return wait
 	}
 
@@ -102,6 +101,22 @@ func (c *cluster) proposerWait(w *engine.World, id engine.NodeID) progress.Wait 
 		wait.Preempted = card.DescribePreemption(w, id, c.acceptors.List(lost))
 	}
 	return wait
+}
+
+// countPhaseReplies returns a wait that has only its counts: how many replies proposer p lacks in its
+// current phase, and which of the arriving messages supply one.
+func (c *cluster) countPhaseReplies(id engine.NodeID, p proposer, arriving []*engine.Message) progress.Wait {
+	if p.phase != accepting {
+		coming := c.listNewReplies(arriving, id, kindPromise, p.replies)
+		return progress.Wait{Reply: promiseNoun, Coming: coming, Missing: countMissing(p.counted(), c.quorum1)}
+	}
+
+	missing := 1 // with quorum-of-votes switched off, the first vote is enough
+	if c.quorumOfVotes {
+		missing = countMissing(p.counted(), c.quorum2)
+	}
+	coming := c.listNewReplies(arriving, id, kindAccepted, p.knownVoters())
+	return progress.Wait{Reply: voteNoun, Coming: coming, Missing: missing}
 }
 
 // listNewReplies returns the senders of the replies that a node would count besides those that it has.
@@ -127,8 +142,11 @@ func countMissing(s set, quorum sets.System) int {
 // learnerWaits returns the waits of the running learners for the votes of the ballots in Phase 2.
 func (c *cluster) learnerWaits(w *engine.World) (waits []progress.Wait) {
 	end, delivered := drainVotes(w)
-	// A vote from the learner's own host is never in flight, so it could not be counted.
-	isCountable := c.needsQuorums() && len(w.System().Hosts()) == len(w.System().Nodes())
+
+	// A vote from the learner's own host is never in flight, so a count of the coming votes would miss it.
+	hasHostPerNode := len(w.System().Hosts()) == len(w.System().Nodes())
+	isCountable := c.needsQuorums() && hasHostPerNode
+
 	for _, id := range c.learners {
 		l := w.Node(id).(learner)
 		if !w.Up(id) || l.learnt != "" {
@@ -137,11 +155,18 @@ func (c *cluster) learnerWaits(w *engine.World) (waits []progress.Wait) {
 		wait := progress.Wait{Node: string(id), Goal: "learn the value", Otherwise: "Only the votes of another ballot can tell it."}
 		wait.IsPassive = true
 		wait.CanFinish = end.Node(id).(learner).learnt != ""
-		if vote, isSole := l.findSoleVote(delivered); isSole && isCountable && c.directLearners.Bit(id) != 0 {
+
+		// One count can describe the wait only if all votes are for the same proposal.
+		vote, isSole := l.findSoleVote(delivered)
+		hearsFromAcceptors := c.directLearners.Bit(id) != 0
+		if isSole && isCountable && hearsFromAcceptors {
 			heard := l.tallyOf(vote).voters
-			wait.Goal, wait.Reply = "learn "+vote.Value, voteNoun
-			wait.Missing, wait.Coming = countMissing(heard, c.quorum2), c.listNewReplies(delivered, id, kindAccepted, heard)
+			wait.Goal = "learn " + vote.Value
+			wait.Reply = voteNoun
+			wait.Missing = countMissing(heard, c.quorum2)
+			wait.Coming = c.listNewReplies(delivered, id, kindAccepted, heard)
 		}
+
 		if !wait.CanFinish && c.isCutOff(w, id) {
 			wait.Obstacle = card.Name(w, id) + " is cut off from every quorum, so it cannot learn from a new ballot. A value can be chosen without any learner."
 		}
@@ -257,7 +282,8 @@ func (c *cluster) findShortfall(w *engine.World, id engine.NodeID) *progress.Sho
 	return cmp.Or(c.findLack(w, c.runningAcceptors(w), ""), c.findLack(w, c.acceptors.Linked(w, id), id))
 }
 
-// findLack returns which quorum the available acceptors are not, or nil if they are both.
+// findLack returns how far the available acceptors are from a quorum, in the phase that lacks more of them,
+// or nil if they are enough for both phases. They are those that asker reaches or, if it is "", those that are up.
 func (c *cluster) findLack(w *engine.World, available set, asker engine.NodeID) *progress.Shortfall {
 	quorum, name := c.quorum2, "Phase 2 quorum"
 	lacksPromises := c.prepareFirst && !c.quorum1.Has(available)
@@ -267,6 +293,8 @@ func (c *cluster) findLack(w *engine.World, available set, asker engine.NodeID) 
 	if quorum.Has(available) {
 		return nil
 	}
+
+	// The phase is worth naming only if the two quorums differ.
 	if c.quorum1.String() == c.quorum2.String() {
 		name = "quorum"
 	}
@@ -304,6 +332,7 @@ func (c *cluster) describeCapacity(w *engine.World, r *progress.Report) {
 	case able == nil && unable == nil:
 		r.Capacity = "No proposer is up to start a ballot."
 	case able == nil:
+		// One proposer serves as the example, if possible one that is running a ballot.
 		waitingFirst := append(c.activeProposers(w), unable...)
 		r.Capacity = c.findShortfall(w, waitingFirst[0]).ForCluster()
 		r.LacksQuorum = true

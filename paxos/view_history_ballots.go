@@ -203,11 +203,12 @@ func (t *ballotTable) head(a *attempt, detail int) []chart.Text {
 	return lines
 }
 
-// describeProposal returns the ballot, what its proposer proposes, and how it chose among different reports.
+// describeProposal returns the lines of a column's heading, such as "ballot 2.P2", "adopts fig" and
+// "wanted pear". detail runs from 0, the widest form, to the narrowest.
 func (t *ballotTable) describeProposal(a *attempt, detail int) []chart.Text {
 	name := chart.Span{Text: t.ballotName(a.ballot), Owner: string(a.proposer)}
 	title := chart.Say(chart.Plain, chart.Pick(detail, "ballot", "ballot", "ballot", "")).With(name)
-	if a.ballot.By == "" && a.proposer != "" {
+	if a.ballot.By == "" && a.proposer != "" { // the ballot is a bare number, which does not name its proposer
 		title = title.And(chart.Plain, "of "+t.name(a.proposer))
 	}
 
@@ -253,7 +254,7 @@ func (a *attempt) explainValue(detail int) (verb string, remark chart.Text) {
 		return "adopts", chart.Say(chart.Faint, although+a.wanted)
 	case a.isAdoption():
 		return "adopts", nil
-	case a.picked.Cast():
+	case a.picked.Cast(): // a vote was reported, and the proposer has not adopted it
 		return "proposes", chart.Say(chart.Bad, chart.Pick(detail, "ignores the reported ", "ignores ")+a.picked.Value)
 	case a.wanted == "":
 		return "proposes", nil

@@ -75,44 +75,52 @@ func (t *ballotTable) findTransit(a *attempt, k int, kind string) (state chart.T
 		return 0, "", false
 	}
 
-	roundTrip := a.responses[k].promise
-	isPhase2 := kind == kindAccept || kind == kindAccepted
-	if isPhase2 {
-		roundTrip = a.responses[k].vote
-	}
-
-	from := a.proposer
-	to := t.c.acceptors[k]
-	isSent := roundTrip.outcome == sent
-	isDropped := roundTrip.outcome == dropped || roundTrip.outcome == missed
-	if isReply := kind == kindPromise || kind == kindAccepted; isReply {
-		from, to = to, from
-		isSent = roundTrip.reply == replySent
-		isDropped = roundTrip.reply == replyDropped
-	}
+	isSent, isDropped := a.lookUpMessage(k, kind)
 	if !isSent && !isDropped {
 		return 0, "", false
 	}
 
+	from := a.proposer
+	to := t.c.acceptors[k]
+	if isReply := kind == kindPromise || kind == kindAccepted; isReply {
+		from, to = to, from
+	}
+	receiver = t.name(to)
+
 	key := a.ballot.String()
-	sys := t.w.System()
+	carriesValue := kind == kindAccept || kind == kindAccepted
 	flight := t.w.Flight()
 	i := slices.IndexFunc(flight, func(e engine.Envelope) bool {
-		return e.From == from && e.To == to && e.Kind == kind && e.Key == key && (!isPhase2 || e.Text == a.value)
+		return e.From == from && e.To == to && e.Kind == kind && e.Key == key && (!carriesValue || e.Text == a.value)
 	})
-	isInFlight := i >= 0
-
-	switch {
-	case !isInFlight:
-		state = chart.Lost
-	case slices.Contains(t.Delayed, flight[i].Line()):
-		state = chart.Delayed
-	case !t.w.Up(to):
-		state = chart.ReceiverDown
-	case t.w.Cut(sys.HostOf(from), sys.HostOf(to)):
-		state = chart.CutOff
+	if i < 0 { // a message that has left the network is reported only if its loss was recorded
+		return chart.Lost, receiver, isDropped
 	}
-	return state, t.name(to), isInFlight || isDropped
+
+	sys := t.w.System()
+	switch {
+	case slices.Contains(t.Delayed, flight[i].Line()):
+		return chart.Delayed, receiver, true
+	case !t.w.Up(to):
+		return chart.ReceiverDown, receiver, true
+	case t.w.Cut(sys.HostOf(from), sys.HostOf(to)):
+		return chart.CutOff, receiver, true
+	}
+	return chart.InFlight, receiver, true
+}
+
+// lookUpMessage reports what the attempt has last recorded about its message of a kind to or from the k-th
+// acceptor. Both results are false if the message has arrived, or was never sent.
+func (a *attempt) lookUpMessage(k int, kind string) (isSent, isDropped bool) {
+	roundTrip := a.responses[k].promise
+	if isPhase2 := kind == kindAccept || kind == kindAccepted; isPhase2 {
+		roundTrip = a.responses[k].vote
+	}
+
+	if isReply := kind == kindPromise || kind == kindAccepted; isReply {
+		return roundTrip.reply == replySent, roundTrip.reply == replyDropped
+	}
+	return roundTrip.outcome == sent, roundTrip.outcome == dropped || roundTrip.outcome == missed
 }
 
 // hasFault reports whether a message of one of the kinds is lost, cut off or delayed.

@@ -16,32 +16,44 @@ func (r replica) DescribeFate(before, after *engine.World) progress.Fate {
 	v := r.latestView(after)
 	write, read := r.typicalOperations(after)
 
-	var fate progress.Fate
-	if hidden := r.describeHiddenWrite(after, v, read); hidden != r.describeHiddenWrite(before, v, read) {
-		fate.Risk = hidden
-	}
-	if fate.Risk == "" && r.canDiverge(after, v, write) && !r.canDiverge(before, v, write) {
-		fate.Risk = "Both sides can accept writes, so their copies can diverge."
-	}
-	if r.findShortfall(after, v, read) == nil {
-		fate.State = r.describeLag(after, v, write.key)
+	newRisk := r.describeNewRisk(before, after, v, write, read)
+	lag := ""
+	if canRead := r.findShortfall(after, v, read) == nil; canRead {
+		lag = r.describeLag(after, v, write.key)
 	}
 
+	lostData := ""
 	for _, id := range r.shape.Nodes {
-		if before.Up(id) && !after.Up(id) {
-			fate.Risk = cmp.Or(r.describeLostValues(before, after, id), fate.Risk)
+		if hasCrashed := before.Up(id) && !after.Up(id); hasCrashed {
+			lostData = cmp.Or(r.describeLostValues(before, after, id), lostData)
 		}
 	}
 
-	fate.Risk = cmp.Or(fate.Risk, r.describeBystander(before, after, write.key))
-	return fate
+	gravest := cmp.Or(lostData, newRisk, r.describeBystander(before, after, write.key))
+	return progress.Fate{Risk: gravest, State: lag}
 }
 
-// describeBystander says that the only node which the clients have lost plays no part for a key, or returns "".
+// describeNewRisk says that a fault lets reads miss a write, or else that it lets copies diverge. It returns
+// "" unless one of these risks is new.
+func (s *settings) describeNewRisk(before, after *engine.World, v view, write, read operation) string {
+	hidden := s.describeHiddenWrite(after, v, read)
+	hiddenBefore := s.describeHiddenWrite(before, v, read)
+	switch {
+	case hidden != "" && hidden != hiddenBefore:
+		return hidden
+	case s.canDiverge(after, v, write) && !s.canDiverge(before, v, write):
+		return "Both sides can accept writes, so their copies can diverge."
+	}
+	return ""
+}
+
+// describeBystander says that a fault is harmless, if it cuts the clients off from just one node, which has no
+// data and no request, and is not a replica of key. Otherwise it returns "".
 func (s *settings) describeBystander(before, after *engine.World, key string) string {
 	isUnaffected := func(id engine.NodeID) bool { return !s.hasClient(before, id) || s.hasClient(after, id) }
 	lost := slices.DeleteFunc(slices.Clone(s.shape.Nodes), isUnaffected)
-	if len(lost) != 1 || key == "" || s.standIn != NobodyStandsIn {
+	mayBeFallback := s.standIn != NobodyStandsIn // then even a node that is no replica can matter
+	if len(lost) != 1 || key == "" || mayBeFallback {
 		return ""
 	}
 
@@ -75,6 +87,7 @@ func (s *settings) describeLostValues(before, after *engine.World, crashed engin
 				text = fmt.Sprintf("The value %s survives on %s.", value, names)
 			}
 
+			// The restarted node replies "not found", and that one reply may be a read quorum.
 			if holders != nil && s.quorumSize(&operation{key: e.key}) == 1 && s.notfoundOK {
 				text += " With R = 1, a read can miss it once " + displayName(after, crashed) + " is back."
 			}

@@ -27,7 +27,9 @@ func (r replica) FindSurprise(before, after *engine.World) progress.Surprise {
 		}
 	}
 
-	op, previous := after.History().Last(), before.History().Last()
+	// Without a crash, only a request that has succeeded in this very step can surprise.
+	op := after.History().Last()
+	previous := before.History().Last()
 	hasReturned := op != nil && (previous == nil || previous.ID != op.ID)
 	switch {
 	case !hasReturned || op.Outcome != engine.OK:
@@ -54,14 +56,14 @@ func recallOps(w *engine.World) (ops []*engine.Op) {
 	return ops
 }
 
-// findBackwardRead finds that a get lacks a version which a get before it has returned. earlier has the
-// other operations on its key.
+// findBackwardRead returns a surprise if a get lacks a version that an earlier get has returned, or else the
+// zero value. earlier has the other operations on its key.
 func (s *settings) findBackwardRead(w *engine.World, read *engine.Op, earlier []*engine.Op) progress.Surprise {
 	const mark = "older read"
 	found := version.ParseObject(s.Scheme, read.Detail)
 	reader := displayName(w, read.Client)
 
-	// The property MR is about one client. Versions also compare the last reads of different clients.
+	// Comparing versions comes first, because it also covers the reads of other clients.
 	if old, value := s.findMissedRead(read, found, earlier); old != nil {
 		reason := "The put of " + value + " had not succeeded, so a read quorum can miss every replica that has it."
 		hadSucceeded := func(put *engine.Op) bool { return put.Outcome == engine.OK && put.HappensBefore(read) }
@@ -72,6 +74,7 @@ func (s *settings) findBackwardRead(w *engine.World, read *engine.Op, earlier []
 		return progress.Surprise{Mark: mark, Headline: headline, Reason: reason}
 	}
 
+	// Otherwise ask the check of monotonic reads (MR), which compares only one client's reads.
 	for _, p := range w.System().AllProperties() {
 		if p.ID == "MR" && p.OnHistory(w.History()).State == engine.Broken {
 			return progress.Surprise{
@@ -84,8 +87,8 @@ func (s *settings) findBackwardRead(w *engine.World, read *engine.Op, earlier []
 	return progress.Surprise{}
 }
 
-// findMissedRead returns the last get of some client before read, with one of its values that found
-// neither has nor supersedes. It returns nil if there is none.
+// findMissedRead compares found, the result of read, with each client's last get before it. It returns such a
+// get and a value of it that found neither has nor supersedes, or nil. earlier is ordered newest first.
 func (s *settings) findMissedRead(read *engine.Op, found version.Object, earlier []*engine.Op) (old *engine.Op, value string) {
 	if s.truncate > 0 || slices.ContainsFunc(earlier, isDelete) {
 		return nil, "" // a truncated vector or a purged tombstone no longer shows what it has replaced
@@ -120,9 +123,11 @@ func putsOfValue(ops []*engine.Op, value string) (puts []*engine.Op) {
 	return puts
 }
 
-// findUnknownPutRead finds that a get is the first to return a value since its put ended without a result.
+// findUnknownPutRead returns a surprise if a get is the first to return a value since its put ended with an
+// unknown outcome. earlier has the other operations on its key, newest first.
 func findUnknownPutRead(w *engine.World, read *engine.Op, earlier []*engine.Op) progress.Surprise {
 	for value := range strings.FieldsSeq(read.Value) {
+		// The value must have no possible source but puts with an unknown outcome.
 		puts := putsOfValue(earlier, value)
 		isInitial := slices.ContainsFunc(w.History().First(), func(f engine.First) bool { return f.Key == read.Args[0] && f.Value == value })
 		hasResult := func(put *engine.Op) bool { return put.Outcome != engine.Unknown }
@@ -144,7 +149,7 @@ func findUnknownPutRead(w *engine.World, read *engine.Op, earlier []*engine.Op) 
 	return progress.Surprise{}
 }
 
-// findLostCopy finds that a crash has left an acknowledged put with fewer copies than its quorum.
+// findLostCopy returns a surprise if a crash has left an acknowledged put with fewer copies than its quorum.
 func (s *settings) findLostCopy(before, after *engine.World, crashed engine.NodeID) progress.Surprise {
 	for _, put := range recallOps(after) {
 		if put.Name != "put" || put.Outcome != engine.OK {
@@ -159,9 +164,12 @@ func (s *settings) findLostCopy(before, after *engine.World, crashed engine.Node
 	return progress.Surprise{}
 }
 
-// findHollowAck finds that a put has fewer copies than its quorum by the time that its client is told.
+// findHollowAck returns a surprise if a put already has fewer copies than its quorum when its client gets the ack.
 func (s *settings) findHollowAck(w *engine.World, put *engine.Op) progress.Surprise {
 	left := s.findCopies(w, put)
+
+	// Too few copies prove a loss only if each ack stood for a copy that findCopies can recognize. Repeated
+	// acks, hints, truncated vectors and deletes all break that link.
 	areAcksCopies := s.countReplicas && s.standIn == NobodyStandsIn && s.truncate == 0
 	if !areAcksCopies || len(left) >= s.copiesPromised(put) || slices.ContainsFunc(recallOps(w), isDelete) {
 		return progress.Surprise{}

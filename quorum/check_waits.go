@@ -106,43 +106,84 @@ func isSuccess(m *engine.Message) bool { return m.Kind == putOK{}.Kind() || m.Ki
 
 // quorumWait returns the wait of a coordinator for the responses to op.
 func (r replica) quorumWait(w *engine.World, op operation) progress.Wait {
-	wait := progress.Wait{Node: string(r.id), ID: op.id, Goal: "get its read quorum", Reply: progress.Noun{One: "reply", Many: "replies"}}
-	wait.Otherwise = fmt.Sprintf("%s's get will fail.", displayName(w, op.client()))
-	if op.write {
-		wait.Goal, wait.Reply = "get its write quorum", progress.Noun{One: "ack", Many: "acks"}
-		wait.Otherwise = "It will time out, but the write is not undone."
-	} else if !r.countsNotFound(&op) {
-		wait.Reply = progress.Noun{One: "value", Many: "values"}
-	}
 	stages := r.projectResponses(w, op)
-	final := &stages[len(stages)-1].op
-	wait.CanFinish = r.quorumProgress(final) == met
-	x := r.firstUnmet(&op)
-	if !wait.CanFinish {
-		x = r.firstUnmet(final)
+	final := &stages[len(stages)-1].op // op once every response that can still arrive has done so
+	getsQuorum := r.quorumProgress(final) == met
+
+	// A quorum may have several requirements. Report the one that will fail, or else the next to be met.
+	required := r.firstUnmet(&op)
+	if !getsQuorum {
+		required = r.firstUnmet(final)
 	}
-	wait.Missing = max(0, x.count-r.countReceived(&op, x))
-	for i, stage := range stages[1:] {
-		if r.countReceived(&stage.op, x) > r.countReceived(&stages[i].op, x) {
-			wait.Coming = append(wait.Coming, string(stage.from))
+	missing := max(0, required.count-r.countReceived(&op, required))
+	coming := r.listCountedSenders(stages, required)
+	canSucceed, _ := r.findSuccess(w, op.id)
+
+	wait := progress.Wait{Node: string(r.id), ID: op.id, CanFinish: getsQuorum}
+	wait.Goal = describeGoal(&op, required)
+	wait.Otherwise = describeFailure(w, &op)
+	if missing == 0 { // it has enough digests, and waits for the value
+		return wait
+	}
+
+	if !getsQuorum {
+		// Hints, its own disk or empty replies may settle the request without the missing responses.
+		if canSucceed {
+			wait.CanFinish = true
+			wait.Goal = "complete " + displayName(w, op.client()) + "'s request"
+			return wait
 		}
-	}
-	if x.name != "R" && x.name != "W" {
-		wait.Goal = "meet " + x.name
-	}
-	switch canAnswer, _ := r.findSuccess(w, op.id); {
-	case wait.Missing == 0: // it has enough digests, and waits for the value
-		wait.Reply, wait.Coming = progress.Noun{}, nil
-	case wait.CanFinish:
-	case canAnswer:
-		wait.CanFinish, wait.Goal = true, "complete "+displayName(w, op.client())+"'s request"
-		wait.Reply, wait.Missing, wait.Coming = progress.Noun{}, 0, nil // hints, its own disk or empty replies settle it
-	default:
 		if lack := r.shortfallAt(w, r.view, r.id, op); lack != nil {
 			wait.Obstacle = lack.named(w).String()
 		}
 	}
+
+	wait.Reply = r.responseNoun(&op)
+	wait.Missing = missing
+	wait.Coming = coming
 	return wait
+}
+
+// describeGoal completes "A can still …" for a coordinator that has to meet a requirement of op.
+func describeGoal(op *operation, required requirement) string {
+	isPlainQuorum := required.name == "R" || required.name == "W"
+	switch {
+	case !isPlainQuorum:
+		return "meet " + required.name
+	case op.write:
+		return "get its write quorum"
+	}
+	return "get its read quorum"
+}
+
+// describeFailure says what follows if the coordinator of op gets too few responses.
+func describeFailure(w *engine.World, op *operation) string {
+	if op.write {
+		return "It will time out, but the write is not undone."
+	}
+	return fmt.Sprintf("%s's get will fail.", displayName(w, op.client()))
+}
+
+// responseNoun names the responses that count towards the quorum of op.
+func (s *settings) responseNoun(op *operation) progress.Noun {
+	switch {
+	case op.write:
+		return progress.Noun{One: "ack", Many: "acks"}
+	case s.countsNotFound(op):
+		return progress.Noun{One: "reply", Many: "replies"}
+	}
+	return progress.Noun{One: "value", Many: "values"}
+}
+
+// listCountedSenders returns the senders of the responses that count towards a requirement. Each stage
+// is the one before it with one more response.
+func (r replica) listCountedSenders(stages []projection, required requirement) (senders []string) {
+	for i := 1; i < len(stages); i++ {
+		if r.countReceived(&stages[i].op, required) > r.countReceived(&stages[i-1].op, required) {
+			senders = append(senders, string(stages[i].from))
+		}
+	}
+	return senders
 }
 
 // projection is an operation after a response that has yet to arrive.
@@ -211,7 +252,7 @@ func (c client) resultWait(w *engine.World) progress.Wait {
 // describeHindrance returns a clause about the outage that is in the way of the client's request, or "".
 func (c client) describeHindrance(w *engine.World) string {
 	if why := unreachableReason(w, c.id, c.pending.via); why != "" {
-		return ": " + w.System().Protocol().Named(why) // it has no key or value
+		return ": " + w.System().Protocol().Named(why) // safe, since why has no key or value that could be taken for a node ID
 	}
 	call := w.History().Pending(c.id)
 	if call == nil {
@@ -248,20 +289,20 @@ func (s *settings) isBlocked(w *engine.World, v view, write, read operation) boo
 // describeCapacity sets the capacity of a report: whether new requests like write and read can get their
 // quorums, and through which nodes.
 func (s *settings) describeCapacity(w *engine.World, v view, write, read operation, r *progress.Report) {
-	writes := s.findShortfall(w, v, write)
-	reads := s.findShortfall(w, v, read)
-	r.LacksQuorum = writes != nil && reads != nil
-	r.CapacityFirst = (writes == nil) != (reads == nil)
+	writeLack := s.findShortfall(w, v, write)
+	readLack := s.findShortfall(w, v, read)
+	r.LacksQuorum = writeLack != nil && readLack != nil
+	r.CapacityFirst = (writeLack == nil) != (readLack == nil) // that only one kind of request works is the main news
 
 	switch {
-	case r.LacksQuorum && reads.need < writes.need:
-		r.Capacity = reads.named(w).ForCluster()
+	case r.LacksQuorum && readLack.need < writeLack.need: // even the smaller quorum is out of reach
+		r.Capacity = readLack.named(w).ForCluster()
 	case r.LacksQuorum:
-		r.Capacity = writes.named(w).ForCluster() + s.describeIdleQuorum(w, v, write)
-	case writes != nil:
-		r.Capacity = "New writes get no quorum. " + writes.named(w).ForCluster()
-	case reads != nil:
-		r.Capacity = "New reads get no quorum. " + reads.named(w).ForCluster()
+		r.Capacity = writeLack.named(w).ForCluster() + s.describeIdleQuorum(w, v, write)
+	case writeLack != nil:
+		r.Capacity = "New writes get no quorum. " + writeLack.named(w).ForCluster()
+	case readLack != nil:
+		r.Capacity = "New reads get no quorum. " + readLack.named(w).ForCluster()
 	default:
 		s.describeCoordinators(w, v, write, read, r)
 	}

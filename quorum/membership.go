@@ -172,7 +172,7 @@ func (r replica) adoptView(v view, fx *engine.Effects) replica {
 		return r
 	}
 	for _, e := range before.store.list() {
-		if e.seat != "" || r.isReplica(r.id, e.key, v) {
+		if isHint := e.seat != ""; isHint || r.isReplica(r.id, e.key, v) {
 			continue
 		}
 		if owners := before.newReplicas(e.key, v); len(owners) > 0 {

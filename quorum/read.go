@@ -80,15 +80,18 @@ func (r replica) onDigestReply(from engine.NodeID, m digestReply, fx *engine.Eff
 // onReadResponse handles a full or digest reply according to the read's phase.
 func (r replica) onReadResponse(id string, x response, fx *engine.Effects) replica {
 	i := r.findOpAsking(id, x)
-	if i < 0 || (r.ops[i].needsFull && x.digest != "") {
+	isDigest := x.digest != ""
+	if i < 0 || (r.ops[i].needsFull && isDigest) { // once digests have differed, only full objects count
 		explainLateResponse(x.from, id, "reply", fx)
 		return r
 	}
 	op := r.ops[i]
 	switch op.phase {
 	case repairing:
+		// A late reply that already has the read's result is as good as the ack of a repair.
 		r.whyTie(op.object, x.object, fx)
-		if len(responses{x}.upToDate(r.Scheme, op.object)) == 0 {
+		hasResult := len(responses{x}.upToDate(r.Scheme, op.object)) > 0
+		if !hasResult {
 			fx.Why("reply-lacks", string(x.from), id)
 			return r
 		}
@@ -96,6 +99,8 @@ func (r replica) onReadResponse(id string, x response, fx *engine.Effects) repli
 	case answered:
 		return r.awaitLateReplies(i, r.recordResponse(op, x, fx), x.from, fx)
 	}
+
+	// The read is still collecting its quorum.
 	op = r.recordResponse(op, x, fx)
 	switch r.decideRead(&op) {
 	case readFound:

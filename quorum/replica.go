@@ -9,11 +9,14 @@ import (
 	"synod/quorum/version"
 )
 
-// onPut stores a version and acknowledges it. A coordinator's own put is narrated only if it loses
-// at once, because creating the version was narrated already.
+// onPut stores a version and acknowledges it.
 func (r replica) onPut(from engine.NodeID, m put, now int64, fx *engine.Effects) replica {
-	explain := from != r.id || (fx.Explaining() && !r.reconcile(r.store.lookup(m.key, m.seat), m.object).Has(m.object))
-	narration := storeNarration{isSilent: !explain, coordinator: from, requestID: m.id}
+	// A coordinator has already narrated the version that it created, so its put to itself is news only
+	// if the merge discards that version.
+	isOwn := from == r.id
+	isOwnDiscarded := isOwn && fx.Explaining() && !r.reconcile(r.store.lookup(m.key, m.seat), m.object).Has(m.object)
+	narration := storeNarration{isSilent: isOwn && !isOwnDiscarded, coordinator: from, requestID: m.id}
+
 	r = r.storeVersion(entry{key: m.key, seat: m.seat, since: now, object: m.object}, narration, fx)
 	return r.acknowledgePut(from, m, fx)
 }
@@ -126,25 +129,33 @@ func (r replica) reconcile(held, o version.Object) version.Object {
 // whyStored explains how the incoming version relates to the stored one, and which vector entries
 // or timestamps decide that.
 func (r replica) whyStored(e entry, held, next version.Object, remark string, fx *engine.Effects) {
-	ahead, behind := writersAhead(e.object.Clock, held.Clock), writersAhead(held.Clock, e.object.Clock)
-	came, had := formatCounters(ahead), formatCounters(behind)
+	ahead := writersAhead(e.object.Clock, held.Clock)
+	behind := writersAhead(held.Clock, e.object.Clock)
+	incomingEvidence := formatCounters(ahead)
+	heldEvidence := formatCounters(behind)
 	if r.Scheme == version.LastWriter || r.decidedByTime(held, e.object) {
-		came, had = formatTimestamp(e.object), formatTimestamp(held)
+		incomingEvidence = formatTimestamp(e.object)
+		heldEvidence = formatTimestamp(held)
 	}
+
+	// All of these rules take the same arguments. Each text in rules.txt picks those that it needs.
 	rule := r.storeRule(held, e.object, next)
 	args := []string{
-		e.fieldID(), e.object.String(), held.String(), next.String(), came, had, e.key,
+		e.fieldID(), e.object.String(), held.String(), next.String(), incomingEvidence, heldEvidence, e.key,
 		shortValue(held), shortValue(next), valueList(e.object), valueList(next), spaceList(slices.Concat(ahead, behind)), remark,
 	}
 	fx.Why(rule, args...)
 	basis := r.mergeBasis(held, e.object)
 	fx.Because(merge{e.key, held, e.object, next, basis})
 	r.whySharedVector(e.key, held, next, fx)
+
+	// Two outcomes need a further sentence: the incoming version is older rather than a duplicate, or the
+	// coordinators' names have broken a tie.
 	switch {
 	case rule == "replica-has-it" && len(behind) > 0 && !held.Has(e.object):
 		fx.Why("replica-older", args...)
 	case basis == byCoordinator:
-		fx.Why("name-wins-tie", came, string(next.Siblings[0].Dot.Node), next.String())
+		fx.Why("name-wins-tie", incomingEvidence, string(next.Siblings[0].Dot.Node), next.String())
 	}
 }
 
@@ -184,32 +195,34 @@ func formatTimestamp(o version.Object) string {
 	return strconv.Itoa(o.Stamp())
 }
 
-// storeRule returns the rule that narrates merging o into held, giving next.
-func (r replica) storeRule(held, o, next version.Object) string {
+// storeRule returns the ID of the narration for a merge of an incoming object with the one held. The
+// result, merged, equals the one that has won, or neither if they were combined.
+func (r replica) storeRule(held, incoming, merged version.Object) string {
 	switch {
 	case !r.compareVersions:
 		return "keep-last"
-	case r.decidedByTime(held, o) && slices.Equal(next.Siblings, held.Siblings):
+	case r.decidedByTime(held, incoming) && slices.Equal(merged.Siblings, held.Siblings):
 		return "sibling-earlier"
-	case r.decidedByTime(held, o):
+	case r.decidedByTime(held, incoming):
 		return "sibling-later"
-	case next.Equal(held) && !held.Equal(o) && r.Scheme == version.LastWriter:
-		if r.timestampBasis(held, o) != byTimestamp {
+	case merged.Equal(held) && !held.Equal(incoming) && r.Scheme == version.LastWriter:
+		if r.timestampBasis(held, incoming) != byTimestamp {
 			return "replica-tie"
 		}
 		return "replica-earlier"
-	case next.Equal(held):
+	case merged.Equal(held):
 		return "replica-has-it"
 	case held.Empty():
 		return "replica-first"
-	case next.Equal(o) && r.Scheme == version.LastWriter:
+	case merged.Equal(incoming) && r.Scheme == version.LastWriter:
 		return "replica-later"
-	case next.Equal(o) && len(next.Siblings) > 1 && !held.Has(next) && sharesSibling(held, next):
+	case merged.Equal(incoming) && len(merged.Siblings) > 1 && !held.Has(merged) && sharesSibling(held, merged):
 		// The merged vector descends from the stored one, but the write that is new here does not.
 		return "replica-adds-sibling"
-	case next.Equal(o):
+	case merged.Equal(incoming):
 		return "replica-newer"
-	case held.Clock.Descends(o.Clock) || o.Clock.Descends(held.Clock): // a version was dropped although one vector descends from the other: a counter was reused or truncated
+	case held.Clock.Descends(incoming.Clock) || incoming.Clock.Descends(held.Clock):
+		// One vector descends from the other, yet neither object has won: a counter was reused or truncated.
 		return "replica-name-twice"
 	}
 	return "replica-siblings"

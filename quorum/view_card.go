@@ -34,14 +34,7 @@ func (r replica) Card() engine.Card { return r.cardIn(nil) }
 // cardIn shows the replica's keys with their versions, and the quorums that it is waiting for. w may be nil.
 func (r replica) cardIn(w *engine.World) engine.Card {
 	store := r.store.list()
-	c := engine.Card{Width: r.vectorWidth(), Lines: 4, State: r.cardState(nil)}
-	if w == nil || r.store.ofKey(r.keyInUse(w)) != nil { // the edge names no key, so it speaks only of that in use
-		c.State = r.cardState(store)
-	}
-
-	if c.State == "" && r.numCentres() > 1 {
-		c.State = "centre " + strconv.Itoa(r.shape.Centre(r.id)+1)
-	}
+	c := engine.Card{Width: r.vectorWidth(), Lines: 4, State: r.edgeText(w, store)}
 
 	c.Rows = r.storeRows(w, len(store) == 1)
 	if len(store) == 0 {
@@ -63,8 +56,23 @@ func (r replica) cardIn(w *engine.World) engine.Card {
 	return c
 }
 
-// storeRows returns the rows of the key in use, which are the last to be left out, and of the first other
-// keys. w may be nil.
+// edgeText returns the words in the top edge of the replica's card: its state, or else its data centre.
+// w may be nil.
+func (r replica) edgeText(w *engine.World, stored []entry) string {
+	// The edge names no key, so a note on the entry of another key would seem to be about the key in use.
+	if lacksKeyInUse := w != nil && r.store.ofKey(r.keyInUse(w)) == nil; lacksKeyInUse {
+		stored = nil
+	}
+
+	state := r.cardState(stored)
+	if state == "" && r.numCentres() > 1 {
+		return "centre " + strconv.Itoa(r.shape.Centre(r.id)+1)
+	}
+	return state
+}
+
+// storeRows returns the rows of up to maxCardKeys keys, and a count of the rest. The key in use has rank 0
+// and the others 1, 2 and so on, because a small card drops the highest rank first. w may be nil.
 func (r replica) storeRows(w *engine.World, hasOneEntry bool) (rows []engine.Row) {
 	inUse := ""
 	if w != nil {
@@ -73,7 +81,7 @@ func (r replica) storeRows(w *engine.World, hasOneEntry bool) (rows []engine.Row
 
 	others := 0
 	for key, seats := range r.store.byKey.All() {
-		inUse = cmp.Or(inUse, key)
+		inUse = cmp.Or(inUse, key) // if no key is in use, the first takes its place
 		rank := 0
 		if key != inUse {
 			others++
@@ -190,9 +198,13 @@ func (c client) Card() engine.Card {
 	return c.cardWith(engine.Request{Writes: []string{"put", "delete"}, Lists: []string{"get"}}, "")
 }
 
+// cardWith shows the client's request and its causal context for each key. A context is labelled with its
+// key, unless it is the only one and belongs to the key in use.
 func (c client) cardWith(request engine.Request, inUse string) engine.Card {
 	out := engine.Card{Width: 22, Lines: 2, Rows: []engine.Row{{Value: request}}}
 	contexts := c.listContexts()
+
+	// A client without a context shows a vector of zeros, if the store uses vectors and they are short.
 	if len(contexts) == 0 && c.Scheme != version.LastWriter && len(c.writers) <= maxZeroCounters {
 		contexts = []keyContext{{}}
 	}
@@ -204,7 +216,7 @@ func (c client) cardWith(request engine.Request, inUse string) engine.Card {
 			label = k.key
 		}
 		if isOfOtherKey {
-			rank = 1
+			rank = 1 // left out first if room is short
 		}
 		out.Rows = append(out.Rows, engine.Row{Label: label, Value: engine.Version{Vector: counters(k.clock, c.writers)}, Rank: rank})
 	}

@@ -97,14 +97,15 @@ func (c *keyChart) describeUndelivered(r *requestRecord, id engine.NodeID, detai
 			transit = chart.Delayed
 		}
 
-		// The column's heading says that the client waits, and nobody waits for a reply after the quorum.
+		// Two messages in flight need no phrase. One is the client's, since the column's heading says that it
+		// waits. The other is a reply after the quorum, which only the widest form (detail 0) mentions.
 		isLateReply := l == replyLeg && r.quorum != nil
 		goesWithoutSaying := l == clientLeg || (isLateReply && detail > 0)
 		if transit == chart.InFlight && goesWithoutSaying {
 			continue
 		}
 
-		if l == askLeg {
+		if l == askLeg { // only the widest form names the request to a replica
 			name = chart.Pick(detail, name, "")
 		}
 		phrase := transit.Describe(name, c.name(t.To))

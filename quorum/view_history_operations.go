@@ -93,7 +93,8 @@ func (c *keyChart) areRivals(older, newer *writtenVersion) bool {
 	return c.Scheme != version.LastWriter || (a != nil && b != nil && !a.op.HappensBefore(b.op))
 }
 
-// operations returns the table of the key's puts and gets.
+// operations returns the table of the key's puts and gets, with a row for each node. In an observer's view,
+// it also explains whether one read has found the write before it.
 func (c *keyChart) operations() *chart.Chart {
 	read := c.explainedRead()
 	write := c.writeBefore(read)
@@ -122,7 +123,7 @@ func (c *keyChart) operations() *chart.Chart {
 	argument := c.explainRead(write, read)
 	out.Verdict = c.judgeRead(write, read)
 	out.Notes = append(c.noteDeviation(), argument...)
-	if argument != nil && read.missed == nil {
+	if explainsFreshRead := argument != nil && read.missed == nil; explainsFreshRead {
 		t.Argued = []int{writeColumn, readColumn}
 	}
 
@@ -148,6 +149,8 @@ func (c *keyChart) addRequestColumns(t *chart.Table, nodes []engine.NodeID, writ
 	for i, r := range c.ofKey {
 		isExplained := r == read || r == write
 		column := chart.Column{Key: r.id, Omitted: omitted}
+
+		// The rank decides which columns stay if the table is too wide.
 		switch {
 		case isExplained && isReadStale:
 			column.Rank = chart.Cited

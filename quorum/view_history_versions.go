@@ -106,7 +106,7 @@ func (c *keyChart) addFate(node *chart.Version, v *writtenVersion) {
 
 	case holders != "":
 		node.Fate = chart.Say(chart.Plain, "at "+holders)
-	case c.Scheme == version.LastWriter && c.describeDrop(c.find(v.op)) != "":
+	case c.Scheme == version.LastWriter && c.describeDrop(c.find(v.op)) != "": // it has lost under last-writer-wins
 		node.IsLive = false
 		node.Value.Style = chart.Strong
 		node.Fate = chart.Say(chart.Faint, "overwritten")

@@ -7,6 +7,7 @@ import (
 
 	"synod/engine"
 	"synod/internal/prose"
+	"synod/quorum/version"
 )
 
 // summarize reports why the store is blocked or may be stale, N, W and R, the replicas of the key in
@@ -130,22 +131,29 @@ func (s *settings) missingQuorum(w *engine.World, v view, write, read operation)
 func (s *settings) differingKey(w *engine.World, v view, inUse string) (differing string) {
 	for _, id := range s.shape.Nodes {
 		for _, e := range w.Node(id).(replica).store.list() {
-			if differing != "" && e.key != inUse {
-				continue
-			}
-
-			replicas := s.replicasOf(e.key, v)
-
-			// Only the replicas' own copies count. Any other merely shows that the key exists.
-			if !slices.Contains(replicas, id) || e.seat != "" {
-				e.object = w.Node(replicas[0]).(replica).ownObject(e.key)
-			}
-			for _, other := range replicas {
-				if !w.Node(other).(replica).ownObject(e.key).Equal(e.object) {
-					differing = e.key
-				}
+			isWorthChecking := differing == "" || e.key == inUse
+			if isWorthChecking && s.doReplicasDiffer(w, v, id, e) {
+				differing = e.key
 			}
 		}
 	}
 	return differing
+}
+
+// doReplicasDiffer reports whether the replicas disagree on the key of an entry that holder stores.
+func (s *settings) doReplicasDiffer(w *engine.World, v view, holder engine.NodeID, e entry) (differ bool) {
+	replicas := s.replicasOf(e.key, v)
+	copyAt := func(id engine.NodeID) version.Object { return w.Node(id).(replica).ownObject(e.key) }
+
+	// All copies are compared with one of them. The entry saves a lookup, if it is a replica's own copy.
+	reference := e.object
+	if isHint := e.seat != ""; !slices.Contains(replicas, holder) || isHint {
+		reference = copyAt(replicas[0])
+	}
+	for _, id := range replicas {
+		if !copyAt(id).Equal(reference) {
+			differ = true
+		}
+	}
+	return differ
 }

@@ -25,15 +25,19 @@ func (n namenode) Card() engine.Card {
 	c := card.Client()
 	c.Width, c.Lines, c.State = 26, 3, n.stateWord()
 	c.Rows[0] = engine.Row{Value: engine.Request{Format: formatResponse}, Rank: 1}
-	if n.epoch > 0 && n.phase != phaseGetState {
+
+	if hasChosenEpoch := n.epoch > 0 && n.phase != phaseGetState; hasChosenEpoch {
 		c.Rows = append(c.Rows, epochRow("epoch", "epoch", n.epoch))
 		if n.phase != phaseStopped && n.phase != phaseStandby {
 			c.Tint = engine.Tint{Round: n.epoch}
 		}
 	}
-	if n.isWaiting() && n.phase != phaseFencing {
+
+	awaitsQuorum := n.isWaiting() && n.phase != phaseFencing
+	hasWrittenInSegment := n.segment > 0 && n.last >= n.segment // a segment is named by its first txid
+	if awaitsQuorum {
 		c.Rows = append(c.Rows, card.Inline(card.Count(n.replyWord(), "answers", n.succeeded, n.quorum, ballot.Ballot(c.Tint))))
-	} else if n.segment > 0 && n.last >= n.segment {
+	} else if hasWrittenInSegment {
 		c.Rows = append(c.Rows, card.Inline(card.Text("last txid", "", itoa(n.last))))
 	}
 	return c
@@ -101,13 +105,15 @@ func (j journalnode) Card() engine.Card {
 		c.Rows = append(c.Rows, card.Ranked(subject.OptionalRank, card.Text("segment", "", newest.String())))
 	}
 
-	// A vote decides the next recovery, so it is in the card's edge, where it is never left out.
+	// An accepted recovery decides the next one, so it also goes into the card's state, which is shown even
+	// if the optional rows do not fit.
 	if len(j.recoveries) > 0 {
 		vote := j.recoveries[len(j.recoveries)-1]
 		c.State = "accepted " + vote.String()
 		c.Rows = append(c.Rows, card.Ranked(subject.OptionalRank, card.Text("accepted", "accepted", vote.String())))
 	} else {
-		c.Rows[0].Text = "epoch " + c.Rows[0].Text
+		promised := &c.Rows[0]
+		promised.Text = "epoch " + promised.Text
 	}
 
 	c.Rows = append(c.Rows, engine.Row{Label: "txids", Value: log})

@@ -14,6 +14,8 @@ func (co coordinator) onPromise(from engine.NodeID, m Promise, fx *engine.Effect
 	}
 	bit := co.c.replicas.Bit(from)
 	co.replies |= bit
+
+	// Track the most recent commit, and which replicas have it.
 	switch {
 	case co.latestCommit.Ballot.Less(m.Committed.Ballot):
 		co.latestCommit, co.haveLatest = m.Committed, bit
@@ -30,7 +32,9 @@ func (co coordinator) onPromise(from engine.NodeID, m Promise, fx *engine.Effect
 		fx.Why("count-promise", co.c.formatCount(co.replies), m.N.String(), members.Said(co.accepted), members.Said(co.latestCommit), co.change, string(from))
 		return co
 	}
-	card.FormPromiseQuorum(co.c.replicas, co.replies, co.ballot, ballot.Highest(co.accepted, co.latestCommit).Value, fx)
+
+	highestReport := ballot.Highest(co.accepted, co.latestCommit)
+	card.FormPromiseQuorum(co.c.replicas, co.replies, co.ballot, highestReport.Value, fx)
 	return co.afterPromises(fx)
 }
 

@@ -36,6 +36,8 @@ func (s server) DescribeFate(before, after *engine.World) progress.Fate {
 // describeSurvival says which entries of a lost leader every later leader will have.
 func (s server) describeSurvival(w *engine.World) string {
 	committed := card.ExtendPrefix(w, factCommitted, s.commitIndex)
+
+	// An entry that is safe makes all earlier ones safe too (Log Matching), so the scan runs backwards.
 	var replicated, exposed []int
 	for index := len(s.log); index > committed; index-- {
 		if replicated != nil || s.isSafelyReplicated(w, index) {

@@ -7,7 +7,8 @@ import (
 	"synod/quorum/sets"
 )
 
-// asymmetricRoles returns the role of the servers, unless they differ only in their names.
+// asymmetricRoles returns the roles whose nodes the model checker must not treat as interchangeable. That is
+// the server role if any setting can single out a server.
 func (c *cluster) asymmetricRoles(cfg engine.Config) []string {
 	namesServers := c.reconfigurable || c.mutations != nil || len(cfg.Start) > 0
 	hasWitness := c.witnesses != 0

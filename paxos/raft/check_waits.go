@@ -23,7 +23,7 @@ func (s server) Progress(w *engine.World) progress.Report {
 		node := w.Node(id).(server)
 		leadership.Contenders = append(leadership.Contenders, node.asContender(w))
 		switch {
-		case node.role == follower:
+		case node.role == follower: // it waits for no replies
 		case node.role != leader:
 			r.Waits = append(r.Waits, node.electionWait(w))
 		case node.commitIndex < len(node.log) && node.log.termAt(len(node.log)) == node.term:
@@ -31,8 +31,9 @@ func (s server) Progress(w *engine.World) progress.Report {
 		}
 	}
 
-	// A server that has panicked is up but does not count, which only the needs can explain.
-	if !slices.ContainsFunc(s.servers, func(id engine.NodeID) bool { return w.Up(id) && !isRunning(w, id) }) {
+	// Describe blames only crashes and cut links. After a panic, the protocol's [engine.Need] gives the reason.
+	hasPanicked := func(id engine.NodeID) bool { return w.Up(id) && !isRunning(w, id) }
+	if !slices.ContainsFunc(s.servers, hasPanicked) {
 		leadership.Describe(&r)
 	}
 	return r
@@ -51,6 +52,8 @@ func (s server) asContender(w *engine.World) card.Contender {
 	}
 }
 
+// electionWait returns the wait of a candidate or pre-candidate for votes. It looks ahead, to the state in
+// which its requests and the granted votes have arrived.
 func (s server) electionWait(w *engine.World) progress.Wait {
 	end, delivered := w.Drain(func(m *engine.Message) bool {
 		switch body := m.Body.(type) {
@@ -61,8 +64,11 @@ func (s server) electionWait(w *engine.World) progress.Wait {
 		}
 		return false
 	})
-	wait := s.countReplies(w, s.votes, s.sendersOf(delivered), end.Node(s.id).(server).role > s.role)
-	wait.Goal, wait.Reply = "win this election", progress.Noun{One: "vote", Many: "votes"}
+	wins := end.Node(s.id).(server).role > s.role // the roles ascend from pre-candidate to candidate to leader
+
+	wait := s.countReplies(w, s.votes, s.sendersOf(delivered), wins)
+	wait.Reply = progress.Noun{One: "vote", Many: "votes"}
+	wait.Goal = "win this election"
 	if s.role == preCandidate {
 		wait.Goal = "win this pre-vote"
 	}

@@ -220,7 +220,8 @@ func (c client) onWrote(m guarded.Wrote, fx *engine.Effects) client {
 	}
 	outcome := engine.OK
 	if !m.OK {
-		outcome, c.grants = engine.Unknown, grants{lease: c.lease}
+		outcome = engine.Unknown
+		c.grants = grants{lease: c.lease} // its token is stale, so it gives up everything but its lease
 	}
 	fx.Why("told", m.Text(), string(guarded.ID), c.pending.name, "The resource is outside the cluster, and does not ask it who holds the lock")
 	return c.complete(outcome, m.Text(), fx)

@@ -42,6 +42,8 @@ func (c client) onLockKeyCreated(value string, fx *engine.Effects) client {
 		fx.Why("told", value, string(c.pending.via), c.pending.name, explainResult(c.pending.name, value))
 		return c.failExpired(value, fx)
 	}
+
+	// The reply has two revisions: those that created the client's key and the lock's oldest key.
 	mine, oldest, _ := strings.Cut(strings.TrimPrefix(value, "created in "), oldestSeparator)
 	c.key = lockKey(lockPrefix(c.pending.args), c.lease)
 	c.createRevision, _ = strconv.Atoi(mine)

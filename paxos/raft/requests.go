@@ -67,6 +67,9 @@ func (s server) commitWithoutReply(fx *engine.Effects) server {
 
 // propose appends an entry and replicates it. The client gets its reply once the entry is applied
 // (figure 2). id is the client's request, or "" for an entry of the leader's own.
+//
+// decideNumber, decideIf and finishSite are hooks for a file's mutations. Without one, the first two
+// return their second argument, and the last does nothing.
 func (s server) propose(value, id string, fx *engine.Effects) server {
 	term := s.decideNumber("propose.term", s.term, 0, maxMutatedValue, subject{})
 	s = s.storeEntries(len(s.log), entries{{term, value}}, fx)
@@ -74,12 +77,13 @@ func (s server) propose(value, id string, fx *engine.Effects) server {
 	if fx.Explaining() {
 		fx.Why("take", describeCommand(value), itoa(len(s.log)), itoa(s.term), effectRemark(value))
 	}
-	id = s.faultyReplyBeforeCommit(id, value, fx)
-	if id != "" {
-		s.pending = append(slices.Clip(s.pending), pendingRequest{id: id, index: len(s.log)})
+
+	if unanswered := s.faultyReplyBeforeCommit(id, value, fx); unanswered != "" {
+		s.pending = append(slices.Clip(s.pending), pendingRequest{id: unanswered, index: len(s.log)})
 	}
 	s.finishSite("propose", subject{})
-	s = s.commitWithoutReply(fx)
+
+	s = s.commitWithoutReply(fx) // the leader may be a majority by itself
 	if s.decideIf("propose.replicates", true) {
 		s = s.broadcastAppend(fx)
 	}

@@ -45,6 +45,8 @@ func (s server) Card() engine.Card {
 		}
 		c.Rows = append(c.Rows, vote)
 	}
+
+	// A card cannot grow during a run, so Lines reserves room by the settings, not by the current rows.
 	if s.reconfigurable {
 		c.Lines++
 		c.Rows = append(c.Rows, card.Ranked(1, card.Text("members", "members", strings.Join(s.servers.Words(s.config), " "))))
@@ -72,6 +74,8 @@ func (s server) copiesRow() []engine.Row {
 	if index <= s.commitIndex || s.log.termAt(index) != s.term {
 		return nil
 	}
+
+	// Walk back to the first such entry. The walk is bounded, because it runs for every frame.
 	for index-1 > s.commitIndex && s.log.termAt(index-1) == s.term && len(s.log)-index < maxCountedBack {
 		index--
 	}
@@ -188,26 +192,34 @@ func (m appendEntries) Chip() engine.Chip {
 		return m.heartbeatChip()
 	}
 
-	var previous []string
-	if after := "after " + itoa(m.prevLog.index); m.prevLog.index > 0 {
-		previous = []string{after + ", term " + itoa(m.prevLog.term), after}
-	}
-
 	chip := termChip("AppendEntries", m.term)
 	chip.Short = "Append"
-	carried := commandLabel(m.entries[0].value)
-	if len(m.entries) > 1 {
-		carried = "entries " + itoa(m.prevLog.index+1) + "–" + itoa(m.prevLog.index+len(m.entries))
-		if both := commandLabel(m.entries[0].value) + ", " + commandLabel(m.entries[1].value); len(m.entries) == 2 && utf8.RuneCountInString(both) <= len(carried) {
-			carried = both
-		}
-	}
-	for _, after := range previous {
-		chip.Payload = append(chip.Payload, carried+" "+after)
+	chip.PayloadTint = engine.Tint{Round: m.entries[len(m.entries)-1].term}
+
+	// The view shows the first of these wordings that fits.
+	carried := m.entriesLabel()
+	if m.prevLog.index > 0 {
+		placed := carried + " after " + itoa(m.prevLog.index)
+		chip.Payload = append(chip.Payload, placed+", term "+itoa(m.prevLog.term), placed)
 	}
 	chip.Payload = append(chip.Payload, carried)
-	chip.PayloadTint = engine.Tint{Round: m.entries[len(m.entries)-1].term}
 	return chip
+}
+
+// entriesLabel names the entries of a message that has some: "x=1", "x=1, y=2" or "entries 3–5".
+func (m appendEntries) entriesLabel() string {
+	first := commandLabel(m.entries[0].value)
+	if len(m.entries) == 1 {
+		return first
+	}
+
+	indexRange := "entries " + itoa(m.prevLog.index+1) + "–" + itoa(m.prevLog.index+len(m.entries))
+	pair := first + ", " + commandLabel(m.entries[1].value)
+	isPairShort := utf8.RuneCountInString(pair) <= len(indexRange)
+	if len(m.entries) == 2 && isPairShort {
+		return pair
+	}
+	return indexRange
 }
 
 // heartbeatChip names the previous entry in full, because a bare term would read as the leader's.

@@ -82,6 +82,8 @@ func (q queue) service(*cluster, *engine.World) shown.Service {
 func (c *cluster) mistakenHolders(w *engine.World, store kvStore) (ids []engine.NodeID) {
 	for _, id := range c.clients {
 		holder := w.Node(id).(client)
+
+		// A store that lags behind the key's creation lacks it too, but has not deleted it.
 		isKeyDeleted := store.revision > holder.createRevision && store.get(holder.key).createRevision != holder.createRevision
 		if holder.locked && holder.pending.name != opUnlock && isKeyDeleted {
 			ids = append(ids, id)
@@ -90,9 +92,10 @@ func (c *cluster) mistakenHolders(w *engine.World, store kvStore) (ids []engine.
 	return ids
 }
 
+// service lists the ordinary keys of the store and, on a line of their own, the locks.
 func (kv kvStore) service(c *cluster, w *engine.World) shown.Service {
 	locks := kv.lockLine()
-	lockKeys := len(locks.Items) + locks.More
+	lockKeys := len(locks.Items) + locks.More // counted first, since a mistaken holder has no key
 	for _, id := range c.mistakenHolders(w, kv) {
 		locks.Add(string(id), "wrongly believes it is the holder")
 	}
@@ -102,7 +105,7 @@ func (kv kvStore) service(c *cluster, w *engine.World) shown.Service {
 		if len(keys.Items) == shown.MaxItems {
 			break
 		}
-		if p.lease == "" {
+		if isOrdinary := p.lease == ""; isOrdinary {
 			keys.Add(p.key+" = "+p.value, "")
 		}
 	}

@@ -23,7 +23,9 @@ const expiryTimerPrefix = "miss-"
 
 // onTreeRequest serves a lock client. Updates go to the leader; reads are answered locally.
 func (p peer) onTreeRequest(from engine.NodeID, m clientRequest, fx *engine.Effects) peer {
-	state, words := p.currentTree(), command.Split(m.value)
+	state := p.currentTree()
+	words := command.Split(m.value) // except in a connect: the session, and then the lock or znode to act on
+
 	switch {
 	case m.op == opConnect:
 		return p.submitWrite(writeRequest{m.id, command.Join(cmdOpen, string(from))}, fx)

@@ -68,7 +68,7 @@ func (c *cluster) servingPeer(w *engine.World) peer {
 // lockService lists the holder of each lock in a tree, and the waiters.
 func (c *cluster) lockService(w *engine.World, t dataTree) subject.Service {
 	title := "The lock"
-	hasSeveral := len(t.lastSeq) > 1
+	hasSeveral := len(t.lastSeq) > 1 // lastSeq has one element for each lock ever used
 	switch {
 	case hasSeveral:
 		title = "The locks"
@@ -84,6 +84,7 @@ func (c *cluster) lockService(w *engine.World, t dataTree) subject.Service {
 			name = n.lock + "/" + name
 		}
 
+		// The znodes are sorted by lock and sequence number, and the lowest of each lock holds it.
 		if isLowest := i == 0 || t.nodes[i-1].lock != n.lock; isLowest {
 			holders.Add(sessionOwner(n.session), "("+name+")")
 		} else {
@@ -144,6 +145,8 @@ func (p peer) createdNames() map[int]string {
 
 	tree := p.currentTree()
 	names := p.deliveredNames(tree)
+
+	// An undelivered create has no name yet, so apply it to a copy of the tree to see which it will get.
 	for i := p.committed; i < min(len(p.history), p.committed+maxNamed); i++ {
 		after, result := tree.apply(p.history[i])
 		if len(after.nodes) > len(tree.nodes) {
@@ -164,12 +167,11 @@ func (p peer) deliveredNames(tree dataTree) map[int]string {
 
 	names := map[int]string{}
 	for index := p.committed; index > max(0, p.committed-maxNamed); index-- {
-		words := append(command.Split(p.history[index-1].value), "", "") // padded, since some commands are shorter
-		session := words[1]
-		lock := words[2]
+		verb, session, lock := splitTreeCommand(p.history[index-1].value)
 
-		// A create of an expired session has failed, and has used no number.
-		if words[0] == cmdCreate && (tree.isLive(session) || p.history[:index].leavesLive(session)) {
+		// A create of an expired session has failed, and has used no number. A session that is live
+		// now was live then, which saves searching the history.
+		if verb == cmdCreate && (tree.isLive(session) || p.history[:index].leavesLive(session)) {
 			names[index] = znode{seq: lastSeq[lock]}.shortName()
 			lastSeq[lock]--
 		}
@@ -186,21 +188,29 @@ func (h history) leavesLive(session string) bool {
 		switch {
 		case t.value == closing:
 			return false
-		case t.value == opening && session == owner+"-"+t.zxid.String():
+		case t.value == opening && session == owner+"-"+t.zxid.String(): // a session is named after the zxid that opens it
 			return true
 		}
 	}
-	return session == initialSessionID(engine.NodeID(owner))
+	return session == initialSessionID(engine.NodeID(owner)) // only that one is live without being opened
 }
 
 // entryLabel returns a transaction with what it acts on, such as "del lock-1" or "close c2".
 func (c *cluster) entryLabel(t txn) string {
-	words := append(command.Split(t.value), "", "")
-	switch {
-	case !c.hasTree:
+	if !c.hasTree {
 		return t.value
-	case words[0] == cmdDelete:
-		return "del " + shortZnodeName(words[2])
 	}
-	return words[0] + " " + sessionOwner(words[1])
+
+	verb, session, target := splitTreeCommand(t.value)
+	if verb == cmdDelete {
+		return "del " + shortZnodeName(target)
+	}
+	return verb + " " + sessionOwner(session)
+}
+
+// splitTreeCommand returns the first three words of a command on the data tree. The target is the lock of
+// a create or the path of a delete. An open has its client in place of a session.
+func splitTreeCommand(value string) (verb, session, target string) {
+	words := append(command.Split(value), "", "") // a word that the command lacks is ""
+	return words[0], words[1], words[2]
 }

@@ -123,8 +123,8 @@ func (m member) onRecords(from engine.NodeID, b records, fx *engine.Effects) mem
 		return m
 	}
 	log := m.log.mergeAt(b.from, b.log)
-	grown := len(log) != len(m.log) || log.lastEpoch() != m.log.lastEpoch()
-	if grown {
+	hasChanged := len(log) != len(m.log) || log.lastEpoch() != m.log.lastEpoch()
+	if hasChanged {
 		rule := "take-records"
 		if m.isInChain() {
 			rule = "take-in-chain"
@@ -133,7 +133,7 @@ func (m member) onRecords(from engine.NodeID, b records, fx *engine.Effects) mem
 			fx.Why(rule, b.log.String(), strconv.Itoa(b.from), string(from), strconv.Itoa(len(log)), b.log.describe())
 		}
 		m = m.storeLog(log, fx)
-		m.committed = min(m.committed, len(log))
+		m.committed = min(m.committed, len(log)) // a conflict may have shortened the log
 	} else {
 		fx.Why("nothing-new", string(from), strconv.Itoa(b.committed))
 	}
@@ -141,7 +141,9 @@ func (m member) onRecords(from engine.NodeID, b records, fx *engine.Effects) mem
 	if m.isInChain() {
 		return m.forwardRecords(b, fx)
 	}
-	if grown || b.push {
+
+	// A push is always answered. After a fetch that brought nothing, the next one waits for the timer.
+	if hasChanged || b.push {
 		fx.Send(from, position{ack: m.push, epoch: m.conf.epoch, end: len(m.log), incarnation: m.incarnation})
 	}
 	return m

@@ -27,17 +27,25 @@ func (m member) writeInPlace(w pendingAppend, fx *engine.Effects) member {
 
 // applyInPlace writes a record at the offset that the leader chose.
 func (m member) applyInPlace(from engine.NodeID, b records, fx *engine.Effects) member {
-	log, rule := m.log, "apply"
-	for len(log) < b.from {
+	offset := b.from
+	written := b.log[0]
+
+	log := m.log
+	for len(log) < offset { // the records that it has missed leave a gap
 		log = persistent.Append(log, padding)
 	}
-	if b.from < len(log) && log[b.from] != padding && log[b.from] != b.log[0] {
+
+	rule := "apply"
+	if overwrites := offset < len(log) && log[offset] != padding && log[offset] != written; overwrites {
 		rule = "apply-over"
 	}
-	after := log[min(b.from+1, len(log)):]
-	m = m.storeLog(persistent.Append(persistent.Append(log[:b.from], b.log[0]), after...), fx)
-	fx.Why(rule, b.log.String(), strconv.Itoa(b.from), string(from), m.logText(len(m.log)), b.log[0].value)
-	fx.Send(from, position{ack: true, epoch: b.epoch, end: b.from + 1, incarnation: m.incarnation, single: true})
+
+	head := persistent.Append(log[:offset], written)
+	tail := log[min(offset+1, len(log)):]
+	m = m.storeLog(persistent.Append(head, tail...), fx)
+
+	fx.Why(rule, b.log.String(), strconv.Itoa(offset), string(from), m.logText(len(m.log)), written.value)
+	fx.Send(from, position{ack: true, epoch: b.epoch, end: offset + 1, incarnation: m.incarnation, single: true})
 	return m
 }
 

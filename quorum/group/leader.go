@@ -60,11 +60,12 @@ func (m member) onPosition(from engine.NodeID, b position, fx *engine.Effects) m
 	if !m.acceptsMessage(from, b.Kind(), b.epoch, m.isLeader() || m.relaysAckFrom(from), fx) {
 		return m
 	}
-	i := m.indexOf(from)
-	if !m.isLeader() {
+	if !m.isLeader() { // it is in the middle of a chain
 		return m.forwardAck(b, fx)
 	}
-	if b.incarnation < m.incarnations[i] && m.refuseOldLife {
+
+	i := m.indexOf(from)
+	if b.incarnation < m.incarnations[i] && m.refuseOldLife { // the sender may since have lost these records
 		fx.Why("position-of-old-life", string(from), strconv.Itoa(b.incarnation), strconv.Itoa(m.incarnations[i]))
 		return m
 	}
@@ -81,8 +82,12 @@ func (m member) onPosition(from engine.NodeID, b position, fx *engine.Effects) m
 	m.explainPosition(from, b, fx)
 	m = m.maybeExpandISR(from, fx)
 	m = m.advanceHighWatermark(fx)
-	behind := m.push && m.conf.inSync&m.setOf(from) == 0 && m.logEnds[i] < len(m.log)
-	if !b.ack || behind {
+
+	// Every fetch gets a reply. An ack gets one only to push the missing records to a member outside the ISR.
+	isFetch := !b.ack
+	isInSync := m.conf.inSync&m.setOf(from) != 0
+	needsCatchUp := m.push && !isInSync && m.logEnds[i] < len(m.log)
+	if isFetch || needsCatchUp {
 		m.sendRecords(from, b.end, fx)
 	}
 	return m

@@ -143,12 +143,13 @@ func (m member) onTimer(timer string, fx *engine.Effects) member {
 
 // onConfig applies a configuration from the authority, unless the member has a newer one.
 func (m member) onConfig(b assign, fx *engine.Effects) member {
+	// The authority sent this before it knew that the member had restarted or deleted its copy.
 	if b.incarnation < m.incarnation && m.refuseOldLife {
 		fx.Why("refuse-old-life", b.number(), strconv.Itoa(b.incarnation), strconv.Itoa(m.incarnation))
 		return m
 	}
 
-	if m.unreachable != 0 && b.epoch >= m.epoch {
+	if wasPartitioned := m.unreachable != 0; wasPartitioned && b.epoch >= m.epoch {
 		healed, apply := m.healPartition(b.config, fx)
 		if !apply {
 			return healed
@@ -156,6 +157,7 @@ func (m member) onConfig(b assign, fx *engine.Effects) member {
 		m = healed
 	}
 
+	// A crash erases m.conf but not m.epoch, so the configuration has to be compared with both.
 	if !b.config.isNewerThan(m.conf) || b.epoch < m.epoch {
 		fx.Why("config-old", b.number(), m.conf.number())
 		return m
@@ -165,11 +167,12 @@ func (m member) onConfig(b assign, fx *engine.Effects) member {
 	m.conf = b.config
 	isInSync := m.conf.inSync&m.setOf(m.id) != 0
 	if !isInSync && m.deleteStale {
-		return m.joinAsNewReplica(fx)
+		return m.joinAsNewReplica(fx) // it keeps its old epoch, which marks its copy as stale
 	}
 	m.epoch = b.epoch
 
-	// A member that was left out tells the authority that it is alive.
+	// A member that was left out tells the authority that it is alive. Otherwise heartbeats are needed only
+	// to renew a lease, or to let the authority find stale copies.
 	if !isInSync && !m.conf.sameNumber(before) {
 		fx.Arm(heartbeatTimer)
 		fx.Send(m.authority, heartbeat{m.epoch, m.incarnation})

@@ -23,8 +23,10 @@ func (m member) onClientAppend(from engine.NodeID, b clientAppend, now int64, fx
 	log := persistent.Append(m.log, record{b.value, m.conf.epoch})
 	m.explainAppend(from, log[offset], fx)
 	m = m.storeLog(log, fx)
-	m.logEnds = append([]int(nil), m.logEnds...)
+	m.logEnds = append([]int(nil), m.logEnds...) // earlier states share the slice
 	m.logEnds[m.indexOf(m.id)] = len(m.log)
+
+	// If none of these modes is set, the followers get the record with their next fetch.
 	switch {
 	case m.inPlace:
 		return m.writeInPlace(pendingAppend{id: b.id, offset: offset}, fx)
@@ -36,6 +38,8 @@ func (m member) onClientAppend(from engine.NodeID, b clientAppend, now int64, fx
 			m.sendRecords(id, m.logEnds[m.indexOf(id)], fx)
 		}
 	}
+
+	// With the rule wait-for-all switched off, the client gets its ack before any follower has the record.
 	if !m.waitForAll {
 		fx.Why("wait-for-all", b.id, clientOf(b.id))
 		m.sendAppended(pendingAppend{id: b.id, offset: offset}, fx)

@@ -39,7 +39,8 @@ func (m member) leaseRow(now int64) engine.Row {
 // Card shows the member's role and epoch, the ISR if it leads, and its log.
 func (m member) Card() engine.Card { return m.cardBeside(config{}) }
 
-// cardBeside returns the member's card, without what only repeats the authority's decision.
+// cardBeside returns the member's card. The authority's card shows the configuration decided, so this one
+// shows a leader or an in-sync set only if the member believes in a different one.
 func (m member) cardBeside(decided config) engine.Card {
 	c := engine.Card{State: m.stateWord(), Width: 22, Lines: 2}
 	if m.epoch > 0 {
@@ -100,7 +101,7 @@ func (a authority) Card() engine.Card {
 	}
 
 	inSync := engine.Row{Label: "in sync", Field: "in-sync", Text: a.formatSet(a.conf.inSync), Inline: true}
-	if isMirrored := a.push && !a.chain && !a.inPlace; isMirrored { // the rail shows it, and the names of mirrors are long
+	if isMirrored := a.push && !a.chain && !a.inPlace; isMirrored { // the status lists the set too, and mirrors have long names
 		inSync.Rank = subject.OptionalRank
 	}
 	c.Rows = append(c.Rows, inSync)

@@ -13,42 +13,48 @@ import (
 // recordsPattern matches consecutive records as fields and messages write them: "pear@1 fig@2".
 var recordsPattern = regexp.MustCompile(`[^\s(@]+@\d+(?: [^\s@]+@\d+)*`)
 
-// recordNotation returns the functions that rewrite the records in a text as "pear, fig (epoch 1), tea
-// (epoch 2)", with the label set's word for an epoch; see [engine.Setup]. The notation leaves a lone record
-// alone, which is a cell of the state grid. formatArg rewrites that too, in a rule's argument of kind "records",
-// and puts a phrase into the label set's words.
+// recordNotation returns the Notation and the Format of an [engine.Setup]. Both spell out records such as
+// "pear@1" in a text, with the label set's word for an epoch.
 func recordNotation(labels engine.LabelSet) (notation func(string) string, formatArg func(w *engine.World, form, key, text string) string) {
 	word := engine.Reword("epoch", labels.Words)
-	format := func(match string) string {
-		var log entries
-		for text := range strings.FieldsSeq(match) {
-			log = append(log, parseRecord(text))
-		}
-		parts := make([]string, len(log))
-		for i, r := range log {
-			parts[i] = r.value
-			if i == len(log)-1 || log[i+1].epoch != r.epoch {
-				parts[i] += " (" + word + " " + strconv.Itoa(r.epoch) + ")"
-			}
-		}
-		return strings.Join(parts, ", ")
-	}
+	spellOut := func(match string) string { return spellOutRecords(match, word) }
+
 	notation = func(text string) string {
+		// A record that is the whole text is a cell of the state grid, and stays short.
 		if !strings.Contains(text, "@") || !strings.Contains(text, " ") {
 			return text
 		}
-		return recordsPattern.ReplaceAllStringFunc(text, format)
+		return recordsPattern.ReplaceAllStringFunc(text, spellOut)
 	}
+
+	// A rule of the narration names the form in which it wants an argument.
 	formatArg = func(w *engine.World, form, _, text string) string {
-		if form == "phrase" {
+		switch form {
+		case "phrase":
 			return w.Reword(text, labelSet(w.System().Labels()).Words)
+		case "records":
+			return recordsPattern.ReplaceAllStringFunc(text, spellOut)
 		}
-		if form != "records" {
-			return text
-		}
-		return recordsPattern.ReplaceAllStringFunc(text, format)
+		return text
 	}
 	return notation, formatArg
+}
+
+// spellOutRecords rewrites "pear@1 fig@1 tea@2" as "pear, fig (epoch 1), tea (epoch 2)".
+func spellOutRecords(text, epochWord string) string {
+	var log entries
+	for field := range strings.FieldsSeq(text) {
+		log = append(log, parseRecord(field))
+	}
+
+	parts := make([]string, len(log))
+	for i, r := range log {
+		parts[i] = r.value
+		if endsEpoch := i == len(log)-1 || log[i+1].epoch != r.epoch; endsEpoch {
+			parts[i] += " (" + epochWord + " " + strconv.Itoa(r.epoch) + ")"
+		}
+	}
+	return strings.Join(parts, ", ")
 }
 
 // clientOf returns the client that made the request with the given ID.

@@ -235,10 +235,10 @@ func dropSummaryRows(rows []row, notes *parseNotes) []row {
 	return rows
 }
 
-// seriesFromTable returns the one column of measurements, or one per message if the headings name
-// messages.
+// seriesFromTable returns the one column of measurements, as a series for the messages in which (letters of
+// "WARS"). If which has all four and the headings name messages, it returns a series for each column.
 func seriesFromTable(which string, rows []row, headings row, notes *parseNotes) ([]series, error) {
-	if len(headings) != len(rows[0]) {
+	if len(headings) != len(rows[0]) { // headings that do not match the columns are ignored
 		headings = make(row, len(rows[0]))
 	}
 	rows = dropSummaryRows(rows, notes)
@@ -255,7 +255,7 @@ func seriesFromTable(which string, rows []row, headings row, notes *parseNotes) 
 		for i, j := range numeric {
 			countsRows := i == 0 && isConsecutive(columnCells(rows, j))
 			if countsRows || indexHeading.MatchString(headings[j].text) {
-				notes.indexColumn = j + 1
+				notes.indexColumn = j + 1 // the user counts columns from 1
 				numeric = slices.Delete(numeric, i, i+1)
 				break
 			}

@@ -37,13 +37,16 @@ type Leadership struct {
 	Epoch      string // "term" or "ballot"
 }
 
-// Describe sets the capacity of a report that has its waits: what each side of the cluster can still do.
-// It leaves it to the protocol's needs to explain a majority that cannot elect anyone.
+// Describe adds to a report what each side of the cluster can still do. r.Waits must be filled in already.
+// If a majority is connected but cannot elect anyone, it adds nothing: the protocol's [engine.Need] explains that.
 func (l Leadership) Describe(r *progress.Report) {
 	if !slices.ContainsFunc(l.Contenders, Contender.hasMajority) {
 		r.Capacity = l.describeNoMajority()
 		r.LacksQuorum = true
-		r.IsBlocked = !slices.ContainsFunc(r.Waits, func(wait progress.Wait) bool { return wait.CanFinish && !wait.IsRival })
+
+		// Replies in flight may still commit an entry. Winning an election (a rival wait) finishes no request.
+		canStillCommit := func(wait progress.Wait) bool { return wait.CanFinish && !wait.IsRival }
+		r.IsBlocked = !slices.ContainsFunc(r.Waits, canStillCommit)
 		return
 	}
 
@@ -52,9 +55,10 @@ func (l Leadership) Describe(r *progress.Report) {
 		return
 	}
 
-	// The loss of the only leader is the news. Beside its successor, an old leader is a detail.
 	former := l.describeFormerLeaders()
 	r.IsLeaderStuck = former != nil && !serving[0].CanCommit()
+
+	// What still works comes first, unless a leader has lost its majority and has no successor yet.
 	sentences := append([]string{ability}, former...)
 	leadsMinority := func(c Contender) bool { return c.Leads && !c.hasMajority() }
 	if r.IsLeaderStuck && slices.ContainsFunc(l.Contenders, leadsMinority) {
@@ -74,7 +78,7 @@ func (l Leadership) describeNoMajority() string {
 
 	best := slices.MaxFunc(l.Contenders, func(a, b Contender) int { return a.Reached.Size() - b.Reached.Size() })
 	lack := findShortfall(l.World, best.ID, l.Members, best.Voters)
-	if lack.Asker != "" {
+	if isPartitioned := lack.Asker != ""; isPartitioned {
 		return "No server reaches a majority. " + lack.ForCluster()
 	}
 	return lack.String()

@@ -17,8 +17,10 @@ func MajorityWait(w *engine.World, id engine.NodeID, group members.Group, voters
 	counted &= voters
 	wait := progress.Wait{Node: string(id), Missing: max(0, majority-counted.Size()), Coming: group.Words(coming & voters &^ counted)}
 	wait.CanFinish = len(wait.Coming) >= wait.Missing
-	linked := group.Linked(w, id) & voters
-	if wait.CanFinish || (linked|counted|coming&voters).Size() >= majority {
+
+	// If a retry could reach a majority, nothing is in the way for good.
+	obtainable := (group.Linked(w, id) | counted | coming) & voters
+	if wait.CanFinish || obtainable.Size() >= majority {
 		return wait
 	}
 
@@ -43,7 +45,7 @@ func findShortfall(w *engine.World, id engine.NodeID, group members.Group, voter
 	}
 
 	lack.Missing = majority - len(lack.Available)
-	if lack.Missing <= 0 {
+	if lack.Missing <= 0 { // enough voters are up, so the node must be cut off from them
 		lack.Asker = Name(w, id)
 		lack.Available = Names(w, group.List(group.Linked(w, id)&voters))
 	}
