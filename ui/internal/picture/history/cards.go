@@ -23,8 +23,8 @@ const logMargin = 12
 // logKeyPrefix begins the key of each column of a log.
 const logKeyPrefix = "c "
 
-// chartOfCards returns the servers' cards as a table: what each is, its first few values, and its log
-// around an index.
+// chartOfCards returns a table with a row for each server. The columns come from the server's card: its state, such
+// as "leader", its first few values, and the log entries near the index around.
 func chartOfCards(w *engine.World, around int) *chart.Chart {
 	sys := w.System()
 	t := cardTable{Table: &chart.Table{}, around: around, isCommitted: map[[2]int]bool{}}

@@ -25,11 +25,11 @@ func (p *Picture) contrast() {
 	if p.isSecond {
 		first, second = second, first
 	}
-	if slices.Equal(p.sys.Hosts(), p.Beside.State().System().Hosts()) {
+	if hasSameHosts := slices.Equal(p.sys.Hosts(), p.Beside.State().System().Hosts()); hasSameHosts {
 		p.addMissingRows(first, second)
 		p.addMissingRows(second, first)
 	}
-	if len(first.Rows) != len(second.Rows) {
+	if len(first.Rows) != len(second.Rows) { // the tables cannot be compared cell by cell
 		return
 	}
 	alignColumns(first, second)
@@ -84,6 +84,7 @@ func (p *Picture) addMissingRows(t, other *chart.Table) {
 	}
 }
 
+// insertRow inserts a row of empty cells at index k, in every form of every column.
 func insertRow(t *chart.Table, k int, row chart.Row) {
 	t.Rows = slices.Insert(t.Rows, k, row)
 	for i := range t.Columns {

@@ -73,7 +73,7 @@ func pairTables(without, with *Picture, c *whatif.Comparison) {
 			with.markFault(fault, chart.Span{Text: strconv.Itoa(i + 1), Style: chart.Fault | chart.Filled})
 		}
 	}
-	without.twinMarks = with.rowMarks // it leaves the same room, so that the columns line up
+	without.twinMarks = with.rowMarks // the other table leaves room for the numbers too, so that the columns line up
 }
 
 // shareFocus gives two aligned tables the same focus, the column whose neighbours are hidden last when the width
@@ -148,13 +148,14 @@ func rankColumns(a, b *chart.Table, cited []string, isViolation bool) {
 	for i := range a.Columns {
 		rank := max(a.Columns[i].Rank, b.Columns[i].Rank)
 
-		// On its own, a table favours its last step and what its own verdict cites. A comparison is about neither.
+		// A single table ranks highest the column of its last step (Current) and those that its own verdict cites.
+		// In a comparison they are demoted, unless they show a violation or the comparison cites nothing instead.
 		isCitedByOwnVerdict := rank == chart.Cited && cited != nil && !isViolation
 		if rank == chart.Current || isCitedByOwnVerdict {
 			rank = chart.Evidence
 		}
 
-		// It is about where the runs decide differently, and above all about the cited requests.
+		// The two highest ranks go to each run's first differing decision, and to the requests in cited.
 		if slices.Contains(firstDecisions, i) {
 			rank = max(rank, chart.Current)
 		}
@@ -296,6 +297,7 @@ func prependToCell(column *chart.Column, lane, row int, span chart.Span) (hasCel
 	return hasCells
 }
 
+// findChangedCell returns the first cell whose text differs between two versions of a column.
 func findChangedCell(a, b *chart.ColumnForm) (lane, row int, found bool) {
 	for lane := range min(len(a.Lanes), len(b.Lanes)) {
 		for row, cell := range a.Lanes[lane].Cells {

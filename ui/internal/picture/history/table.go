@@ -33,6 +33,9 @@ type slot struct {
 // foldedColumns is the slot.column of a slot that counts hidden columns.
 const foldedColumns = -1
 
+// outsideCells is the Col of a row's name, and the Row of a column's heading, in a scene.Placed.
+const outsideCells = -1
+
 // detailLevels has the level of detail of the columns of rank chart.Old, and of the others. 0 is the fullest.
 type detailLevels struct{ old, important int }
 
@@ -85,16 +88,7 @@ func (s *sheet) placeTable() {
 	l.fitColumns()
 	l.fitRows()
 
-	for k, row := range l.Rows {
-		name := scene.Placed{Row: k, Col: -1, Node: engine.NodeID(row.Node), Named: slices.Contains(s.Named, engine.NodeID(row.Node))}
-		text := append(rowName(row), s.rowMarks[k]...)
-		if s.captions == nil {
-			s.write(s.r.Margin, l.rowY[k], text, name)
-		} else {
-			s.write(s.r.Margin, l.rowY[k]-s.r.Line, append(text, s.captions[k]...), name)
-		}
-	}
-
+	l.placeRowNames()
 	if len(l.Columns) == 0 {
 		s.write(l.left(), l.headY, chart.Say(chart.Faint, s.chart.Empty), nowhere)
 	}
@@ -111,6 +105,21 @@ func (s *sheet) placeTable() {
 
 	notes := append(slices.Clip(l.visibleNotes()), chart.Forms{l.legend()})
 	s.placeNotes(notes, l.footY+s.r.Line)
+}
+
+// placeRowNames writes each row's name, followed by the numbers of its faults. If the rows have captions, the name
+// and the caption go on the line above the row.
+func (l *tableLayout) placeRowNames() {
+	for k, row := range l.Rows {
+		id := engine.NodeID(row.Node)
+		target := scene.Placed{Row: k, Col: outsideCells, Node: id, Named: slices.Contains(l.Named, id)}
+		text := append(rowName(row), l.rowMarks[k]...)
+		if l.captions == nil {
+			l.write(l.r.Margin, l.rowY[k], text, target)
+		} else {
+			l.write(l.r.Margin, l.rowY[k]-l.r.Line, append(text, l.captions[k]...), target)
+		}
+	}
 }
 
 // visibleNotes returns the notes below the table. It leaves out those that refer to columns which are folded away.
@@ -190,8 +199,10 @@ func (l *tableLayout) prefersFolding(order []int, folded, detail int) bool {
 		return true
 	}
 
-	// The first fold saves little, because its label needs room too. To avoid it, columns may be almost bare.
-	isTooTerse := detail == bare || (detail == bare-1 && folded > 0)
+	// An old column is folded before the important ones become bare, or even almost bare. Only the first fold waits
+	// until they would be bare: it saves little, because its placeholder needs room too.
+	const almostBare = bare - 1
+	isTooTerse := detail == bare || (detail == almostBare && folded > 0)
 	canFoldOldColumn := len(order) > 2 && l.rank(order[folded]) == chart.Old
 	return isTooTerse && canFoldOldColumn
 }
@@ -222,45 +233,64 @@ func (l *tableLayout) rank(column int) chart.Rank {
 // The least and the greatest space between two columns, in cells.
 const minGap, maxGap = 2, 5
 
-// arrange sets the slots for the given folded columns and details, and reports whether they fit.
+// arrange lays out the columns at the given levels of detail, and reports whether they fit into the width. folded
+// has the indexes of the columns to hide. Hidden columns that are neighbours share one placeholder.
 func (l *tableLayout) arrange(folded []int, details detailLevels) bool {
 	l.slots = l.slots[:0]
-	hidden := 0
-	fold := func() {
+	hidden := 0 // the number of columns since the last visible one
+	flushHidden := func() {
 		if hidden > 0 {
 			l.slots = append(l.slots, l.foldedSlot(hidden, details.important))
 		}
 		hidden = 0
 	}
+
 	for i := range l.Columns {
-		hidden += l.Columns[i].Omitted
+		hidden += l.Columns[i].Omitted // the chart itself has left these out before column i
 		if slices.Contains(folded, i) {
 			hidden++
 			continue
 		}
-		fold()
-		sl := slot{column: i, detail: details.important}
-		if l.rank(i) == chart.Old {
-			sl.detail = details.old
-		}
-		sl.w = l.columnWidth(formAt(&l.Columns[i], sl.detail), sl.detail)
-		if l.twin != nil {
-			sl.w = max(sl.w, l.columnWidth(formAt(&l.twin.Columns[i], sl.detail), sl.detail))
-		}
-		l.slots = append(l.slots, sl)
+		flushHidden()
+		l.slots = append(l.slots, l.columnSlot(i, details))
 	}
-	fold()
+	flushHidden()
+
+	return l.spreadSlots()
+}
+
+// columnSlot returns the level of detail and the width of column i. In a comparison, the column is also wide enough
+// for its twin in the other run's table, so that the two tables line up.
+func (l *tableLayout) columnSlot(i int, details detailLevels) slot {
+	detail := details.important
+	if l.rank(i) == chart.Old {
+		detail = details.old
+	}
+
+	width := l.columnWidth(formAt(&l.Columns[i], detail), detail)
+	if l.twin != nil {
+		width = max(width, l.columnWidth(formAt(&l.twin.Columns[i], detail), detail))
+	}
+	return slot{column: i, detail: detail, w: width}
+}
+
+// spreadSlots places the slots from left to right with equal gaps, and reports whether they fit into the width.
+func (l *tableLayout) spreadSlots() bool {
 	spare := l.w - l.left()
 	for _, sl := range l.slots {
 		spare -= sl.w
 	}
-	gap := spare / max(1, len(l.slots)-1) / l.r.Sign
+
+	unit := l.r.Sign // of minGap and maxGap
+	unitsPerGap := spare / max(1, len(l.slots)-1) / unit
+	gap := max(minGap, min(unitsPerGap, maxGap)) * unit
+
 	x := l.left()
 	for i := range l.slots {
 		l.slots[i].x = x
-		x += l.slots[i].w + max(minGap, min(gap, maxGap))*l.r.Sign
+		x += l.slots[i].w + gap
 	}
-	return spare >= 0 && (gap >= minGap || len(l.slots) < 2)
+	return spare >= 0 && (unitsPerGap >= minGap || len(l.slots) < 2)
 }
 
 // foldedSlot returns the placeholder for a number of hidden columns. Its label is "3 earlier" at the start of the
@@ -350,7 +380,7 @@ func (l *tableLayout) fitRows() {
 			l.rowY = append(l.rowY, line*l.r.Line)
 			line += 1 + sp.betweenRows
 		}
-		line += sp.aboveFoot - sp.betweenRows
+		line += sp.aboveFoot - sp.betweenRows // the gap above the foot replaces the one after the last row
 		l.footY = line * l.r.Line
 
 		height := (line + 1 + sp.forNotes) * l.r.Line
@@ -360,6 +390,8 @@ func (l *tableLayout) fitRows() {
 	}
 }
 
+// placeSlot writes a column, or the placeholder for hidden ones. A column is a heading above one or more lanes,
+// which are sub-columns such as a ballot's promises and its votes.
 func (l *tableLayout) placeSlot(sl slot) {
 	if sl.column == foldedColumns {
 		for i, line := range sl.label {
@@ -367,31 +399,53 @@ func (l *tableLayout) placeSlot(sl slot) {
 		}
 		return
 	}
-	c := &l.Columns[sl.column]
-	form, model := formAt(c, sl.detail), scene.Placed{Row: -1, Col: sl.column, Key: c.Key}
+
+	column := &l.Columns[sl.column]
+	form := formAt(column, sl.detail)
+	target := scene.Placed{Row: outsideCells, Col: sl.column, Key: column.Key}
+	l.placeHeading(sl, form, target)
+
+	x := sl.x
+	for _, lane := range form.Lanes {
+		l.placeLane(lane, x, sl.detail, target)
+		x += l.laneWidth(lane, sl.detail) + l.laneGap(sl.detail)
+	}
+}
+
+// placeHeading writes the lines of a column's heading. The first line is its title.
+func (l *tableLayout) placeHeading(sl slot, form chart.ColumnForm, target scene.Placed) {
+	x := sl.x + l.headingIndent(sl, form)
+	for i, line := range form.Head {
+		end := l.write(x, l.headY+i*l.r.Line, line, target)
+		if isTitle := i == 0 && len(line) > 0; !isTitle {
+			continue
+		}
+
+		// The title is highlighted if the narration speaks of this column.
+		title := &l.plan.Placed[len(l.plan.Placed)-1]
+		title.Named = slices.Contains(l.Speaks, target.Key)
+
+		// A horizontal rule after the title shows that it spans several lanes.
+		ruleStart := end + l.r.Sign
+		ruleEnd := sl.x + sl.w - l.r.Sign
+		if len(form.Lanes) > 1 && ruleStart < ruleEnd {
+			l.stroke(ruleStart, l.headY, ruleEnd, l.headY, chart.Span{Style: chart.Faint}, "")
+		}
+	}
+}
+
+// headingIndent returns the indent that aligns a column's heading with the cells below it, which start after the
+// rail that marks a quorum. A long heading is indented less, so that it stays inside the column.
+func (l *tableLayout) headingIndent(sl slot, form chart.ColumnForm) int {
+	if len(form.Lanes) == 0 {
+		return 0
+	}
+
 	widest := 0
 	for _, line := range form.Head {
 		widest = max(widest, l.width(line))
 	}
-	offset := 0
-	if len(form.Lanes) > 0 {
-		offset = min(l.railWidth(form.Lanes[0], sl.detail), sl.w-widest)
-	}
-	for i, line := range form.Head {
-		end := l.write(sl.x+offset, l.headY+i*l.r.Line, line, model)
-		if i > 0 || len(line) == 0 {
-			continue
-		}
-		l.plan.Placed[len(l.plan.Placed)-1].Named = slices.Contains(l.Speaks, c.Key)
-		if from, to := end+l.r.Sign, sl.x+sl.w-l.r.Sign; len(form.Lanes) > 1 && from < to {
-			l.stroke(from, l.headY, to, l.headY, chart.Span{Style: chart.Faint}, "") // shows that the lanes share this head
-		}
-	}
-	x := sl.x
-	for _, lane := range form.Lanes {
-		l.placeLane(lane, x, sl.detail, model)
-		x += l.laneWidth(lane, sl.detail) + l.laneGap(sl.detail)
-	}
+	return min(l.railWidth(form.Lanes[0], sl.detail), sl.w-widest)
 }
 
 // placeLane places a lane's cells, the rail that joins its quorum, and its foot.

@@ -81,7 +81,8 @@ type slot struct {
 // maxPlans bounds the cache of plans while a window is being resized.
 const maxPlans = 8
 
-// planFor returns the plan for a size.
+// planFor returns the places of the cards in a picture of a given size. Plans are cached, and each starts with
+// empty caches for its routes.
 func (n *Network) planFor(key planKey) *plan {
 	if p := n.plans[key]; p != nil {
 		return p
@@ -89,6 +90,7 @@ func (n *Network) planFor(key planKey) *plan {
 	if len(n.plans) == maxPlans {
 		clear(n.plans)
 	}
+
 	a := &arranger{Network: n, w: key.w, h: key.h}
 	p := &plan{
 		planKey: key, arrangement: a.chooseBest().arrangement, subjectRoom: n.extras, peers: n.peers,

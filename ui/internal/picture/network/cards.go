@@ -45,6 +45,8 @@ func (f *frame) fitCardsOfGroup(g *group, cards []*content) []fitted {
 	ft := g.newFitter(size)
 	fits := make([]fitted, len(cards))
 
+	// In the layout in rows, a card with a log or without a frame shares its lines with its title. It is fitted
+	// later, when it is drawn and the remaining room is known.
 	allHaveLogs := !slices.ContainsFunc(cards, func(c *content) bool { return c.log == nil })
 	areFittedWhenDrawn := f.plan.shape == rowShape && (allHaveLogs || !size.framed)
 	if !areFittedWhenDrawn {
@@ -69,7 +71,8 @@ type cardLook struct {
 	unmarkedState string // the state without its crown or cross; empty if it has neither
 }
 
-// addCards adds the cards to the picture. A footer is a mark on a card's bottom edge.
+// addCards draws each visible host's card in the way that the layout calls for. All three slices are indexed by
+// host. A footer is a mark on a card's bottom edge.
 func (f *frame) addCards(contents []*content, fits []fitted, footers []Mark) {
 	for i, c := range contents {
 		look, box := f.lookOfCard(c), f.boxes[i]
@@ -79,7 +82,7 @@ func (f *frame) addCards(contents []*content, fits []fitted, footers []Mark) {
 
 		card := Card{Host: c.host.id, Rect: box, Frame: look.frame, Style: look.edge, Hidden: fits[i].hidden, Cut: fits[i].cut, Footer: footers[i]}
 		isFramed := f.plan.slots[i].framed
-		row := &rowCard{f, &card, c, look, &f.notes[i]}
+		row := &rowCard{frame: f, card: &card, content: c, look: look, note: &f.notes[i]}
 
 		switch {
 		case f.table != nil && f.isTableGroup(c.host.group):
@@ -87,10 +90,10 @@ func (f *frame) addCards(contents []*content, fits []fitted, footers []Mark) {
 		case f.plan.shape == rowShape && isFramed:
 			row.drawFramed(fits[i])
 		case f.plan.shape == rowShape:
-			card.Cut = false
+			card.Cut = false // drawCompact fits the rows itself, and does not use fits[i]
 			row.drawCompact()
 		case isFramed:
-			saysDownInFooter := c.down && f.plan.slots[i].titled // its top edge has a row instead
+			saysDownInFooter := c.down && f.plan.slots[i].titled // a row has taken the place of "down" in the top edge
 			f.addNote(&card, &f.notes[i], saysDownInFooter)
 			f.addEdges(&card, c, look, &fits[i])
 			f.addLines(&card, c, &fits[i])
@@ -114,7 +117,7 @@ func (f *frame) lookOfCard(c *content) cardLook {
 	look := f.lookOfState(c)
 	isOnCard := func(id engine.NodeID) bool { return f.byID[id] == c.host }
 	outline := func(edge Style) {
-		if !c.down && !c.unknown { // their frames say so, and must stay
+		if !c.down && !c.unknown { // a crashed or unseen host keeps its special frame
 			look.frame = Heavy
 			look.edge = edge
 		}
@@ -215,7 +218,7 @@ func (f *frame) nameLine(h *host, style Style) Line {
 }
 
 // addNote writes a host's note, such as "write quorum", into the middle of its card's bottom edge, unless that has
-// a footer already. With sharesEdge, it starts at the left if that leaves room to say that the host is down.
+// a footer already. sharesEdge means that the edge must also say "down", so the note moves left if both fit.
 func (f *frame) addNote(card *Card, note *cardNote, sharesEdge bool) {
 	if card.Footer.Line != nil || note.texts == nil {
 		return

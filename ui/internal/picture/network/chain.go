@@ -40,10 +40,11 @@ func (f *frame) areChained(a, b *host) bool {
 // addChainArrows shows the direction of each link of a chain on which nothing travels.
 func (f *frame) addChainArrows() {
 	for _, link := range f.links {
-		box := f.boxes[link[1].index]
+		from, to := link[0], link[1]
+		box := f.boxes[to.index]
 		y := f.plan.laneRow(box, firstTrunk)
 		left := f.firstLaneColumn()
-		if f.hasChain && !f.cuts.has(link[0], link[1]) && f.room.isFree(left, y, box.X-left) {
+		if f.hasChain && !f.cuts.has(from, to) && f.room.isFree(left, y, box.X-left) {
 			f.addMark(Mark{Text: Text{box.X - 1, y, Line{{Text: "▸", Style: Hue0}}}})
 		}
 	}

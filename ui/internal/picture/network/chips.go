@@ -77,18 +77,24 @@ func (f *frame) placeLabels(drafts []*chipDraft, isChosen func(*chipDraft) bool)
 	}
 }
 
-// addSlotRanges gives one label to the resting messages of one kind that a link carries for many slots.
+// addSlotRanges gives one label to a batch of resting messages that are each about a slot of the log. A batch has
+// one kind, link and sending step, and too many messages to label singly.
 func (f *frame) addSlotRanges(drafts []*chipDraft) {
 	for i, d := range drafts {
-		if d.placed || d.isMoving() || d.tier == stuckTier || f.lookOf(d.Message).slot == 0 {
+		if d.placed || d.isMoving() || d.tier == stuckTier {
 			continue
 		}
+		if hasSlot := f.lookOf(d.Message).slot != 0; !hasSlot {
+			continue
+		}
+
 		group := slices.DeleteFunc(slices.Clone(drafts[i:]), func(other *chipDraft) bool {
 			return other.placed || other.isMoving() || other.route != d.route || other.Kind != d.Kind || other.Sent != d.Sent
 		})
 		if len(group) <= maxLinkLabels {
 			continue
 		}
+
 		d.look = f.newRangeLook(group)
 		line := f.formatLabel(d, f.formsFor(d.look, d.route)[0], "")
 		if t, at := f.findPlace(d.route, line.Width(), f.fractionOf(&d.message)); t != nil {
@@ -97,18 +103,23 @@ func (f *frame) addSlotRanges(drafts []*chipDraft) {
 	}
 }
 
-// moveOntoLanes gives a label that rides beside its lane the lane itself for the next frame, once that
-// is free.
+// moveOntoLanes returns moving labels to their links. A label whose lane was occupied travels on a line beside it.
+// Once the lane has a free track that is at least as long, the label takes that from the next frame on.
 func (f *frame) moveOntoLanes(drafts []*chipDraft) {
 	for _, d := range drafts {
-		keptTrack := f.plan.keptTracks[d.Envelope]
-		if !f.Running || keptTrack == nil || !d.route.hasLane() || keptTrack[0].y == d.route.lanes[0].y {
+		current := f.plan.keptTracks[d.Envelope]
+		if !f.Running || current == nil || !d.route.hasLane() {
 			continue
 		}
+		isOnLane := func(t track) bool { return t[0].y == d.route.lanes[0].y }
+		if isOnLane(current) {
+			continue
+		}
+
 		width := f.formsFor(d.look, d.route)[0].width()
-		if t := f.findFlightTrack(d.route, width); len(t) >= len(keptTrack) && t[0].y == d.route.lanes[0].y {
-			f.plan.keptTracks[d.Envelope] = t
-			f.reserve(t, width)
+		if free := f.findFlightTrack(d.route, width); len(free) >= len(current) && isOnLane(free) {
+			f.plan.keptTracks[d.Envelope] = free
+			f.reserve(free, width)
 		}
 	}
 }
@@ -166,9 +177,12 @@ func (f *frame) deservesSharedRoom(d *chipDraft, repeats bool) bool {
 		return false
 	}
 
+	// A repeated label needs spare room, and in a moving picture also a large window.
 	if repeats {
 		return !f.isCrowded() && (f.plan.isRoomy() || !f.Running)
 	}
+
+	// Otherwise each broadcast gets one label. In a crowded picture, only those of key moments do.
 	if f.isCrowded() && !f.isOfKeyMoment(d.Message) {
 		return false
 	}
@@ -375,33 +389,38 @@ func (f *frame) placeOnEdge(d *chipDraft) {
 	}
 }
 
-// fractionOf returns how far along its link a message is. While a step is animated, the message that it
-// takes moves on from its resting place, and then those that it sends move there.
+// fractionOf returns how far along its link a message is, from 0 at its sender to 1 at its receiver. Outside
+// simulated time it is at restingPlace, except while a step is animated.
 func (f *frame) fractionOf(m *message) float64 {
 	switch {
 	case m.isMoving():
 		return m.progress
-	case m.tier == nextTier && f.arriving > 0:
+	case m.tier == nextTier && f.arriving > 0: // the step delivers it, while f.arriving grows to 1
 		return restingPlace + f.arriving*(1-restingPlace)
-	case int(m.Sent) == f.World.Steps() && f.Remaining > 0:
+	case int(m.Sent) == f.World.Steps() && f.Remaining > 0: // the step has sent it, and it leaves while f.Remaining falls to 0
 		return restingPlace * max(0, 1-f.Remaining/departureShare)
 	}
 	return restingPlace
 }
 
-// commitLabel adds a label at a place of a track, which may stand for other messages too. While time
-// runs, the label keeps that track from now on.
+// commitLabel adds the label of d to the picture at t[index]. others are further messages that it represents.
 func (f *frame) commitLabel(d *chipDraft, line Line, t track, index int, others ...*chipDraft) {
-	at, width := t[index], line.Width()
-	chip := Chip{Text: Text{at.x, at.y, line}, Labelled: true, Track: t.centres(width), Progress: float64(index) / float64(max(1, len(t)-1))}
+	at := t[index]
+	width := line.Width()
+	chip := Chip{Text: Text{at.x, at.y, line}, Labelled: true, Track: t.centres(width)}
+
+	// A moving label reserves its whole track, and keeps it in later frames. A resting one needs only its place.
 	if f.Running && d.isMoving() {
-		chip.Progress, f.plan.keptTracks[d.Envelope] = d.progress, t
+		chip.Progress = d.progress
+		f.plan.keptTracks[d.Envelope] = t
 		f.reserve(t, width)
 	} else {
+		chip.Progress = float64(index) / float64(max(1, len(t)-1))
 		f.reserve(track{at}, width)
 	}
+
 	if !d.route.hasLane() {
-		f.looseLabels++
+		f.looseLabels++ // too many labels outside lanes make the picture crowded
 	}
 	f.commitChip(chip, append([]*chipDraft{d}, others...)...)
 }
@@ -490,8 +509,11 @@ func (f *frame) addDotKey() {
 
 	var symbols []string
 	for _, c := range f.pic.Chips {
-		for i := 0; i < len(c.Messages) && !c.Labelled; i++ {
-			symbols = append(symbols, f.lookOf(c.Messages[i].Message).symbol)
+		if c.Labelled {
+			continue
+		}
+		for _, m := range c.Messages {
+			symbols = append(symbols, f.lookOf(m.Message).symbol)
 		}
 	}
 
@@ -501,38 +523,23 @@ func (f *frame) addDotKey() {
 	}
 }
 
-// placeDots places the dots of messages on one link, and reports whether there was room.
+// placeDots draws a group of messages on one link as dots, and reports whether there was room.
 func (f *frame) placeDots(group []*chipDraft) bool {
 	d := group[0]
 	d.look = f.currentLook(d)
-	line, way, fraction := f.formatDots(group), f.passablePart(d.route), f.fractionOf(&d.message)
-	isCut := f.cuts.has(d.from, d.to) && !d.route.isBetweenRows()
-	if d.route.isBetweenRows() {
-		way = f.lanePath(d.route)
-	}
-	switch {
-	case isCut && d.isMoving():
-		fraction = min(1, 2*d.progress)
-	case isCut, !d.isMoving() && !f.World.HostUp(d.to.id):
-		fraction = 1
-	}
-	if !d.isMoving() && d.route.hasLane() && !isCut {
-		if t, i := f.findPlace(d.route, line.Width(), fraction); t != nil && f.room.isFree(t[i].x, t[i].y, line.Width()) {
-			f.reserve(t[i:i+1], line.Width())
-			f.commitChip(Chip{Text: Text{t[i].x, t[i].y, line}, Track: t[i : i+1].centres(line.Width())}, group...)
+	dots := f.formatDots(group)
+	way, fraction := f.locateDots(d)
+
+	// Resting dots prefer the place that a label would have.
+	if !d.isMoving() && d.route.hasLane() && !f.stopsAtCut(d) {
+		if isPlaced := f.placeDotsOnLane(group, dots, fraction); isPlaced {
 			return true
 		}
 	}
-	for _, line := range []Line{line, line[:1]} {
-		at, found := f.room.findOnPath(way, way.index(fraction), line.Width())
-		if d.route.isBetweenRows() && at.x < f.firstLaneColumn() {
-			found = false
-		}
-		if !found && line.Width() == 1 && (!d.route.isBetweenRows() || len(f.pic.Chips) == 0) {
-			x, y := way[way.index(fraction)].Cell()
-			at, found = f.room.findNear(x, y, 1, nil)
-		}
-		if found {
+
+	// Otherwise they go anywhere on the link, if need be as their first symbol alone.
+	for _, line := range []Line{dots, dots[:1]} {
+		if at, found := f.findDotPlace(d.route, way, fraction, line.Width()); found {
 			f.commitChip(Chip{Text: Text{at.x, at.y, line}, Track: way, Progress: fraction}, group...)
 			return true
 		}
@@ -540,16 +547,76 @@ func (f *frame) placeDots(group []*chipDraft) bool {
 	return false
 }
 
-// placeStopped marks a message that is no longer in flight with a line at a fraction of its link, and
-// reports whether there was room.
+// stopsAtCut reports whether a message is drawn only up to the place where its link is cut. In the layout in rows,
+// a cut does not shorten a message's way.
+func (f *frame) stopsAtCut(d *chipDraft) bool {
+	return f.cuts.has(d.from, d.to) && !d.route.isBetweenRows()
+}
+
+// locateDots returns the part of a message's link on which its dot may be, and how far along that part it is.
+func (f *frame) locateDots(d *chipDraft) (way Path, fraction float64) {
+	if d.route.isBetweenRows() {
+		way = f.lanePath(d.route)
+	} else {
+		way = f.passablePart(d.route)
+	}
+
+	switch isCut := f.stopsAtCut(d); {
+	case d.isMoving() && isCut: // the way up to the cut represents the first half of the flight
+		return way, min(1, 2*d.progress)
+	case !d.isMoving() && (isCut || !f.World.HostUp(d.to.id)): // it waits at the cut or at its crashed receiver
+		return way, 1
+	}
+	return way, f.fractionOf(&d.message)
+}
+
+// placeDotsOnLane draws the dots of resting messages at a fraction of their link's lane, the stretch that is meant
+// for labels. It reports whether there was room.
+func (f *frame) placeDotsOnLane(group []*chipDraft, dots Line, fraction float64) bool {
+	width := dots.Width()
+	t, i := f.findPlace(group[0].route, width, fraction)
+	if t == nil || !f.room.isFree(t[i].x, t[i].y, width) {
+		return false
+	}
+
+	fixed := t[i : i+1] // the dots do not move, so their track is one place
+	f.reserve(fixed, width)
+	f.commitChip(Chip{Text: Text{t[i].x, t[i].y, dots}, Track: fixed.centres(width)}, group...)
+	return true
+}
+
+// findDotPlace returns free cells for dots near a fraction of way, which is a part of the route r.
+func (f *frame) findDotPlace(r *Route, way Path, fraction float64, width int) (at cell, found bool) {
+	wanted := way.index(fraction)
+	at, found = f.room.findOnPath(way, wanted, width)
+	coversVerticalLines := r.isBetweenRows() && at.x < f.firstLaneColumn()
+	if found && !coversVerticalLines {
+		return at, true
+	}
+
+	// A single dot may go beside its link. Between rows it would seem to be on another link, so there it does that
+	// only if the picture has no other label or dot to which the message could be attached.
+	mayLeaveLink := width == 1 && (!r.isBetweenRows() || len(f.pic.Chips) == 0)
+	if !mayLeaveLink {
+		return cell{}, false
+	}
+	x, y := way[wanted].Cell()
+	return f.room.findNear(x, y, width, nil)
+}
+
+// placeStopped writes the label of a message that has arrived or was lost at a fraction of its link, and reports
+// whether there was room.
 func (f *frame) placeStopped(m *engine.Message, line Line, fraction float64) bool {
 	route := f.routeOf(m)
 	t, i := f.findPlace(route, line.Width(), fraction)
-	if t == nil || !f.addMark(Mark{Text: Text{t[i].x, t[i].y, line}, Target: Target{Host: route.From, Peer: route.To}, Angle: route.heading()}) {
+	if t == nil {
 		return false
 	}
-	if !route.hasLane() {
-		f.looseLabels++
+
+	mark := Mark{Text: Text{t[i].x, t[i].y, line}, Target: Target{Host: route.From, Peer: route.To}, Angle: route.heading()}
+	isPlaced := f.addMark(mark)
+	if isPlaced && !route.hasLane() {
+		f.looseLabels++ // too many labels outside lanes make the picture crowded
 	}
-	return true
+	return isPlaced
 }

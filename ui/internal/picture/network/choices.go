@@ -29,25 +29,39 @@ func (f *frame) addChoices() []Mark {
 			continue
 		}
 
-		var prefix Line
-		style := Select
+		numberKey := ""
 		if i < len(f.Press) {
-			prefix = Line{{Text: itoa(i + 1), Style: Select | Filled | Bold}}
+			numberKey = itoa(i + 1)
 		}
-		if c == f.Next && (f.IsSelection || !f.hasFocus) { // what comes next must not outshine what has happened
-			style = Select | Filled | Bold
-		}
-		if c == f.Next && !f.IsSelection {
-			prefix = append(prefix, Span{Text: nextMark, Style: Select | Bold})
-		}
-
-		var lines []Line
-		for _, label := range f.distinctLabels(c) {
-			lines = append(lines, append(slices.Clip(prefix), Span{Text: " " + label + " ", Style: style}))
-		}
-		f.placeChoice(c, lines, footers)
+		f.placeChoice(c, f.formatChoice(c, numberKey), footers)
 	}
 	return footers
+}
+
+// formatChoice returns the wordings of a choice's label, longest first. Each starts with the number key, if there
+// is one, and with nextMark if stepping forward takes the choice.
+func (f *frame) formatChoice(c engine.Choice, numberKey string) (lines []Line) {
+	isSelected := c == f.Next && f.IsSelection
+	isNextStep := c == f.Next && !f.IsSelection
+
+	var prefix Line
+	if numberKey != "" {
+		prefix = Line{{Text: numberKey, Style: Select | Filled | Bold}}
+	}
+	if isNextStep {
+		prefix = append(prefix, Span{Text: nextMark, Style: Select | Bold})
+	}
+
+	// In a picture that highlights its last step, the next one must not outshine it.
+	style := Select
+	if isSelected || (isNextStep && !f.hasFocus) {
+		style = Select | Filled | Bold
+	}
+
+	for _, label := range f.distinctLabels(c) {
+		lines = append(lines, append(slices.Clip(prefix), Span{Text: " " + label + " ", Style: style}))
+	}
+	return lines
 }
 
 // distinctLabels returns the labels of a choice that no other numbered choice of its node has. A call

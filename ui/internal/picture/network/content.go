@@ -88,7 +88,7 @@ type reader struct {
 func (n *Network) readContents(v *View, f *frame) []*content {
 	r := &reader{Network: n, View: v}
 
-	// All cards are read first, because every vector lists the writers of all of them.
+	// All cards are read first, because a version vector has a component for each writer on any card.
 	cards := make([][]nodeCard, len(n.hosts))
 	for i, h := range n.hosts {
 		cards[i] = r.readNodes(v.World, h)
@@ -102,22 +102,30 @@ func (n *Network) readContents(v *View, f *frame) []*content {
 	contents := make([]*content, len(n.hosts))
 	for i, h := range n.hosts {
 		if f != nil {
-			r.compared = f.notes[i].compared
+			r.compared = f.notes[i].compared // the values that the host's last decision compared
 		}
 		c := r.buildContent(v.World, h, cards[i])
 
-		// Rows are highlighted if they differ from the other run of a comparison, or else from the previous state.
-		other := cmp.Or(v.Beside, v.Before)
-		isComparable := other != nil && !c.unknown && other.Node(h.nodes[0]) != nil
-		if isComparable && r.mayDiffer(h) {
-			r.markChanges(c, r.buildContent(other, h, r.readNodes(other, h)))
-			n.useNamesOf(v.World) // the other state may lack the newest key or value
-		}
-
+		r.highlightDifferences(c)
 		r.markCompared(c)
 		contents[i] = c
 	}
 	return contents
+}
+
+// highlightDifferences highlights the rows of a card that differ from the other run of a comparison, or else from
+// the previous state.
+func (r *reader) highlightDifferences(c *content) {
+	h := c.host
+	other := cmp.Or(r.Beside, r.Before)
+	isComparable := other != nil && !c.unknown && other.Node(h.nodes[0]) != nil
+	if !isComparable || !r.mayDiffer(h) {
+		return
+	}
+	r.markChanges(c, r.buildContent(other, h, r.readNodes(other, h)))
+
+	// Reading the other state has switched to its display names, which may lack the newest key or value.
+	r.useNamesOf(r.World)
 }
 
 // mayDiffer reports whether a host's card is worth comparing with that of the other state.
@@ -135,7 +143,8 @@ type nodeCard struct {
 	log *logTail
 }
 
-// readNodes returns the cards of the nodes on a host, or nothing if the local view hides them.
+// readNodes returns the cards of the nodes on a host, or nothing if the local view hides them. It also records the
+// writers that appear in their version vectors.
 func (r *reader) readNodes(w *engine.World, h *host) (cards []nodeCard) {
 	if r.isLocalView() && r.byID[r.Eyes.Node] != h {
 		return nil
@@ -159,6 +168,8 @@ func (r *reader) buildContent(w *engine.World, h *host, cards []nodeCard) *conte
 	}
 
 	c := &content{host: h, down: !w.HostUp(h.id)}
+
+	// A host such as a proposer always has its own colour. Where there are leaders, only a term or a ballot gives one.
 	if r.sys.Role(h.nodes[0]).Hue && !r.hasLeaders() {
 		c.hue = r.hues[h.nodes[0]]
 	}
@@ -255,26 +266,30 @@ func (r *reader) buildUnseenCard(h *host) *content {
 	if r.Eyes.Sight == nil {
 		return c
 	}
-	add := func(label string, words []timeline.Word) {
-		var last *timeline.Word
-		for _, id := range h.nodes {
-			if w := timeline.With(words, id); w != nil && (last == nil || w.Step > last.Step) {
-				last = w
-			}
-		}
-		if last == nil {
-			return
-		}
-		look := r.lookOf(last.Message)
-		out := row{label: Span{Text: label, Style: Muted}, spoken: look.labels[0]}
-		for f := range out.values {
-			out.values[f] = Line{{Text: look.labels[min(max(0, f-1), len(look.labels)-1)], Style: look.hue}}
-		}
-		c.rows = append(c.rows, out)
-	}
-	add("said", r.Eyes.Sight.Heard)
-	add("was told", r.Eyes.Sight.Told)
+
+	r.addLastMessage(c, "said", r.Eyes.Sight.Heard)
+	r.addLastMessage(c, "was told", r.Eyes.Sight.Told)
 	return c
+}
+
+// addLastMessage adds a row to a host's card with the latest of the messages that were exchanged with any of its
+// nodes. It adds nothing if there is none.
+func (r *reader) addLastMessage(c *content, label string, exchanged []timeline.Word) {
+	var last *timeline.Word
+	for _, id := range c.host.nodes {
+		if w := timeline.With(exchanged, id); w != nil && (last == nil || w.Step > last.Step) {
+			last = w
+		}
+	}
+	if last == nil {
+		return
+	}
+
+	// The message's labels are sorted longest first, and the narrower forms of the row take shorter ones.
+	look := r.lookOf(last.Message)
+	wording := func(i int) Line { return Line{{Text: look.labels[min(i, len(look.labels)-1)], Style: look.hue}} }
+	values := [forms]Line{fullForm: wording(0), shortForm: wording(0), tightForm: wording(1), bareForm: wording(2)}
+	c.rows = append(c.rows, row{label: Span{Text: label, Style: Muted}, values: values, spoken: look.labels[0]})
 }
 
 // markChanges highlights the rows that differ from those of the same card in another state: the previous one, or

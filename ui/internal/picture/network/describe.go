@@ -22,10 +22,12 @@ func (n *Network) Describe(v *View) (sentences []string) {
 	if status != nil {
 		sentences = append(sentences, "Status: "+strings.Join(status, "; ")+".")
 	}
+
 	for _, c := range n.readContents(&view, nil) {
 		sentences = append(sentences, n.describeCard(c))
 	}
-	if view.Eyes != nil {
+
+	if view.isLocalView() { // a node cannot see the links or what is in flight
 		return sentences
 	}
 	f := &frame{Network: n, View: &view, cuts: n.cutsOf(view.World)}

@@ -118,6 +118,8 @@ func (f *frame) placeArrival(m *engine.Message, refused bool) {
 	if route.isBetweenRows() { // between rows, the lit lane suffices
 		return
 	}
+
+	// Without a label, the tip sits on the link itself, so it points in the direction in which the link ends.
 	if !refused {
 		tip = Span{Text: arrowFor(route.Path.angleAt(len(route.Path)-1), f.ASCII), Style: look.hue | Arrow}
 	}
@@ -147,10 +149,10 @@ func (f *frame) placeArrivalLabel(m *engine.Message, route *Route, tip Span, ref
 		}
 	}
 
-	// Otherwise, a filled label gets those words on the next line.
+	// Otherwise the label is placed alone. If it is filled, "arrived at A1" goes on a neighbouring line.
 	isPlaced := place(body)
 	if isPlaced && weight&Filled != 0 {
-		label := f.pic.Marks[len(f.pic.Marks)-1].Text
+		label := f.pic.Marks[len(f.pic.Marks)-1].Text // the mark that place has just added
 		f.addBesideLabel(label, Span{Text: "arrived at " + route.to.name, Style: look.hue})
 	}
 	return isPlaced
@@ -169,7 +171,7 @@ func (f *frame) addBesideLabel(label Text, words Span) {
 	}
 }
 
-// fitsLane reports whether a label and its tip leave the trunks of a link uncovered.
+// fitsLane reports whether a label, with one more cell for its tip, fits on the horizontal stretch of its link.
 func (f *frame) fitsLane(route *Route, body Line) bool {
 	return route.hasLane() && body.Width() < route.lanes[0].right-route.lanes[0].left
 }
@@ -222,19 +224,23 @@ func (f *frame) addLosses() {
 	if f.isLocalView() {
 		return
 	}
+
+	// The last step may have dropped a message. If the simulation lists that loss too, it is drawn below instead.
 	if f.lastChoice().Verb == engine.DropMsg && len(f.recent) > 0 {
-		if m := f.recent[0].Taken; m != nil && !f.isRecentLoss(m) {
+		if m := f.recent[0].Taken; m != nil && !f.isLastSimulatedLoss(m) {
 			f.addLoss(m, restingPlace)
 		}
 	}
+
 	if f.Time != nil {
-		for _, loss := range slices.Backward(f.Time.Losses) {
+		for _, loss := range slices.Backward(f.Time.Losses) { // the newest gets the best place
 			f.addLoss(loss.Message, loss.Progress)
 		}
 	}
 }
 
-func (f *frame) isRecentLoss(m *engine.Message) bool {
+// isLastSimulatedLoss reports whether m is the message that was lost last in simulated time.
+func (f *frame) isLastSimulatedLoss(m *engine.Message) bool {
 	if f.Time == nil || len(f.Time.Losses) == 0 {
 		return false
 	}

@@ -161,8 +161,9 @@ func (ft *fitter) truncateLines(out *fitted) {
 	}
 }
 
-// withoutRow removes the row at an index. If that is a version of a stored key, the key's heading and its other
-// rows go too, unless it is a main row and the key has another version to show.
+// withoutRow removes the row at an index. A stored key has several rows: a heading, versions and notes. Removing a
+// version removes them all, so that no heading is left without a value. The exception is a key whose versions are
+// main rows, which loses them one at a time.
 func withoutRow(rows []*row, index int) []*row {
 	removed := rows[index]
 	rows = slices.Delete(rows, index, index+1)
@@ -196,9 +197,11 @@ func leastImportant(rows []*row) (worst int) {
 	return worst
 }
 
-// countsIfHidden reports whether a card that leaves the row out should say so.
+// countsIfHidden reports whether a card that leaves the row out should say so. An empty or optional row is not
+// missed, but a sibling, which is one of the values stored under a key, always is.
 func (r *row) countsIfHidden() bool {
-	return (r.spoken != "" && r.rank < optionalRank) || r.kind == siblingRow
+	hasValue := r.spoken != ""
+	return (hasValue && r.rank < optionalRank) || r.kind == siblingRow
 }
 
 // pack sets the lines of a card from its rows. Usually only an inline row may share a line with the row before it.
@@ -263,7 +266,7 @@ func (ft *fitter) continueLine(out *fitted, i int, joinAll bool) bool {
 	r := out.rows[i]
 	last := len(out.lines) - 1
 
-	// A key starts a line, so that it never follows the value of another.
+	// The heading of a stored key starts a new line, so that it never follows another key's value.
 	mayJoin := r.inline || (joinAll && !r.isKeyHeading)
 	isBesideTitle := last == 0 && ft.titleRoom != 0
 	if last < 0 || !mayJoin || isBesideTitle {
@@ -279,7 +282,9 @@ func (ft *fitter) continueLine(out *fitted, i int, joinAll bool) bool {
 	}
 
 	used := out.lines[last].Width() + Width(gap.Text)
-	next := ft.formatRow(r, out.form, 0)
+	next := ft.formatRow(r, out.form, noPadding)
+
+	// In the tightest layout, a count of replies gives up its label to stay on the line.
 	mayDropLabel := joinAll && out.form == bareForm && r.kind == countRow
 	if mayDropLabel && used+next.Width() > ft.width {
 		next = r.values[bareForm]

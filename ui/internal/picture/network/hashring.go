@@ -22,7 +22,7 @@ const (
 // because its node cannot see them.
 func (n *Network) readPlacement(v *View) (ring *engine.HashRing) {
 	defer func() {
-		if recover() != nil {
+		if recover() != nil { // a bug in the protocol's code must not crash the screen
 			ring = nil
 		}
 	}()
@@ -105,19 +105,22 @@ func (f *frame) addCircle(key Line) {
 		legendRows    = 3
 		extraRows     = 2 // the title, and the row in which the circle ends
 		marginColumns = 4
+		dotsPerRow    = 4 // paths are measured in braille dots
 	)
 	box := f.plan.circle
 	addCentred := func(y int, line Line) { f.addMark(Mark{Text: Text{box.X + (box.W-line.Width()+1)/2, y, line}}) }
 
-	// The diameter is in rows, each as high as two columns are wide. An even one puts the centre in the middle of a row.
-	diameter := min((box.W-marginColumns)/2, box.H-legendRows-extraRows) &^ 1
+	// The diameter is in rows. A row is as high as two columns are wide.
+	diameter := min((box.W-marginColumns)/2, box.H-legendRows-extraRows)
+	diameter &^= 1 // round down to an even number, which puts the centre in the middle of a row
+
 	ringRows := diameter + extraRows
 	spareRows := box.H - (ringRows + 1 + legendRows) // with a blank row before the legend
 	titleRow := box.Y + max(0, spareRows/2)
 	middleRow := titleRow + 1 + diameter/2
 
 	addCentred(titleRow, Line{{Text: "HASH RING", Style: Muted}})
-	c := &circle{frame: f, centre: cell{box.X + box.W/2, middleRow}.centre(), radius: float64(2 * diameter)} // in dots, four to a row
+	c := &circle{frame: f, centre: cell{box.X + box.W/2, middleRow}.centre(), radius: float64(diameter / 2 * dotsPerRow)}
 	c.draw()
 	addCentred(middleRow, key)
 
@@ -173,6 +176,12 @@ func (c *circle) addArc(from, to float64, style Style, weight Weight) {
 	c.pic.Links = append(c.pic.Links, Link{Route: Route{Path: path}, Style: style, Weight: weight})
 }
 
+// The values of the parameter important of addLabel and addToken.
+const (
+	importantLabel = true
+	minorLabel     = false
+)
+
 // addLabel writes a text at a fraction of the ring. If that place is taken, an important one moves outside
 // or inside the line, and any other becomes a dot.
 func (c *circle) addLabel(at float64, text Span, target Target, important bool) {
@@ -204,13 +213,7 @@ func (c *circle) draw() {
 	tokens := slices.Concat(ring.Tokens[start:], ring.Tokens[:start]) // clockwise from the key
 	c.addArc(0, 0, Faint, Idle)                                       // the whole circle
 
-	// The key reserves no margin, so that a node's name may touch it.
-	reserved := c.reserved.clone()
-	if ring.Key != "" {
-		c.addLabel(ring.At, Span{Text: "◆", Style: Plain | Bold}, Target{}, true)
-	}
-	c.reserved = reserved
-
+	c.addKeyMark()
 	labelled := c.drawPreferenceList(tokens)
 
 	// A node that has just joined takes over the arc before each of its tokens.
@@ -221,15 +224,25 @@ func (c *circle) draw() {
 		previous := tokens[(i+len(tokens)-1)%len(tokens)]
 		c.addArc(previous.At, t.At, Good, Selected)
 		if !labelled[i] {
-			c.addToken(t, Good|Bold, true)
+			c.addToken(t, Good|Bold, importantLabel)
 		}
 	}
 
 	for i, t := range tokens {
 		if !t.New && !labelled[i] {
-			c.addToken(t, Muted, false)
+			c.addToken(t, Muted, minorLabel)
 		}
 	}
+}
+
+// addKeyMark marks the key's position on the ring, if there is a key.
+func (c *circle) addKeyMark() {
+	// A label reserves a margin around itself. That is undone here, so that a node's name may touch the mark.
+	reserved := c.reserved.clone()
+	if ring := c.placement; ring.Key != "" {
+		c.addLabel(ring.At, Span{Text: "◆", Style: Plain | Bold}, Target{}, importantLabel)
+	}
+	c.reserved = reserved
 }
 
 // drawPreferenceList highlights the clockwise walk from the key to its replicas, and from there on to its fallback
@@ -249,7 +262,7 @@ func (c *circle) drawPreferenceList(tokens []engine.Token) (labelled []bool) {
 			missing = slices.Delete(missing, at, at+1) // a node counts only at its first token
 
 			c.addArc(reached, tokens[i].At, style, Trail)
-			c.addToken(tokens[i], style|Bold, true)
+			c.addToken(tokens[i], style|Bold, importantLabel)
 			labelled[i] = true
 			next = i + 1
 			reached = tokens[i].At

@@ -215,16 +215,23 @@ func (n *Network) addPayloadForms(look *messageLook, chip *engine.Chip, payloads
 	}
 }
 
+// findDetail returns the wording of a message's details that follows its name in text, such as "1.P1" in
+// "Prepare 1.P1", or "" if there is none.
+func findDetail(chip *engine.Chip, text string) string {
+	for _, detail := range chip.Details {
+		if strings.HasSuffix(text, " "+detail) {
+			return detail
+		}
+	}
+	return ""
+}
+
 // addLabelForm adds to look the label that consists of a text and a payload, either of which may be empty. If they
 // have different colours, it adds the label a second time, without the padding at its ends.
 func (n *Network) addLabelForm(look *messageLook, chip *engine.Chip, text, payload string) {
-	// A form's evidence is the information that it keeps besides the name: the payload and the detail, if any.
-	form := labelForm{evidence: payload, nameless: text == "" || slices.Contains(chip.Details, text)}
-	for _, detail := range chip.Details {
-		if strings.HasSuffix(text, " "+detail) {
-			form.evidence += detail
-			break
-		}
+	form := labelForm{
+		evidence: payload + findDetail(chip, text), // what the label tells besides the message's name
+		nameless: text == "" || slices.Contains(chip.Details, text),
 	}
 
 	if chip.Denied && !strings.Contains(text, refusedMark) {
@@ -353,10 +360,11 @@ func (f *frame) formatDots(group []*chipDraft) (line Line) {
 	for _, d := range group[:min(len(group), maxDots)] {
 		look := f.currentLook(d)
 		dot := Span{Text: look.symbol, Style: look.hue | Bold}
-		if d.tier == stuckTier || (d.tier != nextTier && f.isOutOfFocus(&d.message)) {
-			dot.Style = Muted
-		} else if d.tier == nextTier {
+		switch {
+		case d.tier == nextTier:
 			dot.Style = Select | Bold
+		case d.tier == stuckTier || f.isOutOfFocus(&d.message):
+			dot.Style = Muted
 		}
 		line = append(line, dot)
 	}

@@ -101,6 +101,8 @@ func (f *frame) hasLinkToAvoid(y int, avoid clearance) bool {
 	if avoid == avoidAllLinks {
 		return slices.ContainsFunc(f.pic.Links, func(l Link) bool { return l.isBetweenRows() && l.endsInRow(y) })
 	}
+
+	// Otherwise only the main lanes count: the lines on which the first server's and the clients' links reach a card.
 	return slices.ContainsFunc(f.boxes, func(box Rect) bool {
 		return box.contains(box.X, y) && (y == f.plan.laneRow(box, firstTrunk) || y == f.plan.laneRow(box, clientTrunk))
 	})
@@ -146,30 +148,37 @@ func (f *frame) isPermanent(a, b *host) bool {
 		(ga.role.Hub || gb.role.Hub || len(f.talks) == 0 || f.talks[[2]*group{ga, gb}])
 }
 
-// addIdleLink adds a route at rest, unless the picture has it.
+// addIdleLink draws a route without highlight, unless the picture has it already.
 func (f *frame) addIdleLink(r *Route) {
-	a, b := r.from, r.to
-	isTrunk := r.isBetweenRows()
-	servesBothWays := !f.areSeparated(a, b) // at a partition, each end has a stub of its own
-	isSame := func(l Link) bool {
-		hasSameEnds := (l.from == a && l.to == b) || (servesBothWays && l.from == b && l.to == a)
-		return l.Weight == Idle && hasSameEnds && (!isTrunk || l.Trunk == r.Trunk)
-	}
-	if slices.ContainsFunc(f.pic.Links, isSame) {
+	if f.hasIdleLink(r) {
 		return
 	}
 
+	a, b := r.from, r.to
 	isCut := f.cuts.has(a, b) && f.cuts.has(b, a)
 	hasDownEnd := !f.isLocalView() && !(f.World.HostUp(a.id) && f.World.HostUp(b.id))
 	broken := isCut || hasDownEnd
 	f.pic.Links = append(f.pic.Links, Link{*r, f.idleStyle(r, broken), Idle, broken})
-	if isTrunk {
+
+	// Between rows, replies return on the same line. In other layouts, the way back may be a second line.
+	if r.isBetweenRows() {
 		return
 	}
-
-	if back := f.plan.route(b, a); back.Trunk != r.Trunk { // each direction has a lane of its own
+	back := f.plan.route(b, a)
+	if isSecondLine := back.Trunk != r.Trunk; isSecondLine {
 		f.pic.Links = append(f.pic.Links, Link{*back, Faint, Idle, broken})
 	}
+}
+
+// hasIdleLink reports whether the picture already has a line without highlight for a route. Two rows may be joined
+// by several vertical lines, called trunks, so there the trunk must match too.
+func (f *frame) hasIdleLink(r *Route) bool {
+	a, b := r.from, r.to
+	servesBothWays := !f.areSeparated(a, b) // at a partition, each end has a stub of its own
+	return slices.ContainsFunc(f.pic.Links, func(l Link) bool {
+		hasSameEnds := (l.from == a && l.to == b) || (servesBothWays && l.from == b && l.to == a)
+		return l.Weight == Idle && hasSameEnds && (!r.isBetweenRows() || l.Trunk == r.Trunk)
+	})
 }
 
 // maxBrightLinks is the number of links that a busy card keeps in its colour while nothing travels on them.
@@ -206,18 +215,25 @@ func (f *frame) columnLinkStyle(a, b *host) Style {
 	return Faint
 }
 
-// lightLink draws a part of a route in a colour.
+// lightLink highlights path, which is a route or a part of it. A link across a partition is highlighted only if it
+// is selected.
 func (f *frame) lightLink(r *Route, path Path, style Style, weight Weight) {
 	if f.areSeparated(r.from, r.to) && weight != Selected {
 		return
 	}
-	part := *r
-	part.Path = path
+
+	// Links between rows share lines, so they have their requester's colour unless they show a success or a selection.
 	if r.isBetweenRows() && style != Good && style != Select {
 		style = f.trunkStyle(r, style)
 	}
-	broken := (!f.isLocalView() && !f.World.HostUp(r.To)) || (r.isBetweenRows() && f.cuts.has(r.from, r.to))
-	f.pic.Links = append(f.pic.Links, Link{part, style, weight, broken && r.Square})
+
+	isReceiverDown := !f.isLocalView() && !f.World.HostUp(r.To)
+	isCutBetweenRows := r.isBetweenRows() && f.cuts.has(r.from, r.to)
+	isDrawnBroken := r.Square && (isReceiverDown || isCutBetweenRows) // a highlighted curve is always solid
+
+	part := *r
+	part.Path = path
+	f.pic.Links = append(f.pic.Links, Link{Route: part, Style: style, Weight: weight, Broken: isDrawnBroken})
 }
 
 // compareLinks orders links as they are drawn: by weight, and whole ones over broken ones.

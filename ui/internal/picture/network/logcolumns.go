@@ -53,7 +53,7 @@ func (f *frame) newLogColumns(contents []*content) *logColumns {
 	}
 	t.inline = leastCardHeight < framedHeight // remarks have no line of their own, and follow their entries
 
-	// Terms are the subject of Raft itself. In a real system they matter once a second one has written.
+	// Raft itself always shows the term of each entry. A real system does so only once some entry is from term 2 or later.
 	t.marksTerms = !f.isRealSystem() || t.hasEntry(func(e logEntry) bool { return e.Tint.Round > 1 })
 
 	for _, c := range t.cards {
@@ -74,12 +74,13 @@ func (t *logColumns) fitColumns(width int) {
 	}
 
 	// The important indexes are tried first. The remaining width goes to the latest entries.
+	const important, optional = true, false
 	picker := indexPicker{logs: t, width: width, last: last}
 	for _, index := range append(t.listRemarked(), last, t.findConflict()) {
-		picker.tryIndex(index, true)
+		picker.tryIndex(index, important)
 	}
 	for index := last - 1; index > last-maxLogEntries; index-- {
-		if hasRoom := picker.tryIndex(index, false); !hasRoom {
+		if hasRoom := picker.tryIndex(index, optional); !hasRoom {
 			return
 		}
 	}
@@ -142,7 +143,8 @@ func (t *logColumns) withFolds(shown []logColumn, last int) (columns []logColumn
 		if column.first > next {
 			columns = append(columns, t.newFold(next, column.first-1))
 		}
-		columns, next = append(columns, column), column.last+1
+		columns = append(columns, column)
+		next = column.last + 1
 	}
 	if next <= last {
 		columns = append(columns, t.newFold(next, last))
@@ -281,6 +283,8 @@ func (t *logColumns) formatValue(log *logTail, index int) Line {
 		value.Text += " " + ballot
 		mark.Text = ""
 	}
+
+	// Logs that have diverged may number one index differently. Each entry then shows its own number.
 	if differsFromHeading := log.numbers != nil && log.numberAt(index) != t.numberAt(index); differsFromHeading {
 		value.Text = truncateText(e.Text, maxEntryWidth) + " " + log.numberAt(index)
 	}
@@ -297,9 +301,9 @@ func (t *logColumns) formatValue(log *logTail, index int) Line {
 		}
 	case e.fate == openEntry:
 		value.Style |= Bold
-	case t.hidesOutcome(): // only an observer sees stars
+	case t.hidesOutcome(): // a star would reveal what only an observer knows
 		mark = Span{Text: "✓", Style: Good}
-	case e.Committed:
+	case e.Committed: // the host itself knows
 		mark = Span{Text: "★", Style: Good}
 	default:
 		mark = Span{Text: "☆", Style: Good}

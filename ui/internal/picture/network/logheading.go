@@ -97,7 +97,7 @@ func (t *logColumns) formatLegend() (items []Line) {
 	}
 
 	switch {
-	case !t.hasEntry(func(e logEntry) bool { return e.fate == committedEntry }):
+	case !t.hasEntry(func(e logEntry) bool { return e.fate == committedEntry }): // no entry has a mark to explain
 	case t.hidesOutcome():
 		add("✓", Good, t.committedWord())
 	default:

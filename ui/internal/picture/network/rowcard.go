@@ -21,10 +21,10 @@ const (
 // rowCard is a card that is being drawn.
 type rowCard struct {
 	*frame
-	card *Card
-	c    *content
-	look cardLook
-	note *cardNote
+	card    *Card
+	content *content
+	look    cardLook
+	note    *cardNote
 }
 
 // add writes a line, unless it is empty. It is truncated at the column end.
@@ -54,16 +54,16 @@ func (r *rowCard) formatState() Line {
 	}
 
 	words := Line{r.formatStateWord()}
-	role := r.describeRole(r.c.host)
+	role := r.describeRole(r.content.host)
 	isFallback := role.Style.Role() == Select // the only role that is highlighted
 	switch {
-	case r.c.badge != "" && !r.c.down:
-		words = append(words, Span{Text: r.c.badge, Style: r.c.hue | Bold})
-	case r.look.state.Text == "" || (isFallback && !r.c.down):
+	case r.content.badge != "" && !r.content.down:
+		words = append(words, Span{Text: r.content.badge, Style: r.content.hue | Bold})
+	case r.look.state.Text == "" || (isFallback && !r.content.down):
 		words = slices.Insert(words, 0, role)
 	}
 
-	if r.c.log != nil && r.c.log.differs { // from the other run of a comparison
+	if r.content.log != nil && r.content.log.differs { // from the other run of a comparison
 		words = append(words, Span{Text: "≠ log", Style: Select | Bold})
 	}
 	return joinWithDots(words)
@@ -72,7 +72,7 @@ func (r *rowCard) formatState() Line {
 // isStateOfOtherKey reports whether a replica's state and role would mislead. They are about the key in use, but
 // the table starts with another key.
 func (r *rowCard) isStateOfOtherKey() bool {
-	if r.table == nil || !r.isTableGroup(r.c.host.group) || r.c.down {
+	if r.table == nil || !r.isTableGroup(r.content.host.group) || r.content.down {
 		return false
 	}
 	keys := r.subject.Store.Keys // the key in use is first
@@ -82,14 +82,14 @@ func (r *rowCard) isStateOfOtherKey() bool {
 // formatStateWord returns a host's state, without anything that the rest of its card already shows.
 func (r *rowCard) formatStateWord() Span {
 	word := r.look.state
-	if !r.plan.slots[r.c.host.index].framed { // the crown or the cross is in front of the name
+	if !r.plan.slots[r.content.host.index].framed { // the crown or the cross is in front of the name
 		word.Text = cmp.Or(r.look.unmarkedState, word.Text)
 	}
 
 	// A host without a state shows its quorum's decision, such as "chosen", which may also be the label of a row.
-	showsDecision := r.note.decided != "" && r.c.state == "" && !r.c.down
+	showsDecision := r.note.decided != "" && r.content.state == "" && !r.content.down
 	repeatsDecision := func(other row) bool { return other.label.Text == r.note.decided }
-	if showsDecision && slices.ContainsFunc(r.c.rows, repeatsDecision) {
+	if showsDecision && slices.ContainsFunc(r.content.rows, repeatsDecision) {
 		word.Text = "in the quorum"
 	}
 	return word
@@ -131,8 +131,8 @@ func (f *frame) describeRole(h *host) Span {
 }
 
 // drawFramed fills a card that has a frame: its title in the top edge, its log and rows inside, and its bottom
-// edge. inBody is the layout of the rows if they all go inside.
-func (r *rowCard) drawFramed(inBody fitted) {
+// edge. allInside is the layout of the rows if they all go inside.
+func (r *rowCard) drawFramed(allInside fitted) {
 	card := r.card
 	right := card.X + card.W - 1
 
@@ -140,23 +140,23 @@ func (r *rowCard) drawFramed(inBody fitted) {
 	betweenCorners := card.W - 2
 	title := r.formatTitle(betweenCorners)
 	afterTitle := region{width: betweenCorners - title.Width() - Width(" · "), separator: " · "}
-	inHead, fit := r.fitFramed(inBody, afterTitle)
+	edgeText, fit := r.fitFramed(allInside, afterTitle)
 	card.Hidden = fit.hidden
 	card.Cut = fit.cut
-	if inHead != nil {
-		title = slices.Concat(title, Line{{Text: "· ", Style: Muted}}, greyIf(r.c.down, inHead), Line{{Text: " "}})
+	if edgeText != nil {
+		title = slices.Concat(title, Line{{Text: "· ", Style: Muted}}, greyIf(r.content.down, edgeText), Line{{Text: " "}})
 	}
 	r.add(card.X+1, card.Y, right, title)
 
 	// A log takes the top of the body, and the other rows its last lines.
 	top := card.Y + 1
-	bottom := edge{card.X + 1, right, card.Y + card.H - 1}
-	if r.c.log != nil {
+	bottom := edge{left: card.X + 1, right: right, y: card.Y + card.H - 1}
+	if r.content.log != nil {
 		top = bottom.y - len(fit.lines)
 		r.drawLog(card.Y+1, top, &bottom)
 	}
 	for i, line := range fit.lines {
-		r.add(card.X+2, top+i, right-1, greyIf(r.c.down, line))
+		r.add(card.X+2, top+i, right-1, greyIf(r.content.down, line))
 	}
 
 	// In simulated time the bottom edge has a timer, so hidden rows are counted only if a main one is among them.
@@ -166,8 +166,8 @@ func (r *rowCard) drawFramed(inBody fitted) {
 
 // formatTitle returns a host's name, followed by its state if both fit into a width.
 func (r *rowCard) formatTitle(width int) Line {
-	title := r.nameLine(r.c.host, r.look.name)
-	if r.look.name&Filled != 0 && !r.c.down { // the state must not touch the name's coloured background
+	title := r.nameLine(r.content.host, r.look.name)
+	if r.look.name&Filled != 0 && !r.content.down { // the state must not touch the name's coloured background
 		title = append(title, Span{Text: " "})
 	}
 
@@ -177,51 +177,56 @@ func (r *rowCard) formatTitle(width int) Line {
 	return title
 }
 
-// fitFramed divides a card's rows between head, the free part of its top edge, and the lines inside its frame. It
-// returns both parts. inBody is the layout with all rows inside, which is kept if it shows them all with their labels.
-func (r *rowCard) fitFramed(inBody fitted, head region) (Line, fitted) {
-	body := slices.Repeat([]region{{r.card.W - frameWidth, " · "}}, r.card.H-2)
-	if r.c.log != nil {
-		return r.fitAroundLog(head, body[r.logs.lines:])
+// fitFramed divides a card's rows between the free part of its top edge and the lines inside its frame. allInside
+// is a layout that does not use the edge.
+func (r *rowCard) fitFramed(allInside fitted, topEdge region) (edgeText Line, inside fitted) {
+	innerLine := region{width: r.card.W - frameWidth, separator: " · "}
+	innerLines := slices.Repeat([]region{innerLine}, r.card.H-frameLines)
+	if r.content.log != nil {
+		belowLog := innerLines[r.logs.lines:]
+		return r.fitAroundLog(topEdge, belowLog)
 	}
 
-	bodySuffices := len(body) > 1 && inBody.hidden == 0 && inBody.form != bareForm
-	if bodySuffices {
-		return nil, inBody
+	// A card with a single inner line is always laid out again, with its rows joined by dots.
+	showsAllWithLabels := allInside.hidden == 0 && allInside.form != bareForm
+	if showsAllWithLabels && len(innerLines) > 1 {
+		return nil, allInside
 	}
 
-	fit := fitRegions(r.c, append(body, head)...)
-	inHead := fit.lines[len(body)]
-	fit.lines = fit.lines[:len(body)]
-	return inHead, fit
+	// The edge comes last, so it gets only what overflows.
+	fit := fitRegions(r.content, append(innerLines, topEdge)...)
+	edgeText = fit.lines[len(innerLines)]
+	fit.lines = fit.lines[:len(innerLines)]
+	return edgeText, fit
 }
 
-// fitAroundLog puts the rows into the head, and uses the spare lines below the log only if they do not fit
-// there with their labels. The remarks on the log keep the first spare line.
+// fitAroundLog lays out the rows of a card that has a log. They go into head, the free part of its top edge, and
+// overflow into the spare lines below the log only if they do not fit there with their labels. It returns the text
+// for the edge, and the layout of the lines below.
 func (r *rowCard) fitAroundLog(head region, spare []region) (Line, fitted) {
-	if len(spare) > 0 && r.logs.formatRemarks(r.c) != nil {
+	if len(spare) > 0 && r.logs.formatRemarks(r.content) != nil { // the remarks on the log keep the line below it
 		spare = spare[1:]
 	}
 
-	fit := fitRegions(r.c, head)
-	if len(fit.rows) < len(r.c.rows) || fit.form == bareForm {
-		fit = fitRegions(r.c, append([]region{head}, spare...)...)
+	fit := fitRegions(r.content, head)
+	if len(fit.rows) < len(r.content.rows) || fit.form == bareForm {
+		fit = fitRegions(r.content, append([]region{head}, spare...)...)
 	}
 
-	inHead := fit.lines[0]
+	edgeText := fit.lines[0]
 	fit.lines = slices.DeleteFunc(fit.lines[1:], func(l Line) bool { return l == nil })
-	return inHead, fit
+	return edgeText, fit
 }
 
 // drawLog writes the log from the row y. Remarks on its entries follow it if there is a free row before
 // the row end, and else go into the bottom edge.
 func (r *rowCard) drawLog(y, end int, bottom *edge) {
 	right := r.card.X + r.card.W - 1
-	for _, line := range r.logs.formatLog(r.c) {
+	for _, line := range r.logs.formatLog(r.content) {
 		r.add(r.plan.heading.X, y, right, line)
 		y++
 	}
-	remarks := r.logs.formatRemarks(r.c)
+	remarks := r.logs.formatRemarks(r.content)
 	if y >= end {
 		y = bottom.y
 	}
@@ -238,10 +243,11 @@ func (r *rowCard) drawLog(y, end int, bottom *edge) {
 	}
 }
 
-// drawFoot fills the bottom edge: a choice or the note, the side of a partition, and else the timer.
+// drawFoot fills a card's bottom edge, the most important item first: a choice or a note, the host's side of a
+// partition, the number of hidden rows if showsHidden is set, and the timer. Each takes its room from bottom.
 func (r *rowCard) drawFoot(bottom edge, showsHidden bool) {
 	hasFooter := r.placeFooter(&bottom)
-	for _, form := range r.rowSides.formatMark(r.c.host) {
+	for _, form := range r.rowSides.formatMark(r.content.host) {
 		if r.addRight(&bottom, form) {
 			break
 		}
@@ -250,7 +256,7 @@ func (r *rowCard) drawFoot(bottom edge, showsHidden bool) {
 		bottom.add(r.card, Muted, " "+describeHidden(r.card.Hidden)+" ", "…")
 	}
 
-	timer := r.findTimer(r.c.host)
+	timer := r.findTimer(r.content.host)
 	if timer == nil || r.card.Frame == Unknown {
 		return
 	}
@@ -297,36 +303,44 @@ func (r *rowCard) placeFooter(e *edge) bool {
 func (r *rowCard) drawCompact() {
 	card := r.card
 	right := card.X + card.W
-	r.addTab(card, r.c, r.look)
+	r.addTab(card, r.content, r.look)
 
-	head := edge{min(right, card.X+r.c.host.group.textIndent()), right, card.Y}
-	body := region{right - head.left, "  "}
-	if r.c.log != nil && card.H == 1 { // the log has the rest of the only line
+	head := edge{left: min(right, card.X+r.content.host.group.textIndent()), right: right, y: card.Y}
+	body := region{width: right - head.left, separator: "  "}
+	if r.content.log != nil && card.H == 1 { // the log has the rest of the only line
 		head.right = max(head.left, r.plan.heading.X)
 	}
 
 	coversLog := r.placeUrgentFooter(&head, body.width)
-	showsLog := r.c.log != nil && !coversLog
+	showsLog := r.content.log != nil && !coversLog
 	r.addCompactSide(&head, showsLog)
 	r.drawCompactRows(&head, body)
 
 	usesSecondLine := slices.ContainsFunc(card.Texts, func(t Text) bool { return t.Y > card.Y })
 	if showsLog || usesSecondLine {
-		r.addTabBar(card, r.c, r.look)
+		r.addTabBar(card, r.content, r.look)
 	}
 	if showsLog {
-		r.add(r.plan.heading.X, card.Y+card.H-1, right, r.logs.formatLog(r.c)[0])
+		r.add(r.plan.heading.X, card.Y+card.H-1, right, r.logs.formatLog(r.content)[0])
 	}
 
-	// A routine note and the timer get what is left.
-	if card.Footer.Line == nil && r.note.texts != nil {
-		if note := r.note.format(head.right - head.left); note.Width() <= head.right-head.left {
-			head.right -= note.Width()
-			card.Footer.Text = Text{head.right, card.Y, note}
-		}
-	}
-	if timer := r.findTimer(r.c.host); timer != nil && !r.c.unknown && !r.isClientGroup(r.c.host.group) {
+	r.placeRoutineNote(&head)
+	if timer := r.findTimer(r.content.host); timer != nil && !r.content.unknown && !r.isClientGroup(r.content.host.group) {
 		r.addRight(&head, timer.format())
+	}
+}
+
+// placeRoutineNote writes a compact card's note at the right end of head, the free part of its first line, and
+// narrows that. It does nothing if the card has a footer already, or if the note does not fit.
+func (r *rowCard) placeRoutineNote(head *edge) {
+	if r.card.Footer.Line != nil || r.note.texts == nil {
+		return
+	}
+
+	room := head.right - head.left
+	if note := r.note.format(room); note.Width() <= room {
+		head.right -= note.Width()
+		r.card.Footer.Text = Text{head.right, r.card.Y, note}
 	}
 }
 
@@ -347,7 +361,7 @@ func (r *rowCard) placeUrgentFooter(head *edge, width int) (coversLog bool) {
 
 	// Otherwise it goes to the right end of the card. Only a choice or a refusal is worth hiding the log for.
 	x := r.card.X + r.card.W - footer.Width()
-	fitsAfterLog := r.c.log != nil && r.plan.heading.X+r.logs.formatLog(r.c)[0].Width() <= x
+	fitsAfterLog := r.content.log != nil && r.plan.heading.X+r.logs.formatLog(r.content)[0].Width() <= x
 	coversLog = !fitsAfterLog && (isChoice || r.note.refusal)
 	if coversLog {
 		head.right = x
@@ -361,7 +375,7 @@ func (r *rowCard) placeUrgentFooter(head *edge, width int) (coversLog bool) {
 // addCompactSide writes at the right end of head which side of a partition a compact card is on. It uses the
 // shortest wording unless a longer one leaves room for the card's rows.
 func (r *rowCard) addCompactSide(head *edge, showsLog bool) {
-	forms := r.rowSides.formatMark(r.c.host)
+	forms := r.rowSides.formatMark(r.content.host)
 	hasSecondLine := r.card.H > 1
 	for i, form := range forms {
 		leavesRoom := hasSecondLine || (!showsLog && minClientWidth+form.Width() <= head.right-head.left)
@@ -392,9 +406,9 @@ func (r *rowCard) urgentFooter(width int) Line {
 // stateSeparator returns what comes between the state and the first row of a compact card.
 func (r *rowCard) stateSeparator() Span {
 	switch {
-	case r.isClientGroup(r.c.host.group):
+	case r.isClientGroup(r.content.host.group):
 		return Span{Text: ": ", Style: Muted}
-	case strings.Contains(r.c.state, " "): // a phrase would run into the first row
+	case strings.Contains(r.content.state, " "): // a phrase would run into the first row
 		return Span{Text: " · ", Style: Muted}
 	}
 	return Span{Text: " "}
@@ -409,7 +423,7 @@ func (r *rowCard) fitStateAndRows(room int, body region) (state Line, rows fitte
 	}
 
 	withState := r.fitCompact(region{room - state.Width(), "  "}, body)
-	losesLabels := withState.form == bareForm && !r.c.down // "down" matters more than labels
+	losesLabels := withState.form == bareForm && !r.content.down // "down" matters more than labels
 	isTooTight := losesLabels || withState.cut || state.Width() > room
 	if !isTooTight && !withState.hidesMain {
 		return state, withState
@@ -430,7 +444,7 @@ func (r *rowCard) drawCompactRows(head *edge, body region) {
 
 	r.card.Hidden = fit.hidden
 	if len(fit.lines) > 1 {
-		r.add(head.left, head.y+1, r.card.X+r.card.W, greyIf(r.c.down, fit.lines[1]))
+		r.add(head.left, head.y+1, r.card.X+r.card.W, greyIf(r.content.down, fit.lines[1]))
 	}
 	if fit.form == bareForm && r.card.Footer.Line != nil { // values without labels would read as part of the footer
 		return
@@ -440,27 +454,27 @@ func (r *rowCard) drawCompactRows(head *edge, body region) {
 	if state != nil && fit.lines[0] == nil { // nothing follows its separator
 		state = state[:len(state)-1]
 	}
-	line := slices.Concat(state, greyIf(r.c.down, fit.lines[0]))
+	line := slices.Concat(state, greyIf(r.content.down, fit.lines[0]))
 	r.add(head.left, head.y, head.right, line)
 	head.left += min(line.Width()+1, room)
 }
 
 // fitCompact fits the rows into a compact card, whose first line is head and whose second is body.
 func (r *rowCard) fitCompact(head, body region) fitted {
-	if hasOnlyHead := r.c.log != nil || r.card.H == 1; hasOnlyHead {
-		return fitRegions(r.c, head)
+	if hasOnlyHead := r.content.log != nil || r.card.H == 1; hasOnlyHead {
+		return fitRegions(r.content, head)
 	}
-	if r.isClientGroup(r.c.host.group) {
-		return fitRegions(r.c, head, body)
+	if r.isClientGroup(r.content.host.group) {
+		return fitRegions(r.content, head, body)
 	}
 
 	// A server uses one line if all its rows fit there with their labels.
-	if fit := fitRegions(r.c, head); len(fit.rows) == len(r.c.rows) && fit.form != bareForm {
+	if fit := fitRegions(r.content, head); len(fit.rows) == len(r.content.rows) && fit.form != bareForm {
 		return fit
 	}
 
 	// Otherwise it fills its second line first, and the rest overflows into the first.
-	fit := fitRegions(r.c, body, head)
+	fit := fitRegions(r.content, body, head)
 	slices.Reverse(fit.lines)
 	return fit
 }

@@ -143,7 +143,7 @@ func (r *reader) formatTally(out *row, t engine.Replies, hue Style) {
 	isWaiting := have > 0 && have < t.Need
 	if isWaiting && t.Need <= maxPips && !r.Asks {
 		needed := Span{Text: ", needs " + itoa(t.Need-have) + " more"}
-		out.values[fullForm] = append(names[:len(names)-1], needed)
+		out.values[fullForm] = append(names[:len(names)-1], needed) // without the space after the last name
 		out.values[shortForm] = Line{{Text: itoa(have), Style: hue | Bold}, {Text: ", needs " + itoa(t.Need)}}
 	}
 }

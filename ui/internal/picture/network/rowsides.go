@@ -83,14 +83,16 @@ func (s *rowSides) needsMark(h *host) bool {
 		return false
 	}
 
-	// Lines part the servers, and all clients are drawn above the first line.
+	// Horizontal walls show the servers' sides. All clients are drawn above the first wall, so a client needs a mark
+	// if it belongs to another side.
 	if s.wallRows != nil {
 		topSide := s.of[s.servers[0].index]
 		return !slices.Contains(s.servers, h) && side != topSide
 	}
 
-	// If only clients are cut off, only they are marked.
-	return !s.isWhole() || side != s.largest
+	// Without walls every host is marked, unless the servers are all on one side. Then only the cut-off clients are.
+	areServersSplit := !s.isWhole()
+	return areServersSplit || side != s.largest
 }
 
 // describeSide returns the words for a host's side, longest first. Those of the largest side and of clients
@@ -164,8 +166,8 @@ func (f *frame) addRowWalls() {
 	}
 }
 
-// describeWall returns the label of a line between the sides, with those that it cuts off if they fit in
-// a width.
+// describeWall returns the label of the line between the sides of a partition. It names the servers that are cut
+// off if they form a single minority and the text fits into a width.
 func (s *rowSides) describeWall(width int) string {
 	var minority []string
 	for _, h := range s.servers {

@@ -44,8 +44,8 @@ func (f *frame) addService() {
 	f.reserved.take(box.Rect)
 }
 
-// addServiceLines writes as many lines as fit into an area, with their labels aligned. A line that shares its row
-// with the remark on their source ends before that.
+// addServiceLines writes as many lines as fit into an area, with their labels aligned. source is where the remark
+// "as S1 has applied it" starts. A line in the same row ends there.
 func (f *frame) addServiceLines(lines []subject.Line, area Rect, source cell) {
 	labelWidth := 0
 	for _, line := range lines {
@@ -80,11 +80,11 @@ func (f *frame) formatServiceLine(line subject.Line, labelWidth, width int) Line
 	return slices.Concat(label, list).truncate(width)
 }
 
-// joinWithin joins as many whole items as fit into a width, and counts the rest together with more
-// items that the caller has left out. It also returns that count.
+// joinWithin joins as many whole items as fit into a width and counts the rest, as in "a, b, 3 more". It returns
+// that count too. more is the number of items that the caller has left out already.
 func joinWithin(items []Line, separator string, more, width int) (line Line, hidden int) {
 	for shown := len(items); shown >= 0; shown-- {
-		parts := items[:shown:shown]
+		parts := slices.Clip(items[:shown])
 		hidden = more + len(items) - shown
 		if hidden > 0 {
 			parts = append(parts, Line{{Text: itoa(hidden) + " more", Style: Muted}})

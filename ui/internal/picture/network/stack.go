@@ -88,8 +88,8 @@ func (s *rowStack) isStacked(g *group) bool {
 	return s.clients == stackedClients || !s.isClientGroup(g)
 }
 
-// sharedLines returns the clients that have no row, the width that they share, and how many of them fit
-// on a line.
+// sharedLines returns the clients that are drawn side by side instead of in rows of their own, the width that they
+// share, and how many of them fit across it.
 func (s *rowStack) sharedLines() (clients []*host, width, across int) {
 	for _, g := range s.groups {
 		if !s.isStacked(g) {
@@ -148,10 +148,10 @@ func (s *rowStack) wantedHeight(g *group) int {
 	return most + frameLines
 }
 
-// linesBelowLog returns the lines that a card needs besides its log. Its rows follow its title in the top
-// edge, and wrap from there.
+// linesBelowLog returns the lines that a group's cards need inside their frames besides the log. A card's other
+// rows follow its title in the top edge, and only what overflows from there needs lines.
 func (s *rowStack) linesBelowLog(g *group) (lines int) {
-	if g.unknownRun {
+	if g.unknownRun { // no later state was measured, so start from the protocol's estimate, less the top edge
 		lines = g.linesHint - 1
 	}
 	for _, c := range g.samples {
@@ -161,11 +161,12 @@ func (s *rowStack) linesBelowLog(g *group) (lines int) {
 				width += r.format(shortForm, 0).Width() + Width(" · ")
 			}
 		}
-		lines = max(lines, (width-1)/s.cardWidth)
+		overflowLines := (width - 1) / s.cardWidth
+		lines = max(lines, overflowLines)
 	}
 
 	if s.hasBallots() {
-		lines += 2 // for the ballots, and for what was reported
+		lines += 2 // one for the entries' ballots, and one for the votes that promises have reported
 	}
 	return lines
 }

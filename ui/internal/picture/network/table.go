@@ -47,9 +47,11 @@ type keyColumn struct {
 // isTableGroup reports whether a group's cards form a table when they are in rows.
 func (n *Network) isTableGroup(g *group) bool { return n.extras.hasTable && g == n.peers }
 
-// tableHeight returns the lines that a replica needs for the versions of one key, and for a divider.
+// tableHeight returns the height of a replica's card in the table: a line for each version of the key that has the
+// most versions in the run, and a divider. It is at least framedHeight.
 func (g *group) tableHeight() int {
-	most := framedHeight - 1
+	const divider = 1
+	most := framedHeight - divider
 	for _, c := range g.samples {
 		counts := map[string]int{}
 		for i := range c.rows {
@@ -59,7 +61,7 @@ func (g *group) tableHeight() int {
 			}
 		}
 	}
-	return min(most, maxCardLines) + 1
+	return min(most, maxCardLines) + divider
 }
 
 // newVersionTable lays out the table of a store, which has a row for each replica and a column for each key that fits.
@@ -128,8 +130,8 @@ func (t *versionTable) fitColumns(keys []string) {
 	}
 }
 
-// leadsWith reports whether the table's first column is that of a key, or there is none. A reader takes the remarks
-// beside a replica to be about the first key.
+// leadsWith reports whether key has the table's first column, or the table has no columns. A reader takes the
+// remarks beside a replica to be about the first key.
 func (t *versionTable) leadsWith(key string) bool {
 	return len(t.columns) == 0 || t.columns[0].key == key
 }
@@ -248,24 +250,34 @@ func (column *keyColumn) alignVersion(r *row) Line {
 func (t *versionTable) addHeading() {
 	y := t.plan.heading.Y
 	for _, column := range t.columns {
-		key := truncateText(sanitize(column.key), column.valueWidth)
-		line := Line{{Text: " "}, {Text: key, Style: Plain | Bold}}
-
-		// Each writer's name is right-aligned above its component. The first also skips the values and the bracket.
-		gap := column.valueWidth - Width(key) + len(" [")
-		for i := 0; i < len(column.counterWidths) && column.isNamed; i++ {
-			name := t.writerName(i)
-			line = append(line, Span{Text: spaces(gap+column.counterWidths[i]-Width(name)) + name, Style: Muted})
-			gap = 1
-		}
-		line = append(line.truncate(column.width+1), Span{Text: " "})
-		t.addMark(Mark{Text: Text{column.x - 1, y, line}})
+		t.addMark(Mark{Text: Text{column.x - 1, y, t.formatHeading(&column)}}) // it starts with a space
 	}
 
-	t.countOmittedKeys(y) // in the gutter, it takes the place of the word "key"
+	// The count comes first. If it needs the place of the word "key", that word finds no room and is left out.
+	t.countOmittedKeys(y)
 	if t.columns != nil {
 		t.addMark(Mark{Text: Text{t.plan.gutter.X + t.plan.gutter.W - len("key "), y, Line{{Text: "key", Style: Muted}}}})
 	}
+}
+
+// formatHeading returns a column's heading, with a space at each end. It has the key and, if there is room, each
+// writer's name right-aligned above its component of the version vectors:
+//
+//	lunch  A B
+//	soup  [1 0]
+func (t *versionTable) formatHeading(column *keyColumn) Line {
+	key := truncateText(sanitize(column.key), column.valueWidth)
+	line := Line{{Text: " "}, {Text: key, Style: Plain | Bold}}
+
+	if column.isNamed {
+		gap := column.valueWidth - Width(key) + len(" [")
+		for i, width := range column.counterWidths {
+			name := t.writerName(i)
+			line = append(line, Span{Text: spaces(gap+width-Width(name)) + name, Style: Muted})
+			gap = len(" ")
+		}
+	}
+	return append(line.truncate(len(" ")+column.width), Span{Text: " "})
 }
 
 // countOmittedKeys writes a text such as "2 more keys: x, y" in line y, at the end of the heading or else before it.
@@ -291,7 +303,8 @@ func (t *versionTable) countOmittedKeys(y int) {
 	}
 }
 
-// namesCounters reports whether the heading gives the order of the components. t may be nil.
+// namesCounters reports whether the table's heading names the writer of each component of the version vectors.
+// t may be nil.
 func (t *versionTable) namesCounters() bool {
 	return t != nil && len(t.columns) > 0 && t.columns[0].isNamed && t.columns[0].counterWidths != nil
 }

@@ -9,17 +9,22 @@ type tableRow struct {
 	ends []int // by line: the column after its text
 }
 
+// topLine is the first line of a replica's card. A remark that starts its search there may take any line.
+const topLine = 0
+
 // drawTableRow fills the card of a replica.
 func (r *rowCard) drawTableRow() {
 	card := r.card
-	card.Hidden = 0
+	card.Hidden = 0 // the table has its own layout, so it counts again what is hidden or cut
 	card.Cut = false
-	r.addTab(card, r.c, r.look)
+	r.addTab(card, r.content, r.look)
 
 	t := &tableRow{rowCard: r, ends: slices.Repeat([]int{r.table.left}, card.H)} // every line is still empty
 	var notes []tableNote
 	for i := range r.table.columns {
-		notes = append(notes, t.drawVersions(i)...)
+		column := &r.table.columns[i]
+		t.drawVersions(column)
+		notes = append(notes, t.listNotes(column)...)
 	}
 	t.drawRemarks(notes)
 
@@ -28,7 +33,7 @@ func (r *rowCard) drawTableRow() {
 	for lines > 1 && t.isEmptyLine(lines-1) {
 		lines--
 	}
-	r.table.textEnds[r.c.host.index] = card.Y + lines
+	r.table.textEnds[r.content.host.index] = card.Y + lines
 }
 
 // tableNote is a remark on the version in a line.
@@ -37,23 +42,12 @@ type tableNote struct {
 	text Line
 }
 
-// drawVersions fills a column, and returns the remarks on its versions. If the lines are too few, the last
-// one lists the remaining values without their vectors.
-func (t *tableRow) drawVersions(index int) (notes []tableNote) {
-	column := &t.table.columns[index]
-	versions := column.versions[t.c.host.index]
-	if versions == nil && !t.c.unknown {
-		t.write(0, column.x, Line{{Text: "–", Style: Muted}})
-	}
-
-	isAmbiguous := len(t.table.columns) > 1
-	for i, v := range versions {
-		if v.note != nil && isAmbiguous {
-			v.note = slices.Concat(Line{{Text: sanitize(column.key) + ": ", Style: Muted}}, v.note)
-		}
-		if v.note != nil {
-			notes = append(notes, tableNote{min(i, t.card.H-1), v.note})
-		}
+// drawVersions writes the replica's versions of a key into that key's column, one to a line. If the lines are too
+// few, the last one lists the remaining values without their vectors.
+func (t *tableRow) drawVersions(column *keyColumn) {
+	versions := column.versions[t.content.host.index]
+	if versions == nil && !t.content.unknown {
+		t.write(topLine, column.x, Line{{Text: "–", Style: Muted}})
 	}
 
 	for i, v := range versions[:min(len(versions), t.card.H)] {
@@ -65,10 +59,26 @@ func (t *tableRow) drawVersions(index int) (notes []tableNote) {
 				values = append(values, rest.value)
 			}
 			line, _ = joinWithin(values, ", ", 0, column.width)
-		case line.Width() > column.width:
+		case line.Width() > column.width: // there is no room for the vector
 			line = slices.Concat(v.value, Line{{Text: " …", Style: Muted}})
 		}
-		t.write(i, column.x, greyIf(t.c.down, line))
+		t.write(i, column.x, greyIf(t.content.down, line))
+	}
+}
+
+// listNotes returns the notes on the replica's versions of a key, each with the line of its version. If the table
+// has several keys, a note starts with its key.
+func (t *tableRow) listNotes(column *keyColumn) (notes []tableNote) {
+	for i, v := range column.versions[t.content.host.index] {
+		if v.note == nil {
+			continue
+		}
+
+		text := v.note
+		if len(t.table.columns) > 1 {
+			text = slices.Concat(Line{{Text: sanitize(column.key) + ": ", Style: Muted}}, text)
+		}
+		notes = append(notes, tableNote{line: min(i, t.card.H-1), text: text})
 	}
 	return notes
 }
@@ -90,40 +100,47 @@ func (t *tableRow) drawRemarks(notes []tableNote) {
 	t.card.Footer = Mark{}
 
 	// A low card beside a hash ring has no room for both a badge and a count of replies, so it drops the badge.
-	isCounting := slices.ContainsFunc(t.c.rows, func(r row) bool { return r.kind == countRow })
+	isCounting := slices.ContainsFunc(t.content.rows, func(r row) bool { return r.kind == countRow })
 	if isCounting && t.card.H < framedHeight && t.plan.hasRingCircle() {
-		t.addRemark(0, Line{t.look.state})
+		t.addRemark(topLine, Line{t.look.state})
 	} else {
-		t.addRemark(0, t.formatState())
+		t.addRemark(topLine, t.formatState())
 	}
 	for _, note := range notes {
-		t.addRemark(note.line, greyIf(t.c.down, note.text))
+		t.addRemark(note.line, greyIf(t.content.down, note.text))
 	}
 	if choice.Line != nil {
 		t.addFooter(choice.Target, choice.Line)
 	}
 
-	t.drawRows(func(r *row) bool { return r.kind == countRow })
+	t.addFieldRemarks(func(r *row) bool { return r.kind == countRow })
 	t.drawNote()
-	if forms := t.rowSides.formatMark(t.c.host); forms != nil {
-		t.addRemark(0, forms...)
+	if forms := t.rowSides.formatMark(t.content.host); forms != nil {
+		t.addRemark(topLine, forms...)
 	}
-	t.drawRows(func(r *row) bool { return r.kind != countRow })
+	t.addFieldRemarks(func(r *row) bool { return r.kind != countRow })
 
 	if t.card.Hidden > 0 {
-		t.tryRemark(0, Line{{Text: describeHidden(t.card.Hidden), Style: Muted}}, Line{{Text: "…", Style: Muted}})
+		t.tryRemark(topLine, Line{{Text: describeHidden(t.card.Hidden), Style: Muted}}, Line{{Text: "…", Style: Muted}})
 	}
-	if timer := t.findTimer(t.c.host); timer != nil && !t.c.unknown {
-		t.tryRemark(0, timer.format())
+	if timer := t.findTimer(t.content.host); timer != nil && !t.content.unknown {
+		t.tryRemark(topLine, timer.format())
 	}
 }
 
-// drawRows writes the chosen rows that have a value and belong to no key.
-func (t *tableRow) drawRows(chosen func(*row) bool) {
-	for i := range t.c.rows {
-		if r := &t.c.rows[i]; r.key == "" && r.countsIfHidden() && chosen(r) {
-			t.addRemark(0, greyIf(t.c.down, r.format(fullForm, 0)), greyIf(t.c.down, r.format(tightForm, 0)))
+// addFieldRemarks writes the chosen fields of the replica's card as remarks beside its versions. It skips those
+// that belong to a key, which are in that key's column, and those that are empty or optional.
+func (t *tableRow) addFieldRemarks(isChosen func(*row) bool) {
+	for i := range t.content.rows {
+		field := &t.content.rows[i]
+		isEmptyOrOptional := !field.countsIfHidden()
+		if field.key != "" || isEmptyOrOptional || !isChosen(field) {
+			continue
 		}
+
+		full := greyIf(t.content.down, field.format(fullForm, noPadding))
+		tight := greyIf(t.content.down, field.format(tightForm, noPadding))
+		t.addRemark(topLine, full, tight)
 	}
 }
 
@@ -135,7 +152,7 @@ func (t *tableRow) drawNote() {
 	}
 
 	texts := note.texts
-	if note.key != "" { // among other remarks, "write" alone would not read as a quorum
+	if isQuorum := note.key != ""; isQuorum { // its shortest wording, such as "write", would be unclear among other remarks
 		texts = texts[:len(texts)-1]
 	}
 	forms := make([]Line, len(texts))
@@ -145,13 +162,13 @@ func (t *tableRow) drawNote() {
 	if t.card.Footer.Line == nil {
 		t.addFooter(Target{}, forms...)
 	} else {
-		t.addRemark(0, forms...)
+		t.addRemark(topLine, forms...)
 	}
 }
 
 // addFooter makes the first wording that fits the card's clickable footer, or else counts it as hidden.
 func (t *tableRow) addFooter(target Target, forms ...Line) {
-	if text, found := t.takeRoom(0, forms); found {
+	if text, found := t.takeRoom(topLine, forms); found {
 		t.card.Footer = Mark{Text: text, Target: target}
 	} else {
 		t.card.Hidden++
@@ -181,7 +198,9 @@ func (t *tableRow) tryRemark(line int, forms ...Line) bool {
 // takeRoom reserves a place for the longest wording of a remark that fits, in the line first or below it. It uses
 // the line of the divider only if no wording fits above that.
 func (t *tableRow) takeRoom(first int, forms []Line) (text Text, found bool) {
-	for _, lineCount := range [2]int{t.textLines(), t.card.H} {
+	withoutDivider := t.textLines()
+	withDivider := t.card.H
+	for _, lineCount := range [2]int{withoutDivider, withDivider} {
 		for _, form := range forms {
 			for line := first; line < lineCount; line++ {
 				if x, fits := t.findRemarkX(line, form.Width()); fits {
@@ -212,9 +231,9 @@ func (t *tableRow) findRemarkX(line, width int) (x int, fits bool) {
 		aligned = last.x + last.width + keyGap
 	}
 
-	// In a narrow table, aligning would waste most of a free line.
+	// In a narrow table, aligning would waste most of a free line. Beside a hash ring, only the top line is aligned.
 	isNarrow := t.table.right-aligned < minRemarkWidth/2
-	if isNarrow || (line > 0 && t.plan.hasRingCircle()) {
+	if isNarrow || (line > topLine && t.plan.hasRingCircle()) {
 		return leftmost, true
 	}
 	return min(max(aligned, leftmost), rightmost), true

@@ -32,23 +32,27 @@ type trackKey struct {
 	width int
 }
 
-// tracksFor returns the tracks for a label on a route, the best first.
+// tracksFor returns the tracks for a label of a width on a route, the best first. A track is an unbroken series of
+// places along which the label can move without covering a card. The result is cached.
 func (p *plan) tracksFor(r *Route, width int) []track {
 	tracks, known := p.tracks[trackKey{r, width}]
 	if known {
 		return tracks
 	}
+
 	isClear := func(at cell) bool {
 		label := Rect{at.x, at.y, width, 1}
 		return p.area.encloses(label) && p.isClear(label, r.from, r.to)
 	}
-	for _, l := range r.lanes {
-		tracks = append(tracks, splitTrack(l.places(width, r.leftwards), isClear)...)
-	}
-	if !r.hasLane() {
+	if r.hasLane() { // lanes are horizontal stretches for labels, and are already sorted best first
+		for _, l := range r.lanes {
+			tracks = append(tracks, splitTrack(l.places(width, r.leftwards), isClear)...)
+		}
+	} else { // the label follows the path itself, where the longest track is best
 		tracks = splitTrack(placesOnPath(r.Path, width, isClear), isClear)
 		slices.SortStableFunc(tracks, func(a, b track) int { return len(b) - len(a) })
 	}
+
 	p.tracks[trackKey{r, width}] = tracks
 	return tracks
 }
@@ -124,7 +128,7 @@ func splitTrack(places track, keep func(cell) bool) (runs []track) {
 // a label between two hosts on one side stays on that side if it can.
 func (f *frame) freeTracks(r *Route, width int) []track {
 	from, to := r.from, r.to
-	split := func(keep func(cell) bool) (runs []track) {
+	partsWhere := func(keep func(cell) bool) (runs []track) {
 		for _, t := range f.plan.tracksFor(r, width) {
 			runs = append(runs, splitTrack(t, keep)...)
 		}
@@ -137,27 +141,30 @@ func (f *frame) freeTracks(r *Route, width int) []track {
 	}
 
 	if f.border != nil && !f.cuts.has(from, to) {
-		side := max(f.sides[from.index], f.sides[to.index])
+		side := max(f.sides[from.index], f.sides[to.index]) // one end may have noSide, which is 0
 		isInside := func(at cell) bool { return f.border.encloses(Rect{at.x, at.y, width, 1}, side) }
-		if split(isInside) != nil {
-			return split(func(at cell) bool { return isInside(at) && isFree(at) })
+		if partsWhere(isInside) != nil {
+			return partsWhere(func(at cell) bool { return isInside(at) && isFree(at) })
 		}
 	}
-	return split(isFree)
+	return partsWhere(isFree)
 }
 
 // findPlace returns the free track for a label, and the place on it that is nearest to a fraction of the
 // link. It returns nil if there is none.
 func (f *frame) findPlace(route *Route, width int, fraction float64) (best track, index int) {
-	least := math.MaxInt
 	tracks := f.freeTracks(route, width)
-	if route.hasLane() && tracks != nil {
+	if route.hasLane() && tracks != nil { // on a straight lane, the first track is the best and represents the whole link
 		return tracks[0], tracks[0].index(fraction)
 	}
+
+	// Otherwise, find the place at which the label's middle is nearest to that point of the path.
+	const columnsPerRow = 2 // a cell is twice as high as it is wide
 	x, y := route.Path[route.Path.index(fraction)].Cell()
+	least := math.MaxInt
 	for _, t := range tracks {
 		for i, at := range t {
-			if distance := abs(at.x+width/2-x) + 2*abs(at.y-y); distance < least {
+			if distance := abs(at.x+width/2-x) + columnsPerRow*abs(at.y-y); distance < least {
 				best, index, least = t, i, distance
 			}
 		}
@@ -165,8 +172,7 @@ func (f *frame) findPlace(route *Route, width int, fraction float64) (best track
 	return best, index
 }
 
-// findFlightTrack returns the track that a moving label keeps for its whole flight, or nil. Without a lane it
-// takes only a part of its link, because other links cross there.
+// findFlightTrack returns the track that a moving label keeps for its whole flight, or nil.
 func (f *frame) findFlightTrack(route *Route, width int) track {
 	tracks := f.freeTracks(route, width)
 	switch {
@@ -175,12 +181,15 @@ func (f *frame) findFlightTrack(route *Route, width int) track {
 	case route.hasLane():
 		return tracks[0]
 	}
-	t := slices.MaxFunc(tracks, func(a, b track) int { return len(a) - len(b) })
-	margin := len(t) / 3
+
+	// A link without a lane of its own crosses others, and the whole track will be reserved. To leave room for
+	// their labels, this one gets only the middle third, or the middle three fifths in a large picture.
+	longest := slices.MaxFunc(tracks, func(a, b track) int { return len(a) - len(b) })
+	margin := len(longest) / 3
 	if f.plan.isRoomy() {
-		margin = len(t) / 5
+		margin = len(longest) / 5
 	}
-	return t[margin : len(t)-margin]
+	return longest[margin : len(longest)-margin]
 }
 
 // reserve keeps other labels off a track, and a cell away from it.

@@ -151,22 +151,26 @@ func findMessage(all []message, c engine.Choice) (found *message) {
 	return found
 }
 
-// sortTraffic returns the messages in the order in which they are placed: by tier, and the first on each
-// link before the second on any.
+// sortTraffic sorts messages, given oldest first, into the order in which they get room: by tier of importance, and
+// within a tier the first on each link before the second on any. It sets their ranks.
 func (f *frame) sortTraffic(all []message) []message {
-	// On a FIFO link the oldest message is the one that can be delivered. In simulated time, the oldest
-	// has had its place first.
-	if f.Time == nil && f.sys.Config().Network != engine.Fifo {
+	// The newest message on a link usually matters most. But on a FIFO link only the oldest can be delivered, and
+	// in simulated time the oldest already has a place, which it should keep.
+	if prefersNewest := f.Time == nil && f.sys.Config().Network != engine.Fifo; prefersNewest {
 		slices.Reverse(all)
 	}
 	slices.SortStableFunc(all, func(a, b message) int { return int(a.tier) - int(b.tier) })
+
+	// A resting message's rank is its position among those on its link.
 	counts := map[[2]*host]int{}
 	for i := range all {
 		if m := &all[i]; !m.isMoving() {
-			m.rank = counts[[2]*host{m.from, m.to}]
-			counts[[2]*host{m.from, m.to}]++
+			link := [2]*host{m.from, m.to}
+			m.rank = counts[link]
+			counts[link]++
 		}
 	}
+
 	slices.SortStableFunc(all, func(a, b message) int { return cmp.Or(int(a.tier)-int(b.tier), a.rank-b.rank) })
 	return all
 }

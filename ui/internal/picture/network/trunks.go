@@ -55,17 +55,23 @@ func (f *frame) route(from, to *host) *Route {
 	return f.trunkRoute(from, to, from)
 }
 
-// ownerOf returns the host on whose trunk a message travels.
+// ownerOf returns the host that made the request which a message is, or which it answers. Both travel on that
+// host's trunk, its vertical line. A client is always the one that makes the request.
 func (f *frame) ownerOf(m *engine.Message) *host {
 	from, to := f.byID[m.From], f.byID[m.To]
-	if !f.isClientGroup(from.group) && (f.isClientGroup(to.group) || f.lookOf(m).reply || f.isAnsweredByRequest(m)) {
+	if f.isClientGroup(from.group) {
+		return from
+	}
+
+	countsAsReply := f.isClientGroup(to.group) || f.lookOf(m).reply || f.isAnsweredByRequest(m)
+	if countsAsReply {
 		return to
 	}
 	return from
 }
 
-// isAnsweredByRequest reports whether the last step took a message, and sent its sender a request in turn.
-// The two then share a trunk, instead of forming a loop.
+// isAnsweredByRequest reports whether the last step delivered m, and the receiver reacted with a request of its
+// own to m's sender. A picture that highlights that step draws both on one line, instead of as a loop.
 func (f *frame) isAnsweredByRequest(m *engine.Message) bool {
 	if !f.hasFocus || f.recent[0].Taken != m {
 		return false
@@ -90,10 +96,11 @@ func (f *frame) assignTrunks(contents []*content) {
 
 	isPartitioned := f.sides != nil
 	for _, h := range owners {
-		// A partition's wall may hide the links of all trunks but the first, so each side uses that one.
-		// After the partition has healed, those hosts collide.
+		// A partition's wall may hide the links of all trunks but the first, so a host on each side moves to that one.
+		// Once the partition has healed, those hosts have the same number, and all but one must give it up.
 		canTakeFirst := isPartitioned && isIdle(h) && !f.isTrunkTaken(firstTrunk, h)
-		if canTakeFirst || f.isTrunkTaken(f.trunks[h], h) {
+		needsNewNumber := canTakeFirst || f.isTrunkTaken(f.trunks[h], h)
+		if needsNewNumber {
 			delete(f.trunks, h)
 		}
 		f.trunkOf(h) // assigns the lowest free number if h has none
@@ -125,7 +132,8 @@ func (f *frame) listTrunkOwners(contents []*content) (owners, busy []*host) {
 		if s.Taken == nil || f.areChained(f.byID[s.Taken.From], f.byID[s.Taken.To]) {
 			continue
 		}
-		if s.fresh || f.notes[f.byID[s.Taken.To].index].step == s.Step {
+		receiver := f.byID[s.Taken.To]
+		if s.fresh || f.notes[receiver.index].step == s.Step {
 			owners = append(owners, f.ownerOf(s.Taken))
 		}
 	}

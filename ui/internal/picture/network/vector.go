@@ -37,23 +37,30 @@ func (n *Network) notationFor(p *plan) notation {
 		return bareNotation
 	}
 
-	width := n.formatVector(engine.Version{}, Plain, true, nil).Width()
+	const withNames = true
+	vectorWidth := n.formatVector(engine.Version{}, Plain, withNames, nil).Width()
 	for _, g := range n.groups {
 		inner := g.innerOf(p.slots[g.hosts[0].index])
-		need := width
-		if g.role.Hub { // on a replica, the vector follows a value
-			need += typicalValueWidth + 1
-		} else if p.shape == rowShape { // on a client it follows a label, and in rows it cannot wrap
-			need += typicalLabelWidth + 1
-			if inner.H == 1 { // its state and its other rows share the line
-				need += oneLineHead
-			}
-		}
-		if inner.W < need {
+		if inner.W < p.widthBeforeVector(g, inner.H)+vectorWidth {
 			return bareNotation
 		}
 	}
 	return namedNotation
+}
+
+// widthBeforeVector estimates the width of what precedes a version vector in its line, on a card of the group g
+// that has a number of lines.
+func (p *plan) widthBeforeVector(g *group, lines int) int {
+	const space = 1
+	switch isReplica := g.role.Hub; {
+	case isReplica:
+		return typicalValueWidth + space
+	case p.shape != rowShape: // a client's vector can wrap onto a line of its own
+		return 0
+	case lines == 1: // the client's state and its other rows share the line
+		return oneLineHead + typicalLabelWidth + space
+	}
+	return typicalLabelWidth + space
 }
 
 // formatVector returns the vector of a version. The components that decide a comparison are filled: those

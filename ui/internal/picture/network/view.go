@@ -194,6 +194,44 @@ type frame struct {
 // build fills f.pic. It first reads what there is to show, and then adds the parts of the picture.
 func (f *frame) build() {
 	f.room = newRoom(f.plan.w, f.plan.h)
+	f.readState()
+	contents := f.contents
+	fits := f.fitCards(contents)
+	f.reserved = f.room.clone()
+
+	// From here on, the order matters: what is added first has the first pick of the free cells.
+	if f.plan.shape == rowShape {
+		f.prepareRows(contents)
+	} else {
+		f.addHeadings()
+		f.addLinks()
+	}
+	f.addNoOverlapWarning()
+	f.addVectorOrder()
+	f.addPartition()
+	f.addDecided()
+
+	footers := f.addChoices()
+	f.addCards(contents, fits, footers)
+	if f.logs != nil {
+		f.logs.addLegend()
+	}
+	f.table.addOutline()
+	f.addRowWalls()
+	f.addChips()
+	if f.plan.shape == rowShape {
+		f.addCutLanes()
+		f.addChainArrows()
+	}
+
+	f.addDotKey()
+	f.addTally()
+	slices.SortStableFunc(f.pic.Links, compareLinks)
+}
+
+// readState gathers what the picture will show: the status, the notes on recent steps, the cut links, the messages
+// and the contents of the cards. Later parts depend on earlier ones.
+func (f *frame) readState() {
 	if !f.NoStatus {
 		f.status = f.declaredStatus(f.View)
 	}
@@ -213,39 +251,8 @@ func (f *frame) build() {
 	}
 
 	f.traffic = f.sortTraffic(f.readTraffic())
-	contents := f.readContents(f.View, f)
-	f.contents = contents
+	f.contents = f.readContents(f.View, f)
 	f.setAsideTraffic()
-	fits := f.fitCards(contents)
-	f.reserved = f.room.clone()
-
-	// From here on, the order matters: what is added first has the first pick of the free cells.
-	if f.plan.shape == rowShape {
-		f.prepareRows(contents)
-	} else {
-		f.addHeadings()
-		f.addLinks()
-	}
-	f.addNoOverlapWarning()
-	f.addVectorOrder()
-	f.addPartition()
-	f.addDecided()
-
-	f.addCards(contents, fits, f.addChoices())
-	if f.logs != nil {
-		f.logs.addLegend()
-	}
-	f.table.addOutline()
-	f.addRowWalls()
-	f.addChips()
-	if f.plan.shape == rowShape {
-		f.addCutLanes()
-		f.addChainArrows()
-	}
-
-	f.addDotKey()
-	f.addTally()
-	slices.SortStableFunc(f.pic.Links, compareLinks)
 }
 
 // prepareRows adds what surrounds the cards in rows.
