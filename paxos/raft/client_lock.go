@@ -43,8 +43,7 @@ func (c client) onLockKeyCreated(value string, fx *engine.Effects) client {
 		return c.failExpired(value, fx)
 	}
 
-	// The reply has two revisions: those that created the client's key and the lock's oldest key.
-	mine, oldest, _ := strings.Cut(strings.TrimPrefix(value, "created in "), oldestSeparator)
+	mine, oldest, _ := parseLockResult(value)
 	c.key = lockKey(lockPrefix(c.pending.args), c.lease)
 	c.createRevision, _ = strconv.Atoi(mine)
 	if mine == oldest {
@@ -109,4 +108,10 @@ func (c client) onKeepAliveReply(from engine.NodeID, m keepAliveReply, fx *engin
 	c.grants = grants{}
 	fx.Disarm(timerKeepAlive)
 	return c
+}
+
+// parseLockResult returns the revisions of the client's key and of the lock's oldest key. It reports
+// whether the result is that of a lock request.
+func parseLockResult(result string) (own, oldest string, ok bool) {
+	return strings.Cut(strings.TrimPrefix(result, "created in "), oldestSeparator)
 }

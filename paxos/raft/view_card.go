@@ -278,5 +278,12 @@ func (m clientReply) Chip() engine.Chip {
 	if m.refused {
 		return engine.Chip{Name: "refused", Details: []string{"(" + m.value + ")"}, Denied: true}
 	}
+
+	if own, oldest, isForLock := parseLockResult(m.value); isForLock {
+		if own == oldest {
+			return engine.Chip{Name: "reply", Details: []string{"(first in line)"}}
+		}
+		return engine.Chip{Name: "reply", Details: []string{"(lock is taken)"}}
+	}
 	return engine.Chip{Name: "reply", Details: []string{describeResult(m.value)}}
 }

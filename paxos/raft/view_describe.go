@@ -98,6 +98,10 @@ func describeResult(value string) string {
 		return term
 	}
 
+	if own, oldest, isForLock := parseLockResult(value); isForLock {
+		return "its key has revision " + own + ", and the oldest key " + oldest
+	}
+
 	names, isConfig := strings.CutPrefix(value, entryMembers)
 	if !isConfig {
 		return value

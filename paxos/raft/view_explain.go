@@ -201,7 +201,7 @@ func (s *server) explainAcknowledgement(from engine.NodeID, index int, fx *engin
 
 	outcome := "Committing an entry takes a majority"
 	if index <= s.commitIndex {
-		outcome = "That much is committed already, so this ack commits nothing new"
+		outcome = "That much is committed already, so late or repeated acks for it commit nothing new"
 	}
 	fx.Why("count-ack", string(from), itoa(index), itoa((s.replicasOf(index) & s.config).Size()), itoa(s.config.Size()), outcome)
 	switch {

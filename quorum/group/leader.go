@@ -47,7 +47,7 @@ func (m member) updateLeaderConfig(before config, fx *engine.Effects) member {
 		fx.Why("lease-longer", strconv.FormatInt(m.conf.leaseExpiry, 10))
 		return m
 	}
-	fx.Why("config-leader", m.conf.number(), m.formatSet(m.conf.inSync))
+	m.explainNewInSync(before.inSync, fx)
 	m.proposedISR = 0
 	fx.Disarm(alterTimer)
 	m.armLagTimers(fx)

@@ -107,7 +107,7 @@ func (a authority) Card() engine.Card {
 	c.Rows = append(c.Rows, inSync)
 
 	if a.eligible != 0 {
-		c.Rows = append(c.Rows, engine.Row{Label: "eligible", Field: "eligible", Text: a.formatSet(a.eligible), Rank: 1})
+		c.Rows = append(c.Rows, engine.Row{Label: "eligible as leader", Text: a.formatSet(a.eligible), Rank: 1})
 	}
 	return c
 }

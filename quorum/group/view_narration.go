@@ -98,3 +98,20 @@ func (m member) explainRestart(fx *engine.Effects) {
 	}
 	fx.Why("member-back", strconv.Itoa(m.epoch), m.log.String(), clause)
 }
+
+// explainNewInSync is called after the leader's in-sync set has replaced the set before.
+func (m member) explainNewInSync(before set, fx *engine.Effects) {
+	if !fx.Explaining() {
+		return
+	}
+
+	cause := ""
+	if dropped := before &^ m.conf.inSync; dropped != 0 {
+		cause = prose.List(m.idsOf(dropped)) + " did not keep up, or went down. "
+	}
+	effect := "From now on, " + string(m.id) + " waits only for this set before it commits a record"
+	if m.conf.inSync.Size() < m.minInSync {
+		effect = "The set is below its minimum size, " + strconv.Itoa(m.minInSync) + ", so " + string(m.id) + " refuses new records"
+	}
+	fx.Why("config-leader", m.conf.number(), m.formatSet(m.conf.inSync), cause+effect)
+}
