@@ -25,7 +25,8 @@ func (r *Refusal) Error() string {
 	return "cannot " + line + ": " + r.Reason
 }
 
-// withDisplayNames rewrites a *Refusal to use display names. Other errors are returned unchanged.
+// withDisplayNames rewrites a *Refusal to use display names, unless it has them already. Other errors are returned
+// unchanged.
 func (sys *System) withDisplayNames(err error) error {
 	r, ok := err.(*Refusal)
 	if !ok || len(sys.protocol.displayNames) == 0 || r.names != nil {

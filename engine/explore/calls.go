@@ -14,7 +14,7 @@ func (p *pool) reduceCalls(w *engine.World, o *Options) {
 
 	// If all nodes handle a call alike, it need not be tried via each of them. That cannot be combined with
 	// the renaming of states, because a renamed state may need a route that was left out.
-	if alikeRoutes && o.Reduce.Symmetry && p.renamings == nil { // a renamed state needs all routes
+	if alikeRoutes && o.Reduce.Symmetry && p.renamings == nil {
 		p.mirrored = p.mirroredRoutes()
 	}
 

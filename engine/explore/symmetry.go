@@ -27,8 +27,8 @@ type symmetry struct {
 // termCache holds the terms of one kind of part, by ID and then by renaming.
 type termCache [][]uint64
 
-// newSymmetry returns nil if no nodes are interchangeable, or if an order is part of the fingerprint:
-// on a FIFO network, or because the question reads it.
+// newSymmetry returns a worker's state for symmetry reduction. It returns nil if no nodes are interchangeable, or
+// if fingerprints include the order of messages or facts: on a FIFO network, or because the query reads that order.
 func newSymmetry(p *pool) *symmetry {
 	renamings := p.renamings
 	readsOrder := len(p.reads.FactOrders) > 0 || len(p.reads.SendOrders) > 0
@@ -65,6 +65,7 @@ func (p *pool) soundRenamings(w *engine.World) []engine.Renaming {
 		return nil
 	}
 
+	// A call that names a node makes that node special. Calls that may go to any node do not, so they are left out.
 	specific := p.menu
 	specific.Calls = slices.DeleteFunc(slices.Clone(p.menu.Calls), p.treatsRoutesAlike)
 	return w.Offering(specific).System().Renamings()

@@ -123,8 +123,8 @@ func (l *lineParser) wrapSyntaxError(indent int, err error) error {
 	return l.errorf(indent+s.Col, "%s; expected %s", abbreviateProblem(s.Problem), s.Expected)
 }
 
-// cutFingerprint parses the fingerprint and the timing at the end of a choice, if there are any, and
-// returns the text before them.
+// cutFingerprint parses the optional end of a recorded step, such as "#0123456789abcdef +0.35s", into l.e, and
+// returns the text before it. indent is the width of the line's indentation, for the columns of errors.
 func (l *lineParser) cutFingerprint(indent int) (string, error) {
 	text := l.text
 	from := strings.LastIndexByte(text, ')') + 1 // a message's text may contain a #

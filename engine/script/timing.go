@@ -121,9 +121,11 @@ func (e *Entry) Timing(from *timeline.Point) timeline.Timing {
 		t.Delayed = from.Timing.Delayed
 	}
 
-	if e.timing.present && !t.Timed() {
-		t.Seed, t.Latency = from.Timing.Seed, from.Timing.Latency
-		if !t.Timed() {
+	statesOnlyDelay := e.timing.present && !t.Timed() // "+0.35s", without "seed=7 latency=1s"
+	if statesOnlyDelay {
+		t.Seed = from.Timing.Seed
+		t.Latency = from.Timing.Latency
+		if !t.Timed() { // the previous step has no latency either
 			t.Latency = defaultLatency
 		}
 	}

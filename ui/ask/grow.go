@@ -123,7 +123,8 @@ type grower struct {
 // searchModel searches q with the rest of the budget.
 //
 // The first model that is too large for a short probe may use up the budget. Before it does, random runs of the
-// largest model get one chance to find a deep counterexample. If they do, that result is returned instead.
+// largest model get one chance to find a deep counterexample. If they do, the result is about the largest model
+// instead of q.
 func (g *grower) searchModel(ctx context.Context, q model) (*attempt, error) {
 	if isUnlimited := g.Options.Budget == 0; isUnlimited {
 		return g.searchUpTo(ctx, q, 0, g.Options.Early)
@@ -145,7 +146,9 @@ func (g *grower) searchModel(ctx context.Context, q model) (*attempt, error) {
 	switch {
 	case err != nil:
 		return nil, err
-	case random.report.Broken != nil: // look for a shorter counterexample
+	case random.report.Broken != nil:
+		// A short exhaustive search may find a shorter counterexample. If not, it falls back on random runs again,
+		// because it has a callback.
 		return g.searchUpTo(ctx, g.largest, growthProbe, g.notify)
 	case g.statesLeft <= probe.report.States: // the rest of the budget would get no further than the probe
 		return probe, nil

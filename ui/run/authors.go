@@ -20,10 +20,12 @@ import (
 // IsScripted reports whether the script has taken the step to p.
 func (s *Session) IsScripted(p *timeline.Point) bool { return s.Inputs.IsScripted(p) }
 
-// noteAuthor enters a step that has just been recorded in the account. A reader of the recording takes
-// the steps that look injected for the user's, so a comment is recorded wherever that guess would be wrong.
+// noteAuthor stores who has caused the step to p, which has just been recorded. A recording does not name the
+// author of every step: when it is opened, the faults that the scheduler would not have chosen (looksInjected)
+// count as the user's, and all other steps do not. A comment is recorded wherever that guess would be wrong.
 func (s *Session) noteAuthor(p *timeline.Point, author whatif.Author, looksInjected bool) {
-	s.Inputs.Note(p, author, !s.Free)
+	staysInWhatIf := !s.Free // the sandbox ends a what-if
+	s.Inputs.Note(p, author, staysInWhatIf)
 	if s.IsScripted(p) {
 		return
 	}
@@ -38,6 +40,7 @@ func (s *Session) noteAuthor(p *timeline.Point, author whatif.Author, looksInjec
 		s.Record.addEntry(script.Entry{Kind: script.Comment, Text: recfile.OwnStep})
 	}
 
+	// If the step begins a what-if, a comment says how much of the script was left.
 	if start := s.Inputs.PendingBefore(p).Start; start != nil {
 		s.Record.addEntry(recfile.WhatIf(start.StepsLeft()))
 	}
@@ -60,7 +63,8 @@ func (s *Session) playNextEntry() (event script.Event, ok bool) {
 	canBeLookedUp := !isRecording && s.Script.BuiltIn && !s.Script.Changed()
 
 	s.Time.Jump(before)
-	isFault := !canBeLookedUp && s.isRecordedFault(e)
+	isFault := !canBeLookedUp && s.isRecordedFault(e) // this needs the cursor before the step
+
 	event, ok = s.Player.Next()
 	p := event.Point
 	isStep := e.Kind == script.Choose && p != before
@@ -74,12 +78,25 @@ func (s *Session) playNextEntry() (event script.Event, ok bool) {
 		}
 	case isStep:
 		s.Inputs.NoteRecorded(p, s.guessAuthor(p, isFault))
-	case isRecording && recfile.IsUndo(*e), e.Kind == script.Back && s.Inputs.PendingAt(p).Delays != nil:
-		s.Time.EndAtCursor() // after an undo or a delay, the old continuation no longer applies
-	case isRecording || recfile.IsPending(*e):
-		s.readInputComment(*e, false)
+	default:
+		s.restoreInput(e, p)
 	}
 	return event, ok
+}
+
+// restoreInput repeats what the user did, such as an undo or a delay, according to an entry of the open script
+// that takes no step. p is the player's position after that entry.
+func (s *Session) restoreInput(e *script.Entry, p *timeline.Point) {
+	isRecording := s.Script.Head.Encoding > 0
+	isUndo := isRecording && recfile.IsUndo(*e)
+	returnsToDelay := e.Kind == script.Back && s.Inputs.PendingAt(p).Delays != nil
+
+	switch {
+	case isUndo || returnsToDelay:
+		s.Time.EndAtCursor() // the old continuation no longer applies
+	case isRecording || recfile.IsPending(*e): // in a hand-written script, only comments about delays count
+		s.readInputComment(*e, fromOpenScript)
+	}
 }
 
 // guessAuthor returns who has caused the recorded step to p, unless a later comment says otherwise.
@@ -93,16 +110,25 @@ func (s *Session) guessAuthor(p *timeline.Point, isFault bool) whatif.Author {
 	return whatif.User
 }
 
-// readInputComment applies an entry at the cursor if it is about the inputs, and reports whether that has
-// changed the account. isRetaken is set if it comes from a recording of the open script.
-func (s *Session) readInputComment(e script.Entry, isRetaken bool) bool {
+// commentSource is the file that a comment about the user's input comes from.
+type commentSource int
+
+const (
+	fromOpenScript commentSource = iota // the script that the session plays
+	fromResumedRun                      // a recording of that script, whose steps are being taken again
+)
+
+// readInputComment applies a recorded comment at the cursor. It may list delayed messages, say that the last step
+// began a what-if, or name that step's author; other entries are ignored. It reports whether the comment added
+// to what s.Inputs knew.
+func (s *Session) readInputComment(e script.Entry, source commentSource) bool {
 	at := s.Time.Cursor()
 	if !recfile.IsOfInputs(e) {
 		return false
 	}
 
 	if recfile.IsPending(e) {
-		s.restorePendingDelays(e, isRetaken)
+		s.restorePendingDelays(e, source)
 		return true
 	}
 	if at.Parent == nil { // the other comments are about the last step
@@ -111,13 +137,14 @@ func (s *Session) readInputComment(e script.Entry, isRetaken bool) bool {
 
 	if stepsLeft, ok := recfile.ParseWhatIf(e); ok {
 		isKnown := s.Inputs.PendingBefore(at).Start != nil
-		if start := s.findWhatIf(at.Parent, stepsLeft, isRetaken); start != nil {
+		if start := s.findWhatIf(at.Parent, stepsLeft, source); start != nil {
 			s.Inputs.RestoreWhatIf(at, start)
 		}
 		return !isKnown
 	}
 
-	guess, author := s.Inputs.AuthorOf(at), whatif.User
+	guess := s.Inputs.AuthorOf(at)
+	author := whatif.User
 	if e.Text == recfile.ScriptedFault {
 		author = whatif.Script
 	}
@@ -126,14 +153,14 @@ func (s *Session) readInputComment(e script.Entry, isRetaken bool) bool {
 }
 
 // restorePendingDelays delays the messages that a recorded comment lists at the cursor.
-func (s *Session) restorePendingDelays(e script.Entry, isRetaken bool) {
+func (s *Session) restorePendingDelays(e script.Entry, source commentSource) {
 	at := s.Time.Cursor()
 	delayed, stepsLeft := recfile.ParsePending(e)
 
 	pending := whatif.Pending{Delays: delay.Set(delayed).AddedAt(at)}
 	if pending.Delays != nil {
-		pending.Start = s.findWhatIf(at, stepsLeft, isRetaken)
-		pending.LeavesScript = isRetaken
+		pending.Start = s.findWhatIf(at, stepsLeft, source)
+		pending.LeavesScript = source == fromResumedRun // the open script's own delays are part of it
 		s.Time.EndAtCursor()
 	}
 
@@ -171,13 +198,13 @@ func (s *Session) isInRecordedScenario(p *timeline.Point) bool {
 	return false
 }
 
-// findWhatIf returns the what-if that a recording has begun at p, whose script had so many steps left. It
-// returns nil if that script is not at hand.
-func (s *Session) findWhatIf(p *timeline.Point, stepsLeft int, isRetaken bool) *whatif.Run {
+// findWhatIf rebuilds a recorded what-if: a script that goes on after the user's fault at p. A recording says only
+// how many steps that script had left, so the steps must be looked up. It returns nil if they cannot be found.
+func (s *Session) findWhatIf(p *timeline.Point, stepsLeft int, source commentSource) *whatif.Run {
 	if !s.Inputs.ContinuesScripts || stepsLeft < 0 {
 		return nil
 	}
-	if isRetaken {
+	if source == fromResumedRun { // the recording was made from the open script
 		return whatif.NewRun(s.Sim.Fork(p), s.scriptAfter(p))
 	}
 
@@ -186,13 +213,9 @@ func (s *Session) findWhatIf(p *timeline.Point, stepsLeft int, isRetaken bool) *
 	}
 
 	// The right script has the same steps up to p, and enough further ones.
-	for _, twin := range s.baselines {
-		for _, step := range p.Line()[1:] {
-			if twin != nil {
-				twin = recfile.ChildLike(twin, step)
-			}
-		}
-		if steps, found := findContinuation(twin, stepsLeft); found {
+	for _, scriptStart := range s.baselines {
+		counterpart := recfile.PointLike(scriptStart, p)
+		if steps, found := findContinuation(counterpart, stepsLeft); found {
 			return whatif.NewRun(s.Sim.Fork(p), steps)
 		}
 	}
@@ -203,8 +226,9 @@ func (s *Session) findWhatIf(p *timeline.Point, stepsLeft int, isRetaken bool) *
 // can have it.
 const whatIfMark = "(what-if)"
 
-// playBaselines plays the scripts that a recording's what-ifs may have followed, and returns their starts:
-// the built-in scenario that it names, and the recording itself, to which saving adds the rest of any other.
+// playBaselines plays each script that the what-ifs of the open recording may have followed, and returns the roots
+// of their timelines. One is the built-in scenario that the header names, if any. The other is the recording
+// itself, because saving a run of a user's script copies the rest of that script into it.
 func (s *Session) playBaselines() (starts []*timeline.Point) {
 	scripts := []*script.Script{s.Script}
 	name, _, _ := strings.Cut(s.Script.Head.From, " ")
@@ -217,7 +241,7 @@ func (s *Session) playBaselines() (starts []*timeline.Point) {
 		player.Timeline().EnableEviction()
 		for event, ok := player.Next(); ok; event, ok = player.Next() {
 			if _, isWhatIf := recfile.ParseWhatIf(*event.Entry); isWhatIf {
-				event.Point.Name = whatIfMark
+				event.Point.Name = whatIfMark // so that findContinuation avoids this branch
 			}
 		}
 		starts = append(starts, player.Timeline().Start())
@@ -225,8 +249,8 @@ func (s *Session) playBaselines() (starts []*timeline.Point) {
 	return starts
 }
 
-// findContinuation returns so many steps after p, which may be nil, that do not begin with a what-if. Of
-// several such lines, it prefers one that ends there.
+// findContinuation returns a path of exactly length steps from p that enters no what-if. Of several paths, it
+// prefers one that ends in a leaf, as the rest of a script does. If p is nil, there is none.
 func findContinuation(p *timeline.Point, length int) (steps []sim.Event, found bool) {
 	if p == nil {
 		return nil, false

@@ -134,7 +134,7 @@ func (s *Session) Choose(c engine.Choice) string { return s.Take(c).Text }
 // other choice leaves the script. In simulated time, it is taken at the present moment.
 func (s *Session) Take(c engine.Choice) action.Result { return s.takeChoice(c, whatif.User) }
 
-// takeChoice is Take for a choice that need not be the user's.
+// takeChoice takes the step c at the cursor on behalf of author: the user, the script or the scheduler.
 func (s *Session) takeChoice(c engine.Choice, author whatif.Author) action.Result {
 	c, err := s.Time.Cursor().World.Resolve(c)
 	if err != nil {
@@ -154,7 +154,10 @@ func (s *Session) takeChoice(c engine.Choice, author whatif.Author) action.Resul
 
 	instructions := s.Sim.Instructions()
 	instructions.Delayed = instructions.Delayed.Without(c) // taking a delayed message releases it
-	if author == whatif.User && whatif.IsFault(c, false) && s.Time.Cursor().World.Legal(c) == nil {
+
+	const isTimed = false
+	isUsersFault := author == whatif.User && whatif.IsFault(c, isTimed)
+	if isUsersFault && s.Time.Cursor().World.Legal(c) == nil {
 		s.prepareWhatIf()
 	}
 	msg, _ := s.takeStep(c, instructions.Apply(timeline.Timing{}), author)
@@ -165,8 +168,11 @@ func (s *Session) takeChoice(c engine.Choice, author whatif.Author) action.Resul
 // if any, and reports whether the step was taken.
 func (s *Session) takeStep(c engine.Choice, timing timeline.Timing, author whatif.Author) (msg string, ok bool) {
 	looksInjected := s.Sim.IsInjected(sim.Event{Choice: c, Timing: timing})
-	if !whatif.RecordsDelays(timing, s.Inputs.PendingAt(s.Time.Cursor()).Delays) {
-		s.recordPending(s.Time.Cursor(), whatif.Pending{}) // the step releases a message at once
+
+	// If the step releases a message that was delayed at this very point, the recorded delay must be cancelled.
+	keepsDelays := whatif.RecordsDelays(timing, s.Inputs.PendingAt(s.Time.Cursor()).Delays)
+	if !keepsDelays {
+		s.recordPending(s.Time.Cursor(), whatif.Pending{})
 	}
 
 	p, err := s.Time.TakeTimed(c, timing)

@@ -35,19 +35,20 @@ func (s *Session) Delay(c engine.Choice) error {
 		return errAlreadyDelayed
 	}
 
+	// A delay is no step, so it stays pending until the next step records it. Like a fault, it may begin a what-if.
 	pending := whatif.Pending{
 		Delays:       append(s.Sim.Instructions().Delayed.AddedAt(at), c),
 		Start:        cmp.Or(s.newWhatIf(), s.Inputs.PendingAt(at).Start),
 		LeavesScript: true,
 	}
 	if s.Timed() {
-		pending.Keyed = s.keyDraws(c)
+		pending.Keyed = s.keyDraws(c) // the other messages keep their random latencies
 	}
 
 	s.Time.EndAtCursor()
 	s.setPending(at, pending)
 	if !s.hasWhatIfStep() && !s.Timed() {
-		s.RunOn()
+		s.RunOn() // no script supplies the next step, so the scheduler takes over
 	}
 	s.refresh()
 	return nil
@@ -139,7 +140,8 @@ func (s *Session) instructScheduler() {
 	at := s.Time.Cursor()
 	instructions := s.Inputs.InstructionsAt(at)
 
-	// Branches may delay different messages at one point. If this line has a next step, that says which.
+	// Branches may delay different messages at one point. If the next step is recorded, the delays are those left
+	// by the previous step, plus those that the next step adds.
 	timing, known := s.knownStep()
 	isNextStepRecorded := known && (s.Time.Next() != nil || s.AtScript())
 	if isNextStepRecorded {

@@ -46,8 +46,8 @@ func (s *Session) isOnTrimmedLine() bool {
 	return s.trim == (trimRange{}) || s.IsScripted(line[len(line)-1])
 }
 
-// SetTrim trims the current line, in place of any other, and records that. No step is removed. An end
-// that is not after begin counts as 0.
+// SetTrim makes replays show only the steps from begin to end of the current line, and records that. It replaces
+// any earlier trim, and removes no step. If end is not after begin, replays go on to the end of the line.
 func (s *Session) SetTrim(begin, end int) {
 	if end <= begin {
 		end = 0
@@ -74,8 +74,7 @@ func (s *Session) trimEdit() script.Entry {
 	return recfile.TrimEdit(s.trim.begin, s.trim.end, point)
 }
 
-// trackTrim finds the point of the script's own trim. A recording that leaves its branch drops that
-// trim, which the script still has, unless the user has edited the run.
+// trackTrim updates the trim, the range of steps that a replay shows, after the cursor has moved.
 func (s *Session) trackTrim() {
 	if s.trim == (trimRange{}) {
 		return
@@ -86,21 +85,26 @@ func (s *Session) trackTrim() {
 	}
 	s.dropHiddenTrim()
 
+	// If the user only explores another branch, the recording should replay that branch, so its trim is cleared,
+	// once. A user who has made edits is working on the trimmed run, and keeps the trim.
 	if s.edits == 0 && !s.droppedTrim && !s.isOnTrimmedLine() {
 		s.droppedTrim = true
 		s.Record.addEntry(recfile.TrimEdit(0, 0, ""))
 	}
 }
 
-// findTrimPoint returns the last point that the script's trim names, or nil if that is not known yet. A trim
-// counts the steps of the script's final line, so the player must have no "back" ahead of it.
+// findTrimPoint returns the point at which the script's trim ends, or begins if it has no end. It returns nil if
+// that is not known yet. A trim counts the steps of the script's final line, which a later "back" may change.
 func (s *Session) findTrimPoint() *timeline.Point {
-	at, step := s.Player.At(), max(s.trim.begin, s.trim.end)
+	at := s.Player.At()
+	step := max(s.trim.begin, s.trim.end)
 	isStillToCome := at.Step < step && s.Coming() != nil
-	if s.Player.Turns() || isStillToCome {
+	hasBackAhead := s.Player.Turns()
+	if hasBackAhead || isStillToCome {
 		return nil
 	}
 
+	// The player may be past that step, or before it if the script has ended with a "back".
 	for at.Step < step && len(at.Children()) > 0 {
 		at = at.Children()[0]
 	}
@@ -124,13 +128,16 @@ func (s *Session) Edits() int { return s.edits }
 // Changes returns everything that has been recorded, for saving it in the file that the run came from.
 func (s *Session) Changes() recfile.Changes {
 	changes := recfile.Changes{List: s.Record.changes, Head: s.Header(), Trim: s.trimPoint}
+	tip := s.keptEnd()
 
-	// A student resumes at the cursor. Without an End, the file ends where it did before.
-	lesson := &s.Script.Head.Lesson
-	switch tip := s.keptEnd(); {
-	case lesson.ID != "" || lesson.Goal != "":
+	if s.isLessonOrExercise() { // a student resumes at the cursor
 		changes.End = s.Time.Cursor()
-	case s.isOnTrimmedLine() && (s.Coming() == nil || !s.endsOnScript(tip)):
+		return changes
+	}
+
+	// If End stays nil, the file ends where it did before, which preserves its trim and its unplayed steps.
+	scriptGoesOn := s.Coming() != nil && s.endsOnScript(tip)
+	if s.isOnTrimmedLine() && !scriptGoesOn {
 		changes.End = tip
 	}
 	return changes

@@ -53,24 +53,32 @@ func (s *Session) RunOn() {
 	s.Turn++
 }
 
-// knownStep returns the timing of the step that Forward would take from the script or from the
-// current line. It returns false if the next step is the scheduler's.
+// knownStep returns the timing of the next step if that step is already determined: by the script, the current
+// line, a what-if, or a cycle that starts over. It returns false if the scheduler is to choose the step.
 func (s *Session) knownStep() (timeline.Timing, bool) {
 	at, next := s.Time.Cursor(), s.Time.Next()
-	runsOnHere := at == s.Inputs.RunsOnFrom // the scheduler then replaces an untimed continuation
+
+	// Where the user has switched to simulated time, the scheduler replaces any untimed continuation.
+	switchesToSimulatedTime := at == s.Inputs.RunsOnFrom
 
 	switch {
-	case s.AtScript() && (s.Inputs.Follows || next == nil):
+	case s.scriptMovesNext():
 		return s.Coming().Timing(at), true
 	case next != nil:
-		return next.Timing, next.Timing.Timed() || !runsOnHere
+		return next.Timing, next.Timing.Timed() || !switchesToSimulatedTime
 	case s.hasWhatIfStep():
 		e, _ := s.Inputs.Upcoming(at)
 		return e.Timing, true
 	}
 
 	restartsCycle := s.loops[at] != nil
-	return timeline.Timing{}, restartsCycle && !runsOnHere
+	return timeline.Timing{}, restartsCycle && !switchesToSimulatedTime
+}
+
+// scriptMovesNext reports whether a step forward plays the script's next entry. If the current line goes on from
+// the cursor too, the script has priority only while the user is following it.
+func (s *Session) scriptMovesNext() bool {
+	return s.AtScript() && (s.Inputs.Follows || s.Time.Next() == nil)
 }
 
 // Timed reports whether the run is in simulated time at the cursor, so that Sim.Frame describes it
@@ -186,7 +194,7 @@ func (s *Session) Upcoming() (engine.Choice, bool) {
 		}
 		e, scheduled, _ := s.Sim.Next()
 		return e.Choice, scheduled
-	case s.AtScript() && (s.Inputs.Follows || next == nil):
+	case s.scriptMovesNext():
 		return s.scriptedChoice()
 	case next != nil:
 		return next.Choice, true
@@ -222,10 +230,11 @@ func (s *Session) injectChoice(c engine.Choice, author whatif.Author) (msg strin
 		return msg
 	}
 
-	// A wait that advances the clocks may come first. From a fault on, draws are keyed, so that unrelated
-	// messages keep their latencies.
-	events := s.Sim.Inject(c)
-	if whatif.IsFault(c, true) && s.Time.Cursor().World.Legal(c) == nil {
+	events := s.Sim.Inject(c) // c, perhaps after a wait that advances the clocks
+
+	// Timing.Keyed makes unrelated messages keep the random latencies that they would have had without the fault.
+	const isTimed = true
+	if whatif.IsFault(c, isTimed) && s.Time.Cursor().World.Legal(c) == nil {
 		keyed := s.keyDraws(c)
 		for i := range events {
 			events[i].Timing.Keyed = keyed

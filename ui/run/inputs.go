@@ -14,12 +14,14 @@ import (
 // violation. It returns how many inputs were repeated, and how many were impossible.
 func (s *Session) RepeatInputs(from *Session) (repeated, impossible int) {
 	s.RunOn()
-	start, after := s.Time.Cursor(), from.Sim.Fork(from.Time.Start())
+	start := s.Time.Cursor()
+	after := from.Sim.Fork(from.Time.Start())
 	replay := s.startReplay()
 	hasViolation := func() bool { return s.Time.Cursor() != start && s.Broke(s.Time.Cursor()) != "" }
 	reservesNothing := func(engine.Choice) bool { return false }
 
 	for _, p := range from.Time.Cursor().Line()[1:] {
+		// before and after are the positions of the other run around its step to p.
 		before := after
 		after.MoveTo(p)
 		if !p.Timing.Timed() {
@@ -37,17 +39,7 @@ func (s *Session) RepeatInputs(from *Session) (repeated, impossible int) {
 			break
 		}
 
-		author, isPossible := from.Inputs.AuthorOf(p), false
-		s.repeatDelays(p)
-		replay.Instructions = s.Sim.Instructions()
-		if p.Choice.Verb == engine.CallOp { // the replay would make it wait for other clients
-			gap := after.Now() - replay.Now()
-			s.Sim.Pass(s.Sim.Until(timeline.Timing{Delay: gap.Milliseconds()}))
-			_, err := s.request(p.Choice, author)
-			isPossible = err == nil
-		} else {
-			isPossible = replay.Repeat(&before, &after) && s.takeReplayed(replay.Point, author)
-		}
+		isPossible := s.repeatStep(replay, &before, &after, from.Inputs.AuthorOf(p))
 		replay = s.startReplay()
 
 		if from.isInput(p) && isPossible {
@@ -57,6 +49,25 @@ func (s *Session) RepeatInputs(from *Session) (repeated, impossible int) {
 		}
 	}
 	return repeated, impossible
+}
+
+// repeatStep takes the counterpart of the step that leads another run from before to after, at the same simulated
+// time, and reports whether it could. replay must be at the cursor, and cannot be used again.
+func (s *Session) repeatStep(replay *sim.Replay, before, after *sim.Fork, author whatif.Author) bool {
+	step := after.Point
+	s.repeatDelays(step)
+	replay.Instructions = s.Sim.Instructions()
+
+	// A client's call bypasses the replay, which would make it wait for other clients.
+	if step.Choice.Verb == engine.CallOp {
+		gap := after.Now() - replay.Now()
+		s.Sim.Pass(s.Sim.Until(timeline.Timing{Delay: gap.Milliseconds()}))
+		_, err := s.request(step.Choice, author)
+		return err == nil
+	}
+
+	// The replay tries the step outside the timeline, and the session then takes it.
+	return replay.Repeat(before, after) && s.takeReplayed(replay.Point, author)
 }
 
 // startReplay issues the queued requests that are due, and returns a replay from there.

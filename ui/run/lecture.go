@@ -1,6 +1,7 @@
 package run
 
 import (
+	"cmp"
 	"errors"
 
 	"synod/engine/script"
@@ -14,7 +15,7 @@ func (s *Session) Attend(at, end string) (alike bool, err error) {
 	s.Free = false
 	msg := ""
 	for s.Player.Upcoming() != nil {
-		msg = s.playEntry(msg)
+		msg = cmp.Or(msg, s.playEntry())
 	}
 	to, last := s.Player.Find(at), s.Player.Find(end)
 	if to == nil {

@@ -27,12 +27,19 @@ func (s *Session) Jump(p *timeline.Point) {
 
 	s.Inputs.Follows = s.IsScripted(p)
 
-	from, line := s.Inputs.RunsOnFrom, s.Time.Line()
+	s.cancelOverriddenRunOn()
+	s.refresh()
+}
+
+// cancelOverriddenRunOn cancels the switch to simulated time that RunOn has made at some point, if the user has
+// since picked a line that goes on from that point with an untimed step, such as a counterexample.
+func (s *Session) cancelOverriddenRunOn() {
+	from := s.Inputs.RunsOnFrom
+	line := s.Time.Line()
 	hasContinuation := from != nil && from.On(line[:len(line)-1])
 	if hasContinuation && !line[from.Step+1].Timing.Timed() {
-		s.Inputs.RunsOnFrom = nil // the user picked an untimed continuation, such as a counterexample
+		s.Inputs.RunsOnFrom = nil
 	}
-	s.refresh()
 }
 
 // Seek moves the cursor to a step of the current line.

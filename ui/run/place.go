@@ -202,7 +202,7 @@ func (r *Reader) GoTo(at string) {
 		return
 	}
 	for r.Run.Coming() != nil && !r.Run.scriptIsAt(at) {
-		r.Run.playEntry("")
+		r.Run.playEntry()
 	}
 	r.Run.playUntilStep()
 	r.Run.refresh()

@@ -1,6 +1,7 @@
 package run
 
 import (
+	"cmp"
 	"slices"
 
 	"synod/engine"
@@ -22,7 +23,7 @@ func (s *Session) Step() action.Result {
 	case !known && s.Timed():
 		msg, _ := s.takeScheduled()
 		return action.Report(msg)
-	case s.AtScript() && (s.Inputs.Follows || s.Time.Next() == nil):
+	case s.scriptMovesNext():
 		return s.followScript()
 	case s.Time.Forward():
 		s.refresh()
@@ -52,10 +53,9 @@ func (s *Session) followScript() action.Result {
 	if !s.Replay {
 		s.Record.createFile()
 	}
-	msg := s.playEntry("")
-	if more := s.playUntilStep(); msg == "" {
-		msg = more
-	}
+	moveProblem := s.playEntry()
+	textProblem := s.playUntilStep()
+	msg := cmp.Or(moveProblem, textProblem)
 	s.refresh()
 
 	switch next := s.Coming(); {
@@ -69,51 +69,61 @@ func (s *Session) followScript() action.Result {
 	return action.Report(s.Broke(s.Time.Cursor()))
 }
 
-// playEntry plays and records one script entry. It returns msg if that is set, so that the first
-// problem wins, and otherwise the entry's error or notice.
-func (s *Session) playEntry(msg string) string {
+// playEntry plays and records the script's next entry. It returns the entry's error or notice, or "".
+func (s *Session) playEntry() string {
 	event, ok := s.playNextEntry()
 	if !ok {
-		return msg
+		return ""
 	}
 
 	s.events = append(s.events, event)
 	s.Record.Move(event.Point)
 	s.attachTitles(event)
 	s.stage(event)
+	s.storeEntry(event)
 
-	switch event.Entry.Kind {
-	case script.Show:
-		s.shown[event.Entry.Text] = show.Question(s.notes[event.Point], s.Answers)
-	case script.Narrate, script.Ask, script.Chapter, script.Evidence, script.Try:
-		s.attachNote(event)
-		s.Record.addEntry(*event.Entry)
-	case script.Comment:
-		isCopied := s.Script.Head.Encoding > 0 || recfile.IsPending(*event.Entry) // a scenario's comments stay in its file
-		if isCopied && event.Entry.Text != script.End().Text {
-			s.Record.addEntry(*event.Entry)
-		}
-	case script.Back:
-		s.revisited[event.Point] = true
-	case script.Mark, script.Expect, script.Note, script.Unlock:
-		if event.Err == nil || !s.Script.Changed() { // a failed expectation was meant for the original settings
-			s.Record.addEntry(*event.Entry)
-		}
-	}
-
-	switch {
-	case msg != "":
-		return msg
-	case event.Err != nil:
+	if event.Err != nil {
 		return event.Err.Error()
 	}
 	return event.Notice
 }
 
+// storeEntry keeps what the screen needs of a played entry, and copies the entry to the recording if it belongs
+// there. The caller has recorded any move already.
+func (s *Session) storeEntry(event script.Event) {
+	e := event.Entry
+	switch e.Kind {
+	case script.Show:
+		pane := e.Text
+		openQuestion := show.Question(s.notes[event.Point], s.Answers)
+		s.shown[pane] = openQuestion
+
+	case script.Narrate, script.Ask, script.Chapter, script.Evidence, script.Try:
+		s.attachNote(event)
+		s.Record.addEntry(*e)
+
+	case script.Comment: // a scenario's comments stay in its file, unless they delay messages
+		isRecording := s.Script.Head.Encoding > 0
+		isCopied := isRecording || recfile.IsPending(*e)
+		if isCopied && e.Text != script.End().Text {
+			s.Record.addEntry(*e)
+		}
+
+	case script.Back:
+		s.revisited[event.Point] = true
+
+	case script.Mark, script.Expect, script.Note, script.Unlock:
+		failsUnderNewSettings := event.Err != nil && s.Script.Changed()
+		if !failsUnderNewSettings {
+			s.Record.addEntry(*e)
+		}
+	}
+}
+
 // playUntilStep plays entries up to, but not including, the next one that moves the cursor.
 func (s *Session) playUntilStep() (msg string) {
 	for e := s.Coming(); e != nil && !e.Moves(); e = s.Coming() {
-		msg = s.playEntry(msg)
+		msg = cmp.Or(msg, s.playEntry())
 	}
 	return msg
 }

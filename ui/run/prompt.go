@@ -128,7 +128,8 @@ func (s *Session) addRemark(e script.Entry) (msg, problem string) {
 	at := s.Time.Cursor()
 	e.Line = 0 // it is not in the script
 
-	// After a move back, a line of narration would replace the earlier ones.
+	// Narration is simply appended only while the recording is a plain log that ends at the cursor. Otherwise it
+	// becomes an edit, which names its point: after a move back, an appended line would replace the earlier ones.
 	isRevisited := len(at.Children()) > 0 && len(s.notes[at]) > 0
 	needsEdit := s.edited || isRevisited || at != s.Record.at || s.trimPoint != nil
 	if isAnnotation(&e) && needsEdit {

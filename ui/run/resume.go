@@ -197,26 +197,13 @@ func (s *Session) retakeEntry(e *script.Entry) bool {
 		} else if _, problem := s.cmdBack(*e); problem != "" {
 			return false
 		}
-		s.Record.Move(s.Time.Cursor()) // a status applies to the branch that was last visited
+		s.Record.Move(s.Time.Cursor()) // a later "undone" comment refers to the branch that was last visited
 
 	case script.Answered:
-		if !s.Pose() && s.Question() == nil {
-			s.Solved() // the question follows the exercise
-		}
-		if q := s.Question(); q != nil && e.N <= len(q.Answers) {
-			s.Record.addEntry(*e)
-			s.applyAnswer(q, e.N)
-		}
+		s.retakeAnswer(e)
 
 	case script.Comment:
-		if s.readInputComment(*e, true) {
-			s.Record.addEntry(*e)
-		}
-		if recfile.IsUndo(*e) {
-			s.recordUndo()
-		} else if recfile.IsStatus(*e) {
-			s.Record.addEntry(*e)
-		}
+		s.retakeComment(e)
 
 	case script.Mark:
 		if s.Time.Find(e.Text) == nil {
@@ -224,6 +211,34 @@ func (s *Session) retakeEntry(e *script.Entry) bool {
 		}
 	}
 	return true
+}
+
+// retakeAnswer opens the question that a recorded answer belongs to, and gives that answer again.
+func (s *Session) retakeAnswer(e *script.Entry) {
+	hasOpenedDeferred := s.Pose()
+	if !hasOpenedDeferred && s.Question() == nil {
+		s.Solved() // this plays the text after a solved exercise, where the question may be
+	}
+
+	if q := s.Question(); q != nil && e.N <= len(q.Answers) {
+		s.Record.addEntry(*e)
+		s.applyAnswer(q, e.N)
+	}
+}
+
+// retakeComment applies a recorded comment about the user's input or about the status of a branch, and copies it
+// to the new recording.
+func (s *Session) retakeComment(e *script.Entry) {
+	addsInformation := s.readInputComment(*e, fromResumedRun)
+	if addsInformation {
+		s.Record.addEntry(*e)
+	}
+
+	if recfile.IsUndo(*e) {
+		s.recordUndo()
+	} else if recfile.IsStatus(*e) {
+		s.Record.addEntry(*e)
+	}
 }
 
 // retakeStep takes the step of a recording's entry, with its timing if it has one.
@@ -235,7 +250,7 @@ func (s *Session) retakeStep(e *script.Entry) {
 		return
 	}
 	if !whatif.RecordsDelays(timing, s.Inputs.PendingAt(at).Delays) {
-		s.dropPendingDelays(at)
+		s.dropPendingDelays(at) // they were no longer in force when the step was recorded
 	}
 
 	next, ok := s.scriptedChoice()

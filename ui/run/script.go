@@ -68,10 +68,12 @@ func (s *Session) Shown(pane string) bool {
 // PlayFrom is like PlayTo, but an empty at means the step at which the script's header says to
 // begin.
 func (s *Session) PlayFrom(at string) (msg string) {
+	// A script with a trim or an undo opens on its final line. If it has branches, only playing all of it shows
+	// which line that is.
 	showsOneLine := s.trim != (trimRange{}) || recfile.HidesBranches(s.Script)
 	isBack := func(e script.Entry) bool { return e.Kind == script.Back }
 	if at == "" && showsOneLine && slices.ContainsFunc(s.Script.Entries, isBack) {
-		msg = s.PlayTo(AtEnd) // a trim or an undo keeps the line on which the script ends
+		msg = s.PlayTo(AtEnd)
 		s.selectLine(s.branches().KeptEnd(s.lineEnd()))
 		s.Seek(s.trim.begin)
 		s.Inputs.Follows = false
@@ -83,7 +85,7 @@ func (s *Session) PlayFrom(at string) (msg string) {
 	}
 	msg = s.PlayTo(at)
 	if at == AtEnd {
-		s.returnFromTrim()
+		s.returnFromTrim() // a recording may end with a jump to its trim that the user did not make
 	}
 	return msg
 }
@@ -92,7 +94,7 @@ func (s *Session) PlayFrom(at string) (msg string) {
 // the narration there.
 func (s *Session) PlayTo(at string) (msg string) {
 	for at != "" && s.Coming() != nil && msg == "" && !s.scriptIsAt(at) {
-		msg = s.playEntry("")
+		msg = s.playEntry()
 	}
 	switch {
 	case at == "" || msg != "":
@@ -118,7 +120,7 @@ func (s *Session) GoTo(e *script.Entry) (msg string) {
 		return "" // e is at the start of the script
 	}
 	for at := s.Player.Upcoming(); at != nil && msg == ""; at = s.Player.Upcoming() {
-		msg = s.playEntry(msg)
+		msg = s.playEntry()
 		if at == e {
 			break
 		}
@@ -178,6 +180,12 @@ func (s *Session) AtScript() bool {
 // leavesScriptAt reports whether the user has left the script at p without taking a step.
 func (s *Session) leavesScriptAt(p *timeline.Point) bool {
 	return p == s.Inputs.RunsOnFrom || s.Inputs.PendingAt(p).LeavesScript
+}
+
+// isLessonOrExercise reports whether the script is a lesson of the course, or sets the user a goal.
+func (s *Session) isLessonOrExercise() bool {
+	lesson := &s.Script.Head.Lesson
+	return lesson.ID != "" || lesson.Goal != ""
 }
 
 // Away reports whether the cursor has left a script that is not finished.

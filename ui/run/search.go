@@ -68,18 +68,20 @@ const searchMemory = 2 << 30
 // CanBreak starts a safety query: can the scenario's invariant be violated from the cursor? Run the
 // returned search in the background and pass its result to Learn.
 //
-// The question grows from the smallest useful one until a budget of states is spent. If it is asked
-// again at the same point, there is no budget. Lessons and files with a check section have their own question.
+// The search checks ever larger models until a budget of states is spent. If the user asks again at the same
+// point, there is no budget. Lessons and files with a check section fix the model themselves.
 func (s *Session) CanBreak() (search func() Answered, err error) {
 	here := s.Time.Cursor()
 	p := ask.Property(here.World.System(), "")
 	head := &s.Script.Head
-	hasOwnQuestion := head.Check != nil || head.Lesson.ID != "" || head.Lesson.Goal != ""
+	hasOwnQuestion := head.Check != nil || s.isLessonOrExercise()
+	isReachability := p != nil && p.Sometimes
+	runsExternalProgram := here.World.System().Protocol().Outside
 
 	check := &safetyCheck{
 		at:         here,
 		property:   p,
-		isFixed:    hasOwnQuestion || (p != nil && p.Sometimes) || here.World.System().Protocol().Outside,
+		isFixed:    hasOwnQuestion || isReachability || runsExternalProgram,
 		isRepeated: s.Asked != nil && s.Asked.at == here && s.Asked.answer != nil && s.Asked.awaitsRepeat,
 		addsCalls:  s.Timed() && len(head.Config.Menu.Calls) == 0,
 	}
@@ -105,30 +107,38 @@ type safetyCheck struct {
 	isLargest bool      // no larger question is left
 }
 
-// search checks the invariant. Its second report, which startQuery expects of a goal, is always nil.
+// search checks the invariant: on growing models within a budget at first, and on the whole model if that is fixed
+// or the user has asked again. The second result only satisfies startQuery's signature, and is always nil.
 func (c *safetyCheck) search(ctx context.Context, w *engine.World, o explore.Options) (r, _ *explore.Report, err error) {
-	if c.isFixed || c.isRepeated {
-		r, err = ask.Break(ctx, c.at, c.property, w, o)
-		if err != nil || c.isFixed || !r.Exhausted {
-			return r, nil, err
-		}
-
-		// The invariant may hold only because too few calls compete. Then it is checked again with more.
-		lacksCalls := c.addsCalls && len(workload.Missing(w, w.System().Config().Menu.Calls)) > 0
-		if !lacksCalls {
-			return r, nil, nil
-		}
-	} else {
+	if !c.isFixed && !c.isRepeated {
 		o.Budget = workload.StateBudget
+		r, err = c.grow(ctx, o)
+		return r, nil, err
 	}
 
+	r, err = ask.Break(ctx, c.at, c.property, w, o)
+	if err != nil || c.isFixed || !r.Exhausted {
+		return r, nil, err
+	}
+
+	// The invariant may hold only because too few calls compete. Then it is checked again with more.
+	lacksCalls := c.addsCalls && len(workload.Missing(w, w.System().Config().Menu.Calls)) > 0
+	if lacksCalls {
+		r, err = c.grow(ctx, o)
+	}
+	return r, nil, err
+}
+
+// grow checks ever larger models. It works on a copy of the query's case, which it leaves in c.grown.
+func (c *safetyCheck) grow(ctx context.Context, o explore.Options) (r *explore.Report, err error) {
 	c.grown = new(*c.query.asked)
 	c.grown.Options = o
 	c.isLargest, err = c.grown.Grow(ctx, c.addsCalls)
-	return c.grown.Report, nil, err
+	return c.grown.Report, err
 }
 
-// addGrowth adds to an answer how far the question has grown, and whether searching on is left to the user.
+// addGrowth adds to an answer which model was searched, and whether a larger one is left. It sets awaitsRepeat
+// if no follow-up search may start until the user asks again.
 func (c *safetyCheck) addGrowth(a Answered) Answered {
 	a.grown = c.grown
 	hadBudget := c.grown != nil && !c.isRepeated

@@ -10,50 +10,66 @@ import (
 	"synod/ui/internal/file/recfile"
 )
 
-// Snapshot returns the whole run as a recording, wherever the cursor is: every step and branch, the
-// part of the script that is still to come, and the user's edits. It ends where the trimmed line
-// does, or else the current one. That of an exercise or a lesson has only what the student has done, and ends at the cursor.
-// Of a session that is not being recorded, it has only the script.
+// Snapshot returns the whole run as a recording, wherever the cursor is: every step and branch, the part of the
+// script that is still to come, and the user's edits. It ends where the trimmed line does, or else the current one.
+//
+// The snapshot of a lesson or an exercise has only what the student has done, and ends at the cursor. If the
+// session is not being recorded, the snapshot has only the script.
 func (s *Session) Snapshot() (*script.Script, error) {
-	if s.Record.out == nil {
+	if isRecorded := s.Record.out != nil; !isRecorded {
 		twin := s.beginTwin()
 		twin.PlayTo(AtEnd)
 		return twin.Snapshot()
 	}
 
-	lesson := &s.Script.Head.Lesson
 	text := s.Record.Text()
-	tip := s.trimmedLineEnd()
-	end := s.Record.ID(tip)
-	switch {
-	case lesson.ID != "" || lesson.Goal != "":
-		end = s.Record.ID(s.Time.Cursor())
-	case s.Coming() != nil && (s.endsOnScript(tip) || !s.Script.BuiltIn):
-		// Even off the script, a user's own one is kept whole: unlike a built-in one, it cannot be looked up later.
-		rest, scriptEnd, err := s.recordRest()
-		if err != nil {
-			return nil, err
-		}
-		text += rest
-		if s.endsOnScript(tip) {
-			end = scriptEnd
-		}
-	case s.endsOnScript(tip) && s.trim == (trimRange{}) && s.Script.Head.Encoding == 0:
-		end = s.Record.ID(s.Player.At()) // a scenario ends where its author says
+	unplayed, end, err := s.snapshotEnding()
+	if err != nil {
+		return nil, err
 	}
-
+	text += unplayed
 	if end != "" {
 		text += backLine(end) // EndAt removes it if the recording is there already
 	}
+
 	whole, err := s.parseLog(text)
 	if err != nil {
 		return nil, err
 	}
 	recfile.EndAt(whole, end)
-	if lesson.Goal == "" {
-		whole.Head.Begin, whole.Head.End = s.trim.begin, s.trim.end
+
+	if isExercise := s.Script.Head.Lesson.Goal != ""; !isExercise {
+		whole.Head.Begin = s.trim.begin
+		whole.Head.End = s.trim.end
 	}
 	return whole, nil
+}
+
+// snapshotEnding returns the unplayed lines of the script that a snapshot appends to the recording, and the ID of
+// the point at which the snapshot ends. An empty ID leaves that to recfile.EndAt.
+func (s *Session) snapshotEnding() (unplayed, endID string, err error) {
+	tip := s.trimmedLineEnd()
+	tipID := s.Record.ID(tip)
+	isOnScript := s.endsOnScript(tip)
+	hasUnplayed := s.Coming() != nil
+	isUntrimmedScenario := s.trim == (trimRange{}) && s.Script.Head.Encoding == 0
+
+	switch {
+	case s.isLessonOrExercise():
+		return "", s.Record.ID(s.Time.Cursor()), nil
+
+	case hasUnplayed && isOnScript:
+		return s.recordRest()
+
+	case hasUnplayed && !s.Script.BuiltIn:
+		// The user has left their own script. It is kept whole, because it cannot be looked up later.
+		unplayed, _, err = s.recordRest()
+		return unplayed, tipID, err
+
+	case isOnScript && isUntrimmedScenario: // it ends where its author says
+		return "", s.Record.ID(s.Player.At()), nil
+	}
+	return "", tipID, nil
 }
 
 // trimmedLineEnd returns the end of the line that the trim applies to. Without a trim, that is the current line.
@@ -125,7 +141,7 @@ func (s *Session) recordRest() (lines, end string, err error) {
 	twin.Record.Move(twin.Player.At())
 	from, length := twin.Record.ID(twin.Player.At()), twin.Record.log.Len()
 	for twin.Coming() != nil {
-		twin.playEntry("")
+		twin.playEntry()
 	}
 	lines = twin.Record.Text()[length:]
 	if from != s.Record.ID(s.Record.at) {

@@ -35,7 +35,7 @@ func (s *Session) Undo() string {
 	switch {
 	case last.IsDelay():
 		what = whatif.DescribeDelay(last.Fault.State(), last.Delay)
-		undone = last.Carrier
+		undone = last.Carrier // the first step after the delay, or nil
 	case last.Point != nil:
 		what = whatif.Describe(last.Point.Parent.State(), last.Point.Choice)
 		undone = s.includeClockWait(last.Point)
@@ -78,12 +78,13 @@ func (s *Session) leaveUndoneSteps(first *timeline.Point) {
 	s.recordUndo()
 }
 
-// resumeBaseline lets the run go on from the cursor after an undo, and reports whether it follows the
-// script. undone may be nil. The draws stay keyed, so that the run is the one that a comparison has shown.
+// resumeBaseline decides how the run goes on from the cursor after an undo, and reports whether it follows the
+// script. pending has the delays that remain. undone is the first step taken back, or nil if there was only a delay.
 func (s *Session) resumeBaseline(pending whatif.Pending, undone *timeline.Point) bool {
 	at := s.Time.Cursor()
 	pending.LeavesScript = len(pending.Delays) > 0
 	if !pending.LeavesScript {
+		// Only the random latencies are kept, so that the run is the one that a comparison has shown.
 		pending = whatif.Pending{Keyed: pending.Keyed}
 	}
 	s.setPending(at, pending)
@@ -92,10 +93,11 @@ func (s *Session) resumeBaseline(pending whatif.Pending, undone *timeline.Point)
 		return true
 	}
 	if undone == nil || (s.hasWhatIfStep() && !s.AtScript()) {
-		return false
+		return false // the run goes on as before, or with the what-if of an earlier fault
 	}
 
-	// The scheduler takes over, or the recording would repeat the fault, or a running cluster would stop.
+	// The scheduler takes over in two cases: if the script would only repeat the undone fault, and if the undo has
+	// removed the first step in simulated time, which would stop a running cluster.
 	hasLeftSimulatedTime := undone.Timing.Timed() && !s.Timed()
 	if s.IsScripted(undone) || hasLeftSimulatedTime {
 		s.RunOn()
@@ -115,32 +117,35 @@ func (s *Session) recordUndo() {
 	s.Record.addEntry(recfile.Undo())
 }
 
-// rejoinScript follows the script again, and reports true, if that goes on from the cursor with
-// another step than the undone one.
+// rejoinScript makes the run follow the script again after an undo, and reports whether it could. It cannot if the
+// script ends at the cursor, if it has the undone step itself, or if the user has left it here for simulated time.
 func (s *Session) rejoinScript(undone *timeline.Point) bool {
 	at := s.Time.Cursor()
-	findNext := func(p *timeline.Point) int {
-		return slices.IndexFunc(p.Children(), func(next *timeline.Point) bool { return s.IsScripted(next) && next != undone })
-	}
-	scriptGoesOn := s.AtScript() || findNext(at) >= 0
+	scriptGoesOn := s.AtScript() || slices.ContainsFunc(at.Children(), s.IsScripted)
 	if !scriptGoesOn || s.IsScripted(undone) || at == s.Inputs.RunsOnFrom {
 		return false
 	}
 
-	end := s.Player.At()
-	if !at.On(end.Line()) {
-		end = at
-		for findNext(end) >= 0 {
-			end = end.Children()[findNext(end)]
-		}
-	}
-
-	// A visit to the end of the script's line makes it the current one.
-	s.Time.Jump(end)
-	s.Time.EndAtCursor()
-	s.Time.Jump(at)
+	s.selectLine(s.scriptedLineEnd(at))
+	s.Time.Jump(at) // selectLine has moved the cursor
 
 	s.Free = false
 	s.Inputs.Follows = true
 	return true
+}
+
+// scriptedLineEnd returns the last point that the script has reached on its line through p.
+func (s *Session) scriptedLineEnd(p *timeline.Point) *timeline.Point {
+	if p.On(s.Player.At().Line()) {
+		return s.Player.At()
+	}
+
+	// p is on a branch from which the script has gone back.
+	for {
+		i := slices.IndexFunc(p.Children(), s.IsScripted)
+		if i < 0 {
+			return p
+		}
+		p = p.Children()[i]
+	}
 }

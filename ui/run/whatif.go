@@ -41,10 +41,14 @@ func (s *Session) continueWhatIf() action.Result {
 	return s.takeWhatIfStep()
 }
 
+// takeWhatIfStep takes the next step of the what-if. Its result is a violation or an error, or else names the
+// script's inputs that had to be skipped, or else says whether the what-if is over.
 func (s *Session) takeWhatIfStep() action.Result {
 	e, _ := s.Inputs.Upcoming(s.Time.Cursor())
 	msg, _ := s.takeStep(e.Choice, e.Timing, whatif.Script)
-	msg = cmp.Or(msg, s.Inputs.DescribeSkipped(s.Time.Cursor(), true))
+
+	const onlyLatest = true
+	msg = cmp.Or(msg, s.Inputs.DescribeSkipped(s.Time.Cursor(), onlyLatest))
 	if msg == "" && !s.hasWhatIfStep() {
 		return resultOf(action.WhatIfOver)
 	}
@@ -53,14 +57,14 @@ func (s *Session) takeWhatIfStep() action.Result {
 
 // newWhatIf returns the what-if that a fault at the cursor would begin, or nil.
 func (s *Session) newWhatIf() *whatif.Run {
-	at, lesson := s.Time.Cursor(), &s.Script.Head.Lesson
+	at := s.Time.Cursor()
 	isOnScript := s.IsScripted(at) && !s.Free && !s.leavesScriptAt(at)
-	hasTask := lesson.ID != "" || lesson.Goal != "" || s.isInChallenge()
+	hasTask := s.isLessonOrExercise() || s.isInChallenge()
 	if !s.Inputs.ContinuesScripts || !isOnScript || hasTask {
 		return nil
 	}
 
-	// At the end of a recording, the user goes on with the recorded experiment.
+	// A fault at the end of a recording continues the recorded experiment, and begins no new one.
 	steps := s.scriptAfter(at)
 	isRecording := s.Script.Head.Encoding > 0
 	isAtStart := at.Parent == nil // an empty script is nothing to compare with
@@ -81,7 +85,10 @@ func (s *Session) prepareWhatIf() {
 
 // scriptAfter returns the steps that the script takes after p, until it goes back, ends or is trimmed.
 func (s *Session) scriptAfter(p *timeline.Point) (steps []sim.Event) {
-	from, toPlayer := p, s.Player.At().Line()
+	stepsToTrimEnd := s.trim.end - p.Step
+
+	// The steps that have been played are in the timeline. The others are still entries of the script.
+	toPlayer := s.Player.At().Line()
 	for next := s.nextScripted(p, toPlayer); next != nil; next = s.nextScripted(p, toPlayer) {
 		steps = append(steps, sim.Event{Choice: next.Choice, Timing: next.Timing})
 		p = next
@@ -90,14 +97,14 @@ func (s *Session) scriptAfter(p *timeline.Point) (steps []sim.Event) {
 		steps = append(steps, s.unplayedSteps()...)
 	}
 
-	if left := s.trim.end - from.Step; s.trim.end > 0 && left >= 0 {
-		return steps[:min(left, len(steps))]
+	if s.trim.end > 0 && stepsToTrimEnd >= 0 {
+		return steps[:min(stepsToTrimEnd, len(steps))]
 	}
 	return steps
 }
 
-// nextScripted returns the step that the script has already taken after p, or nil. It prefers the current
-// line, and then the one on which the script goes on.
+// nextScripted returns the step that the script has already taken after p, or nil. If the script branches at p, it
+// prefers the current line, and then toPlayer, the line from the start to the player's position.
 func (s *Session) nextScripted(p *timeline.Point, toPlayer []*timeline.Point) *timeline.Point {
 	if p == s.Player.At() && s.Player.Left() > 0 { // the next step is yet to be played
 		return nil
@@ -135,8 +142,9 @@ func (s *Session) unplayedSteps() (steps []sim.Event) {
 	return steps
 }
 
-// keyDraws returns Timing.Keyed for a fault at the cursor: the conditions of the undisturbed run, whose random
-// latencies the messages keep from the first fault on. It returns "" if they need not keep them.
+// keyDraws returns the value of Timing.Keyed for a fault at the cursor. That value names the scheduler's settings
+// before the first fault. With it, messages get the same random latencies as in the run without faults, so that
+// the two runs can be compared. It returns "" if no comparison will be made.
 func (s *Session) keyDraws(fault engine.Choice) string {
 	if keyed := s.Sim.Instructions().Keyed; keyed != "" { // an earlier fault has set them
 		return keyed
@@ -176,7 +184,7 @@ func (s *Session) playAhead(step int) {
 
 	cursor := s.Time.Cursor()
 	for s.Player.Left() > 0 && s.Player.At().Step <= step {
-		s.playEntry("")
+		s.playEntry()
 	}
 	s.playUntilStep() // the comments after the last step say who has caused it
 	s.Seek(cursor.Step)

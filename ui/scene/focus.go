@@ -21,7 +21,8 @@ func (sb *builder) addRejectedOrLost(x *Row) {
 	}
 }
 
-// isFocus reports whether t is what the last step is about.
+// isFocus reports whether the drawn element t is what the last step is about, and so should be emphasized. That is
+// a wall (an Edge, such as a promise) that has moved or rejected a value, or else a value, or else a node.
 func (s *Scene) isFocus(t *Placed) bool {
 	gist := &s.focus
 	isInRow := t.Row >= 0 && slices.Contains(s.Rows[t.Row].Nodes, gist.Node)
@@ -31,7 +32,7 @@ func (s *Scene) isFocus(t *Placed) bool {
 		return false
 	case gist.Kind == show.MovesWall:
 		return isInRow && t.What == Edge && t.New
-	case gist.From != "":
+	case gist.From != "": // the node has rejected the value of this column
 		isSource := t.What == Value && t.Col >= 0 && t.Key == gist.From
 		return isInRow && (t.What == Edge || isSource)
 	}
@@ -51,7 +52,7 @@ func (s *Scene) isFocus(t *Placed) bool {
 	case Frame, Lane, Name:
 		return isInRow
 	case Saying:
-		return isInRow && !s.Rows[t.Row].Lies
+		return isInRow && !s.Rows[t.Row].Lies // only a text row, outside the grid
 	}
 	return false
 }

@@ -234,13 +234,14 @@ func (t *Time) addOutcomes(m *Moment, a show.Account) {
 		if !e.IsAside {
 			m.Wrong = cmp.Or(m.Wrong, e.Broke())
 		}
-		if e.Kind != show.Blocked { // would give away what a class is asked: who can still decide
-			text := e.Words()
-			n := t.Note(e.Mark, text, cmp.Or(e.Node, a.Step.Choice.Actor()))
-			n.Good = e.IsDecision || e.Mark == styled.Check
-			n.Bad = e.Kind == show.Violated && !e.IsAside
-			m.Notes = append(m.Notes, n)
+		if e.Kind == show.Blocked {
+			continue // a note would give away what a class is asked: who can still decide
 		}
+
+		note := t.Note(e.Mark, e.Words(), cmp.Or(e.Node, a.Step.Choice.Actor()))
+		note.Good = e.IsDecision || e.Mark == styled.Check
+		note.Bad = e.Kind == show.Violated && !e.IsAside
+		m.Notes = append(m.Notes, note)
 	}
 }
 

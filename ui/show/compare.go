@@ -87,35 +87,46 @@ func (s *Side) world() *engine.World { return s.cursor().State() }
 
 // compareViolations checks whether exactly one of the runs violated an invariant.
 func compareViolations(sides [2]Side) (c Comparison, differ bool) {
-	var at [2]*timeline.Point
-	for i := range sides {
-		s := &sides[i]
-		for _, k := range Violations(s.cursor()) {
-			if t := s.cursor().Score[k]; t.At < len(s.Line) && (at[i] == nil || t.At > at[i].Step-s.Line[0].Step) {
-				at[i] = s.Line[t.At]
-			}
-		}
-	}
-	if (at[0] == nil) == (at[1] == nil) {
+	violations := [2]*timeline.Point{sides[0].latestViolation(), sides[1].latestViolation()}
+	if (violations[0] == nil) == (violations[1] == nil) {
 		return c, false
 	}
-	c.Question = "Is an invariant violated?"
-	for i := range sides {
-		a := &c.Answers[i]
-		if at[i] == nil {
-			a.Word, a.Why = "✓ no", "All invariants hold so far."
-			continue
-		}
 
-		account := Tell(at[i])
-		a.Gist = account.Gist(at[i])
-		a.Word = Breach.Mark() + " yes"
-		a.Why = Clean(a.Text)
-		if k := slices.IndexFunc(account.Events, func(e Event) bool { return e.Kind == Violated && !e.IsAside }); k >= 0 {
-			a.Why = Clean(account.Events[k].Words())
-		}
+	c.Question = "Is an invariant violated?"
+	for i, at := range violations {
+		c.Answers[i] = violationAnswer(at)
 	}
 	return c, true
+}
+
+// latestViolation returns the step at which the run has most recently violated an invariant, or nil.
+func (s *Side) latestViolation() (latest *timeline.Point) {
+	for _, property := range Violations(s.cursor()) {
+		index := s.cursor().Score[property].At // in s.Line
+		isLater := latest == nil || index > latest.Step-s.Line[0].Step
+		if index < len(s.Line) && isLater {
+			latest = s.Line[index]
+		}
+	}
+	return latest
+}
+
+// violationAnswer answers "Is an invariant violated?" for a run. at is the violating step, or nil if there is none.
+func violationAnswer(at *timeline.Point) Answer {
+	if at == nil {
+		return Answer{Gist: Gist{Word: "✓ no"}, Why: "All invariants hold so far."}
+	}
+
+	account := Tell(at)
+	gist := account.Gist(at)
+	gist.Word = Breach.Mark() + " yes"
+
+	for _, e := range account.Events {
+		if e.Kind == Violated && !e.IsAside {
+			return Answer{Gist: gist, Why: Clean(e.Words())}
+		}
+	}
+	return Answer{Gist: gist, Why: Clean(gist.Text)}
 }
 
 // operationSubject returns the value, or else the key, of an operation, for matching it across
@@ -174,32 +185,31 @@ func (s *Side) explainResponse(op *engine.Op) string {
 	return "So far: " + Tell(s.cursor()).Did
 }
 
-// compareDecisions looks for a value that occurs in both runs but is decided in only one.
+// compareDecisions looks for a value that occurs in both runs but is decided in only one. Of several, it takes the
+// first in alphabetical order.
 func compareDecisions(sides [2]Side) (c Comparison, differ bool) {
-	var all [2]map[string]Answer
+	decided := [2]map[string]Answer{sides[0].decidedValues(), sides[1].decidedValues()}
+
+	var disputed []string
 	for i := range sides {
-		all[i] = sides[i].decidedValues()
-	}
-	var only [2][]string
-	for i := range all {
-		for v := range all[i] {
-			if _, too := all[1-i][v]; !too && sides[1-i].hasValue(v) {
-				only[i] = append(only[i], v)
+		other := 1 - i
+		for value := range decided[i] {
+			if _, isDecidedInBoth := decided[other][value]; !isDecidedInBoth && sides[other].hasValue(value) {
+				disputed = append(disputed, value)
 			}
 		}
-		slices.Sort(only[i])
 	}
-	both := slices.Sorted(slices.Values(slices.Concat(only[0], only[1])))
-	if len(both) == 0 {
+	if len(disputed) == 0 {
 		return c, false
 	}
-	value := both[0]
+
+	value := slices.Min(disputed)
 	c.Question = "Is " + value + " decided?"
 	for i := range sides {
-		decided, ok := all[i][value]
-		c.Answers[i] = decided
-		c.Answers[i].Word = yesNo(ok)
-		if !ok {
+		if answer, isDecided := decided[i][value]; isDecided {
+			answer.Word = yesNo(true)
+			c.Answers[i] = answer
+		} else {
 			c.Answers[i] = sides[i].undecidedAnswer(value)
 		}
 	}
@@ -210,31 +220,38 @@ func compareDecisions(sides [2]Side) (c Comparison, differ bool) {
 // display name: "b is chosen in slot 1."
 func describeDecision(value string, m Milestone) string {
 	what, _, found := strings.Cut(m.Text, ": ")
-	if word, _, _ := strings.Cut(what, " "); !found || (!strings.HasSuffix(word, "ed") && !strings.HasSuffix(word, "en")) {
+	verb, _, _ := strings.Cut(what, " ")
+	isParticiple := strings.HasSuffix(verb, "ed") || strings.HasSuffix(verb, "en") // "committed", "chosen"
+	if !found || !isParticiple {
 		return m.Text
 	}
 	return value + " is " + what + "."
 }
 
-// decidedValues returns the decided values (facts marked ★), by display name.
+// decidedValues maps the display name of each decided value (a fact marked ★) to an answer that says so.
 func (s *Side) decidedValues() map[string]Answer {
-	all := map[string]Answer{}
-	f := gistFinder{&Account{}, s.world(), s.world().System()}
-	p := f.sys.Protocol()
-	for _, k := range p.Facts {
-		if !outlook.IsDecision(&k) {
+	finder := gistFinder{Account: &Account{}, now: s.world(), sys: s.world().System()}
+	protocol := finder.sys.Protocol()
+
+	decided := map[string]Answer{}
+	for _, kind := range protocol.Facts {
+		if !outlook.IsDecision(&kind) {
 			continue
 		}
-		for x := range s.world().Facts().Of(k.ID) {
-			m := Milestone{k.Glyph, strings.TrimPrefix(Fact(p, x), k.Glyph+" "), x}
-			g := f.milestoneGist(Settles, m)
-			if name := s.Call(p.Named(g.Word)); name != "empty" && name != "" {
-				g.Node = ""
-				all[name] = Answer{g, describeDecision(name, m)}
+
+		for fact := range s.world().Facts().Of(kind.ID) {
+			text := strings.TrimPrefix(Fact(protocol, fact), kind.Glyph+" ")
+			milestone := Milestone{Glyph: kind.Glyph, Text: text, Fact: fact}
+			gist := finder.milestoneGist(Settles, milestone)
+			gist.Node = "" // the answer is about the whole cluster
+
+			name := s.Call(protocol.Named(gist.Word))
+			if hasValue := name != "empty" && name != ""; hasValue {
+				decided[name] = Answer{Gist: gist, Why: describeDecision(name, milestone)}
 			}
 		}
 	}
-	return all
+	return decided
 }
 
 // holdersOf returns the names of the nodes that hold value, a display name, and a Gist for the

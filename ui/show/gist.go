@@ -122,7 +122,10 @@ func (f *gistFinder) findDecision() (g Gist, ok bool) {
 		if !m.isDecision(f.sys) {
 			continue
 		}
-		if next := f.milestoneGist(Settles, m); !ok || isNoOp(g) || !isNoOp(next) {
+
+		next := f.milestoneGist(Settles, m)
+		wouldHideValue := ok && !isNoOp(g) && isNoOp(next)
+		if !wouldHideValue {
 			g, ok = next, true
 		}
 	}

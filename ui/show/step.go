@@ -139,10 +139,12 @@ func (nr *narrator) buildSentence(s *engine.Step) Sentence {
 	return sentence
 }
 
-// joinRules joins the sentences of rules, dropping duplicates.
+// joinRules joins the sentences of the rules that a step has applied, without duplicates. It arranges them in two
+// ways. Did has all actions, and Why all reasons. Lead has the first action, and Rest everything after it, with
+// each reason following its own action.
 func joinRules(s *engine.Step, applied []appliedRule) Sentence {
-	var did, why, story, phase, source []string
-	rule, lead := "", ""
+	var did, why, rest, phase, source []string
+	var firstRule, lead string
 	for _, r := range applied {
 		action := r.fill(s, r.Did)
 		if len(applied) > 1 {
@@ -152,22 +154,25 @@ func joinRules(s *engine.Step, applied []appliedRule) Sentence {
 		if lead == "" {
 			lead = action
 		} else {
-			appendUnique(&story, action)
+			appendUnique(&rest, action)
 		}
+
 		for reason := range strings.SplitAfterSeq(r.fill(s, r.Why), ". ") {
 			reason = strings.TrimSuffix(reason, " ") // two rules may give the same reason, or part of it
 			appendUnique(&why, reason)
-			appendUnique(&story, reason)
+			appendUnique(&rest, reason)
 		}
+
 		appendUnique(&phase, r.Phase)
 		appendUnique(&source, r.Source)
-		if rule == "" && r.why.Rule != "" {
-			rule = r.ID
+		if firstRule == "" && r.why.Rule != "" {
+			firstRule = r.ID
 		}
 	}
+
 	return Sentence{
-		Did: strings.Join(did, " "), Why: strings.Join(why, " "), Lead: lead, Rest: strings.Join(story, " "),
-		Phase: strings.Join(phase, ", "), Source: joinSources(source), Rule: rule,
+		Did: strings.Join(did, " "), Why: strings.Join(why, " "), Lead: lead, Rest: strings.Join(rest, " "),
+		Phase: strings.Join(phase, ", "), Source: joinSources(source), Rule: firstRule,
 	}
 }
 

@@ -18,7 +18,13 @@ func (r *repl) printGoal() {
 		return
 	}
 	r.printWords(stripBraces(r.session.Goal()))
-	if r.session.Solved() && !r.printNarration() {
+	if !r.session.Solved() {
+		return
+	}
+
+	// The text after the exercise may ask a question, which comes before the recap.
+	asksQuestion := r.printNarration()
+	if !asksQuestion {
 		r.printRecap()
 	}
 }

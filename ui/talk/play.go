@@ -195,8 +195,8 @@ func (r *repl) printNetwork() {
 	}
 }
 
-// printRecordedDelays names the messages that a recording delays before its step to p. The user's own
-// delays have had their answer.
+// printRecordedDelays names the messages that a recording delays before its step to p. It omits the user's own
+// delays, which the delay command has confirmed already.
 func (r *repl) printRecordedDelays(p *timeline.Point) {
 	if p.Parent == nil || !r.session.IsScripted(p) {
 		return

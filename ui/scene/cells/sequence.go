@@ -150,29 +150,41 @@ func (d *Diagram) labelWidth(text string, limit int) int {
 func (d *Diagram) Draw() {
 	d.layOut()
 	d.drawLanes()
-	d.drawStepNumbers(false)
-	d.drawStepNumbers(true)
+
+	// The highlighted numbers come first, and the others get the room that is left.
+	const highlighted, others = false, true
+	d.drawStepNumbers(highlighted)
+	d.drawStepNumbers(others)
+
+	if isZoomedOut := d.Cell != 0; isZoomedOut {
+		d.drawZoomedOut()
+		return
+	}
+
+	const isNext = false // drawCursor previews the next step
 	for i := range d.Moments {
 		m := &d.Moments[i]
-		if d.Cell == 0 {
-			d.drawMoment(m, d.start[i], false, d.Look(m))
-			continue
-		}
+		d.drawMoment(m, d.start[i], isNext, d.Look(m))
+	}
+	if isCursorVisible := d.cursor >= 0; isCursorVisible {
+		d.drawCursor()
+	}
+}
+
+// drawZoomedOut draws the messages as slanted lines, and then the symbols of events, so that no line covers one.
+func (d *Diagram) drawZoomedOut() {
+	for i := range d.Moments {
+		m := &d.Moments[i]
 		d.drawSlanted(i, m, d.Look(m))
 	}
+
 	for i := range d.Moments {
 		for k := range d.Lanes {
-			if d.Cell == 0 {
-				break
-			}
-			if mark, ok := d.Mark(i, &d.Lanes[k]); ok {
+			if look, ok := d.Mark(i, &d.Lanes[k]); ok {
 				x, y := d.xy(d.start[i], d.lane[k])
-				d.c.Aim(mark.Aim).Put(x, y, mark.Mark, mark.Ink)
+				d.c.Aim(look.Aim).Put(x, y, look.Mark, look.Ink)
 			}
 		}
-	}
-	if d.cursor >= 0 && d.Cell == 0 {
-		d.drawCursor()
 	}
 }
 
@@ -397,34 +409,55 @@ func (d *Diagram) drawStepNumbers(others bool) {
 	}
 }
 
-// drawCursor draws the marker of the current step and a preview of the selected next step.
+// drawCursor draws a line across the lanes at the current step, and a preview of the selected next step.
 func (d *Diagram) drawCursor() {
-	at := d.cursor
 	w, h := d.c.Size()
-	next := at + d.Now() - 1
-	if d.Right {
-		x, _ := d.xy(at+1, 0)
+	switch {
+	case d.Right: // time runs to the right, so the line is vertical
+		x, _ := d.xy(d.cursor+1, 0)
 		d.c.VLine(x, 0, h, "┃", canvas.Select.Bold())
 		d.c.Put(x, 0, "◉", canvas.Select.Bold())
-		next = at + 3
-	} else if !d.Terse {
-		d.c.HLine(0, at+1, w, "─", canvas.Select)
-		d.c.Text(3, at+1, " ◉ here ", canvas.Select.Bold())
+	case !d.Terse:
+		const labelIndent = 3
+		_, y := d.xy(d.cursor, 0)
+		d.c.HLine(0, y, w, "─", canvas.Select)
+		d.c.Text(labelIndent, y, " ◉ here ", canvas.Select.Bold())
 	}
-	if d.Next == nil {
-		return
+
+	if d.Next != nil {
+		d.drawPreview()
 	}
+}
+
+// drawPreview draws the selected next step after the cursor's line, with ">" in place of a step number.
+func (d *Diagram) drawPreview() {
+	// The preview extends from start to end on the time axis. If time runs down, that is one row.
+	end := d.cursor + d.Now()
+	start := end - 1
+	if d.Right {
+		const cursorWidth = 3 // the line, and a blank on each side
+		start = d.cursor + cursorWidth
+	}
+
+	// All of it is the step's click target.
 	look := d.Look(d.Next)
-	for i := next; i < min(at+d.Now(), len(d.targets)); i++ {
+	for i := start; i < min(end, len(d.targets)); i++ {
 		d.targets[i] = d.c.Aim(look.Aim)
 	}
-	x, y := d.xy(next, 0)
+
+	x, y := d.xy(start, 0)
 	if !d.Right {
-		x = d.edge - 2
+		x = d.edge - len("> ") // in the left margin
 	}
 	d.c.Text(x, y, ">", look.Ink)
-	d.drawMoment(d.Next, next, true, look)
-	if a := d.Next.Arrow; a != nil && a.End != scene.Links && d.Goes != nil && !d.Right {
-		d.Goes(d.c, y, d.lane[a.From], d.lane[a.To])
+
+	const isNext = true
+	d.drawMoment(d.Next, start, isNext, look)
+
+	// The optional callback Goes is told where a horizontal message arrow is.
+	arrow := d.Next.Arrow
+	isMessage := arrow != nil && arrow.End != scene.Links
+	if isMessage && d.Goes != nil && !d.Right {
+		d.Goes(d.c, y, d.lane[arrow.From], d.lane[arrow.To])
 	}
 }

@@ -43,6 +43,7 @@ var topics = []struct {
 	{"Classic figures", groups("Classic figures")},
 }
 
+// groups returns one section for each named group of scenarios.
 func groups(names ...string) (sections []section) {
 	for _, name := range names {
 		sections = append(sections, section{heading: name})
@@ -78,6 +79,8 @@ func BrowseOrder() []Listed {
 	return append(added, builtIn...)
 }
 
+// selectFrom returns the scenarios that the section lists by name, which must exist. If it lists none, it returns
+// those whose group is its heading.
 func (s section) selectFrom(all []presets.Preset) (selected []presets.Preset) {
 	if s.scenarios == "" {
 		return slices.DeleteFunc(slices.Clone(all), func(p presets.Preset) bool { return p.Script.Head.Group != s.heading })

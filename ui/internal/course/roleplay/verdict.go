@@ -82,7 +82,8 @@ func (d *Decision) describeCost() string {
 	return d.format(d.stalls + " needed you for its quorum, so it times out and starts over.")
 }
 
-// describeHarm quotes the crashes that the counterexample needs, the violated property, and the read.
+// describeHarm returns the crashes that the counterexample needs, followed by its result: the violated property
+// or, if the exercise ends with a client's read, what that read returns.
 func (d *Decision) describeHarm() string {
 	var sentences []string
 	steps := d.Run.Time.Line()[d.Taken.Step:]
@@ -91,10 +92,14 @@ func (d *Decision) describeHarm() string {
 			sentences = append(sentences, d.DescribeStep(p))
 		}
 	}
+
 	end := steps[len(steps)-1]
-	if d.role.read == "" {
-		return strings.Join(append(sentences, end.Score[show.Violations(end)[0]].Broken+"."), " ")
+	if endsWithRead := d.role.read != ""; !endsWithRead {
+		firstViolated := show.Violations(end)[0]
+		reason := end.Score[firstViolated].Broken
+		return strings.Join(append(sentences, reason+"."), " ")
 	}
+
 	verdict := d.historyAt(end).Chart().Verdict.At(0).Words()
 	returned := prose.ListWith(strings.Fields(end.World.History().Last().Value), "and")
 	return strings.Join(append(sentences, verdict, "A get returns only "+returned+"."), " ")

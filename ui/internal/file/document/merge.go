@@ -122,8 +122,8 @@ func (m *merger) moveTo(p *timeline.Point) {
 	}
 }
 
-// toFilePoint returns the file's point for one of the session. A recording gets the steps that it lacks; for a
-// hand-written file the result is then nil.
+// toFilePoint maps a point of the session's timeline to the same point in the file's, and nil to nil. If the file
+// lacks steps on the way to p, they are appended to a recording, whereas a hand-written file yields nil.
 func (m *merger) toFilePoint(p *timeline.Point) *timeline.Point {
 	if own, isKnown := m.points[p]; isKnown || p == nil {
 		return own
@@ -277,18 +277,30 @@ func (m *merger) keepRepeatedSteps(changes []recfile.Change) {
 	}
 }
 
-// mergeMarks gives its name in the session to each point that has, or has had, a name that the user typed
-// or that the file lacks.
+// mergeMarks updates the file's "mark" lines, which name points, to the names that those points have in the
+// session. A mark that was only played from the file changes nothing.
 func (m *merger) mergeMarks(changes []recfile.Change) {
 	marks := slices.DeleteFunc(slices.Clone(changes), func(c recfile.Change) bool { return c.Entry == nil || c.Entry.Kind != script.Mark })
-	seen, isTyped := map[*timeline.Point][]string{}, map[string]bool{}
+
+	namesAt := map[*timeline.Point][]string{} // every name that a point has had in the session
+	isTyped := map[string]bool{}
 	for _, c := range marks {
-		seen[c.At] = append(seen[c.At], c.Entry.Text)
-		isTyped[c.Entry.Text] = isTyped[c.Entry.Text] || c.Entry.Line == 0
+		name := c.Entry.Text
+		namesAt[c.At] = append(namesAt[c.At], name)
+		if c.Entry.Line == 0 { // it is from no line of the script
+			isTyped[name] = true
+		}
 	}
+
 	for _, c := range marks {
-		if at := m.toFilePoint(c.At); at != nil && at.Name != c.At.Name && (isTyped[c.Entry.Text] || !m.hasEntry(at, c.Entry)) {
-			m.renamePoint(at, c.At.Name, seen[c.At])
+		inFile := m.toFilePoint(c.At)
+		if inFile == nil || inFile.Name == c.At.Name {
+			continue
+		}
+
+		isOnlyPlayed := !isTyped[c.Entry.Text] && m.hasEntry(inFile, c.Entry)
+		if !isOnlyPlayed {
+			m.renamePoint(inFile, c.At.Name, namesAt[c.At])
 		}
 	}
 }

@@ -208,6 +208,7 @@ func (e *traceEntry) readValue(s string, isSpaced bool) int {
 
 // readArguments sets the entry's ballot and value from the inside of "(1)", "(1, x)", "(v=x, n=1)" or
 // "((3, 1), x)", and reports whether it could. An Accept without a ballot gets that of the last Prepare in before.
+// A value of "?" is unknown, and is stored as "".
 func (e *traceEntry) readArguments(s string, before []traceEntry) bool {
 	tokens, hasNamedValue := e.splitArguments(s)
 	if len(tokens) == 0 {
@@ -220,9 +221,9 @@ func (e *traceEntry) readArguments(s string, before []traceEntry) bool {
 	startsWithBallot := ballotToken().MatchString(tokens[0])
 	hasOnlyValue := len(tokens) == 1 && (hasNamedValue || !startsWithBallot)
 	switch {
-	case e.Event == acceptors.Decide:
+	case e.Event == acceptors.Decide: // its only argument is the value
 		e.Value = strings.Trim(tokens[0], "?")
-		return e.ballot != "" || e.Value != ""
+		return e.Value != ""
 
 	case e.Event == acceptors.Accept && hasOnlyValue:
 		e.Value = strings.Trim(tokens[0], "?")
