@@ -104,7 +104,7 @@ func (s *Session) SnapshotOfLine() (*script.Script, error) {
 
 func backLine(point string) string { return "back " + point + "\n" }
 
-// parseLog returns the complete recording that has the given text so far.
+// parseLog parses the text of a recording that is still being written, as if it ended here.
 func (s *Session) parseLog(text string) (*script.Script, error) {
 	if len(text) > maxPartSize {
 		return nil, fmt.Errorf("the run is too large for one file of %d MB; %s", script.MaxFileSize>>20, s.Recorded())

@@ -86,7 +86,7 @@ func (b *Branches) Add(e *script.Entry, at *timeline.Point) {
 	case hidesBranch(*e):
 		status := Status(slices.Index(statusComments, e.Text)) // the list is indexed by Status
 		b.hide(b.lastVisitedChild(at), &status)
-	case e.Kind == script.Choose, IsStatus(*e):
+	case e.Kind == script.Choose, IsStatus(*e): // a step, or the only other status: "kept"
 		b.keep(at)
 	}
 }

@@ -129,7 +129,8 @@ func After(p *timeline.Point) (left Set) {
 	return left
 }
 
-// Before returns the deliveries that were delayed between the step to p and the one before it.
+// Before returns the deliveries that the user delayed just before the step to p. The run was then at p's
+// parent, but a delay is not a step, so it is recorded with the next one.
 func Before(p *timeline.Point) []engine.Choice { return Set(p.Timing.Delayed).AddedAt(p.Parent) }
 
 // IsRelease reports whether the step to p delivers a delayed message, and not just an identical one.

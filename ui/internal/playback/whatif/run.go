@@ -69,7 +69,8 @@ type call struct {
 }
 
 // isAutomatic reports whether an automatic client has made the request, rather than the user or the script.
-// One that was already pending where the runs part counts too.
+// Such a request has no step of theirs to identify it, so its key has the ID of its operation. The same holds
+// for one that was already pending before the first fault, which therefore counts too.
 func (c call) isAutomatic() bool { return c.key.opID != "" }
 
 // callKey identifies a request across runs. One of its fields is set.
@@ -186,7 +187,9 @@ func (r *Run) delayAll(deliveries []engine.Choice) {
 	}
 }
 
-// noteTime moves the moment to the time of the last step.
+// noteTime updates r.moment, by which the steps of two compared runs are lined up. Its time counts from the
+// script's latest step (r.epoch), because a fault shifts the absolute times. Its ordinal numbers the steps that
+// happen at the same time, so it restarts whenever time has passed.
 func (r *Run) noteTime() {
 	if !r.Point.Timing.Timed() {
 		r.epoch = 0 // simulated time starts again from zero after such a step

@@ -87,16 +87,16 @@ func (r *vectorReader) mayBeMistypedLogs(lines []line) bool {
 	return r.hasServerNames() || mentionsConsensus(lines)
 }
 
-// chooseLikelier returns one of two valid readings of the same lines. If doubt remains, its field Other names the
-// kind of the second, so that the user can be told.
-func (r *vectorReader) chooseLikelier(vectors, other *Problem) *Problem {
-	if !r.looksLikeVectors(other) {
-		other.Other = cmp.Or(other.Other, Vectors)
-		return other
+// chooseLikelier chooses between reading the same lines as version vectors and a rival reading. If doubt remains,
+// the result's field Other names the kind that was rejected, so that the user can be told.
+func (r *vectorReader) chooseLikelier(vectors, rival *Problem) *Problem {
+	if !r.looksLikeVectors(rival) {
+		rival.Other = cmp.Or(rival.Other, Vectors)
+		return rival
 	}
 
 	if !r.hasNamedComponents() { // [A:1 B:2] would leave no doubt
-		vectors.Other = other.Kind
+		vectors.Other = rival.Kind
 	}
 	return vectors
 }
