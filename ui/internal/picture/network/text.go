@@ -111,19 +111,23 @@ func (l Line) wrap(width int) []Line {
 	if l.Width() <= width || width < 4 {
 		return []Line{l}
 	}
+
 	const spansPerLine = 8 // usually enough, which saves growing each line
 	lines, used := []Line{make(Line, 0, spansPerLine)}, 0
 	add := func(s Span) {
 		last := &lines[len(lines)-1]
-		*last, used = append(*last, s), used+Width(s.Text)
+		*last = append(*last, s)
+		used += Width(s.Text)
 	}
 	startLine := func(indented bool) {
-		lines, used = append(lines, make(Line, 0, spansPerLine)), 0
+		lines = append(lines, make(Line, 0, spansPerLine))
+		used = 0
 		if indented {
 			add(Span{Text: " "})
 		}
 	}
-	for _, word := range l.words() {
+
+	for word := range l.words {
 		switch w := word.Width(); {
 		case used > 0 && used+1+w > width:
 			startLine(w < width && width >= minIndentedWidth)
@@ -131,7 +135,12 @@ func (l Line) wrap(width int) []Line {
 			add(Span{Text: " "})
 		}
 		for _, s := range word {
-			for head := prefixWithin(s.Text, width-used); head != s.Text && (head != "" || used > 1); head = prefixWithin(s.Text, width-used) {
+			for {
+				head := prefixWithin(s.Text, width-used)
+				fitsNoLine := head == "" && used <= 1 // not even one character fits after the indent
+				if head == s.Text || fitsNoLine {
+					break
+				}
 				add(Span{Text: head, Style: s.Style})
 				s.Text = s.Text[len(head):]
 				startLine(true)
@@ -144,6 +153,10 @@ func (l Line) wrap(width int) []Line {
 
 // prefixWithin returns the longest prefix of s that fits into a width.
 func prefixWithin(s string, width int) string {
+	if Width(s) <= width {
+		return s
+	}
+
 	for end := 0; end < len(s); {
 		cluster, w := ansi.FirstGraphemeCluster(s[end:], ansi.GraphemeWidth)
 		width -= w
@@ -157,33 +170,40 @@ func prefixWithin(s string, width int) string {
 
 // longestWord returns the width of the longest word.
 func (l Line) longestWord() (width int) {
-	for _, word := range l.words() {
+	for word := range l.words {
 		width = max(width, word.Width())
 	}
 	return width
 }
 
-// words splits the line at spaces.
-func (l Line) words() (words []Line) {
-	var word Line
+// words yields the parts of the line between spaces. It runs for every frame, so it reuses one buffer: a
+// word is valid only until the next.
+func (l Line) words(yield func(word Line) bool) {
+	word := make(Line, 0, len(l))
 	for _, s := range l {
 		if s.Style&Unbroken != 0 {
 			word = append(word, s)
 			continue
 		}
-		for i, part := range strings.Split(s.Text, " ") {
-			if i > 0 && word != nil {
-				words, word = append(words, word), nil
-			}
+
+		for s.Text != "" {
+			part, rest, endsWord := strings.Cut(s.Text, " ")
+			s.Text = rest
 			if part != "" {
 				word = append(word, Span{Text: part, Style: s.Style})
 			}
+			if endsWord && len(word) > 0 {
+				if !yield(word) {
+					return
+				}
+				word = word[:0]
+			}
 		}
 	}
-	if word != nil {
-		words = append(words, word)
+
+	if len(word) > 0 {
+		yield(word)
 	}
-	return words
 }
 
 func spaces(n int) string { return strings.Repeat(" ", max(0, n)) }
