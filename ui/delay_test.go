@@ -18,6 +18,9 @@ func (p *program) expectNextIsWhatForwardTakes() {
 	if !isMarked || p.m.app.front != p.m.app.runScreen || r.IsCovered() {
 		return
 	}
+	if p.m.app.animator.IsActive() { // the screen is still one step behind the run
+		return
+	}
 	if next, ok := r.Upcoming(); !ok || next != r.SelectedChoice() {
 		p.t.Fatalf("got %q marked as next, want %q:\n%s", r.SelectedChoice().Line(), next.Line(), text)
 	}

@@ -126,7 +126,7 @@ func TestEveryRuleToggleGivesReplayableRun(t *testing.T) {
 		switches := slices.DeleteFunc(slices.Clone(opened().session().Time.Cursor().World.System().Protocol().Rules), func(r engine.Rule) bool { return !r.Switch })
 		for _, rule := range switches {
 			n := slices.IndexFunc(switches, func(r engine.Rule) bool { return r.ID == rule.ID })
-			p := opened().press("y").repeat(n, "down").expect("With it off").press("enter")
+			p := opened().press("y").repeat(n, "down").expectWrapped("With it off").press("enter")
 			p.repeat(40, "right").screenText()
 			expectRecordingReplays(t, p.session())
 		}
