@@ -189,10 +189,10 @@ func (p *program) readPages() string {
 	return read
 }
 
-func TestCaptionRecallsAnEarlierViolationInItsSpareRows(t *testing.T) {
-	p := openPresetWith(t, 120, 40, "gfs-record-append", Options{Layout: "network"})
+func TestCaptionRecallsAnEarlierViolation(t *testing.T) {
+	p := openPresetWith(t, 80, 24, "gfs-record-append", Options{Layout: "network"})
 	p.stepTo(9).expectNot("Violation at step")
-	p.pressUntil("right", "Violation at step 9: CS1 has r1 twice")
+	p.stepTo(10).expect("CS2 writes r1", "Violation at step 9: CS1 has r1 twice")
 }
 
 func TestComingChapterIsNotMistakenForTheCaption(t *testing.T) {

@@ -35,6 +35,10 @@ func (wc *whatContent) pagesFor(v *View, w, h int) [][]line {
 	}
 
 	return wc.pages.get(h, func() [][]line {
+		if page := wc.pageWithViolation(v, w, h); page != nil {
+			return [][]line{page}
+		}
+
 		var all []line
 		for _, b := range wc.blocks {
 			all = append(all, b.lines...)

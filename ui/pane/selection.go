@@ -17,7 +17,7 @@ func Selection(c *canvas.Canvas, v *View) {
 	w, h := c.Size()
 	y := min(WatchesHeight(v, w), h)
 	flowWatches(c.In(canvas.Rect{W: w, H: y}), v, w)
-	lines, hues := selectionLines(v, w), newPalette(v.World.System())
+	lines, hues := selectionLines(v, w), v.captionPalette()
 	if spare := h - y - len(lines); spare > 0 && len(selectionPreview(v, w)) <= spare {
 		lines = append(lines, selectionPreview(v, w)...)
 	}

@@ -129,9 +129,10 @@ func (f *frame) addLinks() {
 
 // hidesIdleLinks reports whether the links of a host in columns are left out: it is one of several requesters, such
 // as proposers, and is working on nothing. Its links would only cross those that the last step has used.
+// Paxos itself keeps them, since they show who talks to whom.
 func (f *frame) hidesIdleLinks(h *host) bool {
 	isOneOfRequesters := !h.group.role.Hub && len(h.group.hosts) > 1
-	return f.hasFocus && f.plan.shape == columnShape && isOneOfRequesters && !f.contents[h.index].campaigns
+	return f.hasFocus && f.isRealSystem() && f.plan.shape == columnShape && isOneOfRequesters && !f.contents[h.index].campaigns
 }
 
 // isPermanent reports whether the link between two hosts is shown even if nothing travels on it.
