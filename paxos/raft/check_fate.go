@@ -89,7 +89,7 @@ func (s server) describeLag(w *engine.World) string {
 	return fmt.Sprintf("%s lacks committed %s, and has to catch up from a leader.", card.Name(w, s.id), listEntries(missing))
 }
 
-// compareWithLeader says whether the server has the whole log of a working leader that it reaches. It
+// compareWithLeader describes whether the server has the whole log of a working leader that it reaches. It
 // returns "" if there is no such leader.
 func (s server) compareWithLeader(w *engine.World) string {
 	for _, id := range s.servers {

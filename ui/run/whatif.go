@@ -42,7 +42,7 @@ func (s *Session) continueWhatIf() action.Result {
 }
 
 // takeWhatIfStep takes the next step of the what-if. Its result is a violation or an error, or else names the
-// script's inputs that had to be skipped, or else says whether the what-if is over.
+// script's inputs that had to be skipped, or else describes whether the what-if is over.
 func (s *Session) takeWhatIfStep() action.Result {
 	e, _ := s.Inputs.Upcoming(s.Time.Cursor())
 	msg, _ := s.takeStep(e.Choice, e.Timing, whatif.Script)

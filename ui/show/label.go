@@ -120,7 +120,7 @@ func Fill(s *engine.Step, why engine.Why, template string) string {
 	for i, arg := range why.Args[:min(len(kinds), len(why.Args))] {
 		switch hosts := outlook.HostWords(sys, arg); {
 		case hosts == nil:
-			// No node in it goes by the name of its host.
+			// No node in it is displayed with the name of its host.
 		case kinds[i] == "node":
 			why.Args[i] = engine.Reword(arg, hosts)
 		case kinds[i] == "phrase":

@@ -142,7 +142,7 @@ func chooseHistory(c *whatif.Comparison) string {
 
 // rankColumns gives each column the same rank in both tables of a comparison, so that both hide the same ones when
 // the width runs out. From lowest to highest, the ranks are Old, Evidence, Current and Cited. cited has the
-// requests that the comparison's verdict is about, and isViolation says whether b shows a violation.
+// requests that the comparison's verdict is about, and isViolation indicates whether b shows a violation.
 func rankColumns(a, b *chart.Table, cited []string, isViolation bool) {
 	firstDecisions := []int{slices.IndexFunc(a.Columns, isDecision), slices.IndexFunc(b.Columns, isDecision)}
 	for i := range a.Columns {

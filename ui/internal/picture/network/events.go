@@ -53,7 +53,7 @@ func (f *frame) readRecentSteps() (steps []recentStep) {
 	return steps
 }
 
-// arrivalKind says whether the receiver of a message has refused it.
+// arrivalKind indicates whether the receiver of a message has refused it.
 type arrivalKind bool
 
 const (

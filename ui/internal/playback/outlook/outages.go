@@ -45,7 +45,7 @@ func (ch *change) describeOutageOrRepair(obstacle string) (c Consequence) {
 }
 
 // describeConnectivity describes a crash, a restart or a change of the links. It combines the capacity, which
-// says whether a new request can get a quorum, with the prospects of the attempt that is most affected.
+// describes whether a new request can get a quorum, with the prospects of the attempt that is most affected.
 func (ch *change) describeConnectivity() Consequence {
 	if ch.now.IsBlocked {
 		return Consequence{Text: join("The cluster is still blocked.", ch.now.Capacity, ch.suggestRestart(), ch.now.Decided)}

@@ -100,7 +100,7 @@ func findWait(r progress.Report, wait *progress.Wait) *progress.Wait {
 	return nil
 }
 
-// describeWait says whether an attempt can finish, with its count of replies, and what follows if it cannot.
+// describeWait describes whether an attempt can finish, with its count of replies, and what follows if it cannot.
 // was and now are the attempt before and after the change. An obstacle, such as a missing quorum, stops every
 // attempt of the node, so it takes precedence.
 func (ch *change) describeWait(was, now *progress.Wait) string {

@@ -38,7 +38,7 @@ func (p *Pacer) Outline() moments.Outline {
 		o.Moments = append(o.Moments, s.Moments.AfterDelays(tip, s.Inputs.InstructionsAt(tip).Delayed))
 	}
 
-	// Off the script, no further step is known. Growing says whether playing on will add some.
+	// Off the script, no further step is known. Growing indicates whether playing on will add some.
 	isOffScript := tip != s.Player.At() || pending.LeavesScript
 	if isOffScript {
 		o.Growing = tip.Timing.Timed() || s.Free || s.Inputs.IsWhatIf(tip)

@@ -121,7 +121,7 @@ func (r *Run) playOn() bool {
 	return (isBusy || r.isSettling()) && r.stepFreely(isBusy)
 }
 
-// stepFreely takes the scheduler's next step, and reports whether there was one. isBusy says whether a request
+// stepFreely takes the scheduler's next step, and reports whether there was one. isBusy indicates whether a request
 // is in progress before that step.
 func (r *Run) stepFreely(isBusy bool) bool {
 	if !r.Step() {

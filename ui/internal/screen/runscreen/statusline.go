@@ -126,7 +126,7 @@ func shortenConditions(items []statusItem) []statusItem {
 }
 
 // shortTitle returns what replaces a title that does not fit, and the cells that the status must leave for it.
-// A built-in scenario or a protocol goes by its name. The user's own title stays, and is truncated later.
+// A built-in scenario or a protocol is shown by name. The user's own title stays, and is truncated later.
 func (f *frame) shortTitle() (short string, reserved int) {
 	full := f.Run.View.Title
 	if name := f.Run.Scenario; name != "" {
