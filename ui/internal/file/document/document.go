@@ -43,35 +43,42 @@ type Document struct {
 	Path    string
 	Warning string // names the line at which a UserFile stops before its end, or is ""
 
-	start    *engine.World
-	base     []byte          // the file as it was opened or created; every save starts from this
-	included recfile.Changes // what base already has
-	onDisk   []byte          // the file as it was last read or written
-	obstacle error           // why the file cannot be saved in place, or nil
+	start      *engine.World
+	baseText   []byte          // the file as it was opened or created; every save starts from this
+	included   recfile.Changes // what baseText already has
+	onDisk     []byte          // the file as it was last read or written
+	inPlaceErr error           // why the file cannot be saved in place, or nil
 }
 
-// Open returns the document of a script whose initial state is start.
+// Open returns the document of a script whose initial state is start. Built-in scripts, lessons and exercises have
+// no file to save to, and get the zero Document.
 func Open(s *script.Script, start *engine.World) Document {
 	info, err := os.Stat(s.File)
-	if s.BuiltIn || err != nil || !info.Mode().IsRegular() || s.Head.Lesson.ID != "" || s.Head.Lesson.Goal != "" {
+	hasFile := !s.BuiltIn && err == nil && info.Mode().IsRegular()
+	isLessonOrExercise := s.Head.Lesson.ID != "" || s.Head.Lesson.Goal != ""
+	if !hasFile || isLessonOrExercise {
 		return Document{}
 	}
 	if IsAutomatic(s.File) {
-		return Document{Origin: Automatic, Path: s.File, obstacle: errors.New("automatic recordings are deleted in time")}
+		return Document{Origin: Automatic, Path: s.File, inPlaceErr: errors.New("automatic recordings are deleted in time")}
 	}
-	text, _ := os.ReadFile(s.File) // without a text, Script fails
+
+	text, _ := os.ReadFile(s.File) // if this fails, so does d.Script below
 	d := Created(s.File, text, start, recfile.Changes{Head: s.Head})
+
+	// Saving in place edits the file's text, so that text must describe the same run as s.
 	if stored, err := d.Script(); err != nil || printRun(stored) != printRun(s) {
-		d.obstacle = errors.New("the run is not the one in the file")
+		d.inPlaceErr = errors.New("the run is not the one in the file")
 	} else if _, err := play(script.NewPlayer(s, start)); err != nil {
 		d.Warning = fmt.Sprintf("This run is incomplete: %s. For the reason: synod run %s", err, d.Path)
 	}
 	return d
 }
 
-// Created returns the document of a user's file that has the given changes of a run.
+// Created returns the document of a user's file with the given text. included lists the session's changes that
+// the text already contains, so that saving does not add them again.
 func Created(path string, text []byte, start *engine.World, included recfile.Changes) Document {
-	return Document{Origin: UserFile, Path: path, start: start, base: text, onDisk: text, included: included}
+	return Document{Origin: UserFile, Path: path, start: start, baseText: text, onDisk: text, included: included}
 }
 
 // printRun prints a script without the parts that depend on how it is opened.
@@ -109,8 +116,8 @@ type Update struct {
 // Prepare returns the file's new content with a session's changes, without writing it. An error says why the file
 // cannot be saved in place, so that the user has to save a copy.
 func (d *Document) Prepare(changes recfile.Changes) (*Update, error) {
-	if d.obstacle != nil {
-		return nil, d.obstacle
+	if d.inPlaceErr != nil {
+		return nil, d.inPlaceErr
 	}
 	if target := (store.Target{Path: d.Path, Force: true}); target.Check() != nil {
 		return nil, errors.New("the file is not writable")
@@ -121,7 +128,7 @@ func (d *Document) Prepare(changes recfile.Changes) (*Update, error) {
 // withChanges returns the document's text with a session's changes. To be safe, it parses the new text again, and
 // fails unless that describes the intended run.
 func (d *Document) withChanges(changes recfile.Changes) (*Update, error) {
-	f, err := parseFile(d.base, d.start)
+	f, err := parseFile(d.baseText, d.start)
 	if err != nil {
 		return nil, err
 	}
@@ -130,11 +137,10 @@ func (d *Document) withChanges(changes recfile.Changes) (*Update, error) {
 		return nil, err
 	}
 
-	// A note in the middle of a "deliver all" splits that line. The first attempt keeps the line for the steps after
-	// the note. It may then deliver new replies too, so the second attempt spells out every step.
-	for _, spellsOut := range []bool{false, true} {
-		f.spellsOut = spellsOut
-		u.text = f.encode()
+	// Shorthand lines such as "deliver all" are kept if possible. If a new note splits such a line, it may deliver
+	// more messages than before. Then the second attempt writes one line per step.
+	for _, style := range []splitStyle{keepShorthand, expandShorthand} {
+		u.text = encodeLike(f.source, f.lines(style))
 		u.IsEmpty = bytes.Equal(u.text, d.onDisk)
 		if reread, err := parseFile(u.text, d.start); err == nil && slices.Equal(reread.outline(), f.outline()) {
 			return u, nil
@@ -147,7 +153,7 @@ func (d *Document) withChanges(changes recfile.Changes) (*Update, error) {
 func (d *Document) IsAt(path string) bool { return path == d.Path || isSameFile(path, d.Path) }
 
 // IsRewritten reports whether saving has changed the file since it was opened.
-func (d *Document) IsRewritten() bool { return !bytes.Equal(d.base, d.onDisk) }
+func (d *Document) IsRewritten() bool { return !bytes.Equal(d.baseText, d.onDisk) }
 
 // HasChangedOnDisk reports whether another program has changed the file. One that is gone has nothing to lose.
 func (d *Document) HasChangedOnDisk() bool {

@@ -34,20 +34,20 @@ var (
 	errDraftOutdated = errors.New("the file has changed since these edits")
 )
 
-// Draft returns an unsaved copy of the document that includes the user's edits in r. That run was started from the
-// script opened, in the state start.
+// Draft returns a copy of the document with the user's unsaved edits, so that they survive the end of the run r.
+// opened and start are the script and the initial state of r.
 func (d *Document) Draft(r Run, opened *script.Script, start *engine.World) (*Draft, error) {
 	// The edits are merged into the user's own text if possible, and else into a printout of the script.
 	next := *d
-	canSaveInPlace := d.Origin == UserFile && d.obstacle == nil
+	canSaveInPlace := d.Origin == UserFile && d.inPlaceErr == nil
 	if !canSaveInPlace {
 		next.start = start
-		next.base = []byte(opened.Print())
+		next.baseText = []byte(opened.Print())
 		next.included = recfile.Changes{Head: opened.Head}
 	}
 
 	if u, err := next.withChanges(r.Changes()); err == nil && !u.lacksEdits {
-		next.base = u.text
+		next.baseText = u.text
 		return &Draft{Document: next}, nil
 	}
 
@@ -57,15 +57,15 @@ func (d *Document) Draft(r Run, opened *script.Script, start *engine.World) (*Dr
 	if err != nil {
 		return nil, err
 	}
-	next.base = []byte(snapshot.Print())
-	next.obstacle = cmp.Or(next.obstacle, errDraftDiffers)
+	next.baseText = []byte(snapshot.Print())
+	next.inPlaceErr = cmp.Or(next.inPlaceErr, errDraftDiffers)
 	return &Draft{Document: next}, nil
 }
 
 // Script returns the edited script, and prepares the Document for a new run of it.
 func (dr *Draft) Script() (*script.Script, error) {
 	d := &dr.Document
-	s, err := parseScript(d.Path, d.base)
+	s, err := parseScript(d.Path, d.baseText)
 	if err == nil {
 		d.included = recfile.Changes{Head: s.Head} // the text includes none of the new run's changes yet
 	}
@@ -88,22 +88,25 @@ func (d *Document) draftPath() string {
 	return filepath.Join(filepath.Dir(store.Folder()), "drafts", digest([]byte(cmp.Or(target, path)))+Extension)
 }
 
-// Store keeps the draft of a user's file for FindDraft, in place of an earlier one.
+// Store writes the draft to disk, where FindDraft finds it when the user opens the file again. It replaces any
+// earlier draft of that file.
 func (dr *Draft) Store() error {
 	d := &dr.Document
 	if err := os.MkdirAll(filepath.Dir(d.draftPath()), 0o700); err != nil {
 		return err
 	}
 
-	// The first line says which version of the file the draft may replace.
+	// The first line is the digest of the user's file, so that FindDraft notices if the file changes. A draft that
+	// must never overwrite the file has copyOnly there instead.
 	replaces := digest(d.onDisk)
-	if d.obstacle != nil {
+	if d.inPlaceErr != nil {
 		replaces = copyOnly
 	}
-	return store.Replace(d.draftPath(), store.Text(draftComment+replaces+"\n"+string(d.base)))
+	return store.Replace(d.draftPath(), store.Text(draftComment+replaces+"\n"+string(d.baseText)))
 }
 
-// FindDraft returns the stored draft of a user's file, or nil if there is none that differs from it.
+// FindDraft returns the unsaved edits that an earlier run has stored for a user's file, or nil if there are none.
+// The first line of a stored draft determines whether it may still be saved over that file.
 func (d *Document) FindDraft() *Draft {
 	if d.Origin != UserFile {
 		return nil
@@ -116,14 +119,14 @@ func (d *Document) FindDraft() *Draft {
 	}
 
 	next := *d
-	next.base = text
+	next.baseText = text
 	switch strings.TrimPrefix(string(comment), draftComment) {
 	case digest(d.onDisk):
 		// The file has not changed since the draft was stored.
 	case copyOnly:
-		next.obstacle = errDraftDiffers
+		next.inPlaceErr = errDraftDiffers
 	default:
-		next.obstacle = errDraftOutdated
+		next.inPlaceErr = errDraftOutdated
 	}
 	return &Draft{Document: next}
 }

@@ -27,8 +27,6 @@ type file struct {
 	visits   []*visit
 	at       map[*timeline.Point][]*visit
 	timeline *timeline.Timeline
-
-	spellsOut bool // see lines
 }
 
 // visit is the start of a script or one of its moves, with the entries up to the next move.
@@ -59,29 +57,47 @@ func play(player *script.Player) (events []script.Event, err error) {
 	return events, nil
 }
 
+// parseFile plays a script from the state start, to find out which of its lines belong to which step. It fails if
+// the script cannot safely be edited in place.
 func parseFile(source []byte, start *engine.World) (*file, error) {
 	s, truncated, err := recfile.Parse("", source)
 	if err != nil {
 		return nil, err
 	}
-	if truncated || s.Head.Continues != "" || (s.Head.Encoding > 0 && slices.ContainsFunc(s.Entries, recfile.IsEdit)) {
+	isRecording := s.Head.Encoding > 0
+	hasUnappliedEdits := isRecording && slices.ContainsFunc(s.Entries, recfile.IsEdit)
+	if truncated || s.Head.Continues != "" || hasUnappliedEdits {
 		return nil, errors.New("the file is the log of an automatic recording")
 	}
+
 	player := script.NewPlayer(s, start)
 	events, err := play(player)
 	if err != nil {
 		return nil, err
 	}
+
 	decoded, _ := text.Read(source) // it has been parsed
 	lines := strings.Split(strings.TrimSuffix(decoded, "\n"), "\n")
+	f := &file{source: source, head: s.Head, keys: formatKeys(&s.Head), timeline: player.Timeline(), at: map[*timeline.Point][]*visit{}}
+	f.assignLines(lines, events)
+
+	if !slices.Equal(f.lines(keepShorthand), lines) { // then saving could lose a line
+		return nil, errLayout
+	}
+	return f, nil
+}
+
+// assignLines divides the lines of a script among the header and the events of playing it. An event owns the lines
+// from its own up to the next event's. Each move starts a new visit, which collects the entries that follow.
+func (f *file) assignLines(lines []string, events []script.Event) {
 	firstLine := func(event int) int {
 		if event == len(events) {
 			return len(lines)
 		}
 		return events[event].Entry.Line - 1
 	}
-	f := &file{source: source, head: s.Head, header: slices.Clone(lines[:firstLine(0)]), timeline: player.Timeline()}
-	f.at, f.keys = map[*timeline.Point][]*visit{}, formatKeys(&s.Head)
+
+	f.header = slices.Clone(lines[:firstLine(0)])
 	f.addVisit(f.timeline.Start(), &block{})
 	for i, event := range events {
 		b := &block{*event.Entry, lines[firstLine(i):firstLine(i+1)]}
@@ -91,10 +107,6 @@ func parseFile(source []byte, start *engine.World) (*file, error) {
 		}
 		f.last().blocks = append(f.last().blocks, splitParagraphs(b)...)
 	}
-	if !slices.Equal(f.lines(), lines) { // then saving could lose a line
-		return nil, errLayout
-	}
-	return f, nil
 }
 
 // splitParagraphs returns a block for each paragraph of narration, and any other block as it is.
@@ -126,47 +138,78 @@ func (f *file) addVisit(point *timeline.Point, move *block) {
 	f.at[point] = append(f.at[point], v)
 }
 
-// lines returns the lines of the file.
+// splitStyle is how a shorthand line, such as "deliver all", is written if a note lies between its steps.
+type splitStyle int
+
+const (
+	keepShorthand   splitStyle = iota // the shorthand takes the steps after the note
+	expandShorthand                   // every step gets its own line
+)
+
+// lines returns the text of the file: the header, and then each move with the entries that follow it.
 //
-// One line such as "deliver all" takes several steps, and only the last of them owns that line. If the user has
-// added a note after an earlier one, the line is split: the steps up to the note get lines of their own, and
-// "deliver all" follows the note to take the rest. With f.spellsOut, the rest get their own lines too, and
-// "deliver all" becomes a comment above them all.
-func (f *file) lines() []string {
-	const notSplit = -1
-	splitAt := notSplit   // the index in lines of the first step that has been split off
-	var implicit []string // the steps that have had no line so far
+// A shorthand line such as "deliver all" takes several steps. The last of them owns the line, and the others are
+// implicit. If the user has added a note to an implicit step, the shorthand is split in the given style.
+func (f *file) lines(style splitStyle) []string {
+	start, moves := f.visits[0], f.visits[1:]
+	lines := start.appendEntries(slices.Clone(f.header))
 
-	lines := slices.Clone(f.header)
-	for i, v := range f.visits {
-		isImplicit := i > 0 && len(v.move.lines) == 0 // visit 0 is the start, not a step
-		hasNotes := len(v.blocks) > 0
-
-		switch {
-		case isImplicit && !hasNotes:
-			implicit = append(implicit, v.move.String())
+	var implicit []*visit
+	for _, v := range moves {
+		if len(v.move.lines) == 0 {
+			implicit = append(implicit, v)
 			continue
+		}
 
-		case isImplicit:
-			if splitAt == notSplit {
-				splitAt = len(lines)
-			}
-			lines = slices.Concat(lines, implicit, []string{v.move.String()})
-
-		case splitAt != notSplit && f.spellsOut:
-			lines = slices.Insert(lines, splitAt, "# "+v.move.lines[0])
-			lines = slices.Concat(lines, implicit, []string{v.move.String()}, v.move.lines[1:])
-			splitAt = notSplit
-
-		default:
+		if slices.ContainsFunc(implicit, (*visit).hasEntries) {
+			lines = append(lines, splitShorthand(implicit, v, style)...)
+		} else {
 			lines = append(lines, v.move.lines...)
-			splitAt = notSplit
 		}
-
+		lines = v.appendEntries(lines)
 		implicit = nil
-		for _, b := range v.blocks {
-			lines = append(lines, b.lines...)
-		}
+	}
+	return lines
+}
+
+// splitShorthand rewrites a line that takes several steps, to make room for notes between them. last is the final
+// step, which owns the line. At least one of the earlier steps must have a note. "deliver all" becomes:
+//
+//	keepShorthand           expandShorthand
+//
+//	deliver P1>A1 accept    # deliver all
+//	> The note.             deliver P1>A1 accept
+//	deliver all             > The note.
+//	                        deliver P1>A2 accept
+func splitShorthand(earlier []*visit, last *visit, style splitStyle) []string {
+	if style == expandShorthand {
+		shorthand, trailing := last.move.lines[0], last.move.lines[1:]
+		return slices.Concat([]string{"# " + shorthand}, formatSteps(earlier), []string{last.move.String()}, trailing)
+	}
+
+	lastNote := len(earlier) - 1
+	for !earlier[lastNote].hasEntries() {
+		lastNote--
+	}
+	return append(formatSteps(earlier[:lastNote+1]), last.move.lines...)
+}
+
+// formatSteps returns one script line for each step, followed by the lines of that step's notes and other entries.
+func formatSteps(steps []*visit) (lines []string) {
+	for _, v := range steps {
+		lines = append(lines, v.move.String())
+		lines = v.appendEntries(lines)
+	}
+	return lines
+}
+
+// hasEntries reports whether a note or any other entry follows the visit's move.
+func (v *visit) hasEntries() bool { return len(v.blocks) > 0 }
+
+// appendEntries appends the text of the notes and other entries that follow the visit's move.
+func (v *visit) appendEntries(lines []string) []string {
+	for _, b := range v.blocks {
+		lines = append(lines, b.lines...)
 	}
 	return lines
 }
@@ -174,31 +217,30 @@ func (f *file) lines() []string {
 // sourceLine matches a line and its ending.
 var sourceLine = regexp.MustCompile(`([^\r\n]*)(\r{0,2}\n|\r)`)
 
-// encode returns the file with its byte order mark. Each old line keeps its ending, and new ones get the
-// most common. UTF-16 becomes UTF-8.
-func (f *file) encode() []byte {
-	if isUTF16 := !utf8.Valid(f.source); isUTF16 { // such files come from Windows
-		return []byte(strings.Join(f.lines(), "\r\n") + "\r\n")
+// encodeLike joins lines in the format of the original file, so that a diff shows only real changes. It preserves
+// the byte order mark and the ending of each old line. New lines get the most common ending. UTF-16 becomes UTF-8.
+func encodeLike(original []byte, lines []string) []byte {
+	if isUTF16 := !utf8.Valid(original); isUTF16 { // such files come from Windows
+		return []byte(strings.Join(lines, "\r\n") + "\r\n")
 	}
 
 	const byteOrderMark = "\ufeff"
 	var content bytes.Buffer
-	source, hasMark := strings.CutPrefix(string(f.source), byteOrderMark)
+	source, hasMark := strings.CutPrefix(string(original), byteOrderMark)
 	if hasMark {
 		content.WriteString(byteOrderMark)
 	}
 
-	endings, usual := findLineEndings(source)
+	endingsByText, usual := findLineEndings(source)
 	unterminated := source[strings.LastIndexAny(source, "\r\n")+1:]
-	lines := f.lines()
 	for i, line := range lines {
 		content.WriteString(line)
-		switch own := endings[line]; {
+		switch endings := endingsByText[line]; {
 		case i == len(lines)-1 && line != "" && line == unterminated:
 			// The last line had no ending, and gets none.
-		case len(own) > 0:
-			content.WriteString(own[0])
-			endings[line] = own[1:]
+		case len(endings) > 0: // identical lines use up their endings in order
+			content.WriteString(endings[0])
+			endingsByText[line] = endings[1:]
 		default:
 			content.WriteString(usual)
 		}
@@ -206,8 +248,8 @@ func (f *file) encode() []byte {
 	return content.Bytes()
 }
 
-// findLineEndings returns, for each text, the endings of the lines with that text in order, and the most
-// common ending of all.
+// findLineEndings maps the text of each line to its endings, one per occurrence: "a\na\r\n" yields
+// {"a": {"\n", "\r\n"}}. It also returns the most common ending.
 func findLineEndings(source string) (endings map[string][]string, usual string) {
 	endings = map[string][]string{}
 	counts := map[string]int{}

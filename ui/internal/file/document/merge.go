@@ -15,67 +15,82 @@ import (
 type merger struct {
 	*file
 	Update
-	points   map[*timeline.Point]*timeline.Point // from the session's to the file's
-	recorder *script.Recorder                    // formats new steps; nil until the first
-	recorded bytes.Buffer
+	filePoints map[*timeline.Point]*timeline.Point // by the session's point
+	recorder   *script.Recorder                    // formats new steps; nil until the first
+	recorded   bytes.Buffer
 
-	stored        recfile.Branches // of the file; empty if the session has hidden nothing
-	branches      recfile.Branches // of the session
-	reached, left *timeline.Point  // the ends of the session's latest move
+	fileBranches    recfile.Branches // empty if the session has hidden nothing
+	sessionBranches recfile.Branches // after all changes
 }
 
-// merge applies to f the changes that it does not include yet.
+// merge edits f to contain a session's changes: new steps, notes, marks and header values. included is the part
+// of those changes that f contains already.
 func merge(f *file, included, changes recfile.Changes) (*Update, error) {
-	m := &merger{file: f, points: map[*timeline.Point]*timeline.Point{}}
+	m := newMerger(f, changes.List)
 	oldEnd := f.last().point
-	endMarker := m.cutEnding()
+	endMarker := m.cutEnding() // it is put back after the new lines
 
-	if !m.applyAll(changes.List, len(included.List)) {
-		return nil, errLayout
+	if err := m.applyFrom(changes.List, len(included.List)); err != nil {
+		return nil, err
 	}
-	m.keepRepeatedSteps(changes.List)
-
+	m.restoreRedoneSteps(changes.List)
 	for _, v := range f.visits {
 		v.writeText(script.Chapter)
 		v.writeText(script.Narrate)
 	}
 	m.mergeMarks(changes.List)
+	head := m.mergeHeader(included.Head, changes.Head, changes.Trim)
 
-	// A trim on steps that the file cannot take is saved only in a copy of the file.
-	if changes.Trim != nil && m.toFilePoint(changes.Trim) == nil {
-		m.lacksEdits = true
-		changes.Head.Begin, changes.Head.End = included.Head.Begin, included.Head.End
-	}
-	f.editHeader(formatKeys(&included.Head), formatKeys(&changes.Head))
-
-	m.moveTo(m.chooseEnd(oldEnd, changes))
+	m.moveTo(m.chooseEnd(oldEnd, head, changes))
 	f.last().blocks = append(f.last().blocks, endMarker...)
 
-	// The file may number its branches differently from the session.
-	if own := m.toFilePoint(changes.End); own != nil && own.ID() != changes.End.ID() {
-		m.Renamed = own.Branch.Name
+	// The user is told if the current branch has another name in the file than on the screen.
+	if inFile := m.toFilePoint(changes.End); inFile != nil && inFile.ID() != changes.End.ID() {
+		m.Renamed = inFile.Branch.Name
 	}
 	return &m.Update, nil
 }
 
-// applyAll applies a session's changes, of which the file already includes the first few. It reports whether
-// it could.
-func (m *merger) applyAll(changes []recfile.Change, included int) bool {
-	// apply needs to know whether a step is undone later.
+// newMerger returns a merger for f. It reads all changes in advance, to know which steps end up undone or removed.
+func newMerger(f *file, changes []recfile.Change) *merger {
+	m := &merger{file: f, filePoints: map[*timeline.Point]*timeline.Point{}}
 	for _, c := range changes {
-		m.branches.Apply(c)
+		m.sessionBranches.Apply(c)
+	}
+	return m
+}
+
+// mergeHeader writes the user's edits of the header to the file, and returns the header as written. The trim, the
+// range of steps from Begin to End that a replay shows, stays unchanged if the file lacks the step at trimPoint.
+func (m *merger) mergeHeader(old, edited script.Head, trimPoint *timeline.Point) script.Head {
+	if trimPoint != nil && m.toFilePoint(trimPoint) == nil {
+		m.lacksEdits = true
+		edited.Begin = old.Begin
+		edited.End = old.End
 	}
 
+	m.editHeader(formatKeys(&old), formatKeys(&edited))
+	return edited
+}
+
+// applyFrom applies changes[first:] to the file. It follows the earlier changes too, because applying an undo
+// requires the point that the session has just come from.
+func (m *merger) applyFrom(changes []recfile.Change, first int) error {
+	var cameFrom, at *timeline.Point
 	for i, c := range changes {
-		if isMove := c.Entry == nil; isMove { // an undo refers to where the session has come from
-			m.left = m.reached
-			m.reached = c.At
+		if c.IsMove() {
+			cameFrom = at
+			at = c.At
 		}
-		if i >= included && !m.apply(c) {
-			return false
+		if i < first {
+			continue
+		}
+
+		if err := m.apply(c, cameFrom); err != nil {
+			return err
 		}
 	}
-	return true
+	return nil
 }
 
 func (m *merger) isRecording() bool { return m.head.Encoding > 0 }
@@ -93,25 +108,26 @@ func (m *merger) cutEnding() (endMarker []*block) {
 	return endMarker
 }
 
-// chooseEnd returns the point at which the saved file ends, given the one at which it has ended so far. The choice
-// matters because the header's trim, a range of steps to replay, refers to the branch on which the file ends.
-func (m *merger) chooseEnd(end *timeline.Point, changes recfile.Changes) *timeline.Point {
-	// A recording ends where the session does. A hand-written file does so only if the user has just set a trim
-	// with a beginning but no end.
-	hasNewOpenTrim := changes.Trim != nil && changes.Head.End == 0 && changes.Head.Begin != m.head.Begin
-	if m.isRecording() || hasNewOpenTrim {
-		end = cmp.Or(m.toFilePoint(changes.End), end)
+// chooseEnd returns the point at which the saved file should end. The choice matters because the header's trim, a
+// range of steps to replay, refers to the branch on which the file ends.
+func (m *merger) chooseEnd(oldEnd *timeline.Point, newHead script.Head, changes recfile.Changes) *timeline.Point {
+	// A recording ends where the session does. A hand-written file keeps its end, unless a new trim says
+	// "from this step to the end", which means the end that the user sees.
+	end := oldEnd
+	hasNewOpenEndedTrim := changes.Trim != nil && newHead.End == 0 && newHead.Begin != m.head.Begin
+	if m.isRecording() || hasNewOpenEndedTrim {
+		end = cmp.Or(m.toFilePoint(changes.End), oldEnd)
 	}
 
-	// It must not end on a step that was undone or removed.
-	if m.stored.IsHidden(end) {
-		end = m.stored.KeptEnd(end)
+	// The file must not end on a step that was undone or removed.
+	if m.fileBranches.IsHidden(end) {
+		end = m.fileBranches.KeptEnd(end)
 	}
 
-	// It must pass through the point at which the trim was set.
-	trim := m.toFilePoint(changes.Trim)
-	if trim != nil && !trim.On(end.Line()) {
-		return trim.Branch.Tip()
+	// The path to the end must pass through the point at which the trim was set.
+	trimPoint := m.toFilePoint(changes.Trim)
+	if trimPoint != nil && !trimPoint.On(end.Line()) {
+		return trimPoint.Branch.Tip()
 	}
 	return end
 }
@@ -125,19 +141,24 @@ func (m *merger) moveTo(p *timeline.Point) {
 // toFilePoint maps a point of the session's timeline to the same point in the file's, and nil to nil. If the file
 // lacks steps on the way to p, they are appended to a recording, whereas a hand-written file yields nil.
 func (m *merger) toFilePoint(p *timeline.Point) *timeline.Point {
-	if own, isKnown := m.points[p]; isKnown || p == nil {
-		return own
+	if cached, ok := m.filePoints[p]; ok || p == nil {
+		return cached
 	}
 	if p.Parent == nil {
 		return m.timeline.Start()
 	}
-	if parent := m.toFilePoint(p.Parent); parent != nil {
-		m.points[p] = recfile.ChildLike(parent, p)
-		if m.points[p] == nil && m.isRecording() {
-			m.points[p] = m.appendStep(parent, p)
-		}
+
+	parent := m.toFilePoint(p.Parent)
+	if parent == nil {
+		return nil
 	}
-	return m.points[p]
+
+	inFile := recfile.ChildLike(parent, p)
+	if inFile == nil && m.isRecording() {
+		inFile = m.appendStep(parent, p)
+	}
+	m.filePoints[p] = inFile
+	return inFile
 }
 
 // appendStep repeats a step of the session at the file's point from, and adds its line to the end of the file. It
@@ -164,143 +185,175 @@ func (m *merger) appendStep(from, step *timeline.Point) *timeline.Point {
 	return to
 }
 
-// apply makes one change of the session in the file, and reports false if it fails. A change that a hand-written
-// file does not take is no failure: it sets NeedsCopy, so that the run is saved to a second file.
-func (m *merger) apply(c recfile.Change) bool {
-	isHandWritten := !m.isRecording()
-
-	at := m.toFilePoint(c.At)
-	if at == nil { // the change is at a new step, which only a recording would take
-		m.noteMissingStep(c)
-		return isHandWritten
+// apply makes one change of the session in the file. cameFrom is where the session was before its latest move.
+func (m *merger) apply(c recfile.Change, cameFrom *timeline.Point) error {
+	at := m.toFilePoint(c.At) // this appends any missing steps to a recording
+	if at == nil {
+		if m.isRecording() {
+			return errLayout
+		}
+		m.noteMissingStep(c) // a hand-written file never gets new steps
+		return nil
+	}
+	if c.IsMove() {
+		return nil
 	}
 
-	// A move needs nothing but its point. Marks are merged separately, and "unlock" lines are not added.
-	e := c.Entry
-	if isMove := e == nil; isMove || e.Kind == script.Unlock || e.Kind == script.Mark {
-		return true
-	}
-
-	isFromScript := e.Line > 0
-	isUsersDelay := recfile.IsPending(*e) && !isFromScript
+	isUsersDelay := recfile.IsPending(*c.Entry) && !isFromScript(c.Entry)
 	switch {
-	case isHandWritten && isUsersDelay:
-		m.NeedsCopy = true
-	case isHandWritten && (e.Kind == script.Answered || recfile.IsStatus(*e) || recfile.IsAboutStep(*e)):
-		// Only a recording keeps the user's answers, undos, and who took which step.
-	case isFromScript && m.hasEntry(at, e):
-		// Playing an entry of the file must not add it again.
+	case isUsersDelay && !m.isRecording():
+		m.NeedsCopy = true // like a new step, a delayed message can only be saved in a second file
+	case !m.needsEntry(at, c.Entry):
+		// There is nothing to write.
 	case c.IsEdit:
 		return m.applyEdit(at, c)
+	case recfile.IsStatus(*c.Entry):
+		m.appendStatus(c.Entry, m.toFilePoint(cameFrom), at)
 	default:
-		m.insertEntry(at, e)
+		m.insertEntry(at, c.Entry)
 	}
-	return true
+	return nil
 }
 
-// noteMissingStep records that a change is at a step which the file lacks, so that only a copy of the run can save
-// it. A step that the user has undone or removed is not worth that.
+// isFromScript reports whether e was played from a script. An entry that the session creates has no line number.
+func isFromScript(e *script.Entry) bool { return e.Line > 0 }
+
+// needsEntry reports whether an entry that the session has recorded should be added to the file at a point.
+func (m *merger) needsEntry(at *timeline.Point, e *script.Entry) bool {
+	// mergeMarks handles the marks, and "unlock" lines are never recorded.
+	if e.Kind == script.Mark || e.Kind == script.Unlock {
+		return false
+	}
+
+	// Only a recording keeps the user's answers, undos, and who took which step.
+	isHandWritten := !m.isRecording()
+	if isHandWritten && (e.Kind == script.Answered || recfile.IsStatus(*e) || recfile.IsAboutStep(*e)) {
+		return false
+	}
+
+	isAlreadyInFile := isFromScript(e) && m.hasEntry(at, e)
+	return !isAlreadyInFile
+}
+
+// noteMissingStep handles a change at a step that the file lacks, by requesting that the run be saved to a second
+// file. It ignores steps that the user has undone or removed.
 func (m *merger) noteMissingStep(c recfile.Change) {
-	if m.branches.IsHidden(c.At) {
+	if m.sessionBranches.IsHidden(c.At) {
 		return
 	}
 
 	m.NeedsCopy = true
-	if isEdit := c.Entry != nil && c.Entry.Kind != script.Comment; isEdit {
+	if isEdit := !c.IsMove() && c.Entry.Kind != script.Comment; isEdit { // such as a note or a mark
 		m.lacksEdits = true
 	}
 }
 
-// applyEdit replaces paragraphs at a point. It reports false if the file lacks the text that the user has edited.
-func (m *merger) applyEdit(at *timeline.Point, c recfile.Change) bool {
+// applyEdit replaces the note or chapter title at a point. A script can visit a point several times, with a
+// different text each time, so the edit goes to a visit that has the old text. It fails if there is none.
+func (m *merger) applyEdit(at *timeline.Point, c recfile.Change) error {
 	kind := c.Entry.Kind
-	hasOtherText := func(v *visit) bool { return !slices.Equal(v.paragraphs(kind), c.Before) }
-	matching := slices.DeleteFunc(slices.Clone(m.at[at]), hasOtherText)
-	if len(matching) == 0 {
-		return false
+
+	var withOldText []*visit
+	for _, v := range m.at[at] {
+		if slices.Equal(v.paragraphs(kind), c.Before) {
+			withOldText = append(withOldText, v)
+		}
+	}
+	if len(withOldText) == 0 {
+		return errLayout
 	}
 
-	shownVisit(matching).edited[kind] = splitText(c.Entry.Text)
-	return true
+	shownVisit(withOldText).edited[kind] = splitText(c.Entry.Text)
+	return nil
 }
 
-// insertEntry adds an entry for a point to the file. A note of the user goes where the file shows that point. An
-// entry whose meaning depends on what came before it goes to the end of the file, after a jump to the point.
-func (m *merger) insertEntry(at *timeline.Point, e *script.Entry) {
-	isBranchStatus := recfile.IsStatus(*e) // undone, removed or kept
-	isFromScript := e.Line > 0
-	dependsOnOrder := isBranchStatus || isFromScript || recfile.IsOfInputs(*e)
-	if !dependsOnOrder {
-		shownVisit(m.at[at]).addEntry(e)
+// insertEntry adds an entry for the point p to the file. A user's note joins the text that is shown at p. Entries
+// of a script and comments about the user's inputs must be replayed in order, so they go to the end of the file.
+func (m *merger) insertEntry(p *timeline.Point, e *script.Entry) {
+	if isFromScript(e) || recfile.IsOfInputs(*e) {
+		m.appendEntry(p, e)
 		return
 	}
 
-	// "Undone" and "removed" apply to the branch that the session has just come from, so the file visits it first.
-	if isBranchStatus {
-		cameFrom := m.toFilePoint(m.left)
-		hidesBranch := e.Text != recfile.Kept.Entry().Text
-		if cameFrom != nil && hidesBranch {
-			m.moveTo(cameFrom)
-		}
-	}
+	visits := m.at[p]
+	shownVisit(visits).addEntry(e)
+}
 
-	m.moveTo(at)
+// appendEntry adds an entry for the point p to the end of the file, after a jump to p if necessary.
+func (m *merger) appendEntry(p *timeline.Point, e *script.Entry) {
+	m.moveTo(p)
 	m.last().addEntry(e)
 }
 
-// keepRepeatedSteps adds a "kept" comment for steps that the user has undone and then taken again. The file has
+// appendStatus adds an "undo", "removed" or "kept" comment at a point. The first two hide the branch that the
+// file has just left, so the file must visit cameFrom, a point on that branch, first.
+func (m *merger) appendStatus(comment *script.Entry, cameFrom, at *timeline.Point) {
+	hidesBranch := comment.Text != recfile.Kept.Entry().Text
+	if hidesBranch && cameFrom != nil {
+		m.moveTo(cameFrom)
+	}
+	m.appendEntry(at, comment)
+}
+
+// restoreRedoneSteps adds a "kept" comment for steps that the user has undone and then taken again. The file has
 // their lines already and gets no new ones, so without the comment they would stay hidden when it is opened.
-func (m *merger) keepRepeatedSteps(changes []recfile.Change) {
-	first := slices.IndexFunc(changes, func(c recfile.Change) bool { return c.Entry != nil && recfile.IsStatus(*c.Entry) })
+func (m *merger) restoreRedoneSteps(changes []recfile.Change) {
+	// Nothing can be redone before the first comment that changes the status of a branch.
+	first := slices.IndexFunc(changes, func(c recfile.Change) bool { return !c.IsMove() && recfile.IsStatus(*c.Entry) })
 	if first < 0 || !m.isRecording() {
 		return
 	}
+	m.fileBranches = m.file.readBranches()
 
-	// Find out which steps the file hides as it is now.
-	stored := &m.stored
-	for _, v := range m.visits {
-		stored.Add(&v.move.Entry, v.point)
-		for _, b := range v.blocks {
-			stored.Add(&b.Entry, v.point)
-		}
-	}
-
-	// Keeping a step keeps those before it, so starting with the latest needs the fewest marks.
+	// Keeping a step also keeps its ancestors, so going backward needs the fewest comments.
 	kept := recfile.Kept.Entry()
 	for _, c := range slices.Backward(changes[first:]) {
 		inFile := m.toFilePoint(c.At)
-		if isWronglyHidden := stored.IsHidden(inFile) && !m.branches.IsHidden(c.At); isWronglyHidden {
-			m.moveTo(inFile)
-			m.last().addEntry(&kept)
-			stored.Add(&kept, inFile)
+		if m.fileBranches.IsHidden(inFile) && !m.sessionBranches.IsHidden(c.At) {
+			m.appendEntry(inFile, &kept)
+			m.fileBranches.Add(&kept, inFile)
 		}
 	}
 }
 
-// mergeMarks updates the file's "mark" lines, which name points, to the names that those points have in the
-// session. A mark that was only played from the file changes nothing.
-func (m *merger) mergeMarks(changes []recfile.Change) {
-	marks := slices.DeleteFunc(slices.Clone(changes), func(c recfile.Change) bool { return c.Entry == nil || c.Entry.Kind != script.Mark })
+// readBranches goes through all entries of the file, and returns which steps they mark as undone or removed.
+func (f *file) readBranches() (branches recfile.Branches) {
+	for _, v := range f.visits {
+		branches.Add(&v.move.Entry, v.point)
+		for _, b := range v.blocks {
+			branches.Add(&b.Entry, v.point)
+		}
+	}
+	return branches
+}
 
-	namesAt := map[*timeline.Point][]string{} // every name that a point has had in the session
-	isTyped := map[string]bool{}
-	for _, c := range marks {
-		name := c.Entry.Text
-		namesAt[c.At] = append(namesAt[c.At], name)
-		if c.Entry.Line == 0 { // it is from no line of the script
-			isTyped[name] = true
+// mergeMarks saves the names that the user has given to points, by updating the file's "mark NAME" lines.
+func (m *merger) mergeMarks(changes []recfile.Change) {
+	var marks []recfile.Change
+	namesAt := map[*timeline.Point][]string{} // every name that a point has had; its final name replaces them
+	isTypedByUser := map[string]bool{}
+	for _, c := range changes {
+		if c.IsMove() || c.Entry.Kind != script.Mark {
+			continue
+		}
+
+		marks = append(marks, c)
+		namesAt[c.At] = append(namesAt[c.At], c.Entry.Text)
+		if !isFromScript(c.Entry) {
+			isTypedByUser[c.Entry.Text] = true
 		}
 	}
 
 	for _, c := range marks {
 		inFile := m.toFilePoint(c.At)
-		if inFile == nil || inFile.Name == c.At.Name {
+		finalName := c.At.Name
+		if inFile == nil || inFile.Name == finalName {
 			continue
 		}
 
-		isOnlyPlayed := !isTyped[c.Entry.Text] && m.hasEntry(inFile, c.Entry)
-		if !isOnlyPlayed {
-			m.renamePoint(inFile, c.At.Name, namesAt[c.At])
+		// Merely playing a mark of the file must not change the file.
+		if isTypedByUser[c.Entry.Text] || !m.hasEntry(inFile, c.Entry) {
+			m.renamePoint(inFile, finalName, namesAt[c.At])
 		}
 	}
 }

@@ -59,103 +59,132 @@ func HidesBranches(s *script.Script) bool {
 
 // Branches follows a recording, and knows the status of each of its steps. The zero value is ready.
 type Branches struct {
-	hidden  map[*timeline.Point]*Status // the points that one comment has hidden share a pointer
+	hidden  map[*timeline.Point]hiddenGroup
+	groups  int // the number of groups so far
 	visited []*timeline.Point
 }
 
-// Status returns the status of the step to p. It is Kept for nil.
-func (b *Branches) Status(p *timeline.Point) Status {
-	if status := b.hidden[p]; status != nil {
-		return *status
-	}
-	return Kept
+// hiddenGroup identifies the steps that one undo or removal has hidden. A visible step has the zero value.
+type hiddenGroup struct {
+	id     int
+	status Status
 }
 
+// Status returns the status of the step to p. It is Kept for nil.
+func (b *Branches) Status(p *timeline.Point) Status { return b.hidden[p].status }
+
 // IsHidden reports whether the step to p is undone or removed. Then so are all that follow it.
-func (b *Branches) IsHidden(p *timeline.Point) bool { return b.hidden[p] != nil }
+func (b *Branches) IsHidden(p *timeline.Point) bool { return b.Status(p) != Kept }
 
 // Add updates the statuses for the next entry of a recording. at is the recording's position after that entry.
-// A comment that says "undone" or "removed" hides the branch that the recording has just come back from.
-// Taking a hidden step again, or a comment that says "kept", restores it.
+// An "undo" or "removed" comment hides the branch that the recording has just come back from. Taking a hidden step
+// again, or a "kept" comment, restores it. Merely jumping there does not.
 func (b *Branches) Add(e *script.Entry, at *timeline.Point) {
-	if e.Moves() {
+	if e.Moves() { // a step or a jump
 		b.visited = append(b.visited, at)
 	}
 
+	isStep := e.Kind == script.Choose
 	switch {
-	case hidesBranch(*e):
-		status := Status(slices.Index(statusComments, e.Text)) // the list is indexed by Status
-		b.hide(b.lastVisitedChild(at), &status)
-	case e.Kind == script.Choose, IsStatus(*e): // a step, or the only other status: "kept"
-		b.keep(at)
+	case isComment(e, undoComment):
+		b.hide(b.lastVisitedChild(at), Undone)
+	case isComment(e, removedComment):
+		b.hide(b.lastVisitedChild(at), Removed)
+	case isStep, isComment(e, keptComment):
+		b.restore(at)
 	}
 }
 
-// Apply updates the statuses for a change of a live session, as Add does for an entry of a file. A move that takes
-// a step restores that step if it is hidden. A jump back to a hidden step does not.
+// isComment reports whether e is a comment with the given text.
+func isComment(e *script.Entry, text string) bool { return e.Kind == script.Comment && e.Text == text }
+
+// isEndMarker reports whether e is the comment that ends a complete recording.
+func isEndMarker(e *script.Entry) bool { return isComment(e, script.End().Text) }
+
+// Apply updates the statuses for a change of a live session, as Add does for an entry of a file. Taking a hidden
+// step again restores it. Merely jumping there does not.
 func (b *Branches) Apply(c Change) {
-	if isMove := c.Entry == nil; !isMove {
+	if !c.IsMove() {
 		b.Add(c.Entry, c.At)
 		return
 	}
 
-	// The recorder writes a move as a step if it goes one step forward, or to a point that is new.
-	isNextStep := len(b.visited) > 0 && c.At.Parent == b.visited[len(b.visited)-1]
-	jumpsToHiddenStep := !isNextStep && b.IsHidden(c.At) && slices.Contains(b.visited, c.At)
-	if !jumpsToHiddenStep {
-		b.keep(c.At)
+	if !b.IsHidden(c.At) || b.isStepTo(c.At) {
+		b.restore(c.At) // even a new step may have hidden ancestors
 	}
 	b.visited = append(b.visited, c.At)
 }
 
+// isStepTo reports whether a move to p is recorded as a step rather than as a jump. That is the case if p is a
+// child of the current point, or has never been visited.
+func (b *Branches) isStepTo(p *timeline.Point) bool {
+	isChildOfCurrent := len(b.visited) > 0 && p.Parent == b.visited[len(b.visited)-1]
+	return isChildOfCurrent || !slices.Contains(b.visited, p)
+}
+
 // lastVisitedChild returns the child of fork whose subtree the recording has visited most recently, or nil.
 func (b *Branches) lastVisitedChild(fork *timeline.Point) *timeline.Point {
-	var rejected *timeline.Point
+	// If a point is outside fork's subtree, so is its parent. Remembering that avoids most walks up the tree.
+	var knownOutside *timeline.Point
 	for _, p := range slices.Backward(b.visited) {
-		// If a point is not below the fork, neither is its parent. That saves a walk up from each step.
-		isOnRejectedLine := rejected != nil && p == rejected.Parent
-		if p.Step > fork.Step && !isOnRejectedLine {
-			if first := p.Up(p.Step - fork.Step - 1); first.Parent == fork {
-				return first
+		if p != knownOutside {
+			if child := childToward(fork, p); child != nil {
+				return child
 			}
 		}
-		rejected = p
+		knownOutside = p.Parent
 	}
 	return nil
 }
 
-// hide gives a status to first, which may be nil, and to all later steps. Only a removal overrides an earlier status.
-func (b *Branches) hide(first *timeline.Point, status *Status) {
-	if first == nil {
+// childToward returns the child of fork on the path to p, or nil if p is not a descendant of fork.
+func childToward(fork, p *timeline.Point) *timeline.Point {
+	childDepth := fork.Step + 1
+	if p.Step < childDepth {
+		return nil
+	}
+	if ancestor := p.Up(p.Step - childDepth); ancestor.Parent == fork {
+		return ancestor
+	}
+	return nil
+}
+
+// hide marks the subtree of root, which may be nil, as Undone or Removed. Its steps form a group, so that a redo
+// can restore them together. An undo leaves steps alone that are hidden already.
+func (b *Branches) hide(root *timeline.Point, status Status) {
+	if root == nil {
 		return
 	}
 	if b.hidden == nil {
-		b.hidden = map[*timeline.Point]*Status{}
+		b.hidden = map[*timeline.Point]hiddenGroup{}
 	}
 
-	walkSubtree(first, func(p *timeline.Point) {
-		if !b.IsHidden(p) || *status == Removed {
-			b.hidden[p] = status
+	b.groups++
+	group := hiddenGroup{id: b.groups, status: status}
+	walkSubtree(root, func(p *timeline.Point) {
+		if !b.IsHidden(p) || status == Removed {
+			b.hidden[p] = group
 		}
 	})
 }
 
-// keep makes p and its ancestors visible again. If p was undone, the later steps of the same undo come back too,
-// as in a redo. That does not apply if p only lets time pass: different faults at one instant all start with the
-// same wait, so repeating it does not mean that the user wants the undone fault back.
-func (b *Branches) keep(p *timeline.Point) {
-	if b.Status(p) == Undone && p.Choice.Verb != engine.Wait {
-		status := b.hidden[p] // the steps of one undo share this pointer
+// restore makes p and its ancestors visible again. If p was undone, this is a redo, so the later steps of the same
+// undo come back too.
+func (b *Branches) restore(p *timeline.Point) {
+	// Different faults at one instant all start with the same wait, so repeating a wait is no redo.
+	isRedo := b.Status(p) == Undone && p.Choice.Verb != engine.Wait
+	if isRedo {
+		group := b.hidden[p]
 		walkSubtree(p, func(later *timeline.Point) {
-			if b.hidden[later] == status {
+			if b.hidden[later] == group {
 				delete(b.hidden, later)
 			}
 		})
 	}
 
 	delete(b.hidden, p)
-	for p = p.Parent; b.IsHidden(p); p = p.Parent {
-		delete(b.hidden, p)
+	for ancestor := p.Parent; b.IsHidden(ancestor); ancestor = ancestor.Parent {
+		delete(b.hidden, ancestor)
 	}
 }
 
@@ -167,8 +196,8 @@ func walkSubtree(root *timeline.Point, visit func(*timeline.Point)) {
 	}
 }
 
-// KeptEnd returns the end of the visible line through p: the most recently visited point at or after p that has no
-// visible successor. If p is hidden, it starts from p's nearest visible ancestor.
+// KeptEnd returns where a run through p ends if undone and removed steps are ignored: at the most recently visited
+// leaf of p's visible subtree. If p itself is hidden, its nearest visible ancestor takes its place.
 func (b *Branches) KeptEnd(p *timeline.Point) *timeline.Point {
 	for b.IsHidden(p) {
 		p = p.Parent

@@ -20,3 +20,6 @@ type Change struct {
 	IsEdit bool
 	Before []string // the paragraphs that an edit replaces
 }
+
+// IsMove reports whether the change only moves the run to the point At, by a step or a jump.
+func (c Change) IsMove() bool { return c.Entry == nil }

@@ -39,8 +39,8 @@ func ParseWhatIf(e script.Entry) (stepsLeft int, ok bool) {
 	return stepsLeft, true
 }
 
-// Pending returns the comment that lists the messages that the user has delayed since the last step. It
-// replaces any earlier one at its point.
+// Pending returns the comment that lists the messages that the user has delayed since the last step. If the delay
+// departs from a script, stepsLeft is the number of steps that the script had left. Otherwise it is NoWhatIf.
 func Pending(delayed string, stepsLeft int) script.Entry {
 	text := "scheduler: delayed[" + delayed + "]"
 	if stepsLeft != NoWhatIf {
@@ -63,37 +63,45 @@ func ParsePending(e script.Entry) (delayed string, stepsLeft int) {
 	return delayed, stepsLeft
 }
 
-// IsAboutStep reports whether e says who has caused the step before it, or that a what-if begins with it.
+// isWhatIf reports whether e is the comment that marks the start of a what-if.
+func isWhatIf(e script.Entry) bool {
+	_, ok := ParseWhatIf(e)
+	return ok
+}
+
+// IsAboutStep reports whether e is a comment about the preceding step: who has caused it, or that it starts a what-if.
 func IsAboutStep(e script.Entry) bool {
-	_, isWhatIf := ParseWhatIf(e)
-	return isWhatIf || (e.Kind == script.Comment && (e.Text == ScriptedFault || e.Text == OwnStep))
+	return isWhatIf(e) || isComment(&e, ScriptedFault) || isComment(&e, OwnStep)
 }
 
 // IsOfInputs reports whether e is a comment that records the user's input: who took a step, where a what-if
 // begins, or which messages are delayed. Unlike an author's comment, it affects a replay.
 func IsOfInputs(e script.Entry) bool { return IsAboutStep(e) || IsPending(e) }
 
-// findOpenDelays returns, by point, the comments about delayed messages that are still needed at the end of a
-// script. Such a comment becomes obsolete if the user releases the messages, or if the timing of a step from that
-// point records the same delays.
-func findOpenDelays(events []script.Event) map[*timeline.Point]*script.Entry {
-	open := map[*timeline.Point]*script.Entry{}
+// findNeededDelays returns, by point, the "delayed[...]" comments that a copy of the script must keep. Such a comment
+// records that the user has delayed messages. It becomes obsolete once the user releases them, or once the next
+// step records the same delays in its timing.
+func findNeededDelays(events []script.Event) map[*timeline.Point]*script.Entry {
+	needed := map[*timeline.Point]*script.Entry{}
 	for _, ev := range events {
 		p := ev.Point
+		isDelayComment := IsPending(*ev.Entry)
+		isStepAfterDelay := ev.Entry.Kind == script.Choose && needed[p.Parent] != nil
+
 		switch {
-		case IsPending(*ev.Entry):
-			open[p] = ev.Entry
-			if delayed, _ := ParsePending(*ev.Entry); delayed == "" { // an empty list releases the messages
-				delete(open, p)
+		case isDelayComment:
+			if delayed, _ := ParsePending(*ev.Entry); delayed != "" {
+				needed[p] = ev.Entry
+			} else { // an empty list releases the messages
+				delete(needed, p)
 			}
 
-		case ev.Entry.Kind == script.Choose && open[p.Parent] != nil:
-			// A step lists the newest delays last.
-			delayed, _ := ParsePending(*open[p.Parent])
-			if strings.HasSuffix(p.Timing.Delayed, delayed) {
-				delete(open, p.Parent)
+		case isStepAfterDelay:
+			delayed, _ := ParsePending(*needed[p.Parent])
+			if strings.HasSuffix(p.Timing.Delayed, delayed) { // the step's list may start with older delays
+				delete(needed, p.Parent)
 			}
 		}
 	}
-	return open
+	return needed
 }

@@ -20,12 +20,12 @@ type outline struct {
 
 // point is a node of an outline.
 type point struct {
-	parent       *point
-	children     []*point
-	arrival      script.Entry // the step that leads here
-	branch, step int
-	visits       []*visit
-	undone       int // the number of children when the user last returned here from a branch that is now hidden
+	parent         *point
+	children       []*point
+	arrival        script.Entry // the step that leads here
+	branch, step   int
+	visits         []*visit
+	firstKeptChild int // an index into children; the earlier ones may be undone or removed
 }
 
 func (p *point) id() string { return timeline.BranchName(p.branch) + strconv.Itoa(p.step) }
@@ -73,30 +73,41 @@ func (o *outline) moveTo(p *point) {
 	o.visits, p.visits = append(o.visits, v), append(p.visits, v)
 }
 
-// add appends an entry to the outline, and follows it if it is a step or a "back". An invalid "back" is no error
-// here; playing the script reports it.
+// add appends the next entry of a recording to the outline, and updates the tree of steps and the current position.
 func (o *outline) add(e script.Entry) {
-	at := o.current().at
-	switch {
-	case e.Kind == script.Comment && e.Text == script.End().Text:
+	if isEndMarker(&e) {
 		o.ended = true
 		return
+	}
+
+	at := o.current().at
+	switch {
 	case e.Kind == script.Choose:
 		o.moveTo(o.childOf(at, e))
-	case hidesBranch(e):
-		at.undone = len(at.children) // any of the children so far may be the hidden one
+	case e.Kind == script.Back:
+		o.moveTo(o.backTarget(e))
 	case e.Kind == script.Mark:
 		o.byName[e.Text] = at
-	case e.Kind == script.Back && o.byName[e.Text] != nil:
-		o.moveTo(o.byName[e.Text])
-	case e.Kind == script.Back:
-		for n := 0; n < e.N && at.parent != nil; n++ {
-			at = at.parent
-		}
-		o.moveTo(at)
+	case hidesBranch(e): // it does not say which child it hides, so only future children are known to be kept
+		at.firstKeptChild = len(at.children)
 	}
+
 	v := o.current()
 	v.entries = append(v.entries, e)
+}
+
+// backTarget returns the point that an entry such as "back b7" or "back 3" leads to. An invalid entry is no error
+// here; playing the script reports it.
+func (o *outline) backTarget(e script.Entry) *point {
+	if named := o.byName[e.Text]; named != nil {
+		return named
+	}
+
+	p := o.current().at
+	for n := 0; n < e.N && p.parent != nil; n++ {
+		p = p.parent
+	}
+	return p
 }
 
 // childOf returns the point to which a step leads from p, and adds it if it is new.
@@ -160,14 +171,14 @@ func EndAt(s *script.Script, id string) {
 	s.Entries = o.entries()
 }
 
-// tipToward returns the end of the line through p: that through last if p leads there, and otherwise
-// that of p's branch. It stops before steps that may be hidden; Branches.KeptEnd goes on from there.
+// tipToward descends from p to the end of a branch, by way of last if that is a descendant of p. It avoids steps
+// that may have been undone or removed.
 func (p *point) tipToward(last *point) *point {
 	if p.leadsTo(last) {
 		p = last
 	}
-	for len(p.children) > p.undone {
-		p = p.children[p.undone]
+	for len(p.children) > p.firstKeptChild {
+		p = p.children[p.firstKeptChild]
 	}
 	return p
 }

@@ -18,86 +18,92 @@ func Shown(played *script.Script, events []script.Event) *script.Script {
 		branches.Add(ev.Entry, ev.Point)
 	}
 
-	lastLine := events[len(events)-1].Point.Line()
-	w := newKeptWriter(lastLine[0])
+	end := events[len(events)-1].Point
+	pathToEnd := end.Line()
+	w := newKeptWriter(pathToEnd[0])
 	w.addVisible(events, &branches)
-	w.moveTo(branches.KeptEnd(lastLine[len(lastLine)-1]))
-	s := &script.Script{File: played.File, BuiltIn: played.BuiltIn, Head: played.Head, GoOn: played.GoOn, Entries: w.entries}
+	w.moveTo(branches.KeptEnd(end))
+	s := withEntries(played, w.entries)
 
-	// Begin and End trim the replay to a range of steps. A trim that reaches into hidden steps is dropped.
-	trimStep := min(max(s.Head.Begin, s.Head.End), len(lastLine)-1)
-	if branches.IsHidden(lastLine[trimStep]) {
+	// Begin and End trim the replay to a range of steps on that path. A trim that reaches into hidden steps is dropped.
+	lastTrimStep := min(max(s.Head.Begin, s.Head.End), end.Step)
+	if branches.IsHidden(pathToEnd[lastTrimStep]) {
 		s.Head.Begin = 0
 		s.Head.End = 0
 	}
 
-	// The writer drops the end marker, without which a recording looks truncated.
-	if s.CutOff() && !played.CutOff() {
-		s.Entries = append(s.Entries, script.End())
+	if wasComplete := !played.CutOff(); wasComplete {
+		addEndMarker(s)
 	}
 	return s
+}
+
+// withEntries returns a script with the origin and the header of s, and the given entries.
+func withEntries(s *script.Script, entries []script.Entry) *script.Script {
+	return &script.Script{File: s.File, BuiltIn: s.BuiltIn, Head: s.Head, GoOn: s.GoOn, Entries: entries}
+}
+
+// addEndMarker appends the end marker to a recording that would look truncated without it.
+func addEndMarker(s *script.Script) {
+	if s.CutOff() {
+		s.Entries = append(s.Entries, script.End())
+	}
 }
 
 // addVisible writes the events, except those on hidden branches, the comments that hide or restore a branch, and
 // obsolete comments about delays.
 func (w *keptWriter) addVisible(events []script.Event, branches *Branches) {
-	openDelays := findOpenDelays(events)
+	neededDelays := findNeededDelays(events)
 	for _, ev := range events {
-		isObsoleteDelay := IsPending(*ev.Entry) && openDelays[ev.Point] != ev.Entry
+		isObsoleteDelay := IsPending(*ev.Entry) && neededDelays[ev.Point] != ev.Entry
 		if isObsoleteDelay {
 			continue
 		}
 
 		if branches.IsHidden(ev.Point) || IsStatus(*ev.Entry) {
-			w.skip()
+			w.skip() // this also drops the moves to and from the hidden branch
 		} else {
 			w.add(ev)
 		}
 	}
 }
 
-// CutForReplay returns a played script that opens at step begin of a line and ends at step end. Like Cut, it
-// usually keeps only that line. But if the script has what-ifs and its header sets no end, it keeps all branches
-// after begin: a lecture that merely skips its setup must not lose its what-ifs.
-func CutForReplay(played *script.Script, events []script.Event, line []*timeline.Point, begin, end int) *script.Script {
-	s := Cut(played, events, line, begin, end)
+// CutForReplay trims a played script to the steps begin to end of a path, as Cut does. Cut drops all other
+// branches, but a lecture that merely skips its setup must not lose its what-if branches. So if the script has
+// what-ifs and its header trims only the beginning, all branches after begin are kept.
+func CutForReplay(played *script.Script, events []script.Event, path []*timeline.Point, begin, end int) *script.Script {
+	s := Cut(played, events, path, begin, end)
 
-	hasWhatIf := slices.ContainsFunc(played.Entries, func(e script.Entry) bool {
-		_, beginsWhatIf := ParseWhatIf(e)
-		return beginsWhatIf
-	})
-	if played.Head.End > 0 || !hasWhatIf {
-		return s
-	}
+	trimsOnlyBeginning := played.Head.End <= 0
+	if trimsOnlyBeginning && slices.ContainsFunc(played.Entries, isWhatIf) {
+		w := newKeptWriter(path[0])
+		w.addSubtree(events, path, begin)
+		w.moveTo(path[end])
 
-	w := newKeptWriter(line[0])
-	w.addSubtree(events, line, begin)
-	w.moveTo(line[end])
-
-	s.Entries = w.entries
-	if s.CutOff() { // it lacks the end marker
-		s.Entries = append(s.Entries, script.End())
+		s.Entries = w.entries // only the header from Cut remains
+		addEndMarker(s)
 	}
 	return s
 }
 
-// addSubtree writes the steps that lead to line[begin], and every event at or below that point.
-func (w *keptWriter) addSubtree(events []script.Event, line []*timeline.Point, begin int) {
+// addSubtree writes every event at or below path[begin]. Of the setup, the part of the path before that point, it
+// writes only the steps and the entries that affect the run, and no narration.
+func (w *keptWriter) addSubtree(events []script.Event, path []*timeline.Point, begin int) {
 	isInSubtree := map[*timeline.Point]bool{}
-	walkSubtree(line[begin], func(p *timeline.Point) { isInSubtree[p] = true })
+	walkSubtree(path[begin], func(p *timeline.Point) { isInSubtree[p] = true })
+	affectsRun := func(e *script.Entry) bool { return e.Kind == script.Unlock || IsAboutStep(*e) }
 
 	for _, ev := range events {
 		if ev.Skipped {
 			continue
 		}
 
-		_, isWritten := w.branchOf[ev.Point]
-		leadsToSubtree := ev.Point.On(line) && !isWritten
+		isSetupStep := ev.Point.On(path) && !w.hasWritten(ev.Point) // the first event at a point is the step to it
 		switch {
-		case isInSubtree[ev.Point], leadsToSubtree:
+		case isInSubtree[ev.Point], isSetupStep:
 			w.add(ev)
-		case ev.Point == w.at && (ev.Entry.Kind == script.Unlock || IsAboutStep(*ev.Entry)):
-			w.write(ev) // text before the subtree is left out, but these entries affect the run
+		case ev.Point == w.at && affectsRun(ev.Entry):
+			w.write(ev) // unlike add, this flushes no buffered moves
 		default:
 			w.skip()
 		}
@@ -107,10 +113,10 @@ func (w *keptWriter) addSubtree(events []script.Event, line []*timeline.Point, b
 // keptWriter writes the kept events of a script. Moves among known points may only be the
 // way to a hidden step or back from it, so they wait until something new follows.
 type keptWriter struct {
-	entries  []script.Entry
-	at       *timeline.Point // where the entries end
-	waiting  []script.Event
-	isDetour bool // something was skipped since the last entry
+	entries        []script.Entry
+	at             *timeline.Point // where the entries end
+	bufferedMoves  []script.Event
+	hasJustSkipped bool // something was skipped since the last entry
 
 	branchOf map[*timeline.Point]int // as the entries number them
 	tips     []*timeline.Point
@@ -120,44 +126,53 @@ func newKeptWriter(start *timeline.Point) *keptWriter {
 	return &keptWriter{at: start, branchOf: map[*timeline.Point]int{start: 0}, tips: []*timeline.Point{start}}
 }
 
-// skip notes that an event is left out. The moves that were waiting to be written only led to it, so they go too.
+// hasWritten reports whether the script written so far reaches the point p.
+func (w *keptWriter) hasWritten(p *timeline.Point) bool {
+	_, ok := w.branchOf[p]
+	return ok
+}
+
+// skip notes that an event is left out. The buffered moves only led to that event, so they are discarded.
 func (w *keptWriter) skip() {
-	w.isDetour = true
-	w.waiting = nil
+	w.hasJustSkipped = true
+	w.bufferedMoves = nil
 }
 
-// add writes an event. A move to a point that is already written waits until something new follows it,
-// because it may only lead to a hidden branch.
+// add writes an event, unless it is part of a trip to a skipped branch. A move that revisits a point may be the
+// start of such a trip, so it is buffered until an event with new content follows.
 func (w *keptWriter) add(ev script.Event) {
-	_, isKnown := w.branchOf[ev.Point]
-	isRepeated := isKnown && ev.Entry.Moves()
-	isEndMark := ev.Entry.Kind == script.Comment && ev.Entry.Text == script.End().Text
-
-	switch {
-	case isRepeated && w.isDetour, isEndMark:
-		// The way back from a hidden branch is not needed, and the caller ends the script.
-	case isRepeated:
-		w.waiting = append(w.waiting, ev)
-	default:
-		for _, next := range append(w.waiting, ev) {
-			w.write(next)
-		}
-		w.waiting = nil
-		w.isDetour = false
+	if isEndMarker(ev.Entry) {
+		return // the caller ends the script
 	}
+
+	if isRevisit := ev.Entry.Moves() && w.hasWritten(ev.Point); isRevisit {
+		if !w.hasJustSkipped { // the way back from a skipped branch is never needed
+			w.bufferedMoves = append(w.bufferedMoves, ev)
+		}
+		return
+	}
+
+	for _, move := range w.bufferedMoves {
+		w.write(move)
+	}
+	w.write(ev)
+	w.bufferedMoves = nil
+	w.hasJustSkipped = false
 }
 
-// write appends an event's entry, after a move to the point at which it applies.
+// write appends an event's entry to the new script. Earlier events may have been left out, so it first jumps to
+// the point at which the entry applies.
 func (w *keptWriter) write(ev script.Event) {
 	switch e := ev.Entry; {
 	case e.Kind == script.Back:
-		// Without the hidden steps, "back b7" or "back 3" may lead elsewhere. Then a new jump replaces it.
-		hasRightCount := e.Text == "" && w.at.Up(e.N) == ev.Point
-		if !hasRightCount {
+		// "back 3" is copied if it still leads to the same point. "back b7" is always written again, because the
+		// branches may have new names.
+		isRelative := e.Text == ""
+		if !isRelative || w.at.Up(e.N) != ev.Point {
 			w.moveTo(ev.Point)
 			return
 		}
-	case e.Kind == script.Choose && ev.Err == nil:
+	case e.Kind == script.Choose && ev.Err == nil: // a step, which leads from the parent to ev.Point
 		w.moveTo(ev.Point.Parent)
 		w.assignBranch(ev.Point)
 	default:
@@ -168,10 +183,10 @@ func (w *keptWriter) write(ev script.Event) {
 	w.at = ev.Point
 }
 
-// assignBranch puts a new point on the branch that a reader of the written script will give it: the parent's
-// if that ends there, and else a new one.
+// assignBranch numbers p's branch as a player of the new script will, so that jumps can name p. A point extends
+// its parent's branch if the parent is the tip, and otherwise starts a new branch.
 func (w *keptWriter) assignBranch(p *timeline.Point) {
-	if _, isKnown := w.branchOf[p]; isKnown {
+	if w.hasWritten(p) {
 		return
 	}
 

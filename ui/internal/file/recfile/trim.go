@@ -27,35 +27,33 @@ func TrimmedSteps(h *script.Head, steps int) (begin, end int, err error) {
 	return begin, end, nil
 }
 
-// Cut returns a line of a played script up to step end, as a script that opens at step begin and has no text
-// before that. The earlier steps stay, since the later ones depend on them.
-func Cut(played *script.Script, events []script.Event, line []*timeline.Point, begin, end int) *script.Script {
+// Cut returns a script without branches that shows the steps begin to end of one path through a played script.
+// The steps before begin stay, since the later ones depend on them, but they lose their narration.
+func Cut(played *script.Script, events []script.Event, path []*timeline.Point, begin, end int) *script.Script {
 	byStep := make([][]script.Entry, end+1)
 	for _, ev := range events {
 		e, step := ev.Entry, ev.Point.Step
-		if e == nil || !ev.Point.On(line) || step > end || ev.Skipped {
+		if e == nil || !ev.Point.On(path) || step > end || ev.Skipped {
 			continue
 		}
 
-		isRepeated := e.Kind == script.Choose && byStep[step] != nil
-		isEndMark := e.Kind == script.Comment && e.Text == script.End().Text
+		isRepeatedStep := e.Kind == script.Choose && byStep[step] != nil
 		isAboutBranches := e.Kind == script.Back || IsStatus(*e)
-		if isRepeated || isEndMark || isAboutBranches {
+		if isRepeatedStep || isAboutBranches || isEndMarker(e) {
 			continue
 		}
 
-		isNeeded := e.Kind == script.Choose || e.Kind == script.Mark || e.Kind == script.Unlock
-		if isNeeded || step >= begin {
+		affectsRun := e.Kind == script.Choose || e.Kind == script.Mark || e.Kind == script.Unlock
+		if affectsRun || step >= begin {
 			byStep[step] = append(byStep[step], *e)
 		}
 	}
 
-	s := &script.Script{File: played.File, BuiltIn: played.BuiltIn, Head: played.Head, GoOn: played.GoOn, Entries: slices.Concat(byStep...)}
-	s.Head.Begin, s.Head.End = begin, 0
-	s.Head.Figure = ""
-	if s.CutOff() {
-		s.Entries = append(s.Entries, script.End())
-	}
+	s := withEntries(played, slices.Concat(byStep...))
+	s.Head.Begin = begin
+	s.Head.End = 0     // the entries already stop at end
+	s.Head.Figure = "" // it may refer to steps that are gone
+	addEndMarker(s)
 	return s
 }
 
