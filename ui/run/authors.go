@@ -20,81 +20,89 @@ import (
 // IsScripted reports whether the script has taken the step to p.
 func (s *Session) IsScripted(p *timeline.Point) bool { return s.Inputs.IsScripted(p) }
 
-// noteAuthor stores who has caused the step to p, which has just been recorded. A recording does not name the
-// author of every step: when it is opened, the faults that the scheduler would not have chosen (looksInjected)
-// count as the user's, and all other steps do not. A comment is recorded wherever that guess would be wrong.
+// noteAuthor stores who has caused the step to p, which has just been recorded, so that undo can find the user's
+// steps. looksInjected is true for a fault that the scheduler would not have chosen.
 func (s *Session) noteAuthor(p *timeline.Point, author whatif.Author, looksInjected bool) {
 	staysInWhatIf := !s.Free // the sandbox ends a what-if
 	s.Inputs.Note(p, author, staysInWhatIf)
 	if s.IsScripted(p) {
-		return
+		return // the step was noted when the script took it
 	}
 
-	// Outside simulated time, the user picks every delivery, so that needs no comment.
-	isOwn := s.Inputs.AuthorOf(p) == whatif.User
-	needsComment := p.Choice.Verb == engine.CallOp || p.Timing.Timed()
-	switch {
-	case looksInjected && !isOwn:
-		s.Record.addEntry(script.Entry{Kind: script.Comment, Text: recfile.ScriptedFault})
-	case !looksInjected && isOwn && needsComment:
-		s.Record.addEntry(script.Entry{Kind: script.Comment, Text: recfile.OwnStep})
+	s.recordAuthor(p, looksInjected)
+	if begunWhatIf := s.Inputs.PendingBefore(p).Start; begunWhatIf != nil {
+		s.Record.addEntry(recfile.WhatIf(begunWhatIf.StepsLeft()))
 	}
 
-	// If the step begins a what-if, a comment says how much of the script was left.
-	if start := s.Inputs.PendingBefore(p).Start; start != nil {
-		s.Record.addEntry(recfile.WhatIf(start.StepsLeft()))
-	}
 	if s.isWhatIf() {
-		s.Time.EndAtCursor() // if the step was taken before, its branch may lead to an undone fault
+		s.Time.EndAtCursor() // if the step was taken before, its old continuation may contain an undone fault
 	}
 }
 
-// playNextEntry plays the script's next entry, and notes who has caused it. From a recording, it also
-// restores the user's delays and undos.
+// recordAuthor adds a comment that names the author of the step to p, if the recording needs one. When a recording
+// is opened, exactly the steps that look injected count as the user's. The comment corrects that guess.
+func (s *Session) recordAuthor(p *timeline.Point, looksInjected bool) {
+	isByUser := s.Inputs.AuthorOf(p) == whatif.User
+
+	// Outside simulated time, the user picks every step, so only a client's request is worth a comment.
+	isNotable := p.Timing.Timed() || p.Choice.Verb == engine.CallOp
+
+	switch {
+	case looksInjected && !isByUser:
+		s.Record.addEntry(script.Entry{Kind: script.Comment, Text: recfile.ScriptedFault})
+	case !looksInjected && isByUser && isNotable:
+		s.Record.addEntry(script.Entry{Kind: script.Comment, Text: recfile.OwnStep})
+	}
+}
+
+// playNextEntry plays the script's next entry, and notes who has caused it. ok is false at the end of the script.
 func (s *Session) playNextEntry() (event script.Event, ok bool) {
-	e, before := s.Player.Upcoming(), s.Player.At()
+	e := s.Player.Upcoming()
 	if e == nil {
 		return event, false
 	}
-	isRecording := s.Script.Head.Encoding > 0
 
-	// In the new recording, a scenario's fault would look like the user's, so it gets a comment. An unchanged
-	// built-in scenario needs none, since a reader can look its faults up.
-	canBeLookedUp := !isRecording && s.Script.BuiltIn && !s.Script.Changed()
-
+	// A fault can be recognized only before it is taken. The faults of a built-in scenario need no label, since
+	// they can be looked up.
+	before := s.Player.At()
 	s.Time.Jump(before)
-	isFault := !canBeLookedUp && s.isRecordedFault(e) // this needs the cursor before the step
+	isFaultToLabel := !s.isUnchangedBuiltIn() && s.isRecordedFault(e)
 
 	event, ok = s.Player.Next()
-	p := event.Point
-	isStep := e.Kind == script.Choose && p != before
-
-	switch {
-	case isStep && !isRecording:
-		s.Inputs.NoteScripted(p)
-		if isFault {
-			s.Record.Move(p)
-			s.Record.addEntry(script.Entry{Kind: script.Comment, Text: recfile.ScriptedFault, Line: e.Line})
-		}
-	case isStep:
-		s.Inputs.NoteRecorded(p, s.guessAuthor(p, isFault))
-	default:
-		s.restoreInput(e, p)
+	if tookStep := e.Kind == script.Choose && event.Point != before; tookStep {
+		s.notePlayedStep(e, event.Point, isFaultToLabel)
+	} else {
+		s.restoreInput(e, event.Point)
 	}
 	return event, ok
 }
 
-// restoreInput repeats what the user did, such as an undo or a delay, according to an entry of the open script
-// that takes no step. p is the player's position after that entry.
-func (s *Session) restoreInput(e *script.Entry, p *timeline.Point) {
-	isRecording := s.Script.Head.Encoding > 0
-	isUndo := isRecording && recfile.IsUndo(*e)
-	returnsToDelay := e.Kind == script.Back && s.Inputs.PendingAt(p).Delays != nil
+// notePlayedStep stores who has caused the step to p, which the script's entry e has just taken.
+func (s *Session) notePlayedStep(e *script.Entry, p *timeline.Point, isFault bool) {
+	if s.scriptIsRecording() {
+		s.Inputs.NoteRecorded(p, s.guessAuthor(p, isFault))
+		return
+	}
 
-	switch {
-	case isUndo || returnsToDelay:
-		s.Time.EndAtCursor() // the old continuation no longer applies
-	case isRecording || recfile.IsPending(*e): // in a hand-written script, only comments about delays count
+	s.Inputs.NoteScripted(p)
+	if isFault { // without a comment, this session's recording would attribute the fault to the user
+		s.Record.Move(p)
+		s.Record.addEntry(script.Entry{Kind: script.Comment, Text: recfile.ScriptedFault, Line: e.Line})
+	}
+}
+
+// restoreInput repeats an undo, a delay or another action of the user that is stored in the script's entry e.
+// The entry takes no step. p is the player's position after it.
+func (s *Session) restoreInput(e *script.Entry, p *timeline.Point) {
+	isUndo := s.scriptIsRecording() && recfile.IsUndo(*e)
+	jumpsToDelay := e.Kind == script.Back && s.Inputs.PendingAt(p).Delays != nil
+	if isUndo || jumpsToDelay {
+		s.Time.EndAtCursor() // the later steps were undone, or were taken without the delay
+		return
+	}
+
+	// In a hand-written script, all comments except those that delay messages are mere text.
+	if s.scriptIsRecording() || recfile.IsPending(*e) {
 		s.readInputComment(*e, fromOpenScript)
 	}
 }
@@ -118,50 +126,63 @@ const (
 	fromResumedRun                      // a recording of that script, whose steps are being taken again
 )
 
-// readInputComment applies a recorded comment at the cursor. It may list delayed messages, say that the last step
-// began a what-if, or name that step's author; other entries are ignored. It reports whether the comment added
-// to what s.Inputs knew.
-func (s *Session) readInputComment(e script.Entry, source commentSource) bool {
-	at := s.Time.Cursor()
-	if !recfile.IsOfInputs(e) {
-		return false
-	}
-
-	if recfile.IsPending(e) {
+// readInputComment applies a recorded comment about the user's input at the cursor, and ignores any other entry.
+// It reports whether the comment had new information.
+func (s *Session) readInputComment(e script.Entry, source commentSource) (isNew bool) {
+	if listsDelays := recfile.IsPending(e); listsDelays {
 		s.restorePendingDelays(e, source)
 		return true
 	}
-	if at.Parent == nil { // the other comments are about the last step
+
+	at := s.Time.Cursor()
+	followsStep := at.Parent != nil
+	if !followsStep || !recfile.IsAboutStep(e) {
 		return false
 	}
 
 	if stepsLeft, ok := recfile.ParseWhatIf(e); ok {
-		isKnown := s.Inputs.PendingBefore(at).Start != nil
-		if start := s.findWhatIf(at.Parent, stepsLeft, source); start != nil {
-			s.Inputs.RestoreWhatIf(at, start)
-		}
-		return !isKnown
+		return s.restoreWhatIf(at, stepsLeft, source)
 	}
-
-	guess := s.Inputs.AuthorOf(at)
-	author := whatif.User
-	if e.Text == recfile.ScriptedFault {
-		author = whatif.Script
-	}
-	s.Inputs.SetAuthor(at, author)
-	return author != guess
+	return s.restoreAuthor(at, e.Text)
 }
 
-// restorePendingDelays delays the messages that a recorded comment lists at the cursor.
+// restoreWhatIf notes that the recorded step to p began a what-if, by departing from a script that had stepsLeft
+// steps to go. It reports whether that is new information.
+func (s *Session) restoreWhatIf(p *timeline.Point, stepsLeft int, source commentSource) (isNew bool) {
+	known := s.Inputs.PendingBefore(p).Start
+	if whatIf := s.findWhatIf(p.Parent, stepsLeft, source); whatIf != nil {
+		s.Inputs.RestoreWhatIf(p, whatIf)
+	}
+	return known == nil
+}
+
+// restoreAuthor sets the author of the step to p from a recorded comment, which is recfile.OwnStep or
+// recfile.ScriptedFault. It reports whether the author has changed.
+func (s *Session) restoreAuthor(p *timeline.Point, comment string) (changed bool) {
+	author := whatif.User
+	if comment == recfile.ScriptedFault {
+		author = whatif.Script
+	}
+
+	changed = author != s.Inputs.AuthorOf(p)
+	s.Inputs.SetAuthor(p, author)
+	return changed
+}
+
+// restorePendingDelays applies a recorded "delayed[...]" comment at the cursor: the listed messages are held back
+// from the next step on. An empty list cancels the delays that were added at this point.
 func (s *Session) restorePendingDelays(e script.Entry, source commentSource) {
 	at := s.Time.Cursor()
-	delayed, stepsLeft := recfile.ParsePending(e)
+	listed, stepsLeft := recfile.ParsePending(e)
 
-	pending := whatif.Pending{Delays: delay.Set(delayed).AddedAt(at)}
-	if pending.Delays != nil {
-		pending.Start = s.findWhatIf(at, stepsLeft, source)
-		pending.LeavesScript = source == fromResumedRun // the open script's own delays are part of it
-		s.Time.EndAtCursor()
+	var pending whatif.Pending
+	if newDelays := delay.Set(listed).AddedAt(at); newDelays != nil {
+		pending = whatif.Pending{
+			Delays:       newDelays,
+			Start:        s.findWhatIf(at, stepsLeft, source), // like a fault, a delay may start a what-if
+			LeavesScript: source != fromOpenScript,
+		}
+		s.Time.EndAtCursor() // any later steps were taken without these delays
 	}
 
 	s.Inputs.SetPending(at, pending)
@@ -198,10 +219,11 @@ func (s *Session) isInRecordedScenario(p *timeline.Point) bool {
 	return false
 }
 
-// findWhatIf rebuilds a recorded what-if: a script that goes on after the user's fault at p. A recording says only
-// how many steps that script had left, so the steps must be looked up. It returns nil if they cannot be found.
+// findWhatIf rebuilds a recorded what-if, in which the rest of a script plays on after the user's fault at p. A
+// recording stores only the number of remaining steps, so the steps themselves must be looked up. It returns nil
+// if what-ifs are disabled or the steps cannot be found.
 func (s *Session) findWhatIf(p *timeline.Point, stepsLeft int, source commentSource) *whatif.Run {
-	if !s.Inputs.ContinuesScripts || stepsLeft < 0 {
+	if !s.Inputs.ContinuesScripts || stepsLeft == recfile.NoWhatIf {
 		return nil
 	}
 	if source == fromResumedRun { // the recording was made from the open script
@@ -212,7 +234,7 @@ func (s *Session) findWhatIf(p *timeline.Point, stepsLeft int, source commentSou
 		s.baselines = s.playBaselines()
 	}
 
-	// The right script has the same steps up to p, and enough further ones.
+	// The baselines are the candidate scripts. The right one has the same steps up to p, and enough further ones.
 	for _, scriptStart := range s.baselines {
 		counterpart := recfile.PointLike(scriptStart, p)
 		if steps, found := findContinuation(counterpart, stepsLeft); found {
@@ -226,27 +248,31 @@ func (s *Session) findWhatIf(p *timeline.Point, stepsLeft int, source commentSou
 // can have it.
 const whatIfMark = "(what-if)"
 
-// playBaselines plays each script that the what-ifs of the open recording may have followed, and returns the roots
-// of their timelines. One is the built-in scenario that the header names, if any. The other is the recording
-// itself, because saving a run of a user's script copies the rest of that script into it.
-func (s *Session) playBaselines() (starts []*timeline.Point) {
-	scripts := []*script.Script{s.Script}
-	name, _, _ := strings.Cut(s.Script.Head.From, " ")
-	if scenario, found := presets.Find(name); found {
-		scripts = slices.Insert(scripts, 0, scenario.Script)
-	}
+// playBaselines plays the scripts from which the user may have departed in the open recording, and returns the
+// roots of their timelines. The first candidate is the built-in scenario named in the header. The second is the
+// recording itself, because a user's own script is copied into the recording when the run is saved.
+func (s *Session) playBaselines() (roots []*timeline.Point) {
+	start := s.Time.Start().World
 
-	for _, source := range scripts {
-		player := script.NewPlayer(source, s.Time.Start().World)
-		player.Timeline().EnableEviction()
-		for event, ok := player.Next(); ok; event, ok = player.Next() {
-			if _, isWhatIf := recfile.ParseWhatIf(*event.Entry); isWhatIf {
-				event.Point.Name = whatIfMark // so that findContinuation avoids this branch
-			}
-		}
-		starts = append(starts, player.Timeline().Start())
+	name, _, _ := strings.Cut(s.Script.Head.From, " ") // "NAME DIGEST"
+	if scenario, found := presets.Find(name); found {
+		roots = append(roots, playAndMarkWhatIfs(scenario.Script, start))
 	}
-	return starts
+	return append(roots, playAndMarkWhatIfs(s.Script, start))
+}
+
+// playAndMarkWhatIfs plays a whole script on a new timeline, and returns its root. The first point of each what-if
+// branch is named whatIfMark, so that findContinuation can avoid those branches.
+func playAndMarkWhatIfs(sc *script.Script, start *engine.World) *timeline.Point {
+	player := script.NewPlayer(sc, start)
+	player.Timeline().EnableEviction()
+
+	for event, ok := player.Next(); ok; event, ok = player.Next() {
+		if _, isWhatIf := recfile.ParseWhatIf(*event.Entry); isWhatIf {
+			event.Point.Name = whatIfMark
+		}
+	}
+	return player.Timeline().Start()
 }
 
 // findContinuation returns a path of exactly length steps from p that enters no what-if. Of several paths, it
@@ -268,8 +294,14 @@ func findContinuation(p *timeline.Point, length int) (steps []sim.Event, found b
 		}
 	}
 
-	leaf := slices.IndexFunc(ends, func(q *timeline.Point) bool { return len(q.Children()) == 0 })
-	for _, q := range ends[max(0, leaf)].Line()[p.Step+1:] {
+	end := ends[0]
+	isLeaf := func(q *timeline.Point) bool { return len(q.Children()) == 0 }
+	if i := slices.IndexFunc(ends, isLeaf); i >= 0 {
+		end = ends[i]
+	}
+
+	pathFromRoot := end.Line()
+	for _, q := range pathFromRoot[p.Step+1:] {
 		steps = append(steps, sim.Event{Choice: q.Choice, Timing: q.Timing})
 	}
 	return steps, true

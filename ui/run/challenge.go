@@ -37,13 +37,14 @@ type decision struct {
 	text string
 }
 
-// SetChallenge starts a challenge at the cursor, in place of any other; nil only ends that one. The
-// automatic clients rest meanwhile. It fails if the challenge does not fit the cluster.
+// SetChallenge ends the current challenge, if any, and starts c at the cursor unless c is nil. The automatic
+// clients are paused during a challenge. It fails if c does not fit the cluster.
 func (s *Session) SetChallenge(c *playbook.Challenge) error {
 	if s.challenge != nil {
 		s.Sim.Clients = s.challenge.hadClients
 	}
-	s.challenge, s.exercise.hints = nil, 0
+	s.challenge = nil
+	s.exercise.hints = 0
 	defer s.refresh()
 	if c == nil {
 		return nil
@@ -52,8 +53,7 @@ func (s *Session) SetChallenge(c *playbook.Challenge) error {
 	start := s.Time.Cursor()
 	lesson := c.Lesson(func(condition string) string { return s.expandExpressions(condition, start) })
 	lesson.Task = s.interpolate(lesson.Task, start)
-	_, err := s.compileCached(lesson.Goal)
-	if err != nil {
+	if _, err := s.compileCached(lesson.Goal); err != nil {
 		return err
 	}
 	delays, err := sim.CompileBans(c.Delay, s.Time.Start().World.System())
@@ -103,24 +103,30 @@ type slowdown struct {
 	delays engine.Menu
 }
 
-// updateDelays tells the scheduler which steps to put off: those of an open challenge, or else those
-// of Sim.Slow. A slowdown about nodes that the cluster lacks delays nothing.
+// updateDelays tells the scheduler which steps to postpone. An undecided challenge brings its own rules for that.
+// Otherwise the slowdown in the scheduler's settings applies, if there is one.
 func (s *Session) updateDelays() {
-	c, slow := s.challenge, s.Sim.Slow
-	isChallengeOpen := s.isInChallenge() && !s.hasPassed(c.met.at) && !s.hasPassed(c.lost.at)
+	c := s.challenge
+	isChallengeUndecided := s.isInChallenge() && !s.hasPassed(c.met.at) && !s.hasPassed(c.lost.at)
 
 	switch {
-	case isChallengeOpen:
+	case isChallengeUndecided:
 		s.Sim.Delays = &c.delays
-	case slow == nil:
-		s.Sim.Delays = nil
+	case s.Sim.Slow != nil:
+		s.Sim.Delays = s.compileSlowdown(s.Sim.Slow)
 	default:
-		if s.slowdown.of != slow {
-			delays, _ := sim.CompileBans(slow.Delay, s.Time.Start().World.System())
-			s.slowdown = slowdown{slow, delays}
-		}
-		s.Sim.Delays = &s.slowdown.delays
+		s.Sim.Delays = nil
 	}
+}
+
+// compileSlowdown returns the rules that match the steps which slow postpones, and caches the latest result.
+// A slowdown that names nodes outside the cluster does not compile, and postpones nothing.
+func (s *Session) compileSlowdown(slow *playbook.Slowdown) *engine.Menu {
+	if isCached := s.slowdown.of == slow; !isCached {
+		delays, _ := sim.CompileBans(slow.Delay, s.Time.Start().World.System())
+		s.slowdown = slowdown{of: slow, delays: delays}
+	}
+	return &s.slowdown.delays
 }
 
 // updateChallenge judges the state at the cursor.

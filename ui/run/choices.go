@@ -28,7 +28,8 @@ func sandboxMenu(m engine.Menu) engine.Menu {
 	}
 }
 
-// Menu returns the fault model in force at the cursor.
+// Menu returns the fault model in force at the cursor. The script's fault budgets are lifted in the sandbox
+// (s.Free), in simulated time and in a what-if.
 func (s *Session) Menu() engine.Menu {
 	m := s.Player.Menu()
 	switch {
@@ -142,37 +143,50 @@ func (s *Session) takeChoice(c engine.Choice, author whatif.Author) action.Resul
 	}
 
 	// Picking the step that would come anyway is no intervention.
-	if next, ok := s.scriptedChoice(); ok && next == c && s.AtScript() {
+	if s.isNextInScript(c) {
 		return s.followScript()
 	}
 	if next, _ := s.Inputs.Upcoming(s.Time.Cursor()); s.hasWhatIfStep() && next.Choice == c {
 		return s.takeWhatIfStep()
 	}
-	if s.Timed() {
-		return action.Report(s.injectChoice(c, author))
-	}
 
+	if s.Timed() {
+		return action.Report(s.takeTimedChoice(c, author))
+	}
+	return action.Report(s.takeUntimedChoice(c, author))
+}
+
+// isNextInScript reports whether the script continues from the cursor with the step c.
+func (s *Session) isNextInScript(c engine.Choice) bool {
+	next, ok := s.scriptedChoice()
+	return ok && next == c && s.AtScript()
+}
+
+// takeUntimedChoice takes the step c outside simulated time. It returns the violation or the error, if any.
+func (s *Session) takeUntimedChoice(c engine.Choice, author whatif.Author) (msg string) {
+	// Even an untimed step has a Timing, to list the messages that stay delayed. Taking a message releases it.
 	instructions := s.Sim.Instructions()
-	instructions.Delayed = instructions.Delayed.Without(c) // taking a delayed message releases it
+	instructions.Delayed = instructions.Delayed.Without(c)
+	timing := instructions.Apply(timeline.Timing{})
 
 	const isTimed = false
 	isUsersFault := author == whatif.User && whatif.IsFault(c, isTimed)
 	if isUsersFault && s.Time.Cursor().World.Legal(c) == nil {
-		s.prepareWhatIf()
+		s.prepareWhatIf() // the rest of the script plays on after the fault
 	}
-	msg, _ := s.takeStep(c, instructions.Apply(timeline.Timing{}), author)
-	return action.Report(msg)
+
+	msg, _ = s.takeStep(c, timing, author)
+	return msg
 }
 
 // takeStep takes and records a step that is not the script's. It returns the violation or the error,
 // if any, and reports whether the step was taken.
 func (s *Session) takeStep(c engine.Choice, timing timeline.Timing, author whatif.Author) (msg string, ok bool) {
-	looksInjected := s.Sim.IsInjected(sim.Event{Choice: c, Timing: timing})
+	looksInjected := s.Sim.IsInjected(sim.Event{Choice: c, Timing: timing}) // this needs the state before the step
 
 	// If the step releases a message that was delayed at this very point, the recorded delay must be cancelled.
-	keepsDelays := whatif.RecordsDelays(timing, s.Inputs.PendingAt(s.Time.Cursor()).Delays)
-	if !keepsDelays {
-		s.recordPending(s.Time.Cursor(), whatif.Pending{})
+	if s.releasesPendingDelay(timing) {
+		s.recordDelays(s.Time.Cursor(), whatif.Pending{})
 	}
 
 	p, err := s.Time.TakeTimed(c, timing)
@@ -180,13 +194,13 @@ func (s *Session) takeStep(c engine.Choice, timing timeline.Timing, author whati
 		return err.Error(), false
 	}
 
-	s.Inputs.Follows = s.IsScripted(p)
-	if s.exercise.set != nil {
-		s.exercise.set.Take(p)
+	s.Inputs.Follows = s.IsScripted(p) // repeating a step of the script resumes following it
+	if exercise := s.exercise.set; exercise != nil {
+		exercise.Take(p)
 	}
 
 	s.Record.createFile()
-	s.keepSteps(p)
+	s.unhideSteps(p)
 	s.Record.Move(p)
 	s.noteAuthor(p, author, looksInjected)
 

@@ -22,36 +22,49 @@ var (
 	errAlreadyDelayed = errors.New("that message is already delayed")
 )
 
-// Delay keeps back the message that c delivers, while the run goes on. Taking c releases it.
+// Delay holds back the message that c delivers, while the run goes on. Taking c releases it.
 func (s *Session) Delay(c engine.Choice) error {
+	if err := s.checkDelay(c); err != nil {
+		return err
+	}
+
+	// A delay is no step, so it stays pending until the next step records it.
 	at := s.Time.Cursor()
-	isMessage := func(m sim.Message) bool { return m.Choice(engine.DeliverMsg) == c }
-	switch {
-	case s.RestrictsFaults():
-		return errDelayInLesson
-	case !slices.ContainsFunc(s.Sim.Frame().Messages, isMessage):
-		return errNotInFlight
-	case s.Sim.Instructions().Delayed.Has(c):
-		return errAlreadyDelayed
-	}
-
-	// A delay is no step, so it stays pending until the next step records it. Like a fault, it may begin a what-if.
-	pending := whatif.Pending{
-		Delays:       append(s.Sim.Instructions().Delayed.AddedAt(at), c),
-		Start:        cmp.Or(s.newWhatIf(), s.Inputs.PendingAt(at).Start),
-		LeavesScript: true,
-	}
+	alreadyDelayedHere := s.Sim.Instructions().Delayed.AddedAt(at)
+	whatIf := cmp.Or(s.newWhatIf(), s.Inputs.PendingAt(at).Start) // an earlier delay here may have started it
+	pending := whatif.Pending{Delays: append(alreadyDelayedHere, c), Start: whatIf, LeavesScript: true}
 	if s.Timed() {
-		pending.Keyed = s.keyDraws(c) // the other messages keep their random latencies
+		pending.Keyed = s.comparisonKey(c) // the other messages keep their random latencies
 	}
 
-	s.Time.EndAtCursor()
+	s.Time.EndAtCursor() // any later steps were taken without this delay
 	s.setPending(at, pending)
 	if !s.hasWhatIfStep() && !s.Timed() {
 		s.RunOn() // no script supplies the next step, so the scheduler takes over
 	}
 	s.refresh()
 	return nil
+}
+
+// checkDelay returns an error if the user cannot delay a delivery at the cursor.
+func (s *Session) checkDelay(delivery engine.Choice) error {
+	isMessage := func(m sim.Message) bool { return m.Choice(engine.DeliverMsg) == delivery }
+	switch {
+	case s.RestrictsFaults():
+		return errDelayInLesson
+	case !slices.ContainsFunc(s.Sim.Frame().Messages, isMessage):
+		return errNotInFlight
+	case s.Sim.Instructions().Delayed.Has(delivery):
+		return errAlreadyDelayed
+	}
+	return nil
+}
+
+// releasesPendingDelay reports whether a step with the given timing no longer holds back all the messages that
+// the user has just delayed at the cursor.
+func (s *Session) releasesPendingDelay(timing timeline.Timing) bool {
+	justDelayed := s.Inputs.PendingAt(s.Time.Cursor()).Delays
+	return !whatif.RecordsDelays(timing, justDelayed)
 }
 
 // cmdDelay delays the message that a pattern such as "P1>A2 accept" names, or releases it.
@@ -96,26 +109,28 @@ func (s *Session) resolveDelivery(pattern engine.Choice) (engine.Choice, error) 
 	if len(matches) == 1 {
 		return matches[0], nil
 	}
-	return s.Time.Cursor().World.Resolve(pattern)
+	return s.Time.Cursor().World.Resolve(pattern) // it explains a pattern with no match, or with several
 }
 
-// setPending replaces what is pending at p, and records its delays if they have changed.
+// setPending stores the user's inputs at p that no step has recorded yet. If the delayed messages have changed,
+// it writes them to the recording.
 func (s *Session) setPending(p *timeline.Point, pending whatif.Pending) {
 	if !slices.Equal(pending.Delays, s.Inputs.PendingAt(p).Delays) {
-		s.recordPending(p, pending)
+		s.recordDelays(p, pending)
 	}
 	s.Inputs.SetPending(p, pending)
 }
 
-// recordPending records the delays at p at once, because no later step may follow.
-func (s *Session) recordPending(p *timeline.Point, pending whatif.Pending) {
+// recordDelays writes a comment that lists the messages delayed at p. The next step would record them too, but
+// the user may quit before there is one.
+func (s *Session) recordDelays(p *timeline.Point, pending whatif.Pending) {
 	var delayed delay.Set
 	for _, c := range pending.Delays {
 		delayed = delayed.With(c)
 	}
 	stepsLeft := recfile.NoWhatIf
-	if pending.Start != nil {
-		stepsLeft = pending.Start.StepsLeft()
+	if whatIf := pending.Start; whatIf != nil { // the delay has started a what-if
+		stepsLeft = whatIf.StepsLeft()
 	}
 
 	s.Record.createFile()
@@ -130,7 +145,8 @@ func (s *Session) dropPendingDelays(p *timeline.Point) {
 	}
 }
 
-// endsOnScript reports whether a line that ends at tip is the script's, without a delay after it.
+// endsOnScript reports whether a run that ends at tip still follows the script: its last step is the script's,
+// and the user has not delayed a message since.
 func (s *Session) endsOnScript(tip *timeline.Point) bool {
 	return s.IsScripted(tip) && !s.Inputs.PendingAt(tip).LeavesScript
 }
@@ -140,17 +156,23 @@ func (s *Session) instructScheduler() {
 	at := s.Time.Cursor()
 	instructions := s.Inputs.InstructionsAt(at)
 
-	// Branches may delay different messages at one point. If the next step is recorded, the delays are those left
-	// by the previous step, plus those that the next step adds.
-	timing, known := s.knownStep()
-	isNextStepRecorded := known && (s.Time.Next() != nil || s.AtScript())
-	if isNextStepRecorded {
-		instructions.Delayed = delay.After(at)
-		for _, c := range delay.Set(timing.Delayed).AddedAt(at) {
-			instructions.Delayed = instructions.Delayed.With(c)
-		}
+	// Branches may delay different messages at one point. If the timeline or the script has the next step already,
+	// that step determines which delays apply.
+	nextTiming, known := s.knownStep()
+	if known && (s.Time.Next() != nil || s.AtScript()) {
+		instructions.Delayed = delayedBetween(at, nextTiming)
 	}
 	s.Sim.Instruct(instructions)
+}
+
+// delayedBetween returns the messages that are held back between p and the next step: those still delayed after
+// the step to p, plus those that the user delayed at p. The latter are recorded in the next step's timing.
+func delayedBetween(p *timeline.Point, next timeline.Timing) delay.Set {
+	delayed := delay.After(p)
+	for _, c := range delay.Set(next.Delayed).AddedAt(p) {
+		delayed = delayed.With(c)
+	}
+	return delayed
 }
 
 // describeIdle says why the scheduler has no step.

@@ -36,33 +36,41 @@ func (s *Session) Trim() (begin, end int) {
 // lines through that point. It is nil without a trim, and until the script has reached its own.
 func (s *Session) TrimPoint() *timeline.Point { return s.trimPoint }
 
-// isOnTrimmedLine reports whether the trim, if there is one, applies to the current line. One that the script
-// has not reached yet applies to the script's line.
+// hasTrim reports whether replays are limited to a range of steps.
+func (s *Session) hasTrim() bool { return s.trim != (trimRange{}) }
+
+// isOnTrimmedLine reports whether the trim, the range of steps that a replay shows, belongs to the current path
+// through the timeline. Without a trim, it is always true.
 func (s *Session) isOnTrimmedLine() bool {
-	line := s.Time.Line()
-	if s.trimPoint != nil {
-		return s.trimPoint.On(line)
+	switch {
+	case s.trimPoint != nil:
+		return s.trimPoint.On(s.Time.Line())
+	case s.hasTrim(): // it is from the script's header, and the script has not got there yet
+		return s.IsScripted(s.lineEnd())
 	}
-	return s.trim == (trimRange{}) || s.IsScripted(line[len(line)-1])
+	return true
 }
 
 // SetTrim makes replays show only the steps from begin to end of the current line, and records that. It replaces
 // any earlier trim, and removes no step. If end is not after begin, replays go on to the end of the line.
 func (s *Session) SetTrim(begin, end int) {
 	if end <= begin {
-		end = 0
+		end = 0 // no limit
 	}
 
 	// The old trim returns if the new one's branch is undone.
-	s.kept.trims = append(s.kept.trims, formerTrim{s.trim, s.trimPoint})
+	s.kept.formerTrims = append(s.kept.formerTrims, formerTrim{s.trim, s.trimPoint})
 
 	s.trim = trimRange{begin, end}
 	s.trimPoint = nil
-	if line := s.Time.Line(); s.trim != (trimRange{}) {
-		s.trimPoint = line[min(max(begin, end), len(line)-1)]
+	if s.hasTrim() {
+		// Step numbers do not identify a branch, so the trim is tied to the point of its last bound.
+		line := s.Time.Line()
+		lastBound := max(begin, end)
+		s.trimPoint = line[min(lastBound, len(line)-1)]
 	}
 
-	s.keepSteps(s.trimPoint)
+	s.unhideSteps(s.trimPoint)
 	s.recordEdit(s.trimEdit())
 }
 
@@ -76,7 +84,7 @@ func (s *Session) trimEdit() script.Entry {
 
 // trackTrim updates the trim, the range of steps that a replay shows, after the cursor has moved.
 func (s *Session) trackTrim() {
-	if s.trim == (trimRange{}) {
+	if !s.hasTrim() {
 		return
 	}
 
@@ -85,30 +93,37 @@ func (s *Session) trackTrim() {
 	}
 	s.dropHiddenTrim()
 
-	// If the user only explores another branch, the recording should replay that branch, so its trim is cleared,
-	// once. A user who has made edits is working on the trimmed run, and keeps the trim.
-	if s.edits == 0 && !s.droppedTrim && !s.isOnTrimmedLine() {
-		s.droppedTrim = true
-		s.Record.addEntry(recfile.TrimEdit(0, 0, ""))
+	// If the user only explores another branch, the recording should replay that branch, so its trim is cleared.
+	// A user who has made edits is working on the trimmed run, and keeps the trim.
+	isOnlyExploring := s.edits == 0 && !s.isOnTrimmedLine()
+	if isOnlyExploring && !s.hasClearedTrim {
+		clearTrim := recfile.TrimEdit(0, 0, "")
+		s.Record.addEntry(clearTrim)
+		s.hasClearedTrim = true
 	}
 }
 
-// findTrimPoint returns the point at which the script's trim ends, or begins if it has no end. It returns nil if
-// that is not known yet. A trim counts the steps of the script's final line, which a later "back" may change.
+// findTrimPoint returns the point of the last step that the script's trim names: step 9 for a replay from 3 to 9,
+// and step 3 for a replay from 3 on. The numbers refer to the branch on which the script ends, so the result is
+// nil until the script has got that far on that branch.
 func (s *Session) findTrimPoint() *timeline.Point {
 	at := s.Player.At()
 	step := max(s.trim.begin, s.trim.end)
+
+	willChangeBranch := s.Player.Turns()
 	isStillToCome := at.Step < step && s.Coming() != nil
-	hasBackAhead := s.Player.Turns()
-	if hasBackAhead || isStillToCome {
+	if willChangeBranch || isStillToCome {
 		return nil
 	}
+	if at.Step >= step {
+		return at.Up(at.Step - step)
+	}
 
-	// The player may be past that step, or before it if the script has ended with a "back".
+	// The script has ended by jumping back, so the step lies further down the branch.
 	for at.Step < step && len(at.Children()) > 0 {
 		at = at.Children()[0]
 	}
-	return at.Up(max(0, at.Step-step))
+	return at
 }
 
 // recordEdit writes an edit to the recording. The first also ties the script's trim to its branch.
@@ -135,9 +150,10 @@ func (s *Session) Changes() recfile.Changes {
 		return changes
 	}
 
-	// If End stays nil, the file ends where it did before, which preserves its trim and its unplayed steps.
-	scriptGoesOn := s.Coming() != nil && s.endsOnScript(tip)
-	if s.isOnTrimmedLine() && !scriptGoesOn {
+	// The file should end at the tip of the current branch, unless that would cut off the rest of the script, or
+	// move the trim to another branch. In those cases End stays nil, and the file ends where it did before.
+	hasUnplayedSteps := s.Coming() != nil && s.endsOnScript(tip)
+	if s.isOnTrimmedLine() && !hasUnplayedSteps {
 		changes.End = tip
 	}
 	return changes
@@ -211,35 +227,44 @@ func (s *Session) paragraphsAtCursor(kind script.EntryKind) (paragraphs []string
 	return paragraphs
 }
 
-// Annotate replaces the text of kind script.Narrate or script.Chapter at the cursor, and records
-// that. An empty text deletes it. It fails, and changes nothing, if no file could hold the text.
+// Annotate replaces the note (script.Narrate) or the chapter title (script.Chapter) at the cursor. An empty text
+// deletes it. It fails, and changes nothing, if the text cannot be stored in a script.
 func (s *Session) Annotate(kind script.EntryKind, text string) error {
-	at, e := s.Time.Cursor(), script.Entry{Kind: kind, Text: text}
-	if !isAnnotation(&e) {
-		return errors.New("only narration and chapter titles can be edited")
-	}
-
-	// The text has to read back both as a line of a saved file and as an edit in the recording.
-	if text != "" {
-		parsed, err := script.ParseEntry(e.String())
-		if err != nil {
-			return err
-		}
-		e = parsed
-	}
-	edit := recfile.TextEdit(s.Record.ID(at), kind, e.Text)
-	if _, err := script.ParseEntry(edit.String()); err != nil {
+	at := s.Time.Cursor()
+	e, err := newAnnotation(kind, text)
+	if err != nil {
 		return err
 	}
 
-	s.keepSteps(at)
-	s.recordEdit(edit)
-	s.Record.changes = append(s.Record.changes, recfile.Change{At: at, Entry: &e, IsEdit: true, Before: s.paragraphsAtCursor(kind)})
+	// The automatic recording is append-only, so it gets the edit as a comment, which must be valid too.
+	editComment := recfile.TextEdit(s.Record.ID(at), kind, e.Text)
+	if _, err := script.ParseEntry(editComment.String()); err != nil {
+		return err
+	}
+	s.unhideSteps(at)
+	s.recordEdit(editComment)
+	s.hasTextEdit = true
 
-	s.edited = true
+	// Saving to the user's own file needs the old text, to find the lines to replace.
+	change := recfile.Change{At: at, Entry: &e, IsEdit: true, Before: s.paragraphsAtCursor(kind)}
+	s.Record.changes = append(s.Record.changes, change)
+
 	s.notes[at] = recfile.ReplaceText(s.notes[at], &e, func(e *script.Entry) *script.Entry { return e })
 	s.refresh()
 	return nil
+}
+
+// newAnnotation returns the entry for a note or a chapter title. It prints and parses the entry, so that the text
+// is valid and the same as a saved file would give back. An empty text, which means deletion, needs no check.
+func newAnnotation(kind script.EntryKind, text string) (script.Entry, error) {
+	e := script.Entry{Kind: kind, Text: text}
+	if !isAnnotation(&e) {
+		return e, errors.New("only narration and chapter titles can be edited")
+	}
+	if text == "" {
+		return e, nil
+	}
+	return script.ParseEntry(e.String())
 }
 
 // insertAnnotation adds narration to that at the cursor, or sets the chapter title there, so that a

@@ -11,8 +11,8 @@ import (
 
 const msgOpensSandbox = "The scenario does not include this fault, so this is free play now. {script} returns to the script."
 
-// Inject takes the fault c. If the scenario's fault model lacks it, and it starts no what-if, the sandbox
-// opens. A lesson or an exercise refuses it instead, with the reason.
+// Inject takes the fault c for the user, and returns a message. If the scenario's fault model does not allow c, a
+// lesson or an exercise refuses it. Any other run takes it anyway, and switches to the sandbox if necessary.
 func (s *Session) Inject(c engine.Choice) string {
 	w := s.Time.Cursor().World
 	if err := w.Legal(c); err != nil {
@@ -37,7 +37,7 @@ func (s *Session) Inject(c engine.Choice) string {
 		return s.Choose(fault)
 	}
 
-	s.Free = true
+	s.Free = true // the sandbox allows every fault
 	return cmp.Or(s.Choose(fault), msgOpensSandbox)
 }
 

@@ -27,38 +27,46 @@ type Further struct {
 	cancelled bool // the user moved on
 }
 
-// GoFurther returns the follow-up search for an answer, or nil if none is needed. Pass its result
-// to LearnMore.
+// GoFurther returns a follow-up for a search that has found nothing, or nil if none is needed. Run it in the
+// background and pass its result to LearnMore.
 func (s *Session) GoFurther(a Answered) func() Further {
-	if a.err != nil || a.awaitsRepeat {
-		return nil
-	}
-	r, q := a.Report, a.Of
-	triedSmaller := a.grown != nil && !r.Exhausted
-	hasRun := r.Broken != nil || r.Found || r.Refuted()
-	if triedSmaller || hasRun {
+	if !a.needsFollowUp() {
 		return nil
 	}
 
-	c := *q.asked
-	c.Options.Rest = s.Rest
-	c.Report = r
-	c.Untested = r.Exhausted && r.Vacuous()
+	query, report := a.Of, a.Report
+	followUp := *query.asked
+	followUp.Options.Rest = s.Rest
+	followUp.Report = report
+	followUp.Untested = report.Exhausted && report.Vacuous()
 
 	return func() Further {
-		ctx, stop := context.WithTimeout(q.ctx, followUpTimeout)
+		ctx, stop := context.WithTimeout(query.ctx, followUpTimeout)
 		defer stop()
 
-		// A completed search is repeated with looser bounds, and an unfinished one with tighter bounds.
-		f := Further{Of: q, report: r}
-		if r.Exhausted {
-			f.hangs = c.HangsOn(ctx)
+		result := Further{Of: query, report: report}
+		if report.Exhausted {
+			result.hangs = followUp.HangsOn(ctx) // loosen the bounds, to see which of them the answer depends on
 		} else {
-			f.smaller = c.Smaller(ctx)
+			result.smaller = followUp.Smaller(ctx) // tighten the bounds, so that a search can finish
 		}
-		f.cancelled = q.ctx.Err() != nil
-		return f
+		result.cancelled = query.ctx.Err() != nil
+		return result
 	}
+}
+
+// needsFollowUp reports whether an automatic second search, with other bounds, could add to the answer.
+func (a Answered) needsFollowUp() bool {
+	if a.err != nil || a.waitsForUser {
+		return false
+	}
+
+	r := a.Report
+	hasFoundRun := r.Broken != nil || r.Found || r.Refuted()
+
+	// An unfinished search is followed by smaller ones, but a search on growing models has tried those already.
+	hasTriedSmaller := !r.Exhausted && a.grown != nil
+	return !hasFoundRun && !hasTriedSmaller
 }
 
 // LearnMore stores the result of a follow-up search and describes it. It returns "" if there is

@@ -43,9 +43,9 @@ func freePlayMenu(m engine.Menu) engine.Menu {
 	return m
 }
 
-// RunOn leaves the script at the cursor, and lets the run continue in simulated time. Steps that were
-// taken in simulated time before are still replayed first. From now on, points far from the
-// cursor may lose their World; see Timeline.EnableEviction.
+// RunOn leaves the script at the cursor, and lets the scheduler continue the run in simulated time. If the current
+// line goes on with timed steps, those are replayed first. Such a run can grow without limit, so the timeline may
+// from now on evict the World of points far from the cursor.
 func (s *Session) RunOn() {
 	s.Inputs.RunsOnFrom = s.Time.Cursor()
 	s.Inputs.Follows = false
@@ -65,7 +65,8 @@ func (s *Session) knownStep() (timeline.Timing, bool) {
 	case s.scriptMovesNext():
 		return s.Coming().Timing(at), true
 	case next != nil:
-		return next.Timing, next.Timing.Timed() || !switchesToSimulatedTime
+		isReplaced := switchesToSimulatedTime && !next.Timing.Timed()
+		return next.Timing, !isReplaced
 	case s.hasWhatIfStep():
 		e, _ := s.Inputs.Upcoming(at)
 		return e.Timing, true
@@ -155,7 +156,8 @@ func (s *Session) nextTiming() (timeline.Timing, bool) {
 // scheduler does not know.
 func (s *Session) isBoundByExercise() bool { return s.Exercising() && !s.Timed() }
 
-// takeScheduled takes the scheduler's next event, and reports whether it could.
+// takeScheduled takes the next step in simulated time: a queued request of the user if one is due, and otherwise
+// the scheduler's next event. It reports whether it could. msg describes a violation, or why no step was taken.
 func (s *Session) takeScheduled() (msg string, ok bool) {
 	if _, isDue := s.dueRequest(); isDue {
 		return s.issueQueued(), true
@@ -170,9 +172,9 @@ func (s *Session) takeScheduled() (msg string, ok bool) {
 	}
 
 	msg, ok = s.takeStep(e.Choice, e.Timing, whatif.Scheduler)
-	s.Time.EndAtCursor() // if the step was taken before, its branch may lead to an undone fault
+	s.Time.EndAtCursor() // if the step was taken before, its old continuation may contain an undone fault
 	if ok && msg == "" {
-		msg = s.issueQueued()
+		msg = s.issueQueued() // the step may have made a client idle
 	}
 	return msg, ok
 }
@@ -222,9 +224,9 @@ func (s *Session) RunOnIfUnscripted() bool {
 	return true
 }
 
-// injectChoice takes a choice at the present moment. If the current line continues with the
-// same choice, it steps forward instead of opening a branch.
-func (s *Session) injectChoice(c engine.Choice, author whatif.Author) (msg string) {
+// takeTimedChoice takes c at the present moment of simulated time, and returns the violation or the error, if any.
+// If the current line continues with the same choice, it repeats that step instead of opening a branch.
+func (s *Session) takeTimedChoice(c engine.Choice, author whatif.Author) (msg string) {
 	if timing, known := s.knownStep(); known && s.Time.Next() != nil && s.Time.Next().Choice == c {
 		msg, _ = s.takeStep(c, timing, author)
 		return msg
@@ -232,10 +234,11 @@ func (s *Session) injectChoice(c engine.Choice, author whatif.Author) (msg strin
 
 	events := s.Sim.Inject(c) // c, perhaps after a wait that advances the clocks
 
-	// Timing.Keyed makes unrelated messages keep the random latencies that they would have had without the fault.
+	// A run with a fault can be compared with the run without it. The key makes unrelated messages get the same
+	// random latencies in both.
 	const isTimed = true
 	if whatif.IsFault(c, isTimed) && s.Time.Cursor().World.Legal(c) == nil {
-		keyed := s.keyDraws(c)
+		keyed := s.comparisonKey(c)
 		for i := range events {
 			events[i].Timing.Keyed = keyed
 		}

@@ -8,69 +8,87 @@ import (
 	"synod/ui/internal/playback/whatif"
 )
 
-// RepeatInputs gives this cluster, which has not run yet, the inputs that another one got in
-// simulated time on the way to its cursor: the requests, the faults, and the steps that the user has
-// forced. Each comes at its original time, as do the steps that both runs share. It stops early at a
-// violation. It returns how many inputs were repeated, and how many were impossible.
+// RepeatInputs reruns an experiment on this cluster, which has not run yet. It repeats the timed steps of the
+// session from, up to its cursor, at their original times, and stops early at a violation. It returns how many
+// inputs (requests, faults and steps forced by the user) were repeated, and how many were impossible here.
 func (s *Session) RepeatInputs(from *Session) (repeated, impossible int) {
 	s.RunOn()
 	start := s.Time.Cursor()
-	after := from.Sim.Fork(from.Time.Start())
-	replay := s.startReplay()
 	hasViolation := func() bool { return s.Time.Cursor() != start && s.Broke(s.Time.Cursor()) != "" }
-	reservesNothing := func(engine.Choice) bool { return false }
 
+	original := originalStep{after: from.Sim.Fork(from.Time.Start())}
+	replay := s.startReplay()
 	for _, p := range from.Time.Cursor().Line()[1:] {
-		// before and after are the positions of the other run around its step to p.
-		before := after
-		after.MoveTo(p)
+		original.advanceTo(p)
 		if !p.Timing.Timed() {
 			continue
 		}
 
-		// The steps that only this cluster has, and that are due earlier, come first.
-		for !hasViolation() && replay.CatchUp(&before, &after, reservesNothing) {
-			if !s.takeReplayed(replay.Point, whatif.Scheduler) {
-				break
-			}
-			replay = s.startReplay()
-		}
+		replay = s.takeStepsDueBefore(&original, replay, hasViolation)
 		if hasViolation() {
 			break
 		}
+		isRepeated := s.repeatStep(&original, replay, from.Inputs.AuthorOf(p))
+		replay = s.startReplay() // a replay serves for one step only
 
-		isPossible := s.repeatStep(replay, &before, &after, from.Inputs.AuthorOf(p))
-		replay = s.startReplay()
-
-		if from.isInput(p) && isPossible {
+		if !from.isInput(p) {
+			continue
+		}
+		if isRepeated {
 			repeated++
-		} else if from.isInput(p) {
+		} else {
 			impossible++
 		}
 	}
 	return repeated, impossible
 }
 
-// repeatStep takes the counterpart of the step that leads another run from before to after, at the same simulated
-// time, and reports whether it could. replay must be at the cursor, and cannot be used again.
-func (s *Session) repeatStep(replay *sim.Replay, before, after *sim.Fork, author whatif.Author) bool {
-	step := after.Point
+// originalStep is a step of the run that RepeatInputs repeats, as the scheduler's states around it.
+type originalStep struct{ before, after sim.Fork }
+
+// advanceTo moves on to the next step of the original run, which leads to p.
+func (o *originalStep) advanceTo(p *timeline.Point) {
+	o.before = o.after
+	o.after.MoveTo(p)
+}
+
+// takeStepsDueBefore takes the steps that only this cluster has, such as deliveries to an added node, until the
+// original run's step is due or shouldStop returns true. Each step is first tried on a replay, a scratch copy of
+// the run. It returns the replay to use for the next step.
+func (s *Session) takeStepsDueBefore(original *originalStep, replay *sim.Replay, shouldStop func() bool) *sim.Replay {
+	excludeNothing := func(engine.Choice) bool { return false }
+	for !shouldStop() {
+		hasStep := replay.CatchUp(&original.before, &original.after, excludeNothing)
+		if !hasStep || !s.takeReplayed(replay.Point, whatif.Scheduler) {
+			break
+		}
+		replay = s.startReplay()
+	}
+	return replay
+}
+
+// repeatStep takes a step of another run in this one, at the same simulated time, and reports whether it could.
+// replay is a scratch copy of this run at the cursor, on which the step is tried first.
+func (s *Session) repeatStep(original *originalStep, replay *sim.Replay, author whatif.Author) bool {
+	step := original.after.Point
 	s.repeatDelays(step)
-	replay.Instructions = s.Sim.Instructions()
+	replay.Instructions = s.Sim.Instructions() // they now include those delays
 
 	// A client's call bypasses the replay, which would make it wait for other clients.
 	if step.Choice.Verb == engine.CallOp {
-		gap := after.Now() - replay.Now()
-		s.Sim.Pass(s.Sim.Until(timeline.Timing{Delay: gap.Milliseconds()}))
+		gap := original.after.Now() - replay.Now()
+		timeToCall := s.Sim.Until(timeline.Timing{Delay: gap.Milliseconds()})
+		s.Sim.Pass(timeToCall)
 		_, err := s.request(step.Choice, author)
 		return err == nil
 	}
 
-	// The replay tries the step outside the timeline, and the session then takes it.
-	return replay.Repeat(before, after) && s.takeReplayed(replay.Point, author)
+	isPossible := replay.Repeat(&original.before, &original.after)
+	return isPossible && s.takeReplayed(replay.Point, author)
 }
 
-// startReplay issues the queued requests that are due, and returns a replay from there.
+// startReplay returns a scratch copy of the run at the cursor, on which steps can be tried without recording them.
+// It first issues the queued requests that are due, unless the run has just violated an invariant.
 func (s *Session) startReplay() *sim.Replay {
 	if s.Broke(s.Time.Cursor()) == "" {
 		s.issueQueued()
@@ -89,7 +107,8 @@ func (s *Session) repeatDelays(p *timeline.Point) {
 	}
 }
 
-// takeReplayed takes the steps from the cursor to a point of a replay, and reports whether it could.
+// takeReplayed takes and records the steps from the cursor to p, which have been tried on a scratch copy of the
+// run. It reports whether the last of them was taken.
 func (s *Session) takeReplayed(p *timeline.Point, author whatif.Author) bool {
 	if p.Parent != s.Time.Cursor() {
 		s.takeReplayed(p.Parent, author)

@@ -11,9 +11,9 @@ import (
 // keptState is what the session has derived from its recording about undone and removed branches. The
 // recording is the only source, so the screen cannot disagree with a file or an export.
 type keptState struct {
-	branches recfile.Branches
-	applied  int          // the number of changes that branches has seen
-	trims    []formerTrim // those that the user has replaced, the oldest first
+	branches    recfile.Branches
+	applied     int          // the number of changes that branches has seen
+	formerTrims []formerTrim // those that the user has replaced, the oldest first
 }
 
 type formerTrim struct {
@@ -30,8 +30,9 @@ func (s *Session) branches() *recfile.Branches {
 	return &k.branches
 }
 
-// keepSteps makes the steps up to p part of replays again, because the user works on them. p may be nil.
-func (s *Session) keepSteps(p *timeline.Point) {
+// unhideSteps restores the steps up to p if they were undone or removed, so that replays show them again. It is
+// called when the user adds something at p, which may be nil.
+func (s *Session) unhideSteps(p *timeline.Point) {
 	if s.branches().IsHidden(p) {
 		s.Record.Move(p)
 		s.Record.addEntry(recfile.Kept.Entry())
@@ -46,7 +47,8 @@ func (s *Session) recordRemoval(b *timeline.Branch) {
 	s.Record.addEntry(recfile.Removed.Entry())
 }
 
-// keptEnd returns the end of the current line or, if that is hidden, of the kept one that it forks from.
+// keptEnd returns the end of the current branch. If that end was undone or removed, it returns the end of the
+// nearest visible branch instead.
 func (s *Session) keptEnd() *timeline.Point {
 	end := s.lineEnd()
 	if s.branches().IsHidden(end) {
@@ -55,7 +57,8 @@ func (s *Session) keptEnd() *timeline.Point {
 	return end
 }
 
-// selectKeptLine makes the current line one without hidden steps, unless the cursor is on such a step.
+// selectKeptLine switches to a visible branch if stepping forward would lead into undone or removed steps. The
+// cursor stays where it is. If the cursor itself is on a hidden step, nothing changes.
 func (s *Session) selectKeptLine() {
 	if at := s.Time.Cursor(); !s.branches().IsHidden(at) && s.keptEnd() != s.lineEnd() {
 		s.selectLine(s.keptEnd())
@@ -69,14 +72,15 @@ func (s *Session) selectLine(end *timeline.Point) {
 	s.Time.EndAtCursor()
 }
 
-// dropHiddenTrim replaces a trim on a hidden branch with the one that it had replaced, if any.
+// dropHiddenTrim discards the trim, the range of steps that a replay shows, if its branch was undone or removed.
+// The most recent earlier trim on a visible branch takes its place, if there is one.
 func (s *Session) dropHiddenTrim() {
 	if !s.branches().IsHidden(s.trimPoint) {
 		return
 	}
 
 	var restored formerTrim
-	for _, former := range s.kept.trims {
+	for _, former := range s.kept.formerTrims {
 		if !s.branches().IsHidden(former.point) {
 			restored = former
 		}

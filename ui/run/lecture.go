@@ -7,27 +7,31 @@ import (
 	"synod/engine/script"
 )
 
-// Attend follows a presenter whose recording is this session's script. It plays the rest of the
-// script and moves the cursor to point at, on the line that ends at point end; both are IDs in the
-// recording. alike reports whether the point has the same ID here, which the user's own branches
-// can prevent. The error says why the point was not reached.
+// Attend moves a student's session to the presenter's position in a live lecture. The session's script is the
+// presenter's recording. at is the ID of the presenter's cursor in it, and end that of the tip of their branch.
+//
+// alike reports whether the cursor has the same ID here, which the student's own branches can prevent. The error
+// says why the point was not reached.
 func (s *Session) Attend(at, end string) (alike bool, err error) {
-	s.Free = false
-	msg := ""
+	s.Free = false // leave the sandbox
+
+	firstProblem := ""
 	for s.Player.Upcoming() != nil {
-		msg = cmp.Or(msg, s.playEntry())
+		problem := s.playEntry()
+		firstProblem = cmp.Or(firstProblem, problem)
 	}
-	to, last := s.Player.Find(at), s.Player.Find(end)
-	if to == nil {
+
+	cursor := s.Player.Find(at)
+	if cursor == nil {
 		s.Home()
-		return false, errors.New(msg)
+		return false, errors.New(firstProblem)
 	}
-	if last != nil {
-		s.Time.Jump(last)
-		s.Time.EndAtCursor() // the presenter may have left later steps for the script
+
+	if tip := s.Player.Find(end); tip != nil {
+		s.selectLine(tip)
 	}
-	s.Jump(to)
-	return to.ID() == at, nil
+	s.Jump(cursor)
+	return cursor.ID() == at, nil
 }
 
 // Attends reports whether the cursor is at the recording's point at, and that point has the same ID

@@ -97,7 +97,7 @@ const (
 	noteNothingNew     = "Nothing new."
 	noteIgnores        = "%s does nothing: it changes no state and sends no message."
 	noteMissing        = "Left out, since it is not possible here: %s."
-	msgSecondF         = "{fog}: both states side by side."
+	msgShowTwin        = "{fog}: both states side by side."
 	MsgNoRows          = "Nothing can happen here."
 	MsgNoHints         = "There is no exercise here, so there is no hint."
 	MsgLastScene       = "This is the last in the list."

@@ -31,15 +31,25 @@ func (s *Session) Jump(p *timeline.Point) {
 	s.refresh()
 }
 
-// cancelOverriddenRunOn cancels the switch to simulated time that RunOn has made at some point, if the user has
-// since picked a line that goes on from that point with an untimed step, such as a counterexample.
+// cancelOverriddenRunOn cancels RunOn's switch to simulated time if the user has since selected a branch with an
+// untimed step at that point, such as a counterexample. Otherwise the scheduler would replace that step.
 func (s *Session) cancelOverriddenRunOn() {
-	from := s.Inputs.RunsOnFrom
-	line := s.Time.Line()
-	hasContinuation := from != nil && from.On(line[:len(line)-1])
-	if hasContinuation && !line[from.Step+1].Timing.Timed() {
+	switchPoint := s.Inputs.RunsOnFrom
+	if switchPoint == nil {
+		return
+	}
+
+	if next := successorOn(s.Time.Line(), switchPoint); next != nil && !next.Timing.Timed() {
 		s.Inputs.RunsOnFrom = nil
 	}
+}
+
+// successorOn returns the point after p on a path from the root, or nil if p is not on the path or is its end.
+func successorOn(path []*timeline.Point, p *timeline.Point) *timeline.Point {
+	if !p.On(path[:len(path)-1]) {
+		return nil
+	}
+	return path[p.Step+1]
 }
 
 // Seek moves the cursor to a step of the current line.
@@ -52,7 +62,7 @@ func (s *Session) Seek(step int) {
 func (s *Session) Branch(by int) string {
 	all := s.Time.Branches()
 	n := len(all)
-	if n == 1 && all[0].Tip().On(s.Time.Line()) {
+	if n == 1 && all[0].Tip().On(s.Time.Line()) { // after an undo, even a single branch has steps to return to
 		return msgOneBranch
 	}
 
@@ -124,7 +134,8 @@ func (s *Session) findRun(name string) []*timeline.Point {
 	return nil
 }
 
-// Matches reports whether the narration, caption, description, choice or name of p contains s.Found.
+// Matches reports whether the user's search text, s.Found, occurs in the narration, caption, description, choice
+// or name of p.
 func (s *Session) Matches(p *timeline.Point) bool {
 	for _, e := range s.notes[p] {
 		if s.containsQuery(e.Text) {

@@ -10,31 +10,42 @@ import (
 // numberKeys is how many choices have a key at a time. Further ones are on later pages.
 const numberKeys = 9
 
-// Numbered returns Choices by their numbers, with a zero Choice for each number that is free. A choice keeps
-// its number for as long as it is offered. New ones get the lowest free numbers, in the given order.
+// Numbered returns the choices at the cursor, indexed by their numbers in the menu. An unused number has the zero
+// Choice. A choice keeps its number for as long as it is offered. New choices get the lowest unused numbers, in the
+// given order.
 func (r *Reader) Numbered(faults bool, order func(*engine.World, []engine.Choice) []engine.Choice) (numbered []engine.Choice) {
 	if len(r.Choices(faults)) == 0 {
 		return nil
 	}
 
-	// No numbering is stored. It is derived from the student's decisions so far, so it survives an undo.
-	start, at := r.Run.exercise.set.Start(), r.Run.Time.Cursor()
-	decisions := []*timeline.Point{at}
-	for at.Step > start.Step {
-		at = r.Run.decisionBehind(at).Parent
-		decisions = append(decisions, at)
-	}
-
-	for _, p := range slices.Backward(decisions) {
+	// No numbering is stored. It is rebuilt from every menu that the student has seen, so it survives an undo.
+	for _, p := range r.Run.decisionPoints() {
 		w := p.State()
 		offered := order(w, r.choicesIn(w, faults))
 
-		// A message that no longer has an effect is still drawn. If its number passed straight to
-		// another step, the user would take that step by mistake.
-		numbered = renumber(numbered, append(stillInFlight(w, numbered), offered...))
+		// A message that is no longer offered may still be drawn. Its number is reserved for one more menu, or
+		// the user would take another step by mistake.
+		reserved := stillInFlight(w, numbered)
+		numbered = renumber(numbered, append(reserved, offered...))
 		numbered = keepOffered(numbered, offered)
 	}
 	return numbered
+}
+
+// decisionPoints returns the points of the exercise at which the student has picked a step, oldest first, followed
+// by the cursor.
+func (s *Session) decisionPoints() []*timeline.Point {
+	start := s.exercise.set.Start()
+	p := s.Time.Cursor()
+
+	points := []*timeline.Point{p}
+	for p.Step > start.Step {
+		lastPickedStep := s.decisionBehind(p)
+		p = lastPickedStep.Parent
+		points = append(points, p)
+	}
+	slices.Reverse(points)
+	return points
 }
 
 // stillInFlight returns the choices whose message is in flight in w.
@@ -50,8 +61,9 @@ func stillInFlight(w *engine.World, choices []engine.Choice) (inFlight []engine.
 	return inFlight
 }
 
-// renumber returns the numbering of the offered choices that follows an earlier one. A choice moves to an
-// earlier page if its key is free there.
+// renumber assigns menu slots to the offered choices, given the slots of the earlier menu. A menu has pages of
+// numberKeys slots, one for each digit key. A choice that is still offered keeps its key, on the first page where
+// that key is free. Unused slots hold the zero Choice.
 func renumber(earlier, offered []engine.Choice) []engine.Choice {
 	var free engine.Choice
 	numbered := make([]engine.Choice, len(earlier)+len(offered))

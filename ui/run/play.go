@@ -16,8 +16,8 @@ import (
 // Forward is like Step, but returns only the text of the result.
 func (s *Session) Forward() string { return s.Step().Text }
 
-// Step moves one step along the current line, or follows the script where that line ends. In
-// simulated time, it then takes the next event.
+// Step advances the run by one step. The step comes from the script, the current branch of the timeline, or a
+// what-if. If none of them has one and the run is in simulated time, the scheduler chooses it.
 func (s *Session) Step() action.Result {
 	switch _, known := s.knownStep(); {
 	case !known && s.Timed():
@@ -32,8 +32,11 @@ func (s *Session) Step() action.Result {
 		return s.continueWhatIf()
 	case s.isWhatIf():
 		return resultOf(action.WhatIfOver)
-	case s.loops[s.Time.Cursor()] != nil:
-		s.Seek(s.loops[s.Time.Cursor()].Step)
+	}
+
+	// A counterexample to liveness ends in a cycle, which starts over.
+	if cycleStart := s.loops[s.Time.Cursor()]; cycleStart != nil {
+		s.Seek(cycleStart.Step)
 		return resultOf(action.CycleRestarts)
 	}
 	return resultOf(action.RunOver)
@@ -88,36 +91,42 @@ func (s *Session) playEntry() string {
 	return event.Notice
 }
 
-// storeEntry keeps what the screen needs of a played entry, and copies the entry to the recording if it belongs
-// there. The caller has recorded any move already.
+// storeEntry keeps the parts of a played entry that the screen needs, and copies the entry to the recording if it
+// belongs there.
 func (s *Session) storeEntry(event script.Event) {
 	e := event.Entry
 	switch e.Kind {
-	case script.Show:
+	case script.Show: // it reveals a pane, once any open question has been answered
 		pane := e.Text
 		openQuestion := show.Question(s.notes[event.Point], s.Answers)
 		s.shown[pane] = openQuestion
-
 	case script.Narrate, script.Ask, script.Chapter, script.Evidence, script.Try:
 		s.attachNote(event)
-		s.Record.addEntry(*e)
-
-	case script.Comment: // a scenario's comments stay in its file, unless they delay messages
-		isRecording := s.Script.Head.Encoding > 0
-		isCopied := isRecording || recfile.IsPending(*e)
-		if isCopied && e.Text != script.End().Text {
-			s.Record.addEntry(*e)
-		}
-
 	case script.Back:
 		s.revisited[event.Point] = true
+	}
+
+	if s.belongsInRecording(event) {
+		s.Record.addEntry(*e)
+	}
+}
+
+// belongsInRecording reports whether a played entry of the script is copied to the session's recording. Steps and
+// jumps are not, because Recording.Move writes them.
+func (s *Session) belongsInRecording(event script.Event) bool {
+	switch e := event.Entry; e.Kind {
+	case script.Narrate, script.Ask, script.Chapter, script.Evidence, script.Try:
+		return true
+
+	case script.Comment: // a scenario's comments stay in its file, unless they delay messages
+		isEndMarker := e.Text == script.End().Text
+		return !isEndMarker && (s.scriptIsRecording() || recfile.IsPending(*e))
 
 	case script.Mark, script.Expect, script.Note, script.Unlock:
 		failsUnderNewSettings := event.Err != nil && s.Script.Changed()
-		if !failsUnderNewSettings {
-			s.Record.addEntry(*e)
-		}
+		return !failsUnderNewSettings
 	}
+	return false
 }
 
 // playUntilStep plays entries up to, but not including, the next one that moves the cursor.
@@ -144,8 +153,8 @@ func (s *Session) attachNote(event script.Event) {
 	}
 }
 
-// stepOnce takes one step: along the current line, with the script, or else the default step, as an
-// "until" line does. Timers take turns, counted from point since.
+// stepOnce takes the next step, and reports whether there was one. If nothing determines that step, it takes a
+// default one. So that no timer starves, the default prefers the timer that has fired least after the point since.
 func (s *Session) stepOnce(since *timeline.Point) (result action.Result, ok bool) {
 	if s.AtScript() || s.Time.Next() != nil || s.Timed() || s.hasWhatIfStep() {
 		return s.Step(), true
@@ -153,8 +162,8 @@ func (s *Session) stepOnce(since *timeline.Point) (result action.Result, ok bool
 	return s.takeDefaultStep(since, s.Menu())
 }
 
-// takeDefaultStep takes the scripted choice or the first one that m offers, and reports whether
-// there was any.
+// takeDefaultStep takes the script's choice, or else the first step that the fault model m allows, and reports
+// whether there was any. Among timers, it picks the one that has fired least after the point since.
 func (s *Session) takeDefaultStep(since *timeline.Point, m engine.Menu) (action.Result, bool) {
 	c, known := s.scriptedChoice()
 	if !known {
@@ -181,42 +190,51 @@ func (s *Session) Autoplay() (result action.Result, on bool) {
 	return result, !s.decidesChallenge()
 }
 
-// takeAutoplayStep takes the next step, unless the user should answer something first. It reports whether
-// the source of the step can go on.
-func (s *Session) takeAutoplayStep() (result action.Result, on bool) {
-	_, isKnown := s.knownStep()
+// takeAutoplayStep takes the next step, unless the user should answer a question first. It reports whether
+// autoplay can continue.
+func (s *Session) takeAutoplayStep() (result action.Result, canContinue bool) {
+	_, isStepKnown := s.knownStep()
 
-	// A replay passes over questions, and so does a run that the user has just told to leave its script.
-	stopsAtQuestion := !s.Replay && s.Time.Cursor() != s.Inputs.RunsOnFrom
-	if stopsAtQuestion {
-		hasOpenedDeferred := s.Pose()
-		if hasOpenedDeferred || s.Question() != nil {
-			return resultOf(action.QuestionOpen), false
-		}
+	hasJustLeftScript := s.Time.Cursor() == s.Inputs.RunsOnFrom
+	skipsQuestions := s.Replay || hasJustLeftScript
+	if !skipsQuestions && s.openQuestion() {
+		return resultOf(action.QuestionOpen), false
 	}
 
 	switch {
-	case isKnown && s.QuizAhead(): // quiz mode has opened a question about the step
-		return action.Report(MsgPredict), false
-
-	case isKnown:
-		result = s.Step()
-		on = result.Kind == action.Done || result.Kind == action.ScriptGoesBack || result.Kind == action.CycleRestarts
-		if on && s.atChapterStart() && !s.Replay {
-			return action.Report(msgChapter), false
-		}
-		return result, on
-
-	case s.isBoundByExercise(): // repairs and requests are the student's task
-		menu := s.Menu()
-		menu.NoRepair = true
-		menu.Calls = nil
-		result, on = s.takeDefaultStep(s.Time.Cursor(), menu)
-		return result, on && result.Kind == action.Done
+	case isStepKnown:
+		return s.autoplayKnownStep()
+	case s.isBoundByExercise():
+		return s.autoplayExerciseStep()
 	}
-
 	problem, taken := s.takeScheduled()
 	return action.Report(problem), taken && problem == ""
+}
+
+// autoplayKnownStep takes a step that is already determined, for example by the script. It reports whether autoplay
+// can continue. Autoplay pauses for a quiz question, a problem, the end of the run and, except in a replay, a chapter.
+func (s *Session) autoplayKnownStep() (result action.Result, canContinue bool) {
+	if hasOpenedQuiz := s.QuizAhead(); hasOpenedQuiz {
+		return action.Report(MsgPredict), false
+	}
+
+	result = s.Step()
+	canContinue = result.Kind == action.Done || result.Kind == action.ScriptGoesBack || result.Kind == action.CycleRestarts
+	if canContinue && s.atChapterStart() && !s.Replay {
+		return action.Report(msgChapter), false
+	}
+	return result, canContinue
+}
+
+// autoplayExerciseStep takes a default step in an exercise, and reports whether autoplay can continue. It makes no
+// repairs and no requests, because those are the student's task.
+func (s *Session) autoplayExerciseStep() (result action.Result, canContinue bool) {
+	menu := s.Menu()
+	menu.NoRepair = true
+	menu.Calls = nil
+
+	result, taken := s.takeDefaultStep(s.Time.Cursor(), menu)
+	return result, taken && result.Kind == action.Done
 }
 
 // End returns the number of the last step that Forward can reach, including steps that the script

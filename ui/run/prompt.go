@@ -125,26 +125,33 @@ func (s *Session) cmdWhy(line string) (msg, problem string) {
 
 // addRemark attaches an entry that is not a step to the cursor, and records it.
 func (s *Session) addRemark(e script.Entry) (msg, problem string) {
-	at := s.Time.Cursor()
 	e.Line = 0 // it is not in the script
-
-	// Narration is simply appended only while the recording is a plain log that ends at the cursor. Otherwise it
-	// becomes an edit, which names its point: after a move back, an appended line would replace the earlier ones.
-	isRevisited := len(at.Children()) > 0 && len(s.notes[at]) > 0
-	needsEdit := s.edited || isRevisited || at != s.Record.at || s.trimPoint != nil
-	if isAnnotation(&e) && needsEdit {
-		return "", s.insertAnnotation(&e)
-	}
-
 	if isAnnotation(&e) {
+		if !s.canAppendAnnotation() {
+			return "", s.insertAnnotation(&e)
+		}
 		s.edits++
 	}
+
+	at := s.Time.Cursor()
 	s.notes[at] = append(s.notes[at], &e)
 	s.Record.createFile()
 	s.Record.Move(at)
 	s.Record.addEntry(e)
 	s.refresh()
 	return "", ""
+}
+
+// canAppendAnnotation reports whether a note at the cursor can simply be appended to the recording. Otherwise it
+// has to be recorded as an edit, which names its point.
+func (s *Session) canAppendAnnotation() bool {
+	at := s.Time.Cursor()
+	recordingEndsHere := at == s.Record.at
+	isUnedited := !s.hasTextEdit && s.trimPoint == nil
+
+	// If the run has come back to this point, appended text would replace the notes from the first visit.
+	wouldReplaceNotes := len(at.Children()) > 0 && len(s.notes[at]) > 0
+	return recordingEndsHere && isUnedited && !wouldReplaceNotes
 }
 
 // cmdExpect evaluates an expression that begins at byte from of the line, and records it if it

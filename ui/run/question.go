@@ -19,37 +19,35 @@ func (s *Session) Question() *script.Entry { return show.Question(s.Says(), s.An
 // AsksLater reports whether Later returns a question.
 func (s *Session) AsksLater() bool { return s.Later() != nil }
 
-// Later returns the question at the cursor if it is to be asked later, once the user has seen the step's
-// decision or violation, and else nil. A question is not deferred if that outcome would give its answer away.
+// Later returns the unanswered question at the cursor if it is deferred, and otherwise nil. A deferred question
+// is hidden until the user has seen the step's decision or violation.
 func (s *Session) Later() *script.Entry {
-	at := s.Time.Cursor()
-	q := show.Question(s.notes[at], s.Answers)
-	if q == nil || !s.Patient { // only some front ends defer questions
-		return nil
-	}
-
-	// The question of a compared run replaces this one, and in a what-if it is not asked at all.
-	if s.Guest() != nil || s.isOwnWhatIf() {
-		return nil
-	}
-
-	// For a student who follows a live lecture, every question waits until the presenter opens it.
-	if s.led {
-		if q == s.posed {
-			return nil
-		}
-		return q
-	}
-
-	hasSeenOutcome := s.Passed[q]
-	if hasSeenOutcome || !s.showsOutcomeFirst(at, q) {
+	q := show.Question(s.notes[s.Time.Cursor()], s.Answers)
+	if q == nil || !s.isDeferred(q) {
 		return nil
 	}
 	return q
 }
 
-// showsOutcomeFirst reports whether a step has a decision or a violation that does not answer its question.
-// Every frame asks, so the result is cached.
+// isDeferred reports whether q, the script's question at the cursor, is held back to be asked later.
+func (s *Session) isDeferred(q *script.Entry) bool {
+	switch {
+	case !s.Patient: // this front end asks every question at once
+		return false
+	case s.Guest() != nil: // a question from the run shown beside this one replaces q
+		return false
+	case s.isOwnWhatIf(): // the user has departed from the script, so q is never asked
+		return false
+	case s.followsPresenter: // in a live lecture, every question waits until the presenter opens it
+		return q != s.openedQuestion
+	}
+
+	hasSeenOutcome := s.Passed[q]
+	return !hasSeenOutcome && s.showsOutcomeFirst(s.Time.Cursor(), q)
+}
+
+// showsOutcomeFirst reports whether the user should see a step's outcome before its question q. That is so if the
+// step has a decision or a violation that does not give the answer away. Every frame asks, so the result is cached.
 func (s *Session) showsOutcomeFirst(at *timeline.Point, q *script.Entry) bool {
 	if s.deferral.question != q {
 		isDeferred := show.Climax(at) && !revealsAnswer(show.Tell(at), q)
@@ -68,18 +66,27 @@ type deferral struct {
 func (s *Session) Pose() bool {
 	q := s.Later()
 	if q != nil {
-		s.Passed[q], s.posed = true, q
+		s.Passed[q] = true // the user has seen the step's outcome
+		s.openedQuestion = q
 		s.Turn++
 	}
 	return q != nil
 }
 
+// openQuestion opens any deferred question at the cursor, and reports whether a question now awaits an answer.
+func (s *Session) openQuestion() bool {
+	hasOpenedDeferred := s.Pose()
+	return hasOpenedDeferred || s.Question() != nil
+}
+
 // Led lets a presenter control the question at the cursor: whether it is asked yet, and whether the
 // step's outcome has been seen.
 func (s *Session) Led(asked, seen bool) {
-	s.led, s.posed = true, nil
+	s.followsPresenter = true
+	s.openedQuestion = nil
 	if q := show.Question(s.notes[s.Time.Cursor()], s.Answers); q != nil && asked {
-		s.posed, s.Passed[q] = q, seen
+		s.openedQuestion = q
+		s.Passed[q] = seen
 	}
 	s.Turn++
 }

@@ -97,8 +97,7 @@ func (s *Session) request(c engine.Choice, author whatif.Author) (msg string, er
 	return s.takeChoice(c, author).Text, nil
 }
 
-// dueRequest returns a queued call whose client is up and idle. One is left over when the user's own
-// step, or a violation, ends the operation before it.
+// dueRequest returns the oldest queued call whose client is up and idle, or false if there is none.
 func (s *Session) dueRequest() (engine.Choice, bool) {
 	for _, q := range s.Inputs.Queued {
 		if s.Time.Cursor().World.Up(q.Choice.From) && !s.isBusy(q.Choice.From) {

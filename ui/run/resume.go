@@ -188,35 +188,37 @@ func (s *Session) retakeEntry(e *script.Entry) bool {
 		before := s.Time.Cursor()
 		s.retakeStep(e)
 		return s.Time.Cursor() != before
-
 	case script.Back:
-		next := s.Coming()
-		isScriptsOwn := s.AtScript() && next.Kind == script.Back && s.Player.Returns() == s.backTarget(*e)
-		if isScriptsOwn {
-			s.Follow()
-		} else if _, problem := s.cmdBack(*e); problem != "" {
-			return false
-		}
-		s.Record.Move(s.Time.Cursor()) // a later "undone" comment refers to the branch that was last visited
-
+		return s.retakeJump(e)
 	case script.Answered:
 		s.retakeAnswer(e)
-
 	case script.Comment:
 		s.retakeComment(e)
-
 	case script.Mark:
-		if s.Time.Find(e.Text) == nil {
+		if isNew := s.Time.Find(e.Text) == nil; isNew {
 			s.cmdMark(e.Text)
 		}
 	}
 	return true
 }
 
+// retakeJump repeats a recorded "back" entry, and reports whether it could. If the open script is about to make
+// the same jump, the script advances. Otherwise the jump was the user's.
+func (s *Session) retakeJump(e *script.Entry) bool {
+	scriptJumpsNext := s.AtScript() && s.Coming().Kind == script.Back
+	if scriptJumpsNext && s.Player.Returns() == s.backTarget(*e) {
+		s.Follow()
+	} else if _, problem := s.cmdBack(*e); problem != "" {
+		return false
+	}
+
+	s.Record.Move(s.Time.Cursor()) // record it now: a later "undo" comment refers to the branch last visited
+	return true
+}
+
 // retakeAnswer opens the question that a recorded answer belongs to, and gives that answer again.
 func (s *Session) retakeAnswer(e *script.Entry) {
-	hasOpenedDeferred := s.Pose()
-	if !hasOpenedDeferred && s.Question() == nil {
+	if !s.openQuestion() {
 		s.Solved() // this plays the text after a solved exercise, where the question may be
 	}
 
@@ -241,7 +243,8 @@ func (s *Session) retakeComment(e *script.Entry) {
 	}
 }
 
-// retakeStep takes the step of a recording's entry, with its timing if it has one.
+// retakeStep repeats a recorded step, to resume a run. If the open script has the same step next, the script
+// advances. If the step is impossible, the cursor does not move.
 func (s *Session) retakeStep(e *script.Entry) {
 	at := s.Time.Cursor()
 	timing := e.Timing(at)
@@ -249,24 +252,23 @@ func (s *Session) retakeStep(e *script.Entry) {
 	if err != nil {
 		return
 	}
-	if !whatif.RecordsDelays(timing, s.Inputs.PendingAt(at).Delays) {
-		s.dropPendingDelays(at) // they were no longer in force when the step was recorded
-	}
 
-	next, ok := s.scriptedChoice()
-	isScriptsOwn := ok && next == c && s.AtScript() && timing == s.Coming().Timing(at)
-	if isScriptsOwn {
+	if s.releasesPendingDelay(timing) {
+		s.dropPendingDelays(at)
+	}
+	if s.isNextInScript(c) && timing == s.Coming().Timing(at) {
 		s.followScript()
 		return
 	}
+
 	if timing.Timed() {
-		s.Sim.Adopt(timing)
-		s.Time.EnableEviction()
+		s.Sim.Adopt(timing)     // go on with the recorded seed and latency
+		s.Time.EnableEviction() // a run in simulated time can be long
 	}
 
-	// Outside simulated time, no client makes a request by itself.
 	author := whatif.Scheduler
-	if s.isRecordedFault(e) || (c.Verb == engine.CallOp && !timing.Timed()) {
+	isManualRequest := c.Verb == engine.CallOp && !timing.Timed() // automatic clients need simulated time
+	if s.isRecordedFault(e) || isManualRequest {
 		author = whatif.User
 	}
 	s.takeStep(c, timing, author)

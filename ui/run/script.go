@@ -68,43 +68,61 @@ func (s *Session) Shown(pane string) bool {
 // PlayFrom is like PlayTo, but an empty at means the step at which the script's header says to
 // begin.
 func (s *Session) PlayFrom(at string) (msg string) {
-	// A script with a trim or an undo opens on its final line. If it has branches, only playing all of it shows
-	// which line that is.
-	showsOneLine := s.trim != (trimRange{}) || recfile.HidesBranches(s.Script)
-	isBack := func(e script.Entry) bool { return e.Kind == script.Back }
-	if at == "" && showsOneLine && slices.ContainsFunc(s.Script.Entries, isBack) {
-		msg = s.PlayTo(AtEnd)
-		s.selectLine(s.branches().KeptEnd(s.lineEnd()))
-		s.Seek(s.trim.begin)
-		s.Inputs.Follows = false
-		return msg
+	if at == "" {
+		return s.playToOpening()
 	}
 
-	if at == "" && s.Script.Head.Begin > 0 {
-		at = strconv.Itoa(s.Script.Head.Begin)
-	}
 	msg = s.PlayTo(at)
 	if at == AtEnd {
-		s.returnFromTrim() // a recording may end with a jump to its trim that the user did not make
+		s.returnFromTrim() // loading a trimmed recording may have appended a jump that the user did not make
 	}
 	return msg
 }
 
-// PlayTo plays the script up to a step number, a mark, a point such as "b7", or AtEnd, including
-// the narration there.
-func (s *Session) PlayTo(at string) (msg string) {
-	for at != "" && s.Coming() != nil && msg == "" && !s.scriptIsAt(at) {
-		msg = s.playEntry()
+// playToOpening plays the script to the step at which its header says to begin, and returns any problem.
+func (s *Session) playToOpening() (msg string) {
+	// A script with a trim or an undo opens on the branch where it ends, rather than on its first one.
+	showsOneBranch := s.hasTrim() || recfile.HidesBranches(s.Script)
+	startsBranch := func(e script.Entry) bool { return e.Kind == script.Back }
+	if showsOneBranch && slices.ContainsFunc(s.Script.Entries, startsBranch) {
+		return s.openOnFinalBranch()
 	}
-	switch {
-	case at == "" || msg != "":
-	case s.Coming() != nil:
-		msg = s.playUntilStep()
-	case at != AtEnd && !s.scriptIsAt(at):
-		msg = fmt.Sprintf(msgNoSuchPoint, at)
+
+	if begin := s.Script.Head.Begin; begin > 0 {
+		return s.PlayTo(strconv.Itoa(begin))
 	}
 	s.refresh()
+	return ""
+}
+
+// openOnFinalBranch plays the whole script to find the visible branch on which it ends, and rewinds that branch
+// to the first step that a replay shows. It returns any problem.
+func (s *Session) openOnFinalBranch() (msg string) {
+	msg = s.PlayTo(AtEnd)
+	s.selectLine(s.branches().KeptEnd(s.lineEnd()))
+	s.Seek(s.trim.begin)
+	s.Inputs.Follows = false // stepping forward follows that branch, not the script
 	return msg
+}
+
+// PlayTo plays the script up to a step number, a mark, a point such as "b7", or AtEnd, including
+// the narration there. It stops at the first problem, and returns it. An empty at plays nothing.
+func (s *Session) PlayTo(at string) (msg string) {
+	defer s.refresh()
+	if at == "" {
+		return ""
+	}
+
+	for s.Coming() != nil && !s.scriptIsAt(at) {
+		if problem := s.playEntry(); problem != "" {
+			return problem
+		}
+	}
+
+	if at != AtEnd && !s.scriptIsAt(at) {
+		return fmt.Sprintf(msgNoSuchPoint, at)
+	}
+	return s.playUntilStep()
 }
 
 // scriptIsAt reports whether the script is at the given step number, mark or point.
@@ -164,12 +182,20 @@ func (s *Session) scriptedChoice() (engine.Choice, bool) {
 	if next := s.Time.Next(); next != nil && s.IsScripted(next) {
 		return next.Choice, true
 	}
-	for _, child := range at.Children() {
-		if s.IsScripted(child) {
-			return child.Choice, true
-		}
+	if child := s.scriptedChild(at); child != nil {
+		return child.Choice, true
 	}
 	return engine.Choice{}, false
+}
+
+// scriptedChild returns the first child of p that the script has played, or nil.
+func (s *Session) scriptedChild(p *timeline.Point) *timeline.Point {
+	for _, child := range p.Children() {
+		if s.IsScripted(child) {
+			return child
+		}
+	}
+	return nil
 }
 
 // AtScript reports whether the cursor is at the point from which the script continues.
@@ -177,9 +203,19 @@ func (s *Session) AtScript() bool {
 	return s.Time.Cursor() == s.Player.At() && !s.leavesScriptAt(s.Player.At()) && s.Coming() != nil
 }
 
-// leavesScriptAt reports whether the user has left the script at p without taking a step.
+// leavesScriptAt reports whether the user has left the script at p without taking a step: by switching to simulated
+// time, or by delaying a message.
 func (s *Session) leavesScriptAt(p *timeline.Point) bool {
 	return p == s.Inputs.RunsOnFrom || s.Inputs.PendingAt(p).LeavesScript
+}
+
+// scriptIsRecording reports whether the open script is a recording rather than hand-written. Only the header of a
+// recording has an encoding version.
+func (s *Session) scriptIsRecording() bool { return s.Script.Head.Encoding > 0 }
+
+// isUnchangedBuiltIn reports whether the open script is a built-in scenario with its original settings.
+func (s *Session) isUnchangedBuiltIn() bool {
+	return !s.scriptIsRecording() && s.Script.BuiltIn && !s.Script.Changed()
 }
 
 // isLessonOrExercise reports whether the script is a lesson of the course, or sets the user a goal.
@@ -213,7 +249,7 @@ func (s *Session) Home() string {
 	s.dropPendingDelays(s.Player.At())
 	s.Free = false
 	if s.Coming() != nil {
-		s.Inputs.RunsOnFrom = nil
+		s.Inputs.RunsOnFrom = nil // the script has more steps, so cancel any switch to simulated time
 	}
 
 	s.Jump(s.Player.At())

@@ -32,12 +32,12 @@ type Search struct {
 
 	rising string // the numbers that are higher after each round of the cycle, such as "terms"; may be empty
 
-	awaitsRepeat bool // any further search, even a follow-up, waits until the user asks again
+	waitsForUser bool // any further search, even a follow-up, waits until the user asks again
 
 	other *Elsewhere // a run found under another configuration, or nil
 
 	twin    []engine.Choice // leads to a state that the node cannot distinguish from this one
-	twinned bool            // twin is valid
+	hasTwin bool            // twin is valid
 }
 
 // interimResult is what is known while a search still runs.
@@ -48,16 +48,16 @@ type interimResult struct {
 
 // Answered is the result of a search. Pass it to Session.Learn.
 type Answered struct {
-	Of           *Search
-	Report       *explore.Report
-	run          []engine.Choice
-	unrepaired   *explore.Report // the result without restarts and heals, if that was searched too
-	unmet        string          // the comparisons in the goal that never held
-	grown        *ask.Case       // the question that Report is about, if it grew
-	hasLarger    bool            // Report is about less than the whole question
-	awaitsRepeat bool            // see Search.awaitsRepeat
-	took         time.Duration
-	err          error
+	Of             *Search
+	Report         *explore.Report
+	run            []engine.Choice
+	unrepaired     *explore.Report // the result without restarts and heals, if that was searched too
+	unmet          string          // the comparisons in the goal that never held
+	grown          *ask.Case       // the question that Report is about, if it grew
+	hasLargerModel bool            // Report is about less than the whole question
+	waitsForUser   bool            // see Search.waitsForUser
+	took           time.Duration
+	err            error
 }
 
 const msgSearchOn = "w searches on."
@@ -71,82 +71,106 @@ const searchMemory = 2 << 30
 // The search checks ever larger models until a budget of states is spent. If the user asks again at the same
 // point, there is no budget. Lessons and files with a check section fix the model themselves.
 func (s *Session) CanBreak() (search func() Answered, err error) {
-	here := s.Time.Cursor()
-	p := ask.Property(here.World.System(), "")
-	head := &s.Script.Head
-	hasOwnQuestion := head.Check != nil || s.isLessonOrExercise()
-	isReachability := p != nil && p.Sometimes
-	runsExternalProgram := here.World.System().Protocol().Outside
-
-	check := &safetyCheck{
-		at:         here,
-		property:   p,
-		isFixed:    hasOwnQuestion || isReachability || runsExternalProgram,
-		isRepeated: s.Asked != nil && s.Asked.at == here && s.Asked.answer != nil && s.Asked.awaitsRepeat,
-		addsCalls:  s.Timed() && len(head.Config.Menu.Calls) == 0,
+	check := s.newSafetyCheck()
+	find := func(ctx context.Context, w *engine.World, o explore.Options) (r, _ *explore.Report, err error) {
+		r, err = check.search(ctx, w, o)
+		return r, nil, err
 	}
-	find, err := s.startQuery(here, ask.About{Property: p}, check.search)
+
+	answer, err := s.startQuery(check.at, ask.About{Property: check.property}, find)
 	if err != nil {
 		return nil, err
 	}
 
 	check.query = s.Asked // startQuery has just created it
-	return func() Answered { return check.addGrowth(find()) }, nil
+	return func() Answered { return check.addCoverage(answer()) }, nil
+}
+
+// newSafetyCheck decides how the scenario's invariant is to be checked from the cursor.
+func (s *Session) newSafetyCheck() *safetyCheck {
+	here := s.Time.Cursor()
+	system := here.World.System()
+	property := ask.Property(system, "") // the one that the scenario is about; nil means all
+
+	scriptSetsBounds := s.Script.Head.Check != nil || s.isLessonOrExercise()
+	isReachability := property != nil && property.Sometimes
+	runsExternalProgram := system.Protocol().Outside
+
+	previous := s.Asked
+	wasAnsweredHere := previous != nil && previous.at == here && previous.answer != nil
+
+	return &safetyCheck{
+		at:            here,
+		property:      property,
+		hasFixedModel: scriptSetsBounds || isReachability || runsExternalProgram,
+		isAskedAgain:  wasAnsweredHere && previous.waitsForUser,
+		addsCalls:     s.Timed() && len(s.Script.Head.Config.Menu.Calls) == 0, // free play lists no client calls
+	}
 }
 
 // safetyCheck is the background work of CanBreak.
 type safetyCheck struct {
-	query      *Search
-	at         *timeline.Point
-	property   *engine.Property
-	isFixed    bool // the question is asked as it is, and does not grow
-	isRepeated bool // the user has asked again, to search without a budget
-	addsCalls  bool // a running cluster lists no calls, so the check supplies some
+	query         *Search
+	at            *timeline.Point
+	property      *engine.Property
+	hasFixedModel bool // the question is asked as it is, and does not grow
+	isAskedAgain  bool // the user has asked again, to search without a budget
+	addsCalls     bool // a running cluster lists no calls, so the check supplies some
 
 	grown     *ask.Case // the question that was answered, if it has grown
 	isLargest bool      // no larger question is left
 }
 
-// search checks the invariant: on growing models within a budget at first, and on the whole model if that is fixed
-// or the user has asked again. The second result only satisfies startQuery's signature, and is always nil.
-func (c *safetyCheck) search(ctx context.Context, w *engine.World, o explore.Options) (r, _ *explore.Report, err error) {
-	if !c.isFixed && !c.isRepeated {
+// search checks the invariant from w. To answer quickly, the first attempt checks growing models within a budget
+// of states. If the model is fixed, or the user asks again, it checks the whole model.
+func (c *safetyCheck) search(ctx context.Context, w *engine.World, o explore.Options) (*explore.Report, error) {
+	if c.hasFixedModel {
+		return ask.Break(ctx, c.at, c.property, w, o)
+	}
+	if !c.isAskedAgain {
 		o.Budget = workload.StateBudget
-		r, err = c.grow(ctx, o)
-		return r, nil, err
+		return c.searchGrowingModels(ctx, o)
 	}
 
-	r, err = ask.Break(ctx, c.at, c.property, w, o)
-	if err != nil || c.isFixed || !r.Exhausted {
-		return r, nil, err
+	report, err := ask.Break(ctx, c.at, c.property, w, o)
+	if err != nil || !report.Exhausted {
+		return report, err
 	}
 
-	// The invariant may hold only because too few calls compete. Then it is checked again with more.
+	// The invariant may hold only because too few client calls compete. Then it is checked again with more.
 	lacksCalls := c.addsCalls && len(workload.Missing(w, w.System().Config().Menu.Calls)) > 0
 	if lacksCalls {
-		r, err = c.grow(ctx, o)
+		return c.searchGrowingModels(ctx, o)
 	}
-	return r, nil, err
+	return report, nil
 }
 
-// grow checks ever larger models. It works on a copy of the query's case, which it leaves in c.grown.
-func (c *safetyCheck) grow(ctx context.Context, o explore.Options) (r *explore.Report, err error) {
-	c.grown = new(*c.query.asked)
-	c.grown.Options = o
-	c.isLargest, err = c.grown.Grow(ctx, c.addsCalls)
-	return c.grown.Report, err
+// searchGrowingModels checks the invariant on ever larger models. It remembers the model that the report is about,
+// so that addCoverage can add it to the answer.
+func (c *safetyCheck) searchGrowingModels(ctx context.Context, o explore.Options) (*explore.Report, error) {
+	model := *c.query.asked // a copy, because Grow changes it
+	model.Options = o
+	isLargest, err := model.Grow(ctx, c.addsCalls)
+
+	c.grown = &model
+	c.isLargest = isLargest
+	return model.Report, err
 }
 
-// addGrowth adds to an answer which model was searched, and whether a larger one is left. It sets awaitsRepeat
-// if no follow-up search may start until the user asks again.
-func (c *safetyCheck) addGrowth(a Answered) Answered {
+// addCoverage adds to an answer which model was searched. If the search had a budget of states, it also notes
+// whether a larger model is left, and whether further searches must wait until the user asks again.
+func (c *safetyCheck) addCoverage(a Answered) Answered {
 	a.grown = c.grown
-	hadBudget := c.grown != nil && !c.isRepeated
-	a.hasLarger = hadBudget && !c.isLargest
+	if hadBudget := c.grown != nil && !c.isAskedAgain; !hadBudget {
+		return a
+	}
 
-	// In free play, an automatic follow-up would replace the only sentence that says what was covered.
-	holdsInFreePlay := c.addsCalls && a.err == nil && a.Report.Exhausted
-	a.awaitsRepeat = a.hasLarger || (hadBudget && holdsInFreePlay)
+	a.hasLargerModel = !c.isLargest
+
+	// If the check has chosen the client calls itself, its answer names them. An automatic follow-up would
+	// overwrite that text.
+	holdsForAddedCalls := c.addsCalls && a.err == nil && a.Report.Exhausted
+	a.waitsForUser = a.hasLargerModel || holdsForAddedCalls
 	return a
 }
 
@@ -248,60 +272,72 @@ func (s *Search) storeInterim(from *engine.World, e explore.Early) {
 // Waits reports whether q is the current query and still unanswered.
 func (s *Session) Waits(q *Search) bool { return s.Asked == q && q.answer == nil }
 
-// Learn stores the result of a query for which Waits is true. It returns the answer and further
-// lines to show with it.
+// Learn stores the result of a background search. The caller must check with Waits that the query is still
+// current. It returns the answer and further lines to show with it.
 func (s *Session) Learn(a Answered) (answer ask.Answer, more []string, err error) {
 	if a.err != nil {
 		s.Asked = nil
 		return answer, nil, a.err
 	}
 
-	q := a.Of
-	q.awaitsRepeat = a.awaitsRepeat
-	if a.grown != nil {
-		q.asked = a.grown
-		q.about = a.grown.About
-		q.world = a.grown.World
-	}
+	query := a.Of
+	query.storeDetails(a)
+	query.storeRun(a)
 
-	q.about.Took = a.took
-	q.about.Unrepaired = a.unrepaired
-	q.about.Unmet = a.unmet
-	answer = ask.Say(a.Report, q.world, q.about)
-	if a.hasLarger {
+	answer = ask.Say(a.Report, query.world, query.about)
+	if a.hasLargerModel {
 		answer.Short += " " + msgSearchOn
 	}
-
-	q.answer = &answer
-	q.run = a.run
-	if liveness := a.Report.Course; liveness != nil {
-		q.loop = liveness.Loop
-		q.rising = liveness.Renumbered
-	}
-
-	// For a question about what a node knows, the run leads to a state that looks the same to it.
-	q.twin = a.run
-	q.twinned = q.about.Node != "" && a.Report.Found
+	query.answer = &answer
 	return answer, s.answerNotes(answer), nil
 }
 
-// answerNotes returns the lines to show with an answer, such as how to step through the run that
-// was found.
+// storeDetails copies the facts about a finished search that the answer's text and any follow-up search need.
+func (s *Search) storeDetails(a Answered) {
+	if model := a.grown; model != nil { // the result may be about another model than the one first asked about
+		s.asked = model
+		s.about = model.About
+		s.world = model.World
+	}
+
+	s.about.Took = a.took
+	s.about.Unrepaired = a.unrepaired
+	s.about.Unmet = a.unmet
+	s.waitsForUser = a.waitsForUser
+}
+
+// storeRun keeps the run that a search has found, if any, so that the user can step through it.
+func (s *Search) storeRun(a Answered) {
+	s.run = a.run
+	if liveness := a.Report.Course; liveness != nil { // a counterexample to liveness ends in a cycle
+		s.loop = liveness.Loop
+		s.rising = liveness.Renumbered // such as "terms", if they grow with each round
+	}
+
+	// If the question was what a node knows, the run leads to a twin: a state that looks the same to that node.
+	isAboutKnowledge := s.about.Node != ""
+	s.twin = a.run
+	s.hasTwin = isAboutKnowledge && a.Report.Found
+}
+
+// answerNotes returns the lines to show with an answer. Hints on how to view a run that was found replace the
+// answer's details, unless those explain what blocks progress (answer.Against).
 func (s *Session) answerNotes(answer ask.Answer) []string {
-	var how []string
+	var hints []string
 	if len(s.Asked.run) > 0 {
-		how = append(how, MsgWalk)
+		hints = append(hints, MsgWalk)
 	}
-	if s.Asked.twinned {
-		how = append(how, msgSecondF)
+	if s.Asked.hasTwin {
+		hints = append(hints, msgShowTwin)
 	}
-	if len(how) == 0 {
+
+	if len(hints) == 0 {
 		return answer.More
 	}
 	if len(answer.Against) == 0 {
-		return how
+		return hints
 	}
-	return append(how, answer.More...)
+	return append(hints, answer.More...)
 }
 
 // Forget cancels any running search, and drops the query if it has no answer yet.
@@ -329,24 +365,32 @@ func (s *Session) Inquiry() *Inquiry {
 		return nil
 	}
 
-	v := &Inquiry{Question: ask.Question(q.about)}
-	switch far := q.progress.Load(); {
-	case q.answer != nil:
-		v.Answer = q.answer.Short
-		v.Run = len(q.run) > 0 || q.other != nil
-	case q.interim.Load() != nil:
-		early := q.interim.Load()
-		v.Answer = early.text
-		v.Run = len(early.run) > 0
-		if far != nil && !v.Run {
-			v.Answer += " " + show.Count(far.States) + " states (esc: stop)"
-		}
-	case far != nil:
-		v.Answer = ask.Searching(*far)
-	default:
-		v.Answer = ask.Searching(explore.Progress{})
+	status, hasRun := q.describeStatus()
+	return &Inquiry{Question: ask.Question(q.about), Answer: status, Run: hasRun}
+}
+
+// describeStatus returns the answer of a finished search, or the interim result or progress of a running one.
+// hasRun reports whether the search has found a run that the user can step through.
+func (s *Search) describeStatus() (status string, hasRun bool) {
+	if s.answer != nil {
+		hasRunUnderOtherConfig := s.other != nil
+		return s.answer.Short, len(s.run) > 0 || hasRunUnderOtherConfig
 	}
-	return v
+
+	progress := s.progress.Load()
+	if interim := s.interim.Load(); interim != nil {
+		status = interim.text
+		hasRun = len(interim.run) > 0
+		if progress != nil && !hasRun {
+			status += " " + show.Count(progress.States) + " states (esc: stop)"
+		}
+		return status, hasRun
+	}
+
+	if progress == nil {
+		return ask.Searching(explore.Progress{}), false
+	}
+	return ask.Searching(*progress), false
 }
 
 // OffersWalk reports whether the query at the cursor found a run that has not been opened yet.
@@ -357,35 +401,46 @@ func (s *Session) OffersWalk() bool {
 
 // OffersTwin reports whether the query at the cursor found a state that a node cannot distinguish
 // from this one.
-func (s *Session) OffersTwin() bool { return s.Inquiry() != nil && s.Asked.twinned }
+func (s *Session) OffersTwin() bool { return s.Inquiry() != nil && s.Asked.hasTwin }
 
-// Walk adds the run that the query found as a branch, and leaves the cursor at its start.
+// Walk adds the run that the model checker has found to the timeline as a branch. It leaves the cursor at the
+// start of that branch, so that the user can step through it.
 func (s *Session) Walk() string {
 	q := s.Asked
-	at, run := q.from, q.run
-	if early := q.interim.Load(); q.answer == nil && early != nil {
-		run = early.run
-		s.Forget() // no need to look for a shorter one
+	run := q.run
+	isStillSearching := q.answer == nil
+	if interim := q.interim.Load(); isStillSearching && interim != nil {
+		run = interim.run
+		s.Forget() // cancel the search for a shorter run
 	}
 	q.run = nil // offer it only once
 
+	if err := s.addBranch(q.from, run); err != nil {
+		s.Jump(q.from)
+		return err.Error()
+	}
+	s.markLoop(s.Time.Cursor(), q.loop, q.rising) // if the run ends in a cycle
+
+	s.Jump(q.from)
+	s.Record.Move(q.from)
+	s.Inputs.Follows = false // stepping forward follows the new branch, not the script
+	return msgWalking
+}
+
+// addBranch takes and records a sequence of steps from a point, and leaves the cursor after the last of them.
+func (s *Session) addBranch(from *timeline.Point, steps []engine.Choice) error {
 	s.Record.createFile()
-	s.Time.Jump(at)
-	s.Record.Move(at)
-	for _, c := range run {
+	s.Time.Jump(from)
+	s.Record.Move(from)
+
+	for _, c := range steps {
 		p, err := s.Time.Take(c)
 		if err != nil {
-			s.Jump(at)
-			return err.Error()
+			return err
 		}
 		s.Record.Move(p)
 	}
-
-	s.markLoop(s.Time.Cursor(), q.loop, q.rising)
-	s.Jump(at)
-	s.Record.Move(at)
-	s.Inputs.Follows = false
-	return msgWalking
+	return nil
 }
 
 // AllCome starts a liveness query: does every fair run from the cursor eventually satisfy goal? Run

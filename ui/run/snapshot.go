@@ -11,15 +11,15 @@ import (
 )
 
 // Snapshot returns the whole run as a recording, wherever the cursor is: every step and branch, the part of the
-// script that is still to come, and the user's edits. It ends where the trimmed line does, or else the current one.
+// script that is still to come, and the user's edits. It ends on the trimmed branch, or else on the current one.
 //
 // The snapshot of a lesson or an exercise has only what the student has done, and ends at the cursor. If the
 // session is not being recorded, the snapshot has only the script.
 func (s *Session) Snapshot() (*script.Script, error) {
 	if isRecorded := s.Record.out != nil; !isRecorded {
-		twin := s.beginTwin()
-		twin.PlayTo(AtEnd)
-		return twin.Snapshot()
+		scratch := s.newScratchSession() // this one is recorded
+		scratch.PlayTo(AtEnd)
+		return scratch.Snapshot()
 	}
 
 	text := s.Record.Text()
@@ -28,16 +28,17 @@ func (s *Session) Snapshot() (*script.Script, error) {
 		return nil, err
 	}
 	text += unplayed
-	if end != "" {
-		text += backLine(end) // EndAt removes it if the recording is there already
+	if end != "" { // otherwise EndAt picks the tip of the last branch
+		text += backLine(end) // EndAt can correct or remove a final jump, but adds none to a script without jumps
 	}
 
-	whole, err := s.parseLog(text)
+	whole, err := s.parseRecording(text)
 	if err != nil {
 		return nil, err
 	}
 	recfile.EndAt(whole, end)
 
+	// The header gets the range of steps that replays show. An exercise keeps its recorded header.
 	if isExercise := s.Script.Head.Lesson.Goal != ""; !isExercise {
 		whole.Head.Begin = s.trim.begin
 		whole.Head.End = s.trim.end
@@ -45,34 +46,35 @@ func (s *Session) Snapshot() (*script.Script, error) {
 	return whole, nil
 }
 
-// snapshotEnding returns the unplayed lines of the script that a snapshot appends to the recording, and the ID of
-// the point at which the snapshot ends. An empty ID leaves that to recfile.EndAt.
+// snapshotEnding decides how a snapshot of the run ends. It returns the unplayed lines of the script to append, if
+// any, and the ID of the final point. An empty ID means the tip of the branch on which those lines stop.
 func (s *Session) snapshotEnding() (unplayed, endID string, err error) {
 	tip := s.trimmedLineEnd()
 	tipID := s.Record.ID(tip)
 	isOnScript := s.endsOnScript(tip)
 	hasUnplayed := s.Coming() != nil
-	isUntrimmedScenario := s.trim == (trimRange{}) && s.Script.Head.Encoding == 0
+	isUntrimmedScenario := !s.hasTrim() && !s.scriptIsRecording()
 
 	switch {
-	case s.isLessonOrExercise():
+	case s.isLessonOrExercise(): // a student resumes at the cursor
 		return "", s.Record.ID(s.Time.Cursor()), nil
 
-	case hasUnplayed && isOnScript:
-		return s.recordRest()
+	case hasUnplayed && isOnScript: // the run goes on to the end of the script
+		return s.recordRestOfScript()
 
 	case hasUnplayed && !s.Script.BuiltIn:
-		// The user has left their own script. It is kept whole, because it cannot be looked up later.
-		unplayed, _, err = s.recordRest()
+		// The user has left their own script. Unlike a built-in one, it cannot be looked up later, so it is kept whole.
+		unplayed, _, err = s.recordRestOfScript()
 		return unplayed, tipID, err
 
-	case isOnScript && isUntrimmedScenario: // it ends where its author says
+	case isOnScript && isUntrimmedScenario: // a fully played scenario ends where its author has ended it
 		return "", s.Record.ID(s.Player.At()), nil
 	}
 	return "", tipID, nil
 }
 
-// trimmedLineEnd returns the end of the line that the trim applies to. Without a trim, that is the current line.
+// trimmedLineEnd returns the end of the branch that replays show. That is the branch on which the trim (a range of
+// steps) was set or, without a trim, the current branch.
 func (s *Session) trimmedLineEnd() *timeline.Point {
 	switch {
 	case s.isOnTrimmedLine():
@@ -80,75 +82,98 @@ func (s *Session) trimmedLineEnd() *timeline.Point {
 	case s.trimPoint != nil:
 		return s.trimPoint.Branch.Tip()
 	}
-	return s.Player.At() // the script has yet to reach its trim
+	return s.Player.At() // the trim lies in the unplayed part of the script
 }
 
-// SnapshotOfLine is Snapshot for an export of what the user sees: it ends on the current line, and
-// leaves out a trim that belongs to another. If the cursor is on an undone branch, it keeps that.
+// SnapshotOfLine is like Snapshot, but always ends on the branch that the user sees, as an export should.
 func (s *Session) SnapshotOfLine() (*script.Script, error) {
-	whole, err := s.Snapshot()
-	if err != nil || s.Script.Head.Lesson.Goal != "" {
-		return whole, err
+	snapshot, err := s.Snapshot()
+	isExercise := s.Script.Head.Lesson.Goal != "" // its snapshot ends at the cursor already
+	if err != nil || isExercise {
+		return snapshot, err
 	}
 
+	// An export would leave out an undone branch, so it is marked as kept.
 	if s.branches().IsHidden(s.Time.Cursor()) {
-		recfile.EndAt(whole, s.Record.ID(s.lineEnd()))
-		whole.Entries = append(whole.Entries, recfile.Kept.Entry())
+		recfile.EndAt(snapshot, s.Record.ID(s.lineEnd()))
+		snapshot.Entries = append(snapshot.Entries, recfile.Kept.Entry())
 	}
+
+	// A range of steps that was chosen for another branch does not apply.
 	if !s.isOnTrimmedLine() {
-		whole.Head.Begin, whole.Head.End = 0, 0
-		recfile.EndAt(whole, s.Record.ID(s.lineEnd()))
+		snapshot.Head.Begin = 0
+		snapshot.Head.End = 0
+		recfile.EndAt(snapshot, s.Record.ID(s.lineEnd()))
 	}
-	return whole, nil
+	return snapshot, nil
 }
 
 func backLine(point string) string { return "back " + point + "\n" }
 
-// parseLog parses the text of a recording that is still being written, as if it ended here.
-func (s *Session) parseLog(text string) (*script.Script, error) {
-	if len(text) > maxPartSize {
-		return nil, fmt.Errorf("the run is too large for one file of %d MB; %s", script.MaxFileSize>>20, s.Recorded())
+// parseRecording parses the text that the session has recorded so far, as if the recording ended there.
+func (s *Session) parseRecording(text string) (*script.Script, error) {
+	if len(text) > maxPartSize { // this is MaxFileSize, less some room for the user's additions
+		whereSaved := s.Recorded()
+		return nil, fmt.Errorf("the run is too large for one file of %d MB; %s", script.MaxFileSize>>20, whereSaved)
 	}
-	log, err := script.Parse(cmp.Or(s.Script.File, "the recording"), []byte(script.Ended(text)))
+
+	name := cmp.Or(s.Script.File, "the recording")
+	recording, err := script.Parse(name, []byte(script.Ended(text)))
 	if err != nil {
 		return nil, err
 	}
 
-	log.Head.Config.PlayNames = s.Script.Head.Config.PlayNames // no header holds it
-	return recfile.Resolve(log)
+	recording.Head.Config.PlayNames = s.Script.Head.Config.PlayNames // this setting is not written to files
+	return recfile.Resolve(recording)
 }
 
-// beginTwin returns a new session of the same script, which is recorded in memory.
-func (s *Session) beginTwin() *Session {
-	twin := newSession(s.Script, s.Time.Start().World)
-	twin.Record.Start(s.Script.Head, twin.Player.At(), nil)
-	twin.Begin()
-	return twin
+// newScratchSession returns a new session of the same script, which is recorded in memory.
+func (s *Session) newScratchSession() *Session {
+	scratch := newSession(s.Script, s.Time.Start().World)
+	scratch.Record.Start(s.Script.Head, scratch.Player.At(), nil)
+	scratch.Begin()
+	return scratch
 }
 
-// recordRest returns the lines that would be recorded if the user returned to the script and followed
-// it, and the ID of the point at which it ends, or "" for a recording. It leaves the session as it is.
-func (s *Session) recordRest() (lines, end string, err error) {
-	log, err := s.parseLog(s.Record.Text())
+// recordRestOfScript returns the lines that would be recorded if the user returned to the script and played it to
+// the end. It works on a copy of the session. endID names the script's final point. It is "" if the script is
+// itself a recording, whose final point is merely where the user quit.
+func (s *Session) recordRestOfScript() (lines, endID string, err error) {
+	scratch, err := s.copyAtScript()
 	if err != nil {
 		return "", "", err
 	}
-	twin := s.beginTwin()
-	if !twin.Retake(log) {
-		return "", "", errors.New("the rest of the script cannot be added to the recording; play it to its end first")
+	startID := scratch.Record.ID(scratch.Player.At())
+	oldLength := scratch.Record.log.Len()
+
+	for scratch.Coming() != nil {
+		scratch.playEntry()
 	}
-	twin.Jump(twin.Player.At())
-	twin.Record.Move(twin.Player.At())
-	from, length := twin.Record.ID(twin.Player.At()), twin.Record.log.Len()
-	for twin.Coming() != nil {
-		twin.playEntry()
+	lines = scratch.Record.Text()[oldLength:]
+
+	if needsJump := startID != s.Record.ID(s.Record.at); needsJump { // the real recording stops at another point
+		lines = backLine(startID) + lines
 	}
-	lines = twin.Record.Text()[length:]
-	if from != s.Record.ID(s.Record.at) {
-		lines = backLine(from) + lines
+	if scratch.scriptIsRecording() {
+		return lines, "", nil
 	}
-	if twin.Script.Head.Encoding > 0 {
-		return lines, "", nil // where the user left that recording does not matter
+	return lines, scratch.Record.ID(scratch.Player.At()), nil
+}
+
+// copyAtScript copies the session by replaying its recording, and moves the copy to the point from which the script
+// continues.
+func (s *Session) copyAtScript() (*Session, error) {
+	recording, err := s.parseRecording(s.Record.Text())
+	if err != nil {
+		return nil, err
 	}
-	return lines, twin.Record.ID(twin.Player.At()), nil
+
+	scratch := s.newScratchSession()
+	if !scratch.Retake(recording) {
+		return nil, errors.New("the rest of the script cannot be added to the recording; play it to its end first")
+	}
+
+	scratch.Jump(scratch.Player.At())
+	scratch.Record.Move(scratch.Player.At())
+	return scratch, nil
 }

@@ -200,7 +200,7 @@ func TestTrimStaysOnItsBranch(t *testing.T) {
 	if seen, err := s.SnapshotOfLine(); err != nil || seen.Head.End != 0 || playThrough(t, beginRecorded(t, seen, "")).Time.Cursor().ID() != left {
 		t.Errorf("an export of the new branch is trimmed or ends elsewhere; error: %v", err)
 	}
-	recording, err := s.parseLog(s.Record.Text())
+	recording, err := s.parseRecording(s.Record.Text())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -219,7 +219,7 @@ func TestTrimStaysOnItsBranch(t *testing.T) {
 
 func TestReleasedTrimOpensOnItsBranch(t *testing.T) {
 	const released = "synod: 1\nprotocol: paxos\nencoding: 5\n---\ncall P1 propose pear\ndeliver P1>A1 prepare\ndeliver P1>A2 prepare\n# edit trim 2 3\nback 2\ncrash A1\ncrash A2\n"
-	recording, err := (&Session{Script: &script.Script{}}).parseLog(released)
+	recording, err := (&Session{Script: &script.Script{}}).parseRecording(released)
 	if err != nil {
 		t.Fatal(err)
 	}

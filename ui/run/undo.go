@@ -17,92 +17,114 @@ const (
 	msgUndoneScript  = "Undone: %s. You are back on the script."
 )
 
-// LastIntervention returns the user's last fault or request on the way to the cursor. Its Fault is a
-// restart or a heal only if the user has broken nothing.
+// LastIntervention returns the user's last fault or request on the way to the cursor. A repair, such as a restart,
+// appears in the result's Fault field only if the user has injected no real fault.
 func (s *Session) LastIntervention() whatif.Intervention { return s.Inputs.Last(s.Time) }
 
 // Undo takes back the LastIntervention. The cursor returns to the step before it, from where the
 // script or the scheduler goes on. The undone steps stay in the tree and in the recording.
 func (s *Session) Undo() string {
-	last, at := s.LastIntervention(), s.Time.Cursor()
-	if last.Noun == "" {
+	last := s.LastIntervention()
+	if hasIntervened := last.Noun != ""; !hasIntervened {
 		return msgNothingToUndo
 	}
 	defer s.refresh()
 
-	var what string
-	var undone *timeline.Point // the first step that is taken back, if any
+	var description string
+	var isBackOnScript bool
 	switch {
 	case last.IsDelay():
-		what = whatif.DescribeDelay(last.Fault.State(), last.Delay)
-		undone = last.Carrier // the first step after the delay, or nil
-	case last.Point != nil:
-		what = whatif.Describe(last.Point.Parent.State(), last.Point.Choice)
-		undone = s.includeClockWait(last.Point)
-	default: // a request that is still queued
-		request := s.Inputs.Queued[len(s.Inputs.Queued)-1].Choice
-		s.Inputs.Queued = s.Inputs.Queued[:len(s.Inputs.Queued)-1]
-		return fmt.Sprintf(msgUndone, show.Clean(whatif.Describe(at.World, request)))
+		description = whatif.DescribeDelay(last.Fault.State(), last.Delay)
+		stepAfterDelay := last.Carrier
+		isBackOnScript = s.undoDelay(stepAfterDelay)
+	case last.Point != nil: // a fault or a request that has taken a step
+		description = whatif.Describe(last.Point.Parent.State(), last.Point.Choice)
+		isBackOnScript = s.undoStep(last.Point)
+	default:
+		request := s.popQueuedRequest()
+		description = whatif.Describe(s.Time.Cursor().World, request)
 	}
 
-	// Other delays at the same point stay in force.
-	pending := s.Inputs.PendingAt(at)
-	if undone != nil {
-		pending = s.Inputs.PendingBefore(undone)
-		s.leaveUndoneSteps(undone)
+	if isBackOnScript {
+		return fmt.Sprintf(msgUndoneScript, show.Clean(description))
 	}
-	if last.IsDelay() {
-		pending.Delays = pending.Delays[:len(pending.Delays)-1]
-	}
-
-	if s.resumeBaseline(pending, undone) {
-		return fmt.Sprintf(msgUndoneScript, show.Clean(what))
-	}
-	return fmt.Sprintf(msgUndone, show.Clean(what))
+	return fmt.Sprintf(msgUndone, show.Clean(description))
 }
 
-// includeClockWait returns the step before p if that only brought the clocks up to date for it, and else p.
-func (s *Session) includeClockWait(p *timeline.Point) *timeline.Point {
-	wait := p.Parent
-	if wait.Choice.Verb == engine.Wait && wait.Timing.Timed() && s.Inputs.AuthorOf(wait) == whatif.User {
-		return wait
+// undoDelay takes back the user's latest delay of a message, and all steps since. stepAfter is the first of those
+// steps, or nil if there is none. It reports whether the run follows the script again.
+func (s *Session) undoDelay(stepAfter *timeline.Point) bool {
+	pending := s.Inputs.PendingAt(s.Time.Cursor())
+	if stepAfter != nil {
+		pending = s.Inputs.PendingBefore(stepAfter)
+		s.rewindBefore(stepAfter)
 	}
-	return p
+
+	pending.Delays = pending.Delays[:len(pending.Delays)-1] // earlier delays at the same point stay in force
+	return s.resumeAfterUndo(pending, stepAfter)
 }
 
-// leaveUndoneSteps ends the current line before a step, and records the rest of it as undone.
-func (s *Session) leaveUndoneSteps(first *timeline.Point) {
+// popQueuedRequest removes and returns the most recent of the requests that wait for a busy client.
+func (s *Session) popQueuedRequest() engine.Choice {
+	last := len(s.Inputs.Queued) - 1
+	request := s.Inputs.Queued[last].Choice
+	s.Inputs.Queued = s.Inputs.Queued[:last]
+	return request
+}
+
+// undoStep takes back the user's step to p, and all steps since. It reports whether the run follows the script again.
+func (s *Session) undoStep(p *timeline.Point) bool {
+	// In simulated time, the user's action may begin with a wait that brings the clocks up to date.
+	first := p
+	previous := p.Parent
+	isUsersWait := previous.Choice.Verb == engine.Wait && previous.Timing.Timed() && s.Inputs.AuthorOf(previous) == whatif.User
+	if isUsersWait {
+		first = previous
+	}
+
+	pending := s.Inputs.PendingBefore(first) // messages that were delayed before the step stay delayed
+	s.rewindBefore(first)
+	return s.resumeAfterUndo(pending, first)
+}
+
+// rewindBefore moves the cursor to the parent of first, and records first and all later steps as undone.
+func (s *Session) rewindBefore(first *timeline.Point) {
 	s.Record.createFile()
 	s.Record.Move(s.lineEnd()) // an undo applies to the branch that the recording comes back from
 	s.Time.Jump(first.Parent)
 	s.recordUndo()
 }
 
-// resumeBaseline decides how the run goes on from the cursor after an undo, and reports whether it follows the
-// script. pending has the delays that remain. undone is the first step taken back, or nil if there was only a delay.
-func (s *Session) resumeBaseline(pending whatif.Pending, undone *timeline.Point) bool {
+// resumeAfterUndo prepares the run to go on from the cursor, and reports whether it follows the script again.
+// pending lists the messages that stay delayed. undone is the first step taken back, or nil if there was none.
+func (s *Session) resumeAfterUndo(pending whatif.Pending, undone *timeline.Point) bool {
 	at := s.Time.Cursor()
-	pending.LeavesScript = len(pending.Delays) > 0
-	if !pending.LeavesScript {
-		// Only the random latencies are kept, so that the run is the one that a comparison has shown.
-		pending = whatif.Pending{Keyed: pending.Keyed}
-	}
-	s.setPending(at, pending)
-
-	if !pending.LeavesScript && s.rejoinScript(undone) {
-		return true
-	}
-	if undone == nil || (s.hasWhatIfStep() && !s.AtScript()) {
-		return false // the run goes on as before, or with the what-if of an earlier fault
+	if len(pending.Delays) > 0 {
+		pending.LeavesScript = true
+		s.setPending(at, pending)
+	} else {
+		// Keyed fixes the random latencies, so that the run goes on as the comparison without the fault has shown.
+		s.setPending(at, whatif.Pending{Keyed: pending.Keyed})
+		if s.rejoinScript(undone) {
+			return true
+		}
 	}
 
-	// The scheduler takes over in two cases: if the script would only repeat the undone fault, and if the undo has
-	// removed the first step in simulated time, which would stop a running cluster.
-	hasLeftSimulatedTime := undone.Timing.Timed() && !s.Timed()
-	if s.IsScripted(undone) || hasLeftSimulatedTime {
+	if undone != nil && s.needsSchedulerAfterUndo(undone) {
 		s.RunOn()
 	}
 	return false
+}
+
+// needsSchedulerAfterUndo reports whether the scheduler must take over now that a step has been undone. Without
+// it, the script would repeat that step, or a cluster that was running in simulated time would stop.
+func (s *Session) needsSchedulerAfterUndo(undone *timeline.Point) bool {
+	if s.hasWhatIfStep() && !s.AtScript() {
+		return false // the what-if of an earlier fault supplies the next step
+	}
+
+	wasFirstTimedStep := undone.Timing.Timed() && !s.Timed()
+	return s.IsScripted(undone) || wasFirstTimedStep
 }
 
 func (s *Session) lineEnd() *timeline.Point {
@@ -134,18 +156,15 @@ func (s *Session) rejoinScript(undone *timeline.Point) bool {
 	return true
 }
 
-// scriptedLineEnd returns the last point that the script has reached on its line through p.
+// scriptedLineEnd follows the script's steps from p, and returns the last one that has been played.
 func (s *Session) scriptedLineEnd(p *timeline.Point) *timeline.Point {
 	if p.On(s.Player.At().Line()) {
 		return s.Player.At()
 	}
 
-	// p is on a branch from which the script has gone back.
-	for {
-		i := slices.IndexFunc(p.Children(), s.IsScripted)
-		if i < 0 {
-			return p
-		}
-		p = p.Children()[i]
+	// p is on a branch that the script has left.
+	for next := s.scriptedChild(p); next != nil; next = s.scriptedChild(p) {
+		p = next
 	}
+	return p
 }

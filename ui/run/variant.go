@@ -73,65 +73,99 @@ func (s *Session) Under(cfg engine.Config, protocols engine.Registry) (*Variant,
 
 	v := &Variant{Script: sc, Change: change}
 	v.addNarration(variantOpening + v.Change + ".")
-	if names := s.Time.Start().Name; names != "" {
-		v.addEntry(script.Entry{Kind: script.Mark, Text: names})
-	}
+	v.addMark(s.Time.Start().Name)
 	if err := s.repeatChoices(v, w); err != nil {
 		return nil, err
 	}
 	return v, nil
 }
 
-// repeatChoices adds the counterparts of the run's choices to a variant that starts in w. Narration lists
-// those that have none.
-func (s *Session) repeatChoices(v *Variant, w *engine.World) (err error) {
-	old := s.Time.Cursor().World.System()
-	choices, names, here := s.plannedChoices() // here is the number of choices before the cursor
-
-	// The user's notes stay at their steps. An author's were checked only for the old configuration.
-	line := s.Time.Line()
+// repeatChoices adds the run's steps to v, a variant with another configuration and the initial state start. It
+// also notes where the cursor is in the variant, and how many steps before the cursor are impossible there.
+func (s *Session) repeatChoices(v *Variant, start *engine.World) error {
+	// Only the user's notes are copied. An author's were checked only for the old configuration.
 	notes := s.ownAnnotations()
-	v.addEntries(notes[line[0]])
+	v.addEntries(notes[s.Time.Start()])
 
-	var missing []string
-	from := s.Time.Start().World // tracks the original run
+	steps, cursor := s.annotatedSteps(notes)
+	builder := variantBuilder{variant: v, oldState: s.Time.Start().World, newState: start}
+	skipped, err := builder.addSteps(steps[:cursor])
+	if err != nil {
+		return err
+	}
+	v.Lost = skipped
+	v.here = v.Script.Choices()
+
+	_, err = builder.addSteps(steps[cursor:])
+	return err
+}
+
+// annotatedStep is a step with the name and the notes of the point that it leads to.
+type annotatedStep struct {
+	choice engine.Choice
+	mark   string
+	notes  []script.Entry
+}
+
+// annotatedSteps returns the steps of the current branch, with their marks and the given notes, followed by the
+// script's unplayed steps. It also returns how many steps precede the cursor.
+func (s *Session) annotatedSteps(notes map[*timeline.Point][]script.Entry) (steps []annotatedStep, beforeCursor int) {
+	choices, marks, beforeCursor := s.plannedChoices()
+	played := s.Time.Line()[1:] // the first point is the initial state
+
+	steps = make([]annotatedStep, len(choices))
 	for i, c := range choices {
-		if i == here {
-			v.narrateMissing(missing)
-			missing = nil
-			v.here = v.Script.Choices()
+		steps[i] = annotatedStep{choice: c, mark: marks[i]}
+		if i < len(played) {
+			steps[i].notes = notes[played[i]]
 		}
+	}
+	return steps, beforeCursor
+}
 
-		full, matchErr := w.Match(from, c)
-		if next, _, err := from.Take(c); err == nil {
-			from = next
+// variantBuilder runs the old and the new configuration side by side, to translate steps from one to the other.
+type variantBuilder struct {
+	variant            *Variant
+	oldState, newState *engine.World
+}
+
+// addSteps translates steps of the old configuration to the new one, and adds them to the variant. A step without
+// a counterpart, such as a delivery to a removed node, is skipped and named in the narration.
+func (b *variantBuilder) addSteps(steps []annotatedStep) (skipped int, err error) {
+	v := b.variant
+	var missing []string // the steps skipped since the last narration
+	for _, step := range steps {
+		counterpart, matchErr := b.newState.Match(b.oldState, step.choice)
+		if next, _, err := b.oldState.Take(step.choice); err == nil {
+			b.oldState = next
 		}
 		if matchErr != nil {
-			missing = append(missing, show.Choice(old.Protocol(), c))
-			if i < here {
-				v.Lost++
-			}
+			missing = append(missing, show.Choice(b.oldState.System().Protocol(), step.choice))
+			skipped++
 			continue
 		}
+
 		v.narrateMissing(missing)
 		missing = nil
+		v.addEntry(script.Entry{Kind: script.Choose, Choice: counterpart})
+		v.addMark(step.mark)
+		v.addEntries(step.notes)
 
-		v.addEntry(script.Entry{Kind: script.Choose, Choice: full})
-		if names[i] != "" {
-			v.addEntry(script.Entry{Kind: script.Mark, Text: names[i]})
-		}
-		if i+1 < len(line) {
-			v.addEntries(notes[line[i+1]])
-		}
-		if w, _, err = w.Take(full); err != nil {
-			return err
+		b.newState, _, err = b.newState.Take(counterpart)
+		if err != nil {
+			return skipped, err
 		}
 	}
+
 	v.narrateMissing(missing)
-	if here == len(choices) {
-		v.here = v.Script.Choices()
+	return skipped, nil
+}
+
+// addMark gives a name to the variant's latest point, unless name is empty.
+func (v *Variant) addMark(name string) {
+	if name != "" {
+		v.addEntry(script.Entry{Kind: script.Mark, Text: name})
 	}
-	return nil
 }
 
 func (v *Variant) addEntry(e script.Entry) {
@@ -281,8 +315,8 @@ func (s *Session) replayStep(w *engine.World, p *timeline.Point) (step *engine.S
 	return step, c == p.Choice && outlineOf(step) == s.outlines[p]
 }
 
-// outlineOf returns the fields that a step changes, the messages that it sends and the results that it
-// returns, or "" for nil. Its narration does not count, since a switch may change only the wording.
+// outlineOf summarizes a step's effects, for comparing runs: the results returned, the fields changed and the messages
+// sent. It leaves out the narration, since toggling a rule may change only the wording. It returns "" for nil.
 func outlineOf(step *engine.Step) string {
 	if step == nil {
 		return ""

@@ -2,7 +2,6 @@ package run
 
 import (
 	"cmp"
-	"slices"
 
 	"synod/engine"
 	"synod/engine/script"
@@ -14,7 +13,8 @@ import (
 
 const msgWhatIfOver = "The what-if ends here. {script} returns to the script."
 
-// isWhatIf reports whether the cursor is in a script that goes on after the user's fault, or beyond its end.
+// isWhatIf reports whether the cursor is in or after a what-if: a run in which the user has injected a fault, and
+// the rest of the script plays on. The sandbox (s.Free) has no what-ifs.
 func (s *Session) isWhatIf() bool { return !s.Free && s.Inputs.IsWhatIf(s.Time.Cursor()) }
 
 // isOwnWhatIf reports whether the cursor is in a what-if that the user has begun in this session, as opposed
@@ -41,8 +41,8 @@ func (s *Session) continueWhatIf() action.Result {
 	return s.takeWhatIfStep()
 }
 
-// takeWhatIfStep takes the next step of the what-if. Its result is a violation or an error, or else names the
-// script's inputs that had to be skipped, or else describes whether the what-if is over.
+// takeWhatIfStep takes the next step of the what-if. The result reports the first of these that applies: a
+// violation or an error, inputs of the script that had to be skipped, and the end of the what-if.
 func (s *Session) takeWhatIfStep() action.Result {
 	e, _ := s.Inputs.Upcoming(s.Time.Cursor())
 	msg, _ := s.takeStep(e.Choice, e.Timing, whatif.Script)
@@ -55,7 +55,8 @@ func (s *Session) takeWhatIfStep() action.Result {
 	return action.Report(msg)
 }
 
-// newWhatIf returns the what-if that a fault at the cursor would begin, or nil.
+// newWhatIf returns the what-if for a fault at the cursor: a run that plays the rest of the script after the fault.
+// It returns nil if what-ifs are disabled, the user has left the script, or the user has a task to solve.
 func (s *Session) newWhatIf() *whatif.Run {
 	at := s.Time.Cursor()
 	isOnScript := s.IsScripted(at) && !s.Free && !s.leavesScriptAt(at)
@@ -64,17 +65,17 @@ func (s *Session) newWhatIf() *whatif.Run {
 		return nil
 	}
 
-	// A fault at the end of a recording continues the recorded experiment, and begins no new one.
 	steps := s.scriptAfter(at)
-	isRecording := s.Script.Head.Encoding > 0
-	isAtStart := at.Parent == nil // an empty script is nothing to compare with
-	if len(steps) == 0 && (isRecording || isAtStart) {
+	isScriptEmpty := len(steps) == 0 && at.Parent == nil        // there is nothing to compare with
+	isRecordingOver := len(steps) == 0 && s.scriptIsRecording() // the fault continues the recorded experiment
+	if isScriptEmpty || isRecordingOver {
 		return nil
 	}
 	return whatif.NewRun(s.Sim.Fork(at), steps)
 }
 
-// prepareWhatIf makes the next step, which is a fault, the beginning of a what-if if it leaves a script.
+// prepareWhatIf is called just before a fault is taken. If the fault departs from a script, it arranges for the
+// rest of that script to play on afterwards, as a what-if.
 func (s *Session) prepareWhatIf() {
 	if start := s.newWhatIf(); start != nil {
 		pending := s.Inputs.PendingAt(s.Time.Cursor())
@@ -83,77 +84,81 @@ func (s *Session) prepareWhatIf() {
 	}
 }
 
-// scriptAfter returns the steps that the script takes after p, until it goes back, ends or is trimmed.
+// scriptAfter returns the steps that the script takes after p, up to its next jump back or its end. If replays are
+// trimmed to stop earlier, so is the result.
 func (s *Session) scriptAfter(p *timeline.Point) (steps []sim.Event) {
-	stepsToTrimEnd := s.trim.end - p.Step
-
 	// The steps that have been played are in the timeline. The others are still entries of the script.
-	toPlayer := s.Player.At().Line()
-	for next := s.nextScripted(p, toPlayer); next != nil; next = s.nextScripted(p, toPlayer) {
+	pathToPlayer := s.Player.At().Line()
+	last := p
+	for next := s.nextScripted(p, pathToPlayer); next != nil; next = s.nextScripted(next, pathToPlayer) {
 		steps = append(steps, sim.Event{Choice: next.Choice, Timing: next.Timing})
-		p = next
+		last = next
 	}
-	if p == s.Player.At() {
+	if last == s.Player.At() {
 		steps = append(steps, s.unplayedSteps()...)
 	}
 
-	if s.trim.end > 0 && stepsToTrimEnd >= 0 {
-		return steps[:min(stepsToTrimEnd, len(steps))]
+	if isTrimEndAhead := s.trim.end > 0 && s.trim.end >= p.Step; isTrimEndAhead {
+		return steps[:min(s.trim.end-p.Step, len(steps))]
 	}
 	return steps
 }
 
 // nextScripted returns the step that the script has already taken after p, or nil. If the script branches at p, it
-// prefers the current line, and then toPlayer, the line from the start to the player's position.
-func (s *Session) nextScripted(p *timeline.Point, toPlayer []*timeline.Point) *timeline.Point {
-	if p == s.Player.At() && s.Player.Left() > 0 { // the next step is yet to be played
+// prefers the branch on the screen, then the path to the script player's position, and then any other.
+func (s *Session) nextScripted(p *timeline.Point, pathToPlayer []*timeline.Point) *timeline.Point {
+	isAtPlayer := p == s.Player.At()
+	if isAtPlayer && s.Player.Left() > 0 { // the next step is yet to be played
 		return nil
 	}
-	for _, line := range [][]*timeline.Point{s.Time.Line(), toPlayer} {
-		goesOn := p.On(line[:len(line)-1])
-		if goesOn && s.IsScripted(line[p.Step+1]) {
-			return line[p.Step+1]
+
+	for _, path := range [][]*timeline.Point{s.Time.Line(), pathToPlayer} {
+		if next := successorOn(path, p); next != nil && s.IsScripted(next) {
+			return next
 		}
 	}
 
-	// p is on a side branch of the script.
-	i := slices.IndexFunc(p.Children(), s.IsScripted)
-	if i < 0 || p == s.Player.At() {
+	if isAtPlayer { // the script stops here; any children are on branches that it has left
 		return nil
 	}
-	return p.Children()[i]
+	return s.scriptedChild(p)
 }
 
 // unplayedSteps returns the steps that the player has yet to take before it goes back or ends.
 func (s *Session) unplayedSteps() (steps []sim.Event) {
+	// Skip the entries that have been played.
 	entries := s.Player.Script().Entries
-	for len(entries) > 0 && &entries[0] != s.Coming() {
+	nextEntry := s.Coming()
+	for len(entries) > 0 && &entries[0] != nextEntry {
 		entries = entries[1:]
 	}
 
-	// An entry inherits parts of its timing from the step before it, for which a placeholder is enough.
-	previous := &timeline.Point{Timing: s.Player.At().Timing}
-	for i := 0; i < len(entries) && len(steps) < s.Player.Left(); i++ {
+	stepsLeft := s.Player.Left()
+	timing := s.Player.At().Timing
+	for i := 0; i < len(entries) && len(steps) < stepsLeft; i++ {
 		if e := &entries[i]; e.Kind == script.Choose {
-			previous.Timing = e.Timing(previous)
-			steps = append(steps, sim.Event{Choice: e.Choice, Timing: previous.Timing})
+			// An entry inherits parts of its timing, such as the seed, from the previous step.
+			previous := timeline.Point{Timing: timing}
+			timing = e.Timing(&previous)
+			steps = append(steps, sim.Event{Choice: e.Choice, Timing: timing})
 		}
 	}
 	return steps
 }
 
-// keyDraws returns the value of Timing.Keyed for a fault at the cursor. That value names the scheduler's settings
-// before the first fault. With it, messages get the same random latencies as in the run without faults, so that
-// the two runs can be compared. It returns "" if no comparison will be made.
-func (s *Session) keyDraws(fault engine.Choice) string {
-	if keyed := s.Sim.Instructions().Keyed; keyed != "" { // an earlier fault has set them
-		return keyed
+// comparisonKey returns the value of Timing.Keyed for a fault at the cursor. With that key, messages get the same
+// random latencies as in the run without faults, so that the two runs can be compared. The key consists of the
+// scheduler's settings before the first fault. It is "" if no comparison will be made.
+func (s *Session) comparisonKey(fault engine.Choice) string {
+	if key := s.Sim.Instructions().Keyed; key != "" { // an earlier fault has set it
+		return key
 	}
 
-	// A guided scenario's own move disturbs nothing, and external programs are not run a second time.
-	status := s.Challenge()
-	isDemonstrated := status.HasMove && status.Guided && status.Move.Verb == fault.Verb
-	if isDemonstrated || s.Time.Cursor().World.Protocol().Outside {
+	// A fault that a guided challenge suggests is part of that scenario, and not the user's experiment.
+	challenge := s.Challenge()
+	isSuggested := challenge.HasMove && challenge.Guided && challenge.Move.Verb == fault.Verb
+	isExternalProgram := s.Time.Cursor().World.Protocol().Outside // it is never run a second time
+	if isSuggested || isExternalProgram {
 		return ""
 	}
 	return s.Sim.Conditions().String()
