@@ -2,10 +2,10 @@ package runview
 
 import "synod/ui/internal/file/document"
 
-// HasUnsavedEdits reports whether the run has edits that no file of the user's has.
+// HasUnsavedEdits reports whether the run was edited since it was last saved, or was opened from an unsaved draft.
 func (r *Run) HasUnsavedEdits() bool { return r.IsDraft || r.Edits() != r.SavedEdits }
 
-// MarkSaved notes that the edits so far are taken care of.
+// MarkSaved records that all edits so far have been saved.
 func (r *Run) MarkSaved() {
 	r.SavedEdits = r.Edits()
 	r.IsDraft = false
@@ -20,5 +20,8 @@ func (r *Run) Draft() (*document.Draft, error) {
 	return draft, err
 }
 
-// IsVariant reports whether the run repeats the steps of another under other settings.
-func (r *Run) IsVariant() bool { return r.First() != r.Script }
+// IsVariant reports whether the run replays another run's steps under different settings.
+func (r *Run) IsVariant() bool {
+	original := r.First()
+	return r.Script != original
+}

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"synod/engine/script"
+	"synod/engine/timeline"
 )
 
 // This file has what a clicker needs to know of a run that is an entry of a lecture.
@@ -30,7 +31,8 @@ func (r *Run) EndsOnHistory() bool {
 	return r.Histories() != nil && !hasOwnView && r.Script.Head.Lesson.Goal == "" && r.Time.Cursor().Step > 0
 }
 
-// ShowsSummary reports whether a summary replaces the step at the cursor.
+// ShowsSummary reports whether a summary slide replaces the step at the cursor. That happens by itself at the end
+// of a demonstration. In other scripts the presenter opens the summary, which sets SummaryAt.
 func (r *Run) ShowsSummary() bool {
 	if r.Concluded() != nil {
 		return true
@@ -44,4 +46,19 @@ func (r *Run) ShowsSummary() bool {
 	// Delaying a message does not move the cursor, but it makes the summary out of date.
 	hasDelayedHere := r.Inputs.PendingAt(r.SummaryAt).LeavesScript
 	return !hasDelayedHere
+}
+
+// IsAtScriptedStep reports whether the cursor is at one of the script's steps, and not at a step added by the user.
+func (r *Run) IsAtScriptedStep() bool {
+	lastScripted := r.Left()
+	return r.Time.Cursor() == lastScripted
+}
+
+// HasMoreScript reports whether the script has a next entry to play.
+func (r *Run) HasMoreScript() bool { return r.Coming() != nil }
+
+// DeviatesFromScriptAt reports whether the run differs from its script at p. Either the step to p is not the
+// script's, or the user has delayed a message at p. A delay is a pending input, and adds no step.
+func (r *Run) DeviatesFromScriptAt(p *timeline.Point) bool {
+	return !r.IsScripted(p) || r.Inputs.PendingAt(p).LeavesScript
 }

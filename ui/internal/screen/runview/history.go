@@ -14,15 +14,16 @@ import (
 // Histories returns the names of the histories that the run's protocol has, such as "ballots".
 func (r *Run) Histories() []string { return history.Names(r.Time.Start().World.System()) }
 
-// HistoryView converts a view of the panes to the input of the history picture. v may also be one node's local
-// view, or that of the second run in a comparison. name selects one of the protocol's histories. If it is
-// empty, the script chooses, or else the picture does.
+// HistoryView returns the input for drawing the history of the run in v. A protocol may have several histories,
+// such as "ballots", and name selects one. An empty name leaves the choice to the script.
 func (r *Run) HistoryView(v *pane.View, name string) history.View {
 	view := history.View{
 		At:     v.Point,
 		Name:   name,
 		Covers: hidesOutcome(v),
 		Asks:   v.Question() != nil || r.AwaitsPrediction(),
+
+		// The nodes and columns that the narration mentions are highlighted.
 		Named:  v.Subject.Nodes,
 		Speaks: v.Subject.Columns,
 	}
@@ -31,13 +32,14 @@ func (r *Run) HistoryView(v *pane.View, name string) history.View {
 	}
 
 	// While the user has to guess what a step does, the history stays just before it.
-	if v.Covered&pane.CoverSentence != 0 && v.Point.Parent != nil {
+	isStepHidden := v.Covered&pane.CoverSentence != 0
+	if isStepHidden && v.Point.Parent != nil {
 		view.At = v.Point.Parent
 	}
 	if view.At == r.Time.Cursor() {
 		view.Delayed = r.Delayed()
 	}
-	if v.Fog != nil {
+	if isLocalView := v.Fog != nil; isLocalView {
 		view.Viewer = v.Fog.Node
 	}
 	return view

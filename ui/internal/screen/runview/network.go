@@ -78,28 +78,13 @@ func (r *Run) isNeverTaken(m *engine.Message) bool {
 	return !r.taken[m.Choice(engine.DeliverMsg)] && !r.taken[m.Choice(engine.DropMsg)]
 }
 
-// NetworkView converts a view of the panes to the input of the network picture. v may also be one node's local
-// view, or that of the second run in a comparison.
+// NetworkView returns the input for drawing the network of the run in v. It leaves out anything that the user
+// must not see: a step hidden by the presenter, facts outside a node's local view, or clues to a prediction.
 func (r *Run) NetworkView(v *pane.View) *network.View {
-	view := &network.View{
-		View:      scene.View{Covers: hidesOutcome(v), Asks: v.Question() != nil},
-		At:        v.Point,
-		Remaining: r.Gliding,
-		Box:       r.env.BoxLinks,
-		ASCII:     r.env.ASCII,
-	}
+	view := r.newNetworkView(v)
 	r.markMessages(view, v)
 
-	isCompared := v.Apart != nil
-	if isCompared {
-		view.Beside = v.Apart.Beside
-	}
-	isSecond := isCompared && v.Apart.Side == 1
-	if isSecond && v.Point.Choice != r.View.Point.Choice { // only the first run's step is animated
-		view.Remaining = noAnimation
-	}
-
-	if hidesStep := v.Covered&pane.CoverSentence != 0 && v.Before != nil; hidesStep {
+	if isStepHidden := v.Covered&pane.CoverSentence != 0 && v.Before != nil; isStepHidden {
 		showBeforeStep(view, v)
 		return view
 	}
@@ -114,10 +99,36 @@ func (r *Run) NetworkView(v *pane.View) *network.View {
 		view.World = v.World
 		view.Remaining = noAnimation
 	}
-	if r.Timed() && !isSecond {
+	if r.Timed() && !isSecondOfComparison(v) { // the scheduler belongs to the first run
 		r.addSimulatedTime(view)
 	}
 	return view
+}
+
+// newNetworkView returns a network view of v's step, with the user's drawing options and no marks on messages.
+func (r *Run) newNetworkView(v *pane.View) *network.View {
+	view := &network.View{
+		View:      scene.View{Covers: hidesOutcome(v), Asks: v.Question() != nil},
+		At:        v.Point,
+		Remaining: r.Gliding, // the fraction of the step's animation that is left
+		Box:       r.env.BoxLinks,
+		ASCII:     r.env.ASCII,
+	}
+	if comparison := v.Apart; comparison != nil {
+		view.Beside = comparison.Beside // the other run's state
+	}
+
+	// The animation belongs to the first run. The second run shares it only if both took the same step.
+	if isSecondOfComparison(v) && v.Point.Choice != r.View.Point.Choice {
+		view.Remaining = noAnimation
+	}
+	return view
+}
+
+// isSecondOfComparison reports whether v shows the second of two compared runs.
+func isSecondOfComparison(v *pane.View) bool {
+	comparison := v.Apart
+	return comparison != nil && comparison.Side == 1
 }
 
 // noAnimation is the value of network.View.Remaining for a picture at rest.
@@ -140,24 +151,32 @@ func showBeforeStep(view *network.View, v *pane.View) {
 
 // markMessages tells the view which messages are unimportant, delayed or selected.
 func (r *Run) markMessages(view *network.View, v *pane.View) {
-	// A shrunk counterexample for a user's program leaves many messages in flight that the script never delivers.
-	// They are unimportant as long as the run follows that script.
+	// The script for a user's program may be a shrunk counterexample, which leaves many messages in flight
+	// for ever. Those are marked as spare, so that they do not distract.
 	isUsersProgram := v.World.System().Protocol().Outside
-	mayBeShrunk := isUsersProgram && !v.Detour && !r.Timed()
-	if mayBeShrunk && v.Point != nil {
-		r.Network() // also fills r.taken, the set of the script's steps
-		if r.taken[v.Point.Choice] {
-			view.Spare = r.isNeverTaken
-		}
+	if isUsersProgram && r.showsScriptedChoice(v) {
+		view.Spare = r.isNeverTaken
 	}
 
 	if v.Point == r.Time.Cursor() {
 		view.Delayed = r.Delayed()
 	}
-	if v.Row() != nil && !r.Running && !r.HidesSelection() {
+
+	hasSelectedStep := v.Row() != nil
+	if hasSelectedStep && !r.Running && !r.HidesSelection() {
 		view.Next = r.previewed
 		view.IsSelection = v.IsSelection
 	}
+}
+
+// showsScriptedChoice reports whether v shows a step that the script has chosen, and not the user or the scheduler.
+func (r *Run) showsScriptedChoice(v *pane.View) bool {
+	if v.Detour || r.Timed() || v.Point == nil {
+		return false
+	}
+
+	r.Network() // the first call fills r.taken with the script's choices
+	return r.taken[v.Point.Choice]
 }
 
 // addSimulatedTime gives the view the scheduler's state. With motion off, messages rest halfway along their links.

@@ -134,10 +134,11 @@ func Open(s *script.Script, name string, env *Env) (*Run, error) {
 	return New(session, name, env), nil
 }
 
-// New returns a view of a run that is under way.
+// New wraps a session for display on the screen. name is the name of its scenario or file.
 func New(session *run.Session, name string, env *Env) *Run {
-	session.Rest = env.Yield
-	session.Inputs.ContinuesScripts = true
+	session.Rest = env.Yield               // keeps a browser responsive during a search
+	session.Inputs.ContinuesScripts = true // the script plays on after the user injects a fault
+
 	r := &Run{Session: session, Name: name, env: env}
 	r.View = pane.View{
 		Title:    show.Clean(session.Script.Head.Title),
@@ -159,6 +160,7 @@ func New(session *run.Session, name string, env *Env) *Run {
 	return r
 }
 
+// outline returns the contents of the timeline: the key moments, the trimmed range and the status of each branch.
 func (r *Run) outline() moments.Outline {
 	o := r.Pace.Outline()
 	o.Range[0], o.Range[1] = r.Trim()
@@ -204,22 +206,33 @@ func (r *Run) Refresh() {
 	r.updatePreview()
 }
 
-// listChoices fills View.Rows and selects the choice that the script or the scheduler takes next.
+// listChoices fills View.Rows with the possible next steps, and discards the user's selection among them.
 func (r *Run) listChoices() {
-	v, rows := &r.View, r.Rows()
-	r.Browsing = false
-	v.Rows = make([]pane.Row, 0, len(rows)+1)
+	v := &r.View
+	rows := r.Rows()
+	v.Rows = make([]pane.Row, 0, len(rows)+1) // selectUpcoming may add a row
 	for _, row := range rows {
 		v.Rows = append(v.Rows, pane.Row(row))
 	}
 
-	v.Selected = max(0, slices.IndexFunc(v.Rows, func(row pane.Row) bool { return row.Scripted }))
-	if next, ok := r.Upcoming(); ok {
-		v.Selected = slices.IndexFunc(v.Rows, func(row pane.Row) bool { return row.Choice == next && !row.Prompt })
-		if v.Selected < 0 { // the scheduler's losses and requests are not among the rows
-			v.Rows = slices.Insert(v.Rows, 0, pane.Row{Choice: next})
-			v.Selected = 0
-		}
+	r.Browsing = false
+	r.selectUpcoming()
+}
+
+// selectUpcoming selects the row of the step that the run will take next. If no step is due, it selects the
+// script's step, or else the first row.
+func (r *Run) selectUpcoming() {
+	v := &r.View
+	next, isDue := r.Upcoming()
+	if !isDue {
+		v.Selected = max(0, slices.IndexFunc(v.Rows, func(row pane.Row) bool { return row.Scripted }))
+		return
+	}
+
+	v.Selected = slices.IndexFunc(v.Rows, func(row pane.Row) bool { return row.Choice == next && !row.Prompt })
+	if v.Selected < 0 { // a random loss or an automatic request has no row yet
+		v.Rows = slices.Insert(v.Rows, 0, pane.Row{Choice: next})
+		v.Selected = 0
 	}
 }
 
@@ -245,7 +258,8 @@ func (r *Run) TrackCursor() {
 	r.selectActor()
 }
 
-// updatePreview computes the effect of the selected choice.
+// updatePreview sets View.Preview to the effect of the selected step, or to nil if that step cannot be taken.
+// It sets View.IsSelection unless the selected step is the one that the run will take next anyway.
 func (r *Run) updatePreview() {
 	v := &r.View
 	v.Preview = nil
@@ -317,8 +331,8 @@ func (r *Run) ResetSelection() {
 	r.updatePreview()
 }
 
-// MoveChoice moves the selection among the choices. A move by one wraps around, and a longer one stops at
-// the end. In an idle cluster, the first move down only shows the selection.
+// MoveChoice moves the selection among the possible next steps. A move by one row wraps around, and a longer move
+// stops at the end. If the selection is hidden, the first move down only reveals it.
 func (r *Run) MoveChoice(by int) {
 	n, row := len(r.View.Rows), r.View.Selected+by
 	switch {
@@ -332,8 +346,9 @@ func (r *Run) MoveChoice(by int) {
 	}
 }
 
-// HidesSelection reports whether no next step should be highlighted. Some step is always selected, but in a run
-// that advances by itself, highlighting one that it will not take would mislead, unless the user has picked it.
+// HidesSelection reports whether the selected next step should not be highlighted. Some step is always selected,
+// even in an idle cluster. In a run that advances by itself, a highlight would suggest that the step is about to
+// happen. So it appears only if that is true, or if the user has picked the step.
 func (r *Run) HidesSelection() bool {
 	runsByItself := r.Timed() || r.IsInWhatIf()
 	willTakeSelected := !r.View.IsSelection
@@ -341,7 +356,8 @@ func (r *Run) HidesSelection() bool {
 	return runsByItself && !willTakeSelected && !isPickedByUser
 }
 
-// IsInWhatIf reports whether the script goes on, or has gone on, after a fault of the user.
+// IsInWhatIf reports whether the cursor is in a what-if: the user has injected a fault into a script, and the rest
+// of the script plays on to show its effect. Free play ignores the script, so it has no what-ifs.
 func (r *Run) IsInWhatIf() bool { return r.Inputs.IsWhatIf(r.Time.Cursor()) && !r.Free }
 
 // Delayed returns the messages that the user keeps back at the cursor.
@@ -396,17 +412,20 @@ func (r *Run) SightAt(p *timeline.Point) *timeline.Sight {
 // CanGoHome reports whether the home key leads somewhere: to the script, the original run, or the lecture.
 func (r *Run) CanGoHome() bool { return r.OutOfSync || r.Origin != "" || r.Wanders() }
 
-// Concluded returns the demonstration whose last step the run is paused at, or nil. A demonstration is a challenge
-// that either guides the user move by move, or plays as a lecture's script.
+// Concluded returns the demonstration that has just ended at the cursor, or nil if there is none or the cluster is
+// running. A demonstration is a challenge whose solution is shown to the user, in one of two ways.
 func (r *Run) Concluded() *playbook.Challenge {
 	if r.Running {
 		return nil
 	}
+
+	// The user has taken the suggested moves, and this step has met the goal.
 	if status := r.Challenge(); status.IsJustMet && status.Guided {
 		return status.Challenge
 	}
 
-	isAtScriptEnd := r.Coming() == nil && r.Time.Cursor() == r.Player.At()
+	// A lecture has played the moves as a script, with no fault added by the user.
+	isAtScriptEnd := !r.HasMoreScript() && r.Time.Cursor() == r.Player.At()
 	if r.Demonstration != nil && isAtScriptEnd && !r.IsInWhatIf() {
 		return r.Demonstration.Challenge
 	}
@@ -445,6 +464,6 @@ func (r *Run) HasFIFOLinks() bool { return r.View.World.System().Config().Networ
 
 // FollowsScenario reports whether the run is a built-in scenario to which the user has added no step and no edit.
 func (r *Run) FollowsScenario() bool {
-	isUsers := func(b *timeline.Branch) bool { return b.Tip().Parent != nil && !r.IsScripted(b.Tip()) }
-	return r.Scenario != "" && r.Edits() == 0 && !r.IsInWhatIf() && !slices.ContainsFunc(r.Time.Branches(), isUsers)
+	endsInUsersStep := func(b *timeline.Branch) bool { return b.Tip().Parent != nil && !r.IsScripted(b.Tip()) }
+	return r.Scenario != "" && r.Edits() == 0 && !r.IsInWhatIf() && !slices.ContainsFunc(r.Time.Branches(), endsInUsersStep)
 }
