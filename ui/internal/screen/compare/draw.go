@@ -154,21 +154,18 @@ const (
 	minStackedHeight            = 20
 )
 
-// drawRuns draws each run with its title, its text and its picture. Zoomed, it lists all differences
-// instead.
+// drawRuns draws the comparison in r. Usually that is a title, a text and a picture for each run. Zooming
+// replaces them with a list of all differences, unless a question is open.
 func (c *Comparison) drawRuns(f *runview.Frame, r canvas.Rect) {
-	c.secondPicture = canvas.Rect{}
+	c.secondPicture = canvas.Rect{} // for mouse clicks; set again if that picture is drawn
 	if f.Zoomed && c.view.Question == nil {
-		drawList := pane.StageDifferences
-		if !c.host.IsPresenting() && pane.DifferencesHeight(&c.view, r.W-2) <= r.H {
-			drawList = pane.Differences // in their natural order, for a reader close to the screen
-		}
-		drawList(f.Padded(r), &c.view)
+		c.drawAllDifferences(f, r)
 		return
 	}
 
+	isSummarySlide := f.RunNames != nil
 	switch kind := c.choosePictures(f, r); {
-	case f.RunNames != nil && kind == histories:
+	case isSummarySlide && kind == histories:
 		c.drawNamedRuns(f, r)
 	case c.drawsOutcome(f, kind):
 		c.currentOutcome().DrawPanes(f)
@@ -177,26 +174,51 @@ func (c *Comparison) drawRuns(f *runview.Frame, r canvas.Rect) {
 	}
 }
 
-// drawRunsAtCursor draws the text of the current step, and the two pictures in the room that it leaves.
+// drawAllDifferences lists how the runs differ. The usual list begins with the step at which they diverged.
+// The list for a projector (the "stage") has that step last, so it also suits an area that cuts the list off.
+func (c *Comparison) drawAllDifferences(f *runview.Frame, r canvas.Rect) {
+	const padding = 2
+	if c.host.IsPresenting() || pane.DifferencesHeight(&c.view, r.W-padding) > r.H {
+		pane.StageDifferences(f.Padded(r), &c.view)
+	} else {
+		pane.Differences(f.Padded(r), &c.view)
+	}
+}
+
+// drawRunsAtCursor draws the text of the current step in r, and the pictures of both runs in the remaining space.
 func (c *Comparison) drawRunsAtCursor(f *runview.Frame, r canvas.Rect, kind pictureKind) {
 	view := c.viewFor(f, kind)
-	titles, pictures := view.DrawText(f.Canvas.In(r).Aim(runview.NarrationTarget{}), fitsSideBySide(kind, r))
-	for i := range pictures { // they are relative to r
+	clickable := f.Canvas.In(r).Aim(runview.NarrationTarget{})
+	titles, pictures := view.DrawText(clickable, fitsSideBySide(kind, r))
+	for i := range pictures { // from r's coordinates to the window's
 		titles[i].Y += r.Y
 		pictures[i].Y += r.Y
 	}
 
-	const padding = 2
-	hasRoomForBoth := pictures[1].H != 0
-	switch {
-	case kind == stateGrids && !c.inFog:
-		pane.Alike(&c.view.View, pictures[0].W-padding, pictures[0].H) // gives both grids the same scale
-	case kind == differences && !hasRoomForBoth:
+	// Until the runs differ, only the first is shown, and there are no differences to list.
+	showsOneRun := pictures[1].H == 0
+	if kind == differences && showsOneRun {
 		kind = networks
-	case kind == differences: // both sides are drawn together, so that their rows line up
-		worlds := [2]*engine.World{view.View[0].World, view.View[1].World}
+	}
+
+	c.drawPictures(f, kind, titles, pictures)
+	c.secondPicture = pictures[1] // for mouse clicks
+}
+
+// drawPictures draws the title and the picture of each run in the given rectangles. It skips a run whose title
+// has no room.
+func (c *Comparison) drawPictures(f *runview.Frame, kind pictureKind, titles, pictures [2]canvas.Rect) {
+	runs := &c.view.View
+	if kind == stateGrids && !c.inFog {
+		const padding = 2
+		pane.Alike(runs, pictures[0].W-padding, pictures[0].H) // gives both grids the same scale
+	}
+
+	// The two lists of differences are drawn together, so that their rows line up. drawRun then adds only the titles.
+	if kind == differences {
 		sides := [2]*canvas.Canvas{f.Padded(pictures[0]), f.Padded(pictures[1])}
-		drawDiffering(sides, listDiffering(&view.View[0].Apart.Difference, worlds), f.Expand("{zoom}"))
+		rows := listDiffering(&runs[0].Apart.Difference, [2]*engine.World{runs[0].World, runs[1].World})
+		drawDiffering(sides, rows, f.Expand("{zoom}"))
 	}
 
 	for i := range pictures {
@@ -204,10 +226,10 @@ func (c *Comparison) drawRunsAtCursor(f *runview.Frame, r canvas.Rect, kind pict
 			c.drawRun(f, i, kind, titles[i], pictures[i])
 		}
 	}
-	c.secondPicture = pictures[1]
 }
 
-// viewFor returns a copy of the comparison's view, adjusted to a kind of picture.
+// viewFor returns a copy of the comparison's view that reserves enough rows for the given kind of picture. For
+// histories, it also orders the two runs and removes redundant text.
 func (c *Comparison) viewFor(f *runview.Frame, kind pictureKind) pane.Beside {
 	view := c.view
 	switch kind {
@@ -221,9 +243,10 @@ func (c *Comparison) viewFor(f *runview.Frame, kind pictureKind) pane.Beside {
 		const verdictRows = 2
 		view.PictureRows = layout.MinHistoryRows + verdictRows
 
-		// In these cases the verdicts below the histories say how the runs differ, so the text need not.
-		isAlignedByStep := view.Moments == 0
-		if isAlignedByStep || c.showsViolation(f) {
+		// Asks is a question that the two runs answer differently. It would only repeat the verdicts below the
+		// histories if one of them is a violation, or if the runs advance in lockstep.
+		isLockstep := view.Moments == 0 // and not from one shared key moment to the next
+		if isLockstep || c.showsViolation(f) {
 			view.Asks = show.Comparison{}
 		}
 	}
@@ -243,15 +266,17 @@ func fitsSideBySide(kind pictureKind, r canvas.Rect) bool {
 	return true
 }
 
-// drawsOutcome reports whether the screen shows how both runs end, instead of their states at the cursor.
+// drawsOutcome reports whether to draw how both runs end, instead of their states at the cursor. The endings
+// are drawn as histories, so they are not shown if the user has switched from the histories to another picture.
 func (c *Comparison) drawsOutcome(f *runview.Frame, kind pictureKind) bool {
+	isOutcomeDue := c.showsOutcome()
 	isSummarySlide := f.RunNames != nil
-	if !c.showsOutcome() || isSummarySlide {
+	if !isOutcomeDue || isSummarySlide {
 		return false
 	}
 
-	// The outcome takes the place of the histories, so it is hidden while another picture is shown instead of them.
-	return kind == histories || !c.HasHistories()
+	hasSwitchedPicture := kind != histories && c.HasHistories()
+	return !hasSwitchedPicture
 }
 
 // drawNamedRuns draws the two histories side by side, with nothing but their names.

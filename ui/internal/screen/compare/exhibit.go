@@ -3,6 +3,7 @@ package compare
 import (
 	"cmp"
 
+	"synod/engine/timeline"
 	"synod/ui/canvas"
 	"synod/ui/internal/picture/exhibit"
 	"synod/ui/internal/picture/history"
@@ -24,8 +25,7 @@ func (o *Outcome) Exhibit(f *runview.Frame) *exhibit.Exhibit {
 	return e
 }
 
-// Exhibit describes both runs at the cursor, for an export or a live lecture. If a question compares the runs,
-// each panel has its run's answer, and otherwise its last step.
+// Exhibit returns a titled picture of each run, for an export or a live lecture.
 func (c *Comparison) Exhibit(f *runview.Frame) *exhibit.Exhibit {
 	c.updateView()
 	kind := c.choosePictures(f, f.Layout.Main)
@@ -33,33 +33,46 @@ func (c *Comparison) Exhibit(f *runview.Frame) *exhibit.Exhibit {
 		return c.currentOutcome().Exhibit(f)
 	}
 
-	contrast := c.Pairing().Contrast
-	e := &exhibit.Exhibit{Headline: cmp.Or(c.view.Says, contrast.Question)}
-	for i, answer := range contrast.Answers {
-		panel := c.describeRun(f, i, kind)
-		panel.Title = c.view.SideTitle(i)
+	contrast := c.Pairing().Contrast  // a question that the runs answer differently, if any
+	modelCheckerResult := c.view.Says // set if a search has found the second run
+	e := &exhibit.Exhibit{Headline: cmp.Or(modelCheckerResult, contrast.Question)}
 
-		switch {
-		case f.RunNames != nil: // a summary slide has its own names and text
+	for i := range c.view.View {
+		panel := c.describeRun(f, i, kind)
+		if isSummarySlide := f.RunNames != nil; isSummarySlide {
 			panel.Title = f.RunNames[i]
-		case c.inFog:
-		// In one node's local view, any text would tell more than that node knows.
-		case contrast.Question != "":
-			panel.Text = "Answer: " + answer.Word + ". " + answer.Why
-		case c.view.View[i].Covered == 0: // the presenter hides no part of the step
-			panel.Text = show.Clean(show.Tell(panel.At).Did)
+		} else {
+			panel.Title = c.view.SideTitle(i)
+			panel.Text = c.panelCaption(i, panel.At, contrast)
 		}
 		e.Panels = append(e.Panels, panel)
 	}
 	return e
 }
 
+// panelCaption returns the text below the exported picture of run i. It is the run's answer to the question
+// that contrasts the two runs. Without such a question, it describes the step that led to the given point.
+func (c *Comparison) panelCaption(i int, at *timeline.Point, contrast show.Comparison) string {
+	if c.inFog { // in one node's local view, any text would reveal more than that node knows
+		return ""
+	}
+	if contrast.Question != "" {
+		answer := contrast.Answers[i]
+		return "Answer: " + answer.Word + ". " + answer.Why
+	}
+	if isHiddenByPresenter := c.view.View[i].Covered != 0; isHiddenByPresenter {
+		return ""
+	}
+	return show.Clean(show.Tell(at).Did)
+}
+
 // describeRun returns the picture of run i for an export. Where the screen lists differences for lack of room,
 // the export has the network.
 func (c *Comparison) describeRun(f *runview.Frame, i int, kind pictureKind) exhibit.Panel {
-	// An export offers no choices, and is drawn at another size, so it must not share the screen's caches.
 	v := c.view.View[i]
-	v.Rows = nil
+	v.Rows = nil // an export offers no next steps
+
+	// An export is drawn at another size, so it must not share the screen's caches.
 	v.Cache = &pane.Cache{}
 	v.Still = &pane.Still{}
 	if c.inFog {
@@ -70,7 +83,9 @@ func (c *Comparison) describeRun(f *runview.Frame, i int, kind pictureKind) exhi
 	case histories:
 		return exhibit.OfHistory(f.Run.History(c.historyView(f, i)))
 	case stateGrids:
-		hidesNothing := !c.inFog && !v.Held // only then may a figure draw a grid of its own
+		// IsGrid lets an export redraw the grid from the full state. That would expose anything hidden by a node's
+		// local view, or held back for an open question.
+		hidesNothing := !c.inFog && !v.Held
 		return exhibit.Panel{At: v.Point, IsGrid: hidesNothing, Draw: func(on *canvas.Canvas) { pane.Cluster(on, &v) }}
 	}
 	return exhibit.OfNetwork(v.Point, c.networkOf(i), *f.Run.NetworkView(&v))

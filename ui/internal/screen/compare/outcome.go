@@ -58,6 +58,7 @@ func (o *Outcome) Keys() (own, clicker keymap.Table) {
 	}, nil
 }
 
+// move steps both runs forward, or back if by is negative, and discards the cached pictures.
 func (o *Outcome) move(by int) tea.Cmd {
 	o.pictures = [2]*history.Picture{}
 	o.step = max(0, min(len(o.runs.Steps)-1, o.step+by))
@@ -132,8 +133,10 @@ func (o *Outcome) drawRuns(c *canvas.Canvas, historyName string) {
 	w, h := c.Size()
 	half := (w - 1) / 2
 	for i, picture := range o.pictures {
-		x, style := i*(half+1), canvas.Plain
-		if i == 1 && o.runs.Verdict == whatif.Changed {
+		x := i * (half + 1)
+		style := canvas.Plain
+		isWhatIf := i == 1 // the first run is the baseline
+		if isWhatIf && o.runs.Verdict == whatif.Changed {
 			style = canvas.Danger
 		}
 		c.TextMax(x+1, 0, half-1, o.runs.Titles[i], style.Bold())
@@ -146,33 +149,43 @@ func (o *Outcome) drawRuns(c *canvas.Canvas, historyName string) {
 	}
 }
 
-// drawFaults lists the user's faults by number, in two columns if one is too short. Those that the verdict
-// names as enough to change the outcome are bold.
+// drawFaults lists the user's faults by number. It uses a second column if necessary. If that is still not
+// enough, the list ends with "and 3 more".
 func (o *Outcome) drawFaults(c *canvas.Canvas) {
-	w, h := c.Size()
-	faults := o.runs.Faults
-	if len(faults) > h {
-		w /= 2
+	const maxColumns = 2
+	columnWidth, rows := c.Size()
+	count := len(o.runs.Faults)
+	if count > rows {
+		columnWidth /= maxColumns
 	}
 
-	capacity := 2 * h
-	for i, fault := range faults[:min(len(faults), capacity)] {
-		column, row := i/h, i%h
-		cell := c.In(canvas.Rect{X: column * w, Y: row, W: w, H: 1})
-		isLastCell := i == capacity-1
-		if rest := len(faults) - i; isLastCell && rest > 1 {
-			cell.Text(1, 0, fmt.Sprintf("and %d more", rest), canvas.Muted)
-			break
-		}
+	capacity := maxColumns * rows
+	for i := range min(count, capacity) {
+		column, row := i/rows, i%rows
+		cell := c.In(canvas.Rect{X: column * columnWidth, Y: row, W: columnWidth, H: 1})
 
-		style := canvas.Plain
-		if fault.IsEnough {
-			style = style.Bold()
+		if isLastCell := i == capacity-1; isLastCell && count > capacity {
+			cell.Text(1, 0, fmt.Sprintf("and %d more", count-i), canvas.Muted)
+		} else {
+			o.drawFault(cell, columnWidth, i)
 		}
-		x := cell.Text(1, 0, fmt.Sprintf(" %d ", i+1), canvas.Danger.Bold().Reverse())
-		x = cell.TextMax(x+1, 0, w-x-1, fault.Name, style)
-		if x+2+canvas.Width(fault.Remark) < w {
-			cell.Text(x+2, 0, fault.Remark, canvas.Danger)
-		}
+	}
+}
+
+// drawFault draws the number and the name of fault i, followed by its remark if that fits in the width. A fault
+// that is enough to change the outcome is bold.
+func (o *Outcome) drawFault(c *canvas.Canvas, width, i int) {
+	fault := o.runs.Faults[i]
+	style := canvas.Plain
+	if fault.IsEnough {
+		style = style.Bold()
+	}
+
+	numberEnd := c.Text(1, 0, fmt.Sprintf(" %d ", i+1), canvas.Danger.Bold().Reverse())
+	nameX := numberEnd + 1
+	nameEnd := c.TextMax(nameX, 0, width-nameX, fault.Name, style)
+
+	if remarkX := nameEnd + 2; remarkX+canvas.Width(fault.Remark) < width {
+		c.Text(remarkX, 0, fault.Remark, canvas.Danger)
 	}
 }
