@@ -7,21 +7,36 @@ import (
 	"synod/ui/show"
 )
 
-// DelayOrRelease asks for a message to delay, or for a delayed one to release.
+// DelayOrRelease returns a picker that asks for a message to delay, or for a delayed message to release.
 func (s Situation) DelayOrRelease() Action {
 	if s.InFog {
 		return HiddenByFog
 	}
+	messages, hasDelayed := s.listDelayCandidates()
+	if len(messages) == 0 {
+		return nothingInFlight
+	}
 
-	// Only the first few messages get a number key, so the delayed ones come first.
-	var messages []engine.Choice
+	question := "Delay which message?"
+	if hasDelayed {
+		question = "Delay or release which message?"
+	}
+	picker, listed := s.newMessagePicker(question, messages, s.offerDelay)
+
+	// The cursor starts on a delayed message, unless the user has selected a step by hand.
+	if i := slices.IndexFunc(listed, s.Run.Delayed().Has); i >= 0 && !s.Run.Browsing {
+		picker.Cursor = i
+	}
+	return s.completePicker("delay", picker)
+}
+
+// listDelayCandidates returns the messages that can be delayed or released, and reports whether any is delayed
+// already. Delayed messages come first, because a picker has number keys only for its first few options.
+func (s Situation) listDelayCandidates() (messages []engine.Choice, hasDelayed bool) {
 	for _, m := range s.Run.Delayed().In(s.Run.View.World) {
 		messages = append(messages, m.Choice(engine.DeliverMsg))
 	}
-	question := "Delay which message?"
-	if messages != nil {
-		question = "Delay or release which message?"
-	}
+	hasDelayed = len(messages) > 0
 
 	// The scheduler knows which other messages are in flight. The state does not, because a duplicating network
 	// keeps a message after it has arrived.
@@ -30,16 +45,7 @@ func (s Situation) DelayOrRelease() Action {
 			messages = append(messages, c)
 		}
 	}
-
-	// The cursor starts on a delayed message, unless the user has selected another. askAmong sorts messages in
-	// place, so that one has to be found again.
-	action := s.askAmong(messages, "delay", question, s.offerDelay)
-	if p, ok := action.(*Picker); ok && !s.Run.Browsing {
-		if i := slices.IndexFunc(messages, s.Run.Delayed().Has); i >= 0 {
-			p.Cursor = i
-		}
-	}
-	return action
+	return messages, hasDelayed
 }
 
 // offerDelay offers to delay the delivery c, or to release it if it is delayed.

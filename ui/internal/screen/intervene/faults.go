@@ -19,7 +19,7 @@ func (s Situation) completePicker(action string, p *Picker) *Picker {
 	p.ConfirmKey = s.firstKey(action)
 	if w := s.Run.View.World; !s.InFog && !s.Run.IsCovered() {
 		p.Preview = func() string {
-			offer := p.Offers()[0]
+			offer := p.Offers()[0] // the offer that Enter takes
 			if c, isDelay := offer.Action.(Delay); isDelay {
 				return "If you delay it, it waits until you release it. " + explain.DescribeDelay(w, s.Run.Delayed(), engine.Choice(c))
 			}
@@ -42,18 +42,20 @@ func (s Situation) CrashOrRestart() Action {
 	return s.completePicker("crash/restart", pickHost(w, "Crash or restart which node?", hosts, offerToggle))
 }
 
-// LoseDisk asks for a node that is to crash and lose what it has stored.
+// LoseDisk returns a picker that asks for a node to crash with the loss of its stored state.
 func (s Situation) LoseDisk() Action {
+	const withClients = false
 	w := s.Run.View.World
-	losesOnlyMemory := func(h engine.HostID) bool { return len(w.System().Losses(h)) < 2 } // memory is the first loss
-	hosts := slices.DeleteFunc(pickableHosts(w.System(), false), losesOnlyMemory)
+
+	// Losses lists the things that a crash can destroy. The first is always the host's memory.
+	hasNoDisk := func(h engine.HostID) bool { return len(w.System().Losses(h)) <= 1 }
+	hosts := slices.DeleteFunc(pickableHosts(w.System(), withClients), hasNoDisk)
 	if len(hosts) == 0 {
 		return noDisks
 	}
 
-	return s.completePicker("lose disk", pickHost(w, "Crash which node, and lose its disk?", hosts, func(w *engine.World, h engine.HostID) Offer {
-		return offerLosses(w, h)[0]
-	}))
+	offerFirst := func(w *engine.World, h engine.HostID) Offer { return offerDiskLosses(w, h)[0] }
+	return s.completePicker("lose disk", pickHost(w, "Crash which node, and lose its disk?", hosts, offerFirst))
 }
 
 // selectedMessage returns the delivery of the selected message, or the zero choice if there is none.
@@ -88,28 +90,33 @@ func (s Situation) askForMessage(action, question string, offerFor func(engine.C
 	if s.InFog {
 		return HiddenByFog
 	}
-	return s.askAmong(listMessages(s.Run.View.World), action, question, offerFor)
-}
-
-// askAmong opens a picker of the given messages for an action, such as "drop". The first few get number keys,
-// and are sorted by node in place. offerFor returns what the action would do to a message.
-func (s Situation) askAmong(messages []engine.Choice, action, question string, offerFor func(engine.Choice) Offer) Action {
+	messages := listMessages(s.Run.View.World)
 	if len(messages) == 0 {
 		return nothingInFlight
 	}
 
-	// Chosen before sorting, while the first message is still the one that the caller prefers.
-	selected := cmp.Or(s.selectedMessage(), messages[0])
-	sortByNodes(s.Run.View.World.System(), messages[:min(len(messages), len(keymap.Digits))])
+	picker, _ := s.newMessagePicker(question, messages, offerFor)
+	return s.completePicker(action, picker)
+}
 
-	p := newChoicePicker(question, messages)
+// newMessagePicker returns a picker of one or more messages, and the messages in the picker's order. The cursor
+// starts on the selected message, or else on messages[0]. offerFor returns the effect of picking a message.
+func (s Situation) newMessagePicker(question string, messages []engine.Choice, offerFor func(engine.Choice) Offer) (p *Picker, listed []engine.Choice) {
+	// The first few messages get number keys. They are sorted so that their numbers run down the picture.
+	listed = slices.Clone(messages)
+	numbered := listed[:min(len(listed), len(keymap.Digits))]
+	sortByNodes(s.Run.View.World.System(), numbered)
+
+	p = newChoicePicker(question, listed)
 	p.OnlySelected = true
-	for _, message := range messages {
+	for _, message := range listed {
 		p.Options = append(p.Options, overlay.Option{Label: s.DescribeMessage(message)})
 	}
-	p.Offers = func() []Offer { return []Offer{offerFor(messages[p.Cursor])} }
-	p.Cursor = max(0, slices.Index(messages, selected))
-	return s.completePicker(action, p)
+	p.Offers = func() []Offer { return []Offer{offerFor(listed[p.Cursor])} }
+
+	initial := cmp.Or(s.selectedMessage(), messages[0])
+	p.Cursor = max(0, slices.Index(listed, initial))
+	return p, listed
 }
 
 // sortByNodes orders messages as their nodes are drawn, so that their numbers run down the picture.

@@ -15,7 +15,7 @@ func (s Situation) NodeMenu(node engine.NodeID) (items []Offer) {
 		items = append(items, s.withKeyOf("crash/restart", offerToggle(w, host)))
 	}
 	if w.HostUp(host) {
-		items = append(items, offerLosses(w, host)...)
+		items = append(items, offerDiskLosses(w, host)...)
 	}
 	items = slices.Concat(items, s.timeoutItems(host), s.requestItems(host))
 	items = append(items, s.withKeyOf("isolate", offerIsolation(w, host)))

@@ -21,7 +21,8 @@ func (o Offer) choice() engine.Choice {
 	return engine.Choice(step)
 }
 
-// previewOffer says what a fault would mean in w.
+// previewOffer returns a sentence that predicts the effect of taking an offer in state w, such as "If you crash
+// A1: …". If the offer cannot be taken, it returns the reason.
 func previewOffer(w *engine.World, delayed delay.Set, o Offer) string {
 	if refusal, ok := o.Action.(Refusal); ok {
 		return string(refusal)
@@ -55,9 +56,10 @@ func offerToggle(w *engine.World, h engine.HostID) Offer {
 	return Offer{Text: c.Verb.String() + " " + hostName(w, h), Action: c}
 }
 
-// offerLosses offers each crash of a host that loses more than its memory.
-func offerLosses(w *engine.World, h engine.HostID) (offers []Offer) {
-	beyondMemory := w.System().Losses(h)[1:]
+// offerDiskLosses returns an offer such as "crash A1 and lose its disk" for each kind of stored state that the host
+// can lose.
+func offerDiskLosses(w *engine.World, h engine.HostID) (offers []Offer) {
+	beyondMemory := w.System().Losses(h)[1:] // the first loss is always the memory
 	for _, loss := range beyondMemory {
 		crash := Step{Verb: engine.CrashHost, From: engine.NodeID(h), Kind: loss}
 		offers = append(offers, Offer{Text: "crash " + hostName(w, h) + " and lose its " + loss, Action: crash})
