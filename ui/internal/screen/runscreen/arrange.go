@@ -5,6 +5,7 @@ import (
 
 	"synod/engine/script"
 	"synod/ui/canvas"
+	"synod/ui/internal/screen/runview"
 	"synod/ui/internal/widget/layout"
 	"synod/ui/pane"
 )
@@ -14,82 +15,111 @@ import (
 // maxTextWidth limits the frame's text, because longer lines are hard to read.
 const maxTextWidth = 120
 
-// arrangeFrame places, from the top: the views, the watched expressions, the timeline, the text, and the line
-// with the next step. Their rows are the same at every step, unless the text cannot be divided into pages.
+// arrangeFrame lays out the standard screen. From the top, it has the views, the watched expressions, the
+// timeline, the text, and a line about the next step.
 func (p *plan) arrangeFrame(in *situation) {
 	const padding = 2
-	textW := min(in.w, maxTextWidth)
 	watchRows := 0
-	if !p.local { // a watch may show what a single node cannot know
+	if !p.local { // in a node's local view, a watch might show more than the node knows
 		watchRows = pane.WatchesHeight(&p.view, in.w-padding)
 	}
 
-	// A status message or a picker covers the line with the next step and, if it is taller, the end of the text.
-	nextRows := max(1, p.banner.rows(in.w))
-	pickerRowsAboveKeyBar := in.pickerRows - 1
-	coveredRows := max(0, max(p.statusRows(in), pickerRowsAboveKeyBar)-nextRows)
-	text, textRows := p.fitTextPane(in, textW-padding, coveredRows)
+	nextStepRows := max(1, p.banner.rows(in.w)) // one line, or the banner of a challenge
+	coveredRows := p.countCoveredTextRows(in, nextStepRows)
+	textWidth := min(in.w, maxTextWidth)
+	hasPicker := in.pickerRows > 0
+	text := p.chooseText(in, textWidth-padding).makeRoomForPopup(coveredRows, hasPicker)
+	p.pages = text.pages
 
-	p.Layout = layout.Frame(in.w, in.h, textRows, nextRows)
-	area, watches := layout.CutBottom(p.Main, min(watchRows, p.Main.H/4))
-	p.arrangeViews(in, area)
+	p.Layout = layout.Frame(in.w, in.h, text.rows, nextStepRows)
+	views, watches := layout.CutBottom(p.Main, min(watchRows, p.Main.H/4))
+	p.arrangeViews(in, views)
 	p.place(watchesPane, watches, padded)
 	p.place(timelineRow, p.Timeline, bare)
-	if text != nil {
-		p.place(text, canvas.Rect{Y: p.Narration.Y, W: textW, H: p.Narration.H - coveredRows}, padded)
+	if text.pane != nil {
+		p.place(text.pane, canvas.Rect{Y: p.Narration.Y, W: textWidth, H: p.Narration.H - coveredRows}, padded)
 	}
-	if in.pickerRows == 0 && p.statusRows(in) == 0 {
+	if hasPopup := hasPicker || p.statusRows(in) > 0; !hasPopup {
 		p.arrangeNextLine(in)
 	}
 }
 
-// fitTextPane returns the pane of text and its rows, of which a status message or a picker covers the last
-// coveredRows. If the text gives way to them, the pane is nil, and p.pages is reset.
-func (p *plan) fitTextPane(in *situation, w, coveredRows int) (*paneKind, int) {
-	text, rows, needed := p.chooseTextPane(in, w)
-	hasPicker := in.pickerRows > 0
-	isIndivisible := text == narrationPane && p.pages == 0 // such as a question with its answers
-	mustBeSeenWhole := text == answerPane || isIndivisible
-	wouldBeCutOff := needed+coveredRows > rows
-
-	switch {
-	case mustBeSeenWhole && !hasPicker: // the picture gives up the rows
-		return text, max(rows, needed+coveredRows)
-	case coveredRows > 0 && (hasPicker || wouldBeCutOff):
-		p.pages = 0
-		return nil, max(rows, coveredRows)
-	}
-	return text, rows
+// countCoveredTextRows returns how many rows of the text are hidden by a popup, which is a status message or a
+// picker. A popup grows upwards from the key bar. It covers the rows about the next step first, and then the text.
+func (p *plan) countCoveredTextRows(in *situation, nextStepRows int) int {
+	pickerRowsAboveKeyBar := in.pickerRows - 1
+	popupRows := max(p.statusRows(in), pickerRowsAboveKeyBar)
+	return max(0, popupRows-nextStepRows)
 }
 
-// chooseTextPane returns the pane of text below the timeline, the rows that it should get at width w, and the
-// fewest that it needs. If that pane is the narration, it also sets p.pages.
-func (p *plan) chooseTextPane(in *situation, w int) (text *paneKind, rows, needed int) {
-	r := in.run
-	v := &p.view
-	rows = in.usualTextRows(w)
+// textArea is the text below the timeline, with its size.
+type textArea struct {
+	pane            *paneKind // nil if the area stays blank
+	rows            int       // the height of the area
+	minRows         int       // the text is cut off in fewer rows
+	pages           int       // 0 unless the text is narration that can be divided into pages
+	mustStayVisible bool      // a status message must not hide the text
+}
 
-	// The model checker's answer gives way to a selection or a question, unless it has found a run to step through.
-	showsAnswer := v.Asked != nil && (v.Asked.Run || (!r.Browsing && !r.Asks()))
+// makeRoomForPopup returns the text area adjusted to a status message or a picker that covers its last rows. Text
+// that must stay visible gets extra rows above a status message. Other text is left blank rather than cut off. A
+// picker blanks any text that it overlaps, so that the picture keeps its rows.
+func (t textArea) makeRoomForPopup(coveredRows int, isPicker bool) textArea {
+	rowsForBoth := t.minRows + coveredRows
+	if t.mustStayVisible && !isPicker {
+		t.rows = max(t.rows, rowsForBoth)
+		return t
+	}
+
+	wouldBeCutOff := rowsForBoth > t.rows
+	if coveredRows > 0 && (isPicker || wouldBeCutOff) {
+		blank := textArea{rows: max(t.rows, coveredRows)}
+		return blank
+	}
+	return t
+}
+
+// chooseText decides which text goes below the timeline, and measures it at width w. In order of priority, it is
+// a node's local view, the model checker's answer, the step that the user has selected, or the narration.
+func (p *plan) chooseText(in *situation, w int) textArea {
+	r, v := in.run, &p.view
+	usualRows := in.usualTextRows(w)
 	isChoosingStep := r.Browsing && !r.Running && !r.Asks()
 
+	var text textArea
 	switch {
 	case p.local:
-		text = localTextPane
-		needed = pane.SeenHeight(p.visibleView(r), w)
-	case showsAnswer:
-		text = answerPane
-		needed, _ = pane.SelectionHeight(withoutWatches(*v), w)
-	case isChoosingStep && p.mainView != detailsView: // the details list the choices themselves
-		text = selectionPane
-		needed, _ = pane.SelectionHeight(onlyChoice(*v), w)
-	case v.Running: // only the caption of the latest key moment is shown
-		return narrationPane, rows, 1
+		text.pane = localTextPane
+		text.minRows = pane.SeenHeight(p.visibleView(r), w)
+	case p.showsCheckerAnswer(r):
+		text.pane = answerPane
+		text.minRows, _ = pane.SelectionHeight(withoutWatches(*v), w)
+		text.mustStayVisible = true
+	case isChoosingStep && p.mainView != detailsView: // the details view shows the selected step itself
+		text.pane = selectionPane
+		text.minRows, _ = pane.SelectionHeight(onlyChoice(*v), w)
+	case v.Running: // the narration is reduced to a caption
+		text.pane = narrationPane
+		text.minRows = 1
+		text.mustStayVisible = true
 	default:
-		text = narrationPane
-		p.pages, needed = paginateNarration(v, w, rows, in.canTurnPages() && !r.Running)
+		text = paginateNarration(v, w, usualRows, in.canTurnPages() && !r.Running)
 	}
-	return text, max(rows, needed), needed
+
+	text.rows = max(usualRows, text.minRows)
+	return text
+}
+
+// showsCheckerAnswer reports whether the model checker's answer replaces the narration. The answer is hidden while
+// the user selects a step or faces a question, unless it offers a run to step through.
+func (p *plan) showsCheckerAnswer(r *runview.Run) bool {
+	answer := p.view.Asked
+	if answer == nil {
+		return false
+	}
+
+	offersRun := answer.Run
+	return offersRun || (!r.Browsing && !r.Asks())
 }
 
 // canTurnPages reports whether the user can page through a long text. That is not possible in a replay, in a
@@ -112,20 +142,21 @@ func (in *situation) usualTextRows(textWidth int) int {
 	return max(layout.TextRows, min(longestNote, available-minPicture))
 }
 
-// paginateNarration returns the number of pages of a step's text, and the rows that it needs.
-func paginateNarration(v *pane.View, w, rows int, canTurnPages bool) (pages, needed int) {
-	whole, essential := pane.WhatHeight(v, w)
-	pages = pane.Pages(v, w, rows)
+// paginateNarration divides the narration of a step into pages of w columns and pageRows rows. The result has
+// the number of pages and the minimum height. The caller chooses the actual height.
+func paginateNarration(v *pane.View, w, pageRows int, canTurnPages bool) textArea {
+	allRows, essentialRows := pane.WhatHeight(v, w) // the reason and the citation are not essential
+	pages := pane.Pages(v, w, pageRows)
 
 	switch {
 	case pages == 0: // the text cannot be divided, like a question with its answers
-		return 0, whole
+		return textArea{pane: narrationPane, minRows: allRows, mustStayVisible: true}
 	case pages == 1:
-		return 1, essential
-	case canTurnPages:
-		return pages, rows
+		return textArea{pane: narrationPane, minRows: essentialRows, pages: 1}
+	case !canTurnPages: // nobody would get to see a second page
+		return textArea{pane: narrationPane, minRows: allRows, pages: 1}
 	}
-	return 1, whole // nobody would get to see a second page
+	return textArea{pane: narrationPane, minRows: pageRows, pages: pages}
 }
 
 // measureLongestNote returns the most rows that a script's text takes at one step.
@@ -137,14 +168,15 @@ func measureLongestNote(s *script.Script, w int) int {
 	return rows
 }
 
-// arrangeViews shows the current view in an area, and as many of the others as have room beside it.
+// arrangeViews places the current view in an area. A large area also gets a side pane with further views, such as
+// the history and the sequence diagram.
 func (p *plan) arrangeViews(in *situation, area canvas.Rect) {
 	p.division = p.divideArea(in, area)
 	panes := &p.division
 	var halves sideHalves
 	halves.history, halves.diagram, halves.fit = panes.SplitSide()
 
-	// A text that is longer than usual takes its rows from the bottom of the panes.
+	// The panes were sized for the usual amount of text below them. A longer text shrinks the area, so clip them.
 	bottom := area.Y + area.H
 	for _, r := range []*canvas.Rect{&panes.Main, &panes.Side, &panes.Details, &halves.history, &halves.diagram} {
 		r.H = max(0, min(r.H, bottom-r.Y))
@@ -166,7 +198,8 @@ type sideHalves struct {
 	fit              bool // the pane is large enough to be divided
 }
 
-// divideArea returns the panes of the views. A view that is shown alone gets the whole area.
+// divideArea divides an area into a main pane and, if there is room, a side pane and a pane for details. A view
+// that is zoomed, or that replaces the picture, gets the whole area instead.
 func (p *plan) divideArea(in *situation, area canvas.Rect) layout.Panes {
 	showsSeveral := !p.zoomed && (p.mainView == pictureView || p.inOwnPane)
 	if !showsSeveral {
@@ -176,52 +209,62 @@ func (p *plan) divideArea(in *situation, area canvas.Rect) layout.Panes {
 	// The division assumes the usual height of the text, so that panes do not come and go with its length.
 	const nextStepRows = 1
 	usualArea := layout.Frame(in.w, in.h, layout.TextRows, nextStepRows).Main
-	withDetails := !in.isExport || p.layoutMode == layout.Study
+	withDetails := !in.isExport || p.layoutMode == layout.Study // an export has them only on request
 	return layout.Divide(usualArea, p.offsets, withDetails, in.run.Network().Heights)
 }
 
-// placeWithSidePane places the picture, the details, and one or two views in the side pane. The view with the
-// focus gets a highlighted frame, except in an export.
+// placeWithSidePane places the views of a large window: the picture, the details, and a side pane that has
+// either a single view or both the history and the sequence diagram.
 func (p *plan) placeWithSidePane(in *situation, halves sideHalves) {
 	focus := pictureView
-	if p.inOwnPane { // the current view is beside the main pane, which then shows the network
+	if p.inOwnPane { // the user has moved the focus out of the main pane
 		focus = p.currentView(in.run)
-		p.grid = false
+		p.grid = false // the main pane goes back to showing the network
 	}
 	place := func(view *paneKind, r canvas.Rect) {
+		border := framed
 		if view == focus && !in.isExport {
-			p.placeView(view, r, focused)
-		} else {
-			p.placeView(view, r, framed)
+			border = focused
 		}
+		p.placeView(view, r, border)
 	}
+
 	place(pictureView, p.division.Main)
 	place(detailsView, p.division.Details)
 
-	// A history with the focus should be at least as wide as it is in a small window.
-	isHalfTooNarrow := focus == historyView && halves.history.W < min(p.division.Side.W, layout.MinStudyW)
-	if only := p.chooseSideView(focus, halves.fit && !isHalfTooNarrow); only != nil {
-		place(only, p.division.Side)
-		return
+	if view, isShared := p.chooseSideView(focus, halves); isShared {
+		place(historyView, halves.history)
+		place(diagramView, halves.diagram)
+	} else {
+		place(view, p.division.Side)
 	}
-	place(historyView, halves.history)
-	place(diagramView, halves.diagram)
 }
 
-// chooseSideView returns the view that fills the side pane, or nil if the history and the diagram share it.
-func (p *plan) chooseSideView(focus *paneKind, canShare bool) *paneKind {
+// chooseSideView returns the view that fills the side pane, given the view that has the focus. If the history
+// and the sequence diagram can each have half of the pane, it reports isShared instead.
+func (p *plan) chooseSideView(focus *paneKind, halves sideHalves) (view *paneKind, isShared bool) {
+	// The study layout shows the details by default.
 	wantsDetails := focus == detailsView || (p.layoutMode == layout.Study && focus == pictureView)
-	switch {
-	case wantsDetails && p.division.Details.H == 0: // they have no pane of their own
-		return detailsView
-	case !p.hasHistory || p.grid: // there is no history, or the main pane shows it already
-		return diagramView
-	case canShare:
-		return nil
-	case focus == diagramView:
-		return diagramView
+	hasDetailsPane := p.division.Details.H != 0
+	if wantsDetails && !hasDetailsPane {
+		return detailsView, false
 	}
-	return historyView
+
+	isHistoryInMainPane := p.grid
+	if !p.hasHistory || isHistoryInMainPane {
+		return diagramView, false
+	}
+
+	// A history with the focus should be at least as wide as it is in a small window.
+	isHalfTooNarrow := focus == historyView && halves.history.W < min(p.division.Side.W, layout.MinStudyW)
+	if halves.fit && !isHalfTooNarrow {
+		return nil, true
+	}
+
+	if focus == diagramView {
+		return diagramView, false
+	}
+	return historyView, false
 }
 
 // placeAlone gives the whole area to the current view. Zoomed, the details go one level down.

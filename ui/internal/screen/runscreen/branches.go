@@ -83,34 +83,45 @@ func describeBranches(branches []*timeline.Branch) string {
 	return text + ", " + show.Steps(steps)
 }
 
-// promptComparison asks what to put beside the run, unless there is an obvious choice: the contrasting run at
-// the end of a demonstration, the branch that is selected in the tree, or the same run without the user's faults.
+// promptComparison handles the key that compares the run with a second one. It asks which run to use, unless
+// there is an obvious choice.
 func (s *Screen) promptComparison() tea.Cmd {
 	s.Pause()
 	r := s.run
+
+	// A demonstration may end with a contrasting run that its author has chosen.
 	if s.hasContrastToShow() && !s.isTreeFocused() {
 		return s.showContrast()
 	}
-	if s.isTreeFocused() && r.View.Branch != r.Time.CurrentBranch() {
-		if err := s.Compare(&catalog.Beside{Words: r.View.Branch.Name}); err != nil {
+
+	// The user has selected another branch in the tree.
+	if selected := r.View.Branch; s.isTreeFocused() && selected != r.Time.CurrentBranch() {
+		if err := s.Compare(&catalog.Beside{Words: selected.Name}); err != nil {
 			return s.Notify(err.Error())
 		}
 		return nil
 	}
 
-	// If the run without faults is shown already, the user wants another one.
-	if s.outcome() == nil && !r.Asks() {
-		if hasFaults := s.showExperiment(); hasFaults {
+	// After the user has injected faults, the first press shows the run without them. The second press asks.
+	if !s.showsFaultComparison() && !r.Asks() {
+		if hasFaults := s.showFaultComparison(); hasFaults {
 			return s.Notify("")
 		}
 	}
+	return s.promptSecondRun()
+}
 
-	return s.host.OpenPrompt(prompt.Prompt{Label: "beside ", Value: r.Guess(r.LastCompared), Suggested: true, Hint: hintCompare, Submit: func(words string) prompt.Result {
+// promptSecondRun asks for a branch, a scenario or a change of settings, and shows that run beside the current one.
+func (s *Screen) promptSecondRun() tea.Cmd {
+	submit := func(words string) prompt.Result {
 		if err := s.Compare(&catalog.Beside{Words: words}); err != nil {
 			return prompt.Reject(err)
 		}
 		return prompt.Result{Status: s.host.Status()}
-	}})
+	}
+
+	suggestion := s.run.Guess(s.run.LastCompared)
+	return s.host.OpenPrompt(prompt.Prompt{Label: "beside ", Value: suggestion, Suggested: true, Hint: hintCompare, Submit: submit})
 }
 
 // Compare puts a second run beside the current one. It does nothing if other is nil.

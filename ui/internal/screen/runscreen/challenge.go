@@ -208,11 +208,14 @@ func (ch *challenges) currentBanner() banner {
 	return b
 }
 
+// invitationBanner returns the banner below a running cluster. It suggests a challenge to try or, if there is none
+// and the cluster is idle, starting over. The banner is empty if there is nothing to suggest.
 func (ch *challenges) invitationBanner() banner {
 	if !ch.run.Running {
 		return banner{}
 	}
-	if !ch.run.IsReplaying() && !ch.plan.following && ch.offersChallenges() {
+
+	if !ch.run.IsReplaying() && !ch.plan.showsChallenge && ch.offersChallenges() {
 		if _, task := ch.suggestChallenge(); task != "" {
 			return banner{text: task, keys: []keymap.Hint{ch.baseKeys.Hint("try", "try this")}}
 		}

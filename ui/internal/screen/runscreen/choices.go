@@ -198,3 +198,6 @@ func (c *viewChoices) outcome() *compare.Outcome {
 	o, _ := c.mode.(*compare.Outcome)
 	return o
 }
+
+// showsFaultComparison reports whether the screen compares the outcomes of the run with and without the user's faults.
+func (c *viewChoices) showsFaultComparison() bool { return c.outcome() != nil }

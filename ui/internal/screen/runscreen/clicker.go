@@ -59,34 +59,50 @@ func (c clickerState) back() click {
 	return clickStop
 }
 
+// clickerState collects the facts that decide what the next press of a presenter's clicker does.
 func (s *Screen) clickerState() clickerState {
 	r := s.run
+	isComparing := s.mode != nil
 	c := clickerState{
 		hasPrevious:    s.playlist.Index > 0,
-		isSummaryNext:  s.mode == nil && r.EndsOnHistory() && !r.ShowsSummary(),
+		isSummaryNext:  !isComparing && r.EndsOnHistory() && !r.ShowsSummary(),
 		isContrastNext: s.hasContrastToShow(),
 		showsSummary:   r.SummaryAt == r.Time.Cursor(),
-		showsContrast:  s.mode != nil && s.plan.isSummary,
+		showsContrast:  isComparing && s.plan.isSummary,
 	}
-	if s.followsEntry() {
-		first, last := r.Extent()
-		step := r.Time.Cursor().Step
-		c.isAtStart = step <= first
-		c.isAtEnd = step >= last && r.Question() == nil && !r.AsksLater() && !s.course.isRecapNext()
+	if !s.isOnPresentedScript() {
+		return c
+	}
+
+	first, last := r.Extent()
+	step := r.Time.Cursor().Step
+	c.isAtStart = step <= first
+	if step >= last {
+		hasMoreToShow := r.Question() != nil || r.AsksLater() || s.course.isRecapNext()
+		c.isAtEnd = !hasMoreToShow
 	}
 	return c
 }
 
-// followsEntry reports whether the cursor is on the script of something that the user presents.
-func (s *Screen) followsEntry() bool {
-	r, scene := s.run, s.playlist.Current()
-	isEntry := s.IsPresenting() || r.Demonstration != nil || (scene != nil && scene.LessonID() == "")
-	return isEntry && !r.Unscripted && s.suspended == nil && !s.config.Follower.HasStarted() && r.Left() == r.Time.Cursor()
+// isOnPresentedScript reports whether the user is presenting a script to an audience, and has not left its steps.
+func (s *Screen) isOnPresentedScript() bool {
+	r := s.run
+	scene := s.playlist.Current()
+	isInLecture := scene != nil && scene.LessonID() == ""
+	isPresented := s.IsPresenting() || r.Demonstration != nil || isInLecture
+	if !isPresented || r.Unscripted {
+		return false
+	}
+
+	showsModelCheckersRun := s.suspended != nil
+	isInAudience := s.config.Follower.HasStarted()
+	return !showsModelCheckersRun && !isInAudience && r.IsAtScriptedStep()
 }
 
-// listedStops returns the stops of the demonstration that the cursor follows, or nil.
+// listedStops returns the numbers of the steps at which a demonstration tells the clicker to pause. It returns nil
+// outside a demonstration's script, and during a quiz, which asks about every step.
 func (s *Screen) listedStops() []int {
-	if s.run.Demonstration == nil || s.run.Quizzing || !s.followsEntry() {
+	if s.run.Demonstration == nil || s.run.Quizzing || !s.isOnPresentedScript() {
 		return nil
 	}
 	return s.run.Demonstration.Stops
@@ -98,11 +114,11 @@ func (s *Screen) clicksByMoments() bool {
 	return r.Timed() && s.mode == nil && !s.config.Follower.HasStarted() && !r.Asks() && !r.AsksLater()
 }
 
-// Advance handles a clicker's forward button. It goes to the next stop of the lecture's entry, to its
-// summary or comparison, and then to the next entry.
+// Advance handles the forward button of a presenter's clicker. Successive presses go through the notable steps
+// (the "stops") of a scenario, show its summary and its contrasting run if it has them, and open the next scenario.
 func (s *Screen) Advance() tea.Cmd {
-	if s.isInExperiment() {
-		return s.advanceInExperiment()
+	if s.hasLeftScriptByFault() {
+		return s.advanceWhatIf()
 	}
 
 	switch s.clickerState().forward() {
@@ -114,7 +130,11 @@ func (s *Screen) Advance() tea.Cmd {
 	case clickContrast:
 		return s.showContrast()
 	}
+	return s.advanceToNextScenario()
+}
 
+// advanceToNextScenario opens the next scenario of the lecture, or announces that the lecture is over.
+func (s *Screen) advanceToNextScenario() tea.Cmd {
 	switch {
 	case s.playlist.Next() != nil:
 		return s.moveInPlaylist(1)
@@ -122,13 +142,14 @@ func (s *Screen) Advance() tea.Cmd {
 		return s.Notify(msgLectureOver)
 	}
 
+	// A scenario that is presented alone ends like any script, with advice on what is left to do.
 	end := action.Result{Kind: action.ScriptOver, Text: msgLectureOver}
 	return s.Notify(cmp.Or(s.describeUnfinished(end), s.describeResult(end)))
 }
 
 // Retreat handles a clicker's back button. It closes a comparison or a summary, or else goes to the previous stop.
 func (s *Screen) Retreat() tea.Cmd {
-	if s.outcome() != nil {
+	if s.showsFaultComparison() {
 		return s.CloseMode()
 	}
 
@@ -142,7 +163,7 @@ func (s *Screen) Retreat() tea.Cmd {
 		return tea.Batch(s.Notify(""), s.CloseMode())
 	}
 
-	// The stop before the start of an entry is the end of the previous one.
+	// The cursor is at the start of a scenario, so go to the end of the previous scenario.
 	return tea.Batch(s.moveInPlaylist(-1), s.playToEnd(s.showLastFrame))
 }
 
@@ -158,8 +179,9 @@ func (s *Screen) showLastFrame() {
 	}
 }
 
-// advanceToStop goes to where a clicker pauses next: a step that the lecture lists, a guided scenario's next
-// move, a key moment or a note.
+// advanceToStop goes to the next "stop", a step at which a presenter's clicker pauses. The stops depend on the
+// kind of run. A demonstration lists them, a guided challenge stops at each move, a recording at its key moments,
+// and an ordinary script at its notes.
 func (s *Screen) advanceToStop() tea.Cmd {
 	r := s.run
 	stops := s.listedStops()
@@ -178,14 +200,15 @@ func (s *Screen) advanceToStop() tea.Cmd {
 	case s.isAtStartOfRecordingWithUndo():
 		return s.skipUndoneSteps()
 	case s.clicksByMoments():
-		return s.moveWithinEntry(s.nextMoment)
+		return s.moveWithinTrim(s.nextMoment)
 	}
 	return s.advanceInScript()
 }
 
-// isAtStartOfRecordingWithUndo reports whether the script is about to play, and has steps that its author undid.
+// isAtStartOfRecordingWithUndo reports whether the cursor is at the start of a recording that has yet to be
+// played, and that contains steps which its author undid.
 func (s *Screen) isAtStartOfRecordingWithUndo() bool {
-	return s.clickerState().isAtStart && s.run.Coming() != nil && slices.ContainsFunc(s.run.Script.Entries, recfile.IsUndo)
+	return s.clickerState().isAtStart && s.run.HasMoreScript() && slices.ContainsFunc(s.run.Script.Entries, recfile.IsUndo)
 }
 
 // advanceToListedStop plays the script up to a step. If there is a question at the cursor, this press asks it or
@@ -208,7 +231,8 @@ func (s *Screen) revealPoll() bool {
 	lecture := s.config.Lecture
 	question := s.run.Question()
 	if showsVotes := lecture.Counts()[question] != nil; showsVotes {
-		return s.run.Tell()
+		hasRevealedAnswer := s.run.Tell()
+		return hasRevealedAnswer
 	}
 	return lecture.ShowVotes(question)
 }
@@ -224,32 +248,38 @@ func (s *Screen) skipUndoneSteps() tea.Cmd {
 	})
 }
 
-// retreatToStop goes back to where a clicker paused before. If the lecture lists its stops, only those count.
+// retreatToStop goes back to the previous "stop", a step at which a presenter's clicker pauses. A demonstration
+// lists its stops. Other runs stop at their key moments, at their notes, or at every step.
 func (s *Screen) retreatToStop() tea.Cmd {
 	stops := s.listedStops()
-	next, _ := slices.BinarySearch(stops, s.run.Time.Cursor().Step)
+	stopsBeforeCursor, _ := slices.BinarySearch(stops, s.run.Time.Cursor().Step)
+
 	switch {
-	case next > 0:
-		return s.seekStep(stops[next-1])
-	case stops != nil: // none of them is before the cursor
+	case stopsBeforeCursor > 0:
+		return s.seekStep(stops[stopsBeforeCursor-1])
+	case stops != nil: // the cursor is at the first stop already
 		return s.Notify(msgFirstScene)
 	case s.clicksByMoments():
-		return s.moveWithinEntry(s.previousMoment)
+		return s.moveWithinTrim(s.previousMoment)
 	case s.clicksByNotes():
 		return s.retreatToNote()
 	}
 	return s.Back()
 }
 
-// moveWithinEntry makes a move of several steps, but not across the start or the end of an entry.
-func (s *Screen) moveWithinEntry(move func() tea.Cmd) tea.Cmd {
-	if !s.followsEntry() {
+// moveWithinTrim calls move, which may skip many steps. While a trimmed script is presented, it pulls the
+// cursor back if the move has crossed either end of the trimmed range.
+func (s *Screen) moveWithinTrim(move func() tea.Cmd) tea.Cmd {
+	if !s.isOnPresentedScript() {
 		return move()
 	}
+
 	from := s.run.Time.Cursor().Step
 	cmd := move()
+	to := s.run.Time.Cursor().Step
+
 	first, last := s.run.Extent()
-	switch to := s.run.Time.Cursor().Step; {
+	switch {
 	case to >= last:
 		return s.seekStep(last)
 	case to < first && first < from:
@@ -261,19 +291,11 @@ func (s *Screen) moveWithinEntry(move func() tea.Cmd) tea.Cmd {
 // advanceInScript handles a clicker's forward button in an ordinary script. It goes through a question at the
 // cursor first, and then on to the next scenario, note or step.
 func (s *Screen) advanceInScript() tea.Cmd {
-	r := s.run
 	if advanced := s.advanceQuestion(); advanced {
 		return s.Notify("")
 	}
-
-	// Off the script, a clicker cannot choose among the possible steps, so it takes the default one.
-	before := r.Time.Cursor()
-	isAtEndOfDetour := r.Left() != before && r.Time.Next() == nil
-	if isAtEndOfDetour && !s.config.Follower.InSync() && r.Question() == nil {
-		result, _ := r.Autoplay()
-		if r.Time.Cursor() != before {
-			return s.Notify(s.describeResult(result))
-		}
+	if result, moved := s.takeDefaultStepOffScript(); moved {
+		return s.Notify(s.describeResult(result))
 	}
 
 	if s.isSceneOver() && s.playlist.Next() != nil {
@@ -284,12 +306,30 @@ func (s *Screen) advanceInScript() tea.Cmd {
 	}
 
 	describeEnd := func(end action.Result) string {
-		if s.followsEntry() { // a presentation goes on after the script, so it announces no end
+		if s.isOnPresentedScript() { // a presentation goes on after the script, so it announces no end
 			return ""
 		}
 		return s.describeResult(end)
 	}
 	return s.stepForward(describeEnd)
+}
+
+// takeDefaultStepOffScript extends a run that has left its script, and reports whether it took a step. A clicker
+// has no buttons for choosing among the possible steps, so autoplay chooses. It takes no step while a question is
+// open, or while the screen mirrors a presenter's.
+func (s *Screen) takeDefaultStepOffScript() (result action.Result, moved bool) {
+	r := s.run
+	needsNewStep := !r.IsAtScriptedStep() && r.Time.Next() == nil
+	if !needsNewStep {
+		return action.Result{}, false
+	}
+	if mirrorsPresenter := s.config.Follower.InSync(); mirrorsPresenter || r.Question() != nil {
+		return action.Result{}, false
+	}
+
+	before := r.Time.Cursor()
+	result, _ = r.Autoplay()
+	return result, r.Time.Cursor() != before
 }
 
 // advanceQuestion takes a question at the cursor one stage further: it asks it, uncovers a part that the

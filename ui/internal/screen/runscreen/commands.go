@@ -35,7 +35,12 @@ func (c *commands) runCommand(line string) prompt.Result {
 	case "quit", "exit":
 		return prompt.Result{Cmd: c.screen.leave()}
 	}
+	return c.runScriptLine(line)
+}
 
+// runScriptLine executes a typed line of the script language, such as "crash A1" or "back 3". An expectation that
+// fails stops the rest of a pasted batch of lines, because those lines assume that it holds.
+func (c *commands) runScriptLine(line string) prompt.Result {
 	before := c.run.Time.Cursor()
 	status, problem := c.run.Say(line)
 
@@ -45,10 +50,12 @@ func (c *commands) runCommand(line string) prompt.Result {
 		c.Pause()
 	}
 
+	// The user's first client request switches the automatic clients off, which the status then mentions.
 	call, err := engine.ParseChoice(line)
 	isRequest := err == nil && call.Verb == engine.CallOp
 	if problem == "" && isRequest {
-		status = putUserFirst(c.run, before.State().Spell(call), status) // may switch the automatic clients off
+		canonical := before.State().Spell(call)
+		status = putUserFirst(c.run, canonical, status)
 	}
 	return prompt.Result{Status: status, Problem: problem, EndsBatch: isFalseExpectation(line, before)}
 }
@@ -73,14 +80,16 @@ func (c *commands) promptMark() tea.Cmd {
 	return c.host.OpenPrompt(prompt.Prompt{Label: "mark ", Hint: hintMark, Submit: func(name string) prompt.Result { return c.runCommand("mark " + name) }})
 }
 
-// promptFind asks for text to find among the steps.
+// promptFind asks for text to search for, and goes to the next step that contains it. The cursor stays where it is
+// if the current step matches.
 func (c *commands) promptFind() tea.Cmd {
 	c.Pause()
 	return c.host.OpenPrompt(prompt.Prompt{Label: "/", Hint: hintFind, Submit: func(text string) prompt.Result {
 		if text == "" {
 			return prompt.Result{}
 		}
-		c.run.Found = text
+
+		c.run.Found = text // the query, for this search and its repetitions
 		if showsQuery(c.run.Session, c.run.Time.Cursor()) {
 			return prompt.Result{}
 		}

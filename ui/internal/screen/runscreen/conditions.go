@@ -16,29 +16,39 @@ import (
 
 // This file finds the standing conditions that follow from the simulation rather than from the state.
 
-// clusterStatus returns the items of the status line. What keeps the cluster from making progress comes first.
+// clusterStatus returns the status line's items about the cluster, such as its quorum sizes. Warnings come first.
 func (f *frame) clusterStatus() []network.StatusItem {
 	r := f.Run
-	if comparesTwoRuns := f.plan.outcome() != nil; comparesTwoRuns {
-		return r.Network().Settings(r.Time.Start().State()) // nothing else is true of both
+	if f.plan.showsFaultComparison() { // the two runs have only their settings in common
+		return r.Network().Settings(r.Time.Start().State())
 	}
 
 	view := r.NetworkView(&r.View)
 	items := r.Network().Status(view)
 	if isLocalView := view.Eyes != nil; isLocalView {
-		return items // a single node cannot know the rest
-	}
-
-	isBlocked := len(items) > 0 && items[0].Condition == network.Blocked
-	if delayed := len(r.Delayed().In(r.View.World)); delayed > 0 {
-		item := conditionItem(network.AtRisk, network.Select, prose.Count(delayed, "message", "messages")+" delayed", fmt.Sprintf("%d delayed", delayed))
-		if isBlocked {
-			return slices.Insert(items, 1, item)
-		}
-		return slices.Insert(items, 0, item)
+		return items // a single node knows nothing of the scheduler
 	}
 
 	hidesOutcome := view.Covers
+	return f.addSchedulerWarning(items, hidesOutcome)
+}
+
+// addSchedulerWarning adds at most one warning at the front of the status items: the number of messages that the
+// user has delayed, or else a timing problem. A timing problem is left out while the step's outcome is hidden.
+func (f *frame) addSchedulerWarning(items []network.StatusItem, hidesOutcome bool) []network.StatusItem {
+	r := f.Run
+	isBlocked := len(items) > 0 && items[0].Condition == network.Blocked
+
+	if delayed := len(r.Delayed().In(r.View.World)); delayed > 0 {
+		long := prose.Count(delayed, "message", "messages") + " delayed"
+		short := fmt.Sprintf("%d delayed", delayed)
+		position := 0
+		if isBlocked { // that warning matters more, and stays first
+			position = 1
+		}
+		return slices.Insert(items, position, conditionItem(network.AtRisk, network.Select, long, short))
+	}
+
 	if r.Timed() && !hidesOutcome && !isBlocked {
 		if item, found := f.findTimingProblem(); found {
 			return slices.Insert(items, 0, item)
@@ -51,7 +61,9 @@ func (f *frame) clusterStatus() []network.StatusItem {
 // short for the network's latency.
 func (f *frame) findTimingProblem() (item network.StatusItem, found bool) {
 	r := f.Run
-	long, short := explain.EndlessWait(r.View.Point)
+	long, short := explain.EndlessWait(r.View.Point) // two wordings of the wait, or ""
+
+	// A wait can still end if the scheduler has a step to take, even a postponed one.
 	waitsForEver := long != "" && r.Idle() && !r.Sim.PutsOffStep()
 	if waitsForEver {
 		return conditionItem(network.Blocked, network.Danger, long, short), true

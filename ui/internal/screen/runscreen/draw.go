@@ -68,28 +68,40 @@ func (s *Screen) drawPlan(c *canvas.Canvas) {
 	f.draw()
 }
 
+// draw draws the planned panes and the status line. A mode, such as a comparison of two runs, draws its own panes.
 func (f *frame) draw() {
 	p := f.plan
 	if p.isSummary {
 		f.RunNames = p.slide.runNames
 	}
-	switch {
-	case p.mode == nil:
-	case p.form == presenterForm:
-		p.mode.DrawPresenter(f.Frame)
-	default:
-		p.mode.DrawPanes(f.Frame)
+	if p.mode != nil {
+		if p.form == presenterForm {
+			p.mode.DrawPresenter(f.Frame)
+		} else {
+			p.mode.DrawPanes(f.Frame)
+		}
 	}
+
 	v := p.visibleView(f.Run)
-	if p.view.ForViewer || p.isSummary || p.hidesNext || f.isExport || (p.form == frameForm && (f.Run.Running || p.following)) {
-		v.Rows = nil
+	if !f.offersNextSteps() {
+		v.Rows = nil // the list of possible next steps
 	}
 	for _, placed := range p.panes {
 		f.drawPlaced(placed, v)
 	}
+
 	if p.Header.H > 0 {
 		f.drawStatusLine(f.Canvas.In(p.Header))
 	}
+}
+
+// offersNextSteps reports whether the panes mark the possible next steps. They do not if the user only watches,
+// or if a banner has replaced the line that explains the mark.
+func (f *frame) offersNextSteps() bool {
+	p := f.plan
+	isOnlyWatching := p.view.ForViewer || p.isSummary || f.isExport
+	showsBanner := p.isStandard() && (f.Run.Running || p.showsChallenge)
+	return !isOnlyWatching && !showsBanner && !p.hidesNext
 }
 
 func (f *frame) drawPlaced(p placedPane, v *pane.View) {
@@ -109,26 +121,25 @@ func (f *frame) drawPlaced(p placedPane, v *pane.View) {
 
 // drawPicture draws the network, the history or the state grid.
 func (f *frame) drawPicture(c *canvas.Canvas, v *pane.View) {
-	if f.plan.shows == picture.History {
+	switch f.plan.shows {
+	case picture.Network:
+		f.Run.DrawNetwork(c, f.networkView(v))
+	case picture.History:
 		f.drawHistory(c, v)
-		return
-	}
-	if f.plan.shows != picture.Network {
+	default: // the state grid
 		pane.Cluster(c, v)
-		return
 	}
-	f.Run.DrawNetwork(c, f.networkView(v))
 }
 
-// networkView returns the network picture of v with the screen's marks: the selected node or those that the
-// narration is about, and either an open picker's options or the last step's count towards a quorum.
+// networkView returns the input for drawing v's network, with this screen's highlights added.
 func (f *frame) networkView(v *pane.View) *network.View {
 	view := f.Run.NetworkView(v)
-	view.Highlight = v.Subject.Nodes
-	if f.plan.nodeCursor {
+	view.Highlight = v.Subject.Nodes // the nodes that the narration mentions
+	if isNodeSelected := f.plan.nodeCursor; isNodeSelected {
 		view.Highlight = []engine.NodeID{v.Node}
 	}
 
+	// An open picker numbers its options in the picture. Otherwise the picture shows the progress towards a quorum.
 	at := v.Point
 	showsCurrentStep := at == f.Run.View.Point && at.Parent != nil
 	if f.picker != nil {

@@ -1,8 +1,6 @@
 package runscreen
 
 import (
-	"cmp"
-
 	"synod/ui/canvas"
 	"synod/ui/internal/picture"
 	"synod/ui/internal/picture/exhibit"
@@ -20,31 +18,39 @@ func (s *Screen) Exhibit() *exhibit.Exhibit {
 		return nil
 	}
 
-	// The text that is cached here may be stale by the next frame, for example if a poll opens in between.
+	// Planning caches the step's text. Discard it afterwards, because it may be stale by the next frame, for
+	// example if a poll opens in between.
 	defer r.View.Cache.Changed()
-
-	// A frame is planned as for drawing, but without a canvas.
-	in := s.refreshSituation()
-	p := decide(in)
-	f := &frame{Frame: p.newFrame(nil, in.w, in.h, r), plan: p, isExport: true}
-	f.Expand = s.host.Expand
-	if p.isSummary {
-		f.RunNames = p.slide.runNames
-	}
+	f := s.planExportFrame()
 
 	e := f.describeView()
 	e.Title = r.View.Title
-	if p.slide != nil {
-		e.SetText(p.slide.title, p.slide.text)
-		e.IsConclusion = p.isSummary
+	if slide := f.plan.slide; slide != nil {
+		e.SetText(slide.title, slide.text)
+		e.IsConclusion = f.plan.isSummary
 	}
 	if q := r.Question(); q != nil && !e.IsConclusion {
 		e.Question = show.Clean(q.Text)
 	}
-	if r.IsInWhatIf() || r.Away() || s.isInExperiment() {
+
+	hasLeftScript := r.IsInWhatIf() || r.Away() || s.hasLeftScriptByFault()
+	if hasLeftScript {
 		e.Notice = noticeWhatIf
 	}
 	return e
+}
+
+// planExportFrame plans the screen as if it were about to be drawn, and returns a frame without a canvas.
+func (s *Screen) planExportFrame() *frame {
+	in := s.refreshSituation()
+	p := decide(in)
+
+	f := &frame{Frame: p.newFrame(nil, in.w, in.h, s.run), plan: p, isExport: true}
+	f.Expand = s.host.Expand
+	if p.isSummary {
+		f.RunNames = p.slide.runNames
+	}
+	return f
 }
 
 // describeView returns the main view with the step's text. A mode that replaces them, such as a comparison,
@@ -70,30 +76,45 @@ func (f *frame) describeView() *exhibit.Exhibit {
 	return e
 }
 
-// describeMainPane returns what the main pane shows, for an export or a live lecture.
+// describeMainPane returns the contents of the main pane, for an export or a live lecture.
 func (f *frame) describeMainPane(v *pane.View) exhibit.Panel {
-	p := f.plan
-
-	// The plan names no picture in some cases, such as a window that is too small, but an export needs one.
-	kind := p.mainView
-	switch {
+	switch p := f.plan; {
 	case p.form == logForm:
-		kind = logView
-	case kind == pictureView:
-		p.shows = cmp.Or(p.shows, picture.Choose(p.grid, v.Point))
-	}
-
-	switch {
-	case kind == historyView, kind == pictureView && p.shows == picture.History:
+		return f.describeTextPane(logView, v)
+	case p.mainView == historyView:
 		return exhibit.OfHistory(f.Run.History(f.Run.HistoryView(v, f.History)))
-	case kind == pictureView && p.shows == picture.Network:
-		return exhibit.OfNetwork(v.Point, f.Run.Network(), *f.networkView(v))
+	case p.mainView == pictureView:
+		return f.describePicture(v)
+	default:
+		return f.describeTextPane(p.mainView, v)
+	}
+}
+
+// describePicture returns the history, the network or the state grid, for an export or a live lecture.
+func (f *frame) describePicture(v *pane.View) exhibit.Panel {
+	p := f.plan
+	if p.shows == picture.None { // the window may be too small for a picture, but an export needs one
+		p.shows = picture.Choose(p.grid, v.Point)
 	}
 
-	// IsGrid and IsSequence allow an export to redraw the view as a vector figure. Such a figure can neither hide
-	// anything nor apply the user's options.
-	showsEverything := !p.local && !v.Held && v.Covered == 0 && v.Scroll == 0
+	switch p.shows {
+	case picture.History:
+		return exhibit.OfHistory(f.Run.History(f.Run.HistoryView(v, f.History)))
+	case picture.Network:
+		return exhibit.OfNetwork(v.Point, f.Run.Network(), *f.networkView(v))
+	default: // the state grid
+		return f.describeTextPane(pictureView, v)
+	}
+}
+
+// describeTextPane returns a panel that draws a pane in terminal cells, for an export or a live lecture.
+//
+// IsGrid and IsSequence allow the export to redraw the state grid or the sequence diagram as a vector figure instead.
+// Such a figure can neither hide anything nor apply the user's options, so they are set only for a plain view.
+func (f *frame) describeTextPane(kind *paneKind, v *pane.View) exhibit.Panel {
+	showsEverything := !f.plan.local && !v.Held && v.Covered == 0 && v.Scroll == 0
 	hasDiagramOptions := v.Space.Causes || v.Space.Clocks || v.Space.Zoom != 0
+
 	return exhibit.Panel{
 		At:         v.Point,
 		Draw:       func(c *canvas.Canvas) { kind.draw(f, c, v) },

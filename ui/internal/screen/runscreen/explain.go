@@ -138,7 +138,8 @@ func (e explainer) markMeanings(topic string) []string {
 	return lines
 }
 
-// milestoneMeanings explains the marks of a protocol's facts, except those common to all protocols.
+// milestoneMeanings returns a legend for the symbols that mark a protocol's milestones on the timeline. Each line
+// has a symbol and its meaning. The symbols common to all protocols are left out, because marks.txt explains them.
 func milestoneMeanings(p *engine.Protocol) (lines []string) {
 	placeholders := strings.NewReplacer("{node}", "…", "{key}", "…", "{value}", "…")
 	for i := range p.Facts {
@@ -146,7 +147,9 @@ func milestoneMeanings(p *engine.Protocol) (lines []string) {
 		glyph := cmp.Or(f.Glyph, show.OtherFact)
 		isCommon := glyph == styled.Star || glyph == styled.Check || glyph == styled.Cross
 		if f.Milestone && !isCommon {
-			lines = append(lines, show.Clean(glyph+" "+strings.TrimPrefix(placeholders.Replace(f.Says), glyph+" ")))
+			meaning := placeholders.Replace(f.Says)
+			meaning = strings.TrimPrefix(meaning, glyph+" ") // the sentence may begin with its symbol
+			lines = append(lines, show.Clean(glyph+" "+meaning))
 		}
 	}
 	return lines

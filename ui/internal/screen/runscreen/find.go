@@ -11,19 +11,11 @@ import (
 	"synod/ui/run"
 )
 
-// findMatch goes to the next (by = 1) or the previous (by = -1) step with the text that the user is looking
-// for, in the background if it is far away. It also searches the part of the script that has not been played yet.
-func (c *commands) findMatch(by int) tea.Cmd {
+// findMatch goes to the next (direction = 1) or the previous (direction = -1) step that contains the text that
+// the user is searching for. A long search continues in the background.
+func (c *commands) findMatch(direction int) tea.Cmd {
 	const stepsPerCall = 25
-	r := c.run
-	search := &textSearch{run: r.Session, line: r.Time.Line(), from: r.Time.Cursor().Step, by: by}
-
-	// A second player searches the rest of the script, so that the run itself moves only if there is a match.
-	mayPlayAhead := !c.plan.layers.readOnly && !c.config.Follower.HasStarted() && !r.Quizzing
-	scriptContinuesLine := r.Coming() != nil && r.Player.At().On(search.line)
-	if mayPlayAhead && scriptContinuesLine {
-		search.ahead = script.NewPlayer(r.Script, r.Time.Start().State())
-	}
+	search := c.newTextSearch(direction)
 
 	return c.startTask(task{
 		advance: func() (status string, done bool) {
@@ -32,96 +24,151 @@ func (c *commands) findMatch(by int) tea.Cmd {
 			}
 			return status, done
 		},
-		progress: func() string { return fmt.Sprintf(msgWalking, "Searching", search.searched, len(search.line)) },
+		progress: func() string { return fmt.Sprintf(msgWalking, "Searching", search.checked, len(search.played)) },
 	})
 }
 
-// textSearch goes once round a run.
-type textSearch struct {
-	run      *run.Session
-	line     []*timeline.Point
-	from, by int
-	searched int // points of line
+// newTextSearch returns a search that starts at the cursor. It includes the unplayed rest of the script, except
+// where the user must not skip ahead: in the editor, in the audience of a live lecture, and in a quiz.
+func (c *commands) newTextSearch(direction int) *textSearch {
+	r := c.run
+	search := &textSearch{run: r.Session, played: r.Time.Line(), startStep: r.Time.Cursor().Step, direction: direction}
 
-	// ahead plays the script on a timeline of its own, so that a search without a match changes nothing. It
-	// is nil once there is nothing more to find there.
-	ahead       *script.Player
-	hasCaughtUp bool // ahead has reached the run's own place in the script
-	moves       int  // how far ahead it is since then
-	isFound     bool // the match is that many moves ahead
+	maySkipAhead := !c.plan.layers.readOnly && !c.config.Follower.HasStarted() && !r.Quizzing
+	scriptContinuesThisBranch := r.HasMoreScript() && r.Player.At().On(search.played)
+	if maySkipAhead && scriptContinuesThisBranch {
+		search.unplayed = &scriptSearch{run: r.Session, player: script.NewPlayer(r.Script, r.Time.Start().State())}
+	}
+	return search
 }
 
-// advance does one unit of the search. It looks at the steps that have been played and, on passing the last
-// of them, at the rest of the script. After a match there, each call plays one step towards it.
-func (s *textSearch) advance() (status string, done bool) {
-	hasSearchedAll := s.searched == len(s.line)
-	isAboutToWrap := s.by > 0 && s.from+s.searched == len(s.line)-1
+// textSearch looks for text in the steps of a run. It starts at the cursor and wraps around.
+type textSearch struct {
+	run       *run.Session
+	played    []*timeline.Point // the steps of the current branch
+	startStep int
+	direction int // 1 or -1
+	checked   int // how many of the played steps have been searched
 
-	switch {
-	case s.isFound: // the match is s.moves ahead of where the script has stopped
-		s.run.Jump(s.run.Player.At())
-		s.run.Follow()
-		s.moves--
-		return "", s.moves == 0
-	case (hasSearchedAll || isAboutToWrap) && s.ahead != nil:
-		s.lookAhead()
-		return "", false
-	case hasSearchedAll:
+	unplayed *scriptSearch // nil if the rest of the script is not to be searched, or has no match
+}
+
+// scriptSearch looks for text in the part of a script that the run has not played yet.
+type scriptSearch struct {
+	run         *run.Session
+	player      *script.Player // has a timeline of its own, so that a search without a match changes nothing
+	hasCaughtUp bool           // player has reached the run's place in the script
+	stepsAhead  int            // how far player is ahead of the run
+	hasMatch    bool           // player has stopped at a match
+}
+
+// advance does a small part of the search, and reports whether the search is over.
+func (s *textSearch) advance() (status string, done bool) {
+	if s.isUnplayedPartNext() {
+		return "", s.advanceInUnplayedPart()
+	}
+	if s.checked == len(s.played) {
 		return msgNoMatch, true
 	}
-
-	s.searched++
-	p := s.line[(s.from+s.by*s.searched+len(s.line))%len(s.line)] // wraps around in both directions
-	if !showsQuery(s.run, p) {
-		return "", false
-	}
-	s.run.Seek(p.Step)
-	return "", true
+	return "", s.checkNextPlayedStep()
 }
 
-// lookAhead searches one more entry of the script. s.ahead replays the script from its start, so entries count
-// only once it has caught up with the run. From then on, it counts the moves that the run needs to reach a match.
-func (s *textSearch) lookAhead() {
-	next := s.ahead.Upcoming()
-	s.hasCaughtUp = s.hasCaughtUp || next == s.run.Player.Upcoming()
+// isUnplayedPartNext reports whether it is time to search the unplayed rest of the script. A forward search does
+// that before it wraps around to step 0. A backward search does it after all played steps.
+func (s *textSearch) isUnplayedPartNext() bool {
+	hasCheckedAll := s.checked == len(s.played)
+	isAboutToWrap := s.direction > 0 && s.startStep+s.checked == len(s.played)-1
+	return s.unplayed != nil && (hasCheckedAll || isAboutToWrap)
+}
 
-	event, ok := s.ahead.Next()
+// checkNextPlayedStep reports whether the next step in the direction of the search matches. If so, it moves the
+// cursor there.
+func (s *textSearch) checkNextPlayedStep() bool {
+	s.checked++
+	step := s.startStep + s.direction*s.checked
+	point := s.played[(step+len(s.played))%len(s.played)] // wraps around at both ends
+	if !showsQuery(s.run, point) {
+		return false
+	}
+
+	s.run.Seek(point.Step)
+	return true
+}
+
+// advanceInUnplayedPart searches one more entry of the script. Once a match is found, each call instead plays one
+// step towards it. It reports whether the run has arrived at the match.
+func (s *textSearch) advanceInUnplayedPart() (hasArrived bool) {
+	if s.unplayed.hasMatch {
+		return s.unplayed.stepTowardsMatch()
+	}
+
+	if canContinue := s.unplayed.checkNextEntry(); !canContinue {
+		s.unplayed = nil
+	}
+	return false
+}
+
+// stepTowardsMatch plays the script's next step in the user's run, and reports whether that step is the match.
+func (s *scriptSearch) stepTowardsMatch() bool {
+	lastPlayed := s.run.Player.At()
+	s.run.Jump(lastPlayed) // the script can only continue from there
+	s.run.Follow()
+
+	s.stepsAhead--
+	return s.stepsAhead == 0
+}
+
+// checkNextEntry plays one entry of the script on the search's own player, and records whether it matches. It
+// returns false at the end of the script, and where a lesson waits for the student.
+func (s *scriptSearch) checkNextEntry() (canContinue bool) {
+	// The search's player starts at the top of the script, so it first repeats the entries that the run has played.
+	entry := s.player.Upcoming()
+	if entry == s.run.Player.Upcoming() {
+		s.hasCaughtUp = true
+	}
+
+	event, ok := s.player.Next()
 	if !ok || s.isStudentsTurn(event) {
-		s.ahead = nil
-		return
-	}
-	if !s.hasCaughtUp {
-		return
+		return false
 	}
 
-	if next.Moves() {
-		s.moves++
+	if s.hasCaughtUp {
+		if entry.Moves() {
+			s.stepsAhead++
+		}
+		s.hasMatch = s.matches(entry, event)
 	}
-	switch next.Kind {
-	case script.Choose:
-		s.isFound = event.Err == nil && s.run.Matches(event.Point)
-	case script.Narrate, script.Ask, script.Chapter, script.Evidence, script.Mark:
-		isAtUnplayedStep := s.moves > 0
-		s.isFound = isAtUnplayedStep && containsQuery(s.run, next.Text)
-	}
+	return true
 }
 
-// isStudentsTurn reports whether a lesson waits for the student at an entry: at an unanswered question, at a
-// search that the student has yet to run, or at the start of the exercise. What follows must not be given away.
-func (s *textSearch) isStudentsTurn(event script.Event) bool {
+// matches reports whether an entry of the script contains the search text. event is the result of playing the
+// entry. The author's text counts only if it belongs to a step that the run has yet to play.
+func (s *scriptSearch) matches(entry *script.Entry, event script.Event) bool {
+	switch entry.Kind {
+	case script.Choose: // a step
+		return event.Err == nil && s.run.Matches(event.Point)
+	case script.Narrate, script.Ask, script.Chapter, script.Evidence, script.Mark:
+		return s.stepsAhead > 0 && containsQuery(s.run, entry.Text)
+	}
+	return false
+}
+
+// isStudentsTurn reports whether a lesson waits for the student at the event's entry. A text search must stop
+// there, or it would give the solution away.
+func (s *scriptSearch) isStudentsTurn(event script.Event) bool {
 	lesson := &s.run.Script.Head.Lesson
 	isLesson := lesson.ID != ""
-	isBehindStudent := !s.hasCaughtUp && event.Point.Step != s.run.Player.At().Step
-	if !isLesson || isBehindStudent {
+	hasStudentPassedIt := !s.hasCaughtUp && event.Point.Step != s.run.Player.At().Step
+	if !isLesson || hasStudentPassedIt {
 		return false
 	}
 
 	switch e := event.Entry; e.Kind {
-	case script.Ask:
+	case script.Ask: // a question, until it is answered
 		return s.run.Answers[e] == 0
-	case script.Try:
+	case script.Try: // a task for the model checker, until it has a result
 		return s.run.Trials[e] == ""
-	case script.Mark:
+	case script.Mark: // the point at which the exercise begins
 		return e.Text == lesson.Begins
 	}
 	return false
@@ -140,6 +187,7 @@ func showsQuery(r *run.Session, p *timeline.Point) bool {
 	return r.Matches(p)
 }
 
+// containsQuery reports whether text contains the user's search query, r.Found, ignoring case.
 func containsQuery(r *run.Session, text string) bool {
 	return strings.Contains(strings.ToLower(text), strings.ToLower(r.Found))
 }

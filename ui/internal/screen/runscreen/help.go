@@ -51,8 +51,8 @@ func (s *Screen) settingValues() map[string]string {
 	}
 }
 
-// unavailableActions returns why each action that would do nothing is not possible now. If several reasons
-// apply to an action, the last one wins.
+// unavailableActions maps each action that is not possible now to the reason, which the menu shows. If several
+// reasons apply to an action, the last one wins.
 func (s *Screen) unavailableActions() map[string]string {
 	r, reasons := s.run, map[string]string{}
 	add := func(applies bool, reason string, actions ...string) {

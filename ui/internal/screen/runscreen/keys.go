@@ -53,9 +53,11 @@ func (s *Screen) Keys() keymap.Table {
 	return table
 }
 
-// baseBindings returns the keys of a run, in the order of the menu.
-// A key added after a release must be Yielding. One that can
-// take or remove steps, set the simulation or replace the run must say ChangesRun.
+// baseBindings returns the keys of the run screen, in the order of the menu.
+//
+// Mark a key that is added after a release as Yielding, so that it gives way if a user has already bound that key.
+// Mark a key as ChangesRun if it can take or remove steps, set the simulation or replace the run. The editor
+// disables those keys.
 func (s *Screen) baseBindings() keymap.Table {
 	return keymap.Table{
 		keymap.New(keymap.Run, "play", "space", "Run or pause", s.togglePlaying).InFooter(3).WithFooterText(s.playFooterText).ChangesRun(),

@@ -26,27 +26,45 @@ func (s *Screen) previousMoment() tea.Cmd {
 // nextMoment goes to the next key moment, and takes new steps if it must.
 func (s *Screen) nextMoment() tea.Cmd {
 	r := s.run
-	step, known := r.Pace.NextStop()
-	switch here := r.Time.Cursor().Step; {
-	case known || (step-here > pace.MaxSearchSteps && r.Timed()):
+
+	// If no key moment is known ahead, step is as far as the run is known to go.
+	step, isMomentKnown := r.Pace.NextStop()
+	isTooFarToSearch := step-r.Time.Cursor().Step > pace.MaxSearchSteps
+	if isMomentKnown || (isTooFarToSearch && r.Timed()) {
 		return s.seekAhead(step)
-	case r.Asks() || r.AsksLater() || r.Quizzing || s.config.Follower.HasStarted():
+	}
+
+	// Playing ahead would skip a question, or overtake the presenter of a live lecture.
+	if r.Asks() || r.AsksLater() || r.Quizzing || s.config.Follower.HasStarted() {
 		return s.Forward()
 	}
-	before := r.Time.Cursor()
-	result, found := r.Pace.PlayToNext()
-	status := s.describeResult(result)
-	switch {
-	case found:
-	case r.Timed() && r.Idle():
-		status = msgNoMoreMoments
-	case status == "" && r.Time.Cursor() != before:
-		status = fmt.Sprintf(msgNoMomentSoon, pace.MaxSearchSteps)
-	}
-	if status != "" && s.playlist.Current() != nil && !s.followsEntry() {
+
+	status := s.playToNextMoment()
+	isInLecture := s.playlist.Current() != nil
+	if status != "" && isInLecture && !s.isOnPresentedScript() {
 		status += suffixBackToDemo
 	}
 	return s.Notify(status)
+}
+
+// playToNextMoment takes new steps until one is a key moment, and returns the status message. It gives up when
+// the cluster is idle, or after pace.MaxSearchSteps.
+func (s *Screen) playToNextMoment() string {
+	r := s.run
+	before := r.Time.Cursor()
+	result, found := r.Pace.PlayToNext()
+	status := s.describeResult(result)
+	if found {
+		return status
+	}
+
+	if r.Timed() && r.Idle() {
+		return msgNoMoreMoments
+	}
+	if hasMoved := r.Time.Cursor() != before; hasMoved && status == "" {
+		return fmt.Sprintf(msgNoMomentSoon, pace.MaxSearchSteps)
+	}
+	return status
 }
 
 // heldMoment returns the moment that a running cluster is holding at, or nil, and how much of the hold is left.

@@ -8,6 +8,7 @@ import (
 	"synod/engine/timeline"
 	"synod/ui/canvas"
 	"synod/ui/internal/playback/sim"
+	"synod/ui/internal/playback/whatif"
 	"synod/ui/internal/screen/intervene"
 	"synod/ui/internal/screen/runview"
 	"synod/ui/internal/widget/keymap"
@@ -15,45 +16,49 @@ import (
 	"synod/ui/show"
 )
 
-// arrangeNextLine fills the line above the key bar. It has the keys that matter now, or else the next step.
-// A viewer, who presses no keys, sees the recorded action there.
+// arrangeNextLine fills the line above the key bar, which normally describes the next step. Advice on useful keys
+// takes priority, and then a challenge's banner. A replay or an export shows the recorded user's action there.
 func (p *plan) arrangeNextLine(in *situation) {
-	if in.viewed != nil || in.isExport {
-		p.place(actionPane, p.Choices, padded)
+	line := p.Choices
+	if isReplaying := in.viewed != nil; isReplaying || in.isExport {
+		p.place(actionPane, line, padded)
 		return
 	}
 
 	switch advice := p.advise(in); {
 	case advice.keys != nil:
-		isNextStepShownElsewhere := in.run.Browsing || p.mainView == detailsView
-		p.hidesNext = !isNextStepShownElsewhere
 		p.banner = advice
-		p.place(bannerPane, p.Choices, bare)
-	case in.run.Running || p.following: // the banner of a challenge, or the invitation to one, stays
-		p.place(bannerPane, p.Choices, bare)
+		p.place(bannerPane, line, bare)
+
+		// The picture marks the next step only if some text explains the mark.
+		isNextStepDescribedElsewhere := in.run.Browsing || p.mainView == detailsView
+		p.hidesNext = !isNextStepDescribedElsewhere
+	case p.showsChallenge || in.run.Running: // a running cluster's banner suggests a challenge
+		p.place(bannerPane, line, bare)
 	default:
-		p.place(nextStepPane, p.Choices, padded)
+		p.place(nextStepPane, line, padded)
 	}
 }
 
-// offer returns the banner of a piece of advice.
-func offer(text string, keys ...keymap.Hint) banner {
+// newAdvice returns a banner with a bold text, which may be empty, followed by the suggested keys.
+func newAdvice(text string, keys ...keymap.Hint) banner {
 	return banner{text: text, style: canvas.Plain.Bold(), keys: keys}
 }
 
-// advise returns the keys that matter more than the next step does, if there are any.
+// advise returns a banner that suggests the most useful keys in the user's situation, such as "read on" below a long
+// text. It returns an empty banner if there is nothing to suggest.
 func (p *plan) advise(in *situation) banner {
 	r, v, hint := in.run, &p.view, in.keys.Hint
 	switch {
 	case p.local:
-		return offer("Only what "+r.NodeName(v.Node)+" knows.", hint("select", "another node"), hint("fog", "see everything"))
+		return newAdvice("Only what "+r.NodeName(v.Node)+" knows.", hint("select", "another node"), hint("fog", "see everything"))
 	case v.Page+1 < p.pages:
-		return offer("", hint("forward", fmt.Sprintf("read on (%d of %d)", v.Page+1, p.pages)))
-	case p.following, r.Asks(), r.OffersWalk(): // each of these names its own keys
+		return newAdvice("", hint("forward", fmt.Sprintf("read on (%d of %d)", v.Page+1, p.pages)))
+	case p.showsChallenge, r.Asks(), r.OffersWalk(): // a challenge, a question and a counterexample name their own keys
 		return banner{}
 	case r.Browsing && !r.Running:
-		return offer("", hint("take", "take this step"), hint("select", fmt.Sprintf("another (%d of %d)", v.Selected+1, len(v.Rows))), hint("close", "back"))
-	case in.editing:
+		return newAdvice("", hint("take", "take this step"), hint("select", fmt.Sprintf("another (%d of %d)", v.Selected+1, len(v.Rows))), hint("close", "back"))
+	case in.editing: // the advice below is about changing the run, which the editor does not allow
 		return banner{}
 	}
 
@@ -63,73 +68,113 @@ func (p *plan) advise(in *situation) banner {
 	return adviseOnRun(in, v)
 }
 
-// adviseOnFaults returns the keys that are useful after the user has injected a fault, such as undo and compare,
-// or an empty banner. A what-if is a script that goes on after such a fault. The most specific advice comes first.
+// adviseOnFaults returns a banner with the keys that are useful after the user has injected a fault, or an empty
+// banner. The most specific advice comes first.
 func adviseOnFaults(in *situation, v *pane.View) banner {
-	r, hint := in.run, in.keys.Hint
-	last := r.LastIntervention()
-	undo, compare := hint("take back", last.UndoHint()), hint("beside", "compare")
+	last := in.run.LastIntervention()
+	if advice := adviseOnDelays(in, v, last); advice.keys != nil {
+		return advice
+	}
+	if advice := adviseOnWhatIf(in, v, last); advice.keys != nil {
+		return advice
+	}
+	if in.run.Running {
+		if wait := describeTimerWait(in.run); wait != "" {
+			return newAdvice(wait, in.keys.Hint("forward", "skip the wait"))
+		}
+	}
+	return adviseOnLastFault(in, v, last)
+}
 
-	isFaultShown := last.Fault != nil && isDescribed(v, last.Fault)
+// adviseOnDelays suggests releasing a message if the user has just delayed it, or if the cluster has nothing else
+// left to do. Otherwise it returns an empty banner.
+func adviseOnDelays(in *situation, v *pane.View, last whatif.Intervention) banner {
+	r, hint := in.run, in.keys.Hint
+	hasJustDelayed := last.Fault != nil && isDescribed(v, last.Fault) && last.IsDelay()
 	hasDelayedMessages := r.Delayed() != ""
-	isLineFree := r.Running && in.banner.text == ""
-	scriptGoesOn := r.IsInWhatIf() && r.IsReplaying() && !r.AtScript()
-	isWhatIfOver := r.IsInWhatIf() && !r.IsReplaying() && r.HidesSelection()
 
 	switch {
-	case isFaultShown && last.IsDelay():
-		return offer("", hint("delay", "release it"), undo, compare)
+	case hasJustDelayed:
+		return newAdvice("", hint("delay", "release it"), hint("take back", last.UndoHint()), hint("beside", "compare"))
 	case hasDelayedMessages && r.Timed() && r.Idle():
-		return offer("Only delayed messages are left.", hint("delay", "release"), hint("client", "request"), compare)
-	case scriptGoesOn && last.Fault == v.Point:
-		return offer("What if?", hint("forward", "the script goes on"), hint("take back", "undo"), compare)
-	case isWhatIfOver && !r.Running:
-		return offer("The what-if ends here.", compare, undo)
-	case r.Running && describeTimerWait(r) != "":
-		return offer(describeTimerWait(r), hint("forward", "skip the wait"))
-	case last.Fault != nil && (isFaultShown || isLineFree || show.NewViolation(v.Point) >= 0):
-		return offer("", undo, hint("beside", last.CompareHint()))
+		return newAdvice("Only delayed messages are left.", hint("delay", "release"), hint("client", "request"), hint("beside", "compare"))
 	}
 	return banner{}
 }
 
-// adviseOnRun returns the keys for a run that waits for the user, or has ended.
+// adviseOnWhatIf suggests keys at the start and at the end of a what-if, which is a script that plays on after the
+// user has injected a fault. Elsewhere it returns an empty banner.
+func adviseOnWhatIf(in *situation, v *pane.View, last whatif.Intervention) banner {
+	r, hint := in.run, in.keys.Hint
+	if !r.IsInWhatIf() {
+		return banner{}
+	}
+
+	hasStepsLeft := r.IsReplaying()
+	isAtStart := hasStepsLeft && !r.AtScript() && last.Fault == v.Point
+	isAtEnd := !hasStepsLeft && r.HidesSelection() // and the user has not selected a further step
+
+	switch {
+	case isAtStart:
+		return newAdvice("What if?", hint("forward", "the script goes on"), hint("take back", "undo"), hint("beside", "compare"))
+	case isAtEnd && !r.Running:
+		return newAdvice("The what-if ends here.", hint("beside", "compare"), hint("take back", last.UndoHint()))
+	}
+	return banner{}
+}
+
+// adviseOnLastFault suggests undoing the user's last fault, or comparing the run with and without it. It does so
+// while the text describes that fault, when an invariant has just been violated, and whenever the banner is unused.
+func adviseOnLastFault(in *situation, v *pane.View, last whatif.Intervention) banner {
+	if last.Fault == nil {
+		return banner{}
+	}
+
+	isBannerUnused := in.run.Running && in.banner.text == ""
+	if isDescribed(v, last.Fault) || isBannerUnused || show.NewViolation(v.Point) >= 0 {
+		return newAdvice("", in.keys.Hint("take back", last.UndoHint()), in.keys.Hint("beside", last.CompareHint()))
+	}
+	return banner{}
+}
+
+// adviseOnRun returns a banner that suggests how to go on when the run waits for the user or has ended. Otherwise
+// it returns an empty banner.
 func adviseOnRun(in *situation, v *pane.View) banner {
 	r, hint := in.run, in.keys.Hint
 	switch {
 	case r.LateProposal != nil && r.Running:
-		return offer("Your proposal came too late.", hint("reset", "start over with it"))
+		return newAdvice("Your proposal came too late.", hint("reset", "start over with it"))
 	case awaitsFirstRequest(r):
-		return offer("The cluster waits for you.", hint("client", intervene.NameRequests(r)), hint("clients", "automatic clients"))
+		return newAdvice("The cluster waits for you.", hint("client", intervene.NameRequests(r)), hint("clients", "automatic clients"))
 	case r.Running:
 		return banner{}
 	case r.AsksLater():
-		return offer("", hint("forward", "a question about this step"))
+		return newAdvice("", hint("forward", "a question about this step"))
 	case v.GoesBack():
-		return offer("", hint("forward", "rewind, and see another way that this can go"))
+		return newAdvice("", hint("forward", "rewind, and see another way that this can go"))
 	case hasEnded(r) && in.config.Follower == nil:
 		return adviseAtEnd(in)
-	case !hasEnded(r) && r.HidesSelection() && r.Asked == nil:
-		return offer("Nothing is pending.", hint("client", intervene.NameRequests(r)), hint("select", "other steps"))
+	case !hasEnded(r) && r.HidesSelection() && r.Asked == nil: // no step is due, and no model checker result is shown
+		return newAdvice("Nothing is pending.", hint("client", intervene.NameRequests(r)), hint("select", "other steps"))
 	}
 	return banner{}
 }
 
-// adviseAtEnd returns the ways on from the last step of a script.
+// adviseAtEnd returns a banner that suggests what to do after the last step of a script.
 func adviseAtEnd(in *situation) banner {
 	hint := in.keys.Hint
 	again, why := hint("start", "watch again"), hint("rule", "explain this step")
 	switch {
 	case in.onFoundRun:
-		return offer("The end.", hint("script", "back to your run"), why)
+		return newAdvice("The end.", hint("script", "back to your run"), why)
 	case in.run.Script.Head.Lesson.ID != "":
-		return offer("", hint("forward", "go on with the lesson"))
+		return newAdvice("", hint("forward", "go on with the lesson"))
 	case in.hasNextScene:
-		return offer("The end.", again, hint("next", "next scenario"), why)
+		return newAdvice("The end.", again, hint("next", "next scenario"), why)
 	case offersEditor(in.run): // the keys to edit and save need the rest of the line
-		return offer("The end.", again, hint("leave", "leave"))
+		return newAdvice("The end.", again, hint("leave", "leave"))
 	}
-	return offer("The end.", again, why, hint("leave", "leave"))
+	return newAdvice("The end.", again, why, hint("leave", "leave"))
 }
 
 // hasEnded reports whether the cursor is at the last step of a scenario that leaves nothing to do.
@@ -163,7 +208,8 @@ func (f *frame) drawNextStep(c *canvas.Canvas, v *pane.View) {
 	selectionPane.draw(f, c, v)
 
 	var keys []keymap.Hint
-	if v.IsSelection && v.Row() != nil && v.Row().Blocked == "" {
+	canTakeSelected := v.Row() != nil && v.Row().Blocked == ""
+	if v.IsSelection && canTakeSelected {
 		keys = append(keys, f.keys.Hint("take", "take it"))
 	}
 	if len(v.Rows) > 1 {
@@ -171,9 +217,17 @@ func (f *frame) drawNextStep(c *canvas.Canvas, v *pane.View) {
 	}
 
 	// The keys go right after the last character, because the key bar may overflow into the end of this row.
+	const gap = 2
+	f.bannerBar.Draw(c, findEndOfText(c)+gap, keys)
+}
+
+// findEndOfText returns the column after the last character in the first row of c.
+func findEndOfText(c *canvas.Canvas) int {
+	isBlank := func(x int) bool { return c.In(canvas.Rect{X: x, W: 1, H: 1}).Empty(0) }
+
 	end, _ := c.Size()
-	for end > 0 && c.In(canvas.Rect{X: end - 1, W: 1, H: 1}).Empty(0) {
+	for end > 0 && isBlank(end-1) {
 		end--
 	}
-	f.bannerBar.Draw(c, end+2, keys)
+	return end
 }

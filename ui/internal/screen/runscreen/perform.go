@@ -45,7 +45,7 @@ func (s *Screen) perform(action intervene.Action) tea.Cmd {
 		if err := s.run.Delay(engine.Choice(a)); err != nil {
 			return s.keepPlaying(show.Capital(err.Error()) + ".")
 		}
-		s.run.View.Page = 0
+		s.run.View.Page = 0 // the text now describes the delay
 		return s.keepPlaying("")
 	case intervene.Request:
 		return s.promptRequest(run.Request(a))
@@ -55,11 +55,12 @@ func (s *Screen) perform(action intervene.Action) tea.Cmd {
 	return nil
 }
 
-// takeStep takes a fault, a repair or a delivery, and returns the status message.
+// takeStep applies a fault, a repair or a delivery to the run, and returns the status message. Crashes and cuts
+// go through the run's Crash and Cut methods, which are toggles.
 func takeStep(r *runview.Run, c engine.Choice) string {
 	// A fault names hosts, but Crash and Cut expect nodes.
 	nodeOn := func(host engine.NodeID) engine.NodeID { return r.View.World.System().NodesOn(engine.HostID(host))[0] }
-	isPlainCrash := c.Verb == engine.CrashHost && c.Kind == ""
+	isPlainCrash := c.Verb == engine.CrashHost && c.Kind == "" // no disk is lost
 	healsAllLinks := c.Verb == engine.HealLink && c.From == ""
 
 	switch {

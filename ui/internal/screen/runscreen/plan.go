@@ -58,12 +58,12 @@ type plan struct {
 	isSummary     bool       // the slide is a summary, which has an arrangement of its own
 	viewed        *pace.Step // as in the situation
 
-	layers      keyLayers
-	inFog       bool // what only an outside observer knows is hidden
-	following   bool // the banner of a challenge replaces the choices
-	nodeCursor  bool // a node is selected; otherwise the only cursor is that of the choices
-	hidesNext   bool // no text says what the next step is, so the picture does not mark it
-	hidesStatus bool // the narration shows the same violation, with its reason
+	layers         keyLayers
+	inFog          bool // what only an outside observer knows is hidden
+	showsChallenge bool // the banner of a challenge replaces the choices
+	nodeCursor     bool // a node is selected; otherwise the only cursor is that of the choices
+	hidesNext      bool // no text says what the next step is, so the picture does not mark it
+	hidesStatus    bool // the narration shows the same violation, with its reason
 }
 
 // screenForm is the arrangement of the window. A layout is a preset: it names the form that the user prefers.
@@ -101,7 +101,8 @@ func decide(in *situation) *plan {
 	return p
 }
 
-// decideMode returns the part of a plan that needs no measuring: which kind of screen it is, and which keys apply.
+// decideMode starts a plan for the screen: it decides the kind of screen and the keys that apply. It measures and
+// places no panes, so it is cheap enough to call before each key press.
 func decideMode(in *situation) *plan {
 	r := in.run
 	p := &plan{
@@ -117,11 +118,10 @@ func decideMode(in *situation) *plan {
 	p.inFog = p.hidesObserver()
 
 	// A challenge guides the user, except while the user selects a step or queries the model checker.
-	p.following = in.banner.ofChallenge && !r.Browsing && r.Asked == nil
+	p.showsChallenge = in.banner.ofChallenge && !r.Browsing && r.Asked == nil
 
 	// A caption states a violation with its reason, so the status message need not repeat it.
-	hasCaption := p.form == frameForm || p.form == presenterForm
-	p.hidesStatus = in.statusIsViolation && hasCaption
+	p.hidesStatus = in.statusIsViolation && p.hasCaption()
 
 	if in.summary != nil && p.hasRoomForSummary(in) {
 		p.slide = in.summary
@@ -130,6 +130,14 @@ func decideMode(in *situation) *plan {
 	p.layers = p.chooseKeyLayers(in)
 	return p
 }
+
+// hasCaption reports whether the screen describes the step in a caption next to the picture. The log and a
+// comparison of two runs have text of their own instead.
+func (p *plan) hasCaption() bool { return p.form == frameForm || p.form == presenterForm }
+
+// isStandard reports whether the screen has its standard layout, which frames the picture with a status line, a
+// timeline and a caption. The other layouts are for presenting, for the log and for comparisons.
+func (p *plan) isStandard() bool { return p.form == frameForm }
 
 // chooseKeyLayers returns the sets of keys that override the usual ones. A challenge uses Enter, so its keys are
 // off where Enter has another meaning.
@@ -141,7 +149,7 @@ func (p *plan) chooseKeyLayers(in *situation) keyLayers {
 	return keyLayers{
 		mode:      p.mode,
 		clicker:   p.IsPresenting(),
-		challenge: p.following && !isEnterTaken,
+		challenge: p.showsChallenge && !isEnterTaken,
 		readOnly:  in.editing,
 	}
 }
@@ -177,57 +185,81 @@ func (p *plan) choosePicture(in *situation) picture.Kind {
 // minBigLetterRows is the window height from which the presenter's form uses large letters.
 const minBigLetterRows = 22
 
-// describeStep fills p.view, which tells the panes how to word the current step, and which key moment to use
-// as its caption.
+// describeStep fills p.view, from which the panes draw the current step. It starts from the run's own view, and
+// chooses the style of the text and the key moment (such as a decision or a crash) for the caption.
 func (p *plan) describeStep(in *situation) {
-	r, v := in.run, &p.view
-	*v = r.View
+	r := in.run
+	p.resetView(r)
 	p.setTextStyle(in)
 
-	v.Moment, v.Running = p.chooseMoment(in)
+	v := &p.view
+	moment, replacesStepText := p.chooseMoment(in)
+	v.Moment = moment
+	v.Running = replacesStepText // as in a running cluster
+
+	// Delaying a message is not a step, but it deserves a caption.
 	if hasJustDelayed := r.Delayed().AddedAt(v.Point) != nil; hasJustDelayed && !p.local {
-		v.Moment = r.Moments.AfterDelays(v.Point, r.Delayed()) // a delay takes no step, but it gets the caption
+		v.Moment = r.Moments.AfterDelays(v.Point, r.Delayed())
 	}
-	if p.form == frameForm && v.Moment != nil {
-		p.adaptMoment(in)
+
+	if p.isStandard() && v.Moment != nil {
+		p.addressUserInCaption(in)
+		p.addViolationToNotes(in)
 	}
 }
 
-// setTextStyle sets the options of p.view that depend on the kind of screen.
+// setTextStyle sets the options of p.view that control the wording and the size of text.
 func (p *plan) setTextStyle(in *situation) {
-	r, v := in.run, &p.view
-	v.Terse = p.form == frameForm   // a short caption below the picture
-	v.Far = p.form == presenterForm // few words, for a projector
-	v.Brief = in.brief              // no reasons
-	v.Big = v.Far && in.h >= minBigLetterRows && !p.zoomed && !in.config.ASCII
+	v := &p.view
+	isProjected := p.form == presenterForm
+	isReplaying := in.viewed != nil
+	showsWholeRun := p.mode == nil && !p.local // not a comparison, nor one node's local view
 
-	// These fields still have their values from the previous frame.
-	v.Lines = false
-	v.Subject = script.Subject{}
-	v.Label = nil
-	if !p.grid || p.hasHistory { // the state grid has its own names for messages
-		v.Label = r.MessageLabel
-	}
+	v.Terse = p.isStandard() // a short caption
+	v.Far = isProjected      // few words
+	v.Brief = in.brief       // no reasons
 
-	hasCaption := v.Terse || v.Far
-	v.ForViewer = hasCaption && in.viewed != nil && p.mode == nil && !p.local
-	if !hasCaption && p.following {
+	// Large letters are drawn with block characters, and need a tall window.
+	v.Big = isProjected && in.h >= minBigLetterRows && !p.zoomed && !in.config.ASCII
+
+	// The viewer of a replay sees the author's notes without the generated text.
+	v.ForViewer = p.hasCaption() && isReplaying && showsWholeRun
+
+	// A layout without a caption has no banner either, so it shows a challenge as the goal.
+	if !p.hasCaption() && p.showsChallenge {
 		v.Goal = p.banner.describe()
 	}
 }
 
-// chooseMoment returns the key moment for the caption, or nil, and whether it replaces the step's own text.
-// It does so when the steps follow each other too fast to be read.
+// resetView sets p.view to a copy of the run's view, without the picture options left over from the last frame.
+func (p *plan) resetView(r *runview.Run) {
+	p.view = r.View
+	p.view.Lines = false
+	p.view.Subject = script.Subject{}
+
+	// The text names messages as the picture does. The state grid uses their default names.
+	if p.prefersStateGrid() {
+		p.view.Label = nil
+	} else {
+		p.view.Label = r.MessageLabel
+	}
+}
+
+// prefersStateGrid reports whether the picture is to be the state grid. When the user or the script asks for a
+// grid, a protocol with a history shows that history instead.
+func (p *plan) prefersStateGrid() bool { return p.grid && !p.hasHistory }
+
+// chooseMoment returns the key moment, such as a decision or a crash, for the caption to describe, or nil. When
+// steps pass too fast to be read, the moment replaces the text about the current step, and replacesStep is true.
 func (p *plan) chooseMoment(in *situation) (m *moments.Moment, replacesStep bool) {
 	r, v := in.run, &p.view
-	hasCaption := p.form == frameForm || p.form == presenterForm
 	isTooFastToRead := in.momentCaption
 	presentsScript := p.form == presenterForm && !r.Timed()
 
 	switch {
 	case v.ForViewer: // the schedule of the replay has chosen the caption
 		return in.viewed.Caption, isTooFastToRead
-	case p.local || !hasCaption:
+	case p.local || !p.hasCaption():
 		return nil, false
 	case isTooFastToRead && r.Running:
 		return runningCaption(r), true
@@ -248,36 +280,45 @@ func runningCaption(r *runview.Run) *moments.Moment {
 	return caption
 }
 
-// adaptMoment adapts the caption of a key moment: it addresses the user who has injected a fault, and states
-// the violation at the end of a counterexample.
-func (p *plan) adaptMoment(in *situation) {
+// addressUserInCaption rewords the caption to say "you" if it describes a fault that the user has just injected.
+// The viewer of a replay has injected nothing, and gets the neutral wording.
+func (p *plan) addressUserInCaption(in *situation) {
 	v := &p.view
-	if !v.ForViewer && in.isOwnFault(v.Moment) {
-		own := *v.Moment
-		own.Moment = own.ForInjector()
-		v.Moment = &own
+	if v.ForViewer || !in.isOwnFault(v.Moment) {
+		return
 	}
 
-	// The closing note of a counterexample does not say what went wrong.
-	endsCounterexample := in.onFoundRun && v.Moment.Kind == explain.Violation
-	if endsCounterexample && len(in.run.Says()) > 0 {
-		v.Script = append([]*script.Entry{{Kind: script.Narrate, Text: v.Moment.Headline}}, in.run.Says()...)
+	reworded := *v.Moment // a copy, because the run keeps the original
+	reworded.Moment = reworded.ForInjector()
+	v.Moment = &reworded
+}
+
+// addViolationToNotes puts the violation before the notes at the last step of a counterexample, because the model
+// checker's closing note does not say what went wrong. p.view.Moment must not be nil.
+func (p *plan) addViolationToNotes(in *situation) {
+	moment := p.view.Moment
+	endsCounterexample := in.onFoundRun && moment.Kind == explain.Violation
+	if !endsCounterexample {
+		return
+	}
+
+	if notes := in.run.Says(); len(notes) > 0 {
+		violation := &script.Entry{Kind: script.Narrate, Text: moment.Headline}
+		p.view.Script = append([]*script.Entry{violation}, notes...)
 	}
 }
 
-// isOwnFault reports whether a moment, which may be nil, is the last fault that the user at the keyboard
-// has injected.
+// isOwnFault reports whether m, which may be nil, describes the latest fault injected by the user of this screen.
 func (in *situation) isOwnFault(m *moments.Moment) bool {
-	if m == nil || m.Kind != explain.Fault || in.isExport || in.config.Follower.InSync() {
+	if m == nil || m.Kind != explain.Fault {
 		return false
 	}
-	last := in.run.LastIntervention()
-	if last.Fault == nil || last.Fault.Step != m.Step {
+	if isSpectator := in.isExport || in.config.Follower.InSync(); isSpectator {
 		return false
 	}
 
-	// A fault in the script is its author's. A delay takes no step, so the user's may be at a scripted point.
-	return !in.run.IsScripted(last.Fault) || in.run.Inputs.PendingAt(last.Fault).LeavesScript
+	fault := in.run.LastIntervention().Fault
+	return fault != nil && fault.Step == m.Step && in.run.DeviatesFromScriptAt(fault)
 }
 
 // place adds a pane, unless the layout has no room for it.

@@ -80,24 +80,31 @@ func (e *editor) onMeasured(msg measuredMsg) {
 	}
 }
 
-// togglePreview plays what will be exported: from the cursor if that is within it, and else from its start.
+// togglePreview starts or pauses the editor's preview, which plays the run as an export would show it.
 func (e *editor) togglePreview() tea.Cmd {
 	switch p := e.preview; {
 	case e.playing:
 		e.Pause()
 	case p == nil || p.err != nil: // there is nothing to play
-	case p.player == nil: // it is still being prepared
+	case p.player == nil: // still being prepared; it starts when it is ready, if it is wanted then
 		p.isWanted = !p.isWanted
 	default:
-		isCursorInExport := p.player.FindCursor()
-		canContinue := isCursorInExport && p.player.Schedule.Step(p.player.Position().Step+1) != nil
-		if !canContinue {
-			p.player.Rewind()
-		}
-		e.playing = true
-		e.scheduled = p.player
+		e.playPreview(p.player)
 	}
 	return nil
+}
+
+// playPreview plays the preview from the cursor. It starts from the beginning instead if the cursor is at the last
+// exported step, or outside the exported range.
+func (e *editor) playPreview(player *pace.Player) {
+	isCursorInExport := player.FindCursor() // also moves the player there
+	hasNextStep := isCursorInExport && player.Schedule.Step(player.Position().Step+1) != nil
+	if !hasNextStep {
+		player.Rewind()
+	}
+
+	e.playing = true
+	e.scheduled = player
 }
 
 func (e *editor) previewFooterText() string {

@@ -120,8 +120,8 @@ func (s *save) writeInPlace() prompt.Result {
 	return prompt.Result{Status: status}
 }
 
-// writeCopy saves the run in a new file, to which later saves go too. A hand-written file cannot take new steps,
-// so they force a copy. In that case the other edits, such as notes, are also saved in the original.
+// writeCopy saves the run in a new file, and makes that file the target of later saves. In a browser, the file is
+// only downloaded.
 func (s *save) writeCopy(file string) prompt.Result {
 	snapshot, err := s.run.Snapshot()
 	if err != nil {
@@ -133,8 +133,11 @@ func (s *save) writeCopy(file string) prompt.Result {
 	}
 
 	status := fmt.Sprintf(msgSavedCopy, shellword.QuotePath(file))
-	editsOriginal := s.update != nil && s.update.NeedsCopy && !s.update.IsEmpty
-	if editsOriginal {
+
+	// New steps are never added to a hand-written file, so they force a copy. Other edits, such as notes, still
+	// belong in the original too.
+	isCopyForced := s.update != nil && s.update.NeedsCopy
+	if isCopyForced && !s.update.IsEmpty {
 		status = "Saved " + file + ". " + s.saveEditsInOriginal()
 	}
 
@@ -143,7 +146,7 @@ func (s *save) writeCopy(file string) prompt.Result {
 		return prompt.Result{Status: fmt.Sprintf(msgDownloaded, file)}
 	}
 
-	s.discardDraft()
+	s.discardDraft() // of the old document
 	s.run.Document = document.Created(store.Typed(file), []byte(text), s.run.Time.Start().State(), s.run.Changes())
 	s.noteSaved()
 	return prompt.Result{Status: status}
@@ -163,7 +166,8 @@ func (s *save) saveEditsInOriginal() string {
 	return path + " has your edits too."
 }
 
-// noteSaved notes that the run's document has all its edits, and lists it under Replay.
+// noteSaved finishes a successful save. It deletes the draft, marks the edits as saved, and adds the file to the
+// start screen's Replay list.
 func (s *save) noteSaved() {
 	s.discardDraft()
 	s.run.MarkSaved()
@@ -172,9 +176,9 @@ func (s *save) noteSaved() {
 	}
 }
 
-// discardDraft deletes the stored draft that the run began with.
+// discardDraft deletes the stored draft of unsaved edits, if the run was restored from one.
 func (s *save) discardDraft() {
 	if s.run.IsDraft && !s.config.Env.NoRecord {
-		_ = s.run.Document.DiscardDraft() // otherwise it is offered once more
+		_ = s.run.Document.DiscardDraft() // a failure is harmless: the user is offered the draft again
 	}
 }

@@ -216,6 +216,8 @@ func (s *Screen) Open(src *script.Script, name, at string) error {
 	return err
 }
 
+// open starts a run of a script, and plays it up to the point named by at. The status bar shows the first message
+// that arises: from playing the script, from a lesson's greeting, or from a warning about the file.
 func (s *Screen) open(src *script.Script, name, at string) error {
 	status, err := s.begin(src, name)
 	if err != nil {
@@ -376,44 +378,69 @@ func (s *Screen) saveLayout() {
 	}
 }
 
-// ScreenReaderText returns the status message, the narration, and the selected choice with its preview.
+// ScreenReaderText returns the status message and the narration, and separately the selected next step.
 func (s *Screen) ScreenReaderText() (text []string, selected string) {
 	s.PrepareInput()
-	v := &s.run.View
 	text = []string{s.host.Status()}
-	switch p := s.plan; {
-	case s.outcome() != nil:
+	if s.showsFaultComparison() {
 		return append(text, s.outcome().Sentences()...), ""
-	case p.isSummary && p.mode != nil: // the banner and the script have only the first run's summary
+	}
+
+	// The banner and the narration sum up only one run, so the summary of a comparison is read from its slide.
+	p := s.plan
+	if summarizesTwoRuns := p.isSummary && p.mode != nil; summarizesTwoRuns {
 		text = append(text, p.slide.text)
-	case p.following:
+	} else if p.showsChallenge {
 		text = append(text, p.banner.describe())
 	}
+
 	if s.run.Running { // steps follow each other too fast to be read aloud
 		return append(text, s.host.Expand(noteRunning)), ""
 	}
-	if v.Covered&pane.CoverSentence == 0 && !s.plan.inFog {
+	return append(text, s.describeStepAloud()...), s.describeSelectionAloud()
+}
+
+// describeStepAloud returns the sentences about the current step for a screen reader. It leaves out anything that
+// the screen hides.
+func (s *Screen) describeStepAloud() (text []string) {
+	v := &s.run.View
+	isLocalView := s.plan.inFog
+	isHiddenByPresenter := v.Covered&pane.CoverSentence != 0
+
+	if !isHiddenByPresenter && !isLocalView {
 		happened := show.Happened(v.Point)
-		if v.Held {
+		if v.Held { // the sentences after the first tell the outcome, which might answer an open question
 			happened = happened[:min(1, len(happened))]
 		}
 		text = append(text, happened...)
 	}
-	if s.plan.shows == picture.History && !s.plan.inFog {
+	if s.plan.shows == picture.History && !isLocalView {
 		text = append(text, s.run.History(s.run.HistoryView(v, s.history)).Sentences()...)
 	}
-	text = append(text, runview.ScriptLines(v.Heard())...)
-	if v.Asked != nil {
-		text = append(text, v.Asked.Question, v.Asked.Answer)
+
+	authorsText := runview.ScriptLines(v.Heard())
+	text = append(text, authorsText...)
+	if modelCheck := v.Asked; modelCheck != nil {
+		text = append(text, modelCheck.Question, modelCheck.Answer)
 	}
-	if v.Selected < len(v.Rows) {
-		selected = show.Line(v.World.Protocol(), v.Rows[v.Selected].Choice) + "."
-		isAsking := v.AsksLater || v.Question() != nil || s.run.AwaitsPrediction()
-		if v.Preview != nil && v.Covered&pane.CoverPreview == 0 && !isAsking {
-			selected += " If taken: " + show.Preview(v.Preview)
-		}
+	return append(text, v.Goal)
+}
+
+// describeSelectionAloud returns the selected next step for a screen reader, or "" if there is none. It adds the
+// step's effect, unless the presenter hides it or it might answer a question.
+func (s *Screen) describeSelectionAloud() string {
+	v := &s.run.View
+	if v.Selected >= len(v.Rows) {
+		return ""
 	}
-	return append(text, v.Goal), selected
+
+	text := show.Line(v.World.Protocol(), v.Rows[v.Selected].Choice) + "."
+	isAsking := v.AsksLater || v.Question() != nil || s.run.AwaitsPrediction()
+	isHiddenByPresenter := v.Covered&pane.CoverPreview != 0
+	if v.Preview != nil && !isHiddenByPresenter && !isAsking {
+		text += " If taken: " + show.Preview(v.Preview)
+	}
+	return text
 }
 
 // closeInnermost closes one thing: the search's answer, the text search, the zoom, the view or
@@ -456,7 +483,8 @@ func (s *Screen) leave() tea.Cmd {
 	return s.host.Leave(r.Name)
 }
 
-// OpenCluster opens a script, leaves it at the given point, and lets the cluster run from there.
+// OpenCluster plays a script up to the point named by at. From there the cluster runs by itself in simulated time,
+// with the given settings.
 func (s *Screen) OpenCluster(src *script.Script, name, at string, settings sim.Settings) error {
 	if err := s.open(src, name, at); err != nil {
 		return err
@@ -465,8 +493,8 @@ func (s *Screen) OpenCluster(src *script.Script, name, at string, settings sim.S
 	r := s.run
 	s.playing = true
 	r.Sim.Settings = settings
-	r.Unscripted = src.Choices() == 0
-	r.Source = src
+	r.Unscripted = src.Choices() == 0 // the script has a header, but no steps
+	r.Source = src                    // for starting over
 	r.RunOn()
 	return nil
 }

@@ -135,15 +135,17 @@ func (s *setup) repeatInputs(config engine.Config) (status string, err error) {
 	return status + "." + suffixRunOn, nil
 }
 
-// replaceCluster replaces the run with a cluster that runs by itself after the steps of a script.
-// The speed and the network's settings stay as they are. It returns what went wrong, if anything.
+// replaceCluster replaces the run with a new cluster, which plays the steps of source and then runs by itself. It
+// keeps the speed and the network's settings. It returns a message for the user if there was a problem, or else "".
 func (s *setup) replaceCluster(source *script.Script) (problem string) {
 	s.screen.restoreSuspended()
 	s.screen.challenges.endChallenge()
 
 	old := s.run
 	settings := old.Sim.Settings
-	settings.Clients = settings.Clients || !old.Unscripted // the clients take over from the script
+	if !old.Unscripted {
+		settings.Clients = true // the old script made the requests; now automatic clients must
+	}
 	err := s.screen.OpenCluster(source, old.Name, run.AtEnd, settings)
 	if err != nil {
 		return show.Clean(err.Error())
@@ -153,5 +155,5 @@ func (s *setup) replaceCluster(source *script.Script) (problem string) {
 	s.run.Unscripted = true
 	s.run.View.Speed = old.View.Speed
 	s.host.FinishRun(old)
-	return s.host.Status()
+	return s.host.Status() // OpenCluster reports problems with the script's steps there
 }

@@ -43,9 +43,7 @@ func openingSlide(r *runview.Run) *slide {
 		return nil
 	}
 
-	at := r.Time.Cursor()
-	isOnScript := r.Left() == at
-	if !isOnScript || at.Step != demo.Stops[0] {
+	if !r.IsAtScriptedStep() || r.Time.Cursor().Step != demo.Stops[0] {
 		return nil
 	}
 	return &slide{title: demo.Title, text: r.Annotation(script.Narrate)}
@@ -72,8 +70,9 @@ func (s *Screen) currentSummary() *slide {
 	return &slide{c.Title, named(c.Contrast.Recap), []string{c.Contrast.Before, c.Contrast.After}}
 }
 
-// closingSlide returns the note with which a script ends, headed by its first sentence. Only a script
-// without one ends on its title, because a title may describe an earlier state of the run.
+// closingSlide returns the slide that ends a presented script. It shows the script's last note, with the first
+// sentence as the heading. Without a note, it falls back on the script's title and summary. The note is preferred
+// because a title may describe an earlier state of the run.
 func closingSlide(r *runview.Run) *slide {
 	note := show.Clean(strings.ReplaceAll(r.Annotation(script.Narrate), "\n", " "))
 	if note != "" {

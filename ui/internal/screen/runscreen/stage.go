@@ -45,21 +45,20 @@ func (p *plan) arrangePresenter(in *situation) {
 	}
 }
 
-// arrangeStage divides the rows of the presenter layout between the main view and the narration. At the start
+// arrangeStage divides the rows of the presenter layout between the narration and the main view. At the start
 // of a demonstration, a title slide takes the narration's place.
 func (p *plan) arrangeStage(in *situation, rows int) {
-	r := in.run
-	p.chooseStageText(r)
-
-	narration := p.measureStage(in, rows)
+	p.choosePresenterText(in.run)
+	textRows := p.measurePresenterText(in, rows)
 	textPane := stagePane
-	p.slide = openingSlide(r)
+
+	p.slide = openingSlide(in.run)
 	if p.slide != nil {
-		withoutBlankRow := p.slide.rows(in.w) - 1
-		narration = max(narration, withoutBlankRow)
+		const trailingBlankRow = 1
+		textRows = max(textRows, p.slide.rows(in.w)-trailingBlankRow)
 		textPane = slidePane
 	}
-	p.SplitPresenter(rows, narration, p.zoomed)
+	p.SplitPresenter(rows, textRows, p.zoomed) // sets p.Main and p.Narration
 
 	border := padded
 	if p.showsNetworkOrHistory() {
@@ -71,32 +70,38 @@ func (p *plan) arrangeStage(in *situation, rows int) {
 
 // showsNetworkOrHistory reports whether the main view is a picture other than the state grid.
 func (p *plan) showsNetworkOrHistory() bool {
-	showsStateGrid := p.grid && !p.hasHistory
-	return p.mainView == pictureView && !showsStateGrid
+	return p.mainView == pictureView && !p.prefersStateGrid()
 }
 
-// chooseStageText decides whether the presenter layout shows the author's notes, and whether the picture
-// highlights the nodes that the text is about.
-func (p *plan) chooseStageText(r *runview.Run) {
+// choosePresenterText adapts p.view to the presenter layout. It removes the author's notes if they are not to be
+// shown, except in a replay. While the presenter pauses at a fully revealed step, it directs the class's attention.
+func (p *plan) choosePresenterText(r *runview.Run) {
 	v := &p.view
-
-	// This layout is also the fallback for tiny windows. Nobody is presenting then, and notes would not fit.
-	showsNotes := p.IsPresenting() && !p.hidesNotes && !p.zoomed
-	if !showsNotes && !v.ForViewer {
+	isReplay := v.ForViewer
+	if !p.showsPresenterNotes() && !isReplay {
 		isNote := func(e *script.Entry) bool { return e.Kind == script.Narrate }
 		v.Script = slices.DeleteFunc(slices.Clone(v.Script), isNote)
 	}
-	if r.IsCovered() || r.Running {
-		return
+
+	if !r.IsCovered() && !r.Running {
+		p.directAttention(r)
+	}
+}
+
+// showsPresenterNotes reports whether the presenter layout shows the author's notes. That layout is also the
+// fallback for tiny windows. Nobody is presenting then, and the notes would not fit.
+func (p *plan) showsPresenterNotes() bool { return p.IsPresenting() && !p.hidesNotes && !p.zoomed }
+
+// directAttention highlights the subject of the note or question that a class sees. While the class is asked for a
+// prediction, it also hides the generated description of the step, which might give the answer away.
+func (p *plan) directAttention(r *runview.Run) {
+	if p.showsPresenterNotes() || (p.IsPresenting() && r.Asks()) {
+		p.view.Subject = r.Subject()
 	}
 
-	if showsNotes || (p.IsPresenting() && r.Asks()) {
-		v.Subject = r.Subject()
-	}
-
-	// The step's description might give a prediction away. ForViewer shows the author's text alone.
-	if r.AwaitsPrediction() && !r.AsksLater() {
-		v.ForViewer = true
+	isPredictionAskedNow := r.AwaitsPrediction() && !r.AsksLater()
+	if isPredictionAskedNow {
+		p.view.ForViewer = true // shows the author's text alone
 	}
 }
 
@@ -106,32 +111,38 @@ const usualNarrationRows = 5
 // bigNarrationRows is the height of a sentence, a word in large letters, and a row below them.
 const bigNarrationRows = 2 + canvas.LettersHigh
 
-// measureStage returns how many of the rows the presenter's narration takes.
-func (p *plan) measureStage(in *situation, rows int) int {
-	var minPicture int
+// measurePresenterText returns how many of the presenter layout's rows go to the narration.
+func (p *plan) measurePresenterText(in *situation, rows int) int {
+	const padding = 2
+	var minPictureRows int
 	if p.showsNetworkOrHistory() {
-		minPicture, _ = p.pictureHeights(in, in.w)
+		minPictureRows, _ = p.pictureHeights(in, in.w)
 	} else {
-		minPicture = pane.LeastLines(&p.view, in.w-2)
+		minPictureRows = pane.LeastLines(&p.view, in.w-padding)
 	}
 
-	narration := pane.StageHeight(&p.view, in.w, rows, minPicture)
-	if p.zoomed {
-		return narration
+	needed := pane.StageHeight(&p.view, in.w, rows, minPictureRows)
+	if p.zoomed { // the picture gets every spare row
+		return needed
+	}
+	reserved := p.reserveNarrationRows(in, needed)
+	return max(needed, reserved)
+}
+
+// reserveNarrationRows records that the presenter's narration needs so many rows. It returns the most rows needed
+// since the window was last resized, up to a quarter of the window. Reserving them keeps the picture from jumping
+// whenever the length of the text changes.
+func (p *plan) reserveNarrationRows(in *situation, needed int) int {
+	tallest := &p.stage
+	if isResized := tallest.W != in.w || tallest.H != in.h; isResized {
+		*tallest = runview.StageRows{W: in.w, H: in.h, Rows: usualNarrationRows}
 	}
 
-	needed := narration
-	if p.view.Big {
-		needed = max(needed, bigNarrationRows)
+	tallest.Rows = max(tallest.Rows, needed)
+	if usesBigLetters := p.view.Big; usesBigLetters {
+		tallest.Rows = max(tallest.Rows, bigNarrationRows)
 	}
-
-	// Until the window is resized, the narration keeps the most rows that it has needed, up to a quarter of the
-	// window. Otherwise the picture would jump at every step.
-	if p.stage.W != in.w || p.stage.H != in.h {
-		p.stage = runview.StageRows{W: in.w, H: in.h, Rows: usualNarrationRows}
-	}
-	p.stage.Rows = max(p.stage.Rows, needed)
-	return max(narration, min(p.stage.Rows, in.h/4))
+	return min(tallest.Rows, in.h/4)
 }
 
 // captionWidth limits captions to 100 cells, because longer lines are hard to read.

@@ -24,26 +24,42 @@ const (
 // restart starts the run over: a challenge from its setup, a free-running cluster as a new cluster, and a script
 // from its beginning.
 func (s *Screen) restart() tea.Cmd {
-	s.restoreSuspended()
-	switch {
-	case s.run.Unscripted && s.run.HasUnsavedEdits() && s.run.Time.Cursor().Step > 0:
-		s.run.Seek(0) // a new cluster would lack the steps that the edits belong to
+	s.restoreSuspended() // returns from a counterexample to the user's own run
+	r := s.run
+
+	// A new cluster would lose the steps that the user has annotated, so the first press only rewinds.
+	if r.Unscripted && r.HasUnsavedEdits() && r.Time.Cursor().Step > 0 {
+		r.Seek(0)
 		return s.Notify(msgRewoundWithEdits)
-	case s.run.SetUpFor != nil:
-		return s.challenges.setUpChallenge(s.run.SetUpFor)
-	case s.run.Unscripted:
-		late := s.run.LateProposal // a proposal of the user that came too late to win gets a head start
-		status := s.setup.replaceCluster(s.run.Source)
-		if status == "" && late != nil {
-			status = proposeFirst(s.run, *late)
-		}
-		return s.keepPlaying(cmp.Or(status, msgRestarted))
 	}
-	return s.reopenOriginal("", msgRestarted)
+
+	if challenge := r.SetUpFor; challenge != nil {
+		return s.challenges.setUpChallenge(challenge)
+	}
+	if r.Unscripted {
+		return s.restartCluster()
+	}
+	const atBeginning = ""
+	return s.reopenOriginal(atBeginning, msgRestarted)
 }
 
-// reopenOriginal finishes the recording and opens the run's script, with its original settings and the
-// user's edits, at a point. It shows the status unless opening has something else to report.
+// restartCluster replaces a free-running cluster with a new one. If the user's last proposal came too late to be
+// chosen, the new cluster gets that proposal first.
+func (s *Screen) restartCluster() tea.Cmd {
+	lateProposal := s.run.LateProposal
+	if problem := s.setup.replaceCluster(s.run.Source); problem != "" {
+		return s.keepPlaying(problem)
+	}
+
+	status := ""
+	if lateProposal != nil {
+		status = proposeFirst(s.run, *lateProposal)
+	}
+	return s.keepPlaying(cmp.Or(status, msgRestarted))
+}
+
+// reopenOriginal ends the run and opens its script again, at the point named by at. Changed settings are reset, but
+// edits such as notes are kept. It then shows status, unless opening the script has produced a message of its own.
 func (s *Screen) reopenOriginal(at, status string) tea.Cmd {
 	draft, err := s.editedOriginal()
 	if err != nil {
@@ -51,7 +67,7 @@ func (s *Screen) reopenOriginal(at, status string) tea.Cmd {
 	}
 
 	if draft != nil {
-		err = s.openDraft(draft, at)
+		err = s.openDraft(draft, at) // also finishes the old run
 	} else {
 		s.host.FinishRun(s.run)
 		err = s.open(s.savedScript(), s.run.Name, at)
@@ -64,23 +80,25 @@ func (s *Screen) reopenOriginal(at, status string) tea.Cmd {
 	return nil
 }
 
-// editedOriginal returns the script with the user's edits, so that starting over keeps them. It returns nil if
-// there are none to keep, as in a lesson. For a variant, which replays a run under other settings, it
-// returns the edited script of that run.
+// editedOriginal returns the run's original script with the user's edits, such as notes, so that starting over can
+// keep them. It returns nil if there are no edits to keep.
 func (s *shared) editedOriginal() (*document.Draft, error) {
 	r := s.run
+	if r.IsVariant() { // a replay under other settings, which has stored the draft of the run that it replaced
+		return r.Original, nil
+	}
+
 	lesson := &r.Script.Head.Lesson
 	isLesson := lesson.ID != "" || lesson.Goal != ""
 	isEdited := r.Edits() > 0 || r.IsDraft
-
-	if isEdited && !isLesson && !r.IsVariant() {
-		return r.Draft()
+	if isLesson || !isEdited {
+		return nil, nil
 	}
-	return r.Original, nil // nil unless r is a variant
+	return r.Draft()
 }
 
-// openDraft replaces the run with a new one of an edited script, which starts at the named point. The new run
-// keeps the old one's labels and node names.
+// openDraft replaces the run with a run of a draft, which is a script with the user's edits. The new run starts at
+// the point named by at, and keeps the original script's labels and node names.
 func (s *Screen) openDraft(draft *document.Draft, at string) error {
 	edited, err := draft.Script()
 	if err != nil {
@@ -88,8 +106,9 @@ func (s *Screen) openDraft(draft *document.Draft, at string) error {
 	}
 
 	old := s.run
-	edited.Head.Config.Labels = old.First().Head.Config.Labels
-	edited.Head.Config.PlayNames = old.First().Head.Config.PlayNames
+	original := old.First()
+	edited.Head.Config.Labels = original.Head.Config.Labels
+	edited.Head.Config.PlayNames = original.Head.Config.PlayNames
 	if err := s.open(edited, old.Name, at); err != nil {
 		return err
 	}
@@ -100,8 +119,10 @@ func (s *Screen) openDraft(draft *document.Draft, at string) error {
 	s.run.Replay = old.Replay
 	s.run.Demonstration = cmp.Or(s.run.Demonstration, old.Demonstration)
 
+	// The old run's edits live on in the draft, so closing it must not warn about them. The exception is a variant
+	// (a replay under other settings), because the draft has only the edits made before it.
 	if !old.IsVariant() {
-		old.MarkSaved() // its edits live on in the new run, so closing it must not warn about them
+		old.MarkSaved()
 	}
 	s.host.FinishRun(old)
 	return nil
@@ -131,15 +152,20 @@ func (s *Screen) offerDraft(at string) {
 	}})
 }
 
-// savedScript returns the script that the run was opened with, as the user has last saved it.
+// savedScript returns the script that the run was opened with. If the user has since saved over that file, it
+// returns the saved version, provided that it can be parsed.
 func (s *shared) savedScript() *script.Script {
-	first, d := s.run.First(), &s.run.Document
-	isSavedInPlace := d.Path == first.File && d.IsRewritten()
-	if isSavedInPlace {
-		if saved, err := d.Script(); err == nil {
-			saved.Head.Config.PlayNames = first.Head.Config.PlayNames
-			return saved
-		}
+	opened := s.run.First()
+	file := &s.run.Document
+	isSavedInPlace := file.Path == opened.File && file.IsRewritten()
+	if !isSavedInPlace {
+		return opened
 	}
-	return first
+
+	saved, err := file.Script()
+	if err != nil {
+		return opened
+	}
+	saved.Head.Config.PlayNames = opened.Head.Config.PlayNames // a display option that files do not store
+	return saved
 }

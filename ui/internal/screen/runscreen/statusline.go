@@ -77,35 +77,45 @@ func (f *frame) drawStatusLine(c *canvas.Canvas) {
 	}
 }
 
-// fitTitle divides room between the title and the items. It tries the full title and then the short one. A real
-// system's name goes before the title, as in "etcd · TITLE", and conditions are shortened to make up for it.
+// fitTitle returns the title and the status items to show in a line that is room cells wide. It prefers the full
+// title to the short one. If even the short title is too wide, the caller truncates it.
 func (f *frame) fitTitle(all []statusItem, room int) (title string, items []statusItem) {
-	short, reservedForTitle := f.shortTitle()
-	system := f.Run.Network().SystemName()
-	prefix := ""
-	itemLists := [][]statusItem{all}
-	if system != "" {
-		prefix = system + statusSeparator
-		reservedForTitle = max(reservedForTitle, canvas.Width(system))
-		itemLists = append(itemLists, shortenConditions(all))
+	if system := f.Run.Network().SystemName(); system != "" {
+		return f.fitTitleWithSystem(system, all, room)
 	}
 
-	// Important items may take all but the reserved cells, so a title does not always fit beside them.
+	full := f.Run.View.Title
+	short, minWidth := f.shortTitle()
+	line := statusSpace{width: room, reservedForTitle: minWidth}
+	if items, fits := line.fitBeside(full, all); fits {
+		return full, items
+	}
+
+	items, _ = line.fitBeside(short, all)
+	return short, items
+}
+
+// fitTitleWithSystem returns the title and the status items for a run that models a real system, in a line that is
+// room cells wide. The title reads "etcd · TITLE". To make it fit, the warnings are shortened, and then the title.
+func (f *frame) fitTitleWithSystem(system string, all []statusItem, room int) (title string, items []statusItem) {
+	prefix := system + statusSeparator
 	full := prefix + f.Run.View.Title
+	short, minWidth := f.shortTitle()
+	line := statusSpace{width: room, reservedForTitle: max(minWidth, canvas.Width(system))}
+	withShortWarnings := shortenConditions(all)
+
 	for _, candidate := range []string{full, prefix + short} {
-		besideTitle := room - canvas.Width(candidate)
-		for _, list := range itemLists {
-			items = fitStatusItems(list, room-reservedForTitle, besideTitle)
-			if statusWidth(items) <= besideTitle {
-				return candidate, items
-			}
+		var fits bool
+		items, fits = line.fitBeside(candidate, all)
+		if !fits {
+			items, fits = line.fitBeside(candidate, withShortWarnings)
+		}
+		if fits {
+			return candidate, items
 		}
 	}
 
-	// Neither title fits. The items of the last attempt stay, and the caller truncates the title.
-	if system == "" {
-		return short, items
-	}
+	// No title fits. The user's own title is worth showing truncated; otherwise the system's name is enough.
 	isUsersRun := f.Run.Scenario == ""
 	isReadableIfTruncated := room-statusWidth(items) >= canvas.Width(prefix)+minTitleWidth
 	if isUsersRun && isReadableIfTruncated {
@@ -114,7 +124,24 @@ func (f *frame) fitTitle(all []statusItem, room int) (title string, items []stat
 	return system, items
 }
 
-// shortenConditions returns the items with each standing condition in its short form, such as "1 rule off".
+// statusSpace is the part of the status line that the title and the items share, in cells.
+type statusSpace struct {
+	width            int
+	reservedForTitle int
+}
+
+// fitBeside returns the status items to show beside a title, and reports whether the whole title fits too. It may
+// not, because important items can take all cells except those reserved for the title.
+func (s statusSpace) fitBeside(title string, all []statusItem) (items []statusItem, fits bool) {
+	maxForImportant := s.width - s.reservedForTitle
+	besideTitle := s.width - canvas.Width(title)
+
+	items = fitStatusItems(all, maxForImportant, besideTitle)
+	return items, statusWidth(items) <= besideTitle
+}
+
+// shortenConditions returns a copy of the items in which each warning about the cluster's condition has its short
+// form, such as "1 rule off".
 func shortenConditions(items []statusItem) []statusItem {
 	items = slices.Clone(items)
 	for i, item := range items {
@@ -125,8 +152,8 @@ func shortenConditions(items []statusItem) []statusItem {
 	return items
 }
 
-// shortTitle returns what replaces a title that does not fit, and the cells that the status must leave for it.
-// A built-in scenario or a protocol is shown by name. The user's own title stays, and is truncated later.
+// shortTitle returns a title for a crowded status line, and the number of cells to reserve for it. The title of a
+// built-in scenario or of a protocol is replaced by its name, such as "Raft". A title by the user has no short form.
 func (f *frame) shortTitle() (short string, reserved int) {
 	full := f.Run.View.Title
 	if name := f.Run.Scenario; name != "" {
@@ -195,11 +222,11 @@ func fitStatusItems(items []statusItem, most, spare int) []statusItem {
 	return slices.DeleteFunc(fitted, func(item statusItem) bool { return item.long == nil })
 }
 
-// playbackBadge returns the label that shows whether the run is moving, and else why not; "" for a
-// script at rest.
+// playbackBadge returns the status line's label for the state of playback, such as "▶ running" or "‖ paused". An
+// export has no label, and neither has a script that the user steps through by hand.
 func (f *frame) playbackBadge(cluster []network.StatusItem) (string, canvas.Style) {
-	// A viewer of a replay sees the recorded action here, except in the usual layout, which has a row for it.
-	if step := f.plan.viewed; step != nil && step.Action != "" && f.plan.form != frameForm {
+	// A replay shows the recorded user's action here, except in the standard layout, which has a row for it.
+	if step := f.plan.viewed; step != nil && step.Action != "" && !f.plan.isStandard() {
 		return " " + step.Action + " ", canvas.Danger.Bold().Reverse()
 	}
 
@@ -217,7 +244,7 @@ func (f *frame) playbackBadge(cluster []network.StatusItem) (string, canvas.Styl
 		return " ‖ paused ", canvas.Select.Bold().Reverse()
 	case !f.isMoving:
 		return "", canvas.Plain
-	case !r.Timed():
+	case !r.Timed(): // a script; the cases below are in simulated time
 		return " ▶ playing " + speed, canvas.Good.Bold().Reverse()
 	case r.IsReplaying() && !r.IsInWhatIf():
 		return " ▶ replaying " + speed, canvas.Good.Bold().Reverse()
@@ -231,31 +258,38 @@ func (f *frame) playbackBadge(cluster []network.StatusItem) (string, canvas.Styl
 
 // statusItems returns all parts of the status line, from left to right.
 func (f *frame) statusItems(cluster []network.StatusItem) (items []statusItem) {
-	system := f.Run.Network().SystemName()
+	favorsTitle := f.favorsTitleOver(cluster)
 
-	// At the start of a script, the title matters more than the cluster's state, such as the quorum sizes. But
-	// beside a system's name and a warning, that state would then not be shown at all.
-	isAtScriptStart := f.Run.View.Point.Parent == nil && !f.Run.Timed()
-	hasWarning := len(cluster) > 0 && cluster[0].Condition != network.NoCondition
-	isCrowded := system != "" && hasWarning
-	favorsTitle := isAtScriptStart && !isCrowded
-
-	var contradicted []string // the properties that must not get a check mark beside these items
+	var atRisk []string // the invariants that these items warn about, which must not get a check mark
 	for _, c := range cluster {
 		if f.showsClusterItem(c.Condition) {
-			items = append(items, f.rankClusterItem(c, system != "", favorsTitle))
-			contradicted = append(contradicted, c.Property)
+			items = append(items, f.newClusterItem(c, favorsTitle))
+			atRisk = append(atRisk, c.Property)
 		}
 	}
 
-	invariant, ok := invariantItem(&f.Run.View, contradicted)
-	if ok && f.plan.form == frameForm && !f.plan.local {
+	invariant, ok := invariantItem(&f.Run.View, atRisk)
+	if ok && f.plan.isStandard() && !f.plan.local { // a single node cannot judge an invariant
 		items = append(items, invariant)
 	}
-	return slices.Concat(items, f.budgetItems(), f.settingItems(), f.positionItems())
+	return slices.Concat(items, f.budgetItems(), f.settingItems(), f.positionItems(), f.sessionItems())
 }
 
-// showsClusterItem reports whether the status line has the items about the cluster with that condition.
+// favorsTitleOver reports whether the title has priority over facts about the cluster, such as its quorum sizes.
+// It has at the start of a script. The exception is a line that also holds a real system's name and a warning,
+// because no room at all would be left for those facts.
+func (f *frame) favorsTitleOver(cluster []network.StatusItem) bool {
+	isAtScriptStart := f.Run.View.Point.Parent == nil && !f.Run.Timed()
+	hasWarning := len(cluster) > 0 && cluster[0].Condition != network.NoCondition
+	isCrowded := f.showsSystemName() && hasWarning
+	return isAtScriptStart && !isCrowded
+}
+
+// showsSystemName reports whether the status line starts with the name of a real system, such as "etcd".
+func (f *frame) showsSystemName() bool { return f.Run.Network().SystemName() != "" }
+
+// showsClusterItem reports whether the status line shows an item about the cluster. condition is the kind of
+// warning that the item gives, if any. A warning that the protocol has been altered is always shown.
 func (f *frame) showsClusterItem(condition network.Condition) bool {
 	if altersProtocol := condition == network.RuleOff || condition == network.Mutated; altersProtocol {
 		return true
@@ -264,42 +298,50 @@ func (f *frame) showsClusterItem(condition network.Condition) bool {
 		return false
 	}
 
-	// The usual layout and the outcome of a what-if show every item. The others only warn about a running cluster.
-	showsAll := f.plan.form == frameForm || f.plan.outcome() != nil
+	// The remaining layouts show only warnings, and only for a cluster that runs in simulated time.
+	showsAll := f.plan.isStandard() || f.plan.showsFaultComparison()
 	isWarning := condition != network.NoCondition
 	return showsAll || (isWarning && f.Run.Timed())
 }
 
-// rankClusterItem returns an item about the cluster with its rank, which decides what is left out of a short
-// line. namesSystem says that the line starts with a real system's name, and so has less room.
-func (f *frame) rankClusterItem(c network.StatusItem, namesSystem, favorsTitle bool) statusItem {
-	item := statusItem{long: c.Long, short: c.Short}
-	isOptional := c.Short == nil
+// newClusterItem converts a fact or a warning about the cluster into an item of the status line.
+func (f *frame) newClusterItem(c network.StatusItem, favorsTitle bool) statusItem {
+	item := statusItem{long: c.Long, short: c.Short, rank: f.rankClusterItem(c, favorsTitle)}
+	if c.Condition != network.RuleOff {
+		return item
+	}
 
-	switch {
-	case c.Condition == network.RuleOff:
-		item.rank = rankCondition
-		item.action = "rule"
-		item.yields = f.hasStepInStatusLine() // the list of rules must not crowd the step out
-		if namesSystem && c.Long.Width() > maxRuleListWidth {
-			item.long = c.Short
-		}
-	case c.Condition != network.NoCondition:
-		item.rank = rankCondition
-	case isOptional || favorsTitle:
-		item.rank = rankDetail
-	case c.IsRoutine && namesSystem:
-		item.rank = rankInvariant // the best rank that takes no room from the title
-	default:
-		item.rank = rankCluster
+	item.action = "rule" // a click opens the card that explains the rules
+
+	// The list of disabled rules can be long. It is shortened to leave room for the step number or a system's name.
+	item.yields = f.hasStepInStatusLine()
+	if f.showsSystemName() && c.Long.Width() > maxRuleListWidth {
+		item.long = c.Short
 	}
 	return item
 }
 
-// hasStepInStatusLine reports whether the status line says "step 3 of 9". The usual layout has that beside the
+// rankClusterItem returns the priority of an item about the cluster in a crowded status line. From high to low,
+// the ranks are rankCondition, rankCluster, rankInvariant and rankDetail. Only the first two may shorten the title.
+func (f *frame) rankClusterItem(c network.StatusItem, favorsTitle bool) int {
+	isWarning := c.Condition != network.NoCondition
+	isOptional := c.Short == nil // it is left out rather than shortened
+
+	switch {
+	case isWarning:
+		return rankCondition
+	case isOptional || favorsTitle:
+		return rankDetail
+	case c.IsRoutine && f.showsSystemName(): // that name has already taken room from the title
+		return rankInvariant
+	}
+	return rankCluster
+}
+
+// hasStepInStatusLine reports whether the status line says "step 3 of 9". The standard layout has that beside the
 // timeline instead. A student who follows a lecture always gets it, to see how far the presenter is ahead.
 func (f *frame) hasStepInStatusLine() bool {
-	return f.plan.form != frameForm || f.isFollower
+	return !f.plan.isStandard() || f.isFollower
 }
 
 // settingItems returns the settings of the simulation that differ from their defaults.
@@ -363,7 +405,8 @@ func invariantItem(v *pane.View, contradicted []string) (statusItem, bool) {
 	return item, item.long != nil
 }
 
-// budgetItems returns the faults that are left, where their number is limited.
+// budgetItems returns status items for the remaining fault budget, such as "crashes left 1". Free play, simulated
+// time and what-ifs have no budget.
 func (f *frame) budgetItems() (items []statusItem) {
 	if f.Run.Free || f.Run.Timed() || f.Run.IsInWhatIf() {
 		return nil
@@ -378,19 +421,15 @@ func (f *frame) budgetItems() (items []statusItem) {
 	return items
 }
 
-// positionItems returns where the user is: in a live lecture, in the run, in the playlist and in a quiz. Last
-// comes whether the run is recorded.
+// positionItems returns the status items that tell where the cursor is: the state of a live lecture, the step
+// number, the branch, and the name that the step has been given.
 func (f *frame) positionItems() (items []statusItem) {
 	r, v := f.Run, &f.Run.View
-	add := func(text string, style network.Style, rank int) {
-		if text != "" {
-			items = append(items, textItem(text, style, rank))
-		}
+	if f.lecture != "" {
+		items = append(items, textItem(f.lecture, network.Plain, rankAlarm))
 	}
-
-	add(f.lecture, network.Plain, rankAlarm)
 	if f.hasStepInStatusLine() {
-		add(describePosition(v.Point.Step, r.End(), r.Timed()), network.Plain, rankPosition)
+		items = append(items, textItem(describePosition(v.Point.Step, r.End(), r.Timed()), network.Plain, rankPosition))
 	}
 
 	// A built-in scenario explains its branches in its narration, and needs no names for them.
@@ -400,31 +439,40 @@ func (f *frame) positionItems() (items []statusItem) {
 		items = append(items, branch)
 	}
 
-	// The name of a point, such as "chosen", could give away what the screen hides.
-	hidesPartOfStep := f.plan.inFog || v.Held || v.Covered&pane.CoverSentence != 0
-	if !hidesPartOfStep {
-		add(v.Point.Name, network.Plain, rankDetail)
+	// A name such as "chosen" could give away an outcome that the screen hides.
+	hidesOutcome := f.plan.inFog || v.Held || v.Covered&pane.CoverSentence != 0
+	if v.Point.Name != "" && !hidesOutcome {
+		items = append(items, textItem(v.Point.Name, network.Plain, rankDetail))
 	}
+	return items
+}
+
+// sessionItems returns the last items of the status line: how the user has left the script, the place in the
+// playlist, the quiz score, and whether the run is being recorded.
+func (f *frame) sessionItems() (items []statusItem) {
+	r := f.Run
+	add := func(text string, style network.Style, rank int) { items = append(items, textItem(text, style, rank)) }
 
 	switch {
 	case r.IsInWhatIf():
 		add("what-if", network.Select|network.Bold, rankAlarm)
-	case r.Timed(): // the playback badge already shows that the cluster runs by itself
+	case r.Timed(): // no item: the playback badge already shows that the cluster runs by itself
 	case r.Free:
 		add("free play", network.Plain, rankCluster)
-	case v.Detour:
+	case r.View.Detour:
 		add("off the script", network.Plain, rankCluster)
 	}
 
-	add(f.placeInPlaylist, network.Plain, rankCluster)
+	if f.placeInPlaylist != "" {
+		add(f.placeInPlaylist, network.Plain, rankCluster)
+	}
 	if r.Score.All > 0 {
 		add(r.Score.String(), network.Plain, rankCluster)
 	}
 
-	switch {
-	case r.Record.Wrong != nil:
+	if hasRecordingFailed := r.Record.Wrong != nil; hasRecordingFailed {
 		add("✗ not recorded", network.Danger, rankAlarm)
-	case v.Record != "":
+	} else if r.View.Record != "" {
 		add("● rec", network.Muted, rankTrivia)
 	}
 	return items

@@ -132,20 +132,27 @@ func (s *shared) seekStep(step int) tea.Cmd {
 	return s.Notify("")
 }
 
-// seekEnd goes to the last step that has been taken, and from there to the end of the script. A lesson
-// cannot be skipped in that way.
+// seekEnd handles the End key. The first press goes to the last step played so far. A press at that step plays the
+// rest of the script, or the rest of the what-if that the user has started by injecting a fault.
 func (s *Screen) seekEnd() tea.Cmd {
+	const lastPlayedStep = math.MaxInt // seekStep clamps it
 	r := s.run
-	isAtLastStep := r.Time.Next() == nil
-	scriptContinuesHere := r.AtScript()
-	followsLecture := s.config.Follower.HasStarted() // a student must not get ahead of the presenter
+	if r.Time.Next() != nil {
+		return s.seekStep(lastPlayedStep)
+	}
 
-	switch {
-	case isAtLastStep && r.IsInWhatIf() && !scriptContinuesHere:
-		return s.playWhatIfToEnd()
-	case !isAtLastStep || !scriptContinuesHere || followsLecture:
-		return s.seekStep(math.MaxInt)
-	case r.Script.Head.Lesson.ID != "":
+	if scriptContinuesHere := r.AtScript(); !scriptContinuesHere {
+		if r.IsInWhatIf() {
+			return s.playWhatIfToEnd()
+		}
+		return s.seekStep(lastPlayedStep)
+	}
+
+	// A student may neither overtake the presenter of a live lecture nor skip a lesson.
+	if s.config.Follower.HasStarted() {
+		return s.seekStep(lastPlayedStep)
+	}
+	if r.Script.Head.Lesson.ID != "" {
 		return s.Notify(msgLessonStepByStep)
 	}
 	return s.playToEnd(nil)

@@ -21,10 +21,11 @@ import (
 func (s *Screen) clicksByNotes() bool {
 	isStepByStep := s.mode != nil || s.local || s.presenter.covering || s.run.Quizzing
 	isNote := func(e script.Entry) bool { return e.Kind == script.Narrate }
-	return !isStepByStep && s.followsEntry() && !s.run.Timed() && slices.ContainsFunc(s.run.Script.Entries, isNote)
+	return !isStepByStep && s.isOnPresentedScript() && !s.run.Timed() && slices.ContainsFunc(s.run.Script.Entries, isNote)
 }
 
-// advanceToNote plays the script up to its next stop.
+// advanceToNote plays the script up to the next step at which a presenter's clicker stops, usually a step with a
+// note. It stops early if a step has something to report.
 func (s *Screen) advanceToNote() tea.Cmd {
 	for range pace.MaxSearchSteps {
 		result := s.run.Step()
@@ -38,7 +39,7 @@ func (s *Screen) advanceToNote() tea.Cmd {
 	return s.Notify("")
 }
 
-// retreatToNote goes back to the previous stop.
+// retreatToNote steps back to the previous step at which a presenter's clicker stops, usually a step with a note.
 func (s *Screen) retreatToNote() tea.Cmd {
 	r := s.run
 	status := r.Back()
@@ -46,7 +47,8 @@ func (s *Screen) retreatToNote() tea.Cmd {
 	for skipped := 0; skipped < pace.MaxSearchSteps && !s.isAtStop(); skipped++ {
 		r.Back()
 
-		// The step after a question shows its answer, so it is a stop too. The cursor has just passed it.
+		// The step after a question shows the answer, so the clicker stops there too. Going backwards, that only
+		// becomes known on reaching the question, one step too late.
 		if s.isAtQuestion() {
 			return s.seekStep(r.Time.Cursor().Step + 1)
 		}
@@ -66,14 +68,15 @@ func (s *Screen) isAtStop() bool {
 	r := s.run
 	step := r.Time.Cursor().Step
 	first, last := r.Extent()
-	if step <= first || step >= last || !s.followsEntry() {
+	if step <= first || step >= last || !s.isOnPresentedScript() {
 		return true
 	}
 
-	// A chapter's title is shown with the chapter's first step, not where it is written.
-	isShownHere := func(e *script.Entry) bool { return e.Kind != script.Chapter }
-	authorSpeaks := slices.ContainsFunc(r.Says(), isShownHere) || r.AsksLater() || len(r.Titles()) > 0
-	return authorSpeaks || s.isAtDecisiveStep()
+	// A chapter's entry comes before its first step in the script, but the title is shown with that step.
+	isNotChapter := func(e *script.Entry) bool { return e.Kind != script.Chapter }
+	hasNoteOrQuestion := slices.ContainsFunc(r.Says(), isNotChapter) || r.AsksLater()
+	beginsChapter := len(r.Titles()) > 0
+	return hasNoteOrQuestion || beginsChapter || s.isAtDecisiveStep()
 }
 
 // isAtDecisiveStep reports whether the step at the cursor deserves a pause even without a note: it decides a
@@ -84,10 +87,13 @@ func (s *Screen) isAtDecisiveStep() bool {
 		return true
 	}
 
-	// Authors drop many messages only to arrange a run, and write a note on those that matter.
 	m := s.run.Moments.At(at)
-	beginsMoment := m != nil && m.First == at.Step
-	if !beginsMoment || at.Choice.Verb == engine.DropMsg {
+	if beginsMoment := m != nil && m.First == at.Step; !beginsMoment {
+		return false
+	}
+
+	// Authors drop many messages only to arrange a run, and write a note on those that matter.
+	if at.Choice.Verb == engine.DropMsg {
 		return false
 	}
 

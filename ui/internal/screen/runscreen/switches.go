@@ -59,9 +59,9 @@ func (s *switches) toggleClients() tea.Cmd {
 	return s.announceSwitch("clients")
 }
 
-// announceSwitch reports the new value of a switch.
+// announceSwitch shows the new value of a simulation setting in the status bar, such as "Now: latency 2 s."
 func (s *switches) announceSwitch(name string) tea.Cmd {
-	s.run.Turn++ // another step may be next now
+	s.run.Turn++ // makes the view refresh, because the setting may change which step comes next
 	s.host.SetStatus(fmt.Sprintf(msgSwitch, name+" "+switchValues(s.run)[name]))
 	return nil
 }

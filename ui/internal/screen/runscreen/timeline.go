@@ -16,7 +16,7 @@ func (f *frame) drawTimelineRow(row *canvas.Canvas, visible *pane.View) {
 	const margin, gap = 1, 1
 	v := *visible
 	outline := f.simplifyOutline(&v)
-	v.Outline = func() moments.Outline { return outline }
+	v.Outline = func() moments.Outline { return outline } // pane.Timeline takes its marks from here
 
 	x := margin
 	hasStatusLine := f.plan.Header.H != 0 // which has its own label for a what-if
@@ -29,7 +29,12 @@ func (f *frame) drawTimelineRow(row *canvas.Canvas, visible *pane.View) {
 	right := f.W - margin
 	pane.Timeline(row.In(canvas.Rect{X: x, W: right - widestPosition - gap - x, H: 1}), &v)
 
-	// While a running cluster holds at a key moment, a countdown replaces the step.
+	f.drawStepCounter(row, right, v.Point.Step, outline)
+}
+
+// drawStepCounter draws a text such as "step 3 of 9" that ends at column right. While a running cluster pauses
+// to let the user read about a key moment, it draws a countdown instead.
+func (f *frame) drawStepCounter(row *canvas.Canvas, right, step int, outline moments.Outline) {
 	if held, fractionLeft := heldMoment(f.Run); held != nil {
 		countdown := fmt.Sprintf(" resumes in %.0fs", math.Ceil(fractionLeft*held.Hold().Seconds()))
 		row.Aim(f.buttonFor("holds")).Text(right-len(countdown), 0, countdown, canvas.Select)
@@ -37,7 +42,7 @@ func (f *frame) drawTimelineRow(row *canvas.Canvas, visible *pane.View) {
 	}
 
 	isOpenEnded := outline.Growing && (f.Run.Timed() || f.Run.IsInWhatIf())
-	position := describePosition(v.Point.Step, outline.End, isOpenEnded)
+	position := describePosition(step, outline.End, isOpenEnded)
 	row.Text(right-len(position), 0, position, canvas.Muted)
 }
 

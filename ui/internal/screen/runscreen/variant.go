@@ -19,7 +19,8 @@ import (
 	"synod/ui/show"
 )
 
-// showRuleCard explains the step at the cursor. The card repeats the caption if that is about this step.
+// showRuleCard opens a card that explains the protocol rule behind the step at the cursor. If the caption on the
+// screen is about that step, the card repeats it.
 func (s *setup) showRuleCard() tea.Cmd {
 	s.Notify("")
 
@@ -39,8 +40,8 @@ func (s *setup) ToggleRule(id string) tea.Cmd {
 	return s.keepPlaying(show.Clean(status))
 }
 
-// openVariant replaces the run with one that takes the same steps under another configuration,
-// up to the cursor, in a recording of its own. An unscripted cluster gets the same inputs instead.
+// openVariant replaces the run with a variant: a new run that replays the same steps under another configuration,
+// for example with a rule switched off. A free-running cluster repeats only its requests and faults.
 func (s *setup) openVariant(config engine.Config) (status string, err error) {
 	old := s.run
 	if old.Unscripted {
@@ -67,22 +68,34 @@ func (s *setup) openVariant(config engine.Config) (status string, err error) {
 	// Nothing can fail from here on, so the old run may end.
 	s.switchToVariant(r, variant)
 
-	// The variant remembers the original and where the user left its script, so that the user can return there.
+	// Remember the way back to the original script.
 	r.Original = original
-	r.Origin = old.Origin
-	if r.Origin == "" && old.First().Choices() > 0 {
-		r.Origin = old.Left().ID()
-	}
+	r.Origin = findReturnPoint(old)
 	return describeVariant(variant, r.Record.Path()), nil
 }
 
-// switchToVariant ends the current run, and shows r, the run of a variant, paused at the same step.
+// findReturnPoint returns the ID of the point in r's original script to which the user can return after trying
+// other settings. It returns "" if that script has no steps.
+func findReturnPoint(r *runview.Run) string {
+	if r.Origin != "" { // an earlier change of settings has already fixed the point
+		return r.Origin
+	}
+	if original := r.First(); original.Choices() == 0 {
+		return ""
+	}
+
+	lastScripted := r.Left()
+	return lastScripted.ID()
+}
+
+// switchToVariant ends the current run and puts r on the screen, paused at the same step. r is a newly opened run
+// of the variant, which replays the current run under other settings.
 func (s *setup) switchToVariant(r *runview.Run, variant *run.Variant) {
 	old := s.run
 	old.Forget() // cancels the model checker
 	s.host.FinishRun(old)
 
-	r.SetCover(old.Cover())
+	r.SetCover(old.Cover()) // the presenter keeps hiding the same parts of each step
 	r.Record.Start(variant.Script.Head, r.Player.At(), s.config.Env.Recorder(old.Name))
 	s.run = r
 	s.playing = false

@@ -71,13 +71,14 @@ func (s *Screen) showNextPanel() tea.Cmd {
 	return s.announceView()
 }
 
-// toggleGrid switches the picture between the network and its alternative.
+// toggleGrid switches the picture between the network and the grid, which is the protocol's history or a table of
+// its state. From any other view, it goes to the grid.
 func (s *Screen) toggleGrid() tea.Cmd {
 	showsGrid := s.mainView == pictureView && s.prefersGrid(s.run)
 	s.setGrid(s.run, !showsGrid)
 
 	s.mainView = pictureView
-	s.inOwnPane = false
+	s.inOwnPane = false // the focus returns to the main pane
 	return s.announceView()
 }
 

@@ -13,13 +13,14 @@ import (
 	"synod/ui/internal/widget/keymap"
 )
 
-// This file has the user's experiment within a script. Page down plays it, ends on its comparison, and
-// then returns to the script.
+// This file has the what-if: a script that plays on after the user has injected a fault. Page down plays it,
+// compares it with the script, and then returns to the script.
 
 const msgBackFromWhatIf = "Back at the script, where your what-if began."
 
-// showExperiment compares the run with the one without the user's faults, and reports whether there are any.
-func (s *Screen) showExperiment() bool {
+// showFaultComparison shows the run side by side with the same run without the user's faults. If the user has
+// injected no faults, it does nothing and returns false.
+func (s *Screen) showFaultComparison() bool {
 	r := s.run
 	runs := r.CompareWithoutFaults()
 	if runs == nil {
@@ -28,7 +29,7 @@ func (s *Screen) showExperiment() bool {
 
 	hint := s.Keys().Hint
 	onward := hint("beside", "compare with another run")
-	if s.isInExperiment() {
+	if s.hasLeftScriptByFault() {
 		onward = s.baseKeys.Hint("page down", "back to the script")
 	}
 	hints := []keymap.Hint{hint("take back", "undo"), onward, hint("export", "export this")}
@@ -37,25 +38,25 @@ func (s *Screen) showExperiment() bool {
 	return true
 }
 
-// isInExperiment reports whether the user has left a script by injecting a fault. Page down then shows the
-// fault's effect and leads back to the script.
-func (s *Screen) isInExperiment() bool {
+// hasLeftScriptByFault reports whether the user has left a script by injecting a fault, and page down should
+// therefore show the fault's effect and then lead back to the script.
+func (s *Screen) hasLeftScriptByFault() bool {
 	r := s.run
-	at := r.Time.Cursor()
 	isFreePlay := r.Unscripted || r.Free
-	isOffScript := !r.IsScripted(at) || r.Inputs.PendingAt(at).LeavesScript // a delay leaves it without a step
-	if isFreePlay || !isOffScript {
+	if isFreePlay || !r.DeviatesFromScriptAt(r.Time.Cursor()) {
 		return false
 	}
 
 	// Page down has other uses on these screens.
-	showsFoundRun := s.suspended != nil
-	showsOtherComparison := s.mode != nil && s.outcome() == nil
-	if showsFoundRun || showsOtherComparison || s.config.Follower.HasStarted() {
+	showsModelCheckersRun := s.suspended != nil
+	showsOtherComparison := s.mode != nil && !s.showsFaultComparison()
+	isInAudience := s.config.Follower.HasStarted()
+	if showsModelCheckersRun || showsOtherComparison || isInAudience {
 		return false
 	}
 
-	// A fault after the end of a recording starts no what-if, but a lecture still needs the way back.
+	// A fault usually starts a what-if, which plays the rest of the script. After the end of a recording there is
+	// nothing left to play, but a lecturer still needs the way back.
 	return r.IsInWhatIf() || s.hasLeftLectureByFault()
 }
 
@@ -73,33 +74,43 @@ func (s *Screen) hasLeftLectureByFault() bool {
 	return fault != nil && fault.Step >= lastScripted.Step
 }
 
-// pageDown advances a what-if whose picture has the focus, and otherwise moves the selection by a page.
+// pageDown moves the selection by a page. But if the user has injected a fault into a script and is watching the
+// picture, it shows the fault's effect instead.
 func (s *Screen) pageDown() tea.Cmd {
 	const pageRows = 10
-	if s.isInExperiment() && s.mainView == pictureView && !s.run.Browsing && !s.editor.isOpen() {
-		return s.advanceInExperiment()
+	isWatchingPicture := s.mainView == pictureView && !s.run.Browsing && !s.editor.isOpen()
+	if s.hasLeftScriptByFault() && isWatchingPicture {
+		return s.advanceWhatIf()
 	}
 	return s.moveSelection(pageRows)
 }
 
-// advanceInExperiment handles page down after a fault in a script. Successive presses play the what-if,
-// compare it with the script, and return to the script.
-func (s *Screen) advanceInExperiment() tea.Cmd {
-	r := s.run
-	if isCompared := s.outcome() != nil; !isCompared {
-		if r.IsReplaying() {
-			return s.playWhatIfToStop()
-		}
-		if hasFaults := s.showExperiment(); hasFaults {
-			return s.Notify("")
-		}
+// advanceWhatIf handles page down after the user has injected a fault into a script. Successive presses play the
+// rest of the script, compare the outcomes with and without the fault, and return to the script.
+func (s *Screen) advanceWhatIf() tea.Cmd {
+	if s.showsFaultComparison() {
+		return s.leaveWhatIf()
 	}
+	if hasStepsLeft := s.run.IsReplaying(); hasStepsLeft {
+		return s.playWhatIfToStop()
+	}
+	if isShown := s.showFaultComparison(); isShown {
+		return s.Notify("")
+	}
+	return s.leaveWhatIf()
+}
 
-	// Home goes to the furthest point that the script has reached, which may be after the one where the user left it.
+// leaveWhatIf returns to the step at which the user left the script by injecting a fault.
+func (s *Screen) leaveWhatIf() tea.Cmd {
+	r := s.run
 	departure := r.Left()
+
+	// Make the current branch end at the script's furthest played step, so that stepping forward follows the
+	// script and does not repeat the fault.
 	r.Home()
 	r.Time.EndAtCursor()
-	r.Jump(departure)
+
+	r.Jump(departure) // the user may have stepped back before injecting the fault
 	return tea.Batch(s.CloseMode(), s.Notify(msgBackFromWhatIf))
 }
 
@@ -134,7 +145,8 @@ func (s *Screen) isAtMajorMoment() bool {
 	return isImportant || m.Kind == explain.Failure || m.Kind == explain.Response
 }
 
-// playWhatIfToEnd plays the rest of a what-if, in the background if that takes long.
+// playWhatIfToEnd plays the rest of the script after the user's fault, in the background if that takes long. At the
+// end, the status bar describes the scripted steps that had to be skipped.
 func (s *Screen) playWhatIfToEnd() tea.Cmd {
 	r := s.run
 	return s.startTask(task{
