@@ -19,46 +19,64 @@ func findDeliverable(w *engine.World, c engine.Choice) *engine.Message {
 	return step.Taken
 }
 
-// describeDrop says who needed a lost message: a node that waits for a quorum, a client, or nobody.
+// describeDrop explains who needed a dropped message: a node that waits for a quorum, a client, or nobody.
 func (ch *change) describeDrop() Consequence {
-	m := ch.message
-	hasCopyInFlight := slices.ContainsFunc(ch.after.Flight(), func(e engine.Envelope) bool { return e.Same(m) })
-
-	missed := "" // what the receiver misses, in the protocol's words
-	receiver, describesLoss := ch.after.Node(m.To).(progress.LossSource[*engine.World, *engine.Message])
-	if describesLoss && !hasCopyInFlight {
-		missed = receiver.DescribeLoss(ch.after, m)
+	hasCopyInFlight := slices.ContainsFunc(ch.after.Flight(), func(e engine.Envelope) bool { return e.Same(ch.message) })
+	missed := ""
+	if !hasCopyInFlight {
+		missed = ch.describeMissedContent()
 	}
 
-	if oldWait, wait := ch.findMostAffected(); wait != nil {
-		text := join(ch.now.Decided, ch.describeLostSuccess(), ch.describeWait(oldWait, wait), ch.mentionWinner(wait), missed)
-		return Consequence{Text: text, Wait: wait}
+	if old, attempt := ch.findMostAffected(); attempt != nil {
+		return Consequence{Text: join(ch.describeLostReply(old, attempt), missed), Wait: attempt}
 	}
-	if hasCopyInFlight {
+	if hasCopyInFlight { // the copy makes up for the loss
 		return Consequence{}
 	}
-	return ch.describeUncountedDrop(cmp.Or(missed, describeRejection(ch.before, m)))
+	return ch.describeDropOutsideQuorum(cmp.Or(missed, describeRejection(ch.before, ch.message)))
 }
 
-// describeUncountedDrop describes a drop that costs no attempt a reply, so that it matters at most to a
-// client. remark is a sentence about the receiver, or "".
-func (ch *change) describeUncountedDrop(remark string) Consequence {
+// describeMissedContent returns the protocol's own sentence on what the receiver of the dropped message misses, or "".
+func (ch *change) describeMissedContent() string {
+	receiver, ok := ch.after.Node(ch.message.To).(progress.LossSource[*engine.World, *engine.Message])
+	if !ok {
+		return ""
+	}
+	return receiver.DescribeLoss(ch.after, ch.message)
+}
+
+// describeLostReply describes a drop that costs an attempt a reply. The text starts with results that the drop cannot
+// undo, goes on to the attempt's prospects, and ends with who can win instead. old is the attempt before the drop.
+func (ch *change) describeLostReply(old, attempt *progress.Wait) string {
+	text := join(ch.report.Decided, ch.describeLostSuccess(), ch.describeProspects(old, attempt))
+	if isLosingRival(attempt) {
+		return join(text, ch.describeViableRival())
+	}
+	return text
+}
+
+// describeDropOutsideQuorum describes the loss of a message that no quorum depends on. Such a loss matters only if
+// the message is to or from a client. remark is an optional sentence such as "A1 would have ignored it."
+func (ch *change) describeDropOutsideQuorum(remark string) Consequence {
 	m := ch.message
 	isClient := func(id engine.NodeID) bool { return ch.after.System().Role(id).Client }
 	if !isClient(m.From) && !isClient(m.To) {
-		return Consequence{Text: join("No "+ch.now.Subject+" depends on it.", remark, ch.now.Decided)}
+		harmless := "No " + ch.report.Subject + " depends on it." // "No election or commit depends on it."
+		return Consequence{Text: join(harmless, remark, ch.report.Decided)}
 	}
 
-	for _, wait := range ch.now.Waits {
-		isForSameRequest := wait.ID == m.Key
-		if isForSameRequest && isClient(engine.NodeID(wait.Node)) {
-			return Consequence{Text: join(remark, ch.describeUnaffected(&wait)), Wait: &wait}
+	// If the protocol reports on the client's request, use that report. Otherwise the client will time out.
+	requestID := m.Key
+	for _, attempt := range ch.report.Waits {
+		if attempt.ID == requestID && isClient(engine.NodeID(attempt.Node)) {
+			return Consequence{Text: join(remark, ch.describeUnaffected(&attempt)), Wait: &attempt}
 		}
 	}
 	return Consequence{Text: join(ch.describeClientLoss(), remark)}
 }
 
-// describeClientLoss says what a client that declares no wait makes of a lost request or response.
+// describeClientLoss explains a lost request or response: whether the server has seen the request, and what the
+// client does next. It returns "" if neither end of the message is still waiting for that request.
 func (ch *change) describeClientLoss() string {
 	m := ch.message
 	for _, id := range []engine.NodeID{m.From, m.To} {
@@ -81,11 +99,14 @@ func (ch *change) describeClientLoss() string {
 	return ""
 }
 
-// describeLostSuccess says that the lost message would have told a client of its success, or returns "".
+// describeLostSuccess returns a sentence such as "S1 has already carried out the put." if the dropped message would
+// have told a client that its request succeeded. Otherwise it returns "".
 func (ch *change) describeLostSuccess() string {
+	// Try the delivery on an unordered network, where no earlier message can be in its way.
 	m := ch.message
 	delivered, step, err := ch.before.On(engine.Bag).Take(m.Choice(engine.DeliverMsg))
-	if err != nil || !step.Returned() || !ch.after.System().Role(m.To).Client {
+	endsClientRequest := err == nil && step.Returned() && ch.after.System().Role(m.To).Client
+	if !endsClientRequest {
 		return ""
 	}
 
@@ -113,23 +134,29 @@ func describeRejection(w *engine.World, m *engine.Message) string {
 	return ""
 }
 
-// describeDuplicate delivers both copies, to see what the second does.
+// describeDuplicate explains the effect of a duplicated message. Unless the copy counts as an extra reply, it tries
+// delivering both copies, to see what the receiver does with the second.
 func (ch *change) describeDuplicate() Consequence {
-	deliver, receiver := ch.message.Choice(engine.DeliverMsg), ch.name(string(ch.message.To))
-	if was, now := ch.findMostAffected(); now != nil {
-		return Consequence{Text: join("Both copies can count.", ch.describeWait(was, now)), Wait: now}
+	if old, attempt := ch.findMostAffected(); attempt != nil {
+		return Consequence{Text: join("Both copies can count.", ch.describeProspects(old, attempt)), Wait: attempt}
 	}
+
+	deliver := ch.message.Choice(engine.DeliverMsg)
 	once, _, err := ch.after.Take(deliver)
 	if err != nil {
 		return Consequence{}
 	}
-	twice, second, err := once.Take(deliver)
-	switch {
-	case err != nil:
+	twice, secondStep, err := once.Take(deliver)
+	if err != nil {
 		return Consequence{}
-	case !slices.Equal(once.Node(deliver.To).AppendTo(nil), twice.Node(deliver.To).AppendTo(nil)):
+	}
+
+	receiver := ch.name(string(ch.message.To))
+	encodeReceiver := func(w *engine.World) []byte { return w.Node(deliver.To).AppendTo(nil) }
+	switch {
+	case !slices.Equal(encodeReceiver(once), encodeReceiver(twice)):
 		return Consequence{Text: "If both copies arrive now, " + receiver + " acts on each of them."}
-	case len(second.Sent) > 0:
+	case len(secondStep.Sent) > 0:
 		return Consequence{Text: "If both copies arrive now, " + receiver + " responds twice, but its state is as after one."}
 	}
 	return Consequence{Text: "If both copies arrive now, " + receiver + " ignores the second, so it changes nothing."}

@@ -6,20 +6,23 @@ import (
 	"synod/engine"
 )
 
-// Name returns the name that the picture has for a node or a host. Call it when a sentence is built: in a
-// finished one, a node cannot be told from a value with the same spelling.
+// Name returns the display name of a node or a host. The picture labels hosts, so a node goes by the name of its
+// host, unless the user has renamed the node or its ID may be an ordinary word.
 //
-// A node that shares its host has the host's name, unless the user has named it. An ID without a digit
-// may be an ordinary word, such as "a" or "leader", and stays.
+// Call Name while building a sentence. In finished text, a node's ID cannot be told from a value with that spelling.
 func Name(sys *engine.System, id engine.NodeID) string {
 	name := sys.Protocol().NodeName(id)
-	if host := sys.HostOf(id); host != "" && name == string(id) && strings.ContainsAny(name, "0123456789") {
-		return sys.Protocol().NodeName(engine.NodeID(host))
+	host := sys.HostOf(id)
+	isRenamed := name != string(id)
+	mayBeWord := !strings.ContainsAny(name, "0123456789") // such as "a" or "leader"
+	if host == "" || isRenamed || mayBeWord {
+		return name
 	}
-	return name
+	return sys.Protocol().NodeName(engine.NodeID(host))
 }
 
-// HostWords returns a replacement for each node in a text that the screen calls by the name of its host.
+// HostWords finds the nodes in text that are displayed under the name of their host. For each, it returns a
+// replacement of the node's ID by that name, for use with engine.Reword.
 func HostWords(sys *engine.System, text string) (hosts []engine.OwnWord) {
 	for _, n := range sys.Nodes() {
 		id := string(n.ID)
@@ -37,13 +40,14 @@ func HostWords(sys *engine.System, text string) (hosts []engine.OwnWord) {
 
 func (ch *change) name(id string) string { return Name(ch.after.System(), engine.NodeID(id)) }
 
-// nameAll substitutes the names in a text that a protocol has written with IDs, such as a need.
+// nameAll replaces the node IDs in a protocol's text by their display names.
 func (ch *change) nameAll(text string) string {
 	w := ch.after
 	return w.Protocol().Named(w.Reword(text, HostWords(w.System(), text)))
 }
 
-// relabel returns a text in the words of the state's label set.
+// relabel translates a text into the terminology that the user has chosen, which is one of the protocol's label
+// sets.
 func relabel(w *engine.World, text string) string {
 	if text == "" {
 		return ""

@@ -10,196 +10,223 @@ import (
 
 // This file describes a crash, a restart or a change of the links.
 
-// describeOutageOrRepair says what a crash, a restart or a change of the links means for the requests and
-// for the data. obstacle is what blocks the cluster since the change, if anything does.
-func (ch *change) describeOutageOrRepair(obstacle string) (c Consequence) {
-	if obstacle != "" {
-		c = ch.describeBlocking(obstacle)
+// describeOutageOrRepair explains what a crash, a restart or a change of the links means for the requests and for
+// the data. blockage explains why the change blocks the cluster, and is "" if it does not.
+func (ch *change) describeOutageOrRepair(blockage string) (c Consequence) {
+	if blockage != "" {
+		c = ch.describeBlocking(blockage)
 	} else {
 		c = ch.describeConnectivity()
 		c.Text = ch.addLostLeader(c.Text)
 	}
 
-	var fate progress.Fate
-	if source, ok := findSource(ch.after).(progress.FateSource[*engine.World]); ok {
-		fate = source.DescribeFate(ch.before, ch.after)
-	}
-	c.Risk = relabel(ch.after, fate.Risk)
+	c = ch.addEffectOnData(c)
+	c.Text = ch.addStrandedNodes(c.Text)
+	return c
+}
 
-	// The most important sentence goes first. After the repair of a working cluster, it is who has to catch up.
-	repairsWorkingCluster := !ch.isOutage && !ch.was.LacksQuorum
+// addEffectOnData adds to c what the protocol reports about the stored data: whether any is at risk, and what
+// survives or who has to catch up.
+func (ch *change) addEffectOnData(c Consequence) Consequence {
+	source, ok := findSource(ch.after).(progress.FateSource[*engine.World])
+	if !ok {
+		return c
+	}
+	data := source.DescribeFate(ch.before, ch.after)
+	c.Risk = relabel(ch.after, data.Risk)
+
+	// If the cluster worked even before a repair, the main news is who has to catch up.
+	repairsWorkingCluster := !ch.isOutage && !ch.oldReport.LacksQuorum
 	if repairsWorkingCluster {
-		c.Text = join(fate.State, c.Text)
+		c.Text = join(data.State, c.Text)
 	} else {
-		c.Text = join(c.Text, fate.State)
-	}
-
-	// After a new cut, it is who is now cut off, unless the leader cannot commit, which matters more.
-	hasStranded := len(ch.after.Cuts()) > len(ch.before.Cuts()) && ch.now.Stranded != ch.was.Stranded
-	if hasStranded && !ch.now.IsLeaderStuck {
-		c.Text = join(ch.now.Stranded, c.Text)
-	} else {
-		c.Text = join(c.Text, ch.now.Stranded)
+		c.Text = join(c.Text, data.State)
 	}
 	return c
 }
 
-// describeConnectivity describes a crash, a restart or a change of the links. It combines the capacity, which
-// describes whether a new request can get a quorum, with the prospects of the attempt that is most affected.
-func (ch *change) describeConnectivity() Consequence {
-	if ch.now.IsBlocked {
-		return Consequence{Text: join("The cluster is still blocked.", ch.now.Capacity, ch.suggestRestart(), ch.now.Decided)}
+// addStrandedNodes adds to text the sentence about the nodes that are cut off from the working side. The sentence
+// goes first if this step has cut them off, unless the leader cannot commit, which matters more.
+func (ch *change) addStrandedNodes(text string) string {
+	hasNewCuts := len(ch.after.Cuts()) > len(ch.before.Cuts())
+	isNews := hasNewCuts && ch.report.Stranded != ch.oldReport.Stranded
+	if isNews && !ch.report.IsLeaderStuck {
+		return join(ch.report.Stranded, text)
 	}
-
-	capacity := ch.now.Capacity
-	if ch.now.LacksQuorum {
-		capacity = "New requests get no quorum. " + capacity
-	}
-
-	oldWait, wait := ch.findLeading()
-	isUnblocked := ch.was.IsBlocked && !ch.isOutage
-	switch {
-	case isUnblocked && (!isActive(wait) || ch.now.CapacityFirst):
-		return Consequence{Text: join("The cluster is no longer blocked.", capacity, ch.now.Decided)}
-	case ch.now.CapacityFirst:
-		return ch.describeCapacityFirst(capacity, oldWait, wait)
-	case wait != nil:
-		return ch.describeAffectedAttempt(capacity, oldWait, wait)
-	case capacity == "":
-		return Consequence{}
-	}
-	return ch.addCapacity(capacity, ch.describeUnchangedWaits())
+	return join(text, ch.report.Stranded)
 }
 
-// isActive reports whether a wait, which may be nil, is that of a node that does more than listen, and that
-// no obstacle stops.
-func isActive(wait *progress.Wait) bool { return wait != nil && !wait.IsPassive && wait.Obstacle == "" }
-
-// describeCapacityFirst describes a change after which capacity, the text on who can get a quorum, matters
-// more than any one attempt. oldWait and wait are the affected attempt before and after the change, or nil.
-func (ch *change) describeCapacityFirst(capacity string, oldWait, wait *progress.Wait) Consequence {
-	isContender := isActive(wait) && (oldWait.CanWin() || wait.CanWin())
-	if isContender {
-		return Consequence{Text: join(ch.now.Decided, capacity, ch.describeWait(oldWait, wait)), Wait: wait}
+// describeConnectivity answers two questions after a crash, a restart or a change of the links: can a new request
+// get a quorum, and can an attempt in progress finish?
+func (ch *change) describeConnectivity() Consequence {
+	quorumText := ch.report.Capacity // such as "P1 can reach a quorum, but P2 cannot."
+	if ch.report.IsBlocked {
+		return Consequence{Text: join("The cluster is still blocked.", quorumText, ch.suggestRestart(), ch.report.Decided)}
+	}
+	if ch.report.LacksQuorum {
+		quorumText = "New requests get no quorum. " + quorumText
 	}
 
-	// The capacity already names who is stuck, so the rest is about who can win and which request fails.
+	old, attempt := ch.chooseAttempt()
+	isQuorumMainNews := ch.report.CapacityFirst // as when the sides of a partition differ
+	isAttemptMainNews := !isQuorumMainNews && isActive(attempt)
+	unblocksCluster := ch.oldReport.IsBlocked && !ch.isOutage
+
+	switch {
+	case unblocksCluster && !isAttemptMainNews:
+		return Consequence{Text: join("The cluster is no longer blocked.", quorumText, ch.report.Decided)}
+	case isQuorumMainNews:
+		return ch.describeQuorumFirst(quorumText, old, attempt)
+	case attempt != nil:
+		return ch.describeAffectedAttempt(quorumText, old, attempt)
+	case quorumText == "": // the protocol does not report on its quorums
+		return Consequence{}
+	}
+	return ch.addQuorumText(quorumText, ch.describeRemainingAttempts())
+}
+
+// isActive reports whether a node is actively collecting replies. A passive node, such as a learner, only listens.
+func isActive(attempt *progress.Wait) bool {
+	return attempt != nil && !attempt.IsPassive && !hasObstacle(attempt)
+}
+
+// describeQuorumFirst describes a change whose main news is quorumText, such as "P1 can reach a quorum, but P2
+// cannot." old and attempt are the affected attempt before and after the change, and may both be nil.
+func (ch *change) describeQuorumFirst(quorumText string, old, attempt *progress.Wait) Consequence {
+	isWorthDescribing := isActive(attempt) && (old.CanWin() || attempt.CanWin())
+	if isWorthDescribing {
+		return Consequence{Text: join(ch.report.Decided, quorumText, ch.describeProspects(old, attempt)), Wait: attempt}
+	}
+
+	// quorumText already names who is stuck, so the rest is about who can win and which request fails.
 	doomed := ch.describeDoomedRequest()
-	anyLoser := &progress.Wait{IsRival: true}
-	text := join(ch.now.Decided, ch.describeLostCandidate(), capacity, ch.mentionWinner(anyLoser), doomed.Text, ch.now.Decidable)
+	text := join(ch.report.Decided, ch.describeLostCandidate(), quorumText, ch.describeViableRival(), doomed.Text, ch.report.Decidable)
 	return Consequence{Text: text, Wait: doomed.Wait}
 }
 
-// describeAffectedAttempt describes a change that has turned oldWait into wait. It adds capacity, the text
-// on who can get a quorum, unless all is well.
-func (ch *change) describeAffectedAttempt(capacity string, oldWait, wait *progress.Wait) Consequence {
-	if ch.now.LacksQuorum && wait.Obstacle != "" { // the obstacle would only repeat the capacity
+// describeAffectedAttempt describes an outage or a repair that changes the prospects of an attempt. old is the attempt
+// before the change. quorumText explains who can get a quorum, and is left out if all is well.
+func (ch *change) describeAffectedAttempt(quorumText string, old, attempt *progress.Wait) Consequence {
+	decided := ch.report.Decided // a sentence about a value that is already chosen, or ""
+
+	// If the missing quorum stops the attempt, its prospects would repeat quorumText. Name a failing request instead.
+	if ch.report.LacksQuorum && hasObstacle(attempt) {
 		doomed := ch.describeDoomedRequest()
-		return Consequence{Text: join(ch.now.Decided, capacity, doomed.Text, ch.now.Decidable), Wait: doomed.Wait}
+		return Consequence{Text: join(decided, quorumText, doomed.Text, ch.report.Decidable), Wait: doomed.Wait}
 	}
 
-	prospects := ch.describeWait(oldWait, wait)
+	prospects := ch.describeProspects(old, attempt)
 	switch {
-	case ch.now.LacksQuorum:
-		return Consequence{Text: join(ch.now.Decided, capacity, prospects), Wait: wait}
-	case !wait.CanWin(): // one lost attempt must not look like a blocked cluster
-		return Consequence{Text: join(ch.now.Decided, prospects, capacity), Wait: wait}
+	case ch.report.LacksQuorum: // that matters more than one attempt, so it goes first
+		return Consequence{Text: join(decided, quorumText, prospects), Wait: attempt}
+	case !attempt.CanWin(): // without quorumText, one lost attempt would look like a blocked cluster
+		return Consequence{Text: join(decided, prospects, quorumText), Wait: attempt}
 	}
-	return Consequence{Text: join(ch.now.Decided, prospects), Wait: wait}
+	return Consequence{Text: join(decided, prospects), Wait: attempt}
 }
 
-// addCapacity adds the text on who can get a quorum to a consequence. It goes first if it matters more than
-// the consequence's wait: when there is no quorum, or a client merely waits for its result.
-func (ch *change) addCapacity(capacity string, c Consequence) Consequence {
-	awaitsSingleAnswer := c.Wait != nil && c.Wait.Reply == progress.Noun{}
-	waitsWithoutQuorum := c.Wait != nil && ch.now.LacksQuorum
-	if awaitsSingleAnswer || waitsWithoutQuorum {
-		c.Text = join(capacity, c.Text)
+// addQuorumText adds quorumText, which explains who can get a quorum, to the end of c's text. If c is about a
+// waiting node, quorumText matters more and goes first in two cases: the node merely awaits its result, or
+// there is no quorum.
+func (ch *change) addQuorumText(quorumText string, c Consequence) Consequence {
+	goesFirst := c.Wait != nil && (awaitsSingleAnswer(c.Wait) || ch.report.LacksQuorum)
+	if goesFirst {
+		c.Text = join(quorumText, c.Text)
 	} else {
-		c.Text = join(c.Text, capacity)
+		c.Text = join(c.Text, quorumText)
 	}
 	return c
 }
 
-// describeDoomedRequest describes a client's request that the change keeps from succeeding, if there is one.
+// describeDoomedRequest describes the first client request that could finish before the change and now cannot. It
+// returns zero if there is none.
 func (ch *change) describeDoomedRequest() Consequence {
-	for _, now := range ch.now.Waits {
-		was := findWait(ch.was, &now)
-		isClient := ch.after.System().Role(engine.NodeID(now.Node)).Client
-		if isClient && was != nil && was.CanFinish && !now.CanFinish {
-			return Consequence{Text: ch.describeWait(was, &now), Wait: &now}
+	for _, attempt := range ch.report.Waits {
+		old := findSameAttempt(ch.oldReport, &attempt)
+		isClient := ch.after.System().Role(engine.NodeID(attempt.Node)).Client
+		if isClient && old != nil && old.CanFinish && !attempt.CanFinish {
+			return Consequence{Text: ch.describeProspects(old, &attempt), Wait: &attempt}
 		}
 	}
 	return Consequence{}
 }
 
-// describeUnchangedWaits describes the requests in progress after a change that costs or gains no reply.
-func (ch *change) describeUnchangedWaits() Consequence {
-	// A crash ends the attempt of the crashed node itself.
-	for _, wait := range ch.was.Waits {
-		if !wait.IsPassive && !ch.after.Up(engine.NodeID(wait.Node)) {
-			wait.CanFinish = false
-			return Consequence{Text: join(ch.now.Decided, ch.now.Decidable, ch.describeEnd(&wait), ch.mentionWinner(&wait), ch.describeStalemate())}
+// describeRemainingAttempts finds something to say about the attempts in progress when none has gained or lost a
+// reply. It prefers the attempt of a node that has itself just crashed or restarted.
+func (ch *change) describeRemainingAttempts() Consequence {
+	for _, attempt := range ch.oldReport.Waits {
+		if !attempt.IsPassive && !ch.after.Up(engine.NodeID(attempt.Node)) {
+			return Consequence{Text: ch.describeCrashedAttempt(&attempt)}
 		}
 	}
 
-	// A restarted node may still get its replies.
-	for _, wait := range ch.now.Waits {
-		isBackInTime := wait.CanFinish && !ch.before.Up(engine.NodeID(wait.Node))
-		if isBackInTime {
-			whileDown := &progress.Wait{CanFinish: false}
-			return Consequence{Text: ch.describeWait(whileDown, &wait), Wait: &wait}
+	for _, attempt := range ch.report.Waits {
+		hasRestartedInTime := attempt.CanFinish && !ch.before.Up(engine.NodeID(attempt.Node))
+		if hasRestartedInTime {
+			whileDown := &progress.Wait{CanFinish: false} // for the wording "can now" instead of "can still"
+			return Consequence{Text: ch.describeProspects(whileDown, &attempt), Wait: &attempt}
 		}
 	}
 
-	if !ch.isOutage || ch.now.Decided != "" {
-		return Consequence{Text: ch.now.Decided}
+	if ch.isOutage && ch.report.Decided == "" { // the result is still open, so the user may wonder who carries on
+		return ch.describeSurvivingAttempt()
 	}
-	return ch.describeSurvivingAttempt()
+	return Consequence{Text: ch.report.Decided}
+}
+
+// describeCrashedAttempt describes an attempt that has ended because its node crashed. The text covers what is or
+// can still be decided, the end of the attempt, and whether a competing attempt can win instead.
+func (ch *change) describeCrashedAttempt(attempt *progress.Wait) string {
+	text := join(ch.report.Decided, ch.report.Decidable, ch.describeEnd(attempt))
+	if attempt.IsRival {
+		text = join(text, ch.describeViableRival())
+	}
+	return join(text, ch.describeStalemate())
 }
 
 // describeSurvivingAttempt describes an attempt that an outage has not affected: the first that can win,
 // or else the first.
 func (ch *change) describeSurvivingAttempt() Consequence {
-	active := slices.DeleteFunc(slices.Clone(ch.now.Waits), func(wait progress.Wait) bool { return !isActive(&wait) })
+	active := slices.DeleteFunc(slices.Clone(ch.report.Waits), func(attempt progress.Wait) bool { return !isActive(&attempt) })
 	if len(active) == 0 {
 		return Consequence{}
 	}
 
-	winner := slices.IndexFunc(active, func(wait progress.Wait) bool { return wait.CanWin() })
-	wait := &active[max(0, winner)]
-	text := join(ch.describeLostListener(), ch.describeUnaffected(wait))
+	winner := slices.IndexFunc(active, func(attempt progress.Wait) bool { return attempt.CanWin() })
+	attempt := &active[max(0, winner)]
+	text := join(ch.describeLostListener(), ch.describeUnaffected(attempt))
 
 	// It needs explaining if the reply of a node that has just crashed still counts.
-	for _, sender := range wait.Coming {
+	for _, sender := range attempt.Coming {
 		if id := engine.NodeID(sender); ch.before.Up(id) && !ch.after.Up(id) {
-			return Consequence{Text: join(text, ch.name(sender)+" sent its "+wait.Reply.One+" before the crash."), Wait: wait}
+			return Consequence{Text: join(text, ch.name(sender)+" sent its "+attempt.Reply.One+" before the crash."), Wait: attempt}
 		}
 	}
-	return Consequence{Text: text, Wait: wait}
+	return Consequence{Text: text, Wait: attempt}
 }
 
-func (ch *change) describeEnd(wait *progress.Wait) string {
-	return ch.name(wait.Node) + "'s attempt to " + wait.Goal + " is over."
+func (ch *change) describeEnd(attempt *progress.Wait) string {
+	return ch.name(attempt.Node) + "'s attempt to " + attempt.Goal + " is over."
 }
 
 // describeLostCandidate says that a crash has ended one of the rival attempts, or returns "".
 func (ch *change) describeLostCandidate() string {
-	for _, wait := range ch.was.Waits {
-		if wait.IsRival && wait.CanWin() && !ch.after.Up(engine.NodeID(wait.Node)) {
-			return ch.describeEnd(&wait)
+	for _, attempt := range ch.oldReport.Waits {
+		if attempt.IsRival && attempt.CanWin() && !ch.after.Up(engine.NodeID(attempt.Node)) {
+			return ch.describeEnd(&attempt)
 		}
 	}
 	return ""
 }
 
-// describeLostListener says that a crash has hit a host on which a node only listens, or returns "".
+// describeLostListener returns a sentence if the crashed node only listens, as a learner does, and else "". The node
+// must have a host of its own, since a quorum may depend on the other nodes of a shared host.
 func (ch *change) describeLostListener() string {
-	for _, wait := range ch.was.Waits {
-		id := engine.NodeID(wait.Node)
+	for _, attempt := range ch.oldReport.Waits {
+		id := engine.NodeID(attempt.Node)
 		hasOwnHost := ch.after.System().HostOf(id) == engine.HostID(id)
-		if wait.IsPassive && hasOwnHost && !ch.after.Up(id) {
-			return "No quorum depends on " + ch.name(wait.Node) + ", which only listens."
+		if attempt.IsPassive && hasOwnHost && !ch.after.Up(id) {
+			return "No quorum depends on " + ch.name(attempt.Node) + ", which only listens."
 		}
 	}
 	return ""
@@ -209,14 +236,14 @@ func (ch *change) describeLostListener() string {
 func (ch *change) addLostLeader(text string) string {
 	lost := DescribeLostLeader(ch.before, ch.after)
 	hasLeader := slices.ContainsFunc(ch.after.System().Nodes(), func(n engine.NodeSpec) bool { return Leads(ch.after, n.ID) })
-	if hasLeader && !ch.now.IsLeaderStuck && !ch.now.LacksQuorum {
+	if hasLeader && !ch.report.IsLeaderStuck && !ch.report.LacksQuorum {
 		return join(text, lost)
 	}
 	return join(lost, text)
 }
 
-// suggestRestart names the hosts whose restart would unblock a partitioned cluster without a heal, or
-// returns "". Without cut links, the protocol's capacity has named them.
+// suggestRestart returns a hint such as "Restarting A1 or A2 would be enough." if one restart gives a partitioned
+// cluster a quorum again. It returns "" if no link is cut, because the protocol's own text then has that hint.
 func (ch *change) suggestRestart() string {
 	if len(ch.after.Cuts()) == 0 {
 		return ""
@@ -235,8 +262,8 @@ func (ch *change) suggestRestart() string {
 	return "Restarting " + prose.ListWith(hosts, "or") + " would be enough."
 }
 
-// cutsOnlyDownHosts reports whether a step has cut links, none of which joins two running hosts or carries a
-// message that could have arrived.
+// cutsOnlyDownHosts reports whether a step cuts links without any immediate effect: each new cut has a crashed host
+// at one end, and stops no message in flight.
 func cutsOnlyDownHosts(before, after *engine.World) bool {
 	cuts := slices.DeleteFunc(slices.Clone(after.Cuts()), func(link [2]engine.HostID) bool { return before.Cut(link[0], link[1]) })
 	isInUse := func(link [2]engine.HostID) bool { return after.HostUp(link[0]) && after.HostUp(link[1]) }

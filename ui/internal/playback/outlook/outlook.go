@@ -4,8 +4,8 @@
 // Suppose that P1 needs two promises from three acceptors, and has sent its three Prepares.
 //
 //   - The user drops the Prepare to A1. [Of] returns the protocol's report for the states before and after.
-//     Both have a wait of P1, which three replies could end before, and two now. [Describe] picks the wait
-//     that is most affected, and says that P1 can still get its quorum.
+//     Both list P1's attempt (a progress.Wait): three replies could arrive before, and two now. [Describe] picks
+//     the most affected attempt, and says that P1 can still get its quorum.
 //   - The user drops the Prepare to A2 too. Only one reply can come, so this attempt cannot finish. The
 //     cluster is not blocked, since a retry can reach every acceptor.
 //   - The user crashes A1 and A2. Now no attempt can get a quorum, and the [Consequence] has Blocks set.
@@ -54,7 +54,7 @@ type Consequence struct {
 	Text   string         // sentences, the most important first; may be empty
 	Risk   string         // the sentences of Text about data that is lost or in danger
 	Blocks bool           // the cluster is blocked from now on
-	Wait   *progress.Wait // the wait that Text is about, after the step; may be nil
+	Wait   *progress.Wait // the attempt that Text is about, after the step; may be nil
 
 	waiter string // the name of Wait.Node
 }
@@ -64,36 +64,44 @@ func DescribeAt(p *timeline.Point) Consequence {
 	return Describe(p.Parent.State(), p.State(), p.Choice, delay.Set(p.Timing.Delayed))
 }
 
-// Describe returns the consequence of the step c between two states. It is zero unless c is a fault, a
-// repair or a surprise. delayed has the messages that the user is keeping back.
+// Describe explains what the step c, which leads from before to after, means for the cluster. The result is zero
+// unless c is a fault or a repair, or has an outcome that the protocol calls surprising. delayed has the messages
+// that the user is holding back.
 func Describe(before, after *engine.World, c engine.Choice, delayed delay.Set) Consequence {
 	consequence := describeStep(before, after, c, delayed)
-	isCut := c.Verb == engine.PartitionHosts || c.Verb == engine.CutLink
-	if isCut && cutsOnlyDownHosts(before, after) {
-		consequence.Text = join("It cuts off only what is down, so it changes nothing yet.", consequence.Text)
-	}
-	if c.Verb == engine.PartitionHosts && hasOtherCuts(after, c) {
-		consequence.Text = join("Earlier cuts remain.", consequence.Text) // the new partition alone would not explain the text
-	}
+	consequence.Text = join(remarkOnCuts(before, after, c), consequence.Text)
 
-	// A protocol without progress reports words its own obstacles, and has applied the label set to them.
-	isRelabeled := consequence.Blocks && findSource(after) == nil
-	if !isRelabeled {
+	// Translate the text into the terminology that the user has chosen. A protocol that has no progress reports
+	// describes a blocked cluster itself, and has translated that text already.
+	isTranslated := consequence.Blocks && findSource(after) == nil
+	if !isTranslated {
 		consequence.Text = relabel(after, consequence.Text)
 	}
-	if consequence.Wait != nil {
-		consequence.waiter = Name(after.System(), engine.NodeID(consequence.Wait.Node))
-	}
 
+	// A surprise goes first. It explains what has become of the data, so the risk would repeat it.
 	surprise := FindSurprise(before, after)
-	if surprise.Headline != "" { // a surprise already says what has become of the data
+	if surprise.Headline != "" {
 		consequence.Risk = ""
 	}
 	consequence.Text = join(surprise.Headline, surprise.Reason, consequence.Risk, consequence.Text)
 	return consequence
 }
 
-// FindSurprise returns what the protocol finds surprising in the step between two states. It is usually zero.
+// remarkOnCuts explains why a cut or a partition has more or less effect than the user would expect from that step
+// alone. It returns "" if there is nothing to explain.
+func remarkOnCuts(before, after *engine.World, c engine.Choice) (remark string) {
+	isCut := c.Verb == engine.PartitionHosts || c.Verb == engine.CutLink
+	if isCut && cutsOnlyDownHosts(before, after) {
+		remark = "It cuts off only what is down, so it changes nothing yet."
+	}
+	if c.Verb == engine.PartitionHosts && hasOtherCuts(after, c) {
+		remark = join("Earlier cuts remain.", remark)
+	}
+	return remark
+}
+
+// FindSurprise asks the protocol whether the step between two states has an outcome that users may not expect, such
+// as a read that goes back in time. The result is zero for most steps.
 func FindSurprise(before, after *engine.World) progress.Surprise {
 	for _, spec := range after.System().Nodes() {
 		if source, ok := spec.Node.(progress.SurpriseSource[*engine.World]); ok {
@@ -106,76 +114,91 @@ func FindSurprise(before, after *engine.World) progress.Surprise {
 	return progress.Surprise{}
 }
 
-// describeStep compares the protocol's progress reports before and after a fault or a repair. It returns
-// zero for any other step.
+// describeStep explains how a fault or a repair affects the cluster's progress. It returns zero for any other step.
 func describeStep(before, after *engine.World, c engine.Choice, delayed delay.Set) Consequence {
-	ch := change{before: before, after: after}
-	switch c.Verb {
-	case engine.DropMsg, engine.DupMsg:
-		ch.message = findDeliverable(before, c)
-		if ch.message == nil || findSource(after) == nil {
-			return Consequence{}
-		}
-	case engine.CrashHost, engine.CutLink, engine.PartitionHosts:
-		ch.isOutage = true
-	case engine.RestartHost, engine.HealLink:
-		// A repair has no message, and is no outage.
-	default:
+	ch, ok := classifyChange(before, after, c)
+	if !ok {
 		return Consequence{}
 	}
 
-	ch.was = Of(before)
-	ch.now = Of(after)
+	// Ask the protocol which requests can finish in each state. The text comes from comparing its reports.
+	ch.oldReport = Of(before)
+	ch.report = Of(after)
 	ch.clearUnrelatedHindrances()
 	if delayed != "" {
-		ch.meanwhile = Of(delayed.RemoveFrom(after))
+		ch.reportWithoutDelayed = Of(delayed.RemoveFrom(after))
 	}
-
 	consequence := ch.describe(c.Verb)
-	consequence.Wait = ch.discountDelays(consequence.Wait)
+
+	// Tally needs the name of the waiting node, and must not count replies that the user is holding back.
+	if consequence.Wait != nil {
+		consequence.Wait = ch.withoutDelayedReplies(consequence.Wait)
+		consequence.waiter = ch.name(consequence.Wait.Node)
+	}
 	return consequence
 }
 
+// classifyChange returns the fault or the repair that the step c makes. ok is false if there is nothing to explain:
+// c is an ordinary step, or affects a message that could not have arrived or whose protocol has no progress reports.
+func classifyChange(before, after *engine.World, c engine.Choice) (ch change, ok bool) {
+	switch c.Verb {
+	case engine.DropMsg, engine.DupMsg:
+		message := findDeliverable(before, c)
+		return change{before: before, after: after, message: message}, message != nil && findSource(after) != nil
+	case engine.CrashHost, engine.CutLink, engine.PartitionHosts:
+		return change{before: before, after: after, isOutage: true}, true
+	case engine.RestartHost, engine.HealLink:
+		return change{before: before, after: after}, true
+	}
+	return change{}, false
+}
+
+// describe chooses the explanation that suits the kind of fault or repair.
 func (ch *change) describe(verb engine.Verb) Consequence {
-	switch obstacle := ch.findNewObstacle(); {
-	case ch.message == nil:
-		return ch.describeOutageOrRepair(obstacle)
-	case obstacle != "":
-		return ch.describeBlocking(obstacle)
+	blockage := ch.describeNewBlockage()
+	switch {
+	case !verb.OfMessage():
+		return ch.describeOutageOrRepair(blockage)
+	case blockage != "":
+		return ch.describeBlocking(blockage)
 	case verb == engine.DropMsg:
 		return ch.describeDrop()
 	}
 	return ch.describeDuplicate()
 }
 
-// clearUnrelatedHindrances keeps a caption from blaming the wrong fault. A wait keeps its hindrance, a clause
-// such as ": A is down", only if this outage has hit a wait that could finish, or if the clause is not new.
+// clearUnrelatedHindrances keeps a caption from blaming the wrong fault. A hindrance is the clause that explains why
+// an attempt is stuck, such as ": A is down". If the attempt was stuck before A crashed, that clause would mislead.
+// So a new hindrance is kept only if this outage hits an attempt that could finish until now.
 func (ch *change) clearUnrelatedHindrances() {
-	for i := range ch.now.Waits {
-		now := &ch.now.Waits[i]
-		was := findWait(ch.was, now)
-		if was == nil {
+	for i := range ch.report.Waits {
+		attempt := &ch.report.Waits[i]
+		old := findSameAttempt(ch.oldReport, attempt)
+		if old == nil {
 			continue
 		}
 
-		isCause := (ch.isOutage && was.CanFinish) || was.Hindrance == now.Hindrance
-		if !isCause {
-			now.Hindrance = ""
+		isNew := attempt.Hindrance != old.Hindrance
+		isOutageToBlame := ch.isOutage && old.CanFinish
+		if isNew && !isOutageToBlame {
+			attempt.Hindrance = ""
 		}
 	}
 }
 
-// describeBlocking describes a change that blocks the cluster. For a message, it starts with who needed it.
-func (ch *change) describeBlocking(obstacle string) Consequence {
-	was, now := ch.findMostAffected()
-	if ch.message != nil && now != nil && now.Obstacle == "" {
-		return Consequence{Text: join(ch.describeWait(was, now), obstacle), Blocks: true, Wait: now}
+// describeBlocking describes a fault that blocks the whole cluster. blockage is the text that announces this. If the
+// fault hits a message, the description starts with the attempt that needed the message.
+func (ch *change) describeBlocking(blockage string) Consequence {
+	old, attempt := ch.findMostAffected()
+	neededMessage := ch.message != nil && attempt != nil && !hasObstacle(attempt)
+	if neededMessage {
+		return Consequence{Text: join(ch.describeProspects(old, attempt), blockage), Blocks: true, Wait: attempt}
 	}
-	return Consequence{Text: join(ch.now.Decided, obstacle, DescribeLostLeader(ch.before, ch.after)), Blocks: true}
+	return Consequence{Text: join(ch.report.Decided, blockage, DescribeLostLeader(ch.before, ch.after)), Blocks: true}
 }
 
-// IsDecision reports whether facts of a kind decide a value. A protocol declares that by their glyph, and
-// nothing else needs to know which one.
+// IsDecision reports whether facts of a kind decide a value, as "chosen" does in Paxos. Protocols mark these kinds
+// with a star.
 func IsDecision(kind *engine.FactKind) bool { return kind != nil && kind.Glyph == styled.Star }
 
 // IsErrorReply reports whether a message tells a client that its request has failed.
@@ -188,46 +211,57 @@ func IsErrorReply(sys *engine.System, m *engine.Message) (isError bool) {
 // change is a fault or a repair, with the reports before and after it.
 type change struct {
 	before, after *engine.World
-	was, now      progress.Report
-	meanwhile     progress.Report // now, but without the delayed messages; zero if there are none
 	message       *engine.Message // the one that is dropped or duplicated
 	isOutage      bool            // it is a crash, a cut or a partition
+
+	oldReport            progress.Report // on the state before
+	report               progress.Report // on the state after
+	reportWithoutDelayed progress.Report // on the state after, without the delayed messages; zero if there are none
 }
 
-// findNewObstacle says what blocks the cluster since the change, or returns "".
-func (ch *change) findNewObstacle() string {
-	switch {
-	case ch.now.IsBlocked && !ch.was.IsBlocked:
-		return join("The cluster is blocked.", ch.now.Capacity, ch.suggestRestart())
-	case ch.now.Capacity != "": // the protocol reports on its quorums, so IsBlocked is conclusive
-		return ""
-	case !ch.isOutage:
-		return ""
+// describeNewBlockage explains why no request can finish any more. It returns "" if the cluster is not blocked, or
+// was blocked before this change.
+func (ch *change) describeNewBlockage() string {
+	quorumText := ch.report.Capacity // such as "Only A3 is up, and a quorum is 2."
+	if ch.report.IsBlocked && !ch.oldReport.IsBlocked {
+		return join("The cluster is blocked.", quorumText, ch.suggestRestart())
 	}
-	return ch.findNewlyUnmetNeed()
+
+	// Some protocols do not report on their quorums, and only list their preconditions for progress.
+	if quorumText == "" && ch.isOutage {
+		return ch.describeNewlyUnmetNeed()
+	}
+	return ""
 }
 
-// findNewlyUnmetNeed returns a sentence about something that the protocol needs for progress and lacks
-// since the change, or "".
-func (ch *change) findNewlyUnmetNeed() string {
+// describeNewlyUnmetNeed returns a sentence about a precondition for progress, such as a reachable quorum, that the
+// change has broken. It returns "" if there is none.
+func (ch *change) describeNewlyUnmetNeed() string {
 	for _, need := range ch.after.System().Needs() {
-		was, now := need.Missing(ch.before), need.Missing(ch.after)
-		i := slices.IndexFunc(now, func(line string) bool { return !slices.Contains(was, line) })
-		if i >= 0 && len(now) > len(was) { // otherwise the same obstacle only reads differently
-			return "Blocked now: " + ch.nameAll(now[i]) + "."
+		missingBefore := need.Missing(ch.before)
+		missingAfter := need.Missing(ch.after)
+		if len(missingAfter) <= len(missingBefore) { // any new line only rewords an old problem
+			continue
+		}
+		for _, line := range missingAfter {
+			if !slices.Contains(missingBefore, line) {
+				return "Blocked now: " + ch.nameAll(line) + "."
+			}
 		}
 	}
 
+	// A quorum may be lost while no node is waiting for one. Only the cluster's status shows that.
 	blocks := func(item engine.Status) bool { return item.Blocks }
-	status := ch.after.Status() // a quorum may be lost while no node is waiting for one
+	status := ch.after.Status()
 	if i := slices.IndexFunc(status, blocks); i >= 0 && !slices.ContainsFunc(ch.before.Status(), blocks) {
 		return "Blocked now: " + ch.nameAll(status[i].Text) + "."
 	}
 	return ""
 }
 
-// DescribeLostLeader says that a node has stopped leading in the step between two states, or returns "". A
-// protocol that declares no waits is left to say so in its own words.
+// DescribeLostLeader returns a sentence such as "S1 is no longer the leader." if a node stops leading between two
+// states, and else "". It also returns "" for a protocol that is no source of progress reports, and so words this
+// itself.
 func DescribeLostLeader(before, after *engine.World) string {
 	for _, node := range after.System().Nodes() {
 		if Leads(before, node.ID) && !Leads(after, node.ID) && findSource(after) != nil {

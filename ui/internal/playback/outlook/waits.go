@@ -12,159 +12,196 @@ import (
 
 // This file picks the attempt that a consequence is about, and words its prospects.
 
-// findMostAffected returns a wait before and after the change, or nils if none has changed. One whose
-// outcome has changed comes before one that only has other replies coming.
-func (ch *change) findMostAffected() (was, now *progress.Wait) {
-	for i := range ch.now.Waits {
-		b := &ch.now.Waits[i]
-		a := findWait(ch.was, b)
-		switch {
-		case a == nil:
-		case a.CanFinish != b.CanFinish || (a.Obstacle == "") != (b.Obstacle == ""):
-			return a, b
-		case now == nil && len(a.Coming) != len(b.Coming):
-			was, now = a, b
+// findMostAffected returns the attempt that the change affects most, as it was and as it is now. That is the first
+// attempt whose outcome changes, or else the first that gains or loses a reply. Both are nil if there is none.
+func (ch *change) findMostAffected() (old, attempt *progress.Wait) {
+	for i := range ch.report.Waits {
+		after := &ch.report.Waits[i]
+		before := findSameAttempt(ch.oldReport, after)
+		if before == nil {
+			continue
+		}
+
+		changesOutcome := before.CanFinish != after.CanFinish || hasObstacle(before) != hasObstacle(after)
+		if changesOutcome {
+			return before, after
+		}
+		if attempt == nil && len(before.Coming) != len(after.Coming) {
+			old, attempt = before, after
 		}
 	}
-	return was, now
+	return old, attempt
 }
 
-// findLeading is findMostAffected, except that a rival attempt which cannot win gives way to one that can.
-func (ch *change) findLeading() (was, now *progress.Wait) {
-	was, now = ch.findMostAffected()
-	if winner := ch.findWinner(now); winner != nil {
-		return cmp.Or(findWait(ch.was, winner), winner), winner
+// hasObstacle reports whether something, such as a missing quorum, stops this attempt and any retry by its node.
+func hasObstacle(attempt *progress.Wait) bool { return attempt.Obstacle != "" }
+
+// chooseAttempt returns the attempt to tell the user about, as it was and as it is now. Usually that is the most
+// affected attempt. But if P1's ballot is lost while P2's can still win, P2's matters more.
+func (ch *change) chooseAttempt() (old, attempt *progress.Wait) {
+	old, attempt = ch.findMostAffected()
+	if attempt == nil || !isLosingRival(attempt) {
+		return old, attempt
 	}
-	return was, now
+
+	rival := ch.findViableRival()
+	if rival == nil {
+		return old, attempt
+	}
+	oldRival := cmp.Or(findSameAttempt(ch.oldReport, rival), rival) // a new attempt counts as unchanged
+	return oldRival, rival
 }
 
-// findWinner returns a rival of loser that can win. It returns nil if loser is nil, or can win itself.
-func (ch *change) findWinner(loser *progress.Wait) *progress.Wait {
-	if loser == nil || !loser.IsRival || (loser.CanWin() && loser.Obstacle == "") {
-		return nil
-	}
+// isLosingRival reports whether an attempt competes with others, as a ballot does, and cannot win.
+func isLosingRival(attempt *progress.Wait) bool {
+	return attempt.IsRival && (!attempt.CanWin() || hasObstacle(attempt))
+}
 
-	for i := range ch.now.Waits {
-		if wait := &ch.now.Waits[i]; wait.IsRival && wait.CanWin() && wait.Obstacle == "" {
-			return wait
+// findViableRival returns the first of the competing attempts, such as ballots, that can still win, or nil.
+func (ch *change) findViableRival() *progress.Wait {
+	for i := range ch.report.Waits {
+		if attempt := &ch.report.Waits[i]; attempt.IsRival && !isLosingRival(attempt) {
+			return attempt
 		}
 	}
 	return nil
 }
 
-// mentionWinner returns a sentence about the rival that findWinner finds, or "".
-func (ch *change) mentionWinner(loser *progress.Wait) string {
-	winner := ch.findWinner(loser)
+// describeViableRival returns a sentence about a competing attempt, such as a ballot, that can still win. It returns
+// "" if there is none.
+func (ch *change) describeViableRival() string {
+	rival := ch.findViableRival()
 	switch {
-	case winner == nil:
+	case rival == nil:
 		return ""
-	case !ch.discountDelays(winner).CanFinish:
-		return ch.describeDelayed(winner)
+	case !ch.withoutDelayedReplies(rival).CanFinish:
+		return ch.describeDelayed(rival)
 	}
-	return ch.name(winner.Node) + " can still " + winner.Goal + "."
+	return ch.name(rival.Node) + " can still " + rival.Goal + "."
 }
 
-// describeStalemate says that there are rival attempts, of which none can win, or returns "".
+// describeStalemate returns a sentence if attempts such as ballots compete and none of them can win, and else "".
 func (ch *change) describeStalemate() string {
-	isRival := func(wait progress.Wait) bool { return wait.IsRival }
-	isAlive := func(wait progress.Wait) bool { return !wait.IsPassive && wait.CanWin() }
-	isUndecided := ch.now.Decided == "" && ch.now.Decidable == ""
-	mayNameLeader := ch.now.CapacityFirst // a caption that says who leads must not also claim a stalemate
+	if ch.report.Decided != "" || ch.report.Decidable != "" { // a value is decided, or messages in flight can decide one
+		return ""
+	}
+	if ch.report.CapacityFirst { // the caption opens with who can lead, which a stalemate would contradict
+		return ""
+	}
 
-	if isUndecided && !mayNameLeader && slices.ContainsFunc(ch.now.Waits, isRival) && !slices.ContainsFunc(ch.now.Waits, isAlive) {
+	hasRivals := slices.ContainsFunc(ch.report.Waits, func(attempt progress.Wait) bool { return attempt.IsRival })
+	canWin := func(attempt progress.Wait) bool { return !attempt.IsPassive && attempt.CanWin() }
+	if hasRivals && !slices.ContainsFunc(ch.report.Waits, canWin) {
 		return "No current attempt can succeed without a retry."
 	}
 	return ""
 }
 
-// discountDelays returns a wait, which may be nil, without the replies that depend on a delayed message.
-func (ch *change) discountDelays(wait *progress.Wait) *progress.Wait {
-	if wait == nil {
-		return nil
-	}
-	return cmp.Or(findWait(ch.meanwhile, wait), wait)
+// withoutDelayedReplies returns an attempt as it would be if the messages that the user is holding back never arrived.
+// If there are no such messages, it returns the attempt itself.
+func (ch *change) withoutDelayedReplies(attempt *progress.Wait) *progress.Wait {
+	return cmp.Or(findSameAttempt(ch.reportWithoutDelayed, attempt), attempt)
 }
 
 // describeDelayed describes an attempt that can finish, but not without a delayed message.
-func (ch *change) describeDelayed(wait *progress.Wait) string {
-	return ch.name(wait.Node) + " cannot " + ch.discountDelays(wait).Goal + " until a delayed message is released."
+func (ch *change) describeDelayed(attempt *progress.Wait) string {
+	return ch.name(attempt.Node) + " cannot " + ch.withoutDelayedReplies(attempt).Goal + " until a delayed message is released."
 }
 
-// findWait returns the same attempt in another report, or nil.
-func findWait(r progress.Report, wait *progress.Wait) *progress.Wait {
+// findSameAttempt returns the same attempt in another report, or nil.
+func findSameAttempt(r progress.Report, attempt *progress.Wait) *progress.Wait {
 	for i, other := range r.Waits {
-		if other.Node == wait.Node && other.ID == wait.ID {
+		if other.Node == attempt.Node && other.ID == attempt.ID {
 			return &r.Waits[i]
 		}
 	}
 	return nil
 }
 
-// describeWait describes whether an attempt can finish, with its count of replies, and what follows if it cannot.
-// was and now are the attempt before and after the change. An obstacle, such as a missing quorum, stops every
-// attempt of the node, so it takes precedence.
-func (ch *change) describeWait(was, now *progress.Wait) string {
-	node := ch.name(now.Node)
-	goal := now.Goal + now.Hindrance
-	withoutDelayed := ch.discountDelays(now)
-	count := ch.describeCount(withoutDelayed)
-	claim := func(can string) string { return join(node+" "+can+" "+goal+".", count) }
-
-	switch {
-	case now.Obstacle != "" && now.IsPassive:
-		return now.Obstacle
-	case now.Obstacle != "":
-		return join("No attempt by "+node+" can finish.", now.Obstacle)
-	case now.Preempted != "":
-		return join(ch.describeStalemate(), now.Preempted)
-	case now.CanFinish && !withoutDelayed.CanFinish:
-		return join(ch.describeDelayed(now), count)
-	case now.CanFinish && was.CanFinish:
-		return claim("can still")
-	case now.CanFinish:
-		return claim("can now")
-	case was.Obstacle != "" && now.IsPassive:
-		return node + " is connected to a quorum again."
-	case was.Obstacle != "":
-		return join(node+" reaches a quorum again, but too late for this attempt.", now.Otherwise)
-	case was.CanFinish:
-		return join(claim("can no longer"), now.Otherwise)
+// describeProspects tells the user whether a node's attempt to collect replies can finish. old is the same attempt
+// before the fault or repair. An obstacle, such as a missing quorum, would also stop a retry, so it takes precedence.
+func (ch *change) describeProspects(old, attempt *progress.Wait) string {
+	node := ch.name(attempt.Node)
+	if hasObstacle(attempt) {
+		if attempt.IsPassive { // the node only listens, as a learner does
+			return attempt.Obstacle
+		}
+		return join("No attempt by "+node+" can finish.", attempt.Obstacle)
 	}
-	return join(claim("was already unable to"), now.Otherwise)
+
+	if attempt.Preempted != "" { // it will lose even if all its replies arrive
+		return join(ch.describeStalemate(), attempt.Preempted)
+	}
+
+	isRepairTooLate := hasObstacle(old) && !attempt.CanFinish
+	if isRepairTooLate {
+		if attempt.IsPassive {
+			return node + " is connected to a quorum again."
+		}
+		return join(node+" reaches a quorum again, but too late for this attempt.", attempt.Otherwise)
+	}
+	return ch.describeReplies(old, attempt)
 }
 
-// describeUnaffected is describeWait for a wait that is the same before and after the change.
-func (ch *change) describeUnaffected(wait *progress.Wait) string { return ch.describeWait(wait, wait) }
+// describeReplies tells the user whether enough replies can arrive for an attempt, and counts them. old is the same
+// attempt before the fault or repair, and decides between wordings such as "can still" and "can now".
+func (ch *change) describeReplies(old, attempt *progress.Wait) string {
+	node := ch.name(attempt.Node)
+	goal := attempt.Goal + attempt.Hindrance + "." // a hindrance is a clause such as ": A is down"
+	withoutDelayed := ch.withoutDelayedReplies(attempt)
+	count := ch.describeCount(withoutDelayed)
+
+	switch {
+	case attempt.CanFinish && !withoutDelayed.CanFinish:
+		return join(ch.describeDelayed(attempt), count)
+	case attempt.CanFinish && old.CanFinish:
+		return join(node, "can still", goal, count)
+	case attempt.CanFinish:
+		return join(node, "can now", goal, count)
+	case old.CanFinish:
+		return join(node, "can no longer", goal, count, attempt.Otherwise)
+	}
+	return join(node, "was already unable to", goal, count, attempt.Otherwise)
+}
+
+// describeUnaffected describes the prospects of an attempt that is the same before and after the change.
+func (ch *change) describeUnaffected(attempt *progress.Wait) string {
+	return ch.describeProspects(attempt, attempt)
+}
 
 // describeCount returns a sentence such as "It needs 2 more promises, and 2 can arrive (A2, A3)."
-func (ch *change) describeCount(wait *progress.Wait) string {
-	if wait.Reply == (progress.Noun{}) {
+func (ch *change) describeCount(attempt *progress.Wait) string {
+	if awaitsSingleAnswer(attempt) {
 		return ""
 	}
-	needed := "a quorum of " + wait.Reply.Many
-	if wait.Missing > 0 {
-		needed = prose.Count(wait.Missing, "more "+wait.Reply.One, "more "+wait.Reply.Many)
+	needed := "a quorum of " + attempt.Reply.Many
+	if attempt.Missing > 0 {
+		needed = prose.Count(attempt.Missing, "more "+attempt.Reply.One, "more "+attempt.Reply.Many)
 	}
-	senders := prose.FormatEach(slices.Sorted(slices.Values(wait.Coming)), ch.name)
-	coming := fmt.Sprintf("%d can arrive (%s)", len(wait.Coming), strings.Join(senders, ", "))
+	senders := prose.FormatEach(slices.Sorted(slices.Values(attempt.Coming)), ch.name)
+	coming := fmt.Sprintf("%d can arrive (%s)", len(attempt.Coming), strings.Join(senders, ", "))
 	switch {
-	case len(wait.Coming) == 0:
+	case len(attempt.Coming) == 0:
 		coming = "none can arrive"
-	case !wait.CanFinish:
+	case !attempt.CanFinish:
 		coming = "only " + coming
 	}
 	return "It needs " + needed + ", and " + coming + "."
 }
 
-// Tally returns the count of the wait that a consequence is about, in several lengths, such as
-// "P2 needs 2 promises; 2 can still arrive". It returns nil if there is none.
+// awaitsSingleAnswer reports whether a node waits for one answer, as a client does, rather than for a quorum. Only
+// an attempt that counts replies has a noun for them, such as "promise".
+func awaitsSingleAnswer(attempt *progress.Wait) bool { return attempt.Reply == progress.Noun{} }
+
+// Tally returns a long and a short summary of the replies that the affected node still needs, such as "P2 needs 2
+// promises; 2 can still arrive". It returns nil if no node counts replies, or if the node will lose despite them.
 func (c Consequence) Tally() []string {
-	wait := c.Wait
-	if wait == nil || wait.Missing == 0 || wait.Preempted != "" {
+	attempt := c.Wait
+	if attempt == nil || attempt.Missing == 0 || attempt.Preempted != "" {
 		return nil
 	}
 	return []string{
-		fmt.Sprintf("%s needs %s; %d can still arrive", c.waiter, prose.Count(wait.Missing, wait.Reply.One, wait.Reply.Many), len(wait.Coming)),
-		fmt.Sprintf("%s needs %d more; %d can come", c.waiter, wait.Missing, len(wait.Coming)),
+		fmt.Sprintf("%s needs %s; %d can still arrive", c.waiter, prose.Count(attempt.Missing, attempt.Reply.One, attempt.Reply.Many), len(attempt.Coming)),
+		fmt.Sprintf("%s needs %d more; %d can come", c.waiter, attempt.Missing, len(attempt.Coming)),
 	}
 }
