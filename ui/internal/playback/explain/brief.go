@@ -34,12 +34,14 @@ func Brief(p *timeline.Point) string {
 	return ""
 }
 
-// subjectOf returns what a decision is about: its value if that is meant to be shown, or else its node.
+// subjectOf returns the subject of a short phrase about a decision. That is the value in "fig chosen", but the node
+// in "S1 elected".
 func subjectOf(w *engine.World, fact engine.Fact, kind *engine.FactKind) string {
+	isAboutValue := kind.Done != "" // the kind has a verb for what happens to the value, such as "chosen"
 	switch {
 	case kind.FormatValue != nil:
 		return show.OnScreenIn(w, kind.FormatValue(fact.Value))
-	case kind.Done != "":
+	case isAboutValue:
 		return show.OnScreenIn(w, fact.Value)
 	}
 	return nameNode(w.System(), fact.Node)

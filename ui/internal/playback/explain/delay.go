@@ -9,23 +9,27 @@ import (
 	"synod/ui/show"
 )
 
-// DelayMoment returns the moment at which the delivery c is delayed in w. earlier has the messages that
-// are delayed already.
+// DelayMoment returns the caption and timeline mark for holding back the message that c would deliver in w. earlier
+// has the messages that are delayed already.
 func DelayMoment(w *engine.World, earlier delay.Set, c engine.Choice) Moment {
 	sys := w.System()
-	kind := NameKind(sys, delay.Set("").With(c).In(w)[0])
-	message := nameNode(sys, c.From) + "'s " + show.Clean(kind) + " to " + nameNode(sys, c.To)
+	onlyThisMessage := delay.Set("").With(c)
+	message := onlyThisMessage.In(w)[0]
+
+	kind := show.Clean(NameKind(sys, message))
+	name := nameNode(sys, c.From) + "'s " + kind + " to " + nameNode(sys, c.To)
 	reason := DescribeDelay(w, earlier, c)
 
 	return Moment{
-		Kind: Fault, ID: "delay", Mark: show.Clean(kind) + " delayed", IsDeclared: true,
-		Headline: message + " is delayed.", Reason: reason,
-		own: &ownForm{"You delayed " + message + ". It waits until you release it.", reason},
+		Kind: Fault, ID: "delay", Mark: kind + " delayed", IsDeclared: true,
+		Headline: name + " is delayed.", Reason: reason,
+		byUser: &userWording{headline: "You delayed " + name + ". It waits until you release it.", reason: reason},
 	}
 }
 
-// DescribeDelay says what the delay of the delivery c means in w. Until it is released, the nodes cannot
-// tell a delayed message from a lost one, so this asks what the loss of all delayed messages would mean.
+// DescribeDelay explains the effect of holding back the message that c would deliver in w. Nodes cannot tell a
+// delayed message from a lost one. So it simulates the loss of this message and of those delayed earlier, and
+// reports on the node that waits for it.
 func DescribeDelay(w *engine.World, earlier delay.Set, c engine.Choice) string {
 	sys := w.System()
 	lesson := "No node can tell a slow message from a lost one."
@@ -44,7 +48,7 @@ func DescribeDelay(w *engine.World, earlier delay.Set, c engine.Choice) string {
 	if wait == nil {
 		return lesson
 	}
-	if wait.Preempted != "" {
+	if wait.Preempted != "" { // the node will lose with or without the message
 		return show.Clean(wait.Preempted + " " + lesson)
 	}
 

@@ -42,8 +42,8 @@ type Moment struct {
 	// IsDeclared is set if the protocol has written the headline. Any other repeats the step's narration.
 	IsDeclared bool
 
-	plural *pluralForm // nil if it does not merge
-	own    *ownForm    // nil unless it is a message's fault
+	plural *pluralForm  // nil if it does not merge
+	byUser *userWording // nil unless it is a message's fault
 }
 
 // pluralForm is the wording of a moment for several nodes, in which {node} is still to be filled.
@@ -52,7 +52,8 @@ type pluralForm struct {
 	names            []string // of the nodes so far, sorted
 }
 
-// MomentAt returns the key moment of the step that led to p, or false if it is none.
+// MomentAt returns the most important event in the step that led to p, such as a violation or a fault. It returns
+// false if the step has nothing worth pointing out.
 func MomentAt(p *timeline.Point) (Moment, bool) {
 	s := p.Explain()
 	if s == nil {
@@ -106,30 +107,40 @@ type momentFinder struct {
 	sys  *engine.System
 }
 
-// findViolation finds a property that the step has just violated. The first sentence of the property's own
-// explanation goes into the headline, and the rest into the reason.
+// findViolation returns a moment if the step violates a property. The first sentence of the property's explanation
+// goes into the headline, and the rest into the reason.
 func (f momentFinder) findViolation() (Moment, bool) {
 	i := show.NewViolation(f.at)
 	if i < 0 {
 		return Moment{}, false
 	}
-	property := &f.sys.Properties()[i]
-	m := Moment{Kind: Violation, ID: property.ID, Mark: "✗ violation", Nodes: f.actingNode()}
-	verdict, rest := cutSentence(show.Clean(show.OnScreenIn(f.at.State(), f.at.Score[i].Broken)) + ".")
-	m.Headline = nameViolation(property) + ": " + verdict
 
-	// A step has only one moment, so the reason also covers a change of leader, and what a crash puts at risk.
-	if change, found := f.findRoleChange(); found {
-		m.Reason = strings.TrimSpace(rest + " " + change.Headline)
-	} else {
-		m.Reason = cmp.Or(rest, show.Clean(show.Step(f.step).Did))
-	}
-	if f.step.Choice.Verb == engine.CrashHost {
-		m.Reason = strings.TrimSpace(m.Reason + " " + show.Clean(outlook.DescribeAt(f.at).Risk))
-	}
-	return m, true
+	property := &f.sys.Properties()[i]
+	explanation := show.Clean(show.OnScreenIn(f.at.State(), f.at.Score[i].Broken)) + "."
+	first, rest := cutSentence(explanation)
+	return Moment{
+		Kind: Violation, ID: property.ID, Mark: "✗ violation", Nodes: f.actingNode(),
+		Headline: nameViolation(property) + ": " + first, Reason: f.completeViolationReason(rest),
+	}, true
 }
 
+// completeViolationReason adds the step's other news to the reason for a violation: a change of leader, and the data
+// that a crash puts at risk. A step has only one caption, so the user would otherwise miss them.
+func (f momentFinder) completeViolationReason(reason string) string {
+	if change, found := f.findRoleChange(); found {
+		reason = strings.TrimSpace(reason + " " + change.Headline)
+	} else if reason == "" {
+		reason = show.Clean(show.Step(f.step).Did) // at least describe the step
+	}
+
+	if f.step.Choice.Verb == engine.CrashHost {
+		reason = strings.TrimSpace(reason + " " + show.Clean(outlook.DescribeAt(f.at).Risk))
+	}
+	return reason
+}
+
+// findSurprise returns a moment if the step has an outcome that users may not expect, such as a read that goes back
+// in time.
 func (f momentFinder) findSurprise() (Moment, bool) {
 	surprise := outlook.FindSurprise(f.step.From, f.at.State())
 	if surprise.Headline == "" {
@@ -142,24 +153,26 @@ func (f momentFinder) findSurprise() (Moment, bool) {
 	}, true
 }
 
-// findRoleChange finds the prominent rule by which a node gains or loses the lead. If it loses the lead,
-// the step's other rules, such as the overwriting of its log, are effects of that, and go into the reason.
+// findRoleChange returns a moment if a node becomes the leader or steps down in this step. The caption comes from
+// a rule that the node applied and that the protocol marks as prominent.
 func (f momentFinder) findRoleChange() (Moment, bool) {
-	for i, why := range f.step.Whys {
-		rule := f.step.From.Protocol().Rule(why.Rule)
+	for i, applied := range f.step.Whys {
+		rule := f.step.From.Protocol().Rule(applied.Rule)
 		if rule == nil || !rule.Prominent || rule.Headline == "" {
 			continue
 		}
-		wasLeader := outlook.Leads(f.step.From, why.Node)
-		if wasLeader == outlook.Leads(f.at.State(), why.Node) {
+
+		wasLeader := outlook.Leads(f.step.From, applied.Node)
+		isLeader := outlook.Leads(f.at.State(), applied.Node)
+		if wasLeader == isLeader {
+			continue
+		}
+		if hasPluralForm(rule.Headline) { // a headline that can begin "S2 and S3" is about followers, not the leader
 			continue
 		}
 
-		m := f.describeRule(rule, why)
-		if isFollowersRule := m.plural != nil; isFollowersRule { // only followers have headlines such as "S2 and S3 …"
-			continue
-		}
-		if wasLeader {
+		m := f.describeRule(rule, applied)
+		if wasLeader { // the other rules, such as overwriting its log, are effects of stepping down
 			m.Reason = strings.Join(append([]string{m.Reason}, f.listHeadlinesExcept(i)...), " ")
 		}
 		return m, true
@@ -253,38 +266,45 @@ func (f momentFinder) classifyFault() (kind Kind, mark string, ok bool) {
 	return 0, "", false
 }
 
-// findFault finds a fault or a repair. Its reason starts with the consequence for the requests in progress.
+// findFault returns a moment if the step is a fault or a repair.
 func (f momentFinder) findFault() (Moment, bool) {
 	kind, mark, ok := f.classifyFault()
 	if !ok {
 		return Moment{}, false
 	}
 
-	verb := f.step.Choice.Verb
-	m, hasRule := f.findRule()
-	if !hasRule {
-		m = f.describeStep()
-	}
+	m := f.describeFault()
 	m.Kind = kind
-	m.ID = verb.String()
+	m.ID = f.step.Choice.Verb.String()
 	m.Mark = mark
-	m.plural = nil // faults never share a headline
-
-	consequence := outlook.DescribeAt(f.at)
-	m.Blocked = show.Clean(consequence.Text)
-	if hasRule { // the protocol's own wording is kept
-		m.Reason = strings.TrimSpace(m.Blocked + " " + m.Reason)
-		return m, true
-	}
-
-	if verb.OfMessage() {
-		m.own = f.describeOwnFault(m.Blocked, consequence.Blocks)
-	}
-	if m.Blocked != "" {
-		m.Headline = FaultHeadline(show.Step(f.step))
-		m.Reason = m.Blocked
-	}
+	m.plural = nil // the faults of several nodes are never merged into one caption
 	return m, true
+}
+
+// describeFault returns the caption of a fault or a repair. Its reason starts with the effect on the requests in
+// progress. Moment.Blocked has that effect alone, so that a pane can give it a line of its own.
+func (f momentFinder) describeFault() Moment {
+	consequence := outlook.DescribeAt(f.at)
+	effect := show.Clean(consequence.Text)
+
+	// If the protocol has its own wording for this fault, keep it.
+	if m, found := f.findRule(); found {
+		m.Blocked = effect
+		m.Reason = strings.TrimSpace(effect + " " + m.Reason)
+		return m
+	}
+
+	// The simulator's reason is generic, so the effect replaces it.
+	m := f.describeStep()
+	if effect != "" {
+		m.Headline = FaultHeadline(show.Step(f.step))
+		m.Blocked = effect
+		m.Reason = effect
+	}
+	if f.step.Choice.Verb.OfMessage() {
+		m.byUser = f.describeAsUserAction(effect, consequence.Blocks)
+	}
+	return m
 }
 
 // maxHeadline is the length of a headline that fits on one line of the smallest window.
@@ -300,8 +320,7 @@ func FaultHeadline(s show.Sentence) string {
 	return show.Clean(headline)
 }
 
-// NameKind returns the kind of a message as captions name it, such as "Promise". It prefers the name in the
-// label set's vocabulary, then the one on the message's chip in the picture, then the one that the protocol declares.
+// NameKind returns the name that captions use for the kind of a message, such as "Promise".
 func NameKind(sys *engine.System, m *engine.Message) (name string) {
 	if outlook.IsErrorReply(sys, m) {
 		return "error reply"
@@ -309,25 +328,32 @@ func NameKind(sys *engine.System, m *engine.Message) (name string) {
 
 	name = show.Clean(m.Kind)
 	defer func() { _ = recover() }() // if the protocol's code panics, the raw kind is returned
-	chipName := ""
+	nameInPicture := ""
 	if body, ok := m.Body.(engine.ChipBody); ok {
-		chipName = body.Chip().Name
+		nameInPicture = body.Chip().Name
 	}
 
-	words := Vocabulary(sys)
-	if own := words.MessageName(m.Kind, chipName); own != "" {
-		return own
-	}
-	showsRealSystem := words.System != ""
-	if chipName != "" && !showsRealSystem {
-		return show.Clean(chipName)
+	// The terminology that the user has chosen comes first.
+	vocabulary := Vocabulary(sys)
+	if term := vocabulary.MessageName(m.Kind, nameInPicture); term != "" {
+		return term
 	}
 
-	kind := sys.Protocol().Kind(m.Kind)
+	// A textbook protocol uses the picture's name, and a real system the name that its protocol declares.
+	isRealSystem := vocabulary.System != ""
+	if nameInPicture != "" && !isRealSystem {
+		return show.Clean(nameInPicture)
+	}
+	return declaredName(sys.Protocol(), m.Kind)
+}
+
+// declaredName returns the short name that a protocol declares for a kind of message, or else the kind's ID.
+func declaredName(protocol *engine.Protocol, kindID string) string {
+	kind := protocol.Kind(kindID)
 	switch {
 	case kind == nil:
-		return name
-	case kind.Name == "" || strings.Contains(kind.Name, " "): // a description, not a name
+		return show.Clean(kindID)
+	case kind.Name == "" || strings.Contains(kind.Name, " "): // several words are a description, not a name
 		return cmp.Or(kind.Short, kind.ID)
 	}
 	return kind.Name
@@ -365,7 +391,8 @@ func (f momentFinder) findDeclaredFact() (Moment, bool) {
 	return Moment{}, false
 }
 
-// fillFact fills a template with the step's i-th fact.
+// fillFact replaces the placeholders in a template, as in "{value} is chosen{again}", with the details of the step's
+// i-th fact.
 func (f momentFinder) fillFact(template string, kind *engine.FactKind, i int) string {
 	fact := f.step.Facts[i]
 	return show.Braces(template, func(name string) (string, bool) {
@@ -378,20 +405,25 @@ func (f momentFinder) fillFact(template string, kind *engine.FactKind, i int) st
 			return kind.FormatValue(fact.Value), true
 		case name == "value":
 			return fact.Value, true
-		case name == "again": // the newest earlier fact of this kind, which Of yields first, may have the same value
-			for last := range f.step.From.Facts().Of(fact.Kind) {
-				if last.Value == fact.Value {
-					return " again", true
-				}
-				break
-			}
+		case name == "again" && repeatsLatestValue(f.step.From, fact):
+			return " again", true
+		case name == "again":
 			return "", true
 		case name == "quorum" && kind.Quorum != nil:
-			members := kind.Quorum(f.step.From.Facts().And(f.step.Facts[:i]), fact)
+			earlierFacts := f.step.From.Facts().And(f.step.Facts[:i])
+			members := kind.Quorum(earlierFacts, fact)
 			return prose.List(prose.FormatEach(members, func(id engine.NodeID) string { return nameNode(f.sys, id) })), true
 		}
 		return "", false
 	})
+}
+
+// repeatsLatestValue reports whether a new fact has the same value as the latest fact of its kind in w.
+func repeatsLatestValue(w *engine.World, fact engine.Fact) bool {
+	for latest := range w.Facts().Of(fact.Kind) { // Of yields the newest first
+		return latest.Value == fact.Value
+	}
+	return false
 }
 
 // findRule finds the step's first prominent rule, or else its first rule with a headline.
@@ -409,28 +441,42 @@ func (f momentFinder) findRule() (Moment, bool) {
 
 // describeRule returns the moment in which a node applies a rule. A headline with alternatives, such as
 // "{node} {refuses|refuse}", also gets a plural form, so that the moments of several nodes can merge.
-func (f momentFinder) describeRule(rule *engine.Rule, why engine.Why) Moment {
-	const singular, plural = 0, 1
-	fill := func(template string, number int) string {
-		return show.Clean(show.Fill(f.step, why, chooseAlternative(template, number)))
+func (f momentFinder) describeRule(rule *engine.Rule, applied engine.Why) Moment {
+	fill := func(template string, args engine.Why, number int) string {
+		return show.Clean(show.Fill(f.step, args, chooseAlternative(template, number)))
 	}
+
 	reason := cmp.Or(rule.Reason, rule.Why)
 	m := Moment{
-		Kind: Declared, ID: rule.ID, Nodes: []engine.NodeID{why.Node}, IsDeclared: true,
-		Headline: fill(rule.Headline, singular), Reason: fill(reason, singular), Mark: fill(rule.Mark, singular),
+		Kind: Declared, ID: rule.ID, Nodes: []engine.NodeID{applied.Node}, IsDeclared: true,
+		Headline: fill(rule.Headline, applied, singular),
+		Reason:   fill(reason, applied, singular),
+		Mark:     fill(rule.Mark, applied, singular),
 	}
 	if rule.Refusal != "" {
 		m.Kind = Refusal
 	}
 
-	hasAlternatives := chooseAlternative(rule.Headline, plural) != rule.Headline
-	if hasAlternatives {
-		name := nameNode(f.sys, why.Node)
-		why.Node = nodesPlaceholder // from here on, fill leaves the names open for the merge
-		m.plural = &pluralForm{fill(rule.Headline, plural), fill(reason, plural), []string{name}}
+	if hasPluralForm(rule.Headline) {
+		unnamed := applied
+		unnamed.Node = nodesPlaceholder // Merge replaces it with a list such as "A1 and A2"
+		m.plural = &pluralForm{
+			headline: fill(rule.Headline, unnamed, plural),
+			reason:   fill(reason, unnamed, plural),
+			names:    []string{nameNode(f.sys, applied.Node)},
+		}
 	}
 	return m
 }
+
+// The indexes of the alternatives in a template such as "{refuses|refuse}".
+const (
+	singular = iota
+	plural
+)
+
+// hasPluralForm reports whether a template has alternatives for one node and for several, such as "{refuses|refuse}".
+func hasPluralForm(template string) bool { return chooseAlternative(template, plural) != template }
 
 // chooseAlternative replaces each {a|b} in a template by its alternative number i, from 0.
 func chooseAlternative(template string, i int) string {

@@ -8,38 +8,39 @@ import (
 	"synod/ui/show"
 )
 
-// ownForm is the wording of a fault for the user who has injected it.
-type ownForm struct{ headline, reason string }
+// userWording is the wording of a fault for the user who has injected it.
+type userWording struct{ headline, reason string }
 
 // ForInjector returns the moment of a fault as it is told to the user who has injected it. The usual
 // wording blames the network for a lost or duplicated message.
 func (m Moment) ForInjector() Moment {
-	if m.own != nil {
-		m.Headline, m.Reason, m.IsDeclared = m.own.headline, m.own.reason, true
+	if m.byUser != nil {
+		m.Headline, m.Reason, m.IsDeclared = m.byUser.headline, m.byUser.reason, true
 	}
 	return m
 }
 
-// describeOwnFault words a drop or a duplicate as the user's action: "You dropped A1's Promise to P1." The
-// first sentence of the consequence moves into the headline if it fits, unless the fault blocks the cluster.
-func (f momentFinder) describeOwnFault(consequence string, blocks bool) *ownForm {
-	c, verb := f.step.Choice, "dropped"
+// describeAsUserAction words a drop or a duplicate as the user's action: "You dropped A1's Promise to P1." The first
+// sentence of its effect joins the headline if it fits. The text about a blocked cluster is not split in this way.
+func (f momentFinder) describeAsUserAction(effect string, blocksCluster bool) *userWording {
+	c := f.step.Choice
+	verb := "dropped"
 	if c.Verb == engine.DupMsg {
 		verb = "duplicated"
 	}
 
-	name := func(id engine.NodeID) string { return nameNode(f.sys, id) }
-	action := show.Clean(fmt.Sprintf("You %s %s's %s", verb, name(c.From), NameKind(f.sys, f.step.Taken)))
-	headline := action + " to " + name(c.To) + "."
+	action := show.Clean(fmt.Sprintf("You %s %s's %s", verb, nameNode(f.sys, c.From), NameKind(f.sys, f.step.Taken)))
+	receiver := nameNode(f.sys, c.To)
+	headline := action + " to " + receiver + "."
+	why := show.Clean(show.Step(f.step).Why)
 
-	verdict, rest := cutSentence(consequence)
-	fitsOnLine := len(headline+verdict) < maxHeadline
-	if verdict != "" && !blocks && fitsOnLine {
-		if strings.HasPrefix(verdict, name(c.To)+" ") { // "to P2. P2" would read as a ballot
-			headline = action + "."
-		}
-		headline += " " + verdict
-		consequence = rest
+	first, rest := cutSentence(effect)
+	if first == "" || blocksCluster || len(headline+first) >= maxHeadline {
+		return &userWording{headline: headline, reason: strings.TrimSpace(effect + " " + why)}
 	}
-	return &ownForm{headline, strings.TrimSpace(consequence + " " + show.Clean(show.Step(f.step).Why))}
+
+	if strings.HasPrefix(first, receiver+" ") { // "… to P2. P2 can …" would look like the ballot 2.P2
+		headline = action + "."
+	}
+	return &userWording{headline: headline + " " + first, reason: strings.TrimSpace(rest + " " + why)}
 }

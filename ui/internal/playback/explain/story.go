@@ -22,8 +22,8 @@ func StoryAt(p *timeline.Point) Story {
 	return m.Story(p)
 }
 
-// Story returns the narration of the step that led to p. m is that step's key moment as the screen shows it,
-// or zero if it has none.
+// Story returns the full explanation of the step that led to p: a headline, a reason, and the details that those two
+// leave out. m is the step's key moment, or zero for an ordinary step.
 func (m Moment) Story(p *timeline.Point) Story {
 	s := Story{Account: show.Tell(p)}
 	if s.Step == nil {
@@ -38,8 +38,10 @@ func (m Moment) Story(p *timeline.Point) Story {
 	}
 	s.Events = slices.DeleteFunc(s.BesideWhy(), isBlocked)
 
+	// Most moments only repeat the step's narration. A violation, or a headline by the protocol, adds to it.
+	hasOwnCaption := m.Headline != "" && (m.IsDeclared || m.Kind == Violation)
 	switch {
-	case m.Headline != "" && (m.IsDeclared || m.Kind == Violation):
+	case hasOwnCaption:
 		s.Headline, s.Reason = m.Headline, m.Reason
 	case consequence != "":
 		s.Headline, s.Reason = FaultHeadline(s.Sentence), consequence
@@ -54,7 +56,8 @@ func (m Moment) Story(p *timeline.Point) Story {
 // Caption returns the headline and its reason.
 func (s *Story) Caption() string { return strings.TrimSpace(s.Headline + " " + s.Reason) }
 
-// SplitNarration returns the caption of a step that is no key moment: its first sentence, and the others.
+// SplitNarration divides the narration of an ordinary step into a headline, which is its first sentence, and a
+// reason.
 func SplitNarration(s show.Sentence) (headline, reason string) {
 	headline, rest := cutSentence(s.Lead)
 	return headline, strings.TrimSpace(rest + " " + s.Rest)
