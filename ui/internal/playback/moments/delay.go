@@ -6,27 +6,22 @@ import (
 	"synod/ui/internal/playback/explain"
 )
 
-// AfterDelays is like At, but includes the messages of a set that the user has delayed at p. A delay is no
-// step: it joins the index with the step after it.
+// AfterDelays returns the latest key moment at p, including the delays that the user has just made there. At does
+// not see those yet, because a delay is recorded only with the next step.
 func (x *Index) AfterDelays(p *timeline.Point, delayed delay.Set) *Moment {
 	return x.locate(p).addDelays(p, delayed).latest
 }
 
-// addDelays returns the position at p with a moment for each message of a set that was delayed there.
+// addDelays appends a key moment for each message that the user delayed while the run was at p, and returns the
+// new end of the list. Messages in delayed that were held back before p have their moments already.
 func (at position) addDelays(p *timeline.Point, delayed delay.Set) position {
 	earlier := delay.Set(p.Timing.Delayed)
-	for _, c := range delayed.AddedAt(p) {
-		m := &Moment{
-			Moment: explain.DelayMoment(p.State(), earlier, c),
-			First:  p.Step, Stop: p.Step, Step: p.Step, Time: at.time,
-			isOfMessage: true, previous: at.latest,
-		}
-		if m.previous != nil {
-			m.index = m.previous.index + 1
-		}
+	for _, delivery := range delayed.AddedAt(p) {
+		m := at.nextMoment(explain.DelayMoment(p.State(), earlier, delivery), p.Step)
+		m.isOfMessage = true
 
 		at.latest = m
-		earlier = earlier.With(c)
+		earlier = earlier.With(delivery)
 	}
 	return at
 }

@@ -191,9 +191,12 @@ func (x *Index) forgetNear(p *timeline.Point) {
 	})
 }
 
-// advanceTo returns the position at p, whose parent is at this one.
+// advanceTo moves on by one step, from p's parent to p. It advances the clock and adds the step's key moment, if
+// there is one. A moment of the same kind as the latest may merge with it, as in "A1 and A2 refuse pear".
 func (at position) advanceTo(p *timeline.Point) position {
+	// A step also records the messages that the user held back just before it.
 	at = at.addDelays(p.Parent, delay.Set(p.Timing.Delayed))
+
 	if p.Timing.Timed() {
 		at.time += time.Duration(p.Timing.Delay) * time.Millisecond
 	} else {
@@ -212,25 +215,39 @@ func (at position) advanceTo(p *timeline.Point) position {
 	return at
 }
 
-// newMoment returns the key moment that follows the latest one. Until later steps are merged into it, it
-// begins, stops and ends at p.
+// newMoment returns the index entry for a key moment that was found in the step to p.
 func (at position) newMoment(found explain.Moment, p *timeline.Point) *Moment {
-	m := &Moment{Moment: found, First: p.Step, Stop: p.Step, Step: p.Step, Time: at.time, previous: at.latest}
+	m := at.nextMoment(found, p.Step)
 	m.isOfMessage = p.Choice.Verb == engine.DropMsg || p.Choice.Verb == engine.DupMsg
 	m.isOfLinks = p.Choice.Verb == engine.PartitionHosts || p.Choice.Verb == engine.CutLink
+	m.countRepeats()
+
+	if isMinor := !m.IsStop(); isMinor {
+		m.unread = at.unreadCaption() // that caption stays on the screen a little longer
+	}
+	return m
+}
+
+// nextMoment returns a moment that covers a single step, linked into the list after the latest moment.
+func (at position) nextMoment(found explain.Moment, step int) *Moment {
+	m := &Moment{Moment: found, First: step, Stop: step, Step: step, Time: at.time, previous: at.latest}
 	if m.previous != nil {
 		m.index = m.previous.index + 1
 	}
-	m.countRepeats()
-
-	// A minor moment does not replace a caption that the user has not had time to read.
-	if !m.IsStop() && m.previous != nil {
-		shown := cmp.Or(m.previous.unread, m.previous)
-		if m.Time-shown.Time < minCaptionTime {
-			m.unread = shown
-		}
-	}
 	return m
+}
+
+// unreadCaption returns the moment whose caption is on the screen, if the user has not had time to read it, or nil.
+func (at position) unreadCaption() *Moment {
+	if at.latest == nil {
+		return nil
+	}
+
+	shown := cmp.Or(at.latest.unread, at.latest) // the latest moment may itself have left an older caption in place
+	if at.time-shown.Time >= minCaptionTime {
+		return nil
+	}
+	return shown
 }
 
 // merge returns m extended by a like moment at a later step, or nil if the two do not merge.
