@@ -23,11 +23,11 @@ const logMargin = 12
 // logKeyPrefix begins the key of each column of a log.
 const logKeyPrefix = "c "
 
-// chartOfCards returns a table with a row for each server. The columns come from the server's card: its state, such
-// as "leader", its first few values, and the log entries near the index around.
-func chartOfCards(w *engine.World, around int) *chart.Chart {
+// chartOfCards returns a table of the present state, with a row for each server. The columns come from the server's
+// card in the network picture: its status, such as "leader", its values, and the log entries near index logCenter.
+func chartOfCards(w *engine.World, logCenter int) *chart.Chart {
 	sys := w.System()
-	t := cardTable{Table: &chart.Table{}, around: around, isCommitted: map[[2]int]bool{}}
+	t := cardTable{Table: &chart.Table{}, logCenter: logCenter, isCommitted: map[[2]int]bool{}}
 	isServer := func(id engine.NodeID) bool { return !sys.Role(id).Client }
 	for _, host := range sys.Hosts() {
 		if slices.ContainsFunc(sys.NodesOn(host), isServer) {
@@ -53,7 +53,7 @@ const (
 // cardTable is a chart of cards under construction. The keys of its columns sort from left to right.
 type cardTable struct {
 	*chart.Table
-	around      int
+	logCenter   int
 	isCommitted map[[2]int]bool // by row and index; a host may have a log for each of its roles
 }
 
@@ -74,36 +74,47 @@ func findLogEnd(p *timeline.Point) (last int) {
 	return last
 }
 
-// addNode fills row k with a node's state and the values on its card. A node without a card shows its fields.
-func (t cardTable) addNode(k int, w *engine.World, id engine.NodeID) {
+// addNode fills a row of the table with a node's status, such as "leader", and the values on its card. A node without
+// a card shows its raw fields. The ranks decide which columns remain in a narrow window.
+func (t cardTable) addNode(row int, w *engine.World, id engine.NodeID) {
 	node, hasCard := w.Node(id).(engine.CardNode)
 	if !hasCard {
 		for _, field := range w.Protocol().Shown(w.Node(id).Fields()) {
-			t.setCell(k, valueKeyPrefix+field.ID, w.Protocol().FieldName(field.ID), chart.Old, chart.Say(chart.Plain, field.Text))
+			t.setCell(row, valueKeyPrefix+field.ID, w.Protocol().FieldName(field.ID), lowestRank, chart.Say(chart.Plain, field.Text))
 		}
 		return
 	}
 
 	card := node.Card()
-	words := w.Protocol().LabelSet(w.System().Labels()).Words
-	state := chart.Say(chart.Plain, engine.Reword(card.State, words))
+	terms := w.Protocol().LabelSet(w.System().Labels()).Words
+	status := chart.Say(chart.Plain, engine.Reword(card.State, terms))
 	if !w.Up(id) {
-		state = chart.Say(chart.Fault, "down")
+		status = chart.Say(chart.Fault, "down")
 	}
-	t.setCell(k, stateKey, "", chart.Cited, state)
+	t.setCell(row, stateKey, "", highestRank, status)
 
-	hasLog := slices.ContainsFunc(card.Rows, func(r engine.Row) bool { _, isLog := r.Value.(engine.Log); return isLog })
-	for i, row := range card.Rows {
-		if log, isLog := row.Value.(engine.Log); isLog {
-			numbers, _ := node.(subject.Numbered)
-			t.addLog(k, log, numbers)
+	numbers, _ := node.(subject.Numbered) // nil unless the protocol numbers its log entries in its own way
+	t.addValues(row, w, card.Rows, numbers)
+}
+
+// addValues writes the items on a node's card into a row of the table: a column for each value and each log entry.
+func (t cardTable) addValues(row int, w *engine.World, items []engine.Row, numbers subject.Numbered) {
+	terms := w.Protocol().LabelSet(w.System().Labels()).Words
+	hasLog := slices.ContainsFunc(items, func(item engine.Row) bool {
+		_, isLog := item.Value.(engine.Log)
+		return isLog
+	})
+
+	for i, item := range items {
+		if log, isLog := item.Value.(engine.Log); isLog {
+			t.addLog(row, log, numbers)
 			continue
 		}
 
 		// Beside a log there is room only for the first value, which is the term or the ballot.
 		if !hasLog || i == 0 {
-			value := chart.Say(chart.Plain, show.OnScreenIn(w, formatCardValue(row)))
-			t.setCell(k, valueKeyPrefix+row.Label, w.Reword(row.Label, words), chart.Evidence, value)
+			value := chart.Say(chart.Plain, show.OnScreenIn(w, formatCardValue(item)))
+			t.setCell(row, valueKeyPrefix+item.Label, w.Reword(item.Label, terms), middleRank, value)
 		}
 	}
 }
@@ -119,33 +130,26 @@ func formatCardValue(row engine.Row) string {
 	return row.Text
 }
 
-// addLog writes into row k the entries of a log that are near the index t.around, each in its own column. An entry
-// that is not committed is in parentheses. numbers is nil unless the protocol numbers its entries in its own way.
-func (t cardTable) addLog(k int, log engine.Log, numbers subject.Numbered) {
-	for index := max(log.First, t.around-logMargin); index <= min(log.Last, t.around+logMargin); index++ {
+// addLog writes the log entries near index t.logCenter into a row of the table, each in its own column. An entry
+// that is not committed is in parentheses.
+func (t cardTable) addLog(row int, log engine.Log, numbers subject.Numbered) {
+	first := max(log.First, t.logCenter-logMargin)
+	last := min(log.Last, t.logCenter+logMargin)
+	for index := first; index <= last; index++ {
 		entry := log.At(index)
 
-		// The nodes of one host share a row, in which a committed entry wins.
-		cell := [2]int{k, index}
+		// The nodes of one host share a row, and must not overwrite each other's committed entries.
+		cell := [2]int{row, index}
 		if t.isCommitted[cell] {
 			continue
 		}
 		t.isCommitted[cell] = entry.Committed
 
-		text := chart.Say(chart.Plain, entry.Text)
-		if entry.Text != "" && !entry.Committed {
-			text = chart.Say(chart.Plain, "("+entry.Text+")")
-		}
-
-		number := strconv.Itoa(index)
-		if numbers != nil {
-			number = numbers.EntryNumber(index)
-		}
-
-		// Logs that have diverged may have different numbers at one index, and each gets a column.
-		key := fmt.Sprintf("%s%09d %s", logKeyPrefix, index, number)
-		column := t.setCell(k, key, number, chart.Old, text)
-		if column != nil && !entry.Committed {
+		key, heading := nameLogColumn(index, numbers)
+		if entry.Committed {
+			t.setCell(row, key, heading, lowestRank, chart.Say(chart.Plain, entry.Text))
+		} else if entry.Text != "" {
+			column := t.setCell(row, key, heading, lowestRank, chart.Say(chart.Plain, "("+entry.Text+")"))
 			for detail := range column.Forms {
 				column.Forms[detail].Legend = []string{"( ) not known to be committed"}
 			}
@@ -153,8 +157,20 @@ func (t cardTable) addLog(k int, log engine.Log, numbers subject.Numbered) {
 	}
 }
 
-// setCell writes a text in row k of a column, which it adds if necessary and returns. It ignores an empty text.
-func (t cardTable) setCell(k int, key, head string, rank chart.Rank, text chart.Text) *chart.Column {
+// nameLogColumn returns the sort key and the heading of the column for a log index. numbers is nil unless the
+// protocol numbers its entries in its own way. Logs that have diverged may then have different numbers at one index,
+// so the key includes the heading.
+func nameLogColumn(index int, numbers subject.Numbered) (key, heading string) {
+	heading = strconv.Itoa(index)
+	if numbers != nil {
+		heading = numbers.EntryNumber(index)
+	}
+	return fmt.Sprintf("%s%09d %s", logKeyPrefix, index, heading), heading
+}
+
+// setCell writes text into a row of the column with the given key, and returns the column. A missing column is
+// created with heading and rank. For an empty text, setCell does nothing and returns nil.
+func (t cardTable) setCell(row int, key, heading string, rank chart.Rank, text chart.Text) *chart.Column {
 	if len(text) == 0 {
 		return nil
 	}
@@ -162,17 +178,22 @@ func (t cardTable) setCell(k int, key, head string, rank chart.Rank, text chart.
 	i := slices.IndexFunc(t.Columns, func(c chart.Column) bool { return c.Key == key })
 	if i < 0 {
 		i = len(t.Columns)
-		t.Columns = append(t.Columns, chart.Column{Key: key, Rank: rank})
+		t.Columns = append(t.Columns, newPlainColumn(key, heading, rank, len(t.Rows)))
 	}
 
 	column := &t.Columns[i]
+	for detail := range column.Forms { // the text is the same at every level of detail
+		column.Forms[detail].Lanes[0].Cells[row].Text = text
+	}
+	return column
+}
+
+// newPlainColumn returns a column that has a heading and a single lane of empty cells at every level of detail.
+func newPlainColumn(key, heading string, rank chart.Rank, rows int) chart.Column {
+	column := chart.Column{Key: key, Rank: rank}
 	for detail := range column.Forms {
-		form := &column.Forms[detail]
-		if form.Lanes == nil {
-			form.Head = []chart.Text{chart.Say(chart.Faint, head)}
-			form.Lanes = []chart.Lane{{Cells: make([]chart.Cell, len(t.Rows))}}
-		}
-		form.Lanes[0].Cells[k].Text = text
+		column.Forms[detail].Head = []chart.Text{chart.Say(chart.Faint, heading)}
+		column.Forms[detail].Lanes = []chart.Lane{{Cells: make([]chart.Cell, rows)}}
 	}
 	return column
 }
@@ -212,20 +233,21 @@ func (p *Picture) appendToCaptions(column chart.ColumnForm) {
 // fitCardRows sets the y of each row in a table of cards, below one line of headings. The rows get a blank line
 // between them if that leaves room for the notes.
 func (l *tableLayout) fitCardRows() {
-	const noteLines = 4
-	rowLines := 1
+	const headingLines, noteLines = 1, 4
+	lineHeight := l.r.Line
+	captionLines := 0 // above the cells of each row
 	if l.captions != nil {
-		rowLines = 2
+		captionLines = 1
 	}
 
-	stride := rowLines
-	heightWithGaps := (len(l.Rows)*(rowLines+1) + noteLines) * l.r.Line
+	linesPerRow := captionLines + 1
+	heightWithGaps := (len(l.Rows)*(linesPerRow+1) + noteLines) * lineHeight
 	if heightWithGaps <= l.h {
-		stride++
+		linesPerRow++
 	}
 
-	for k := range l.Rows {
-		y := (rowLines + k*stride) * l.r.Line
+	for row := range l.Rows {
+		y := (headingLines + row*linesPerRow + captionLines) * lineHeight
 		l.rowY = append(l.rowY, y)
 		l.footY = y // there is no footer, so the table ends with its last row
 	}

@@ -10,32 +10,41 @@ import (
 // contrast prepares the picture to be shown beside that of another run, p.Beside. Both get the same kind of chart
 // with the same rows and columns, and what they have in common is faded.
 func (p *Picture) contrast() {
-	own, other := p.chart, p.chartAt(p.Beside, p.View.Name)
-	if own.Name != other.Name {
-		name := chooseCommonHistory(own, other)
-		own, other = p.chartAt(p.At, name), p.chartAt(p.Beside, name)
-		p.chart = own
+	other := p.chartAt(p.Beside, p.View.Name)
+	if p.chart.Name != other.Name {
+		name := chooseCommonHistory(p.chart, other)
+		p.chart = p.chartAt(p.At, name)
+		other = p.chartAt(p.Beside, name)
 	}
-	if own.Table == nil {
+	if p.chart.Table == nil { // a graph has no cells to compare
 		return
 	}
 
-	// The alignment depends on which table comes first, and both halves need the same one.
-	first, second := own.Table, other.Table
-	if p.isSecond {
-		first, second = second, first
+	// The other run's picture aligns the tables too. Both must pass them in the same order to get the same result.
+	left, right := p.chart.Table, other.Table
+	if p.isRightHalf {
+		left, right = right, left
 	}
+	areAligned := p.alignTables(left, right)
+	if areAligned {
+		p.otherTable = other.Table
+		emphasizeDifferences(p.chart.Table, other.Table)
+	}
+}
+
+// alignTables pads the tables of two runs with empty rows and columns, so that they can be compared cell by cell. It
+// reports whether that succeeded. It may fail if the runs have different hosts.
+func (p *Picture) alignTables(left, right *chart.Table) bool {
 	if hasSameHosts := slices.Equal(p.sys.Hosts(), p.Beside.State().System().Hosts()); hasSameHosts {
-		p.addMissingRows(first, second)
-		p.addMissingRows(second, first)
+		p.addMissingRows(left, right)
+		p.addMissingRows(right, left)
 	}
-	if len(first.Rows) != len(second.Rows) { // the tables cannot be compared cell by cell
-		return
+	if len(left.Rows) != len(right.Rows) {
+		return false
 	}
-	alignColumns(first, second)
 
-	p.twin = other.Table
-	emphasizeDifferences(own.Table, other.Table)
+	alignColumns(left, right)
+	return true
 }
 
 // emphasizeDifferences fades the cells of own that other has too. The tables must have the same columns. A column
@@ -43,10 +52,13 @@ func (p *Picture) contrast() {
 func emphasizeDifferences(own, other *chart.Table) {
 	for i := range own.Columns {
 		a, b := &own.Columns[i], &other.Columns[i]
+
+		// To stay lined up, both tables must hide the same columns, and show the same count of omitted ones.
 		a.Rank = max(a.Rank, b.Rank)
 		a.Omitted = max(a.Omitted, b.Omitted)
+
 		if describeColumn(own, a) != describeColumn(other, b) {
-			a.Rank = max(a.Rank, chart.Evidence)
+			a.Rank = max(a.Rank, middleRank)
 		}
 		for detail := range a.Forms {
 			fadeCommon(&a.Forms[detail], &b.Forms[detail])
@@ -172,9 +184,9 @@ func fadeIfEqual(t, other chart.Text) chart.Text {
 		switch tone := t[i].Tone(); {
 		case !isEqual && tone == chart.Plain:
 			t[i].SetTone(chart.Strong)
-		case isEqual && tone != chart.Bad:
+		case isEqual && tone != chart.Bad: // the evidence of a violation never fades
 			t[i].SetTone(chart.Faint)
-			t[i].Owner = ""
+			t[i].Owner = "" // an owner would give the span its node's colour
 		}
 	}
 	return t

@@ -13,6 +13,12 @@ import (
 	"synod/ui/internal/playback/whatif"
 )
 
+// The indexes of the two runs in a comparison.
+const (
+	withoutFaults = iota
+	withFaults
+)
+
 // OfComparison returns the pictures of both runs of a comparison at one of its steps: without the user's faults,
 // and with them. They have the same rows and columns, and only what differs is bright. name selects the kind of
 // history; "" chooses the best.
@@ -20,25 +26,36 @@ func OfComparison(c *whatif.Comparison, step int, name string) (sides [2]*Pictur
 	if name == "" {
 		name = chooseHistory(c)
 	}
+	leftPoint := pointToShow(c, step, withoutFaults, name)
+	rightPoint := pointToShow(c, step, withFaults, name)
 
-	// At the end, the request that the verdict cites has to be in the picture.
-	points := c.Steps[step]
-	if step == len(c.Steps)-1 && c.Cited != nil {
-		for i := range points {
-			points[i] = rewindToRequest(points[i], c.Steps[0][i], name, c.Cited[i])
-		}
+	left := Of(View{At: leftPoint, Beside: rightPoint, Name: name})
+	left.adaptToComparison(c, step, withoutFaults)
+	right := Of(View{At: rightPoint, Beside: leftPoint, Name: name, isRightHalf: true})
+	right.adaptToComparison(c, step, withFaults)
+
+	if right.hasAlignedTable() {
+		shareLayout(left, right, c.Cited)
+		right.numberFaults(c.Faults)
+		left.otherRowMarks = right.rowMarks // leave the same room for the numbers, so that the columns line up
+	}
+	return [2]*Picture{left, right}
+}
+
+// hasAlignedTable reports whether p is a table that has been aligned with the table of another run.
+func (p *Picture) hasAlignedTable() bool { return p.otherTable != nil }
+
+// pointToShow returns the point at which to draw one run at a step of a comparison. The last step shows the verdict.
+// If the verdict cites a request, the run is rewound as far as needed for that request to appear in the named history.
+func pointToShow(c *whatif.Comparison, step, run int, name string) *timeline.Point {
+	point := c.Steps[step][run]
+	isLastStep := step == len(c.Steps)-1
+	if !isLastStep || c.Cited == nil {
+		return point
 	}
 
-	for i := range sides {
-		sides[i] = Of(View{At: points[i], Beside: points[1-i], Name: name, isSecond: i == 1})
-		sides[i].adaptToComparison(c, step, i)
-	}
-
-	without, with := sides[0], sides[1]
-	if areAlignedTables := with.twin != nil; areAlignedTables {
-		pairTables(without, with, c)
-	}
-	return sides
+	start := c.Steps[0][run]
+	return rewindToRequest(point, start, name, c.Cited[run])
 }
 
 // adaptToComparison makes p the picture of run 0 or 1 of a comparison at a step. The comparison explains the
@@ -58,49 +75,59 @@ func (p *Picture) adaptToComparison(c *whatif.Comparison, step, run int) {
 	}
 }
 
-// pairTables gives the tables of the runs without and with the user's faults the same layout, and numbers the
-// faults so far in the second.
-func pairTables(without, with *Picture, c *whatif.Comparison) {
-	without.twin = with.chart.Table
-	with.twin = without.chart.Table
+// shareLayout makes the aligned tables of a comparison hide the same columns and use the same widths. citedRequests
+// has the IDs of the requests that the comparison's verdict is about.
+func shareLayout(left, right *Picture, citedRequests []string) {
+	// So far, each picture has had a private copy of the other's table, which would miss later changes.
+	left.otherTable = right.chart.Table
+	right.otherTable = left.chart.Table
 
-	rankColumns(without.chart.Table, with.chart.Table, c.Cited, with.IsViolation())
-	shareFocus(without, with)
+	rankColumns(left.chart.Table, right.chart.Table, citedRequests, right.IsViolation())
 
-	// Each number is put in front of the others, so the last fault goes first.
-	for i, fault := range slices.Backward(c.Faults) {
-		if fault.Before.Step < with.At.Step {
-			with.markFault(fault, chart.Span{Text: strconv.Itoa(i + 1), Style: chart.Fault | chart.Filled})
-		}
-	}
-	without.twinMarks = with.rowMarks // the other table leaves room for the numbers too, so that the columns line up
+	focus := chooseFocus(left.chart, right.chart)
+	left.setFocus(focus)
+	right.setFocus(focus)
 }
 
-// shareFocus gives two aligned tables the same focus, the column whose neighbours are hidden last when the width
-// runs out. That is the last column that the verdict cites, or else the first in which the runs differ.
-func shareFocus(without, with *Picture) {
-	focus := findFirstDifference(without.chart.Table, with.chart.Table)
-	for i, column := range with.chart.Table.Columns {
-		// In a table of cards, the nodes' states always have this rank, whatever the verdict says.
-		if column.Rank == chart.Cited && with.chart.Name != cardsChart {
-			focus = i
+// numberFaults marks each fault that has happened so far with its number in the table, counting from 1.
+func (p *Picture) numberFaults(faults []whatif.Fault) {
+	// Each number is put in front of the others in its cell, so the last fault goes first.
+	for i, fault := range slices.Backward(faults) {
+		if fault.Before.Step < p.At.Step {
+			p.markFault(fault, chart.Span{Text: strconv.Itoa(i + 1), Style: chart.Fault | chart.Filled})
 		}
 	}
+}
 
-	for _, side := range []*Picture{without, with} {
-		side.focus = focus
-		if columns := side.chart.Table.Columns; len(columns) > 0 {
-			columns[focus].Rank = max(columns[focus].Rank, chart.Evidence)
+// chooseFocus returns the index of the most interesting column of two aligned tables. That is the last column that
+// the verdict cites, or else the first in which the runs differ.
+func chooseFocus(left, right *chart.Chart) int {
+	if right.Name != cardsChart { // that chart gives the rank Cited to the nodes' status, whatever the verdict is
+		for i, column := range slices.Backward(right.Table.Columns) {
+			if column.Rank == chart.Cited {
+				return i
+			}
 		}
+	}
+	return findFirstDifference(left.Table, right.Table)
+}
+
+// setFocus makes the table keep a column and its neighbours visible for longer when the width runs out.
+func (p *Picture) setFocus(column int) {
+	p.focus = column
+	if columns := p.chart.Table.Columns; len(columns) > 0 {
+		columns[column].Rank = max(columns[column].Rank, middleRank)
 	}
 }
 
 // rewindToRequest returns the latest point between start and end at which the named history has a column for the
 // request opID, or else end. A history shows only some requests, so later ones may have displaced it.
 func rewindToRequest(end, start *timeline.Point, name, opID string) *timeline.Point {
+	hasHistory := func(p *timeline.Point) bool { return Exists(p.State().System()) }
+
 	// Only a new request displaces a column, so it is enough to look just before each one, latest first.
 	candidates := []*timeline.Point{end}
-	for p := end; p.Step > start.Step && Exists(p.State().System()); p = p.Parent {
+	for p := end; p.Step > start.Step && hasHistory(p); p = p.Parent {
 		if p.Choice.Verb == engine.CallOp {
 			candidates = append(candidates, p.Parent)
 		}
@@ -119,12 +146,16 @@ func rewindToRequest(end, start *timeline.Point, name, opID string) *timeline.Po
 	return end
 }
 
-// chooseHistory returns the name of the history that shows a comparison best. Only a table has the results
-// of requests and the places of faults, so a graph is chosen only for a violation.
+// chooseHistory returns the name of the history that shows a comparison best. If only one run ends in a violation,
+// that is the history which shows the violation. Otherwise it is the first table, because a graph cannot show the
+// results of requests or the places of faults.
 func chooseHistory(c *whatif.Comparison) string {
+	const defaultHistory = "" // the protocol chooses
 	ends := c.Steps[len(c.Steps)-1]
-	view := View{At: ends[1]}
-	without, with := view.chartAt(ends[0], ""), view.chartAt(ends[1], "")
+	view := View{At: ends[withFaults]}
+
+	without := view.chartAt(ends[withoutFaults], defaultHistory)
+	with := view.chartAt(ends[withFaults], defaultHistory)
 	switch {
 	case with.IsViolation() && !without.IsViolation():
 		return with.Name
@@ -137,30 +168,30 @@ func chooseHistory(c *whatif.Comparison) string {
 			return name
 		}
 	}
-	return ""
+	return defaultHistory
 }
 
-// rankColumns gives each column the same rank in both tables of a comparison, so that both hide the same ones when
-// the width runs out. From lowest to highest, the ranks are Old, Evidence, Current and Cited. cited has the
-// requests that the comparison's verdict is about, and isViolation indicates whether b shows a violation.
-func rankColumns(a, b *chart.Table, cited []string, isViolation bool) {
-	firstDecisions := []int{slices.IndexFunc(a.Columns, isDecision), slices.IndexFunc(b.Columns, isDecision)}
+// rankColumns gives each column the same rank in both tables of a comparison, so that both hide the same columns
+// when the width runs out. The requests that the comparison's verdict cites rank highest. Next comes the first
+// decision in which each run differs from the other.
+func rankColumns(a, b *chart.Table, citedRequests []string, showsViolation bool) {
+	firstDecisionA := slices.IndexFunc(a.Columns, hasDifferingDecision)
+	firstDecisionB := slices.IndexFunc(b.Columns, hasDifferingDecision)
+
+	// The tables arrive ranked for being shown alone. Their top columns stay on top only if they prove a violation,
+	// or if the verdict cites nothing to take their place.
+	keepsTopColumns := showsViolation || citedRequests == nil
+
 	for i := range a.Columns {
 		rank := max(a.Columns[i].Rank, b.Columns[i].Rank)
-
-		// A single table ranks highest the column of its last step (Current) and those that its own verdict cites.
-		// In a comparison they are demoted, unless they show a violation or the comparison cites nothing instead.
-		isCitedByOwnVerdict := rank == chart.Cited && cited != nil && !isViolation
-		if rank == chart.Current || isCitedByOwnVerdict {
-			rank = chart.Evidence
-		}
-
-		// The two highest ranks go to each run's first differing decision, and to the requests in cited.
-		if slices.Contains(firstDecisions, i) {
-			rank = max(rank, chart.Current)
-		}
-		if slices.Contains(cited, a.Columns[i].Key) {
-			rank = chart.Cited
+		staysOnTop := keepsTopColumns && rank == highestRank
+		switch {
+		case staysOnTop || slices.Contains(citedRequests, a.Columns[i].Key):
+			rank = highestRank
+		case i == firstDecisionA || i == firstDecisionB:
+			rank = highRank
+		default:
+			rank = min(rank, middleRank)
 		}
 
 		a.Columns[i].Rank = rank
@@ -168,8 +199,8 @@ func rankColumns(a, b *chart.Table, cited []string, isViolation bool) {
 	}
 }
 
-// isDecision reports whether a column ends in a decision that the other run does not have there.
-func isDecision(c chart.Column) bool {
+// hasDifferingDecision reports whether a column ends in a decision that the other run does not have there.
+func hasDifferingDecision(c chart.Column) bool {
 	// A decision is a footer with the tone Good. One that both runs share has been faded, and has lost that tone.
 	hasGoodFoot := func(l chart.Lane) bool { return len(l.Foot) > 0 && l.Foot[0].Tone() == chart.Good }
 	return slices.ContainsFunc(c.Forms[0].Lanes, hasGoodFoot)
@@ -179,7 +210,8 @@ func isDecision(c chart.Column) bool {
 // last one that both have.
 func findFirstDifference(a, b *chart.Table) (column int) {
 	for i := range a.Columns {
-		if a.Columns[i].Forms[0].Lanes == nil || b.Columns[i].Forms[0].Lanes == nil {
+		isPadding := a.Columns[i].Forms[0].Lanes == nil || b.Columns[i].Forms[0].Lanes == nil
+		if isPadding { // only one run has this column
 			continue
 		}
 		column = i
@@ -190,7 +222,8 @@ func findFirstDifference(a, b *chart.Table) (column int) {
 	return column
 }
 
-// listRequests returns a note for each request of one run, in order. Of many, it prefers those that differ.
+// listRequests returns a note with the result of each request in run 0 or 1 of a comparison. Results that differ
+// between the runs are bold. A long list is cut to the first few differing requests and a count of the others.
 func listRequests(requests []whatif.RequestRow, run int) []chart.Forms {
 	const maxRequests = 3
 	var all, differing []chart.Forms
@@ -217,39 +250,43 @@ func listRequests(requests []whatif.RequestRow, run int) []chart.Forms {
 	return append(shown, chart.Forms{chart.Say(chart.Faint, rest)})
 }
 
-// markFault puts a fault's number into the cell of its message, or else beside the nodes that it concerns.
+// markFault puts a fault's number into the cell of its message, or else beside the names of the nodes it concerns.
 func (p *Picture) markFault(fault whatif.Fault, number chart.Span) {
-	c := fault.Choice
-	if c.Verb.OfMessage() {
+	isOfMessage := fault.Choice.Verb.OfMessage()
+	if isOfMessage {
 		if isMarked := p.markMessage(fault, number); isMarked {
 			return
 		}
 	}
 
-	rows := p.chart.Table.Rows
 	for _, id := range fault.Nodes() {
-		isOfNode := func(r chart.Row) bool {
-			return r.Node == string(id) || p.sys.HostIndex(engine.NodeID(r.Node)) == p.sys.HostIndex(id)
-		}
-		k := slices.IndexFunc(rows, isOfNode)
-		if k < 0 {
-			continue
-		}
-
-		if p.rowMarks == nil {
-			p.rowMarks = map[int]chart.Text{}
-		}
-		p.rowMarks[k] = slices.Insert(p.rowMarks[k], 0, number)
-		if c.Verb.OfMessage() { // one of its two ends is enough
+		isMarked := p.markRow(id, number)
+		if isMarked && isOfMessage { // one of the message's two ends is enough
 			return
 		}
 	}
 }
 
+// markRow puts a fault's number beside the row of a node or of its host, and reports whether there is such a row.
+func (p *Picture) markRow(id engine.NodeID, number chart.Span) bool {
+	row := slices.IndexFunc(p.chart.Table.Rows, func(r chart.Row) bool {
+		return r.Node == string(id) || p.sys.HostIndex(engine.NodeID(r.Node)) == p.sys.HostIndex(id)
+	})
+	if row < 0 {
+		return false
+	}
+
+	if p.rowMarks == nil {
+		p.rowMarks = map[int]chart.Text{}
+	}
+	p.rowMarks[row] = slices.Insert(p.rowMarks[row], 0, number)
+	return true
+}
+
 // markMessage puts a fault's number into the cell that shows its message, and reports whether there is such a cell.
 func (p *Picture) markMessage(fault whatif.Fault, number chart.Span) (isMarked bool) {
-	// Cells do not know their messages. So the table before the fault is built twice, once with the message
-	// delayed, and the cell that differs is the one.
+	// Cells do not record their messages, but a cell's text changes when its message is delayed. So build the table
+	// just before the fault twice, with and without such a delay, and look for the cell that differs.
 	view := View{At: fault.Before}
 	plain := view.chartAt(view.At, p.chart.Name).Table
 	view.Delayed = delay.After(view.At).With(fault.Choice)
@@ -274,8 +311,8 @@ func (p *Picture) markMessage(fault whatif.Fault, number chart.Span) (isMarked b
 func (p *Picture) markCell(index, lane int, node string, number chart.Span) bool {
 	// In both tables, the column of a fault stays visible longer than those that merely differ.
 	column := &p.chart.Table.Columns[index]
-	column.Rank = max(column.Rank, chart.Current)
-	p.twin.Columns[index].Rank = column.Rank
+	column.Rank = max(column.Rank, highRank)
+	p.otherTable.Columns[index].Rank = column.Rank
 
 	row := slices.IndexFunc(p.chart.Table.Rows, func(r chart.Row) bool { return r.Node == node })
 	if row < 0 {
@@ -284,8 +321,8 @@ func (p *Picture) markCell(index, lane int, node string, number chart.Span) bool
 	return prependToCell(column, lane, row, number)
 }
 
-// prependToCell puts a span before a cell's text at every level of detail, and reports whether the column
-// has any cells. A form with fewer lanes gets it in its last one.
+// prependToCell puts a span before a cell's text, and reports whether the column has any cells. A column has a form
+// for each level of detail, and all are changed. A form that lacks the given lane (sub-column) uses its last lane.
 func prependToCell(column *chart.Column, lane, row int, span chart.Span) (hasCells bool) {
 	for _, form := range column.Forms {
 		if n := len(form.Lanes); n > 0 {

@@ -76,22 +76,22 @@ type View struct {
 	Named  []engine.NodeID // the nodes that the narration mentions
 	Speaks []string        // the keys of the columns that it mentions
 
-	isSecond bool // it is the right half of a comparison
+	isRightHalf bool // it is the right half of a comparison
 }
 
 // Picture is a history that is ready to be placed.
 type Picture struct {
 	View
-	sys   *engine.System
-	chart *chart.Chart
-	twin  *chart.Table // the second run's table, with the same columns; nil without one
-	hues  map[string]int
+	sys        *engine.System
+	chart      *chart.Chart
+	otherTable *chart.Table // the second run's table, with the same columns; nil without one
+	hues       map[string]int
 
 	// By row, the numbers of the faults beside its name, and those for which it only leaves room.
-	rowMarks, twinMarks map[int]chart.Text
-	isCompared          bool         // it is one half of a comparison
-	focus               int          // in a comparison, the column at which the runs part
-	captions            []chart.Text // by row, a line above its cells; or nil
+	rowMarks, otherRowMarks map[int]chart.Text
+	isCompared              bool         // it is one half of a comparison
+	focus                   int          // in a comparison, the column at which the runs part
+	captions                []chart.Text // by row, a line above its cells; or nil
 
 	plans []sizedPlan
 }
@@ -131,29 +131,45 @@ func Of(v View) *Picture {
 // hueCount is the number of colours for nodes.
 const hueCount = 5
 
-// chartAt returns the named history at p. A protocol without a history gets a table of its cards.
+// chartAt returns the named history at p. A protocol without a history gets a table of its nodes' present states.
 func (v *View) chartAt(p *timeline.Point, name string) *chart.Chart {
-	if !Exists(p.State().System()) {
-		commonLogEnd := min(findLogEnd(v.At), findLogEnd(cmp.Or(v.Beside, v.At)))
-		return chartOfCards(p.State(), commonLogEnd)
+	w := p.State()
+	if !Exists(w.System()) {
+		// Two compared runs must show the same part of their logs: the part where the shorter run's logs end.
+		logCenter := min(findLogEnd(v.At), findLogEnd(cmp.Or(v.Beside, v.At)))
+		return chartOfCards(w, logCenter)
 	}
 
-	w := p.State()
-	hidesOutcome := v.Covers || (v.Narrated && v.Asks) // it would give away the answer to a lesson's question
-	q := chart.Query{Name: name, Viewer: string(v.Viewer), Player: string(v.Player), Covers: hidesOutcome}
+	isLessonQuestionOpen := v.Narrated && v.Asks
+	query := chart.Query{
+		Name:       name,
+		Viewer:     string(v.Viewer),
+		Player:     string(v.Player),
+		Covers:     v.Covers || isLessonQuestionOpen, // hide conclusions such as "chosen", which would give the answer away
+		Violations: listViolations(p),
+		Delayed:    prose.FormatEach(v.delayedAt(p).In(w), (*engine.Message).Line),
+	}
+	return observers.At(p).Chart(w, query)
+}
+
+// listViolations returns the violations in the run up to p, in the form that a chart needs.
+func listViolations(p *timeline.Point) (violations []chart.Violation) {
 	for _, i := range show.Violations(p) {
-		property, tally := &w.System().Properties()[i], p.Score[i]
-		q.Violations = append(q.Violations, chart.Violation{
-			ID: property.ID, Title: show.Capital(property.Broke()), Why: tally.Broken, Step: tally.At, Evidence: tally.Evidence,
+		property := &p.State().System().Properties()[i]
+		result := p.Score[i]
+		violations = append(violations, chart.Violation{
+			ID: property.ID, Title: show.Capital(property.Broke()), Why: result.Broken, Step: result.At, Evidence: result.Evidence,
 		})
 	}
+	return violations
+}
 
-	delayed := delay.After(p)
+// delayedAt returns the messages that the user is holding back at p.
+func (v *View) delayedAt(p *timeline.Point) delay.Set {
 	if p == v.At && v.Delayed != "" { // the view also knows the delays that no step has recorded yet
-		delayed = v.Delayed
+		return v.Delayed
 	}
-	q.Delayed = prose.FormatEach(delayed.In(w), (*engine.Message).Line)
-	return observers.At(p).Chart(w, q)
+	return delay.After(p)
 }
 
 // IsOf reports whether p is still the picture of v, so that it need not be built again. It compares the systems

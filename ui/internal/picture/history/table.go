@@ -22,6 +22,15 @@ type tableLayout struct {
 	occupied [][][2]int // by row: the extents of its texts and rails, from left to right
 }
 
+// When the width runs out, the columns of the lowest rank are hidden first. A protocol ranks a column by its meaning.
+// These names are for the code that only sets a priority.
+const (
+	lowestRank  = chart.Old
+	middleRank  = chart.Evidence
+	highRank    = chart.Current
+	highestRank = chart.Cited
+)
+
 // slot is the place of a column, or of several that are folded into one.
 type slot struct {
 	column int      // or foldedColumns
@@ -45,19 +54,26 @@ var detailSteps = []detailLevels{{0, 0}, {1, 1}, {2, 1}, {2, 2}, {3, 2}, {3, 3},
 // bare is the least level of detail without its optional spans.
 const bare = chart.Details
 
-// formAt returns a column at a level of detail. The level bare is not stored: it is the briefest form
-// without its optional spans.
+// briefest is the least level of detail that a column stores.
+const briefest = bare - 1
+
+// formAt returns a column at a level of detail, where 0 is the fullest. The column stores the levels up to briefest.
+// One further level is derived from that, for very narrow windows.
 func formAt(c *chart.Column, detail int) chart.ColumnForm {
-	if detail < bare {
+	if detail <= briefest {
 		return c.Forms[detail]
 	}
+	return stripOptionalText(c.Forms[briefest])
+}
 
-	form := c.Forms[bare-1]
+// stripOptionalText returns a copy of a column without the optional text in its cells. The text about a lost message
+// shrinks to a symbol, which the legend then explains.
+func stripOptionalText(form chart.ColumnForm) chart.ColumnForm {
 	form.Lanes = slices.Clone(form.Lanes)
 	for i, lane := range form.Lanes {
 		form.Lanes[i].Cells = slices.Clone(lane.Cells)
-		for k, cell := range lane.Cells {
-			form.Lanes[i].Cells[k].Text = withoutOptional(cell.Text)
+		for row, cell := range lane.Cells {
+			form.Lanes[i].Cells[row].Text = withoutOptional(cell.Text)
 			if slices.ContainsFunc(cell.Text, isOptionalLoss) {
 				form.Legend = append(slices.Clip(form.Legend), "⊘ marks a lost message.")
 			}
@@ -66,6 +82,7 @@ func formAt(c *chart.Column, detail int) chart.ColumnForm {
 	return form
 }
 
+// isOptionalLoss reports whether a span is optional text about a lost message.
 func isOptionalLoss(s chart.Span) bool { return s.Has(chart.Optional) && s.Tone() == chart.Fault }
 
 // withoutOptional returns a text without its optional spans. A lost message keeps its symbol.
@@ -126,7 +143,7 @@ func (l *tableLayout) placeRowNames() {
 func (l *tableLayout) visibleNotes() []chart.Forms {
 	notes := l.sheet.argument() // the verdict, and then the chart's notes
 
-	// In a comparison, the verdict may be about any column. Only a violation is stated in any case.
+	// In a comparison, the verdict may be about a hidden column. So it is dropped, unless it reports a violation.
 	hidesColumns := slices.ContainsFunc(l.slots, func(sl slot) bool { return sl.column == foldedColumns })
 	if l.isCompared && hidesColumns && !l.IsViolation() {
 		notes = l.chart.Notes
@@ -170,7 +187,7 @@ func (l *tableLayout) left() (x int) {
 
 	for k, row := range l.Rows {
 		row.Down = true // leave room for the mark of a crash, so that the columns do not move when it appears
-		x = max(x, l.width(slices.Concat(rowName(row), l.rowMarks[k], l.twinMarks[k])))
+		x = max(x, l.width(slices.Concat(rowName(row), l.rowMarks[k], l.otherRowMarks[k])))
 	}
 	return l.r.Margin + x + l.r.Sign
 }
@@ -181,7 +198,7 @@ func (l *tableLayout) fitColumns() {
 	order := l.foldingOrder()
 	for folded := range max(1, len(order)) {
 		for _, details := range detailSteps {
-			if l.prefersFolding(order, folded, details.important) {
+			if l.prefersFolding(order[:folded], order[folded:], details.important) {
 				break
 			}
 			if fits := l.arrange(order[:folded], details); fits {
@@ -191,20 +208,22 @@ func (l *tableLayout) fitColumns() {
 	}
 }
 
-// prefersFolding reports whether folding one more column is better than shortening the important ones to a level
-// of detail. The columns order[:folded] are folded already.
-func (l *tableLayout) prefersFolding(order []int, folded, detail int) bool {
-	// In a comparison, two columns in words say more than many bare ones.
-	if l.isCompared && detail == bare && len(order)-folded > 2 {
-		return true
-	}
+// prefersFolding reports whether to hide one more column rather than shorten the important columns to a level of
+// detail. The two shortest levels are briefest and, shorter still, bare. hidden and visible are indexes of columns,
+// and visible[0] is the next to be hidden.
+func (l *tableLayout) prefersFolding(hidden, visible []int, detail int) bool {
+	const minColumns = 2 // so few columns are shortened rather than hidden
+	canHideUnimportant := len(hidden)+len(visible) > minColumns && l.rank(visible[0]) == lowestRank
 
-	// An old column is folded before the important ones become bare, or even almost bare. Only the first fold waits
-	// until they would be bare: it saves little, because its placeholder needs room too.
-	const almostBare = bare - 1
-	isTooTerse := detail == bare || (detail == almostBare && folded > 0)
-	canFoldOldColumn := len(order) > 2 && l.rank(order[folded]) == chart.Old
-	return isTooTerse && canFoldOldColumn
+	switch detail {
+	case briefest:
+		// Hiding the first column saves too little, because it adds a placeholder such as "1 earlier".
+		return canHideUnimportant && len(hidden) > 0
+	case bare:
+		// A comparison hides even important columns, because two in words say more than many bare ones.
+		return canHideUnimportant || (l.isCompared && len(visible) > minColumns)
+	}
+	return false
 }
 
 // foldingOrder returns the indexes of the columns, the least important first.
@@ -260,7 +279,7 @@ func (l *tableLayout) arrange(folded []int, details detailLevels) bool {
 }
 
 // columnSlot returns the level of detail and the width of column i. In a comparison, the column is also wide enough
-// for its twin in the other run's table, so that the two tables line up.
+// for its counterpart in the other run's table, so that the two tables line up.
 func (l *tableLayout) columnSlot(i int, details detailLevels) slot {
 	detail := details.important
 	if l.rank(i) == chart.Old {
@@ -268,8 +287,8 @@ func (l *tableLayout) columnSlot(i int, details detailLevels) slot {
 	}
 
 	width := l.columnWidth(formAt(&l.Columns[i], detail), detail)
-	if l.twin != nil {
-		width = max(width, l.columnWidth(formAt(&l.twin.Columns[i], detail), detail))
+	if l.otherTable != nil {
+		width = max(width, l.columnWidth(formAt(&l.otherTable.Columns[i], detail), detail))
 	}
 	return slot{column: i, detail: detail, w: width}
 }
@@ -281,39 +300,50 @@ func (l *tableLayout) spreadSlots() bool {
 		spare -= sl.w
 	}
 
-	unit := l.r.Sign // of minGap and maxGap
-	unitsPerGap := spare / max(1, len(l.slots)-1) / unit
-	gap := max(minGap, min(unitsPerGap, maxGap)) * unit
+	// A gap is a whole number of characters, from minGap to maxGap.
+	charWidth := l.r.Sign
+	gaps := len(l.slots) - 1
+	charsPerGap := spare / max(1, gaps) / charWidth
+	gap := max(minGap, min(charsPerGap, maxGap)) * charWidth
 
 	x := l.left()
 	for i := range l.slots {
 		l.slots[i].x = x
 		x += l.slots[i].w + gap
 	}
-	return spare >= 0 && (unitsPerGap >= minGap || len(l.slots) < 2)
+
+	hasRoomForGaps := gaps <= 0 || charsPerGap >= minGap
+	return spare >= 0 && hasRoomForGaps
 }
 
-// foldedSlot returns the placeholder for a number of hidden columns. Its label is "3 earlier" at the start of the
-// table, and "3 more" elsewhere.
+// foldedSlot returns the placeholder for a number of hidden columns. It is as wide as its label.
 func (l *tableLayout) foldedSlot(columns, detail int) slot {
-	if l.isCompared { // in half a window, the words would displace a column
-		count := "+" + strconv.Itoa(columns)
-		if l.chart.Name == cardsChart { // the numbers of the log entries show how many are missing
-			count = "…"
+	textWidth := l.r.Say
+	placeholder := slot{column: foldedColumns, label: l.foldedLabel(columns, detail)}
+	for _, line := range placeholder.label {
+		placeholder.w = max(placeholder.w, textWidth(line))
+	}
+	return placeholder
+}
+
+// foldedLabel returns the lines of the label for a number of hidden columns, such as "3 earlier" or "3 more".
+func (l *tableLayout) foldedLabel(columns, detail int) []string {
+	count := strconv.Itoa(columns)
+	if l.isCompared { // each table has only half the window, so words would displace a column
+		if l.chart.Name == cardsChart { // its columns are numbered log entries, so the count is evident
+			return []string{"…"}
 		}
-		return slot{column: foldedColumns, label: []string{count}, w: l.r.Say(count)}
+		return []string{"+" + count}
 	}
 
-	lines := []string{strconv.Itoa(columns), "earlier"}
-	if len(l.slots) > 0 {
-		lines[1] = "more"
+	word := "more"
+	if isAtStart := len(l.slots) == 0; isAtStart {
+		word = "earlier"
 	}
-	if hasRoomForOneLine := detail < chart.Details-1; hasRoomForOneLine {
-		lines = []string{strings.Join(lines, " ")}
+	if isShortOfWidth := detail >= briefest; isShortOfWidth {
+		return []string{count, word}
 	}
-
-	width := max(l.r.Say(lines[0]), l.r.Say(lines[len(lines)-1]))
-	return slot{column: foldedColumns, label: lines, w: width}
+	return []string{count + " " + word}
 }
 
 func (l *tableLayout) columnWidth(form chart.ColumnForm, detail int) (w int) {
@@ -422,7 +452,7 @@ func (l *tableLayout) placeHeading(sl slot, form chart.ColumnForm, target scene.
 		}
 
 		// The title is highlighted if the narration speaks of this column.
-		title := &l.plan.Placed[len(l.plan.Placed)-1]
+		title := &l.plan.Placed[len(l.plan.Placed)-1] // write has just appended it
 		title.Named = slices.Contains(l.Speaks, target.Key)
 
 		// A horizontal rule after the title shows that it spans several lanes.
