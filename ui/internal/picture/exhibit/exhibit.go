@@ -49,12 +49,15 @@ func OfHistory(p *history.Picture) Panel {
 	}}
 }
 
-// OfNetwork returns the panel of a network at a point. Nothing in it moves or is selected.
+// OfNetwork returns a still picture of a network at a point, without animation, simulated time or selection.
 func OfNetwork(at *timeline.Point, net *network.Network, v network.View) Panel {
-	v.Remaining = 0    // of the step's animation
-	if v.Asked == "" { // otherwise Next is the step to predict, and no selection
+	v.Remaining = 0 // skip to the end of the step's animation
+
+	// Next highlights the selected step. It stays only if the user is asked to predict that step.
+	if v.Asked == "" {
 		v.Next = engine.Choice{}
 	}
+
 	if v.Running {
 		v.Running = false
 		v.Time = nil
@@ -91,7 +94,9 @@ func (e *Exhibit) Key() string {
 		switch {
 		case p.History != nil:
 			key += p.History.Title() + string(p.History.Viewer)
-		case p.Network == nil || p.View.Eyes != nil:
+		case p.Network != nil && p.View.Eyes == nil:
+			// The view of the whole network is identified by the step, which is in the key already.
+		default:
 			// A custom panel, or one node's local view of the network, is identified by what it draws.
 			key += p.drawCells(Columns).String()
 		}
