@@ -17,39 +17,47 @@ import (
 // outcome.
 func Branches(c *canvas.Canvas, v *View) {
 	w, h := c.Size()
-	all := Tree(v.Timeline)
-	at := max(0, slices.IndexFunc(all, func(b *timeline.Branch) bool { return b == v.Branch }))
+	branches := Tree(v.Timeline)
+	selected := max(0, slices.Index(branches, v.Branch))
 
-	var outline moments.Outline
-	if v.Outline != nil {
-		outline = v.Outline()
-	}
-	linesOf := func(b *timeline.Branch) []line {
-		lines := branchLines(v, b, w)
-		if outline.StatusOf != nil && outline.StatusOf(b) != "" {
-			lines[0].text += " · " + outline.StatusOf(b)
-		}
-		return lines
-	}
+	linesOf := branchRenderer(v, w)
+	heightOf := func(i int) int { return len(linesOf(branches[i])) }
+	first, scrolledOff := scrollWindow(len(branches), selected, h, heightOf)
 
-	heightOf := func(i int) int { return len(linesOf(all[i])) }
-	first, scrolledOff := scrollWindow(len(all), at, h, heightOf)
-	p := newPalette(v.World.System())
+	colors := newPalette(v.World.System())
 	y := -scrolledOff
-	for i := first; i < len(all) && y < h; i++ {
-		aimed := c.Aim(PointTarget{all[i].Tip()})
-		for _, l := range linesOf(all[i]) {
+	for i := first; i < len(branches) && y < h; i++ {
+		clickable := c.Aim(PointTarget{branches[i].Tip()})
+		for _, l := range linesOf(branches[i]) {
 			if y >= 0 && y < h {
-				aimed.Blank(canvas.Rect{Y: y, W: w, H: 1})
-				l.draw(aimed, &p, y)
+				clickable.Blank(canvas.Rect{Y: y, W: w, H: 1})
+				l.draw(clickable, &colors, y)
 			}
 			y++
 		}
 	}
 
-	hidden := len(all) - countWhollyVisible(len(all), first, scrolledOff, h, heightOf)
+	hidden := len(branches) - countWhollyVisible(len(branches), first, scrolledOff, h, heightOf)
 	if hidden > 0 && h > 1 {
-		drawRightAligned(c, h-1, " … "+prose.Count(hidden, "more branch", "more branches")+" · "+v.keyOf("select above")+" "+v.keyOf("select"), canvas.Select)
+		scrollKeys := v.keyOf("select above") + " " + v.keyOf("select")
+		drawRightAligned(c, h-1, " … "+prose.Count(hidden, "more branch", "more branches")+" · "+scrollKeys, canvas.Select)
+	}
+}
+
+// branchRenderer returns a function that renders a branch at width w, with its status at the end of the first line.
+// The outline, which knows each status, is fetched only once for all branches.
+func branchRenderer(v *View, w int) func(*timeline.Branch) []line {
+	var outline moments.Outline
+	if v.Outline != nil {
+		outline = v.Outline()
+	}
+
+	return func(b *timeline.Branch) []line {
+		lines := branchLines(v, b, w)
+		if outline.StatusOf != nil && outline.StatusOf(b) != "" {
+			lines[0].text += " · " + outline.StatusOf(b)
+		}
+		return lines
 	}
 }
 
@@ -134,8 +142,10 @@ func describeFork(b *timeline.Branch) string {
 	}
 
 	text := "takes " + describe(b.Points[0])
-	if older := b.Fork.Children()[0]; older.Branch == b.Fork.Branch {
-		text += ", where " + b.Fork.Branch.Name + " has " + describe(older)
+	parent := b.Fork.Branch
+	oldestStep := b.Fork.Children()[0]
+	if parentContinues := oldestStep.Branch == parent; parentContinues {
+		text += ", where " + parent.Name + " has " + describe(oldestStep)
 	}
 	return text
 }

@@ -249,7 +249,9 @@ func newStepText(p *timeline.Point) stepText {
 
 // formatEvent chooses the symbol, text and style for an outcome of the step that led to p.
 func formatEvent(e show.Event, p *timeline.Point) event {
-	isKnownToNode := e.Node != "" // and not only to an observer
+	// A node's own conclusions are flagged, so that a caption can omit those that its sentence states already.
+	// An event without a node, such as "chosen" in Paxos, is known only to an outside observer.
+	isKnownToNode := e.Node != ""
 	ev := event{
 		glyph:         e.Mark,
 		text:          e.Text,

@@ -23,26 +23,33 @@ type caption struct {
 // isAtMoment reports whether the last step is part of v.Moment.
 func (v *View) isAtMoment() bool { return v.Moment != nil && v.Moment.Step == v.Point.Step }
 
-// captionText returns the caption at the cursor: that of a key moment if one applies, and else the step's own.
-// A step may take several actions. The headline has the main one, and the reason has the others. With allActions,
-// the headline has them all, for a caller that may have no room for the reason.
+// captionText returns the caption at the cursor. It describes a key moment, such as a fault or a decision, if one
+// applies, and else the last step. With allActions, the headline lists everything that the node did in that step,
+// instead of only its main action.
 func (v *View) captionText(allActions bool) caption {
-	if v.Running {
+	if v.Running { // single steps pass too quickly to read
 		return v.momentCaption(stepText{})
 	}
 
 	t := v.visibleStepText(v.Point)
 	if v.Terse {
-		t.events = v.untoldEvents(t)
+		t.events = v.dropRedundantEvents(t)
 	}
 	if v.showsMomentAtRest(allActions) {
 		return v.momentCaption(t)
 	}
+	return v.stepCaption(t, allActions)
+}
 
+// stepCaption turns the text of an ordinary step into a caption. The headline gets the main action, and the other
+// actions move to the reason, unless allActions is set or the view shows no reasons.
+func (v *View) stepCaption(t stepText, allActions bool) caption {
 	if v.Terse {
 		t.events = dropMilestonesIfViolated(t.events)
 	}
-	if !allActions && !v.Brief {
+
+	showsReason := !v.Brief
+	if showsReason && !allActions {
 		v.leadWithMainAction(&t)
 	}
 	v.addConsequence(&t)
@@ -65,11 +72,12 @@ func (v *View) leadWithMainAction(t *stepText) {
 		return
 	}
 
+	if v.Terse { // a short caption keeps only the action's first sentence in its headline
+		t.Did, t.Why = explain.SplitNarration(t.Sentence)
+		return
+	}
 	t.Did = t.Lead
 	t.Why = t.Rest
-	if v.Terse {
-		t.Did, t.Why = explain.SplitNarration(t.Sentence)
-	}
 }
 
 // addConsequence adds what a fault means for the cluster to the step's reason. In a short caption, it replaces
@@ -88,23 +96,33 @@ func (v *View) addConsequence(t *stepText) {
 	t.Why = strings.TrimSpace(t.Why + " " + t.consequence)
 }
 
-// untoldEvents returns the outcomes of the last step, without those that would repeat the step's sentence.
-// That sentence comes from the rule that the node applied, and always states the node's own conclusions.
-func (v *View) untoldEvents(t stepText) []event {
-	step := v.Point.Choice
-	hasRule := t.Rule != ""
-
-	// It states the node's decisions too, if the protocol words its rules with headlines.
-	hasHeadline := func(r engine.Rule) bool { return r.Headline != "" }
-	statesDecision := hasRule && slices.ContainsFunc(v.World.Protocol().Rules, hasHeadline)
-
-	// It states the response to a request if a client gets a reply or times out, or if a call returns at once.
-	isClientStep := (step.Verb == engine.DeliverMsg || step.Verb == engine.FireTimer) && v.World.System().Role(step.Actor()).Client
-	statesResponse := (hasRule && isClientStep) || (statesDecision && step.Verb == engine.CallOp)
-
+// dropRedundantEvents returns the outcomes of the last step, without those that the step's sentence states already.
+// For example, if the sentence says that a node learns a value, no second line needs to say so. The sentence
+// always states the acting node's own conclusions, and sometimes its decision or its response.
+func (v *View) dropRedundantEvents(t stepText) []event {
+	statesDecision := v.sentenceStatesDecision(t)
+	statesResponse := v.sentenceStatesResponse(t)
 	return slices.DeleteFunc(slices.Clone(t.events), func(e event) bool {
 		return e.isOwn || (statesDecision && e.isOwnDecision) || (statesResponse && e.kind == show.Answered)
 	})
+}
+
+// sentenceStatesDecision reports whether a step's sentence mentions any decision that the node reaches. By
+// convention, a protocol that gives its rules headlines also mentions decisions in the rules' sentences.
+func (v *View) sentenceStatesDecision(t stepText) bool {
+	isFromRule := t.Rule != "" // and not the simulator's generic wording
+	return isFromRule && slices.ContainsFunc(v.World.Protocol().Rules, func(r engine.Rule) bool { return r.Headline != "" })
+}
+
+// sentenceStatesResponse reports whether the last step's sentence mentions the result of a request that ends there.
+func (v *View) sentenceStatesResponse(t stepText) bool {
+	switch step := v.Point.Choice; step.Verb {
+	case engine.DeliverMsg, engine.FireTimer: // a client's rule for a reply or a timeout describes the result
+		return v.World.System().Role(step.Actor()).Client && t.Rule != ""
+	case engine.CallOp: // the call returns at once, so its result is the node's own decision
+		return v.sentenceStatesDecision(t)
+	}
+	return false
 }
 
 // showsMomentAtRest reports whether the caption of a paused step is that of its key moment. That has

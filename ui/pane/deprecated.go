@@ -14,15 +14,19 @@ import (
 //
 // Deprecated: Use Pages, which returns 0 for text that must be seen at once, and WhatHeight.
 func TaughtHeight(v *View, w int) int {
-	a := cachedWhatContent(v, w)
-	taught := len(a.blocks[answeredBlock].lines)
-	if taught == 0 && a.favorsNarration {
-		taught = len(a.blocks[narrationBlock].lines)
+	const hintLines = 1
+	content := cachedWhatContent(v, w)
+
+	// The student reads the explanation of the last answer, or else the lesson's narration.
+	textLines := len(content.blocks[answeredBlock].lines)
+	if textLines == 0 && content.favorsNarration {
+		textLines = len(content.blocks[narrationBlock].lines)
 	}
-	if taught == 0 && !v.hasOpenQuestion() {
+
+	if textLines == 0 && !v.hasOpenQuestion() {
 		return 0
 	}
-	return taught + len(a.blocks[questionBlock].lines) + 1
+	return textLines + len(content.blocks[questionBlock].lines) + hintLines
 }
 
 // Notable is What for a run that moves too fast to read each step: it draws the caption of v.Moment.

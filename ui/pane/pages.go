@@ -25,35 +25,41 @@ func (v *View) needsWholeReason() bool {
 	return !v.Running && v.isAtMoment() && v.Moment.Kind == explain.Violation
 }
 
-// pagesFor returns a caption in pages of h lines. It returns nil for any other text, and for a question, which
-// has to be seen together with its answers.
+// pagesFor divides the caption below a picture into pages of h lines, and caches them. It returns nil if the text is
+// not such a caption, or has a question, which must be seen together with its answers.
 func (wc *whatContent) pagesFor(v *View, w, h int) [][]line {
 	isCaption := v.Terse || v.Running
-	hasQuestion := len(wc.blocks[questionBlock].lines)+len(wc.blocks[answeredBlock].lines) > 0
-	if !isCaption || hasQuestion || h < 1 {
+	if !isCaption || wc.hasQuestion() || h < 1 {
 		return nil
 	}
+	return wc.pages.get(h, func() [][]line { return wc.buildPages(v, w, h) })
+}
 
-	return wc.pages.get(h, func() [][]line {
-		if page := wc.pageWithViolation(v, w, h); page != nil {
-			return [][]line{page}
-		}
+// hasQuestion reports whether the content includes a question, open or answered.
+func (wc *whatContent) hasQuestion() bool {
+	return len(wc.blocks[questionBlock].lines) > 0 || len(wc.blocks[answeredBlock].lines) > 0
+}
 
-		var all []line
-		for _, b := range wc.blocks {
-			all = append(all, b.lines...)
-		}
-		if len(all) > h {
-			return paginateCaption(v, w, h)
-		}
+// buildPages lays a caption out in pages of w by h cells. If one page is enough, its spare rows remind the user of
+// an earlier violation and of rules that are switched off.
+func (wc *whatContent) buildPages(v *View, w, h int) [][]line {
+	if page := wc.pageWithViolation(v, w, h); page != nil { // some steps shorten their text to fit the reminder
+		return [][]line{page}
+	}
 
-		// One page is enough, and reminders take the rows that are left.
-		p := paginator{w: w, h: h, page: all}
-		for _, reminder := range v.listReminders() {
-			p.fillPage(line{text: reminder, ink: canvas.Frame})
-		}
-		return [][]line{p.page}
-	})
+	var all []line
+	for _, b := range wc.blocks {
+		all = append(all, b.lines...)
+	}
+	if len(all) > h {
+		return paginateCaption(v, w, h)
+	}
+
+	p := paginator{w: w, h: h, page: all}
+	for _, reminder := range v.listReminders() {
+		p.fillPage(line{text: reminder, ink: canvas.Frame})
+	}
+	return [][]line{p.page}
 }
 
 // paginateCaption divides the caption into pages of w by h cells. An ordinary reason is not worth another page,

@@ -21,14 +21,16 @@ func (v *View) listReminders() (reminders []string) {
 	return append(reminders, v.describeRulesOff()...)
 }
 
-// allowsReminders reports whether the text is the generated caption of a step whose outcome may be shown.
+// allowsReminders reports whether the caption may add reminders, such as that of an earlier violation. They must not
+// give away an outcome that is hidden, and belong only below the generated description of a single step.
 func (v *View) allowsReminders() bool {
 	hidesOutcome := v.Held || v.Covered != 0 || v.awaitsAnswer()
 	hasOtherText := v.Running || v.ForViewer || v.hasNote() || v.Point.Parent == nil
 	return !hidesOutcome && !hasOtherText
 }
 
-// recallViolation describes the violation of an earlier step. It returns "" if there is none, or a newer one.
+// recallViolation returns a reminder of a violation at an earlier step. It returns "" if there is none, or if the
+// current step has a violation of its own.
 func (v *View) recallViolation() string {
 	violations := show.Violations(v.Point)
 	if violations == nil || show.NewViolation(v.Point) >= 0 {
@@ -39,30 +41,44 @@ func (v *View) recallViolation() string {
 	return fmt.Sprintf("Violation at step %d: %s.", tally.At, show.Clean(show.OnScreenIn(v.World, tally.Broken)))
 }
 
-// pageWithViolation returns a caption of w by h cells in which an earlier violation takes the rows of the reason,
-// or nil. That suits the routine steps with which a script plays out a violation's effects. A live cluster may run
-// on for hours, so there the reason stays.
+// pageWithViolation returns a caption of w by h cells that ends with a reminder of an earlier violation. The step's
+// reason is shortened to make room. It returns nil if no reminder is due, or if the reminder does not fit.
 func (wc *whatContent) pageWithViolation(v *View, w, h int) []line {
-	isRoutine := !v.Point.Timing.Timed() && !v.isAtMoment()
-	if !isRoutine || v.Brief || !v.allowsReminders() {
+	if !v.prefersReminderToReason() {
+		return nil
+	}
+	reminder := wrapLine(line{text: v.recallViolation(), ink: canvas.Frame}, w, false)
+	if len(reminder) == 0 {
 		return nil
 	}
 
-	reminder := wrapLine(line{text: v.recallViolation(), ink: canvas.Frame}, w, false)
+	// Everything above the reason has to fit in full.
 	p := paginator{w: w, h: h - len(reminder)}
 	for _, b := range wc.blocks[:reasonBlock] {
 		p.page = append(p.page, b.lines...)
 	}
-	if len(reminder) == 0 || len(p.page) > p.h {
+	if len(p.page) > p.h {
 		return nil
 	}
 
-	p.fillPage(line{text: v.captionText(false).Why})
+	reason := v.captionText(false).Why
+	p.fillPage(line{text: reason})
 	return append(p.page, reminder...)
 }
 
-// describeRulesOff says how the run departs from the real system that it shows, if it shows one. Without
-// that, a frame would seem to show what the system really does.
+// prefersReminderToReason reports whether a reminder of an earlier violation may displace the last step's reason.
+// After a violation, a script's ordinary steps only play out its effects, so the reminder matters more. A live
+// cluster may run on for hours, so it keeps its reasons.
+func (v *View) prefersReminderToReason() bool {
+	isLive := v.Point.Timing.Timed()
+	isOrdinaryStep := !v.isAtMoment()
+	showsReason := !v.Brief
+	return !isLive && isOrdinaryStep && showsReason && v.allowsReminders()
+}
+
+// describeRulesOff returns a warning for each rule that is switched off in a model of a real system, such as etcd.
+// Without it, the run would seem to show what that system really does. Rules that the real system lacks need no
+// warning.
 func (v *View) describeRulesOff() (sentences []string) {
 	sys := v.World.System()
 	vocabulary := explain.Vocabulary(sys)

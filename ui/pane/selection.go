@@ -11,21 +11,25 @@ import (
 	"synod/ui/show"
 )
 
-// Selection is Next for a screen whose picture shows the choices. It draws the watches, and then the
-// model checker's answer or else the selected choice. The choice's preview follows if it fits.
+// Selection replaces the Next pane on a screen whose picture already shows the possible steps. It draws the watched
+// expressions, and then the model checker's answer or else the selected step. A preview follows if it fits.
 func Selection(c *canvas.Canvas, v *View) {
 	w, h := c.Size()
-	y := min(WatchesHeight(v, w), h)
-	flowWatches(c.In(canvas.Rect{W: w, H: y}), v, w)
-	lines, hues := selectionLines(v, w), v.captionPalette()
-	if spare := h - y - len(lines); spare > 0 && len(selectionPreview(v, w)) <= spare {
+	top := min(WatchesHeight(v, w), h)
+	flowWatches(c.In(canvas.Rect{W: w, H: top}), v, w)
+
+	room := h - top
+	lines := selectionLines(v, w)
+	if spare := room - len(lines); spare > 0 && len(selectionPreview(v, w)) <= spare {
 		lines = append(lines, selectionPreview(v, w)...)
 	}
-	if v.Asked == nil && v.Row() != nil {
-		c = c.Aim(RowTarget(v.Selected))
+
+	if showsSelectedStep := v.Asked == nil && v.Row() != nil; showsSelectedStep {
+		c = c.Aim(RowTarget(v.Selected)) // make the text clickable
 	}
-	for i, l := range lines[:min(h-y, len(lines))] {
-		l.draw(c, &hues, y+i)
+	colors := v.captionPalette()
+	for i, l := range lines[:min(room, len(lines))] {
+		l.draw(c, &colors, top+i)
 	}
 }
 

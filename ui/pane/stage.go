@@ -59,35 +59,44 @@ type stageLine struct {
 // alone.
 const maxQuestionLines = 9
 
+// stageMargins is the width of the Stage pane's left and right margins together.
+const stageMargins = 2
+
 // stageLines returns the presenter's text for a pane of w by h cells: the chapter title, the step's sentence,
 // and then either the open question or the step's outcomes.
 func stageLines(v *View, w, h int) []stageLine {
-	const margins = 2
-	content := cachedWhatContent(v, w-margins)
-	question, afterQuestion, isOpen := v.stageQuestion(content, w-margins)
+	textWidth := w - stageMargins
+	content := cachedWhatContent(v, textWidth)
+	question, afterQuestion, isOpen := v.stageQuestion(content, textWidth)
 
-	note := stageNoteLines(v, min(w-margins, maxNoteWidth))
-	if isAskedAfterStep := isOpen && !v.Held; isAskedAfterStep {
-		note = nil // the audience has read it with the step
+	note := stageNoteLines(v, min(textWidth, maxNoteWidth))
+	isOutcomeRevealed := !v.Held
+	if isOpen && isOutcomeRevealed {
+		note = nil // the audience has read it together with the outcome, before the question opened
 	}
 
-	out := titleLines(v, w)
-	isSentenceBold := len(note) == 0
-	sentence := sentenceLines(v, w, isSentenceBold)
-	crowdsQuestion := len(question) > 0 && len(sentence)+len(note)+len(question) > maxQuestionLines
-	switch {
-	case v.ForViewer && !v.Running: // the author's text replaces the sentence
-		out = appendLines(out, content.blocks[narrationBlock].lines)
-	case !crowdsQuestion:
-		out = appendLines(out, sentence)
-	}
-
+	out := appendLines(titleLines(v, w), v.stageOpening(content, note, question, textWidth))
 	if isOpen {
 		return appendLines(out, note, question)
 	}
 
 	// The lines of a question that has been answered show its solution.
 	return v.appendOutcomes(out, content, authorLines{solution: question, note: note, rest: afterQuestion}, w, h)
+}
+
+// stageOpening returns the text above the author's note and question in the presenter's pane. That is usually the
+// step's sentence, but a long question displaces it.
+func (v *View) stageOpening(content *whatContent, note, question []line, w int) []line {
+	if v.ForViewer && !v.Running { // a run that plays for an audience shows the author's narration instead
+		return content.blocks[narrationBlock].lines
+	}
+
+	isBold := len(note) == 0 // otherwise the note is the main text
+	sentence := sentenceLines(v, w, isBold)
+	if len(question) > 0 && len(sentence)+len(note)+len(question) > maxQuestionLines {
+		return nil
+	}
+	return sentence
 }
 
 // authorLines is the script's text for a step without an open question.
@@ -100,17 +109,8 @@ type authorLines struct {
 // appendOutcomes adds a step's outcomes and the author's text to the presenter's pane of w by h cells. The main
 // outcome is in large letters if there is room. Otherwise each outcome is a highlighted band.
 func (v *View) appendOutcomes(out []stageLine, content *whatContent, author authorLines, w, h int) []stageLine {
-	hasNote := len(author.note) > 0
-	hasSolution := len(author.solution) > 0
-
-	if word := v.headlineWord(w); word != nil && !hasSolution {
-		maxLines := h / 4
-		withReason := !hasNote
-		letters := word.withCaption(v, w-1, maxLines, withReason)
-		crowdsNote := hasNote && len(out)+len(letters)+len(author.note)+len(author.rest) > h
-		if letters != nil && !crowdsNote {
-			return appendLines(append(out, letters...), author.note, author.rest)
-		}
+	if letters := v.largeOutcome(author, w, h, len(out)); letters != nil {
+		return appendLines(append(out, letters...), author.note, author.rest)
 	}
 
 	for _, l := range content.blocks[outcomeBlock].lines {
@@ -119,11 +119,31 @@ func (v *View) appendOutcomes(out []stageLine, content *whatContent, author auth
 	out = appendLines(out, author.solution, author.note, author.rest)
 
 	// The generated reason is needed only where the author explains nothing.
+	authorExplains := len(author.solution) > 0 || len(author.note) > 0
 	reason := content.blocks[reasonBlock].lines
-	if !hasSolution && !hasNote && len(out)+len(reason) <= h {
+	if !authorExplains && len(out)+len(reason) <= h {
 		out = appendLines(out, reason)
 	}
 	return out
+}
+
+// largeOutcome renders the step's main outcome in large letters, for a pane of w by h cells of which usedRows are
+// taken. The author's text has priority: the result is nil if a question's solution is shown, or if the author's note
+// would no longer fit.
+func (v *View) largeOutcome(author authorLines, w, h, usedRows int) []stageLine {
+	word := v.headlineWord(w)
+	if word == nil || len(author.solution) > 0 {
+		return nil
+	}
+
+	hasNote := len(author.note) > 0
+	withReason := !hasNote // a note replaces the generated reason
+	maxLines := h / 4
+	letters := word.withCaption(v, w-1, maxLines, withReason)
+	if hasNote && usedRows+len(letters)+len(author.note)+len(author.rest) > h {
+		return nil
+	}
+	return letters
 }
 
 func appendLines(out []stageLine, paragraphs ...[]line) []stageLine {
@@ -177,18 +197,21 @@ func titleLines(v *View, w int) (out []stageLine) {
 	return out
 }
 
-// sentenceLines renders the description of the last step, or at the start the title.
+// sentenceLines renders the description of the last step at width w. Before the first step, it renders the title.
 func sentenceLines(v *View, w int, isBold bool) []line {
-	t := caption{stepText: stepText{Sentence: show.Sentence{Did: show.Clean(v.Title)}}}
-	if v.Point.Parent != nil {
-		t = v.captionText(true)
+	const allActions = true // and not only the step's main action
+	var text caption
+	if v.Point.Parent == nil {
+		text.Did = show.Clean(v.Title)
+	} else {
+		text = v.captionText(allActions)
 	}
 
-	sentence := v.formatHeadline(t)
+	sentence := v.formatHeadline(text)
 	if !isBold {
-		sentence.ink = t.ink
+		sentence.ink = text.ink // formatHeadline has made it bold
 	}
-	return wrapLine(sentence, w-2, false)
+	return wrapLine(sentence, w, false)
 }
 
 func bandLines(l line, w int) []stageLine {
@@ -255,7 +278,8 @@ func (bw *bigWord) withCaption(v *View, w, maxLines int, withReason bool) []stag
 	const spaceAroundWord = 5
 	textX := bw.width + spaceAroundWord
 	textRows := max(canvas.LettersHigh, min(maxLines, maxCaptionLines))
-	t := v.captionText(true)
+	const allActions = true
+	t := v.captionText(allActions)
 
 	pages := paginator{w: w, h: textRows}
 	for _, paragraph := range t.outcomesByImportance(textX) {
@@ -271,6 +295,11 @@ func (bw *bigWord) withCaption(v *View, w, maxLines int, withReason bool) []stag
 		text = append(text, reason...)
 	}
 
+	return bw.beside(text)
+}
+
+// beside returns the lines that show the word in large letters next to text, which must be indented to clear it.
+func (bw *bigWord) beside(text []line) []stageLine {
 	out := make([]stageLine, max(canvas.LettersHigh, len(text)))
 	for i, l := range text {
 		out[i].line = l

@@ -14,21 +14,25 @@ func What(c *canvas.Canvas, v *View) {
 	w, h := c.Size()
 	colors := v.captionPalette()
 	content := cachedWhatContent(v, w)
-	if pages := content.pagesFor(v, w, h); pages != nil {
-		for y, l := range pages[min(v.Page, len(pages)-1)] {
-			l.draw(c, &colors, y)
-		}
+
+	pages := content.pagesFor(v, w, h)
+	if pages == nil {
+		content.drawUnpaged(c, v, &colors)
 		return
 	}
+	for y, l := range pages[min(v.Page, len(pages)-1)] {
+		l.draw(c, &colors, y)
+	}
+}
 
-	blocks := content.allocateLines(h)
+// drawUnpaged draws as much of each block of text as fits, and then the citation. A block that is cut short ends
+// with a hint such as "… 3 more".
+func (wc *whatContent) drawUnpaged(c *canvas.Canvas, v *View, colors *palette) {
+	_, h := c.Size()
+	blocks := wc.allocateLines(h)
 	lastVisible, linesOfHiddenBlocks := hiddenBlocks(blocks)
-
-	// A caption ends with its question. Below the answers, the step's sentence would read as one more answer.
-	if v.Terse && linesOfHiddenBlocks == 0 {
-		question := blocks[questionBlock]
-		copy(blocks[questionBlock:], blocks[questionBlock+1:])
-		blocks[blockCount-1] = question
+	if v.Terse && linesOfHiddenBlocks == 0 { // with hidden blocks, lastVisible has to remain valid
+		blocks = moveQuestionToEnd(blocks)
 	}
 
 	y := 0
@@ -38,10 +42,19 @@ func What(c *canvas.Canvas, v *View) {
 		if i == lastVisible { // its hint also counts the blocks that got no room
 			omitted += linesOfHiddenBlocks
 		}
-		content.drawBlock(c, v, &colors, y, shown, omitted)
+		wc.drawBlock(c, v, colors, y, shown, omitted)
 		y += len(shown)
 	}
-	content.drawCitation(c, y, h)
+	wc.drawCitation(c, y, h)
+}
+
+// moveQuestionToEnd returns the blocks with the question last. In a caption, a sentence below the question's answers
+// would read as one more answer.
+func moveQuestionToEnd(blocks [blockCount]block) [blockCount]block {
+	question := blocks[questionBlock]
+	copy(blocks[questionBlock:], blocks[questionBlock+1:])
+	blocks[blockCount-1] = question
+	return blocks
 }
 
 // drawBlock draws lines from row top. If further lines are omitted, the last row says how many. It records in
@@ -159,23 +172,29 @@ var lessonPriority = [blockCount]int{questionBlock, answeredBlock, narrationBloc
 // and the picture.
 const longStep = 6
 
-// allocateLines distributes h lines among the blocks by priority, and returns the blocks.
+// allocateLines shares h lines among the blocks of text in order of priority. It sets each block's n to the number
+// of its lines that are shown, and returns the blocks.
 func (wc *whatContent) allocateLines(h int) [blockCount]block {
 	order := &defaultPriority
-	if wc.favorsNarration && len(wc.blocks[answeredBlock].lines) == 0 {
+	explainsAnswer := len(wc.blocks[answeredBlock].lines) > 0 // the user has then read the narration already
+	if wc.favorsNarration && !explainsAnswer {
 		order = &lessonPriority
 	}
-	// A very long description of a step leaves room for the narration.
-	var held [blockCount]int
-	if len(wc.blocks[stepBlock].lines) > longStep && len(wc.blocks[questionBlock].lines)+len(wc.blocks[answeredBlock].lines) == 0 {
-		held[narrationBlock] = min(len(wc.blocks[narrationBlock].lines), max(0, h-longStep))
-		h -= held[narrationBlock]
+
+	// A description of more than longStep lines must not crowd out the narration.
+	reservedForNarration := 0
+	if len(wc.blocks[stepBlock].lines) > longStep && !wc.hasQuestion() {
+		reservedForNarration = min(len(wc.blocks[narrationBlock].lines), max(0, h-longStep))
 	}
+
+	free := h - reservedForNarration
 	for _, i := range order {
+		if i == narrationBlock {
+			free += reservedForNarration
+		}
 		b := &wc.blocks[i]
-		h += held[i]
-		b.n = min(len(b.lines), h)
-		h -= b.n
+		b.n = min(len(b.lines), free)
+		free -= b.n
 	}
 	return wc.blocks
 }
@@ -219,8 +238,10 @@ func newWhatContent(v *View, w int) *whatContent {
 
 // fillStep fills in the step's sentence, its outcomes and, unless v is Brief, the explanation.
 func (wc *whatContent) fillStep(v *View, w int) {
-	// Narration may crowd the reason out, so the sentence then has to name all the step's actions.
-	allActions := !v.Terse && len(wc.blocks[narrationBlock].lines) > 0
+	isFullPane := !v.Terse // rather than the short caption below a picture
+
+	// A step's lesser actions are normally in its reason. Narration may crowd that out, so the sentence then has all.
+	allActions := isFullPane && len(wc.blocks[narrationBlock].lines) > 0
 	t := v.captionText(allActions)
 	wc.blocks[stepBlock].lines = wrapLine(v.formatHeadline(t), w, false)
 
@@ -237,15 +258,19 @@ func (wc *whatContent) fillStep(v *View, w int) {
 		outcomes.lines = append(outcomes.lines, wrapLine(line{x: indent, text: t.blocked, ink: canvas.Danger}, w, false)...)
 	}
 
-	// A short caption starts each sentence of the reason on a new row, unless reminders need the spare rows.
-	if v.Terse && v.listReminders() == nil {
-		wc.blocks[reasonBlock].lines = wrapReason(t.Why, w)
-	} else {
-		wc.blocks[reasonBlock].lines = wrapLine(line{x: indent, text: t.Why}, w, false)
-	}
-	if !v.Terse {
+	wc.blocks[reasonBlock].lines = v.reasonLines(t.Why, w)
+	if isFullPane {
 		wc.cite = t.Cite()
 	}
+}
+
+// reasonLines wraps a step's reason to width w. A terse caption starts each sentence on a new row, unless reminders
+// need the spare rows.
+func (v *View) reasonLines(reason string, w int) []line {
+	if v.Terse && v.listReminders() == nil {
+		return wrapReason(reason, w)
+	}
+	return wrapLine(line{x: v.captionIndent(), text: reason}, w, false)
 }
 
 // fillStart fills in the scenario's title, summary and notes. A picture's caption has no optional text,
