@@ -48,8 +48,8 @@ func (e *Event) Broke() string {
 	return "violates: " + e.Name
 }
 
-// isOwn reports whether e is a node's own conclusion other than a decision. The step's sentence tells
-// that already.
+// isOwn reports whether e is a conclusion that a node has reached itself, such as learning a value, and is not a
+// decision. The step's sentence states such a conclusion already.
 func (e *Event) isOwn() bool { return e.Kind == Concluded && e.Node != "" && !e.IsDecision }
 
 // EventKind classifies an Event.
@@ -179,9 +179,9 @@ func Happened(at *timeline.Point) (sentences []string) {
 	return sentences
 }
 
-// Consequence says what the step c means, the most important first, and reports whether it blocks the
-// cluster. The text is empty unless c is a fault, a repair or a surprise, and if the protocol declares too
-// little. Unlike that of an Account, it includes the violation that a crash causes at once.
+// Consequence explains what the step c means for the cluster, and reports whether it blocks all requests. The text
+// is empty for an ordinary step, and for a protocol that does not report on its progress. Unlike
+// Account.Consequence, it also mentions a violation that a crash causes at once.
 func Consequence(before, after *engine.World, c engine.Choice) (text string, blocks bool) {
 	return ConsequenceWithDelays(before, after, c, "")
 }

@@ -101,11 +101,12 @@ func compareViolations(sides [2]Side) (c Comparison, differ bool) {
 
 // latestViolation returns the step at which the run has most recently violated an invariant, or nil.
 func (s *Side) latestViolation() (latest *timeline.Point) {
+	latestIndex := -1
 	for _, property := range Violations(s.cursor()) {
-		index := s.cursor().Score[property].At // in s.Line
-		isLater := latest == nil || index > latest.Step-s.Line[0].Step
-		if index < len(s.Line) && isLater {
+		index := s.cursor().Score[property].At // of the step in s.Line that first violated the property
+		if index > latestIndex && index < len(s.Line) {
 			latest = s.Line[index]
+			latestIndex = index
 		}
 	}
 	return latest
@@ -228,30 +229,38 @@ func describeDecision(value string, m Milestone) string {
 	return value + " is " + what + "."
 }
 
-// decidedValues maps the display name of each decided value (a fact marked ★) to an answer that says so.
+// decidedValues returns the values that the run has decided, by display name. Each has an answer for the comparison
+// screen, such as "b is chosen in slot 1."
 func (s *Side) decidedValues() map[string]Answer {
 	finder := gistFinder{Account: &Account{}, now: s.world(), sys: s.world().System()}
-	protocol := finder.sys.Protocol()
+	displayName := func(value string) string { return s.Call(finder.sys.Protocol().Named(value)) }
 
 	decided := map[string]Answer{}
+	for _, decision := range listDecisions(s.world()) {
+		gist := finder.milestoneGist(Settles, decision) // the value as one word, and where the picture highlights it
+		gist.Node = ""                                  // the answer is about the whole cluster
+
+		name := displayName(gist.Word)
+		if hasValue := name != "empty" && name != ""; hasValue { // an entry without a value is displayed as "empty"
+			decided[name] = Answer{Gist: gist, Why: describeDecision(name, decision)}
+		}
+	}
+	return decided
+}
+
+// listDecisions returns a milestone for each fact in w that decides a value, such as "chosen: pear in 1.P1".
+func listDecisions(w *engine.World) (decisions []Milestone) {
+	protocol := w.System().Protocol()
 	for _, kind := range protocol.Facts {
 		if !outlook.IsDecision(&kind) {
 			continue
 		}
-
-		for fact := range s.world().Facts().Of(kind.ID) {
+		for fact := range w.Facts().Of(kind.ID) {
 			text := strings.TrimPrefix(Fact(protocol, fact), kind.Glyph+" ")
-			milestone := Milestone{Glyph: kind.Glyph, Text: text, Fact: fact}
-			gist := finder.milestoneGist(Settles, milestone)
-			gist.Node = "" // the answer is about the whole cluster
-
-			name := s.Call(protocol.Named(gist.Word))
-			if hasValue := name != "empty" && name != ""; hasValue {
-				decided[name] = Answer{Gist: gist, Why: describeDecision(name, milestone)}
-			}
+			decisions = append(decisions, Milestone{Glyph: kind.Glyph, Text: text, Fact: fact})
 		}
 	}
-	return decided
+	return decisions
 }
 
 // holdersOf returns the names of the nodes that hold value, a display name, and a Gist for the

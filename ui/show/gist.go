@@ -115,8 +115,8 @@ func (g *Gist) isSingleValue() bool {
 
 func isNoOp(g Gist) bool { return strings.HasPrefix(g.Held, "-") }
 
-// findDecision finds the last value that the step decides, because that one brings the others with it.
-// It prefers any other value to a no-op.
+// findDecision returns the gist of a step that decides a value. Of several decisions it takes the last, because
+// committing a log entry implies the earlier entries. A no-op never replaces a real value.
 func (f *gistFinder) findDecision() (g Gist, ok bool) {
 	for _, m := range Milestones(f.Step) {
 		if !m.isDecision(f.sys) {

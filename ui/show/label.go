@@ -100,34 +100,45 @@ func OnScreen(sys *engine.System, text string) string {
 	return sys.Protocol().Named(text)
 }
 
-// Fill returns a template of a rule that the step applies, as the screen shows it.
+// Fill fills in one of a rule's templates, such as "{node} promises {1}", with display names in place of node IDs.
+// why identifies the rule, the node that applied it in step s, and the arguments.
 func Fill(s *engine.Step, why engine.Why, template string) string {
 	sys := s.From.System()
-	rule := sys.Protocol().Rule(why.Rule)
-	why.Node = engine.NodeID(OnScreen(sys, string(why.Node))) // even if a value has the same name
+	why.Node = engine.NodeID(OnScreen(sys, string(why.Node)))
 
-	// Unless the rule declares which arguments are nodes, IDs can only be replaced in the finished text.
-	if rule == nil || rule.Args == "" {
-		text := why.Fill(template)
-		if OnScreen(sys, text) == text { // saves building the next state
-			return text
-		}
-		return OnScreenIn(s.World(), text)
+	// If the rule declares the types of its arguments, only the arguments that contain nodes are renamed.
+	if rule := sys.Protocol().Rule(why.Rule); rule != nil && rule.Args != "" {
+		why.Args = nameHostsInArgs(s, why.Args, strings.Fields(rule.Args))
+		return s.Narrate(why, template)
 	}
 
-	kinds := strings.Fields(rule.Args)
-	why.Args = slices.Clone(why.Args)
-	for i, arg := range why.Args[:min(len(kinds), len(why.Args))] {
-		switch hosts := outlook.HostWords(sys, arg); {
-		case hosts == nil:
-			// No node in it is displayed with the name of its host.
-		case kinds[i] == "node":
-			why.Args[i] = engine.Reword(arg, hosts)
-		case kinds[i] == "phrase":
-			why.Args[i] = s.World().Reword(arg, hosts)
+	// Otherwise the IDs are replaced in the finished text. Telling them from values takes the state after the step,
+	// which is costly to build, so check first whether there is anything to replace.
+	text := why.Fill(template)
+	if OnScreen(sys, text) == text {
+		return text
+	}
+	return OnScreenIn(s.World(), text)
+}
+
+// nameHostsInArgs returns a copy of a rule's arguments in which nodes have the names of their hosts, as in the
+// picture. types has the declared type of each argument.
+func nameHostsInArgs(s *engine.Step, args, types []string) []string {
+	named := slices.Clone(args)
+	for i := range min(len(args), len(types)) {
+		replacements := outlook.HostWords(s.From.System(), args[i])
+		if replacements == nil {
+			continue
+		}
+
+		switch types[i] {
+		case "node":
+			named[i] = engine.Reword(args[i], replacements)
+		case "phrase": // it may quote the user's keys and values, which World.Reword leaves alone
+			named[i] = s.World().Reword(args[i], replacements)
 		}
 	}
-	return s.Narrate(why, template)
+	return named
 }
 
 // OnScreenIn is OnScreen for a sentence about the state w, whose keys and values stay as they are.
@@ -135,7 +146,8 @@ func OnScreenIn(w *engine.World, text string) string {
 	return w.Protocol().Named(nameHosts(w, text))
 }
 
-// nameHosts applies outlook.HostWords to a sentence about the state w, except to its keys and values.
+// nameHosts replaces node IDs in text by the names of their hosts, as the picture shows them. A key or a value in w
+// stays as it is, even if it is spelled like a node.
 func nameHosts(w *engine.World, text string) string {
 	if hosts := outlook.HostWords(w.System(), text); hosts != nil {
 		return w.Reword(text, hosts)

@@ -125,55 +125,74 @@ func (nr *narrator) addPhrase(id string, node engine.NodeID, args ...string) {
 	nr.applied = append(nr.applied, appliedRule{phrases.Find(id), engine.Why{Node: node, Args: args}})
 }
 
-// buildSentence joins the collected sentences. A prominent rule without a headline leads: the step is
-// about a vote, and not about the change of term that precedes it.
+// buildSentence describes a step by joining the sentences of its rules. Did and Why keep the order in which the rules
+// were applied. Lead and Rest, which captions use, start with the main rule. For example, if a server adopts a new
+// term and then votes, the caption starts with the vote.
 func (nr *narrator) buildSentence(s *engine.Step) Sentence {
 	sentence := joinRules(s, nr.applied)
 
+	// A prominent rule with a headline needs no reordering, because that headline becomes the caption.
 	main := slices.IndexFunc(nr.applied, func(r appliedRule) bool { return r.Prominent && r.Headline == "" })
 	if main > 0 {
-		reordered := joinRules(s, slices.Concat(nr.applied[main:main+1], nr.applied[:main], nr.applied[main+1:]))
+		mainFirst := slices.Concat(nr.applied[main:main+1], nr.applied[:main], nr.applied[main+1:])
+		reordered := joinRules(s, mainFirst)
 		sentence.Lead = reordered.Lead
 		sentence.Rest = reordered.Rest
 	}
 	return sentence
 }
 
-// joinRules joins the sentences of the rules that a step has applied, without duplicates. It arranges them in two
-// ways. Did has all actions, and Why all reasons. Lead has the first action, and Rest everything after it, with
-// each reason following its own action.
+// joinRules joins the sentences of the rules that a step has applied, without duplicates. Each rule has an action
+// and a reason. The result arranges them in two ways:
+//
+//	Did:  action1 action2    Why:  reason1 reason2
+//	Lead: action1            Rest: reason1 action2 reason2
 func joinRules(s *engine.Step, applied []appliedRule) Sentence {
-	var did, why, rest, phase, source []string
-	var firstRule, lead string
+	var actions, reasons, rest []string
+	var lead string
 	for _, r := range applied {
-		action := r.fill(s, r.Did)
-		if len(applied) > 1 {
-			action = dropRepeats(action, did)
-		}
-		appendUnique(&did, action)
+		action := dropRepeats(r.fill(s, r.Did), actions)
+		appendUnique(&actions, action)
 		if lead == "" {
 			lead = action
 		} else {
 			appendUnique(&rest, action)
 		}
 
+		// Two rules may share part of a reason, so duplicates are removed sentence by sentence.
 		for reason := range strings.SplitAfterSeq(r.fill(s, r.Why), ". ") {
-			reason = strings.TrimSuffix(reason, " ") // two rules may give the same reason, or part of it
-			appendUnique(&why, reason)
+			reason = strings.TrimSuffix(reason, " ")
+			appendUnique(&reasons, reason)
 			appendUnique(&rest, reason)
 		}
+	}
 
-		appendUnique(&phase, r.Phase)
-		appendUnique(&source, r.Source)
-		if firstRule == "" && r.why.Rule != "" {
-			firstRule = r.ID
+	phase, source := citeRules(applied)
+	return Sentence{
+		Did: strings.Join(actions, " "), Why: strings.Join(reasons, " "),
+		Lead: lead, Rest: strings.Join(rest, " "),
+		Phase: phase, Source: source, Rule: firstProtocolRule(applied),
+	}
+}
+
+// citeRules returns where the rules appear in the literature, such as "Phase 1(b)" and "Paxos Made Simple §2.2".
+func citeRules(applied []appliedRule) (phase, source string) {
+	var phases, sources []string
+	for _, r := range applied {
+		appendUnique(&phases, r.Phase)
+		appendUnique(&sources, r.Source)
+	}
+	return strings.Join(phases, ", "), joinSources(sources)
+}
+
+// firstProtocolRule returns the ID of the first rule that is the protocol's rather than the simulator's, or "".
+func firstProtocolRule(applied []appliedRule) string {
+	for _, r := range applied {
+		if isFromProtocol := r.why.Rule != ""; isFromProtocol {
+			return r.ID
 		}
 	}
-
-	return Sentence{
-		Did: strings.Join(did, " "), Why: strings.Join(why, " "), Lead: lead, Rest: strings.Join(rest, " "),
-		Phase: strings.Join(phase, ", "), Source: joinSources(source), Rule: firstRule,
-	}
+	return ""
 }
 
 // dropRepeats removes the first sentence of an action if an earlier one starts with it too, as when

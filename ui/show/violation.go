@@ -46,8 +46,8 @@ func NewViolation(at *timeline.Point) int {
 	return -1
 }
 
-// foreseeViolation returns a sentence about the promised property that a crash in w violates at once, or
-// "". No other fault changes a node.
+// foreseeViolation returns a sentence about a guaranteed property that taking c in w would newly violate, or "". It
+// looks only at crashes, because no other fault changes a node's state.
 func foreseeViolation(w *engine.World, c engine.Choice) string {
 	if c.Verb != engine.CrashHost {
 		return ""
