@@ -240,7 +240,8 @@ func newWhatContent(v *View, w int) *whatContent {
 func (wc *whatContent) fillStep(v *View, w int) {
 	isFullPane := !v.Terse // rather than the short caption below a picture
 
-	// A step's lesser actions are normally in its reason. Narration may crowd that out, so the sentence then has all.
+	// The sentence normally names only the main action, and the reason names the others. An author's narration may
+	// leave no room for the reason, so the sentence must then name every action.
 	allActions := isFullPane && len(wc.blocks[narrationBlock].lines) > 0
 	t := v.captionText(allActions)
 	wc.blocks[stepBlock].lines = wrapLine(v.formatHeadline(t), w, false)

@@ -120,8 +120,9 @@ func (p *Picture) setFocus(column int) {
 	}
 }
 
-// rewindToRequest returns the latest point between start and end at which the named history has a column for the
-// request opID, or else end. A history shows only some requests, so later ones may have displaced it.
+// rewindToRequest returns the latest point between start and end at which the named history shows the request opID,
+// or else end. A history has columns for only some requests, so by the end of a run newer requests may have
+// displaced the one that the user should see.
 func rewindToRequest(end, start *timeline.Point, name, opID string) *timeline.Point {
 	hasHistory := func(p *timeline.Point) bool { return Exists(p.State().System()) }
 
@@ -287,10 +288,10 @@ func (p *Picture) markRow(id engine.NodeID, number chart.Span) bool {
 func (p *Picture) markMessage(fault whatif.Fault, number chart.Span) (isMarked bool) {
 	// Cells do not record their messages, but a cell's text changes when its message is delayed. So build the table
 	// just before the fault twice, with and without such a delay, and look for the cell that differs.
-	view := View{At: fault.Before}
-	plain := view.chartAt(view.At, p.chart.Name).Table
-	view.Delayed = delay.After(view.At).With(fault.Choice)
-	delayed := view.chartAt(view.At, p.chart.Name).Table
+	plainView := View{At: fault.Before}
+	delayedView := View{At: fault.Before, Delayed: delay.After(fault.Before).With(fault.Choice)}
+	plain := plainView.chartAt(fault.Before, p.chart.Name).Table
+	delayed := delayedView.chartAt(fault.Before, p.chart.Name).Table
 	if plain == nil || len(plain.Columns) != len(delayed.Columns) {
 		return false
 	}

@@ -101,7 +101,7 @@ func withoutOptional(text chart.Text) (kept chart.Text) {
 // placeTable fits the table into the sheet, and places its rows' names, columns, arrows and notes.
 func (s *sheet) placeTable() {
 	l := &tableLayout{sheet: s, Table: s.chart.Table}
-	l.occupied = make([][][2]int, len(l.Rows))
+	l.occupied = make([][][2]int, len(l.Rows)) // the extents of each row's texts, which the arrows must avoid
 	l.fitColumns()
 	l.fitRows()
 

@@ -36,7 +36,8 @@ func (m Moment) Story(p *timeline.Point) Story {
 	if i := slices.IndexFunc(s.Events, isBlocked); i >= 0 {
 		consequence = s.Events[i].Text
 	}
-	s.Events = slices.DeleteFunc(s.BesideWhy(), isBlocked)
+	eventsNotInReason := s.BesideWhy()
+	s.Events = slices.DeleteFunc(eventsNotInReason, isBlocked)
 
 	// Most moments only repeat the step's narration. A violation, or a headline by the protocol, adds to it.
 	hasOwnCaption := m.Headline != "" && (m.IsDeclared || m.Kind == Violation)

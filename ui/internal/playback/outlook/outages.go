@@ -205,11 +205,13 @@ func (ch *change) describeSurvivingAttempt() Consequence {
 	return Consequence{Text: text, Wait: attempt}
 }
 
+// describeEnd returns the sentence for an attempt whose node has crashed.
 func (ch *change) describeEnd(attempt *progress.Wait) string {
 	return ch.name(attempt.Node) + "'s attempt to " + attempt.Goal + " is over."
 }
 
-// describeLostCandidate says that a crash has ended one of the rival attempts, or returns "".
+// describeLostCandidate returns a sentence if a crash has ended a competing attempt, such as a ballot, that could
+// have won. Otherwise it returns "".
 func (ch *change) describeLostCandidate() string {
 	for _, attempt := range ch.oldReport.Waits {
 		if attempt.IsRival && attempt.CanWin() && !ch.after.Up(engine.NodeID(attempt.Node)) {

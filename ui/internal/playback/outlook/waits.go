@@ -175,7 +175,7 @@ func (ch *change) describeCount(attempt *progress.Wait) string {
 		return ""
 	}
 	needed := "a quorum of " + attempt.Reply.Many
-	if attempt.Missing > 0 {
+	if attempt.Missing > 0 { // it is 0 if a quorum depends on who replies, and not only on how many
 		needed = prose.Count(attempt.Missing, "more "+attempt.Reply.One, "more "+attempt.Reply.Many)
 	}
 	senders := prose.FormatEach(slices.Sorted(slices.Values(attempt.Coming)), ch.name)
