@@ -9,10 +9,11 @@ import (
 // planKey is what a plan depends on.
 type planKey struct {
 	w, h int
-	box  bool // links are drawn with box characters
+	box  bool    // links are drawn with box characters
+	idle hostSet // the nodes of a store that give up lines to its replicas
 }
 
-// plan is where the cards are at one size. It does not change during a run.
+// plan is where the cards are at one size. It changes during a run only if other nodes of a store become idle.
 type plan struct {
 	planKey
 	arrangement
@@ -74,8 +75,8 @@ type rated struct {
 // slot is the room that is reserved for a card.
 type slot struct {
 	Rect
-	framed bool
-	titled bool // its first row is in the top edge
+	framed    bool
+	isTabular bool // the labels of its first rows are in the heading of its column
 }
 
 // maxPlans bounds the cache of plans while a window is being resized.
@@ -96,6 +97,9 @@ func (n *Network) planFor(key planKey) *plan {
 		planKey: key, arrangement: a.chooseBest().arrangement, subjectRoom: n.extras, peers: n.peers,
 		routes: map[[2]*host]*Route{}, tracks: map[trackKey][]track{}, borders: map[string]*border{}, trunkRoutes: map[trunkLink]*Route{},
 	}
+	if key.idle != "" {
+		p.slots = n.shrinkIdleRows(p.slots, key.idle, key.h)
+	}
 	for _, s := range p.slots {
 		p.boxes = append(p.boxes, s.Rect)
 	}
@@ -114,7 +118,7 @@ type arranger struct {
 type lossKey struct {
 	group         *group
 	width, height int
-	title         int // the room for a row in the top edge, or 0
+	isTabular     bool
 }
 
 // maxLayouts bounds the cache of arrangements.
@@ -249,7 +253,7 @@ func (a *arranger) sizeLoss(c arrangement) (cost float64) {
 func (a *arranger) contentLoss(c arrangement, g *group) float64 {
 	s := c.slots[g.hosts[0].index]
 	inner := g.innerOf(s)
-	key := lossKey{g, inner.W, inner.H, g.titleRoom(s)}
+	key := lossKey{g, inner.W, inner.H, s.isTabular}
 	if _, known := a.losses[key]; !known {
 		a.losses[key] = g.lossAt(s, a.wraps)
 	}
@@ -285,6 +289,9 @@ func (g *group) lossAt(s slot, wraps wrapCache) (cost float64) {
 	lines := g.linesHint
 	if lines == 0 && g.unknownRun { // rows that share a line while they are empty will each need one
 		lines = len(g.samples[0].rows)
+	}
+	if s.isTabular { // the first two rows share a line
+		lines--
 	}
 	missingLines, missingColumns := float64(max(0, lines-height)), float64(max(0, g.widthHint*2/3-width))
 	if g.role.Sink {
@@ -340,22 +347,11 @@ func (g *group) textIndent() int { return g.tabWidth() + 1 }
 
 // innerOf returns the area for the rows of a card. Without a frame, the name is a tab at the left.
 func (g *group) innerOf(s slot) Rect {
-	if s.titled {
-		return Rect{s.X + 2, s.Y, s.W - frameWidth, s.H - 1}
-	}
 	if s.framed {
 		return Rect{s.X + 2, s.Y + 1, s.W - frameWidth, s.H - 2}
 	}
 	tab := min(g.nameWidth()+3, s.W)
 	return Rect{s.X + tab, s.Y, s.W - tab, s.H}
-}
-
-// titleRoom returns the width of a row in the top edge of a card, or 0 if it has none there.
-func (g *group) titleRoom(s slot) int {
-	if !s.titled {
-		return 0
-	}
-	return max(1, s.W-g.nameWidth()-6)
 }
 
 // linesAt is group.linesAt for a framed card of a width, cached.

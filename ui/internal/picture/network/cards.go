@@ -93,8 +93,7 @@ func (f *frame) addCards(contents []*content, fits []fitted, footers []Mark) {
 			card.Cut = false // drawCompact fits the rows itself, and does not use fits[i]
 			row.drawCompact()
 		case isFramed:
-			saysDownInFooter := c.down && f.plan.slots[i].titled // a row has taken the place of "down" in the top edge
-			f.addNote(&card, &f.notes[i], saysDownInFooter)
+			f.addNote(&card, &f.notes[i])
 			f.addEdges(&card, c, look, &fits[i])
 			f.addLines(&card, c, &fits[i])
 		default:
@@ -218,22 +217,15 @@ func (f *frame) nameLine(h *host, style Style) Line {
 }
 
 // addNote writes a host's note, such as "write quorum", into the middle of its card's bottom edge, unless that has
-// a footer already. sharesEdge means that the edge must also say "down", so the note moves left if both fit.
-func (f *frame) addNote(card *Card, note *cardNote, sharesEdge bool) {
+// a footer already.
+func (f *frame) addNote(card *Card, note *cardNote) {
 	if card.Footer.Line != nil || note.texts == nil {
 		return
 	}
-	y := card.Y + card.H - 1
+
 	betweenCorners := card.W - 2
-
-	besideDown := betweenCorners - Width(downState)
-	if sharesEdge && note.format(besideDown).Width() <= besideDown {
-		card.Footer.Text = Text{card.X + 1, y, note.format(besideDown)}
-		return
-	}
-
 	line := note.format(betweenCorners).truncate(card.W) // a long note may cover the corners
-	card.Footer.Text = Text{card.X + (card.W-line.Width())/2, y, line}
+	card.Footer.Text = Text{card.X + (card.W-line.Width())/2, card.Y + card.H - 1, line}
 }
 
 // addEdges writes the name, the badge and the state into the top edge. What does not fit there goes into
@@ -241,9 +233,6 @@ func (f *frame) addNote(card *Card, note *cardNote, sharesEdge bool) {
 func (f *frame) addEdges(card *Card, c *content, look cardLook, fit *fitted) {
 	title := f.nameLine(c.host, look.name)
 	card.Cut = card.Cut || Width(c.host.name)+frameWidth > card.W
-	if f.plan.slots[c.host.index].titled && len(fit.lines) > 0 && fit.lines[0] != nil {
-		title = slices.Concat(title, Line{{Text: " "}}, greyIf(c.down, fit.lines[0]), Line{{Text: " "}})
-	}
 	title = title.truncate(card.W - 2)
 	card.Texts = append(card.Texts, Text{card.X + 1, card.Y, title})
 	top := edge{card.X + 1 + title.Width(), card.X + card.W - 1, card.Y}
@@ -354,9 +343,7 @@ func (f *frame) addLines(card *Card, c *content, fit *fitted) {
 		lines[len(lines)-1] = Line{{Text: note.texts[0], Style: note.style}}.truncate(inner.W)
 	}
 	for i, l := range lines {
-		if i > 0 || !s.titled {
-			card.Texts = append(card.Texts, Text{inner.X, inner.Y + i, greyIf(c.down, l)})
-		}
+		card.Texts = append(card.Texts, Text{inner.X, inner.Y + i, greyIf(c.down, l)})
 	}
 }
 

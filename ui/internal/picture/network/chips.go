@@ -61,9 +61,6 @@ func (f *frame) addChips() {
 	} else {
 		f.addDots(drafts)
 	}
-	if f.pic.Undrawn != nil {
-		f.addUndrawnCount()
-	}
 }
 
 // placeLabels labels the chosen messages. Each different label gets a place before any is repeated.
@@ -261,7 +258,7 @@ func (f *frame) formsFor(look *messageLook, r *Route) []labelForm {
 	case !r.hasLane(): // a long label on a curve would cover other links
 		limit = max(minCurveLimit, f.plan.area.W/3)
 	case r.isBetweenRows(): // the label needs some room to move, and names its sender if that fits
-		limit = f.plan.gutter.W - max(minTravel, f.plan.gutter.W/8)
+		limit = f.plan.gutter.W - max(minTravel, f.plan.gutter.W/9)
 		forms = append(f.namedForms(look, r, limit), forms...)
 	}
 

@@ -25,9 +25,9 @@ const (
 type cardStyle uint8
 
 const (
-	framedCards cardStyle = iota // they leave out rows
-	titledCards                  // they move their first row into the top edge
-	tabbedCards                  // they lose their frames
+	framedCards  cardStyle = iota // they leave out rows
+	tabularCards                  // they move their labels into the heading
+	tabbedCards                   // they lose their frames
 	cardStyles
 )
 
@@ -198,8 +198,8 @@ func (a *arranger) stack(c *arrangement, g *group, area Rect, style cardStyle) {
 	switch isShort := s.H < most+2; {
 	case s.H < 3 || (isShort && style == tabbedCards):
 		s.H, s.framed = max(1, min(most, area.H/count), min(reserved, (area.H+1)/count-1)), false
-	case isShort && style == titledCards:
-		s.titled = true
+	case isShort && style == tabularCards && g.role.Hub && g.headingLabels != nil && area.Y > 0:
+		s.isTabular = true
 		c.penalty += 2
 	}
 	pitch := s.H
@@ -241,6 +241,10 @@ func (a *arranger) addHeadings(c *arrangement) {
 	}
 	for _, g := range a.groups {
 		s, heading := c.slots[g.hosts[0].index], g.heading
+		if s.isTabular {
+			c.headings = append(c.headings, g.tableHeading(s)...)
+			continue
+		}
 		if Width(heading) > s.W+2 {
 			heading = heading[strings.LastIndex(heading, " ")+1:]
 		}

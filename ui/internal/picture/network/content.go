@@ -41,6 +41,7 @@ const (
 // row is an engine.Row in each form.
 type row struct {
 	label    Span
+	name     string // the text of the label, without the mark of a comparison
 	values   [forms]Line
 	kind     rowKind
 	rank     int
@@ -51,9 +52,10 @@ type row struct {
 	isKeyHeading bool   // it names that key
 	counters     int    // the number of components of the vector with which its value starts
 
-	spoken string // the value in words
-	chosen bool   // its vote is chosen
-	empty  bool   // it has no value, or counts nothing
+	spoken  string // the value in words
+	chosen  bool   // its vote is chosen
+	differs bool   // the other run of a comparison has another value
+	empty   bool   // it has no value, or counts nothing
 }
 
 // isMain reports whether the row is among the last that a small card leaves out.
@@ -187,7 +189,7 @@ func (r *reader) buildContent(w *engine.World, h *host, cards []nodeCard) *conte
 		}
 	}
 
-	if r.isClockSkewed(w, h) && !h.isIdle {
+	if r.isClockSkewed(w, h) && !h.isIdleInScript {
 		r.addRow(c, w, &cards[0], &engine.Row{Label: "clock", Text: itoa(int(w.Clock(h.id))), Rank: 1})
 	}
 
@@ -311,6 +313,7 @@ func (r *reader) markChanges(c, other *content) {
 		}
 
 		if isComparison {
+			now.differs = true
 			now.label = Span{Text: strings.TrimSpace("≠ " + now.label.Text), Style: Select | Bold}
 		} else {
 			now.brightenValue()

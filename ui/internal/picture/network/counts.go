@@ -3,6 +3,7 @@ package network
 import (
 	"slices"
 
+	"synod/engine"
 	"synod/internal/prose"
 )
 
@@ -22,7 +23,7 @@ func (f *frame) isOverdue(d *chipDraft) bool {
 }
 
 // addCounts writes on each link how many of its messages have no label. The messages of links without room for
-// that go into one count for the whole picture.
+// that are set aside for countSetAside.
 func (f *frame) addCounts(drafts []*chipDraft) {
 	for _, d := range drafts {
 		if !d.placed && d.route.isBetweenRows() {
@@ -33,9 +34,67 @@ func (f *frame) addCounts(drafts []*chipDraft) {
 
 	for _, d := range drafts {
 		if !d.placed {
-			f.pic.Undrawn = append(f.pic.Undrawn, d.Envelope)
+			f.setAside = append(f.setAside, d.message)
 		}
 	}
+}
+
+// countSetAside counts the messages that are still not in the picture, each link's on that link. Only those that
+// find no room there go into one count for the whole picture.
+func (f *frame) countSetAside() {
+	for _, group := range f.groupByLink(f.setAside) {
+		first := group[0]
+		if f.hasDrawnLink(first.Message) {
+			first.route = f.routeOf(first.Message)
+			f.placeCount(group)
+		}
+		if !first.placed && f.plan.shape == rowShape {
+			f.placeCountOnStub(group)
+		}
+
+		for _, d := range group {
+			if !d.placed {
+				f.pic.Undrawn = append(f.pic.Undrawn, d.Envelope)
+			}
+		}
+	}
+
+	if f.pic.Undrawn != nil {
+		f.addUndrawnCount()
+	}
+}
+
+// hasDrawnLink reports whether a message's count can go on its link without adding a line that crosses others.
+// Links between columns have fixed places, so this is in doubt only between rows.
+func (f *frame) hasDrawnLink(m *engine.Message) bool {
+	if f.plan.shape != rowShape {
+		return true
+	}
+
+	// routeOf would assign a trunk, a vertical line, to a host that has none.
+	_, hasTrunk := f.trunks[f.ownerOf(m)]
+	return (hasTrunk || f.areChained(f.byID[m.From], f.byID[m.To])) && f.hasIdleLink(f.routeOf(m))
+}
+
+// groupByLink returns a draft for each message, grouped by sender and receiver. The messages that a partition
+// stops all wait in front of their sender, so they form one group for each sender.
+func (f *frame) groupByLink(messages []message) (groups [][]*chipDraft) {
+	indexOfLink := map[[2]*host]int{}
+	for _, m := range messages {
+		link := [2]*host{m.from, m.to}
+		if f.areSeparated(m.from, m.to) {
+			link = [2]*host{m.from, nil}
+		}
+
+		i, isKnown := indexOfLink[link]
+		if !isKnown {
+			i = len(groups)
+			indexOfLink[link] = i
+			groups = append(groups, nil)
+		}
+		groups[i] = append(groups[i], &chipDraft{message: m})
+	}
+	return groups
 }
 
 // addUndrawnCount writes the number of messages without a chip, away from the links if there is room.
@@ -105,6 +164,8 @@ func (f *frame) describeCount(d *chipDraft, n int) []string {
 		return []string{messages + " cut off", itoa(n) + " cut off"}
 	case linkHasLabel:
 		return []string{itoa(n) + " more in flight"}
+	case n == 1 && !d.route.isBetweenRows():
+		return []string{d.look.name, "1 in flight"}
 	case n == 1: // its name says more than a count
 		return []string{f.formsFor(d.look, d.route)[0].String(), d.look.name, "1 in flight"}
 	}

@@ -55,7 +55,7 @@ func TestLabelsRideInFrontOfTheirAcceptor(t *testing.T) {
 				t.Errorf("got %q in row %d, want %q in the rows of %s:\n%s", chip.Line, chip.Y, want, card.Host, paint(pic, false))
 			}
 		}
-		wantText(t, paint(pic, false).String(), "promised –", "accepted –")
+		wantText(t, paint(pic, false).String(), "promised ", "accepted")
 	}
 }
 

@@ -21,7 +21,7 @@
 //	terminal.Draw(canvas, pic)
 //
 // The work has three stages. New measures the cards of the run (measure.go). The first Layout at a size
-// gives every card its place for good (arrange.go), in columns, a triangle or rows (stack.go), and
+// gives every card its place (arrange.go), in columns, a triangle or rows (stack.go), and
 // routes links on demand (lanes.go, triangle.go, trunks.go, route.go). Each frame then fills the cards
 // (content.go, fit.go, decisions.go, cards.go, rowcard.go, logcolumns.go, table.go), adds the subject
 // (service.go, rail.go, chain.go), and gives each message a label on a track of its link, or else a count or

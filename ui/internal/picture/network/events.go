@@ -111,6 +111,7 @@ func (f *frame) placeArrival(m *engine.Message, refused bool) {
 
 	if f.labelsArrival(m, route, refused) {
 		if isPlaced := f.placeArrivalLabel(m, route, tip, refused); isPlaced {
+			f.explainCrashedSender(route.from)
 			return
 		}
 	}
@@ -130,32 +131,76 @@ func (f *frame) placeArrival(m *engine.Message, refused bool) {
 const atReceiver = 1
 
 // placeArrivalLabel puts the label of a message that has arrived at the end of its link, and reports whether there
-// was room.
+// was room. tip is the label's arrowhead, or a cross if the receiver has refused the message.
 func (f *frame) placeArrivalLabel(m *engine.Message, route *Route, tip Span, refused bool) bool {
-	look := f.lookOf(m)
-	form := f.formsFor(look, route)[0]
-	place := func(body Line) bool { return f.placeStopped(m, pointAlong(route, body, tip), atReceiver) }
-	if refused {
-		return place(formatBody(form, Danger|Bold, Danger|Bold))
-	}
+	wordings := f.formatArrival(m, route, refused)
 
-	// A highlighted label could be taken for a message in flight, so it says "arrived" if that fits.
-	weight := f.arrivalWeight()
-	body := formatBody(form, look.hue|weight, look.payloadHue|weight|Bold)
-	withWord := append(slices.Clip(body), Span{Text: "arrived ", Style: body[len(body)-1].Style &^ Bold})
-	if f.hasFocus && !form.tight && f.fitsLane(route, withWord) {
-		if isPlaced := place(withWord); isPlaced {
+	// A reply between rows travels in front of its sender, so it has a better place than the end of its track.
+	for _, body := range wordings {
+		if isPlaced := f.placeReplyAtReceiver(route, body, tip); isPlaced {
 			return true
 		}
 	}
-
-	// Otherwise the label is placed alone. If it is filled, "arrived at A1" goes on a neighbouring line.
-	isPlaced := place(body)
-	if isPlaced && weight&Filled != 0 {
-		label := f.pic.Marks[len(f.pic.Marks)-1].Text // the mark that place has just added
-		f.addBesideLabel(label, Span{Text: "arrived at " + route.to.name, Style: look.hue})
+	for _, body := range wordings {
+		if isPlaced := f.placeStopped(m, pointAlong(route, body, tip), atReceiver); isPlaced {
+			return true
+		}
 	}
-	return isPlaced
+	return false
+}
+
+// formatArrival returns the wordings of the label of a message that has arrived, longest first.
+func (f *frame) formatArrival(m *engine.Message, route *Route, refused bool) []Line {
+	look := f.lookOf(m)
+	form := f.formsFor(look, route)[0]
+	if refused {
+		return []Line{formatBody(form, Danger|Bold, Danger|Bold)}
+	}
+
+	weight := f.arrivalWeight()
+	body := formatBody(form, look.hue|weight, look.payloadHue|weight|Bold)
+
+	// A highlighted label could be taken for a message in flight, so it says "arrived" if that fits.
+	withWord := append(slices.Clip(body), Span{Text: "arrived ", Style: body[len(body)-1].Style &^ Bold})
+	if f.hasFocus && !form.tight && f.fitsLane(route, withWord) {
+		return []Line{withWord, body}
+	}
+	return []Line{body}
+}
+
+// placeReplyAtReceiver labels a reply that has arrived in a paused picture in rows, and reports whether it did. In
+// flight, a reply's label is in front of its sender. Here it goes where the link enters the receiver's card.
+func (f *frame) placeReplyAtReceiver(route *Route, body Line, tip Span) bool {
+	isReplyInRows := route.isBetweenRows() && route.leftwards
+	if !f.hasFocus || !isReplyInRows || f.areSeparated(route.from, route.to) {
+		return false
+	}
+
+	if tip.Text != refusedMark {
+		tip.Text = "▸"
+	}
+	line := append(slices.Clip(body), tip)
+	endX, endY := route.Path[len(route.Path)-1].Cell()
+	label := Rect{X: endX - line.Width(), Y: endY, W: line.Width(), H: 1}
+
+	// The label must not cover a vertical line. Only the clients' own reaches as high as a client.
+	leftmost := f.firstLaneColumn()
+	if f.isClientGroup(route.to.group) {
+		leftmost = f.plan.trunkColumn(clientTrunk) + 1
+	}
+	if label.X < leftmost || !f.plan.isClear(label, route.from, route.to) {
+		return false
+	}
+	return f.addMark(Mark{Text: Text{label.X, label.Y, line}, Target: Target{Host: route.From, Peer: route.To}})
+}
+
+// explainCrashedSender adds a remark to the label of an arrival if its sender is down, since the message would
+// seem to come from a dead node. That label must be the picture's last mark.
+func (f *frame) explainCrashedSender(sender *host) {
+	if f.hasFocus && !f.World.HostUp(sender.id) {
+		label := f.pic.Marks[len(f.pic.Marks)-1].Text
+		f.addBesideLabel(label, Span{Text: "sent before the crash", Style: Muted})
+	}
 }
 
 // addBesideLabel adds a few words below or above a label, if that line has no link in use.
@@ -163,9 +208,12 @@ func (f *frame) addBesideLabel(label Text, words Span) {
 	if f.plan.shape != rowShape { // in columns, every line is a lane
 		return
 	}
+
+	gutterEnd := f.plan.gutter.X + f.plan.gutter.W
+	x := min(label.X+1, gutterEnd-Width(words.Text))
 	for _, y := range []int{label.Y + 1, label.Y - 1} {
 		hasLink := slices.ContainsFunc(f.pic.Links, func(l Link) bool { return l.isBetweenRows() && l.endsInRow(y) })
-		if !hasLink && f.addMark(Mark{Text: Text{label.X + 2, y, Line{words}}}) {
+		if !hasLink && !f.hasWallAt(x, y) && f.addMark(Mark{Text: Text{x, y, Line{words}}}) {
 			return
 		}
 	}

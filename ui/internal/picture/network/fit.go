@@ -19,7 +19,7 @@ type fitted struct {
 type fitter struct {
 	width, height int
 	labelWidth    int       // labels are padded to this width in the full form
-	titleRoom     int       // the width of the first line if it is in the top edge, or 0
+	headingLabels []string  // the labels that are above the cards instead of on them; usually nil
 	wraps         wrapCache // nil if rows are not cached
 	regions       []region  // if set, rows are joined to fill these lines, and are never wrapped
 }
@@ -95,6 +95,10 @@ func fitRegions(c *content, regions ...region) fitted {
 // fit lays out a card's rows in the form f. While they take too many lines, it leaves out the least important.
 // If the last one is still too long, it is truncated.
 func (ft *fitter) fit(c *content, f form) fitted {
+	if ft.headingLabels != nil {
+		c = c.tabulate(ft.headingLabels)
+	}
+
 	out := fitted{form: f, rows: make([]*row, len(c.rows))}
 	for i := range c.rows {
 		out.rows[i] = &c.rows[i]
@@ -230,12 +234,6 @@ func (ft *fitter) pack(out *fitted, joinAll bool) {
 			ft.appendWrapped(out, r, noPadding)
 		}
 	}
-
-	// The line beside the title stays empty if the first row is too wide for it, or belongs to a key.
-	startsBesideTitle := ft.titleRoom > 0 && len(out.lines) > 0
-	if startsBesideTitle && (out.lines[0].Width() > ft.titleRoom || out.rows[0].key != "") {
-		out.lines = slices.Insert(out.lines, 0, nil)
-	}
 }
 
 // noPadding is the label width of a row that is not aligned with others.
@@ -268,8 +266,8 @@ func (ft *fitter) continueLine(out *fitted, i int, joinAll bool) bool {
 
 	// The heading of a stored key starts a new line, so that it never follows another key's value.
 	mayJoin := r.inline || (joinAll && !r.isKeyHeading)
-	isBesideTitle := last == 0 && ft.titleRoom != 0
-	if last < 0 || !mayJoin || isBesideTitle {
+	isUnderHeading := last == 0 && ft.headingLabels != nil // the heading would seem to name this row too
+	if last < 0 || !mayJoin || isUnderHeading {
 		return false
 	}
 

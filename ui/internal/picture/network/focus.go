@@ -71,9 +71,7 @@ func (f *frame) setAsideTraffic() {
 	}
 
 	f.traffic = relevant
-	for _, m := range others {
-		f.pic.Undrawn = append(f.pic.Undrawn, m.Envelope)
-	}
+	f.setAside = others
 }
 
 // splitTraffic separates the messages that belong with the last step from the others. A message belongs with it if

@@ -63,7 +63,11 @@ func TestOnlyTheLastStepsLinkIsBrightAmongFiveAcceptors(t *testing.T) {
 
 func TestOtherExchangesAreCountedUntilSelectedOrThereIsRoom(t *testing.T) {
 	r := play(t, fiveServersHeader, "fire S2 election", "fire S3 election")
-	wantText(t, r.rowsScreen(), "4 other messages in flight", "S3→S5:")
+	pic := r.net.Layout(r.view(), 80, 17)
+	for _, receiver := range []engine.HostID{"S1", "S3", "S4", "S5"} {
+		wantText(t, linesOf(pic, receiver), "── 1 message from S2 ▶")
+	}
+	wantText(t, linesOf(pic, "S5"), "S3→S5:")
 	wantText(t, r.screen(r.view()), "S2→S5:", "S3→S5:")
 
 	v := r.view()
@@ -77,5 +81,54 @@ func TestIdleNodesGiveTheirLinesToTheReplicas(t *testing.T) {
 	pic := r.net.Layout(r.viewAt(4), 80, 17)
 	if idle, busy := cardOf(pic, "dev1").H, cardOf(pic, "dev2").H; idle != 1 || busy != 3 {
 		t.Errorf("got %d lines for A and %d for B, want 1 and 3:\n%s", idle, busy, paint(pic, false))
+	}
+}
+
+func TestIdleNodesShrinkWithoutAScript(t *testing.T) {
+	r := play(t, strings.Replace(fiveNodesHeader, "nodes: 5", "nodes: 7", 1), "call c1 put lunch soup via dev2", "deliver c1>dev2")
+	pic := network.New(r.last.Parent.Parent.State()).Layout(r.view(), 80, 17)
+	for _, card := range pic.Cards {
+		want := 1
+		if slices.Contains(r.last.World.HashRing().Replicas, engine.NodeID(card.Host)) {
+			want = 3
+		}
+		if card.H != want {
+			t.Errorf("got %d lines for %s, want %d:\n%s", card.H, card.Host, want, paint(pic, false))
+		}
+	}
+}
+
+func TestFiveAcceptorsHaveTheirValuesUnderOneHeading(t *testing.T) {
+	r := play(t, fiveAcceptorsHeader, "call P1 propose fig", "deliver P1>A1", "deliver P1>A2", "deliver P1>A3",
+		"deliver A1>P1", "deliver A2>P1", "deliver A3>P1", "deliver P1>A1 accept", "call P2 propose pear", "deliver P2>A1")
+	pic := r.net.Layout(r.view(), 80, 17)
+	card := cardOf(pic, "A1")
+	lines := strings.Split(paint(pic, false).String(), "\n")
+
+	for i, want := range []string{"  promised accepted", "┏ A1 ━━━━━━━━━━━━", "┃ 1.P2     1.P1 fig"} {
+		if got := string([]rune(lines[card.Y-1+i])[card.X:]); !strings.HasPrefix(got, want) {
+			t.Errorf("got %q, want it to start with %q", got, want)
+		}
+	}
+}
+
+func TestReplyArrivesAtItsReceiverEvenFromACrashedSender(t *testing.T) {
+	r := play(t, fiveServersHeader, "fire S2 election", "deliver S2>S4", "crash S4", "deliver S4>S2")
+	wantText(t, linesOf(r.net.Layout(r.view(), 80, 17), "S2"), "S4→S2: vote granted arrived ▸", "sent before the crash")
+}
+
+func TestCardRecallsItsLostDisk(t *testing.T) {
+	r := play(t, fiveAcceptorsHeader+"\nmenu: {losses: [disk]}", "crash A2 lose=disk", "restart A2", "crash A3", "restart A3")
+	pic := r.net.Layout(r.view(), 80, 17)
+	wantText(t, linesOf(pic, "A2"), "lost its disk")
+	wantNoText(t, linesOf(pic, "A3"), "lost")
+}
+
+func TestTwoClientsOfFiveServersHaveALineEach(t *testing.T) {
+	for _, header := range []string{fiveNodesHeader, "protocol: raft\nparams: {servers: 5, clients: 2}"} {
+		r := play(t, header, "partition c1")
+		if pic := r.net.Layout(r.view(), 80, 17); cardOf(pic, "c1").Y == cardOf(pic, "c2").Y {
+			t.Errorf("got both clients on one line, where c2's link would end at c1:\n%s", paint(pic, false))
+		}
 	}
 }

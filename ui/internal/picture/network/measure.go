@@ -12,12 +12,13 @@ import (
 
 // group is the hosts of one column, or the peers. Their cards have the same size.
 type group struct {
-	role    *engine.Role // of its first host
-	index   int          // from the left
-	hosts   []*host
-	heading string
-	hasLog  bool
-	samples []*content // the distinct cards of the measured states
+	role          *engine.Role // of its first host
+	index         int          // from the left
+	hosts         []*host
+	heading       string
+	hasLog        bool
+	headingLabels []string   // see sharedLabels
+	samples       []*content // the distinct cards of the measured states
 
 	fullWidth, tightWidth int // the card widths at which rows fit in their full and in their tight form
 	titleWidth            int // the card width at which the name and the state fit into the top edge
@@ -99,6 +100,7 @@ func (n *Network) measureCards(samples []*engine.World) {
 
 	for _, g := range n.groups {
 		g.unknownRun = len(samples) == 1
+		g.headingLabels = g.sharedLabels()
 		g.measure()
 	}
 }
@@ -165,17 +167,6 @@ func (n *Network) noteTraffic(w *engine.World) {
 	for _, m := range flight[:min(len(flight), maxSamples)] {
 		a, b := n.byID[m.From].group, n.byID[m.To].group
 		n.talks[[2]*group{a, b}], n.talks[[2]*group{b, a}] = true, true
-	}
-}
-
-// markIdleHosts finds the nodes on a hash ring that neither store a key in use nor get a message.
-func (n *Network) markIdleHosts(samples []*engine.World) {
-	for _, h := range n.peers.hosts {
-		h.isIdle = !slices.ContainsFunc(samples, func(w *engine.World) bool {
-			ring := n.readPlacement(&View{View: scene.View{World: w}})
-			storesKey := ring != nil && (n.isAmong(h, ring.Replicas) || n.isAmong(h, ring.Fallbacks))
-			return storesKey || slices.ContainsFunc(w.Flight(), func(m engine.Envelope) bool { return n.byID[m.To] == h })
-		})
 	}
 }
 
@@ -249,9 +240,14 @@ func (g *group) noteLabels(c *content) {
 	}
 }
 
+// newFitter returns a fitter for cards of the group that have the size and the style of s.
 func (g *group) newFitter(s slot) *fitter {
 	inner := g.innerOf(s)
-	return &fitter{width: inner.W, height: inner.H, labelWidth: g.labelWidth, titleRoom: g.titleRoom(s)}
+	ft := &fitter{width: inner.W, height: inner.H, labelWidth: g.labelWidth}
+	if s.isTabular {
+		ft.headingLabels = g.headingLabels
+	}
+	return ft
 }
 
 // roomySlot returns a slot with room for all rows at an inner width.

@@ -46,9 +46,10 @@ func (t *versionTable) findDividers() (dividers []int) {
 		y := top - 1
 
 		isTallEnough := top-t.boxes[above].Y >= framedHeight // else the divider would come and go with each remark
+		isIdle := t.plan.idle.contains(hosts[i-1])           // it has no remarks
 		isWall := t.rowSides != nil && slices.Contains(t.rowSides.wallRows, y)
 		hasText := y < t.textEnds[above]
-		if isTallEnough && !isWall && !hasText {
+		if (isTallEnough || isIdle) && !isWall && !hasText {
 			dividers = append(dividers, y)
 		}
 	}

@@ -19,7 +19,7 @@ type Picture struct {
 	Marks    []Mark
 	Chips    []Chip
 
-	Undrawn []engine.Envelope // the messages in flight that have no chip; one mark counts them all
+	Undrawn []engine.Envelope // the messages in flight that have no room even for a count on their link; one mark counts them all
 }
 
 // Target is what a click on a part of the picture refers to: a card (Host), a link (Host and Peer),

@@ -19,6 +19,7 @@ const (
 // addRow formats a declared row and appends it to a card.
 func (r *reader) addRow(c *content, w *engine.World, card *nodeCard, declared *engine.Row) {
 	out := row{label: Span{Text: r.rowLabel(declared), Style: Muted}, rank: declared.Rank, inline: declared.Inline}
+	out.name = out.label.Text
 	out.key = subject.KeyOf(declared.Field)
 	out.isKeyHeading = out.key != "" && declared.Value == nil && declared.Label != ""
 

@@ -1,6 +1,7 @@
 package network
 
 import (
+	"bytes"
 	"slices"
 	"strings"
 )
@@ -16,6 +17,7 @@ type rowSides struct {
 	largest             byte
 	lacksSingleMinority bool  // the servers are not just a majority and the rest
 	wallRows            []int // nil if lines cannot separate the sides
+	enclosed            *host // a server that is cut off from all other hosts, with a wall round it; may be nil
 }
 
 // markSides prepares the rows to show a partition. sides has the number of each host's side.
@@ -37,10 +39,30 @@ func (f *frame) markSides(sides []byte, style Style) {
 
 	// Horizontal walls can show the partition only if each side is one block of rows: n sides need n-1 walls.
 	walls, haveRoom := f.findWallRows(s)
-	if haveRoom && len(walls) < len(sizes) && sizes[noSide] == 0 {
-		s.wallRows = walls
+	if haveRoom && sizes[noSide] == 0 {
+		s.enclosed = s.findServerToEnclose()
+		if len(walls) < len(sizes) || s.enclosed != nil {
+			s.wallRows = walls
+		}
 	}
 	f.rowSides = s
+}
+
+// findServerToEnclose returns the server that is cut off if it is the only host outside the largest side, or else
+// nil. A straight wall would put it on the same side as the hosts above it. The lowest server needs no enclosure,
+// because a straight wall already separates it from everything else.
+func (s *rowSides) findServerToEnclose() *host {
+	cutOffHosts := len(s.of) - bytes.Count(s.of, []byte{s.largest})
+	if cutOffHosts != 1 {
+		return nil
+	}
+
+	for _, h := range s.servers[:len(s.servers)-1] {
+		if s.of[h.index] != s.largest {
+			return h
+		}
+	}
+	return nil
 }
 
 // findWallRows returns the y of a wall between each two neighbouring servers that are on different sides, and
@@ -79,7 +101,7 @@ func (s *rowSides) formatMark(h *host) (forms []Line) {
 // needsMark reports whether a host's place in the picture fails to show its side.
 func (s *rowSides) needsMark(h *host) bool {
 	side := s.of[h.index]
-	if side == noSide {
+	if side == noSide || s.enclosed != nil {
 		return false
 	}
 
@@ -148,22 +170,81 @@ func (s *rowSides) namesOn(side byte) (names []string) {
 // isWhole reports whether all servers are on one side.
 func (s *rowSides) isWhole() bool { return len(s.namesOn(s.largest)) == len(s.servers) }
 
-// addRowWalls draws the lines between the sides. Where the cards touch, a line takes the free part of the
-// upper one's bottom edge. The clients' trunk passes at the left.
+// addRowWalls draws the lines between the sides of a partition, each with its label.
 func (f *frame) addRowWalls() {
-	s, gutter := f.rowSides, f.plan.gutter
+	s := f.rowSides
 	if s == nil {
 		return
 	}
-	for _, y := range s.wallRows {
-		name, box := Line{{Text: s.describeWall(gutter.W - 4), Style: s.style | Bold}}, f.boxes[s.servers[0].index]
-		f.addMark(Mark{Text: Text{gutter.X + (gutter.W-name.Width())/2, y, name}})
-		for x := gutter.X + 1; x < box.X+box.W; x++ {
-			if !slices.ContainsFunc(f.pic.Cards, func(c Card) bool { return c.usesBottomEdge(x, y) }) {
-				f.pic.Walls = append(f.pic.Walls, Wall{x, y, Left | Right, s.style})
-			}
-		}
+	if s.enclosed != nil {
+		f.addEnclosure(s.enclosed)
+		return
 	}
+
+	left := f.plan.gutter.X + 1 // the clients' links pass at the left
+	card := f.boxes[s.servers[0].index]
+	for _, y := range s.wallRows {
+		f.labelWall(left, y)
+		f.addLevelWall(left, card.X+card.W, y)
+	}
+}
+
+// addEnclosure draws a wall in the shape of a "[" round a server that is cut off. The links between the other
+// hosts pass at its left.
+func (f *frame) addEnclosure(server *host) {
+	s := f.rowSides
+	card := f.boxes[server.index]
+	left := f.firstLaneColumn()
+	bottom := s.wallRows[len(s.wallRows)-1]
+
+	// The upper wall continues the card's top edge. In a table, that edge is the line above the card.
+	top := card.Y
+	if !f.plan.slots[server.index].framed {
+		top--
+	}
+	topEnd := card.X
+	if slices.Contains(s.wallRows, top) { // it has no heading or title to avoid
+		topEnd += card.W
+	}
+
+	f.labelWall(left, bottom)
+	f.addLevelWall(left+1, topEnd, top)
+	f.addLevelWall(left+1, card.X+card.W, bottom)
+
+	f.addWallCell(left, top, Down|Right)
+	for y := top + 1; y < bottom; y++ {
+		f.addWallCell(left, y, Up|Down)
+	}
+	f.addWallCell(left, bottom, Up|Right)
+}
+
+// labelWall writes a text such as "partition: S1 cut off" in line y, centred between column left and the cards.
+func (f *frame) labelWall(left, y int) {
+	const visibleWall = 3 // cells that the label leaves uncovered
+
+	room := f.plan.gutter.X + f.plan.gutter.W - left
+	label := Line{{Text: f.rowSides.describeWall(room - visibleWall), Style: f.rowSides.style | Bold}}
+	f.addMark(Mark{Text: Text{left + (room-label.Width())/2, y, label}})
+}
+
+// addLevelWall draws a horizontal wall in line y, from column left up to but not including column right.
+func (f *frame) addLevelWall(left, right, y int) {
+	for x := left; x < right; x++ {
+		f.addWallCell(x, y, Left|Right)
+	}
+}
+
+// addWallCell draws one cell of a partition's wall. It may cover a card's frame, but not its text or its timer.
+func (f *frame) addWallCell(x, y int, arms Arms) {
+	coversText := slices.ContainsFunc(f.pic.Cards, func(c Card) bool { return c.usesBottomEdge(x, y) })
+	if y >= 0 && !coversText {
+		f.pic.Walls = append(f.pic.Walls, Wall{x, y, arms, f.rowSides.style})
+	}
+}
+
+// hasWallAt reports whether the wall of a partition passes through a cell.
+func (f *frame) hasWallAt(x, y int) bool {
+	return slices.ContainsFunc(f.pic.Walls, func(w Wall) bool { return w.X == x && w.Y == y })
 }
 
 // describeWall returns the label of the line between the sides of a partition. It names the servers that are cut
@@ -175,8 +256,12 @@ func (s *rowSides) describeWall(width int) string {
 			minority = append(minority, h.name)
 		}
 	}
-	if text := " partition: " + strings.Join(minority, " ") + " cut off "; !s.lacksSingleMinority && Width(text) <= width {
-		return text
+
+	cutOff := " " + strings.Join(minority, " ") + " cut off "
+	for _, text := range []string{" partition:" + cutOff, cutOff} {
+		if !s.lacksSingleMinority && Width(text) <= width {
+			return text
+		}
 	}
 	return " partition "
 }

@@ -65,7 +65,7 @@ func TestMessageDoesNotCrossThePartition(t *testing.T) {
 	v.Next = parseChoice(t, "drop S1>S4 vote")
 	pic := r.net.Layout(v, 80, 17)
 	wantText(t, linesOf(pic, "S1"), "S1→S4:")
-	if slices.ContainsFunc(pic.Chips, func(c network.Chip) bool { return c.Y > pic.Walls[0].Y }) {
+	if slices.ContainsFunc(pic.Chips, func(c network.Chip) bool { return c.Y > pic.Walls[len(pic.Walls)-1].Y }) {
 		t.Errorf("got a message beyond the line:\n%s", paint(pic, false))
 	}
 }
@@ -76,5 +76,16 @@ func TestReplyLostAtAPartitionIsOnALane(t *testing.T) {
 }
 
 func TestClientAboveThePartitionSaysWhomItCannotReach(t *testing.T) {
-	wantText(t, play(t, fiveServersHeader, "partition S1").rowsScreen(), "cannot reach S1")
+	r := play(t, fiveServersHeader, "partition S1 S2")
+	wantText(t, r.rowsScreen(), "S3's side")
+	wantText(t, r.screen(r.view()), "cannot reach S1 S2")
+}
+
+func TestIsolatedServerIsEnclosed(t *testing.T) {
+	for _, server := range []string{"S1", "S3"} {
+		r := play(t, fiveServersHeader, "partition "+server)
+		pic := r.net.Layout(r.view(), 80, 17)
+		wantText(t, linesOf(pic, engine.HostID(server)), " ┏━━━", " ┗━", "partition: "+server+" cut off")
+		wantNoText(t, r.rowsScreen(), "side", "cannot reach")
+	}
 }

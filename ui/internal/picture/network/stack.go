@@ -32,8 +32,8 @@ type clientPlace uint8
 
 const (
 	stackedClients  clientPlace = iota // each has a row, like a server
+	gutterClients                      // each has a line that starts in the gutter, and the last shares that of the heading
 	adjacentClients                    // they share a line
-	gutterClients                      // they share the line of the heading
 	clientPlaces
 )
 
@@ -99,6 +99,7 @@ func (s *rowStack) sharedLines() (clients []*host, width, across int) {
 	width = s.gutter + s.cardWidth + s.ringWidth
 	if s.clients == gutterClients { // they are at the left of the logs' heading, which starts with this word
 		width = s.gutter - max(len("index"), Width(s.words.Index)+1)
+		return clients, width, 1
 	}
 	return clients, width, max(1, min(len(clients), width/minClientWidth))
 }
@@ -125,8 +126,7 @@ func (s *rowStack) height() int {
 // savedDividerLines returns how many lines a table saves because its last replica needs no divider below it: 1 or 0.
 func (s *rowStack) savedDividerLines() int {
 	cardsEndInDivider := s.extras.hasTable && s.heights[s.peers] >= framedHeight && s.gap == 0
-	needsLineForRemarks := s.ringWidth != 0 // beside a hash ring, the cards are narrow
-	if cardsEndInDivider && !needsLineForRemarks {
+	if cardsEndInDivider {
 		return 1
 	}
 	return 0
@@ -290,7 +290,7 @@ func (s *rowStack) serverLines() (lines int) {
 	for _, g := range s.groups {
 		switch {
 		case s.isClientGroup(g):
-		case g.hasLog && s.service > 0: // where a service is the subject, a row for each client matters more
+		case g.hasLog && (s.service > 0 || s.isRealSystem()): // there, a row for each client matters more
 			lines += len(g.hosts) * min(s.heights[g], framedHeight)
 		default:
 			lines += len(g.hosts) * min(s.heights[g], s.usefulHeight(g))
@@ -320,8 +320,7 @@ func (a *arranger) chooseStack(small *rowStack) (best *rowStack) {
 		if small != nil && !s.keepClientRoom(small) {
 			continue
 		}
-		shared, _, _ := s.sharedLines()
-		if a.w < minRowsWidth || s.height() > a.h || (clients == gutterClients && (len(shared) != 1 || !a.hasLogs())) {
+		if a.w < minRowsWidth || s.height() > a.h || (clients == gutterClients && !s.canUseGutter()) {
 			continue
 		}
 		s.fill()
@@ -330,6 +329,17 @@ func (a *arranger) chooseStack(small *rowStack) (best *rowStack) {
 		}
 	}
 	return best
+}
+
+// canUseGutter reports whether the last client can share its line with the heading of the logs.
+func (s *rowStack) canUseGutter() bool {
+	clients, width, _ := s.sharedLines()
+	if !s.hasLogs() || len(clients) == 0 {
+		return false
+	}
+
+	// Several clients can share a line with each other instead, which is better than a narrow gutter.
+	return len(clients) == 1 || width >= minClientWidth
 }
 
 // keepClientRoom gives the clients' cards as much room as they have in another stack, and reports whether
@@ -362,6 +372,9 @@ func (s *rowStack) place() arrangement {
 	c.rail = Rect{x + s.cardWidth, 0, s.rail, s.h}
 	y = s.placeSharedLines(&c, y+s.service)
 	y = s.placeRows(&c, y, s.isAboveHeading)
+	if s.ringWidth > 0 {
+		s.placeCircle(&c, y)
+	}
 
 	c.banner = Rect{x + 1, y, s.cardWidth - 1, s.banner}
 	y += s.banner
@@ -379,8 +392,7 @@ func (s *rowStack) place() arrangement {
 	return c
 }
 
-// placeSharedLines places the clients that have no row from the line y, and the hash ring below them. It
-// returns the next free line.
+// placeSharedLines places the clients that have no row, starting at line y. It returns the next free line.
 func (s *rowStack) placeSharedLines(c *arrangement, y int) int {
 	clients, width, across := s.sharedLines()
 	each := width / across
@@ -389,18 +401,33 @@ func (s *rowStack) placeSharedLines(c *arrangement, y int) int {
 		line := i / across
 		c.slots[h.index] = slot{Rect: Rect{X: s.left + 1 + column*each, Y: y + line, W: each - 1, H: 1}}
 	}
-	if s.clients != gutterClients { // those share the line of the heading
-		y += (len(clients) + across - 1) / across
-	}
+	y += (len(clients) + across - 1) / across
 
-	if s.ringWidth > 0 {
-		top := 0
-		if clients != nil {
-			top = y
+	if s.clients == gutterClients { // only the last client shares its line with the heading
+		y--
+		for _, h := range clients[:len(clients)-1] {
+			c.slots[h.index].W = s.gutter + s.cardWidth - 1
 		}
-		c.circle = Rect{s.left + s.gutter + s.cardWidth + 1, top, s.ringWidth - 1, s.h - top}
 	}
 	return y
+}
+
+// placeCircle puts the hash ring at the right of the cards. clientsEnd is the first line below the clients. If
+// the ring has room below that line, clients without frames extend above it, since their text is long.
+func (s *rowStack) placeCircle(c *arrangement, clientsEnd int) {
+	top := 0
+	if s.clients != stackedClients { // their shared line is already as wide as the picture
+		top = clientsEnd
+	} else if s.h-clientsEnd >= minCircleHeight {
+		for _, h := range s.hosts {
+			if card := &c.slots[h.index]; s.isClientGroup(h.group) && !card.framed {
+				card.W += s.ringWidth
+				top = clientsEnd
+			}
+		}
+	}
+
+	c.circle = Rect{X: s.left + s.gutter + s.cardWidth + 1, Y: top, W: s.ringWidth - 1, H: s.h - top}
 }
 
 // placeRows places the rows of the chosen groups from the line y, and returns the next free line.
@@ -410,7 +437,7 @@ func (s *rowStack) placeRows(c *arrangement, y int, isChosen func(*group) bool) 
 			continue
 		}
 		for _, h := range g.hosts {
-			box := Rect{s.left + s.gutter, y, s.cardWidth, s.heightOf(h)}
+			box := Rect{s.left + s.gutter, y, s.cardWidth, s.heights[g]}
 			c.slots[h.index] = slot{Rect: box, framed: box.H >= framedHeight && !s.isTableGroup(g)}
 			y += box.H + s.gap
 		}
@@ -422,31 +449,6 @@ func (s *rowStack) placeRows(c *arrangement, y int, isChosen func(*group) bool) 
 func (s *rowStack) isAboveHeading(g *group) bool {
 	firstLog := slices.IndexFunc(s.groups, func(g *group) bool { return g.hasLog })
 	return s.isClientGroup(g) || (g.index < firstLog && s.clients != gutterClients)
-}
-
-// heightOf returns the height of a host's card. That is its group's height, except in a table with idle nodes:
-// those shrink to one line if that lets every active node grow.
-func (s *rowStack) heightOf(h *host) int {
-	g := h.group
-	usual := s.heights[g]
-	active := len(slices.DeleteFunc(slices.Clone(g.hosts), func(h *host) bool { return h.isIdle }))
-	if !s.isTableGroup(g) || active == 0 {
-		return usual
-	}
-
-	idle := len(g.hosts) - active
-	freedByIdle := idle * (usual - 1)
-	freeBelow := max(0, s.h-s.height()) / 2 // the stack is centred, so half of the free lines are below it
-	extraPerActive := (freedByIdle + freeBelow - s.savedDividerLines()) / active
-	taller := min(usual+extraPerActive, s.wantedHeight(g))
-
-	switch {
-	case freedByIdle == 0 || taller <= usual:
-		return usual
-	case h.isIdle:
-		return 1
-	}
-	return taller
 }
 
 // logIndent returns the distance of the logs from the left edge of their cards.

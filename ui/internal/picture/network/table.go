@@ -256,7 +256,7 @@ func (t *versionTable) addHeading() {
 	// The count comes first. If it needs the place of the word "key", that word finds no room and is left out.
 	t.countOmittedKeys(y)
 	if t.columns != nil {
-		t.addMark(Mark{Text: Text{t.plan.gutter.X + t.plan.gutter.W - len("key "), y, Line{{Text: "key", Style: Muted}}}})
+		t.addMark(Mark{Text: Text{t.plan.gutter.X + t.plan.gutter.W - len(" key "), y, Line{{Text: " key ", Style: Muted}}}})
 	}
 }
 

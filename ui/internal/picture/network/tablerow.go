@@ -34,6 +34,23 @@ func (r *rowCard) drawTableRow() {
 		lines--
 	}
 	r.table.textEnds[r.content.host.index] = card.Y + lines
+
+	touchesNextCard := slices.ContainsFunc(r.boxes, func(other Rect) bool { return other.Y == card.Y+lines })
+	if touchesNextCard {
+		t.bracketLines()
+	}
+}
+
+// bracketLines draws a line from a replica's name down to the last line of its card. It shows that the text there
+// belongs to this replica and not to the next.
+func (t *tableRow) bracketLines() {
+	for line := 1; line < t.card.H; line++ {
+		piece := "│"
+		if line == t.card.H-1 {
+			piece = "╰"
+		}
+		t.add(t.card.X+1, t.card.Y+line, t.table.left, Line{{Text: piece, Style: Muted}})
+	}
 }
 
 // tableNote is a remark on the version in a line.

@@ -328,7 +328,8 @@ func (f *frame) addTrunks(contents []*content) {
 		from, to := link[0], link[1]
 		isCut := f.cuts.has(from, to) || f.cuts.has(to, from)
 		isRepeat := slices.Contains(drawn, [2]*host{to, from})
-		if showsOnlyCuts && (!isCut || isRepeat) {
+		isShownByWall := f.hasFocus && f.areSeparated(from, to)
+		if isShownByWall || (showsOnlyCuts && (!isCut || isRepeat)) {
 			continue
 		}
 

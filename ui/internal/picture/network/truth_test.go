@@ -74,7 +74,7 @@ func (r *reading) storedValues(host engine.HostID) map[string][]string {
 // keyColumns returns the headings of the version table, and the whole line that they are on.
 func (r *reading) keyColumns() (columns map[string]int, heading string) {
 	i := slices.IndexFunc(r.Marks, func(m network.Mark) bool {
-		return m.Line.String() == "key" || strings.Contains(m.Line.String(), " more key")
+		return m.Line.String() == " key " || strings.Contains(m.Line.String(), " more key")
 	})
 	if i < 0 {
 		return nil, ""

@@ -101,7 +101,7 @@ type host struct {
 	nodes []engine.NodeID
 	group *group
 
-	isIdle bool // it is a node of a store that takes no part in the measured run
+	isIdleInScript bool // it is a node of a store that takes no part in the measured run
 }
 
 // Layout lays out one frame of w by h cells.
@@ -115,9 +115,16 @@ func (n *Network) Layout(v *View, w, h int) *Picture {
 		view.At, view.World, view.Before = view.At.Parent, nil, nil
 		view = n.completeView(&view)
 	}
-	key := planKey{max(w, 0), max(h, 0), view.Box || view.ASCII}
+
+	key := planKey{w: max(w, 0), h: max(h, 0), box: view.Box || view.ASCII}
 	f := &frame{Network: n, View: &view, plan: n.planFor(key), arriving: arriving}
-	f.pic = &Picture{W: key.w, H: max(h, 0), Box: key.box}
+	if n.hasHashRing && f.plan.shape == rowShape {
+		f.placement = n.readPlacement(&view)
+		key.idle = f.findShrinkableNodes()
+		f.plan = n.planFor(key)
+	}
+
+	f.pic = &Picture{W: key.w, H: key.h, Box: key.box}
 	f.build()
 	return f.pic
 }
@@ -178,6 +185,7 @@ type frame struct {
 	notes       []cardNote // by host
 	status      []engine.Status
 	traffic     []message
+	setAside    []message  // in flight too, but only counted; see setAsideTraffic
 	contents    []*content // by host
 
 	// The rest is only for rows.
@@ -226,6 +234,7 @@ func (f *frame) build() {
 
 	f.addDotKey()
 	f.addTally()
+	f.countSetAside()
 	slices.SortStableFunc(f.pic.Links, compareLinks)
 }
 
@@ -239,6 +248,7 @@ func (f *frame) readState() {
 	f.recent = f.readRecentSteps()
 	f.hasFocus = f.needsFocus()
 	f.notes = f.readNotes()
+	f.noteLostData()
 	f.noteQueued()
 	f.noteViolation()
 
@@ -271,10 +281,7 @@ func (f *frame) prepareRows(contents []*content) {
 	f.logs.addHeading()
 	f.logs.addPosition()
 
-	if f.hasHashRing {
-		f.placement = f.readPlacement(f.View)
-		f.addHashRing()
-	}
+	f.addHashRing()
 	if f.sides != nil {
 		f.markSides(f.sides, Danger)
 	}

@@ -1,0 +1,84 @@
+package network
+
+import (
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"synod/engine"
+	"synod/ui/scene"
+)
+
+// This file shrinks the nodes of a store that play no part, when the replicas of the key in use are short of
+// lines. A script's nodes are classified once, so its rows do not move. In free play the future is unknown, and
+// the rows change when a key with other replicas comes into use.
+
+// hostSet holds the indexes of some hosts, one rune each. Unlike a slice, it can be part of a map key.
+type hostSet string
+
+func (s hostSet) with(h *host) hostSet { return s + hostSet(rune(h.index)) }
+
+func (s hostSet) contains(h *host) bool { return strings.ContainsRune(string(s), rune(h.index)) }
+
+// markIdleHosts finds the nodes on a hash ring that neither store a key in use nor get a message in any of the
+// given states of a script.
+func (n *Network) markIdleHosts(samples []*engine.World) {
+	for _, h := range n.peers.hosts {
+		h.isIdleInScript = !slices.ContainsFunc(samples, func(w *engine.World) bool {
+			ring := n.readPlacement(&View{View: scene.View{World: w}})
+			storesKey := ring != nil && (n.isAmong(h, ring.Replicas) || n.isAmong(h, ring.Fallbacks))
+			return storesKey || slices.ContainsFunc(w.Flight(), func(m engine.Envelope) bool { return n.byID[m.To] == h })
+		})
+	}
+}
+
+// findShrinkableNodes returns the idle nodes of a store if some active node has fewer lines than it needs.
+// Otherwise no row has to shrink, and it returns the empty set.
+func (f *frame) findShrinkableNodes() (idle hostSet) {
+	if !f.isTableGroup(f.peers) {
+		return ""
+	}
+
+	needed := f.peers.tableHeight()
+	isShort := false
+	for _, h := range f.peers.hosts {
+		// The user's own request can involve a node that the script never uses.
+		mayBeIdle := h.isIdleInScript || f.peers.unknownRun
+		if mayBeIdle && !f.isInvolved(h) {
+			idle = idle.with(h)
+		} else if f.plan.slots[h.index].H < needed {
+			isShort = true
+		}
+	}
+
+	if !isShort {
+		return ""
+	}
+	return idle
+}
+
+// shrinkIdleRows returns a copy of slots in which the idle nodes of a store have given lines to the other nodes.
+// The store's table keeps its top, and may grow down to the bottom of the picture.
+func (n *Network) shrinkIdleRows(slots []slot, idle hostSet, pictureHeight int) []slot {
+	nodes := n.peers.hosts
+	y := slots[nodes[0].index].Y
+	lines := pictureHeight - y
+	idleCount := utf8.RuneCountInString(string(idle))
+	activeCount := len(nodes) - idleCount
+
+	// Each idle node keeps one line for its name. It gets a second, for a divider, if the others can spare that.
+	activeHeight := min((lines-idleCount)/activeCount, n.peers.tableHeight())
+	idleHeight := min((lines-activeCount*activeHeight)/idleCount, 2)
+
+	slots = slices.Clone(slots)
+	for _, h := range nodes {
+		s := &slots[h.index]
+		s.Y = y
+		s.H = activeHeight
+		if idle.contains(h) {
+			s.H = idleHeight
+		}
+		y += s.H
+	}
+	return slots
+}

@@ -1,0 +1,75 @@
+package network
+
+import "synod/internal/prose"
+
+// This file counts messages between rows on a stub: the end of their link, in front of one of its two cards. The
+// whole link would cross those of the last step, so the text names the other end instead.
+//
+//	── 2 messages from S2 ▶│ S5
+
+// stubLength is the number of cells of line that a stub has at the left of its text.
+const stubLength = 2
+
+// placeCountOnStub counts the messages of one link in front of their receiver. If the link is cut, or that card
+// has no free line, it counts them in front of their sender. Without room there either, they remain unplaced.
+func (f *frame) placeCountOnStub(group []*chipDraft) {
+	sender := group[0].from
+	receiver := group[0].to
+	count := " " + prose.Count(len(group), "message", "messages")
+
+	incoming := Line{{Text: count + " from " + sender.name + " ", Style: Muted}, {Text: "▶", Style: Muted | Arrow}}
+	outgoing := Line{{Text: "◀", Style: Muted | Arrow}, {Text: count + " to " + receiver.name + " ", Style: Muted}}
+	blocked := Line{{Text: cutMark + count + " blocked ", Style: Muted}}
+
+	if f.cuts.has(sender, receiver) {
+		f.placeStub(group, blocked, sender)
+	} else if isPlaced := f.placeStub(group, incoming, receiver); !isPlaced {
+		f.placeStub(group, outgoing, sender)
+	}
+}
+
+// findStubPlace returns where a text of a width can start so that it ends at the left edge of a host's card. It
+// takes the line nearest to the card's middle that has no link, wall or other text.
+func (f *frame) findStubPlace(h *host, width int) (at cell, found bool) {
+	card := f.boxes[h.index]
+	x := card.X - width
+	if coversVerticalLinks := x-stubLength <= f.firstLaneColumn(); coversVerticalLinks {
+		return cell{}, false
+	}
+
+	middle := f.plan.laneRow(card, firstTrunk)
+	for _, y := range append([]int{middle}, otherRows(card, middle)...) {
+		isCrossed := f.hasLinkToAvoid(y, avoidAllLinks) || f.hasWallAt(x, y)
+		if !isCrossed && f.room.isFree(x-stubLength, y, width+stubLength) {
+			return cell{x, y}, true
+		}
+	}
+	return cell{}, false
+}
+
+// placeStub draws the count of a group of messages on a short line that ends at the card of near, which is their
+// sender or their receiver. It reports whether there was room.
+func (f *frame) placeStub(group []*chipDraft, count Line, near *host) bool {
+	width := count.Width()
+	at, found := f.findStubPlace(near, width)
+	if !found {
+		return false
+	}
+	f.room.take(Rect{X: at.x - stubLength, Y: at.y, W: stubLength + width, H: 1})
+
+	first := group[0]
+	route := newSquareRoute("stub", cell{at.x - stubLength, at.y}, cell{at.x + width, at.y})
+	if leavesCard := near == first.from; leavesCard {
+		route = route.reversed()
+	}
+	route.setEnds(first.from, first.to)
+	f.pic.Links = append(f.pic.Links, Link{Route: *route, Style: Faint, Weight: Idle})
+
+	chip := Chip{Text: Text{at.x, at.y, count}, Route: route, Angle: route.heading(), Track: track{at}.centres(width)}
+	for _, d := range group {
+		d.placed = true
+		chip.Messages = append(chip.Messages, d.Envelope)
+	}
+	f.pic.Chips = append(f.pic.Chips, chip)
+	return true
+}
