@@ -76,34 +76,37 @@ func (s Set) In(w *engine.World) (messages []*engine.Message) {
 	return messages
 }
 
-// RemoveFrom returns w without the messages of the set. Until they are released, no node can tell the two
-// states apart. On a link that keeps its order, the messages behind them are removed too.
+// RemoveFrom returns w without the delayed messages, to predict what happens while they stay delayed.
+// On a FIFO link, the messages behind a delayed message cannot arrive either, so they are removed too.
 func (s Set) RemoveFrom(w *engine.World) *engine.World {
 	if s == "" {
 		return w
 	}
 
-	isOrdered := w.System().Config().Network == engine.Fifo
-	isStalled := map[[2]engine.NodeID]bool{}
-	rest := w.On(engine.Bag) // only this network can drop any message
+	isFifo := w.System().Config().Network == engine.Fifo
+	isLinkBlocked := map[[2]engine.NodeID]bool{}
+	toRemove := s
+	result := w.On(engine.Bag) // only the unordered network can drop any message
 	for _, e := range w.Flight() {
 		drop := e.Choice(engine.DropMsg)
 		link := [2]engine.NodeID{e.From, e.To}
-		if !s.Has(drop) && !isStalled[link] {
+		if !toRemove.Has(drop) && !isLinkBlocked[link] {
 			continue
 		}
 
-		s = s.Without(drop) // of identical messages, only the first is delayed
-		isStalled[link] = isOrdered
-		if next, _, err := rest.Take(drop); err == nil {
-			rest = next
+		toRemove = toRemove.Without(drop) // of identical messages, only the first is delayed
+		if isFifo {
+			isLinkBlocked[link] = true
+		}
+		if next, _, err := result.Take(drop); err == nil {
+			result = next
 		}
 	}
-	return rest
+	return result
 }
 
-// AddedAt returns the deliveries of the messages in the set that the user has delayed at p, rather than
-// before the step to it.
+// AddedAt returns the deliveries that the user delayed while the run was at p. These are the messages of s
+// that were not delayed yet when the run arrived at p.
 func (s Set) AddedAt(p *timeline.Point) (added []engine.Choice) {
 	earlier := Set(p.Timing.Delayed)
 	if s == earlier {
@@ -118,7 +121,8 @@ func (s Set) AddedAt(p *timeline.Point) (added []engine.Choice) {
 	return added
 }
 
-// After returns the messages that the step to p leaves delayed. A crash may have emptied their link.
+// After returns the messages that are still delayed after the step to p. It omits those that are no longer in
+// flight, as when a crash has emptied their link.
 func After(p *timeline.Point) (left Set) {
 	if p.Timing.Delayed == "" {
 		return ""
@@ -129,14 +133,19 @@ func After(p *timeline.Point) (left Set) {
 	return left
 }
 
-// Before returns the deliveries that the user delayed just before the step to p. The run was then at p's
-// parent, but a delay is not a step, so it is recorded with the next one.
-func Before(p *timeline.Point) []engine.Choice { return Set(p.Timing.Delayed).AddedAt(p.Parent) }
+// Before returns the deliveries that the user delayed just before the step to p, while the run was at p's parent.
+func Before(p *timeline.Point) []engine.Choice {
+	allDelayed := Set(p.Timing.Delayed) // a step lists both new and older delays
+	return allDelayed.AddedAt(p.Parent)
+}
 
-// IsRelease reports whether the step to p delivers a delayed message, and not just an identical one.
+// IsRelease reports whether the step to p delivers a message that the user had delayed.
 func IsRelease(p *timeline.Point) bool {
 	if p.Choice.Verb != engine.DeliverMsg {
 		return false
 	}
-	return Set(p.Parent.Timing.Delayed).Has(p.Choice) && !Set(p.Timing.Delayed).Has(p.Choice)
+
+	// If the message is still delayed afterwards, the step has only delivered an identical copy.
+	before, after := Set(p.Parent.Timing.Delayed), Set(p.Timing.Delayed)
+	return before.Has(p.Choice) && !after.Has(p.Choice)
 }
