@@ -16,8 +16,8 @@ const StateBudget = 1_200_000
 // keyArg is the name of the argument that selects what an operation reads or writes.
 const keyArg = "key"
 
-// HasBallots reports whether a protocol's nodes compete in ballots, terms or the like, which its first
-// limit counts.
+// HasBallots reports whether a protocol's nodes compete in ballots, terms or the like. By convention, such
+// a protocol bounds their number with the first of its limits for the model checker.
 func HasBallots(p *engine.Protocol) bool { return len(p.Limits) > 0 && p.Limits[0].Default > 0 }
 
 // HasLeaders reports whether a protocol elects leaders.
@@ -25,94 +25,120 @@ func HasLeaders(p *engine.Protocol) bool {
 	return slices.ContainsFunc(p.Roles, func(r engine.Role) bool { return r.Leads != nil })
 }
 
-// Missing returns the calls that the model checker needs from w, besides the given ones, for anything to go
-// wrong: a write, and then a competing write if the protocol has ballots, or else a read. They go to the least
-// busy clients, and name no server.
+// access tells reads from writes.
+type access uint8
+
+const (
+	read access = iota
+	write
+)
+
+// Missing returns the calls to add to the given ones so that the model checker has a chance to find a violation.
+// A protocol with ballots needs two competing writes. Any other protocol needs a write and a read.
 func Missing(w *engine.World, calls []engine.Choice) []engine.Choice {
-	const write, read = true, false
-	wanted := []bool{write, read}
+	needs := []access{write, read}
 	if HasBallots(w.System().Protocol()) {
-		wanted = []bool{write, write}
+		needs = []access{write, write}
 	}
 
 	planned := append(slices.Clone(calls), listUsablePending(w)...)
-	given := len(planned)
+	available := map[access]int{}
+	for _, c := range planned {
+		available[accessOfCall(w, c)]++
+	}
 
-	// Each planned call counts for at most one of the wanted ones.
-	unmatched := slices.Clone(planned)
-	for _, wantsWrite := range wanted {
-		i := slices.IndexFunc(unmatched, func(c engine.Choice) bool { return isWriteCall(w, c) == wantsWrite })
-		if i >= 0 {
-			unmatched = slices.Delete(unmatched, i, i+1)
-		} else if c, ok := newCall(w, wantsWrite, planned); ok {
+	firstAdded := len(planned)
+	for _, need := range needs {
+		if available[need] > 0 {
+			available[need]--
+		} else if c, ok := newCall(w, need, planned); ok {
 			planned = append(planned, c)
 		}
 	}
-	return planned[given:]
+	return planned[firstAdded:]
 }
 
-// listUsablePending returns the pending operations that are as good as a new call: the writes of a protocol
-// without leaders. A pending read has begun too early to have to observe a new write, and a leader may have
-// replicated a pending write to every log, where nothing can compete with it.
+// listUsablePending returns the pending operations that serve the model checker as well as a new call would.
+// Reads never do: a read that has already begun need not observe a new write.
 func listUsablePending(w *engine.World) (writes []engine.Choice) {
+	if HasLeaders(w.System().Protocol()) {
+		return nil // a leader may have replicated a pending write to every log, where nothing can compete with it
+	}
+
 	for _, op := range w.History().AllPending() {
 		c := engine.Choice{From: op.Client, Kind: op.Name, Key: strings.Join(op.Args, " ")}
-		if isWriteCall(w, c) && !HasLeaders(w.System().Protocol()) {
+		if accessOfCall(w, c) == write {
 			writes = append(writes, c)
 		}
 	}
 	return writes
 }
 
-// Suffices reports whether the calls and the pending operations are enough to compete. One is enough if
-// the protocol has nothing else to call, as with a single transaction to commit.
+// Suffices reports whether the calls and the pending operations make a model check meaningful. That takes two
+// operations, which can conflict. The exception is a protocol with just one possible call, such as "commit".
 func Suffices(w *engine.World, calls []engine.Choice) bool {
 	var operations []engine.CallSpec
 	for _, role := range w.System().Protocol().Roles {
 		operations = append(operations, role.Calls...)
 	}
 
-	hasNoChoice := len(operations) <= 1 && !slices.ContainsFunc(operations, isWrite)
-	return hasNoChoice || len(calls)+len(w.History().AllPending()) >= 2
+	hasDistinctCalls := len(operations) > 1 || slices.ContainsFunc(operations, isWrite) // writes can differ in their values
+	return !hasDistinctCalls || len(calls)+len(w.History().AllPending()) >= 2
 }
 
-// isWrite reports whether an operation takes a value.
+// isWrite reports whether an operation takes a value, that is, a required argument other than the key.
 func isWrite(spec engine.CallSpec) bool {
 	return slices.ContainsFunc(spec.Args, func(arg engine.ArgSpec) bool { return !arg.Optional && arg.Name != keyArg })
 }
 
-func isWriteCall(w *engine.World, c engine.Choice) bool {
-	return slices.ContainsFunc(w.System().CallSpecs(c.From), func(spec engine.CallSpec) bool { return spec.Name == c.Kind && isWrite(spec) })
-}
-
-// newCall returns a write if writes is set, or else a read, by the least busy node that can make one. Only the
-// first role with such an operation counts: those of later roles are administrative.
-func newCall(w *engine.World, writes bool, planned []engine.Choice) (c engine.Choice, ok bool) {
-	sys := w.System()
-	for _, role := range sys.Protocol().Roles {
-		var calls []engine.Choice
-		for _, n := range sys.Nodes() {
-			for _, spec := range role.Calls {
-				isEveryday := role.Workload.Calls == nil || slices.Contains(role.Workload.Calls, spec.Name)
-				if n.Role != role.ID || !isEveryday || isWrite(spec) != writes {
-					continue
-				}
-
-				c := fillArgs(w, n.ID, spec, planned)
-				if spec.Refuse == nil || spec.Refuse(w.Node(n.ID), c.Args()) == "" {
-					calls = append(calls, c)
-				}
-			}
-		}
-		if calls != nil {
-			return slices.MinFunc(calls, func(a, b engine.Choice) int { return load(w, a.From, planned) - load(w, b.From, planned) }), true
+// accessOfCall classifies the call c as a write or a read.
+func accessOfCall(w *engine.World, c engine.Choice) access {
+	for _, spec := range w.System().CallSpecs(c.From) {
+		if spec.Name == c.Kind && isWrite(spec) {
+			return write
 		}
 	}
-	return c, false
+	return read
 }
 
-// load returns how busy a client is. A planned call weighs more than a pending one, so that two calls
-// can be concurrent.
+// newCall returns a read or a write by the least busy node that can make one. Only the first role with such
+// an operation counts, because the operations of later roles are administrative.
+func newCall(w *engine.World, kind access, planned []engine.Choice) (c engine.Choice, ok bool) {
+	byLoad := func(a, b engine.Choice) int { return load(w, a.From, planned) - load(w, b.From, planned) }
+	for _, role := range w.System().Protocol().Roles {
+		if calls := listPossibleCalls(w, &role, kind, planned); calls != nil {
+			return slices.MinFunc(calls, byLoad), true
+		}
+	}
+	return engine.Choice{}, false
+}
+
+// listPossibleCalls returns the reads or the writes that the nodes of a role would accept in w. If the role's
+// workload names its operations, only those are considered.
+func listPossibleCalls(w *engine.World, role *engine.Role, kind access, planned []engine.Choice) (calls []engine.Choice) {
+	wantsWrite := kind == write
+	for _, n := range w.System().Nodes() {
+		if n.Role != role.ID {
+			continue
+		}
+		for _, spec := range role.Calls {
+			isInWorkload := role.Workload.Calls == nil || slices.Contains(role.Workload.Calls, spec.Name)
+			if !isInWorkload || isWrite(spec) != wantsWrite {
+				continue
+			}
+
+			c := fillArgs(w, n.ID, spec, planned)
+			isRefused := spec.Refuse != nil && spec.Refuse(w.Node(n.ID), c.Args()) != ""
+			if !isRefused {
+				calls = append(calls, c)
+			}
+		}
+	}
+	return calls
+}
+
+// load returns a score for how busy a client is. A planned call counts twice as much as a pending operation,
+// so that two planned calls go to different clients and can be concurrent.
 func load(w *engine.World, client engine.NodeID, planned []engine.Choice) (n int) {
 	if w.History().Pending(client) != nil {
 		n++
