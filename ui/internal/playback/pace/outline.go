@@ -19,42 +19,52 @@ type lookahead struct {
 	end      int               // the index after the last entry of the forecast
 }
 
-// Outline returns the whole current run: the steps taken, and those that the script has yet to play
-// with the key moments that LookAhead has found among them.
+// Outline returns the length and the key moments of the current run. While the run follows its script, they
+// include the steps that the script has yet to play.
 func (p *Pacer) Outline() moments.Outline {
 	s := p.session
 	o := s.Moments.Outline(s.Time)
-	if q := s.Question(); q != nil { // what the script says after a question may give its answer away
-		step := s.Time.Cursor().Step
-		o.Moments = slices.DeleteFunc(o.Moments, func(m *moments.Moment) bool {
-			return m.Note != nil && m.Note.Kind != script.Mark && m.Step >= step
-		})
+	if s.Question() != nil {
+		o.Moments = withoutSpoilers(o.Moments, s.Time.Cursor().Step)
 	}
 
-	// A delay at the end of the line has no step yet that would carry its moment.
-	tip := s.Time.Line()[o.End]
-	pending := s.Inputs.PendingAt(tip)
+	// A delayed message is recorded with the next step, so a delay after the last step has to be added here.
+	last := s.Time.Line()[o.End]
+	pending := s.Inputs.PendingAt(last)
 	if pending.Delays != nil {
-		o.Moments = append(o.Moments, s.Moments.AfterDelays(tip, s.Inputs.InstructionsAt(tip).Delayed))
+		o.Moments = append(o.Moments, s.Moments.AfterDelays(last, s.Inputs.InstructionsAt(last).Delayed))
 	}
 
-	// Off the script, no further step is known. Growing indicates whether playing on will add some.
-	isOffScript := tip != s.Player.At() || pending.LeavesScript
-	if isOffScript {
-		o.Growing = tip.Timing.Timed() || s.Free || s.Inputs.IsWhatIf(tip)
-		return o
-	}
-	if s.Coming() == nil {
+	// An outline is Growing if playing on will add steps that are not known yet.
+	hasLeftScript := last != s.Player.At() || pending.LeavesScript
+	switch {
+	case hasLeftScript:
+		isSandbox := s.Free
+		o.Growing = last.Timing.Timed() || isSandbox || s.Inputs.IsWhatIf(last)
+	case s.Coming() != nil:
+		p.addUnplayedSteps(&o)
+	default: // the script has ended
 		o.Growing = o.End == 0 // an empty script leaves every step to the user
-		return o
 	}
+	return o
+}
 
-	p.trackPlayer()
+// withoutSpoilers removes the script's notes from the step of an open question on, because they may give
+// the answer away. Marks stay.
+func withoutSpoilers(all []*moments.Moment, questionStep int) []*moments.Moment {
+	return slices.DeleteFunc(all, func(m *moments.Moment) bool {
+		return m.Note != nil && m.Note.Kind != script.Mark && m.Step >= questionStep
+	})
+}
+
+// addUnplayedSteps extends an outline by the steps that the script has yet to play, and by the key moments
+// that LookAhead has found among them.
+func (p *Pacer) addUnplayedSteps(o *moments.Outline) {
+	p.trackPlayer() // discards an outdated forecast
 	if f := p.lookahead.forecast; f != nil {
 		o.Moments = append(o.Moments, f.After(o.End)...)
 	}
-	o.End += s.Player.Left()
-	return o
+	o.End += p.session.Player.Left()
 }
 
 // LookAhead finds a few more of the key moments that the script has yet to play. It finds none if

@@ -112,31 +112,37 @@ func (p *Player) settleQuestions(phase int) {
 	}
 }
 
-// takeStep moves the player and the session to the schedule's next step, and reports whether playback goes
-// on. A violation is no reason to pause, since it has its own caption.
+// takeStep moves the player and the session to the schedule's next step, and reports whether playback goes on.
 func (p *Player) takeStep() (result action.Result, goesOn bool) {
 	s := p.session
 	p.at = Position{Step: p.at.Step + 1}
 	target := p.Step().Point
 
-	// Autoplay is preferred to a jump, because it notices reasons to pause, such as a breakpoint.
-	goesOn = true
-	isOnLine := p.canAutoplayTo(target)
-	if s.Replay && (s.AtScript() || isOnLine) {
-		result, goesOn = s.Autoplay()
+	// In a replay, autoplay is preferred to a jump, because it notices reasons to pause, such as a breakpoint.
+	canAutoplay := p.canAutoplayTo(target) || s.AtScript()
+	if !s.Replay || !canAutoplay {
+		p.jumpTo(target)
+		return action.Result{}, true
 	}
+	result, goesOn = s.Autoplay()
 	p.jumpTo(target) // does nothing if autoplay has got there
+
+	// Autoplay pauses at a violated invariant, but playback shows a caption for it and goes on.
 	return result, goesOn || s.Broke(s.Time.Cursor()) != ""
 }
 
-// canAutoplayTo reports whether a point of the schedule is the next one on the session's line. It excludes
-// the point where the script ends if the schedule only passes through it, since autoplay would stop there.
+// canAutoplayTo reports whether one step of the session's autoplay would reach target without ending playback early.
 func (p *Player) canAutoplayTo(target *timeline.Point) bool {
 	s := p.session
 	next := s.Time.Next()
-	isScriptEnd := s.Coming() == nil && next == s.Player.At()
-	wouldStopEarly := isScriptEnd && p.Schedule.Step(p.at.Step+1) != nil
-	return next != nil && next == p.find(target) && !wouldStopEarly
+
+	// Autoplay stops at the script's final point. A script that rewinds may also pass through that point earlier.
+	isScriptOver := s.Coming() == nil
+	isFinalPoint := isScriptOver && next == s.Player.At()
+	wouldStopEarly := isFinalPoint && p.Schedule.Step(p.at.Step+1) != nil
+
+	reachesTarget := next != nil && next == p.find(target)
+	return reachesTarget && !wouldStopEarly
 }
 
 // jumpTo moves the session to a point of the schedule, and plays the script until it has that point.

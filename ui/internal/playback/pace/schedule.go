@@ -47,34 +47,41 @@ func NewSchedule(s *script.Script, start *engine.World, first, last int) *Schedu
 	return &Schedule{reader: newStepReader(s, start), first: first, last: last, speed: cmp.Or(s.Head.Speed, 1), pauses: !s.Head.NoPauses}
 }
 
-// ScheduleOf returns the schedule of the kept and trimmed part of a script, as exports show it. It fails if that
-// part is empty.
+// ScheduleOf returns the playback schedule of a script as exports show it: without undone or removed branches,
+// and trimmed to the range of steps in its header. It fails if that range is empty.
 func ScheduleOf(s *script.Script, start *engine.World) (*Schedule, error) {
 	if recfile.HidesBranches(s) {
 		s = recfile.Shown(s, playAll(script.NewPlayer(s, start)))
 	}
-	if !recfile.IsTrimmed(&s.Head) {
-		return NewSchedule(s, start, 0, ToEnd), nil
+	if recfile.IsTrimmed(&s.Head) {
+		return newTrimmedSchedule(s, start)
 	}
+	return NewSchedule(s, start, 0, ToEnd), nil
+}
 
+// newTrimmedSchedule returns the playback schedule for the range of steps in a script's header. It fails if
+// that range is empty.
+func newTrimmedSchedule(s *script.Script, start *engine.World) (*Schedule, error) {
 	player := script.NewPlayer(s, start)
-	s = player.Script() // with one entry for each step
-	hasBranches := slices.ContainsFunc(s.Entries, func(e script.Entry) bool { return e.Kind == script.Back })
+	expanded := player.Script() // has one entry for each step
+	hasBranches := slices.ContainsFunc(expanded.Entries, func(e script.Entry) bool { return e.Kind == script.Back })
 	if !hasBranches {
-		begin, end, err := recfile.TrimmedSteps(&s.Head, s.Choices())
-		return NewSchedule(s, start, begin, end), err
+		begin, end, err := recfile.TrimmedSteps(&expanded.Head, expanded.Choices())
+		return NewSchedule(expanded, start, begin, end), err
 	}
 
-	// The trim counts the steps of the line on which the script ends, and only playing it finds that line.
+	// The range refers to the branch on which the script ends. Only playing the script finds that branch.
 	events := playAll(player)
-	begin, end, err := recfile.TrimmedSteps(&s.Head, player.At().Step)
+	final := player.At()
+	begin, end, err := recfile.TrimmedSteps(&expanded.Head, final.Step)
 	if err != nil {
 		return nil, err
 	}
-	trimmed := recfile.CutForReplay(s, events, player.At().Line(), begin, end)
-	return NewSchedule(trimmed, start, begin, ToEnd), nil
+	cutAtEnd := recfile.CutForReplay(expanded, events, final.Line(), begin, end)
+	return NewSchedule(cutAtEnd, start, begin, ToEnd), nil
 }
 
+// playAll plays a script to its end and returns the events. Old states are evicted to save memory.
 func playAll(player *script.Player) (events []script.Event) {
 	player.Timeline().EnableEviction()
 	for event, ok := player.Next(); ok; event, ok = player.Next() {

@@ -91,23 +91,33 @@ func (r *stepReader) read(moves int) *Step {
 // delayKey is the key with which the user delays or releases a message.
 const delayKey = "#"
 
-// addStep appends a step, with the text that follows it in the script.
+// addStep appends a step, together with the narration and the user's message delays that follow it in the script.
 func (r *stepReader) addStep(st Step) {
+	// A recording stores delays with the next step. Where no step follows, it stores them in an annotation.
 	delayed := r.readAnnotations(&st)
-
-	// The messages that are delayed here are stored with the next step. A comment lists them only if there is none.
 	if next := r.player.Upcoming(); next != nil && next.Kind == script.Choose {
 		delayed = next.Timing(st.Point).Delayed
 	}
-	for _, c := range delay.Set(delayed).AddedAt(st.Point) { // the last delay is the one that is shown
-		st.latest = r.index.AfterDelays(st.Point, delay.Set(delayed))
-		st.Action = delayKey + "  delay " + show.Clean(whatif.NameMessage(st.Point.State(), c))
-	}
+
+	r.showNewDelay(&st, delay.Set(delayed))
 	r.steps = append(r.steps, st)
 }
 
-// readAnnotations applies the text and the comments that follow a step in the script to st. It returns the
-// delayed messages that a comment lists, or "".
+// showNewDelay makes the user's last delay at a step, if there is one, the step's latest key moment and its
+// displayed action. delayed has all delayed messages, including older ones.
+func (r *stepReader) showNewDelay(st *Step, delayed delay.Set) {
+	added := delayed.AddedAt(st.Point)
+	if len(added) == 0 {
+		return
+	}
+
+	message := whatif.NameMessage(st.Point.State(), added[len(added)-1])
+	st.latest = r.index.AfterDelays(st.Point, delayed)
+	st.Action = delayKey + "  delay " + show.Clean(message)
+}
+
+// readAnnotations consumes the script's entries up to its next move, and adds their text and chapter titles to st.
+// If a comment among them lists the messages that the user has delayed, it returns that list.
 func (r *stepReader) readAnnotations(st *Step) (delayed string) {
 	for e := r.player.Upcoming(); e != nil && !e.Moves(); e = r.player.Upcoming() {
 		r.player.Next()
@@ -133,8 +143,8 @@ var faultKeys = map[engine.Verb]string{
 	engine.CutLink: "c", engine.PartitionHosts: "c", engine.HealLink: "&", engine.FireTimer: "*",
 }
 
-// describeFault returns the key and the action with which the user of a recording took the step to p,
-// or "" if that is no injected fault.
+// describeFault returns a label such as "x  crash A1", which shows a viewer the key that the user pressed to
+// cause the step to p. It returns "" unless the step is an injected fault or the release of a delayed message.
 func (r *stepReader) describeFault(p *timeline.Point) string {
 	if delay.IsRelease(p) {
 		return delayKey + "  release " + show.Clean(whatif.NameMessage(p.Parent.State(), p.Choice))
