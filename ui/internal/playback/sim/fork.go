@@ -18,7 +18,8 @@ type Fork struct {
 	schedule *schedule
 }
 
-// Fork returns a fork at p with the scheduler's settings. p may be the start of another timeline.
+// Fork returns a copy of the scheduler at p, which can play ahead without changing the timeline. p may also be
+// the start of another timeline.
 func (s *Sim) Fork(p *timeline.Point) Fork {
 	f := Fork{Settings: s.Settings, Instructions: InstructionsAfter(p), Point: p, slow: s.Delays}
 	if p.Timing.Timed() {
@@ -42,27 +43,29 @@ func (f *Fork) World() *engine.World { return f.schedule.world }
 // Now returns the time of the last step.
 func (f *Fork) Now() time.Duration { return f.schedule.now }
 
-// present returns the schedule with the messages that are delayed by now.
-func (f *Fork) present() *schedule { return f.schedule.delaying(f.Delayed) }
+// effectiveSchedule returns the fork's schedule with the user's current message delays applied.
+func (f *Fork) effectiveSchedule() *schedule { return f.schedule.withDelays(f.Delayed) }
 
-// IsQuiet reports whether no message is moving.
-func (f *Fork) IsQuiet() bool {
-	isQuiet := true
-	f.present().offerMessages(0, f.Now(), func(engine.Choice, time.Duration) { isQuiet = false })
-	return isQuiet
+// IsNetworkIdle reports whether no message is scheduled to be delivered or dropped.
+func (f *Fork) IsNetworkIdle() bool {
+	const lossRate = 0
+	isIdle := true
+	f.effectiveSchedule().offerMessages(lossRate, f.Now(), func(engine.Choice, time.Duration) { isIdle = false })
+	return isIdle
 }
 
-// MoveTo moves the fork to a successor of its point.
+// MoveTo moves the fork to p, a successor of its point, and updates the due times of messages and timers.
 func (f *Fork) MoveTo(p *timeline.Point) {
-	current := f.schedule.timing
-	drawsDiffer := current.Seed != p.Timing.Seed || current.Latency != p.Timing.Latency
+	assumed := f.schedule.timing
+	hasOtherSettings := assumed.Seed != p.Timing.Seed || assumed.Latency != p.Timing.Latency
 
 	switch {
-	case !p.Timing.Timed(): // simulated time starts again after such a step
+	case !p.Timing.Timed(): // an untimed step resets simulated time
 		f.schedule = startSchedule(p, f.timingAfter(0))
-	case !f.Point.Timing.Timed() && drawsDiffer:
-		// The first timed step decides the draws for what is already pending.
-		f.schedule = startSchedule(f.Point, p.Timing).after(p, &engine.Step{})
+	case !f.Point.Timing.Timed() && hasOtherSettings:
+		// p is the first timed step. Its seed and latency also apply to the messages and timers that are already pending.
+		rescheduled := startSchedule(f.Point, p.Timing)
+		f.schedule = rescheduled.after(p, &engine.Step{})
 	default:
 		f.schedule = f.schedule.after(p, &engine.Step{})
 	}
@@ -74,42 +77,51 @@ func (f *Fork) MoveTo(p *timeline.Point) {
 // Step takes the step that Sim.Next would propose, and reports whether there was one.
 func (f *Fork) Step() bool { return f.StepExcept(func(engine.Choice) bool { return false }) }
 
-// StepExcept is like Step, but leaves some choices out.
+// StepExcept takes one step towards the earliest event that is not excluded, and reports whether it could.
 func (f *Fork) StepExcept(isExcluded func(engine.Choice) bool) bool {
 	c, at, ok := f.nextEvent(isExcluded)
-	if !ok {
-		return false
-	}
-	return f.advanceClocks(c, at) || f.takeAt(c, at) // if the clocks have to advance, c is left for the next call
+	return ok && f.stepTowards(c, at)
 }
 
-// nextEvent returns the earliest event that is neither excluded nor put off by the fork's slowdown.
+// stepTowards takes the choice c at the given time, and reports whether the fork has moved. If the hosts' clocks
+// have to advance first, it takes only that step, and leaves c for the next call.
+func (f *Fork) stepTowards(c engine.Choice, at time.Duration) bool {
+	if f.advanceClocks(c, at) {
+		return true
+	}
+	return f.takeAt(c, at)
+}
+
+// nextEvent returns the earliest scheduled event and its time. It skips the excluded events, and those that
+// a slow network (f.slow) bans for now.
 func (f *Fork) nextEvent(isExcluded func(engine.Choice) bool) (c engine.Choice, at time.Duration, ok bool) {
-	return f.present().nextEvent(f.Settings, f.Now(), func(c engine.Choice) bool {
+	return f.effectiveSchedule().nextEvent(f.Settings, f.Now(), func(c engine.Choice) bool {
 		return isExcluded(c) || (f.slow != nil && f.World().Bars(f.slow, c))
 	})
 }
 
-// DeliverOldest delivers the oldest message that can arrive and is not excluded, outside simulated time.
-// It reports whether there was one. No draw decides that order, so a fault cannot reshuffle it.
+// DeliverOldest delivers the oldest message that can arrive and is not excluded, as an untimed step. It reports
+// whether there was one. Unlike random latencies, the send order is not reshuffled by a fault.
 func (f *Fork) DeliverOldest(isExcluded func(engine.Choice) bool) bool {
-	for _, m := range f.present().messages {
+	for _, m := range f.effectiveSchedule().messages {
 		c := m.Choice(engine.DeliverMsg)
-		if !m.isKeptBack && !isExcluded(c) && f.take(c, timeline.Timing{}) {
+		if !m.isBlockedByDelay && !isExcluded(c) && f.take(c, timeline.Timing{}) {
 			return true
 		}
 	}
 	return false
 }
 
-// IsOver reports whether nothing is left to happen by itself, not even a step that is put off.
-func (f *Fork) IsOver() bool {
-	_, _, ok := f.present().nextEvent(f.Settings, f.Now(), func(engine.Choice) bool { return false })
-	return !ok
+// HasScheduledEvents reports whether any message, timer or request is still scheduled, even if a slow network
+// puts it off for now.
+func (f *Fork) HasScheduledEvents() bool {
+	skipNothing := func(engine.Choice) bool { return false }
+	_, _, found := f.effectiveSchedule().nextEvent(f.Settings, f.Now(), skipNothing)
+	return found
 }
 
-// advanceClocks takes a Wait step that brings the hosts' clocks up to a time, if c needs that. It reports
-// whether it did.
+// advanceClocks takes a Wait step that brings the hosts' clocks up to the time at, if c acts on a host that reads
+// its clock. It reports whether it took that step.
 func (f *Fork) advanceClocks(c engine.Choice, at time.Duration) bool {
 	wait, needed := f.schedule.clockWait(c, at)
 	return needed && f.take(wait, f.timingAfter(at-f.Now()))
@@ -120,26 +132,30 @@ func (f *Fork) takeAt(c engine.Choice, at time.Duration) bool {
 	return f.take(c, f.timingAfter(max(0, at-f.Now())))
 }
 
-// Inject takes a choice as the user would: at a time or, if isTimed is false, outside simulated time. It
-// reports whether that was possible.
-func (f *Fork) Inject(c engine.Choice, at time.Duration, isTimed bool) bool {
+// InjectAt takes the user's choice c at the given time, or now if that time has passed. It reports whether c was possible.
+func (f *Fork) InjectAt(c engine.Choice, at time.Duration) bool {
 	if f.World().Legal(c) != nil {
 		return false
 	}
-	if isTimed {
-		f.advanceClocks(c, max(at, f.Now()))
+
+	f.advanceClocks(c, max(at, f.Now()))
+	f.Delayed = f.Delayed.Without(c) // taking a delayed message releases it
+	return f.takeAt(c, at)
+}
+
+// InjectUntimed takes the user's choice c outside simulated time, and reports whether c was possible.
+func (f *Fork) InjectUntimed(c engine.Choice) bool {
+	if f.World().Legal(c) != nil {
+		return false
 	}
 
 	f.Delayed = f.Delayed.Without(c) // taking a delayed message releases it
-	if isTimed {
-		return f.takeAt(c, at)
-	}
 	return f.take(c, timeline.Timing{})
 }
 
-// take takes a step under the fork's instructions, and reports whether it could.
+// take is like Take, but first adds the user's instructions, such as the delayed messages, to the step's timing.
 func (f *Fork) take(c engine.Choice, timing timeline.Timing) bool {
-	return f.Take(Event{c, f.Apply(timing)})
+	return f.Take(Event{Choice: c, Timing: f.Instructions.Apply(timing)})
 }
 
 // Take takes a step exactly as it is given, and reports whether it could.

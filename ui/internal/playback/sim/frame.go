@@ -42,7 +42,7 @@ const lossDisplay = 8 * Tick
 
 // Frame returns the positions of the messages and timers at the present moment.
 func (s *Sim) Frame() Frame {
-	sc := s.present()
+	sc := s.effectiveSchedule()
 	f := Frame{Now: sc.now + s.elapsed, Elapsed: s.elapsed, Messages: make([]Message, len(sc.messages)), Timers: make([]Timer, len(sc.timers))}
 	for i, m := range sc.messages {
 		f.Messages[i] = s.locateMessage(sc, m, f.Now)
@@ -62,15 +62,17 @@ func (s *Sim) Frame() Frame {
 	return f
 }
 
-// locateMessage returns where a message is at the time now. One that is put off stops just before its receiver.
+// locateMessage returns how far along its link a message is drawn at the time now, and whether it is waiting there.
 func (s *Sim) locateMessage(sc *schedule, m transit, now time.Duration) Message {
 	progress := sc.progressOf(m, now)
-	if progress >= progressAtDoor && s.isPutOff(m.Choice(engine.DeliverMsg)) {
-		return Message{Envelope: m.Envelope, Progress: progressAtDoor}
+
+	// While a slow network puts off the delivery, the message stays just short of its receiver.
+	if progress >= progressNearReceiver && s.isPutOff(m.Choice(engine.DeliverMsg)) {
+		return Message{Envelope: m.Envelope, Progress: progressNearReceiver}
 	}
 
-	isStill := progress < 1 && progress == sc.progressOf(m, now+Tick)
-	return Message{Envelope: m.Envelope, Progress: progress, Waiting: m.isKeptBack || isStill}
+	hasStoppedMidway := progress < 1 && progress == sc.progressOf(m, now+Tick)
+	return Message{Envelope: m.Envelope, Progress: progress, Waiting: m.isBlockedByDelay || hasStoppedMidway}
 }
 
 // Idle reports whether the passing of time would change nothing: no event is scheduled, and nothing

@@ -13,19 +13,20 @@ func (s *Sim) IsInjected(e Event) bool { return isInjected(e, s.sync) }
 
 // IsInjected is like Sim.IsInjected for the step from the fork to its successor p.
 func (f *Fork) IsInjected(p *timeline.Point) bool {
-	return isInjected(Event{p.Choice, p.Timing}, f.present)
+	return isInjected(Event{p.Choice, p.Timing}, f.effectiveSchedule)
 }
 
 // isInjected reports whether an event is a fault or a repair that the scheduler would not have chosen.
-// before is a function, because most steps are classified without computing their schedule.
-func isInjected(e Event, before func() *schedule) bool {
+// scheduleBefore returns the schedule just before the event. It is costly, so it is called only if needed.
+func isInjected(e Event, scheduleBefore func() *schedule) bool {
 	switch e.Choice.Verb {
 	case engine.CrashHost, engine.RestartHost, engine.DupMsg, engine.CutLink, engine.HealLink, engine.PartitionHosts:
 		return true
 	case engine.DropMsg:
-		return !e.Timing.Timed() || !before().isLoss(e)
+		isLostByNetwork := e.Timing.Timed() && scheduleBefore().isLoss(e)
+		return !isLostByNetwork
 	case engine.FireTimer:
-		return e.Timing.Timed() && before().isEarly(e)
+		return e.Timing.Timed() && scheduleBefore().isEarly(e)
 	}
 	return false
 }

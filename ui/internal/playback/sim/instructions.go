@@ -14,12 +14,13 @@ type Instructions struct {
 	Delayed delay.Set
 }
 
-// InstructionsAfter returns the instructions that remain in force after the step to p.
+// InstructionsAfter returns the user's instructions to the scheduler that remain in force after the step to p:
+// how to draw random durations, and which messages to delay.
 func InstructionsAfter(p *timeline.Point) Instructions {
 	return Instructions{p.Timing.Keyed, delay.After(p)}
 }
 
-// Apply returns a timing with the instructions.
+// Apply copies the instructions into a step's timing, where the timeline stores them, and returns the result.
 func (in Instructions) Apply(t timeline.Timing) timeline.Timing {
 	t.Keyed = in.Keyed
 	t.Delayed = string(in.Delayed)
@@ -41,11 +42,12 @@ func (s *Sim) Instructions() Instructions {
 	return s.instructions
 }
 
-// present returns the schedule at the cursor, with the messages that are delayed by now.
-func (s *Sim) present() *schedule { return s.sync().delaying(s.Instructions().Delayed) }
+// effectiveSchedule returns the schedule at the cursor with the user's current message delays applied.
+func (s *Sim) effectiveSchedule() *schedule { return s.sync().withDelays(s.Instructions().Delayed) }
 
-// delaying returns the schedule in which the given messages are delayed, and no others.
-func (sc *schedule) delaying(messages delay.Set) *schedule {
+// withDelays returns a schedule like sc in which exactly the given messages are marked as delayed. On a FIFO
+// link, a delayed message also blocks the messages behind it. sc is not changed.
+func (sc *schedule) withDelays(messages delay.Set) *schedule {
 	isDelayed := func(m transit) bool { return m.isDelayed }
 	if messages == "" && !slices.ContainsFunc(sc.messages, isDelayed) {
 		return sc
@@ -58,7 +60,7 @@ func (sc *schedule) delaying(messages delay.Set) *schedule {
 		m := &changed.messages[i]
 		delivery := m.Choice(engine.DeliverMsg)
 		m.isDelayed = messages.Has(delivery)
-		m.isKeptBack = m.isDelayed || slices.Contains(blockedLinks, m.Link())
+		m.isBlockedByDelay = m.isDelayed || slices.Contains(blockedLinks, m.Link())
 
 		messages = messages.Without(delivery) // an identical message that was sent later travels on
 		if m.isDelayed && sc.network() == engine.Fifo {

@@ -24,16 +24,16 @@ import (
 // tableSteps is how far the undisturbed run is played to find the durations that its events have.
 const tableSteps = 800
 
-// source is where a series of events comes from: a kind of message on a link, a timer, or a client.
-type source struct {
+// eventSeries names a series of events: the messages of one kind on a link, the starts of a timer, or a client's requests.
+type eventSeries struct {
 	verb     engine.Verb
 	from, to engine.NodeID
 	kind     string
 }
 
-// identity is the n-th event of a source since the draws became keyed.
-type identity struct {
-	source
+// eventID is the n-th event of a series since the draws became keyed.
+type eventID struct {
+	eventSeries
 	n uint32
 }
 
@@ -41,88 +41,95 @@ type identity struct {
 // demand, and shared by all runs that part from that one at the same point.
 type drawTable struct {
 	timing      timeline.Timing // the seed, the latency and the conditions that it is for
-	draws       map[identity]rand.PCG
-	indexes     map[source]int // into keying.counts
+	draws       map[eventID]rand.PCG
+	indexes     map[eventSeries]int // into drawCursor.counts
 	undisturbed Fork
 	stepsLeft   int
 }
 
-// keying is a schedule's position in each series of events. It is zero unless draws are keyed.
-type keying struct {
-	table         *drawTable
-	counts        []uint32
-	isUndisturbed bool // this is the run that fills the table
+// drawCursor is a schedule's position in each series of events. It is zero unless draws are keyed.
+type drawCursor struct {
+	table      *drawTable
+	counts     []uint32
+	fillsTable bool // this is the undisturbed run
 }
 
-// keyingFor returns where the step to p gets its random durations from. sc is the schedule before that step.
-// Up to the user's first fault, they come from one random sequence. From then on they are keyed: each event
-// looks its own up in a table, so that the fault does not shift those of unrelated events.
-func (sc *schedule) keyingFor(p *timeline.Point) keying {
-	k := sc.keying
-	becomesKeyed := k.table == nil && p.Timing.Keyed != ""
-	if !becomesKeyed {
-		k.counts = slices.Clone(k.counts) // the step changes them, and sc is immutable
-		return k
+// drawCursorFor returns the position in the table of random draws from which the step to p starts. sc is the
+// schedule before that step. A run gets such a table at the user's first fault. It has the draws of the run
+// without faults, so that the fault does not change the latencies of unrelated messages.
+func (sc *schedule) drawCursorFor(p *timeline.Point) drawCursor {
+	needsTable := p.Timing.Keyed != ""
+	if needsTable && sc.drawCursor.table == nil {
+		return drawCursor{table: sc.sharedDrawTable(p)}
 	}
 
-	// All runs that part here share one table, since filling it means playing the undisturbed run.
-	timing := timeline.Timing{Seed: p.Timing.Seed, Latency: p.Timing.Latency, Keyed: p.Timing.Keyed}
-	if sc.nextTable == nil || sc.nextTable.timing != timing {
-		sc.nextTable = newDrawTable(*sc, p.Parent, timing)
-	}
-	return keying{table: sc.nextTable}
+	cursor := sc.drawCursor
+	cursor.counts = slices.Clone(cursor.counts) // the step changes them, and sc is immutable
+	return cursor
 }
 
-// newDrawTable returns an empty table of the random draws that the run from p would make without the
-// user's faults. start is the schedule at p. lookUp fills the table by playing that run.
+// sharedDrawTable returns the table of random draws for a run whose first fault is the step from sc to p. Filling
+// a table is costly, so it is cached for other runs that branch off at sc with the same settings.
+func (sc *schedule) sharedDrawTable(p *timeline.Point) *drawTable {
+	settings := timeline.Timing{Seed: p.Timing.Seed, Latency: p.Timing.Latency, Keyed: p.Timing.Keyed}
+	if sc.cachedTable == nil || sc.cachedTable.timing != settings {
+		sc.cachedTable = newDrawTable(*sc, p.Parent, settings)
+	}
+	return sc.cachedTable
+}
+
+// newDrawTable returns an empty table for the random draws that the run from p makes without the user's faults.
+// start is the schedule at p. The table owns that undisturbed run, and lookUp plays it on demand.
 func newDrawTable(start schedule, p *timeline.Point, timing timeline.Timing) *drawTable {
-	t := &drawTable{timing: timing, draws: map[identity]rand.PCG{}, indexes: map[source]int{}, stepsLeft: tableSteps}
-	start.keying = keying{table: t, isUndisturbed: true}
-
+	t := &drawTable{timing: timing, draws: map[eventID]rand.PCG{}, indexes: map[eventSeries]int{}, stepsLeft: tableSteps}
+	start.drawCursor = drawCursor{table: t, fillsTable: true}
 	t.undisturbed = Fork{Point: p, schedule: &start}
+
+	// The run gets the seed, the latency and the conditions (such as the loss rate) that timing has recorded.
 	t.undisturbed.Adopt(timing)
 	t.undisturbed.SetConditions(ParseConditions(timing.Keyed, start.world.System()))
 	return t
 }
 
-// seedNext prepares the random source for the draws of the next event of a source.
-func (sc *schedule) seedNext(s source) {
-	k := &sc.keying
-	if k.table == nil {
+// seedNext prepares sc.random for the next event of a series, such as the third Accept from P1 to A2, so that
+// the event takes equally long with and without the user's faults. The run without faults stores the state of
+// its random source in a table, and the other runs load it from there.
+func (sc *schedule) seedNext(series eventSeries) {
+	cursor := &sc.drawCursor
+	if cursor.table == nil { // there has been no fault yet
 		return
 	}
 
-	i, isKnown := k.table.indexes[s]
-	if !isKnown {
-		i = len(k.table.indexes)
-		k.table.indexes[s] = i
-	}
-	for len(k.counts) <= i {
-		k.counts = append(k.counts, 0)
-	}
-	k.counts[i]++
-
-	// The n-th event of a source gets the same draws in every run: the undisturbed run stores them, and
-	// the others look them up. That is why a fault does not change unrelated latencies.
-	id := identity{s, k.counts[i]}
-	if k.isUndisturbed {
-		k.table.draws[id] = sc.random
+	id := cursor.countEvent(series)
+	if cursor.fillsTable {
+		cursor.table.draws[id] = sc.random
 	} else {
-		sc.random = k.table.lookUp(id)
+		sc.random = cursor.table.lookUp(id)
 	}
 }
 
-// lookUp returns the random source of an event: the one that it has in the undisturbed run, or else one
-// that depends only on the seed and its identity.
-func (t *drawTable) lookUp(id identity) rand.PCG {
-	// The undisturbed run fills the table as it goes, and is played only as far as needed.
+// countEvent counts one more event of a series, and returns an ID that means "the n-th event of this series".
+func (c *drawCursor) countEvent(series eventSeries) eventID {
+	// Every step copies the counts, so they are a slice. The shared table assigns each series its index.
+	i, isKnown := c.table.indexes[series]
+	if !isKnown {
+		i = len(c.table.indexes)
+		c.table.indexes[series] = i
+	}
+	for len(c.counts) <= i {
+		c.counts = append(c.counts, 0)
+	}
+
+	c.counts[i]++
+	return eventID{series, c.counts[i]}
+}
+
+// lookUp returns the random source that an event has in the run without faults. If that run has no such event,
+// it returns a source that depends only on the seed and the event's ID.
+func (t *drawTable) lookUp(id eventID) rand.PCG {
 	random, found := t.draws[id]
 	for !found && t.stepsLeft > 0 {
-		t.stepsLeft--
-		if !t.undisturbed.Step() || t.stepsLeft == 0 {
-			t.stepsLeft = 0
-			t.undisturbed = Fork{} // frees its states
-		}
+		t.fillOneStep()
 		random, found = t.draws[id]
 	}
 
@@ -132,6 +139,17 @@ func (t *drawTable) lookUp(id identity) rand.PCG {
 		random.Seed(t.timing.Seed, hash.Sum64())
 	}
 	return random
+}
+
+// fillOneStep plays one more step of the undisturbed run, which adds its random draws to the table. Once the
+// run has ended or used up its steps, it is released to free its states.
+func (t *drawTable) fillOneStep() {
+	t.stepsLeft--
+	hasMoved := t.undisturbed.Step()
+	if !hasMoved || t.stepsLeft == 0 {
+		t.stepsLeft = 0
+		t.undisturbed = Fork{}
+	}
 }
 
 // Conditions are what decides the scheduler's choices, apart from the timings of the steps so far.
@@ -155,8 +173,8 @@ func (c Conditions) String() string {
 	return values.Encode()
 }
 
-// ParseConditions is the inverse of Conditions.String. It ignores what it cannot read: the text is a
-// comment, and no recorded step depends on it.
+// ParseConditions is the inverse of Conditions.String. It ignores malformed parts, because the text comes from
+// a comment in a recording, and the recorded steps can be replayed without it.
 func ParseConditions(text string, sys *engine.System) Conditions {
 	values, _ := url.ParseQuery(text)
 	c := Conditions{Clients: values.Get("clients") == "true"}
@@ -169,7 +187,8 @@ func ParseConditions(text string, sys *engine.System) Conditions {
 	return c
 }
 
-// CompileBans returns a value for Sim.Delays from lines such as "deliver A1>*".
+// CompileBans parses rules such as "deliver A1>*", each of which bans some steps, always or while a condition
+// holds. As Sim.Delays, the result makes the scheduler put those steps off.
 func CompileBans(lines []string, sys *engine.System) (menu engine.Menu, err error) {
 	for _, line := range lines {
 		ban, err := engine.ParseBan(line)

@@ -12,13 +12,13 @@ import (
 type transit struct {
 	engine.Envelope
 	sentAt, due time.Duration
-	// The message is lost at the time lostAt if Settings.Loss then exceeds luck. Both are drawn in
+	// The message is lost at the time lostAt if Settings.Loss then exceeds lossDraw. Both are drawn in
 	// advance, so the loss rate has no effect on any other random duration.
-	lostAt time.Duration
-	luck   float64
+	lostAt   time.Duration
+	lossDraw float64
 
-	isDelayed  bool // by the user, so it neither arrives nor is lost
-	isKeptBack bool // it is delayed, or follows a delayed message on a FIFO link
+	isDelayed        bool // by the user, so it neither arrives nor is lost
+	isBlockedByDelay bool // it is delayed, or follows a delayed message on a FIFO link
 }
 
 // loss is a message that was dropped.
@@ -30,8 +30,8 @@ type loss struct {
 
 // How far a message gets if it cannot be delivered, as a fraction of its way.
 const (
-	progressAtCut  = 0.5
-	progressAtDoor = 0.9 // it is delayed, or waits on a FIFO link for a host that is down
+	progressMidway       = 0.5
+	progressNearReceiver = 0.9 // it is delayed, or waits on a FIFO link for a host that is down
 )
 
 func (sc *schedule) network() engine.Network { return sc.world.System().Config().Network }
@@ -53,14 +53,14 @@ func undelivered(p *timeline.Point) []engine.Envelope {
 
 // scheduleMessage draws the latency of a message that is sent now.
 func (sc *schedule) scheduleMessage(e engine.Envelope) {
-	sc.seedNext(source{engine.DeliverMsg, e.From, e.To, e.Kind})
+	sc.seedNext(eventSeries{engine.DeliverMsg, e.From, e.To, e.Kind})
 	nominal := latencyOf(sc.timing)
 	latency := max(time.Millisecond, sc.drawBetween(nominal*8/10, nominal*13/10))
 
 	// Whether and where it would be lost is always drawn, so that the loss rate shifts no other draw.
 	lostAt := sc.now + sc.drawBetween(latency*3/10, latency*7/10)
-	luck := float64(sc.random.Uint64()>>11) / (1 << 53) // uniform in [0, 1)
-	sc.enqueue(transit{Envelope: e, sentAt: sc.now, due: sc.now + latency, lostAt: lostAt, luck: luck})
+	lossDraw := float64(sc.random.Uint64()>>11) / (1 << 53) // uniform in [0, 1)
+	sc.enqueue(transit{Envelope: e, sentAt: sc.now, due: sc.now + latency, lostAt: lostAt, lossDraw: lossDraw})
 }
 
 // enqueue adds a message to the schedule. On a FIFO link, it arrives after its predecessors.
@@ -121,98 +121,143 @@ func sentIn(step *engine.Step) []*engine.Message {
 	return step.Sent
 }
 
-// indexOfTaken returns the index of the message that a step delivers or drops at the time now, or -1.
-// Among identical messages, it is the one that is due.
+// indexOfTaken returns the index in sc.messages of the message that a step delivers or drops at the time now,
+// or -1. A step does not tell identical copies apart, so normally the copy that is due first is chosen.
 func (sc *schedule) indexOfTaken(step *engine.Step, now time.Duration) int {
 	verb := step.Choice.Verb
 	if verb != engine.DeliverMsg && verb != engine.DropMsg {
 		return -1
 	}
 
-	taken := -1
-	isTaken := func(m transit) bool { return m.Same(step.Taken) }
+	earliest := -1
+	isCopy := func(m transit) bool { return m.Same(step.Taken) }
 	for i, m := range sc.messages {
-		switch {
-		case !isTaken(m):
+		if !isCopy(m) {
 			continue
-		case m.isDelayed && slices.ContainsFunc(sc.messages[i+1:], isTaken):
-			continue // a later copy overtakes it
-		case verb == engine.DropMsg && m.lostAt == now && sc.network() == engine.Bag:
-			return i // this is its random loss
-		case taken < 0 || m.due < sc.messages[taken].due:
-			taken = i
+		}
+		if m.isDelayed && slices.ContainsFunc(sc.messages[i+1:], isCopy) {
+			continue // a later copy overtakes the delayed one
+		}
+
+		isRandomLossOfThisCopy := verb == engine.DropMsg && m.lostAt == now && sc.network() == engine.Bag
+		if isRandomLossOfThisCopy {
+			return i
+		}
+		if earliest < 0 || m.due < sc.messages[earliest].due {
+			earliest = i
 		}
 	}
-	return taken
+	return earliest
 }
 
-// isLostSilently reports whether a message has vanished without a drop: a crash empties FIFO links,
-// and a SentSet, which has no drops, loses a message by never delivering it.
+// isLostSilently reports whether a message is gone after a step with the given verb, although no step has dropped it.
 func (sc *schedule) isLostSilently(m transit, verb engine.Verb) bool {
 	switch sc.network() {
 	case engine.Fifo:
-		return (verb == engine.CrashHost || verb == engine.Assume) && sc.world.SentAt(m.Choice(engine.DeliverMsg)) < 0
-	case engine.SentSet:
+		mayEmptyLinks := verb == engine.CrashHost || verb == engine.Assume
+		return mayEmptyLinks && !isInFlight(sc.world, m.Choice(engine.DeliverMsg))
+	case engine.SentSet: // this network has no drops; it loses a message by not delivering it when it is due
 		return m.due < sc.now && !m.isDelayed
 	}
 	return false
 }
+
+// isInFlight reports whether exactly the message that c acts on is in flight in w.
+func isInFlight(w *engine.World, c engine.Choice) bool { return w.SentAt(c) >= 0 }
 
 func (sc *schedule) isCut(m transit) bool {
 	sys := sc.world.System()
 	return sc.world.Cut(sys.HostOf(m.From), sys.HostOf(m.To))
 }
 
-// offerMessages offers the delivery or the drop of each message, with its time. What becomes of a message that
-// cannot arrive depends on the network: a Bag drops it, a SentSet never delivers it, and a FIFO link, which has
-// no random losses, queues it and drops the oldest message when it overflows.
-func (sc *schedule) offerMessages(lossRate float64, now time.Duration, offer func(engine.Choice, time.Duration)) {
-	network := sc.network()
-	var waiting map[uint32][]*engine.Message
+// offerFunc receives a candidate for the next event, and the time at which it is due.
+type offerFunc func(c engine.Choice, due time.Duration)
+
+// offerMessages calls offer with each scheduled delivery or drop of a message, in send order.
+func (sc *schedule) offerMessages(lossRate float64, now time.Duration, offer offerFunc) {
+	switch sc.network() {
+	case engine.Bag:
+		sc.offerUnorderedMessages(lossRate, now, offer)
+	case engine.SentSet:
+		sc.offerSentSetMessages(lossRate, offer)
+	case engine.Fifo:
+		sc.offerFifoMessages(now, offer)
+	}
+}
+
+// offerUnorderedMessages calls offer with the fate of each message on an unordered network. A message is
+// delivered, unless its link is cut, it is lost at random, or its receiver is down.
+func (sc *schedule) offerUnorderedMessages(lossRate float64, now time.Duration, offer offerFunc) {
 	for _, m := range sc.messages {
-		if m.isKeptBack {
+		if m.isBlockedByDelay {
 			continue
 		}
-		isCut := sc.isCut(m)
-		isUnlucky := m.luck < lossRate && network != engine.Fifo
-		isDroppedAtRandom := isUnlucky && network == engine.Bag && m.lostAt >= now && !isCut
-		neverArrives := isUnlucky && network != engine.Bag
 
+		// A loss rate that was raised after m.lostAt comes too late for this message.
+		isLostAtRandom := m.lossDraw < lossRate && m.lostAt >= now
 		switch {
-		case isDroppedAtRandom:
-			offer(m.Choice(engine.DropMsg), m.lostAt)
-		case !isCut && sc.world.Up(m.To) && !neverArrives:
-			offer(m.Choice(engine.DeliverMsg), m.due)
-		case network == engine.Bag && isCut:
+		case sc.isCut(m):
 			halfway := m.sentAt + ((m.due - m.sentAt) / 2).Truncate(time.Millisecond)
 			offer(m.Choice(engine.DropMsg), halfway)
-		case network == engine.Bag: // its receiver is down
+		case isLostAtRandom:
+			offer(m.Choice(engine.DropMsg), m.lostAt)
+		case !sc.world.Up(m.To):
 			offer(m.Choice(engine.DropMsg), m.due)
-		case network == engine.Fifo:
-			if waiting == nil {
-				waiting = map[uint32][]*engine.Message{}
-			}
-			queue := append(waiting[m.Link()], m.Message)
-			waiting[m.Link()] = queue
-			if len(queue) > engine.FifoBuffer {
-				offer(queue[0].Choice(engine.DropMsg), now)
-			}
+		default:
+			offer(m.Choice(engine.DeliverMsg), m.due)
 		}
 	}
 }
 
-// progressOf returns the fraction of its way that a message has covered at the time now.
+// offerSentSetMessages calls offer with each delivery on a network that keeps all sent messages. Such a network
+// has no drops, so a lost message is just never offered.
+func (sc *schedule) offerSentSetMessages(lossRate float64, offer offerFunc) {
+	for _, m := range sc.messages {
+		isLostAtRandom := m.lossDraw < lossRate
+		if m.isBlockedByDelay || isLostAtRandom || sc.isCut(m) || !sc.world.Up(m.To) {
+			continue
+		}
+		offer(m.Choice(engine.DeliverMsg), m.due)
+	}
+}
+
+// offerFifoMessages calls offer with each delivery or drop on FIFO links, which have no random losses. Messages
+// that cannot arrive queue up on their link. If that queue overflows, its oldest message is dropped.
+func (sc *schedule) offerFifoMessages(now time.Duration, offer offerFunc) {
+	var queueByLink map[uint32][]*engine.Message
+	for _, m := range sc.messages {
+		if m.isBlockedByDelay {
+			continue
+		}
+		if !sc.isCut(m) && sc.world.Up(m.To) {
+			offer(m.Choice(engine.DeliverMsg), m.due)
+			continue
+		}
+
+		if queueByLink == nil {
+			queueByLink = map[uint32][]*engine.Message{}
+		}
+		queue := append(queueByLink[m.Link()], m.Message)
+		queueByLink[m.Link()] = queue
+		if len(queue) > engine.FifoBuffer {
+			offer(queue[0].Choice(engine.DropMsg), now)
+		}
+	}
+}
+
+// progressOf returns the fraction of its way that a message has covered at the time now. A message that has to
+// wait stops midway, or just short of its receiver if that is down.
 func (sc *schedule) progressOf(m transit, now time.Duration) float64 {
 	limit := 1.0
 	switch {
-	case m.isKeptBack:
-		limit = progressAtCut
+	case m.isBlockedByDelay:
+		limit = progressMidway
 	case sc.network() != engine.Fifo:
 		// Other networks lose a message at an obstacle, so it never waits there.
 	case sc.isCut(m):
-		limit = progressAtCut
+		limit = progressMidway
 	case !sc.world.Up(m.To):
-		limit = progressAtDoor
+		limit = progressNearReceiver
 	}
 	return min(limit, float64(now-m.sentAt)/float64(m.due-m.sentAt))
 }

@@ -24,56 +24,61 @@ func NewReplay(f Fork) *Replay {
 	return &Replay{Fork: f}
 }
 
-// CatchUp takes one step that only this run has, and that is due before the original's step. It reports
-// whether there was one. Without simulated time, every message is due.
+// CatchUp takes one extra step that the original run lacks, such as the delivery of a message that only the
+// replay has sent. The step must be due before the original's next step, which leads from before to after.
+// CatchUp reports whether it took a step. It never takes a choice that the caller has reserved.
 func (r *Replay) CatchUp(before, after *Fork, isReserved func(engine.Choice) bool) bool {
 	isExcluded := func(c engine.Choice) bool {
-		return r.isShared(c, before) || isReserved(c) || r.World().Legal(c) != nil
+		return r.isPendingInOriginal(c, before) || isReserved(c) || r.World().Legal(c) != nil
 	}
-	if !after.Point.Timing.Timed() {
+	if !after.Point.Timing.Timed() { // without simulated time, every message is due
 		return r.DeliverOldest(isExcluded)
 	}
 
 	c, at, ok := r.nextEvent(isExcluded)
-	isDue := ok && at < after.Now()+r.Lag
-	if !isDue {
-		return false
-	}
-	return r.advanceClocks(c, at) || r.takeAt(c, at) // advancing the clocks is a step of its own
+	deadline := after.Now() + r.Lag
+	return ok && at < deadline && r.stepTowards(c, at)
 }
 
-// Repeat takes the counterpart of the step that leads the original run from before to after, at the same
-// time plus Lag, and reports whether it could. That may be preceded by a wait that advances the clocks.
+// Repeat replays one step of the original run, and reports whether that was possible. before and after are the
+// original's states around the step. If the hosts' clocks have to advance first, Repeat takes two steps.
 func (r *Replay) Repeat(before, after *Fork) bool {
-	p := after.Point
+	step := after.Point
 
-	r.copyDelays(before.World(), delay.Before(p)) // they stand even if the step itself is impossible here
+	// The messages that were delayed just before the step are delayed here too, even if the step is impossible.
+	r.copyDelays(before.World(), delay.Before(step))
 
 	c, found := r.findCounterpart(before, after)
 	if !found {
 		return false
 	}
 
-	isRelease := before.Delayed.Has(p.Choice) && !after.Delayed.Has(p.Choice)
-	if isRelease {
+	releasesMessage := before.Delayed.Has(step.Choice) && !after.Delayed.Has(step.Choice)
+	if releasesMessage {
 		r.Delayed = r.Delayed.Without(c)
 	}
-	if r.keepsBack(c) { // the user has delayed this message, but only in this run
+	if r.isBlockedByDelay(c) { // the user has delayed this message, but only in the replay
 		return false
 	}
+	return r.takeAtTimeOf(c, after)
+}
 
-	if !p.Timing.Timed() {
-		r.Lag = 0 // simulated time starts again from zero in both runs
-		return r.take(c, p.Timing)
+// takeAtTimeOf takes c at the time of the original run's last step, plus the replay's lag, and with that step's
+// seed and latency. It reports whether c was possible.
+func (r *Replay) takeAtTimeOf(c engine.Choice, original *Fork) bool {
+	timing := original.Point.Timing
+	if !timing.Timed() {
+		r.Lag = 0 // an untimed step resets simulated time in both runs
+		return r.take(c, timing)
 	}
 
-	r.Adopt(p.Timing)
-	at := max(r.Now(), after.Now()+r.Lag)
+	r.Adopt(timing)
+	at := max(r.Now(), original.Now()+r.Lag)
 	r.advanceClocks(c, at)
 	return r.takeAt(c, at)
 }
 
-// copyDelays delays the counterparts of deliveries that are delayed in a state of the original run.
+// copyDelays delays the replay's messages that match the given deliveries of the original run.
 func (r *Replay) copyDelays(original *engine.World, deliveries []engine.Choice) {
 	for _, delivery := range deliveries {
 		if match, err := r.World().Match(original, delivery); err == nil {
@@ -82,7 +87,8 @@ func (r *Replay) copyDelays(original *engine.World, deliveries []engine.Choice) 
 	}
 }
 
-// findCounterpart returns the choice in this run that corresponds to the original's step.
+// findCounterpart translates the original run's step from before to after into a legal choice of the replay.
+// It returns false if the replay has to skip that step.
 func (r *Replay) findCounterpart(before, after *Fork) (c engine.Choice, found bool) {
 	c = after.Point.Choice
 	isScheduled := after.Point.Timing.Timed() && !before.IsInjected(after.Point)
@@ -103,10 +109,10 @@ func (r *Replay) findCounterpart(before, after *Fork) (c engine.Choice, found bo
 	return c, err == nil && r.World().Legal(c) == nil
 }
 
-// keepsBack reports whether c acts on a message of which no copy may move.
-func (f *Fork) keepsBack(c engine.Choice) bool {
-	mayMove := func(m transit) bool { return !m.isKeptBack && m.Choice(c.Verb) == c }
-	return f.Delayed.Has(c) && !slices.ContainsFunc(f.present().messages, mayMove)
+// isBlockedByDelay reports whether the user has delayed the message of c, and no identical copy is free to take its place.
+func (f *Fork) isBlockedByDelay(c engine.Choice) bool {
+	isFreeCopy := func(m transit) bool { return !m.isBlockedByDelay && m.Choice(c.Verb) == c }
+	return f.Delayed.Has(c) && !slices.ContainsFunc(f.effectiveSchedule().messages, isFreeCopy)
 }
 
 // IsOverdue reports whether the message that c acts on is still in flight after it was due.
@@ -114,8 +120,8 @@ func (f *Fork) IsOverdue(c engine.Choice) bool {
 	return slices.ContainsFunc(f.schedule.messages, func(m transit) bool { return m.due < f.Now() && m.Choice(c.Verb) == c })
 }
 
-// RedirectCall returns the original's last call. It is addressed to this run's leader if it went to the
-// original's, or if its client was looking for a leader after a failure that this run does not have.
+// RedirectCall adapts the client call in the original run's last step to the replay, which may have another
+// leader. A call that was meant for the leader, such as "put x 1 via S1", becomes "put x 1 via S2" if S2 leads here.
 func (r *Replay) RedirectCall(original *Fork) engine.Choice {
 	call, w := original.Point.Choice, r.World()
 	args, server := engine.SplitVia(call.Args())
@@ -123,8 +129,10 @@ func (r *Replay) RedirectCall(original *Fork) engine.Choice {
 		return call
 	}
 
-	seeksLeader := original.hasFailed(call.From) && !r.hasFailed(call.From)
-	if !isLeader(original.World(), server) && !seeksLeader {
+	// After a failed request, a client tries other servers to find the leader. Without that failure, it would not.
+	wasSearchingForLeader := original.hasFailed(call.From) && !r.hasFailed(call.From)
+	isMeantForLeader := isLeader(original.World(), server) || wasSearchingForLeader
+	if !isMeantForLeader {
 		return call
 	}
 
@@ -152,21 +160,25 @@ func (f *Fork) CanArrive(c engine.Choice) bool {
 	return w.Node(c.From) != nil && w.Node(c.To) != nil && w.Up(c.To) && !w.Cut(sys.HostOf(c.From), sys.HostOf(c.To))
 }
 
-// isShared reports whether the message or timer that c acts on is pending in the original too.
-func (r *Replay) isShared(c engine.Choice, original *Fork) bool {
+// isPendingInOriginal reports whether the message or timer of c is pending in the original run too. The replay
+// then leaves c until the original takes it.
+func (r *Replay) isPendingInOriginal(c engine.Choice, original *Fork) bool {
 	if c.Verb == engine.FireTimer {
 		return r.sharesTimer(c, original)
 	}
-	if original.CanArrive(c) != r.CanArrive(c) {
+	if original.CanArrive(c) != r.CanArrive(c) { // one run will deliver the message, and the other cannot
 		return false
 	}
 
-	// A fault may change a message's contents. So a message of the original with the same address counts too,
-	// unless it has an exact counterpart of its own in this run.
-	isInFlightHere := func(other engine.Choice) bool { return r.World().SentAt(other) >= 0 }
 	return slices.ContainsFunc(original.schedule.messages, func(m transit) bool {
-		other := m.Choice(c.Verb)
-		return other == c || (other.SameAddress(c) && !isInFlightHere(other))
+		candidate := m.Choice(c.Verb)
+		if candidate == c {
+			return true
+		}
+
+		// A fault may have changed the contents, so the same address is enough. But a candidate that is itself
+		// in flight in the replay is a different message from c.
+		return candidate.SameAddress(c) && !isInFlight(r.World(), candidate)
 	})
 }
 

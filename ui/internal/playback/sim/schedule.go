@@ -14,20 +14,20 @@ import (
 // schedule is a state with the due times of its messages, timers and requests. It is immutable once
 // it is built. Times count from the last untimed step, and are whole milliseconds.
 type schedule struct {
-	world    *engine.World
-	timing   timeline.Timing // of the step that led here
-	now      time.Duration   // when that step was taken
-	clockAt  time.Duration   // the time up to which the hosts' clocks have been advanced
-	messages []transit       // in send order
-	losses   []loss          // those of the last lossDisplay
-	timers   []countdown
-	requests []request
-	lastOps  map[engine.NodeID]*engine.Op // each client's latest returned operation
-	random   rand.PCG
-	keying   keying
-	err      error
+	world      *engine.World
+	timing     timeline.Timing // of the step that led here
+	now        time.Duration   // when that step was taken
+	clockAt    time.Duration   // the time up to which the hosts' clocks have been advanced
+	messages   []transit       // in send order
+	losses     []loss          // those of the last lossDisplay
+	timers     []countdown
+	requests   []request
+	lastOps    map[engine.NodeID]*engine.Op // each client's latest returned operation
+	random     rand.PCG
+	drawCursor drawCursor
+	err        error
 
-	nextTable *drawTable // a cache, for the runs whose draws become keyed with the next step
+	cachedTable *drawTable // a cache, for the runs whose draws become keyed with the next step
 }
 
 // startSchedule returns the schedule at the untimed point p: all messages have just been sent, and
@@ -45,7 +45,8 @@ func startSchedule(p *timeline.Point, timing timeline.Timing) (sc *schedule) {
 	return sc
 }
 
-// after returns the schedule at p, whose parent has the schedule sc. step is a scratch buffer.
+// after returns the schedule that follows from sc by the step to p. It keeps the due times of the messages, timers
+// and requests that are still pending, and draws times for the new ones. step is a scratch buffer.
 func (sc *schedule) after(p *timeline.Point, step *engine.Step) (next *schedule) {
 	next = &schedule{world: p.State(), timing: p.Timing, now: sc.now + delayOf(p.Timing), clockAt: sc.clockAt, lastOps: sc.lastOps}
 	defer next.recoverPanic()
@@ -60,8 +61,8 @@ func (sc *schedule) after(p *timeline.Point, step *engine.Step) (next *schedule)
 		next.clockAt = min(next.now, sc.clockAt+time.Duration(p.Choice.N)*sc.clockTick())
 	}
 
-	next.keying = sc.keyingFor(p)
-	next.updateMessages(sc.delaying(delay.Set(p.Timing.Delayed)), step)
+	next.drawCursor = sc.drawCursorFor(p)
+	next.updateMessages(sc.withDelays(delay.Set(p.Timing.Delayed)), step)
 	next.scheduleTimers(sc.timers, step)
 	next.noteReturns(sc.world.History().Last())
 	next.scheduleRequests(sc.requests)
@@ -88,10 +89,10 @@ func (sc *schedule) drawTicks(ticks [2]int) time.Duration {
 
 // nextEvent returns the earliest event and its time, which is not before now. Ties go to messages,
 // then timers, then requests, each in the order of their list.
-func (sc *schedule) nextEvent(s Settings, now time.Duration, isPutOff func(engine.Choice) bool) (c engine.Choice, at time.Duration, ok bool) {
+func (sc *schedule) nextEvent(s Settings, now time.Duration, isSkipped func(engine.Choice) bool) (c engine.Choice, at time.Duration, ok bool) {
 	now = now.Truncate(time.Millisecond)
 	offer := func(choice engine.Choice, due time.Duration) {
-		if (!ok || due < at) && !isPutOff(choice) {
+		if (!ok || due < at) && !isSkipped(choice) {
 			c, at, ok = choice, due, true
 		}
 	}

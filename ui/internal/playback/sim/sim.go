@@ -77,7 +77,7 @@ type Event struct {
 // Next returns the earliest event after the cursor, or false if nothing is scheduled. The error
 // reports a panic in the protocol's declarations.
 func (s *Sim) Next() (e Event, ok bool, err error) {
-	sc := s.present()
+	sc := s.effectiveSchedule()
 	c, at, ok := sc.nextEvent(s.Settings, sc.now+s.elapsed, s.isPutOff)
 
 	// If the event needs the hosts' clocks to catch up, that is a step of its own, and comes first.
@@ -87,20 +87,20 @@ func (s *Sim) Next() (e Event, ok bool, err error) {
 	return Event{c, s.Instructions().Apply(s.timingAfter(at - sc.now))}, ok, sc.err
 }
 
-// PutsOffStep reports whether a step that would happen by itself is kept back by Delays.
+// PutsOffStep reports whether a slow network (s.Delays) is putting off a scheduled step. A run that looks stuck
+// may then only be waiting for that step.
 func (s *Sim) PutsOffStep() bool {
-	sc := s.present()
+	sc := s.effectiveSchedule()
 	if s.Delays == nil || sc.err != nil {
 		return false
 	}
 
-	// nextEvent skips what its filter matches, so with this one it can only find a step that is put off.
-	mayHappen := func(c engine.Choice) bool { return !s.isPutOff(c) }
-	_, _, found := sc.nextEvent(s.Settings, sc.now+s.elapsed, mayHappen)
+	skipUnlessPutOff := func(c engine.Choice) bool { return !s.isPutOff(c) }
+	_, _, found := sc.nextEvent(s.Settings, sc.now+s.elapsed, skipUnlessPutOff)
 	return found
 }
 
-// isPutOff reports whether c is put off at the cursor.
+// isPutOff reports whether the rules of a slow network (s.Delays) ban c in the state at the cursor.
 func (s *Sim) isPutOff(c engine.Choice) bool {
 	return s.Delays != nil && s.current.world.Bars(s.Delays, c)
 }
@@ -186,31 +186,37 @@ func (s *Sim) sync() *schedule {
 	return s.current
 }
 
-// scheduleAt computes the schedule at the timed point p from the nearest known one before it.
+// scheduleAt computes the schedule at the timed point p by replaying the steps since the nearest known schedule.
+// It saves checkpoints on the way.
 func (s *Sim) scheduleAt(p *timeline.Point) *schedule {
-	var path []*timeline.Point // from p back to the known schedule
-	var sc *schedule
-	for ; sc == nil; p = p.Parent {
-		switch {
-		case !p.Timing.Timed(): // simulated time starts here
-			firstTimed := path[len(path)-1]
-			sc = startSchedule(p, firstTimed.Timing)
-		case p == s.at:
-			sc = s.current
-		case s.checkpoints[p] != nil:
-			sc = s.checkpoints[p]
-		default:
-			path = append(path, p)
-		}
-	}
+	sc, pathBack := s.nearestKnownSchedule(p)
 
-	var step engine.Step
-	for _, p := range slices.Backward(path) {
-		sc = sc.after(p, &step)
-		startsTable := p.Timing.Keyed != p.Parent.Timing.Keyed // a table of draws is expensive to fill again
-		if p.Step%checkpointInterval == 0 || startsTable {
-			s.checkpoints[p] = sc
+	var scratch engine.Step
+	for _, next := range slices.Backward(pathBack) {
+		sc = sc.after(next, &scratch)
+
+		// The user's first fault starts a table of random draws, which is costly to fill again.
+		startsDrawTable := next.Timing.Keyed != next.Parent.Timing.Keyed
+		if next.Step%checkpointInterval == 0 || startsDrawTable {
+			s.checkpoints[next] = sc
 		}
 	}
 	return sc
+}
+
+// nearestKnownSchedule walks back from the timed point p to a cached schedule, or else to the start of simulated
+// time. It returns the schedule there, and the points that it has passed, latest first.
+func (s *Sim) nearestKnownSchedule(p *timeline.Point) (known *schedule, pathBack []*timeline.Point) {
+	for ; p.Timing.Timed(); p = p.Parent {
+		if p == s.at {
+			return s.current, pathBack
+		}
+		if checkpoint := s.checkpoints[p]; checkpoint != nil {
+			return checkpoint, pathBack
+		}
+		pathBack = append(pathBack, p)
+	}
+
+	firstTimed := pathBack[len(pathBack)-1]
+	return startSchedule(p, firstTimed.Timing), pathBack
 }

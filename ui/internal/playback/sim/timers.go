@@ -80,19 +80,21 @@ func runningTimers(w *engine.World, id engine.NodeID) (timers []countdown) {
 	return timers
 }
 
-// startCountdown draws the duration of a timer that starts now. At the start of a run without a
-// leader, the fixed part of the duration counts as over, so that the first election comes soon.
+// startCountdown returns the countdown of a timer that starts now, with a random duration from its declared range.
 func (sc *schedule) startCountdown(node engine.NodeID, t engine.Timer, spec engine.TimerSpec) countdown {
-	ticks := cmp.Or(spec.Ticks, defaultTimerTicks)
+	tickRange := cmp.Or(spec.Ticks, defaultTimerTicks)
 	c := countdown{Timer: t, node: node, start: sc.now, bar: spec.Bar}
-	hasDeadline := t.At >= 0
-	if !hasDeadline && sc.world.Steps() == 0 && !hasLeader(sc.world) {
-		shortest := ticks[0]
-		c.start -= time.Duration(max(0, shortest-firstTimerTicks)) * Tick
+
+	// If a run starts without a leader, its timers are backdated, so that the first election comes soon.
+	hasFixedDeadline := t.At >= 0
+	if !hasFixedDeadline && sc.world.Steps() == 0 && !hasLeader(sc.world) {
+		minTicks := tickRange[0]
+		headStart := max(0, minTicks-firstTimerTicks)
+		c.start -= time.Duration(headStart) * Tick
 	}
 
-	sc.seedNext(source{verb: engine.FireTimer, from: node, kind: t.Name})
-	c.due = c.start + sc.drawTicks(ticks)
+	sc.seedNext(eventSeries{verb: engine.FireTimer, from: node, kind: t.Name})
+	c.due = c.start + sc.drawTicks(tickRange)
 	return c
 }
 

@@ -43,31 +43,41 @@ func (sc *schedule) noteReturns(since *engine.Op) {
 	sc.lastOps = latest
 }
 
-// scheduleRequests gives each idle client its next request. One that was already thinking keeps its
-// due time.
-func (sc *schedule) scheduleRequests(before []request) {
+// scheduleRequests schedules the next request of each idle client. previous are the requests that were
+// scheduled before the last step.
+func (sc *schedule) scheduleRequests(previous []request) {
 	w, sys := sc.world, sc.world.System()
 	for _, n := range sys.Nodes() {
 		workload := workloadOf(sys.Protocol(), sys.Role(n.ID))
-		if workload.Next == nil || !w.Up(n.ID) || w.History().Pending(n.ID) != nil {
+		isIdleClient := workload.Next != nil && w.Up(n.ID) && w.History().Pending(n.ID) == nil
+		if !isIdleClient {
 			continue
 		}
 
-		r := request{last: sc.lastOps[n.ID], ready: sc.isReady(n.ID, workload)}
-		isSame := func(o request) bool { return o.choice.From == n.ID && o.last == r.last && o.ready == r.ready }
-		if i := slices.IndexFunc(before, isSame); i >= 0 {
-			r = before[i]
-		} else {
-			sc.seedNext(source{verb: engine.CallOp, from: n.ID})
-			r.due = sc.now + sc.drawTicks(cmp.Or(workload.Think, defaultThinkTicks))
-			r.random = int(sc.random.Uint64() >> 33) // 31 bits fit an int on every platform
-		}
-
-		r.choice = sc.nextCall(n.ID, r.random, 0)
-		if r.choice.Kind != "" && w.Legal(r.choice) == nil {
+		const callsAhead = 0 // the call is chosen as if no other client came first
+		r := sc.keepOrDrawThinkTime(n.ID, workload, previous)
+		r.choice = sc.nextCall(n.ID, r.random, callsAhead)
+		if hasCall := r.choice.Kind != ""; hasCall && w.Legal(r.choice) == nil {
 			sc.requests = append(sc.requests, r)
 		}
 	}
+}
+
+// keepOrDrawThinkTime returns a client's next request with its due time; the caller fills in the call. The client
+// keeps its request from previous, unless it has finished another operation since or its readiness has changed.
+func (sc *schedule) keepOrDrawThinkTime(client engine.NodeID, workload engine.Workload, previous []request) request {
+	lastOp := sc.lastOps[client]
+	isReady := sc.isReady(client, workload)
+	for _, r := range previous {
+		if r.choice.From == client && r.last == lastOp && r.ready == isReady {
+			return r
+		}
+	}
+
+	sc.seedNext(eventSeries{verb: engine.CallOp, from: client})
+	thinkTime := sc.drawTicks(cmp.Or(workload.Think, defaultThinkTicks))
+	random := int(sc.random.Uint64() >> 33) // 31 bits fit an int on every platform
+	return request{last: lastOp, ready: isReady, due: sc.now + thinkTime, random: random}
 }
 
 // isReady reports whether an idle node may issue its request without the user.

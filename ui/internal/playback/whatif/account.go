@@ -28,19 +28,19 @@ type Account struct {
 	RunsOnFrom       *timeline.Point // where the run leaves its untimed steps for simulated time, or nil
 	Queued           []Request
 
-	steps    map[*timeline.Point]step
-	own      []*timeline.Point // the steps that have, or have had, an input of the user
-	pending  map[*timeline.Point]Pending
-	forecast forecast
+	steps     map[*timeline.Point]stepRecord
+	userSteps []*timeline.Point // the steps that have, or have had, an input of the user
+	pending   map[*timeline.Point]Pending
+	forecast  forecast
 }
 
-// step is what the account knows about the step to a point. That of the scheduler is zero.
-type step struct {
-	author     Author
-	isScripted bool            // the open file has it; in a recording, its author may still be the user
-	delays     []engine.Choice // the deliveries that the user has delayed just before it
-	start      *Run            // the what-if that begins with it, as it was before; or nil
-	run        *Run            // the what-if after it, or where that has ended; or nil
+// stepRecord is the account's entry for the step to a point. It is zero for a step of the scheduler.
+type stepRecord struct {
+	author        Author
+	isScripted    bool            // the open file has the step; in a recording, its author may still be the user
+	delays        []engine.Choice // the deliveries that the user has delayed just before the step
+	startedWhatIf *Run            // the initial state of the what-if that begins with the step, or nil
+	whatIfAfter   *Run            // the state of the what-if after the step, or its final state, or nil
 }
 
 // Request is a call of the user that waits until its client is idle.
@@ -58,10 +58,10 @@ type Pending struct {
 	LeavesScript bool
 }
 
-// forecast caches a what-if's next step, which every frame asks for.
+// forecast is the result of looking one step ahead in a what-if.
 type forecast struct {
-	at      *timeline.Point
-	run     Run
+	from    *timeline.Point
+	whatIf  Run // after the step, or at the end of the script if there is no step
 	hasStep bool
 }
 
@@ -69,7 +69,7 @@ type forecast struct {
 func NewAccount(start *timeline.Point) *Account {
 	return &Account{
 		Follows: true,
-		steps:   map[*timeline.Point]step{start: {isScripted: true}},
+		steps:   map[*timeline.Point]stepRecord{start: {isScripted: true}},
 		pending: map[*timeline.Point]Pending{},
 	}
 }
@@ -87,128 +87,138 @@ func (a *Account) SetAuthor(p *timeline.Point, author Author) {
 // IsScripted reports whether the open file has taken the step to p.
 func (a *Account) IsScripted(p *timeline.Point) bool { return a.steps[p].isScripted }
 
-// NoteScripted records that a scenario has taken the step to p.
+// NoteScripted records that the open scenario has taken the step to p. The step consumes the user's pending
+// actions at its parent, unless they belong to another branch.
 func (a *Account) NoteScripted(p *timeline.Point) {
-	if !a.bypassesDelays(p) {
+	if !a.isPendingForOtherBranch(p) {
 		delete(a.pending, p.Parent)
 	}
-	a.store(p, step{author: Script, isScripted: true})
+	a.store(p, stepRecord{author: Script, isScripted: true})
 }
 
-// NoteRecorded records that a recording has taken the step to p, with the best guess at its author.
+// NoteRecorded is like Note for a step that is replayed from a recording. Recordings do not name the author
+// of every step, so the caller supplies a guess.
 func (a *Account) NoteRecorded(p *timeline.Point, guess Author) {
-	// Note consumes the parent's pending delays. Those of another branch are set aside until it is done.
-	if pending := a.pending[p.Parent]; a.bypassesDelays(p) {
-		delete(a.pending, p.Parent)
-		defer a.SetPending(p.Parent, pending)
+	// Note would consume the delays that are pending at the parent, so hide those of another branch from it.
+	if a.isPendingForOtherBranch(p) {
+		hidden := a.takePending(p.Parent)
+		defer a.SetPending(p.Parent, hidden)
 	}
+
 	const staysInWhatIf = true
 	a.Note(p, guess, staysInWhatIf)
 
-	s := a.steps[p]
-	s.isScripted = true
-	a.store(p, s)
+	record := a.steps[p]
+	record.isScripted = true
+	a.store(p, record)
 }
 
-// bypassesDelays reports whether a file's step to p lacks some of the delays that are pending at its parent.
-// Those delays belong to another branch, and must stay pending in case the file returns to it.
-func (a *Account) bypassesDelays(p *timeline.Point) bool {
+// isPendingForOtherBranch reports whether the user has delayed a message at p's parent, but the file's step to p
+// does not list that delay. The delay then starts another branch, to which the file may return later.
+func (a *Account) isPendingForOtherBranch(p *timeline.Point) bool {
 	return !RecordsDelays(p.Timing, a.pending[p.Parent].Delays)
 }
 
-// RecordsDelays reports whether a step keeps all the given deliveries back.
+// RecordsDelays reports whether a step's timing lists all the given deliveries as delayed.
 func RecordsDelays(timing timeline.Timing, deliveries []engine.Choice) bool {
 	return !slices.ContainsFunc(deliveries, func(delivery engine.Choice) bool {
 		return !delay.Set(timing.Delayed).Has(delivery)
 	})
 }
 
-// Note records a step that has been taken. It stays in the what-if of its parent if staysInWhatIf is set.
+// Note records who has taken the step to p, for undo and for comparisons. If staysInWhatIf is set, it also
+// advances the current what-if (a script that goes on after the user's fault). Otherwise the step leaves the what-if.
 func (a *Account) Note(p *timeline.Point, author Author, staysInWhatIf bool) {
-	// The step takes over what was pending before it.
-	start := a.pending[p.Parent].Start
-	delete(a.pending, p.Parent)
-	a.forecast = forecast{}
-	if a.IsScripted(p) {
+	pending := a.takePending(p.Parent)
+	if a.IsScripted(p) { // the step was recorded when the file took it
 		return
 	}
 
-	s := step{author: author, delays: delay.Before(p)}
+	record := stepRecord{author: author, delays: delay.Before(p)}
 	if a.AuthorOf(p) == User { // the user's step stays theirs when it is taken again
-		s.author = User
+		record.author = User
 	}
 	if staysInWhatIf {
-		s.start = start
-		s.continueWhatIf(cmp.Or(start, a.steps[p.Parent].run), p)
+		record.startedWhatIf = pending.Start
+		whatIfBefore := cmp.Or(record.startedWhatIf, a.steps[p.Parent].whatIfAfter)
+		record.advanceWhatIf(whatIfBefore, p)
 	}
-	a.store(p, s)
+	a.store(p, record)
 }
 
-// RestoreWhatIf records that a what-if began with the step to p, which has just been noted.
+// RestoreWhatIf marks the step to p as the first step of the what-if start. It is used in loading a recording,
+// where that fact is in a comment after the step.
 func (a *Account) RestoreWhatIf(p *timeline.Point, start *Run) {
-	s := a.steps[p]
-	s.start = start
-	s.continueWhatIf(start, p)
-	a.store(p, s)
+	record := a.steps[p]
+	record.startedWhatIf = start
+	record.advanceWhatIf(start, p)
+	a.store(p, record)
 }
 
-// continueWhatIf sets s.run to the what-if after the step to p, given the one before it, which may be nil. If
-// the what-if would have taken that step by itself, the step is credited to the script.
-func (s *step) continueWhatIf(before *Run, p *timeline.Point) {
-	s.run = before
-	if before == nil || before.phase == free {
+// advanceWhatIf applies the step to p to a copy of the what-if before, and stores the result in the step's record.
+// If the what-if's script would have taken the same step, the script becomes the step's author.
+func (s *stepRecord) advanceWhatIf(before *Run, p *timeline.Point) {
+	if !before.isScriptActive() {
+		s.whatIfAfter = before
 		return
 	}
 
-	const isInput = true // a step that the what-if would not take counts as the user's
-
-	// A recording that serves as the baseline may have delays of its own. If the what-if would take this
-	// step without them, they are not the user's.
-	if s.delays != nil {
-		undisturbed := *before
-		if isScripted := undisturbed.follow(p, isInput); isScripted {
-			s.delays = nil
-		}
+	// The script may be a recording with delays of its own. Those must not count as the user's.
+	if s.delays != nil && before.wouldStepTo(p) {
+		s.delays = nil
 	}
 
 	after := *before
 	after.delayAll(s.delays)
-	if isScripted := after.follow(p, isInput); isScripted {
+	if after.moveIfScripted(p) {
 		s.author = Script
+	} else {
+		after.moveByInput(p)
 	}
-	s.run = &after
+	s.whatIfAfter = &after
 }
 
-// store enters the step to p in the account, and discards the forecast, which may depend on it.
-func (a *Account) store(p *timeline.Point, s step) {
-	isOwn := s.author == User || s.delays != nil
-	if isOwn && !slices.Contains(a.own, p) {
-		a.own = append(a.own, p)
+// store saves the record of the step to p, and lists the step in a.userSteps if the user has had a part in it.
+func (a *Account) store(p *timeline.Point, record stepRecord) {
+	involvesUser := record.author == User || record.delays != nil
+	if involvesUser && !slices.Contains(a.userSteps, p) {
+		a.userSteps = append(a.userSteps, p)
 	}
 
-	// Most steps are the scheduler's, for which the map's zero value is right.
-	if _, isKnown := a.steps[p]; isKnown || isOwn || s.isScripted || s.run != nil {
-		a.steps[p] = s
+	// Most steps are the scheduler's. They need no entry, because the map's zero value describes them.
+	needsEntry := involvesUser || record.isScripted || record.whatIfAfter != nil
+	if _, hasEntry := a.steps[p]; hasEntry || needsEntry {
+		a.steps[p] = record
 	}
-	a.forecast = forecast{}
+	a.forecast = forecast{} // the cached next step may no longer be right
 }
 
-// PendingAt returns what the user has done at p since the step to it.
+// PendingAt returns the user's actions at p that no step has recorded yet, such as delaying a message.
 func (a *Account) PendingAt(p *timeline.Point) Pending { return a.pending[p] }
 
-// PendingBefore returns what was pending when the step to p was taken.
+// PendingBefore returns the user's actions that were pending when the step to p was taken, such as delaying
+// a message. It rebuilds them from the step's record.
 func (a *Account) PendingBefore(p *timeline.Point) Pending {
 	s := a.steps[p]
-	return Pending{Keyed: p.Timing.Keyed, Delays: s.delays, Start: s.start}
+	return Pending{Keyed: p.Timing.Keyed, Delays: s.delays, Start: s.startedWhatIf}
 }
 
-// SetPending replaces what is pending at p.
+// SetPending replaces the user's actions at p that no step has recorded yet.
 func (a *Account) SetPending(p *timeline.Point, pending Pending) {
 	a.pending[p] = pending
 	a.forecast = forecast{} // the cached next step may no longer be right
 }
 
-// InstructionsAt returns the scheduler's instructions for a new step after p.
+// takePending removes and returns the user's actions at p that no step has recorded yet.
+func (a *Account) takePending(p *timeline.Point) Pending {
+	pending := a.pending[p]
+	delete(a.pending, p)
+	a.forecast = forecast{} // the cached next step may no longer be right
+	return pending
+}
+
+// InstructionsAt returns the scheduler's instructions for a new step after p: those that are already in force,
+// plus those that the user has given at p, such as to delay a message.
 func (a *Account) InstructionsAt(p *timeline.Point) sim.Instructions {
 	in, pending := sim.InstructionsAfter(p), a.pending[p]
 	in.Keyed = cmp.Or(in.Keyed, pending.Keyed)
@@ -218,49 +228,59 @@ func (a *Account) InstructionsAt(p *timeline.Point) sim.Instructions {
 	return in
 }
 
-func (a *Account) runAt(p *timeline.Point) *Run { return cmp.Or(a.pending[p].Start, a.steps[p].run) }
+// whatIfAt returns the what-if that is about to start at p, or else the what-if that has led to p, or nil.
+func (a *Account) whatIfAt(p *timeline.Point) *Run {
+	return cmp.Or(a.pending[p].Start, a.steps[p].whatIfAfter)
+}
 
-// IsWhatIf reports whether p is in a what-if, or after the end of one.
-func (a *Account) IsWhatIf(p *timeline.Point) bool { return a.runAt(p) != nil }
+// IsWhatIf reports whether p is in a what-if (a script that goes on after the user's fault), or after its end.
+func (a *Account) IsWhatIf(p *timeline.Point) bool { return a.whatIfAt(p) != nil }
 
-// StepsLeft returns the number of steps of its script that a run has yet to take or skip.
-func (r *Run) StepsLeft() int { return len(r.script.steps) - r.moment.position }
-
-// Upcoming returns the step with which a what-if goes on from p, or false if there is none.
+// Upcoming returns the next step of the what-if at p, without taking it. It returns false if there is none.
 func (a *Account) Upcoming(p *timeline.Point) (sim.Event, bool) {
-	r, f := a.runAt(p), &a.forecast
-	if r == nil || r.phase == free {
+	if !a.whatIfAt(p).isScriptActive() {
 		return sim.Event{}, false
 	}
 
-	// The step is tried on a copy of the what-if, and cached because every frame asks for it.
-	if f.at != p {
-		*f = forecast{at: p, run: *r}
-		f.run.Instructions = a.InstructionsAt(p)
-		f.hasStep = f.run.continueScript()
-	}
-	return sim.Event{Choice: f.run.Point.Choice, Timing: f.run.Point.Timing}, f.hasStep
+	f := a.forecastFrom(p)
+	next := f.whatIf.Point
+	return sim.Event{Choice: next.Choice, Timing: next.Timing}, f.hasStep
 }
 
-// DescribeSkipped names the inputs of the script that a what-if has left out on its way to p, or returns "".
-// If onlyLatest is set, it covers only the last step.
+// forecastFrom plays one step on a copy of the what-if at p, which must exist. The result is cached, because
+// the screen asks for the next step in every frame.
+func (a *Account) forecastFrom(p *timeline.Point) *forecast {
+	f := &a.forecast
+	if f.from != p {
+		*f = forecast{from: p, whatIf: *a.whatIfAt(p)}
+		f.whatIf.Instructions = a.InstructionsAt(p)
+		f.hasStep = f.whatIf.stepWhatIf()
+	}
+	return f
+}
+
+// DescribeSkipped returns a sentence about the script's requests, faults and repairs that the user's faults have made
+// impossible up to p, or "". If onlyLatest is set, it omits those that were skipped before the step to p.
 func (a *Account) DescribeSkipped(p *timeline.Point, onlyLatest bool) string {
-	r := a.steps[p].run
-	if r == nil {
+	record := a.steps[p]
+	whatIf := record.whatIfAfter
+	if whatIf == nil {
 		return ""
 	}
 
-	// If all remaining inputs are impossible, no later step will record them as skipped. They are only in
-	// a.forecast, where Upcoming leaves its search for a next step.
-	skipped := r.skipped
-	if _, goesOn := a.Upcoming(p); !goesOn && r.phase != free {
-		skipped = a.forecast.run.skipped
+	// If the whole rest of the script is impossible, no later step could report it, so it is included now.
+	skipped := whatIf.skipped
+	if whatIf.isScriptActive() {
+		if next := a.forecastFrom(p); !next.hasStep {
+			skipped = next.whatIf.skipped
+		}
 	}
 
-	before := a.steps[p.Parent].run
-	continuesWhatIf := before != nil && a.steps[p].start == nil
-	if onlyLatest && continuesWhatIf {
-		skipped = skipped[min(len(skipped), len(before.skipped)):]
+	previous := a.steps[p.Parent].whatIfAfter
+	isSameWhatIf := previous != nil && record.startedWhatIf == nil
+	if onlyLatest && isSameWhatIf {
+		alreadyReported := min(len(skipped), len(previous.skipped))
+		skipped = skipped[alreadyReported:]
 	}
 	return describeSkipped(skipped)
 }

@@ -1,26 +1,20 @@
 package whatif
 
 import (
-	"cmp"
 	"fmt"
-	"math/bits"
 	"slices"
-	"strconv"
 
 	"synod/engine"
 	"synod/engine/timeline"
-	"synod/internal/prose"
 	"synod/ui/internal/playback/sim"
 	"synod/ui/show"
 )
 
 const (
-	// maxNamedFaults is the most faults whose subsets are tried.
-	maxNamedFaults = 6
-	// maxNamingSteps bounds the steps of all those subsets together, so that the answer comes within a second.
-	maxNamingSteps = 12_000
 	// maxFurtherRequests is how many more requests automatic clients make while damage remains.
 	maxFurtherRequests = 6
+	// maxFurtherSteps is the number of steps after the user's run beyond which no such request is added.
+	maxFurtherSteps = MaxRequestSteps / 2
 	// electionTime is long enough for a cluster to notice that its leader is gone, and to elect another.
 	electionTime = 150 * sim.Tick
 )
@@ -49,11 +43,11 @@ type Comparison struct {
 	// Cited has the ID of the request that ends differently, in each run in which it is made.
 	Cited []string
 
-	runs *pair
+	runs *runPair
 }
 
-// Compare compares the user's run with the one that has none of the user's recent faults. It returns nil if
-// no fault leads to the cursor, and does not change the timeline.
+// Compare plays the user's run with and without the user's recent faults, and describes how the outcomes differ.
+// It returns nil if there is no fault before the cursor. It does not change the timeline.
 func (a *Account) Compare(s *sim.Sim, t *timeline.Timeline) *Comparison {
 	if a.Last(t).Fault == nil {
 		return nil
@@ -64,196 +58,129 @@ func (a *Account) Compare(s *sim.Sim, t *timeline.Timeline) *Comparison {
 	}
 
 	noFaults := func(int) bool { return false }
-	p := &pair{base: x.rerun(noFaults), changed: x.own}
-	p.playOut(x.firstHorizon())
-	p.playWhileDamaged()
+	runs := &runPair{baseline: x.newSideWith(noFaults), changed: x.userSide}
+	runs.playTo(x.initialHorizon())
+	runs.playWhileDamaged()
 
-	words := wording{cause: "your " + cmp.Or(Noun(x.faults[0].Choice), delayNoun), pronoun: "it"}
-	titles := [2]string{"Without " + words.cause, "With " + words.cause}
-	if n := len(x.faults); n > 1 {
-		words = wording{cause: fmt.Sprintf("your %d faults", n), pronoun: "the faults", isPlural: true}
-		titles = [2]string{"Without your faults", "With " + words.cause}
-		words.enough = x.markEnough(p)
+	words := wordingFor(x.faults)
+	if len(x.faults) > 1 {
+		words.sufficientFaults = x.markSufficientFaults(runs)
 	}
 
-	c := p.describe(words)
-	c.Titles = titles
+	c := runs.newComparison(words)
 	c.Faults = x.faults
-	c.Scope = joinSentences(describeSkipped(x.own.skipped), x.describeScriptedOutage(), p.describePlayingOn(), x.describeScope())
+	c.Scope = joinSentences(describeSkipped(x.userSide.skipped), x.describeScriptedOutage(), runs.describeOverrun(), x.describeScope())
 	return c
 }
 
-// WithSettings compares the run up to a point with one that has the same requests and faults, but begins
-// at another start. change names the difference, such as "r=2".
-func WithSettings(s *sim.Sim, start, to *timeline.Point, change string) *Comparison {
-	line := to.Line()[:min(to.Step, MaxRequestSteps)+1]
-	var steps []sim.Event
-	for _, p := range line[1:] {
-		steps = append(steps, sim.Event{Choice: p.Choice, Timing: p.Timing})
-	}
+// WithSettings compares the user's run up to the point to with the same requests and faults on a cluster that
+// has other settings. otherStart is the initial point of that cluster. change names the difference, such as "r=2".
+func WithSettings(s *sim.Sim, otherStart, to *timeline.Point, change string) *Comparison {
+	w := window{points: to.Line()[:min(to.Step, MaxRequestSteps)+1], isTruncated: to.Step > MaxRequestSteps}
 
 	// The user's run serves as the script of both sides.
-	x := &experiment{line: line, origin: *NewRun(s.Fork(line[0]), steps), present: s.Settings, isCut: to.Step > MaxRequestSteps}
-	x.own = x.newSide()
+	var script []sim.Event
+	for _, p := range w.points[1:] {
+		script = append(script, sim.Event{Choice: p.Choice, Timing: p.Timing})
+	}
+	x := &experiment{window: w, origin: *NewRun(s.Fork(w.first()), script), currentSettings: s.Settings}
+	x.userSide = x.newSide()
 
-	// The second side follows the same script from the other start, without automatic clients or losses.
-	x.origin.Fork = s.Fork(start)
-	x.origin.SetConditions(sim.Conditions{})
-	p := &pair{base: x.own, changed: x.newSide()}
-	p.playOut(horizon{position: len(steps), playsOn: true})
+	// A new side is a copy of x.origin, so move the origin to the other cluster for the second side.
+	x.origin.Fork = s.Fork(otherStart)
+	x.origin.SetConditions(sim.Conditions{}) // no automatic clients or random losses
+	runs := &runPair{baseline: x.userSide, changed: x.newSide()}
+	runs.playTo(horizon{scriptSteps: len(script), runsScheduler: true})
 
-	c := p.describe(wording{cause: change, pronoun: "it"})
-	c.Titles = [2]string{"This run", "With " + change}
+	c := runs.newComparison(wording{cause: change, pronoun: "it", baselineTitle: "This run"})
 	c.Scope = x.describeScope()
 	return c
 }
 
-// firstHorizon returns how far both sides must at least be played for the user's faults to show. With a script
-// under way, that is a number of its steps. Otherwise it is a number of requests and a time.
-func (x *experiment) firstHorizon() horizon {
-	own := x.own
-	h := horizon{position: own.moment.position + MaxRequestSteps, requests: len(own.calls)}
-	if followsScript := own.phase != free; followsScript {
+// initialHorizon returns how far both sides of a comparison must at least be played for the user's faults to show.
+// If a script is active, that is a number of its steps. Otherwise it is a number of requests and a time.
+func (x *experiment) initialHorizon() horizon {
+	user := x.userSide
+	h := horizon{scriptSteps: user.logicalTime.scriptSteps + MaxRequestSteps, requests: len(user.requests)}
+	if user.isScriptActive() {
 		return h
 	}
-	h.playsOn = true
-	h.until = x.end.time
+	h.runsScheduler = true
+	h.idleUntil = x.userEndTime.elapsed
 
-	// A fault shows only in a request, so there has to be one that overlaps or follows it.
+	// A fault shows only in a request. If none is open or has followed the fault, the automatic clients add one.
 	lastFault := x.faults[len(x.faults)-1].Before
-	ops := own.World().History()
-	isTested := len(ops.AllPending()) > 0 || ops.Len() > lastFault.State().History().Len()
-	if !isTested && x.after.Clients {
+	history := user.World().History()
+	hasRequestAfterFault := len(history.AllPending()) > 0 || history.Len() > lastFault.State().History().Len()
+	if !hasRequestAfterFault && x.currentConditions.Clients {
 		h.requests++
 	}
 
 	// The loss of a leader shows only after an election.
-	hasLeaders := slices.ContainsFunc(own.World().Protocol().Roles, func(r engine.Role) bool { return r.Leads != nil })
+	hasLeaders := slices.ContainsFunc(user.World().Protocol().Roles, func(r engine.Role) bool { return r.Leads != nil })
 	if hasLeaders {
-		stepsToFault := lastFault.Step - x.line[0].Step
-		faultTime := own.trail[stepsToFault].at.time
-		h.atLeast = faultTime + electionTime
+		stepsToFault := lastFault.Step - x.window.first().Step
+		faultTime := user.path[stepsToFault].at.elapsed
+		h.minElapsed = faultTime + electionTime
 	}
 	return h
 }
 
-// pair is the two sides of a comparison.
-type pair struct {
-	base, changed *side
-	horizon       horizon
+// runPair is the two sides of a comparison.
+type runPair struct {
+	baseline *side // without the user's faults, or with the original settings
+	changed  *side
+	horizon  horizon // how far they have been played
 }
 
-// playOut plays the changed side to a horizon, and then the base equally far. If the changed side ends unlike
-// its script, it plays beyond the script's end, so the base has to do that too.
-func (p *pair) playOut(h horizon) {
-	p.changed.playTo(h)
+// playTo plays the changed run to the horizon h. That run may stop earlier or later than h, so the baseline run
+// is then played as far as the changed run has really got.
+func (p *runPair) playTo(h horizon) {
+	changed := p.changed
+	changed.playTo(h)
 
-	if p.changed.script != nil {
-		h.playsOn = h.playsOn || p.changed.differs
-		h.requests = max(h.requests, len(p.changed.calls))
+	reached := h
+	if changed.script != nil {
+		reached.requests = max(h.requests, len(changed.requests))
+		if changed.endsUnlikeScript { // the scheduler has taken over to finish the open requests
+			reached.runsScheduler = true
+		}
 	}
-	if stoppedMidScript := p.changed.phase == following; stoppedMidScript {
-		h.position = p.changed.moment.position
+	if stoppedMidScript := changed.phase == followingScript; stoppedMidScript {
+		reached.scriptSteps = changed.logicalTime.scriptSteps
 	}
-	p.base.playTo(h)
-	p.horizon = h
+
+	p.baseline.playTo(reached)
+	p.horizon = reached
 }
 
-// playWhileDamaged lets the automatic clients make further requests while the faults have left damage, such as
-// a stale replica, that has not changed any outcome yet.
-func (p *pair) playWhileDamaged() {
+// playWhileDamaged extends both runs by one automatic request at a time, to expose damage that has not changed
+// any outcome yet. For example, a stale replica shows only when a client reads from it.
+func (p *runPair) playWhileDamaged() {
+	maxSteps := len(p.changed.experiment.window.points) + maxFurtherSteps
 	for range maxFurtherRequests {
-		hasRoom := len(p.changed.trail) < len(p.changed.of.line)+MaxRequestSteps/2
-		if !p.changed.Clients || !hasRoom || p.findDifference().kind != noDifference {
+		hasAutomaticClients := p.changed.Clients
+		if !hasAutomaticClients || len(p.changed.path) >= maxSteps {
 			return
 		}
-		if _, isDamaged := p.findDamage("it"); !isDamaged { // the text is unused, so any pronoun will do
+
+		const anyPronoun = "it" // the description of the damage is not used
+		hasHiddenDamage := p.findDifference().kind == noDifference && p.findDamage(anyPronoun).canAffectRequests
+		if !hasHiddenDamage {
 			return
 		}
 
 		h := p.horizon
 		h.requests++
-		p.playOut(h)
+		p.playTo(h)
 	}
 }
 
-// markEnough marks a smallest set of the faults that is enough for the difference between the sides. It
-// returns a clause such as "the crash of B is enough", or "" if it has found no such set.
-func (x *experiment) markEnough(p *pair) string {
-	d := p.findDifference()
-	if d.kind == noDifference || !x.isReproduced || len(x.faults) > maxNamedFaults {
-		return ""
-	}
-
-	subset := x.findSmallestSubset(d, p.horizon)
-	var numbers []string
-	for i := range x.faults {
-		if isInSubset := subset&(1<<i) != 0; isInSubset {
-			fault := &x.faults[i]
-			fault.IsEnough = true
-			fault.Remark = prose.Plural(bits.OnesCount(subset), "enough by itself", "enough together")
-			numbers = append(numbers, strconv.Itoa(i+1))
-		}
-	}
-
-	switch len(numbers) {
-	case 0:
-		return ""
-	case 1:
-		// The search has stopped at the first fault that is enough, so the later ones are untried.
-		first := bits.TrailingZeros(subset)
-		for i := first + 1; i < len(x.faults); i++ {
-			if isEnough, _ := x.trySubset(1<<i, d, p.horizon); isEnough {
-				x.faults[i].Remark = "also enough"
-			}
-		}
-		return x.faults[first].Name + " is enough"
-	}
-	return "faults " + prose.List(numbers) + " together are enough"
-}
-
-// findSmallestSubset returns a smallest set of faults, a bit for each, whose run has the difference d. It
-// returns 0 if that takes too many steps. A fault can cancel another's effect, so removing them one by
-// one would not do.
-func (x *experiment) findSmallestSubset(d difference, h horizon) uint {
-	all := uint(1)<<len(x.faults) - 1
-	steps := 0
-	for size := 1; size < len(x.faults); size++ {
-		for subset := range all {
-			if bits.OnesCount(subset) != size {
-				continue
-			}
-			if steps > maxNamingSteps {
-				return 0
-			}
-
-			isEnough, cost := x.trySubset(subset, d, h)
-			if isEnough {
-				return subset
-			}
-			steps += cost
-		}
-	}
-	return all
-}
-
-// trySubset reports whether all faults of a set are possible without the others, and give the difference d.
-func (x *experiment) trySubset(subset uint, d difference, h horizon) (isEnough bool, steps int) {
-	isInSubset := func(fault int) bool { return subset&(1<<fault) != 0 }
-	s := x.rerun(isInSubset)
-
-	for !s.lacksFault && s.hasRoom() {
-		if !s.advance(h) {
-			break
-		}
-	}
-	return !s.lacksFault && d.holdsIn(s), len(s.trail)
-}
-
-// describeScriptedOutage names the first crash or cut that the script adds to the user's faults, or returns "".
-// The user has not seen it yet, and would take its effect for that of their own.
+// describeScriptedOutage returns a sentence about the first crash or cut in the part of the script that the user
+// has not played yet, or "". Without it, the user would blame the outage on their own faults.
 func (x *experiment) describeScriptedOutage() string {
-	for _, v := range x.own.trail[len(x.line):] {
+	unseen := x.userSide.path[len(x.window.points):]
+	for _, v := range unseen {
 		switch c := v.point.Choice; c.Verb {
 		case engine.CrashHost, engine.CutLink, engine.PartitionHosts:
 			return show.Clean("On both sides, the script adds " + Describe(v.point.Parent.State(), c))
@@ -262,36 +189,38 @@ func (x *experiment) describeScriptedOutage() string {
 	return ""
 }
 
-// describeScope says which part of the user's run the comparison covers, unless that is all of it.
+// describeScope returns the caveats of a comparison, such as that it covers only a part of the user's run, or "".
 func (x *experiment) describeScope() string {
+	user := x.userSide
 	var sentences []string
-	if x.own.withheld != "" {
-		sentences = append(sentences, show.Clean("The script itself keeps "+x.own.withheld+" from arriving in time"))
+	if user.withheldMessage != "" {
+		sentences = append(sentences, show.Clean("The script itself keeps "+user.withheldMessage+" from arriving in time"))
 	}
-	if x.hasOlderFaults {
-		sentences = append(sentences, fmt.Sprintf("This covers your faults from step %d on; older ones are on both sides", x.line[0].Step+1))
+	if x.window.hasOlderFaults {
+		sentences = append(sentences, fmt.Sprintf("This covers your faults from step %d on; older ones are on both sides", x.window.first().Step+1))
 	}
-	if x.isCut {
-		sentences = append(sentences, fmt.Sprintf("This covers the requests up to step %d", x.tip().Step))
-	} else if x.own.phase == following {
-		sentences = append(sentences, fmt.Sprintf("This covers the script up to step %d", x.own.script.after(x.own.moment.position).Point.Step))
+	if x.window.isTruncated {
+		sentences = append(sentences, fmt.Sprintf("This covers the requests up to step %d", x.window.last().Step))
+	} else if user.phase == followingScript {
+		sentences = append(sentences, fmt.Sprintf("This covers the script up to step %d", user.scriptState().Point.Step))
 	}
-	if x.isHandPicked {
+	if x.hasHandPickedDeliveries {
 		sentences = append(sentences, "Both sides have the deliveries that you picked")
 	}
 	return joinSentences(sentences...)
 }
 
-// describePlayingOn returns a sentence if playing on has changed the script's own result, and else "".
-func (p *pair) describePlayingOn() string {
-	s := p.base
-	if s.script == nil || s.phase != free {
+// describeOverrun returns a caveat if the run without faults has reached another outcome than its script, because
+// it was played beyond the script's end. Otherwise it returns "".
+func (p *runPair) describeOverrun() string {
+	baseline := p.baseline
+	if baseline.script == nil || baseline.isScriptActive() {
 		return ""
 	}
 
-	end := s.script.after(s.moment.position)
-	hasSameDecision := slices.Equal(chosenValues(end.World()), chosenValues(s.World()))
-	hasSameViolations := slices.Equal(violatedAt(end.Point), violatedAt(s.Point))
+	scriptEnd := baseline.scriptState()
+	hasSameDecision := slices.Equal(chosenValues(scriptEnd.World()), chosenValues(baseline.World()))
+	hasSameViolations := slices.Equal(violatedAt(scriptEnd.Point), violatedAt(baseline.Point))
 	if hasSameDecision && hasSameViolations {
 		return ""
 	}

@@ -1,5 +1,5 @@
-// Package whatif treats a run as a controlled experiment: a baseline plus the user's inputs. The baseline
-// is a script, or the undisturbed scheduler.
+// Package whatif treats a run as a controlled experiment: a script or the scheduler drives it, and the user
+// adds inputs (requests, faults and repairs). A what-if is a script that goes on after the user's fault.
 //
 // Suppose that a script crashes C, writes tea, restarts C and reads. The user crashes B before the write.
 //
@@ -11,4 +11,8 @@
 //   - Undo asks the Account for the user's last input, and returns to the step before it.
 //
 // All three read one account and play one kind of Run, which is why they agree.
+//
+// A comparison takes a window of the user's run apart into an origin and inputs. Each side is a run from that
+// origin with some of the inputs: the baseline has none of the faults, and the changed side has all. The sides
+// are lined up by logical time, and played to a common horizon.
 package whatif

@@ -1,7 +1,6 @@
 package whatif
 
 import (
-	"cmp"
 	"math"
 	"slices"
 
@@ -25,235 +24,192 @@ type Fault struct {
 // Nodes returns the nodes that the fault concerns. The receiver of a message comes before its sender.
 func (f Fault) Nodes() []engine.NodeID {
 	if f.Choice.Verb == engine.PartitionHosts {
-		return smallestSide(f.Choice)
+		return smallestGroup(f.Choice)
 	}
 	return slices.DeleteFunc([]engine.NodeID{f.Choice.To, f.Choice.From}, func(id engine.NodeID) bool { return id == "" })
 }
 
-// input is something that the user has done, and that other runs can repeat.
-type input struct {
-	at            moment
-	choice        engine.Choice
-	kind          inputKind
-	before, after *sim.Fork // the user's run
-	faults        []int     // it is repeated along with any of these, or always if there are none
-}
-
-type inputKind uint8
-
-const (
-	plainInput inputKind = iota // a request, a repair, or a step that the user has picked
-	faultInput
-	delayInput
-	queuedInput
-)
-
-// experiment is the part of the user's run that a comparison covers.
+// experiment is a part of the user's run, taken apart into an origin and inputs, so that it can be played again
+// with any subset of the faults.
 type experiment struct {
 	account *Account
-	line    []*timeline.Point // from the step before the first covered fault
-	origin  Run               // at line[0]
-	present sim.Settings
-	after   sim.Conditions // what applies after the line
-	during  sim.Conditions
-	// isExplicit is set if no conditions reproduce the line, as when the user has changed them on the way.
-	// Its requests and losses then count as inputs.
-	isExplicit bool
+	window  window
+	origin  Run // at the start of the window
 
-	hasOlderFaults bool // they stay on both sides
-	isCut          bool // the user's run goes on after the line
+	pastConditions    sim.Conditions // within the window
+	currentConditions sim.Conditions // after the window
+	currentSettings   sim.Settings   // after the window
+	// treatsTrafficAsInput is set if no conditions reproduce the window, as when the user has changed them on the
+	// way. Automatic requests and random losses then count as inputs.
+	treatsTrafficAsInput bool
 
-	own          *side  // the user's run
-	end          moment // of the line
-	faults       []Fault
-	inputs       []input
-	isHandPicked bool // the user has chosen some deliveries
-	isReproduced bool
+	userSide                *side
+	userEndTime             logicalTime // the end of the window
+	faults                  []Fault
+	inputs                  []input
+	hasHandPickedDeliveries bool
+	isReproducible          bool // a side with all inputs takes the same steps as the user's run
 }
 
-// newExperiment returns the experiment around the user's last fault on the way to the cursor.
+// newExperiment takes the user's run around the last fault apart into a start state and inputs, so that it can
+// be played again with fewer faults.
 func newExperiment(a *Account, s *sim.Sim, t *timeline.Timeline) *experiment {
-	x := &experiment{account: a, present: s.Settings, after: s.Conditions()}
-	x.selectLine(t)
-	x.findOrigin(s)
-
-	x.readLine()
-
-	// A comparison is fair only under conditions (loss rate, automatic clients) that reproduce the user's own
-	// run. The present ones, x.after, are tried first, because the run would go on with them after an undo.
-	recorded := sim.ParseConditions(x.tip().Timing.Keyed, x.origin.World().System())
-	for _, conditions := range []sim.Conditions{x.after, recorded} {
-		x.during = conditions
-		if x.reproduce() {
-			return x
-		}
-	}
-
-	// Neither fits, so the user has changed them on the way. The line is read again, now with each request and
-	// each loss as an explicit input.
-	x.isExplicit = true
-	x.during = sim.Conditions{Slow: recorded.Slow}
-	x.readLine()
-	x.reproduce() // sets x.isReproduced
+	x := &experiment{account: a, currentSettings: s.Settings, currentConditions: s.Conditions()}
+	x.window = a.selectWindow(t)
+	x.origin = a.originOf(x.window, s)
+	x.collectInputs()
+	x.isReproducible = x.fitPastConditions()
 	return x
 }
 
-func (x *experiment) tip() *timeline.Point { return x.line[len(x.line)-1] }
-
-// selectLine sets x.line to the part of the user's run that is compared. It starts just before the user first
-// departs from the baseline, and reaches at most MaxRequestSteps to either side of the last fault. It may go
-// beyond the cursor, since playing on would take those steps.
-func (x *experiment) selectLine(t *timeline.Timeline) {
-	a, line := x.account, t.Line()
-	lastFault := a.Last(t).Fault.Step
-	end := min(len(line)-1, lastFault+MaxRequestSteps)
-	x.isCut = end < len(line)-1
-
-	first := end
-	whatIfStartsAtEnd := a.pending[line[end]].Start != nil // then all earlier steps belong to the baseline
-	if !whatIfStartsAtEnd {
-		for _, p := range a.ownSteps(line[:end+1]) {
-			switch {
-			case !a.departsFromBaseline(p):
-				continue
-			case p.Step < lastFault-MaxRequestSteps:
-				x.hasOlderFaults = true
-			default:
-				first = min(first, p.Step-1)
-			}
-		}
-	}
-	x.line = slices.Clone(line[first : end+1])
-}
-
-// departsFromBaseline reports whether a comparison has to start before the step to p: the step is a fault of the
-// user, follows a delay, starts a what-if, or changes how random durations are drawn.
-func (a *Account) departsFromBaseline(p *timeline.Point) bool {
-	s := a.steps[p]
-	isFault := s.author == User && IsFault(p.Choice, p.Timing.Timed())
-	changesDraws := p.Timing.Keyed != p.Parent.Timing.Keyed
-	return isFault || s.delays != nil || s.start != nil || changesDraws
-}
-
-// findOrigin sets the run from which all sides start.
-func (x *experiment) findOrigin(s *sim.Sim) {
-	a, from := x.account, x.line[0]
-
-	// What the user has done at that point is still pending, unless a next step has recorded it.
-	pending := a.pending[from]
-	if len(x.line) > 1 {
-		pending = a.PendingBefore(x.line[1])
-	}
-
-	// The baseline is the scheduler, unless a what-if begins there or is under way.
-	x.origin = newFreeRun(s.Fork(from))
-	whatIf := cmp.Or(pending.Start, a.steps[from].run)
-	followsScript := whatIf != nil && whatIf.phase != free
-	if followsScript && a.IsWhatIf(x.tip()) {
-		x.origin = *whatIf
-	}
-	x.origin.Keyed = cmp.Or(x.origin.Keyed, pending.Keyed)
-}
-
-// readLine plays the user's side to the end of the line, and collects its inputs and faults.
-func (x *experiment) readLine() {
-	a := x.account
-	x.own = x.newSide()
-	x.faults, x.inputs = nil, nil
-	own := x.own
-
-	for _, p := range x.line[1:] {
-		x.addDelays(a.steps[p].delays)
-		before := own.Fork
-		isInput := x.isInput(&before, p)
-		isScripted := own.follow(p, isInput)
-		own.extendTrail()
-
-		// Every side takes the script's steps and advances its clocks by itself.
-		isClockWait := p.Choice.Verb == engine.Wait && p.Timing.Timed()
-		if isInput && !isScripted && !isClockWait {
-			after := own.Fork
-			x.addStep(input{at: own.moment, choice: p.Choice, before: &before, after: &after})
+// fitPastConditions sets x.pastConditions (loss rate, automatic clients) so that a replay reproduces the user's run,
+// and reports whether it has succeeded. Under other conditions, a comparison would show differences that no fault has caused.
+func (x *experiment) fitPastConditions() bool {
+	// The current conditions are preferred, because the run would go on with them after an undo.
+	atFirstFault := sim.ParseConditions(x.window.last().Timing.Keyed, x.origin.World().System())
+	for _, candidate := range []sim.Conditions{x.currentConditions, atFirstFault} {
+		x.pastConditions = candidate
+		if x.reproducesUserRun() {
+			return true
 		}
 	}
 
-	x.end = own.moment
-	own.isPastLine = true
-	if !x.isCut {
+	// Neither fits, so the user has changed the conditions on the way. Switch automatic clients and random loss
+	// off, and replay each request and each loss as an input instead.
+	x.pastConditions = sim.Conditions{Slow: atFirstFault.Slow}
+	x.treatsTrafficAsInput = true
+	x.collectInputs()
+	return x.reproducesUserRun()
+}
+
+// collectInputs walks through the compared part of the user's run, and rebuilds x.userSide, x.inputs and x.faults from it.
+func (x *experiment) collectInputs() {
+	x.userSide = x.newSide()
+	x.faults = nil
+	x.inputs = nil
+
+	for _, p := range x.window.points[1:] {
+		x.addDelays(x.account.steps[p].delays)
+		x.retraceStep(p)
+	}
+	x.userEndTime = x.userSide.logicalTime
+	x.userSide.isPastUserRun = true
+
+	if !x.window.isTruncated { // pending inputs are at the very end of the run
 		x.addPendingInputs()
 	}
 }
 
-// addPendingInputs adds the delays and the queued requests at the end of the line, which no step has recorded yet.
-func (x *experiment) addPendingInputs() {
-	a, own := x.account, x.own
-	own.Keyed = a.InstructionsAt(x.tip()).Keyed
-	x.addDelays(a.pending[x.tip()].Delays)
+// retraceStep moves the user's side of the comparison to p, the next point of the user's run. If neither the
+// script nor the scheduler accounts for the step, it becomes an input that the other sides repeat.
+func (x *experiment) retraceStep(p *timeline.Point) {
+	user := x.userSide
+	before := user.Fork
 
-	for _, request := range a.Queued {
-		own.inputs = append(own.inputs, input{at: x.end, choice: request.Choice, kind: queuedInput})
+	switch {
+	case user.moveIfScripted(p):
+		// The other sides follow the same script.
+	case x.isInput(&before, p):
+		user.moveByInput(p)
+		advancesClocks := p.Choice.Verb == engine.Wait && p.Timing.Timed()
+		if !advancesClocks { // every side advances its own clocks
+			after := user.Fork
+			x.addStepInput(input{at: user.logicalTime, choice: p.Choice, before: &before, after: &after})
+		}
+	default:
+		user.moveByScheduler(p)
 	}
-	x.inputs = append(x.inputs, own.inputs...)
+	user.extendPath()
 }
 
-// isInput reports whether other runs have to be given the step to p, unless their script has it.
+// addPendingInputs adds the inputs that the user has given since the last step: delayed messages, and requests
+// that are queued for a busy client.
+func (x *experiment) addPendingInputs() {
+	end := x.window.last()
+	x.userSide.Keyed = x.account.InstructionsAt(end).Keyed // a first delay changes how random durations are drawn
+	x.addDelays(x.account.PendingAt(end).Delays)
+
+	for i, request := range x.account.Queued {
+		in := input{at: x.userEndTime, choice: request.Choice, kind: queuedInput, queuePosition: i + 1}
+		x.inputs = append(x.inputs, in)
+		x.userSide.inputs = append(x.userSide.inputs, in) // the user's own run has not made the request either
+	}
+}
+
+// isInput reports whether a replay has to be given the step from before to p, because its scheduler would not
+// take that step by itself.
 func (x *experiment) isInput(before *sim.Fork, p *timeline.Point) bool {
 	author := x.account.AuthorOf(p)
 	isUnscheduled := !p.Timing.Timed() || delay.IsRelease(p)
 	if author == User || isUnscheduled {
 		return true
 	}
-	if author == Script && before.IsInjected(p) {
+	if isScriptedFault := author == Script && before.IsInjected(p); isScriptedFault {
 		return true
 	}
 
-	// Normally, the scheduler of each run repeats the automatic requests and the random losses.
+	// Normally, the scheduler repeats the traffic: automatic requests and random losses.
 	isRequest := p.Choice.Verb == engine.CallOp
 	isRandomLoss := p.Choice.Verb == engine.DropMsg && before.CanArrive(p.Choice)
-	return x.isExplicit && (isRequest || isRandomLoss)
+	return x.treatsTrafficAsInput && (isRequest || isRandomLoss)
 }
 
-// addDelays adds the delays at the end of the user's side.
+// addDelays delays the given deliveries on the user's side of the comparison, and lists each delay as a fault.
 func (x *experiment) addDelays(deliveries []engine.Choice) {
-	before := x.own.Fork
+	before := x.userSide.Fork
 	for _, c := range deliveries {
-		in := input{at: x.own.moment, choice: c, kind: delayInput, before: &before}
+		in := input{at: x.userSide.logicalTime, choice: c, kind: delayInput, before: &before}
 		x.addFault(in, DescribeDelay(before.World(), c))
 	}
-	x.own.delayAll(deliveries)
+	x.userSide.delayAll(deliveries)
 }
 
+// addFault adds a fault and the input that injects it. The input is tied to the fault, so that a replay
+// without the fault omits the input.
 func (x *experiment) addFault(in input, name string) {
-	in.faults = []int{len(x.faults)}
+	faultIndex := len(x.faults)
 	x.faults = append(x.faults, Fault{Name: show.Clean(name), Choice: in.choice, Before: in.before.Point})
+
+	in.tiedFaults = []int{faultIndex}
 	x.inputs = append(x.inputs, in)
 }
 
-// addStep adds an input that is a step. A repair is tied to the faults that it ends, so that a run without
-// them omits it too. The user's repair of what the script has broken counts as a fault itself.
-func (x *experiment) addStep(in input) {
+// addStepInput adds a step of the user's run to the inputs, as a repair, a fault or a plain step. If the user
+// repairs something that the script has broken, that counts as a fault, since it departs from the script.
+func (x *experiment) addStepInput(in input) {
 	p := in.after.Point
-	in.faults = x.findEnded(p)
-	isOwn := x.account.AuthorOf(p) == User
-	mayEndOlderFault := isRepair(p.Choice) && x.hasOlderFaults // findEnded knows only those on the line
-	endsFault := in.faults != nil || mayEndOlderFault
+	isByUser := x.account.AuthorOf(p) == User
+	repaired := x.findRepairedFaults(p)
+	mayRepairOlderFault := isRepair(p.Choice) && x.window.hasOlderFaults // those faults are not listed
 
-	if isOwn && IsFault(p.Choice, p.Timing.Timed()) && !endsFault {
+	switch {
+	case repaired != nil || mayRepairOlderFault:
+		x.addRepair(in, repaired)
+	case isByUser && IsFault(p.Choice, p.Timing.Timed()):
 		in.kind = faultInput
 		x.addFault(in, Describe(in.before.World(), p.Choice))
-		return
+	default:
+		x.inputs = append(x.inputs, in)
+		if isByUser && p.Choice.Verb == engine.DeliverMsg {
+			x.hasHandPickedDeliveries = true
+		}
 	}
-	if isOwn && p.Choice.Verb == engine.DeliverMsg && !endsFault {
-		x.isHandPicked = true
-	}
-	if p.Choice.Verb == engine.HealLink && len(x.origin.World().Cuts()) > 0 {
-		in.faults = nil // every run starts with cut links, so every run gets this heal
+}
+
+// addRepair adds an input that repairs the faults with the given indexes. It is tied to those faults, so that
+// a replay without a crash also omits the restart.
+func (x *experiment) addRepair(in input, repairedFaults []int) {
+	// If links are already cut at the start, every replay needs the heal.
+	isAlwaysNeeded := in.choice.Verb == engine.HealLink && len(x.origin.World().Cuts()) > 0
+	if !isAlwaysNeeded {
+		in.tiedFaults = repairedFaults
 	}
 	x.inputs = append(x.inputs, in)
 }
 
-// findEnded returns the indexes of the faults that the step to p repairs or releases.
-func (x *experiment) findEnded(p *timeline.Point) (ended []int) {
+// findRepairedFaults returns the indexes of the faults that the step to p ends. A restart ends the host's latest
+// crash, a release ends the message's delay, and a heal ends all cuts and partitions.
+func (x *experiment) findRepairedFaults(p *timeline.Point) (ended []int) {
 	c := p.Choice
 	for i, fault := range slices.Backward(x.faults) {
 		f := fault.Choice
@@ -269,28 +225,32 @@ func (x *experiment) findEnded(p *timeline.Point) (ended []int) {
 	return ended
 }
 
-// rerun returns a side at the origin that has only some of the faults.
-func (x *experiment) rerun(has func(fault int) bool) *side {
+// newSideWith returns an unplayed side that will repeat the user's inputs, but only with the faults that includesFault accepts.
+func (x *experiment) newSideWith(includesFault func(index int) bool) *side {
 	s := x.newSide()
 	for _, in := range x.inputs {
-		if in.faults == nil || slices.ContainsFunc(in.faults, has) {
+		if in.tiedFaults == nil || slices.ContainsFunc(in.tiedFaults, includesFault) {
 			s.inputs = append(s.inputs, in)
 		}
 	}
 	return s
 }
 
-// reproduce replays the baseline with all inputs, and reports whether that takes the same steps as the user's
-// run. It also stores the answer in x.isReproduced.
-func (x *experiment) reproduce() bool {
-	s := x.rerun(func(int) bool { return true })
-	endless := horizon{position: math.MaxInt, requests: math.MaxInt, playsOn: true, until: math.MaxInt64}
+// reproducesUserRun reports whether a replay with all of the user's inputs takes the same steps as the user's run.
+func (x *experiment) reproducesUserRun() bool {
+	allFaults := func(int) bool { return true }
+	replay := x.newSideWith(allFaults)
+	endless := horizon{scriptSteps: math.MaxInt, requests: math.MaxInt, runsScheduler: true, idleUntil: math.MaxInt64}
 
-	x.isReproduced = true
-	for x.isReproduced && s.Point.Step < x.tip().Step {
-		hasMoved := s.advance(endless)
-		i := s.Point.Step - x.line[0].Step
-		x.isReproduced = hasMoved && i < len(x.line) && s.Point.Choice == x.line[i].Choice
+	want := x.window.points
+	for replay.Point.Step < x.window.last().Step {
+		if !replay.advance(endless) {
+			return false
+		}
+		i := replay.Point.Step - x.window.first().Step
+		if i >= len(want) || replay.Point.Choice != want[i].Choice {
+			return false
+		}
 	}
-	return x.isReproduced
+	return true
 }

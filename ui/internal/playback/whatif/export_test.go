@@ -4,5 +4,5 @@ package whatif
 // comparison does, at that one's horizon.
 func (c *Comparison) HasDifferenceOf(other *Comparison) bool {
 	c.runs.changed.playTo(other.runs.horizon)
-	return other.runs.findDifference().holdsIn(c.runs.changed)
+	return other.runs.findDifference().appearsIn(c.runs.changed)
 }

@@ -24,7 +24,7 @@ type Intervention struct {
 	Faults  int             // how many faults lead to the point, without their repairs
 }
 
-// IsDelay reports whether the intervention has delayed a message.
+// IsDelay reports whether the intervention has delayed a message. i.Delay is then that message's delivery, and otherwise zero.
 func (i Intervention) IsDelay() bool { return i.Delay.Verb == engine.DeliverMsg }
 
 // IsFault reports whether the user's choice c is a fault or a repair. Outside simulated time, firing a
@@ -43,10 +43,10 @@ func IsFault(c engine.Choice, isTimed bool) bool {
 
 func isRepair(c engine.Choice) bool { return c.Verb == engine.RestartHost || c.Verb == engine.HealLink }
 
-// ownSteps returns the steps on a line that have an input of the user, in order. Those before the last
-// what-if belong to its baseline.
-func (a *Account) ownSteps(line []*timeline.Point) (steps []*timeline.Point) {
-	for _, p := range a.own {
+// userStepsOn returns the steps on a line in which the user has had a part, in order. If what-ifs start on the
+// line, the list begins with the latest start, because a what-if takes all earlier steps as given.
+func (a *Account) userStepsOn(line []*timeline.Point) (steps []*timeline.Point) {
+	for _, p := range a.userSteps {
 		if p.On(line) {
 			steps = append(steps, p)
 		}
@@ -54,72 +54,84 @@ func (a *Account) ownSteps(line []*timeline.Point) (steps []*timeline.Point) {
 	slices.SortFunc(steps, func(p, q *timeline.Point) int { return p.Step - q.Step })
 
 	for i, p := range slices.Backward(steps) {
-		if a.steps[p].start != nil {
+		if a.steps[p].startedWhatIf != nil {
 			return steps[i:]
 		}
 	}
 	return steps
 }
 
-// Last returns the user's last fault or request on the way to the cursor. Its Fault is a restart or a
-// heal only if the user has broken nothing.
+// Last returns the user's last fault or request on the way to the cursor, which is the action that undo takes back.
 func (a *Account) Last(t *timeline.Timeline) Intervention {
-	at, next := t.Cursor(), t.Next()
-
-	// A delay is no step. One at the cursor is still pending, or the next step has recorded it.
-	here := a.pending[at]
-	if next != nil {
-		here = a.PendingBefore(next)
+	last := a.lastApplied(t)
+	if len(a.Queued) == 0 {
+		return last
 	}
 
-	// If that delay starts a what-if, the earlier inputs belong to the baseline.
+	// A request that is queued for a busy client has no step yet, but may be more recent.
+	queued := a.Queued[len(a.Queued)-1]
+	appliedAt := cmp.Or(last.Point, last.Fault) // a delay sets only Fault
+	if appliedAt != nil && appliedAt.Step > queued.Step {
+		return last
+	}
+	return Intervention{Noun: Noun(queued.Choice), Fault: last.Fault, Faults: last.Faults}
+}
+
+// lastApplied returns the user's last intervention up to the cursor, apart from queued requests. It goes through
+// the user's steps and delays in order, because the result also counts the faults.
+func (a *Account) lastApplied(t *timeline.Timeline) Intervention {
+	cursor, next := t.Cursor(), t.Next()
+
+	// A delay is not a step. Delays at the cursor are stored with the next step, if there is one.
+	atCursor := a.PendingAt(cursor)
+	if next != nil {
+		atCursor = a.PendingBefore(next)
+	}
+
 	var last Intervention
-	if startsHere := here.Start != nil && len(here.Delays) > 0; !startsHere {
-		for _, p := range a.ownSteps(t.Line()[:at.Step+1]) {
-			last.addDelays(a.steps[p].delays, p.Parent, p)
+	delayStartsWhatIf := atCursor.Start != nil && len(atCursor.Delays) > 0
+	if !delayStartsWhatIf { // a new what-if takes all earlier steps as given
+		for _, p := range a.userStepsOn(t.Line()[:cursor.Step+1]) {
+			last = last.afterDelays(a.steps[p].delays, p.Parent, p)
 			if a.AuthorOf(p) == User {
-				last.addStep(p)
+				last = last.afterStep(p)
 			}
 		}
 	}
-	last.addDelays(here.Delays, at, next)
-
-	// A queued request has no step yet, but may be the most recent input.
-	if n := len(a.Queued); n > 0 {
-		request, latest := a.Queued[n-1], cmp.Or(last.Point, last.Fault)
-		if latest == nil || request.Step >= latest.Step {
-			return Intervention{Noun: Noun(request.Choice), Fault: last.Fault, Faults: last.Faults}
-		}
-	}
-	return last
+	return last.afterDelays(atCursor.Delays, cursor, next)
 }
 
-// addDelays counts each delay at a point as a fault, and makes the last of them the intervention. carrier
-// is the next step, which records them, or nil.
-func (i *Intervention) addDelays(deliveries []engine.Choice, at, carrier *timeline.Point) {
-	for _, c := range deliveries {
-		*i = Intervention{Noun: delayNoun, Fault: at, Delay: c, Carrier: carrier, Faults: i.Faults + 1}
+// afterDelays returns the last intervention once the user has followed i by delaying some deliveries at the
+// point at. Each delay counts as a fault. nextStep is the step that carries the delays in its timing, or nil.
+func (i Intervention) afterDelays(deliveries []engine.Choice, at, nextStep *timeline.Point) Intervention {
+	if len(deliveries) == 0 {
+		return i
 	}
+	latest := deliveries[len(deliveries)-1]
+	return Intervention{Noun: delayNoun, Fault: at, Delay: latest, Carrier: nextStep, Faults: i.Faults + len(deliveries)}
 }
 
-// addStep makes the user's step to p the last intervention, unless it is an ordinary step that was picked by hand.
-func (i *Intervention) addStep(p *timeline.Point) {
+// afterStep returns the last intervention once the user has followed i with the step to p. The latest fault and
+// the number of faults carry over from i, unless the step is itself a fault.
+func (i Intervention) afterStep(p *timeline.Point) Intervention {
 	c := p.Choice
 	next := Intervention{Noun: Noun(c), Point: p, Fault: i.Fault, Faults: i.Faults}
 	switch {
 	case delay.IsRelease(p):
 		next.Noun = "release"
 	case c.Verb == engine.CallOp:
-		// A request can be undone, but is no fault.
-	case !IsFault(c, p.Timing.Timed()):
-		return
-	case !isRepair(c):
+		// A request is an intervention, but not a fault.
+	case isRepair(c):
+		if i.Faults == 0 { // the user repairs the script's fault, so a comparison is about this repair
+			next.Fault = p
+		}
+	case IsFault(c, p.Timing.Timed()):
 		next.Fault = p
 		next.Faults++
-	case i.Faults == 0: // a repair of what the script has broken
-		next.Fault = p
+	default: // an ordinary step that the user has picked is not an intervention
+		return i
 	}
-	*i = next
+	return next
 }
 
 const delayNoun = "delay"
@@ -144,7 +156,7 @@ func Describe(w *engine.World, c engine.Choice) string {
 	case c.Verb.OfMessage():
 		return phrase + " of " + NameMessage(w, c)
 	case c.Verb == engine.PartitionHosts:
-		names := prose.FormatEach(smallestSide(c), func(host engine.NodeID) string { return nameNode(w, host) })
+		names := prose.FormatEach(smallestGroup(c), func(host engine.NodeID) string { return nameNode(w, host) })
 		return phrase + " that cuts off " + prose.List(names)
 	case c.Verb == engine.CrashHost && c.Kind != "":
 		return "the loss of " + nameNode(w, c.From) + "'s " + c.Kind
@@ -163,8 +175,8 @@ func DescribeDelay(w *engine.World, c engine.Choice) string {
 
 func nameNode(w *engine.World, id engine.NodeID) string { return show.OnScreen(w.System(), string(id)) }
 
-// smallestSide returns the hosts of the first side of a partition that no other is smaller than.
-func smallestSide(partition engine.Choice) (smallest []engine.NodeID) {
+// smallestGroup returns the hosts on the smallest side of a partition: C for "A B | C". On a tie, the first side wins.
+func smallestGroup(partition engine.Choice) (smallest []engine.NodeID) {
 	for side := range strings.SplitSeq(partition.Key, "|") {
 		var hosts []engine.NodeID
 		for host := range strings.FieldsSeq(side) {
@@ -196,7 +208,8 @@ func (i Intervention) UndoHint() string {
 	return "undo the " + i.Noun
 }
 
-// CompareHint describes the comparison, to follow UndoHint, or returns "" if there is no fault.
+// CompareHint describes what the compare key does, or returns "" if there is no fault. The text follows a hint
+// such as "undo the crash", so it says "it" if the intervention to undo is the fault itself.
 func (i Intervention) CompareHint() string {
 	switch {
 	case i.Fault == nil:

@@ -22,237 +22,235 @@ const (
 	settleLatencies = 3
 )
 
-// Run is a position in a run, together with what its baseline does next. A copy is independent of the original.
+// Run is a position in a run, together with the script that it follows, if any. A copy is independent of the original.
 type Run struct {
 	sim.Replay
-	script *baseline // nil if the baseline is the scheduler
+	script *scriptRun // nil if the scheduler chooses all steps
 	phase  phase
 
-	moment moment        // of the last step
-	epoch  time.Duration // from when moment.time counts
-	busyAt time.Duration // when a request was last in progress
-	waited int           // steps since the script's last input
+	logicalTime logicalTime   // of the last step
+	timeOrigin  time.Duration // the simulated time from which logicalTime.elapsed counts
+	lastBusyAt  time.Duration // when a request was last in progress
+	stepsWaited int           // for open requests, since the last input
 
-	calls    []call
-	crashed  []engine.NodeID   // the hosts that are down because of the user
-	skipped  []*timeline.Point // the script's inputs that were left out
-	withheld string            // a message that the script kept back while a request timed out, or ""
-	differs  bool              // its ending differs from the script's
+	requests         []trackedRequest
+	crashedByUser    []engine.NodeID   // the hosts that are down because of the user
+	skipped          []*timeline.Point // the script's inputs that were left out
+	withheldMessage  string            // the name of a message that the script kept back while a request timed out, or ""
+	endsUnlikeScript bool              // set when the script ends
 }
 
 // phase is how far a run has got with its script.
 type phase uint8
 
 const (
-	free phase = iota // the script is over, or there is none
-	following
-	playingOn // scripts deliver bare quorums, so an ending that differs may just be premature
+	unscripted phase = iota // the script is over, or there is none
+	followingScript
+	finishingRequests // scripts deliver bare quorums, so an ending that differs may just be premature
 )
 
-// moment is when something happens, in terms that mean the same in runs with different faults.
-type moment struct {
-	position int           // the steps of the script so far
-	time     time.Duration // since the last of them
-	ordinal  int           // the baseline's steps at exactly that time so far
+// logicalTime lines up the steps of runs with different faults. Step numbers and simulated times cannot do
+// that, because a fault shifts both.
+type logicalTime struct {
+	scriptSteps    int           // how many steps of the script have been taken or skipped
+	elapsed        time.Duration // since the last of those, or since the start if there is no script
+	stepsAtInstant int           // how many steps have happened at exactly this time, apart from inputs
 }
 
-// isAfter orders moments by the position in the script, then by time, and then by the steps at that time.
-func (m moment) isAfter(o moment) bool {
-	return cmp.Or(m.position-o.position, cmp.Compare(m.time, o.time), m.ordinal-o.ordinal) > 0
+// isAfter reports whether t is later than other. It compares the fields in lexicographic order.
+func (t logicalTime) isAfter(other logicalTime) bool {
+	return cmp.Or(
+		cmp.Compare(t.scriptSteps, other.scriptSteps),
+		cmp.Compare(t.elapsed, other.elapsed),
+		cmp.Compare(t.stepsAtInstant, other.stepsAtInstant),
+	) > 0
 }
 
-// call is a request of a run.
-type call struct {
-	key    callKey
-	choice engine.Choice
-	opID   string // "" if it could not be made
+// newUnscriptedRun returns a run that starts at from, and in which the scheduler chooses every step.
+func newUnscriptedRun(from sim.Fork) Run {
+	return Run{Replay: sim.Replay{Fork: from}, timeOrigin: from.Now(), lastBusyAt: from.Now()}
 }
 
-// isAutomatic reports whether an automatic client has made the request, rather than the user or the script.
-// Such a request has no step of theirs to identify it, so its key has the ID of its operation. The same holds
-// for one that was already pending before the first fault, which therefore counts too.
-func (c call) isAutomatic() bool { return c.key.opID != "" }
+// isScriptActive reports whether the run is still following a script or finishing its requests. r may be nil.
+func (r *Run) isScriptActive() bool { return r != nil && r.phase != unscripted }
 
-// callKey identifies a request across runs. One of its fields is set.
-type callKey struct {
-	scriptStep int    // where the script makes it
-	inputStep  int    // where the user has made it
-	opID       string // for one that was already pending, or that an automatic client makes
-}
-
-// newFreeRun returns the run that the scheduler plays from a fork.
-func newFreeRun(from sim.Fork) Run {
-	return Run{Replay: sim.Replay{Fork: from}, epoch: from.Now(), busyAt: from.Now()}
-}
-
-// continueScript takes the next step of a what-if, and reports whether there was one. A what-if follows its
-// script to the end, plays on if its ending differs from the script's, and is then free of the script.
-func (r *Run) continueScript() bool {
-	if r.phase == following {
+// stepWhatIf takes the next step of a what-if (a script that goes on after the user's fault), and reports
+// whether there was one. The run first follows the script to its end. If the outcome then differs from the
+// script's, the run also finishes its open requests, since their results may only be late.
+func (r *Run) stepWhatIf() bool {
+	if r.phase == followingScript {
 		if r.followScript() {
-			r.noteStep()
-			r.busyAt = r.Now()
+			r.tickLogicalTime()
+			r.lastBusyAt = r.Now()
 			return true
 		}
-
-		// A fault after the script's last step has had no time to show, so it is assumed to make a difference.
-		beganAtEnd := r.moment.position == 0
-		r.differs = beganAtEnd || !r.endsLikeScript()
-		r.phase = playingOn
-		r.waited = 0
+		r.beginFinishingRequests()
 	}
 
-	if r.phase == playingOn && r.differs && r.playOn() {
+	if r.phase == finishingRequests && r.endsUnlikeScript && r.stepToFinishRequests() {
 		return true
 	}
-	r.phase = free
+	r.phase = unscripted
 	return false
 }
 
-// playOn takes a step beyond the end of the script, since a result that is missing there may only be late.
-// It reports false once the requests have ended and their messages have arrived, or it has waited too long.
-func (r *Run) playOn() bool {
+// beginFinishingRequests enters the phase after the script's last step, and records whether the user's faults
+// have changed the script's outcome.
+func (r *Run) beginFinishingRequests() {
+	// A fault after the script's last step has had no time to show, so it is assumed to make a difference.
+	hadNoStepsToFollow := r.logicalTime.scriptSteps == 0
+	r.endsUnlikeScript = hadNoStepsToFollow || !r.hasOutcomeOfScript()
+
+	r.phase = finishingRequests
+	r.stepsWaited = 0
+}
+
+// stepToFinishRequests lets the scheduler take a step after the end of the script, and reports whether it did.
+// It takes none once the requests have ended and their last messages have arrived, or after too many steps.
+func (r *Run) stepToFinishRequests() bool {
 	if !r.mayWait() {
 		return false
 	}
-	r.waited++
+	r.stepsWaited++
 
-	isBusy := slices.ContainsFunc(r.World().History().AllPending(), r.isInProgress)
-	return (isBusy || r.isSettling()) && r.stepFreely(isBusy)
+	isBusy := slices.ContainsFunc(r.World().History().AllPending(), r.canProgress)
+	if !isBusy && !r.isSettling() {
+		return false
+	}
+	return r.stepScheduler(isBusy)
 }
 
-// stepFreely takes the scheduler's next step, and reports whether there was one. isBusy indicates whether a request
-// is in progress before that step.
-func (r *Run) stepFreely(isBusy bool) bool {
+// stepScheduler takes the scheduler's next step, and reports whether there was one. The caller sets isBusy
+// if a request is in progress before the step.
+func (r *Run) stepScheduler(isBusy bool) bool {
 	if !r.Step() {
 		return false
 	}
 
-	r.noteStep()
-	if c := r.Point.Choice; c.Verb == engine.CallOp {
-		const isMade = true
-		r.noteCall(callKey{}, c, isMade) // an automatic request has no key yet
-	}
+	r.recordSchedulerStep()
 	if isBusy {
-		r.busyAt = r.Now()
+		r.lastBusyAt = r.Now()
 	}
 	return true
 }
 
-// follow moves the run to p, the next point on the user's timeline, and reports whether the what-if would have
-// taken that step by itself. If not, the step is recorded as the user's if isInput is set, or else as the scheduler's.
-func (r *Run) follow(p *timeline.Point, isInput bool) (isScripted bool) {
-	r.Keyed = p.Timing.Keyed
-
-	// The what-if's step is tried on a copy, because the user may have put another step before it.
-	next := *r
-	hasStep := next.continueScript()
-	if hasStep && isSameStep(next.Point, p) {
-		*r = next
-		r.Point = p // the trial's point is equal, but not part of the timeline
-		return true
-	}
-	if !hasStep {
-		*r = next // the script is over
-	}
-
-	r.followUnscripted(p, isInput)
-	return false
+// wouldStepTo reports whether the script's next step leads to p. It does not change the run.
+func (r *Run) wouldStepTo(p *timeline.Point) bool {
+	trial := *r
+	return trial.moveIfScripted(p)
 }
 
-// followUnscripted moves the run to p by a step of the user if isInput is set, or else of the scheduler.
-func (r *Run) followUnscripted(p *timeline.Point, isInput bool) {
-	r.MoveTo(p)
+// moveIfScripted moves the run to p, the next point on the user's timeline, if the run's script would take the
+// same step. It reports whether the run has moved.
+func (r *Run) moveIfScripted(p *timeline.Point) bool {
+	r.Keyed = p.Timing.Keyed // the steps can be equal only if their random durations are drawn in the same way
 
-	key := callKey{} // stays zero for an automatic request
-	if isInput {
-		key.inputStep = p.Step
-		r.noteInput(p.Choice)
-	} else {
-		r.noteStep()
+	trial := *r
+	if !trial.stepWhatIf() {
+		*r = trial // no step was taken, but the trial has recorded that the script is over
+		return false
 	}
-	if p.Choice.Verb == engine.CallOp {
-		const isMade = true
-		r.noteCall(key, p.Choice, isMade)
+	if !isSameStep(trial.Point, p) {
+		return false
 	}
-	r.busyAt = r.Now()
+
+	*r = trial
+	r.Point = p // the trial's point is equal, but not part of the timeline
+	return true
 }
 
 func isSameStep(a, b *timeline.Point) bool { return a.Choice == b.Choice && a.Timing == b.Timing }
 
-// delayAll delays some messages.
+// moveByInput moves the run to its successor p, and records that step as an input of the user.
+func (r *Run) moveByInput(p *timeline.Point) {
+	r.MoveTo(p)
+	r.recordInput(p.Choice)
+	if p.Choice.Verb == engine.CallOp {
+		const isMade = true
+		r.trackRequest(requestKey{userStep: p.Step}, p.Choice, isMade)
+	}
+}
+
+// moveByScheduler moves the run to its successor p, and records that step as the scheduler's.
+func (r *Run) moveByScheduler(p *timeline.Point) {
+	r.MoveTo(p)
+	r.recordSchedulerStep()
+	r.lastBusyAt = r.Now()
+}
+
+// delayAll adds the messages of the given deliveries to the run's delayed messages.
 func (r *Run) delayAll(deliveries []engine.Choice) {
 	for _, c := range deliveries {
 		r.Delayed = r.Delayed.With(c)
 	}
 }
 
-// noteTime updates r.moment, by which the steps of two compared runs are lined up. Its time counts from the
-// script's latest step (r.epoch), because a fault shifts the absolute times. Its ordinal numbers the steps that
-// happen at the same time, so it restarts whenever time has passed.
-func (r *Run) noteTime() {
+// syncLogicalTime brings the run's logical time up to date with the simulated clock. Logical time lines up the
+// steps of two compared runs. It has the time since r.timeOrigin and, to break ties, a count of the steps at that instant.
+func (r *Run) syncLogicalTime() {
 	if !r.Point.Timing.Timed() {
-		r.epoch = 0 // simulated time starts again from zero after such a step
+		r.timeOrigin = 0 // an untimed step resets the simulated clock to zero
 	}
-	if now := r.Now() - r.epoch; now != r.moment.time {
-		r.moment.time = now
-		r.moment.ordinal = 0
+
+	elapsed := r.Now() - r.timeOrigin
+	if elapsed != r.logicalTime.elapsed {
+		r.logicalTime.elapsed = elapsed
+		r.logicalTime.stepsAtInstant = 0
 	}
 }
 
-// noteStep advances the run's moment. It must be called after each step that is not the user's.
-func (r *Run) noteStep() {
-	r.noteTime()
-	r.moment.ordinal++
+// tickLogicalTime advances the logical time after a step of the script or the scheduler. The user's steps are
+// not counted, so that runs with and without them stay lined up.
+func (r *Run) tickLogicalTime() {
+	r.syncLogicalTime()
+	r.logicalTime.stepsAtInstant++
 }
 
-// noteInput must be called after each step of the user. It restarts the wait for requests, and tracks the
-// hosts that the user has crashed, which the script must not restart.
-func (r *Run) noteInput(c engine.Choice) {
-	r.noteTime()
-	r.busyAt = r.Now()
-	r.waited = 0
+// recordSchedulerStep updates the logical time and the list of requests after a step that the scheduler has chosen.
+func (r *Run) recordSchedulerStep() {
+	r.tickLogicalTime()
+	if c := r.Point.Choice; c.Verb == engine.CallOp {
+		r.trackAutomaticRequest(c)
+	}
+}
 
+// recordInput must be called after each step of the user. It gives the open requests more time to finish, and
+// tracks the hosts that the user has crashed, which the script must not restart.
+func (r *Run) recordInput(c engine.Choice) {
+	r.syncLogicalTime()
+	r.lastBusyAt = r.Now()
+	r.stepsWaited = 0
+
+	// Copies of the run share the slice, so it is never changed in place.
 	switch c.Verb {
 	case engine.CrashHost:
-		r.crashed = append(slices.Clip(r.crashed), c.From)
+		r.crashedByUser = append(slices.Clip(r.crashedByUser), c.From)
 	case engine.RestartHost:
-		r.crashed = slices.DeleteFunc(slices.Clone(r.crashed), func(host engine.NodeID) bool { return host == c.From })
+		r.crashedByUser = slices.DeleteFunc(slices.Clone(r.crashedByUser), func(host engine.NodeID) bool { return host == c.From })
 	}
-}
-
-// noteCall adds a request, which the last step has made unless it was impossible.
-func (r *Run) noteCall(key callKey, c engine.Choice, isMade bool) {
-	made := call{key: key, choice: c}
-	if isMade {
-		ops := r.World().History()
-		if op := cmp.Or(ops.Pending(c.From), ops.Last()); op != nil { // a call may return at once
-			made.opID = op.ID
-		}
-	}
-	if isAutomatic := key == (callKey{}); isAutomatic { // only its ID identifies it in another run
-		made.key.opID = made.opID
-	}
-	r.calls = append(slices.Clip(r.calls), made)
 }
 
 // mayWait reports whether the run has steps left in which to wait for a request. A blocked cluster gets
 // fewer, since it would only retry in vain.
 func (r *Run) mayWait() bool {
-	return r.waited < maxBlockedSteps || (r.waited < maxWaitSteps && !isBlocked(r.World()))
+	return r.stepsWaited < maxBlockedSteps || (r.stepsWaited < maxWaitSteps && !isClusterBlocked(r.World()))
 }
 
-// isBehind reports whether a request is in progress whose client is idle in another run.
-func (r *Run) isBehind(other *sim.Fork) bool {
+// lagsBehind reports whether a client is still working on a request in this run, but is idle in the other run.
+func (r *Run) lagsBehind(other *sim.Fork) bool {
 	return slices.ContainsFunc(r.World().History().AllPending(), func(op *engine.Op) bool {
-		return other.World().History().Pending(op.Client) == nil && r.isInProgress(op)
+		isIdleInOther := other.World().History().Pending(op.Client) == nil
+		return isIdleInOther && r.canProgress(op)
 	})
 }
 
-// isInProgress reports whether a pending request is not blocked.
-func (r *Run) isInProgress(op *engine.Op) bool { return !r.IsQuiet() || !isObstructed(r.World(), op) }
+// canProgress reports whether a pending request is worth waiting for. A blocked request is given up only once
+// no message is moving.
+func (r *Run) canProgress(op *engine.Op) bool {
+	return !r.IsNetworkIdle() || !isRequestBlocked(r.World(), op)
+}
 
 // isSettling reports whether messages are still on their way shortly after the last request has ended.
 func (r *Run) isSettling() bool {
-	return !r.IsQuiet() && r.Now() < r.busyAt+settleLatencies*r.Latency
+	return !r.IsNetworkIdle() && r.Now() < r.lastBusyAt+settleLatencies*r.Latency
 }

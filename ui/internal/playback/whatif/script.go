@@ -13,123 +13,160 @@ import (
 	"synod/ui/show"
 )
 
-// baseline is the rest of a script, from the point at which a what-if leaves it. A recording may be long,
-// so its steps are played only when they are needed.
-type baseline struct {
-	steps []sim.Event
-	forks []*sim.Fork // after 0, 1, 2, … of the steps
+// scriptRun is the rest of a script as it runs without the user's faults, from the point at which a what-if begins.
+type scriptRun struct {
+	steps  []sim.Event
+	states []*sim.Fork // after 0, 1, 2, … of the steps
 }
 
-// after returns the script's run after n steps, or nil if it has fewer.
-func (b *baseline) after(n int) *sim.Fork {
-	for len(b.forks) <= min(n, len(b.steps)) {
-		played := len(b.forks) - 1
-		next := *b.forks[played]
-		if !next.Take(b.steps[played]) {
-			b.steps = b.steps[:played] // a script ends at a step that is impossible
+// scriptStep is a step of a scriptRun, with the states around it.
+type scriptStep struct {
+	before, after *sim.Fork
+	isInput       bool // it is a request, a fault or a repair
+}
+
+// stateAfter returns the state after the first n steps of the script, or nil if the script is shorter.
+// A recording may be long, so the states are computed on demand and cached.
+func (s *scriptRun) stateAfter(n int) *sim.Fork {
+	for len(s.states) <= min(n, len(s.steps)) {
+		played := len(s.states) - 1 // states[0] is the initial state
+		next := *s.states[played]
+		if !next.Take(s.steps[played]) {
+			s.steps = s.steps[:played] // a script ends at a step that is impossible
 			break
 		}
-		b.forks = append(b.forks, &next)
+		s.states = append(s.states, &next)
 	}
 
-	if n > len(b.steps) {
+	if n > len(s.steps) {
 		return nil
 	}
-	return b.forks[n]
+	return s.states[n]
 }
 
-// reserves reports whether the script, after n steps, keeps the message that c acts on for later.
-func (b *baseline) reserves(n int, c engine.Choice) bool {
-	if !c.Verb.OfMessage() || n == len(b.steps) {
+// step returns the script's step with index i, or false if the script is shorter.
+func (s *scriptRun) step(i int) (scriptStep, bool) {
+	after := s.stateAfter(i + 1)
+	if after == nil {
+		return scriptStep{}, false
+	}
+
+	before := s.stateAfter(i)
+	isRequest := after.Point.Choice.Verb == engine.CallOp
+	isFaultOrRepair := before.IsInjected(after.Point)
+	return scriptStep{before: before, after: after, isInput: isRequest || isFaultOrRepair}, true
+}
+
+// savesForLater reports whether the script, after n steps, deliberately leaves the message of c in flight,
+// for example to deliver a stale Accept after a new leader has taken over.
+func (s *scriptRun) savesForLater(n int, c engine.Choice) bool {
+	if !c.Verb.OfMessage() || n == len(s.steps) {
 		return false
 	}
 
-	// In simulated time, a message arrives when it is due, so the script keeps back only what is overdue.
-	if b.steps[n].Timing.Timed() {
-		return b.after(n).IsOverdue(c)
+	// In simulated time, a message arrives when it is due, unless it is held back.
+	if s.steps[n].Timing.Timed() {
+		return s.stateAfter(n).IsOverdue(c)
 	}
 
-	for i := n + 1; i <= n+MaxRequestSteps && b.after(i) != nil; i++ {
-		later := b.after(i).Point.Choice
-		c.Verb = later.Verb // a drop or a duplication needs the message as much as a delivery does
-		if later.Verb.OfMessage() && later == c {
+	// An untimed script has no due times, so look for a later step that uses the message.
+	for i := n + 1; i <= n+MaxRequestSteps && s.stateAfter(i) != nil; i++ {
+		if usesSameMessage(s.stateAfter(i).Point.Choice, c) {
 			return true
 		}
 	}
 	return false
 }
 
-// NewRun returns the run that follows a script's steps from a fork.
+// usesSameMessage reports whether c delivers, drops or duplicates the message that other acts on.
+func usesSameMessage(c, other engine.Choice) bool {
+	other.Verb = c.Verb // the other fields identify the message
+	return c.Verb.OfMessage() && c == other
+}
+
+// NewRun returns a run that starts at from and follows the given steps as its script.
 func NewRun(from sim.Fork, steps []sim.Event) *Run {
-	r := newFreeRun(from)
-	r.SetConditions(sim.Conditions{}) // the script has all requests and losses
-	r.script = &baseline{steps: steps, forks: []*sim.Fork{&from}}
-	r.phase = following
+	r := newUnscriptedRun(from)
+	r.SetConditions(sim.Conditions{}) // no automatic clients or random losses: the script has its own
+	r.script = &scriptRun{steps: steps, states: []*sim.Fork{&from}}
+	r.phase = followingScript
 	return &r
 }
 
-// followScript takes one step, and reports whether there was one. Steps that only this run has come first.
-// Then, before an input (a request, a fault or a repair), come those that finish earlier requests. Last comes
-// the script's own step; if that is impossible, the loop tries the one after it.
-func (r *Run) followScript() bool {
-	for r.script.after(r.moment.position+1) != nil {
-		before, after := r.script.after(r.moment.position), r.script.after(r.moment.position+1)
-		isInput := after.Point.Choice.Verb == engine.CallOp || before.IsInjected(after.Point)
+// StepsLeft returns the number of steps of its script that a run has yet to take or skip.
+func (r *Run) StepsLeft() int { return len(r.script.steps) - r.logicalTime.scriptSteps }
 
-		// If only this run is in simulated time, it is waiting for a timeout. Catching up would take an
-		// untimed step, which restarts all timers.
-		waitsForTimer := isInput && r.Point.Timing.Timed() && !after.Point.Timing.Timed()
-		if !waitsForTimer && r.catchUp(before, after) {
+// scriptState returns the state that the script reaches without the user's faults, when it has got as far as this run.
+func (r *Run) scriptState() *sim.Fork { return r.script.stateAfter(r.logicalTime.scriptSteps) }
+
+// followScript takes one step along the script, and reports whether there was one. It skips the scripted steps
+// that the user's faults have made impossible.
+func (r *Run) followScript() bool {
+	for {
+		next, ok := r.script.step(r.logicalTime.scriptSteps)
+		if !ok {
+			// The script has no steps left, but requests that it had finished may still be open here.
+			return r.stepLaggingRequests(r.scriptState())
+		}
+
+		if r.takeExtraStepBefore(next) {
 			return true
 		}
 
-		// An input waits for the requests that precede it in the script, which shifts all later steps.
-		if isInput {
-			if r.waitFor(before) {
+		// A scripted request or fault waits for the earlier requests. That postpones the rest of the script.
+		if next.isInput {
+			if r.stepLaggingRequests(next.before) {
 				return true
 			}
-			r.Lag = max(r.Lag, r.Now()-after.Now())
+			r.Lag = max(r.Lag, r.Now()-next.after.Now())
 		}
-		if r.tryScriptStep(before, after, isInput) {
+
+		if hasMoved := r.takeOrSkip(next); hasMoved {
 			return true
 		}
 	}
-
-	// The script has no steps left, but requests that it had finished may still be open here.
-	return r.waitFor(r.script.after(r.moment.position))
 }
 
 // isReserved reports whether c would take the only copy of a message that the script needs later. If there
 // are several copies, as after a retransmission, one is free to take.
 func (r *Run) isReserved(c engine.Choice) bool {
-	if !r.script.reserves(r.moment.position, c) {
+	if !r.script.savesForLater(r.logicalTime.scriptSteps, c) {
 		return false
 	}
 
 	delivery := c
-	delivery.Verb = engine.DeliverMsg // Twins counts the copies of a message under the choice that delivers it
-	hasSpareCopy := r.World().Twins()[delivery] >= 2
-	return !hasSpareCopy
+	delivery.Verb = engine.DeliverMsg
+	copiesByDelivery := r.World().Twins()
+	return copiesByDelivery[delivery] < 2
 }
 
-// maxCatchUpSteps bounds the steps at one moment, since two nodes may answer each other for ever.
-const maxCatchUpSteps = 12
+// maxStepsAtInstant bounds the extra steps between which no time passes.
+const maxStepsAtInstant = 12
 
-// catchUp takes a step that only this run has, such as the delivery of a refusal that the script lacks.
-func (r *Run) catchUp(before, after *sim.Fork) bool {
-	isEndless := r.moment.ordinal >= maxCatchUpSteps
-	return !isEndless && r.CatchUp(before, after, r.isReserved)
-}
-
-// waitFor takes a step towards the end of the requests that are open here but finished in the script's run,
-// original, and reports whether it did. Without this wait, a read would overtake the write that it should follow.
-func (r *Run) waitFor(original *sim.Fork) bool {
-	if !r.mayWait() || !r.isBehind(original) {
+// takeExtraStepBefore takes a step that the script lacks and that is due before the script's next step, such as
+// the delivery of a refusal that the user's fault has caused. It reports whether it took one.
+func (r *Run) takeExtraStepBefore(next scriptStep) bool {
+	// A run of an untimed script enters simulated time only to wait for a timeout. An extra step would be
+	// untimed like the script, and so would restart the timer.
+	isWaitingForTimeout := next.isInput && r.Point.Timing.Timed() && !next.after.Point.Timing.Timed()
+	if isWaitingForTimeout {
 		return false
 	}
-	r.waited++
+	if r.logicalTime.stepsAtInstant >= maxStepsAtInstant { // two nodes may answer each other for ever
+		return false
+	}
+	return r.CatchUp(next.before, next.after, r.isReserved)
+}
 
-	// Messages that the script never delivers are slow, not lost, so they arrive before any timer fires.
+// stepLaggingRequests takes one step if a request is still open in this run but finished in scriptState. It
+// reports whether it took one. Without these steps, a scripted read would overtake a write that a fault has slowed down.
+func (r *Run) stepLaggingRequests(scriptState *sim.Fork) bool {
+	if !r.mayWait() || !r.lagsBehind(scriptState) {
+		return false
+	}
+	r.stepsWaited++
+
+	// Messages that an untimed script never delivers are slow, not lost, so they arrive before any timer fires.
 	if !r.Point.Timing.Timed() && r.DeliverOldest(r.isReserved) {
 		return true
 	}
@@ -137,15 +174,15 @@ func (r *Run) waitFor(original *sim.Fork) bool {
 		return false
 	}
 
-	// The comparison will tell the user if the script has had a part in a timeout.
-	if r.Point.Choice.Verb == engine.FireTimer && r.withheld == "" {
-		r.withheld = r.nameWithheld(r.Point.Choice.From)
+	// If a node has timed out while the script withheld its message, the comparison will tell the user so.
+	if taken := r.Point.Choice; taken.Verb == engine.FireTimer && r.withheldMessage == "" {
+		r.withheldMessage = r.nameWithheld(taken.From)
 	}
 	return true
 }
 
-// nameWithheld names a message from or to a node that could arrive if the script did not keep it for later,
-// or returns "". Unless the user is told, the node's timeout looks like the effect of the faults alone.
+// nameWithheld returns the name of a deliverable message from or to node that the script reserves for a later
+// step, or "". Such a message may explain a timeout that the user would otherwise blame on their own fault.
 func (r *Run) nameWithheld(node engine.NodeID) string {
 	for _, m := range r.World().Flight() {
 		c := m.Choice(engine.DeliverMsg)
@@ -156,52 +193,60 @@ func (r *Run) nameWithheld(node engine.NodeID) string {
 	return ""
 }
 
-// tryScriptStep moves the run by at most one step, and reports whether it has moved. It takes the script's
-// step from before to after, or skips it if it is impossible here. If the clocks have to advance first, it
-// only advances them, and the script's step remains next. isInput is set for a request, a fault or a repair.
-func (r *Run) tryScriptStep(before, after *sim.Fork, isInput bool) bool {
-	c := after.Point.Choice
-	snapshot := r.Replay // a copy of all that Repeat changes, including r.Point
-	undoesUsersCrash := c.Verb == engine.RestartHost && slices.Contains(r.crashed, c.From)
-	isTaken := !undoesUsersCrash && r.Replay.Repeat(before, after)
+// takeOrSkip takes the script's next step, or skips it if it is impossible in this run. It reports whether the
+// run has moved. The run never moves by more than one step.
+func (r *Run) takeOrSkip(next scriptStep) (hasMoved bool) {
+	c := next.after.Point.Choice
+	undoesUsersCrash := c.Verb == engine.RestartHost && slices.Contains(r.crashedByUser, c.From)
 
-	tookTwoSteps := isTaken && r.Point.Parent != snapshot.Point
-	if tookTwoSteps { // roll back, and redo only the first
-		clockStep := r.Point.Parent
-		r.Replay = snapshot
-		r.Replay.MoveTo(clockStep)
+	trial := r.Replay
+	isTaken := !undoesUsersCrash && trial.Repeat(next.before, next.after)
+
+	// Repeat may insert a step that advances the clocks. Then take only that step, and leave next for the next call.
+	if isTaken && trial.Point.Parent != r.Point {
+		clockStep := trial.Point.Parent
+		r.MoveTo(clockStep)
 		return true
 	}
 
-	r.passScriptStep(after.Point, isInput, isTaken)
+	r.Replay = trial
+	if next.isInput {
+		r.recordScriptedInput(next.after.Point, isTaken)
+	}
+	r.advanceScriptPosition()
 	return isTaken
 }
 
-// passScriptStep records that the script's step to p was taken or skipped, and makes the following one next.
-// isInput is set for a request, a fault or a repair.
-func (r *Run) passScriptStep(p *timeline.Point, isInput, isTaken bool) {
+// recordScriptedInput records that the run has taken or skipped a request, a fault or a repair of the script.
+// p is that step in the script. Skipped steps are listed for the user.
+func (r *Run) recordScriptedInput(p *timeline.Point, isTaken bool) {
 	c := p.Choice
 	if c.Verb == engine.CallOp {
-		r.noteCall(callKey{scriptStep: p.Step}, c, isTaken)
+		r.trackRequest(requestKey{scriptStep: p.Step}, c, isTaken)
 	}
-	if isInput && isTaken && !c.Verb.OfMessage() {
-		r.waited = 0 // a request, a crash or a repair changes what there is to wait for
+	if isTaken && !c.Verb.OfMessage() {
+		r.stepsWaited = 0 // after a request, a crash or a repair, the open requests get more time
 	}
-	if isInput && !isTaken && !r.isMoot(c) {
+	if !isTaken && !r.isRedundant(c) {
 		r.skipped = append(slices.Clip(r.skipped), p)
 	}
-
-	// The time of a moment counts from the latest step of the script.
-	r.moment = moment{position: r.moment.position + 1}
-	r.epoch = r.Now()
 }
 
-// isMoot reports whether skipping a scripted fault makes no difference, because the user has got there first.
-func (r *Run) isMoot(c engine.Choice) bool {
+// advanceScriptPosition counts one more step of the script as done. Logical time is measured from the latest
+// such step, so its other fields restart at zero.
+func (r *Run) advanceScriptPosition() {
+	r.logicalTime = logicalTime{scriptSteps: r.logicalTime.scriptSteps + 1}
+	r.timeOrigin = r.Now()
+}
+
+// isRedundant reports whether the run already has the effect of the scripted fault or repair c, as when the
+// script crashes a host that the user has crashed before.
+func (r *Run) isRedundant(c engine.Choice) bool {
 	w := r.World()
 	switch c.Verb {
 	case engine.CrashHost:
-		return c.Kind == "" && !w.HostUp(engine.HostID(c.From))
+		losesStorage := c.Kind != ""
+		return !losesStorage && !w.HostUp(engine.HostID(c.From))
 	case engine.RestartHost:
 		return w.HostUp(engine.HostID(c.From))
 	case engine.DropMsg:
@@ -210,23 +255,23 @@ func (r *Run) isMoot(c engine.Choice) bool {
 	return false
 }
 
-// endsLikeScript reports whether the run has the results, the decision and the violations of its script,
-// and no further attempt that is stuck.
-func (r *Run) endsLikeScript() bool {
-	start, end := r.script.after(0), r.script.after(r.moment.position)
+// hasOutcomeOfScript reports whether the run ends as its script does without the user's faults: with the same
+// results of requests, chosen values and violations, and with no more stuck attempts.
+func (r *Run) hasOutcomeOfScript() bool {
+	start, scriptEnd := r.script.stateAfter(0), r.scriptState()
 	hasSameResult := func(own, scripted *engine.Op) bool {
-		return own.ID == scripted.ID && resultOf(&r.Fork, own) == resultOf(end, scripted)
+		return own.ID == scripted.ID && finalResult(&r.Fork, own) == finalResult(scriptEnd, scripted)
 	}
-	listOps := func(f *sim.Fork) []*engine.Op {
-		ops := opsSince(start.World(), f.World())
+	sortedOps := func(end *engine.World) []*engine.Op {
+		ops := opsSince(start.World(), end)
 		slices.SortFunc(ops, func(a, b *engine.Op) int { return cmp.Compare(a.ID, b.ID) })
 		return ops
 	}
 
-	return slices.EqualFunc(listOps(&r.Fork), listOps(end), hasSameResult) &&
-		slices.Equal(chosenValues(r.World()), chosenValues(end.World())) &&
-		slices.Equal(violatedAt(r.Point), violatedAt(end.Point)) &&
-		countStuckAttempts(r.World()) <= countStuckAttempts(end.World())
+	return slices.EqualFunc(sortedOps(r.World()), sortedOps(scriptEnd.World()), hasSameResult) &&
+		slices.Equal(chosenValues(r.World()), chosenValues(scriptEnd.World())) &&
+		slices.Equal(violatedAt(r.Point), violatedAt(scriptEnd.Point)) &&
+		countStuckAttempts(r.World()) <= countStuckAttempts(scriptEnd.World())
 }
 
 // countStuckAttempts returns the number of attempts that can only end in a timeout.
@@ -239,7 +284,7 @@ func countStuckAttempts(w *engine.World) (n int) {
 	return n
 }
 
-// describeSkipped returns a sentence that names inputs of a script, or "" if there are none.
+// describeSkipped returns a sentence such as "Skipped from the script: the restart of A2.", or "" for no steps.
 func describeSkipped(steps []*timeline.Point) string {
 	const maxNamed = 2
 	if len(steps) == 0 {

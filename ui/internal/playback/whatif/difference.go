@@ -1,0 +1,226 @@
+package whatif
+
+import (
+	"cmp"
+	"slices"
+
+	"synod/engine"
+	"synod/engine/timeline"
+	"synod/ui/show"
+)
+
+// requestResults is a request with its result on each side.
+type requestResults struct {
+	trackedRequest    // as on the changed side, if it is made there
+	baseline, changed result
+
+	hasDifferentCalls bool // its client has sent another operation or other arguments on each side
+	isWithinHorizon   bool // both sides were played for long enough to finish it
+}
+
+// isFinished reports whether the request has a final result in both runs.
+func (c requestResults) isFinished() bool {
+	return c.baseline.state != inProgress && c.changed.state != inProgress
+}
+
+// endsDifferently reports whether the request has a final result in both runs, and the results differ.
+func (c requestResults) endsDifferently() bool { return c.isFinished() && c.baseline != c.changed }
+
+// matchRequest looks up the baseline's i-th request in the changed run, and returns its results in both runs.
+// If the changed run lacks the request, it returns false, unless that run's clients were too stuck to send it.
+func (p *runPair) matchRequest(i int) (results requestResults, ok bool) {
+	inBaseline := p.baseline.requests[i]
+	inChanged, isInBoth := p.changed.findRequest(inBaseline.key)
+
+	// Automatic clients never stop, so the runs were played only for this many requests.
+	limit := p.horizon.requests
+	isBelowLimit := i < limit && slices.Index(p.changed.requests, inChanged) < limit
+
+	if !isInBoth {
+		wereClientsStuck := inBaseline.isAutomatic() && isBelowLimit && len(p.changed.requests) < limit
+		if !wereClientsStuck {
+			return requestResults{}, false
+		}
+	}
+
+	return requestResults{
+		trackedRequest:    cmp.Or(inChanged, inBaseline),
+		baseline:          p.baseline.resultOf(inBaseline.key),
+		changed:           p.changed.resultOf(inBaseline.key),
+		hasDifferentCalls: isInBoth && !isSameRequest(inBaseline.choice, inChanged.choice),
+		isWithinHorizon:   isBelowLimit || !inBaseline.isAutomatic(),
+	}, true
+}
+
+// comparableRequests returns the requests whose results in the two runs can fairly be compared.
+//
+// Automatic clients react to their results, so the runs may diverge: one writes tea where the other writes fig.
+// After that, different values prove nothing. Only different states do, such as a success and a failure.
+func (p *runPair) comparableRequests() (requests []requestResults) {
+	haveDiverged := false
+	for i := range p.baseline.requests {
+		request, ok := p.matchRequest(i)
+		if !ok {
+			continue
+		}
+
+		hasSameState := request.baseline.state == request.changed.state
+		switch {
+		case request.hasDifferentCalls:
+			haveDiverged = true
+			if request.isFinished() && !hasSameState { // report the states without the values
+				request.baseline.value = ""
+				request.changed.value = ""
+				requests = append(requests, request)
+			}
+		case haveDiverged && request.isAutomatic() && hasSameState:
+			continue // at most the values differ
+		case request.isWithinHorizon || request.isFinished():
+			requests = append(requests, request)
+		}
+	}
+	return requests
+}
+
+// haveWorkloadsDiverged reports whether the automatic clients go on to send different requests on the two sides.
+func (p *runPair) haveWorkloadsDiverged() bool {
+	return slices.ContainsFunc(p.baseline.requests, func(c trackedRequest) bool {
+		other, found := p.changed.findRequest(c.key)
+		return found && !isSameRequest(c.choice, other.choice)
+	})
+}
+
+// firstRequest returns the first comparable request that satisfies matches, or nil.
+func (p *runPair) firstRequest(matches func(requestResults) bool) *requestResults {
+	requests := p.comparableRequests()
+	if i := slices.IndexFunc(requests, matches); i >= 0 {
+		return &requests[i]
+	}
+	return nil
+}
+
+// findUnfinished returns a request that leaves the comparison undecided because it is still in progress, or nil.
+// A request that the script itself leaves open in both runs does not count.
+func (p *runPair) findUnfinished() *requestResults {
+	stopsWithScript := !p.horizon.runsScheduler
+	return p.firstRequest(func(r requestResults) bool {
+		isLeftOpenByScript := stopsWithScript && r.baseline == r.changed
+		return !r.isFinished() && !isLeftOpenByScript
+	})
+}
+
+// difference is the most important way in which the outcomes of two sides differ.
+type difference struct {
+	kind     differenceKind
+	property *engine.Property // the guarantee whose violation is caused or avoided
+	chosen   []string         // the chosen values on the changed side
+	request  *requestResults  // a request that ends differently, or nil
+}
+
+type differenceKind uint8
+
+const (
+	noDifference differenceKind = iota
+	causedViolation
+	avoidedViolation
+	otherDecision
+	otherResult
+)
+
+// findDifference returns the most important difference between the two runs. A violated guarantee ranks first,
+// then a different chosen value, then a different result of a request.
+func (p *runPair) findDifference() difference {
+	chosen := chosenValues(p.changed.World())
+	if caused := p.changed.violationNotIn(p.baseline); caused != nil {
+		return difference{kind: causedViolation, property: caused, chosen: chosen, request: p.findViolatingRequest(caused)}
+	}
+
+	d := difference{chosen: chosen, request: p.firstRequest(requestResults.endsDifferently)}
+	avoided := p.baseline.violationNotIn(p.changed)
+	chosenInBaseline := chosenValues(p.baseline.World())
+	decisionsDiffer := !slices.Equal(chosenInBaseline, chosen)
+
+	// While a request is unfinished, a violation or a decision that one run lacks may merely be late.
+	isConclusive := d.request != nil || p.findUnfinished() == nil
+	switch {
+	case avoided != nil && isConclusive:
+		d.kind = avoidedViolation
+		d.property = avoided
+	case decisionsDiffer && chosenInBaseline != nil && chosen != nil:
+		d.kind = otherDecision
+	case d.request != nil:
+		d.kind = otherResult
+	case decisionsDiffer && isConclusive: // only one run has chosen a value, which ranks last
+		d.kind = otherDecision
+	}
+	return d
+}
+
+// findViolatingRequest returns the request whose response has violated a property in the changed run, such as a
+// stale read. It returns nil if another kind of step was the violation, or if the request ends alike in both runs.
+func (p *runPair) findViolatingRequest(property *engine.Property) *requestResults {
+	end := p.changed.Point
+	stepsSinceViolation := end.Step - p.changed.tallyOf(property).At
+	violation := end.Up(stepsSinceViolation)
+
+	op := opAnsweredAt(violation)
+	if op == nil {
+		return nil
+	}
+	return p.firstRequest(func(r requestResults) bool { return r.opID == op.ID && r.endsDifferently() })
+}
+
+// opAnsweredAt returns the operation whose response reaches its client in the step to p, or nil.
+func opAnsweredAt(p *timeline.Point) *engine.Op {
+	history := p.State().History()
+	lastEnded := history.Last()
+	if lastEnded == nil || p.Parent == nil {
+		return nil
+	}
+
+	isResponse := p.Choice.To == lastEnded.Client && history.Pending(lastEnded.Client) == nil
+	if !isResponse {
+		return nil
+	}
+	return lastEnded
+}
+
+// appearsIn reports whether s, a replay with only some of the user's faults, also shows the difference d.
+func (d difference) appearsIn(s *side) bool {
+	switch {
+	case d.kind == causedViolation:
+		return slices.Contains(violatedAt(s.Point), d.property.ID)
+	case d.kind == otherDecision:
+		return slices.Equal(chosenValues(s.World()), d.chosen)
+	case d.request != nil: // the headline names the request, even if a violation is avoided too
+		return s.resultOf(d.request.key) == d.request.changed
+	case d.kind == avoidedViolation:
+		return !slices.Contains(violatedAt(s.Point), d.property.ID)
+	}
+	return true // there is no difference to show
+}
+
+// RequestRow is a request with its result in each run of a comparison.
+type RequestRow struct {
+	Name    string
+	Results [2]string // "" until it is made
+}
+
+// Requests returns a table of the compared requests, with their results in both runs as of c.Steps[step].
+func (c *Comparison) Requests(step int) (rows []RequestRow) {
+	for _, request := range c.runs.comparableRequests() {
+		row := RequestRow{Name: show.Clean(nameRequest(c.runs.baseline.World(), request.choice))}
+		endings := [2]result{request.baseline, request.changed}
+
+		for i, s := range [2]*side{c.runs.baseline, c.runs.changed} {
+			w := c.Steps[step][i].State()
+			if isEnd := step == len(c.Steps)-1; isEnd { // only then is it known whether an open request is blocked
+				row.Results[i] = show.Clean(endings[i].String())
+			} else if op := s.findOp(request.key, w); op != nil {
+				row.Results[i] = show.Clean(responseTo(w, op).String())
+			}
+		}
+		rows = append(rows, row)
+	}
+	return rows
+}

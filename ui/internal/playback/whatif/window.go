@@ -1,0 +1,79 @@
+package whatif
+
+import (
+	"cmp"
+	"slices"
+
+	"synod/engine/timeline"
+	"synod/ui/internal/playback/sim"
+)
+
+// window is the part of the user's run that a comparison covers.
+type window struct {
+	points         []*timeline.Point // from the point before the first covered fault
+	hasOlderFaults bool              // there are faults before the window, which stay on both sides
+	isTruncated    bool              // the user's run goes on after the window
+}
+
+func (w window) first() *timeline.Point { return w.points[0] }
+
+func (w window) last() *timeline.Point { return w.points[len(w.points)-1] }
+
+// selectWindow returns the part of the user's run to compare. It reaches at most MaxRequestSteps to either side
+// of the last fault. Within that range, it starts just before the user first disturbs the run.
+func (a *Account) selectWindow(t *timeline.Timeline) window {
+	line := t.Line() // includes the steps after the cursor, since playing on would take them
+	lastFault := a.Last(t).Fault.Step
+	end := min(len(line)-1, lastFault+MaxRequestSteps)
+
+	w := window{isTruncated: end < len(line)-1}
+	start := end
+	for _, p := range a.listDisturbances(line[:end+1]) {
+		if p.Step < lastFault-MaxRequestSteps {
+			w.hasOlderFaults = true
+		} else {
+			start = min(start, p.Step-1)
+		}
+	}
+	w.points = slices.Clone(line[start : end+1])
+	return w
+}
+
+// listDisturbances returns the steps on a line with which the user has disturbed the run. Only steps since the
+// start of the latest what-if count, because a what-if takes all earlier steps as given.
+func (a *Account) listDisturbances(line []*timeline.Point) []*timeline.Point {
+	end := line[len(line)-1]
+	if whatIfStartsAtEnd := a.pending[end].Start != nil; whatIfStartsAtEnd {
+		return nil
+	}
+	return slices.DeleteFunc(a.userStepsOn(line), func(p *timeline.Point) bool { return !a.isDisturbance(p) })
+}
+
+// isDisturbance reports whether the step to p departs from the undisturbed run: it is a fault of the user,
+// follows a delay, starts a what-if, or changes how random durations are drawn.
+func (a *Account) isDisturbance(p *timeline.Point) bool {
+	record := a.steps[p]
+	isFault := record.author == User && IsFault(p.Choice, p.Timing.Timed())
+	changesDraws := p.Timing.Keyed != p.Parent.Timing.Keyed
+	return isFault || record.delays != nil || record.startedWhatIf != nil || changesDraws
+}
+
+// originOf returns the run at the start of a window, from which all sides of a comparison are played. If the
+// user's run follows a script there (it is a what-if), so does the result. Otherwise the scheduler drives it.
+func (a *Account) originOf(w window, s *sim.Sim) Run {
+	// The user's actions at the first point are stored with the next step, if there is one.
+	actions := a.PendingAt(w.first())
+	if len(w.points) > 1 {
+		actions = a.PendingBefore(w.points[1])
+	}
+
+	origin := newUnscriptedRun(s.Fork(w.first()))
+	whatIf := cmp.Or(actions.Start, a.steps[w.first()].whatIfAfter)
+	hasLeftWhatIf := !a.IsWhatIf(w.last())
+	if whatIf.isScriptActive() && !hasLeftWhatIf {
+		origin = *whatIf
+	}
+
+	origin.Keyed = cmp.Or(origin.Keyed, actions.Keyed) // all sides draw random durations as the user's run does
+	return origin
+}
