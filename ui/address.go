@@ -114,8 +114,9 @@ func (a *app) currentAddress() string {
 	return name + "@" + p.ID()
 }
 
-// shareableURL returns a URL that shows others the current step. It names the scenario if the user
-// is on its script and has not edited it. Otherwise it contains the run, and omitted says what did not fit.
+// shareableURL returns a URL that shows others the current step. A short URL is enough if the user is following a
+// built-in scenario or a link without changes. Otherwise the URL contains the whole run, and omitted describes what
+// did not fit.
 func (a *app) shareableURL() (url, omitted string, err error) {
 	r := a.CurrentRun()
 	if r == nil {
@@ -128,7 +129,8 @@ func (a *app) shareableURL() (url, omitted string, err error) {
 
 	preset, isPreset := presets.Find(r.Name)
 	hasAddress := r.Link != "" || (isPreset && preset.Script.Print() == r.Script.Print())
-	isOnScript := r.Left() == r.Time.Cursor()
+	lastScripted := r.Left()
+	isOnScript := r.Time.Cursor() == lastScripted
 	if hasAddress && isOnScript && !clip.HasEdits(snapshot, r.Script) {
 		return a.options.Site + "#" + a.currentAddress(), "", nil
 	}
@@ -148,7 +150,8 @@ func (a *app) encodeRunInURL(r *runview.Run, snapshot *script.Script) (url, omit
 	}
 	address, omitted, err := clip.Link(kept, link.Contents{})
 
-	// The ID of a point depends on the branches, so the cursor has to be found again among those that are kept.
+	// A suffix such as "@b7" names the point to open at. Removing branches changes such IDs, so the cursor has to
+	// be found again in the run that is kept.
 	cursor := recfile.PointLike(kept.Line()[0], r.Time.Cursor())
 	isPastStart := cursor != nil && cursor.Parent != nil
 	begin, end := r.Trim()

@@ -152,34 +152,41 @@ const maxCopiedTextRows = 60
 // drawStandalone returns a canvas with what the user wants to copy: the whole sequence diagram if subject is
 // "diagram", and otherwise the current view with its text.
 func (a *app) drawStandalone(r *runview.Run, subject string) *canvas.Canvas {
-	const margins, maxRows = 2, 4000
-	w, h := a.Size()
-	newCanvas := func(rows int) *canvas.Canvas {
-		return canvas.New(max(layout.MinStudyW, w-margins), min(rows, maxRows), a.options.chooseTheme(a.darkBackground), a.options.ASCII)
-	}
-
 	if subject == "diagram" {
-		// The screen's scroll position, compact style and caches are for the screen's size.
-		v := r.View
-		v.Scroll = 0
-		v.Lines = false
-		v.Cache = &pane.Cache{}
-		v.Still = &pane.Still{}
-
-		const fixedRows, rowsPerStep = 8, 3
-		c := newCanvas(fixedRows + rowsPerStep*len(r.Time.Line()))
-		pane.SpaceTime(c, &v)
-		return c
+		return a.drawWholeDiagram(r)
 	}
 
-	shown := a.runScreen.Exhibit()
-	if shown == nil { // a lesson is in front, and its screen can be copied as it is
+	view := a.runScreen.Exhibit()
+	if view == nil { // a lesson is in front, and its screen can be copied as it is
 		return a.canvas
 	}
-	rows := max(layout.MinStudyH, h)
-	c := newCanvas(maxCopiedTextRows + rows)
-	shown.Draw(c, rows)
+	_, h := a.Size()
+	pictureRows := max(layout.MinStudyH, h)
+	c := a.newCopyCanvas(maxCopiedTextRows + pictureRows)
+	view.Draw(c, pictureRows)
 	return c
+}
+
+// drawWholeDiagram returns a canvas with the sequence diagram of a run, tall enough that it need not scroll.
+func (a *app) drawWholeDiagram(r *runview.Run) *canvas.Canvas {
+	// Reset what depends on the size of the screen.
+	v := r.View
+	v.Scroll = 0
+	v.Lines = false // the compact style
+	v.Cache = &pane.Cache{}
+	v.Still = &pane.Still{} // the scroll positions of the previous frame
+
+	const fixedRows, rowsPerStep = 8, 3
+	c := a.newCopyCanvas(fixedRows + rowsPerStep*len(r.Time.Line()))
+	pane.SpaceTime(c, &v)
+	return c
+}
+
+// newCopyCanvas returns a blank canvas for text to be copied. It has the screen's theme and about its width.
+func (a *app) newCopyCanvas(rows int) *canvas.Canvas {
+	const margins, maxRows = 2, 4000
+	w, _ := a.Size()
+	return canvas.New(max(layout.MinStudyW, w-margins), min(rows, maxRows), a.options.chooseTheme(a.darkBackground), a.options.ASCII)
 }
 
 // setClipboard sends text to the browser's or the terminal's clipboard. Inside tmux it also asks

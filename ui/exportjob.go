@@ -44,8 +44,8 @@ type exportJob struct {
 	url     string
 }
 
-// newExportJob returns the job for the current run. It fails if the file has no known format or must
-// not be replaced.
+// newExportJob returns the job that exports the current run to a file. subject is what a still image shows:
+// "picture", "screen" or "diagram". It fails if the file has no known format or must not be replaced.
 func (a *app) newExportJob(file, subject string) (*exportJob, error) {
 	r := a.CurrentRun()
 	if r == nil {
@@ -54,9 +54,7 @@ func (a *app) newExportJob(file, subject string) (*exportJob, error) {
 
 	j := &exportJob{cursor: r.Record.ID(r.Time.Cursor()), subject: subject, kind: clip.LinkKind("")}
 	j.look = Options{Colours: a.options.chooseTheme(a.darkBackground), ASCII: a.options.ASCII, BoxLinks: a.options.BoxLinks, Site: a.options.Site, Speed: 1}
-	w, h := a.Size()
-	j.w = max(80, min(w, 120))
-	j.h = max(24, min(h, 40))
+	j.w, j.h = clampExportSize(a.Size())
 
 	err := j.setTarget(file)
 	if err != nil {
@@ -65,7 +63,8 @@ func (a *app) newExportJob(file, subject string) (*exportJob, error) {
 
 	// An image of the current view comes from the screen. Everything else replays a snapshot of the run.
 	j.fonts = &raster.Fonts{}
-	if shown := a.runScreen.Exhibit(); shown != nil && j.format != nil && j.format.IsImage() {
+	isImage := !j.isLink() && j.format.IsImage()
+	if shown := a.runScreen.Exhibit(); shown != nil && isImage {
 		switch subject {
 		case "picture":
 			return j, j.prepareFigure(shown)
@@ -78,6 +77,14 @@ func (a *app) newExportJob(file, subject string) (*exportJob, error) {
 	j.snapshot, err = r.SnapshotOfLine()
 	return j, err
 }
+
+// clampExportSize returns the size of an exported screen: that of the window, kept between 80x24 and 120x40 cells.
+func clampExportSize(windowW, windowH int) (w, h int) {
+	return max(80, min(windowW, 120)), max(24, min(windowH, 40))
+}
+
+// isLink reports whether the job writes a URL, the only export without a clip.Format.
+func (j *exportJob) isLink() bool { return j.format == nil }
 
 // setTarget sets the file to write, and the format that its extension names. For a link, the format stays nil.
 func (j *exportJob) setTarget(file string) error {
@@ -107,7 +114,8 @@ func (j *exportJob) prepareFigure(shown *exhibit.Exhibit) error {
 	return err
 }
 
-// prepareScreenshot takes a picture of the run screen without its controls.
+// prepareScreenshot takes a picture of the run screen without its controls. The image encoders take an animation,
+// so the picture becomes an animation of one frame.
 func (j *exportJob) prepareScreenshot(a *app, shown *exhibit.Exhibit) {
 	frame := &export.Frame{Step: shown.Panels[0].At.Step, Branch: shown.Panels[0].At.Branch.Name, Did: shown.Headline}
 	a.runScreen.Shoot(&frame.Shot)
@@ -117,39 +125,45 @@ func (j *exportJob) prepareScreenshot(a *app, shown *exhibit.Exhibit) {
 	j.content = func(out io.Writer) error { return j.format.WriteFilm(film, out) }
 }
 
-// prepareOutput plays the snapshot and decides what to write. It returns the estimated size of a long
-// animation, or 0.
+// prepareOutput plays the snapshot and sets j.content, the function that writes the file. For a long animation it
+// returns the estimated size in bytes, and otherwise 0.
 func (j *exportJob) prepareOutput() (estimate int64, err error) {
-	if j.content != nil {
+	if j.content != nil { // an image of the current view was prepared when the job was created
 		return 0, nil
 	}
 
 	r, err := plain.Play(j.snapshot, presets.Protocols())
-	if err != nil {
-		return 0, err
-	}
-	fm := j.format
 	switch {
-	case fm == nil:
+	case err != nil:
+		return 0, err
+	case j.isLink():
 		return 0, j.prepareLink(r)
-	case fm.IsImage():
+	case j.format.IsImage():
 		return 0, j.prepareStill(r)
 	}
-	c, err := fm.ClipOf(r)
+	return j.prepareClip(r)
+}
+
+// prepareClip sets j.content for a format that shows many steps: a web page of cards, an animation, or a
+// description of the run. For a long animation it returns the estimated size in bytes, and otherwise 0.
+func (j *exportJob) prepareClip(r *plain.Run) (estimate int64, err error) {
+	format := j.format
+	c, err := format.ClipOf(r)
 	if err != nil {
 		return 0, err
 	}
+
 	switch {
-	case fm.Cards:
+	case format.Cards:
 		j.content, err = c.PageWriter(clip.PageOptions{ASCII: j.look.ASCII, Progress: j.progress})
-	case fm.WriteFilm != nil:
+	case format.WriteFilm != nil:
 		estimate, err = j.prepareFilm(c.Run, c.Stretch)
 	default:
 		j.content = func(out io.Writer) error {
-			return fm.WriteRun(out, c.Run, c.Stretch, clip.RunOptions{ASCII: j.look.ASCII})
+			return format.WriteRun(out, c.Run, c.Stretch, clip.RunOptions{ASCII: j.look.ASCII})
 		}
 	}
-	j.omitted = c.Omitted(fm)
+	j.omitted = c.Omitted(format)
 	return estimate, err
 }
 

@@ -138,10 +138,11 @@ func (a *app) switchTo(newScreen func() screen.Screen) tea.Cmd {
 func (a *app) ShowList(name string) tea.Cmd { return a.showList(name, false) }
 func (a *app) ShowRecordings() tea.Cmd      { return a.showList("", true) }
 
+// showList opens the list of scenarios, or that of recordings, with the named item selected.
 func (a *app) showList(name string, recordings bool) tea.Cmd {
 	o := &a.options
 	config := scenariolist.Config{Offer: toCatalog(o.Offer), Recordings: recordings, NoRecord: o.NoRecord, Browser: o.inBrowser(), Follower: a.follower, Place: &a.listPlace}
-	a.fromStart = recordings
+	a.fromStart = recordings // the list of recordings is an item of the start screen
 	return a.switchTo(func() screen.Screen { return scenariolist.New(a, config, name) })
 }
 
@@ -157,7 +158,8 @@ func (a *app) TryChallenge(protocol string, index int) tea.Cmd {
 		return a.Notify(show.Clean(err.Error()))
 	}
 
-	a.PlayCluster(cluster.Script, nil, true)
+	const withClients = true
+	a.PlayCluster(cluster.Script, nil, withClients)
 	if hasOpened := a.front == a.runScreen; !hasOpened {
 		return nil
 	}

@@ -32,7 +32,7 @@ func (a *app) ShowRoles() tea.Cmd {
 	return a.OpenOverlay(menu)
 }
 
-// PlayRole starts a round of decisions as the named role. Leaving it returns to the screen that is in front.
+// PlayRole starts a Decide round, in which the user acts as a node with the named role, such as "acceptor".
 func (a *app) PlayRole(name string) tea.Cmd {
 	role := roleplay.Find(name)
 	round, err := roleplay.NewRound(role, RandomSeed(), a.env.Protocols)
@@ -40,21 +40,10 @@ func (a *app) PlayRole(name string) tea.Cmd {
 		return a.Notify(show.Clean(err.Error()))
 	}
 
-	back := a.returnToStart
-	switch front := a.front.(type) {
-	case *runscreen.Screen:
-		a.unpark = front.Park()
-		back = a.resumeParkedRun
-	case *scenariolist.Screen:
-		back = keymap.With(a.ShowList, role.Address())
-	case *lesson.Screen:
-		back = func() tea.Cmd {
-			a.ShowLesson(front)
-			return nil
-		}
-	}
-
+	back := a.prepareReturnFromRound(role)
 	decisions := rolescreen.New(a, &a.env, round, a.options.hasTouch(), back)
+
+	// After a round at the end of a lesson, the course goes on.
 	if front, ok := a.front.(*lesson.Screen); ok && front.IsAtEnd() {
 		decisions.ContinueWith(front.DescribeWhatFollows(), func() tea.Cmd {
 			a.ShowLesson(front)
@@ -66,6 +55,24 @@ func (a *app) PlayRole(name string) tea.Cmd {
 	a.Activate(decisions)
 	a.canvas.Clear()
 	return nil
+}
+
+// prepareReturnFromRound returns the handler that brings the current screen back when the user leaves a Decide
+// round. If that screen shows a run, the run is parked until then.
+func (a *app) prepareReturnFromRound(role *roleplay.Role) keymap.Handler {
+	switch front := a.front.(type) {
+	case *runscreen.Screen:
+		a.unpark = front.Park()
+		return a.resumeParkedRun
+	case *scenariolist.Screen:
+		return keymap.With(a.ShowList, role.Address())
+	case *lesson.Screen:
+		return func() tea.Cmd {
+			a.ShowLesson(front)
+			return nil
+		}
+	}
+	return a.returnToStart
 }
 
 // returnToStart shows the start screen, and keeps any run that waits behind it.

@@ -78,7 +78,8 @@ func stopUntilForeground(ending <-chan struct{}) bool {
 		_ = syscall.Kill(0, syscall.SIGSTOP) // a process may always signal itself
 		<-continued
 
-		// "kill %1" sends SIGCONT along with SIGTERM, which needs a moment to close ending.
+		// A job that wakes in the background may be the target of "kill %1", which sends SIGCONT along with SIGTERM.
+		// Give the handler of SIGTERM a moment to close ending, before the job stops again.
 		if isInBackground() {
 			select {
 			case <-ending:
@@ -87,7 +88,7 @@ func stopUntilForeground(ending <-chan struct{}) bool {
 			case <-time.After(signalDelay):
 			}
 		}
-		if !isInBackground() {
+		if !isInBackground() { // tested again, because "fg" may have come during the wait
 			return true
 		}
 	}

@@ -57,43 +57,46 @@ func (a *app) FinishRun(r *runview.Run) {
 	}
 }
 
-// noteUnsavedEdits keeps the unsaved edits of a run that is being closed, and tells the user where they are:
-// in a draft of the user's file, in the run's recording, or else in a temporary file.
+// noteUnsavedEdits preserves the unsaved edits of a run that is being closed, and tells the user where they are.
 func (a *app) noteUnsavedEdits(r *runview.Run) {
 	hasRecordingFailed := r.Record.Wrong != nil // Finish reports that
 	if !r.HasUnsavedEdits() || a.options.inBrowser() || hasRecordingFailed {
 		return
 	}
 
-	isOwnFile := r.Document.Origin == document.UserFile
-	news := "Your edits are not saved"
-	if isOwnFile {
-		news += " in " + r.Document.Path
-	}
+	a.editNews = show.Clean(a.preserveEdits(r))
 
-	isDraftStored := false
-	if isOwnFile && !a.options.NoRecord {
-		err := storeDraft(r)
-		isDraftStored = err == nil
-	}
-
-	// A recording has the script only as far as it was played, so it may lack the edits of a draft.
-	isRecorded := r.Record.Path() != "" && !r.IsDraft
-	switch {
-	case isDraftStored:
-		news += ". Open it again to restore them."
-	case isRecorded:
-		news += ". They are in " + r.Record.Path()
-	default:
-		news += rescueEdits(r)
-	}
-	r.MarkSaved()
-	a.editNews = show.Clean(news)
-
-	// The news is repeated on exit, unless it only names the recording, whose path is printed then anyway.
-	if isOwnFile || !isRecorded {
+	// The message is repeated on exit, unless it only names the recording, whose path is printed then anyway.
+	namesOnlyRecording := r.Document.Origin != document.UserFile && recordingHasEdits(r)
+	if !namesOnlyRecording {
 		a.unsavedEdits = append(a.unsavedEdits, a.editNews)
 	}
+	r.MarkSaved()
+}
+
+// preserveEdits makes sure that a run's unsaved edits are on disk, and returns a message that says where. The best
+// place is a draft of the user's file, then the run's recording, and last a temporary file.
+func (a *app) preserveEdits(r *runview.Run) string {
+	message := "Your edits are not saved"
+	if r.Document.Origin == document.UserFile {
+		message += " in " + r.Document.Path
+		if !a.options.NoRecord {
+			if err := storeDraft(r); err == nil {
+				return message + ". Open it again to restore them."
+			}
+		}
+	}
+
+	if recordingHasEdits(r) {
+		return message + ". They are in " + r.Record.Path()
+	}
+	return message + rescueEdits(r)
+}
+
+// recordingHasEdits reports whether a run's recording is sure to contain all its edits. A recording has the script
+// only as far as it was played, so it may lack edits that were restored from a draft.
+func recordingHasEdits(r *runview.Run) bool {
+	return r.Record.Path() != "" && !r.IsDraft
 }
 
 func storeDraft(r *runview.Run) error {
