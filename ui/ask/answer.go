@@ -88,7 +88,7 @@ type About struct {
 	Menu       *engine.Menu    // has the calls of the fault model, including those already made; may be nil
 	Exercise   bool            // Goal is asked in an exercise; see About.Reach
 
-	growth growth // set by Case.Grow
+	grown modelSizes // set by Case.Grow
 }
 
 // AboutInvariant returns the query whether an expression can be false.
@@ -112,7 +112,7 @@ func Say(r *explore.Report, w *engine.World, a About) Answer {
 		More:      reportNotes(r, w, a),
 		Cost:      a.describeCost(r),
 	}
-	return a.growth.reword(answer, r, w)
+	return a.grown.reword(answer, r, w)
 }
 
 // Reaching reports whether the query is about reachability rather than an invariant.
@@ -221,7 +221,8 @@ func reportNotes(r *explore.Report, w *engine.World, a About) []string {
 	)
 }
 
-// causeNotes returns what may explain a surprising verdict.
+// causeNotes returns the notes that may explain a surprising verdict: a comparison in the goal is never true, the
+// goal needs a restart or a heal, something blocks progress, or the verdict rests on an assumption by the user.
 func (a About) causeNotes(r *explore.Report, w *engine.World) (out []string) {
 	if a.Unmet != "" { // first, since a misspelt value explains everything else
 		out = append(out, a.Unmet)
@@ -256,7 +257,8 @@ func (a About) modelNotes(r *explore.Report, w *engine.World) (out []string) {
 	return out
 }
 
-// traceNotes returns the caveats about the run that was found.
+// traceNotes returns the caveats about a counterexample or a run to a goal: a shorter run may exist, the reported
+// length differs from the number of listed steps, or the run relies on a timer that may fire at any time.
 func traceNotes(r *explore.Report, w *engine.World) (out []string) {
 	// The run is the shortest only among those that were searched.
 	omittedAdvisoryMessages := r.Advised
@@ -277,7 +279,8 @@ func traceNotes(r *explore.Report, w *engine.World) (out []string) {
 	return out
 }
 
-// coverageNotes returns what the search has left out.
+// coverageNotes returns the notes on what a search has not shown: invariants that no step exercised, liveness, runs
+// beyond the depth at which it stopped, and states that reductions skipped.
 func (a About) coverageNotes(r *explore.Report) (out []string) {
 	isSafe := r.Exhausted && r.Broken == nil
 	if isSafe && len(r.Idle) > 0 {
@@ -318,7 +321,7 @@ func (a About) switchedOffNotes(r *explore.Report, w *engine.World) []string {
 // If the file lists reachability properties, such as "a value is chosen", the search must reach those too.
 func (a About) Passed(r *explore.Report, w *engine.World) bool {
 	asksOwnInvariant := a.Invariant != ""
-	isSizedByGrow := a.growth.covered != "" // such a model may be too small to reach everything
+	isSizedByGrow := a.grown.checked != "" // such a model may be too small to reach everything
 	listsProperties := w.System().Config().Promised != nil
 
 	needsReachability := listsProperties && !asksOwnInvariant && !isSizedByGrow

@@ -14,10 +14,10 @@ import (
 // largest one. They find most counterexamples in about a second.
 const growthProbe = 30_000
 
-// growth is what Grow adds to the wording of an answer.
-type growth struct {
-	covered string // the size of the model that the report is about
-	tried   string // that of a larger one that did not finish; may be empty
+// modelSizes has the phrases, such as "2 requests and no crash", for an answer about a model that Grow has chosen.
+type modelSizes struct {
+	checked    string // the model that the report is about; empty if the answer need not name it
+	unfinished string // a larger model whose search ran out of budget; may be empty
 }
 
 // attempt is the search of one model.
@@ -27,53 +27,65 @@ type attempt struct {
 	report *explore.Report
 }
 
-// Grow checks an invariant on ever larger models, up to c's own, until Options.Budget states are used up.
-// Without a budget, it checks only the largest. With addCalls, it adds the client calls that are needed to
-// exercise the invariant.
+// Grow checks an invariant on ever larger models, up to c's own, until Options.Budget states are used up. The
+// user thus gets an answer even if c's model is too large. Without a budget, Grow checks only the largest model.
+// With addCalls, it adds the client calls that are needed to exercise the invariant.
 //
-// Afterwards, c describes one of these models, and c.Report is its result. That is the model with a
-// counterexample, or else the largest whose search was completed, or else the one whose search was cut short.
-// isLargest reports whether nothing is left to search.
+// Grow stores the most informative model in c, and its result in c.Report. A counterexample is best, then the
+// largest completed search, then an unfinished search. isLargest reports whether nothing is left to search.
 func (c *Case) Grow(ctx context.Context, addCalls bool) (isLargest bool, err error) {
 	models := c.modelsBySize(addCalls)
 	g := grower{Case: c, largest: models[len(models)-1], statesLeft: c.Options.Budget}
 	if c.Options.Budget == 0 {
-		models = models[len(models)-1:]
+		models = []model{g.largest}
 	}
 
-	var best *attempt // the largest useful model that was completed
+	var best *attempt // the largest useful model whose search was completed
 	for i, q := range models {
 		a, err := g.searchModel(ctx, q)
 		switch {
 		case err != nil:
 			return false, err
 		case a.report.Broken != nil:
-			c.adopt(a, growth{})
+			c.setResult(a, modelSizes{})
 			return true, nil
-		case !a.report.Exhausted && (best == nil || a.report.Unjudged != ""):
-			// There is no smaller result, or it would hide that the property could not be judged.
-			c.adopt(a, growth{covered: a.describe(c.At.World)})
-			return false, nil
-		case !a.report.Exhausted: // the budget is spent
-			c.adopt(best, growth{covered: best.describe(c.At.World), tried: c.describeLarger(q, best.model)})
+		case !a.report.Exhausted:
+			c.setPartialResult(q, a, best)
 			return false, nil
 		case i == len(models)-1:
-			// The largest model is reported in any case, but it proves nothing if no model was useful.
-			if addCalls && best == nil && !g.isUseful(ctx, a) {
-				a.report.MarkUnjudged(phrase("too-small"))
-			}
-			best = a
+			g.setFinalResult(ctx, a, best, addCalls)
 		case g.isUseful(ctx, a):
 			best = a
 			g.announce(a)
 		}
 	}
-
-	c.adopt(best, growth{})
-	if addCalls { // the user did not choose the calls, so the answer has to name them
-		c.About.growth.covered = best.describe(c.At.World)
-	}
 	return true, nil
+}
+
+// setPartialResult chooses what to report when the search of model q did not finish. It prefers the completed
+// search of a smaller model, unless that would hide that the property could not be judged. smaller may be nil.
+func (c *Case) setPartialResult(q model, unfinished, smaller *attempt) {
+	if smaller == nil || unfinished.report.Unjudged != "" {
+		c.setResult(unfinished, modelSizes{checked: unfinished.describe(c.At.World)})
+		return
+	}
+	c.setResult(smaller, modelSizes{checked: smaller.describe(c.At.World), unfinished: c.describeLarger(q, smaller.model)})
+}
+
+// setFinalResult reports the completed search of the largest model, which found no violation. usefulSmaller is
+// an earlier search that exercised the invariant, or nil.
+func (g *grower) setFinalResult(ctx context.Context, largest, usefulSmaller *attempt, hasAddedCalls bool) {
+	if !hasAddedCalls {
+		g.setResult(largest, modelSizes{})
+		return
+	}
+
+	// The user did not choose the client calls. The answer has to name them, and must not claim a proof if they
+	// never exercised the invariant.
+	if usefulSmaller == nil && !g.isUseful(ctx, largest) {
+		largest.report.MarkUnjudged(phrase("too-small"))
+	}
+	g.setResult(largest, modelSizes{checked: largest.describe(g.At.World)})
 }
 
 // describeLarger returns a phrase that tells a larger model from a smaller one. Usually its size does, as in
@@ -90,22 +102,24 @@ func (c *Case) describeLarger(larger, smaller model) string {
 	return phrase("default-bounds")
 }
 
-// adopt replaces c's model and result with those of an attempt, so that the answer and any follow-up search
-// are about the model that was really searched. words is how the answer describes its size.
-func (c *Case) adopt(a *attempt, words growth) {
+// setResult replaces c's model and report with those of an attempt, so that the answer and any follow-up search
+// are about the model that was really searched.
+func (c *Case) setResult(a *attempt, sizes modelSizes) {
 	c.Report = a.report
 	c.World = a.world
 	c.Menu = a.menuFrom(c.At.World)
 	c.About.Property = a.property
-	c.About.growth = words
-	c.Options.Budget = 0
+	c.About.grown = sizes
+	c.Options.Budget = 0 // the budget applies only to Grow
 	if a.property != nil {
 		c.Options.Property = a.property.ID
 	}
 }
 
-// menuFrom returns the fault model for a search from w. From removes the calls that the run to w has already
-// made, so these are added first. All of the model's own calls then remain.
+// menuFrom returns q's fault model for a search that starts in w.
+//
+// q lists only future client calls, but a search crosses off every listed call that w's history already has. The
+// past calls are therefore added to the list. Otherwise an earlier put(x) would cancel a planned put(x).
 func (q model) menuFrom(w *engine.World) engine.Menu {
 	m := q.menu
 	m.Calls = WithCalls(w, nil, m.Calls)
@@ -120,49 +134,67 @@ type grower struct {
 	hasTriedRandomRuns bool
 }
 
-// searchModel searches q with the rest of the budget.
-//
-// The first model that is too large for a short probe may use up the budget. Before it does, random runs of the
-// largest model get one chance to find a deep counterexample. If they do, the result is about the largest model
-// instead of q.
+// searchModel searches q with the rest of the budget. At the first model that proves large, random runs are tried
+// too. If they find a violation, the result is about the largest model instead of q.
 func (g *grower) searchModel(ctx context.Context, q model) (*attempt, error) {
-	if isUnlimited := g.Options.Budget == 0; isUnlimited {
-		return g.searchUpTo(ctx, q, 0, g.Options.Early)
-	}
-	if g.hasTriedRandomRuns {
-		return g.searchUpTo(ctx, q, g.statesLeft, nil)
+	const unlimited = 0
+	switch {
+	case g.Options.Budget == unlimited:
+		return g.searchUpTo(ctx, q, unlimited, g.Options.Early)
+	case g.hasTriedRandomRuns:
+		return g.searchExhaustively(ctx, q, g.statesLeft)
 	}
 
-	probe, err := g.searchUpTo(ctx, q, min(growthProbe, g.statesLeft), nil)
+	// A small model is finished by a short search, so random runs would only waste time.
+	probe, err := g.searchExhaustively(ctx, q, min(growthProbe, g.statesLeft))
 	if err != nil {
 		return nil, err
 	}
-	isTooLarge := probe.report.Broken == nil && probe.report.Stop == explore.StopStates
-	if !isTooLarge {
+	isLarge := probe.report.Broken == nil && probe.report.Stop == explore.StopStates
+	if !isLarge {
 		return probe, nil
 	}
+	return g.searchWithRandomRuns(ctx, probe)
+}
 
-	random, err := g.tryRandomRuns(ctx)
+// searchWithRandomRuns continues after a short search, probe, has failed to finish its model. That model may use
+// up the budget, so random runs first get a chance to find a violation in the largest model. If they find none,
+// the probe's model is searched with the rest of the budget.
+func (g *grower) searchWithRandomRuns(ctx context.Context, probe *attempt) (*attempt, error) {
+	g.hasTriedRandomRuns = true
+	hasViolation, err := g.randomRunsFindViolation(ctx)
 	switch {
 	case err != nil:
 		return nil, err
-	case random.report.Broken != nil:
-		// A short exhaustive search may find a shorter counterexample. If not, it falls back on random runs again,
-		// because it has a callback.
-		return g.searchUpTo(ctx, g.largest, growthProbe, g.notify)
+	case hasViolation:
+		return g.findShortCounterexample(ctx)
 	case g.statesLeft <= probe.report.States: // the rest of the budget would get no further than the probe
 		return probe, nil
 	}
-	return g.searchUpTo(ctx, q, g.statesLeft, nil)
+	return g.searchExhaustively(ctx, probe.model, g.statesLeft)
 }
 
-// tryRandomRuns looks for a counterexample in the largest model with random runs alone.
-func (g *grower) tryRandomRuns(ctx context.Context) (*attempt, error) {
-	g.hasTriedRandomRuns = true
-
-	// A callback switches the random runs on, and a budget of one state ends the exhaustive search at once.
+// randomRunsFindViolation reports whether random runs of the largest model violate the invariant.
+func (g *grower) randomRunsFindViolation(ctx context.Context) (bool, error) {
+	// The model checker tries random runs only if it has a callback for early results. A budget of one state ends
+	// its exhaustive search at once.
 	const oneState = 1
-	return g.searchUpTo(ctx, g.largest, oneState, func(explore.Early) {})
+	a, err := g.searchUpTo(ctx, g.largest, oneState, func(explore.Early) {})
+	if err != nil {
+		return false, err
+	}
+	return a.report.Broken != nil, nil
+}
+
+// findShortCounterexample searches the largest model, in which random runs are known to find a violation. A brief
+// exhaustive search may find a shorter counterexample. If it does not, the model checker repeats the random runs.
+func (g *grower) findShortCounterexample(ctx context.Context) (*attempt, error) {
+	return g.searchUpTo(ctx, g.largest, growthProbe, g.notify)
+}
+
+// searchExhaustively searches at most budget states of q, without random runs.
+func (g *grower) searchExhaustively(ctx context.Context, q model, budget int) (*attempt, error) {
+	return g.searchUpTo(ctx, q, budget, nil)
 }
 
 // searchUpTo searches at most budget states of q, and subtracts them from the states that are left. If
@@ -214,26 +246,28 @@ func (g *grower) notify(e explore.Early) {
 	}
 }
 
-// reword adapts an answer whose model was chosen by Grow. The verdict then names the size of that model, such
-// as "2 requests and no crash", and the exact bounds move to a note. Other answers are returned unchanged.
-func (g growth) reword(answer Answer, r *explore.Report, w *engine.World) Answer {
+// reword adapts a "no violation" answer to a model that Grow has chosen. The verdict then names the size of that
+// model, such as "2 requests and no crash", and the exact bounds move to a note. Other answers are returned
+// unchanged.
+func (s modelSizes) reword(answer Answer, r *explore.Report, w *engine.World) Answer {
 	isVacuous := r.Exhausted && r.Vacuous()
-	isSizedByGrow := g.covered != ""
-	if !isSizedByGrow || r.Broken != nil || r.Unjudged != "" || isVacuous {
+	isSizedByGrow := s.checked != ""
+	hasSpecialVerdict := r.Broken != nil || r.Unjudged != "" || isVacuous
+	if !isSizedByGrow || hasSpecialVerdict {
 		return answer
 	}
 
-	answer.Short = phrase("grown-stopped", g.covered, show.Count(r.States))
+	answer.Short = phrase("grown-stopped", s.checked, show.Count(r.States))
 	if r.Exhausted {
-		answer.Short = phrase("grown-holds", formatAllStates(r.States), g.covered)
+		answer.Short = phrase("grown-holds", formatAllStates(r.States), s.checked)
 	}
 
 	notes := []string{phrase("grown-bounds", answer.Bounds)}
 	if calls := w.System().Config().Menu.Calls; len(calls) > 0 {
 		notes = append(notes, phrase("grown-calls", prose.JoinFunc(calls, ", ", formatCall)))
 	}
-	if g.tried != "" {
-		notes = append(notes, phrase("grown-tried", g.tried))
+	if s.unfinished != "" {
+		notes = append(notes, phrase("grown-tried", s.unfinished))
 	}
 	answer.More = append(notes, answer.More...)
 	return answer

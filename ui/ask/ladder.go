@@ -23,7 +23,7 @@ type model struct {
 func (c *Case) modelsBySize(addCalls bool) []model {
 	w := c.At.World
 	largest := model{menu: c.Menu, property: c.About.Property}
-	largest.menu.Calls, _ = splitCalls(w, c.Menu.Calls)
+	largest.menu.Calls, _ = splitCalls(w, c.Menu.Calls) // only those that are still to be made
 	missingCalls := workload.Missing(w, largest.menu.Calls)
 	if len(missingCalls) > 0 && !addCalls {
 		return []model{largest} // it has too few calls already, so a smaller model would show nothing
@@ -33,26 +33,31 @@ func (c *Case) modelsBySize(addCalls bool) []model {
 		largest.menu.Calls = slices.Concat(largest.menu.Calls, missingCalls)
 	}
 
-	// Each model is the previous one with a further restriction.
-	oneInvariant := largest
-	if largest.property == nil {
+	return compactModels(w, largest.restrictions(w, addCalls))
+}
+
+// restrictions returns q and ever smaller versions of it, the smallest first. Each adds one restriction to the
+// next larger one. Only with mayChooseCalls does it restrict the client calls and their order.
+func (q model) restrictions(w *engine.World, mayChooseCalls bool) []model {
+	oneInvariant := q
+	if q.property == nil {
 		oneInvariant.property = mainInvariant(w.System())
 	}
 
 	lowBounds := oneInvariant
-	lowBounds.menu.Bounds = lowestUsefulBounds(w, largest.menu.Bounds)
-	if addCalls {
+	lowBounds.menu.Bounds = lowestUsefulBounds(w, q.menu.Bounds)
+	if mayChooseCalls {
 		lowBounds.menu.Calls = workload.Missing(w, nil) // only the necessary ones
 	}
 	twoRivals := lowBounds.withTwoRivals(w)
 
 	sequential := twoRivals
-	if addCalls && len(sequential.menu.Calls) > 1 && !needsConcurrentCalls(w.System().Protocol()) {
+	if mayChooseCalls && len(sequential.menu.Calls) > 1 && !needsConcurrentCalls(w.System().Protocol()) {
 		sequential.menu.InOrder = true
 	}
 	separated := sequential.withRivalsSeparated(w)
 
-	return compactModels(w, []model{separated.withoutFaults(), separated, sequential, twoRivals, lowBounds, oneInvariant, largest})
+	return []model{separated.withoutFaults(), separated, sequential, twoRivals, lowBounds, oneInvariant, q}
 }
 
 // needsConcurrentCalls reports whether a protocol's ballots compete only if client calls overlap, as those of
@@ -70,7 +75,8 @@ func (q model) withoutFaults() model {
 	return q
 }
 
-// compactModels keeps only the last of consecutive models that are equal.
+// compactModels removes consecutive duplicates from models, which are sorted by size. A restriction that changes
+// nothing yields such a duplicate. The last copy is kept, so the list still ends with the unrestricted model.
 func compactModels(w *engine.World, models []model) []model {
 	slices.Reverse(models) // CompactFunc keeps the first
 	models = slices.CompactFunc(models, func(a, b model) bool {
@@ -91,8 +97,9 @@ func mainInvariant(sys *engine.System) *engine.Property {
 	return nil
 }
 
-// lowestUsefulBounds returns bounds with lower defaults, for a smaller search from w. Bounds that the user has
-// set stay as they are.
+// lowestUsefulBounds lowers the default bounds, for a smaller search from w. It allows only one more ballot, unless
+// two elections are needed. Every other bound, such as the number of retries, is lowered by one. Bounds that the
+// user has set stay as they are.
 func lowestUsefulBounds(w *engine.World, bounds []engine.Bound) []engine.Bound {
 	p := w.System().Protocol()
 	needsTwoElections := workload.HasLeaders(p) && currentLeader(w) == "" // one for a leader, one for its rival
@@ -106,10 +113,10 @@ func lowestUsefulBounds(w *engine.World, bounds []engine.Bound) []engine.Bound {
 
 		limitsBallots := rank == 0 // by convention, a protocol declares that limit first
 		switch {
-		case !limitsBallots: // but retries, heartbeats or the like
+		case !limitsBallots:
 			bounds[i].N--
 		case !needsTwoElections:
-			ballotsSoFar := bounds[i].N - limit.Default
+			ballotsSoFar := bounds[i].N - limit.Default // a default bound is counted from the ballots in w
 			bounds[i].N = ballotsSoFar + 1
 		}
 	}
@@ -147,6 +154,7 @@ func (q model) withTwoRivals(w *engine.World) model {
 		return q
 	}
 
+	// Only the candidates may start an election, and clients talk only to the rivals.
 	q.candidates = candidates
 	q.rivals = rivals
 	q.menu.Never = slices.Concat(q.menu.Never, banTimerExcept(w.System(), elections[0], candidates))
