@@ -247,11 +247,12 @@ func (c *Canvas) Encode() string {
 	return g.out.String()
 }
 
-// encodeRow writes a row with an SGR sequence for each change of style, and leaves no style active.
+// encodeRow writes a row as text, with an ANSI escape sequence (SGR) at each change of style, and leaves no style
+// active.
 func (g *grid) encodeRow(row []cell) {
 	style := Plain
-	activeSGR := "" // different styles may have the same sequence
-	gapEnd := 0     // the cells before it keep the current style
+	activeSGR := ""     // different styles may have the same sequence
+	keepStyleUntil := 0 // the index of the first cell at which the style may change
 
 	for i := range row {
 		cl := &row[i]
@@ -259,27 +260,32 @@ func (g *grid) encodeRow(row []cell) {
 			continue
 		}
 
-		// A short gap between words of one style is not worth two sequences.
-		if cl.style == Plain && style != Plain && i >= gapEnd {
-			gapEnd = i + styledGapLen(row[i:min(len(row), i+maxGap)], style)
+		// The blanks between two words of one style keep that style, which saves two escape sequences.
+		if cl.style == Plain && style != Plain && i >= keepStyleUntil {
+			keepStyleUntil = i + styledGapLen(row[i:min(len(row), i+maxGap)], style)
 		}
 
-		if cl.style != style && i >= gapEnd {
+		if cl.style != style && i >= keepStyleUntil {
 			style = cl.style
-			if sgr := g.cachedSGR(style); sgr != activeSGR {
-				if activeSGR != "" {
-					g.out.WriteString(ansi.ResetStyle)
-				}
-				g.out.WriteString(sgr)
-				activeSGR = sgr
-			}
+			sgr := g.cachedSGR(style)
+			g.switchSGR(activeSGR, sgr)
+			activeSGR = sgr
 		}
 		g.out.WriteString(cl.text)
 	}
 
-	if activeSGR != "" {
+	g.switchSGR(activeSGR, "")
+}
+
+// switchSGR changes the terminal's style from one escape sequence to another. "" stands for the default style.
+func (g *grid) switchSGR(from, to string) {
+	if from == to {
+		return
+	}
+	if from != "" {
 		g.out.WriteString(ansi.ResetStyle)
 	}
+	g.out.WriteString(to)
 }
 
 // maxGap limits how far styledGapLen looks ahead.
