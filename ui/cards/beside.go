@@ -59,8 +59,8 @@ func withoutAnswer(outcomes []Remark, a show.Answer) []Remark {
 	return slices.DeleteFunc(outcomes, func(r Remark) bool { return a.Why != "" && strings.Contains(r.Text, a.Why) })
 }
 
-// Compare puts a second run on every card: the script other, or else the scenario, the branch or the
-// change of settings that words names.
+// Compare makes every card show a second run beside the first. If other is not nil, it is the script of that run,
+// and words is its name. Otherwise words selects the run: it names a scenario, a branch or a change of settings.
 func (sc *Scenario) Compare(words string, other *script.Script) error {
 	second, err := sc.session.OpenSecond(words, other, presets.Protocols())
 	if err != nil {

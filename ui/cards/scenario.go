@@ -146,15 +146,16 @@ func (sc *Scenario) precedesQuestion(i int) bool {
 	return false
 }
 
-// illustrate adds the pictures, the status and, unless they are withheld, the outcomes of card i.
-func (sc *Scenario) illustrate(out *Card, i int, withhold bool) {
-	c, at := sc.cards[i], sc.cards[i].Point
-	if sc.beside != nil {
-		sc.beside.illustrate(out, at, sc.revealsStep(i), withhold)
+// illustrate fills out with the picture, the status and the outcomes of card i. With hidesAnswer, it leaves out
+// everything that would answer an upcoming question.
+func (sc *Scenario) illustrate(out *Card, i int, hidesAnswer bool) {
+	c := sc.cards[i]
+	if comparison := sc.beside; comparison != nil {
+		comparison.illustrate(out, c.Point, sc.revealsStep(i), hidesAnswer)
 		return
 	}
 
-	v := sc.viewOfCard(i, withhold)
+	v := sc.viewOfCard(i, hidesAnswer)
 	sc.drawPicture(out, c, v)
 
 	out.Status = sc.network.summarize(v)
@@ -162,16 +163,23 @@ func (sc *Scenario) illustrate(out *Card, i int, withhold bool) {
 		out.Status = slices.Insert(out.Status, 0, Remark{action, toneAction})
 	}
 
-	if !withhold {
-		out.Outcomes, out.Why = describeOutcomes(at)
-		verdict := slices.IndexFunc(out.Outcomes, func(r Remark) bool { return r.Tone == toneBad })
-		if verdict >= 0 && sc.statesViolation(i) { // the card would say it twice
-			out.Outcomes = slices.Delete(out.Outcomes, verdict, verdict+1)
-		}
+	if !hidesAnswer {
+		out.Outcomes, out.Why = sc.outcomesOfCard(i)
 	}
 	if i == len(sc.cards)-1 && sc.problem != "" {
 		out.Outcomes = append(out.Outcomes, Remark{"The run stops early: " + sc.problem, toneBad})
 	}
+}
+
+// outcomesOfCard returns the outcomes of the step on card i, and the rule behind that step. It leaves out a
+// violation that the card's caption already states.
+func (sc *Scenario) outcomesOfCard(i int) (outcomes []Remark, why string) {
+	outcomes, why = describeOutcomes(sc.cards[i].Point)
+	violation := slices.IndexFunc(outcomes, func(r Remark) bool { return r.Tone == toneBad })
+	if violation >= 0 && sc.statesViolation(i) {
+		outcomes = slices.Delete(outcomes, violation, violation+1)
+	}
+	return outcomes, why
 }
 
 // revealsStep reports whether the step of card i is news to the reader: the previous card was about another
@@ -181,16 +189,18 @@ func (sc *Scenario) revealsStep(i int) bool {
 	return isFirstCardOfStep || sc.precedesQuestion(i-1)
 }
 
-// viewOfCard returns what the network shows on card i. With withhold, it hides what would give an answer away.
-func (sc *Scenario) viewOfCard(i int, withhold bool) *network.View {
+// viewOfCard returns the input for the network picture of card i. With hidesAnswer, the picture leaves out
+// everything that would answer an upcoming question.
+func (sc *Scenario) viewOfCard(i int, hidesAnswer bool) *network.View {
 	c := sc.cards[i]
 	v := NetworkView(c, stateView(c))
-	v.Asks = withhold
-	v.Covers = withhold
-	v.Awaited = sc.comingChoices(i)
+	v.Asks = hidesAnswer
+	v.Covers = hidesAnswer
+	v.Awaited = sc.comingChoices(i) // their messages keep a label, because the text is about to mention them
 
+	// The next step is marked, for the reader to tap.
 	isStepNext := i+1 < len(sc.cards) && sc.cards[i+1].Point.Parent == c.Point
-	if isStepNext && !withhold && sc.showsCursor() {
+	if isStepNext && !hidesAnswer && sc.showsCursor() {
 		v.Next = sc.cards[i+1].Point.Choice
 	}
 	return v
