@@ -125,10 +125,17 @@ func (a *app) runCheck(arg string, sf *searchFlags) error {
 		return usageErrorf("%w", err)
 	}
 
+	return a.executeCheck(ss, plan, sf)
+}
+
+// executeCheck runs a planned search and prints its answer. A signal, --timeout or --first may end the search early.
+func (a *app) executeCheck(ss *searchStart, plan *searchPlan, sf *searchFlags) error {
 	ctx, stop := interruptibleContext(sf.timeout)
 	defer stop()
-	ctx, sf.stopEarly = context.WithCancelCause(ctx)
+	ctx, sf.stopEarly = context.WithCancelCause(ctx) // --first calls it at the first definite verdict
 	defer sf.stopEarly(nil)
+
+	// A search keeps most of what it allocates, so frequent collections would be wasted.
 	usualGCPercent := debug.SetGCPercent(searchGCPercent)
 	defer debug.SetGCPercent(usualGCPercent)
 
@@ -163,8 +170,9 @@ func (a *app) concludeCheck(ctx context.Context, r *explore.Report, ss *searchSt
 	if isInterrupted := signalError(ctx) != nil; !isInterrupted {
 		smaller = plan.trySmallerModels(r, sf)
 	}
-	r = smaller.Into(r)
+	r = smaller.Into(r) // takes over a run that was found there
 	plan.about.Smaller = len(smaller.Tried) > 0
+
 	run, err := ask.Run(plan.from, r.Trace)
 	if err != nil {
 		return err
@@ -174,15 +182,21 @@ func (a *app) concludeCheck(ctx context.Context, r *explore.Report, ss *searchSt
 	var written bool
 	var writeErr error
 	if r.Broken != nil || r.Found {
-		whole := append(slices.Clone(plan.before), run...)
-		question := ask.Say(r, plan.world, plan.about).Question
-		trace := ss.traceScript(question, plan.expect(r), cmp.Or(r.Broken, plan.about.Property), whole)
-		written, writeErr = a.writeTrace(sf, "check", trace)
+		written, writeErr = a.writeTrace(sf, "check", plan.buildTrace(ss, r, run))
 	}
 	if err := a.printAnswer(ctx, r, plan, &searchOutcome{run, written, smaller}, sf); err != nil {
 		return err
 	}
 	return cmp.Or(writeErr, checkExitStatus(ctx, r, plan))
+}
+
+// buildTrace returns the script for --trace. It replays the steps up to the start of the search, and then the
+// steps that the search has found.
+func (p *searchPlan) buildTrace(start *searchStart, r *explore.Report, found []engine.Choice) *script.Script {
+	steps := append(slices.Clone(p.before), found...)
+	question := ask.Say(r, p.world, p.about).Question
+	property := cmp.Or(r.Broken, p.about.Property)
+	return start.traceScript(question, p.expect(r), property, steps)
 }
 
 // planSearch builds the start state and options of a search from the flags.
@@ -251,8 +265,9 @@ func (a *app) buildSearchOptions(query ask.About, sf *searchFlags) (o explore.Op
 	return o, err
 }
 
-// setModel sets the plan's fault model (menu) and start state. By default, the query chooses the network, and adapts
-// the given fault model to it. With --net or --drops, the given fault model is used unchanged.
+// setModel sets the plan's fault model (menu) and start state. By default, the query chooses the network, and may
+// adapt the fault model to it, for example by allowing lost messages. A user who passes --net or --drops has made
+// that choice, so the given fault model is then used unchanged.
 func (p *searchPlan) setModel(given engine.Menu, sf *searchFlags) (err error) {
 	adapted, network := p.about.Place(p.from, given)
 	p.menu = adapted
@@ -327,14 +342,14 @@ func (sf *searchFlags) query(ss *searchStart) (about ask.About) {
 func (p *searchPlan) selectSearch(ss *searchStart, sf *searchFlags) error {
 	isPropertyValid := sf.property == "" || p.about.Property != nil
 	checksInvariant := sf.checksProperty && isPropertyValid && !p.about.Reaching()
-	isSizeOpen := sf.isCluster && !sf.setsBounds() && !ss.hasBounds // as in "synod check raft"
+	mayChooseModelSize := sf.isCluster && !sf.setsBounds() && !ss.hasBounds // as in "synod check raft"
 	hasExpression := p.about.Goal != ""
 
 	switch {
-	case checksInvariant && isSizeOpen:
-		p.search = p.grow
+	case checksInvariant && mayChooseModelSize:
+		p.search = p.searchGrowingModels
 		return nil
-	case !hasExpression:
+	case !hasExpression: // a property of the protocol, in the given model
 		p.search = func(ctx context.Context, w *engine.World, o explore.Options) (*explore.Report, error) {
 			return ask.Break(ctx, ss.at, p.about.Property, w, o)
 		}
@@ -391,7 +406,8 @@ func compileCondition(text string, w *engine.World) (*script.Expr, error) {
 	return x, x.CheckKeys(w)
 }
 
-// searchGoal searches for the query's goal, and records in p.about what helps to explain the result.
+// searchGoal searches for a state in which the query's goal holds. For the answer's notes, it records in p.about
+// the result of a search without restarts and heals, and any comparison in the goal that was never true.
 func (p *searchPlan) searchGoal(ctx context.Context, w *engine.World, o explore.Options) (*explore.Report, error) {
 	r, withoutRepairs, err := p.about.Reach(ctx, w, o)
 	p.about.Unrepaired = withoutRepairs

@@ -16,7 +16,8 @@ import (
 // This file completes the questions that lack calls: that about a protocol's name, and that about a file
 // whose header lists none.
 
-// namesCluster reports whether the argument of synod check stands for a protocol's default cluster.
+// namesCluster reports whether arg is the name of a protocol, as in "synod check raft", and so stands for that
+// protocol's default cluster. A file of the same name has priority.
 func (a *app) namesCluster(arg string) bool {
 	if a.generated != nil || !namesOnlyProtocol(arg) {
 		return false
@@ -64,43 +65,50 @@ func (ss *searchStart) maxScriptCalls(sf *searchFlags) int {
 	return withViolation
 }
 
-// supplyCalls adds client calls to a search from the initial state that has none, since nothing would happen
-// in it. A default cluster gets the calls that exercise its invariants, and a script its own first calls.
-// A file with a check section has chosen its model, and --unknown is about the run as it is, so they get none.
+// supplyCalls adds client calls to a search from the initial state that has none, since nothing would happen in it.
 func (ss *searchStart) supplyCalls(sf *searchFlags) {
 	head := &ss.script.Head
 	hasCalls := len(ss.menu.Calls) > 0 || len(head.Config.Menu.Calls) > 0
 	startsLater := len(ss.before) > 0
-	if hasCalls || startsLater || head.Check != nil || sf.unknown != "" {
+	fileChoosesModel := head.Check != nil
+	isAboutActualRun := sf.unknown != ""
+	if hasCalls || startsLater || fileChoosesModel || isAboutActualRun {
 		return
 	}
-	if sf.isCluster {
+
+	if sf.isCluster { // there is no script, so use the calls that exercise the protocol's invariants
 		ss.menu.Calls = workload.Missing(ss.world, nil)
 		return
 	}
-
-	limit := ss.maxScriptCalls(sf)
-	for _, e := range ss.script.Entries {
-		if e.Kind == script.Choose && e.Choice.Verb == engine.CallOp && len(ss.scriptCalls) < limit {
-			// Under --with, the client may not exist.
-			if _, err := ss.world.Under(engine.Menu{Calls: []engine.Choice{e.Choice}}); err == nil {
-				ss.scriptCalls = append(ss.scriptCalls, e.Choice)
-			}
-		}
-	}
+	ss.scriptCalls = ss.firstScriptCalls(ss.maxScriptCalls(sf))
 	ss.menu.Calls = ss.scriptCalls
 }
 
-// setsBounds reports whether the flags say what to search or how far. The answer must then be about
-// exactly that, and not about a smaller question.
+// firstScriptCalls returns up to limit client calls from the start of the script. It skips calls that the cluster
+// rejects, because --with may have removed their client.
+func (ss *searchStart) firstScriptCalls(limit int) (calls []engine.Choice) {
+	for _, e := range ss.script.Entries {
+		isCall := e.Kind == script.Choose && e.Choice.Verb == engine.CallOp
+		if !isCall || len(calls) >= limit {
+			continue
+		}
+		if _, err := ss.world.Under(engine.Menu{Calls: []engine.Choice{e.Choice}}); err == nil {
+			calls = append(calls, e.Choice)
+		}
+	}
+	return calls
+}
+
+// setsBounds reports whether the flags set the size of the model or limit the search. If so, synod check must not
+// substitute a smaller model.
 func (sf *searchFlags) setsBounds() bool {
 	setsModel := len(slices.Concat(sf.givenFaultFlags(), sf.limits, sf.calls)) > 0
 	return setsModel || sf.full || sf.depth > 0 || sf.maxStates > 0 || sf.timeout > 0
 }
 
-// grow checks ever larger models until the default budget of states is used up. It then updates the plan to
-// describe the model that the report is about.
-func (p *searchPlan) grow(ctx context.Context, _ *engine.World, o explore.Options) (*explore.Report, error) {
+// searchGrowingModels checks ever larger models until the default budget of states is used up. It then updates the
+// plan to describe the model that the report is about.
+func (p *searchPlan) searchGrowingModels(ctx context.Context, _ *engine.World, o explore.Options) (*explore.Report, error) {
 	c := p.baseCase()
 	c.Options = o
 	c.Options.Budget = workload.StateBudget

@@ -122,7 +122,7 @@ func (a *app) printAnswer(ctx context.Context, r *explore.Report, plan *searchPl
 func (a *app) printAnswerJSON(ctx context.Context, answer ask.Answer, r *explore.Report, plan *searchPlan, outcome *searchOutcome, sf *searchFlags) error {
 	doc := newChecked(r, answer, plan.about, outcome.run)
 	doc.Assumed = plan.world.Assumed()
-	doc.Unchecked = len(plan.world.System().Config().Start) > 0
+	doc.Unchecked = len(plan.world.System().Config().Start) > 0 // the file dictates the initial state
 	doc.Changes = plan.changesOf(outcome.run)
 	doc.Notes = append(doc.Notes, plan.scriptNotes(r, sf)...)
 	doc.addLiveness(r)
@@ -132,7 +132,8 @@ func (a *app) printAnswerJSON(ctx context.Context, answer ask.Answer, r *explore
 
 	doc.addSensitivity(plan.findSensitivity(ctx, r, sf), sf)
 	for _, model := range outcome.smaller.Decided {
-		doc.Decided = append(doc.Decided, Less{With: model.What, Found: model.Found(), Worlds: model.Report.States, Command: sf.rerunCommand(model.Flags)})
+		smallerSearch := Less{With: model.What, Found: model.Found(), Worlds: model.Report.States, Command: sf.rerunCommand(model.Flags)}
+		doc.Decided = append(doc.Decided, smallerSearch)
 	}
 	return a.printJSON(doc)
 }
@@ -165,7 +166,7 @@ func adviseOnFlags(r *explore.Report, plan *searchPlan, sf *searchFlags) (lines 
 	return lines
 }
 
-// nextSteps returns the advice that follows the verdict at once.
+// nextSteps returns the suggested commands and the notes that are printed directly below the verdict.
 func (p *searchPlan) nextSteps(r *explore.Report, sf *searchFlags) (lines []string) {
 	if next := nextFlags(r, p.about.Goal); next != "" {
 		lines = append(lines, "Next: "+next)
@@ -179,7 +180,8 @@ func (p *searchPlan) nextSteps(r *explore.Report, sf *searchFlags) (lines []stri
 	return append(lines, p.scriptNotes(r, sf)...)
 }
 
-// scriptNotes says what the search took from the file's steps, and whether those contradict its verdict.
+// scriptNotes returns up to two notes about the file's own steps: that they contradict the verdict, and that the
+// search took its client calls from them.
 func (p *searchPlan) scriptNotes(r *explore.Report, sf *searchFlags) (lines []string) {
 	if note := cmp.Or(p.noteScriptedViolation(r, sf), p.noteScriptedGoal(r, sf)); note != "" {
 		lines = append(lines, note)

@@ -112,9 +112,9 @@ func (a *app) addCompletions(cmd *cobra.Command) {
 // protocol's parameters, so that they are offered.
 func (a *app) expandForCompletion(root, play *cobra.Command, args []string) []string {
 	last := max(1, len(args)-1)
-	request := args[:1]
+	request := args[:1] // "__complete"
 	finished := a.expandShorthand(root, args[1:last])
-	unfinished := args[last:]
+	unfinished := args[last:] // the word under the cursor, if any
 
 	positions := findWords(play, finished)
 	if len(positions) > 0 && finished[positions[0]] == play.Name() {
@@ -123,6 +123,7 @@ func (a *app) expandForCompletion(root, play *cobra.Command, args []string) []st
 	return slices.Concat(request, finished, unfinished)
 }
 
+// offerParameters unhides the flags of a protocol's parameters, so that the shell completes them. p may be nil.
 func offerParameters(play *cobra.Command, p *engine.Protocol) {
 	if p == nil {
 		return

@@ -149,20 +149,29 @@ func (a *app) exportClip(arg string, fm *clip.Format, e *exportFlags) error {
 		return err
 	}
 
+	if err := a.writeClip(fm, kind, e, c); err != nil {
+		return err
+	}
+
+	// Only a user's own run gets a warning about what the format leaves out, such as its notes.
+	if omitted := c.Omitted(fm); omitted != "" && !isUnchangedPreset(name, source) {
+		a.warnf("%s", omitted)
+	}
+	return nil
+}
+
+// writeClip renders a clip in a format, and writes it to the output that -o names. A signal interrupts it.
+func (a *app) writeClip(fm *clip.Format, kind *made.Kind, e *exportFlags, c *clip.Clip) error {
 	const noTimeout = 0
 	ctx, stop := interruptibleContext(noTimeout)
 	defer stop()
+
 	write, err := a.exportWriter(ctx, fm, e, c)
 	if err != nil {
 		return err
 	}
 	err = a.writeOutput(ctx, &e.to, kind, write)
 	a.clearProgress()
-
-	// Only a user's own run gets a warning about what the format leaves out, such as its notes.
-	if omitted := c.Omitted(fm); err == nil && omitted != "" && !isUnchangedPreset(name, source) {
-		a.warnf("%s", omitted)
-	}
 	return err
 }
 
@@ -205,8 +214,8 @@ func (a *app) warnOfMissingCharacters(fonts *raster.Fonts) {
 
 var pointName = regexp.MustCompile(`\b[a-z]{1,2}\d+\b`)
 
-// selectClip returns the part of r that --steps names or, without it, the part that r is trimmed to.
-// A figure reads --steps itself.
+// selectClip returns the part of r to export. steps is the value of --steps; if it is empty, the run's own trim
+// applies. A figure picks its panels from --steps later, so its clip has no range.
 func selectClip(fm *clip.Format, r *plain.Run, steps string, isFigure bool) (*clip.Clip, error) {
 	if steps == "" {
 		return fm.ClipOf(r)
@@ -294,7 +303,8 @@ func (a *app) exportWriter(ctx context.Context, fm *clip.Format, e *exportFlags,
 			return nil, err
 		}
 	}
-	if fm.Cards && !e.asksForScreen() {
+	isWebPage := fm.Cards && !e.asksForScreen() // with the cards of the site, and no terminal
+	if isWebPage {
 		return a.pageWriter(ctx, e, c)
 	}
 	return a.screenWriter(ctx, fm, e, c)
@@ -324,7 +334,7 @@ func (e *exportFlags) validateForRun(fm *clip.Format, c *clip.Clip) error {
 // screenWriter returns the function that writes a clip as pictures of the screen.
 func (a *app) screenWriter(ctx context.Context, fm *clip.Format, e *exportFlags, c *clip.Clip) (func(io.Writer) error, error) {
 	steps := c.Stretch
-	if fm.Cards {
+	if isWebPage := fm.Cards; isWebPage { // it holds a whole screen for each step
 		if err := screenPageBudget.checkRange(c.Run, steps); err != nil {
 			return nil, err
 		}
@@ -341,7 +351,7 @@ func (a *app) screenWriter(ctx context.Context, fm *clip.Format, e *exportFlags,
 	if err != nil {
 		return nil, err
 	}
-	f.Auto = !e.given("theme")
+	f.Auto = !e.given("theme") // a web page then follows the reader's light or dark mode
 
 	if size := clip.EstimateSize(fm, f); size > clip.LargeSize {
 		a.warnf("the file will have about %s; --steps selects a part of the run, and --size a smaller screen", clip.FormatSize(size))

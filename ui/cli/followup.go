@@ -21,8 +21,9 @@ import (
 // allows more. Tests change it.
 var followUpTimeout = 5 * time.Second
 
-// findSensitivity repeats a completed search that found nothing, relaxing one assumption at a time,
-// to learn which would change the answer. It does nothing for other results or with --first.
+// findSensitivity repeats a completed search that found nothing, relaxing one assumption at a time, to learn which
+// would change the answer. It does nothing for other results, with --first, or after a search of growing models,
+// whose budget it would exceed.
 func (p *searchPlan) findSensitivity(ctx context.Context, r *explore.Report, sf *searchFlags) (h ask.Hanging) {
 	hasRun := r.Broken != nil || r.Found || r.Refuted()
 	if sf.first || p.isGrown || hasRun || !r.Exhausted {
@@ -37,8 +38,8 @@ func (p *searchPlan) findSensitivity(ctx context.Context, r *explore.Report, sf 
 	return c.HangsOn(ctx)
 }
 
-// trySmallerModels runs reduced versions of a search that stopped before it had an answer. It does
-// nothing for other results or with --first.
+// trySmallerModels runs reduced versions of a search that stopped before it had an answer. It does nothing with
+// --first, or after a search of growing models, which began with the small ones.
 func (p *searchPlan) trySmallerModels(r *explore.Report, sf *searchFlags) (s ask.Smaller) {
 	hasAnswer := r.Exhausted || r.Broken != nil || r.Found || r.Unjudged != ""
 	if sf.first || p.isGrown || hasAnswer {
@@ -52,18 +53,25 @@ func (p *searchPlan) trySmallerModels(r *explore.Report, sf *searchFlags) (s ask
 		return s
 	}
 
-	// A user who has set a timeout does not want to wait much longer.
-	limit := followUpTimeout
-	if sf.timeout > 0 {
-		if runsUsersProgram := p.world.System().Protocol().Outside; runsUsersProgram {
-			return s // it is too slow to finish any search soon
-		}
-		shortestLimit := followUpTimeout * 2 / 5
-		limit = min(limit, max(sf.timeout, shortestLimit))
+	// An external program is too slow to finish any search soon after the user's timeout.
+	runsExternalProgram := p.world.System().Protocol().Outside
+	if sf.timeout > 0 && runsExternalProgram {
+		return s
 	}
-	ctx, stop := interruptibleContext(limit)
+
+	ctx, stop := interruptibleContext(timeForSmallerModels(sf.timeout))
 	defer stop()
 	return p.baseCase().Smaller(ctx)
+}
+
+// timeForSmallerModels returns the time limit for the follow-up searches of smaller models. A user who has set a
+// short --timeout does not want to wait much longer, so the limit shrinks with it, down to 40% of the default.
+func timeForSmallerModels(userTimeout time.Duration) time.Duration {
+	if userTimeout <= 0 {
+		return followUpTimeout
+	}
+	shortest := followUpTimeout * 2 / 5
+	return min(followUpTimeout, max(userTimeout, shortest))
 }
 
 // scenariosForCalls is the number of a protocol's first scenarios in which its usual calls are sought.
@@ -131,34 +139,47 @@ func (p *searchPlan) noteScriptedViolation(r *explore.Report, sf *searchFlags) s
 // noteScriptedGoal returns a remark if the search does not reach its goal, although the file's own run
 // does so from the same state. Otherwise it returns "".
 func (p *searchPlan) noteScriptedGoal(r *explore.Report, sf *searchFlags) string {
-	if p.script == nil || p.options.Goal == nil || sf.unknown != "" || r.Found {
+	isGoalSearch := p.options.Goal != nil && sf.unknown == ""
+	if p.script == nil || !isGoalSearch || r.Found {
 		return ""
 	}
+	step, found := p.findGoalInScript()
+	if !found {
+		return ""
+	}
+
+	verb := "reaches"
+	if sf.invariant != "" { // the goal is the invariant's negation
+		verb = "violates"
+	}
+	note := "The file's own run " + verb + " it at step " + strconv.Itoa(step)
+	if r.Exhausted {
+		note += ", with steps that are outside these bounds"
+	}
+	return note + "."
+}
+
+// findGoalInScript plays the file's own run, and returns the first step at which the search's goal holds. It
+// ignores the steps before the search's start state.
+func (p *searchPlan) findGoalInScript() (step int, found bool) {
 	played, err := playScript(p.script)
 	if err != nil {
-		return ""
+		return 0, false
 	}
 
 	line := played.Line()
-	if p.at.Step >= len(line) || line[p.at.Step].State().Fingerprint() != p.at.World.Fingerprint() {
-		return "" // the search starts on another branch, or after an assumption
+	start := p.at
+	passesThroughStart := start.Step < len(line) && line[start.Step].State().Fingerprint() == start.World.Fingerprint()
+	if !passesThroughStart {
+		return 0, false // the search starts on another branch, or after an assumption
 	}
-	for _, at := range line[p.at.Step:] {
-		if holds, err := p.options.Goal(at.State()); err != nil || !holds {
-			continue
-		}
 
-		verb := "reaches"
-		if sf.invariant != "" {
-			verb = "violates"
+	for _, at := range line[start.Step:] {
+		if holds, err := p.options.Goal(at.State()); err == nil && holds {
+			return at.Step, true
 		}
-		note := "The file's own run " + verb + " it at step " + strconv.Itoa(at.Step)
-		if r.Exhausted {
-			note += ", with steps that are outside these bounds"
-		}
-		return note + "."
 	}
-	return ""
+	return 0, false
 }
 
 // baseCase returns the original search, for follow-up searches to vary.
@@ -169,54 +190,53 @@ func (p *searchPlan) baseCase() *ask.Case {
 // searchControlFlags affect how a search runs or reports, not what it checks.
 var searchControlFlags = []string{"json", "timeout", "first", "trace", "force", "max-states", "max-memory", "depth", "workers"}
 
-// rerunCommand returns the command line of cmd with the flag changes in other applied and
-// searchControlFlags dropped. It returns "" if flags cannot express the changes.
-func rerunCommand(cmd *cobra.Command, arg string, other []ask.Flag) string {
-	for _, o := range other {
-		removesValue := o.Gone && o.Value != ""
-		if removesValue && !cmd.Flags().Lookup(o.Name).Changed {
-			return "" // the value comes from the file, so there is no flag to leave out
-		}
-	}
-
-	words := append(strings.Fields(cmd.CommandPath()), shellword.Quote(arg))
-	if arg == generatedScenarioName { // the user has named no scenario
-		words = words[:len(words)-1]
-	}
-	add := func(name, value string) {
-		words = append(words, "--"+name)
-		if value != "" {
-			words = append(words, shellword.Quote(value))
-		}
-	}
-
-	// First come the flags that the user has given, and then the new ones.
-	cmd.Flags().Visit(func(f *pflag.Flag) {
-		list, isRepeatable := f.Value.(pflag.SliceValue)
+// rerunCommand returns the user's command line with some flags changed, to suggest as the next search. A change
+// sets a flag or, if it is Gone, removes it. The result is "" if flags cannot express the changes.
+func rerunCommand(cmd *cobra.Command, scenario string, changes []ask.Flag) string {
+	flags := keptFlags(cmd, changes)
+	for _, change := range changes {
 		switch {
-		case slices.Contains(searchControlFlags, f.Name):
-			// It is dropped.
-		case isRepeatable:
-			for _, v := range list.GetSlice() {
-				v = remainingFlagValue(f.Name, v, other)
-				if v != "" {
-					add(f.Name, v)
-				}
-			}
-		case slices.ContainsFunc(other, func(o ask.Flag) bool { return o.Name == f.Name }):
-			// Its new value, if any, is added below.
-		case f.Value.Type() == "bool":
-			add(f.Name, "")
-		default:
-			add(f.Name, f.Value.String())
+		case !change.Gone:
+			flags = append(flags, change)
+		case change.Value != "" && !cmd.Flags().Changed(change.Name):
+			return "" // the value to remove comes from the file, so there is no flag to leave out
 		}
-	})
-	for _, o := range other {
-		if !o.Gone {
-			add(o.Name, o.Value)
-		}
+	}
+
+	words := strings.Fields(cmd.CommandPath())
+	if isNamedByUser := scenario != generatedScenarioName; isNamedByUser {
+		words = append(words, shellword.Quote(scenario))
+	}
+	if len(flags) > 0 {
+		words = append(words, formatFlags(flags))
 	}
 	return strings.Join(words, " ")
+}
+
+// keptFlags returns the flags of the user's command line that a suggested search repeats. It leaves out
+// searchControlFlags, and the values that changes replace or remove.
+func keptFlags(cmd *cobra.Command, changes []ask.Flag) (kept []ask.Flag) {
+	cmd.Flags().Visit(func(f *pflag.Flag) {
+		list, isRepeatable := f.Value.(pflag.SliceValue)
+		isReplaced := !isRepeatable && slices.ContainsFunc(changes, func(c ask.Flag) bool { return c.Name == f.Name })
+		if isReplaced || slices.Contains(searchControlFlags, f.Name) {
+			return
+		}
+
+		switch {
+		case isRepeatable:
+			for _, value := range list.GetSlice() {
+				if remaining := remainingFlagValue(f.Name, value, changes); remaining != "" {
+					kept = append(kept, ask.Flag{Name: f.Name, Value: remaining})
+				}
+			}
+		case f.Value.Type() == "bool":
+			kept = append(kept, ask.Flag{Name: f.Name})
+		default:
+			kept = append(kept, ask.Flag{Name: f.Name, Value: f.Value.String()})
+		}
+	})
+	return kept
 }
 
 // remainingFlagValue returns what is left of one value of a repeatable flag after the changes in

@@ -77,44 +77,48 @@ func (a *app) listPlaylists(args []string, asJSON bool) error {
 	return a.printLines(a.formatTable(nil, rows)...)
 }
 
-// listMatches prints the scenarios that match words: first by search phrase, then by name, title,
-// summary or group, and last by their text.
-func (a *app) listMatches(words string, asJSON bool) error {
-	scenarios := buildScenarioIndex()
-	wanted := ui.Wanted(words)
-
-	var named, others []presets.Preset // the others only mention the words in their text
-	for _, f := range scenarios.findMatches(wanted) {
-		if f.IsIncidental() {
-			others = append(others, f.Preset)
+// listMatches prints the scenarios that match a query. Those that are about the query come before those that only
+// mention it in their text.
+func (a *app) listMatches(query string, asJSON bool) error {
+	keywords := ui.Wanted(query)
+	var relevant, incidental []presets.Preset
+	for _, match := range buildScenarioIndex().findMatches(keywords) {
+		if match.IsIncidental() {
+			incidental = append(incidental, match.Preset)
 		} else {
-			named = append(named, f.Preset)
+			relevant = append(relevant, match.Preset)
 		}
 	}
 
-	all := slices.Concat(named, others)
 	switch {
-	case len(all) == 0:
-		return a.listNearest(words, asJSON)
+	case len(relevant)+len(incidental) == 0:
+		return a.listNearest(query, asJSON)
 	case asJSON:
-		return a.printJSON(newScenarioListing(all))
+		return a.printJSON(newScenarioListing(slices.Concat(relevant, incidental)))
 	}
 
-	lines := a.formatByGroup(named, all)
-	if what := uncoveredTopic(wanted); what != "" {
-		lines = append([]string{"There is no scenario about '" + what + "' yet. The closest come first:", ""}, lines...)
+	var lines []string
+	if topic := uncoveredTopic(keywords); topic != "" {
+		lines = []string{"There is no scenario about '" + topic + "' yet. The closest come first:", ""}
 	}
+	return a.printLines(append(lines, a.formatMatches(query, relevant, incidental)...)...)
+}
 
-	if len(named) == 0 {
-		lines = append(lines, a.formatEntries("The best matches:", catalog.Search(words))...)
+// formatMatches lists the scenarios that are relevant to a query, and the matching lessons. If no scenario is
+// relevant, it lists the best results of a looser search instead. Incidental mentions of the query come last.
+func (a *app) formatMatches(query string, relevant, incidental []presets.Preset) (lines []string) {
+	all := slices.Concat(relevant, incidental) // both lists get the same column width
+	if len(relevant) > 0 {
+		lines = append(a.formatByGroup(relevant, all), a.formatMatchingLessons(query)...)
 	} else {
-		lines = append(lines, a.formatMatchingLessons(words)...)
+		lines = a.formatEntries("The best matches:", catalog.Search(query))
 	}
 
-	if len(others) > 0 {
+	if len(incidental) > 0 {
 		lines = append(lines, "", "Matches in the text:", "")
+		lines = append(lines, a.formatByGroup(incidental, all)...)
 	}
-	return a.printLines(append(lines, a.formatByGroup(others, all)...)...)
+	return lines
 }
 
 // formatMatchingLessons returns a blank line and the lessons and things to try that match words closely, or nil.

@@ -9,9 +9,9 @@ import (
 	"synod/presets"
 )
 
-// usePlayNames makes a user's script show its nodes under the names of free play, such as A, B and C. It does
-// not if the script's text calls the nodes by their IDs, which would then match nothing in the picture.
-// Built-in scenarios and recordings keep their names too. s may be nil.
+// usePlayNames makes a user's script label its nodes as synod play does, for example A, B and C instead of their
+// IDs. If the script's narration mentions an ID, the IDs stay, so that text and picture agree. Built-in scenarios
+// and recordings are never changed. s may be nil.
 func usePlayNames(s *script.Script) {
 	if s == nil || s.BuiltIn {
 		return

@@ -33,7 +33,8 @@ type searchStart struct {
 // scenario be about a state that no step of the model leads to.
 const checkMark = "check-start"
 
-// loadSearchStart loads the script that arg names and applies the flags.
+// loadSearchStart loads the script that arg names, applies the flags, and returns the search's start state and
+// fault model.
 func (a *app) loadSearchStart(arg string, sf *searchFlags) (*searchStart, error) {
 	s, err := a.loadSearchScript(arg, sf)
 	if err != nil {
@@ -61,22 +62,27 @@ func (a *app) loadSearchStart(arg string, sf *searchFlags) (*searchStart, error)
 		return nil, err
 	}
 
-	// The fault model is the script's, changed first by --with and then by the flags for faults.
-	menu := ask.MenuAt(s.Head, ss.world)
+	ss.menu, err = ss.buildFaultModel(s.Head, bounds, sf)
+	return ss, err
+}
+
+// buildFaultModel returns the fault model of a search. It starts from the script's header, and applies first the
+// bounds from --with and then flags such as --crashes.
+func (ss *searchStart) buildFaultModel(head script.Head, bounds []string, sf *searchFlags) (engine.Menu, error) {
+	menu := ask.MenuAt(head, ss.world)
 	if sf.isLiveness() {
 		menu = ask.Fairly(menu)
 	}
-	menu, err = script.Bounded(menu, s.Head.Config.Menu.Calls, bounds)
+	menu, err := script.Bounded(menu, head.Config.Menu.Calls, bounds)
 	if err != nil {
-		return nil, err
+		return engine.Menu{}, err
 	}
 
 	from := ss.world
 	if sf.unknown != "" { // what a node can know depends on all runs from the initial state
 		from = ss.start
 	}
-	ss.menu, err = sf.overrideFaultModel(from, menu)
-	return ss, err
+	return sf.overrideFaultModel(from, menu)
 }
 
 // playToStart plays s to the point at which the search starts. That is the first of these that applies:
@@ -103,19 +109,13 @@ func (ss *searchStart) playToStart(s *script.Script, sf *searchFlags, isBuiltIn 
 			return nil
 		}
 	}
-	if err := ss.moveTo(""); err != nil {
-		return err
-	}
 
-	// The author of a file may expect its steps to count, and is told that they do not.
+	// The author of a file may expect its steps to count, so the answer will say how many were skipped.
 	if !isBuiltIn {
-		for _, e := range ss.script.Entries {
-			if e.Kind == script.Choose {
-				ss.skippedSteps++
-			}
-		}
+		ss.skippedSteps = ss.script.Choices()
 	}
-	return nil
+	const initialState = ""
+	return ss.moveTo(initialState)
 }
 
 // moveTo plays the script and moves to the point that at names. An empty at means the start.

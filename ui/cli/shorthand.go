@@ -26,37 +26,41 @@ var startWords = map[string][]string{
 	"present": {"open", "--layout=presenter"},
 }
 
-// expandShorthand returns a command line with its command spelt out. The first word is a command,
-// or else a protocol to play, a scenario or a file to open, or an item of the start screen.
+// expandShorthand rewrites a short command line to the full form that cobra parses. For example, "synod raft"
+// becomes "synod play raft", and "synod run.synod" becomes "synod open run.synod".
 func (a *app) expandShorthand(root *cobra.Command, args []string) []string {
 	play, _, _ := root.Find([]string{"play"})
-	words := findWords(play, args) // the indexes of the arguments that are not flags
-	if len(words) == 0 {
+	positions := findWords(play, args) // the indexes of the arguments that are not flags
+	if len(positions) == 0 {
 		return args
 	}
 
-	args = resolveAlias(args, words)
+	args = resolveAlias(args, positions)
 	if args[0] == cobra.ShellCompRequestCmd || args[0] == cobra.ShellCompNoDescRequestCmd {
 		return a.expandForCompletion(root, play, args)
 	}
 
-	word := args[words[0]]
-	rest := slices.Delete(slices.Clone(args), words[0], words[0]+1)
-	opensItem := len(words) == 1 && a.hasScreen() && !slices.Contains(args, "--plain")
+	word := args[positions[0]]
+	rest := slices.Delete(slices.Clone(args), positions[0], positions[0]+1)
+	canOpenStartScreen := len(positions) == 1 && a.hasScreen() && !slices.Contains(args, "--plain")
 	isCommand := func(name string) bool { return slices.Contains(commandNames(root), name) }
 
 	switch {
-	case word == "play": // its flags depend on the protocol
-		a.addParameterFlags(play, protocolToPlay(args, words))
+	case word == "play":
+		// The line is complete, but cobra has to learn the flags of its protocol.
+		a.addParameterFlags(play, protocolToPlay(args, positions))
 		return args
 
-	case word == "run" && len(words) == 2 && a.hasScreen() && namesOnlyProtocol(args[words[1]]): // synod run raft
+	case word == "run" && len(positions) == 2 && a.hasScreen() && namesOnlyProtocol(args[positions[1]]):
+		// "run raft" means "play raft".
 		return a.expandShorthand(root, slices.Insert(rest, 0, "play"))
 
-	case word == "help" && len(args) == 2 && namesOnlyProtocol(args[1]) && !isCommand(args[1]): // synod help raft
+	case word == "help" && len(args) == 2 && namesOnlyProtocol(args[1]) && !isCommand(args[1]):
+		// "help raft" means "protocol raft".
 		return []string{"protocol", args[1]}
 
-	case word == "replay" && len(args) == 1 && opensItem: // the start screen lists the recordings
+	case word == "replay" && len(args) == 1 && canOpenStartScreen:
+		// "replay" alone opens the start screen's list of recordings.
 		a.screen.startItem = word
 		return rest
 
@@ -64,7 +68,7 @@ func (a *app) expandShorthand(root *cobra.Command, args []string) []string {
 		return args
 	}
 
-	if expanded, ok := a.expandName(root, play, word, rest, opensItem); ok {
+	if expanded, ok := a.expandName(root, play, word, rest, canOpenStartScreen); ok {
 		return expanded
 	}
 	return args
@@ -79,28 +83,32 @@ func protocolToPlay(args []string, positions []int) string {
 	return protocolOf(args[positions[1]])
 }
 
-// expandName returns the command line for a first word that is not a command: "play" for a protocol or its
-// alias, and "open" for a scenario or a file. An item of the start screen is opened there if opensItem is set,
-// and otherwise becomes its equivalent command. The result is false if the word is none of these.
-func (a *app) expandName(root, play *cobra.Command, word string, rest []string, opensItem bool) ([]string, bool) {
-	source, _ := cutPoint(word)
+// expandName returns the full command line for a first word that is not a command. rest has the other arguments.
+// ok is false if the word is unknown.
+func (a *app) expandName(root, play *cobra.Command, word string, rest []string, canOpenStartScreen bool) (args []string, ok bool) {
+	source, _ := cutPoint(word) // FILE, of FILE@STEP
 	lower := strings.ToLower(word)
 
 	switch {
-	case protocolCalled(word) != "":
+	case protocolOfAlias(word) != "": // a second pass resolves the alias
 		return a.expandShorthand(root, slices.Concat([]string{"play", word}, rest)), true
 	case presets.Protocols().Find(lower) != nil:
 		a.addParameterFlags(play, lower)
 		return slices.Concat([]string{"play", lower}, rest), true
 	case namesScript(source):
 		return slices.Concat([]string{"open", word}, rest), true
-	case startWords[lower] != nil && opensItem:
+	}
+
+	// An item of the start screen, such as "browse", opens there. Failing that, it becomes a command, such as "list".
+	command, isStartItem := startWords[lower]
+	switch {
+	case !isStartItem:
+		return nil, false
+	case canOpenStartScreen:
 		a.screen.startItem = lower
 		return rest, true
-	case startWords[lower] != nil:
-		return slices.Concat(startWords[lower], rest), true
 	}
-	return nil, false
+	return slices.Concat(command, rest), true
 }
 
 // resolveAlias returns args with the alias of a protocol replaced by the protocol's name, if the command takes
@@ -116,13 +124,13 @@ func resolveAlias(args []string, positions []int) []string {
 	}
 
 	args = slices.Clone(args)
-	args[positions[1]] = cmp.Or(protocolCalled(name), name)
+	args[positions[1]] = cmp.Or(protocolOfAlias(name), name)
 	return args
 }
 
-// protocolCalled returns the protocol for which word is an alias, or "". A protocol, scenario or file of
+// protocolOfAlias returns the protocol for which word is an alias, or "". A protocol, scenario or file of
 // that name has priority.
-func protocolCalled(word string) string {
+func protocolOfAlias(word string) string {
 	for _, l := range playbook.Listings() {
 		if !slices.Contains(l.Aliases, strings.ToLower(word)) {
 			continue

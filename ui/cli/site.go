@@ -110,31 +110,33 @@ func addSiteScenes(s *site.Settings, list []ui.Scene) {
 // Other scripts are included without speaker notes and comments.
 func siteScene(s ui.Scene) site.Scene {
 	scene := site.Scene{Name: s.Name}
-	if b := s.Beside; b != nil {
-		second := site.Scene{Name: b.Words}
-		if b.Open != nil {
-			second = siteScene(ui.Scene{Name: scriptBaseName(b.Words), Script: b.Open})
+	if compared := s.Beside; compared != nil {
+		// The second run of a comparison is described in words, such as a change of settings, or has its own script.
+		second := site.Scene{Name: compared.Words}
+		if compared.Open != nil {
+			second = siteScene(ui.Scene{Name: scriptBaseName(compared.Words), Script: compared.Open})
 		}
 		scene.Beside = &second
 	}
 
-	if isUnchangedPreset(s.Name, s.Script) {
-		return scene
+	if !isUnchangedPreset(s.Name, s.Script) {
+		scene.Text = withoutPrivateText(s.Script).Print()
 	}
+	return scene
+}
 
-	// The script is shared with the caller, so only a copy may be changed.
-	shown := *s.Script
-	shown.Head.Comments = nil
-	shown.Entries = slices.DeleteFunc(slices.Clone(s.Script.Entries), func(e script.Entry) bool {
+// withoutPrivateText returns a copy of s without the author's speaker notes and comments, for publication.
+func withoutPrivateText(s *script.Script) *script.Script {
+	public := *s
+	public.Head.Comments = nil
+	public.Entries = slices.DeleteFunc(slices.Clone(s.Entries), func(e script.Entry) bool {
 		isAuthorsComment := e.Kind == script.Comment && !recfile.IsOfInputs(e) // the others record the run's inputs
 		return e.Kind == script.Note || isAuthorsComment
 	})
-	for i := range shown.Entries {
-		shown.Entries[i] = shown.Entries[i].WithoutComments()
+	for i := range public.Entries {
+		public.Entries[i] = public.Entries[i].WithoutComments()
 	}
-
-	scene.Text = shown.Print()
-	return scene
+	return &public
 }
 
 // commandOutput returns what synod prints for the arguments, including any error.

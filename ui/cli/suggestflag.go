@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -51,7 +52,7 @@ func suggestFlag(cmd *cobra.Command, err error, params []engine.Param) error {
 	return usageErrorf("%s (%s --help lists the flags)", err, cmd.CommandPath())
 }
 
-// findMeantFlag returns the flag of which name is a synonym, a misspelling or the only abbreviation, or "".
+// findMeantFlag guesses which of flags the user meant by an unknown name. It returns "" if there is no good guess.
 func findMeantFlag(name string, flags []string) string {
 	if len(name) < 2 {
 		return ""
@@ -61,24 +62,40 @@ func findMeantFlag(name string, flags []string) string {
 	isOpposite := func(flag string) bool { return strings.HasPrefix(flag, "no") != strings.HasPrefix(name, "no") }
 	flags = slices.DeleteFunc(slices.Clone(flags), isOpposite)
 
-	var sameInitial, longer []string
+	return cmp.Or(findSynonymousFlag(name, flags), findAbbreviatedFlag(name, flags), findMisspeltFlag(name, flags))
+}
+
+// findSynonymousFlag returns the first flag that is a word of the hyphenated name, or a synonym of such a word.
+// For example, "max-depth" finds "depth". It returns "" if there is none.
+func findSynonymousFlag(name string, flags []string) string {
 	for _, flag := range flags {
-		meansFlag := func(word string) bool { return word == flag || slices.Contains(flagSynonyms[flag], word) }
-		if slices.ContainsFunc(strings.Split(name, "-"), meansFlag) {
-			return flag
+		for word := range strings.SplitSeq(name, "-") {
+			if word == flag || slices.Contains(flagSynonyms[flag], word) {
+				return flag
+			}
 		}
+	}
+	return ""
+}
 
-		if flag[0] == name[0] {
-			sameInitial = append(sameInitial, flag)
-		}
+// findAbbreviatedFlag returns the flag that starts with name or has it as its last word. For example, "states"
+// finds "max-states". It returns "" unless exactly one flag matches.
+func findAbbreviatedFlag(name string, flags []string) string {
+	var matches []string
+	for _, flag := range flags {
 		if strings.HasPrefix(flag, name) || strings.HasSuffix(flag, "-"+name) {
-			longer = append(longer, flag)
+			matches = append(matches, flag)
 		}
 	}
-
-	if len(longer) == 1 {
-		return longer[0]
+	if len(matches) != 1 {
+		return ""
 	}
+	return matches[0]
+}
+
+// findMisspeltFlag returns the flag with the same first letter and nearly the same spelling as name, or "".
+func findMisspeltFlag(name string, flags []string) string {
+	sameInitial := slices.DeleteFunc(slices.Clone(flags), func(flag string) bool { return flag[0] != name[0] })
 	if closest := engine.Closest(name, sameInitial); closest != nil {
 		return closest[0]
 	}

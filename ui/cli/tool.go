@@ -184,6 +184,7 @@ type Calculated struct {
 	Result  any    `json:"result"`
 }
 
+// runTool runs a calculator, such as synod quorum, with the flags that the user has given, and prints its answer.
 func (a *app) runTool(t *engine.Tool, flags []*toolFlag, asJSON bool) error {
 	var settings []engine.Setting
 	for _, f := range flags {
@@ -208,7 +209,8 @@ func (a *app) runTool(t *engine.Tool, flags []*toolFlag, asJSON bool) error {
 		return err
 	}
 
-	// A calculator may have the name of a protocol, as in "synod quorum".
+	// If the calculator has the name of a protocol, the user may have wanted a running cluster, and gets a hint.
+	// Without any flag that is likely, so the answer is cut to one screen, which keeps the hint in sight.
 	mayWantCluster := presets.Protocols().Find(t.Name) != nil && !asJSON && isTerminal(a.out)
 	if mayWantCluster && len(settings) == 0 && !answer.Stopped {
 		return a.printToolSummary(t, answer.Doc)
