@@ -48,13 +48,13 @@ type Panel struct {
 	At, Since *timeline.Point // changes after Since are highlighted; nil means the previous step
 	Title     string
 
-	showsStep bool            // the panel is about the step to At: its messages and effects are shown
-	asks      bool            // a question about the state follows, so an observer's knowledge is hidden
-	heading   string          // spans the panel's row
-	note      string          // follows the title in regular type
-	side      int             // in a comparison: 1 or 2
-	beside    *timeline.Point // in a comparison: the other run's point
-	shown     *exhibit.Panel  // what a screen shows; nil if the figure chooses that
+	showsStep  bool            // the panel is about the step to At: its messages and effects are shown
+	asks       bool            // a question about the state follows, so an observer's knowledge is hidden
+	heading    string          // spans the panel's row
+	note       string          // follows the title in regular type
+	side       int             // in a comparison: 1 or 2
+	beside     *timeline.Point // in a comparison: the other run's point
+	fromScreen *exhibit.Panel  // what a screen shows; nil if the figure chooses that
 }
 
 // Figure dimensions, in SVG units.
@@ -69,7 +69,8 @@ const (
 // SVG writes the figure as an SVG document.
 func (f *Figure) SVG(out io.Writer) error {
 	sys := f.Run.End.State().System()
-	return f.writeScaled(out, explain.TitleWithSystem(sys, f.Run.Script.Head.Title), false)
+	const forPrintedPage = false
+	return f.writeScaled(out, explain.TitleWithSystem(sys, f.Run.Script.Head.Title), forPrintedPage)
 }
 
 // PNG writes the figure as a PNG image with two pixels per SVG unit.
@@ -157,6 +158,9 @@ const minColumnWidth = 360
 func newColumn(ink *vector.Ink, width int) *column {
 	return &column{Writer: &vector.Writer{Ink: ink}, width: max(width, minColumnWidth)}
 }
+
+// The font weights for column.addText.
+const regularType, boldType = false, true
 
 // addText appends wrapped text, which may be empty.
 func (c *column) addText(text, colour string, bold bool) {

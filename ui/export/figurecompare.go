@@ -46,8 +46,8 @@ func (f *Figure) Compare(words string, other *script.Script, protocols engine.Re
 
 func (f *Figure) isComparison() bool { return len(f.Panels) > 0 && f.Panels[0].side > 0 }
 
-// comparePoints returns two panels, one for a point of each run. If there is a question that compares the runs,
-// it is their heading, and each panel has its run's answer.
+// comparePoints returns two panels that show two runs side by side, at the given points. If a question tells the
+// runs apart, that question is their common heading, and each panel has the answer for its run.
 func (f *Figure) comparePoints(second *run.Second, at [2]*timeline.Point) []Panel {
 	shortNames := [2]func(string) string{scene.Measure(at[0].Line()).ShortName, scene.Measure(at[1].Line()).ShortName}
 	contrast := second.Compare(at[0], at[1], shortNames)
@@ -60,8 +60,8 @@ func (f *Figure) comparePoints(second *run.Second, at [2]*timeline.Point) []Pane
 			Since:   p.Line()[0],
 			Title:   fmt.Sprintf("%s (step %d)", explain.TitleWithSystem(p.State().System(), titles[i]), p.Step),
 			heading: contrast.Question,
-			side:    i + 1,
-			beside:  at[1-i],
+			side:    i + 1,   // 0 would mean no comparison
+			beside:  at[1-i], // the other run's point
 		}
 
 		answer := contrast.Answers[i]

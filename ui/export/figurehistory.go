@@ -25,14 +25,20 @@ func (f *Figure) drawHistories(panels []*Panel, ink *vector.Ink, _ *legend) (dra
 	return drawings
 }
 
-// historyOf returns the history picture of a panel. The explanation below the picture is left out if a question
-// follows. In a figure of more than two panels, only the last one has it.
+// historyOf returns the history picture of a panel. The explanation below the picture is left out if it would
+// answer a question that follows. In a series of more than two panels, only the last has an explanation.
 func (f *Figure) historyOf(p *Panel) *history.Picture {
-	if isFromScreen := p.shown != nil; isFromScreen {
-		return p.shown.History
+	if p.fromScreen != nil {
+		return p.fromScreen.History
 	}
 
+	precedesQuestion := p.asks
 	isEarlyInSeries := len(f.Panels) > 2 && p.At != f.Panels[len(f.Panels)-1].At
-	omitsExplanation := p.asks || isEarlyInSeries
-	return history.Of(history.View{At: p.At, Beside: p.beside, Name: f.history, Covers: p.asks, Asks: omitsExplanation})
+	return history.Of(history.View{
+		At:     p.At,
+		Beside: p.beside,
+		Name:   f.history,
+		Covers: precedesQuestion,                    // hides what only an observer knows
+		Asks:   precedesQuestion || isEarlyInSeries, // hides the explanation
+	})
 }

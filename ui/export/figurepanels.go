@@ -134,31 +134,39 @@ func (f *Figure) arrangePanels(pictures []drawing, perRow int, ink *vector.Ink) 
 	return all.finish()
 }
 
-// drawCaption draws a panel's title and note, its violations, and how its rules differ from the usual ones.
+// drawCaption draws the text that goes with a panel: its title and note, the violated invariants, and any altered
+// rules of the protocol.
 func (f *Figure) drawCaption(p *Panel, width int, ink *vector.Ink) drawing {
 	c := &column{Writer: &vector.Writer{Ink: ink}, width: width}
 	if !f.Bare {
-		c.addText(p.Title, ink.Black, true)
-		c.addText(p.note, ink.Black, false)
+		c.addText(p.Title, ink.Black, boldType)
+		c.addText(p.note, ink.Black, regularType)
+		if !f.statesViolationElsewhere(p) {
+			c.addText(describeViolations(p.At, cmp.Or(p.Since, p.At.Parent)), ink.Bad, boldType)
+		}
 	}
-
-	// The text of a screen, or the history itself, may already state the violation.
-	isFromScreen := p.shown != nil
-	omitsViolations := f.Bare || isFromScreen || (f.showsHistory(p) && f.historyOf(p).IsViolation())
-	if !omitsViolations {
-		c.addText(describeViolations(p.At, cmp.Or(p.Since, p.At.Parent)), ink.Bad, true)
-	}
-
-	// Other figures name the altered rules once, above all their panels.
-	isInComparison := p.side > 0
-	if isInComparison || (isFromScreen && p.shown.Network == nil) {
-		c.addText(show.Alterations(p.At.State().System()), ink.Bad, true)
+	if p.namesAlteredRules() {
+		c.addText(show.Alterations(p.At.State().System()), ink.Bad, boldType)
 	}
 
 	if c.height > 0 {
 		c.height += spaceBelow
 	}
 	return c.finish()
+}
+
+// statesViolationElsewhere reports whether a panel's caption can leave violations out. A panel from the screen
+// comes with the screen's text, and a history picture may state the violation itself.
+func (f *Figure) statesViolationElsewhere(p *Panel) bool {
+	return p.fromScreen != nil || (f.showsHistory(p) && f.historyOf(p).IsViolation())
+}
+
+// namesAlteredRules reports whether the panel's own caption names the altered rules. Most figures name them once,
+// above all panels. But compared runs may have different rules, and a slide of the screen has no such line.
+func (p *Panel) namesAlteredRules() bool {
+	isInComparison := p.side > 0
+	isSlideWithoutNetwork := p.fromScreen != nil && p.fromScreen.Network == nil // a network names them in its status
+	return isInComparison || isSlideWithoutNetwork
 }
 
 // describeViolations names the invariants that were violated after since, up to at, or returns "".
@@ -228,17 +236,18 @@ func (f *Figure) drawNetworks(panels []*Panel, ink *vector.Ink, _ *legend) (draw
 	return drawings
 }
 
-// networkView returns what the network picture of a panel shows: the screen's own view if the panel was taken
-// from there, and otherwise a step with its effects, or a state alone.
+// networkView returns the input for the network picture of a panel.
 func (f *Figure) networkView(p *Panel) *network.View {
-	if p.shown != nil {
-		return p.shown.View
+	if p.fromScreen != nil {
+		return p.fromScreen.View
 	}
 
-	v := &network.View{View: scene.View{World: p.At.State(), Asks: p.asks, Covers: p.asks}, FreshOnly: !f.Messages}
+	hidesAnswer := p.asks // a question about this state follows
+	v := &network.View{View: scene.View{Asks: hidesAnswer, Covers: hidesAnswer}, FreshOnly: !f.Messages}
 	if p.showsStep {
-		v.World = nil
-		v.At = p.At
+		v.At = p.At // the state, with the effects of the last step marked
+	} else {
+		v.World = p.At.State() // the state alone
 	}
 	return v
 }

@@ -74,8 +74,9 @@ func relabelMessage(m *scene.Moment, net *network.Network, last *engine.World) {
 	m.Short = show.OnScreenIn(last, labels[min(1, len(labels)-1)]) + suffix
 }
 
-// relabelOutcome gives a step's violation (Wrong), its decided value (Star) and its notes the words of the
-// network view. last is the final state of the diagram.
+// relabelOutcome rewrites the texts about a step's outcome, so that a sequence diagram uses the same words as the
+// network view. These texts are the violated invariant (m.Wrong), the decided value (m.Star) and the notes. last is
+// the final state of the diagram.
 func relabelOutcome(m *scene.Moment, last *engine.World) {
 	if m.Wrong != "" {
 		m.Wrong = listViolations(m.Point, m.Point.Parent)
