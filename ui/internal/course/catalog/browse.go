@@ -57,8 +57,9 @@ type Listed struct {
 	Topic, Heading string
 }
 
-// BrowseOrder returns the scenarios by topic. Those of StartTopic and ArticleTopic appear in their own
-// group too. A group that a program has added is a topic of its own, and comes first.
+// BrowseOrder returns the scenarios in the order of the Browse screen, by topic and section. A scenario may appear
+// in several topics. Scenarios that no built-in topic lists were added by a program that embeds synod. They come
+// first, with their group as the topic.
 func BrowseOrder() []Listed {
 	all := Presets()
 	var builtIn, added []Listed

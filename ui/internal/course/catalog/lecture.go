@@ -99,11 +99,12 @@ func (l Lecture) Playlist(protocols engine.Registry) (list Playlist, err error) 
 type rehearsal struct {
 	*run.Session
 	begin int            // the step at which the setup ends
-	looks map[int]string // the hint at each step from there on
+	hints map[int]string // the hint at each step from there on
 	moves []int          // the steps that a hinted move follows
 }
 
-// playOut returns the scene that takes every move of a demonstration as soon as it is offered.
+// playOut turns a challenge into a scene for a lecture. It solves the challenge by following its hints, and
+// returns the resulting run as a script with narration.
 func playOut(protocol string, c *playbook.Challenge, protocols engine.Registry) (Scene, error) {
 	r, err := setUp(protocol, c, protocols)
 	if err != nil {
@@ -113,26 +114,16 @@ func playOut(protocol string, c *playbook.Challenge, protocols engine.Registry) 
 		return Scene{}, err
 	}
 
-	demonstration := &playbook.Demonstration{Challenge: c}
-	demonstration.PredictStep, err = r.findStepBefore(cmp.Or(c.Predict.Hinted, c.Predict.Decided))
+	predictStep, decidingStep, err := r.findPredictionSteps(c)
 	if err != nil {
 		return Scene{}, err
 	}
-	undecided, err := r.findStepBefore(c.Predict.Decided)
-	if err != nil {
-		return Scene{}, err
-	}
-	decidingStep := undecided + 1
-	demonstration.Stops = r.findStops(demonstration.PredictStep, decidingStep)
+	demonstration := &playbook.Demonstration{Challenge: c, PredictStep: predictStep, Stops: r.findStops(predictStep, decidingStep)}
 
-	source, err := r.Snapshot()
+	source, err := r.toScript()
 	if err != nil {
 		return Scene{}, err
 	}
-	source.File = ""
-	source.Head.Begin = r.begin
-	source.Head.Encoding = 0 // it is no recording: its faults belong to the script
-
 	notes, err := r.narrate(demonstration, decidingStep)
 	if err != nil {
 		return Scene{}, err
@@ -141,6 +132,32 @@ func playOut(protocol string, c *playbook.Challenge, protocols engine.Registry) 
 	return Scene{Script: source, Demonstration: demonstration}, nil
 }
 
+// findPredictionSteps returns the step at which the class is asked to predict the outcome of a challenge, and the
+// step that decides the outcome. The question comes just before the deciding step, or before an earlier step that
+// hints at the answer.
+func (r *rehearsal) findPredictionSteps(c *playbook.Challenge) (predictStep, decidingStep int, err error) {
+	predictStep, err = r.findStepBefore(cmp.Or(c.Predict.Hinted, c.Predict.Decided))
+	if err != nil {
+		return 0, 0, err
+	}
+	lastUndecided, err := r.findStepBefore(c.Predict.Decided)
+	return predictStep, lastUndecided + 1, err
+}
+
+// toScript returns the rehearsed run as a scenario that opens after its setup.
+func (r *rehearsal) toScript() (*script.Script, error) {
+	s, err := r.Snapshot()
+	if err != nil {
+		return nil, err
+	}
+	s.File = ""
+	s.Head.Begin = r.begin
+	s.Head.Encoding = 0 // any other value marks a recording, but here the faults belong to the script
+	return s, nil
+}
+
+// setUp opens the cluster of a challenge, plays its setup, and leaves it running in simulated time with a fixed
+// seed.
 func setUp(protocol string, c *playbook.Challenge, protocols engine.Registry) (*rehearsal, error) {
 	cluster, err := run.Play(protocol, c.With, 0, protocols)
 	if err != nil {
@@ -161,13 +178,15 @@ func setUp(protocol string, c *playbook.Challenge, protocols engine.Registry) (*
 	}
 	s.Sim.Seed = lectureSeed
 	s.RunOn()
-	return &rehearsal{Session: s, begin: s.Time.Cursor().Step, looks: map[int]string{}}, s.SetChallenge(c)
+	return &rehearsal{Session: s, begin: s.Time.Cursor().Step, hints: map[int]string{}}, s.SetChallenge(c)
 }
 
+// followHints plays the challenge until its goal is met. It takes each suggested move at once, and otherwise lets
+// the cluster run. It records the hint at every step, and the steps at which it made a move.
 func (r *rehearsal) followHints() error {
 	for range maxLectureSteps {
 		status, step := r.Challenge(), r.Time.Cursor().Step
-		r.looks[step] = status.Text
+		r.hints[step] = status.Text
 		switch {
 		case status.Verdict == playbook.Met:
 			return nil
@@ -222,20 +241,22 @@ func (r *rehearsal) findStops(predictStep, decidingStep int) []int {
 	return slices.Compact(stops)
 }
 
-// narrate returns a demonstration's text by step: each new hint on what to look at, the question that the
-// class predicts, and the recap at the end.
+// narrate returns the narration of a demonstration, keyed by step. Each step at which the lecture stops gets its
+// hint, if the hint is new. The question for the class and the final recap replace the hints at their steps.
 func (r *rehearsal) narrate(d *playbook.Demonstration, decidingStep int) (map[int]script.Entry, error) {
 	notes := map[int]script.Entry{}
-	shown := ""
+	previousHint := ""
 	for _, step := range d.Stops {
-		// A hint would hide the generated reason, which at the deciding step explains the answer. The lecturer's
-		// own moves keep their hints.
-		keepsReason := step == decidingStep && !slices.Contains(r.moves, step)
-		hint := r.looks[step]
-		if hint != shown && !keepsReason {
+		// Narration replaces a step's automatic explanation. The deciding step keeps that explanation, because it
+		// answers the question, unless the hint is needed to announce the lecturer's next move.
+		announcesMove := slices.Contains(r.moves, step)
+		keepsExplanation := step == decidingStep && !announcesMove
+
+		hint := r.hints[step]
+		if hint != previousHint && !keepsExplanation {
 			notes[step] = script.Entry{Kind: script.Narrate, Text: hint}
 		}
-		shown = hint
+		previousHint = hint
 	}
 
 	end := r.Time.Cursor()
@@ -247,7 +268,8 @@ func (r *rehearsal) narrate(d *playbook.Demonstration, decidingStep int) (map[in
 	return notes, err
 }
 
-// insertNarration returns the entries of one line of steps, with each note after the step that it is keyed by.
+// insertNarration returns entries with notes[n] inserted after the nth step, and notes[0] at the start. The entries
+// must not branch.
 func insertNarration(entries []script.Entry, notes map[int]script.Entry) (narrated []script.Entry) {
 	step := 0
 	narrate := func() {

@@ -13,11 +13,13 @@ import (
 
 var sayings = sync.OnceValue(presets.Sayings)
 
-// ScenarioDocument returns what a search finds a scenario by: its name, title and summary, its group
-// and the real system that it models, its text, and the phrases that lead to that name.
+// ScenarioDocument returns a scenario's entry in the search index.
 func ScenarioDocument(name string, s *script.Script) textsearch.Document {
 	h := &s.Head
-	group, p := h.Group, presets.Protocols().Find(h.Protocol)
+	p := presets.Protocols().Find(h.Protocol)
+
+	// The real system that a scenario models, such as etcd, and the source article count as further groups.
+	group := h.Group
 	if h.Config.Labels != "" && p != nil {
 		group += " " + h.Config.Labels + " " + p.LabelSet(h.Config.Labels).Title
 	}
@@ -26,16 +28,23 @@ func ScenarioDocument(name string, s *script.Script) textsearch.Document {
 	}
 
 	d := textsearch.NewDocument(name+" "+h.Title+" "+h.Summary, group, searchableText(s, p))
-	for _, saying := range sayings() {
-		position := slices.Index(saying.Scenarios, name)
+	d.Phrases = searchPhrasesOf(name)
+	return d
+}
+
+// searchPhrasesOf returns the common names of topics, such as "split brain", that should find a scenario. Each
+// topic lists its scenarios with the best first, and Position is the scenario's place in that list.
+func searchPhrasesOf(scenario string) (phrases []textsearch.Phrase) {
+	for _, topic := range sayings() {
+		position := slices.Index(topic.Scenarios, scenario)
 		if position < 0 {
 			continue
 		}
-		for _, text := range saying.Phrases {
-			d.Phrases = append(d.Phrases, textsearch.Phrase{Text: text, Position: position})
+		for _, text := range topic.Phrases {
+			phrases = append(phrases, textsearch.Phrase{Text: text, Position: position})
 		}
 	}
-	return d
+	return phrases
 }
 
 // LessonDocument returns what a search finds a lesson by.
