@@ -182,8 +182,10 @@ type Finding struct {
 	evidence string
 }
 
-// Search returns the search for the shortest violation after the user's step, with every node correct from
-// then on. It may run on another goroutine. rest is as in explore.Options.
+// Search prepares a model check that finds out whether the user's wrong decision can do harm. The returned function
+// runs the check, and may be called on another goroutine. It looks for the shortest violation after the user's
+// step, with every node correct from then on. The check calls rest, if set, every few states, so that a browser
+// stays responsive.
 func (d *Decision) Search(ctx context.Context, rest func()) func() Finding {
 	from, here := d.Taken, d.Taken.World
 	about := ask.About{Property: ask.Property(here.System(), "")}

@@ -46,33 +46,50 @@ properties: [AGREE]`
 // paxosScope puts the bounds of paxosHeader into words.
 const paxosScope = "ballot numbers up to {limit}, and no crashes or new requests"
 
-// varyPaxos picks the acceptors {X}, {Y}, {Z}, {V} and {W}, and the proposers {P}, {Q} and {R}. Those use the
-// ascending ballots {P.ballot} and so on, for the values {P.value}. The search allows one round above them.
+// varyPaxos fills the placeholders of a Paxos exercise at random, so that it looks different each time. {X} to {W}
+// are acceptors. {P}, {Q} and {R} are proposers in ascending order of their ballots. For example, {P} may be P2,
+// with {P.round} 1, {P.ballot} 1.P2 and {P.value} fig.
 func varyPaxos(random *rand.Rand, s *situation) (v variation) {
 	acceptors := max(3, s.acceptors)
 	proposers := shuffled(random, numbered("P", max(2, s.proposers))...)
 	values := shuffled(random, "apple", "fig", "kiwi", "pear", "plum")
 	v.bind("X Y Z V W", shuffled(random, numbered("A", acceptors)...))
 
-	round := 1 + random.IntN(2)
-	isOneRound := s.harmfulTwin != nil // that keeps an exhaustive search short
-	if isOneRound {
+	firstRound := 1 + random.IntN(2)
+	var rounds []int
+	if isMistakeHarmless := s.harmfulTwin != nil; isMistakeHarmless {
+		// Proving that takes an exhaustive search, which a single round keeps short. The IDs then order the ballots.
 		slices.Sort(proposers)
+		rounds = slices.Repeat([]int{firstRound}, len(proposers))
+	} else {
+		rounds = pickAscendingRounds(random, proposers, firstRound)
 	}
 
 	for i, id := range proposers {
-		// Within a round, ballots are ordered by proposer. A lower ID needs a new round, and others may get one.
-		if i > 0 && !isOneRound && (id < proposers[i-1] || random.IntN(3) == 0) {
-			round++
-		}
-
-		placeholders := fmt.Sprintf("%c %[1]c.round %[1]c.ballot %[1]c.value", "PQR"[i])
-		v.bind(placeholders, []string{id, strconv.Itoa(round), fmt.Sprintf("%d.%s", round, id), values[i]})
+		name := string("PQR"[i])
+		round := strconv.Itoa(rounds[i])
+		v.bind(name+" "+name+".round "+name+".ballot "+name+".value", []string{id, round, round + "." + id, values[i]})
 	}
 
-	v.header = fmt.Sprintf(paxosHeader, len(proposers), acceptors, round+1)
-	v.bind("limit", []string{strconv.Itoa(round + 1)})
+	roundLimit := slices.Max(rounds) + 1 // the model checker may start one more round
+	v.header = fmt.Sprintf(paxosHeader, len(proposers), acceptors, roundLimit)
+	v.bind("limit", []string{strconv.Itoa(roundLimit)})
 	return v
+}
+
+// pickAscendingRounds returns a round for each proposer, such that their ballots ascend. Ballots are ordered by
+// round and then by ID, so a proposer with a lower ID than its predecessor needs a new round. For variety, any
+// other proposer gets a new round one time in three.
+func pickAscendingRounds(random *rand.Rand, proposers []string, firstRound int) []int {
+	rounds := []int{firstRound}
+	for i := 1; i < len(proposers); i++ {
+		round := rounds[i-1]
+		if proposers[i] < proposers[i-1] || random.IntN(3) == 0 {
+			round++
+		}
+		rounds = append(rounds, round)
+	}
+	return rounds
 }
 
 // storeHeader lets the search destroy one disk, which a write with two acks must survive.

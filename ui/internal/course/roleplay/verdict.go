@@ -82,8 +82,8 @@ func (d *Decision) describeCost() string {
 	return d.format(d.stalls + " needed you for its quorum, so it times out and starts over.")
 }
 
-// describeHarm returns the crashes that the counterexample needs, followed by its result: the violated property
-// or, if the exercise ends with a client's read, what that read returns.
+// describeHarm describes the counterexample that follows from the user's mistake: the crashes that it needs, and
+// the violation at its end.
 func (d *Decision) describeHarm() string {
 	var sentences []string
 	steps := d.Run.Time.Line()[d.Taken.Step:]
@@ -94,13 +94,19 @@ func (d *Decision) describeHarm() string {
 	}
 
 	end := steps[len(steps)-1]
+	return strings.Join(append(sentences, d.describeViolation(end)), " ")
+}
+
+// describeViolation says what is wrong at the end of a counterexample. If the exercise shows the harm through a
+// client's read, it gives the verdict of the history chart and the values that the read returns.
+func (d *Decision) describeViolation(end *timeline.Point) string {
 	if endsWithRead := d.role.read != ""; !endsWithRead {
 		firstViolated := show.Violations(end)[0]
 		reason := end.Score[firstViolated].Broken
-		return strings.Join(append(sentences, reason+"."), " ")
+		return reason + "."
 	}
 
 	verdict := d.historyAt(end).Chart().Verdict.At(0).Words()
-	returned := prose.ListWith(strings.Fields(end.World.History().Last().Value), "and")
-	return strings.Join(append(sentences, verdict, "A get returns only "+returned+"."), " ")
+	read := end.World.History().Last()
+	return verdict + " A get returns only " + prose.ListWith(strings.Fields(read.Value), "and") + "."
 }
