@@ -140,28 +140,19 @@ func (l *Lecture) Publish(r *runview.Run, projector Projector) error {
 		l.startRun(r)
 	}
 	l.showVotesOnAnswered(r)
+
 	event := l.describePosition(r)
-
 	shown := projector.Exhibit()
-	viewKey := ""
-	if shown != nil {
-		viewKey = shown.Key()
-		event.Card = describeConclusion(shown)
-	}
-
+	event.Card = describeConclusion(shown)
 	pair := projector.Pairing()
 	event.Beside = l.describePairing(r, pair)
-	event.Ask = l.updatePoll(r)
-	event.Asked = r.Question() != nil
-	event.Seen = event.Asked && !r.Withholds()
+	l.addOpenQuestion(&event, r)
 
 	text := l.takeUnsentText(r)
-	isUnchanged := text == "" && viewKey == l.lastView && reflect.DeepEqual(event, l.lastEvent)
-	if isUnchanged {
+	hasChanged := l.rememberState(event, shown)
+	if !hasChanged && text == "" {
 		return nil
 	}
-	l.lastEvent = event
-	l.lastView = viewKey
 
 	// The remaining fields are sent only once, so they are no part of the comparison above.
 	event.Text = text
@@ -172,6 +163,28 @@ func (l *Lecture) Publish(r *runview.Run, projector Projector) error {
 	err := l.config.Feed.Put(event)
 	l.publishCard(r, shown, pair, event.Ask)
 	return l.suppressRepeatedFailure(err)
+}
+
+// addOpenQuestion opens or closes the poll to match the presenter's question, and tells the audience in event:
+// which poll takes votes (Ask), whether a question is open (Asked), and whether the step's outcome is visible (Seen).
+func (l *Lecture) addOpenQuestion(event *live.Event, r *runview.Run) {
+	event.Ask = l.updatePoll(r)
+	event.Asked = r.Question() != nil
+	event.Seen = event.Asked && !r.Withholds()
+}
+
+// rememberState stores the latest event and the projector's view, and reports whether either has changed since
+// the previous call. shown may be nil.
+func (l *Lecture) rememberState(event live.Event, shown *exhibit.Exhibit) (hasChanged bool) {
+	viewKey := ""
+	if shown != nil {
+		viewKey = shown.Key()
+	}
+
+	hasChanged = viewKey != l.lastView || !reflect.DeepEqual(event, l.lastEvent)
+	l.lastEvent = event
+	l.lastView = viewKey
+	return hasChanged
 }
 
 // suppressRepeatedFailure records the result of sending an event. It returns err unless the previous one failed too.
