@@ -93,9 +93,10 @@ func (f *Follower) InSync() bool {
 	return f.showsMirror() && !f.mirror.Free && f.mirror.Attends(f.lecture.At)
 }
 
-// CatchUp goes to the presenter's step and applies their labels and revealed answers.
+// CatchUp makes the student's screen match the presenter's: the step, the message labels, the questions and any
+// comparison. If the student has tried steps of their own, the status bar says that their branch is kept.
 func (f *Follower) CatchUp() tea.Cmd {
-	hasOwnBranch := f.showsMirror() && f.mirror.Left() != f.mirror.Time.Cursor()
+	hasOwnBranch := f.showsMirror() && f.mirror.Left() != f.mirror.Time.Cursor() // Left is the last scripted point
 	if err := f.seekPresenter(); err != nil {
 		return f.host.Notify(fmt.Sprintf(msgCannotShow, show.Clean(err.Error())))
 	}
