@@ -210,7 +210,8 @@ func (c *Course) returnFromReview(id string) tea.Cmd {
 	return c.notifyError(err)
 }
 
-// missedIn returns the missed questions that the open lesson has yet to ask again.
+// missedIn returns the questions of a lesson that the student answered wrongly, to be asked again at its end. It
+// returns nil if they have just been asked again, or if progress is not stored.
 func (c *Course) missedIn(id string) []catalog.Scene {
 	if c.env.NoRecord || c.isReviewed {
 		return nil

@@ -224,31 +224,47 @@ func (s *Screen) showNextCard() tea.Cmd {
 // IsAtEnd reports whether the lesson shows its last card.
 func (s *Screen) IsAtEnd() bool { return s.reader.Card().Kind == run.Closing }
 
-// ContinueAfterEnd goes on from the end of a lesson or of a repeated question: to the next missed
-// question, the list, a Decide round or the next lesson.
+// ContinueAfterEnd goes on from the last card. The questions that the student has missed are asked again first.
+// Then comes the lesson's Decide round, if it has one, and then the next lesson.
 func (s *Screen) ContinueAfterEnd() tea.Cmd {
+	if s.review != nil {
+		return s.continueReview()
+	}
+
 	id := s.reader.Lesson.ID
-	isInReview := s.review != nil
-	hasDecideRound := s.nextRole() != ""
-
-	// A review that is under way goes on. Otherwise one begins, with the questions missed in this lesson, if any.
-	pending := cmp.Or(s.review, &review{remaining: s.course.missedIn(id)})
-
-	switch next := lessonAfter(id); {
-	case len(pending.remaining) > 0:
-		return s.course.askAgain(pending.remaining, pending.allLessons)
-	case pending.allLessons: // a review of the whole course is over
-		s.host.ShowList(id)
-		return s.host.Notify(msgLastMissed)
-	case isInReview && (hasDecideRound || next == nil):
-		// The lesson's last card is shown again, because it announces the round or the end of the track.
-		return s.course.returnFromReview(id)
-	case hasDecideRound:
+	if missed := s.course.missedIn(id); len(missed) > 0 {
+		const allLessons = false
+		return s.course.askAgain(missed, allLessons)
+	}
+	if s.nextRole() != "" {
 		return s.playRole()
-	case next != nil:
+	}
+	if next := lessonAfter(id); next != nil {
 		return s.course.notifyError(s.course.Open(next.ID))
 	}
 	return s.host.Notify(s.DescribeWhatFollows())
+}
+
+// continueReview asks the next missed question again. After the last one, a review of the whole course returns to
+// the list, and the review of one lesson goes on with the course.
+func (s *Screen) continueReview() tea.Cmd {
+	if len(s.review.remaining) > 0 {
+		return s.course.askAgain(s.review.remaining, s.review.allLessons)
+	}
+
+	id := s.reader.Lesson.ID
+	if s.review.allLessons {
+		s.host.ShowList(id)
+		return s.host.Notify(msgLastMissed)
+	}
+
+	next := lessonAfter(id)
+	hasDecideRound := s.nextRole() != ""
+	if hasDecideRound || next == nil {
+		// The lesson's last card is shown again, because it announces the round or the end of the track.
+		return s.course.returnFromReview(id)
+	}
+	return s.course.notifyError(s.course.Open(next.ID))
 }
 
 func (s *Screen) goBack() tea.Cmd {

@@ -69,21 +69,16 @@ func (s *Screen) layoutText(c run.Card, width int) []textRow {
 	switch c.Kind {
 	case run.Asking:
 		s.addQuestion(b, c.Entry)
-	case run.Trying:
+	case run.Trying: // an invitation to run the model checker, until there is a result
 		text := cards.Trial(c)
 		if result := s.reader.Run.Trials[c.Entry]; result != "" {
 			text = show.Clean(result)
 		}
 		b.addParagraph("", text, canvas.Plain.Bold())
 	case run.YourTurn:
-		if c.Routine {
-			break
-		}
-		s.addTask(b)
-		if c.Diagram != "" && !s.course.touch { // the network labels the choices with their keys, but a diagram cannot
-			for _, choice := range s.choiceLabels() {
-				b.addParagraph("   "+choice.Key+"  ", choice.Text, canvas.Plain)
-			}
+		if !c.Routine { // a routine step plays by itself
+			s.addTask(b)
+			s.addChoiceKeys(b, c)
 		}
 	case run.Reached:
 		b.addParagraph("★ ", s.reader.Run.Result(), canvas.Good.Bold())
@@ -91,6 +86,17 @@ func (s *Screen) layoutText(c run.Card, width int) []textRow {
 		s.addClosing(b)
 	}
 	return b.rows
+}
+
+// addChoiceKeys lists the student's choices with their keys, if the card shows a diagram. The network picture
+// shows the keys itself, and a touch screen needs none.
+func (s *Screen) addChoiceKeys(b *textBlock, c run.Card) {
+	if c.Diagram == "" || s.course.touch {
+		return
+	}
+	for _, choice := range s.choiceLabels() {
+		b.addParagraph("   "+choice.Key+"  ", choice.Text, canvas.Plain)
+	}
 }
 
 // addClosing adds the end of a lesson's last card: its sources, an optional Decide round, and what comes next.
