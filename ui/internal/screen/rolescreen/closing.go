@@ -16,6 +16,7 @@ func (s *Screen) ContinueWith(announcement string, open keymap.Handler) {
 	s.openSequel = open
 }
 
+// showClosingCard ends the round, and shows its score and the missed rules.
 func (s *Screen) showClosingCard() tea.Cmd {
 	s.Close()
 	s.isOver = true
@@ -23,16 +24,18 @@ func (s *Screen) showClosingCard() tea.Cmd {
 }
 
 // leave returns to where the user came from. A user who quits early after a mistake first sees the closing card,
-// which has the rule that was missed. After quitting early without one, the status bar shows the score.
+// which explains the missed rule. A user who quits early without a mistake sees the score in the status bar.
 func (s *Screen) leave() tea.Cmd {
-	if !s.isOver && s.round.Missed() != nil {
+	quitsEarly := !s.isOver
+	if quitsEarly && s.round.Missed() != nil {
 		return s.showClosingCard()
 	}
 
 	s.Close()
 	cmd := s.back()
-	if !s.isOver && s.round.Score() != "" {
-		s.host.SetStatus(s.round.Result()[0])
+	if quitsEarly && s.round.Score() != "" {
+		scoreSentence := s.round.Result()[0]
+		s.host.SetStatus(scoreSentence)
 	}
 	return cmd
 }

@@ -143,6 +143,7 @@ func (s *Screen) pause() {
 	s.clock.Stop()
 }
 
+// takeBack undoes the user's decision, so that they can choose again.
 func (s *Screen) takeBack() tea.Cmd {
 	if s.isOver {
 		return nil
@@ -186,6 +187,7 @@ func (s *Screen) advance() tea.Cmd {
 	return nil
 }
 
+// describeAdvance returns the label of the Enter key, which says what comes next.
 func (s *Screen) describeAdvance() string {
 	switch {
 	case s.isOver:
@@ -226,32 +228,43 @@ func (s *Screen) Close() {
 	}
 }
 
-// Update handles the result of the search, and the ticks that play the consequence.
+// Update handles the model checker's result, and the clock ticks that animate the consequence of a decision.
 func (s *Screen) Update(msg tea.Msg) (cmd tea.Cmd, handled bool) {
-	d := s.round.Current
 	if finding, ok := msg.(roleplay.Finding); ok {
-		if s.isOver {
-			return nil, true
-		}
-		if isCurrent := d.Conclude(finding); isCurrent { // and not about a decision that was taken back
-			s.isPlaying = true
-			s.host.SetStatus("")
-		}
+		s.applyFinding(finding)
 		return nil, true
 	}
 
-	elapsed, ok := s.clock.Receive(msg)
+	elapsed, isTick := s.clock.Receive(msg)
 	s.shownFor += elapsed
-	switch {
-	case !ok || s.shownFor < stepTime:
-		// The next step is not due.
-	case s.isAtEnd():
-		s.pause()
-	default:
-		s.run.Seek(s.run.Time.Cursor().Step + 1)
-		s.shownFor = 0
+	if isTick && s.shownFor >= stepTime {
+		s.playNextStep()
 	}
-	return nil, ok
+	return nil, isTick
+}
+
+// applyFinding starts to play the consequence that the model checker has found. It ignores a result that arrives
+// after the user has ended the round or taken the decision back.
+func (s *Screen) applyFinding(finding roleplay.Finding) {
+	if s.isOver {
+		return
+	}
+
+	isCurrent := s.round.Current.Conclude(finding)
+	if isCurrent {
+		s.isPlaying = true
+		s.host.SetStatus("")
+	}
+}
+
+// playNextStep shows the next step of the consequence, or pauses at its end.
+func (s *Screen) playNextStep() {
+	if s.isAtEnd() {
+		s.pause()
+		return
+	}
+	s.run.Seek(s.run.Time.Cursor().Step + 1)
+	s.shownFor = 0
 }
 
 // AfterUpdate schedules the next tick while the consequence plays.
