@@ -143,47 +143,55 @@ func drawCursor(row *canvas.Canvas, isSelected bool) canvas.Style {
 	return canvas.Select.Bold()
 }
 
-// drawPreview draws an item's summary and its picture. The rest of its description appears in a tall
-// box, or if there is no picture.
-func (s *Screen) drawPreview(window *canvas.Canvas, r canvas.Rect, it *item) {
-	const tall = 28
-	parts := it.describe()
-	title, summary, details := parts[0], parts[1:2], parts[2:]
+// drawPreview draws a box with an item's summary, details and picture. A short box has room for the details only
+// if there is no picture.
+func (s *Screen) drawPreview(window *canvas.Canvas, box canvas.Rect, it *item) {
+	const minRowsForAll = 28
+	paragraphs := it.describe()
+	details := paragraphs[summaryParagraph+1:]
 
-	c := drawFrame(window, r, title, it.command)
+	c := drawFrame(window, box, paragraphs[titleParagraph], it.command)
 	w, h := c.Size()
-	y := 0
-	write := func(paragraphs []string, style canvas.Style) {
-		for _, paragraph := range paragraphs {
-			for _, line := range widget.WrapAtMost(h-y, paragraph, w, "") {
-				c.Text(0, y, line, style)
-				y++
-			}
-		}
-	}
+	hasRoomForAll := h >= minRowsForAll
 
-	write(summary, canvas.Plain)
-	hasRoomForAll := h >= tall
+	y := drawParagraphs(c, 0, canvas.Plain, paragraphs[summaryParagraph])
 	if hasRoomForAll {
-		write(details, canvas.Muted)
+		y = drawParagraphs(c, y, canvas.Muted, details...)
 	}
 	if hasRoomForBlankRow := h > minListHeight; hasRoomForBlankRow {
 		y++
 	}
 
-	hasPicture := s.picture.of == it.preview && s.picture.at != nil // it is computed in the background
-	if hasPicture {
-		fits := s.picture.draw(c.In(canvas.Rect{Y: y, W: w, H: h - y}))
-		if fits {
-			bottomEdge := r.Y + r.H - 1
-			window.Text(r.X+2, bottomEdge, fmt.Sprintf(" step %d ", s.picture.at.Step), canvas.Muted)
-			return
+	hasDrawnPicture := s.drawPicture(c.In(canvas.Rect{Y: y, W: w, H: h - y}), it)
+	switch {
+	case hasDrawnPicture:
+		bottomEdge := box.Y + box.H - 1
+		window.Text(box.X+2, bottomEdge, fmt.Sprintf(" step %d ", s.picture.at.Step), canvas.Muted)
+	case !hasRoomForAll:
+		drawParagraphs(c, y, canvas.Muted, details...)
+	}
+}
+
+// drawPicture draws an item's picture, and reports whether it did. The picture may not fit, or may still be being
+// computed in the background.
+func (s *Screen) drawPicture(c *canvas.Canvas, it *item) bool {
+	isReady := s.picture.source == it.preview && s.picture.at != nil
+	if !isReady {
+		return false
+	}
+	return s.picture.draw(c)
+}
+
+// drawParagraphs draws wrapped text from row y down, as far as it fits, and returns the next free row.
+func drawParagraphs(c *canvas.Canvas, y int, style canvas.Style, paragraphs ...string) int {
+	w, h := c.Size()
+	for _, paragraph := range paragraphs {
+		for _, line := range widget.WrapAtMost(h-y, paragraph, w, "") {
+			c.Text(0, y, line, style)
+			y++
 		}
 	}
-
-	if !hasRoomForAll { // the details take the place of the missing picture
-		write(details, canvas.Muted)
-	}
+	return y
 }
 
 // topicRange returns the items that share the selected one's topic.
@@ -254,7 +262,8 @@ func (s *Screen) drawRows(c *canvas.Canvas) {
 	}
 }
 
-// formatRow returns the text of an item in a list of the given width.
+// formatRow returns the text of an item in a list of the given width. A recording shows its name, its date (the
+// title) and, once it has been read, its summary.
 func (s *Screen) formatRow(it *item, width int) string {
 	switch {
 	case it.label != "":

@@ -90,10 +90,10 @@ func (s *Screen) confirmDelete() tea.Cmd {
 func (s *Screen) reload(path string) {
 	row := s.selected
 	s.all = listItems(s.config)
-	s.setFilter(s.filter) // also selects row 0, from which the selection moves below
+	s.setFilter(s.filter)
 
 	if i := slices.IndexFunc(s.items, func(it item) bool { return it.recording != nil && it.recording.Path == path }); i >= 0 {
 		row = i
 	}
-	s.moveSelection(row)
+	s.selectItem(row)
 }

@@ -50,11 +50,14 @@ const (
 	summaryParagraph
 )
 
-// listItems returns the items of the list.
+// listItems returns everything that the list can open: the scenarios and lessons, or the scenes offered in their
+// place, and then the user's files and latest recordings. The Replay list has only the files and all recordings.
 func listItems(config Config) (items []item) {
+	const replayFromStart, continueAtEnd = true, false
 	if config.Recordings {
-		return append(savedItems(), recordingItems(math.MaxInt, true)...)
+		return append(savedItems(), recordingItems(math.MaxInt, replayFromStart)...)
 	}
+
 	protocols := presets.Protocols()
 	lessons := lessonItems(protocols)
 	if config.Offer == nil {
@@ -63,7 +66,7 @@ func listItems(config Config) (items []item) {
 		items = offeredItems(config.Offer, lessons, protocols)
 	}
 	if !config.NoRecord {
-		items = slices.Concat(items, savedItems(), recordingItems(maxRecordings, false))
+		items = slices.Concat(items, savedItems(), recordingItems(maxRecordings, continueAtEnd))
 	}
 	return items
 }

@@ -26,16 +26,18 @@ type preview struct {
 
 // picture is the key step of a run. It is played in the background, and only the selected item's is kept.
 type picture struct {
-	of      *preview
-	at      *timeline.Point  // nil if the run cannot be played
-	history *history.Picture // nil if the protocol has none
-	asks    bool             // a question follows, so nothing may give its answer away
+	source           *preview
+	at               *timeline.Point  // nil if the run cannot be played
+	history          *history.Picture // nil if the protocol has none
+	precedesQuestion bool             // nothing may give the answer away
 }
 
-// previewSelected plays the selected item in the background, unless its picture is known.
+// previewSelected starts to compute the selected item's picture in the background. It does nothing if that picture
+// is ready, or while another is being computed. A recording has to be summarized first, because its summary names
+// the step to show.
 func (s *Screen) previewSelected() tea.Cmd {
 	it := s.selectedItem()
-	if it == nil || it.preview == nil || it.preview == s.picture.of || s.isPreviewing {
+	if it == nil || it.preview == nil || it.preview == s.picture.source || s.isPreviewing {
 		return nil
 	}
 
@@ -54,10 +56,10 @@ func (s *Screen) previewSelected() tea.Cmd {
 // unknownStep makes preview.play choose the step to show.
 const unknownStep = -1
 
-// play runs the item's script and returns the picture of keyStep. For unknownStep, it stops at the first
-// question, so as not to give the answer away. Without a question, it picks a key moment.
+// play runs the item's script and returns the picture of keyStep. If keyStep is unknownStep, it shows the state at
+// the script's first question, so as not to give the answer away. If there is no question, it picks a key moment.
 func (p *preview) play(keyStep int) picture {
-	pic := picture{of: p}
+	pic := picture{source: p}
 	s := p.load()
 	if s == nil {
 		return pic
@@ -68,29 +70,36 @@ func (p *preview) play(keyStep int) picture {
 	}
 
 	player := script.NewPlayer(s, w)
+	stopAtQuestion := keyStep == unknownStep
+	pic.precedesQuestion = playForPreview(player, stopAtQuestion)
+
+	line := player.Timeline().Line()
+	switch {
+	case keyStep != unknownStep:
+		pic.at = line[min(keyStep, len(line)-1)]
+	case pic.precedesQuestion:
+		pic.at = player.At()
+	default:
+		pic.at = findKeyPoint(line)
+	}
+
+	if history.Exists(w.System()) {
+		pic.history = history.Of(history.View{At: pic.at, Terse: true, Narrated: true, Asks: pic.precedesQuestion})
+	}
+	return pic
+}
+
+// playForPreview plays a script for at most maxSummarizedSteps. It reports whether it has stopped at a question.
+func playForPreview(player *script.Player, stopAtQuestion bool) bool {
 	for player.Upcoming() != nil && player.At().Step < maxSummarizedSteps {
-		pic.asks = keyStep == unknownStep && player.Upcoming().Kind == script.Ask
-		if pic.asks {
-			break
+		if stopAtQuestion && player.Upcoming().Kind == script.Ask {
+			return true
 		}
 		if _, more := player.Next(); !more {
 			break
 		}
 	}
-
-	line := player.Timeline().Line()
-	switch {
-	case pic.asks:
-		pic.at = player.At()
-	case keyStep != unknownStep:
-		pic.at = line[min(keyStep, len(line)-1)]
-	default:
-		pic.at = findKeyPoint(line)
-	}
-	if history.Exists(w.System()) {
-		pic.history = history.Of(history.View{At: pic.at, Terse: true, Narrated: true, Asks: pic.asks})
-	}
-	return pic
+	return false
 }
 
 // findKeyPoint returns the point that sums a run up: its first violation, its last key moment, or else its end.
@@ -123,7 +132,7 @@ func (p *picture) draw(c *canvas.Canvas) bool {
 	y := 0
 	clusterFits := clusterRows >= minRows
 	if clusterFits {
-		view := &network.View{View: scene.View{World: state, Quiet: true, Covers: p.asks}}
+		view := &network.View{View: scene.View{World: state, Quiet: true, Covers: p.precedesQuestion}}
 		terminal.Draw(c.In(canvas.Rect{W: w, H: clusterRows}), net.Layout(view, w, clusterRows))
 		y = clusterRows + gap
 	}

@@ -67,6 +67,8 @@ func lessonOf(name string) string {
 	return ""
 }
 
+// recordingItem returns the list item for a recorded run. Opening it replays the run from the start if replay is
+// set, and otherwise continues it.
 func recordingItem(file store.Recording, replay bool) item {
 	r, when := &recording{Recording: file}, file.Begun.Format("Jan 2 15:04")
 	purpose := "It continues where it ended."
@@ -173,8 +175,7 @@ func summarizeRecording(path string) *summary {
 // summarizePlayed returns the summary of a recording that player has played, perhaps only in part. Its headline
 // reads like "41 steps · A2 crashed · fig chosen · 2 branches".
 func summarizePlayed(s *script.Script, player *script.Player, sys *engine.System) *summary {
-	tree := player.Timeline()
-	line := tree.Line()
+	line := player.Timeline().Line()
 	keyMoments := moments.Of(line)
 	events, keyPoint := describeEvents(keyMoments, line)
 	counts, searchable := countContent(s)
@@ -182,30 +183,39 @@ func summarizePlayed(s *script.Script, player *script.Player, sys *engine.System
 		searchable += " " + m.Headline
 	}
 
+	return &summary{
+		title:    show.Clean(cmp.Or(s.Head.Title, sys.Protocol().Title)),
+		headline: strings.Join(append(headlineParts(s, player, sys, events), counts...), " · "),
+		text:     searchable,
+		step:     keyPoint.Step,
+	}
+}
+
+// headlineParts returns the phrases that tell a recording from others in the list: the user's own title, the
+// length, the given events, the number of branches, and any altered rules.
+func headlineParts(s *script.Script, player *script.Player, sys *engine.System, events []string) (parts []string) {
+	title := s.Head.Title
+	isInheritedTitle := s.Head.From != "" || strings.HasPrefix(title, sys.Protocol().Title) // from a scenario or the protocol
+	if title != "" && !isInheritedTitle {
+		parts = append(parts, show.Clean(title))
+	}
+
+	// A long recording is played only in part, so its steps are counted in the file.
+	tree := player.Timeline()
 	steps := s.Choices()
 	if isComplete := player.Upcoming() == nil; isComplete {
-		steps = len(line) - 1
+		steps = len(tree.Line()) - 1
 	}
-	parts := slices.Concat([]string{show.Steps(steps)}, events)
+	parts = append(parts, show.Steps(steps))
+	parts = append(parts, events...)
+
 	if n := len(tree.Branches()); n > 1 {
 		parts = append(parts, prose.Count(n, "branch", "branches"))
 	}
 	if altered := show.Alterations(sys); altered != "" {
 		parts = append(parts, altered)
 	}
-
-	// The user's own title tells runs apart best.
-	title := s.Head.Title
-	isUsersTitle := title != "" && s.Head.From == "" && !strings.HasPrefix(title, sys.Protocol().Title)
-	if isUsersTitle {
-		parts = slices.Insert(parts, 0, show.Clean(title))
-	}
-	return &summary{
-		title:    show.Clean(cmp.Or(title, sys.Protocol().Title)),
-		headline: strings.Join(append(parts, counts...), " · "),
-		text:     searchable,
-		step:     keyPoint.Step,
-	}
+	return parts
 }
 
 // describeEvents names the first fault of a line, the first decision after it or else before it, and the

@@ -155,8 +155,9 @@ func (s *Screen) ScreenReaderText() (text []string, selected string) {
 // Click selects an item, or opens it if it is already selected. A click on a topic selects its first item.
 func (s *Screen) Click(at tea.Mouse, target canvas.Target) tea.Cmd {
 	if first, ok := target.(topicTarget); ok && at.Button == tea.MouseLeft {
-		s.setFilter("") // also selects row 0
-		return s.moveSelection(int(first))
+		s.setFilter("")
+		s.selectItem(int(first))
+		return nil
 	}
 
 	i, ok := target.(itemTarget)
@@ -182,8 +183,13 @@ func (s *Screen) selectedItem() *item {
 }
 
 func (s *Screen) moveSelection(by int) tea.Cmd {
-	s.selected = max(0, min(len(s.items)-1, s.selected+by))
+	s.selectItem(s.selected + by)
 	return nil
+}
+
+// selectItem selects the item with index i, or the nearest one if i is out of range.
+func (s *Screen) selectItem(i int) {
+	s.selected = max(0, min(len(s.items)-1, i))
 }
 
 // selectFirst selects the first item. While a lecture is followed, the home key returns to it instead.
@@ -196,8 +202,8 @@ func (s *Screen) selectFirst(key string) tea.Cmd {
 
 func (s *Screen) selectLast() tea.Cmd { return s.moveSelection(len(s.items)) }
 
-// cycleTopic selects the first item of the next or previous topic, wrapping around. In a list with one
-// topic, it moves between groups. It ends a search.
+// cycleTopic selects the first item of the next (by = 1) or previous (by = -1) topic, wrapping around. In a list
+// with one topic, it moves between groups instead. During a search, it only ends the search.
 func (s *Screen) cycleTopic(by int) tea.Cmd {
 	if s.filter != "" {
 		s.setFilter("")
@@ -209,7 +215,7 @@ func (s *Screen) cycleTopic(by int) tea.Cmd {
 		starts = startsOf(s.all, func(it item) string { return it.group })
 	}
 	if n := len(starts); n > 0 {
-		next, _ := slices.BinarySearch(starts, s.selected+1)
+		next, _ := slices.BinarySearch(starts, s.selected+1) // the first topic that starts after the selection
 		current := next - 1
 		s.selected = starts[(current+by+n)%n]
 	}
@@ -249,6 +255,6 @@ func (s *Screen) openSelected() tea.Cmd {
 	if it == nil {
 		return nil
 	}
-	*s.config.Place = Place{it.name, it.topic, s.filter}
+	*s.config.Place = Place{it.name, it.topic, s.filter} // the list reopens there
 	return it.open(s.host)
 }

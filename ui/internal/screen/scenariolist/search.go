@@ -25,8 +25,9 @@ func (s *Screen) PromptSearch() tea.Cmd {
 	})
 }
 
-// setFilter shows the results of a query, or everything if it is empty. The close matches in the catalog come
-// first. Then come the items that it does not index, such as recordings, and last its loose matches.
+// setFilter shows the results of a query, or everything if it is empty. Close matches from the search index come
+// first, and its loose matches last. Between them are items outside the index, such as recordings, that contain
+// every word of the query.
 func (s *Screen) setFilter(filter string) {
 	s.filter = strings.TrimSpace(filter)
 	s.items = s.all
@@ -59,7 +60,8 @@ func (s *Screen) setFilter(filter string) {
 // hasCatalog reports whether the list has the built-in scenarios and lessons.
 func (s *Screen) hasCatalog() bool { return s.config.Offer == nil && !s.config.Recordings }
 
-// searchCatalog returns the items that catalog.Search finds. One whose name was typed comes first.
+// searchCatalog returns the scenarios, lessons and challenges that match the filter, divided into close and loose
+// matches. An item whose name equals the filter comes first.
 func (s *Screen) searchCatalog() (closeMatches, others []item) {
 	for _, e := range catalog.Search(s.filter) {
 		it, ok := s.itemOf(e)
@@ -76,6 +78,8 @@ func (s *Screen) searchCatalog() (closeMatches, others []item) {
 	return closeMatches, others
 }
 
+// itemOf returns the list item for a search result. Challenges appear only in search results, so their items are
+// made here.
 func (s *Screen) itemOf(e catalog.Entry) (item, bool) {
 	if e.Kind == catalog.ChallengeEntry {
 		return challengeItem(e), true
