@@ -49,7 +49,8 @@ func (f *Format) ClipOf(r *plain.Run) (*Clip, error) {
 	return Of(r)
 }
 
-// trim returns the steps of r that the user has trimmed it to, which the script's header records, or else all of r.
+// trim returns the part of r that the user has selected by trimming. The script's header records that range. An
+// untrimmed run is returned whole.
 func trim(r *plain.Run) (*Clip, error) {
 	h := &r.Script.Head
 	if !recfile.IsTrimmed(h) || r.End.Step == 0 {
@@ -65,7 +66,8 @@ func trim(r *plain.Run) (*Clip, error) {
 		return nil, err
 	}
 
-	// The first picture is the state after step begin, so the first step that the clip takes is the next one.
+	// First and Last count pictures, and From and To count steps. The first picture is the state after step begin,
+	// so the first step of the clip is begin+1.
 	stretch := export.Stretch{First: begin, Last: export.Whole(cut).Last, From: begin + 1, To: end}
 	return &Clip{Run: cut, Stretch: stretch, cutBranches: countBranches(cut) < countBranches(r)}, nil
 }
