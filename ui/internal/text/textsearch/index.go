@@ -48,8 +48,8 @@ type Match struct {
 // unranked sorts after every real rank.
 const unranked = 1 << 20
 
-// positionBits is the number of a rank's low bits that hold the document's position.
-const positionBits = 10
+// positionLimit is greater than any Phrase.Position.
+const positionLimit = 1 << 10
 
 // IsIncidental reports whether only the document's text matches.
 func (m Match) IsIncidental() bool { return m.Scope == InText && m.Rank == unranked }
@@ -59,35 +59,51 @@ func (m Match) IsIncidental() bool { return m.Scope == InText && m.Rank == unran
 func Find(documents []Document, keywords []string) []Match {
 	var found, incidental []Match
 	for i, d := range documents {
-		left, rank := matchPhrases(d.Phrases, keywords)
-		scope := slices.IndexFunc(d.Words[:], func(words []string) bool { return len(left) == 0 || MatchesWithSynonyms(words, left) })
-		switch m := (Match{i, Scope(scope), rank}); {
-		case scope < 0:
-		case m.IsIncidental():
+		// The keywords that no phrase covers must be among the document's words. The narrowest scope counts.
+		phrase := bestPhraseMatch(d.Phrases, keywords)
+		scope := slices.IndexFunc(d.Words[:], func(words []string) bool {
+			return len(phrase.uncovered) == 0 || MatchesWithSynonyms(words, phrase.uncovered)
+		})
+		if scope < 0 {
+			continue
+		}
+
+		m := Match{Index: i, Scope: Scope(scope), Rank: phrase.rank}
+		if m.IsIncidental() {
 			incidental = append(incidental, m)
-		default:
+		} else {
 			found = append(found, m)
 		}
 	}
+
 	slices.SortStableFunc(found, func(a, b Match) int { return cmp.Compare(a.Rank, b.Rank) })
 	return append(found, incidental...)
 }
 
-// matchPhrases finds the best of the phrases that occur in the keywords, and returns the keywords that it does not
-// cover. A lower rank is better: its high bits count those keywords, and its low bits hold the phrase's Position,
-// which breaks ties. If no phrase occurs, the rank is unranked.
-func matchPhrases(phrases []Phrase, keywords []string) (left []string, rank int) {
-	left, rank = keywords, unranked
+// phraseMatch describes how well one of a document's phrases matches a query.
+type phraseMatch struct {
+	uncovered []string // the keywords that are not in the phrase
+	position  int      // see Phrase
+	rank      int      // lower is better
+}
+
+// bestPhraseMatch returns the best match among the phrases that occur in a query. For the query "raft split
+// brain", the phrase "split brain" matches and leaves "raft" uncovered. If no phrase occurs, the match is unranked.
+func bestPhraseMatch(phrases []Phrase, keywords []string) phraseMatch {
+	best := phraseMatch{uncovered: keywords, rank: unranked}
 	for _, p := range phrases {
 		if !Matches(strings.Join(keywords, " "), p.Text) {
 			continue
 		}
-		others := slices.DeleteFunc(slices.Clone(keywords), func(w string) bool { return Matches(p.Text, w) })
-		if r := len(others)<<positionBits + p.Position; r < rank {
-			left, rank = others, r
+
+		// Fewer uncovered keywords are better, and the position breaks ties.
+		uncovered := slices.DeleteFunc(slices.Clone(keywords), func(w string) bool { return Matches(p.Text, w) })
+		rank := len(uncovered)*positionLimit + p.Position
+		if rank < best.rank {
+			best = phraseMatch{uncovered, p.Position, rank}
 		}
 	}
-	return left, rank
+	return best
 }
 
 // Script defines the JavaScript function createFinder, which takes what Export returns.

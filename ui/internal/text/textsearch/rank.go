@@ -78,7 +78,7 @@ func NewIndex(documents []Document) *Index {
 
 // addDocument indexes the words of document i, each with a weight for the place where it occurs.
 func (idx *Index) addDocument(i int, d Document, averageLength float64) {
-	// The words of each scope start with those of the scope before it.
+	// The lists in d.Words are cumulative: the title, then title and group, then title, group and body.
 	title := d.Words[InTitle]
 	group := d.Words[InGroup][len(title):]
 	body := d.Words[InText][len(title)+len(group):]
@@ -122,60 +122,67 @@ func (h Hit) IsClose() bool {
 	return h.Score >= minCloseScore
 }
 
-// Rank returns the documents that have all words of a query, and those that come near, the best first.
-func (idx *Index) Rank(query string) (hits []Hit) {
+// Rank returns the documents that match a query, the best first. A document that lacks some keywords is included
+// only if its score is close to the best.
+func (idx *Index) Rank(query string) []Hit {
 	keywords := Keywords(query)
-	scores := make([]float64, len(idx.documents))
-	matched := make([]int, len(idx.documents)) // how many keywords each document has
-	importance := map[string]float64{}
-	total := 0.0
+	hits, keywordsFound := idx.scoreDocuments(keywords)
+	if len(hits) == 0 {
+		return nil
+	}
 
-	// A document's score is the mean strength of its matches, weighted by the importance of the keywords.
+	slices.SortStableFunc(hits, func(a, b Hit) int { return cmp.Compare(b.Score, a.Score) })
+	minScore := hits[0].Score * minShareOfBest
+	return slices.DeleteFunc(hits, func(h Hit) bool { return keywordsFound[h.Index] < len(keywords) && h.Score < minScore })
+}
+
+// scoreDocuments returns a hit for each document that has any of the keywords. The score is the mean strength of
+// the document's matches, weighted by the importance of the keywords, plus a bonus for a matching phrase.
+// keywordsFound[i] is the number of keywords that document i has.
+func (idx *Index) scoreDocuments(keywords []string) (hits []Hit, keywordsFound []int) {
+	keywordsFound = make([]int, len(idx.documents))
+	weightedSums := make([]float64, len(idx.documents))
+	importance := map[string]float64{}
+	totalImportance := 0.0
+
 	for _, word := range keywords {
 		strengths := idx.matchWord(word)
 		importance[word] = importanceOf(word, strengths) * idx.topicality(word)
-		total += importance[word]
+		totalImportance += importance[word]
 		for i, strength := range strengths {
-			scores[i] += importance[word] * strength
+			weightedSums[i] += importance[word] * strength
 			if strength > 0 {
-				matched[i]++
+				keywordsFound[i]++
 			}
 		}
 	}
 
-	best := 0.0
 	for i, d := range idx.documents {
-		if scores[i] == 0 {
-			continue
+		if weightedSums[i] != 0 {
+			bonus := scorePhrases(d.Phrases, keywords, importance)
+			hits = append(hits, Hit{Index: i, Score: (weightedSums[i] + bonus) / totalImportance})
 		}
-		score := (scores[i] + scorePhrases(d.Phrases, keywords, importance)) / total
-		hits = append(hits, Hit{i, score})
-		best = max(best, score)
 	}
-
-	isWeak := func(h Hit) bool { return matched[h.Index] < len(keywords) && h.Score < best*minShareOfBest }
-	hits = slices.DeleteFunc(hits, isWeak)
-	slices.SortStableFunc(hits, func(a, b Hit) int { return cmp.Compare(b.Score, a.Score) })
-	return hits
+	return hits, keywordsFound
 }
 
 // scorePhrases returns a document's bonus for a query that contains one of its phrases, such as "split brain". The
 // bonus is the importance of the keywords in the phrase, times their share of the query.
 func scorePhrases(phrases []Phrase, keywords []string, importance map[string]float64) (score float64) {
-	uncovered, rank := matchPhrases(phrases, keywords)
+	match := bestPhraseMatch(phrases, keywords)
 	for _, word := range keywords {
-		if !slices.Contains(uncovered, word) {
+		if !slices.Contains(match.uncovered, word) {
 			score += importance[word]
 		}
 	}
-	share := 1 - float64(len(uncovered))/float64(len(keywords))
+	share := 1 - float64(len(match.uncovered))/float64(len(keywords))
 
 	// Of several documents with the phrase, the first gets the whole bonus, the second 2/3, the third 1/2.
-	position := rank % (1 << positionBits) // the low bits of a rank
-	return score * share / (1 + float64(position)/2)
+	return score * share / (1 + float64(match.position)/2)
 }
 
-// importanceOf returns the inverse document frequency of a word, in which a weak match counts in part.
+// importanceOf returns the inverse document frequency of a word: the rarer the word, the higher the result.
+// strengths has its match with each document, from 0 to 1, so a weak match counts as part of an occurrence.
 func importanceOf(word string, strengths []float64) float64 {
 	const ofFiller = 0.1
 	if strings.Contains(fillerWords, " "+word+" ") {
@@ -189,8 +196,9 @@ func importanceOf(word string, strengths []float64) float64 {
 	return math.Log(1 + float64(len(strengths))/frequency)
 }
 
-// topicality returns a factor from 0 to 1 that grows with the greatest weight that a word has in any document. It
-// tells a technical term, which some title has, from an everyday word that is just as rare in so few documents.
+// topicality estimates, from 0 to 1, how likely a word is to name a topic. Rarity alone cannot tell, because in a
+// small collection many everyday words are rare too. A technical term such as "quorum", however, has a high weight
+// in some document, usually because it is in the title.
 func (idx *Index) topicality(word string) float64 {
 	greatest := 0.0
 	for _, form := range append([]string{word}, idx.related[stem(word)]...) {
@@ -199,12 +207,13 @@ func (idx *Index) topicality(word string) float64 {
 		}
 	}
 	if greatest == 0 {
-		return 1 // a typo or a prefix
+		return 1 // no document has the word; it may be a typo or a prefix of a term, so it is not penalized
 	}
 	return greatest / (greatest + topicalWeight)
 }
 
-// matchWord returns, by document, how strongly it matches a word, from 0 to 1.
+// matchWord returns, for each document, how strongly it matches a word, from 0 to 1. As in BM25, the strength
+// saturates as the word is repeated. A loose form of the word, such as a completion, earns only a share.
 func (idx *Index) matchWord(word string) []float64 {
 	strengths := make([]float64, len(idx.documents))
 	match := func(root string, share float64) {
@@ -220,23 +229,36 @@ func (idx *Index) matchWord(word string) []float64 {
 	return strengths
 }
 
-// looseForms returns the words that a user may mean by a word: related ones, its completions, or else
-// corrections of its spelling.
+// looseForms returns other words that the user may mean by a word: related words and completions. For an unknown
+// word that has neither, it returns corrections of the spelling.
 func (idx *Index) looseForms(word string) []string {
 	isKnown := idx.weights[stem(word)] != nil
 	forms := slices.Clone(idx.related[stem(word)])
-	var similar []string
-	for _, w := range idx.words {
-		switch {
-		case strings.HasPrefix(w, word) && (len(word) >= minPrefix || !isKnown):
-			forms = append(forms, w)
-		case w[0] == word[0] && len(w) >= len(word)-1 && len(w) <= len(word)+1:
-			similar = append(similar, w)
+
+	mayBeUnfinished := !isKnown || len(word) >= minPrefix // a short known word is taken as it is
+	if mayBeUnfinished {
+		for _, w := range idx.words {
+			if strings.HasPrefix(w, word) {
+				forms = append(forms, w)
+			}
 		}
 	}
 
-	if isKnown || len(forms) > 0 || len(word) < minTypoLength {
-		return forms
+	mayBeTypo := !isKnown && len(forms) == 0 && len(word) >= minTypoLength
+	if mayBeTypo {
+		return idx.correctSpelling(word)
 	}
-	return engine.Closest(word, similar)
+	return forms
+}
+
+// correctSpelling returns the indexed words that are closest to a misspelt word. It considers only words with the
+// same first letter and nearly the same length.
+func (idx *Index) correctSpelling(word string) []string {
+	var candidates []string
+	for _, w := range idx.words {
+		if w[0] == word[0] && len(w) >= len(word)-1 && len(w) <= len(word)+1 {
+			candidates = append(candidates, w)
+		}
+	}
+	return engine.Closest(word, candidates)
 }
