@@ -102,9 +102,9 @@ func (k *KeyBar) render(h Hint) string {
 	return k.rendered[id]
 }
 
-// DrawFooter draws the key bar on a row: the permanent keys on the left, and on the right the transient keys,
-// which apply only at the moment, and the menu's key. If the row is too short, the right side covers the left.
-// Where moving the transient keys to the end of the row above avoids that, they go there. above may be nil.
+// DrawFooter draws the key bar on a row. Permanent keys are on the left. Transient keys, which apply only at the
+// moment, are on the right, followed by the menu's key. If everything fits except the transient keys, they move to
+// the row above. above may be nil.
 func (k *KeyBar) DrawFooter(row, above *canvas.Canvas, t Table) {
 	permanent, transient := t.splitFooterHints()
 	var right []Hint
@@ -126,9 +126,17 @@ func (k *KeyBar) DrawFooter(row, above *canvas.Canvas, t Table) {
 		right = append(transient, right...)
 	}
 
-	const gap = 2
-	rightX := w + 1 - totalWidth(right) // the width includes a gap after the last hint, where one cell is enough
-	k.Draw(row.In(canvas.Rect{W: rightX - gap, H: 1}), 1, permanent)
+	k.drawAtBothEnds(row, w, permanent, right)
+}
+
+// drawAtBothEnds draws hints at the left and right ends of a row of width w. If they do not all fit, the left
+// ones are cut off.
+func (k *KeyBar) drawAtBothEnds(row *canvas.Canvas, w int, left, right []Hint) {
+	const margin, gap = 1, 2
+	rightWidth := totalWidth(right) - gap // the last hint needs no gap after it
+	rightX := w - margin - rightWidth
+
+	k.Draw(row.In(canvas.Rect{W: rightX - gap, H: 1}), margin, left)
 	k.Draw(row, rightX, right)
 }
 
