@@ -152,7 +152,8 @@ func (e *Editor) submitLine(s *session) Result {
 	e.addToHistory(s.Label, text)
 	result := s.Submit(text)
 
-	// Some results, such as a false expectation, are only news when typed, but must stop a paste of several lines.
+	// A false expectation, for example, is only a status message if the user typed it. Among several pasted lines it
+	// is an error, because the following lines rely on it.
 	isPasted := s.batch.total > 0
 	if isPasted && result.EndsBatch {
 		result.Problem = result.Status
