@@ -49,8 +49,9 @@ type ruleSwitch struct {
 	effect    run.Otherwise // the first step that would differ if it were toggled
 }
 
-// New returns the card for the step at the session's cursor. shown is the key moment that the screen has for
-// that step, or zero.
+// New returns the overlay that explains the step at the session's cursor, and lists the rules that can be switched
+// off. shown is the key moment that the screen displays for that step, or zero. Before the first step, the overlay
+// has the script's title instead of an explanation.
 func New(host Host, s *run.Session, shown explain.Moment) overlay.Overlay {
 	at := s.Time.Cursor()
 	sys := at.World.System()
@@ -127,7 +128,8 @@ func (c *card) addText(text string, style canvas.Style) {
 	}
 }
 
-// describeStep adds the step's caption, and then what that leaves out.
+// describeStep adds the step's headline, reason and details to the card, and then the outcomes that the caption
+// does not mention.
 func (c *card) describeStep(story *explain.Story) {
 	if c.session.Withholds() { // the outcome is the answer to an open question
 		c.addText(story.Did, canvas.Plain.Bold())
