@@ -84,33 +84,47 @@ func (c Contents) encode(x extras) (string, error) {
 	return pack(comparisonPrefix, []byte(text))
 }
 
-// printSteps prints the steps of s with the given extras, below a reduced header.
-func (c Contents) printSteps(s *script.Script, x extras) string {
-	kinds := []script.EntryKind{script.Choose, script.Back, script.Mark, script.All, script.Until, script.Unlock}
-	h := s.Head
-	out := script.Script{Head: script.Head{Version: h.Version, Title: h.Title, Protocol: h.Protocol, Config: h.Config, Check: h.Check, Never: h.Never}}
-	if h.Lesson.ID == "" {
-		out.Head.Begin, out.Head.End = h.Begin, h.End
-		out.Head.Speed, out.Head.NoPauses = h.Speed, h.NoPauses
-	}
-	if c.Beside != "" {
-		out.Head.Compare = h.Compare
-	}
-	if x.text {
-		kinds = append(kinds, script.Narrate, script.Chapter, script.Ask)
-		out.Head.Summary = h.Summary
+// printSteps returns a short version of script s, to fit in a URL. It keeps the entries that a replay needs, and
+// the narration and timings only if include asks for them.
+func (c Contents) printSteps(s *script.Script, include extras) string {
+	keptKinds := []script.EntryKind{script.Choose, script.Back, script.Mark, script.All, script.Until, script.Unlock}
+	if include.text {
+		keptKinds = append(keptKinds, script.Narrate, script.Chapter, script.Ask)
 	}
 
+	out := script.Script{Head: c.reduceHeader(s.Head, include)}
 	for _, e := range s.Entries {
-		if slices.Contains(kinds, e.Kind) || recfile.IsPending(e) {
-			// The syntax allows a timing only after a fingerprint, so a timed step gets the fingerprint 0. That
-			// compresses well, and is not checked, since the header names no encoding.
-			e.Print = 0
-			e.Printed = x.timing && e.Timing(&timeline.Point{}).Timed()
-			out.Entries = append(out.Entries, e)
+		if slices.Contains(keptKinds, e.Kind) || recfile.IsPending(e) {
+			out.Entries = append(out.Entries, withoutFingerprint(e, include.timing))
 		}
 	}
 	return out.Print()
+}
+
+// reduceHeader returns the fields of a script's header that a link carries.
+func (c Contents) reduceHeader(h script.Head, include extras) script.Head {
+	out := script.Head{Version: h.Version, Title: h.Title, Protocol: h.Protocol, Config: h.Config, Check: h.Check, Never: h.Never}
+	if isLesson := h.Lesson.ID != ""; !isLesson {
+		out.Begin, out.End = h.Begin, h.End
+		out.Speed, out.NoPauses = h.Speed, h.NoPauses
+	}
+	if isComparison := c.Beside != ""; isComparison {
+		out.Compare = h.Compare
+	}
+	if include.text {
+		out.Summary = h.Summary
+	}
+	return out
+}
+
+// withoutFingerprint returns e without the hash of its state (e.Print), which would not compress.
+//
+// The syntax allows a timing only after a fingerprint. To keep its timing, a step therefore prints the
+// fingerprint 0. That does no harm: fingerprints are checked only if the header names an encoding.
+func withoutFingerprint(e script.Entry, keepTiming bool) script.Entry {
+	e.Print = 0
+	e.Printed = keepTiming && e.Timing(&timeline.Point{}).Timed()
+	return e
 }
 
 // pack returns the link for a text in an encoding.
