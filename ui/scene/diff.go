@@ -2,7 +2,8 @@ package scene
 
 import "slices"
 
-// markDifferences flags the values, walls, phrases and messages of s that differ in o.
+// markDifferences marks everything in s that differs from scene o, for a side-by-side comparison. Rows are matched
+// by their first node.
 func (s *Scene) markDifferences(o *Scene) {
 	for i := range s.Rows {
 		row := &s.Rows[i]
@@ -13,7 +14,12 @@ func (s *Scene) markDifferences(o *Scene) {
 		s.markDifferentCells(row, o, &o.Rows[k])
 		row.markDifferentTexts(&o.Rows[k])
 	}
+	s.markDifferentDecisions(o)
+}
 
+// markDifferentDecisions compares the decided values at the foot of each column with those of the same column in
+// scene o. It sets Apart on the values that differ.
+func (s *Scene) markDifferentDecisions(o *Scene) {
 	for i := range s.Cols {
 		column := &s.Cols[i]
 		var others []Settled
@@ -28,8 +34,9 @@ func (s *Scene) markDifferences(o *Scene) {
 	}
 }
 
-// markDifferentCells flags the values and walls of a row that its counterpart in o lacks. It compares columns
-// by key, because the scenes may number them differently.
+// markDifferentCells compares a host's row with its counterpart in scene o. It sets Apart on each value and each
+// wall (a bound, such as a promise) that has no identical match there. Columns are compared by key, because the
+// scenes may number them differently.
 func (s *Scene) markDifferentCells(row *Row, o *Scene, counterpart *Row) {
 	for i := range row.Held {
 		h := &row.Held[i]

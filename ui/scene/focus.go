@@ -21,40 +21,58 @@ func (sb *builder) addRejectedOrLost(x *Row) {
 	}
 }
 
-// isFocus reports whether the drawn element t is what the last step is about, and so should be emphasized. That is
-// a wall (an Edge, such as a promise) that has moved or rejected a value, or else a value, or else a node.
+// isFocus reports whether element t of the grid should be emphasized, because the last step is about it.
 func (s *Scene) isFocus(t *Placed) bool {
-	gist := &s.focus
-	isInRow := t.Row >= 0 && slices.Contains(s.Rows[t.Row].Nodes, gist.Node)
+	focus := &s.focus
+	isBound := t.What == Edge // such as an acceptor's promise
+	rejectedColumn := focus.From
 
 	switch {
-	case gist.Kind == show.OnlyTime:
+	case focus.Kind == show.OnlyTime: // nothing has happened, except that time has passed
 		return false
-	case gist.Kind == show.MovesWall:
-		return isInRow && t.What == Edge && t.New
-	case gist.From != "": // the node has rejected the value of this column
-		isSource := t.What == Value && t.Col >= 0 && t.Key == gist.From
-		return isInRow && (t.What == Edge || isSource)
+	case focus.Kind == show.MovesWall: // a node has moved its bound
+		return s.isInFocusRow(t) && isBound && t.New
+	case rejectedColumn != "": // a node's bound has rejected a value
+		isRejectedValue := t.What == Value && t.Col >= 0 && t.Key == rejectedColumn
+		return s.isInFocusRow(t) && (isBound || isRejectedValue)
+	case s.focusHasColumn(focus):
+		return s.isFocusOfValueStep(t)
+	}
+	return s.showsFocusNode(t)
+}
+
+// isFocusOfValueStep reports whether element t should be emphasized after a step that is about a value. A decision
+// emphasizes all copies of the value. A step of one node emphasizes that node's copy, or the node if it has none.
+func (s *Scene) isFocusOfValueStep(t *Placed) bool {
+	focus := &s.focus
+	isInColumn := t.Key == focus.Key
+	isDecision := focus.Kind == show.Settles
+	if isDecision || focus.Node == "" {
+		return isInColumn && s.showsFocusValue(t)
 	}
 
-	if s.focusHasColumn(gist) {
-		isAboutAllRows := gist.Node == "" || gist.Kind == show.Settles
-		if isAboutAllRows {
-			return t.Key == gist.Key && s.showsFocusValue(t)
-		}
-		if s.Rows[s.rowOf(gist.Node)].occupiesColumn(s.columnIndex(gist.Key)) {
-			return isInRow && t.What == Value && t.Key == gist.Key
-		}
+	nodeHasCopy := s.Rows[s.rowOf(focus.Node)].occupiesColumn(s.columnIndex(focus.Key))
+	if nodeHasCopy {
+		return s.isInFocusRow(t) && isInColumn && t.What == Value
+	}
+	return s.showsFocusNode(t)
+}
+
+// showsFocusNode reports whether element t stands for the node that the last step is about: its frame, background
+// or name. For a node outside the grid, such as a client, its status text counts too.
+func (s *Scene) showsFocusNode(t *Placed) bool {
+	if !s.isInFocusRow(t) {
+		return false
 	}
 
-	// There is no value to point at, so the node itself is the focus.
-	switch t.What {
-	case Frame, Lane, Name:
-		return isInRow
-	case Saying:
-		return isInRow && !s.Rows[t.Row].Lies // only a text row, outside the grid
-	}
-	return false
+	isStatusText := t.What == Saying
+	isInGrid := s.Rows[t.Row].Lies
+	return t.What == Frame || t.What == Lane || t.What == Name || (isStatusText && !isInGrid)
+}
+
+// isInFocusRow reports whether element t is in the row of the node that the last step is about.
+func (s *Scene) isInFocusRow(t *Placed) bool {
+	return t.Row >= 0 && slices.Contains(s.Rows[t.Row].Nodes, s.focus.Node)
 }
 
 // showsFocusValue reports whether t is a stored copy of the value in focus, its star, or a line that joins copies.

@@ -8,10 +8,26 @@ import (
 	"synod/ui/show"
 )
 
-// fillInboxes adds each message in flight to the row of its receiver: the selected one first, then
-// those with a number key, then those that the last step sent, then the rest, newest first.
+// fillInboxes lists, in each host's row, the messages in flight to that host and its local actions. Obsolete
+// messages are only counted, in a last entry.
 func (sb *builder) fillInboxes() {
-	spare := make([]int, len(sb.s.Rows)) // for each row, the messages that are only counted
+	obsolete := sb.addMessagesInFlight()
+	sb.addLocalActions()
+
+	for i := range sb.s.Rows {
+		row := &sb.s.Rows[i]
+		slices.SortStableFunc(row.Mail, func(a, b Mail) int { return a.sortKey() - b.sortKey() })
+		if obsolete[i] > 0 {
+			row.Mail = append(row.Mail, Mail{Spare: obsolete[i]})
+		}
+	}
+}
+
+// addMessagesInFlight adds each message in flight to its receiver's row. It skips messages that sb.Spare calls
+// obsolete, unless they have a number key, were just sent, or wait for a crashed host. It returns how many it has
+// skipped in each row.
+func (sb *builder) addMessagesInFlight() (obsolete []int) {
+	obsolete = make([]int, len(sb.s.Rows))
 	flight := sb.World.Flight()
 	for k, e := range flight {
 		from := sb.rowOf(e.From)
@@ -27,7 +43,7 @@ func (sb *builder) fillInboxes() {
 		isNew := sb.Before != nil && int(e.Sent) == sb.World.Steps()
 		mustShow := number != 0 || isNew || !receiver.Up
 		if !mustShow && sb.Spare != nil && sb.Spare(e.Message) {
-			spare[to]++
+			obsolete[to]++
 			continue
 		}
 
@@ -45,19 +61,11 @@ func (sb *builder) fillInboxes() {
 			age:     len(flight) - k,
 		})
 	}
-	sb.addLocalActions()
-
-	for i := range sb.s.Rows {
-		row := &sb.s.Rows[i]
-		slices.SortStableFunc(row.Mail, func(a, b Mail) int { return a.sortKey() - b.sortKey() })
-		if spare[i] > 0 {
-			row.Mail = append(row.Mail, Mail{Spare: spare[i]})
-		}
-	}
+	return obsolete
 }
 
-// addMail adds a message to the row. Messages that look the same share an entry: that of the selected one,
-// or else of the newest.
+// addMail adds a message to the row's inbox. Messages that look the same share one entry, which counts the others
+// in Twins. That entry holds the selected (Next) message if there is one, and otherwise the newest.
 func (r *Row) addMail(m Mail) {
 	twin := slices.IndexFunc(r.Mail, func(other Mail) bool { return other.Text == m.Text && other.Number == m.Number })
 	switch {

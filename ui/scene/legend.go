@@ -44,7 +44,9 @@ func (s *Scene) hasValue(matches func(Held) bool) bool {
 	return slices.ContainsFunc(s.Rows, func(r Row) bool { return slices.ContainsFunc(r.Held, matches) })
 }
 
-// declaredMeanings returns the protocol's words for a wall and for a star. Either may be empty.
+// declaredMeanings returns the protocol's legend texts for two symbols of the grid. In Paxos, a wall marks a
+// promise and means "no new vote to its left", and a star means "chosen". Each role declares these texts in its
+// Strip. Either may be empty.
 func (s *Scene) declaredMeanings() (wall, star string) {
 	if s.sys == nil {
 		return "", ""
@@ -54,7 +56,8 @@ func (s *Scene) declaredMeanings() (wall, star string) {
 		star = strip.Settled
 	}
 
-	for _, n := range s.sys.Nodes() { // another role on the same hosts may own the walls
+	// If the main role has no walls, use those of another role that takes part in the agreement.
+	for _, n := range s.sys.Nodes() {
 		if strip := s.sys.Role(n.ID).Strip; wall == "" && strip != nil && !strip.Apart {
 			wall = strip.Wall
 		}

@@ -215,9 +215,10 @@ func (t *Time) addInFlight(flight []engine.Envelope, from int) {
 	}
 }
 
-// addOutcomes adds the events of a step to its moment. Network faults and waits have no short
-// label, so they get the full sentence.
+// addOutcomes adds a step's results to its entry m in the sequence diagram: a refusal, a decided value (m.Star),
+// the first violated invariant (m.Wrong), and a note for each event.
 func (t *Time) addOutcomes(m *Moment, a show.Account) {
+	// Network faults and waits have no short label, so they get the full sentence.
 	switch a.Step.Choice.Verb {
 	case engine.CutLink, engine.HealLink, engine.PartitionHosts, engine.Wait:
 		m.Text = strings.TrimSuffix(show.Clean(a.Did), ".")
@@ -235,7 +236,7 @@ func (t *Time) addOutcomes(m *Moment, a show.Account) {
 			m.Wrong = cmp.Or(m.Wrong, e.Broke())
 		}
 		if e.Kind == show.Blocked {
-			continue // a note would give away what a class is asked: who can still decide
+			continue // students are asked which nodes can still decide, and this note would tell them
 		}
 
 		note := t.Note(e.Mark, e.Words(), cmp.Or(e.Node, a.Step.Choice.Actor()))
