@@ -61,55 +61,61 @@ func (b Brush) Draw(c *canvas.Canvas, p *scene.Plan) {
 	}
 }
 
+// drawElement draws one element of a state grid or a history in terminal cells.
 func (b Brush) drawElement(c *canvas.Canvas, t *scene.Placed) {
-	lit := b.Lit != nil && b.Lit(t)
-	if lit && (t.What == scene.Name || t.What == scene.Letter) { // visible without colour too
+	isSelected := b.Lit != nil && b.Lit(t)
+	if isSelected && (t.What == scene.Name || t.What == scene.Letter) { // the marker shows the selection without colour
 		c.Put(t.X-1, t.Y, ">", canvas.Select.Bold())
 	}
 
 	switch t.What {
 	case scene.Frame, scene.Lane:
-		b.drawOutline(c, t, lit)
-	case scene.Shut:
+		b.drawOutline(c, t, isSelected)
+	case scene.Shut: // a column in which the host accepts nothing more
 		for y := range t.H {
 			c.HLine(t.X, t.Y+y, t.W, "░", canvas.Muted)
 		}
-	case scene.Join:
+	case scene.Join: // the line between hosts that hold a decided value
 		c.VLine(t.X, t.Y, t.H, "┃", canvas.Good)
-	case scene.Edge:
+	case scene.Edge: // a bound, such as a promise
 		b.drawWall(c, t)
 	case scene.Value:
 		b.drawValue(c, t)
-	case scene.Star:
+	case scene.Star: // a decided value
 		b.drawStar(c, t)
 	case scene.Name:
-		style := selectedIf(canvas.Hue(t.Hue-1).Bold(), lit || t.Named)
+		style := selectedIf(canvas.Hue(t.Hue-1).Bold(), isSelected || t.Named)
 		c.Text(t.X, t.Y, t.Text, b.emphasize(style, t))
-	case scene.Letter:
-		drawMail(c, t, lit)
-	case scene.Head:
+	case scene.Letter: // a message in an inbox
+		drawMail(c, t, isSelected)
+	case scene.Head: // a column heading
 		c.Text(t.X, t.Y, t.Text, headStyle(t))
 	case scene.Phrase, scene.Chip:
-		drawPhrase(c, t, lit)
-	case scene.Stroke: // not drawn in cells
+		drawPhrase(c, t, isSelected)
+	case scene.Stroke: // only vector pictures have these lines
 	default:
-		c.Text(t.X, t.Y, t.Text, boldIf(canvas.Plain, t.New && t.What == scene.Saying))
+		isNewStatus := t.New && t.What == scene.Saying
+		c.Text(t.X, t.Y, t.Text, boldIf(canvas.Plain, isNewStatus))
 	}
 }
 
-// drawOutline draws the box of a Frame, or the two sides of a Lane.
-func (b Brush) drawOutline(c *canvas.Canvas, t *scene.Placed, lit bool) {
-	border := canvas.Heavy
-	side := "┃"
+// drawOutline draws the border of a host's row: a box for a Frame, or only the two sides for a Lane. The border is
+// heavy if the row is highlighted.
+func (b Brush) drawOutline(c *canvas.Canvas, t *scene.Placed, isSelected bool) {
+	isFocusOnProjector := b.Loud && t.Point
+	isMentioned := t.Named // by the narration
+
 	style := canvas.Frame
 	switch {
-	case b.Loud && t.Point:
+	case isFocusOnProjector:
 		style = canvas.Plain.Bold()
-	case lit || t.Named:
+	case isSelected || isMentioned:
 		style = canvas.Select
-	default:
-		border = canvas.Round
-		side = "│"
+	}
+
+	border, side := canvas.Round, "│"
+	if isFocusOnProjector || isSelected || isMentioned {
+		border, side = canvas.Heavy, "┃"
 	}
 
 	if t.What == scene.Frame {
@@ -120,7 +126,8 @@ func (b Brush) drawOutline(c *canvas.Canvas, t *scene.Placed, lit bool) {
 	c.VLine(t.X+t.W-1, t.Y, t.H, side, style)
 }
 
-// drawStar draws the value that is decided in a column.
+// drawStar draws the decided value below a column, as in "★ fig". It adds "≠" if the compared run differs. A value
+// that no host holds any more appears as "·fig·".
 func (b Brush) drawStar(c *canvas.Canvas, t *scene.Placed) {
 	if t.Gone {
 		c.Text(t.X+1, t.Y, "·"+t.Text+"·", canvas.Muted)

@@ -146,7 +146,8 @@ func (d *Diagram) labelWidth(text string, limit int) int {
 	return limit
 }
 
-// Draw draws the diagram on the canvas given to On.
+// Draw draws the sequence diagram: its lanes, step numbers, steps and cursor. The method On must have set the
+// canvas.
 func (d *Diagram) Draw() {
 	d.layOut()
 	d.drawLanes()
@@ -429,35 +430,48 @@ func (d *Diagram) drawCursor() {
 	}
 }
 
-// drawPreview draws the selected next step after the cursor's line, with ">" in place of a step number.
+// drawPreview draws the selected next step after the cursor's line, with ">" in place of a step number. A click
+// anywhere on the preview goes to that step's target.
 func (d *Diagram) drawPreview() {
-	// The preview extends from start to end on the time axis. If time runs down, that is one row.
-	end := d.cursor + d.Now()
-	start := end - 1
-	if d.Right {
-		const cursorWidth = 3 // the line, and a blank on each side
-		start = d.cursor + cursorWidth
-	}
-
-	// All of it is the step's click target.
+	start, end := d.previewSpan()
 	look := d.Look(d.Next)
 	for i := start; i < min(end, len(d.targets)); i++ {
 		d.targets[i] = d.c.Aim(look.Aim)
 	}
 
+	timeRunsDown := !d.Right
 	x, y := d.xy(start, 0)
-	if !d.Right {
+	if timeRunsDown {
 		x = d.edge - len("> ") // in the left margin
 	}
 	d.c.Text(x, y, ">", look.Ink)
 
 	const isNext = true
 	d.drawMoment(d.Next, start, isNext, look)
+	if timeRunsDown {
+		d.reportNextArrow(y)
+	}
+}
 
-	// The optional callback Goes is told where a horizontal message arrow is.
+// previewSpan returns the range of the time axis that the preview of the next step occupies. It follows the
+// cursor's line. If time runs down, it is a single row.
+func (d *Diagram) previewSpan() (start, end int) {
+	cursorAndPreviewLength := d.Now()
+	end = d.cursor + cursorAndPreviewLength
+	if timeRunsDown := !d.Right; timeRunsDown {
+		return end - 1, end
+	}
+
+	const cursorWidth = 3 // the line, and a blank on each side
+	return d.cursor + cursorWidth, end
+}
+
+// reportNextArrow tells the optional callback d.Goes where the next step's message is drawn: in row y, between
+// the columns of two lanes.
+func (d *Diagram) reportNextArrow(y int) {
 	arrow := d.Next.Arrow
-	isMessage := arrow != nil && arrow.End != scene.Links
-	if isMessage && d.Goes != nil && !d.Right {
+	isMessage := arrow != nil && arrow.End != scene.Links // and not a link that is cut or healed
+	if isMessage && d.Goes != nil {
 		d.Goes(d.c, y, d.lane[arrow.From], d.lane[arrow.To])
 	}
 }

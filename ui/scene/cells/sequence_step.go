@@ -35,78 +35,101 @@ func (d *Diagram) drawMoment(m *scene.Moment, at int, isNext bool, look Look) {
 	if isNext {
 		pen = "━"
 	}
-
-	labelStyle := look.Ink
 	if m.Arrow != nil {
 		d.drawArrow(m, at, pen, look)
-		if m.Arrow.End == scene.Lost {
-			labelStyle = look.inkOr(canvas.Danger)
-		}
 	}
 
-	// Backwards, so that the first dot is on top and decides the style of the label.
-	for i := len(m.Dots) - 1; i >= 0; i-- {
-		dot := m.Dots[i]
-		sign := dotSymbols[dot.Sort]
-		if isNext && sign.glyph == "●" {
-			sign.glyph = "○"
+	for _, dot := range slices.Backward(m.Dots) { // the first dot ends up on top
+		symbol := dotSymbols[dot.Sort]
+		if isNext && symbol.glyph == "●" {
+			symbol.glyph = "○"
 		}
-		if m.Arrow == nil || m.Arrow.End == scene.Links {
-			labelStyle = look.inkOr(sign.style)
-		}
-		d.putGlyph(at, d.lane[dot.Lane], sign.glyph, look.inkOr(sign.style).Bold())
+		d.putGlyph(at, d.lane[dot.Lane], symbol.glyph, look.inkOr(symbol.style).Bold())
 	}
 
-	length := 1  // of the label, along the time axis
-	if d.Right { // time runs to the right, and not down
-		length = d.labelWidth(m.Text, maxLabelWidth)
-	}
-	switch {
-	case m.Arrow != nil && !d.Right:
-		d.labelArrow(m, at, labelStyle, look.Ends)
-	case m.Arrow != nil:
-		d.writeBelow(at, length, d.lane[m.Arrow.To], m.Text, labelStyle)
-	case len(m.Dots) > 0:
-		d.writeBeside(at, length, d.lane[m.Dots[0].Lane], m.Text, labelStyle)
-	default:
-		d.writeBeside(at, length, d.lane[0], m.Text, labelStyle)
-	}
-
-	at += length
+	at += d.drawLabel(m, at, look)
 	for _, note := range m.Notes {
 		at += d.drawNote(note, at, look)
 	}
 }
 
-// drawNote draws a note at position at, and returns its length along the time axis.
+// drawLabel draws a step's label next to its arrow, or else its first dot, or else the first lane. It returns the
+// label's length along the time axis.
+func (d *Diagram) drawLabel(m *scene.Moment, at int, look Look) int {
+	timeRunsDown := !d.Right
+	length := 1
+	if !timeRunsDown {
+		length = d.labelWidth(m.Text, maxLabelWidth)
+	}
+
+	style := labelStyle(m, look)
+	switch {
+	case m.Arrow != nil && timeRunsDown:
+		d.labelArrow(m, at, style, look.Ends)
+	case m.Arrow != nil:
+		d.writeBelow(at, length, d.lane[m.Arrow.To], m.Text, style)
+	case len(m.Dots) > 0:
+		d.writeBeside(at, length, d.lane[m.Dots[0].Lane], m.Text, style)
+	default:
+		d.writeBeside(at, length, d.lane[0], m.Text, style)
+	}
+	return length
+}
+
+// labelStyle returns the style of a step's label. A lost message is shown as a danger, and a step without a message
+// matches its first dot. If look has an ink, that overrides both.
+func labelStyle(m *scene.Moment, look Look) canvas.Style {
+	isMessage := m.Arrow != nil && m.Arrow.End != scene.Links // and not a link that is cut or healed
+	switch {
+	case isMessage && m.Arrow.End == scene.Lost:
+		return look.inkOr(canvas.Danger)
+	case !isMessage && len(m.Dots) > 0:
+		return look.inkOr(dotSymbols[m.Dots[0].Sort].style)
+	}
+	return look.Ink
+}
+
+// drawNote draws an outcome of a step, with its mark, at position at on the time axis. It returns the note's length
+// along that axis: columns if time runs to the right, and otherwise rows.
 func (d *Diagram) drawNote(note scene.Note, at int, look Look) int {
-	style := canvas.Plain.Bold()
+	style := noteStyle(note, look)
+	writeWithMark := func(text string, lane, length int) {
+		markAt := d.writeBeside(at, length, lane, text, style)
+		d.putGlyph(at, markAt, note.Mark, style)
+	}
+
+	lane := d.lane[max(0, note.Lane)]
+	if d.Right {
+		columns := d.labelWidth(note.Text, maxNoteWidth)
+		writeWithMark(note.Text, lane, columns)
+		return columns
+	}
+
+	lines := d.wrapNote(note.Text)
+	if len(lines) <= 1 {
+		writeWithMark(note.Text, lane, 1)
+		return 1
+	}
+
+	// A long note needs the whole width, so it starts at the left edge.
+	for i := 1; i < len(lines); i++ {
+		d.writeBeside(at+i, 1, d.edge, lines[i], style)
+	}
+	writeWithMark(lines[0], d.edge, len(lines))
+	return len(lines)
+}
+
+// noteStyle returns the style of a note, which shows good and bad news unless the whole step is muted.
+func noteStyle(note scene.Note, look Look) canvas.Style {
 	switch {
 	case look.Ink == canvas.Muted:
-		style = canvas.Muted
+		return canvas.Muted
 	case note.Bad:
-		style = canvas.Danger.Bold()
+		return canvas.Danger.Bold()
 	case note.Good:
-		style = canvas.Good.Bold()
+		return canvas.Good.Bold()
 	}
-
-	length := 1
-	lane := d.lane[max(0, note.Lane)]
-	firstLine := note.Text
-	if d.Right {
-		length = d.labelWidth(note.Text, maxNoteWidth)
-	} else if lines := d.wrapNote(note.Text); len(lines) > 1 {
-		length = len(lines)
-		lane = d.edge // it needs the whole width
-		firstLine = lines[0]
-		for i := 1; i < length; i++ {
-			d.writeBeside(at+i, 1, lane, lines[i], style)
-		}
-	}
-
-	markAt := d.writeBeside(at, length, lane, firstLine, style)
-	d.putGlyph(at, markAt, note.Mark, style)
-	return length
+	return canvas.Plain.Bold()
 }
 
 // direction returns the sign of b - a.
