@@ -291,6 +291,7 @@ func (r *repl) answerQuestion(rest string) {
 	}
 }
 
+// printReason explains the last step, and cites the source of its rule.
 func (r *repl) printReason() {
 	story := explain.StoryAt(r.session.Time.Cursor())
 	if story.Step == nil {
@@ -332,7 +333,8 @@ func (r *repl) printState(name string) {
 	}
 }
 
-// printHistory says the named history in sentences, or the one that explains the latest events.
+// printHistory describes a history chart, such as "versions", in sentences. An empty name selects the chart that
+// explains the latest events. For a protocol without such charts, it prints the state instead.
 func (r *repl) printHistory(name string) {
 	at := r.session.Time.Cursor()
 	names := history.Names(at.World.System())

@@ -10,7 +10,7 @@ import (
 
 // printGoal prints the status of the exercise.
 func (r *repl) printGoal() {
-	if r.reader != nil {
+	if isInLesson := r.reader != nil; isInLesson {
 		r.updateExercise()
 		return
 	}

@@ -58,11 +58,12 @@ func (r *repl) parseNumber(command, text, unit string, low, high float64) (float
 
 func toDuration(seconds float64) time.Duration { return time.Duration(seconds * float64(time.Second)) }
 
-// play lets simulated time pass, and prints the key moments.
-func (r *repl) play(rest string) {
-	seconds, ok := float64(defaultPlaySeconds), true
-	if rest != "" {
-		seconds, ok = r.parseNumber("play", rest, "seconds", sim.Tick.Seconds(), maxPlaySeconds)
+// play runs the command "play [SECONDS]". It lets simulated time pass, and prints the key moments.
+func (r *repl) play(argument string) {
+	seconds := float64(defaultPlaySeconds)
+	if argument != "" {
+		var ok bool
+		seconds, ok = r.parseNumber("play", argument, "seconds", sim.Tick.Seconds(), maxPlaySeconds)
 		if !ok {
 			return
 		}
@@ -70,28 +71,41 @@ func (r *repl) play(rest string) {
 
 	s := r.session
 	s.RunOnIfUnscripted()
-	first := s.Time.Cursor().Step
+	firstStep := s.Time.Cursor().Step
+	passed, msg, isRunning := r.simulateFor(toDuration(seconds))
 
-	var passed time.Duration
-	var msg string
-	on := true // until the run pauses by itself
+	r.printf("%g s and %s have passed.", passed.Seconds(), show.Steps(max(0, s.Time.Cursor().Step-firstStep)))
+	r.printMessage(msg)
+	if isRunning && s.Idle() {
+		r.printWhyIdle()
+	}
+}
+
+// simulateFor advances simulated time by limit, or until the run pauses by itself, and prints the key moments on
+// the way. msg is the session's message about the last tick.
+func (r *repl) simulateFor(limit time.Duration) (passed time.Duration, msg string, isRunning bool) {
 	feed := momentFeed{repl: r}
-	for ; on && passed < toDuration(seconds); passed += sim.Tick {
-		before := s.Time.Cursor()
-		msg, on = s.Advance(sim.Tick)
+	isRunning = true
+	for isRunning && passed < limit {
+		before := r.session.Time.Cursor()
+		msg, isRunning = r.session.Advance(sim.Tick)
 		feed.printSince(before)
+		passed += sim.Tick
 	}
 	feed.flush()
+	return passed, msg, isRunning
+}
 
-	r.printf("%g s and %s have passed.", passed.Seconds(), show.Steps(max(0, s.Time.Cursor().Step-first)))
-	r.printMessage(msg)
-	if on && s.Idle() {
-		r.printf("The cluster is idle.")
-		if s.Sim.Instructions().Delayed != "" {
-			r.printf("Only delayed messages are left: delay releases one.")
-		} else if reason, _ := explain.EndlessWait(s.Time.Cursor()); reason != "" && !s.Sim.PutsOffStep() {
-			r.printf("%s.", reason)
-		}
+// printWhyIdle says that the cluster is idle, and gives the reason if messages are delayed or a wait cannot end.
+func (r *repl) printWhyIdle() {
+	s := r.session
+	r.printf("The cluster is idle.")
+	if s.Sim.Instructions().Delayed != "" {
+		r.printf("Only delayed messages are left: delay releases one.")
+		return
+	}
+	if reason, _ := explain.EndlessWait(s.Time.Cursor()); reason != "" && !s.Sim.PutsOffStep() {
+		r.printf("%s.", reason)
 	}
 }
 
@@ -102,8 +116,9 @@ type momentFeed struct {
 	pending *moments.Moment
 }
 
-// printSince prints the key moments and the responses after a point, up to the cursor, and any narration.
-// A script's untimed steps are all printed.
+// printSince prints what has happened after a point, up to the cursor. Steps in simulated time are summarized as
+// key moments, while a script's untimed steps are all printed. The feed holds the latest key moment back, so it is
+// flushed before any other output, to keep the order.
 func (f *momentFeed) printSince(before *timeline.Point) {
 	line, last := f.session.Time.Line(), f.session.Time.Cursor().Step
 	for i := before.Step + 1; i <= last; i++ {

@@ -74,13 +74,11 @@ func (r *repl) startRecording(s *run.Session, name string) {
 // printCard prints the current card: the step since the previous one, its paragraph and its task.
 func (r *repl) printCard() {
 	r.session = r.reader.Run
-	r.reader.Keep()
+	r.reader.Keep() // saves the student's place
 	c := r.reader.Card()
 	r.printStepsTo(c)
 
-	showsHistory := c.Grid && (c.Kind == run.Telling || c.Kind == run.Reached)
-	isNewPicture := c.Point != r.last.Point || !r.last.Grid || c.History != r.last.History
-	if showsHistory && isNewPicture && history.Exists(c.Point.World.System()) {
+	if showsNewHistory(c, r.last) {
 		r.printSentences(history.View{At: c.Point, Name: c.History, Narrated: true})
 	}
 	r.last = c
@@ -88,7 +86,7 @@ func (r *repl) printCard() {
 	if c.Title != "" {
 		r.printf("Chapter: %s.", c.Title)
 	}
-	if c.Text != "" && c.Text != run.Did(c.Point) {
+	if c.Text != "" && c.Text != run.Did(c.Point) { // the step itself is printed above
 		r.printf("%s", stripBraces(c.Text))
 	}
 	if c.Verdict != "" {
@@ -98,11 +96,23 @@ func (r *repl) printCard() {
 	r.printTask(c)
 }
 
-// printStepsTo prints what has happened between the previous card and c.
+// showsNewHistory reports whether a card has a history chart that is worth describing. That is so on a card with
+// narration or a solved exercise, unless the previous card had the same chart.
+func showsNewHistory(c, previous run.Card) bool {
+	showsHistory := c.Grid && (c.Kind == run.Telling || c.Kind == run.Reached)
+	isRepeated := previous.Grid && c.Point == previous.Point && c.History == previous.History
+	return showsHistory && !isRepeated && history.Exists(c.Point.World.System())
+}
+
+// printStepsTo prints the steps between the previous card of a lesson and c. If c shows a textbook diagram, it
+// describes that diagram instead.
 func (r *repl) printStepsTo(c run.Card) {
-	isUnchanged := c.Point == r.last.Point && c.Diagram == r.last.Diagram
-	followsNoStep := c.Point.Parent == nil || c.Kind == run.Closing || (c.Kind == run.Trying && c.Text != "")
-	if isUnchanged || followsNoStep {
+	previous := r.last
+	isUnchanged := c.Point == previous.Point && c.Diagram == previous.Diagram
+	isAtStart := c.Point.Parent == nil
+	isRecap := c.Kind == run.Closing
+	isAboutModelCheck := c.Kind == run.Trying && c.Text != ""
+	if isUnchanged || isAtStart || isRecap || isAboutModelCheck {
 		return
 	}
 
@@ -111,15 +121,20 @@ func (r *repl) printStepsTo(c run.Card) {
 		for _, line := range picture.DescribeCard(c) {
 			r.printf("%s", line)
 		}
-
-	case r.last.Point != nil:
-		for _, passed := range r.reader.RoutineSteps() {
-			isPrinted := passed.Kind == run.YourTurn && passed.Point.Step <= r.last.Point.Step
-			if !isPrinted {
-				r.printf("%s", passed.Text)
-			}
-		}
+	case previous.Point != nil:
+		r.printRoutineSteps(previous.Point.Step)
 		r.printStep()
+	}
+}
+
+// printRoutineSteps prints the steps without narration that the lesson has passed over on its way to the current
+// card. In an exercise they begin with the student's own step, so those up to lastPrintedStep are left out.
+func (r *repl) printRoutineSteps(lastPrintedStep int) {
+	for _, routine := range r.reader.RoutineSteps() {
+		isInExercise := routine.Kind == run.YourTurn
+		if !isInExercise || routine.Point.Step > lastPrintedStep {
+			r.printf("%s", routine.Text)
+		}
 	}
 }
 

@@ -74,15 +74,33 @@ func (r *repl) printf(format string, args ...any) {
 	r.out.WriteString(strings.TrimRight(text, " ") + "\n")
 }
 
+// playToOpeningPoint plays a new session to the end of a recording or, if recording is nil, to position at. It
+// returns a message for the user, such as the reason why the script stopped early, or "".
+func playToOpeningPoint(session *run.Session, recording *script.Script, at string) string {
+	problem := session.Begin()
+	if recording != nil {
+		session.Continue(recording)
+		return problem
+	}
+	if problem != "" {
+		return problem
+	}
+	return session.PlayFrom(at)
+}
+
 // openScript closes the current run and starts script s at position at.
 func (r *repl) openScript(s *script.Script, name, at string) error {
-	if r.opts.Play == nil && r.openLesson(s, name, at) {
-		return nil
+	if isFreePlay := r.opts.Play != nil; !isFreePlay {
+		isLesson := r.openLesson(s, name, at)
+		if isLesson {
+			return nil
+		}
 	}
 
 	// A recording is resumed by opening the script that it was made from, and taking its steps again.
 	var recording *script.Script
-	if s == r.opts.Open && r.opts.Source != nil {
+	resumesRecording := s == r.opts.Open && r.opts.Source != nil
+	if resumesRecording {
 		recording = s
 		s = r.opts.Source
 	}
@@ -96,14 +114,7 @@ func (r *repl) openScript(s *script.Script, name, at string) error {
 	session.Inputs.ContinuesScripts = r.isInteractive
 	r.startRecording(session, name)
 
-	msg := session.Begin()
-	if recording != nil {
-		session.Continue(recording)
-	} else if msg == "" {
-		msg = session.PlayFrom(at)
-	}
-
-	r.printIntro(msg)
+	r.printIntro(playToOpeningPoint(session, recording, at))
 	if warning := document.Open(s, session.Time.Start().State()).Warning; warning != "" {
 		r.printf("%s", warning)
 	}
