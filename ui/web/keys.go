@@ -23,8 +23,8 @@ const ctrlLetters = "abdehkpu"
 // otherwise type symbols that are of no use here. With other letters, alt still types its symbol.
 const altWordLetters = "bdf"
 
-// Key converts a browser's keyboard event (its key, code and modifiers) to a key press. ours is
-// false if the key should be left to the browser.
+// Key converts a browser's keyboard event (its key, code and modifiers) to a key press. ours is false if the key
+// should be left to the browser, as are all combinations with Meta and most with Ctrl.
 func Key(key, code string, ctrl, alt, shift, meta bool) (k tea.KeyPressMsg, ours bool) {
 	// The code names the physical key, such as "KeyB", whatever the layout makes it type.
 	letter, isLetterKey := strings.CutPrefix(code, "Key")
@@ -34,7 +34,7 @@ func Key(key, code string, ctrl, alt, shift, meta bool) (k tea.KeyPressMsg, ours
 
 	k.Mod = combineModifiers(ctrl, alt, shift)
 	k.Code = specialKeys[key]
-	if k.Code != 0 {
+	if isSpecial := k.Code != 0; isSpecial { // such as Enter or an arrow
 		return k, !meta
 	}
 
@@ -56,8 +56,9 @@ func Key(key, code string, ctrl, alt, shift, meta bool) (k tea.KeyPressMsg, ours
 	return tea.KeyPressMsg{Code: r, Text: key}, true
 }
 
-// resolveAltKey decides whether Alt with a letter key is a shortcut or types a symbol. On a Mac, Alt changes
-// the character: the key with the letter "b" types "∫", and on some layouts "l" types "@".
+// resolveAltKey decides whether Alt with a letter key is a shortcut or types a symbol. On a Mac, Alt changes the
+// character: Alt+B types "∫", and on some layouts Alt+L types "@". For the first it returns ("b", true), and for
+// the second ("@", false).
 func resolveAltKey(typed, letterOnKey string) (key string, isModifier bool) {
 	// The shortcuts that move or delete by word matter more than the symbols on their keys.
 	if strings.Contains(altWordLetters, letterOnKey) {
