@@ -143,13 +143,18 @@ func (l *Lecture) Publish(r *runview.Run, projector Projector) error {
 
 	event := l.describePosition(r)
 	shown := projector.Exhibit()
-	event.Card = describeConclusion(shown)
+	viewKey := ""
+	if shown != nil {
+		viewKey = shown.Key()
+		event.Card = describeConclusion(shown)
+	}
+
 	pair := projector.Pairing()
 	event.Beside = l.describePairing(r, pair)
 	l.addOpenQuestion(&event, r)
 
 	text := l.takeUnsentText(r)
-	hasChanged := l.rememberState(event, shown)
+	hasChanged := l.rememberState(event, viewKey)
 	if !hasChanged && text == "" {
 		return nil
 	}
@@ -173,14 +178,9 @@ func (l *Lecture) addOpenQuestion(event *live.Event, r *runview.Run) {
 	event.Seen = event.Asked && !r.Withholds()
 }
 
-// rememberState stores the latest event and the projector's view, and reports whether either has changed since
-// the previous call. shown may be nil.
-func (l *Lecture) rememberState(event live.Event, shown *exhibit.Exhibit) (hasChanged bool) {
-	viewKey := ""
-	if shown != nil {
-		viewKey = shown.Key()
-	}
-
+// rememberState stores the latest event and the key of the projector's view, and reports whether either has changed
+// since the previous call.
+func (l *Lecture) rememberState(event live.Event, viewKey string) (hasChanged bool) {
 	hasChanged = viewKey != l.lastView || !reflect.DeepEqual(event, l.lastEvent)
 	l.lastEvent = event
 	l.lastView = viewKey

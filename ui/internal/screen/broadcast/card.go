@@ -124,7 +124,7 @@ func paint(panel *exhibit.Panel, size cellSize) *cards.Drawing {
 // describeConclusion returns the projector's summary of the whole run as JSON, or nil if the projector shows none.
 // Followers rebuild their screen from the recording, which lacks this text.
 func describeConclusion(shown *exhibit.Exhibit) json.RawMessage {
-	if shown == nil || !shown.IsConclusion {
+	if !shown.IsConclusion {
 		return nil
 	}
 	return encodeCard(cards.Card{Title: shown.Headline, Says: shown.Text})
