@@ -16,7 +16,7 @@ func withPromisesInFlight(t *testing.T, test func(p *program)) {
 func TestDroppingPromisesShowsHowManyCanBeLost(t *testing.T) {
 	withPromisesInFlight(t, func(p *program) {
 		p.press("d").expect("Drop which message?", "If you drop it: P1 can still get its quorum")
-		p.press("3").expectTaken("drop A3>P1").expect("P1 can still get its quorum", "P1 needs 2 promises; 2 can still arrive", "Promise lost")
+		p.press("3").expectTaken("drop A3>P1").expect("P1 can still get its quorum", "P1 needs 2 promises; 2 can still arrive", "Promise dropped")
 		p.press("d").expect("If you drop it: P1 can no longer get its quorum")
 		p.press("d").expect("‖ paused").expectWrapped("It will time out and try a higher ballot.")
 	})

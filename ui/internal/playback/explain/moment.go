@@ -259,7 +259,7 @@ func (f momentFinder) classifyFault() (kind Kind, mark string, ok bool) {
 		if c.Verb == engine.DupMsg {
 			return Fault, NameKind(f.sys, f.step.Taken) + " twice", true
 		}
-		return Fault, NameKind(f.sys, f.step.Taken) + " lost", true
+		return Fault, NameKind(f.sys, f.step.Taken) + " dropped", true
 	case engine.Assume:
 		return Fault, "", true
 	}

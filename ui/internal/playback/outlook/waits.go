@@ -200,8 +200,11 @@ func (c Consequence) Tally() []string {
 	if attempt == nil || attempt.Missing == 0 || attempt.Preempted != "" {
 		return nil
 	}
+
+	missing := prose.Count(attempt.Missing, attempt.Reply.One, attempt.Reply.Many)
 	return []string{
-		fmt.Sprintf("%s needs %s; %d can still arrive", c.waiter, prose.Count(attempt.Missing, attempt.Reply.One, attempt.Reply.Many), len(attempt.Coming)),
+		fmt.Sprintf("%s needs %s; %d can still arrive", c.waiter, missing, len(attempt.Coming)),
+		fmt.Sprintf("%s needs %s; %d can come", c.waiter, missing, len(attempt.Coming)),
 		fmt.Sprintf("%s needs %d more; %d can come", c.waiter, attempt.Missing, len(attempt.Coming)),
 	}
 }

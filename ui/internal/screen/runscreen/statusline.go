@@ -102,16 +102,16 @@ func (f *frame) fitTitleWithSystem(system string, all []statusItem, room int) (t
 	full := prefix + f.Run.View.Title
 	short, minWidth := f.shortTitle()
 	line := statusSpace{width: room, reservedForTitle: max(minWidth, canvas.Width(system))}
-	withShortWarnings := shortenConditions(all)
+	withShortWarnings := shortenRank(all, rankCondition)
+	withShortAlarms := shortenRank(withShortWarnings, rankAlarm) // the caption describes the violation
 
 	for _, candidate := range []string{full, prefix + short} {
-		var fits bool
-		items, fits = line.fitBeside(candidate, all)
-		if !fits {
-			items, fits = line.fitBeside(candidate, withShortWarnings)
-		}
-		if fits {
-			return candidate, items
+		for _, wording := range [][]statusItem{all, withShortWarnings, withShortAlarms} {
+			var fits bool
+			items, fits = line.fitBeside(candidate, wording)
+			if fits {
+				return candidate, items
+			}
 		}
 	}
 
@@ -140,12 +140,11 @@ func (s statusSpace) fitBeside(title string, all []statusItem) (items []statusIt
 	return items, statusWidth(items) <= besideTitle
 }
 
-// shortenConditions returns a copy of the items in which each warning about the cluster's condition has its short
-// form, such as "1 rule off".
-func shortenConditions(items []statusItem) []statusItem {
+// shortenRank returns a copy of the items in which those of one rank have their short form, such as "1 rule off".
+func shortenRank(items []statusItem, rank int) []statusItem {
 	items = slices.Clone(items)
 	for i, item := range items {
-		if item.rank == rankCondition && item.short != nil {
+		if item.rank == rank && item.short != nil {
 			items[i].long = item.short
 		}
 	}
