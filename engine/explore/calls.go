@@ -8,19 +8,21 @@ import (
 
 // Two reductions of the clients' calls, which a protocol declares in its engine.Setup.
 
-// reduceCalls turns on two reductions that a protocol may declare, if they are sound for a search from w.
+// reduceCalls lets a search from w skip client calls that cannot lead to a new verdict. The protocol declares
+// which calls those are.
 func (p *pool) reduceCalls(w *engine.World, o *Options) {
-	alikeRoutes, settled := w.CallReductions()
+	nodesServeAlike, isVerdictFinal := w.CallReductions()
 
-	// If all nodes handle a call alike, it need not be tried via each of them. That cannot be combined with
-	// the renaming of states, because a renamed state may need a route that was left out.
-	if alikeRoutes && o.Reduce.Symmetry && p.renamings == nil {
+	// If all nodes serve requests alike, "put x 1 via B" only mirrors "put x 1 via A" and can be skipped. That is
+	// unsound if the search also renames nodes, because a renamed state may need the call via B.
+	renamesNodes := p.renamings != nil
+	if nodesServeAlike && o.Reduce.Symmetry && !renamesNodes {
 		p.mirrored = p.mirroredRoutes()
 	}
 
-	// A run need not go on once no further call can change the verdict on the client history.
+	// A run can end once no further call can change the verdict on the client history.
 	if readsOnlyHistory(p, o) {
-		p.omit.settled = settled
+		p.omit.settled = isVerdictFinal
 	}
 }
 

@@ -90,33 +90,53 @@ type worker struct {
 // on.
 type stepFunc func(r row, mv *move, at int, s *stepResult)
 
-// newWorker returns the state of one of the goroutines that expand the states of a search.
+// newWorker returns a worker with empty caches for the search s, which starts in w.
 func newWorker(s *search, w *engine.World, o *Options) *worker {
 	p := s.pool
 	wk := &worker{
-		pool: p, control: &s.control, visited: s.visited, lab: engine.NewLab(w), checker: o.checker, factStops: map[[2]uint32]uint64{},
-		symmetry: newSymmetry(p), goal: newGoal(p, o), sight: o.Sight, bans: newBanStates(p), conditionalBans: hasConditionalBans(&p.menu),
-		ignoresNetwork: true, verdictCache: map[string]uint64{},
+		pool:    p,
+		control: &s.control,
+		visited: s.visited,
+		lab:     engine.NewLab(w),
+		checker: o.checker,
+
+		symmetry:         newSymmetry(p),
+		goal:             newGoal(p, o),
+		sight:            o.Sight,
+		bans:             newBanStates(p),
+		conditionalBans:  hasConditionalBans(&p.menu),
+		hasStateProperty: slices.ContainsFunc(p.props, isStateProperty),
+		ignoresNetwork:   !slices.ContainsFunc(p.props, mayReadNetwork),
+
+		factStops:    map[[2]uint32]uint64{},
+		verdictCache: map[string]uint64{},
+		hashedFacts:  map[engine.Fact]*hashedFact{},
+		silent:       silentSearch{outcomes: map[outcome]bool{}},
 	}
 
-	// Skipping one order of two steps is sound only if nothing can tell the orders apart, and no other
-	// reduction may skip the second order.
-	orderMatters := p.net == engine.Fifo || wk.conditionalBans || len(p.reads.SendOrders) > 0
-	hasOtherReduction := wk.symmetry != nil || p.omit.messages || p.delay.hosts
-	wk.commute = !orderMatters && !hasOtherReduction
-
+	wk.commute = wk.mayCommuteSteps()
 	wk.factReads = factReads{onRead: wk.noteFactRead, onNeed: wk.noteFactNeed}
-	wk.silent.outcomes = map[outcome]bool{}
-	wk.hashedFacts = map[engine.Fact]*hashedFact{}
-
-	// A property with OnWorld is checked on whole states. Unless it is AtRest, it may read the messages in flight.
-	for _, prop := range p.props {
-		if prop.OnWorld != nil {
-			wk.hasStateProperty = true
-			wk.ignoresNetwork = wk.ignoresNetwork && prop.AtRest
-		}
-	}
 	return wk
+}
+
+// isStateProperty reports whether prop is evaluated on whole states, and not just on what a step changes.
+func isStateProperty(prop *engine.Property) bool { return prop.OnWorld != nil }
+
+// mayReadNetwork reports whether the verdict of prop may depend on messages in flight or cut links. Only a state
+// property can see them, and it sets AtRest to declare that it ignores them.
+func mayReadNetwork(prop *engine.Property) bool { return isStateProperty(prop) && !prop.AtRest }
+
+// mayCommuteSteps reports whether it is enough to explore two independent steps in one of their two orders.
+func (wk *worker) mayCommuteSteps() bool {
+	p := wk.pool
+	queryReadsOrder := len(p.reads.SendOrders) > 0
+	orderMatters := p.net == engine.Fifo || wk.conditionalBans || queryReadsOrder
+
+	// Each of these reductions could skip the remaining order too, and the state would never be reached.
+	usesSymmetry := wk.symmetry != nil
+	discardsMessages := p.omit.messages
+	mergesCrashWithRestart := p.delay.hosts
+	return !orderMatters && !usesSymmetry && !discardsMessages && !mergesCrashWithRestart
 }
 
 // expandRow takes every enabled choice in the state r.

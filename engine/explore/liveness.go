@@ -145,16 +145,28 @@ type livenessSearch struct {
 	nextCycleCheck int    // number of states at which to look for cycles next
 }
 
+// newLivenessSearch prepares a search for a fair run from w that never satisfies o.Goal. It wraps an ordinary search
+// without properties, and records each step of that search as an edge of the state graph.
 func newLivenessSearch(w *engine.World, o Options, fairness Fairness) *livenessSearch {
-	ls := &livenessSearch{withheld: map[string]withheld{}, blocked: map[uint32][]blockedChoice{}, waits: map[uint32]*Wait{}, nextCycleCheck: firstCycleCheck}
-	ls.search = newSearchFor(w, o, nil, 0, 0)
+	ls := &livenessSearch{
+		search:         newSearchFor(w, o, checkedProperties{}),
+		withheld:       map[string]withheld{},
+		blocked:        map[uint32][]blockedChoice{},
+		waits:          map[uint32]*Wait{},
+		nextCycleCheck: firstCycleCheck,
+	}
 	ls.report.Course = &Course{Fairness: fairness}
 	ls.rules = fairRules{menu: ls.pool.menu, course: ls.report.Course}
-	ls.pool.dedupe = ls.pool.net == engine.Bag
 	ls.worker = ls.workers[0]
 	ls.worker.onStep = ls.collectEdge
+
+	// On an unordered network, a resent message replaces its copy in flight, so that retries can form a cycle.
+	ls.pool.dedupe = ls.pool.net == engine.Bag
+
+	// A copy of the fault model without bounds, such as the highest ballot, reveals the steps that they block.
 	ls.unboundedMenu = ls.pool.menu
 	ls.unboundedMenu.Bounds = nil
+
 	ls.queue.width = ls.pool.rowWidth()
 	ls.stateGraph = newStateGraph(fairness, exactObligation)
 	ls.hasClocks = slices.ContainsFunc(w.System().Protocol().Roles, func(r engine.Role) bool { return r.Clock })

@@ -153,13 +153,13 @@ func missesGoal(round []*position) bool {
 	return slices.ContainsFunc(round, func(p *position) bool { return !p.isGoal })
 }
 
-// leavesMessage reports whether a message that could be delivered in the first round stays in
-// flight throughout the others.
+// leavesMessage reports whether repeating a cycle leaves a deliverable message in flight forever. Such a run is
+// unfair, so it is no counterexample to liveness. Each round lists the states of one pass through the cycle.
 func leavesMessage(rounds [][]*position) bool {
-	later := slices.Concat(rounds[1:]...)
-	for _, p := range rounds[0] {
-		for _, delivery := range p.owed {
-			if staysInFlight(delivery, later) {
+	laterStates := slices.Concat(rounds[1:]...)
+	for _, state := range rounds[0] {
+		for _, step := range state.owed { // the steps that fairness requires
+			if staysInFlight(step, laterStates) {
 				return true
 			}
 		}
@@ -167,11 +167,14 @@ func leavesMessage(rounds [][]*position) bool {
 	return false
 }
 
-// staysInFlight reports whether the message of a delivery is in flight at every position, and none takes it.
-func staysInFlight(delivery engine.Choice, positions []*position) bool {
+// staysInFlight reports whether the message that delivery refers to is in flight in every state of a run, and is
+// never delivered.
+func staysInFlight(delivery engine.Choice, run []*position) bool {
 	isMessage := func(m *engine.Message) bool { return m.Choice(delivery.Verb) == delivery }
-	for _, p := range positions {
-		if p.taken[0] == delivery || !slices.ContainsFunc(p.view.parts.Flight, isMessage) {
+	for _, state := range run {
+		nextStep := state.taken[0]
+		inFlight := state.view.parts.Flight
+		if nextStep == delivery || !slices.ContainsFunc(inFlight, isMessage) {
 			return false
 		}
 	}

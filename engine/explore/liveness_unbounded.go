@@ -20,71 +20,107 @@ const (
 	abstractStates                    = 10_000
 )
 
-// searchPastBounds checks liveness where bounds, such as a highest ballot, may hide the answer. It tries five
-// searches in turn, and returns the first report that is Exhausted, which means that it has a verdict.
-// An exact search visits real states. An abstract one compares numbers such as ballots only by their order,
-// so it can find a cycle in which they rise forever, but its graph is slow to build.
+// searchPastBounds checks liveness, and lifts bounds such as the highest ballot if they hide the answer. It starts
+// with a small search, and goes on to slower ones only if that has no verdict (Report.Exhausted).
 func searchPastBounds(ctx context.Context, w *engine.World, o Options, fairness Fairness) (*Report, error) {
-	exact := func(w *engine.World, maxStates, depth int) (*Report, error) {
-		limited := o
-		limited.MaxStates = maxStates
-		limited.Depth = depth
-		return searchExactly(ctx, w, limited, fairness)
+	maxStates := min(cmp.Or(o.MaxStates, defaultLivenessStates), firstStageStates)
+	first, err := searchExactly(ctx, w, withLimits(o, maxStates, firstStageDepth), fairness)
+	if err != nil || first.Exhausted || ctx.Err() != nil {
+		return first, err
 	}
 
-	// 1. A short exact search within the bounds.
-	wholeStates := cmp.Or(o.MaxStates, defaultLivenessStates)
-	r, err := exact(w, min(wholeStates, firstStageStates), firstStageDepth)
-	if err != nil || r.Exhausted || ctx.Err() != nil {
-		return r, err
+	if goalAllowsAbstraction := o.Invariance != nil; goalAllowsAbstraction {
+		return retryWithAbstraction(ctx, w, o, fairness, first)
+	}
+	return retryExactly(ctx, w, o, fairness, first)
+}
+
+// retryExactly repeats a small liveness search that had no verdict, and whose report is first. It allows more
+// states, and then lifts bounds such as the highest ballot. A report is Exhausted if it has a verdict.
+func retryExactly(ctx context.Context, w *engine.World, o Options, fairness Fairness, first *Report) (bounded *Report, err error) {
+	maxStates := cmp.Or(o.MaxStates, defaultLivenessStates)
+	wasCutShort := first.Stop != 0
+	wouldHitSameLimit := first.Stop == StopStates && maxStates <= firstStageStates
+
+	bounded = first
+	if wasCutShort && !wouldHitSameLimit {
+		bounded, err = searchExactly(ctx, w, withLimits(o, maxStates, wholeDepth), fairness)
+		if err != nil || bounded.Exhausted {
+			return bounded, err
+		}
+	}
+	if !bounded.isBlockedByBounds() {
+		return bounded, nil
 	}
 
+	limited := withLimits(o, cmp.Or(o.MaxStates, unboundedStates), unboundedDepth)
+	unbounded, err := searchExactly(ctx, withoutBounds(w), limited, fairness)
+	if err != nil || unbounded.Exhausted {
+		return unbounded, err
+	}
+
+	// There is still no verdict, so report how far both searches got.
+	bounded.Course.Unbounded = unbounded
+	bounded.Course.Reachable = bounded.Course.Reachable || unbounded.Course.Reachable
+	return bounded, nil
+}
+
+// retryWithAbstraction follows up a small liveness search that had no verdict, and whose report is first. It
+// combines larger exact searches with an abstract search, which compares ballots only by their order and so can
+// find a livelock in which they rise forever. A report is Exhausted if it has a verdict.
+func retryWithAbstraction(ctx context.Context, w *engine.World, o Options, fairness Fairness, first *Report) (*Report, error) {
+	unbounded := withoutBounds(w)
+
+	// The graph of abstract states is slow to build. Without it, the abstract search only tries a few schedules.
+	buildsGraphFirst := ballotsMayRiseForever(w.System(), first)
+	abstract, err := searchAbstractly(ctx, unbounded, &o, first.Course.Fairness, buildsGraphFirst)
+	if err != nil || abstract.Exhausted {
+		return abstract, err
+	}
+
+	exact, err := retryExactly(ctx, w, o, fairness, first)
+	if err != nil || exact.Exhausted {
+		return exact, err
+	}
+
+	// As a last resort, build the graph after all.
+	mayHaveEndlessRun := exact.isBlockedByBounds() || exact.Stop == StopDepth
+	if !buildsGraphFirst && ctx.Err() == nil && mayHaveEndlessRun {
+		const withGraph = true
+		abstract, err = searchAbstractly(ctx, unbounded, &o, exact.Course.Fairness, withGraph)
+		if err != nil || abstract.Exhausted {
+			return abstract, err
+		}
+	}
+
+	exact.Course.Spurious = abstract.Course.Spurious // an abstract cycle that no real run was shown to follow
+	return exact, nil
+}
+
+// ballotsMayRiseForever reports whether the ballots or terms of sys may grow without end: no bound limits them, or
+// the liveness search with the report r has run into a bound.
+func ballotsMayRiseForever(sys *engine.System, r *Report) bool {
+	hasBallots := sys.Numbering() != nil
+	hasHitBound := r.Course.blocked
+	return hasBallots && (hasHitBound || len(sys.Config().Menu.Bounds) == 0)
+}
+
+// isBlockedByBounds reports whether a liveness search has no verdict because a bound, such as the highest ballot,
+// forbids steps that a fair run must take. Waits lists those steps.
+func (r *Report) isBlockedByBounds() bool { return len(r.Course.Waits) > 0 }
+
+// withLimits returns a copy of o that stops a search at the given number of states or depth.
+func withLimits(o Options, maxStates, depth int) Options {
+	o.MaxStates = maxStates
+	o.Depth = depth
+	return o
+}
+
+// withoutBounds returns w with the same fault model (menu), but without bounds such as the highest ballot.
+func withoutBounds(w *engine.World) *engine.World {
 	menu := w.System().Config().Menu
-	mayRiseForever := w.System().Numbering() != nil && (r.Course.blocked || len(menu.Bounds) == 0)
 	menu.Bounds = nil
-	unbounded := w.Offering(menu)
-
-	// 2. The abstract search. Unless numbers may rise forever, it skips the graph and only tries periodic schedules.
-	abstract := &Report{Course: &Course{}}
-	if o.Invariance != nil {
-		abstract, err = searchAbstractly(ctx, unbounded, &o, r.Course.Fairness, mayRiseForever)
-		if err != nil || abstract.Exhausted {
-			return abstract, err
-		}
-	}
-
-	// 3. The whole exact search, unless it would only repeat the first stage.
-	hasUsedAllStates := r.Stop == StopStates && wholeStates <= firstStageStates
-	wasCutShort := r.Stop != 0
-	if wasCutShort && !hasUsedAllStates {
-		r, err = exact(w, wholeStates, wholeDepth)
-		if err != nil || r.Exhausted {
-			return r, err
-		}
-	}
-
-	// 4. The exact search without the bounds.
-	boundsBlockedSteps := len(r.Course.Waits) > 0
-	if boundsBlockedSteps {
-		past, err := exact(unbounded, cmp.Or(o.MaxStates, unboundedStates), unboundedDepth)
-		if err != nil || past.Exhausted {
-			return past, err
-		}
-		r.Course.Unbounded = past
-		r.Course.Reachable = r.Course.Reachable || past.Course.Reachable
-	}
-
-	// 5. The abstract graph, as the last resort.
-	hasSkippedGraph := o.Invariance != nil && !mayRiseForever
-	if hasSkippedGraph && ctx.Err() == nil && (boundsBlockedSteps || r.Stop == StopDepth) {
-		abstract, err = searchAbstractly(ctx, unbounded, &o, r.Course.Fairness, true)
-		if err != nil || abstract.Exhausted {
-			return abstract, err
-		}
-	}
-
-	r.Course.Spurious = abstract.Course.Spurious
-	return r, nil
+	return w.Offering(menu)
 }
 
 // searchAbstractly checks liveness on abstract states, from a state without bounds. The report is

@@ -142,19 +142,21 @@ func (s *search) withinLimits(wk *worker, n int) bool {
 	if limit := s.opts.stopAt; limit > 0 && s.cost() > limit {
 		s.control.stop(stateLimit(s.visited.len()))
 	}
-	if s.opts.Rest != nil {
-		s.opts.Rest()
+
+	if yield := s.opts.Rest; yield != nil { // WebAssembly does not preempt goroutines
+		yield()
 	}
 	return !s.control.stopped.Load()
 }
 
-// cost estimates the work so far, as a number of visited states. Usually many states share a few host values
-// and fact sets. If they do not, computing those dominates the time, because each runs the protocol's own code.
+// cost estimates the work so far, in units of one visited state. A visit is usually cheap, because states share
+// their parts: the state of each host, and the set of recorded facts. Each distinct part has to be computed by the
+// protocol's own code, so the parts dominate the time if few are shared.
 func (s *search) cost() int {
-	const perHostValue, perFactSet = 20, 5
-	hostValues := len(*s.pool.hosts.vals.Load())
+	const costOfHostState, costOfFactSet = 20, 5
+	hostStates := len(*s.pool.hosts.vals.Load())
 	factSets := len(*s.pool.facts.vals.Load())
-	return max(s.visited.len(), perHostValue*hostValues, perFactSet*factSets)
+	return max(s.visited.len(), costOfHostState*hostStates, costOfFactSet*factSets)
 }
 
 // heapBytes returns the size of the heap's objects, including uncollected garbage.

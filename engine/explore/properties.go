@@ -272,49 +272,58 @@ func (wk *worker) matchesSight(r row) bool {
 // allProperties is the property ID that selects every promised property.
 const allProperties = "all"
 
-// selectProperties returns the properties that a search checks. Bit i of stopOnBreak is set if props[i] is an
-// invariant whose violation ends the search. Bit i of stopOnReach is set if it is a reachability property
-// (Sometimes) that ends the search once it holds. An empty o.Property is replaced with the configuration's default.
-func selectProperties(w *engine.World, o *Options) (props []*engine.Property, stopOnBreak, stopOnReach uint64, err error) {
-	sys := w.System()
+// checkedProperties are the properties that a search evaluates. Bit i of each mask refers to props[i].
+type checkedProperties struct {
+	props       []*engine.Property
+	stopOnBreak uint64 // the invariants, whose violation ends the search
+	stopOnReach uint64 // the reachability property that ends the search once it holds
+}
+
+// maxCheckedProperties is the number of bits in the masks of checkedProperties.
+const maxCheckedProperties = 64
+
+// selectProperties returns the properties that a search evaluates when the user asks about the property id. An id
+// of "" or "all" selects every invariant that the configuration promises. A search for a goal state (hasGoal)
+// ends only at that goal, so no property stops it.
+func selectProperties(sys *engine.System, id string, hasGoal bool) (checkedProperties, error) {
 	all := sys.AllProperties()
-	promised := sys.Properties()
+	promisedIDs := propertyIDs(sys.Properties())
+	wantsAll := id == "" || id == allProperties
 
-	hasGoal := o.Goal != nil // then only the goal ends the search
-	if o.Property == "" && !hasGoal {
-		o.Property = sys.Config().About
-	}
-	checksAll := o.Property == "" || o.Property == allProperties
-
-	var ids []string
-	for i := range all {
-		p := &all[i]
-		ids = append(ids, p.ID)
-
-		isNamed := p.ID == o.Property
-		isPromised := slices.ContainsFunc(promised, func(q engine.Property) bool { return q.ID == p.ID })
-		isRequested := isNamed || (isPromised && checksAll)
-		isAwaited := isPromised && sys.Awaits(p.ID)
-		bit := uint64(1) << len(props)
+	var checked checkedProperties
+	for i, p := range all {
+		isInvariant := !p.Sometimes // the others are reachability properties
+		isNamed := p.ID == id
+		isPromised := slices.Contains(promisedIDs, p.ID)
+		isRequested := isNamed || (wantsAll && isPromised)
+		shouldBeReachable := isPromised && sys.Awaits(p.ID)
+		bit := uint64(1) << len(checked.props)
 
 		switch {
-		case !p.Sometimes && isRequested && !hasGoal:
-			stopOnBreak |= bit
-		case p.Sometimes && isNamed && !hasGoal:
-			stopOnReach |= bit
-		case p.Sometimes && (isNamed || isAwaited):
-			// It is evaluated for the report, but does not end the search.
+		case isInvariant && isRequested && !hasGoal:
+			checked.stopOnBreak |= bit
+		case !isInvariant && isNamed && !hasGoal:
+			checked.stopOnReach |= bit
+		case !isInvariant && (isNamed || shouldBeReachable):
+			// The report lists whether it was reached, but the search goes on.
 		default:
 			continue
 		}
-		props = append(props, p)
+		checked.props = append(checked.props, &all[i])
 	}
 
-	if len(props) > 64 {
-		return nil, 0, 0, fmt.Errorf("there are %d properties; the model checker checks at most 64 at a time", len(props))
+	if n := len(checked.props); n > maxCheckedProperties {
+		return checkedProperties{}, fmt.Errorf("there are %d properties; the model checker checks at most %d at a time", n, maxCheckedProperties)
 	}
-	if !checksAll && !slices.Contains(ids, o.Property) {
-		return nil, 0, 0, fmt.Errorf("no property '%s'; expected %s", o.Property, engine.Nearest(o.Property, ids))
+	if ids := propertyIDs(all); !wantsAll && !slices.Contains(ids, id) {
+		return checkedProperties{}, fmt.Errorf("no property '%s'; expected %s", id, engine.Nearest(id, ids))
 	}
-	return props, stopOnBreak, stopOnReach, nil
+	return checked, nil
+}
+
+func propertyIDs(props []engine.Property) (ids []string) {
+	for i := range props {
+		ids = append(ids, props[i].ID)
+	}
+	return ids
 }

@@ -419,19 +419,25 @@ func (s *search) runOnce(ctx context.Context) (*Report, error) {
 	return s.report, nil
 }
 
-// mayHaveNeedlessSteps reports whether the reductions may have made the run that was found longer than necessary.
+// mayHaveNeedlessSteps reports whether the reductions may have made the counterexample longer than necessary.
 func (s *search) mayHaveNeedlessSteps() bool {
-	// An echo is a step that only sends. A large search takes every one at once, whether the run needs it or not.
-	hasTakenEchoes := s.pool.reduced.echoes.Load()
+	p := s.pool
+	sendsEagerly := p.omit.echoes
+	hasSentEagerly := p.reduced.echoes.Load()
+	hasMergedSteps := p.reduced.merged.Load()
+	mergesCrashWithRestart := p.delay.hosts
 
-	// Such a search also counts several merged steps as one, so it may find a longer run first.
-	mergesRestarts := s.pool.delay.hosts
-	undercountsSteps := s.pool.omit.echoes && (s.pool.reduced.merged.Load() || mergesRestarts)
+	switch {
+	case hasSentEagerly:
+		// Steps that only send, such as heartbeats, were taken whether the run needed them or not.
+		return true
+	case sendsEagerly && (hasMergedSteps || mergesCrashWithRestart):
+		// In this mode, merged steps count as one, so a longer run may be found before a shorter one.
+		return true
+	}
 
-	// A crash is merged with its restart, even if the state after the crash already decides the property.
-	mayEndInRestart := mergesRestarts && s.workers[0].hasStateProperty
-
-	return hasTakenEchoes || undercountsSteps || mayEndInRestart
+	// The run may end with a restart, although the state after the crash already violates the property.
+	return mergesCrashWithRestart && s.workers[0].hasStateProperty
 }
 
 // needListeners returns the error that restarts the search with at least n sinks of each kind.

@@ -101,43 +101,43 @@ type search struct {
 	progressMu sync.Mutex // serializes calls of Progress
 }
 
+// newSearch prepares a search from w. Without a property or a goal in o, it checks the property that the scenario
+// is about.
 func newSearch(w *engine.World, o Options) (*search, error) {
-	props, stopOnBreak, stopOnReach, err := selectProperties(w, &o)
+	hasGoal := o.Goal != nil
+	if o.Property == "" && !hasGoal {
+		o.Property = w.System().Config().About
+	}
+
+	checked, err := selectProperties(w.System(), o.Property, hasGoal)
 	if err != nil {
 		return nil, err
 	}
-	return newSearchFor(w, o, props, stopOnBreak, stopOnReach), nil
+	return newSearchFor(w, o, checked), nil
 }
 
-// newSearchFor returns a search from w that checks props. The two bit sets say which of them end the search,
-// when they are violated and when they are reached.
-func newSearchFor(w *engine.World, o Options, props []*engine.Property, stopOnBreak, stopOnReach uint64) *search {
+// newSearchFor prepares a search from w that evaluates the given properties.
+func newSearchFor(w *engine.World, o Options, checked checkedProperties) *search {
 	if o.Workers <= 0 {
 		o.Workers = runtime.GOMAXPROCS(0)
 	}
 
-	// A search may be restarted. In needs, it keeps what earlier attempts have found out.
+	// A search may restart with other reductions. needs carries over what the earlier attempts have learned,
+	// such as the properties that no longer have to be checked.
 	if o.Reduce.needs == nil {
 		o.Reduce.needs = &needs{}
 	}
-	props = o.Reduce.needs.withoutRetired(props)
+	checked.props = o.Reduce.needs.withoutRetired(checked.props)
 
-	// Faults that look like mere delay to the properties need not be explored.
-	delay := newDelayReduction(w.System(), props, &o)
-	start := delay.withoutOmittedFaults(w)
+	// If no property can tell a lost message from a slow one, losses need not be explored.
+	faultsAsDelay := newDelayReduction(w.System(), checked.props, &o)
+	start := faultsAsDelay.withoutOmittedFaults(w)
 
 	s := &search{opts: o, original: w, start: start, visited: newVisitedSet(o.Workers)}
-	s.pool = newPool(start, props, stopOnBreak, stopOnReach, o.Reduce)
-	s.pool.delay = delay
+	s.pool = newPool(start, checked.props, checked.stopOnBreak, checked.stopOnReach, o.Reduce)
+	s.pool.delay = faultsAsDelay
 	s.pool.chooseReductions(start, &o)
-
-	s.report = &Report{Workers: o.Workers, Network: start.System().Config().Network, about: o.Property, stopOnBreak: stopOnBreak, start: start}
-	s.report.reached = o.Reduce.needs.reached
-	for i, p := range props {
-		if slices.Contains(o.Exercised, p.ID) { // the run that led to w has reached it already
-			s.report.reached |= 1 << i
-		}
-	}
+	s.report = newReport(start, &o, checked)
 
 	for range o.Workers {
 		s.workers = append(s.workers, newWorker(s, start, &o))
@@ -149,15 +149,38 @@ func newSearchFor(w *engine.World, o Options, props []*engine.Property, stopOnBr
 	return s
 }
 
+// newReport returns the report of a search that has not yet run. A property already counts as reached if an
+// earlier attempt at the search has reached it, or the run that led to start has.
+func newReport(start *engine.World, o *Options, checked checkedProperties) *Report {
+	reachedByEarlierAttempts := o.Reduce.needs.reached
+	var reachedBeforeStart uint64 // one bit for each property
+	for i, p := range checked.props {
+		if slices.Contains(o.Exercised, p.ID) {
+			reachedBeforeStart |= 1 << i
+		}
+	}
+
+	return &Report{
+		Workers:     o.Workers,
+		Network:     start.System().Config().Network,
+		about:       o.Property,
+		stopOnBreak: checked.stopOnBreak,
+		start:       start,
+		reached:     reachedByEarlierAttempts | reachedBeforeStart,
+	}
+}
+
 // chooseReductions turns on the state-space reductions that are sound for a search from w.
 func (p *pool) chooseReductions(w *engine.World, o *Options) {
 	// States omit what the properties and the goal do not read.
 	p.reads = declaredReads(&p.menu, o)
 	p.omit = newOmissions(p, o)
+
+	// A large search omits more, at the price that its counterexample may not be the shortest.
 	if o.Reduce.large {
-		p.omit.echoes = mayEcho(p, w)
+		p.omit.echoes = mayEcho(p, w) // the states between steps that only send, such as heartbeats
 		p.omit.history = mayOmitHistory(p, w, o)
-		p.omitUnreadSinks()
+		p.omitUnreadSinks() // nodes that only receive, such as learners
 	}
 
 	// The order matters: symmetry depends on what is omitted, and the reduction of calls depends on symmetry.

@@ -71,43 +71,51 @@ func searchInStages(ctx context.Context, w *engine.World, o Options) (*Report, e
 	return r, err
 }
 
-// searchOnBudget implements Search when Options.Budget is set. Once it has a run, it spends the same
-// number of states on a search for the shortest.
+// searchOnBudget implements Search when Options.Budget limits the number of states. It first looks for any
+// counterexample, and then spends the same budget again on finding the shortest.
 func searchOnBudget(ctx context.Context, w *engine.World, o Options) (*Report, error) {
-	// Without Early and Budget, each call of Search below is one plain search, which ends at stopAt.
-	onEarly := o.Early
-	o.Early = nil
-	o.stopAt = o.Budget
-	o.Budget = 0
+	// With these options, Search runs once and stops at the budget, instead of calling this function again.
+	plain := o
+	plain.Early = nil
+	plain.Budget = 0
+	plain.stopAt = o.Budget
 
-	// The reductions for large searches get further within the budget, but may find a longer run.
-	large := o
-	large.Reduce.large = o.Reduce.Unobserved
-	r, err := Search(ctx, w, large)
+	wantsEarlyResults := o.Early != nil
+	first, err := searchForAnyRun(ctx, w, plain, wantsEarlyResults)
+	if err != nil {
+		return first, err
+	}
+	if mayHaveShorterRun := first.Longer; !mayHaveShorterRun {
+		return first, nil
+	}
+
+	if wantsEarlyResults {
+		o.Early(Early{Report: first, Menu: w.System().Config().Menu})
+	}
+	shortest, err := Search(ctx, w, plain)
+	if err != nil || shortest.hasRun() {
+		return shortest, err
+	}
+	return first, nil
+}
+
+// searchForAnyRun looks for a counterexample that need not be the shortest, which allows stronger reductions. If
+// the search reaches its limit of states and tryRandom is set, it tries random runs too.
+func searchForAnyRun(ctx context.Context, w *engine.World, o Options, tryRandom bool) (*Report, error) {
+	stronger := o
+	stronger.Reduce.large = o.Reduce.Unobserved // the reductions for large searches build on this one
+	r, err := Search(ctx, w, stronger)
 	if err != nil {
 		return nil, err
 	}
 
-	// A caller that accepts early results also gets random runs, which may find what the budget did not reach.
-	isOutOfBudget := r.Stop == StopStates && !r.hasRun()
-	if isOutOfBudget && onEarly != nil {
+	isOutOfStates := r.Stop == StopStates && !r.hasRun()
+	if isOutOfStates && tryRandom {
 		found, err := searchRandomly(ctx, w, o, randomTimeout(w))
 		if err != nil || found == nil {
 			return r, err
 		}
 		r.adoptRun(found)
-	}
-	if !r.Longer {
-		return r, nil
-	}
-
-	// The run may not be the shortest. The caller can show it while the search for that one goes on.
-	if onEarly != nil {
-		onEarly(Early{Report: r, Menu: w.System().Config().Menu})
-	}
-	shortest, err := Search(ctx, w, o)
-	if err != nil || shortest.hasRun() {
-		return shortest, err
 	}
 	return r, nil
 }

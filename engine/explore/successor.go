@@ -180,64 +180,82 @@ func (wk *worker) takeSimpleAction(r row, host int32, act *action, independent b
 // It is the inner loop of the search, so it copies no state: the hosts that change are appended to wk.changes,
 // and the rest accumulates in a stepResult.
 func (wk *worker) applyMove(r row, mv *move) {
-	at := len(wk.changes) // truncating the changes to this length discards the step
-	s := stepResult{fp: r.fingerprint() + mv.env.delta + mv.delta, facts: r[rowFacts], history: r[rowHistory]}
-	if mv.host >= 0 { // a link fault has no host
-		wk.changes = append(wk.changes, hostChange{mv.host, mv.local})
-	}
-	if wk.pool.net == engine.Fifo && mv.verb == engine.CrashHost {
-		wk.dropCrashedLinks(r, at, &s, mv.host)
-	}
+	firstChange := len(wk.changes) // truncating the changes to this length discards the step
+	var result stepResult
+	wk.computeMove(r, mv, firstChange, &result)
 
-	// A reduction may have merged a second step into the move: the delivery of its reply, or a restart.
-	wk.addEffect(&s, mv.effect)
-	if mv.followUp != nil {
-		wk.addEffect(&s, mv.followUp)
-		was := wk.currentLocal(r, at, mv.followUpHost)
-		wk.setLocal(at, &s, mv.followUpHost, wk.transitionTo(was, mv.followUp.host, wk.pool.locals.at(was).inbox))
-		wk.sendMessages(r, at, &s, mv.followUp.sent)
-		wk.sendMessages(r, at, &s, mv.followUp.reply)
-	} else {
-		wk.sendMessages(r, at, &s, mv.effect.reply)
-	}
-	wk.sendMessages(r, at, &s, mv.effect.sent)
-
-	if wk.onStep != nil { // the liveness graph is being built, which needs every step
-		wk.onStep(r, mv, at, &s)
+	if wk.onStep != nil { // a liveness check is building its graph, which needs every step
+		wk.onStep(r, mv, firstChange, &result)
 		return
 	}
 
-	// Unless it ends the search, a step is skipped if it changes nothing, or another order reaches its state.
-	endsSearch := s.stopMask != 0
-	changesNothing := s.fp == r.fingerprint() || wk.crashIsNoOp(r, mv, &s)
-	mayReorder := wk.prev.info != 0
-	if !endsSearch && (changesNothing || (mayReorder && wk.siblingTakesMove(r, mv, &s))) {
-		wk.changes = wk.changes[:at]
+	endsSearch := result.stopMask != 0
+	changesNothing := result.fp == r.fingerprint() || wk.crashIsNoOp(r, mv, &result)
+	if !endsSearch && (changesNothing || wk.isReachedInOtherOrder(r, mv, &result)) {
+		wk.changes = wk.changes[:firstChange]
 		return
 	}
 
-	// stepInfo tells the next step whether it can be reordered with this one. Zero forbids that.
-	s.stepInfo = wk.packStepInfo(s.stepInfo, mv.host, mv.followUpHost, mv.from)
+	// Record the hosts involved, so that the next step can tell whether it commutes with this one.
 	if changesEnvironment := mv.env.env != r[rowEnv]; changesEnvironment {
-		s.stepInfo = 0
+		result.stepInfo = neverCommutes
+	} else {
+		result.stepInfo = wk.packStepInfo(result.stepInfo, mv.host, mv.followUpHost, mv.from)
 	}
 
-	if wk.finder != nil { // a trace is being rebuilt, so nothing is queued
-		wk.finder.considerMove(wk, r, mv, at, &s)
-		wk.changes = wk.changes[:at]
+	if wk.finder != nil { // a counterexample is being reconstructed, so nothing is queued
+		wk.finder.considerMove(wk, r, mv, firstChange, &result)
+		wk.changes = wk.changes[:firstChange]
 		return
 	}
 
 	succ := &wk.pending[wk.numPending]
-	succ.setFrom(r, at, len(wk.changes), mv.env.env, &s)
+	succ.setFrom(r, firstChange, len(wk.changes), mv.env.env, &result)
 	succ.parent = wk.parent
+	succ.delay = mv.levelsToPostpone(wk.pool)
+	wk.queueSuccessor(r, succ, result.stopMask)
+}
 
-	// A move of n merged steps is postponed by n-1 levels, so that the shortest run is still found first.
-	succ.delay = uint32(mv.length(wk.pool) - 1)
-	if wk.pool.omit.echoes {
-		succ.delay = 0 // this reduction gives up the shortest run anyway, and postponed states include duplicates
+// computeMove works out how mv changes the state r, without modifying r. The new fingerprint, facts and client
+// history go into result. The new states of the hosts are appended to wk.changes, from index firstChange on.
+func (wk *worker) computeMove(r row, mv *move, firstChange int, result *stepResult) {
+	*result = stepResult{fp: r.fingerprint() + mv.env.delta + mv.delta, facts: r[rowFacts], history: r[rowHistory]}
+	if mv.host >= 0 { // a link fault has no host
+		wk.changes = append(wk.changes, hostChange{mv.host, mv.local})
 	}
-	wk.queueSuccessor(r, succ, s.stopMask)
+	if wk.pool.net == engine.Fifo && mv.verb == engine.CrashHost {
+		wk.dropCrashedLinks(r, firstChange, result, mv.host)
+	}
+	wk.addEffect(result, mv.effect)
+
+	// A move may include a follow-up step: the restart after a crash, or the delivery of the move's reply, which
+	// then never enters the network.
+	if followUp := mv.followUp; followUp != nil {
+		wk.addEffect(result, followUp)
+		oldState := wk.currentLocal(r, firstChange, mv.followUpHost)
+		sameInbox := wk.pool.locals.at(oldState).inbox
+		wk.setLocal(firstChange, result, mv.followUpHost, wk.transitionTo(oldState, followUp.host, sameInbox))
+		wk.sendMessages(r, firstChange, result, followUp.sent)
+		wk.sendMessages(r, firstChange, result, followUp.reply)
+	} else {
+		wk.sendMessages(r, firstChange, result, mv.effect.reply)
+	}
+	wk.sendMessages(r, firstChange, result, mv.effect.sent)
+}
+
+// isReachedInOtherOrder reports whether mv can be skipped in the state r, because the search reaches the same
+// result by taking mv first and the step that led to r second.
+func (wk *worker) isReachedInOtherOrder(r row, mv *move, result *stepResult) bool {
+	return wk.prev.info != neverCommutes && wk.siblingTakesMove(r, mv, result)
+}
+
+// levelsToPostpone returns how many levels of the breadth-first search the state after mv has to wait. A move that
+// merges n steps waits n-1 levels, so that the shortest run is still found first.
+func (mv *move) levelsToPostpone(p *pool) uint32 {
+	if givesUpShortestRun := p.omit.echoes; givesUpShortestRun {
+		return 0 // waiting would only cost memory, because postponed states include duplicates
+	}
+	return uint32(mv.length(p) - 1)
 }
 
 // addEffect applies the facts that e records and its client responses to s.
@@ -320,6 +338,9 @@ func (wk *worker) dropCrashedLinks(r row, since int, s *stepResult, host int32) 
 // The optimization is off under symmetry reduction, with conditional bans, where a move can be more
 // than one step, where the question reads the order of messages, and where a host discards what others
 // sent: obsolete messages, or a FIFO link in a crash.
+
+// neverCommutes is the step info of a step that must not be reordered with the next one.
+const neverCommutes = 0
 
 // The bits of a row's step info.
 const (

@@ -36,8 +36,16 @@ func newSymmetry(p *pool) *symmetry {
 		return nil
 	}
 
+	// The renamings that exchange just two hosts generate all the others.
 	swaps := slices.DeleteFunc(slices.Clone(renamings), func(r engine.Renaming) bool { return countMoved(r) != 2 })
-	return &symmetry{pool: p, renamings: renamings, swaps: swaps, byFact: map[*hashedFact][]uint64{}, base: make([]uint64, len(renamings)), sums: make([]uint64, len(renamings))}
+	return &symmetry{
+		pool:      p,
+		renamings: renamings,
+		swaps:     swaps,
+		byFact:    map[*hashedFact][]uint64{},
+		base:      make([]uint64, len(renamings)),
+		sums:      make([]uint64, len(renamings)),
+	}
 }
 
 func countMoved(r engine.Renaming) (moved int) {
@@ -49,48 +57,59 @@ func countMoved(r engine.Renaming) (moved int) {
 	return moved
 }
 
-// soundRenamings returns the renamings that a search from w may use, or nil.
-//
-// Symmetric peers, such as Raft's servers, need more care than acceptors. Clients' calls name them, and
-// neither the client history nor the body of a request is renamed. So the search must omit the history,
-// and start before any request was made. Later states are rarely symmetric anyway.
+// soundRenamings returns the permutations of interchangeable nodes that symmetry reduction may use in a search
+// from w, or nil if there are none.
 func (p *pool) soundRenamings(w *engine.World) []engine.Renaming {
-	isSymmetricPeer := func(r engine.Role) bool { return r.Alike && r.Peers }
-	switch {
-	case !p.reduce.Symmetry:
-		return nil
-	case !slices.ContainsFunc(p.sys.Protocol().Roles, isSymmetricPeer):
-		return p.sys.Renamings()
-	case !p.omit.history || w.Steps() > 0:
+	if !p.reduce.Symmetry {
 		return nil
 	}
 
-	// A call that names a node makes that node special. Calls that may go to any node do not, so they are left out.
-	specific := p.menu
-	specific.Calls = slices.DeleteFunc(slices.Clone(p.menu.Calls), p.treatsRoutesAlike)
-	return w.Offering(specific).System().Renamings()
+	isSymmetricServer := func(r engine.Role) bool { return r.Alike && r.Peers } // as in Raft, unlike an acceptor
+	if !slices.ContainsFunc(p.sys.Protocol().Roles, isSymmetricServer) {
+		return p.sys.Renamings()
+	}
+
+	// The names of servers also appear in the client history and in requests, where they cannot be renamed.
+	recordsHistory := !p.omit.history
+	mayHaveRequests := w.Steps() > 0
+	if recordsHistory || mayHaveRequests {
+		return nil
+	}
+
+	// Renamings excludes the nodes that a client call can name. A call that may go to any server favours none of
+	// them, so it is hidden from Renamings.
+	menu := p.menu
+	menu.Calls = slices.DeleteFunc(slices.Clone(menu.Calls), p.isSymmetricCall)
+	return w.Offering(menu).System().Renamings()
 }
 
-// treatsRoutesAlike reports whether a call may go to each node of one role, and names no other
-// symmetric node. A renaming then maps each of its routes to another.
-func (p *pool) treatsRoutesAlike(call engine.Choice) bool {
-	isNode := func(word string) bool { return p.sys.Role(engine.NodeID(word)) != nil }
-	routes := p.sys.OfferedAs(&p.menu, call)
-	if len(routes) < 2 || p.sys.Role(call.From).Alike || slices.ContainsFunc(call.Args(), isNode) {
+// isSymmetricCall reports whether a client call favours none of the interchangeable nodes. For example, "put x 1"
+// is symmetric if the search tries it via every server, and "put x 1 via S1" is not.
+func (p *pool) isSymmetricCall(call engine.Choice) bool {
+	variants := p.sys.OfferedAs(&p.menu, call) // one for each server that may get the request
+	if len(variants) < 2 {
 		return false
 	}
 
-	var targets, wholeRole []engine.NodeID
-	for _, route := range routes {
-		_, via := route.SplitVia()
-		targets = append(targets, via)
+	// A call also singles out its caller, and any node among its arguments.
+	isNode := func(word string) bool { return p.sys.Role(engine.NodeID(word)) != nil }
+	isCallerInterchangeable := p.sys.Role(call.From).Alike
+	if isCallerInterchangeable || slices.ContainsFunc(call.Args(), isNode) {
+		return false
 	}
+
+	var triedServers, allServers []engine.NodeID
+	for _, variant := range variants {
+		_, via := variant.SplitVia()
+		triedServers = append(triedServers, via)
+	}
+	serverRole := p.sys.Role(triedServers[0]).ID
 	for _, n := range p.sys.Nodes() {
-		if n.Role == p.sys.Role(targets[0]).ID {
-			wholeRole = append(wholeRole, n.ID)
+		if n.Role == serverRole {
+			allServers = append(allServers, n.ID)
 		}
 	}
-	return slices.Equal(targets, wholeRole)
+	return slices.Equal(triedServers, allServers)
 }
 
 // getOrCompute returns the terms of a part, calling term for each renaming if they are not cached.

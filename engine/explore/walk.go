@@ -68,35 +68,44 @@ var verbWeights = [...]int{
 // Walk takes random runs from w under the menu of its configuration. It stops at the first run that
 // violates the property or reaches the goal, and shrinks that run.
 func Walk(ctx context.Context, w *engine.World, o WalkOptions) (*WalkReport, error) {
-	searchOpts := Options{Property: o.Property, Goal: o.Goal}
-	if searchOpts.Property == "" && o.Goal == nil {
-		searchOpts.Property = allProperties
-	}
-	props, stopOnBreak, _, err := selectProperties(w, &searchOpts)
+	hasGoal := o.Goal != nil
+	checked, err := selectProperties(w.System(), o.Property, hasGoal)
 	if err != nil {
 		return nil, err
 	}
-	promised := len(props)
-	if o.Timed {
-		props = withMeters(w, props)
-	}
-	rw := &randomWalker{opts: o, start: w, props: props, promised: promised, stopOnBreak: stopOnBreak, rng: rand.New(rand.NewPCG(o.Seed, 0x73796e6f64))}
-	if rw.opts.Runs == 0 {
-		rw.opts.Runs = 1000
-	}
-	if rw.opts.Steps == 0 {
-		rw.opts.Steps = 200
-	}
-	if o.Times == (Times{}) {
-		rw.opts.Times = Usual
-	}
-	rw.began = time.Now()
-	rw.report = &WalkReport{Seed: o.Seed, Score: make(engine.Score, len(w.System().Properties()))}
+
+	rw := newRandomWalker(w, o, checked)
 	rw.takeRuns(ctx)
 	if rw.err != nil {
 		return nil, rw.err
 	}
 	return rw.finishReport(ctx), nil
+}
+
+// newRandomWalker prepares random runs from w that check the given properties. Options that are zero get their
+// defaults.
+func newRandomWalker(w *engine.World, o WalkOptions, checked checkedProperties) *randomWalker {
+	const defaultRuns, defaultSteps = 1000, 200
+	o.Runs = cmp.Or(o.Runs, defaultRuns)
+	o.Steps = cmp.Or(o.Steps, defaultSteps)
+	o.Times = cmp.Or(o.Times, Usual)
+
+	props := checked.props
+	if o.Timed { // runs in simulated time also measure properties that the configuration does not promise
+		props = withMeters(w, props)
+	}
+
+	const secondSeed = 0x73796e6f64 // "synod" in ASCII
+	return &randomWalker{
+		opts:        o,
+		start:       w,
+		props:       props,
+		promised:    len(checked.props),
+		stopOnBreak: checked.stopOnBreak,
+		rng:         rand.New(rand.NewPCG(o.Seed, secondSeed)),
+		began:       time.Now(),
+		report:      &WalkReport{Seed: o.Seed, Score: make(engine.Score, len(w.System().Properties()))},
+	}
 }
 
 // randomWalker is the state of one call of Walk.
