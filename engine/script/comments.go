@@ -54,43 +54,41 @@ func cutComment(line string, isExpression, inRecording bool) (code, comment stri
 }
 
 // commentSignLength returns the length of the comment sign (#, // or --) at the start of rest, or 0 if no comment
-// starts there. The line is before+rest.
+// starts there. The line is before+rest. It holds an expression, a recorded step or a hand-written step.
 func commentSignLength(before, rest string, isExpression, inRecording bool) int {
-	if isExpression {
-		switch {
-		case rest[0] == '#':
-			return len("#")
-		case strings.HasPrefix(rest, "//"):
-			return len("//")
-		}
-		return 0
-	}
-
-	if strings.HasPrefix(rest, "# ") {
-		return len("#")
-	}
-	if inRecording { // any other # belongs to a fingerprint, and // may be a value
-		return 0
-	}
-
-	// Hand-written lines may also have "#comment", "// comment" or "-- comment".
-	afterSpace := strings.HasSuffix(before, " ") || strings.HasSuffix(before, "\t")
+	var startsComment bool
 	switch {
-	case rest[0] == '#' && isHashOfStep(before, rest, afterSpace):
+	case isExpression:
+		startsComment = rest[0] == '#' || strings.HasPrefix(rest, "//")
+	case inRecording: // a # without a space starts a fingerprint, and // may be a value
+		startsComment = strings.HasPrefix(rest, "# ")
+	case rest[0] == '#':
+		startsComment = strings.HasPrefix(rest, "# ") || !isHashPartOfStep(before, rest)
+	default:
+		startsComment = endsInSpace(before) && startsForeignComment(before, rest)
+	}
+
+	switch {
+	case !startsComment:
 		return 0
 	case rest[0] == '#':
 		return len("#")
-	case afterSpace && startsForeignComment(before, rest):
-		return len("//")
 	}
-	return 0
+	return len("//") // or "--"
 }
 
-// isHashOfStep reports whether the # at the start of rest may belong to the step on its line: to its fingerprint,
-// to the key of its message, or to the message's text, which ends with a parenthesis.
-func isHashOfStep(before, rest string, afterSpace bool) bool {
-	mayBeMessageText := !afterSpace && strings.Contains(rest, ")") && !startsWithWord(before, "assume")
-	return mayBeMessageText || fingerprintLike.MatchString(rest) || keyBeforeText.MatchString(rest)
+func endsInSpace(s string) bool { return strings.HasSuffix(s, " ") || strings.HasSuffix(s, "\t") }
+
+// isHashPartOfStep reports whether the # at the start of rest may be part of a step, and so does not start a
+// comment. The line is before+rest. A step can have a # in three places:
+//
+//	deliver A>B put x (item#1)     in the text of a message
+//	crash A #0123456789abcdef      before the fingerprint
+//	deliver A>B put #1 (item)      in the key of a message
+func isHashPartOfStep(before, rest string) bool {
+	// Formatting changes the spaces in an "assume" line, so there the lack of a space must not matter.
+	mayBeInText := !endsInSpace(before) && strings.Contains(rest, ")") && !startsWithWord(before, "assume")
+	return mayBeInText || fingerprintLike.MatchString(rest) || keyBeforeText.MatchString(rest)
 }
 
 // startsForeignComment reports whether rest starts a comment in the style of another language: // or --.
@@ -102,7 +100,7 @@ func startsForeignComment(before, rest string) bool {
 		return true
 	}
 
-	// On a line that takes values, "//x" may be one.
+	// "//x" without a space is a comment too, except after "call" or "assume", where it may be a user's value.
 	return strings.HasPrefix(rest, "//") && rest != "//" && !startsWithWord(before, "call", "assume")
 }
 

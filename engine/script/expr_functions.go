@@ -166,14 +166,16 @@ func (f *function) checkArgs(sys *engine.System, args []string) error {
 // of the language can equal it.
 const dynamicArg = "\x00"
 
-// resolveName replaces the display name of a node or host with its ID, also within an operation's
-// ID: phone.2 becomes c1.2. Other words may be values or keys, and are unchanged.
+// resolveName replaces a display name in an argument of an expression's function with the ID. If the client c1 is
+// displayed as phone, then "phone" becomes "c1", and its second operation "phone.2" becomes "c1.2".
 func resolveName(sys *engine.System, kind argKind, word string) string {
 	if kind == argNode || kind == argHost {
 		return sys.ID(word)
 	}
-	if caller, nth, ok := strings.Cut(word, "."); ok {
-		return engine.ID(sys.Config().Names, caller) + "." + nth
+
+	// The word may also be a user's key or value, so only the names that the file itself declares are replaced.
+	if client, number, isOperation := strings.Cut(word, "."); isOperation {
+		return engine.ID(sys.Config().Names, client) + "." + number
 	}
 	return word
 }

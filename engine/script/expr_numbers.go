@@ -96,33 +96,42 @@ func (r *operandRewriter) Visit(node *ast.Node) {
 }
 
 // convertOperands wraps each operand of n that is used as a number in a call of the named conversion. All fields
-// of a node are texts, so without it a field could not be compared with 3, and "10" would be less than "9".
+// of a node are strings, so without it a field could not be compared with 3, and "10" would be less than "9".
 func (r *operandRewriter) convertOperands(n *ast.BinaryNode, conversion string) {
-	// Two numeric fields can stay texts if the operator is defined on texts too.
-	worksOnTexts := n.Operator == "==" || n.Operator == "!=" || n.Operator == "+"
-	convertsBoth := r.isNumericField(n.Left) && r.isNumericField(n.Right) && !worksOnTexts
+	worksOnStrings := n.Operator == "==" || n.Operator == "!=" || n.Operator == "+"
+	bothNeedNumbers := r.isNumericField(n.Left) && r.isNumericField(n.Right) && !worksOnStrings
 
-	// Ranks, such as ballots, are not in alphabetical order: a < b becomes compare(a, b) < 0.
-	isRanked := isRankedForm(r.declaredForm(n.Left)) || isRankedForm(r.declaredForm(n.Right))
-	isOrdering := strings.ContainsAny(n.Operator, "<>")
-	if !convertsBoth && isRanked && isOrdering && isText(n.Left) && isText(n.Right) {
+	// A ballot such as "10.P1" is no number, and has its own order: a < b becomes compareRanks(a, b) < 0.
+	if !bothNeedNumbers && r.ordersRanks(n) {
 		n.Left = &ast.CallNode{Callee: &ast.IdentifierNode{Value: compareRanksName}, Arguments: []ast.Node{n.Left, n.Right}}
-		n.Right = &ast.IntegerNode{}
+		n.Right = &ast.IntegerNode{Value: 0}
 		return
 	}
 
-	if convertsBoth || isNumber(n.Right) {
+	if bothNeedNumbers || isNumber(n.Right) {
 		r.convert(&n.Left, conversion)
 	}
-
-	switch {
-	case n.Operator == "in": // in "3 in list", each element of the list is converted
-		if isNumber(n.Left) && n.Right.Type() == reflect.TypeFor[[]string]() {
-			convertElement := &ast.PredicateNode{Node: callOf(asNumberName, &ast.PointerNode{})}
-			n.Right = &ast.BuiltinNode{Name: "map", Arguments: []ast.Node{n.Right, convertElement}}
-		}
-	case convertsBoth || isNumber(n.Left):
+	if n.Operator == "in" {
+		convertListElements(n)
+	} else if bothNeedNumbers || isNumber(n.Left) {
 		r.convert(&n.Right, conversion)
+	}
+}
+
+// ordersRanks reports whether n compares two strings with <, >, <= or >=, and at least one of them is a rank: a
+// field that is ordered by a number within it, such as the ballot "10.P1".
+func (r *operandRewriter) ordersRanks(n *ast.BinaryNode) bool {
+	hasRank := isRankedForm(r.declaredForm(n.Left)) || isRankedForm(r.declaredForm(n.Right))
+	isOrdering := strings.ContainsAny(n.Operator, "<>")
+	return hasRank && isOrdering && isText(n.Left) && isText(n.Right)
+}
+
+// convertListElements rewrites "3 in list" as "3 in map(list, asNumber(#))" if the list holds strings, which would
+// never equal a number.
+func convertListElements(in *ast.BinaryNode) {
+	if isNumber(in.Left) && in.Right.Type() == reflect.TypeFor[[]string]() {
+		convertElement := &ast.PredicateNode{Node: callOf(asNumberName, &ast.PointerNode{})}
+		in.Right = &ast.BuiltinNode{Name: "map", Arguments: []ast.Node{in.Right, convertElement}}
 	}
 }
 

@@ -41,43 +41,53 @@ func findComparedTexts(root ast.Node, sys *engine.System) (found []comparedText)
 	return found
 }
 
-// comparedTexts collects the string literals of the comparison "operand operator other". They are checked later
-// for the screen's notation, such as "a, b" where an expression has "a b". It returns nil unless operand is a call
-// whose possible results no schema lists.
+// comparedTexts returns the string literals in other that are compared with the function call operand, such as
+// "a, b" in result("c1.1") == "a, b". The user may have copied a literal from the screen, which punctuates some
+// values differently than expressions do. The literals are kept so that evaluation can point out that mistake.
 func (c *referenceChecker) comparedTexts(operand ast.Node, operator string, other ast.Node) (found []comparedText) {
-	// In any(list, # == "x"), the call of interest is the one that makes the list.
+	// In any(list, # == "x"), the operand # refers to the call that returns the list.
 	if element, ok := operand.(*ast.PointerNode); ok {
 		operand = c.elements[element]
 	}
 
 	function := findFunction(exprFunctions(), calleeName(operand))
-	form, _, _ := c.resultForm(operand)
-	isCheckedBySchema := form != "" && !strings.Contains(string(form), string(engine.AnyText))
-	if function == nil || isCheckedBySchema {
+	if c.isCheckedBySchema(operand) || function == nil {
 		return nil
 	}
-
-	var args []string
-	for i, argument := range operand.(*ast.CallNode).Arguments {
-		name := dynamicArg // a computed argument may have any value
-		if literal, ok := argument.(*ast.StringNode); ok {
-			name = resolveName(c.sys, function.args[i], literal.Value)
-		}
-		args = append(args, name)
-	}
+	args := c.resolveArguments(operand.(*ast.CallNode), function.args)
 
 	for _, literal := range c.literalsOf(other) {
-		// A search for plain words, as with "contains", may be for a user's values, which have no notation.
-		if operator == "==" || hasNotation(literal.Value) {
+		// A substring test for plain words, such as contains "pear", may be looking for a user's value.
+		isWordSearch := operator != "==" && !hasPunctuation(literal.Value)
+		if !isWordSearch {
 			found = append(found, comparedText{function: function.name, args: args, operator: operator, text: literal.Value})
 		}
 	}
 	return found
 }
 
-// hasNotation reports whether s has punctuation, as in "a, b" or "A:1". A text without any may consist of nothing
-// but a user's values.
-func hasNotation(s string) bool {
+// isCheckedBySchema reports whether the protocol declares the exact format of a call's result, with no free text in
+// it. A literal in another format is then already rejected when the expression is compiled.
+func (c *referenceChecker) isCheckedBySchema(call ast.Node) bool {
+	format, _, _ := c.resultForm(call)
+	return format != "" && !strings.Contains(string(format), string(engine.AnyText))
+}
+
+// resolveArguments returns the arguments of a call, with IDs in place of display names. An argument that is not a
+// string literal is unknown until the call is evaluated, and becomes the wildcard dynamicArg.
+func (c *referenceChecker) resolveArguments(call *ast.CallNode, kinds []argKind) (args []string) {
+	for i, argument := range call.Arguments {
+		if literal, ok := argument.(*ast.StringNode); ok {
+			args = append(args, resolveName(c.sys, kinds[i], literal.Value))
+		} else {
+			args = append(args, dynamicArg)
+		}
+	}
+	return args
+}
+
+// hasPunctuation reports whether s is more than plain words and spaces, as "a, b" and "A:1" are.
+func hasPunctuation(s string) bool {
 	return slices.ContainsFunc(strings.Fields(s), func(word string) bool {
 		return !engine.IsWord(word) || strings.Contains(word, ":")
 	})

@@ -139,41 +139,52 @@ func normalizeKey(l string) string {
 	return text.Plain(l[:len(l)-len(value)]) + value
 }
 
-// normalizeText rewrites the value that starts in line i of the header so that YAML reads it as one text. before is
-// the part of that line before the value. It returns the index of the line after the value.
-func (h *headerNormalizer) normalizeText(i int, before, value string, margin int) (next int) {
-	if isBlockScalar(value) {
-		h.lines[i] = before + value
+// normalizeText rewrites a header value so that YAML reads it as one string. Line i is prefix+value, such as
+// "title: " and "Paxos: a duel". Lines that are indented beyond margin continue the value. normalizeText returns
+// the index of the line after them.
+func (h *headerNormalizer) normalizeText(i int, prefix, value string, margin int) (next int) {
+	if isBlockScalar(value) { // YAML takes the lines after | or > literally
+		h.lines[i] = prefix + value
 		return h.skipIndented(i, margin)
 	}
 
 	parts := h.collectValueLines(i, value, margin)
-	next = i + len(parts)
 
-	// If the value starts below its key, that later line is the one to rewrite.
-	for len(parts) > 1 && parts[0] == "" {
-		parts = parts[1:]
-		i++
-		unindented := strings.TrimLeftFunc(h.lines[i], text.Unseen)
-		before = normalizeIndent(strings.TrimSuffix(h.lines[i], unindented))
+	// The value may start on a line below its key. Its prefix is then just the indentation.
+	blanks := 0
+	for blanks < len(parts)-1 && parts[blanks] == "" {
+		blanks++
+	}
+	first := i + blanks
+	if blanks > 0 {
+		unindented := strings.TrimLeftFunc(h.lines[first], text.Unseen)
+		prefix = normalizeIndent(strings.TrimSuffix(h.lines[first], unindented))
 	}
 
-	joined := h.normalizeSigns(strings.Join(parts, " "))
+	h.joinValueLines(first, prefix, parts[blanks:])
+	return i + len(parts)
+}
+
+// joinValueLines rewrites a header value as a single line of valid YAML. parts has the value's text in each line,
+// from index first on, and prefix is the key or indentation before it.
+func (h *headerNormalizer) joinValueLines(first int, prefix string, parts []string) {
+	joined := h.normalizePunctuation(strings.Join(parts, " "))
 	quoted, err := h.quoteText(joined)
 	if err != nil {
-		h.p.addGarbled(h.p.errorf(i+1, utf8.RuneCountInString(before)+1, "%s", err))
+		column := utf8.RuneCountInString(prefix) + 1
+		h.p.addGarbled(h.p.errorf(first+1, column, "%s", err))
 		quoted = "x" // a placeholder, so that the rest of the header can be checked
 	}
 
-	yamlJoinsAlike := len(parts) > 1 && quoted == joined && !foreignComment.MatchString(parts[len(parts)-1])
-	if yamlJoinsAlike {
-		return next
+	// YAML joins plain lines by itself, but does not know comments such as "// note".
+	needsQuotes := quoted != joined
+	if len(parts) > 1 && !needsQuotes && !foreignComment.MatchString(parts[len(parts)-1]) {
+		return
 	}
 
 	// The continuation lines become blank, so that later errors keep their line numbers.
-	h.lines[i] = before + quoted
-	clear(h.lines[i+1 : next])
-	return next
+	h.lines[first] = prefix + quoted
+	clear(h.lines[first+1 : first+len(parts)])
 }
 
 // collectValueLines returns the value in line i, followed by its trimmed continuation lines. A comment ends it.
@@ -189,35 +200,43 @@ func (h *headerNormalizer) collectValueLines(i int, value string, margin int) []
 	return parts
 }
 
-// normalizeSigns replaces typographic punctuation in a value of the current key, unless the value is prose. In a
-// value of simple words, it also turns a // comment into YAML's #.
-func (h *headerNormalizer) normalizeSigns(value string) string {
-	isProse := slices.Contains(proseKeys, h.key)
-	if !isProse {
-		value = text.Plain(value)
+// normalizePunctuation replaces curly quotes and the like with ASCII in the value of the header key h.key, unless
+// that is prose, such as a title. After simple words, as in "paxos // note", it also turns // into YAML's #.
+func (h *headerNormalizer) normalizePunctuation(value string) string {
+	if slices.Contains(proseKeys, h.key) {
+		return value
 	}
+	value = text.Plain(value)
 
-	isListOfWords := kindOf(h.key) == kindList && !isProse && h.key != "never" // which lists whole steps
-	if isListOfWords || slices.Contains(wordKeys, h.key) {
-		value = withYAMLComment(value)
+	isSingleWord := slices.Contains(wordKeys, h.key)
+	isListOfWords := kindOf(h.key) == kindList && h.key != "never" // the items of "never" may have expressions
+	if isSingleWord || isListOfWords {
+		return withYAMLComment(value)
 	}
 	return value
 }
 
-// quoteText quotes a value of the current key if YAML would not read all of it as text.
+// quoteText quotes the value of the header key h.key if YAML would otherwise misread it. It returns an error for
+// unbalanced quotes or an invalid escape.
 func (h *headerNormalizer) quoteText(value string) (string, error) {
-	quote := func(s string) string { return "'" + strings.ReplaceAll(s, "'", "''") + "'" }
-	quoted, err := text.Whole(value)
+	quotedIfNeeded, err := text.Whole(value)
+	if err != nil {
+		return "", err
+	}
 
-	// YAML would take the # of a predicate, or of "Exercise # 3", for the start of a comment.
-	if slices.Contains(expressionKeys, h.key) && hasElementSign(value) {
-		code, comment := cutComment(value, true, false)
-		quoted = quote(code) + formatComment(comment)
+	// text.Whole takes every " # " for the start of a comment, which is wrong in two cases.
+	quote := func(s string) string { return "'" + strings.ReplaceAll(s, "'", "''") + "'" }
+	isUnquoted := quotedIfNeeded == value
+	switch {
+	case slices.Contains(expressionKeys, h.key) && hasElementSign(value): // goal: any(list, # == "x")
+		const isExpression, inRecording = true, false
+		code, comment := cutComment(value, isExpression, inRecording)
+		return quote(code) + formatComment(comment), nil
+
+	case slices.Contains(proseKeys, h.key) && isUnquoted && numberSign.MatchString(value): // title: Exercise # 3
+		return quote(value), nil
 	}
-	if slices.Contains(proseKeys, h.key) && quoted == value && numberSign.MatchString(value) {
-		quoted = quote(value)
-	}
-	return quoted, err
+	return quotedIfNeeded, nil
 }
 
 // numberSign matches text such as "Exercise # 3", whose # does not start a comment.

@@ -101,63 +101,72 @@ func isParamLine(sys *engine.System, line string) bool {
 // maxSuggestedLines is the most lines that an error offers as alternatives.
 const maxSuggestedLines = 3
 
-// suggestFix appends to e.Problem the valid lines that the author of the invalid line full may have meant. If
-// there is only one, and it is no guess, it also becomes e.Fix.
-func (e *Error) suggestFix(sys *engine.System, full string) {
-	full = strings.TrimSpace(blankListMarker(full))
-	isExpression := strings.Contains(full, "(") && !startsWithWord(full, engine.Verbs()...)
-	line, comment := cutComment(full, isExpression, false)
-	if touchesValue(line, full[len(line):]) {
-		return // the # may start a comment or belong to the value
+// suggestFix adds a suggested correction to the error about a line of a script, if rewriting the line can help.
+func (e *Error) suggestFix(sys *engine.System, line string) {
+	const inRecording = false
+	line = strings.TrimSpace(blankListMarker(line))
+	isExpression := strings.Contains(line, "(") && !startsWithWord(line, engine.Verbs()...)
+	code, comment := cutComment(line, isExpression, inRecording)
+	if touchesValue(code, line[len(code):]) {
+		return // in "propose C#", only the author knows whether the # starts a comment
 	}
 
-	line = strings.TrimRight(line, "; ")
-	if line == "" || len(line) > maxRewriteLength || strings.HasPrefix(e.Problem, oneStepPerLine) {
+	code = strings.TrimRight(code, "; ")
+	hasSeveralSteps := strings.HasPrefix(e.Problem, oneStepPerLine)
+	if code == "" || len(code) > maxRewriteLength || hasSeveralSteps {
 		return
 	}
-	if isValidLine(full, sys) {
+	if isValidLine(line, sys) {
 		return // the line is well formed, and has failed only in the current state
 	}
+	e.offerCorrections(sys, code, comment)
+}
 
-	respelled := respellings(line, vocabulary(sys))
-	valid := findMeanings(sys, line, respelled)
-	if len(valid) == 0 || len(valid) > maxSuggestedLines {
-		e.explainMistake(sys, line)
+// offerCorrections ends the error message with "; write X or Y", where X and Y are valid lines that resemble the
+// invalid code. A single, certain correction is also stored in e.Fix with the line's comment, for Mend to apply.
+func (e *Error) offerCorrections(sys *engine.System, code, comment string) {
+	typoFixes := respellings(code, vocabulary(sys))
+	corrections := findCorrections(sys, code, typoFixes)
+	if len(corrections) == 0 || len(corrections) > maxSuggestedLines {
+		e.explainMistake(sys, code)
 		return
+	}
+
+	if len(corrections) == 1 {
+		only := corrections[0]
+		if !only.guess {
+			e.Fix = only.line + formatComment(comment)
+		}
+		if didYouMean.MatchString(e.Problem) && slices.Contains(typoFixes, only.line) {
+			return // the message already suggests the right spelling
+		}
 	}
 
 	var lines []string
-	for _, c := range valid {
+	for _, c := range corrections {
 		lines = append(lines, c.line)
 	}
-	if len(valid) == 1 && !valid[0].guess {
-		e.Fix = lines[0] + formatComment(comment)
-	}
-
-	isAlreadySuggested := len(valid) == 1 && didYouMean.MatchString(e.Problem) && slices.Contains(respelled, lines[0])
-	if !isAlreadySuggested {
-		e.Problem = withoutAdvice(e.Problem) + "; write " + strings.Join(lines, " or ")
-	}
+	e.Problem = withoutAdvice(e.Problem) + "; write " + strings.Join(lines, " or ")
 }
 
-// findMeanings returns the valid lines that the author of an invalid line may have meant. respelled has the line
-// with typos corrected. Those versions are used only if they give a certain result and the line as typed does not.
-func findMeanings(sys *engine.System, line string, respelled []string) []candidate {
-	isCertain := func(valid []candidate) bool { return len(valid) > 0 && !valid[0].guess }
+// findCorrections returns the valid lines that the author of an invalid line may have meant. It first rewrites the
+// line as typed. If that yields only guesses, it also tries typoFixes, which are copies with a word respelled.
+func findCorrections(sys *engine.System, line string, typoFixes []string) []candidate {
+	isCertain := func(corrections []candidate) bool { return len(corrections) > 0 && !corrections[0].guess }
 
-	valid := validCandidates(sys, []candidate{{line: line}})
-	if isCertain(valid) {
-		return valid
+	fromTyped := validCandidates(sys, []candidate{{line: line}})
+	if isCertain(fromTyped) {
+		return fromTyped
 	}
 
-	var others []candidate
-	for _, l := range respelled {
-		others = append(others, candidate{line: l})
+	var respelled []candidate
+	for _, l := range typoFixes {
+		respelled = append(respelled, candidate{line: l})
 	}
-	if better := validCandidates(sys, others); isCertain(better) {
-		return better
+	if fromRespelled := validCandidates(sys, respelled); isCertain(fromRespelled) {
+		return fromRespelled
 	}
-	return valid
+	return fromTyped
 }
 
 // explainMistake gives e the first explanation that applies to a line for which there is no suggestion.

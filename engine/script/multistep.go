@@ -26,46 +26,51 @@ const maxExpandedSteps = 20_000
 // isMultiStep reports whether the entry is a shorthand for any number of steps.
 func (e *Entry) isMultiStep() bool { return e.Kind == All || e.Kind == Until }
 
-// expandMultiSteps returns the script with each "all" or "until" entry replaced by the single steps that it takes
-// when played from w. From the first error on, entries are kept as they are, so that playing them reports it.
+// expandMultiSteps returns the script with each line such as "deliver all" or "until ..." replaced by single steps.
+// Those steps depend on the state, so it plays the script from w as it goes. From the first error on, entries are
+// copied unchanged, and the error is reported when the result is played.
 func (s *Script) expandMultiSteps(w *engine.World) *Script {
 	if !slices.ContainsFunc(s.Entries, func(e Entry) bool { return e.isMultiStep() }) {
 		return s
 	}
 
-	expanded := *s
-	expanded.Entries = nil
-
-	// What an entry expands to depends on the state, so a player rehearses a second copy as it grows.
-	rehearsal := expanded
-	p := newPlayer(&rehearsal, w)
+	player := newPlayer(s.withEntries(nil), w)
 	stepsLeft := maxExpandedSteps
+	var expanded []Entry
 
 	for i, e := range s.Entries {
 		rest := s.Entries[i+1:]
-		entries := []Entry{e}
+		replacement := []Entry{e}
 		if e.isMultiStep() {
-			steps, err := p.expandEntry(&e, stepsLeft)
+			steps, err := player.expandEntry(&e, stepsLeft)
 			if err != nil {
 				e.expandErr = err
-				return expanded.appendEntries(append([]Entry{e}, rest...))
+				return s.withEntries(slices.Concat(expanded, []Entry{e}, rest))
 			}
 			stepsLeft -= len(steps)
-			entries = e.toSingleSteps(steps)
+			replacement = e.toSingleSteps(steps)
 		}
-		expanded.appendEntries(entries)
+		expanded = append(expanded, replacement...)
 
 		if e.Kind == Expect {
-			continue // it changes no state, and its failure must not end the expansion
+			continue // an expectation changes no state, and its failure must not end the expansion
 		}
-		rehearsal.appendEntries(entries)
-		for ev, more := p.Next(); more; ev, more = p.Next() {
-			if ev.Err != nil {
-				return expanded.appendEntries(rest)
-			}
+		if ok := player.appendAndPlay(replacement); !ok {
+			return s.withEntries(append(expanded, rest...))
 		}
 	}
-	return &expanded
+	return s.withEntries(expanded)
+}
+
+// appendAndPlay adds entries to the end of the player's script and plays them. It reports whether all succeeded.
+func (p *Player) appendAndPlay(entries []Entry) bool {
+	p.script.Entries = append(p.script.Entries, entries...)
+	for ev, more := p.Next(); more; ev, more = p.Next() {
+		if ev.Err != nil {
+			return false
+		}
+	}
+	return true
 }
 
 // toSingleSteps returns one entry for each step that the multi-step entry e takes. They keep its line number.
@@ -77,9 +82,11 @@ func (e *Entry) toSingleSteps(steps []engine.Choice) []Entry {
 	return entries
 }
 
-func (s *Script) appendEntries(more []Entry) *Script {
-	s.Entries = append(s.Entries, more...)
-	return s
+// withEntries returns a copy of the script that has the given entries in place of its own.
+func (s *Script) withEntries(entries []Entry) *Script {
+	copied := *s
+	copied.Entries = entries
+	return &copied
 }
 
 // expandEntry returns the choices that a multi-step entry expands to at the player's position.
@@ -199,8 +206,8 @@ const (
 	maxNamedTimers = 5
 )
 
-// summarizeSteps names the most frequent kinds of steps, and the timers enabled in w that never
-// fired.
+// summarizeSteps helps an author see why an "until" line never ended. It lists the most frequent kinds of steps
+// taken and, for the final state w, the timers that never fired and the messages that cannot arrive.
 func (p *Player) summarizeSteps(steps []engine.Choice, w *engine.World) string {
 	times := map[string]int{}
 	for _, c := range steps {
@@ -230,8 +237,8 @@ func (p *Player) summarizeSteps(steps []engine.Choice, w *engine.World) string {
 	return w.System().Protocol().Named(summary)
 }
 
-// blameUntil returns a hint to append to the error of a failed heal or restart, or "". An earlier "until" line may
-// have made that repair on its own, which the author does not expect.
+// blameUntil returns a hint for the error of a failed heal or restart, or "". For example, "restart A1" fails if an
+// earlier "until" line, which picks its own steps, has already restarted A1. The hint points to that line.
 func (p *Player) blameUntil(failed *Entry) string {
 	verb := failed.Choice.Verb
 	if verb != engine.HealLink && verb != engine.RestartHost {
@@ -239,7 +246,8 @@ func (p *Player) blameUntil(failed *Entry) string {
 	}
 
 	host := p.at.World.System().ID(string(failed.Choice.From))
-	for _, e := range slices.Backward(p.script.Entries[:p.next-1]) {
+	beforeFailed := p.script.Entries[:p.next-1]
+	for _, e := range slices.Backward(beforeFailed) {
 		isSameRepair := e.Kind == Choose && e.Choice.Verb == verb && (verb == engine.HealLink || string(e.Choice.From) == host)
 		switch {
 		case isSameRepair && e.isOfUntil:

@@ -29,7 +29,7 @@ func (l *lineParser) errorf(col int, format string, args ...any) error {
 // cutLineComments stores the trailing comments of line index i in e, and returns the code before them. A
 // hand-written line may end with a semicolon, which is dropped.
 func (p *parser) cutLineComments(e *Entry, i int) (string, error) {
-	line := e.timing.cutInstructions(p.lines[i])
+	line := e.timing.cutSchedulerComment(p.lines[i])
 	isExpression := startsWithWord(line, "expect", "until")
 	isRecording := p.s.Head.Encoding > 0
 
@@ -47,27 +47,17 @@ func (p *parser) cutLineComments(e *Entry, i int) (string, error) {
 
 // parseKeywordLine parses line index i, which should start with a keyword or a verb, into e.
 func (p *parser) parseKeywordLine(e *Entry, i int) error {
-	full, err := p.cutLineComments(e, i)
+	code, err := p.cutLineComments(e, i)
 	if err != nil {
 		return err
 	}
 
-	// The first word may be in any case.
-	text := strings.TrimLeft(full, " \t")
-	word, rest, _ := strings.Cut(strings.ReplaceAll(text, "\t", " "), " ")
-	rest = strings.TrimLeft(rest, " ")
-	if lower := strings.ToLower(word); lower != word && slices.Contains(Words(), lower) {
-		text = lower + text[len(word):]
-		word = lower
-	}
-
-	restColumn := utf8.RuneCountInString(full) - utf8.RuneCountInString(rest) + 1
-	l := &lineParser{p, e, i + 1, text, word, rest, restColumn}
+	l := p.newLineParser(e, i+1, code)
 	if err := l.checkSingleEntry(); err != nil {
 		return err
 	}
 
-	switch word {
+	switch l.word {
 	case "expect":
 		return l.parseExpression(Expect)
 	case "until":
@@ -90,10 +80,27 @@ func (p *parser) parseKeywordLine(e *Entry, i int) error {
 		return l.parseAnswer()
 	}
 
-	if !slices.Contains(engine.Verbs(), word) {
-		return l.unknownWordError(utf8.RuneCountInString(full) - utf8.RuneCountInString(text) + 1)
+	indent := len(code) - len(l.text)
+	if !slices.Contains(engine.Verbs(), l.word) {
+		return l.unknownWordError(indent + 1)
 	}
-	return l.parseChoice(len(full) - len(text))
+	return l.parseChoice(indent)
+}
+
+// newLineParser splits a line without comments into its first word and the rest, ready to be parsed into e.
+// Keywords may be typed in any case, and are converted to lower case.
+func (p *parser) newLineParser(e *Entry, lineNo int, line string) lineParser {
+	unindented := strings.TrimLeft(line, " \t")
+	word, rest, _ := strings.Cut(strings.ReplaceAll(unindented, "\t", " "), " ")
+	rest = strings.TrimLeft(rest, " ")
+
+	if lower := strings.ToLower(word); lower != word && slices.Contains(Words(), lower) {
+		unindented = lower + unindented[len(word):]
+		word = lower
+	}
+
+	restColumn := utf8.RuneCountInString(line) - utf8.RuneCountInString(rest) + 1
+	return lineParser{p: p, e: e, lineNo: lineNo, text: unindented, word: word, rest: rest, col: restColumn}
 }
 
 func (l *lineParser) parseChoice(indent int) error {
@@ -123,32 +130,33 @@ func (l *lineParser) wrapSyntaxError(indent int, err error) error {
 	return l.errorf(indent+s.Col, "%s; expected %s", abbreviateProblem(s.Problem), s.Expected)
 }
 
-// cutFingerprint parses the optional end of a recorded step, such as "#0123456789abcdef +0.35s", into l.e, and
-// returns the text before it. indent is the width of the line's indentation, for the columns of errors.
+// cutFingerprint returns the line without the suffix that a recording adds to a step, such as
+// "#0123456789abcdef +0.35s". It stores that fingerprint and timing in l.e. indent is the width of the line's
+// indentation, for the columns of errors.
 func (l *lineParser) cutFingerprint(indent int) (string, error) {
-	text := l.text
-	from := strings.LastIndexByte(text, ')') + 1 // a message's text may contain a #
-	at := strings.IndexByte(text[from:], '#')
-	if at < 0 {
-		return text, nil
+	afterMessage := l.text[strings.LastIndexByte(l.text, ')')+1:] // a message's text, in parentheses, may contain a #
+	_, suffix, found := strings.Cut(afterMessage, "#")
+	if !found {
+		return l.text, nil
 	}
-	at += from
+	step := l.text[:len(l.text)-len(suffix)-len("#")]
 
-	digits, _, _ := strings.Cut(text[at+1:], " +")
+	digits, _, _ := strings.Cut(suffix, " +")
 	digits = strings.TrimRight(digits, " ")
-	n, err := strconv.ParseUint(digits, 16, 64)
+	fingerprint, err := strconv.ParseUint(digits, 16, 64)
 	if err != nil || len(digits) != 16 || strings.ToLower(digits) != digits {
-		return "", l.errorf(indent+at+1, "invalid fingerprint '%s'; expected 16 lower-case hex digits, or a space after # to start a comment", abbreviate(text[at:]))
+		column := indent + len(step) + 1
+		return "", l.errorf(column, "invalid fingerprint '%s'; expected 16 lower-case hex digits, or a space after # to start a comment", abbreviate("#"+suffix))
 	}
-	l.e.Print = n
+	l.e.Print = fingerprint
 	l.e.Printed = true
 
-	if rest := strings.TrimSpace(text[at+1+len(digits):]); rest != "" {
-		if !l.e.timing.parse(rest) {
-			return "", l.errorf(indent+len(text)-len(rest)+1, "unexpected '%s'; expected the time since the previous step, such as +0.35s or +0.35s seed=7 latency=1s", abbreviate(rest))
-		}
+	timing := strings.TrimSpace(suffix[len(digits):])
+	if timing != "" && !l.e.timing.parse(timing) {
+		column := indent + len(l.text) - len(timing) + 1
+		return "", l.errorf(column, "unexpected '%s'; expected the time since the previous step, such as +0.35s or +0.35s seed=7 latency=1s", abbreviate(timing))
 	}
-	return strings.TrimRight(text[:at], " \t"), nil
+	return strings.TrimRight(step, " \t"), nil
 }
 
 func (l *lineParser) parseExpression(kind EntryKind) error {

@@ -195,8 +195,8 @@ func (p *Player) wrapError(e *Entry, err error) error {
 	return p.errorf(e, "%s", err)
 }
 
-// playChoice takes the step of an entry. An impossible step is an error, except that a lenient player skips it
-// and says so in ev.
+// playChoice takes the step of an entry. An impossible step is an error, unless the player is lenient, as it is for
+// an outdated recording. It then skips the step and puts a notice in ev.
 func (p *Player) playChoice(e *Entry, ev *Event) error {
 	reached, err := p.takeChoice(e)
 	switch {

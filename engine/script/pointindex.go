@@ -31,8 +31,8 @@ func (ix *pointIndex) contains(p *timeline.Point) bool {
 	return ok
 }
 
-// add records that the file has reached p from its parent. If the parent ends a branch, p extends that branch.
-// Otherwise it starts a new one.
+// add puts the point p into the index, which must already contain its parent. If the parent is the last point of
+// a branch, p extends that branch. Otherwise p starts a new branch.
 func (ix *pointIndex) add(p *timeline.Point) {
 	if ix.contains(p) {
 		return
@@ -57,7 +57,8 @@ func (ix *pointIndex) add(p *timeline.Point) {
 	ix.branches = append(ix.branches, indexedBranch{first: p.Step, points: []*timeline.Point{p}})
 }
 
-// findSameStep returns the branch that already has the step to p: the same choice and timing from the same place.
+// findSameStep returns the branch that has an older copy of p: a point with the same step number, choice and
+// timing, whose parent is on the same branch as p's parent.
 func (ix *pointIndex) findSameStep(p *timeline.Point) (branch int, found bool) {
 	for i, b := range ix.branches {
 		offset := p.Step - b.first

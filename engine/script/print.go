@@ -100,10 +100,10 @@ func (e *Entry) printChoice(b *strings.Builder) {
 	}
 	b.WriteString(e.Choice.Line())
 
-	if e.Printed {
+	if hasFingerprint := e.Printed; hasFingerprint {
 		fmt.Fprintf(b, "  #%016x%s", e.Print, e.timing)
 	}
-	b.WriteString(e.timing.formatInstructions())
+	b.WriteString(e.timing.formatSchedulerComment())
 }
 
 // formatDirective returns the line of an entry that is neither a single step nor prose.

@@ -69,9 +69,9 @@ func branchTips(start *timeline.Point) []*timeline.Point {
 	return tips
 }
 
-// Move records that the cursor moved to a point. A step forward is written as its choice and
-// fingerprint, and anything else as a back entry. Steps on the path that are not in the file yet
-// are written first.
+// Move records that the user has moved to another point of the timeline. One step forward is written as that step.
+// Any other move is written as a "back" line that jumps to the nearest ancestor in the file, followed by the steps
+// from there.
 func (r *Recorder) Move(to *timeline.Point) error {
 	if to == r.at {
 		return nil

@@ -21,33 +21,34 @@ import (
 //	# scheduler: keyed[clients=on&loss=0] delayed[P1>A2:accept:3f2a91c0]
 type stepTiming struct {
 	timeline.Timing
-	present         bool
-	hasInstructions bool // the line sets Keyed and Delayed
+	hasDelay            bool
+	hasSchedulerComment bool // the line sets Keyed and Delayed
 }
 
-// instructionsPattern matches a step, its instructions to the scheduler, and any further comment.
-var instructionsPattern = regexp.MustCompile(`^(.*\S)\s+# scheduler: keyed\[(\S*)\] delayed\[(\S*)\](\s+# .*)?$`)
+// schedulerComment matches a step, its instructions to the scheduler, and any further comment.
+var schedulerComment = regexp.MustCompile(`^(.*\S)\s+# scheduler: keyed\[(\S*)\] delayed\[(\S*)\](\s+# .*)?$`)
 
-// cutInstructions parses the instructions to the scheduler, and returns the line without them.
-func (t *stepTiming) cutInstructions(line string) string {
+// cutSchedulerComment removes a comment such as "# scheduler: keyed[loss=0] delayed[]" from the line of a step, and
+// stores its two settings in t. Recordings keep these settings in a comment so that older releases ignore them.
+func (t *stepTiming) cutSchedulerComment(line string) string {
 	if !strings.Contains(line, "# scheduler: ") || !startsWithWord(line, engine.Verbs()...) {
 		return line
 	}
-	m := instructionsPattern.FindStringSubmatch(line)
-	if m == nil || recordedMessage.MatchString(line) {
+	m := schedulerComment.FindStringSubmatch(line)
+	if m == nil || recordedMessage.MatchString(line) { // the text of a message may look like the comment
 		return line
 	}
 
-	before, keyed, delayed, after := m[1], m[2], m[3], m[4]
-	t.hasInstructions = true
+	step, keyed, delayed, otherComment := m[1], m[2], m[3], m[4]
+	t.hasSchedulerComment = true
 	t.Keyed = keyed
 	t.Delayed = delayed
-	return before + after
+	return step + otherComment
 }
 
-// formatInstructions returns the comment that cutInstructions parses, or "".
-func (t stepTiming) formatInstructions() string {
-	if !t.hasInstructions {
+// formatSchedulerComment returns the comment that records the scheduler's settings, or "" if the step has none.
+func (t stepTiming) formatSchedulerComment() string {
+	if !t.hasSchedulerComment {
 		return ""
 	}
 	return formatComment("scheduler: keyed[" + t.Keyed + "] delayed[" + t.Delayed + "]")
@@ -60,23 +61,24 @@ const secondsPattern = `(\d{1,9})(?:\.(\d{1,3}))?s`
 
 var timingPattern = regexp.MustCompile(`^\+` + secondsPattern + `(?:\s+seed=(\d+)\s+latency=` + secondsPattern + `)?$`)
 
-// parse parses the text after a fingerprint, and reports whether it is a valid timing.
+// parse reads a timing such as "+0.35s" or "+0.35s seed=7 latency=1s" into t, and reports whether it is valid.
 func (t *stepTiming) parse(text string) bool {
 	m := timingPattern.FindStringSubmatch(text)
 	if m == nil {
 		return false
 	}
+	delaySeconds, delayFraction, seedDigits, latencySeconds, latencyFraction := m[1], m[2], m[3], m[4], m[5]
 
-	t.present = true
-	t.Delay = toMilliseconds(m[1], m[2])
-	if hasSeed := m[3] != ""; !hasSeed { // "+0.35s" may be followed by "seed=7 latency=1s"
+	t.hasDelay = true
+	t.Delay = toMilliseconds(delaySeconds, delayFraction)
+	if seedDigits == "" {
 		return true
 	}
 
-	seed, err := strconv.ParseUint(m[3], 10, 64)
+	seed, err := strconv.ParseUint(seedDigits, 10, 64)
 	t.Seed = seed
-	t.Latency = toMilliseconds(m[4], m[5])
-	return err == nil && t.Timed()
+	t.Latency = toMilliseconds(latencySeconds, latencyFraction)
+	return err == nil && t.Latency > 0
 }
 
 // toMilliseconds converts the digits before and after the decimal point of a number of seconds.
@@ -93,7 +95,7 @@ func formatSeconds(milliseconds int64) string {
 // String formats the timing with a leading space, or returns "" if there is none.
 func (t stepTiming) String() string {
 	switch {
-	case !t.present:
+	case !t.hasDelay:
 		return ""
 	case t.Latency == 0:
 		return " +" + formatSeconds(t.Delay)
@@ -101,32 +103,38 @@ func (t stepTiming) String() string {
 	return fmt.Sprintf(" +%s seed=%d latency=%s", formatSeconds(t.Delay), t.Seed, formatSeconds(t.Latency))
 }
 
-// timingOf returns what a recording writes about the timing of the step to p.
+// timingOf returns the timing to record for the step that led to p. A recording leaves out the settings that are
+// the same as in the previous step.
 func timingOf(p *timeline.Point) stepTiming {
-	t, before := p.Timing, p.Parent.Timing
-	if t.Seed == before.Seed && t.Latency == before.Latency {
-		t.Seed, t.Latency = 0, 0 // they are written only where they change
+	current := p.Timing
+	previous := p.Parent.Timing
+
+	recorded := stepTiming{Timing: current, hasDelay: current.Timed()}
+	recorded.hasSchedulerComment = current.Keyed != previous.Keyed || current.Delayed != previous.Delayed
+	if current.Seed == previous.Seed && current.Latency == previous.Latency {
+		recorded.Seed = 0
+		recorded.Latency = 0
 	}
-	hasNewInstructions := t.Keyed != before.Keyed || t.Delayed != before.Delayed
-	return stepTiming{Timing: t, present: p.Timing.Timed(), hasInstructions: hasNewInstructions}
+	return recorded
 }
 
-// Timing returns the timing of the entry's step if it is taken at the point from. It is zero unless
-// the step was recorded in simulated time, or under instructions to the scheduler.
+// Timing returns the complete timing of the entry's step if it is taken at the point from. A file states a setting
+// only where it changes, so the others are inherited from the previous step. The result is zero for a run that uses
+// neither simulated time nor scheduler settings.
 func (e *Entry) Timing(from *timeline.Point) timeline.Timing {
-	// A file states the instructions, the seed and the latency only where they change.
 	t := e.timing.Timing
-	if !e.timing.hasInstructions {
-		t.Keyed = from.Timing.Keyed
-		t.Delayed = from.Timing.Delayed
+	previous := from.Timing
+	if !e.timing.hasSchedulerComment {
+		t.Keyed = previous.Keyed
+		t.Delayed = previous.Delayed
 	}
 
-	statesOnlyDelay := e.timing.present && !t.Timed() // "+0.35s", without "seed=7 latency=1s"
+	statesOnlyDelay := e.timing.hasDelay && t.Latency <= 0 // "+0.35s", without "seed=7 latency=1s"
 	if statesOnlyDelay {
-		t.Seed = from.Timing.Seed
-		t.Latency = from.Timing.Latency
-		if !t.Timed() { // the previous step has no latency either
-			t.Latency = defaultLatency
+		t.Seed = previous.Seed
+		t.Latency = defaultLatency
+		if previous.Latency > 0 {
+			t.Latency = previous.Latency
 		}
 	}
 	return t
