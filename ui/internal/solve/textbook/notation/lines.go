@@ -351,12 +351,12 @@ func isHeading(l line, rest []line) bool {
 	return rest[0].hasSiblingIn(rest[1:]) || (strings.HasSuffix(l.name, "s") && len(l.name) > 5)
 }
 
-// isProse reports whether a line is a title, a question or a remark. rows are the lines that can be
-// read as rows.
+// isProse reports whether a line of a pasted exercise is a title, a question or a remark, and can be skipped. rows
+// are the lines that are known to hold a node's data, such as "S1: 1 1 2".
 func isProse(l line, rows []line) bool {
 	isRow := slices.ContainsFunc(rows, func(r line) bool { return r.number == l.number && r.text == l.text })
 	switch {
-	case isRow || l.hasBars():
+	case isRow || l.hasBars(): // bars draw an operation, as in |--write x--|
 		return false
 	case l.isRemark:
 		return true
@@ -371,55 +371,70 @@ func (l line) isAmong(rows []line) bool {
 	return len(rows) > 0 && rows[0].number <= l.number && l.number <= rows[len(rows)-1].number
 }
 
-// isUnnamedProse reports whether a line without a label such as "A1:" is prose. It is not if it continues the row
-// above it, or if it is a row that lacks its colon, such as "S3 1 1 2".
+// isUnnamedProse reports whether a line without a label such as "S1:" is a title or a sentence, and not data. rows
+// are the lines that are known to hold a node's data.
 func isUnnamedProse(l line, rows []line) bool {
-	if strings.EqualFold(strings.Trim(l.text, " :"), "followers") { // a heading between logs
+	if strings.EqualFold(strings.Trim(l.text, " :"), "followers") { // a heading between Raft logs
 		return true
 	}
 
-	followsRow := len(rows) > 0 && l.number > rows[0].number
-	if followsRow && l.continuesRow() {
+	isBelowFirstRow := len(rows) > 0 && l.number > rows[0].number
+	if isBelowFirstRow && l.continuesRow() { // a long row that was wrapped
 		return false
 	}
 
-	first := word().FindString(l.text)
-	rest := strings.TrimPrefix(strings.TrimSpace(l.text), first)
-	startsWithNode := line{name: first}.hasSiblingIn(rows)
-	if startsWithNode && startsWithDigit().MatchString(rest) {
+	firstWord := word().FindString(l.text)
+	rest := strings.TrimPrefix(strings.TrimSpace(l.text), firstWord)
+	startsWithNodeName := line{name: firstWord}.hasSiblingIn(rows)
+	if startsWithNodeName && startsWithDigit().MatchString(rest) { // a row without its colon: "S3 1 1 2"
 		return false
 	}
 
-	isTitle := !l.isAmong(rows) && !startsWithNode && plainWord().MatchString(l.text)
+	isTitle := !l.isAmong(rows) && !startsWithNodeName && plainWord().MatchString(l.text)
 	return isTitle || isSentence(l.text)
 }
 
-// isNamedProse reports whether a line with a label is prose, as in "Question: what is chosen?", and not the row of
-// a node, as in "A1: promised 3". rows are the lines that are known to be rows.
+// isNamedProse reports whether a line with a label is prose, as in "Task 2: what is chosen?", and not a node's
+// data, as in "A1: promised 3". rows are the lines that are known to be data.
 func isNamedProse(l line, rows []line) bool {
 	isListItem := !label().MatchString(l.text) && bracketLabel().MatchString(l.text)
-	if isListItem {
+	switch {
+	case isListItem: // "(a)" may label a question or a log
 		return isSentence(l.body)
-	}
-
-	// A row with a mistake must get an error, and not be skipped as prose.
-	startsWithNumber := startsWithDigit().MatchString(l.body)
-	mayBeRow := l.isAmong(rows) || l.hasSiblingIn(rows) || (len(rows) == 0 && startsWithNumber)
-	if mayBeRow || startsTrace(l.body) {
+	case mayBeMistypedRow(l, rows): // it must get an error, and not be skipped
 		return false
-	}
-
-	usesNotation := opStart().MatchString(l.body) || messageWord().MatchString(l.body) || paxosWord().MatchString(l.body)
-	if usesNotation {
+	case usesProtocolWords(l.body): // data, unless it asks something
 		return strings.HasSuffix(l.body, "?")
 	}
 
 	isHeading := strings.TrimSpace(l.body) == ""
 	isPlainSentence := isSentence(l.body) && !strings.ContainsAny(l.body, "0123456789")
+	if isHeading || isPlainSentence {
+		return true
+	}
 
-	// If the rows are named in a series, such as S1 and S2, a label outside that series is no node.
-	isOutsideSeries := len(rows) > 1 && rows[0].hasSiblingIn(rows[1:]) && !startsWithNumber
-	return isHeading || isPlainSentence || isOutsideSeries
+	// If the nodes are named in a series, such as S1 and S2, any other label is prose unless numbers follow it.
+	nodesFormSeries := len(rows) > 1 && rows[0].hasSiblingIn(rows[1:])
+	return nodesFormSeries && !startsWithDigit().MatchString(l.body)
+}
+
+// mayBeMistypedRow reports whether a labelled line that could not be parsed was probably meant as a node's data.
+// rows are the lines that could be parsed.
+func mayBeMistypedRow(l line, rows []line) bool {
+	switch {
+	case l.isAmong(rows):
+		return true
+	case l.hasSiblingIn(rows): // "S3:" beside "S1:" and "S2:"
+		return true
+	case len(rows) == 0 && startsWithDigit().MatchString(l.body): // there is no row to compare it with
+		return true
+	}
+	return startsTrace(l.body) // Paxos messages, such as "p1 a1x"
+}
+
+// usesProtocolWords reports whether s has a word such as "write", "send" or "promised".
+func usesProtocolWords(s string) bool {
+	return opStart().MatchString(s) || messageWord().MatchString(s) || paxosWord().MatchString(s)
 }
 
 var (

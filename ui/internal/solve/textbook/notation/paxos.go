@@ -129,66 +129,95 @@ func (row *paxosRow) readState() (isEvidence bool, err error) {
 	return isEvidence, err
 }
 
-// readFields reads tokens such as "promised 22 accepted 20 x" or "value 7 ballot 3".
+// readFields reads an acceptor's promise and vote from tokens such as "promised 22 accepted 20 x" or
+// "value 7 ballot 3".
 func (row *paxosRow) readFields(tokens []string) error {
-	promise, ballot, value, vote := groupByField(tokens)
-	if len(promise) > 1 {
-		return errUnreadable("one promise", strings.Join(promise, " "))
+	words := groupByField(tokens)
+	if len(words.promise) > 1 {
+		return errUnreadable("one promise", strings.Join(words.promise, " "))
 	}
-	if len(ballot) > 1 || len(value) > 1 {
-		return errUnreadable("one vote", strings.Join(slices.Concat(ballot, vote, value), " "))
-	}
-
-	// In "proposal x in 3", the word that usually introduces the ballot introduces the value.
-	if others := slices.Concat(vote, value); len(ballot) == 1 && len(others) == 1 {
-		isBallot := ballot[0] == "-" || ballotToken().MatchString(ballot[0])
-		if !isBallot && ballotToken().MatchString(others[0]) {
-			vote = append(vote, ballot[0])
-			ballot = nil
-		}
+	if len(words.ballot) > 1 || len(words.value) > 1 {
+		return errUnreadable("one vote", strings.Join(words.ofVote(), " "))
 	}
 
-	if err := row.readVote(slices.Concat(ballot, vote, value)); err != nil {
+	if err := row.readLabelledVote(words.withoutFalseBallot()); err != nil {
+		return err
+	}
+	if len(words.promise) == 0 {
+		return nil
+	}
+	return row.readPromise(words.promise[0])
+}
+
+// readLabelledVote sets the row's accepted ballot and value, and checks them against the labels that the user wrote.
+func (row *paxosRow) readLabelledVote(words fieldWords) error {
+	if err := row.readVote(words.ofVote()); err != nil {
 		return err
 	}
 
-	// readVote accepts either order. If it has taken the word after "value" for the ballot, the real one is invalid.
-	if len(value) == 1 && row.value != "" && row.value != value[0] {
+	// readVote ignores labels and accepts either order, so it reads "ballot x value 3" as the value x.
+	contradictsLabel := len(words.value) == 1 && row.value != "" && row.value != words.value[0]
+	if contradictsLabel {
 		return errUnreadable("a ballot", row.value)
 	}
 
-	// The order of ballot and value is a guess only if neither was named, as in "accepted 3 7".
-	row.isByPosition = row.isByPosition && len(vote) == 2
-
-	if len(promise) == 0 {
-		return nil
+	// In "accepted 3 7", only the position tells the ballot from the value. One label removes that doubt.
+	if hasLabel := len(words.unlabelled) != 2; hasLabel {
+		row.isByPosition = false
 	}
-	return row.readPromise(promise[0])
+	return nil
 }
 
-// groupByField gives each field the word after its name. Any other word is part of the vote.
-func groupByField(tokens []string) (promise, ballot, value, vote []string) {
-	field := &vote // gets the next word
+// fieldWords holds the words of an acceptor's state, grouped by the label before each.
+type fieldWords struct {
+	promise, ballot, value []string
+	unlabelled             []string // the vote's ballot or value, as in "accepted 20 x"
+}
+
+// ofVote returns the words that describe the accepted proposal, with its ballot first and its value last.
+func (w fieldWords) ofVote() []string { return slices.Concat(w.ballot, w.unlabelled, w.value) }
+
+// withoutFalseBallot corrects the grouping of a vote such as "proposal x 3". The word after "proposal" is usually
+// the ballot, but here only the other word can be, so x is moved to the unlabelled words.
+func (w fieldWords) withoutFalseBallot() fieldWords {
+	others := slices.Concat(w.unlabelled, w.value)
+	if len(w.ballot) != 1 || len(others) != 1 {
+		return w
+	}
+
+	isValidBallot := w.ballot[0] == "-" || ballotToken().MatchString(w.ballot[0]) // "-" means none
+	if !isValidBallot && ballotToken().MatchString(others[0]) {
+		w.unlabelled = append(w.unlabelled, w.ballot[0])
+		w.ballot = nil
+	}
+	return w
+}
+
+// groupByField sorts the words of an acceptor's state by their labels. A label applies to the next word only. In
+// "promised 22 accepted ballot 20 x", the promise is 22, the ballot is 20, and x is unlabelled.
+func groupByField(tokens []string) (words fieldWords) {
+	target := &words.unlabelled // the list that gets the next word
 	for i, token := range tokens {
+		isLast := i == len(tokens)-1
 		switch {
-		case field == &value && i+1 == len(tokens): // the value may be any word
-			value = append(value, token)
+		case target == &words.value && isLast: // a value may look like a label, as in "value round"
+			words.value = append(words.value, token)
 		case promiseWord().MatchString(token):
-			field = &promise
+			target = &words.promise
 		case valueWord().MatchString(token):
-			field = &value
-		case ballotWord().MatchString(token) && field == &promise:
+			target = &words.value
+		case ballotWord().MatchString(token) && target == &words.promise:
 			// "promised ballot 3" is still about the promise.
 		case ballotWord().MatchString(token) || voteBallotWord().MatchString(token):
-			field = &ballot
-		case acceptWord().MatchString(token):
-			field = &vote
+			target = &words.ballot
+		case acceptWord().MatchString(token): // either the ballot or the value may follow "accepted"
+			target = &words.unlabelled
 		default:
-			*field = append(*field, token)
-			field = &vote
+			*target = append(*target, token)
+			target = &words.unlabelled
 		}
 	}
-	return promise, ballot, value, vote
+	return words
 }
 
 // readPositions reads a vote, or a promise and a vote, without any field names.

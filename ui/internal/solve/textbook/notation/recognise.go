@@ -44,58 +44,68 @@ func readAnyKind(lines []line) (*Problem, error) {
 	return preferVectors(lines, p, err)
 }
 
-// preferVectors returns the lines as a problem about version vectors, if that is likelier than the reading that
-// the caller has tried, such as Raft logs. other is the result of that reading, or nil if it failed with otherErr.
-func preferVectors(lines []line, other *Problem, otherErr error) (*Problem, error) {
-	if slices.ContainsFunc(lines, hasFieldNames) {
-		return other, otherErr
+// preferVectors decides whether ambiguous lines such as "A: [1, 2]" are version vectors. The caller has already
+// parsed them as another kind of problem, such as Raft logs, with the result rival or the error rivalErr.
+// preferVectors returns the likelier of the two outcomes.
+func preferVectors(lines []line, rival *Problem, rivalErr error) (*Problem, error) {
+	if slices.ContainsFunc(lines, hasFieldNames) { // "term" or "promised" rules out vectors
+		return rival, rivalErr
 	}
-	isAboutVectors := hasKeyword(lines, Vectors) && !mentionsConsensus(lines)
+	textMentionsVectors := hasKeyword(lines, Vectors) && !mentionsConsensus(lines)
+	rivalFailed := rival == nil
 
 	r := &vectorReader{}
 	vectors := &Problem{Kind: Vectors}
 	if err := r.read(lines, vectors); err != nil {
 		// An error about vectors helps only a user who meant to write some.
-		meantVectors := (isAboutVectors && len(r.rows) > 0) || (r.hasNamedComponents() && other == nil)
+		meantVectors := (textMentionsVectors && len(r.rows) > 0) || (rivalFailed && r.hasNamedComponents())
 		if meantVectors {
 			return nil, err
 		}
-		return other, otherErr
+		return rival, rivalErr
 	}
 
 	switch {
-	case isAboutVectors:
+	case textMentionsVectors:
 		return vectors, nil
-	case other == nil && r.mayBeMistypedLogs(lines): // reading them as vectors would hide the mistake
-		return nil, otherErr
-	case other == nil:
-		return vectors, nil
-	case hasKeyword(lines, other.Kind) || !r.isBracketed():
-		return other, otherErr
+	case !rivalFailed:
+		return r.chooseLikelier(lines, vectors, rival), nil
+	case r.mayBeMistypedLogs(lines): // reading them as vectors would hide the mistake
+		return nil, rivalErr
 	}
-	return r.chooseLikelier(vectors, other), nil
+	return vectors, nil
 }
 
 func mentionsConsensus(lines []line) bool { return hasKeyword(lines, Raft) || hasKeyword(lines, Paxos) }
 
-// mayBeMistypedLogs reports whether the lines that r has read as vectors may have been meant as logs or votes.
+// mayBeMistypedLogs reports whether lines that are valid version vectors may instead be Raft logs or Paxos votes
+// with a mistake. Names such as S1 and words such as "leader" suggest that, unless the notation fits only vectors.
 func (r *vectorReader) mayBeMistypedLogs(lines []line) bool {
-	hasZeroCounter := r.isBracketed() && r.hasZero() && !hasKeyword(lines, Raft) // no log entry has term 0
-	if r.hasNamedComponents() || hasZeroCounter {
+	if r.hasNamedComponents() { // {A:1, B:2}
+		return false
+	}
+	if r.isBracketed() && r.hasZero() && !hasKeyword(lines, Raft) { // [1, 0]: no log entry has term 0
 		return false
 	}
 	return r.hasServerNames() || mentionsConsensus(lines)
 }
 
-// chooseLikelier chooses between reading the same lines as version vectors and a rival reading. If doubt remains,
-// the result's field Other names the kind that was rejected, so that the user can be told.
-func (r *vectorReader) chooseLikelier(vectors, rival *Problem) *Problem {
-	if !r.looksLikeVectors(rival) {
+// chooseLikelier chooses between two valid parses of the same lines: as version vectors, and as a rival kind of
+// problem, such as Raft logs. If the choice is a guess, it stores the rejected kind in the result's field Other, so
+// that the user can be told about the alternative.
+func (r *vectorReader) chooseLikelier(lines []line, vectors, rival *Problem) *Problem {
+	isSurelyRival := hasKeyword(lines, rival.Kind) || !r.isBracketed()
+	if isSurelyRival {
+		return rival
+	}
+
+	if areVectorsLikelier := r.looksLikeVectors(rival); !areVectorsLikelier {
 		rival.Other = cmp.Or(rival.Other, Vectors)
 		return rival
 	}
 
-	if !r.hasNamedComponents() { // [A:1 B:2] would leave no doubt
+	isSurelyVectors := r.hasNamedComponents() // as in [A:1 B:2]
+	if !isSurelyVectors {
 		vectors.Other = rival.Kind
 	}
 	return vectors

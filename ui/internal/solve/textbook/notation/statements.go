@@ -162,8 +162,9 @@ func (p *Problem) checkQuorum(s skipped) error {
 	return nil
 }
 
-// checkNodes returns an error if a sentence names a node that has no row, or says something about a node that its
-// row does not, such as "A2 is down". Sentences are skipped, so the answer would silently ignore that.
+// checkNodes returns an error if a sentence of an exercise adds information about the nodes, such as "A2 is down",
+// or mentions an unknown node. The solver reads only rows such as "A1: promised 3", so it would otherwise ignore
+// the sentence and give a wrong answer.
 func (p *Problem) checkNodes(s skipped) error {
 	if name := p.findUnknownNode(s); name != "" {
 		return s.errorf("'%s' has no line of its own; add one, such as '%[1]s: ?' if its state is not given", name)
@@ -174,7 +175,7 @@ func (p *Problem) checkNodes(s skipped) error {
 
 	named := p.findNamedNodes(s)
 	claim := noFault().ReplaceAllString(s.words, " ") // "may crash" claims nothing
-	if fault := p.findUnshownFault(s, claim, named); fault != "" {
+	if fault := p.findMissingFault(claim, named, s.isQuestion()); fault != "" {
 		return s.errorf("'%s' gives the state of a node, which a sentence cannot do; %s", fault, faultAdvice[p.Kind])
 	}
 	if state := p.findClaimedState(claim, named); state != "" {
@@ -183,20 +184,29 @@ func (p *Problem) checkNodes(s skipped) error {
 	return nil
 }
 
-// findClaimedState returns the words with which a claim about the named nodes gives a vote, a leader or a term, or "".
-func (p *Problem) findClaimedState(claim string, named []int) string {
-	switch {
-	case p.Kind == Paxos && named != nil:
-		return voteStated().FindString(claim)
-	case p.Kind == Raft && named != nil && p.Raft.Leader() < 0: // no row is marked as the leader
-		return cmp.Or(leaderStated().FindString(claim), p.findOtherTerm(claim, named))
-	case p.Kind == Raft:
-		return p.findOtherTerm(claim, named)
+// findClaimedState returns the phrase of a sentence that states a node's vote, role or term, such as "accepted 3",
+// "is the leader" or "is in term 4", or "" if there is none. nodes are the indexes of the nodes in the sentence.
+func (p *Problem) findClaimedState(sentence string, nodes []int) string {
+	namesNode := nodes != nil
+	if p.Kind == Paxos && namesNode {
+		return voteStated().FindString(sentence)
 	}
-	return ""
+	if p.Kind != Raft {
+		return ""
+	}
+
+	// A leader or a term counts only if the problem's data does not give it already.
+	isLeaderKnown := p.Raft.Leader() >= 0
+	if namesNode && !isLeaderKnown {
+		if phrase := leaderStated().FindString(sentence); phrase != "" {
+			return phrase
+		}
+	}
+	return p.findOtherTerm(sentence, nodes)
 }
 
-// findUnknownNode returns a word such as "A4" in a problem whose rows are A1 to A3, or "".
+// findUnknownNode returns a word of the sentence s that looks like the name of a node but is none, such as "A4" in
+// a problem about A1, A2 and A3. It returns "" if there is no such word.
 func (p *Problem) findUnknownNode(s skipped) string {
 	if p.Kind == Quorum {
 		return ""
@@ -206,7 +216,8 @@ func (p *Problem) findUnknownNode(s skipped) string {
 	for _, w := range word().FindAllString(strings.ReplaceAll(s.words, "'s", ""), -1) {
 		stem := strings.TrimRight(w, "0123456789")
 		isSameSeries := func(name string) bool { return areSiblings(name, w) && strings.HasPrefix(name, stem) }
-		if stem != w && !slices.Contains(names, w) && slices.ContainsFunc(names, isSameSeries) {
+		endsInNumber := stem != w
+		if endsInNumber && !slices.Contains(names, w) && slices.ContainsFunc(names, isSameSeries) {
 			return w
 		}
 	}
@@ -217,29 +228,30 @@ func (p *Problem) findUnknownNode(s skipped) string {
 func (p *Problem) findNamedNodes(s skipped) (named []int) {
 	for i, name := range p.nodeNames() {
 		isNamedAsLeader := p.Kind == Raft && p.Raft[i].Leads && leaderWord().MatchString(s.words)
-		isOwnRow := s.isRow && s.name == name
-		if mentions(s.words, name) || isNamedAsLeader || isOwnRow {
+		isCommentOnItsRow := s.isRow && s.name == name
+		if mentions(s.words, name) || isNamedAsLeader || isCommentOnItsRow {
 			named = append(named, i)
 		}
 	}
 	return named
 }
 
-// findUnshownFault returns a word of a claim, such as "crashed", whose fault the rows of the named nodes do not
-// show, or "". If the claim names no node, as in "one acceptor is down", any row may show it.
-func (p *Problem) findUnshownFault(s skipped, claim string, named []int) string {
+// findMissingFault returns a fault that a sentence states but the problem's data lacks, or "". For "A2 has crashed",
+// it returns "crashed" unless A2 is marked as down. nodes are the indexes of the nodes in the sentence.
+func (p *Problem) findMissingFault(sentence string, nodes []int, isQuestion bool) string {
 	const anyNode = -1
-	isAboutSomeNode := named == nil && !s.isQuestion() && faultOfSome().MatchString(claim)
+	isAboutUnnamedNode := nodes == nil && !isQuestion && faultOfSome().MatchString(sentence) // "one acceptor is down"
 
-	for _, m := range faultWord().FindAllStringSubmatch(claim, -1) {
+	for _, m := range faultWord().FindAllStringSubmatch(sentence, -1) {
 		fault := m[0]
-		isDown := m[1] != "" // the group matches the words for a node that is down
-		lacksFault := func(node int) bool { return !p.showsFault(node, fault, isDown) }
-
-		if slices.ContainsFunc(named, lacksFault) {
+		meansDown := m[1] != "" // "crashed" or "dead", but not "rebooted"
+		lacksFault := func(node int) bool { return !p.showsFault(node, fault, meansDown) }
+		if slices.ContainsFunc(nodes, lacksFault) {
 			return fault
 		}
-		if isAboutSomeNode && !strings.EqualFold(fault, "failure") && lacksFault(anyNode) {
+
+		isGeneralTerm := strings.EqualFold(fault, "failure") // "tolerates one failure" does not say that a node is down
+		if isAboutUnnamedNode && !isGeneralTerm && lacksFault(anyNode) {
 			return fault
 		}
 	}

@@ -167,8 +167,8 @@ func (t table) withoutEmptyColumn() table {
 	return t
 }
 
-// looksLikeHeader reports whether the first line of a table is a header, such as "node | promised | accepted",
-// and not a row of data. A line of only numbers is not one, because the reader of logs handles such indexes.
+// looksLikeHeader reports whether the first line of a table, t.header, names the columns and is not a row of data.
+// A line such as "index | 1 | 2" does not count, because the parser of Raft logs reads it itself.
 func (t table) looksLikeHeader() bool {
 	if t.hasDataInHeader() {
 		return false
@@ -176,31 +176,48 @@ func (t table) looksLikeHeader() bool {
 
 	if t.hasCornerTitle() {
 		hasOnlyWords := len(t.header) > 2 && !slices.ContainsFunc(t.header, isNumber)
-		return slices.ContainsFunc(t.header, isField) || t.namesNodes() || t.findKind() != "" || hasOnlyWords
+		return slices.ContainsFunc(t.header, isField) || // node | promised
+			t.namesNodes() || // index | S1 | S2
+			t.findKind() != "" || // acceptor | 1 | 2
+			hasOnlyWords // node | foo | bar, which then gets an error about its unknown columns
+	}
+	if t.namesSizes() { // N | R | W
+		return true
 	}
 
-	// A single letter in the first cell is more likely a node than a field.
+	// Otherwise every cell must be a known title, as in "term | log".
 	isUnknown := func(cell string) bool { return !isField(cell) && !isNameHeader(cell) }
-	hasOnlyFields := len(t.header[0]) > 1 && !slices.ContainsFunc(t.header, isUnknown)
-	return t.namesSizes() || hasOnlyFields
+	mayStartWithNode := len(t.header[0]) <= 1 // "B" is more likely a node than short for "ballot"
+	return !mayStartWithNode && !slices.ContainsFunc(t.header, isUnknown)
 }
 
-// hasDataInHeader reports whether the first line has something that only a row would have.
+// hasDataInHeader reports whether the first line of a table, t.header, contains data, and so cannot be the titles
+// of the columns.
 func (t table) hasDataInHeader() bool {
-	isData := func(cell string) bool {
-		mixesDigitsAndText := strings.ContainsAny(cell, "0123456789") && !isNumber(cell)
-		return strings.ContainsAny(cell, "=:?") || (mixesDigitsAndText && !t.namesNodes())
+	if strings.Contains(t.text, ":") { // "A1: 3 | x"
+		return true
 	}
 
-	rest := t.header[1:]
-	hasEmptyValue := slices.ContainsFunc(rest, isNone) && !slices.ContainsFunc(rest, isField)
-	return slices.ContainsFunc(t.header, isData) || strings.Contains(t.text, ":") || hasEmptyValue
+	for _, cell := range t.header {
+		if strings.ContainsAny(cell, "=:?") { // "n=3", or "?" for an unknown value
+			return true
+		}
+		mixesDigitsAndText := strings.ContainsAny(cell, "0123456789") && !isNumber(cell)
+		if mixesDigitsAndText && !t.namesNodes() { // "x@1" is data, but "S1 | S2" are titles
+			return true
+		}
+	}
+
+	// A cell such as "-" or "none" is an empty value, unless it is beside a title such as "term".
+	afterFirst := t.header[1:]
+	return slices.ContainsFunc(afterFirst, isNone) && !slices.ContainsFunc(afterFirst, isField)
 }
 
-// hasCornerTitle reports whether the top left cell says what the rows are: nodes, indexes, fields or times.
+// hasCornerTitle reports whether the top left cell of a table is a title for the first column, such as "node",
+// "index" or "field". "time" counts only if the other columns are nodes, as in "time | A1 | A2".
 func (t table) hasCornerTitle() bool {
 	corner := t.header[0]
-	if column, known := findColumn(corner); known && column.rank == nameRank {
+	if isNameHeader(corner) {
 		return true
 	}
 
@@ -391,8 +408,9 @@ func parseLegend(sentence string) []string {
 	return fields
 }
 
-// labelTuple rewrites a row as if it were in a table with the fields as its header. It reports false unless
-// the row is a name and a tuple with one value for each field.
+// labelTuple puts the names of the fields into a row that is a tuple, by treating it as a table of one row. With the
+// fields value and ballot, "A1: (7, 3)" becomes "A1: accepted 3  value 7". It reports false unless the row is a
+// name and a tuple with one value for each field.
 func labelTuple(row string, fields []string) (string, bool) {
 	m := tupleRow().FindStringSubmatch(row)
 	if m == nil {
@@ -404,8 +422,8 @@ func labelTuple(row string, fields []string) (string, bool) {
 		return "", false
 	}
 
-	t := table{header: append([]string{""}, fields...)}
-	meanings, _, _ := t.classifyColumns() // all fields are known
+	t := table{header: append([]string{""}, fields...)} // the column of names has no title
+	meanings, _, _ := t.classifyColumns()               // all fields are known
 	cells := splitCells(line{raw: name + "," + values}, ",")
 	return joinCells(meanings, cells), true
 }

@@ -206,72 +206,100 @@ func (e *traceEntry) readValue(s string, isSpaced bool) int {
 	return len(m[0])
 }
 
-// readArguments sets the entry's ballot and value from the inside of "(1)", "(1, x)", "(v=x, n=1)" or
-// "((3, 1), x)", and reports whether it could. An Accept without a ballot gets that of the last Prepare in before.
-// A value of "?" is unknown, and is stored as "".
-func (e *traceEntry) readArguments(s string, before []traceEntry) bool {
-	tokens, hasNamedValue := e.splitArguments(s)
-	if len(tokens) == 0 {
-		return false
+// readArguments sets the entry's ballot and value from s, the arguments of a Paxos message such as "accept(1, x)".
+// It reports whether they are valid. before lists what the same acceptor has received earlier.
+func (e *traceEntry) readArguments(s string, before []traceEntry) (ok bool) {
+	switch e.Event {
+	case acceptors.Prepare:
+		e.ballot, ok = parsePrepareArguments(s)
+	case acceptors.Accept:
+		e.ballot, e.Value, ok = parseAcceptArguments(s, before)
+	case acceptors.Decide:
+		e.Value, ok = parseDecideArguments(s)
 	}
-	if len(tokens) == 2 && !ballotToken().MatchString(tokens[0]) { // the value came first
-		slices.Reverse(tokens)
-	}
-
-	startsWithBallot := ballotToken().MatchString(tokens[0])
-	hasOnlyValue := len(tokens) == 1 && (hasNamedValue || !startsWithBallot)
-	switch {
-	case e.Event == acceptors.Decide: // its only argument is the value
-		e.Value = strings.Trim(tokens[0], "?")
-		return e.Value != ""
-
-	case e.Event == acceptors.Accept && hasOnlyValue:
-		e.Value = strings.Trim(tokens[0], "?")
-		for _, earlier := range before {
-			if earlier.Event == acceptors.Prepare {
-				e.ballot = earlier.ballot
-			}
-		}
-		return e.ballot != ""
-	}
-
-	e.ballot = tokens[0]
-	e.Value = strings.Trim(strings.Join(tokens[1:], ""), "?")
-	return startsWithBallot
+	return ok
 }
 
-// splitArguments returns one token for each argument, or none if there are too many for the event. A value
-// that is named, as in "v=x", comes last.
-func (e *traceEntry) splitArguments(s string) (tokens []string, hasNamedValue bool) {
-	// "(3, 1)" is the ballot 3.1, except at the end, where it may be a ballot and a value.
-	endsWithPair := strings.HasSuffix(strings.TrimSpace(s), pairedBallot().FindString(s))
-	if e.Event == acceptors.Prepare || !endsWithPair {
-		s = pairedBallot().ReplaceAllString(s, "$1.$2")
+// parsePrepareArguments returns the ballot of a Prepare from arguments such as "3" or "n=3". A round and a
+// proposer, written "3, 1" or "(3, 1)", become the ballot "3.1".
+func parsePrepareArguments(s string) (ballot string, ok bool) {
+	args, hasNamedValue := splitMessageArguments(joinPairedBallot(s))
+	switch {
+	case len(args) == 1:
+		ballot = args[0]
+	case len(args) == 2 && !hasNamedValue && proposerToken().MatchString(args[1]): // the 1 of "3, v=1" is no proposer
+		ballot = args[0] + "." + args[1]
+	default:
+		return "", false
+	}
+	return ballot, ballotToken().MatchString(ballot)
+}
+
+// parseAcceptArguments returns the ballot and the value of an Accept. If the arguments have no ballot, it is that
+// of the last Prepare in before. If they have no value, it is "".
+func parseAcceptArguments(s string, before []traceEntry) (ballot, value string, ok bool) {
+	isBallot := ballotToken().MatchString
+	args, hasNamedValue := splitMessageArguments(s)
+	if len(args) == 3 && proposerToken().MatchString(args[1]) { // "3, P1, x" means "3.P1, x"
+		args = []string{args[0] + "." + args[1], args[2]}
 	}
 
-	// "v=x" is taken out of s, and its x is added at the end. Of "n=1", only the 1 remains.
-	named := cut(&s, namedValue())
-	hasNamedValue = named != nil
-	tokens = paxosToken().FindAllString(namedBallot().ReplaceAllString(s, " "), -1)
-	if hasNamedValue {
-		tokens = append(tokens, named[1])
+	switch {
+	case len(args) == 2 && isBallot(args[0]): // "3, x"
+		return args[0], knownValue(args[1]), true
+	case len(args) == 2 && isBallot(args[1]): // "x, 3"
+		return args[1], knownValue(args[0]), true
+	case len(args) == 1 && isBallot(args[0]) && !hasNamedValue: // "3"
+		return args[0], "", true
+	case len(args) == 1: // "x" or "v=7"
+		ballot = lastPreparedBallot(before)
+		return ballot, knownValue(args[0]), ballot != ""
+	}
+	return "", "", false
+}
+
+// parseDecideArguments returns the decided value, which must be the only argument, as in "x" or "v=x".
+func parseDecideArguments(s string) (value string, ok bool) {
+	args, _ := splitMessageArguments(s)
+	if len(args) != 1 {
+		return "", false
+	}
+	value = knownValue(args[0])
+	return value, value != ""
+}
+
+// knownValue returns a value without question marks. An exercise writes "?" for an unknown value, which becomes "".
+func knownValue(arg string) string { return strings.Trim(arg, "?") }
+
+// lastPreparedBallot returns the ballot of the last Prepare among the entries, or "" if there is none.
+func lastPreparedBallot(entries []traceEntry) string {
+	for _, e := range slices.Backward(entries) {
+		if e.Event == acceptors.Prepare {
+			return e.ballot
+		}
+	}
+	return ""
+}
+
+// joinPairedBallot rewrites a ballot "(round, proposer)" at the start of s as one word: "(3, 1), x" becomes "3.1, x".
+func joinPairedBallot(s string) string { return pairedBallot().ReplaceAllString(s, "$1.$2") }
+
+// splitMessageArguments splits the arguments of a Paxos message and drops their names. A value that is named comes last:
+// "v=x, n=1" yields 1 and x, with hasNamedValue set.
+func splitMessageArguments(s string) (args []string, hasNamedValue bool) {
+	// In "(3, 1), x" the pair is a ballot. With nothing after it, it may be a ballot and a value.
+	pair := pairedBallot().FindString(s)
+	if pair != "" && !strings.HasSuffix(strings.TrimSpace(s), pair) {
+		s = joinPairedBallot(s)
 	}
 
-	wanted := 1
-	if e.Event == acceptors.Accept {
-		wanted = 2 // a ballot and a value
+	valueMatch := cut(&s, namedValue())        // removes "v=x"
+	s = namedBallot().ReplaceAllString(s, " ") // removes "n="
+	args = paxosToken().FindAllString(s, -1)
+	if valueMatch == nil {
+		return args, false
 	}
-
-	// One token too many may be the second half of the ballot, as in "3, P1, x".
-	mayHaveProposer := e.Event == acceptors.Accept || (e.Event != acceptors.Decide && !hasNamedValue)
-	if len(tokens) == wanted+1 && mayHaveProposer && proposerToken().MatchString(tokens[1]) {
-		tokens = slices.Replace(tokens, 0, 2, tokens[0]+"."+tokens[1])
-	}
-
-	if len(tokens) > wanted {
-		return nil, false
-	}
-	return tokens, hasNamedValue
+	return append(args, valueMatch[1]), true
 }
 
 // needsOrder reports whether the entries cannot be the fields of a state, as one promise and one vote can.

@@ -14,10 +14,10 @@ import (
 const componentPattern = `\pL[\pL\pN_']*\s*[,:=]\s*\d+`
 
 var (
-	mapsTo      = strings.NewReplacer("->", ": ", "=>", ": ", "↦", ":")
-	byPosition  = compile(`^\s*\d+(?:\s*[,;\s]\s*\d+)+\s*$`)
-	onePair     = compile(`^[(\[{<]\s*` + componentPattern + `\s*[)\]}>]$`)
-	labelBefore = compile(`(?:(\pL[\pL\pN_']*(?: \d+)?(?:\([\pL\pN_']+\))?)\s*[:=]|^\s*\(?(\pL(?:\pL?_?\d+)?'?)[).]?|\b(\pL{1,2}\d+)|(?:^|\s)\(?(\pL)\))\s*$`)
+	arrowsToColons = strings.NewReplacer("->", ": ", "=>", ": ", "↦", ":")
+	byPosition     = compile(`^\s*\d+(?:\s*[,;\s]\s*\d+)+\s*$`)
+	onePair        = compile(`^[(\[{<]\s*` + componentPattern + `\s*[)\]}>]$`)
+	labelBefore    = compile(`(?:(\pL[\pL\pN_']*(?: \d+)?(?:\([\pL\pN_']+\))?)\s*[:=]|^\s*\(?(\pL(?:\pL?_?\d+)?'?)[).]?|\b(\pL{1,2}\d+)|(?:^|\s)\(?(\pL)\))\s*$`)
 )
 
 // vectorReader reads vectors wherever they are: one on each line, several on a line, or in a question.
@@ -88,32 +88,45 @@ func (r *vectorReader) readVector(s string, row *vectorRow) (ok bool, err error)
 	return true, nil
 }
 
-// readLine reads the vectors of a line, and returns the text that is left.
+// readLine appends the version vectors of a line to r.rows, and returns the text around them.
 func (r *vectorReader) readLine(l line) (rest string, err error) {
-	before := len(r.rows)
+	oldCount := len(r.rows)
 	rest, err = r.readBracketed(l)
 	if err != nil || l.name == "" {
 		return rest, err
 	}
 
 	// The line has a label, such as "a:", which must name exactly one vector.
-	switch found := r.rows[before:]; {
-	case len(found) == 1 && found[0].name == "":
-		found[0].name = l.name
-		rest = strings.Replace(rest, l.name, "", 1)
+	switch added := r.rows[oldCount:]; {
+	case len(added) == 1 && added[0].name == "": // "a: now at [1, 0]"
+		added[0].name = l.name
+		return strings.Replace(rest, l.name, "", 1), nil
 
-	case len(found) > 1 && found[0].name == l.name && found[1].name == "":
+	case len(added) > 1 && added[0].name == l.name && added[1].name == "": // "a: [1, 0] [2, 0]"
 		return "", l.errorf("%s has several vectors; give each its own name", l.name)
 
-	case len(found) == 0 && !word().MatchString(l.remark): // it may lack brackets, as in "a: 1 0 2"
-		row := vectorRow{line: l}
-		ok, err := r.readVector(mapsTo.Replace(l.body), &row)
-		if err != nil || (ok && len(row.counts) > 0) {
-			r.rows = append(r.rows, row)
+	case len(added) == 0: // perhaps "a: 1 0 2"
+		if isVector, err := r.readUnbracketed(l); isVector {
 			return "", err
 		}
 	}
 	return rest, nil
+}
+
+// readUnbracketed reports whether a line is a vector without brackets, such as "a: 1 0 2", and if so appends it to
+// r.rows. A vector with a mistake is appended too, because it shows that the problem is about vectors.
+func (r *vectorReader) readUnbracketed(l line) (isVector bool, err error) {
+	if word().MatchString(l.remark) { // "S1 (leader): 1 1 2"
+		return false, nil
+	}
+
+	row := vectorRow{line: l}
+	isValid, err := r.readVector(arrowsToColons.Replace(l.body), &row)
+	isVector = err != nil || (isValid && len(row.counts) > 0)
+	if isVector {
+		r.rows = append(r.rows, row)
+	}
+	return isVector, err
 }
 
 // cutVectorName removes a vector's name, such as "a =", "V1" or "(b)", from the end of the text before the vector.
@@ -131,35 +144,42 @@ func cutVectorName(lead string, isFirst bool) (rest, name string) {
 	return strings.TrimSuffix(lead, m[0]), assigned + bareLetter + numbered + listItem
 }
 
-// readBracketed reads the vectors in brackets, each with the name before it, and returns the text that is left.
+// readBracketed appends each version vector that a line has in brackets to r.rows, and returns the remaining text.
+// From "Compare a = [1, 0] with b = [0, 1]" it reads the vectors a and b, and leaves "Compare" and "with".
 func (r *vectorReader) readBracketed(l line) (rest string, err error) {
-	s := mapsTo.Replace(l.text)
-	if strings.Contains(s, "|") && l.name != "" { // a row of a table
-		s = l.name + ": " + strings.TrimRight(mapsTo.Replace(l.body), " ,")
+	s := arrowsToColons.Replace(l.text)
+	if isTableRow := strings.Contains(s, "|") && l.name != ""; isTableRow { // "| a | [1, 0] |" is read as "a: [1, 0]"
+		s = l.name + ": " + strings.TrimRight(arrowsToColons.Replace(l.body), " ,")
 	}
 
-	from := 0 // the end of the previous vector
-	for _, g := range findGroups(s) {
-		lead := s[from:g.start]
-		group := s[g.start:g.end]
-		row := vectorRow{line: l, bracket: s[g.start]}
-		isFirst := from == 0
-		lead, row.name = cutVectorName(lead, isFirst)
+	previousEnd := 0
+	for _, brackets := range findGroups(s) {
+		isFirst := previousEnd == 0
+		textBefore, name := cutVectorName(s[previousEnd:brackets.start], isFirst)
+		candidate := s[brackets.start:brackets.end]
+		row := vectorRow{line: l, bracket: candidate[0]}
+		row.name = name
 
-		ok, err := r.readVector(group, &row)
+		isVector, err := r.readVector(candidate, &row)
 		switch {
 		case err != nil:
 			return "", err
-		case ok:
+		case isVector:
 			r.rows = append(r.rows, row)
-			rest += " " + lead
-			from = g.end
-		case len(number().FindAllString(group, 2)) == 2 && !isSentence(group):
-			// With two or more numbers it was meant as a vector. Other brackets are part of the text.
-			return "", l.errorf("'%s' is not a vector; expected a line such as %s", text.Short(group), examples[Vectors])
+			rest += " " + textBefore
+			previousEnd = brackets.end
+		case isMeantAsVector(candidate):
+			return "", l.errorf("'%s' is not a vector; expected a line such as %s", text.Short(candidate), examples[Vectors])
 		}
 	}
-	return rest + s[from:], nil
+	return rest + s[previousEnd:], nil
+}
+
+// isMeantAsVector reports whether text in brackets is probably a mistyped vector, such as "[1, x, 2]", and not a
+// remark, such as "(5 points)".
+func isMeantAsVector(s string) bool {
+	hasSeveralNumbers := len(number().FindAllString(s, 2)) == 2
+	return hasSeveralNumbers && !isSentence(s)
 }
 
 func (r *vectorReader) read(lines []line, p *Problem) error {
