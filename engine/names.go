@@ -50,14 +50,16 @@ func (p *Protocol) fitNames(names []Name, nodes []NodeSpec) []Name {
 	})
 }
 
-// forConfig returns the protocol with the rule variants and display names of one configuration.
+// forConfig returns the protocol as it is shown to the user in one configuration. Nodes get their display names,
+// and the texts of the rules allow for guarantees that are missing, such as a rule that is switched off.
 func (p *Protocol) forConfig(cfg Config, setup Setup) *Protocol {
 	names := cfg.Names
-	if len(names) == 0 && cfg.PlayNames {
+	if usesDefaultNames := len(names) == 0 && cfg.PlayNames; usesDefaultNames {
 		names = p.fitNames(p.Play.Names, setup.Nodes)
 	}
 
-	return p.withRuleVariants(slices.Concat(cfg.Off, setup.Lacks)).withDisplayNames(names, setup)
+	missingGuarantees := slices.Concat(cfg.Off, setup.Lacks)
+	return p.withRuleVariants(missingGuarantees).withDisplayNames(names, setup)
 }
 
 // withDisplayNames returns a copy of the protocol that uses the display names and the setup's notation.

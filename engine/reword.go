@@ -147,25 +147,33 @@ func (r *Role) rewordHelp(words *wordReplacer) {
 	}
 }
 
-// withLabelWords returns a copy of the setup whose texts use the words and sources of a label set.
+// withLabelWords returns a copy of the setup whose texts use the terminology of one paper or system, and cite
+// its sources. The label set lists both.
 func (s Setup) withLabelWords(set LabelSet) Setup {
 	if len(set.Words) == 0 && len(set.Cites) == 0 {
 		return s
 	}
 	words := newWordReplacer(set.Words)
+
 	s.Properties = slices.Clone(s.Properties)
 	for i := range s.Properties {
 		p := &s.Properties[i]
 		p.replacers = []*wordReplacer{words}
-		p.Name, p.Short, p.Statement = words.replace(p.Name), words.replace(p.Short), words.replace(p.Statement)
-		if own := set.filterSources(p.Source); own != "" {
-			p.Source = own // otherwise keep it: consistency properties have sources of their own
+		p.Name = words.replace(p.Name)
+		p.Short = words.replace(p.Short)
+		p.Statement = words.replace(p.Statement)
+
+		// A property such as linearizability comes from another paper altogether, and keeps that citation.
+		if citations := set.filterSources(p.Source); citations != "" {
+			p.Source = citations
 		}
 	}
+
+	const includeValues = false // the cells of a panel hold data, not terminology
 	s.Status = rewordStatus(s.Status, words)
 	s.Needs = rewordNeeds(s.Needs, words)
 	s.Notes = rewordAll(s.Notes, words)
-	s.Panels = rewordPanels(s.Panels, words, false)
+	s.Panels = rewordPanels(s.Panels, words, includeValues)
 	return s
 }
 

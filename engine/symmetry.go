@@ -45,19 +45,20 @@ func (sys *System) isAsymmetric(role string) bool {
 	return slices.Contains(sys.setup.Unlike, role) || sys.cfg.Menu.distinguishesRole(sys, role)
 }
 
-// isNamedInCalls reports whether a node of the role is the target or an argument of a call that the
-// fault model offers. The client history, which is never renamed, then names that node.
+// isNamedInCalls reports whether a client call that the model checker may make mentions a node of the role. The
+// nodes of that role are then not interchangeable, because the client history records the name.
 func (sys *System) isNamedInCalls(role string) bool {
-	namesRole := func(c Choice) bool {
-		return slices.ContainsFunc(append(c.Args(), string(c.From)), func(name string) bool {
-			r := sys.Role(NodeID(name))
-			return r != nil && r.ID == role
-		})
+	hasRole := func(word string) bool {
+		r := sys.Role(NodeID(word))
+		return r != nil && r.ID == role
+	}
+	mentionsRole := func(call Choice) bool {
+		return slices.ContainsFunc(call.Args(), hasRole) || hasRole(string(call.From))
 	}
 
-	// Routes count even without Menu.AnyVia: the client then picks one node, which makes that node special.
-	return slices.ContainsFunc(sys.cfg.Menu.Calls, func(c Choice) bool {
-		return namesRole(c) || slices.ContainsFunc(sys.Routes(c), namesRole)
+	// "put x 1" names no server, but still goes to one. Its routes are "put x 1 via A", "put x 1 via B" and so on.
+	return slices.ContainsFunc(sys.cfg.Menu.Calls, func(call Choice) bool {
+		return mentionsRole(call) || slices.ContainsFunc(sys.Routes(call), mentionsRole)
 	})
 }
 
@@ -207,7 +208,8 @@ func (l *Lab) Even(r Renaming, i int, h Host, c Choice, m *Message, result *Loca
 	return want == got
 }
 
-// renameChoice applies r to a choice that acts on a single host or node, and to the route of a call.
+// renameChoice applies the permutation of hosts r to a step that acts on a single host or node. If r swaps A and B,
+// "crash A" becomes "crash B", and "call c1 put x 1 via A" becomes "call c1 put x 1 via B".
 func (sys *System) renameChoice(r Renaming, c Choice) Choice {
 	actsOnHost := c.Verb == CrashHost || c.Verb == RestartHost || c.Verb == AdvanceClock
 	if h, ok := sys.byHost[HostID(c.From)]; ok && actsOnHost {

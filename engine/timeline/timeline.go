@@ -106,7 +106,8 @@ func (t *Timeline) Next() *Point {
 // already has children. The error is that of World.Try.
 func (t *Timeline) Take(c engine.Choice) (*Point, error) { return t.TakeTimed(c, Timing{}) }
 
-// TakeTimed is Take in simulated time. The same choice with another timing is another step.
+// TakeTimed is like [Timeline.Take], and also records the step's timing in simulated time. Taking the same choice
+// with a different timing starts a new branch.
 func (t *Timeline) TakeTimed(c engine.Choice, timing Timing) (*Point, error) {
 	c, err := t.cursor.World.Resolve(c)
 	if err != nil {

@@ -42,9 +42,11 @@ type Violation struct {
 	Evidence any // see engine.Verdict
 }
 
-// Verdict quotes the violation.
+// Verdict describes the violation in two lengths: with its reason, and without it for a narrow screen.
 func (v Violation) Verdict() Forms {
-	return Forms{SayViolated(Bad, v.Title+": "+v.Why+"."), SayViolated(Bad, v.Title+".")}
+	long := SayViolated(Bad, v.Title+": "+v.Why+".")
+	short := SayViolated(Bad, v.Title+".")
+	return Forms{long, short}
 }
 
 // Observes reports whether the chart may have an observer's conclusions, such as "chosen".

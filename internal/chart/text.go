@@ -55,12 +55,12 @@ func (t Text) String() string {
 	return strings.Join(words, " ")
 }
 
-// SayViolated returns words after the mark of a violation.
+// SayViolated returns words in the given style, preceded by the ✗ that marks a violation.
 func SayViolated(tone Tone, words string) Text {
 	return Text{{Text: styled.Cross, Style: tone | styled.Symbol}}.And(tone, words)
 }
 
-// Words returns the text without its marks.
+// Words returns the text as a plain string, without symbols such as ✗.
 func (t Text) Words() string {
 	return slices.DeleteFunc(slices.Clone(t), func(s Span) bool { return s.Has(styled.Symbol) }).String()
 }

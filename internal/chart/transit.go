@@ -12,7 +12,8 @@ const (
 	Delayed                     // it is in flight, and the user keeps it back
 )
 
-// Describe returns a phrase such as "⊘ Promise lost". With less detail, the caller may leave message empty.
+// Describe returns a label for a message that was sent but not received, such as "⊘ Promise lost". If the name
+// of the message is empty, the label is shorter: "⊘ lost".
 func (t Transit) Describe(message, receiver string) Span {
 	if message != "" {
 		message += " "

@@ -104,7 +104,8 @@ type Wait struct {
 	Preempted string // a sentence: why this attempt will lose even with its replies; may be empty
 }
 
-// CanWin reports whether the attempt can get its replies, and would gain something by them.
+// CanWin reports whether the waiting node can still succeed: enough replies can arrive, and nothing, such as a
+// higher ballot, has preempted its attempt.
 func (w *Wait) CanWin() bool { return w.CanFinish && w.Preempted == "" }
 
 // Noun is a word in the singular and the plural.
@@ -121,8 +122,8 @@ type Shortfall struct {
 	Rule      string // such as "a quorum is 2"
 }
 
-// ForCluster describes a shortfall that blocks the whole cluster. If a partition causes it, it advises healing the
-// network. String does not, because another node may still reach a quorum.
+// ForCluster is like String, for the case that no node at all can reach a quorum. Only in that case does a
+// partition have to be healed, so ForCluster adds that advice.
 func (s Shortfall) ForCluster() string {
 	if s.isDueToPartition() {
 		return s.String() + " Heal the network."
@@ -130,10 +131,11 @@ func (s Shortfall) ForCluster() string {
 	return s.String()
 }
 
-// isDueToPartition reports whether cut links cause the shortfall. Only then does it matter which node asks.
+// isDueToPartition reports whether the quorum is out of reach because of cut links, and not just crashes. Asker,
+// the node that needs the quorum, is set only in that case, since crashes affect all nodes alike.
 func (s Shortfall) isDueToPartition() bool { return s.Asker != "" }
 
-// String returns the obstacle of one node: "Only A3 is up, and a quorum is 2. Restart A1 or A2."
+// String explains why a node cannot get a quorum: "Only A3 is up, and a quorum is 2. Restart A1 or A2."
 func (s Shortfall) String() string {
 	available := prose.List(s.Available)
 	if available != "" && s.Among != "" {

@@ -10,9 +10,9 @@ const (
 	Cross = "✗" // violated, or out of reach
 )
 
-// CutMark splits a text into its leading mark, if it has one, and its words. It is only for texts whose
-// released form starts with the mark: an author's note, Session.Goal and a comparison's answer. Other code
-// keeps a mark apart from its words.
+// CutMark splits a text such as "✗ out of reach" into its leading symbol and the rest. The mark is "" if there is
+// no such symbol. CutMark is for strings that must include the symbol for compatibility, such as an author's note
+// or Session.Goal. New code should store the two separately.
 func CutMark(text string) (mark, words string) {
 	mark, words, _ = strings.Cut(text, " ")
 	if mark != Star && mark != Check && mark != Cross {

@@ -124,8 +124,8 @@ type Vocabulary struct {
 	AbsentRules []string // the rules that the system never had, which do not count as switched off
 }
 
-// MessageName returns the system's own name for a message, or "". An entry for the kind and the label, such as
-// "append/heartbeat", wins over one for the whole kind.
-func (v Vocabulary) MessageName(kind, chipName string) string {
-	return cmp.Or(v.Messages[kind+"/"+chipName], v.Messages[kind])
+// MessageName returns what the modelled system calls a message, or "" if it has no name of its own. An entry for
+// the kind and the label, such as "append/heartbeat", takes precedence over an entry for "append".
+func (v Vocabulary) MessageName(kind, label string) string {
+	return cmp.Or(v.Messages[kind+"/"+label], v.Messages[kind])
 }

@@ -97,8 +97,8 @@ func declaredNames(n ast.Node) []*ast.Ident {
 	return nil
 }
 
-// mentions reports whether a node contains one of the identifiers or literals. testenv.CheckProperty does
-// not count, because it does the same work in every tier.
+// mentions reports whether a syntax tree contains an identifier or literal that is in words. It serves to find the
+// tests that depend on SYNOD_LONG, so it skips testenv.CheckProperty, which does the same work either way.
 func mentions(root ast.Node, words map[string]bool) (found bool) {
 	ast.Inspect(root, func(n ast.Node) bool {
 		switch n := n.(type) {
