@@ -17,7 +17,7 @@ type planKey struct {
 type plan struct {
 	planKey
 	arrangement
-	subjectRoom
+	extraParts
 	boxes []Rect // by host: the card, to which links attach
 
 	routes      map[[2]*host]*Route
@@ -94,10 +94,10 @@ func (n *Network) planFor(key planKey) *plan {
 
 	a := &arranger{Network: n, w: key.w, h: key.h}
 	p := &plan{
-		planKey: key, arrangement: a.chooseBest().arrangement, subjectRoom: n.extras, peers: n.peers,
+		planKey: key, arrangement: a.chooseBest().arrangement, extraParts: n.extras, peers: n.peers,
 		routes: map[[2]*host]*Route{}, tracks: map[trackKey][]track{}, borders: map[string]*border{}, trunkRoutes: map[trunkLink]*Route{},
 	}
-	if key.idle != "" {
+	if key.idle != noHosts {
 		p.slots = n.shrinkIdleRows(p.slots, key.idle, key.h)
 	}
 	for _, s := range p.slots {
@@ -222,34 +222,49 @@ func (a *arranger) costOf(c arrangement, limit float64) float64 {
 	return cost
 }
 
-// sizeLoss returns the cost of cards that are narrow or have no frame.
+// sizeLoss returns a penalty for the cards of an arrangement that have no frame, or are too narrow for their text,
+// their title or their name. It is used to compare layouts.
 func (a *arranger) sizeLoss(c arrangement) (cost float64) {
 	for _, g := range a.groups {
-		s := c.slots[g.hosts[0].index]
-		if !s.framed {
+		card := c.slots[g.hosts[0].index] // all cards of a group have one size
+		arePeers := g == a.peers          // their frames show their states and, in free play, their timers
+
+		if !card.framed {
 			cost += costFrameless
-			if g.unknownRun && g == a.peers {
+			if arePeers && g.isRunUnmeasured {
 				cost += costNoTimers
 			}
 		}
-		narrowness := float64(max(0, g.tightWidth-s.W)) + float64(max(0, g.fullWidth-s.W))/10
-		if g.role.Sink {
-			narrowness /= 5
-		} else if g.role.Hub {
-			narrowness += float64(max(0, decisionWidth-2-s.W)) / 3
+
+		cost += costNarrow * g.weighMissingColumns(card.W)
+		if card.framed && arePeers {
+			cost += costShortTitle * float64(max(0, g.titleWidth-card.W))
 		}
-		cost += costNarrow * narrowness
-		if s.framed && g == a.peers {
-			cost += costShortTitle * float64(max(0, g.titleWidth-s.W))
-		}
-		if g.nameWidth()+frameWidth > s.W {
+		if g.nameWidth()+frameWidth > card.W {
 			cost += costShortName
 		}
 	}
 	return cost
 }
 
-// contentLoss returns the cost of what a group's cards cannot show.
+// weighMissingColumns returns how many columns the group's cards lack at a width, weighted by importance. A column
+// that even the terse wording needs counts 1, and a column for the full wording a tenth.
+func (g *group) weighMissingColumns(width int) float64 {
+	missingFor := func(needed int) float64 { return float64(max(0, needed-width)) }
+	missing := missingFor(g.tightWidth) + missingFor(g.fullWidth)/10
+
+	switch {
+	case g.role.Sink: // a node that only listens, such as a learner, matters less
+		return missing / 5
+	case g.role.Hub: // a quorum member also shows its decisions, which can do without their padding
+		const padding = 2
+		return missing + missingFor(decisionWidth-padding)/3
+	}
+	return missing
+}
+
+// contentLoss returns a penalty for the text that a group's cards would have to shorten or omit in an arrangement.
+// All cards of a group have one size, and the result is cached by that size.
 func (a *arranger) contentLoss(c arrangement, g *group) float64 {
 	s := c.slots[g.hosts[0].index]
 	inner := g.innerOf(s)
@@ -260,49 +275,70 @@ func (a *arranger) contentLoss(c arrangement, g *group) float64 {
 	return a.losses[key]
 }
 
-// lossAt returns the cost of fitting the group's samples into a slot.
-func (g *group) lossAt(s slot, wraps wrapCache) (cost float64) {
-	width, height := g.innerOf(s).W, g.innerOf(s).H
-	if width < minInnerWidth {
+// lossAt returns a penalty for giving the group's cards the size of s, which is used to compare layouts. It tries
+// that size on sample cards from the run. The more text is shortened or omitted, the higher the penalty.
+func (g *group) lossAt(s slot, wraps wrapCache) float64 {
+	if showsOnlyName := g.innerOf(s).W < minInnerWidth; showsOnlyName {
 		return costCut + costHidden + 2*costHiddenAll
 	}
-	var cut, hidden float64
+
+	ft := g.newFitter(s)
+	ft.wraps = wraps
+
+	var total float64
+	var anyCut, anyHidden float64 // charged once, however few samples are affected
 	for _, c := range g.samples {
-		cards := []*content{c}
-		ft := g.newFitter(s)
-		ft.wraps = wraps
-		fit := ft.fitGroup(cards)[0]
-		cost += float64(fit.form)*costForm + float64(fit.hidden)*costHiddenAll
-		if fit.wrapped && !g.role.Sink {
-			cost += costWrapped
+		fit := ft.fitGroup([]*content{c})[0]
+		total += float64(fit.form)*costForm + float64(fit.hidden)*costHiddenAll // later forms are terser
+		if fit.wrapped && !g.role.Sink {                                        // a node that only listens, such as a learner, may be narrow
+			total += costWrapped
 		}
-		if fit.form == bareForm {
-			cost += costBare
+		if fit.form == bareForm { // the values have lost their labels
+			total += costBare
 		}
+
 		if fit.cut {
-			cut = costCut
+			anyCut = costCut
 		}
 		if fit.hidden > 0 {
-			hidden = costHidden
+			anyHidden = costHidden
 		}
 	}
+
+	average := total / float64(len(g.samples))
+	return g.addHintLoss(average+anyCut+anyHidden, s)
+}
+
+// addHintLoss returns cost plus a penalty if s is smaller than the card size that the protocol recommends.
+func (g *group) addHintLoss(cost float64, s slot) float64 {
+	inner := g.innerOf(s)
+	wantedLines := g.recommendedLines(s)
+	missingLines := float64(max(0, wantedLines-inner.H))
+	if !g.isRunUnmeasured { // the real cards were measured, so the recommendation counts for little
+		return cost + costNarrow*missingLines
+	}
+
+	tolerableWidth := g.widthHint * 2 / 3
+	missingColumns := float64(max(0, tolerableWidth-inner.W))
+	if g.role.Sink { // a node that only listens, such as a learner, may be narrow
+		missingColumns = 0
+	}
+
+	// The penalty is quadratic, so one very short card is worse than two slightly short ones.
+	missingShare := missingLines / float64(max(1, wantedLines))
+	return cost + costHiddenAll*missingShare*(1+4*missingShare) + costWrapped*missingColumns
+}
+
+// recommendedLines returns the number of lines that the protocol recommends for the group's cards in the style of s.
+func (g *group) recommendedLines(s slot) int {
 	lines := g.linesHint
-	if lines == 0 && g.unknownRun { // rows that share a line while they are empty will each need one
+	if lines == 0 && g.isRunUnmeasured { // with neither a hint nor measurements, assume a line for each row
 		lines = len(g.samples[0].rows)
 	}
 	if s.isTabular { // the first two rows share a line
 		lines--
 	}
-	missingLines, missingColumns := float64(max(0, lines-height)), float64(max(0, g.widthHint*2/3-width))
-	if g.role.Sink {
-		missingColumns = 0
-	}
-	cost = cost/float64(len(g.samples)) + cut + hidden
-	if g.unknownRun {
-		share := missingLines / float64(max(1, lines))
-		return cost + costHiddenAll*share*(1+4*share) + costWrapped*missingColumns
-	}
-	return cost + costNarrow*missingLines
+	return lines
 }
 
 // crowding returns the cost of curves that are too short for a label.
@@ -345,13 +381,13 @@ func (g *group) tabWidth() int { return g.nameWidth() + 2 }
 // textIndent returns how far from its left edge the text of a card without a frame starts.
 func (g *group) textIndent() int { return g.tabWidth() + 1 }
 
-// innerOf returns the area for the rows of a card. Without a frame, the name is a tab at the left.
+// innerOf returns the area for a card's text: inside its frame, or at the right of its name if it has no frame.
 func (g *group) innerOf(s slot) Rect {
 	if s.framed {
-		return Rect{s.X + 2, s.Y + 1, s.W - frameWidth, s.H - 2}
+		return Rect{X: s.X + frameWidth/2, Y: s.Y + 1, W: s.W - frameWidth, H: s.H - frameLines}
 	}
-	tab := min(g.nameWidth()+3, s.W)
-	return Rect{s.X + tab, s.Y, s.W - tab, s.H}
+	indent := min(g.textIndent(), s.W)
+	return Rect{X: s.X + indent, Y: s.Y, W: s.W - indent, H: s.H}
 }
 
 // linesAt is group.linesAt for a framed card of a width, cached.

@@ -33,9 +33,10 @@ func (f *frame) fitCards(contents []*content) []fitted {
 
 // fitCardsOfGroup fits the cards of one group, which all have the same size.
 func (f *frame) fitCardsOfGroup(g *group, cards []*content) []fitted {
-	// A group remembers its widest label for the whole run. The extra labels of a local view or of a
-	// comparison must not count.
-	if !f.isLocalView() && f.Beside == nil {
+	// A group remembers its widest label, so that its values stay aligned throughout the run. A local view and a
+	// comparison add temporary labels, which must not count.
+	isComparison := f.Beside != nil
+	if !f.isLocalView() && !isComparison {
 		for _, c := range cards {
 			g.noteLabels(c)
 		}
@@ -45,7 +46,7 @@ func (f *frame) fitCardsOfGroup(g *group, cards []*content) []fitted {
 	ft := g.newFitter(size)
 	fits := make([]fitted, len(cards))
 
-	// In the layout in rows, a card with a log or without a frame shares its lines with its title. It is fitted
+	// In the row layout, a card with a log or without a frame shares its lines with its title. It is fitted
 	// later, when it is drawn and the remaining room is known.
 	allHaveLogs := !slices.ContainsFunc(cards, func(c *content) bool { return c.log == nil })
 	areFittedWhenDrawn := f.plan.shape == rowShape && (allHaveLogs || !size.framed)
@@ -102,7 +103,7 @@ func (f *frame) addCards(contents []*content, fits []fitted, footers []Mark) {
 			f.addLines(&card, c, &fits[i])
 		}
 
-		// Only the layout in rows can show a log. Elsewhere it counts as a hidden field.
+		// Only the row layout can show a log. Elsewhere it counts as a hidden field.
 		if c.log != nil && f.plan.shape != rowShape {
 			card.Hidden++
 		}
@@ -116,7 +117,7 @@ func (f *frame) lookOfCard(c *content) cardLook {
 	look := f.lookOfState(c)
 	isOnCard := func(id engine.NodeID) bool { return f.byID[id] == c.host }
 	outline := func(edge Style) {
-		if !c.down && !c.unknown { // a crashed or unseen host keeps its special frame
+		if !c.down && !c.isUnseen { // a crashed or unseen host keeps its special frame
 			look.frame = Heavy
 			look.edge = edge
 		}
@@ -131,14 +132,14 @@ func (f *frame) lookOfCard(c *content) cardLook {
 	note := &f.notes[c.host.index]
 	if note.decided != "" && !c.down {
 		look.edge = Good
-		if !f.hasFocus {
+		if !f.highlightsLastStep { // otherwise the host that took that step must stand out from its quorum
 			look.frame = Heavy
 		}
 		if c.state == "" {
 			look.state = Span{Text: "★ " + note.decided, Style: Good | Bold}
 		}
 	}
-	if note.frame != Plain {
+	if note.frame != Plain { // a refusal, for example, asks for a red frame
 		outline(note.frame)
 	}
 
@@ -162,7 +163,7 @@ func (f *frame) lookOfState(c *content) cardLook {
 	look.state = Span{Text: c.state, Style: Muted}
 
 	switch {
-	case c.unknown:
+	case c.isUnseen:
 		look = cardLook{frame: Unknown, edge: Faint, name: Muted | Bold, state: look.state}
 
 	case c.down:
@@ -176,7 +177,7 @@ func (f *frame) lookOfState(c *content) cardLook {
 	case c.leads:
 		look = cardLook{frame: Heavy, edge: c.hue, name: c.hue | Filled | Bold, unmarkedState: c.state}
 		look.state = Span{Text: leaderMark + c.state, Style: c.hue | Bold}
-		if f.hasFocus { // its crown and its colour suffice
+		if f.highlightsLastStep { // the leader must not outshine the host that took that step
 			look.frame = Light
 			look.name &^= Filled
 		}
@@ -207,7 +208,7 @@ func (f *frame) nameLine(h *host, style Style) Line {
 	l = append(l, Span{Text: name, Style: style})
 
 	// A hash ring, or a bracket beside the cards, already shows which nodes are listed.
-	isListDrawn := f.placement != nil || f.plan.rail.W != 0
+	isListDrawn := f.hashRing != nil || f.plan.rail.W != 0
 	for _, item := range f.status {
 		if !isListDrawn && f.isAmong(h, item.Nodes) {
 			return append(l, Span{Text: "◆ "})
@@ -228,34 +229,50 @@ func (f *frame) addNote(card *Card, note *cardNote) {
 	card.Footer.Text = Text{card.X + (card.W-line.Width())/2, card.Y + card.H - 1, line}
 }
 
-// addEdges writes the name, the badge and the state into the top edge. What does not fit there goes into
-// the bottom edge, which shows a timer if it has nothing else.
+// addEdges writes the texts in a card's frame. The top edge has the name, the badge and the state. The bottom edge
+// has the state if the top is full, the number of omitted rows, and a timer.
 func (f *frame) addEdges(card *Card, c *content, look cardLook, fit *fitted) {
-	title := f.nameLine(c.host, look.name)
-	card.Cut = card.Cut || Width(c.host.name)+frameWidth > card.W
-	title = title.truncate(card.W - 2)
-	card.Texts = append(card.Texts, Text{card.X + 1, card.Y, title})
-	top := edge{card.X + 1 + title.Width(), card.X + card.W - 1, card.Y}
-	bottom := edge{card.X + 1, card.X + card.W - 1, card.Y + card.H - 1}
-	if card.Footer.Line != nil {
+	top := edge{left: card.X + 1, right: card.X + card.W - 1, y: card.Y}
+	bottom := edge{left: top.left, right: top.right, y: card.Y + card.H - 1}
+	hasFooter := card.Footer.Line != nil
+	if hasFooter {
 		bottom.left = card.Footer.X + card.Footer.Line.Width()
 	}
+
+	name := f.nameLine(c.host, look.name).truncate(top.width())
+	card.Texts = append(card.Texts, Text{top.left, top.y, name})
+	card.Cut = card.Cut || Width(c.host.name)+frameWidth > card.W
+	top.left += name.Width()
+
 	if c.badge != "" && !c.down {
 		top.add(card, c.hue|Filled|Bold, " "+c.badge+" ")
 	}
-	if state := look.state; state.Text != "" && !top.add(card, state.Style, " "+state.Text+" ", " "+state.Text) {
-		bottom.add(card, state.Style, " "+state.Text+" ", state.Text)
+	if state := look.state; state.Text != "" {
+		padded := " " + state.Text + " "
+		if isPlaced := top.add(card, state.Style, padded, " "+state.Text); !isPlaced {
+			bottom.add(card, state.Style, padded, state.Text)
+		}
 	}
-	if card.Hidden > 0 && (f.Time == nil || fit.hidesMain) { // a timer matters more than a detail
+
+	if f.showsHiddenCount(fit) {
 		bottom.add(card, Muted, " "+itoa(card.Hidden)+" more ", "…")
 	}
-	if card.Footer.Line == nil {
+	if !hasFooter {
 		f.addTimer(card, c.host, bottom)
 	}
 }
 
+// showsHiddenCount reports whether a card's bottom edge shows how many rows were omitted. In simulated time a timer
+// needs that room, so the count appears only if an important row is missing.
+func (f *frame) showsHiddenCount(fit *fitted) bool {
+	return fit.hidden > 0 && (!f.isSimulated() || fit.hidesMain)
+}
+
 // edge is the free part of the top or bottom edge of a card.
 type edge struct{ left, right, y int }
+
+// width returns the number of cells that are still free.
+func (e edge) width() int { return e.right - e.left }
 
 // add writes the first text that fits at the right end of the edge, and reports whether one did.
 func (e *edge) add(card *Card, style Style, texts ...string) bool {
@@ -269,46 +286,54 @@ func (e *edge) add(card *Card, style Style, texts ...string) bool {
 	return false
 }
 
-// addTab writes the name of a card without a frame as a filled tab at its left. The tab's first cell
-// shows the key that picks it, or whether it leads or is down.
+// addTab writes the host's name, such as "♛S1", at the left of a card that has no frame.
 func (f *frame) addTab(card *Card, c *content, look cardLook) {
 	card.Frame = NoFrame
 	style := f.tabStyle(c, look)
-
-	sign := Span{Text: " ", Style: style}
-	switch key := f.Picks[c.host.id]; {
-	case key != "":
-		sign = Span{Text: sanitize(key), Style: Select | Filled | Bold}
-	case c.down:
-		sign = Span{Text: "✗", Style: Danger | Bold | style&Filled}
-	case c.leads:
-		sign.Text = "♛"
-	}
-
 	width := min(c.host.group.tabWidth(), card.W)
-	tab := Line{sign, {Text: c.host.name + spaces(width-Width(sign.Text)-Width(c.host.name)), Style: style | Bold}}
+
+	sign := f.formatTabSign(c, style)
+	padding := spaces(width - Width(sign.Text) - Width(c.host.name))
+	name := Span{Text: c.host.name + padding, Style: style | Bold}
+	tab := Line{sign, name}
 	card.Cut = card.Cut || tab.Width() > card.W
 
+	// A table's outline may run through the sign's cell. An invisible sign is skipped, so as not to erase that line.
 	text := Text{card.X, card.Y, tab.truncate(width)}
-	if isBlank := sign.Text == " " && style&Filled == 0; isBlank { // it would leave a gap in the table's edge
-		text = Text{card.X + 1, card.Y, tab[1:].truncate(width - 1)}
+	if isInvisible := sign.Text == " " && style&Filled == 0; isInvisible {
+		text = Text{card.X + 1, card.Y, Line{name}.truncate(width - 1)}
 	}
 	card.Texts = append(card.Texts, text)
 }
 
-// tabStyle returns the style of the name on a card without a frame. It is filled unless that would draw attention
-// to a host that does not matter now.
+// formatTabSign returns the character before a host's name: the key that selects the host in an open picker, a cross
+// if it is down, a crown if it leads, or a space.
+func (f *frame) formatTabSign(c *content, nameStyle Style) Span {
+	switch key := f.Picks[c.host.id]; {
+	case key != "":
+		return Span{Text: sanitize(key), Style: Select | Filled | Bold}
+	case c.down:
+		return Span{Text: "✗", Style: Danger | Bold | nameStyle&Filled}
+	case c.leads:
+		return Span{Text: "♛", Style: nameStyle}
+	}
+	return Span{Text: " ", Style: nameStyle}
+}
+
+// tabStyle returns the style of the name on a card without a frame. The name normally has a coloured background
+// (Filled), but not if that would draw attention to a host that does not matter now.
 func (f *frame) tabStyle(c *content, look cardLook) Style {
 	colour := look.tabColour(c)
-	isInactive := f.isBystander(c.host) || (f.hasFocus && c.down)
+	isInactive := f.isBystander(c.host) || (f.highlightsLastStep && c.down)
 	if colour.Role() == Muted && isInactive {
 		return Muted
 	}
 
-	// Where clients share a line, only their filled names separate them.
+	// While the last step is highlighted, only emphasized hosts keep the background. So do clients that share a line,
+	// because nothing else separates them.
 	sharesLine := f.isClientGroup(c.host.group) && f.plan.clients == adjacentClients && len(c.host.group.hosts) > 1
 	isEmphasized := look.name&Filled != 0 || look.edge == Danger
-	if f.hasFocus && !isEmphasized && !sharesLine {
+	if f.highlightsLastStep && !isEmphasized && !sharesLine {
 		return c.hue
 	}
 	return colour | Filled
@@ -326,7 +351,7 @@ func (look cardLook) tabColour(c *content) Style {
 	return look.name.Role()
 }
 
-// addTabBar continues the tab down its card.
+// addTabBar draws a vertical bar below the name of a card without a frame, to show which lines belong to the card.
 func (f *frame) addTabBar(card *Card, c *content, look cardLook) {
 	width := min(c.host.group.tabWidth(), card.W)
 	for y := 1; y < card.H; y++ {
@@ -334,16 +359,21 @@ func (f *frame) addTabBar(card *Card, c *content, look cardLook) {
 	}
 }
 
-// addLines writes the rows. A card without a frame shows a decision in place of its last row.
+// addLines writes the fitted lines into a card. A card without a frame has no bottom edge for the host's latest
+// decision, so the decision replaces its last line.
 func (f *frame) addLines(card *Card, c *content, fit *fitted) {
-	s := f.plan.slots[c.host.index]
-	s.Rect = card.Rect
-	inner, lines := c.host.group.innerOf(s), fit.lines
-	if note := &f.notes[c.host.index]; !s.framed && note.step != nil && len(lines) > 0 {
+	isFramed := f.plan.slots[c.host.index].framed
+	inner := c.host.group.innerOf(slot{Rect: card.Rect, framed: isFramed})
+	lines := fit.lines
+
+	note := &f.notes[c.host.index]
+	hasDecision := note.step != nil
+	if hasDecision && !isFramed && len(lines) > 0 {
 		lines[len(lines)-1] = Line{{Text: note.texts[0], Style: note.style}}.truncate(inner.W)
 	}
-	for i, l := range lines {
-		card.Texts = append(card.Texts, Text{inner.X, inner.Y + i, greyIf(c.down, l)})
+
+	for i, line := range lines {
+		card.Texts = append(card.Texts, Text{inner.X, inner.Y + i, greyIf(c.down, line)})
 	}
 }
 

@@ -37,15 +37,21 @@ func (f *frame) areChained(a, b *host) bool {
 	return f.hasChain && (slices.Contains(f.links, [2]*host{a, b}) || slices.Contains(f.links, [2]*host{b, a}))
 }
 
-// addChainArrows shows the direction of each link of a chain on which nothing travels.
+// addChainArrows draws an arrowhead where each link of a replication chain enters a card. It skips links that are
+// cut or already have a message's label.
 func (f *frame) addChainArrows() {
+	if !f.hasChain {
+		return
+	}
+
+	left := f.firstLaneColumn()
 	for _, link := range f.links {
 		from, to := link[0], link[1]
-		box := f.boxes[to.index]
-		y := f.plan.laneRow(box, firstTrunk)
-		left := f.firstLaneColumn()
-		if f.hasChain && !f.cuts.has(from, to) && f.room.isFree(left, y, box.X-left) {
-			f.addMark(Mark{Text: Text{box.X - 1, y, Line{{Text: "▸", Style: Hue0}}}})
+		card := f.boxes[to.index]
+		y := f.plan.laneRow(card, firstTrunk)
+		isLaneEmpty := f.room.isFree(left, y, card.X-left)
+		if isLaneEmpty && !f.cuts.has(from, to) {
+			f.addMark(Mark{Text: Text{card.X - 1, y, Line{{Text: "▸", Style: Hue0}}}})
 		}
 	}
 }

@@ -18,91 +18,88 @@ const (
 	cellsPerLabel = 200
 )
 
-// chipDraft is a message that is being placed.
-type chipDraft struct {
+// messageDraft is a message that is being placed.
+type messageDraft struct {
 	message
 	look   *messageLook
 	route  *Route
 	placed bool
 }
 
-// addChips draws the messages: each as a label if there is room, and else as a dot or as part of a count. What is
-// placed first gets the best room, so the calls are in the order of importance.
-func (f *frame) addChips() {
+// addMessages draws the messages. Labels compete for room, so they are placed in order of importance. The messages
+// that get no label become dots or counts.
+func (f *frame) addMessages() {
 	drafts := f.newDrafts()
 
-	// A moving label keeps the track that it had in the last frame, so that it does not jump.
-	keptTracks := f.plan.keptTracks
-	if f.Running {
-		f.plan.keptTracks = map[engine.Envelope]track{}
-	}
-	for _, d := range drafts {
-		if !f.yieldsLane(d) {
-			f.placeUrgentLabel(d, keptTracks[d.Envelope])
-		}
-	}
-
+	f.placeUrgentLabels(drafts)
 	f.addArrival(refusedArrival)
 	f.addSlotRanges(drafts)
-	f.placeLabels(drafts, func(d *chipDraft) bool { return !f.isOutOfFocus(&d.message) })
+	f.placeLabels(drafts, func(d *messageDraft) bool { return !f.isDimmed(&d.message) })
 	f.addArrival(ordinaryArrival)
 	f.addLosses()
+	f.placeDimmedLabels(drafts)
 
-	if i := slices.IndexFunc(drafts, f.yieldsLane); i >= 0 && !drafts[i].placed {
-		f.placeUrgentLabel(drafts[i], nil)
-	}
-	f.placeLabels(drafts, func(d *chipDraft) bool { return f.isOutOfFocus(&d.message) })
 	f.addDelayNotes(drafts)
 	f.moveOntoLanes(drafts)
 
-	drafts = slices.DeleteFunc(drafts, func(d *chipDraft) bool { return d.placed })
+	unlabelled := slices.DeleteFunc(drafts, func(d *messageDraft) bool { return d.placed })
 	if f.countsMessages() {
-		f.addCounts(drafts)
+		f.addCounts(unlabelled)
 	} else {
-		f.addDots(drafts)
+		f.addDots(unlabelled)
 	}
 }
 
-// placeLabels labels the chosen messages. Each different label gets a place before any is repeated.
-func (f *frame) placeLabels(drafts []*chipDraft, isChosen func(*chipDraft) bool) {
-	for _, repeats := range []bool{false, true} {
+// placeDimmedLabels labels the messages from earlier steps, starting with the one that the next step takes.
+func (f *frame) placeDimmedLabels(drafts []*messageDraft) {
+	if next := slices.IndexFunc(drafts, f.isDimmedNextMessage); next >= 0 && !drafts[next].placed {
+		f.placeChoiceLabel(drafts[next])
+	}
+	f.placeLabels(drafts, func(d *messageDraft) bool { return f.isDimmed(&d.message) })
+}
+
+// placeLabels labels the messages that isChosen accepts. It makes two passes, so that each distinct label gets room
+// before the copies in a broadcast do.
+func (f *frame) placeLabels(drafts []*messageDraft, isChosen func(*messageDraft) bool) {
+	for _, mayRepeat := range []bool{false, true} {
 		for _, d := range drafts {
-			if !d.placed && isChosen(d) && f.deservesLabel(d, repeats) {
+			if !d.placed && isChosen(d) && f.deservesLabel(d, mayRepeat) {
 				f.placeLabel(d)
 			}
 		}
 	}
 }
 
-// addSlotRanges gives one label to a batch of resting messages that are each about a slot of the log. A batch has
-// one kind, link and sending step, and too many messages to label singly.
-func (f *frame) addSlotRanges(drafts []*chipDraft) {
-	for i, d := range drafts {
-		if d.placed || d.isMoving() || d.tier == stuckTier {
+// addSlotRanges gives a batch of messages one label, such as "Accept slots 2–11", if they are too many to label
+// singly. The messages of a batch have the same kind, were sent in the same step, and wait on the same link.
+func (f *frame) addSlotRanges(drafts []*messageDraft) {
+	for i, first := range drafts {
+		if first.placed || first.isMoving() || first.tier == stuckTier {
 			continue
 		}
-		if hasSlot := f.lookOf(d.Message).slot != 0; !hasSlot {
+		if isAboutLogSlot := f.lookOf(first.Message).slot != 0; !isAboutLogSlot {
 			continue
 		}
 
-		group := slices.DeleteFunc(slices.Clone(drafts[i:]), func(other *chipDraft) bool {
-			return other.placed || other.isMoving() || other.route != d.route || other.Kind != d.Kind || other.Sent != d.Sent
+		batch := slices.DeleteFunc(slices.Clone(drafts[i:]), func(d *messageDraft) bool {
+			isSameBatch := d.route == first.route && d.Kind == first.Kind && d.Sent == first.Sent
+			return !isSameBatch || d.placed || d.isMoving()
 		})
-		if len(group) <= maxLinkLabels {
+		if len(batch) <= maxLinkLabels {
 			continue
 		}
 
-		d.look = f.newRangeLook(group)
-		line := f.formatLabel(d, f.formsFor(d.look, d.route)[0], "")
-		if t, at := f.findPlace(d.route, line.Width(), f.fractionOf(&d.message)); t != nil {
-			f.commitLabel(d, line, t, at, group[1:]...)
+		first.look = f.newRangeLook(batch)
+		line := f.formatBestLabel(first)
+		if t, place := f.findPlace(first.route, line.Width(), f.fractionOf(&first.message)); t != nil {
+			f.commitLabel(first, line, t, place, batch[1:]...)
 		}
 	}
 }
 
-// moveOntoLanes returns moving labels to their links. A label whose lane was occupied travels on a line beside it.
-// Once the lane has a free track that is at least as long, the label takes that from the next frame on.
-func (f *frame) moveOntoLanes(drafts []*chipDraft) {
+// moveOntoLanes puts displaced labels back on their links. A moving label travels above or below its link's line
+// (its lane) while another label is in the way. It returns in the next frame if the lane now has as much free room.
+func (f *frame) moveOntoLanes(drafts []*messageDraft) {
 	for _, d := range drafts {
 		current := f.plan.keptTracks[d.Envelope]
 		if !f.Running || current == nil || !d.route.hasLane() {
@@ -113,7 +110,7 @@ func (f *frame) moveOntoLanes(drafts []*chipDraft) {
 			continue
 		}
 
-		width := f.formsFor(d.look, d.route)[0].width()
+		width := f.bestForm(d.look, d.route).width()
 		if free := f.findFlightTrack(d.route, width); len(free) >= len(current) && isOnLane(free) {
 			f.plan.keptTracks[d.Envelope] = free
 			f.reserve(free, width)
@@ -121,37 +118,60 @@ func (f *frame) moveOntoLanes(drafts []*chipDraft) {
 	}
 }
 
-func (f *frame) newDrafts() (drafts []*chipDraft) {
+// newDrafts returns the messages to draw, each with its route but without a place yet.
+func (f *frame) newDrafts() (drafts []*messageDraft) {
 	for _, m := range f.traffic {
-		drafts = append(drafts, &chipDraft{message: m, route: f.routeOf(m.Message)})
+		drafts = append(drafts, &messageDraft{message: m, route: f.routeOf(m.Message)})
 	}
 	return drafts
 }
 
-// placeUrgentLabel places the labels that come before all others: that of a message which the user can choose or
-// has delayed, and that of a moving message which had a track in the last frame. Otherwise keptTrack is nil.
-func (f *frame) placeUrgentLabel(d *chipDraft, keptTrack track) {
-	concernsUser := d.tier == nextTier || d.tier == numberedTier || d.tier == delayedTier
-	if concernsUser {
-		d.look = f.currentLook(d)
-		f.placeChoiceLabel(d)
-		return
+// placeUrgentLabels places the labels that get room first: those of messages that the user can choose or has
+// delayed, and those that were already moving in the previous frame.
+func (f *frame) placeUrgentLabels(drafts []*messageDraft) {
+	previousTracks := f.plan.keptTracks
+	if f.Running {
+		f.plan.keptTracks = map[engine.Envelope]track{} // each moving label records its track again when it is placed
 	}
 
-	if keptTrack == nil || !d.isMoving() || f.areSeparated(d.from, d.to) {
-		return
-	}
-	d.look = f.currentLook(d)
-	line := f.formatLabel(d, f.formsFor(d.look, d.route)[0], "")
-	place := keptTrack.index(d.progress)
-	if f.room.isFree(keptTrack[place].x, keptTrack[place].y, line.Width()) {
-		f.commitLabel(d, line, keptTrack, place)
+	for _, d := range drafts {
+		switch {
+		case f.isDimmedNextMessage(d): // left to placeDimmedLabels
+		case d.tier == nextTier || d.tier == numberedTier || d.tier == delayedTier:
+			f.placeChoiceLabel(d)
+		default:
+			f.advanceLabel(d, previousTracks[d.Envelope])
+		}
 	}
 }
 
-// deservesLabel reports whether a message should get a label if there is room. Labels are placed in two passes.
-// repeats is set in the second, which may repeat a label that the picture has already, as in a broadcast.
-func (f *frame) deservesLabel(d *chipDraft, repeats bool) bool {
+// advanceLabel moves a message's label along the track that it followed in the previous frame, so that it does not
+// jump. It does nothing if there is no such track, the message is stopped or cut off, or the new place is taken.
+func (f *frame) advanceLabel(d *messageDraft, previous track) {
+	if previous == nil || !d.isMoving() || f.areSeparated(d.from, d.to) {
+		return
+	}
+
+	d.look = f.currentLook(d)
+	line := f.formatBestLabel(d)
+	place := previous.index(d.progress)
+	if f.room.isFree(previous[place].x, previous[place].y, line.Width()) {
+		f.commitLabel(d, line, previous, place)
+	}
+}
+
+// formatBestLabel returns a message's label in the longest wording that fits on its link.
+func (f *frame) formatBestLabel(d *messageDraft) Line {
+	const noHostNames = ""
+	return f.formatLabel(d, f.bestForm(d.look, d.route), noHostNames)
+}
+
+// bestForm returns the longest wording of a label that fits on a route, or the shortest if none fits.
+func (f *frame) bestForm(look *messageLook, r *Route) labelForm { return f.fittingForms(look, r)[0] }
+
+// deservesLabel reports whether a message should get a label if there is room. mayRepeat allows a label that the
+// picture already has on another link, as in a broadcast.
+func (f *frame) deservesLabel(d *messageDraft, mayRepeat bool) bool {
 	isFarBackInQueue := !d.isMoving() && d.rank >= maxLinkLabels
 	if d.tier == stuckTier || isFarBackInQueue {
 		return false
@@ -163,19 +183,19 @@ func (f *frame) deservesLabel(d *chipDraft, repeats bool) bool {
 	}
 
 	// On a lane, which is a line of the link's own, a label takes no room from others.
-	return d.route.hasLane() || f.deservesSharedRoom(d, repeats)
+	return d.route.hasLane() || f.deservesSharedRoom(d, mayRepeat)
 }
 
 // deservesSharedRoom reports whether a message's label is worth room that other links and labels need too.
-// repeats allows a label that the picture has already.
-func (f *frame) deservesSharedRoom(d *chipDraft, repeats bool) bool {
+// mayRepeat allows a label that the picture has already.
+func (f *frame) deservesSharedRoom(d *messageDraft, mayRepeat bool) bool {
 	// Right-angled links to a node that only listens, such as a learner, all run along one line.
 	if d.route.Square && d.to.group.role.Sink {
 		return false
 	}
 
 	// A repeated label needs spare room, and in a moving picture also a large window.
-	if repeats {
+	if mayRepeat {
 		return !f.isCrowded() && (f.plan.isRoomy() || !f.Running)
 	}
 
@@ -187,69 +207,77 @@ func (f *frame) deservesSharedRoom(d *chipDraft, repeats bool) bool {
 }
 
 // isClutter reports whether the label of a message would only distract, however much room there is.
-func (f *frame) isClutter(d *chipDraft) bool {
-	isBetweenRows := d.route.isBetweenRows()
-	if isBetweenRows && (f.hasSameLabel(d) || f.isOnDeadTrunk(d)) {
+func (f *frame) isClutter(d *messageDraft) bool {
+	if f.Running && !f.isWorthFollowing(d) {
 		return true
 	}
 
-	// In a moving picture, the eye can follow only a few labels.
-	if f.Running {
-		isRoutine := d.look.quiet && !f.isAwaited(d)
-		if isRoutine || !d.isMoving() || f.cuts.has(d.from, d.to) {
-			return true
-		}
+	// The row layout is stricter, because all its links share one narrow gutter.
+	if !d.route.isInRowLayout() {
+		return false
 	}
-	return f.isOverdue(d) || (f.Time != nil && isBetweenRows && f.isBackground(d))
+	return f.hasSameLabel(d) || f.hasCrashedRequester(d) || f.isOverdue(d) || (f.isSimulated() && f.isBackground(d))
+}
+
+// isWorthFollowing reports whether a message may have a label during an animation, where the eye can follow only a
+// few. It must be moving and able to arrive. A routine message, such as a heartbeat, must also be awaited.
+func (f *frame) isWorthFollowing(d *messageDraft) bool {
+	matters := !d.look.isRoutine || f.isAwaited(d)
+	return matters && d.isMoving() && !f.cuts.has(d.from, d.to)
 }
 
 // isBroadcastLabelled reports whether the picture has the label of d already, from the same sender and step.
-func (f *frame) isBroadcastLabelled(d *chipDraft) bool {
+func (f *frame) isBroadcastLabelled(d *messageDraft) bool {
 	return slices.ContainsFunc(f.pic.Chips, func(c Chip) bool {
 		other := c.Messages[0]
 		return other.From == d.From && other.Sent == d.Sent && f.lookOf(other.Message).labels[0] == d.look.labels[0]
 	})
 }
 
-// isBackground reports whether a message between rows remains a symbol when the cluster is paused. Those
-// are an earlier heartbeat, a second message on a lane, and all but one of a cut-off sender's.
-func (f *frame) isBackground(d *chipDraft) bool {
+// isBackground reports whether a message in a simulation is too unimportant for a label.
+func (f *frame) isBackground(d *messageDraft) bool {
+	// Of the messages that a partition blocks, only the first from each sender in the minority gets a label.
 	if f.areSeparated(d.from, d.to) {
-		isOfSender := func(c Chip) bool { return c.Route.from == d.from }
-		return f.leavesMajority(d.from, d.to) || slices.ContainsFunc(f.pic.Chips, isOfSender)
+		hasSameSender := func(c Chip) bool { return c.Route.from == d.from }
+		return f.leavesMajority(d.from, d.to) || slices.ContainsFunc(f.pic.Chips, hasSameSender)
 	}
-	if f.Running || int(d.Sent) == f.World.Steps() {
+	if f.Running || f.isJustSent(&d.message) {
 		return false
 	}
-	sharesLane := func(c Chip) bool { return c.Route == d.route || (c.Route.from == d.to && c.Route.to == d.from) }
-	return (d.look.quiet && !f.isAwaited(d)) || slices.ContainsFunc(f.pic.Chips, sharesLane)
+
+	// During a pause, an older message gets no label if it is routine or if its link already shows a message.
+	isOnSameLink := func(c Chip) bool { return c.Route == d.route || (c.Route.from == d.to && c.Route.to == d.from) }
+	return (d.look.isRoutine && !f.isAwaited(d)) || slices.ContainsFunc(f.pic.Chips, isOnSameLink)
 }
 
 // hasSameLabel reports whether a message's link already shows its label, as after a retransmission.
-func (f *frame) hasSameLabel(d *chipDraft) bool {
+func (f *frame) hasSameLabel(d *messageDraft) bool {
 	return slices.ContainsFunc(f.pic.Chips, func(c Chip) bool {
 		return c.Route == d.route && f.lookOf(c.Messages[0].Message).labels[0] == d.look.labels[0]
 	})
 }
 
-// isOnDeadTrunk reports whether a message between rows belongs to a host that is down, and is not the news
-// of a step at rest.
-func (f *frame) isOnDeadTrunk(d *chipDraft) bool {
-	return !f.World.HostUp(f.ownerOf(d.Message).id) && (f.Running || d.tier == olderTier)
+// hasCrashedRequester reports whether a message is a request from, or a reply to, a host that has since crashed. In a
+// paused picture only older messages count, since the caption describes the new ones.
+func (f *frame) hasCrashedRequester(d *messageDraft) bool {
+	return !f.World.HostUp(f.requesterOf(d.Message).id) && (f.Running || d.tier == olderTier)
 }
 
-// isAwaited reports whether a message between rows is a reply to a host that is counting replies. It is
-// then not routine.
-func (f *frame) isAwaited(d *chipDraft) bool {
-	return d.route.isBetweenRows() && d.look.reply && slices.ContainsFunc(f.contents[d.to.index].rows, func(r row) bool { return r.kind == countRow })
+// isAwaited reports whether a message is a reply to a host that is counting replies towards a quorum. Only the row
+// layout makes this distinction.
+func (f *frame) isAwaited(d *messageDraft) bool {
+	return d.route.isInRowLayout() && d.look.isReply && f.contents[d.to.index].countsReplies()
 }
 
-// isCrowded reports whether the links without lanes have as many labels as they can bear.
-func (f *frame) isCrowded() bool { return f.looseLabels > f.plan.area.W*f.plan.area.H/cellsPerLabel }
+// isCrowded reports whether the picture has too many free-floating labels for its area. Labels on a lane, the
+// reserved stretch of a link, do not count.
+func (f *frame) isCrowded() bool {
+	return f.labelsOutsideLanes > f.plan.area.W*f.plan.area.H/cellsPerLabel
+}
 
-// formsFor returns the wordings of a message's label, longest first, from the first that fits on its link. If none
+// fittingForms returns the wordings of a message's label, longest first, from the first that fits on its link. If none
 // fits, it returns the shortest. It ignores other labels, so that the wording does not change during a flight.
-func (f *frame) formsFor(look *messageLook, r *Route) []labelForm {
+func (f *frame) fittingForms(look *messageLook, r *Route) []labelForm {
 	const minCurveLimit = 22 // cells, however narrow the picture is
 
 	limit := math.MaxInt
@@ -257,8 +285,9 @@ func (f *frame) formsFor(look *messageLook, r *Route) []labelForm {
 	switch {
 	case !r.hasLane(): // a long label on a curve would cover other links
 		limit = max(minCurveLimit, f.plan.area.W/3)
-	case r.isBetweenRows(): // the label needs some room to move, and names its sender if that fits
-		limit = f.plan.gutter.W - max(minTravel, f.plan.gutter.W/9)
+	case r.isInRowLayout(): // the label needs some room to move, and names its sender if that fits
+		travel := max(minTravel, f.plan.gutter.W/9)
+		limit = f.plan.gutter.W - travel
 		forms = append(f.namedForms(look, r, limit), forms...)
 	}
 
@@ -286,18 +315,22 @@ func (f *frame) namedForms(look *messageLook, r *Route, limit int) (named []labe
 	return named
 }
 
-// placeLabel labels a message on its link, if there is room.
-func (f *frame) placeLabel(d *chipDraft) {
-	line := f.formatLabel(d, f.formsFor(d.look, d.route)[0], "")
+// placeLabel labels a message on its link, if there is room. During an animation, the label needs a free track for
+// its whole flight. Otherwise one free place is enough.
+func (f *frame) placeLabel(d *messageDraft) {
+	line := f.formatBestLabel(d)
 	if !f.Running {
 		f.placeOnTrack(d, line)
-	} else if keptTrack := f.findFlightTrack(d.route, line.Width()); keptTrack != nil {
-		f.commitLabel(d, line, keptTrack, keptTrack.index(d.progress))
+		return
+	}
+
+	if t := f.findFlightTrack(d.route, line.Width()); t != nil {
+		f.commitLabel(d, line, t, t.index(d.progress))
 	}
 }
 
 // placeOnTrack puts a label at the free place that is nearest to its message's position, if there is one.
-func (f *frame) placeOnTrack(d *chipDraft, line Line) {
+func (f *frame) placeOnTrack(d *messageDraft, line Line) {
 	t, place := f.findPlace(d.route, line.Width(), f.fractionOf(&d.message))
 	if t == nil {
 		return
@@ -308,33 +341,37 @@ func (f *frame) placeOnTrack(d *chipDraft, line Line) {
 	f.commitLabel(d, line, t, place)
 }
 
-// placeChoiceLabel labels a message that the user can choose, on its link if possible.
-func (f *frame) placeChoiceLabel(d *chipDraft) {
-	// On a line that several links share, a label would not show whose message it is.
-	isOnSharedLine := d.route.Square && !d.route.hasLane()
-	switch {
-	case !isOnSharedLine:
-		f.placeLongestForm(d)
-	case d.to.group.role.Sink: // many senders report to one learner, so the label goes on its sender's card
-		f.placeOnEdge(d)
+// placeChoiceLabel labels a message that the user can choose or has delayed, on its link if possible.
+func (f *frame) placeChoiceLabel(d *messageDraft) {
+	d.look = f.currentLook(d)
+
+	// Some right-angled links have no stretch of their own. A label there would not show whose message it is.
+	if isOnSharedLine := d.route.Square && !d.route.hasLane(); isOnSharedLine {
+		if d.to.group.role.Sink { // many senders report to one learner, so try the sender's card
+			f.placeOnEdge(d)
+		}
+		if !d.placed {
+			f.placeNearLink(d)
+		}
+		return
 	}
 
-	// The last resort is a label nearby that names both ends.
-	isSelected := d.tier == nextTier
-	if !d.placed && (isSelected || d.isDelayed || isOnSharedLine) {
+	f.placeLongestForm(d)
+	mustHaveLabel := d.tier == nextTier || d.isDelayed
+	if !d.placed && mustHaveLabel {
 		f.placeNearLink(d)
 	}
 }
 
-// placeLongestForm places the longest label that has room on a message's link. Curves are hard to follow, so
-// there it names its receiver if that fits.
-func (f *frame) placeLongestForm(d *chipDraft) {
+// placeLongestForm places the longest wording of a message's label that has room on its link. A curved link, which has
+// no lane, is hard to follow among others, so there the label also names its receiver if possible.
+func (f *frame) placeLongestForm(d *messageDraft) {
 	namesReceiver := !d.route.hasLane() && len(f.hosts) > 2
-	forms := f.formsFor(d.look, d.route)
+	forms := f.fittingForms(d.look, d.route)
 
 	for i, form := range forms {
 		startsWithDigit := strings.IndexFunc(form.String(), unicode.IsDigit) == 0
-		if startsWithDigit && i < len(forms)-1 { // the digit would be mistaken for the key that picks it
+		if startsWithDigit && i < len(forms)-1 { // the digit would be mistaken for the number key that selects the message
 			continue
 		}
 
@@ -348,7 +385,7 @@ func (f *frame) placeLongestForm(d *chipDraft) {
 }
 
 // placeNearLink places a label in the free cells nearest to the middle of its link. It names both ends.
-func (f *frame) placeNearLink(d *chipDraft) {
+func (f *frame) placeNearLink(d *messageDraft) {
 	x, y := d.route.Path[d.route.Path.index(0.5)].Cell()
 	isClear := func(label Rect) bool { return f.plan.isClear(label, d.from, d.to) }
 
@@ -361,47 +398,63 @@ func (f *frame) placeNearLink(d *chipDraft) {
 	}
 }
 
-// placeOnEdge labels a message to a sink whose link has no room for a lane. The label lies in the bottom
-// edge of its sender's card, and the link leaves from there. It covers no choice, no notable decision and
-// no other text.
-func (f *frame) placeOnEdge(d *chipDraft) {
-	i := slices.IndexFunc(f.pic.Cards, func(c Card) bool { return c.Host == d.from.id && c.Frame != NoFrame && c.Footer.Target == Target{} })
-	if i < 0 || f.notes[d.from.index].notable || d.route.leftwards {
+// placeOnEdge writes a message's label into the bottom edge of its sender's card, for a link that is too short to
+// hold it. The arrowhead sticks out past the right corner, and the link is rerouted to start there.
+func (f *frame) placeOnEdge(d *messageDraft) {
+	card := f.findCardWithFreeFooter(d.from)
+	if card == nil || d.route.leftwards {
 		return
 	}
-	card := &f.pic.Cards[i]
 	corner := cell{card.X + card.W - 1, card.Y + card.H - 1}
+
 	for _, form := range d.look.forms {
 		line := f.formatLabel(d, form, "")
 		body, tip := line[:len(line)-1], line[len(line)-1:]
-		isCovered := func(t Text) bool { return t.Y == corner.y && t.X+t.Line.Width() > corner.x+1-body.Width() }
-		hasRoomForTip := f.room.isFree(corner.x+1, corner.y, tip.Width()) && f.plan.isClear(Rect{corner.x + 1, corner.y, tip.Width(), 1}, d.from, d.to)
-		if body.Width() >= card.W || slices.ContainsFunc(card.Texts, isCovered) || !hasRoomForTip {
-			continue
+		tipBox := Rect{X: corner.x + 1, Y: corner.y, W: tip.Width(), H: 1}
+		bodyX := tipBox.X - body.Width()
+
+		isInTheWay := func(t Text) bool { return t.Y == corner.y && t.X+t.Line.Width() > bodyX }
+		bodyFits := body.Width() < card.W && !slices.ContainsFunc(card.Texts, isInTheWay)
+		tipFits := f.room.isFree(tipBox.X, tipBox.Y, tipBox.W) && f.plan.isClear(tipBox, d.from, d.to)
+		if bodyFits && tipFits {
+			card.Footer = Mark{Text: Text{bodyX, corner.y, body}, Target: Target{Choice: d.Choice(engine.DeliverMsg)}}
+			d.route = f.plan.routeFromCorner(d.route, corner)
+			f.commitLabel(d, tip, track{{tipBox.X, tipBox.Y}}, 0)
+			return
 		}
-		card.Footer = Mark{Text: Text{corner.x + 1 - body.Width(), corner.y, body}, Target: Target{Choice: d.Choice(engine.DeliverMsg)}}
-		d.route = f.plan.routeFromCorner(d.route, corner)
-		f.commitLabel(d, tip, track{{corner.x + 1, corner.y}}, 0)
-		return
 	}
 }
 
-// fractionOf returns how far along its link a message is, from 0 at its sender to 1 at its receiver. Outside
-// simulated time it is at restingPlace, except while a step is animated.
+// findCardWithFreeFooter returns a host's card if it has a frame whose bottom edge shows neither a clickable choice
+// nor a notable decision. Otherwise it returns nil.
+func (f *frame) findCardWithFreeFooter(h *host) *Card {
+	i := slices.IndexFunc(f.pic.Cards, func(c Card) bool { return c.Host == h.id && c.Frame != NoFrame && c.Footer.Target == Target{} })
+	if i < 0 || f.notes[h.index].notable {
+		return nil
+	}
+	return &f.pic.Cards[i]
+}
+
+// fractionOf returns where a message is drawn on its link, from 0 at the sender to 1 at the receiver. Outside
+// simulated time, messages wait at restingPlace, and move only during the short animation of a step.
 func (f *frame) fractionOf(m *message) float64 {
+	isArriving := m.tier == nextTier && f.arrivalProgress > 0
+	isDeparting := f.isJustSent(m) && f.Remaining > 0
+
 	switch {
 	case m.isMoving():
 		return m.progress
-	case m.tier == nextTier && f.arriving > 0: // the step delivers it, while f.arriving grows to 1
-		return restingPlace + f.arriving*(1-restingPlace)
-	case int(m.Sent) == f.World.Steps() && f.Remaining > 0: // the step has sent it, and it leaves while f.Remaining falls to 0
-		return restingPlace * max(0, 1-f.Remaining/departureShare)
+	case isArriving:
+		return restingPlace + f.arrivalProgress*(1-restingPlace)
+	case isDeparting:
+		departureProgress := max(0, 1-f.Remaining/departureShare) // Remaining counts down to 0
+		return restingPlace * departureProgress
 	}
 	return restingPlace
 }
 
 // commitLabel adds the label of d to the picture at t[index]. others are further messages that it represents.
-func (f *frame) commitLabel(d *chipDraft, line Line, t track, index int, others ...*chipDraft) {
+func (f *frame) commitLabel(d *messageDraft, line Line, t track, index int, others ...*messageDraft) {
 	at := t[index]
 	width := line.Width()
 	chip := Chip{Text: Text{at.x, at.y, line}, Labelled: true, Track: t.centres(width)}
@@ -417,13 +470,14 @@ func (f *frame) commitLabel(d *chipDraft, line Line, t track, index int, others 
 	}
 
 	if !d.route.hasLane() {
-		f.looseLabels++ // too many labels outside lanes make the picture crowded
+		f.labelsOutsideLanes++ // too many labels outside lanes make the picture crowded
 	}
-	f.commitChip(chip, append([]*chipDraft{d}, others...)...)
+	f.commitChip(chip, append([]*messageDraft{d}, others...)...)
 }
 
-// commitChip adds a chip for messages on one link, and lights the link.
-func (f *frame) commitChip(chip Chip, drafts ...*chipDraft) {
+// commitChip adds a chip (a label, dots or a count) to the picture, and marks the messages that it represents as
+// placed. They must share one link. It draws that link too.
+func (f *frame) commitChip(chip Chip, drafts ...*messageDraft) {
 	for _, d := range drafts {
 		d.placed = true
 		chip.Messages = append(chip.Messages, d.Envelope)
@@ -436,32 +490,37 @@ func (f *frame) commitChip(chip Chip, drafts ...*chipDraft) {
 	f.pic.Chips = append(f.pic.Chips, chip)
 
 	f.addIdleLink(first.route)
-	if !f.isOutOfFocus(&first.message) {
+	if !f.isDimmed(&first.message) {
 		f.lightTrail(first, chip.Labelled)
 	}
 }
 
-// lightTrail colours the link of a message that is next, moving or new. A routine one without a label leaves no trail.
-func (f *frame) lightTrail(d *chipDraft, isLabelled bool) {
+// lightTrail highlights the link of a message that is next, new or moving, in the message's colour.
+func (f *frame) lightTrail(d *messageDraft, isLabelled bool) {
 	way := f.passablePart(d.route)
-	isMoving := d.isMoving()
+	isCurve := !d.route.Square
 
 	switch {
 	case d.tier == nextTier:
 		f.lightLink(d.route, d.route.Path, d.look.hue, Selected)
-	case isMoving && !d.route.Square && !d.look.quiet: // curves cross, so only the part behind it is lit
-		f.lightLink(d.route, way[:way.index(d.progress)+1], d.look.hue, Trail)
-	case isMoving && d.route.Square && (isLabelled || !d.look.quiet):
-		f.lightLink(d.route, way, d.look.hue, Trail)
-	case !isMoving && d.tier == freshTier:
+	case !d.isMoving():
+		if d.tier == freshTier {
+			f.lightLink(d.route, way, d.look.hue, Trail)
+		}
+	case d.look.isRoutine && (isCurve || !isLabelled): // a heartbeat, for example, leaves no trail
+	case isCurve: // curves cross each other, so as little as possible is highlighted
+		travelled := way[:way.index(d.progress)+1]
+		f.lightLink(d.route, travelled, d.look.hue, Trail)
+	default:
 		f.lightLink(d.route, way, d.look.hue, Trail)
 	}
 }
 
-// passablePart returns the part of a link that messages travel: all of it, or up to where it is cut.
+// passablePart returns the path on which a link's messages are drawn. If the link is cut, the path ends at the cut.
+// The row layout is an exception: it draws a blocked message beside a card, and so keeps the whole path.
 func (f *frame) passablePart(r *Route) Path {
 	path := r.Path
-	if f.cuts.has(r.from, r.to) && !r.isBetweenRows() {
+	if f.cuts.has(r.from, r.to) && !r.isInRowLayout() {
 		return path[:path.index(f.border.reach(path))+1]
 	}
 	return path
@@ -469,7 +528,7 @@ func (f *frame) passablePart(r *Route) Path {
 
 // addDots shows the messages that have no label as dots. Those without room even for that are attached to a label
 // or a dot that is already drawn.
-func (f *frame) addDots(drafts []*chipDraft) {
+func (f *frame) addDots(drafts []*messageDraft) {
 	for _, group := range groupDots(drafts) {
 		isPlaced := f.placeDots(group)
 		if isPlaced || len(f.pic.Chips) == 0 {
@@ -482,17 +541,17 @@ func (f *frame) addDots(drafts []*chipDraft) {
 }
 
 // groupDots puts the messages that rest on one link into one group, and each moving message into its own.
-func groupDots(drafts []*chipDraft) (groups [][]*chipDraft) {
+func groupDots(drafts []*messageDraft) (groups [][]*messageDraft) {
 	groupOfLink := map[*Route]int{}
 	for _, d := range drafts {
 		switch i, hasGroup := groupOfLink[d.route]; {
 		case d.isMoving():
-			groups = append(groups, []*chipDraft{d})
+			groups = append(groups, []*messageDraft{d})
 		case hasGroup:
 			groups[i] = append(groups[i], d)
 		default:
 			groupOfLink[d.route] = len(groups)
-			groups = append(groups, []*chipDraft{d})
+			groups = append(groups, []*messageDraft{d})
 		}
 	}
 	return groups
@@ -521,7 +580,7 @@ func (f *frame) addDotKey() {
 }
 
 // placeDots draws a group of messages on one link as dots, and reports whether there was room.
-func (f *frame) placeDots(group []*chipDraft) bool {
+func (f *frame) placeDots(group []*messageDraft) bool {
 	d := group[0]
 	d.look = f.currentLook(d)
 	dots := f.formatDots(group)
@@ -544,15 +603,15 @@ func (f *frame) placeDots(group []*chipDraft) bool {
 	return false
 }
 
-// stopsAtCut reports whether a message is drawn only up to the place where its link is cut. In the layout in rows,
+// stopsAtCut reports whether a message is drawn only up to the place where its link is cut. In the row layout,
 // a cut does not shorten a message's way.
-func (f *frame) stopsAtCut(d *chipDraft) bool {
-	return f.cuts.has(d.from, d.to) && !d.route.isBetweenRows()
+func (f *frame) stopsAtCut(d *messageDraft) bool {
+	return f.cuts.has(d.from, d.to) && !d.route.isInRowLayout()
 }
 
-// locateDots returns the part of a message's link on which its dot may be, and how far along that part it is.
-func (f *frame) locateDots(d *chipDraft) (way Path, fraction float64) {
-	if d.route.isBetweenRows() {
+// locateDots returns the visible path of a message that is drawn as a dot, and the dot's position on it, from 0 to 1.
+func (f *frame) locateDots(d *messageDraft) (way Path, fraction float64) {
+	if d.route.isInRowLayout() {
 		way = f.lanePath(d.route)
 	} else {
 		way = f.passablePart(d.route)
@@ -569,7 +628,7 @@ func (f *frame) locateDots(d *chipDraft) (way Path, fraction float64) {
 
 // placeDotsOnLane draws the dots of resting messages at a fraction of their link's lane, the stretch that is meant
 // for labels. It reports whether there was room.
-func (f *frame) placeDotsOnLane(group []*chipDraft, dots Line, fraction float64) bool {
+func (f *frame) placeDotsOnLane(group []*messageDraft, dots Line, fraction float64) bool {
 	width := dots.Width()
 	t, i := f.findPlace(group[0].route, width, fraction)
 	if t == nil || !f.room.isFree(t[i].x, t[i].y, width) {
@@ -582,18 +641,20 @@ func (f *frame) placeDotsOnLane(group []*chipDraft, dots Line, fraction float64)
 	return true
 }
 
-// findDotPlace returns free cells for dots near a fraction of way, which is a part of the route r.
+// findDotPlace finds free cells for the dots that represent messages. way is the visible part of the route r, and
+// fraction is the preferred position on it, from 0 to 1.
 func (f *frame) findDotPlace(r *Route, way Path, fraction float64, width int) (at cell, found bool) {
 	wanted := way.index(fraction)
 	at, found = f.room.findOnPath(way, wanted, width)
-	coversVerticalLines := r.isBetweenRows() && at.x < f.firstLaneColumn()
+	coversVerticalLines := r.isInRowLayout() && at.x < f.firstLaneColumn()
 	if found && !coversVerticalLines {
 		return at, true
 	}
 
-	// A single dot may go beside its link. Between rows it would seem to be on another link, so there it does that
-	// only if the picture has no other label or dot to which the message could be attached.
-	mayLeaveLink := width == 1 && (!r.isBetweenRows() || len(f.pic.Chips) == 0)
+	// A single dot may go beside its link. In the row layout it would seem to be on a neighbouring link, so there
+	// the caller attaches the message to an existing label or dot instead, if the picture has one.
+	prefersAttaching := r.isInRowLayout() && len(f.pic.Chips) > 0
+	mayLeaveLink := width == 1 && !prefersAttaching
 	if !mayLeaveLink {
 		return cell{}, false
 	}
@@ -601,9 +662,9 @@ func (f *frame) findDotPlace(r *Route, way Path, fraction float64, width int) (a
 	return f.room.findNear(x, y, width, nil)
 }
 
-// placeStopped writes the label of a message that has arrived or was lost at a fraction of its link, and reports
+// placeStoppedLabel writes the label of a message that has arrived or was lost at a fraction of its link, and reports
 // whether there was room.
-func (f *frame) placeStopped(m *engine.Message, line Line, fraction float64) bool {
+func (f *frame) placeStoppedLabel(m *engine.Message, line Line, fraction float64) bool {
 	route := f.routeOf(m)
 	t, i := f.findPlace(route, line.Width(), fraction)
 	if t == nil {
@@ -613,7 +674,7 @@ func (f *frame) placeStopped(m *engine.Message, line Line, fraction float64) boo
 	mark := Mark{Text: Text{t[i].x, t[i].y, line}, Target: Target{Host: route.From, Peer: route.To}, Angle: route.heading()}
 	isPlaced := f.addMark(mark)
 	if isPlaced && !route.hasLane() {
-		f.looseLabels++ // too many labels outside lanes make the picture crowded
+		f.labelsOutsideLanes++ // too many labels outside lanes make the picture crowded
 	}
 	return isPlaced
 }

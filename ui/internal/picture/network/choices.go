@@ -12,30 +12,30 @@ import (
 // nextMark precedes the label of the next choice.
 const nextMark = "▶▶"
 
-// addChoices marks the next choice and those with number keys. It returns the mark for the bottom
-// edge of each host's card; the others are placed nearby.
+// addChoices labels the timers, requests and faults that the user can trigger with a number key or by stepping
+// forward. Labels that belong in a card's bottom edge are returned, indexed by host. The others are drawn at once.
 func (f *frame) addChoices() []Mark {
 	footers := make([]Mark, len(f.hosts))
-	choices := f.Press // those with number keys, from 1
-
-	// A client's row is too short for both its result and its next request, which the text below names anyway.
-	hidesResult := f.hasFocus && f.plan.shape == rowShape && f.Next.Verb == engine.CallOp && !f.IsSelection
-	if !slices.Contains(choices, f.Next) && !hidesResult {
-		choices = append(slices.Clip(choices), f.Next)
+	place := func(c engine.Choice, numberKey string) {
+		if c.Verb != engine.NoVerb && !c.Verb.OfMessage() { // a message already has a label of its own
+			f.placeChoice(c, f.formatChoice(c, numberKey), footers)
+		}
 	}
 
-	for i, c := range choices {
-		if c.Verb == engine.NoVerb || c.Verb.OfMessage() { // a message's own label carries the mark
-			continue
-		}
-
-		numberKey := ""
-		if i < len(f.Press) {
-			numberKey = itoa(i + 1)
-		}
-		f.placeChoice(c, f.formatChoice(c, numberKey), footers)
+	numbered := f.Press
+	for i, c := range numbered {
+		place(c, itoa(i+1))
+	}
+	if !slices.Contains(numbered, f.Next) && !f.omitsNextRequest() {
+		place(f.Next, "")
 	}
 	return footers
+}
+
+// omitsNextRequest reports whether the next step is a client's request that is not announced on the client's card.
+// In the row layout, its label would cover the client's last result. A request that the user has selected is shown.
+func (f *frame) omitsNextRequest() bool {
+	return f.Next.Verb == engine.CallOp && f.plan.shape == rowShape && f.highlightsLastStep && !f.IsSelection
 }
 
 // formatChoice returns the wordings of a choice's label, longest first. Each starts with the number key, if there
@@ -54,7 +54,7 @@ func (f *frame) formatChoice(c engine.Choice, numberKey string) (lines []Line) {
 
 	// In a picture that highlights its last step, the next one must not outshine it.
 	style := Select
-	if isSelected || (isNextStep && !f.hasFocus) {
+	if isSelected || (isNextStep && !f.highlightsLastStep) {
 		style = Select | Filled | Bold
 	}
 
@@ -105,46 +105,71 @@ func (n *Network) choiceLabels(c engine.Choice) []string {
 	return []string{verb}
 }
 
-// placeChoice writes the label of a choice on the card, link or partition that it acts on, and previews a selected
-// partition. lines are the label's wordings, longest first. One that fits into a card's bottom edge is not drawn
-// here, but stored in footers under the host's index.
-func (f *frame) placeChoice(c engine.Choice, lines []Line, footers []Mark) {
+// placeChoice labels a choice near the partition, link or host that it acts on. wordings are sorted longest first.
+// A label for a card's bottom edge is stored in footers, to be drawn with the card.
+func (f *frame) placeChoice(c engine.Choice, wordings []Line, footers []Mark) {
 	from := f.byID[c.From]
 	to := f.byID[c.To]
-	isSelectedPartition := c.Verb == engine.PartitionHosts && c == f.Next
+	isOnLink := from != nil && to != nil && from != to
 
-	x, y := f.plan.area.W/2, 0 // for a choice without a place of its own
 	switch {
-	case isSelectedPartition && f.plan.shape == rowShape:
-		x = f.plan.gutter.X + f.plan.gutter.W/2
-		f.markSides(f.sidesOfChoice(c), Select)
+	case c.Verb == engine.PartitionHosts && c == f.Next:
+		wall := f.previewPartition(c)
+		f.placeChoiceNear(c, wordings, wall)
 
-	case isSelectedPartition:
-		if b := f.borderOf(f.sidesOfChoice(c)); b != nil && len(b.walls) > 0 {
-			f.addWall(b, Select, nil)
-			x, y = b.walls[0].X, b.walls[0].Y
-		}
-
-	case from != nil && to != nil && from != to: // it acts on a link
+	case isOnLink:
 		route := f.route(from, to)
-		x, y = route.Path[route.Path.index(0.5)].Cell()
 		f.lightLink(route, route.Path, Select, Selected)
+		x, y := route.Path[route.Path.index(0.5)].Cell()
+		f.placeChoiceNear(c, wordings, cell{x, y})
 
-	case from != nil: // it acts on one host
-		box := f.boxes[from.index]
-		y = box.Y + box.H - 1
-		if line, fits := f.fitFooter(from, lines); fits && footers[from.index].Line == nil {
-			footers[from.index] = Mark{Text: Text{box.X + 1, y, line}, Target: Target{Choice: c}}
-			return
-		}
-		x = box.X
-		if f.plan.shape != rowShape {
-			x += box.W / 2
-		}
+	case from != nil:
+		f.placeHostChoice(c, wordings, &footers[from.index])
+
+	default:
+		topCentre := cell{x: f.plan.area.W / 2}
+		f.placeChoiceNear(c, wordings, topCentre)
+	}
+}
+
+// previewPartition shows how a choice would divide the hosts. It returns a place for the choice's label: the start
+// of the dividing wall, or else the top of the picture, centred above the links.
+func (f *frame) previewPartition(c engine.Choice) cell {
+	sides := f.sidesOfChoice(c)
+	if f.plan.shape == rowShape {
+		f.markSides(sides, Select)
+		return cell{x: f.plan.gutter.X + f.plan.gutter.W/2}
 	}
 
-	for _, line := range lines {
-		if at, found := f.room.findNear(x, y, line.Width(), nil); found {
+	if b := f.borderOf(sides); b != nil && len(b.walls) > 0 {
+		f.addWall(b, Select, nil)
+		return cell{b.walls[0].X, b.walls[0].Y}
+	}
+	return cell{x: f.plan.area.W / 2}
+}
+
+// placeHostChoice labels a choice that acts on one host, such as a crash. The label becomes the footer of the host's
+// card if the footer is free and wide enough. Otherwise it goes near the bottom of the card.
+func (f *frame) placeHostChoice(c engine.Choice, wordings []Line, footer *Mark) {
+	h := f.byID[c.From]
+	card := f.boxes[h.index]
+	bottom := card.Y + card.H - 1
+	if line, fits := f.fitFooter(h, wordings); fits && footer.Line == nil {
+		*footer = Mark{Text: Text{card.X + 1, bottom, line}, Target: Target{Choice: c}}
+		return
+	}
+
+	x := card.X + card.W/2
+	if f.plan.shape == rowShape { // the free room is at the left of the cards
+		x = card.X
+	}
+	f.placeChoiceNear(c, wordings, cell{x, bottom})
+}
+
+// placeChoiceNear draws the first wording of a choice's label that has room, as close to anchor as possible.
+func (f *frame) placeChoiceNear(c engine.Choice, wordings []Line, anchor cell) {
+	for _, line := range wordings {
+		if at, found := f.room.findNear(anchor.x, anchor.y, line.Width(), nil); found {
 			f.addMark(Mark{Text: Text{at.x, at.y, line}, Target: Target{Choice: c}})
 			return
 		}
@@ -189,7 +214,8 @@ func (n *Network) sidesOfChoice(c engine.Choice) []byte {
 	return sides
 }
 
-// addTally adds the count of replies outside the cards, since no node knows it.
+// addTally adds a footnote that counts the replies that can still arrive. Only an observer knows that number, so it
+// is on no card, and views that hide an observer's knowledge omit it.
 func (f *frame) addTally() {
 	if len(f.Tally) == 0 || f.isLocalView() || f.hidesOutcome() {
 		return

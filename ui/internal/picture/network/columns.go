@@ -186,35 +186,63 @@ func (a *arranger) laneLoss(c *arrangement, left, right *group, gap int) (cost f
 	return cost + short
 }
 
-// stack places a group's cards above each other in an area.
+// stack places a group's cards in one column, evenly spaced and centred vertically in area. It adds to the
+// arrangement's penalty if they are cramped.
 func (a *arranger) stack(c *arrangement, g *group, area Rect, style cardStyle) {
+	const costTabular, costTouching = 2, 0.3
+
+	card := a.sizeColumnCard(g, area, style)
+	if card.isTabular {
+		c.penalty += costTabular
+	}
+
 	count := len(g.hosts)
-	_, most, reserved := a.linesAt(g, area.W)
-	if g.unknownRun {
-		most = max(most, min(g.linesHint, reserved))
-	}
-	s := slot{Rect: area, framed: true}
-	s.H = min(max(most+2, min(reserved+2, (area.H+1)/count-1)), area.H/count)
-	switch isShort := s.H < most+2; {
-	case s.H < 3 || (isShort && style == tabbedCards):
-		s.H, s.framed = max(1, min(most, area.H/count), min(reserved, (area.H+1)/count-1)), false
-	case isShort && style == tabularCards && g.role.Hub && g.headingLabels != nil && area.Y > 0:
-		s.isTabular = true
-		c.penalty += 2
-	}
-	pitch := s.H
+	spareLines := area.H - count*card.H
+	gap := 0
 	if count > 1 {
-		pitch = max(s.H, min((area.H-s.H)/(count-1), s.H+maxRowGap))
-		c.penalty += 0.3 * float64(max(0, s.H+1-pitch))
+		gap = max(0, min(spareLines/(count-1), maxRowGap))
+		if gap == 0 {
+			c.penalty += costTouching
+		}
 	}
-	s.Y += (area.H - pitch*(count-1) - s.H) / 2
-	if s.Y < area.Y {
-		s.Y = -1 // the arrangement is invalid
+
+	topMargin := (spareLines - gap*(count-1)) / 2
+	card.Y = area.Y + topMargin
+	if topMargin < 0 { // the cards do not fit, and isValid rejects a position outside the picture
+		card.Y = -1
 	}
 	for _, h := range g.hosts {
-		c.slots[h.index] = s
-		s.Y += pitch
+		c.slots[h.index] = card
+		card.Y += card.H + gap
 	}
+}
+
+// sizeColumnCard returns the size and the kind of the cards of a group that fills area as a column. style selects
+// how they save lines if their text does not fit.
+func (a *arranger) sizeColumnCard(g *group, area Rect, style cardStyle) slot {
+	_, needed, desired := a.linesAt(g, area.W)
+	if g.isRunUnmeasured { // later states may need more lines, so trust the protocol's hint
+		needed = max(needed, min(g.linesHint, desired))
+	}
+
+	// Cards may touch each other to get the lines that they need. They grow further only if a gap remains.
+	maxTouching := area.H / len(g.hosts)
+	maxWithGap := (area.H+1)/len(g.hosts) - 1
+	heightWith := func(edges int) int { return max(min(needed+edges, maxTouching), min(desired+edges, maxWithGap)) }
+
+	card := slot{Rect: area, framed: true}
+	card.H = heightWith(frameLines)
+	isTooShort := card.H < needed+frameLines
+	canMoveLabelsToHeading := g.role.Hub && g.headingLabels != nil && area.Y > 0 // the heading is above area
+
+	switch {
+	case card.H < framedHeight || (isTooShort && style == tabbedCards):
+		card.framed = false
+		card.H = max(1, heightWith(0))
+	case isTooShort && style == tabularCards && canMoveLabelsToHeading:
+		card.isTabular = true
+	}
+	return card
 }
 
 // stackUnderLanes is stack with rows above each card for a number of lanes, and for one more label.
@@ -230,26 +258,33 @@ func (a *arranger) stackUnderLanes(c *arrangement, g *group, area Rect, lanes in
 	}
 }
 
-// addHeadings writes the name of each column above the topmost card.
+// addHeadings writes the names of the columns, such as "ACCEPTORS", on one line above the cards.
 func (a *arranger) addHeadings(c *arrangement) {
 	top := a.h
 	for _, s := range c.slots {
 		top = min(top, s.Y)
 	}
-	if c.overhead {
+	if c.overhead { // links run above the cards: a line for each host of the first column, and a spare one
 		top -= len(a.groups[0].hosts) + 1
 	}
+	y := max(0, top-1)
+
 	for _, g := range a.groups {
-		s, heading := c.slots[g.hosts[0].index], g.heading
-		if s.isTabular {
-			c.headings = append(c.headings, g.tableHeading(s)...)
+		card := c.slots[g.hosts[0].index]
+		if card.isTabular {
+			c.headings = append(c.headings, g.tableHeading(card)...)
 			continue
 		}
-		if Width(heading) > s.W+2 {
-			heading = heading[strings.LastIndex(heading, " ")+1:]
+
+		name := g.heading
+		maxWidth := card.W + 2 // it may stick out by a cell on each side
+		if Width(name) > maxWidth {
+			name = name[strings.LastIndex(name, " ")+1:] // its last word
 		}
-		if Width(heading) <= s.W+2 {
-			c.headings = append(c.headings, Text{max(0, min(a.w-Width(heading), s.X+(s.W-Width(heading))/2)), max(0, top-1), Line{{Text: heading, Style: Muted}}})
+		if Width(name) <= maxWidth {
+			centred := card.X + (card.W-Width(name))/2
+			x := max(0, min(centred, a.w-Width(name)))
+			c.headings = append(c.headings, Text{x, y, Line{{Text: name, Style: Muted}}})
 		}
 	}
 }

@@ -12,19 +12,24 @@ import (
 
 // content is what a host's card says in one state, before it is fitted into a size.
 type content struct {
-	host      *host
-	state     string
-	hue       Style // of its frame; Plain for none
-	leads     bool
-	down      bool
-	unknown   bool // it is outside the local view
-	rows      []row
-	badge     string
-	termWord  string   // the label of its first row that shows a term, such as "epoch"
-	campaigns bool     // its hue is that of a ballot, a term or a request that it is working on
-	log       *logTail // may be nil
+	host           *host
+	state          string
+	hue            Style // of its frame; Plain for none
+	leads          bool
+	down           bool
+	isUnseen       bool // it is outside the local view
+	rows           []row
+	badge          string
+	termWord       string   // the label of its first row that shows a term, such as "epoch"
+	hasActiveRound bool     // its hue is that of a ballot, a term or a request that it is working on
+	log            *logTail // may be nil
 
 	widthHint, linesHint int
+}
+
+// countsReplies reports whether the card shows a count of the replies that its host is collecting.
+func (c *content) countsReplies() bool {
+	return slices.ContainsFunc(c.rows, func(r row) bool { return r.kind == countRow })
 }
 
 // form is how fully a row is written.
@@ -58,7 +63,7 @@ type row struct {
 	empty   bool   // it has no value, or counts nothing
 }
 
-// isMain reports whether the row is among the last that a small card leaves out.
+// isMain reports whether the row is essential. A card that is too small omits the rows with a positive rank first.
 func (r *row) isMain() bool { return r.rank <= 0 }
 
 // optionalRank is the rank of a row that is shown only if there is room to spare.
@@ -69,12 +74,12 @@ type rowKind uint8
 const (
 	textRow rowKind = iota
 	countRow
-	siblingRow // its label is the stored value
+	storedValueRow // its label is the stored value
 	vectorRow
 )
 
 // isVersion reports whether the row is a stored value or a vector.
-func (r *row) isVersion() bool { return r.kind == siblingRow || r.kind == vectorRow }
+func (r *row) isVersion() bool { return r.kind == storedValueRow || r.kind == vectorRow }
 
 // reader builds the contents of the cards in one state.
 type reader struct {
@@ -120,7 +125,7 @@ func (n *Network) readContents(v *View, f *frame) []*content {
 func (r *reader) highlightDifferences(c *content) {
 	h := c.host
 	other := cmp.Or(r.Beside, r.Before)
-	isComparable := other != nil && !c.unknown && other.Node(h.nodes[0]) != nil
+	isComparable := other != nil && !c.isUnseen && other.Node(h.nodes[0]) != nil
 	if !isComparable || !r.mayDiffer(h) {
 		return
 	}
@@ -178,17 +183,15 @@ func (r *reader) buildContent(w *engine.World, h *host, cards []nodeCard) *conte
 
 	for _, card := range cards {
 		r.mergeHead(c, w, &card)
-		first := len(c.rows)
-		for i := range card.Rows[:min(len(card.Rows), maxRows)] {
-			r.addRow(c, w, &card, &card.Rows[i])
-		}
+		added := r.addRows(c, w, &card)
 
 		// On a shared card, the rows of a quorum member such as an acceptor matter more than a proposer's.
 		if len(cards) > 1 && !r.sys.Role(card.id).Hub {
-			demote(c.rows[first:])
+			demote(added)
 		}
 	}
 
+	// A clock is worth a row only if it disagrees with the others, and the host takes part in the run.
 	if r.isClockSkewed(w, h) && !h.isIdleInScript {
 		r.addRow(c, w, &cards[0], &engine.Row{Label: "clock", Text: itoa(int(w.Clock(h.id))), Rank: 1})
 	}
@@ -197,13 +200,22 @@ func (r *reader) buildContent(w *engine.World, h *host, cards []nodeCard) *conte
 		slices.SortStableFunc(c.rows, compareSharedRows)
 	}
 
-	if c.log != nil { // the log has lines of its own
+	if c.log != nil { // the protocol's hint includes a line for the log, which is laid out separately
 		c.linesHint = max(1, c.linesHint-1)
 	}
 	if c.leads && c.state == "" {
 		c.state = "leader"
 	}
 	return c
+}
+
+// addRows appends the rows that a node declares, up to maxRows, to its host's card c. It returns the new part of c.rows.
+func (r *reader) addRows(c *content, w *engine.World, card *nodeCard) []row {
+	first := len(c.rows)
+	for i := range min(len(card.Rows), maxRows) {
+		r.addRow(c, w, card, &card.Rows[i])
+	}
+	return c.rows[first:]
 }
 
 // compareSharedRows orders the rows of several nodes on one card. Counts of replies come and go, so they are last,
@@ -226,7 +238,7 @@ func (r *reader) mergeHead(c *content, w *engine.World, card *nodeCard) {
 	c.leads = c.leads || r.isLeader(w, card.id)
 
 	c.hue = cmp.Or(r.tintHue(card.Tint), c.hue)
-	c.campaigns = c.campaigns || card.Tint != engine.Tint{}
+	c.hasActiveRound = c.hasActiveRound || card.Tint != engine.Tint{}
 
 	c.widthHint = max(c.widthHint, card.Width)
 	c.linesHint = max(c.linesHint, card.Lines)
@@ -264,7 +276,7 @@ func (r *reader) stateWord(state string) string {
 // buildUnseenCard returns the card of a host outside the local view: the last messages that the viewing
 // node exchanged with it.
 func (r *reader) buildUnseenCard(h *host) *content {
-	c := &content{host: h, unknown: true, state: "?"}
+	c := &content{host: h, isUnseen: true, state: "?"}
 	if r.Eyes.Sight == nil {
 		return c
 	}

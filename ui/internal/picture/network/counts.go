@@ -16,18 +16,18 @@ const overdueSteps = 8
 // being drawn as dots.
 func (f *frame) countsMessages() bool { return f.plan.shape == rowShape && !f.Running }
 
-// isOverdue reports whether a message between rows has rested for so long that its label would distract
-// from the last step.
-func (f *frame) isOverdue(d *chipDraft) bool {
-	return f.Time == nil && d.route.isBetweenRows() && d.tier == olderTier && f.World.Steps()-int(d.Sent) >= overdueSteps
+// isOverdue reports whether a script has left a message undelivered for so many steps that its label would distract.
+func (f *frame) isOverdue(d *messageDraft) bool {
+	age := f.World.Steps() - int(d.Sent)
+	return !f.isSimulated() && d.tier == olderTier && age >= overdueSteps
 }
 
 // addCounts writes on each link how many of its messages have no label. The messages of links without room for
 // that are set aside for countSetAside.
-func (f *frame) addCounts(drafts []*chipDraft) {
+func (f *frame) addCounts(drafts []*messageDraft) {
 	for _, d := range drafts {
-		if !d.placed && d.route.isBetweenRows() {
-			onSameLane := slices.DeleteFunc(slices.Clone(drafts), func(other *chipDraft) bool { return !f.shareLane(d, other) })
+		if !d.placed && d.route.isInRowLayout() {
+			onSameLane := slices.DeleteFunc(slices.Clone(drafts), func(other *messageDraft) bool { return !f.shareLane(d, other) })
 			f.placeCount(onSameLane)
 		}
 	}
@@ -39,8 +39,8 @@ func (f *frame) addCounts(drafts []*chipDraft) {
 	}
 }
 
-// countSetAside counts the messages that are still not in the picture, each link's on that link. Only those that
-// find no room there go into one count for the whole picture.
+// countSetAside writes a count, such as "2 in flight", for the messages that are not drawn yet. It tries their link,
+// and then a short stub of that link beside a card. Messages without room on either go into one total for the picture.
 func (f *frame) countSetAside() {
 	for _, group := range f.groupByLink(f.setAside) {
 		first := group[0]
@@ -64,21 +64,25 @@ func (f *frame) countSetAside() {
 	}
 }
 
-// hasDrawnLink reports whether a message's count can go on its link without adding a line that crosses others.
-// Links between columns have fixed places, so this is in doubt only between rows.
+// hasDrawnLink reports whether a message's link is available for a count. In the row layout it must be drawn already,
+// because a new link would cross others. In the other layouts every link has a fixed place.
 func (f *frame) hasDrawnLink(m *engine.Message) bool {
 	if f.plan.shape != rowShape {
 		return true
 	}
 
-	// routeOf would assign a trunk, a vertical line, to a host that has none.
-	_, hasTrunk := f.trunks[f.ownerOf(m)]
-	return (hasTrunk || f.areChained(f.byID[m.From], f.byID[m.To])) && f.hasIdleLink(f.routeOf(m))
+	// A link runs along its requester's vertical line (trunk) or along a chain. This is checked first, because
+	// routeOf would allocate a missing trunk.
+	_, hasTrunk := f.trunks[f.requesterOf(m)]
+	if !hasTrunk && !f.areChained(f.byID[m.From], f.byID[m.To]) {
+		return false
+	}
+	return f.hasIdleLink(f.routeOf(m))
 }
 
 // groupByLink returns a draft for each message, grouped by sender and receiver. The messages that a partition
 // stops all wait in front of their sender, so they form one group for each sender.
-func (f *frame) groupByLink(messages []message) (groups [][]*chipDraft) {
+func (f *frame) groupByLink(messages []message) (groups [][]*messageDraft) {
 	indexOfLink := map[[2]*host]int{}
 	for _, m := range messages {
 		link := [2]*host{m.from, m.to}
@@ -92,7 +96,7 @@ func (f *frame) groupByLink(messages []message) (groups [][]*chipDraft) {
 			indexOfLink[link] = i
 			groups = append(groups, nil)
 		}
-		groups[i] = append(groups[i], &chipDraft{message: m})
+		groups[i] = append(groups[i], &messageDraft{message: m})
 	}
 	return groups
 }
@@ -126,16 +130,19 @@ func (f *frame) addUndrawnCount() {
 	}
 }
 
-// shareLane reports whether two messages are on one link, or wait in front of one sender at a partition.
-func (f *frame) shareLane(a, b *chipDraft) bool {
+// shareLane reports whether two messages are drawn on the same line. They are if they have the same route, or if they
+// have the same sender and a partition blocks both.
+func (f *frame) shareLane(a, b *messageDraft) bool {
 	return a.route == b.route || (a.from == b.from && f.areSeparated(a.from, a.to) && f.areSeparated(b.from, b.to))
 }
 
 // placeCount writes the number of a group of messages on their link, in the longest wording that has room.
-func (f *frame) placeCount(group []*chipDraft) {
+func (f *frame) placeCount(group []*messageDraft) {
 	d := group[0]
 	d.look = f.currentLook(d)
-	if f.leavesMajority(d.from, d.to) { // "cut off" in front of the sender would blame the wrong side
+
+	// At a partition, the count reads "2 cut off" and is beside the sender. That would mislead beside the majority.
+	if f.leavesMajority(d.from, d.to) {
 		return
 	}
 
@@ -155,7 +162,7 @@ func (f *frame) placeCount(group []*chipDraft) {
 }
 
 // describeCount returns the wordings for n messages on the link of the message d, longest first.
-func (f *frame) describeCount(d *chipDraft, n int) []string {
+func (f *frame) describeCount(d *messageDraft, n int) []string {
 	messages := prose.Count(n, "message", "messages")
 	linkHasLabel := slices.ContainsFunc(f.pic.Chips, func(c Chip) bool { return c.Route == d.route })
 
@@ -164,22 +171,23 @@ func (f *frame) describeCount(d *chipDraft, n int) []string {
 		return []string{messages + " cut off", itoa(n) + " cut off"}
 	case linkHasLabel:
 		return []string{itoa(n) + " more in flight"}
-	case n == 1 && !d.route.isBetweenRows():
+	case n == 1 && !d.route.isInRowLayout():
 		return []string{d.look.name, "1 in flight"}
 	case n == 1: // its name says more than a count
-		return []string{f.formsFor(d.look, d.route)[0].String(), d.look.name, "1 in flight"}
+		return []string{f.bestForm(d.look, d.route).String(), d.look.name, "1 in flight"}
 	}
 	return []string{messages + " in flight", itoa(n) + " in flight"}
 }
 
-// isBesideLane reports whether a track between rows is on a spare row, where no line is drawn.
+// isBesideLane reports whether a label on track t would be above or below its link's line, instead of on it. It
+// applies only to the row layout. A route's first lane is the line that is drawn.
 func isBesideLane(r *Route, t track) bool {
-	return r.isBetweenRows() && r.hasLane() && t[0].y != r.lanes[0].y
+	return r.isInRowLayout() && r.hasLane() && t[0].y != r.lanes[0].y
 }
 
 // joinChip attaches a message that has no room of its own to a label or a dot in the picture: one on its link if
 // possible, and else the first.
-func (f *frame) joinChip(d *chipDraft) {
+func (f *frame) joinChip(d *messageDraft) {
 	i := slices.IndexFunc(f.pic.Chips, func(c Chip) bool { return c.Route == d.route })
 	chip := &f.pic.Chips[max(0, i)]
 	chip.Messages = append(chip.Messages, d.Envelope)

@@ -37,30 +37,35 @@ func (note *cardNote) format(width int) Line {
 	return Line{{Text: text, Style: note.style}}
 }
 
-// readNotes returns, by host, the note on its card: its latest decision, or the quorum that it is in. It also sets
-// f.overlap to the quorums that the picture shows.
+// readNotes returns the note for the bottom edge of each host's card: the host's latest decision, or else the quorum
+// that it is in. It also sets f.overlap to the last write and read quorums, unless the view hides them.
 func (f *frame) readNotes() []cardNote {
 	notes := make([]cardNote, len(f.hosts))
-	if f.At == nil {
+	if hasHistory := f.At != nil; !hasHistory {
 		return notes
 	}
 
 	if !f.hidesOutcome() && !f.hidden.has(quorumsName) {
 		f.overlap = f.tracker.Quorums(f.At)
 	}
-
-	// The store and plain Paxos teach the overlap of quorums, so they keep old ones on show. Elsewhere, an old
-	// quorum would seem to be about the current request.
-	isAboutOverlap := f.extras.hasTable || (!f.hasLogs() && !f.isRealSystem())
-	if isAboutOverlap || f.emphasizesQuorums() {
+	if f.keepsOldQuorums() || f.emphasizesQuorums() {
 		f.noteQuorums(notes)
 	}
 
+	// The picker overwrites each host's entry in notes with the first note offered for that host.
 	picker := notePicker{frame: f, picked: notes, isFinal: make([]bool, len(f.hosts))}
 	for _, s := range f.recent { // newest first
 		picker.offerStep(s)
 	}
 	return notes
+}
+
+// keepsOldQuorums reports whether quorums stay marked after the step that formed them. The store and single-decree
+// Paxos teach how quorums overlap, so they keep them. Elsewhere an old quorum would seem to be about the current request.
+func (n *Network) keepsOldQuorums() bool {
+	isStore := n.extras.hasTable
+	isSingleDecree := !n.hasLogs() && !n.isRealSystem()
+	return isStore || isSingleDecree
 }
 
 // notePicker gives each host the first note that is offered for it and can be shown.
@@ -96,12 +101,12 @@ func (p *notePicker) offerStep(s recentStep) {
 // newMemberNote returns the note of a member of the quorum that step s has completed. A node that is in both the
 // write and the read quorum is highlighted, with the value that was read, until something newer needs attention.
 func (p *notePicker) newMemberNote(id engine.NodeID, s recentStep) cardNote {
-	note := p.picked[p.byID[id].index]
-	hasNewerEvent := p.lastChoice().Verb == engine.CrashHost || (p.hasFocus && !s.fresh)
+	note := p.picked[p.byID[id].index] // it already names the quorum
+	hasNewerEvent := p.lastChoice().Verb == engine.CrashHost || (p.highlightsLastStep && !s.fresh)
 	if slices.Contains(p.overlap.Both(), id) && !hasNewerEvent {
 		note.style = Select | Filled | Bold
 		note.frame = Select
-		note.compared = strings.Fields(p.displayText(p.overlap.Read.Value))
+		note.compared = strings.Fields(p.displayText(p.overlap.Read.Value)) // the values to highlight on the card
 	}
 	return note
 }
@@ -120,20 +125,24 @@ func (p *notePicker) offer(id engine.NodeID, note cardNote) {
 	}
 }
 
-// fadeOldNote mutes or hides the note of an earlier step, since only the last step stands out at rest.
+// fadeOldNote greys or hides a note from an earlier step while the run is paused, so that the last step stands out.
+// It returns other notes unchanged.
 func (f *frame) fadeOldNote(note cardNote) (faded cardNote, isShown bool) {
-	isOld := note.step != nil && note.step != f.recent[0].Step
+	isOld := note.step != nil && note.step != f.lastStep()
 	if f.Running || !isOld {
 		return note, true
 	}
-	staysFaded := note.refusal && f.plan.shape != rowShape // one caption may cover several refusals
-	if f.hasFocus && !staysFaded {                         // it would seem to be about the card's current tally
+
+	// Beside a highlighted step, even a grey note would seem to describe the card's current values. Refusals are
+	// kept outside the row layout, because one caption may describe several of them.
+	isKeptRefusal := note.refusal && f.plan.shape != rowShape
+	if f.highlightsLastStep && !isKeptRefusal {
 		return note, false
 	}
 
 	note.style = Muted
 	note.frame = Plain
-	note.compared = nil
+	note.compared = nil // no value on the card is highlighted
 	return note, true
 }
 
@@ -211,9 +220,10 @@ func (f *frame) noteQuorums(notes []cardNote) {
 // client's request to a store, longer ones come first: "write quorum: soup" and "c1's write quorum".
 func (f *frame) nameQuorum(q *engine.Quorum) []string {
 	name := f.displayText(q.Name)
-	client := q.Tint.By
+	client := q.Tint.By // a quorum is tinted by the node that it serves
 	hasBallot := q.Tint.Round != 0
-	if q.Key == "" || client == "" || hasBallot {
+	isStoreRequest := q.Key != "" && client != "" && !hasBallot
+	if !isStoreRequest {
 		return []string{name + " quorum", name}
 	}
 
@@ -229,12 +239,13 @@ func (f *frame) areQuorumsApart() bool {
 	return f.overlap.Write != nil && f.overlap.Read != nil && len(f.overlap.Both()) == 0
 }
 
-// emphasizesQuorums reports whether the quorums should stand out. They always do, except in a picture that highlights
-// only its last step. There, that step must have completed one.
-func (f *frame) emphasizesQuorums() bool { return !f.hasFocus || f.newMembers(f.recent[0].Step) != nil }
+// emphasizesQuorums reports whether the quorums should stand out. In a picture that highlights only its last step,
+// that step must have completed a quorum.
+func (f *frame) emphasizesQuorums() bool {
+	return !f.highlightsLastStep || f.newMembers(f.lastStep()) != nil
+}
 
-// addNoOverlapWarning adds a footnote if the quorums do not overlap. That is only a risk, since a replica outside the
-// write quorum may have the value too, so it is red only beside a violation or in a small picture.
+// addNoOverlapWarning adds a footnote if the last read quorum has no node in common with the write quorum before it.
 func (f *frame) addNoOverlapWarning() {
 	if !f.areQuorumsApart() {
 		return
@@ -242,9 +253,9 @@ func (f *frame) addNoOverlapWarning() {
 
 	style := Danger | Filled | Bold
 	switch {
-	case !f.emphasizesQuorums():
+	case !f.emphasizesQuorums(): // the quorums are from earlier steps
 		style = Muted
-	case f.hasFocus && !f.hasViolation():
+	case f.highlightsLastStep && !f.hasViolation(): // only a risk so far, since other replicas may have the value too
 		style = Select
 	}
 	f.addFootnote(Line{{Text: " quorums do not overlap ", Style: style}}, Line{{Text: " no overlap ", Style: style}})

@@ -127,8 +127,8 @@ func (n *Network) declaredChip(m *engine.Message) (chip engine.Chip, kind engine
 	return chip, kind
 }
 
-// nameMessage returns the name and the short name for a message's label. They come from the first of these that
-// has one: the real system's vocabulary, the label set, the message's chip, and its kind.
+// nameMessage returns the name and the short name for a message's label. It prefers the name used by the real system
+// that the run models, then the name in the selected terminology, and then the protocol's own.
 func (n *Network) nameMessage(kindID string, kind *engine.Kind, chip *engine.Chip) (name, short string) {
 	if own := n.words.MessageName(kindID, chip.Name); own != "" {
 		return own, own
@@ -208,5 +208,6 @@ func (n *Network) declaredStatus(v *View) (items []engine.Status) {
 	return slices.DeleteFunc(slices.Clone(n.lastStatus), func(s engine.Status) bool { return (s.Good || s.Warn) && v.hidesOutcome() })
 }
 
-// hidesOutcome reports whether what only an observer knows is hidden.
+// hidesOutcome reports whether the view hides facts that no single node knows, such as that a value is chosen. It does
+// so on request (Covers), and when it shows one node's knowledge.
 func (v *View) hidesOutcome() bool { return v.Covers || v.isLocalView() }

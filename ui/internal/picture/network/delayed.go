@@ -10,7 +10,7 @@ import (
 const delayMark = "‖"
 
 // addDelayNotes writes "delayed" above or below the label of each delayed message, where there is room.
-func (f *frame) addDelayNotes(drafts []*chipDraft) {
+func (f *frame) addDelayNotes(drafts []*messageDraft) {
 	for _, d := range drafts {
 		if !d.isDelayed {
 			continue

@@ -38,7 +38,7 @@ func (n *Network) Describe(v *View) (sentences []string) {
 func (n *Network) describeCard(c *content) string {
 	about := sanitize(n.sys.Role(c.host.nodes[0]).Label())
 	switch {
-	case c.unknown:
+	case c.isUnseen:
 		about += ", not visible"
 	case c.down:
 		about += ", down"

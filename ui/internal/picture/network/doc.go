@@ -20,6 +20,15 @@
 //	pic := net.Layout(&network.View{At: point}, w, h) // once per frame
 //	terminal.Draw(canvas, pic)
 //
+// The code uses these terms:
+//
+//   - The row layout has one wide card below the other, and the links in a gutter at their left.
+//   - A trunk is a vertical line that carries one host's requests and the replies to them.
+//   - A lane is a horizontal stretch of a link that is set aside for its labels.
+//   - A track is the series of positions that one label takes as it moves along a link.
+//   - A chip is what is drawn for messages in flight: a label, dots or a count.
+//   - A form is one wording of a text. Lists of forms start with the longest.
+//
 // The work has three stages. New measures the cards of the run (measure.go). The first Layout at a size
 // gives every card its place (arrange.go), in columns, a triangle or rows (stack.go), and
 // routes links on demand (lanes.go, triangle.go, trunks.go, route.go). Each frame then fills the cards

@@ -53,6 +53,9 @@ func (f *frame) readRecentSteps() (steps []recentStep) {
 	return steps
 }
 
+// lastStep returns the newest of the recent steps. There must be at least one.
+func (f *frame) lastStep() *engine.Step { return f.recent[0].Step }
+
 // arrivalKind indicates whether the receiver of a message has refused it.
 type arrivalKind bool
 
@@ -75,14 +78,14 @@ func (f *frame) addArrival(kind arrivalKind) {
 	}
 }
 
-// isShownArrival reports whether a step delivered a message that is worth marking. At rest, the last one is.
-// While time runs, it must have led to the refusal or the notable decision that its receiver's card shows.
+// isShownArrival reports whether step s delivered a message whose arrival should be drawn. A paused picture shows
+// the latest delivery. An animation has too many, so it shows only those that explain the note on the receiver's card.
 func (f *frame) isShownArrival(s recentStep) bool {
 	if s.Choice.Verb != engine.DeliverMsg || s.Taken == nil || f.isHidden(s.Taken) {
 		return false
 	}
 	receiver := f.byID[s.Taken.To]
-	if f.byID[s.Taken.From] == receiver {
+	if f.byID[s.Taken.From] == receiver { // a message within one host has no link
 		return false
 	}
 
@@ -90,33 +93,29 @@ func (f *frame) isShownArrival(s recentStep) bool {
 		return s.fresh
 	}
 	note := &f.notes[receiver.index]
-	return note.step == s.Step && (note.refusal || (note.notable && s.fresh))
+	hasCausedNote := note.step == s.Step
+	return hasCausedNote && (note.refusal || (note.notable && s.fresh))
 }
 
-// placeArrival lights the link of a message that has arrived, and marks its end with a label or a tip.
+// placeArrival highlights the link of a message that has arrived. It marks the receiver's end with the message's
+// label or, failing that, with only a tip: an arrowhead, or a cross if the message was refused.
 func (f *frame) placeArrival(m *engine.Message, refused bool) {
 	look := f.lookOf(m)
 	route := f.routeOf(m)
 
-	tip := Span{Text: "▸", Style: look.hue}
-	if headsLeft := math.Cos(route.heading()) <= -0.05; headsLeft { // an almost vertical link does not count
-		tip.Text = "◂"
-	}
-	if refused {
-		tip = Span{Text: refusedMark, Style: Danger | Bold}
-	}
+	tip := formatArrivalTip(route, look.hue, refused)
 
 	f.addIdleLink(route)
 	f.lightLink(route, route.Path, tip.Style.Role(), Recent)
 
-	if f.labelsArrival(m, route, refused) {
+	if f.keepsLabelOnArrival(m, route, refused) {
 		if isPlaced := f.placeArrivalLabel(m, route, tip, refused); isPlaced {
 			f.explainCrashedSender(route.from)
 			return
 		}
 	}
 
-	if route.isBetweenRows() { // between rows, the lit lane suffices
+	if route.isInRowLayout() { // the highlighted link suffices
 		return
 	}
 
@@ -130,19 +129,32 @@ func (f *frame) placeArrival(m *engine.Message, refused bool) {
 // atReceiver is the fraction of its link that a message has travelled when it arrives.
 const atReceiver = 1
 
+// formatArrivalTip returns the mark at the front of a message that has arrived: a small arrowhead, or a red cross if
+// the message was refused.
+func formatArrivalTip(route *Route, hue Style, refused bool) Span {
+	headsLeft := math.Cos(route.heading()) <= -0.05 // an almost vertical link does not count
+	switch {
+	case refused:
+		return Span{Text: refusedMark, Style: Danger | Bold}
+	case headsLeft:
+		return Span{Text: "◂", Style: hue}
+	}
+	return Span{Text: "▸", Style: hue}
+}
+
 // placeArrivalLabel puts the label of a message that has arrived at the end of its link, and reports whether there
 // was room. tip is the label's arrowhead, or a cross if the receiver has refused the message.
 func (f *frame) placeArrivalLabel(m *engine.Message, route *Route, tip Span, refused bool) bool {
 	wordings := f.formatArrival(m, route, refused)
 
-	// A reply between rows travels in front of its sender, so it has a better place than the end of its track.
+	// In the row layout, a reply's usual place is beside its sender. Once it has arrived, the receiver is preferred.
 	for _, body := range wordings {
 		if isPlaced := f.placeReplyAtReceiver(route, body, tip); isPlaced {
 			return true
 		}
 	}
 	for _, body := range wordings {
-		if isPlaced := f.placeStopped(m, pointAlong(route, body, tip), atReceiver); isPlaced {
+		if isPlaced := f.placeStoppedLabel(m, pointAlong(route, body, tip), atReceiver); isPlaced {
 			return true
 		}
 	}
@@ -152,7 +164,7 @@ func (f *frame) placeArrivalLabel(m *engine.Message, route *Route, tip Span, ref
 // formatArrival returns the wordings of the label of a message that has arrived, longest first.
 func (f *frame) formatArrival(m *engine.Message, route *Route, refused bool) []Line {
 	look := f.lookOf(m)
-	form := f.formsFor(look, route)[0]
+	form := f.bestForm(look, route)
 	if refused {
 		return []Line{formatBody(form, Danger|Bold, Danger|Bold)}
 	}
@@ -162,7 +174,7 @@ func (f *frame) formatArrival(m *engine.Message, route *Route, refused bool) []L
 
 	// A highlighted label could be taken for a message in flight, so it says "arrived" if that fits.
 	withWord := append(slices.Clip(body), Span{Text: "arrived ", Style: body[len(body)-1].Style &^ Bold})
-	if f.hasFocus && !form.tight && f.fitsLane(route, withWord) {
+	if f.highlightsLastStep && !form.tight && f.fitsLane(route, withWord) {
 		return []Line{withWord, body}
 	}
 	return []Line{body}
@@ -171,19 +183,19 @@ func (f *frame) formatArrival(m *engine.Message, route *Route, refused bool) []L
 // placeReplyAtReceiver labels a reply that has arrived in a paused picture in rows, and reports whether it did. In
 // flight, a reply's label is in front of its sender. Here it goes where the link enters the receiver's card.
 func (f *frame) placeReplyAtReceiver(route *Route, body Line, tip Span) bool {
-	isReplyInRows := route.isBetweenRows() && route.leftwards
-	if !f.hasFocus || !isReplyInRows || f.areSeparated(route.from, route.to) {
+	isReplyInRows := route.isInRowLayout() && route.leftwards // there, requests move right and replies left
+	if !f.highlightsLastStep || !isReplyInRows || f.areSeparated(route.from, route.to) {
 		return false
 	}
 
-	if tip.Text != refusedMark {
+	if tip.Text != refusedMark { // every link enters its card from the left
 		tip.Text = "▸"
 	}
 	line := append(slices.Clip(body), tip)
 	endX, endY := route.Path[len(route.Path)-1].Cell()
 	label := Rect{X: endX - line.Width(), Y: endY, W: line.Width(), H: 1}
 
-	// The label must not cover a vertical line. Only the clients' own reaches as high as a client.
+	// The label must not cover a vertical line. Clients are at the top, above the servers' vertical lines.
 	leftmost := f.firstLaneColumn()
 	if f.isClientGroup(route.to.group) {
 		leftmost = f.plan.trunkColumn(clientTrunk) + 1
@@ -197,7 +209,7 @@ func (f *frame) placeReplyAtReceiver(route *Route, body Line, tip Span) bool {
 // explainCrashedSender adds a remark to the label of an arrival if its sender is down, since the message would
 // seem to come from a dead node. That label must be the picture's last mark.
 func (f *frame) explainCrashedSender(sender *host) {
-	if f.hasFocus && !f.World.HostUp(sender.id) {
+	if f.highlightsLastStep && !f.World.HostUp(sender.id) {
 		label := f.pic.Marks[len(f.pic.Marks)-1].Text
 		f.addBesideLabel(label, Span{Text: "sent before the crash", Style: Muted})
 	}
@@ -205,14 +217,14 @@ func (f *frame) explainCrashedSender(sender *host) {
 
 // addBesideLabel adds a few words below or above a label, if that line has no link in use.
 func (f *frame) addBesideLabel(label Text, words Span) {
-	if f.plan.shape != rowShape { // in columns, every line is a lane
+	if f.plan.shape != rowShape { // only the row layout has a gutter with spare lines
 		return
 	}
 
 	gutterEnd := f.plan.gutter.X + f.plan.gutter.W
 	x := min(label.X+1, gutterEnd-Width(words.Text))
 	for _, y := range []int{label.Y + 1, label.Y - 1} {
-		hasLink := slices.ContainsFunc(f.pic.Links, func(l Link) bool { return l.isBetweenRows() && l.endsInRow(y) })
+		hasLink := slices.ContainsFunc(f.pic.Links, func(l Link) bool { return l.isInRowLayout() && l.endsInRow(y) })
 		if !hasLink && !f.hasWallAt(x, y) && f.addMark(Mark{Text: Text{x, y, Line{words}}}) {
 			return
 		}
@@ -224,24 +236,23 @@ func (f *frame) fitsLane(route *Route, body Line) bool {
 	return route.hasLane() && body.Width() < route.lanes[0].right-route.lanes[0].left
 }
 
-// labelsArrival reports whether a message that has arrived keeps its label.
-func (f *frame) labelsArrival(m *engine.Message, route *Route, refused bool) bool {
-	// On a lane, which is a line of the link's own, the label is only in the way of a reply that moves back on it.
-	if route.hasLane() {
-		replyNeedsLane := f.Running && route.isBetweenRows() && f.isAnswered(m)
-		return refused || !replyNeedsLane || f.isOfKeyMoment(m)
-	}
+// keepsLabelOnArrival reports whether a message keeps its label after it has arrived. That depends on how much the label
+// would be in the way of others.
+func (f *frame) keepsLabelOnArrival(m *engine.Message, route *Route, refused bool) bool {
+	switch {
+	case route.hasLane(): // the link has room of its own, which only a moving reply competes for
+		replyNeedsLane := f.Running && route.isInRowLayout() && f.isAnswered(m)
+		return !replyNeedsLane || refused || f.isOfKeyMoment(m)
 
-	// A right-angled link without a lane has no room for it.
-	if route.Square {
+	case route.Square: // a right-angled link without a lane is too short for a label
 		return false
-	}
 
-	// On a curve it takes room from other labels, so it must show something that a reply does not.
-	if f.Running {
+	case f.Running: // curved links share their room with all moving labels, so only a refusal is worth it
 		return refused && (!f.isCrowded() || f.isOfKeyMoment(m))
+
+	default: // on a curve during a pause, a reply already shows that the message has arrived
+		return refused || !f.isAnswered(m)
 	}
-	return refused || !f.isAnswered(m)
 }
 
 // isOfKeyMoment reports whether the last step took or sent a message, and made a notable decision.
@@ -275,7 +286,7 @@ func (f *frame) addLosses() {
 
 	// The last step may have dropped a message. If the simulation lists that loss too, it is drawn below instead.
 	if f.lastChoice().Verb == engine.DropMsg && len(f.recent) > 0 {
-		if m := f.recent[0].Taken; m != nil && !f.isLastSimulatedLoss(m) {
+		if m := f.lastStep().Taken; m != nil && !f.isLastSimulatedLoss(m) {
 			f.addLoss(m, restingPlace)
 		}
 	}
@@ -295,16 +306,13 @@ func (f *frame) isLastSimulatedLoss(m *engine.Message) bool {
 	return f.Time.Losses[len(f.Time.Losses)-1].Choice(engine.DropMsg) == m.Choice(engine.DropMsg)
 }
 
-// addLoss shows a message that was lost after the fraction progress of its flight. It keeps its label if the last
-// step lost it, or if no cut link or crashed receiver explains the loss. Otherwise it gets only a mark.
+// addLoss draws a lost message. progress is the fraction of its flight that it had completed.
 func (f *frame) addLoss(m *engine.Message, progress float64) {
-	from := f.byID[m.From]
-	to := f.byID[m.To]
 	look := f.lookOf(m)
 	route := f.routeOf(m)
 
-	isJustLost := f.lastChoice().Verb == engine.DropMsg && len(f.recent) > 0 && f.recent[0].Taken.Same(m)
-	if f.hasFocus && !isJustLost { // the timeline has the earlier losses
+	isJustLost := f.isDroppedByLastStep(m)
+	if f.highlightsLastStep && !isJustLost { // the timeline has the earlier losses
 		return
 	}
 
@@ -313,36 +321,51 @@ func (f *frame) addLoss(m *engine.Message, progress float64) {
 	}
 	if isJustLost {
 		f.lightLink(route, f.passablePart(route), look.hue, Recent)
-	}
-
-	isToCrashedRow := route.isBetweenRows() && !f.World.HostUp(to.id)
-	if f.Running && isToCrashedRow && look.reply { // the links of the crashed requester are no longer drawn
-		return
-	}
-	if !isJustLost && f.leavesMajority(from, to) { // a mark in front of the sender would suggest that it is cut off
+	} else if f.isMisleadingLoss(look, route) {
 		return
 	}
 
 	mark := Span{Text: lostMark, Style: Danger | Bold}
-	isCut := f.cuts.has(from, to)
-	isUnexplained := !isCut && !isToCrashedRow
-	isReadable := !f.Running || route.hasLane()
-	if isJustLost || (isUnexplained && isReadable && !look.quiet) {
+	if isJustLost || f.deservesLossLabel(look, route) {
 		if isPlaced := f.placeLossLabel(m, route, mark, progress); isPlaced {
 			return
 		}
 	}
-	f.placeLossMark(route, mark, progress, isCut)
+	f.placeLossMark(route, mark, progress)
+}
+
+// isDroppedByLastStep reports whether the run is paused at the step that dropped m.
+func (f *frame) isDroppedByLastStep(m *engine.Message) bool {
+	return f.lastChoice().Verb == engine.DropMsg && len(f.recent) > 0 && f.lastStep().Taken.Same(m)
+}
+
+// isMisleadingLoss reports whether marking a lost message on its route would confuse the user.
+func (f *frame) isMisleadingLoss(look *messageLook, r *Route) bool {
+	// An animation in the row layout stops drawing a crashed requester's links, so the mark would be on no line.
+	if f.Running && r.isInRowLayout() && look.isReply && !f.World.HostUp(r.To) {
+		return true
+	}
+
+	// A loss at a partition is marked beside its sender, which would make a host in the majority look cut off.
+	return f.leavesMajority(r.from, r.to)
+}
+
+// deservesLossLabel reports whether a message that was lost earlier gets a label, instead of only a mark. It does not
+// if it is routine, or if the picture already shows the cause: a cut link or a crashed receiver.
+func (f *frame) deservesLossLabel(look *messageLook, r *Route) bool {
+	isCauseShown := f.cuts.has(r.from, r.to) || (r.isInRowLayout() && !f.World.HostUp(r.To))
+	isReadable := !f.Running || r.hasLane() // among moving labels, it needs a line of its own
+	return !look.isRoutine && !isCauseShown && isReadable
 }
 
 // placeLossMark puts a mark where a message was lost, after the fraction progress of its flight.
-func (f *frame) placeLossMark(route *Route, mark Span, progress float64, isCut bool) {
-	if route.isBetweenRows() {
+func (f *frame) placeLossMark(route *Route, mark Span, progress float64) {
+	if route.isInRowLayout() {
 		f.markPath(f.lanePath(route), progress, Line{mark})
 		return
 	}
 
-	if isCut {
+	if f.cuts.has(route.from, route.to) {
 		progress = min(1, 2*progress) // the way up to the cut represents the first half of the flight
 	}
 	f.markPath(f.passablePart(route), progress, Line{mark})
@@ -351,15 +374,16 @@ func (f *frame) placeLossMark(route *Route, mark Span, progress float64, isCut b
 // placeLossLabel places the longest label of a lost message that fits, and reports whether there is one.
 func (f *frame) placeLossLabel(m *engine.Message, route *Route, mark Span, progress float64) bool {
 	style := Danger
-	if f.hasFocus {
+	if f.highlightsLastStep {
 		style |= Filled | Bold
 	}
 	word := Span{Text: "lost ", Style: style}
-	place := func(body Line) bool { return f.placeStopped(m, pointAlong(route, body, mark), progress) }
+	place := func(body Line) bool { return f.placeStoppedLabel(m, pointAlong(route, body, mark), progress) }
 
-	for _, form := range f.formsFor(f.lookOf(m), route) {
+	for _, form := range f.fittingForms(f.lookOf(m), route) {
 		body := formatBody(form, style, style)
-		if !form.tight && place(append(slices.Clip(body), word)) {
+		isPadded := !form.tight // otherwise the word would touch the text
+		if isPadded && place(append(slices.Clip(body), word)) {
 			return true
 		}
 		if place(body) { // the word "lost" is dropped before any of the message's details

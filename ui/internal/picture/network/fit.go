@@ -15,6 +15,11 @@ type fitted struct {
 	cut       bool // text is truncated, or a word is broken
 }
 
+// showsAllOf reports whether the layout has every row of a card, with its label. The bare form omits labels.
+func (fit *fitted) showsAllOf(c *content) bool {
+	return len(fit.rows) == len(c.rows) && fit.form != bareForm
+}
+
 // fitter fits cards into one size.
 type fitter struct {
 	width, height int
@@ -24,7 +29,8 @@ type fitter struct {
 	regions       []region  // if set, rows are joined to fill these lines, and are never wrapped
 }
 
-// isWideCard reports whether the card is one of a layout in rows, whose lines hold several rows and never wrap.
+// isWideCard reports whether the card belongs to the row layout. Such a card has several fields on each line, and
+// lists the room on each line in regions.
 func (ft *fitter) isWideCard() bool { return ft.regions != nil }
 
 // region is a line of a wide card, such as the free part of its top edge.
@@ -105,37 +111,38 @@ func (ft *fitter) fit(c *content, f form) fitted {
 	}
 
 	for {
-		worst := leastImportant(out.rows)
-		ft.packToHeight(&out, worst)
+		nextToDrop := leastImportant(out.rows)
+		ft.packToHeight(&out, nextToDrop)
 		if len(out.lines) <= ft.height || !ft.canDropRow(out.rows) {
 			break
 		}
 
-		if r := out.rows[worst]; r.countsIfHidden() {
+		if r := out.rows[nextToDrop]; r.countsIfHidden() {
 			out.hidden++
 			out.hidesMain = out.hidesMain || r.isMain()
 		}
-		out.rows = withoutRow(out.rows, worst)
+		out.rows = withoutRow(out.rows, nextToDrop)
 	}
 
 	ft.truncateLines(&out)
 	return out
 }
 
-// packToHeight sets the lines of a card from its rows. If they are too many, the two shortest forms try again with
-// several rows to a line. worst is the index of the row that would be left out next.
-func (ft *fitter) packToHeight(out *fitted, worst int) {
-	joinAll := ft.isWideCard()
-	ft.pack(out, joinAll)
-	if len(out.lines) <= ft.height || out.form == fullForm || out.form == shortForm {
+// packToHeight lays out a card's rows as lines. If there are too many lines and the wording is already terse, it
+// tries again with several rows to a line. nextToDrop is the index of the row that the caller omits if that fails too.
+func (ft *fitter) packToHeight(out *fitted, nextToDrop int) {
+	const joinAll = true
+
+	ft.pack(out, ft.isWideCard()) // a wide card always joins its rows
+	isTerse := out.form == tightForm || out.form == bareForm
+	if len(out.lines) <= ft.height || !isTerse {
 		return
 	}
 
-	// A wide card gives up its version vectors rather than a main row.
-	if ft.isWideCard() && out.rows[worst].isMain() {
+	// A wide card gives up its version vectors rather than an essential row.
+	if ft.isWideCard() && out.rows[nextToDrop].isMain() {
 		dropVectors(out.rows)
 	}
-	joinAll = true
 	ft.pack(out, joinAll)
 }
 
@@ -165,9 +172,8 @@ func (ft *fitter) truncateLines(out *fitted) {
 	}
 }
 
-// withoutRow removes the row at an index. A stored key has several rows: a heading, versions and notes. Removing a
-// version removes them all, so that no heading is left without a value. The exception is a key whose versions are
-// main rows, which loses them one at a time.
+// withoutRow removes the row at an index from a card that is too small. If the row is a version of a stored key, the
+// key's heading, notes and other versions go too, so that no heading is left without a value.
 func withoutRow(rows []*row, index int) []*row {
 	removed := rows[index]
 	rows = slices.Delete(rows, index, index+1)
@@ -175,6 +181,7 @@ func withoutRow(rows []*row, index int) []*row {
 		return rows
 	}
 
+	// An essential key loses its versions one at a time instead.
 	hasOtherVersion := slices.ContainsFunc(rows, func(r *row) bool { return r.key == removed.key && r.isVersion() })
 	if removed.isMain() && hasOtherVersion {
 		return rows
@@ -182,11 +189,11 @@ func withoutRow(rows []*row, index int) []*row {
 	return slices.DeleteFunc(rows, func(r *row) bool { return r.key == removed.key })
 }
 
-// dropVectors reduces each sibling to its value.
+// dropVectors removes the version vector from each stored value: "soup [1 0]" becomes "soup".
 func dropVectors(rows []*row) {
 	for i, r := range rows {
-		if r.kind == siblingRow {
-			rows[i] = &row{label: r.label, kind: siblingRow, rank: r.rank}
+		if r.kind == storedValueRow {
+			rows[i] = &row{label: r.label, kind: storedValueRow, rank: r.rank}
 		}
 	}
 }
@@ -201,11 +208,11 @@ func leastImportant(rows []*row) (worst int) {
 	return worst
 }
 
-// countsIfHidden reports whether a card that leaves the row out should say so. An empty or optional row is not
-// missed, but a sibling, which is one of the values stored under a key, always is.
+// countsIfHidden reports whether omitting the row adds to a card's "2 more fields". Empty and optional rows do not
+// count. A stored value always does.
 func (r *row) countsIfHidden() bool {
 	hasValue := r.spoken != ""
-	return (hasValue && r.rank < optionalRank) || r.kind == siblingRow
+	return (hasValue && r.rank < optionalRank) || r.kind == storedValueRow
 }
 
 // pack sets the lines of a card from its rows. Usually only an inline row may share a line with the row before it.
@@ -215,7 +222,7 @@ func (ft *fitter) pack(out *fitted, joinAll bool) {
 	out.wrapped = false
 	out.cut = false
 
-	siblingWidth := widestSibling(out.rows)
+	storedValueWidth := widestStoredValue(out.rows)
 	for i, r := range out.rows {
 		if isJoined := ft.continueLine(out, i, joinAll); isJoined {
 			continue
@@ -226,8 +233,8 @@ func (ft *fitter) pack(out *fitted, joinAll bool) {
 		switch {
 		case ft.isWideCard():
 			ft.appendToRegion(out, r.format(out.form, noPadding))
-		case r.kind == siblingRow && !joinAll:
-			ft.appendWrapped(out, r, siblingWidth)
+		case r.kind == storedValueRow && !joinAll:
+			ft.appendWrapped(out, r, storedValueWidth)
 		case out.form == fullForm && !sharesLine:
 			ft.appendWrapped(out, r, ft.labelWidth)
 		default:
@@ -239,10 +246,10 @@ func (ft *fitter) pack(out *fitted, joinAll bool) {
 // noPadding is the label width of a row that is not aligned with others.
 const noPadding = 0
 
-// widestSibling returns the width of the longest stored value among the rows. Such a value is its row's label.
-func widestSibling(rows []*row) (width int) {
+// widestStoredValue returns the width of the longest stored value among the rows. Such a value is its row's label.
+func widestStoredValue(rows []*row) (width int) {
 	for _, r := range rows {
-		if r.kind == siblingRow {
+		if r.kind == storedValueRow {
 			width = max(width, Width(r.label.Text))
 		}
 	}
@@ -259,40 +266,51 @@ func (ft *fitter) appendWrapped(out *fitted, r *row, labelWidth int) {
 	}
 }
 
-// continueLine appends row i to the last line, and reports whether that was allowed and there was room.
+// continueLine tries to append row i to the card's last line, and reports whether it did. With joinAll, the card is
+// saving lines, and joins even rows that are not declared inline.
 func (ft *fitter) continueLine(out *fitted, i int, joinAll bool) bool {
 	r := out.rows[i]
 	last := len(out.lines) - 1
-
-	// The heading of a stored key starts a new line, so that it never follows another key's value.
-	mayJoin := r.inline || (joinAll && !r.isKeyHeading)
-	isUnderHeading := last == 0 && ft.headingLabels != nil // the heading would seem to name this row too
-	if last < 0 || !mayJoin || isUnderHeading {
+	if last < 0 || !ft.mayJoinLine(r, last, joinAll) {
 		return false
 	}
 
-	// A row without a value is a heading for the next, so a space separates them well enough.
-	gap := Span{Text: ft.regionAt(last).separator, Style: Muted}
-	previous := out.rows[i-1]
-	followsHeading := previous.values[fullForm] == nil && previous.kind != siblingRow
-	if followsHeading && !ft.isWideCard() {
-		gap.Text = " "
-	}
+	separator := ft.separatorAfter(out.rows[i-1], last)
+	used := out.lines[last].Width() + Width(separator)
+	text := ft.formatRow(r, out.form, noPadding)
 
-	used := out.lines[last].Width() + Width(gap.Text)
-	next := ft.formatRow(r, out.form, noPadding)
-
-	// In the tightest layout, a count of replies gives up its label to stay on the line.
+	// As a last resort, a count of replies drops its label rather than exceed the card's width.
 	mayDropLabel := joinAll && out.form == bareForm && r.kind == countRow
-	if mayDropLabel && used+next.Width() > ft.width {
-		next = r.values[bareForm]
-	}
-	if used+next.Width() > ft.regionAt(last).width {
-		return false
+	if mayDropLabel && used+text.Width() > ft.width {
+		text = r.values[bareForm]
 	}
 
-	out.lines[last] = slices.Concat(out.lines[last], Line{gap}, next)
+	lineWidth := ft.regionAt(last).width // differs from ft.width if the card shares some lines with its title
+	if used+text.Width() > lineWidth {
+		return false
+	}
+	out.lines[last] = slices.Concat(out.lines[last], Line{{Text: separator, Style: Muted}}, text)
 	return true
+}
+
+// mayJoinLine reports whether a row may follow other text on the given line of a card. Usually only inline rows may.
+// joinAll allows the others too, except the name of a stored key, which must not follow another key's value.
+func (ft *fitter) mayJoinLine(r *row, line int, joinAll bool) bool {
+	isUnderColumnTitles := line == 0 && ft.headingLabels != nil
+	if isUnderColumnTitles { // the titles would seem to name this row too
+		return false
+	}
+	return r.inline || (joinAll && !r.isKeyHeading)
+}
+
+// separatorAfter returns the text between a row and the next row on the given line. A row that is only a label
+// introduces the next, so on a narrow card one space is enough.
+func (ft *fitter) separatorAfter(r *row, line int) string {
+	hasValue := r.values[fullForm] != nil || r.kind == storedValueRow
+	if !hasValue && !ft.isWideCard() {
+		return " "
+	}
+	return ft.regionAt(line).separator
 }
 
 // appendToRegion puts a line in the next region that is wide enough, and leaves those before it empty.
@@ -324,17 +342,22 @@ func (ft *fitter) formatRow(r *row, f form, pad int) Line {
 	return r.format(f, pad)
 }
 
-// format returns a row's label, padded to a width, and its value in the form f. The bare form has only one of them:
-// the label for the heading of a key, and else the value. A sibling keeps both, since its label is the stored value.
-func (r *row) format(f form, pad int) Line {
+// format returns a row as text in the form f: usually its label, padded to labelWidth, and then its value.
+func (r *row) format(f form, labelWidth int) Line {
 	value := r.values[f]
+
+	// The bare form keeps only the part with the data. For a key's heading that is the label. A stored value such
+	// as "soup [1 0]" has data in both parts.
+	dropsValue := f == bareForm && r.isKeyHeading
+	dropsLabel := f == bareForm && r.kind != storedValueRow
+
 	switch {
-	case value == nil, f == bareForm && r.isKeyHeading:
+	case value == nil || dropsValue:
 		return Line{r.label}
-	case r.label.Text == "" || (f == bareForm && r.kind != siblingRow):
+	case r.label.Text == "" || dropsLabel:
 		return value
 	}
-	return slices.Concat(Line{r.label, {Text: spaces(pad-Width(r.label.Text)) + " "}}, value)
+	return slices.Concat(Line{r.label, {Text: spaces(labelWidth-Width(r.label.Text)) + " "}}, value)
 }
 
 // labelWidthOf returns the width to which the labels of a card are padded. Cards with joined rows or

@@ -10,9 +10,9 @@ import (
 // that step's host, messages and links are bright. Older messages are unfilled, and between rows grey.
 // A small picture has few enough parts to show them all alike.
 
-// needsFocus reports whether the picture should highlight its last step and dim the rest. That is for a paused
-// picture with many parts: one in rows, one of a real system, or one with a large group of hosts.
-func (f *frame) needsFocus() bool {
+// shouldHighlightLastStep reports whether the picture should highlight its last step and dim the rest. A paused picture
+// does if it has many parts: it uses the row layout, shows a real system, or has a large group of hosts.
+func (f *frame) shouldHighlightLastStep() bool {
 	if f.Running || f.isLocalView() || len(f.recent) == 0 {
 		return false
 	}
@@ -26,18 +26,18 @@ func (f *frame) isActor(h *host) bool {
 	return actsOnHost(last) && f.byID[last.Actor()] == h
 }
 
-// isNew reports whether the last step has sent a message.
-func (f *frame) isNew(m *message) bool { return int(m.Sent) == f.World.Steps() }
+// isJustSent reports whether m was sent by the last step.
+func (f *frame) isJustSent(m *message) bool { return int(m.Sent) == f.World.Steps() }
 
-// isOutOfFocus reports whether a message is dimmed: it is from an earlier step, and neither the user nor the
+// isDimmed reports whether a message is dimmed: it is from an earlier step, and neither the user nor the
 // narration is concerned with it.
-func (f *frame) isOutOfFocus(m *message) bool {
-	if !f.hasFocus || f.isNew(m) {
+func (f *frame) isDimmed(m *message) bool {
+	if !f.highlightsLastStep || f.isJustSent(m) {
 		return false
 	}
 
 	hasNumberKey := m.number > 0
-	isSelectedOrArriving := m.tier == nextTier && (f.IsSelection || f.arriving > 0)
+	isSelectedOrArriving := m.tier == nextTier && (f.IsSelection || f.arrivalProgress > 0)
 	return !hasNumberKey && !isSelectedOrArriving && !m.isDelayed && !f.isNarratedNext(m.Envelope)
 }
 
@@ -46,21 +46,21 @@ func (f *frame) isNarratedNext(e engine.Envelope) bool {
 	return slices.Contains(f.Awaited, e.Choice(engine.DropMsg)) || slices.Contains(f.Awaited, e.Choice(engine.DeliverMsg))
 }
 
-// yieldsLane reports whether the next message is placed only after those that the last step sent, since
-// between rows they may share its lane.
-func (f *frame) yieldsLane(d *chipDraft) bool {
-	return d.tier == nextTier && f.plan.shape == rowShape && f.isOutOfFocus(&d.message)
+// isDimmedNextMessage reports whether d is the message that the next step takes, but is dimmed in a row layout. Its
+// label is then placed late, because the messages of the last step may need the same line.
+func (f *frame) isDimmedNextMessage(d *messageDraft) bool {
+	return d.tier == nextTier && f.plan.shape == rowShape && f.isDimmed(&d.message)
 }
 
 // maxEarlierMessages is the number of earlier messages that the rows show on any trunk.
 const maxEarlierMessages = 2
 
-// setAsideTraffic removes the messages that have nothing to do with the last step from a picture in rows, because
-// their links would cross those that matter. They are only counted. A large window keeps them, but places them last.
+// setAsideTraffic moves the messages that are unrelated to the last step from f.traffic to f.setAside, where they are
+// only counted. Their links would cross those that matter. A large window still draws them, after the others.
 func (f *frame) setAsideTraffic() {
 	// In Paxos itself, the rival proposer's messages are the lesson, so its columns keep them.
-	mayFold := f.plan.shape == rowShape || (f.plan.shape == columnShape && f.isRealSystem())
-	if !f.hasFocus || !mayFold {
+	maySetAside := f.plan.shape == rowShape || (f.plan.shape == columnShape && f.isRealSystem())
+	if !f.highlightsLastStep || !maySetAside {
 		return
 	}
 
@@ -74,23 +74,21 @@ func (f *frame) setAsideTraffic() {
 	f.setAside = others
 }
 
-// splitTraffic separates the messages that belong with the last step from the others. A message belongs with it if
-// it has the same owner, which is the host that made the request. While there are only a few, all are relevant.
+// splitTraffic separates the messages that are relevant to the last step from the others. While few messages from
+// earlier steps are in flight, all count as relevant.
 func (f *frame) splitTraffic() (relevant, others []message) {
-	activeOwners, earlier := f.findActiveOwners()
-	isAfterFault := !actsOnHost(f.lastChoice())
-	isCrowded := earlier > calmTraffic
-	if earlier <= maxEarlierMessages || (isAfterFault && !isCrowded) {
+	active, earlierCount := f.findActiveRequesters()
+	isCrowded := earlierCount > calmTraffic
+
+	// After a fault, the caption is about the messages that can still arrive, so more of them are kept.
+	if earlierCount <= maxEarlierMessages || (f.isAfterFault() && !isCrowded) {
 		return f.traffic, nil
 	}
 
 	for _, m := range f.traffic {
-		// After a fault, the caption is about what can still arrive, above all at a leader or a coordinator.
-		owner := f.ownerOf(m.Message)
-		belongs := slices.Contains(activeOwners, owner) || (isAfterFault && isBroadcasting(f.contents[owner.index]))
-		isOldHeartbeat := isCrowded && f.isOutOfFocus(&m) && f.lookOf(m.Message).quiet
-
-		if (belongs && !isOldHeartbeat) || m.tier == nextTier {
+		isRelated := f.isPartOfExchange(m.Message, active)
+		isOldHeartbeat := isCrowded && f.isDimmed(&m) && f.lookOf(m.Message).isRoutine
+		if m.tier == nextTier || (isRelated && !isOldHeartbeat) {
 			relevant = append(relevant, m)
 		} else {
 			others = append(others, m)
@@ -99,54 +97,70 @@ func (f *frame) splitTraffic() (relevant, others []message) {
 	return relevant, others
 }
 
-// findActiveOwners returns the owners of the message that the last step took and of the messages in focus. It also
-// counts the messages that are out of focus.
-func (f *frame) findActiveOwners() (owners []*host, outOfFocus int) {
-	if taken := f.recent[0].Taken; taken != nil {
-		owners = append(owners, f.ownerOf(taken))
+// isAfterFault reports whether the last step was no host's own action, but an event such as a crash or a loss.
+func (f *frame) isAfterFault() bool { return !actsOnHost(f.lastChoice()) }
+
+// isPartOfExchange reports whether m is a request from, or a reply to, one of the given hosts. After a fault, leaders
+// and coordinators count too, because the caption is then about the replies that can still reach them.
+func (f *frame) isPartOfExchange(m *engine.Message, requesters []*host) bool {
+	requester := f.requesterOf(m)
+	return slices.Contains(requesters, requester) || (f.isAfterFault() && isCoordinating(f.contents[requester.index]))
+}
+
+// findActiveRequesters returns the hosts whose requests the picture highlights: the requesters of the last step's
+// message and of all messages that are not dimmed. It also counts the dimmed messages.
+func (f *frame) findActiveRequesters() (requesters []*host, dimmed int) {
+	if taken := f.lastStep().Taken; taken != nil {
+		requesters = append(requesters, f.requesterOf(taken))
 	}
 	for i := range f.traffic {
-		if m := &f.traffic[i]; f.isOutOfFocus(m) {
-			outOfFocus++
+		if m := &f.traffic[i]; f.isDimmed(m) {
+			dimmed++
 		} else {
-			owners = append(owners, f.ownerOf(m.Message))
+			requesters = append(requesters, f.requesterOf(m.Message))
 		}
 	}
-	return owners, outOfFocus
+	return requesters, dimmed
 }
 
 // calmTraffic is the number of messages in flight up to which a small picture fills all labels.
 const calmTraffic = 6
 
 // labelStyles returns the styles of a label's text and of its payload.
-func (f *frame) labelStyles(d *chipDraft) (text, payload Style) {
-	if f.isOutOfFocus(&d.message) {
-		if f.plan.shape != rowShape { // there, only its colour tells whose ballot or request it belongs to
-			return d.look.hue, d.look.payloadHue
+func (f *frame) labelStyles(d *messageDraft) (text, payload Style) {
+	if f.isDimmed(&d.message) {
+		if f.plan.shape == rowShape {
+			return Muted, Muted
 		}
-		return Muted, Muted
+		return d.look.hue, d.look.payloadHue // in other layouts, only the colour shows whose request it belongs to
 	}
 
-	isNext := d.tier == nextTier
-	isOldInCrowd := !f.Running && d.tier == olderTier && len(f.traffic) > calmTraffic
-	isMovingReply := !f.hasFocus && d.route.isBetweenRows() && d.look.reply
-	isUnselected := d.number > 0 && !isNext && f.Next.Verb.OfMessage()
-	isHeldBack := d.isDelayed && !isNext
-
 	weight := Filled | Bold
-	if isOldInCrowd || isMovingReply || isUnselected || isHeldBack || f.areSeparated(d.from, d.to) {
+	if f.isSecondary(d) {
 		weight = Bold
 	}
 	return d.look.hue | weight, d.look.payloadHue | weight
 }
 
-// arrivalWeight returns the emphasis of a message that has just arrived. If the step has sent nothing, the
-// arrival is its only event.
+// isSecondary reports whether a message's label has no coloured background, so that more important ones stand out.
+func (f *frame) isSecondary(d *messageDraft) bool {
+	isNext := d.tier == nextTier
+	hasNumberKey := d.number > 0
+
+	isOldInCrowd := !f.Running && d.tier == olderTier && len(f.traffic) > calmTraffic
+	isOrdinaryReply := d.look.isReply && d.route.isInRowLayout() && !f.highlightsLastStep
+	isAlternativeToNext := hasNumberKey && !isNext && f.Next.Verb.OfMessage()
+	isHeldBack := d.isDelayed && !isNext
+	return isOldInCrowd || isOrdinaryReply || isAlternativeToNext || isHeldBack || f.areSeparated(d.from, d.to)
+}
+
+// arrivalWeight returns the emphasis for the label of a message that has just arrived. It is strongest if the step
+// sent no new messages, since those would otherwise deserve the attention.
 func (f *frame) arrivalWeight() Style {
 	switch {
-	case !f.hasFocus:
+	case !f.highlightsLastStep:
 		return Plain
-	case slices.ContainsFunc(f.traffic, func(m message) bool { return f.isNew(&m) }):
+	case slices.ContainsFunc(f.traffic, func(m message) bool { return f.isJustSent(&m) }):
 		return Bold
 	}
 	return Filled | Bold

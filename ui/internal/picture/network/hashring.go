@@ -18,9 +18,9 @@ const (
 	hashRingName = "ring"
 )
 
-// readPlacement returns the hash ring of a state, or nil if it has none. A local view shows no fallbacks,
+// readHashRing returns the hash ring of a state, or nil if it has none. A local view shows no fallbacks,
 // because its node cannot see them.
-func (n *Network) readPlacement(v *View) (ring *engine.HashRing) {
+func (n *Network) readHashRing(v *View) (ring *engine.HashRing) {
 	defer func() {
 		if recover() != nil { // a bug in the protocol's code must not crash the screen
 			ring = nil
@@ -44,14 +44,15 @@ func (n *Network) isAmong(h *host, ids []engine.NodeID) bool {
 	return slices.ContainsFunc(ids, func(id engine.NodeID) bool { return n.byID[id] == h })
 }
 
-// isInvolved reports whether a host stores the key on the hash ring. Without a ring, every host does.
-func (f *frame) isInvolved(h *host) bool {
-	return f.placement == nil || f.isAmong(h, f.placement.Replicas) || f.isAmong(h, f.placement.Fallbacks)
+// storesCurrentKey reports whether a host stores the key on the hash ring. Without a ring, every host does.
+func (f *frame) storesCurrentKey(h *host) bool {
+	return f.hashRing == nil || f.isAmong(h, f.hashRing.Replicas) || f.isAmong(h, f.hashRing.Fallbacks)
 }
 
 // isBystander reports whether a host is on the hash ring, but does not store the key in use.
 func (f *frame) isBystander(h *host) bool {
-	return h.group == f.peers && !f.isInvolved(h) && f.placement.Replicas != nil
+	hasKeyInUse := f.hashRing != nil && f.hashRing.Replicas != nil
+	return hasKeyInUse && h.group == f.peers && !f.storesCurrentKey(h)
 }
 
 // formatRingNode returns a node's name, with a cross if it is down.
@@ -76,7 +77,7 @@ func (f *frame) formatRingNodes(label string, ids []engine.NodeID, style Style) 
 
 // addHashRing draws the ring as a circle if the plan has room for one, and else as a line.
 func (f *frame) addHashRing() {
-	ring := f.placement
+	ring := f.hashRing
 	if ring == nil {
 		return
 	}
@@ -136,7 +137,7 @@ func (f *frame) addCircle(key Line) {
 
 // formatRingLegend lists the replicas, the fallbacks and the ring's note, wrapped to a width.
 func (f *frame) formatRingLegend(width int) (legend []Line) {
-	ring := f.placement
+	ring := f.hashRing
 	for _, line := range []Line{
 		f.formatRingNodes("replicas", ring.Replicas, Plain|Bold),
 		f.formatRingNodes(f.fallbackWord(), ring.Fallbacks, Select|Bold),
@@ -208,7 +209,7 @@ func (c *circle) addLabel(at float64, text Span, target Target, important bool) 
 
 // draw adds the hash ring with its key and its nodes. Names compete for room, so the important ones come first.
 func (c *circle) draw() {
-	ring := c.placement
+	ring := c.hashRing
 	start := max(0, slices.IndexFunc(ring.Tokens, func(t engine.Token) bool { return t.At >= ring.At }))
 	tokens := slices.Concat(ring.Tokens[start:], ring.Tokens[:start]) // clockwise from the key
 	c.addArc(0, 0, Faint, Idle)                                       // the whole circle
@@ -239,7 +240,7 @@ func (c *circle) draw() {
 func (c *circle) addKeyMark() {
 	// A label reserves a margin around itself. That is undone here, so that a node's name may touch the mark.
 	reserved := c.reserved.clone()
-	if ring := c.placement; ring.Key != "" {
+	if ring := c.hashRing; ring.Key != "" {
 		c.addLabel(ring.At, Span{Text: "◆", Style: Plain | Bold}, Target{}, importantLabel)
 	}
 	c.reserved = reserved
@@ -249,8 +250,8 @@ func (c *circle) addKeyMark() {
 // nodes. tokens are in that order. It returns which of them it has labelled.
 func (c *circle) drawPreferenceList(tokens []engine.Token) (labelled []bool) {
 	labelled = make([]bool, len(tokens))
-	next := 0                 // the first token that the walk has not passed
-	reached := c.placement.At // its position on the ring
+	next := 0                // the first token that the walk has not passed
+	reached := c.hashRing.At // its position on the ring
 
 	walkTo := func(nodes []engine.NodeID, style Style) {
 		missing := slices.Clone(nodes)
@@ -269,8 +270,8 @@ func (c *circle) drawPreferenceList(tokens []engine.Token) (labelled []bool) {
 		}
 	}
 
-	walkTo(c.placement.Replicas, Plain)
-	walkTo(c.placement.Fallbacks, Select)
+	walkTo(c.hashRing.Replicas, Plain)
+	walkTo(c.hashRing.Fallbacks, Select)
 	return labelled
 }
 

@@ -63,7 +63,7 @@ func (n *Network) Label(w *engine.World, m *engine.Message) (label string, routi
 	n.useNamesOf(w)
 	look := n.lookOf(m)
 	if look.forms[0].nameless { // a sentence needs the name
-		return look.name + " (" + look.labels[0] + ")", look.quiet
+		return look.name + " (" + look.labels[0] + ")", look.isRoutine
 	}
-	return look.labels[0], look.quiet
+	return look.labels[0], look.isRoutine
 }

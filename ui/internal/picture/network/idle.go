@@ -16,8 +16,13 @@ import (
 // hostSet holds the indexes of some hosts, one rune each. Unlike a slice, it can be part of a map key.
 type hostSet string
 
+// noHosts is the empty set.
+const noHosts hostSet = ""
+
+// with returns the set with h added. The set is a string with one rune for each host, so that it can be a map key.
 func (s hostSet) with(h *host) hostSet { return s + hostSet(rune(h.index)) }
 
+// contains reports whether h is in the set, which holds each host's index as a rune.
 func (s hostSet) contains(h *host) bool { return strings.ContainsRune(string(s), rune(h.index)) }
 
 // markIdleHosts finds the nodes on a hash ring that neither store a key in use nor get a message in any of the
@@ -25,7 +30,7 @@ func (s hostSet) contains(h *host) bool { return strings.ContainsRune(string(s),
 func (n *Network) markIdleHosts(samples []*engine.World) {
 	for _, h := range n.peers.hosts {
 		h.isIdleInScript = !slices.ContainsFunc(samples, func(w *engine.World) bool {
-			ring := n.readPlacement(&View{View: scene.View{World: w}})
+			ring := n.readHashRing(&View{View: scene.View{World: w}})
 			storesKey := ring != nil && (n.isAmong(h, ring.Replicas) || n.isAmong(h, ring.Fallbacks))
 			return storesKey || slices.ContainsFunc(w.Flight(), func(m engine.Envelope) bool { return n.byID[m.To] == h })
 		})
@@ -36,23 +41,23 @@ func (n *Network) markIdleHosts(samples []*engine.World) {
 // Otherwise no row has to shrink, and it returns the empty set.
 func (f *frame) findShrinkableNodes() (idle hostSet) {
 	if !f.isTableGroup(f.peers) {
-		return ""
+		return noHosts
 	}
 
 	needed := f.peers.tableHeight()
-	isShort := false
+	lacksLines := false
 	for _, h := range f.peers.hosts {
-		// The user's own request can involve a node that the script never uses.
-		mayBeIdle := h.isIdleInScript || f.peers.unknownRun
-		if mayBeIdle && !f.isInvolved(h) {
+		// A node that a script uses at any time keeps its size, so that the rows do not move.
+		mayBeIdle := h.isIdleInScript || f.peers.isRunUnmeasured
+		if mayBeIdle && !f.storesCurrentKey(h) {
 			idle = idle.with(h)
 		} else if f.plan.slots[h.index].H < needed {
-			isShort = true
+			lacksLines = true
 		}
 	}
 
-	if !isShort {
-		return ""
+	if !lacksLines {
+		return noHosts
 	}
 	return idle
 }

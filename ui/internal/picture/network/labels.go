@@ -60,40 +60,56 @@ type messageLook struct {
 	forms           []labelForm // longest first; never empty
 	labels          []string    // the forms as text
 	hue, payloadHue Style
-	quiet           bool // it is routine, and has no label while time runs
-	reply           bool // it travels on its receiver's trunk
+	isRoutine       bool // it is routine, and has no label while time runs
+	isReply         bool // it travels on its receiver's trunk
 	name            string
 	slot            int    // the slot of a log that it is about, or 0
 	symbol          string // stands for it where it has no label
 }
 
-// lookOf returns the labels and the colours of a message.
+// lookOf returns the labels and the colours of a message. The result is cached.
 func (n *Network) lookOf(m *engine.Message) *messageLook {
 	if look := n.looks[m]; look != nil {
 		return look
 	}
-	chip, kind := n.declaredChip(m)
-	look := &messageLook{hue: n.tintHue(chip.Tint), quiet: chip.Quiet, symbol: dotMark}
-	look.reply, look.name, look.slot = chip.Reply || kind.Reply, n.displayText(chip.Name), chip.Slot
-	if chip.Tint == (engine.Tint{}) {
-		look.hue = n.endpointHue(m)
-	}
-	if chip.Denied {
-		look.hue = Danger
-	}
-	if chip.Quiet && !kind.Reply {
-		look.symbol = "♥"
-	}
-	look.payloadHue = cmp.Or(n.tintHue(chip.PayloadTint), look.hue)
-	n.addForms(look, &chip)
-	for _, form := range look.forms {
-		look.labels = append(look.labels, form.String())
-	}
-	look.labels = slices.Compact(look.labels)
+
+	look := n.newLook(m)
 	if len(n.looks) == maxLooks {
 		clear(n.looks)
 	}
 	n.looks[m] = look
+	return look
+}
+
+// newLook derives the labels and the colours of a message from its protocol's declarations.
+func (n *Network) newLook(m *engine.Message) *messageLook {
+	chip, kind := n.declaredChip(m)
+	look := &messageLook{
+		name:      n.displayText(chip.Name),
+		slot:      chip.Slot,
+		symbol:    dotMark,
+		isRoutine: chip.Quiet,
+		isReply:   chip.Reply || kind.Reply,
+	}
+	if isHeartbeat := chip.Quiet && !kind.Reply; isHeartbeat {
+		look.symbol = "♥"
+	}
+
+	switch {
+	case chip.Denied:
+		look.hue = Danger
+	case chip.Tint == engine.Tint{}:
+		look.hue = n.endpointHue(m)
+	default:
+		look.hue = n.tintHue(chip.Tint)
+	}
+	look.payloadHue = cmp.Or(n.tintHue(chip.PayloadTint), look.hue)
+
+	n.addForms(look, &chip)
+	for _, form := range look.forms {
+		look.labels = append(look.labels, form.String())
+	}
+	look.labels = slices.Compact(look.labels) // some forms differ only in their padding
 	return look
 }
 
@@ -109,7 +125,7 @@ func (look *messageLook) prefixed(prefix string) (forms []labelForm) {
 }
 
 // newRangeLook returns the look of messages for several slots, such as "Accept slots 2–11".
-func (f *frame) newRangeLook(group []*chipDraft) *messageLook {
+func (f *frame) newRangeLook(group []*messageDraft) *messageLook {
 	var slots []int
 	for _, d := range group {
 		slots = append(slots, f.lookOf(d.Message).slot)
@@ -124,16 +140,19 @@ func (f *frame) newRangeLook(group []*chipDraft) *messageLook {
 	return &look
 }
 
-// currentLook returns the look of a message in this frame. In a recording of external programs, a
-// message that never arrives is grey from the step that sends it.
-func (f *frame) currentLook(d *chipDraft) *messageLook {
+// currentLook returns the look of a message in this frame. In a recording of external programs, a message that is
+// known never to arrive is grey from the step that sends it.
+func (f *frame) currentLook(d *messageDraft) *messageLook {
 	look := f.lookOf(d.Message)
-	if d.tier != freshTier || f.Spare == nil || !f.sys.Protocol().Outside || !f.Spare(d.Message) {
+	isExternal := f.sys.Protocol().Outside
+	if !isExternal || d.tier != freshTier || !f.isObsolete(d.Message) {
 		return look
 	}
-	dimmed := *look
-	dimmed.hue, dimmed.payloadHue = Muted, Muted
-	return &dimmed
+
+	grey := *look
+	grey.hue = Muted
+	grey.payloadHue = Muted
+	return &grey
 }
 
 // addForms lists the wordings of a message's label in look, longest first. A label has a name, details such as a
@@ -144,7 +163,7 @@ func (n *Network) addForms(look *messageLook, chip *engine.Chip) {
 		n.addFormsWithoutPayload(look, chip)
 	} else {
 		n.addFormsWithPayload(look, chip, payloads)
-		n.addPayloadForms(look, chip, payloads)
+		n.addPayloadOnlyForms(look, chip, payloads)
 	}
 
 	if look.forms == nil { // none of them was usable
@@ -197,8 +216,9 @@ func (n *Network) addFormsWithPayload(look *messageLook, chip *engine.Chip, payl
 	}
 }
 
-// addPayloadForms lists the labels that have nothing but a payload.
-func (n *Network) addPayloadForms(look *messageLook, chip *engine.Chip, payloads []string) {
+// addPayloadOnlyForms adds the shortest wordings of a label, which omit the message's name: "pear" for a Promise that
+// reports pear. payloads are sorted longest first. A long list of concurrent versions becomes "3 siblings".
+func (n *Network) addPayloadOnlyForms(look *messageLook, chip *engine.Chip, payloads []string) {
 	hasSiblings := len(chip.Versions) > 1
 	for _, payload := range payloads {
 		if !hasSiblings || Width(payload) <= maxLabelWidth/2 {
@@ -226,8 +246,8 @@ func findDetail(chip *engine.Chip, text string) string {
 	return ""
 }
 
-// addLabelForm adds to look the label that consists of a text and a payload, either of which may be empty. If they
-// have different colours, it adds the label a second time, without the padding at its ends.
+// addLabelForm adds one wording of a message's label to look. It consists of a text, such as "Promise 2.P2", and a
+// payload, such as "pear". Either may be empty.
 func (n *Network) addLabelForm(look *messageLook, chip *engine.Chip, text, payload string) {
 	form := labelForm{
 		evidence: payload + findDetail(chip, text), // what the label tells besides the message's name
@@ -245,6 +265,7 @@ func (n *Network) addLabelForm(look *messageLook, chip *engine.Chip, text, paylo
 	form.payload = n.displayText(payload)
 	look.addForm(form)
 
+	// A label in two colours has padding around both parts, so it also gets a narrower variant.
 	if form.text != "" && form.payload != "" {
 		form.tight = true
 		look.addForm(form)
@@ -303,9 +324,9 @@ func pointAlong(r *Route, body Line, tip ...Span) Line {
 	return append(tip, body...)
 }
 
-// formatLabel returns the label of a message in flight: its number key, its text and an arrowhead. ends, such as
-// "P1▸A2", follows the arrowhead, and may be empty.
-func (f *frame) formatLabel(d *chipDraft, form labelForm, ends string) Line {
+// formatLabel returns the label of a message in flight: its number key, its text and an arrowhead. hostNames, such as
+// "P1▸A2", follows the arrowhead, and may be empty. A delayed or blocked message has a symbol instead of the arrowhead.
+func (f *frame) formatLabel(d *messageDraft, form labelForm, hostNames string) Line {
 	text, payload := f.labelStyles(d)
 	body := formatBody(form, text, payload)
 	if d.number > 0 {
@@ -325,21 +346,24 @@ func (f *frame) formatLabel(d *chipDraft, form labelForm, ends string) Line {
 		head = Span{Text: cutMark, Style: Danger | Bold}
 	}
 
-	if ends == "" {
+	if hostNames == "" {
 		return pointAlong(d.route, body, head)
 	}
-	return pointAlong(d.route, body, head, Span{Text: " "}, Span{Text: ends})
+	return pointAlong(d.route, body, head, Span{Text: " "}, Span{Text: hostNames})
 }
 
 // formatNextArrow returns the arrowhead of the message that is taken next. It is filled if the user has selected
 // the message, and else doubled if the label has a cell to spare.
 func (f *frame) formatNextArrow(arrow string, r *Route, form labelForm) Span {
 	head := Span{Text: arrow, Style: Select | Bold | Arrow}
+
+	// A label that has already given up its name or its padding cannot shrink to make room for a second arrowhead.
 	valueFillsLane := form.nameless && r.hasLane() && form.width() == r.lanes[0].capacity()
+	hasSpareCell := !form.tight && !valueFillsLane
 
 	if f.IsSelection {
 		head.Style |= Filled
-	} else if !form.tight && !valueFillsLane {
+	} else if hasSpareCell {
 		head.Text += arrow
 	}
 	return head
@@ -348,14 +372,14 @@ func (f *frame) formatNextArrow(arrow string, r *Route, form labelForm) Span {
 // prefixNextVerb puts a word such as "drop:" before the label of the next message, if that is not simply delivered.
 // A picture that highlights its last step announces only what the user has selected.
 func (f *frame) prefixNextVerb(body Line) Line {
-	if f.Next.Verb == engine.DeliverMsg || (f.hasFocus && !f.IsSelection) {
+	if f.Next.Verb == engine.DeliverMsg || (f.highlightsLastStep && !f.IsSelection) {
 		return body
 	}
 	return slices.Insert(body, 0, Span{Text: " " + f.Next.Verb.String() + ":", Style: Select | Filled | Bold})
 }
 
 // formatDots returns one dot for each message. Resting ones also get an arrowhead.
-func (f *frame) formatDots(group []*chipDraft) (line Line) {
+func (f *frame) formatDots(group []*messageDraft) (line Line) {
 	first := group[0]
 	for _, d := range group[:min(len(group), maxDots)] {
 		look := f.currentLook(d)
@@ -363,7 +387,7 @@ func (f *frame) formatDots(group []*chipDraft) (line Line) {
 		switch {
 		case d.tier == nextTier:
 			dot.Style = Select | Bold
-		case d.tier == stuckTier || f.isOutOfFocus(&d.message):
+		case d.tier == stuckTier || f.isDimmed(&d.message):
 			dot.Style = Muted
 		}
 		line = append(line, dot)

@@ -41,8 +41,8 @@ func (f *frame) addFootnote(forms ...Line) {
 	}
 }
 
-// findFootnotePlace returns free cells near the bottom centre of the picture. Only as a last resort may they be
-// where the links run: between columns of cards, or in the channel between the two rows of a triangle.
+// findFootnotePlace returns free cells near the bottom centre of the picture, below the cards if possible. It avoids
+// the area where the links run, unless isLastResort is set.
 func (f *frame) findFootnotePlace(width int, isLastResort bool) (at cell, found bool) {
 	centre := f.plan.area.W / 2
 	bottom := 0
@@ -50,14 +50,17 @@ func (f *frame) findFootnotePlace(width int, isLastResort bool) (at cell, found 
 		bottom = max(bottom, s.Y+s.H)
 	}
 
+	// A triangle layout has its links in a horizontal channel. In other layouts, the channel is empty.
 	channelEnd := f.plan.channel.Y + f.plan.channel.H
 	isAllowed := func(r Rect) bool { return f.plan.area.encloses(r) && (isLastResort || r.Y >= channelEnd) }
 	isBelowCards := func(r Rect) bool { return r.Y >= bottom-1 && isAllowed(r) }
+	if at, found := f.room.findNear(centre, bottom, width, isBelowCards); found {
+		return at, true
+	}
 
-	at, found = f.room.findNear(centre, bottom, width, isBelowCards)
-	mayGoHigher := isLastResort || f.plan.shape != columnShape
-	if found || !mayGoHigher {
-		return at, found
+	// In a column layout, every higher place is among the links.
+	if f.plan.shape == columnShape && !isLastResort {
+		return cell{}, false
 	}
 	return f.room.findNear(centre, bottom, width, isAllowed)
 }
@@ -99,7 +102,7 @@ func (f *frame) addGutterNote(forms []Line, avoid clearance) bool {
 // hasLinkToAvoid reports whether line y of the gutter has a link that a note must keep away from.
 func (f *frame) hasLinkToAvoid(y int, avoid clearance) bool {
 	if avoid == avoidAllLinks {
-		return slices.ContainsFunc(f.pic.Links, func(l Link) bool { return l.isBetweenRows() && l.endsInRow(y) })
+		return slices.ContainsFunc(f.pic.Links, func(l Link) bool { return l.isInRowLayout() && l.endsInRow(y) })
 	}
 
 	// Otherwise only the main lanes count: the lines on which the first server's and the clients' links reach a card.
@@ -115,7 +118,7 @@ func (r *Route) endsInRow(y int) bool {
 	return y == first || y == last
 }
 
-// addLinks adds the links that are shown at rest.
+// addLinks draws the links that are visible even while no message travels on them.
 func (f *frame) addLinks() {
 	for i, a := range f.hosts {
 		for _, b := range f.hosts[:i] {
@@ -127,12 +130,13 @@ func (f *frame) addLinks() {
 	}
 }
 
-// hidesIdleLinks reports whether the links of a host in columns are left out: it is one of several requesters, such
-// as proposers, and is working on nothing. Its links would only cross those that the last step has used.
-// Paxos itself keeps them, since they show who talks to whom.
+// hidesIdleLinks reports whether a host's unused links are omitted, because they would cross those of the last step.
+// That applies to an idle host among several requesters, such as proposers.
 func (f *frame) hidesIdleLinks(h *host) bool {
+	// A textbook protocol always keeps its links, since they teach who talks to whom.
+	mayHideLinks := f.isRealSystem() && f.plan.shape == columnShape && f.highlightsLastStep
 	isOneOfRequesters := !h.group.role.Hub && len(h.group.hosts) > 1
-	return f.hasFocus && f.isRealSystem() && f.plan.shape == columnShape && isOneOfRequesters && !f.contents[h.index].campaigns
+	return mayHideLinks && isOneOfRequesters && !f.contents[h.index].hasActiveRound
 }
 
 // isPermanent reports whether the link between two hosts is shown even if nothing travels on it.
@@ -159,15 +163,15 @@ func (f *frame) addIdleLink(r *Route) {
 	isCut := f.cuts.has(a, b) && f.cuts.has(b, a)
 	hasDownEnd := !f.isLocalView() && !(f.World.HostUp(a.id) && f.World.HostUp(b.id))
 	broken := isCut || hasDownEnd
-	f.pic.Links = append(f.pic.Links, Link{*r, f.idleStyle(r, broken), Idle, broken})
+	f.pic.Links = append(f.pic.Links, Link{Route: *r, Style: f.idleStyle(r, broken), Weight: Idle, Broken: broken})
 
-	// Between rows, replies return on the same line. In other layouts, the way back may be a second line.
-	if r.isBetweenRows() {
+	// In the row layout, replies return on the same line. In other layouts, the way back may be a second line.
+	if r.isInRowLayout() {
 		return
 	}
 	back := f.plan.route(b, a)
 	if isSecondLine := back.Trunk != r.Trunk; isSecondLine {
-		f.pic.Links = append(f.pic.Links, Link{*back, Faint, Idle, broken})
+		f.pic.Links = append(f.pic.Links, Link{Route: *back, Style: Faint, Weight: Idle, Broken: broken})
 	}
 }
 
@@ -178,7 +182,7 @@ func (f *frame) hasIdleLink(r *Route) bool {
 	servesBothWays := !f.areSeparated(a, b) // at a partition, each end has a stub of its own
 	return slices.ContainsFunc(f.pic.Links, func(l Link) bool {
 		hasSameEnds := (l.from == a && l.to == b) || (servesBothWays && l.from == b && l.to == a)
-		return l.Weight == Idle && hasSameEnds && (!r.isBetweenRows() || l.Trunk == r.Trunk)
+		return l.Weight == Idle && hasSameEnds && (!r.isInRowLayout() || l.Trunk == r.Trunk)
 	})
 }
 
@@ -188,13 +192,13 @@ const maxBrightLinks = 3
 // idleStyle returns the style of a link that is not highlighted. It is faint, unless a host's colour helps the eye
 // to follow it through crossings.
 func (f *frame) idleStyle(r *Route, broken bool) Style {
-	isDimmed := f.hasFocus && !f.areChained(r.from, r.to)
+	isDimmed := f.highlightsLastStep && !f.areChained(r.from, r.to) // a replication chain always stays visible
 	switch {
 	case broken || isDimmed:
 		return Faint
-	case r.isBetweenRows():
+	case r.isInRowLayout():
 		return f.trunkStyle(r, Faint)
-	case f.plan.shape == columnShape && f.isPermanent(r.from, r.to) && !f.hasLeaders():
+	case f.plan.shape == columnShape && f.isPermanent(r.from, r.to) && !f.hasLeaders(): // with leaders, colours mean terms
 		return f.columnLinkStyle(r.from, r.to)
 	}
 	return Faint
@@ -210,7 +214,7 @@ func (f *frame) columnLinkStyle(a, b *host) Style {
 
 	hasMessage := slices.ContainsFunc(f.traffic, func(m message) bool { return (m.from == a && m.to == b) || (m.from == b && m.to == a) })
 	isSmall := len(server.group.hosts) <= maxBrightLinks
-	if hasMessage || (isSmall && f.contents[requester.index].campaigns) {
+	if hasMessage || (isSmall && f.contents[requester.index].hasActiveRound) {
 		return cmp.Or(f.hues[requester.nodes[0]], Faint)
 	}
 	return Faint
@@ -224,12 +228,12 @@ func (f *frame) lightLink(r *Route, path Path, style Style, weight Weight) {
 	}
 
 	// Links between rows share lines, so they have their requester's colour unless they show a success or a selection.
-	if r.isBetweenRows() && style != Good && style != Select {
+	if r.isInRowLayout() && style != Good && style != Select {
 		style = f.trunkStyle(r, style)
 	}
 
 	isReceiverDown := !f.isLocalView() && !f.World.HostUp(r.To)
-	isCutBetweenRows := r.isBetweenRows() && f.cuts.has(r.from, r.to)
+	isCutBetweenRows := r.isInRowLayout() && f.cuts.has(r.from, r.to)
 	isDrawnBroken := r.Square && (isReceiverDown || isCutBetweenRows) // a highlighted curve is always solid
 
 	part := *r

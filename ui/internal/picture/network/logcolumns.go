@@ -19,18 +19,18 @@ const (
 
 // logColumn is an index that the logs show, or a range of indexes that they leave out.
 type logColumn struct {
-	first, last int
-	width       int
-	folded      bool
+	first, last   int
+	width         int
+	isPlaceholder bool
 }
 
 // logColumns is the part of the logs that a frame shows.
 type logColumns struct {
 	*frame
-	cards   []*content // those that have a log
-	columns []logColumn
-	lines   int  // that a log takes: 2 if the ballots are below the values
-	inline  bool // the cards have no line for remarks, which therefore follow their entries
+	cards            []*content // those that have a log
+	columns          []logColumn
+	lines            int  // that a log takes: 2 if the ballots are below the values
+	hasInlineRemarks bool // the cards have no line for remarks, which therefore follow their entries
 
 	marksTerms bool // each entry has its term as a superscript
 	headingEnd int  // the column after the last index in the heading
@@ -51,7 +51,7 @@ func (f *frame) newLogColumns(contents []*content) *logColumns {
 	if f.hasBallots() && leastCardHeight > framedHeight {
 		t.lines = 2 // each entry has its ballot below its value
 	}
-	t.inline = leastCardHeight < framedHeight // remarks have no line of their own, and follow their entries
+	t.hasInlineRemarks = leastCardHeight < framedHeight // remarks have no line of their own, and follow their entries
 
 	// Raft itself always shows the term of each entry. A real system does so only once some entry is from term 2 or later.
 	t.marksTerms = !f.isRealSystem() || t.hasEntry(func(e logEntry) bool { return e.Tint.Round > 1 })
@@ -91,10 +91,11 @@ type indexPicker struct {
 	logs  *logColumns
 	width int
 	last  int         // the last index of the longest log
-	shown []logColumn // in order, without the folded ranges
+	shown []logColumn // in order, without the placeholders
 }
 
-// tryIndex gives a log index a column, and reports false if there is no room. The first index always gets one.
+// tryIndex adds a column for a log index to the table of logs, unless the table would become too wide. It reports
+// whether there was room. An empty table accepts any column, so that at least one entry is shown.
 func (p *indexPicker) tryIndex(index int, isImportant bool) bool {
 	at, isShown := slices.BinarySearchFunc(p.shown, index, func(c logColumn, index int) int { return c.first - index })
 	if isShown || index < 1 {
@@ -103,13 +104,13 @@ func (p *indexPicker) tryIndex(index int, isImportant bool) bool {
 
 	fits := func(columns []logColumn) bool { return totalWidth(columns) <= p.width+1 } // the last needs no gap
 	shown := slices.Insert(slices.Clone(p.shown), at, p.logs.newColumn(index))
-	columns := p.logs.withFolds(shown, p.last)
+	columns := p.logs.withPlaceholders(shown, p.last)
 
-	// An important index may displace the placeholder for the start of the logs.
-	if isImportant && columns[0].folded && !fits(columns) {
+	// To make room for an important index, drop the placeholder, such as "1–4", for the hidden start of the logs.
+	if isImportant && columns[0].isPlaceholder && !fits(columns) {
 		columns = columns[1:]
 	}
-	if p.shown != nil && !fits(columns) {
+	if len(p.shown) > 0 && !fits(columns) {
 		return false
 	}
 
@@ -118,8 +119,8 @@ func (p *indexPicker) tryIndex(index int, isImportant bool) bool {
 	return true
 }
 
-// listRemarked returns the indexes at which some log has a remark. Those that only repeat the remark before
-// them come last.
+// listRemarked returns the log indexes that have a remark, such as "was fig" for an overwritten entry, in the order
+// in which they should get a column. An index that repeats its predecessor's remark adds little, so it comes last.
 func (t *logColumns) listRemarked() []int {
 	var firsts, repeats []int
 	for _, c := range t.cards {
@@ -136,18 +137,19 @@ func (t *logColumns) listRemarked() []int {
 	return append(firsts, repeats...)
 }
 
-// withFolds returns the columns with a fold for each range of indexes up to last that they leave out.
-func (t *logColumns) withFolds(shown []logColumn, last int) (columns []logColumn) {
+// withPlaceholders fills the gaps between the shown log indexes with placeholder columns. For example, if 5 and 6 are shown
+// and last is 9, the result has the columns 1–4, 5, 6 and 7–9.
+func (t *logColumns) withPlaceholders(shown []logColumn, last int) (columns []logColumn) {
 	next := 1
 	for _, column := range shown {
 		if column.first > next {
-			columns = append(columns, t.newFold(next, column.first-1))
+			columns = append(columns, t.newPlaceholder(next, column.first-1))
 		}
 		columns = append(columns, column)
 		next = column.last + 1
 	}
 	if next <= last {
-		columns = append(columns, t.newFold(next, last))
+		columns = append(columns, t.newPlaceholder(next, last))
 	}
 	return columns
 }
@@ -159,9 +161,9 @@ func totalWidth(columns []logColumn) (width int) {
 	return width
 }
 
-// newFold returns the placeholder column for a range of log indexes that are not shown.
-func (t *logColumns) newFold(first, last int) logColumn {
-	column := logColumn{first: first, last: last, folded: true}
+// newPlaceholder returns the placeholder column for a range of log indexes that are not shown.
+func (t *logColumns) newPlaceholder(first, last int) logColumn {
+	column := logColumn{first: first, last: last, isPlaceholder: true}
 	column.width = Width(t.titleOf(column)) + 1
 	if first == 1 {
 		column.width += 2 // a log that ends within this range says "ends at 3" here
@@ -172,7 +174,7 @@ func (t *logColumns) newFold(first, last int) logColumn {
 // titleOf returns the heading of a column: its index, a range such as "1–4" for the hidden start of the logs, or "…".
 func (t *logColumns) titleOf(c logColumn) string {
 	switch {
-	case c.folded && c.first > 1:
+	case c.isPlaceholder && c.first > 1:
 		return "…"
 	case c.first == c.last:
 		return t.numberAt(c.first)
@@ -249,12 +251,13 @@ func (t *logColumns) entryText(e engine.Entry) string {
 	return truncateText(e.Text, maxEntryWidth)
 }
 
-// namesConflict reports whether the entry at an index is the first of some that conflict, and says so in words.
+// namesConflict reports whether a log entry gets the words "≠ committed", and not only the sign. The first of
+// consecutive conflicting entries does, unless remarks need the room on its line.
 func (t *logColumns) namesConflict(log *logTail, index int) bool {
-	return !t.inline && log.at(index).fate == conflictingEntry && log.at(index-1).fate != conflictingEntry
+	return !t.hasInlineRemarks && log.at(index).fate == conflictingEntry && log.at(index-1).fate != conflictingEntry
 }
 
-// formatEntry returns the cell of an index.
+// formatEntry returns the text for one index of a card's log: the entry, or a placeholder if it is missing.
 func (t *logColumns) formatEntry(c *content, index int) (cell Line) {
 	switch {
 	case index > c.log.last(): // past the end of the log, the cell is blank
@@ -266,32 +269,22 @@ func (t *logColumns) formatEntry(c *content, index int) (cell Line) {
 		cell = t.formatValue(c.log, index)
 	}
 
-	if t.inline {
+	if t.hasInlineRemarks {
 		cell = append(cell, t.formatRemark(c.log, index)...)
 	}
 	return cell
 }
 
-// formatValue returns an entry's value with a mark: ★ if it is committed and this host knows, ☆ if it is committed
-// but this host does not know yet, ≠ if it conflicts with a committed entry, and none while it is open.
+// formatValue returns a log entry's text with a mark: ★ if it is committed and this host knows, ☆ if it is committed
+// but this host does not know yet, ≠ if it conflicts with a committed entry, and none while it is undecided.
 func (t *logColumns) formatValue(log *logTail, index int) Line {
 	e := log.at(index)
-	value := Span{Text: t.entryText(e.Entry), Style: e.hue}
-	mark := Span{Text: " "}
-
-	if ballot := t.ballotText(e.Entry); ballot != "" && t.lines == 1 { // there is no line for it below
-		value.Text += " " + ballot
-		mark.Text = ""
-	}
-
-	// Logs that have diverged may number one index differently. Each entry then shows its own number.
-	if differsFromHeading := log.numbers != nil && log.numberAt(index) != t.numberAt(index); differsFromHeading {
-		value.Text = truncateText(e.Text, maxEntryWidth) + " " + log.numberAt(index)
-	}
+	value := Span{Text: t.entryLabel(log, index), Style: e.hue}
 	if e.changed {
 		value.Style |= Bold | Underlined
 	}
 
+	var mark Span
 	switch {
 	case e.fate == conflictingEntry:
 		value.Style = Danger | Bold
@@ -301,6 +294,9 @@ func (t *logColumns) formatValue(log *logTail, index int) Line {
 		}
 	case e.fate == openEntry:
 		value.Style |= Bold
+		if !t.hasInlineBallot(e.Entry) { // a short text keeps a cell free for its later mark
+			mark.Text = " "
+		}
 	case t.hidesOutcome(): // a star would reveal what only an observer knows
 		mark = Span{Text: "✓", Style: Good}
 	case e.Committed: // the host itself knows
@@ -309,6 +305,26 @@ func (t *logColumns) formatValue(log *logTail, index int) Line {
 		mark = Span{Text: "☆", Style: Good}
 	}
 	return Line{{Text: " "}, value, mark}
+}
+
+// entryLabel returns a log entry's value, followed by its number or its ballot if those are shown nowhere else.
+func (t *logColumns) entryLabel(log *logTail, index int) string {
+	e := log.at(index).Entry
+
+	// Logs that have diverged may number one index differently, so the heading cannot serve them all.
+	differsFromHeading := log.numbers != nil && log.numberAt(index) != t.numberAt(index)
+	switch {
+	case differsFromHeading:
+		return truncateText(e.Text, maxEntryWidth) + " " + log.numberAt(index)
+	case t.hasInlineBallot(e):
+		return t.entryText(e) + " " + t.ballotText(e)
+	}
+	return t.entryText(e)
+}
+
+// hasInlineBallot reports whether an entry's ballot follows its value, because the log has no second line for it.
+func (t *logColumns) hasInlineBallot(e engine.Entry) bool {
+	return t.lines == 1 && t.ballotText(e) != ""
 }
 
 // formatRemark returns what a log says about an index: the entry that it has just replaced, or the
@@ -325,11 +341,12 @@ func (t *logColumns) formatRemark(log *logTail, index int) Line {
 	return nil
 }
 
-// formatRemarks returns the remarks on a log with their columns.
+// formatRemarks returns the remarks that go below a log's entries, such as "was fig". Each has the X of its entry. The
+// caller chooses Y.
 func (t *logColumns) formatRemarks(c *content) (remarks []Text) {
 	x := t.plan.heading.X
 	for _, column := range t.columns {
-		if line := t.formatRemark(c.log, column.first); line != nil && !column.folded && !t.inline {
+		if line := t.formatRemark(c.log, column.first); line != nil && !column.isPlaceholder && !t.hasInlineRemarks {
 			remarks = append(remarks, Text{X: x, Line: greyIf(c.down, line)})
 		}
 		x += column.width
@@ -341,17 +358,12 @@ func (t *logColumns) formatRemarks(c *content) (remarks []Text) {
 func (t *logColumns) formatLog(c *content) []Line {
 	const valueLine, ballotLine = 0, 1
 	lines := make([]Line, t.lines)
-	put := func(line, x int, cell Line) {
-		if cell.Width() > 0 {
-			lines[line] = append(lines[line], Span{Text: spaces(x - lines[line].Width())})
-			lines[line] = append(lines[line], greyIf(c.down, cell)...)
-		}
-	}
+	put := func(line, x int, cell Line) { lines[line] = lines[line].appendAt(x, greyIf(c.down, cell)) }
 
 	x := 0
 	for _, column := range t.columns {
-		if column.folded {
-			put(valueLine, x, Line{{Text: c.log.describeFold(column), Style: Muted}})
+		if column.isPlaceholder {
+			put(valueLine, x, Line{{Text: c.log.describeHiddenRange(column), Style: Muted}})
 		} else {
 			put(valueLine, x, t.formatEntryWithin(c, column.first, t.plan.heading.W-x))
 			e := c.log.at(column.first)
@@ -376,8 +388,8 @@ func (t *logColumns) formatLog(c *content) []Line {
 	return lines
 }
 
-// describeFold returns what a log shows in the column for a range of hidden indexes, or "" if it ends before them.
-func (t *logTail) describeFold(column logColumn) string {
+// describeHiddenRange returns what a log shows in the column for a range of hidden indexes, or "" if it ends before them.
+func (t *logTail) describeHiddenRange(column logColumn) string {
 	switch last := t.last(); {
 	case last < column.first:
 		return ""
@@ -422,6 +434,7 @@ func (t *logColumns) judgeEntry(log *logTail, index int) (fate entryFate) {
 	return fate
 }
 
+// committedWord returns the protocol's word for an entry that is final.
 func (t *logColumns) committedWord() string {
 	if t.hasBallots() {
 		return "chosen"

@@ -31,9 +31,8 @@ func (t *logColumns) addHeading() {
 	t.headingEnd = box.X + numbers.Width()
 }
 
-// addLegend explains the marks in one piece, so that no part of it reads as a message. It goes below the cards,
-// or else after the heading, before it, or into the bottom edge of the last card. If it is too long
-// for all of these, it loses its last items.
+// addLegend explains the marks in the logs, as in "★ committed ☆ not told yet". It tries four places, and drops items
+// from the end until the legend fits one. It never splits the legend, since a part could be mistaken for a message.
 func (t *logColumns) addLegend() {
 	if t.columns == nil {
 		return
@@ -42,13 +41,15 @@ func (t *logColumns) addLegend() {
 	heading := t.plan.heading
 	right := heading.X + heading.W + 1
 	lowest := slices.MaxFunc(t.boxes, func(a, b Rect) int { return a.Y - b.Y })
-	below := edge{t.plan.gutter.X, right, lowest.Y + lowest.H}
-	after := edge{t.headingEnd + legendGap, right, heading.Y}
-	before := edge{t.plan.trunkColumn(1) + 1, heading.X - Width(t.axisName()) - legendGap, heading.Y}
+	afterLinks := t.plan.trunkColumn(firstTrunk+1) + 1 // leaves room for the vertical lines of two servers
+
+	belowCards := edge{left: t.plan.gutter.X, right: right, y: lowest.Y + lowest.H}
+	afterHeading := edge{left: t.headingEnd + legendGap, right: right, y: heading.Y}
+	beforeHeading := edge{left: afterLinks, right: heading.X - Width(t.axisName()) - legendGap, y: heading.Y}
 
 	for items := t.formatLegend(); len(items) > 0; items = items[:len(items)-1] {
 		line := slices.Concat(items...)
-		if t.addAtEnd(below, line) || t.addAtEnd(after, line) || t.addAtEnd(before, line) || t.addToBottomEdge(lowest, line) {
+		if t.addAtEnd(belowCards, line) || t.addAtEnd(afterHeading, line) || t.addAtEnd(beforeHeading, line) || t.addToBottomEdge(lowest, line) {
 			return
 		}
 	}
@@ -64,7 +65,7 @@ func (f *frame) addAtEnd(stretch edge, line Line) bool {
 // In simulated time the edge is left to the timers, which come and go.
 func (f *frame) addToBottomEdge(box Rect, line Line) bool {
 	i := slices.IndexFunc(f.pic.Cards, func(c Card) bool { return c.Rect == box && c.Frame != NoFrame })
-	if i < 0 || f.Time != nil || line.Width() > box.W-2 {
+	if i < 0 || f.isSimulated() || line.Width() > box.W-2 {
 		return false
 	}
 

@@ -8,7 +8,7 @@ const lostDataSteps = 60
 // noteLostData writes a note such as "lost its disk at step 7" on each host that recently lost data in a crash.
 // Once it has restarted, nothing else on its card explains why the data is gone. Any other note takes precedence.
 func (f *frame) noteLostData() {
-	if !f.hasFocus {
+	if !f.highlightsLastStep {
 		return
 	}
 

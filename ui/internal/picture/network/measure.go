@@ -23,7 +23,7 @@ type group struct {
 	fullWidth, tightWidth int // the card widths at which rows fit in their full and in their tight form
 	titleWidth            int // the card width at which the name and the state fit into the top edge
 	widthHint, linesHint  int
-	unknownRun            bool // only the first state was measured, so the hints replace the samples
+	isRunUnmeasured       bool // only the first state was measured, so the hints replace the samples
 	// labelWidth is the padding of labels, or -1 for none. It only grows during a run, so that values
 	// do not move back and forth.
 	labelWidth int
@@ -77,8 +77,8 @@ func NewWithout(hidden Hidden, worlds ...*engine.World) *Network {
 		n.noteTraffic(w)
 	}
 
-	n.hasHashRing = n.peers != nil && n.readPlacement(&View{View: scene.View{World: worlds[0]}}) != nil
-	n.measureSubject(samples)
+	n.hasHashRing = n.peers != nil && n.readHashRing(&View{View: scene.View{World: worlds[0]}}) != nil
+	n.measureExtras(samples)
 	if n.hasHashRing && len(samples) > 1 { // the first state alone does not tell who stays idle
 		n.markIdleHosts(samples)
 	}
@@ -99,7 +99,7 @@ func (n *Network) measureCards(samples []*engine.World) {
 	}
 
 	for _, g := range n.groups {
-		g.unknownRun = len(samples) == 1
+		g.isRunUnmeasured = len(samples) == 1
 		g.headingLabels = g.sharedLabels()
 		g.measure()
 	}
@@ -201,35 +201,49 @@ func (c *content) titleWidth() int {
 	return Width(c.host.name) + state + 6
 }
 
-// measure derives the widths of a group from its samples.
+// measure sets the card widths that the group needs for its title, for its rows in their terse wording, and for its
+// rows in full. Each is at least as large as the one before.
 func (g *group) measure() {
 	for _, c := range g.samples {
 		g.noteLabels(c)
+		g.widthHint = max(g.widthHint, c.widthHint)
+		g.linesHint = max(g.linesHint, c.linesHint)
+		g.titleWidth = max(g.titleWidth, c.titleWidth())
 	}
-	full, tight, title := 8, 6, 0
-	for _, c := range g.samples {
-		g.widthHint, g.linesHint = max(g.widthHint, c.widthHint), max(g.linesHint, c.linesHint)
-		full, title = max(full, c.widthHint), max(title, c.titleWidth())
-		if g.unknownRun {
-			tight = max(tight, c.widthHint*4/5)
-		}
-		ft := g.newFitter(roomySlot(maxFullWidth))
-		for _, l := range ft.fit(c, fullForm).lines {
-			full = max(full, l.Width())
-		}
-		for i := range c.rows {
-			tight = max(tight, c.rows[i].format(tightForm, 0).Width())
-		}
+	if g.isRunUnmeasured && g.role.Leads != nil { // a later state, such as "candidate", may be a longer word
+		g.titleWidth++
 	}
-	if g.unknownRun && g.role.Leads != nil { // a later state may be a longer word
-		title++
-	}
-	g.titleWidth = title
-	g.tightWidth = max(min(tight, maxTightWidth)+frameWidth, title)
-	g.fullWidth = max(min(full, maxFullWidth)+frameWidth, title+2, g.tightWidth)
-	if g.role.Hub {
+
+	const titleMargin = 2
+	full, tight := g.measureText()
+	g.tightWidth = max(tight+frameWidth, g.titleWidth)
+	g.fullWidth = max(full+frameWidth, g.titleWidth+titleMargin, g.tightWidth)
+	if g.role.Hub { // a quorum member shows its decisions in its bottom edge
 		g.fullWidth = max(g.fullWidth, decisionWidth)
 	}
+}
+
+// measureText returns the width of the widest text on the group's sample cards, in the full and in the terse wording,
+// within fixed bounds. It takes account of the width that the protocol recommends.
+func (g *group) measureText() (full, tight int) {
+	const minFullWidth, minTightWidth = 8, 6
+
+	full = max(minFullWidth, g.widthHint)
+	tight = minTightWidth
+	if g.isRunUnmeasured { // the samples show only the first state, so estimate the later ones
+		tight = max(tight, g.widthHint*4/5)
+	}
+
+	ft := g.newFitter(roomySlot(maxFullWidth))
+	for _, c := range g.samples {
+		for _, line := range ft.fit(c, fullForm).lines {
+			full = max(full, line.Width())
+		}
+		for i := range c.rows {
+			tight = max(tight, c.rows[i].format(tightForm, noPadding).Width())
+		}
+	}
+	return min(full, maxFullWidth), min(tight, maxTightWidth)
 }
 
 func (g *group) noteLabels(c *content) {

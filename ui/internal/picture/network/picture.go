@@ -78,8 +78,9 @@ type Route struct {
 	leftwards bool   // the direction of travel on the lanes
 }
 
-// isBetweenRows reports whether the route joins two cards of a layout in rows, by way of a trunk.
-func (r *Route) isBetweenRows() bool { return r.Port != nil }
+// isInRowLayout reports whether the route runs through the gutter at the left of cards that are stacked in rows. Only
+// such routes have a Port.
+func (r *Route) isInRowLayout() bool { return r.Port != nil }
 
 // hasLane reports whether the route has a horizontal stretch of its own for its labels.
 func (r *Route) hasLane() bool { return r.lanes != nil }

@@ -46,8 +46,8 @@ func (r *rowCard) addRight(e *edge, line Line) bool {
 	return true
 }
 
-// formatState returns the words after a host's name, such as "fallback · coordinator": its state, and its badge or
-// its role.
+// formatState returns the words after a host's name, such as "fallback · coordinator". A badge follows the state.
+// Without a badge, the host's role is shown if it has no state, or if it is serving as a fallback node.
 func (r *rowCard) formatState() Line {
 	if r.isStateOfOtherKey() {
 		return nil
@@ -55,7 +55,7 @@ func (r *rowCard) formatState() Line {
 
 	words := Line{r.formatStateWord()}
 	role := r.describeRole(r.content.host)
-	isFallback := role.Style.Role() == Select // the only role that is highlighted
+	isFallback := r.hashRing != nil && r.isAmong(r.content.host, r.hashRing.Fallbacks)
 	switch {
 	case r.content.badge != "" && !r.content.down:
 		words = append(words, Span{Text: r.content.badge, Style: r.content.hue | Bold})
@@ -76,7 +76,7 @@ func (r *rowCard) isStateOfOtherKey() bool {
 		return false
 	}
 	keys := r.subject.Store.Keys // the key in use is first
-	return len(keys) > 0 && !r.table.leadsWith(keys[0])
+	return len(keys) > 0 && !r.table.startsWithKey(keys[0])
 }
 
 // formatStateWord returns a host's state, without anything that the rest of its card already shows.
@@ -86,7 +86,8 @@ func (r *rowCard) formatStateWord() Span {
 		word.Text = cmp.Or(r.look.unmarkedState, word.Text)
 	}
 
-	// A host without a state shows its quorum's decision, such as "chosen", which may also be the label of a row.
+	// A host without a state shows its quorum's decision instead, such as "chosen". If a row has that label too, the
+	// card would read "chosen · chosen pear".
 	showsDecision := r.note.decided != "" && r.content.state == "" && !r.content.down
 	repeatsDecision := func(other row) bool { return other.label.Text == r.note.decided }
 	if showsDecision && slices.ContainsFunc(r.content.rows, repeatsDecision) {
@@ -113,9 +114,9 @@ func joinWithDots(words []Span) (line Line) {
 // the servers have several.
 func (f *frame) describeRole(h *host) Span {
 	switch {
-	case f.placement != nil && f.isAmong(h, f.placement.Fallbacks):
+	case f.hashRing != nil && f.isAmong(h, f.hashRing.Fallbacks):
 		return Span{Text: f.fallbackWord(), Style: Select | Bold}
-	case f.placement != nil && f.isAmong(h, f.placement.Replicas):
+	case f.hashRing != nil && f.isAmong(h, f.hashRing.Replicas):
 		return Span{Text: "replica"}
 	case f.isBystander(h):
 		return Span{Text: "not a replica", Style: Muted}
@@ -130,38 +131,34 @@ func (f *frame) describeRole(h *host) Span {
 	return Span{}
 }
 
-// drawFramed fills a card that has a frame: its title in the top edge, its log and rows inside, and its bottom
-// edge. allInside is the layout of the rows if they all go inside.
+// drawFramed fills a card that has a frame. The title goes into the top edge, and the log and the rows go inside.
+// allInside is a proposed layout with every row inside the frame. If it is too tight, some rows follow the title.
 func (r *rowCard) drawFramed(allInside fitted) {
 	card := r.card
-	right := card.X + card.W - 1
+	top := edge{left: card.X + 1, right: card.X + card.W - 1, y: card.Y}
+	bottom := edge{left: top.left, right: top.right, y: card.Y + card.H - 1}
 
-	// Some rows may follow the title in the top edge.
-	betweenCorners := card.W - 2
-	title := r.formatTitle(betweenCorners)
-	afterTitle := region{width: betweenCorners - title.Width() - Width(" · "), separator: " · "}
-	edgeText, fit := r.fitFramed(allInside, afterTitle)
-	card.Hidden = fit.hidden
-	card.Cut = fit.cut
-	if edgeText != nil {
-		title = slices.Concat(title, Line{{Text: "· ", Style: Muted}}, greyIf(r.content.down, edgeText), Line{{Text: " "}})
-	}
-	r.add(card.X+1, card.Y, right, title)
+	title := r.formatTitle(top.width())
+	afterTitle := region{width: top.width() - title.Width() - Width(" · "), separator: " · "}
+	rowsAfterTitle, inside := r.fitFramed(allInside, afterTitle)
+	card.Hidden = inside.hidden
+	card.Cut = inside.cut
 
-	// A log takes the top of the body, and the other rows its last lines.
-	top := card.Y + 1
-	bottom := edge{left: card.X + 1, right: right, y: card.Y + card.H - 1}
-	if r.content.log != nil {
-		top = bottom.y - len(fit.lines)
-		r.drawLog(card.Y+1, top, &bottom)
+	if rowsAfterTitle != nil {
+		title = slices.Concat(title, Line{{Text: "· ", Style: Muted}}, greyIf(r.content.down, rowsAfterTitle), Line{{Text: " "}})
 	}
-	for i, line := range fit.lines {
-		r.add(card.X+2, top+i, right-1, greyIf(r.content.down, line))
+	r.add(top.left, top.y, top.right, title)
+
+	rowsY := top.y + 1
+	if r.content.log != nil { // the log comes first, and the rows move down to the last lines
+		rowsY = bottom.y - len(inside.lines)
+		bottom = r.drawLog(rowsY, bottom)
+	}
+	for i, line := range inside.lines {
+		r.add(top.left+1, rowsY+i, top.right-1, greyIf(r.content.down, line))
 	}
 
-	// In simulated time the bottom edge has a timer, so hidden rows are counted only if a main one is among them.
-	countsHidden := fit.hidden > 0 && (r.Time == nil || fit.hidesMain)
-	r.drawFoot(bottom, countsHidden)
+	r.drawBottomEdge(bottom, r.showsHiddenCount(&inside))
 }
 
 // formatTitle returns a host's name, followed by its state if both fit into a width.
@@ -200,59 +197,78 @@ func (r *rowCard) fitFramed(allInside fitted, topEdge region) (edgeText Line, in
 	return edgeText, fit
 }
 
-// fitAroundLog lays out the rows of a card that has a log. They go into head, the free part of its top edge, and
-// overflow into the spare lines below the log only if they do not fit there with their labels. It returns the text
-// for the edge, and the layout of the lines below.
-func (r *rowCard) fitAroundLog(head region, spare []region) (Line, fitted) {
-	if len(spare) > 0 && r.logs.formatRemarks(r.content) != nil { // the remarks on the log keep the line below it
-		spare = spare[1:]
+// fitAroundLog lays out the rows of a card that has a log. It prefers to put them all into the top edge, and uses
+// the lines below the log only if a row or a label would otherwise be lost.
+func (r *rowCard) fitAroundLog(topEdge region, belowLog []region) (edgeText Line, inside fitted) {
+	if len(belowLog) > 0 && r.logs.formatRemarks(r.content) != nil { // remarks on the entries take the first line
+		belowLog = belowLog[1:]
 	}
 
-	fit := fitRegions(r.content, head)
-	if len(fit.rows) < len(r.content.rows) || fit.form == bareForm {
-		fit = fitRegions(r.content, append([]region{head}, spare...)...)
+	fit := fitRegions(r.content, topEdge)
+	if !fit.showsAllOf(r.content) {
+		fit = fitRegions(r.content, append([]region{topEdge}, belowLog...)...)
 	}
 
-	edgeText := fit.lines[0]
+	edgeText = fit.lines[0]
 	fit.lines = slices.DeleteFunc(fit.lines[1:], func(l Line) bool { return l == nil })
 	return edgeText, fit
 }
 
-// drawLog writes the log from the row y. Remarks on its entries follow it if there is a free row before
-// the row end, and else go into the bottom edge.
-func (r *rowCard) drawLog(y, end int, bottom *edge) {
-	right := r.card.X + r.card.W - 1
+// drawLog writes the log at the top of a framed card. Remarks on its entries go on the next line if that is above
+// endY, and otherwise into the bottom edge. It returns the part of the bottom edge that is still free.
+func (r *rowCard) drawLog(endY int, bottom edge) edge {
+	y := r.card.Y + 1
 	for _, line := range r.logs.formatLog(r.content) {
-		r.add(r.plan.heading.X, y, right, line)
+		r.add(r.plan.heading.X, y, bottom.right, line) // aligned with the heading of indexes
 		y++
 	}
+
 	remarks := r.logs.formatRemarks(r.content)
-	if y >= end {
-		y = bottom.y
+	if y < endY {
+		r.drawLogRemarks(remarks, y)
+		return bottom
 	}
+	r.drawLogRemarks(remarks, bottom.y)
+	return bottom.widestPartBeside(remarks)
+}
+
+// drawLogRemarks writes remarks on line y of a framed card. A remark that would reach the frame loses its padding.
+func (r *rowCard) drawLogRemarks(remarks []Text, y int) {
+	right := r.card.X + r.card.W - 1
 	for _, remark := range remarks {
 		if remark.X+remark.Line.Width() > right {
 			remark.Line[0].Text = strings.TrimRight(remark.Line[0].Text, " ")
 		}
 		r.add(remark.X, y, right, remark.Line)
 	}
-	if y == bottom.y && remarks != nil {
-		last := remarks[len(remarks)-1]
-		before, after := edge{bottom.left, remarks[0].X, y}, edge{last.X + last.Line.Width(), bottom.right, y}
-		*bottom = slices.MaxFunc([]edge{before, after}, func(a, b edge) int { return a.right - a.left - b.right + b.left })
-	}
 }
 
-// drawFoot fills a card's bottom edge, the most important item first: a choice or a note, the host's side of a
-// partition, the number of hidden rows if showsHidden is set, and the timer. Each takes its room from bottom.
-func (r *rowCard) drawFoot(bottom edge, showsHidden bool) {
+// widestPartBeside returns the part of the edge before the texts or the part after them, whichever is wider. The texts
+// must be sorted from left to right.
+func (e edge) widestPartBeside(texts []Text) edge {
+	if len(texts) == 0 {
+		return e
+	}
+
+	last := texts[len(texts)-1]
+	before := edge{left: e.left, right: texts[0].X, y: e.y}
+	after := edge{left: last.X + last.Line.Width(), right: e.right, y: e.y}
+	if after.width() > before.width() {
+		return after
+	}
+	return before
+}
+
+// drawBottomEdge fills a card's bottom edge. Each item narrows the free part, so the most important come first: a choice
+// or a note, the host's side of a partition, the number of omitted rows, and the timer.
+func (r *rowCard) drawBottomEdge(bottom edge, showsHiddenCount bool) {
 	hasFooter := r.placeFooter(&bottom)
-	for _, form := range r.rowSides.formatMark(r.content.host) {
-		if r.addRight(&bottom, form) {
+	for _, wording := range r.rowSides.formatSideMark(r.content.host) {
+		if isPlaced := r.addRight(&bottom, wording); isPlaced {
 			break
 		}
 	}
-	if showsHidden {
+	if showsHiddenCount {
 		bottom.add(r.card, Muted, " "+describeHidden(r.card.Hidden)+" ", "…")
 	}
 
@@ -260,20 +276,26 @@ func (r *rowCard) drawFoot(bottom edge, showsHidden bool) {
 	if timer == nil || r.card.Frame == Unknown {
 		return
 	}
+	if isLeftEndFree := !hasFooter && bottom.left == r.card.X+1; isLeftEndFree {
+		r.drawTimerWithBar(timer, bottom)
+	} else {
+		r.addRight(&bottom, timer.format())
+	}
+}
 
-	// A timer is a text at the right, and a bar from the left corner if nothing else is there.
-	barStart := r.card.X + 1
-	hasBar := !hasFooter && bottom.left == barStart
-	if hasBar {
-		bottom.left += minTimerBar
+// drawTimerWithBar writes a text such as "election in 3 s" at the right of a card's bottom edge, and a bar for the
+// remaining time at the left. It draws nothing unless both fit.
+func (r *rowCard) drawTimerWithBar(timer *shownTimer, bottom edge) {
+	barStart := bottom.left
+	bottom.left += minTimerBar
+	if isPlaced := r.addRight(&bottom, timer.format()); !isPlaced {
+		return
 	}
 
-	hasText := r.addRight(&bottom, timer.format())
-	if hasText && hasBar {
-		fullLength := min(maxTimerBar, bottom.right-barStart)
-		r.card.Timer = timer.share * float64(fullLength)
-		r.card.TimerStyle = timer.style()
-	}
+	textStart := bottom.right
+	fullLength := min(maxTimerBar, textStart-barStart)
+	r.card.Timer = timer.share * float64(fullLength)
+	r.card.TimerStyle = timer.style()
 }
 
 // describeHidden returns the words for the rows that a card leaves out.
@@ -298,92 +320,102 @@ func (r *rowCard) placeFooter(e *edge) bool {
 	return true
 }
 
-// drawCompact fills a card of one or two lines, which has no frame. head is the part of its first line that is
-// still free. Each item takes its room from that, so the most important is drawn first.
+// drawCompact fills a card of one or two lines, which has no frame. A log goes on its last line. The other items
+// compete for the first line, and each narrows its free part, so the most important are drawn first.
 func (r *rowCard) drawCompact() {
 	card := r.card
 	right := card.X + card.W
 	r.addTab(card, r.content, r.look)
 
-	head := edge{left: min(right, card.X+r.content.host.group.textIndent()), right: right, y: card.Y}
-	body := region{width: right - head.left, separator: "  "}
+	firstLine := edge{left: min(right, card.X+r.content.host.group.textIndent()), right: right, y: card.Y}
+	secondLine := region{width: right - firstLine.left, separator: "  "}
+	logX := r.plan.heading.X
 	if r.content.log != nil && card.H == 1 { // the log has the rest of the only line
-		head.right = max(head.left, r.plan.heading.X)
+		firstLine.right = max(firstLine.left, logX)
 	}
 
-	coversLog := r.placeUrgentFooter(&head, body.width)
+	coversLog := r.placeUrgentFooter(&firstLine, secondLine.width)
 	showsLog := r.content.log != nil && !coversLog
-	r.addCompactSide(&head, showsLog)
-	r.drawCompactRows(&head, body)
+	r.addPartitionSide(&firstLine, showsLog)
+	r.drawCompactRows(&firstLine, secondLine)
 
 	usesSecondLine := slices.ContainsFunc(card.Texts, func(t Text) bool { return t.Y > card.Y })
 	if showsLog || usesSecondLine {
 		r.addTabBar(card, r.content, r.look)
 	}
 	if showsLog {
-		r.add(r.plan.heading.X, card.Y+card.H-1, right, r.logs.formatLog(r.content)[0])
+		r.add(logX, card.Y+card.H-1, right, r.logs.formatLog(r.content)[0])
 	}
 
-	r.placeRoutineNote(&head)
-	if timer := r.findTimer(r.content.host); timer != nil && !r.content.unknown && !r.isClientGroup(r.content.host.group) {
-		r.addRight(&head, timer.format())
+	r.placeRoutineNote(&firstLine)
+	if timer := r.findTimer(r.content.host); timer != nil && !r.content.isUnseen && !r.isClientGroup(r.content.host.group) {
+		r.addRight(&firstLine, timer.format())
 	}
 }
 
-// placeRoutineNote writes a compact card's note at the right end of head, the free part of its first line, and
-// narrows that. It does nothing if the card has a footer already, or if the note does not fit.
-func (r *rowCard) placeRoutineNote(head *edge) {
+// placeRoutineNote writes a frameless card's note at the right end of firstLine, and narrows firstLine by that much.
+// It does nothing if the card already shows a choice or a note, or if the note does not fit.
+func (r *rowCard) placeRoutineNote(firstLine *edge) {
 	if r.card.Footer.Line != nil || r.note.texts == nil {
 		return
 	}
 
-	room := head.right - head.left
+	room := firstLine.width()
 	if note := r.note.format(room); note.Width() <= room {
-		head.right -= note.Width()
-		r.card.Footer.Text = Text{head.right, r.card.Y, note}
+		firstLine.right -= note.Width()
+		r.card.Footer.Text = Text{firstLine.right, r.card.Y, note}
 	}
 }
 
-// placeUrgentFooter places a compact card's choice or notable decision, if it has one, and narrows head, the free
-// part of the card's first line. It reports whether the text has taken the place of the log.
-func (r *rowCard) placeUrgentFooter(head *edge, width int) (coversLog bool) {
+// placeUrgentFooter places the user's choice or a notable decision on a frameless card. Such a card has no bottom
+// edge, so the text goes at the right of firstLine, which shrinks. It reports whether the text replaces the log.
+func (r *rowCard) placeUrgentFooter(firstLine *edge, maxWidth int) (coversLog bool) {
 	isChoice := r.card.Footer.Line != nil
-	footer := r.urgentFooter(width)
+	footer := r.urgentFooter(maxWidth)
 	if footer == nil {
 		return false
 	}
 
-	if fitsHead := footer.Width() <= head.right-head.left; fitsHead {
-		head.right -= footer.Width()
-		r.card.Footer.Text = Text{head.right, r.card.Y, footer}
-		return false
+	placeAt := func(x int) { r.card.Footer.Text = Text{x, r.card.Y, footer} }
+	atCardEnd := r.card.X + r.card.W - footer.Width()
+	switch {
+	case footer.Width() <= firstLine.width():
+		firstLine.right -= footer.Width()
+		placeAt(firstLine.right)
+	case r.logEndsBefore(atCardEnd):
+		placeAt(atCardEnd)
+	case isChoice || r.note.refusal: // only these are worth hiding the log for
+		firstLine.right = atCardEnd
+		placeAt(atCardEnd)
+		return true
 	}
-
-	// Otherwise it goes to the right end of the card. Only a choice or a refusal is worth hiding the log for.
-	x := r.card.X + r.card.W - footer.Width()
-	fitsAfterLog := r.content.log != nil && r.plan.heading.X+r.logs.formatLog(r.content)[0].Width() <= x
-	coversLog = !fitsAfterLog && (isChoice || r.note.refusal)
-	if coversLog {
-		head.right = x
-	}
-	if fitsAfterLog || coversLog {
-		r.card.Footer.Text = Text{x, r.card.Y, footer}
-	}
-	return coversLog
+	return false
 }
 
-// addCompactSide writes at the right end of head which side of a partition a compact card is on. It uses the
-// shortest wording unless a longer one leaves room for the card's rows.
-func (r *rowCard) addCompactSide(head *edge, showsLog bool) {
-	forms := r.rowSides.formatMark(r.content.host)
+// logEndsBefore reports whether the card has a log whose text ends at the left of column x.
+func (r *rowCard) logEndsBefore(x int) bool {
+	if r.content.log == nil {
+		return false
+	}
+	logStart := r.plan.heading.X
+	values := r.logs.formatLog(r.content)[0]
+	return logStart+values.Width() <= x
+}
+
+// addPartitionSide writes a frameless card's side of a partition, such as "S1's side", at the right of firstLine. It
+// uses a longer wording only if that leaves room for the card's rows.
+func (r *rowCard) addPartitionSide(firstLine *edge, showsLog bool) {
+	const roomForRows = minClientWidth
+
+	wordings := r.rowSides.formatSideMark(r.content.host)
 	hasSecondLine := r.card.H > 1
-	for i, form := range forms {
-		leavesRoom := hasSecondLine || (!showsLog && minClientWidth+form.Width() <= head.right-head.left)
-		isShortest := i == len(forms)-1
+	for i, wording := range wordings {
+		leavesRoom := hasSecondLine || (!showsLog && firstLine.width()-wording.Width() >= roomForRows)
+		isShortest := i == len(wordings)-1
 		if !leavesRoom && !isShortest {
 			continue
 		}
-		if isPlaced := r.addRight(head, form); isPlaced {
+		if isPlaced := r.addRight(firstLine, wording); isPlaced {
 			return
 		}
 	}
@@ -414,67 +446,68 @@ func (r *rowCard) stateSeparator() Span {
 	return Span{Text: " "}
 }
 
-// fitStateAndRows lays out a compact card that has room cells free in its first line. It leaves out the state if
-// that would cost the rows their labels, some of their text, or a main row.
-func (r *rowCard) fitStateAndRows(room int, body region) (state Line, rows fitted) {
+// fitStateAndRows lays out a frameless card whose first line has the given width. That line starts with the host's
+// state, such as "leader", unless the rows need the room. The returned state is then nil.
+func (r *rowCard) fitStateAndRows(width int, secondLine region) (state Line, rows fitted) {
 	state = r.formatState()
 	if state != nil {
 		state = append(state, r.stateSeparator())
 	}
+	fitRows := func(width int) fitted { return r.fitCompact(region{width: width, separator: "  "}, secondLine) }
 
-	withState := r.fitCompact(region{room - state.Width(), "  "}, body)
-	losesLabels := withState.form == bareForm && !r.content.down // "down" matters more than labels
-	isTooTight := losesLabels || withState.cut || state.Width() > room
-	if !isTooTight && !withState.hidesMain {
-		return state, withState
+	withState := fitRows(width - state.Width())
+	losesLabels := withState.form == bareForm && !r.content.down // the state "down" matters more than labels
+	if losesLabels || withState.cut || state.Width() > width {
+		return nil, fitRows(width)
 	}
 
-	withoutState := r.fitCompact(region{room, "  "}, body)
-	if isTooTight || withoutState.hidden < withState.hidden {
-		return nil, withoutState
+	// If an essential row is missing, drop the state only if that brings a row back.
+	if withState.hidesMain {
+		if withoutState := fitRows(width); withoutState.hidden < withState.hidden {
+			return nil, withoutState
+		}
 	}
 	return state, withState
 }
 
-// drawCompactRows writes the state and the rows of a compact card into head, the free part of its first line, and
-// into body, its second line. It narrows head by what it has written.
-func (r *rowCard) drawCompactRows(head *edge, body region) {
-	room := head.right - head.left
-	state, fit := r.fitStateAndRows(room, body)
+// drawCompactRows writes the state and the rows of a frameless card into the free parts of its one or two lines. It
+// narrows firstLine by the text that it writes there.
+func (r *rowCard) drawCompactRows(firstLine *edge, secondLine region) {
+	room := firstLine.width()
+	state, fit := r.fitStateAndRows(room, secondLine)
 
 	r.card.Hidden = fit.hidden
 	if len(fit.lines) > 1 {
-		r.add(head.left, head.y+1, r.card.X+r.card.W, greyIf(r.content.down, fit.lines[1]))
+		r.add(firstLine.left, firstLine.y+1, r.card.X+r.card.W, greyIf(r.content.down, fit.lines[1]))
 	}
 	if fit.form == bareForm && r.card.Footer.Line != nil { // values without labels would read as part of the footer
 		return
 	}
 
 	r.card.Cut = r.card.Cut || fit.cut
-	if state != nil && fit.lines[0] == nil { // nothing follows its separator
+	if state != nil && fit.lines[0] == nil { // no row follows, so drop the separator at the end of the state
 		state = state[:len(state)-1]
 	}
 	line := slices.Concat(state, greyIf(r.content.down, fit.lines[0]))
-	r.add(head.left, head.y, head.right, line)
-	head.left += min(line.Width()+1, room)
+	r.add(firstLine.left, firstLine.y, firstLine.right, line)
+	firstLine.left += min(line.Width()+1, room)
 }
 
-// fitCompact fits the rows into a compact card, whose first line is head and whose second is body.
-func (r *rowCard) fitCompact(head, body region) fitted {
-	if hasOnlyHead := r.content.log != nil || r.card.H == 1; hasOnlyHead {
-		return fitRegions(r.content, head)
+// fitCompact distributes the rows of a frameless card over its one or two lines.
+func (r *rowCard) fitCompact(firstLine, secondLine region) fitted {
+	if r.card.H == 1 || r.content.log != nil { // a log takes the second line
+		return fitRegions(r.content, firstLine)
 	}
 	if r.isClientGroup(r.content.host.group) {
-		return fitRegions(r.content, head, body)
+		return fitRegions(r.content, firstLine, secondLine)
 	}
 
-	// A server uses one line if all its rows fit there with their labels.
-	if fit := fitRegions(r.content, head); len(fit.rows) == len(r.content.rows) && fit.form != bareForm {
+	// A server keeps its rows together: all after its state if they fit there, and else on the wider second line.
+	// Only the overflow from the second line goes into the first.
+	if fit := fitRegions(r.content, firstLine); fit.showsAllOf(r.content) {
 		return fit
 	}
-
-	// Otherwise it fills its second line first, and the rest overflows into the first.
-	fit := fitRegions(r.content, body, head)
-	slices.Reverse(fit.lines)
+	fit := fitRegions(r.content, secondLine, firstLine)
+	slices.Reverse(fit.lines) // back into the order on screen
 	return fit
 }

@@ -16,16 +16,11 @@ const (
 	maxScannedOps = 500
 )
 
-// addRow formats a declared row and appends it to a card.
+// addRow formats a row that a node declares, according to the type of its value, and appends it to the card c.
 func (r *reader) addRow(c *content, w *engine.World, card *nodeCard, declared *engine.Row) {
-	out := row{label: Span{Text: r.rowLabel(declared), Style: Muted}, rank: declared.Rank, inline: declared.Inline}
-	out.name = out.label.Text
-	out.key = subject.KeyOf(declared.Field)
-	out.isKeyHeading = out.key != "" && declared.Value == nil && declared.Label != ""
-
+	out := r.newLabelledRow(declared)
 	hue := r.tintHue(declared.Tint)
-	showsTerm := declared.Value == nil && declared.Tint.Round > 0 && declared.Text == itoa(declared.Tint.Round)
-	if showsTerm && c.termWord == "" { // the legend of the logs uses this label
+	if showsTerm(declared) && c.termWord == "" { // the legend of the logs needs the protocol's word, such as "epoch"
 		c.termWord = out.label.Text
 	}
 
@@ -49,12 +44,34 @@ func (r *reader) addRow(c *content, w *engine.World, card *nodeCard, declared *e
 	}
 
 	if text := r.displayText(declared.Text); text != "" {
-		appendText(&out, text, hue, declared.Value != nil)
+		followsValue := declared.Value != nil
+		appendText(&out, text, hue, followsValue)
 	}
 	if declared.From != "" {
 		r.appendSource(&out, declared.From)
 	}
 	c.rows = append(c.rows, out)
+}
+
+// newLabelledRow returns a row with the label and the attributes of a declared row, but no value yet. In a store,
+// a label without a value is the heading above a key's versions.
+func (r *reader) newLabelledRow(declared *engine.Row) row {
+	label := r.rowLabel(declared)
+	key := subject.KeyOf(declared.Field)
+	return row{
+		label:        Span{Text: label, Style: Muted},
+		name:         label,
+		rank:         declared.Rank,
+		inline:       declared.Inline,
+		key:          key,
+		isKeyHeading: key != "" && declared.Value == nil && declared.Label != "",
+	}
+}
+
+// showsTerm reports whether a row shows a term number, as in "term 3". Such a row is coloured by the same number.
+func showsTerm(declared *engine.Row) bool {
+	term := declared.Tint.Round
+	return declared.Value == nil && term > 0 && declared.Text == itoa(term)
 }
 
 // appendSource highlights a row's value, and names the node that it came from.
@@ -160,7 +177,7 @@ func (r *reader) formatVersion(out *row, w *engine.World, v engine.Version) {
 		hue = r.writerHue(w, v.Value)
 		span := Span{Text: value, Style: hue | Bold}
 		if out.label.Text == "" {
-			out.kind = siblingRow
+			out.kind = storedValueRow
 			out.label = span
 		} else {
 			beforeVector = Line{span}
@@ -183,8 +200,9 @@ func (r *reader) appendVector(out *row, v engine.Version, hue Style) {
 		out.counters = len(r.writers) // a table aligns the components of a vector that starts the row's value
 	}
 
-	named := r.formatVector(v, hue, true, r.compared)
-	bare := r.formatVector(v, hue, false, r.compared)
+	const withNames, withoutNames = true, false
+	named := r.formatVector(v, hue, withNames, r.compared)
+	bare := r.formatVector(v, hue, withoutNames, r.compared)
 	for f := range forms {
 		vector := bare
 		isWideForm := f == fullForm || f == shortForm

@@ -20,32 +20,42 @@ type rowSides struct {
 	enclosed            *host // a server that is cut off from all other hosts, with a wall round it; may be nil
 }
 
-// markSides prepares the rows to show a partition. sides has the number of each host's side.
+// markSides decides how the row layout shows a partition, and stores the result in f.rowSides. sides has the number
+// of each host's side. It uses horizontal walls if possible. Otherwise each card will name its side.
 func (f *frame) markSides(sides []byte, style Style) {
-	s := &rowSides{of: sides, style: style}
-	s.servers = slices.DeleteFunc(slices.Clone(f.hosts), func(h *host) bool { return f.isClientGroup(h.group) })
-	slices.SortFunc(s.servers, func(a, b *host) int { return f.boxes[a.index].Y - f.boxes[b.index].Y })
+	s := &rowSides{of: sides, style: style, servers: f.serversFromTop()}
+	f.rowSides = s
 
-	sizes := map[byte]int{}
+	serversOnSide := map[byte]int{}
 	for _, h := range s.servers {
 		side := sides[h.index]
-		sizes[side]++
-		if sizes[side] > sizes[s.largest] {
+		serversOnSide[side]++
+		if serversOnSide[side] > serversOnSide[s.largest] {
 			s.largest = side
 		}
 	}
-	isEvenSplit := 2*sizes[s.largest] == len(s.servers)
-	s.lacksSingleMinority = len(sizes) > 2 || isEvenSplit
+	sideCount := len(serversOnSide)
+	isEvenSplit := 2*serversOnSide[s.largest] == len(s.servers)
+	s.lacksSingleMinority = sideCount > 2 || isEvenSplit
 
-	// Horizontal walls can show the partition only if each side is one block of rows: n sides need n-1 walls.
 	walls, haveRoom := f.findWallRows(s)
-	if haveRoom && sizes[noSide] == 0 {
-		s.enclosed = s.findServerToEnclose()
-		if len(walls) < len(sizes) || s.enclosed != nil {
-			s.wallRows = walls
-		}
+	if !haveRoom || serversOnSide[noSide] > 0 { // no wall can show a host that reaches several sides
+		return
 	}
-	f.rowSides = s
+
+	// Walls work if each side is one block of rows, or if they can surround a single server.
+	areSidesContiguous := len(walls) < sideCount
+	s.enclosed = s.findServerToEnclose()
+	if areSidesContiguous || s.enclosed != nil {
+		s.wallRows = walls
+	}
+}
+
+// serversFromTop returns the hosts other than clients, in the order of their cards.
+func (f *frame) serversFromTop() []*host {
+	servers := slices.DeleteFunc(slices.Clone(f.hosts), func(h *host) bool { return f.isClientGroup(h.group) })
+	slices.SortFunc(servers, func(a, b *host) int { return f.boxes[a.index].Y - f.boxes[b.index].Y })
+	return servers
 }
 
 // findServerToEnclose returns the server that is cut off if it is the only host outside the largest side, or else
@@ -85,8 +95,9 @@ func (f *frame) findWallRows(s *rowSides) (rows []int, haveRoom bool) {
 	return rows, true
 }
 
-// formatMark returns the forms of the mark of a host's side, longest first, or nil if it needs none.
-func (s *rowSides) formatMark(h *host) (forms []Line) {
+// formatSideMark returns the wordings for a host's side of a partition, such as "S1's side", longest first. It returns
+// nil if there is no partition (s is nil) or the side is already evident.
+func (s *rowSides) formatSideMark(h *host) (forms []Line) {
 	if s == nil || !s.needsMark(h) {
 		return nil
 	}
@@ -117,8 +128,8 @@ func (s *rowSides) needsMark(h *host) bool {
 	return areServersSplit || side != s.largest
 }
 
-// describeSide returns the words for a host's side, longest first. Those of the largest side and of clients
-// are quiet.
+// describeSide returns the wordings for a host's side of a partition, longest first, and their style. An isolated
+// host and the servers of a minority are highlighted.
 func (s *rowSides) describeSide(h *host) ([]string, Style) {
 	side := s.of[h.index]
 	names := s.namesOn(side)
@@ -185,7 +196,7 @@ func (f *frame) addRowWalls() {
 	card := f.boxes[s.servers[0].index]
 	for _, y := range s.wallRows {
 		f.labelWall(left, y)
-		f.addLevelWall(left, card.X+card.W, y)
+		f.addHorizontalWall(left, card.X+card.W, y)
 	}
 }
 
@@ -203,13 +214,13 @@ func (f *frame) addEnclosure(server *host) {
 		top--
 	}
 	topEnd := card.X
-	if slices.Contains(s.wallRows, top) { // it has no heading or title to avoid
+	if isFreeAboveCard := slices.Contains(s.wallRows, top); isFreeAboveCard { // otherwise a title is in the way
 		topEnd += card.W
 	}
 
 	f.labelWall(left, bottom)
-	f.addLevelWall(left+1, topEnd, top)
-	f.addLevelWall(left+1, card.X+card.W, bottom)
+	f.addHorizontalWall(left+1, topEnd, top)
+	f.addHorizontalWall(left+1, card.X+card.W, bottom)
 
 	f.addWallCell(left, top, Down|Right)
 	for y := top + 1; y < bottom; y++ {
@@ -227,8 +238,8 @@ func (f *frame) labelWall(left, y int) {
 	f.addMark(Mark{Text: Text{left + (room-label.Width())/2, y, label}})
 }
 
-// addLevelWall draws a horizontal wall in line y, from column left up to but not including column right.
-func (f *frame) addLevelWall(left, right, y int) {
+// addHorizontalWall draws a horizontal wall in line y, from column left up to but not including column right.
+func (f *frame) addHorizontalWall(left, right, y int) {
 	for x := left; x < right; x++ {
 		f.addWallCell(x, y, Left|Right)
 	}

@@ -25,7 +25,7 @@ func (f *frame) addService() {
 	title := Span{Text: " " + f.displayText(service.Title) + " ", Style: Plain | Bold}
 	source := Span{Text: " every server is down ", Style: Muted}
 	var lines []subject.Line
-	if service.Node != "" {
+	if hasLiveServer := service.Node != ""; hasLiveServer {
 		source.Text = " as " + f.displayText(service.Node) + " has applied it "
 		lines = service.Lines
 	}
@@ -33,7 +33,7 @@ func (f *frame) addService() {
 	inner := Rect{box.X + 1, box.Y, box.W - 2, box.H}
 	sourceX := box.X + box.W - 1 - Width(source.Text)
 	f.addMark(Mark{Text: Text{sourceX, box.Y, Line{source}}})
-	if box.framed {
+	if box.framed { // without a frame there is no title, and the content starts on the first line
 		f.pic.Outlines = append(f.pic.Outlines, Outline{Rect: box.Rect})
 		f.addMark(Mark{Text: Text{inner.X, box.Y, Line{title}.truncate(sourceX - inner.X)}})
 		inner = Rect{box.X + 2, box.Y + 1, box.W - frameWidth, box.H - 2}

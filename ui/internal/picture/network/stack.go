@@ -40,12 +40,15 @@ const (
 // rowStack is the sizes of an arrangement in rows.
 type rowStack struct {
 	*arranger
-	left, gutter, cardWidth, ringWidth int
-	headed                             bool // it has a line for the indexes or the keys
-	banner, service, rail              int  // the heights of the first two, and the width of the third
-	clients                            clientPlace
-	heights                            map[*group]int
-	gap                                int
+
+	left, gutterWidth, cardWidth, railWidth, ringWidth int
+
+	hasHeading    bool // it has a line for the indexes or the keys
+	bannerHeight  int
+	serviceHeight int
+	clients       clientPlace
+	heights       map[*group]int
+	gap           int
 }
 
 // isClientGroup reports whether a group's hosts only make requests, so that they share a trunk.
@@ -56,7 +59,7 @@ func (n *Network) isClientGroup(g *group) bool {
 // isMainGroup reports whether a group's cards are the last to shrink.
 func (n *Network) isMainGroup(g *group) bool { return g == n.peers || g.hasLog || g.role.Leads != nil }
 
-// newRowStack starts a layout in rows, with one line for every card. From the left, it divides the width among the
+// newRowStack starts a row layout, with one line for every card. From the left, it divides the width among the
 // gutter for the links, the cards, and a bracket (the rail) or a hash ring if the window has room for them.
 func (a *arranger) newRowStack(clients clientPlace) *rowStack {
 	s := &rowStack{arranger: a, clients: clients, heights: map[*group]int{}}
@@ -64,18 +67,18 @@ func (a *arranger) newRowStack(clients clientPlace) *rowStack {
 		s.ringWidth = min(max(minCircleWidth, a.w*27/100), maxCircleWidth)
 	}
 	if a.w >= minRailScreen {
-		s.rail = a.extras.railWidth
+		s.railWidth = a.extras.railWidth
 	}
 
 	// The gutter gets about two fifths of what is left, and the whole stack is centred.
-	width := a.w - s.ringWidth - s.rail
-	s.gutter = min(width*42/100, maxGutter)
-	s.cardWidth = min(width-s.gutter, maxRowWidth)
-	s.left = (width - s.gutter - s.cardWidth) / 2
+	width := a.w - s.ringWidth - s.railWidth
+	s.gutterWidth = min(width*42/100, maxGutter)
+	s.cardWidth = min(width-s.gutterWidth, maxRowWidth)
+	s.left = (width - s.gutterWidth - s.cardWidth) / 2
 
-	s.headed = a.hasLogs() || a.extras.hasTable
+	s.hasHeading = a.hasLogs() || a.extras.hasTable
 	if a.hasHashRing && s.ringWidth == 0 { // the ring becomes a line of text above the cards
-		s.banner = 1
+		s.bannerHeight = 1
 	}
 	for _, g := range a.groups {
 		s.heights[g] = 1
@@ -96,9 +99,9 @@ func (s *rowStack) sharedLines() (clients []*host, width, across int) {
 			clients = append(clients, g.hosts...)
 		}
 	}
-	width = s.gutter + s.cardWidth + s.ringWidth
-	if s.clients == gutterClients { // they are at the left of the logs' heading, which starts with this word
-		width = s.gutter - max(len("index"), Width(s.words.Index)+1)
+	width = s.gutterWidth + s.cardWidth + s.ringWidth
+	if s.clients == gutterClients { // they must leave room for the word before the logs' heading, such as "index"
+		width = s.gutterWidth - max(len("index"), Width(s.words.Index)+1)
 		return clients, width, 1
 	}
 	return clients, width, max(1, min(len(clients), width/minClientWidth))
@@ -107,11 +110,11 @@ func (s *rowStack) sharedLines() (clients []*host, width, across int) {
 // height returns the number of lines that the stack takes.
 func (s *rowStack) height() int {
 	clients, _, perLine := s.sharedLines()
-	clientLines := (len(clients) + perLine - 1) / perLine
-	lines := s.service + clientLines + s.banner
+	clientLines := (len(clients) + perLine - 1) / perLine // rounded up
+	lines := s.serviceHeight + clientLines + s.bannerHeight
 
 	headingSharesLine := s.clients == gutterClients && clientLines > 0
-	if s.headed && !headingSharesLine {
+	if s.hasHeading && !headingSharesLine {
 		lines++
 	}
 
@@ -141,24 +144,24 @@ func (s *rowStack) wantedHeight(g *group) int {
 		return framedHeight + min(s.linesBelowLog(g), maxCardLines-1)
 	}
 
-	_, most, reserved := s.linesAt(g, s.cardWidth)
-	if g.unknownRun { // no later state was measured, so the protocol's estimate counts
-		return reserved + frameLines
+	_, measured, estimated := s.linesAt(g, s.cardWidth)
+	if g.isRunUnmeasured { // no later state was measured, so the protocol's estimate counts
+		return estimated + frameLines
 	}
-	return most + frameLines
+	return measured + frameLines
 }
 
 // linesBelowLog returns the lines that a group's cards need inside their frames besides the log. A card's other
 // rows follow its title in the top edge, and only what overflows from there needs lines.
 func (s *rowStack) linesBelowLog(g *group) (lines int) {
-	if g.unknownRun { // no later state was measured, so start from the protocol's estimate, less the top edge
+	if g.isRunUnmeasured { // no later state was measured, so start from the protocol's estimate, less the top edge
 		lines = g.linesHint - 1
 	}
 	for _, c := range g.samples {
 		width := c.titleWidth()
 		for i := range c.rows {
 			if r := &c.rows[i]; r.rank < optionalRank {
-				width += r.format(shortForm, 0).Width() + Width(" · ")
+				width += r.format(shortForm, noPadding).Width() + Width(" · ")
 			}
 		}
 		overflowLines := (width - 1) / s.cardWidth
@@ -171,12 +174,21 @@ func (s *rowStack) linesBelowLog(g *group) (lines int) {
 	return lines
 }
 
-// usefulHeight returns the height up to which a group's cards grow before the clients' cards get more lines.
+// framelessHeight returns the height that a group's cards need without frames, up to compactHeight.
+func (s *rowStack) framelessHeight(g *group) int {
+	return min(s.wantedHeight(g)-frameLines, compactHeight)
+}
+
+// usefulHeight returns a moderate height for a group of servers. They grow to this height before the clients get
+// more lines, and beyond it only afterwards.
 func (s *rowStack) usefulHeight(g *group) int {
-	if isAuxiliary := !s.isMainGroup(g) && !g.role.Hub; isAuxiliary {
-		return framedHeight - 1
+	const maxUsefulHeight = airyHeight + 1
+
+	isAuxiliary := !s.isMainGroup(g) && !g.role.Hub // it has no log, never leads and is in no quorum
+	if isAuxiliary {
+		return compactHeight
 	}
-	return min(s.wantedHeight(g), airyHeight+1)
+	return min(s.wantedHeight(g), maxUsefulHeight)
 }
 
 // grow adds a line to the cards of the chosen groups in turn, while they fit and are below a limit.
@@ -212,14 +224,14 @@ func (s *rowStack) reserve(height *int, lines int) {
 	}
 }
 
-// reserveSubject makes room above the cards for all that the protocol declares, whether it fits or not: the box
+// reserveExtras makes room above the cards for all that the protocol declares, whether it fits or not: the box
 // with the service's state, and the line that marks a position in the logs.
-func (s *rowStack) reserveSubject() {
+func (s *rowStack) reserveExtras() {
 	if s.extras.serviceLines > 0 {
-		s.service = s.extras.serviceLines + frameLines
+		s.serviceHeight = s.extras.serviceLines + frameLines
 	}
 	if s.extras.hasPosition {
-		s.banner = 1
+		s.bannerHeight = 1
 	}
 }
 
@@ -233,33 +245,37 @@ const (
 // upTo returns a height limit that is the same for every group.
 func upTo(height int) func(*group) int { return func(*group) int { return height } }
 
+// everyGroup is a filter that accepts all groups.
 func everyGroup(*group) bool { return true }
 
-// fill hands out the free lines in the order of importance. Each call takes only what still fits.
+// fill distributes the picture's free lines among the cards and the parts above them, in order of importance.
+// grow and reserve do nothing once the picture is full.
 func (s *rowStack) fill() {
 	isServer := func(g *group) bool { return !s.isClientGroup(g) }
 	hasLog := func(g *group) bool { return g.hasLog }
 
 	// First come the main cards and the service's state, and then frames for both.
 	s.grow(s.isMainGroup, upTo(compactHeight))
-	s.reserve(&s.service, s.extras.serviceLines)
+	s.reserve(&s.serviceHeight, s.extras.serviceLines)
 	s.grow(hasLog, upTo(framedHeight))
 	s.grow(s.isMainGroup, upTo(framedHeight))
-	if s.service > 0 {
-		s.reserve(&s.service, s.service+frameLines)
+	if s.serviceHeight > 0 {
+		s.reserve(&s.serviceHeight, s.serviceHeight+frameLines)
 	}
+
+	// A marker such as Kafka's high watermark needs the line above the logs' heading, unless clients are there.
 	if s.extras.hasPosition && s.clients != gutterClients {
-		s.reserve(&s.banner, 1)
+		s.reserve(&s.bannerHeight, 1)
 	}
 
 	// Next come the contents of the servers' cards. In between, a client gets a second line if it needs one.
 	s.grow(isServer, upTo(framedHeight))
 	s.grow(isServer, s.usefulHeight)
-	s.grow(everyGroup, func(g *group) int { return min(s.wantedHeight(g)-frameLines, compactHeight) })
+	s.grow(everyGroup, s.framelessHeight)
 	s.grow(isServer, s.wantedHeight)
 
 	s.widenGap()
-	if s.gap > 0 {
+	if hadRoomForGaps := s.gap > 0; hadRoomForGaps {
 		s.fillSpareLines()
 	}
 }
@@ -283,16 +299,20 @@ func (s *rowStack) fillSpareLines() {
 	s.widenGap()
 }
 
-// serverLines returns how many lines go to the servers' cards, up to their useful height, and to the service's
-// state and the banner above them.
-func (s *rowStack) serverLines() (lines int) {
-	lines = s.service + s.banner
+// serverLines rates a layout by the number of lines that show the servers and their state. Lines beyond a card's
+// useful height do not count, so that a layout gains nothing by taking those from the clients.
+func (s *rowStack) serverLines() int {
+	// With a service or a real system, the clients' requests matter more than the details below a log.
+	favoursClients := s.serviceHeight > 0 || s.isRealSystem()
+
+	lines := s.serviceHeight + s.bannerHeight
 	for _, g := range s.groups {
-		switch {
-		case s.isClientGroup(g):
-		case g.hasLog && (s.service > 0 || s.isRealSystem()): // there, a row for each client matters more
+		if s.isClientGroup(g) {
+			continue
+		}
+		if g.hasLog && favoursClients {
 			lines += len(g.hosts) * min(s.heights[g], framedHeight)
-		default:
+		} else {
 			lines += len(g.hosts) * min(s.heights[g], s.usefulHeight(g))
 		}
 	}
@@ -312,17 +332,23 @@ func (a *arranger) arrangeRows() (c arrangement, fits bool) {
 	return best.place(), true
 }
 
-// chooseStack returns the stack that shows the most of the servers, or nil if none fits. The clients keep
-// the room that they have in the stack of a small window, unless that is nil.
+// chooseStack tries each way to place the clients, and returns the row layout that gives the servers the most lines,
+// or nil if none fits. small is the layout of a smaller window, or nil. The clients get at least the room that they
+// have there, so that enlarging the window never shrinks them.
 func (a *arranger) chooseStack(small *rowStack) (best *rowStack) {
-	for clients := range clientPlaces {
-		s := a.newRowStack(clients)
-		if small != nil && !s.keepClientRoom(small) {
+	for placement := range clientPlaces {
+		s := a.newRowStack(placement)
+		if small != nil {
+			if isKept := s.keepClientRoom(small); !isKept {
+				continue
+			}
+		}
+
+		fits := a.w >= minRowsWidth && s.height() <= a.h
+		if !fits || (placement == gutterClients && !s.canUseGutter()) {
 			continue
 		}
-		if a.w < minRowsWidth || s.height() > a.h || (clients == gutterClients && !s.canUseGutter()) {
-			continue
-		}
+
 		s.fill()
 		if best == nil || s.serverLines() > best.serverLines() {
 			best = s
@@ -331,7 +357,8 @@ func (a *arranger) chooseStack(small *rowStack) (best *rowStack) {
 	return best
 }
 
-// canUseGutter reports whether the last client can share its line with the heading of the logs.
+// canUseGutter reports whether the clients can go into the gutter, the space at the left of the cards. That saves a
+// line, because the last client is then beside the heading of the logs.
 func (s *rowStack) canUseGutter() bool {
 	clients, width, _ := s.sharedLines()
 	if !s.hasLogs() || len(clients) == 0 {
@@ -361,39 +388,50 @@ func (s *rowStack) keepClientRoom(other *rowStack) bool {
 	return true
 }
 
-// place returns the stack's arrangement, in the middle of the picture. From the top, it has the service, the
-// clients, the hosts that precede the logs, the banner, the heading and the other rows.
+// place turns the stack's sizes into positions, from top to bottom, centred vertically in the picture.
 func (s *rowStack) place() arrangement {
-	c := arrangement{slots: make([]slot, len(s.hosts)), shape: rowShape, clients: s.clients, gutter: Rect{X: s.left, W: s.gutter, H: s.h}}
-	x := s.left + s.gutter
-	y := (s.h - s.height()) / 2
+	c := arrangement{slots: make([]slot, len(s.hosts)), shape: rowShape, clients: s.clients}
+	c.gutter = Rect{X: s.left, W: s.gutterWidth, H: s.h}
+	c.rail = Rect{X: s.left + s.gutterWidth + s.cardWidth, W: s.railWidth, H: s.h}
 
-	c.service = slot{Rect: Rect{s.left, y, s.gutter + s.cardWidth, s.service}, framed: s.service > s.extras.serviceLines}
-	c.rail = Rect{x + s.cardWidth, 0, s.rail, s.h}
-	y = s.placeSharedLines(&c, y+s.service)
+	y := (s.h - s.height()) / 2
+	c.service.Rect = Rect{X: s.left, Y: y, W: s.gutterWidth + s.cardWidth, H: s.serviceHeight}
+	c.service.framed = s.serviceHeight > s.extras.serviceLines // it has more lines than its text needs
+	y += s.serviceHeight
+
+	y = s.placeSideBySideClients(&c, y)
 	y = s.placeRows(&c, y, s.isAboveHeading)
 	if s.ringWidth > 0 {
 		s.placeCircle(&c, y)
 	}
 
-	c.banner = Rect{x + 1, y, s.cardWidth - 1, s.banner}
-	y += s.banner
-	if s.headed {
-		indent := s.logIndent()
-		c.heading = Rect{x + indent, y, s.cardWidth - indent - 1, 1}
-		y++
-	}
-
+	y = s.placeHeading(&c, y)
 	s.placeRows(&c, y, func(g *group) bool { return !s.isAboveHeading(g) })
-	if s.extras.hasTable {
+
+	if s.extras.hasTable { // the last replica in a table needs no divider below it
 		last := &c.slots[s.peers.hosts[len(s.peers.hosts)-1].index]
 		last.H = max(1, last.H-s.savedDividerLines())
 	}
 	return c
 }
 
-// placeSharedLines places the clients that have no row, starting at line y. It returns the next free line.
-func (s *rowStack) placeSharedLines(c *arrangement, y int) int {
+// placeHeading places two optional lines, starting at y: a banner, such as the marker of a high watermark, and the
+// heading with the log indexes or the keys. It returns the next free line.
+func (s *rowStack) placeHeading(c *arrangement, y int) int {
+	cardX := s.left + s.gutterWidth
+	c.banner = Rect{X: cardX + 1, Y: y, W: s.cardWidth - 1, H: s.bannerHeight}
+	y += s.bannerHeight
+
+	if s.hasHeading {
+		indent := s.logIndent()
+		c.heading = Rect{X: cardX + indent, Y: y, W: s.cardWidth - indent - 1, H: 1}
+		y++
+	}
+	return y
+}
+
+// placeSideBySideClients places the clients that have no row, starting at line y. It returns the next free line.
+func (s *rowStack) placeSideBySideClients(c *arrangement, y int) int {
 	clients, width, across := s.sharedLines()
 	each := width / across
 	for i, h := range clients {
@@ -403,31 +441,37 @@ func (s *rowStack) placeSharedLines(c *arrangement, y int) int {
 	}
 	y += (len(clients) + across - 1) / across
 
-	if s.clients == gutterClients { // only the last client shares its line with the heading
+	// In the gutter, the last client shares its line with the logs' heading. Those above it can use the full width.
+	if s.clients == gutterClients {
 		y--
 		for _, h := range clients[:len(clients)-1] {
-			c.slots[h.index].W = s.gutter + s.cardWidth - 1
+			c.slots[h.index].W = s.gutterWidth + s.cardWidth - 1
 		}
 	}
 	return y
 }
 
-// placeCircle puts the hash ring at the right of the cards. clientsEnd is the first line below the clients. If
-// the ring has room below that line, clients without frames extend above it, since their text is long.
+// placeCircle puts the hash ring at the right of the cards. It takes the full height, unless clients use the top
+// right corner. It then starts at clientsEnd, the first line below them.
 func (s *rowStack) placeCircle(c *arrangement, clientsEnd int) {
-	top := 0
-	if s.clients != stackedClients { // their shared line is already as wide as the picture
-		top = clientsEnd
-	} else if s.h-clientsEnd >= minCircleHeight {
+	clientsUseCorner := s.clients != stackedClients // side by side, they span the whole picture
+
+	// A frameless client has its text on one long line, so it gets the corner if the ring can spare it.
+	fitsBelowClients := s.h-clientsEnd >= minCircleHeight
+	if s.clients == stackedClients && fitsBelowClients {
 		for _, h := range s.hosts {
 			if card := &c.slots[h.index]; s.isClientGroup(h.group) && !card.framed {
 				card.W += s.ringWidth
-				top = clientsEnd
+				clientsUseCorner = true
 			}
 		}
 	}
 
-	c.circle = Rect{X: s.left + s.gutter + s.cardWidth + 1, Y: top, W: s.ringWidth - 1, H: s.h - top}
+	top := 0
+	if clientsUseCorner {
+		top = clientsEnd
+	}
+	c.circle = Rect{X: s.left + s.gutterWidth + s.cardWidth + 1, Y: top, W: s.ringWidth - 1, H: s.h - top}
 }
 
 // placeRows places the rows of the chosen groups from the line y, and returns the next free line.
@@ -437,7 +481,7 @@ func (s *rowStack) placeRows(c *arrangement, y int, isChosen func(*group) bool) 
 			continue
 		}
 		for _, h := range g.hosts {
-			box := Rect{s.left + s.gutter, y, s.cardWidth, s.heights[g]}
+			box := Rect{s.left + s.gutterWidth, y, s.cardWidth, s.heights[g]}
 			c.slots[h.index] = slot{Rect: box, framed: box.H >= framedHeight && !s.isTableGroup(g)}
 			y += box.H + s.gap
 		}
@@ -445,10 +489,13 @@ func (s *rowStack) placeRows(c *arrangement, y int, isChosen func(*group) bool) 
 	return y
 }
 
-// isAboveHeading reports whether a group's rows come before the heading of the logs or of the table.
+// isAboveHeading reports whether a group's cards come before the heading of the logs or of the table. Clients do.
+// So do the servers before the first log, unless a client shares the heading's line and leaves no room between them.
 func (s *rowStack) isAboveHeading(g *group) bool {
 	firstLog := slices.IndexFunc(s.groups, func(g *group) bool { return g.hasLog })
-	return s.isClientGroup(g) || (g.index < firstLog && s.clients != gutterClients)
+	precedesLogs := firstLog >= 0 && g.index < firstLog
+	clientSharesHeading := s.clients == gutterClients
+	return s.isClientGroup(g) || (precedesLogs && !clientSharesHeading)
 }
 
 // logIndent returns the distance of the logs from the left edge of their cards.
@@ -475,31 +522,34 @@ func (a *arranger) rowHeights() (least, ideal int) {
 		s.heights[g] = s.wantedHeight(g)
 	}
 	s.gap = 1
-	s.reserveSubject()
+	s.reserveExtras()
 	ideal = min(s.height(), maxHeight)
 
 	least = a.leastRowsHeight()
 	return least, max(least, ideal)
 }
 
-// leastRowsHeight returns the least height that a picture in rows asks for. It is chosen so that the picture is as
-// complete as an 80x24 terminal allows.
+// leastRowsHeight returns the minimum height that a row layout asks for. It is the largest of three needs: those of
+// the cards on an 80x24 terminal, of any extra parts, and of a hash ring.
 func (a *arranger) leastRowsHeight() int {
 	s := a.newRowStack(adjacentClients)
 	s.shrinkToSmallScreen()
-	least := s.height()
+	forCards := s.height()
 
-	// A real system, or a protocol with a table or a service to show, may take more lines from the text below.
-	hasExtras := a.extras != subjectRoom{}
+	// A real system, a table or a service's state is worth more lines, up to the most that such a terminal can spare.
+	forExtras := 0
+	hasExtras := a.extras != extraParts{}
 	if hasExtras || a.isRealSystem() {
 		s.expandForExtras()
-		least = max(least, min(s.height(), smallRowsHeight))
+		forExtras = min(s.height(), smallRowsHeight)
 	}
 
+	forRing := 0
 	if s.ringWidth > 0 {
-		least = max(least, minCircleHeight+1)
+		const clientLine = 1 // the ring starts below the clients
+		forRing = clientLine + minCircleHeight
 	}
-	return least
+	return max(forCards, forExtras, forRing)
 }
 
 // shrinkToSmallScreen lowers the tallest cards until the stack fits into the picture of an 80x24 terminal.
@@ -531,7 +581,7 @@ func (s *rowStack) expandForExtras() {
 		}
 	}
 	s.clients = stackedClients
-	s.reserveSubject()
+	s.reserveExtras()
 }
 
 // hasLogs reports whether the cards of some group have a log.

@@ -12,7 +12,7 @@ const stubLength = 2
 
 // placeCountOnStub counts the messages of one link in front of their receiver. If the link is cut, or that card
 // has no free line, it counts them in front of their sender. Without room there either, they remain unplaced.
-func (f *frame) placeCountOnStub(group []*chipDraft) {
+func (f *frame) placeCountOnStub(group []*messageDraft) {
 	sender := group[0].from
 	receiver := group[0].to
 	count := " " + prose.Count(len(group), "message", "messages")
@@ -49,7 +49,7 @@ func (f *frame) findStubPlace(h *host, width int) (at cell, found bool) {
 
 // placeStub draws the count of a group of messages on a short line that ends at the card of near, which is their
 // sender or their receiver. It reports whether there was room.
-func (f *frame) placeStub(group []*chipDraft, count Line, near *host) bool {
+func (f *frame) placeStub(group []*messageDraft, count Line, near *host) bool {
 	width := count.Width()
 	at, found := f.findStubPlace(near, width)
 	if !found {

@@ -9,8 +9,8 @@ import (
 
 // This file reads the declarations of package subject.
 
-// subjectRoom is what the rows reserve for the subject of a run.
-type subjectRoom struct {
+// extraParts is what the rows reserve for the subject of a run.
+type extraParts struct {
 	serviceLines int
 	railWidth    int
 	hasPosition  bool
@@ -42,9 +42,9 @@ func (n *Network) subjectOf(w *engine.World) subject.Subject {
 // isRealSystem reports whether the run models a product, such as Kafka, and not a textbook protocol.
 func (n *Network) isRealSystem() bool { return n.words.System != "" }
 
-// measureSubject records in n.extras what the protocol shows besides the cards in some states of a run, and how
+// measureExtras records in n.extras what the protocol shows besides the cards in some states of a run, and how
 // much room that needs.
-func (n *Network) measureSubject(samples []*engine.World) {
+func (n *Network) measureExtras(samples []*engine.World) {
 	first := n.subjectOf(samples[0])
 	n.extras.hasPosition = first.Position != nil
 	n.extras.hasChain = first.Links != nil && first.Links.IsChain

@@ -100,12 +100,13 @@ func (f *frame) visibleKeys() []string {
 	})
 }
 
-// keyOfLastStep returns the key of the message that a run at rest has just taken, or "".
+// keyOfLastStep returns the stored key that the last delivered or dropped message was about. It returns "" if there
+// is none, or if the run is not paused.
 func (f *frame) keyOfLastStep() string {
-	if f.Running || len(f.recent) == 0 || f.recent[0].Taken == nil {
+	if f.Running || len(f.recent) == 0 || f.lastStep().Taken == nil {
 		return ""
 	}
-	if body, hasKey := f.recent[0].Taken.Body.(subject.Keyed); hasKey {
+	if body, hasKey := f.lastStep().Taken.Body.(subject.Keyed); hasKey {
 		return body.StoredKey()
 	}
 	return ""
@@ -130,9 +131,9 @@ func (t *versionTable) fitColumns(keys []string) {
 	}
 }
 
-// leadsWith reports whether key has the table's first column, or the table has no columns. A reader takes the
+// startsWithKey reports whether key has the table's first column, or the table has no columns. A reader takes the
 // remarks beside a replica to be about the first key.
-func (t *versionTable) leadsWith(key string) bool {
+func (t *versionTable) startsWithKey(key string) bool {
 	return len(t.columns) == 0 || t.columns[0].key == key
 }
 
@@ -205,8 +206,8 @@ type tableVersion struct {
 	note        Line // such as "hint for C"; may be nil
 }
 
-// readVersions returns a card's versions of the column's key. The key's other rows become notes on them: the text
-// of its heading on the version after it, and any other text on the version before it.
+// readVersions returns the versions that a replica stores for the column's key. The table has no lines for the key's
+// other rows, such as "2 siblings" or "hint for C", so their text becomes a note on the nearest version.
 func (column *keyColumn) readVersions(c *content) (versions []tableVersion) {
 	var headingNote Line
 	for i := range c.rows {
@@ -219,9 +220,9 @@ func (column *keyColumn) readVersions(c *content) (versions []tableVersion) {
 		case r.isVersion():
 			versions = append(versions, tableVersion{full: column.alignVersion(r), value: Line{r.label}, note: headingNote})
 			headingNote = nil
-		case r.isKeyHeading:
+		case r.isKeyHeading: // it precedes its version
 			headingNote = r.values[fullForm]
-		case versions != nil:
+		case versions != nil: // any other row follows its version
 			last := &versions[len(versions)-1]
 			if last.note != nil {
 				last.note = append(slices.Clip(last.note), Span{Text: ", "})

@@ -12,7 +12,7 @@ type tableRow struct {
 // topLine is the first line of a replica's card. A remark that starts its search there may take any line.
 const topLine = 0
 
-// drawTableRow fills the card of a replica.
+// drawTableRow draws one replica in the table of a store: its name, its versions of each key, and remarks.
 func (r *rowCard) drawTableRow() {
 	card := r.card
 	card.Hidden = 0 // the table has its own layout, so it counts again what is hidden or cut
@@ -63,7 +63,7 @@ type tableNote struct {
 // few, the last one lists the remaining values without their vectors.
 func (t *tableRow) drawVersions(column *keyColumn) {
 	versions := column.versions[t.content.host.index]
-	if versions == nil && !t.content.unknown {
+	if versions == nil && !t.content.isUnseen {
 		t.write(topLine, column.x, Line{{Text: "–", Style: Muted}})
 	}
 
@@ -116,13 +116,7 @@ func (t *tableRow) drawRemarks(notes []tableNote) {
 	choice := t.card.Footer
 	t.card.Footer = Mark{}
 
-	// A low card beside a hash ring has no room for both a badge and a count of replies, so it drops the badge.
-	isCounting := slices.ContainsFunc(t.content.rows, func(r row) bool { return r.kind == countRow })
-	if isCounting && t.card.H < framedHeight && t.plan.hasRingCircle() {
-		t.addRemark(topLine, Line{t.look.state})
-	} else {
-		t.addRemark(topLine, t.formatState())
-	}
+	t.addRemark(topLine, t.formatReplicaState())
 	for _, note := range notes {
 		t.addRemark(note.line, greyIf(t.content.down, note.text))
 	}
@@ -132,7 +126,7 @@ func (t *tableRow) drawRemarks(notes []tableNote) {
 
 	t.addFieldRemarks(func(r *row) bool { return r.kind == countRow })
 	t.drawNote()
-	if forms := t.rowSides.formatMark(t.content.host); forms != nil {
+	if forms := t.rowSides.formatSideMark(t.content.host); forms != nil {
 		t.addRemark(topLine, forms...)
 	}
 	t.addFieldRemarks(func(r *row) bool { return r.kind != countRow })
@@ -140,9 +134,19 @@ func (t *tableRow) drawRemarks(notes []tableNote) {
 	if t.card.Hidden > 0 {
 		t.tryRemark(topLine, Line{{Text: describeHidden(t.card.Hidden), Style: Muted}}, Line{{Text: "…", Style: Muted}})
 	}
-	if timer := t.findTimer(t.content.host); timer != nil && !t.content.unknown {
+	if timer := t.findTimer(t.content.host); timer != nil && !t.content.isUnseen {
 		t.tryRemark(topLine, timer.format())
 	}
+}
+
+// formatReplicaState returns a replica's state with its role or badge. A low card beside a hash ring has no room for
+// those and a count of replies, so it shows only the state while it is counting.
+func (t *tableRow) formatReplicaState() Line {
+	isSmall := t.card.H < framedHeight && t.plan.hasRingCircle()
+	if isSmall && t.content.countsReplies() {
+		return Line{t.look.state}
+	}
+	return t.formatState()
 }
 
 // addFieldRemarks writes the chosen fields of the replica's card as remarks beside its versions. It skips those
@@ -161,10 +165,11 @@ func (t *tableRow) addFieldRemarks(isChosen func(*row) bool) {
 	}
 }
 
-// drawNote writes the replica's decision or quorum, unless that would seem to be about the wrong key.
+// drawNote writes the replica's latest decision or its quorum beside its versions. The user reads such a note as
+// being about the table's first key, so a quorum for another key is omitted.
 func (t *tableRow) drawNote() {
 	note := t.note
-	if note.texts == nil || (note.key != "" && !t.table.leadsWith(note.key)) {
+	if note.texts == nil || (note.key != "" && !t.table.startsWithKey(note.key)) {
 		return
 	}
 
@@ -176,7 +181,8 @@ func (t *tableRow) drawNote() {
 	for i, text := range texts {
 		forms[i] = Line{{Text: text, Style: note.style}}
 	}
-	if t.card.Footer.Line == nil {
+
+	if isFooterFree := t.card.Footer.Line == nil; isFooterFree {
 		t.addFooter(Target{}, forms...)
 	} else {
 		t.addRemark(topLine, forms...)
@@ -212,8 +218,8 @@ func (t *tableRow) tryRemark(line int, forms ...Line) bool {
 	return found
 }
 
-// takeRoom reserves a place for the longest wording of a remark that fits, in the line first or below it. It uses
-// the line of the divider only if no wording fits above that.
+// takeRoom reserves a place for the longest wording of a remark that fits, searching downwards from line first. The
+// card's last line is normally a divider between replicas, and is used only if no wording fits above it.
 func (t *tableRow) takeRoom(first int, forms []Line) (text Text, found bool) {
 	withoutDivider := t.textLines()
 	withDivider := t.card.H
@@ -230,8 +236,8 @@ func (t *tableRow) takeRoom(first int, forms []Line) (text Text, found bool) {
 	return Text{}, false
 }
 
-// findRemarkX returns where a remark of a width starts in a line, and whether it fits there. Remarks are aligned
-// after the last key's column, but a long one may start further left.
+// findRemarkX returns the x for a remark on a line of a replica's card, and whether the remark fits. Remarks normally
+// line up after the table's last column. One that is too long for that starts further left, if the line is free there.
 func (t *tableRow) findRemarkX(line, width int) (x int, fits bool) {
 	leftmost := t.ends[line]
 	if leftmost > t.table.left { // it follows other text

@@ -105,50 +105,86 @@ func (l Line) truncate(width int) Line {
 // minIndentedWidth is the width below which wrapped lines look better without an indent.
 const minIndentedWidth = 10
 
+// appendAt pads the line with spaces up to column x, and appends text. It ignores an empty text.
+func (l Line) appendAt(x int, text Line) Line {
+	if text.Width() == 0 {
+		return l
+	}
+	l = append(l, Span{Text: spaces(x - l.Width())})
+	return append(l, text...)
+}
+
 // wrap breaks the line at spaces, or within a word that is too long. Later lines are indented if there
 // is room.
 func (l Line) wrap(width int) []Line {
-	if l.Width() <= width || width < 4 {
+	const minWidth = 4
+	if l.Width() <= width || width < minWidth {
 		return []Line{l}
 	}
 
-	const spansPerLine = 8 // usually enough, which saves growing each line
-	lines, used := []Line{make(Line, 0, spansPerLine)}, 0
-	add := func(s Span) {
-		last := &lines[len(lines)-1]
-		*last = append(*last, s)
-		used += Width(s.Text)
-	}
-	startLine := func(indented bool) {
-		lines = append(lines, make(Line, 0, spansPerLine))
-		used = 0
-		if indented {
-			add(Span{Text: " "})
-		}
-	}
-
+	w := lineWrapper{width: width}
+	w.startLine()
 	for word := range l.words {
-		switch w := word.Width(); {
-		case used > 0 && used+1+w > width:
-			startLine(w < width && width >= minIndentedWidth)
-		case used > 0:
-			add(Span{Text: " "})
-		}
-		for _, s := range word {
-			for {
-				head := prefixWithin(s.Text, width-used)
-				fitsNoLine := head == "" && used <= 1 // not even one character fits after the indent
-				if head == s.Text || fitsNoLine {
-					break
-				}
-				add(Span{Text: head, Style: s.Style})
-				s.Text = s.Text[len(head):]
-				startLine(true)
-			}
-			add(s)
+		w.separateWord(word.Width())
+		for _, span := range word {
+			w.writeBreaking(span)
 		}
 	}
-	return lines
+	return w.lines
+}
+
+// lineWrapper collects the lines of a text that is being wrapped.
+type lineWrapper struct {
+	width int
+	lines []Line
+	used  int // the width of the last line
+}
+
+// startLine begins a new, empty line.
+func (w *lineWrapper) startLine() {
+	const spansPerLine = 8 // usually enough, which saves growing each line
+	w.lines = append(w.lines, make(Line, 0, spansPerLine))
+	w.used = 0
+}
+
+// write appends a span to the last line, whether it fits or not.
+func (w *lineWrapper) write(s Span) {
+	last := &w.lines[len(w.lines)-1]
+	*last = append(*last, s)
+	w.used += Width(s.Text)
+}
+
+// separateWord writes the space before a word, or starts a new line if the word would not fit.
+func (w *lineWrapper) separateWord(wordWidth int) {
+	space := Span{Text: " "}
+	switch {
+	case w.used == 0: // the first word needs neither
+	case w.used+1+wordWidth <= w.width:
+		w.write(space)
+	default:
+		w.startLine()
+		if hasRoomForIndent := wordWidth < w.width && w.width >= minIndentedWidth; hasRoomForIndent {
+			w.write(space)
+		}
+	}
+}
+
+// writeBreaking appends a span, and continues on indented lines with any text that does not fit.
+func (w *lineWrapper) writeBreaking(s Span) {
+	const indent = " "
+	for {
+		fitting := prefixWithin(s.Text, w.width-w.used)
+		fitsNoLine := fitting == "" && w.used <= len(indent) // not even one character fits, so breaking would never end
+		if fitting == s.Text || fitsNoLine {
+			w.write(s)
+			return
+		}
+
+		w.write(Span{Text: fitting, Style: s.Style})
+		s.Text = s.Text[len(fitting):]
+		w.startLine()
+		w.write(Span{Text: indent})
+	}
 }
 
 // prefixWithin returns the longest prefix of s that fits into a width.

@@ -124,30 +124,31 @@ func splitTrack(places track, keep func(cell) bool) (runs []track) {
 	return runs
 }
 
-// freeTracks returns the parts of a link's tracks that no other label has reserved. During a partition,
-// a label between two hosts on one side stays on that side if it can.
+// freeTracks returns the stretches of a link along which a label of the given width can move without meeting another
+// label. During a partition, a label between two hosts on one side stays on that side if it fits there.
 func (f *frame) freeTracks(r *Route, width int) []track {
-	from, to := r.from, r.to
-	partsWhere := func(keep func(cell) bool) (runs []track) {
-		for _, t := range f.plan.tracksFor(r, width) {
-			runs = append(runs, splitTrack(t, keep)...)
-		}
-		return runs
-	}
-
-	firstColumn, otherLanes := f.misleadingPlaces(r, width)
+	minX, otherLanes := f.misleadingPlaces(r, width)
 	isFree := func(at cell) bool {
-		return at.x >= firstColumn && !slices.Contains(otherLanes, at.y) && f.reserved.isFree(at.x, at.y, width)
+		return at.x >= minX && !slices.Contains(otherLanes, at.y) && f.reserved.isFree(at.x, at.y, width)
 	}
 
-	if f.border != nil && !f.cuts.has(from, to) {
-		side := max(f.sides[from.index], f.sides[to.index]) // one end may have noSide, which is 0
-		isInside := func(at cell) bool { return f.border.encloses(Rect{at.x, at.y, width, 1}, side) }
-		if partsWhere(isInside) != nil {
-			return partsWhere(func(at cell) bool { return isInside(at) && isFree(at) })
+	isPartitioned := f.border != nil
+	if isPartitioned && !f.cuts.has(r.from, r.to) {
+		side := max(f.sides[r.from.index], f.sides[r.to.index]) // a client that reaches several sides has side 0
+		isOnSide := func(at cell) bool { return f.border.encloses(Rect{at.x, at.y, width, 1}, side) }
+		if fitsOnSide := f.plan.tracksWhere(r, width, isOnSide) != nil; fitsOnSide {
+			return f.plan.tracksWhere(r, width, func(at cell) bool { return isOnSide(at) && isFree(at) })
 		}
 	}
-	return partsWhere(isFree)
+	return f.plan.tracksWhere(r, width, isFree)
+}
+
+// tracksWhere returns the unbroken stretches of a route on which keep accepts every position of a label.
+func (p *plan) tracksWhere(r *Route, width int, keep func(cell) bool) (stretches []track) {
+	for _, t := range p.tracksFor(r, width) {
+		stretches = append(stretches, splitTrack(t, keep)...)
+	}
+	return stretches
 }
 
 // findPlace returns the free track for a label, and the place on it that is nearest to a fraction of the

@@ -67,7 +67,7 @@ const notMoving = -1
 
 // listInFlight returns the messages in flight. They move only in simulated time, and else rest on their links.
 func (f *frame) listInFlight() (all []message) {
-	if f.Time == nil {
+	if !f.isSimulated() {
 		for _, e := range f.World.Flight() {
 			if m := f.classify(e, notMoving); !f.FreshOnly || m.tier == freshTier {
 				all = append(all, m)
@@ -88,7 +88,7 @@ func (f *frame) listInFlight() (all []message) {
 // markDelayed marks the messages that the user keeps back.
 func (f *frame) markDelayed(all []message) {
 	delayed := f.Delayed
-	if delayed == "" && f.At != nil {
+	if delayed == "" && f.At != nil { // the view names none, so use those recorded in the run
 		delayed = delay.After(f.At)
 	}
 
@@ -101,28 +101,39 @@ func (f *frame) markDelayed(all []message) {
 	}
 }
 
-// classify returns a message with its tier of importance: fresh, older, or stuck, which gets no label.
+// classify wraps a message in flight with its hosts, its progress along its link, and its importance.
 func (f *frame) classify(e engine.Envelope, progress float64) message {
-	m := message{Envelope: e, from: f.byID[e.From], to: f.byID[e.To], tier: olderTier, progress: progress}
-
-	isJustSent := f.isNew(&m) && f.Before != nil
-	if (f.Running && m.isMoving()) || (!f.Running && isJustSent) {
+	m := message{Envelope: e, from: f.byID[e.From], to: f.byID[e.To], progress: progress}
+	switch {
+	case f.isFresh(&m):
 		m.tier = freshTier
-		return m
+	case f.isStuck(&m):
+		m.tier = stuckTier
+	default:
+		m.tier = olderTier
 	}
+	return m
+}
 
-	// These keep their labels even if they cannot arrive.
+// isFresh reports whether a message is highlighted as new. In an animation, every moving message is. Otherwise those
+// of the last step are, if the view marks changes from a previous state.
+func (f *frame) isFresh(m *message) bool {
+	if f.Running {
+		return m.isMoving()
+	}
+	return f.isJustSent(m) && f.Before != nil
+}
+
+// isStuck reports whether a message loses its label because it is blocked or obsolete. A message that the text below
+// the picture is about never does.
+func (f *frame) isStuck(m *message) bool {
 	isOnlyMessageOfLesson := f.NamesDots && len(f.World.Flight()) == 1
-	if isOnlyMessageOfLesson || f.isNarratedNext(e) {
-		return m
+	if isOnlyMessageOfLesson || f.isNarratedNext(m.Envelope) {
+		return false
 	}
 
 	isBlocked := !m.isMoving() && (f.cuts.has(m.from, m.to) || !f.World.HostUp(m.to.id))
-	isObsolete := func() bool { return f.Spare != nil && f.Spare(e.Message) }
-	if isBlocked || isObsolete() {
-		m.tier = stuckTier
-	}
-	return m
+	return isBlocked || f.isObsolete(m.Message)
 }
 
 // findMessage returns the message that a choice takes, or nil. The choice may omit the key and the
@@ -156,7 +167,7 @@ func findMessage(all []message, c engine.Choice) (found *message) {
 func (f *frame) sortTraffic(all []message) []message {
 	// The newest message on a link usually matters most. But on a FIFO link only the oldest can be delivered, and
 	// in simulated time the oldest already has a place, which it should keep.
-	if prefersNewest := f.Time == nil && f.sys.Config().Network != engine.Fifo; prefersNewest {
+	if prefersNewest := !f.isSimulated() && f.sys.Config().Network != engine.Fifo; prefersNewest {
 		slices.Reverse(all)
 	}
 	slices.SortStableFunc(all, func(a, b message) int { return int(a.tier) - int(b.tier) })

@@ -27,7 +27,7 @@ const (
 type trunkLink struct {
 	owner, peer *host
 	trunk       int
-	back        bool
+	isReversed  bool
 	chained     bool // it is a link of a chain
 	severed     bool // a partition is in the way, so it is only the lane in front of its sender
 }
@@ -38,7 +38,7 @@ func (f *frame) routeOf(m *engine.Message) *Route {
 	if f.plan.shape != rowShape {
 		return f.plan.route(from, to)
 	}
-	return f.trunkRoute(from, to, f.ownerOf(m))
+	return f.trunkRoute(from, to, f.requesterOf(m))
 }
 
 // route returns the way between two hosts for what is not a message. Between rows it prefers a trunk that
@@ -55,15 +55,15 @@ func (f *frame) route(from, to *host) *Route {
 	return f.trunkRoute(from, to, from)
 }
 
-// ownerOf returns the host that made the request which a message is, or which it answers. Both travel on that
-// host's trunk, its vertical line. A client is always the one that makes the request.
-func (f *frame) ownerOf(m *engine.Message) *host {
+// requesterOf returns the host that started the exchange to which m belongs: the sender of a request, or the receiver
+// of a reply. Between a client and a server, that is always the client.
+func (f *frame) requesterOf(m *engine.Message) *host {
 	from, to := f.byID[m.From], f.byID[m.To]
 	if f.isClientGroup(from.group) {
 		return from
 	}
 
-	countsAsReply := f.isClientGroup(to.group) || f.lookOf(m).reply || f.isAnsweredByRequest(m)
+	countsAsReply := f.isClientGroup(to.group) || f.lookOf(m).isReply || f.isAnsweredByRequest(m)
 	if countsAsReply {
 		return to
 	}
@@ -73,46 +73,56 @@ func (f *frame) ownerOf(m *engine.Message) *host {
 // isAnsweredByRequest reports whether the last step delivered m, and the receiver reacted with a request of its
 // own to m's sender. A picture that highlights that step draws both on one line, instead of as a loop.
 func (f *frame) isAnsweredByRequest(m *engine.Message) bool {
-	if !f.hasFocus || f.recent[0].Taken != m {
+	if !f.highlightsLastStep || f.lastStep().Taken != m {
 		return false
 	}
-	return slices.ContainsFunc(f.recent[0].Sent, func(sent *engine.Message) bool { return sent.To == m.From && !f.lookOf(sent).reply })
+	return slices.ContainsFunc(f.lastStep().Sent, func(sent *engine.Message) bool { return sent.To == m.From && !f.lookOf(sent).isReply })
 }
 
-// assignTrunks numbers the trunks, the vertical lines on which a server's requests travel to the other rows. Low
-// numbers are preferred, but a server keeps its number from the last frame while a label moves on its trunk.
+// assignTrunks numbers the trunks, the vertical lines that carry each server's requests to the other rows. A server
+// normally keeps its number from the previous frame, so that moving labels do not jump.
 func (f *frame) assignTrunks(contents []*content) {
 	owners, busy := f.listTrunkOwners(contents)
-	isIdle := func(h *host) bool { return !slices.Contains(busy, h) }
-
-	// Start from the last frame's trunks that are still needed.
-	f.trunks = map[*host]int{}
-	maps.Copy(f.trunks, f.plan.trunks)
-	maps.DeleteFunc(f.trunks, func(h *host, _ int) bool { return !slices.Contains(owners, h) })
-
-	// If that leaves gaps in the numbers, idle trunks with high numbers are released to fill them.
-	count := len(f.trunks)
-	maps.DeleteFunc(f.trunks, func(h *host, trunk int) bool { return trunk >= count && isIdle(h) })
+	f.trunks = keepTrunks(f.plan.trunks, owners, busy)
 
 	isPartitioned := f.sides != nil
 	for _, h := range owners {
-		// A partition's wall may hide the links of all trunks but the first, so a host on each side moves to that one.
-		// Once the partition has healed, those hosts have the same number, and all but one must give it up.
-		canTakeFirst := isPartitioned && isIdle(h) && !f.isTrunkTaken(firstTrunk, h)
-		needsNewNumber := canTakeFirst || f.isTrunkTaken(f.trunks[h], h)
-		if needsNewNumber {
+		// A partition's wall may hide the links of all trunks but the first, so one server on each side moves there.
+		movesToFirst := isPartitioned && !slices.Contains(busy, h) && !f.isTrunkTaken(firstTrunk, h)
+
+		// When the partition heals, those servers collide.
+		collides := f.isTrunkTaken(f.trunks[h], h)
+
+		if movesToFirst || collides {
 			delete(f.trunks, h)
 		}
 		f.trunkOf(h) // assigns the lowest free number if h has none
 	}
-	f.plan.trunks = f.trunks
+	f.plan.trunks = f.trunks // for the next frame
+}
+
+// keepTrunks returns the entries of previous, a numbering of the hosts' vertical lines, that carry over to the next
+// frame. Only owners still need a line. To close gaps in the numbering, hosts with high numbers are dropped too, for
+// the caller to renumber, unless they are busy with a moving message.
+func keepTrunks(previous map[*host]int, owners, busy []*host) map[*host]int {
+	kept := map[*host]int{}
+	for h, number := range previous {
+		if slices.Contains(owners, h) {
+			kept[h] = number
+		}
+	}
+
+	count := len(kept)
+	maps.DeleteFunc(kept, func(h *host, number int) bool { return number >= count && !slices.Contains(busy, h) })
+	return kept
 }
 
 // listTrunkOwners returns the servers that need a trunk, the vertical line for their requests and the replies. It
 // may list one several times. busy has those on whose trunk a message is moving.
 func (f *frame) listTrunkOwners(contents []*content) (owners, busy []*host) {
+	// The links of a replication chain have a line of their own, so they never need a trunk.
 	for _, c := range contents {
-		if isBroadcasting(c) && !f.hasChain {
+		if isCoordinating(c) && !f.hasChain {
 			owners = append(owners, c.host)
 		}
 	}
@@ -121,9 +131,9 @@ func (f *frame) listTrunkOwners(contents []*content) (owners, busy []*host) {
 		if f.areChained(m.from, m.to) {
 			continue
 		}
-		owners = append(owners, f.ownerOf(m.Message))
+		owners = append(owners, f.requesterOf(m.Message))
 		if m.isMoving() {
-			busy = append(busy, f.ownerOf(m.Message))
+			busy = append(busy, f.requesterOf(m.Message))
 		}
 	}
 
@@ -134,14 +144,17 @@ func (f *frame) listTrunkOwners(contents []*content) (owners, busy []*host) {
 		}
 		receiver := f.byID[s.Taken.To]
 		if s.fresh || f.notes[receiver.index].step == s.Step {
-			owners = append(owners, f.ownerOf(s.Taken))
+			owners = append(owners, f.requesterOf(s.Taken))
 		}
 	}
 	return slices.DeleteFunc(owners, func(h *host) bool { return f.isClientGroup(h.group) }), busy
 }
 
-// isBroadcasting reports whether a host leads, campaigns or coordinates.
-func isBroadcasting(c *content) bool { return !c.down && (c.leads || (c.hue != Plain && c.campaigns)) }
+// isCoordinating reports whether a live host leads, or is running an election or a request. In the latter case, its
+// card has the colour of that round.
+func isCoordinating(c *content) bool {
+	return !c.down && (c.leads || (c.hue != Plain && c.hasActiveRound))
+}
 
 // trunkOf returns the number of a host's trunk. If it has none, it gets the first that is free.
 func (f *frame) trunkOf(h *host) int {
@@ -173,24 +186,11 @@ func (f *frame) isTrunkTaken(trunk int, h *host) bool {
 	return false
 }
 
-// trunkRoute returns the route between two rows along the trunk, the vertical line, of owner, which is one of them.
-// Routes are cached in the plan.
-func (f *frame) trunkRoute(from, to, owner *host) *Route {
-	link := trunkLink{owner: from, peer: to, chained: f.areChained(from, to), severed: f.areSeparated(from, to)}
-	if link.chained {
-		link.back = f.boxes[from.index].Y > f.boxes[to.index].Y
-	} else {
-		link.trunk = f.trunkOf(owner)
-		link.back = from != owner
-	}
-
-	// A reply takes the request's route backwards, so its label is in front of its sender. A message that cannot
-	// cross a partition is drawn in the same way.
-	if link.back || link.severed {
-		link.owner, link.peer = to, from
-		link.back = true
-	}
-	if f.isClientGroup(link.peer.group) {
+// trunkRoute returns the route between two cards in the row layout. It runs along the vertical line (trunk) of the
+// requester, which is either from or to. Routes are cached in the plan.
+func (f *frame) trunkRoute(from, to, requester *host) *Route {
+	link := f.newTrunkLink(from, to, requester)
+	if f.isClientGroup(link.peer.group) { // trunks lead only to servers
 		return f.plan.route(from, to)
 	}
 
@@ -203,8 +203,29 @@ func (f *frame) trunkRoute(from, to, owner *host) *Route {
 	return r
 }
 
-// laneRow returns the y at which the link from a trunk meets a card. Each trunk gets another line of the card,
-// and they wrap around if there are more trunks than lines. The clients' trunk has the number -1.
+// newTrunkLink describes the link between two cards in the row layout. A request and its reply share one line, which
+// runs from owner to peer and has its labels beside peer. For a reply, the link is marked as reversed.
+func (f *frame) newTrunkLink(from, to, requester *host) trunkLink {
+	link := trunkLink{owner: from, peer: to, chained: f.areChained(from, to), severed: f.areSeparated(from, to)}
+
+	isReply := from != requester
+	if link.chained { // in a replication chain, requests go down and replies go up
+		isReply = f.boxes[from.index].Y > f.boxes[to.index].Y
+	} else {
+		link.trunk = f.trunkOf(requester)
+	}
+
+	// A message that a partition blocks is reversed too, so that its label stays beside its sender.
+	if isReply || link.severed {
+		link.owner, link.peer = to, from
+		link.isReversed = true
+	}
+	return link
+}
+
+// laneRow returns the y at which a link enters a card from one of the numbered vertical lines (trunks) at its left.
+// Different trunks get different lines of the card, so that their labels do not collide, and wrap around if the card
+// is too low. Servers' trunks count from 0, and the clients' trunk is -1.
 func (p *plan) laneRow(box Rect, trunk int) int {
 	// In a table, trunk 0 meets the replica's name in the first line, and all others come below it.
 	if isInTable := p.hasTable && box.Y > p.heading.Y; isInTable {
@@ -250,37 +271,60 @@ func (f *frame) lanePath(r *Route) Path {
 	return path
 }
 
-// newTrunkRoute returns a route in the shape of a "[": from the owner's card left to its trunk, along that vertical
-// line, and right to the peer's card.
+// newTrunkRoute returns the route for a link in the row layout, with the places for its labels. They go on the
+// horizontal stretch that enters the peer's card or, if that is taken, on a line above or below it.
 func (p *plan) newTrunkRoute(link trunkLink) *Route {
-	owner := p.boxes[link.owner.index]
 	peer := p.boxes[link.peer.index]
+	entry := cell{peer.X, p.laneRow(peer, link.trunk)}
+	r := p.newBracketRoute(link, entry)
+
 	trunkX := p.trunkColumn(link.trunk)
-	peerY := p.laneRow(peer, link.trunk)
-	ownerY := p.laneRow(owner, max(firstTrunk, link.trunk))
-	if link.chained { // a chain leaves a card by its last line
-		ownerY = owner.Y + owner.H - 1
-	}
+	overhang := trunkX - p.gutter.X // a long label may extend past the link's vertical line
+	labelRows := append([]int{entry.y}, otherRows(peer, entry.y)...)
+	r.setLanes(trunkX, entry.x, overhang, labelRows...)
 
-	r := newSquareRoute(itoa(link.trunk), cell{owner.X, ownerY}, cell{trunkX, ownerY}, cell{trunkX, peerY}, cell{peer.X, peerY})
-	r.Port = straight(cell{trunkX, ownerY}.centre(), cell{owner.X, ownerY}.centre())
-	if link.severed { // a partition leaves only the last stretch
-		r = newSquareRoute(r.Trunk, cell{trunkX, peerY}, cell{peer.X, peerY})
-		r.Port = r.Path
-	}
-
-	// Port is drawn heavy, to show who owns the trunk. If no single host does, it shrinks to a point.
-	if link.trunk == clientTrunk || link.severed || link.chained {
-		r.Port = r.Port[:1]
-	}
-
-	// Labels go on the last stretch, or else in front of another line of the peer's card.
-	labelRows := append([]int{peerY}, otherRows(peer, peerY)...)
-	r.setLanes(trunkX, peer.X, trunkX-p.gutter.X, labelRows...)
-	if link.back {
+	if link.isReversed {
 		return r.reversed()
 	}
 	return r
+}
+
+// newBracketRoute returns a route from the card of the link's owner to the cell entry, by way of a vertical line (the
+// trunk). Its Port is the part that is drawn heavy, to show who owns the trunk. A Port of one point draws nothing.
+//
+//	┍━━ owner
+//	│
+//	╰── entry
+func (p *plan) newBracketRoute(link trunkLink, entry cell) *Route {
+	trunkName := itoa(link.trunk)
+	trunkX := p.trunkColumn(link.trunk)
+	entryCorner := cell{trunkX, entry.y}
+	if link.severed { // a partition leaves only the last stretch
+		r := newSquareRoute(trunkName, entryCorner, entry)
+		r.Port = r.Path[:1]
+		return r
+	}
+
+	exit := p.exitCell(link)
+	exitCorner := cell{trunkX, exit.y}
+	r := newSquareRoute(trunkName, exit, exitCorner, entryCorner, entry)
+	r.Port = straight(exitCorner.centre(), exit.centre())
+	if isSharedTrunk := link.trunk == clientTrunk || link.chained; isSharedTrunk {
+		r.Port = r.Port[:1]
+	}
+	return r
+}
+
+// exitCell returns where a link leaves the left edge of its owner's card.
+func (p *plan) exitCell(link trunkLink) cell {
+	card := p.boxes[link.owner.index]
+	switch {
+	case link.chained: // a replication chain enters a card in the middle, and leaves by its last line
+		return cell{card.X, card.Y + card.H - 1}
+	case link.trunk == clientTrunk: // a client has only this link, so it uses the card's main line
+		return cell{card.X, p.laneRow(card, firstTrunk)}
+	}
+	return cell{card.X, p.laneRow(card, link.trunk)}
 }
 
 // otherRows returns the rows of a card but one, those nearest to it first.
@@ -298,7 +342,7 @@ func otherRows(box Rect, y int) (rows []int) {
 // misleadingPlaces returns where the label of a link between rows must not be: left of minX, where it would cover
 // the vertical lines of links, and in otherLanes, where it would seem to belong to another link.
 func (f *frame) misleadingPlaces(r *Route, width int) (minX int, otherLanes []int) {
-	if !r.isBetweenRows() || !r.hasLane() {
+	if !r.isInRowLayout() || !r.hasLane() {
 		return 0, nil
 	}
 	ownLane := r.lanes[0]
@@ -318,40 +362,43 @@ func (f *frame) misleadingPlaces(r *Route, width int) (minX int, otherLanes []in
 	return minX, otherLanes
 }
 
-// addTrunks draws the links that the rows show even if nothing travels on them. Those of two senders would
-// cross and distract from the last step, so a picture with a focus then keeps only the links that are cut.
+// addTrunks draws the links of the row layout that are visible even while no message travels on them.
 func (f *frame) addTrunks(contents []*content) {
-	showsOnlyCuts := f.hasFocus && len(f.trunks) > 1 && !f.hasChain
+	// The links of several senders would cross and distract from the last step, so then only cut links are drawn.
+	hasSeveralSenders := len(f.trunks) > 1 && !f.hasChain
+	showsOnlyCuts := f.highlightsLastStep && hasSeveralSenders
 
 	var drawn [][2]*host
 	for _, link := range f.listRestingLinks(contents) {
 		from, to := link[0], link[1]
-		isCut := f.cuts.has(from, to) || f.cuts.has(to, from)
-		isRepeat := slices.Contains(drawn, [2]*host{to, from})
-		isShownByWall := f.hasFocus && f.areSeparated(from, to)
-		if isShownByWall || (showsOnlyCuts && (!isCut || isRepeat)) {
+		if f.highlightsLastStep && f.areSeparated(from, to) { // the partition's wall already shows this cut
 			continue
 		}
 
-		f.addIdleLink(f.trunkRoute(from, to, from))
-		drawn = append(drawn, link)
+		isCut := f.cuts.has(from, to) || f.cuts.has(to, from)
+		isUndrawnCut := isCut && !slices.Contains(drawn, [2]*host{to, from})
+		if !showsOnlyCuts || isUndrawnCut {
+			requester := from
+			f.addIdleLink(f.trunkRoute(from, to, requester))
+			drawn = append(drawn, link)
+		}
 	}
 }
 
-// listRestingLinks returns the declared links, or else those from each host that broadcasts to the hosts
-// that it addresses.
+// listRestingLinks returns the sender and the receiver of each link that is drawn even without a message. Unless the
+// protocol declares its links, they lead from each leader, candidate or coordinator to the members of its quorums.
 func (f *frame) listRestingLinks(contents []*content) (links [][2]*host) {
 	if f.subject.Links != nil {
 		return f.links
 	}
 
 	for _, c := range contents {
-		if !isBroadcasting(c) || f.isClientGroup(c.host.group) || f.hidden.has(string(c.host.id)) {
+		if !isCoordinating(c) || f.isClientGroup(c.host.group) || f.hidden.has(string(c.host.id)) {
 			continue
 		}
 		for _, peer := range f.hosts {
-			isAddressed := peer.group.role.Hub || (peer.group == c.host.group && peer.group == f.peers)
-			if peer != c.host && isAddressed && f.isInvolved(peer) && !f.hidden.has(string(peer.id)) {
+			isQuorumMember := peer.group.role.Hub || (peer.group == c.host.group && peer.group == f.peers)
+			if peer != c.host && isQuorumMember && f.storesCurrentKey(peer) && !f.hidden.has(string(peer.id)) {
 				links = append(links, [2]*host{c.host, peer})
 			}
 		}
@@ -376,12 +423,12 @@ func (f *frame) trunkStyle(r *Route, fallback Style) Style {
 	return cmp.Or(f.contents[requester.index].hue, fallback)
 }
 
-// senderPrefixes returns what a label between rows may start with, the fullest first. With both ends named,
-// the reader need not trace the link.
+// senderPrefixes returns the prefixes that save the user from tracing a label's link, longest first: "S1→S2:", and then
+// only the end that is far from the label, as in "S1:" or "to S2:".
 func (f *frame) senderPrefixes(r *Route) []string {
 	both := r.from.name + "→" + r.to.name + ":"
 	farEnd := r.from.name + ":"
-	if r.leftwards { // it lies in front of its sender
+	if r.leftwards { // the label is beside its sender
 		farEnd = "to " + r.to.name + ":"
 	}
 
@@ -394,10 +441,10 @@ func (f *frame) senderPrefixes(r *Route) []string {
 // addCutLanes marks each cut link between rows, unless a partition already separates its ends. It uses words if
 // there is room, and else scissors in front of the card.
 func (f *frame) addCutLanes() {
-	const scissorsInset = 5 // in dots
+	const scissorsInset = 5 // the distance from the card, in points of the path
 
 	for _, l := range f.pic.Links {
-		isCut := l.isBetweenRows() && (f.cuts.has(l.from, l.to) || f.cuts.has(l.to, l.from))
+		isCut := l.isInRowLayout() && (f.cuts.has(l.from, l.to) || f.cuts.has(l.to, l.from))
 		if l.Weight != Idle || !isCut || f.areSeparated(l.from, l.to) {
 			continue
 		}
@@ -406,16 +453,17 @@ func (f *frame) addCutLanes() {
 		}
 
 		point := len(l.Path) - 1 - scissorsInset
-		if l.leftwards {
+		if l.leftwards { // a reply's path starts at that card
 			point = scissorsInset
 		}
 		f.addCutMark(&l.Route, max(0, min(point, len(l.Path)-1)))
 	}
 }
 
-// nameCutLane writes on its lane that a link is cut in both directions, and reports whether it did.
+// nameCutLane writes a text such as "✂ S1–S2 cut" on a link that is cut in both directions, and reports whether it
+// did. It does so only in a paused picture that highlights its last step.
 func (f *frame) nameCutLane(r *Route) bool {
-	if !f.hasFocus || !f.cuts.has(r.from, r.to) || !f.cuts.has(r.to, r.from) {
+	if !f.highlightsLastStep || !f.cuts.has(r.from, r.to) || !f.cuts.has(r.to, r.from) {
 		return false
 	}
 

@@ -72,7 +72,7 @@ type Network struct {
 	hues        map[engine.NodeID]Style
 	hasHashRing bool
 	words       subject.Vocabulary
-	extras      subjectRoom
+	extras      extraParts
 	// writers are the components of the version vectors so far.
 	writers []engine.NodeID
 	// talks holds the pairs of groups that exchange messages in the measured states.
@@ -104,22 +104,30 @@ type host struct {
 	isIdleInScript bool // it is a node of a store that takes no part in the measured run
 }
 
+// isSimulated reports whether the run has simulated time, and so moving messages and timers. It may be paused.
+func (v *View) isSimulated() bool { return v.Time != nil }
+
+// isObsolete reports whether a message no longer matters, according to the caller's optional Spare function.
+func (v *View) isObsolete(m *engine.Message) bool { return v.Spare != nil && v.Spare(m) }
+
 // Layout lays out one frame of w by h cells.
 func (n *Network) Layout(v *View, w, h int) *Picture {
 	view := n.completeView(v)
-	arriving := 0.0
+	f := &frame{Network: n, View: &view}
+
+	// A delivery is animated while Remaining falls from 1 to 0. Down to departureShare, the message arrives in the
+	// previous state. After that, the replies depart in the new state.
 	if view.Remaining > departureShare && view.At.Choice.Verb == engine.DeliverMsg {
-		// The first part of the animation shows the previous state, in which the message arrives.
-		arriving = 1 - (view.Remaining-departureShare)/(1-departureShare)
-		view.Next, view.Press, view.Remaining = view.At.Choice, nil, 0
-		view.At, view.World, view.Before = view.At.Parent, nil, nil
-		view = n.completeView(&view)
+		f.arrivalProgress = 1 - (view.Remaining-departureShare)/(1-departureShare)
+		view = n.viewBeforeLastStep(view)
 	}
 
 	key := planKey{w: max(w, 0), h: max(h, 0), box: view.Box || view.ASCII}
-	f := &frame{Network: n, View: &view, plan: n.planFor(key), arriving: arriving}
+	f.plan = n.planFor(key)
+
+	// If that plan leaves a key's replicas short of lines, plan again with smaller cards for the idle nodes.
 	if n.hasHashRing && f.plan.shape == rowShape {
-		f.placement = n.readPlacement(&view)
+		f.hashRing = n.readHashRing(&view)
 		key.idle = f.findShrinkableNodes()
 		f.plan = n.planFor(key)
 	}
@@ -127,6 +135,19 @@ func (n *Network) Layout(v *View, w, h int) *Picture {
 	f.pic = &Picture{W: key.w, H: key.h, Box: key.box}
 	f.build()
 	return f.pic
+}
+
+// viewBeforeLastStep returns the view one step earlier, with the undone step as its next choice.
+func (n *Network) viewBeforeLastStep(view View) View {
+	view.Next = view.At.Choice
+	view.At = view.At.Parent
+	view.Press = nil   // the number keys belong to the later state
+	view.Remaining = 0 // the earlier step is not animated again
+
+	// completeView derives both states from At.
+	view.World = nil
+	view.Before = nil
+	return n.completeView(&view)
 }
 
 // departureShare is the part of a step's animation in which the new messages leave.
@@ -171,32 +192,32 @@ type frame struct {
 	plan *plan
 	pic  *Picture
 
-	arriving    float64 // how far the next message has moved from its resting place; see Layout
-	room        *room   // the cells that nothing covers
-	reserved    *room   // the cells that no label will cover either as it moves on
-	looseLabels int     // the number of labels that are not on a lane
-	boxes       []Rect  // by host
-	cuts        cutMatrix
-	sides       []byte  // by host; see sidesOf
-	border      *border // nil without a partition
-	recent      []recentStep
-	hasFocus    bool // see needsFocus
-	overlap     explain.Overlap
-	notes       []cardNote // by host
-	status      []engine.Status
-	traffic     []message
-	setAside    []message  // in flight too, but only counted; see setAsideTraffic
-	contents    []*content // by host
+	arrivalProgress    float64 // how far the next message has moved from its resting place; see Layout
+	room               *room   // the cells that nothing covers
+	reserved           *room   // the cells that no label will cover either as it moves on
+	labelsOutsideLanes int     // the number of labels that are not on a lane
+	boxes              []Rect  // by host
+	cuts               cutMatrix
+	sides              []byte  // by host; see sidesOf
+	border             *border // nil without a partition
+	recent             []recentStep
+	highlightsLastStep bool // see shouldHighlightLastStep
+	overlap            explain.Overlap
+	notes              []cardNote // by host
+	status             []engine.Status
+	traffic            []message
+	setAside           []message  // in flight too, but only counted; see setAsideTraffic
+	contents           []*content // by host
 
 	// The rest is only for rows.
-	trunks    map[*host]int
-	rowSides  *rowSides // nil without a partition
-	logs      *logColumns
-	placement *engine.HashRing
-	subject   subject.Subject
-	table     *versionTable // nil without a store
-	links     [][2]*host    // those that the subject declares
-	hasChain  bool
+	trunks   map[*host]int
+	rowSides *rowSides // nil without a partition
+	logs     *logColumns
+	hashRing *engine.HashRing
+	subject  subject.Subject
+	table    *versionTable // nil without a store
+	links    [][2]*host    // those that the subject declares
+	hasChain bool
 }
 
 // build fills f.pic. It first reads what there is to show, and then adds the parts of the picture.
@@ -226,7 +247,7 @@ func (f *frame) build() {
 	}
 	f.table.addOutline()
 	f.addRowWalls()
-	f.addChips()
+	f.addMessages()
 	if f.plan.shape == rowShape {
 		f.addCutLanes()
 		f.addChainArrows()
@@ -246,7 +267,7 @@ func (f *frame) readState() {
 	}
 
 	f.recent = f.readRecentSteps()
-	f.hasFocus = f.needsFocus()
+	f.highlightsLastStep = f.shouldHighlightLastStep()
 	f.notes = f.readNotes()
 	f.noteLostData()
 	f.noteQueued()
@@ -265,7 +286,8 @@ func (f *frame) readState() {
 	f.setAsideTraffic()
 }
 
-// prepareRows adds what surrounds the cards in rows.
+// prepareRows adds the parts around the cards of the row layout: the service's state, the headings of the table and
+// the logs, the hash ring and the links. It also lays out the columns that the cards will use.
 func (f *frame) prepareRows(contents []*content) {
 	f.subject = f.subjectOf(f.World)
 	f.addService()
@@ -289,7 +311,8 @@ func (f *frame) prepareRows(contents []*content) {
 	f.addTrunks(contents)
 }
 
-// lastChoice returns the choice of the step whose effects are marked, or the zero value.
+// lastChoice returns the choice that led to the current state, so that its effects can be highlighted. It returns
+// the zero value if the view has no history, is running, or shows only one node's knowledge.
 func (f *frame) lastChoice() engine.Choice {
 	if f.At == nil || f.Running || f.isLocalView() {
 		return engine.Choice{}
