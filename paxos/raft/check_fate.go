@@ -33,21 +33,28 @@ func (s server) DescribeFate(before, after *engine.World) progress.Fate {
 	return progress.Fate{}
 }
 
-// describeSurvival says which entries of a lost leader every later leader will have.
+// clusterCommitIndex returns the highest index that any server has committed, according to the run's recorded
+// facts. The search starts at s's own commit index, which may lag behind.
+func (s server) clusterCommitIndex(w *engine.World) int {
+	return card.ExtendPrefix(w, factCommitted, s.commitIndex)
+}
+
+// describeSurvival explains which entries of s, a leader that has crashed or is cut off, every later leader
+// will have, and which may be lost.
 func (s server) describeSurvival(w *engine.World) string {
-	committed := card.ExtendPrefix(w, factCommitted, s.commitIndex)
+	committed := s.clusterCommitIndex(w)
 
 	// An entry that is safe makes all earlier ones safe too (Log Matching), so the scan runs backwards.
-	var replicated, exposed []int
+	var replicated, atRisk []int
 	for index := len(s.log); index > committed; index-- {
 		if replicated != nil || s.isSafelyReplicated(w, index) {
 			replicated = append(replicated, index)
 		} else {
-			exposed = append(exposed, index)
+			atRisk = append(atRisk, index)
 		}
 	}
 	slices.Reverse(replicated)
-	slices.Reverse(exposed)
+	slices.Reverse(atRisk)
 
 	var sentences []string
 	if committed > 0 {
@@ -57,14 +64,14 @@ func (s server) describeSurvival(w *engine.World) string {
 		sentences = append(sentences, fmt.Sprintf("Uncommitted %s %s: a majority stored %s in the same term.",
 			listEntries(replicated), prose.Plural(n, "survives", "survive"), prose.Plural(n, "it", "them")))
 	}
-	if exposed != nil {
-		sentences = append(sentences, "Uncommitted "+listEntries(exposed)+" may be lost.")
+	if atRisk != nil {
+		sentences = append(sentences, "Uncommitted "+listEntries(atRisk)+" may be lost.")
 	}
 	return strings.Join(sentences, " ")
 }
 
-// isSafelyReplicated reports whether the leader needs nothing but acks to commit the entry at index. Only
-// a copy that was made in the entry's own term counts (figure 8).
+// isSafelyReplicated reports whether a majority has stored the leader's entry at index, even if the acks have
+// not arrived. Only copies made in the entry's own term count (figure 8 of the Raft paper).
 func (s server) isSafelyReplicated(w *engine.World, index int) bool {
 	var holders sets.Set
 	for _, id := range s.servers {
@@ -78,7 +85,7 @@ func (s server) isSafelyReplicated(w *engine.World, index int) bool {
 // describeLag says which committed entries the server lacks, or else how it compares with its leader.
 func (s server) describeLag(w *engine.World) string {
 	var missing []int
-	for index := card.ExtendPrefix(w, factCommitted, s.commitIndex); index > 0 && !s.hasCommitted(w, index); index-- {
+	for index := s.clusterCommitIndex(w); index > 0 && !s.hasCommitted(w, index); index-- {
 		missing = append(missing, index)
 	}
 	if missing == nil {

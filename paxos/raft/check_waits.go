@@ -22,16 +22,19 @@ func (s server) Progress(w *engine.World) progress.Report {
 
 		node := w.Node(id).(server)
 		leadership.Contenders = append(leadership.Contenders, node.asContender(w))
+
+		// A leader counts acks only for entries of its own term.
+		hasEntryToCommit := node.commitIndex < len(node.log) && node.log.termAt(len(node.log)) == node.term
 		switch {
 		case node.role == follower: // it waits for no replies
 		case node.role != leader:
 			r.Waits = append(r.Waits, node.electionWait(w))
-		case node.commitIndex < len(node.log) && node.log.termAt(len(node.log)) == node.term:
+		case hasEntryToCommit:
 			r.Waits = append(r.Waits, node.commitWait(w))
 		}
 	}
 
-	// Describe blames only crashes and cut links. After a panic, the protocol's [engine.Need] gives the reason.
+	// Describe knows only crashes and cut links, so it would give the wrong reason if a server has panicked.
 	hasPanicked := func(id engine.NodeID) bool { return w.Up(id) && !isRunning(w, id) }
 	if !slices.ContainsFunc(s.servers, hasPanicked) {
 		leadership.Describe(&r)

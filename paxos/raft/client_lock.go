@@ -110,8 +110,8 @@ func (c client) onKeepAliveReply(from engine.NodeID, m keepAliveReply, fx *engin
 	return c
 }
 
-// parseLockResult returns the revisions of the client's key and of the lock's oldest key. It reports
-// whether the result is that of a lock request.
+// parseLockResult extracts two revisions from the reply to a lock request: that of the client's key, and that
+// of the lock's oldest key. ok is false for any other reply.
 func parseLockResult(result string) (own, oldest string, ok bool) {
 	return strings.Cut(strings.TrimPrefix(result, "created in "), oldestSeparator)
 }

@@ -68,8 +68,8 @@ func (s server) commitWithoutReply(fx *engine.Effects) server {
 // propose appends an entry and replicates it. The client gets its reply once the entry is applied
 // (figure 2). id is the client's request, or "" for an entry of the leader's own.
 //
-// decideNumber, decideIf and finishSite are hooks for a file's mutations. Without one, the first two
-// return their second argument, and the last does nothing.
+// A scenario file can inject bugs at the hooks decideNumber, decideIf and finishSite. In correct Raft, the
+// first two return their second argument, and the last does nothing.
 func (s server) propose(value, id string, fx *engine.Effects) server {
 	term := s.decideNumber("propose.term", s.term, 0, maxMutatedValue, subject{})
 	s = s.storeEntries(len(s.log), entries{{term, value}}, fx)
@@ -78,8 +78,9 @@ func (s server) propose(value, id string, fx *engine.Effects) server {
 		fx.Why("take", describeCommand(value), itoa(len(s.log)), itoa(s.term), effectRemark(value))
 	}
 
-	if unanswered := s.faultyReplyBeforeCommit(id, value, fx); unanswered != "" {
-		s.pending = append(slices.Clip(s.pending), pendingRequest{id: unanswered, index: len(s.log)})
+	// The request waits for its commit, unless that rule is switched off and it is answered here.
+	if waitingID := s.faultyReplyBeforeCommit(id, value, fx); waitingID != "" {
+		s.pending = append(slices.Clip(s.pending), pendingRequest{id: waitingID, index: len(s.log)})
 	}
 	s.finishSite("propose", subject{})
 

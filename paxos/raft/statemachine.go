@@ -53,8 +53,8 @@ func (c operation) arg(i int) string {
 // loggedOperations lists the operations that the state machines find in a log.
 var loggedOperations = []string{opPut, opGrant, opLock, entryDelete, entryRevoke, opPublish, opConsume, opAck, opNack, entryConsumerGone}
 
-// isLogged reports whether c is an operation of a state machine, rather than a plain value.
-func (c operation) isLogged() bool { return len(c) > 1 && slices.Contains(loggedOperations, c[0]) }
+// isMachineOp reports whether c is an operation of a state machine, rather than a plain value.
+func (c operation) isMachineOp() bool { return len(c) > 1 && slices.Contains(loggedOperations, c[0]) }
 
 // encodeCommand returns the entry value for a client request.
 func (c *cluster) encodeCommand(m clientRequest, fx *engine.Effects) string {

@@ -30,7 +30,7 @@ func (s server) roleWord() string {
 // Card shows the server's role, term and vote, and its log.
 func (s server) Card() engine.Card {
 	term := engine.Tint{Round: s.term}
-	c := engine.Card{State: s.roleWord(), Width: 22, Lines: 2, Rows: []engine.Row{{Label: "term", Field: "term", Text: itoa(s.term), Tint: term}}}
+	c := engine.Card{State: s.roleWord(), Width: 22, Lines: s.cardLines(), Rows: []engine.Row{{Label: "term", Field: "term", Text: itoa(s.term), Tint: term}}}
 	switch {
 	case s.role == leader:
 		c.Tint = term
@@ -46,29 +46,44 @@ func (s server) Card() engine.Card {
 		c.Rows = append(c.Rows, vote)
 	}
 
-	// A card cannot grow during a run, so Lines reserves room by the settings, not by the current rows.
-	if s.reconfigurable {
-		c.Lines++
-		c.Rows = append(c.Rows, card.Ranked(1, card.Text("members", "members", strings.Join(s.servers.Words(s.config), " "))))
-	}
-	if s.initialConfig.learners != 0 {
-		c.Lines++
-	}
-	if s.learners != 0 {
-		c.Rows = append(c.Rows, card.Ranked(1, card.Text("learners", "learners", strings.Join(s.servers.Words(s.learners), " "))))
-	}
-	if s.snapshot.index > 0 {
-		c.Rows = append(c.Rows, card.Ranked(2, card.Text("snapshot", "snapshot", "up to "+itoa(s.snapshot.index))))
-	}
-	if s.role == leader && s.leaseExpiry > 0 {
-		c.Rows = append(c.Rows, engine.Row{Label: "lease", Text: s.readLeaseText(), Inline: !s.reconfigurable, Rank: 2})
-	}
+	c.Rows = append(c.Rows, s.featureRows()...)
 	c.Rows = append(c.Rows, engine.Row{Label: "log", Value: s.cardLog()})
 	return c
 }
 
-// copiesRow returns the servers that a leader knows to have its first uncommitted entry of this term,
-// or nothing if it has none. Entries of earlier terms are not committed by counting.
+// cardLines returns the height of a server's card. A card cannot grow during a run, so the height depends on
+// the settings, not on the current state.
+func (c *cluster) cardLines() int {
+	lines := 2 // the term and the log
+	if c.reconfigurable {
+		lines++
+	}
+	if c.initialConfig.learners != 0 {
+		lines++
+	}
+	return lines
+}
+
+// featureRows returns the card's rows for the optional features in use: membership changes, learners,
+// snapshots and read leases. If room is short, rows of a higher rank are left out first.
+func (s server) featureRows() (rows []engine.Row) {
+	if s.reconfigurable {
+		rows = append(rows, card.Ranked(1, card.Text("members", "members", strings.Join(s.servers.Words(s.config), " "))))
+	}
+	if s.learners != 0 {
+		rows = append(rows, card.Ranked(1, card.Text("learners", "learners", strings.Join(s.servers.Words(s.learners), " "))))
+	}
+	if s.snapshot.index > 0 {
+		rows = append(rows, card.Ranked(2, card.Text("snapshot", "snapshot", "up to "+itoa(s.snapshot.index))))
+	}
+	if s.role == leader && s.leaseExpiry > 0 {
+		rows = append(rows, engine.Row{Label: "lease", Text: s.readLeaseText(), Inline: !s.reconfigurable, Rank: 2})
+	}
+	return rows
+}
+
+// copiesRow returns a row that counts a leader's acks for its first uncommitted entry of this term, or nil if
+// there is no such entry. Entries of earlier terms are not committed by counting.
 func (s server) copiesRow() []engine.Row {
 	index := len(s.log)
 	if index <= s.commitIndex || s.log.termAt(index) != s.term {
@@ -93,7 +108,10 @@ func (s server) cardLog() engine.Log {
 		e := s.log[index-1]
 		return engine.Entry{Text: commandLabel(e.value), Value: e.String(), Tint: engine.Tint{Round: e.term}, Committed: index <= s.commitIndex}
 	}
-	if s.role == leader && s.initialState == nil { // the picture of a service is about its clients
+
+	// With a key-value store or a queue, the picture is about the clients, and match indexes would be clutter.
+	isBareLog := s.initialState == nil
+	if s.role == leader && isBareLog {
 		for _, id := range s.followers() {
 			log.Match = append(log.Match, engine.Counter{Node: id, Count: s.matchIndex[s.servers.Index(id)]})
 		}
@@ -123,7 +141,7 @@ func commandLabel(value string) string {
 		return "no-op"
 	case strings.HasPrefix(value, entryMembers):
 		return "config"
-	case !cmd.isLogged():
+	case !cmd.isMachineOp():
 		return value
 	case cmd[0] == opPut && len(cmd) > 2:
 		return card.PutLabel(cmd[1], cmd[2])
@@ -222,7 +240,8 @@ func (m appendEntries) entriesLabel() string {
 	return indexRange
 }
 
-// heartbeatChip names the previous entry in full, because a bare term would read as the leader's.
+// heartbeatChip returns the label of an empty AppendEntries, such as "heartbeat prev 3 (term 1)". The term
+// never appears without the index, because the user would take it for the leader's term.
 func (m appendEntries) heartbeatChip() engine.Chip {
 	chip := quiet(termChip("heartbeat", m.term))
 	if m.prevLog.index > 0 {

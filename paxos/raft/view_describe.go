@@ -50,7 +50,7 @@ func describeCommand(value string) string {
 	switch {
 	case value == noopValue:
 		return "no-op"
-	case !op.isLogged():
+	case !op.isMachineOp():
 		return describeResult(value)
 	case op[0] == opLock:
 		return leaseClient(op.arg(1)) + "'s lock(" + op.arg(0) + ")"
@@ -76,13 +76,14 @@ var entryPurposes = map[string]string{
 	entryConsumerGone: "requeues any message that the consumer holds",
 }
 
-// effectRemark returns a sentence, after a space, on what an entry is for, or "" if that is obvious.
+// effectRemark returns a sentence on the purpose of a log entry, or "" if the purpose is obvious. The sentence
+// begins with a space, so that it can be appended to a caption.
 func effectRemark(value string) string {
 	op := parseCommand(value)
 	switch {
 	case value == noopValue:
 		return " A new leader writes this empty entry to commit all earlier ones."
-	case op.isLogged() && entryPurposes[op[0]] != "":
+	case op.isMachineOp() && entryPurposes[op[0]] != "":
 		return " The entry " + entryPurposes[op[0]] + "."
 	}
 	return ""

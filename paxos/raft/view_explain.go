@@ -121,7 +121,8 @@ func (s *server) explainConflict(from engine.NodeID, m appendEntries, keep int, 
 		commandLabel(old.value), commandLabel(leaders.value), old.describe(), leaders.describe())
 }
 
-// explainAppend is called after the entries of m are stored. match is from describeLogMatch.
+// explainAppend narrates a heartbeat or the entries that a follower has just stored. match is the phrase that
+// explains why the consistency check passed.
 func (s *server) explainAppend(from engine.NodeID, m appendEntries, match string, fx *engine.Effects) {
 	switch {
 	case !fx.Explaining():
@@ -194,6 +195,7 @@ func (s *server) describeTimeoutNowObstacle(term int) string {
 	return "may not become the leader"
 }
 
+// explainAcknowledgement narrates a follower's ack for the log up to index.
 func (s *server) explainAcknowledgement(from engine.NodeID, index int, fx *engine.Effects) {
 	if !fx.Explaining() {
 		return
@@ -204,15 +206,18 @@ func (s *server) explainAcknowledgement(from engine.NodeID, index int, fx *engin
 		outcome = "That much is committed already, so late or repeated acks for it commit nothing new"
 	}
 	fx.Why("count-ack", string(from), itoa(index), itoa((s.replicasOf(index) & s.config).Size()), itoa(s.config.Size()), outcome)
-	switch {
-	case !s.isLearner(from):
-	case s.countVoters:
-		fx.Why("learner-ack", string(from))
-	default:
-		fx.Why("count-voters", string(from))
+
+	if !s.isLearner(from) {
+		return
+	}
+	if s.countVoters {
+		fx.Why("learner-ack", string(from)) // a learner's ack does not count
+	} else {
+		fx.Why("count-voters", string(from)) // it does count, because this rule is off
 	}
 }
 
+// explainCommit narrates the commit of the entry at index, with the servers that make up its majority.
 func (s *server) explainCommit(index int, fx *engine.Effects) {
 	if fx.Explaining() {
 		fx.Why("commit", itoa(index), s.log[index-1].String(), s.countedReplicaNames(index), describeCommand(s.log[index-1].value), itoa(s.term),

@@ -26,21 +26,22 @@ var vocabularies = map[string]shown.Vocabulary{
 // Vocabulary implements [shown.Speaker].
 func (server) Vocabulary(labels string) shown.Vocabulary { return vocabularies[labels] }
 
-// Subject implements [shown.Source].
+// Subject implements [shown.Source]. It returns the contents of the key-value store or the queue, which are
+// drawn above the logs. A cluster without such a state machine has nothing to show.
 func (s server) Subject(w *engine.World) shown.Subject {
 	if s.initialState == nil {
 		return shown.Subject{}
 	}
 
-	serving := s.servingServer(w)
-	service := serving.state.service(s.cluster, w)
-	service.Node = string(serving.id)
+	current := s.mostCurrentServer(w)
+	service := current.state.service(s.cluster, w)
+	service.Node = string(current.id)
 	return shown.Subject{Service: &service}
 }
 
-// servingServer returns the running leader of the highest term, or else the running server that has
-// committed the most. If all are down, the result has no ID and an empty state machine.
-func (c *cluster) servingServer(w *engine.World) (best server) {
+// mostCurrentServer returns the server whose state machine is shown: the running leader of the highest term, or
+// else the running server that has committed the most. If all are down, the result has no ID and no data.
+func (c *cluster) mostCurrentServer(w *engine.World) (best server) {
 	ledTerm := func(s server) int {
 		if s.role == leader {
 			return s.term
@@ -51,7 +52,7 @@ func (c *cluster) servingServer(w *engine.World) (best server) {
 	best.state = c.initialState
 	for _, id := range c.servers {
 		s := w.Node(id).(server)
-		isBetter := best.id == "" || cmp.Or(ledTerm(s)-ledTerm(best), s.commitIndex-best.commitIndex) > 0
+		isBetter := best.id == "" || cmp.Or(cmp.Compare(ledTerm(s), ledTerm(best)), cmp.Compare(s.commitIndex, best.commitIndex)) > 0
 		if w.Up(id) && isBetter {
 			best = s
 		}
@@ -95,31 +96,38 @@ func (c *cluster) mistakenHolders(w *engine.World, store kvStore) (ids []engine.
 // service lists the ordinary keys of the store and, on a line of their own, the locks.
 func (kv kvStore) service(c *cluster, w *engine.World) shown.Service {
 	locks := kv.lockLine()
-	lockKeys := len(locks.Items) + locks.More // counted first, since a mistaken holder has no key
+	lockKeys := len(locks.Items) + locks.More // those that are listed, and those that did not fit
+	keys := kv.keyLine(kv.pairs.Len() - lockKeys)
+
 	for _, id := range c.mistakenHolders(w, kv) {
 		locks.Add(string(id), "wrongly believes it is the holder")
 	}
 
-	keys := shown.Line{Label: "stored keys"}
-	for _, p := range kv.pairs.All() {
-		if len(keys.Items) == shown.MaxItems {
-			break
-		}
-		if isOrdinary := p.lease == ""; isOrdinary {
-			keys.Add(p.key+" = "+p.value, "")
-		}
-	}
-	keys.More = kv.pairs.Len() - lockKeys - len(keys.Items)
-
 	service := shown.Service{Title: "The key-value store, revision " + itoa(kv.revision)}
-	hasLocks := len(locks.Items) > 0
-	if len(keys.Items) > 0 || !hasLocks {
-		service.Lines = append(service.Lines, keys)
-	}
-	if hasLocks {
-		service.Lines = append(service.Lines, locks)
+	switch {
+	case len(locks.Items) == 0:
+		service.Lines = []shown.Line{keys}
+	case len(keys.Items) == 0:
+		service.Lines = []shown.Line{locks}
+	default:
+		service.Lines = []shown.Line{keys, locks}
 	}
 	return service
+}
+
+// keyLine lists the first few keys that belong to no lock, and counts the rest. total is the number of such keys.
+func (kv kvStore) keyLine(total int) shown.Line {
+	line := shown.Line{Label: "stored keys"}
+	for _, p := range kv.pairs.All() {
+		if len(line.Items) == shown.MaxItems {
+			break
+		}
+		if isLockKey := p.lease != ""; !isLockKey {
+			line.Add(p.key+" = "+p.value, "")
+		}
+	}
+	line.More = total - len(line.Items)
+	return line
 }
 
 // lockLine lists the holders of locks and their waiters, oldest first.
@@ -144,7 +152,7 @@ func (kv kvStore) lockLine() shown.Line {
 	return line
 }
 
-// leaseClient returns the client after which a lease is named.
+// leaseClient returns the client that owns a lease: "c1" for the lease "c1-0".
 func leaseClient(leaseID string) string {
 	client, _, _ := strings.Cut(leaseID, "-")
 	return client
