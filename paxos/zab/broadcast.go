@@ -8,8 +8,8 @@ import (
 	"synod/quorum/sets"
 )
 
-// onClientRequest serves a client. Writes and syncs go to the leader; a read is answered at once
-// from the locally delivered transactions.
+// onClientRequest passes a client's request to its handler, unless the request is a duplicate or the peer
+// has no established leader.
 func (p peer) onClientRequest(from engine.NodeID, m clientRequest, fx *engine.Effects) peer {
 	p, fresh := p.admitRequest(m.id)
 	switch {
@@ -22,29 +22,30 @@ func (p peer) onClientRequest(from engine.NodeID, m clientRequest, fx *engine.Ef
 		return p
 	case p.hasTree:
 		return p.onTreeRequest(from, m, fx)
-	case m.lastZxid.compare(p.lastDelivered()) > 0:
+	}
+	return p.onRegisterRequest(from, m, fx)
+}
+
+// onRegisterRequest serves a client of a single znode. Writes and syncs go to the leader; a read is answered
+// at once from the locally delivered transactions.
+func (p peer) onRegisterRequest(from engine.NodeID, m clientRequest, fx *engine.Effects) peer {
+	isBehindClient := m.lastZxid.compare(p.lastDelivered()) > 0
+	switch {
+	case isBehindClient:
 		fx.Why("refuse-behind", m.id, m.lastZxid.String(), members.Said(p.lastDelivered()))
 		fx.Send(from, clientReply{id: m.id, value: refusedBehind, refused: true})
-		return p
 	case m.op == opRead:
 		fx.Why("read", p.lastValue(), itoa(p.committed), itoa(len(p.history)))
 		fx.Send(from, p.readReply(m.id))
-		return p
-	case p.isLeader() && m.op == opSync:
+	case m.op == opSync && p.isLeader():
 		fx.Why("sync-here", m.id)
 		fx.Send(from, p.readReply(m.id))
-		return p
-	}
-	p.pending = append(p.pending[:len(p.pending):len(p.pending)], pendingRequest{id: m.id})
-	switch {
 	case m.op == opSync:
+		p.pending = append(slices.Clip(p.pending), pendingRequest{id: m.id})
 		fx.Why("ask-sync", string(p.leader))
 		fx.Send(p.leader, syncRequest{m.id})
-	case p.isLeader():
-		return p.proposeTxn(writeRequest{m.id, m.value}, fx)
 	default:
-		fx.Why("pass-on", describeCommand(m.value), string(p.leader))
-		fx.Send(p.leader, writeRequest{m.id, m.value})
+		return p.submitWrite(writeRequest{m.id, m.value}, fx)
 	}
 	return p
 }
@@ -183,7 +184,9 @@ func (p peer) mayCommit(end int, fx *engine.Effects) bool {
 // onCommit delivers a transaction and all earlier ones.
 func (p peer) onCommit(from engine.NodeID, m commit, fx *engine.Effects) peer {
 	end := p.lengthThrough(m.zxid)
-	if from != p.leader || p.isLeader() || p.phase != phaseBroadcast || end < 0 {
+	isInHistory := end >= 0
+	followsSender := from == p.leader && !p.isLeader() && p.phase == phaseBroadcast
+	if !followsSender || !isInHistory {
 		fx.Why("not-mine", "commit", string(from), p.describeRole())
 		return p
 	}

@@ -18,24 +18,35 @@ func (p peer) Card() engine.Card {
 	if p.acceptedEpoch != p.currentEpoch {
 		c.Rows = append(c.Rows, engine.Row{Label: "accepted", Field: "accepted", Text: itoa(p.acceptedEpoch), Tint: engine.Tint{Round: p.acceptedEpoch}, Inline: true})
 	}
+
+	// Once a follower has accepted the new epoch, that epoch identifies its leader.
+	isJoining := p.leader != "" && p.phase != phaseBroadcast && p.acceptedEpoch == p.currentEpoch
 	switch {
 	case p.phase == phaseLooking && p.vote.candidate != "":
 		c.Rows = append(c.Rows, engine.Row{Label: "votes for", Text: p.vote.candidate, Inline: true, Rank: 1})
 	case p.isLeader():
 		c.Tint = engine.Tint{Round: p.epoch}
 		if p.phase == phaseBroadcast && p.committed < len(p.history) {
-			c.Rows = append(c.Rows, card.Inline(card.Count("acks", "", p.peersWithLog(p.committed+1), p.quorum, ballot.Ballot(c.Tint))))
+			ackedNext := p.peersWithLog(p.committed + 1)
+			c.Rows = append(c.Rows, card.Inline(card.Count("acks", "", ackedNext, p.quorum, ballot.Ballot(c.Tint))))
 		}
-	case p.leader != "" && p.phase != phaseBroadcast && p.acceptedEpoch == p.currentEpoch: // later, the epoch identifies the leader
+	case isJoining:
 		c.Rows = append(c.Rows, engine.Row{Label: "joins", Text: string(p.leader), Inline: true, Rank: 1})
 	}
 
+	c.Rows = append(c.Rows, engine.Row{Label: "log", Value: p.cardLog()})
+	return c
+}
+
+// cardLog returns the history for the peer's card. A create is labelled with the name of its znode.
+func (p peer) cardLog() engine.Log {
 	created := p.createdNames()
-	c.Rows = append(c.Rows, engine.Row{Label: "log", Value: engine.Log{First: 1, Last: len(p.history), Chosen: factDelivered, At: func(index int) engine.Entry {
+	log := engine.Log{First: 1, Last: len(p.history), Chosen: factDelivered}
+	log.At = func(index int) engine.Entry {
 		t := p.history[index-1]
 		return engine.Entry{Text: cmp.Or(created[index], p.entryLabel(t)), Value: t.String(), Tint: engine.Tint{Round: t.epoch}, Committed: index <= p.committed}
-	}}})
-	return c
+	}
+	return log
 }
 
 func (p peer) stateWord() string {

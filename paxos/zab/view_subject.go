@@ -28,9 +28,10 @@ func (p peer) EntryNumber(index int) string {
 	return p.history[index-1].zxid.String()
 }
 
-// Subject implements [subject.Source].
+// Subject implements [subject.Source]. It returns the locks, or else the value of the single znode, which are
+// drawn above the logs.
 func (p peer) Subject(w *engine.World) subject.Subject {
-	shown := p.servingPeer(w)
+	shown := p.mostCurrentPeer(w)
 	service := subject.Service{Title: "The znode", Lines: []subject.Line{{Label: "data"}}}
 	switch {
 	case p.hasTree:
@@ -44,9 +45,9 @@ func (p peer) Subject(w *engine.World) subject.Subject {
 	return subject.Subject{Service: &service}
 }
 
-// servingPeer returns the running leader of the highest epoch, or else the running peer that has delivered
-// the most. If all are down, the result has no ID and no history.
-func (c *cluster) servingPeer(w *engine.World) peer {
+// mostCurrentPeer returns the peer whose data is shown: the running leader of the highest epoch, or else the
+// running peer that has delivered the most. If all are down, the result has no ID and no history.
+func (c *cluster) mostCurrentPeer(w *engine.World) peer {
 	ledEpoch := func(p peer) int {
 		if isEstablishedLeader(p) {
 			return p.epoch
@@ -57,7 +58,7 @@ func (c *cluster) servingPeer(w *engine.World) peer {
 	best := peer{cluster: c}
 	for _, id := range c.peers {
 		p := w.Node(id).(peer)
-		isBetter := best.id == "" || cmp.Or(ledEpoch(p)-ledEpoch(best), p.committed-best.committed) > 0
+		isBetter := best.id == "" || cmp.Or(cmp.Compare(ledEpoch(p), ledEpoch(best)), cmp.Compare(p.committed, best.committed)) > 0
 		if w.Up(id) && isBetter {
 			best = p
 		}
@@ -101,7 +102,8 @@ func (c *cluster) lockService(w *engine.World, t dataTree) subject.Service {
 	return subject.Service{Title: title, Lines: []subject.Line{holders, waiters}}
 }
 
-// hasExpired reports whether the tree has created a client's znode, and has since ended its session.
+// hasExpired reports whether the ephemeral znode n is gone because its owner's session has ended. It is false
+// for a lagging tree, whose sequence numbers have not reached n yet.
 func (t dataTree) hasExpired(n znode, owner engine.NodeID) bool {
 	wasCreated := slices.ContainsFunc(t.lastSeq, func(last znode) bool { return last.lock == n.lock && last.seq >= n.seq })
 	return wasCreated && !t.hasSessionFor(owner)
@@ -137,7 +139,8 @@ func shortZnodeName(full string) string {
 // maxNamed bounds the transactions, on each side of the last delivered one, whose znodes a card names.
 const maxNamed = 48
 
-// createdNames returns the name of the znode that each recent create in the history makes, by index.
+// createdNames maps the 1-based log index of each recent create to the name of its znode, such as "lock-2".
+// The log does not store these names: a znode gets its sequence number when the create is applied.
 func (p peer) createdNames() map[int]string {
 	if !p.hasTree {
 		return nil
@@ -157,8 +160,9 @@ func (p peer) createdNames() map[int]string {
 	return names
 }
 
-// deliveredNames is createdNames for delivered transactions. It counts back from the last sequence numbers
-// in the current tree, so that a long history need not be applied again.
+// deliveredNames maps the 1-based log index of each recently delivered create to the name of its znode. If the
+// last znode of a lock in tree is lock-3, the latest create made lock-3, the one before it lock-2, and so on.
+// Counting backwards like this avoids replaying a long history.
 func (p peer) deliveredNames(tree dataTree) map[int]string {
 	lastSeq := map[string]int{}
 	for _, last := range tree.lastSeq {
@@ -171,7 +175,7 @@ func (p peer) deliveredNames(tree dataTree) map[int]string {
 
 		// A create of an expired session has failed, and has used no number. A session that is live
 		// now was live then, which saves searching the history.
-		if verb == cmdCreate && (tree.isLive(session) || p.history[:index].leavesLive(session)) {
+		if verb == cmdCreate && (tree.isLive(session) || p.history[:index].hasLiveSession(session)) {
 			names[index] = znode{seq: lastSeq[lock]}.shortName()
 			lastSeq[lock]--
 		}
@@ -179,8 +183,8 @@ func (p peer) deliveredNames(tree dataTree) map[int]string {
 	return names
 }
 
-// leavesLive reports whether a session is live after the transactions of h.
-func (h history) leavesLive(session string) bool {
+// hasLiveSession reports whether a session is live after the transactions of h.
+func (h history) hasLiveSession(session string) bool {
 	owner := sessionOwner(session)
 	opening := command.Join(cmdOpen, owner)
 	closing := command.Join(cmdClose, session)
@@ -192,7 +196,7 @@ func (h history) leavesLive(session string) bool {
 			return true
 		}
 	}
-	return session == initialSessionID(engine.NodeID(owner)) // only that one is live without being opened
+	return session == initialSessionID(engine.NodeID(owner)) // a client's first session is open from the start
 }
 
 // entryLabel returns a transaction with what it acts on, such as "del lock-1" or "close c2".
