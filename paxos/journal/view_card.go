@@ -24,7 +24,8 @@ func epochRow(label, field string, epoch int) engine.Row {
 func (n namenode) Card() engine.Card {
 	c := card.Client()
 	c.Width, c.Lines, c.State = 26, 3, n.stateWord()
-	c.Rows[0] = engine.Row{Value: engine.Request{Format: formatResponse}, Rank: 1}
+	requestRow := engine.Row{Value: engine.Request{Format: formatResponse}, Rank: 1}
+	c.Rows = []engine.Row{requestRow}
 
 	if hasChosenEpoch := n.epoch > 0 && n.phase != phaseGetState; hasChosenEpoch {
 		c.Rows = append(c.Rows, epochRow("epoch", "epoch", n.epoch))
@@ -55,7 +56,7 @@ var phasePurposes = [...]string{
 	phaseRoll:         "is closing its segment of the log. A majority has to finalize it before the next one starts",
 }
 
-// formatResponse says that the numbers which an edit returns are transaction IDs.
+// formatResponse formats the result of an operation. An edit returns a transaction ID, so "4" becomes "tx4".
 func formatResponse(op *engine.Op) string {
 	if op.Name == opEdit && op.Value != "" {
 		return "tx" + op.Value
@@ -63,7 +64,8 @@ func formatResponse(op *engine.Op) string {
 	return engine.Request{}.Response(op)
 }
 
-// replyWord names the replies to the current call, so that a fresh count is not taken for the last one.
+// replyWord returns the label of the reply counter on the card. Consecutive phases of a takeover have different
+// labels, so that the user sees why the counter starts again at zero.
 func (n namenode) replyWord() string {
 	switch n.phase {
 	case phaseGetState:
@@ -94,10 +96,15 @@ func (n namenode) stateWord() string {
 
 // Card shows the JournalNode's epochs, its newest segment, and its transactions by ID.
 func (j journalnode) Card() engine.Card {
-	c := engine.Card{Width: 24, Lines: 3, Rows: []engine.Row{
-		epochRow("promised", "lastPromisedEpoch", j.lastPromisedEpoch),
-		card.Ranked(subject.OptionalRank, epochRow("writer's epoch", "lastWriterEpoch", j.lastWriterEpoch)),
-	}}
+	hasAcceptedRecovery := len(j.recoveries) > 0
+
+	promised := epochRow("promised", "lastPromisedEpoch", j.lastPromisedEpoch)
+	if !hasAcceptedRecovery { // otherwise the recovery needs the room
+		promised.Text = "epoch " + promised.Text
+	}
+	writer := epochRow("writer's epoch", "lastWriterEpoch", j.lastWriterEpoch)
+	c := engine.Card{Width: 24, Lines: 3, Rows: []engine.Row{promised, card.Ranked(subject.OptionalRank, writer)}}
+
 	log := engine.Log{First: 1, At: j.segments.entryAt}
 	if j.segments.Len() > 0 {
 		newest := j.segments.newest()
@@ -105,15 +112,12 @@ func (j journalnode) Card() engine.Card {
 		c.Rows = append(c.Rows, card.Ranked(subject.OptionalRank, card.Text("segment", "", newest.String())))
 	}
 
-	// An accepted recovery decides the next one, so it also goes into the card's state, which is shown even
-	// if the optional rows do not fit.
-	if len(j.recoveries) > 0 {
-		vote := j.recoveries[len(j.recoveries)-1]
-		c.State = "accepted " + vote.String()
-		c.Rows = append(c.Rows, card.Ranked(subject.OptionalRank, card.Text("accepted", "accepted", vote.String())))
-	} else {
-		promised := &c.Rows[0]
-		promised.Text = "epoch " + promised.Text
+	// Like a Paxos vote, an accepted recovery constrains later recoveries. It therefore also goes into the
+	// card's state, which is shown even if the optional rows do not fit.
+	if hasAcceptedRecovery {
+		latest := j.recoveries[len(j.recoveries)-1].String()
+		c.State = "accepted " + latest
+		c.Rows = append(c.Rows, card.Ranked(subject.OptionalRank, card.Text("accepted", "accepted", latest)))
 	}
 
 	c.Rows = append(c.Rows, engine.Row{Label: "txids", Value: log})
@@ -156,52 +160,59 @@ func lastTxIDOf(w *engine.World, kind string) int {
 	return 0
 }
 
-func callChip(name, short string, epoch int, details ...string) engine.Chip {
-	return engine.Chip{Name: name, Short: short, Details: details, Tint: engine.Tint{Round: epoch}}
-}
+// epochTint returns the colour of everything that belongs to an epoch.
+func epochTint(epoch int) engine.Tint { return engine.Tint{Round: epoch} }
 
-func (getJournalState) Chip() engine.Chip { return callChip("", "getState", 0) }
+func (getJournalState) Chip() engine.Chip { return engine.Chip{Short: "getState"} }
 func (m journalState) Chip() engine.Chip {
-	return callChip("last epoch", "", 0, itoa(m.lastPromisedEpoch))
+	return engine.Chip{Name: "last epoch", Details: []string{itoa(m.lastPromisedEpoch)}}
 }
-func (m newEpoch) Chip() engine.Chip    { return callChip("", "", m.epoch, itoa(m.epoch)) }
-func (getJournal) Chip() engine.Chip    { return callChip("getJournal", "", 0) }
-func (m segmentData) Chip() engine.Chip { return callChip("edits", "", 0, m.segment.String()) }
-func (fenceRequest) Chip() engine.Chip  { return callChip("fence", "", 0) }
-func (fenceResponse) Chip() engine.Chip { return callChip("fenced", "", 0) }
+func (m newEpoch) Chip() engine.Chip {
+	return engine.Chip{Details: []string{itoa(m.epoch)}, Tint: epochTint(m.epoch)}
+}
+func (getJournal) Chip() engine.Chip { return engine.Chip{Name: "getJournal"} }
+func (m segmentData) Chip() engine.Chip {
+	return engine.Chip{Name: "edits", Details: []string{m.segment.String()}}
+}
+func (fenceRequest) Chip() engine.Chip  { return engine.Chip{Name: "fence"} }
+func (fenceResponse) Chip() engine.Chip { return engine.Chip{Name: "fenced"} }
 
-func (m newEpochResponse) Chip() engine.Chip { return callChip("promised", "", m.epoch, itoa(m.epoch)) }
-func (m successResponse) Chip() engine.Chip  { return callChip(m.kind, "", m.epoch) }
+func (m newEpochResponse) Chip() engine.Chip {
+	return engine.Chip{Name: "promised", Details: []string{itoa(m.epoch)}, Tint: epochTint(m.epoch)}
+}
+func (m successResponse) Chip() engine.Chip {
+	return engine.Chip{Name: m.kind, Tint: epochTint(m.epoch)}
+}
 
 func (m errorResponse) Chip() engine.Chip {
-	chip := callChip("refused", "", m.epoch, "("+m.reason+")")
+	chip := engine.Chip{Name: "refused", Details: []string{"(" + m.reason + ")"}, Tint: epochTint(m.epoch)}
 	chip.Denied = true
 	return chip
 }
 
 func (m prepareRecovery) Chip() engine.Chip {
-	return callChip("", "prepare", m.epoch)
+	return engine.Chip{Short: "prepare", Tint: epochTint(m.epoch)}
 }
 
 func (m segmentState) Chip() engine.Chip {
 	if m.last == 0 {
-		return callChip("no segment", "", m.epoch)
+		return engine.Chip{Name: "no segment", Tint: epochTint(m.epoch)}
 	}
-	return callChip("has", "", m.epoch, "tx"+formatRange(m.segment, m.last))
+	return engine.Chip{Name: "has", Details: []string{"tx" + formatRange(m.segment, m.last)}, Tint: epochTint(m.epoch)}
 }
 
 func (m acceptRecovery) Chip() engine.Chip {
-	return callChip("", "accept", m.epoch, "tx"+formatRange(m.segment, m.last))
+	return engine.Chip{Short: "accept", Details: []string{"tx" + formatRange(m.segment, m.last)}, Tint: epochTint(m.epoch)}
 }
 
 func (m finalizeLogSegment) Chip() engine.Chip {
-	return callChip("", "finalize", m.epoch, "tx"+formatRange(m.segment, m.last))
+	return engine.Chip{Short: "finalize", Details: []string{"tx" + formatRange(m.segment, m.last)}, Tint: epochTint(m.epoch)}
 }
 
 func (m startLogSegment) Chip() engine.Chip {
-	return callChip("", "start", m.epoch, "tx"+itoa(m.segment))
+	return engine.Chip{Short: "start", Details: []string{"tx" + itoa(m.segment)}, Tint: epochTint(m.epoch)}
 }
 
 func (m journalEdits) Chip() engine.Chip {
-	return callChip("", "", m.epoch, "tx"+formatRange(m.first, m.first+m.n-1))
+	return engine.Chip{Details: []string{"tx" + formatRange(m.first, m.first+m.n-1)}, Tint: epochTint(m.epoch)}
 }
