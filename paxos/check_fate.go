@@ -26,7 +26,8 @@ func (a acceptor) DescribeFate(before, after *engine.World) progress.Fate {
 	return progress.Fate{}
 }
 
-// describeLostVote says who still has a vote for a value and, if it is chosen, whether Phase 1 can miss it.
+// describeLostVote explains what follows after an acceptor has forgotten its vote for value. It names the
+// acceptors that still have such a vote. If value is chosen, it adds whether a Phase 1 quorum can miss them all.
 func (c *cluster) describeLostVote(w *engine.World, value string) string {
 	var holders set
 	for _, id := range c.acceptors {
@@ -41,8 +42,9 @@ func (c *cluster) describeLostVote(w *engine.World, value string) string {
 		survival = "No acceptor has a vote for " + value + " now"
 	}
 
+	isChosen := card.LatestChosen(w, "").Value == value
 	switch {
-	case card.LatestChosen(w, "").Value != value:
+	case !isChosen:
 		return survival + ". The lost vote may still be counted, which puts agreement at risk."
 	case holders == 0:
 		return survival + ", so a second value can be chosen."

@@ -1,7 +1,6 @@
 package paxos
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 
@@ -45,10 +44,11 @@ func (a acceptor) Progress(w *engine.World) progress.Report {
 	return r
 }
 
-// mayChooseAgain reports whether the settings, the start lines or an earlier step void the proof that
-// only one value is chosen.
+// mayChooseAgain reports whether a second value might be chosen, because the proof of Paxos does not cover the run.
 func mayChooseAgain(w *engine.World) bool {
-	return card.HasLeftModel(w) || w.System().Lacks(faultModel) || w.System().Lacks(oneValue)
+	return card.HasLeftModel(w) || // for example, a disk was lost
+		w.System().Lacks(faultModel) || // for example, the run starts with an unsafe vote
+		w.System().Lacks(oneValue) // a safety rule is off, or quorums need not overlap
 }
 
 // describeDecision names the one chosen value and the learners that do not know it, or returns "".
@@ -67,7 +67,7 @@ func (c *cluster) describeDecision(w *engine.World) string {
 	return card.LatestChosen(w, "").Value + state + "."
 }
 
-// proposerWait returns the wait of a proposer for the replies of its current phase.
+// proposerWait describes which replies a proposer still needs in its current phase, and whether they can arrive.
 func (c *cluster) proposerWait(w *engine.World, id engine.NodeID) progress.Wait {
 	p := w.Node(id).(proposer)
 
@@ -89,7 +89,7 @@ func (c *cluster) proposerWait(w *engine.World, id engine.NodeID) progress.Wait 
 		wait.Otherwise = "It never retries."
 	}
 
-	// The obstacles below stop only a ballot that still needs a real quorum.
+	// Nothing can block a ballot that is about to finish, or that skips its quorums because a rule is off.
 	if finalPhase == done || !c.needsQuorums() {
 		return wait
 	}
@@ -103,8 +103,8 @@ func (c *cluster) proposerWait(w *engine.World, id engine.NodeID) progress.Wait 
 	return wait
 }
 
-// countPhaseReplies returns a wait that has only its counts: how many replies proposer p lacks in its
-// current phase, and which of the arriving messages supply one.
+// countPhaseReplies counts the promises or votes that proposer p still needs in its current phase, and lists
+// the senders of those among the arriving messages. The caller fills in the rest of the Wait.
 func (c *cluster) countPhaseReplies(id engine.NodeID, p proposer, arriving []*engine.Message) progress.Wait {
 	if p.phase != accepting {
 		coming := c.listNewReplies(arriving, id, kindPromise, p.replies)
@@ -139,7 +139,8 @@ func countMissing(s set, quorum sets.System) int {
 	return 0
 }
 
-// learnerWaits returns the waits of the running learners for the votes of the ballots in Phase 2.
+// learnerWaits describes, for each running learner that has no value yet, whether the messages in flight are
+// enough for it to learn one. Where possible, it also counts the votes that the learner still needs.
 func (c *cluster) learnerWaits(w *engine.World) (waits []progress.Wait) {
 	end, delivered := drainVotes(w)
 
@@ -277,19 +278,24 @@ func (c *cluster) runningAcceptors(w *engine.World) (up set) {
 	return up
 }
 
-// findShortfall returns why a new ballot of a proposer cannot get its quorums, or nil if it can.
+// findShortfall returns why a new ballot of a proposer cannot get its quorums, or nil if it can. Crashes are
+// blamed before cut links.
 func (c *cluster) findShortfall(w *engine.World, id engine.NodeID) *progress.Shortfall {
-	return cmp.Or(c.findLack(w, c.runningAcceptors(w), ""), c.findLack(w, c.acceptors.Linked(w, id), id))
+	if tooFewUp := c.shortfallAmong(w, c.runningAcceptors(w)); tooFewUp != nil {
+		return tooFewUp
+	}
+
+	tooFewReached := c.shortfallAmong(w, c.acceptors.Linked(w, id))
+	if tooFewReached != nil {
+		tooFewReached.Asker = card.Name(w, id)
+	}
+	return tooFewReached
 }
 
-// findLack returns how far the available acceptors are from a quorum, in the phase that lacks more of them,
-// or nil if they are enough for both phases. They are those that asker reaches or, if it is "", those that are up.
-func (c *cluster) findLack(w *engine.World, available set, asker engine.NodeID) *progress.Shortfall {
-	quorum, name := c.quorum2, "Phase 2 quorum"
-	lacksPromises := c.prepareFirst && !c.quorum1.Has(available)
-	if lacksPromises && countMissing(available, c.quorum1) >= countMissing(available, c.quorum2) {
-		quorum, name = c.quorum1, "Phase 1 quorum"
-	}
+// shortfallAmong describes how far the available acceptors are from a quorum. It returns nil if they are
+// enough for both phases.
+func (c *cluster) shortfallAmong(w *engine.World, available set) *progress.Shortfall {
+	quorum, name := c.harderQuorum(available)
 	if quorum.Has(available) {
 		return nil
 	}
@@ -298,21 +304,33 @@ func (c *cluster) findLack(w *engine.World, available set, asker engine.NodeID) 
 	if c.quorum1.String() == c.quorum2.String() {
 		name = "quorum"
 	}
-	lack := progress.Shortfall{
-		Asker: card.Name(w, asker), Available: card.Names(w, c.acceptors.List(available)),
-		Down:    card.Names(w, c.acceptors.List(c.acceptors.All()&^available)),
-		Missing: countMissing(available, quorum), Rule: "that leaves no " + name, HasCuts: len(w.Cuts()) > 0,
-	}
+	rule := "that leaves no " + name
 	if least, bySize := quorum.Least(); bySize {
-		lack.Rule = fmt.Sprintf("a %s is %d", name, least)
+		rule = fmt.Sprintf("a %s is %d", name, least)
 	}
-	return &lack
+
+	return &progress.Shortfall{
+		Available: card.Names(w, c.acceptors.List(available)),
+		Down:      card.Names(w, c.acceptors.List(c.acceptors.All()&^available)),
+		Missing:   countMissing(available, quorum),
+		Rule:      rule,
+		HasCuts:   len(w.Cuts()) > 0,
+	}
 }
 
-// describeCapacity sets the capacity of a report: which proposers can get quorums for a new ballot.
+// harderQuorum returns the quorum of the phase that needs more acceptors besides the available ones.
+func (c *cluster) harderQuorum(available set) (quorum sets.System, name string) {
+	failsPhase1 := c.prepareFirst && !c.quorum1.Has(available)
+	if failsPhase1 && countMissing(available, c.quorum1) >= countMissing(available, c.quorum2) {
+		return c.quorum1, "Phase 1 quorum"
+	}
+	return c.quorum2, "Phase 2 quorum"
+}
+
+// describeCapacity sets r.Capacity to a sentence on which proposers can get quorums for a new ballot.
 func (c *cluster) describeCapacity(w *engine.World, r *progress.Report) {
 	up := c.runningAcceptors(w)
-	if lack := c.findLack(w, up, ""); lack != nil {
+	if lack := c.shortfallAmong(w, up); lack != nil {
 		r.Capacity = lack.String()
 		r.LacksQuorum = true
 		return
@@ -338,7 +356,7 @@ func (c *cluster) describeCapacity(w *engine.World, r *progress.Report) {
 		r.LacksQuorum = true
 	case unable != nil:
 		r.Capacity = fmt.Sprintf("%s can reach a quorum, but %s cannot.", list(able), list(unable))
-		r.CapacityFirst = true
+		r.CapacityFirst = true // the sides of a partition matter more to the user than any one ballot
 	case len(w.Cuts()) > 0 || up == c.acceptors.All():
 		r.Capacity = list(able) + prose.Plural(len(able), " is", " are") + " connected to a quorum."
 	default:

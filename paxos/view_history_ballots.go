@@ -139,7 +139,8 @@ func (t *ballotTable) rank(a *attempt) chart.Rank {
 	return chart.Old
 }
 
-// legend explains what the cells of an attempt abbreviate or leave out. A detail of 0 is the widest form.
+// legend returns the footnotes for one ballot's column of the history table. The column gets narrower as detail
+// rises from 0, and the footnotes supply what its cells then leave out.
 func (t *ballotTable) legend(a *attempt, detail int) (sentences []string) {
 	omitsAwaitedVotes := detail > 0
 	omitsVerb := detail >= 2
@@ -219,12 +220,19 @@ func (t *ballotTable) describeProposal(a *attempt, detail int) []chart.Text {
 		return []chart.Text{title, chart.Say(chart.Faint, "wants "+a.wanted)}
 	}
 
+	return append([]chart.Text{title}, t.describeProposedValue(a, detail)...)
+}
+
+// describeProposedValue returns at most two lines on a ballot's value and its origin, such as "adopts fig" and
+// "wanted pear". detail runs from 0, the widest form, to the narrowest.
+func (t *ballotTable) describeProposedValue(a *attempt, detail int) []chart.Text {
 	verb, remark := a.explainValue(detail)
-	if t.isDeviation(a.proposedAt, a.proposer) {
+	if breaksRules := t.isDeviation(a.proposedAt, a.proposer); breaksRules {
 		proposal := chart.Say(chart.Bad, "proposes "+a.value)
-		return []chart.Text{title, t.markDeviation(proposal, a.proposedAt, a.proposer, detail), remark}
+		return []chart.Text{t.markDeviation(proposal, a.proposedAt, a.proposer, detail), remark}
 	}
 
+	// Highlight the ballots that have handed on the current value.
 	tone := chart.Plain
 	if slices.Contains(t.path, a) {
 		tone = chart.Lit
@@ -233,17 +241,17 @@ func (t *ballotTable) describeProposal(a *attempt, detail int) []chart.Text {
 	// The narrowest form has room for the remark only if that points out a mistake.
 	isMistake := remark != nil && remark[0].Tone() == chart.Bad
 	if detail == chart.Details-1 && !isMistake {
-		if a.hasCrashed {
-			return []chart.Text{title, chart.Say(tone, verb+" "+a.value)}
+		if a.hasCrashed { // the second line is needed for "P1 crashed"
+			return []chart.Text{chart.Say(tone, verb+" "+a.value)}
 		}
-		return []chart.Text{title, chart.Say(tone, verb), chart.Say(tone, a.value)}
+		return []chart.Text{chart.Say(tone, verb), chart.Say(tone, a.value)}
 	}
 
 	proposal := chart.Span{Text: verb + " " + a.value, Style: tone}
 	if tone == chart.Lit && a.isAdoption() {
 		proposal.Style |= chart.Filled
 	}
-	return []chart.Text{title, {proposal}, remark}
+	return []chart.Text{{proposal}, remark}
 }
 
 // explainValue returns the verb for a proposal, and a remark on where its value comes from, which may be nil.

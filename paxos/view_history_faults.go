@@ -68,8 +68,8 @@ func (h *history) isRunning(a *attempt, w *engine.World) bool {
 	return isWaiting && p.tried == a.ballot && h.attempts[h.findAttempt(a.ballot, a.proposer)] == a
 }
 
-// findTransit returns the state and the receiver of a message between the proposer of attempt a and the
-// k-th acceptor. It returns false unless that message was sent and has not arrived.
+// findTransit looks for an undelivered message of the given kind between a's proposer and the k-th acceptor. It
+// returns why the message has not arrived, and its receiver. found is false if it has arrived or was never sent.
 func (t *ballotTable) findTransit(a *attempt, k int, kind string) (state chart.Transit, receiver string, found bool) {
 	if isLocalView := t.Viewer != ""; isLocalView { // a node cannot see the network
 		return 0, "", false
@@ -93,24 +93,32 @@ func (t *ballotTable) findTransit(a *attempt, k int, kind string) (state chart.T
 	i := slices.IndexFunc(flight, func(e engine.Envelope) bool {
 		return e.From == from && e.To == to && e.Kind == kind && e.Key == key && (!carriesValue || e.Text == a.value)
 	})
-	if i < 0 { // a message that has left the network is reported only if its loss was recorded
-		return chart.Lost, receiver, isDropped
-	}
 
-	sys := t.w.System()
 	switch {
-	case slices.Contains(t.Delayed, flight[i].Line()):
-		return chart.Delayed, receiver, true
-	case !t.w.Up(to):
-		return chart.ReceiverDown, receiver, true
-	case t.w.Cut(sys.HostOf(from), sys.HostOf(to)):
-		return chart.CutOff, receiver, true
+	case i >= 0:
+		return t.transitOf(flight[i]), receiver, true
+	case isDropped:
+		return chart.Lost, receiver, true
 	}
-	return chart.InFlight, receiver, true
+	return 0, "", false
 }
 
-// lookUpMessage reports what the attempt has last recorded about its message of a kind to or from the k-th
-// acceptor. Both results are false if the message has arrived, or was never sent.
+// transitOf returns what holds up a message that is in the network, or InFlight if nothing does.
+func (t *ballotTable) transitOf(e engine.Envelope) chart.Transit {
+	sys := t.w.System()
+	switch {
+	case slices.Contains(t.Delayed, e.Line()):
+		return chart.Delayed
+	case !t.w.Up(e.To):
+		return chart.ReceiverDown
+	case t.w.Cut(sys.HostOf(e.From), sys.HostOf(e.To)):
+		return chart.CutOff
+	}
+	return chart.InFlight
+}
+
+// lookUpMessage reports whether the message of the given kind to or from the k-th acceptor is recorded as on
+// its way, or as dropped. Both results are false if the message has arrived, or was never sent.
 func (a *attempt) lookUpMessage(k int, kind string) (isSent, isDropped bool) {
 	roundTrip := a.responses[k].promise
 	if isPhase2 := kind == kindAccept || kind == kindAccepted; isPhase2 {
@@ -123,7 +131,8 @@ func (a *attempt) lookUpMessage(k int, kind string) (isSent, isDropped bool) {
 	return roundTrip.outcome == sent, roundTrip.outcome == dropped || roundTrip.outcome == missed
 }
 
-// hasFault reports whether a message of one of the kinds is lost, cut off or delayed.
+// hasFault reports whether a message of one of the kinds, between a's proposer and the k-th acceptor, is lost,
+// cut off or delayed.
 func (t *ballotTable) hasFault(a *attempt, k int, kinds ...string) bool {
 	return slices.ContainsFunc(kinds, func(kind string) bool {
 		state, _, found := t.findTransit(a, k, kind)

@@ -180,8 +180,8 @@ func describeSilence(chosen, later *attempt, k int) string {
 	return "did not report that vote"
 }
 
-// noteLaterQuorums returns the note on whether a Phase 1 quorum of a higher ballot can miss a chosen value. It counts
-// only the votes that are still stored, and allows for the promises that were made before them.
+// noteLaterQuorums returns the notes below the history table that answer the question "Can the Phase 1 quorum
+// of a later ballot miss the chosen value?".
 func (t *ballotTable) noteLaterQuorums(chosen *attempt) []chart.Forms {
 	rival := t.find(func(a *attempt) bool {
 		return !a.ballot.Less(chosen.ballot) && a.value != "" && a.value != chosen.value
@@ -203,8 +203,8 @@ func (t *ballotTable) noteLaterQuorums(chosen *attempt) []chart.Forms {
 	return t.noteOverlap(chosen, holders)
 }
 
-// answerCanMiss returns the question whether a later quorum can miss a value, with its answer. Each
-// wording of the reason, longest first, gives one form.
+// answerCanMiss returns a note such as "Can a later quorum miss fig? No: each contains A1 or A2." The reasons
+// are alternative wordings, longest first, so that the view can pick one that fits.
 func answerCanMiss(chosen *attempt, tone chart.Tone, answer string, reasons ...string) (forms chart.Forms) {
 	question := chart.Say(chart.Plain, "Can a later quorum miss "+chosen.value+"?")
 	for _, reason := range reasons {
@@ -213,7 +213,8 @@ func answerCanMiss(chosen *attempt, tone chart.Tone, answer string, reasons ...s
 	return forms
 }
 
-// noteOverlap explains why every later quorum includes one of the holders of a vote for a chosen value.
+// noteOverlap explains why no later quorum can miss a chosen value. holders are the acceptors that still store
+// a vote for the value. They may differ from the choosers, whose votes formed the original quorum.
 func (t *ballotTable) noteOverlap(chosen *attempt, holders set) []chart.Forms {
 	choosers := chosen.chosenBy
 	chose := "chose it"
@@ -227,6 +228,8 @@ func (t *ballotTable) noteOverlap(chosen *attempt, holders set) []chart.Forms {
 	if !holders.Holds(choosers) || t.w.System().Lacks(meetingQuorums) {
 		reason = "each happens to contain " + prose.ListWith(t.names(holders), "or") + "."
 	}
+
+	// If the proof of Paxos does not cover the run, qualify the answer, as in "But a disk was lost."
 	if doubt := t.describeDoubt(); doubt != "" {
 		return []chart.Forms{answerCanMiss(chosen, chart.Strong, "Not as it is:", reason+" "+doubt, reason)}
 	}

@@ -30,7 +30,8 @@ func (s server) Progress(w *engine.World) progress.Report {
 	return r
 }
 
-// shownAcceptors returns the acceptors as the picture has them: as their servers, if they share hosts.
+// shownAcceptors returns the names under which the user sees the acceptors. An acceptor that shares a host
+// with a server is drawn as part of that server.
 func (c *cluster) shownAcceptors() members.Group {
 	if c.shareHosts {
 		return c.servers
@@ -38,27 +39,19 @@ func (c *cluster) shownAcceptors() members.Group {
 	return c.acceptors
 }
 
-// listWaits returns the waits of a candidate or a leader.
+// listWaits describes the replies that the server still needs: promises if it is a candidate, and otherwise
+// the votes in each open slot.
 func (s server) listWaits(w *engine.World) (waits []progress.Wait) {
-	promised, voted := s.projectReplies(w)
+	comingPromises, comingVotes := s.projectReplies(w)
 	if s.phase == preparing {
-		voters := s.votersFor(s.firstUnknown())
-		wait := card.MajorityWait(w, s.id, s.c.shownAcceptors(), voters, s.promised, promised)
-		wait.Goal = "lead in this ballot"
-		wait.Reply = progress.Noun{One: "promise", Many: "promises"}
-		wait.Otherwise = "Unless another server leads, it will time out and try again."
-		wait.IsRival = true
-		if lost := voters & s.findOutbidding(w); !isMajority(voters&^lost, voters) {
-			wait.Preempted = card.DescribePreemption(w, s.id, s.c.shownAcceptors().List(lost))
-		}
-		return []progress.Wait{wait}
+		return []progress.Wait{s.electionWait(w, comingPromises)}
 	}
 
 	for _, p := range s.proposals {
-		wait := card.MajorityWait(w, s.id, s.c.shownAcceptors(), p.voters, p.voted, voted[p.slot])
+		wait := card.MajorityWait(w, s.id, s.c.shownAcceptors(), p.voters, p.voted, comingVotes[p.slot])
 		wait.ID = strconv.Itoa(p.slot)
 		wait.Goal = "decide slot " + wait.ID + " in this round"
-		for range w.Facts().With(factChosen, wait.ID) {
+		if isChosen := slices.Collect(w.Facts().With(factChosen, wait.ID)) != nil; isChosen {
 			wait.Goal = "confirm slot " + wait.ID + ", which is already chosen, in this round"
 		}
 		wait.Reply = progress.Noun{One: "vote", Many: "votes"}
@@ -66,6 +59,21 @@ func (s server) listWaits(w *engine.World) (waits []progress.Wait) {
 		waits = append(waits, wait)
 	}
 	return waits
+}
+
+// electionWait describes whether a candidate can get a majority with the promises that can still arrive.
+func (s server) electionWait(w *engine.World, comingPromises set) progress.Wait {
+	voters := s.votersFor(s.firstUnknown())
+	wait := card.MajorityWait(w, s.id, s.c.shownAcceptors(), voters, s.promised, comingPromises)
+	wait.Goal = "lead in this ballot"
+	wait.Reply = progress.Noun{One: "promise", Many: "promises"}
+	wait.Otherwise = "Unless another server leads, it will time out and try again."
+	wait.IsRival = true // candidates compete, and one winner is enough
+
+	if refusing := voters & s.findOutbidding(w); !isMajority(voters&^refusing, voters) {
+		wait.Preempted = card.DescribePreemption(w, s.id, s.c.shownAcceptors().List(refusing))
+	}
+	return wait
 }
 
 // findOutbidding returns the acceptors that would refuse the server's ballot for a higher one.

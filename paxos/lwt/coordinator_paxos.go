@@ -22,12 +22,18 @@ func (co coordinator) onPromise(from engine.NodeID, m Promise, fx *engine.Effect
 	case co.latestCommit == m.Committed:
 		co.haveLatest |= bit
 	}
+
+	// Keep the newest write that bypassed Paxos, and the highest unfinished proposal.
 	co = co.noteOrdinaryWrite(bit, m.Plain)
 	co.accepted = co.mergeInProgress(m.Accepted, fx)
+
+	// Cassandra's Paxos v2 also reports whether another update may be under way, and whether this promise
+	// permits only a read.
 	co.writePromise = ballot.Higher(co.writePromise, co.incompletePromise(m))
 	if m.ReadOnly {
 		co.readOnly |= bit
 	}
+
 	if !co.c.quorum.Has(co.replies) {
 		fx.Why("count-promise", co.c.formatCount(co.replies), m.N.String(), members.Said(co.accepted), members.Said(co.latestCommit), co.change, string(from))
 		return co

@@ -8,15 +8,17 @@ import (
 	"synod/internal/prose"
 )
 
-// HasLeftModel reports whether a step before w has done what proofs rule out, such as losing a disk.
+// HasLeftModel reports whether the run up to w has a fault outside the protocol's fault model, such as a lost disk.
 func HasLeftModel(w *engine.World) bool {
-	declared := w.System().Protocol()
-	id := declared.Rules[0].ID
-	return w.Protocol().Rule(id) != declared.Rule(id) // only such a state has its own variants of the rules
+	// The engine does not export this flag. After such a fault, though, a state returns reworded copies of the
+	// rules in place of the originals, so comparing the pointers of any one rule reveals it.
+	original := w.System().Protocol()
+	anyRule := original.Rules[0].ID
+	return w.Protocol().Rule(anyRule) != original.Rule(anyRule)
 }
 
-// IsGuaranteed reports whether a protocol's proof of a guarantee covers the run up to w. Start lines can
-// describe a state that no run reaches.
+// IsGuaranteed reports whether a protocol's proof of a guarantee covers the run up to w. It does not cover a
+// run with a custom start state, since the protocol might never reach that state by itself.
 func IsGuaranteed(w *engine.World, guarantee string) bool {
 	sys := w.System()
 	return !sys.Lacks(guarantee) && len(sys.Config().Start) == 0 && !HasLeftModel(w)

@@ -37,8 +37,7 @@ type Leadership struct {
 	Epoch      string // "term" or "ballot"
 }
 
-// Describe adds to a report what each side of the cluster can still do. r.Waits must be filled in already.
-// If a majority is connected but cannot elect anyone, it adds nothing: the protocol's [engine.Need] explains that.
+// Describe adds sentences to r on who can commit or be elected, and who is cut off. r.Waits must be filled in already.
 func (l Leadership) Describe(r *progress.Report) {
 	if !slices.ContainsFunc(l.Contenders, Contender.hasMajority) {
 		r.Capacity = l.describeNoMajority()
@@ -50,22 +49,23 @@ func (l Leadership) Describe(r *progress.Report) {
 		return
 	}
 
-	serving, ability := l.findServing()
-	if serving == nil {
-		return
+	viable, whoCanLead := l.findViableLeaders()
+	if viable == nil {
+		return // a majority is connected but can elect no one, which only the protocol can explain
 	}
 
-	former := l.describeFormerLeaders()
-	r.IsLeaderStuck = former != nil && !serving[0].CanCommit()
+	staleLeaders := l.describeStaleLeaders()
+	hasWorkingLeader := viable[0].CanCommit()
+	r.IsLeaderStuck = staleLeaders != nil && !hasWorkingLeader
 
 	// What still works comes first, unless a leader has lost its majority and has no successor yet.
-	sentences := append([]string{ability}, former...)
+	sentences := append([]string{whoCanLead}, staleLeaders...)
 	leadsMinority := func(c Contender) bool { return c.Leads && !c.hasMajority() }
 	if r.IsLeaderStuck && slices.ContainsFunc(l.Contenders, leadsMinority) {
-		sentences = append(former, ability)
+		sentences = append(staleLeaders, whoCanLead)
 	}
 
-	r.Stranded = l.describeStranded(serving)
+	r.Stranded = l.describeStranded(viable)
 	r.Capacity = strings.Join(sentences, " ")
 	r.CapacityFirst = true
 }
@@ -84,9 +84,9 @@ func (l Leadership) describeNoMajority() string {
 	return lack.String()
 }
 
-// findServing returns the leader that can commit, or else the servers that could be elected, with a
+// findViableLeaders returns the leader that can commit, or else the servers that could be elected, with a
 // sentence that says so. It returns nil if there are neither.
-func (l Leadership) findServing() (serving []Contender, ability string) {
+func (l Leadership) findViableLeaders() (viable []Contender, sentence string) {
 	if i := slices.IndexFunc(l.Contenders, Contender.CanCommit); i >= 0 {
 		leader := l.Contenders[i]
 		majority := strings.Join(Names(l.World, l.Members.List(leader.Reached&leader.Voters)), ", ")
@@ -96,16 +96,16 @@ func (l Leadership) findServing() (serving []Contender, ability string) {
 	var electors sets.Set
 	for _, c := range l.Contenders {
 		if c.IsElectable {
-			serving = append(serving, c)
+			viable = append(viable, c)
 			electors |= c.Reached & c.Voters
 		}
 	}
 	names := Names(l.World, l.Members.List(electors))
-	return serving, fmt.Sprintf("%s %s a majority, and can elect a leader.", prose.List(names), prose.Plural(len(names), "is", "are"))
+	return viable, fmt.Sprintf("%s %s a majority, and can elect a leader.", prose.List(names), prose.Plural(len(names), "is", "are"))
 }
 
-// describeFormerLeaders returns a sentence for each server that leads only in its own view.
-func (l Leadership) describeFormerLeaders() (sentences []string) {
+// describeStaleLeaders returns a sentence for each server that leads only in its own view.
+func (l Leadership) describeStaleLeaders() (sentences []string) {
 	for _, c := range l.Contenders {
 		name := Name(l.World, c.ID)
 		switch {
@@ -119,16 +119,16 @@ func (l Leadership) describeFormerLeaders() (sentences []string) {
 	return sentences
 }
 
-// describeStranded returns a sentence about the followers and clients that reach none of the serving
-// servers, or "".
-func (l Leadership) describeStranded(serving []Contender) string {
+// describeStranded returns a sentence such as "S3 and c1 are cut off from the leader.", or "" if no follower
+// or client is cut off. viable holds the working leader, or else the servers that could be elected.
+func (l Leadership) describeStranded(viable []Contender) string {
 	w := l.World
 
 	var stranded []string
 	for _, node := range w.System().Nodes() {
 		isFollower := slices.ContainsFunc(l.Contenders, func(c Contender) bool { return c.ID == node.ID && !c.Leads })
 		isClient := w.System().Role(node.ID).Client && w.Up(node.ID)
-		isServed := slices.ContainsFunc(serving, func(c Contender) bool { return w.Connected(node.ID, c.ID) })
+		isServed := slices.ContainsFunc(viable, func(c Contender) bool { return w.Connected(node.ID, c.ID) })
 		if (isFollower || isClient) && !isServed {
 			stranded = append(stranded, Name(w, node.ID))
 		}
@@ -138,7 +138,7 @@ func (l Leadership) describeStranded(serving []Contender) string {
 	}
 
 	from := "any possible leader"
-	if serving[0].CanCommit() {
+	if viable[0].CanCommit() {
 		from = "the leader"
 	}
 	return fmt.Sprintf("%s %s cut off from %s.", prose.List(stranded), prose.Plural(len(stranded), "is", "are"), from)

@@ -10,8 +10,8 @@ import (
 	"synod/quorum/sets"
 )
 
-// MajorityWait returns the wait of node id for a majority of the voters, of which it has counted some and
-// can still hear from others. The caller adds the words.
+// MajorityWait works out whether node id can still get replies from a majority of the voters. It has the
+// replies of counted, and those of coming can still arrive. The caller fills in the Wait's goal and wording.
 func MajorityWait(w *engine.World, id engine.NodeID, group members.Group, voters, counted, coming sets.Set) progress.Wait {
 	majority := voters.Size()/2 + 1
 	counted &= voters
