@@ -23,7 +23,7 @@ func (c *cluster) properties() []engine.Property {
 		{ID: "P2c", Name: "P2c", Breach: "an unsafe proposal (P2c)", Source: "Paxos Made Simple §2.2; " + sourceNotes,
 			Statement: "Any proposal above a ballot in which an update was decided is that update or is derived from it.",
 			Reads:     []string{factProposal, factChosen}, OnFact: checkP2c},
-		{ID: "SETTLED", Name: "unseen updates stay undecided", Short: "settled", Source: sourceBugReport + "; " + sourceNotes,
+		{ID: "SETTLED", Name: "unseen updates stay undecided", Breach: "a revived update", Short: "settled", Source: sourceBugReport + "; " + sourceNotes,
 			Statement: "An update that was proposed before a serial read, but is missing from its result, is never decided. The same holds for an update that was not applied.",
 			Reads:     []string{factRead, factChosen}, OnFact: checkReadsSettled},
 		{ID: "COMMIT-DECIDED", Name: "written is decided", Source: sourceNotes,

@@ -54,7 +54,7 @@ const figure3Source = "Ongaro & Ousterhout 2014, figure 3"
 func (c *cluster) properties() []engine.Property {
 	all := append(c.figure3Properties(), c.stateMachineProperties()...)
 	if c.reconfigurable {
-		all = append(all, engine.Property{ID: "QUORUM-KEPT", Name: "a change leaves a majority", Short: "majority left", Source: "etcd documentation, FAQ",
+		all = append(all, engine.Property{ID: "QUORUM-KEPT", Name: "a change leaves a majority", Breach: "a lost majority", Short: "majority left", Source: "etcd documentation, FAQ",
 			Statement: "A leader changes the configuration only if the servers that it has heard from are a majority of the new one, or if it adds a second voter.",
 			OnNode:    checkQuorumKept})
 	}
@@ -107,7 +107,7 @@ func (c *cluster) figure3Properties() []engine.Property {
 		{ID: "SMS", Name: "state machine safety", Short: "same entries", Source: figure3Source,
 			Statement: "No two servers apply different entries at one index.",
 			Lacking:   "no two servers applied the same index", Reads: []string{factApplied}, OnFact: checkStateMachineSafety},
-		{ID: "ACK-DURABLE", Name: "acknowledged entries are durable", Short: "durable", Source: "Ongaro & Ousterhout 2014, extended version, §8",
+		{ID: "ACK-DURABLE", Name: "acknowledged entries are durable", Breach: "a lost write", Short: "durable", Source: "Ongaro & Ousterhout 2014, extended version, §8",
 			Statement: "Once an entry is acknowledged to a client, every leader of a later term has it.",
 			Lacking:   "no leader was elected after an entry was acknowledged",
 			Reads:     []string{factLeads, factAcked}, OnFact: c.checkAckDurable},
@@ -119,7 +119,7 @@ func (c *cluster) leaseProperties() []engine.Property {
 	if !c.checksLeaseDuration() {
 		return nil
 	}
-	return []engine.Property{{ID: "LEASE-KEPT", Name: "a lease lasts its TTL", Short: "lease kept", Source: "etcd documentation, Lease API",
+	return []engine.Property{{ID: "LEASE-KEPT", Name: "a lease lasts its TTL", Breach: "an early revocation", Short: "lease kept", Source: "etcd documentation, Lease API",
 		Statement: "A leader revokes no lease before the expiry time that it has granted.",
 		Reads:     []string{factLeaseRevoked}, OnFact: checkLeaseKept}}
 }
@@ -129,7 +129,7 @@ func (c *cluster) stateMachineProperties() []engine.Property {
 	switch c.machine {
 	case machineKeys:
 		return append(c.leaseProperties(), []engine.Property{
-			{ID: "LOCK-OWNER", Name: "the oldest key holds the lock", Short: "oldest key", Source: "etcd, client/v3/concurrency",
+			{ID: "LOCK-OWNER", Name: "the oldest key holds the lock", Breach: "a false lock holder", Short: "oldest key", Source: "etcd, client/v3/concurrency",
 				Statement: "A client that believes it holds a lock has had the oldest key for it at some time.",
 				Reads:     []string{factHolds}, OnFact: checkLockOwner},
 			reachabilityGoal("SOME-LOCKED", "a lock is acquired", "etcd, client/v3/concurrency", "A client acquires a lock.", factHolds, votes.Reached),
@@ -137,7 +137,7 @@ func (c *cluster) stateMachineProperties() []engine.Property {
 	case machineQueue:
 		const source = "RabbitMQ documentation, Consumer Acknowledgements and Publisher Confirms"
 		return []engine.Property{
-			{ID: "AT-LEAST-ONCE", Name: "at-least-once processing", Breach: "an unprocessed message is removed", Short: "processed", Source: source,
+			{ID: "AT-LEAST-ONCE", Name: "at-least-once processing", Breach: "a lost message", Short: "processed", Source: source,
 				Statement: "A message is removed from the queue only after a consumer has processed it.",
 				Reads:     []string{factRemoved}, OnFact: checkAtLeastOnce},
 			reachabilityGoal("SOME-AGAIN", "a message is redelivered", source, "A message is delivered a second time.", factDelivered, checkRedelivered),

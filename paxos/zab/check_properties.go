@@ -40,7 +40,7 @@ const (
 // of client histories.
 func (c *cluster) properties() []engine.Property {
 	all := []engine.Property{
-		{ID: "AGREE", Name: "one transaction per position", Short: "agreement", Source: sourceSpec,
+		{ID: "AGREE", Name: "one transaction per position", Breach: "a diverged log", Short: "agreement", Source: sourceSpec,
 			Statement: "No two peers deliver different transactions at the same position.",
 			Reads:     []string{factDelivered}, OnFact: checkAgreement},
 		{ID: "ONE-TXN-PER-ZXID", Name: "one transaction per zxid", Short: "numbers", Source: sourceSpec,
@@ -52,7 +52,7 @@ func (c *cluster) properties() []engine.Property {
 			Statement: "The transactions that a peer has delivered remain a prefix of its history.", OnNode: checkDeliveredPrefix},
 		{ID: "ONE-LEADER-PER-EPOCH", Name: "one leader per epoch", Short: "one leader", Source: sourceSpec,
 			Statement: "No two peers lead in the same epoch.", Reads: []string{factEstablished}, OnFact: checkOneLeaderPerEpoch},
-		{ID: "LEADER-COMPLETE", Name: "leader completeness", Short: "complete", Source: sourceSpec,
+		{ID: "LEADER-COMPLETE", Name: "leader completeness", Breach: "a lost commit", Short: "complete", Source: sourceSpec,
 			Statement: "Every leader has all transactions that were delivered in earlier epochs.",
 			Reads:     []string{factEstablished, factDelivered}, OnFact: checkLeaderCompleteness},
 		{ID: "SOME-DELIVERED", Name: "a transaction is delivered", Sometimes: true, Source: sourceSpec,
@@ -240,7 +240,7 @@ func lockProperties() []engine.Property {
 	return []engine.Property{
 		{ID: "NO-HERD", Name: "no herd effect", Breach: "a herd effect", Source: sourceRecipes,
 			Statement: "When a node is deleted, at most one client is woken.", Reads: []string{factWoken}, OnFact: checkNoHerd},
-		{ID: "ONE-NODE", Name: "one node per client", Short: "one node", Source: sourceRecipes,
+		{ID: "ONE-NODE", Name: "one node per client", Breach: "a duplicate znode", Short: "one node", Source: sourceRecipes,
 			Statement: "No session has two nodes for one lock.", OnNode: checkOneZnodePerSession},
 		{ID: "SOME-LOCKED", Name: "the lock is acquired", Sometimes: true, Source: sourceRecipes,
 			Statement: "A client gets the lock.", Reads: []string{factHolds}, OnFact: holdsOnAnyFact},

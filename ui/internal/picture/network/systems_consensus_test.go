@@ -1,0 +1,23 @@
+package network_test
+
+import (
+	"testing"
+
+	"synod/ui/show"
+)
+
+func TestConsensusSystemsExplainTheStepAtHand(t *testing.T) {
+	for _, c := range []struct {
+		scenario string
+		step     int
+		want     string
+	}{
+		{"unseen-tail-kept", 19, "p1 keeps any transaction that p2 lacks"}, // their histories still differ
+		{"seen-tail", 9, "the two have the same history"},
+		{"fenced-writer", 19, "JN1 has refused the write"},
+		{"lock-herd", 17, "not the one just before its own"},
+	} {
+		account := show.Tell(playScenario(t, c.scenario).viewAt(c.step).At)
+		wantText(t, account.Lead+" "+account.Rest, c.want)
+	}
+}
