@@ -142,7 +142,11 @@ func (p peer) onAckNewLeader(from engine.NodeID, m ackNewLeader, fx *engine.Effe
 	p = p.setPeerPhase(i, phaseBroadcast)
 	p.logged = slices.Clone(p.logged)
 	p.logged[i] = p.sent[i]
-	fx.Why("count-newleader", string(from), itoa(p.sent[i]), itoa(p.peersWithLog(p.sent[i]).Size()), itoa(len(p.peers)))
+
+	// Count only synchronized peers: by length alone, even a crashed one would have an empty history.
+	holders := p.peersWithLog(p.sent[i]) & p.peersInPhase(phaseBroadcast)
+	fx.Why("count-newleader", string(from), itoa(p.sent[i]), itoa(holders.Size()), itoa(len(p.peers)))
+
 	if p.phase != phaseBroadcast {
 		return p.maybeEstablish(fx)
 	}
