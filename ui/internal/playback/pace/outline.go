@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"synod/engine/script"
+	"synod/engine/timeline"
 	"synod/ui/internal/playback/moments"
 )
 
@@ -28,25 +29,47 @@ func (p *Pacer) Outline() moments.Outline {
 		o.Moments = withoutSpoilers(o.Moments, s.Time.Cursor().Step)
 	}
 
-	// A delayed message is recorded with the next step, so a delay after the last step has to be added here.
 	last := s.Time.Line()[o.End]
-	pending := s.Inputs.PendingAt(last)
-	if pending.Delays != nil {
-		o.Moments = append(o.Moments, s.Moments.AfterDelays(last, s.Inputs.InstructionsAt(last).Delayed))
-	}
+	p.addPendingDelay(&o, last)
+	o.Growing = p.isGrowing(last)
 
-	// An outline is Growing if playing on will add steps that are not known yet.
-	hasLeftScript := last != s.Player.At() || pending.LeavesScript
-	switch {
-	case hasLeftScript:
-		isSandbox := s.Free
-		o.Growing = last.Timing.Timed() || isSandbox || s.Inputs.IsWhatIf(last)
-	case s.Coming() != nil:
+	hasUnplayedEntries := s.Coming() != nil
+	if hasUnplayedEntries && !p.hasLeftScript(last) {
 		p.addUnplayedSteps(&o)
-	default: // the script has ended
-		o.Growing = o.End == 0 // an empty script leaves every step to the user
 	}
 	return o
+}
+
+// addPendingDelay adds a key moment to the outline if the user has delayed a message after the run's last step.
+// A delay is recorded only with the following step, so the outline does not have it yet.
+func (p *Pacer) addPendingDelay(o *moments.Outline, last *timeline.Point) {
+	s := p.session
+	if s.Inputs.PendingAt(last).Delays == nil {
+		return
+	}
+
+	delayed := s.Inputs.InstructionsAt(last).Delayed
+	o.Moments = append(o.Moments, s.Moments.AfterDelays(last, delayed))
+}
+
+// hasLeftScript reports whether the run that ends at last has departed from its script, by a step of its own or
+// by a pending action such as delaying a message.
+func (p *Pacer) hasLeftScript(last *timeline.Point) bool {
+	scriptPosition := p.session.Player.At()
+	return last != scriptPosition || p.session.Inputs.PendingAt(last).LeavesScript
+}
+
+// isGrowing reports whether playing on from the run's last point will add steps that are not known yet.
+func (p *Pacer) isGrowing(last *timeline.Point) bool {
+	s := p.session
+	if p.hasLeftScript(last) {
+		isSandbox := s.Free
+		return last.Timing.Timed() || isSandbox || s.Inputs.IsWhatIf(last)
+	}
+
+	// A script's steps are known in advance, but an empty script leaves every step to the user.
+	isScriptEmpty := last.Step == 0 && s.Coming() == nil
+	return isScriptEmpty
 }
 
 // withoutSpoilers removes the script's notes from the step of an open question on, because they may give

@@ -119,7 +119,9 @@ func (p *Player) takeStep() (result action.Result, goesOn bool) {
 	target := p.Step().Point
 
 	// In a replay, autoplay is preferred to a jump, because it notices reasons to pause, such as a breakpoint.
-	canAutoplay := p.canAutoplayTo(target) || s.AtScript()
+	// It can either repeat a step that is on the session's timeline, or play a new step from the script.
+	isNextStepInScript := s.AtScript()
+	canAutoplay := p.canRepeatStepTo(target) || isNextStepInScript
 	if !s.Replay || !canAutoplay {
 		p.jumpTo(target)
 		return action.Result{}, true
@@ -128,21 +130,30 @@ func (p *Player) takeStep() (result action.Result, goesOn bool) {
 	p.jumpTo(target) // does nothing if autoplay has got there
 
 	// Autoplay pauses at a violated invariant, but playback shows a caption for it and goes on.
-	return result, goesOn || s.Broke(s.Time.Cursor()) != ""
+	isViolation := s.Broke(s.Time.Cursor()) != ""
+	return result, goesOn || isViolation
 }
 
-// canAutoplayTo reports whether one step of the session's autoplay would reach target without ending playback early.
-func (p *Player) canAutoplayTo(target *timeline.Point) bool {
-	s := p.session
-	next := s.Time.Next()
-
-	// Autoplay stops at the script's final point. A script that rewinds may also pass through that point earlier.
-	isScriptOver := s.Coming() == nil
-	isFinalPoint := isScriptOver && next == s.Player.At()
-	wouldStopEarly := isFinalPoint && p.Schedule.Step(p.at.Step+1) != nil
-
+// canRepeatStepTo reports whether autoplay can reach target by repeating the next step on the session's timeline.
+// target is on the schedule's own timeline, so it has to be translated to the session's.
+func (p *Player) canRepeatStepTo(target *timeline.Point) bool {
+	next := p.session.Time.Next()
 	reachesTarget := next != nil && next == p.find(target)
-	return reachesTarget && !wouldStopEarly
+	return reachesTarget && !p.wouldStopEarlyAt(next)
+}
+
+// wouldStopEarlyAt reports whether autoplay would stop at a point of the session although the schedule goes on.
+// Autoplay stops at the script's final point, but a script that rewinds may also pass through that point earlier.
+func (p *Player) wouldStopEarlyAt(point *timeline.Point) bool {
+	isScriptOver := p.session.Coming() == nil
+	scriptPosition := p.session.Player.At()
+	isFinalPoint := isScriptOver && point == scriptPosition
+	if !isFinalPoint {
+		return false
+	}
+
+	hasMoreScheduledSteps := p.Schedule.Step(p.at.Step+1) != nil
+	return hasMoreScheduledSteps
 }
 
 // jumpTo moves the session to a point of the schedule, and plays the script until it has that point.

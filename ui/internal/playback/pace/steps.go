@@ -93,14 +93,27 @@ const delayKey = "#"
 
 // addStep appends a step, together with the narration and the user's message delays that follow it in the script.
 func (r *stepReader) addStep(st Step) {
-	// A recording stores delays with the next step. Where no step follows, it stores them in an annotation.
-	delayed := r.readAnnotations(&st)
-	if next := r.player.Upcoming(); next != nil && next.Kind == script.Choose {
-		delayed = next.Timing(st.Point).Delayed
+	annotations := r.readAnnotations()
+	st.annotate(annotations)
+	r.showNewDelay(&st, r.delaysAfter(st.Point, annotations))
+	r.steps = append(r.steps, st)
+}
+
+// delaysAfter returns the messages that are delayed after p, the step that has just been read. A recording stores
+// them with the next step. Where no step follows, it lists them in the annotations of p, and the last list counts.
+func (r *stepReader) delaysAfter(p *timeline.Point, annotations []*script.Entry) delay.Set {
+	next := r.player.Upcoming()
+	if isStep := next != nil && next.Kind == script.Choose; isStep {
+		return delay.Set(next.Timing(p).Delayed)
 	}
 
-	r.showNewDelay(&st, delay.Set(delayed))
-	r.steps = append(r.steps, st)
+	for _, e := range slices.Backward(annotations) {
+		if listsDelays := recfile.IsPending(*e); listsDelays {
+			delayed, _ := recfile.ParsePending(*e)
+			return delay.Set(delayed)
+		}
+	}
+	return ""
 }
 
 // showNewDelay makes the user's last delay at a step, if there is one, the step's latest key moment and its
@@ -116,25 +129,31 @@ func (r *stepReader) showNewDelay(st *Step, delayed delay.Set) {
 	st.Action = delayKey + "  delay " + show.Clean(message)
 }
 
-// readAnnotations consumes the script's entries up to its next move, and adds their text and chapter titles to st.
-// If a comment among them lists the messages that the user has delayed, it returns that list.
-func (r *stepReader) readAnnotations(st *Step) (delayed string) {
+// readAnnotations consumes and returns the script's entries up to its next move, such as narration and comments.
+func (r *stepReader) readAnnotations() (annotations []*script.Entry) {
 	for e := r.player.Upcoming(); e != nil && !e.Moves(); e = r.player.Upcoming() {
 		r.player.Next()
-		if slices.Contains([]script.EntryKind{script.Narrate, script.Chapter, script.Ask, script.Evidence}, e.Kind) {
+		annotations = append(annotations, e)
+	}
+	return annotations
+}
+
+// annotate gives the step the text and the chapter titles from the entries that follow it in the script.
+// If a comment attributes the step's fault to the script, the step shows no key press of the user.
+func (st *Step) annotate(annotations []*script.Entry) {
+	for _, e := range annotations {
+		switch e.Kind {
+		case script.Narrate, script.Ask, script.Evidence:
 			st.Text = append(st.Text, e)
-		}
-		if e.Kind == script.Chapter {
+		case script.Chapter:
+			st.Text = append(st.Text, e)
 			st.Chapters = append(st.Chapters, show.Clean(e.Text))
-		}
-		if recfile.IsPending(*e) {
-			delayed, _ = recfile.ParsePending(*e)
-		}
-		if e.Kind == script.Comment && e.Text == recfile.ScriptedFault {
-			st.Action = "" // the user has pressed no key for it
+		case script.Comment:
+			if e.Text == recfile.ScriptedFault {
+				st.Action = ""
+			}
 		}
 	}
-	return delayed
 }
 
 // faultKeys are the default keys with which the user injects each fault.
