@@ -16,6 +16,9 @@ const StateBudget = 1_200_000
 // keyArg is the name of the argument that selects what an operation reads or writes.
 const keyArg = "key"
 
+// defaultKey is the key that calls read and write if the run has not used any.
+const defaultKey = "x"
+
 // HasBallots reports whether a protocol's nodes compete in ballots, terms or the like. By convention, such
 // a protocol bounds their number with the first of its limits for the model checker.
 func HasBallots(p *engine.Protocol) bool { return len(p.Limits) > 0 && p.Limits[0].Default > 0 }
@@ -41,7 +44,7 @@ func Missing(w *engine.World, calls []engine.Choice) []engine.Choice {
 		needs = []access{write, write}
 	}
 
-	planned := append(slices.Clone(calls), listUsablePending(w)...)
+	planned := append(slices.Clone(calls), pendingCompetingWrites(w)...)
 	available := map[access]int{}
 	for _, c := range planned {
 		available[accessOfCall(w, c)]++
@@ -58,9 +61,10 @@ func Missing(w *engine.World, calls []engine.Choice) []engine.Choice {
 	return planned[firstAdded:]
 }
 
-// listUsablePending returns the pending operations that serve the model checker as well as a new call would.
-// Reads never do: a read that has already begun need not observe a new write.
-func listUsablePending(w *engine.World) (writes []engine.Choice) {
+// pendingCompetingWrites returns the pending writes that can still conflict with a new call. The model checker
+// needs such a conflict to find a violation. Pending reads are left out, because a read that has already begun
+// is allowed to miss a new write.
+func pendingCompetingWrites(w *engine.World) (writes []engine.Choice) {
 	if HasLeaders(w.System().Protocol()) {
 		return nil // a leader may have replicated a pending write to every log, where nothing can compete with it
 	}
@@ -77,13 +81,19 @@ func listUsablePending(w *engine.World) (writes []engine.Choice) {
 // Suffices reports whether the calls and the pending operations make a model check meaningful. That takes two
 // operations, which can conflict. The exception is a protocol with just one possible call, such as "commit".
 func Suffices(w *engine.World, calls []engine.Choice) bool {
-	var operations []engine.CallSpec
+	var callSpecs []engine.CallSpec
 	for _, role := range w.System().Protocol().Roles {
-		operations = append(operations, role.Calls...)
+		callSpecs = append(callSpecs, role.Calls...)
 	}
 
-	hasDistinctCalls := len(operations) > 1 || slices.ContainsFunc(operations, isWrite) // writes can differ in their values
-	return !hasDistinctCalls || len(calls)+len(w.History().AllPending()) >= 2
+	hasWrite := slices.ContainsFunc(callSpecs, isWrite) // each value makes a different call
+	hasOnlyOneCall := len(callSpecs) <= 1 && !hasWrite
+	if hasOnlyOneCall {
+		return true
+	}
+
+	operationCount := len(calls) + len(w.History().AllPending())
+	return operationCount >= 2
 }
 
 // isWrite reports whether an operation takes a value, that is, a required argument other than the key.
@@ -166,7 +176,8 @@ func fillArgs(w *engine.World, client engine.NodeID, spec engine.CallSpec, plann
 	return engine.Choice{Verb: engine.CallOp, From: client, Kind: spec.Name, Key: strings.Join(args, " ")}
 }
 
-// currentKey returns the key of a planned call, or else of the latest operation.
+// currentKey returns the key in the key-value store that a new call should use, so that it conflicts with
+// other calls. That is the key of a planned call, or else of the latest operation, or else defaultKey.
 func currentKey(w *engine.World, planned []engine.Choice) string {
 	hasKey := func(client engine.NodeID, name string) bool {
 		return slices.ContainsFunc(w.System().CallSpecs(client), func(spec engine.CallSpec) bool {
@@ -184,7 +195,7 @@ func currentKey(w *engine.World, planned []engine.Choice) string {
 			return op.Args[0]
 		}
 	}
-	return "x"
+	return defaultKey
 }
 
 // unusedValue returns a value that neither the run nor a planned call has.
