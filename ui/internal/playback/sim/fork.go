@@ -100,9 +100,9 @@ func (f *Fork) nextEvent(isExcluded func(engine.Choice) bool) (c engine.Choice, 
 	})
 }
 
-// DeliverOldest delivers the oldest message that can arrive and is not excluded, as an untimed step. It reports
+// DeliverOldestExcept delivers the oldest message that can arrive and is not excluded, as an untimed step. It reports
 // whether there was one. Unlike random latencies, the send order is not reshuffled by a fault.
-func (f *Fork) DeliverOldest(isExcluded func(engine.Choice) bool) bool {
+func (f *Fork) DeliverOldestExcept(isExcluded func(engine.Choice) bool) bool {
 	for _, m := range f.effectiveSchedule().messages {
 		c := m.Choice(engine.DeliverMsg)
 		if !m.isBlockedByDelay && !isExcluded(c) && f.take(c, timeline.Timing{}) {

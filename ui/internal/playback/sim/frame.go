@@ -62,11 +62,13 @@ func (s *Sim) Frame() Frame {
 	return f
 }
 
-// locateMessage returns how far along its link a message is drawn at the time now, and whether it is waiting there.
+// locateMessage returns how far along its link a message is drawn at the time now. The message is Waiting if
+// a fault has stopped it: the user has delayed it, or a cut or a crash blocks its FIFO link.
 func (s *Sim) locateMessage(sc *schedule, m transit, now time.Duration) Message {
 	progress := sc.progressOf(m, now)
 
 	// While a slow network puts off the delivery, the message stays just short of its receiver.
+	// That is only a long latency, so the message is not Waiting.
 	if progress >= progressNearReceiver && s.isPutOff(m.Choice(engine.DeliverMsg)) {
 		return Message{Envelope: m.Envelope, Progress: progressNearReceiver}
 	}

@@ -7,9 +7,12 @@ import (
 	"synod/engine/timeline"
 )
 
-// IsInjected reports whether an event that follows the cursor is a fault that the scheduler would not
-// have chosen, whatever the loss rate was. A timer that fires early counts as one.
-func (s *Sim) IsInjected(e Event) bool { return isInjected(e, s.sync) }
+// IsInjected reports whether the event e, taken at the cursor, is a fault or a repair from outside the scheduler,
+// such as a crash or an early timeout. A drop counts only if the network would not cause it at any loss rate.
+func (s *Sim) IsInjected(e Event) bool {
+	getCurrentSchedule := s.sync
+	return isInjected(e, getCurrentSchedule)
+}
 
 // IsInjected is like Sim.IsInjected for the step from the fork to its successor p.
 func (f *Fork) IsInjected(p *timeline.Point) bool {

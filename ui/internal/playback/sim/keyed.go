@@ -42,30 +42,37 @@ type eventID struct {
 type drawTable struct {
 	timing      timeline.Timing // the seed, the latency and the conditions that it is for
 	draws       map[eventID]rand.PCG
-	indexes     map[eventSeries]int // into drawCursor.counts
+	indexes     map[eventSeries]int // into randomPosition.counts
 	undisturbed Fork
 	stepsLeft   int
 }
 
-// drawCursor is a schedule's position in each series of events. It is zero unless draws are keyed.
-type drawCursor struct {
+// randomPosition is a schedule's position in each series of events. It is zero unless draws are keyed.
+type randomPosition struct {
 	table      *drawTable
 	counts     []uint32
 	fillsTable bool // this is the undisturbed run
 }
 
-// drawCursorFor returns the position in the table of random draws from which the step to p starts. sc is the
-// schedule before that step. A run gets such a table at the user's first fault. It has the draws of the run
-// without faults, so that the fault does not change the latencies of unrelated messages.
-func (sc *schedule) drawCursorFor(p *timeline.Point) drawCursor {
-	needsTable := p.Timing.Keyed != ""
-	if needsTable && sc.drawCursor.table == nil {
-		return drawCursor{table: sc.sharedDrawTable(p)}
+// usesDrawTable reports whether the step to p takes its random durations from a table. Steps do so from the
+// user's first fault on, and are marked by a non-empty Timing.Keyed.
+func usesDrawTable(p *timeline.Point) bool { return p.Timing.Keyed != "" }
+
+// startsDrawTable reports whether the step to p is the first to take its random durations from a table.
+// That step sets Timing.Keyed, and later steps inherit the value.
+func startsDrawTable(p *timeline.Point) bool { return p.Timing.Keyed != p.Parent.Timing.Keyed }
+
+// randomPositionFor returns where the step from sc to p starts to read in the table of random draws.
+// The table holds the draws of the run without faults. A run switches to the table at the user's first fault,
+// so that the fault does not change the latencies of unrelated messages.
+func (sc *schedule) randomPositionFor(p *timeline.Point) randomPosition {
+	if usesDrawTable(p) && sc.randomPosition.table == nil {
+		return randomPosition{table: sc.sharedDrawTable(p)}
 	}
 
-	cursor := sc.drawCursor
-	cursor.counts = slices.Clone(cursor.counts) // the step changes them, and sc is immutable
-	return cursor
+	position := sc.randomPosition
+	position.counts = slices.Clone(position.counts) // the step changes them, and sc is immutable
+	return position
 }
 
 // sharedDrawTable returns the table of random draws for a run whose first fault is the step from sc to p. Filling
@@ -82,7 +89,7 @@ func (sc *schedule) sharedDrawTable(p *timeline.Point) *drawTable {
 // start is the schedule at p. The table owns that undisturbed run, and lookUp plays it on demand.
 func newDrawTable(start schedule, p *timeline.Point, timing timeline.Timing) *drawTable {
 	t := &drawTable{timing: timing, draws: map[eventID]rand.PCG{}, indexes: map[eventSeries]int{}, stepsLeft: tableSteps}
-	start.drawCursor = drawCursor{table: t, fillsTable: true}
+	start.randomPosition = randomPosition{table: t, fillsTable: true}
 	t.undisturbed = Fork{Point: p, schedule: &start}
 
 	// The run gets the seed, the latency and the conditions (such as the loss rate) that timing has recorded.
@@ -95,21 +102,21 @@ func newDrawTable(start schedule, p *timeline.Point, timing timeline.Timing) *dr
 // the event takes equally long with and without the user's faults. The run without faults stores the state of
 // its random source in a table, and the other runs load it from there.
 func (sc *schedule) seedNext(series eventSeries) {
-	cursor := &sc.drawCursor
-	if cursor.table == nil { // there has been no fault yet
+	position := &sc.randomPosition
+	if position.table == nil { // there has been no fault yet
 		return
 	}
 
-	id := cursor.countEvent(series)
-	if cursor.fillsTable {
-		cursor.table.draws[id] = sc.random
+	id := position.countEvent(series)
+	if position.fillsTable {
+		position.table.draws[id] = sc.random
 	} else {
-		sc.random = cursor.table.lookUp(id)
+		sc.random = position.table.lookUp(id)
 	}
 }
 
 // countEvent counts one more event of a series, and returns an ID that means "the n-th event of this series".
-func (c *drawCursor) countEvent(series eventSeries) eventID {
+func (c *randomPosition) countEvent(series eventSeries) eventID {
 	// Every step copies the counts, so they are a slice. The shared table assigns each series its index.
 	i, isKnown := c.table.indexes[series]
 	if !isKnown {
@@ -188,7 +195,7 @@ func ParseConditions(text string, sys *engine.System) Conditions {
 }
 
 // CompileBans parses rules such as "deliver A1>*", each of which bans some steps, always or while a condition
-// holds. As Sim.Delays, the result makes the scheduler put those steps off.
+// holds. When the result is assigned to Sim.Delays, a banned step is only postponed until its ban ends.
 func CompileBans(lines []string, sys *engine.System) (menu engine.Menu, err error) {
 	for _, line := range lines {
 		ban, err := engine.ParseBan(line)

@@ -122,7 +122,11 @@ func sentIn(step *engine.Step) []*engine.Message {
 }
 
 // indexOfTaken returns the index in sc.messages of the message that a step delivers or drops at the time now,
-// or -1. A step does not tell identical copies apart, so normally the copy that is due first is chosen.
+// or -1. A step does not tell identical copies apart, so these rules choose a copy, in order of priority:
+//
+//  1. A delayed copy is passed over if there is a later copy.
+//  2. A drop takes the copy whose random loss is scheduled for now. Only an unordered network has such drops.
+//  3. Otherwise the step takes the copy that is due first.
 func (sc *schedule) indexOfTaken(step *engine.Step, now time.Duration) int {
 	verb := step.Choice.Verb
 	if verb != engine.DeliverMsg && verb != engine.DropMsg {
@@ -154,6 +158,8 @@ func (sc *schedule) indexOfTaken(step *engine.Step, now time.Duration) int {
 func (sc *schedule) isLostSilently(m transit, verb engine.Verb) bool {
 	switch sc.network() {
 	case engine.Fifo:
+		// A crash breaks the host's connections, and loses the messages on them. So may an Assume step, which
+		// replaces a node's state by hand, as in "assume S2 wiped".
 		mayEmptyLinks := verb == engine.CrashHost || verb == engine.Assume
 		return mayEmptyLinks && !isInFlight(sc.world, m.Choice(engine.DeliverMsg))
 	case engine.SentSet: // this network has no drops; it loses a message by not delivering it when it is due

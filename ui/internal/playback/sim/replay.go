@@ -32,7 +32,7 @@ func (r *Replay) CatchUp(before, after *Fork, isReserved func(engine.Choice) boo
 		return r.isPendingInOriginal(c, before) || isReserved(c) || r.World().Legal(c) != nil
 	}
 	if !after.Point.Timing.Timed() { // without simulated time, every message is due
-		return r.DeliverOldest(isExcluded)
+		return r.DeliverOldestExcept(isExcluded)
 	}
 
 	c, at, ok := r.nextEvent(isExcluded)
@@ -57,7 +57,7 @@ func (r *Replay) Repeat(before, after *Fork) bool {
 	if releasesMessage {
 		r.Delayed = r.Delayed.Without(c)
 	}
-	if r.isBlockedByDelay(c) { // the user has delayed this message, but only in the replay
+	if r.isHeldBack(c) { // the user has delayed this message, but only in the replay
 		return false
 	}
 	return r.takeAtTimeOf(c, after)
@@ -109,10 +109,17 @@ func (r *Replay) findCounterpart(before, after *Fork) (c engine.Choice, found bo
 	return c, err == nil && r.World().Legal(c) == nil
 }
 
-// isBlockedByDelay reports whether the user has delayed the message of c, and no identical copy is free to take its place.
-func (f *Fork) isBlockedByDelay(c engine.Choice) bool {
-	isFreeCopy := func(m transit) bool { return !m.isBlockedByDelay && m.Choice(c.Verb) == c }
-	return f.Delayed.Has(c) && !slices.ContainsFunc(f.effectiveSchedule().messages, isFreeCopy)
+// isHeldBack reports whether the user has delayed the message of c, and no identical copy is free to take its place.
+func (f *Fork) isHeldBack(c engine.Choice) bool {
+	if !f.Delayed.Has(c) {
+		return false
+	}
+
+	hasFreeCopy := slices.ContainsFunc(f.effectiveSchedule().messages, func(m transit) bool {
+		isCopy := m.Choice(c.Verb) == c
+		return isCopy && !m.isBlockedByDelay
+	})
+	return !hasFreeCopy
 }
 
 // IsOverdue reports whether the message that c acts on is still in flight after it was due.
@@ -171,15 +178,23 @@ func (r *Replay) isPendingInOriginal(c engine.Choice, original *Fork) bool {
 	}
 
 	return slices.ContainsFunc(original.schedule.messages, func(m transit) bool {
-		candidate := m.Choice(c.Verb)
-		if candidate == c {
-			return true
-		}
-
-		// A fault may have changed the contents, so the same address is enough. But a candidate that is itself
-		// in flight in the replay is a different message from c.
-		return candidate.SameAddress(c) && !isInFlight(r.World(), candidate)
+		return r.isCounterpart(c, m.Choice(c.Verb))
 	})
+}
+
+// isCounterpart reports whether a message in the replay corresponds to a message in the original run. A fault may
+// have changed the contents, so it is enough that they have the same address: sender, receiver, kind and key.
+func (r *Replay) isCounterpart(inReplay, inOriginal engine.Choice) bool {
+	if inReplay == inOriginal {
+		return true
+	}
+	if !inOriginal.SameAddress(inReplay) {
+		return false
+	}
+
+	// If the replay also has an exact copy of the original's message, that copy is the counterpart instead.
+	hasExactCopy := isInFlight(r.World(), inOriginal)
+	return !hasExactCopy
 }
 
 // maxTimerShift is how far apart a timer may have started in two runs to count as the same.

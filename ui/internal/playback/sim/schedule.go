@@ -14,18 +14,18 @@ import (
 // schedule is a state with the due times of its messages, timers and requests. It is immutable once
 // it is built. Times count from the last untimed step, and are whole milliseconds.
 type schedule struct {
-	world      *engine.World
-	timing     timeline.Timing // of the step that led here
-	now        time.Duration   // when that step was taken
-	clockAt    time.Duration   // the time up to which the hosts' clocks have been advanced
-	messages   []transit       // in send order
-	losses     []loss          // those of the last lossDisplay
-	timers     []countdown
-	requests   []request
-	lastOps    map[engine.NodeID]*engine.Op // each client's latest returned operation
-	random     rand.PCG
-	drawCursor drawCursor
-	err        error
+	world          *engine.World
+	timing         timeline.Timing // of the step that led here
+	now            time.Duration   // when that step was taken
+	clockAt        time.Duration   // the time up to which the hosts' clocks have been advanced
+	messages       []transit       // in send order
+	losses         []loss          // those of the last lossDisplay
+	timers         []countdown
+	requests       []request
+	lastOps        map[engine.NodeID]*engine.Op // each client's latest returned operation
+	random         rand.PCG
+	randomPosition randomPosition
+	err            error
 
 	cachedTable *drawTable // a cache, for the runs whose draws become keyed with the next step
 }
@@ -57,16 +57,23 @@ func (sc *schedule) after(p *timeline.Point, step *engine.Step) (next *schedule)
 	if next.err != nil {
 		return next
 	}
-	if p.Choice.Verb == engine.Wait {
-		next.clockAt = min(next.now, sc.clockAt+time.Duration(p.Choice.N)*sc.clockTick())
-	}
 
-	next.drawCursor = sc.drawCursorFor(p)
+	next.updateHostClocks(p.Choice)
+	next.randomPosition = sc.randomPositionFor(p)
 	next.updateMessages(sc.withDelays(delay.Set(p.Timing.Delayed)), step)
 	next.scheduleTimers(sc.timers, step)
 	next.noteReturns(sc.world.History().Last())
 	next.scheduleRequests(sc.requests)
 	return next
+}
+
+// updateHostClocks records how far the step c has advanced the hosts' clocks. Those clocks (sc.clockAt) lag behind
+// simulated time (sc.now), because only a Wait step moves them. They may catch up with it, but not overtake it.
+func (sc *schedule) updateHostClocks(c engine.Choice) {
+	if c.Verb == engine.Wait {
+		waited := time.Duration(c.N) * sc.clockTick()
+		sc.clockAt = min(sc.now, sc.clockAt+waited)
+	}
 }
 
 // recoverPanic turns a panic in a protocol's declarations into sc.err. It must be deferred directly.

@@ -78,13 +78,20 @@ type Event struct {
 // reports a panic in the protocol's declarations.
 func (s *Sim) Next() (e Event, ok bool, err error) {
 	sc := s.effectiveSchedule()
-	c, at, ok := sc.nextEvent(s.Settings, sc.now+s.elapsed, s.isPutOff)
+	lastStepAt := sc.now
+	now := lastStepAt + s.elapsed
+	c, due, ok := sc.nextEvent(s.Settings, now, s.isPutOff)
+	if !ok {
+		return Event{}, false, sc.err
+	}
 
 	// If the event needs the hosts' clocks to catch up, that is a step of its own, and comes first.
-	if wait, needed := sc.clockWait(c, at); ok && needed {
+	if wait, needed := sc.clockWait(c, due); needed {
 		c = wait
 	}
-	return Event{c, s.Instructions().Apply(s.timingAfter(at - sc.now))}, ok, sc.err
+
+	timing := s.timingAfter(due - lastStepAt)
+	return Event{Choice: c, Timing: s.Instructions().Apply(timing)}, true, sc.err
 }
 
 // PutsOffStep reports whether a slow network (s.Delays) is putting off a scheduled step. A run that looks stuck
@@ -196,8 +203,7 @@ func (s *Sim) scheduleAt(p *timeline.Point) *schedule {
 		sc = sc.after(next, &scratch)
 
 		// The user's first fault starts a table of random draws, which is costly to fill again.
-		startsDrawTable := next.Timing.Keyed != next.Parent.Timing.Keyed
-		if next.Step%checkpointInterval == 0 || startsDrawTable {
+		if next.Step%checkpointInterval == 0 || startsDrawTable(next) {
 			s.checkpoints[next] = sc
 		}
 	}

@@ -81,6 +81,7 @@ func runningTimers(w *engine.World, id engine.NodeID) (timers []countdown) {
 }
 
 // startCountdown returns the countdown of a timer that starts now, with a random duration from its declared range.
+// If the timer has a fixed deadline (t.At), the caller replaces the random due time with that deadline.
 func (sc *schedule) startCountdown(node engine.NodeID, t engine.Timer, spec engine.TimerSpec) countdown {
 	tickRange := cmp.Or(spec.Ticks, defaultTimerTicks)
 	c := countdown{Timer: t, node: node, start: sc.now, bar: spec.Bar}

@@ -96,8 +96,8 @@ func (a *Account) NoteScripted(p *timeline.Point) {
 	a.store(p, stepRecord{author: Script, isScripted: true})
 }
 
-// NoteRecorded is like Note for a step that is replayed from a recording. Recordings do not name the author
-// of every step, so the caller supplies a guess.
+// NoteRecorded stores the author and the delays of the step to p, which is replayed from a recording, and advances
+// the what-if that the step belongs to, if any. Recordings do not name every author, so the caller supplies a guess.
 func (a *Account) NoteRecorded(p *timeline.Point, guess Author) {
 	// Note would consume the delays that are pending at the parent, so hide those of another branch from it.
 	if a.isPendingForOtherBranch(p) {
@@ -105,16 +105,20 @@ func (a *Account) NoteRecorded(p *timeline.Point, guess Author) {
 		defer a.SetPending(p.Parent, hidden)
 	}
 
-	const staysInWhatIf = true
+	const staysInWhatIf = true // only the sandbox leaves a what-if
 	a.Note(p, guess, staysInWhatIf)
 
+	// The recording is the open script, so its steps count as scripted, whoever first caused them.
 	record := a.steps[p]
 	record.isScripted = true
 	a.store(p, record)
 }
 
-// isPendingForOtherBranch reports whether the user has delayed a message at p's parent, but the file's step to p
-// does not list that delay. The delay then starts another branch, to which the file may return later.
+// isPendingForOtherBranch reports whether a message is delayed at p's parent, but the step to p was taken without
+// that delay. It is called when the step is replayed from a file.
+//
+// For example, a file delays a message at step 5, and then has a step 6 without the delay. The delay has to stay
+// pending, because the file may go back to step 5 and continue from there with the delay.
 func (a *Account) isPendingForOtherBranch(p *timeline.Point) bool {
 	return !RecordsDelays(p.Timing, a.pending[p.Parent].Delays)
 }
@@ -129,7 +133,8 @@ func RecordsDelays(timing timeline.Timing, deliveries []engine.Choice) bool {
 // Note records who has taken the step to p, for undo and for comparisons. If staysInWhatIf is set, it also
 // advances the current what-if (a script that goes on after the user's fault). Otherwise the step leaves the what-if.
 func (a *Account) Note(p *timeline.Point, author Author, staysInWhatIf bool) {
-	pending := a.takePending(p.Parent)
+	// Every step, even a scripted one, consumes the user's pending actions. Those may have started a what-if.
+	newWhatIf := a.takePending(p.Parent).Start
 	if a.IsScripted(p) { // the step was recorded when the file took it
 		return
 	}
@@ -139,9 +144,9 @@ func (a *Account) Note(p *timeline.Point, author Author, staysInWhatIf bool) {
 		record.author = User
 	}
 	if staysInWhatIf {
-		record.startedWhatIf = pending.Start
-		whatIfBefore := cmp.Or(record.startedWhatIf, a.steps[p.Parent].whatIfAfter)
-		record.advanceWhatIf(whatIfBefore, p)
+		record.startedWhatIf = newWhatIf
+		ongoingWhatIf := a.steps[p.Parent].whatIfAfter
+		record.advanceWhatIf(cmp.Or(newWhatIf, ongoingWhatIf), p)
 	}
 	a.store(p, record)
 }
@@ -155,20 +160,22 @@ func (a *Account) RestoreWhatIf(p *timeline.Point, start *Run) {
 	a.store(p, record)
 }
 
-// advanceWhatIf applies the step to p to a copy of the what-if before, and stores the result in the step's record.
-// If the what-if's script would have taken the same step, the script becomes the step's author.
-func (s *stepRecord) advanceWhatIf(before *Run, p *timeline.Point) {
-	if !before.isScriptActive() {
-		s.whatIfAfter = before
+// advanceWhatIf sets s.whatIfAfter to a copy of whatIfBefore that has taken the step to p. If the what-if's script
+// would have taken the same step, the script becomes the step's author.
+func (s *stepRecord) advanceWhatIf(whatIfBefore *Run, p *timeline.Point) {
+	if !whatIfBefore.isScriptActive() {
+		s.whatIfAfter = whatIfBefore
 		return
 	}
 
-	// The script may be a recording with delays of its own. Those must not count as the user's.
-	if s.delays != nil && before.wouldStepTo(p) {
+	// s.delays is only for the user's delays. Delays are part of a step, so if the script reaches p without
+	// being given any, they are the script's own.
+	areDelaysScripted := s.delays != nil && whatIfBefore.wouldStepTo(p)
+	if areDelaysScripted {
 		s.delays = nil
 	}
 
-	after := *before
+	after := *whatIfBefore
 	after.delayAll(s.delays)
 	if after.moveIfScripted(p) {
 		s.author = Script
@@ -201,6 +208,15 @@ func (a *Account) PendingAt(p *timeline.Point) Pending { return a.pending[p] }
 func (a *Account) PendingBefore(p *timeline.Point) Pending {
 	s := a.steps[p]
 	return Pending{Keyed: p.Timing.Keyed, Delays: s.delays, Start: s.startedWhatIf}
+}
+
+// actionsBetween returns the user's actions, such as delaying a message, between the point p and its successor next.
+// They are stored with the step to next. If next is nil, they are still pending at p.
+func (a *Account) actionsBetween(p, next *timeline.Point) Pending {
+	if next == nil {
+		return a.PendingAt(p)
+	}
+	return a.PendingBefore(next)
 }
 
 // SetPending replaces the user's actions at p that no step has recorded yet.
@@ -262,25 +278,41 @@ func (a *Account) forecastFrom(p *timeline.Point) *forecast {
 // DescribeSkipped returns a sentence about the script's requests, faults and repairs that the user's faults have made
 // impossible up to p, or "". If onlyLatest is set, it omits those that were skipped before the step to p.
 func (a *Account) DescribeSkipped(p *timeline.Point, onlyLatest bool) string {
-	record := a.steps[p]
-	whatIf := record.whatIfAfter
-	if whatIf == nil {
+	skipped := a.skippedUpTo(p) // oldest first
+	if !onlyLatest {
+		return describeSkipped(skipped)
+	}
+
+	olderCount := a.countSkippedBefore(p)
+	if olderCount >= len(skipped) { // nothing is new
 		return ""
+	}
+	return describeSkipped(skipped[olderCount:])
+}
+
+// skippedUpTo returns all of the script's inputs that a what-if has skipped on its way to p, oldest first.
+// It returns nil if p is not in a what-if.
+func (a *Account) skippedUpTo(p *timeline.Point) []*timeline.Point {
+	whatIf := a.steps[p].whatIfAfter
+	if whatIf == nil {
+		return nil
 	}
 
 	// If the whole rest of the script is impossible, no later step could report it, so it is included now.
-	skipped := whatIf.skipped
 	if whatIf.isScriptActive() {
-		if next := a.forecastFrom(p); !next.hasStep {
-			skipped = next.whatIf.skipped
+		if ahead := a.forecastFrom(p); !ahead.hasStep {
+			return ahead.whatIf.skipped
 		}
 	}
+	return whatIf.skipped
+}
 
-	previous := a.steps[p.Parent].whatIfAfter
-	isSameWhatIf := previous != nil && record.startedWhatIf == nil
-	if onlyLatest && isSameWhatIf {
-		alreadyReported := min(len(skipped), len(previous.skipped))
-		skipped = skipped[alreadyReported:]
+// countSkippedBefore returns how many of the script's inputs the what-if at p had skipped before the step to p.
+func (a *Account) countSkippedBefore(p *timeline.Point) int {
+	atParent := a.steps[p.Parent].whatIfAfter
+	startsNewWhatIf := a.steps[p].startedWhatIf != nil
+	if atParent == nil || startsNewWhatIf {
+		return 0
 	}
-	return describeSkipped(skipped)
+	return len(atParent.skipped)
 }

@@ -3,6 +3,7 @@ package whatif
 import (
 	"fmt"
 	"slices"
+	"time"
 
 	"synod/engine"
 	"synod/engine/timeline"
@@ -73,23 +74,19 @@ func (a *Account) Compare(s *sim.Sim, t *timeline.Timeline) *Comparison {
 	return c
 }
 
-// WithSettings compares the user's run up to the point to with the same requests and faults on a cluster that
-// has other settings. otherStart is the initial point of that cluster. change names the difference, such as "r=2".
-func WithSettings(s *sim.Sim, otherStart, to *timeline.Point, change string) *Comparison {
-	w := window{points: to.Line()[:min(to.Step, MaxRequestSteps)+1], isTruncated: to.Step > MaxRequestSteps}
+// WithSettings replays the user's run, from its start to end, on a cluster with other settings, and compares the
+// outcomes. otherStart is the initial point of that cluster. change names the difference, such as "r=2".
+func WithSettings(s *sim.Sim, otherStart, end *timeline.Point, change string) *Comparison {
+	w := windowFromStart(end)
 
 	// The user's run serves as the script of both sides.
-	var script []sim.Event
-	for _, p := range w.points[1:] {
-		script = append(script, sim.Event{Choice: p.Choice, Timing: p.Timing})
-	}
-	x := &experiment{window: w, origin: *NewRun(s.Fork(w.first()), script), currentSettings: s.Settings}
-	x.userSide = x.newSide()
+	script := w.steps()
+	origin := *NewRun(s.Fork(w.first()), script)
+	otherOrigin := origin.onCluster(s.Fork(otherStart))
 
-	// A new side is a copy of x.origin, so move the origin to the other cluster for the second side.
-	x.origin.Fork = s.Fork(otherStart)
-	x.origin.SetConditions(sim.Conditions{}) // no automatic clients or random losses
-	runs := &runPair{baseline: x.userSide, changed: x.newSide()}
+	x := &experiment{window: w, origin: origin, currentSettings: s.Settings}
+	x.userSide = x.newSide(origin)
+	runs := &runPair{baseline: x.userSide, changed: x.newSide(otherOrigin)}
 	runs.playTo(horizon{scriptSteps: len(script), runsScheduler: true})
 
 	c := runs.newComparison(wording{cause: change, pronoun: "it", baselineTitle: "This run"})
@@ -98,32 +95,47 @@ func WithSettings(s *sim.Sim, otherStart, to *timeline.Point, change string) *Co
 }
 
 // initialHorizon returns how far both sides of a comparison must at least be played for the user's faults to show.
-// If a script is active, that is a number of its steps. Otherwise it is a number of requests and a time.
 func (x *experiment) initialHorizon() horizon {
+	// Every comparison covers the requests so far, and a bounded part of the remaining script.
 	user := x.userSide
-	h := horizon{scriptSteps: user.logicalTime.scriptSteps + MaxRequestSteps, requests: len(user.requests)}
+	h := horizon{requests: len(user.requests), scriptSteps: user.logicalTime.scriptSteps + MaxRequestSteps}
 	if user.isScriptActive() {
 		return h
 	}
-	h.runsScheduler = true
-	h.idleUntil = x.userEndTime.elapsed
 
-	// A fault shows only in a request. If none is open or has followed the fault, the automatic clients add one.
-	lastFault := x.faults[len(x.faults)-1].Before
-	history := user.World().History()
-	hasRequestAfterFault := len(history.AllPending()) > 0 || history.Len() > lastFault.State().History().Len()
-	if !hasRequestAfterFault && x.currentConditions.Clients {
+	// There is no script to follow, so the scheduler has to bring out the effects.
+	h.runsScheduler = true
+	h.idleUntil = x.userEndTime.elapsed // even with idle clients, play for as long as the user has
+	h.minElapsed = x.electionDeadline() // the loss of a leader shows only after an election
+
+	// A fault shows only in a request, so wait for one more if necessary.
+	hasAutomaticClients := x.currentConditions.Clients
+	if hasAutomaticClients && !x.hasRequestAfterLastFault() {
 		h.requests++
 	}
-
-	// The loss of a leader shows only after an election.
-	hasLeaders := slices.ContainsFunc(user.World().Protocol().Roles, func(r engine.Role) bool { return r.Leads != nil })
-	if hasLeaders {
-		stepsToFault := lastFault.Step - x.window.first().Step
-		faultTime := user.path[stepsToFault].at.elapsed
-		h.minElapsed = faultTime + electionTime
-	}
 	return h
+}
+
+// hasRequestAfterLastFault reports whether the user's run has a request that is still open or has followed the last fault.
+func (x *experiment) hasRequestAfterLastFault() bool {
+	beforeLastFault := x.faults[len(x.faults)-1].Before
+	history := x.userSide.World().History()
+	return len(history.AllPending()) > 0 || history.Len() > beforeLastFault.State().History().Len()
+}
+
+// electionDeadline returns the time by which the cluster should have replaced a leader that was lost to the user's
+// last fault. It returns 0 if the protocol has no leaders.
+func (x *experiment) electionDeadline() time.Duration {
+	user := x.userSide
+	hasLeaders := slices.ContainsFunc(user.World().Protocol().Roles, func(r engine.Role) bool { return r.Leads != nil })
+	if !hasLeaders {
+		return 0
+	}
+
+	beforeLastFault := x.faults[len(x.faults)-1].Before
+	indexInPath := beforeLastFault.Step - x.window.first().Step
+	faultTime := user.path[indexInPath].at.elapsed
+	return faultTime + electionTime
 }
 
 // runPair is the two sides of a comparison.
@@ -136,22 +148,9 @@ type runPair struct {
 // playTo plays the changed run to the horizon h. That run may stop earlier or later than h, so the baseline run
 // is then played as far as the changed run has really got.
 func (p *runPair) playTo(h horizon) {
-	changed := p.changed
-	changed.playTo(h)
-
-	reached := h
-	if changed.script != nil {
-		reached.requests = max(h.requests, len(changed.requests))
-		if changed.endsUnlikeScript { // the scheduler has taken over to finish the open requests
-			reached.runsScheduler = true
-		}
-	}
-	if stoppedMidScript := changed.phase == followingScript; stoppedMidScript {
-		reached.scriptSteps = changed.logicalTime.scriptSteps
-	}
-
-	p.baseline.playTo(reached)
-	p.horizon = reached
+	p.changed.playTo(h)
+	p.horizon = p.changed.reachedHorizon(h)
+	p.baseline.playTo(p.horizon)
 }
 
 // playWhileDamaged extends both runs by one automatic request at a time, to expose damage that has not changed

@@ -1,7 +1,6 @@
 package whatif
 
 import (
-	"cmp"
 	"slices"
 
 	"synod/engine"
@@ -15,7 +14,7 @@ type requestResults struct {
 	baseline, changed result
 
 	hasDifferentCalls bool // its client has sent another operation or other arguments on each side
-	isWithinHorizon   bool // both sides were played for long enough to finish it
+	wasAwaited        bool // both sides were played for long enough to finish it
 }
 
 // isFinished reports whether the request has a final result in both runs.
@@ -26,30 +25,46 @@ func (c requestResults) isFinished() bool {
 // endsDifferently reports whether the request has a final result in both runs, and the results differ.
 func (c requestResults) endsDifferently() bool { return c.isFinished() && c.baseline != c.changed }
 
+// withoutValues returns a copy whose results keep their states, such as success or failure, but have no values.
+func (c requestResults) withoutValues() requestResults {
+	c.baseline.value = ""
+	c.changed.value = ""
+	return c
+}
+
 // matchRequest looks up the baseline's i-th request in the changed run, and returns its results in both runs.
 // If the changed run lacks the request, it returns false, unless that run's clients were too stuck to send it.
 func (p *runPair) matchRequest(i int) (results requestResults, ok bool) {
 	inBaseline := p.baseline.requests[i]
 	inChanged, isInBoth := p.changed.findRequest(inBaseline.key)
-
-	// Automatic clients never stop, so the runs were played only for this many requests.
-	limit := p.horizon.requests
-	isBelowLimit := i < limit && slices.Index(p.changed.requests, inChanged) < limit
-
-	if !isInBoth {
-		wereClientsStuck := inBaseline.isAutomatic() && isBelowLimit && len(p.changed.requests) < limit
-		if !wereClientsStuck {
-			return requestResults{}, false
-		}
+	if !isInBoth && !p.wereClientsStuckBefore(i) {
+		return requestResults{}, false
 	}
 
-	return requestResults{
-		trackedRequest:    cmp.Or(inChanged, inBaseline),
-		baseline:          p.baseline.resultOf(inBaseline.key),
-		changed:           p.changed.resultOf(inBaseline.key),
-		hasDifferentCalls: isInBoth && !isSameRequest(inBaseline.choice, inChanged.choice),
-		isWithinHorizon:   isBelowLimit || !inBaseline.isAutomatic(),
-	}, true
+	results.baseline = p.baseline.resultOf(inBaseline.key)
+	results.changed = p.changed.resultOf(inBaseline.key)
+	if !isInBoth {
+		results.trackedRequest = inBaseline
+		results.wasAwaited = true // the changed run has waited for it in vain
+		return results, true
+	}
+
+	results.trackedRequest = inChanged
+	results.hasDifferentCalls = !isSameRequest(inBaseline.choice, inChanged.choice)
+
+	// Automatic clients never stop, so each run has waited only for their requests up to this limit.
+	limit := p.horizon.requests
+	isBelowLimitInBoth := i < limit && slices.Index(p.changed.requests, inChanged) < limit
+	results.wasAwaited = isBelowLimitInBoth || !inBaseline.isAutomatic()
+	return results, true
+}
+
+// wereClientsStuckBefore reports whether the changed run lacks the baseline's i-th request because its automatic
+// clients got stuck. Both runs are played for the same number of requests, so a run that has made fewer is stuck.
+func (p *runPair) wereClientsStuckBefore(i int) bool {
+	wantedCount := p.horizon.requests
+	wasExpected := p.baseline.requests[i].isAutomatic() && i < wantedCount
+	return wasExpected && len(p.changed.requests) < wantedCount
 }
 
 // comparableRequests returns the requests whose results in the two runs can fairly be compared.
@@ -64,22 +79,30 @@ func (p *runPair) comparableRequests() (requests []requestResults) {
 			continue
 		}
 
-		hasSameState := request.baseline.state == request.changed.state
-		switch {
-		case request.hasDifferentCalls:
+		if request.hasDifferentCalls {
 			haveDiverged = true
-			if request.isFinished() && !hasSameState { // report the states without the values
-				request.baseline.value = ""
-				request.changed.value = ""
-				requests = append(requests, request)
-			}
-		case haveDiverged && request.isAutomatic() && hasSameState:
-			continue // at most the values differ
-		case request.isWithinHorizon || request.isFinished():
+			request = request.withoutValues()
+		}
+		if request.isComparable(haveDiverged) {
 			requests = append(requests, request)
 		}
 	}
 	return requests
+}
+
+// isComparable reports whether the request's results in the two runs can fairly be compared. haveDiverged is set
+// once automatic clients have sent different calls in the two runs, after which different values prove nothing.
+func (c requestResults) isComparable(haveDiverged bool) bool {
+	hasSameState := c.baseline.state == c.changed.state // such as success or failure
+	if c.hasDifferentCalls {
+		return c.isFinished() && !hasSameState
+	}
+	if haveDiverged && c.isAutomatic() && hasSameState {
+		return false // at most the values differ
+	}
+
+	// An unfinished request is meaningful only if both runs have given it time to finish.
+	return c.isFinished() || c.wasAwaited
 }
 
 // haveWorkloadsDiverged reports whether the automatic clients go on to send different requests on the two sides.
@@ -128,7 +151,7 @@ const (
 )
 
 // findDifference returns the most important difference between the two runs. A violated guarantee ranks first,
-// then a different chosen value, then a different result of a request.
+// then two different chosen values, then a different result of a request, and last a value that only one run has chosen.
 func (p *runPair) findDifference() difference {
 	chosen := chosenValues(p.changed.World())
 	if caused := p.changed.violationNotIn(p.baseline); caused != nil {
@@ -139,18 +162,21 @@ func (p *runPair) findDifference() difference {
 	avoided := p.baseline.violationNotIn(p.changed)
 	chosenInBaseline := chosenValues(p.baseline.World())
 	decisionsDiffer := !slices.Equal(chosenInBaseline, chosen)
+	bothHaveChosen := chosenInBaseline != nil && chosen != nil
 
 	// While a request is unfinished, a violation or a decision that one run lacks may merely be late.
-	isConclusive := d.request != nil || p.findUnfinished() == nil
+	// But once any request has ended differently, no amount of waiting can make the outcomes equal.
+	resultsDiffer := d.request != nil
+	isConclusive := resultsDiffer || p.findUnfinished() == nil
 	switch {
 	case avoided != nil && isConclusive:
 		d.kind = avoidedViolation
 		d.property = avoided
-	case decisionsDiffer && chosenInBaseline != nil && chosen != nil:
+	case decisionsDiffer && bothHaveChosen:
 		d.kind = otherDecision
-	case d.request != nil:
+	case resultsDiffer:
 		d.kind = otherResult
-	case decisionsDiffer && isConclusive: // only one run has chosen a value, which ranks last
+	case decisionsDiffer && isConclusive: // only one run has chosen a value
 		d.kind = otherDecision
 	}
 	return d

@@ -66,7 +66,7 @@ func newExperiment(a *Account, s *sim.Sim, t *timeline.Timeline) *experiment {
 // and reports whether it has succeeded. Under other conditions, a comparison would show differences that no fault has caused.
 func (x *experiment) fitPastConditions() bool {
 	// The current conditions are preferred, because the run would go on with them after an undo.
-	atFirstFault := sim.ParseConditions(x.window.last().Timing.Keyed, x.origin.World().System())
+	atFirstFault := x.conditionsAtFirstFault()
 	for _, candidate := range []sim.Conditions{x.currentConditions, atFirstFault} {
 		x.pastConditions = candidate
 		if x.reproducesUserRun() {
@@ -82,9 +82,16 @@ func (x *experiment) fitPastConditions() bool {
 	return x.reproducesUserRun()
 }
 
+// conditionsAtFirstFault returns the conditions (loss rate, automatic clients) at the user's first fault. That fault
+// stores them in Timing.Keyed, and every later step inherits the value, so they can be read from the last step.
+func (x *experiment) conditionsAtFirstFault() sim.Conditions {
+	encoded := x.window.last().Timing.Keyed
+	return sim.ParseConditions(encoded, x.origin.World().System())
+}
+
 // collectInputs walks through the compared part of the user's run, and rebuilds x.userSide, x.inputs and x.faults from it.
 func (x *experiment) collectInputs() {
-	x.userSide = x.newSide()
+	x.userSide = x.newSide(x.origin)
 	x.faults = nil
 	x.inputs = nil
 
@@ -93,7 +100,7 @@ func (x *experiment) collectInputs() {
 		x.retraceStep(p)
 	}
 	x.userEndTime = x.userSide.logicalTime
-	x.userSide.isPastUserRun = true
+	x.userSide.isBeyondUserRun = true
 
 	if !x.window.isTruncated { // pending inputs are at the very end of the run
 		x.addPendingInputs()
@@ -148,9 +155,10 @@ func (x *experiment) isInput(before *sim.Fork, p *timeline.Point) bool {
 		return true
 	}
 
-	// Normally, the scheduler repeats the traffic: automatic requests and random losses.
+	// Normally, the scheduler repeats the traffic: automatic requests and random losses. If it cannot, as when
+	// the user has changed the loss rate during the run, treatsTrafficAsInput is set.
 	isRequest := p.Choice.Verb == engine.CallOp
-	isRandomLoss := p.Choice.Verb == engine.DropMsg && before.CanArrive(p.Choice)
+	isRandomLoss := p.Choice.Verb == engine.DropMsg && before.CanArrive(p.Choice) // no crash or cut explains the drop
 	return x.treatsTrafficAsInput && (isRequest || isRandomLoss)
 }
 
@@ -179,13 +187,16 @@ func (x *experiment) addFault(in input, name string) {
 func (x *experiment) addStepInput(in input) {
 	p := in.after.Point
 	isByUser := x.account.AuthorOf(p) == User
+	isFaultOrRepair := IsFault(p.Choice, p.Timing.Timed())
+
+	// The user's faults from before the compared part of the run are not listed, so any repair may be for one of them.
 	repaired := x.findRepairedFaults(p)
-	mayRepairOlderFault := isRepair(p.Choice) && x.window.hasOlderFaults // those faults are not listed
+	mayRepairUnlistedFault := isRepair(p.Choice) && x.window.hasOlderFaults
 
 	switch {
-	case repaired != nil || mayRepairOlderFault:
+	case repaired != nil || mayRepairUnlistedFault:
 		x.addRepair(in, repaired)
-	case isByUser && IsFault(p.Choice, p.Timing.Timed()):
+	case isByUser && isFaultOrRepair: // a repair that gets here undoes a fault of the script
 		in.kind = faultInput
 		x.addFault(in, Describe(in.before.World(), p.Choice))
 	default:
@@ -227,7 +238,7 @@ func (x *experiment) findRepairedFaults(p *timeline.Point) (ended []int) {
 
 // newSideWith returns an unplayed side that will repeat the user's inputs, but only with the faults that includesFault accepts.
 func (x *experiment) newSideWith(includesFault func(index int) bool) *side {
-	s := x.newSide()
+	s := x.newSide(x.origin)
 	for _, in := range x.inputs {
 		if in.tiedFaults == nil || slices.ContainsFunc(in.tiedFaults, includesFault) {
 			s.inputs = append(s.inputs, in)

@@ -1,9 +1,8 @@
 package whatif
 
 import (
-	"cmp"
-
 	"synod/engine"
+	"synod/engine/timeline"
 	"synod/ui/internal/playback/sim"
 )
 
@@ -28,15 +27,17 @@ const (
 	queuedInput
 )
 
-// playInputDueBefore works on the user's next input if that is due before the step next, and reports whether it
-// did. If a message has to arrive first, it only delivers the message, and leaves the input for the next call.
+// playInputDueBefore works on the user's next input if that is due before the step next, and reports whether it did.
+// A request that has to wait for an earlier request is postponed, and the result is false. If a message has to
+// arrive first, only the message is delivered, and the input is left for the next call.
 func (s *side) playInputDueBefore(next *stepPreview) bool {
 	if len(s.inputs) == 0 || !next.comesAfter(s.inputs[0].at) {
 		return false
 	}
 
 	in := &s.inputs[0]
-	if next.exists && s.mustPostpone(in) {
+	canWait := next.exists // without a further step, the earlier request would never finish
+	if canWait && s.mustPostpone(in) {
 		s.stepsPostponed++
 		return false
 	}
@@ -132,12 +133,8 @@ func (s *side) repeatDelay(in *input) {
 
 // repeatStep repeats a step of the user on this side of a comparison, and reports whether that was possible.
 func (s *side) repeatStep(in *input) bool {
-	// The messages that the step sends have to get the same random latencies as in the user's run.
 	original := in.after.Point
-	if original.Timing.Timed() && !s.isScriptActive() { // a script brings its own seed and latency
-		s.Adopt(original.Timing)
-	}
-	s.Keyed = cmp.Or(s.Keyed, original.Timing.Keyed)
+	s.matchRandomDraws(original.Timing)
 
 	if in.choice.Verb != engine.CallOp {
 		return s.injectCounterpart(in.choice, in)
@@ -147,6 +144,19 @@ func (s *side) repeatStep(in *input) bool {
 	isMade := s.injectCounterpart(call, in)
 	s.trackRequest(requestKey{userStep: original.Step}, call, isMade)
 	return isMade
+}
+
+// matchRandomDraws makes this side's next step draw the same random latencies as the user's step with the given timing.
+func (s *side) matchRandomDraws(original timeline.Timing) {
+	// Adopt the step's seed and nominal latency, unless a script supplies its own.
+	if original.Timed() && !s.isScriptActive() {
+		s.Adopt(original)
+	}
+
+	// From the user's first fault on, all sides take their draws from one table, which Keyed identifies.
+	if s.Keyed == "" {
+		s.Keyed = original.Keyed
+	}
 }
 
 // injectCounterpart translates the choice c from the user's run to this side, and takes it at the time of the

@@ -1,7 +1,6 @@
 package whatif
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 
@@ -19,9 +18,9 @@ type Intervention struct {
 	Point *timeline.Point // the step that it took; nil for a request that is still queued, and for a delay
 	Fault *timeline.Point // the step of the last fault, or at which a message was delayed; or nil
 
-	Delay   engine.Choice   // if it is a delay, the delivery that waits
-	Carrier *timeline.Point // and the first step after it, if there is one
-	Faults  int             // how many faults lead to the point, without their repairs
+	Delay      engine.Choice   // if it is a delay, the delivery that waits
+	Carrier    *timeline.Point // and the first step after it, if there is one
+	FaultCount int             // how many faults lead to the point, without their repairs
 }
 
 // IsDelay reports whether the intervention has delayed a message. i.Delay is then that message's delivery, and otherwise zero.
@@ -43,9 +42,9 @@ func IsFault(c engine.Choice, isTimed bool) bool {
 
 func isRepair(c engine.Choice) bool { return c.Verb == engine.RestartHost || c.Verb == engine.HealLink }
 
-// userStepsOn returns the steps on a line in which the user has had a part, in order. If what-ifs start on the
+// stepsInvolvingUser returns the steps on a line in which the user has had a part, in order. If what-ifs start on the
 // line, the list begins with the latest start, because a what-if takes all earlier steps as given.
-func (a *Account) userStepsOn(line []*timeline.Point) (steps []*timeline.Point) {
+func (a *Account) stepsInvolvingUser(line []*timeline.Point) (steps []*timeline.Point) {
 	for _, p := range a.userSteps {
 		if p.On(line) {
 			steps = append(steps, p)
@@ -70,64 +69,90 @@ func (a *Account) Last(t *timeline.Timeline) Intervention {
 
 	// A request that is queued for a busy client has no step yet, but may be more recent.
 	queued := a.Queued[len(a.Queued)-1]
-	appliedAt := cmp.Or(last.Point, last.Fault) // a delay sets only Fault
-	if appliedAt != nil && appliedAt.Step > queued.Step {
+	if at := last.appliedAt(); at != nil && at.Step > queued.Step {
 		return last
 	}
-	return Intervention{Noun: Noun(queued.Choice), Fault: last.Fault, Faults: last.Faults}
+	return last.followedBy(queued.Choice)
 }
 
-// lastApplied returns the user's last intervention up to the cursor, apart from queued requests. It goes through
-// the user's steps and delays in order, because the result also counts the faults.
+// appliedAt returns the point at which the intervention has taken effect, or nil if there is none.
+func (i Intervention) appliedAt() *timeline.Point {
+	if i.IsDelay() { // a delay takes no step, so only the point of the fault is set
+		return i.Fault
+	}
+	return i.Point
+}
+
+// followedBy returns a new intervention for the user's choice c, which comes after i. The point of the latest
+// fault and the number of faults describe the whole run so far, so they carry over.
+func (i Intervention) followedBy(c engine.Choice) Intervention {
+	return Intervention{Noun: Noun(c), Fault: i.Fault, FaultCount: i.FaultCount}
+}
+
+// lastApplied returns the user's last intervention up to the cursor, apart from queued requests.
 func (a *Account) lastApplied(t *timeline.Timeline) Intervention {
 	cursor, next := t.Cursor(), t.Next()
-
-	// A delay is not a step. Delays at the cursor are stored with the next step, if there is one.
-	atCursor := a.PendingAt(cursor)
-	if next != nil {
-		atCursor = a.PendingBefore(next)
-	}
+	atCursor := a.actionsBetween(cursor, next)
 
 	var last Intervention
 	delayStartsWhatIf := atCursor.Start != nil && len(atCursor.Delays) > 0
 	if !delayStartsWhatIf { // a new what-if takes all earlier steps as given
-		for _, p := range a.userStepsOn(t.Line()[:cursor.Step+1]) {
-			last = last.afterDelays(a.steps[p].delays, p.Parent, p)
-			if a.AuthorOf(p) == User {
-				last = last.afterStep(p)
-			}
-		}
+		last = a.lastOnLine(t.Line()[:cursor.Step+1])
 	}
-	return last.afterDelays(atCursor.Delays, cursor, next)
+
+	// Messages that the user has delayed between the cursor and the next step are more recent than any step so far.
+	return last.afterDelaysBetween(cursor, next, atCursor.Delays)
 }
 
-// afterDelays returns the last intervention once the user has followed i by delaying some deliveries at the
-// point at. Each delay counts as a fault. nextStep is the step that carries the delays in its timing, or nil.
-func (i Intervention) afterDelays(deliveries []engine.Choice, at, nextStep *timeline.Point) Intervention {
+// lastOnLine returns the user's last intervention on a line of steps. It goes through all interventions in order,
+// because the result also counts the faults.
+func (a *Account) lastOnLine(line []*timeline.Point) (last Intervention) {
+	for _, p := range a.stepsInvolvingUser(line) {
+		// The user has delayed messages just before the step, or has taken the step, or both.
+		record := a.steps[p]
+		last = last.afterDelaysBetween(p.Parent, p, record.delays)
+		if record.author == User {
+			last = last.afterStep(p)
+		}
+	}
+	return last
+}
+
+// afterDelaysBetween returns the user's last intervention after some deliveries have been delayed between the point
+// p and its successor next, which may be nil. i is the previous intervention. Each delay counts as a fault.
+func (i Intervention) afterDelaysBetween(p, next *timeline.Point, deliveries []engine.Choice) Intervention {
 	if len(deliveries) == 0 {
 		return i
 	}
-	latest := deliveries[len(deliveries)-1]
-	return Intervention{Noun: delayNoun, Fault: at, Delay: latest, Carrier: nextStep, Faults: i.Faults + len(deliveries)}
+
+	return Intervention{
+		Noun:       delayNoun,
+		Delay:      deliveries[len(deliveries)-1],
+		Carrier:    next, // a delay is stored with the following step
+		Fault:      p,    // the point of the latest fault
+		FaultCount: i.FaultCount + len(deliveries),
+	}
 }
 
-// afterStep returns the last intervention once the user has followed i with the step to p. The latest fault and
-// the number of faults carry over from i, unless the step is itself a fault.
+// afterStep returns the user's last intervention after the user has taken the step to p. i is the previous intervention.
+// The result's Fault is the point that a comparison is about: the user's latest fault or, if there is none, latest repair.
 func (i Intervention) afterStep(p *timeline.Point) Intervention {
 	c := p.Choice
-	next := Intervention{Noun: Noun(c), Point: p, Fault: i.Fault, Faults: i.Faults}
+	next := i.followedBy(c)
+	next.Point = p
+
 	switch {
 	case delay.IsRelease(p):
 		next.Noun = "release"
 	case c.Verb == engine.CallOp:
 		// A request is an intervention, but not a fault.
 	case isRepair(c):
-		if i.Faults == 0 { // the user repairs the script's fault, so a comparison is about this repair
+		if i.FaultCount == 0 { // the user repairs the script's fault
 			next.Fault = p
 		}
 	case IsFault(c, p.Timing.Timed()):
 		next.Fault = p
-		next.Faults++
+		next.FaultCount++
 	default: // an ordinary step that the user has picked is not an intervention
 		return i
 	}
@@ -211,12 +236,15 @@ func (i Intervention) UndoHint() string {
 // CompareHint describes what the compare key does, or returns "" if there is no fault. The text follows a hint
 // such as "undo the crash", so it says "it" if the intervention to undo is the fault itself.
 func (i Intervention) CompareHint() string {
+	lastFaultAt := i.Fault
+	undoesTheFault := i.appliedAt() == lastFaultAt
+
 	switch {
-	case i.Fault == nil:
+	case lastFaultAt == nil:
 		return ""
-	case i.Faults > 1:
+	case i.FaultCount > 1:
 		return "compare with the run without your faults"
-	case i.Fault == i.Point || i.IsDelay():
+	case undoesTheFault:
 		return "compare with the run without it"
 	}
 	return "compare with the run without your fault"

@@ -16,13 +16,21 @@ func isProposal(sys *engine.System, node engine.NodeID) bool {
 	return !role.Client && role.Leads == nil && len(role.Calls) == 1 && len(role.Calls[0].Args) > 0 && role.Calls[0].Args[0].Name == "value"
 }
 
+// isSingleValueConsensus reports whether the cluster agrees on one value, as in basic Paxos, rather than on a log
+// or a store. Such a cluster has a node whose only call is a proposal.
+func isSingleValueConsensus(sys *engine.System) bool {
+	isProposer := func(n engine.NodeSpec) bool { return isProposal(sys, n.ID) }
+	return slices.ContainsFunc(sys.Nodes(), isProposer)
+}
+
 // chosenValues returns the values that single-value consensus has chosen, sorted. There are several only
 // if agreement is violated.
 func chosenValues(w *engine.World) (values []string) {
 	sys := w.System()
-	if !slices.ContainsFunc(sys.Nodes(), func(n engine.NodeSpec) bool { return isProposal(sys, n.ID) }) {
+	if !isSingleValueConsensus(sys) {
 		return nil
 	}
+
 	for _, kind := range sys.Protocol().Facts {
 		if !outlook.IsDecision(&kind) {
 			continue

@@ -141,9 +141,11 @@ func (r *Run) wouldStepTo(p *timeline.Point) bool {
 }
 
 // moveIfScripted moves the run to p, the next point on the user's timeline, if the run's script would take the
-// same step. It reports whether the run has moved.
+// same step. It reports whether the run has moved. Even if it has not, the run adopts p's table of random
+// latencies, and a script without further steps is marked as over.
 func (r *Run) moveIfScripted(p *timeline.Point) bool {
-	r.Keyed = p.Timing.Keyed // the steps can be equal only if their random durations are drawn in the same way
+	// Keyed identifies the table. Two steps can be equal only if they use the same one.
+	r.Keyed = p.Timing.Keyed
 
 	trial := *r
 	if !trial.stepWhatIf() {
@@ -185,17 +187,17 @@ func (r *Run) delayAll(deliveries []engine.Choice) {
 	}
 }
 
-// syncLogicalTime brings the run's logical time up to date with the simulated clock. Logical time lines up the
-// steps of two compared runs. It has the time since r.timeOrigin and, to break ties, a count of the steps at that instant.
+// syncLogicalTime brings r.logicalTime, which lines up the steps of compared runs, up to date with the simulated
+// clock. It measures from r.timeOrigin: the clock's reading at the latest scripted step, or else at the run's start.
 func (r *Run) syncLogicalTime() {
 	if !r.Point.Timing.Timed() {
-		r.timeOrigin = 0 // an untimed step resets the simulated clock to zero
+		r.timeOrigin = 0 // an untimed step resets the clock to zero, so the earlier reading no longer applies
 	}
 
 	elapsed := r.Now() - r.timeOrigin
 	if elapsed != r.logicalTime.elapsed {
 		r.logicalTime.elapsed = elapsed
-		r.logicalTime.stepsAtInstant = 0
+		r.logicalTime.stepsAtInstant = 0 // this count only orders the steps that happen at the same time
 	}
 }
 

@@ -93,6 +93,14 @@ func NewRun(from sim.Fork, steps []sim.Event) *Run {
 	return &r
 }
 
+// onCluster returns a copy of an unplayed run that follows the same script on another cluster, beginning at start.
+func (r *Run) onCluster(start sim.Fork) Run {
+	moved := *r
+	moved.Fork = start
+	moved.SetConditions(sim.Conditions{}) // no automatic clients or random losses: the script has its own
+	return moved
+}
+
 // StepsLeft returns the number of steps of its script that a run has yet to take or skip.
 func (r *Run) StepsLeft() int { return len(r.script.steps) - r.logicalTime.scriptSteps }
 
@@ -127,9 +135,9 @@ func (r *Run) followScript() bool {
 	}
 }
 
-// isReserved reports whether c would take the only copy of a message that the script needs later. If there
+// isReservedForScript reports whether c would take the only copy of a message that the script needs later. If there
 // are several copies, as after a retransmission, one is free to take.
-func (r *Run) isReserved(c engine.Choice) bool {
+func (r *Run) isReservedForScript(c engine.Choice) bool {
 	if !r.script.savesForLater(r.logicalTime.scriptSteps, c) {
 		return false
 	}
@@ -146,16 +154,24 @@ const maxStepsAtInstant = 12
 // takeExtraStepBefore takes a step that the script lacks and that is due before the script's next step, such as
 // the delivery of a refusal that the user's fault has caused. It reports whether it took one.
 func (r *Run) takeExtraStepBefore(next scriptStep) bool {
-	// A run of an untimed script enters simulated time only to wait for a timeout. An extra step would be
-	// untimed like the script, and so would restart the timer.
-	isWaitingForTimeout := next.isInput && r.Point.Timing.Timed() && !next.after.Point.Timing.Timed()
-	if isWaitingForTimeout {
+	// In an untimed script, an extra step is untimed too. It would leave simulated time, which resets all timers,
+	// and so would put off the timeout.
+	if r.isAwaitingTimeoutInUntimedScript(next) {
 		return false
 	}
 	if r.logicalTime.stepsAtInstant >= maxStepsAtInstant { // two nodes may answer each other for ever
 		return false
 	}
-	return r.CatchUp(next.before, next.after, r.isReserved)
+	return r.CatchUp(next.before, next.after, r.isReservedForScript)
+}
+
+// isAwaitingTimeoutInUntimedScript reports whether the next step of an untimed script is waiting for an earlier
+// request to time out. Only inputs (requests, faults and repairs) wait like that. The run enters simulated time
+// for the wait, so that its timers run down.
+func (r *Run) isAwaitingTimeoutInUntimedScript(next scriptStep) bool {
+	isScriptUntimed := !next.after.Point.Timing.Timed()
+	isInSimulatedTime := r.Point.Timing.Timed()
+	return next.isInput && isScriptUntimed && isInSimulatedTime
 }
 
 // stepLaggingRequests takes one step if a request is still open in this run but finished in scriptState. It
@@ -167,10 +183,10 @@ func (r *Run) stepLaggingRequests(scriptState *sim.Fork) bool {
 	r.stepsWaited++
 
 	// Messages that an untimed script never delivers are slow, not lost, so they arrive before any timer fires.
-	if !r.Point.Timing.Timed() && r.DeliverOldest(r.isReserved) {
+	if !r.Point.Timing.Timed() && r.DeliverOldestExcept(r.isReservedForScript) {
 		return true
 	}
-	if !r.StepExcept(r.isReserved) {
+	if !r.StepExcept(r.isReservedForScript) {
 		return false
 	}
 
@@ -186,7 +202,7 @@ func (r *Run) stepLaggingRequests(scriptState *sim.Fork) bool {
 func (r *Run) nameWithheld(node engine.NodeID) string {
 	for _, m := range r.World().Flight() {
 		c := m.Choice(engine.DeliverMsg)
-		if (c.From == node || c.To == node) && r.CanArrive(c) && r.isReserved(c) {
+		if (c.From == node || c.To == node) && r.CanArrive(c) && r.isReservedForScript(c) {
 			return NameMessage(r.World(), c)
 		}
 	}
@@ -199,7 +215,7 @@ func (r *Run) takeOrSkip(next scriptStep) (hasMoved bool) {
 	c := next.after.Point.Choice
 	undoesUsersCrash := c.Verb == engine.RestartHost && slices.Contains(r.crashedByUser, c.From)
 
-	trial := r.Replay
+	trial := r.Replay // an independent copy
 	isTaken := !undoesUsersCrash && trial.Repeat(next.before, next.after)
 
 	// Repeat may insert a step that advances the clocks. Then take only that step, and leave next for the next call.
@@ -209,6 +225,7 @@ func (r *Run) takeOrSkip(next scriptStep) (hasMoved bool) {
 		return true
 	}
 
+	// Keep the copy even if Repeat has failed: it has still delayed the messages that the script delays here.
 	r.Replay = trial
 	if next.isInput {
 		r.recordScriptedInput(next.after.Point, isTaken)
@@ -239,8 +256,8 @@ func (r *Run) advanceScriptPosition() {
 	r.timeOrigin = r.Now()
 }
 
-// isRedundant reports whether the run already has the effect of the scripted fault or repair c, as when the
-// script crashes a host that the user has crashed before.
+// isRedundant reports whether the run already has the effect of c, a scripted fault or repair that was impossible.
+// For example, the script crashes a host that the user has crashed before.
 func (r *Run) isRedundant(c engine.Choice) bool {
 	w := r.World()
 	switch c.Verb {
@@ -250,7 +267,9 @@ func (r *Run) isRedundant(c engine.Choice) bool {
 	case engine.RestartHost:
 		return w.HostUp(engine.HostID(c.From))
 	case engine.DropMsg:
-		return !w.Up(c.From) || !r.CanArrive(c)
+		// There was no message to drop. A sender that is down is taken never to have sent it.
+		wasNeverSent := !w.Up(c.From)
+		return wasNeverSent || !r.CanArrive(c)
 	}
 	return false
 }

@@ -16,7 +16,7 @@ type side struct {
 	inputs     []input // still to come
 	path       []visit // from the experiment's origin to the current point
 
-	isPastUserRun   bool // it has passed the end of the experiment's window
+	isBeyondUserRun bool // it has passed the end of the experiment's window
 	hasSkippedFault bool // one of its faults was impossible
 	stepsPostponed  int  // how long the next input has waited
 }
@@ -37,9 +37,9 @@ type horizon struct {
 	minElapsed time.Duration // until this logical time, whatever the clients do
 }
 
-// newSide returns a run for one side of the comparison. It is at the experiment's origin, and has no inputs yet.
-func (x *experiment) newSide() *side {
-	s := &side{Run: x.origin, experiment: x}
+// newSide returns a run for one side of the comparison. It starts as a copy of origin, and has no inputs yet.
+func (x *experiment) newSide(origin Run) *side {
+	s := &side{Run: origin, experiment: x}
 	s.requests = pendingRequests(s.World())
 	s.extendPath()
 	return s
@@ -71,6 +71,24 @@ func (s *side) playTo(h horizon) {
 	}
 }
 
+// reachedHorizon returns how far this side of a comparison has got after being played to the planned horizon.
+// The two differ only if the side has a script, whose course is not known when the horizon is planned.
+func (s *side) reachedHorizon(planned horizon) horizon {
+	if s.script == nil {
+		return planned
+	}
+
+	reached := planned
+	reached.requests = max(planned.requests, len(s.requests)) // the script may have made further requests
+	if s.endsUnlikeScript {                                   // the scheduler has taken over to finish the open requests
+		reached.runsScheduler = true
+	}
+	if stoppedMidScript := s.phase == followingScript; stoppedMidScript {
+		reached.scriptSteps = s.logicalTime.scriptSteps
+	}
+	return reached
+}
+
 // stepPreview is the step that the script or the scheduler would take next on a side.
 type stepPreview struct {
 	exists          bool
@@ -83,17 +101,20 @@ func (p *stepPreview) comesAfter(t logicalTime) bool {
 	return !p.exists || p.after.logicalTime.isAfter(t)
 }
 
-// advance plays one event on this side of a comparison. It merges the user's inputs, in order of time, with the
-// steps of the script or the scheduler. It returns false at the horizon h, or if nothing is left to happen.
+// advance plays at most one event on this side of a comparison, and reports whether it should be called again.
+// It merges the user's inputs, in order of time, with the steps of the script or the scheduler. It returns false
+// at the horizon h, or if nothing is left to happen.
 func (s *side) advance(h horizon) bool {
 	next := s.previewStep(h)
 	if s.playInputDueBefore(&next) {
 		return true
 	}
 
-	// Other scheduler settings apply after the end of the user's run, so the next call has to preview the step again.
-	if !s.isPastUserRun && next.comesAfter(s.experiment.userEndTime) {
-		s.isPastUserRun = true
+	// Beyond the user's run, previewStep uses the current scheduler settings instead of the recorded ones.
+	// That makes this preview outdated, so leave the step to the next call.
+	crossesEndOfUserRun := !s.isBeyondUserRun && next.comesAfter(s.experiment.userEndTime)
+	if crossesEndOfUserRun {
+		s.isBeyondUserRun = true
 		return true
 	}
 
@@ -106,36 +127,53 @@ func (s *side) advance(h horizon) bool {
 	return true
 }
 
-// previewStep tries the script's next step on a copy of the run. If the script is over, it hands the run to the
-// scheduler and previews the scheduler's step instead.
+// previewStep returns the next step of the script or, if the script is over, of the scheduler. It does not take
+// the step, but in the second case it does hand s over to the scheduler.
 func (s *side) previewStep(h horizon) stepPreview {
 	trial := s.Run
 	if trial.stepWhatIf() {
 		return stepPreview{exists: true, after: trial, isWithinHorizon: trial.logicalTime.scriptSteps <= h.scriptSteps}
 	}
 
-	s.Run = trial // no step was taken, but the trial has recorded that the script is over
-	if s.isPastUserRun {
+	s.handOverToScheduler(trial)
+	return s.previewSchedulerStep(h)
+}
+
+// handOverToScheduler prepares this side for a step of the scheduler. afterScript is the side's run, with its script
+// marked as over. The scheduler gets the settings that the user's own run had, or would have, at the same time.
+func (s *side) handOverToScheduler(afterScript Run) {
+	s.Run = afterScript
+	if s.isBeyondUserRun {
 		s.useCurrentSettings()
 	} else {
 		s.usePastSettings()
 	}
-	return s.previewSchedulerStep(h)
 }
 
 // previewSchedulerStep tries the scheduler's next step on a copy of the run, and decides whether the step is
 // within the horizon h, where the comparison stops.
 func (s *side) previewSchedulerStep(h horizon) stepPreview {
-	isBusy := s.hasUnfinishedRequests(h.requests)
+	hasOpenRequests := s.hasUnfinishedRequests(h.requests)
 	trial := s.Run
-	exists := trial.stepScheduler(isBusy)
-	stepTime := trial.logicalTime.elapsed
+	exists := trial.stepScheduler(hasOpenRequests) // the run tracks when it last had open requests
 
-	// Once the compared requests have ended, their messages may still arrive, but no further request begins.
-	startsRequest := trial.Point.Choice.Verb == engine.CallOp
-	isWindingDown := !startsRequest && (s.isSettling() || stepTime <= h.idleUntil)
-	isNeeded := isBusy || isWindingDown || stepTime < h.minElapsed
+	isNeeded := hasOpenRequests || s.needsStepAfterRequests(&trial, h)
 	return stepPreview{exists: exists, after: trial, isWithinHorizon: h.runsScheduler && isNeeded}
+}
+
+// needsStepAfterRequests reports whether this side of a comparison has to take another step although the compared
+// requests have ended. trial is a copy of the run that has taken the step.
+func (s *side) needsStepAfterRequests(trial *Run, h horizon) bool {
+	stepTime := trial.logicalTime.elapsed
+	switch {
+	case stepTime < h.minElapsed: // the cluster may still be replacing a lost leader
+		return true
+	case trial.Point.Choice.Verb == engine.CallOp: // a further request is not part of the comparison
+		return false
+	case stepTime <= h.idleUntil: // the user's own run has lasted this long
+		return true
+	}
+	return s.isSettling() // the last request's messages may still be arriving
 }
 
 // useCurrentSettings gives this side's scheduler the settings that the user has now. They apply to the steps

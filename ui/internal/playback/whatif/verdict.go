@@ -82,11 +82,14 @@ func (p *runPair) judgeWithoutRequests(words wording, damage damage) (verdict Ve
 	slowdown := p.describeSlowdown(words.pronoun)
 	outcome := p.describeSharedOutcome()
 
-	// A script without requests leaves nothing to wait for, so the verdict is final.
-	if p.changed.script != nil && !damage.canAffectRequests {
-		return Unchanged, words.causeHas() + " affected no request and no guarantee", joinSentences(slowdown, outcome, damage.description)
+	// A script without requests leaves nothing to wait for, unless there is damage that a later request could expose.
+	isFinal := p.changed.script != nil && !damage.canAffectRequests
+	if isFinal {
+		detail = joinSentences(slowdown, outcome, damage.description) // any damage is harmless, so it comes last
+		return Unchanged, words.causeHas() + " affected no request and no guarantee", detail
 	}
 
+	// Here any damage shows what may still go wrong, so it comes first, in place of a mere slowdown.
 	detail = joinSentences(cmp.Or(damage.description, slowdown), outcome)
 	if isClusterBlocked(p.changed.World()) && !isClusterBlocked(p.baseline.World()) {
 		return NotYet, words.causeHas() + " blocked the cluster, but affected no request yet", detail
@@ -113,7 +116,8 @@ func (p *runPair) opIDsOf(request *requestResults) []string {
 		return nil
 	}
 	inBaseline, _ := p.baseline.findRequest(request.key)
-	return []string{inBaseline.opID, request.opID}
+	changedID := request.opID // requestResults embeds the request as the changed run has made it
+	return []string{inBaseline.opID, changedID}
 }
 
 // describeChangedOutcome returns the text of the verdict on runs that differ by d. The headline is a clause
@@ -229,13 +233,18 @@ func joinSentences(texts ...string) string {
 	return strings.Join(sentences, " ")
 }
 
-// nameRequest returns a name such as "c1's put(cart, milk)", without the request's options.
+// nameRequest returns a name such as "c1's put(cart, milk)", without the options that follow the required arguments.
+// A call without required arguments, such as edit(3), keeps its optional ones, since only they tell such calls apart.
 func nameRequest(w *engine.World, c engine.Choice) string {
 	args, _ := engine.SplitVia(c.Args())
 	for _, spec := range w.System().CallSpecs(c.From) {
-		option := slices.IndexFunc(spec.Args, func(arg engine.ArgSpec) bool { return arg.Optional })
-		if spec.Name == c.Kind && option > 0 {
-			args = args[:min(option, len(args))]
+		if spec.Name != c.Kind {
+			continue
+		}
+
+		firstOptional := slices.IndexFunc(spec.Args, func(arg engine.ArgSpec) bool { return arg.Optional })
+		if followsRequired := firstOptional > 0; followsRequired {
+			args = args[:min(firstOptional, len(args))]
 		}
 	}
 	return fmt.Sprintf("%s's %s(%s)", nameNode(w, c.From), c.Kind, strings.Join(args, ", "))

@@ -1,7 +1,6 @@
 package whatif
 
 import (
-	"cmp"
 	"slices"
 
 	"synod/engine/timeline"
@@ -18,6 +17,21 @@ type window struct {
 func (w window) first() *timeline.Point { return w.points[0] }
 
 func (w window) last() *timeline.Point { return w.points[len(w.points)-1] }
+
+// steps returns the steps that lead from the window's first point to its last.
+func (w window) steps() (steps []sim.Event) {
+	for _, p := range w.points[1:] {
+		steps = append(steps, sim.Event{Choice: p.Choice, Timing: p.Timing})
+	}
+	return steps
+}
+
+// windowFromStart returns the window from the start of a run to end. A long run is truncated after
+// MaxRequestSteps, which bounds the cost of a comparison.
+func windowFromStart(end *timeline.Point) window {
+	lastStep := min(end.Step, MaxRequestSteps)
+	return window{points: end.Line()[:lastStep+1], isTruncated: lastStep < end.Step}
+}
 
 // selectWindow returns the part of the user's run to compare. It reaches at most MaxRequestSteps to either side
 // of the last fault. Within that range, it starts just before the user first disturbs the run.
@@ -46,7 +60,7 @@ func (a *Account) listDisturbances(line []*timeline.Point) []*timeline.Point {
 	if whatIfStartsAtEnd := a.pending[end].Start != nil; whatIfStartsAtEnd {
 		return nil
 	}
-	return slices.DeleteFunc(a.userStepsOn(line), func(p *timeline.Point) bool { return !a.isDisturbance(p) })
+	return slices.DeleteFunc(a.stepsInvolvingUser(line), func(p *timeline.Point) bool { return !a.isDisturbance(p) })
 }
 
 // isDisturbance reports whether the step to p departs from the undisturbed run: it is a fault of the user,
@@ -60,20 +74,38 @@ func (a *Account) isDisturbance(p *timeline.Point) bool {
 
 // originOf returns the run at the start of a window, from which all sides of a comparison are played. If the
 // user's run follows a script there (it is a what-if), so does the result. Otherwise the scheduler drives it.
-func (a *Account) originOf(w window, s *sim.Sim) Run {
-	// The user's actions at the first point are stored with the next step, if there is one.
-	actions := a.PendingAt(w.first())
-	if len(w.points) > 1 {
-		actions = a.PendingBefore(w.points[1])
-	}
-
-	origin := newUnscriptedRun(s.Fork(w.first()))
-	whatIf := cmp.Or(actions.Start, a.steps[w.first()].whatIfAfter)
-	hasLeftWhatIf := !a.IsWhatIf(w.last())
-	if whatIf.isScriptActive() && !hasLeftWhatIf {
+func (a *Account) originOf(w window, s *sim.Sim) (origin Run) {
+	if whatIf := a.whatIfToFollow(w); whatIf.isScriptActive() {
 		origin = *whatIf
+	} else {
+		origin = newUnscriptedRun(s.Fork(w.first()))
 	}
 
-	origin.Keyed = cmp.Or(origin.Keyed, actions.Keyed) // all sides draw random durations as the user's run does
+	// All sides must use the same table of random latencies as the user's run. Keyed identifies that table.
+	if origin.Keyed == "" {
+		origin.Keyed = a.actionsAtStart(w).Keyed
+	}
 	return origin
+}
+
+// whatIfToFollow returns the what-if (a script that goes on after the user's fault) at the start of a window, or nil.
+// It also returns nil if the user has left the what-if within the window, because following its script would
+// then not reproduce the user's run.
+func (a *Account) whatIfToFollow(w window) *Run {
+	if hasLeftWhatIf := !a.IsWhatIf(w.last()); hasLeftWhatIf {
+		return nil
+	}
+	if newWhatIf := a.actionsAtStart(w).Start; newWhatIf != nil {
+		return newWhatIf
+	}
+	return a.steps[w.first()].whatIfAfter // it has begun before the window
+}
+
+// actionsAtStart returns the user's actions at the first point of a window, such as delaying a message.
+// They are stored with the following step, or are still pending if there is none.
+func (a *Account) actionsAtStart(w window) Pending {
+	if len(w.points) == 1 {
+		return a.PendingAt(w.first())
+	}
+	return a.PendingBefore(w.points[1])
 }
