@@ -193,7 +193,7 @@ func (a *Account) store(p *timeline.Point, record stepRecord) {
 	}
 
 	// Most steps are the scheduler's. They need no entry, because the map's zero value describes them.
-	needsEntry := involvesUser || record.isScripted || record.whatIfAfter != nil
+	needsEntry := involvesUser || record.author == Script || record.isScripted || record.whatIfAfter != nil
 	if _, hasEntry := a.steps[p]; hasEntry || needsEntry {
 		a.steps[p] = record
 	}
