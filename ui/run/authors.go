@@ -20,31 +20,40 @@ import (
 // IsScripted reports whether the script has taken the step to p.
 func (s *Session) IsScripted(p *timeline.Point) bool { return s.Inputs.IsScripted(p) }
 
-// noteAuthor stores who has caused the step to p, which has just been recorded, so that undo can find the user's
-// steps. looksInjected is true for a fault that the scheduler would not have chosen.
-func (s *Session) noteAuthor(p *timeline.Point, author whatif.Author, looksInjected bool) {
+// recordStep writes the step to p, which has just been taken, to the recording. It also stores the step's author
+// in s.Inputs, where undo looks for the user's steps. looksInjected is true for a fault that the scheduler would not
+// have chosen.
+func (s *Session) recordStep(p *timeline.Point, author whatif.Author, looksInjected bool) {
+	s.Record.createFile()
+	s.unhideSteps(p) // the step may have been undone earlier
+	s.Record.Move(p)
+
 	staysInWhatIf := !s.Free // the sandbox ends a what-if
 	s.Inputs.Note(p, author, staysInWhatIf)
-	if s.IsScripted(p) {
-		return // the step was noted when the script took it
-	}
 
-	s.recordAuthor(p, looksInjected)
-	if begunWhatIf := s.Inputs.PendingBefore(p).Start; begunWhatIf != nil {
-		s.Record.addEntry(recfile.WhatIf(begunWhatIf.StepsLeft()))
-	}
-
-	if s.isWhatIf() {
-		s.Time.EndAtCursor() // if the step was taken before, its old continuation may contain an undone fault
+	// A step of the script got its comments in the recording when the script first took it.
+	if !s.IsScripted(p) {
+		s.recordAuthor(p, looksInjected)
+		s.recordWhatIfStart(p)
 	}
 }
 
-// recordAuthor adds a comment that names the author of the step to p, if the recording needs one. When a recording
-// is opened, exactly the steps that look injected count as the user's. The comment corrects that guess.
+// recordWhatIfStart adds a comment to the recording if the step to p begins a what-if: a run in which the rest of
+// the script plays on after the user's fault.
+func (s *Session) recordWhatIfStart(p *timeline.Point) {
+	if begunWhatIf := s.Inputs.PendingBefore(p).Start; begunWhatIf != nil {
+		s.Record.addEntry(recfile.WhatIf(begunWhatIf.StepsLeft()))
+	}
+}
+
+// recordAuthor adds a comment that names the author of the step to p, if the recording needs one. looksInjected is
+// true for a fault that the scheduler would not have chosen, such as a crash. When a recording is opened, exactly
+// those steps are assumed to be the user's. The comment corrects that guess, so that undo finds the right steps.
 func (s *Session) recordAuthor(p *timeline.Point, looksInjected bool) {
 	isByUser := s.Inputs.AuthorOf(p) == whatif.User
 
-	// Outside simulated time, the user picks every step, so only a client's request is worth a comment.
+	// Outside simulated time, picking a delivery or a timer is ordinary stepping, which undo ignores. A client's
+	// request can be undone there too.
 	isNotable := p.Timing.Timed() || p.Choice.Verb == engine.CallOp
 
 	switch {
@@ -55,24 +64,24 @@ func (s *Session) recordAuthor(p *timeline.Point, looksInjected bool) {
 	}
 }
 
-// playNextEntry plays the script's next entry, and notes who has caused it. ok is false at the end of the script.
-func (s *Session) playNextEntry() (event script.Event, ok bool) {
+// advancePlayer plays the script's next entry, and notes who has caused it. ok is false at the end of the script.
+func (s *Session) advancePlayer() (event script.Event, ok bool) {
 	e := s.Player.Upcoming()
 	if e == nil {
 		return event, false
 	}
 
-	// A fault can be recognized only before it is taken. The faults of a built-in scenario need no label, since
-	// they can be looked up.
+	// A fault can be recognized only in the state before it. The faults of a built-in scenario can be looked up
+	// later, so they need not be attributed now.
 	before := s.Player.At()
-	s.Time.Jump(before)
-	isFaultToLabel := !s.isUnchangedBuiltIn() && s.isRecordedFault(e)
+	s.Time.Jump(before) // isRecordedFault examines the state at the cursor
+	isFaultToAttribute := !s.isUnchangedBuiltIn() && s.isRecordedFault(e)
 
 	event, ok = s.Player.Next()
 	if tookStep := e.Kind == script.Choose && event.Point != before; tookStep {
-		s.notePlayedStep(e, event.Point, isFaultToLabel)
+		s.notePlayedStep(e, event.Point, isFaultToAttribute)
 	} else {
-		s.restoreInput(e, event.Point)
+		s.restoreInput(e) // a comment may store an undo, a delayed message or a step's author
 	}
 	return event, ok
 }
@@ -92,20 +101,26 @@ func (s *Session) notePlayedStep(e *script.Entry, p *timeline.Point, isFault boo
 }
 
 // restoreInput repeats an undo, a delay or another action of the user that is stored in the script's entry e.
-// The entry takes no step. p is the player's position after it.
-func (s *Session) restoreInput(e *script.Entry, p *timeline.Point) {
+// The entry has just been played, and has taken no step.
+func (s *Session) restoreInput(e *script.Entry) {
+	// Suppose that the user delayed a message at a3, went to another branch, and returned with "back a3".
+	// Stepping forward must not replay the old steps after a3, which were taken without the delay.
+	hasDelaysHere := s.Inputs.PendingAt(s.Time.Cursor()).Delays != nil
+	returnsToDelay := e.Kind == script.Back && hasDelaysHere
 	isUndo := s.scriptIsRecording() && recfile.IsUndo(*e)
-	jumpsToDelay := e.Kind == script.Back && s.Inputs.PendingAt(p).Delays != nil
-	if isUndo || jumpsToDelay {
-		s.Time.EndAtCursor() // the later steps were undone, or were taken without the delay
+	if returnsToDelay || isUndo {
+		s.Time.EndAtCursor()
 		return
 	}
 
 	// In a hand-written script, all comments except those that delay messages are mere text.
-	if s.scriptIsRecording() || recfile.IsPending(*e) {
-		s.readInputComment(*e, fromOpenScript)
+	if s.scriptIsRecording() || isDelayComment(e) {
+		s.applyInputComment(*e, fromOpenScript)
 	}
 }
+
+// isDelayComment reports whether e is a comment that lists the messages that the user has just delayed.
+func isDelayComment(e *script.Entry) bool { return recfile.IsPending(*e) }
 
 // guessAuthor returns who has caused the recorded step to p, unless a later comment says otherwise.
 func (s *Session) guessAuthor(p *timeline.Point, isFault bool) whatif.Author {
@@ -126,10 +141,10 @@ const (
 	fromResumedRun                      // a recording of that script, whose steps are being taken again
 )
 
-// readInputComment applies a recorded comment about the user's input at the cursor, and ignores any other entry.
+// applyInputComment applies a recorded comment about the user's input at the cursor, and ignores any other entry.
 // It reports whether the comment had new information.
-func (s *Session) readInputComment(e script.Entry, source commentSource) (isNew bool) {
-	if listsDelays := recfile.IsPending(e); listsDelays {
+func (s *Session) applyInputComment(e script.Entry, source commentSource) (isNew bool) {
+	if isDelayComment(&e) {
 		s.restorePendingDelays(e, source)
 		return true
 	}
@@ -146,14 +161,15 @@ func (s *Session) readInputComment(e script.Entry, source commentSource) (isNew 
 	return s.restoreAuthor(at, e.Text)
 }
 
-// restoreWhatIf notes that the recorded step to p began a what-if, by departing from a script that had stepsLeft
-// steps to go. It reports whether that is new information.
+// restoreWhatIf applies a recorded comment which says that the step to p began a what-if, by departing from a script
+// that had stepsLeft steps to go. It reports whether the comment is new to the session, and should thus be recorded
+// again. That holds even if the script can no longer be found, so that the comment is not lost.
 func (s *Session) restoreWhatIf(p *timeline.Point, stepsLeft int, source commentSource) (isNew bool) {
-	known := s.Inputs.PendingBefore(p).Start
+	wasWhatIfKnown := s.Inputs.PendingBefore(p).Start != nil
 	if whatIf := s.findWhatIf(p.Parent, stepsLeft, source); whatIf != nil {
 		s.Inputs.RestoreWhatIf(p, whatIf)
 	}
-	return known == nil
+	return !wasWhatIfKnown
 }
 
 // restoreAuthor sets the author of the step to p from a recorded comment, which is recfile.OwnStep or

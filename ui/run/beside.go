@@ -69,7 +69,7 @@ type guestQuestion struct {
 func (s *Session) AskGuest(q *script.Entry) {
 	if q != nil || s.guest.entry != nil {
 		s.guest = guestQuestion{q, s.Time.Cursor()}
-		s.Turn++
+		s.markViewChanged()
 	}
 }
 

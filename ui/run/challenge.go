@@ -97,6 +97,12 @@ func (s *Session) hasPassed(p *timeline.Point) bool {
 	return p != nil && p.Step <= s.Time.Cursor().Step && p.On(s.Time.Line())
 }
 
+// isChallengeDecided reports whether the path to the cursor has a point at which the current challenge was won or lost.
+func (s *Session) isChallengeDecided() bool {
+	wonAt, lostAt := s.challenge.met.at, s.challenge.lost.at
+	return s.hasPassed(wonAt) || s.hasPassed(lostAt)
+}
+
 // slowdown is a playbook.Slowdown with its compiled bans.
 type slowdown struct {
 	of     *playbook.Slowdown
@@ -106,12 +112,9 @@ type slowdown struct {
 // updateDelays tells the scheduler which steps to postpone. An undecided challenge brings its own rules for that.
 // Otherwise the slowdown in the scheduler's settings applies, if there is one.
 func (s *Session) updateDelays() {
-	c := s.challenge
-	isChallengeUndecided := s.isInChallenge() && !s.hasPassed(c.met.at) && !s.hasPassed(c.lost.at)
-
 	switch {
-	case isChallengeUndecided:
-		s.Sim.Delays = &c.delays
+	case s.isInChallenge() && !s.isChallengeDecided():
+		s.Sim.Delays = &s.challenge.delays
 	case s.Sim.Slow != nil:
 		s.Sim.Delays = s.compileSlowdown(s.Sim.Slow)
 	default:
@@ -193,7 +196,7 @@ func (s *Session) hintedMove(hint int) (engine.Choice, bool) {
 // revealMove returns the last hint of a challenge. From now on its moves are shown unasked.
 func (s *Session) revealMove(hint int) string {
 	s.challenge.showsMoves = true
-	s.Turn++
+	s.markViewChanged()
 	move, ok := s.hintedMove(hint)
 	if !ok {
 		return noteWatch

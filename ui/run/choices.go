@@ -164,14 +164,11 @@ func (s *Session) isNextInScript(c engine.Choice) bool {
 
 // takeUntimedChoice takes the step c outside simulated time. It returns the violation or the error, if any.
 func (s *Session) takeUntimedChoice(c engine.Choice, author whatif.Author) (msg string) {
-	// Even an untimed step has a Timing, to list the messages that stay delayed. Taking a message releases it.
-	instructions := s.Sim.Instructions()
-	instructions.Delayed = instructions.Delayed.Without(c)
-	timing := instructions.Apply(timeline.Timing{})
+	timing := s.timingOfUntimedStep(c)
 
 	const isTimed = false
-	isUsersFault := author == whatif.User && whatif.IsFault(c, isTimed)
-	if isUsersFault && s.Time.Cursor().World.Legal(c) == nil {
+	isInjectedFault := author == whatif.User && whatif.IsFault(c, isTimed)
+	if isInjectedFault && s.isLegal(c) {
 		s.prepareWhatIf() // the rest of the script plays on after the fault
 	}
 
@@ -179,31 +176,45 @@ func (s *Session) takeUntimedChoice(c engine.Choice, author whatif.Author) (msg 
 	return msg
 }
 
+// timingOfUntimedStep returns the Timing for taking c outside simulated time. It has no duration, and only passes on
+// the user's instructions to the scheduler, such as which messages stay delayed.
+func (s *Session) timingOfUntimedStep(c engine.Choice) timeline.Timing {
+	instructions := s.Sim.Instructions()
+	instructions.Delayed = instructions.Delayed.Without(c) // taking a delayed message releases it
+	return instructions.Apply(timeline.Timing{})
+}
+
+// isLegal reports whether the step c is possible at the cursor.
+func (s *Session) isLegal(c engine.Choice) bool {
+	err := s.Time.Cursor().World.Legal(c)
+	return err == nil
+}
+
 // takeStep takes and records a step that is not the script's. It returns the violation or the error,
 // if any, and reports whether the step was taken.
 func (s *Session) takeStep(c engine.Choice, timing timeline.Timing, author whatif.Author) (msg string, ok bool) {
-	looksInjected := s.Sim.IsInjected(sim.Event{Choice: c, Timing: timing}) // this needs the state before the step
+	// The recording names the author only if the step looks like someone else's. Judging that needs the state
+	// before the step.
+	looksInjected := s.Sim.IsInjected(sim.Event{Choice: c, Timing: timing})
 
-	// If the step releases a message that was delayed at this very point, the recorded delay must be cancelled.
 	if s.releasesPendingDelay(timing) {
-		s.recordDelays(s.Time.Cursor(), whatif.Pending{})
+		s.cancelRecordedDelays()
 	}
-
 	p, err := s.Time.TakeTimed(c, timing)
 	if err != nil {
 		return err.Error(), false
 	}
 
-	s.Inputs.Follows = s.IsScripted(p) // repeating a step of the script resumes following it
+	isOnScript := s.IsScripted(p)
+	s.Inputs.Follows = isOnScript // repeating a step of the script resumes following it
 	if exercise := s.exercise.set; exercise != nil {
 		exercise.Take(p)
 	}
+	s.recordStep(p, author, looksInjected)
 
-	s.Record.createFile()
-	s.unhideSteps(p)
-	s.Record.Move(p)
-	s.noteAuthor(p, author, looksInjected)
-
+	if !isOnScript && s.isWhatIf() {
+		s.Time.EndAtCursor() // retaking a step brings back the steps that followed it, perhaps with an undone fault
+	}
 	s.refresh()
 	return s.Broke(p), true
 }

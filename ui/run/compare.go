@@ -232,16 +232,18 @@ func playToEnd(s *script.Script, w *engine.World) (line []*timeline.Point, texts
 // Twin returns the result of CannotKnow as a second run: a state that node cannot distinguish from
 // the current one. found is the answer in short. It requires OffersTwin.
 func (s *Session) Twin() (two *Second, node engine.NodeID, found string, err error) {
-	q := s.Asked
-	other := timeline.New(q.from.World)
-	for _, c := range q.twin {
-		if _, err := other.Take(c); err != nil {
+	query := s.Asked
+	twinRun := timeline.New(query.from.World)
+	for _, c := range query.runToTwin {
+		if _, err := twinRun.Take(c); err != nil {
 			return nil, "", "", err
 		}
 	}
-	title := "a state that " + q.about.Called + " cannot distinguish"
-	pairs := timeline.InStep(s.Time.Start(), []*timeline.Point{other.Cursor()})
-	return &Second{Title: title, Pairs: pairs}, q.about.Node, q.answer.Short, nil
+
+	nodeName := query.about.Called
+	title := "a state that " + nodeName + " cannot distinguish"
+	pairs := timeline.InStep(s.Time.Start(), []*timeline.Point{twinRun.Cursor()}) // to show the runs side by side
+	return &Second{Title: title, Pairs: pairs}, query.about.Node, query.answer.Short, nil
 }
 
 // Guess suggests an argument for Beside. In order of preference, that is the last one used, the

@@ -29,21 +29,34 @@ func (s *Session) Delay(c engine.Choice) error {
 	}
 
 	// A delay is no step, so it stays pending until the next step records it.
-	at := s.Time.Cursor()
-	alreadyDelayedHere := s.Sim.Instructions().Delayed.AddedAt(at)
-	whatIf := cmp.Or(s.newWhatIf(), s.Inputs.PendingAt(at).Start) // an earlier delay here may have started it
-	pending := whatif.Pending{Delays: append(alreadyDelayedHere, c), Start: whatIf, LeavesScript: true}
-	if s.Timed() {
-		pending.Keyed = s.comparisonKey(c) // the other messages keep their random latencies
-	}
-
+	pending := s.pendingWithDelay(c)
 	s.Time.EndAtCursor() // any later steps were taken without this delay
-	s.setPending(at, pending)
+	s.setPending(s.Time.Cursor(), pending)
+
 	if !s.hasWhatIfStep() && !s.Timed() {
 		s.RunOn() // no script supplies the next step, so the scheduler takes over
 	}
 	s.refresh()
 	return nil
+}
+
+// pendingWithDelay returns the user's actions at the cursor, for the next step to record, with one more delayed delivery.
+func (s *Session) pendingWithDelay(delivery engine.Choice) whatif.Pending {
+	at := s.Time.Cursor()
+	pending := whatif.Pending{LeavesScript: true}
+
+	// The scheduler is asked because, after a rewind, it also knows the delays that are no longer pending.
+	alreadyDelayedHere := s.Sim.Instructions().Delayed.AddedAt(at)
+	pending.Delays = append(alreadyDelayedHere, delivery)
+
+	// The rest of the script plays on as a what-if. An earlier delay at this point may have started one.
+	earlierWhatIf := s.Inputs.PendingAt(at).Start
+	pending.Start = cmp.Or(s.newWhatIf(), earlierWhatIf)
+
+	if s.Timed() {
+		pending.Keyed = s.comparisonKey(delivery) // the other messages keep their random latencies
+	}
+	return pending
 }
 
 // checkDelay returns an error if the user cannot delay a delivery at the cursor.
@@ -138,6 +151,9 @@ func (s *Session) recordDelays(p *timeline.Point, pending whatif.Pending) {
 	s.Record.addEntry(recfile.Pending(string(delayed), stepsLeft))
 }
 
+// cancelRecordedDelays records an empty list of delayed messages at the cursor, which overrides any earlier list there.
+func (s *Session) cancelRecordedDelays() { s.recordDelays(s.Time.Cursor(), whatif.Pending{}) }
+
 // dropPendingDelays forgets the delays with which the user has left the script at p.
 func (s *Session) dropPendingDelays(p *timeline.Point) {
 	if s.IsScripted(p) && s.Inputs.PendingAt(p).LeavesScript {
@@ -158,7 +174,7 @@ func (s *Session) instructScheduler() {
 
 	// Branches may delay different messages at one point. If the timeline or the script has the next step already,
 	// that step determines which delays apply.
-	nextTiming, known := s.knownStep()
+	nextTiming, known := s.knownStep() // it may also come from a what-if, or from a cycle that starts over
 	if known && (s.Time.Next() != nil || s.AtScript()) {
 		instructions.Delayed = delayedBetween(at, nextTiming)
 	}

@@ -15,6 +15,9 @@ import (
 // the end of the line.
 type trimRange struct{ begin, end int }
 
+// lastNamedStep returns the trim's last step or, if it is open-ended (end is 0), its first.
+func (t trimRange) lastNamedStep() int { return max(t.begin, t.end) }
+
 // initialTrim returns the trim of a script. The step at which a lesson opens is not one.
 func initialTrim(h *script.Head) trimRange {
 	if h.Lesson.ID != "" {
@@ -43,13 +46,18 @@ func (s *Session) hasTrim() bool { return s.trim != (trimRange{}) }
 // through the timeline. Without a trim, it is always true.
 func (s *Session) isOnTrimmedLine() bool {
 	switch {
-	case s.trimPoint != nil:
+	case s.trimPoint != nil: // the point of the trim's last step, which ties it to a branch
 		return s.trimPoint.On(s.Time.Line())
-	case s.hasTrim(): // it is from the script's header, and the script has not got there yet
+	case s.hasTrim():
+		// The trim is from the script's header, and its steps are yet to be played. Only a path that is still on
+		// the script can lead to them.
 		return s.IsScripted(s.lineEnd())
 	}
 	return true
 }
+
+// isTrimOnOtherBranch reports whether replays are limited to a range of steps that is not on the current branch.
+func (s *Session) isTrimOnOtherBranch() bool { return s.hasTrim() && !s.isOnTrimmedLine() }
 
 // SetTrim makes replays show only the steps from begin to end of the current line, and records that. It replaces
 // any earlier trim, and removes no step. If end is not after begin, replays go on to the end of the line.
@@ -66,8 +74,7 @@ func (s *Session) SetTrim(begin, end int) {
 	if s.hasTrim() {
 		// Step numbers do not identify a branch, so the trim is tied to the point of its last bound.
 		line := s.Time.Line()
-		lastBound := max(begin, end)
-		s.trimPoint = line[min(lastBound, len(line)-1)]
+		s.trimPoint = line[min(s.trim.lastNamedStep(), len(line)-1)]
 	}
 
 	s.unhideSteps(s.trimPoint)
@@ -88,17 +95,22 @@ func (s *Session) trackTrim() {
 		return
 	}
 
+	// trimPoint ties the trim to a branch. For a trim from the header, it is nil until the script has got that far.
 	if s.trimPoint == nil {
 		s.trimPoint = s.findTrimPoint()
 	}
-	s.dropHiddenTrim()
+	s.dropHiddenTrim() // its branch may have been undone
+	s.clearRecordedTrimIfExploring()
+}
 
-	// If the user only explores another branch, the recording should replay that branch, so its trim is cleared.
-	// A user who has made edits is working on the trimmed run, and keeps the trim.
+// clearRecordedTrimIfExploring removes the trim from the recording if the user has left the trimmed branch, so that
+// the recording replays the user's own branch. The session keeps its trim, in case the user returns.
+func (s *Session) clearRecordedTrimIfExploring() {
+	// A user who has made edits is still working on the trimmed run.
 	isOnlyExploring := s.edits == 0 && !s.isOnTrimmedLine()
 	if isOnlyExploring && !s.hasClearedTrim {
-		clearTrim := recfile.TrimEdit(0, 0, "")
-		s.Record.addEntry(clearTrim)
+		noTrim := recfile.TrimEdit(0, 0, "")
+		s.Record.addEntry(noTrim)
 		s.hasClearedTrim = true
 	}
 }
@@ -108,33 +120,42 @@ func (s *Session) trackTrim() {
 // nil until the script has got that far on that branch.
 func (s *Session) findTrimPoint() *timeline.Point {
 	at := s.Player.At()
-	step := max(s.trim.begin, s.trim.end)
+	step := s.trim.lastNamedStep()
 
-	willChangeBranch := s.Player.Turns()
+	scriptWillJumpBack := s.Player.Turns()
 	isStillToCome := at.Step < step && s.Coming() != nil
-	if willChangeBranch || isStillToCome {
+	if scriptWillJumpBack || isStillToCome {
 		return nil
 	}
-	if at.Step >= step {
-		return at.Up(at.Step - step)
-	}
-
-	// The script has ended by jumping back, so the step lies further down the branch.
-	for at.Step < step && len(at.Children()) > 0 {
-		at = at.Children()[0]
-	}
-	return at
+	return pointAtStep(at, step)
 }
 
-// recordEdit writes an edit to the recording. The first also ties the script's trim to its branch.
+// pointAtStep returns the point with a given step number on the branch through p, or its tip if it is too short.
+func pointAtStep(p *timeline.Point, step int) *timeline.Point {
+	if stepsBack := p.Step - step; stepsBack >= 0 {
+		return p.Up(stepsBack)
+	}
+
+	for p.Step < step && len(p.Children()) > 0 {
+		p = p.Children()[0] // the first child continues the branch; the others start new ones
+	}
+	return p
+}
+
+// recordEdit writes an edit, such as a new note or title, to the recording.
 func (s *Session) recordEdit(edit script.Entry) {
 	s.Record.createFile()
-	if s.edits == 0 && s.trimPoint != nil && edit.Text != s.trimEdit().Text {
+
+	// The header's trim has only step numbers. Before the first edit, record which branch they refer to, unless
+	// that edit is the trim itself.
+	isFirstEdit := s.edits == 0
+	if isFirstEdit && s.trimPoint != nil && edit.Text != s.trimEdit().Text {
 		s.Record.addEntry(s.trimEdit())
 	}
+
 	s.Record.addEntry(edit)
 	s.edits++
-	s.Turn++
+	s.markViewChanged()
 }
 
 // Edits returns how many times the user has changed a note, a chapter, a mark, the trim or the header.
@@ -142,8 +163,8 @@ func (s *Session) Edits() int { return s.edits }
 
 // Changes returns everything that has been recorded, for saving it in the file that the run came from.
 func (s *Session) Changes() recfile.Changes {
-	changes := recfile.Changes{List: s.Record.changes, Head: s.Header(), Trim: s.trimPoint}
-	tip := s.keptEnd()
+	changes := recfile.Changes{List: s.Record.changes, Head: s.Header(), TrimSetAt: s.trimPoint}
+	tip := s.visibleLineEnd()
 
 	if s.isLessonOrExercise() { // a student resumes at the cursor
 		changes.End = s.Time.Cursor()
@@ -152,10 +173,13 @@ func (s *Session) Changes() recfile.Changes {
 
 	// The file should end at the tip of the current branch, unless that would cut off the rest of the script, or
 	// move the trim to another branch. In those cases End stays nil, and the file ends where it did before.
-	hasUnplayedSteps := s.Coming() != nil && s.endsOnScript(tip)
-	if s.isOnTrimmedLine() && !hasUnplayedSteps {
-		changes.End = tip
+	wouldCutScript := s.Coming() != nil && s.endsOnScript(tip)
+	wouldMoveTrim := s.isTrimOnOtherBranch()
+	if wouldCutScript || wouldMoveTrim {
+		return changes
 	}
+
+	changes.End = tip
 	return changes
 }
 
@@ -241,7 +265,7 @@ func (s *Session) Annotate(kind script.EntryKind, text string) error {
 	if _, err := script.ParseEntry(editComment.String()); err != nil {
 		return err
 	}
-	s.unhideSteps(at)
+	s.unhideSteps(at) // annotating an undone step restores it, or no replay would show the text
 	s.recordEdit(editComment)
 	s.hasTextEdit = true
 
@@ -249,9 +273,15 @@ func (s *Session) Annotate(kind script.EntryKind, text string) error {
 	change := recfile.Change{At: at, Entry: &e, IsEdit: true, Before: s.paragraphsAtCursor(kind)}
 	s.Record.changes = append(s.Record.changes, change)
 
-	s.notes[at] = recfile.ReplaceText(s.notes[at], &e, func(e *script.Entry) *script.Entry { return e })
+	s.notes[at] = replaceAnnotation(s.notes[at], &e)
 	s.refresh()
 	return nil
+}
+
+// replaceAnnotation returns the entries of a point with replacement in place of all entries of the same kind.
+func replaceAnnotation(entries []*script.Entry, replacement *script.Entry) []*script.Entry {
+	entryOf := func(e *script.Entry) *script.Entry { return e } // ReplaceText is generic, and needs an accessor
+	return recfile.ReplaceText(entries, replacement, entryOf)
 }
 
 // newAnnotation returns the entry for a note or a chapter title. It prints and parses the entry, so that the text

@@ -93,14 +93,22 @@ func OfPar(par int) string {
 
 // Solved reports whether the step at the cursor has just solved the exercise. It returns true only
 // once, and then saves the progress and plays the rest of the script.
-func (s *Session) Solved() bool {
-	x := &s.exercise
-	if !x.inside || x.announced || !x.here.Solved() || x.here.Reached != s.Time.Cursor() {
+func (s *Session) Solved() bool { return s.finishExerciseIfSolved() }
+
+// finishExerciseIfSolved plays the text after the exercise and saves the student's progress, if the step at the
+// cursor has just solved the exercise. It does so only once, and reports whether it did.
+func (s *Session) finishExerciseIfSolved() bool {
+	exercise, at := &s.exercise, s.Time.Cursor()
+	status := &exercise.here
+	isSolvedAtCursor := exercise.inside && status.Solved() && status.Reached == at
+	if !isSolvedAtCursor || exercise.announced {
 		return false
 	}
-	x.announced, x.reached = true, s.Time.Cursor()
+
+	exercise.announced = true
+	exercise.reached = at
 	s.playEpilogue()
-	s.Progress.update(func(p *store.Progress) { p.Solved(s.Progress.Lesson, x.here.Steps, time.Now()) })
+	s.Progress.update(func(p *store.Progress) { p.Solved(s.Progress.Lesson, status.Steps, time.Now()) })
 	return true
 }
 

@@ -18,27 +18,39 @@ func (s *Session) Inject(c engine.Choice) string {
 	if err := w.Legal(c); err != nil {
 		return err.Error()
 	}
-	menu := s.Menu()
-	fault, _ := w.Resolve(c) // it is legal
+	isClientCrash := c.Verb == engine.CrashHost && !CanCrash(w.System(), engine.HostID(c.From))
+	c, _ = w.Resolve(c) // it is legal
 
+	faultModel := s.Menu()
+	notice := ""
+	if !s.isAllowedByModel(&faultModel, c) {
+		if s.RestrictsFaults() || isClientCrash { // clients are outside the system, even in the sandbox
+			return s.explainDenial(c, &faultModel)
+		}
+		if s.needsSandboxForFault() {
+			s.Free = true // turn the sandbox on
+			notice = msgOpensSandbox
+		}
+	}
+	return cmp.Or(s.Choose(c), notice)
+}
+
+// isAllowedByModel reports whether a fault model allows a fault at the cursor.
+func (s *Session) isAllowedByModel(model *engine.Menu, fault engine.Choice) bool {
 	// A partition is a set of cuts, so a fault model with unlimited cuts allows every one.
-	isAllowedPartition := c.Verb == engine.PartitionHosts && menu.Cuts == engine.Any
-	if s.isOffered(&menu, fault) || isAllowedPartition {
-		return s.Choose(fault)
+	isAllowedPartition := fault.Verb == engine.PartitionHosts && model.Cuts == engine.Any
+	return s.isOffered(model, fault) || isAllowedPartition
+}
+
+// needsSandboxForFault reports whether the sandbox (s.Free) must be turned on for a fault that the scenario does not
+// allow. Simulated time and what-ifs are the user's own experiments, so they lift the scenario's limits too.
+func (s *Session) needsSandboxForFault() bool {
+	if s.Free || s.Timed() || s.isWhatIf() {
+		return false
 	}
 
-	isImpossibleCrash := c.Verb == engine.CrashHost && !CanCrash(w.System(), engine.HostID(c.From))
-	if s.RestrictsFaults() || isImpossibleCrash {
-		return s.explainDenial(fault, &menu)
-	}
-
-	allowsAnyFault := s.Free || s.Timed() || s.isWhatIf() || s.newWhatIf() != nil
-	if allowsAnyFault {
-		return s.Choose(fault)
-	}
-
-	s.Free = true // the sandbox allows every fault
-	return cmp.Or(s.Choose(fault), msgOpensSandbox)
+	faultWouldStartWhatIf := s.newWhatIf() != nil
+	return !faultWouldStartWhatIf
 }
 
 // RestrictsFaults reports whether only the faults of the script's fault model can be injected, as in

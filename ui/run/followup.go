@@ -20,11 +20,11 @@ const followUpTimeout = 5 * time.Second
 // Further is the result of a follow-up search: the assumptions on which a "no" depends or, if the
 // first search was incomplete, what smaller searches decide.
 type Further struct {
-	Of        *Search
-	report    *explore.Report
-	hangs     ask.Hanging
-	smaller   ask.Smaller
-	cancelled bool // the user moved on
+	Of          *Search
+	report      *explore.Report
+	sensitivity ask.Hanging
+	smaller     ask.Smaller
+	cancelled   bool // the user moved on
 }
 
 // GoFurther returns a follow-up for a search that has found nothing, or nil if none is needed. Run it in the
@@ -35,10 +35,7 @@ func (s *Session) GoFurther(a Answered) func() Further {
 	}
 
 	query, report := a.Of, a.Report
-	followUp := *query.asked
-	followUp.Options.Rest = s.Rest
-	followUp.Report = report
-	followUp.Untested = report.Exhausted && report.Vacuous()
+	followUp := s.newFollowUp(query, report)
 
 	return func() Further {
 		ctx, stop := context.WithTimeout(query.ctx, followUpTimeout)
@@ -46,13 +43,24 @@ func (s *Session) GoFurther(a Answered) func() Further {
 
 		result := Further{Of: query, report: report}
 		if report.Exhausted {
-			result.hangs = followUp.HangsOn(ctx) // loosen the bounds, to see which of them the answer depends on
+			// Loosen the bounds, to see which of them the answer depends ("hangs") on.
+			result.sensitivity = followUp.HangsOn(ctx)
 		} else {
-			result.smaller = followUp.Smaller(ctx) // tighten the bounds, so that a search can finish
+			// Tighten the bounds, so that a search can finish.
+			result.smaller = followUp.Smaller(ctx)
 		}
 		result.cancelled = query.ctx.Err() != nil
 		return result
 	}
+}
+
+// newFollowUp returns the starting point for follow-up searches: a copy of a query's model, with the first result.
+func (s *Session) newFollowUp(query *Search, report *explore.Report) *ask.Case {
+	followUp := *query.model
+	followUp.Options.Rest = s.Rest // the callback with which a search yields the CPU
+	followUp.Report = report
+	followUp.Untested = report.Exhausted && report.Vacuous() // no run has exercised the property
+	return &followUp
 }
 
 // needsFollowUp reports whether an automatic second search, with other bounds, could add to the answer.
@@ -72,41 +80,57 @@ func (a Answered) needsFollowUp() bool {
 // LearnMore stores the result of a follow-up search and describes it. It returns "" if there is
 // nothing new or the user has moved on. A run that was found is then offered by OffersWalk.
 func (s *Session) LearnMore(f Further) string {
-	q := f.Of
-	if f.cancelled || s.Asked != q || q.at != s.Time.Cursor() {
+	query, currentQuery := f.Of, s.Asked
+	hasMovedOn := f.cancelled || query != currentQuery || query.at != s.Time.Cursor()
+	if hasMovedOn {
 		return ""
 	}
-	if r := f.smaller.Into(f.report); f.smaller.Run != nil {
-		answer := ask.Say(r, q.world, q.about)
-		q.answer = &answer
-		q.run, _ = ask.Run(q.from.World, r.Trace)
-		if r.Course != nil {
-			q.loop, q.rising = r.Course.Loop, r.Course.Renumbered
-		}
-		return answer.Short
+
+	// A run that was found within tighter bounds answers the original question too.
+	combinedReport := f.smaller.Into(f.report)
+	if f.smaller.Run != nil {
+		query.replaceAnswer(combinedReport)
+		return query.answer.Short
 	}
-	lines := f.smaller.Say(q.about, func([]ask.Flag) string { return "" })
-	for i, line := range lines {
-		lines[i] = strings.Join(strings.Fields(line), " ")
-	}
-	if msg := f.hangs.Say(q.about); msg != "" {
-		lines = append(lines, msg)
-	}
-	msg := strings.Join(lines, " · ")
-	if len(f.hangs.On) == 0 {
-		return msg
-	}
-	on := f.hangs.On[0]
-	q.answer.Short = on.Brief(q.about)
-	if on.Elsewhere() {
-		q.other = s.scriptForOther(on)
-	} else {
-		q.run = on.Run
-	}
-	if c := on.Report.Course; c != nil {
-		q.loop, q.rising = c.Loop, c.Renumbered
+
+	msg := f.describe(query.about)
+	if foundWithLooserBounds := f.sensitivity.On; len(foundWithLooserBounds) > 0 {
+		s.offerRun(query, foundWithLooserBounds[0])
 	}
 	return msg
+}
+
+// replaceAnswer sets the query's answer and its run from the report of a later search.
+func (s *Search) replaceAnswer(report *explore.Report) {
+	answer := ask.Say(report, s.world, s.about)
+	s.answer = &answer
+	s.run, _ = ask.Run(s.from.World, report.Trace)
+	s.storeCycle(report)
+}
+
+// describe returns the results of a question's follow-up searches, with tighter and with looser bounds, as one line.
+func (f Further) describe(question ask.About) string {
+	omitFlags := func([]ask.Flag) string { return "" } // they are for the command line
+	lines := f.smaller.Say(question, omitFlags)
+	for i, line := range lines {
+		lines[i] = strings.Join(strings.Fields(line), " ") // collapse white space
+	}
+
+	if msg := f.sensitivity.Say(question); msg != "" {
+		lines = append(lines, msg)
+	}
+	return strings.Join(lines, " · ")
+}
+
+// offerRun stores a run that a follow-up search has found with looser bounds, so that the user can step through it.
+func (s *Session) offerRun(query *Search, found *ask.Other) {
+	query.answer.Short = found.Brief(query.about)
+	if needsOtherConfig := found.Elsewhere(); needsOtherConfig {
+		query.other = s.scriptForOther(found) // it cannot be a branch of this timeline
+	} else {
+		query.run = found.Run
+	}
+	query.storeCycle(found.Report)
 }
 
 // Elsewhere is a run that was found under another configuration, as a script. The found part begins

@@ -8,6 +8,7 @@ import (
 	"synod/engine/script"
 	"synod/engine/timeline"
 	"synod/ui/internal/playback/action"
+	"synod/ui/internal/playback/sim"
 	"synod/ui/internal/playback/whatif"
 )
 
@@ -48,9 +49,9 @@ func freePlayMenu(m engine.Menu) engine.Menu {
 // from now on evict the World of points far from the cursor.
 func (s *Session) RunOn() {
 	s.Inputs.RunsOnFrom = s.Time.Cursor()
-	s.Inputs.Follows = false
+	s.stopFollowingScript()
 	s.Time.EnableEviction()
-	s.Turn++
+	s.markViewChanged()
 }
 
 // knownStep returns the timing of the next step if that step is already determined: by the script, the current
@@ -82,14 +83,20 @@ func (s *Session) scriptMovesNext() bool {
 	return s.AtScript() && (s.Inputs.Follows || s.Time.Next() == nil)
 }
 
+// stopFollowingScript makes stepping forward prefer the current branch to the script.
+func (s *Session) stopFollowingScript() { s.Inputs.Follows = false }
+
+// simulationStartsAtCursor reports whether the user has left the script at the cursor, to let the scheduler continue
+// the run in simulated time.
+func (s *Session) simulationStartsAtCursor() bool { return s.Time.Cursor() == s.Inputs.RunsOnFrom }
+
 // Timed reports whether the run is in simulated time at the cursor, so that Sim.Frame describes it
 // and the user's choices are taken at the present moment.
 func (s *Session) Timed() bool {
-	at := s.Time.Cursor()
-	if timing, known := s.knownStep(); known && timing.Timed() {
-		return true
-	}
-	return at.Timing.Timed() || at == s.Inputs.RunsOnFrom
+	nextTiming, isNextStepKnown := s.knownStep()
+	isNextStepTimed := isNextStepKnown && nextTiming.Timed() // as at the start of a recorded simulation
+	wasLastStepTimed := s.Time.Cursor().Timing.Timed()
+	return isNextStepTimed || wasLastStepTimed || s.simulationStartsAtCursor()
 }
 
 // Idle reports whether Advance would change nothing, so that a screen need not redraw until the user
@@ -172,7 +179,9 @@ func (s *Session) takeScheduled() (msg string, ok bool) {
 	}
 
 	msg, ok = s.takeStep(e.Choice, e.Timing, whatif.Scheduler)
-	s.Time.EndAtCursor() // if the step was taken before, its old continuation may contain an undone fault
+
+	// Retaking a step brings back the steps that once followed it. They may include an undone fault, so drop them.
+	s.Time.EndAtCursor()
 	if ok && msg == "" {
 		msg = s.issueQueued() // the step may have made a client idle
 	}
@@ -232,22 +241,28 @@ func (s *Session) takeTimedChoice(c engine.Choice, author whatif.Author) (msg st
 		return msg
 	}
 
-	events := s.Sim.Inject(c) // c, perhaps after a wait that advances the clocks
+	// Inject takes no step. It only plans c, perhaps after a wait that advances the clocks.
+	planned := s.Sim.Inject(c)
 
-	// A run with a fault can be compared with the run without it. The key makes unrelated messages get the same
-	// random latencies in both.
 	const isTimed = true
-	if whatif.IsFault(c, isTimed) && s.Time.Cursor().World.Legal(c) == nil {
-		keyed := s.comparisonKey(c)
-		for i := range events {
-			events[i].Timing.Keyed = keyed
-		}
+	if whatif.IsFault(c, isTimed) && s.isLegal(c) {
+		s.preserveLatencies(planned, c) // for comparing the runs with and without the fault
 		s.prepareWhatIf()
 	}
-	for _, e := range events {
+
+	for _, e := range planned {
 		msg, _ = s.takeStep(e.Choice, e.Timing, author)
 	}
 	return msg
+}
+
+// preserveLatencies marks the events that inject a fault, so that the scheduler gives later messages the same random
+// latencies as in the run without the fault.
+func (s *Session) preserveLatencies(events []sim.Event, fault engine.Choice) {
+	key := s.comparisonKey(fault) // it identifies that run
+	for i := range events {
+		events[i].Timing.Keyed = key
+	}
 }
 
 // adoptRecordedTiming sets the scheduler's seed and latency to those of the script's next step, if

@@ -1,6 +1,8 @@
 package run
 
 import (
+	"time"
+
 	"synod/engine"
 	"synod/engine/timeline"
 	"synod/ui/internal/playback/delay"
@@ -8,30 +10,28 @@ import (
 	"synod/ui/internal/playback/whatif"
 )
 
-// RepeatInputs reruns an experiment on this cluster, which has not run yet. It repeats the timed steps of the
-// session from, up to its cursor, at their original times, and stops early at a violation. It returns how many
-// inputs (requests, faults and steps forced by the user) were repeated, and how many were impossible here.
-func (s *Session) RepeatInputs(from *Session) (repeated, impossible int) {
-	s.RunOn()
-	start := s.Time.Cursor()
-	hasViolation := func() bool { return s.Time.Cursor() != start && s.Broke(s.Time.Cursor()) != "" }
+// RepeatInputs reruns an experiment on this cluster, which has not run yet. It repeats the timed steps of source,
+// up to its cursor, at their original times, and stops early at a violation. It returns how many inputs (requests,
+// faults and steps forced by the user) were repeated, and how many were impossible here.
+func (s *Session) RepeatInputs(source *Session) (repeated, impossible int) {
+	s.RunOn() // switch to simulated time
+	r := newRepeater(s, source)
 
-	original := originalStep{after: from.Sim.Fork(from.Time.Start())}
-	replay := s.startReplay()
-	for _, p := range from.Time.Cursor().Line()[1:] {
-		original.advanceTo(p)
-		if !p.Timing.Timed() {
+	sourceSteps := source.Time.Cursor().Line()[1:]
+	for _, step := range sourceSteps {
+		r.selectSourceStep(step)
+		if !step.Timing.Timed() {
 			continue
 		}
 
-		replay = s.takeStepsDueBefore(&original, replay, hasViolation)
-		if hasViolation() {
+		r.takeExtraSteps() // such as deliveries to a node that source lacks
+		if r.hasViolation() {
 			break
 		}
-		isRepeated := s.repeatStep(&original, replay, from.Inputs.AuthorOf(p))
-		replay = s.startReplay() // a replay serves for one step only
+		isRepeated := r.repeatStep(source.Inputs.AuthorOf(step))
+		r.prepareNextStep()
 
-		if !from.isInput(p) {
+		if !source.isInput(step) {
 			continue
 		}
 		if isRepeated {
@@ -43,59 +43,90 @@ func (s *Session) RepeatInputs(from *Session) (repeated, impossible int) {
 	return repeated, impossible
 }
 
-// originalStep is a step of the run that RepeatInputs repeats, as the scheduler's states around it.
-type originalStep struct{ before, after sim.Fork }
+// repeater repeats the steps of one session, the source, in another, the target.
+type repeater struct {
+	target  *Session
+	start   *timeline.Point // of the target
+	scratch *sim.Replay     // a copy of the target at its cursor, on which the next step is tried
 
-// advanceTo moves on to the next step of the original run, which leads to p.
-func (o *originalStep) advanceTo(p *timeline.Point) {
-	o.before = o.after
-	o.after.MoveTo(p)
+	sourceBefore, sourceAfter sim.Fork // the source's scheduler around the step to repeat
 }
 
-// takeStepsDueBefore takes the steps that only this cluster has, such as deliveries to an added node, until the
-// original run's step is due or shouldStop returns true. Each step is first tried on a replay, a scratch copy of
-// the run. It returns the replay to use for the next step.
-func (s *Session) takeStepsDueBefore(original *originalStep, replay *sim.Replay, shouldStop func() bool) *sim.Replay {
+// newRepeater returns a repeater that is at the start of source and at the cursor of target.
+func newRepeater(target, source *Session) *repeater {
+	sourceStart := source.Sim.Fork(source.Time.Start())
+	r := &repeater{target: target, start: target.Time.Cursor(), sourceBefore: sourceStart, sourceAfter: sourceStart}
+	r.prepareNextStep()
+	return r
+}
+
+// selectSourceStep moves on to the source run's next step, which leads to p.
+func (r *repeater) selectSourceStep(p *timeline.Point) {
+	r.sourceBefore = r.sourceAfter
+	r.sourceAfter.MoveTo(p)
+}
+
+// hasViolation reports whether the repeater has taken any step, and the latest has violated an invariant.
+func (r *repeater) hasViolation() bool {
+	at := r.target.Time.Cursor()
+	return at != r.start && r.target.Broke(at) != ""
+}
+
+// takeExtraSteps takes the steps that only the target cluster has, such as deliveries to an added node, until the
+// source's step is due or an invariant is violated.
+func (r *repeater) takeExtraSteps() {
 	excludeNothing := func(engine.Choice) bool { return false }
-	for !shouldStop() {
-		hasStep := replay.CatchUp(&original.before, &original.after, excludeNothing)
-		if !hasStep || !s.takeReplayed(replay.Point, whatif.Scheduler) {
-			break
+	for !r.hasViolation() {
+		// Try a single step on the scratch copy, and then take it in the real run.
+		isStepDue := r.scratch.CatchUp(&r.sourceBefore, &r.sourceAfter, excludeNothing)
+		if !isStepDue {
+			return
 		}
-		replay = s.startReplay()
+		isTaken := r.target.takeReplayed(r.scratch.Point, whatif.Scheduler)
+		if !isTaken {
+			return
+		}
+		r.prepareNextStep()
 	}
-	return replay
 }
 
-// repeatStep takes a step of another run in this one, at the same simulated time, and reports whether it could.
-// replay is a scratch copy of this run at the cursor, on which the step is tried first.
-func (s *Session) repeatStep(original *originalStep, replay *sim.Replay, author whatif.Author) bool {
-	step := original.after.Point
-	s.repeatDelays(step)
-	replay.Instructions = s.Sim.Instructions() // they now include those delays
+// repeatStep takes the source run's current step in the target run, at the same simulated time, and reports whether
+// it could. The step is first tried on a scratch copy of the target.
+func (r *repeater) repeatStep(author whatif.Author) bool {
+	step := r.sourceAfter.Point
+	r.target.repeatDelays(step)
+	r.scratch.Instructions = r.target.Sim.Instructions() // they now include those delays
 
-	// A client's call bypasses the replay, which would make it wait for other clients.
+	// A client's call bypasses the scratch copy, which would make it wait for other clients.
 	if step.Choice.Verb == engine.CallOp {
-		gap := original.after.Now() - replay.Now()
-		timeToCall := s.Sim.Until(timeline.Timing{Delay: gap.Milliseconds()})
-		s.Sim.Pass(timeToCall)
-		_, err := s.request(step.Choice, author)
+		r.advanceClockTo(r.sourceAfter.Now())
+		_, err := r.target.request(step.Choice, author)
 		return err == nil
 	}
 
-	isPossible := replay.Repeat(&original.before, &original.after)
-	return isPossible && s.takeReplayed(replay.Point, author)
+	isPossible := r.scratch.Repeat(&r.sourceBefore, &r.sourceAfter)
+	return isPossible && r.target.takeReplayed(r.scratch.Point, author)
 }
 
-// startReplay returns a scratch copy of the run at the cursor, on which steps can be tried without recording them.
-// It first issues the queued requests that are due, unless the run has just violated an invariant.
-func (s *Session) startReplay() *sim.Replay {
-	if s.Broke(s.Time.Cursor()) == "" {
+// advanceClockTo lets simulated time pass in the target run until the time t, without taking a step.
+func (r *repeater) advanceClockTo(t time.Duration) {
+	// The scheduler counts from the last step. Until subtracts any time that has already passed since that step.
+	lastStepTime := r.scratch.Now()
+	afterLastStep := timeline.Timing{Delay: (t - lastStepTime).Milliseconds()}
+	remaining := r.target.Sim.Until(afterLastStep)
+	r.target.Sim.Pass(remaining)
+}
+
+// prepareNextStep issues the target run's queued requests, since the last step may have made their clients idle.
+// It then makes a new scratch copy of that run, on which the next step can be tried without recording it.
+func (r *repeater) prepareNextStep() {
+	s := r.target
+	if violation := s.Broke(s.Time.Cursor()); violation == "" { // the run must stop at a violation
 		s.issueQueued()
 	}
-	replay := sim.NewReplay(s.Sim.Fork(s.Time.Cursor()))
-	replay.Instructions = s.Sim.Instructions()
-	return replay
+
+	r.scratch = sim.NewReplay(s.Sim.Fork(s.Time.Cursor()))
+	r.scratch.Instructions = s.Sim.Instructions()
 }
 
 // repeatDelays delays the counterparts of the messages that another run has delayed before its step to p.

@@ -47,9 +47,9 @@ func (s *Session) recordRemoval(b *timeline.Branch) {
 	s.Record.addEntry(recfile.Removed.Entry())
 }
 
-// keptEnd returns the end of the current branch. If that end was undone or removed, it returns the end of the
-// nearest visible branch instead.
-func (s *Session) keptEnd() *timeline.Point {
+// visibleLineEnd returns the end of the current branch. If that end was undone or removed, it returns the end of
+// the nearest visible branch instead.
+func (s *Session) visibleLineEnd() *timeline.Point {
 	end := s.lineEnd()
 	if s.branches().IsHidden(end) {
 		return s.branches().KeptEnd(end)
@@ -57,11 +57,11 @@ func (s *Session) keptEnd() *timeline.Point {
 	return end
 }
 
-// selectKeptLine switches to a visible branch if stepping forward would lead into undone or removed steps. The
+// avoidHiddenSteps switches to a visible branch if stepping forward would lead into undone or removed steps. The
 // cursor stays where it is. If the cursor itself is on a hidden step, nothing changes.
-func (s *Session) selectKeptLine() {
-	if at := s.Time.Cursor(); !s.branches().IsHidden(at) && s.keptEnd() != s.lineEnd() {
-		s.selectLine(s.keptEnd())
+func (s *Session) avoidHiddenSteps() {
+	if at := s.Time.Cursor(); !s.branches().IsHidden(at) && s.visibleLineEnd() != s.lineEnd() {
+		s.selectLine(s.visibleLineEnd())
 		s.Time.Jump(at)
 	}
 }

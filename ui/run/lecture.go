@@ -10,9 +10,10 @@ import (
 // Attend moves a student's session to the presenter's position in a live lecture. The session's script is the
 // presenter's recording. at is the ID of the presenter's cursor in it, and end that of the tip of their branch.
 //
-// alike reports whether the cursor has the same ID here, which the student's own branches can prevent. The error
-// says why the point was not reached.
-func (s *Session) Attend(at, end string) (alike bool, err error) {
+// The student's timeline has its own IDs: if the student has opened a branch, the recording's b7 may be c7 here.
+// hasSameID reports whether both screens name the cursor alike; if not, the caller can start a fresh session.
+// The error says why the point was not reached.
+func (s *Session) Attend(at, end string) (hasSameID bool, err error) {
 	s.Free = false // leave the sandbox
 
 	firstProblem := ""
@@ -21,7 +22,7 @@ func (s *Session) Attend(at, end string) (alike bool, err error) {
 		firstProblem = cmp.Or(firstProblem, problem)
 	}
 
-	cursor := s.Player.Find(at)
+	cursor := s.Player.Find(at) // the player uses the recording's IDs
 	if cursor == nil {
 		s.Home()
 		return false, errors.New(firstProblem)

@@ -19,14 +19,14 @@ func (s *Session) Back() string {
 
 // Jump moves the cursor to any point of the tree.
 func (s *Session) Jump(p *timeline.Point) {
-	changesLine := !p.On(s.Time.Line())
+	changesBranch := !p.On(s.Time.Line())
 	s.Time.Jump(p)
-	if changesLine {
-		s.selectKeptLine()
+	if changesBranch {
+		s.avoidHiddenSteps() // stepping forward from p should not lead into undone steps
 	}
+	s.Inputs.Follows = s.IsScripted(p) // jumping onto the script resumes following it
 
-	s.Inputs.Follows = s.IsScripted(p)
-
+	// An earlier switch to simulated time must not make the scheduler replace the steps of this branch.
 	s.cancelOverriddenRunOn()
 	s.refresh()
 }
@@ -58,16 +58,19 @@ func (s *Session) Seek(step int) {
 	s.refresh()
 }
 
-// Branch moves to the branch that is by places after the current one, wrapping around.
-func (s *Session) Branch(by int) string {
+// Branch cycles through the branches: an offset of 1 moves to the next one, and -1 to the previous one. It returns
+// a message that names the new branch, or says that there is no other.
+func (s *Session) Branch(offset int) (msg string) {
 	all := s.Time.Branches()
 	n := len(all)
-	if n == 1 && all[0].Tip().On(s.Time.Line()) { // after an undo, even a single branch has steps to return to
+
+	hasNowhereToGo := n == 1 && all[0].Tip().On(s.Time.Line()) // one branch, with no undone steps at its tip
+	if hasNowhereToGo {
 		return msgOneBranch
 	}
 
-	offset := (slices.Index(all, s.Time.CurrentBranch()) + by) % n // may be negative
-	to := all[(offset+n)%n]
+	index := (slices.Index(all, s.Time.CurrentBranch()) + offset) % n // may be negative
+	to := all[(index+n)%n]
 	s.Visit(to)
 	return s.describeBranch(to)
 }
@@ -87,37 +90,47 @@ func (s *Session) Visit(b *timeline.Branch) {
 }
 
 // Keeps returns the reason why branch b must not be pruned, or "" if it may be.
-func (s *Session) Keeps(b *timeline.Branch) string {
+func (s *Session) Keeps(b *timeline.Branch) (whyNotPrunable string) {
 	if b.Fork == nil {
 		return "Branch " + b.Name + " cannot be removed: all others start from it."
 	}
-	for _, g := range s.Time.With(b) {
-		if slices.ContainsFunc(g.Points, func(p *timeline.Point) bool { return s.IsScripted(p) }) {
-			return "Branch " + g.Name + " cannot be removed: it belongs to the script."
+
+	subtree := s.Time.With(b) // b and its descendants, which would be pruned with it
+	for _, branch := range subtree {
+		if slices.ContainsFunc(branch.Points, s.IsScripted) {
+			return "Branch " + branch.Name + " cannot be removed: it belongs to the script."
 		}
 	}
 	return ""
 }
 
-// Prune removes branch b and its descendants from the tree. The recording has them as removed.
-func (s *Session) Prune(b *timeline.Branch) string {
-	s.Forget()
-	gone := s.Time.With(b)
+// Prune removes branch b and its descendants from the tree, and marks them as removed in the recording. It returns
+// a confirmation or an error message for the user.
+func (s *Session) Prune(b *timeline.Branch) (msg string) {
+	s.cancelSearch()
+	subtree := s.Time.With(b) // b and its descendants
 	if err := s.Time.Prune(b); err != nil {
 		return err.Error()
 	}
 	s.recordRemoval(b)
-	s.selectKeptLine()
+	s.avoidHiddenSteps()
+	s.dropReferencesTo(subtree)
 
-	if q := s.Asked; q != nil && (slices.Contains(gone, q.at.Branch) || slices.Contains(gone, q.from.Branch)) {
-		s.Asked = nil
-	}
-	for _, g := range gone {
-		delete(s.lastVisited, g)
-	}
-	s.Inputs.Follows = s.IsScripted(s.Time.Cursor())
+	s.Inputs.Follows = s.IsScripted(s.Time.Cursor()) // the cursor may be back on the script
 	s.refresh()
 	return "Branch " + b.Name + " is removed. Replays and exports leave it out."
+}
+
+// dropReferencesTo discards the model checker query and the remembered cursor positions that lie on removed branches.
+func (s *Session) dropReferencesTo(removed []*timeline.Branch) {
+	isRemoved := func(p *timeline.Point) bool { return slices.Contains(removed, p.Branch) }
+	if query := s.Asked; query != nil && (isRemoved(query.at) || isRemoved(query.from)) {
+		s.Asked = nil
+	}
+
+	for _, b := range removed {
+		delete(s.lastVisited, b)
+	}
 }
 
 // findRun returns the run to the tip of the named branch or to the named point, or nil if there is

@@ -13,23 +13,29 @@ const numberKeys = 9
 // Numbered returns the choices at the cursor, indexed by their numbers in the menu. An unused number has the zero
 // Choice. A choice keeps its number for as long as it is offered. New choices get the lowest unused numbers, in the
 // given order.
-func (r *Reader) Numbered(faults bool, order func(*engine.World, []engine.Choice) []engine.Choice) (numbered []engine.Choice) {
-	if len(r.Choices(faults)) == 0 {
+func (r *Reader) Numbered(withFaults bool, order func(*engine.World, []engine.Choice) []engine.Choice) (menu []engine.Choice) {
+	if len(r.Choices(withFaults)) == 0 {
 		return nil
 	}
 
 	// No numbering is stored. It is rebuilt from every menu that the student has seen, so it survives an undo.
 	for _, p := range r.Run.decisionPoints() {
 		w := p.State()
-		offered := order(w, r.choicesIn(w, faults))
-
-		// A message that is no longer offered may still be drawn. Its number is reserved for one more menu, or
-		// the user would take another step by mistake.
-		reserved := stillInFlight(w, numbered)
-		numbered = renumber(numbered, append(reserved, offered...))
-		numbered = keepOffered(numbered, offered)
+		offered := order(w, r.choicesIn(w, withFaults))
+		menu = nextMenu(menu, offered, w)
 	}
-	return numbered
+	return menu
+}
+
+// nextMenu returns the choices offered in state w, indexed by their numbers. Those in the previous menu keep theirs.
+func nextMenu(previous, offered []engine.Choice, w *engine.World) []engine.Choice {
+	// A message that is no longer offered may still be drawn. If its number were reused at once, the user might
+	// take another step by mistake.
+	reserved := stillInFlight(w, previous)
+	withReserved := renumber(previous, append(reserved, offered...))
+
+	// The reserved numbers become gaps, which the following menu may fill.
+	return keepOffered(withReserved, offered)
 }
 
 // decisionPoints returns the points of the exercise at which the student has picked a step, oldest first, followed

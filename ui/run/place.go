@@ -201,13 +201,17 @@ func (r *Reader) GoTo(at string) {
 		r.skipToEnd()
 		return
 	}
+
 	for r.Run.Coming() != nil && !r.Run.scriptIsAt(at) {
 		r.Run.playEntry()
 	}
-	r.Run.playUntilStep()
+	r.Run.playNonStepEntries() // the narration and questions at the target
 	r.Run.refresh()
-	to := r.Run.Player.At()
-	card := slices.IndexFunc(r.Row(), func(c Card) bool { return c.Point == to })
+
+	target := r.Run.Player.At()
+	cards := r.Row()
+	card := slices.IndexFunc(cards, func(c Card) bool { return c.Point == target })
+	card = max(card, 0) // if the target has no card, show the scene's first
 	r.markDoneBefore(card)
 	r.showCard(card)
 }

@@ -7,7 +7,6 @@ import (
 	"synod/engine"
 	"synod/engine/script"
 	"synod/engine/timeline"
-	"synod/ui/internal/file/recfile"
 	"synod/ui/internal/playback/action"
 	"synod/ui/internal/playback/whatif"
 	"synod/ui/show"
@@ -16,16 +15,19 @@ import (
 // Forward is like Step, but returns only the text of the result.
 func (s *Session) Forward() string { return s.Step().Text }
 
-// Step advances the run by one step. The step comes from the script, the current branch of the timeline, or a
-// what-if. If none of them has one and the run is in simulated time, the scheduler chooses it.
+// Step advances the run by one step. In simulated time, the scheduler chooses the step unless it is already
+// determined. Otherwise it comes from the script, the current branch of the timeline, or a what-if, in that order.
 func (s *Session) Step() action.Result {
-	switch _, known := s.knownStep(); {
-	case !known && s.Timed():
+	if _, isDetermined := s.knownStep(); !isDetermined && s.Timed() {
 		msg, _ := s.takeScheduled()
 		return action.Report(msg)
+	}
+
+	switch {
 	case s.scriptMovesNext():
 		return s.followScript()
-	case s.Time.Forward():
+	case s.Time.Next() != nil:
+		s.Time.Forward()
 		s.refresh()
 		return resultOf(action.Done)
 	case s.hasWhatIfStep():
@@ -57,7 +59,7 @@ func (s *Session) followScript() action.Result {
 		s.Record.createFile()
 	}
 	moveProblem := s.playEntry()
-	textProblem := s.playUntilStep()
+	textProblem := s.playNonStepEntries()
 	msg := cmp.Or(moveProblem, textProblem)
 	s.refresh()
 
@@ -74,16 +76,16 @@ func (s *Session) followScript() action.Result {
 
 // playEntry plays and records the script's next entry. It returns the entry's error or notice, or "".
 func (s *Session) playEntry() string {
-	event, ok := s.playNextEntry()
+	event, ok := s.advancePlayer()
 	if !ok {
 		return ""
 	}
 
 	s.events = append(s.events, event)
-	s.Record.Move(event.Point)
+	s.Record.Move(event.Point) // records a step or a jump
 	s.attachTitles(event)
-	s.stage(event)
-	s.storeEntry(event)
+	s.stage(event)      // applies a choice of picture or a highlight
+	s.storeEntry(event) // keeps and records text, such as narration and questions
 
 	if event.Err != nil {
 		return event.Err.Error()
@@ -99,7 +101,7 @@ func (s *Session) storeEntry(event script.Event) {
 	case script.Show: // it reveals a pane, once any open question has been answered
 		pane := e.Text
 		openQuestion := show.Question(s.notes[event.Point], s.Answers)
-		s.shown[pane] = openQuestion
+		s.revealedAfter[pane] = openQuestion
 	case script.Narrate, script.Ask, script.Chapter, script.Evidence, script.Try:
 		s.attachNote(event)
 	case script.Back:
@@ -118,9 +120,12 @@ func (s *Session) belongsInRecording(event script.Event) bool {
 	case script.Narrate, script.Ask, script.Chapter, script.Evidence, script.Try:
 		return true
 
-	case script.Comment: // a scenario's comments stay in its file, unless they delay messages
-		isEndMarker := e.Text == script.End().Text
-		return !isEndMarker && (s.scriptIsRecording() || recfile.IsPending(*e))
+	case script.Comment:
+		if isEndMarker := e.Text == script.End().Text; isEndMarker {
+			return false // the new recording writes its own
+		}
+		// A recording's comments store the user's actions. In a hand-written script, only delays affect the run.
+		return s.scriptIsRecording() || isDelayComment(e)
 
 	case script.Mark, script.Expect, script.Note, script.Unlock:
 		failsUnderNewSettings := event.Err != nil && s.Script.Changed()
@@ -129,8 +134,8 @@ func (s *Session) belongsInRecording(event script.Event) bool {
 	return false
 }
 
-// playUntilStep plays entries up to, but not including, the next one that moves the cursor.
-func (s *Session) playUntilStep() (msg string) {
+// playNonStepEntries plays entries up to, but not including, the next one that moves the cursor.
+func (s *Session) playNonStepEntries() (msg string) {
 	for e := s.Coming(); e != nil && !e.Moves(); e = s.Coming() {
 		msg = cmp.Or(msg, s.playEntry())
 	}
@@ -153,13 +158,15 @@ func (s *Session) attachNote(event script.Event) {
 	}
 }
 
-// stepOnce takes the next step, and reports whether there was one. If nothing determines that step, it takes a
-// default one. So that no timer starves, the default prefers the timer that has fired least after the point since.
-func (s *Session) stepOnce(since *timeline.Point) (result action.Result, ok bool) {
-	if s.AtScript() || s.Time.Next() != nil || s.Timed() || s.hasWhatIfStep() {
+// stepOnce takes the next step, and reports whether there was one. If neither a script, the timeline nor the
+// scheduler supplies that step, it takes a default one. So that no timer starves, the default prefers the timer that
+// has fired least often between countFrom and the cursor.
+func (s *Session) stepOnce(countFrom *timeline.Point) (result action.Result, ok bool) {
+	isNextStepSupplied := s.AtScript() || s.Time.Next() != nil || s.Timed() || s.hasWhatIfStep()
+	if isNextStepSupplied {
 		return s.Step(), true
 	}
-	return s.takeDefaultStep(since, s.Menu())
+	return s.takeDefaultStep(countFrom, s.Menu())
 }
 
 // takeDefaultStep takes the script's choice, or else the first step that the fault model m allows, and reports
@@ -193,14 +200,13 @@ func (s *Session) Autoplay() (result action.Result, on bool) {
 // takeAutoplayStep takes the next step, unless the user should answer a question first. It reports whether
 // autoplay can continue.
 func (s *Session) takeAutoplayStep() (result action.Result, canContinue bool) {
-	_, isStepKnown := s.knownStep()
-
-	hasJustLeftScript := s.Time.Cursor() == s.Inputs.RunsOnFrom
-	skipsQuestions := s.Replay || hasJustLeftScript
+	// A replay is only watched. A user who has started the simulation here has left the script, and its question.
+	skipsQuestions := s.Replay || s.simulationStartsAtCursor()
 	if !skipsQuestions && s.openQuestion() {
 		return resultOf(action.QuestionOpen), false
 	}
 
+	_, isStepKnown := s.knownStep()
 	switch {
 	case isStepKnown:
 		return s.autoplayKnownStep()

@@ -66,7 +66,7 @@ func (s *Session) execLine(line string) (msg, problem string) {
 		}
 		return s.Answer(e.N), ""
 	}
-	return s.addRemark(e)
+	return "", s.addRemark(e)
 }
 
 // cmdChoose takes a step that the user has typed. The call of a busy client is queued instead.
@@ -123,12 +123,16 @@ func (s *Session) cmdWhy(line string) (msg, problem string) {
 	return msgNothingAgainst, ""
 }
 
-// addRemark attaches an entry that is not a step to the cursor, and records it.
-func (s *Session) addRemark(e script.Entry) (msg, problem string) {
+// addRemark attaches a line that the user has typed, such as a note or a comment, to the cursor, and records it.
+// It returns what is wrong with the line, or "".
+func (s *Session) addRemark(e script.Entry) (problem string) {
 	e.Line = 0 // it is not in the script
+
+	// Notes and chapter titles are edits, which a replay must show when it first reaches this point. Appending
+	// them will not do if, for example, the recording has moved on.
 	if isAnnotation(&e) {
 		if !s.canAppendAnnotation() {
-			return "", s.insertAnnotation(&e)
+			return s.insertAnnotation(&e)
 		}
 		s.edits++
 	}
@@ -139,7 +143,7 @@ func (s *Session) addRemark(e script.Entry) (msg, problem string) {
 	s.Record.Move(at)
 	s.Record.addEntry(e)
 	s.refresh()
-	return "", ""
+	return ""
 }
 
 // canAppendAnnotation reports whether a note at the cursor can simply be appended to the recording. Otherwise it

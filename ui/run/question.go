@@ -62,16 +62,23 @@ type deferral struct {
 	deferred bool
 }
 
-// Pose opens the deferred question at the cursor, and reports whether there was one.
+// Pose opens the question at the cursor that was deferred until the user had seen the step's outcome. It reports
+// whether there was such a question.
 func (s *Session) Pose() bool {
-	q := s.Later()
-	if q != nil {
-		s.Passed[q] = true // the user has seen the step's outcome
-		s.openedQuestion = q
-		s.Turn++
+	deferred := s.Later()
+	if deferred == nil {
+		return false
 	}
-	return q != nil
+
+	s.openedQuestion = deferred
+	s.setOutcomeSeen(deferred, true)
+	s.markViewChanged()
+	return true
 }
+
+// setOutcomeSeen stores whether the user has seen the outcome of the step at which q is asked. Until then, the
+// screen hides that outcome while q is open, because it might give the answer away.
+func (s *Session) setOutcomeSeen(q *script.Entry, isSeen bool) { s.Passed[q] = isSeen }
 
 // openQuestion opens any deferred question at the cursor, and reports whether a question now awaits an answer.
 func (s *Session) openQuestion() bool {
@@ -79,16 +86,18 @@ func (s *Session) openQuestion() bool {
 	return hasOpenedDeferred || s.Question() != nil
 }
 
-// Led lets a presenter control the question at the cursor: whether it is asked yet, and whether the
-// step's outcome has been seen.
-func (s *Session) Led(asked, seen bool) {
+// Led makes a student's session follow the presenter of a live lecture. The question at the cursor is open only if
+// the presenter has asked it, and then the step's outcome is visible only if the presenter has shown it.
+func (s *Session) Led(isAsked, isOutcomeSeen bool) {
 	s.followsPresenter = true
 	s.openedQuestion = nil
-	if q := show.Question(s.notes[s.Time.Cursor()], s.Answers); q != nil && asked {
-		s.openedQuestion = q
-		s.Passed[q] = seen
+
+	unanswered := show.Question(s.notes[s.Time.Cursor()], s.Answers)
+	if unanswered != nil && isAsked {
+		s.openedQuestion = unanswered
+		s.setOutcomeSeen(unanswered, isOutcomeSeen)
 	}
-	s.Turn++
+	s.markViewChanged()
 }
 
 // revealsAnswer reports whether the outcomes of a step contain at least three quarters of the words
@@ -131,8 +140,10 @@ func (s *Session) Pass() bool {
 	if !s.Withholds() || !show.Climax(s.Time.Cursor()) {
 		return false
 	}
-	s.Passed[s.Question()], s.skipped = true, s.Question()
-	s.Turn++
+
+	s.skipped = s.Question()
+	s.setOutcomeSeen(s.skipped, true)
+	s.markViewChanged()
 	return true
 }
 

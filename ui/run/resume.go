@@ -219,27 +219,29 @@ func (s *Session) retakeJump(e *script.Entry) bool {
 // retakeAnswer opens the question that a recorded answer belongs to, and gives that answer again.
 func (s *Session) retakeAnswer(e *script.Entry) {
 	if !s.openQuestion() {
-		s.Solved() // this plays the text after a solved exercise, where the question may be
+		s.finishExerciseIfSolved() // the question may be in the text that follows an exercise
 	}
 
-	if q := s.Question(); q != nil && e.N <= len(q.Answers) {
+	answerNumber := e.N // from 1
+	if q := s.Question(); q != nil && answerNumber <= len(q.Answers) {
 		s.Record.addEntry(*e)
-		s.applyAnswer(q, e.N)
+		s.applyAnswer(q, answerNumber)
 	}
 }
 
 // retakeComment applies a recorded comment about the user's input or about the status of a branch, and copies it
 // to the new recording.
 func (s *Session) retakeComment(e *script.Entry) {
-	addsInformation := s.readInputComment(*e, fromResumedRun)
-	if addsInformation {
-		s.Record.addEntry(*e)
-	}
-
-	if recfile.IsUndo(*e) {
+	switch {
+	case recfile.IsUndo(*e):
 		s.recordUndo()
-	} else if recfile.IsStatus(*e) {
+	case recfile.IsBranchStatus(*e):
 		s.Record.addEntry(*e)
+	default:
+		isNew := s.applyInputComment(*e, fromResumedRun)
+		if isNew { // retaking the step may have recorded the same comment already
+			s.Record.addEntry(*e)
+		}
 	}
 }
 

@@ -16,7 +16,7 @@ const AtEnd = "end"
 
 // Begin plays the entries that precede the script's first step.
 func (s *Session) Begin() string {
-	msg := s.playUntilStep()
+	msg := s.playNonStepEntries()
 	s.refresh()
 	return msg
 }
@@ -61,7 +61,7 @@ func (s *Session) playEpilogue() {
 // Shown reports whether the script has revealed a pane. A pane that follows a question stays hidden
 // while the question is open.
 func (s *Session) Shown(pane string) bool {
-	question, shown := s.shown[pane]
+	question, shown := s.revealedAfter[pane]
 	return shown && (question == nil || question != s.Question())
 }
 
@@ -122,7 +122,7 @@ func (s *Session) PlayTo(at string) (msg string) {
 	if at != AtEnd && !s.scriptIsAt(at) {
 		return fmt.Sprintf(msgNoSuchPoint, at)
 	}
-	return s.playUntilStep()
+	return s.playNonStepEntries()
 }
 
 // scriptIsAt reports whether the script is at the given step number, mark or point.
@@ -131,29 +131,38 @@ func (s *Session) scriptIsAt(at string) bool {
 	return at != AtEnd && (strconv.Itoa(p.Step) == at || p.Name == at || p.ID() == at)
 }
 
-// GoTo plays the script through entry e and the narration that follows. Questions and searches on
-// the way count as done.
-func (s *Session) GoTo(e *script.Entry) (msg string) {
-	if slices.Contains(s.Says(), e) {
-		return "" // e is at the start of the script
+// GoTo plays the script through the entry target and the narration that follows. The script must not be past target.
+// Questions and searches on the way count as done. GoTo stops at the first problem, and returns it.
+func (s *Session) GoTo(target *script.Entry) (problem string) {
+	if isAlreadyShown := slices.Contains(s.Says(), target); isAlreadyShown {
+		return "" // it has been played with the other text at the cursor
 	}
-	for at := s.Player.Upcoming(); at != nil && msg == ""; at = s.Player.Upcoming() {
-		msg = s.playEntry()
-		if at == e {
+	defer s.refresh()
+
+	for next := s.Player.Upcoming(); next != nil; next = s.Player.Upcoming() {
+		problem = s.playEntry()
+		if next != target {
+			s.markDone(next)
+		}
+
+		if problem != "" {
+			return problem
+		}
+		if next == target {
 			break
 		}
-		switch at.Kind {
-		case script.Ask:
-			s.Answers[at] = firstCorrectAnswer(at)
-		case script.Try:
-			s.Trials[at] = noteTriedBefore
-		}
 	}
-	if msg == "" {
-		msg = s.playUntilStep()
+	return s.playNonStepEntries()
+}
+
+// markDone marks a question as answered correctly, or a search that a lesson asks for as already run.
+func (s *Session) markDone(e *script.Entry) {
+	switch e.Kind {
+	case script.Ask:
+		s.Answers[e] = firstCorrectAnswer(e)
+	case script.Try:
+		s.Trials[e] = noteTriedBefore
 	}
-	s.refresh()
-	return msg
 }
 
 // firstCorrectAnswer returns the number, from 1, of e's first correct answer, or 0.

@@ -21,23 +21,23 @@ type Search struct {
 	from     *timeline.Point // where the search starts
 	about    ask.About
 	world    *engine.World
-	asked    *ask.Case // for the follow-up search
+	model    *ask.Case // the question and its bounds, for the follow-up search
 	ctx      context.Context
 	cancel   context.CancelFunc
 	progress atomic.Pointer[explore.Progress]
 	interim  atomic.Pointer[interimResult]
 	answer   *ask.Answer     // nil while the search runs
 	run      []engine.Choice // the run that was found, if any
-	loop     int             // length of the cycle at the end of run
 
-	rising string // the numbers that are higher after each round of the cycle, such as "terms"; may be empty
+	cycleLength int    // the number of steps at the end of run that form a cycle; may be 0
+	renumbered  string // the numbers that are higher after each round of the cycle, such as "terms"; may be empty
 
 	waitsForUser bool // any further search, even a follow-up, waits until the user asks again
 
 	other *Elsewhere // a run found under another configuration, or nil
 
-	twin    []engine.Choice // leads to a state that the node cannot distinguish from this one
-	hasTwin bool            // twin is valid
+	runToTwin []engine.Choice // leads to a state that the node cannot distinguish from this one
+	hasTwin   bool            // runToTwin is valid
 }
 
 // interimResult is what is known while a search still runs.
@@ -48,16 +48,16 @@ type interimResult struct {
 
 // Answered is the result of a search. Pass it to Session.Learn.
 type Answered struct {
-	Of             *Search
-	Report         *explore.Report
-	run            []engine.Choice
-	unrepaired     *explore.Report // the result without restarts and heals, if that was searched too
-	unmet          string          // the comparisons in the goal that never held
-	grown          *ask.Case       // the question that Report is about, if it grew
-	hasLargerModel bool            // Report is about less than the whole question
-	waitsForUser   bool            // see Search.waitsForUser
-	took           time.Duration
-	err            error
+	Of                   *Search
+	Report               *explore.Report
+	run                  []engine.Choice
+	reportWithoutRepairs *explore.Report // the result without restarts and heals, if that was searched too
+	unmetComparisons     string          // the comparisons in the goal that never held
+	grown                *ask.Case       // the question that Report is about, if it grew
+	hasLargerModel       bool            // Report is about less than the whole question
+	waitsForUser         bool            // see Search.waitsForUser
+	took                 time.Duration
+	err                  error
 }
 
 const msgSearchOn = "w searches on."
@@ -72,18 +72,13 @@ const searchMemory = 2 << 30
 // point, there is no budget. Lessons and files with a check section fix the model themselves.
 func (s *Session) CanBreak() (search func() Answered, err error) {
 	check := s.newSafetyCheck()
-	find := func(ctx context.Context, w *engine.World, o explore.Options) (r, _ *explore.Report, err error) {
-		r, err = check.search(ctx, w, o)
-		return r, nil, err
-	}
-
-	answer, err := s.startQuery(check.at, ask.About{Property: check.property}, find)
+	check.query, err = s.replaceQuery(check.at, ask.About{Property: check.property})
 	if err != nil {
 		return nil, err
 	}
 
-	check.query = s.Asked // startQuery has just created it
-	return func() Answered { return check.addCoverage(answer()) }, nil
+	runQuery := s.prepareSearch(check.query, withSingleReport(check.search))
+	return func() Answered { return check.addCoverage(runQuery()) }, nil
 }
 
 // newSafetyCheck decides how the scenario's invariant is to be checked from the cursor.
@@ -92,10 +87,12 @@ func (s *Session) newSafetyCheck() *safetyCheck {
 	system := here.World.System()
 	property := ask.Property(system, "") // the one that the scenario is about; nil means all
 
+	// Normally the check tries ever larger models until it finds a violation. In these cases it uses only one.
 	scriptSetsBounds := s.Script.Head.Check != nil || s.isLessonOrExercise()
-	isReachability := property != nil && property.Sometimes
+	isReachability := property != nil && property.Sometimes // such a goal is never violated
 	runsExternalProgram := system.Protocol().Outside
 
+	// Asking again lifts the budget of states, but only if the previous answer left a further search to the user.
 	previous := s.Asked
 	wasAnsweredHere := previous != nil && previous.at == here && previous.answer != nil
 
@@ -127,7 +124,7 @@ func (c *safetyCheck) search(ctx context.Context, w *engine.World, o explore.Opt
 	if c.hasFixedModel {
 		return ask.Break(ctx, c.at, c.property, w, o)
 	}
-	if !c.isAskedAgain {
+	if c.hasBudget() {
 		o.Budget = workload.StateBudget
 		return c.searchGrowingModels(ctx, o)
 	}
@@ -140,6 +137,7 @@ func (c *safetyCheck) search(ctx context.Context, w *engine.World, o explore.Opt
 	// The invariant may hold only because too few client calls compete. Then it is checked again with more.
 	lacksCalls := c.addsCalls && len(workload.Missing(w, w.System().Config().Menu.Calls)) > 0
 	if lacksCalls {
+		// This time o has no budget, so only the largest model is searched: the one with the added calls.
 		return c.searchGrowingModels(ctx, o)
 	}
 	return report, nil
@@ -148,7 +146,7 @@ func (c *safetyCheck) search(ctx context.Context, w *engine.World, o explore.Opt
 // searchGrowingModels checks the invariant on ever larger models. It remembers the model that the report is about,
 // so that addCoverage can add it to the answer.
 func (c *safetyCheck) searchGrowingModels(ctx context.Context, o explore.Options) (*explore.Report, error) {
-	model := *c.query.asked // a copy, because Grow changes it
+	model := *c.query.model // a copy, because Grow changes it
 	model.Options = o
 	isLargest, err := model.Grow(ctx, c.addsCalls)
 
@@ -157,11 +155,15 @@ func (c *safetyCheck) searchGrowingModels(ctx context.Context, o explore.Options
 	return model.Report, err
 }
 
+// hasBudget reports whether the check may visit only a limited number of states, to answer quickly. A fixed model
+// is searched in full, and so is any model when the user asks a second time.
+func (c *safetyCheck) hasBudget() bool { return !c.hasFixedModel && !c.isAskedAgain }
+
 // addCoverage adds to an answer which model was searched. If the search had a budget of states, it also notes
 // whether a larger model is left, and whether further searches must wait until the user asks again.
 func (c *safetyCheck) addCoverage(a Answered) Answered {
 	a.grown = c.grown
-	if hadBudget := c.grown != nil && !c.isAskedAgain; !hadBudget {
+	if !c.hasBudget() {
 		return a
 	}
 
@@ -169,8 +171,8 @@ func (c *safetyCheck) addCoverage(a Answered) Answered {
 
 	// If the check has chosen the client calls itself, its answer names them. An automatic follow-up would
 	// overwrite that text.
-	holdsForAddedCalls := c.addsCalls && a.err == nil && a.Report.Exhausted
-	a.waitsForUser = a.hasLargerModel || holdsForAddedCalls
+	isProvedWithAddedCalls := c.addsCalls && a.err == nil && a.Report.Exhausted
+	a.waitsForUser = a.hasLargerModel || isProvedWithAddedCalls
 	return a
 }
 
@@ -210,44 +212,98 @@ func (s *Session) CannotKnow(node engine.NodeID, value string) (search func() An
 // searchFunc runs a search from w. It may return the report of a second, related search.
 type searchFunc func(ctx context.Context, w *engine.World, o explore.Options) (r, beside *explore.Report, err error)
 
+// withSingleReport adapts a search to searchFunc, whose second report (for the same search without repairs) is optional.
+func withSingleReport(search func(context.Context, *engine.World, explore.Options) (*explore.Report, error)) searchFunc {
+	return func(ctx context.Context, w *engine.World, o explore.Options) (report, withoutRepairs *explore.Report, err error) {
+		report, err = search(ctx, w, o)
+		return report, nil, err
+	}
+}
+
 // startQuery replaces the current query and returns the blocking function that answers it. Moving
 // the cursor, or Forget, cancels it.
 func (s *Session) startQuery(from *timeline.Point, about ask.About, find searchFunc) (search func() Answered, err error) {
-	s.Forget()
-	at := s.Time.Cursor()
-	menu := ask.MenuAt(s.headerForSearch(), at.World)
-	menu.Never = s.activeBans()
-	about.At, about.Menu = at, &engine.Menu{Calls: menu.Calls}
-	menu, network := about.Place(from.World, menu)
-	w, err := ask.From(from.World, menu, network)
+	query, err := s.replaceQuery(from, about)
 	if err != nil {
 		return nil, err
 	}
-	ctx, cancel := context.WithCancel(context.Background())
-	if s.Exercising() && !s.exercise.here.Solved() {
-		s.exercise.helped++
+	return s.prepareSearch(query, find), nil
+}
+
+// replaceQuery cancels the current model checker query, and makes a new one current. The question is asked at the
+// cursor, and its search will begin at start.
+func (s *Session) replaceQuery(start *timeline.Point, question ask.About) (*Search, error) {
+	s.cancelSearch()
+	model, err := s.newModel(start.World, question)
+	if err != nil {
+		return nil, err
 	}
-	q := &Search{at: at, from: from, about: about, world: w, ctx: ctx, cancel: cancel}
-	q.asked = &ask.Case{About: about, At: at, Menu: menu, World: w, Options: explore.Options{
-		MaxMemory: ask.Memory(searchMemory), Reduce: about.Reductions(),
-	}}
-	s.Asked = q
-	o := explore.Options{MaxMemory: ask.Memory(searchMemory), Progress: func(p explore.Progress) { q.progress.Store(&p) }, Rest: s.Rest}
-	o.Reduce = about.Reductions()
-	o.Early = func(e explore.Early) { q.storeInterim(from.World, e) }
+
+	if s.Exercising() && !s.exercise.here.Solved() {
+		s.exercise.helped++ // asking the model checker counts as a hint
+	}
+
+	ctx, cancel := context.WithCancel(context.Background())
+	query := &Search{at: model.At, from: start, about: model.About, world: model.World, model: model, ctx: ctx, cancel: cancel}
+	s.Asked = query
+	return query, nil
+}
+
+// newModel returns the model checker's input for a question at the cursor: the fault model (a Menu), the state
+// start under that fault model, and the limits of the search.
+func (s *Session) newModel(start *engine.World, question ask.About) (*ask.Case, error) {
+	at := s.Time.Cursor()
+	faults := ask.MenuAt(s.headerForSearch(), at.World)
+	faults.Never = s.activeBans()
+
+	question.At = at
+	question.Menu = &engine.Menu{Calls: faults.Calls}
+	faults, network := question.Place(start, faults) // adapts both to the kind of question
+	initial, err := ask.From(start, faults, network)
+	if err != nil {
+		return nil, err
+	}
+
+	options := explore.Options{MaxMemory: ask.Memory(searchMemory), Reduce: question.Reductions()}
+	return &ask.Case{About: question, At: at, Menu: faults, World: initial, Options: options}, nil
+}
+
+// prepareSearch returns a blocking function that answers a query by calling find. While it runs, it publishes its
+// progress and interim results in the query, for the screen to show.
+func (s *Session) prepareSearch(query *Search, find searchFunc) func() Answered {
+	initial, question := query.world, query.about
+
+	options := query.model.Options
+	options.Rest = s.Rest // the callback with which a search yields the CPU
+	options.Progress = func(p explore.Progress) { query.progress.Store(&p) }
+	options.Early = func(e explore.Early) { query.storeInterim(query.from.World, e) }
+
 	return func() Answered {
 		began := time.Now()
-		r, beside, err := find(ctx, w, o)
+		report, withoutRepairs, err := find(query.ctx, initial, options)
 		if err != nil {
-			return Answered{Of: q, err: err}
+			return Answered{Of: query, err: err}
 		}
-		answered := Answered{Of: q, Report: r, unrepaired: beside, took: time.Since(began)}
-		if about.Goal != "" && about.Node == "" && !r.Found && (r.Course == nil || r.Refuted()) {
-			answered.unmet = ask.Unmet(w, about.Goal)
+
+		result := Answered{Of: query, Report: report, reportWithoutRepairs: withoutRepairs, took: time.Since(began)}
+		if hasMissedGoal(question, report) {
+			result.unmetComparisons = ask.Unmet(initial, question.Goal)
 		}
-		answered.run, answered.err = ask.Run(from.World, r.Trace)
-		return answered
-	}, nil
+		result.run, result.err = ask.Run(query.from.World, report.Trace)
+		return result
+	}
+}
+
+// hasMissedGoal reports whether a question has a goal that the search did not reach or, if the question is about
+// liveness, that some run never reaches.
+func hasMissedGoal(question ask.About, report *explore.Report) bool {
+	isAboutKnowledge := question.Node != "" // then Goal is a value that the node may know, and not a target
+	if question.Goal == "" || isAboutKnowledge || report.Found {
+		return false
+	}
+
+	isLiveness := report.Course != nil
+	return !isLiveness || report.Refuted()
 }
 
 // headerForSearch returns the header that bounds a search from the cursor. In simulated time, if it
@@ -292,56 +348,70 @@ func (s *Session) Learn(a Answered) (answer ask.Answer, more []string, err error
 	return answer, s.answerNotes(answer), nil
 }
 
-// storeDetails copies the facts about a finished search that the answer's text and any follow-up search need.
+// storeDetails copies the facts about a finished search into its query, from which the answer's text is written
+// and any follow-up search starts.
 func (s *Search) storeDetails(a Answered) {
 	if model := a.grown; model != nil { // the result may be about another model than the one first asked about
-		s.asked = model
+		s.model = model
 		s.about = model.About
 		s.world = model.World
 	}
-
-	s.about.Took = a.took
-	s.about.Unrepaired = a.unrepaired
-	s.about.Unmet = a.unmet
 	s.waitsForUser = a.waitsForUser
+
+	// The text mentions the duration, the result without restarts and heals, and the parts of a goal that never held.
+	forText := &s.about
+	forText.Took = a.took
+	forText.Unrepaired = a.reportWithoutRepairs
+	forText.Unmet = a.unmetComparisons
 }
 
 // storeRun keeps the run that a search has found, if any, so that the user can step through it.
 func (s *Search) storeRun(a Answered) {
 	s.run = a.run
-	if liveness := a.Report.Course; liveness != nil { // a counterexample to liveness ends in a cycle
-		s.loop = liveness.Loop
-		s.rising = liveness.Renumbered // such as "terms", if they grow with each round
-	}
+	s.storeCycle(a.Report)
 
 	// If the question was what a node knows, the run leads to a twin: a state that looks the same to that node.
 	isAboutKnowledge := s.about.Node != ""
-	s.twin = a.run
 	s.hasTwin = isAboutKnowledge && a.Report.Found
+	s.runToTwin = a.run // valid only if hasTwin is set
 }
 
-// answerNotes returns the lines to show with an answer. Hints on how to view a run that was found replace the
-// answer's details, unless those explain what blocks progress (answer.Against).
-func (s *Session) answerNotes(answer ask.Answer) []string {
-	var hints []string
-	if len(s.Asked.run) > 0 {
-		hints = append(hints, MsgWalk)
+// storeCycle keeps the cycle in which a counterexample to liveness ends. Only a liveness report has a Course.
+func (s *Search) storeCycle(report *explore.Report) {
+	if course := report.Course; course != nil {
+		s.cycleLength = course.Loop
+		s.renumbered = course.Renumbered // the counters that grow with each round, such as "terms"
 	}
-	if s.Asked.hasTwin {
+}
+
+// answerNotes returns the lines to show with the model checker's answer. Hints on how to view a run that was found
+// replace the answer's details, unless those explain what blocks progress.
+func (s *Session) answerNotes(answer ask.Answer) []string {
+	query := s.Asked
+	var hints []string
+	if len(query.run) > 0 {
+		hints = append(hints, MsgWalk) // the key that steps through the run
+	}
+	if query.hasTwin { // a state that a node cannot distinguish from the current one
 		hints = append(hints, msgShowTwin)
 	}
 
-	if len(hints) == 0 {
-		return answer.More
+	details := answer.More
+	detailsExplainBlock := len(answer.Against) > 0 // Against lists the blockers, and the details repeat them
+	switch {
+	case len(hints) == 0:
+		return details
+	case detailsExplainBlock:
+		return append(hints, details...)
 	}
-	if len(answer.Against) == 0 {
-		return hints
-	}
-	return append(hints, answer.More...)
+	return hints
 }
 
 // Forget cancels any running search, and drops the query if it has no answer yet.
-func (s *Session) Forget() {
+func (s *Session) Forget() { s.cancelSearch() }
+
+// cancelSearch stops the model checker. An answered query is kept, so that its answer can still be shown.
+func (s *Session) cancelSearch() {
 	if q := s.Asked; q != nil {
 		q.cancel()
 		if q.answer == nil {
@@ -404,26 +474,26 @@ func (s *Session) OffersWalk() bool {
 func (s *Session) OffersTwin() bool { return s.Inquiry() != nil && s.Asked.hasTwin }
 
 // Walk adds the run that the model checker has found to the timeline as a branch. It leaves the cursor at the
-// start of that branch, so that the user can step through it.
-func (s *Session) Walk() string {
-	q := s.Asked
-	run := q.run
-	isStillSearching := q.answer == nil
-	if interim := q.interim.Load(); isStillSearching && interim != nil {
+// start of that branch, so that the user can step through it. It returns instructions for that, or an error message.
+func (s *Session) Walk() (msg string) {
+	query := s.Asked
+	run := query.run
+	isStillSearching := query.answer == nil
+	if interim := query.interim.Load(); isStillSearching && interim != nil {
 		run = interim.run
-		s.Forget() // cancel the search for a shorter run
+		s.cancelSearch() // it was looking for a shorter run
 	}
-	q.run = nil // offer it only once
+	query.run = nil // offer it only once
 
-	if err := s.addBranch(q.from, run); err != nil {
-		s.Jump(q.from)
+	if err := s.addBranch(query.from, run); err != nil {
+		s.Jump(query.from)
 		return err.Error()
 	}
-	s.markLoop(s.Time.Cursor(), q.loop, q.rising) // if the run ends in a cycle
+	s.markLoop(s.Time.Cursor(), query.cycleLength, query.renumbered) // if the run ends in a cycle
 
-	s.Jump(q.from)
-	s.Record.Move(q.from)
-	s.Inputs.Follows = false // stepping forward follows the new branch, not the script
+	s.Jump(query.from)
+	s.Record.Move(query.from)
+	s.stopFollowingScript()
 	return msgWalking
 }
 

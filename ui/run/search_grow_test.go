@@ -19,12 +19,12 @@ func (c cluster) askSmallest(budget int) *ask.Case {
 	}
 
 	q := c.Asked
-	q.asked.Options.Budget = budget
-	q.asked.Options.Early = func(explore.Early) { q.cancel() }
-	if _, err := q.asked.Grow(q.ctx, true); err != nil {
+	q.model.Options.Budget = budget
+	q.model.Options.Early = func(explore.Early) { q.cancel() }
+	if _, err := q.model.Grow(q.ctx, true); err != nil {
 		c.t.Fatal(err)
 	}
-	return q.asked
+	return q.model
 }
 
 func TestSmallestQuestionNeedsTheCentralRule(t *testing.T) {
@@ -66,7 +66,7 @@ func TestSecondCheckSearchesOnWithoutABudget(t *testing.T) {
 		t.Fatalf("got %q, %v; want an offer to search on", answer.Short, err)
 	}
 
-	if msg := c.walkToAnswer(c.CanBreak()); !strings.HasPrefix(msg, "✗") || c.Asked.asked.Menu.Crashes != 1 {
+	if msg := c.walkToAnswer(c.CanBreak()); !strings.HasPrefix(msg, "✗") || c.Asked.model.Menu.Crashes != 1 {
 		t.Errorf("the second search ends with %q, want a violation in the whole question", msg)
 	}
 }

@@ -41,7 +41,7 @@ type Session struct {
 	kept keptState
 
 	notes            map[*timeline.Point][]*script.Entry // the narration and questions at each point
-	shown            map[string]*script.Entry            // revealed panes, with the question that was open before each
+	revealedAfter    map[string]*script.Entry            // revealed panes, with the question that was open before each
 	revisited        map[*timeline.Point]bool            // points that the script has returned to and not yet narrated again
 	loops            map[*timeline.Point]*timeline.Point // maps the end of a cycle to its start
 	lastVisited      map[*timeline.Branch]*timeline.Point
@@ -89,27 +89,27 @@ func newSession(s *script.Script, w *engine.World) *Session {
 	notes := map[*timeline.Point][]*script.Entry{}
 	return &Session{
 		Script: player.Script(), Player: player, Time: player.Timeline(), Sim: sim.New(player.Timeline()),
-		Inputs:      whatif.NewAccount(player.At()),
-		Moments:     moments.NewIndex(notes),
-		notes:       notes,
-		shown:       map[string]*script.Entry{},
-		revisited:   map[*timeline.Point]bool{},
-		lastVisited: map[*timeline.Branch]*timeline.Point{},
-		loops:       map[*timeline.Point]*timeline.Point{},
-		Answers:     map[*script.Entry]int{},
-		Tried:       map[*script.Entry]int{},
-		Passed:      map[*script.Entry]bool{},
-		titles:      map[*timeline.Point][]string{},
-		Trials:      map[*script.Entry]string{},
-		Record:      &Recording{},
-		exercise:    exercise{paths: map[*timeline.Point]*goalPath{}, cancel: func() {}, compiled: map[string]*script.Expr{}},
-		trim:        initialTrim(&s.Head),
+		Inputs:        whatif.NewAccount(player.At()),
+		Moments:       moments.NewIndex(notes),
+		notes:         notes,
+		revealedAfter: map[string]*script.Entry{},
+		revisited:     map[*timeline.Point]bool{},
+		lastVisited:   map[*timeline.Branch]*timeline.Point{},
+		loops:         map[*timeline.Point]*timeline.Point{},
+		Answers:       map[*script.Entry]int{},
+		Tried:         map[*script.Entry]int{},
+		Passed:        map[*script.Entry]bool{},
+		titles:        map[*timeline.Point][]string{},
+		Trials:        map[*script.Entry]string{},
+		Record:        &Recording{},
+		exercise:      exercise{paths: map[*timeline.Point]*goalPath{}, cancel: func() {}, compiled: map[string]*script.Expr{}},
+		trim:          initialTrim(&s.Head),
 	}
 }
 
 // refresh updates everything that is derived from the cursor. It must be called after every change.
 func (s *Session) refresh() {
-	s.Turn++
+	s.markViewChanged()
 	if s.Inputs.Follows && s.AtScript() {
 		s.Time.EndAtCursor() // what comes next is the script, and not an earlier continuation
 	}
@@ -126,6 +126,9 @@ func (s *Session) refresh() {
 	}
 	s.updateWatches()
 }
+
+// markViewChanged tells front ends to redraw. They watch the counter s.Turn.
+func (s *Session) markViewChanged() { s.Turn++ }
 
 // Says returns the entries to show at the cursor: the script's narration up to any deferred
 // question, and the current prediction.

@@ -22,21 +22,15 @@ func (s *Session) Snapshot() (*script.Script, error) {
 		return scratch.Snapshot()
 	}
 
-	text := s.Record.Text()
-	unplayed, end, err := s.snapshotEnding()
+	recorded := s.Record.Text()
+	unplayed, endID, err := s.snapshotEnding()
 	if err != nil {
 		return nil, err
 	}
-	text += unplayed
-	if end != "" { // otherwise EndAt picks the tip of the last branch
-		text += backLine(end) // EndAt can correct or remove a final jump, but adds none to a script without jumps
-	}
-
-	whole, err := s.parseRecording(text)
+	whole, err := s.parseEndingAt(recorded+unplayed, endID)
 	if err != nil {
 		return nil, err
 	}
-	recfile.EndAt(whole, end)
 
 	// The header gets the range of steps that replays show. An exercise keeps its recorded header.
 	if isExercise := s.Script.Head.Lesson.Goal != ""; !isExercise {
@@ -46,46 +40,71 @@ func (s *Session) Snapshot() (*script.Script, error) {
 	return whole, nil
 }
 
+// parseEndingAt parses the text of a recording, and makes it end at the point with the given ID, such as "b7".
+// An empty ID means the tip of the branch on which the text stops.
+func (s *Session) parseEndingAt(text, endID string) (*script.Script, error) {
+	if endID != "" {
+		text += backLine(endID)
+	}
+	recording, err := s.parseRecording(text)
+	if err != nil {
+		return nil, err
+	}
+
+	// The recording may now end in several jumps, or in a needless one. Reduce them to at most one.
+	recfile.EndAt(recording, endID)
+	return recording, nil
+}
+
 // snapshotEnding decides how a snapshot of the run ends. It returns the unplayed lines of the script to append, if
 // any, and the ID of the final point. An empty ID means the tip of the branch on which those lines stop.
 func (s *Session) snapshotEnding() (unplayed, endID string, err error) {
-	tip := s.trimmedLineEnd()
-	tipID := s.Record.ID(tip)
-	isOnScript := s.endsOnScript(tip)
-	hasUnplayed := s.Coming() != nil
-	isUntrimmedScenario := !s.hasTrim() && !s.scriptIsRecording()
-
-	switch {
-	case s.isLessonOrExercise(): // a student resumes at the cursor
+	if s.isLessonOrExercise() { // a student resumes at the cursor
 		return "", s.Record.ID(s.Time.Cursor()), nil
+	}
 
-	case hasUnplayed && isOnScript: // the run goes on to the end of the script
-		return s.recordRestOfScript()
+	tip := s.trimmedLineEnd()
+	if s.endsOnScript(tip) {
+		return s.endingOnScript(tip) // only this may yield an empty ID
+	}
 
-	case hasUnplayed && !s.Script.BuiltIn:
-		// The user has left their own script. Unlike a built-in one, it cannot be looked up later, so it is kept whole.
+	// The user has left the script, so the snapshot ends on their branch. A built-in script can be looked up
+	// later, but the rest of any other must be included.
+	endID = s.Record.ID(tip)
+	if hasUnplayed := s.Coming() != nil; hasUnplayed && !s.Script.BuiltIn {
 		unplayed, _, err = s.recordRestOfScript()
-		return unplayed, tipID, err
+	}
+	return unplayed, endID, err
+}
 
-	case isOnScript && isUntrimmedScenario: // a fully played scenario ends where its author has ended it
+// endingOnScript decides how a snapshot ends if its branch, which ends at tip, still follows the script. It returns
+// the script's unplayed lines, if any, and the ID of the final point.
+func (s *Session) endingOnScript(tip *timeline.Point) (unplayed, endID string, err error) {
+	if hasUnplayed := s.Coming() != nil; hasUnplayed {
+		return s.recordRestOfScript()
+	}
+
+	// A hand-written scenario ends where its author has ended it, unless a trim selects the branch.
+	if !s.scriptIsRecording() && !s.hasTrim() {
 		return "", s.Record.ID(s.Player.At()), nil
 	}
-	return "", tipID, nil
+	return "", s.Record.ID(tip), nil
 }
 
 // trimmedLineEnd returns the end of the branch that replays show. That is the branch on which the trim (a range of
 // steps) was set or, without a trim, the current branch.
 func (s *Session) trimmedLineEnd() *timeline.Point {
 	switch {
-	case s.isOnTrimmedLine():
-		return s.keptEnd()
-	case s.trimPoint != nil:
+	case !s.hasTrim(), s.isOnTrimmedLine():
+		return s.visibleLineEnd()
+	case s.trimPoint != nil: // the trim was set at this point of another branch
 		return s.trimPoint.Branch.Tip()
 	}
 	return s.Player.At() // the trim lies in the unplayed part of the script
 }
 
 // SnapshotOfLine is like Snapshot, but always ends on the branch that the user sees, as an export should.
+// Snapshot does so too, except if that branch was undone or removed, or if replays are trimmed to another branch.
 func (s *Session) SnapshotOfLine() (*script.Script, error) {
 	snapshot, err := s.Snapshot()
 	isExercise := s.Script.Head.Lesson.Goal != "" // its snapshot ends at the cursor already
@@ -93,19 +112,27 @@ func (s *Session) SnapshotOfLine() (*script.Script, error) {
 		return snapshot, err
 	}
 
-	// An export would leave out an undone branch, so it is marked as kept.
 	if s.branches().IsHidden(s.Time.Cursor()) {
-		recfile.EndAt(snapshot, s.Record.ID(s.lineEnd()))
-		snapshot.Entries = append(snapshot.Entries, recfile.Kept.Entry())
+		endOnHiddenBranch(snapshot, s.Record.ID(s.lineEnd()))
 	}
-
-	// A range of steps that was chosen for another branch does not apply.
-	if !s.isOnTrimmedLine() {
-		snapshot.Head.Begin = 0
-		snapshot.Head.End = 0
-		recfile.EndAt(snapshot, s.Record.ID(s.lineEnd()))
+	if s.isTrimOnOtherBranch() {
+		endWithoutTrim(snapshot, s.Record.ID(s.lineEnd()))
 	}
 	return snapshot, nil
+}
+
+// endOnHiddenBranch makes a recording end at a point that was undone or removed. It marks the steps to that point
+// as kept, or an export would leave them out.
+func endOnHiddenBranch(recording *script.Script, endID string) {
+	recfile.EndAt(recording, endID)
+	recording.Entries = append(recording.Entries, recfile.Kept.Entry())
+}
+
+// endWithoutTrim makes a recording end at a point, and clears the range of steps to which replays are limited.
+func endWithoutTrim(recording *script.Script, endID string) {
+	recording.Head.Begin = 0
+	recording.Head.End = 0
+	recfile.EndAt(recording, endID)
 }
 
 func backLine(point string) string { return "back " + point + "\n" }

@@ -89,42 +89,45 @@ func (s *Session) undoStep(p *timeline.Point) bool {
 
 // rewindBefore moves the cursor to the parent of first, and records first and all later steps as undone.
 func (s *Session) rewindBefore(first *timeline.Point) {
-	s.Record.createFile()
-	s.Record.Move(s.lineEnd()) // an undo applies to the branch that the recording comes back from
+	s.Record.createFile() // the file is created at the user's first action, which in a reopened run may be this undo
+
+	// An undo is recorded as a jump back from the tip of the undone branch, followed by a comment.
+	s.Record.Move(s.lineEnd())
 	s.Time.Jump(first.Parent)
 	s.recordUndo()
 }
 
-// resumeAfterUndo prepares the run to go on from the cursor, and reports whether it follows the script again.
-// pending lists the messages that stay delayed. undone is the first step taken back, or nil if there was none.
-func (s *Session) resumeAfterUndo(pending whatif.Pending, undone *timeline.Point) bool {
+// resumeAfterUndo prepares the run to go on from the cursor. It rejoins the script if possible, and reports whether
+// it did. Otherwise the scheduler takes over if it must, or else the run goes on as before.
+//
+// pending has the user's earlier actions at the cursor. undone is the first step taken back, or nil if there was none.
+func (s *Session) resumeAfterUndo(pending whatif.Pending, undone *timeline.Point) (isBackOnScript bool) {
 	at := s.Time.Cursor()
-	if len(pending.Delays) > 0 {
+	if len(pending.Delays) > 0 { // messages stay delayed, which the script does not expect
 		pending.LeavesScript = true
 		s.setPending(at, pending)
 	} else {
-		// Keyed fixes the random latencies, so that the run goes on as the comparison without the fault has shown.
-		s.setPending(at, whatif.Pending{Keyed: pending.Keyed})
-		if s.rejoinScript(undone) {
-			return true
-		}
+		latencyKey := pending.Keyed // it is kept so that the undo does not change the random latencies
+		s.setPending(at, whatif.Pending{Keyed: latencyKey})
+		isBackOnScript = s.rejoinScript(undone)
 	}
 
-	if undone != nil && s.needsSchedulerAfterUndo(undone) {
+	if !isBackOnScript && undone != nil && s.needsSchedulerAfterUndo(undone) {
 		s.RunOn()
 	}
-	return false
+	return isBackOnScript
 }
 
-// needsSchedulerAfterUndo reports whether the scheduler must take over now that a step has been undone. Without
-// it, the script would repeat that step, or a cluster that was running in simulated time would stop.
+// needsSchedulerAfterUndo reports whether the scheduler must take over, now that the cursor is back before an undone
+// step. Without it, the script would repeat that step, or a cluster that was running in simulated time would stop.
 func (s *Session) needsSchedulerAfterUndo(undone *timeline.Point) bool {
+	// The what-if of an earlier fault can supply the next step. But where the script continues, it takes precedence.
 	if s.hasWhatIfStep() && !s.AtScript() {
-		return false // the what-if of an earlier fault supplies the next step
+		return false
 	}
 
-	wasFirstTimedStep := undone.Timing.Timed() && !s.Timed()
-	return s.IsScripted(undone) || wasFirstTimedStep
+	hasLeftSimulatedTime := undone.Timing.Timed() && !s.Timed()
+	return s.IsScripted(undone) || hasLeftSimulatedTime
 }
 
 func (s *Session) lineEnd() *timeline.Point {

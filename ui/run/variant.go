@@ -14,10 +14,10 @@ import (
 // Variant is a run replayed under another configuration, as a script. Its narration names the
 // choices that are no longer possible.
 type Variant struct {
-	Script *script.Script
-	here   int // number of choices up to the old cursor
-	Lost   int // how many choices before the cursor are no longer possible
-	Change string
+	Script     *script.Script
+	cursorStep int // number of choices up to the old cursor
+	Lost       int // how many choices before the cursor are no longer possible
+	Change     string
 }
 
 // plannedChoices returns the choices of the current line followed by the script's remaining ones,
@@ -89,12 +89,12 @@ func (s *Session) repeatChoices(v *Variant, start *engine.World) error {
 
 	steps, cursor := s.annotatedSteps(notes)
 	builder := variantBuilder{variant: v, oldState: s.Time.Start().World, newState: start}
-	skipped, err := builder.addSteps(steps[:cursor])
+	impossibleCount, err := builder.addSteps(steps[:cursor])
 	if err != nil {
 		return err
 	}
-	v.Lost = skipped
-	v.here = v.Script.Choices()
+	v.Lost = impossibleCount
+	v.cursorStep = cursor - impossibleCount
 
 	_, err = builder.addSteps(steps[cursor:])
 	return err
@@ -252,11 +252,18 @@ func ChangeLines(sys *engine.System, line string) []string {
 // Resume starts this session, opened on v.Script, at the position of session old and with its modes
 // and score. A run in simulated time runs on from there.
 func (s *Session) Resume(v *Variant, old *Session) {
-	s.origin, s.Quizzing, s.Score, s.Free, s.Rest = old.First(), old.Quizzing, old.Score, old.Free, old.Rest
+	s.origin = old.First() // the script before any change of configuration
+	s.Quizzing = old.Quizzing
+	s.Score = old.Score
+	s.Free = old.Free
+	s.Rest = old.Rest
+
+	// Play the variant up to the step that corresponds to the old cursor.
 	s.Begin()
-	for s.Time.Cursor().Step < v.here && s.Player.Upcoming() != nil {
+	for s.Time.Cursor().Step < v.cursorStep && s.Player.Upcoming() != nil {
 		s.Follow()
 	}
+
 	s.Sim.Settings = old.Sim.Settings
 	if old.Timed() {
 		s.RunOn()

@@ -22,7 +22,7 @@ func TestUnchangedVariantIsTheSameRun(t *testing.T) {
 			continue
 		}
 		again := beginSession(t, v.Script)
-		for again.Time.Cursor().Step < v.here && again.Player.Upcoming() != nil {
+		for again.Time.Cursor().Step < v.cursorStep && again.Player.Upcoming() != nil {
 			again.playEntry()
 		}
 		if v.Lost > 0 || v.Change != "" || again.Time.Cursor().World.Fingerprint() != s.Time.Cursor().World.Fingerprint() {

@@ -20,8 +20,13 @@ func (s *Session) isWhatIf() bool { return !s.Free && s.Inputs.IsWhatIf(s.Time.C
 // isOwnWhatIf reports whether the cursor is in a what-if that the user has begun in this session, as opposed
 // to one that is replayed from the open file.
 func (s *Session) isOwnWhatIf() bool {
-	at := s.Time.Cursor()
-	return s.isWhatIf() && !s.endsOnScript(at)
+	if !s.isWhatIf() {
+		return false
+	}
+
+	// All steps of the open file count as the script, even those of a recorded what-if.
+	isReplayedFromFile := s.endsOnScript(s.Time.Cursor())
+	return !isReplayedFromFile
 }
 
 // hasWhatIfStep reports whether the current line ends at the cursor, and a what-if goes on from there.
@@ -107,21 +112,24 @@ func (s *Session) scriptAfter(p *timeline.Point) (steps []sim.Event) {
 // nextScripted returns the step that the script has already taken after p, or nil. If the script branches at p, it
 // prefers the branch on the screen, then the path to the script player's position, and then any other.
 func (s *Session) nextScripted(p *timeline.Point, pathToPlayer []*timeline.Point) *timeline.Point {
-	isAtPlayer := p == s.Player.At()
-	if isAtPlayer && s.Player.Left() > 0 { // the next step is yet to be played
-		return nil
+	onScreen := s.scriptedSuccessor(s.Time.Line(), p)
+	if p != s.Player.At() {
+		return cmp.Or(onScreen, s.scriptedSuccessor(pathToPlayer, p), s.scriptedChild(p))
 	}
 
-	for _, path := range [][]*timeline.Point{s.Time.Line(), pathToPlayer} {
-		if next := successorOn(path, p); next != nil && s.IsScripted(next) {
-			return next
-		}
+	// The player is at p, so any scripted steps after p are on branches from which the script has jumped back.
+	if stepsLeft := s.Player.Left(); stepsLeft > 0 {
+		return nil // the script goes on with its unplayed steps instead
 	}
+	return onScreen // nothing replaces the old branch, as in a recording that the user rewound before quitting
+}
 
-	if isAtPlayer { // the script stops here; any children are on branches that it has left
-		return nil
+// scriptedSuccessor returns the point after p on a path if the script has taken that step, and otherwise nil.
+func (s *Session) scriptedSuccessor(path []*timeline.Point, p *timeline.Point) *timeline.Point {
+	if next := successorOn(path, p); next != nil && s.IsScripted(next) {
+		return next
 	}
-	return s.scriptedChild(p)
+	return nil
 }
 
 // unplayedSteps returns the steps that the player has yet to take before it goes back or ends.
@@ -146,9 +154,9 @@ func (s *Session) unplayedSteps() (steps []sim.Event) {
 	return steps
 }
 
-// comparisonKey returns the value of Timing.Keyed for a fault at the cursor. With that key, messages get the same
-// random latencies as in the run without faults, so that the two runs can be compared. The key consists of the
-// scheduler's settings before the first fault. It is "" if no comparison will be made.
+// comparisonKey returns the scheduler's settings before the user's first fault, such as "clients=true&loss=0.1", to
+// be stored with a fault at the cursor. From this key, the scheduler replays the fault-free run and reuses its random
+// latencies, so that the two runs can be compared. The key is "" if no comparison will be made.
 func (s *Session) comparisonKey(fault engine.Choice) string {
 	if key := s.Sim.Instructions().Keyed; key != "" { // an earlier fault has set it
 		return key
@@ -188,9 +196,10 @@ func (s *Session) playAhead(step int) {
 	}
 
 	cursor := s.Time.Cursor()
-	for s.Player.Left() > 0 && s.Player.At().Step <= step {
+	hasStepsLeft := func() bool { return s.Player.Left() > 0 }
+	for hasStepsLeft() && s.Player.At().Step <= step {
 		s.playEntry()
 	}
-	s.playUntilStep() // the comments after the last step say who has caused it
+	s.playNonStepEntries() // the comments after the last step say who has caused it
 	s.Seek(cursor.Step)
 }

@@ -132,7 +132,7 @@ func (d *Document) withChanges(changes recfile.Changes) (*Update, error) {
 	if err != nil {
 		return nil, err
 	}
-	u, err := merge(f, d.included, changes)
+	u, err := mergeInto(f, d.included, changes)
 	if err != nil {
 		return nil, err
 	}
@@ -146,7 +146,7 @@ func (d *Document) withChanges(changes recfile.Changes) (*Update, error) {
 			return u, nil
 		}
 	}
-	return nil, errLayout
+	return nil, errEditsDoNotFit
 }
 
 // IsAt reports whether path names the document's file.

@@ -30,8 +30,8 @@ type Run interface {
 }
 
 var (
-	errDraftDiffers  = errors.New("the file cannot take these edits")
-	errDraftOutdated = errors.New("the file has changed since these edits")
+	errDraftNeedsCopy = errors.New("the file cannot take these edits")
+	errDraftOutdated  = errors.New("the file has changed since these edits")
 )
 
 // Draft returns a copy of the document with the user's unsaved edits, so that they survive the end of the run r.
@@ -58,7 +58,7 @@ func (d *Document) Draft(r Run, opened *script.Script, start *engine.World) (*Dr
 		return nil, err
 	}
 	next.baseText = []byte(snapshot.Print())
-	next.inPlaceErr = cmp.Or(next.inPlaceErr, errDraftDiffers)
+	next.inPlaceErr = cmp.Or(next.inPlaceErr, errDraftNeedsCopy)
 	return &Draft{Document: next}, nil
 }
 
@@ -118,17 +118,17 @@ func (d *Document) FindDraft() *Draft {
 		return nil
 	}
 
-	next := *d
-	next.baseText = text
+	draft := *d
+	draft.baseText = text
 	switch strings.TrimPrefix(string(comment), draftComment) {
 	case digest(d.onDisk):
 		// The file has not changed since the draft was stored.
-	case copyOnly:
-		next.inPlaceErr = errDraftDiffers
-	default:
-		next.inPlaceErr = errDraftOutdated
+	case copyOnly: // Store writes this in place of the digest if the edits can only be saved to another file
+		draft.inPlaceErr = errDraftNeedsCopy
+	default: // the digest of an older version of the file
+		draft.inPlaceErr = errDraftOutdated
 	}
-	return &Draft{Document: next}
+	return &Draft{Document: draft}
 }
 
 // DiscardDraft deletes the stored draft, if there is one.

@@ -16,7 +16,7 @@ import (
 	"synod/ui/internal/file/recfile"
 )
 
-var errLayout = errors.New("the edits do not fit between the lines of the file")
+var errEditsDoNotFit = errors.New("the edits do not fit between the lines of the file")
 
 // file is the lines of a script, grouped by the points that they belong to.
 type file struct {
@@ -64,9 +64,7 @@ func parseFile(source []byte, start *engine.World) (*file, error) {
 	if err != nil {
 		return nil, err
 	}
-	isRecording := s.Head.Encoding > 0
-	hasUnappliedEdits := isRecording && slices.ContainsFunc(s.Entries, recfile.IsEdit)
-	if truncated || s.Head.Continues != "" || hasUnappliedEdits {
+	if isAutomaticLog(s, truncated) {
 		return nil, errors.New("the file is the log of an automatic recording")
 	}
 
@@ -82,9 +80,19 @@ func parseFile(source []byte, start *engine.World) (*file, error) {
 	f.assignLines(lines, events)
 
 	if !slices.Equal(f.lines(keepShorthand), lines) { // then saving could lose a line
-		return nil, errLayout
+		return nil, errEditsDoNotFit
 	}
 	return f, nil
+}
+
+// isAutomaticLog reports whether s shows signs of having been appended to during a run, rather than saved as a
+// whole. Such a log may be cut short by a crash, span several files, or list edits as comments. In each case its
+// lines do not correspond to the run that the user sees.
+func isAutomaticLog(s *script.Script, isTruncated bool) bool {
+	continuesEarlierFile := s.Head.Continues != ""
+	isRecording := s.Head.Encoding > 0 // a hand-written script has no encoding version
+	hasEditComments := isRecording && slices.ContainsFunc(s.Entries, recfile.IsEdit)
+	return isTruncated || continuesEarlierFile || hasEditComments
 }
 
 // assignLines divides the lines of a script among the header and the events of playing it. An event owns the lines
@@ -182,16 +190,18 @@ func (f *file) lines(style splitStyle) []string {
 //	deliver all             > The note.
 //	                        deliver P1>A2 accept
 func splitShorthand(earlier []*visit, last *visit, style splitStyle) []string {
+	sourceLines := last.move.lines // the shorthand, and then any blank lines before the next entry
 	if style == expandShorthand {
-		shorthand, trailing := last.move.lines[0], last.move.lines[1:]
-		return slices.Concat([]string{"# " + shorthand}, formatSteps(earlier), []string{last.move.String()}, trailing)
+		commentedOut := "# " + sourceLines[0]
+		explicitLastStep := last.move.String()
+		return slices.Concat([]string{commentedOut}, formatSteps(earlier), []string{explicitLastStep}, sourceLines[1:])
 	}
 
 	lastNote := len(earlier) - 1
 	for !earlier[lastNote].hasEntries() {
 		lastNote--
 	}
-	return append(formatSteps(earlier[:lastNote+1]), last.move.lines...)
+	return append(formatSteps(earlier[:lastNote+1]), sourceLines...)
 }
 
 // formatSteps returns one script line for each step, followed by the lines of that step's notes and other entries.

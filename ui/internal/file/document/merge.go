@@ -16,39 +16,45 @@ type merger struct {
 	*file
 	Update
 	filePoints map[*timeline.Point]*timeline.Point // by the session's point
-	recorder   *script.Recorder                    // formats new steps; nil until the first
-	recorded   bytes.Buffer
+	formatter  *script.Recorder                    // formats new steps; nil until the first
+	output     bytes.Buffer                        // what formatter writes
 
 	fileBranches    recfile.Branches // empty if the session has hidden nothing
 	sessionBranches recfile.Branches // after all changes
 }
 
-// merge edits f to contain a session's changes: new steps, notes, marks and header values. included is the part
+// mergeInto edits f to contain a session's changes: new steps, notes, marks and header values. included is the part
 // of those changes that f contains already.
-func merge(f *file, included, changes recfile.Changes) (*Update, error) {
+func mergeInto(f *file, included, changes recfile.Changes) (*Update, error) {
 	m := newMerger(f, changes.List)
 	oldEnd := f.last().point
-	endMarker := m.cutEnding() // it is put back after the new lines
+	endMarker := m.cutEnding() // new lines must come before it
 
 	if err := m.applyFrom(changes.List, len(included.List)); err != nil {
 		return nil, err
 	}
 	m.restoreRedoneSteps(changes.List)
-	for _, v := range f.visits {
-		v.writeText(script.Chapter)
-		v.writeText(script.Narrate)
-	}
+	m.mergeNotes()
 	m.mergeMarks(changes.List)
-	head := m.mergeHeader(included.Head, changes.Head, changes.Trim)
+	head := m.mergeHeader(included.Head, changes.Head, changes.TrimSetAt)
 
-	m.moveTo(m.chooseEnd(oldEnd, head, changes))
-	f.last().blocks = append(f.last().blocks, endMarker...)
+	newEnd := m.chooseEnd(oldEnd, head, changes)
+	m.restoreEnding(newEnd, endMarker)
 
 	// The user is told if the current branch has another name in the file than on the screen.
-	if inFile := m.toFilePoint(changes.End); inFile != nil && inFile.ID() != changes.End.ID() {
+	if inFile := m.findOrAppendPoint(changes.End); inFile != nil && inFile.ID() != changes.End.ID() {
 		m.Renamed = inFile.Branch.Name
 	}
 	return &m.Update, nil
+}
+
+// mergeNotes rewrites the lines of the chapter titles and notes that the user has edited. It runs after all edits
+// have been collected, so that only the final version of each text is written.
+func (m *merger) mergeNotes() {
+	for _, v := range m.visits {
+		v.writeText(script.Chapter)
+		v.writeText(script.Narrate)
+	}
 }
 
 // newMerger returns a merger for f. It reads all changes in advance, to know which steps end up undone or removed.
@@ -63,7 +69,7 @@ func newMerger(f *file, changes []recfile.Change) *merger {
 // mergeHeader writes the user's edits of the header to the file, and returns the header as written. The trim, the
 // range of steps from Begin to End that a replay shows, stays unchanged if the file lacks the step at trimPoint.
 func (m *merger) mergeHeader(old, edited script.Head, trimPoint *timeline.Point) script.Head {
-	if trimPoint != nil && m.toFilePoint(trimPoint) == nil {
+	if trimPoint != nil && m.findOrAppendPoint(trimPoint) == nil {
 		m.lacksEdits = true
 		edited.Begin = old.Begin
 		edited.End = old.End
@@ -108,15 +114,18 @@ func (m *merger) cutEnding() (endMarker []*block) {
 	return endMarker
 }
 
-// chooseEnd returns the point at which the saved file should end. The choice matters because the header's trim, a
-// range of steps to replay, refers to the branch on which the file ends.
+// restoreEnding makes the file end at the given point, and appends the end marker that cutEnding has removed.
+func (m *merger) restoreEnding(end *timeline.Point, endMarker []*block) {
+	m.moveTo(end)
+	last := m.last()
+	last.blocks = append(last.blocks, endMarker...)
+}
+
+// chooseEnd returns the point at which the saved file should end. That point selects the branch that replays show.
 func (m *merger) chooseEnd(oldEnd *timeline.Point, newHead script.Head, changes recfile.Changes) *timeline.Point {
-	// A recording ends where the session does. A hand-written file keeps its end, unless a new trim says
-	// "from this step to the end", which means the end that the user sees.
 	end := oldEnd
-	hasNewOpenEndedTrim := changes.Trim != nil && newHead.End == 0 && newHead.Begin != m.head.Begin
-	if m.isRecording() || hasNewOpenEndedTrim {
-		end = cmp.Or(m.toFilePoint(changes.End), oldEnd)
+	if m.shouldEndWithSession(newHead, changes.TrimSetAt) {
+		end = cmp.Or(m.findOrAppendPoint(changes.End), oldEnd)
 	}
 
 	// The file must not end on a step that was undone or removed.
@@ -124,12 +133,21 @@ func (m *merger) chooseEnd(oldEnd *timeline.Point, newHead script.Head, changes 
 		end = m.fileBranches.KeptEnd(end)
 	}
 
-	// The path to the end must pass through the point at which the trim was set.
-	trimPoint := m.toFilePoint(changes.Trim)
-	if trimPoint != nil && !trimPoint.On(end.Line()) {
-		return trimPoint.Branch.Tip()
+	// If the user has trimmed replays to some steps of another branch, that branch must be shown.
+	trimSetAt := m.findOrAppendPoint(changes.TrimSetAt)
+	if trimSetAt != nil && !trimSetAt.On(end.Line()) {
+		return trimSetAt.Branch.Tip()
 	}
 	return end
+}
+
+// shouldEndWithSession reports whether the saved file should end where the session does. A recording always should.
+// A hand-written file keeps its own end, unless the user has newly trimmed replays to run "from this step to the
+// end", which means the end on the screen. trimSetAt is nil without a trim.
+func (m *merger) shouldEndWithSession(newHead script.Head, trimSetAt *timeline.Point) bool {
+	hasNewTrimStart := trimSetAt != nil && newHead.Begin != m.head.Begin
+	isOpenEnded := newHead.End == 0
+	return m.isRecording() || (hasNewTrimStart && isOpenEnded)
 }
 
 func (m *merger) moveTo(p *timeline.Point) {
@@ -138,9 +156,9 @@ func (m *merger) moveTo(p *timeline.Point) {
 	}
 }
 
-// toFilePoint maps a point of the session's timeline to the same point in the file's, and nil to nil. If the file
-// lacks steps on the way to p, they are appended to a recording, whereas a hand-written file yields nil.
-func (m *merger) toFilePoint(p *timeline.Point) *timeline.Point {
+// findOrAppendPoint maps a point of the session's timeline to the same point in the file's, and nil to nil. If the
+// file lacks steps on the way to p, they are appended to a recording, whereas a hand-written file yields nil.
+func (m *merger) findOrAppendPoint(p *timeline.Point) *timeline.Point {
 	if cached, ok := m.filePoints[p]; ok || p == nil {
 		return cached
 	}
@@ -148,7 +166,7 @@ func (m *merger) toFilePoint(p *timeline.Point) *timeline.Point {
 		return m.timeline.Start()
 	}
 
-	parent := m.toFilePoint(p.Parent)
+	parent := m.findOrAppendPoint(p.Parent)
 	if parent == nil {
 		return nil
 	}
@@ -164,8 +182,9 @@ func (m *merger) toFilePoint(p *timeline.Point) *timeline.Point {
 // appendStep repeats a step of the session at the file's point from, and adds its line to the end of the file. It
 // returns the file's new point, or nil if the step cannot be taken there.
 func (m *merger) appendStep(from, step *timeline.Point) *timeline.Point {
-	if m.recorder == nil {
-		m.recorder, _ = script.NewRecorder(&m.recorded, m.head, from) // a buffer does not fail
+	// A new formatter treats all steps of the timeline as written, so it must be created before the step is taken.
+	if m.formatter == nil {
+		m.formatter, _ = script.NewRecorder(&m.output, m.head, from) // a buffer does not fail
 	}
 
 	m.timeline.Jump(from)
@@ -174,23 +193,27 @@ func (m *merger) appendStep(from, step *timeline.Point) *timeline.Point {
 		return nil
 	}
 
-	// The recorder only formats the step's line. What it writes to get to the step's parent is discarded.
-	_ = m.recorder.Move(from)
-	m.recorded.Reset()
-	_ = m.recorder.Move(to)
-	lines := strings.Split(strings.TrimSpace(m.recorded.String()), "\n")
-
-	m.moveTo(from)
+	lines := m.formatStep(from, to)
+	m.moveTo(from) // adds a "back" line if the file ends elsewhere
 	m.addVisit(to, &block{Entry: script.Entry{Kind: script.Choose}, lines: lines})
 	return to
 }
 
+// formatStep returns the lines that a recording has for the step from a point to its child.
+func (m *merger) formatStep(from, to *timeline.Point) []string {
+	// Errors are ignored, because writing to a buffer does not fail.
+	_ = m.formatter.Move(from)
+	m.output.Reset() // discard the lines that lead up to the step
+	_ = m.formatter.Move(to)
+	return strings.Split(strings.TrimSpace(m.output.String()), "\n")
+}
+
 // apply makes one change of the session in the file. cameFrom is where the session was before its latest move.
 func (m *merger) apply(c recfile.Change, cameFrom *timeline.Point) error {
-	at := m.toFilePoint(c.At) // this appends any missing steps to a recording
+	at := m.findOrAppendPoint(c.At)
 	if at == nil {
-		if m.isRecording() {
-			return errLayout
+		if m.isRecording() { // a missing step could not be appended
+			return errEditsDoNotFit
 		}
 		m.noteMissingStep(c) // a hand-written file never gets new steps
 		return nil
@@ -199,7 +222,8 @@ func (m *merger) apply(c recfile.Change, cameFrom *timeline.Point) error {
 		return nil
 	}
 
-	isUsersDelay := recfile.IsPending(*c.Entry) && !isFromScript(c.Entry)
+	isDelayComment := recfile.IsPending(*c.Entry)
+	isUsersDelay := isDelayComment && !isFromScript(c.Entry)
 	switch {
 	case isUsersDelay && !m.isRecording():
 		m.NeedsCopy = true // like a new step, a delayed message can only be saved in a second file
@@ -207,8 +231,8 @@ func (m *merger) apply(c recfile.Change, cameFrom *timeline.Point) error {
 		// There is nothing to write.
 	case c.IsEdit:
 		return m.applyEdit(at, c)
-	case recfile.IsStatus(*c.Entry):
-		m.appendStatus(c.Entry, m.toFilePoint(cameFrom), at)
+	case recfile.IsBranchStatus(*c.Entry):
+		m.appendStatus(c.Entry, m.findOrAppendPoint(cameFrom), at)
 	default:
 		m.insertEntry(at, c.Entry)
 	}
@@ -227,7 +251,7 @@ func (m *merger) needsEntry(at *timeline.Point, e *script.Entry) bool {
 
 	// Only a recording keeps the user's answers, undos, and who took which step.
 	isHandWritten := !m.isRecording()
-	if isHandWritten && (e.Kind == script.Answered || recfile.IsStatus(*e) || recfile.IsAboutStep(*e)) {
+	if isHandWritten && (e.Kind == script.Answered || recfile.IsBranchStatus(*e) || recfile.IsAboutStep(*e)) {
 		return false
 	}
 
@@ -260,7 +284,7 @@ func (m *merger) applyEdit(at *timeline.Point, c recfile.Change) error {
 		}
 	}
 	if len(withOldText) == 0 {
-		return errLayout
+		return errEditsDoNotFit
 	}
 
 	shownVisit(withOldText).edited[kind] = splitText(c.Entry.Text)
@@ -285,12 +309,12 @@ func (m *merger) appendEntry(p *timeline.Point, e *script.Entry) {
 	m.last().addEntry(e)
 }
 
-// appendStatus adds an "undo", "removed" or "kept" comment at a point. The first two hide the branch that the
-// file has just left, so the file must visit cameFrom, a point on that branch, first.
-func (m *merger) appendStatus(comment *script.Entry, cameFrom, at *timeline.Point) {
-	hidesBranch := comment.Text != recfile.Kept.Entry().Text
-	if hidesBranch && cameFrom != nil {
-		m.moveTo(cameFrom)
+// appendStatus adds an "undo", "removed" or "kept" comment at a point. The first two name no branch: when the file
+// is read, they hide the branch that was visited last. So a jump to onBranch, a point on the branch to hide, is
+// written first. onBranch may be nil.
+func (m *merger) appendStatus(comment *script.Entry, onBranch, at *timeline.Point) {
+	if recfile.HidesBranch(*comment) && onBranch != nil {
+		m.moveTo(onBranch)
 	}
 	m.appendEntry(at, comment)
 }
@@ -299,7 +323,7 @@ func (m *merger) appendStatus(comment *script.Entry, cameFrom, at *timeline.Poin
 // their lines already and gets no new ones, so without the comment they would stay hidden when it is opened.
 func (m *merger) restoreRedoneSteps(changes []recfile.Change) {
 	// Nothing can be redone before the first comment that changes the status of a branch.
-	first := slices.IndexFunc(changes, func(c recfile.Change) bool { return !c.IsMove() && recfile.IsStatus(*c.Entry) })
+	first := slices.IndexFunc(changes, func(c recfile.Change) bool { return !c.IsMove() && recfile.IsBranchStatus(*c.Entry) })
 	if first < 0 || !m.isRecording() {
 		return
 	}
@@ -308,7 +332,7 @@ func (m *merger) restoreRedoneSteps(changes []recfile.Change) {
 	// Keeping a step also keeps its ancestors, so going backward needs the fewest comments.
 	kept := recfile.Kept.Entry()
 	for _, c := range slices.Backward(changes[first:]) {
-		inFile := m.toFilePoint(c.At)
+		inFile := m.findOrAppendPoint(c.At)
 		if m.fileBranches.IsHidden(inFile) && !m.sessionBranches.IsHidden(c.At) {
 			m.appendEntry(inFile, &kept)
 			m.fileBranches.Add(&kept, inFile)
@@ -329,33 +353,51 @@ func (f *file) readBranches() (branches recfile.Branches) {
 
 // mergeMarks saves the names that the user has given to points, by updating the file's "mark NAME" lines.
 func (m *merger) mergeMarks(changes []recfile.Change) {
-	var marks []recfile.Change
-	namesAt := map[*timeline.Point][]string{} // every name that a point has had; its final name replaces them
-	isTypedByUser := map[string]bool{}
+	marks := collectMarks(changes)
+	for _, mark := range marks.changes {
+		filePoint := m.findOrAppendPoint(mark.At)
+		finalName := mark.At.Name
+		if filePoint == nil || filePoint.Name == finalName {
+			continue
+		}
+
+		// A mark that was only replayed from the file stays as it is. The test goes by name, because typing the
+		// same name at another point takes it away from this one.
+		markName := mark.Entry.Text
+		isOnlyReplayed := !marks.isTypedByUser[markName] && m.hasEntry(filePoint, mark.Entry)
+		if isOnlyReplayed {
+			continue
+		}
+
+		namesToReplace := marks.namesAt[mark.At]
+		m.renamePoint(filePoint, finalName, namesToReplace)
+	}
+}
+
+// markHistory is how the points of a session have been named.
+type markHistory struct {
+	changes       []recfile.Change
+	namesAt       map[*timeline.Point][]string // every name that a point has had
+	isTypedByUser map[string]bool              // by name
+}
+
+// collectMarks returns the changes that give a name to a point, with each point's names and the names that the
+// user has typed.
+func collectMarks(changes []recfile.Change) markHistory {
+	marks := markHistory{namesAt: map[*timeline.Point][]string{}, isTypedByUser: map[string]bool{}}
 	for _, c := range changes {
 		if c.IsMove() || c.Entry.Kind != script.Mark {
 			continue
 		}
 
-		marks = append(marks, c)
-		namesAt[c.At] = append(namesAt[c.At], c.Entry.Text)
+		name := c.Entry.Text
+		marks.changes = append(marks.changes, c)
+		marks.namesAt[c.At] = append(marks.namesAt[c.At], name)
 		if !isFromScript(c.Entry) {
-			isTypedByUser[c.Entry.Text] = true
+			marks.isTypedByUser[name] = true
 		}
 	}
-
-	for _, c := range marks {
-		inFile := m.toFilePoint(c.At)
-		finalName := c.At.Name
-		if inFile == nil || inFile.Name == finalName {
-			continue
-		}
-
-		// Merely playing a mark of the file must not change the file.
-		if isTypedByUser[c.Entry.Text] || !m.hasEntry(inFile, c.Entry) {
-			m.renamePoint(inFile, finalName, namesAt[c.At])
-		}
-	}
+	return marks
 }
 
 // renamePoint puts a name, which may be "", in the place of the marks that the user has seen at a point.

@@ -44,17 +44,18 @@ func (s Status) Entry() script.Entry {
 	return script.Entry{Kind: script.Comment, Text: statusComments[s]}
 }
 
-// IsStatus reports whether e changes the status of a branch.
-func IsStatus(e script.Entry) bool {
+// IsBranchStatus reports whether e is a comment that marks a branch as undone, removed or kept.
+func IsBranchStatus(e script.Entry) bool {
 	return e.Kind == script.Comment && slices.Contains(statusComments, e.Text)
 }
 
-func hidesBranch(e script.Entry) bool { return IsStatus(e) && e.Text != keptComment }
+// HidesBranch reports whether e is a comment that marks a branch as undone or removed.
+func HidesBranch(e script.Entry) bool { return IsBranchStatus(e) && e.Text != keptComment }
 
 // HidesBranches reports whether s has an undone or a removed branch to hide. The recording of a lesson never does,
 // because it shows all that the student has tried.
 func HidesBranches(s *script.Script) bool {
-	return s.Head.Lesson.ID == "" && slices.ContainsFunc(s.Entries, hidesBranch)
+	return s.Head.Lesson.ID == "" && slices.ContainsFunc(s.Entries, HidesBranch)
 }
 
 // Branches follows a recording, and knows the status of each of its steps. The zero value is ready.
@@ -101,16 +102,17 @@ func isComment(e *script.Entry, text string) bool { return e.Kind == script.Comm
 // isEndMarker reports whether e is the comment that ends a complete recording.
 func isEndMarker(e *script.Entry) bool { return isComment(e, script.End().Text) }
 
-// Apply updates the statuses for a change of a live session, as Add does for an entry of a file. Taking a hidden
-// step again restores it. Merely jumping there does not.
+// Apply updates the statuses for a change of a live session, as Add does for an entry of a file. A move makes the
+// whole path to its target visible, unless the user merely jumps to an undone or removed step to look at it.
 func (b *Branches) Apply(c Change) {
 	if !c.IsMove() {
 		b.Add(c.Entry, c.At)
 		return
 	}
 
-	if !b.IsHidden(c.At) || b.isStepTo(c.At) {
-		b.restore(c.At) // even a new step may have hidden ancestors
+	isJumpToHidden := b.IsHidden(c.At) && !b.isStepTo(c.At)
+	if !isJumpToHidden {
+		b.restore(c.At) // this has no effect if the whole path is visible
 	}
 	b.visited = append(b.visited, c.At)
 }
@@ -124,7 +126,8 @@ func (b *Branches) isStepTo(p *timeline.Point) bool {
 
 // lastVisitedChild returns the child of fork whose subtree the recording has visited most recently, or nil.
 func (b *Branches) lastVisitedChild(fork *timeline.Point) *timeline.Point {
-	// If a point is outside fork's subtree, so is its parent. Remembering that avoids most walks up the tree.
+	// The point visited before p is usually p's parent. If p is outside fork's subtree, so is that parent, and
+	// the next iteration can skip childToward's walk up the tree.
 	var knownOutside *timeline.Point
 	for _, p := range slices.Backward(b.visited) {
 		if p != knownOutside {
@@ -171,12 +174,13 @@ func (b *Branches) hide(root *timeline.Point, status Status) {
 // restore makes p and its ancestors visible again. If p was undone, this is a redo, so the later steps of the same
 // undo come back too.
 func (b *Branches) restore(p *timeline.Point) {
-	// Different faults at one instant all start with the same wait, so repeating a wait is no redo.
+	// A fault may be recorded as two steps: a wait that advances the clocks, and then the fault itself. A different
+	// fault at the same instant repeats that wait, and must not bring back the undone fault.
 	isRedo := b.Status(p) == Undone && p.Choice.Verb != engine.Wait
 	if isRedo {
-		group := b.hidden[p]
+		undoGroup := b.hidden[p]
 		walkSubtree(p, func(later *timeline.Point) {
-			if b.hidden[later] == group {
+			if b.hidden[later] == undoGroup {
 				delete(b.hidden, later)
 			}
 		})

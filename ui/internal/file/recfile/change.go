@@ -7,10 +7,10 @@ import (
 
 // Changes is what a session has recorded, in the form in which it is saved to a file.
 type Changes struct {
-	List []Change
-	Head script.Head     // with the user's edits
-	Trim *timeline.Point // the file must end on a line through it; may be nil
-	End  *timeline.Point // where a recording should end; nil if that is up to its script
+	List      []Change
+	Head      script.Head     // with the user's edits
+	TrimSetAt *timeline.Point // the file must end on a line through it; may be nil
+	End       *timeline.Point // where a recording should end; nil if that is up to its script
 }
 
 // Change is a move to a point, an entry that is added there, or an edit of its note or chapter title.

@@ -41,6 +41,13 @@ func (p *point) ancestorAt(step int) *point {
 // leadsTo reports whether the way to another point passes through p.
 func (p *point) leadsTo(other *point) bool { return other.ancestorAt(p.step) == p }
 
+// markChildrenPossiblyHidden notes that one of p's children has been undone or removed. The comment in a recording
+// does not say which, so only children that are added later are known to be kept.
+func (p *point) markChildrenPossiblyHidden() { p.firstKeptChild = len(p.children) }
+
+// keptChildren returns the children that were added after the last undo or removal at p.
+func (p *point) keptChildren() []*point { return p.children[p.firstKeptChild:] }
+
 // visit is a move to a point, followed by the entries up to the next move. The first has no move.
 type visit struct {
 	at      *point
@@ -88,8 +95,8 @@ func (o *outline) add(e script.Entry) {
 		o.moveTo(o.backTarget(e))
 	case e.Kind == script.Mark:
 		o.byName[e.Text] = at
-	case hidesBranch(e): // it does not say which child it hides, so only future children are known to be kept
-		at.firstKeptChild = len(at.children)
+	case HidesBranch(e):
+		at.markChildrenPossiblyHidden()
 	}
 
 	v := o.current()
@@ -177,8 +184,8 @@ func (p *point) tipToward(last *point) *point {
 	if p.leadsTo(last) {
 		p = last
 	}
-	for len(p.children) > p.firstKeptChild {
-		p = p.children[p.firstKeptChild]
+	for len(p.keptChildren()) > 0 {
+		p = p.keptChildren()[0]
 	}
 	return p
 }

@@ -55,15 +55,14 @@ func addEndMarker(s *script.Script) {
 func (w *keptWriter) addVisible(events []script.Event, branches *Branches) {
 	neededDelays := findNeededDelays(events)
 	for _, ev := range events {
-		isObsoleteDelay := IsPending(*ev.Entry) && neededDelays[ev.Point] != ev.Entry
-		if isObsoleteDelay {
-			continue
-		}
-
-		if branches.IsHidden(ev.Point) || IsStatus(*ev.Entry) {
-			w.skip() // this also drops the moves to and from the hidden branch
-		} else {
-			w.add(ev)
+		isDelayComment := IsPending(*ev.Entry)
+		switch {
+		case isDelayComment && neededDelays[ev.Point] != ev.Entry:
+			// Only the obsolete comment is left out. The moves around it may still be needed.
+		case branches.IsHidden(ev.Point), IsBranchStatus(*ev.Entry):
+			w.skipWithMoves() // the moves to and from a hidden branch are left out too
+		default:
+			w.addWithMoves(ev)
 		}
 	}
 }
@@ -99,13 +98,14 @@ func (w *keptWriter) addSubtree(events []script.Event, path []*timeline.Point, b
 		}
 
 		isSetupStep := ev.Point.On(path) && !w.hasWritten(ev.Point) // the first event at a point is the step to it
+		isAtLastWrittenStep := ev.Point == w.at
 		switch {
 		case isInSubtree[ev.Point], isSetupStep:
-			w.add(ev)
-		case ev.Point == w.at && affectsRun(ev.Entry):
-			w.write(ev) // unlike add, this flushes no buffered moves
+			w.addWithMoves(ev) // preceded by any jumps that led to it
+		case isAtLastWrittenStep && affectsRun(ev.Entry):
+			w.write(ev) // an entry of the setup; the output is at its point already, so it needs no jumps
 		default:
-			w.skip()
+			w.skipWithMoves()
 		}
 	}
 }
@@ -132,15 +132,15 @@ func (w *keptWriter) hasWritten(p *timeline.Point) bool {
 	return ok
 }
 
-// skip notes that an event is left out. The buffered moves only led to that event, so they are discarded.
-func (w *keptWriter) skip() {
+// skipWithMoves notes that an event is left out. The buffered moves only led to that event, so they are discarded.
+func (w *keptWriter) skipWithMoves() {
 	w.hasJustSkipped = true
 	w.bufferedMoves = nil
 }
 
-// add writes an event, unless it is part of a trip to a skipped branch. A move that revisits a point may be the
-// start of such a trip, so it is buffered until an event with new content follows.
-func (w *keptWriter) add(ev script.Event) {
+// addWithMoves writes an event, unless it is part of a trip to a skipped branch. A move that revisits a point may be
+// the start of such a trip, so it is buffered until an event with new content follows.
+func (w *keptWriter) addWithMoves(ev script.Event) {
 	if isEndMarker(ev.Entry) {
 		return // the caller ends the script
 	}
@@ -165,20 +165,31 @@ func (w *keptWriter) add(ev script.Event) {
 func (w *keptWriter) write(ev script.Event) {
 	switch e := ev.Entry; {
 	case e.Kind == script.Back:
-		// "back 3" is copied if it still leads to the same point. "back b7" is always written again, because the
-		// branches may have new names.
-		isRelative := e.Text == ""
-		if !isRelative || w.at.Up(e.N) != ev.Point {
-			w.moveTo(ev.Point)
-			return
-		}
+		w.writeJump(ev)
 	case e.Kind == script.Choose && ev.Err == nil: // a step, which leads from the parent to ev.Point
 		w.moveTo(ev.Point.Parent)
 		w.assignBranch(ev.Point)
+		w.copyEntry(ev)
 	default:
 		w.moveTo(ev.Point)
+		w.copyEntry(ev)
 	}
+}
 
+// writeJump appends a "back" entry to the new script. "back 3" is copied if it still leads to the same point.
+// "back b7" is always generated again, because the branches may have new names.
+func (w *keptWriter) writeJump(ev script.Event) {
+	targetName, stepsBack := ev.Entry.Text, ev.Entry.N
+	canCopy := targetName == "" && w.at.Up(stepsBack) == ev.Point
+	if canCopy {
+		w.copyEntry(ev)
+	} else {
+		w.moveTo(ev.Point)
+	}
+}
+
+// copyEntry appends an event's entry unchanged to the new script, which then ends at the event's point.
+func (w *keptWriter) copyEntry(ev script.Event) {
 	w.entries = append(w.entries, *ev.Entry)
 	w.at = ev.Point
 }

@@ -38,7 +38,7 @@ func Cut(played *script.Script, events []script.Event, path []*timeline.Point, b
 		}
 
 		isRepeatedStep := e.Kind == script.Choose && byStep[step] != nil
-		isAboutBranches := e.Kind == script.Back || IsStatus(*e)
+		isAboutBranches := e.Kind == script.Back || IsBranchStatus(*e)
 		if isRepeatedStep || isAboutBranches || isEndMarker(e) {
 			continue
 		}
