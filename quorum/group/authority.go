@@ -60,8 +60,9 @@ func (a authority) Step(in engine.Input, fx *engine.Effects) engine.Node {
 	return a
 }
 
-// onAlter applies a leader's request to change the ISR. The request must come from the current
-// leader and name the current configuration, so a delayed one has no effect.
+// onAlter applies a leader's request to change the in-sync replica set (ISR). It refuses a request that is based
+// on an old configuration, includes a member that is presumed dead, or relies on a log from before a member's
+// restart.
 func (a authority) onAlter(from engine.NodeID, m alter, fx *engine.Effects) authority {
 	switch {
 	case from != a.conf.leader || !m.config.sameNumber(a.conf):

@@ -55,7 +55,7 @@ func (a authority) onLeaseExpired(now int64, fx *engine.Effects) authority {
 func (a authority) electLeader(now int64, fx *engine.Effects) authority {
 	before := a.conf
 	leader, inSync, rule := a.pickLeader()
-	if leader == "" && before.leader == "" {
+	if staysLeaderless := leader == "" && before.leader == ""; staysLeaderless { // nothing changes, so no epoch starts
 		a.explainElection(rule, leader, before, fx)
 		return a
 	}
@@ -63,7 +63,8 @@ func (a authority) electLeader(now int64, fx *engine.Effects) authority {
 	a.conf.leader = leader
 	if leader != "" {
 		a.eligible = a.eligibleAfter(inSync)
-		a.conf.inSync, a.lastLeader = inSync, leader
+		a.conf.inSync = inSync
+		a.lastLeader = leader
 	}
 	a.explainElection(rule, leader, before, fx)
 	fx.Fact(factElected, strconv.Itoa(a.conf.epoch), leaderName(leader))

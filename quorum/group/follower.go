@@ -6,8 +6,9 @@ import (
 	"synod/engine"
 )
 
-// becomeFollower starts following the configured leader. The log may end in records that the leader
-// lacks, so it is first truncated to a prefix of the leader's.
+// becomeFollower starts following the configured leader. The log may end in records that the leader lacks, so it
+// is first truncated to a prefix of the leader's log. m.aligned stays false until that is done. A pipeline (HDFS)
+// and in-place writes (GFS) truncate nothing: they recognize a stale copy by its epoch.
 func (m member) becomeFollower(fx *engine.Effects) member {
 	m = m.stepDown(fx)
 	if m.wipeStale && m.conf.inSync&m.setOf(m.id) == 0 && len(m.log) > 0 {
@@ -99,6 +100,8 @@ func (m member) sendPosition(fx *engine.Effects) member {
 	return m
 }
 
+// onFetchTimer polls the leader for new records. A follower that has not yet aligned its log with the leader's
+// instead asks again where its last epoch ends.
 func (m member) onFetchTimer(fx *engine.Effects) member {
 	fx.Arm(fetchTimer)
 	if !m.aligned {

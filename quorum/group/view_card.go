@@ -13,14 +13,15 @@ func epochRow(epoch int) engine.Row {
 	return engine.Row{Label: "epoch", Field: "epoch", Text: strconv.Itoa(epoch), Tint: engine.Tint{Round: epoch}}
 }
 
-// observedCard implements [engine.Setup.Card].
+// observedCard implements [engine.Setup.Card]. It returns a node's card, using what only an observer of the whole
+// cluster knows: the authority's current configuration, and the time left on a lease.
 func (s *settings) observedCard(w *engine.World, id engine.NodeID) engine.Card {
 	m, isMember := w.Node(id).(member)
 	if !isMember {
 		return w.Node(id).(engine.CardNode).Card()
 	}
 
-	c := m.cardBeside(w.Node(s.authority).(authority).conf)
+	c := m.cardComparedTo(w.Node(s.authority).(authority).conf)
 	if m.isLeader() && m.lease > 0 {
 		c.Rows = slices.Insert(c.Rows, 1, m.leaseRow(w.Clock(engine.HostID(id))))
 	}
@@ -37,11 +38,11 @@ func (m member) leaseRow(now int64) engine.Row {
 }
 
 // Card shows the member's role and epoch, the ISR if it leads, and its log.
-func (m member) Card() engine.Card { return m.cardBeside(config{}) }
+func (m member) Card() engine.Card { return m.cardComparedTo(config{}) }
 
-// cardBeside returns the member's card. The authority's card shows the configuration decided, so this one
-// shows a leader or an in-sync set only if the member believes in a different one.
-func (m member) cardBeside(decided config) engine.Card {
+// cardComparedTo returns the member's card. decided is the authority's configuration, which has a card of its own.
+// To avoid repetition, the leader and the in-sync set appear here only if the member's view differs from decided.
+func (m member) cardComparedTo(decided config) engine.Card {
 	c := engine.Card{State: m.stateWord(), Width: 22, Lines: 2}
 	if m.epoch > 0 {
 		c.Rows = append(c.Rows, epochRow(m.epoch))
@@ -69,6 +70,8 @@ func (m member) cardBeside(decided config) engine.Card {
 	return c
 }
 
+// stateWord returns the member's role for the top edge of its card. A crash erases m.conf, while m.epoch is stored
+// on disk with the copy of the log.
 func (m member) stateWord() string {
 	switch {
 	case m.conf.epoch == 0 && m.epoch == 0:
@@ -148,10 +151,11 @@ func (es entries) describe() string {
 	return es[0].value + " … " + es[len(es)-1].value
 }
 
+// Chip returns the label of a fetch or an ack. m.end is the offset after the last record that the sender has.
 func (m position) Chip() engine.Chip {
 	chip := epochChip("fetch", m.epoch, offsetDetails("from", m.end)...)
 	switch {
-	case m.single:
+	case m.single: // an in-place write is acknowledged on its own
 		chip = epochChip("ack", m.epoch, offsetDetails("at", m.end-1)...)
 	case m.ack && m.end == 0:
 		chip = epochChip("ack", m.epoch, "(has nothing)")
@@ -178,6 +182,8 @@ func (m whereEnds) Chip() engine.Chip {
 	return engine.Chip{Name: "end of epoch " + strconv.Itoa(m.asked) + "?", Short: "end?", Reply: true, Tint: engine.Tint{Round: m.epoch}}
 }
 
+// Chip returns the label of a new configuration. It shows the part that matters in each mode: the pipeline (HDFS),
+// the chunk version (GFS), the leader (RabbitMQ), or the leader and the ISR (Kafka).
 func (m assign) Chip() engine.Chip {
 	inSync := m.formatSet(m.inSync)
 	leader := "leader " + string(m.leader)

@@ -10,7 +10,8 @@ import (
 // This file narrates the steps whose sentences say who is waiting for whom. A remark is an optional
 // sentence, with the space that joins it to its template.
 
-// explainAppend is called before the leader stores a client's record.
+// explainAppend narrates that the leader appends a client's record, and whom the client has to wait for. The
+// record must not be in the log yet.
 func (m member) explainAppend(client engine.NodeID, r record, fx *engine.Effects) {
 	if !fx.Explaining() {
 		return
@@ -23,7 +24,8 @@ func (m member) explainAppend(client engine.NodeID, r record, fx *engine.Effects
 	fx.Why("append", r.value, strconv.Itoa(len(m.log)), r.String(), string(client), remark)
 }
 
-// explainPosition is called after the leader has recorded a follower's fetch or ack.
+// explainPosition narrates what the leader has learned from a follower's fetch or ack, and which records the
+// follower lacks.
 func (m member) explainPosition(from engine.NodeID, b position, fx *engine.Effects) {
 	if !fx.Explaining() {
 		return
@@ -56,7 +58,7 @@ func (m member) uncommittedRemark() string {
 	return m.waitingRemark(lacking, offset)
 }
 
-// explainInPlaceAck is called after the leader has counted a member that has written at an offset.
+// explainInPlaceAck narrates that a member has written the record at offset, and which members have yet to do so.
 func (m member) explainInPlaceAck(from engine.NodeID, offset int, fx *engine.Effects) {
 	if !fx.Explaining() {
 		return
@@ -71,6 +73,8 @@ func (m member) explainInPlaceAck(from engine.NodeID, offset int, fx *engine.Eff
 	fx.Why("applied", string(from), strconv.Itoa(offset), m.waitingRemark(lacking, offset))
 }
 
+// waitingRemark returns a sentence to append to a caption: " R1 still waits for R3 to acknowledge tea." It returns
+// "" if no member lacks the record at offset.
 func (m member) waitingRemark(lacking set, offset int) string {
 	if lacking == 0 {
 		return ""
@@ -78,7 +82,8 @@ func (m member) waitingRemark(lacking set, offset int) string {
 	return " " + string(m.id) + " still waits for " + prose.List(m.idsOf(lacking)) + " to acknowledge " + m.log[offset].value + "."
 }
 
-// explainElection is called after the authority has replaced the configuration before. leader may be "".
+// explainElection narrates the outcome of an election with the given rule of rules.txt. before is the previous
+// configuration, and leader is "" if no member could be elected.
 func (a authority) explainElection(rule string, leader engine.NodeID, before config, fx *engine.Effects) {
 	if !fx.Explaining() {
 		return
@@ -91,6 +96,7 @@ func (a authority) explainElection(rule string, leader engine.NodeID, before con
 	fx.Why(rule, string(leader), strconv.Itoa(a.conf.epoch), a.formatSet(before.inSync), a.formatSet(a.lost), a.formatSet(a.conf.inSync), remark)
 }
 
+// explainRestart narrates that the member restarts, and what its disk holds.
 func (m member) explainRestart(fx *engine.Effects) {
 	clause := ""
 	if hasNoCopy := m.epoch == 0 && len(m.log) == 0; hasNoCopy {
@@ -99,7 +105,8 @@ func (m member) explainRestart(fx *engine.Effects) {
 	fx.Why("member-back", strconv.Itoa(m.epoch), m.log.String(), clause)
 }
 
-// explainNewInSync is called after the leader's in-sync set has replaced the set before.
+// explainNewInSync narrates why the leader's in-sync set has changed from before, and what that means for new
+// records.
 func (m member) explainNewInSync(before set, fx *engine.Effects) {
 	if !fx.Explaining() {
 		return

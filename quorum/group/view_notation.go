@@ -13,8 +13,8 @@ import (
 // recordsPattern matches consecutive records as fields and messages write them: "pear@1 fig@2".
 var recordsPattern = regexp.MustCompile(`[^\s(@]+@\d+(?: [^\s@]+@\d+)*`)
 
-// recordNotation returns the Notation and the Format of an [engine.Setup]. Both spell out records such as
-// "pear@1" in a text, with the label set's word for an epoch.
+// recordNotation returns two functions that rewrite a record such as "pear@1" as "pear (epoch 1)", using the label
+// set's word for an epoch. notation is applied to whole texts, and formatArg to the arguments of a caption.
 func recordNotation(labels engine.LabelSet) (notation func(string) string, formatArg func(w *engine.World, form, key, text string) string) {
 	word := engine.Reword("epoch", labels.Words)
 	spellOut := func(match string) string { return spellOutRecords(match, word) }

@@ -35,7 +35,8 @@ func (member) Vocabulary(labels string) subject.Vocabulary { return vocabularies
 // EntryNumber implements [subject.Numbered]: offsets start at 0.
 func (member) EntryNumber(index int) string { return strconv.Itoa(index - 1) }
 
-// Subject implements [subject.Source].
+// Subject implements [subject.Source]. It returns what the picture adds to the logs in each mode: the pipeline
+// (HDFS), the primary's links (GFS), nothing (RabbitMQ), or the high watermark (Kafka).
 func (m member) Subject(w *engine.World) subject.Subject {
 	switch {
 	case m.chain:
@@ -108,7 +109,9 @@ func (s *settings) highWatermark(w *engine.World) *subject.Position {
 	return &subject.Position{Node: string(leader.id), After: leader.committed, Texts: []string{name + meaning, name}}
 }
 
-// inSyncItem returns the authority's in-sync set for the status, or nil if the links show it.
+// inSyncItem returns the status line's list of in-sync members, which Kafka calls "ISR" and RabbitMQ (push mode)
+// "synced". It returns nil for a pipeline and for in-place writes, where the links in the picture show these
+// members.
 func (s *settings) inSyncItem(w *engine.World) []engine.Status {
 	if s.chain || s.inPlace {
 		return nil
